@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/screen/ui"
@@ -46,6 +47,11 @@ func (a *App) autosave() tea.Cmd {
 	}
 	if d, found := a.changedDialogDraft(); found {
 		return a.autosaveDraft(d.Key, d.Value)
+	}
+	if typed := a.lineDraft(); typed != a.ledger.Drafts[typing.DraftKey] {
+		if cmd := a.autosaveDraft(typing.DraftKey, typed); cmd != nil {
+			return cmd
+		}
 	}
 	room := a.room.Saved()
 	current := map[string]string{
@@ -111,4 +117,12 @@ func (a *App) retryDrafts() tea.Cmd {
 	a.status.retract(a.t(text.SaveFailed) + ": " + a.saves.draftFailure) // another failure shows it again
 	clear(a.saves.failedDrafts)
 	return a.autosave()
+}
+
+// lineDraft returns the secretary's line as it should be saved.
+func (a *App) lineDraft() string {
+	if !a.inMeeting() || a.screens.correction != nil {
+		return ""
+	}
+	return a.line.Draft(a.lineContext(a.screenContext()))
 }

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/menu"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget"
@@ -30,8 +31,15 @@ func (c Controls) Screen() int { return c.app.screens.index }
 
 // TakesDigitsAsText reports whether a digit would be written, instead of showing a screen.
 func (c Controls) TakesDigitsAsText() bool {
-	return c.app.isEditingMinutes() || (c.app.isTakingMinutes() && c.app.typing.isLed && c.Dialog() == nil)
+	return c.app.isEditingMinutes()
 }
+
+// Gathered returns the characters that have gathered outside any field, and wait for Enter.
+func (c Controls) Gathered() string { return c.app.line.Gathered() }
+
+// Line returns the secretary's line, which may be the text of a field, and how Enter would read it. It
+// returns "" if there is none, as in an editor or a field for prose.
+func (c Controls) Line() (string, line.Reading) { return c.app.lineView(c.app.screenContext()).Typed() }
 
 // Selection returns the ID of the item, election or vote that is selected on the
 // current screen, or "" if there is none.

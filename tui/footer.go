@@ -32,8 +32,14 @@ func (a *App) footerLines(c *ui.Context) []string {
 	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width
 	start, rest := splitMessage(name.Normalize(message), width, a.W-2)
 	var above []string
-	beside, below := a.Theme.Dim.Render(a.undoHintIn(c, width)), keys.FooterRow(hints)
+	typed := a.lineView(c)
+	typedRows := typed.Rows(c.Frame, c.VisibleToRoom)
+	beside, below := "", keys.FooterRow(typed.Hints(hints))
+	if typedRows == nil {
+		beside = a.Theme.Dim.Render(a.undoHintIn(c, width))
+	}
 	switch line := a.editedLineStatus(c); {
+	case message == "" && typedRows != nil:
 	case message == "" && !a.inMeeting() && a.dialogs.Top() == nil && len(a.home.Meetings) > 0:
 		path := lang.Same("› " + text.Capitalise(a.t(text.HomePage)))
 		beside = c.Clickable("key "+home.PageKey, keyhelp.Render(a.Theme, keyhelp.MenuKeys[0], a.t(path)))
@@ -59,7 +65,13 @@ func (a *App) footerLines(c *ui.Context) []string {
 		}
 		below = keys.WithHelpKeys(" " + style.Render(rest))
 	}
-	rows := a.withBandStyle(widget.JoinLeftRight(step, "  "+beside+" ", a.W), below)
+	first := widget.JoinLeftRight(step, "  "+beside+" ", a.W)
+	if len(typedRows) == 1 && beside == "" && above == nil && widget.Width(typedRows[0]) < width {
+		first = step + "   " + typedRows[0] // the screen keeps its height
+	} else {
+		above = append(above, typedRows...)
+	}
+	rows := a.withBandStyle(first, below)
 	return append(widget.Indent(above, 1), rows...)
 }
 

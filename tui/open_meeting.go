@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/desk/earlier"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/newmeeting"
@@ -42,7 +43,7 @@ func loadMeeting(backend Backend, id string) loadedMeeting {
 	if loaded.err != nil {
 		return loaded
 	}
-	keys := slices.Clone(viewDraftKeys)
+	keys := append(slices.Clone(viewDraftKeys), typing.DraftKey)
 	keys = append(append(keys, ui.DraftKeys(loaded.m)...), scores.DraftKeys()...)
 	for _, r := range loaded.m.OpenRounds() {
 		keys = append(keys, vote.DraftKeys(r)...)
@@ -179,7 +180,7 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	if a.opts.MeetingClock != nil {
 		a.clock.override = a.opts.MeetingClock(id, m)
 	}
-	a.follow, a.typing = earlier.Follower{}, typingState{}
+	a.follow, a.line = earlier.Follower{}, typing.Restore(drafts[typing.DraftKey])
 	a.minutes = minutesState{Editor: a.newMinutesEditor()}
 	a.screens.reset(a.minutes.Editor)
 	a.dialogs.Clear()

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -20,20 +21,10 @@ import (
 // note, and whether it may come from a speaker's presentation remote. An editor keeps a note
 // that starts a line as that line. Anywhere else, the note opens over the secretary's work.
 
-// A pendingSlash is a "/" that the next key may turn into the mark of a private note.
-// The zero value means that there is none.
-type pendingSlash struct {
-	isPending bool
-	undo      request.Request // undoes its effect on a count; nil if the key has not been handled yet
-
-	endsLine  bool // the last key left "//" in front of the cursor
-	willPrint bool // the focused line has slashes that will print
-}
-
-// A countScreen is a screen on which "/" may mark a ballot paper or divide a card's votes.
-type countScreen interface {
-	// Checkpoint returns a request that restores the count to its present state.
-	Checkpoint(*ui.Context) request.Request
+// slashState records what the last key left in the focused line.
+type slashState struct {
+	endsLine  bool // "//" is in front of the cursor
+	willPrint bool // the line has slashes that will print
 }
 
 // routeUnlessPrivate passes msg on, unless it starts a private note or would interrupt one.
@@ -43,27 +34,21 @@ func (a *App) routeUnlessPrivate(msg tea.Msg) tea.Cmd {
 	if a.absorbRemoteKey(key.String()) {
 		return nil
 	}
-	slash, isSlash := a.slash, key.Text == ui.PrivateNoteKey
-	a.slash = pendingSlash{}
+	slashes, isSlash := a.slashes, key.Text == ui.PrivateNoteKey
+	a.slashes = slashState{}
 	words, isNote := strings.CutPrefix(strings.TrimSpace(paste.Content), widget.NoteMark)
 	var line typedLine
-	if isSlash || isNote || slash.endsLine {
+	if isSlash || isNote || slashes.endsLine {
 		line = a.focusedLine()
 	}
-	mayOpen := line.opensNoteAtStart()
 	switch {
-	case slash.isPending && isSlash, isNote && !strings.ContainsAny(words, "\r\n") && mayOpen:
-		return tea.Batch(a.handle(slash.undo), a.openPrivateNote(words))
-	case slash.isPending && slash.undo == nil:
-		a.keyboard.Insert(msg)
-		return a.routeInput(dialog.Key{Name: ui.PrivateNoteKey}.Press())
-	case isSlash && mayOpen:
-		return a.takeFirstSlash(key)
+	case isNote && !strings.ContainsAny(words, "\r\n") && line.opensNoteAtStart():
+		return a.openPrivateNote(words)
 	case isSlash && line.endsWithFirstSlash():
 		return tea.Batch(a.eraseSlash(), a.openPrivateNote(""))
 	case key.Text == " " && line.takesNotes && label.SpaceStartsNoteAfter(line.before):
 		return tea.Batch(a.eraseSlash(), a.eraseSlash(), a.openPrivateNote(""))
-	case isSlash, slash.willPrint, strings.Contains(paste.Content, widget.NoteMark):
+	case isSlash, slashes.willPrint, strings.Contains(paste.Content, widget.NoteMark):
 		defer a.warnIfSlashesPrint(paste.Content)
 	}
 	return a.routeInput(msg)
@@ -88,11 +73,11 @@ func (a *App) openPrivateNote(words string) tea.Cmd {
 // that will print.
 func (a *App) warnIfSlashesPrint(pasted string) {
 	line := a.focusedLine()
-	a.slash.endsLine = strings.HasSuffix(line.before, widget.NoteMark)
-	a.slash.willPrint = line.takesNotes && label.PrintsSlashes(line.before)
+	a.slashes.endsLine = strings.HasSuffix(line.before, widget.NoteMark)
+	a.slashes.willPrint = line.takesNotes && label.PrintsSlashes(line.before)
 	pastedLines := strings.Split(strings.ReplaceAll(pasted, "\r", "\n"), "\n")
 	wasPasted := line.takesNotes && slices.ContainsFunc(pastedLines, label.PrintsSlashes)
-	if a.slash.willPrint || wasPasted {
+	if a.slashes.willPrint || wasPasted {
 		a.status.showError(a.t(text.SlashesNotPrivate))
 	}
 }
@@ -121,6 +106,7 @@ type typedLine struct {
 	before     string // the part that typing would follow
 	takesNotes bool   // false outside a meeting, and for the path of a file
 	inEditor   bool
+	isMarks    bool // the line has the marks of a ballot paper, so that a digit may precede a note
 }
 
 // opensNoteAtStart reports whether "//" would be the start of l, and no editor would keep the note.
@@ -133,7 +119,7 @@ func (l typedLine) opensNoteAtStart() bool {
 func (l typedLine) endsWithFirstSlash() bool {
 	words, hasSlash := strings.CutSuffix(l.before, ui.PrivateNoteKey)
 	isNoteItself := label.IsPrivate(l.before) || (l.inEditor && label.IsPrivate(words+widget.NoteMark))
-	return l.takesNotes && hasSlash && !isNoteItself && label.StartsNoteAfter(words)
+	return l.takesNotes && hasSlash && !isNoteItself && (l.isMarks || label.StartsNoteAfter(words))
 }
 
 // focusedLine returns the line of the top dialog or of the minutes that has the focus.
@@ -142,6 +128,9 @@ func (a *App) focusedLine() typedLine {
 		return typedLine{}
 	}
 	c := a.screenContext()
+	if gathered := a.line.GatheredIn(a.lineContext(c)); gathered != "" {
+		return typedLine{before: gathered, takesNotes: true, isMarks: a.isMarkingPaper(c) && !line.HasWord(gathered)}
+	}
 	if top := a.dialogs.Top(); top != nil {
 		_, isEditor := top.(dialog.TextDialog)
 		before, isPath := dialog.TextBeforeCursor(top, c.Frame)
@@ -153,22 +142,6 @@ func (a *App) focusedLine() typedLine {
 	return typedLine{takesNotes: true}
 }
 
-// takeFirstSlash keeps key back until the next one shows what it means. If a count has its
-// own use for the key, it acts at once instead.
-func (a *App) takeFirstSlash(key tea.KeyPressMsg) tea.Cmd {
-	c := a.screenContext()
-	a.slash.isPending = true
-	_, isCommand := ui.FindAction(a.screens.current().Actions(c), ui.PrivateNoteKey)
-	count, isCount := a.screens.current().(countScreen)
-	if !isCommand || !isCount || a.dialogs.Top() != nil {
-		a.status.show(a.t(text.SlashAgain))
-		return nil
-	}
-	restore, cmd := count.Checkpoint(c), a.routeInput(key)
-	a.slash.undo = request.Batch{ui.CloseDialog{Dialog: a.dialogs.Top()}, restore}
-	return cmd
-}
-
 // absorbRemoteKey keeps the keys of a presentation remote from sending the rest of a hidden
 // text somewhere else. It reports whether key must go no further.
 func (a *App) absorbRemoteKey(key string) bool {
@@ -178,9 +151,9 @@ func (a *App) absorbRemoteKey(key string) bool {
 	}
 	s := a.unredactedControlStrip(a.screenContext())
 	startsInEditor := s.Input != nil && s.Input.DrawEditor != nil && s.Input.BeforeCursor() == ui.PrivateNoteKey
-	inNote := s.HasPrivateNote() || startsInEditor || (a.slash.isPending && a.slash.undo == nil)
-	_, isCount := a.screens.current().(countScreen)
-	inCount := isCount && a.dialogs.Top() == nil
+	inNote := s.HasPrivateNote() || startsInEditor || a.line.Gathered() == ui.PrivateNoteKey
+	_, isCount := a.screens.current().(ui.AnswerScreen)
+	inCount := isCount && a.dialogs.Top() == nil && !a.lineView(a.screenContext()).IsPrivate()
 	// F4 leaves her on a blank line, where F5 interrupts no text and must open a motion.
 	opensMotion := key == ui.MotionKey && a.isEditingMinutes() && a.minutes.IsOnBlankLine()
 	switch {

@@ -81,14 +81,14 @@ func (a *App) secretaryControlsBelowSlide(c *ui.Context) widget.ControlStrip {
 // from the current screen. It may include confidential text, so it must not be
 // drawn as it is.
 func (a *App) unredactedControlStrip(c *ui.Context) widget.ControlStrip {
+	line, screen := a.lineView(c), a.screens.current()
 	if top := a.dialogs.Top(); top != nil {
-		return dialog.ControlStripFor(dialog.WithSentenceHidden(top, a.typing.textIn(top)), c.Frame)
+		return line.AddToStrip(c.Frame, dialog.ControlStripFor(line.Dialog(top), c.Frame))
 	}
-	screen := a.screens.current()
 	if own, ok := screen.(ui.StripScreen); ok {
-		return own.ToControlStrip(c)
+		return line.AddToStrip(c.Frame, own.ToControlStrip(c))
 	}
-	return screen.Page(c).ToControlStrip(c.Frame, a.t(ui.ScreenNames[a.screens.index]))
+	return line.AddToStrip(c.Frame, screen.Page(c).ToControlStrip(c.Frame, a.t(ui.ScreenNames[a.screens.index])))
 }
 
 // handleShowTextAndPageDownKeys handles the two keys of the control strip below
@@ -166,6 +166,9 @@ func (a *App) controlStripStatus(f widget.Frame, footer roomview.Footer, pageLab
 // separately, as a message.
 func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row string, overflow widget.Span) {
 	step, hints := a.controlStripNextStepAndHints(c)
+	if line := a.lineView(c); !line.IsMarks() {
+		hints = line.Hints(hints)
+	}
 	step = widget.JoinCells(a.nextPageHint(), widget.Truncate(step, a.stripStepWidth()))
 	width := c.W - widget.Width(step) - 1
 	left := quietly(c.Frame, a.formatControlStripKeyHints(c, s, hints, width))

@@ -7,32 +7,16 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/console/keyhelp"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
 )
 
-// While a meeting is open, what the secretary types goes into the minutes, unless she has asked
-// for a field. On a screen, the first character decides; see [App.startsParagraph]. A count, and a
-// dialog that she did not ask for, take characters of their own, but give up a sentence; see
-// typing_line.go. [App.placeForTyping] decides where in the minutes the text goes.
-
-// typingState records how earlier keys affect the meaning of the next one.
-type typingState struct {
-	isLed     bool // F4 showed the screen, and she has not begun to use it, so a digit is text
-	isUnasked bool // any dialog was opened by F4 or by typing, and not by a command
-	line      strayLine
-	typedIn   dialog.Dialog // the dialog that last received a character of a stray line
-	count     interruptedCount
-	form      interruptedForm
-}
-
-// screenKeys show that the secretary is using the screen itself, where digits and "-" are commands.
-var screenKeys = []string{"esc", "tab", "shift+tab", "up", "down", "left", "right", "home", "end", "space", "+"}
-
-// openingMarks are the characters other than letters that start a paragraph on any screen.
-const openingMarks = `"“'‘([`
+// This file connects the secretary's line to the screens and the minutes; see package typing.
+// [App.placeForTyping] decides where in the minutes her text goes.
 
 // isTakingMinutes reports whether the meeting is open, and this device writes its minutes.
 func (a *App) isTakingMinutes() bool {
@@ -40,88 +24,47 @@ func (a *App) isTakingMinutes() bool {
 	return isOpen && a.opts.Station == nil && a.screens.correction == nil
 }
 
-// followTyping sees each key or paste before the dialog or screen does, and reports whether it used msg.
-func (a *App) followTyping(msg tea.Msg) (_ tea.Cmd, used bool) {
-	key, _ := msg.(tea.KeyPressMsg)
-	if _, inNote := a.dialogs.Top().(*dialog.PrivateNote); inNote { // it only interrupts the line
-		return nil, false
+// lineContext describes the focus to the line. A meeting must be open.
+func (a *App) lineContext(c *ui.Context) typing.Context {
+	top := a.dialogs.Top()
+	lc := typing.Context{
+		Context: c, IsOpen: a.isTakingMinutes(), Top: a.dialogs.Top, IsPrompted: a.nextStep.HasOpened(top),
+		MayStartNote: func() bool { return a.focusedLine().opensNoteAtStart() },
+		Place:        func() (string, error) { return a.nameOfPlaceForTyping(c), a.checkTypingHasPlace(c) },
 	}
-	if a.onlyEndsLead(key) {
-		a.typing.isLed = false
-		return nil, true
+	if top == nil && (!a.showsEditor() || a.currentEditorScreen().IsInPane()) {
+		lc.Screen = &typing.Screen{
+			Answer: func(typed string) (ui.Answer, bool) { return a.answerOnScreen(c, typed) },
+			Waits:  a.screenWaitsFor(c),
+		}
+		lc.Screen.WritesLetters = !lc.IsOpen && a.writesLettersOutsideMeeting(c)
 	}
-	if cmd, used := a.followLine(msg); used {
-		return cmd, true
-	}
-	a.noteWhoLeads(key)
-	return nil, false
+	return lc
 }
 
-// onlyEndsLead reports whether key is an Esc whose sole effect is to let digits select screens.
-func (a *App) onlyEndsLead(key tea.KeyPressMsg) bool {
-	if key.Code != tea.KeyEscape || !a.typing.isLed || !a.isTakingMinutes() || a.dialogs.Top() != nil {
-		return false
+// lineView returns the line for drawing.
+func (a *App) lineView(c *ui.Context) typing.View {
+	if !a.inMeeting() {
+		return typing.View{}
 	}
-	_, goesBack := ui.FindAction(a.screens.current().Actions(a.screenContext()), "esc")
-	return !goesBack && !a.isEditingMinutes() && !a.isPageHome()
+	return a.line.View(a.lineContext(c))
 }
 
-// noteWhoLeads notes whether key hands the lead to the program, or takes it back.
-func (a *App) noteWhoLeads(key tea.KeyPressMsg) {
-	name, t := key.String(), &a.typing
+// screenWaitsFor returns the kind of answer for which the current screen is waiting.
+func (a *App) screenWaitsFor(c *ui.Context) typing.Wait {
+	r := ui.OrZero(a.screens.shownVote(c.Meeting))
 	switch {
-	case slices.Contains(keyhelp.MenuKeys, name):
-		t.isLed, t.isUnasked = false, false
-	case a.dialogs.Top() != nil:
-		t.isLed = (t.isLed && name != "esc") || isNextStepKey(name)
-	case isNextStepKey(name):
-		t.isLed, t.isUnasked, t.count = true, true, interruptedCount{}
-	case !a.isTakingMinutes():
-		t.isLed, t.isUnasked = false, false
-	case a.isEditingMinutes():
-		t.isLed, t.isUnasked = t.isLed && name != "esc", false
-	case a.isCounting(): // its questions follow from the figures that she enters
-		t.isLed = t.isLed && key.Text != "" && !slices.Contains(screenKeys, name)
-		t.isUnasked = key.Text != "" || name == "enter"
-	default:
-		t.isLed = t.isLed && !slices.Contains(screenKeys, name)
-		t.isUnasked = key.Text != "" && name != "+" && name != "?"
+	case a.isMarkingPaper(c):
+		return typing.ForMarks
+	case r.State == meeting.Open && !r.IsInDebate() && r.Method == meeting.Poll, a.takesName(c):
+		return typing.ForName
+	case r.State == meeting.Open && !r.IsInDebate():
+		return typing.ForVote
 	}
+	return typing.ForNothing
 }
 
-// startsParagraph reports whether msg, which arrives while no dialog or editor is open, is the
-// start of a paragraph in the minutes or in the note on a speech.
-func (a *App) startsParagraph(msg tea.Msg) bool {
-	key, _ := msg.(tea.KeyPressMsg)
-	paste, _ := msg.(tea.PasteMsg)
-	isPaste := strings.TrimSpace(paste.Content) != ""
-	isText := key.Text != "" || isPaste
-	if !isText || !a.inMeeting() || a.screens.correction != nil || a.isCounting() {
-		return false
-	}
-	c := a.screenContext()
-	switch isWord := isPaste || ui.StartsNote(key.String()); {
-	case !a.isTakingMinutes():
-		return isWord && a.takesWordsOutsideMeeting(c)
-	case isPaste:
-		return !a.screens.shows(ui.ScoresScreen) && !a.screens.shows(ui.AttendanceScreen)
-	case isWord:
-		return !a.takesName(c)
-	}
-	return a.takesAsText(c, key.Text)
-}
-
-// takesWordsOutsideMeeting reports whether a letter starts a paragraph although this device is not
-// taking the minutes. An assistant may note a speech, and a vote may be discussed after the close.
-func (a *App) takesWordsOutsideMeeting(c *ui.Context) bool {
-	if a.screens.shownVote(c.Meeting) != nil {
-		return speakers.SpeechToNote(c) != nil || a.checkMinutesWritable(c) == nil
-	}
-	lists := []int{ui.SpeakersScreen, ui.VoteScreen, ui.DecisionsScreen}
-	return speakers.SpeechToNote(c) != nil && slices.Contains(lists, a.screens.index)
-}
-
-// takesName reports whether a letter on the current screen starts a name instead of a paragraph.
+// takesName reports whether a letter on the current list starts a name instead of a paragraph.
 func (a *App) takesName(c *ui.Context) bool {
 	switch {
 	case a.screens.shows(ui.AttendanceScreen):
@@ -135,26 +78,65 @@ func (a *App) takesName(c *ui.Context) bool {
 	return false
 }
 
-// takesAsText reports whether character, which is not a letter, starts a paragraph on the current screen.
-func (a *App) takesAsText(c *ui.Context, character string) bool {
-	_, isCommand := ui.FindAction(a.screens.current().Actions(c), character)
-	isFigureOrBullet := character == "-" || isDigit(character)
-	switch {
-	case character == " ", character == "?":
-		return false
-	case isFigureOrBullet && !a.voteCapturesDigits(c): // an open vote keeps its own keys
-		return a.typing.isLed
+// answerOnScreen returns the meaning of typed on the current screen, and reports whether it has one.
+// Unless the screen reads the line itself, an answer is the key of one action.
+func (a *App) answerOnScreen(c *ui.Context, typed string) (ui.Answer, bool) {
+	screen := a.screens.current()
+	if own, ok := screen.(ui.AnswerScreen); ok {
+		if answer, ok := own.Answer(c, typed); ok || (a.isMarkingPaper(c) && typed != "?") {
+			return answer, ok
+		}
 	}
-	return !isCommand && (a.typing.isLed || strings.Contains(openingMarks, character))
+	if len([]rune(typed)) != 1 {
+		return ui.Answer{}, false
+	}
+	act, found := ui.FindAction(screen.Actions(c), typed)
+	if !found && !ui.IsLetter(typed) {
+		act, found = ui.FindAction(a.globalActions(c), typed)
+	}
+	if !found || (ui.StartsNote(typed) && !act.OpensField) {
+		return ui.Answer{}, false
+	}
+	answer := ui.Answer{Action: act}
+	answer.DoKey = func(string) request.Request { return act.Press(typed) }
+	return answer, true
 }
 
-// isCounting reports whether the current screen takes the figures of ballot papers or voting cards.
-func (a *App) isCounting() bool { return a.showsOpenPoll() || a.isMarkingPaper(a.screenContext()) }
+// writesLettersOutsideMeeting reports whether a letter starts a paragraph although this device is not
+// taking the minutes. An assistant may note a speech, and a vote may be discussed after the close.
+func (a *App) writesLettersOutsideMeeting(c *ui.Context) bool {
+	switch {
+	case a.screens.correction != nil:
+		return false
+	case a.currentEditorScreen() != nil, a.screens.shownVote(c.Meeting) != nil:
+		return a.checkTypingHasPlace(c) == nil
+	}
+	lists := []int{ui.SpeakersScreen, ui.VoteScreen, ui.DecisionsScreen}
+	return speakers.SpeechToNote(c) != nil && slices.Contains(lists, a.screens.index)
+}
 
-// showsOpenPoll reports whether the current screen shows the cards of a poll.
-func (a *App) showsOpenPoll() bool {
-	r := a.screens.shownVote(a.ledger.M)
-	return r != nil && r.State == meeting.Open && r.Method == meeting.Poll && !r.IsInDebate()
+// pasteStartsParagraph reports whether msg, which arrives while no dialog or editor is open, is a paste
+// for the minutes or for the note on a speech.
+func (a *App) pasteStartsParagraph(msg tea.Msg) bool {
+	if paste, _ := msg.(tea.PasteMsg); strings.TrimSpace(paste.Content) == "" || !a.inMeeting() {
+		return false
+	}
+	if !a.isTakingMinutes() {
+		return a.currentEditorScreen() == nil && a.writesLettersOutsideMeeting(a.screenContext())
+	}
+	return !a.screens.shows(ui.ScoresScreen) && !a.screens.shows(ui.AttendanceScreen)
+}
+
+// checkTypingHasPlace returns the reason why this device can write neither the minutes nor the note
+// on a speech, or nil if it can.
+func (a *App) checkTypingHasPlace(c *ui.Context) error {
+	switch {
+	case a.screens.correction != nil:
+		return lang.Errorf(nil, text.CorrectingBlocks)
+	case a.speechForTyping(c) != nil:
+		return nil
+	}
+	return a.checkMinutesWritable(c)
 }
 
 // checkMinutesWritable returns the reason why this device cannot write in the
@@ -166,20 +148,42 @@ func (a *App) checkMinutesWritable(c *ui.Context) error {
 	return c.CheckMinutesEditable()
 }
 
+// addTypingHandlers adds the requests of the line.
+func (a *App) addTypingHandlers(t handlerTable) {
+	onRun(t, func(r typing.Deliver) tea.Cmd { return a.sendToFocus(r.Key) })
+	onCall(t, func(r typing.Retype) { a.keyboard.Insert(r.Input...) })
+	onRun(t, func(r typing.Perform) tea.Cmd {
+		return a.trySavingMinutesThen(func() tea.Cmd { return a.runAction("enter", r.Action) })
+	})
+	onRun(t, func(r typing.Edit) tea.Cmd {
+		keys := typing.KeysThatType(r.Text)
+		a.keyboard.Insert(keys[1:]...)
+		return a.writeParagraph(keys[0])
+	})
+	onRun(t, func(r typing.Write) tea.Cmd {
+		c := a.screenContext()
+		if speech := a.speechForTyping(c); speech != nil && !a.showsEditor() {
+			return a.handle(speakers.AppendToNote(c, speech, r.Text))
+		}
+		place := a.placeForTyping(c)
+		return a.handle(ui.AppendToMinutes{Section: place.Section, Entry: place.Entry, Text: r.Text})
+	})
+}
+
 // writeParagraph starts a new paragraph with the character or paste msg. It does so in the
-// note on the current speech or, if nobody is speaking, in the minutes. If neither
-// can be written, it reopens the dialog from which the text came.
+// note on the current speech or, if nobody is speaking, in the minutes.
 func (a *App) writeParagraph(msg tea.Msg) tea.Cmd {
 	c := a.screenContext()
-	a.typing.line, a.typing.isUnasked = strayLine{}, false
-	if speech := a.speechForTyping(c); speech != nil && !a.showsEditor() {
+	if err := a.checkTypingHasPlace(c); err != nil {
+		a.showError(err)
+		return nil
+	}
+	if a.showsEditor() { // its side pane has the focus
+		return a.handle(a.currentEditorScreen().WriteFromPane(c, msg))
+	}
+	if speech := a.speechForTyping(c); speech != nil {
 		a.dialogs.Open(speakers.NoteDialog(c, speech).StartParagraph())
 		return a.sendToDialog(msg)
-	}
-	if err := a.checkMinutesWritable(c); err != nil {
-		a.showError(err)
-		a.dialogs.ReopenAnswered()
-		return nil
 	}
 	a.showEditorAtPlaceForTyping()
 	a.minutes.isUnused = false

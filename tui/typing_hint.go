@@ -1,21 +1,23 @@
 package tui
 
 import (
+	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // typingHint returns a few words that say where the secretary's next word will go. The room may read
 // them. It returns "" outside an open meeting, and in a dialog that keeps whatever she types.
 func (a *App) typingHint(c *ui.Context) string {
 	top := a.dialogs.Top()
-	if !a.isTakingMinutes() || (top != nil && (!a.mayGiveUpSentence() || a.typing.line.isAnswer)) {
+	if _, hasLine := dialog.LineOf(top, a.nextStep.HasOpened(top)); !a.isTakingMinutes() || (top != nil && !hasLine) {
 		return ""
 	}
 	place := a.nameOfPlaceForTyping(c)
 	switch {
-	case top != nil, a.isCounting():
+	case top != nil, a.voteCapturesDigits(c) && a.screenWaitsFor(c) != typing.ForNothing:
 		return c.T(text.TypingSentence, place)
 	case a.takesName(c):
 		return c.T(text.TypingName, place)

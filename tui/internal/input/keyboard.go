@@ -200,8 +200,12 @@ func (k *Keyboard) AskForAgain() { k.current.asksForAgain = true }
 // IsPressedAgain reports whether the current key answers [Keyboard.AskForAgain].
 func (k *Keyboard) IsPressedAgain() bool { return k.previous.asksForAgain }
 
-// Insert puts msg before all queued input.
-func (k *Keyboard) Insert(msg tea.Msg) { k.PutBack(Queue{{msg: msg}}) }
+// Insert puts msgs before all queued input.
+func (k *Keyboard) Insert(msgs ...tea.Msg) {
+	for _, msg := range slices.Backward(msgs) {
+		k.PutBack(Queue{{msg: msg}})
+	}
+}
 
 // SetAside removes and returns all queued input.
 func (k *Keyboard) SetAside() (q Queue) {

@@ -32,6 +32,9 @@ func (s *Story) pressIntent(intent string) bool {
 		return false
 	}
 	s.Press(character)
+	if s.App.Controls().Gathered() == character {
+		s.Press("enter")
+	}
 	return true
 }
 

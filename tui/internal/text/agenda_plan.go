@@ -86,7 +86,6 @@ var (
 	RowDrop          = lang.Text{"bỏ dòng", "remove row"}
 	RowChange        = lang.Text{"sửa dòng", "edit row"}
 	RowPass          = lang.Text{"bỏ việc này", "not needed"}
-	RowPassed        = lang.Text{"Đã bỏ: %s", "Removed: %s"}
 
 	AnnounceLater    = lang.Text{"công bố sau", "announce later"}
 	AnnounceLaterAsk = lang.Text{"Công bố kết quả ở mục nào?", "Announce the result under which item?"}

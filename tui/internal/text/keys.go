@@ -28,7 +28,6 @@ var (
 	}
 	SlashesPrintAbove = lang.Text{"Một dòng vừa lưu có // sẽ được in.", "A saved line has a // that will print."}
 	SlashesPrintIn    = lang.Text{"Dòng “%s” có // sẽ được in.", "The // in “%s” will print."}
-	SlashAgain        = lang.Text{"Gõ / lần nữa để ghi riêng.", "Type / again for a private note."}
 	RemoteKeyIgnored  = lang.Text{
 		"Chữ đang ẩn: hãy chọn lệnh bằng F2.", "Text is hidden: use F2 for commands.",
 	}
@@ -36,10 +35,7 @@ var (
 
 // Texts about keys that may have been pressed by mistake.
 var (
-	HowToQuit = lang.Text{"Muốn thoát, hãy nhấn Ctrl+Q.", "To quit, press Ctrl+Q."}
-	LoneQ     = lang.Text{
-		"Muốn thoát, hãy nhấn Ctrl+Q. Muốn viết “q”, cứ gõ tiếp.", "To quit, press Ctrl+Q. To write “q”, carry on typing.",
-	}
+	HowToQuit    = lang.Text{"Muốn thoát, hãy nhấn Ctrl+Q.", "To quit, press Ctrl+Q."}
 	PaperResumed = lang.Text{
 		"Phiếu đang gõ dở. Gõ tiếp, hoặc Ctrl+Z để xóa.", "Half typed. Carry on, or clear it with Ctrl+Z.",
 	}

@@ -89,11 +89,9 @@ var (
 	PaneMoreRows        = lang.Text{"… còn %d dòng", "… %d more"}
 	WhoIsHere           = lang.Text{"Ai có mặt?", "Who is here?"}
 	DueOpenActions      = lang.Text{"Xem lại %d nhiệm vụ còn mở", "Review %d open action(s)"}
+	ApprovalRecord      = lang.Text{"ghi là đã thông qua", "record the approval"}
+	ApprovalReword      = lang.Text{"sửa lời", "change the words"}
 	ApprovalCorrect     = lang.Text{"thông qua kèm đính chính", "approve with a correction"}
-	ApprovalHint        = lang.Text{
-		"Nhấn Enter để thông qua. Biên bản cần sửa thì nhấn F2.",
-		"Press Enter to approve. To approve them with a correction, press F2.",
-	}
 )
 
 // The words in the editor's margin that say what a line is.

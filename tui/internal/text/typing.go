@@ -18,18 +18,6 @@ var (
 // PassedInWriting is the state of a motion of procedure that F4 no longer proposes.
 var PassedInWriting = lang.Text{"đã ghi bằng lời", "minuted in your words"}
 
-// PollSpaceHeld explains why a Space after a card's number has not been recorded yet.
-var PollSpaceHeld = lang.Text{
-	"Gõ tiếp chữ để ghi biên bản. Phím khác sẽ ghi thẻ này không có ý kiến.",
-	"Type on to write the minutes. Any other key records this card's abstention.",
-}
-
-// OpeningWasNoAnswer reports that a "-" or Space has become text, and no longer counts as an answer.
-var OpeningWasNoAnswer = lang.Text{
-	"Các phím đầu câu này không được tính là biểu quyết.",
-	"The keys that began this sentence do not count as votes.",
-}
-
 // NextDateOnlyHint is the hint for the date in the question that closes the meeting.
 var NextDateOnlyHint = lang.Text{"Như %s; có thể thêm giờ.", "Such as %s, with a time if you like."}
 
@@ -38,3 +26,27 @@ var ErrNextDateUnread = lang.Errorf(nil, lang.Text{
 	"Không đọc được ngày. Hãy gõ một ngày, hoặc thêm dấu chấm để ghi câu này vào biên bản.",
 	"That is not a date. Type a date, or add a full stop to put the sentence in the minutes.",
 })
+
+// Texts about the line in which characters gather during a meeting.
+var (
+	LineWrite       = lang.Text{"ghi vào %s", "write in %s"}
+	LineWritten     = lang.Text{"Đã ghi vào %s", "Written in %s"}
+	LineWriteAnyway = lang.Text{"ghi vào biên bản", "write in the minutes"}
+	LineAsName      = lang.Text{"lấy làm tên", "use as a name"}
+	LineClear       = lang.Text{"xóa dòng", "clear the line"}
+	LineResume      = lang.Text{"quay lại, hoặc cứ gõ tiếp", "go back, or just type on"}
+
+	LineRefused = lang.Text{
+		"Dòng này không phải câu trả lời. Hãy sửa, hoặc nhấn Ctrl+N để ghi vào biên bản.",
+		"That line is not an answer. Correct it, or press Ctrl+N to write it in the minutes.",
+	}
+	LineNoName = lang.Text{
+		"Không có tên này. Nhấn Ctrl+Y để lấy làm tên, hoặc Ctrl+N để ghi vào biên bản.",
+		"That name is not listed. Press Ctrl+Y to use it, or Ctrl+N to write it in the minutes.",
+	}
+	LineNotMarks = lang.Text{
+		"Có phím không đúng với lá phiếu này. Hãy sửa bằng Backspace, hoặc nhấn Esc để gõ lại.",
+		"A key does not fit this ballot paper. Correct it with Backspace, or press Esc and type it again.",
+	}
+	LineWaits = lang.Text{"Nhấn Enter để làm, hoặc Esc để xóa dòng.", "Press Enter to do it, or Esc to clear the line."}
+)

@@ -131,7 +131,6 @@ var (
 	}
 	ResultOrTotals = lang.Text{"Hoặc gõ số tổng, như 600 300 100.", "Or type the totals, such as 600 300 100."}
 	ResultOfHands  = lang.Text{"%s: %s đồng ý, cần %s (%s).", "%s: %s in favour, %s needed (%s)."}
-	ResultToNote   = lang.Text{"chuyển câu này vào biên bản", "move this text to the minutes"}
 	MatterProposed = lang.Text{
 		"Xếp vào “%s”. Có thể đổi ở Thông tin khác.",
 		"Taken as “%s”. You can change that under More.",
@@ -152,8 +151,8 @@ var (
 		"Edit the motion if its words changed. The minutes give it as moved and as decided.",
 	}
 	FinalWordsAmended = lang.Text{
-		"Sửa đổi đã được thông qua. Nếu lời thay đổi, hãy nhấn → rồi sửa. Sau đó nhấn Enter.",
-		"An amendment was carried. If it changed these words, press → and edit them. Then press Enter.",
+		"Sửa đổi đã được thông qua. Nếu lời thay đổi, hãy nhấn ↑ rồi sửa.",
+		"An amendment was carried. If it changed these words, press ↑ and edit them.",
 	}
 	FinalWordsUnclear = lang.Text{
 		"Ô này ghi lời của nội dung, không ghi kết quả. Hãy nhấn Ctrl+Z để lấy lại lời cũ.",

@@ -46,10 +46,6 @@ var (
 		"Gõ 10 là đánh dấu cả tên 1 và tên 10; riêng tên 10 thì gõ 0. Hãy đối chiếu với lá phiếu; nhấn Esc để sửa.",
 		"Typing 10 marks names 1 and 10. For name 10 alone, type 0. Check the entry; press Esc to correct it.",
 	}
-	PaperKeyRefused = lang.Text{
-		"Khi nhập phiếu này, có phím không được nhận. Hãy đối chiếu với lá phiếu; nhấn Esc để sửa.",
-		"A key was not accepted for this ballot paper. Check the entry; press Esc to correct it.",
-	}
 	PaperAllHidden = lang.Text{
 		"Đã nhập đủ %d phiếu. Kết quả ẩn đến khi công bố.",
 		"Entered all %d ballot paper(s). The result is hidden until declared.",

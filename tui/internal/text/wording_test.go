@@ -207,8 +207,10 @@ func TestTexts_NameOnlyTaughtKeys(t *testing.T) {
 		// These answer a shortcut that the user has just pressed.
 		"Ctrl+B": {"NextStepNotBold", "BoldOrClose"},
 		"Ctrl+U": {"DeletedNotUnderlined"},
-		"Ctrl+Q": {"ErrorSentences", "HowToQuit", "LoneQ"}, // after Ctrl+X or q, which quit other programs
+		"Ctrl+Q": {"ErrorSentences", "HowToQuit"}, // after Ctrl+X or q, which quit other programs
 		"F12":    {"RoomBehindSlide"},
+		// This ends a line that was refused.
+		"Ctrl+N": {"LineRefused", "LineNoName"},
 		// This is a key of a count.
 		"Ctrl+A": {"MotionPaperUnmarked", "CardPileHint"},
 		// This shows hidden text to the room, which no everyday key may do.

@@ -3,8 +3,6 @@ package correct
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/revise"
@@ -75,9 +73,9 @@ func (s *Session) adopt(d dialog.Dialog) dialog.Dialog {
 // Owns reports whether d is a dialog of the past. s may be nil.
 func (s *Session) Owns(d dialog.Dialog) bool { return s != nil && slices.Contains(s.dialogs, d) }
 
-// Answer returns the request to handle for the answer of the dialog d. If she has cancelled
+// AfterDialog returns the request to handle for the answer of the dialog d. If she has cancelled
 // the last dialog of a correction that shows no screen, the correction ends.
-func (s *Session) Answer(d dialog.Dialog, answer request.Request, cancelledLast bool) request.Request {
+func (s *Session) AfterDialog(d dialog.Dialog, answer request.Request, cancelledLast bool) request.Request {
 	switch {
 	case cancelledLast && !s.showsScreen:
 		return End{}
@@ -123,16 +121,15 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	}
 	s.votes.ShowRound(to.Round)
 	s.Refresh(c)
-	if to.PressKey == "" {
-		return nil
+	var pressed request.Request
+	if to.PressKey != "" {
+		act, found := ui.FindAction(screen.Actions(s.pastContext(c)), to.PressKey)
+		pressed = s.runAction(act, found, to.PressKey)
 	}
-	act, found := ui.FindAction(screen.Actions(s.pastContext(c)), to.PressKey)
-	pressed := s.runAction(act, found, to.PressKey)
-	if _, opens := pressed.(ui.OpenDialog); !opens || to.TypeDigit == "" {
+	if _, opens := pressed.(ui.OpenDialog); to.TypeDigit == "" || (to.PressKey != "" && !opens) {
 		return pressed
 	}
-	digit := tea.KeyPressMsg{Code: rune(to.TypeDigit[0]), Text: to.TypeDigit}
-	return request.Batch{pressed, request.ForwardKey{Key: digit}}
+	return request.Batch{pressed, request.ForwardKey{Key: dialog.Key{Name: to.TypeDigit}.Press()}}
 }
 
 // runAction runs an action of the shown screen as if by key. If it was not found, or is disabled,

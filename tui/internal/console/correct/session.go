@@ -297,3 +297,16 @@ func (s *Session) fail(c *ui.Context, err error) request.Request {
 	}
 	return request.Batch{End{}, request.Error{Err: err}}
 }
+
+// Answer implements [ui.AnswerScreen].
+func (s *Session) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
+	if s.index != ui.VoteScreen {
+		return ui.Answer{}, false
+	}
+	answer, ok := s.votes.Answer(s.pastContext(c), typed)
+	answer.Action = s.captureActions([]ui.Action{answer.Action})[0]
+	if keep := answer.KeepMarks; keep != nil {
+		answer.KeepMarks = func() request.Request { return s.capture(keep()) }
+	}
+	return answer, ok
+}

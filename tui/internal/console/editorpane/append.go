@@ -10,6 +10,7 @@ import (
 func (e *Editor) Append(c *ui.Context, r ui.AppendToMinutes) request.Request {
 	e.loadBufferWith(c, r.Section)
 	e.buffer.GoToSection(r.Section)
+	e.buffer.GoToEntry(r.Entry)
 	e.buffer.StartParagraph()
 	e.buffer.InsertPastedText(r.Text + "\n")
 	e.finishLines(true)

@@ -243,9 +243,15 @@ func (s *Screen) handlePaneInput(c *ui.Context, msg tea.Msg) (_ request.Request,
 	case isKey && (isCommand || key.Text == "" || key.Text == " "):
 		return nil, false
 	}
+	return s.WriteFromPane(c, msg), true
+}
+
+// WriteFromPane leaves the side pane, and starts a paragraph at its selected row with the character
+// or paste msg.
+func (s *Screen) WriteFromPane(c *ui.Context, msg tea.Msg) request.Request {
 	if r := s.pane.selected(); r.list != peopleList {
 		s.jumpTo(c, r)
 	}
 	s.pane.focused = false
-	return s.editor.WriteParagraph(c, msg), true
+	return s.editor.WriteParagraph(c, msg)
 }

@@ -56,7 +56,7 @@ func IsTaught(key string, action lang.Text) bool {
 var rowKeys = map[string][]lang.Text{
 	ui.MotionKey:   {text.RowMotion, text.RowMotionAdd},
 	ui.ElectionKey: {text.RowElection, text.RowElectionsEdit},
-	"delete":       {text.RowPass, text.RowDrop},
+	"delete":       {text.RowDrop},
 	"ctrl+e":       {text.RowChange},
 }
 

@@ -38,6 +38,7 @@ func (g *Guide) trackStep(c *Context, due meeting.Due) {
 // trackStepDialog notes that the dialog d was opened for a suggested step, so
 // that answering or cancelling d can complete or skip that step.
 func (g *Guide) trackStepDialog(c *Context, d dialog.Dialog, due meeting.Due) {
+	dialog.UnselectProse(d)
 	g.opened = stepDialog{
 		dialog: d, step: stepKey(c.Meeting, due), mandatory: isMandatory(due),
 		repeats: due.Duty == meeting.NameTellers, isVote: leadsToVote(due) && needsReminder(c.Meeting, due),
@@ -45,7 +46,6 @@ func (g *Guide) trackStepDialog(c *Context, d dialog.Dialog, due meeting.Due) {
 	if due.Duty == meeting.Nominate {
 		g.opened.nominates = due.Title.ID
 	}
-	offerToPassRow(c, d, due)
 }
 
 // leadsToVote reports whether due puts a motion, or is a stage of an election.

@@ -49,19 +49,6 @@ var partForDuty = map[meeting.Duty]meeting.Part{
 	meeting.NameHeads: meeting.NewHeads, meeting.WritePledge: meeting.Pledging,
 }
 
-// offerToPassRow lets Del in the dialog d remove the row of the step due, until something is typed.
-func offerToPassRow(c *Context, d dialog.Dialog, due meeting.Due) {
-	row, ok := rowOf(c.Meeting, due)
-	if !ok {
-		return
-	}
-	pass := ui.WithContext(func(c *ui.Context) request.Request {
-		done := ui.Notify{Text: c.T(text.RowPassed, text.BusinessLabel(c, c.Meeting, row))}
-		return agenda.RemoveRow(c, row, done)
-	})
-	dialog.OfferUntilTyping(d, dialog.Key{Name: "delete", Description: text.RowPass}, pass)
-}
-
 // placeElectionStep returns the step that asks under which item an election is held.
 func placeElectionStep(s situation) (lang.Text, handler) {
 	return s.c.Literal(text.DuePlaceVote, s.due.Title.Name),

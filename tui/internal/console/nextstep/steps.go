@@ -47,7 +47,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.InviteSpeaker:   inviteSpeakerStep,
 	meeting.HonourGuest:     honourGuestStep,
 	meeting.QueueSpeaker:    queueSpeakerStep,
-	meeting.NoteItem:        itemFormStep(text.DueNote, agenda.ApprovalForm),
+	meeting.NoteItem:        itemFormStep(text.DueNote, agenda.ApprovalQuestion),
 	meeting.NoteDirective:   noteDirectiveStep,
 	meeting.AddElection:     addElectionStep,
 	meeting.PlaceElection:   placeElectionStep,

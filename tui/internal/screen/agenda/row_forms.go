@@ -163,7 +163,7 @@ func CompleteOffer(c *ui.Context, p meeting.Placement) ui.BuildDialog {
 		if p.Offer == meeting.UnnamedElection {
 			return editorOfOffer(c, p).electionsForm()
 		}
-		field := dialog.Field{Label: text.QuotaLabel}
+		field := dialog.Field{Label: text.QuotaLabel, IsFigure: true}
 		return c.FieldForm(c.T(text.SeatsTitle, p.Offer), field, func(typed string) (request.Request, error) {
 			if typed == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}

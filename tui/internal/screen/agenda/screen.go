@@ -241,7 +241,7 @@ func withTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
 	write := func() request.Request {
 		if it.Part == meeting.LastTime && !c.Meeting.HasTypedText(it) {
-			return ui.OpenDialog{Dialog: ApprovalForm(c, it)}
+			return ui.OpenDialog{Dialog: ApprovalQuestion(c, it)}
 		}
 		return a.EditTarget(c)
 	}
@@ -251,16 +251,22 @@ func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
 	}
 }
 
-// ApprovalForm returns a form that proposes the standard sentence for approving
-// the previous meeting's minutes. The sentence is saved under the given agenda
-// item. F6 asks for a correction instead.
-func ApprovalForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	field := dialog.Field{
-		Value: text.MinutesApproved(c.Locale, it.Name), ValueIsDefault: true, Hint: c.T(text.ApprovalHint),
-	}
-	correct := ui.BuildDialog(func() dialog.Dialog { return c.NewPreviousMinutesCorrectionForm(it) })
-	return c.NewMinutesSentenceForm(it, field, nil).AsProposal().WithAlternative("f6", correct).
-		WithCommand("f6", text.ApprovalCorrect)
+// ApprovalQuestion returns a question that proposes the standard sentence for approving the previous
+// meeting's minutes. The sentence is saved under the given agenda item. Further answers change its
+// words, or add a correction.
+func ApprovalQuestion(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	sentence := text.MinutesApproved(c.Locale, it.Name)
+	approve := ui.AppendToMinutes{Section: meeting.ItemSection(it.ID), Text: sentence}
+	correct := ui.WithContext(func(c *ui.Context) request.Request {
+		return ui.OpenDialog{Dialog: c.NewPreviousMinutesCorrectionForm(it)}
+	})
+	reword := ui.WithContext(func(c *ui.Context) request.Request {
+		field := dialog.Field{Value: cmp.Or(c.FirstTypedMinutesText(it), sentence)}
+		return ui.OpenDialog{Dialog: c.NewMinutesSentenceForm(it, field, nil)}
+	})
+	return dialog.NewConfirm(it.Name, []string{sentence}, c.T(text.ApprovalRecord), approve).
+		WithOption(dialog.Key{Name: "f6", Description: text.ApprovalCorrect}, correct).
+		WithOption(dialog.Key{Name: "ctrl+e", Description: text.ApprovalReword}, reword)
 }
 
 // EditTarget returns the place in the minutes where typed text goes: the end of

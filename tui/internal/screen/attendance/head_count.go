@@ -76,7 +76,7 @@ func optionalNumberQuestion(
 			*field(h), err = ui.ParseInt(s)
 		}
 		return err
-	})
+	}).AsFigure()
 }
 
 // headCountAction returns a command that opens the form for entering attendance

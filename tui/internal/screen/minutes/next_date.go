@@ -51,6 +51,7 @@ func closingDateField(c *ui.Context) dialog.Field {
 	field := nextMeetingDateField(c)
 	field.Hint = c.T(text.NextDateOnlyHint, text.FormatDate(c.Locale, defaultNextMeetingStart(c)))
 	field.Interpret = func(s string) string { return describeNextDate(c, read(s)) }
+	field.Accepts = func(s string) bool { next := read(s); return next != meeting.NextDate{} && next.Words == "" }
 	field.Check = func(values []string) error {
 		if read(values[0]).Words != "" {
 			return text.ErrNextDateUnread

@@ -72,8 +72,8 @@ func MissingDetails(c *ui.Context) []Omission {
 			decided := slices.ContainsFunc(c.Meeting.Decisions, func(d *meeting.Decision) bool {
 				return c.Meeting.DecidedUnder(d) == it.ID
 			})
-			approvalForm := func() dialog.Dialog { return agenda.ApprovalForm(c, it) }
-			addIf(!c.Meeting.HasTypedText(it) && !decided, approvalForm, text.MissingApproval, it.Name)
+			approval := func() dialog.Dialog { return agenda.ApprovalQuestion(c, it) }
+			addIf(!c.Meeting.HasTypedText(it) && !decided, approval, text.MissingApproval, it.Name)
 		}
 	}
 	pledgeForm := func() dialog.Dialog { return setup.PledgeForm(c) }

@@ -58,7 +58,7 @@ func openMotion(c *ui.Context, r *meeting.Round) motionInput {
 	return x
 }
 
-// resultForm returns the form for the result of the open motion x. It starts at the motion's words
+// resultForm returns the form for the result of the open motion x. It also shows the motion's words
 // if an amendment has left them to be changed.
 func resultForm(c *ui.Context, x motionInput) ResultDialog {
 	rule := majorityQuestions(c, x)
@@ -72,18 +72,18 @@ func resultForm(c *ui.Context, x motionInput) ResultDialog {
 		}
 		return x.record(c, result)
 	}
-	questions, start := append([]motionQuestion{result}, more...), text.StatedWord
+	questions, subject := append([]motionQuestion{result}, more...), ""
 	switch r, words := x.round(c), finalWordsQuestion(c, x); {
 	case r.Amends != "" || len(r.Together) > 0 || r.IsMotionOnCombinedPaper() || r.Reopened != nil:
 	case c.Meeting.AwaitsFinalWords(r) && !r.Counted():
-		words.Hint, words.PassesOn = c.T(text.FinalWordsAmended), "0123456789*+-="
-		questions, start = slices.Insert(questions, 0, words), text.FinalWords
+		subject = c.T(text.FinalWordsAmended)
+		questions = slices.Insert(questions, 0, words)
 	default:
 		questions = append(questions, ui.UnderMore(words)...)
 	}
 	form := ui.QuestionForm(c.Explain, text.PlainTextOnOneLine(x.Question), questions, x, submit)
 	form.WithMoreNote(c.T(text.MajorityIs, majorityInWords(c, x.rule)))
-	return ResultDialog{form.Required().KeepRefused(true).StartAt(start), result}
+	return ResultDialog{form.Required().WithSubject(subject).StartAt(text.StatedWord), result}
 }
 
 // resultQuestions returns the question for the result of the motion x, and those that follow: the
@@ -108,6 +108,10 @@ func resultQuestions(c *ui.Context, x motionInput, rule []motionQuestion) (q mot
 	q.Examples = ui.Labels(append([]result{{}}, namedResults(c.Meeting)...), func(r result) string {
 		return c.T(r.name())
 	})
+	q.Accepts = func(typed string) bool {
+		r, err := parseResult(c, typed)
+		return err == nil && (!r.mayBeWords() || fractionPattern().MatchString(typed))
+	}
 	q.InterpretAll = interpretResultFunc(c, x, append([]motionQuestion{q}, rule...))
 
 	assents := []meeting.Assent{"", meeting.NobodyAgainst, meeting.Unanimous}

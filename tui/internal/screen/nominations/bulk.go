@@ -87,7 +87,7 @@ func nominateTopScorersForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	proposer := people.NameField(c, dialog.Field{Label: text.NominatedBy, Value: c.InMeetingLanguage(text.ByScore)})
 	questions := []ui.Question[answers]{
 		ui.ParsedQuestion(text.NominateTopCount, strconv.Itoa(t.Rule.Quota), c.T(text.NominateTopHint),
-			func(a *answers, s string) error { return parseIntInto(s, &a.count) }),
+			func(a *answers, s string) error { return parseIntInto(s, &a.count) }).AsFigure(),
 		ui.TextFieldQuestion(proposer, func(a *answers) *string { return &a.proposer }),
 	}
 	title := c.T(text.NominateTop) + ": " + t.Name

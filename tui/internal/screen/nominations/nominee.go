@@ -202,8 +202,11 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	}).ForNames(people.BareNameField(c, dialog.Field{})).StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
-	for _, key := range []string{ResultWithoutCountKey, "-"} { // shortcuts of the screen behind the picker
-		picker.WithAlternative(key, ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID, PressKey: key})
+	// These are shortcuts of the screen behind the picker.
+	for _, k := range []dialog.Key{
+		{Name: ResultWithoutCountKey, Description: text.StateWinners}, {Name: "-", Description: text.NomineeWithdraw},
+	} {
+		picker.WithSign(k, ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID, PressKey: k.Name})
 	}
 	return picker.WithAlternative("f2", ui.OpenMenu{}).WithAlternative("ctrl+p", ui.OpenMenu{})
 }

@@ -84,7 +84,7 @@ func (x Excess) headCountForm(c *ui.Context, count meeting.HeadCount) *dialog.Fo
 	if count.Members > 0 && enough > count.Members {
 		return nil
 	}
-	field := dialog.Field{Label: text.ExcessPresent, Hint: c.T(text.ExcessPresentHint, count.Present)}
+	field := dialog.Field{Label: text.ExcessPresent, IsFigure: true, Hint: c.T(text.ExcessPresentHint, count.Present)}
 	if x.Anyway == nil {
 		field.Value = strconv.Itoa(enough)
 	}

@@ -167,3 +167,13 @@ func mergeNotes(original, theirs, mine string) string {
 	own := slices.DeleteFunc(strings.Split(mine, "\n"), func(line string) bool { return slices.Contains(known, line) })
 	return strings.TrimSpace(theirs + "\n" + strings.Join(own, "\n"))
 }
+
+// AppendToNote returns the request that adds a paragraph to the note of the speech sp, and saves it.
+func AppendToNote(c *ui.Context, sp *meeting.Speech, paragraph string) request.Request {
+	d := NoteDialog(c, sp).StartParagraph()
+	d.Update(c.Frame, tea.PasteMsg{Content: paragraph})
+	if saved, result := d.Update(c.Frame, dialog.CancelKey.Press()); saved {
+		return result
+	}
+	return ui.OpenDialog{Dialog: d} // it shows why the note was refused
+}

@@ -59,9 +59,29 @@ type Action struct {
 	// disabled, a dialog gives the reason. The dialog absorbs any text that the
 	// user types ahead, which would otherwise run commands.
 	TakesText bool
+	// OpensField marks an action whose character is the start of an answer, and which only leads to
+	// the place for the rest. It needs no Enter, even while the meeting is open.
+	OpensField bool
+	// Marks marks an action that only changes an unfinished ballot paper or the selected card, so that
+	// a line can try it on a copy of the screen.
+	Marks bool
 	// Variants lists the options of an action that starts by offering a choice.
 	// The menu lists only the action, but a search also finds them.
 	Variants []Action
+}
+
+// An Answer is the meaning of a line that the secretary has typed on a screen.
+type Answer struct {
+	Action // what Enter does
+	// KeepMarks, if set, returns the request that puts the line's marks on the screen without recording
+	// them. The key that ended the line then acts as usual.
+	KeepMarks func() request.Request
+}
+
+// An AnswerScreen is a screen on which an answer can have several characters. It draws [Context.Line].
+type AnswerScreen interface {
+	// Answer returns the meaning of typed, and reports whether the screen accepts it. It has no effects.
+	Answer(c *Context, typed string) (Answer, bool)
 }
 
 // FindAction returns the first action that is bound to the given key, and

@@ -72,6 +72,8 @@ type Context struct {
 	NewID func() meeting.ID
 	// Draft returns the autosaved input under key, or "" if there is none.
 	Draft func(key string) string
+	// Line is what the secretary has typed on the screen and not yet ended; see [AnswerScreen].
+	Line string
 	// Entries returns the entries of the minutes. The caller must not modify them.
 	Entries func() []paper.Section
 	// LackingHonorific returns the cached result of

@@ -128,6 +128,7 @@ func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, c
 // save it. Its labels are read as if it had been pasted in the editor.
 type AppendToMinutes struct {
 	Section meeting.SectionID
+	Entry   meeting.EntryKey // if set, the text follows this passage instead
 	Text    string
 	Then    request.Request // handled after the save; may be nil
 }

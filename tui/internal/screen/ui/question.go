@@ -111,6 +111,12 @@ func (q Question[T]) WithLines(lines int) Question[T] {
 	return q
 }
 
+// AsFigure returns a copy of q whose value is a number; see [dialog.Field.IsFigure].
+func (q Question[T]) AsFigure() Question[T] {
+	q.IsFigure = true
+	return q
+}
+
 // WithNotPrinted returns q with a note that documents leave out its answer; see
 // [dialog.Field].
 func (q Question[T]) WithNotPrinted(note lang.Text) Question[T] {

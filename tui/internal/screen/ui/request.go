@@ -162,7 +162,7 @@ type GoTo struct {
 	UnlessEditing bool       // stay if the user is writing in the minutes editor
 	StopEditing   bool       // show the screen itself, even if the editor is open on it
 	PressKey      string     // a key to press on the screen
-	TypeDigit     string     // a digit to type into the dialog that PressKey opens
+	TypeDigit     string     // a character to type afterwards
 }
 
 // ShowScene is a request to show Scene in the room view, the display for the

@@ -52,7 +52,7 @@ func TypeToSearchAction(label lang.Text, newPicker func() *dialog.Pick) Action {
 		return OpenDialog{newPicker().WithQuery(TypedLetter(strings.TrimPrefix(key, FindKey)))}
 	}
 	return Action{
-		Keys: []string{AnyLetter, FindKey}, Name: label, HideFromHelp: true,
+		Keys: []string{AnyLetter, FindKey}, Name: label, HideFromHelp: true, OpensField: true,
 		DoKey: open, Do: func() request.Request { return open("") },
 	}
 }

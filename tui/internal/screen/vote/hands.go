@@ -53,11 +53,7 @@ func motionResultForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			return demandPollAfterTyping(c, c.Meeting.Asked(r), typed)
 		}).WithCommand(demand.Keys[0], demand.Name)
 	}
-	keepAsNote := func(values []string) request.Request {
-		typed, _ := form.TypedResult(values)
-		return dialog.KeepText{Text: typed}
-	}
-	return form.WithHandover("ctrl+n", keepAsNote).WithCommand("ctrl+n", text.ResultToNote)
+	return form.Form
 }
 
 // demandPollAfterTyping returns a request that records the hands that were typed for the

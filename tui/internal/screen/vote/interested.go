@@ -36,7 +36,7 @@ func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog 
 		func(b *meeting.ConflictedVotesCounted, typed string) (err error) {
 			b.Held, err = r.Weighting.ParseVotes(c.Lang, typed)
 			return err
-		})
+		}).AsFigure()
 	cast := ui.ParsedQuestion(text.InterestedCastLabel, "", c.T(text.InterestedCastHint),
 		func(b *meeting.ConflictedVotesCounted, typed string) error {
 			if b.Held == 0 {
@@ -45,7 +45,7 @@ func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog 
 			rest, err := motions.ParseVoteCountsInto(c, r, typed, &b.For, &b.Against, &b.Abstain, &b.Invalid)
 			b.Split = motions.AddRemainingVotesToSide(b.Split, rest, b.Held-b.Invalid)
 			return err
-		})
+		}).AsFigure()
 	cast.Figures = motions.VoteSplitFigures
 	cast.Figures.Count++ // the invalid votes
 	if len(r.Interested) > 0 {

@@ -81,7 +81,8 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	form := dialog.NewForm("", ui.FormFields(questions), c.Explain, submit).Required().WithSaveLabel(text.KeyStartVote)
 	export := func(values []string) request.Request { return answers(values).export(c, form) }
 	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
-		form.WithAlternative(nominations.ResultWithoutCountKey, winners.Do())
+		form.WithAlternative(nominations.ResultWithoutCountKey, winners.Do()).
+			WithCommand(nominations.ResultWithoutCountKey, text.StateWinners)
 	}
 	if c.Meeting.NextChoices(t).Unopposed {
 		declare := ui.Record{
@@ -92,7 +93,7 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	}
 	return form.WithHandover(exportKey, export).WithCommand(exportKey, text.BallotsPrint).
 		WithTitleFunc(func(values []string) string { return answers(values).heading(c, t) }).
-		WithSubject(ui.JoinParts(c.CursorItemNotice(), weightingNotice(c, t.Rule))).StartAt(text.Reason)
+		WithSubject(ui.JoinParts(c.CursorItemNotice(), weightingNotice(c, t.Rule)))
 }
 
 // heading returns the title of the start form for t. The strip shows one field at a time, so
@@ -157,7 +158,7 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 	// Holdings that are in force count without being asked for, and weighted votes need names.
 	if absentVoters(c) == 0 && !c.Meeting.IsWeighted() {
 		written := ui.TextQuestion(text.AdaptToVotingMethod(rule.Method, text.WrittenLabel), "0", turnoutHint(c),
-			func(a *startAnswers) *string { return &a.written })
+			func(a *startAnswers) *string { return &a.written }).AsFigure()
 		more = append(more, ifMethod(written, holdsVote))
 	}
 	more = append(more, ifMethod(countVisibilityQuestion(c, rule), meeting.Method.Secret))
@@ -220,12 +221,13 @@ func issueQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
 		hint = c.T(text.IssuedHint, q.Present+absentVoters(c)) + " " + hint
 	}
 	issued := ui.TextQuestion(text.IssuedLabel, "", hint+" "+c.T(text.ShuffleHint),
-		func(a *startAnswers) *string { return &a.issued })
+		func(a *startAnswers) *string { return &a.issued }).AsFigure()
 	issued.ShortHint, issued.AttractsDigits = hint, true
 	if !t.Rule.Weighted {
 		return []startQuestion{issued}
 	}
-	votes := ui.TextQuestion(text.IssuedVotesLabel, "", hint, func(a *startAnswers) *string { return &a.votes })
+	votes := ui.TextQuestion(text.IssuedVotesLabel, "", hint, func(a *startAnswers) *string { return &a.votes }).
+		AsFigure()
 	return []startQuestion{issued, votes}
 }
 

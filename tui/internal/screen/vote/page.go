@@ -18,6 +18,7 @@ import (
 // Page returns the list of votes, or the count or result of the vote that is
 // shown.
 func (v *Screen) Page(c *ui.Context) widget.Page {
+	v, c = v.withLine(c)
 	r := v.shownRound(c)
 	switch {
 	case r == nil:

@@ -54,20 +54,14 @@ func parseVotes(c *ui.Context, r *meeting.Round, typed string) (meeting.Votes, e
 func (v *Screen) actionsForTypingCardNumber(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, whenDone ui.Action,
 ) []ui.Action {
-	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(key string) request.Request {
-		v.entry.keepRefusedKeys()
-		if v.entry.typedCard == "" { // a key that was refused before the paper began is no slip in it
-			v.entry.refusedKey = false
-		}
+	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, Marks: true, DoKey: func(key string) request.Request {
 		if len(v.entry.typedCard) < maxCardDigits {
 			v.entry.typedCard += key
 		}
 		return nil
 	}}
 	erase := ui.Action{Keys: []string{"backspace"}, HideFromHelp: true, Do: func() request.Request {
-		if !v.entry.eraseRefusedKey() {
-			v.entry.typedCard = v.entry.typedCard[:max(0, len(v.entry.typedCard)-1)]
-		}
+		v.entry.typedCard = v.entry.typedCard[:max(0, len(v.entry.typedCard)-1)]
 		return nil
 	}}
 	byVotes := v.editCardNumberOrVotesAction(c, r, p)
@@ -125,15 +119,14 @@ func (v *Screen) setPaperCardAndVotes(
 // how many votes the ballot paper p is worth. The user enters either the number
 // on the voter's voting card or the number of votes.
 func (v *Screen) editCardNumberOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
-	return ui.DialogAction([]string{"="}, text.CardOrVotes, nil, func() dialog.Dialog {
-		v.entry.keepRefusedKeys()
-		v.entry.typedCard, v.entry.refusedKey = "", v.entry.refusedKey && !isUntouched(p)
+	edit := ui.DialogAction([]string{"="}, text.CardOrVotes, nil, func() dialog.Dialog {
+		v.entry.typedCard = ""
 		type answers struct{ card, votes string }
 		card := ui.TextQuestion(text.CardNumberLabel, "", "", func(a *answers) *string { return &a.card })
-		card.SkipInitialFocus, card.Private = p.Card == 0, true
+		card.SkipInitialFocus, card.Private, card.IsFigure = p.Card == 0, true, true
 		votes := ui.TextQuestion(text.CardVotesLabel, "", c.T(text.CardVotesHint),
 			func(a *answers) *string { return &a.votes })
-		votes.SkipInitialFocus, votes.Private = p.Card != 0, true
+		votes.SkipInitialFocus, votes.Private, votes.IsFigure = p.Card != 0, true, true
 		if p.Card != 0 {
 			card.Value = strconv.Itoa(int(p.Card))
 		} else if p.Votes != 0 {
@@ -149,6 +142,8 @@ func (v *Screen) editCardNumberOrVotesAction(c *ui.Context, r *meeting.Round, p 
 				return v.setPaperCardAndVotes(c, r, p, typed), r.CheckCardsCanBeEntered(replaced, typed)
 			})
 	})
+	edit.OpensField = true
+	return edit
 }
 
 // parseCardNumberOrVoteCount parses the voting card number and the number of

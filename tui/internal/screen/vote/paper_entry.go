@@ -30,9 +30,6 @@ type paperEntry struct {
 	// identity is the draft key and draftStamp of the ballot paper that the
 	// cursor belongs to. The cursor is reset when it changes.
 	identity string
-	// extraConfirmed is true once the user has confirmed that this ballot paper
-	// is to be entered although it exceeds the number issued.
-	extraConfirmed bool
 	// pastLastLine is true if the lines are typed in order, and the last one has been typed.
 	pastLastLine bool
 	// keptBlank is true once the user has made every line blank. The next key then
@@ -47,11 +44,8 @@ type paperEntry struct {
 	beforeNumber tally.Marks // the marks before that number, restored if a digit follows
 	// afterNumber is true from a typed number until the user moves the cursor.
 	afterNumber bool
-	// refusedKey is true from a key that did nothing until the user is asked about it.
+	// refusedKey is true if a finished number marked nothing. The line that has it is refused.
 	refusedKey bool
-	// strayKeys counts the characters that were refused since the last mark.
-	// Backspace takes those back first, and the next mark turns them into refusedKey.
-	strayKeys int
 	// refusedNumber is true if the number typed so far is 0 or a repeat. A further
 	// digit may yet make it valid, as in 05 or 12.
 	refusedNumber bool

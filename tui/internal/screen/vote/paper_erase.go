@@ -109,7 +109,7 @@ func (v *Screen) eraseLastLevelAction(c *ui.Context, r *meeting.Round, p meeting
 		if !v.entry.pastLastLine {
 			line = max(0, line-1)
 		}
-		v.entry.pastLastLine, v.entry.refusedKey = false, false // Enter asks anyway if a line is now missing
+		v.entry.pastLastLine = false
 		erase := lineEdit{apply: ballot.HandlerThatSetsMark(tally.None), line: line, next: line}
 		return v.editBallotPaperLine(c, r, p, erase)
 	}}
@@ -131,18 +131,4 @@ func lineAfterLastMark(p meeting.Paper) (line int) {
 func (v *Screen) isBallotPaperUnfinished(r *meeting.Round, p meeting.Paper) bool {
 	isLastBlank := p.Marks[len(p.Marks)-1] == tally.None
 	return r.BallotType().KeysForTypingPaper().InOrder && p.Spoiled == "" && isLastBlank && !v.entry.pastLastLine
-}
-
-// Checkpoint returns a request that restores the screen and its unfinished ballot paper
-// to their present state. A vote must be shown.
-func (v *Screen) Checkpoint(c *ui.Context) request.Request {
-	saved, key := *v, currentDraftKey(v.shownRound(c))
-	draft := c.Draft(key)
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		*v = saved
-		if c.Draft(key) == draft {
-			return nil
-		}
-		return ui.SaveDraft{Key: key, Value: draft}
-	})
 }

@@ -77,7 +77,7 @@ func papersExpected(r *meeting.Round) int {
 // issuedNumberQuestions returns the questions for the ballot papers issued in r and, under a
 // weighted rule, the votes on them.
 func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
-	number := ui.TextQuestion(text.IssuedLabel, "", "", func(a *startAnswers) *string { return &a.issued })
+	number := ui.TextQuestion(text.IssuedLabel, "", "", func(a *startAnswers) *string { return &a.issued }).AsFigure()
 	switch {
 	case isOnlyProposed(c, meeting.DefaultPapersIssued, r):
 	case r.Issued != nil && (*r.Issued > 0 || r.Unknown.Present):
@@ -90,7 +90,7 @@ func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
 		cards := c.T(text.IssuedCardsHint, r.CountCardsWithVotes(), formatVotes(c, r, r.InVotes.Voters))
 		number.Hint = strings.TrimSpace(cards + " " + identifiableVotersWarning(c, r))
 		votes := ui.TextQuestion(text.IssuedVotesLabel, formatVotes(c, r, cmp.Or(r.IssuedVotes, r.InVotes.Voters)),
-			number.Hint, func(a *startAnswers) *string { return &a.votes })
+			number.Hint, func(a *startAnswers) *string { return &a.votes }).AsFigure()
 		return []startQuestion{number, votes}
 	}
 	var hints []string

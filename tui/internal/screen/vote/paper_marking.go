@@ -23,7 +23,7 @@ func (v *Screen) actionsForEnteringBallotMarks(
 		return v.actionsForTypingCardNumber(c, r, p, enter)
 	}
 	entry := paperKeys(c, r)
-	common, rare := []ui.Action{v.confirmSubmitIfKeyWasRejected(c, r, p, enter)}, []ui.Action{v.spoilAction(c, r, p)}
+	common, rare := []ui.Action{v.confirmSubmitIfTenWasTyped(c, r, p, enter)}, []ui.Action{v.spoilAction(c, r, p)}
 	if entry.Amounts {
 		common = append(common, v.votesPerCandidateAction(c, r, p))
 	}
@@ -45,15 +45,11 @@ func (v *Screen) actionsForEnteringBallotMarks(
 		rare = append(rare, v.markRemainingCandidatesAction(c, r, p, entry))
 	}
 	if entry.InOrder {
-		rare[0].Keys = append(rare[0].Keys, "!")
+		rare[0].Keys, rare[0].OpensField = append(rare[0].Keys, "!"), true
 	}
 	actions := slices.Concat(common, rare, v.eraseActions(c, r, p), v.moveOnPaperActions(c, r, p))
 	for i, a := range actions {
 		actions[i].Do = func() request.Request {
-			if slices.Contains(a.Keys, "backspace") && v.entry.eraseRefusedKey() {
-				return nil
-			}
-			v.entry.keepRefusedKeys()
 			v.finishTypingCandidateNumber()
 			return a.Do()
 		}
@@ -104,7 +100,7 @@ func (v *Screen) withSpaceAsNumberSeparator(actions []ui.Action) []ui.Action {
 // numberSeparatorAction returns the action of a key that only finishes the
 // candidate number that is being typed.
 func (v *Screen) numberSeparatorAction(key string) ui.Action {
-	return ui.Action{Keys: []string{key}, HideFromHelp: true, Do: func() request.Request {
+	return ui.Action{Keys: []string{key}, HideFromHelp: true, Marks: true, Do: func() request.Request {
 		v.finishTypingCandidateNumber()
 		return nil
 	}}
@@ -116,9 +112,8 @@ func (v *Screen) markSelectedCandidateAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key,
 ) ui.Action {
 	erasesNothing := isUnmarked(p) && slices.Contains(key.Keys, "backspace")
-	return ui.Action{Keys: key.Keys, Name: key.Name, Rare: erasesNothing, Do: func() request.Request {
+	return ui.Action{Keys: key.Keys, Name: key.Name, Rare: erasesNothing, Marks: true, Do: func() request.Request {
 		if v.entry.pastLastLine {
-			v.entry.refusedKey = true
 			return ui.Report{Line: c.T(text.MarksComplete), IsError: true}
 		}
 		next := v.entry.Index
@@ -140,12 +135,10 @@ type lineEdit struct {
 // editBallotPaperLine returns a request that changes the mark on one line of
 // the ballot paper p.
 //
-// If p would exceed the number of ballot papers issued, the user must first
-// confirm it. If p is being corrected and the pressed key could mean several
+// If p is being corrected and the pressed key could mean several
 // marks, the user is asked to choose a mark. For a new ballot paper the user is
 // not asked, because it is still being marked.
 func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
-	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
 	entry, before := paperKeys(c, r), p.Marks
 	untyped := entry.Untyped
 	p.Marks = slices.Clone(p.Marks)
@@ -162,14 +155,6 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 			v.entry.keptBlank = true
 		}
 		return v.saveMarks(c, r, p)
-	}
-	if isExtra {
-		confirmed := ui.WithContext(func(*ui.Context) request.Request {
-			v.entry.extraConfirmed = true
-			return save()
-		})
-		label, lines := c.T(text.PaperSeal), []string{c.T(text.AskExtra, *r.Issued, p.Number)}
-		return ui.OpenDialog{Dialog: dialog.NewConfirm(label+"?", lines, label, confirmed).Guarded()}
 	}
 	if len(alternatives) == 0 || v.entry.earlier == nil {
 		return save()
@@ -203,7 +188,6 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		p.Marks = make(tally.Marks, len(p.Marks))
 	}
 	mark := func(line int) request.Request {
-		v.entry.keepRefusedKeys()
 		v.entry.afterNumber, v.entry.isRetyping = true, !v.entry.editsMarks()
 		if entry.NoRepeats && p.Marks[line] != tally.None {
 			v.entry.refusedNumber = true
@@ -211,7 +195,7 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		}
 		return v.editBallotPaperLine(c, r, p, lineEdit{apply: withoutUnmarking(entry.ByNumber), line: line, next: line})
 	}
-	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
+	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true, Marks: true}
 	tenthIsZero := n == len(digitKeys) && !entry.Spaced
 	a.DoKey = func(key string) request.Request {
 		v.entry.typedTen = v.entry.typedTen || (v.entry.typedNumber == 1 && key == "0")

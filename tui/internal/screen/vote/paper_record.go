@@ -81,7 +81,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 			})
 		case v.isBallotPaperUnfinished(r, p):
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskStopsShort, p.Number)) })
-		case p.Number > issued && !v.entry.extraConfirmed:
+		case p.Number > issued:
 			return ui.OpenDialog{Dialog: question(c.T(text.AskExtra, issued, p.Number)).Guarded()}
 		}
 		guarded := record

@@ -115,15 +115,9 @@ func (p *votingCardCursor) switchCandidateAction(r *meeting.Round, key string, l
 func (p *votingCardCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	card := r.Cards[p.Index]
 	// A mistyped number must not give the answer to whichever card is selected.
+	checkCard := func() error { return p.checkTypedCardExists(r) }
 	onCard := func(do func() request.Request) func() request.Request {
-		return func() request.Request {
-			err := p.checkTypedCardExists(r)
-			p.typed = ""
-			if err != nil {
-				return request.Error{Err: err}
-			}
-			return do()
-		}
+		return func() request.Request { p.typed = ""; return do() }
 	}
 	answer := func(side tally.Mark, keys ...string) ui.Action {
 		body := meeting.CardVoted{
@@ -134,10 +128,11 @@ func (p *votingCardCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui
 		}
 		votes, entered := r.CardVotes(p.candidate, card)
 		return ui.Action{
-			Keys:          keys,
-			Name:          text.PollSides[side],
-			RecordsAtOnce: true,
-			Rare:          entered && votes == body.Split, // it would change nothing
+			Keys:           keys,
+			Name:           text.PollSides[side],
+			RecordsAtOnce:  true,
+			DisabledReason: checkCard,
+			Rare:           entered && votes == body.Split, // it would change nothing
 			Do: onCard(func() request.Request {
 				p.selectNextCardYetToVote(r)
 				return ui.Record{Body: body}
@@ -148,9 +143,12 @@ func (p *votingCardCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui
 	if p.typed == "" && r.Counted() && r.CountCardsYetToVote(p.candidate) == 0 {
 		inFavour.Keys = []string{"+"}
 	}
-	split := ui.Action{Keys: []string{"/"}, Name: text.PollSplit, Do: onCard(func() request.Request {
-		return ui.OpenDialog{Dialog: p.splitCardVotesForm(c, r, card)}
-	})}
+	split := ui.Action{
+		Keys: []string{"/"}, Name: text.PollSplit, DisabledReason: checkCard,
+		Do: onCard(func() request.Request {
+			return ui.OpenDialog{Dialog: p.splitCardVotesForm(c, r, card)}
+		}),
+	}
 	return []ui.Action{
 		inFavour, answer(tally.Disagree, "-").OnRow(c.T(text.PollCardTyped, strconv.Itoa(int(card.Number)))),
 		answer(tally.None, "space"), split,
@@ -199,5 +197,5 @@ func (p *votingCardCursor) selectCardActions(c *ui.Context, r *meeting.Round) []
 		others[i].DoKey = func(key string) request.Request { p.typed = ""; return action.Press(key) }
 	}
 	keys := append([]string{"backspace"}, digitKeys...)
-	return append(others, ui.Action{Keys: keys, HideFromHelp: true, DoKey: typeNumber})
+	return append(others, ui.Action{Keys: keys, HideFromHelp: true, Marks: true, DoKey: typeNumber})
 }

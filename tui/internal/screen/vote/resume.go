@@ -43,7 +43,7 @@ func (v *Screen) resumeCountActions(c *ui.Context) []ui.Action {
 	if r == nil {
 		return nil
 	}
-	return []ui.Action{{Keys: digitKeys, HideFromHelp: true, DoKey: func(key string) request.Request {
-		return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: key}
+	return []ui.Action{{Keys: digitKeys, HideFromHelp: true, OpensField: true, DoKey: func(key string) request.Request {
+		return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, TypeDigit: key}
 	}}}
 }

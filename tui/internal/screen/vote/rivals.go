@@ -80,7 +80,7 @@ func recordRivalHands(c *ui.Context, r *meeting.Round, t tally.Totals) (request.
 		return record, err
 	}
 	hint := text.VotedCountHint.With(fewest, most)
-	field := dialog.Field{Label: text.VotedCount, Hint: c.T(hint)}
+	field := dialog.Field{Label: text.VotedCount, IsFigure: true, Hint: c.T(hint)}
 	if !r.Unknown.Present {
 		field.Value = strconv.Itoa(most)
 	}

@@ -169,16 +169,16 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 
 // startEntryAction returns the action that lets the user start counting the
 // vote r by typing a digit. It opens the page for ballot papers or totals and
-// passes the digit on. In a debate or a show of hands, the keys *, + and - also work; they
+// passes the digit on. In a debate or a show of hands, the keys *, +, - and = also work; they
 // give a result without a full count.
 func startEntryAction(r *meeting.Round) ui.Action {
 	keys := digitKeys
 	if r.Method == meeting.ShowOfHands || r.IsInDebate() {
-		keys = append([]string{"*", "+", "-"}, digitKeys...)
+		keys = append([]string{"*", "+", "-", "="}, digitKeys...)
 	}
-	return ui.Action{Keys: keys, HideFromHelp: true, DoKey: func(key string) request.Request {
+	return ui.Action{Keys: keys, HideFromHelp: true, OpensField: true, DoKey: func(key string) request.Request {
 		if r.Method == meeting.SecretPapers && r.Issued != nil {
-			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: key}
+			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, TypeDigit: key}
 		}
 		return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: "enter", TypeDigit: key}
 	}}

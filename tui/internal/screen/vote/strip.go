@@ -18,6 +18,7 @@ import (
 // they would reveal the winners early and show marks that must stay hidden
 // during a count. It implements [ui.StripScreen].
 func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
+	v, c = v.withLine(c)
 	r := v.shownRound(c)
 	if r == nil {
 		return v.listPage(c).ToControlStrip(c.Frame, c.T(text.VoteName))

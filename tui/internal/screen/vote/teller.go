@@ -144,8 +144,9 @@ func (s *TellerScreen) Page(c *ui.Context) widget.Page {
 	switch {
 	case r == nil:
 		message = s.idleMessage(c.Meeting)
-	case s.SecondCount && r.Recounting(), !s.SecondCount && !r.Recounting():
-		return s.Screen.paperPage(c, r)
+	case s.SecondCount == r.Recounting():
+		v, c := s.Screen.withLine(c)
+		return v.paperPage(c, r)
 	case s.SecondCount && r.Sheet != "":
 		message = lang.Same(c.Explain(meeting.ErrSheetOnce))
 	case s.SecondCount && len(r.Papers) >= *r.Issued:
@@ -160,4 +161,12 @@ func (s *TellerScreen) Page(c *ui.Context) widget.Page {
 		p.Intro = []widget.Passage{subjectPassage(c, r)}
 	}
 	return c.EmptyPage(p, message)
+}
+
+// Answer implements [ui.AnswerScreen].
+func (s *TellerScreen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
+	if r := s.Screen.shownRound(c); r == nil || s.SecondCount != r.Recounting() {
+		return ui.Answer{}, false
+	}
+	return s.Screen.Answer(c, typed)
 }

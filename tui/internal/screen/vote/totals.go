@@ -47,14 +47,14 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	old, entry := visibleTotals(r), r.BallotType().ParserForTypedTotals()
 	initial := typedTotals{blank: strconv.Itoa(old.Blank)}
 	returned := ui.TextFieldQuestion(returnedPapersField(c, r, old),
-		func(a *typedTotals) *string { return &a.returned })
+		func(a *typedTotals) *string { return &a.returned }).AsFigure()
 	invalid := ui.TextQuestion(text.InvalidLabel, strconv.Itoa(old.Invalid), "",
-		func(a *typedTotals) *string { return &a.invalid })
+		func(a *typedTotals) *string { return &a.invalid }).AsFigure()
 	reasons := ui.TextQuestion(text.InvalidReasons, formatInvalidReasons(old.Reasons), c.T(text.InvalidReasonsHint),
 		func(a *typedTotals) *string { return &a.reasons })
 	reasons.Private, reasons.SkipInitialFocus = true, true
 	blank := ui.TextQuestion(text.BlankPapers, initial.blank, c.T(text.BlankPapersHint),
-		func(a *typedTotals) *string { return &a.blank })
+		func(a *typedTotals) *string { return &a.blank }).AsFigure()
 	blank.Hidden, blank.Private = !entry.Blank, roomview.TotalsHiddenFromRoom(r)
 	var candidates []ui.Question[typedTotals]
 	for _, field := range candidateVoteFields(c, r, old) {

@@ -95,7 +95,7 @@ func askAboutUnexplained(
 				x.papers, err = ui.ParseInt(typed)
 			}
 			return err
-		})
+		}).AsFigure()
 		papers.ShowIf = ui.FromAnswers(func(x remainder) bool { return x.were != wereAgainst }, were)
 		questions = append(questions, papers)
 	}

@@ -70,14 +70,14 @@ func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old weig
 		return ui.ParsedQuestion(label, strconv.Itoa(*field(&old)), "", func(t *weightedTotals, s string) (err error) {
 			*field(t), err = ui.ParseInt(s)
 			return err
-		})
+		}).AsFigure()
 	}
 	votes := func(label lang.Text, field func(*weightedTotals) *meeting.Votes) totalsQuestion {
 		return ui.ParsedQuestion(label, formatVotes(c, r, *field(&old)), c.T(text.VotesOnPapersHint),
 			func(t *weightedTotals, s string) (err error) {
 				*field(t), err = parseVotes(c, r, s)
 				return err
-			})
+			}).AsFigure()
 	}
 	reasons := ui.ParsedQuestion(text.InvalidReasons, formatInvalidReasons(old.Reasons), c.T(text.InvalidReasonsHint),
 		func(t *weightedTotals, s string) (err error) {

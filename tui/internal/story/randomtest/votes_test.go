@@ -292,6 +292,7 @@ func (s *session) enterCard(c card, mark int) {
 	if s.chance(10) {
 		s.write("%d", c.holder.card)
 		s.press(answerKeys[(mark+2)%3-1])
+		s.endLine()
 	}
 	s.typeFigure(c.holder.card)
 	if mark == inFavour && s.plan.holdsEnter && s.chance(10) {
@@ -300,9 +301,7 @@ func (s *session) enterCard(c card, mark int) {
 	}
 	events := s.Backend.EventCount()
 	s.press(answerKeys[mark])
-	if s.controls().Message() == s.say(text.PollSpaceHeld) { // it might open a sentence
-		s.press("home")
-	}
+	s.endLine()
 	s.require(s.hasRecorded(events, meeting.CardVoted{}), workingKeys, "%s records no answer", answerKeys[mark])
 }
 
@@ -420,5 +419,12 @@ func (s *session) conclude(v *vote) {
 	if v.result.reopens {
 		e.closed, e.invited = false, false
 		s.cover("re-open nominations")
+	}
+}
+
+// endLine presses Enter if an answer is waiting for it.
+func (s *session) endLine() {
+	if s.controls().Gathered() != "" {
+		s.press("enter")
 	}
 }

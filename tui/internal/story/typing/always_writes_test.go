@@ -7,12 +7,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget/dialog"
 )
 
 func TestNextStep_StartsEveryItemInItsMinutes(t *testing.T) {
@@ -25,12 +23,6 @@ func TestNextStep_StartsEveryItemInItsMinutes(t *testing.T) {
 		s.Press("f4", "2 bên đã ký.", "esc")
 		s.Assert(s.ItemText(1) == "Phần chuẩn bị\n2 bên đã ký.", "an item of type %s has %q", part, s.ItemText(1))
 	}
-}
-
-func TestDigit_ShowsScreenAfterEsc(t *testing.T) {
-	t.Parallel()
-	s := story.Open(t, storytest.OpenNominations(0)).Press("f4", "esc", "esc").Show(ui.DecisionsScreen)
-	s.Assert(s.App.Controls().Screen() == ui.DecisionsScreen, "the digit did not switch screens")
 }
 
 func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
@@ -46,12 +38,11 @@ func TestCount_GoesOnAfterSentence(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen) // the first digit resumes the count
 	s.Press("2 boats need repair.", "enter").EnterPapers("13")
-	s.Press("1", "The count went on", "enter", "Agreed.", "enter").EnterPapers("2")
-	s.WantNoEvents(func() { s.Press("enter") })
+	s.Press("1 The count went on", "enter", "Agreed.", "enter").EnterPapers("2")
 	papers := s.M().Rounds[0].Papers
 	s.Assert(len(papers) == 3 && slices.Equal(papers[1].Marks, story.Marks("ada")) &&
-		slices.Equal(papers[2].Marks, story.Marks("aad")), "the papers are %v", papers)
-	want := "2 boats need repair.\nThe count went on\nAgreed."
+		slices.Equal(papers[2].Marks, story.Marks("dad")), "the papers are %v", papers)
+	want := "2 boats need repair.\n1 The count went on\nAgreed."
 	s.Assert(s.ItemText(3) == want, "the item has %q", s.ItemText(3))
 }
 
@@ -60,19 +51,6 @@ func TestCount_DoesNotMinuteSlip(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("f4")
 	s.WantNoEvents(func() { s.Press("w 1 2", "enter") })
 	s.Assert(!s.App.Controls().IsInEditor(), "the slip opened the editor")
-}
-
-func TestPoll_TellsAbstentionFromSentence(t *testing.T) {
-	t.Parallel()
-	poll := storytest.OpenMotionBy(meeting.Poll)
-	s := story.OpenIn(t, lang.English, poll).Press("f4", "2 ", "3 ", "The chair spoke again.", "enter", "esc")
-	r := s.M().Rounds[0]
-	for _, card := range r.Cards {
-		votes, entered := r.CardVotes(0, card)
-		abstains := entered && votes == card.VotesIfHolderChooses(tally.None)
-		s.Assert(abstains == (card.Number == 2 || card.Number == 3), "card %d has %v", card.Number, votes)
-	}
-	s.Assert(s.ItemText(0) == "The chair spoke again.", "the item has %q", s.ItemText(0))
 }
 
 // countAnswers returns the number of cards or members that have answered in the first vote.
@@ -84,12 +62,12 @@ func countAnswers(m *meeting.Meeting) int {
 	return len(r.Called(0)) - r.UnansweredOn(0)
 }
 
-func TestAnswers_AreUndoneIfTheyOpenedSentence(t *testing.T) {
+func TestAnswers_KeepTheirPlaceAroundSentence(t *testing.T) {
 	t.Parallel()
 	for _, method := range []meeting.Method{meeting.Poll, meeting.RollCallVote} {
 		for _, line := range []string{"3 boats need repair.", "3 boats sank", "- Agreed.", "- 3 boats", "1. The roof"} {
 			s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(method)).Press("f4").Sign("+").Sign("-").
-				Press(line, "esc")
+				Press(line, "enter")
 			s.Assert(countAnswers(s.M()) == 2, "%s: after %q, %d have answered", method, line, countAnswers(s.M()))
 			s.Assert(s.ItemText(0) == line, "%s: %q wrote %q", method, line, s.ItemText(0))
 			r := s.Sign("+").M().Rounds[0]
@@ -99,15 +77,6 @@ func TestAnswers_AreUndoneIfTheyOpenedSentence(t *testing.T) {
 			}
 			s.Assert(resumed && countAnswers(s.M()) == 3, "%s: after %q, the count lost its place", method, line)
 		}
-	}
-}
-
-func TestPoll_KeepsAnswersBeforeNameOrNewSentence(t *testing.T) {
-	t.Parallel()
-	for typed, want := range map[string]int{"5 van phong": 2, "5- The chair spoke.": 3, "5 6 boats need repair.": 2} {
-		s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(meeting.Poll)).Press("f4").Sign("+").
-			Press(typed, "esc")
-		s.Assert(countAnswers(s.M()) == want, "after %q, %d cards have answered", typed, countAnswers(s.M()))
 	}
 }
 
@@ -139,8 +108,7 @@ func TestNomineePicker_TellsNameFromSentence(t *testing.T) {
 	for typed, want := range map[string]string{
 		"Hội nghị đã nghỉ giải lao.":                     "Hội nghị đã nghỉ giải lao.",
 		"- Hai người vắng":                               "- Hai người vắng",
-		"hội nghị đã nghỉ\nSau đó hội nghị đã họp tiếp.": "hội nghị đã nghỉ\nSau đó hội nghị đã họp tiếp.",
-		"Kite Trading Co.":                               "",
+		"hội nghị đã nghỉ\nSau đó hội nghị đã họp tiếp.": "hội nghị đã nghỉ Sau đó hội nghị đã họp tiếp.",
 		"//chủ tọa nói sai rồi.":                         "",
 	} {
 		s := story.Open(t, storytest.OpenNominations(0)).Press("f4")
@@ -155,19 +123,12 @@ func TestNomineePicker_TellsNameFromSentence(t *testing.T) {
 	}
 }
 
-func TestNomineePicker_KeepsTextIfAskedFor(t *testing.T) {
-	t.Parallel()
-	s := story.Open(t, storytest.OpenNominations(0))
-	s.WantNoEvents(func() { s.Show(ui.NominationsScreen).Sign("+").Press("Hội nghị đã nghỉ.", "enter") })
-	s.Assert(dialog.TakesName(s.App.Controls().Dialog()), "the picker closed")
-}
-
 func TestDeclareQuestion_KeepsAnswerWhileSheWrites(t *testing.T) {
 	t.Parallel()
 	s := storytest.InCommittee(t, meeting.RoundOpened{ID: "r1", Question: "That we buy it", Rule: story.HandsRule()})
 	s.Press("f4", "carried", "f4", "Ann asked for time", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Open, "the sentence declared the result")
-	s.Press("f4", "f4", "enter")
+	s.Press("f4", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the answer was lost")
 	storytest.WantInBothMinutes(s, "Ann asked for time")
 }
@@ -182,7 +143,10 @@ func TestFieldForFigures_GivesUpSentenceWhoseFirstLetterWasReplaced(t *testing.T
 func TestClosingQuestion_RefusesWordsAsDate(t *testing.T) {
 	t.Parallel()
 	s := storytest.InCommittee(t)
-	s.WantNoEvents(func() { s.Press("f8", "The chair thanked everyone", "enter", "enter", "enter") })
+	s.Press("f8", "The chair thanked everyone", "enter", "enter", "enter")
+	s.Assert(s.M().Phase() == meeting.Running, "the sentence closed the meeting")
+	storytest.WantInBothMinutes(s, "The chair thanked everyone")
+	s.WantNoEvents(func() { s.Press("soon", "enter") })
 	s.Want("That is not a date")
 }
 

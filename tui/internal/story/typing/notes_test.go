@@ -32,7 +32,9 @@ func typeUnseen(s *story.Story) {
 
 func TestTyping_DuringSpeechIsNoteOnIt(t *testing.T) {
 	t.Parallel()
-	for _, keys := range []string{"3", "3 space", "5", "6", "3 f5 Mua f5 f4"} {
+	for _, keys := range []string{
+		"3 enter", "3 enter space", "5 enter", "6 enter", "3 enter f5 Mua f5 f4",
+	} {
 		s := story.OpenMirrored(t, duringSpeech()).Press(strings.Fields(keys)...)
 		typeUnseen(s)
 		s.Press("esc", "Ý hai.", "esc").Paste("Ý ba.")
@@ -79,24 +81,20 @@ func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
 
 func TestTyping_InPickerIsHiddenAndSurvivesEsc(t *testing.T) {
 	t.Parallel()
-	for _, screen := range strings.Fields("2 3 4") {
-		s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(3)})).Press(screen)
+	for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.NominationsScreen} {
+		s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(3)})).Show(screen)
 		typeUnseen(s)
-		s.Press("backspace", "esc").WantText(text.PickLeave) // without its full stop, the line stays
-		s.Press("ctrl+n")
+		s.Press("backspace", "esc")
 		s.Assert(!storytest.HasMarker(s.Screen()), "the room can read the note")
-		s.Press("esc")
-		s.Assert(s.ItemText(2)+"." == sentence, "from screen %s, the minutes have %q", screen, s.ItemText(2))
+		s.Assert(s.ItemText(2)+"." == sentence, "from screen %d, the minutes have %q", screen, s.ItemText(2))
 	}
 }
 
-func TestTyping_InPickerIsDiscardedOnlyOnPurpose(t *testing.T) {
+func TestTyping_MistypedNameIsDiscardedByEsc(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5))
-	s.WantNoEvents(func() { s.Show(ui.AttendanceScreen).Press(sentence, "backspace", "esc", "esc") })
-	s.Assert(s.App.Controls().Dialog() == nil, "a second Esc does not close the picker")
-	s.Press("zqx", "esc")
-	s.Assert(s.App.Controls().Dialog() == nil, "a mistyped name needs a second Esc")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Show(ui.AttendanceScreen)
+	s.WantNoEvents(func() { s.Press("zqx", "enter", "esc") })
+	s.Assert(s.App.Controls().Dialog() == nil, "Esc does not close the picker")
 }
 
 func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {

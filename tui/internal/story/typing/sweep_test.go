@@ -142,7 +142,12 @@ func (w *sweep) countOnScreen() *meeting.Round {
 // count enters every ballot paper or answer of r.
 func (w *sweep) count(r *meeting.Round, step string) {
 	if r.Method != meeting.SecretPapers {
-		w.press(slices.Repeat([]string{"+"}, len(w.s.M().Units))...)
+		for range r.Present + r.Proxies {
+			if r.Method == meeting.Poll && w.s.M().Round(r.ID).MaxCardsYetToVote() == 0 {
+				break
+			}
+			w.press(story.Sign("+"))
+		}
 		return
 	}
 	seats := "1234"[:min(4, max(1, r.Rule.Quota))]
@@ -219,9 +224,7 @@ func typeLine(s *story.Story, line typedLine, mustHide bool) fate {
 		boxText = d.AllText()
 	case *dialog.Pick:
 		boxText = d.FilterText()
-	case *dialog.Confirm:
-		boxText = dialog.TypedText(d)
-	default:
+	case nil, dialog.TextDialog:
 		s.Press("esc") // this saves the text
 	}
 	m, added, result := s.M(), "", fate("")
@@ -272,11 +275,7 @@ func (w *sweep) check(t *testing.T, index int, at stop) {
 			continue
 		}
 		got := typeLine(w.open(t, at.keys), line, w.isMirrored && !at.isProse)
-		isRight := got == inMinutes || (at.isProse && got == inBox)
-		if line.words == lineWithoutStop.words {
-			isRight = got != decided && got != exposed
-		}
-		if !isRight {
+		if got != inMinutes && (!at.isProse || got != inBox) {
 			t.Errorf("after %q, %q: %s", at.name, line.words, got)
 		}
 		if *sweepTable {
@@ -285,9 +284,9 @@ func (w *sweep) check(t *testing.T, index int, at stop) {
 	}
 }
 
-// In every state that F4 leads to, a typed sentence reaches the minutes of the current item.
-func TestTyping_AlwaysWrites(t *testing.T) {
-	t.Parallel()
+// sweepEveryStop calls check at each state that F4 leads to, mirrored and not.
+func sweepEveryStop(t *testing.T, check func(w *sweep, t *testing.T, index int, at stop)) {
+	t.Helper()
 	for name, events := range sweptMeetings(t) {
 		for _, isMirrored := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s/mirrored=%t", name, isMirrored), func(t *testing.T) {
@@ -295,9 +294,15 @@ func TestTyping_AlwaysWrites(t *testing.T) {
 				w := &sweep{events: events, isMirrored: isMirrored}
 				w.walk(t)
 				for i, at := range seeded.Sample(w.stops) {
-					w.check(t, i, at)
+					check(w, t, i, at)
 				}
 			})
 		}
 	}
+}
+
+// In every state that F4 leads to, a typed sentence reaches the minutes of the current item.
+func TestTyping_AlwaysWrites(t *testing.T) {
+	t.Parallel()
+	sweepEveryStop(t, (*sweep).check)
 }

@@ -303,22 +303,20 @@ func (fm *Form) warnAboutName(at int, key string) bool {
 	if !errors.Is(warning, text.ErrLetters) {
 		fm.failure.warnedKey = key
 	}
-	fm.selected, fm.rejected, fm.blocked = false, false, fm.failure
+	fm.selected, fm.isRefused = false, true
 	return true
 }
 
 // passRefusedName carries out the Enter that a warning about a name refused, if the user types on
 // with msg. She was not looking, and means the next field or line. The name stays, and saving the form warns of it
-// again. If Enter would save the form, typing stays blocked instead.
+// again. If Enter would save the form, the typing continues the name instead.
 // No name starts with a space, so a space straight after the warning continues the refused one.
 func (fm *Form) passRefusedName(msg tea.Msg) {
-	if key, _ := msg.(tea.KeyPressMsg); key.Text == " " && fm.failure.warnedKey != "" && fm.failure == fm.blocked {
-		fm.failure, fm.blocked = formError{}, formError{}
-	}
-	if fm.failure.warnedKey != "enter" || !insertsText(msg) || fm.enterSubmits() {
+	key, _ := msg.(tea.KeyPressMsg)
+	if fm.failure.warnedKey != "enter" || !insertsText(msg) || key.Text == " " || fm.enterSubmits() {
 		return
 	}
-	fm.failure, fm.blocked = formError{}, formError{}
+	fm.failure, fm.isRefused = formError{}, false
 	if fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTextArea() {
 		fm.applyInputToFocusedField(tea.KeyPressMsg{Code: tea.KeyEnter})
 	} else {

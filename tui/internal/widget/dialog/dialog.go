@@ -89,8 +89,7 @@ func TakesText(d Dialog) bool {
 func HasUndraftedInput(d Dialog) bool {
 	switch d := d.(type) {
 	case *Form:
-		isDrafted := d.encodeDraft != nil || (d.draftKey != "" && len(d.fields) == 1)
-		return d.isChanged() && !isDrafted
+		return d.isChanged() && !DraftsAllFields(d)
 	case *Pick:
 		return d.details.form != nil || (d.freeText != nil && d.filter.value() != "")
 	case *Confirm:

@@ -36,9 +36,8 @@ type Field struct {
 	IsName bool
 	// AttractsDigits moves the focus here when a digit is typed in a field with choices.
 	AttractsDigits bool
-	// PassesOn holds the characters that go to the next field, if they are typed while
-	// this field's value is selected.
-	PassesOn string
+	// IsFigure is true if the value is a number or a time, so that words are no answer; see [LineOf].
+	IsFigure bool
 	// OnlyKnownNames makes the form warn about any name that is not in KnownNames.
 	OnlyKnownNames bool
 
@@ -91,6 +90,8 @@ type Field struct {
 	// such a field. These fields must come last.
 	UnderMore bool
 
+	// Accepts, if set, reports whether typed is an answer, and not text for the minutes; see [LineOf].
+	Accepts func(typed string) bool
 	// NameWarning, if set, returns a warning about the typed name, or nil.
 	NameWarning func(name string) error
 	// OnList, if set, returns the form's result if a list is pasted into this field

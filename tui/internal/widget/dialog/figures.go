@@ -56,7 +56,7 @@ func (fm *Form) moveToFigure(by int) bool {
 		value: strings.Join(figures[:max(at+1, len(figures)-1)], " "),
 		col:   len([]rune(strings.Join(figures[:at+1], " "))),
 	})
-	fm.selected, fm.rejected = false, false
+	fm.selected, fm.isRefused = false, false
 	return true
 }
 

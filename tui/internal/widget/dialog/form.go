@@ -33,8 +33,8 @@ type Form struct {
 	failure       formError // the error or warning being shown
 	cancelPending bool      // Esc was pressed once in a changed form
 	selected      bool      // the focused value is selected; see overwritesSelectedText
-	rejected      bool      // the focused value was just rejected: typing replaces it, but Backspace edits it
-	blocked       formError // why typing is refused until the value is corrected; see KeepRefused
+	isRefused     bool      // the focused value was refused by the last key; see separatorAfterRefusal
+	valueAtFocus  string    // the focused value as it was when its field got the focus
 	saveLabel     lang.Text // see WithSaveLabel
 	skipLabel     lang.Text // the next-step hint if the initial values cannot be saved
 
@@ -44,9 +44,7 @@ type Form struct {
 	handovers       map[string]func([]string) request.Request    // see WithHandover
 	saveKey         saveKey                                      // see WithSaveKey
 	jumpKey         jumpKey                                      // see WithJumpKey
-	isProposal      bool                                         // see AsProposal
 	privateNumbers  bool                                         // see PrivateNumbers
-	keepRefused     bool                                         // see KeepRefused
 	titleFor        func(values []string) string                 // see WithTitleFunc
 	warningFor      func(values []string) string                 // see WithWarningFunc
 	required        bool                                         // see Required
@@ -175,7 +173,10 @@ func (fm *Form) focusField(at int) {
 	if in := fm.inputs[fm.focus]; in != nil {
 		in.setFocus(false)
 	}
-	fm.focus, fm.selected, fm.rejected, fm.visited[at] = at, false, false, true
+	if at != fm.focus || !fm.visited[at] {
+		fm.valueAtFocus = fm.values()[at]
+	}
+	fm.focus, fm.selected, fm.isRefused, fm.visited[at] = at, false, false, true
 	fm.showsMore = fm.showsMore || fm.fields[at].UnderMore
 	if in := fm.inputs[at]; in != nil {
 		in.setFocus(true)
@@ -201,6 +202,7 @@ func (fm *Form) WithDraft(key, saved string) *Form {
 	fm.draftKey = key
 	if saved != "" {
 		fm.inputs[0].setValue(saved)
+		fm.valueAtFocus = fm.values()[fm.focus]
 		fm.focusField(fm.focus)
 	}
 	return fm
@@ -264,14 +266,6 @@ func (fm *Form) currentWarning() string {
 		return ""
 	}
 	return fm.warningFor(fm.values())
-}
-
-// KeepRefused sets whether a refused value stays, and blocks further typing until
-// the user starts to correct it. Otherwise typing replaces the value, so a figure
-// that was typed ahead for the next question would answer this one. It returns fm.
-func (fm *Form) KeepRefused(keep bool) *Form {
-	fm.keepRefused = keep
-	return fm
 }
 
 // InLocale sets the locale of the text in the form. Use it for a meeting that
@@ -399,19 +393,9 @@ func (fm *Form) StartAt(label lang.Text) *Form {
 	return fm
 }
 
-// AsProposal marks the form's initial text as a decision that the program proposes. Until
-// the user starts to edit it, Enter accepts it and the next-step key does not. It returns fm.
-func (fm *Form) AsProposal() *Form {
-	fm.isProposal = true
-	return fm
-}
-
-// awaitsAcceptance reports whether the form shows an untouched proposal; see [Form.AsProposal].
-func (fm *Form) awaitsAcceptance() bool { return fm.isProposal && fm.selected && !fm.isChanged() }
-
 // offersExamples reports whether Left and Right step through the Examples of the focused field.
 func (fm *Form) offersExamples() bool {
-	return fm.fields[fm.focus].Examples != nil && (fm.typingReplacesValue() || fm.values()[fm.focus] == "")
+	return fm.fields[fm.focus].Examples != nil && (fm.selected || fm.values()[fm.focus] == "")
 }
 
 // cycleExample fills the focused field with its next (1) or previous (-1) example, and selects it.
@@ -419,6 +403,7 @@ func (fm *Form) cycleExample(direction int) {
 	examples, in := fm.fields[fm.focus].Examples, fm.inputs[fm.focus]
 	at := max(0, slices.Index(examples, in.value()))
 	in.setValue(examples[(at+direction+len(examples))%len(examples)])
+	fm.valueAtFocus = in.value()
 	fm.focusField(fm.focus)
 	fm.updateDerivedValues()
 }

@@ -3,6 +3,7 @@ package dialog
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -58,19 +59,26 @@ func (fm *Form) showError(err error) {
 	} else if len(fm.fields) == 1 {
 		fm.focusField(0)
 	}
-	fm.failure, fm.selected, fm.rejected = fm.describeError(err), false, fm.selected
-	keepsValue := fm.keepRefused || fm.fields[fm.focus].IsName // the next name must not replace a refused one
-	if keepsValue && fm.values()[fm.focus] != "" {
-		fm.blocked, fm.rejected = fm.failure, false
+	fm.failure, fm.selected, fm.isRefused = fm.describeError(err), false, true
+}
+
+// separatorAfterRefusal returns the space that keeps msg apart from a refused text in, so that 77
+// and 5 never become 775. It returns nil if msg is no text, or if none is needed.
+func separatorAfterRefusal(in input, msg tea.Msg) tea.Msg {
+	key, _ := msg.(tea.KeyPressMsg)
+	state := in.state()
+	typed := state.cursorLine()
+	isAtEnd := typed != "" && state.col == len([]rune(typed))
+	if !insertsText(msg) || key.Text == " " || !isAtEnd || strings.HasSuffix(typed, " ") {
+		return nil
 	}
+	return tea.KeyPressMsg{Code: tea.KeySpace, Text: " "}
 }
 
 // refuseTyping reports whether msg is text that the focused field cannot accept,
-// and if so shows the reason. A field accepts no text if it is a choice, or if
-// its refused value must first be corrected.
+// and if so shows the reason. A field accepts no text if it is a choice.
 func (fm *Form) refuseTyping(f widget.Frame, msg tea.Msg) bool {
 	if !insertsText(msg) {
-		fm.blocked = formError{}
 		return false
 	}
 	key, _ := msg.(tea.KeyPressMsg)
@@ -79,9 +87,6 @@ func (fm *Form) refuseTyping(f widget.Frame, msg tea.Msg) bool {
 	switch {
 	case fm.pastesNoteIntoLine(msg):
 		fm.failure = formError{message: f.T(text.NoteNotPasted)}
-	case fm.blocked.message != "":
-		fm.failure = fm.blocked
-		fm.failure.message += " " + f.T(text.FormCorrectFirst)
 	case fm.inputs[fm.focus] == nil && !changesChoice && fm.alternatives[key.String()] == nil:
 		fm.failure = onChoice
 	default:

@@ -14,9 +14,9 @@ import (
 )
 
 // enterSubmits reports whether Enter submits the form. It does in the last field,
-// unless that is a text area or has a further figure. See also [Form.AsProposal].
+// unless that is a text area or has a further figure.
 func (fm *Form) enterSubmits() bool {
-	return fm.awaitsAcceptance() || (fm.onLastField() && fm.fields[fm.focus].Lines <= 1 && !fm.hasNextFigure())
+	return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 && !fm.hasNextFigure()
 }
 
 // IsSavedBy reports whether the named key submits the form or hands its values over.
@@ -50,7 +50,6 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	msg = fm.keepDoubtfulName(msg)
 	fm.passRefusedName(msg)
 	fm.followDigit(msg)
-	fm.passOn(msg)
 	if fm.refuseTyping(f, msg) {
 		return false, nil
 	}
@@ -74,7 +73,6 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	switch k := key.String(); {
 	case k != "" && k == fm.jumpKey.key:
 		fm.pressJumpKey()
-	case (k == "f4" || k == "ctrl+b") && fm.awaitsAcceptance():
 	case k == "left" && fm.offersExamples():
 		fm.cycleExample(-1)
 	case k == "right" && fm.offersExamples():
@@ -104,7 +102,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 		fm.acceptAutomaticSuggestion()
 		fm.applyInputToFocusedField(tea.KeyPressMsg{Code: tea.KeyEnter})
 	case k == "ctrl+a":
-		fm.selected, fm.rejected = choices == nil && fm.values()[fm.focus] != "", false
+		fm.selected, fm.isRefused = choices == nil && fm.values()[fm.focus] != "", false
 	case k == "right" && fm.suggestion() != "":
 		fm.acceptSuggestion()
 	case choices != nil && (k == "left" || k == "-"):
@@ -120,20 +118,17 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 // followDigit moves the focus from a field with choices to the field that attracts digits, if msg is one.
 func (fm *Form) followDigit(msg tea.Msg) {
 	key, _ := msg.(tea.KeyPressMsg)
-	if fm.inputs[fm.focus] != nil || !strings.ContainsAny(key.Text, "0123456789") {
-		return
-	}
-	if at := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.AttractsDigits && fm.shows(fd) }); at >= 0 {
+	if at := fm.fieldAttracting(key.Text); at >= 0 {
 		fm.focusField(at)
 	}
 }
 
-// passOn moves the focus to the next field if msg belongs there; see Field.PassesOn.
-func (fm *Form) passOn(msg tea.Msg) {
-	key, _ := msg.(tea.KeyPressMsg)
-	if fm.selected && strings.ContainsAny(key.Text, fm.fields[fm.focus].PassesOn) {
-		fm.moveFocus(1)
+// fieldAttracting returns the index of the field to which character moves the focus, or -1.
+func (fm *Form) fieldAttracting(character string) int {
+	if fm.inputs[fm.focus] != nil || !strings.ContainsAny(character, "0123456789") {
+		return -1
 	}
+	return slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.AttractsDigits && fm.shows(fd) })
 }
 
 // canSwitch reports whether an alternative can close the form without losing input.
@@ -167,27 +162,22 @@ func (fm *Form) applyInputToFocusedField(msg tea.Msg) {
 		return
 	}
 	// No value starts with a space, so a space must not erase the selection.
-	if fm.typingReplacesValue() && isKey && key.Text == " " {
+	if fm.selected && isKey && key.Text == " " {
 		return
 	}
 	before := in.state()
 	if fm.selected && overwritesSelectedText(msg) {
 		in.setValue("")
-	} else if fm.rejected && insertsText(msg) {
-		// In a text area, replace only the line that was rejected.
-		in.restore(in.state().withCursorLine(""))
+	} else if space := separatorAfterRefusal(in, msg); fm.isRefused && space != nil && !fm.fields[fm.focus].IsPath {
+		in.update(space)
 	}
-	fm.selected, fm.rejected = false, false
+	fm.selected, fm.isRefused = false, false
 	in.update(msg)
 	if in.state().value != before.value {
 		fm.histories[fm.focus].record(before, msg)
 		fm.updateDerivedValues()
 	}
 }
-
-// typingReplacesValue reports whether the next letter replaces the value of the
-// focused field.
-func (fm *Form) typingReplacesValue() bool { return fm.selected || fm.rejected }
 
 // overwritesSelectedText reports whether msg is an input that overwrites selected
 // text: a typed character, a paste, Backspace or Delete.
@@ -257,9 +247,6 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 	}
 	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {
 		nextStepKey = Key{"esc", fm.skipLabel}
-	}
-	if fm.awaitsAcceptance() {
-		nextStepKey = Key{Description: text.ChooseAnswer}
 	}
 	return nextStepKey, all
 }

@@ -62,7 +62,7 @@ func (fm *Form) spacedHeight() int {
 // typing will replace the focused field's value, because the highlight on that value may not be visible.
 func (fm *Form) footRule(f widget.Frame, hidesOptions bool) string {
 	notice := fm.optionsNotice(f, hidesOptions)
-	if fm.typingReplacesValue() {
+	if fm.selected {
 		notice = f.T(text.FormSelected)
 	}
 	if notice != "" {
@@ -214,7 +214,7 @@ func (fm *Form) drawValue(f widget.Frame, i, maxLines int) ([]string, *tea.Curso
 			highlighted.Strong, f.Theme = highlighted.Selected, &highlighted
 		}
 		lines, cursor := in.view(f)
-		editing := i == fm.focus && !fm.typingReplacesValue()
+		editing := i == fm.focus && !fm.selected
 		if in.height() > 1 || editing {
 			return lines, cursor
 		}

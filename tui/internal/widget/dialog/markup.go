@@ -30,7 +30,7 @@ func (fm *Form) adaptKeyOrPasteForFormattedField(msg tea.Msg) tea.Msg {
 	state := fm.inputs[fm.focus].state()
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
-		atEnd := state.col == len([]rune(state.value)) && !fm.typingReplacesValue()
+		atEnd := state.col == len([]rune(state.value)) && !fm.selected
 		introducesList := atEnd && strings.HasSuffix(strings.TrimSpace(state.value), ":")
 		if key := msg.String(); key == lineBreakKey || (key == "enter" && introducesList) {
 			fm.convertFieldToTextArea()
@@ -43,7 +43,7 @@ func (fm *Form) adaptKeyOrPasteForFormattedField(msg tea.Msg) tea.Msg {
 		}
 		fm.convertFieldToTextArea()
 		content := ConvertPasteToMarkup(msg.Content)
-		if state.col > 0 && !fm.typingReplacesValue() && markup.IsTableRow(content) {
+		if state.col > 0 && !fm.selected && markup.IsTableRow(content) {
 			content = "\n" + content
 		}
 		return tea.PasteMsg{Content: content}

@@ -116,7 +116,7 @@ func (fm *Form) checkPaste(content string) error {
 	if err := checkSize(kept+content, limit); err != nil {
 		return err
 	}
-	if field.Lines <= 1 && !field.Markup && fm.typingReplacesValue() && exceedsLine(content) {
+	if field.Lines <= 1 && !field.Markup && fm.selected && exceedsLine(content) {
 		return text.ErrPaste
 	}
 	return nil

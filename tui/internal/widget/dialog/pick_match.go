@@ -12,7 +12,7 @@ import (
 // and moves the cursor to the top.
 func (p *Pick) applyFilter() {
 	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
-	p.ranks, p.isNearMiss = map[int]int{}, false
+	p.ranks, p.isNearMiss, p.typedRow = map[int]int{}, false, -1
 	typed := p.filter.value()
 	if p.menu != nil && typed == "" {
 		p.shown = append(p.shown, p.menu.rows()...)
@@ -52,6 +52,9 @@ func (p *Pick) applyFilter() {
 	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
 	if p.freeText != nil && !p.offerOtherNames(typed) {
 		p.offerTypedText(typed, query)
+	}
+	if p.listsMembers && len(p.shown) == 0 {
+		p.offerFirst(typed)
 	}
 }
 
@@ -111,7 +114,8 @@ func (p *Pick) offerTypedText(typed, query string) {
 // offerFirst lists the typed text itself above the other rows.
 func (p *Pick) offerFirst(typed string) {
 	p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
-	p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
+	p.typedRow = len(p.options) - 1
+	p.shown = slices.Insert(p.shown, 0, p.typedRow)
 }
 
 // diacriticsMatcher is like [name.Marked], but also accepts a name of which typed is the initials.

@@ -1,14 +1,10 @@
 package dialog
 
 import (
-	"cmp"
 	"strings"
 	"unicode"
 
-	tea "charm.land/bubbletea/v2"
-
-	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget"
+	"thuky/tui/internal/parse/line"
 )
 
 // ForNames declares that the options are members, and that any other name may be typed. If no
@@ -29,7 +25,7 @@ func (p *Pick) offerOtherNames(typed string) bool {
 		p.offerName(p.otherNames.known[i])
 	}
 	if len(p.shown) > 0 && !p.otherNames.match(typed).certain {
-		isFullName := strings.Contains(typed, " ") && p.mayBeName(typed)
+		isFullName := strings.Contains(typed, " ") && mayBeName(typed)
 		p.isNearMiss = len(p.shown) > 1 || !isFullName
 		p.offerFirst(typed)
 	}
@@ -44,32 +40,12 @@ func (p *Pick) offerName(known string) {
 	}
 }
 
-// mayBeName reports whether typed may be a new name, and not a figure, a stray sentence or
-// a search in lower case that found nobody.
-func (p *Pick) mayBeName(typed string) bool {
+// mayBeName reports whether typed may be a new name, and not a figure, a sentence or a search in
+// lower case that found nobody.
+func mayBeName(typed string) bool {
 	isInitial := func(r rune) bool { return unicode.IsLetter(r) && !unicode.IsLower(r) }
-	return strings.ContainsFunc(typed, isInitial) && !p.isStraySentence(typed)
+	return strings.ContainsFunc(typed, isInitial) && !line.IsSentence(typed)
 }
 
-// isStraySentence reports whether typed was probably meant for the minutes. The name of an
-// organisation may have words in lower case too, but then has a further capital.
-func (p *Pick) isStraySentence(typed string) bool {
-	_, rest, _ := strings.Cut(typed, " ")
-	return isSentence(typed) && (p.openedByLetter || endsSentence(typed) || rest == strings.ToLower(rest))
-}
-
-// replaceRefusedName clears a name that has just been refused, if msg starts the next one. A space
-// continues the name instead, and a sentence is never discarded.
-func (p *Pick) replaceRefusedName(msg tea.Msg) {
-	key, _ := msg.(tea.KeyPressMsg)
-	startsName := p.listsMembers && insertsText(msg) && key.Text != " "
-	if p.isRefused && startsName && !endsSentence(p.filter.value()) {
-		p.filter.setValue("")
-	}
-	p.isRefused = false
-}
-
-// unlistedNameHint returns the hint for filter text that matches nobody.
-func (p *Pick) unlistedNameHint(f widget.Frame) string {
-	return cmp.Or(p.warning(f), f.T(text.NewName))
-}
+// isOnTypedRow reports whether the cursor is on the row that quotes the filter text.
+func (p *Pick) isOnTypedRow() bool { return len(p.shown) > 0 && p.shown[p.cursor] == p.typedRow }

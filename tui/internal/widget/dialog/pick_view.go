@@ -79,12 +79,12 @@ func (p *Pick) remark(f widget.Frame) widget.Span {
 		return widget.Bad.Span("! " + p.errText)
 	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
 		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
+	case p.listsMembers && p.isOnTypedRow():
+		return widget.Faint.Span(f.T(text.NewName))
 	case len(p.shown) > 0:
 		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
 	case p.noMatchRemark != "":
 		return widget.Warning.Span(p.noMatchRemark)
-	case p.checksMembers() && p.freeText != nil && p.filter.value() != "":
-		return widget.Faint.Span(p.unlistedNameHint(f))
 	case p.freeText != nil && p.filter.value() != "":
 		return widget.Faint.Span(f.T(text.PickFree))
 	}

@@ -109,5 +109,5 @@ func (fm *Form) pastesNoteIntoLine(msg tea.Msg) bool {
 		return false
 	}
 	first, _, _ := strings.Cut(pasted, "\n")
-	return in.height() == 1 || (fd.isPrivateNote(first) && in.state().col > 0 && !fm.typingReplacesValue())
+	return in.height() == 1 || (fd.isPrivateNote(first) && in.state().col > 0 && !fm.selected)
 }

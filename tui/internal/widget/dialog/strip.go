@@ -67,7 +67,7 @@ func (fm *Form) ToControlStrip(f widget.Frame) widget.ControlStrip {
 		s.Input = newControlStripInput(f.T(field.Label), in)
 		shown := field.withoutPrivateWords(in.state())
 		s.Input.Text, s.Input.Col = shown.value, shown.col
-		s.Input.Selected, s.Input.Private = fm.typingReplacesValue(), field.Private
+		s.Input.Selected, s.Input.Private = fm.selected, field.Private
 		s.Input.Part = strconv.Itoa(fm.focus)
 		if field.Private && field.ValueIsDefault && s.Input.Text == field.Value {
 			s.Input.Private = false // the program's own proposal, which the user must read to accept it

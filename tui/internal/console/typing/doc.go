@@ -1,0 +1,13 @@
+// Package typing holds the line in which the secretary's characters gather during a meeting.
+//
+// While the meeting is open, a character never records anything. It goes into one visible line, which
+// is read when she ends it; see package line for the readings. If a dialog has a field for the answer,
+// the text of that field is the line.
+//
+// Only Enter gives an answer. Any key that leaves writes the line in the minutes if it is text, and
+// that does not move the focus. A line that is neither stays until she corrects it or presses Esc.
+//
+// Outside an open meeting and on an assistant's device, characters act at once. Only three kinds still
+// gather there: the marks of a ballot paper, the first slash of a private note, and the first letter
+// of a paragraph.
+package typing

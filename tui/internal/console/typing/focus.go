@@ -1,0 +1,126 @@
+package typing
+
+import (
+	"unicode/utf8"
+
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// A Context describes where the next key would go.
+type Context struct {
+	*ui.Context
+	// IsOpen is true if the meeting is open, and this device takes its minutes.
+	IsOpen bool
+	// Top returns the dialog that has the focus, or nil.
+	Top func() dialog.Dialog
+	// IsPrompted is true if that dialog was opened by the next-step key.
+	IsPrompted bool
+	// Screen describes the screen that has the focus. It is nil while a dialog or an editor has it.
+	Screen *Screen
+	// MayStartNote reports whether a slash would be the start of a private note that interrupts the focus.
+	MayStartNote func() bool
+	// Place returns the name of the place in the minutes that takes text, such as "item 3". It
+	// returns an error if the minutes cannot be written.
+	Place func() (string, error)
+}
+
+// A Screen describes the answers that a screen takes.
+type Screen struct {
+	// Answer returns the meaning of typed, and reports whether the screen accepts it.
+	Answer func(typed string) (ui.Answer, bool)
+	// Waits says what the screen is waiting for.
+	Waits Wait
+	// WritesLetters is true if a letter starts a paragraph although the meeting is not open.
+	WritesLetters bool
+}
+
+// A Wait is the kind of answer for which a screen is waiting.
+type Wait int
+
+// The kinds of answer.
+const (
+	ForNothing Wait = iota // the screen is a list, so that text moves to the editor at once
+	ForName
+	ForVote
+	ForMarks // of a ballot paper
+)
+
+// A focus is a screen or dialog, as the line sees it.
+type focus struct {
+	dialog.Line
+	dialog dialog.Dialog // nil for a screen
+	screen *Screen       // nil for a dialog
+	reads  bool          // false if the focus keeps whatever is typed
+}
+
+func focusOf(c Context) focus {
+	f := focus{dialog: c.Top(), screen: c.Screen}
+	switch {
+	case f.dialog != nil:
+		f.Line, f.reads = dialog.LineOf(f.dialog, c.IsPrompted)
+	case f.screen != nil:
+		f.reads, f.IsIdle, f.TakesWords = true, f.screen.Waits == ForNothing, f.screen.Waits == ForName
+	}
+	return f
+}
+
+// read returns the meaning of typed, which has gathered outside any field, and the answer if it is one.
+func (f focus) read(typed string) (_ line.Reading, answer ui.Answer) {
+	rules := line.Focus{IsIdle: f.IsIdle, TakesWords: f.TakesWords}
+	rules.Accepts = func(typed string) (ok bool) {
+		answer, ok = f.answer(typed)
+		return ok && answer.Err() == nil
+	}
+	reading := line.Read(typed, rules)
+	return reading, answer
+}
+
+// answer returns what Enter would do with typed, and reports whether the focus accepts it.
+func (f focus) answer(typed string) (ui.Answer, bool) {
+	if f.screen != nil {
+		answer, ok := f.screen.Answer(typed)
+		if !ok || answer.OpensField {
+			return ui.Answer{}, false
+		}
+		return answer, true
+	}
+	sign, ok := f.Sign(typed)
+	press := func() request.Request { return Deliver{sign.Press()} }
+	return ui.Answer{Action: ui.Action{Name: sign.Description, Do: press}}, ok
+}
+
+// startsField reports whether the first character of typed goes into a field, which it may first open.
+func (f focus) startsField(typed string) bool {
+	_, size := utf8.DecodeRuneInString(typed)
+	character := typed[:size]
+	switch {
+	case f.dialog != nil:
+		return dialog.StartsField(f.dialog, f.Line, character)
+	case f.screen == nil, ui.IsLetter(character) && f.screen.Waits != ForName:
+		return false
+	}
+	answer, ok := f.screen.Answer(character)
+	return ok && answer.OpensField
+}
+
+// gathers reports whether character, typed on an empty line, starts the line instead of acting at once.
+func (f focus) gathers(c Context, character string) bool {
+	switch {
+	case character == ui.PrivateNoteKey && c.MayStartNote():
+		return true
+	case !f.reads || character == " " || f.startsField(character):
+		return false
+	case c.IsOpen:
+		return true
+	}
+	return f.screen != nil && (f.screen.Waits == ForMarks || (f.screen.WritesLetters && ui.IsLetter(character)))
+}
+
+// gathersPaste reports whether a paste on an empty line starts the line, because no field would take it.
+func (f focus) gathersPaste(c Context) bool {
+	isVote := f.screen != nil && (f.screen.Waits == ForVote || f.screen.Waits == ForMarks)
+	return c.IsOpen && f.reads && (isVote || (f.dialog != nil && !f.HasField))
+}

@@ -1,0 +1,278 @@
+package typing
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	tea "charm.land/bubbletea/v2"
+	"golang.org/x/text/unicode/norm"
+
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// DraftKey is the key of the draft that holds the line.
+const DraftKey = "line"
+
+// WriteKey is the key that writes the line in the minutes, whatever its reading.
+const WriteKey = "ctrl+n"
+
+// keepingKeys act without ending the line.
+var keepingKeys = slices.Concat(keyhelp.MenuKeys, []string{keyhelp.HelpKey, "ctrl+l", "ctrl+q", "ctrl+c"})
+
+// A Line is what the secretary has typed and not yet ended. The zero value is an empty line.
+type Line struct {
+	text      string        // empty while a field holds the line
+	isRefused bool          // the last key refused text
+	written   string        // the text that Enter has just written; Enter and Space then do nothing
+	place     string        // where it was written
+	opened    dialog.Dialog // the dialog that the line's first character opened
+}
+
+// Restore returns the line that a draft holds. It waits for Enter like any other.
+func Restore(draft string) Line { return Line{text: draft} }
+
+// Gathered returns the characters that have gathered outside any field.
+func (l *Line) Gathered() string { return l.text }
+
+// GatheredIn is like [Line.Gathered], but returns "" if the characters wait behind the focus of c.
+func (l *Line) GatheredIn(c Context) string {
+	if l.text == "" || !l.hasFocus(focusOf(c)) {
+		return ""
+	}
+	return l.text
+}
+
+// hasFocus reports whether the next character would join those that have gathered.
+func (l *Line) hasFocus(f focus) bool {
+	return l.text != "" && (f.reads || l.text == ui.PrivateNoteKey) && f.Text == ""
+}
+
+// Draft returns the text to save, so that a restart does not lose it.
+func (l *Line) Draft(c Context) string {
+	if f := focusOf(c); l.text == "" && f.reads && c.IsOpen && !dialog.DraftsAllFields(f.dialog) {
+		return f.Text
+	}
+	return l.text
+}
+
+// Handle offers a key or a paste to the line, before the focus sees it. If the line has used
+// msg, the caller carries out the request instead.
+func (l *Line) Handle(c Context, msg tea.Msg) (_ request.Request, used bool) {
+	key, _ := msg.(tea.KeyPressMsg)
+	paste, _ := msg.(tea.PasteMsg)
+	f, typed := focusOf(c), key.Text+paste.Content
+	switch {
+	case l.written != "" && l.pausesAfterText(f, key):
+		return nil, true
+	case l.hasFocus(f):
+		return l.continueLine(c, f, msg, typed)
+	case f.reads && f.Text != "":
+		return l.endField(c, f, key)
+	case l.text != "" || typed == "":
+		return nil, false
+	case key.Text != "" && f.gathers(c, key.Text), key.Text == "" && f.gathersPaste(c):
+		l.text = typed
+		return nil, true
+	case key.Text != "" && f.screen != nil && f.startsField(key.Text):
+		return request.Batch{Deliver{key}, request.Call(func() { l.opened = c.Top() })}, true
+	}
+	return nil, false
+}
+
+// pausesAfterText reports whether key must do nothing, because text has just been written. A blank line
+// or an indent must cast no vote, and the key that ends the pause must not answer a dialog either.
+func (l *Line) pausesAfterText(f focus, key tea.KeyPressMsg) bool {
+	name := key.String()
+	if name == "enter" || name == "space" {
+		return true
+	}
+	l.written = ""
+	return f.dialog != nil && (name == "esc" || slices.Contains(nextstep.Keys, name))
+}
+
+// continueLine handles msg while characters have gathered outside a field. typed is the text of msg.
+func (l *Line) continueLine(c Context, f focus, msg tea.Msg, typed string) (_ request.Request, used bool) {
+	key, _ := msg.(tea.KeyPressMsg)
+	wasRefused := l.isRefused
+	l.isRefused = false
+	switch name := key.String(); {
+	case typed != "":
+		if wasRefused && !strings.HasPrefix(typed, " ") && !strings.HasSuffix(l.text, " ") {
+			typed = " " + typed // 77 and 5 must not become card 775
+		}
+		return l.extend(c, f, msg, typed), true
+	case name == "backspace", name == "ctrl+h": // Telex replaces letters this way
+		_, size := utf8.DecodeLastRuneInString(l.text)
+		l.text = l.text[:len(l.text)-size]
+		return nil, true
+	case name == "ctrl+u":
+		l.text = ""
+		return nil, true
+	case !f.reads:
+		return l.release(msg), true
+	}
+	return l.end(c, f, key)
+}
+
+// extend adds typed, the text of msg, to the line. The line moves on if it belongs elsewhere.
+func (l *Line) extend(c Context, f focus, msg tea.Msg, typed string) request.Request {
+	if l.text == ui.PrivateNoteKey && (!f.reads || (f.dialog != nil && (f.HasField || !c.IsOpen))) {
+		return l.release(msg)
+	}
+	l.text = norm.NFC.String(l.text + typed)
+	if reading, _ := f.read(l.text); reading != line.Text || !f.IsIdle {
+		return nil
+	}
+	if _, err := c.Place(); err != nil {
+		return nil
+	}
+	moved := l.text
+	*l = Line{}
+	return Edit{moved}
+}
+
+// release returns the request that passes a lone slash to the focus, because next shows that it starts
+// no private note.
+func (l *Line) release(next tea.Msg) request.Request {
+	*l = Line{}
+	return request.Batch{Retype{[]tea.Msg{next}}, Deliver{keyFor('/')}}
+}
+
+// end handles a key that neither adds to the gathered characters nor deletes any.
+func (l *Line) end(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, used bool) {
+	reading, answer := f.read(l.text)
+	switch name := key.String(); {
+	case name == WriteKey:
+		return l.write(c, l.text, true), true
+	case reading == line.Answer && answer.KeepMarks != nil:
+		*l = Line{}
+		return request.Batch{Retype{[]tea.Msg{key}}, answer.KeepMarks()}, true
+	case slices.Contains(keepingKeys, name):
+		return nil, false
+	case name == "enter" && reading == line.Answer:
+		*l = Line{}
+		return Perform{answer.Action}, true
+	case (name == dialog.YesKey || (name == "enter" && reading != line.Text)) && f.startsField(l.text):
+		keys := KeysThatType(l.text) // it was restored, or has waited behind another dialog
+		*l = Line{}
+		return Retype{keys}, true
+	case reading == line.Text && name != "delete":
+		return l.writeAndLeave(c, f, l.text, key), true
+	case name == "esc":
+		*l = Line{}
+		return nil, true
+	case reading == line.Answer:
+		return ui.Report{Line: c.T(text.LineWaits), IsError: true}, true
+	}
+	l.isRefused = true
+	return ui.Report{Line: l.refusal(c, f, answer), IsError: true}, true
+}
+
+// refusal returns the reason why the gathered characters are no answer.
+func (l *Line) refusal(c Context, f focus, answer ui.Answer) string {
+	switch {
+	case answer.Err() != nil:
+		return c.T(text.CannotNow, text.Capitalise(c.T(answer.Name)), c.Explain(answer.Err()))
+	case l.text == "q": // terminal users press it to leave
+		return c.T(text.HowToQuit)
+	case f.screen != nil && f.screen.Waits == ForMarks:
+		return c.T(text.LineNotMarks)
+	}
+	return c.T(text.LineRefused)
+}
+
+// endField handles a key while the line is the text of a dialog's field.
+func (l *Line) endField(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, used bool) {
+	name := key.String()
+	if name != WriteKey && (!c.IsOpen || !leavesField(f, name)) {
+		return nil, false
+	}
+	switch reading := line.Read(f.Text, f.Focus); {
+	case name == WriteKey, reading == line.Text:
+		return l.writeField(c, f, key), true
+	case reading == line.Refused && name != "esc":
+		reason := text.LineRefused
+		if f.TakesNewName {
+			reason = text.LineNoName
+		}
+		return nil, dialog.RefuseLine(f.dialog, c.T(reason))
+	}
+	return nil, false
+}
+
+// leavesField reports whether the named key would answer the dialog of f, or take the focus from its field.
+func leavesField(f focus, key string) bool {
+	if form := dialog.FormIn(f.dialog); form != nil && (form.IsSavedBy(key) || key == "up" || key == "down") {
+		return true
+	}
+	return slices.Contains(nextstep.Keys, key) || slices.Contains([]string{"enter", "esc", "tab", "shift+tab"}, key)
+}
+
+// writeField returns the request that moves the text of the focused field to the minutes. The dialog
+// stays open, unless that text opened it.
+func (l *Line) writeField(c Context, f focus, key tea.KeyPressMsg) request.Request {
+	if _, err := c.Place(); err != nil {
+		return request.Error{Err: err}
+	}
+	dialog.ClearLine(f.dialog)
+	var closing request.Request
+	if l.opened == f.dialog && !dialog.HasUndraftedInput(f.dialog) {
+		closing = ui.CloseDialog{Dialog: f.dialog}
+		if slices.Contains(nextstep.Keys, key.String()) {
+			closing = request.Batch{closing, Retype{[]tea.Msg{key}}}
+		}
+	}
+	return request.Batch{closing, l.write(c, f.Text, key.String() == "enter" || key.String() == WriteKey)}
+}
+
+// writeAndLeave returns the request that writes typed, and then lets key act on a screen. In a dialog,
+// key does nothing else, because leaving never answers.
+func (l *Line) writeAndLeave(c Context, f focus, typed string, key tea.KeyPressMsg) request.Request {
+	isEnter := key.String() == "enter"
+	write := l.write(c, typed, isEnter)
+	if isEnter || f.dialog != nil || l.text != "" {
+		return write
+	}
+	return request.Batch{Retype{[]tea.Msg{key}}, write}
+}
+
+// write returns the request that writes typed in the minutes, and empties the line. If pauses is true,
+// Enter and Space then do nothing. If the minutes cannot be written, the line stays.
+func (l *Line) write(c Context, typed string, pauses bool) request.Request {
+	place, err := c.Place()
+	if err != nil {
+		l.isRefused = true
+		return request.Error{Err: err}
+	}
+	*l = Line{}
+	if pauses {
+		l.written, l.place = typed, place
+		return Write{typed}
+	}
+	return request.Batch{ui.Notify{Text: c.T(text.LineWritten, place)}, Write{typed}}
+}
+
+// Leave returns the request for the line when the mouse takes the focus elsewhere. Text is written and
+// marks stay on their paper. It returns nil for any other line, which stays.
+func (l *Line) Leave(c Context) request.Request {
+	l.written = ""
+	f := focusOf(c)
+	if l.text == "" || !f.reads {
+		return nil
+	}
+	switch reading, answer := f.read(l.text); {
+	case reading == line.Text:
+		return l.write(c, l.text, false)
+	case reading == line.Answer && answer.KeepMarks != nil:
+		*l = Line{}
+		return answer.KeepMarks()
+	}
+	return nil
+}

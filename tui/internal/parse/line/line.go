@@ -1,0 +1,93 @@
+// Package line reads a line that the secretary has typed during a meeting, outside the editor.
+//
+// It decides by the shape of the line and by what the focus accepts, never by timing or by the meaning
+// of words. A doubtful line is text, because she watches the screen when she answers, and the room
+// when she writes.
+package line
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// A Focus describes the answers that a screen or dialog takes. Its functions may be nil.
+type Focus struct {
+	Accepts      func(typed string) bool // the focus's own parser; it has no effects
+	IsListedName func(typed string) bool // typed is a listed name in full
+
+	TakesWords   bool // an answer may be words, and so may be misspelt
+	TakesNewName bool // an answer may be a name that is not listed
+	IsIdle       bool // the focus is a list that waits for nothing
+}
+
+// A Reading is the meaning of a line.
+type Reading int
+
+// The readings of a line.
+const (
+	Refused Reading = iota // neither an answer nor clearly text
+	Answer
+	NewName
+	Text // for the minutes
+	Note // a private note
+)
+
+// mostNameWords is the length of a Vietnamese name of four words with its honorific.
+const mostNameWords = 5
+
+// Read returns the meaning of typed in f. It returns Refused for an empty line.
+func Read(typed string, f Focus) Reading {
+	fields := strings.Fields(typed)
+	switch {
+	case typed == "":
+		return Refused
+	case strings.HasPrefix(typed, "//"):
+		return Note
+	case f.IsListedName != nil && f.IsListedName(typed):
+		return Answer
+	case IsSentence(typed):
+		return Text
+	case f.Accepts != nil && f.Accepts(typed):
+		return Answer
+	case f.IsIdle && utf8.RuneCountInString(typed) > 1:
+		return Text
+	case !HasWord(typed) || len(fields) == 1:
+		return Refused
+	case f.TakesNewName && isShortAndAll(fields, isCapitalised):
+		return NewName
+	case f.TakesWords && (isShortAndAll(fields, startsInCapital) || isShortAndAll(fields, startsInLowerCase)):
+		return Refused // probably a misspelt answer
+	}
+	return Text
+}
+
+// IsSentence reports whether s has a word, and starts with a bullet or ends with a full stop or the like.
+func IsSentence(s string) bool {
+	s = strings.TrimSpace(s)
+	first, _, _ := strings.Cut(s, " ")
+	isPunctuated := slices.Contains([]string{"-", "+", "*"}, first) || strings.TrimRight(s, ".!?:") != s
+	return isPunctuated && HasWord(s)
+}
+
+// HasWord reports whether s has at least two letters with no space between them.
+func HasWord(s string) bool {
+	return slices.ContainsFunc(strings.Fields(s), func(field string) bool {
+		return strings.IndexFunc(field, unicode.IsLetter) < strings.LastIndexFunc(field, unicode.IsLetter)
+	})
+}
+
+// isShortAndAll reports whether words are few enough to be a name, and all pass test.
+func isShortAndAll(words []string, test func(string) bool) bool {
+	return len(words) <= mostNameWords && !slices.ContainsFunc(words, func(w string) bool { return !test(w) })
+}
+
+// isCapitalised reports whether word starts with a capital, and is an initial or is not all in capitals.
+func isCapitalised(word string) bool {
+	return startsInCapital(word) && (!HasWord(word) || word != strings.ToUpper(word))
+}
+
+func startsInCapital(word string) bool { return strings.IndexFunc(word, unicode.IsUpper) == 0 }
+
+func startsInLowerCase(word string) bool { return strings.IndexFunc(word, unicode.IsLower) == 0 }

@@ -1,0 +1,115 @@
+package vote
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
+)
+
+// The marks of a ballot paper and the number of a voting card gather in the secretary's line. The
+// screen tries that line on a copy of itself, and draws the copy. Nothing changes until she ends the line.
+
+// A typedLine is the result of pressing the keys of a line on a screen.
+type typedLine struct {
+	c      *ui.Context       // has the drafts that the keys changed
+	drafts map[string]string // those drafts
+	last   *ui.Action        // the action of the last key, if it does more than mark; it has not run
+}
+
+// typeLine presses the keys of typed on v. It reports false if a key does nothing, is refused, or
+// does more than mark without being the last.
+func (v *Screen) typeLine(c *ui.Context, typed string) (t typedLine, ok bool) {
+	t = typedLine{c: new(*c), drafts: map[string]string{}}
+	t.c.Line, t.c.Draft = "", func(key string) string {
+		if value, changed := t.drafts[key]; changed {
+			return value
+		}
+		return c.Draft(key)
+	}
+	for _, character := range typed {
+		key := string(character)
+		if key == " " {
+			key = "space"
+		}
+		act, found := ui.FindAction(v.actionsWithStart(t.c, v.shownRound(c)), key)
+		if t.last != nil || !found || ui.IsLetter(key) {
+			return t, false
+		}
+		press := func() request.Request { return act.Press(key) }
+		if act.Marks {
+			rest := t.keepDrafts(press())
+			if rest == nil {
+				continue
+			}
+			press = func() request.Request { return rest }
+		}
+		t.last = &ui.Action{Name: act.Name, DisabledReason: act.DisabledReason, Do: press}
+		t.last.OpensField = act.OpensField && len(typed) == 1
+	}
+	return t, !v.entry.hasRefusedKey()
+}
+
+// keepDrafts notes the drafts that req would save, and returns the rest of req, or nil.
+func (t typedLine) keepDrafts(req request.Request) request.Request {
+	save, ok := req.(ui.SaveDraft)
+	if !ok {
+		return req
+	}
+	t.drafts[save.Key] = save.Value
+	return nil
+}
+
+// saves returns the request that saves the drafts that the line changed.
+func (t typedLine) saves() (batch request.Batch) {
+	for key, value := range t.drafts {
+		batch = append(batch, ui.SaveDraft{Key: key, Value: value})
+	}
+	return batch
+}
+
+// takesLine reports whether the screen shows a vote whose answers can have several characters.
+func (v *Screen) takesLine(c *ui.Context) bool {
+	r := v.shownRound(c)
+	isPoll := r != nil && r.State == meeting.Open && r.Method == meeting.Poll && !r.IsInDebate() && !v.showingResult
+	return isPoll || v.IsMarkingPaper(c)
+}
+
+// withLine returns the screen and the context to draw. They are copies that have the marks of the
+// secretary's line, if it is accepted.
+func (v *Screen) withLine(c *ui.Context) (*Screen, *ui.Context) {
+	if c.Line == "" || !v.takesLine(c) {
+		return v, c
+	}
+	tried := *v
+	if t, ok := tried.typeLine(c, c.Line); ok {
+		return &tried, t.c
+	}
+	return v, c
+}
+
+// Answer implements [ui.AnswerScreen].
+func (v *Screen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
+	if !v.takesLine(c) {
+		return ui.Answer{}, false
+	}
+	tried := *v
+	t, ok := tried.typeLine(c, typed)
+	if !ok {
+		return ui.Answer{}, false
+	}
+	if t.last != nil {
+		answer := ui.Answer{Action: *t.last}
+		answer.Do = func() request.Request {
+			t, _ := v.typeLine(c, typed)
+			return append(t.saves(), t.last.Do())
+		}
+		return answer, true
+	}
+	enter, _ := ui.FindAction(tried.actionsWithStart(t.c, tried.shownRound(c)), "enter")
+	answer := ui.Answer{Action: ui.Action{Name: enter.Name}}
+	if tried.poll.typed != "" { // a paper's marks stay even if it cannot be recorded
+		answer.DisabledReason = enter.DisabledReason
+	}
+	answer.KeepMarks = func() request.Request { t, _ := v.typeLine(c, typed); return t.saves() }
+	return answer, true
+}

@@ -1,0 +1,190 @@
+package dialog
+
+import (
+	"slices"
+
+	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/text"
+)
+
+// A secretary who is watching the room may type a sentence for the minutes while a dialog is open.
+// This file tells the application which lines are answers to a dialog; see package line.
+
+// A Line describes how a dialog takes the line that the secretary types.
+type Line struct {
+	line.Focus
+	// HasField is true if characters go to a field of the dialog, whose text is then the line.
+	HasField bool
+	// Text is what she has typed in that field. It is empty while the field keeps the value that it
+	// had when it got the focus.
+	Text string
+	// Signs are the characters that answer the dialog if they are typed alone.
+	Signs []Key
+}
+
+// Sign returns the sign that typed consists of, and reports whether there is one.
+func (l Line) Sign(typed string) (Key, bool) {
+	at := slices.IndexFunc(l.Signs, func(k Key) bool { return k.Name == typed })
+	if at < 0 {
+		return Key{}, false
+	}
+	return l.Signs[at], true
+}
+
+// LineOf returns how d takes a line. It reports false if d keeps whatever is typed, as a field for
+// prose does. A field for a name keeps it too, unless isPrompted says that she did not ask for d.
+func LineOf(d Dialog, isPrompted bool) (_ Line, ok bool) {
+	switch d := focusedIn(d).(type) {
+	case *Confirm:
+		return d.line()
+	case *Checks:
+		return Line{Signs: []Key{{"+", text.KeyTick}, {"-", text.KeyTick}}}, true
+	case *Reader:
+		return Line{}, d.message != "" && !d.stops
+	case *Pick:
+		return d.line()
+	case *Form:
+		return d.line(isPrompted)
+	}
+	return Line{}, false
+}
+
+func (c *Confirm) line() (l Line, ok bool) {
+	if c.form != nil {
+		return c.form.line(true)
+	}
+	for _, o := range c.options {
+		l.Signs = append(l.Signs, o.Key)
+	}
+	return l, !c.forwardKeys
+}
+
+func (p *Pick) line() (_ Line, ok bool) {
+	l := Line{HasField: true, Text: p.filter.value(), Signs: p.signs}
+	l.TakesWords, l.TakesNewName = true, p.listsMembers
+	l.Accepts = func(string) bool { return p.findsListed() }
+	l.IsListedName = func(typed string) bool {
+		isTyped := func(i int) bool { return i != p.typedRow && name.Equal(p.options[i].Label, typed) }
+		return p.moved || slices.ContainsFunc(p.shown, isTyped) // after a move, she has chosen a row
+	}
+	if p.reopened { // the key that opened the picker is easily pressed again
+		l.Signs = append(slices.Clip(l.Signs), Key{"+", text.AddByName})
+	}
+	takesProse := p.freeText != nil && !p.listsMembers
+	return l, !p.IsMenu() && !p.isSearch && !takesProse
+}
+
+func (fm *Form) line(isPrompted bool) (l Line, ok bool) {
+	for _, k := range fm.commands {
+		if len(k.Name) == 1 && fm.alternatives[k.Name] != nil && fm.canSwitch() {
+			l.Signs = append(l.Signs, k)
+		}
+	}
+	fd, in, matcher := fm.fields[fm.focus], fm.inputs[fm.focus], fm.matchers[fm.focus]
+	if in == nil {
+		l.Signs = append(l.Signs, Key{"+", text.KeyNextOption}, Key{"-", text.KeyPreviousOption})
+		return l, true
+	}
+	l.HasField, l.Accepts, l.TakesWords = true, fd.Accepts, fd.Accepts != nil
+	if in.value() != fm.valueAtFocus {
+		l.Text = in.value()
+	}
+	switch {
+	case fd.Lines > 1, fd.Accepts != nil:
+	case fd.IsFigure || fd.Figures.Split != nil:
+		l.Accepts = func(typed string) bool { return !line.HasWord(typed) }
+	case isPrompted && (fd.IsName || matcher != nil):
+		l.TakesWords, l.TakesNewName = true, true
+		l.Accepts = func(typed string) bool { return fm.holdsOnlyNames(typed) }
+		l.IsListedName = func(typed string) bool {
+			return slices.ContainsFunc(fd.KnownNames, func(known string) bool { return name.Equal(known, typed) })
+		}
+	}
+	return l, l.Accepts != nil
+}
+
+// holdsOnlyNames reports whether each name in typed, the text of the focused field, is listed or has the
+// shape of a new one. An honorific or an office may go with it.
+func (fm *Form) holdsOnlyNames(typed string) bool {
+	if extract := fm.fields[fm.focus].ExtractName; extract != nil {
+		typed = extract(typed)
+	}
+	unlisted := []string{typed}
+	if matcher := fm.matchers[fm.focus]; matcher != nil {
+		unlisted = matcher.match(name.Normalize(typed)).unknown
+	}
+	return !slices.ContainsFunc(unlisted, func(s string) bool {
+		return s != "" && line.Read(s, line.Focus{TakesNewName: true}) != line.NewName
+	})
+}
+
+// StartsField reports whether character, typed on an empty line in d, is the start of a field's text.
+func StartsField(d Dialog, l Line, character string) bool {
+	if _, isSign := l.Sign(character); isSign {
+		return false
+	}
+	form := FormIn(d)
+	return l.HasField || (form != nil && form.fieldAttracting(character) >= 0)
+}
+
+// ClearLine takes the text that she has typed out of the focused field of d.
+func ClearLine(d Dialog) {
+	switch d := focusedIn(d).(type) {
+	case *Confirm:
+		ClearLine(d.form)
+	case *Pick:
+		d.errText, d.warnedKey, d.isRefused = "", "", false
+		d.filter.setValue("")
+		d.applyFilter()
+	case *Form:
+		d.failure = formError{}
+		d.inputs[d.focus].setValue(d.valueAtFocus)
+		d.focusField(d.focus)
+		d.updateDerivedValues()
+	}
+}
+
+// RefuseLine shows reason in the picker d, and keeps its text. It reports false for any other
+// dialog, which gives its own reason when it gets Enter.
+func RefuseLine(d Dialog, reason string) bool {
+	p, ok := focusedIn(d).(*Pick)
+	if ok {
+		p.errText, p.isRefused, p.warnedKey = reason, true, "enter"
+	}
+	return ok
+}
+
+// WithLineHidden returns a copy of d whose typed text is private. Use the result only for drawing.
+func WithLineHidden(d Dialog) Dialog {
+	switch d := focusedIn(d).(type) {
+	case *Confirm:
+		hidden := *d
+		hidden.form = FormIn(WithLineHidden(d.form))
+		return &hidden
+	case *Pick:
+		hidden := *d
+		hidden.privateText = true
+		return &hidden
+	case *Form:
+		hidden := *d
+		hidden.fields = slices.Clone(d.fields)
+		hidden.fields[d.focus].Private = true
+		return &hidden
+	}
+	return d
+}
+
+// DraftsAllFields reports whether d, which may be nil, saves everything that is typed in it as its own draft.
+func DraftsAllFields(d Dialog) bool {
+	form, ok := d.(*Form)
+	return ok && (form.encodeDraft != nil || (form.draftKey != "" && len(form.fields) == 1))
+}
+
+// UnselectProse keeps typing from replacing the focused text of d, if that is prose. Call it for a
+// dialog that the secretary did not ask for.
+func UnselectProse(d Dialog) {
+	if _, hasLine := LineOf(d, true); !hasLine && FormIn(d) != nil {
+		FormIn(d).selected = false
+	}
+}

@@ -32,7 +32,7 @@ func (s *Story) pressIntent(intent string) bool {
 		return false
 	}
 	s.Press(character)
-	if s.App.Controls().Gathered() == character {
+	if strings.HasSuffix(s.App.Controls().Gathered(), character) {
 		s.Press("enter")
 	}
 	return true

@@ -31,3 +31,11 @@ func (s Screen) allowsKeyOf(a ui.Action) bool {
 	}
 	return slices.ContainsFunc(a.Keys, func(key string) bool { return slices.Contains(s.AllowedKeys, key) })
 }
+
+// Answer implements [ui.AnswerScreen].
+func (s Screen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
+	if own, ok := s.Screen.(ui.AnswerScreen); ok {
+		return own.Answer(c, typed)
+	}
+	return ui.Answer{}, false
+}

@@ -199,7 +199,7 @@ func (l *Line) endField(c Context, f focus, key tea.KeyPressMsg) (_ request.Requ
 		return l.writeField(c, f, key), true
 	case reading == line.Refused && name != "esc":
 		reason := text.LineRefused
-		if f.TakesNewName {
+		if dialog.TakesName(f.dialog) {
 			reason = text.LineNoName
 		}
 		return nil, dialog.RefuseLine(f.dialog, c.T(reason))

@@ -35,7 +35,7 @@ func (l *Line) View(c Context) View {
 	f, v := focusOf(c), View{}
 	switch {
 	case f.reads && f.Text != "" && c.IsOpen:
-		v = View{text: f.Text, inField: true, reading: line.Read(f.Text, f.Focus), isName: f.TakesNewName}
+		v = View{text: f.Text, inField: true, reading: line.Read(f.Text, f.Focus), isName: dialog.TakesName(f.dialog)}
 	case !l.hasFocus(f):
 		return View{}
 	default:

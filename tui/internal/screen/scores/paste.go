@@ -44,7 +44,9 @@ func typeFirstScoreAction(c *ui.Context) ui.Action {
 		grid.Update(c.Frame, tea.KeyPressMsg{Code: rune(digit[0]), Text: digit})
 		return ui.OpenDialog{Dialog: grid}
 	}
-	return ui.Action{Keys: []string{"8", "9", "0"}, Name: text.ScoresCrossed, HideFromHelp: true, DoKey: open}
+	return ui.Action{
+		Keys: []string{"8", "9", "0"}, Name: text.ScoresCrossed, HideFromHelp: true, OpensField: true, DoKey: open,
+	}
 }
 
 // importNamedRows returns a request that previews a pasted table with names or headings. It

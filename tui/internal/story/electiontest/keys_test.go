@@ -210,7 +210,7 @@ func (s secretary) enter(r *meeting.Round, v vote) {
 	case meeting.RollCallVote, meeting.Poll:
 		for at := range candidates {
 			for _, paper := range v.papers(candidates) {
-				s.press(map[bool]string{true: "+", false: "-"}[paper[at]])
+				s.press(story.Sign(map[bool]string{true: "+", false: "-"}[paper[at]]))
 			}
 			s.press("enter")
 		}

@@ -34,6 +34,7 @@ type nameMatcher struct {
 	searchKeys        func() []string // returns name.Search of each known name, computed on first use
 	lastQuery         string
 	lastMatch         nameMatch // the result for lastQuery
+	refused           string    // the name that was refused before she typed on; see isJoined
 	warnedAbout       string    // the text that the user was last warned about
 	accepted          string    // the text that the user confirmed despite a warning
 }
@@ -291,6 +292,9 @@ func (fm *Form) warnAboutName(at int, key string) bool {
 		return false
 	}
 	warning := fm.nameWarning(at, typed)
+	if warning == nil && isJoined(typed, matcher.refused) && !matcher.match(typed).certain {
+		warning = &meeting.Refusal{Why: text.ErrNoMember, Details: []any{typed}}
+	}
 	if warning == nil {
 		return false
 	}

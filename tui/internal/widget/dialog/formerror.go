@@ -147,3 +147,9 @@ func (fm *Form) guessErrorField(err error) int {
 	}
 	return fallback
 }
+
+// isJoined reports whether typed is the refused text with more after it. Two names that were joined in
+// that way must not pass for one new name.
+func isJoined(typed, refused string) bool {
+	return refused != "" && strings.HasPrefix(typed, refused+" ")
+}

@@ -169,6 +169,9 @@ func (fm *Form) applyInputToFocusedField(msg tea.Msg) {
 	if fm.selected && overwritesSelectedText(msg) {
 		in.setValue("")
 	} else if space := separatorAfterRefusal(in, msg); fm.isRefused && space != nil && !fm.fields[fm.focus].IsPath {
+		if matcher := fm.matchers[fm.focus]; matcher != nil {
+			matcher.refused = before.cursorLine()
+		}
 		in.update(space)
 	}
 	fm.selected, fm.isRefused = false, false

@@ -62,8 +62,8 @@ func (c *Confirm) line() (l Line, ok bool) {
 
 func (p *Pick) line() (_ Line, ok bool) {
 	l := Line{HasField: true, Text: p.filter.value(), Signs: p.signs}
-	l.TakesWords, l.TakesNewName = true, p.listsMembers
-	l.Accepts = func(string) bool { return p.findsListed() }
+	l.TakesWords, l.TakesNewName = true, p.listsMembers && !isJoined(l.Text, p.refusedText)
+	l.Accepts = func(string) bool { return p.findsListed() || p.isNearMiss }
 	l.IsListedName = func(typed string) bool {
 		isTyped := func(i int) bool { return i != p.typedRow && name.Equal(p.options[i].Label, typed) }
 		return p.moved || slices.ContainsFunc(p.shown, isTyped) // after a move, she has chosen a row
@@ -134,7 +134,7 @@ func ClearLine(d Dialog) {
 	case *Confirm:
 		ClearLine(d.form)
 	case *Pick:
-		d.errText, d.warnedKey, d.isRefused = "", "", false
+		d.errText, d.warnedKey, d.isRefused, d.refusedText = "", "", false, ""
 		d.filter.setValue("")
 		d.applyFilter()
 	case *Form:

@@ -20,11 +20,11 @@ func TestMotionForm_ResultOnlyStartsAtEmptyMotion(t *testing.T) {
 	s.Assert(len(r) == 1 && r[0].Subject == "To buy a shed" && r[0].Stated != nil, "the votes are %+v", r)
 }
 
-func TestForm_ReportsTypingOnChoice(t *testing.T) {
+func TestForm_ShowsTypingOnChoiceInLine(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "tab", "a lean-to")
-	s.Want(text.FormChoiceTyped[lang.English])
-	s.Press("ctrl+s")
+	s.Want("› a lean-to")
+	s.Press("ctrl+u", "ctrl+s")
 	s.Assert(s.M().Rounds[0].Stated.Assent == "", "the hyphen changed the choice")
 }
 
@@ -54,13 +54,12 @@ func TestClosing_ShowsFieldForNextDate(t *testing.T) {
 	s.WantRow(text.NextDateLabel[lang.English], "in 2 months")
 }
 
-func TestHands_RefusedFigureBlocksUntilCorrected(t *testing.T) {
+func TestHands_RefusedFigureStaysUntilCorrected(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f4")
 	s.WantNoEvents(func() { s.Press("44", "ctrl+s", "1", "ctrl+s", "0") })
-	s.WantRow("Result", "44")
-	s.Want("Backspace")
-	s.Press("backspace", " 1 0", "enter")
+	s.WantRow("Result", "44 1 0")
+	s.Press("home", "delete", "end", "enter")
 	got := s.M().Rounds[0].Totals.Names[0]
 	s.Assert(got == tally.Votes{Agree: 4, Disagree: 1}, "the votes are %+v", got)
 }

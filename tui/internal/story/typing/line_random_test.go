@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/story"
+"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -72,6 +73,9 @@ func (w *sweep) checkRandomLine(t *testing.T, at stop, typed string) {
 			s.Press("esc")
 		}
 		recordsOnlyText()
+		if held == "" { // among directions, the editor reads a bullet as the start of an action
+			typed = ui.TrimListMarker(typed)
+		}
 		assert(strings.Contains(currentText(s.M()), typed), "is not whole in the minutes")
 	case reading == line.Refused:
 		s.Press("enter")

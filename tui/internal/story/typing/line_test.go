@@ -138,7 +138,7 @@ func wantWrittenWhole(s *story.Story, typed string, events int) {
 func TestLine_SaysWhatEnterDoes(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ focus, typed, want string }{
-		{"list", "2", "Enter go to People"},
+		{"list", "2", "Enter screen: People"},
 		{"count", "12", "Enter record"},
 		{"count", "2 left the room", "Enter write in item 4"},
 		{"poll", "5-", "Enter against"},

@@ -448,7 +448,7 @@ func TestEditor_AddsAnnexesInOrder(t *testing.T) {
 func TestEditor_ContinuesRunningItemAfterKill(t *testing.T) {
 	t.Parallel()
 	for _, screen := range []string{"1", "7"} {
-		s := story.Open(t, storytest.AtReport()).Press(screen, "Đang g")
+		s := story.Open(t, storytest.AtReport()).Sign(screen).Press("Đang g")
 		s.Restart()
 		s.Press("ctrl+n", "õ dở", "esc")
 		storytest.WantEntries(s, storytest.ReportItem, "Đang gõ dở")

@@ -58,7 +58,7 @@ func TestApprovalForm_ReadsLabels(t *testing.T) {
 			t.Parallel()
 			bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[1].Part = meeting.LastTime })
 			s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
-			leave(s.Press("space", "ctrl+u", "Approved.", "enter", note, "enter", plumberLine))
+			leave(s.Press("space", "ctrl+e", "ctrl+u", "Approved.", "enter", note, "enter", plumberLine))
 			storytest.WantEntries(s, storytest.ReportItem, "Approved.", plumberLine)
 			wantFacts(s, plumberFact)
 			s.Restart()

@@ -390,7 +390,7 @@ func TestPrivateNote_CanBeginOutsideEditor(t *testing.T) {
 		"3": append(storytest.AtReport(), runningSpeech...),
 	}
 	for screen, bodies := range byScreen {
-		s := story.Open(t, bodies).Press(screen)
+		s := story.Open(t, bodies).Sign(screen)
 		s.Type("// ask his cousin")
 		s.Want("// ask his cousin")
 		s.Press("ctrl+s")

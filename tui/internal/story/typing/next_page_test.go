@@ -88,8 +88,7 @@ func TestNextMeeting_AfterPageAsksOnlyIfProjectorIsInUse(t *testing.T) {
 func TestApproval_OffersCorrection(t *testing.T) {
 	s := storytest.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "f4")
 	s.Want("approved as a correct record")
-	s.WantWrapped("with a correction, press F2")
-	s.WantForSelection("Approve with a correction")
+	s.Want("[ F6 ] Approve with a correction")
 	s.Press("f6", "the rent is £35.", "ctrl+s")
 	m := storytest.LastMeeting(s)
 	want := text.MinutesCorrected(m.Info.Locale, m.Items[0].Name) + "the rent is £35."
@@ -98,7 +97,7 @@ func TestApproval_OffersCorrection(t *testing.T) {
 }
 
 func TestNextMeeting_TicksAndCommentsOnActions(t *testing.T) {
-	s := storytest.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "f4", "ctrl+s", "f4")
+	s := storytest.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "f4", "enter", "f4")
 	s.Want("Review 2 open actions")
 	s.Press("f4", "space", "Booked for 3 March.", "ctrl+r", "tab", "down", "enter", "Two quotes so far.", "esc")
 	want := []string{

@@ -71,7 +71,7 @@ func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
 	s := story.OpenMirrored(t, storytest.OpenMotionBy(meeting.RollCallVote)).Show(ui.VoteScreen).Press("end", "enter").
 		Sign("+")
 	typeUnseen(s)
-	s.Press("esc").Sign("-")
+	s.Press("enter").Sign("-")
 	r := s.M().Rounds[0]
 	for i, want := range []bool{true, true, false} {
 		s.Assert(r.Answered(story.MemberID(i+1), 0) == want, "member %d has answered: %t", i+1, !want)

@@ -77,7 +77,7 @@ func TestOpenFile_ProposesLikelyTypeFirst(t *testing.T) {
 func TestOpenFile_IsOnEveryScreen(t *testing.T) {
 	s := storytest.InCommittee(t)
 	for screen := range strings.SplitSeq("12345678", "") {
-		s.Press(screen).Choose(text.OpenFileName).Want(text.OpenFilePick[lang.English])
+		s.Sign(screen).Choose(text.OpenFileName).Want(text.OpenFilePick[lang.English])
 		s.Press("esc")
 	}
 	s.Show(ui.MinutesScreen).Press("ctrl+o").Want(text.OpenFilePick[lang.English])

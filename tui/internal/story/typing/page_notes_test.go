@@ -23,7 +23,7 @@ func TestNotes_NeedPastDateAndConsent(t *testing.T) {
 	s := pasteNotes(t, "# Water\nleak")
 	s.Press("enter").WantNot("Items: 1")
 	s.Press("1/1/2099", "enter").Want("still to come")
-	s.Press("3/11/2020", "enter").Want("Items: 1", "3 November 2020")
+	s.Press("ctrl+u", "3/11/2020", "enter").Want("Items: 1", "3 November 2020")
 	s.Press("esc", "4/11/2020", "enter").Want("4 November 2020")
 	s.Press("esc", "esc").Want("Open a file")
 	s.Assert(len(s.MeetingIDs()) == 0, "a meeting was created")

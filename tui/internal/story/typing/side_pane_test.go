@@ -96,7 +96,7 @@ func TestNextStep_StopsAtOpenActions(t *testing.T) {
 	review := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "r", Name: "Matters arising", Part: meeting.FollowUp}}
 	events := append(story.Committee(5), storytest.CarriedActions("book the hall"), review,
 		meeting.ItemBegun{Item: "r"})
-	for _, keys := range [][]string{{"1"}, {story.Show(ui.AgendaScreen), "ctrl+n"}} {
+	for _, keys := range [][]string{{story.Show(ui.AgendaScreen)}, {story.Show(ui.AgendaScreen), "ctrl+n"}} {
 		s := story.OpenIn(t, lang.English, events).Press(keys...)
 		s.Want("Review 1 open action")
 		s.Press("f4")

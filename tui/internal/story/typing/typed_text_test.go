@@ -246,7 +246,7 @@ func pasteTwoLines(s *story.Story, form *dialog.Form, field string) {
 	}
 	s.Press("x", "ctrl+s")
 	s.Assert(s.App.Controls().Dialog() == message, "%s: the refusal of a paste did not need dismissing", field)
-	s.Press("esc")
+	s.Press("ctrl+u", "esc")
 	s.Assert(hasFocus(s, form) && form.AllText() == before,
 		"%s: a refused paste changed the form", field)
 }

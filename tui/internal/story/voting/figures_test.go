@@ -143,7 +143,7 @@ func TestRivalHands_AskHowManyVotedIfThatDecidesSeat(t *testing.T) {
 	s = g.elect(t, meeting.ShowOfHands, tally.Cast, 2, 3).Press("9", "enter", "5", "enter", "3", "enter")
 	s.Want("How many voted?")
 	s.WantNoEvents(func() { s.Press("8", "enter") })
-	s.Press("9", "enter")
+	s.Press("ctrl+u", "9", "enter")
 	wantElected(s, "Cy Marsh", "Di Frost")
 }
 

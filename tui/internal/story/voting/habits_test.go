@@ -30,7 +30,7 @@ func TestHands_EveryWayBetweenFiguresGivesOneResult(t *testing.T) {
 func TestHands_DigitsLeaveSavedCountAlone(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(10, 10)).Press("f5", "Mua máy cắt cỏ", "ctrl+s", "6 1 3", "enter")
-	s.WantNoEvents(func() { s.Press("1 3 6", "enter").Want("Số liệu đã được ghi") })
+	s.WantNoEvents(func() { s.Press("1 3 6", "enter").WantText(text.LineRefused) })
 	s.Press("esc", "space", "7 1 2", "enter")
 	s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 7, "Space does not correct the count")
 }
@@ -43,7 +43,7 @@ func atPoll(t *testing.T) *story.Story {
 
 func TestPoll_EnterAndTabMoveBetweenFigures(t *testing.T) {
 	t.Parallel()
-	for _, form := range [][]string{{"ctrl+k"}, {"18", "backspace", "9", "/"}} {
+	for _, form := range [][]string{{"ctrl+k"}, {"18", "backspace", "9", "/", "enter"}} {
 		s := atPoll(t).Press(form...).Press("90", "enter", "170", "tab", "4", "enter")
 		v, err := s.M().Rounds[0].Count()
 		s.Assert(err == nil && v.Names[0].Agree == 90 && v.Names[0].Disagree == 170, "%v gives %+v, %v", form, v, err)
@@ -76,7 +76,7 @@ func TestBackspace_TakesBackLastMarkOnEveryPaper(t *testing.T) {
 		"same number":  {story.Counting(5, 5, 3), "11 backspace", "1"},
 		"refused key":  {story.Counting(5, 5, 3), "17 backspace 2", "12"},
 		"after detour": {story.Counting(5, 5, 3), "13 tab 5 backspace 2", "12"},
-		"two digits":   {story.Counting(13, 13, 12), "3 space 12 backspace 11", "3 space 11"},
+		"two digits":   {story.Counting(13, 13, 12), "3 space 12 backspace backspace 11", "3 space 11"},
 		"strike":       {counting(func(r *meeting.Rule) { r.Strike = true }), "13 backspace 2", "12"},
 		"ranked":       {counting(useRanks), "33 backspace 1 backspace 2", "32"},
 		"graded":       {counting(useLevels), "19 backspace 3 backspace 22", "122"},

@@ -65,8 +65,8 @@ func TestAmendment_IsMinutedAsTyped(t *testing.T) {
 	t.Parallel()
 	for keys, resolution := range map[string]string{
 		"":                       "That a shed be built.",
-		"enter":                  "That a shed be built.",
-		"right { in May.} enter": "That a shed be built in May.",
+		"up enter":                  "That a shed be built.",
+		"up right { in May.} enter": "That a shed be built in May.",
 	} {
 		s := withAmendmentForm(t)
 		perform(s, "{To add a date.} enter {cleo} enter {dev} enter {12 8} f4 enter f4")
@@ -112,7 +112,7 @@ func TestFinalWords_InventNoAmendment(t *testing.T) {
 func TestFinalWords_RefuseResult(t *testing.T) {
 	t.Parallel()
 	s := withAmendmentForm(t)
-	perform(s, "{To add a date.} f5 + enter f4 {carried} enter +")
+	perform(s, "{To add a date.} f5 + enter f4 up {carried} enter +")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.WantWrapped("not its result")
 }

@@ -53,7 +53,8 @@ func TestResult_ReadsOutcomes(t *testing.T) {
 		"khong thong qua":    {Word: meeting.WordLost},
 		"thống nhất":         {Word: meeting.WordAgreed},
 		"nhất trí thông qua": {Word: meeting.WordCarried, Assent: meeting.Unanimous},
-		"- nhat tri":         {Word: meeting.WordLost, Assent: meeting.Unanimous},
+		"- nhat tri":         {}, // a bullet makes it text
+		"-nhat tri": {Word: meeting.WordLost, Assent: meeting.Unanimous},
 		"thong":              {},
 		"không nhất trí":     {},
 		"- Ông Na nói":       {},

@@ -56,7 +56,7 @@ func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
 		s.Items[2].Part, s.Items[3].Part = meeting.Balloting, s.Items[1].Part
 	})
 	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.ItemBegun{Item: story.ItemID(4)})
-	for keys, want := range map[string]string{"5": "", "1 space": "1"} {
+	for keys, want := range map[string]string{"5 enter": "", "1 enter space": "1"} {
 		s := story.Open(t, bodies).Press(strings.Fields(keys)...)
 		s.PostponeElection()
 		s.Press("ctrl+s").WantText(text.PostponementRecorded, s.M().Items[2].Heading())

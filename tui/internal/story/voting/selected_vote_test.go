@@ -65,7 +65,7 @@ func TestNameWinners_WorksFromEditorWhileBallotIsOpen(t *testing.T) {
 
 func TestNextStep_ExplainsRefusedDeclaration(t *testing.T) {
 	bodies := story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a-a")
-	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "1", "ctrl+y", "2", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "12", "enter", "ctrl+y")
 	s.Assert(len(s.M().Rounds[0].Papers) == 6, "the extra ballot paper is not recorded")
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.Assert(s.App.Controls().Refusal() != "", "F4 gives no reason")
@@ -106,8 +106,8 @@ func TestMotionForm_KeepsRefusedMoverWhenSeconderIsTyped(t *testing.T) {
 		s.Press("f5", "That the roof be repaired", "enter", "Helen Cartor", "enter", "Joan Whitby", "enter", "f4")
 		s.Press("Peter Ashdown", "f4")
 	})
-	s.Want("Helen Cartor")
-	s.Press("right", "f4")
+	s.Want("Helen Cartor Peter Ashdown")
+	s.Press("ctrl+u", "Helen Carter", "f4")
 	r := s.M().Rounds[0]
 	s.Assert(r.Mover == "Helen Carter" && r.Seconder == "Joan Whitby", "moved by %q and %q", r.Mover, r.Seconder)
 }

@@ -86,9 +86,9 @@ func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	s := story.Open(t, unionCongress(13)).Show(ui.NominationsScreen).Press("right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
-	s.Press("esc").Sign("+").Press("An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "esc", "space").
+	s.Press("esc").Sign("+").Press("An", "ctrl+y", "Bình", "ctrl+y", "esc", "space").
 		Show(ui.VoteScreen).Press("end", "enter", "ctrl+s", "f4", "ctrl+s")
-	s.EnterPapers("1", "1", "1", "2", "2", "2")
+	s.EnterPapers("1", "1", "1", "2", "2", "2") 
 	s.Press("f4", "enter", "enter")
 	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")

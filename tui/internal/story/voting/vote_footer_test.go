@@ -18,7 +18,7 @@ func TestFooter_OffersBackspaceOnlyAfterChoice(t *testing.T) {
 	s := story.Open(t, append(story.WithRule(rule),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Assert(!offersKey(s.Press("f4"), "backspace"), "Backspace is offered on an unmarked paper")
-	s.Assert(offersKey(s.Press("2"), "backspace"), "Backspace is not offered after a choice")
+	s.Assert(offersKey(s.Press("2", "down"), "backspace"), "Backspace is not offered after a choice")
 }
 
 func TestFooter_OmitsAnswerThatCardHasGiven(t *testing.T) {

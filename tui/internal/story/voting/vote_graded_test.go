@@ -180,8 +180,8 @@ func TestGraded_GuardsEntryAgainstShiftedDigits(t *testing.T) {
 	s := story.Open(t, toRate(3, "Xếp loại", "An", "Bình", "Chi"))
 	choosePreset(s, "xep loai")
 	s.IssuePapers("3")
-	s.Press("1", "2", "3", "4").Want("Đã gõ đến tên cuối cùng")
-	s.Press("backspace", "backspace", "4", "1", "enter", "2")
+	s.Press("1", "2", "3", "4", "enter").Want("Đã gõ đến tên cuối cùng")
+	s.Press("esc", "141", "enter", "2")
 	s.Restart()
 	s.Press("3", "enter").WantText(text.AskStopsShort, 2)
 	s.Press("esc", ".", "enter")
@@ -226,7 +226,7 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 	typePapers(teller, "23 23 24")
 	teller.Press("enter")
 	s.Restart()
-	s.Press("5", "enter").Want("Lần một: 2.", "Lần hai: 24")
+	s.Press("f4").Want("Lần một: 2.", "Lần hai: 24")
 	s.Press("enter")
 	s.Fill("đã xem lại phiếu")
 	s.Press("ctrl+r", "enter", "enter")
@@ -291,7 +291,7 @@ func TestGraded_OffersBackspaceOnlyAfterMark(t *testing.T) {
 	s.IssuePapers("5")
 	offered := func() bool { return slices.Contains(s.App.Controls().Keys(), "backspace") }
 	s.Assert(!offered(), "Backspace is offered on an unmarked ballot paper")
-	s.Press("1")
+	s.Press("1", "down")
 	s.Assert(offered(), "Backspace is not offered after a mark")
 }
 

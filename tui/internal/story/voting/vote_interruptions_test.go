@@ -20,9 +20,9 @@ func TestPaperEntry_CompleteCountOpensResult(t *testing.T) {
 	s.Want("Đề nghị tặng: Văn phòng Bộ")
 	s.Press("ctrl+r") // back to entering papers
 	s.WantText(text.PaperAll, 5)
-	s.WantNoEvents(func() { s.Press("1") })
+	s.WantNoEvents(func() { s.Press("1", "enter") })
 	s.WantText(text.AskExtra, 5, 6)
-	s.Press("ctrl+y", "enter")
+	s.Press("ctrl+y")
 	s.Assert(len(s.M().Rounds[0].Papers) == 6, "the papers are %v", s.M().Rounds[0].Papers)
 	s.Want("! ") // the header warns that the papers do not balance
 }
@@ -48,7 +48,7 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s.Press("tab", "right", "ctrl+s") // a roll call, chosen by mistake for a show of hands
 	s.WantNoEvents(func() { s.Press("1", "3") })
 	s.WantText(text.RollProgress, 0, 5)
-	s.Press("esc", "1", "2", "enter") // in the list of votes, a digit returns to the ballot papers
+	s.Press("esc", "esc", "1", "2", "enter") // in the list of votes, a digit returns to the ballot papers
 	s.Assert(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aad")),
 		"the paper is %+v", s.M().Rounds[0].Papers)
 	s.Assert(s.M().RunningItem().ID == story.ItemID(4) && s.M().Present() == 5,
@@ -70,11 +70,11 @@ func TestPaperEntry_FastTypingAnswersNoQuestion(t *testing.T) {
 	s.Assert(len(p) == 3, "the papers are %+v", p)
 	s.Assert(slices.Equal(p[1].Marks, story.Marks("dad")) && slices.Equal(p[2].Marks, story.Marks("ada")),
 		"the papers are %+v", p)
-	s.Press("1") // one more than were issued
+	s.Press("1", "enter") // one more than were issued
 	s.WantText(text.AskExtra, 3, 4)
 	s.WantNoEvents(func() { s.EnterPapers("2", "3") })
 	s.WantText(text.AskExtra, 3, 4)
-	s.Press("ctrl+y", "enter")
+	s.Press("esc", "ctrl+y")
 	s.Assert(len(s.M().Rounds[0].Papers) == 4 && slices.Equal(s.M().Rounds[0].Papers[3].Marks, story.Marks("add")),
 		"the papers are %+v", s.M().Rounds[0].Papers)
 }

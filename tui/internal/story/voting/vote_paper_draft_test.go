@@ -170,9 +170,10 @@ func keysNamedIn(screen string) (keys []string) {
 }
 
 func TestPaperEntry_RefusalDoesNotBlockNextPaper(t *testing.T) {
-	for _, refused := range []string{"ctrl+a", "-"} {
+	for _, refused := range []string{"ctrl+a", story.Sign("-")} {
 		s := story.Open(t, weightedElection(useCumulative)).Show(ui.VoteScreen).Press("enter", refused)
 		s.Want("! ")
+		s.Press("ctrl+u")
 		s.Press("2", "enter", "100", "ctrl+s", "ctrl+s", "enter") // the second Ctrl+S is refused too
 		s.Assert(len(s.M().Round("r1").Papers) == 1, "the ballot paper was not recorded")
 	}

@@ -80,24 +80,24 @@ func TestTwoBoxPaper_UntypedNamesAreAgainst(t *testing.T) {
 
 func TestTwoBoxPaper_Keys(t *testing.T) {
 	for keys, marks := range map[string]string{
-		"1 3 .":        "ad-d",
-		"3 . space 1":  "ad-d",
-		"1 2 /":        "aa--",
-		"/ 1":          "a---",
-		"1 / down -":   "ad--",
-		"1 ctrl+a":     "addd",
-		"ctrl+a":       "dddd",
-		"-":            "dddd",
-		"1 2 3 4 4":    "aaaa",
-		"1 down * *":   "addd",
-		"enter ctrl+a": "dddd", // the question about a blank paper offers this key
-		"enter":        "----",
-		"2 2":          "dadd",
-		"2 2 1":        "aadd",
-		"/ ctrl+z 1":   "addd",
-		"1 / 1 2":      "aa--",
-		"ctrl+a / 2":   "-a--",
-		"/ tab 5 2":    "-a--",
+		"1 3 .":           "ad-d",
+		"3 . space 1":     "ad-d",
+		"1 2 /":           "aa--",
+		"/ 1":             "a---",
+		"1 / down -":      "ad--",
+		"1 ctrl+a":        "addd",
+		"ctrl+a":          "dddd",
+		"-":               "dddd",
+		"1 2 3 4 4":       "aaaa",
+		"1 down * *":      "addd",
+		"enter ctrl+a":    "dddd", // the question about a blank paper offers this key
+		"enter":           "----",
+		"2 2":             "dadd",
+		"2 2 1":           "aadd",
+		"/ ctrl+z 1":      "addd",
+		"1 / 1 2":         "aa--",
+		"ctrl+a / 2":      "-a--",
+		"/ tab 5 enter 2": "-a--",
 	} {
 		s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter").Press(strings.Fields(keys)...)
 		s.WantNot("! ")

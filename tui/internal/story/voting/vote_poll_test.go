@@ -41,7 +41,7 @@ func housingAssociation() []meeting.Body {
 func pressOnCards(s *story.Story, key string, cards ...int) {
 	s.T.Helper()
 	for _, card := range cards {
-		s.Press(strconv.Itoa(card), key)
+		s.Press(strconv.Itoa(card)).Sign(key)
 	}
 }
 
@@ -50,7 +50,7 @@ func pressOnCards(s *story.Story, key string, cards ...int) {
 func enterServiceCharge(s *story.Story, split string) {
 	s.T.Helper()
 	pressOnCards(s, "-", 9, 10, 11, 12, 33, 34, 35, 36, 37, 51, 52, 53)
-	s.Press("22", "space", "19").Sign("/").Press(split, "ctrl+s").Sign("*")
+	s.Press("22", "space", "enter", "19").Sign("/").Press(split, "ctrl+s").Sign("*")
 }
 
 func TestPoll_BlockOfFlats(t *testing.T) {
@@ -135,7 +135,7 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 	s.WantNoEvents(func() {
 		s.Press("40").Sign("-") // card 4 is selected on the way, and flat 40 is absent
 		s.WantError(meeting.ErrCardNotInPoll, 40)
-		s.Press("19").Sign("/").Press("200 100", "ctrl+s")
+		s.Press("esc", "19").Sign("/").Press("200 100", "ctrl+s")
 		s.Want("Thẻ số 19 chỉ có 264 phiếu")
 		s.Press("esc")
 	})

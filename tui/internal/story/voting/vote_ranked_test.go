@@ -13,6 +13,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+"thuky/tui/internal/text"
 	"thuky/tui/internal/story/storytest"
 )
 
@@ -253,7 +254,7 @@ func TestRanked_EntersNumbersInOrder(t *testing.T) {
 		}
 		s := story.OpenIn(t, lang.English, election(t, 5, 2, names))
 		s.IssuePapers("5")
-		s.Press("4", "space", "backspace")
+		s.Press("4", "backspace")
 		typeRankings(s, c.typed)
 		r := s.M().Rounds[0]
 		got := r.BallotType().Format(r.Papers[0].ForCounting())
@@ -261,7 +262,7 @@ func TestRanked_EntersNumbersInOrder(t *testing.T) {
 	}
 }
 
-func TestRanked_RepeatedNumberKeepsRankAndAsks(t *testing.T) {
+func TestRanked_RefusesRepeatedNumber(t *testing.T) {
 	for _, c := range []struct {
 		names       int
 		typed, want string
@@ -275,8 +276,8 @@ func TestRanked_RepeatedNumberKeepsRankAndAsks(t *testing.T) {
 		s := story.OpenIn(t, lang.English, election(t, 5, 2, strings.Fields("A B C D E F G H I J K L")[:c.names]))
 		s.IssuePapers("5")
 		s.WantNoEvents(func() { typeRankings(s, c.typed) })
-		s.Want("A key was not accepted", "Entered: "+c.want)
-		s.Press("enter")
+		s.Want(text.LineNotMarks[lang.English])
+		typeRankings(s.Press("esc"), c.want)
 		r := s.M().Rounds[0]
 		got := r.BallotType().Format(r.Papers[0].ForCounting())
 		s.Assert(got == c.want, "%q among %d names was entered as %q", c.typed, c.names, got)
@@ -302,7 +303,7 @@ func TestRanked_CorrectionAndSecondCount(t *testing.T) {
 	typeRankings(teller, "1 2", "1 3", "2 3 1")
 	teller.Press("enter")
 	s.Restart()
-	s.Press("5", "enter").Want("Lần một: 2 3", "Lần hai: 2 3 1")
+	s.Press("f4").Want("Lần một: 2 3", "Lần hai: 2 3 1")
 }
 
 func TestRanked_UndoForgetsHalfTypedNumber(t *testing.T) {

@@ -87,13 +87,11 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 // before it starts another.
 func TestPaperEntry_AsksBeforeExtraPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Show(ui.VoteScreen).
-		Press("enter", "1")
+		Press("enter", "1", "enter")
 	s.WantText(text.AskExtra, 5, 6)
-	s.Press("esc")
+	s.WantNoEvents(func() { s.Press("enter", "esc", "backspace") })
 	s.WantText(text.PaperAll, 5)
-	s.Press("1", "ctrl+y")
-	s.WantNoEvents(func() { s.Press("2") })
-	s.Press("enter")
+	s.Press("12", "enter", "ctrl+y")
 	s.Assert(len(s.M().Round("r1").Papers) == 6, "the papers are %v", s.M().Round("r1").Papers)
 }
 

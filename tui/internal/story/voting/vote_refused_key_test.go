@@ -7,11 +7,10 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
-const refusedKeyWarning = "có phím không được nhận"
-
-func TestPaperEntry_AsksAfterRefusedKey(t *testing.T) {
+func TestPaperEntry_RefusesLineWithStrayKey(t *testing.T) {
 	graded := append(story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Titles[1].From = "" }),
 		issued(5)...)
 	for name, c := range map[string]struct {
@@ -34,14 +33,15 @@ func TestPaperEntry_AsksAfterRefusedKey(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := story.OpenMirrored(t, c.bodies).Show(ui.VoteScreen).Press("enter").Press(c.keys...)
 			s.WantNoEvents(func() { s.Press("enter", "1 3", "enter", "2", "enter") })
-			s.Want(refusedKeyWarning)
+			s.Want("! ")
 		})
 	}
 }
 
 func TestPaperEntry_ContinuesAfterRefusedKey(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter")
-	s.Press("1 2 7", "enter", "esc", " 4", "enter", "1 7", "enter", "enter", "7 3", "ctrl+z", "2", "enter")
+	s.Press("1 2 7", "enter").WantText(text.LineNotMarks)
+	s.Press("backspace", "4", "enter", "1 7", "enter", "ctrl+u", "1", "enter", "7 3", "esc", "2", "enter")
 	papers := s.M().Round("r1").Papers
 	s.Assert(len(papers) == 3, "%d ballot papers were recorded", len(papers))
 	for i, want := range []string{"aadad", "adddd", "daddd"} {

@@ -36,7 +36,7 @@ func TestWeightedBallot_CardsPileAndCorrection(t *testing.T) {
 	s.Restart() // the half-entered paper keeps its card
 	s.Press("enter", "60", "enter")
 	s.WantError(meeting.ErrCardNotIssued, 60)
-	s.Press("1", "enter", "esc") // marks that are typed ahead do no harm
+	s.Press("1", "enter", "esc", "esc") // marks that are typed ahead do no harm
 	s.Press("ctrl+a", "50, 51")
 	s.Press("enter")
 	s.Want("25 tờ phiếu, 1.608 phiếu biểu quyết")

@@ -3,6 +3,7 @@ package story
 import (
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // A story names what the secretary means to do, where the keys for it depend on the state of the
@@ -18,6 +19,17 @@ func Show(screen int) string { return showPrefix + strconv.Itoa(screen+1) }
 // Sign returns the intent to give the answer or the command of a character, such as "+".
 func Sign(character string) string { return signPrefix + character }
 
+// Keys returns the keys in script, which are separated by spaces. A lone digit or sign becomes an intent.
+func Keys(script string) []string {
+	keys := strings.Fields(script)
+	for i, key := range keys {
+		if len(key) == 1 && !unicode.IsLetter(rune(key[0])) {
+			keys[i] = Sign(key)
+		}
+	}
+	return keys
+}
+
 // Show shows a screen by its digit.
 func (s *Story) Show(screen int) *Story { s.T.Helper(); return s.Press(Show(screen)) }
 
@@ -32,6 +44,9 @@ func (s *Story) pressIntent(intent string) bool {
 		return false
 	}
 	s.Press(character)
+	if s.App.WindowsConsole { // there, a key waits until it is known not to start a paste
+		s.FireTimers()
+	}
 	if strings.HasSuffix(s.App.Controls().Gathered(), character) {
 		s.Press("enter")
 	}

@@ -37,16 +37,16 @@ var (
 	LineResume      = lang.Text{"quay lại, hoặc cứ gõ tiếp", "go back, or just type on"}
 
 	LineRefused = lang.Text{
-		"Dòng này không phải câu trả lời. Hãy sửa, hoặc nhấn Ctrl+N để ghi vào biên bản.",
-		"That line is not an answer. Correct it, or press Ctrl+N to write it in the minutes.",
+		"Chưa phải câu trả lời. Hãy sửa, hoặc nhấn Ctrl+N để ghi vào biên bản.",
+		"That is not an answer. Correct it, or press Ctrl+N to write it as text.",
 	}
 	LineNoName = lang.Text{
-		"Không có tên này. Nhấn Ctrl+Y để lấy làm tên, hoặc Ctrl+N để ghi vào biên bản.",
-		"That name is not listed. Press Ctrl+Y to use it, or Ctrl+N to write it in the minutes.",
+		"Không có tên này. Nhấn Ctrl+Y để vẫn dùng, Ctrl+N để ghi vào biên bản.",
+		"That name is not listed. Ctrl+Y uses it, and Ctrl+N writes it as text.",
 	}
 	LineNotMarks = lang.Text{
-		"Có phím không đúng với lá phiếu này. Hãy sửa bằng Backspace, hoặc nhấn Esc để gõ lại.",
-		"A key does not fit this ballot paper. Correct it with Backspace, or press Esc and type it again.",
+		"Có phím không đúng với lá phiếu này. Hãy sửa, hoặc nhấn Esc rồi gõ lại.",
+		"A key does not fit this ballot paper. Correct it, or press Esc and retype.",
 	}
 	LineWaits = lang.Text{"Nhấn Enter để làm, hoặc Esc để xóa dòng.", "Press Enter to do it, or Esc to clear the line."}
 )

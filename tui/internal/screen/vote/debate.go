@@ -21,6 +21,7 @@ func enterResultAction(c *ui.Context, r *meeting.Round, keys ...string) ui.Actio
 // agreedAction returns the action of the key that enters "agreed" as the result of the motion r.
 func agreedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	action := enterResultAction(c, r, nominations.ResultWithoutCountKey)
+	action.OpensField = true
 	action.HideFromHelp, action.Form = true, 0
 	action.Do = func() request.Request { return ui.OpenDialog{Dialog: motions.AgreedForm(c, r)} }
 	return action

@@ -2,6 +2,7 @@ package vote
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/request"
 )
@@ -40,6 +41,9 @@ func (v *Screen) typeLine(c *ui.Context, typed string) (t typedLine, ok bool) {
 			rest := t.keepDrafts(press())
 			if rest == nil {
 				continue
+			}
+			if report, _ := rest.(ui.Report); report.IsError {
+				act.DisabledReason = ui.FixedReason(lang.Errorf(nil, lang.Same("%s"), report.Line))
 			}
 			press = func() request.Request { return rest }
 		}

@@ -169,12 +169,12 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 
 // startEntryAction returns the action that lets the user start counting the
 // vote r by typing a digit. It opens the page for ballot papers or totals and
-// passes the digit on. In a debate or a show of hands, the keys *, +, - and = also work; they
+// passes the digit on. In a debate or a show of hands, the keys *, + and - also work; they
 // give a result without a full count.
 func startEntryAction(r *meeting.Round) ui.Action {
 	keys := digitKeys
 	if r.Method == meeting.ShowOfHands || r.IsInDebate() {
-		keys = append([]string{"*", "+", "-", "="}, digitKeys...)
+		keys = append([]string{"*", "+", "-"}, digitKeys...)
 	}
 	return ui.Action{Keys: keys, HideFromHelp: true, OpensField: true, DoKey: func(key string) request.Request {
 		if r.Method == meeting.SecretPapers && r.Issued != nil {

@@ -143,9 +143,9 @@ func TestAgendaRows_AskBeforePublishingElection(t *testing.T) {
 }
 
 func TestSkipOrPostpone_PrintsWhatItsChoiceSays(t *testing.T) {
-	s := planOwnAgenda(t, "annual").Press("home", "enter", "down", "-")
+	s := planOwnAgenda(t, "annual").Press("home", "enter", "down").Sign("-")
 	s.Want(text.PrintsSentence.In(lang.English, "Not taken."))
-	s.Press("enter", "enter", "down", "down", "enter", "The figures were late.", "esc", "-")
+	s.Press("enter", "enter", "down", "down", "enter", "The figures were late.", "esc").Sign("-")
 	s.Want(text.PrintsSentence.In(lang.English, "The item was postponed."))
 	s.Press("enter", "no figures", "enter")
 	m := s.M()

@@ -39,7 +39,7 @@ func TestAgenda_ShowsDelay(t *testing.T) {
 	s.Press("up", "enter", "enter", "enter")
 	s.Assert(s.M().RunningItem() == nil, "an item is still running")
 	s.WaitMinutes(1)
-	s.Press("-", "enter")
+	s.Sign("-").Press("enter")
 	s.Fill("hết giờ")
 	s.Assert(s.M().Item(story.ItemID(3)).Reason == "hết giờ", "the reason for skipping was not saved")
 	s.WantRow("Thảo luận", "–")
@@ -95,7 +95,7 @@ func TestAgenda_SavesNote(t *testing.T) {
 }
 
 func TestAgenda_SkipsRunningItem(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("enter", "-", "enter", "enter")
+	s := story.Open(t, story.Created(5)).Press("enter").Sign("-").Press("enter", "enter")
 	s.Assert(s.M().RunningItem() == nil, "the item is still running")
 	s.WantMinutes("Không tiến hành.")
 }
@@ -125,7 +125,7 @@ func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {
 }
 
 func TestAgenda_SkipSelectsNextItem(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("enter", "enter", "-", "enter")
+	s := story.Open(t, story.Created(5)).Press("enter", "enter").Sign("-").Press("enter")
 	s.Fill("gửi văn bản")
 	s.WantRow("▸", "Thảo luận")
 	s.Press("enter")
@@ -185,21 +185,18 @@ func TestAgenda_UndoSelectsRunningItem(t *testing.T) {
 	s.Assert(s.ItemText(0) == "Đủ thành phần", "the items are %+v", s.M().Items[:2])
 }
 
-// Typing replaces a suggested note, unless an arrow key is pressed first.
-func TestAgenda_TypingReplacesSuggestedNote(t *testing.T) {
-	for _, c := range []struct{ first, want string }{
-		{"", "Chưa thông qua."}, {"right", "Biên bản ngày 05/11/2020 được thông qua.Chưa thông qua."},
+func TestApproval_KeepsSentenceTypedMeanwhileAndCanBeReworded(t *testing.T) {
+	const approval = "Biên bản ngày 05/11/2020 được thông qua."
+	for _, c := range []struct {
+		keys []string
+		want string
+	}{
+		{[]string{"enter"}, approval},
+		{[]string{"Thư ký đọc biên bản.", "enter", "f4", "enter"}, "Thư ký đọc biên bản.\n" + approval},
+		{[]string{"ctrl+e", "ctrl+u", "Chưa thông qua.", "ctrl+s"}, "Chưa thông qua."},
 	} {
-		s := story.Open(t, atPreviousMinutes()).Show(ui.AgendaScreen).Press("space")
-		s.WantText(text.FormSelected)
-		if c.first != "" {
-			s.Press(c.first)
-		}
-		s.Press("Chưa thông qua.", "ctrl+s")
-		note := s.ItemText(1)
-		s.Assert(note == c.want, "the note is %q", note)
-		s.Show(ui.AgendaScreen).Press("home", "down", "space", "!", "ctrl+s") // typing appends to a saved note
-		s.Assert(s.ItemText(1) == c.want+"!", "the note is %q", s.ItemText(1))
+		s := story.Open(t, atPreviousMinutes()).Show(ui.AgendaScreen).Press("space").Press(c.keys...)
+		s.Assert(s.ItemText(1) == c.want, "after %q, the item has %q", c.keys, s.ItemText(1))
 	}
 }
 

@@ -153,7 +153,7 @@ func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 		}))
 	s.Show(ui.DecisionsScreen).Press("ctrl+o")
 	s.Fill(story.Keep, "", story.Keep, "", "32/13/2020")
-	s.Press("18/12/2020", "ctrl+s")
+	s.Press("ctrl+u", "18/12/2020", "ctrl+s")
 	h := s.M().Heads
 	s.Assert(h.Date != "" && len(h.Deputies) == 1 && h.Deputies[0] == two[1], "the heads are %+v", h)
 }

@@ -44,7 +44,7 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 		} {
 			t.Run(name+"/"+way, func(t *testing.T) {
 				s := storytest.OnWindowsConsole(t, c.events)
-				for key := range strings.FieldsSeq(c.keys) {
+				for _, key := range story.Keys(c.keys) {
 					s.Press(key).FireTimers()
 				}
 				s.WantNoEvents(func() { paste(s) })
@@ -58,7 +58,7 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 
 func TestNameList_RecognisesMembersAndNamesStrangers(t *testing.T) {
 	s := storytest.OnWindowsConsole(t, story.Begun(5, 5))
-	storytest.SendBurst(s, "4")
+	s.Show(ui.NominationsScreen).FireTimers()
 	storytest.SendBurst(s, "Thanh tra Bộ\t0912\rVũ Hà") // its first letter opens the picker
 	s.WantText(text.NameListStrangers, "Vũ Hà")
 	nominees := s.Press("f4").M().Titles[0].Nominees

@@ -76,10 +76,10 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 		"4": func() bool { return len(s.M().Title(story.MinistryAward).Nominees) == 0 },
 		"3": func() bool { return len(s.M().Speeches) == 0 },
 	} {
-		s.Press(screen).Sign("+").Press("thai nguyem", "enter")
+		s.Sign(screen).Sign("+").Press("thai nguyem", "enter")
 		s.WantText(text.PickNearly, "Thái Nguyên")
 		s.Press("esc").Sign("+").Press("intl law", "enter")
-		s.WantText(text.PickStranger)
+		s.WantText(text.LineNoName)
 		s.Press("esc")
 		s.Assert(none(), "an unknown name was accepted")
 	}
@@ -172,7 +172,7 @@ func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 	s := story.Open(t, storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
 		Show(ui.NominationsScreen).Sign("+").Press("Nguyễn Thị Hòa", "tab")
 	s.WantText(text.PickNearly, "Nguyễn Thị Hoa")
-	s.Press("ctrl+y", "enter", "+", "nguyen thi hoa", "enter", "enter")
+	s.Press("ctrl+y", "enter", "nguyen thi hoa", "enter", "enter")
 	n := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(n) == 2 && n[0].Name == "Nguyễn Thị Hòa" && n[1].Unit == story.MemberID(1), "the nominees are %+v", n)
 }

@@ -76,7 +76,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 		`năm tổng kết|khai mạc|bế mạc|quyết định|chỉ đạo|dự họp`)
 	checkScreens := func(keys string) {
 		s.Resize(160, 70)
-		for _, key := range strings.Fields(keys) {
+		for _, key := range story.Keys(keys) {
 			s.Press(key)
 			storytest.CheckNoMatch(t, conference, key, s.Screen())
 		}
@@ -171,7 +171,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 					s.Resize(160, 70)
 					const tour = "1 2 left left left 3 4 5 esc 6 right right right 7 " +
 						"f1 esc f2 esc f3 esc f5 esc f7 esc f9 f9"
-					for _, key := range strings.Fields(tour) {
+					for _, key := range story.Keys(tour) {
 						s.Press(key)
 						// The command that opens the hidden scores screen must name it.
 						shown := strings.ReplaceAll(s.Screen(), "Screen: Scores", "")
@@ -197,8 +197,9 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				votes := 1
 				if titles := s.M().Titles; len(titles) > 0 {
 					votes = 2
-					s.Show(ui.NominationsScreen).Press("home").Sign("+").Press("enter", "enter", "+", "enter", "enter",
-						"esc", "space").Show(ui.VoteScreen).Press("esc", "home", "enter")
+					s.Show(ui.NominationsScreen).Press("home").Sign("+").Press("enter", "enter").Sign("+").
+						Press("enter", "enter",
+							"esc", "space").Show(ui.VoteScreen).Press("esc", "home", "enter")
 					if titles[0].Rule.Weighted {
 						s.Press("ctrl+s", "enter")
 						storytest.CheckNoMatch(t, forbidden, "issuing", s.Screen())

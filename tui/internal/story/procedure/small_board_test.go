@@ -94,7 +94,7 @@ func TestAttendance_PointsToTotalMembership(t *testing.T) {
 
 func TestElection_IsRemovedWithDelete(t *testing.T) {
 	for _, screen := range []string{"4", "5"} {
-		s := openBritish(t, "agm").Press(screen)
+		s := openBritish(t, "agm").Sign(screen)
 		before := len(s.M().Titles)
 		if screen == "5" {
 			s.WantForSelection("Remove")

@@ -21,7 +21,7 @@ func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
 
 	s.Sign("+")
 	s.Type("Đại diện Sở Tư pháp") // neither a member nor a guest
-	s.Press("enter", "ctrl+y")
+	s.Press("ctrl+y")
 	s.Assert(len(s.M().Speeches) == 2 && s.M().Speeches[1].Unit == "", "no guest speaker")
 	s.Press("end", "ctrl+up")
 	s.Assert(s.M().Speeches[0].Speaker == "Đại diện Sở Tư pháp", "the queue was not changed")

@@ -145,7 +145,8 @@ func TestStoredMeeting_RunsWithOffersAndUnusedSamples(t *testing.T) {
 	storytest.PressNextUntil(s, "Give the seats: Trustees")
 	s.Press("f4", "1", "f4", "f4", "dev", "enter", "f4", "f4", "enter")
 	storytest.PressNextUntil(s, "Give the seats: Bosun")
-	s.Press("f4", "delete", "f4", "f4", "enter")
+	storytest.PressNextUntil(s, "Close the meeting")
+	s.Press("f4", "enter")
 	m = storytest.LastMeeting(s)
 	s.Assert(m.Phase() == meeting.Ended, "the meeting has not closed")
 	printed := storytest.MinutesAsMarkdown(t, m)
@@ -246,17 +247,13 @@ func TestNextStep_ReadsNoItemName(t *testing.T) {
 	storytest.WantStep(s, lang.English, text.DueItem, "2", "Close")
 }
 
-func TestDelete_PassesRowThatNextStepOpened(t *testing.T) {
+func TestDelete_OnlyDeletesTextInDialog(t *testing.T) {
 	for _, item := range []string{"Approval of the budget", "Election of Chair", "To elect a bosun", "Elections"} {
 		s := holdOwnAgenda(t, "annual", "1. "+item, "2. Close").Press("f4")
-		s.Want("Del not needed")
-		s.Press("delete")
-		wantRows(s)
-		s.Assert(len(s.M().Titles)+len(s.M().Rounds) == 0, "%s left something behind", item)
-		storytest.WantStep(s, lang.English, text.DueItem, "2", "Close")
+		open := s.App.Controls().Dialog()
+		s.WantNoEvents(func() { s.Press("delete", "delete") })
+		s.Assert(open != nil && s.App.Controls().Dialog() == open, "under %q, Del closed the dialog", item)
 	}
-	s := holdOwnAgenda(t, "board", "1. Approval of the budget", "2. Close")
-	s.WantNoEvents(func() { s.Press("f4", "3", "delete").Want("▸ Result") })
 }
 
 func TestMotionKey_ProposesWordsOfItem(t *testing.T) {

@@ -75,7 +75,7 @@ func TestBackspace_TakesBackLastMarkOnEveryPaper(t *testing.T) {
 		"every mark":   {story.Counting(5, 5, 3), "31 backspace backspace backspace 2", "2"},
 		"same number":  {story.Counting(5, 5, 3), "11 backspace", "1"},
 		"refused key":  {story.Counting(5, 5, 3), "17 backspace 2", "12"},
-		"after detour": {story.Counting(5, 5, 3), "13 tab 5 backspace 2", "12"},
+		"after detour": {story.Counting(5, 5, 3), "13 tab 5 enter backspace 2", "12"},
 		"two digits":   {story.Counting(13, 13, 12), "3 space 12 backspace backspace 11", "3 space 11"},
 		"strike":       {counting(func(r *meeting.Rule) { r.Strike = true }), "13 backspace 2", "12"},
 		"ranked":       {counting(useRanks), "33 backspace 1 backspace 2", "32"},

@@ -101,7 +101,10 @@ func (fm *Form) line(isPrompted bool) (l Line, ok bool) {
 			return slices.ContainsFunc(fd.KnownNames, func(known string) bool { return name.Equal(known, typed) })
 		}
 	}
-	return l, l.Accepts != nil
+	if l.Accepts == nil {
+		return Line{}, false
+	}
+	return l, true
 }
 
 // holdsOnlyNames reports whether each name in typed, the text of the focused field, is listed or has the

@@ -1,8 +1,14 @@
 package dialog
 
 import (
+	"slices"
 	"strings"
 	"unicode"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 
 	"thuky/tui/internal/parse/line"
 )
@@ -49,3 +55,25 @@ func mayBeName(typed string) bool {
 
 // isOnTypedRow reports whether the cursor is on the row that quotes the filter text.
 func (p *Pick) isOnTypedRow() bool { return len(p.shown) > 0 && p.shown[p.cursor] == p.typedRow }
+
+// selectTypedName moves the cursor to a row for the filter text as a new name, unless the user has
+// chosen a row, has typed a listed name in full, or is being asked about the first match.
+func (p *Pick) selectTypedName(f widget.Frame) {
+	typed := p.filter.value()
+	if !p.listsMembers || p.moved || typed == "" {
+		return
+	}
+	if p.typedRow < 0 && p.warning(f) == "" && !name.Equal(p.options[p.shown[0]].Label, typed) {
+		p.offerFirst(typed)
+	}
+	p.cursor = max(0, slices.Index(p.shown, p.typedRow))
+}
+
+// typedNameHint returns the remark on the row that quotes the filter text.
+func (p *Pick) typedNameHint() lang.Text {
+	l, _ := p.line()
+	if line.Read(l.Text, line.Focus{TakesNewName: l.TakesNewName}) == line.NewName {
+		return text.NewName
+	}
+	return text.PickStranger
+}

@@ -80,7 +80,7 @@ func (p *Pick) remark(f widget.Frame) widget.Span {
 	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
 		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
 	case p.listsMembers && p.isOnTypedRow():
-		return widget.Faint.Span(f.T(text.NewName))
+		return widget.Faint.Span(f.T(p.typedNameHint()))
 	case len(p.shown) > 0:
 		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
 	case p.noMatchRemark != "":

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -26,7 +27,7 @@ func BenchmarkKeyWithoutHonorifics(b *testing.B) {
 			d, now := storeUnchecked(b, append(bodies[:2:2], style, meeting.Closed{Draft: true}))
 			s := &story.Story{T: b, Backend: d, Clock: now}
 			s.Restart()
-			s.Press("1")
+			s.Show(ui.AgendaScreen)
 			for b.Loop() {
 				s.Program.Press("down")
 				s.View()

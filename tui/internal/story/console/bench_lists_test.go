@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -37,20 +38,20 @@ var longListViews = []struct {
 	to   []string
 	keys []string
 }{
-	{"agenda", []string{"1"}, []string{"down", "up"}},
-	{"attendance", []string{"2", "end"}, []string{"up", "down"}},
-	{"speakers", []string{"3"}, []string{"f1", "esc"}},
-	{"speaker-pick", []string{"3", "+"}, []string{"1", "backspace"}},
-	{"nominee-pick", []string{"4", "+"}, []string{"1", "backspace"}},
-	{"nominate-many", []string{"4", "ctrl+n"}, []string{"down", "up"}},
-	{"pledge", []string{"6", "right"}, []string{"down", "up"}},
-	{"minutes", []string{"7"}, []string{"down", "up"}},
-	{"paper", []string{"7"}, []string{"right", "left"}},
-	{"scores", []string{"8"}, []string{"down", "up"}},
-	{"scores-grid", []string{"8", "enter"}, []string{"down", "up"}},
+	{"agenda", []string{story.Show(ui.AgendaScreen)}, []string{"down", "up"}},
+	{"attendance", []string{story.Show(ui.AttendanceScreen), "end"}, []string{"up", "down"}},
+	{"speakers", []string{story.Show(ui.SpeakersScreen)}, []string{"f1", "esc"}},
+	{"speaker-pick", []string{story.Show(ui.SpeakersScreen), story.Sign("+")}, []string{"1", "backspace"}},
+	{"nominee-pick", []string{story.Show(ui.NominationsScreen), story.Sign("+")}, []string{"1", "backspace"}},
+	{"nominate-many", []string{story.Show(ui.NominationsScreen), "ctrl+n"}, []string{"down", "up"}},
+	{"pledge", []string{story.Show(ui.DecisionsScreen), "right"}, []string{"down", "up"}},
+	{"minutes", []string{story.Show(ui.MinutesScreen)}, []string{"down", "up"}},
+	{"paper", []string{story.Show(ui.MinutesScreen)}, []string{"right", "left"}},
+	{"scores", []string{story.Show(ui.ScoresScreen)}, []string{"down", "up"}},
+	{"scores-grid", []string{story.Show(ui.ScoresScreen), "enter"}, []string{"down", "up"}},
 	{"history", []string{"f3"}, []string{"down", "up"}},
 	{"palette", []string{"f2"}, []string{"d", "backspace"}},
-	{"unit-form", []string{"2", "ctrl+e"}, []string{"a", "backspace"}},
+	{"unit-form", []string{story.Show(ui.AttendanceScreen), "ctrl+e"}, []string{"a", "backspace"}},
 }
 
 // BenchmarkKeyWithLongLists is like BenchmarkKey, for a planned meeting with

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -22,13 +23,13 @@ func BenchmarkKeyWithPanes(b *testing.B) {
 			name     string
 			to, keys []string
 		}{
-			{"agenda", []string{"esc", "1", "home"}, []string{"down", "up"}},
-			{"people", []string{"esc", "2"}, []string{"down", "up"}},
-			{"marking", []string{"esc", "2"}, []string{"home", "enter", "enter", "home", "space"}},
-			{"item", []string{"esc", "1"}, []string{"home", "enter", "home", "down", "enter"}},
-			{"typing", []string{"esc", "1", "ctrl+n"}, []string{"a", "backspace"}},
-			{"form", []string{"esc", "1", "+"}, []string{"a", "backspace"}},
-			{"paper", []string{"esc", "5", "home", "enter"}, []string{"2", "3", "enter"}},
+			{"agenda", []string{"esc", story.Show(ui.AgendaScreen), "home"}, []string{"down", "up"}},
+			{"people", []string{"esc", story.Show(ui.AttendanceScreen)}, []string{"down", "up"}},
+			{"marking", []string{"esc", story.Show(ui.AttendanceScreen)}, []string{"home", "enter", "enter", "home", "space"}},
+			{"item", []string{"esc", story.Show(ui.AgendaScreen)}, []string{"home", "enter", "home", "down", "enter"}},
+			{"typing", []string{"esc", story.Show(ui.AgendaScreen), "ctrl+n"}, []string{"a", "backspace"}},
+			{"form", []string{"esc", story.Show(ui.AgendaScreen), story.Sign("+")}, []string{"a", "backspace"}},
+			{"paper", []string{"esc", story.Show(ui.VoteScreen), "home", "enter"}, []string{"2", "3", "enter"}},
 		} {
 			b.Run(fmt.Sprintf("members=%d/%s", members, at.name), func(b *testing.B) {
 				s := &story.Story{T: b, Backend: cloneBackend(d), Clock: now}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -29,7 +30,7 @@ func BenchmarkKeyInPoll(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			s := &story.Story{T: b, Backend: cloneBackend(d), Clock: now}
 			s.Restart()
-			s.Press("5", "end", "enter")
+			s.Show(ui.VoteScreen).Press("end", "enter")
 			for i := 0; b.Loop(); i++ {
 				s.Press([]string{"-", "space"}[i%2])
 				s.View()

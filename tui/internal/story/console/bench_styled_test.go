@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -52,7 +53,7 @@ func BenchmarkKeyOnStyledPage(b *testing.B) {
 func openStyledPage(b *testing.B, words int, size [2]int) *story.Story {
 	s := story.OpenIn(b, lang.Vietnamese, story.Begun(5, 5))
 	s.Resize(size[0], size[1])
-	s.Press("1", "space")
+	s.Show(ui.AgendaScreen).Press("space")
 	s.Paste(strings.Repeat(styledPassage, words/50) + "Hội nghị thảo luận.\nÝ kiến ")
 	s.Press("ctrl+s", "space", "space")
 	s.Want("Ý kiến")

@@ -14,6 +14,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/story/teadriver"
@@ -108,12 +109,12 @@ func BenchmarkKey(b *testing.B) {
 				to   []string
 				keys []string
 			}{
-				{"agenda", []string{"1"}, []string{"down", "up"}},
-				{"attendance", []string{"2"}, []string{"down", "up"}},
-				{"nominations", []string{"4"}, []string{"down", "up"}},
-				{"papers", []string{"5", "end", "up", "enter"}, []string{"1", "2", "enter"}},
-				{"minutes", []string{"7"}, []string{"down", "up"}},
-				{"strip", []string{"2", "f9"}, []string{"down", "up"}},
+				{"agenda", []string{story.Show(ui.AgendaScreen)}, []string{"down", "up"}},
+				{"attendance", []string{story.Show(ui.AttendanceScreen)}, []string{"down", "up"}},
+				{"nominations", []string{story.Show(ui.NominationsScreen)}, []string{"down", "up"}},
+				{"papers", []string{story.Show(ui.VoteScreen), "end", "up", "enter"}, []string{"1", "2", "enter"}},
+				{"minutes", []string{story.Show(ui.MinutesScreen)}, []string{"down", "up"}},
+				{"strip", []string{story.Show(ui.AttendanceScreen), "f9"}, []string{"down", "up"}},
 			} {
 				b.Run(at.name, func(b *testing.B) { benchKeys(b, cloneBackend(d), now, at.to, at.keys) })
 			}
@@ -149,7 +150,7 @@ func BenchmarkKeyWithWeights(b *testing.B) {
 	for _, at := range []struct {
 		name string
 		to   []string
-	}{{"agenda", []string{"1"}}, {"attendance", []string{"2"}}, {"door", []string{"2", "ctrl+d"}}} {
+	}{{"agenda", story.Keys("1")}, {"attendance", story.Keys("2")}, {"door", story.Keys("2 ctrl+d")}} {
 		b.Run(at.name, func(b *testing.B) {
 			compareKeys(b, at.to, plain, append(slices.Clip(plain), weighting))
 		})
@@ -278,7 +279,7 @@ func measureCountOutput(b *testing.B, view string, marks int) (marked, counted i
 		awaitScreen()
 		return term.BytesWritten() - before
 	}
-	for _, key := range []string{"5", "end", "up", "enter"} {
+	for _, key := range []string{"5", "enter", "end", "up", "enter"} {
 		press(key)
 	}
 	if view == "room" {

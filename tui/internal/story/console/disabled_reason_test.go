@@ -22,7 +22,7 @@ func TestDisabledReason_FitsAt80x24(t *testing.T) {
 			t.Run(v.Name+"/"+lang.String(), func(t *testing.T) {
 				t.Parallel()
 				for _, key := range keys {
-					s := v.Open(t, lang).Press(key)
+					s := v.Open(t, lang).Press(story.Keys(key)...)
 					if s.Ended() {
 						continue
 					}

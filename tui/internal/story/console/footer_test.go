@@ -2,7 +2,6 @@ package console_test
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -81,13 +80,12 @@ func pageText(s *story.Story) string {
 func TestFooter_IntroStaysInFirstRow(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.NominationsScreen, ui.VoteScreen} {
-			key := strconv.Itoa(screen + 1)
-			s := story.OpenIn(t, l, story.Begun(5, 5)).Press(key)
+			s := story.OpenIn(t, l, story.Begun(5, 5)).Show(screen)
 			page, keys := pageText(s), s.KeyHints()
 			s.Show(ui.AgendaScreen)
 			delete(s.Backend.Drafts, story.MeetingID+"/introduced")
 			s.Restart(func(o *tui.Options) { o.Lang = l })
-			s.Press(key)
+			s.Show(screen)
 			s.Assert(pageText(s) == page && s.KeyHints() == keys, "the introduction covers the page or the keys")
 			s.Resize(160, 45)
 			s.Assert(strings.Contains(s.NextStepLine(), ui.ScreenIntros[screen][l]), "the introduction is missing")

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -41,12 +42,12 @@ func TestGrid_NoTabOrDialogMovesDivider(t *testing.T) {
 	for _, grid := range grids {
 		s := story.Open(t, story.Nominated(13, 13, 5))
 		s.Resize(grid.width, 30)
-		for _, tab := range "12345678" {
+		for tab := range ui.ChecklistScreen {
 			want, right := grid.corners, grid.right
-			if tab == '7' { // the minutes take both panes
+			if tab == ui.MinutesScreen { // the minutes take both panes
 				want, right = want[:len(want)-1], grid.width
 			}
-			s.Press(string(tab))
+			s.Show(tab)
 			s.Assert(slices.Equal(paneCorners(s), want), "the panes start at %v", paneCorners(s))
 			for _, key := range seeded.Sample([]string{"f1", "f2", "f3", "f5", "ctrl+c"}) {
 				got, box := paneCorners(s.Press(key)), s.App.DialogBounds()
@@ -65,7 +66,7 @@ func TestDialog_LeavesListInViewAndTakesFocus(t *testing.T) {
 	events := story.Nominated(13, 13, 5)
 	s := story.Open(t, events[:len(events)-1]) // the list is still open
 	s.Resize(120, 30)
-	above, picker, _ := strings.Cut(s.Press("4", "+").Screen(), "╭")
+	above, picker, _ := strings.Cut(s.Show(ui.NominationsScreen).Sign("+").Screen(), "╭")
 	for _, x := range s.M().Candidates(s.M().Titles[0]) {
 		s.Assert(strings.Contains(above, x.Name), "the dialog hides %s", x.Name)
 		s.Assert(strings.Contains(picker, "✓ "+x.Name), "%s has no tick", x.Name)
@@ -86,8 +87,8 @@ func TestSidebar_ListsRunningBusinessAndTakesKeysOnAgenda(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 3, "a--"))
 	s.Resize(120, 30)
 	m := s.M()
-	s.Assert(strings.Contains(s.Press("esc", "2").Sidebar(), "▶ Vote: "+m.Titles[0].Name), "the vote is missing")
-	s.Press("1").Want("1/5 counted", "3 candidates, 2 seats", "Later")
+	s.Assert(strings.Contains(s.Press("esc").Show(ui.AttendanceScreen).Sidebar(), "▶ Vote: "+m.Titles[0].Name), "the vote is missing")
+	s.Show(ui.AgendaScreen).Want("1/5 counted", "3 candidates, 2 seats", "Later")
 	storytest.ClickText(s, m.Items[1].Name)
 	s.WantRow("▸", m.Items[1].Name)
 	s.Assert(strings.Contains(s.MainPane(), m.Items[2].Name), "the next item is not timed")

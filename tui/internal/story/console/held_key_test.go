@@ -49,7 +49,7 @@ func TestHeldKey_RecordsOneAnswer(t *testing.T) {
 
 func TestHeldEnter_RecordsOneBallotPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).WithTimers()
-	s.Press("5", "enter", "1")
+	s.Show(ui.VoteScreen).Press("enter", "1")
 	n := countEvents(s, func() { s.Hold("enter", 500) })
 	s.Assert(n == 1 && s.App.Controls().Dialog() == nil, "%d ballot papers were recorded", n)
 	s.WantNoEvents(func() { s.Hold("enter", 500) }) // asks about an unmarked ballot paper
@@ -68,7 +68,7 @@ func TestHeldEnter_RegistersOneArrival(t *testing.T) {
 func TestQuickEnter_CountsEveryTap(t *testing.T) {
 	for _, method := range []meeting.Method{meeting.Poll, meeting.RollCallVote} {
 		s := story.Open(t, storytest.OpenMotionBy(method)).WithTimers()
-		s.Press("5", "end", "enter", "down")
+		s.Show(ui.VoteScreen).Press("end", "enter", "down")
 		n := countEvents(s, func() { s.Tap("enter", 1000, 500, 130, 130, 400, 150, 950, 500) })
 		s.Assert(n == 8, "%d of 8 answers in a %s were recorded", n, method)
 	}
@@ -80,7 +80,7 @@ func TestQuickEnter_CountsEveryTap(t *testing.T) {
 
 func TestQuickEnter_PrecedesNextKey(t *testing.T) {
 	s := story.Open(t, storytest.OpenMotionBy(meeting.RollCallVote)).WithTimers()
-	s.Press("5", "end", "enter", "down", "enter")
+	s.Show(ui.VoteScreen).Press("end", "enter", "down", "enter")
 	s.Pause(400 * time.Millisecond)
 	s.Program.Press("enter")
 	s.Tap("-", 50)

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -28,7 +29,7 @@ func TestHelp_ListsAvailableKeys(t *testing.T) {
 		s.WantNot(text.HelpHere[lang.Vietnamese])
 		s.Resize(80, 24)
 	}
-	s.Press("2", "?", "right")
+	s.Show(ui.AttendanceScreen).Press("?", "right")
 	s.Want(text.Capitalise(text.MarkRest[lang.Vietnamese]))
 	s.Resize(80, 20)
 	s.Press("left", "end")
@@ -106,9 +107,9 @@ func TestLanguage_SwitchesOnCtrlL(t *testing.T) {
 	s.Press("ctrl+l")
 	s.Want(text.AgendaName[lang.English], text.AttendanceName[lang.English],
 		"Enter "+text.ShortLabels[text.ItemFinish][lang.English])
-	s.Press("7")
+	s.Show(ui.MinutesScreen)
 	s.Want("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "BIÊN BẢN") // documents stay in Vietnamese
-	s.Press("2", "ctrl+z")
+	s.Show(ui.AttendanceScreen).Press("ctrl+z")
 	s.WantMessage(text.Undone.In(lang.English, "“attendance, present”: 5 members (Văn phòng Bộ"))
 	s.Press("ctrl+l")
 	s.Want(text.AgendaName[lang.Vietnamese])
@@ -142,7 +143,7 @@ func TestMenu_NeverListsUndoFirst(t *testing.T) {
 	s.WantRow("Ctrl+Z", "Hoàn tác") // it is found
 	s.Press("enter")
 	s.WantRow("▸ "+text.NewTitleLabel[lang.Vietnamese], "Hội nghị khác")
-	s.Press("esc", "2", "f2", "don vi")
+	s.Press("esc", story.Show(ui.AttendanceScreen), "f2", "don vi")
 	s.Assert(!strings.Contains(s.LineWith("│ ▸ "), "Del"), "a deleting command is listed first")
 }
 
@@ -182,7 +183,7 @@ func TestKeys_DoNotConflictWithGlobalKeys(t *testing.T) {
 }
 
 func TestMenu_SearchByTopicRecordsNothing(t *testing.T) {
-	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("2", "space", "1")
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Show(ui.AttendanceScreen).Press("space").Show(ui.AgendaScreen)
 	s.WantNoEvents(func() { s.Find("attend") })
 	s.WantTab("Members")
 	s.Press("f2", "mark")

@@ -91,7 +91,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
-				s := story.OpenIn(t, l, h.bodies).Press(strings.Fields(h.reach)...)
+				s := story.OpenIn(t, l, h.bodies).Press(story.Keys(h.reach)...)
 				message := ""
 				switch says := h.message.(type) {
 				case lang.Text:
@@ -107,7 +107,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 					}
 					s.Assert(message == "" || named, "neither %q nor the footer names %s", message, key)
 				}
-				s.Press(strings.Fields(h.prepare)...).Press(strings.Fields(h.press)...)
+				s.Press(story.Keys(h.prepare)...).Press(story.Keys(h.press)...)
 				if h.typed[l] != "" {
 					s.Press(h.typed[l], "enter")
 				}
@@ -131,7 +131,7 @@ func TestHints_NameGroupThatHasCommand(t *testing.T) {
 		{listed, "4 +", text.NominationsReopen},
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-			s := story.OpenIn(t, l, h.bodies).Press(strings.Fields(h.reach)...)
+			s := story.OpenIn(t, l, h.bodies).Press(story.Keys(h.reach)...)
 			s.Assert(slices.ContainsFunc(s.EnabledCommands(), func(e tui.MenuEntry) bool {
 				return strings.EqualFold(e.Name, h.command[l]) && showsText(s, "F2 › "+e.Group)
 			}), "no hint leads to %q", h.command[l])
@@ -143,9 +143,9 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 	open := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
 	s := story.Open(t, open).Press("f5")
 	s.Assert(showsText(s, text.AmendmentKey[lang.Vietnamese]), "the form has no hint about amending")
-	s.Press("esc", "5", "end").WantForSelection(text.Capitalise(text.AmendmentOpen[lang.Vietnamese]))
+	s.Press("esc", story.Show(ui.VoteScreen), "end").WantForSelection(text.Capitalise(text.AmendmentOpen[lang.Vietnamese]))
 
-	s = story.Open(t, story.Tied(t)).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s = story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
 	s.WantForSelection(text.Capitalise(text.CorrectThis[lang.Vietnamese]))
 	s.WantForSelection(text.Capitalise(text.RoundVoid[lang.Vietnamese]))
 }
@@ -161,7 +161,7 @@ func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
 	t.Parallel()
 	for keys, command := range map[string]lang.Text{"1 down": text.SkipOrPostpone, "2": text.MarkLeft} {
-		s := story.Open(t, story.Begun(5, 5)).Press(strings.Fields(keys)...)
+		s := story.Open(t, story.Begun(5, 5)).Press(story.Keys(keys)...)
 		s.WantForSelection(text.Capitalise(command[lang.Vietnamese]))
 	}
 }
@@ -175,7 +175,7 @@ func TestHints_KeepNameOfMeetingGroup(t *testing.T) {
 
 func TestFooter_OffersMotionOnlyWithQuorum(t *testing.T) {
 	for present, want := range map[int]bool{1: false, 5: true} {
-		s := story.Open(t, story.Begun(5, present)).Press("1")
+		s := story.Open(t, story.Begun(5, present)).Show(ui.AgendaScreen)
 		got := slices.Contains(s.App.Controls().Keys(), "f5")
 		s.Assert(got == want, "with %d of 5 present, F5 is offered: %v", present, got)
 	}

@@ -5,12 +5,13 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("2", "ctrl+e", "esc", "1", "ctrl+e")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.AttendanceScreen).Press("ctrl+e", "esc", story.Show(ui.AgendaScreen), "ctrl+e")
 	s.Fill(story.Keep, "Tổ trưởng")
 	s.Press("ctrl+z", "f3")
 	n := s.Backend.EventCount()
@@ -105,7 +106,7 @@ func TestHistory_TranslatesAuthor(t *testing.T) {
 func TestHistory_ShowsDateAcrossDays(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.WaitMinutes(24 * 60)
-	s.Press("2", "space", "f3")
+	s.Show(ui.AttendanceScreen).Press("space", "f3")
 	s.Want("19/12  Ctrl+Z sẽ hoàn tác · điểm danh", "lúc 14:00 ngày 19/12/2020", "14:00  lập hội nghị")
 	s.Type("19/12/2020")
 	s.WantText(text.HistoryCount, 1, 2)

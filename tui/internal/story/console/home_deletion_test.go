@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -80,6 +81,6 @@ func TestDelete_UnavailableInRehearsal(t *testing.T) {
 	s.Find("dien tap")
 	s.Press("f2", "xoa hoi nghi", "enter")
 	s.WantText(text.MenuNeedsStartScreen)
-	s.Press("esc", "1", "delete")
+	s.Press("esc", story.Show(ui.AgendaScreen), "delete")
 	s.Assert(len(s.MeetingIDs()) == 1 && len(s.Backend.Backups) == 0, "something was deleted")
 }

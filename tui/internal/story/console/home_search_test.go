@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -95,7 +96,7 @@ func TestMemberHistory_ListsEveryYear(t *testing.T) {
 func TestMemberHistory_FollowsRenames(t *testing.T) {
 	s := story.Open(t, story.ThreeYears())
 	s.Press("enter") // 2021
-	s.Press("2", "down", "down", "down", "ctrl+e")
+	s.Show(ui.AttendanceScreen).Press("down", "down", "down", "ctrl+e")
 	s.FirstField()
 	s.Press("Thanh tra Bộ Tư pháp", "ctrl+s", "up", "ctrl+e")
 	s.FirstField()

@@ -11,6 +11,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -112,7 +113,7 @@ func TestBook_DatesMeetingAsItsMinutesDo(t *testing.T) {
 	c.change(1, meeting.ItemBegun{Item: m.Items[0].ID}, meeting.Closed{Draft: true})
 	c.WantNot("20 Jan")
 	c.Want("Monday", "21 Dec")
-	c.Press("enter", "7").Want("21 December")
+	c.Press("enter").Show(ui.MinutesScreen).Want("21 December")
 }
 
 func TestPlannedMeeting_OffersOfficersElectedSince(t *testing.T) {
@@ -120,7 +121,7 @@ func TestPlannedMeeting_OffersOfficersElectedSince(t *testing.T) {
 	c.scheduleNext()
 	c.Press("+", "annual", "enter", "f4", "ctrl+s")
 	c.change(2, meeting.ItemBegun{Item: c.meeting(2).Items[0].ID})
-	c.Press("2", "ctrl+a", "4").Find("Name the winners")
+	c.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.NominationsScreen).Find("Name the winners")
 	c.Press("Cleo Marsh", "f4", "enter")
 	c.change(2, meeting.Closed{Draft: true})
 	c.Press("f4").Want("newly elected", "Chair: Cleo Marsh")

@@ -1,7 +1,6 @@
 package console_test
 
 import (
-	"strconv"
 	"testing"
 
 	"thuky/meeting"
@@ -17,16 +16,16 @@ func TestIntro_AppearsOncePerScreen(t *testing.T) {
 	delete(s.Backend.Drafts, story.MeetingID+"/introduced")
 	s.Restart()
 	s.Want("▶ là mục đang diễn ra")
-	s.Press("3")
+	s.Show(ui.SpeakersScreen)
 	s.Want("Gõ tên để đăng ký")
 	s.Press("down")
 	s.WantNot("Gõ tên để đăng ký")
 	s.Restart()
 	s.WantNot("Gõ tên để đăng ký")
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.WantNot("Chương trình: ▶")
 	s.UseOneScreen()
-	s.Press("4")
+	s.Show(ui.NominationsScreen)
 	s.WantNot("Gõ tên để đề cử. Ai xin rút")
 }
 
@@ -37,7 +36,7 @@ func TestIntro_NamesNoKeysOfClosedMeeting(t *testing.T) {
 		s.Restart()
 		s.Resize(160, 45)
 		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.VoteScreen, ui.MinutesScreen} {
-			s.Press(strconv.Itoa(screen + 1))
+			s.Show(screen)
 			intro := ui.ScreenIntros[screen][lang.Vietnamese]
 			if draft && screen == ui.MinutesScreen {
 				s.Want(intro)

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -16,7 +17,7 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 	motion := strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa năm tới. ", 17) + "Báo cáo lại vào kỳ sau."
 	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
-	s.Press("5", "end", "enter")
+	s.Show(ui.VoteScreen).Press("end", "enter")
 	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2")
 	s.WantNot("▌ Báo cáo lại")
 	s.Press("pgdown").Want("▌ Báo cáo lại vào kỳ sau.", "PgDn 2/2")
@@ -57,7 +58,7 @@ func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
 }
 
 func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
-	s := story.Open(t, story.Nominated(5, 5, 3)).Press("1")
+	s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.AgendaScreen)
 	pane := "\n   " + text.RoomPane[lang.Vietnamese]
 	s.Resize(200, 50)
 	s.WantNot(pane, "F9")
@@ -75,7 +76,7 @@ func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
 }
 
 func TestAttendance_FindsMemberByTyping(t *testing.T) {
-	s := story.Open(t, story.Created(13)).Press("enter", "2")
+	s := story.Open(t, story.Created(13)).Press("enter").Show(ui.AttendanceScreen)
 	s.Type("phia nam")
 	s.Press("enter").WantRow("▸", "Cục Công tác phía Nam")
 	s.Press("space")
@@ -90,7 +91,7 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 		Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.",
 		Rule:     story.HandsRule(),
 	}
-	s := story.Open(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
+	s := story.Open(t, append(story.Begun(13, 13), long)).Show(ui.VoteScreen).Press("end", "enter", "enter", "enter")
 	s.WantWrapped(text.ResultUnclear[lang.Vietnamese])
 	s.Press("12 5", "ctrl+s").Want("! Cộng lại là 17")
 	s.Press("backspace", "1", "ctrl+s").WantRow("Không đồng ý", "1")
@@ -103,10 +104,10 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 // F4 neither picks the first row of a list nor confirms a near miss.
 func TestNextStep_NeverPicksForUser(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Thanh ta Bộ"}} {
+	for _, keys := range [][]string{{story.Show(ui.AttendanceScreen), "enter"}, {story.Show(ui.NominationsScreen), story.Sign("+"), "Thanh ta Bộ"}} {
 		s.WantNoEvents(func() { s.Press(keys...).Press("f4", "f4", "f4") })
 		s.Press("esc")
 	}
-	s.Press("+", "thanh tra", "f4", "f4")
+	s.Sign("+").Press("thanh tra", "f4", "f4")
 	s.Assert(len(s.M().Titles[0].Nominees) == 1, "the member that was searched for is not nominated")
 }

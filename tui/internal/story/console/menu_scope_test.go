@@ -16,38 +16,39 @@ import (
 
 func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 	for _, c := range []struct {
-		screen, typed string
-		want          lang.Text
+		screen int
+		typed  string
+		want   lang.Text
 	}{
-		{"4", "rút", text.NomineeWithdraw},
-		{"4", "xóa", text.RowRemove},
-		{"4", "delete", text.RowRemove},
-		{"4", "delete election", text.TitleRemove},
-		{"1", "delete the election", text.TitleRemove},
-		{"4", "xóa mục", text.ItemLeaveOut},
-		{"4", "xóa phiếu", text.PaperBack},
-		{"4", "tắt máy chiếu", text.ProjectorChoose},
-		{"1", "change date", text.InfoName},
-		{"1", "print minutes", text.ExportName},
-		{"1", "delete motion", text.MotionLeave},
-		{"1", "bỏ qua", text.SkipOrPostpone},
-		{"1", "thiết lập v", text.DocumentSettings},
-		{"2", "edit member", text.RowEdit},
-		{"1", "delete the meeting", text.DeleteName},
+		{ui.NominationsScreen, "rút", text.NomineeWithdraw},
+		{ui.NominationsScreen, "xóa", text.RowRemove},
+		{ui.NominationsScreen, "delete", text.RowRemove},
+		{ui.NominationsScreen, "delete election", text.TitleRemove},
+		{ui.AgendaScreen, "delete the election", text.TitleRemove},
+		{ui.NominationsScreen, "xóa mục", text.ItemLeaveOut},
+		{ui.NominationsScreen, "xóa phiếu", text.PaperBack},
+		{ui.NominationsScreen, "tắt máy chiếu", text.ProjectorChoose},
+		{ui.AgendaScreen, "change date", text.InfoName},
+		{ui.AgendaScreen, "print minutes", text.ExportName},
+		{ui.AgendaScreen, "delete motion", text.MotionLeave},
+		{ui.AgendaScreen, "bỏ qua", text.SkipOrPostpone},
+		{ui.AgendaScreen, "thiết lập v", text.DocumentSettings},
+		{ui.AttendanceScreen, "edit member", text.RowEdit},
+		{ui.AgendaScreen, "delete the meeting", text.DeleteName},
 	} {
-		s := story.Open(t, storytest.OpenNominations(2)).Press(c.screen, "f2")
+		s := story.Open(t, storytest.OpenNominations(2)).Show(c.screen).Press("f2")
 		s.Type(c.typed)
 		got, _, _ := strings.Cut(append(s.Listed(), "nothing")[0], ":")
 		if want := text.Capitalise(s.App.Controls().Frame().T(c.want)); got != want {
-			t.Errorf("%q on screen %s finds %q, want %q", c.typed, c.screen, got, want)
+			t.Errorf("%q on screen %d finds %q, want %q", c.typed, c.screen+1, got, want)
 		}
 	}
-	story.Open(t, storytest.OpenNominations(2)).Press("4", "f2", "rút", "enter").WantNot("thôi làm thành viên")
+	story.Open(t, storytest.OpenNominations(2)).Show(ui.NominationsScreen).Press("f2", "rút", "enter").WantNot("thôi làm thành viên")
 	first := story.Open(t, story.Created(5)).Press("1", "f2", "chương trình").Listed()[0]
 	if strings.HasPrefix(first, "Xóa") {
 		t.Errorf("a search without a verb finds %q", first)
 	}
-	story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("4", "f2", "remove").Want("▸ Remove the election")
+	story.OpenIn(t, lang.English, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("f2", "remove").Want("▸ Remove the election")
 	rows := story.OpenIn(t, lang.English, story.Created(5), story.StartAtHome).Press("f2", "delete election").Listed()
 	if slices.ContainsFunc(rows, func(row string) bool { return strings.HasPrefix(row, "Delete the meeting") }) {
 		t.Errorf("the start screen offers %q", rows)

@@ -23,7 +23,7 @@ func inEveryState(t *testing.T, check func(s *story.Story, l lang.Lang)) {
 		for _, s := range []*story.Story{
 			story.OpenIn(t, l, nil), story.OpenIn(t, l, storytest.ClosedPage(), story.StartAtHome),
 			story.OpenIn(t, l, story.Created(5)), storytest.TypeOnEmptyPage(t, l, "Abc."),
-			story.OpenIn(t, l, story.Counting(5, 5, 3)).Press("5", "enter"),
+			story.OpenIn(t, l, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter"),
 			story.OpenIn(t, l, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{})),
 		} {
 			check(s, l)
@@ -61,7 +61,7 @@ func TestMenu_OpensOnThirteenRowsAndListsEachCommandOnce(t *testing.T) {
 
 func TestMenu_GroupDoesNotDependOnScreen(t *testing.T) {
 	s, groups := story.Open(t, withTwoOfEverything()), map[string]string{}
-	for _, key := range strings.Fields("1 2 3 4 5 6 7 a") {
+	for _, key := range story.Keys("1 2 3 4 5 6 7 a") {
 		for _, e := range s.Press(key).App.Controls().Menu() {
 			earlier := cmp.Or(groups[e.Label], e.Group)
 			s.Assert(earlier == e.Group, "%q moved from %s to %s", e.Label, earlier, e.Group)
@@ -129,9 +129,9 @@ func TestFooter_OffersOnlyTaughtKeysAndCutsNothing(t *testing.T) {
 func TestHelp_StartsWithTaughtKeysAndThoseOfCount(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 3))
 	s.Resize(100, 50)
-	s.Press("1", "f1").WantRow("Ctrl+K", "decision")
+	s.Show(ui.AgendaScreen).Press("f1").WantRow("Ctrl+K", "decision")
 	s.WantNot("Ctrl+E", "Ctrl+X", "F5")
-	s.Press("esc", "5", "enter", "f1").WantRow("Ctrl+X", "nvalid")
+	s.Press("esc", story.Show(ui.VoteScreen), "enter", "f1").WantRow("Ctrl+X", "nvalid")
 	s.WantNot("Ctrl+O", "F5")
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -41,7 +42,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 
 func TestMouse_SelectsPickerRowWithoutChoosing(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	s.Press("2", "enter")
+	s.Show(ui.AttendanceScreen).Press("enter")
 	storytest.ClickText(s, text.Capitalise(text.Statuses[meeting.Excused][lang.Vietnamese]))
 	s.Assert(s.M().Present() == 5, "a click has marked somebody")
 	s.Press("enter")
@@ -52,7 +53,7 @@ func TestMouse_SelectsPickerRowWithoutChoosing(t *testing.T) {
 // nothing under the room view.
 func TestMouse_CannotRecordDecisions(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-"))
-	s.Press("5", "enter", "1")
+	s.Show(ui.VoteScreen).Press("enter", "1")
 	s.WantNoEvents(func() {
 		for _, key := range []string{"Enter ghi phiếu", ". để trống", " F4  "} {
 			storytest.ClickText(s, key)
@@ -61,7 +62,7 @@ func TestMouse_CannotRecordDecisions(t *testing.T) {
 	s.Press("enter")
 	s.WantNoEvents(func() { storytest.ClickText(s, " F4  "); storytest.ClickText(s, "Enter") })
 
-	s = story.Open(t, withTwoOfEverything()).Press("6", "left")
+	s = story.Open(t, withTwoOfEverything()).Show(ui.DecisionsScreen).Press("left")
 	s.Resize(120, 30)
 	s.WantNoEvents(func() { storytest.ClickText(s, "Space") })
 	s.WantError(text.ErrByHand)

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -31,7 +32,7 @@ func TestScreens_HaveNoNoise(t *testing.T) {
 }
 
 func TestAgenda_MarksRunningItemOnce(t *testing.T) {
-	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("1")
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Show(ui.AgendaScreen)
 	s.Want("▶  1", "From 14:00")
 	s.WantNot("▸")
 	s.Press("down").Want("▶  1", "▸")
@@ -40,23 +41,23 @@ func TestAgenda_MarksRunningItemOnce(t *testing.T) {
 }
 
 func TestScores_LineUpOnEveryScreen(t *testing.T) {
-	for _, keys := range [][]string{{"8"}, {"8", "enter"}, {"4", "+"}} {
+	for _, keys := range [][]string{{story.Show(ui.ScoresScreen)}, {story.Show(ui.ScoresScreen), "enter"}, {story.Show(ui.NominationsScreen), story.Sign("+")}} {
 		s := story.OpenIn(t, lang.English, story.WithScores(story.Begun(13, 12))).Press(keys...)
 		s.Want("95.25", "97.00", "96.00")
 	}
-	s := story.OpenIn(t, lang.English, story.WithScores(story.Nominated(13, 12, 6))).Press("4")
+	s := story.OpenIn(t, lang.English, story.WithScores(story.Nominated(13, 12, 6))).Show(ui.NominationsScreen)
 	s.Want("95.25", "97.00")
 }
 
 func TestCandidates_StateRuleInTwoLines(t *testing.T) {
-	s := story.OpenIn(t, lang.English, story.Nominated(13, 12, 6)).Press("4")
+	s := story.OpenIn(t, lang.English, story.Nominated(13, 12, 6)).Show(ui.NominationsScreen)
 	lines := strings.Split(s.Screen(), "\n")
 	rule := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "Secret ballot") })
 	s.Assert(rule > 0 && strings.Contains(lines[rule+2], "Type to write"), "the rule takes more lines")
 }
 
 func TestMinutesScreen_LeavesFingerprintToHistory(t *testing.T) {
-	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("7")
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Show(ui.MinutesScreen)
 	fingerprint := s.M().Head().Hash.Fingerprint()
 	s.WantNot(fingerprint)
 	s.Resize(109, 24) // so that it is not wrapped

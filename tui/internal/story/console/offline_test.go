@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -61,7 +62,7 @@ func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 	a := startWithLocalCopy(t, d, clock)
-	a.Press("5", "enter", "1")
+	a.Show(ui.VoteScreen).Press("enter", "1")
 	a.Backend.Outage = storytest.ErrUnreachable
 	a.Press("2", "ctrl+y")
 	a.Want(" 1. [✓]", " 2. [✓]")
@@ -75,7 +76,7 @@ func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
 		d, clock := story.NewBackend(), &story.Clock{}
 		d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 		a := startWithLocalCopy(t, d, clock)
-		a.Press("5", "enter")
+		a.Show(ui.VoteScreen).Press("enter")
 		a.Backend.Outage = storytest.ErrUnreachable
 		a.HoldCommands()
 		a.Press("2", "enter", "1", "enter", "2", "enter")
@@ -96,7 +97,7 @@ func TestFailedSave_ReportsDroppedKeys(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 	a := storytest.StartMachine(t, clock, &storytest.PeerBackend{Backend: d, Name: "a"})
-	a.Press("5", "enter")
+	a.Show(ui.VoteScreen).Press("enter")
 	a.Backend.Outage = storytest.ErrUnreachable
 	a.HoldCommands()
 	a.Press("2", "enter", "1", "enter")
@@ -108,7 +109,7 @@ func TestLateSave_ReportsDroppedKeys(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 	a := startWithLocalCopy(t, d, clock)
-	a.Press("5", "enter", "2")
+	a.Show(ui.VoteScreen).Press("enter", "2")
 	a.Backend.LoseReply = true
 	a.HoldCommands()
 	a.Press("enter", "1", "enter")

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -37,7 +38,7 @@ func openEmphasised(t *testing.T) *story.Story {
 	s := story.Open(t, append(story.Begun(5, 4),
 		meeting.DirectiveGiven{NewDirective: action},
 		meeting.DecisionMade{ID: "d1", Text: "Mend the **roof**."}))
-	s.Press("1", "ctrl+n", "It **leaks** badly.", "esc").Resize(140, 40)
+	s.Show(ui.AgendaScreen).Press("ctrl+n", "It **leaks** badly.", "esc").Resize(140, 40)
 	return s
 }
 
@@ -47,7 +48,7 @@ func TestLiveMinutes_AreForSecretaryOnly(t *testing.T) {
 	for _, isShown := range []bool{true, false} {
 		for _, width := range []int{80, 120, 170} {
 			s.Resize(width, 40)
-			s.Assert(strings.Contains(s.Press("2").Screen(), "leaks badly") == isShown, "shown: %v", !isShown)
+			s.Assert(strings.Contains(s.Show(ui.AttendanceScreen).Screen(), "leaks badly") == isShown, "shown: %v", !isShown)
 		}
 		s.UseOneScreen()
 	}
@@ -55,7 +56,7 @@ func TestLiveMinutes_AreForSecretaryOnly(t *testing.T) {
 
 func TestLiveMinutes_AreHiddenOnOtherDevices(t *testing.T) {
 	t.Parallel()
-	s := openEmphasised(t).Press("2")
+	s := openEmphasised(t).Show(ui.AttendanceScreen)
 	device := storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat)
 	for _, width := range []int{80, 120, 170} {
 		s.Resize(width, 40)
@@ -69,12 +70,12 @@ func TestLiveMinutes_FollowRecordAndUndo(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 4))
 	s.Resize(120, 30)
-	s.Press("1", "ctrl+n", "First", "enter", "Second", "enter", "Third", "enter", "Fourth", "esc", "2")
+	s.Show(ui.AgendaScreen).Press("ctrl+n", "First", "enter", "Second", "enter", "Third", "enter", "Fourth", "esc").Show(ui.AttendanceScreen)
 	s.Want("Third", "Fourth")
 	s.WantNot("First")
 	s.Resize(170, 30)
 	s.Want("First", "Fourth")
-	s.Press("1", "ctrl+n", "ctrl+z", "esc", "2").WantNot("Fourth")
+	s.Show(ui.AgendaScreen).Press("ctrl+n", "ctrl+z", "esc").Show(ui.AttendanceScreen).WantNot("Fourth")
 }
 
 func TestEmphasis_IsMarkedOnlyInEditedLine(t *testing.T) {
@@ -82,9 +83,9 @@ func TestEmphasis_IsMarkedOnlyInEditedLine(t *testing.T) {
 	for _, width := range []int{80, 140} {
 		s := openEmphasised(t)
 		s.Resize(width, 40)
-		s.Press("1", "ctrl+n", "end", "enter", "A **new** line", "enter", "More").Want("A new line")
+		s.Show(ui.AgendaScreen).Press("ctrl+n", "end", "enter", "A **new** line", "enter", "More").Want("A new line")
 		s.WantNot("**")
-		for _, key := range []string{"esc", "2", "6", "left", "7", "f3", "up", "up", "down", "down", "down"} {
+		for _, key := range story.Keys("esc 2 6 left 7 f3 up up down down down") {
 			s.Press(key).WantNot("**")
 		}
 		s.Restart(story.StartAtHome)
@@ -96,7 +97,7 @@ func TestEmphasis_IsMarkedOnlyInEditedLine(t *testing.T) {
 
 func TestPeople_PresentAreBrighterThanOthers(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 4)).Press("2", "home")
+	s := story.Open(t, story.Begun(5, 4)).Show(ui.AttendanceScreen).Press("home")
 	dim, _, _ := strings.Cut(s.App.Theme.Dim.Render("x"), "x")
 	view := s.View().Content
 	s.Assert(!strings.Contains(view, dim+"   4 ") && strings.Contains(view, dim+"   5 "), "the wrong row is dim")
@@ -105,7 +106,7 @@ func TestPeople_PresentAreBrighterThanOthers(t *testing.T) {
 func TestLiveMinutes_CatchUpAfterMarks(t *testing.T) {
 	t.Parallel()
 	events := append(story.Committee(1), meeting.ItemFinished{Item: story.ItemID(1)})
-	s := story.OpenIn(t, lang.English, events).Press("2")
+	s := story.OpenIn(t, lang.English, events).Show(ui.AttendanceScreen)
 	s.Resize(120, 30)
 	s.WantNot("A quorum was present")
 	s.Press("ctrl+a").Wait(2)

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -82,7 +83,7 @@ func TestPaste_LimitCountsExistingText(t *testing.T) {
 }
 
 func TestPaste_OutsideAFieldIsReported(t *testing.T) {
-	s := storytest.InCommittee(t).Press("2")
+	s := storytest.InCommittee(t).Show(ui.AttendanceScreen)
 	s.WantNoEvents(func() { s.Paste("A note") })
 	s.Want("Nothing was pasted")
 }

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -37,9 +38,9 @@ func TestPeers_ReportImportAsOneChange(t *testing.T) {
 		b.Press(key)
 		a.Want("máy b: " + words)
 	}
-	b.Press("2", "ctrl+o", "enter", "enter")
+	b.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter")
 	checkReported("enter", "lấy danh sách")
-	a.Press("8")
+	a.Show(ui.ScoresScreen)
 	a.Want("95,25")
 	checkReported("ctrl+z", "hoàn tác")
 	checkReported("ctrl+y", "làm lại")
@@ -50,7 +51,7 @@ func TestPeers_ReportImportAsOneChange(t *testing.T) {
 func TestPeers_TwoTellersShareOneCount(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3), "a", "b")
 	for _, m := range machines {
-		m.Press("5", "enter")
+		m.Show(ui.VoteScreen).Press("enter")
 	}
 	a, b := machines[0], machines[1]
 	b.Backend.Paused = true
@@ -107,22 +108,22 @@ func TestPeers_ReportKeysDroppedAfterConflict(t *testing.T) {
 func TestPeers_UndoAffectsOnlyOwnEvent(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
-	a.Press("2", "end", "-") // a member has left
-	b.Press("2").Want("4 / 5 có mặt")
-	b.Press("1")
+	a.Show(ui.AttendanceScreen).Press("end").Sign("-") // a member has left
+	b.Show(ui.AttendanceScreen).Want("4 / 5 có mặt")
+	b.Show(ui.AgendaScreen)
 	b.Press("down", "enter")
 	a.Want("▶ 2 · Báo cáo tổng kết")
 	a.Press("ctrl+z")
-	b.Press("2").Want("5 / 5 có mặt", "▶ 2 · Báo cáo tổng kết")
+	b.Show(ui.AttendanceScreen).Want("5 / 5 có mặt", "▶ 2 · Báo cáo tổng kết")
 }
 
 func TestPeers_AgendaCursorFollowsEventsFoundOnSave(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
-	b.Press("2", "end")
+	b.Show(ui.AttendanceScreen).Press("end")
 	b.Backend.Paused = true
 	a.Press("down", "enter")
-	b.Press("-", "1")
+	b.Sign("-").Show(ui.AgendaScreen)
 	b.Want("▶  2 Báo cáo tổng kết")
 	b.WantNot("▸") // the cursor is on the running item
 	b.Assert(b.M().Present() == 4, "%d are present", b.M().Present())
@@ -131,9 +132,9 @@ func TestPeers_AgendaCursorFollowsEventsFoundOnSave(t *testing.T) {
 func TestPeers_RedoAfterConflictUndoesNothing(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
-	a.Press("2", "end", "-", "up", "-", "ctrl+z") // two members leave; undo the second
-	b.Press("2").Want("4 / 5 có mặt")
-	b.Press("1")
+	a.Show(ui.AttendanceScreen).Press("end", story.Sign("-"), "up", story.Sign("-"), "ctrl+z") // two members leave; undo the second
+	b.Show(ui.AttendanceScreen).Want("4 / 5 có mặt")
+	b.Show(ui.AgendaScreen)
 	a.Backend.Paused = true
 	b.Press("down", "enter")
 	a.WantNoEvents(func() { a.Press("ctrl+y") })
@@ -145,7 +146,7 @@ func TestPeers_ConfirmExtraPaperAfterConflict(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Press("5", "enter", "2")
+		m.Show(ui.VoteScreen).Press("enter", "2")
 	}
 	b.Backend.Paused = true
 	a.Press("enter")
@@ -158,7 +159,7 @@ func TestPeers_CountConfirmedExtraPaperAfterConflict(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Press("5", "enter", "2", "ctrl+y")
+		m.Show(ui.VoteScreen).Press("enter", "2", "ctrl+y")
 	}
 	b.Backend.Paused = true
 	a.Press("enter")
@@ -172,9 +173,9 @@ func TestPeers_SecondCountContinuesAfterConflict(t *testing.T) {
 	pile := story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--")
 	machines := storytest.StartMachines(t, append(pile, meeting.RecountBegun{Round: "r1", Teller: "Lê A"}), "a", "b")
 	a, b := machines[0], machines[1]
-	b.Press("5", "enter", "1")
+	b.Show(ui.VoteScreen).Press("enter", "1")
 	b.Backend.Paused = true
-	a.Press("2", "end", "-")
+	a.Show(ui.AttendanceScreen).Press("end").Sign("-")
 	b.Press("enter", "1", "enter")
 	b.Assert(len(b.M().Rounds[0].Second.Papers) == 2, "%d papers", len(b.M().Rounds[0].Second.Papers))
 }
@@ -182,13 +183,13 @@ func TestPeers_SecondCountContinuesAfterConflict(t *testing.T) {
 // The teller types the first digit of a number and then views an earlier paper.
 func TestBallotPaper_TypedDigitDoesNotCarryOver(t *testing.T) {
 	a := storytest.StartMachines(t, story.Counting(13, 13, 13, "a------------"), "a")[0]
-	a.Press("5", "enter", "1", "pgup", "3")
+	a.Show(ui.VoteScreen).Press("enter", "1", "pgup", "3")
 	a.Want(" 3_ [✓]")
 }
 
 func TestBallotPaper_MarksSurviveCorrectionOfAnother(t *testing.T) {
 	a := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--"), "a")[0]
-	a.Press("5", "enter", "2", "pgup", "3", "enter")
+	a.Show(ui.VoteScreen).Press("enter", "2", "pgup", "3", "enter")
 	a.Assert(a.M().Rounds[0].Papers[0].Marks[2] == story.Marks("a")[0], "the paper was not corrected")
 	a.WantText(text.PaperNext, 2)
 	a.Want(" 2. [✓]")
@@ -230,7 +231,7 @@ func TestLateSave_RecordsNoteOnce(t *testing.T) {
 // the outage.
 func TestLateSave_CountsRetriedPaperOnce(t *testing.T) {
 	a := storytest.StartMachines(t, story.Counting(5, 5, 3), "a")[0]
-	a.Press("5", "enter", "1")
+	a.Show(ui.VoteScreen).Press("enter", "1")
 	a.Backend.LoseReply = true
 	a.Press("enter", "esc", "enter")
 	a.WantText(text.SaveFailed)
@@ -299,7 +300,7 @@ func TestPeers_NewMeetingAppearsInList(t *testing.T) {
 	clock.Wait(10)
 	m.Press("left")
 	m.Press("up", "up").Want("7 đơn vị")
-	m.Press("enter", "2")
+	m.Press("enter").Show(ui.AttendanceScreen)
 	m.Want("0 / 7")
 }
 
@@ -324,17 +325,17 @@ func TestPeers_KeepCursorInPlace(t *testing.T) {
 	machines := storytest.StartMachines(t, open[:len(open)-1], "a", "b") // the list is not closed yet
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Press("4", "home", "down")
+		m.Show(ui.NominationsScreen).Press("home", "down")
 	}
 	before := a.LineWith("▸ ")
-	b.Press("+", "Thanh tra", "enter", "enter")
+	b.Sign("+").Press("Thanh tra", "enter", "enter")
 	a.Want("máy b")
 	a.Assert(a.LineWith("▸ ") == before, "the cursor was at %q", before)
 }
 
 func TestPeers_FormRefusesRemovedElection(t *testing.T) {
 	a := storytest.StartMachines(t, story.Created(5), "a")[0]
-	a.Press("8", "left", "+", "shift+tab", "right") // the second award
+	a.Show(ui.ScoresScreen).Press("left", "+", "shift+tab", "right") // the second award
 	a.Want("● Cờ thi đua Chính phủ")
 	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.TitleRemoved{Title: story.GovernmentAward})
 	a.Want("Thư ký: ")
@@ -345,7 +346,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Created(5), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Press("2", "home")
+		m.Show(ui.AttendanceScreen).Press("home")
 	}
 	a.Press("down", "down") // to the third member
 	b.Press("delete")
@@ -354,7 +355,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 	a.Assert(a.M().Unit(story.MemberID(3)).Status == meeting.Present, "the third member is not present")
 
 	for _, m := range machines {
-		m.Press("1", "end")
+		m.Show(ui.AgendaScreen).Press("end")
 	}
 	b.Press("ctrl+up", "ctrl+up")
 	a.Want("máy b")
@@ -368,7 +369,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 func TestPeers_MergeSharedSettings(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Nominated(5, 5, 3), "a", "b")
 	for _, m := range machines {
-		m.Press("4", "ctrl+k")
+		m.Show(ui.NominationsScreen).Press("ctrl+k")
 		m.Fill("Thể lệ " + m.Backend.Name)
 	}
 	for _, m := range machines { // both read a file before either assigns its columns
@@ -396,7 +397,7 @@ func TestPeers_ShowRemotePaperCorrection(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "-a-"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Press("5", "enter", "pgup", "space")
+		m.Show(ui.VoteScreen).Press("enter", "pgup", "space")
 	}
 	a.Press("enter")
 	b.Want("máy a")
@@ -413,8 +414,8 @@ func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
 		{ID: "c1", Name: "Nhiệm vụ", Max: 6000}, {ID: "c2", Name: "Đoàn thể", Max: 4000},
 	}}), "a", "b")
 	a, b := machines[0], machines[1]
-	a.Press("8", "enter", "30")
-	b.Press("8", "right", "home", "ctrl+down")
+	a.Show(ui.ScoresScreen).Press("enter", "30")
+	b.Show(ui.ScoresScreen).Press("right", "home", "ctrl+down")
 	a.Want("máy b")
 	a.Press("enter", "ctrl+s")
 	points, ok := a.M().Score(story.MemberID(1), "c1", meeting.CrossChecked)
@@ -431,7 +432,7 @@ func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
 
 	a.Press("left", "enter", "down")
 	a.Type("20") // for the second member
-	b.Press("2", "home", "delete")
+	b.Show(ui.AttendanceScreen).Press("home", "delete")
 	a.Want("máy b")
 	a.Press("enter", "ctrl+s")
 	points, ok = a.M().Score(story.MemberID(2), "c1", meeting.CrossChecked)
@@ -447,7 +448,7 @@ func TestPeers_MergeNotesOnOneSpeech(t *testing.T) {
 				meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
 				meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "Mở đầu."}), "a", "b")
 		for _, m := range machines {
-			m.Press("3", "ctrl+n")
+			m.Show(ui.SpeakersScreen).Press("ctrl+n")
 			m.Type(" Ý của " + m.Backend.Name)
 		}
 		a, b := machines[0], machines[1]
@@ -464,9 +465,9 @@ func TestPeers_MergeNotesOnOneSpeech(t *testing.T) {
 func TestPeers_RefuseResultAfterUnseenCorrection(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
-	a.Press("5", "enter", "f4")
+	a.Show(ui.VoteScreen).Press("enter", "f4")
 	a.Backend.Paused = true
-	b.Press("5", "enter", "pgup", "2", "enter")
+	b.Show(ui.VoteScreen).Press("enter", "pgup", "2", "enter")
 	a.Press("enter")
 	a.Want("Vừa có phiếu được nhập hoặc sửa ở máy khác")
 }

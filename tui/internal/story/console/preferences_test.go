@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/theme"
@@ -127,7 +128,7 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 	s.Fill("2:30 pm April 3, 2026")
 	s.Press("f4")
 	s.Paste("Jane Smith\nTom Brown | Mr Tom Brown, Treasurer | 555 0100\n")
-	s.Press("ctrl+s", "4")
+	s.Press("ctrl+s").Show(ui.NominationsScreen)
 	s.Want("Chair", "Vice-Chair", "Secretary", "Treasurer")
 	s.Find("time zone")
 	for !strings.Contains(s.Screen(), "▸ Time zone") {

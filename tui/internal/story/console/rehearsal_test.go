@@ -1,21 +1,21 @@
 package console_test
 
 import (
-	"strconv"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
-	s := story.Open(t, story.Nominated(5, 5, 3)).Press("5")
+	s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen)
 	before := len(s.Backend.Drafts)
 	s.Find("dien tap")
 	s.WantNoEvents(func() {
-		s.Press("1", "home", "enter", "2", "end", "-", "5", "enter") // the last member leaves
+		s.Show(ui.AgendaScreen).Press("home", "enter", story.Show(ui.AttendanceScreen), "end", story.Sign("-"), story.Show(ui.VoteScreen), "enter") // the last member leaves
 		s.Press("ctrl+s")
 		s.Press("enter")
 		s.Fill("4")
@@ -27,7 +27,7 @@ func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 	s.Find("danh sach hoi nghi") // discards the rehearsal
 	s.Press("enter")
 	s.WantNot(text.Rehearsal[lang.Vietnamese])
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.Assert(len(s.M().Rounds) == 0, "a round was held")
 	s.WantNot(text.RoundStates[meeting.Declared][lang.Vietnamese])
 }
@@ -45,7 +45,7 @@ func TestRehearsal_ShowsBadgeOnEveryScreen(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	for i := range 7 {
-		s.Press(strconv.Itoa(i + 1))
+		s.Show(i)
 		s.WantText(text.RehearsalShort)
 	}
 	s.Resize(120, 33)
@@ -58,7 +58,7 @@ func TestRehearsal_NeedsNoDisk(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk}, story.Failure{Err: story.ErrDisk})
-	s.Press("2", "-")
+	s.Show(ui.AttendanceScreen).Sign("-")
 	s.WantNot(text.SaveFailed[lang.Vietnamese])
 	s.Want(text.Statuses[meeting.Left][lang.Vietnamese])
 }

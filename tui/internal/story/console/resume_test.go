@@ -13,22 +13,23 @@ import (
 
 func TestRestart_RestoresScreenAndItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	for key, word := range map[string]lang.Text{
-		"2": text.UnitsSection, "4": text.NomineesNone, "6": text.PledgeSection, "7": text.MinutesDraft,
+	for screen, word := range map[int]lang.Text{
+		ui.AttendanceScreen: text.UnitsSection, ui.NominationsScreen: text.NomineesNone,
+		ui.DecisionsScreen: text.PledgeSection, ui.MinutesScreen: text.MinutesDraft,
 	} {
-		s.Press(key)
+		s.Show(screen)
 		s.Restart()
 		s.WantText(word)
 		s.Want("▶ 1 · Ổn định")
 	}
-	s.Press("1", "down", "down", "enter")
+	s.Show(ui.AgendaScreen).Press("down", "down", "enter")
 	s.Restart()
 	s.Want("▶  3 Thảo luận")
 	s.WantNot("▸") // the cursor is on the running item
 }
 
 func TestRestart_RestoresHalfMarkedPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Press("5", "enter", "1", "down", ".")
+	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Show(ui.VoteScreen).Press("enter", "1", "down", ".")
 	s.Restart()
 	s.WantText(text.PaperNext, 3)
 	s.WantRow("Văn phòng Bộ", "[✓]")
@@ -45,7 +46,7 @@ func TestRestart_RestoresHalfMarkedPaper(t *testing.T) {
 // The save that counts a ballot paper also deletes its draft. If an earlier
 // version left that draft behind, its marks must not appear on the next paper.
 func TestRestart_IgnoresDraftOfCountedPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4)).Press("5", "enter", "1", "2")
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter", "1", "2")
 	marked, err := s.Backend.Draft(story.MeetingID, "paper/r1")
 	s.Assert(len(marked) > 0 && err == nil, "the marks are not saved")
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk}) // a second save would be refused
@@ -70,7 +71,7 @@ func TestRestart_IgnoresDraftOfCountedPaper(t *testing.T) {
 func TestFailedSave_KeepsNoteAsDraft(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	saved := story.MeetingID + "/" + ui.MinutesDraftKey
-	s.Press("1", "space", "Đại biểu đến muộn")
+	s.Show(ui.AgendaScreen).Press("space", "Đại biểu đến muộn")
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("ctrl+s")
 	s.WantText(text.SaveFailed)
@@ -78,7 +79,7 @@ func TestFailedSave_KeepsNoteAsDraft(t *testing.T) {
 		s.Backend.Drafts[saved])
 	s.Backend.Fail()
 	s.Restart()
-	s.Press("1", "space")
+	s.Show(ui.AgendaScreen).Press("space")
 	s.Want("Đại biểu đến muộn")
 	s.Press("ctrl+s")
 	s.Assert(s.ItemText(0) == "Đại biểu đến muộn" && len(s.Backend.Drafts[saved]) == 0,
@@ -99,11 +100,11 @@ func TestEarlierPaper_DiscardsUnsavedMarks(t *testing.T) {
 		"key":    func(s *story.Story) { s.Press("pgdown", "pgdown") },
 		"esc":    func(s *story.Story) { s.Press("esc") },
 		"undo":   func(s *story.Story) { s.Press("ctrl+z") },
-		"screen": func(s *story.Story) { s.Press("tab", "5") },
+		"screen": func(s *story.Story) { s.Press("tab").Show(ui.VoteScreen) },
 		"kill":   func(s *story.Story) { s.Restart() },
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Press("5", "enter", "2", "pgup", "pgup", "4")
+			s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Show(ui.VoteScreen).Press("enter", "2", "pgup", "pgup", "4")
 			s.WantText(text.PaperAgain, 1)
 			s.WantRow("Thanh tra Bộ", "[✓]")
 			leave(s)
@@ -125,7 +126,7 @@ func TestRestart_KeepsDraftsOfTwoVotesApart(t *testing.T) {
 		meeting.Nominated{Title: third.ID, NewNominee: meeting.NewNominee{ID: "y1", Unit: story.MemberID(5)}},
 		meeting.NominationsClosed{Title: third.ID},
 		meeting.RoundOpened{ID: "r2", Title: third.ID}, meeting.PapersIssued{Round: "r2", Issued: 5}))
-	s.Press("5", "enter", "2", "esc", "end", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "2", "esc", "end", "enter")
 	s.WantRow("Cục Công nghệ thông tin", "[ ]")
 	s.Press("1")
 	s.Restart()
@@ -136,7 +137,7 @@ func TestRestart_KeepsDraftsOfTwoVotesApart(t *testing.T) {
 }
 
 func TestRestart_DoesNotShowUndoneVote(t *testing.T) {
-	s := story.Open(t, story.Nominated(5, 5, 3)).Press("5", "enter")
+	s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
 	s.Press("ctrl+s")
 	s.Press("ctrl+z")
 	s.WantText(text.VotesHead)
@@ -145,7 +146,7 @@ func TestRestart_DoesNotShowUndoneVote(t *testing.T) {
 }
 
 func TestRestart_DuringSaveLosesOnlyUnsavedKeys(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "space")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("space")
 	s.HoldCommands()
 	s.Press("space", "space")
 	s.Restart()

@@ -10,12 +10,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestSave_ShowsNothingUntilOnDisk(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen)
 	s.HoldCommands()
 	s.Press("space")
 	s.Want("0 / 5 có mặt")
@@ -25,7 +26,7 @@ func TestSave_ShowsNothingUntilOnDisk(t *testing.T) {
 }
 
 func TestSave_QueuesKeysInOrder(t *testing.T) {
-	s := story.Open(t, story.Created(13)).Press("2")
+	s := story.Open(t, story.Created(13)).Show(ui.AttendanceScreen)
 	s.HoldCommands()
 	s.TypeBurst("          ") // mark ten members at once
 	s.Want("0 / 13 có mặt")
@@ -39,7 +40,7 @@ func TestSave_QueuesKeysInOrder(t *testing.T) {
 }
 
 func TestSave_LosesNoMarkOfFastPapers(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4)).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter")
 	s.HoldCommands()
 	s.TypeBurst("12\r23\r1\r3\r14\r") // five papers; every mark is saved as well
 	s.ReleaseCommands()
@@ -58,7 +59,7 @@ func TestSave_LosesNoMarkOfFastPapers(t *testing.T) {
 }
 
 func TestSave_DoesNotBlockDrawingOrClock(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("enter")
 	s.WantClock("05:00")
 	s.HoldCommands()
 	s.Press("space")
@@ -72,7 +73,7 @@ func TestSave_DoesNotBlockDrawingOrClock(t *testing.T) {
 func TestSave_IsReportedIfSlow(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Restart(s.ManualTimers)
-	s.Press("2", "space", "space")
+	s.Show(ui.AttendanceScreen).Press("space", "space")
 	early := s.TakeTimers() // timers of finished saves
 	s.HoldCommands()
 	s.Press("space")
@@ -101,7 +102,7 @@ func TestSave_CountsAsSlowAfter300ms(t *testing.T) {
 }
 
 func TestFailedSave_DropsQueuedKeys(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen)
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.HoldCommands()
 	s.TypeBurst("     ") // five members, none of them saved
@@ -118,7 +119,7 @@ func TestFailedSave_DropsQueuedKeys(t *testing.T) {
 }
 
 func TestFailedSave_SucceedsIfEventWasStored(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen)
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk, Written: true})
 	s.Press("space")
 	s.WantNot(text.SaveFailed[lang.Vietnamese])
@@ -140,7 +141,7 @@ func TestFailedSave_IsReportedIfReloadFailsToo(t *testing.T) {
 }
 
 func TestFailedSave_HidesUnsavedMark(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4)).Press("5", "enter", "1")
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter", "1")
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
 	s.Press("2")
 	s.WantText(text.SaveFailed)
@@ -169,16 +170,16 @@ func TestFailedSave_DoesNotOpenNewMeeting(t *testing.T) {
 func TestFailedAutosave_DoesNotBlockNavigation(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
-	s.Press("3")
+	s.Show(ui.SpeakersScreen)
 	s.WantText(text.SaveFailed)
-	s.Press("2") // switching screens still works
+	s.Show(ui.AttendanceScreen) // switching screens still works
 	s.Want("Văn phòng Bộ")
 	s.Press("ctrl+q")
 	s.WantText(text.QuitQuestion)
 }
 
 func TestFailedAutosave_KeepsQueuedLetters(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "space")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space")
 	s.HoldCommands()
 	s.Type("C")
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
@@ -190,7 +191,7 @@ func TestFailedAutosave_KeepsQueuedLetters(t *testing.T) {
 func TestQuit_WarnsOfUnsavedChange(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
-	s.Press("1", "enter", "esc", "ctrl+q")
+	s.Show(ui.AgendaScreen).Press("enter", "esc", "ctrl+q")
 	s.WantNot(text.QuitLine[lang.Vietnamese])
 	s.Want("Việc vừa làm chưa ghi được")
 	s.Backend.Fail()

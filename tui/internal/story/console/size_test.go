@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
 )
@@ -68,7 +69,7 @@ func TestScreens_NeverSplitCombiningSequence(t *testing.T) {
 		setup.Units[0].Name, setup.Items[0].Name, setup.Items[0].Who, setup.Info.Title = name, name, name, name
 		bodies[0] = setup
 		for _, keys := range [][]string{
-			nil, {"2"}, {"2", "enter"}, {"3", "+"}, {"4", "+"}, {"6", "right"}, {"7"}, {"ctrl+e"},
+			nil, {story.Show(ui.AttendanceScreen)}, {story.Show(ui.AttendanceScreen), "enter"}, {story.Show(ui.SpeakersScreen), story.Sign("+")}, {story.Show(ui.NominationsScreen), story.Sign("+")}, {story.Show(ui.DecisionsScreen), "right"}, {story.Show(ui.MinutesScreen)}, {"ctrl+e"},
 		} {
 			s := story.Open(t, bodies).Press(keys...)
 			for w := 60; w < 130; w += 5 {

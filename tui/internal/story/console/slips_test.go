@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -13,7 +14,7 @@ import (
 
 func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 	record := func(keys ...string) string {
-		return storytest.RecordText(story.Open(t, story.Counting(7, 7, 6)).Press("5", "enter").Press(keys...).
+		return storytest.RecordText(story.Open(t, story.Counting(7, 7, 6)).Show(ui.VoteScreen).Press("enter").Press(keys...).
 			Press("enter"))
 	}
 	want := record("13")
@@ -25,7 +26,7 @@ func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 		{"123", "up", "space"},
 		{"f2", "esc", "esc", "13"},
 		{"1", "esc", "3"},
-		{"esc", "tab", "2", "5", "13"},
+		{"esc", "tab", story.Show(ui.AttendanceScreen), story.Show(ui.VoteScreen), "13"},
 	} {
 		if got := record(keys...); got != want {
 			t.Errorf("%q records\n%s\nwant\n%s", keys, got, want)
@@ -35,7 +36,7 @@ func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 
 func TestPoll_KeepsDigitsAfterEsc(t *testing.T) {
 	record := func(keys ...string) string {
-		return storytest.RecordText(story.Open(t, storytest.OpenMotionBy(meeting.Poll)).Press("5", "end", "enter").
+		return storytest.RecordText(story.Open(t, storytest.OpenMotionBy(meeting.Poll)).Show(ui.VoteScreen).Press("end", "enter").
 			Press(keys...))
 	}
 	if got, want := record("esc", "2", "enter"), record("2", "enter"); got != want {
@@ -46,7 +47,7 @@ func TestPoll_KeepsDigitsAfterEsc(t *testing.T) {
 func TestBallotPaper_AnnouncesEarlierMarks(t *testing.T) {
 	count := story.Counting(5, 5, 3)
 	for _, s := range []*story.Story{story.Open(t, count), story.OpenMirrored(t, count)} {
-		s.Press("5", "enter", "1").WantNot(text.PaperResumed[lang.Vietnamese])
+		s.Show(ui.VoteScreen).Press("enter", "1").WantNot(text.PaperResumed[lang.Vietnamese])
 		s.Restart()
 		s.WantText(text.PaperResumed)
 		s.Press("13", "enter").WantNot(text.PaperResumed[lang.Vietnamese])
@@ -58,7 +59,7 @@ func TestBallotPaper_AnnouncesEarlierMarks(t *testing.T) {
 }
 
 func TestShortHold_CastsOneCard(t *testing.T) {
-	s := story.Open(t, storytest.OpenMotionBy(meeting.Poll)).WithTimers().Press("5", "end", "enter", "2")
+	s := story.Open(t, storytest.OpenMotionBy(meeting.Poll)).WithTimers().Show(ui.VoteScreen).Press("end", "enter", "2")
 	n := countEvents(s, func() { s.Tap("enter", 300, 500, 33) })
 	s.Assert(n == 1, "%d cards were cast", n)
 	n = countEvents(s, func() { s.Tap("enter", 300, 120, 210, 30, 120) }) // one tap is delivered late
@@ -66,7 +67,7 @@ func TestShortHold_CastsOneCard(t *testing.T) {
 }
 
 func TestHeldUndo_UndoesOneEventOrOnlyTyping(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-")).WithTimers().Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-")).WithTimers().Show(ui.VoteScreen).Press("enter")
 	s.Hold("ctrl+z", 500)
 	s.Assert(len(s.M().Rounds[0].Papers) == 2, "%d ballot papers remain", len(s.M().Rounds[0].Papers))
 	for _, typed := range []string{"Zebra", "Zebra hai ba bốn năm"} {
@@ -107,7 +108,7 @@ func TestClearRehearsal_NeedsYesKeyAndReportsLosses(t *testing.T) {
 
 func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
 	for _, keys := range [][]string{{"ctrl+q", "esc"}, {"enter"}, {"q", "esc"}, {"tab"}} {
-		s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true})).Press("7", "q")
+		s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true})).Show(ui.MinutesScreen).Press("q")
 		s.WantText(text.HowToQuit)
 		s.WantNoEvents(func() { s.Press(keys...).Restart() })
 	}
@@ -116,7 +117,7 @@ func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
 }
 
 func TestQuit_IsOfferedInEditorsAndHelp(t *testing.T) {
-	for _, keys := range [][]string{{"1", "Ghi"}, {"1", "Ghi", "ctrl+f"}, {"3", "enter", "Ghi"}} {
+	for _, keys := range [][]string{{story.Show(ui.AgendaScreen), "Ghi"}, {story.Show(ui.AgendaScreen), "Ghi", "ctrl+f"}, {story.Show(ui.SpeakersScreen), "enter", "Ghi"}} {
 		s := story.Open(t, story.SpeakersQueued()).Press(keys...)
 		s.Press("ctrl+c").WantText(text.QuitQuestion)
 		s.Press("Zebra").Want("Zebra") // typing on dismisses the question

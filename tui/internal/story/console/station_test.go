@@ -11,6 +11,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/story/teadriver"
@@ -22,22 +23,19 @@ import (
 // actions.
 func TestStation_ShowsNoSecrets(t *testing.T) {
 	t.Parallel()
-	keys := []string{
-		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right",
-		"tab", "esc", "esc",
-		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+z", "f2", "f4", "f5", storytest.Secret, storytest.Secret, storytest.Secret,
-		"2",
-	}
+	keys := story.Keys("1 2 3 4 5 6 7 enter enter enter space + - up down left right tab esc esc " +
+		"ctrl+s ctrl+n ctrl+e ctrl+o ctrl+r ctrl+k ctrl+z f2 f4 f5")
+	keys = append(keys, storytest.Secret, storytest.Secret, storytest.Secret, "2")
 	rapid.Check(t, func(rt *rapid.T) {
 		g := storytest.NewWatchedSession(t)
 		trail := rapid.SampledFrom([][]string{
 			nil,
-			{"1", "space", storytest.Secret},
-			{"3", "enter", "ctrl+n", storytest.Secret, "ctrl+s"},
-			{"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
+			{story.Show(ui.AgendaScreen), "space", storytest.Secret},
+			{story.Show(ui.SpeakersScreen), "enter", "ctrl+n", storytest.Secret, "ctrl+s"},
+			{story.Show(ui.VoteScreen), "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		for _, k := range slices.Concat(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 20).Draw(rt, "keys")) {
-			g.PressOrType(k)
+			g.Press(k)
 		}
 		m := g.Backend.Replay(t, story.MeetingID)
 		for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {

@@ -58,7 +58,7 @@ func TestSearch_OpensPickerAndRecordsNothing(t *testing.T) {
 		"register":           {full, "8 left ctrl+f"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.Open(t, list.bodies).Press(strings.Fields(list.reach)...)
+			s := story.Open(t, list.bodies).Press(story.Keys(list.reach)...)
 			step := s.App.Controls().NextStep()
 			s.WantNoEvents(func() { s.Type(slip) })
 			s.Assert(isPicking(s), "no picker is open")
@@ -72,26 +72,26 @@ func TestSearch_OpensPickerAndRecordsNothing(t *testing.T) {
 
 // An input method turns "dd" into "đ" by deleting the first letter.
 func TestLetter_PickerStaysOpenIfEmptied(t *testing.T) {
-	s := story.Open(t, storytest.OpenNominations(2)).Press("4", "d", "backspace", "đơn 1")
+	s := story.Open(t, storytest.OpenNominations(2)).Show(ui.NominationsScreen).Press("d", "backspace", "đơn 1")
 	s.Want("› đơn 1")
 }
 
 func TestSearch_SelectsRow(t *testing.T) {
 	for reach, row := range map[string]string{"6": "Mua bàn", "6 left": "Gửi thư"} {
-		s := story.Open(t, withTwoOfEverything()).Press(strings.Fields(reach)...).Press("end")
+		s := story.Open(t, withTwoOfEverything()).Press(story.Keys(reach)...).Press("end")
 		s.WantNoEvents(func() { s.Press("ctrl+f", row, "enter") })
 		s.WantForSelection(": " + row)
 	}
 }
 
 func TestSearch_SaysWhyNameCannotBeAdded(t *testing.T) {
-	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 2)).Press("4")
+	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 2)).Show(ui.NominationsScreen)
 	s.WantNoEvents(func() { s.Press("ctrl+f", "Zed Quill", "enter") })
 	s.Assert(showsText(s, text.Explain(lang.English, meeting.ErrNominationsClosed)), "the reason is missing")
 }
 
 func TestLetter_IsIgnoredByOpenVote(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Press("x") })
 	s.Assert(s.App.Controls().Dialog() == nil, "a dialog has interrupted the count")
 }
@@ -103,11 +103,11 @@ func TestLetter_SearchesFromStartScreen(t *testing.T) {
 
 func TestNominate_IsAlikeWithPlusNextStepAndLetter(t *testing.T) {
 	var screens []string
-	for _, opener := range [][]string{{"+"}, {"f4"}, nil} {
-		s := story.Open(t, storytest.OpenNominations(1)).Press("4").Press(opener...)
+	for _, opener := range [][]string{{story.Sign("+")}, {"f4"}, nil} {
+		s := story.Open(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Press(opener...)
 		units := s.M().Units
 		s.Press(units[1].Name, "enter", "enter", units[2].Name, "enter", "enter")
-		s.Press("+", units[3].Name, "enter", "enter") // + is harmless if the picker is open already
+		s.Sign("+").Press(units[3].Name, "enter", "enter") // + is harmless if the picker is open already
 		s.Assert(isPicking(s) && len(storytest.NomineeIDs(s)) == 4, "%v: the picker has not taken every name", opener)
 		s.Press("f4")
 		s.Want("danh sách đã chốt")
@@ -126,7 +126,7 @@ func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 				s.Program.Press("enter")
 			}
 		}
-		s := story.Open(t, storytest.OpenNominations(1)).Press("4")
+		s := story.Open(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen)
 		for _, u := range s.M().Units[1:3] {
 			s.Type(u.Name)
 			enterTwice(s)
@@ -138,7 +138,7 @@ func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 }
 
 func TestQuickNextStep_WaitsForSlowSave(t *testing.T) {
-	s := story.Open(t, storytest.OpenNominations(1)).Press("4", "f4")
+	s := story.Open(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Press("f4")
 	units := s.M().Units
 	s.HoldCommands()
 	for _, u := range units[1:4] {
@@ -153,7 +153,7 @@ func TestQuickNextStep_WaitsForSlowSave(t *testing.T) {
 // A third Enter would otherwise choose the first member in the reopened picker.
 func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
 	for _, pause := range []time.Duration{120 * time.Millisecond, time.Second} {
-		s := story.Open(t, storytest.OpenNominations(1)).Press("4")
+		s := story.Open(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen)
 		s.Type(s.M().Units[3].Name)
 		for range 3 {
 			s.Advance(pause)
@@ -191,10 +191,10 @@ func TestRemovalKeys_ActOnRowThatMenuNames(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.Open(t, list.bodies).Press(strings.Fields(list.reach)...).Press("home", "down")
+			s := story.Open(t, list.bodies).Press(story.Keys(list.reach)...).Press("home", "down")
 			before := list.rows(s.M())
 			s.WantForSelection(": " + before[1])
-			s.Press(list.key)
+			s.Press(story.Keys(list.key)...)
 			after := list.rows(s.M())
 			s.Assert(slices.Equal(after, slices.Delete(before, 1, 2)), "the remaining rows are %q", after)
 		})

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -94,8 +95,8 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 			s := story.Open(t, nil)
 			m := storytest.CreateMeeting(s, c.body, "Sở Nội vụ | ông Nguyễn Văn An, Giám đốc",
 				"Sở Tài chính | bà Lê Thị Bình, Giám đốc", "Sở Xây dựng")
-			s.Press("f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4", "2", "left", "+", "Đỗ Thị Dung", "enter",
-				"enter", "right")
+			s.Press("f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4").Show(ui.AttendanceScreen)
+			s.Press("left").Sign("+").Press("Đỗ Thị Dung", "enter", "enter", "right")
 			s.Assert(m.Info.Head == c.head && m.Info.Deputy == "Phó "+c.head && m.Info.Symbol == c.symbol,
 				"the meeting is %+v", m.Info)
 			s.Assert(m.Items[1].Who == "Đơn vị "+c.head && m.Items[3].Who == c.head && m.Items[5].Who == "Phó "+c.head,
@@ -106,24 +107,24 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				storytest.CheckNoMatch(t, c.other, at, s.Screen())
 				s.Resize(80, 24)
 			}
-			s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
-			for range 12 {                                // every item, on its screen
+			s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter", "enter") // no projector
+			for range 12 {                                                                            // every item, on its screen
 				checkScreens("agenda")
-				s.Press("1", "enter")
+				s.Show(ui.AgendaScreen).Press("enter")
 			}
-			s.Press("4", "+", "enter", "enter", "+", "enter", "enter", "esc", "space")
+			s.Show(ui.NominationsScreen).Sign("+").Press("enter", "enter", story.Sign("+"), "enter", "enter", "esc", "space")
 			checkScreens("nominations")
-			s.Press("5", "enter", "enter", "3", "ctrl+s")
+			s.Show(ui.VoteScreen).Press("enter", "enter", "3", "ctrl+s")
 			for range 3 { // papers
 				checkScreens("count")
 				s.Press("1", "enter")
 			}
-			s.Press("enter", "enter", "enter", "6", "ctrl+o")
+			s.Press("enter", "enter", "enter", story.Show(ui.DecisionsScreen), "ctrl+o")
 			checkScreens("heads")
 			s.Fill("Nguyễn Văn An")
 			s.Press("f8", "enter")
 			s.Want("đã bế mạc lúc")
-			for _, key := range strings.Fields("1 2 3 4 5 6 7 8 f1 f2 f3 f9") {
+			for _, key := range story.Keys("1 2 3 4 5 6 7 8 f1 f2 f3 f9") {
 				s.Press(key)
 				checkScreens(key)
 				if key[0] == 'f' {

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -77,7 +78,7 @@ func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
 			s.Assert(isOnce, "%q does not appear exactly once at %v", words, size)
 		}
 	}
-	s.Press("6", "home")
+	s.Show(ui.DecisionsScreen).Press("home")
 	wantOnce("Mend the roof.")
 	s.Press("down").Want("▌ Paint the hall")
 	s.Press("left")
@@ -102,13 +103,13 @@ func TestAgenda_LeadGivesWayToTitles(t *testing.T) {
 func TestScoresGrid_NarrowsColumnsForNames(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithScores(story.Begun(13, 12)))
-	s.Press("8", "enter").Want("│   Vụ Pháp luật hình sự - hành chính")
+	s.Show(ui.ScoresScreen).Press("enter").Want("│   Vụ Pháp luật hình sự - hành chính")
 }
 
 func TestForm_WrapsValueWithoutFocus(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
-	s.Press("+", "Report of the working group on the roof, the gutters and the drains of the pavilion", "tab")
+	s.Sign("+").Press("Report of the working group on the roof, the gutters and the drains of the pavilion", "tab")
 	s.Want("Report of the working group", "pavilion")
 }
 
@@ -120,7 +121,7 @@ func openActions(t *testing.T, owner string, texts ...string) *story.Story {
 		action := meeting.NewDirective{ID: meeting.ID("a" + strconv.Itoa(i)), Text: words, Owner: owner}
 		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
 	}
-	return story.OpenIn(t, lang.English, bodies).Press("6", "left")
+	return story.OpenIn(t, lang.English, bodies).Show(ui.DecisionsScreen).Press("left")
 }
 
 func TestActions_BreakNoOwnersName(t *testing.T) {
@@ -152,7 +153,7 @@ func TestMinutes_ListMissingDetailsOnce(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Begun(5, 5), func(setup *meeting.Setup) {
 		setup.Info.Place = ""
-	})).Press("7")
+	})).Show(ui.MinutesScreen)
 	for _, width := range []int{100, 160} {
 		s.Resize(width, 30)
 		s.Assert(strings.Count(s.Screen(), "no place") == 1, "the warning does not appear exactly once")
@@ -166,6 +167,6 @@ func TestAgenda_FinishedHeadingHasNoDuration(t *testing.T) {
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.ItemBegun{Item: items[0].ID}, meeting.ItemBegun{Item: items[1].ID})
 	s.Restart()
-	s.Press("1").WantRow("1. Reports", "✓")
+	s.Show(ui.AgendaScreen).WantRow("1. Reports", "✓")
 	s.Assert(!strings.Contains(s.LineWith("1. Reports"), " 0 "), "the heading has a duration")
 }

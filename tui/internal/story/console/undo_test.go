@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/dates"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -18,7 +19,7 @@ import (
 func TestUndo_ThenRedo(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.WantRefused("ctrl+z", meeting.ErrNothingToUndo)
-	s.Press("2", "space", "space", "ctrl+z")
+	s.Show(ui.AttendanceScreen).Press("space", "space", "ctrl+z")
 	s.WantText(text.Undone, "điểm danh, có mặt: Vụ Tổ chức cán bộ")
 	s.Assert(s.M().Present() == 1, "%d are present", s.M().Present())
 	s.Press("ctrl+z")
@@ -30,7 +31,7 @@ func TestUndo_ThenRedo(t *testing.T) {
 }
 
 func TestUndo_RemovesBallotPaperFromCount(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "aa--")).Press("5", "enter", "1", "enter")
+	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "aa--")).Show(ui.VoteScreen).Press("enter", "1", "enter")
 	s.WantRow("Văn phòng Bộ", "3")
 	s.Press("ctrl+z")
 	s.WantRow("Văn phòng Bộ", "2")
@@ -40,11 +41,11 @@ func TestUndo_RemovesBallotPaperFromCount(t *testing.T) {
 func TestRetime_EarlierEvent(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.WaitMinutes(7)
-	s.Press("enter", "2", "space")
+	s.Press("enter", story.Show(ui.AttendanceScreen), "space")
 	s.Press("ctrl+t", "down", "enter") // choose the second most recent event
 	s.Fill("14 giờ")
 	s.Assert(s.M().Began().Equal(story.StartTime), "the meeting began at %s", s.M().Began())
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.WantRow("Ổn định tổ chức, điểm danh", "14:00")
 
 	s.Press("ctrl+t", "enter")
@@ -59,7 +60,7 @@ func TestRetime_EarlierEvent(t *testing.T) {
 func TestRetime_DeclaredResult(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-"))
 	s.WaitMinutes(20)
-	s.Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
 	s.Fill("14:10")
 	s.Assert(text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10",
 		"the result was declared at %s", text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended))
@@ -72,7 +73,7 @@ func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {
 	s.Press("f8", "ctrl+y")
 	s.Want(text.MinutesFinal[lang.Vietnamese])
 	s.WantNoEvents(func() {
-		s.Press("1", "enter", "2", "space", "6", "+", "f5")
+		s.Show(ui.AgendaScreen).Press("enter", story.Show(ui.AttendanceScreen), "space", story.Show(ui.DecisionsScreen), "+", "f5")
 		s.WantError(meeting.ErrAdjourned)
 	})
 	s.Press("esc", "f6")
@@ -139,7 +140,7 @@ func TestUndo_HintIncludesDetails(t *testing.T) {
 	s.Want("Ctrl+Z hoàn tác điểm danh, có mặt: 12 đơn vị")
 	s = story.Open(t, append(story.Created(5), meeting.UnitRemoved{Unit: story.MemberID(1)}))
 	s.Want("Ctrl+Z hoàn tác xóa đơn vị: Văn phòng Bộ")
-	s = story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter")
+	s = story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Show(ui.VoteScreen).Press("enter")
 	s.Want("Ctrl+Z hoàn tác ghi phiếu 2")
 	s.Press("f3")
 	s.Want("Ctrl+Z sẽ hoàn tác · ghi phiếu 2")
@@ -148,7 +149,7 @@ func TestUndo_HintIncludesDetails(t *testing.T) {
 func TestUndo_LastItemOnWideScreenDoesNotCrash(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Resize(160, 45)
-	s.Press("end", "+", "Chụp ảnh lưu niệm", "ctrl+s", "end", "ctrl+z")
+	s.Press("end", story.Sign("+"), "Chụp ảnh lưu niệm", "ctrl+s", "end", "ctrl+z")
 	s.Want("Bế mạc")
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -13,9 +14,9 @@ import (
 func TestFailedDraft_IsShownAndSavedAgain(t *testing.T) {
 	t.Parallel()
 	for name, keys := range map[string][]string{
-		"private note": {"1", "space", "// gọi bảo hiểm"},
-		"minutes":      {"1", "space", "Gọi bảo hiểm"},
-		"speech":       {"3", "home", "enter", "Gọi bảo hiểm"},
+		"private note": {story.Show(ui.AgendaScreen), "space", "// gọi bảo hiểm"},
+		"minutes":      {story.Show(ui.AgendaScreen), "space", "Gọi bảo hiểm"},
+		"speech":       {story.Show(ui.SpeakersScreen), "home", "enter", "Gọi bảo hiểm"},
 	} {
 		s, last := story.Open(t, story.SpeakersQueued()), len(keys)-1
 		s.Restart(s.ManualTimers)
@@ -33,7 +34,7 @@ func TestFailedDraft_IsShownAndSavedAgain(t *testing.T) {
 
 func TestFailedDraft_QuittingAndLeavingAsk(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "space")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space")
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
 	s.Press("// gọi bảo hiểm", "ctrl+q").Want("Việc vừa làm chưa ghi được")
 	s.Press("esc").Find(text.HomeName[lang.Vietnamese])
@@ -42,7 +43,7 @@ func TestFailedDraft_QuittingAndLeavingAsk(t *testing.T) {
 
 func TestSmallWindow_KeepsTextAndIgnoresCommands(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "space")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space")
 	s.Resize(40, 10)
 	s.Press("Mái nhà dộtt", "backspace", "enter", "Ngói đắt.", "f4", "f8")
 	s.Resize(80, 24)
@@ -53,7 +54,7 @@ func TestSmallWindow_KeepsTextAndIgnoresCommands(t *testing.T) {
 func TestQuit_WorksInEveryDialog(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{"f1", "f2", "f3", "f5", "f7", "f7 enter", "f8", "8 enter", "ctrl+q"} {
-		s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press(strings.Fields(keys)...)
+		s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press(story.Keys(keys)...)
 		s.Assert(s.App.Controls().Dialog() != nil, "%s opens no dialog", keys)
 		s.Assert(s.Press("ctrl+q", "enter").Ended(), "Ctrl+Q does not quit after %s", keys)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -17,7 +18,7 @@ func TestHeader_SaysThatStickIsBehindDuringCount(t *testing.T) {
 	var behind time.Time
 	lagging := func(o *tui.Options) { o.BackupBehindSince = func() time.Time { return behind } }
 	s := story.Open(t, story.Counting(5, 5, 2, "a-"), lagging)
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	behind = s.Now()
 	s.EnterPapers("1")
 	s.WantText(text.StickBehindBadge)

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -97,7 +98,7 @@ func checkMinutes(s *story.Story, want string) {
 func beginFirstItem(s *story.Story) {
 	s.T.Helper()
 	s.Elapsed = 30 * time.Minute
-	s.Press("1", "enter", "enter") // no projector
+	s.Show(ui.AgendaScreen).Press("enter", "enter") // no projector
 }
 
 // excuseMembers records apologies for the members at the given distances from
@@ -105,7 +106,7 @@ func beginFirstItem(s *story.Story) {
 func excuseMembers(s *story.Story, fromEnd ...int) {
 	s.T.Helper()
 	for _, n := range fromEnd {
-		s.Press("2", "end")
+		s.Show(ui.AttendanceScreen).Press("end")
 		s.Press(slices.Repeat([]string{"up"}, n)...)
 		s.Press("enter", "down", "enter")
 	}
@@ -117,7 +118,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 	s := startInEnglish(t)
 	prepareMeeting(s, nil, "Riverside Chess Club", "in the Village Hall", "Chair", "Chair", "Treasurer", "Member A",
 		"Member B", "Member C", "Member D", "Member E", "Member F", "Member G", "Secretary", "Member H", "Member J")
-	s.Press("4")
+	s.Show(ui.NominationsScreen)
 	for range 4 {
 		s.Find("remove the election")
 		s.Press("ctrl+y")
@@ -125,7 +126,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 	s.Press("ctrl+e", "tab", "5", "ctrl+s")
 	// The quorum is the last field.
 	storytest.OpenChecklistRow(s, text.PrepareLetterhead).Press("shift+tab", "1/3", "f4")
-	s.Press("2", "left", "+", "secretary", "f4", "+", "treasurer", "f4", "right")
+	s.Show(ui.AttendanceScreen).Press("left", "+", "secretary", "f4", "+", "treasurer", "f4", "right")
 	t.Logf("prepared: %d keys, %d letters typed", s.Presses, s.Letters)
 
 	s.Press("2", "home")
@@ -135,13 +136,13 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 	proposeMotion(s, "That the accounts for 2025 be approved", "Member A", "Member B")
 	s.CountHands("9 0 1")
 
-	s.Press("4")
+	s.Show(ui.NominationsScreen)
 	for _, who := range "ABCDEFG" {
-		s.Press("+")
+		s.Sign("+")
 		s.Type("member " + string(who))
 		s.Press("enter", "enter")
 	}
-	s.Press("esc", "space", "5", "esc", "home", "enter", "enter", "10", "ctrl+s")
+	s.Press("esc", "space", story.Show(ui.VoteScreen), "esc", "home", "enter", "enter", "10", "ctrl+s")
 	// The last ballot paper has one mark too many.
 	s.EnterPapers("12345", "12345", "12345", "12345", "12346", "12367", "12367", "1457", "6", "123456")
 	s.Declare()
@@ -169,16 +170,16 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 		"Secretary", "Director A", "Director B", "Director C", "Director E", "Director D")
 	t.Logf("prepared: %d keys, %d letters typed", s.Presses, s.Letters)
 
-	s.Press("2", "home")
+	s.Show(ui.AttendanceScreen).Press("home")
 	s.Press(slices.Repeat([]string{"space"}, 5)...)
 	beginFirstItem(s)
 	s.Press("down", "down", "down", "down", "enter")
 	proposeMotion(s, "That the Association buy two laptops for up to $2,000.", "Director A")
 	amendMotion(s, "Director B", "two", "three", "$2", "$3")
 	s.CountHands("3 2")
-	s.Press("2", "end", "up", "space", "5", "enter", "enter") // Director E arrives
+	s.Show(ui.AttendanceScreen).Press("end", "up", "space", story.Show(ui.VoteScreen), "enter", "enter") // Director E arrives
 	s.CountHands("5 1")
-	s.Press("2", "end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
+	s.Show(ui.AttendanceScreen).Press("end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)
 	checkMinutes(s, `The meeting was called to order at 2:30 p.m., President presiding.
 		Present (6): President, Secretary, Director A, Director B, Director C and Director E

@@ -338,7 +338,7 @@ func (r *closedSessionRun) checkNextMeeting() {
 func (r *closedSessionRun) checkStrip() {
 	r.t.Helper()
 	s := story.OpenMirrored(r.t, r.bodies)
-	for _, screen := range strings.Fields("1 3 4 5 6") {
+	for _, screen := range story.Keys("1 3 4 5 6") {
 		for _, key := range []string{screen, "home", "down", "down", "end", "up"} {
 			r.check("the strip of screen "+screen, s.Press(key).Screen())
 		}

@@ -349,12 +349,9 @@ func (w *twinSession) runCommand(name string) {
 // randomStep presses a random key, enters a marker, or makes a save fail.
 func (w *twinSession) randomStep() {
 	w.mirrored.T.Helper()
-	keys := []string{
-		"1", story.Show(ui.AttendanceScreen), "3", "4", story.Show(ui.VoteScreen), "6", story.Show(ui.MinutesScreen), "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-",
-		"delete",
-		"up", "down", "left", "right", "tab", "esc", "esc", "ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+k", "ctrl+x",
-		"ctrl+z", "ctrl+y", "ctrl+a", "ctrl+t", "f1", "f3", "f5", "f6", "f8", "pgup",
-	}
+	keys := append(story.Keys("1 2 3 4 5 6 7 8 enter enter enter f4 f4 f4 space + - delete "+
+		"up down left right tab esc esc ctrl+s ctrl+n ctrl+e ctrl+o ctrl+k ctrl+x "+
+		"ctrl+z ctrl+y ctrl+a ctrl+t f1 f3 f5 f6 f8 pgup"), "1", "-") // the last two stay in the line
 	switch n := w.rand.IntN(20); {
 	case n < 2:
 		w.enterPrivateNote()

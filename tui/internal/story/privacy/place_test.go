@@ -34,7 +34,7 @@ func wantCurrentItem(s *story.Story, index int) {
 
 func TestPlace_StaysInItemAfterLeavingText(t *testing.T) {
 	for _, keys := range []string{"esc", "esc esc", "esc 7", "esc 2 esc", "esc 7 f2 esc 1", "esc 7 ctrl+n esc"} {
-		t.Run(keys, func(t *testing.T) { wantCurrentItem(writeThreeItems(t).Press(strings.Fields(keys)...), 2) })
+		t.Run(keys, func(t *testing.T) { wantCurrentItem(writeThreeItems(t).Press(story.Keys(keys)...), 2) })
 	}
 }
 

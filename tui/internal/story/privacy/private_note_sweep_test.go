@@ -168,7 +168,7 @@ func TestPrivateNote_StaysPrivateInEveryDialog(t *testing.T) {
 	for projector, open := range projectors {
 		done := map[string]bool{}
 		for _, state := range slices.Sorted(maps.Keys(states)) {
-			for _, screen := range strings.Split("12345678", "") {
+			for _, screen := range story.Keys("1 2 3 4 5 6 7 8") {
 				for _, command := range commandsToTry(open(t, states[state]).Press(screen)) {
 					key := command
 					if strings.EqualFold(command, text.RowEdit[lang.Vietnamese]) { // each list has its own form
@@ -191,8 +191,9 @@ func TestPrivateNote_StaysPrivateInEveryDialog(t *testing.T) {
 }
 
 func TestPrivateNote_LeavesNominationsOpen(t *testing.T) {
-	for _, keys := range [][]string{{"4"}, {"4", "+"}, {"f2"}} {
-		noteSweep{story.OpenMirrored(t, storytest.OpenNominations(1)).Press(keys...), true}.typeNotesFromHere(keys[0])
+	for _, keys := range []string{"4", "4 +", "f2"} {
+		s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press(story.Keys(keys)...)
+		noteSweep{s, true}.typeNotesFromHere(keys)
 	}
 }
 
@@ -259,7 +260,7 @@ func TestRemote_LeavesHiddenSentenceWhole(t *testing.T) {
 }
 
 func TestRemote_CannotSplitMarkOfNote(t *testing.T) {
-	for _, start := range []string{"4", "Mở đầu.\n"} {
+	for _, start := range []string{story.Show(ui.NominationsScreen), "Mở đầu.\n"} {
 		s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press(start, "/", "esc", "f5", "pgdown", "/ hỏi lại\n")
 		s.Assert(strings.Contains(savedNotes(s), "hỏi lại"), "the note is not private")
 	}

@@ -19,26 +19,23 @@ import (
 // strip.
 func TestRoomView_ShowsNoSecrets(t *testing.T) {
 	t.Parallel()
-	keys := []string{
-		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right",
-		"tab", "esc", "esc",
-		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+x", "ctrl+z", "ctrl+y", "ctrl+t", "f1", "f2",
-		"f5", "f6", "f12",
-		"delete", "pgup", "pgdown", "ctrl+a", storytest.Secret, storytest.Secret, storytest.Secret, "2",
-	}
+	keys := story.Keys("1 2 3 4 5 6 7 enter enter enter space + - up down left right tab esc esc " +
+		"ctrl+s ctrl+n ctrl+e ctrl+o ctrl+r ctrl+k ctrl+x ctrl+z ctrl+y ctrl+t f1 f2 f5 f6 f12 " +
+		"delete pgup pgdown ctrl+a")
+	keys = append(keys, storytest.Secret, storytest.Secret, storytest.Secret, "2")
 	rapid.Check(t, func(rt *rapid.T) {
 		g := storytest.NewWatchedSession(t)
 		// Some runs start in a sensitive state, such as a sealed count or an
 		// unfinished note.
 		trail := rapid.SampledFrom([][]string{
 			nil,
-			{"1", "space", storytest.Secret},
-			{"3", "enter", "ctrl+n", storytest.Secret, "ctrl+s"},
-			{"5", "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
+			{story.Show(ui.AgendaScreen), "space", storytest.Secret},
+			{story.Show(ui.SpeakersScreen), "enter", "ctrl+n", storytest.Secret, "ctrl+s"},
+			{story.Show(ui.VoteScreen), "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		trail = append(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 25).Draw(rt, "keys")...)
 		for i, k := range trail {
-			g.PressOrType(k)
+			g.Press(k)
 			window, slide := g.Pictures()
 			m := g.Backend.Replay(t, story.MeetingID)
 			for name, frame := range map[string]string{"window": window, "slide": slide} {

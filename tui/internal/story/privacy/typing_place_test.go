@@ -2,7 +2,6 @@ package privacy_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -50,7 +49,7 @@ func TestTyping_StaysConfidentialUntilPublicItemBegins(t *testing.T) {
 		"on the scrolled minutes":     "enter 7 down down",
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := inStaffMatter(t).Press(strings.Fields(keys)...).Press(afterthought, "esc")
+			s := inStaffMatter(t).Press(story.Keys(keys)...).Press(afterthought, "esc")
 			wantOnlyConfidential(s)
 		})
 	}

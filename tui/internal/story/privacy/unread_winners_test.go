@@ -24,12 +24,12 @@ func declareMirrored(t *testing.T) (s *story.Story, winners []string) {
 func TestStrip_NamesNoWinnerBeforeSlideDoes(t *testing.T) {
 	s, winners := declareMirrored(t)
 	s.Press("tab").WantStrip(text.WinnersUnreadHidden[lang.Vietnamese])
-	for _, keys := range [][]string{{}, {"f2"}, {"esc", "f4"}, {"tab"}, {"4"}, {"down"}, {"5"}, {"6"}, {"f9"}} {
+	for _, keys := range [][]string{{}, {"f2"}, {"esc", "f4"}, {"tab"}, {story.Show(ui.NominationsScreen)}, {"down"}, {story.Show(ui.VoteScreen)}, {story.Show(ui.DecisionsScreen)}, {"f9"}} {
 		s.Press(keys...)
 		s.WantNot(winners[1:]...)
 	}
 	s.Want("Màn hình này hiện những tên chưa đọc")
-	s.Press("f9", "f4", "f4", "f4", "6")
+	s.Press("f9", "f4", "f4", "f4").Show(ui.DecisionsScreen)
 	s.Assert(!strings.Contains(s.Strip(), text.WinnersUnreadHidden[lang.Vietnamese]), "the result stays hidden")
 }
 

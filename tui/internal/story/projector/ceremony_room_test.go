@@ -99,7 +99,7 @@ func TestCeremony_IsListedAsPreparedUnlessRoomSeesIt(t *testing.T) {
 	s.Want("Bạch Quốc An", "Lý Thu Vân")
 	s.Press("left").Want("Đổi mới thi đua", "Nhân rộng điển hình")
 
-	for _, keys := range [][]string{{"6"}, {story.Show(ui.DecisionsScreen), "f9"}} {
+	for _, keys := range [][]string{{story.Show(ui.DecisionsScreen)}, {story.Show(ui.DecisionsScreen), "f9"}} {
 		s = story.OpenMirrored(t, withPreparedCeremony()).Press(keys...)
 		s.WantText(text.HeadsPrepared, 2021)
 		s.WantNot("Quốc An", "Thu Vân")

@@ -167,7 +167,7 @@ func TestStrip_HidesPastedList(t *testing.T) {
 func TestStrip_ShowsRefusals(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
 	s.Press("ctrl+k").WantText(text.NoSuchKey, "Ctrl+K")
-	s.Press("down", "-", "enter", "a", "esc").WantText(text.FormLeave)
+	s.Press("down", story.Sign("-"), "enter", "a", "esc").WantText(text.FormLeave)
 	s.Paste(strings.Repeat("x", meeting.MaxText+1))
 	s.WantStrip(text.Capitalise(text.PasteRejected[lang.Vietnamese]), "Enter")
 	s.WantError(text.ErrPasteSize, meeting.MaxText+2, meeting.MaxText)
@@ -258,9 +258,9 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 		keys     []string
 		reminder string
 	}{
-		{story.Created(5), []string{"2"}, "! cần thêm"},
-		{story.WithScores(story.Begun(13, 13)), []string{"8"}, "! thiếu"},
-		{story.Begun(5, 5), []string{"7"}, "! chưa có thư ký"},
+		{story.Created(5), []string{story.Show(ui.AttendanceScreen)}, "! cần thêm"},
+		{story.WithScores(story.Begun(13, 13)), []string{story.Show(ui.ScoresScreen)}, "! thiếu"},
+		{story.Begun(5, 5), []string{story.Show(ui.MinutesScreen)}, "! chưa có thư ký"},
 		{story.Begun(5, 5), []string{story.Show(ui.DecisionsScreen), "left"}, "Chưa có ý kiến"},
 		{story.Begun(5, 5), []string{story.Show(ui.DecisionsScreen), "left", story.Sign("+")}, "không viết"},
 	} {

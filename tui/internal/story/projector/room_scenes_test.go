@@ -72,7 +72,7 @@ func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 		setup.Titles[1].From, setup.Items[3].Part = "", meeting.Nomination
 	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"
-	for _, opener := range [][]string{{"f4"}, {"+"}, {"x"}} {
+	for _, opener := range [][]string{{"f4"}, {story.Sign("+")}, {"x"}} {
 		s := story.OpenMirrored(t, bodies).Show(ui.NominationsScreen).Press("f4", "f4")
 		s.Assert(s.M().Titles[0].Closed, "the first list is still open")
 		s.WantRoomOnTop("nominees", first) // the chair may still be reading it

@@ -16,7 +16,7 @@ func TestSingleScreen_OnlyF9LeavesRoomView(t *testing.T) {
 	s := story.OpenMirrored(t, story.SpeakersQueued())
 	for _, key := range []string{
 		story.Show(ui.AttendanceScreen), story.Show(ui.SpeakersScreen), "enter", "f4", "esc",
-		"f4", "7", "f1", "esc", "f2", "esc", "f12", "f12",
+		"f4", story.Show(ui.MinutesScreen), "f1", "esc", "f2", "esc", "f12", "f12",
 	} {
 		s.Press(key).WantStrip()
 	}
@@ -66,7 +66,8 @@ func TestSingleScreen_HidesDocumentsUntilF9(t *testing.T) {
 	s := story.OpenMirrored(t,
 		append(story.Begun(13, 12), meeting.ItemNoted{Item: story.ItemID(1), Note: "Điều chỉ thư ký biết"}))
 	for key, seen := range map[string]string{
-		"7": "BIÊN BẢN", "f3": "Nhật ký Hội nghị", "ctrl+t": "sửa giờ", "f1": text.HelpTitle[lang.Vietnamese],
+		story.Show(ui.MinutesScreen): "BIÊN BẢN",
+		"f3":                         "Nhật ký Hội nghị", "ctrl+t": "sửa giờ", "f1": text.HelpTitle[lang.Vietnamese],
 	} {
 		s.Press(key).WantStrip(text.StripNeedsF9[lang.Vietnamese])
 		s.WantNot("Điều chỉ", seen)

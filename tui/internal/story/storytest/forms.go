@@ -34,10 +34,12 @@ func MenuLength(s *story.Story) int { return len(s.Press("f2").EnabledCommands()
 // VisibleFields returns the fields of form in the order that Tab visits them,
 // and leaves the focus where it was.
 func VisibleFields(s *story.Story, form *dialog.Form) (fields []dialog.Field) {
+	const mostFields = 100
 	start, _ := form.Focused()
 	for at := -1; at != start; at, _ = form.Focused() {
 		_, field := form.Focused()
 		fields = append(fields, field)
+		s.Assert(len(fields) < mostFields, "Tab never returns to the first field")
 		s.Press("tab")
 	}
 	return fields

@@ -63,11 +63,11 @@ func AfterClosedSession() []meeting.Body {
 // case.
 func HasMarker(s string) bool { return strings.Contains(strings.ToLower(s), SecretMarker) }
 
-// PressWatched presses each key, and fails if the terminal or the picture for the
-// room window and browsers then has the marker.
+// PressWatched presses each of the [story.Keys], and fails if the terminal or the picture
+// for the room window and browsers then has the marker.
 func PressWatched(s *story.Story, keys string) {
 	s.T.Helper()
-	for key := range strings.FieldsSeq(keys) {
+	for _, key := range story.Keys(keys) {
 		s.Press(key)
 		picture, _ := s.App.RoomPicture()
 		s.Assert(!HasMarker(s.View().Content+fmt.Sprint(picture)), "the marker appears after %s of %q", key, keys)
@@ -103,11 +103,6 @@ func NewWatchedSession(t testing.TB) *WatchedSession {
 	}
 	g.window.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	return g
-}
-
-// PressOrType presses key, or types it if it is secret.
-func (g *WatchedSession) PressOrType(key string) {
-	g.Program.Press(strings.Fields(strings.Replace(key, Secret, strings.Join(strings.Split(Secret, ""), " "), 1))...)
 }
 
 // Pictures returns the content of the room window, which browsers also receive,

@@ -106,7 +106,7 @@ type typedLine struct {
 	before     string // the part that typing would follow
 	takesNotes bool   // false outside a meeting, and for the path of a file
 	inEditor   bool
-	isMarks    bool // the line has the marks of a ballot paper, so that a digit may precede a note
+	isMarks    bool // the line has marks or the number of a card, so that a digit may precede a note
 }
 
 // opensNoteAtStart reports whether "//" would be the start of l, and no editor would keep the note.
@@ -129,7 +129,8 @@ func (a *App) focusedLine() typedLine {
 	}
 	c := a.screenContext()
 	if gathered := a.line.GatheredIn(a.lineContext(c)); gathered != "" {
-		return typedLine{before: gathered, takesNotes: true, isMarks: a.isMarkingPaper(c) && !line.HasWord(gathered)}
+		isCount := a.isMarkingPaper(c) || a.voteCapturesDigits(c)
+		return typedLine{before: gathered, takesNotes: true, isMarks: isCount && !line.HasWord(gathered)}
 	}
 	if top := a.dialogs.Top(); top != nil {
 		_, isEditor := top.(dialog.TextDialog)

@@ -60,7 +60,9 @@ func focusOf(c Context) focus {
 	f := focus{dialog: c.Top(), screen: c.Screen}
 	switch {
 	case f.dialog != nil:
-		f.Line, f.reads = dialog.LineOf(f.dialog, c.IsPrompted)
+		if l, reads := dialog.LineOf(f.dialog, c.IsPrompted); reads {
+			f.Line, f.reads = l, true
+		}
 	case f.screen != nil:
 		f.reads, f.IsIdle, f.TakesWords = true, f.screen.Waits == ForNothing, f.screen.Waits == ForName
 	}

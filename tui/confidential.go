@@ -142,7 +142,7 @@ func (a *App) warnIfWritingTurnsPublic(undo ui.Action) ui.Action {
 		}
 		lines, redo := []string{a.t(text.WritingIsPublic)}, request.ForwardKey{Key: dialog.Key{Name: "ctrl+y"}.Press()}
 		question := dialog.NewConfirm(a.t(text.ClosedSessionUndone), lines, a.t(text.RedoName), redo)
-		a.dialogs.Open(question.WithNoLabel(text.WriteInPublic).Guarded().NeverRedacted())
+		a.dialogs.Open(question.WithNoLabel(text.WriteInPublic).Guarded().NeverRedacted().StopsTyping())
 	})
 	do := undo.Do
 	undo.Do = func() request.Request {

@@ -57,7 +57,7 @@ func (c *Confirm) line() (l Line, ok bool) {
 	for _, o := range c.options {
 		l.Signs = append(l.Signs, o.Key)
 	}
-	return l, !c.forwardKeys
+	return l, !c.forwardKeys && !c.stopsTyping
 }
 
 func (p *Pick) line() (_ Line, ok bool) {

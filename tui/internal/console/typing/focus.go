@@ -77,6 +77,9 @@ func (f focus) read(typed string) (_ line.Reading, answer ui.Answer) {
 		return ok && answer.Err() == nil
 	}
 	reading := line.Read(typed, rules)
+	if reading == line.Note { // it was pasted with further lines; the minutes keep it private
+		return line.Text, answer
+	}
 	return reading, answer
 }
 

@@ -72,14 +72,13 @@ func (l *Line) Handle(c Context, msg tea.Msg) (_ request.Request, used bool) {
 	case l.written != "" && l.pausesAfterText(f, key):
 		return nil, true
 	case l.hasFocus(f):
-		return l.continueLine(c, f, msg, typed)
+		return l.continueLine(c, f, msg, typed != "")
 	case f.reads && f.Text != "":
 		return l.endField(c, f, key)
 	case l.text != "" || typed == "":
 		return nil, false
 	case key.Text != "" && f.gathers(c, key.Text), key.Text == "" && f.gathersPaste(c):
-		l.text = typed
-		return nil, true
+		return l.add(c, msg), true
 	case key.Text != "" && f.screen != nil && f.startsField(key.Text):
 		return request.Batch{Deliver{key}, request.Call(func() { l.opened = c.Top() })}, true
 	}
@@ -97,17 +96,14 @@ func (l *Line) pausesAfterText(f focus, key tea.KeyPressMsg) bool {
 	return f.dialog != nil && (name == "esc" || slices.Contains(nextstep.Keys, name))
 }
 
-// continueLine handles msg while characters have gathered outside a field. typed is the text of msg.
-func (l *Line) continueLine(c Context, f focus, msg tea.Msg, typed string) (_ request.Request, used bool) {
+// continueLine handles msg while characters have gathered outside a field.
+func (l *Line) continueLine(c Context, f focus, msg tea.Msg, hasText bool) (_ request.Request, used bool) {
+	if hasText {
+		return l.extend(c, f, msg), true
+	}
 	key, _ := msg.(tea.KeyPressMsg)
-	wasRefused := l.isRefused
 	l.isRefused = false
 	switch name := key.String(); {
-	case typed != "":
-		if wasRefused && !strings.HasPrefix(typed, " ") && !strings.HasSuffix(l.text, " ") {
-			typed = " " + typed // 77 and 5 must not become card 775
-		}
-		return l.extend(c, f, msg, typed), true
 	case name == "backspace", name == "ctrl+h": // Telex replaces letters this way
 		_, size := utf8.DecodeLastRuneInString(l.text)
 		l.text = l.text[:len(l.text)-size]
@@ -121,13 +117,28 @@ func (l *Line) continueLine(c Context, f focus, msg tea.Msg, typed string) (_ re
 	return l.end(c, f, key)
 }
 
-// extend adds typed, the text of msg, to the line. The line moves on if it belongs elsewhere.
-func (l *Line) extend(c Context, f focus, msg tea.Msg, typed string) request.Request {
+// add appends the text of msg to the line and returns nil, or returns the rejection of a paste.
+func (l *Line) add(c Context, msg tea.Msg) request.Request {
+	typed, err := dialog.TextForLine(c.Frame, l.text, msg)
+	if err != nil {
+		return dialog.PasteRejected{Reason: err}
+	}
+	if l.isRefused && l.text != "" && !strings.HasPrefix(typed, " ") && !strings.HasSuffix(l.text, " ") {
+		typed = " " + typed // 77 and 5 must not become card 775
+	}
+	l.text, l.isRefused = norm.NFC.String(l.text+typed), false
+	return nil
+}
+
+// extend adds the text of msg to the gathered characters. The line moves on if it belongs elsewhere.
+func (l *Line) extend(c Context, f focus, msg tea.Msg) request.Request {
 	if l.text == ui.PrivateNoteKey && (!f.reads || (f.dialog != nil && (f.HasField || !c.IsOpen))) {
 		return l.release(msg)
 	}
-	l.text = norm.NFC.String(l.text + typed)
-	if reading, _ := f.read(l.text); reading != line.Text || !f.IsIdle {
+	if rejection := l.add(c, msg); rejection != nil || !f.IsIdle {
+		return rejection
+	}
+	if reading, _ := f.read(l.text); reading != line.Text {
 		return nil
 	}
 	if _, err := c.Place(); err != nil {

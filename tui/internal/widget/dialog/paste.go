@@ -83,6 +83,21 @@ func collapseSpace(run string) string {
 	return " "
 }
 
+// TextForLine returns the text of msg, a key press or a paste, as the editor would take it. It returns
+// an error if that text cannot follow the text before, because both would be too long to record.
+func TextForLine(f widget.Frame, before string, msg tea.Msg) (string, error) {
+	switch msg := repairInput(f, nil, msg).(type) {
+	case tea.KeyPressMsg:
+		return CleanTypedText(msg.Text), nil
+	case tea.PasteMsg:
+		if err := checkSize(before+msg.Content, meeting.MaxText); err != nil {
+			return "", err
+		}
+		return ConvertPasteToMarkup(msg.Content), nil
+	}
+	return "", nil
+}
+
 // checkPaste returns an error if d cannot accept the pasted content.
 func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {

@@ -48,6 +48,9 @@ func (a *App) autosave() tea.Cmd {
 	if d, found := a.changedDialogDraft(); found {
 		return a.autosaveDraft(d.Key, d.Value)
 	}
+	if d, isHeld := a.ledger.HeldDraft(); isHeld { // until it is saved, the line's draft has its marks
+		return a.autosaveDraft(d.Key, d.Value)
+	}
 	if typed := a.lineDraft(); typed != a.ledger.Drafts[typing.DraftKey] {
 		if cmd := a.autosaveDraft(typing.DraftKey, typed); cmd != nil {
 			return cmd
@@ -92,8 +95,8 @@ func (a *App) changedDialogDraft() (_ ledger.Draft, found bool) {
 	return ledger.Draft{}, false
 }
 
-// hasUnsavedDraft reports whether the minutes, the private notes or a dialog have
-// text that is not on disk.
+// hasUnsavedDraft reports whether the minutes, the private notes, a dialog, the line or a
+// ballot paper have input that is not on disk.
 func (a *App) hasUnsavedDraft() bool {
 	if !a.inMeeting() {
 		return false
@@ -102,7 +105,8 @@ func (a *App) hasUnsavedDraft() bool {
 	inNotes := loaded && notes != a.ledger.Drafts[ui.PrivateNotesDraftKey]
 	inMinutes := a.minutes.EncodeUnsavedEdits(a.clock.now()) != a.ledger.Drafts[ui.MinutesDraftKey]
 	_, inDialog := a.changedDialogDraft()
-	return inNotes || inMinutes || inDialog
+	_, onPaper := a.ledger.HeldDraft()
+	return inNotes || inMinutes || inDialog || onPaper || a.lineDraft() != a.ledger.Drafts[typing.DraftKey]
 }
 
 // retryDelay is the pause before a failed draft is saved again. Keys wait during

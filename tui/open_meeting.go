@@ -180,7 +180,7 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	if a.opts.MeetingClock != nil {
 		a.clock.override = a.opts.MeetingClock(id, m)
 	}
-	a.follow, a.line = earlier.Follower{}, typing.Restore(drafts[typing.DraftKey])
+	a.follow, a.line = earlier.Follower{}, typing.Restore(drafts)
 	a.minutes = minutesState{Editor: a.newMinutesEditor()}
 	a.screens.reset(a.minutes.Editor)
 	a.dialogs.Clear()

@@ -37,6 +37,9 @@ func (a *App) lineContext(c *ui.Context) typing.Context {
 			Answer: func(typed string) (ui.Answer, bool) { return a.answerOnScreen(c, typed) },
 			Waits:  a.screenWaitsFor(c),
 		}
+		if lc.Screen.Waits == typing.ForMarks && a.screens.correction == nil {
+			lc.Screen.PaperDraftKey = a.screens.vote.PaperDraftKey(c)
+		}
 		lc.Screen.WritesLetters = !lc.IsOpen && a.writesLettersOutsideMeeting(c)
 	}
 	return lc

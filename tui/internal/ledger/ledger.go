@@ -36,6 +36,7 @@ type Ledger struct {
 	writing         bool            // a Write of events is in progress
 	remoteEvents    []meeting.Event // events from other machines, not yet applied
 	uncertainDrafts map[string]bool // keys of drafts that failed to save but may be stored anyway
+	heldKey         string          // the key of the draft that is only in memory; see HoldDraft
 }
 
 // New returns a Ledger for the meeting m, stored under id. It copies drafts.
@@ -92,6 +93,18 @@ func (l *Ledger) PrepareDraft(key, value string) *Write {
 	return &Write{id: l.ID, store: l.store, Draft: Draft{key, value}}
 }
 
+// HoldDraft changes a draft in memory only. [Ledger.HeldDraft] returns it until it is saved, or
+// an event has used it.
+func (l *Ledger) HoldDraft(d Draft) {
+	l.setDraftInMemory(d)
+	l.heldKey = d.Key
+}
+
+// HeldDraft returns the last draft that [Ledger.HoldDraft] changed, and reports whether it is still unsaved.
+func (l *Ledger) HeldDraft() (_ Draft, ok bool) {
+	return Draft{l.heldKey, l.Drafts[l.heldKey]}, l.heldKey != ""
+}
+
 // Apply updates the ledger with the outcome of running w. It returns an error
 // if w was not saved. The meeting then matches the store, as far as that is
 // known.
@@ -129,13 +142,16 @@ func (l *Ledger) ReplaceMeeting(m *meeting.Meeting) { *l.M = *m }
 // DropUsedDrafts forgets the drafts that w has turned into events.
 func (l *Ledger) DropUsedDrafts(w *Write) {
 	for _, key := range w.UsedDrafts {
-		delete(l.Drafts, key)
+		l.setDraftInMemory(Draft{Key: key})
 	}
 }
 
 // setDraftInMemory stores d in l.Drafts, or removes its entry if the value is empty.
 // It does not write to the store.
 func (l *Ledger) setDraftInMemory(d Draft) {
+	if d.Key == l.heldKey {
+		l.heldKey = ""
+	}
 	if d.Value == "" {
 		delete(l.Drafts, d.Key)
 	} else {

@@ -33,6 +33,9 @@ type Screen struct {
 	Answer func(typed string) (ui.Answer, bool)
 	// Waits says what the screen is waiting for.
 	Waits Wait
+	// PaperDraftKey is the key of the draft that takes the marks, while the screen waits for those. It
+	// is "" if a restart would not return to the ballot paper.
+	PaperDraftKey string
 	// WritesLetters is true if a letter starts a paragraph although the meeting is not open.
 	WritesLetters bool
 }

@@ -17,9 +17,6 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// DraftKey is the key of the draft that holds the line.
-const DraftKey = "line"
-
 // WriteKey is the key that writes the line in the minutes, whatever its reading.
 const WriteKey = "ctrl+n"
 
@@ -28,15 +25,13 @@ var keepingKeys = slices.Concat(keyhelp.MenuKeys, []string{keyhelp.HelpKey, "ctr
 
 // A Line is what the secretary has typed and not yet ended. The zero value is an empty line.
 type Line struct {
-	text      string        // empty while a field holds the line
-	isRefused bool          // the last key refused text
-	written   string        // the text that Enter has just written; Enter and Space then do nothing
-	place     string        // where it was written
-	opened    dialog.Dialog // the dialog that the line's first character opened
+	text       string        // empty while a field holds the line
+	isRefused  bool          // the last key refused text
+	isRestored bool          // text was typed before a restart
+	written    string        // the text that Enter has just written; Enter and Space then do nothing
+	place      string        // where it was written
+	opened     dialog.Dialog // the dialog that the line's first character opened
 }
-
-// Restore returns the line that a draft holds. It waits for Enter like any other.
-func Restore(draft string) Line { return Line{text: draft} }
 
 // Gathered returns the characters that have gathered outside any field.
 func (l *Line) Gathered() string { return l.text }
@@ -52,14 +47,6 @@ func (l *Line) GatheredIn(c Context) string {
 // hasFocus reports whether the next character would join those that have gathered.
 func (l *Line) hasFocus(f focus) bool {
 	return l.text != "" && (f.reads || l.text == ui.PrivateNoteKey) && f.Text == ""
-}
-
-// Draft returns the text to save, so that a restart does not lose it.
-func (l *Line) Draft(c Context) string {
-	if f := focusOf(c); l.text == "" && f.reads && c.IsOpen && !dialog.DraftsAllFields(f.dialog) {
-		return f.Text
-	}
-	return l.text
 }
 
 // Handle offers a key or a paste to the line, before the focus sees it. If the line has used
@@ -107,9 +94,10 @@ func (l *Line) continueLine(c Context, f focus, msg tea.Msg, hasText bool) (_ re
 	case name == "backspace", name == "ctrl+h": // Telex replaces letters this way
 		_, size := utf8.DecodeLastRuneInString(l.text)
 		l.text = l.text[:len(l.text)-size]
+		l.isRestored = l.isRestored && l.text != ""
 		return nil, true
 	case name == "ctrl+u":
-		l.text = ""
+		*l = Line{}
 		return nil, true
 	case !f.reads:
 		return l.release(msg), true
@@ -164,7 +152,7 @@ func (l *Line) end(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, 
 		return l.write(c, l.text, true), true
 	case reading == line.Answer && answer.KeepMarks != nil:
 		*l = Line{}
-		return request.Batch{Retype{[]tea.Msg{key}}, answer.KeepMarks()}, true
+		return request.Batch{answer.KeepMarks(), Deliver{key}}, true
 	case slices.Contains(keepingKeys, name):
 		return nil, false
 	case name == "enter" && reading == line.Answer:

@@ -74,6 +74,8 @@ type Context struct {
 	Draft func(key string) string
 	// Line is what the secretary has typed on the screen and not yet ended; see [AnswerScreen].
 	Line string
+	// IsLineRestored is true if she began Line before a restart.
+	IsLineRestored bool
 	// Entries returns the entries of the minutes. The caller must not modify them.
 	Entries func() []paper.Section
 	// LackingHonorific returns the cached result of

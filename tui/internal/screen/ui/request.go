@@ -66,7 +66,11 @@ type CreateMeeting struct {
 
 // SaveDraft is a request to autosave unfinished input. An empty Value deletes
 // the draft.
-type SaveDraft struct{ Key, Value string }
+type SaveDraft struct {
+	Key, Value string
+	// IsDeferred makes the draft take effect at once. It is saved afterwards, unless an event uses it first.
+	IsDeferred bool
+}
 
 // OpenDialog is a request to open a dialog over the screen.
 type OpenDialog struct{ Dialog dialog.Dialog }

@@ -66,7 +66,7 @@ func (t typedLine) keepDrafts(req request.Request) request.Request {
 // saves returns the request that saves the drafts that the line changed.
 func (t typedLine) saves() (batch request.Batch) {
 	for key, value := range t.drafts {
-		batch = append(batch, ui.SaveDraft{Key: key, Value: value})
+		batch = append(batch, ui.SaveDraft{Key: key, Value: value, IsDeferred: true})
 	}
 	return batch
 }
@@ -86,9 +86,19 @@ func (v *Screen) withLine(c *ui.Context) (*Screen, *ui.Context) {
 	}
 	tried := *v
 	if t, ok := tried.typeLine(c, c.Line); ok {
+		tried.entry.isResumed = tried.entry.isResumed || c.IsLineRestored
 		return &tried, t.c
 	}
 	return v, c
+}
+
+// PaperDraftKey returns the key of the draft that takes the marks of the ballot paper on screen. It
+// returns "" for an earlier ballot paper, whose changes are not autosaved. A paper must be on screen.
+func (v *Screen) PaperDraftKey(c *ui.Context) string {
+	if v.entry.earlier != nil {
+		return ""
+	}
+	return currentDraftKey(v.shownRound(c))
 }
 
 // Answer implements [ui.AnswerScreen].

@@ -1,0 +1,43 @@
+package typing
+
+import (
+	"strings"
+
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// DraftKey is the key of the draft that holds the line.
+const DraftKey = "line"
+
+// draftSeparator follows marks in the line's draft. After it come the key and the value of the ballot
+// paper's own draft, to which the marks are still to be added. No line contains it.
+const draftSeparator = "\x00"
+
+// Draft returns the text to save, so that a restart does not lose the line.
+func (l *Line) Draft(c Context) string {
+	f := focusOf(c)
+	isMarks := l.text != "" && f.screen != nil && f.screen.Waits == ForMarks && !line.HasWord(l.text)
+	switch {
+	case l.text == "" && c.IsOpen && !dialog.DraftsAllFields(f.dialog):
+		return f.Text
+	case !isMarks:
+		return l.text
+	case f.screen.PaperDraftKey == "": // they would return on the wrong paper
+		return ""
+	}
+	return strings.Join([]string{l.text, f.screen.PaperDraftKey, c.Draft(f.screen.PaperDraftKey)}, draftSeparator)
+}
+
+// Restore returns the line that the drafts of a meeting hold. It waits for Enter like any other. The line
+// is empty if its marks have already reached the draft of their ballot paper.
+func Restore(drafts map[string]string) Line {
+	typed, paper, isMarks := strings.Cut(drafts[DraftKey], draftSeparator)
+	if key, before, _ := strings.Cut(paper, draftSeparator); isMarks && drafts[key] != before {
+		return Line{}
+	}
+	return Line{text: typed, isRestored: typed != ""}
+}
+
+// IsRestored reports whether the line was begun before a restart.
+func (l *Line) IsRestored() bool { return l.isRestored }

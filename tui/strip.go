@@ -166,9 +166,7 @@ func (a *App) controlStripStatus(f widget.Frame, footer roomview.Footer, pageLab
 // separately, as a message.
 func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row string, overflow widget.Span) {
 	step, hints := a.controlStripNextStepAndHints(c)
-	if line := a.lineView(c); !line.IsMarks() {
-		hints = line.Hints(hints)
-	}
+	hints = a.lineView(c).Hints(hints)
 	step = widget.JoinCells(a.nextPageHint(), widget.Truncate(step, a.stripStepWidth()))
 	width := c.W - widget.Width(step) - 1
 	left := quietly(c.Frame, a.formatControlStripKeyHints(c, s, hints, width))

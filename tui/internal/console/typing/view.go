@@ -1,7 +1,6 @@
 package typing
 
 import (
-	"slices"
 	"strings"
 
 	"thuky/meeting/lang"
@@ -61,14 +60,11 @@ func (v View) Typed() (string, line.Reading) {
 	return v.text, v.reading
 }
 
-// IsMarks reports whether the screen itself shows the line, as marks or as a selected card.
-func (v View) IsMarks() bool { return v.isMarks }
-
 // Hints returns the keys to offer: those that end the line, with what Enter does first, or else the
 // usual ones of the focus.
 func (v View) Hints(usual []keyhelp.Hint) (hints []keyhelp.Hint) {
 	switch {
-	case v.text == "", v.inField && v.reading != line.Text:
+	case v.text == "", v.isMarks, v.inField && v.reading != line.Text:
 		return usual
 	case v.place != "":
 		return []keyhelp.Hint{{Key: "↑↓", Name: text.LineResume}}
@@ -76,8 +72,6 @@ func (v View) Hints(usual []keyhelp.Hint) (hints []keyhelp.Hint) {
 		hints = append(hints, keyhelp.Hint{Key: "enter", Name: lang.Same(v.enter)})
 	}
 	switch {
-	case v.isMarks:
-		return append(hints, slices.DeleteFunc(usual, func(h keyhelp.Hint) bool { return h.Key == "enter" })...)
 	case v.reading != line.Text:
 		return append(hints, keyhelp.Hint{Key: "esc", Name: text.LineClear},
 			keyhelp.Hint{Key: WriteKey, Name: text.LineWriteAnyway})

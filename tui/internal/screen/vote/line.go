@@ -78,16 +78,33 @@ func (v *Screen) takesLine(c *ui.Context) bool {
 	return isPoll || v.IsMarkingPaper(c)
 }
 
+// tryLine returns a copy of v that has the marks of the secretary's line, and the result of typing
+// it. If the line is empty or is not accepted, it returns v and c unchanged.
+func (v *Screen) tryLine(c *ui.Context) (*Screen, typedLine) {
+	if c.Line == "" || !v.takesLine(c) {
+		return v, typedLine{c: c}
+	}
+	tried := *v
+	t, ok := tried.typeLine(c, c.Line)
+	if !ok {
+		return v, typedLine{c: c}
+	}
+	tried.entry.isResumed = tried.entry.isResumed || c.IsLineRestored
+	return &tried, t
+}
+
 // withLine returns the screen and the context to draw. They are copies that have the marks of the
 // secretary's line, if it is accepted.
 func (v *Screen) withLine(c *ui.Context) (*Screen, *ui.Context) {
-	if c.Line == "" || !v.takesLine(c) {
-		return v, c
-	}
-	tried := *v
-	if t, ok := tried.typeLine(c, c.Line); ok {
-		tried.entry.isResumed = tried.entry.isResumed || c.IsLineRestored
-		return &tried, t.c
+	tried, t := v.tryLine(c)
+	return tried, t.c
+}
+
+// withMarks is like withLine, but ignores a line that does more than mark. Use it to say what keys do:
+// any key puts such marks on the screen before it acts.
+func (v *Screen) withMarks(c *ui.Context) (*Screen, *ui.Context) {
+	if tried, t := v.tryLine(c); t.last == nil {
+		return tried, t.c
 	}
 	return v, c
 }

@@ -17,6 +17,7 @@ import (
 // such as counting or declaring the result, and a function that performs it.
 // currentScreen is the number of the screen that is shown.
 func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) (lang.Text, func() request.Request) {
+	v, c = v.withMarks(c)
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
 	if finish, ok := v.finishShortCountAction(c, due, currentScreen); ok {
 		return c.Literal(finish.Name, roomview.VoteHeading(c.Frame, pile)), finish.Do

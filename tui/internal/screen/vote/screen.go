@@ -150,6 +150,7 @@ func (v *Screen) Refresh(c *ui.Context) {
 
 // Actions returns the actions for the list or vote that is shown.
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
+	v, c = v.withMarks(c)
 	r := v.shownRound(c)
 	actions := slices.Concat(v.actionsWithStart(c, r), resultDetailActions(c, r), motions.EditActions(c, r),
 		demandPollActions(c, r), actionsToRecordConflictedVotes(c, r), v.declineSeatActions(c),

@@ -75,7 +75,8 @@ func (s *TellerScreen) hasPapersToEnter(r *meeting.Round) bool {
 
 // Actions returns the actions that enter ballot papers.
 func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
-	v, r := s.Screen, s.Screen.shownRound(c)
+	v, c := s.Screen.withMarks(c)
+	r := v.shownRound(c)
 	switch {
 	case r == nil:
 		return nil

@@ -169,6 +169,7 @@ func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
 // text if s quotes anything confidential, or if the secretary is working on a
 // confidential item.
 func (a *App) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
+	s.Input = a.withoutConfidentialLine(c, s.Input)
 	hasFixedTexts := dialog.IsNeverRedacted(a.dialogs.Top()) || a.dialogBelowMenu() != nil
 	if !a.hasConfidentialItem() || hasFixedTexts {
 		return s
@@ -177,6 +178,39 @@ func (a *App) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.Co
 		return s
 	}
 	return a.hiddenStrip(c, s, text.ClosedSessionName, text.ConfidentialHidden)
+}
+
+// isLineConfidential reports whether the secretary's line would answer or write anything confidential.
+func (a *App) isLineConfidential(c *ui.Context) bool {
+	if !a.hasConfidentialItem() {
+		return false
+	}
+	place := ui.EditMinutes{Section: a.sectionForTyping(c)}
+	return a.isWorkingOnConfidentialItem(c) || isConfidentialPlace(c.Meeting, place)
+}
+
+// withoutConfidentialLine returns the strip's input in, which may be nil. If that is a confidential line
+// or ballot paper, the result is private. As in the editor, she can reveal text, but nothing else.
+func (a *App) withoutConfidentialLine(c *ui.Context, in *widget.StripInput) *widget.StripInput {
+	if in == nil || !a.isLineConfidential(c) {
+		return in
+	}
+	line := a.lineView(c)
+	if typed, _ := line.Typed(); typed == "" && (a.dialogs.Top() != nil || !a.isMarkingPaper(c)) {
+		return in
+	}
+	hidden := *in
+	hidden.Private, hidden.IsWriting, hidden.IsSecret = true, false, !line.IsText()
+	return &hidden
+}
+
+// hiddenError returns what the strip says in place of an error that the room must not read. That is
+// notice, unless the error refuses the secretary's line.
+func (a *App) hiddenError(c *ui.Context, notice lang.Text) lang.Text {
+	if a.lineView(c).IsRefused() {
+		return text.LineRefused
+	}
+	return notice
 }
 
 // textsOfStrip returns every text that s may draw.
@@ -204,9 +238,12 @@ func (a *App) hiddenStrip(c *ui.Context, s widget.ControlStrip, title, notice la
 		hidden.Keys = s.Keys
 	}
 	hidden.Input = new(*s.Input)
-	hidden.Input.Private, hidden.Input.DrawEditor = true, nil
+	hidden.Input.Private, hidden.Input.IsWriting, hidden.Input.DrawEditor = true, false, nil
 	if a.quotesSecret(s.Input.Label) {
 		hidden.Input.Label = ""
+	}
+	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" && m.Tone == widget.Bad }) {
+		notice = a.hiddenError(c, notice)
 	}
 	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" }) {
 		hidden.Message = []widget.Span{widget.Warning.Span(a.t(notice))}

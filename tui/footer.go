@@ -33,7 +33,7 @@ func (a *App) footerLines(c *ui.Context) []string {
 	start, rest := splitMessage(name.Normalize(message), width, a.W-2)
 	var above []string
 	typed := a.lineView(c)
-	typedRows := typed.Rows(c.Frame, c.VisibleToRoom)
+	typedRows := typed.Rows(c.Frame)
 	beside, below := "", keys.FooterRow(typed.Hints(hints))
 	if typedRows == nil {
 		beside = a.Theme.Dim.Render(a.undoHintIn(c, width))

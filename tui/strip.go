@@ -14,7 +14,6 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
-	"thuky/tui/internal/widget/dialog"
 )
 
 // focusedPrivateInput returns the private input that has the focus below the
@@ -29,7 +28,9 @@ func (a *App) focusedPrivateInput() projector.PrivateInput {
 	case !s.HasPrivateInput():
 		return projector.PrivateInput{}
 	case item != "":
-		return projector.PrivateInput{Item: item}
+		return projector.PrivateInput{Item: item, IsLine: s.Input.IsWriting}
+	case s.Input.IsWriting:
+		return projector.PrivateInput{IsLine: true}
 	case top != nil:
 		return projector.PrivateInput{Dialog: top, Label: s.Input.Label, Part: s.Input.Part}
 	}
@@ -40,13 +41,16 @@ func (a *App) focusedPrivateInput() projector.PrivateInput {
 // returns "" if she is anywhere else, or if the text is confidential.
 func (a *App) itemOfPublicWriting(c *ui.Context) meeting.ID {
 	note, inNote := a.dialogs.Top().(*editor.NoteDialog)
-	if !inNote && !a.isEditingMinutes() {
+	inLine := a.lineView(c).IsText()
+	if !inNote && !inLine && !a.isEditingMinutes() {
 		return ""
 	}
-	if in := a.redactControlStrip(c, a.unredactedControlStrip(c)).Input; in == nil || in.DrawEditor == nil {
+	switch in := a.redactControlStrip(c, a.unredactedControlStrip(c)).Input; {
+	case in != nil && in.IsWriting && inLine:
+		return a.sectionForTyping(c).AgendaItemID()
+	case in == nil || in.DrawEditor == nil:
 		return ""
-	}
-	if !inNote {
+	case !inNote:
 		return ui.OrZero(a.minutes.AgendaItemAtCursor(c.Meeting)).ID
 	}
 	key, _ := note.InputToAutosave()
@@ -83,7 +87,7 @@ func (a *App) secretaryControlsBelowSlide(c *ui.Context) widget.ControlStrip {
 func (a *App) unredactedControlStrip(c *ui.Context) widget.ControlStrip {
 	line, screen := a.lineView(c), a.screens.current()
 	if top := a.dialogs.Top(); top != nil {
-		return line.AddToStrip(c.Frame, dialog.ControlStripFor(line.Dialog(top), c.Frame))
+		return line.StripOfDialog(c.Frame, top)
 	}
 	if own, ok := screen.(ui.StripScreen); ok {
 		return line.AddToStrip(c.Frame, own.ToControlStrip(c))
@@ -166,7 +170,11 @@ func (a *App) controlStripStatus(f widget.Frame, footer roomview.Footer, pageLab
 // separately, as a message.
 func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row string, overflow widget.Span) {
 	step, hints := a.controlStripNextStepAndHints(c)
-	hints = a.lineView(c).Hints(hints)
+	line := a.lineView(c)
+	if a.isLineConfidential(c) {
+		line = line.WithoutAnswer()
+	}
+	hints = line.Hints(hints)
 	step = widget.JoinCells(a.nextPageHint(), widget.Truncate(step, a.stripStepWidth()))
 	width := c.W - widget.Width(step) - 1
 	left := quietly(c.Frame, a.formatControlStripKeyHints(c, s, hints, width))
@@ -176,7 +184,7 @@ func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row stri
 	}
 	switch {
 	case a.status.isError && a.mustHideFromAudience(c, a.status.text):
-		overflow = widget.Bad.Span("! " + a.t(text.ConfidentialHidden))
+		overflow = widget.Bad.Span("! " + a.t(a.hiddenError(c, text.ConfidentialHidden)))
 	case a.mustHideFromAudience(c, a.status.text), a.quotesSecret(report): // the key hints stay
 	case a.status.isError:
 		overflow = widget.Bad.Span("! " + a.status.text)
@@ -228,7 +236,7 @@ func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []
 func (a *App) formatControlStripKeyHints(c *ui.Context, s widget.ControlStrip, hints []keyhelp.Hint, width int) string {
 	hints = slices.DeleteFunc(hints, func(h keyhelp.Hint) bool { return a.quotesSecret(a.t(h.Name)) })
 	hints = keyhelp.ForStrip(s, hints)
-	if s.HasPrivateInput() && !s.HasPrivateNote() {
+	if s.HasPrivateInput() && !s.HasPrivateNote() && !s.Input.IsSecret {
 		reveal := keyhelp.Hint{Key: projector.RevealKey, Name: text.StripReveal}
 		if a.room.Strip().IsRevealing() {
 			reveal.Name = text.StripConceal

@@ -55,6 +55,11 @@ type StripInput struct {
 	// Private is true if the audience must not read Text. The strip then shows
 	// the number of words, unless the user has chosen to reveal the line.
 	Private bool
+	// IsSecret is true if a private Text stays hidden even if the user chooses to reveal it.
+	IsSecret bool
+	// IsWriting is true if Text is private only because it is on its way to the minutes. Like an
+	// editor, it is public if the audience may read her writing.
+	IsWriting bool
 	// Part tells apart the inputs of one dialog or screen that have the same
 	// Label, such as the minutes of two agenda items. It is not drawn. Revealed
 	// text is hidden again when either changes.
@@ -175,7 +180,7 @@ func (in *StripInput) draw(f Frame, showPrivateText bool) (row string, cursor in
 	case in.Private && in.Text == NoteMark:
 		shown, style = Truncate(NoteMark+" "+f.T(text.PrivateNoteHidden), width-1), f.Theme.Dim
 		cursor = Width(shown)
-	case in.Private && !showPrivateText:
+	case in.Private && (in.IsSecret || !showPrivateText):
 		if in.ListMarker != "" {
 			prompt += f.Theme.Strong.Render(in.ListMarker+" …") + "  "
 		}

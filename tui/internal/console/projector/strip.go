@@ -28,8 +28,10 @@ type Strip struct {
 
 // A PrivateInput identifies a place in which the user types private text.
 type PrivateInput struct {
-	// Item alone is set for the public minutes and speeches of an item, which count as one input.
+	// Item is set for the public minutes and speeches of an item, which count as one input.
 	Item meeting.ID
+	// IsLine is true for writing in the secretary's line. It has an Item once it is clearly text.
+	IsLine bool
 
 	Dialog      dialog.Dialog // nil on a screen
 	Screen      int           // the number of that screen, from 1
@@ -61,6 +63,8 @@ func (st *Strip) FollowFocus(focused PrivateInput) {
 	switch {
 	case focused.Item != "" && focused.Item == st.shownItem:
 		st.revealed = focused
+	case focused.Item != "" && focused.IsLine && st.revealed.IsLine && st.revealed.Item == "":
+		st.revealed, st.shownItem = focused, focused.Item // she revealed its first word
 	case st.revealed != focused:
 		st.revealed = PrivateInput{}
 	}

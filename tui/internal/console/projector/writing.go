@@ -33,11 +33,11 @@ func (p *Projector) mirrorAndShowWriting() request.Request {
 	})}
 }
 
-// ApplyWritingChoice makes the input in, which may be nil, public if it is an editor
-// and the audience may read her writing. Otherwise it removes the editor's lines.
+// ApplyWritingChoice makes the input in, which may be nil, public if it has her writing
+// and the audience may read that. Otherwise it removes any lines of an editor.
 func (p *Projector) ApplyWritingChoice(in *widget.StripInput) {
 	switch {
-	case in == nil || in.DrawEditor == nil:
+	case in == nil || (in.DrawEditor == nil && !in.IsWriting):
 	case p.IsMirrored() && p.privacy.ShowsWriting:
 		in.Private = false
 	default:

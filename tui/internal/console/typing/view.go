@@ -2,10 +2,12 @@ package typing
 
 import (
 	"strings"
+	"unicode"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -15,11 +17,15 @@ import (
 // mostRows limits the height of a long line.
 const mostRows = 3
 
+// stripPart tells the line apart from the focus's own input; see [widget.StripInput].
+const stripPart = "line"
+
 // A View describes the line for drawing. The zero value means that there is nothing to draw.
 type View struct {
 	text    string
 	inField bool // a dialog draws text
 	isMarks bool // the screen draws the effect of text
+	onPaper bool // text was typed on a ballot paper, whose screen decides which marks the audience may see
 	reading line.Reading
 	enter   string // what Enter does; "" if it is refused
 	isName  bool   // Ctrl+Y would take text as a name
@@ -40,6 +46,7 @@ func (l *Line) View(c Context) View {
 	default:
 		reading, answer := f.read(l.text)
 		v = View{text: l.text, reading: reading, isMarks: reading == line.Answer && answer.KeepMarks != nil}
+		v.onPaper = f.screen != nil && f.screen.Waits == ForMarks
 		if reading == line.Answer {
 			v.enter = c.T(answer.Name)
 		}
@@ -58,6 +65,20 @@ func (v View) Typed() (string, line.Reading) {
 		return "", line.Refused
 	}
 	return v.text, v.reading
+}
+
+// IsText reports whether Enter would write the line in the minutes.
+func (v View) IsText() bool { return v.place == "" && v.reading == line.Text }
+
+// IsRefused reports whether there is a line that Enter would refuse.
+func (v View) IsRefused() bool { return v.text != "" && v.reading == line.Refused }
+
+// WithoutAnswer returns v with hints that do not say which answer Enter would give.
+func (v View) WithoutAnswer() View {
+	if v.reading == line.Answer {
+		v.enter = ""
+	}
+	return v
 }
 
 // Hints returns the keys to offer: those that end the line, with what Enter does first, or else the
@@ -82,13 +103,13 @@ func (v View) Hints(usual []keyhelp.Hint) (hints []keyhelp.Hint) {
 }
 
 // Rows returns the line for the secretary's own screen, wrapped to f. It returns nil if there is none,
-// or if a dialog draws it. hidesText leaves out text that has been written.
-func (v View) Rows(f widget.Frame, hidesText bool) []string {
-	shown := strings.ReplaceAll(v.text, "\n", " ")
+// or if a dialog draws it. If the audience sees f, it leaves out private notes and written text.
+func (v View) Rows(f widget.Frame) []string {
+	shown := v.onOneRow(f.HidesNotes)
 	switch {
 	case v.text == "" || v.inField:
 		return nil
-	case v.place != "" && hidesText:
+	case v.place != "" && f.HidesNotes:
 		return []string{f.Theme.Good.Render("✓ " + f.T(text.LineWritten, v.place))}
 	case v.place != "":
 		report := "✓ " + f.T(text.LineWritten, v.place) + ": " + name.Normalize(shown)
@@ -99,6 +120,24 @@ func (v View) Rows(f widget.Frame, hidesText bool) []string {
 	rows = widget.StyleLines(f.Theme.Strong, rows[max(0, len(rows)-mostRows):])
 	rows[len(rows)-1] += shown[len(body):min(len(shown), len(body)+1)] + widget.CursorMark
 	return rows
+}
+
+// onOneRow returns the text with spaces for its line breaks. A paste may have brought private notes, of
+// which hidesNotes leaves only the mark.
+func (v View) onOneRow(hidesNotes bool) string {
+	rows := strings.Split(v.text, "\n")
+	for i, row := range rows {
+		if hidesNotes && label.IsPrivate(row) {
+			rows[i] = widget.NoteMark + " …"
+		}
+	}
+	return strings.Join(rows, " ")
+}
+
+// isWriting reports whether the line is text, or may be its first word. A line that starts with a
+// figure may instead be mistyped marks.
+func (v View) isWriting() bool {
+	return v.IsText() || (v.IsRefused() && strings.IndexFunc(v.text, unicode.IsLetter) == 0)
 }
 
 // IsPrivate reports whether the audience must not read the line. Only an answer or a new name is public.
@@ -116,16 +155,30 @@ func (v View) AddToStrip(f widget.Frame, s widget.ControlStrip) widget.ControlSt
 		s.HasRowOfOptions, s.Keys = false, nil
 		return s
 	}
-	shown := strings.ReplaceAll(v.text, "\n", " ")
-	s.Input = &widget.StripInput{Label: "›", Text: shown, Col: len([]rune(shown)), Private: v.IsPrivate()}
+	shown := v.onOneRow(true)
+	s.Input = &widget.StripInput{
+		Text: shown, Col: len([]rune(shown)), Part: stripPart,
+		Private: v.IsPrivate() || v.onPaper, IsWriting: v.isWriting(),
+	}
 	s.Line, s.HasRowOfOptions, s.Keys = "", false, nil
 	return s
 }
 
-// Dialog returns d as the control strip may draw it.
-func (v View) Dialog(d dialog.Dialog) dialog.Dialog {
-	if v.inField && v.IsPrivate() {
-		return dialog.WithLineHidden(d)
+// StripOfDialog returns the control strip of d, which has the focus, with the line in it.
+func (v View) StripOfDialog(f widget.Frame, d dialog.Dialog) widget.ControlStrip {
+	s := dialog.ControlStripFor(d, f)
+	switch {
+	case !v.inField:
+		return v.AddToStrip(f, s)
+	case !v.IsPrivate(), s.HasPrivateInput():
+		return s
+	case s.Input == nil: // the strip hides the whole dialog
+		v.inField = false
+		s = v.AddToStrip(f, s)
+		s.Input.IsWriting = false
+		return s
 	}
-	return d
+	s = dialog.ControlStripFor(dialog.WithLineHidden(d), f)
+	s.Input.IsWriting = v.isWriting()
+	return s
 }

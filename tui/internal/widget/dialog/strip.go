@@ -220,7 +220,11 @@ func redactQuotedText(message string) string {
 // suggested.
 func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	if p.private {
-		return controlStripForHiddenDialog(f)
+		s := controlStripForHiddenDialog(f)
+		if p.isRefused {
+			s.Message = []widget.Span{widget.Bad.Span("! " + f.T(text.LineRefused))}
+		}
+		return s
 	}
 	if p.details.form != nil {
 		return p.details.form.ToControlStrip(f)

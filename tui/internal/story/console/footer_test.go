@@ -64,10 +64,10 @@ func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 
 func TestFooter_LongErrorGrowsUpwards(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 3)).Show(ui.NominationsScreen)
-	step := s.NextStepLine()
+	step := s.App.Controls().NextStep()
 	s.Sign("+")
 	reason := text.Explain(lang.English, meeting.ErrNominationsClosed)
-	s.Assert(showsText(s, reason) && s.NextStepLine() == step, "the error or the next step is cut")
+	s.Assert(showsText(s, reason) && strings.Contains(s.NextStepLine(), step), "the error or the next step is cut")
 }
 
 // pageText returns the rows between the header and a footer of two rows. It

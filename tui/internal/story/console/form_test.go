@@ -84,7 +84,7 @@ func TestForm_ErrorNamesEmptyField(t *testing.T) {
 	s.Type("Chào cờ") // The error moved the focus to this field.
 	s.Press("tab", "tab", "mười", "shift+tab", "ctrl+s")
 	s.WantError(text.ErrNumber, "mười")
-	s.Press("10", "ctrl+s")
+	s.Press("ctrl+u", "10", "ctrl+s")
 	it := s.M().Items[1]
 	s.Assert(it.Name == "Chào cờ" && it.Who == "Chủ trì" && it.Minutes == 10, "the item is %+v", it.NewItem)
 

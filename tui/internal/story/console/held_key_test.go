@@ -41,7 +41,12 @@ func TestHeldKey_RecordsOneAnswer(t *testing.T) {
 		for _, key := range []string{"enter", "space", "-"} {
 			s := story.Open(t, storytest.OpenMotionBy(method)).WithTimers()
 			s.Show(ui.VoteScreen).Press("end", "enter", "down")
-			n := countEvents(s, func() { s.Hold(key, 500) })
+			n := countEvents(s, func() {
+				s.Hold(key, 500)
+				if key == "-" {
+					s.Press("enter")
+				}
+			})
 			s.Assert(n == 1, "holding %s in a %s recorded %d answers", key, method, n)
 		}
 	}
@@ -84,6 +89,7 @@ func TestQuickEnter_PrecedesNextKey(t *testing.T) {
 	s.Pause(400 * time.Millisecond)
 	s.Program.Press("enter")
 	s.Tap("-", 50)
+	s.Press("enter")
 	trail := s.M().Trail()
 	second, third := trail[len(trail)-2].Body.(meeting.AnswerGiven), trail[len(trail)-1].Body.(meeting.AnswerGiven)
 	s.Assert(second.Unit == story.MemberID(2) && third.Mark != second.Mark && third.Unit == story.MemberID(3),

@@ -64,10 +64,9 @@ func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
 	a := startWithLocalCopy(t, d, clock)
 	a.Show(ui.VoteScreen).Press("enter", "1")
 	a.Backend.Outage = storytest.ErrUnreachable
-	a.Press("2", "ctrl+y")
-	a.Want(" 1. [✓]", " 2. [✓]")
-	a.Press("enter")
-	a.Want("thu về 1")
+	a.Press("2").Want(" 1. [✓]", " 2. [✓]")
+	a.Press("enter", "ctrl+y").Want("thu về 1")
+	a.Press("pgup").Want(" 1. [✓]", " 2. [✓]")
 }
 
 // The secretary keeps typing while the first mark waits for the servers.

@@ -31,7 +31,7 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 }
 
 // atApproval opens a committee whose first item approves the previous minutes, so
-// that Space opens a form with the usual sentence.
+// that Space asks about the usual sentence, and Ctrl+E then opens it in a form.
 func atApproval(t *testing.T) *story.Story {
 	t.Helper()
 	return storytest.InCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
@@ -40,7 +40,7 @@ func atApproval(t *testing.T) *story.Story {
 }
 
 func TestPaste_ReplacesProposedNote(t *testing.T) {
-	s := atApproval(t).Press("space")
+	s := atApproval(t).Press("space", "ctrl+e")
 	s.Want("were approved")
 	s.Paste("The minutes were not approved.\nItem 3 is to be corrected.")
 	s.Press("f4")
@@ -54,9 +54,9 @@ func TestPaste_RejectionMustBeDismissed(t *testing.T) {
 		paste, want string
 	}{
 		"two lines over a name": {[]string{"ctrl+e"}, "One\nTwo", "too long for this one-line field"},
-		"into a choice":         {[]string{"ctrl+e", "shift+tab"}, "Report", "This field is a choice"},
-		"too many characters":   {[]string{"space"}, strings.Repeat("word ", 40_000), "the limit is 20000"},
-		"too many lines":        {[]string{"space"}, strings.Repeat("a\n", 5_001), "the limit is 5000"},
+		"into the line":         {[]string{"space"}, strings.Repeat("word ", 40_000), "the limit is 20000"},
+		"too many characters":   {[]string{"space", "ctrl+e"}, strings.Repeat("word ", 40_000), "the limit is 20000"},
+		"too many lines":        {[]string{"space", "ctrl+e"}, strings.Repeat("a\n", 5_001), "the limit is 5000"},
 		"into a picker":         {[]string{"f2"}, strings.Repeat("a", 20_001), "the limit is 20000"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -74,8 +74,32 @@ func TestPaste_RejectionMustBeDismissed(t *testing.T) {
 	}
 }
 
+func TestPaste_IntoChoiceIsNotSavedWithForm(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Created(5)).Press("ctrl+e", "shift+tab")
+	s.Paste("Report")
+	s.Want("Nothing was pasted", "This field is a choice")
+
+	s = atApproval(t).Press("ctrl+e", "shift+tab") // in an open meeting, it goes to the line
+	s.Paste("Report")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.Want("› Report", "not an answer")
+}
+
+func TestPaste_IntoLineArrivesAsInEditor(t *testing.T) {
+	const pasted = "The tellers\u200b paused.\r\nThey \aresumed at noon."
+	inEditor := story.Open(t, story.Counting(5, 5, 3)).Show(ui.AgendaScreen)
+	inLine := story.Open(t, story.Counting(5, 5, 3)).Press("f4")
+	for _, s := range []*story.Story{inEditor, inLine} {
+		s.Paste(pasted)
+		s.Assert(!strings.ContainsAny(s.View().Content, "\r\a"), "a control character is drawn")
+		s.Press("esc")
+	}
+	got, want := inLine.ItemText(3), inEditor.ItemText(3)
+	inLine.Assert(got == want && strings.Contains(got, "\n"), "the item has %q, want %q", got, want)
+}
+
 func TestPaste_LimitCountsExistingText(t *testing.T) {
-	s := atApproval(t).Press("space")
+	s := atApproval(t).Press("space", "ctrl+e")
 	s.Paste(strings.Repeat("x", meeting.MaxText))
 	s.WantNot("Nothing was pasted")
 	s.Paste("y")

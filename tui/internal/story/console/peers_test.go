@@ -159,11 +159,11 @@ func TestPeers_CountConfirmedExtraPaperAfterConflict(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Show(ui.VoteScreen).Press("enter", "2", "ctrl+y")
+		m.Show(ui.VoteScreen).Press("enter", "2", "enter")
 	}
 	b.Backend.Paused = true
-	a.Press("enter")
-	b.Press("enter")
+	a.Press("ctrl+y")
+	b.Press("ctrl+y")
 	b.Assert(len(b.M().Rounds[0].Papers) == 7, "%d papers", len(b.M().Rounds[0].Papers))
 }
 

@@ -2,10 +2,12 @@ package console_test
 
 import (
 	"bytes"
+	"slices"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -43,10 +45,22 @@ func TestRestart_RestoresHalfMarkedPaper(t *testing.T) {
 	s.WantRow("Văn phòng Bộ", "[ ]")
 }
 
+// A kill may come after the marks have reached the draft of their paper, and before the line's is deleted.
+func TestRestart_DoesNotAddMarksTwice(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter", "+")
+	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
+	s.Press("down")
+	s.Assert(len(s.Backend.Drafts[story.MeetingID+"/"+typing.DraftKey]) > 0, "the line's draft is deleted")
+	s.Backend.Fail()
+	s.Restart()
+	marks := s.Press("enter").M().Rounds[0].Papers[0].Marks
+	s.Assert(slices.Equal(marks, story.Marks("addd")), "the paper has %v", marks)
+}
+
 // The save that counts a ballot paper also deletes its draft. If an earlier
 // version left that draft behind, its marks must not appear on the next paper.
 func TestRestart_IgnoresDraftOfCountedPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter", "1", "2")
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter", "1", "2", "up")
 	marked, err := s.Backend.Draft(story.MeetingID, "paper/r1")
 	s.Assert(len(marked) > 0 && err == nil, "the marks are not saved")
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk}) // a second save would be refused

@@ -1,6 +1,7 @@
 package console_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -140,15 +141,15 @@ func TestFailedSave_IsReportedIfReloadFailsToo(t *testing.T) {
 	s.Assert(s.M().RunningItem() != nil, "the meeting did not begin after the disk recovered")
 }
 
-func TestFailedSave_HidesUnsavedMark(t *testing.T) {
+func TestFailedSave_KeepsMarksOfUnrecordedPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter", "1")
-	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
-	s.Press("2")
-	s.WantText(text.SaveFailed)
+	s.Backend.Fail(slices.Repeat([]story.Failure{{Err: story.ErrDisk}}, 9)...)
+	s.Press("2").WantText(text.SaveFailed)
+	s.WantNoEvents(func() { s.Press("enter") })
 	s.Backend.Fail()
-	s.Press("esc")
-	s.WantRow("Văn phòng Bộ", "[✓]")
-	s.WantRow("Vụ Tổ chức cán bộ", "[–]")
+	s.Press("esc").WantText(text.PaperNext, 1)
+	marks := s.Press("enter").M().Rounds[0].Papers[0].Marks
+	s.Assert(slices.Equal(marks, story.Marks("aadd")), "the paper has %v", marks)
 }
 
 func TestFailedSave_DoesNotOpenNewMeeting(t *testing.T) {

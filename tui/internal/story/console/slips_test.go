@@ -107,10 +107,12 @@ func TestClearRehearsal_NeedsYesKeyAndReportsLosses(t *testing.T) {
 }
 
 func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
-	for _, keys := range [][]string{{"ctrl+q", "esc"}, {"enter"}, {"q", "esc"}, {"tab"}} {
-		s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true})).Show(ui.MinutesScreen).Press("q")
-		s.WantText(text.HowToQuit)
-		s.WantNoEvents(func() { s.Press(keys...).Restart() })
+	for _, keys := range [][]string{{"ctrl+q", "esc"}, {"enter"}, {"esc"}, {"tab"}} {
+		s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true})).Show(ui.MinutesScreen)
+		s.WantNoEvents(func() {
+			s.Press("q", "enter").WantText(text.HowToQuit)
+			s.Press(keys...).Restart()
+		})
 	}
 	s := story.Open(t, story.Begun(5, 5)).Press("quý I", "esc")
 	s.Assert(s.ItemText(0) == "quý I", "the text is %q", s.ItemText(0))

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -37,7 +38,7 @@ func TestWindowsConsole_PastesRowsAsOneUndoStep(t *testing.T) {
 		return out
 	}
 	before := scores()
-	s.Press("8", "ctrl+e")
+	s.Show(ui.ScoresScreen).Press("ctrl+e")
 	storytest.SendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
 	storytest.SendBurst(s, "\x1a\x13")
 	s.Assert(slices.Equal(scores(), before), "one undo leaves %v", scores())
@@ -59,7 +60,7 @@ func TestWindowsConsole_PasteSurvivesPause(t *testing.T) {
 			return later(d, msg)
 		}
 	})
-	s.Press("8", "ctrl+e")
+	s.Show(ui.ScoresScreen).Press("ctrl+e")
 	s.TypeBurst("9,5\t1")
 	for _, alarm := range short {
 		s.Send(alarm)
@@ -88,7 +89,7 @@ func TestWindowsConsole_PastedListKeepsColumns(t *testing.T) {
 // key ten times.
 func TestWindowsConsole_FastKeysAreNotPaste(t *testing.T) {
 	s := storytest.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
-	s.Press("8", "ctrl+e")
+	s.Show(ui.ScoresScreen).Press("ctrl+e")
 	storytest.SendBurst(s, "5\x7f6")
 	storytest.SendBurst(s, "\r")
 	storytest.SendBurst(s, "7\r")
@@ -97,7 +98,7 @@ func TestWindowsConsole_FastKeysAreNotPaste(t *testing.T) {
 	b, _ := s.M().Score(story.MemberID(2), "c1", meeting.SelfScored)
 	s.Assert(a == 600 && b == 700, "the scores are %v and %v", a, b)
 
-	s.Press("6", "+") // a multi-line field, which Tab leaves
+	s.Show(ui.DecisionsScreen).Sign("+") // a multi-line field, which Tab leaves
 	s.Wait(1)
 	storytest.SendBurst(s, "++++++++++")
 	storytest.SendBurst(s, "!\t")

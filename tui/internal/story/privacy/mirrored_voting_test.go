@@ -28,7 +28,7 @@ func typeBlind(s *story.Story, name, key string, pause time.Duration) {
 
 func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 	for typed, warning := range map[string]lang.Text{
-		"xyz":         text.PickStranger,
+		"xyz":         text.LineNoName,
 		"thanh ta bo": text.PickNearly.With("Thanh tra Bộ"),
 		"quoc te":     text.PickAmbiguous,
 	} {
@@ -38,7 +38,7 @@ func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 				s.WantNoEvents(func() { typeBlind(s, typed, key, pause) })
 				s.WantText(warning)
 				s.Want(typed, "Ctrl+Y")
-				s.Press("cong nghe", "enter")
+				s.Press("ctrl+u", "cong nghe", "enter")
 				names := meeting.Names(s.M().Candidates(s.M().Titles[0]))
 				s.Assert(len(names) == 1 && names[0] == "Cục Công nghệ thông tin", "the nominees are %q", names)
 			}

@@ -139,7 +139,7 @@ func TestStrip_HidesTelephoneNumbers(t *testing.T) {
 	s.WantStrip(text.Phone[lang.Vietnamese], "2 chữ, đang ẩn")
 	s.Press("ctrl+s").Want("“…” không phải là số điện thoại")
 	s.WantNot("số riêng")
-	s.Press("0912345678").WantNot("0912")
+	s.Press("ctrl+u", "0912345678").WantNot("0912")
 	s.Press("ctrl+s")
 	s.Assert(s.M().Units[5].Phone != "", "the number was not saved")
 }

@@ -26,7 +26,7 @@ func TestSlide_HoldsStillWhenStripGrows(t *testing.T) {
 	top := func(s *story.Story) []string { return strings.Split(s.Screen(), "\n")[:12] }
 	s := story.OpenMirrored(t, story.Counting(5, 5, 5, "aa---")).Show(ui.VoteScreen).Press("enter")
 	before := top(s)
-	s.Press("127", "enter", "4")
+	s.Press("enter") // asks about an unmarked ballot paper
 	isCovered := len(s.App.Controls().Slide()) < s.App.Controls().SlideHeight()
 	s.Assert(isCovered && slices.Equal(top(s), before), "there is no question, or it has moved the count")
 

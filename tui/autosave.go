@@ -32,9 +32,7 @@ var viewDraftKeys = []string{
 // the display state, such as the current screen. It is called again after each
 // save, until nothing is left to save.
 func (a *App) autosave() tea.Cmd {
-	if a.saves.draftFailure != "" && !a.hasUnsavedDraft() {
-		a.saves.draftFailure = ""
-	}
+	a.forgetSettledDraftFailure()
 	if a.saves.inProgress() || a.ledger.M == nil {
 		return nil
 	}
@@ -72,6 +70,13 @@ func (a *App) autosave() tea.Cmd {
 		}
 	}
 	return nil
+}
+
+// forgetSettledDraftFailure ends the warning that a draft failed to save, if no draft is left unsaved.
+func (a *App) forgetSettledDraftFailure() {
+	if a.saves.draftFailure != "" && !a.hasUnsavedDraft() {
+		a.saves.draftFailure = ""
+	}
 }
 
 // autosaveDraft saves unfinished input or display state under the given key.

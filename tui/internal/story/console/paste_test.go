@@ -39,9 +39,9 @@ func atApproval(t *testing.T) *story.Story {
 	}})
 }
 
-func TestPaste_ReplacesProposedNote(t *testing.T) {
+func TestPaste_ReplacesSelectedNote(t *testing.T) {
 	s := atApproval(t).Press("space", "ctrl+e")
-	s.Want("were approved")
+	s.Press("ctrl+a").Want("were approved")
 	s.Paste("The minutes were not approved.\nItem 3 is to be corrected.")
 	s.Press("f4")
 	note := s.ItemText(0)
@@ -69,7 +69,7 @@ func TestPaste_RejectionMustBeDismissed(t *testing.T) {
 				s.Press("esc")
 			})
 			s.Assert(s.App.Controls().Dialog() == before, "the dialog did not come back")
-			s.WantNot("One", "word", "aaa")
+			s.WantNot("One", "word word", "aaa")
 		})
 	}
 }
@@ -99,7 +99,7 @@ func TestPaste_IntoLineArrivesAsInEditor(t *testing.T) {
 }
 
 func TestPaste_LimitCountsExistingText(t *testing.T) {
-	s := atApproval(t).Press("space", "ctrl+e")
+	s := atApproval(t).Press("space", "ctrl+e", "ctrl+a")
 	s.Paste(strings.Repeat("x", meeting.MaxText))
 	s.WantNot("Nothing was pasted")
 	s.Paste("y")

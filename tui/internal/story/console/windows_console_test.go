@@ -121,6 +121,6 @@ func TestClipboard_PastesOnCtrlVAndRightClick(t *testing.T) {
 
 func TestWindowsConsole_DrawsMarksWithAvailableGlyphs(t *testing.T) {
 	s := storytest.OnWindowsConsole(t, story.Counting(5, 5, 3))
-	s.Press("5", "enter", "1", "down", "-", "down", "*")
+	s.Show(ui.VoteScreen).Press("enter", "1", "down", "-", "down", "*")
 	s.Want("[√] Văn phòng Bộ", "[–] Vụ Tổ chức cán bộ", "[*] Vụ Hợp tác quốc tế")
 }

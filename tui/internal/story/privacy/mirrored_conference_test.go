@@ -49,7 +49,7 @@ func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	s.Assert(len(s.M().Directives) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Directives)
 }
 
-func TestPaperQuestion_BackspaceReturnsToPaper(t *testing.T) {
+func TestRefusedMarks_AreCorrectedWithBackspace(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter")
 	s.Press("127", "enter", "backspace", "4", "enter")
@@ -59,7 +59,8 @@ func TestPaperQuestion_BackspaceReturnsToPaper(t *testing.T) {
 
 func TestConfirmation_FooterNamesYesKeyAfterStrayKey(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter", "127", "enter", "4")
+	s := story.OpenMirrored(t, story.Counting(2, 2, 2, "a-", "a-")).Show(ui.VoteScreen)
+	s.Press("enter", "1", "enter", "enter") // one ballot paper too many
 	s.Assert(strings.Contains(s.KeyHints(), "Ctrl+Y"), "the keys are %q", s.KeyHints())
 }
 

@@ -37,6 +37,10 @@ func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 				s := story.OpenMirrored(t, story.Begun(13, 13)).Show(ui.NominationsScreen).Sign("+")
 				s.WantNoEvents(func() { typeBlind(s, typed, key, pause) })
 				s.WantText(warning)
+				if warning == text.LineNoName { // it may be the start of a sentence
+					s.WantNot(typed)
+					s.Press("ctrl+r")
+				}
 				s.Want(typed, "Ctrl+Y")
 				s.Press("ctrl+u", "cong nghe", "enter")
 				names := meeting.Names(s.M().Candidates(s.M().Titles[0]))

@@ -308,3 +308,40 @@ func TestPrepare_DeletesDraftThatFailedToSave(t *testing.T) {
 		t.Errorf("drafts left: %v, error %v", d.drafts, err)
 	}
 }
+
+func TestRun_DeletesDraftWithSeveralEvents(t *testing.T) {
+	d, ledgers := openLedgers(t, 1)
+	l := ledgers[0]
+	draft := l.PrepareDraft("line", "+")
+	if err := l.Apply(draft, draft.Run()); err != nil {
+		t.Fatal(err)
+	}
+	both := []meeting.Body{markPresent("ann"), markPresent("ben")}
+	err := record(t, l, ledger.Request{Bodies: both, Drafts: []string{"line"}})
+	if err != nil || d.drafts["line"] != "" {
+		t.Errorf("drafts left: %v, error %v", d.drafts, err)
+	}
+}
+
+func TestHoldDraft_LastsUntilSavedOrUsed(t *testing.T) {
+	d, ledgers := openLedgers(t, 1)
+	l, marks := ledgers[0], ledger.Draft{Key: "paper", Value: "13"}
+	wantHeld := func(when string, want bool) {
+		t.Helper()
+		if got, isHeld := l.HeldDraft(); isHeld != want || (want && got != marks) {
+			t.Errorf("%s, the held draft is %v, %v", when, got, isHeld)
+		}
+	}
+	l.HoldDraft(marks)
+	if l.Drafts["paper"] != "13" || len(d.drafts) > 0 {
+		t.Errorf("the ledger has %v, and the store %v", l.Drafts, d.drafts)
+	}
+	save := l.PrepareDraft(marks.Key, marks.Value)
+	_ = l.Apply(save, ledger.Outcome{Err: errDisk})
+	wantHeld("after a failed save", true)
+	_ = l.Apply(save, save.Run())
+	wantHeld("after a save", false)
+	l.HoldDraft(marks)
+	_ = record(t, l, ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, Drafts: []string{"paper"}})
+	wantHeld("after an event", false)
+}

@@ -119,7 +119,7 @@ func (w *Write) saveDraft() error {
 }
 
 // saveEvents appends a single event. It saves several events, or the first
-// event, by importing the whole record.
+// event, by importing the whole record. Either way, it deletes the drafts that they use.
 func (w *Write) saveEvents() (err error) {
 	defer recoverAsError(&err) // Run then asks the store whether the events were saved
 	if len(w.Steps) == 1 && len(w.trail) > 0 {
@@ -129,7 +129,13 @@ func (w *Write) saveEvents() (err error) {
 	for _, s := range slices.Concat(w.trail, w.Steps) {
 		record = append(record, s.Event)
 	}
-	return w.store.Import(w.id, record)
+	if err := w.store.Import(w.id, record); err != nil {
+		return err
+	}
+	for _, key := range w.UsedDrafts {
+		_ = w.store.SaveDraft(w.id, key, nil) // the events are saved, so this must not fail the write
+	}
+	return nil
 }
 
 func (w *Write) reloadMeeting() (*meeting.Meeting, error) {

@@ -21,7 +21,7 @@ import (
 type mistake struct {
 	name   string
 	make   func(*entries)
-	find   string // the keys that select the wrong thing
+	find   string // the digit of a screen, and the keys that select the wrong thing there
 	answer string // to the question what is wrong
 	keys   string // from that answer to the preview; | separates them
 	note   bool   // a declared result changes
@@ -87,7 +87,8 @@ func splitKeys(keys string) []string {
 // preview corrects x as far as the preview, and returns the number of command keys that this took.
 func (x mistake) preview(s *story.Story) (commandKeys int) {
 	s.T.Helper()
-	s.Press(splitKeys(x.find)...)
+	find := splitKeys(x.find)
+	s.Press(story.Keys(find[0])...).Press(find[1:]...)
 	before := s.Presses
 	s.WantNoEvents(func() {
 		s.Press("f2", "correct this", "enter", x.answer, "enter")

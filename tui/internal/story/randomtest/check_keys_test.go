@@ -103,6 +103,9 @@ func (s *session) wantRefused(err error, mistake func()) {
 	}
 	s.expect(ok, workingKeys, "the refusal is %q, want %v", message, err)
 	s.closeDialogs()
+	if s.controls().Gathered() != "" {
+		s.press("esc")
+	}
 	s.mayBeRefused = false
 }
 
@@ -193,6 +196,9 @@ func (s *session) tryKeys() {
 func (s *session) tryOfferedKey(twin *story.Story, key string) {
 	before, events := twin.Screen(), twin.Backend.EventCount()
 	twin.Program.Press(key)
+	if twin.App.Controls().Gathered() == key {
+		twin.Program.Press("enter")
+	}
 	refused := refusalOn(twin)
 	s.expect(refused == "", workingKeys, "the screen offers %s, which is refused: %s", key, refused)
 	changed := twin.Screen() != before || twin.Backend.EventCount() > events
@@ -203,7 +209,7 @@ func (s *session) tryOfferedKey(twin *story.Story, key string) {
 // tryStrayKey presses key and checks the reason for any refusal. It reports whether
 // the program is still in the session's state.
 func (s *session) tryStrayKey(twin *story.Story, key string) bool {
-	twin.Press(key)
+	twin.Press(story.Keys(key)...)
 	refused := refusalOn(twin)
 	s.expect(!rawErrorPattern.MatchString(refused), workingKeys, "%s is refused with the raw error %q", key, refused)
 	for _, r := range refusals() {
@@ -211,7 +217,11 @@ func (s *session) tryStrayKey(twin *story.Story, key string) bool {
 			s.expect(r.isTrue(s, args), workingKeys, "%s is refused for a false reason: %s", key, refused)
 		}
 	}
-	return refused != "" && twin.App.Controls().Dialog() == nil
+	controls := twin.App.Controls()
+	if refused != "" && controls.Gathered() == key {
+		twin.Press("backspace")
+	}
+	return refused != "" && controls.Dialog() == nil && controls.Gathered() == s.controls().Gathered()
 }
 
 // tryPastingNames pastes a list where the open dialog asks for one name, on a copy of

@@ -172,7 +172,7 @@ func (s *session) declineSeat() bool {
 	winner := oneOf(s.dice, e.winners...)
 	s.showNominees(e)
 	s.selectRow(slices.IndexFunc(e.nominees, func(n *nominee) bool { return n.name == winner }))
-	s.press("-")
+	s.answer("-")
 	s.set(text.DeclineThen, s.say(text.Successions[meeting.StaysOpen]))
 	s.pressToRecord("ctrl+s", meeting.SeatDeclined{})
 	e.winners = filter(e.winners, func(name string) bool { return name != winner })

@@ -121,7 +121,7 @@ func (s *session) withdrawNominee() bool {
 	n := oneOf(s.dice, filter(e.nominees, func(n *nominee) bool { return !n.withdrawn })...)
 	s.showNominees(e)
 	s.selectRow(slices.Index(e.nominees, n))
-	s.press("-")
+	s.answer("-")
 	s.set(text.Reason, s.newMarker(private).word)
 	s.save()
 	if s.keeps() {
@@ -138,9 +138,9 @@ func (s *session) reopenNominations() bool {
 		return false
 	}
 	s.showNominees(e)
-	s.wantRefused(meeting.ErrNominationsClosed, func() { s.press("+") })
+	s.wantRefused(meeting.ErrNominationsClosed, func() { s.answer("+") })
 	s.pressToRecord("space", meeting.NominationsReopened{})
-	s.press("+")
+	s.answer("+")
 	s.nominate(e)
 	s.closeDialogs()
 	s.pressToRecord("space", meeting.NominationsClosed{})
@@ -235,7 +235,7 @@ func (s *session) answerOpeningForm() {
 // stateWinners records who won v, without a count.
 func (s *session) stateWinners(v *vote) {
 	s.showNominees(v.election)
-	s.press("=")
+	s.answer("=")
 	for i, name := range v.names {
 		if missing := v.rule.seats - len(v.result.elected); s.IntN(len(v.names)-i) < missing {
 			s.press("space")

@@ -221,7 +221,7 @@ func (s *session) queueSpeaker() bool {
 	}
 	s.speaker = oneOf(s.dice, s.presentMembers()...).name
 	s.goTo(ui.SpeakersScreen)
-	s.press("+")
+	s.answer("+")
 	s.pick(s.speaker)
 	s.closeDialogs()
 	for s.record.Speaking() == nil {

@@ -435,7 +435,9 @@ func (s *session) typeTenForZero(v *vote, c card, marks []int) {
 // takeDetour may leave a half-marked ballot paper of v and return to it. The paper
 // keeps its marks.
 func (s *session) takeDetour(v *vote) {
-	detours := [][]string{{"tab", "5"}, {"shift+tab", "5"}, {"f3", "esc"}, {"f2", "esc"}, {"f1", "right", "esc"}}
+	detours := [][]string{
+		{"tab", "5", "enter"}, {"shift+tab", "5", "enter"}, {"f3", "esc"}, {"f2", "esc"}, {"f1", "right", "esc"},
+	}
 	if len(v.ballots) > 0 {
 		detours = append(detours, []string{"pgup", "esc"})
 	}

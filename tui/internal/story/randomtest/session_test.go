@@ -154,6 +154,14 @@ func (s *session) press(keys ...string) {
 	}
 }
 
+// answer presses key, and then Enter if the line is waiting for that.
+func (s *session) answer(key string) {
+	s.press(key)
+	if s.controls().Gathered() != "" {
+		s.press("enter")
+	}
+}
+
 func (s *session) write(format string, args ...any) {
 	s.send(input{typed: fmt.Sprintf(format, args...), after: time.Second})
 }
@@ -206,7 +214,7 @@ func (s *session) goTo(screen int) {
 	if s.controls().Screen() == ui.VoteScreen { // a count takes the digits
 		s.press("tab")
 	}
-	s.press(strconv.Itoa(screen + 1))
+	s.answer(strconv.Itoa(screen + 1))
 	s.require(s.controls().Screen() == screen, workingKeys, "%d does not show its screen", screen+1)
 }
 
@@ -327,7 +335,7 @@ func (s *session) keeps() bool {
 // pressToRecord presses key, which must record an event of the same type as want.
 func (s *session) pressToRecord(key string, want meeting.Body) {
 	events := s.Backend.EventCount()
-	s.press(key)
+	s.answer(key)
 	s.require(s.hasRecorded(events, want), workingKeys, "%s does not record %T", key, want)
 }
 

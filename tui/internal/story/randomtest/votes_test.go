@@ -226,8 +226,8 @@ func (s *session) callRoll(pile []*vote) {
 			s.press("right")
 		}
 		for _, b := range v.ballots {
-			for s.press(answerKeys[b.marks[i]]); !s.keeps(); {
-				s.press(answerKeys[b.marks[i]])
+			for s.answer(answerKeys[b.marks[i]]); !s.keeps(); {
+				s.answer(answerKeys[b.marks[i]])
 			}
 			called := b.card.members[0]
 			s.require(s.record.Round(v.id).Answered(s.record.Units[called.card-1].ID, i), rightResults,
@@ -291,8 +291,7 @@ func (s *session) followInstructions(v *vote) (free []card) {
 func (s *session) enterCard(c card, mark int) {
 	if s.chance(10) {
 		s.write("%d", c.holder.card)
-		s.press(answerKeys[(mark+2)%3-1])
-		s.endLine()
+		s.answer(answerKeys[(mark+2)%3-1])
 	}
 	s.typeFigure(c.holder.card)
 	if mark == inFavour && s.plan.holdsEnter && s.chance(10) {
@@ -300,8 +299,7 @@ func (s *session) enterCard(c card, mark int) {
 		return
 	}
 	events := s.Backend.EventCount()
-	s.press(answerKeys[mark])
-	s.endLine()
+	s.answer(answerKeys[mark])
 	s.require(s.hasRecorded(events, meeting.CardVoted{}), workingKeys, "%s records no answer", answerKeys[mark])
 }
 
@@ -419,12 +417,5 @@ func (s *session) conclude(v *vote) {
 	if v.result.reopens {
 		e.closed, e.invited = false, false
 		s.cover("re-open nominations")
-	}
-}
-
-// endLine presses Enter if an answer is waiting for it.
-func (s *session) endLine() {
-	if s.controls().Gathered() != "" {
-		s.press("enter")
 	}
 }

@@ -97,7 +97,7 @@ func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 	case a.screens.shows(ui.MinutesScreen):
 		return c.CurrentSection().AgendaItemID()
 	default:
-		return a.placeForTyping(c).Section.AgendaItemID()
+		return a.sectionForTyping(c).AgendaItemID()
 	}
 	return a.screens.agenda.EditTarget(c).Section.AgendaItemID()
 }

@@ -107,7 +107,7 @@ func (f focus) startsField(typed string) bool {
 	switch {
 	case f.dialog != nil:
 		return dialog.StartsField(f.dialog, f.Line, character)
-	case f.screen == nil, ui.IsLetter(character) && f.screen.Waits != ForName:
+	case f.screen == nil, character == " ", ui.IsLetter(character) && f.screen.Waits != ForName:
 		return false
 	}
 	answer, ok := f.screen.Answer(character)

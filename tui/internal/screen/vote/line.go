@@ -20,13 +20,8 @@ type typedLine struct {
 // typeLine presses the keys of typed on v. It reports false if a key does nothing, is refused, or
 // does more than mark without being the last.
 func (v *Screen) typeLine(c *ui.Context, typed string) (t typedLine, ok bool) {
-	t = typedLine{c: new(*c), drafts: map[string]string{}}
-	t.c.Line, t.c.Draft = "", func(key string) string {
-		if value, changed := t.drafts[key]; changed {
-			return value
-		}
-		return c.Draft(key)
-	}
+	t.drafts = map[string]string{}
+	t.c = t.contextFrom(c)
 	for _, character := range typed {
 		key := string(character)
 		if key == " " {
@@ -51,6 +46,18 @@ func (v *Screen) typeLine(c *ui.Context, typed string) (t typedLine, ok bool) {
 		t.last.OpensField = act.OpensField && len(typed) == 1
 	}
 	return t, !v.entry.hasRefusedKey()
+}
+
+// contextFrom returns a copy of c that has the drafts of t, and no line.
+func (t typedLine) contextFrom(c *ui.Context) *ui.Context {
+	changed := *c
+	changed.Line, changed.Draft = "", func(key string) string {
+		if value, isChanged := t.drafts[key]; isChanged {
+			return value
+		}
+		return c.Draft(key)
+	}
+	return &changed
 }
 
 // keepDrafts notes the drafts that req would save, and returns the rest of req, or nil.
@@ -78,35 +85,51 @@ func (v *Screen) takesLine(c *ui.Context) bool {
 	return isPoll || v.IsMarkingPaper(c)
 }
 
-// tryLine returns a copy of v that has the marks of the secretary's line, and the result of typing
-// it. If the line is empty or is not accepted, it returns v and c unchanged.
-func (v *Screen) tryLine(c *ui.Context) (*Screen, typedLine) {
-	if c.Line == "" || !v.takesLine(c) {
-		return v, typedLine{c: c}
+// A trial is a line that has been typed on a copy of a screen.
+type trial struct {
+	typedLine
+	screen     *Screen // the copy
+	isAccepted bool
+	context    *ui.Context // in which the line was tried
+}
+
+// try types typed on a copy of v. A frame asks several times about the line of its context, so that
+// line is tried only once.
+func (v *Screen) try(c *ui.Context, typed string) trial {
+	if last := v.lastTrial; last != nil && last.context == c && typed == c.Line {
+		t := *last
+		t.c = t.contextFrom(c) // its frame may have changed
+		return t
 	}
-	tried := *v
-	t, ok := tried.typeLine(c, c.Line)
-	if !ok {
-		return v, typedLine{c: c}
+	t := trial{screen: new(*v), context: c}
+	t.screen.lastTrial = nil
+	t.typedLine, t.isAccepted = t.screen.typeLine(c, typed)
+	t.screen.entry.isResumed = t.screen.entry.isResumed || c.IsLineRestored
+	if typed == c.Line {
+		v.lastTrial = &t
 	}
-	tried.entry.isResumed = tried.entry.isResumed || c.IsLineRestored
-	return &tried, t
+	return t
 }
 
 // withLine returns the screen and the context to draw. They are copies that have the marks of the
 // secretary's line, if it is accepted.
 func (v *Screen) withLine(c *ui.Context) (*Screen, *ui.Context) {
-	tried, t := v.tryLine(c)
-	return tried, t.c
+	if c.Line == "" || !v.takesLine(c) {
+		return v, c
+	}
+	if t := v.try(c, c.Line); t.isAccepted {
+		return t.screen, t.c
+	}
+	return v, c
 }
 
 // withMarks is like withLine, but ignores a line that does more than mark. Use it to say what keys do:
 // any key puts such marks on the screen before it acts.
 func (v *Screen) withMarks(c *ui.Context) (*Screen, *ui.Context) {
-	if tried, t := v.tryLine(c); t.last == nil {
-		return tried, t.c
+	if c.Line != "" && v.takesLine(c) && v.try(c, c.Line).last != nil {
+		return v, c
 	}
-	return v, c
+	return v.withLine(c)
 }
 
 // PaperDraftKey returns the key of the draft that takes the marks of the ballot paper on screen. It
@@ -123,9 +146,8 @@ func (v *Screen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
 	if !v.takesLine(c) {
 		return ui.Answer{}, false
 	}
-	tried := *v
-	t, ok := tried.typeLine(c, typed)
-	if !ok {
+	t := v.try(c, typed)
+	if !t.isAccepted {
 		return ui.Answer{}, false
 	}
 	if t.last != nil {
@@ -136,9 +158,9 @@ func (v *Screen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
 		}
 		return answer, true
 	}
-	enter, _ := ui.FindAction(tried.actionsWithStart(t.c, tried.shownRound(c)), "enter")
+	enter, _ := ui.FindAction(t.screen.actionsWithStart(t.c, t.screen.shownRound(c)), "enter")
 	answer := ui.Answer{Action: ui.Action{Name: enter.Name}}
-	if tried.poll.typed != "" { // a paper's marks stay even if it cannot be recorded
+	if t.screen.poll.typed != "" { // a paper's marks stay even if it cannot be recorded
 		answer.DisabledReason = enter.DisabledReason
 	}
 	answer.KeepMarks = func() request.Request { t, _ := v.typeLine(c, typed); return t.saves() }

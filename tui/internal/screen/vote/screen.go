@@ -35,6 +35,8 @@ type Screen struct {
 	rollCall      rollCallCursor
 	poll          votingCardCursor
 	promptedAt    meeting.Hash // the last event at the time that F4 asked for the next entry
+
+	lastTrial *trial // a cache; see try
 }
 
 // ShowRound shows the vote with the given ID, or the list of votes if the ID is

@@ -29,8 +29,9 @@ func (a *App) lineContext(c *ui.Context) typing.Context {
 	top := a.dialogs.Top()
 	lc := typing.Context{
 		Context: c, IsOpen: a.isTakingMinutes(), Top: a.dialogs.Top, IsPrompted: a.nextStep.HasOpened(top),
-		MayStartNote: func() bool { return a.focusedLine().opensNoteAtStart() },
-		Place:        func() (string, error) { return a.nameOfPlaceForTyping(c), a.checkTypingHasPlace(c) },
+		MayStartNote:   func() bool { return a.focusedLine().opensNoteAtStart() },
+		IsConfidential: func() bool { return a.isLineConfidential(c) },
+		Place:          func() (string, error) { return a.nameOfPlaceForTyping(c), a.checkTypingHasPlace(c) },
 	}
 	if top == nil && (!a.showsEditor() || a.currentEditorScreen().IsInPane()) {
 		lc.Screen = &typing.Screen{

@@ -25,6 +25,8 @@ type Context struct {
 	// Place returns the name of the place in the minutes that takes text, such as "item 3". It
 	// returns an error if the minutes cannot be written.
 	Place func() (string, error)
+	// IsConfidential reports whether the line would answer or write anything confidential.
+	IsConfidential func() bool
 }
 
 // A Screen describes the answers that a screen takes.

@@ -26,7 +26,7 @@ var keepingKeys = slices.Concat(keyhelp.MenuKeys, []string{keyhelp.HelpKey, "ctr
 // A Line is what the secretary has typed and not yet ended. The zero value is an empty line.
 type Line struct {
 	text       string        // empty while a field holds the line
-	isRefused  bool          // the last key refused text
+	isRefused  bool          // text was refused, and she has not changed it since
 	isRestored bool          // text was typed before a restart
 	written    string        // the text that Enter has just written; Enter and Space then do nothing
 	place      string        // where it was written
@@ -89,12 +89,11 @@ func (l *Line) continueLine(c Context, f focus, msg tea.Msg, hasText bool) (_ re
 		return l.extend(c, f, msg), true
 	}
 	key, _ := msg.(tea.KeyPressMsg)
-	l.isRefused = false
 	switch name := key.String(); {
 	case name == "backspace", name == "ctrl+h": // Telex replaces letters this way
 		_, size := utf8.DecodeLastRuneInString(l.text)
 		l.text = l.text[:len(l.text)-size]
-		l.isRestored = l.isRestored && l.text != ""
+		l.isRefused, l.isRestored = false, l.isRestored && l.text != ""
 		return nil, true
 	case name == "ctrl+u":
 		*l = Line{}
@@ -148,11 +147,13 @@ func (l *Line) release(next tea.Msg) request.Request {
 func (l *Line) end(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, used bool) {
 	reading, answer := f.read(l.text)
 	switch name := key.String(); {
-	case name == WriteKey:
-		return l.write(c, l.text, true), true
 	case reading == line.Answer && answer.KeepMarks != nil:
 		*l = Line{}
 		return request.Batch{answer.KeepMarks(), Deliver{key}}, true
+	case name == WriteKey:
+		return l.write(c, l.text, true), true
+	case reading == line.Text && slices.Contains(keyhelp.MenuKeys, name) && c.IsConfidential():
+		return l.writeAndLeave(c, f, l.text, key), true // a command could lead to a public item
 	case slices.Contains(keepingKeys, name):
 		return nil, false
 	case name == "enter" && reading == line.Answer:

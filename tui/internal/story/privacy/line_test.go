@@ -106,6 +106,16 @@ func TestLine_IsHiddenInConfidentialItemUntilCtrlR(t *testing.T) {
 	})
 }
 
+func TestLine_DoesNotCarryConfidentialTextThroughMenu(t *testing.T) {
+	t.Parallel()
+	inEveryFocus(t, mirrored, true, func(s *story.Story, _ lineFocus) {
+		s.Type("zqx has left.")
+		if s.App.Controls().Gathered() != "" { // the text of a field stays with its dialog
+			wantOnlyConfidential(s.Press("f2"))
+		}
+	})
+}
+
 func TestLine_IsHiddenInQuestionAboutConfidentialText(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenShowingWriting(t, storytest.AfterClosedSession()).Press(story.Keys("1 end up ctrl+left")...)

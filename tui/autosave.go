@@ -111,7 +111,8 @@ func (a *App) hasUnsavedDraft() bool {
 	inMinutes := a.minutes.EncodeUnsavedEdits(a.clock.now()) != a.ledger.Drafts[ui.MinutesDraftKey]
 	_, inDialog := a.changedDialogDraft()
 	_, onPaper := a.ledger.HeldDraft()
-	return inNotes || inMinutes || inDialog || onPaper || a.lineDraft() != a.ledger.Drafts[typing.DraftKey]
+	inLine := onPaper || a.lineDraft() != a.ledger.Drafts[typing.DraftKey]
+	return inNotes || inMinutes || inDialog || inLine
 }
 
 // retryDelay is the pause before a failed draft is saved again. Keys wait during

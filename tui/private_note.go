@@ -119,7 +119,8 @@ func (l typedLine) opensNoteAtStart() bool {
 func (l typedLine) endsWithFirstSlash() bool {
 	words, hasSlash := strings.CutSuffix(l.before, ui.PrivateNoteKey)
 	isNoteItself := label.IsPrivate(l.before) || (l.inEditor && label.IsPrivate(words+widget.NoteMark))
-	return l.takesNotes && hasSlash && !isNoteItself && (l.isMarks || label.StartsNoteAfter(words))
+	mayFollow := l.isMarks || label.StartsNoteAfter(words)
+	return l.takesNotes && hasSlash && !isNoteItself && mayFollow
 }
 
 // focusedLine returns the line of the top dialog or of the minutes that has the focus.

@@ -132,5 +132,6 @@ func (f focus) gathers(c Context, character string) bool {
 // gathersPaste reports whether a paste on an empty line starts the line, because no field would take it.
 func (f focus) gathersPaste(c Context) bool {
 	isVote := f.screen != nil && (f.screen.Waits == ForVote || f.screen.Waits == ForMarks)
-	return c.IsOpen && f.reads && (isVote || (f.dialog != nil && !f.HasField))
+	lacksField := f.dialog != nil && !f.HasField
+	return c.IsOpen && f.reads && (isVote || lacksField)
 }

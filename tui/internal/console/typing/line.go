@@ -119,7 +119,8 @@ func (l *Line) add(c Context, msg tea.Msg) request.Request {
 
 // extend adds the text of msg to the gathered characters. The line moves on if it belongs elsewhere.
 func (l *Line) extend(c Context, f focus, msg tea.Msg) request.Request {
-	if l.text == ui.PrivateNoteKey && (!f.reads || (f.dialog != nil && (f.HasField || !c.IsOpen))) {
+	takesSlash := !f.reads || (f.dialog != nil && (f.HasField || !c.IsOpen))
+	if l.text == ui.PrivateNoteKey && takesSlash {
 		return l.release(msg)
 	}
 	if rejection := l.add(c, msg); rejection != nil || !f.IsIdle {

@@ -81,8 +81,8 @@ func (t typedLine) saves() (batch request.Batch) {
 // takesLine reports whether the screen shows a vote whose answers can have several characters.
 func (v *Screen) takesLine(c *ui.Context) bool {
 	r := v.shownRound(c)
-	isPoll := r != nil && r.State == meeting.Open && r.Method == meeting.Poll && !r.IsInDebate() && !v.showingResult
-	return isPoll || v.IsMarkingPaper(c)
+	isPoll := r != nil && r.State == meeting.Open && r.Method == meeting.Poll && !r.IsInDebate()
+	return (isPoll && !v.showingResult) || v.IsMarkingPaper(c)
 }
 
 // A trial is a line that has been typed on a copy of a screen.

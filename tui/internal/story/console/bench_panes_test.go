@@ -25,7 +25,7 @@ func BenchmarkKeyWithPanes(b *testing.B) {
 		}{
 			{"agenda", []string{"esc", story.Show(ui.AgendaScreen), "home"}, []string{"down", "up"}},
 			{"people", []string{"esc", story.Show(ui.AttendanceScreen)}, []string{"down", "up"}},
-			{"marking", []string{"esc", story.Show(ui.AttendanceScreen)}, []string{"home", "enter", "enter", "home", "space"}},
+			{"marking", story.Keys("esc 2"), []string{"home", "enter", "enter", "home", "space"}},
 			{"item", []string{"esc", story.Show(ui.AgendaScreen)}, []string{"home", "enter", "home", "down", "enter"}},
 			{"typing", []string{"esc", story.Show(ui.AgendaScreen), "ctrl+n"}, []string{"a", "backspace"}},
 			{"form", []string{"esc", story.Show(ui.AgendaScreen), story.Sign("+")}, []string{"a", "backspace"}},

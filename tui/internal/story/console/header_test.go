@@ -87,7 +87,7 @@ func TestTabs_HiddenUnlessUsedOrOpen(t *testing.T) {
 	wantTabs("Prepare Agenda People Candidates Vote Decisions Minutes")
 	s.Find("screen: scores")
 	wantTabs(usual + " Scores")
-	s.Show(ui.SpeakersScreen).Press("+", "Ann", "enter", "enter", "ctrl+s").Show(ui.AgendaScreen)
+	s.Show(ui.SpeakersScreen).Sign("+").Press("Ann", "enter", "enter", "ctrl+s").Show(ui.AgendaScreen)
 	wantTabs("Prepare Agenda People Speakers Vote Decisions Minutes")
 }
 

@@ -29,7 +29,7 @@ func TestHelp_ListsAvailableKeys(t *testing.T) {
 		s.WantNot(text.HelpHere[lang.Vietnamese])
 		s.Resize(80, 24)
 	}
-	s.Show(ui.AttendanceScreen).Press("?", "right")
+	s.Show(ui.AttendanceScreen).Sign("?").Press("right")
 	s.Want(text.Capitalise(text.MarkRest[lang.Vietnamese]))
 	s.Resize(80, 20)
 	s.Press("left", "end")

@@ -143,7 +143,8 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 	open := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
 	s := story.Open(t, open).Press("f5")
 	s.Assert(showsText(s, text.AmendmentKey[lang.Vietnamese]), "the form has no hint about amending")
-	s.Press("esc", story.Show(ui.VoteScreen), "end").WantForSelection(text.Capitalise(text.AmendmentOpen[lang.Vietnamese]))
+	s.Press("esc").Show(ui.VoteScreen).Press("end")
+	s.WantForSelection(text.Capitalise(text.AmendmentOpen[lang.Vietnamese]))
 
 	s = story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
 	s.WantForSelection(text.Capitalise(text.CorrectThis[lang.Vietnamese]))

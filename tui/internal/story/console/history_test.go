@@ -11,7 +11,8 @@ import (
 )
 
 func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.AttendanceScreen).Press("ctrl+e", "esc", story.Show(ui.AgendaScreen), "ctrl+e")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.AttendanceScreen)
+	s.Press("ctrl+e", "esc").Show(ui.AgendaScreen).Press("ctrl+e")
 	s.Fill(story.Keep, "Tổ trưởng")
 	s.Press("ctrl+z", "f3")
 	n := s.Backend.EventCount()

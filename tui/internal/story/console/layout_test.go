@@ -104,7 +104,7 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 // F4 neither picks the first row of a list nor confirms a near miss.
 func TestNextStep_NeverPicksForUser(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	for _, keys := range [][]string{{story.Show(ui.AttendanceScreen), "enter"}, {story.Show(ui.NominationsScreen), story.Sign("+"), "Thanh ta Bộ"}} {
+	for _, keys := range [][]string{story.Keys("2 enter"), append(story.Keys("4 +"), "Thanh ta Bộ")} {
 		s.WantNoEvents(func() { s.Press(keys...).Press("f4", "f4", "f4") })
 		s.Press("esc")
 	}

@@ -34,6 +34,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 	twoVotes := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles[1].From = "" })
 	counted := story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--")
 	declare := []string{story.Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"}
+	nominations := []string{story.Show(ui.NominationsScreen)}
 	readOut := append(slices.Clip(declare), "enter", "enter", "enter", "enter")
 	elected := story.WithSetup(counted, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice })
 	for _, c := range []struct {
@@ -58,10 +59,10 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 		{lang.Text{"lợi ích", "interest"}, text.InterestName, begun, nil},
 		{lang.Text{"từ chối", "declines"}, text.Decline, elected, declare},
 		{lang.Text{"không chọn ai", "none of these"}, text.TitleEdit, begun, nil},
-		{lang.Text{"phieu chung", "one ballot paper"}, text.CombinedPaperChoose, twoVotes, []string{story.Show(ui.NominationsScreen)}},
+		{lang.Text{"phieu chung", "one ballot paper"}, text.CombinedPaperChoose, twoVotes, nominations},
 		{lang.Text{"doc lai", "read"}, text.ReadAgain, storytest.ThreeWinners(), readOut},
-		{lang.Text{"so tong hop", "totals"}, text.TitleEdit, begun, []string{story.Show(ui.NominationsScreen)}},
-		{lang.Text{"cach ghi phieu", "how voters mark"}, text.TitleEdit, begun, []string{story.Show(ui.NominationsScreen)}},
+		{lang.Text{"so tong hop", "totals"}, text.TitleEdit, begun, nominations},
+		{lang.Text{"cach ghi phieu", "how voters mark"}, text.TitleEdit, begun, nominations},
 		{lang.Text{"giao uoc", ""}, text.PledgeWrite, begun, nil},
 		{
 			lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"},

@@ -43,12 +43,14 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 			t.Errorf("%q on screen %d finds %q, want %q", c.typed, c.screen+1, got, want)
 		}
 	}
-	story.Open(t, storytest.OpenNominations(2)).Show(ui.NominationsScreen).Press("f2", "rút", "enter").WantNot("thôi làm thành viên")
+	story.Open(t, storytest.OpenNominations(2)).Show(ui.NominationsScreen).
+		Press("f2", "rút", "enter").WantNot("thôi làm thành viên")
 	first := story.Open(t, story.Created(5)).Press("1", "f2", "chương trình").Listed()[0]
 	if strings.HasPrefix(first, "Xóa") {
 		t.Errorf("a search without a verb finds %q", first)
 	}
-	story.OpenIn(t, lang.English, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("f2", "remove").Want("▸ Remove the election")
+	story.OpenIn(t, lang.English, story.Begun(5, 5)).Show(ui.NominationsScreen).
+		Press("f2", "remove").Want("▸ Remove the election")
 	rows := story.OpenIn(t, lang.English, story.Created(5), story.StartAtHome).Press("f2", "delete election").Listed()
 	if slices.ContainsFunc(rows, func(row string) bool { return strings.HasPrefix(row, "Delete the meeting") }) {
 		t.Errorf("the start screen offers %q", rows)

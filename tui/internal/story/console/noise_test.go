@@ -41,7 +41,7 @@ func TestAgenda_MarksRunningItemOnce(t *testing.T) {
 }
 
 func TestScores_LineUpOnEveryScreen(t *testing.T) {
-	for _, keys := range [][]string{{story.Show(ui.ScoresScreen)}, {story.Show(ui.ScoresScreen), "enter"}, {story.Show(ui.NominationsScreen), story.Sign("+")}} {
+	for _, keys := range [][]string{story.Keys("8"), story.Keys("8 enter"), story.Keys("4 +")} {
 		s := story.OpenIn(t, lang.English, story.WithScores(story.Begun(13, 12))).Press(keys...)
 		s.Want("95.25", "97.00", "96.00")
 	}

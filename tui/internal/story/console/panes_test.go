@@ -48,7 +48,8 @@ func TestLiveMinutes_AreForSecretaryOnly(t *testing.T) {
 	for _, isShown := range []bool{true, false} {
 		for _, width := range []int{80, 120, 170} {
 			s.Resize(width, 40)
-			s.Assert(strings.Contains(s.Show(ui.AttendanceScreen).Screen(), "leaks badly") == isShown, "shown: %v", !isShown)
+			s.Show(ui.AttendanceScreen)
+			s.Assert(strings.Contains(s.Screen(), "leaks badly") == isShown, "shown: %v", !isShown)
 		}
 		s.UseOneScreen()
 	}
@@ -70,7 +71,8 @@ func TestLiveMinutes_FollowRecordAndUndo(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 4))
 	s.Resize(120, 30)
-	s.Show(ui.AgendaScreen).Press("ctrl+n", "First", "enter", "Second", "enter", "Third", "enter", "Fourth", "esc").Show(ui.AttendanceScreen)
+	s.Show(ui.AgendaScreen).Press("ctrl+n", "First", "enter", "Second", "enter", "Third", "enter", "Fourth", "esc")
+	s.Show(ui.AttendanceScreen)
 	s.Want("Third", "Fourth")
 	s.WantNot("First")
 	s.Resize(170, 30)

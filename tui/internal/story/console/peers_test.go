@@ -132,7 +132,7 @@ func TestPeers_AgendaCursorFollowsEventsFoundOnSave(t *testing.T) {
 func TestPeers_RedoAfterConflictUndoesNothing(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
-	a.Show(ui.AttendanceScreen).Press("end", story.Sign("-"), "up", story.Sign("-"), "ctrl+z") // two members leave; undo the second
+	a.Show(ui.AttendanceScreen).Press(story.Keys("end - up - ctrl+z")...) // two members leave; undo the second
 	b.Show(ui.AttendanceScreen).Want("4 / 5 có mặt")
 	b.Show(ui.AgendaScreen)
 	a.Backend.Paused = true
@@ -335,7 +335,7 @@ func TestPeers_KeepCursorInPlace(t *testing.T) {
 
 func TestPeers_FormRefusesRemovedElection(t *testing.T) {
 	a := storytest.StartMachines(t, story.Created(5), "a")[0]
-	a.Show(ui.ScoresScreen).Press("left", "+", "shift+tab", "right") // the second award
+	a.Show(ui.ScoresScreen).Press("left").Sign("+").Press("shift+tab", "right") // the second award
 	a.Want("● Cờ thi đua Chính phủ")
 	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.TitleRemoved{Title: story.GovernmentAward})
 	a.Want("Thư ký: ")
@@ -359,7 +359,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 	}
 	b.Press("ctrl+up", "ctrl+up")
 	a.Want("máy b")
-	a.Press("-", "enter", "hết giờ", "ctrl+s")
+	a.Sign("-").Press("enter", "hết giờ", "ctrl+s")
 	it := a.M().Items[2]
 	a.Assert(it.ID == story.ItemID(5) && it.Skipped, "the third item is %s", it.Name)
 }

@@ -15,7 +15,9 @@ func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 	before := len(s.Backend.Drafts)
 	s.Find("dien tap")
 	s.WantNoEvents(func() {
-		s.Show(ui.AgendaScreen).Press("home", "enter", story.Show(ui.AttendanceScreen), "end", story.Sign("-"), story.Show(ui.VoteScreen), "enter") // the last member leaves
+		s.Show(ui.AgendaScreen).Press("home", "enter")
+		s.Show(ui.AttendanceScreen).Press("end").Sign("-") // the last member leaves
+		s.Show(ui.VoteScreen).Press("enter")
 		s.Press("ctrl+s")
 		s.Press("enter")
 		s.Fill("4")

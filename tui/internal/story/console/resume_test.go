@@ -118,7 +118,8 @@ func TestEarlierPaper_DiscardsUnsavedMarks(t *testing.T) {
 		"kill":   func(s *story.Story) { s.Restart() },
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Show(ui.VoteScreen).Press("enter", "2", "pgup", "pgup", "4")
+			s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Show(ui.VoteScreen)
+			s.Press("enter", "2", "pgup", "pgup", "4")
 			s.WantText(text.PaperAgain, 1)
 			s.WantRow("Thanh tra Bộ", "[✓]")
 			leave(s)

@@ -10,7 +10,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
-	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
 )
@@ -68,10 +67,8 @@ func TestScreens_NeverSplitCombiningSequence(t *testing.T) {
 		name := norm.NFC.String(strings.Repeat("o", i+1) + strings.Repeat(" Q̣uản tr̂̃ị M̃ẫu g̃", 4))
 		setup.Units[0].Name, setup.Items[0].Name, setup.Items[0].Who, setup.Info.Title = name, name, name, name
 		bodies[0] = setup
-		for _, keys := range [][]string{
-			nil, {story.Show(ui.AttendanceScreen)}, {story.Show(ui.AttendanceScreen), "enter"}, {story.Show(ui.SpeakersScreen), story.Sign("+")}, {story.Show(ui.NominationsScreen), story.Sign("+")}, {story.Show(ui.DecisionsScreen), "right"}, {story.Show(ui.MinutesScreen)}, {"ctrl+e"},
-		} {
-			s := story.Open(t, bodies).Press(keys...)
+		for _, keys := range []string{"", "2", "2 enter", "3 +", "4 +", "6 right", "7", "ctrl+e"} {
+			s := story.Open(t, bodies).Press(story.Keys(keys)...)
 			for w := 60; w < 130; w += 5 {
 				if err := teadriver.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%v at %d×24: %v", keys, w, err)

@@ -14,8 +14,8 @@ import (
 
 func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 	record := func(keys ...string) string {
-		return storytest.RecordText(story.Open(t, story.Counting(7, 7, 6)).Show(ui.VoteScreen).Press("enter").Press(keys...).
-			Press("enter"))
+		s := story.Open(t, story.Counting(7, 7, 6)).Show(ui.VoteScreen).Press("enter")
+		return storytest.RecordText(s.Press(keys...).Press("enter"))
 	}
 	want := record("13")
 	for _, keys := range [][]string{
@@ -36,8 +36,8 @@ func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 
 func TestPoll_KeepsDigitsAfterEsc(t *testing.T) {
 	record := func(keys ...string) string {
-		return storytest.RecordText(story.Open(t, storytest.OpenMotionBy(meeting.Poll)).Show(ui.VoteScreen).Press("end", "enter").
-			Press(keys...))
+		s := story.Open(t, storytest.OpenMotionBy(meeting.Poll)).Show(ui.VoteScreen).Press("end", "enter")
+		return storytest.RecordText(s.Press(keys...))
 	}
 	if got, want := record("esc", "2", "enter"), record("2", "enter"); got != want {
 		t.Errorf("the record is\n%s\nwant\n%s", got, want)
@@ -119,7 +119,7 @@ func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
 }
 
 func TestQuit_IsOfferedInEditorsAndHelp(t *testing.T) {
-	for _, keys := range [][]string{{story.Show(ui.AgendaScreen), "Ghi"}, {story.Show(ui.AgendaScreen), "Ghi", "ctrl+f"}, {story.Show(ui.SpeakersScreen), "enter", "Ghi"}} {
+	for _, keys := range [][]string{story.Keys("1 Ghi"), story.Keys("1 Ghi ctrl+f"), story.Keys("3 enter Ghi")} {
 		s := story.Open(t, story.SpeakersQueued()).Press(keys...)
 		s.Press("ctrl+c").WantText(text.QuitQuestion)
 		s.Press("Zebra").Want("Zebra") // typing on dismisses the question

@@ -108,11 +108,13 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				s.Resize(80, 24)
 			}
 			s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter", "enter") // no projector
-			for range 12 {                                                                            // every item, on its screen
+
+			for range 12 { // every item, on its screen
 				checkScreens("agenda")
 				s.Show(ui.AgendaScreen).Press("enter")
 			}
-			s.Show(ui.NominationsScreen).Sign("+").Press("enter", "enter", story.Sign("+"), "enter", "enter", "esc", "space")
+			s.Show(ui.NominationsScreen).Sign("+").Press("enter", "enter").Sign("+").Press("enter", "enter")
+			s.Press("esc", "space")
 			checkScreens("nominations")
 			s.Show(ui.VoteScreen).Press("enter", "enter", "3", "ctrl+s")
 			for range 3 { // papers

@@ -73,7 +73,8 @@ func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {
 	s.Press("f8", "ctrl+y")
 	s.Want(text.MinutesFinal[lang.Vietnamese])
 	s.WantNoEvents(func() {
-		s.Show(ui.AgendaScreen).Press("enter", story.Show(ui.AttendanceScreen), "space", story.Show(ui.DecisionsScreen), "+", "f5")
+		s.Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).Press("space")
+		s.Show(ui.DecisionsScreen).Sign("+").Press("f5")
 		s.WantError(meeting.ErrAdjourned)
 	})
 	s.Press("esc", "f6")

@@ -177,7 +177,8 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 	proposeMotion(s, "That the Association buy two laptops for up to $2,000.", "Director A")
 	amendMotion(s, "Director B", "two", "three", "$2", "$3")
 	s.CountHands("3 2")
-	s.Show(ui.AttendanceScreen).Press("end", "up", "space", story.Show(ui.VoteScreen), "enter", "enter") // Director E arrives
+	s.Show(ui.AttendanceScreen).Press("end", "up", "space") // Director E arrives
+	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.CountHands("5 1")
 	s.Show(ui.AttendanceScreen).Press("end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)

@@ -24,7 +24,17 @@ func declareMirrored(t *testing.T) (s *story.Story, winners []string) {
 func TestStrip_NamesNoWinnerBeforeSlideDoes(t *testing.T) {
 	s, winners := declareMirrored(t)
 	s.Press("tab").WantStrip(text.WinnersUnreadHidden[lang.Vietnamese])
-	for _, keys := range [][]string{{}, {"f2"}, {"esc", "f4"}, {"tab"}, {story.Show(ui.NominationsScreen)}, {"down"}, {story.Show(ui.VoteScreen)}, {story.Show(ui.DecisionsScreen)}, {"f9"}} {
+	for _, keys := range [][]string{
+		{},
+		{"f2"},
+		{"esc", "f4"},
+		{"tab"},
+		{story.Show(ui.NominationsScreen)},
+		{"down"},
+		{story.Show(ui.VoteScreen)},
+		{story.Show(ui.DecisionsScreen)},
+		{"f9"},
+	} {
 		s.Press(keys...)
 		s.WantNot(winners[1:]...)
 	}

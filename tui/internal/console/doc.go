@@ -9,6 +9,7 @@
 //   - station: restrictions for helpers on other devices
 //   - nextstep: the F4 key
 //   - keyhelp: the keys that the footer, the control strip and the help offer
+//   - typing: the line in which characters gather
 //   - menu: the F2 key
 //   - checklist: preparing a formal meeting
 //   - editorpane: the minutes editor on the agenda and minutes screens

@@ -112,7 +112,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	for i, speaker := range [][2]string{
 		{"to chuc can bo", "phong trào thi đua giữa các đơn vị"}, {"hop tac quoc te", "các đợt thi đua theo chuyên đề"},
 	} {
-		h.press([]string{"f4", "+"}[i])
+		h.press([]string{"f4", plus}[i])
 		h.typeText(speaker[0])
 		h.press("tab")
 		h.fillForm(speaker[1])
@@ -142,7 +142,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.nominate("khen thuong", "Thanh tra Bộ")
 	h.nominate("van de chung", "Vụ Tổ chức cán bộ")
 	h.press("esc")
-	h.run("-", text.NomineeWithdraw)
+	h.run(minus, text.NomineeWithdraw)
 	h.typeText("để tập trung suy tôn các đơn vị khác")
 	h.press("enter")
 	h.pressF4(1)
@@ -247,9 +247,9 @@ func (h *keyCounter) holdElection(pile ...string) {
 func TestBallotPaper_StartFormWritesOnlyThatOfNextVote(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
-	s.press("f4", "ctrl+a", "esc", "4")
+	s.press("f4", "ctrl+a", "esc", toCandidates)
 	s.nominate("dan su", "")
-	s.press("space", "5", "enter", "f7")
+	s.press("space", toVote, "enter", "f7")
 	files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
 	if len(files) != 1 || !strings.Contains(files[0], "nganh-tu-phap") {
 		t.Errorf("the files are %q\n%s", files, s.term.Screen())

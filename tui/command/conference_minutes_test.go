@@ -107,18 +107,18 @@ func (s *secretary) prepareClusterConference() {
 	s.term.Paste(clusterMembers)
 	s.press("ctrl+s")
 
-	s.press("2", "right", "+", "shift+tab")
+	s.press(toPeople, "right", plus, "shift+tab")
 	s.fillForm("đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")
-	s.press("right", "+", "shift+tab")
+	s.press("right", plus, "shift+tab")
 	s.fillForm("ông", "Nguyễn Văn Giáp", "Vụ trưởng Vụ Pháp luật dân sự - kinh tế, Trưởng Cụm năm 2020")
-	s.press("+", "shift+tab")
+	s.press(plus, "shift+tab")
 	s.fillForm("bà", "Trần Thị Ất", "Chuyên viên Vụ Pháp luật dân sự - kinh tế")
 	s.press("enter", "ctrl+s") // confirm the name, which is on no list
 	for _, teller := range []string{"Phạm Thị Đinh", "Vũ Văn Kỷ", "Đỗ Thị Canh"} {
-		s.press("+")
+		s.press(plus)
 		s.fillForm(teller)
 	}
-	s.press("4")
+	s.press(toCandidates)
 	s.press("ctrl+e")
 	s.fillForm("Cờ thi đua ngành Tư pháp", "4")
 	s.press("ctrl+o")
@@ -127,9 +127,9 @@ func (s *secretary) prepareClusterConference() {
 	s.typeText("2")
 	s.pressTimes(4, "tab")
 	s.press("right", "ctrl+s") // the candidates are the winners of the first award
-	s.press("1")
+	s.press(toAgenda)
 	s.term.Paste(clusterAgenda) // the awards are now her own, so they stay
-	s.press("ctrl+s", "4", "right")
+	s.press("ctrl+s", toCandidates, "right")
 	s.pickFromList("f2", "the thuc")
 	s.press("right", "right", "tab", "tab", "right", "ctrl+s") // "đồng chí", and the place and date
 	s.pickFromList("f2", "sua thong tin")
@@ -155,16 +155,16 @@ func (s *secretary) replaceField(label lang.Text, value string) {
 // speeches and two motions.
 func (s *secretary) holdClusterDiscussion() {
 	s.setClock(14, 0)
-	s.press("2", "right", "ctrl+a")
-	s.press("1", "home", "enter")
+	s.press(toPeople, "right", "ctrl+a")
+	s.press(toAgenda, "home", "enter")
 	s.press("enter") // no projector
 	s.carryByHands("Thông qua chương trình làm việc")
-	s.press("esc", "1", "home", "space")
+	s.press("esc", toAgenda, "home", "space")
 	s.term.Paste(clusterReport)
 
 	s.setClock(14, 30)
 	s.beginItem("Thảo luận")
-	s.press("3")
+	s.press(toSpeakers)
 	for _, speech := range [][2]string{
 		{"to chuc can bo", "Đề nghị các đơn vị bình xét thi đua cùng đợt với đánh giá công chức cuối năm."},
 		{"thanh tra", "Đề nghị mỗi đơn vị có kế hoạch xây dựng điển hình ngay từ đầu năm."},
@@ -175,7 +175,7 @@ func (s *secretary) holdClusterDiscussion() {
 		s.writeNote("ctrl+n", speech[1])
 		s.press("enter")
 	}
-	s.press("1", "space")
+	s.press(toAgenda, "space")
 	s.typeText("Chủ trì tiếp thu các ý kiến.")
 	s.press("esc")
 	s.carryByHands("Thông qua báo cáo tổng kết và bảng chấm điểm thi đua năm 2020")
@@ -198,16 +198,16 @@ func (s *secretary) holdClusterBallots() {
 	s.typeText("Bầu Tổ kiểm phiếu")
 	s.press("f5")
 	s.typeText(text.Methods[meeting.Consensus][lang.Vietnamese])
-	s.press("ctrl+s", "+")
+	s.press("ctrl+s", plus)
 	s.press("enter", "enter")
-	s.press("4", "home")
+	s.press(toCandidates, "home")
 	for _, nominee := range []string{
 		"phap luat quoc te", "ke hoach", "dan su", "khen thuong", "to chuc can bo", "van phong bo",
 	} {
 		s.nominate(nominee, "")
 	}
 	s.press("space", "space", "space") // close the list, reopen it and close it again
-	s.press("5", "home", "enter")
+	s.press(toVote, "home", "enter")
 	s.issuePapers("13")
 	s.enterPapers("1234", "1234", "1234", "1234", "1234", "1235", "1235", "1235", "1235", "1235", "1245", "1345",
 		"1236")
@@ -218,7 +218,7 @@ func (s *secretary) holdClusterBallots() {
 	s.enterPapers("1", "1", "1", "1", "1", "1", "1", "1", "2", "2", "2", "2", "2")
 	s.declareResult()
 
-	s.press("4", "right", "space", "5", "f4")
+	s.press(toCandidates, "right", "space", toVote, "f4")
 	s.issuePapers("13")
 	s.enterPapers("13", "13", "13", "13", "13", "13", "13", "13", "12", "12", "14", "23", "123")
 	s.declareResult()
@@ -229,30 +229,30 @@ func (s *secretary) holdClusterBallots() {
 func (s *secretary) closeClusterConference() {
 	s.setClock(16, 0)
 	s.beginItem("Công bố Quyết định")
-	s.press("6", "ctrl+o")
+	s.press(toDecisions, "ctrl+o")
 	s.typeText("Bạch Quốc An")
 	s.press("tab")
 	s.typeText("Phan Anh Tuấn")
 	s.press("ctrl+s")
 
 	s.beginItem("Ký kết giao ước")
-	s.press("6", "right", "ctrl+a", "ctrl+e")
+	s.press(toDecisions, "right", "ctrl+a", "ctrl+e")
 	s.typeText("Các đơn vị cùng giao ước hoàn thành tốt nhiệm vụ năm 2021.")
 	s.press("ctrl+s")
 
 	s.beginItem("Ý kiến chỉ đạo")
-	s.press("3")
+	s.press(toSpeakers)
 	s.addSpeaker("phan chi hieu", "")
 	s.press("end", "enter")
 	s.writeNote("ctrl+n", "Chúc mừng kết quả của Cụm trong năm 2020.")
-	s.press("enter", "6", "right")
+	s.press("enter", toDecisions, "right")
 	for _, direction := range clusterDirections {
-		s.press("+")
+		s.press(plus)
 		s.fillForm(direction)
 	}
-	s.press("1", "end", "enter") // finish the last item, before the chair concludes
+	s.press(toAgenda, "end", "enter") // finish the last item, before the chair concludes
 	s.setClock(16, 30)
-	s.press("6", "right", "+")
+	s.press(toDecisions, "right", plus)
 	s.fillForm("Giao Trưởng Cụm năm 2020 hoàn thiện hồ sơ, gửi Vụ Thi đua - Khen thưởng tổng hợp, " +
 		"trình Hội đồng Thi đua - Khen thưởng ngành Tư pháp")
 	s.carryByHands("Thông qua biên bản Hội nghị")

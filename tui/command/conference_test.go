@@ -39,7 +39,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s := newSecretary(t, 13, 50)
 
 	// In the roll call, one member is excused and one has not arrived yet.
-	s.press("2", "home")
+	s.press(toPeople, "home")
 	s.pressTimes(7, "space") // mark a member present and move to the next
 	s.pickFromList("enter", "vang co ly do")
 	s.press("down", "space", "space", "down", "space", "space")
@@ -58,7 +58,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.setClock(14, 17)
 	s.beginItem("Báo cáo tổng kết")
 	s.setClock(14, 21)
-	s.press("2", "home")
+	s.press(toPeople, "home")
 	s.pressTimes(10, "down")
 	s.press("space")
 	s.wantPresent(12)
@@ -69,7 +69,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	// Two speakers, five minutes each. The second runs over and is interrupted.
 	s.setClock(14, 36)
 	s.beginItem("Thảo luận")
-	s.press("3")
+	s.press(toSpeakers)
 	s.addSpeaker("to chuc can bo", "phong trào thi đua giữa các đơn vị")
 	s.addSpeaker("hop tac quoc te", "các đợt thi đua theo chuyên đề")
 	s.press("home", "enter")
@@ -97,14 +97,14 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	// Six members are nominated, one withdraws, and nominations close.
 	s.setClock(15, 10)
 	s.beginItem("Đề cử")
-	s.press("4", "home")
+	s.press(toCandidates, "home")
 	s.nominate("dan su", "")
 	s.nominate("ke hoach", "Văn phòng Bộ")
 	s.nominate("van de chung", "Vụ Tổ chức cán bộ")
 	s.nominate("phap luat quoc te", "")
 	s.nominate("hop tac quoc te", "")
 	s.nominate("khen thuong", "Thanh tra Bộ")
-	s.press("home", "down", "down", "-")
+	s.press("home", "down", "down", minus)
 	s.typeText("để tập trung suy tôn các đơn vị khác")
 	s.press("enter", "space")
 	m := s.savedMeeting()
@@ -123,13 +123,13 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	// The secret ballot. While the tellers count in another room, the Deputy Minister speaks.
 	s.setClock(15, 27)
 	s.beginItem("Bỏ phiếu")
-	s.press("5", "home", "enter") // the first award, with no written votes
+	s.press(toVote, "home", "enter") // the first award, with no written votes
 	s.issuePapers("12")
 	s.enterPapers("1235", "1235")
 	s.setClock(15, 35)
 	s.press("esc", "tab") // in the list of votes, a digit would return to the count
 	s.beginItem("Phát biểu chỉ đạo")
-	s.press("5", "home", "enter")
+	s.press(toVote, "home", "enter")
 	s.enterPapers("2345", "1235")
 	s.press("enter", "enter", "ctrl+z") // confirm a blank ballot paper by mistake, then undo it
 	s.enterPapers("123")
@@ -160,9 +160,9 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	// The winners become the candidates for the second award, in order of
 	// votes.
 	s.setClock(15, 49)
-	s.press("4", "right", "space", "1")
+	s.press(toCandidates, "right", "space", toAgenda)
 	s.beginItem("Bỏ phiếu")
-	s.press("5", "home", "down", "enter", "ctrl+s")
+	s.press(toVote, "home", "down", "enter", "ctrl+s")
 	got := candidateNames(s.savedMeeting().OpenRounds()[0].Candidates)
 	if !slices.Equal(got, []string{keHoach, quocTe, danSu, khenThuong}) {
 		t.Fatalf("on the second paper: %q", got)
@@ -174,7 +174,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 
 	s.setClock(16, 11)
 	s.beginItem("Công bố Quyết định")
-	s.press("6", "ctrl+o")
+	s.press(toDecisions, "ctrl+o")
 	s.fillForm("Bạch Quốc An", "Phan Anh Tuấn")
 	if h := s.savedMeeting().Heads; h == nil || h.Head.Name != "Bạch Quốc An" || h.Deputies[0].Name != "Phan Anh Tuấn" {
 		t.Fatalf("heads: %+v", h)
@@ -182,14 +182,14 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 
 	s.setClock(16, 16)
 	s.beginItem("Ký giao ước")
-	s.press("6", "right", "ctrl+a")
+	s.press(toDecisions, "right", "ctrl+a")
 	if m := s.savedMeeting(); m.Signed() != 12 || memberNamed(m, phiaNam).Signed {
 		t.Errorf("%d have signed", m.Signed())
 	}
 
 	s.setClock(16, 24)
 	s.beginItem("Phát biểu chỉ đạo")
-	s.press("6", "right", "+")
+	s.press(toDecisions, "right", plus)
 	s.fillForm("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
 	action := s.savedMeeting().Directives[0] // By is empty because nobody had the floor
 	if action.Owner != "Các đơn vị thuộc Cụm" || action.Due != "2021-03-31" || action.By != "" {

@@ -102,7 +102,7 @@ func (s *secretary) prepareCouncil() {
 	s.pickFromList("f2", "thong tin")
 	s.pressTimes(12, "tab")
 	s.fillForm("Cục Phao tiêu", "9")
-	s.press("1")
+	s.press(toAgenda)
 	s.term.Paste("Bình xét")
 	s.press("enter", "f4", "ctrl+s") // keep the proposed awards
 	s.pickFromList("f2", "tat danh so")
@@ -113,7 +113,7 @@ func (s *secretary) prepareCouncil() {
 // favour is of the members present.
 func (s *secretary) nominateCouncilAwards() {
 	const proposedAwards = 2 // the meeting type comes with these
-	s.press("4")
+	s.press(toCandidates)
 	for i, award := range councilAwards {
 		if i < proposedAwards {
 			s.press("ctrl+e")
@@ -126,7 +126,7 @@ func (s *secretary) nominateCouncilAwards() {
 			s.typeText("4/5")
 		}
 		s.press("tab", "right", "ctrl+s") // of those present
-		s.press("+")
+		s.press(plus)
 		s.typeText(award[1])
 		s.press("enter", "ctrl+y", "enter", "esc") // confirm the unknown name, and leave out who proposed it
 		if i == 0 {
@@ -139,18 +139,18 @@ func (s *secretary) nominateCouncilAwards() {
 // paper and closes the meeting.
 func (s *secretary) conductCouncil(papers []string) {
 	s.setClock(14, 0)
-	s.press("1", "home", "enter", "enter") // open the meeting, without a projector
-	s.press("2", "end")
+	s.press(toAgenda, "home", "enter", "enter") // open the meeting, without a projector
+	s.press(toPeople, "end")
 	s.pickFromList("enter", "vang co ly do")
-	s.press("ctrl+a", "1", "home", "delete", "enter", "space") // leave out the item's heading, and type under it
+	s.press("ctrl+a", toAgenda, "home", "delete", "enter", "space") // leave out the item's heading, and type under it
 	s.typeText("Đồng chí chủ trì nhắc lại tiêu chuẩn của từng danh hiệu, hình thức khen thưởng và nêu thành tích " +
 		"chính trong 04 hồ sơ. Các thành viên cho ý kiến về từng hồ sơ, lưu ý ưu tiên người làm việc tại các trạm " +
 		"xa bờ.")
-	s.press("esc", "4")
+	s.press("esc", toCandidates)
 	for range councilAwards {
 		s.press("space", "left") // close the list
 	}
-	s.press("5", "home", "enter", "ctrl+s")
+	s.press(toVote, "home", "enter", "ctrl+s")
 	s.issuePapers("5")
 	s.enterPapers(papers...)
 	s.press("ctrl+r", "enter", "enter")
@@ -168,7 +168,7 @@ func (s *secretary) conductCouncil(papers []string) {
 // reason for the absence, which only the secretary knows. It also moves the
 // officers above the members.
 func (s *secretary) completeCouncilMinutes() {
-	s.press("7", "home", "ctrl+n")
+	s.press(toMinutes, "home", "ctrl+n")
 	s.findInMinutes("Họp Hội đồng")
 	s.pickFromList("ctrl+e", "viet lai")
 	s.press("ctrl+a")

@@ -160,12 +160,13 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 	term.Type("chi may nay")
 	press("enter")
 	term.Await("http://127.0.0.1:")
-	press("esc", "1", "home", "enter", "enter", "2", "ctrl+a", "end") // start the roll call and mark everyone present
+	press("esc", "1", "home", "enter", "enter") // start the roll call
+	press("2", "enter", "ctrl+a", "end")
 
 	took := map[string][]time.Duration{}
 	measure := func(label string, a *audience) {
 		for i := range keys {
-			key, attendance := "-", oneAbsent
+			key, attendance := "delete", oneAbsent
 			if i%2 == 1 {
 				key, attendance = "space", allPresent
 			}

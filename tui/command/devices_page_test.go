@@ -97,8 +97,8 @@ func longTextScenario() story.Scenario {
 			"năm 2021 của các đơn vị xây dựng pháp luật"
 	})
 	keys := []string{
-		"1", "## Kết quả", "enter", "- Hoàn thành kế hoạch", "enter", strings.Repeat("Vượt chỉ tiêu. ", 20), "esc",
-		"f2", "dua bao cao", "enter", "enter", "enter",
+		toAgenda, "## Kết quả", "enter", "- Hoàn thành kế hoạch", "enter", strings.Repeat("Vượt chỉ tiêu. ", 20),
+		"esc", "f2", "dua bao cao", "enter", "enter", "enter",
 	}
 	return story.Scenario{Name: "text", Events: bodies, Keys: keys}
 }
@@ -170,7 +170,7 @@ func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
 	server := s.restartWithSavedAddress(port)
 	b := openBrowser(t, server.PageURL())
 	s.beginItem("Ổn định tổ chức")
-	s.press("2", "home")
+	s.press(toPeople, "home")
 	s.pressTimes(7, "space")
 	b.awaitText(w, "Có mặt 7/13")
 	b.await(w, "a playing video", func(s pageState) bool { return s.Awake })
@@ -183,7 +183,7 @@ func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
 	<-server.Close()
 	again.hostKeyFile = s.hostKeyFile
 	again.startDeviceServer(backup.Keep(again.store), nil)
-	again.press("2", "ctrl+a")
+	again.press(toPeople, "ctrl+a")
 	b.awaitText(w, "Có mặt 13/13")
 }
 
@@ -238,6 +238,6 @@ func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 	b.await(viewports[1], "the logo on red", func(p pageState) bool { return p.Logo && p.Paper == "rgb(135, 0, 0)" })
 	s.press("esc")
 	s.beginItem("Ổn định tổ chức")
-	s.press("2", "ctrl+a")
+	s.press(toPeople, "ctrl+a")
 	b.awaitText(viewports[1], "Có mặt 13/13")
 }

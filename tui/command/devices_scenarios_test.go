@@ -39,10 +39,10 @@ func (s *secretary) appendEvents(seat string, payloads ...meeting.Body) {
 // number of ballot papers.
 func (s *secretary) openElection(papers string) {
 	s.t.Helper()
-	s.press("f4", "f4", "esc", "4")
+	s.press("f4", "f4", "esc", toCandidates)
 	s.nominate("dan su", "")
 	s.nominate("ke hoach", "")
-	s.press("space", "5", "enter")
+	s.press("space", toVote, "enter")
 	s.issuePapers(papers)
 }
 
@@ -119,7 +119,7 @@ func TestDevices_SecretaryKeysDoNotMarkTellersPapers(t *testing.T) {
 	t.Parallel()
 	s, _, _ := startCountWithTeller(t, "3")
 	s.term.Want("Lan nhập phiếu ở máy khác", "F4  Bắt đầu mục 2")
-	s.press("esc", "1", "f4")
+	s.press("esc", toAgenda, "f4")
 	if m := s.savedMeeting(); len(m.Rounds[0].Papers) != 0 || m.RunningItem().ID != m.Items[1].ID {
 		t.Errorf("%d papers were entered, and the running item is %s", len(m.Rounds[0].Papers), m.RunningItem().Name)
 	}
@@ -129,7 +129,7 @@ func TestDevices_SecretaryKeysDoNotMarkTellersPapers(t *testing.T) {
 	s.press("esc", "ctrl+w", "enter")
 	r := s.savedMeeting().Rounds[0]
 	s.appendEvents("teller/lan", meeting.PaperSealed{Round: r.ID, Marks: tally.Marks{tally.Agree, tally.None}})
-	s.press("5", "2", "enter")
+	s.press(toVote, "2", "enter")
 	if r := s.savedMeeting().Rounds[0]; len(r.Papers) != 2 {
 		t.Errorf("%d papers are there\n%s", len(r.Papers), s.term.Screen())
 	}

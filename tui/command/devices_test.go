@@ -160,10 +160,10 @@ func TestDevices_TwoTellersCountAndRecount(t *testing.T) {
 	first.Want("không có phiếu để kiểm")
 	second.Want("chờ kiểm xong lần một")
 
-	s.press("f4", "f4", "esc", "4")
+	s.press("f4", "f4", "esc", toCandidates)
 	s.nominate("dan su", "")
 	s.nominate("ke hoach", "")
-	s.press("space", "5", "enter")
+	s.press("space", toVote, "enter")
 	s.issuePapers("3")
 	first.Want("phiếu số 1")
 	for i, paper := range []string{"12\r", "1\r", "1\r"} {
@@ -234,9 +234,9 @@ func TestDevices_UndoKeepsLostConnectionNotice(t *testing.T) {
 	server := s.startSharing()
 	first := s.admitDevice(server, meeting.CountSeat, "Lan")
 	second := s.admitDevice(server, meeting.TellerSeat, "Minh")
-	s.press("f4", "f4", "esc", "4")
+	s.press("f4", "f4", "esc", toCandidates)
 	s.nominate("dan su", "")
-	s.press("space", "5", "enter")
+	s.press("space", toVote, "enter")
 	s.issuePapers("1")
 	first.Want("phiếu số 1")
 	enterAndUndo := func(meanwhile func()) {

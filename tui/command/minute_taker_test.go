@@ -19,6 +19,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 )
@@ -89,7 +90,8 @@ func (s *minuteTaker) keys(inputs ...string) {
 	s.t.Helper()
 	for _, input := range inputs {
 		_, named := teadriver.NamedKeys[input]
-		if named || len(input) == 1 || strings.HasPrefix(input, "ctrl+") || input == "shift+tab" {
+		_, isIntent := story.CharacterOfIntent(input)
+		if named || isIntent || len(input) == 1 || strings.HasPrefix(input, "ctrl+") || input == "shift+tab" {
 			s.press(input)
 		} else {
 			s.typeText(input)
@@ -126,7 +128,7 @@ func (s *minuteTaker) enterPeople(secretary string, members ...string) {
 	chair, _, _ := strings.Cut(members[0], ",")
 	s.keys("f4")
 	s.paste(members...)
-	s.keys("f4", "f4", chair, "f4", "f4", secretary, "f4", "1")
+	s.keys("f4", "f4", chair, "f4", "f4", secretary, "f4", toAgenda)
 }
 
 // listGroups enters the groups that the attendance always lists.
@@ -146,25 +148,18 @@ func (s *minuteTaker) nextItem(name string, lines ...string) {
 	s.write(lines...)
 }
 
-// returnToEditor leaves a list that F4 showed. The first Esc only lets digits
-// select screens.
-func (s *minuteTaker) returnToEditor() {
-	s.t.Helper()
-	s.keys("esc", "esc")
-}
-
 // carryByConsent moves a motion from the editor, and declares it carried without
 // a count. The mover and seconder may be empty.
 func (s *minuteTaker) carryByConsent(question, mover, seconder string) {
 	s.t.Helper()
 	s.keys("f5", question, "tab", mover, "tab", seconder, "f5", text.Methods[meeting.Consensus][s.lang])
-	s.keys("ctrl+s", "+", "f4", "enter")
+	s.keys("ctrl+s", plus, "f4", "enter")
 }
 
 // nominate adds members to the list that screen 4 shows.
 func (s *minuteTaker) nominate(members ...string) {
 	s.t.Helper()
-	s.keys("+")
+	s.keys(plus)
 	for _, member := range members {
 		s.keys(member, "enter")
 	}

@@ -19,7 +19,7 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	prepareFoundationBoard(s)
 
 	s.waitUntil(15, 9)
-	s.keys("1", "home", "enter", "enter") // no projector
+	s.keys(toAgenda, "home", "enter", "enter") // no projector
 	s.write("The meeting was due at 15:00 UTC. The Chair, Philippa Starlingale, found a quorum and opened it at " +
 		"15:09. A text channel was kept in reserve.")
 	s.keys("f4")
@@ -29,7 +29,7 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	s.keys("enter", "right", "ctrl+s") // every member
 	s.listGroups("Guests")
 	s.nextItem("Attendance")
-	s.returnToEditor()
+	s.keys("esc")
 	s.moveEntry(attendanceEntry, "2. Attendance")
 	s.moveEntry(guestsEntry, "2. Attendance")
 	s.nextItem("12 February 2031", "The draft is not ready.")

@@ -35,12 +35,12 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.keys("f2", "concise", "enter", "right", "ctrl+s")
 
 	s.waitUntil(18, 36)
-	s.keys("1", "home", "enter", "enter") // no projector
+	s.keys(toAgenda, "home", "enter", "enter") // no projector
 	s.write("Odo Brambleworth took the chair and opened the meeting at 18:36.", "## Attendance")
 	s.keys("f4")
 	s.pressTimes(7, "space")
 	s.keys("f4", "enter") // Tobias stays unmarked
-	s.returnToEditor()
+	s.keys("esc")
 	s.goToEntry(attendanceEntry)
 	s.write("", "**Called for:** 11 February 2031 at 18:30", "## Agenda")
 	s.keys("enter")
@@ -57,7 +57,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.keys("f5", "That they be confirmed", "tab", "Caspar", "tab", "Wren", "f5", "+", "tab", "right", "ctrl+s")
 	s.nextItem("Captain", "Report for 2030: https://example.org/kites/captain-2030.pdf")
 	s.waitUntil(18, 52)
-	s.keys("esc", "2", "end", "space", "1", "space")
+	s.keys("esc", toPeople, "end", "space", toAgenda, "space")
 	s.nextItem("Secretary", "Report for 2030: https://example.org/kites/secretary-2030.pdf")
 	s.nextItem("Treasurer", "Accounts for 2030: https://example.org/kites/accounts-2030.pdf and slides: "+
 		"https://example.org/kites/accounts-2030-slides.pdf")
@@ -98,7 +98,7 @@ func prepareClubAGM(s *minuteTaker) {
 		"The Sail Loft, 3 Bobbin Walk, Lantern Quay")
 	s.enterPeople("Caspar", "Odo Brambleworth", "Isolde Fennwhistle", "Caspar Quillby", "Marigold Tuttlebee",
 		"Barnaby Oakenspoon", "Wren Pebblecombe", "Juniper Mossgrove", "Tobias Larkspindle")
-	s.keys("4") // the elections that she has used outlast the sample agenda
+	s.keys(toCandidates) // the elections that she has used outlast the sample agenda
 	for _, post := range []struct{ name, seats, nominees string }{
 		{"Captain", "1", "Isolde"},
 		{"Vice-Captain", "1", "Isolde Tobias Caspar"},
@@ -108,20 +108,20 @@ func prepareClubAGM(s *minuteTaker) {
 	} {
 		s.keys("ctrl+e", "ctrl+u", post.name, "tab", "ctrl+u", post.seats)
 		s.keys("f4") // saves, or moves on if nothing has changed
-		s.keys("+")
+		s.keys(plus)
 		for nominee := range strings.FieldsSeq(post.nominees) {
 			s.keys(nominee, "enter", "enter")
 		}
 		s.keys("esc", "right")
 	}
-	s.keys("1")
+	s.keys(toAgenda)
 	s.paste("0. Opening", "1. Last year's minutes",
 		"2. Officers' reports and accounts", "   1. Captain", "   2. Secretary", "   3. Treasurer",
 		"3. Election of the committee for 2031",
 		"   Nominations made by the closing date", "   Late nominations", "   Results",
 		"4. Other business", "5. Close")
 	s.keys("end", "up", "up", "2", "up", "2", "up", "2") // the three unnumbered lines are items
-	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", "4")
+	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", toCandidates)
 	for range 4 { // the agenda names only the committee
 		s.keys("ctrl+e", "down", "enter")
 		s.goToField(text.UnderItem)
@@ -140,17 +140,17 @@ func electClubCommittee(s *minuteTaker) {
 
 	selected := committee // the first row of the item
 	for _, post := range []int{captain, clubSecretary, viceCaptain, treasurer, committee} {
-		s.keys("4")
+		s.keys(toCandidates)
 		s.pressTimes((post-selected+clubPosts)%clubPosts, "right")
 		selected = post
-		s.keys("space", "5", "home") // close the list
+		s.keys("space", toVote, "home") // close the list
 		s.pressTimes(post, "down")
 		s.keys("space", "enter")
 		if post != committee {
 			s.keys("ctrl+d") // the winner leaves the other lists
 		}
 	}
-	s.keys("1", "space")
+	s.keys(toAgenda, "space")
 }
 
 // listClubElections makes one list of the nominations, and one of the results in

@@ -21,11 +21,11 @@ func TestMinutes_EmulationCluster(t *testing.T) {
 	s := newMinuteTaker(t, lang.Vietnamese, time.Date(2031, time.December, 2, 9, 0, 0, 0, meeting.Zone))
 	prepareCluster(s)
 
-	s.keys("1", "home", "enter", "8:00", "enter", "2", "left", "left", "ctrl+a", "1", "space")
+	s.keys(toAgenda, "home", "enter", "8:00", "enter", toPeople, "left", "left", "ctrl+a", toAgenda, "space")
 	s.write("Lần lượt 07 đơn vị trình bày kết quả công tác Hội năm 2031 và bảng tự chấm điểm theo giao ước thi đua.")
 	s.takeItem("2.", "Các đơn vị trao đổi kinh nghiệm xây dựng tổ hợp tác và đối chiếu điểm tự chấm.")
 	decide := func(name, seats, verb string, support lang.Text, winners ...string) {
-		s.keys("esc", "4", "ctrl+o")
+		s.keys("esc", toCandidates, "ctrl+o")
 		s.fillForm(name, seats)
 		if verb != "" {
 			s.chooseVerb(verb)
@@ -70,11 +70,11 @@ func prepareCluster(s *minuteTaker) {
 		members = append(members, "Hội Nông dân xã "+commune)
 	}
 	s.paste(members...)
-	s.keys("ctrl+s", "2", "right", "right", "+", "shift+tab")
+	s.keys("ctrl+s", toPeople, "right", "right", plus, "shift+tab")
 	s.fillForm("Ông", "Nông Văn Lúa", "Chủ tịch Hội Nông dân xã Đồi Sim, đơn vị Cụm trưởng năm 2031")
-	s.keys("+", "shift+tab")
+	s.keys(plus, "shift+tab")
 	s.fillForm("Bà", "Điền Thị Ngô", "Phó Chủ tịch Hội Nông dân xã Đồi Sim")
-	s.keys("1")
+	s.keys(toAgenda)
 	s.paste("1. Báo cáo của các đơn vị", "2. Thảo luận, bình xét", "3. Bầu Cụm trưởng, Cụm phó năm 2032",
 		"4. Bàn giao nhiệm vụ Cụm trưởng")
 	s.keys("ctrl+s")

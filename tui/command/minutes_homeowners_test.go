@@ -17,12 +17,12 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.October, 12, 9, 0, 0, 0, time.UTC))
 	prepareHomeownersMeeting(s)
 
-	s.keys("1", "home", "enter", "18:10", "enter")
+	s.keys(toAgenda, "home", "enter", "18:10", "enter")
 	s.write("The President said that the meeting had one purpose, a vote of the owners on the yearly lane fee, "+
 		"and read out the rule: three fifths of the 48 lots must vote, and 70% of the votes cast must be in favor.",
 		"Horace Bumblethorn explained that the footbridge needs new planks and that the present fee will not "+
 			"pay for them.")
-	s.keys("esc", "2", "ctrl+a")
+	s.keys("esc", toPeople, "ctrl+a")
 	s.pickFromList("f2", "mail")
 	s.keys("shift+tab", "right", "tab", "tab", "19", "ctrl+s")
 	s.pickFromList("f2", "proxy")
@@ -31,7 +31,7 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.keys("f5", "That the lane fee be $240 a year from January 2032")
 	s.goToField(text.MajorityLabel)
 	s.keys("70%", "ctrl+s", "26 9 0", "f4", "enter")
-	s.keys("esc", "1", "space")
+	s.keys("esc", toAgenda, "space")
 	s.write("The owners in the room voted aloud. The proxy votes had come by telephone, text message and email. " +
 		"The tally sheet (https://example.org/otters-elbow/tally-2031) is open to all owners.")
 
@@ -56,7 +56,7 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 // rule for its quorum.
 func prepareHomeownersMeeting(s *minuteTaker) {
 	s.t.Helper()
-	s.keys("+", "annual general", "down", "enter", "f4") // American English, with the sample agenda
+	s.keys(plus, "annual general", "down", "enter", "f4") // American English, with the sample agenda
 	s.fillForm("Otter's Elbow Homeowners' Association", "Special meeting on the lane fee", "2031", "18:10 10/09/2031",
 		"The Boathouse, 1 Paddlefoot Lane, Otter's Elbow")
 	s.keys("enter") // write it up

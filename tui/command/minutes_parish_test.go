@@ -24,7 +24,7 @@ func TestMinutes_ParishCouncil(t *testing.T) {
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.August, 20, 10, 0, 0, 0, time.UTC))
 	prepareParishCouncil(s)
 
-	s.keys("1", "home", "enter", "enter") // she did not note when it opened
+	s.keys(toAgenda, "home", "enter", "enter") // she did not note when it opened
 	s.keys("f4", "f4")                    // everyone is present
 	s.pickFromList("f2", "non-member")
 	s.keys("shift+tab")
@@ -88,14 +88,14 @@ func prepareParishCouncil(s *minuteTaker) {
 	s.term.Want(text.WriteUpYes[lang.English])
 	s.keys("enter", "f4")
 	s.paste("Cllr H. Thistlewaite", "Cllr P. Dunnockby", "Cllr R. Dunnockby", "Cllr E. Marrowfat")
-	s.keys("f4", "f4", "Thistlewaite", "f4", "1") // the minutes do not name the clerk
+	s.keys("f4", "f4", "Thistlewaite", "f4", toAgenda) // the minutes do not name the clerk
 	s.paste("1. Election of the Chair", "2. Acceptance of office", "3. Apologies", "4. Interests",
 		"5. Election of the Vice-Chair", "6. Minutes", "7. Matters arising",
 		"8. Reports", "8.1 Chair", "8.2 Clerk", "   8.2a November meeting", "8.3 Safety checks", "9. Finance",
 		"10. Correspondence", "10.1 Verges", "11. Planning applications", "11.1 NP/31/014", "11.2 NP/31/019",
 		"12. Councillors' points and items for next time", "Points from the public")
 	s.keys("end", "1") // the unnumbered line is an item too
-	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", "4")
+	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", toCandidates)
 	for _, office := range []string{"Chair", "Vice-Chair"} {
 		s.keys("f2", "add a ballot", "enter")
 		s.fillForm(office, "1")
@@ -109,7 +109,7 @@ func (s *minuteTaker) takeItem(heading string, lines ...string) {
 	items := s.savedMeeting().Items
 	row := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.HasPrefix(it.Heading(), heading) })
 	s.assert(row >= 0, "the agenda has no item %q", heading)
-	s.keys("esc", "1", "home")
+	s.keys("esc", toAgenda, "home")
 	s.pressTimes(story.AgendaRow(s.savedMeeting(), row), "down")
 	s.keys("enter")
 	if len(lines) > 0 {
@@ -128,11 +128,11 @@ func agree(s *minuteTaker, question string) {
 // index, and declares them elected.
 func electParishOfficer(s *minuteTaker, election int, nominee string) {
 	s.t.Helper()
-	s.keys("esc", "4")
-	s.keys("+", nominee, "enter")
+	s.keys("esc", toCandidates)
+	s.keys(plus, nominee, "enter")
 	s.keys("enter", "esc")
 	s.pickFromList("f2", text.SecondedNote[lang.English])
-	s.keys("space", "5", "home")
+	s.keys("space", toVote, "home")
 	s.pressTimes(election, "down")
 	s.keys("space", "enter")
 }

@@ -25,12 +25,12 @@ func TestMinutes_PartyCell(t *testing.T) {
 	wantInOrder(t, ballotPaper, partyCellBallotFacts)
 
 	s.waitUntil(15, 30)
-	s.keys("1", "home", "enter", "enter", "2", "right", "home") // no projector
+	s.keys(toAgenda, "home", "enter", "enter", toPeople, "right", "home") // no projector
 	s.pressTimes(9, "space")
 	s.keys("enter", "ly do", "enter")
 	s.takeItem("2.", "- Phát ra: 08 phiếu.", "Thu về: 08 phiếu, trong đó 07 phiếu hợp lệ, 01 phiếu không hợp lệ.")
 	s.takeItem("3.")
-	s.keys("4", "space", "5", "enter", "f4", "f4", "f4") // close the list, open the vote and issue the papers
+	s.keys(toCandidates, "space", toVote, "enter", "f4", "f4", "f4") // close the list, open the vote and issue the papers
 	for marks := range strings.FieldsSeq("1122 2122 2123 2123 2123 2233 22.3") {
 		s.keys(marks, "enter")
 	}
@@ -65,11 +65,11 @@ func preparePartyCell(s *minuteTaker) {
 		"Trúc Văn Dần, Chi ủy viên, Trưởng ca", "Trúc Thị Mão, Đảng viên, Trưởng ca",
 		"Trúc Thị Thìn, đảng viên, nhân viên thống kê", "Trúc Văn Ngọ, đảng viên, thợ vót nan",
 		"Trúc Thị Mùi, đảng viên, thủ kho", "Trúc Văn Thân", "Trúc Thị Dậu", "Trúc Văn Tuất")
-	s.keys("f4", "f4", "f4", "f4", "thin", "f4", "2") // the list suggests the chair, but not the secretary
+	s.keys("f4", "f4", "f4", "f4", "thin", "f4", toPeople) // the list suggests the chair, but not the secretary
 	s.pickFromList("f2", "dang vien du bi")
 	s.keys("dau", "enter", "tab", "right", "tab", "Đảng viên dự bị", "ctrl+s")
-	s.keys("right", "+", "Trúc Thị Hợi", "tab", "Đảng ủy viên, Trưởng phòng Nhân sự Công ty", "ctrl+s")
-	s.keys("right", "+", "van ngo", "ctrl+s", "+", "mui", "ctrl+s", "1")
+	s.keys("right", plus, "Trúc Thị Hợi", "tab", "Đảng ủy viên, Trưởng phòng Nhân sự Công ty", "ctrl+s")
+	s.keys("right", plus, "van ngo", "ctrl+s", plus, "mui", "ctrl+s", toAgenda)
 	s.paste("Tổ kiểm phiếu do Chi bộ cử", "Số phiếu", "Kết quả")
 	s.keys("enter", "f4", "ctrl+s") // keep the proposed grading
 	s.pickFromList("f2", "sua thong tin")
@@ -82,7 +82,7 @@ func preparePartyCell(s *minuteTaker) {
 // vote, and lists the four officers in two groups.
 func listOfficersForGrading(s *minuteTaker) {
 	s.t.Helper()
-	s.keys("4", "ctrl+e")
+	s.keys(toCandidates, "ctrl+e")
 	s.fillForm("Xếp loại cán bộ quý II năm 2031")
 	s.pickFromList("f2", "cac muc")
 	s.replaceField(lang.Text{"Giới hạn mức cao nhất"}, "0")

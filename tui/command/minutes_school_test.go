@@ -20,7 +20,7 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	prepareSubjectGroup(s)
 
 	s.waitUntil(14, 15)
-	s.keys("esc", "end", "enter", "enter", "f4", "f4", "esc", "1", "space") // no projector, and everyone is present
+	s.keys("esc", "end", "enter", "enter", "f4", "f4", "esc", toAgenda, "space") // no projector, and everyone is present
 	s.write("- **Nội dung chính:** Mỗi khối có một buổi học ngoài lớp.",
 		"- **Việc của tổ:** Chọn địa điểm cho khối 6 và khối 7.")
 	s.nextItem("Thông báo số 12", "- **Nội dung chính:** Kiểm kê đồ dùng dạy học trước kỳ nghỉ Tết.",
@@ -34,11 +34,11 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	s.write("- Hai nhóm môn đã dự giờ của nhau 06 tiết.")
 	decide := func(decision string) { s.keys("f2", "them ket luan", "enter", decision, "ctrl+s") }
 	s.nextItem("Thi đua")
-	s.keys("esc", "4", "+", "Tốt", "tab", "0", "ctrl+s")
+	s.keys("esc", toCandidates, plus, "Tốt", "tab", "0", "ctrl+s")
 	s.chooseVerb("xếp loại")
 	s.nominate("mai", "tung", "cuc", "truc")
 	s.stateWinners(text.NotStated)
-	s.keys("1", "space")
+	s.keys(toAgenda, "space")
 	s.nextItem("Chuyên môn", "- Nộp kế hoạch dạy học trước ngày 16/01.")
 	s.nextItem("Hoạt động khác", `- Dựng gian hàng "Chợ quê xưa" trong hội xuân của trường.`)
 
@@ -48,7 +48,7 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 		s.keys("ctrl+y") // keep the name, although it is not as in the list
 	}
 	speak := func(query, label, note string) {
-		s.keys("esc", "3", "+")
+		s.keys("esc", toSpeakers, plus)
 		chooseSpeaker(query, "tab", label)
 		s.keys("enter", "ctrl+n", note, "ctrl+s", "enter")
 	}
@@ -97,7 +97,7 @@ func prepareSubjectGroup(s *minuteTaker) {
 		"14:15 09/01/2031", "Phòng bản đồ của trường", "Bến Mây")
 	s.keys("f4")
 	s.paste("Cô Hoa Thị Mai, Tổ trưởng", "Thầy Hoa Văn Tùng, giáo viên Địa lí", "Cô Hoa Thị Cúc", "Thầy Hoa Văn Trúc")
-	s.keys("f4", "f4", "tung", "f4", "1") // the list names the chair, but not the secretary
+	s.keys("f4", "f4", "tung", "f4", toAgenda) // the list names the chair, but not the secretary
 	s.paste("I. PHỔ BIẾN VĂN BẢN",
 		"1. Kế hoạch số 11/KH-CV ngày 03/01/2031 của nhà trường về học kỳ II",
 		"2. Thông báo số 12/TB-CV ngày 06/01/2031 của nhà trường về kiểm kê",

@@ -10,6 +10,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/text"
 )
@@ -23,7 +24,7 @@ func TestMinutes_ShareholdersMeeting(t *testing.T) {
 	prepareShareholdersMeeting(s)
 
 	s.waitUntil(8, 30)
-	s.keys("1", "home", "enter", "enter") // no projector
+	s.keys(toAgenda, "home", "enter", "enter") // no projector
 	s.takeItem("A.")
 	s.write("Bà Quang Thị Thu, Trưởng Ban kiểm soát, báo cáo: số cổ phần dự họp vượt mức 50%, Đại hội được tiến hành.")
 	agree := func(item, question string) {
@@ -31,7 +32,7 @@ func TestMinutes_ShareholdersMeeting(t *testing.T) {
 			s.takeItem(item)
 		}
 		s.keys("f5", question, "f5", text.Methods[meeting.Consensus][s.lang])
-		s.keys("ctrl+s", "+", "f4", "enter")
+		s.keys("ctrl+s", plus, "f4", "enter")
 	}
 	agree("B.", "Bầu Đoàn chủ tịch: ông Quang Văn Xuân, Chủ tịch HĐQT (Chủ tọa) và bà Quang Thị Hạ, Giám đốc")
 	agree("C.", "Bầu Ban thư ký: bà Minh Thị Sớm (Trưởng ban), ông Minh Văn Trưa")
@@ -55,7 +56,7 @@ func TestMinutes_ShareholdersMeeting(t *testing.T) {
 	s.takeItem("V.", "Ban thư ký đọc toàn văn biên bản.")
 	s.waitUntil(11, 20)
 	s.keys("f5", "Thông qua biên bản", "f5", text.Methods[meeting.Poll][s.lang])
-	s.keys("ctrl+s", "*", "f4", "enter", "f8", "enter")
+	s.keys("ctrl+s", story.Sign("*"), "f4", "enter", "f8", "enter")
 	arrangeShareholdersMinutes(s)
 	s.checkMinutes("bien-ban-dai-hoi.md", shareholdersFacts)
 
@@ -110,12 +111,12 @@ func countVotingCards(s *minuteTaker) {
 // electDirector holds a ballot on one candidate, with boxes for and against.
 func electDirector(s *minuteTaker) {
 	s.t.Helper()
-	s.keys("esc", "4", "+")
+	s.keys("esc", toCandidates, plus)
 	s.fillForm("Thành viên HĐQT", "1")
 	s.pickFromList("f2", "cach ghi phieu")
-	s.keys("left", "left", "ctrl+s", "+", "Bà Dạ Thị Quang", "enter", "ctrl+y", "enter", "esc")
+	s.keys("left", "left", "ctrl+s", plus, "Bà Dạ Thị Quang", "enter", "ctrl+y", "enter", "esc")
 	s.pickFromList("f2", "chot danh sach")
-	s.keys("5", "home", "enter", "ctrl+s", "enter", "ctrl+s")
+	s.keys(toVote, "home", "enter", "ctrl+s", "enter", "ctrl+s")
 	s.keys("9", "enter", "-", "enter", "8", "enter", "ctrl+x", "rách", "enter", "ctrl+a", "7", "enter", "enter")
 	s.keys("ctrl+r", "enter", "enter")
 }
@@ -130,8 +131,8 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 		"8:30 18/04/2031", "Trụ sở, số 1 ngõ Lập Lòe, phường Phố Trăng", "Phố Trăng")
 	s.keys("f4")
 	s.paste(shareholderRows()...)
-	s.keys("ctrl+s", "2", "ctrl+a", "end", "-", "up", "-")
-	s.keys("right", "+", "shift+tab", "ctrl+u", "tab", "tab")
+	s.keys("ctrl+s", toPeople, "ctrl+a", "end", minus, "up", minus)
+	s.keys("right", plus, "shift+tab", "ctrl+u", "tab", "tab")
 	s.keys("Hội đồng quản trị (HĐQT), Ban kiểm soát và Ban Giám đốc", "ctrl+s", "right")
 	for _, o := range []struct {
 		role                    meeting.Role
@@ -144,7 +145,7 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 		{meeting.HeadTeller, "Ông", "Minh Văn Chiều", ""},
 		{meeting.Teller, "Bà", "Minh Thị Tối", ""},
 	} {
-		s.keys("+", "shift+tab", "shift+tab")
+		s.keys(plus, "shift+tab", "shift+tab")
 		label := s.savedMeeting().Info.Form.Say(s.lang, text.Roles[o.role])
 		for i := 0; !strings.Contains(s.term.Screen(), "● "+label+"  "); i++ {
 			s.assert(i < len(text.Roles), "%q is not offered", label)
@@ -153,7 +154,7 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 		s.keys("tab")
 		s.fillForm(o.honorific, o.name, o.office)
 	}
-	s.keys("1")
+	s.keys(toAgenda)
 	s.paste("I. THÀNH PHẦN", "II. DIỄN BIẾN", "A. Tư cách cổ đông", "B. Đoàn chủ tịch", "C. Ban thư ký, Ban kiểm phiếu",
 		"D. Chương trình", "E. Báo cáo, thảo luận", "III. KẾT QUẢ KIỂM PHIẾU", "1. Biểu quyết", "2. Bầu cử",
 		"IV. ĐẠI HỘI QUYẾT NGHỊ", "V. THÔNG QUA BIÊN BẢN")

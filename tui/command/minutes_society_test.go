@@ -20,7 +20,7 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 	prepareSocietyAGM(s)
 
 	s.waitUntil(17, 15)
-	s.keys("1", "home", "enter", "enter", "f4") // no projector
+	s.keys(toAgenda, "home", "enter", "enter", "f4") // no projector
 	s.keys("tab", "right")                      // the sign-in sheet
 	s.goToField(text.CountGroupLabel)
 	s.keys("Committee", "tab", "4", "tab", "5", "ctrl+s")
@@ -81,16 +81,16 @@ func prepareSocietyAGM(s *minuteTaker) {
 	s.keys("f4") // the sample agenda
 	s.fillForm("Marmalade University Puzzle Society", "Annual General Meeting 2031", "2031", "17:15 17/10/2031",
 		"Room 4")
-	s.keys("f4", "esc", "f4", "Fenella Riddlecombe", "f4", "f4", "Anselm Jigsawyer", "f4", "4", "ctrl+e")
+	s.keys("f4", "esc", "f4", "Fenella Riddlecombe", "f4", "f4", "Anselm Jigsawyer", "f4", toCandidates, "ctrl+e")
 	s.fillForm("President", "1")
 	s.keys("left", "ctrl+e")
 	s.fillForm("Ordinary members", "3")
-	s.keys("right", "1")
+	s.keys("right", toAgenda)
 	s.paste("Quorum", "President's report", "Treasurer's report", "Secretary's report", "Election of the committee",
 		"   Returning officer", "   Rule for proxies", "   Size of the committee", "   Proxies declared",
 		"   Election of President", "   Election of Secretary", "   Election of Treasurer",
 		"   Election of Ordinary members", "Other business")
-	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", "4")
+	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", toCandidates)
 }
 
 // carryWithoutFigures records from the editor that a motion without a mover was
@@ -105,14 +105,14 @@ func carryWithoutFigures(s *minuteTaker, question, seconder string) {
 // first post selected on screen 4.
 func electSocietyCommittee(s *minuteTaker) {
 	s.t.Helper()
-	s.keys("esc", "4")
+	s.keys("esc", toCandidates)
 	for _, nominees := range []string{
 		"Dorian Mazewell, Beatrix Rebusby, Leopold Tangram",
 		"Dorian Mazewell, Leopold Tangram, Ysolde Acrostick, Beatrix Rebusby",
 		"Leopold Tangram, Ysolde Acrostick, Dorian Mazewell, Beatrix Rebusby",
 		"Leopold Tangram, Tamsin Cipherly, Percival Knotworthy, Hugo Labyrinthe, Mabel Cluewright",
 	} {
-		s.keys("+")
+		s.keys(plus)
 		for nominee := range strings.SplitSeq(nominees, ", ") {
 			s.keys(nominee, "enter", "enter")
 		}
@@ -120,7 +120,7 @@ func electSocietyCommittee(s *minuteTaker) {
 	}
 	for post, winningRows := range [][]int{{1}, {0}, {1}, {0, 1, 4}} {
 		s.takeItem("Election of "+s.savedMeeting().Titles[post].Name, "## Candidates")
-		s.keys("esc", "4")
+		s.keys("esc", toCandidates)
 		s.pickFromList("f2", text.StateWinners[s.lang])
 		row := 0
 		for _, winner := range winningRows {

@@ -17,6 +17,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/widget/dialog"
@@ -149,10 +150,30 @@ func (s *secretary) advanceClock(d time.Duration) {
 	s.term.Send(request.Batch{})
 }
 
+// The intents that [secretary.press] takes among the names of keys.
+var (
+	toAgenda     = story.Show(ui.AgendaScreen)
+	toPeople     = story.Show(ui.AttendanceScreen)
+	toSpeakers   = story.Show(ui.SpeakersScreen)
+	toCandidates = story.Show(ui.NominationsScreen)
+	toVote       = story.Show(ui.VoteScreen)
+	toDecisions  = story.Show(ui.DecisionsScreen)
+	toMinutes    = story.Show(ui.MinutesScreen)
+	plus         = story.Sign("+")
+	minus        = story.Sign("-")
+)
+
 // press presses keys one second apart, and draws the screen before each key.
 func (s *secretary) press(keys ...string) {
 	s.t.Helper()
 	for _, key := range keys {
+		if character, ok := story.CharacterOfIntent(key); ok {
+			s.press(character)
+			if s.app.Controls().Gathered() == character {
+				s.press("enter")
+			}
+			continue
+		}
 		s.term.View()
 		s.clock.Add(1)
 		s.term.Press(key)
@@ -214,7 +235,7 @@ func (s *secretary) beginItem(words string) {
 	s.t.Helper()
 	items := s.savedMeeting().Items
 	at := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.Contains(it.Name, words) })
-	s.press("esc", "1", "home")
+	s.press("esc", toAgenda, "home")
 	s.pressTimes(story.AgendaRow(s.savedMeeting(), at), "down")
 	s.press("enter")
 	if it := s.savedMeeting().RunningItem(); it == nil || it.ID != items[at].ID {
@@ -240,7 +261,7 @@ func (s *secretary) carryMotion(question, votes string) {
 
 func (s *secretary) addSpeaker(query, topic string) {
 	s.t.Helper()
-	s.press("+")
+	s.press(plus)
 	s.term.Type(query)
 	s.press("tab")
 	s.fillForm(topic, "5")
@@ -248,7 +269,7 @@ func (s *secretary) addSpeaker(query, topic string) {
 
 func (s *secretary) nominate(query, by string) {
 	s.t.Helper()
-	s.press("+")
+	s.press(plus)
 	s.term.Type(query)
 	s.press("tab")
 	s.typeText(by)

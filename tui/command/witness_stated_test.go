@@ -101,7 +101,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 
 func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
 	for name, start := range map[string][]string{
-		"vote screen":    {"5"},
+		"vote screen":    {story.Show(ui.VoteScreen)},
 		"minutes editor": {story.Show(ui.AgendaScreen), "space", "Thảo luận."},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -114,7 +114,7 @@ func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
 			w.Press("f5", "Mua bàn ghế")
 			w.Press("f5", "=", "enter")
 			w.wantInMinutes("Hội nghị thống nhất: Mua bàn ghế.")
-			if start[0] == "1" {
+			if name == "minutes editor" {
 				w.Press("Hết ý kiến.", "esc")
 				w.wantInMinutes("Hội nghị thống nhất: Mua bàn ghế.\nHết ý kiến.")
 			}

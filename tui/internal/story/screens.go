@@ -36,11 +36,17 @@ func (s *Story) Show(screen int) *Story { s.T.Helper(); return s.Press(Show(scre
 // Sign gives the answer or the command of a character.
 func (s *Story) Sign(character string) *Story { s.T.Helper(); return s.Press(Sign(character)) }
 
+// CharacterOfIntent returns the character of a result of [Show] or [Sign]. It reports false for any other text.
+func CharacterOfIntent(intent string) (character string, ok bool) {
+	character = strings.TrimPrefix(strings.TrimPrefix(intent, showPrefix), signPrefix)
+	return character, character != intent && len(character) == 1
+}
+
 // pressIntent presses the keys for a result of [Show] or [Sign]. It reports false for any other text.
 func (s *Story) pressIntent(intent string) bool {
 	s.T.Helper()
-	character := strings.TrimPrefix(strings.TrimPrefix(intent, showPrefix), signPrefix)
-	if character == intent || len(character) != 1 {
+	character, ok := CharacterOfIntent(intent)
+	if !ok {
 		return false
 	}
 	s.Press(character)

@@ -85,7 +85,6 @@ var (
 	RowElection      = lang.Text{"bầu cử", "election"}
 	RowDrop          = lang.Text{"bỏ dòng", "remove row"}
 	RowChange        = lang.Text{"sửa dòng", "edit row"}
-	RowPass          = lang.Text{"bỏ việc này", "not needed"}
 
 	AnnounceLater    = lang.Text{"công bố sau", "announce later"}
 	AnnounceLaterAsk = lang.Text{"Công bố kết quả ở mục nào?", "Announce the result under which item?"}

@@ -166,9 +166,10 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 	took := map[string][]time.Duration{}
 	measure := func(label string, a *audience) {
 		for i := range keys {
-			key, attendance := "delete", oneAbsent
-			if i%2 == 1 {
-				key, attendance = "space", allPresent
+			key, attendance := "space", allPresent
+			if i%2 == 0 {
+				press("-")
+				key, attendance = "enter", oneAbsent
 			}
 			before, _ := store.Head(demo.ID)
 			time.Sleep(pace)

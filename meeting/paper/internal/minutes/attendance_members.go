@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -282,9 +283,25 @@ func (w *writer) addAttendanceIfEmpty(s *Section) {
 	key := meeting.EntryKey("roll-call/turnout/" + it.ID)
 	hasContent := s.needsHeading() || w.M.HasTypedText(it) || len(w.M.SubItems(it)) > 0
 	if !hasContent || w.isTypedOver(key) {
-		write := func() { w.WriteParagraph(w.turnoutSentence(w.attendance.TurnoutAtRollCall())) }
+		write := func() { w.WriteParagraph(w.turnoutUnderAttendanceItem()) }
 		s.Entries = append(s.Entries, w.newMinutesEntry(key, entrySource{placement: placeFixed}, write))
 	}
+}
+
+// turnoutUnderAttendanceItem returns the sentence with the turnout when attendance was taken. It leaves
+// out those who came later, and then says "present", because they attended too.
+func (w *writer) turnoutUnderAttendanceItem() string {
+	t := w.attendance.TurnoutAtRollCall()
+	then := w.attendanceChangesSince(w.attendance.RollCallTime())[0].present
+	if first := slices.IndexFunc(w.M.HeadCounts, meeting.TimedHeadCount.ReplacesRollCall); first >= 0 {
+		then = cmp.Or(w.M.HeadCounts[first].Present, t.Present) // a sign-in sheet may have no number
+	}
+	if t.Unknown.Present || then >= t.Present {
+		return w.turnoutSentence(t)
+	}
+	t.Present = then
+	return w.Localise(lang.Text{"Khi điểm danh, có mặt %s.", "Present at this point: %s."},
+		w.attendance.DescribeTurnout(t))
 }
 
 // turnoutSentence returns the sentence with the turnout t, or "" if nobody said how many attended.

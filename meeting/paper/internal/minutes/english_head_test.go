@@ -38,6 +38,18 @@ func TestEnglishMinutes_AttendanceItemIsNeverEmpty(t *testing.T) {
 	h.Write(meeting.ItemSection("roll"), "All came.").WantNotInMinutes("attended.")
 }
 
+func TestEnglishMinutes_AttendanceItemLeavesOutLatecomers(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+		s.Info.Locale, s.Info.Quorum = meeting.LocaleAt(meeting.Britain, s.Info.Start), tally.Fraction{Den: 1}
+		s.Info.Form.Persons = true
+	})
+	h.Concise().At(8, 0, meeting.ItemBegun{Item: "roll"},
+		meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present}).
+		At(8, 5, meeting.ItemBegun{Item: "talk"}).
+		At(8, 20, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present})
+	h.WantMinutes("arrived at 8.20", "Present at this point: 4 of 5 members.").WantNotInMinutes("attended.")
+}
+
 func TestEnglishMinutes_DoNotListReopeningAsNominee(t *testing.T) {
 	h := clubOf(t, 3).Now(meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Ron Holt"}},
 		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Reopen Nominations (RON)"}})

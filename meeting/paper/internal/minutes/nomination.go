@@ -485,10 +485,11 @@ func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
 
 // nomineesAddToResult reports whether the list of nominees for t has a fact that
 // the result of its first vote r lacks: a nominator, a nominee who left the list,
-// or the losers of a vote without figures.
+// the losers of a vote without figures, or the vote whose winners are the candidates.
 func (w *writer) nomineesAddToResult(t *meeting.Title, r *meeting.Round) bool {
 	hasUnnamedLosers := r.Stated != nil && len(r.Verdict.Elected) < len(r.Candidates)
-	return hasUnnamedLosers || slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool {
+	hasUnnamedSource := t.From != "" && !w.votes.HasChoiceClause(r)
+	return hasUnnamedLosers || hasUnnamedSource || slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool {
 		return (t.From == "" && w.nominatorClause(t, n) != "") || w.nomineeStatus(n) != ""
 	})
 }

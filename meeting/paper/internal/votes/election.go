@@ -86,18 +86,25 @@ func (w *Writer) methodSentences(r *meeting.Round) string {
 		text += w.ChooseByLanguage(" ", ", ") + w.terms.RoundLabel(r.Number)
 	}
 	if w.IsVietnamese() {
-		text = w.withMeetingAsSubject(text + w.vietnameseChoiceClause(r, seats))
+		text = w.withMeetingAsSubject(text + w.vietnameseChoiceClause(r))
 	}
 	return prose.UpperFirst(text) + "." + w.furtherRoundReasonSentence(r)
 }
 
+// HasChoiceClause reports whether concise minutes say how many of the candidates in r were to be chosen.
+// That clause also says if they are the winners of another vote. Only Vietnamese has it.
+func (w *Writer) HasChoiceClause(r *meeting.Round) bool {
+	hasFewerSeats := r.Rule.Quota > 0 && r.Rule.Quota < len(r.Standing()) && !r.RatesEveryCandidate()
+	return w.IsVietnamese() && IsElectionOrAwardWithTally(r) && hasFewerSeats
+}
+
 // vietnameseChoiceClause returns a clause such as ", chọn 02 trong 04 đơn vị", or "" if there is
 // a seat for every candidate in r. It says if the candidates are the winners of another vote.
-func (w *Writer) vietnameseChoiceClause(r *meeting.Round, seats int) string {
-	standing := len(r.Standing())
-	if seats == 0 || seats >= standing {
+func (w *Writer) vietnameseChoiceClause(r *meeting.Round) string {
+	if !w.HasChoiceClause(r) {
 		return ""
 	}
+	seats, standing := r.Rule.Quota, len(r.Standing())
 	text := ", chọn " + w.FormatCount(seats) + " trong " + w.FormatCount(standing) + " " + w.candidateNoun(r)
 	source := w.M.Title(w.M.Title(r.Title).From)
 	if source == nil || r.Number > 1 {

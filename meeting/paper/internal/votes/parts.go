@@ -94,6 +94,7 @@ var electionOpening = []part{
 
 // electionParts report one round of an election or award.
 var electionParts = []part{
+	{prose.Note, inReports, always, paragraph((*Writer).reopenedNominationsSentences)},
 	{prose.Detail, full, hasRule, blocks((*Writer).writeRepeatVoteReason)},
 	{prose.TellersReport, inReports, hasRule, blocks((*Writer).writeMembersAndSeats)},
 	{prose.Detail, fullReport, hasRule, blocks((*Writer).writeBallotOrder)},
@@ -101,7 +102,7 @@ var electionParts = []part{
 	{prose.Detail, full, hasRule, paragraph((*Writer).openingAndRuleSentences)},
 	{prose.Ballot, conciseMinutes, always, paragraph((*Writer).methodSentences)},
 	{prose.Detail, fullMinutes, always, paragraph((*Writer).attendanceAtVoteSentences)},
-	{prose.Ballot, inReports, always, paragraph((*Writer).uncountedRoundSentence)},
+	{prose.Ballot, inReports, always, paragraph((*Writer).roundWithoutBallotSentence)},
 	{prose.Ballot, everywhere, hasResult, sentences((*Writer).paperAndVoteCountSentences)},
 	{prose.Note, conciseMinutes, hasResult, sentences((*Writer).attendanceAtVoteSentences)},
 	{prose.Note, everywhere, always, sentences((*Writer).noResultSentence)},

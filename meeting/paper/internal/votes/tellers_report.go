@@ -1,9 +1,12 @@
 package votes
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/attendance"
+	"thuky/meeting/paper/internal/terms"
 )
 
 // WriteInTellersReport writes a motion, or one round of an election or award, in the report of
@@ -58,12 +61,46 @@ func (w *Writer) writeBallotOrder(r *meeting.Round) {
 	w.WriteField("count.list", w.JoinNames(w.terms.CandidateNames(r))+".")
 }
 
-// uncountedRoundSentence returns a sentence that explains why r has no figures, or "" if it has.
-func (w *Writer) uncountedRoundSentence(r *meeting.Round) string {
-	if hasRule(r) {
+// roundWithoutBallotSentence returns a sentence that says how r was decided without ballot papers, or
+// "" if r was a ballot. A reader of the tellers' report would otherwise take it for one.
+func (w *Writer) roundWithoutBallotSentence(r *meeting.Round) string {
+	switch {
+	case !hasRule(r):
+		return w.Localise(lang.Text{"Lần này không kiểm phiếu.", "No votes were counted."})
+	case r.Method.Secret():
 		return ""
 	}
-	return w.Localise(lang.Text{"Lần này không kiểm phiếu.", "No votes were counted."})
+	return w.Localise(lang.Text{"Lần này %s, không bỏ phiếu.", "This round was by %s, without ballot papers."},
+		terms.MethodName(r.Method))
+}
+
+// reopenedNominationsSentences says that nominations were reopened before the round r, and names the
+// candidates who stood in no earlier round. It returns "" if they were not reopened.
+func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
+	t := w.M.Title(r.Title)
+	previous, voided := w.previousRounds(r)
+	wasEverReopened := slices.ContainsFunc(t.Course, func(c meeting.ListChange) bool {
+		_, reopened := c.Body.(meeting.NominationsReopened)
+		return reopened
+	})
+	if !wasEverReopened || (previous == nil && voided == nil) {
+		return ""
+	}
+	added := slices.Clone(r.Standing())
+	for _, earlier := range w.M.Rounds[:slices.Index(w.M.Rounds, r)] {
+		added = slices.DeleteFunc(added, func(c meeting.Candidate) bool {
+			return slices.ContainsFunc(earlier.Candidates, func(x meeting.Candidate) bool { return x.ID == c.ID })
+		})
+	}
+	switch {
+	case len(added) > 0:
+		return w.Localise(lang.Text{
+			"Hội nghị mở lại danh sách, bổ sung: %s.", "Nominations were reopened, and %s joined the list.",
+		}, w.JoinNames(meeting.Names(added)))
+	case voided == nil && previous.Renominates():
+		return w.Localise(lang.Text{"Hội nghị mở lại danh sách.", "Nominations were reopened."})
+	}
+	return ""
 }
 
 // WriteSeatCount writes the line of a tellers' report that gives the number of

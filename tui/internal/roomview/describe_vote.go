@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
@@ -174,8 +175,8 @@ func (n pictureBuilder) countRows(r *meeting.Round, combined bool, before int) [
 	for i := range rows {
 		rows[i].Mark, rows[i].Widest = strconv.Itoa(before+i+1), r.FormatVotes(n.Lang, rows[i].Bar.Total)
 		if r.Number > 1 && !r.Rule.Weighted { // a run-off has few names and small totals, which look like their numbers
-			rows[i].Mark, rows[i].Value = rows[i].Mark+".", n.T(text.RoomVotes, v.Names[i].Agree)
-			rows[i].Widest = n.T(text.RoomVotes, rows[i].Bar.Total)
+			rows[i].Mark, rows[i].Value = rows[i].Mark+".", n.textForVote(r, text.RoomVotes, v.Names[i].Agree)
+			rows[i].Widest = n.textForVote(r, text.RoomVotes, rows[i].Bar.Total)
 		}
 		if combined && !r.IsMotionOnCombinedPaper() {
 			rows[i].Name = r.Subject + ": " + rows[i].Name
@@ -269,7 +270,7 @@ func (n pictureBuilder) againstAndAbstainedLine(x tally.NameResult) string {
 // number is the same for every candidate.
 func (n pictureBuilder) appendThreshold(line string, r *meeting.Round, v tally.Verdict) string {
 	if need, _ := CommonThreshold(v); need > 0 {
-		return text.Capitalise(strings.Join(nonBlank(line, n.T(text.RoomPassMark, r.FormatVotes(n.Lang, need))), ", "))
+		return text.Capitalise(strings.Join(nonBlank(line, n.textForVote(r, text.RoomPassMark, r.FormatVotes(n.Lang, need))), ", "))
 	}
 	return line
 }
@@ -329,6 +330,9 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 		for _, name := range winners[:read-1] { // a number would be mistaken for the one on the ballot paper
 			p.Rows = append(p.Rows, Row{Mark: "✓", Name: name, Tone: Faint})
 		}
+		if r.Settlement != nil && slices.Contains(r.Settlement.Names, p.Names[0]) {
+			p.Details = []string{n.settlementLine(r, p.Names[0])}
+		}
 	case HasUnsettledTie(r) && n.M.LastRound(title) == r:
 		return n.tiePicture(r, openSeats)
 	case len(r.Declined) > 0 && len(n.M.Winners(title)) > 0:
@@ -338,7 +342,7 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	case r.Settlement == nil && NewVoteResultTable(n.Frame, r, r.Verdict).Detailed:
 		return n.resultTablePicture(r)
 	case r.Settlement != nil:
-		p.Details = []string{n.settlementLine(r)}
+		p.Details = []string{n.settlementLine(r, r.Settlement.Names...)}
 	case openSeats > 0:
 		p.Details = []string{n.T(text.RoomOpen, openSeats)}
 	}
@@ -354,26 +358,26 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	return n.withVotesOfWinners(p, title)
 }
 
-// settlementLine returns how the tie in r was settled. It names those who were
-// chosen, so that it is not read as applying to the other winners.
-func (n pictureBuilder) settlementLine(r *meeting.Round) string {
-	if len(r.Settlement.Names) == 0 {
-		return n.tieBreakLabel(r, r.Settlement.Way)
+// settlementLine returns a sentence on how the seats that r left were settled. It names chosen, who
+// won in that way, so that it is not read as applying to the other winners.
+func (n pictureBuilder) settlementLine(r *meeting.Round, chosen ...string) string {
+	way := r.Settlement.Way
+	if way == meeting.Council || way == meeting.LeaveOpen {
+		return n.T(text.RoomSettlements[way])
 	}
-	way := n.T(text.AdaptToVotingMethod(r.Method, text.Ways[r.Settlement.Way]))
-	return n.T(text.RoomSettledFor, strings.Join(r.Settlement.Names, ", "), way)
+	return n.T(text.RoomSettlements[way], strings.Join(chosen, ", "))
 }
 
-func (n pictureBuilder) tieBreakLabel(r *meeting.Round, w meeting.Way) string {
-	return text.Capitalise(n.T(text.AdaptToVotingMethod(r.Method, text.Ways[w])))
+// textForVote formats message in the words that suit the voting method of r.
+func (n pictureBuilder) textForVote(r *meeting.Round, message lang.Text, args ...any) string {
+	return n.T(text.AdaptToVotingMethod(r.Method, message), args...)
 }
 
 // tiePicture returns the slide that lists the candidates tied for the remaining
-// seats. It says how the tie will be settled, or that the chair will decide
-// that.
+// seats. It says how the tie will be settled, if the rule has only one way.
 func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 	p := Picture{
-		State: "tie", Label: n.T(text.RoomTieFor), Heading: VoteHeading(n.Frame, r),
+		State: "tie", Label: n.textForVote(r, text.RoomTieFor), Heading: VoteHeading(n.Frame, r),
 		Details: []string{n.T(text.RoomOpen, seats), n.T(text.RoomTieAsk)},
 	}
 	v := DisplayVerdict(r, r.Verdict, true)
@@ -381,7 +385,7 @@ func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 		return !r.IsStillTied(v, row.Name)
 	})
 	if len(r.Ties) == 1 {
-		p.Details[1] = n.tieBreakLabel(r, r.Ties[0])
+		p.Details[1] = text.Capitalise(n.textForVote(r, text.Ways[r.Ties[0]]))
 	}
 	return p
 }
@@ -431,7 +435,7 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	switch {
 	case r.Title == "":
 	case HasUnsettledTie(r):
-		p.Label, p.Heading = n.T(text.RoomTieFor), VoteHeading(n.Frame, r)
+		p.Label, p.Heading = n.textForVote(r, text.RoomTieFor), VoteHeading(n.Frame, r)
 	case nobodyWon: // Under the heading of the award, the names would read as its winners.
 		p.Label, p.Heading = n.T(text.RoomResultFor), VoteHeading(n.Frame, r)
 	}

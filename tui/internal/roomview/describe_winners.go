@@ -46,7 +46,7 @@ func (n pictureBuilder) figuresOf(w meeting.Win) (row Row, base string) {
 	if r == nil || r.Uncounted() || len(NewVoteResultTable(n.Frame, r, r.Verdict).Stages) > 0 {
 		return row, ""
 	}
-	row.Value = withLeadingZero(n.Lang, n.T(text.RoomVotes, x.Agree))
+	row.Value = withLeadingZero(n.Lang, n.textForVote(r, text.RoomVotes, x.Agree))
 	if r.Rule.Weighted {
 		row.Value = r.FormatVotes(n.Lang, x.Agree)
 	}

@@ -263,8 +263,8 @@ var ErrorSentences = map[error]lang.Text{
 		"“%v” is not a member. Choose from the list, or leave it empty.",
 	},
 	ErrNoVotes: {
-		"Chưa có số. Hãy gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1.",
-		"No votes yet. Type those for, against and abstaining, such as 9 3 1.",
+		"Chưa có số. Hãy gõ số người giơ tay cho tên này, kể cả khi là 0.",
+		"No votes yet. Type the hands for this name, even if there were none.",
 	},
 	ErrHandsOnly: {
 		"Chưa biết số có mặt. Hãy gõ cả số tán thành và số không tán thành, như “12 3”.",

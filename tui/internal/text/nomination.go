@@ -106,10 +106,10 @@ var (
 	WinnerIneligible = lang.Text{"người được chọn không đủ điều kiện: %s", "a winner is ineligible: %s"}
 	DeclineShort     = lang.Text{"không nhận", "decline"}
 	DeclineWho       = lang.Text{"Người được chọn", "Winner"}
-	DeclineThen      = lang.Text{"Vị trí này", "The seat"}
+	DeclineThen      = lang.Text{"Chỉ tiêu này", "The vacancy"}
 	DeclineHint      = lang.Text{
 		"Theo điều lệ, quy chế. Kết quả của những người khác giữ nguyên.",
-		"Follow your own rules. The other winners keep their seats.",
+		"Follow your own rules. The other results stand.",
 	}
 	AlreadyElected = lang.Text{"đã được bầu: %s", "is already elected: %s"}
 	NobodyLabel    = lang.Text{"Lựa chọn khác", "Voters may also pick"}
@@ -127,7 +127,7 @@ var (
 // Successions describes what happens to a seat that its winner declines.
 var Successions = map[meeting.Succession]lang.Text{
 	meeting.NextInVotes: {"lấy người liền kề", "goes to the runner-up"},
-	meeting.NewBallot:   {"bầu lại", "goes to a new election"},
+	meeting.NewBallot:   {"chọn lại", "goes to a new vote"},
 	meeting.StaysOpen:   {"để trống", "stays unfilled"},
 }
 

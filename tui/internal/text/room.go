@@ -1,6 +1,9 @@
 package text
 
-import "thuky/meeting/lang"
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
 
 // Texts shown to the audience in the room view.
 var (
@@ -22,7 +25,6 @@ var (
 	RoomQuorum      = lang.Text{"✓ Đủ số đơn vị để họp", "✓ A quorum is present"}
 	RoomNoQuorum    = lang.Text{"Cần thêm %d đơn vị để họp", "%d more needed for a quorum"}
 	RoomProposed    = lang.Text{"Đề nghị tặng %s", "Proposed for: %s"}
-	RoomSettledFor  = lang.Text{"Bằng phiếu, chọn %s theo cách: %s", "After a tie, %s: %s"}
 	RoomNominate    = lang.Text{"Mời đề cử", "Nominations are invited"}
 	RoomChoose      = lang.Text{"Chọn tối đa", "Choosing up to"}
 	RoomChooseFrom  = lang.Text{"trong %s đề cử", "of %s candidates"}
@@ -51,11 +53,27 @@ var (
 	RoomInFavour    = lang.Text{"%d đồng ý", "%d in favour"}
 	RoomAgainst     = lang.Text{"%d không đồng ý", "%d against"}
 	RoomNeither     = lang.Text{"%d không ý kiến", "%d abstained"}
-	RoomTieAsk      = lang.Text{"Chờ ý kiến chủ trì", "Awaiting the Chair's ruling"}
+	RoomTieAsk      = lang.Text{"Chưa có kết quả cuối cùng", "The tie is still to be settled"}
 	RoomOpen        = lang.Text{"Còn %d chỉ tiêu", "%d seat(s) unfilled"}
 	RoomPage        = lang.Text{"Trang %d/%d", "Page %d/%d"}
 	ClockDone       = lang.Text{"Hết thời gian", "Time is up"}
 )
+
+// RoomSettlements holds the sentence for each way to settle seats without a further round. If the way
+// chooses winners, the sentence takes their names.
+var RoomSettlements = map[meeting.Way]lang.Text{
+	meeting.HigherScore: {"%s được chọn do có điểm cao hơn", "The higher score settled a tie in favour of %s"},
+	meeting.Lot:         {"%s được chọn qua bốc thăm", "A tie was settled by lot in favour of %s"},
+	meeting.ChairWay:    {"%s được chọn theo kết luận của chủ trì", "The Chair settled a tie in favour of %s"},
+	meeting.HeadsWay: {
+		"%s được chọn theo quyết định của người đứng đầu và cấp phó", "The officers settled a tie in favour of %s",
+	},
+	meeting.ChairVote: {"%s được chọn theo phiếu của chủ trì", "The Chair's vote settled a tie in favour of %s"},
+	meeting.Council: {
+		"Chỉ tiêu còn lại được chuyển Hội đồng Thi đua - Khen thưởng", "A tie was referred to the parent organisation",
+	},
+	meeting.LeaveOpen: {"Chỉ tiêu còn lại được để trống", "The remaining seats were left unfilled"},
+}
 
 // Texts of the secretary's controls for the room view.
 var (

@@ -252,6 +252,9 @@ var openVoteTexts = map[lang.Text]lang.Text{
 	TiedName:       {"Bằng nhau.", "Tied."},
 	TiedBadge:      {"Bằng nhau", "Tied"},
 	TiedShort:      {"%d đạt, bằng nhau cho %d chỉ tiêu", "%d chosen, tie for %d seat(s)"},
+	RoomVotes:      {"%d đồng ý", "%d vote(s)"},
+	RoomPassMark:   {"ngưỡng đạt %s", "pass mark %s"},
+	RoomTieFor:     {"Bằng nhau", "Tie"},
 	tiedInElection: {"%d trúng cử, bằng nhau cho %d chỉ tiêu", "%d elected, tie for %d seat(s)"},
 
 	Ways[meeting.RunOff]: {"biểu quyết lại giữa những đơn vị bằng nhau", "run-off between the tied candidates"},

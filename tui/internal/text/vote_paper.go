@@ -119,9 +119,10 @@ var (
 		"Type the lines marked for. Add - to a line marked against, as in 1 2 3-. The rest abstain.",
 	}
 	TotalsAgainstHint = lang.Text{
-		"Gõ số đồng ý, không đồng ý, không đánh dấu, như 9 3 1. Nếu chỉ gõ một số, các phiếu có đánh dấu còn lại là không đồng ý.",
-		"Type the votes for, against and unmarked, such as 9 3 1. With one number, the other marked ballot papers are against.",
+		"Gõ số phiếu đồng ý; các phiếu có đánh dấu còn lại là không đồng ý. Hoặc gõ đồng ý, không đồng ý, không đánh dấu, như 9 3 1.",
+		"Type the votes for; the other marked ballot papers are against. Or type for, against and unmarked, such as 9 3 1.",
 	}
+	TotalsForName = lang.Text{"Gõ số phiếu của tên này.", "Type the votes for this name."}
 	TotalsAgainstNeeded = lang.Text{
 		"Chưa có số không tán thành. Hãy gõ số đó sau số tán thành, kể cả khi là 0.",
 		"The votes against are missing. Type them after the votes for, even if they are 0.",

@@ -22,8 +22,12 @@ import (
 func totalsEntry(c *ui.Context, r *meeting.Round, returned, blank int) ballot.TotalsEntry {
 	entry := r.BallotType().ParserForTypedTotals()
 	parse, calculatesAgainst := entry.Parse, r.Title != "" && hasAgainstBox(c, r)
-	if calculatesAgainst {
+	switch {
+	case !r.Method.Secret():
+	case calculatesAgainst:
 		entry.Hint = text.TotalsAgainstHint
+	case r.Title != "" && ballot.UsesOrdinaryBallotPaper(r.Rule):
+		entry.Hint = text.TotalsForName
 	}
 	entry.Parse = func(typed string, valid int) (tally.Votes, error) {
 		if inFavour, total, ok := motions.CutFraction(typed); ok {

@@ -101,7 +101,7 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 	s.Fill(story.Keep, "có sáng kiến được nhân rộng")
 	s.Press("enter").WantRoom("winner", winner3) // the winner of the tie is read out too
 	s.Press("enter").WantRoom("winners", winner2, winner1, winner3,
-		"Bằng phiếu, chọn "+winner3+" theo cách: chủ trì kết luận")
+		winner3+" được chọn theo kết luận của chủ trì")
 }
 
 func TestReadOut_ProposesNoAwardIfNobodyWon(t *testing.T) {

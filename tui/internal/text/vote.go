@@ -183,8 +183,8 @@ var (
 	RollNo   = lang.Text{"không đồng ý", "against"}
 	RollNone = lang.Text{"không ý kiến", "abstains"}
 	RollWait = lang.Text{
-		"%s: Enter đồng ý, - không đồng ý, Space không ý kiến.",
-		"%s: press Enter (in favour), - (against) or Space (abstains).",
+		"%s: Enter đồng ý, - rồi Enter không đồng ý, Space không ý kiến.",
+		"%s: Enter (in favour), - and Enter (against) or Space (abstains).",
 	}
 	RollWaiting  = lang.Text{"chưa gọi", "not called yet"}
 	RollLate     = lang.Text{"đến sau, chưa tính", "arrived late, not counted"}
@@ -203,7 +203,7 @@ var (
 	AskYes  = lang.Text{"Hội nghị nhất trí", "agreed"}
 	AskNo   = lang.Text{"Hội nghị không nhất trí", "not agreed"}
 	AskWait = lang.Text{
-		"Nhất trí thì nhấn Enter, không nhất trí thì nhấn -.", "Press Enter if agreed, or - if not.",
+		"Nhất trí thì nhấn Enter; nếu không, gõ - rồi Enter.", "Press Enter if agreed. If not, type - first.",
 	}
 )
 

@@ -44,11 +44,11 @@ var (
 // Texts about entering a poll.
 var (
 	PollHint = lang.Text{
-		"Gõ số thẻ, rồi nhấn Enter (tán thành), - (không), Space (không có ý kiến) hoặc / (chia phiếu).",
-		"Type a card's number, then press Enter (in favour), - (against), Space (abstaining) or / (split).",
+		"Gõ số thẻ, rồi Enter là tán thành. Trước Enter, thêm - (không), Space (không có ý kiến) hoặc / (chia phiếu).",
+		"Type a card's number and press Enter (in favour). Before Enter, add - (against), Space (abstaining) or / (split).",
 	}
 	PollShortcutsHint = lang.Text{
-		"Còn lại tán thành: nhấn *. Nhập số tổng: F2.", "If the rest are in favour, press *. For totals, press F2.",
+		"Còn lại tán thành: gõ *. Nhập số tổng: F2.", "If the rest are in favour, type *. For totals, press F2.",
 	}
 	PollWaiting      = lang.Text{"chưa ghi", "not entered"}
 	PollTotalledHint = lang.Text{

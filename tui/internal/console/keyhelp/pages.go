@@ -28,7 +28,8 @@ func (c Context) ShortcutsPage(local, global []ui.Action) dialog.Page {
 	return dialog.Page{Title: c.T(text.HelpShortcuts), Build: func(f widget.Frame) []string {
 		lines := Section(f, text.HelpHere, local)
 		if len(global) > 0 {
-			lines = slices.Concat(lines, Section(f, text.HelpEverywhere, global), DimLines(f, c.T(text.HelpChosen)))
+			lines = slices.Concat(lines, Section(f, text.HelpEverywhere, global),
+				DimLines(f, c.T(text.HelpLine)), DimLines(f, c.T(text.HelpChosen)))
 		}
 		if c.HasMouse {
 			lines = append(lines, DimLines(f, c.T(text.MouseSelect))...)

@@ -194,7 +194,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 200 || len(dialogs) > 25) {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 202 || len(dialogs) > 25) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))

@@ -34,7 +34,7 @@ func TestCluster_AnotherMachineResumesSamePaper(t *testing.T) {
 	c, _ := newClusterCount(t)
 	first := c.startOnNewMachine()
 	first.awaitText(c.title)
-	first.press("5\x1b[H\r")
+	first.press("5\r\x1b[H\r")
 	first.await("the paper", c.showsBallotPaper)
 	first.press("1235\r23")
 	first.await("half a paper", func(screen string) bool { return c.readPosition(screen) == position{1, "23"} })
@@ -62,7 +62,7 @@ func TestCluster_TwoMachinesCountWhileServersFail(t *testing.T) {
 		tellers := []*terminal{c.startOnNewMachine(), c.startOnNewMachine()}
 		for _, x := range tellers {
 			x.awaitText(c.title)
-			x.press("5\x1b[H\r")
+			x.press("5\r\x1b[H\r")
 			x.await("the paper", c.showsBallotPaper)
 		}
 		awaitPapers := func(papers int) {

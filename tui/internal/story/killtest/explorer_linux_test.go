@@ -47,7 +47,7 @@ func TestDoubleClick_OpensProgramThenRoomView(t *testing.T) {
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
 	console.awaitText("▶ 1")
-	console.press("2\x01") // mark everyone present
+	console.press("2\r\x01") // mark everyone present
 	window.awaitText("13/13")
 	window.press("\x11") // Ctrl+Q closes it
 	wantExitStatus(t, window, 0)

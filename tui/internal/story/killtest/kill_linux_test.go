@@ -56,7 +56,7 @@ func (c *countFixture) enterPileWithKills(random *rand.Rand) (kills int) {
 	c.t.Helper()
 	x := c.startProgram()
 	x.awaitText(c.title) // wait for the first screen, because earlier keys may be lost
-	x.press("5\r")
+	x.press("5\r\r")
 	at := c.awaitResumed(x)
 	for at.papers < len(pile) {
 		if at.papers >= 5 && c.runningItemName() != otherItem {
@@ -265,9 +265,9 @@ func (c *countFixture) beginItem(x *terminal, item string) {
 	x.await("the list", func(screen string) bool { return !c.showsBallotPaper(screen) })
 	at := slices.IndexFunc(c.savedMeeting().Items, func(it *meeting.Item) bool { return it.Name == item })
 	x.press("\t") // in the list of votes, a digit would return to the count
-	x.press("1\x1b[H" + strings.Repeat("\x1b[B", story.AgendaRow(c.savedMeeting(), at)) + "\r")
+	x.press("1\r\x1b[H" + strings.Repeat("\x1b[B", story.AgendaRow(c.savedMeeting(), at)) + "\r")
 	x.await(item, func(screen string) bool { return showsRunningItem(screen, item) })
-	x.press("5\x1b[H\r")
+	x.press("5\r\x1b[H\r")
 }
 
 // wantPapersMatchPile checks that the ballot papers of r are the first ones of

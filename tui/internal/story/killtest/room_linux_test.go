@@ -30,7 +30,7 @@ func TestRoomView_SurvivesRestartOfEitherProcess(t *testing.T) {
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
 	console.awaitText("▶ 1")
-	console.press("2\x01") // mark everyone present
+	console.press("2\r\x01") // mark everyone present
 	window.awaitText("13/13")
 
 	console.kill()
@@ -40,7 +40,7 @@ func TestRoomView_SurvivesRestartOfEitherProcess(t *testing.T) {
 	}
 	console = startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	console.awaitText(text.RoomSees.In(lang.Vietnamese, text.SceneRoll[lang.Vietnamese]))
-	console.press("1\x1b[B\r") // the next item
+	console.press("1\r\x1b[B\r") // the next item
 	window.awaitText("Tuyên bố lý do")
 
 	window.kill()
@@ -62,9 +62,9 @@ func TestHangUp_LosesNothing(t *testing.T) {
 	x.awaitText(text.ProjectorAsk[lang.Vietnamese])
 	x.press("khong co\r")
 	x.awaitText("▶ 1 · Ổn định")
-	x.press("2\x01")
+	x.press("2\r\x01")
 	x.awaitText("13/13")
-	x.press("1 ")
+	x.press("1\r ")
 	x.awaitText("Ctrl+D")
 	x.press("Đại biểu đến đủ")
 	x.awaitText("Đại biểu đến đủ")

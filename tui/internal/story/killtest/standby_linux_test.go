@@ -81,7 +81,7 @@ func TestStick_AnotherLaptopResumesCount(t *testing.T) {
 	}
 	x := startLaptop(first, c.program)
 	x.awaitText(c.title)
-	x.press("5\r")
+	x.press("5\r\r")
 	enterPapers(x, 0, 3)
 	x.kill()
 

@@ -48,7 +48,7 @@ func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Peers) *dev
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.term = teadriver.Start(s.t, app, 80, 24, "watchGuests", "awaitRemoteEvents")
+	s.app, s.term = app, teadriver.Start(s.t, app, 80, 24, "watchGuests", "awaitRemoteEvents")
 	return server
 }
 

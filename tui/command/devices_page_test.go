@@ -229,7 +229,7 @@ func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.term = teadriver.Start(t, app, 80, 24)
+	s.app, s.term = app, teadriver.Start(t, app, 80, 24)
 	s.pickFromList("f2", "man hinh thu hai")
 	s.press("enter")
 	s.term.Await("http://127.0.0.1:")

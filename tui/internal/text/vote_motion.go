@@ -64,8 +64,8 @@ var (
 	CastingFor     = lang.Text{"chủ trì đồng ý", "the Chair votes in favour"}
 	CastingAgainst = lang.Text{"chủ trì không đồng ý", "the Chair votes against"}
 	CastingWait    = lang.Text{
-		"Hai bên bằng nhau, chủ trì quyết định. Gõ + (đồng ý) hoặc - (không), rồi Enter.",
-		"Tied. For the Chair's casting vote, type + (in favour) or - (against), then Enter.",
+		"Hai bên bằng nhau, chủ trì quyết định: + (đồng ý), - (không), rồi Enter.",
+		"Tied. Chair's casting vote: type + (for) or - (against), then Enter.",
 	}
 	CastingGiven = lang.Text{"Chủ trì quyết định.", "By the Chair’s casting vote."}
 )

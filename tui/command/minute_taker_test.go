@@ -91,7 +91,9 @@ func (s *minuteTaker) keys(inputs ...string) {
 	for _, input := range inputs {
 		_, named := teadriver.NamedKeys[input]
 		_, isIntent := story.CharacterOfIntent(input)
-		if named || isIntent || len(input) == 1 || strings.HasPrefix(input, "ctrl+") || input == "shift+tab" {
+		hasModifier := strings.HasPrefix(input, "ctrl+") || input == "shift+tab"
+		isKey := named || hasModifier || len(input) == 1
+		if isKey || isIntent {
 			s.press(input)
 		} else {
 			s.typeText(input)

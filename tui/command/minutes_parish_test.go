@@ -25,7 +25,7 @@ func TestMinutes_ParishCouncil(t *testing.T) {
 	prepareParishCouncil(s)
 
 	s.keys(toAgenda, "home", "enter", "enter") // she did not note when it opened
-	s.keys("f4", "f4")                    // everyone is present
+	s.keys("f4", "f4")                         // everyone is present
 	s.pickFromList("f2", "non-member")
 	s.keys("shift+tab")
 	s.fillForm("Mrs", "G. Wimplecroft", "County Councillor")

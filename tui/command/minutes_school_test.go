@@ -20,7 +20,7 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	prepareSubjectGroup(s)
 
 	s.waitUntil(14, 15)
-	s.keys("esc", "end", "enter", "enter", "f4", "f4", "esc", toAgenda, "space") // no projector, and everyone is present
+	s.keys("esc", "end", "enter", "enter", "f4", "f4", "esc", toAgenda, "space") // no projector; all are present
 	s.write("- **Nội dung chính:** Mỗi khối có một buổi học ngoài lớp.",
 		"- **Việc của tổ:** Chọn địa điểm cho khối 6 và khối 7.")
 	s.nextItem("Thông báo số 12", "- **Nội dung chính:** Kiểm kê đồ dùng dạy học trước kỳ nghỉ Tết.",

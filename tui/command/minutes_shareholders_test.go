@@ -10,8 +10,8 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/story"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 

@@ -270,7 +270,8 @@ func (n pictureBuilder) againstAndAbstainedLine(x tally.NameResult) string {
 // number is the same for every candidate.
 func (n pictureBuilder) appendThreshold(line string, r *meeting.Round, v tally.Verdict) string {
 	if need, _ := CommonThreshold(v); need > 0 {
-		return text.Capitalise(strings.Join(nonBlank(line, n.textForVote(r, text.RoomPassMark, r.FormatVotes(n.Lang, need))), ", "))
+		passMark := n.textForVote(r, text.RoomPassMark, r.FormatVotes(n.Lang, need))
+		return text.Capitalise(strings.Join(nonBlank(line, passMark), ", "))
 	}
 	return line
 }

@@ -122,7 +122,7 @@ var (
 		"Gõ số phiếu đồng ý; các phiếu có đánh dấu còn lại là không đồng ý. Hoặc gõ đồng ý, không đồng ý, không đánh dấu, như 9 3 1.",
 		"Type the votes for; the other marked ballot papers are against. Or type for, against and unmarked, such as 9 3 1.",
 	}
-	TotalsForName = lang.Text{"Gõ số phiếu của tên này.", "Type the votes for this name."}
+	TotalsForName       = lang.Text{"Gõ số phiếu của tên này.", "Type the votes for this name."}
 	TotalsAgainstNeeded = lang.Text{
 		"Chưa có số không tán thành. Hãy gõ số đó sau số tán thành, kể cả khi là 0.",
 		"The votes against are missing. Type them after the votes for, even if they are 0.",

@@ -43,15 +43,14 @@ func (m *Meeting) addressesIn(section SectionID) []*Speech {
 }
 
 // AwaitsDirections reports whether a paragraph that is typed now under the agenda item, which
-// may be nil, is a direction. That ends with the meeting's first address, because the chair's reply
-// follows it, and resumes only during another.
+// may be nil, is a direction. That is so only during an address there, because other text may be the
+// chair's thanks or reply. In a write-up, it is so once the item has an address.
 func (m *Meeting) AwaitsDirections(it *Item) bool {
 	if !m.TakesDirections(it) {
 		return false
 	}
 	addresses := m.addressesIn(ItemSection(it.ID))
-	isBeforeFirst := !slices.ContainsFunc(m.Speeches, m.GivesDirections)
-	return isBeforeFirst || slices.Contains(addresses, m.Speaking()) || m.IsEnteredAfterMeeting()
+	return slices.Contains(addresses, m.Speaking()) || (m.IsEnteredAfterMeeting() && len(addresses) > 0)
 }
 
 // SpeakerOfDirection returns who gave the direction that was typed in the entry with the given

@@ -28,8 +28,8 @@ func (n NewItem) quotedMotion() string {
 
 func (b Placement) isMotion() bool { return b.Part == Moving }
 
-// motionWords returns the words of the motion b, or "" if the secretary words it in the meeting.
-func (b Placement) motionWords() string {
+// MotionWords returns the words of the motion b, or "" if the secretary words it in the meeting.
+func (b Placement) MotionWords() string {
 	if b.Offer == anyMotions {
 		return ""
 	}
@@ -91,8 +91,12 @@ func (n NewItem) AsMotion() string {
 }
 
 // WaitingMotions returns the rows of the item's motions that have not been dealt with. A motion
-// in the words of a row uses up that row, and any other decision under the item uses up the first.
+// in the words of a row uses up that row, and any other vote under the item uses up the first. A typed
+// decision uses up none. The item may be nil.
 func (m *Meeting) WaitingMotions(it *Item) []Placement {
+	if it == nil {
+		return nil
+	}
 	rows := m.motionsUnder(it)
 	if len(rows) == 0 {
 		return nil
@@ -101,7 +105,7 @@ func (m *Meeting) WaitingMotions(it *Item) []Placement {
 	if it.Part == Closing { // late business is often decided there, and its own motion remains
 		return waiting
 	}
-	others := m.countDecisions(it) - (len(rows) - len(waiting))
+	others := m.countDecidedMotions(it) - (len(rows) - len(waiting))
 	return filter(waiting, func(b Placement) bool {
 		others--
 		return others < 0 || b.Offer == anyMotions
@@ -111,7 +115,7 @@ func (m *Meeting) WaitingMotions(it *Item) []Placement {
 // wasRowPut reports whether the motion b of an item has been put to the vote. That may have
 // happened early, under an item that has no motions of its own.
 func (m *Meeting) wasRowPut(it *Item, b Placement) bool {
-	if b.motionWords() == "" {
+	if b.MotionWords() == "" {
 		return b.Offer != anyMotions && m.hasMotion(it)
 	}
 	words := name.Search(b.Offer) + " "
@@ -128,7 +132,7 @@ func (m *Meeting) wasRowPut(it *Item, b Placement) bool {
 // or it has no words.
 func (m *Meeting) Proposed(it *Item) string {
 	if waiting := m.WaitingMotions(it); len(waiting) > 0 {
-		return waiting[0].motionWords()
+		return waiting[0].MotionWords()
 	}
 	return ""
 }

@@ -149,7 +149,7 @@ func (b nextMeetingBuilder) eventsToCopyProgramme(newIDByOldID map[ID]ID) []Body
 func (m *Meeting) ChosenMotions(it *Item) (motions []string) {
 	guessed := m.guessMotions(it, rowsUnder(m.plan(), it))
 	for _, row := range m.storedMotions(it) {
-		if words := row.motionWords(); words != "" && !slices.Contains(guessed, row) {
+		if words := row.MotionWords(); words != "" && !slices.Contains(guessed, row) {
 			motions = append(motions, words)
 		}
 	}

@@ -29,7 +29,7 @@ func (m *Meeting) runningItemDues() (dues dueList) {
 	dues.addIf(queued != nil && m.Phase() == Running && floorIsFree, Due{Duty: InviteSpeaker, Speech: queued})
 	dues.addIf(awaitsGuest && floorIsFree, Due{Duty: HonourGuest, Item: running})
 	dues.addIf(m.awaitsFirstSpeaker(running), Due{Duty: QueueSpeaker, Item: running})
-	dues.addIf(m.isItemTypeRunning(LastTime) && m.countDecisions(running) == 0, Due{Duty: NoteItem, Item: running})
+	dues.addIf(m.isItemTypeRunning(LastTime) && !m.hasDecisionOrText(running), Due{Duty: NoteItem, Item: running})
 	dues.addIf(m.awaitsAction() && floorIsFree, Due{Duty: NoteDirective, Item: running})
 	return dues
 }

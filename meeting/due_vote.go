@@ -91,12 +91,8 @@ func (m *Meeting) motionDues(running *Item) (dues dueList) {
 	return dues
 }
 
-// needsMotion reports whether the item, which may be nil, has a motion to put. An item that
-// appoints a single teller needs no vote.
-func (m *Meeting) needsMotion(it *Item) bool {
-	hasSingleTeller := m.ItemHas(it, Tellers) && len(m.With(HeadTeller, Teller)) == 1
-	return it != nil && !hasSingleTeller && len(m.WaitingMotions(it)) > 0
-}
+// needsMotion reports whether the item, which may be nil, has a motion to put.
+func (m *Meeting) needsMotion(it *Item) bool { return len(m.WaitingMotions(it)) > 0 }
 
 // hasMotion reports whether a motion was put to the vote during the agenda
 // item.
@@ -104,17 +100,15 @@ func (m *Meeting) hasMotion(it *Item) bool {
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Title == "" && r.Item == it.ID })
 }
 
-// countDecisions returns the number of decisions and declared motions under the item. Text
-// under the item for the last minutes counts as one, because it says how they were approved.
-func (m *Meeting) countDecisions(it *Item) int {
-	typed := filter(m.Decisions, func(d *Decision) bool {
-		return d.Item == it.ID && d.Round == "" && !d.Heads && d.Struck == ""
-	})
-	voted := filter(m.Rounds, func(r *Round) bool {
+// countDecidedMotions returns the number of motions that were declared under the item.
+func (m *Meeting) countDecidedMotions(it *Item) int {
+	return len(filter(m.Rounds, func(r *Round) bool {
 		return r.Item == it.ID && r.Title == "" && r.Amends == "" && r.State == Declared
-	})
-	if it.Part == LastTime && m.HasTypedText(it) {
-		return max(1, len(typed)) + len(voted)
-	}
-	return len(typed) + len(voted)
+	}))
+}
+
+// hasDecisionOrText reports whether anything was decided or typed under the item.
+func (m *Meeting) hasDecisionOrText(it *Item) bool {
+	isTyped := func(d *Decision) bool { return d.Item == it.ID && d.Round == "" && !d.Heads && d.Struck == "" }
+	return m.HasTypedText(it) || m.countDecidedMotions(it) > 0 || slices.ContainsFunc(m.Decisions, isTyped)
 }

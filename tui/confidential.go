@@ -256,22 +256,22 @@ func (a *App) quotesSecret(s string) bool {
 	return a.quotesConfidentialText(s) || a.namesUnreadWinner(s)
 }
 
-// nextStepLabelForAudience returns the given label of the meeting's next step.
+// stepLabelForAudience returns the name of an action that performs a step of the meeting.
 // If that step is confidential, it returns just "Next step".
-func (a *App) nextStepLabelForAudience(c *ui.Context, label lang.Text) lang.Text {
+func (a *App) stepLabelForAudience(c *ui.Context, step ui.Action) lang.Text {
 	if !a.hasConfidentialItem() {
-		return label
+		return step.Name
 	}
-	due := a.nextDue(c)
+	due := step.Step
 	subjects := []meeting.ID{
 		ui.OrZero(due.Item).ID, ui.OrZero(due.Title).ID, ui.OrZero(due.Round).ID, ui.OrZero(due.Speech).ID,
 		ui.OrZero(due.Motion).ID,
 	}
 	isSecret := slices.ContainsFunc(subjects, a.currentConfidentialityCache().secrets.IsConfidential)
-	if isSecret || c.Meeting.InClosedSession() || a.quotesConfidentialText(a.t(label)) {
+	if isSecret || c.Meeting.InClosedSession() || a.quotesConfidentialText(a.t(step.Name)) {
 		return text.ConfidentialNext
 	}
-	return label
+	return step.Name
 }
 
 // audienceSafeSubmitLabel returns the given label of the key that submits

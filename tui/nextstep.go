@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -20,7 +22,6 @@ func (a *App) stepContext(c *ui.Context) *nextstep.Context {
 		Context: c, Screen: a.screens.index, Voting: a.screens.vote, Nominations: a.screens.nominations,
 		Dialog:      a.dialogs.Top(),
 		ShowsError:  a.status.isError,
-		IsTyping:    a.showsEditor() && a.minutes.HasUnsavedText(),
 		HasAudience: c.HasProjector || a.isConsoleCovered(),
 		UntidyLines: func() int { return a.cachedUntidyLineCount(c) },
 	}
@@ -35,14 +36,37 @@ func (a *App) nextStepAction(c *ui.Context) ui.Action {
 	if s := a.screens.correction; s != nil {
 		return s.NextStep(c, nextstep.Keys)
 	}
-	guest, question := a.opts.Devices.WaitingGuest(c)
-	if admit, ok := a.nextStep.AdmitAction(c.Meeting, guest, question); ok {
+	if admit, ok := a.admitAction(c); ok {
 		return admit
 	}
 	if prepare, ok := a.screens.checklist.NextStep(c, a.screens.index); ok {
 		return prepare
 	}
 	return a.nextStep.Action(a.stepContext(c))
+}
+
+// admitAction returns the action that asks whether to admit a waiting device, if there is one.
+func (a *App) admitAction(c *ui.Context) (ui.Action, bool) {
+	guest, question := a.opts.Devices.WaitingGuest(c)
+	return a.nextStep.AdmitAction(c.Meeting, guest, question)
+}
+
+// steps returns the rows of the running item. [App.nextStepAction] is that of the first unfinished one.
+func (a *App) steps(c *ui.Context) []ui.Step {
+	switch {
+	case !a.inMeeting():
+		return nil
+	case a.opts.Station != nil, a.screens.correction != nil:
+		return ui.PlannedSteps(c.Meeting)
+	}
+	steps := a.nextStep.Steps(a.stepContext(c))
+	if admit, ok := a.admitAction(c); ok {
+		steps = slices.Insert(steps, 0, ui.Step{ID: "device", State: ui.StepReady, Action: admit})
+	}
+	if next := slices.IndexFunc(steps, func(s ui.Step) bool { return s.State == ui.StepReady }); next >= 0 {
+		steps[next].IsNext = true
+	}
+	return steps
 }
 
 // skipAction returns the command that skips or postpones.

@@ -30,6 +30,7 @@ type paneInputs struct {
 
 type cachedSidebar struct {
 	inputs paneInputs
+	steps  []ui.Step
 	widget.Sidebar
 }
 
@@ -79,12 +80,13 @@ func (a *App) publicMeeting() *meeting.Meeting {
 func (a *App) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
 	cache := &a.screens.drawn.sidebar
 	inputs := paneInputs{head: headBeforePapers(a.ledger.M), theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom}
-	if cache.inputs != inputs {
-		m := c.Meeting
+	if cache.inputs != inputs || !slices.EqualFunc(cache.steps, c.Steps(), ui.Step.LooksLike) {
+		m, steps := c.Meeting, c.Steps()
 		if c.VisibleToRoom {
 			m = a.publicMeeting()
+			steps = a.publicSteps(c, m)
 		}
-		*cache = cachedSidebar{inputs, preview.Sidebar(c.Frame, m)}
+		*cache = cachedSidebar{inputs, c.Steps(), preview.Sidebar(c.Frame, m, steps)}
 	}
 	s := cache.Sidebar
 	s.Note, s.Focused = preview.ExpectedEnd(c), page.FocusesSidebar
@@ -92,6 +94,17 @@ func (a *App) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
 		page.AdaptSidebar(&s)
 	}
 	return s
+}
+
+// publicSteps returns the steps that the audience may read. public is the public view of the meeting.
+func (a *App) publicSteps(c *ui.Context, public *meeting.Meeting) []ui.Step {
+	planned := public.BusinessUnder(public.RunningItem())
+	return slices.DeleteFunc(slices.Clone(c.Steps()), func(s ui.Step) bool {
+		if s.State == ui.StepIdle {
+			return !slices.Contains(planned, s.Business)
+		}
+		return a.stepLabelForAudience(c, s.Action) != s.Action.Name
+	})
 }
 
 // drawLeftColumn fills f with the sidebar and, if there is a second screen, a small copy of

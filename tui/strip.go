@@ -215,8 +215,7 @@ func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []
 		for i, h := range hints {
 			hints[i] = keyhelp.Hint{Key: h.Key, Name: cmp.Or(text.ShortLabels[h.Name], h.Name)}
 		}
-		next.Name = tactfulStep(c, next.Name)
-		step = keys.RenderStep(a.nextStepLabelForAudience(c, next.Name))
+		step = keys.RenderStep(a.stepLabelForAudience(c, tactfulStep(c, next)))
 		return step, hints
 	}
 	next, _ := top.Keys()

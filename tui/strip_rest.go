@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/nextstep"
@@ -47,7 +46,7 @@ func (a *App) restingRow(c *ui.Context) string {
 // restingHint returns the hint of a strip at rest: the next step without its subject, after
 // the key for any further page.
 func (a *App) restingHint(c *ui.Context) string {
-	label := a.nextStepLabelForAudience(c, tactfulStep(c, a.nextStepAction(c).Name))
+	label := a.stepLabelForAudience(c, tactfulStep(c, a.nextStepAction(c)))
 	step, _, _ := strings.Cut(c.T(label), ": ")
 	namesSpeaker := func(s *meeting.Speech) bool { return strings.Contains(step, s.Speaker) }
 	namesGuest := func(g meeting.Guest) bool { return strings.Contains(step, g.Person.Called()) }
@@ -57,13 +56,13 @@ func (a *App) restingHint(c *ui.Context) string {
 	return widget.JoinCells(a.nextPageHint(), keyhelp.Name(nextstep.Keys[0]), text.Capitalise(step))
 }
 
-// tactfulStep returns the label of the next step, unless it would tell a speaker that their
+// tactfulStep returns step, with a neutral name if its own would tell a speaker that their
 // speech is to end.
-func tactfulStep(c *ui.Context, label lang.Text) lang.Text {
-	if speech := c.Meeting.Speaking(); speech != nil && strings.Contains(c.T(label), speech.Speaker) {
-		return text.StripNext
+func tactfulStep(c *ui.Context, step ui.Action) ui.Action {
+	if speech := c.Meeting.Speaking(); speech != nil && strings.Contains(c.T(step.Name), speech.Speaker) {
+		step.Name = text.StripNext
 	}
-	return label
+	return step
 }
 
 var stylePattern = lazy.Regexp("\x1b\\[[0-9;:]*m")

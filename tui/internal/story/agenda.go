@@ -1,7 +1,10 @@
 package story
 
 import (
+	"slices"
+
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
 
@@ -14,14 +17,23 @@ func AgendaRow(m *meeting.Meeting, item int) int {
 	return row
 }
 
-// SelectItem moves the cursor of the agenda screen to the item with the given index.
+// KeysToItem returns the keys that select the item with the given index on the agenda screen. They
+// avoid the steps of the running item, whose number the record does not give.
+func KeysToItem(m *meeting.Meeting, item int) []string {
+	if current := slices.Index(m.Items, m.Item(ui.LastBegunItem(m))); current < 0 || item <= current {
+		return append([]string{"home"}, slices.Repeat([]string{"down"}, AgendaRow(m, item))...)
+	}
+	last := AgendaRow(m, len(m.Items)) - 1
+	if n := len(m.Unplaced()); n > 0 {
+		last += 1 + n
+	}
+	return append([]string{"end"}, slices.Repeat([]string{"up"}, last-AgendaRow(m, item))...)
+}
+
+// SelectItem selects the agenda item with the given index. The agenda screen must be shown.
 func (s *Story) SelectItem(item int) *Story {
 	s.T.Helper()
-	s.Press("home")
-	for range AgendaRow(s.M(), item) {
-		s.Press("down")
-	}
-	return s
+	return s.Press(KeysToItem(s.M(), item)...)
 }
 
 // PostponeElection opens the form that postpones an election.

@@ -4,30 +4,26 @@ import "thuky/meeting/lang"
 
 // Labels for the next step that the program suggests to the secretary.
 var (
-	NotEntered     = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
-	DueDetails     = lang.Text{"Ghi tên, ngày giờ, địa điểm", "Check the title, date and place"}
-	DuePlace       = lang.Text{"Ghi địa điểm họp", "Add the place"}
-	DueChair       = lang.Text{"Ghi người chủ trì", "Name the chair"}
-	DueSecretary   = lang.Text{"Ghi thư ký", "Name the secretary"}
-	DueCredentials = lang.Text{"Ghi Ban thẩm tra tư cách đại biểu", "Name the credentials committee"}
-	DueTellers     = lang.Text{"Ghi Tổ kiểm phiếu", "Name the tellers"}
-	DueMoreTellers = lang.Text{"Ghi thêm người vào Tổ kiểm phiếu", "Name another teller"}
-	DueAddressee   = lang.Text{"Ghi nơi nhận Tờ trình", "Enter the proposal's addressee"}
-	DueStanding    = lang.Text{"Thay người kiểm phiếu đang là ứng viên: %s", "Replace a teller who is a candidate: %s"}
-	DueTeller      = lang.Text{"Thay người kiểm phiếu vắng mặt: %s", "Replace an absent teller: %s"}
-	DueStandIn     = lang.Text{"Ghi người thay %s (%s) vắng mặt", "Name a stand-in for %s (%s)"}
-	DuePledgeText  = lang.Text{"Ghi nội dung giao ước", "Write the pledge"}
-	DuePlan        = lang.Text{"Ghi mục đầu tiên của chương trình", "Add the first agenda item"}
-	DueGuest       = lang.Text{"Giới thiệu người phát biểu: %s?", "Introduce the speaker: %s?"}
-	DueSpeaker     = lang.Text{"Ghi người xin phát biểu", "Add a speaker"}
-	DueNote        = lang.Text{
+	NotEntered    = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
+	DueDetails    = lang.Text{"Ghi tên, ngày giờ, địa điểm", "Check the title, date and place"}
+	DuePlace      = lang.Text{"Ghi địa điểm họp", "Add the place"}
+	DueChair      = lang.Text{"Ghi người chủ trì", "Name the chair"}
+	DueSecretary  = lang.Text{"Ghi thư ký", "Name the secretary"}
+	DueTellers    = lang.Text{"Ghi Tổ kiểm phiếu", "Name the tellers"}
+	DueAddressee  = lang.Text{"Ghi nơi nhận Tờ trình", "Enter the proposal's addressee"}
+	DueStanding   = lang.Text{"Thay người kiểm phiếu đang là ứng viên: %s", "Replace a teller who is a candidate: %s"}
+	DueTeller     = lang.Text{"Thay người kiểm phiếu vắng mặt: %s", "Replace an absent teller: %s"}
+	DueStandIn    = lang.Text{"Ghi người thay %s (%s) vắng mặt", "Name a stand-in for %s (%s)"}
+	DuePledgeText = lang.Text{"Ghi nội dung giao ước", "Write the pledge"}
+	DuePlan       = lang.Text{"Ghi mục đầu tiên của chương trình", "Add the first agenda item"}
+	DueGuest      = lang.Text{"Giới thiệu người phát biểu: %s?", "Introduce the speaker: %s?"}
+	DueNote       = lang.Text{
 		"Ghi việc thông qua biên bản lần trước", "Record approval of the last minutes",
 	}
-	DueDirective   = lang.Text{"Ghi ý kiến chỉ đạo", "Add an action"}
+	DueDirections  = lang.Text{"Ghi người phát biểu chỉ đạo", "Name who gives the directions"}
 	DueMore        = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
 	DueQuorum      = lang.Text{"Chưa đủ số để họp", "No quorum"}
 	DueAgain       = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
-	DueAgainMark   = lang.Text{"%s (nhắc lại)", "%s (reminder)"}
 	DueElected     = lang.Text{"Công bố trúng cử, không bỏ phiếu: %s", "Declare elected unopposed: %s"}
 	CountAgain     = lang.Text{"Điểm danh lại", "Take attendance again"}
 	DueItem        = lang.Text{"Bắt đầu mục %s: %s", "Start item %s: %s"}
@@ -61,8 +57,16 @@ var (
 
 // Texts for a next step that is not taken.
 var (
-	StepCancelled = lang.Text{"Không cần thì F2 › Bỏ qua hoặc hoãn.", "To move on, choose F2 › Skip or postpone."}
-	StepNoAnswer  = lang.Text{
+	StepPassed = lang.Text{
+		"Đã bỏ qua. Muốn làm lại: chọn dòng đó ở màn hình 1, bấm Enter.", "Passed. To reopen it, press Enter on its row in screen 1.",
+	}
+	StepWasPassed  = lang.Text{"đã bỏ qua", "passed"}
+	StepDo         = lang.Text{"làm bước này", "do this step"}
+	StepReopen     = lang.Text{"mở lại", "reopen"}
+	StepHint       = lang.Text{"Enter làm bước này. Del bỏ qua.", "Enter does this step. Del passes it."}
+	PassedStepHint = lang.Text{"F4 đã bỏ qua dòng này. Enter mở lại.", "F4 has passed this row. Enter reopens it."}
+	StepCancelled  = lang.Text{"Không cần thì F2 › Bỏ qua hoặc hoãn.", "To move on, choose F2 › Skip or postpone."}
+	StepNoAnswer   = lang.Text{
 		"F4 không chọn thay bạn. Hãy trả lời, hoặc nhấn Esc.",
 		"F4 does not choose for you. Answer, or press Esc.",
 	}
@@ -79,8 +83,5 @@ var (
 
 // Texts for reading the draft minutes before they are adopted.
 var (
-	DueReadMinutes  = lang.Text{"Đọc dự thảo biên bản", "Read the draft minutes"}
-	ReadMinutesHint = lang.Text{
-		"PgDn đọc tiếp; F7 xuất một bản để đọc.", "PgDn reads on; F7 exports a copy to read out.",
-	}
+	DueReadMinutes = lang.Text{"Đọc dự thảo biên bản", "Read the draft minutes"}
 )

@@ -271,10 +271,6 @@ var Passages = map[meeting.Passage]lang.Text{
 	meeting.Resigned: {"đã thôi", "resigned"},
 }
 
-// GuestsIntroduced starts the sentence of the minutes that names the guests who were
-// introduced.
-var GuestsIntroduced = lang.Text{"Đại biểu được giới thiệu tại Hội nghị gồm", "The meeting was introduced to"}
-
 // NewName is shown beside a typed name that the meeting does not have yet.
 var NewName = lang.Text{"Tên mới", "New name"}
 

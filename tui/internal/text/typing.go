@@ -15,9 +15,6 @@ var (
 	TypingSpeech       = lang.Text{"lời phát biểu", "the speech's note"}
 )
 
-// PassedInWriting is the state of a motion of procedure that F4 no longer proposes.
-var PassedInWriting = lang.Text{"đã ghi bằng lời", "minuted in your words"}
-
 // NextDateOnlyHint is the hint for the date in the question that closes the meeting.
 var NextDateOnlyHint = lang.Text{"Như %s; có thể thêm giờ.", "Such as %s, with a time if you like."}
 

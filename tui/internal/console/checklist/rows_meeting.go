@@ -69,6 +69,6 @@ func openingRows(c *ui.Context) []row {
 	if first.Item == nil {
 		return nil
 	}
-	open := func(c *ui.Context) request.Request { return nextstep.Action(c, first, ui.ChecklistScreen, nil).Do() }
+	open := func(c *ui.Context) request.Request { return nextstep.Action(c, first).Do() }
 	return []row{{label: text.PrepareOpen, open: ui.WithContext(open)}}
 }

@@ -20,6 +20,6 @@ func awaitsOpening(m *meeting.Meeting) bool {
 // openMeetingAction returns the command that opens the meeting, whatever preparation
 // F4 still suggests. The meeting must await its opening.
 func (s *Screen) openMeetingAction(c *ui.Context) ui.Action {
-	open := nextstep.Action(c, meeting.Due{Duty: meeting.BeginItem, Item: c.Meeting.NextItem()}, s.number, nil)
+	open := nextstep.Action(c, meeting.Due{Duty: meeting.BeginItem, Item: c.Meeting.NextItem()})
 	return ui.Action{Keys: []string{"f8"}, Name: text.MeetingOpen, Do: open.Do, RecordsAtOnce: true}
 }

@@ -53,3 +53,15 @@ var (
 	showMembers = ui.GoTo{Screen: ui.AttendanceScreen, Tab: 1}
 	showPledge  = ui.GoTo{Screen: ui.DecisionsScreen, Tab: 2}
 )
+
+// screenForItem returns the request that puts the cursor in the minutes of an item that has
+// begun. Only an item that starts with the roll call shows the members instead.
+func screenForItem(m *meeting.Meeting, it *meeting.Item) request.Request {
+	if m.ItemParts(it)[0] == meeting.RollCall {
+		show := showMembers
+		show.UnlessEditing = true
+		return show
+	}
+	write := ui.EditMinutes{Section: meeting.ItemSection(it.ID), NewLine: true}
+	return request.Batch{ui.GoTo{Screen: ui.AgendaScreen, UnlessEditing: true}, write}
+}

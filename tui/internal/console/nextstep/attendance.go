@@ -13,18 +13,19 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// attendanceStep returns the next step of the roll call. From another screen,
-// it only switches to the attendance screen. There it marks everyone present,
+// attendanceStep returns the next step of the roll call. At first it only
+// shows the members. Then it marks everyone present,
 // or asks about the remaining members if some are marked already. Owners and
 // shareholders are hardly ever all present, so they are registered one by one.
 func attendanceStep(s situation) (lang.Text, handler) {
 	c := s.c
-	if s.screen != ui.AttendanceScreen {
-		return text.DueAttendance, requestHandler(showMembers)
-	}
-	rest := c.Meeting.ExpectedMembers()
-	if c.Meeting.Counted(meeting.Unmarked) < len(c.Meeting.Units) {
+	isAtRollCall := c.Meeting.RunningItem() != nil && c.Meeting.ItemParts(c.Meeting.RunningItem())[0] == meeting.RollCall
+	rest, hasBegun := c.Meeting.ExpectedMembers(), c.Meeting.Counted(meeting.Unmarked) < len(c.Meeting.Units)
+	if hasBegun {
 		return text.DueMarkRest.With(len(rest)), dialogHandler(func() dialog.Dialog { return markRestPicker(c, rest) })
+	}
+	if !s.hasShownMembers && !isAtRollCall {
+		return text.DueAttendance, requestHandler(showMembers)
 	}
 	if c.Meeting.IsWeighted() {
 		return text.DoorStep, attendance.DoorRegistrationAction(c).Do

@@ -1,7 +1,6 @@
 package nextstep
 
 import (
-	"thuky/meeting"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
@@ -19,20 +18,10 @@ type Context struct {
 	Dialog      dialog.Dialog // the top dialog, or nil
 
 	ShowsError  bool // the status line shows a refusal
-	IsTyping    bool // the editor is shown, and has unsaved text
 	HasAudience bool // a projector or this terminal shows the slides
 
 	// UntidyLines returns the number of lines of the minutes that tidying would change.
 	UntidyLines func() int
-}
-
-// voteOnScreen returns the ID of the vote that the current screen shows, or "" if it
-// shows none.
-func (c *Context) voteOnScreen() meeting.ID {
-	if c.Screen != ui.VoteScreen {
-		return ""
-	}
-	return c.Voting.CurrentRound()
 }
 
 // WithContext is like [ui.WithContext] for a [Context]. It is dropped if no meeting is open.

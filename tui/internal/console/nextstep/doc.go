@@ -1,7 +1,10 @@
-// Package nextstep turns the step that [meeting.Meeting.Dues] proposes into the
-// action of the F4 key. To alter what F4 proposes, change Dues. A [Guide] leaves
-// out the steps that the user has skipped, and adds optional ones. [Action] only
-// labels a step and performs it, using the forms of the other screens.
+// Package nextstep decides what the F4 key does.
+//
+// [Guide.Steps] returns the rows of the running item, each with the label of its next stage. The sidebar
+// draws that list, and F4 performs its first unfinished row, or else starts the next item. The stages come
+// from [meeting.Meeting.Dues]. Neither typed text nor the current screen changes them.
+//
+// The secretary can pass a row. The [Guide] remembers that, but the meeting record does not.
 //
 // [thuky/tui/internal/console] says which packages it may import.
 package nextstep

@@ -1,121 +1,108 @@
 package nextstep
 
 import (
-	"fmt"
 	"slices"
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
-// A Guide chooses the step that F4 offers in one meeting. It remembers which steps the
-// user has skipped, by their [stepKey]. The zero value is ready to use.
+// A Guide chooses the step that F4 offers in one meeting. The zero value is ready to use.
 type Guide struct {
-	skips      map[string]int    // how often each step's dialog was left unanswered
-	refused    map[string]uint64 // the last event at the time that each step was refused
-	opened     stepDialog        // the dialog that F4 opened last
-	cancelled  string            // the vote whose dialog Esc closed last
-	introduced []meeting.ID      // the guests whom the room view has introduced
+	isPassed   keySet            // the rows that the secretary has passed
+	isDone     keySet            // the rows and stages that were done without leaving a trace in the record
+	wasRefused map[rowKey]uint64 // when each row's stage was refused; see [ui.LastEventButText]
+	hasResumed keySet            // the unfinished elections to whose item F4 has returned
+	hasReport  keySet            // caches beganWithReport
+	opened     rowDialog         // the dialog that F4 opened last
+	cancelled  rowKey            // the vote whose dialog Esc closed last
 }
 
-// Due returns the step to suggest to the secretary next, which is the first
-// pending step that they have not skipped. If they skipped a decision once, it
-// is suggested again before its agenda item ends.
-func (g *Guide) Due(c *Context) meeting.Due {
-	dues := c.Meeting.Dues()
-	announceInOrderHeld(c.Meeting, dues)
-	if c.Screen == ui.NominationsScreen { // prefer the election on screen
-		shown := c.Nominations.SelectedTitle(c.Meeting)
-		isNomination := func(d meeting.Due) bool { return d.Duty == meeting.Nominate || d.Duty == meeting.CloseList }
-		listsNominations := c.Meeting.ItemHas(c.Meeting.RunningItem(), meeting.Nomination)
-		isShown := func(d meeting.Due) bool {
-			return shown != nil && d.Title == shown && (isNomination(d) || !listsNominations)
-		}
-		if first := slices.IndexFunc(dues, isNomination); first >= 0 {
-			slices.SortStableFunc(dues[first:], func(x, y meeting.Due) int {
-				return compareTrueFirst(isShown(x), isShown(y))
-			})
-		}
-	}
-	var skippedDecisions []meeting.Due
-	for _, d := range dues {
-		skips := g.skips[stepKey(c.Meeting, d)]
-		switch {
-		case vote.WaitsForRemoteTeller(c.Context, d),
-			g.refused[stepKey(c.Meeting, d)] == c.Meeting.Head().Seq,
-			g.hasResumedInVain(c.Meeting, d),
-			d.Duty == meeting.QueueSpeaker && c.IsTyping,
-			isAnsweredInWriting(c, d),
-			c.Meeting.Phase() == meeting.Planned && d.Duty != meeting.BeginItem: // the checklist has it
-		case skips == 1 && needsReminder(c.Meeting, d):
-			skippedDecisions = append(skippedDecisions, d)
-		case skips > 0:
-		case d.Leaves() && len(skippedDecisions) > 0:
-			return skippedDecisions[0]
-		default:
-			return d
-		}
-	}
-	return dues[len(dues)-1]
-}
-
-// HasOpened reports whether d is the dialog that F4 opened last.
-func (g *Guide) HasOpened(d dialog.Dialog) bool { return d == g.opened.dialog }
-
-// needsReminder reports whether d is suggested again after it was skipped once.
-// Someone who writes up a meeting already knows which elections it held.
-func needsReminder(m *meeting.Meeting, d meeting.Due) bool {
-	return d.Decides() && (d.Duty != meeting.Nominate || !m.IsEnteredAfterMeeting())
-}
-
-// compareTrueFirst is a comparison function that sorts true before false.
-func compareTrueFirst(x, y bool) int {
+// state returns how far r has come. A row whose stage was refused counts as passed until the next
+// event, which may be the remedy.
+func (g *Guide) state(c *Context, r row) ui.StepState {
 	switch {
-	case x == y:
-		return 0
-	case x:
-		return -1
+	case r.stage == nil:
+		return ui.StepIdle
+	case r.key != "" && g.isDone[r.key]:
+		return ui.StepDone
+	case r.key != "" && (g.isPassed[r.key] || g.wasRefused[r.key] == ui.LastEventButText(c.Meeting)):
+		return ui.StepPassed
 	}
-	return 1
+	return ui.StepReady
 }
 
-// Action returns the action that performs the meeting's next pending step, or the
-// [optionalStep] that precedes it.
-func (g *Guide) Action(c *Context) ui.Action {
-	due := g.Due(c)
-	if reveal, ok := revealWinnerAction(c.Context, due, c.voteOnScreen()); ok {
-		return reveal
+// Steps returns the rows of the running item, in the order in which F4 takes them. It returns nil
+// unless the meeting is open.
+func (g *Guide) Steps(c *Context) (steps []ui.Step) {
+	if c.Meeting.Phase() != meeting.Running {
+		return nil
 	}
-	if step := g.optionalStepBefore(c, due); step != nil {
-		return g.optionalStepAction(step)
+	rows, _ := g.rows(c)
+	for _, r := range rows {
+		steps = append(steps, g.stepOf(c, r))
 	}
-	if resume, ok := g.resumeItemAction(c, due); ok {
-		return resume
+	return steps
+}
+
+// stepOf returns r as the screens list it.
+func (g *Guide) stepOf(c *Context, r row) ui.Step {
+	step := ui.Step{ID: string(r.key), Business: r.business, State: g.state(c, r)}
+	if r.due.Motion != nil {
+		step.Business = meeting.Placement{Part: meeting.Moving, Offer: r.due.Motion.Question, Item: r.due.Item.ID}
 	}
-	act := Action(c.Context, due, c.Screen, c.Voting)
-	if g.skips[stepKey(c.Meeting, due)] == 1 && needsReminder(c.Meeting, due) {
-		act.Name = c.Literal(text.DueAgainMark, act.Name)
+	if r.stage != nil {
+		step.Action = g.actionFor(r)
 	}
-	do := act.Do
-	act.Do = func() request.Request {
-		return request.Batch{do(), later(func(c *Context) { g.trackStep(c, due) })}
+	if step.State == ui.StepReady && r.key != "" && !isMandatory(r.due) {
+		step.Pass = g.pass(r)
 	}
-	return act
+	return step
+}
+
+// next returns the first unfinished row, or else the step that leads on.
+func (g *Guide) next(c *Context) row { return g.firstReady(c, func(row) bool { return true }) }
+
+// firstReady is like [Guide.next] among the rows that match.
+func (g *Guide) firstReady(c *Context, matches func(row) bool) row {
+	rows, onward := g.rows(c)
+	rows = append(rows, onward...)
+	at := slices.IndexFunc(rows, func(r row) bool { return matches(r) && g.state(c, r) == ui.StepReady })
+	if at < 0 {
+		return rows[len(rows)-1]
+	}
+	return rows[at]
+}
+
+// Action returns the action of F4.
+func (g *Guide) Action(c *Context) ui.Action { return g.actionFor(g.next(c)) }
+
+// Due returns the stage of the procedure that F4 has reached. Unlike [Guide.Action], it ignores slides.
+func (g *Guide) Due(c *Context) meeting.Due {
+	return g.firstReady(c, func(r row) bool { return r.due.Duty != "" }).due
+}
+
+// actionFor returns the action that performs the next stage of r, even if r was passed.
+func (g *Guide) actionFor(r row) ui.Action {
+	label, do := r.stage()
+	return ui.Action{Keys: Keys, Name: label, Step: r.due, Do: func() request.Request {
+		delete(g.isPassed, r.key)
+		return request.Batch{do(), later(func(c *Context) { g.track(c, r) })}
+	}}
 }
 
 // AdmitAction returns the action that opens the question whether to admit the device of
-// a waiting guest. It reports false if question is nil, or was skipped since the last event.
+// a waiting guest. It reports false if question is nil, or was left unanswered since the last event.
 func (g *Guide) AdmitAction(m *meeting.Meeting, guest string, question dialog.Dialog) (ui.Action, bool) {
-	step := fmt.Sprint("guest ", guest, " ", m.Head().Seq)
-	if question == nil || g.skips[step] > 0 {
+	key := keyFor("device", guest, m.Head().Seq)
+	if question == nil || g.isPassed[key] {
 		return ui.Action{}, false
 	}
 	return ui.Action{Keys: Keys, Name: text.GuestNext.With(guest), Do: func() request.Request {
-		g.opened = stepDialog{dialog: question, step: step}
+		g.opened = rowDialog{question, row{key: key}}
 		return ui.OpenDialog{Dialog: question}
 	}}, true
 }
@@ -129,5 +116,23 @@ func (g *Guide) SelectDueElection(c *Context) {
 	inNominationsItem := c.Meeting.ItemHas(c.Meeting.RunningItem(), meeting.Nomination)
 	if nominating && (c.Screen == ui.NominationsScreen || inNominationsItem) {
 		c.Nominations.SelectTitle(c.Meeting, due.Title.ID)
+	}
+}
+
+// SkipPlace stops F4 from asking for the place once the meeting has closed.
+func (g *Guide) SkipPlace() { g.isPassed.set(keyFor(meeting.NamePlace), true) }
+
+// SkipOpened passes the row whose dialog F4 opened last.
+func (g *Guide) SkipOpened() { g.isPassed.set(g.opened.key, true) }
+
+// SkipPrinting moves past a printing step once its documents are being exported,
+// even if F4 has not reached it. The meeting record has no event to show that.
+func (g *Guide) SkipPrinting(c *Context, p ui.DocumentsExported) {
+	duty := meeting.PrintMinutes
+	if p.Notice {
+		duty = meeting.PrintNotice
+	}
+	if c.Meeting.Finishing() {
+		g.isDone.set(keyOf(c.Meeting, meeting.Due{Duty: duty}), true)
 	}
 }

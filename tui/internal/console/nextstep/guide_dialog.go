@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -12,51 +13,61 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// A stepDialog is a dialog in which the user performs a suggested step.
-type stepDialog struct {
-	dialog    dialog.Dialog
-	step      string     // the key of the step
-	nominates meeting.ID // the election for which the dialog takes nominees, if any
-	mandatory bool       // leaving the dialog does not skip the step
-	isVote    bool       // Esc does not skip the step, but F4 in an empty dialog does
-	repeats   bool       // the dialog opens again after each answer, whichever key saved it
+// A rowDialog is the dialog in which the user performs the next stage of a row.
+type rowDialog struct {
+	dialog dialog.Dialog
+	row
 }
 
-// trackStep notes what came of starting the suggested step due. If the step was
-// refused, F4 moves past it until the next event, which may be the remedy.
-func (g *Guide) trackStep(c *Context, due meeting.Due) {
+// HasOpened reports whether d is the dialog that F4 opened last.
+func (g *Guide) HasOpened(d dialog.Dialog) bool { return d == g.opened.dialog }
+
+// isMandatory reports whether due cannot be passed. An open vote and the attendance
+// must be finished.
+func isMandatory(due meeting.Due) bool {
+	isOpenVote := due.Round != nil && due.Title == nil && due.Duty != meeting.PutMotion
+	return isOpenVote || due.Duty == meeting.MarkAttendance
+}
+
+// isVote reports whether due puts a motion, or is a stage of an election. Esc never passes such a row.
+func isVote(due meeting.Due) bool {
+	return due.Duty == meeting.PutMotion || due.Duty == meeting.AddElection || (due.Title != nil && due.Officer == nil)
+}
+
+// track notes what came of performing the next stage of r.
+func (g *Guide) track(c *Context, r row) {
+	if c.Screen == ui.AttendanceScreen && c.Meeting.Phase() == meeting.Running {
+		g.isDone.set(membersShownKey, true)
+	}
 	switch {
 	case c.Dialog != nil:
-		g.trackStepDialog(c, c.Dialog, due)
-	case c.ShowsError && !isMandatory(due):
-		g.markRefused(stepKey(c.Meeting, due), c.Meeting.Head().Seq)
-	case due.Duty == meeting.HonourGuest: // if she undoes the speech, F4 must move on
-		g.skip(stepKey(c.Meeting, due))
+		g.trackDialog(c, c.Dialog, r)
+	case c.ShowsError && !isMandatory(r.due):
+		if g.wasRefused == nil {
+			g.wasRefused = map[rowKey]uint64{}
+		}
+		g.wasRefused[r.key] = ui.LastEventButText(c.Meeting)
+	case r.due.Duty == "":
+		g.isDone.set(r.key, true)
 	}
 }
 
-// trackStepDialog notes that the dialog d was opened for a suggested step, so
-// that answering or cancelling d can complete or skip that step.
-func (g *Guide) trackStepDialog(c *Context, d dialog.Dialog, due meeting.Due) {
+// trackDialog notes that the dialog d performs the next stage of r. Until the user touches d, F4 then
+// passes r, unless it would open a vote with its proposed values or leave the item.
+func (g *Guide) trackDialog(c *Context, d dialog.Dialog, r row) {
+	g.opened = rowDialog{d, r}
 	dialog.UnselectProse(d)
-	g.opened = stepDialog{
-		dialog: d, step: stepKey(c.Meeting, due), mandatory: isMandatory(due),
-		repeats: due.Duty == meeting.NameTellers, isVote: leadsToVote(due) && needsReminder(c.Meeting, due),
+	keepsF4 := []meeting.Duty{meeting.OpenVote, meeting.DeclareElected, meeting.BeginItem, meeting.CloseMeeting}
+	isOpen := c.Meeting.Phase() == meeting.Running
+	if isOpen && !isMandatory(r.due) && !r.due.Another && !slices.Contains(keepsF4, r.due.Duty) {
+		dialog.PassUntilTouched(d, r.due.Duty == meeting.PutMotion)
 	}
-	if due.Duty == meeting.Nominate {
-		g.opened.nominates = due.Title.ID
-	}
-}
-
-// leadsToVote reports whether due puts a motion, or is a stage of an election.
-func leadsToVote(due meeting.Due) bool {
-	return due.Duty == meeting.PutMotion || due.Duty == meeting.AddElection || due.Title != nil
 }
 
 // TrackDialog treats the dialog of req as if F4 had opened it, if it performs the next step.
 func (g *Guide) TrackDialog(c *Context, req ui.OpenStepDialog) {
-	if due := g.Due(c); ui.MatchesStep(req.Step, due) {
-		g.trackStepDialog(c, req.Dialog, due)
+	if r := g.firstReady(c, func(r row) bool { return r.due.Duty != "" }); ui.MatchesStep(req.Step, r.due) {
+		g.trackDialog(c, req.Dialog, r)
 	}
 }
 
@@ -68,7 +79,7 @@ func (g *Guide) TrackDialog(c *Context, req ui.OpenStepDialog) {
 // asks for another name after any key that saves it.
 func (g *Guide) AfterDialog(d dialog.Dialog, answer request.Request, left, viaNextKey bool) request.Request {
 	_, isForm := d.(*dialog.Form)
-	asksForMore := d == g.opened.dialog && g.opened.repeats
+	asksForMore := d == g.opened.dialog && g.opened.due.Duty == meeting.NameTellers
 	switch {
 	case left:
 		return g.leaveDialog(d, viaNextKey)
@@ -76,6 +87,9 @@ func (g *Guide) AfterDialog(d dialog.Dialog, answer request.Request, left, viaNe
 		return request.Error{Err: lang.Errorf(nil, text.StepNoAnswer)}
 	case viaNextKey:
 		answer = motions.AskBeforeDeclaring(answer)
+	}
+	if answer != nil && d == g.opened.dialog && g.opened.due.Duty == meeting.NoteItem {
+		return request.Batch{answer, later(g.followApproval)}
 	}
 	if !isForm || (!viaNextKey && !asksForMore) {
 		return answer
@@ -92,12 +106,16 @@ func (g *Guide) AfterDialog(d dialog.Dialog, answer request.Request, left, viaNe
 }
 
 // continueAfter returns a request that takes the next step if that follows directly from one of
-// the saved events. If asksForMore is true, it also names another teller.
+// the saved events. If asksForMore is true, it asks for another teller instead.
 func (g *Guide) continueAfter(saved []meeting.Body, asksForMore bool) WithContext {
 	return func(c *Context) request.Request {
+		if asksForMore {
+			form := attendance.NewOfficerForm(c.Context, meeting.Teller).AsksForAnother()
+			g.opened = rowDialog{form, row{due: meeting.Due{Duty: meeting.NameTellers, Another: true}}}
+			return ui.OpenDialog{Dialog: form}
+		}
 		due := g.Due(c)
-		namesTeller := asksForMore && due.Duty == meeting.NameTellers
-		if namesTeller || slices.ContainsFunc(saved, func(b meeting.Body) bool { return continuesVote(due, b) }) {
+		if slices.ContainsFunc(saved, func(b meeting.Body) bool { return continuesVote(due, b) }) {
 			return g.Action(c).Do()
 		}
 		return nil
@@ -118,23 +136,52 @@ func continuesVote(due meeting.Due, b meeting.Body) bool {
 	return false
 }
 
-// leaveDialog notes that the user closed d without answering. If d belongs to an
-// optional step, that step is skipped. Esc never skips a vote. F4 after the last
-// nominee also closes the nominations.
-func (g *Guide) leaveDialog(d dialog.Dialog, viaNextKey bool) request.Request {
-	switch {
-	case d != g.opened.dialog, g.opened.mandatory:
-		return nil
-	case g.opened.isVote && !viaNextKey:
-		g.cancelled = g.opened.step
-		return WithContext(func(c *Context) request.Request { return ui.Notify{Text: c.T(text.StepCancelled)} })
+// followApproval follows an answer to the approval of the last minutes. Her own words for it cannot be
+// told from other text, so the row is done once she has saved them.
+func (g *Guide) followApproval(c *Context) {
+	switch _, wasForm := g.opened.dialog.(*dialog.Form); {
+	case c.Dialog != nil:
+		g.opened.dialog = c.Dialog
+	case wasForm:
+		g.isDone.set(g.opened.key, true)
 	}
-	g.SkipOpened()
+}
+
+// leaveDialog notes that the user closed d without answering. That passes the row of d, but Esc never
+// passes a vote. F4 after the last nominee also closes the nominations.
+func (g *Guide) leaveDialog(d dialog.Dialog, viaNextKey bool) request.Request {
+	r := g.opened.row
+	switch {
+	case d != g.opened.dialog, r.key == "", isMandatory(r.due), r.due.Duty == meeting.BeginItem:
+		return nil
+	case isOptionalStage(r.due):
+		g.isDone.set(r.key, true)
+	case isVote(r.due) && !viaNextKey:
+		g.cancelled = r.key
+		return WithContext(func(c *Context) request.Request { return ui.Notify{Text: c.T(text.StepCancelled)} })
+	default:
+		return g.pass(r)
+	}
 	return WithContext(func(c *Context) request.Request {
-		if due := g.Due(c); viaNextKey && due.Duty == meeting.CloseList && due.Title.ID == g.opened.nominates {
-			return Action(c.Context, due, c.Screen, c.Voting).Do()
+		if next := g.next(c); viaNextKey && next.due.Duty == meeting.CloseList && next.due.Title.ID == r.due.Title.ID {
+			return g.actionFor(next).Do()
 		}
 		return ui.FollowNominations{}
+	})
+}
+
+// pass returns the request that makes F4 move past r, and says so.
+func (g *Guide) pass(r row) request.Request {
+	return WithContext(func(c *Context) request.Request {
+		if isOptionalStage(r.due) {
+			g.isDone.set(r.key, true)
+			return ui.FollowNominations{}
+		}
+		g.isPassed.set(r.key, true)
+		if c.Meeting.Phase() != meeting.Running || r.due.Leaves() || r.stage == nil {
+			return nil
+		}
+		return request.Batch{ui.FollowNominations{}, ui.Notify{Text: c.T(text.StepPassed)}}
 	})
 }
 

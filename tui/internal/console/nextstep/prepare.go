@@ -1,22 +1,11 @@
 package nextstep
 
 import (
-	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
-
-// nameTellersStep returns the step that names the head teller, or a further teller.
-func nameTellersStep(s situation) (lang.Text, handler) {
-	if !s.due.Another {
-		return appointStep(text.DueTellers, meeting.HeadTeller)(s)
-	}
-	return text.DueMoreTellers, dialogHandler(func() dialog.Dialog {
-		return attendance.NewOfficerForm(s.c, meeting.Teller).AsksForAnother()
-	})
-}
 
 // replaceTellerStep returns the step that replaces a teller who is absent or is a
 // candidate.

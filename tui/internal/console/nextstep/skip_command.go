@@ -19,9 +19,9 @@ import (
 // agenda item. selected is the item under the cursor of the agenda, or nil if that list is
 // not shown. There the command has a key, which starts with the selected item.
 func (g *Guide) SkipAction(c *Context, selected *meeting.Item) ui.Action {
-	due, running := g.Due(c), c.Meeting.RunningItem()
-	step, items := g.skippableStep(c, due), []*meeting.Item{cmp.Or(selected, running)}
-	if due.Duty == meeting.BeginItem && due.Item != items[0] {
+	next, running := g.next(c), c.Meeting.RunningItem()
+	canPass, items := canBePassed(c.Meeting, next), []*meeting.Item{cmp.Or(selected, running)}
+	if due := g.Due(c); due.Duty == meeting.BeginItem && due.Item != items[0] {
 		items = append(items, due.Item)
 	}
 	ask := func(itemsFirst bool) request.Request {
@@ -29,7 +29,7 @@ func (g *Guide) SkipAction(c *Context, selected *meeting.Item) ui.Action {
 		for _, it := range items {
 			forItems = append(forItems, agenda.SkipOptions(c.Context, it)...)
 		}
-		forStep := g.skipStepOptions(c, step)
+		forStep := g.passOptions(c, next)
 		options := slices.Concat(forStep, forItems)
 		if itemsFirst {
 			options = slices.Concat(forItems, forStep)
@@ -37,7 +37,7 @@ func (g *Guide) SkipAction(c *Context, selected *meeting.Item) ui.Action {
 		options = append(options, postponeOptions(c)...)
 		return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.SkipOrPostpone)), options, nil)}
 	}
-	wasCancelled := step != "" && step == g.cancelled
+	wasCancelled := canPass && next.key == g.cancelled
 	act := ui.Action{
 		Name: text.SkipOrPostpone, LeadsMenu: wasCancelled,
 		Do:    func() request.Request { return ask(selected != nil && selected != running && !wasCancelled) },
@@ -45,7 +45,7 @@ func (g *Guide) SkipAction(c *Context, selected *meeting.Item) ui.Action {
 	}
 	act.DisabledReason = func() error {
 		canSkip := func(it *meeting.Item) bool { return agenda.CanSkip(c.Context, it) }
-		if step == "" && !slices.ContainsFunc(items, canSkip) && postponeOptions(c) == nil {
+		if !canPass && !slices.ContainsFunc(items, canSkip) && postponeOptions(c) == nil {
 			return lang.Errorf(nil, text.NothingToSkip)
 		}
 		return nil
@@ -60,36 +60,29 @@ func postponeOptions(c *Context) []dialog.Option {
 	return nominations.PostponeOptions(c.Context, c.Nominations.SelectedTitle(c.Meeting))
 }
 
-// skippableStep returns the key of the step that F4 offers, or "" if the later steps need it.
-func (g *Guide) skippableStep(c *Context, due meeting.Due) string {
-	if step := g.optionalStepBefore(c, due); step != nil {
-		return step.key
-	}
-	mustFinish := isMandatory(due) && !canAnnounceLater(c.Meeting, due)
-	if mustFinish || due.Duty == meeting.BeginItem || isLastOfPhase(due) {
-		return ""
-	}
-	return stepKey(c.Meeting, due)
+// canBePassed reports whether F4 can move past r, because the later steps do not need it.
+func canBePassed(m *meeting.Meeting, r row) bool {
+	needed := []meeting.Duty{meeting.BeginItem, meeting.CloseMeeting, meeting.SignMinutes, meeting.HandOver}
+	mustFinish := isMandatory(r.due) && !canAnnounceLater(m, r.due)
+	return r.key != "" && !mustFinish && !slices.Contains(needed, r.due.Duty)
 }
 
-// skipStepOptions returns the option that makes F4 move past the step with the given key. It
-// returns nil if the key is empty.
-func (g *Guide) skipStepOptions(c *Context, key string) []dialog.Option {
-	if key == "" {
+// canAnnounceLater reports whether due declares a result that can wait for a later item.
+func canAnnounceLater(m *meeting.Meeting, due meeting.Due) bool {
+	return due.Duty == meeting.DeclareResult && vote.CanAnnounceLater(m, due.Round)
+}
+
+// passOptions returns the option that makes F4 move past r, or nil if it cannot.
+func (g *Guide) passOptions(c *Context, r row) []dialog.Option {
+	switch {
+	case !canBePassed(c.Meeting, r):
 		return nil
-	}
-	if due := g.Due(c); canAnnounceLater(c.Meeting, due) && key == stepKey(c.Meeting, due) {
+	case canAnnounceLater(c.Meeting, r.due):
 		return []dialog.Option{{
 			Label: text.Capitalise(c.T(text.AnnounceLater)), Note: c.T(text.AnnouncesLater),
-			Result: vote.AnnounceLater(c.Context, due.Round),
+			Result: vote.AnnounceLater(c.Context, r.due.Round),
 		}}
 	}
-	skip := request.Call(func() {
-		g.skip(key)
-		g.skip(key) // so that no reminder follows
-	})
-	return []dialog.Option{{
-		Label: c.T(text.SkipStep, c.T(g.Action(c).Name)), Note: c.T(text.PrintsNothing),
-		Result: request.Batch{skip, ui.FollowNominations{}},
-	}}
+	label, _ := r.stage()
+	return []dialog.Option{{Label: c.T(text.SkipStep, c.T(label)), Note: c.T(text.PrintsNothing), Result: g.pass(r)}}
 }

@@ -1,37 +1,53 @@
 package nextstep
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
-	"thuky/tui/internal/widget/request"
 )
 
-// queueSpeakerStep returns the step that adds somebody to the list of speakers.
-func queueSpeakerStep(s situation) (lang.Text, handler) {
-	pick := ui.BuildDialog(func() dialog.Dialog { return speakers.Picker(s.c) })
-	return text.DueSpeaker, requestHandler(request.Batch{ui.GoTo{Screen: ui.SpeakersScreen}, pick})
-}
+// F4 never records that somebody spoke. A row for a speech opens a picker, even for one person, and
+// only Enter confirms the name.
 
-// honourGuestStep returns the step that offers the floor to a guest. It asks who
-// speaks only if there are several.
-func honourGuestStep(s situation) (lang.Text, handler) {
-	guests := s.c.Meeting.GuestsFor(s.due.Item)
-	if len(guests) == 1 {
-		return s.c.Literal(text.DueSpeech, guests[0].Person.Called()),
-			func() request.Request { return speakers.BeginGuestSpeech(s.c, guests[0]) }
+// queuedSpeakerRow returns the row that gives the floor to somebody on the list of speakers, or nil if
+// nobody is waiting.
+func queuedSpeakerRow(c *Context) []row {
+	m := c.Meeting
+	at := slices.IndexFunc(m.Speeches, func(s *meeting.Speech) bool { return s.State() == meeting.SpeechQueuedUp })
+	if at < 0 || m.Speaking() != nil {
+		return nil
 	}
-	return s.c.Literal(text.DueGuest, guests[0].Person.Called()),
-		dialogHandler(func() dialog.Dialog { return speakers.GuestPicker(s.c, guests) })
+	next := m.Speeches[at]
+	r := fixedRow(keyFor(meeting.InviteSpeaker, ui.OrZero(m.RunningItem()).ID, next.ID),
+		c.Literal(text.DueSpeech, next.Speaker),
+		ui.BuildDialog(func() dialog.Dialog { return speakers.QueuePicker(c.Context) }))
+	r.due = meeting.Due{Duty: meeting.InviteSpeaker, Speech: next}
+	return []row{r}
 }
 
-// inviteSpeakerStep returns the step that begins the next speech.
-func inviteSpeakerStep(s situation) (lang.Text, handler) {
-	return s.c.Literal(text.DueSpeech, s.due.Speech.Speaker),
-		recordHandler(meeting.SpeechBegun{Speech: s.due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
+// speakerRow returns the row that asks who addresses the meeting under the running item. It returns nil
+// unless the item is for directions or for a guest, and nobody has spoken under it.
+func speakerRow(c *Context) []row {
+	m, it := c.Meeting, c.Meeting.RunningItem()
+	if it == nil || slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return s.Item == it.ID }) {
+		return nil
+	}
+	guests, label := m.GuestsFor(it), text.DueDirections
+	switch {
+	case m.Speaking() != nil, len(guests) == 0 && !m.TakesDirections(it):
+		return nil
+	case len(guests) > 0:
+		label = c.Literal(text.DueGuest, guests[0].Person.Called())
+	}
+	r := fixedRow(keyFor(meeting.HonourGuest, it.ID), label,
+		ui.BuildDialog(func() dialog.Dialog { return speakers.AddressPicker(c.Context, guests) }))
+	r.due = meeting.Due{Duty: meeting.HonourGuest, Item: it}
+	return []row{r}
 }
 
 // endSpeechStep returns the step that ends the speech in progress. After an address, it

@@ -12,7 +12,7 @@ import (
 // whoIsHereStep returns the step that takes attendance. A meeting without an agenda
 // stays on its page, and asks which of the expected people have come.
 func whoIsHereStep(s situation) (lang.Text, handler) {
-	if !s.c.Meeting.HasOpenAgenda() || s.screen == ui.AttendanceScreen {
+	if !s.c.Meeting.HasOpenAgenda() {
 		return attendanceStep(s)
 	}
 	return text.DueAttendance, dialogHandler(func() dialog.Dialog { return expectedPeopleChecklist(s.c) })

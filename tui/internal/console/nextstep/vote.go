@@ -15,10 +15,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// putMotionStep returns the label and handler that put a motion to the vote.
-// The motion is the first that exists of: one whose vote must be repeated, one
-// submitted in advance, and one that the agenda item proposes. If there is
-// none, the handler asks for the wording.
+// putMotionStep returns the label and handler that put a motion whose vote must be repeated, or one
+// that was submitted in advance.
 func putMotionStep(s situation) (lang.Text, handler) {
 	c, due := s.c, s.due
 	if due.Round != nil {
@@ -26,16 +24,9 @@ func putMotionStep(s situation) (lang.Text, handler) {
 			return motions.PutAgain(c, due.Round)
 		}
 	}
-	if due.Motion != nil {
-		return c.Literal(text.DueMotion, text.PlainTextOnOneLine(due.Motion.Question)), func() request.Request {
-			return motions.PutSubmission(c, due.Item, due.Motion)
-		}
+	return c.Literal(text.DueMotion, text.PlainTextOnOneLine(due.Motion.Question)), func() request.Request {
+		return motions.PutSubmission(c, due.Item, due.Motion)
 	}
-	question := motions.ItemMotionText(c, due.Item)
-	if question == "" {
-		return capitalise(text.MotionOpen), motions.OpenAction(c).Do
-	}
-	return c.Literal(text.DueMotion, question), func() request.Request { return motions.PutItemMotion(c, due.Item) }
 }
 
 // nominateStep returns the label and handler that nominate candidates for an

@@ -24,7 +24,7 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
 	}
-	rows, r := a.rows.of(c.Meeting), a.selected(c.Meeting)
+	rows, r := a.rows(c.Meeting), a.selected(c.Meeting)
 	p.List, p.RowName = itemTable(c, rows, a.cursor.Index), r.name(c)
 	p.Subject = cmp.Or(r.business.Title, ui.OrZero(r.item).ID)
 	if r.isItem() {

@@ -18,10 +18,7 @@ func pageBesideSidebar(c *ui.Context, p widget.Page, rows []row) widget.Page {
 	list := p.List
 	it := rows[list.Cursor].item
 	first := slices.IndexFunc(rows, func(r row) bool { return r.item == it })
-	end := first + 1
-	for end < len(rows) && rows[end].isBusiness() {
-		end++
-	}
+	end := first + 1 + countRowsUnder(rows, first)
 	cells := list.Row(first).Cells
 	p.Title, p.Note = rows[first].name(c), ui.JoinParts(cells[startCell], cells[durationCell])
 	if it != nil {
@@ -57,8 +54,8 @@ func listInSidebar(c *ui.Context, s *widget.Sidebar, rows []row, cursor int) {
 	s.Target = func(i int) string { return widget.RowTarget + " " + strconv.Itoa(i-cursor) }
 	for i, r := range rows {
 		switch {
-		case r.isBusiness():
-			s.Rows[i] = outline.BusinessRow(r.business)
+		case r.isBusiness(), r.isOtherStep():
+			s.Rows[i] = outline.StepRow(ui.OrZero(r.item).ID, r.asStep())
 		case r.item == nil:
 			s.Rows[i] = widget.SidebarRow{Label: "  ", Text: widget.Warning.Span(r.name(c))}
 		default:
@@ -75,13 +72,13 @@ func listInSidebar(c *ui.Context, s *widget.Sidebar, rows []row, cursor int) {
 func drawBusiness(f widget.Frame, m *meeting.Meeting, rows []row, selected int) (lines []string) {
 	from := 0
 	for i, r := range rows {
-		progress, tone := panes.ProgressOf(f, m, r.business), widget.Plain
+		progress, tone := panes.ProgressOf(f, m, r.asStep()), widget.Plain
 		if i == selected || (selected < 0 && progress.Tone == widget.Current) {
 			tone = widget.Strong
 		}
 		line := widget.Line{
 			Label: "  " + ui.RenderMark(f, progress.Mark) + " ",
-			Text:  tone.Span(text.BusinessLabel(f, m, r.business)),
+			Text:  tone.Span(panes.LabelOf(f, m, r.asStep())),
 			Tag:   f.RenderTone(progress.Tone, progress.Words),
 		}
 		lines = append(append(lines, ""), line.Draw(f.WithSize(f.W-1, f.H), 2)...)

@@ -2,6 +2,7 @@ package agenda
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -12,23 +13,37 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A row is one line of the agenda screen: an item, or a piece of business. The zero value is
-// the heading of the business that is not on the agenda.
+// A row is one line of the agenda screen: an item, a piece of business, or another step of the running
+// item. The zero value is the heading of the business that is not on the agenda.
 type row struct {
 	item       *meeting.Item // nil below that heading
 	business   meeting.Placement
 	submission *meeting.Submission // the motion that business stands for, if the secretary submitted it
 	copies     int                 // the number of earlier rows that differ only in their item
+	step       ui.Step             // zero unless the row is one of the running item's
 }
 
 func (r row) isBusiness() bool { return r.business.Part != "" }
 
-func (r row) isItem() bool { return r.item != nil && !r.isBusiness() }
+// isOtherStep reports whether r is a step of the running item that the agenda does not plan.
+func (r row) isOtherStep() bool { return !r.isBusiness() && r.step.State != ui.StepIdle }
+
+func (r row) isItem() bool { return r.item != nil && !r.isBusiness() && !r.isOtherStep() }
+
+// asStep returns r, which is neither an item nor a heading, as the sidebar draws it.
+func (r row) asStep() ui.Step {
+	s := r.step
+	s.Business = r.business
+	return s
+}
 
 // id identifies r, whichever item it is moved to.
 func (r row) id() meeting.ID {
-	if r.isItem() {
+	switch {
+	case r.isItem():
 		return r.item.ID
+	case r.isOtherStep():
+		return meeting.ID("step " + r.step.ID)
 	}
 	return meeting.ID(fmt.Sprint(r.business.Under(""), r.copies))
 }
@@ -53,7 +68,7 @@ func (c *rowCache) of(m *meeting.Meeting) []row {
 func rowsOf(m *meeting.Meeting) (rows []row) {
 	plan, copies := m.Plan(), map[meeting.Placement]int{}
 	add := func(it *meeting.Item, p meeting.Placement, s *meeting.Submission) {
-		rows = append(rows, row{it, p, s, copies[p.Under("")]})
+		rows = append(rows, row{item: it, business: p, submission: s, copies: copies[p.Under("")]})
 		copies[p.Under("")]++
 	}
 	for _, it := range m.Items {
@@ -74,6 +89,40 @@ func rowsOf(m *meeting.Meeting) (rows []row) {
 	return rows
 }
 
+// withSteps returns a copy of rows in which the item with the given ID lists steps, in their order.
+func withSteps(rows []row, item meeting.ID, steps []ui.Step) []row {
+	first := slices.IndexFunc(rows, func(r row) bool { return r.isItem() && r.item.ID == item }) + 1
+	if first == 0 || len(steps) == 0 {
+		return rows
+	}
+	end := first + countRowsUnder(rows, first-1)
+	merged, planned := slices.Clone(rows[:first]), rows[first:end]
+	var others []row // those before the next planned row
+	for _, s := range steps {
+		at := slices.IndexFunc(planned, func(r row) bool { return r.business == s.Business })
+		if at < 0 {
+			others = append(others, row{item: rows[first-1].item, step: s})
+			continue
+		}
+		r := planned[at]
+		r.step = s
+		merged = append(slices.Concat(merged, planned[:at], others), r)
+		planned, others = planned[at+1:], nil
+	}
+	return slices.Concat(merged, planned, others, rows[end:])
+}
+
+// countRowsUnder returns the number of rows below the item or heading at the given index.
+func countRowsUnder(rows []row, at int) (n int) {
+	for _, r := range rows[at+1:] {
+		if !r.isBusiness() && !r.isOtherStep() {
+			break
+		}
+		n++
+	}
+	return n
+}
+
 // name returns the text of r, without a number or a mark.
 func (r row) name(c *ui.Context) string {
 	switch {
@@ -81,6 +130,8 @@ func (r row) name(c *ui.Context) string {
 		return r.item.Name
 	case r.isBusiness():
 		return text.BusinessLabel(c, c.Meeting, r.business)
+	case r.isOtherStep():
+		return panes.LabelOf(c.Frame, c.Meeting, r.step)
 	}
 	return c.T(text.NotOnAgenda)
 }
@@ -100,11 +151,10 @@ func BusinessLine(s lang.Speaker, m *meeting.Meeting, p meeting.Placement) strin
 
 // line returns the indented text of a row that is not an item.
 func (r row) line(c *ui.Context) string {
-	line := r.name(c)
-	if !r.isBusiness() {
-		return c.RenderTone(widget.Warning, line)
+	if !r.isBusiness() && !r.isOtherStep() {
+		return c.RenderTone(widget.Warning, r.name(c))
 	}
-	progress := panes.ProgressOf(c.Frame, c.Meeting, r.business)
+	line, progress := panes.LabelOf(c.Frame, c.Meeting, r.asStep()), panes.ProgressOf(c.Frame, c.Meeting, r.asStep())
 	if r.item != nil && (r.item.State() == meeting.ItemRunning || r.business.OffersElection()) {
 		line = ui.JoinParts(line, progress.Words)
 	}
@@ -116,6 +166,10 @@ func (r row) line(c *ui.Context) string {
 func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 	hint := text.BusinessHint
 	switch {
+	case r.step.State == ui.StepPassed:
+		hint = text.PassedStepHint
+	case r.isOtherStep():
+		hint = text.StepHint
 	case !r.isBusiness():
 		hint = text.UnplacedListHint
 	case r.item == nil:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
@@ -16,7 +17,13 @@ import (
 // Screen is the agenda screen. It shows the items, the business under each, and any delay.
 type Screen struct {
 	cursor ui.Cursor
-	rows   rowCache
+	plan   rowCache
+	steps  []ui.Step // of the running item, as they were when the screen was last refreshed
+}
+
+// rows returns the rows of the screen. The caller must not modify them.
+func (a *Screen) rows(m *meeting.Meeting) []row {
+	return withSteps(a.plan.of(m), ui.LastBegunItem(m), a.steps)
 }
 
 var _ ui.Seeker = (*Screen)(nil)
@@ -34,7 +41,7 @@ func (a *Screen) SelectUnplaced(m *meeting.Meeting) { a.Seek(m, meeting.Finding{
 
 // selected returns the row under the cursor. It is zero if the agenda is empty.
 func (a *Screen) selected(m *meeting.Meeting) row {
-	rows := a.rows.of(m)
+	rows := a.rows(m)
 	if len(rows) == 0 {
 		return row{}
 	}
@@ -75,19 +82,20 @@ func (a *Screen) IsOnCurrent(m *meeting.Meeting) bool {
 
 // Seek moves the cursor to the item of the search result f.
 func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
-	ui.SeekID(&a.cursor, a.rows.of(m), row.id, f.ID)
+	ui.SeekID(&a.cursor, a.rows(m), row.id, f.ID)
 }
 
 // Refresh keeps the cursor on the same row after the meeting has
 // changed.
 func (a *Screen) Refresh(c *ui.Context) {
-	rows := a.rows.of(c.Meeting)
+	a.steps = c.Steps()
+	rows := a.rows(c.Meeting)
 	a.cursor.Sync(len(rows), func(i int) meeting.ID { return rows[i].id() })
 }
 
 // Actions returns the actions for the agenda and the selected row.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
-	general := a.cursor.MoveActions(c, len(a.rows.of(c.Meeting)))
+	general := a.cursor.MoveActions(c, len(a.rows(c.Meeting)))
 	planned := c.Meeting.Phase() == meeting.Planned
 	if planned {
 		general = append(general, ui.FileShortcut(ui.AgendaFile, text.AgendaImport))
@@ -98,12 +106,39 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	if planned && c.Draft(ui.AgendaDraftKey) != "" {
 		general = append(general, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
 	}
-	own := rowActions(c, a.selected(c.Meeting))
+	own := stepActions(c, a.selected(c.Meeting))
+	own = append(own, withoutKeysOf(own, rowActions(c, a.selected(c.Meeting)))...)
 	forItem := withoutKeysOf(own, a.itemActions(c, a.SelectedItem(c.Meeting)))
 	if a.selected(c.Meeting).item == nil {
 		forItem = []ui.Action{a.actionToInsertAgendaItem(c, a.SelectedItem(c.Meeting))}
 	}
 	return slices.Concat(own, forItem, general)
+}
+
+// stepActions returns the actions that perform and pass r, if it is a step. Planned business has them
+// only once it has been passed, because Enter otherwise edits it and Del removes it.
+func stepActions(c *ui.Context, r row) []ui.Action {
+	if !r.isOtherStep() && r.step.State != ui.StepPassed {
+		return nil
+	}
+	steps := c.Steps() // their actions belong to this context
+	at := slices.IndexFunc(steps, func(s ui.Step) bool { return s.ID == r.step.ID })
+	if at < 0 {
+		return nil
+	}
+	step := steps[at]
+	do := ui.Action{Keys: []string{"enter"}, Name: text.StepDo, Do: step.Action.Do}
+	if step.State == ui.StepPassed {
+		do.Name = text.StepReopen
+	}
+	if r.isBusiness() {
+		return []ui.Action{do}
+	}
+	pass := ui.Action{Keys: []string{"delete"}, Name: text.KeyPass, Do: func() request.Request { return step.Pass }}
+	if step.Pass == nil {
+		pass.DisabledReason = ui.FixedReason(lang.Errorf(nil, text.NothingToSkip)) // Del must not reach the item
+	}
+	return []ui.Action{do, pass}
 }
 
 // rowActions returns the actions for a row that is not an item.
@@ -261,7 +296,7 @@ func ApprovalQuestion(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		return ui.OpenDialog{Dialog: c.NewPreviousMinutesCorrectionForm(it)}
 	})
 	reword := ui.WithContext(func(c *ui.Context) request.Request {
-		field := dialog.Field{Value: cmp.Or(c.FirstTypedMinutesText(it), sentence)}
+		field := dialog.Field{Value: c.FirstTypedMinutesTextWith(it, sentence)}
 		return ui.OpenDialog{Dialog: c.NewMinutesSentenceForm(it, field, nil)}
 	})
 	return dialog.NewConfirm(it.Name, []string{sentence}, c.T(text.ApprovalRecord), approve).

@@ -186,10 +186,8 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 			l.addIf(!r.RatesEveryCandidate(), c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
 		}
 	}
-	for _, due := range c.Meeting.Dues() {
-		if due.Duty == meeting.PutMotion {
-			l.addIf(true, c.T(text.MissingMotion, motions.MotionTextForNextStep(c, due)))
-		}
+	for _, words := range motionsNotPut(c.Meeting) {
+		l.addIf(true, c.T(text.MissingMotion, words))
 	}
 	l.addIf(pending > 0 && !c.Meeting.IsEnteredAfterMeeting(), c.T(text.MissingItems, pending))
 	came := c.Meeting.Came()
@@ -225,4 +223,26 @@ func warningList(c *ui.Context) (l bulletList) {
 		l.addIf(true, unused.Description)
 	}
 	return l
+}
+
+// motionsNotPut returns the words of the motions that the meeting has passed over: those planned under
+// an item that it has taken, those that were submitted, and those whose result was declared void.
+func motionsNotPut(m *meeting.Meeting) (motions []string) {
+	for _, due := range m.Dues() {
+		switch {
+		case due.Duty != meeting.PutMotion:
+		case due.Round != nil:
+			motions = append(motions, due.Round.Subject)
+		case due.Motion != nil:
+			motions = append(motions, due.Motion.Question)
+		}
+	}
+	for _, it := range m.Items {
+		for _, p := range m.WaitingMotions(it) {
+			if len(it.Spans) > 0 && !it.Skipped && p.MotionWords() != "" {
+				motions = append(motions, text.Capitalise(p.MotionWords()))
+			}
+		}
+	}
+	return motions
 }

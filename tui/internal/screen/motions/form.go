@@ -24,7 +24,7 @@ func OpenAction(c *ui.Context) ui.Action {
 		x := x.withLastMotionRule(c)
 		x.Question = ""
 		if item := cmp.Or(c.CursorItem, c.Meeting.RunningItem()); item != nil {
-			x.Question = cmp.Or(ItemMotionText(c, item), ownWords(c, item))
+			x.Question = cmp.Or(text.Capitalise(c.Meeting.Proposed(item)), ownWords(c, item))
 		}
 		wording := wordingQuestion(c, x)
 		wording.ValueIsDefault = true

@@ -54,12 +54,13 @@ func defaultMotion(c *ui.Context) motionInput {
 	return x
 }
 
-// PutItemMotion returns a request that asks how the next motion of an agenda item was
-// decided. It records nothing until the user saves.
-func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
+// PutPlanned returns a request that asks how a motion of the agenda, which has the given words, was
+// decided. The form shows those words, so that the user can add to them. It records nothing until she saves.
+func PutPlanned(c *ui.Context, words string) request.Request {
 	x := defaultMotion(c).withLastMotionRule(c)
-	x.Question = ItemMotionText(c, item)
-	return ui.OpenDialog{Dialog: wordedMotionForm(c, x).StartAt(text.StatedWord)}
+	x.Question = words
+	form := motionForm(c, text.Capitalise(c.T(text.MotionOpen)), wordingQuestion(c, x), x)
+	return ui.OpenDialog{Dialog: form.StartAt(text.StatedWord)}
 }
 
 // putMotionAskingMover returns a request that opens the debate on x, whose text

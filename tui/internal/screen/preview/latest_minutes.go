@@ -3,11 +3,11 @@ package preview
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -21,7 +21,7 @@ func LatestMinutes(f widget.Frame, m *meeting.Meeting, minutes []paper.Section, 
 	if m.Signing.IsZero() {
 		p.Note = f.Theme.Dim.Render(f.T(text.LiveMinutesDraft))
 	}
-	last := meeting.ItemSection(cmp.Or(item, lastBegunItem(m)))
+	last := meeting.ItemSection(cmp.Or(item, ui.LastBegunItem(m)))
 	end := slices.IndexFunc(minutes, func(s paper.Section) bool { return s.ID == last })
 	for _, section := range slices.Backward(minutes[:end+1]) {
 		if section.ID == last {
@@ -39,21 +39,6 @@ func LatestMinutes(f widget.Frame, m *meeting.Meeting, minutes []paper.Section, 
 		p.Lines = append(p.Lines, widget.StyleLines(f.Theme.Dim, widget.Wrap(f.T(text.LiveMinutesNone), f.W))...)
 	}
 	return p
-}
-
-// lastBegunItem returns the running item of m, or else the item that ran last. It returns
-// "" if none has begun.
-func lastBegunItem(m *meeting.Meeting) (item meeting.ID) {
-	if it := m.RunningItem(); it != nil {
-		return it.ID
-	}
-	var latest time.Time
-	for _, it := range m.Items {
-		if n := len(it.Spans); n > 0 && !it.Spans[n-1].From.Before(latest) {
-			item, latest = it.ID, it.Spans[n-1].From
-		}
-	}
-	return item
 }
 
 // sectionEnd returns the heading of an item's section on one line, followed by as many of

@@ -47,29 +47,22 @@ func (o Outline) ItemRow(it *meeting.Item) widget.SidebarRow {
 	return r
 }
 
-// BusinessRow returns the row of a piece of business, indented below its item.
-func (o Outline) BusinessRow(p meeting.Placement) widget.SidebarRow {
-	return o.rowUnder(p.Item, ProgressOf(o.f, o.m, p), text.BusinessLabel(o.f, o.m, p))
-}
-
-// openMotionRows returns a row for each motion or amendment that is open under the item.
-func (o Outline) openMotionRows(it *meeting.Item) (rows []widget.SidebarRow) {
-	for _, r := range o.m.Rounds {
-		if r.Title == "" && r.State == meeting.Open && r.Item == it.ID {
-			rows = append(rows, o.rowUnder(it.ID, progressOfVote(o.f, r), text.PlainTextOnOneLine(r.Subject)))
-		}
-	}
-	return rows
-}
-
-// rowUnder returns a row of business for the given item, which may be empty.
-func (o Outline) rowUnder(item meeting.ID, progress Progress, label string) widget.SidebarRow {
-	it := o.m.Item(item)
+// StepRow returns the row of a step or a piece of business, indented below the given item, which may be empty.
+func (o Outline) StepRow(item meeting.ID, s ui.Step) widget.SidebarRow {
+	it, progress := o.m.Item(item), ProgressOf(o.f, o.m, s)
 	indent := strings.Repeat(" ", o.numberWidth+1+2*max(1, ui.OrZero(it).Level))
 	return widget.SidebarRow{
 		Item: item, IsBusiness: true, Shaded: it != nil && it.State() == meeting.ItemRunning,
-		Label: indent + ui.RenderMark(o.f, progress.Mark) + " ", Text: progress.Tone.Span(label),
+		Label: indent + ui.RenderMark(o.f, progress.Mark) + " ", Text: progress.Tone.Span(LabelOf(o.f, o.m, s)),
 	}
+}
+
+// LabelOf returns the name of the next stage of s, or the name of its business if it has no such stage.
+func LabelOf(f widget.Frame, m *meeting.Meeting, s ui.Step) string {
+	if s.State == ui.StepIdle {
+		return text.BusinessLabel(f, m, s.Business)
+	}
+	return name.Normalize(f.T(s.Action.Name))
 }
 
 // Progress is the stage that a piece of business has reached.
@@ -79,8 +72,24 @@ type Progress struct {
 	Words string // may be empty
 }
 
-// ProgressOf returns the progress of the business p of m.
-func ProgressOf(f widget.Frame, m *meeting.Meeting, p meeting.Placement) Progress {
+// ProgressOf returns the progress of a step or a piece of business of m.
+func ProgressOf(f widget.Frame, m *meeting.Meeting, s ui.Step) Progress {
+	progress := Progress{"·", widget.Faint, ""}
+	switch {
+	case s.State == ui.StepPassed:
+		return Progress{"–", widget.Faint, f.T(text.StepWasPassed)}
+	case s.State == ui.StepDone:
+		progress.Mark = "✓"
+	case s.Business.Part != "":
+		progress = progressOfBusiness(f, m, s.Business)
+	}
+	if s.IsNext && progress.Tone != widget.Warning {
+		progress.Tone = widget.Current
+	}
+	return progress
+}
+
+func progressOfBusiness(f widget.Frame, m *meeting.Meeting, p meeting.Placement) Progress {
 	t := m.Title(p.Title)
 	switch {
 	case p.Offer == meeting.UnnamedElection, p.OffersElection() && p.Part == meeting.Nomination:
@@ -89,8 +98,6 @@ func ProgressOf(f widget.Frame, m *meeting.Meeting, p meeting.Placement) Progres
 		return Progress{"?", widget.Warning, f.T(text.HowManySeats)}
 	case p.Part == meeting.Moving && !isMotionWaiting(m, p):
 		return Progress{"✓", widget.Faint, ""}
-	case ui.IsGuessedProcedure(m, p) && ui.HasWrittenUnder(m, m.Item(p.Item)):
-		return Progress{"–", widget.Faint, f.T(text.PassedInWriting)}
 	case p.Item == "":
 		return Progress{"!", widget.Warning, ""}
 	case t == nil:

@@ -215,22 +215,6 @@ func speakerPicker(c *ui.Context, title string, result func(meeting.NewSpeech) r
 	}).ForNames(people.NameField(c, dialog.Field{}))
 }
 
-// GuestPicker returns a dialog for choosing a guest to speak.
-func GuestPicker(c *ui.Context, guests []meeting.Guest) dialog.Dialog {
-	var opts []dialog.Option
-	for _, g := range guests {
-		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: BeginGuestSpeech(c, g)})
-	}
-	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
-}
-
-// BeginGuestSpeech returns a request that gives the floor to g. Guests have no time
-// limit, and no topic unless the secretary types one later.
-func BeginGuestSpeech(c *ui.Context, g meeting.Guest) request.Request {
-	n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()}
-	return ui.RecordAll{Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}}}
-}
-
 // speechAnswers holds the answers of a form for a speech, as typed.
 type speechAnswers struct{ speaker, topic, minutes string }
 

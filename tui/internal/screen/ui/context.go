@@ -76,6 +76,8 @@ type Context struct {
 	Line string
 	// IsLineRestored is true if she began Line before a restart.
 	IsLineRestored bool
+	// Steps returns the rows of the running item.
+	Steps func() []Step
 	// Entries returns the entries of the minutes. The caller must not modify them.
 	Entries func() []paper.Section
 	// LackingHonorific returns the cached result of

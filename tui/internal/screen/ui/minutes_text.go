@@ -73,16 +73,6 @@ func (c *Context) EventReplacingFirstTypedMinutesText(it *meeting.Item, content 
 	return edit
 }
 
-// EventPrependingMinutesText returns the event payload that adds a line at the
-// start of the minutes for an agenda item.
-func (c *Context) EventPrependingMinutesText(it *meeting.Item, line string) meeting.MinutesEdited {
-	state, _ := c.itemMinutesSection(it)
-	added := paper.EntryState{Key: meeting.TypedTextKey(c.NewID()), Lines: []string{line}}
-	state.Entries = slices.Insert(state.Entries, 0, added) // DiffMinutes keeps the heading first
-	edit, _ := paper.DiffMinutes(c.Entries(), []paper.SectionState{state})
-	return edit
-}
-
 // RequestToSaveMinutesEdit returns a request that saves text entered in a form to a
 // section of the minutes. It returns an error if edit cannot be encoded or the
 // meeting rejects it. The optional request "then" is handled after the save.
@@ -157,11 +147,21 @@ func (c *Context) CutAtFirstLabel(it *meeting.Item, typed string) (before string
 // nothing to them.
 func (c *Context) NewPreviousMinutesCorrectionForm(it *meeting.Item) *dialog.Form {
 	prefix := text.MinutesCorrected(c.Locale, it.Name)
-	return c.NewMinutesSentenceForm(it, dialog.Field{Value: cmp.Or(c.FirstTypedMinutesText(it), prefix)},
+	return c.NewMinutesSentenceForm(it, dialog.Field{Value: c.FirstTypedMinutesTextWith(it, prefix)},
 		func(s string) error {
-			if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
+			if strings.HasSuffix(strings.TrimSpace(s), strings.TrimSpace(prefix)) {
 				return &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
 			return nil
 		})
+}
+
+// FirstTypedMinutesTextWith is like [Context.FirstTypedMinutesText], but adds words as a further line
+// unless the text has them.
+func (c *Context) FirstTypedMinutesTextWith(it *meeting.Item, words string) string {
+	typed := c.FirstTypedMinutesText(it)
+	if strings.Contains(typed, strings.TrimSpace(words)) {
+		return typed
+	}
+	return strings.TrimPrefix(typed+"\n"+words, "\n")
 }

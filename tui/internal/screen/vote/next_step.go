@@ -19,8 +19,13 @@ import (
 func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) (lang.Text, func() request.Request) {
 	v, c = v.withMarks(c)
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
-	if finish, ok := v.finishShortCountAction(c, due, currentScreen); ok {
-		return c.Literal(finish.Name, roomview.VoteHeading(c.Frame, pile)), finish.Do
+	if finish, ok := v.finishShortCountAction(c, due); ok {
+		return c.Literal(finish.Name, roomview.VoteHeading(c.Frame, pile)), func() request.Request {
+			if currentScreen == ui.VoteScreen && v.isShowing(pile) {
+				return finish.Do()
+			}
+			return request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, finish.Do()}
+		}
 	}
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
 		duty = meeting.CountVotes
@@ -73,12 +78,11 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 //
 // It reports false unless the user seems to have nothing more to enter: either she
 // has turned to the result, or F4 has asked for the next entry and none has followed.
-func (v *Screen) finishShortCountAction(c *ui.Context, due meeting.Due, currentScreen int) (ui.Action, bool) {
-	r, pile := due.Round, c.Meeting.Pile(due.Round)
-	shown := due.Duty == meeting.CountVotes && currentScreen == ui.VoteScreen && v.isShowing(pile)
+func (v *Screen) finishShortCountAction(c *ui.Context, due meeting.Due) (ui.Action, bool) {
+	r := due.Round
 	// A roll call has no prompt, because the Enter that follows F4 would be a vote in favour.
-	stalled := v.showingResult || r.Method == meeting.RollCallVote || v.promptedAt == c.Meeting.Head().Hash
-	if !shown || !stalled || !r.Counted() || v.entry.typedCard != "" {
+	stalled := r.Method == meeting.RollCallVote || v.stalled == stallOf(c, r)
+	if due.Duty != meeting.CountVotes || !stalled || !r.Counted() || v.entry.typedCard != "" {
 		return ui.Action{}, false
 	}
 	if r.Recounting() {
@@ -133,7 +137,7 @@ func (v *Screen) continueRound(currentScreen int, r *meeting.Round) request.Requ
 	}
 	pressEnter := func(c *ui.Context) request.Request {
 		if hint := v.entryHint(c, r); hint != "" {
-			v.promptedAt, v.justOpened = c.Meeting.Head().Hash, false
+			v.stalled, v.justOpened = stallOf(c, r), false
 			return ui.Notify{Text: hint}
 		}
 		actions := v.Actions(c)
@@ -180,4 +184,15 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 		}
 	}
 	return ""
+}
+
+// A stall identifies the moment in a count at which the user seemed to have nothing more to enter.
+type stall struct {
+	pile meeting.ID // the vote, or its combined ballot paper
+	seq  uint64     // see [ui.LastEventButText]
+}
+
+// stallOf returns the present moment in the count of r.
+func stallOf(c *ui.Context, r *meeting.Round) stall {
+	return stall{cmp.Or(r.Sheet, r.ID), ui.LastEventButText(c.Meeting)}
 }

@@ -34,7 +34,7 @@ type Screen struct {
 	entry         paperEntry
 	rollCall      rollCallCursor
 	poll          votingCardCursor
-	promptedAt    meeting.Hash // the last event at the time that F4 asked for the next entry
+	stalled stall // set when F4 asks for the next entry, or the user turns to the result
 
 	lastTrial *trial // a cache; see try
 }
@@ -132,6 +132,9 @@ func (v *Screen) isShowing(r *meeting.Round) bool {
 // changed.
 func (v *Screen) Refresh(c *ui.Context) {
 	r := v.shownRound(c)
+	if r != nil && v.showingResult {
+		v.stalled = stallOf(c, r)
+	}
 	switch {
 	case r == nil:
 		v.refreshList(c)

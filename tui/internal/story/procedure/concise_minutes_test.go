@@ -71,15 +71,11 @@ func TestNews_ProposedMotionIsOneSentence(t *testing.T) {
 	s.Assert(strings.Contains(news, "Hội nghị thông qua kế hoạch."), "the news item reads %s", news)
 }
 
-func TestGuests_IntroductionFillsItsItem(t *testing.T) {
+func TestGuests_IntroductionWritesNoSentence(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Introducing()).Press("f4", "enter", "f4", "enter")
-	m := s.M()
-	want := "Đại biểu được giới thiệu tại Hội nghị gồm " + m.Guests[0].Person.String() + "; " +
-		m.Guests[1].Person.String() + "."
-	s.Assert(m.ItemText(m.RunningItem()) == want, "the item reads %q", m.ItemText(m.RunningItem()))
-	s.Restart()
-	s.WantNoEvents(func() { s.Press("f4", "enter") })
+	s := story.OpenMirrored(t, story.Introducing())
+	s.WantNoEvents(func() { s.Press("f4", "enter", "f4", "enter") })
+	s.WantRoomOnTop("guest", s.M().Guests[1].Person.Called())
 }
 
 // speechWithNote returns the events of a finished speech.

@@ -30,11 +30,12 @@ func TestNomination_StrayEnterNominatesNobody(t *testing.T) {
 	s.WantNoEvents(func() { s.Show(ui.NominationsScreen).Sign("+").Press("enter") })
 }
 
-func TestSpeech_StartsAndEndsWithOneKey(t *testing.T) {
+func TestSpeech_StartsOnceSheConfirmsTheNameAndEndsWithOneKey(t *testing.T) {
 	t.Parallel()
 	for _, note := range []string{"", "Nhất trí."} {
-		s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.SpeakersScreen).Press("thanh tra", "enter", "f4")
-		s.Type(note)
+		s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.SpeakersScreen).Press("thanh tra", "enter")
+		s.WantNoEvents(func() { s.Press("f4") })
+		s.Press("enter").Type(note)
 		sp := s.Press("f4").M().Speeches[0]
 		s.Assert(sp.State() == meeting.SpeechOver && sp.Note == note && sp.Seconds == 0, "the speech is %+v", sp)
 	}
@@ -58,12 +59,9 @@ func TestRunOff_ShowsItsReasonAndOffersOnlyItsPaper(t *testing.T) {
 	s.Assert(strings.HasSuffix(s.Backend.ExportArgs[0], "lan-2"), "it exported %q", s.Backend.ExportArgs)
 }
 
-func TestGuests_OnlyGuestNeedsNoQuestionAndCanBeUndone(t *testing.T) {
+func TestGuests_OnlyGuestNeedsNoQuestionAndRecordsNothing(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.WithSetup(story.Introducing(), func(s *meeting.Setup) { s.Guests = s.Guests[:1] }))
-	s.Press("f4").WantRoomOnTop("guest", "Phan Chí Hiếu")
-	item := s.M().RunningItem()
-	s.Assert(strings.Contains(s.M().ItemText(item), "Phan Chí Hiếu"), "the minutes lack the guest")
-	s.Press("ctrl+z", "f4").WantRoomOnTop("item", "Báo cáo tổng kết")
-	s.Assert(s.M().ItemText(item) == "", "the item still reads %q", s.M().ItemText(item))
+	s.WantNoEvents(func() { s.Press("f4").WantRoomOnTop("guest", "Phan Chí Hiếu") })
+	s.Press("f4").WantRoomOnTop("item", "Báo cáo tổng kết")
 }

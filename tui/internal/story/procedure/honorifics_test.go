@@ -32,7 +32,8 @@ func closedWithoutHonorifics(t *testing.T) *story.Story {
 		s.Items[3].Part = meeting.NewHeads
 	})
 	s := story.Open(t, append(bodies, storytest.ConciseStyle))
-	s.Press("space", "Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày báo cáo.", "esc", "f4", "f4").CountHands("5")
+	s.Press("space", "Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày báo cáo.", "esc", "f4", "f4")
+	s.Press("shift+tab", "end", " gồm Vũ Văn Kỷ (Tổ trưởng); Ngô Thị Canh", "tab").CountHands("5")
 	s.Press("f4", "f4", "Đỗ Thị Bính", "ctrl+s")
 	s.Press("f8", "enter")
 	s.WantMinutes("Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày", "gồm Vũ Văn Kỷ (Tổ trưởng); Ngô Thị Canh")

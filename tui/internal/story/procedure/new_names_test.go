@@ -84,7 +84,7 @@ func TestRollCall_RestAreLateOnlyAfterFirstVote(t *testing.T) {
 	for _, business := range [][]meeting.Body{nil, {vote}} {
 		s := story.Open(t, append(story.Begun(9, 6), business...))
 		s.WaitMinutes(5)
-		s.Show(ui.AgendaScreen).Press("home", "down", "enter").WaitMinutes(5)
+		s.Show(ui.AgendaScreen).SelectItem(1).Press("enter").WaitMinutes(5)
 		m := s.Show(ui.AttendanceScreen).Press("end", "space", "ctrl+a").M()
 		s.Assert(m.Present() == 9 && m.Late(m.Units[8]), "the member who came alone is not late")
 		s.Assert(m.Late(m.Units[7]) == (business != nil), "wrong after %d votes", len(business))

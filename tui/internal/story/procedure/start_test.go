@@ -281,11 +281,10 @@ func TestElectionKey_OffersItemOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestMotionRow_NamesOnlyBodiesWithKnownMembers(t *testing.T) {
+func TestMotionRow_AppendsNoNames(t *testing.T) {
 	const elects = "Bầu Đoàn Chủ tịch, Đoàn Thư ký, Ban Thẩm tra tư cách đại biểu"
 	s := holdOwnAgenda(t, "dai-hoi", "1. "+elects, "2. Bầu Đoàn Chủ tịch và Ban Kiểm tra", "3. Bế mạc")
-	storytest.WantStep(s, lang.English, text.DueCredentials)
-	s.Press("f4", "esc", "f4", "+", "enter")
+	s.Press("f4", "+", "enter")
 	storytest.PressNextUntil(s, "Put the motion: Bầu Đoàn Chủ tịch và")
 	s.Press("f4", "+", "enter")
 	for _, r := range s.M().Rounds {

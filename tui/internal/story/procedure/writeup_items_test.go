@@ -78,7 +78,7 @@ func TestWriteUp_PassesElectionWithoutReminder(t *testing.T) {
 	t.Parallel()
 	s := openWriteUp(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(4)}))
 	s.Assert(strings.Contains(s.NextStepLine(), "Đề cử "), "F4 offers %s", s.NextStepLine())
-	s.Press("f4", "esc")
+	s.Press("f4", "f4")
 	s.Assert(!strings.Contains(s.NextStepLine(), "Đề cử "), "F4 offers %s", s.NextStepLine())
 }
 

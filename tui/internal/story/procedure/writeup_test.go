@@ -59,7 +59,8 @@ func TestWriteUp_TakesTimesAcrossRestartAndUndo(t *testing.T) {
 	s.Press("enter", "enter")
 	s.WantText(text.WriteUpOpened)
 	s.Fill("19h30")
-	s.Show(ui.AttendanceScreen).Press("space", "space", "space", "space").Show(ui.AgendaScreen).Press("down", "enter")
+	s.Show(ui.AttendanceScreen).Press("space", "space", "space", "space").Show(ui.AgendaScreen)
+	s.SelectItem(1).Press("enter")
 
 	restartLater(s, 72*time.Hour)
 	s.Show(ui.AttendanceScreen).Press("end", "space")

@@ -90,7 +90,7 @@ func TestStrip_HidesSentenceInBoxWhileSheCorrectsIt(t *testing.T) {
 	}
 }
 
-func TestNextStep_PassesPledgeTextOnceSheHasWritten(t *testing.T) {
+func TestNextStep_KeepsPledgeTextAfterSheHasWritten(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Info.Pledge, s.Items[1].Part = "", meeting.Pledging
@@ -100,7 +100,7 @@ func TestNextStep_PassesPledgeTextOnceSheHasWritten(t *testing.T) {
 	}
 	s.Assert(offersText(), "F4 offers %q", s.App.Controls().NextStep())
 	s.Press("Các đơn vị cam kết thi đua.", "esc")
-	s.Assert(!offersText() && s.M().Info.Pledge == "", "F4 still offers the pledge's text")
+	s.Assert(offersText() && s.M().Info.Pledge == "", "her sentence passed the row, or became the pledge")
 }
 
 func TestNomineePicker_TellsNameFromSentence(t *testing.T) {
@@ -160,22 +160,17 @@ func TestResult_StaysUpForRoomWhileSheWrites(t *testing.T) {
 	s.Assert(s.ItemText(3) == "2 đơn vị được chúc mừng.", "the item has %q", s.ItemText(3))
 }
 
-func TestNextStep_PassesProcedureOnceSheHasWritten(t *testing.T) {
+func TestNextStep_KeepsMotionAfterSheHasWritten(t *testing.T) {
 	t.Parallel()
-	for name, isPassed := range map[string]bool{
-		"Bầu Đoàn Chủ tịch, cử Thư ký hội nghị": true, "Thông qua chương trình": true,
-		"Thông qua quy chế chi tiêu": false,
+	for _, name := range []string{
+		"Bầu Đoàn Chủ tịch, cử Thư ký hội nghị", "Thông qua chương trình", "Thông qua quy chế chi tiêu",
 	} {
 		s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 			s.Items[1].Name, s.Items[1].Part = name, meeting.Other
-		})).Press("f4")
-		s.Assert(!strings.Contains(s.App.Controls().NextStep(), "mục 3"), "F4 proposes no motion under %q", name)
-		s.Press("Hội nghị nhất trí 100%.", "f4")
-		hasMovedOn := s.M().RunningItem().ID == story.ItemID(3) && len(s.M().Rounds) == 0
-		s.Assert(hasMovedOn == isPassed, "under %q, F4 moved on: %t", name, hasMovedOn)
-		if isPassed {
-			s.Press("esc").Want("– Biểu quyết: " + story.Truncate(name, 12))
-		}
+		})).Press("f4", "Hội nghị nhất trí 100%.", "enter", "f4")
+		s.WantRow("Nội dung", name)
+		s.Press("f4", "esc").Want("– Biểu quyết: " + story.Truncate(name, 12))
+		s.Assert(len(s.M().Rounds) == 0, "two presses of F4 moved %q", name)
 	}
 }
 
@@ -190,6 +185,6 @@ func TestMotionForm_OffersProcedureThatF4HasPassed(t *testing.T) {
 
 func TestStrip_RestsAndSaysWhereTypingGoes(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4", "f4") // the programme, and item 2
 	s.WantStrip(text.TypingWrites.In(lang.Vietnamese, "mục 2"))
 }

@@ -33,17 +33,8 @@ func TestNextStep_EnglishDiscussionTakesText(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f4", "f4")
 	discussion := s.M().RunningItem()
 	s.Assert(discussion.Part == meeting.Discussion, "the discussion has not begun")
-	s.WantNot(text.DueSpeaker[lang.English])
 	s.Press("The roof leaks.", "esc")
 	s.Assert(s.M().ItemText(discussion) == "The roof leaks.", "the text is %q", s.M().ItemText(discussion))
-}
-
-func TestNextStep_AsksForNoSpeakerAfterSavedText(t *testing.T) {
-	t.Parallel()
-	s := story.Open(t, storytest.AtReport()).Press("f4")
-	s.WantText(text.DueSpeaker)
-	s.Press("1", "Thảo luận", "esc", "f4")
-	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the next item has not begun")
 }
 
 func TestClosing_ShowsFieldForNextDate(t *testing.T) {

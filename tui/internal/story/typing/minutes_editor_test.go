@@ -75,7 +75,7 @@ func TestEditor_FollowsNextItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Press("Mục một", "f4", "Mục hai", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the discussion has not begun")
-	s.Press("f4", "esc", "esc", "Mục ba nữa", "esc") // Esc leaves the picker, and then the speakers
+	s.Press("Mục ba nữa", "esc")
 	storytest.WantEntries(s, storytest.ReportItem, "Mục hai")
 	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba nữa")
 }
@@ -453,16 +453,6 @@ func TestEditor_ContinuesRunningItemAfterKill(t *testing.T) {
 		s.Press("ctrl+n", "õ dở", "esc")
 		storytest.WantEntries(s, storytest.ReportItem, "Đang gõ dở")
 	}
-}
-
-func TestEditor_WrittenDiscussionAsksForNoSpeaker(t *testing.T) {
-	t.Parallel()
-	s := story.Open(t, storytest.AtReport()).Press("Báo cáo", "f4")
-	s.WantText(text.DueSpeaker)
-	s.Type("Thảo luận")
-	s.WantNot(text.DueSpeaker[lang.Vietnamese])
-	s.Press("f4")
-	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the next item has not begun")
 }
 
 func TestEditor_QuickNextStepCountsAfterTyping(t *testing.T) {

@@ -100,7 +100,7 @@ func TestNextStep_StopsAtOpenActions(t *testing.T) {
 		s := story.OpenIn(t, lang.English, events).Press(keys...)
 		s.Want("Review 1 open action")
 		s.Press("f4")
-		s.WantNot("Review 1")
+		s.Assert(!strings.Contains(s.NextStepLine(), "Review 1"), "F4 still offers %s", s.NextStepLine())
 		s.Press("space")
 		s.Assert(s.M().Directives[0].Done, "after %v, the action is still open", keys)
 	}

@@ -312,7 +312,7 @@ func TestShareholders_NextMotionKeepsLastMethod(t *testing.T) {
 	s.Assert(s.M().Rounds[0].ByName, "the first vote is %s", s.M().Rounds[0].Method)
 	s.Declare()
 	storytest.PressNextUntil(s, "Biểu quyết: Thông qua ngân")
-	s.Press("f4", "f4", "f4")
+	s.Press("f4", "enter", "f4")
 	s.WantRow(text.StatedWord[lang.Vietnamese]+"  ", "gọi tên")
 }
 

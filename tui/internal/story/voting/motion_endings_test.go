@@ -289,7 +289,7 @@ func TestResolution_IsRescindedByCarriedMotion(t *testing.T) {
 func TestRescission_IsConfidentialWithItsDebate(t *testing.T) {
 	t.Parallel()
 	const rescind = "f4 f2 {rescind} enter enter down enter f4 {Dev says the shed leaks.} "
-	const conceal = "esc esc 1 home down down down f2 {make this item confidential} enter f4 "
+	const conceal = "esc esc 1 end up f2 {make this item confidential} enter f4 "
 	for _, script := range []string{
 		rescind + "f4 {15 5} f4 enter " + conceal, rescind + conceal + "f4 {15 5} f4 enter",
 		rescind + conceal + "f4 {postponed} enter", rescind + conceal,

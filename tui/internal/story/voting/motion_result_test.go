@@ -54,7 +54,7 @@ func TestResult_ReadsOutcomes(t *testing.T) {
 		"thống nhất":         {Word: meeting.WordAgreed},
 		"nhất trí thông qua": {Word: meeting.WordCarried, Assent: meeting.Unanimous},
 		"- nhat tri":         {}, // a bullet makes it text
-		"-nhat tri": {Word: meeting.WordLost, Assent: meeting.Unanimous},
+		"-nhat tri":          {Word: meeting.WordLost, Assent: meeting.Unanimous},
 		"thong":              {},
 		"không nhất trí":     {},
 		"- Ông Na nói":       {},
@@ -120,7 +120,7 @@ func TestLastMinutes_AreApprovedOnce(t *testing.T) {
 	bodies := story.WithSetup(clubOfTwenty(), func(s *meeting.Setup) {
 		s.Items[3].Part, s.Items[3].Name = meeting.LastTime, "Approval of minutes"
 	})
-	for _, script := range []string{"f4 f4 f4", "f5 f5 + f4 f4"} {
+	for _, script := range []string{"f4 + f4", "f5 f5 + f4 f4"} {
 		s := story.OpenIn(t, lang.English, bodies)
 		s.WantNoEvents(func() { perform(s, script) })
 		next := s.Press("enter").M().Dues()[0]

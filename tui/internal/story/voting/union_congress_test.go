@@ -52,12 +52,15 @@ func TestUnion_ElectsPanels(t *testing.T) {
 			s.Press("f4")
 			s.CountHands("6")
 		}
-		s.Want(text.DueCredentials[l])
-		s.Press("f4", "Lê Văn An", "ctrl+s", "f4")
+		s.Choose(text.OfficerName.With(text.Roles[meeting.Credentials]))
+		s.Press("Lê Văn An", "ctrl+s", "f4")
 		s.CountHands("6")
 		wantMinutesIn(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.",
 			"Ban thẩm tra tư cách đại biểu: Lê Văn An.",
-			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).", "Ban thẩm tra tư cách đại biểu gồm Lê Văn An")
+			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).")
+		for _, r := range s.M().Rounds {
+			s.Assert(!strings.Contains(r.Subject, " gồm "), "names were added to the motion %q", r.Subject)
+		}
 	})
 }
 
@@ -88,7 +91,7 @@ func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	s.WantNot("Hội đồng", "Kiểm sát")
 	s.Press("esc").Sign("+").Press("An", "ctrl+y", "Bình", "ctrl+y", "esc", "space").
 		Show(ui.VoteScreen).Press("end", "enter", "ctrl+s", "f4", "ctrl+s")
-	s.EnterPapers("1", "1", "1", "2", "2", "2") 
+	s.EnterPapers("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
 	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")

@@ -267,26 +267,17 @@ func TestHands_RefusesWrongTotal(t *testing.T) {
 	s.WantWrapped("! " + text.ExcessHands.In(lang.Vietnamese, 6, 5))
 }
 
-// F5 suggests each motion in the item's name once, with the names of the
-// officers that it would elect.
-func TestMotion_SuggestedByItemWithOfficers(t *testing.T) {
+// F5 suggests each motion in the item's name once, and adds no names to it.
+func TestMotion_SuggestedByItem(t *testing.T) {
 	it := story.Conference(5).Items[1]
 	it.Name = "Khai mạc; bầu Tổ kiểm phiếu, phổ biến thể lệ; thông qua chương trình"
 	s := story.Open(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
 		Press("f5")
-	s.WantWrapped("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ (Tổ trưởng)")
+	s.WantRow("Nội dung", "Bầu Tổ kiểm phiếu")
+	s.WantNot(" gồm ")
 	s.Press("ctrl+s")
 	s.CountHands("5")
-	s.Press("f5")
-	s.Want("Thông qua chương trình")
-	s.Press("esc")
-
-	// The winners of a ballot are not known in advance.
-	it.Name = "Bầu Ban Chấp hành"
-	s = story.Open(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
-		Press("f5")
-	s.Want("Bầu Ban Chấp hành")
-	s.WantNot(" gồm ")
+	s.Press("f5").WantRow("Nội dung", "Thông qua chương trình")
 }
 
 // The text only suggests the type of a motion, and the user can change it.

@@ -1,0 +1,82 @@
+package nextstep
+
+import (
+	"fmt"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/nominations"
+)
+
+// A rowKey distinguishes a row from every other row of the meeting.
+type rowKey string
+
+// The keys of the rows and stages that a meeting has only once.
+const (
+	guestsKey       rowKey = "guests"
+	membersShownKey rowKey = "members shown"
+)
+
+// A keySet holds a fact about some rows. The zero value is empty.
+type keySet map[rowKey]bool
+
+func (s *keySet) set(key rowKey, value bool) {
+	if *s == nil {
+		*s = keySet{}
+	}
+	(*s)[key] = value
+}
+
+// keyFor returns the key that consists of parts.
+func keyFor(parts ...any) rowKey { return rowKey(fmt.Sprintf("%v", parts)) }
+
+// offerKey returns the key of the election that p offers.
+func offerKey(p meeting.Placement) rowKey { return keyFor(meeting.AddElection, p.Item, p.Offer) }
+
+// keyOf returns the key of the row whose next stage is d. An optional stage has a key of its own.
+func keyOf(m *meeting.Meeting, d meeting.Due) rowKey {
+	switch {
+	case d.Duty == meeting.PrintMinutes: // a new row after every change
+		return keyFor(d.Duty, m.Head().Seq)
+	case d.Duty == meeting.AddElection:
+		return offerKey(firstOffer(m, d.Item))
+	case d.Officer != nil:
+		return keyFor(d.Duty, d.Officer.ID)
+	case d.Title != nil && isOptionalStage(d):
+		return keyFor(d.Duty, electionKey(m, d.Title))
+	case d.Title != nil:
+		return electionKey(m, d.Title)
+	case d.Motion != nil:
+		return keyFor(d.Duty, d.Motion.ID)
+	case d.Round != nil:
+		return keyFor(d.Duty, d.Round.ID)
+	case d.Item != nil:
+		return keyFor(d.Duty, d.Item.ID)
+	case d.Speech != nil:
+		return keyFor(d.Duty, d.Speech.ID)
+	}
+	return keyFor(d.Duty)
+}
+
+// isOptionalStage reports whether an election goes on to its next stage if d is left unanswered.
+func isOptionalStage(d meeting.Due) bool {
+	return d.Title != nil && (d.Another || d.Duty == meeting.NameTellers)
+}
+
+// electionKey identifies the election t and how far it has come, so that a row which was passed is
+// offered again once the election has moved on. Its nominations have a key of their own if they
+// belong to another item than its vote.
+func electionKey(m *meeting.Meeting, t *meeting.Title) rowKey {
+	reopenings := 0
+	for _, change := range t.Course {
+		if _, reopened := change.Body.(meeting.NominationsReopened); reopened {
+			reopenings++
+		}
+	}
+	ended := len(m.RoundsOn(t))
+	if last := m.LastRound(t); last != nil && last.State == meeting.Open {
+		ended--
+	}
+	voteItem := m.Item(nominations.VoteOf(m, meeting.Placement{Title: t.ID}).Item)
+	isEarly := voteItem != nil && m.IsWaiting(voteItem)
+	return keyFor(t.ID, ended, reopenings, len(t.Nominees) > 0, t.Closed, isEarly)
+}

@@ -1,0 +1,102 @@
+package nextstep
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// This file has the rows that follow from an item's type, or from what the secretary has entered. Each
+// function returns one row, or nil if the meeting needs none.
+
+// oneVoteEachRow offers to give each member one vote, if no member has a figure.
+func oneVoteEachRow(c *Context) []row {
+	for _, offer := range attendance.OneVoteEachActions(c.Context) {
+		if offer.Err() == nil {
+			return []row{fixedRow(keyFor("one vote each", c.Meeting.Phase()), offer.Name, offer.Do())}
+		}
+	}
+	return nil
+}
+
+// approvalRow records the approval of the last minutes, unless the item has a motion for that.
+func approvalRow(c *Context) []row {
+	m, it := c.Meeting, c.Meeting.RunningItem()
+	if it == nil || it.Part != meeting.LastTime {
+		return nil
+	}
+	hasMotion := slices.ContainsFunc(m.BusinessUnder(it), func(p meeting.Placement) bool { return p.Part == meeting.Moving })
+	wasMoved := slices.ContainsFunc(m.Rounds, func(r *meeting.Round) bool { return r.Title == "" && r.Item == it.ID })
+	says := func(sentence string) bool { return strings.Contains(m.ItemText(it), strings.TrimSpace(sentence)) }
+	isRecorded := says(text.MinutesApproved(c.Locale, it.Name)) || says(text.MinutesCorrected(c.Locale, it.Name))
+	if hasMotion || wasMoved || isRecorded {
+		return nil
+	}
+	r := fixedRow(keyFor(meeting.NoteItem, it.ID), text.DueNote,
+		ui.BuildDialog(func() dialog.Dialog { return agenda.ApprovalQuestion(c.Context, it) }))
+	r.due = meeting.Due{Duty: meeting.NoteItem, Item: it}
+	return []row{r}
+}
+
+// preparedDirectionsRow records the directions that were prepared for the running item.
+func preparedDirectionsRow(c *Context) []row {
+	it, n := c.Meeting.RunningItem(), len(c.Meeting.Ceremony.Directions)
+	if n == 0 || !c.Meeting.ItemHas(it, meeting.Directing) {
+		return nil
+	}
+	r := row{key: keyFor(meeting.NoteDirective, it.ID), due: meeting.Due{Duty: meeting.NoteDirective, Item: it}}
+	r.stage = func() (lang.Text, handler) {
+		return formStep(text.DueDirectionsReady.With(n), decisions.PreparedDirectionsForm)(situation{c: c.Context})
+	}
+	return []row{r}
+}
+
+// preparedDirectionsRowIfFloorIsFree is like [preparedDirectionsRow], but returns nil during a speech.
+func preparedDirectionsRowIfFloorIsFree(c *Context) []row {
+	if c.Meeting.Speaking() != nil {
+		return nil
+	}
+	return preparedDirectionsRow(c)
+}
+
+// actionsRow shows the open actions of earlier meetings, ready to tick. It belongs to the item that
+// reviews them or, if the meeting has taken no such item, to the last. onward is the step after that item.
+func actionsRow(c *Context, onward meeting.Due) []row {
+	m := c.Meeting
+	wasTaken := slices.ContainsFunc(m.Items, func(it *meeting.Item) bool {
+		return it.Part == meeting.FollowUp && !m.IsWaiting(it)
+	})
+	if ui.OrZero(m.RunningItem()).Part != meeting.FollowUp && (wasTaken || onward.Duty == meeting.BeginItem) {
+		return nil
+	}
+	open := slices.DeleteFunc(m.Carried(), func(d *meeting.Directive) bool { return d.Done })
+	if len(open) == 0 {
+		return nil
+	}
+	return []row{fixedRow("actions", text.DueOpenActions.With(len(open)), ReviewActions{})}
+}
+
+// honorificsRow asks how to address people, if some have no honorific or the forms of address are mixed.
+func honorificsRow(c *Context) []row {
+	if open := setup.AskFormOfAddress(c.Context); open != nil {
+		return []row{fixedRow("honorifics", text.DueHonorifics, open)}
+	}
+	return nil
+}
+
+// tidyRow proposes capitals and full stops for the minutes, if any line needs them.
+func tidyRow(c *Context) []row {
+	if n := c.UntidyLines(); n > 0 {
+		return []row{fixedRow("tidy", text.TidyOption.With(n), ui.TidyMinutes{})}
+	}
+	return nil
+}

@@ -44,12 +44,31 @@ func (p *votingCardCursor) checkTypedCardExists(r *meeting.Round) error {
 	return &meeting.Refusal{Why: meeting.ErrCardNotInPoll, Details: []any{p.typed}}
 }
 
+// lacksVote reports whether card has votes to cast on the current candidate, and none has been entered.
+func (p *votingCardCursor) lacksVote(r *meeting.Round, card meeting.Card) bool {
+	_, entered := r.CardVotes(p.candidate, card)
+	return !entered && card.UninstructedVotes() > 0
+}
+
+// isFinished reports whether every card has voted on the current candidate, and no number is being typed.
+func (p *votingCardCursor) isFinished(r *meeting.Round) bool {
+	if p.typed != "" || !r.Counted() {
+		return false
+	}
+	line := r.Poll[p.candidate]
+	isByCard := line.Totals == nil && line.Rest == tally.None && p.Index < len(r.Cards)
+	if isByCard && p.lacksVote(r, r.Cards[p.Index]) { // this saves counting thousands of cards for each key
+		return false
+	}
+	return r.CountCardsYetToVote(p.candidate) == 0
+}
+
 // selectNextCardYetToVote selects the next voting card whose vote has not been
 // entered, if there is one.
 func (p *votingCardCursor) selectNextCardYetToVote(r *meeting.Round) {
 	for step := 1; step < len(r.Cards); step++ {
 		i := (p.Index + step) % len(r.Cards)
-		if _, entered := r.CardVotes(p.candidate, r.Cards[i]); !entered && r.Cards[i].UninstructedVotes() > 0 {
+		if p.lacksVote(r, r.Cards[i]) {
 			p.Index = i
 			return
 		}
@@ -91,7 +110,7 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // ok is false if someone has yet to vote, or if the user is typing the number
 // of a voting card.
 func (v *Screen) nextCandidateOrResultAction(r *meeting.Round) (_ ui.Action, ok bool) {
-	if v.poll.typed != "" || !r.Counted() || r.CountCardsYetToVote(v.poll.candidate) > 0 {
+	if !v.poll.isFinished(r) {
 		return ui.Action{}, false
 	}
 	if r.MaxCardsYetToVote() > 0 {
@@ -140,7 +159,7 @@ func (p *votingCardCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui
 		}
 	}
 	inFavour := answer(tally.Agree, "enter", "+")
-	if p.typed == "" && r.Counted() && r.CountCardsYetToVote(p.candidate) == 0 {
+	if p.isFinished(r) {
 		inFavour.Keys = []string{"+"}
 	}
 	split := ui.Action{

@@ -40,7 +40,7 @@ func BenchmarkKeyInPoll(b *testing.B) {
 				}
 				return append(strings.Split(strconv.Itoa(members-answer%members), ""), "enter")
 			})
-			s.Assert(s.M().Round("r1").Counted(), "no answer was entered")
+			s.Assert(s.Press("enter").M().Round("r1").Counted(), "no answer was entered")
 		})
 	}
 }

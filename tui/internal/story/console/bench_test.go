@@ -270,7 +270,7 @@ func measureCountOutput(b *testing.B, view string, marks int) (marked, counted i
 	term := teadriver.NewTerminal(b, 80, 24)
 	term.Run(mirror.App)
 	awaitScreen := func() {
-		term.WaitUntil(func() bool { return term.Screen() == s.Screen() }, "this:\n"+s.Screen())
+		term.WaitUntil(func() bool { return term.Screen() == s.Framed() }, "this:\n"+s.Framed())
 	}
 	press := func(key string) (bytes int) {
 		before := term.BytesWritten()

@@ -109,8 +109,8 @@ func (s *minuteTaker) takeItem(heading string, lines ...string) {
 	items := s.savedMeeting().Items
 	row := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.HasPrefix(it.Heading(), heading) })
 	s.assert(row >= 0, "the agenda has no item %q", heading)
-	s.keys("esc", toAgenda, "home")
-	s.pressTimes(story.AgendaRow(s.savedMeeting(), row), "down")
+	s.keys("esc", toAgenda)
+	s.keys(story.KeysToItem(s.savedMeeting(), row)...)
 	s.keys("enter")
 	if len(lines) > 0 {
 		s.keys("space")

@@ -235,8 +235,8 @@ func (s *secretary) beginItem(words string) {
 	s.t.Helper()
 	items := s.savedMeeting().Items
 	at := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.Contains(it.Name, words) })
-	s.press("esc", toAgenda, "home")
-	s.pressTimes(story.AgendaRow(s.savedMeeting(), at), "down")
+	s.press("esc", toAgenda)
+	s.press(story.KeysToItem(s.savedMeeting(), at)...)
 	s.press("enter")
 	if it := s.savedMeeting().RunningItem(); it == nil || it.ID != items[at].ID {
 		s.t.Fatalf("the running item is not %q but %+v\n%s", words, it, s.term.Screen())

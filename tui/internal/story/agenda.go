@@ -8,8 +8,8 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// AgendaRow returns the row of the agenda screen that shows the item with the given index.
-func AgendaRow(m *meeting.Meeting, item int) int {
+// agendaRow returns the row of the agenda screen that shows the item with the given index.
+func agendaRow(m *meeting.Meeting, item int) int {
 	row := item
 	for _, it := range m.Items[:item] {
 		row += len(m.BusinessUnder(it)) + len(it.Submissions)
@@ -21,13 +21,13 @@ func AgendaRow(m *meeting.Meeting, item int) int {
 // avoid the steps of the running item, whose number the record does not give.
 func KeysToItem(m *meeting.Meeting, item int) []string {
 	if current := slices.Index(m.Items, m.Item(ui.LastBegunItem(m))); current < 0 || item <= current {
-		return append([]string{"home"}, slices.Repeat([]string{"down"}, AgendaRow(m, item))...)
+		return append([]string{"home"}, slices.Repeat([]string{"down"}, agendaRow(m, item))...)
 	}
-	last := AgendaRow(m, len(m.Items)) - 1
+	last := agendaRow(m, len(m.Items)) - 1
 	if n := len(m.Unplaced()); n > 0 {
 		last += 1 + n
 	}
-	return append([]string{"end"}, slices.Repeat([]string{"up"}, last-AgendaRow(m, item))...)
+	return append([]string{"end"}, slices.Repeat([]string{"up"}, last-agendaRow(m, item))...)
 }
 
 // SelectItem selects the agenda item with the given index. The agenda screen must be shown.

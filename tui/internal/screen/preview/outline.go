@@ -65,6 +65,9 @@ func LabelOf(f widget.Frame, m *meeting.Meeting, s ui.Step) string {
 	return name.Normalize(f.T(s.Action.Name))
 }
 
+// ReadyMark marks a step that F4 can start. A step that has to wait for another has a dot.
+const ReadyMark = "○"
+
 // Progress is the stage that a piece of business has reached.
 type Progress struct {
 	Mark  string
@@ -82,6 +85,9 @@ func ProgressOf(f widget.Frame, m *meeting.Meeting, s ui.Step) Progress {
 		progress.Mark = "✓"
 	case s.Business.Part != "":
 		progress = progressOfBusiness(f, m, s.Business)
+	}
+	if s.State == ui.StepReady && progress.Mark != "?" && progress.Mark != widget.RunningMark {
+		progress.Mark = ReadyMark
 	}
 	if s.IsNext && progress.Tone != widget.Warning {
 		progress.Tone = widget.Current

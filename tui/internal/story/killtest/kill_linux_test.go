@@ -265,7 +265,8 @@ func (c *countFixture) beginItem(x *terminal, item string) {
 	x.await("the list", func(screen string) bool { return !c.showsBallotPaper(screen) })
 	at := slices.IndexFunc(c.savedMeeting().Items, func(it *meeting.Item) bool { return it.Name == item })
 	x.press("\t") // in the list of votes, a digit would return to the count
-	x.press("1\r\x1b[H" + strings.Repeat("\x1b[B", story.AgendaRow(c.savedMeeting(), at)) + "\r")
+	sequences := strings.NewReplacer("home", "\x1b[H", "end", "\x1b[F", "down", "\x1b[B", "up", "\x1b[A")
+	x.press("1\r" + sequences.Replace(strings.Join(story.KeysToItem(c.savedMeeting(), at), "")) + "\r")
 	x.await(item, func(screen string) bool { return showsRunningItem(screen, item) })
 	x.press("5\r\x1b[H\r")
 }

@@ -101,11 +101,10 @@ func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
 		Want("F4  Biểu quyết")
 }
 
-func TestClosingItem_OpensDraftOnScreenWithoutProjector(t *testing.T) {
+func TestClosingItem_GoesToAdoptionWithoutAudience(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, storytest.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
-	s.Press("f4", "f4").Want("BIÊN BẢN")
-	s.WantText(text.ReadMinutesHint)
+	story.Open(t, storytest.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")).Press("f4").
+		Want("F4  Biểu quyết")
 }
 
 func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {

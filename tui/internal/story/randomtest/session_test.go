@@ -221,7 +221,7 @@ func (s *session) goTo(screen int) {
 // selectItem shows the agenda, with the item at the given index selected.
 func (s *session) selectItem(item int) {
 	s.goTo(ui.AgendaScreen)
-	s.selectRow(story.AgendaRow(s.record, item))
+	s.press(story.KeysToItem(s.record, item)...)
 }
 
 // selectRow moves the cursor to the row of the current list with the given index.

@@ -57,9 +57,6 @@ func steps() []step {
 // takeNextStep takes the step that F4 offers.
 func (s *session) takeNextStep() {
 	label := s.controls().NextStep()
-	if args, isReminder := match(s.say(text.DueAgainMark), label, true); isReminder {
-		label = args[0]
-	}
 	for _, step := range steps() {
 		if args, ok := match(s.say(step.label), label, true); ok {
 			step.take(s, args)

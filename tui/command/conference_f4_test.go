@@ -9,6 +9,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -109,18 +110,21 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	// Two members speak. The second speaker's timer is paused for a minute.
 	h.setClock(14, 36)
 	h.pressF4(1)
-	for i, speaker := range [][2]string{
+	h.press("esc")
+	h.run(toSpeakers, ui.ScreenNames[ui.SpeakersScreen])
+	for _, speaker := range [][2]string{
 		{"to chuc can bo", "phong trào thi đua giữa các đơn vị"}, {"hop tac quoc te", "các đợt thi đua theo chuyên đề"},
 	} {
-		h.press([]string{"f4", plus}[i])
 		h.typeText(speaker[0])
 		h.press("tab")
 		h.fillForm(speaker[1])
 	}
 	h.pressF4(1)
+	h.press("enter")
 	h.advanceClock(4 * time.Minute)
 	h.fillForm("Phong trào thi đua chưa đều.")
 	h.pressF4(1)
+	h.press("enter")
 	h.advanceClock(2 * time.Minute)
 	h.run("space", text.SpeechPause)
 	h.advanceClock(time.Minute)
@@ -176,14 +180,17 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.setClock(16, 16)
 	h.pressF4(2)
 	h.setClock(16, 24)
-	h.pressF4(2)                       // the Deputy Minister is suggested as the speaker
+	h.pressF4(2)
+	h.press("enter")                   // the Deputy Minister is suggested as the speaker
 	h.run("ctrl+d", text.DirectiveAdd) // an action with an owner and a date
 	h.typeText("Phát hiện và nhân rộng các điển hình tiên tiến")
 	h.press("tab")
 	h.fillForm("Các đơn vị thuộc Cụm", "", "31/3/2021")
 	h.setClock(16, 40)
 	h.pressF4(2)
-	h.pressF4(1) // the draft is read first
+	if s.mirrored {
+		h.pressF4(1) // the draft is read first
+	}
 	h.voteOnMotion("12")
 	h.setClock(16, 50)
 	h.pressF4(1)
@@ -194,7 +201,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 202 || len(dialogs) > 25) {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 205 || len(dialogs) > 28) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))

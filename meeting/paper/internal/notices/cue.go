@@ -97,8 +97,8 @@ func (w *writer) cuePart(it *meeting.Item) meeting.Part {
 	case meeting.Opening: // the attendees are welcomed only once
 		earlier := w.M.Items[:max(0, slices.Index(w.M.Items, it))]
 		fits = !slices.ContainsFunc(earlier, func(x *meeting.Item) bool { return x.Part == it.Part && !x.Skipped })
-	case meeting.Tellers: // a single teller is not put to the vote
-		fits = len(w.M.With(meeting.HeadTeller, meeting.Teller)) != 1
+	case meeting.Tellers: // its words call for a vote, which a single teller needs only if one is planned
+		fits = len(w.M.With(meeting.HeadTeller, meeting.Teller)) != 1 || w.M.Proposed(it) != ""
 	case meeting.Report, meeting.NewHeads: // the chair never invites the chair
 		fits = !w.IsPresentedByChair(it) || w.HasCustomPhrase("chair."+string(it.Part))
 	case meeting.Directing:

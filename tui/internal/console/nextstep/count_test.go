@@ -20,9 +20,7 @@ func openVoteBy(method meeting.Method) []meeting.Body {
 
 func TestNextStep_MarksMembersFromAnyAttendanceTab(t *testing.T) {
 	s := story.Open(t, append(story.Created(5), meeting.ItemBegun{Item: story.ItemID(1)}))
-	s.Show(ui.AttendanceScreen).Press("left").Show(ui.AgendaScreen).Press("f4")
-	s.WantTab("Đơn vị")
-	s.Press("left", "f4")
+	s.Show(ui.AttendanceScreen).Press("left", "f4")
 	s.WantTab("Đơn vị")
 	s.Assert(s.M().Present() == 5, "%d are present", s.M().Present())
 }

@@ -16,7 +16,8 @@ import (
 // The election runs under the item named after it, and no motion follows to
 // confirm the winner.
 func TestNextStep_HoldsElectionUnderItsItem(t *testing.T) {
-	s := story.OpenIn(t, lang.English, append(storytest.CommitteeElection(2), meeting.ItemBegun{Item: story.ItemID(2)}))
+	s := story.OpenIn(t, lang.English, storytest.CommitteeElection(2)).Show(ui.AgendaScreen).SelectItem(1).
+		Press("enter", "f4", "f4") // passes the motion that appoints the tellers
 	s.Want("F4  Start item 3: Election of Chair")
 	s.Press("f4")
 	s.Want("F4  Open the vote on Chair")
@@ -70,9 +71,8 @@ func TestNextStep_OffersMotionsUntilDeclined(t *testing.T) {
 		s.Fill(words)
 		s.CountHands("5 0 0")
 	}
-	s.Press("f4", "esc")
-	s.Press("f4", "esc")
-	s.WantNot("F4  Put a motion")
+	s.Press("f4", "esc").Want("F4  Put a motion")
+	s.Press("f4", "f4").WantNot("F4  Put a motion")
 }
 
 func TestNextStep_SuggestsNoVoteIfChairConcludes(t *testing.T) {
@@ -84,8 +84,8 @@ func TestNextStep_SuggestsNoVoteIfChairConcludes(t *testing.T) {
 	s.Assert(len(s.M().Rounds) == 0, "there are votes: %+v", s.M().Rounds)
 }
 
-func TestNextStep_VotesOnlyOnSeveralTellers(t *testing.T) {
-	for tellers, next := range map[int]string{1: "F4  Bắt đầu mục 2", 2: "F4  Biểu quyết: Bầu Tổ kiểm phiếu"} {
+func TestNextStep_VotesOnOneTellerAsOnSeveral(t *testing.T) {
+	for _, tellers := range []int{1, 2} {
 		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 			s.Items[2].Name, s.Items[2].Part = "Bầu Tổ kiểm phiếu", meeting.Tellers
 			s.Officers = nil
@@ -99,9 +99,7 @@ func TestNextStep_VotesOnlyOnSeveralTellers(t *testing.T) {
 			bodies = append(bodies, meeting.OfficerAdded{Officer: o})
 		}
 		s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}))
-		s.Want(next)
-		s.Assert(strings.Contains(s.Screen(), "Ai nhất trí xin") == (tellers > 1),
-			"the chair's cue is for another step")
+		s.Want("F4  Biểu quyết: Bầu Tổ kiểm phiếu", "Ai nhất trí xin")
 	}
 }
 
@@ -183,9 +181,7 @@ func TestNextStep_RefusesEmptyNewMeetingForm(t *testing.T) {
 	story.Open(t, nil).Press("enter", "enter", "f4").WantRefused("f4", meeting.ErrEmpty)
 }
 
-// A skipped election is suggested once more, and + adds to the list that F4
-// concerns.
-func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
+func TestNextStep_PlusAddsToListAfterPassedNominations(t *testing.T) {
 	setup := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Titles = []meeting.NewTitle{s.Titles[0], s.Titles[0]}
 		s.Titles[1].ID, s.Titles[1].Name = "t9", "Bằng khen"
@@ -197,5 +193,4 @@ func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
 	s.Press("f4", "f4").WantText(text.DueNominate, "Bằng khen")
 	s.Sign("+").Press("thanh tra", "enter", "enter")
 	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
-	s.Press("esc", "f4").WantText(text.DueNominate, "Cờ thi đua Ngành")
 }

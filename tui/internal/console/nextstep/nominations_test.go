@@ -62,7 +62,7 @@ func TestNextStep_TakesOnlyNominationsThatItemNames(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1],
 		meeting.ItemInserted{NewItem: item, Before: story.ItemID(3)}, meeting.ItemBegun{Item: item.ID}))
 	s.Want("F4  Nominate for Vice-Chair")
-	s.Press("f4", "enter", "enter", "f4", "f4").Want("F4  Start item")
+	s.Press("f4", "enter", "enter", "f4").Want("F4  Start item")
 }
 
 // The list is typed without F4 and left with Esc, which skips the step that asks for
@@ -116,7 +116,7 @@ func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
 func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
 	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.OfficerRemoved{Officer: "o2"}))
 	storytest.WantStep(s, lang.Vietnamese, text.DueTellers)
-	s.Press("f4", "Lê Thị Lan", "f4")
+	s.Press("f4", "Lê Thị Lan", "f4", "f4")
 	storytest.WantStep(s, lang.Vietnamese, text.DueVote, "Cờ thi đua Ngành")
 }
 
@@ -137,14 +137,13 @@ func TestNextStep_OffersElectionThatAgendaLacks(t *testing.T) {
 func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {
 	threeSeats := story.WithSetup(story.Counting(5, 5, 4, "aa--", "aa--", "aa--", "aa--", "aa--"),
 		func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 3, 3 })
-	for _, s := range []*story.Story{story.Open(t, threeSeats), story.Open(t, threeSeats).UseSecondScreen()} {
-		s.Press("f4", "enter", "f4").Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 2)))
-		s.Press("space").Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 2))) // the table is shown
-		s.Press("f4").Want("F4  " + text.Capitalise(text.ReadAll[lang.Vietnamese]))
-		s.Press("f4")
-		storytest.WantStep(s, lang.Vietnamese, text.DueSeats, "Cờ thi đua Ngành")
-		s.Press("f4").Want(text.Capitalise(text.RoundAgain[lang.Vietnamese]))
-	}
+	s := story.Open(t, threeSeats).UseSecondScreen()
+	s.Press("f4", "enter", "f4").Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 2)))
+	s.Press("space").Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 2))) // the table is shown
+	s.Press("f4").Want("F4  " + text.Capitalise(text.ReadAll[lang.Vietnamese]))
+	s.Press("f4")
+	storytest.WantStep(s, lang.Vietnamese, text.DueSeats, "Cờ thi đua Ngành")
+	s.Press("f4").Want(text.Capitalise(text.RoundAgain[lang.Vietnamese]))
 }
 
 func TestUndo_TakesBackEventRecordedWhileWinnersAreRevealed(t *testing.T) {

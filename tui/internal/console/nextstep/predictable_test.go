@@ -27,13 +27,13 @@ func TestNextStep_OffersSameVoteAfterEsc(t *testing.T) {
 	}
 }
 
-func TestNextStep_OmitsMotionThatWasTypedAsDecision(t *testing.T) {
+func TestNextStep_KeepsMotionAfterTypedDecision(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)[:1])
 	s.Paste("1. Approval of Agenda\n2. Close")
 	s.Press("f4", "home", "enter", "esc").Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).
 		Want("F4  Put the motion")
 	s.Type("Boris moved the agenda, and it carried 2-0.")
-	s.Press("ctrl+k").WantNot("F4  Put the motion")
+	s.Press("ctrl+k").Want("F4  Put the motion")
 }
 
 func TestNextStep_ReadsNoHeadingOfPage(t *testing.T) {

@@ -42,11 +42,11 @@ func (g *Guide) rows(c *Context) (rows, onward []row) {
 		return g.rowsOutsideMeeting(c, take(func(meeting.Due) bool { return true }))
 	}
 	onward = take(meeting.Due.Leaves)
-	first := slices.Concat(revealRow(c), oneVoteEachRow(c), take(interrupts))
+	first := slices.Concat(revealRow(c), oneVoteEachRow(c), g.programmeRow(c), take(interrupts))
 	if c.Meeting.Speaking() != nil { // while the room view still shows the speaker
 		first = append(preparedDirectionsRow(c), first...)
 	}
-	opening := slices.Concat(g.programmeRow(c), g.guestsRow(c), g.reportRow(c), queuedSpeakerRow(c),
+	opening := slices.Concat(g.guestsRow(c), g.reportRow(c), queuedSpeakerRow(c),
 		speakerRow(c), approvalRow(c), preparedDirectionsRowIfFloorIsFree(c))
 	planned := c.Meeting.BusinessUnder(c.Meeting.RunningItem())
 	isPlanned := func(d meeting.Due) bool { return businessOf(planned, d) >= 0 }

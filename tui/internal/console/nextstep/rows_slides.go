@@ -36,12 +36,15 @@ func revealRow(c *Context) []row {
 	return []row{{stage: func() (lang.Text, handler) { return capitalise(next.Name), next.Do }}}
 }
 
-// programmeRow shows the agenda, before the meeting or under its first item. There is none if an item
-// will show the agenda in order to adopt it.
+// programmeRow shows the agenda before the meeting, or under its first item until the roll call begins.
+// There is none if an item will show the agenda in order to adopt it.
 func (g *Guide) programmeRow(c *Context) []row {
 	const fewestItems = 3
 	m := c.Meeting
 	if !c.showsSlides() || m.HasOpenAgenda() || len(m.Items) < fewestItems {
+		return nil
+	}
+	if m.Phase() == meeting.Running && m.Counted(meeting.Unmarked) < len(m.Units) {
 		return nil
 	}
 	rulesOut := func(it *meeting.Item) bool {

@@ -104,6 +104,8 @@ func progressOfBusiness(f widget.Frame, m *meeting.Meeting, p meeting.Placement)
 		return Progress{"?", widget.Warning, f.T(text.HowManySeats)}
 	case p.Part == meeting.Moving && !isMotionWaiting(m, p):
 		return Progress{"✓", widget.Faint, ""}
+	case p.Part == meeting.Tellers && len(m.With(meeting.HeadTeller, meeting.Teller)) > 0:
+		return Progress{"✓", widget.Faint, ""}
 	case p.Item == "":
 		return Progress{"!", widget.Warning, ""}
 	case t == nil:

@@ -73,7 +73,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"titles to enter for":   {noTitles, "8 left +", text.ErrNoTitles, "", "4", lang.Text{}, text.TitlesNone},
 		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate},
 		"tellers":               {noTellers, "2 left 5 f5 X f5 right right right f4", meeting.ErrNoTellers, "esc esc", "2", lang.Text{}, text.Roles[meeting.Chair]},
-		"a motion":              {begun[:1], "2 f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.DueAttendance},
+		"a motion":              {begun[:1], "2 f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.DueAll.With(5)},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
 		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},

@@ -203,12 +203,8 @@ func TestBook_ElectedSecretaryTakesNextMinutes(t *testing.T) {
 	title := c.meeting(1).Titles[0].ID
 	cleo := meeting.NewNominee{ID: "cleo", Unit: c.meeting(1).Units[2].ID}
 	c.change(1, meeting.Nominated{Title: title, NewNominee: cleo}, meeting.NominationsClosed{Title: title})
-	for range 8 {
-		if c.App.Controls().Dialog() == nil {
-			c.Press("f4")
-		}
-	}
-	c.Press("enter")
+	c.Press("f4", "f4") // passes the approval of the last minutes
+	c.Press("f4", "enter")
 	c.change(1, meeting.Closed{Draft: true})
 	c.Press("+", "annual", "enter", "f4", "ctrl+s")
 	secretaries := c.meeting(2).With(meeting.Secretary)

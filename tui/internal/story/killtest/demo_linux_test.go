@@ -36,7 +36,7 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 	x.press("\r")                 // the first item
 	x.awaitText("Is there a projector?")
 	x.press("no pro\r")
-	x.awaitText("Take attendance")
+	x.awaitText("F4  Mark all")
 	x.kill()
 	startOnTerminal(t, program, "--db", db, "--lang", "en", "demo").awaitText("▶ 1 · Attendance")
 }

@@ -39,9 +39,9 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Items[1].Part = meeting.Discussion
 	})
-	s := story.OpenMirrored(t, bodies).Show(ui.AgendaScreen).
-		Press("space", "Ghi chép", "f4", "f4", "thanh tra", "enter", "f4")
-	s.Assert(len(s.M().Speeches) == 1, "no speaker was recorded")
+	bodies = append(bodies, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Thanh tra Bộ"}})
+	s := story.OpenMirrored(t, bodies).Show(ui.AgendaScreen).Press("space", "Ghi chép", "f4", "enter")
+	s.Assert(s.M().Speaking() != nil, "no speaker was recorded")
 	s.Press("esc").Show(ui.AttendanceScreen).WantNot("đang ẩn")
 	s.Assert(s.ItemText(0) == "Ghi chép", "the notes are %q", s.ItemText(0))
 }

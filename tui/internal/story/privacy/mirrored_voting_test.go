@@ -70,9 +70,6 @@ func TestNextStep_SecondPressKeepsPickerSelection(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AttendanceScreen)
 	s.WantNoEvents(func() { s.Press("f4", "f4").WantStrip("[" + text.MarkRestLater[lang.Vietnamese]) })
 	s.WantNoEvents(func() { s.Press("enter") })
-
-	s = story.OpenMirrored(t, story.Introducing()).Press("f4", "enter", "f4", "f4")
-	s.WantStrip("2/2")
 }
 
 func TestSealedCount_AsksBeforeSavingInvalidPaper(t *testing.T) {

@@ -117,11 +117,11 @@ func TestWinners_StayUnrevealedAfterRestartInBreak(t *testing.T) {
 }
 
 func TestShownWriting_LastsForPublicTextOfItem(t *testing.T) {
-	s := story.OpenMirrored(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("f4", "Zebra", "ctrl+r")
+	s := story.OpenMirrored(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("f4", "enter", "Zebra", "ctrl+r")
 	s.WantStrip("Zebra")
 	s.Press("// walrus").WantNot("walrus")
 	s.Press("enter", " hai").WantStrip("Zebra hai")
-	s.Press("f4", "f4", "Okapi").WantStrip("Okapi")
+	s.Press("f4", "f4", "enter", "Okapi").WantStrip("Okapi")
 	s.Press("f4", "esc").Show(ui.AgendaScreen).Press("Tapir").WantStrip("Tapir")
 	s.Press("ctrl+f", "Lemur").WantNot("Lemur")
 	s.Press("esc", "esc", "home", "down", "down", "space", "Ibex").WantStrip("Ibex")

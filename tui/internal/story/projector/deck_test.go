@@ -78,9 +78,9 @@ func TestSlide_ShowsWithdrawalUntilListCloses(t *testing.T) {
 
 func TestReport_IsOfferedAtItsItemAndShowsTable(t *testing.T) {
 	const table = "| Chỉ tiêu | Năm trước |\n|---|---|\n| Hồ sơ | 412 |\n| Sáng kiến | 57 |"
-	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AgendaScreen).Press("down", "space")
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AgendaScreen).SelectItem(1).Press("space")
 	s.Send(tea.PasteMsg{Content: table})
-	s.Press("esc", "enter").WantText(text.ShowReport)
+	s.Press("esc").SelectItem(1).Press("enter").WantText(text.ShowReport)
 	s.Show(ui.AttendanceScreen).Press("end", "space").WantText(text.ShowReport) // a member arrives late
 	s.Press("f2", "trinh bay", "enter", "tab", "Trần Thị Bình", "f4").WantText(text.ShowReport)
 	s.WantNoEvents(func() { s.Press("f4") })

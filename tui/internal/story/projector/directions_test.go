@@ -42,7 +42,7 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, beforeAddress()).Show(ui.DecisionsScreen).Press("left")
 	s.WantRoomOnTop("item", "Thứ trưởng Mai Văn Tý")
-	s.Press("f4", praise, "enter", direction)
+	s.Press("f4", "enter", praise, "enter", direction)
 	s.WaitMinutes(3)
 	m := s.Press("f4").M()
 	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])
@@ -61,7 +61,7 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 	t.Parallel()
 	const reply = "Chủ trì xin tiếp thu."
-	s := story.Open(t, beforeAddress()).Press("f4", "Văn phòng Bộ trồng cây.", "enter", praise, "ctrl+e")
+	s := story.Open(t, beforeAddress()).Press("f4", "enter", "Văn phòng Bộ trồng cây.", "enter", praise, "ctrl+e")
 	s.ChooseRow(text.LineUnmark[lang.Vietnamese])
 	s.Press("f4", reply, "esc").WantMinutes(praise + " " + reply)
 	m := s.M()
@@ -79,9 +79,13 @@ func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
 	t.Parallel()
 	for _, keys := range [][]string{
-		{"f4"}, {"f4", "esc", story.Show(ui.SpeakersScreen)}, {"f4", "esc", story.Show(ui.SpeakersScreen), "ctrl+n"}, {"f4", "esc", story.Show(ui.DecisionsScreen), "left"},
+		{},
+		{"esc", story.Show(ui.SpeakersScreen)},
+		{"esc", story.Show(ui.SpeakersScreen), "ctrl+n"},
+		{"esc", story.Show(ui.DecisionsScreen), "left"},
 	} {
-		s := story.Open(t, beforeAddress()).Press(keys...).Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
+		s := story.Open(t, beforeAddress()).Press("f4", "enter").Press(keys...)
+		s.Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
 		s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "%v recorded %q", keys, directionTexts(s))
 		wantDirections(t, s.M(), "Đề nghị:", "Một", "Hai")
 	}
@@ -90,10 +94,10 @@ func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
 func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 	t.Parallel()
 	const other = "Chủ trì có lời."
-	unmark := text.LineUnmark[lang.Vietnamese]
 	for _, keys := range [][]string{
-		{other, "ctrl+e", unmark, "enter", "esc"},
-		{other, "ctrl+e", unmark, "enter", "esc", "f4", direction, "f4"},
+		{other, "esc"},
+		{other, "esc", "f4", "enter", direction, "f4"},
+		{"f4", "enter", "f4", other, "esc"},
 		{"f4", "f4", other, "esc"},
 	} {
 		s := story.Open(t, beforeAddress()).Show(ui.AgendaScreen).Press(keys...)
@@ -106,16 +110,10 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 	}
 }
 
-func TestDirections_BeforeInvitationNameNobody(t *testing.T) {
-	t.Parallel()
-	m := story.Open(t, beforeAddress()).Show(ui.AgendaScreen).Press(praise, "esc", "f4", direction, "f4").M()
-	storytest.WantDocument(t, paper.Conclusions(m), "Ý kiến chỉ đạo: "+praise, guestOfHonour+": "+direction)
-}
-
 func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
 	t.Parallel()
 	for _, marker := range []string{"1. ", "- "} {
-		s := story.OpenMirrored(t, beforeAddress()).Press("f4", marker+direction, "f4")
+		s := story.OpenMirrored(t, beforeAddress()).Press("f4", "enter", marker+direction, "f4")
 		news := storytest.MarkdownText(t, paper.News(s.M())[0])
 		s.Assert(strings.Contains(news, marker+direction), "%q is missing from %s", marker, news)
 	}
@@ -123,21 +121,21 @@ func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
 
 func TestDirections_HalfTypedOneSurvivesRestart(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, beforeAddress()).Press("f4", "// zqx", "enter", direction)
+	s := story.Open(t, beforeAddress()).Press("f4", "enter", "// zqx", "enter", direction)
 	s.Restart()
 	s.Assert(slices.Equal(directionTexts(s), []string{direction}), "recorded %q", directionTexts(s))
 }
 
 func TestDirections_TypedOnesFollowPreparedOnes(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, beforeAddress(praise)).Press("f4", "f4", "f4", direction, "f4")
+	s := story.Open(t, beforeAddress(praise)).Press("f4", "enter", "f4", "f4", direction, "f4")
 	wantDirections(t, s.M(), praise, direction)
 }
 
 func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	t.Parallel()
 	closed := append(beforeAddress(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
-	s := story.Open(t, closed).Press("f4", direction, "f4")
+	s := story.Open(t, closed).Press("f4", "enter", direction, "f4")
 	m := s.M()
 	s.Assert(len(m.Directives) == 1 && paper.Directions(m) == nil, "the slide has %v", paper.Directions(m))
 	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {

@@ -111,7 +111,7 @@ func TestReadOut_ProposesNoAwardIfNobodyWon(t *testing.T) {
 }
 
 func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).UseSecondScreen().
 		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "enter")
 	s.WantRoom("winner", winner2)
 	s.Press("f4").WantRoom("tie", "= "+winner1+" 3", "= "+winner3+" 3")

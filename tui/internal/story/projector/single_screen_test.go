@@ -20,8 +20,8 @@ func TestSingleScreen_OnlyF9LeavesRoomView(t *testing.T) {
 	} {
 		s.Press(key).WantStrip()
 	}
-	s.Press("f9").Want("F1")
-	s.Press("f9").WantStrip("F4")
+	s.Press("f9").Want("phòng xem màn hình này")
+	s.Press("f9").WantStrip()
 }
 
 func TestSingleScreen_ReturnsAtNextSlide(t *testing.T) {

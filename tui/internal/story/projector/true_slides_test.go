@@ -68,9 +68,9 @@ func TestStrip_RestsWithOneHintThatNamesNobody(t *testing.T) {
 			"the strip is not at rest with %q", hint)
 	}
 	wantOnly("Gõ để ghi vào mục 3  F4  Mời phát biểu")
-	s.Press("f4")
+	s.Press("f4", "enter")
 	wantOnly("Gõ để ghi vào lời phát biểu  F4  Tiếp")
-	s.GoTo(ui.AgendaScreen).Press("down").WantStrip("Bỏ phiếu", "F2")
+	s.GoTo(ui.AgendaScreen).SelectItem(3).WantStrip("Bỏ phiếu", "F2")
 	s.WantNot("Kết thúc phát biểu")
 	s.WaitMinutes(1)
 	s.Resize(100, 30)

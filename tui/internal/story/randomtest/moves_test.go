@@ -232,7 +232,10 @@ func (s *session) queueSpeaker() bool {
 
 func (s *session) inviteSpeaker(args []string) {
 	s.expect(args[0] == s.speaker, honestF4, "F4 invites %s instead of %s", args[0], s.speaker)
-	s.recordWithF4(meeting.SpeechBegun{})
+	events := s.Backend.EventCount()
+	openWithF4[*dialog.Pick](s)
+	s.press("enter")
+	s.require(s.hasRecorded(events, meeting.SpeechBegun{}), honestF4, "Enter does not confirm the speaker")
 	s.note(spoke, s.speaker, "")
 }
 

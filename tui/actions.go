@@ -77,7 +77,7 @@ func (a *App) voteActions(c *ui.Context) []ui.Action {
 func (a *App) meetingActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		setup.DetailsAction(c), a.nextStepAction(c), a.skipAction(c), minutes.CloseAction(c),
-		a.undoAction(c), history.RedoAction(c, a.screens.vote, a.screens.shows(ui.VoteScreen)),
+		a.undoAction(c), a.redoAction(c),
 		history.RetimeAction(c), history.OpenAction(c), openfile.Action(),
 		appAction(a.leaveMeetingLabel(), a.wrapToLeaveMeeting(a.leaveMeeting)),
 		a.disableInRehearsal(appAction(text.SearchName, a.wrapToLeaveMeeting(a.searchAllMeetings))),

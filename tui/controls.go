@@ -74,6 +74,14 @@ func (c Controls) NextStep() string {
 	return c.app.t(c.app.nextStepAction(c.app.screenContext()).Name)
 }
 
+// NextStepLeaves reports whether F4 leaves the running item, instead of performing one of its rows.
+func (c Controls) NextStepLeaves() bool {
+	return c.app.nextStepAction(c.app.screenContext()).Step.Leaves()
+}
+
+// Steps returns the rows of the running item.
+func (c Controls) Steps() []ui.Step { return c.app.screenContext().Steps() }
+
 // Keys returns the keys that the footer offers if it is wide enough, as Bubble
 // Tea names them. It includes the keys of the commands that it names after F2.
 func (c Controls) Keys() (keys []string) {

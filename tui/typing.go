@@ -41,6 +41,7 @@ func (a *App) lineContext(c *ui.Context) typing.Context {
 		if lc.Screen.Waits == typing.ForMarks && a.screens.correction == nil {
 			lc.Screen.PaperDraftKey = a.screens.vote.PaperDraftKey(c)
 		}
+		lc.Screen.RepeatsVote = a.screens.correction != nil && a.screens.correction.AwaitsAnswers()
 		lc.Screen.WritesLetters = !lc.IsOpen && a.writesLettersOutsideMeeting(c)
 	}
 	return lc

@@ -9,7 +9,6 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -111,7 +110,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.setClock(14, 36)
 	h.pressF4(1)
 	h.press("esc")
-	h.run(toSpeakers, ui.ScreenNames[ui.SpeakersScreen])
+	h.pressTimes(2, "tab")
 	for _, speaker := range [][2]string{
 		{"to chuc can bo", "phong trào thi đua giữa các đơn vị"}, {"hop tac quoc te", "các đợt thi đua theo chuyên đề"},
 	} {

@@ -298,6 +298,13 @@ func (s *Session) fail(c *ui.Context, err error) request.Request {
 	return request.Batch{End{}, request.Error{Err: err}}
 }
 
+// AwaitsAnswers reports whether the screen shows a roll call or a poll that is open at this point.
+func (s *Session) AwaitsAnswers() bool {
+	r := ui.OrZero(s.past.Round(s.votes.CurrentRound()))
+	asksEachMember := r.Method == meeting.RollCallVote || r.Method == meeting.Poll
+	return s.index == ui.VoteScreen && r.State == meeting.Open && asksEachMember
+}
+
 // Answer implements [ui.AnswerScreen].
 func (s *Session) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
 	if s.index != ui.VoteScreen {

@@ -68,7 +68,7 @@ func TestCorrection_OfEveryMethodIsDisclosed(t *testing.T) {
 				storytest.RoofMotion(meeting.RollCallVote, false), answer(1, "a"), answer(2, "a"), answer(3, "a"),
 				answer(4, "d"),
 			},
-			[]string{"down", "-", "f4"},
+			[]string{"down", "-", "enter", "f4"},
 			"The earlier figures were: for 3, against 1",
 		},
 		{
@@ -78,7 +78,7 @@ func TestCorrection_OfEveryMethodIsDisclosed(t *testing.T) {
 				meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 4, Split: meeting.Split{Against: 20}},
 				meeting.RemainingVotesAssigned{Round: "r1", Candidate: "r1", Side: tally.Agree},
 			},
-			[]string{"2", "-", "f4"},
+			[]string{"2", "-", "enter", "f4"},
 			"The earlier figures were: for 60, against 20",
 		},
 		{

@@ -15,7 +15,7 @@ import (
 // undoes the last typing, which has already been saved. ok is false if the user
 // is still editing, or if that typing is not the latest change to the meeting.
 func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
-	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
+	if !e.isLatestChangeSavedTyping(c) || !e.WouldUndoTyping(c) {
 		return ui.Action{}, false
 	}
 	act := e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo)
@@ -27,6 +27,41 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
 		return undo()
 	}
 	return act, true
+}
+
+// UndoInBackgroundAction is like [Editor.UndoSavedTypingAction], but leaves the focus where it is, and
+// saves the result.
+func (e *Editor) UndoInBackgroundAction(c *ui.Context) (_ ui.Action, ok bool) {
+	if !e.isLatestChangeSavedTyping(c) || !e.WouldUndoTyping(c) {
+		return ui.Action{}, false
+	}
+	return e.backgroundAction(c, "ctrl+z", text.UndoTyping, text.TypingUndone, e.buffer.Undo), true
+}
+
+// RedoInBackgroundAction returns the action that reverses [Editor.UndoInBackgroundAction]. ok is false if
+// the meeting has changed since.
+func (e *Editor) RedoInBackgroundAction(c *ui.Context) (_ ui.Action, ok bool) {
+	if !e.isLatestChangeSavedTyping(c) || !e.WouldRedoTyping(c) {
+		return ui.Action{}, false
+	}
+	return e.backgroundAction(c, "ctrl+y", text.RedoTyping, text.TypingRedone, e.buffer.Redo), true
+}
+
+// isLatestChangeSavedTyping reports whether the editor is closed, and made the meeting's last event.
+func (e *Editor) isLatestChangeSavedTyping(c *ui.Context) bool {
+	return !e.editing && e.buffer != nil && e.ownSeq == c.Meeting.Head().Seq
+}
+
+// backgroundAction is like [Editor.undoOrRedoTypingAction] while the editor is closed. The action
+// always saves the minutes, and then reports done.
+func (e *Editor) backgroundAction(c *ui.Context, key string, name, done lang.Text, undoOrRedo func()) ui.Action {
+	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+		e.reloadMinutes(c)
+		if refusal := e.undoOrRedoTyping(c, undoOrRedo); refusal != nil {
+			return refusal
+		}
+		return e.Save(c, ui.Notify{Text: c.T(done)})
+	}}
 }
 
 // WithEditUndoableLikeTyping lets the user undo text that a form adds to the
@@ -130,8 +165,13 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 		return nil
 	})
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
-		refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
-		e.restored, e.restoredAt = e.buffer.Revision(), c.Meeting.Head().Seq
-		return request.Batch{refusal, saveIfOutdated}
+		return request.Batch{e.undoOrRedoTyping(c, undoOrRedo), saveIfOutdated}
 	}}
+}
+
+// undoOrRedoTyping calls undoOrRedo. It returns a refusal if that would publish confidential text.
+func (e *Editor) undoOrRedoTyping(c *ui.Context, undoOrRedo func()) request.Request {
+	refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
+	e.restored, e.restoredAt = e.buffer.Revision(), c.Meeting.Head().Seq
+	return refusal
 }

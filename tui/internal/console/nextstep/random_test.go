@@ -15,8 +15,9 @@ import (
 	"thuky/tui/internal/story/teadriver"
 )
 
-func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
-	t.Parallel()
+// inRandomStates calls test with each of a sample of meetings on which random keys have been pressed.
+func inRandomStates(t *testing.T, test func(p *storytest.Fuzzer)) {
+	t.Helper()
 	all := storytest.StartingStates()
 	delete(all, "none")
 	delete(all, "years")
@@ -42,8 +43,13 @@ func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 					// The slide ignores other keys.
 					p.SendAndCheck(teadriver.Key("f12"))
 				}
-				p.FollowNextSteps()
+				test(p)
 			})
 		}
 	}
+}
+
+func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
+	t.Parallel()
+	inRandomStates(t, (*storytest.Fuzzer).FollowNextSteps)
 }

@@ -38,6 +38,9 @@ type Screen struct {
 	// PaperDraftKey is the key of the draft that takes the marks, while the screen waits for those. It
 	// is "" if a restart would not return to the ballot paper.
 	PaperDraftKey string
+	// RepeatsVote is true while a vote is entered again in a correction. Its signs then take Enter, as
+	// they did the first time.
+	RepeatsVote bool
 	// WritesLetters is true if a letter starts a paragraph although the meeting is not open.
 	WritesLetters bool
 }
@@ -125,8 +128,13 @@ func (f focus) gathers(c Context, character string) bool {
 		return false
 	case c.IsOpen:
 		return true
+	case f.screen == nil:
+		return false
 	}
-	return f.screen != nil && (f.screen.Waits == ForMarks || (f.screen.WritesLetters && ui.IsLetter(character)))
+	if ui.IsLetter(character) {
+		return f.screen.Waits == ForMarks || f.screen.WritesLetters
+	}
+	return f.screen.Waits == ForMarks || f.screen.RepeatsVote
 }
 
 // gathersPaste reports whether a paste on an empty line starts the line, because no field would take it.

@@ -26,6 +26,8 @@ type Fuzzer struct {
 	*story.Story
 	rand  *rand.Rand
 	Trail []string // the keys since the program was opened
+	// BeforeF4, if set, is called whenever [Fuzzer.FollowNextSteps] is about to press F4 outside a dialog.
+	BeforeF4 func()
 }
 
 // StartingStates returns the meetings on which to try random keys: none,
@@ -251,6 +253,10 @@ func (p *Fuzzer) FollowNextSteps() {
 			key = "esc"
 		}
 		p.Assert(p.App.Controls().NextStep() != "", "nothing comes next after %q", p.Trail)
+		if p.BeforeF4 != nil && key == "f4" && before == nil {
+			p.BeforeF4()
+			events = len(p.Backend.Records[story.MeetingID])
+		}
 		view := p.View().Content
 		p.SendAndCheck(teadriver.Key(key))
 		isSilent := key == "f4" && before == nil && !covered && p.View().Content == view

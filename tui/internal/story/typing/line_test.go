@@ -229,3 +229,22 @@ func wantOnScreen(s *story.Story, sentence string) {
 	s.T.Helper()
 	s.Assert(strings.Contains(strings.Join(strings.Fields(s.Screen()), " "), sentence), "%q is not shown", sentence)
 }
+
+func TestLine_UndoAfterTextInCountKeepsBallotPaper(t *testing.T) {
+	t.Parallel()
+	const sentence = "The lamps were lit."
+	s := story.Open(t, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter", "12", "enter", sentence, "enter")
+	want := func(papers int, text string) {
+		t.Helper()
+		got := len(s.M().Round("r1").Papers)
+		s.Assert(got == papers && s.ItemText(3) == text, "there are %d papers, and the text is %q", got, s.ItemText(3))
+	}
+	s.Press("ctrl+z")
+	want(1, "")
+	s.Press("ctrl+y")
+	want(1, sentence)
+	s.Press("ctrl+z", "13", "enter")
+	want(2, "")
+	s.Press("ctrl+z")
+	want(1, "")
+}

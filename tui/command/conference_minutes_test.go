@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
@@ -212,7 +213,7 @@ func (s *secretary) holdClusterBallots() {
 	s.enterPapers("1234", "1234", "1234", "1234", "1234", "1235", "1235", "1235", "1235", "1235", "1245", "1345",
 		"1236")
 	s.declareResult()
-	s.pressTimes(6, "f4") // announce three winners and the tie, and ask how to settle it
+	s.press("f4") // ask how to settle the tie
 	s.press("enter", "ctrl+s")
 	s.issuePapers("13")
 	s.enterPapers("1", "1", "1", "1", "1", "1", "1", "1", "2", "2", "2", "2", "2")
@@ -250,7 +251,9 @@ func (s *secretary) closeClusterConference() {
 		s.press(plus)
 		s.fillForm(direction)
 	}
-	s.press(toAgenda, "end", "enter") // finish the last item, before the chair concludes
+	s.press(toAgenda)
+	s.press(story.KeysToItem(s.savedMeeting(), len(s.savedMeeting().Items)-1)...)
+	s.press("enter") // finish the last item, before the chair concludes
 	s.setClock(16, 30)
 	s.press(toDecisions, "right", plus)
 	s.fillForm("Giao Trưởng Cụm năm 2020 hoàn thiện hồ sơ, gửi Vụ Thi đua - Khen thưởng tổng hợp, " +

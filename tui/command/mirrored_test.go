@@ -33,7 +33,7 @@ var annualMeetingKeys = []string{
 	"`|Income` `Tab` `980↵` `|Spending` `Tab` `740↵`",
 	"`Ctrl+R` `F5` `That the accounts be adopted` `F4` `9` `F4` `↵`",
 	"`Ctrl+D` `Order the bulbs↵` `gus↵` `F4` `Esc`",
-	"`F4` until *Done* `dan↵` `eve↵`",
+	"`F4` until *Nominate for Chair* `F4` `dan↵` `eve↵`",
 	"`F4` until *Nominate for Committee* `F4` `ada↵` `ben↵` `fay↵` `gus↵`",
 	"`F4` until *Count* `2↵` `1↵` `2↵` `2↵` `1↵` `2↵` `2↵` `1↵` `2↵`",
 	"`F4` `↵`",

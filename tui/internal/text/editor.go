@@ -21,8 +21,10 @@ var (
 	AnnexAdd         = lang.Text{"thêm phụ lục", "add an annex"}
 	UndoTyping       = lang.Text{"hoàn tác phần vừa gõ", "undo typing"}
 	RedoTyping       = lang.Text{"làm lại phần vừa gõ", "redo typing"}
-	TypingUndone     = lang.Text{"Đã bỏ phần vừa gõ. Nhấn Ctrl+Y để lấy lại.", "Undid your typing. To restore it, press Ctrl+Y."}
-	TypingRedone     = lang.Text{"Đã lấy lại phần vừa gõ.", "Restored your typing."}
+	TypingUndone     = lang.Text{
+		"Đã bỏ phần vừa gõ. Nhấn Ctrl+Y để lấy lại.", "Undid your typing. To restore it, press Ctrl+Y.",
+	}
+	TypingRedone = lang.Text{"Đã lấy lại phần vừa gõ.", "Restored your typing."}
 )
 
 // Texts that explain how to format the minutes.

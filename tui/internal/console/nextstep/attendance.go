@@ -19,7 +19,8 @@ import (
 // shareholders are hardly ever all present, so they are registered one by one.
 func attendanceStep(s situation) (lang.Text, handler) {
 	c := s.c
-	isAtRollCall := c.Meeting.RunningItem() != nil && c.Meeting.ItemParts(c.Meeting.RunningItem())[0] == meeting.RollCall
+	it := c.Meeting.RunningItem()
+	isAtRollCall := it != nil && c.Meeting.ItemParts(it)[0] == meeting.RollCall
 	rest, hasBegun := c.Meeting.ExpectedMembers(), c.Meeting.Counted(meeting.Unmarked) < len(c.Meeting.Units)
 	if hasBegun {
 		return text.DueMarkRest.With(len(rest)), dialogHandler(func() dialog.Dialog { return markRestPicker(c, rest) })

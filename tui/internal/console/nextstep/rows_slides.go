@@ -53,7 +53,8 @@ func (g *Guide) programmeRow(c *Context) []row {
 	if slices.ContainsFunc(m.Items, rulesOut) {
 		return nil
 	}
-	return []row{fixedRow("programme", text.ShowProgramme, ui.ShowScene{Scene: roomview.Scene{Kind: roomview.Programme}})}
+	show := ui.ShowScene{Scene: roomview.Scene{Kind: roomview.Programme}}
+	return []row{fixedRow("programme", text.ShowProgramme, show)}
 }
 
 // guestsRow shows the next guest, under the item for introductions. It asks which, if there are several.
@@ -131,7 +132,10 @@ func (g *Guide) reportRow(c *Context) []row {
 // several paragraphs if the item is for a report.
 func beganWithReport(m *meeting.Meeting, it *meeting.Item) bool {
 	steps := m.InForce()
-	at := slices.IndexFunc(steps, func(s meeting.Step) bool { b, _ := s.Body.(meeting.ItemBegun); return b.Item == it.ID })
+	at := slices.IndexFunc(steps, func(s meeting.Step) bool {
+		begun, _ := s.Body.(meeting.ItemBegun)
+		return begun.Item == it.ID
+	})
 	if at < 0 || !m.HasTypedText(it) {
 		return false
 	}

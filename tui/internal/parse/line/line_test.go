@@ -27,7 +27,8 @@ func focuses() map[string]line.Focus {
 			})
 		}
 	}
-	const result = `[\d* /-]+|[+=]|\d+ of \d+|100%( nhất trí)?|(?i:agreed|carried|nhất trí|thông qua|roll call|other words)`
+	const result = `[\d* /-]+|[+=]|\d+ of \d+|100%( nhất trí)?|` +
+		`(?i:agreed|carried|nhất trí|thông qua|roll call|other words)`
 	return map[string]line.Focus{
 		"list":       {Accepts: pattern(`[-+=?1-8]`), IsIdle: true},
 		"attendance": {Accepts: orName(`[-+?1-8]`), IsListedName: listed, TakesWords: true},

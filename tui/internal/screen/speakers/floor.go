@@ -17,7 +17,8 @@ import (
 func AddressPicker(c *ui.Context, expected []meeting.Guest) dialog.Dialog {
 	begin := func(speaker string) request.Request {
 		n := meeting.NewSpeech{ID: c.NewID(), Speaker: speaker}
-		return ui.RecordAll{Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}}}
+		bodies := []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}}
+		return ui.RecordAll{Bodies: bodies}
 	}
 	guestName := func(g meeting.Guest) string { return g.Person.String() }
 	names := ui.Labels(expected, guestName)

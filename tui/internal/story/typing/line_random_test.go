@@ -7,8 +7,8 @@ import (
 
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -69,7 +69,8 @@ func (w *sweep) checkRandomLine(t *testing.T, at stop, typed string) {
 		assert(strings.Contains(form.AllText(), proposed), "replaced the proposed text")
 	case held == "", reading == line.Text:
 		assert(held == "" || held == typed, "is not whole in the line")
-		if s.Press("enter"); held == "" {
+		s.Press("enter")
+		if held == "" {
 			s.Press("esc")
 		}
 		recordsOnlyText()

@@ -101,7 +101,8 @@ func TestLine_EveryRowOfTheTableInItsFocus(t *testing.T) {
 			c, events := s.App.Controls(), len(s.M().Trail())
 			s.Type(typed)
 			s.Assert(otherEventsSince(s.M(), events) == nil, "typing recorded %q", otherEventsSince(s.M(), events))
-			switch held, reading := c.Line(); want {
+			held, reading := c.Line()
+			switch want {
 			case "answer":
 				s.Assert(held == typed && reading == line.Answer, "%q has the reading %d", held, reading)
 			case "new name":
@@ -128,7 +129,8 @@ func TestLine_EveryRowOfTheTableInItsFocus(t *testing.T) {
 // and nothing else has been recorded after the given number of events.
 func wantWrittenWhole(s *story.Story, typed string, events int) {
 	s.T.Helper()
-	if s.Press("enter"); s.App.Controls().IsInEditor() {
+	s.Press("enter")
+	if s.App.Controls().IsInEditor() {
 		s.Press("backspace", "esc") // Enter has continued any list
 	}
 	s.Assert(strings.TrimSpace(s.ItemText(3)) == typed, "the item has %q", s.ItemText(3))

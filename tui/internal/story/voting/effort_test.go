@@ -41,7 +41,8 @@ func clubOfTwenty(posts ...string) []meeting.Body {
 var scriptStep = regexp.MustCompile(`\{[^}]*\}|\S+`)
 
 // perform presses the keys in script, and types the text in braces. A digit or sign gets any Enter that
-// it needs. It returns the number of those keys, and of the dialogs that opened. A picker that asks for another name counts once.
+// it needs. It returns the number of those keys, and of the dialogs that opened. A picker that asks for
+// another name counts once.
 func perform(s *story.Story, script string) (keys, dialogs int) {
 	s.T.Helper()
 	for _, step := range scriptStep.FindAllString(script, -1) {

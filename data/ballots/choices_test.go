@@ -79,3 +79,23 @@ func TestCount_FormErrorsNameTheCause(t *testing.T) {
 		}
 	}
 }
+
+func TestCount_FindsChoicesWithoutColumnsFlag(t *testing.T) {
+	for _, table := range []string{
+		"Chair\nAnn\nBen\nAnn\n",
+		"Election of the Chair\n\nYour vote\nAnn\nBlank\nAnn\n\n",
+		"Kite Club\nWho should chair?\nAnn\nBen\nAnn\nTotal: 3\n",
+		"Chair,Timestamp\nAnn,t\nBen,t\nAnn,t\n",
+		"Email,Chair,Dấu thời gian,Name\na@x,Ann,t,Cy\nb@x,Ben,t,Di\nc@x,Ann,t,Ed\n",
+		"Ann,Timestamp,Ben\nx,t,\n,t,x\nx,t,\n",
+		"paper,invalid,Ann,Ben,Timestamp\n1,,x,,t\n2,,,x,t\n3,,x,,t\n4,torn,,x,t\n",
+	} {
+		if r := checkElected(t, oneSeat, table, "Ann"); r.Valid != 3 {
+			t.Errorf("%q: %d valid ballot papers, want 3", table, r.Valid)
+		}
+	}
+	checkElected(t, instantRunOff, "Ann,Ben,Timestamp\n1,2,t\n2,1,t\n1,2,t\n", "Ann")
+	checkRefused(t, oneSeat, "Ann\nBen\nAnn\n", "looks like a ballot paper")
+	checkRefused(t, oneSeat, "Chair\nAnn\n\nBen\nAnn\n", "line 3, column 1: this row is empty")
+	checkRefused(t, oneSeat, "Chair,Timestamp\nAnn,t\nBen,\n", "line 3, column 2")
+}

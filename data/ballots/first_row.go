@@ -28,7 +28,7 @@ var (
 // checkFirstRow returns an error if the header of s, or a row above it, is a ballot paper. If
 // the header could be either, the result of the count will say how it was read.
 func (r *ballotReader) checkFirstRow(s sample) error {
-	isLabelled := r.formColumns > 0 || max(r.invalid, r.votes) != noColumn ||
+	isLabelled := r.isForm() || max(r.invalid, r.votes) != noColumn ||
 		(r.serial != noColumn && !slices.Contains(r.columns, r.serial))
 	if isLabelled {
 		return nil
@@ -42,6 +42,31 @@ func (r *ballotReader) checkFirstRow(s sample) error {
 	}
 	if headings := r.electionCells(r.headings); r.couldBePaper(headings) {
 		r.doubt = doubtfulHeadingText.With(s.header.Number, excerpt(strings.Join(headings, ", ")))
+	}
+	return nil
+}
+
+// checkNoEmptyLine returns an error if a table with one column has an empty line above an answer in s.
+// The line may be a blank ballot paper, or may follow a title that was read as the heading.
+func (r *ballotReader) checkNoEmptyLine(s sample) error {
+	if !r.isBareList {
+		return nil
+	}
+	above := s.header
+	for _, row := range s.rows {
+		next := max(above.Number, s.ruleLine) + 1
+		if isEmptyRow(row) {
+			continue
+		}
+		if row.Number > next && len(above.Joined) == 0 { // a cell with line breaks takes several lines
+			return r.errorAt(next, 0, lang.Text{
+				"dòng này trống. Nếu là phiếu trắng, hãy ghi “Phiếu trắng”. " +
+					"Nếu không, hãy xóa dòng này, và chỉ để một dòng tiêu đề trên các phiếu",
+				"this row is empty. If it is a blank ballot paper, enter “Blank”. " +
+					"Otherwise delete it, and leave only one heading above the ballot papers",
+			})
+		}
+		above = row
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
@@ -23,8 +24,8 @@ const (
 var notesHeadings = map[string]bool{"ghi chu": true, "note": true, "notes": true, "remarks": true}
 
 // formHeadings contains the column headings that Google Forms and Microsoft
-// Forms add before the questions. A heading maps to true if it identifies a
-// table as such an export. Every export has at least one of those.
+// Forms add to the questions. A heading maps to true if it is that of a time
+// which identifies a table as such an export. Every export has at least one.
 var formHeadings = map[string]bool{
 	"timestamp":            true,
 	"dau thoi gian":        true,
@@ -42,21 +43,32 @@ var formHeadings = map[string]bool{
 	"dia chi email":        false,
 }
 
-// countOnlineFormColumns returns the number of leading header cells that were added
-// by an online form, or 0 if the table is not a form export.
-func countOnlineFormColumns(cells []string) (n int) {
-	isForm := false
-	for _, cell := range cells {
-		identifiesForm, known := formHeadings[name.Search(cell)]
-		if !known {
-			break
+// findFormColumns returns the columns that an online form added, and the first of them that
+// has a time. They are the known headings at the start of the row, and those next to a time.
+// It returns nil and noColumn if the table is not a form export.
+func findFormColumns(headings []string) (columns []int, timestamp int) {
+	timestamp = noColumn
+	for start := 0; start < len(headings); start++ {
+		var adjacent []int
+		belongsToForm := start == 0
+		for ; start < len(headings); start++ {
+			isTime, known := formHeadings[name.Search(headings[start])]
+			if !known {
+				break
+			}
+			if isTime && timestamp == noColumn {
+				timestamp = start
+			}
+			adjacent, belongsToForm = append(adjacent, start), belongsToForm || isTime
 		}
-		n, isForm = n+1, isForm || identifiesForm
+		if belongsToForm {
+			columns = append(columns, adjacent...)
+		}
 	}
-	if !isForm {
-		return 0
+	if timestamp == noColumn {
+		return nil, noColumn
 	}
-	return n
+	return columns, timestamp
 }
 
 // findHeader returns the index of the row that has the headings. The rows above
@@ -75,7 +87,42 @@ func findHeader(rows []roster.Line) int {
 	if i := slices.IndexFunc(rows, hasKnownHeadings); i >= 0 {
 		return i
 	}
+	if widest == 1 { // no row is wider than a title
+		return max(0, findHeadingOfChoices(rows), slices.IndexFunc(rows, isFilledRow))
+	}
 	return max(0, slices.IndexFunc(rows, func(row roster.Line) bool { return 2*countFilled(row.Cells) > widest }))
+}
+
+// choicesHeadingPattern matches a heading of a column of choices, as converted by name.Search.
+var choicesHeadingPattern = lazy.Regexp(`^(?:(?:your |my )?(?:votes?|choices?|answers?|responses?|candidates?)|` +
+	`lua chon|phieu bau|bau cho|binh chon|(?:cau )?tra loi|ung (?:cu )?vien|ho (?:va )?ten)$`)
+
+// findHeadingOfChoices returns the index of a heading such as "Vote", or of a question, among the
+// first rows of a table with one column. It returns -1 if there is none above the first repeated row.
+func findHeadingOfChoices(rows []roster.Line) int {
+	const mostTitles = 5
+	seen := map[string]bool{}
+	for i, row := range rows[:min(len(rows), mostTitles+1)] {
+		cell := cmp.Or(row.Cells...)
+		words := name.Search(cell)
+		switch {
+		case words == "":
+		case strings.HasSuffix(cell, "?"), choicesHeadingPattern().MatchString(words):
+			return i
+		case seen[words]:
+			return -1
+		}
+		seen[words] = true
+	}
+	return -1
+}
+
+// headsOneColumn reports whether header is the heading of a single column of choices. A standard
+// header is not, even if a stray quote has kept its cells from being split.
+func headsOneColumn(header roster.Line) bool {
+	isSeparator := func(r rune) bool { return r == ',' || r == ';' }
+	return len(header.Cells) == 1 &&
+		!hasKnownHeadings(roster.Line{Cells: strings.FieldsFunc(header.Cells[0], isSeparator)})
 }
 
 // continuesHeader reports whether row is a second row of headings, as SurveyMonkey
@@ -130,14 +177,17 @@ func countFilled(cells []string) (n int) {
 	return n
 }
 
-func isEmptyRow(row roster.Line) bool {
-	return !slices.ContainsFunc(row.Cells, func(cell string) bool { return cell != "" })
+func isEmptyRow(row roster.Line) bool { return !isFilledRow(row) }
+
+func isFilledRow(row roster.Line) bool {
+	return slices.ContainsFunc(row.Cells, func(cell string) bool { return cell != "" })
 }
 
 // hasKnownHeadings reports whether row has the heading "paper" or "invalid", or
-// begins with the headings of an online form.
+// the timestamp of an online form.
 func hasKnownHeadings(row roster.Line) bool {
-	return countOnlineFormColumns(row.Cells) > 0 ||
+	_, timestamp := findFormColumns(row.Cells)
+	return timestamp != noColumn ||
 		findHeading(row.Cells, paperHeading) != noColumn || findHeading(row.Cells, invalidHeading) != noColumn
 }
 

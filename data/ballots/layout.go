@@ -38,7 +38,9 @@ type reading struct {
 	election
 	headings               []string
 	serial, invalid, votes int   // each may be noColumn; the line then numbers the paper
-	formColumns            int   // the number of leading columns that an online form added
+	formColumns            []int // the columns that an online form added
+	timestamp              int   // the form's column of times; noColumn if the table is not from a form
+	isBareList             bool  // the table has one column, and the user did not choose it
 	abstentions            []int // the columns of the election that are no candidate's, such as "Abstain"
 	titles                 []roster.Line
 	ruleLine               int // the line of a Markdown separator below the headings, or 0
@@ -98,9 +100,9 @@ func (s sample) fileError(problem lang.Text, args ...any) error {
 func (s sample) read(given Layout, system *system, weighted bool) (r reading, err error) {
 	headings := s.header.Cells
 	r = reading{titles: s.titles, ruleLine: s.ruleLine, headings: headings}
-	r.formColumns = countOnlineFormColumns(headings)
+	r.formColumns, r.timestamp = findFormColumns(headings)
 	r.serial, r.invalid, r.votes = noColumn, noColumn, noColumn
-	if r.formColumns == 0 {
+	if !slices.Contains(r.formColumns, 0) {
 		r.serial, r.invalid = findHeading(headings, paperHeading), findHeading(headings, invalidHeading)
 	}
 	if r.serial > 0 && r.invalid == noColumn { // a candidate called Paper
@@ -110,7 +112,8 @@ func (s sample) read(given Layout, system *system, weighted bool) (r reading, er
 	if err := s.checkLayout(given, isRanked); err != nil {
 		return r, err
 	}
-	if !isRanked && given.Columns == nil && r.formColumns == 0 {
+	r.isBareList = system == &ordinarySystem && given.Columns == nil && headsOneColumn(s.header)
+	if !isRanked && given.Columns == nil && !r.isForm() && !r.isBareList {
 		if err := s.checkStandardHeader(); err != nil {
 			return r, err
 		}
@@ -118,7 +121,7 @@ func (s sample) read(given Layout, system *system, weighted bool) (r reading, er
 	if weighted {
 		r.votes = findHeading(headings, votesHeading)
 		if r.votes == noColumn {
-			return r, s.headingError(max(r.formColumns, r.invalid+1), missingVotesText)
+			return r, s.headingError(max(len(r.formColumns), r.invalid+1), missingVotesText)
 		}
 	}
 	r.election = election{shape: given.Shape, columns: r.openColumns(given)}
@@ -179,15 +182,18 @@ func (r reading) openColumns(given Layout) (columns []int) {
 		}
 		return columns
 	}
-	for column := r.formColumns; column < len(r.headings); column++ {
+	for column := range r.headings {
 		isLast := column == len(r.headings)-1
 		isNotes := isLast && len(columns) > 0 && notesHeadings[name.Search(r.headings[column])]
-		if !isNotes && !r.describesPaper(column) {
+		if !isNotes && !r.describesPaper(column) && !slices.Contains(r.formColumns, column) {
 			columns = append(columns, column)
 		}
 	}
 	return columns
 }
+
+// isForm reports whether the table is the export of an online form.
+func (r reading) isForm() bool { return r.timestamp != noColumn }
 
 // describesPaper reports whether column has a paper's number, validity or weight.
 func (r reading) describesPaper(column int) bool {

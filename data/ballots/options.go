@@ -20,6 +20,7 @@ const (
 	abstentionOption            // takes no seat, and keeps no candidate from one
 	rejectionOption             // competes with the candidates; a seat that it wins stays unfilled
 	unnamedOption               // stands for people whom the file does not name
+	negativeOption              // starts with "Không" (no), so it may be an abstention, a rejection or a proposal
 )
 
 // These patterns match a whole option, converted by name.Search. Without diacritics
@@ -40,7 +41,8 @@ var (
 
 // These patterns match the text of an option as it is written.
 var (
-	dashesPattern = lazy.Regexp(`^[-–—_?]+$`)
+	dashesPattern    = lazy.Regexp(`^[-–—_?]+$`)
+	firstWordPattern = lazy.Regexp(`[\pL\pM]+`)
 
 	// restatementPattern matches the sign before an explanation or a translation.
 	restatementPattern = lazy.Regexp(`/|:|\s[-–—]\s`)
@@ -56,7 +58,10 @@ func classifyOption(text string) optionKind {
 	label = strings.TrimLeft(label, "0123456789.)( ")
 	label, _, _ = strings.Cut(letteredPattern().ReplaceAllString(label, "$1$2"), "(")
 	words := name.Search(label)
+	firstWord := name.Fold(firstWordPattern().FindString(label))
 	switch acronym := strings.ReplaceAll(strings.TrimSpace(label), ".", ""); {
+	case firstWord == "khổng": // a surname, which the patterns cannot tell from "không"
+		return candidateOption
 	case acronym == "RON", acronym == "NOTA", rejectionPattern().MatchString(words): // "Ron" is a person
 		return rejectionOption
 	case abstentionPattern().MatchString(words), name.Fold(label) == "trắng", dashesPattern().MatchString(text):
@@ -66,6 +71,9 @@ func classifyOption(text string) optionKind {
 	}
 	if at := restatementPattern().FindStringIndex(label); at != nil {
 		return classifyOption(label[:at[0]])
+	}
+	if firstWord == "không" {
+		return negativeOption
 	}
 	return candidateOption
 }
@@ -124,7 +132,7 @@ func withOnlyCandidatesElected(v tally.Verdict, seats int) tally.Verdict {
 	var strongestRejection tally.NameResult
 	for _, n := range v.Names {
 		switch classifyOption(n.Name) {
-		case candidateOption, unnamedOption:
+		case candidateOption, unnamedOption, negativeOption:
 			candidates = append(candidates, n)
 		case rejectionOption:
 			strongestRejection.Agree = max(strongestRejection.Agree, n.Agree)
@@ -156,8 +164,18 @@ func withOnlyCandidatesElected(v tally.Verdict, seats int) tally.Verdict {
 }
 
 // checkWinners returns an error if v elects an option that is not a candidate, and that the
-// count could not allow for.
+// count could not allow for. An option that starts with "Không" may not tie for a seat either.
 func checkWinners(v tally.Verdict) error {
+	for _, option := range slices.Concat(v.Elected, v.Tied) {
+		if classifyOption(option) == negativeOption {
+			return lang.Errorf(ErrInput, lang.Text{
+				"%q đủ phiếu nhưng bắt đầu bằng “Không”, nên có thể không phải là ứng viên. Hãy sửa thành " +
+					"“Phiếu trắng” hoặc “Không chọn ai”; nếu đó là một phương án, hãy dùng chữ đầu khác.",
+				"%q has enough votes for a seat, but starts with “Không”, so it may not be a candidate. Change it to " +
+					"“Phiếu trắng” (abstain) or “Không chọn ai” (nobody). If it is a proposal, start it with another word.",
+			}, excerpt(option))
+		}
+	}
 	for _, winner := range v.Elected {
 		if classifyOption(winner) != candidateOption {
 			return lang.Errorf(ErrInput, lang.Text{

@@ -124,6 +124,7 @@ func TestCount_ReadsNamesBesideSerialNumbers(t *testing.T) {
 func TestCount_NamesLikeOptionsAreCandidates(t *testing.T) {
 	for _, person := range []string{
 		"Ron", "Trang", "Ann Blank", "Nona Nota", "Khổng Văn Ái", "Khắc", "A. Blank", "Ann - None",
+		"Khổng Ái Linh", "Khổng Bầu",
 	} {
 		checkElected(t, oneSeat, strings.ReplaceAll(shapesWon[0][1], "@", person), person)
 	}
@@ -159,5 +160,17 @@ func TestCount_TickOrTrueIsMark(t *testing.T) {
 		if r.Blank != 1 || r.Names[1].Disagree != 0 {
 			t.Errorf("%q: %+v", marks, r.Verdict)
 		}
+	}
+}
+
+func TestCount_RefusesUnlistedNegativeThatWouldWin(t *testing.T) {
+	for _, word := range []string{
+		"Không bình chọn", "Không đề cử ai", "KHÔNG TÍN NHIỆM AI", "không nhất trí", "Không bình chọn / No thanks",
+	} {
+		for _, shape := range shapesWon {
+			checkRefused(t, shape[0], strings.ReplaceAll(shape[1], "@", word), "starts with “Không”")
+		}
+		checkRefused(t, mostVotes, "paper,invalid,Lê Na,"+word+"\n1,,x,\n2,,,x\n", "starts with “Không”")
+		checkElected(t, oneSeat, "paper,invalid,Lê Na,"+word+"\n1,,x,\n2,,x,\n3,,,x\n", "Lê Na")
 	}
 }

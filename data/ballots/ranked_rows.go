@@ -58,7 +58,7 @@ func (r *ballotReader) addToRankSums(line roster.Line) {
 	if r.rankSums.totalLine == 0 {
 		return
 	}
-	if r.formColumns > 0 || (r.serial != noColumn && strings.ContainsFunc(line.Cells[r.serial], unicode.IsDigit)) {
+	if r.isForm() || (r.serial != noColumn && strings.ContainsFunc(line.Cells[r.serial], unicode.IsDigit)) {
 		r.rankSums.totalLine = 0
 	}
 }

@@ -36,6 +36,8 @@ var NamedKeys = map[string]rune{
 	"f9":        tea.KeyF9,
 	"f10":       tea.KeyF10,
 	"f12":       tea.KeyF12,
+	"f13":       tea.KeyF13,
+	"f15":       tea.KeyF15,
 }
 
 // Key returns the message for the key with the given Bubble Tea name, such as

@@ -157,3 +157,15 @@ func TestSpelling_RightClickOffersCorrectionsOrPaste(t *testing.T) {
 	s.Press("enter", "esc")
 	storytest.WantEntries(s, storytest.ReportItem, "Về nghiệp vụ chung và hoatj động")
 }
+
+func TestMacKeys_StandForShiftedKeys(t *testing.T) {
+	t.Parallel()
+	for mac, standard := range map[string]string{"f13": "shift+f5", "f15": "shift+f7"} {
+		after := func(keys ...string) string {
+			return story.Open(t, storytest.AtReport()).Press("Về ngiệp vụ").Press(keys...).Screen()
+		}
+		if got := after(mac); got != after(standard) || got == after() {
+			t.Errorf("%s does not act as %s:\n%s", mac, standard, got)
+		}
+	}
+}

@@ -18,10 +18,11 @@ type builder struct {
 	blocks         []markup.Block
 	ambiguousItems []int // indexes of list items that may really be paragraphs; see couldBeFootnoteOrAmount
 	dropped        Dropped
-	gaps           []int  // see Text.gaps
-	cells          int    // number of cells in all tables, with short rows filled up
-	addressBytes   int    // total length of the links' addresses so far
-	notes          *notes // nil unless the file is read as notes
+	gaps           []int    // see Text.gaps
+	unclear        []string // see Text.unclear
+	cells          int      // number of cells in all tables, with short rows filled up
+	addressBytes   int      // total length of the links' addresses so far
+	notes          *notes   // nil unless the file is read as notes
 }
 
 // leaveOut adds one to count, a field of b.dropped, for content of the block that is
@@ -184,11 +185,11 @@ func (b *builder) finish() (Text, error) {
 	case words > MaxWords || characters > MaxCharacters || b.addressBytes > maxAddressBytes || b.cells > maxCells:
 		return Text{}, fault.ErrReportLong
 	case b.notes != nil && len(lines)+len(b.notes.verbatim) > 0:
-		return Text{Lines: b.linesOfNotes(lines), Dropped: b.dropped, gaps: b.gaps}, nil
+		return Text{Lines: b.linesOfNotes(lines), Dropped: b.dropped, gaps: b.gaps, unclear: b.unclear}, nil
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{Lines: lines, Outline: b.restoreHeadingAndListLevels(lines), Dropped: b.dropped, gaps: b.gaps}, nil
+	return Text{Lines: lines, Outline: b.restoreHeadingAndListLevels(lines), Dropped: b.dropped, gaps: b.gaps, unclear: b.unclear}, nil
 }
 
 // restoreHeadingAndListLevels returns a copy of the converted lines with the

@@ -1,6 +1,8 @@
 package textfile
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"thuky/meeting/lazy"
@@ -14,6 +16,8 @@ import (
 type sourceLine struct {
 	text string // with its tabs and spaces
 	add  func() // appends the line if it is not a row
+
+	isProportional bool // its characters differ in width, so text does not show where its cells are
 }
 
 // addLinesOrTables appends lines, with a table in place of those that are set in columns.
@@ -24,19 +28,42 @@ func (b *builder) addLinesOrTables(lines []sourceLine) {
 	}
 	for i := 0; i < len(lines); {
 		c := markup.ColumnsAt(texts[i:])
-		if c.Lines > 0 && (b.notes == nil || c.JoinsFigures) { // the tabs in notes may follow labels
-			for _, row := range c.Rows {
-				for column, cell := range row {
-					row[column] = name.Normalize(cell)
-				}
+		block := lines[i : i+max(1, c.Lines)]
+		i += len(block)
+		if c.Lines == 0 || (b.notes != nil && !c.JoinsFigures) { // the tabs in notes may follow labels
+			for _, line := range block {
+				line.add()
 			}
-			b.addTable(c.Rows, c.HasHeader)
-			i += c.Lines
 			continue
 		}
-		for end := i + max(1, c.Lines); i < end; i++ {
-			lines[i].add()
+		if c.Fit == markup.FitByPosition && slices.ContainsFunc(block, func(l sourceLine) bool { return l.isProportional }) {
+			c.Fit = markup.NoFit
 		}
+		b.addColumns(c)
+	}
+}
+
+// addColumns appends c as a table, or as paragraphs if its columns are not known.
+func (b *builder) addColumns(c markup.Columns) {
+	if c.Fit == markup.NoFit {
+		b.noteUnclearRows(c)
+		for _, text := range c.Texts() {
+			b.addBlock(markup.Block{Spans: unstyledSpans(text)})
+		}
+		return
+	}
+	for _, row := range c.Rows {
+		for column, cell := range row {
+			row[column] = name.Normalize(cell)
+		}
+	}
+	b.addTable(c.Rows, c.HasHeader)
+}
+
+// noteUnclearRows remembers the rows that keep c from being a table, for the notice.
+func (b *builder) noteUnclearRows(c markup.Columns) {
+	for _, at := range c.Doubtful {
+		b.unclear = append(b.unclear, name.Normalize(cmp.Or(c.Rows[at]...)))
 	}
 }
 
@@ -45,14 +72,17 @@ func hasFiguresInColumns(line string) bool { return markup.ColumnsAt([]string{li
 
 // formatColumns returns text with the markup of a table in place of lines that are set in
 // columns. It leaves the quoted cells of a spreadsheet to [markup.ConvertPastedText].
-func formatColumns(text string) string {
+func (b *builder) formatColumns(text string) string {
 	if strings.Contains(text, "\t\"") || (strings.Contains(text, "\"\t") && strings.Contains("\n"+text, "\n\"")) {
 		return text
 	}
 	var formatted []string
 	for lines := strings.Split(text, "\n"); len(lines) > 0; {
 		if c := markup.ColumnsAt(lines); c.Lines > 0 {
-			formatted, lines = append(formatted, markup.FormatTable(c.Rows, c.HasHeader)...), lines[c.Lines:]
+			if c.Fit == markup.NoFit {
+				b.noteUnclearRows(c)
+			}
+			formatted, lines = append(formatted, c.Format()...), lines[c.Lines:]
 		} else {
 			formatted, lines = append(formatted, lines[0]), lines[1:]
 		}

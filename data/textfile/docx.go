@@ -73,15 +73,15 @@ func (c *documentConverter) addParagraph(p docx.Paragraph) {
 	case isMarked:
 		line := sourceLine{add: func() { c.addMarkedParagraph(p, spans) }}
 		if text := strings.ReplaceAll(markup.Text(spans), "\n", " "); hasFiguresInColumns(text) {
-			line.text = text
 			if p.Marker != "" && !p.Bullet {
-				line.text = p.Marker + " " + text
+				text = p.Marker + " " + text
 			}
+			line = wordLine(p, text, line.add)
 		}
 		c.pending = append(c.pending, line)
 	default:
 		for _, line := range splitLines(spans) {
-			c.pending = append(c.pending, sourceLine{markup.Text(line), func() { c.addLine(p, line) }})
+			c.pending = append(c.pending, wordLine(p, markup.Text(line), func() { c.addLine(p, line) }))
 		}
 	}
 }

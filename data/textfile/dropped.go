@@ -1,6 +1,7 @@
 package textfile
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -62,8 +63,37 @@ func describeLeftOut(parts []lang.Text) lang.Text {
 const maxGaps = 8
 
 // DescribeLostContent is like [Dropped.DescribeLostContent], but also gives the places,
-// as in "Left out: 2 pictures. See paragraphs 3, 7 of the file."
+// as in "Left out: 2 pictures. See paragraphs 3, 7 of the file." It also names the rows
+// whose columns are not known.
 func (t Text) DescribeLostContent() lang.Text {
+	isEmpty := func(sentence lang.Text) bool { return sentence == lang.Text{} }
+	return lang.Join(slices.DeleteFunc([]lang.Text{t.describeUnclearRows(), t.describeGaps()}, isEmpty), " ")
+}
+
+// describeUnclearRows returns a sentence that names the first rows whose figures have no known
+// column. It is empty if there are none.
+func (t Text) describeUnclearRows() lang.Text {
+	const maxRows, maxRunes = 4, 30
+	if len(t.unclear) == 0 {
+		return lang.Text{}
+	}
+	var labels []string
+	for _, label := range t.unclear[:min(len(t.unclear), maxRows)] {
+		if runes := []rune(label); len(runes) > maxRunes {
+			label = string(runes[:maxRunes-1]) + "…"
+		}
+		labels = append(labels, "“"+label+"”")
+	}
+	if len(t.unclear) > maxRows {
+		labels = append(labels, "…")
+	}
+	return lang.Text{
+		"Không rõ số thuộc cột nào nên không kẻ bảng: %s.", "Kept as text, because the columns are unclear: %s.",
+	}.With(strings.Join(labels, ", "))
+}
+
+// describeGaps returns the sentences about the content that was left out, and its places.
+func (t Text) describeGaps() lang.Text {
 	lost := t.Dropped.DescribeLostContent()
 	if len(t.gaps) == 0 || lost == (lang.Text{}) {
 		return lost

@@ -19,12 +19,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// frontMatter matches the settings that site generators put before a page.
-var frontMatter = lazy.Regexp(`\A(?:---\n[\w-]+:(?s:.*?)\n(?:---|\.\.\.)|\+\+\+\n(?s:.*?)\n\+\+\+)(?:\n|\z)`)
-
 // addMarkdown appends the content of GitHub Flavored Markdown.
 func (b *builder) addMarkdown(markdown string) {
-	if settings := frontMatter().FindString(markdown); settings != "" {
+	if settings := frontMatter(markdown); settings != "" {
 		b.leaveOut(&b.dropped.Headers)
 		markdown = markdown[len(settings):]
 	}
@@ -113,7 +110,7 @@ func (c markdownConverter) addHeading(n *ast.Heading) {
 func (c markdownConverter) addLinesToDocument(spans []markup.Span) {
 	var lines []sourceLine
 	for _, line := range splitLines(spans) {
-		lines = append(lines, sourceLine{markup.Text(line), func() { c.addLine(line) }})
+		lines = append(lines, sourceLine{text: markup.Text(line), add: func() { c.addLine(line) }})
 	}
 	c.addLinesOrTables(lines)
 }
@@ -145,7 +142,7 @@ func (c markdownConverter) addListItem(item *ast.ListItem) {
 		lines, next = splitLines(c.inlineSpans(next)), next.NextSibling()
 	}
 	c.addLinesOrTables([]sourceLine{
-		{marker + " " + markup.Text(lines[0]), func() { c.addItemWithMarker(marker, c.level, lines[0]) }},
+		{text: marker + " " + markup.Text(lines[0]), add: func() { c.addItemWithMarker(marker, c.level, lines[0]) }},
 	})
 	for _, line := range lines[1:] {
 		c.addLinesToDocument(line)

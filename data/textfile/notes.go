@@ -41,6 +41,7 @@ func looksLikeMarkdown(text string) bool {
 	has := func(mark string) bool { return strings.Contains(text, mark) }
 	first, rest, _ := strings.Cut(text, "\n")
 	return slices.ContainsFunc([]string{"](", "<!--", "\n#### ", "\n```", "\n===", `\#`}, has) ||
+		frontMatter(text) != "" ||
 		(markup.IsHeading(first) && strings.HasPrefix(rest, "\n") && !has("\t"))
 }
 

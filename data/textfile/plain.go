@@ -14,7 +14,7 @@ import (
 // quotations, and tables whose columns are separated by tabs, spaces or "|". All
 // other text is taken literally.
 func (b *builder) addPlainText(text string) {
-	lines := strings.Split(markup.ConvertPastedText(joinWrappedLines(formatColumns(b.takePrivateLines(text)))), "\n")
+	lines := strings.Split(markup.ConvertPastedText(joinWrappedLines(b.formatColumns(b.takePrivateLines(text)))), "\n")
 	for i, line := range lines {
 		lines[i] = name.Normalize(line)
 	}
@@ -97,7 +97,7 @@ func isProse(line string) bool {
 	if marker, rest := markup.CutMarker(strings.Replace(line, "\t", " ", 1)); marker != "" {
 		line = rest
 	}
-	hasColumns := strings.ContainsAny(line, "\t|") || strings.Contains(line, "   ")
+	hasColumns := strings.ContainsAny(line, "\t|") || strings.Contains(line, " · ") || strings.Contains(line, "   ")
 	return !hasColumns && strings.ContainsFunc(line, unicode.IsLetter)
 }
 

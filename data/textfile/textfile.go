@@ -30,7 +30,8 @@ type Text struct {
 	Outline []string // Lines with the depth of headings, and with numbered items indented and labelled as written
 	Dropped Dropped
 
-	gaps []int // the paragraphs of the file, from 1, in or before which content was left out
+	gaps    []int    // the paragraphs of the file, from 1, in or before which content was left out
+	unclear []string // the first cell of each row whose figures have no known column
 }
 
 // Read reads a Word, Markdown or text file and converts it to lines for the

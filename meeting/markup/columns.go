@@ -17,19 +17,55 @@ type Columns struct {
 
 	// JoinsFigures is true if two figures are side by side, and would read as one in a sentence.
 	JoinsFigures bool
+
+	// Fit says how the figures were assigned to columns. If it is NoFit, Rows must not be shown
+	// as a table; use [Columns.Texts] instead.
+	Fit Fit
+
+	// Doubtful lists the indexes of the rows whose cells leave a choice. It is nil if Fit is FitByCount.
+	Doubtful []int
 }
+
+// A Fit is the evidence for the columns of a table's figures.
+type Fit int
+
+// The types of evidence.
+const (
+	FitByCount    Fit = iota // every row has all its cells, or the table has no figures
+	FitByPosition            // the cells line up, provided that all characters have the same width
+	NoFit                    // a figure could be in more than one column
+)
+
+// Format returns the markup of the table, or [Columns.Texts] if the columns do not fit.
+func (c Columns) Format() []string {
+	if c.Fit == NoFit {
+		return c.Texts()
+	}
+	return FormatTable(c.Rows, c.HasHeader)
+}
+
+// Texts returns each row as a line of text, with a dot between its cells.
+func (c Columns) Texts() []string {
+	texts := make([]string, len(c.Rows))
+	for i, row := range c.Rows {
+		texts[i] = strings.Join(filledCells(row), " · ")
+	}
+	return texts
+}
+
+// These limit the empty cells that a short text can produce.
+const maxSpacedRows, maxSpacedColumns = 1000, 32
 
 // ColumnsAt returns the table at the start of lines. It takes several lines with gaps between
 // their words, or one line with a gap between two figures. A gap that only indents a line or
 // follows a list marker does not count.
 func ColumnsAt(lines []string) (c Columns) {
-	const maxRows, maxColumns = 1000, 32 // they limit the empty cells that a short text can produce
 	var rows []spacedRow
-	for _, line := range lines[:min(len(lines), maxRows)] {
+	for _, line := range lines[:min(len(lines), maxSpacedRows)] {
 		row := splitAtGaps(line)
 		isUnderline := underlinePattern().MatchString(line)
 		continuesTable := len(rows) > 0 && (isUnderline || row.isLoneFigure())
-		isRow := len(row.cells) > 1 && len(row.cells) <= maxColumns && !isUnderline
+		isRow := len(row.cells) > 1 && len(row.cells) <= maxSpacedColumns && !isUnderline
 		if !isRow && !continuesTable {
 			break
 		}
@@ -41,7 +77,7 @@ func ColumnsAt(lines []string) (c Columns) {
 	if len(rows) < 2 && !c.JoinsFigures {
 		return Columns{}
 	}
-	c.Rows = alignRows(rows)
+	c.Rows, c.Fit, c.Doubtful = alignRows(rows)
 	hasEmptyCorner := c.Rows[0][0] == ""
 	isNotYear := func(cell string) bool { return !yearPattern().MatchString(cell) }
 	isYears := len(c.Rows[0]) > 2 && !slices.ContainsFunc(c.Rows[0][1:], isNotYear)
@@ -52,34 +88,28 @@ func ColumnsAt(lines []string) (c Columns) {
 var (
 	yearPattern      = lazy.Regexp(`^(?:19|20)\d\d(?:[-/–]\d{2,4})?$`)
 	underlinePattern = lazy.Regexp(`^\s*(?:[-=_–—]{3,}\s+)+[-=_–—]{3,}\s*$|^(?:\s{4,}|\s*[-=_–—]{9})[-=_–—]{3,}\s*$`)
-	gapPattern       = lazy.Regexp(`[ \x{a0}]*\t[\t \x{a0}]*|[ \x{a0}]{2,}`)
+	gapPattern       = lazy.Regexp(`[ \x{a0}]*(?:\t|\x{2007}{2})[\t \x{a0}\x{2007}]*|[ \x{a0}]{2,}`)
+	sentencePattern  = lazy.Regexp(`[.!?…]["'”’)]*$`)
 )
 
 // A spacedRow is a line that has been split at its gaps.
 type spacedRow struct {
 	line    string
 	cells   []string
-	centres []int // twice the position of the middle of each cell, with a tab stop at every eighth
+	offsets []extent // of each cell in line, in bytes
 }
+
+// An extent is a range that includes from and excludes to.
+type extent struct{ from, to int }
 
 // splitAtGaps splits line into cells.
 func splitAtGaps(line string) spacedRow {
-	line = strings.TrimRightFunc(line, unicode.IsSpace)
 	row := spacedRow{line: line}
 	if IsTableRow(line) {
 		return row
 	}
-	start, position, measured := 0, 0, 0
-	advance := func(to int) int {
-		for _, r := range line[measured:to] {
-			if r == '\t' {
-				position |= 7
-			}
-			position++
-		}
-		measured = to
-		return position
-	}
+	line = strings.TrimRightFunc(line, unicode.IsSpace)
+	start := 0
 	for _, gap := range append(gapPattern().FindAllStringIndex(line, -1), []int{len(line), len(line)}) {
 		cell := strings.TrimSpace(line[start:gap[0]])
 		if gap[0] < len(line) && cell != "" && !endsCell(cell, line[gap[0]:gap[1]], line[gap[1]:], row.cells == nil) {
@@ -87,7 +117,7 @@ func splitAtGaps(line string) spacedRow {
 		}
 		if cell != "" {
 			row.cells = append(row.cells, strings.Join(strings.Fields(cell), " "))
-			row.centres = append(row.centres, advance(start)+advance(gap[0]))
+			row.offsets = append(row.offsets, extent{start, gap[0]})
 		}
 		start = gap[1]
 	}
@@ -95,7 +125,7 @@ func splitAtGaps(line string) spacedRow {
 }
 
 // endsCell reports whether gap separates cell from the rest of the line. Two spaces do so only
-// before a figure, and not after a sentence.
+// before a figure, and not after a sentence. Nor do the spaces between two sentences.
 func endsCell(cell, gap, rest string, isFirst bool) bool {
 	last, size := utf8.DecodeLastRuneInString(cell)
 	if isFirst && len(cell) <= len("viii.10.10") {
@@ -103,9 +133,27 @@ func endsCell(cell, gap, rest string, isFirst bool) bool {
 			return false
 		}
 	}
-	isWide := strings.Contains(gap, "\t") || utf8.RuneCountInString(gap) > 2
+	isWide := strings.Contains(gap, "\t") || (utf8.RuneCountInString(gap) > 2 && !separatesSentences(cell, gap, rest))
 	isCurrencyOfRest := size == len(cell) && unicode.Is(unicode.Sc, last) && startsWithFigure(rest)
 	return !isCurrencyOfRest && (isWide || (startsWithFigure(rest) && !strings.ContainsRune(".!?,;", last)))
+}
+
+// separatesSentences reports whether gap is only extra spaces between the sentence before and
+// the prose in rest.
+func separatesSentences(before, gap, rest string) bool {
+	const fewestWords, widestSlip, longestEnd = 3, 4, 80
+	end := func(s string) string { return s[max(0, len(s)-longestEnd):] } // keeps a long line fast
+	if strings.Trim(gap, " \u00a0") != "" || !sentencePattern().MatchString(end(before)) {
+		return false
+	}
+	next, _, _ := strings.Cut(rest, "  ")
+	isSlip := utf8.RuneCountInString(gap) <= widestSlip && len(strings.Fields(end(before))) >= fewestWords
+	return !isFigure(next) && (isSlip || sentencePattern().MatchString(end(rest)))
+}
+
+// isFigure reports whether cell is a number, with at most one word for its unit.
+func isFigure(cell string) bool {
+	return number().MatchString(cell) || (startsWithFigure(cell) && strings.Count(cell, " ") <= 1)
 }
 
 // startsWithFigure reports whether s begins with a digit, after any sign, bracket or currency.
@@ -127,95 +175,10 @@ func (r spacedRow) joinsFigures() bool {
 	return false
 }
 
-// isIndented reports whether the row begins with a gap.
-func (r spacedRow) isIndented() bool {
-	return strings.HasPrefix(r.line, "\t") || strings.HasPrefix(r.line, "  ")
-}
+// indent returns the width of the gap before the first cell.
+func (r spacedRow) indent() int { return r.positions(usualTabWidth)[0].from }
 
 // isLoneFigure reports whether the row has nothing but an indented figure, such as a total.
 func (r spacedRow) isLoneFigure() bool {
-	return len(r.cells) == 1 && r.isIndented() && number().MatchString(r.cells[0])
-}
-
-// alignRows returns the cells of rows in their columns.
-func alignRows(rows []spacedRow) [][]string {
-	if grid := tabGrid(rows); grid != nil {
-		return grid
-	}
-	widest := slices.MaxFunc(rows, func(a, b spacedRow) int { return len(a.cells) - len(b.cells) })
-	hasLabels := slices.ContainsFunc(rows, func(r spacedRow) bool { return !number().MatchString(r.cells[0]) })
-	width := 0
-	for i, r := range rows {
-		lacksLabel := hasLabels && number().MatchString(r.cells[0])
-		if lacksLabel && (r.isIndented() || len(r.cells) < len(widest.cells)) {
-			rows[i].cells, rows[i].centres = append([]string{""}, r.cells...), append([]int{0}, r.centres...)
-		}
-		width = max(width, len(rows[i].cells))
-	}
-	model := rows[slices.IndexFunc(rows, func(r spacedRow) bool { return len(r.cells) == width })]
-	aligned, hasTabStops := make([][]string, len(rows)), len(model.cellsBetweenTabs()) == width
-	for i, r := range rows {
-		aligned[i] = r.cellsUnder(model, hasTabStops)
-	}
-	return aligned
-}
-
-// tabGrid returns the cells of rows if each has the same number of tabs and no other gaps, as
-// when they come from a spreadsheet. It drops empty columns. It returns nil for other rows.
-func tabGrid(rows []spacedRow) (grid [][]string) {
-	for _, r := range rows {
-		cells := r.cellsBetweenTabs()
-		if cells == nil || (grid != nil && len(cells) != len(grid[0])) {
-			return nil
-		}
-		grid = append(grid, cells)
-	}
-	filled := make([][]string, len(grid))
-	for column := range grid[0] {
-		if slices.ContainsFunc(grid, func(row []string) bool { return row[column] != "" }) {
-			for i, row := range grid {
-				filled[i] = append(filled[i], row[column])
-			}
-		}
-	}
-	return filled
-}
-
-// cellsBetweenTabs splits the row at every tab. It returns nil unless that gives the row's
-// cells, apart from empty ones.
-func (r spacedRow) cellsBetweenTabs() []string {
-	cells := strings.Split(r.line, "\t")
-	for i, cell := range cells {
-		cells[i] = strings.Join(strings.Fields(cell), " ")
-	}
-	filled := func(cells []string) []string {
-		return slices.DeleteFunc(slices.Clone(cells), func(cell string) bool { return cell == "" })
-	}
-	if len(cells) < 2 || !slices.Equal(filled(cells), filled(r.cells)) {
-		return nil
-	}
-	return cells
-}
-
-// cellsUnder returns the cells of r in the columns of model, which has at least as many. hasTabStops
-// means that model has one tab before each column, so tabs decide. Otherwise each cell takes the nearest.
-func (r spacedRow) cellsUnder(model spacedRow, hasTabStops bool) []string {
-	cells := make([]string, len(model.cells))
-	tabbed := r.cellsBetweenTabs()
-	isTabbed := tabbed != nil && len(tabbed) <= len(cells) && hasTabStops
-	if isTabbed && len(r.cells) < len(cells) {
-		copy(cells, tabbed)
-		return cells
-	}
-	column := 0
-	for i, cell := range r.cells {
-		distance := func(at int) int { return max(model.centres[at]-r.centres[i], r.centres[i]-model.centres[at]) }
-		mayMove := i > 0 || r.isIndented()
-		for last := len(cells) - len(r.cells) + i; mayMove && column < last && distance(column+1) < distance(column); {
-			column++
-		}
-		cells[column] = cell
-		column++
-	}
-	return cells
+	return len(r.cells) == 1 && r.indent() > 0 && number().MatchString(r.cells[0])
 }

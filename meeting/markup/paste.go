@@ -35,7 +35,7 @@ func ConvertPastedText(text string) string {
 		if i >= plainUntil {
 			c := ColumnsAt(lines[i:])
 			if c.JoinsFigures {
-				converted = append(converted, FormatTable(c.Rows, c.HasHeader)...)
+				converted = append(converted, c.Format()...)
 				i += c.Lines - 1
 				continue
 			}
@@ -44,6 +44,27 @@ func ConvertPastedText(text string) string {
 		converted = append(converted, levels.convertLineToMarkup(lines[i]))
 	}
 	return strings.Join(converted, "\n")
+}
+
+// SeparateTabbedFigures returns pasted text with [Columns.Texts] in place of any lines that tabs
+// line up in unknown columns. A word processor does not copy its tab stops, so a tab may pass
+// several columns. Rows with equal numbers of tabs, as from a spreadsheet, are unchanged.
+func SeparateTabbedFigures(text string) string {
+	if parseQuotedSpreadsheetRows(text) != nil {
+		return text
+	}
+	var separated []string
+	for lines := strings.Split(text, "\n"); len(lines) > 0; {
+		c := ColumnsAt(lines)
+		block := lines[:max(1, c.Lines)]
+		lines = lines[len(block):]
+		hasOtherTabs := func(line string) bool { return strings.Count(line, "\t") != strings.Count(block[0], "\t") }
+		if c.Fit != FitByCount && slices.ContainsFunc(block, hasOtherTabs) {
+			block = c.Texts()
+		}
+		separated = append(separated, block...)
+	}
+	return strings.Join(separated, "\n")
 }
 
 // parseQuotedSpreadsheetRows parses cells that were copied from a spreadsheet, if one of

@@ -125,7 +125,7 @@ func (p *paragraphReader) finish() []Block {
 		paragraph.Marker, paragraph.Level, paragraph.Bullet = marker, at, level.format == "bullet"
 		format = own.withDefaultsFrom(level.paragraph).withDefaultsFrom(p.style.paragraph)
 	}
-	paragraph.Indent = format.firstLineIndent()
+	paragraph.Indent, paragraph.Tabs = format.firstLineIndent(), format.tabStops()
 	paragraph.Heading, paragraph.IsTitle = format.headingDepth(p.style.role), p.style.role == titleRole
 	switch {
 	case isBlank && (paragraph.Bullet || paragraph.Marker == ""):

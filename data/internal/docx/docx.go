@@ -72,7 +72,8 @@ type Paragraph struct {
 	Heading int    // the depth of a heading, from 1 to 9; 0 for any other paragraph
 	IsTitle bool   // the heading is the title of the document
 	Quote   bool
-	Review  Review // set only by ReadReviewed
+	Tabs    []TabStop // from left to right; nil if it has only the default stops
+	Review  Review    // set only by ReadReviewed
 }
 
 // A Run is a stretch of text with the same formatting throughout. A line break

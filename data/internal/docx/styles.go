@@ -57,6 +57,7 @@ type paragraphFormat struct {
 	list, level     string // of its automatic number
 	outline         string // "0" to "8" for a heading
 	left, firstLine string // indents; firstLine is negative if it hangs
+	tabs            []TabStop
 }
 
 // paragraphFormatOf returns the paragraph formatting, such as indents, that a
@@ -69,6 +70,7 @@ func paragraphFormatOf(properties *element) paragraphFormat {
 		outline:   properties.childValue("outlineLvl"),
 		left:      cmp.Or(indent.attr("left"), indent.attr("start")),
 		firstLine: indent.attr("firstLine"),
+		tabs:      tabStopsOf(properties.child("tabs")),
 	}
 	if hanging := indent.attr("hanging"); hanging != "" {
 		f.firstLine = "-" + hanging
@@ -80,15 +82,17 @@ func paragraphFormatOf(properties *element) paragraphFormat {
 func (f paragraphFormat) withDefaultsFrom(base paragraphFormat) paragraphFormat {
 	return paragraphFormat{
 		cmp.Or(f.list, base.list), cmp.Or(f.level, base.level), cmp.Or(f.outline, base.outline),
-		cmp.Or(f.left, base.left), cmp.Or(f.firstLine, base.firstLine),
+		cmp.Or(f.left, base.left), cmp.Or(f.firstLine, base.firstLine), inheritTabStops(f.tabs, base.tabs),
 	}
 }
 
 // firstLineIndent returns the position of the first line, in twentieths of a point.
 func (f paragraphFormat) firstLineIndent() int {
-	const widest = 31_680 // Word's largest page
-	return parseClampedInt(f.left, -widest, widest) + parseClampedInt(f.firstLine, -widest, widest)
+	return parseClampedInt(f.left, -widestPage, widestPage) + parseClampedInt(f.firstLine, -widestPage, widestPage)
 }
+
+// widestPage is the width of Word's largest page, in twentieths of a point.
+const widestPage = 31_680
 
 // headingDepth returns the depth of a heading with the format f, from 1 to 9, or
 // 0 if the paragraph is not a heading. A heading style without an outline level,

@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/tui/internal/editor"
@@ -79,7 +80,7 @@ func (e *Editor) include(c *ui.Context, file includedFile, it *meeting.Item) req
 	}
 	lines := append([]string{markup.Escape(cmp.Or(file.title, fallback))}, file.body...)
 	summary := ui.Notify{Text: name.Normalize(strings.Join([]string{
-		c.T(text.Included, file.fileName, len(plainWords(lines))), file.dropped[c.Lang],
+		c.T(text.Included, file.fileName, len(plainWords(lines))), withoutPublicQuotes(c, file.dropped[c.Lang]),
 		describeOmission(c, text.IncludeWithoutLetterhead, file.letterhead),
 		describeOmission(c, text.IncludeWithoutClosing, file.closing),
 	}, " "))}
@@ -89,6 +90,16 @@ func (e *Editor) include(c *ui.Context, file includedFile, it *meeting.Item) req
 		}
 		e.buffer.InsertAnnexedReport(lines)
 	}, summary)
+}
+
+var quotedRowsPattern = lazy.Regexp(`“.*”`)
+
+// withoutPublicQuotes returns notice without the rows that it quotes, if the audience can see the screen.
+func withoutPublicQuotes(c *ui.Context, notice string) string {
+	if !c.VisibleToRoom {
+		return notice
+	}
+	return quotedRowsPattern().ReplaceAllString(notice, "“…”")
 }
 
 func plainWords(lines []string) []string {

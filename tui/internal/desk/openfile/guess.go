@@ -31,6 +31,9 @@ func matcher(pattern string) func(string) bool {
 	return func(s string) bool { return compiled().MatchString(s) }
 }
 
+// hasFigureInColumn reports whether a cell after the first is an amount, and not a telephone number.
+var hasFigureInColumn = matcher(`\S.*(?:\||\t|  ) *[-(]?\p{Sc}?(?:[1-9][\d.,]*|0[.,]\d+)\)? ?(?:\S{1,4} *)?(?:\||\t|  |$)`)
+
 var hasClockTime = matcher(`\b\d{1,2}(?::\d\d|h\d\d| giờ| ?[ap]m\b)`)
 
 // guessKind returns the most likely type of a file, from its title or else from the shape of its
@@ -41,15 +44,21 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 	if kind := kindInTitle(lines); kind != ui.AnyFile {
 		return kind
 	}
-	var words, proseWords, business, marked, names int
+	var words, proseWords, sentences, business, marked, names, figures int
 	for _, line := range lines {
-		const longestItem = 25 // in words
+		const shortestSentence, longestItem = 4, 25 // in words
 		marker, rest := markup.CutMarker(strings.Trim(line, "#*| \t"))
 		count := len(strings.Fields(rest))
 		words += count
+		if hasFigureInColumn(line) {
+			figures++
+		}
 		switch {
-		case !markup.IsTableRow(line) && (count > longestItem || (marker == "" && strings.HasSuffix(rest, "."))):
+		case !markup.IsTableRow(line) && (count > longestItem || (marker == "" && strings.TrimRight(rest, ".:") != rest)):
 			proseWords += count
+			if count >= shortestSentence {
+				sentences += 1 + strings.Count(rest, ". ")
+			}
 		case hasClockTime(line) || meeting.PartOf(rest) != meeting.Other:
 			business++
 		case isPersonName(rest):
@@ -59,10 +68,16 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 		}
 	}
 	isHeaded := slices.ContainsFunc(list.Columns, func(c roster.Column) bool { return c.Title != "" && !c.Inferred })
+	// A list may have a sentence or two about itself.
+	const mostRemarks = 2
+	isList := list.OfPersons() || slices.ContainsFunc(list.Columns, func(c roster.Column) bool {
+		return c.Field == roster.Unit && !c.Inferred
+	})
+	explainsFigures := figures > 1 && (sentences > mostRemarks || (sentences > 0 && !isList))
 	switch {
 	case business >= 2 && 3*business >= len(lines):
 		return ui.AgendaFile
-	case 2*proseWords > words:
+	case 2*proseWords > words, explainsFigures:
 		return ui.ReportFile
 	case isHeaded && len(list.Rows) > 1, 2*names > len(lines):
 		return ui.MembersFile

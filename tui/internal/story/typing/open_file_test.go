@@ -56,16 +56,19 @@ func TestOpenFile_EveryAnswerLeadsSomewhere(t *testing.T) {
 
 func TestOpenFile_ProposesLikelyTypeFirst(t *testing.T) {
 	const agenda, report, members = "An agenda", "A report", "A list of members"
+	const figures = "| Item | Amount |\n| Hall Hire | 450 |\n| Summer Outing | £1,200 |\n| Tea Money | 86.30 |"
 	for content, want := range map[string]string{
-		"SỞ MÂY\nCHƯƠNG TRÌNH\nHội nghị\n|1|14h00|Báo cáo tổng kết|":         agenda,
-		"Kite Club\nAgenda\n1. Treasurer's report\n2. Gutters":               agenda,
-		"Apologies\nTreasurer's report\nThe roof\nAny other business":        agenda,
-		"1. Gutters\n2. Drains\n3. Fences":                                   agenda,
-		"|SỞ MÂY|CỘNG HÒA|\nBÁO CÁO\nI. KẾT QUẢ\n|TT|Đơn vị|Điểm|\nĐã xong.": report,
-		"The roof\nIt leaks in two places.\nA new one costs too much.":       report,
-		"Minutes of the Kite Club\nWe met at seven.":                         "Notes",
-		"1. Ada Reed, Chair\n2. Ben Holt\n3. Cy Marsh":                       members,
-		"DANH SÁCH ĐƠN VỊ\n1. Phòng Mây xanh\n2. Phòng Gió mát":              members,
+		"SỞ MÂY\nCHƯƠNG TRÌNH\nHội nghị\n|1|14h00|Báo cáo tổng kết|":                        agenda,
+		"Kite Club\nAgenda\n1. Treasurer's report\n2. Gutters":                              agenda,
+		"Apologies\nTreasurer's report\nThe roof\nAny other business":                       agenda,
+		"1. Gutters\n2. Drains\n3. Fences":                                                  agenda,
+		"|SỞ MÂY|CỘNG HÒA|\nBÁO CÁO\nI. KẾT QUẢ\n|TT|Đơn vị|Điểm|\nĐã xong.":                report,
+		"The roof\nIt leaks in two places.\nA new one costs too much.":                      report,
+		"Our year\nWe took more than we spent.\n" + figures:                                 report,
+		"Our year\nThe figures are as follows:\nHall Hire\t450\nTea Money\t86\nKite Day\t9": report,
+		"Minutes of the Kite Club\nWe met at seven.":                                        "Notes",
+		"1. Ada Reed, Chair\n2. Ben Holt\n3. Cy Marsh":                                      members,
+		"DANH SÁCH ĐƠN VỊ\n1. Phòng Mây xanh\n2. Phòng Gió mát":                             members,
 	} {
 		s := story.OpenIn(t, lang.English, story.Committee(5)[:1])
 		s.Backend.Reports = map[string]string{"any.txt": content}

@@ -187,7 +187,7 @@ func ConvertPasteToMarkup(content string) string {
 	if strings.Contains(content, "\t") && strings.Count(content, "\r") == 2*strings.Count(content, "\r\r") {
 		content = strings.ReplaceAll(content, "\r\r", "\r")
 	}
-	return pasteForText(markup.ConvertPastedText(cleanPaste(content)))
+	return pasteForText(markup.ConvertPastedText(markup.SeparateTabbedFigures(cleanPaste(content))))
 }
 
 // CleanTypedText removes invisible characters from s, the text that a key press

@@ -141,7 +141,8 @@ type UnitChanged struct {
 	NewUnit
 }
 
-// UnitRemoved removes a member before the meeting begins.
+// UnitRemoved removes a member who was listed by mistake. It is allowed until the first
+// vote opens, unless the member has taken part in the meeting's business.
 type UnitRemoved struct {
 	Unit ID `json:"unit"`
 }
@@ -254,7 +255,8 @@ func (m *Meeting) memberByPersonName(personName string) *Unit {
 func (UnitRemoved) Kind() string { return "unit-removed/1" }
 
 func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
-	if _, err := m.requireMember(b.Unit); err != nil {
+	u, err := m.requireMember(b.Unit)
+	if err != nil {
 		return err
 	}
 	for _, t := range m.Titles {
@@ -274,9 +276,11 @@ func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
 			return refuse(ErrStillNeeded, m.Title(r.Title).Name)
 		}
 	}
+	tookPart := m.hasBusinessOf(u.ID) || u.Signed || u.Joined != nil || u.Resigned != nil
+	isFixed := m.Phase() == Ended || len(m.Rounds) > 0 || tookPart
 	return firstError(
-		refuseIf(m.Phase() != Planned, ErrUnitsFixed),
-		refuseIf(m.isInvolvedInProxyOrPostalVote(b.Unit), ErrHasHolding, m.Unit(b.Unit).Name),
+		refuseIf(m.Phase() != Planned && isFixed, ErrUnitsFixed),
+		refuseIf(m.isInvolvedInProxyOrPostalVote(b.Unit), ErrHasHolding, u.Name),
 	)
 }
 

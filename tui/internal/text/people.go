@@ -251,6 +251,13 @@ var (
 	ResignHint       = lang.Text{
 		"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "Takes effect now. The reason is optional.",
 	}
+	MemberUnlist = lang.Text{"xóa tên ghi nhầm", "remove a name listed by mistake"}
+	UnlistTitle  = lang.Text{"%s bị ghi nhầm vào danh sách?", "Was %s listed by mistake?"}
+	UnlistEffect = lang.Text{
+		"Tên này sẽ bị xóa khỏi danh sách và phần điểm danh của biên bản.",
+		"The name will be removed from the list, and from the attendance in the minutes.",
+	}
+	UnlistResigns = lang.Text{"không, nay mới thôi", "no, resigns now"}
 	JoinsHow      = lang.Text{"Từ bây giờ", "From now on"}
 	JoinsStatus   = lang.Text{"Điểm danh", "Attendance"}
 	QuorumWhy     = lang.Text{"Lý do đổi", "Reason for change"}

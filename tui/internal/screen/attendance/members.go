@@ -100,8 +100,8 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 }
 
 // removeMemberActions returns the action that removes u from the member list.
-// During the meeting, the action records a resignation instead. If it is then
-// run from the menu, it first asks which member resigns.
+// During the meeting, it asks whether u was listed by mistake or resigns. Once u can no
+// longer be removed, it records a resignation. The menu also offers that for any member.
 func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	keys := []string{"delete"}
 	if c.Meeting.Phase() != meeting.Running {
@@ -114,13 +114,31 @@ func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	a := ui.DialogAction(keys, text.MemberResign, func() error { return canResign(u) }, func() dialog.Dialog {
 		return resignForm(c, u)
 	})
+	if c.CheckFunc(meeting.UnitRemoved{Unit: u.ID})() == nil {
+		a = ui.DialogAction(keys, text.MemberUnlist, nil, func() dialog.Dialog {
+			return unlistQuestion(c, u, canResign(u) == nil)
+		})
+	}
 	a.HideFromHelp = true // beside a member's apologies, it would read as the next thing to do
 	return []ui.Action{
 		a.OnRow(u.Name),
-		ui.DialogAction(nil, a.Name, c.CheckFunc(joinProbe), func() dialog.Dialog {
-			return memberPicker(c, a.Name, func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }, canResign)
+		ui.DialogAction(nil, text.MemberResign, c.CheckFunc(joinProbe), func() dialog.Dialog {
+			form := func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }
+			return memberPicker(c, text.MemberResign, form, canResign)
 		}),
 	}
+}
+
+// unlistQuestion returns a dialog that removes u, who was listed by mistake. If canResign is
+// true, it also leads to the form for a resignation.
+func unlistQuestion(c *ui.Context, u *meeting.Unit, canResign bool) dialog.Dialog {
+	question := dialog.NewConfirm(c.T(text.UnlistTitle, u.Name), []string{c.T(text.UnlistEffect)},
+		c.T(text.RowRemove), ui.Record{Body: meeting.UnitRemoved{Unit: u.ID}})
+	if canResign {
+		form := ui.BuildDialog(func() dialog.Dialog { return resignForm(c, u) })
+		question.WithOption(dialog.Key{Name: "ctrl+r", Description: text.UnlistResigns}, form)
+	}
+	return question
 }
 
 // resignForm returns a form that records the resignation of u, with a reason.

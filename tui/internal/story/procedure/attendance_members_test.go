@@ -265,7 +265,7 @@ func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 
 func TestNews_CountsMembersAtRollCall(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
-	s.Show(ui.AttendanceScreen).Press("delete", "ctrl+s").Sign("+").Press("Gwen Hall", "ctrl+s")
+	s.Show(ui.AttendanceScreen).Press("delete", "ctrl+r", "ctrl+s").Sign("+").Press("Gwen Hall", "ctrl+s")
 	storytest.WantOnceInDocument(t, paper.News(s.M()), "6 of 6 members attended.")
 }
 

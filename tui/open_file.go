@@ -30,7 +30,7 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 	})
 	onRun(t, func(r attendance.PreviewTable) tea.Cmd {
 		c := current()
-		return a.handle(importer.PreviewTypedMembers(c.Context, c.Files, r.Table))
+		return a.handle(importer.PreviewTypedMembers(c.Context, c.Files, r))
 	})
 	onRun(t, func(r openfile.LeaveMeeting) tea.Cmd {
 		return a.wrapToLeaveMeeting(func() tea.Cmd { return tea.Batch(a.leaveMeeting(), a.handle(r.Then)) })()

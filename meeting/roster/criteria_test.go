@@ -87,7 +87,7 @@ func TestNewPlan_RefusesScoreAboveMaximum(t *testing.T) {
 	h := newScoringMeeting(t)
 	p := h.planImport([]string{"Đơn vị", "Điểm tự chấm Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến"},
 		[]string{"Vụ A", "45", ""}, []string{"Vụ B", "40", "9"})
-	if got := stateSymbols(p); got != "xx" || len(p.Bodies()) > 0 {
+	if got := stateSymbols(p); got != "=~" || len(p.Entries[1].Changes) != 1 || p.Left() == nil {
 		t.Fatalf("%s %+v", got, p.Bodies())
 	}
 	got := p.Entries[0].Problems[0].Words()[lang.Vietnamese]

@@ -39,7 +39,7 @@ func cutMaximum(text string) (score string, outOf meeting.Points) {
 	}
 	if match := outOfPattern().FindStringSubmatch(text); match != nil {
 		// A greater number is the year of a date.
-		if outOf, err := meeting.ParsePoints(match[2]); err == nil && outOf > 0 && outOf <= maxPlausibleScore {
+		if outOf, err := meeting.ParsePoints(withoutGroupSign(match[2])); err == nil && outOf > 0 && outOf <= maxPlausibleScore {
 			return match[1], outOf
 		}
 	}

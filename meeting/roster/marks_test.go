@@ -3,8 +3,6 @@ package roster_test
 import (
 	"strings"
 	"testing"
-
-	"thuky/meeting/roster"
 )
 
 func TestNewPlan_ReadsMarksOutOfMaximum(t *testing.T) {
@@ -14,7 +12,7 @@ func TestNewPlan_ReadsMarksOutOfMaximum(t *testing.T) {
 	} {
 		p := newTestMeeting(t).planImport(splitRows("Đơn vị;Điểm\nVụ A;" + cell + "\nVụ B;93/100\nVụ C;90/100")...)
 		got := ""
-		if e := p.Entries[0]; e.State != roster.Refused {
+		if e := p.Entries[0]; len(e.Scores) > 0 {
 			got = e.Scores[0].Points.String()
 		}
 		if got != want || p.Added()[0].Max != 100_00 {

@@ -56,11 +56,7 @@ func disambiguateNamesakes(rows []Row) {
 				meeting.RosterUnit{Name: row.Unit, Representative: row.Representative, Phone: row.Phone})
 		}
 		for i, qualified := range TellApart(members) {
-			row := namesakes[i]
-			row.Unit, row.key = qualified, name.Fold(qualified)
-			row.Problems = slices.DeleteFunc(slices.Clone(row.Problems), func(p Problem) bool {
-				return p.Kind == SameUnit
-			})
+			namesakes[i].rename(qualified)
 		}
 	}
 }
@@ -111,10 +107,71 @@ func isEvidentCode(cell string) bool {
 // datePattern matches the start of a date or a time of day.
 var datePattern = lazy.Regexp(`^\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}\b|^\d{1,2}:\d\d`)
 
-// tellApartByCode returns rows, in which those that share a name but have different
-// codes are separate members, each named with its code.
-func tellApartByCode(rows []Row) []Row {
-	isDuplicate := func(p Problem) bool { return p.Kind == SameUnit }
+// parentColumns returns the positions of the columns whose words may say which body or place a
+// member belongs to. Those with a heading that says so come first.
+func (r *Roster) parentColumns() []int {
+	var headed, unknown []int
+	for _, c := range r.Columns {
+		isWords := slices.Contains([]cellContent{otherText, singleWord, fullName}, c.cells.content)
+		isWorkplace := c.isGroup || (c.Field == Office && c.part > 0)
+		isSecondUnit := c.skipReason == Twice && !c.hasScoreHeading() && !c.isPersonName
+		isNotes := notesHeadingPattern().MatchString(name.Search(stripHeading(c.Title)))
+		switch {
+		case c.Field != Unit && (isWorkplace || isSecondUnit):
+			headed = append(headed, c.At)
+		case c.Field == Ignored && isWords && !isNotes:
+			unknown = append(unknown, c.At)
+		}
+	}
+	return append(headed, unknown...)
+}
+
+// tellApartByParent names each of the rows with the given indexes after its parent body, if a
+// column has more than one for them. A row that repeats both its name and its parent is still a
+// duplicate. People are left alone, because their other details may be private.
+func (r *Roster) tellApartByParent(rows []Row, indexes []int) {
+	first := rows[indexes[0]]
+	listsPeople := r.membersArePeople || r.OfPersons()
+	if isPersonalName(first.Unit) || (listsPeople && !splitIntoWords(first.Unit).startsWith(organisationStart)) {
+		return
+	}
+	for column := range first.parents {
+		isEmpty := func(at int) bool { return isEmptyOrPlaceholder(rows[at].parents[column]) }
+		differs := func(at int) bool { return !name.Equal(rows[at].parents[column], first.parents[column]) }
+		if slices.ContainsFunc(indexes, isEmpty) || !slices.ContainsFunc(indexes, differs) {
+			continue
+		}
+		firstLine := map[string]int{}
+		for _, at := range indexes {
+			row := &rows[at]
+			row.rename(name.Apart(row.Unit, truncateTo(row.parents[column], maxFieldLength[Office])))
+			l, listed := Line{Number: row.Line}, r.columnOf(Unit)
+			if line, isRepeat := firstLine[row.key]; isRepeat {
+				row.Problems = append(row.Problems, r.newRowProblem(SameUnit, l, listed, row.Unit, strconv.Itoa(line)))
+				continue
+			}
+			firstLine[row.key] = row.Line
+			if row.Line != first.Line {
+				doubt := r.newCellProblem(toldApart, l, listed, first.Unit)
+				doubt.Other = strconv.Itoa(first.Line)
+				row.Problems = append(row.Problems, doubt)
+			}
+		}
+		return
+	}
+}
+
+// rename gives the row a name that tells it from its namesakes.
+func (r *Row) rename(distinct string) {
+	r.Unit, r.key = distinct, name.Fold(distinct)
+	r.Problems = slices.DeleteFunc(slices.Clone(r.Problems), isDuplicate)
+}
+
+func isDuplicate(p Problem) bool { return p.Kind == SameUnit }
+
+// tellApartByCells returns rows, in which those that share a name but have different codes or
+// parent bodies are separate members, each named with that cell.
+func (r *Roster) tellApartByCells(rows []Row) []Row {
 	repeated := map[string][]int{}
 	for _, row := range rows {
 		if slices.ContainsFunc(row.Problems, isDuplicate) {
@@ -131,10 +188,13 @@ func tellApartByCode(rows []Row) []Row {
 		}
 	}
 	for _, namesakes := range repeated {
-		for i, code := range distinctCodes(rows, namesakes) {
+		codes := distinctCodes(rows, namesakes)
+		for i, code := range codes {
 			row := &rows[namesakes[i]]
-			row.Unit = name.Apart(row.Unit, code)
-			row.key, row.Problems = name.Fold(row.Unit), slices.DeleteFunc(slices.Clone(row.Problems), isDuplicate)
+			row.rename(name.Apart(row.Unit, code))
+		}
+		if codes == nil {
+			r.tellApartByParent(rows, namesakes)
 		}
 	}
 	return rows

@@ -35,7 +35,8 @@ func (r Roster) RowsOfPersons() Roster {
 		}
 	}
 	for i, row := range r.Rows {
-		row.surnameFirst, row.isWholeName = 2*inverted > len(r.Rows), r.hints.wholeNames[row.Line]
+		row.surnameFirst, row.isWholeName = 2*inverted > len(r.Rows), r.hints.nameToggles[row.Line]%2 == 1
+		row.listed = listedName{row.Unit, row.Representative}
 		r.Rows[i] = row.Person()
 		if bare := r.Rows[i].Unit; bare != row.Unit { // a member is recorded without an honorific or office
 			r.Rows[i].key = name.Fold(bare)

@@ -126,7 +126,7 @@ func TestNewPlan_ExistingCriteriaTakePrecedence(t *testing.T) {
 	p := h.planImport([]string{"Đơn vị", "tiêu chí I (60 điểm)", "Tiêu chí II", "Điểm trừ"},
 		[]string{"Vụ A", "55", "", ""},
 		[]string{"Vụ B", "50", "20", ""})
-	if got := stateSymbols(p); got != "x~" || p.Entries[0].Problems[0].Kind != roster.OverMaximum {
+	if got := stateSymbols(p); got != "=~" || p.Entries[0].Problems[0].Kind != roster.OverMaximum {
 		t.Fatalf("%s %+v", got, p.Entries[0].Problems)
 	}
 	got := p.Entries[0].Problems[0].Words()[lang.English]
@@ -162,7 +162,7 @@ func TestNewPlan_ExistingCriteriaTakePrecedence(t *testing.T) {
 func TestNewPlan_UnusedColumnAddsNoCriterion(t *testing.T) {
 	h := newTestMeeting(t)
 	p := h.planImport([]string{"Đơn vị", "Điện thoại", "Tiêu chí I", "Tiêu chí II"}, []string{"Vụ A", "", "", "-"},
-		[]string{"Vụ B", "", "mười", "5"})
+		[]string{"Vụ A", "", "10", "5"})
 	if got := p.Bodies(); len(got) != 1 || stateSymbols(p) != "+x" || p.Count(roster.New) != 1 ||
 		p.Count(roster.Refused) != 1 {
 		t.Errorf("%s %+v", stateSymbols(p), got)

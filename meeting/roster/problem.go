@@ -21,6 +21,7 @@ const (
 	BadPoints     Kind = "bad-points"     // the text is not a score; see meeting.ParsePoints
 	BadStake      Kind = "bad-stake"      // the text is not a number of shares or the like
 	DoubtfulStake Kind = "doubtful-stake" // the text was read as Other, but may mean another number
+	DoubtfulScore Kind = "doubtful-score" // the text may be thousands or a decimal; see Roster.ReadingThousands
 	OverMaximum   Kind = "over-maximum"   // the score exceeds the maximum Other
 	Uncomputed    Kind = "uncomputed"     // a formula has no cached value
 	ErrorValue    Kind = "error-value"    // a formula evaluates to an error, such as #REF!
@@ -39,6 +40,7 @@ const (
 	sharedStake    Kind = "shared-stake"      // that cell is merged with the one above
 	splitName      Kind = "split-name"        // the text was split into the name Other and an office
 	joinedName     Kind = "joined-name"       // the name Text was joined from several lines or unlabelled columns
+	toldApart      Kind = "told-apart"        // the name Text is in row Other too, with another parent body
 	oddName        Kind = "odd-name"          // the text is imported as a name, but is not shaped like one
 	maybeSurname   Kind = "maybe-surname"     // the text begins with the honorific Other, which may be a surname
 	sumOfRowsAbove Kind = "sum-of-rows-above" // a named row has the sums of the rows above it
@@ -54,6 +56,8 @@ type Problem struct {
 	Text   string // the offending text
 	Other  string // a second value, which depends on Kind
 	Cell   bool   // only this cell is skipped; the rest of the row is imported
+
+	skipsScore bool // the skipped cell has a score
 }
 
 // Refuses reports whether p prevents the whole row from being imported.
@@ -109,6 +113,14 @@ var problemTexts = map[Kind]lang.Text{
 	joinedName: {
 		"“%[1]s” được ghép từ nhiều dòng hoặc nhiều cột: nếu là nhiều người, hãy ghi mỗi người một dòng",
 		"“%[1]s” is joined from several lines or columns: if these are several people, give each a row",
+	},
+	toldApart: {
+		"“%[1]s” cũng có ở dòng %[2]s nên tên được ghi thêm để phân biệt: nếu là một đơn vị, hãy bỏ dòng này",
+		"“%[1]s” is in row %[2]s too, so the names are extended: if they are one member, skip or delete the row",
+	},
+	DoubtfulScore: {
+		"“%[1]s” có thể là số hàng nghìn hoặc số thập phân: hãy bỏ dấu phân cách, hoặc ghi tối đa hai chữ số thập phân",
+		"“%[1]s” may be in thousands or have decimals: remove the separator, or give at most two decimal places",
 	},
 	oddName: {
 		"“%[1]s” không giống một cái tên: nếu không phải thành viên, hãy bỏ dòng này",
@@ -181,7 +193,9 @@ var problemTexts = map[Kind]lang.Text{
 
 // isDoubt reports whether p marks a cell that is imported but may have been misread.
 func (p Problem) isDoubt() bool {
-	doubts := []Kind{noStake, sharedStake, splitName, joinedName, oddName, maybeSurname, sumOfRowsAbove, sumOfRowsBelow}
+	doubts := []Kind{
+		noStake, sharedStake, splitName, joinedName, oddName, toldApart, maybeSurname, sumOfRowsAbove, sumOfRowsBelow,
+	}
 	return slices.Contains(doubts, p.Kind)
 }
 
@@ -212,8 +226,10 @@ func (p Problem) Why() lang.Text {
 
 // truncate shortens s to at most 40 runes, so that it can be quoted in a
 // one-line message.
-func truncate(s string) string {
-	const maxRunes = 40
+func truncate(s string) string { return truncateTo(s, 40) }
+
+// truncateTo shortens s to at most maxRunes runes, of which the last is then an ellipsis.
+func truncateTo(s string, maxRunes int) string {
 	if r := []rune(s); len(r) > maxRunes {
 		return string(r[:maxRunes-1]) + "…"
 	}

@@ -21,7 +21,7 @@ type RosterRow struct {
 	Line       int  // line in the file; 0 if the entry is not about a row
 	HasProblem bool // the row, or one of its cells, cannot be imported
 	Skipped    bool // the row is skipped because it is not a member
-	Doubtful   bool // it is uncertain whether the row is a member
+	Doubtful   bool // it is uncertain whether the row is a member, or where its name ends
 
 	// Text returns a line about the row, then an indented line for each change
 	// or problem. The text of a whole list can be far larger than its file, so
@@ -336,7 +336,9 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	}
 	for i, e := range p.Entries {
 		lines := func() []string { return entryLines(l, &p, p.Entries[i], public) }
-		out = append(out, RosterRow{Line: e.Line, Text: lines, HasProblem: len(e.Problems) > 0, Doubtful: e.Bare})
+		out = append(out, RosterRow{
+			Line: e.Line, Text: lines, HasProblem: len(e.Problems) > 0, Doubtful: e.Bare || e.Remark != "",
+		})
 	}
 	for _, left := range p.Roster.Left {
 		lines := []string{Capitalise(RosterSkippedLine(l, left))}
@@ -472,7 +474,10 @@ func quoted(s string) string { return "“" + s + "”" }
 
 // Texts with which the preview of a member list settles a doubt.
 var (
-	RosterWhichVotes = lang.Text{"Cột nào ghi số phiếu?", "Which column gives the votes?"}
-	RosterNoVotes    = lang.Text{"Không cột nào", "None of these"}
-	KeyWholeName     = lang.Text{"giữ nguyên hoặc tách tên", "keep whole or split"}
+	RosterWhichVotes   = lang.Text{"Cột nào ghi số phiếu?", "Which column gives the votes?"}
+	RosterWhichScore   = lang.Text{"“%s” là bao nhiêu điểm?", "How many points is “%s”?"}
+	RosterInThousands  = lang.Text{"%s điểm", "%s points"}
+	RosterWithDecimals = lang.Text{"%s điểm và phần thập phân", "%s and its decimals"}
+	RosterNoVotes      = lang.Text{"Không cột nào", "None of these"}
+	KeyWholeName       = lang.Text{"giữ nguyên hoặc tách tên", "keep whole or split"}
 )

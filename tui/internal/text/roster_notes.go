@@ -18,6 +18,10 @@ var (
 		"Ghi chú không được lấy. Nếu ai không có quyền biểu quyết, hãy mở hội nghị và chọn F2 › “%s”.",
 		"Notes are not imported. If a member has no vote, open the meeting and choose F2 › “%s”.",
 	}
+	RosterRemarks = lang.Text{
+		"Chữ sau tên: %s. Để giữ lại trong tên hoặc đổi cách đọc, hãy chọn dòng đó và nhấn dấu phẩy.",
+		"Text after a name: %s. To keep it in the name or change its use, select the row and press comma.",
+	}
 	RosterWithoutVote = lang.Text{"%d không biểu quyết", "%d without a vote"}
 	RosterPasted      = lang.Text{"danh sách đã dán", "the pasted list"}
 )
@@ -55,3 +59,32 @@ func RosterNotesLine(l lang.Speaker, p roster.Plan, maxNames int) string {
 	}
 	return l.T(RosterNotes, joinAtMost(l, names, maxNames, "; "))
 }
+
+// RosterRemarksLine returns a line that quotes at most maxRemarks of the remarks after the
+// members' names. It returns "" if there are none.
+func RosterRemarksLine(l lang.Speaker, p roster.Plan, maxRemarks int) string {
+	var remarks []string
+	for _, e := range p.Entries {
+		if e.Remark != "" && e.State != roster.Refused {
+			remarks = append(remarks, quoted(e.Remark))
+		}
+	}
+	if remarks == nil {
+		return ""
+	}
+	return l.T(RosterRemarks, joinAtMost(l, remarks, maxRemarks, ", "))
+}
+
+// The headings that the preview gives to a list that was typed without any. Package roster must
+// recognise each of them.
+var (
+	TypedListHeadings = []lang.Text{
+		{"STT", "No."},
+		{"Đơn vị", "Member"},
+		{"Danh xưng", "Honorific"},
+		{"Người đại diện", "Representative"},
+		{"Chức vụ", "Position"},
+		{"Điện thoại", "Phone"},
+	}
+	TypedListName = lang.Text{"Họ và tên", "Name"}
+)

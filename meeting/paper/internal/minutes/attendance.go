@@ -362,11 +362,21 @@ func (w *writer) postsOf(u *meeting.Unit) (posts []string) {
 		return nil
 	}
 	for _, h := range w.M.Headships() {
-		if h.Year == w.M.Info.Year && name.Equal(h.Person.Called(), u.Name) {
+		if h.Year == w.M.Info.Year && name.Equal(h.Person.Called(), u.Name) && !statesPost(u.Name, h.Post) {
 			posts = append(posts, h.Post)
 		}
 	}
 	return posts
+}
+
+// statesPost reports whether the closing brackets of a member's name give the post in any order
+// of words, as "Khối phó" does "Phó Trưởng khối".
+func statesPost(memberName, post string) bool {
+	stated := strings.Fields(name.Search(memberName[len(name.Bare(memberName)):]))
+	words := strings.Fields(name.Search(post))
+	isOther := func(word string) bool { return !slices.Contains(words, word) }
+	return len(stated) > 1 && !slices.ContainsFunc(stated, isOther) &&
+		slices.Contains(stated, "pho") == slices.Contains(words, "pho")
 }
 
 // writeOfficersInRole writes a line with the meeting's officers in the given

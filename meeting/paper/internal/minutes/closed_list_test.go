@@ -83,6 +83,12 @@ func TestConciseMinutes_TurnLongListsIntoNumbers(t *testing.T) {
 func TestConciseMinutes_MarkThisYearsHeadUnit(t *testing.T) {
 	head := meeting.ClusterHeads{Head: meeting.Person{Name: "Sở B"}}
 	conciseConference(t).Now(meeting.ClusterHeadsNamed{ClusterHeads: head}).WantMinutes("Sở A; Sở B (Trưởng Cụm); Sở C")
+
+	h := conciseConference(t)
+	renamed := h.M.Units[1].NewUnit
+	renamed.Name, head.Head.Name = "Sở B (Cụm trưởng)", "Sở B (Cụm trưởng)"
+	h.Now(meeting.UnitChanged{NewUnit: renamed}, meeting.ClusterHeadsNamed{ClusterHeads: head}).
+		WantMinutes("Sở A; Sở B (Cụm trưởng); Sở C")
 }
 
 func TestConciseMinutes_KeepColonInAmendedMotion(t *testing.T) {

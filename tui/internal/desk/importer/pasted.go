@@ -10,15 +10,16 @@ import (
 
 // PreviewPasted is like [PreviewScores] for a table that the user has pasted.
 func PreviewPasted(c *ui.Context, files Files, table roster.Sheet) request.Request {
-	return PreviewScores(c, pastedTable{files, table}, c.T(text.ScoresPasted))
+	return PreviewScores(c, pastedTable{Files: files, table: table}, c.T(text.ScoresPasted))
 }
 
 // PreviewTypedMembers is like [Preview] for a table in the form for the list of members.
 // Cancelling the preview returns to that form.
-func PreviewTypedMembers(c *ui.Context, files Files, table roster.Sheet) request.Request {
+func PreviewTypedMembers(c *ui.Context, files Files, typed attendance.PreviewTable) request.Request {
 	reopen := func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: attendance.MemberListForm(c)} }
 	return importFile{
-		Files: pastedTable{files, table}, meetingID: c.MeetingID, path: c.T(text.RosterPasted),
+		Files: pastedTable{files, typed.Table, typed.IsHeaderAdded}, mayBePartial: typed.IsHeaderAdded,
+		meetingID: c.MeetingID, path: c.T(text.RosterPasted),
 		onCancel: ui.WithContext(reopen), onImport: ui.SaveDraft{Key: ui.MembersDraftKey},
 	}.readAndPreview(c.Frame, "", "")
 }
@@ -26,9 +27,14 @@ func PreviewTypedMembers(c *ui.Context, files Files, table roster.Sheet) request
 // A pastedTable reads one table in place of any file.
 type pastedTable struct {
 	Files
-	table roster.Sheet
+	table    roster.Sheet
+	isHeaded bool // the first line is known to be the header
 }
 
 func (t pastedTable) Roster(_, _, _ string) (roster.Roster, error) {
-	return roster.Find([]roster.Sheet{t.table}, "")
+	r, err := roster.Find([]roster.Sheet{t.table}, "")
+	if t.isHeaded {
+		return r.Headed(t.table.Lines[0].Number)
+	}
+	return r, err
 }

@@ -151,6 +151,9 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		if v.importRequest != nil && v.doubtsVotes() {
 			return false, ui.OpenDialog{Dialog: v.votesPicker(f)}
 		}
+		if score := v.doubtfulScore(); v.importRequest != nil && score != "" {
+			return false, ui.OpenDialog{Dialog: v.thousandsPicker(f, score)}
+		}
 		if v.importRequest != nil && !v.warned && v.plan.Left() != nil {
 			v.warned = true
 			return false, nil
@@ -171,7 +174,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case "f1":
 		return false, ui.OpenDialog{Dialog: dialog.NewReader(v.title(f), v.summaryLines)}
 	case ",":
-		if v.isOnNameWithComma() {
+		if v.isOnDivisibleName() {
 			updated := v.importFile
 			updated.roster = v.roster.TogglingWholeName(v.lines[v.row].Number)
 			return false, v.refresh(updated)
@@ -334,8 +337,11 @@ func (v *preview) selectedMember() *roster.Entry {
 	return v.members[v.lines[v.row].Number]
 }
 
-// isOnNameWithComma reports whether the selected row is a member whose name has a comma.
-func (v *preview) isOnNameWithComma() bool {
+// isOnDivisibleName reports whether the selected row is a member whose name has a comma or a remark.
+func (v *preview) isOnDivisibleName() bool {
+	if e := v.selectedMember(); e != nil && e.Remark != "" {
+		return true
+	}
 	at := v.memberColumn()
 	return at >= 0 && v.row < len(v.lines) && v.isImported(v.lines[v.row].Number) &&
 		strings.Contains(cellText(v.lines[v.row], v.plan.Roster.Columns[at]), ",")
@@ -477,6 +483,9 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	}
 	const maxNames, maxNotes = 3, 2
 	add(f.Theme.Warn, text.RosterUnreviewed(f, v.plan, maxNames)...)
+	if remarks := text.RosterRemarksLine(f, v.plan, maxNotes); remarks != "" {
+		add(f.Theme.Warn, remarks)
+	}
 	if notes := text.RosterNotesLine(f, v.plan, maxNotes); notes != "" {
 		add(f.Theme.Warn, notes)
 	}
@@ -546,7 +555,7 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	if v.row < len(v.lines) && len(v.plan.MissingAwards) > 0 {
 		all = append(all, dialog.Key{Name: "ctrl+o", Description: text.KeyAddAwards})
 	}
-	if v.isOnNameWithComma() {
+	if v.isOnDivisibleName() {
 		all = append(all, dialog.Key{Name: ",", Description: text.KeyWholeName})
 	}
 	if v.row < len(v.lines) {

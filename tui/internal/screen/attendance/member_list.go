@@ -42,14 +42,18 @@ func MemberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 	return c.FieldForm(text.Capitalise(c.T(text.MembersList)), field,
 		func(typed string) (request.Request, error) {
 			lines := strings.Split(typed, "\n")
-			r, err := ParseTypedRoster(lines, c.Meeting)
+			r, isTable, err := parseTypedRoster(lines, c.Meeting)
 			if err != nil {
 				return nil, err
 			}
-			plan := roster.NewPlan(c.Meeting, r, func() string { return string(c.NewID()) })
+			plan := roster.NewPlan(c.Meeting, r.SplittingRemarks(), func() string { return string(c.NewID()) })
 			if needsPreview(plan) {
 				draft := ui.SaveDraft{Key: ui.MembersDraftKey, Value: typed}
-				return request.Batch{draft, PreviewTable{typedSheet(lines)}}, nil
+				preview := PreviewTable{Table: typedSheet(lines)}
+				if !isTable {
+					preview = PreviewTable{Table: tableForPreview(c, r), IsHeaderAdded: true}
+				}
+				return request.Batch{draft, preview}, nil
 			}
 			for _, e := range plan.Entries {
 				if e.State == roster.Refused {
@@ -72,14 +76,54 @@ func MemberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 
 // PreviewTable is a request to preview the import of a table that was typed or pasted
 // as the list of members.
-type PreviewTable struct{ Table roster.Sheet }
+type PreviewTable struct {
+	Table         roster.Sheet
+	IsHeaderAdded bool // the lines had no headings, so the program wrote the first line
+}
 
 // IsRequest implements [request.Request].
 func (PreviewTable) IsRequest() {}
 
-// needsPreview reports whether plan would leave out notes, or a column that may matter.
+// needsPreview reports whether plan would leave out notes or a column that may matter, or has a
+// doubt about a name or a score.
 func needsPreview(plan roster.Plan) bool {
-	return len(plan.LeftOut) > 0 || slices.ContainsFunc(plan.Entries, func(e roster.Entry) bool { return e.Note != "" })
+	return len(plan.LeftOut) > 0 || slices.ContainsFunc(plan.Entries, func(e roster.Entry) bool {
+		return e.Note != "" || e.Remark != "" || (e.State != roster.Refused && len(e.Problems) > 0)
+	})
+}
+
+// tableForPreview returns the table that [withStandardColumns] made for r, with headings for the
+// user and without its empty columns.
+func tableForPreview(c *ui.Context, r roster.Roster) roster.Sheet {
+	const member, representative, office = 1, 3, 4
+	headings := slices.Clone(text.TypedListHeadings)
+	if c.Meeting.IsWeighted() {
+		headings = append(headings, text.Measures[c.Meeting.Weighting.Measure])
+	}
+	lines := slices.Clone(r.Lines()[2:])
+	if c.Meeting.Info.Form.Persons && !r.Sends() { // the words after a person's name are all their office
+		headings[member] = text.TypedListName
+		for i, l := range lines {
+			cells := slices.Clone(l.Cells)
+			if !strings.Contains(cells[member], cells[representative]) {
+				cells[office] = strings.TrimSuffix(cells[representative]+", "+cells[office], ", ")
+			}
+			cells[representative], lines[i].Cells = "", cells
+		}
+	}
+	table := roster.Sheet{Lines: make([]roster.Line, len(lines)+1)}
+	table.Lines[0].Number = 1
+	for at, heading := range headings {
+		if !slices.ContainsFunc(lines, func(l roster.Line) bool { return at < len(l.Cells) && l.Cells[at] != "" }) {
+			continue
+		}
+		table.Lines[0].Cells = append(table.Lines[0].Cells, text.Capitalise(c.T(heading)))
+		for i, l := range lines {
+			row := &table.Lines[i+1]
+			row.Number, row.Cells = l.Number+1, append(row.Cells, append(slices.Clip(l.Cells), "")[at])
+		}
+	}
+	return table
 }
 
 // importSummary returns a message that says how many members an import added
@@ -108,13 +152,19 @@ func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
 // The meeting m says whether the members are people, and have stakes. The
 // error names the first invalid line.
 func ParseTypedRoster(lines []string, m *meeting.Meeting) (roster.Roster, error) {
+	r, _, err := parseTypedRoster(lines, m)
+	return r, err
+}
+
+// parseTypedRoster is like [ParseTypedRoster], but also reports whether the lines have a header row.
+func parseTypedRoster(lines []string, m *meeting.Meeting) (_ roster.Roster, table bool, _ error) {
 	sheet := typedSheet(lines)
 	if len(sheet.Lines) == 0 {
-		return roster.Roster{}, nil
+		return roster.Roster{}, false, nil
 	}
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
 	r = r.RereadWithVotingWeights(m)
-	table := !errors.Is(err, roster.ErrNoHeader) && hasHeaderRow(r)
+	table = !errors.Is(err, roster.ErrNoHeader) && hasHeaderRow(r)
 	if !table {
 		r, err = roster.Find([]roster.Sheet{withStandardColumns(sheet, m.Weighting.Measure)}, "")
 		r = r.RereadWithVotingWeights(m)
@@ -131,22 +181,26 @@ func ParseTypedRoster(lines []string, m *meeting.Meeting) (roster.Roster, error)
 	for _, row := range r.Rows {
 		if len(row.Problems) > 0 {
 			p := row.Problems[0]
+			mayBeNamesake := table && p.Kind == roster.SameUnit && !m.IsWeighted()
+			if mayBeNamesake || p.Kind == roster.DoubtfulScore { // the plan or its preview decides
+				continue
+			}
 			if !table { // the user never saw the added columns
 				p.Column = 0
 			}
 			if p.Kind == roster.SameUnit && m.IsWeighted() && m.Info.Form.Persons {
-				return r, capitalisedError(text.OwnerListedTwice.With(row.Line, row.Unit))
+				return r, table, capitalisedError(text.OwnerListedTwice.With(row.Line, row.Unit))
 			}
-			return r, lineError(lines[row.Line-1], p)
+			return r, table, lineError(lines[row.Line-1], p)
 		}
 	}
 	if table || len(r.Rows) > 0 {
-		return r, err
+		return r, table, err
 	}
 	if len(r.Left) > 0 {
-		return r, noMembersError(r.Left[0])
+		return r, table, noMembersError(r.Left[0])
 	}
-	return r, nil // the lines hold only list numbers so far
+	return r, table, nil // the lines hold only list numbers so far
 }
 
 // lineError returns an error that quotes the start of an invalid line and

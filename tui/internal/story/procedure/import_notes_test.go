@@ -1,10 +1,13 @@
 package procedure_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -64,4 +67,67 @@ func TestPreview_KeepsNotesBesideMembersInWideList(t *testing.T) {
 
 	s.Press("ctrl+o", "enter").Want(text.RosterWithoutVote.With(1)[lang.English])
 	wantWithoutVote(s, s.Press("x", "enter").M(), 2, "")
+}
+
+func TestPastedList_ProposesRolesAfterNames(t *testing.T) {
+	const list = "1. Flo Fern, Clerk (non-voting)\n2. Ada Reed - Chair\n3. Ben Holt (Senior)\n4. Cy Marsh | Treasurer"
+	s := storytest.OpenOfType(t, lang.English, "board")
+	s.WantNoEvents(func() { pasteMembers(s, list).Want("Text after a name: “non-voting”, “Chair”") })
+	m := s.Press("x", "n", "n", ",", "enter").M()
+	wantWithoutVote(s, m, 4, "Flo Fern")
+	for i, want := range []string{"Flo Fern, Clerk", "Ada Reed, Chair", "Ben Holt (Senior)", "Cy Marsh, Treasurer"} {
+		s.Assert(m.Units[i].Label() == want, "member %d is %q, want %q", i, m.Units[i].Label(), want)
+	}
+	s.Assert(len(m.With(meeting.Chair)) == 1, "the officers are %v", m.Officers)
+}
+
+// The preview must read a list without headings as the form does, apart from the remark.
+func TestPastedList_PreviewKeepsOtherCells(t *testing.T) {
+	for _, c := range []struct {
+		language   lang.Lang
+		kind, list string
+	}{
+		{lang.Vietnamese, "year-end", "Sở Gió@ | ông Lê Văn Thử, Giám đốc | 0912 345 678\nSở Mây\nCục Kế hoạch - Tài chính"},
+		{lang.Vietnamese, "year-end", "Sở Gió@"},
+		{lang.Vietnamese, "chi-bo", "1. Bà Lê Thị Na@ | Bí thư | 0912 345 678\n2. Vũ Văn Bo | Tổ Toán | Giáo viên"},
+		{lang.English, "owners", "Ada Reed@ | Flat 2 | 70\nBen Holt | 30"},
+		{lang.English, "board", "Mrs Ada Reed@ | 07700 900123\nName Smith | Treasurer"},
+	} {
+		describe := func(remark string, keys ...string) (members string) {
+			s := pasteMembers(storytest.OpenOfType(t, c.language, c.kind), strings.Replace(c.list, "@", remark, 1))
+			for _, u := range s.Press(keys...).M().Units {
+				members += fmt.Sprintln(u.Name, u.Representative, u.Phone, u.Stake)
+			}
+			return members
+		}
+		if got, want := describe(" (mới)", "enter"), describe(""); got != want || want == "" {
+			t.Errorf("%q: got\n%swant\n%s", c.list, got, want)
+		}
+	}
+}
+
+func TestPastedList_AsksAboutThousand(t *testing.T) {
+	for answer, want := range map[string]meeting.Points{"1000 điểm": 1000_00, "1 điểm và phần thập phân": 1_00} {
+		s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), "Đơn vị\tĐiểm\nSở Gió\t1.000\nSở Mây\t9")
+		s.WantNoEvents(func() { s.Press("enter").Want("“1.000” là bao nhiêu điểm?") })
+		s.ChooseRow(answer)
+		m := s.Press("enter").M()
+		got, _ := m.Total(m.Units[0].ID)
+		s.Assert(got == want, "the score is %v, want %v", got, want)
+	}
+}
+
+func TestPastedList_KeepsNamesakeUnits(t *testing.T) {
+	const list = "Đơn vị\tTrực thuộc\tĐiện thoại\nKhoa Dược\tBệnh viện Mây\nKhoa Dược\tBệnh viện Gió"
+	s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), list).Press("enter", "enter")
+	s.Assert(len(s.M().Units) == 2 && s.M().Units[1].Name == "Khoa Dược (Bệnh viện Gió)", "%s", s.Screen())
+}
+
+func TestPeople_RemovesNameListedByMistake(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Show(ui.AttendanceScreen)
+	s.Press("end", "delete").Want("Was Joan Whitby listed by mistake?")
+	s.Press("enter")
+	s.Assert(len(s.M().Units) == 4 && s.M().Turnout().Members == 4, "the members are %v", s.M().Units)
+	s.Press("ctrl+z", "end", "delete", "ctrl+r", "ctrl+s")
+	s.Assert(len(s.M().Units) == 5 && s.M().Units[4].Resigned != nil, "she has not resigned:\n%s", s.Screen())
 }

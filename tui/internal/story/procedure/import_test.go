@@ -333,7 +333,7 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			s.Resize(size[0], size[1])
 			s.Press("down", "enter", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
-				s.Want("✗ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 6 lấy, 2 bỏ (có lỗi)", "0 không lấy",
+				s.Want("+ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 8 lấy", "40 ô điểm", "0 không lấy",
 					"Lấy (Enter)")
 				s.Press("n")
 			}
@@ -359,23 +359,23 @@ func TestPreview_ChangesHeaderRow(t *testing.T) {
 	s.Want("+ Sở A · Giám đốc")
 }
 
-// The number of skipped rows is shown after the import, until the next key.
-func TestImport_ReportsSkippedRows(t *testing.T) {
+// The number of skipped scores is shown after the import, until the next key.
+func TestImport_ReportsSkippedScores(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter", "enter")
-	s.WantText(text.RosterImported, 6, 0)
-	s.Want("Không lấy: 2 dòng có lỗi.")
+	s.WantText(text.RosterImported, 8, 0)
+	s.Want("Không lấy: 2 ô điểm.")
 	s.Press("down")
-	s.WantNot("Không lấy: 2 dòng có lỗi")
+	s.WantNot("Không lấy: 2 ô điểm")
 
 	s = story.Open(t, nil) // a new meeting
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Resize(60, 18)
 	s.Press("down", "enter", "enter", "enter", "enter", "enter", "f4", "Cụm 2", "ctrl+s")
-	s.WantMessage("Đã lấy 6 đơn vị mới, cập nhật 0. Không lấy: 2 dòng có lỗi.")
+	s.WantMessage("Đã lấy 8 đơn vị mới, cập nhật 0. Không lấy: 2 ô điểm.")
 	s.Show(ui.AgendaScreen)
-	s.WantNot("Không lấy: 2 dòng có lỗi")
+	s.WantNot("Không lấy: 2 ô điểm")
 }
 
 func TestImport_EnglishPlurals(t *testing.T) {

@@ -130,14 +130,14 @@ func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
 	s := story.Open(t, nil)
 	s.SetRosterFile("/nhà/danh sách.xlsx", story.Roster(story.RosterHeader,
 		[]string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "Chánh Văn phòng", "024 1080", "97,5"},
-		[]string{"2", "Thanh tra Bộ", "bà Lê Bình", "Chánh Thanh tra", "abc", "chín"},
+		[]string{"2", "Thanh tra Bộ", "bà Lê Bình", "#REF!", "abc", "9"},
 		[]string{"3", "Vụ Tổ chức cán bộ", "", "", "", "98"}))
 	s.Press("down", "enter")
 	s.Want("danh sách.xlsx")
 	s.Press("enter", "enter")
 	s.WantText(text.RosterCount, 3, 2)
 	s.WantText(text.RosterOut, 1, text.RosterInvalid)
-	s.Want("✗ Thanh tra Bộ", "“abc”", "E3", "“chín”", "F3")
+	s.Want("✗ Thanh tra Bộ", "#REF!", "D3", "“abc”", "E3")
 	s.Press("up")
 	s.Want("+ Văn phòng Bộ")
 	s.Assert(len(s.MeetingIDs()) == 0, "something was written")

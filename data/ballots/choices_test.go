@@ -97,5 +97,7 @@ func TestCount_FindsChoicesWithoutColumnsFlag(t *testing.T) {
 	checkElected(t, instantRunOff, "Ann,Ben,Timestamp\n1,2,t\n2,1,t\n1,2,t\n", "Ann")
 	checkRefused(t, oneSeat, "Ann\nBen\nAnn\n", "looks like a ballot paper")
 	checkRefused(t, oneSeat, "Chair\nAnn\n\nBen\nAnn\n", "line 3, column 1: this row is empty")
+	checkRefused(t, oneSeat, "# Exported: May\n# From: Kite Club\nChair\nAnn\nAnn\n", "may be a heading")
+	checkRefused(t, oneSeat, "```csv\nChair\nAnn\nAnn\n```\n", "may be a heading")
 	checkRefused(t, oneSeat, "Chair,Timestamp\nAnn,t\nBen,\n", "line 3, column 2")
 }

@@ -1,6 +1,7 @@
 package ballots
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -42,6 +43,35 @@ func (r *ballotReader) checkFirstRow(s sample) error {
 	}
 	if headings := r.electionCells(r.headings); r.couldBePaper(headings) {
 		r.doubt = doubtfulHeadingText.With(s.header.Number, excerpt(strings.Join(headings, ", ")))
+	}
+	return nil
+}
+
+// checkOneHeading returns an error if the heading of a table with one column looks like a comment,
+// and its first answer, which never recurs, may be the real heading. Below any other doubtful
+// heading, the result of the count will say that this answer was counted.
+func (r *ballotReader) checkOneHeading(s sample) error {
+	if !r.isBareList || len(s.rows) == 0 || findHeadingOfChoices([]roster.Line{s.header}) == 0 {
+		return nil
+	}
+	heading, first := s.header.Cells[0], cmp.Or(s.rows[0].Cells...)
+	isRepeat := func(row roster.Line) bool { return name.Equal(cmp.Or(row.Cells...), first) }
+	switch {
+	case first == "" || slices.ContainsFunc(s.rows[1:], isRepeat):
+	case strings.ContainsAny(heading[:1], "#`~") || strings.Contains(heading, ": "):
+		return r.errorAt(s.rows[0].Number, 0, lang.Text{
+			"dòng này có thể là tiêu đề hoặc một phiếu. Hãy chỉ để một dòng tiêu đề trên các phiếu, như “Lựa chọn”",
+			"this row may be a heading or a ballot paper. Leave only one heading above the ballot papers, such as “Vote”",
+		})
+	default:
+		counted := lang.Text{
+			"Dòng %d, “%s”, được đếm là một phiếu. Nếu đó là tiêu đề, hãy xóa các dòng bên trên.",
+			"Line %d, “%s”, was counted as a ballot paper. If it is the heading, delete the lines above it.",
+		}.With(s.rows[0].Number, excerpt(first))
+		if r.doubt != noProblem {
+			counted = lang.Same("%s %s").With(r.doubt, counted)
+		}
+		r.doubt = counted
 	}
 	return nil
 }

@@ -65,6 +65,7 @@ func TestRead_NamesRowsWithUnknownColumns(t *testing.T) {
 	for _, lines := range []string{
 		"Description\tReceipts\tPayments\nTea\t\t863\nSummer outing\t995", // the tabs and the positions disagree
 		"Description\tReceipts\tPayments\nTea\t863\nSummer outing\t995",
+		"Description\t\tReceipts\tPayments\nTea\t\t\t\t\t\t863\nSummer outing\t\t995", // only inside a heading
 		"Description   Receipts   Payments\nTea   863\nSummer outing   995",
 	} {
 		for extension, content := range map[string][]byte{

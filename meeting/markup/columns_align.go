@@ -118,7 +118,8 @@ func cellsByTabs(rows []spacedRow, width int) (grid [][]string) {
 }
 
 // cellsByPosition returns the cells of rows as an editor with the given width of tabs shows
-// them. Cells that overlap form a column. It returns nil if the columns run into each other.
+// them. Cells that overlap form a column. It returns nil if the columns run into each other, or if a
+// tab leads into the middle of one.
 func cellsByPosition(rows []spacedRow, tabWidth int) [][]string {
 	var all, columns []extent
 	positions, narrowestGap := make([][]extent, len(rows)), 2
@@ -145,7 +146,8 @@ func cellsByPosition(rows []spacedRow, tabWidth int) [][]string {
 		grid[i] = make([]string, len(columns))
 		for j, cell := range positions[i] {
 			column := slices.IndexFunc(columns, func(c extent) bool { return cell.from < c.to })
-			if grid[i][column] != "" {
+			followsTab := strings.HasSuffix(r.line[:r.offsets[j].from], "\t")
+			if grid[i][column] != "" || (followsTab && column > 0 && cell.from != columns[column].from) {
 				return nil
 			}
 			grid[i][column] = r.cells[j]

@@ -61,7 +61,7 @@ func TestBegin_MatchesListToPlannedMeeting(t *testing.T) {
 	if late := begin("Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n"); late.Known {
 		t.Error("the list was imported into a meeting that has begun")
 	}
-	none, err := d.Begin("", "", parseRoster(t, "Đơn vị,Điểm\nVăn phòng Bộ,chín mươi\n"), now)
+	none, err := d.Begin("", "", parseRoster(t, "Đơn vị,Chức vụ\nVăn phòng Bộ,#REF!\n"), now)
 	must(t, err)
 	if !errors.Is(none.Refused(), units.ErrInput) {
 		t.Errorf("%v", none.Refused())

@@ -169,11 +169,11 @@ func checkWinners(v tally.Verdict) error {
 	for _, option := range slices.Concat(v.Elected, v.Tied) {
 		if classifyOption(option) == negativeOption {
 			return lang.Errorf(ErrInput, lang.Text{
-				"%q đủ phiếu nhưng bắt đầu bằng “Không”, nên có thể không phải là ứng viên. Hãy sửa thành " +
-					"“Phiếu trắng” hoặc “Không chọn ai”; nếu đó là một phương án, hãy dùng chữ đầu khác.",
-				"%q has enough votes for a seat, but starts with “Không”, so it may not be a candidate. Change it to " +
-					"“Phiếu trắng” (abstain) or “Không chọn ai” (nobody). If it is a proposal, start it with another word.",
-			}, excerpt(option))
+				"%q đủ phiếu nhưng bắt đầu bằng “%s”, nên có thể không phải là ứng viên. Hãy sửa thành " +
+					"“%s” hoặc “%s”; nếu đó là một phương án, hãy dùng chữ đầu khác.",
+				"%q has enough votes for a seat, but starts with “%s”, so it may not be a candidate. Change it to " +
+					"“%s” (abstain) or “%s” (nobody). If it is a proposal, start it with another word.",
+			}, excerpt(option), "Không", "Phiếu trắng", "Không chọn ai")
 		}
 	}
 	for _, winner := range v.Elected {

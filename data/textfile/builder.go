@@ -189,7 +189,8 @@ func (b *builder) finish() (Text, error) {
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{Lines: lines, Outline: b.restoreHeadingAndListLevels(lines), Dropped: b.dropped, gaps: b.gaps, unclear: b.unclear}, nil
+	outline := b.restoreHeadingAndListLevels(lines)
+	return Text{Lines: lines, Outline: outline, Dropped: b.dropped, gaps: b.gaps, unclear: b.unclear}, nil
 }
 
 // restoreHeadingAndListLevels returns a copy of the converted lines with the

@@ -36,7 +36,8 @@ func (b *builder) addLinesOrTables(lines []sourceLine) {
 			}
 			continue
 		}
-		if c.Fit == markup.FitByPosition && slices.ContainsFunc(block, func(l sourceLine) bool { return l.isProportional }) {
+		isProportional := func(l sourceLine) bool { return l.isProportional }
+		if c.Fit == markup.FitByPosition && slices.ContainsFunc(block, isProportional) {
 			c.Fit = markup.NoFit
 		}
 		b.addColumns(c)

@@ -130,7 +130,8 @@ func TestRead_LeavesFrontMatterOut(t *testing.T) {
 		agenda, _ := convertAgenda([]byte(page), ".md")
 		pasted, _ := ConvertNotes(strings.TrimPrefix(page, "\ufeff"))
 		for _, text := range []Text{agenda, pasted} {
-			if got := strings.TrimSpace(strings.Join(text.Lines, "\n")); got != "It leaks." || text.Dropped.Headers != 1 {
+			got := strings.TrimSpace(strings.Join(text.Lines, "\n"))
+			if got != "It leaks." || text.Dropped.Headers != 1 {
 				t.Errorf("%q: got %q", settings, got)
 			}
 		}

@@ -40,9 +40,9 @@ func ConvertNotes(pasted string) (Text, error) {
 func looksLikeMarkdown(text string) bool {
 	has := func(mark string) bool { return strings.Contains(text, mark) }
 	first, rest, _ := strings.Cut(text, "\n")
-	return slices.ContainsFunc([]string{"](", "<!--", "\n#### ", "\n```", "\n===", `\#`}, has) ||
-		frontMatter(text) != "" ||
-		(markup.IsHeading(first) && strings.HasPrefix(rest, "\n") && !has("\t"))
+	hasMarkup := slices.ContainsFunc([]string{"](", "<!--", "\n#### ", "\n```", "\n===", `\#`}, has)
+	setsHeadingApart := markup.IsHeading(first) && strings.HasPrefix(rest, "\n") && !has("\t")
+	return hasMarkup || setsHeadingApart || frontMatter(text) != ""
 }
 
 // convertNotes converts the content of notes with the given extension.

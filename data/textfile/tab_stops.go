@@ -34,7 +34,8 @@ func wordLine(p docx.Paragraph, text string, add func()) sourceLine {
 		if strings.Contains(part, "   ") { // it is lined up with spaces too
 			return unmeasured
 		}
-		if part = strings.TrimSpace(part); part == "" {
+		part = strings.TrimSpace(part)
+		if part == "" {
 			continue
 		}
 		length := utf8.RuneCountInString(part)

@@ -39,7 +39,8 @@ func cutMaximum(text string) (score string, outOf meeting.Points) {
 	}
 	if match := outOfPattern().FindStringSubmatch(text); match != nil {
 		// A greater number is the year of a date.
-		if outOf, err := meeting.ParsePoints(withoutGroupSign(match[2])); err == nil && outOf > 0 && outOf <= maxPlausibleScore {
+		outOf, err := meeting.ParsePoints(withoutGroupSign(match[2]))
+		if err == nil && outOf > 0 && outOf <= maxPlausibleScore {
 			return match[1], outOf
 		}
 	}

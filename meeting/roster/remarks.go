@@ -61,8 +61,10 @@ func cutRemarks(cell string, isPerson bool) (bare string, remarks []remark) {
 		if isHyphen { // as in "Vice-Chair" or "Smith-Jones"
 			isTitle = words.startsWith(officeStart) && !splitIntoWords(before).mentionsJobTitle()
 		}
-		if hasLetter(after) && (isTitle || (isPerson && !isHyphen)) && isOnlyPersonName(before) {
-			return before, slices.Insert(remarks, 0, remark{after, isTitle || words[:min(1, len(words))].isCapitalised()})
+		mayBeRemark := isTitle || (isPerson && !isHyphen)
+		if mayBeRemark && hasLetter(after) && isOnlyPersonName(before) {
+			isPosition := isTitle || words[:min(1, len(words))].isCapitalised()
+			return before, slices.Insert(remarks, 0, remark{after, isPosition})
 		}
 	}
 	return cell, remarks

@@ -54,7 +54,8 @@ func (r *Roster) examineScores(lines []Line) (e scoreEvidence) {
 				continue
 			}
 			text := bareScore(l.cell(c.At))
-			if at := strings.LastIndexAny(text, ".,"); at >= 0 && !isNumber && !strings.Contains(e.decimalSigns, text[at:at+1]) {
+			at := strings.LastIndexAny(text, ".,")
+			if at >= 0 && !isNumber && !strings.Contains(e.decimalSigns, text[at:at+1]) {
 				e.decimalSigns += text[at : at+1]
 			}
 			switch {

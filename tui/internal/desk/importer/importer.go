@@ -48,7 +48,7 @@ type importFile struct {
 	templateKey           string             // the chosen meeting type; empty for the default
 	votesSettled          bool               // the user has answered which column gives the votes
 	hasScores             bool               // the user has said that it is a table of scores
-	mayBePartial          bool               // the list was typed without headings, so its length is not the total of members
+	mayBePartial          bool               // the list was typed without headings, so it gives no total
 	addsAwards            bool               // the import adds the awards that the meeting lacks
 
 	// For a list from a form, onCancel returns to the form, and onImport discards its draft.

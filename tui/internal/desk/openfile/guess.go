@@ -32,7 +32,8 @@ func matcher(pattern string) func(string) bool {
 }
 
 // hasFigureInColumn reports whether a cell after the first is an amount, and not a telephone number.
-var hasFigureInColumn = matcher(`\S.*(?:\||\t|  ) *[-(]?\p{Sc}?(?:[1-9][\d.,]*|0[.,]\d+)\)? ?(?:\S{1,4} *)?(?:\||\t|  |$)`)
+var hasFigureInColumn = matcher(
+	`\S.*(?:\||\t|  ) *[-(]?\p{Sc}?(?:[1-9][\d.,]*|0[.,]\d+)\)? ?(?:\S{1,4} *)?(?:\||\t|  |$)`)
 
 var hasClockTime = matcher(`\b\d{1,2}(?::\d\d|h\d\d| giờ| ?[ap]m\b)`)
 
@@ -53,8 +54,9 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 		if hasFigureInColumn(line) {
 			figures++
 		}
+		endsSentence := marker == "" && strings.TrimRight(rest, ".:") != rest
 		switch {
-		case !markup.IsTableRow(line) && (count > longestItem || (marker == "" && strings.TrimRight(rest, ".:") != rest)):
+		case !markup.IsTableRow(line) && (count > longestItem || endsSentence):
 			proseWords += count
 			if count >= shortestSentence {
 				sentences += 1 + strings.Count(rest, ". ")

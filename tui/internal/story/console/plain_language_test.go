@@ -40,7 +40,7 @@ func TestPeople_OffersEditButNotResignation(t *testing.T) {
 		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4)}, Status: meeting.Excused}))
 	s.Show(ui.AttendanceScreen).Press("end").WantForSelection("Edit: Joan Whitby")
 	s.WantNot("resign")
-	s.Press("delete").Want("resigns")
+	s.Press("delete").Want("Was Joan Whitby listed by mistake?")
 }
 
 func TestPeople_OffersEditBeforeMeeting(t *testing.T) {

@@ -87,7 +87,10 @@ func TestPastedList_PreviewKeepsOtherCells(t *testing.T) {
 		language   lang.Lang
 		kind, list string
 	}{
-		{lang.Vietnamese, "year-end", "Sở Gió@ | ông Lê Văn Thử, Giám đốc | 0912 345 678\nSở Mây\nCục Kế hoạch - Tài chính"},
+		{
+			lang.Vietnamese, "year-end",
+			"Sở Gió@ | ông Lê Văn Thử, Giám đốc | 0912 345 678\nSở Mây\nCục Kế hoạch - Tài chính",
+		},
 		{lang.Vietnamese, "year-end", "Sở Gió@"},
 		{lang.Vietnamese, "chi-bo", "1. Bà Lê Thị Na@ | Bí thư | 0912 345 678\n2. Vũ Văn Bo | Tổ Toán | Giáo viên"},
 		{lang.English, "owners", "Ada Reed@ | Flat 2 | 70\nBen Holt | 30"},
@@ -108,7 +111,8 @@ func TestPastedList_PreviewKeepsOtherCells(t *testing.T) {
 
 func TestPastedList_AsksAboutThousand(t *testing.T) {
 	for answer, want := range map[string]meeting.Points{"1000 điểm": 1000_00, "1 điểm và phần thập phân": 1_00} {
-		s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), "Đơn vị\tĐiểm\nSở Gió\t1.000\nSở Mây\t9")
+		const list = "Đơn vị\tĐiểm\nSở Gió\t1.000\nSở Mây\t9"
+		s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), list)
 		s.WantNoEvents(func() { s.Press("enter").Want("“1.000” là bao nhiêu điểm?") })
 		s.ChooseRow(answer)
 		m := s.Press("enter").M()

@@ -66,6 +66,7 @@ func TestOpenFile_ProposesLikelyTypeFirst(t *testing.T) {
 		"The roof\nIt leaks in two places.\nA new one costs too much.":                      report,
 		"Our year\nWe took more than we spent.\n" + figures:                                 report,
 		"Our year\nThe figures are as follows:\nHall Hire\t450\nTea Money\t86\nKite Day\t9": report,
+		"Kite Club\nThese people have paid for this year:\nAda Reed\nBen Holt\nCy Marsh":    members,
 		"Minutes of the Kite Club\nWe met at seven.":                                        "Notes",
 		"1. Ada Reed, Chair\n2. Ben Holt\n3. Cy Marsh":                                      members,
 		"DANH SÁCH ĐƠN VỊ\n1. Phòng Mây xanh\n2. Phòng Gió mát":                             members,

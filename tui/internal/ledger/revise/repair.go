@@ -82,7 +82,7 @@ func (d *Draft) refitHands(r *meeting.Round) bool {
 	more := r.Voters() - t.Returned
 	t.Returned, t.Valid, t.Names = r.Voters(), r.Voters(), slices.Clone(t.Names)
 	for n := range t.Names {
-		rest := restOfVoters(r, &t.Names[n])
+		rest := restOfVoters(held, &t.Names[n])
 		if more == 0 || rest == nil || *rest+more < 0 {
 			return false
 		}
@@ -100,6 +100,8 @@ func restOfVoters(r *meeting.Round, v *tally.Votes) *int {
 		return &v.Agree
 	case v.Computed == tally.Disagree:
 		return &v.Disagree
+	case r.AbstentionsUnstated:
+		return &v.None
 	case v.Disagree+v.None+v.NotVoting == 0:
 		return &v.Uncounted
 	case r.AllowsNonVoters():

@@ -119,6 +119,20 @@ func TestEnter_EarlierArrivalDropsLaterMarkAndAddsNoHand(t *testing.T) {
 	}
 }
 
+func TestEnter_AbsenceRemovesAbstentionThatNobodyCounted(t *testing.T) {
+	totals := tally.Totals{Returned: 3, Valid: 3, Names: []tally.Votes{{Agree: 2, None: 1}}}
+	r := newRecord(t, present("cy"), meeting.RoundOpened{ID: "r1", Question: "Buy desks", Rule: new(meeting.MotionRule())},
+		meeting.TotalsEntered{Round: "r1", Totals: totals},
+		meeting.DefaultsMarked{Proposed: []meeting.Default{meeting.DefaultAbstentions}, Of: "r1", With: true})
+	declared, err := r.Declare(r.Round("r1"), "")
+	r.must(err)
+	r.add(declared)
+	r.correct((*revise.Draft).GoToRollCall, meeting.UnitsMarked{Units: []meeting.ID{"cy"}, Status: meeting.Excused})
+	if got := r.Round("r1").Totals; got.Returned != 2 || got.Names[0] != (tally.Votes{Agree: 2}) {
+		t.Errorf("the totals are %+v", got)
+	}
+}
+
 func TestEnter_CorrectsLaterCopiesOfTheDetails(t *testing.T) {
 	r := newRecord(t, meeting.GuestAdded{Guest: guest("Di Dock", "Mayer")},
 		meeting.GuestChanged{Guest: guest("Di Dock-Elm", "Mayer")})

@@ -83,9 +83,9 @@ func TestProposal_IsReadyToSend(t *testing.T) {
 
 func TestProposal_AsksToSubmitAwardsOfTheState(t *testing.T) {
 	for award, want := range map[string]string{
-		"Cờ thi đua của Chính phủ":     "1. Đề nghị Thủ tướng Chính phủ tặng Cờ thi đua của Chính phủ cho",
-		"Cờ thi đua Chính phủ":         "1. Đề nghị Thủ tướng Chính phủ tặng Cờ thi đua Chính phủ cho",
-		"Huân chương Lao động hạng Ba": "1. Đề nghị Thủ tướng Chính phủ trình Chủ tịch nước tặng Huân chương",
+		"Cờ thi đua của Chính phủ":     "1. Trình Thủ tướng Chính phủ tặng Cờ thi đua của Chính phủ cho",
+		"Cờ thi đua Chính phủ":         "1. Trình Thủ tướng Chính phủ tặng Cờ thi đua Chính phủ cho",
+		"Huân chương Lao động hạng Ba": "1. Trình Thủ tướng Chính phủ để trình Chủ tịch nước tặng Huân chương",
 		"Cờ của Thanh tra Chính phủ":   "1. Tặng Cờ của Thanh tra Chính phủ cho",
 		"Tập thể lao động xuất sắc":    "1. Tặng danh hiệu Tập thể lao động xuất sắc cho",
 	} {

@@ -205,3 +205,12 @@ func TestMinutes_RestateQuorumWithNewNumberOfMembers(t *testing.T) {
 	h := papertest.NewMeeting(t).At(7, 50, count(45, 40)).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	h.At(8, 20, count(45, 10)).At(8, 30, count(46, 10)).WantMinutes("08 giờ 30", "chưa đủ điều kiện", "2. Thảo luận")
 }
+
+func TestPledge_BreaksUnitNameOnlyBetweenWords(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+		s.Info.Pledge, s.Units[0].Name = "Cùng thi đua.", "Vụ Tổ chức cán bộ"
+	})
+	if got := paper.Pledge(h.M)[0].Signatures[0].Office; got != "VỤ TỔ\u00a0CHỨC CÁN\u00a0BỘ" {
+		t.Errorf("the unit signs as %q", got)
+	}
+}

@@ -2,6 +2,7 @@ package awards
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -70,6 +71,10 @@ func (w *Writer) pledgeSignature(u *meeting.Unit) document.Signature {
 		signer = meeting.Person{}
 	}
 	s := withOffice(w.NewSignature(u.Name, signer.Name), prose.OfficeWithoutMemberName(signer, u.Name))
+	const alwaysFits = 12 // capitals, in a column of signatures
+	if w.IsVietnamese() && !w.Settings.Persons && utf8.RuneCountInString(u.Name) > alwaysFits {
+		s.Office = strings.ToUpper(prose.KeepSyllablesTogether(u.Name))
+	}
 	s.InGrid = true
 	return s
 }

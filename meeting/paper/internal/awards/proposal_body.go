@@ -3,7 +3,6 @@ package awards
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -115,12 +114,7 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 			"số", count, "loại", noun)
 	}
 	const key = "proposal.title-higher"
-	line := w.Phrase(key, "cấp trên", grantor, "danh hiệu", w.AwardAsObject(key, award), "số", count, "loại", noun)
-	if w.finalAwardDecisionMaker() != "" && !w.HasCustomPhrase(key, "proposal.grounds") {
-		// The introduction already ends with "trình" (to submit to).
-		return strings.Replace(line, "Trình "+grantor, "Đề nghị "+strings.Replace(grantor, "đề nghị", "trình", 1), 1)
-	}
-	return line
+	return w.Phrase(key, "cấp trên", grantor, "danh hiệu", w.AwardAsObject(key, award), "số", count, "loại", noun)
 }
 
 // higherAwardingAuthority returns the higher authority that must grant the
@@ -132,7 +126,7 @@ func (w *Writer) higherAwardingAuthority(t *meeting.Title) string {
 	primeMinister := w.ChooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
 	switch t.GrantedBy() {
 	case meeting.ByPresident:
-		return primeMinister + w.ChooseByLanguage(" đề nghị Chủ tịch nước", " and the President")
+		return primeMinister + w.ChooseByLanguage(" để trình Chủ tịch nước", " and the President")
 	case meeting.ByPrimeMinister:
 		return primeMinister
 	}

@@ -20,7 +20,7 @@ func Scores(m *meeting.Meeting) []document.Document {
 	}
 	w := newWriter(m)
 	ranking := m.Ranking()
-	sums, several := w.scoreTotalsTable(ranking), len(ranking) > 0 && len(m.Criteria) > 1
+	sums, several := w.scoreTotalsTable(ranking), len(ranking) > 0 && len(w.criteriaToBreakDown()) > 0
 	if several {
 		sums.Caption = w.Localise(lang.Text{"Tổng hợp", "Totals"})
 	}
@@ -127,12 +127,26 @@ func (w *Writer) writeScoringNote() {
 	}
 }
 
-func (w *Writer) hasScoresIn(stage meeting.Stage) bool { return len(w.criteriaScoredIn(stage)) > 0 }
+func (w *Writer) hasScoresIn(stage meeting.Stage) bool {
+	return len(w.scoredIn(stage, w.M.Criteria)) > 0
+}
 
-// criteriaScoredIn returns the criteria that have at least one score in the
-// given stage of scoring, such as self-assessment.
-func (w *Writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
+// criteriaToBreakDown returns the criteria whose scores are listed one by one. If there are several basic
+// criteria, that is all of them. Otherwise it omits those with a column of their own among the totals.
+func (w *Writer) criteriaToBreakDown() []meeting.Criterion {
+	count := map[meeting.CriterionKind]int{}
+	for _, c := range w.M.Criteria {
+		count[c.Kind]++
+	}
 	return slices.DeleteFunc(slices.Clone(w.M.Criteria), func(c meeting.Criterion) bool {
+		return count[c.Kind] == 1 && count[meeting.Basic] < 2
+	})
+}
+
+// scoredIn returns those of criteria that have at least one score in the
+// given stage of scoring, such as self-assessment.
+func (w *Writer) scoredIn(stage meeting.Stage, criteria []meeting.Criterion) []meeting.Criterion {
+	return slices.DeleteFunc(slices.Clone(criteria), func(c meeting.Criterion) bool {
 		return !slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
 			_, ok := w.M.Score(u.ID, c.ID, stage)
 			return ok
@@ -144,7 +158,8 @@ func (w *Writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
 // scoring, such as self-assessment. It has a column for each criterion that was
 // scored.
 func (w *Writer) writeScoresByCriterion(stage meeting.Stage, caption string) {
-	criteria, lead := w.criteriaScoredIn(stage), w.NumberedTable(3, w.Column(prose.MemberColumn, 15))
+	criteria := w.scoredIn(stage, w.criteriaToBreakDown())
+	lead := w.NumberedTable(3, w.Column(prose.MemberColumn, 15))
 	grid := prose.MarkGrid{Caption: caption, Content: prose.ScoresGrid, LeadColumns: lead.Columns}
 	for _, c := range criteria {
 		grid.Names = append(grid.Names, w.criterionLabel(c))

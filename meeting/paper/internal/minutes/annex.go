@@ -7,7 +7,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
@@ -59,37 +58,24 @@ func (w *writer) writeListOrAnnex(passageKey meeting.EntryKey, annexName, title 
 		prose.UpperFirst(w.AddAnnex(passageKey, annexName, title, func() { w.WriteListWithoutCapitals(lines) })))
 }
 
-// annexLabel matches the word "Phụ lục" at the start of a title, and any number after it.
-var annexLabel = lazy.Regexp(`^(?i:phụ lục)(?:\s+(?:số\s+)?(\d+|[IVX]+|[A-Z])(?:$|[\s:.–-]+)|\s*(?:$|[:.–-]\s*))`)
-
 // setAnnexes adds the annexes in the section s to d. Vietnamese annexes have the headings of NĐ
-// 30/2020/NĐ-CP, Phụ lục I: a numeral if there are several, the title, and the document that
-// they belong to. A number that the secretary typed stays.
+// 30/2020/NĐ-CP, Phụ lục I: a label, the title in capitals, and the document that they belong to.
 func (w *writer) setAnnexes(d *document.Document, s Section, documentName string) {
 	d.Annexes = groupEntriesIntoAnnexes(s)
 	if !w.IsVietnamese() {
 		return
 	}
+	labels := labelAnnexes(d.Annexes)
 	for i, annex := range d.Annexes {
-		label, title := "Phụ lục", annex.Title
-		if len(d.Annexes) > 1 {
-			label += " " + prose.RomanNumeral(i+1)
-		}
-		if typed := annexLabel().FindStringSubmatch(title); typed != nil {
-			title = title[len(typed[0]):]
-			if typed[1] != "" {
-				label = strings.TrimRight(typed[0], " :.–-")
-			}
-		}
 		head := w.CaptureBlocks(func() {
-			if title != "" {
-				w.WriteBlocks(prose.Centred(document.Run{Text: title, Bold: true}))
+			if _, title := cutAnnexLabel(annex.Title); title != "" {
+				w.WriteBlocks(prose.Centred(document.Run{Text: strings.ToUpper(title), Bold: true}))
 			}
 			if !saysWhereItBelongs(annex) {
 				w.WriteCentredItalic(w.attachedToLine(documentName, d.Letterhead))
 			}
 		})
-		d.Annexes[i] = document.Annex{Title: label, Body: slices.Concat(head, annex.Body)}
+		d.Annexes[i] = document.Annex{Title: labels[i], Body: slices.Concat(head, annex.Body)}
 	}
 }
 

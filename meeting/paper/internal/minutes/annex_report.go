@@ -56,8 +56,12 @@ func (w *writer) addReportAnnexes(sections []Section) {
 func (w *writer) referenceToReport(section meeting.SectionID, key meeting.EntryKey) []document.Block {
 	for _, r := range w.annexedReportsIn(section) {
 		if r.key == key {
+			title := r.title()
+			if _, bare := cutAnnexLabel(title); w.IsVietnamese() && bare != "" {
+				title = bare
+			}
 			reference := w.Localise(lang.Text{"(Có phụ lục kèm theo: %s.)", "(See the annex: %s.)"},
-				prose.AsClause(r.title()))
+				prose.AsClause(title))
 			return w.CaptureBlocks(func() { w.WriteItalic(reference) })
 		}
 	}

@@ -154,6 +154,7 @@ func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
 		}
 		w.fillPrintedTextOfSection(&sections[i])
 	}
+	w.numberReferencesToAnnexes(sections)
 	w.markTitleEntries(sections[0].Entries)
 	w.hideEmptyHeadings(sections)
 	raiseItemHeadingsWithoutParent(sections)

@@ -242,7 +242,7 @@ func groupEntriesIntoAnnexes(s Section) (annexes []document.Annex) {
 	for _, e := range s.Entries {
 		switch {
 		case len(e.Printed) == 0:
-		case e.Kind == TextEntry, e.annexOf != "" && isHeadingBlock(e.Printed[0]):
+		case startsAnnex(e):
 			title, _ := e.Printed[0].(document.Heading)
 			annexes = append(annexes, document.Annex{Title: title.Text, Body: slices.Clip(e.Printed[1:])})
 		case len(annexes) == 0:
@@ -284,4 +284,9 @@ func setTitleFromBlocks(d *document.Document, blocks []document.Block) {
 		}
 	}
 	d.Heading, d.Subject = lines[0], lines[1:]
+}
+
+// startsAnnex reports whether e, a passage among the annexes, prints the title of one.
+func startsAnnex(e Entry) bool {
+	return len(e.Printed) > 0 && (e.Kind == TextEntry || (e.annexOf != "" && isHeadingBlock(e.Printed[0])))
 }

@@ -117,13 +117,13 @@ func TestProposal_IsNotSignedUnderPartyOffice(t *testing.T) {
 	}
 }
 
-func TestProposal_NamesRouteAndSubmissionOnce(t *testing.T) {
+func TestProposal_NamesRouteAndRequestOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Addressee = "Hội đồng Thi đua - Khen thưởng Bộ (qua Vụ Mây)"
 		s.Titles[0].Name = "Cờ thi đua của Chính phủ"
 	}).VoteAndClose("1100", "1100", "1100")
 	papertest.WantInOrder(t, paper.Proposal(h.M)[0], "Bộ (qua Vụ Mây)", "Bộ xem xét, trình cấp",
-		"1. Đề nghị Thủ tướng Chính phủ tặng", "Bộ xem xét./.")
+		"1. Trình Thủ tướng Chính phủ tặng", "Bộ xem xét./.")
 }
 
 func TestHandouts_NameGuestAndHead(t *testing.T) {

@@ -131,7 +131,7 @@ func TestIncludedReport_IsAnnexUnderItsOwnTitle(t *testing.T) {
 	} {
 		s := chooseReport(story.Open(t, storytest.AtReport()), content).Press("esc")
 		d := paper.Minutes(s.M())
-		want := "Phụ lục\n" + cmp.Or(title, s.M().RunningItem().Name) + "\n(Kèm theo Biên bản số"
+		want := "Phụ lục\n" + strings.ToUpper(cmp.Or(title, s.M().RunningItem().Name)) + "\n(Kèm theo Biên bản số"
 		body, annex, _ := strings.Cut(strings.ReplaceAll(export.Text(d), "\n\n", "\n"), want)
 		s.Assert(strings.Contains(annex, "Đã sơn cổng.") && !strings.Contains(body, "Đã sơn"), "%q: %s", content, body)
 		s.Assert(!strings.Contains(annex, "SỞ MÂY") && !strings.Contains(annex, "Độc lập"), "%q: %s", content, annex)
@@ -142,7 +142,9 @@ func TestIncludedReport_IsAnnexUnderItsOwnTitle(t *testing.T) {
 func TestIncludedReport_SeveralAnnexesGetNumerals(t *testing.T) {
 	t.Parallel()
 	s := chooseReport(story.Open(t, storytest.AtReport()), annualReport).Press("esc")
-	annexes := paper.Minutes(chooseReport(s, "# Thu chi\nCòn dư.").Press("esc").M()).Annexes
+	chooseReport(s, "# Phụ lục I: Thu chi\nCòn dư.").Press("esc")
+	s.WantMinutes("(Có Phụ lục I kèm theo: ", "(Có Phụ lục II kèm theo: Thu chi.)")
+	annexes := paper.Minutes(s.M()).Annexes
 	s.Assert(len(annexes) == 2 && annexes[0].Title == "Phụ lục I" && annexes[1].Title == "Phụ lục II", "%v", annexes)
 }
 

@@ -1,0 +1,23 @@
+package prose
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestKeepSyllablesTogether_BreaksOnlyBetweenWords(t *testing.T) {
+	for _, want := range []string{
+		"Vụ|Tổ chức|cán bộ",
+		"Văn phòng|Bộ",
+		"Vụ|Kế hoạch|-|Tài chính",
+		"Vụ|Các|vấn đề chung|về|xây dựng|pháp luật",
+		"Cục|Công tác|phía Nam",
+		"Sở|Tư pháp|Hà Nội",
+		"",
+	} {
+		got := KeepSyllablesTogether(strings.ReplaceAll(want, "|", " "))
+		if got = strings.NewReplacer(" ", "|", NoBreakSpace, " ").Replace(got); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -80,6 +80,7 @@ func (a *App) updateRoomView() {
 	}
 	m := a.ledger.M
 	work := projector.Work{Vote: ui.OrZero(a.screens.shownVote(m)).ID, RehearsalEvents: a.rehearsal.encodeEvents(m)}
+	work.Putting = a.nextStep.MotionBeingPut(a.dialogs.Top())
 	if list, ok := a.screens.current().(*attendance.Screen); ok {
 		work.ShowsMembers = list.ShowsMembers()
 	}

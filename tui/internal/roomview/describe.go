@@ -82,6 +82,11 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		return n.welcomePicture(FindGuest(n.M, s.ID))
 	case Candidates:
 		return n.nominationsPicture(n.M.Title(s.ID))
+	case Tellers:
+		return Picture{State: "tellers", Heading: n.T(text.PrepareTellers), Rows: n.tellerRows()}
+	case Motion:
+		p := n.motionPicture(n.Choice.Text, n.T(text.RoomHands))
+		return n.withListInMotion(p, meeting.MatterOf(n.Choice.Text), false)
 	case Count:
 		r := n.M.Round(s.ID)
 		return n.withInterestedMembers(n.openVotePicture(n.M.Pile(r)), r.Interested)

@@ -29,8 +29,8 @@ func (n pictureBuilder) openVotePicture(r *meeting.Round) Picture {
 	if p.State == "ballot" {
 		p.Details = append(p.Details, n.ruleLines(r.Parts())...)
 	}
-	if p.State == "motion" || p.State == "question" {
-		p = n.withListInMotion(p, r)
+	if (p.State == "motion" || p.State == "question") && r.Amends == "" {
+		p = n.withListInMotion(p, n.M.Matter(r.ID), r.IsInDebate())
 	}
 	if p.State == "motion" {
 		p.support = n.supportFor(r)
@@ -48,17 +48,17 @@ func (n pictureBuilder) supportFor(r *meeting.Round) widget.Bar {
 	return n.candidateRows(r, v, v.Names)[0].Bar
 }
 
-// withListInMotion returns p, the slide for the motion r, with the agenda or the tellers that
-// r adopts. It returns p unchanged for any other motion.
-func (n pictureBuilder) withListInMotion(p Picture, r *meeting.Round) Picture {
-	lead, rows := n.listInMotion(r, p.Sentence)
+// withListInMotion returns p, the slide for a motion on the given matter, with the agenda or the tellers
+// that it adopts. It returns p unchanged for any other matter.
+func (n pictureBuilder) withListInMotion(p Picture, matter meeting.Matter, isInDebate bool) Picture {
+	lead, rows := n.listInMotion(matter, p.Sentence)
 	invitation, label := n.T(text.RoomHands), n.T(text.RoomMotion)
-	if r.IsInDebate() {
+	if isInDebate {
 		invitation, label = p.Heading, p.Heading
 	}
 	switch {
 	case rows == nil:
-	case n.M.Matter(r.ID) == meeting.OwnAgenda:
+	case matter == meeting.OwnAgenda:
 		votes := slices.DeleteFunc(p.Details, func(line string) bool { return line == invitation })
 		p = n.agendaPicture(p.State)
 		p.Details = append([]string{invitation + ": " + lead}, votes...)
@@ -68,17 +68,17 @@ func (n pictureBuilder) withListInMotion(p Picture, r *meeting.Round) Picture {
 	return p
 }
 
-// listInMotion returns the agenda or the tellers that the motion r adopts, and the
+// listInMotion returns the agenda or the tellers that a motion on the given matter adopts, and the
 // part of its words that introduces them. Any other motion has no rows.
-func (n pictureBuilder) listInMotion(r *meeting.Round, words string) (lead string, rows []Row) {
-	switch matter := n.M.Matter(r.ID); {
-	case r.Amends != "":
-	case matter == meeting.OwnAgenda:
+func (n pictureBuilder) listInMotion(matter meeting.Matter, words string) (lead string, rows []Row) {
+	switch matter {
+	case meeting.OwnAgenda:
 		return words, n.agendaRows()
-	case matter == meeting.ChoosingTellers:
+	case meeting.ChoosingTellers:
 		return n.cutTellers(words)
+	default:
+		return words, nil
 	}
-	return words, nil
 }
 
 // nominationsPicture returns the slide with the candidates for t. An open list also

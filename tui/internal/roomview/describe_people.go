@@ -144,10 +144,13 @@ func (n pictureBuilder) tellerRows() (rows []Row) {
 
 // cutTellers returns a motion that elects the tellers without the list at its end,
 // and the tellers as rows. A motion that names them in other words stays whole.
-// There are no rows if it leaves a teller out.
+// There are no rows if it leaves a teller out, unless it has the words of the agenda, which name nobody.
 func (n pictureBuilder) cutTellers(motion string) (lead string, rows []Row) {
 	isLeftOut := func(o meeting.Officer) bool { return !strings.Contains(motion, o.Person.Name) }
-	if slices.ContainsFunc(n.tellers(), isLeftOut) {
+	isPlanned := slices.ContainsFunc(n.M.BusinessUnder(n.M.RunningItem()), func(p meeting.Placement) bool {
+		return p.Part == meeting.Moving && strings.EqualFold(p.MotionWords(), motion)
+	})
+	if slices.ContainsFunc(n.tellers(), isLeftOut) && !isPlanned {
 		return motion, nil
 	}
 	var listed []string

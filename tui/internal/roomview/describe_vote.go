@@ -395,7 +395,9 @@ func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	x := r.Verdict.Names[0]
 	p := Picture{State: "decided", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomLost)}}
-	p.Heading, _ = n.listInMotion(r, p.Heading)
+	if r.Amends == "" {
+		p.Heading, _ = n.listInMotion(n.M.Matter(r.ID), p.Heading)
+	}
 	if x.Passes {
 		p.Tone, p.Names = Good, []string{n.T(text.RoomCarried)}
 	}

@@ -26,13 +26,26 @@ func (l *imageLayout) page(height float64) (p panel) {
 		}
 		return p
 	}
-	gap := spread(parts, height, rowHeight-bodySize*pointLeading)
+	aboveTables := 0.0
+	for i := range parts {
+		aboveTables += l.gapAbove(i)
+	}
+	gap := spread(parts, height-aboveTables, rowHeight-bodySize*pointLeading)
 	for i, part := range parts {
+		p.skip(l.gapAbove(i))
 		l.shadeRow(&p, i, part.height+gap)
 		p.place(part, 0, p.height+gap/2)
 		p.skip(gap / 2)
 	}
 	return p
+}
+
+// gapAbove returns the space that separates the point with index i from the text above, if it starts a table.
+func (l *imageLayout) gapAbove(i int) float64 {
+	if i > 0 && l.Points[i].Cells != nil && l.Points[i-1].Cells == nil {
+		return bodySize / 2
+	}
+	return 0
 }
 
 // shadeRow draws the background of the point with index i at the bottom of p, if that

@@ -20,6 +20,8 @@ const (
 	Guest       SceneKind = "guest"      // a guest who is being introduced
 	Candidates  SceneKind = "candidates" // the candidates for an election or award
 	Rules       SceneKind = "rules"      // the rules of the coming ballots
+	Tellers     SceneKind = "tellers"    // the tellers, as they are appointed
+	Motion      SceneKind = "motion"     // a planned motion that is being put; Choice.Text has its words
 	Count       SceneKind = "count"      // a vote being counted
 	Result      SceneKind = "result"     // the winners of a declared vote
 	ResultTable SceneKind = "table"      // a declared vote with the totals for each name
@@ -54,7 +56,7 @@ type Choice struct {
 	WinnersRead int       `json:"read,omitempty"`
 	Stage       int       `json:"stage,omitempty"` // the stage of a count that replaces its result table, from 1
 	Page        int       `json:"page,omitempty"`  // the page of a text, from 1; 0 for the page at which it opens
-	Text        string    `json:"text,omitempty"`  // text of a message or a break
+	Text        string    `json:"text,omitempty"`  // text of a message, a break or a planned motion
 	Until       time.Time `json:"until"`           // end of a break
 	// ChosenAfter is the number of the last event when the scene was pinned. A
 	// temporary scene ends at the next event that the audience should see.
@@ -111,6 +113,23 @@ func (c Choice) WhileTakingAttendance(m *meeting.Meeting, showsMembers bool) Cho
 	}
 	next := PinScene(m, roll)
 	next.Implied = true
+	return next
+}
+
+// WhilePutting returns what the audience should see while the secretary asks for the result of the
+// planned motion with the given words, which is not recorded until then. words is "" at other times.
+func (c Choice) WhilePutting(m *meeting.Meeting, words string) Choice {
+	if c.Scene.Kind == Motion && c.Text != words {
+		c = Choice{ForceSlide: c.ForceSlide}
+	}
+	if words == "" || c.Scene.Kind == Motion || c.ForceSlide || m.InClosedSession() {
+		return c
+	}
+	if visible := c.VisibleScene(m); visible == c.Scene && !c.isTemporary() {
+		return c
+	}
+	next := PinScene(m, Scene{Kind: Motion})
+	next.Text, next.Implied = words, true
 	return next
 }
 
@@ -242,12 +261,16 @@ func speechStartCount(m *meeting.Meeting, speech meeting.ID) int {
 // automatically, so a new event type needs a case here only if it is about
 // something else.
 func sceneForEvent(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
-	switch b.(type) {
+	switch b := b.(type) {
 	case meeting.ItemBegun, meeting.ItemFinished:
 		return itemScene(m), true
 	case meeting.UnitsMarked, meeting.MembershipChanged:
 		it := m.RunningItem()
 		return Scene{Kind: RollCall}, it != nil && it.Part == meeting.RollCall && openVote(m, it) == nil
+	case meeting.OfficerAdded:
+		it, isTeller := m.RunningItem(), b.Role == meeting.Teller || b.Role == meeting.HeadTeller
+		s = Scene{Kind: Tellers}
+		return s, isTeller && it != nil && openVote(m, it) == nil && !m.InClosedSession() && sceneExists(m, s)
 	case meeting.PledgeSigned:
 		return Scene{Kind: Pledge}, true
 	case meeting.MotionCorrected, meeting.MoversCorrected, meeting.AmendmentNoted:
@@ -373,6 +396,10 @@ func sceneExists(m *meeting.Meeting, s Scene) bool {
 		return m.RunningItem() != nil
 	case Speaker:
 		return m.Speaking() != nil
+	case Tellers:
+		return len(m.With(meeting.HeadTeller, meeting.Teller)) > 0
+	case Motion:
+		return m.RunningItem() != nil && !m.InClosedSession()
 	case Scores:
 		return len(m.Ranking()) > 0
 	case Actions:

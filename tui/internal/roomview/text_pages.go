@@ -59,6 +59,9 @@ func paginateText(title string, lines []outlineLine) []textPage {
 		case line.headingLevel > 0:
 			p.addHeading(line)
 		case line.Cells != nil:
+			if line.startsTable {
+				p.makeRoomForTable(lines[i:])
+			}
 			if line.IsHeading && i+1 < len(lines) && lineCount(line.Point)+lineCount(lines[i+1].Point) > p.free {
 				p.free = 0 // the titles stay with the first row
 			}
@@ -137,22 +140,29 @@ func (p *paginator) addPoint(point Point) {
 	}
 }
 
-// removeIntroduction removes and returns the last points of the current section that end
-// with a colon, as far as they leave a line free on a page. It removes a page that becomes empty.
+// removeIntroduction removes and returns the last points of the current section that introduce
+// the next, as far as they leave a line free on a page. It removes a page that becomes empty.
 func (p *paginator) removeIntroduction() []Point {
 	if len(p.pages) == 0 || p.unshown > 0 {
 		return nil
 	}
 	last := &p.pages[len(p.pages)-1]
-	points, from := last.points, len(last.points)
-	for from > 0 && strings.HasSuffix(points[from-1].Text, ":") && totalLines(points[from-1:]) < p.linesPerPage() {
-		from--
-	}
+	points, from := last.points, introductionStart(last.points, p.linesPerPage()-1)
 	last.points = points[:from]
 	if from == 0 {
 		p.pages = p.pages[:len(p.pages)-1]
 	}
 	return slices.Clone(points[from:])
+}
+
+// introductionStart returns the index of the last points that end with a colon, as far as they fit in
+// the given number of lines. It returns len(points) if there are none.
+func introductionStart(points []Point, lines int) int {
+	from := len(points)
+	for from > 0 && strings.HasSuffix(points[from-1].Text, ":") && totalLines(points[from-1:]) <= lines {
+		from--
+	}
+	return from
 }
 
 func totalLines(points []Point) (lines int) {

@@ -206,3 +206,14 @@ func TestBalancePages_LeavesNoPageHalfEmpty(t *testing.T) {
 		t.Errorf("the pages have %d points", kept)
 	}
 }
+
+func TestPaginateText_KeepsShortTableWholeWithItsIntroduction(t *testing.T) {
+	typed := []string{
+		"# Results", "One.", "Two.", "Three.", "Four.", "The figures are:",
+		"| Award | 2025 |", "|---|---|", "| Flag | 1 |", "| Medal | 2 |", "| Letter | 3 |",
+	}
+	pages := paginateText("", outlineOfTypedText(typed))
+	if last := lastOf(pages).points; len(pages) != 2 || len(last) != 5 || last[0].Text != "The figures are:" {
+		t.Errorf("the pages are %+v", pages)
+	}
+}

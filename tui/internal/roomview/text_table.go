@@ -23,6 +23,9 @@ const (
 // cellPadding is the space between the texts of two cells, in characters.
 const cellPadding = 2
 
+// tableGap is the number of lines between a text and the table below it.
+const tableGap = 1
+
 // A tableColumn describes a column of a table. Its widths include cellPadding.
 type tableColumn struct {
 	index     int // of its cell in a row
@@ -136,6 +139,38 @@ func wrapCell(s string, width int) string {
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// makeRoomForTable starts a page for the table that starts lines, if it fits on one page but not on
+// the rest of this one. Text above a table takes a further line, as a gap.
+func (p *paginator) makeRoomForTable(lines []outlineLine) {
+	if p.free == 0 {
+		return
+	}
+	needed := 0
+	for i, line := range lines {
+		if line.Cells == nil || (i > 0 && line.startsTable) {
+			break
+		}
+		needed += lineCount(line.Point)
+	}
+	if len(lastOf(p.pages).points) > 0 {
+		p.free -= tableGap
+	}
+	if needed <= p.free || needed > p.linesPerPage() {
+		return
+	}
+	page := lastOf(p.pages)
+	introduction := page.points[introductionStart(page.points, p.linesPerPage()-needed-tableGap):]
+	if len(introduction) == len(page.points) { // it would leave an empty page
+		introduction = nil
+	}
+	p.pages[len(p.pages)-1].points = page.points[:len(page.points)-len(introduction)]
+	p.startPage()
+	p.put(introduction...)
+	if len(introduction) > 0 {
+		p.free -= tableGap
+	}
 }
 
 // addRow adds a row of a table. A new page repeats the table's titles, and a row is

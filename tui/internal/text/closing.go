@@ -107,8 +107,10 @@ var (
 	MissingDecision = lang.Text{
 		"%s: chưa biểu quyết. Hãy mở màn hình Bỏ phiếu.", "%s: not voted on. Vote on the Vote screen.",
 	}
-	MissingMotion = lang.Text{"%s: chưa có kết quả. Hãy nhấn Esc rồi F4.", "%s: no result. Press Esc, then F4."}
-	MissingSeats  = lang.Text{
+	MissingMotion = lang.Text{
+		"%s: chưa có kết quả. Hãy mở dòng ấy ở màn hình Chương trình.", "%s: no result. Open its row on the Agenda screen.",
+	}
+	MissingSeats = lang.Text{
 		"%d chỉ tiêu còn lại của %s chưa xử lý. Hãy nhấn Enter ở màn hình Bỏ phiếu.",
 		"%d seat(s) unfilled for %s. Press Enter on the Vote screen to settle this.",
 	}

@@ -57,10 +57,9 @@ var (
 
 // Texts for a next step that is not taken.
 var (
-	StepPassed = lang.Text{
-		"Đã bỏ qua. Muốn làm lại: chọn dòng đó ở màn hình 1, bấm Enter.", "Passed. To reopen it, press Enter on its row in screen 1.",
-	}
-	StepWasPassed  = lang.Text{"đã bỏ qua", "passed"}
+	StepPassed     = lang.Text{"Đã bỏ qua bước này. Nhấn Ctrl+Z để mở lại.", "Left out. To reopen the step, press Ctrl+Z."}
+	StepWasPassed  = lang.Text{"đã bỏ qua", "left out"}
+	UndoPass       = lang.Text{"hoàn tác bỏ qua", "undo “pass”"}
 	StepDo         = lang.Text{"làm bước này", "do this step"}
 	StepReopen     = lang.Text{"mở lại", "reopen"}
 	StepHint       = lang.Text{"Enter làm bước này. Del bỏ qua.", "Enter does this step. Del passes it."}

@@ -140,6 +140,8 @@ var (
 	SceneSpeaker    = lang.Text{"người phát biểu", "the speaker"}
 	SceneGuest      = lang.Text{"đại biểu", "a guest"}
 	SceneCandidates = lang.Text{"danh sách đề cử", "the candidates"}
+	SceneTellers    = lang.Text{"Tổ kiểm phiếu", "the tellers"}
+	SceneMotion     = lang.Text{"nội dung biểu quyết", "the motion"}
 	SceneRules      = lang.Text{"thể lệ bỏ phiếu", "the voting rules"}
 	SceneCount      = lang.Text{"kiểm phiếu", "the count"}
 	SceneHands      = lang.Text{"biểu quyết", "a vote"}

@@ -115,7 +115,7 @@ var (
 		"Type words to minute the debate. For the result, type figures or press F4.",
 	}
 	ResultEnter   = lang.Text{"ghi kết quả, chọn hình thức", "enter the result or the method"}
-	ResultLater   = lang.Text{"Để trống nếu còn thảo luận.", "Leave it empty to open the debate."}
+	ResultLater   = lang.Text{"Còn thảo luận thì để trống, nhấn Enter.", "To open the debate, just press Enter."}
 	ResultUnclear = lang.Text{
 		"Chưa rõ kết quả. Hãy gõ số như 9 3 1, dấu + - =, hoặc chọn bằng ← →, trong đó có “lời khác”.",
 		"That is not a result. Type figures such as 9 3 1, type +, - or =, or choose with ← and →, as for “other words”.",

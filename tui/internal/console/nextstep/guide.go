@@ -18,6 +18,7 @@ type Guide struct {
 	hasResumed keySet            // the unfinished elections to whose item F4 has returned
 	hasReport  keySet            // caches beganWithReport
 	opened     rowDialog         // the dialog that F4 opened last
+	lastPass   pass              // the latest, which undo can take back
 	cancelled  rowKey            // the vote whose dialog Esc closed last
 }
 

@@ -2,6 +2,7 @@ package nextstep
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -21,6 +22,20 @@ type rowDialog struct {
 
 // HasOpened reports whether d is the dialog that F4 opened last.
 func (g *Guide) HasOpened(d dialog.Dialog) bool { return d == g.opened.dialog }
+
+// MotionBeingPut returns the words of the planned motion for which F4 has opened d. It returns "" for any
+// other dialog, and once the secretary has changed the words.
+func (g *Guide) MotionBeingPut(d dialog.Dialog) string {
+	form := dialog.FormIn(d)
+	if form == nil || !g.HasOpened(d) || g.opened.business.Part != meeting.Moving {
+		return ""
+	}
+	words := text.Capitalise(g.opened.business.MotionWords())
+	if !strings.HasPrefix(form.AllText(), words+"\n") {
+		return ""
+	}
+	return words
+}
 
 // isMandatory reports whether due cannot be passed. An open vote and the attendance
 // must be finished.
@@ -136,15 +151,14 @@ func continuesVote(due meeting.Due, b meeting.Body) bool {
 	return false
 }
 
-// followApproval follows an answer to the approval of the last minutes. Her own words for it cannot be
-// told from other text, so the row is done once she has saved them.
+// followApproval follows an answer to the approval of the last minutes. The row is then done, even if the
+// secretary words the approval herself or changes it later.
 func (g *Guide) followApproval(c *Context) {
-	switch _, wasForm := g.opened.dialog.(*dialog.Form); {
-	case c.Dialog != nil:
+	if c.Dialog != nil {
 		g.opened.dialog = c.Dialog
-	case wasForm:
-		g.isDone.set(g.opened.key, true)
+		return
 	}
+	g.isDone.set(g.opened.key, true)
 }
 
 // leaveDialog notes that the user closed d without answering. That passes the row of d, but Esc never
@@ -178,11 +192,31 @@ func (g *Guide) pass(r row) request.Request {
 			return ui.FollowNominations{}
 		}
 		g.isPassed.set(r.key, true)
+		g.lastPass = pass{r.key, c.Meeting.Head().Seq}
 		if c.Meeting.Phase() != meeting.Running || r.due.Leaves() || r.stage == nil {
 			return nil
 		}
 		return request.Batch{ui.FollowNominations{}, ui.Notify{Text: c.T(text.StepPassed)}}
 	})
+}
+
+// A pass is the passing of a row.
+type pass struct {
+	key   rowKey
+	after uint64 // the last event at that time
+}
+
+// UndoPassAction returns the action that reopens the row which was passed last. It reports false if
+// there is none, or if anything has been recorded since.
+func (g *Guide) UndoPassAction(m *meeting.Meeting) (_ ui.Action, ok bool) {
+	last := g.lastPass
+	if !g.isPassed[last.key] || last.after != m.Head().Seq {
+		return ui.Action{}, false
+	}
+	return ui.Action{Keys: []string{"ctrl+z"}, Name: text.UndoPass, Do: func() request.Request {
+		delete(g.isPassed, last.key)
+		return ui.FollowNominations{}
+	}}, true
 }
 
 // IsIgnoredBy reports whether F4 does nothing in d.

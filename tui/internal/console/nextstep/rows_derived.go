@@ -48,10 +48,11 @@ func approvalRow(c *Context) []row {
 	return []row{r}
 }
 
-// preparedDirectionsRow records the directions that were prepared for the running item.
+// preparedDirectionsRow records the directions that were prepared for the running item, once the
+// secretary has confirmed who gives them.
 func preparedDirectionsRow(c *Context) []row {
 	it, n := c.Meeting.RunningItem(), len(c.Meeting.Ceremony.Directions)
-	if n == 0 || !c.Meeting.ItemHas(it, meeting.Directing) {
+	if n == 0 || !c.Meeting.ItemHas(it, meeting.Directing) || !hasSpeech(c.Meeting, it) {
 		return nil
 	}
 	r := row{key: keyFor(meeting.NoteDirective, it.ID), due: meeting.Due{Duty: meeting.NoteDirective, Item: it}}

@@ -28,7 +28,7 @@ func revealRow(c *Context) []row {
 	if r == nil || vote.WinnersShown(c.Context, r) == 0 || (!c.HasProjector && !c.VisibleToRoom) {
 		return nil
 	}
-	onSlide := c.RoomChoice.VisibleScene(c.Meeting) == roomview.Scene{Kind: roomview.Result, ID: r.ID}
+	onSlide := c.RoomChoice.VisibleScene(c.Meeting).ID == r.ID
 	next, found := ui.FindAction(vote.ReadOutActions(c.Context, r), "enter")
 	if !found || !onSlide {
 		return nil

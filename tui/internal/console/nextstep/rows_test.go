@@ -161,8 +161,8 @@ func TestRows_F4AndEscRecordNoName(t *testing.T) {
 					declared++
 				}
 			}
-			return fmt.Sprintf("%d speeches, the officers %v, %d motions and %d results of elections",
-				len(spoken), m.Officers, motions, declared)
+			return fmt.Sprintf("%d speeches, %d actions, the officers %v and %v, %d motions and %d results of elections",
+				len(spoken), len(m.Directives), m.Officers, m.Heads, motions, declared)
 		}
 		if p.M().Phase() == meeting.Planned {
 			p.Backend.Record(p.T, story.MeetingID, p.Clock, meeting.ItemBegun{Item: p.M().NextItem().ID})
@@ -175,4 +175,34 @@ func TestRows_F4AndEscRecordNoName(t *testing.T) {
 		after := count(p.M())
 		p.Assert(after == before, "the record had %s, and now has %s", before, after)
 	})
+}
+
+func TestRows_PreparedDirectionsNeedTheirSpeaker(t *testing.T) {
+	t.Parallel()
+	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"),
+		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{"Trồng thêm cây."}}})
+	s := story.Open(t, bodies).Press("f4", "f4", "f4", "f4", "f4")
+	s.Assert(len(s.M().Directives) == 0, "F4 has recorded %v", s.M().Directives)
+}
+
+func TestRows_ArrowAfterSentenceChoosesNobody(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.SpeakersQueued()).Press("f4", "The chair thanked the units.", "enter", "down", "f4")
+	s.Assert(s.M().Speaking() == nil, "F4 has confirmed a speaker")
+}
+
+func TestRows_UndoReopensPassedRow(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.SpeakersQueued())
+	label := s.App.Controls().NextStep()
+	s.WantNoEvents(func() { s.Press("f4", "f4", "ctrl+z") })
+	s.Assert(s.App.Controls().NextStep() == label, "F4 is no longer %q", label)
+}
+
+func TestRows_ApprovalStaysDoneAfterRewording(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.AtItemOfType(meeting.LastTime, "Biên bản lần trước")).Press("f4", "f4", "enter")
+	label := s.App.Controls().NextStep()
+	s.Press("ctrl+z", "Không ai có ý kiến về biên bản.", "esc")
+	s.Assert(s.App.Controls().NextStep() == label, "F4 is no longer %q", label)
 }

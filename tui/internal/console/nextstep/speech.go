@@ -34,7 +34,7 @@ func queuedSpeakerRow(c *Context) []row {
 // unless the item is for directions or for a guest, and nobody has spoken under it.
 func speakerRow(c *Context) []row {
 	m, it := c.Meeting, c.Meeting.RunningItem()
-	if it == nil || slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return s.Item == it.ID }) {
+	if it == nil || hasSpeech(m, it) {
 		return nil
 	}
 	guests, label := m.GuestsFor(it), text.DueDirections
@@ -48,6 +48,11 @@ func speakerRow(c *Context) []row {
 		ui.BuildDialog(func() dialog.Dialog { return speakers.AddressPicker(c.Context, guests) }))
 	r.due = meeting.Due{Duty: meeting.HonourGuest, Item: it}
 	return []row{r}
+}
+
+// hasSpeech reports whether anybody has begun to speak under the item.
+func hasSpeech(m *meeting.Meeting, it *meeting.Item) bool {
+	return slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return s.Item == it.ID })
 }
 
 // endSpeechStep returns the step that ends the speech in progress. After an address, it

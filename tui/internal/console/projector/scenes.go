@@ -101,6 +101,8 @@ func checkRoomMessageLength(s string) error {
 
 var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Slide:       text.SceneSlide,
+	roomview.Tellers:     text.SceneTellers,
+	roomview.Motion:      text.SceneMotion,
 	roomview.Rules:       text.SceneRules,
 	roomview.Item:        text.SceneItem,
 	roomview.Programme:   text.SceneProgramme,

@@ -59,6 +59,7 @@ func (p *Projector) ShownSince() time.Time { return p.open.pageTimer.Since }
 type Work struct {
 	Vote            meeting.ID // the vote on her screen, if any
 	Nominating      meeting.ID // the election or award for which she is typing a name, if any
+	Putting         string     // the words of the planned motion whose result she is entering, if any
 	ShowsMembers    bool       // she has the list of members on her screen
 	RehearsalEvents string     // see [roomview.ViewState]
 }
@@ -70,7 +71,8 @@ func (p *Projector) Follow(c Context, work Work) error {
 	if work.Nominating != "" {
 		*choice = choice.WhileNominating(m, work.Nominating)
 	}
-	*choice = choice.WhileTakingAttendance(m, work.ShowsMembers).WhileVoting(m, work.Vote)
+	*choice = choice.WhileTakingAttendance(m, work.ShowsMembers).WhilePutting(m, work.Putting).
+		WhileVoting(m, work.Vote)
 	if p.lacksChosenText(m) || p.isChosenTextOver(m) { // it must not return unasked, as after an undo or a redo
 		*choice = roomview.Choice{}
 	}

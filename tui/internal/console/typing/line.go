@@ -73,14 +73,15 @@ func (l *Line) Handle(c Context, msg tea.Msg) (_ request.Request, used bool) {
 }
 
 // pausesAfterText reports whether key must do nothing, because text has just been written. A blank line
-// or an indent must cast no vote, and the key that ends the pause must not answer a dialog either.
+// or an indent must cast no vote. The key that ends the pause must not move the cursor or answer a dialog.
 func (l *Line) pausesAfterText(f focus, key tea.KeyPressMsg) bool {
 	name := key.String()
 	if name == "enter" || name == "space" {
 		return true
 	}
 	l.written = ""
-	return f.dialog != nil && (name == "esc" || slices.Contains(nextstep.Keys, name))
+	isArrow := name == "up" || name == "down"
+	return isArrow || (f.dialog != nil && (name == "esc" || slices.Contains(nextstep.Keys, name)))
 }
 
 // continueLine handles msg while characters have gathered outside a field.

@@ -118,6 +118,7 @@ func shareQuestions(c *ui.Context, x motionInput) []motionQuestion {
 		}
 		return lang.Errorf(nil, text.MajorityUnclear) // "most votes" would carry it on one vote
 	}
+	share.Accepts = func(typed string) bool { return share.Parse(typed, new(x)) == nil }
 	base.Parse = func(chosen string, answered *motionInput) (err error) {
 		if !answered.Special {
 			err = parseBase(chosen, answered)

@@ -185,6 +185,6 @@ func TestMotionForm_OffersProcedureThatF4HasPassed(t *testing.T) {
 
 func TestStrip_RestsAndSaysWhereTypingGoes(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4", "f4") // the programme, and item 2
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4")
 	s.WantStrip(text.TypingWrites.In(lang.Vietnamese, "mục 2"))
 }

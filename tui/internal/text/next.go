@@ -20,7 +20,7 @@ var (
 	DueNote       = lang.Text{
 		"Ghi việc thông qua biên bản lần trước", "Record approval of the last minutes",
 	}
-	DueDirections  = lang.Text{"Ghi người phát biểu chỉ đạo", "Name who gives the directions"}
+	DueDirections  = lang.Text{"Ghi người phát biểu chỉ đạo", "Name the speaker"}
 	DueMore        = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
 	DueQuorum      = lang.Text{"Chưa đủ số để họp", "No quorum"}
 	DueAgain       = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
@@ -62,7 +62,7 @@ var (
 	UndoPass       = lang.Text{"hoàn tác bỏ qua", "undo “pass”"}
 	StepDo         = lang.Text{"làm bước này", "do this step"}
 	StepReopen     = lang.Text{"mở lại", "reopen"}
-	StepHint       = lang.Text{"Enter làm bước này. Del bỏ qua.", "Enter does this step. Del passes it."}
+	StepHint       = lang.Text{"Enter làm bước này.", "Enter does this step."}
 	PassedStepHint = lang.Text{"F4 đã bỏ qua dòng này. Enter mở lại.", "F4 has passed this row. Enter reopens it."}
 	StepCancelled  = lang.Text{"Không cần thì F2 › Bỏ qua hoặc hoãn.", "To move on, choose F2 › Skip or postpone."}
 	StepNoAnswer   = lang.Text{

@@ -171,7 +171,7 @@ func TestHandle_Keys(t *testing.T) {
 		{"Space and Enter act on an empty line", vote, " |enter", "", "pass space|pass enter"},
 		{"a sign may start text", vote, "- Cy left|enter", "", "write - Cy left"},
 		{"a blank line after text casts no vote", vote, "Cy left.|enter|enter| |enter", "", "write Cy left."},
-		{"an arrow ends that pause", vote, "Cy left.|enter|down|enter", "", "write Cy left.|pass down|pass enter"},
+		{"an arrow only ends that pause", vote, "Cy left.|enter|down|enter", "", "write Cy left.|pass enter"},
 		{"leaving writes text", vote, "Cy left.|f4", "", "retype f4|write Cy left."},
 		{"Del keeps text", vote, "Cy left.|delete", "Cy left.", "refuse"},
 		{"help and the menu keep text", vote, "Cy left.|f1|f2", "Cy left.", "pass f1|pass f2"},

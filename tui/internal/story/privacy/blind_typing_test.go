@@ -42,7 +42,7 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 	bodies = append(bodies, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Thanh tra Bộ"}})
 	s := story.OpenMirrored(t, bodies).Show(ui.AgendaScreen).Press("space", "Ghi chép", "f4", "enter")
 	s.Assert(s.M().Speaking() != nil, "no speaker was recorded")
-	s.Press("esc").Show(ui.AttendanceScreen).WantNot("đang ẩn")
+	s.Press("f4", "esc").Show(ui.AttendanceScreen).WantNot("đang ẩn")
 	s.Assert(s.ItemText(0) == "Ghi chép", "the notes are %q", s.ItemText(0))
 }
 

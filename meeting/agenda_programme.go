@@ -11,7 +11,10 @@ import (
 // value means that no time was given.
 type ClockTime string
 
-const clockTimeLayout = "15:04"
+const (
+	clockTimeLayout = "15:04"
+	lastDay         = 365 // the highest Slot.Day
+)
 
 // ClockTimeAt returns the ClockTime for an hour, from 0 to 23, and a minute.
 func ClockTimeAt(hour, minute int) ClockTime {
@@ -36,6 +39,7 @@ func (c ClockTime) check() error {
 // A Slot holds what the printed programme says about an agenda item, besides its [NewItem].
 type Slot struct {
 	At    ClockTime `json:"at,omitempty"`
+	Day   int       `json:"day,omitempty"`   // days after the start of the meeting
 	Lines []string  `json:"lines,omitempty"` // plain text below the name, which the public minutes omit
 	// ProgrammeOnly marks a welcome or a break. It never opens the meeting, and the minutes
 	// omit it unless something is recorded under it.
@@ -48,7 +52,15 @@ type Slot struct {
 // Equal reports whether s and other are the same in every field.
 func (s Slot) Equal(other Slot) bool {
 	return s.At == other.At && s.ProgrammeOnly == other.ProgrammeOnly && s.OpenEnded == other.OpenEnded &&
-		slices.Equal(s.Lines, other.Lines)
+		s.Day == other.Day && slices.Equal(s.Lines, other.Lines)
+}
+
+// Start returns the clock time of s on its day, or the zero time if s has no clock time.
+func (s Slot) Start(info Info) time.Time {
+	if s.At == "" {
+		return time.Time{}
+	}
+	return s.At.On(info).AddDate(0, 0, s.Day)
 }
 
 func (s Slot) withoutLines() Slot {
@@ -77,7 +89,10 @@ var ErrProgrammeOnly = newUserError("the item is in the programme only", lang.Te
 })
 
 // Kind returns the name and version of the event in the record.
-func (ProgrammeSet) Kind() string { return "programme-set/1" }
+func (b ProgrammeSet) Kind() string {
+	hasDays := slices.ContainsFunc(b.Items, func(s ItemSlot) bool { return s.Day != 0 })
+	return eventKindWithFeatures("programme-set/1", daysFeature.asSliceIf(hasDays))
+}
 
 func (b ProgrammeSet) isUndoneWithPreviousEvent() bool { return b.With }
 
@@ -86,6 +101,7 @@ func (b ProgrammeSet) check(m *Meeting, _ time.Time) error {
 	for _, s := range b.Items {
 		it, err := requireByID(m.Items, s.Item)
 		err = firstError(err, refuseIf(listed[s.Item], ErrTaken, s.Item), s.At.check(),
+			refuseIf(s.Day < 0 || s.Day > lastDay, ErrRange, s.Day),
 			refuseIf(slices.ContainsFunc(s.Lines, hasLineBreak), ErrText))
 		if err != nil {
 			return err

@@ -28,7 +28,7 @@ func (m *Meeting) Timetable() (planned []Span, end time.Time) {
 		}
 		from := end
 		if byClock {
-			from = it.Slot.At.On(m.Info)
+			from = it.Slot.Start(m.Info)
 		}
 		if !from.IsZero() && (byClock || !m.wasAddedWithoutDuration(it)) {
 			planned[i] = Span{from, from.Add(it.allottedTime())}
@@ -75,7 +75,7 @@ func (m *Meeting) sharesDuration(it *Item) bool {
 func (m *Meeting) FirstItemOutOfTime() *Item {
 	var latest time.Time
 	for _, it := range m.Items {
-		at := it.Slot.At.On(m.Info)
+		at := it.Slot.Start(m.Info)
 		if at.IsZero() {
 			continue
 		}

@@ -62,6 +62,9 @@ const pledgeFeature feature = "pledge"
 // motionsFeature marks a [BusinessPlaced] that has rows for motions or results.
 const motionsFeature feature = "motions"
 
+// daysFeature marks a [ProgrammeSet] that has items on a later day.
+const daysFeature feature = "days"
+
 // retypedFeature marks a [PaperMended] without a reason, which no document mentions.
 const retypedFeature feature = "retyped"
 
@@ -73,7 +76,7 @@ const spokenFeature feature = "spoken"
 // type.
 func (f feature) isKnown() bool {
 	switch f {
-	case motionsFeature,
+	case motionsFeature, daysFeature,
 		pageFeature, designatedFeature, amendedFeature, winnersFeature, joinedFeature, pledgeFeature,
 		weightedFeature, numberedFeature, questionsFeature, detailedFeature, classifiedFeature, retypedFeature,
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, untimedFeature, lateFeature,

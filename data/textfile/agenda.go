@@ -26,8 +26,9 @@ import (
 //
 // The lines keep their layout, in the notation of Markdown: indentation, "#"
 // before a heading, asterisks around bold text, bars between cells and "<br>"
-// within one. The first line is line 1 of a text file or row 1 of a worksheet,
-// and so on, so a line may be empty. Every error has a message for the user.
+// within one. A cell that is merged with the one above holds the ditto mark "〃".
+// The first line is line 1 of a text file or row 1 of a worksheet, and so on, so
+// a line may be empty. Every error has a message for the user.
 func ReadAgenda(path string) (lines []string, dropped lang.Text, err error) {
 	extension := strings.ToLower(filepath.Ext(table.Pasted(path)))
 	if slices.Contains([]string{".xlsx", ".xlsm", ".xls", ".ods", ".csv"}, extension) {
@@ -57,8 +58,20 @@ func convertAgenda(raw []byte, extension string) (Text, error) {
 	return Text{Lines: lines, Dropped: b.dropped, gaps: b.gaps}, nil
 }
 
-// cellBreak separates the lines within a cell.
-const cellBreak = "<br>"
+const (
+	cellBreak = "<br>" // separates the lines within a cell
+	ditto     = "〃"    // fills a cell that is merged with the one above
+)
+
+// withDittos returns cells with a ditto mark in each of the given columns.
+func withDittos(cells []string, mergedUp []int) []string {
+	for _, column := range mergedUp {
+		if column < len(cells) {
+			cells[column] = ditto
+		}
+	}
+	return cells
+}
 
 // formatAgendaRow returns the line for a row of a table.
 func formatAgendaRow(cells []string) string {
@@ -97,7 +110,7 @@ func readAgendaSheet(path string) (lines []string, dropped lang.Text, err error)
 			lines = append(lines, "")
 		case inTable:
 			cells := append(rows[i], make([]string, width-len(rows[i]))...)
-			lines = append(lines, formatAgendaLine(formatAgendaRow(cells), false))
+			lines = append(lines, formatAgendaLine(formatAgendaRow(withDittos(cells, line.MergedUp)), false))
 		default:
 			indent := strings.Repeat("  ", slices.Index(rows[i], filled[0]))
 			for cellLine := range strings.SplitSeq(filled[0], "\n") {
@@ -109,11 +122,12 @@ func readAgendaSheet(path string) (lines []string, dropped lang.Text, err error)
 }
 
 // visibleCells returns the cells of a row, with their line breaks, and the hidden
-// ones emptied. A merged cell keeps its text only in its first column.
+// ones emptied. A merged cell keeps its text only in its first row and column.
 func visibleCells(line roster.Line, hiddenColumns []int) []string {
 	cells := make([]string, len(line.Cells))
 	for i, cell := range line.Cells {
 		isMerged := i > 0 && cell == line.Cells[i-1] && strings.Trim(cell, "0123456789") != ""
+		isMerged = isMerged || slices.Contains(line.MergedUp, i)
 		if !line.Hidden && !isMerged && !slices.Contains(hiddenColumns, i) {
 			cells[i] = cmp.Or(strings.Join(line.JoinedLines[i], "\n"), cell)
 		}

@@ -30,8 +30,12 @@ func (w *wordAgenda) addLines(blocks []docx.Block) {
 		case docx.Paragraph:
 			w.addParagraphLines(block)
 		case docx.Table:
-			for _, row := range block.Rows {
-				w.addRow(row, len(block.Rows) == 1)
+			mergedUp := map[int][]int{} // the columns, by row
+			for _, at := range block.MergedUp {
+				mergedUp[at.Row] = append(mergedUp[at.Row], at.Column)
+			}
+			for i, row := range block.Rows {
+				w.addRow(row, mergedUp[i], len(block.Rows) == 1)
 			}
 		}
 	}
@@ -96,8 +100,9 @@ func isBold(spans []markup.Span) bool {
 }
 
 // addRow adds a row of a table. If the row only lays out the page, it adds the
-// content of the cells instead. isAlone says that the table has no other row.
-func (w *wordAgenda) addRow(row []docx.Cell, isAlone bool) {
+// content of the cells instead. mergedUp lists the columns that are merged with
+// the row above. isAlone says that the table has no other row.
+func (w *wordAgenda) addRow(row []docx.Cell, mergedUp []int, isAlone bool) {
 	const tallest = 6 // paragraphs in a cell of a single item
 	isTable := func(block docx.Block) bool { _, ok := block.(docx.Table); return ok }
 	holdsPage := func(cell docx.Cell) bool {
@@ -111,8 +116,9 @@ func (w *wordAgenda) addRow(row []docx.Cell, isAlone bool) {
 	for i, cell := range row {
 		cells[i] = strings.Join(w.appendCellLines(nil, cell), "\n")
 	}
+	mergedUp = slices.DeleteFunc(mergedUp, func(i int) bool { return i < len(cells) && strings.TrimSpace(cells[i]) != "" })
 	if strings.Join(cells, "") != "" {
-		w.lines = append(w.lines, formatAgendaLine(formatAgendaRow(cells), isBoldRow(row)))
+		w.lines = append(w.lines, formatAgendaLine(formatAgendaRow(withDittos(cells, mergedUp)), isBoldRow(row)))
 	}
 }
 

@@ -50,34 +50,51 @@ var (
 	AgendaLinesAre  = lang.Text{"Các dòng này là:", "These lines are:"}
 	AgendaRoleHints = []lang.Text{
 		{"1 2 3 mục cấp 1, 2, 3", "1 2 3 an item on that level"},
-		{"4 chữ dưới mục", "4 text"},
-		{"5 chỉ chương trình", "5 programme only"},
+		{"4 chữ: chương trình, biên bản", "4 text: programme, minutes"},
+		{"5 giải lao", "5 a break"},
+		{"6 phụ trách", "6 presenter"},
+		{"7 sang ngày", "7 next day"},
 		{"0 bỏ qua", "0 left out"},
 	}
 	KeyAgendaSelect = lang.Text{"chọn nhiều", "select"}
-	KeyAgendaLevel  = lang.Text{"đổi cấp", "level"}
-	KeyAgendaTake   = lang.Text{"lấy", "include"}
-	KeyAgendaLeads  = lang.Text{"phụ trách hay chữ", "lead or text"}
+	AgendaSelecting = lang.Text{
+		"Dùng ↑↓ để chọn thêm dòng. Nhấn v để thôi.", "Press ↑↓ to select more lines, and v to stop.",
+	}
+	KeyAgendaLevel = lang.Text{"đổi cấp", "level"}
+	KeyAgendaTake  = lang.Text{"lấy", "include"}
+	KeyAgendaLeads = lang.Text{"phụ trách hay chữ", "lead or text"}
 
-	agendaTextPrints = lang.Text{"Chữ sẽ vào biên bản.", "Text goes in the minutes."}
+	AgendaDay      = lang.Text{"ngày %d", "day %d"}
+	AgendaTextHint = lang.Text{
+		"Dòng này chỉ in trong chương trình. Muốn đưa vào biên bản, nhấn 4.",
+		"Only the programme prints this line. To move it to the minutes, press 4.",
+	}
+	AgendaDayHint  = lang.Text{"Nếu đúng, nhấn 7.", "If so, press 7."}
+	AgendaLeadHint = lang.Text{"Phụ trách mục “%s”.", "Leads “%s”."}
+
+	agendaTextPrints = lang.Text{"Chữ chỉ in trong chương trình.", "Only the programme prints text."}
+	agendaInMinutes  = lang.Text{"biên bản", "minutes"}
 
 	agendaDetail = lang.Text{"thông tin", "details"}
 	agendaLevel  = lang.Text{"mục cấp %d", "level %d"}
 	agendaRoles  = map[agendatext.Role]lang.Text{
-		agendatext.LeftOut:   {"bỏ qua", "left out"},
-		agendatext.AsText:    {"chữ", "text"},
-		agendatext.AsTime:    {"giờ", "time"},
-		agendatext.AsColumns: {"tên cột", "headings"},
+		agendatext.LeftOut:     {"bỏ qua", "left out"},
+		agendatext.AsText:      {"chữ", "text"},
+		agendatext.AsTime:      {"giờ", "time"},
+		agendatext.AsPresenter: {"phụ trách", "presenter"},
+		agendatext.AsColumns:   {"tên cột", "headings"},
 	}
 )
 
 // AgendaRole returns a word or two for the role of a line of an agenda. isDetail is true if the line
 // gives the meeting's title, time, place or chair.
 func AgendaRole(line agendatext.Line, isDetail bool) lang.Text {
-	if isDetail {
+	switch {
+	case isDetail:
 		return agendaDetail
-	}
-	if line.Role == agendatext.AsItem {
+	case line.InMinutes:
+		return agendaInMinutes
+	case line.Role == agendatext.AsItem:
 		return agendaLevel.With(line.Level)
 	}
 	return agendaRoles[line.Role]
@@ -120,6 +137,9 @@ var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 	agendatext.MayBeTotal: {
 		"Dòng này giống dòng tổng, nên được bỏ qua.", "This line looks like a total, so it is left out.",
 	},
+	agendatext.MayStartDay: {
+		"Giờ này sớm hơn giờ của mục trên. Sang ngày hôm sau?", "This time is earlier than the one above. Next day?",
+	},
 	agendatext.GuessedLead: {
 		"Một cột chưa rõ nghĩa được hiểu là người phụ trách.", "An unknown column is read as the lead.",
 	},
@@ -143,13 +163,12 @@ func AgendaTally(l lang.Speaker, lines []agendatext.Line, details []int) string 
 	return tally
 }
 
-// AgendaTextNotice returns a sentence that says that the minutes print the text below items. It
-// returns "" if lines have no such text.
+// AgendaTextNotice returns a sentence that says that only the programme prints the text below items.
+// It returns "" if lines have no text, or have some for the minutes.
 func AgendaTextNotice(l lang.Speaker, lines []agendatext.Line) string {
-	for _, line := range lines {
-		if line.Role == agendatext.AsText && !line.InProgramme {
-			return l.T(agendaTextPrints)
-		}
+	isText := func(line agendatext.Line) bool { return line.Role == agendatext.AsText }
+	if !slices.ContainsFunc(lines, isText) || slices.ContainsFunc(lines, func(l agendatext.Line) bool { return l.InMinutes }) {
+		return ""
 	}
-	return ""
+	return l.T(agendaTextPrints)
 }

@@ -14,6 +14,8 @@ var (
 	ItemClockHint    = lang.Text{
 		"In trong chương trình và giấy mời. Có thể để trống.", "Optional. The agenda and the notice print it.",
 	}
+	ItemDay       = lang.Text{"Ngày", "Day"}
+	ItemDayHint   = lang.Text{"Các mục sau cũng chuyển theo.", "The later items move with it."}
 	ItemLines     = lang.Text{"Chi tiết", "Details"}
 	ItemLinesHint = lang.Text{
 		"In trong chương trình, không in trong biên bản.", "The agenda prints them, and the minutes do not.",

@@ -114,6 +114,8 @@ func (w *writer) formatTimeSlot(s timeSlot) string {
 		return ""
 	case s.from.Equal(s.to):
 		return clock(s.from)
+	case format.FormatDate(s.from) == format.FormatDate(s.to): // the date follows the period
+		return format.FormatClock(s.from) + " - " + clock(s.to)
 	}
 	return clock(s.from) + " - " + clock(s.to)
 }

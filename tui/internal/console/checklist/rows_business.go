@@ -44,7 +44,7 @@ func agendaRow(c *ui.Context) row {
 	}
 	if it := m.FirstItemOutOfTime(); it != nil {
 		r.status, r.lacks, r.step, r.open = missing, text.LacksTimes, text.DueCheckTimes, agenda.EditItem(it)
-		r.value = c.T(text.TimeOutOfOrder, c.FormatTime(it.Slot.At.On(m.Info)), it.Name)
+		r.value = c.T(text.TimeOutOfOrder, c.FormatTime(it.Slot.Start(m.Info)), it.Name)
 		return r
 	}
 	r = r.doneWith(c.T(text.PrepareItems, len(m.Items)))

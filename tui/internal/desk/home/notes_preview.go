@@ -48,11 +48,14 @@ func (p *notesPreview) Update(f widget.Frame, msg tea.Msg) (done bool, _ request
 	key := press.String()
 	switch role, isRole := roleKeys[key]; {
 	case !isKey:
+	case key == "esc" && p.IsSelecting:
+		p.MoveTo(p.Cursor)
 	case key == "esc":
 		return true, p.back
 	case (key == "enter" || key == "ctrl+s") && p.err == nil:
 		return true, p.page.create
 	case isRole:
+		p.IsSelecting = false
 		return false, p.setRole(role)
 	default:
 		p.Navigate(key, len(p.notes.draft.Lines), func(i int) bool { return p.describe(f, i).Doubt != "" })
@@ -93,7 +96,7 @@ func (*notesPreview) Keys() (next dialog.Key, all []dialog.Key) {
 	return accept, []dialog.Key{
 		accept,
 		{Name: "esc", Description: text.NotesRedate},
-		{Name: "Shift+↑↓", Description: text.KeyAgendaSelect},
+		{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect},
 		{Name: "n", Description: text.KeyCheck},
 	}
 }

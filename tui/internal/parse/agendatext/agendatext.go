@@ -72,6 +72,8 @@ type Agenda struct {
 	Details Details
 	// DetailLines holds the indexes of the lines that give the Details.
 	DetailLines []int
+	// Parts holds the text of every line, with each cell apart. The unused ones come first.
+	Parts []string
 	// MayBeEvening is true if its clock times are all before noon, and none says "am".
 	MayBeEvening bool
 }
@@ -84,55 +86,87 @@ type Item struct {
 	Lead    string
 	Minutes int // 0 if none follows from the text
 	Slot    meeting.Slot
-	Text    []string // the paragraphs below the item
-	RowText int      // how many of the paragraphs come from the item's own row
+	Text    []string // the paragraphs that start the item's minutes
+	RowText int      // how many of Slot.Lines come from the other cells of the item's row
+	InCell  []string // those of Slot.Lines that are in the item's own cell
 	Line    int      // the index of the item in [Draft.Lines]
 }
 
 // Agenda returns the items that the lines make with their current roles. It
 // also returns an error if there are none, or if they exceed a limit.
 func (d *Draft) Agenda() (Agenda, error) {
-	var items []Item
+	lines := d.roles()
+	items, mayBeEvening := d.items(lines)
+	details, detailLines := d.details(lines)
+	return Agenda{items, details, detailLines, d.parts(lines, detailLines), mayBeEvening}, d.checkLimits(items)
+}
+
+// items returns the items that lines make. See [Agenda] for mayBeEvening.
+func (d *Draft) items(lines []Line) (items []Item, mayBeEvening bool) {
 	var timings []timing
 	var pending timing // from a line that has only a time
-	for i, line := range d.Lines() {
+	day := 0
+	for i, line := range lines {
 		r := d.rows[i]
 		switch {
 		case line.Role == AsItem:
+			if r.startsDay && len(items) > 0 {
+				day++
+			}
 			items = append(items, r.item(i, line.Level, d.LeadsAreText))
+			items[len(items)-1].Slot.Day = day
 			if !pending.hasStartOrDuration() {
 				pending = r.timing
 			}
 			timings, pending = append(timings, pending), timing{}
-		case line.InProgramme:
-			slot := &items[len(items)-1].Slot
-			slot.Lines = append(slot.Lines, r.source)
+		case line.Role == AsPresenter:
+			owner := len(items) - 1
+			for items[owner].Level > line.Level {
+				owner--
+			}
+			_, lead := cutCaption(r.source)
+			items[owner].addLead(lead)
 		case line.Role == AsText:
-			items[len(items)-1].Text = append(items[len(items)-1].Text, r.source)
+			items[len(items)-1].addText(r)
 		case line.Role == AsTime && r.timesNextItem:
 			pending = r.timing
 		case line.Role == AsTime:
 			timings[len(timings)-1] = r.timing
 		}
 	}
+	resolveAmbiguousTimes(timings)
+	mayBeEvening = setClockTimes(items, timings)
 	setItemDurations(items, timings)
-	mayBeEvening := setClockTimes(items, timings)
-	details, detailLines := d.details()
-	return Agenda{items, details, detailLines, mayBeEvening}, d.checkLimits(items)
+	return items, mayBeEvening
 }
 
-// item returns the item that the row makes, without its duration.
+// item returns the item that the row makes, without its times.
 func (r *row) item(index, level int, leadsAreText bool) Item {
-	it := Item{Lead: r.lead, Text: slices.Clone(r.text), Line: index}
-	it.Level, it.Label, it.Name = level, r.label.text, r.title
+	it := Item{Lead: r.lead, Line: index}
+	it.Level, it.Label, it.Name, it.Slot.Lines = level, r.label.text, r.title, slices.Clone(r.text)
 	switch {
 	case r.title == "":
-		it.Label, it.Name, it.Lead, it.Text = "", r.source, "", nil
+		it.Label, it.Name, it.Lead, it.Slot.Lines = "", r.source, "", nil
 	case leadsAreText && r.isLeadGuessed:
-		it.Lead, it.Text = "", slices.Insert(it.Text, 0, r.lead)
+		it.Lead, it.Slot.Lines = "", slices.Insert(it.Slot.Lines, 0, r.lead)
 	}
-	it.RowText, it.Slot.ProgrammeOnly = len(it.Text), r.isProgrammeOnly()
+	it.RowText, it.Slot.ProgrammeOnly = len(it.Slot.Lines), r.isProgrammeOnly()
 	return it
+}
+
+// addText adds the row to the item's minutes, or to its lines in the programme. Those are plain
+// text, so the cells of a table are joined there.
+func (it *Item) addText(r *row) {
+	switch {
+	case r.isInMinutes:
+		it.Text = append(it.Text, r.source)
+	case r.isTableRow:
+		it.Slot.Lines = append(it.Slot.Lines, strings.Join(filledParts(r), " · "))
+	case r.isInCell:
+		it.Slot.Lines, it.InCell = append(it.Slot.Lines, r.source), append(it.InCell, r.source)
+	default:
+		it.Slot.Lines = append(it.Slot.Lines, r.source)
+	}
 }
 
 // checkLimits returns an error that names the first limit that items exceed.

@@ -38,7 +38,7 @@ func wantItems(t *testing.T, pairs ...string) {
 		a, err := parse(pairs[i])
 		var items []string
 		for _, it := range a.Items {
-			fields := append([]string{it.Label, it.Name, it.Lead, fmt.Sprint(it.Minutes)}, it.Text...)
+			fields := append([]string{it.Label, it.Name, it.Lead, fmt.Sprint(it.Minutes)}, it.Slot.Lines...)
 			items = append(items, strings.Repeat(">", it.Level-1)+strings.Join(fields, "|"))
 		}
 		if got := strings.Join(items, "; "); got != pairs[i+1] || err != nil {
@@ -107,7 +107,7 @@ func TestAgenda_KeepsNumbersThatAreNotTimes(t *testing.T) {
 		"1.|Hall||0|7:30 pm is when the hall must be locked.; 2.|Close||0",
 		"No.\tItem\tPage\n1\tBudget\t45", "1.|Budget||0|45",
 		"1. Rents\n| Plot | Rent |\n| Small | 25 |\n2. Close",
-		"1.|Rents||0|| Plot | Rent ||| Small | 25 |; 2.|Close||0")
+		"1.|Rents||0|Plot · Rent|Small · 25; 2.|Close||0")
 }
 
 func TestAgenda_DepthOfHeadings(t *testing.T) {

@@ -31,15 +31,15 @@ var documentName = lazy.Regexp(`(?i)^(?:(?:dự kiến |dự thảo )?chương t
 
 // details returns the details in the lines that are left out above the first item, and the indexes
 // of the lines that give them.
-func (d *Draft) details() (found Details, used []int) {
+func (d *Draft) details(lines []Line) (found Details, used []int) {
 	var above []string
-	for i, line := range d.Lines() {
+	for i, line := range lines {
 		if line.Role == AsItem || line.Role == AsColumns {
 			break
 		}
 		above = append(above, d.rows[i].detailText())
 	}
-	title, first, end := findTitle(above)
+	title, first, end := findTitle(above, d.rows)
 	found.Title = title
 	for i := first; i < end; i++ {
 		used = append(used, i)
@@ -55,13 +55,48 @@ func (d *Draft) details() (found Details, used []int) {
 		}
 	}
 	// A letterhead, which has the date of the document, precedes the title.
-	if found.When == "" && end < len(above) && !isLabelledDetail(above[end]) {
+	if found.When == "" && end < len(above) && !d.rows[end].isLabelled() && !isLabelledDetail(above[end]) {
 		found.When = strings.Trim(above[end], "()")
 		if strings.ContainsFunc(found.When, unicode.IsDigit) {
 			used = append(used, end)
 		}
 	}
 	return found, used
+}
+
+// parts returns the lines of every cell once. Those that no item or detail uses come first.
+func (d *Draft) parts(lines []Line, details []int) (parts []string) {
+	isListed := map[string]bool{}
+	for _, wantsUsed := range []bool{false, true} {
+		for i, r := range d.rows {
+			if isUsed := lines[i].Role != LeftOut || slices.Contains(details, i); isUsed != wantsUsed {
+				continue
+			}
+			for _, part := range filledParts(r) {
+				if !isListed[part] {
+					parts, isListed[part] = append(parts, part), true
+				}
+			}
+		}
+	}
+	return parts
+}
+
+// filledParts returns the lines of the row's cells that are not blank.
+func filledParts(r *row) (parts []string) {
+	for _, part := range r.parts {
+		if part = name.Normalize(part); !isBlank(part) {
+			parts = append(parts, part)
+		}
+	}
+	return parts
+}
+
+// Value returns one of [Agenda.Parts] without its bullet, number and caption. For example,
+// "2. Venue: Elm Hall." gives "Elm Hall".
+func Value(part string) string {
+	_, value := cutCaption(part)
+	return value
 }
 
 // add sets the detail with the given label, in the form of name.Search. It reports whether d changed.
@@ -106,14 +141,15 @@ func isLabelledDetail(line string) bool {
 
 // findTitle returns the first of lines that names a meeting, joined to any lines that continue
 // it, and the range of those lines. If there is none, the range is empty and follows the last line.
-func findTitle(lines []string) (title string, first, end int) {
+// rows[i] is the row of lines[i]. A numbered row starts a section, and so ends the title.
+func findTitle(lines []string, rows []*row) (title string, first, end int) {
 	for i, line := range lines {
 		title = documentName().ReplaceAllString(line, "")
 		isName := !isLabelledDetail(line) && !looksLikeParagraph(title) && !strings.Contains(title, ": ")
 		if !isName || !meetingWord().MatchString(name.Search(title)) {
 			continue
 		}
-		for end = i + 1; end < len(lines) && continuesTitle(title, lines[end]); end++ {
+		for end = i + 1; end < len(lines) && !rows[end].isLabelled() && continuesTitle(title, lines[end]); end++ {
 			title += " " + lines[end]
 		}
 		return title, i, end

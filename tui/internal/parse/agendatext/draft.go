@@ -17,10 +17,14 @@ type Role int
 const (
 	LeftOut Role = iota
 	AsItem
-	AsText    // a paragraph of the item above
-	AsTime    // the time of the item next to it
-	AsColumns // the header of a table, which is left out
+	AsText      // a paragraph of the item above
+	AsTime      // the time of the item next to it
+	AsColumns   // the header of a table, which is left out
+	AsPresenter // the lead of the item above
 )
+
+// isBelowItem reports whether a line with the role r needs an item above it.
+func (r Role) isBelowItem() bool { return r == AsText || r == AsPresenter }
 
 // A Doubt is a reason why the proposed role of a line may be wrong.
 type Doubt int
@@ -40,6 +44,7 @@ const (
 	TimesDisagree        // its duration does not fit before the start of the next item
 	UnknownColumn        // it has or heads a column that is read as text or minutes on a guess
 	MayBeTotal           // it is left out, because it seems to add up the other rows
+	MayStartDay          // its time is earlier than the one above
 )
 
 // A Line is one line or table row of the text, with its current reading.
@@ -47,10 +52,10 @@ type Line struct {
 	Number int    // its place in the text, from 1; the lines of a table's row share one
 	Source string // its text, without styles
 	Role   Role
-	Level  int // of an item, from 1 to meeting.MaxItemLevel
+	Level  int // of an item, or of a presenter's item; from 1 to meeting.MaxItemLevel
 	Doubt  Doubt
-	// InProgramme is true for text in its item's own cell, which only the programme prints.
-	InProgramme bool
+	// InMinutes is true for text that starts its item's minutes. The programme prints other text.
+	InMinutes bool
 }
 
 // A Draft is the text of an agenda with a role for each line. The zero value is
@@ -112,6 +117,14 @@ func hasPrivateNote(line string) bool {
 
 // Lines returns every line of the text that has more than punctuation, in order.
 func (d *Draft) Lines() []Line {
+	lines := d.roles()
+	items, _ := d.items(lines)
+	doubtDays(lines, items)
+	return lines
+}
+
+// roles is like [Draft.Lines], without the doubts about days.
+func (d *Draft) roles() []Line {
 	lines := make([]Line, len(d.rows))
 	var open []int         // the levels that the enclosing items ask for
 	var item *row          // the item above; nil if there is none
@@ -129,15 +142,17 @@ func (d *Draft) Lines() []Line {
 			isTimed = r.hasStartOrDuration() || (i > 0 && lines[i-1].Role == AsTime && d.rows[i-1].timesNextItem)
 		case line.Role == AsTime:
 			isTimed = true
-		case line.Role == AsText && (item == nil || (isItemOmitted && !r.isDecided)):
+		case line.Role.isBelowItem() && (item == nil || (isItemOmitted && !r.isDecided)):
 			line.Role, line.Doubt = LeftOut, NoDoubt
+		case line.Role == AsPresenter:
+			line.Level = max(1, min(len(open), meeting.MaxItemLevel)-r.outdent)
 		case line.Role == LeftOut && r.isDecided && r.natural == AsItem:
 			isItemOmitted = true
 		}
 		if line.Doubt == GuessedLead && d.LeadsAreText {
 			line.Doubt = NoDoubt
 		}
-		line.InProgramme = line.Role == AsText && r.isInCell
+		line.InMinutes = line.Role == AsText && r.isInMinutes
 		lines[i] = line
 	}
 	return lines
@@ -177,6 +192,19 @@ func (d *Draft) SetRole(first, last int, role Role) {
 	d.nestNewItems()
 }
 
+// SwitchText makes the lines from first to last text in the programme. If they all are that
+// already, it moves them to the minutes.
+func (d *Draft) SwitchText(first, last int) {
+	toMinutes := !slices.ContainsFunc(d.roles()[first:last+1], func(l Line) bool { return l.Role != AsText || l.InMinutes })
+	d.SetRole(first, last, AsText)
+	for _, r := range d.rows[first : last+1] {
+		r.isInMinutes = toMinutes
+	}
+}
+
+// SwitchDay starts a new day at the item on the line with the given index, or takes that back.
+func (d *Draft) SwitchDay(index int) { d.rows[index].startsDay = !d.rows[index].startsDay }
+
 // Include brings the lines from first to last into the agenda. A single line
 // becomes an item. Several lines get the roles that their layout suggests.
 func (d *Draft) Include(first, last int) {
@@ -206,9 +234,13 @@ func (d *Draft) SetLevel(first, last, level int) {
 	}
 }
 
-// Shift moves the items among the lines from first to last by a number of levels.
+// Shift moves the items among the lines from first to last by a number of levels. A presenter
+// who is selected alone moves to the item on that level instead.
 func (d *Draft) Shift(first, last, levels int) {
-	for i, line := range d.Lines() {
+	for i, line := range d.roles() {
+		if r := d.rows[i]; line.Role == AsPresenter && i == first && i == last && line.Level+levels > 0 {
+			r.outdent = max(0, r.outdent-levels)
+		}
 		if line.Role != AsItem {
 			continue
 		}

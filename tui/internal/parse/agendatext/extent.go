@@ -205,7 +205,7 @@ func (e *extent) takeTail() {
 func (e *extent) continuesItem(item *row, end int) bool {
 	r, isNext := e.rows[e.last+1], e.last == end
 	switch {
-	case r.isInCell:
+	case r.isInCell, r.natural == AsPresenter && isNext:
 		return true
 	case r.depth > 0:
 		return item.depth > 0 && r.depth > item.depth
@@ -235,7 +235,7 @@ func (e *extent) mostItemsHaveText(end int) bool {
 			continue
 		}
 		items++
-		if e.rows[i+1].natural == AsText {
+		if e.rows[i+1].natural.isBelowItem() {
 			explained++
 		}
 	}

@@ -16,8 +16,9 @@ type row struct {
 	layout
 	content
 
-	number int    // its place in the text
-	source string // its text, without styles
+	number int      // its place in the text
+	source string   // its text, without styles
+	parts  []string // the lines of each of its cells, as they were written
 
 	natural          Role // the role that it has if it lies within the agenda
 	role             Role
@@ -27,11 +28,15 @@ type row struct {
 	timesNextItem    bool  // it has only a time, which comes before its item
 	programmeOnly    *bool // nil unless the secretary has chosen
 	isTimedFromAbove bool  // such a time precedes it
+	isInMinutes      bool  // the secretary has chosen the minutes for its text
+	startsDay        bool  // the secretary has said that a new day starts with its item
+	outdent          int   // as a presenter, it belongs this many levels above the item that it follows
 }
 
 // A layout is the appearance of a row.
 type layout struct {
 	cells       []string // one cell, unless the row has columns
+	dittos      []int    // the indexes of the cells that are merged with the one above
 	indent      int
 	depth       int // of a heading; 0 for any other row
 	leadingTabs int // they indent the row, or stand for empty cells
@@ -41,8 +46,10 @@ type layout struct {
 	followsGap  bool // an empty line precedes it
 }
 
-// cellBreak separates the lines within a cell, as in Markdown.
-const cellBreak = "<br>"
+const (
+	cellBreak = "<br>" // separates the lines within a cell, as in Markdown
+	ditto     = "〃"    // fills a cell that is merged with the one above
+)
 
 var (
 	ruleLine    = lazy.Regexp("^[-=_*|:~`\\s]*$")
@@ -61,6 +68,7 @@ func readRows(text string, firstNumber int) []*row {
 		r.hasPence = hasPence
 	}
 	readTableHeaders(rows)
+	readMergedCells(rows)
 	rows = splitTallRows(rows)
 	rewriteDottedTimes(rows)
 	rewriteCompactTimes(rows)
@@ -86,6 +94,7 @@ func splitRows(lines []string, firstNumber int) (rows []*row) {
 		if last := len(rows) - 1; last >= 0 && r.continues(rows[last]) {
 			rows[last].source += " " + r.source
 			rows[last].cells[0] += " " + r.cells[0]
+			rows[last].parts = []string{rows[last].source}
 			continue
 		}
 		rows = append(rows, r)
@@ -109,6 +118,12 @@ func newRow(line string) *row {
 	rest = strings.TrimPrefix(markup.Text(spans), `\`)
 	r.isTableRow = markup.IsTableRow(rest)
 	r.cells = splitCells(rest)
+	for i, cell := range r.cells {
+		if cell == ditto && len(r.cells) > 1 {
+			r.cells[i], r.dittos = "", append(r.dittos, i)
+		}
+		r.parts = append(r.parts, strings.Split(r.cells[i], cellBreak)...)
+	}
 	r.source = name.Normalize(strings.NewReplacer(`\|`, "|", cellBreak, " ").Replace(rest))
 	r.leadingTabs = len(line) - len(strings.TrimLeft(line, "\t"))
 	return r

@@ -2,6 +2,7 @@ package agendatext_test
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -15,6 +16,8 @@ func TestAgenda_KeepsClockTimesAndBreaks(t *testing.T) {
 		"6.30 pm Tea and coffee\n7.00 pm Welcome\n7.15 pm Close":                                 "18:30* 19:00 19:15",
 		"11:30-1:00 pm Fair\n1:00-2:00 pm Poll":                                                  "11:30 13:00",
 		"9:00 Rents\n10:00 Roof\n9:30 Close":                                                     "09:00 10:00 09:30",
+		"14h00 Khai mạc\n16h45 Thảo luận\n7h30 Báo cáo":                                          "14:00 16:45 07:30",
+		"11:00-13:00 Fair\n2:00 pm Poll\n6:30 Walk":                                              "11:00 14:00 06:30",
 		"1. Đón tiếp đại biểu, điểm danh\n2. Báo cáo (15 phút)":                                  "- -",
 	} {
 		a, err := parse(text)
@@ -40,6 +43,9 @@ func TestAgenda_ReadsDetailsAboveItems(t *testing.T) {
 		"Kite Club\nAgenda for the Annual General Meeting\nDate: 5 May 2027\nTime: 7 pm\nVenue:\tElm Hall": {
 			Title: "Annual General Meeting", When: "5 May 2027 7 pm", Place: "Elm Hall",
 		},
+		"CHƯƠNG TRÌNH HỘI NGHỊ\nI. Thời gian, địa điểm\n1. Địa điểm: Phòng 2\nII. Nội dung": {
+			Title: "HỘI NGHỊ", Place: "Phòng 2",
+		},
 		"Agenda": {},
 	} {
 		if a, err := parse(text + items); a.Details != want || err != nil {
@@ -58,4 +64,47 @@ func TestAgenda_NestsNoBusinessUnderWelcome(t *testing.T) {
 			t.Errorf("%q is at level %d", it.Name, it.Level)
 		}
 	}
+}
+
+func TestSwitchDay_ReadsLaterTimesAfresh(t *testing.T) {
+	d := read(t, "2:00 pm Roof\n4:45 Drains\n7:30 Walk\n9:00 Close")
+	d.SwitchDay(2)
+	a, err := d.Agenda()
+	var got []string
+	for _, it := range a.Items {
+		got = append(got, fmt.Sprint(it.Slot.Day, " ", it.Slot.At, " ", it.Minutes))
+	}
+	if want := "0 14:00 165, 0 16:45 0, 1 07:30 90, 1 09:00 0"; strings.Join(got, ", ") != want || err != nil {
+		t.Errorf("got %q, %v; want %s", got, err, want)
+	}
+}
+
+func TestSwitchPresenters_TakesEveryLineWithTheCaption(t *testing.T) {
+	d := read(t, "Steward: Eva Thorn\n1. Roof\n- Steward: Alma Reed.\n2. Reports\na) Drains\nb) Gates\n- Steward: Dev Marsh")
+	leads := func() (all string) {
+		a, _ := d.Agenda()
+		for _, it := range a.Items {
+			all += it.Lead + "|"
+		}
+		return all
+	}
+	for _, step := range []struct {
+		do   func()
+		want string
+	}{
+		{func() { d.SwitchPresenters(2, 2) }, "Alma Reed|||Dev Marsh|"},
+		{func() { d.Shift(6, 6, -1) }, "Alma Reed|Dev Marsh|||"},
+		{func() { d.SwitchPresenters(6, 6) }, "||||"},
+	} {
+		step.do()
+		if got := leads(); got != step.want {
+			t.Errorf("the leads are %q, want %q", got, step.want)
+		}
+	}
+}
+
+func TestAgenda_ReadsMergedCells(t *testing.T) {
+	wantItems(t, "| No | Time | Item | Lead |\n| 1 | 14:00-14:30 | Roof | Alma |\n| 2 | 〃 | Drains | 〃 |\n"+
+		"| Tea break | | | |\n| II. Afternoon | | | |\n| 3 | 15:15 | Close | Dev |",
+		"1.|Roof|Alma|30; 2.|Drains|Alma|0; |Tea break||0; II.|Afternoon||0; 3.|Close|Dev|0")
 }

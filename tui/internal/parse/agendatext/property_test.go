@@ -46,7 +46,10 @@ func correctAtRandom(t *rapid.T, d *agendatext.Draft) {
 	last := rapid.IntRange(first, min(first+3, len(d.Lines())-1)).Draw(t, "last")
 	rapid.SampledFrom([]func(){
 		func() { d.SetRole(first, last, agendatext.LeftOut) },
-		func() { d.SetRole(first, last, agendatext.AsText) },
+		func() { d.SwitchText(first, last) },
+		func() { d.SwitchPresenters(first, last) },
+		func() { d.SwitchDay(first) },
+		func() { d.Shift(first, first, -1) },
 		func() { d.Include(first, last) },
 		func() { d.SetLevel(first, last, 3) },
 		func() { d.Shift(first, last, 1) },
@@ -86,6 +89,8 @@ func checkWordsAreKept(t *rapid.T, d *agendatext.Draft, text string, places map[
 	for _, line := range lines {
 		if line.Role == agendatext.LeftOut || line.Role == agendatext.AsColumns {
 			kept = append(kept, line.Source)
+		} else if line.Role == agendatext.AsPresenter { // the item has all but its caption
+			kept = append(kept, strings.Replace(line.Source, agendatext.Value(line.Source), "", 1))
 		}
 	}
 	all := strings.Join(kept, "\n")

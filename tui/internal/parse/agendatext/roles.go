@@ -57,6 +57,8 @@ func (e *extent) setNaturalRoles() {
 			r.natural, r.timesNextItem = AsTime, timesLead
 		case r.title != "" && i > 0 && e.rows[i-1].timesNextItem:
 			r.natural, r.isTimedFromAbove, item = AsItem, true, r
+		case i > e.first && r.style() != e.model.style() && r.isLabelledLead():
+			r.natural = AsPresenter
 		case i == e.first || e.isItem(i, item):
 			r.natural, item = AsItem, r
 		default:
@@ -72,7 +74,7 @@ func (e *extent) isItem(index int, item *row) bool {
 	switch {
 	case r.title == "" || r.isHeader():
 		return r.isLabelled() && e.model.isInTable && (r.lead != "" || r.text != nil)
-	case r.depth > 0:
+	case r.depth > 0, r.isProgrammeOnly() && r.couldBeTitle() && r.bullet == 0 && !r.isInCell:
 		return true
 	case r.isInTable && !e.model.isInTable && e.core != unmarked: // it may be a table of figures
 		isOfCore := r.isLabelled() && (!r.isTableRow || r.firstInSequence() == e.model)
@@ -104,5 +106,5 @@ func (e *extent) isBulletItem(index int, item *row) bool {
 		return above.natural == AsItem
 	}
 	isSibling := item.bullet == r.bullet && r.indent <= item.indent
-	return isSibling || (above.natural != AsText && !looksLikeParagraph(r.title))
+	return isSibling || (!above.natural.isBelowItem() && !looksLikeParagraph(r.title))
 }

@@ -9,12 +9,13 @@ import (
 )
 
 // roleCodes returns a code for each line of d: its level for an item, "t" for
-// text, "-" if it is left out, "@" for a time and "h" for the header of a table.
+// text, "-" if it is left out, "p" for a presenter, "@" for a time and "h" for the header of a table.
 // A "?" follows if there is a doubt.
 func roleCodes(d *agendatext.Draft) (codes []string) {
 	for _, line := range d.Lines() {
 		code := map[agendatext.Role]string{
 			agendatext.LeftOut: "-", agendatext.AsItem: strconv.Itoa(line.Level), agendatext.AsText: "t", agendatext.AsTime: "@", agendatext.AsColumns: "h",
+			agendatext.AsPresenter: "p",
 		}[line.Role]
 		if line.Doubt != agendatext.NoDoubt {
 			code += "?"
@@ -218,7 +219,7 @@ t |Alma Reed
 	"unmarked line among timed ones": `
 1 |9:00 Welcome
 1 |9:30 Keynote
-t?|Lunch
+t?|Posters
 1 |13:00 Panel
 1 |14:00 Close`,
 	"notice with longer notes": `
@@ -269,6 +270,23 @@ h?|| No. | Item | Lead | Minutes | Room |
 1 |Roof (20 min)
 1 |Drains (25 min)
 -?|Total: 45 min`,
+	"captions that could head a column of presenters": `
+1 |1. Roof
+p |- Led by: Alma Reed.
+1 |2. Drains
+p |Speaker: Boris Quill
+t |By: next spring, if the weather allows it.
+1 |3. Close
+p |- Led by: The Chair`,
+	"such a caption on an item": `
+1 |- Roof
+1 |- Speaker: Boris Quill
+1 |- Close`,
+	"break between timed items": `
+1 |9:00 Roof
+1 |Lunch
+1 |13:00 Drains
+1?|8:30 Close`,
 	"running header": `
 - |Oak Club
 - |Agenda

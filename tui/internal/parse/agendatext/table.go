@@ -32,6 +32,21 @@ var columnHeadings = lazy.Regexp(`^(?:(#|no|nr|number|item no|ref|s?tt|so tt)|` 
 	`(lead|led by|who|owner|presenters?|speakers?|responsible|by|.*phu trach|.*thuc hien|.*trinh bay|chu tri)|` +
 	`(notes?|details|description|purpose|action|pages?|cost|amount|ghi chu|trang))$`)
 
+var twoLetters = lazy.Regexp(`\pL\pL`)
+
+// columnNamed returns the purpose of a column with the given heading.
+func columnNamed(heading string) column {
+	heading, _, _ = strings.Cut(strings.ReplaceAll(heading, cellBreak, " "), "(")
+	if heading != "#" {
+		heading = strings.Trim(name.Search(heading), " .:")
+	}
+	match := columnHeadings().FindStringSubmatch(heading)
+	if match == nil {
+		return unknownColumn
+	}
+	return column(1 + slices.IndexFunc(match[1:], func(s string) bool { return s != "" }))
+}
+
 // readTableHeaders finds the rows that name the columns of a table, and gives
 // each row the header that applies to it.
 func readTableHeaders(rows []*row) {
@@ -59,6 +74,36 @@ func readTableHeaders(rows []*row) {
 	}
 }
 
+// readMergedCells gives each row the presenter and the notes that it shares with the row above. Any
+// other merged cell, such as a time, counts only in its first row. The text of a row that is
+// merged across the table becomes its title.
+func readMergedCells(rows []*row) {
+	for n, r := range rows {
+		if words := slices.IndexFunc(r.cells, func(cell string) bool { return !isBlank(cell) }); r.spansTable(words) {
+			title := slices.Index(r.columns, titleColumn)
+			r.cells[title], r.cells[words] = r.cells[words], ""
+			continue
+		}
+		for _, i := range r.dittos {
+			above, kind := rows[max(0, n-1)], r.column(i)
+			followsTitle := kind == unknownColumn && i > above.titleCell() && !isFigure(above.cell(i))
+			if r.titleCell() >= 0 && (kind == leadColumn || kind == textColumn || followsTitle) {
+				r.cells[i] = above.cell(i)
+			}
+		}
+	}
+}
+
+// spansTable reports whether the only filled cell of the row, which has the given index, has
+// words in the column of numbers or times.
+func (r *row) spansTable(index int) bool {
+	title := slices.Index(r.columns, titleColumn)
+	if r.countFilled() != 1 || title <= index || title >= len(r.cells) || r.column(index) == leadColumn {
+		return false
+	}
+	return !isFigure(r.cells[index]) && twoLetters().MatchString(r.cells[index])
+}
+
 // fitsHeader reports whether r has the columns of header. A row may lack the
 // last cells only if no other text separates it from the header.
 func (r *row) fitsHeader(header *row, isAdjacent bool) bool {
@@ -72,12 +117,8 @@ func (r *row) fitsHeader(header *row, isAdjacent bool) bool {
 func readHeader(cells []string, below []*row, startsTable bool) []column {
 	columns, known := make([]column, len(cells)), 0
 	for i, cell := range cells {
-		heading, _, _ := strings.Cut(strings.ReplaceAll(cell, cellBreak, " "), "(")
-		if heading != "#" {
-			heading = strings.Trim(name.Search(heading), " .:")
-		}
-		if match := columnHeadings().FindStringSubmatch(heading); match != nil {
-			columns[i] = column(1 + slices.IndexFunc(match[1:], func(s string) bool { return s != "" }))
+		columns[i] = columnNamed(cell)
+		if columns[i] != unknownColumn {
 			known++
 		} else if digits().MatchString(cell) || findLabel(cell).isCertain {
 			return nil
@@ -156,7 +197,7 @@ func (r *row) splitAcross(lines [][]string, isUneven bool) (rows []*row) {
 				next.cells[at] = name.Normalize(cell[i])
 			}
 		}
-		next.source = joinCells(next.cells)
+		next.source, next.parts = joinCells(next.cells), slices.Clone(next.cells)
 		if isUneven {
 			next.doubt = UnevenCells
 		}
@@ -170,11 +211,12 @@ func (r *row) splitAcross(lines [][]string, isUneven bool) (rows []*row) {
 func (r *row) splitCell(index int, lines []string) []*row {
 	r.cells[index] = name.Normalize(lines[0])
 	r.source = joinCells(r.cells)
+	r.parts = slices.DeleteFunc(r.parts, func(part string) bool { return slices.Contains(lines[1:], part) })
 	rows := []*row{r}
 	for _, line := range lines[1:] {
 		next := &row{number: r.number, source: name.Normalize(line)}
 		next.cells, next.isInCell, next.hasPence = []string{next.source}, true, r.hasPence
-		next.indent = r.indent + indentStep
+		next.indent, next.parts = r.indent+indentStep, []string{next.source}
 		if next.source != "" {
 			rows = append(rows, next)
 		}

@@ -48,6 +48,7 @@ type timing struct {
 	mayBeLength         bool      // start was written like "1:30", which may be a duration
 	isInTable           bool      // the row has columns
 	half                halfOfDay // of start
+	is24Hour            bool      // start, or the end of its period, is 13:00 or later
 }
 
 // parseTime sets the start, the duration or both from s, such as "9:00", "15
@@ -59,10 +60,12 @@ func (t *timing) parseTime(s string) {
 		ends := periodDash().Split(strings.ToLower(s), 2)
 		t.start, t.hasStart, t.half = minutesSinceMidnight(ends[0]), true, halfOfPeriod(ends[0], ends[1])
 		t.setDuration(minutesBetweenTimeStrings(ends[0], ends[1]))
+		t.is24Hour = max(t.start, minutesSinceMidnight(ends[1])) >= halfDay+hour
 	case wholeLength().MatchString(s):
 		t.setDuration(parseDurationMinutes(s))
 	case minutesSinceMidnight(s) >= earliestStart || strings.ContainsAny(s, "mM"):
 		t.start, t.hasStart, t.half = minutesSinceMidnight(s), true, halfOf(s)
+		t.is24Hour = t.start >= halfDay+hour
 	case strings.Contains(s, ":") && !t.hasStart:
 		t.start, t.hasStart, t.mayBeLength = minutesSinceMidnight(s), true, true
 	default:
@@ -164,9 +167,9 @@ func convertMinuteRangesToDurations(timings []timing) {
 // duration written in the item's row. Failing that, it uses the gap until the
 // next start time.
 //
-// To avoid counting time twice, it skips an item whose sub-items have times.
+// To avoid counting time twice, it skips an item whose sub-items have times. The
+// items must have their clock times.
 func setItemDurations(items []Item, timings []timing) {
-	resolveAmbiguousTimes(timings)
 	convertMinuteRangesToDurations(timings)
 	for i, r := range timings {
 		end, next := i+1, i+1 // the ends of its sub-items and of the rows without a time
@@ -176,7 +179,7 @@ func setItemDurations(items []Item, timings []timing) {
 		for next < len(timings) && !timings[next].hasStartOrDuration() {
 			next++
 		}
-		hasNextStart := r.hasStart && next < len(timings) && timings[next].hasStart
+		hasNextStart := r.hasStart && next < len(timings) && timings[next].hasStart && items[next].follows(&items[i])
 		switch {
 		case r.hasStart && next < end: // its sub-items divide its time
 		case r.hasLength:

@@ -114,8 +114,8 @@ func (a Import) possibleRows(rows []meeting.Placement) (possible []meeting.Place
 // Payloads returns the event payloads that replace the agenda of m, and the existing items that
 // they remove. It returns no payloads if nothing would change.
 //
-// The paragraphs below an item become its text in the minutes, unless the secretary has already
-// typed some.
+// The paragraphs that the secretary chose for the minutes become the item's text there, unless she
+// has already typed some.
 func (a Import) Payloads(m *meeting.Meeting, newID func() meeting.ID) (bodies []meeting.Body, dropped []*meeting.Item) {
 	r := a.replacementIn(m, newID)
 	bodies = m.AgendaReplacementPayloads(r.items, r.outline)

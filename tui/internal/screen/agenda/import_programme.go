@@ -26,7 +26,7 @@ func (a Import) withCellLinesAsItems(m *meeting.Meeting, own []meeting.NewItem, 
 		for end < len(outline) && outline[end].Level > outline[i].Level {
 			end++
 		}
-		for n, line := range it.Slot.Lines {
+		for n, line := range it.InCell {
 			id := own[i].ID + meeting.ID("-line-"+strconv.Itoa(n))
 			words := meeting.ParseAgenda([]string{strings.TrimRight(line, ";.")})
 			if len(words) == 0 {

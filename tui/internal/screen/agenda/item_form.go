@@ -56,8 +56,9 @@ func itemForm(
 	questions = append(questions, slotQuestions(c, initial.slot)...)
 	return ui.QuestionForm(c.Explain, c.T(title), questions, initial, func(answers itemInput) (request.Request, error) {
 		bodies := toPayloads(answers)
-		if !answers.slot.Equal(initial.slot) {
+		if !answers.slot.Equal(ui.OrZero(c.Meeting.Item(answers.ID)).Slot) {
 			slots := []meeting.ItemSlot{{Item: answers.ID, Slot: answers.slot}}
+			slots = append(slots, slotsFollowing(c.Meeting, answers.ID, answers.slot.Day-initial.slot.Day)...)
 			bodies = append(bodies, meeting.ProgrammeSet{Items: slots, With: len(bodies) > 0})
 		}
 		return requestToSaveEventsIfValid(c, bodies, "", afterSave)
@@ -154,8 +155,9 @@ func itemToInsertAfter(m *meeting.Meeting, selected *meeting.Item) *meeting.Item
 func insertItemForm(
 	c *ui.Context, title lang.Text, id, previousID meeting.ID, level int, afterSave request.Request,
 ) *dialog.Form {
-	n := meeting.NewItem{ID: id, Part: meeting.Other}
-	return itemForm(c, title, itemInput{NewItem: n}, afterSave, func(x itemInput) []meeting.Body {
+	initial := itemInput{NewItem: meeting.NewItem{ID: id, Part: meeting.Other}}
+	initial.slot.Day = ui.OrZero(c.Meeting.Item(previousID)).Slot.Day
+	return itemForm(c, title, initial, afterSave, func(x itemInput) []meeting.Body {
 		m := c.Meeting
 		bodies := itemInsertionPayloads(m, x, m.Item(previousID), level)
 		if rows := m.GuessBusiness(x.NewItem); len(rows) > 0 && !m.HasOpenAgenda() && m.Phase() != meeting.Ended {

@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -39,7 +40,40 @@ func slotQuestions(c *ui.Context, slot meeting.Slot) []ui.Question[itemInput] {
 	}, func(x *itemInput, only bool) { x.slot.ProgrammeOnly = only })
 	at.Hidden, lines.Hidden, lines.Private = !c.Meeting.HasClockTimes(), len(slot.Lines) == 0, true
 	role.Hidden = c.Meeting.HasOpenAgenda()
-	return []ui.Question[itemInput]{at, lines, role}
+	day := dayQuestion(c, slot)
+	day.Hidden = day.Hidden || at.Hidden
+	return []ui.Question[itemInput]{at, day, lines, role}
+}
+
+// dayQuestion returns the question about the day of an item. It is hidden unless the programme has
+// several days, or a time that may belong to the next.
+func dayQuestion(c *ui.Context, slot meeting.Slot) ui.Question[itemInput] {
+	m, days := c.Meeting, []int{0, 1}
+	for _, it := range m.Items {
+		for len(days) <= it.Slot.Day+1 {
+			days = append(days, len(days))
+		}
+	}
+	date := func(day int) string { return text.FormatDate(c.Locale, m.Info.Start.AddDate(0, 0, day)) }
+	q := ui.ChoiceQuestion(text.ItemDay, c.T(text.ItemDayHint), days, slot.Day, date,
+		func(x *itemInput, day int) { x.slot.Day = day })
+	q.Hidden = len(days) == 2 && m.FirstItemOutOfTime() == nil
+	return q
+}
+
+// slotsFollowing returns the slots of the items after the one with the given ID, if that moves by a
+// number of days. It returns nil if the item is new.
+func slotsFollowing(m *meeting.Meeting, item meeting.ID, days int) (slots []meeting.ItemSlot) {
+	at := slices.Index(m.Items, m.Item(item))
+	if at < 0 || days == 0 {
+		return nil
+	}
+	for _, it := range m.Items[at+1:] {
+		moved := meeting.ItemSlot{Item: it.ID, Slot: it.Slot}
+		moved.Day = max(0, moved.Day+days)
+		slots = append(slots, moved)
+	}
+	return slots
 }
 
 // EditItem returns a request that opens the form of an agenda item.

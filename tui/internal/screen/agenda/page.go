@@ -63,7 +63,7 @@ func itemTable(c *ui.Context, all []row, cursor int) widget.Table {
 		case it.Skipped || m.IsOmittedFromMinutes(it) || m.Phase() == meeting.Ended:
 		case m.Phase() == meeting.Planned && m.HasClockTimes(), it.Slot.ProgrammeOnly && !m.IsWaiting(it):
 			if it.Slot.At != "" {
-				start = c.FormatTime(it.Slot.At.On(m.Info))
+				start = c.FormatTime(it.Slot.Start(m.Info))
 			}
 		case hasPlannedEnd(m):
 			start = c.FormatTime(next)

@@ -168,9 +168,12 @@ func (p *preview) press(f widget.Frame, key string) (done bool, _ request.Reques
 		return false, nil
 	}
 	if edit, ok := p.editRows(f, key); ok {
+		p.IsSelecting = false
 		return false, edit
 	}
 	switch {
+	case key == "esc" && p.IsSelecting:
+		p.MoveTo(p.Cursor)
 	case key == "esc":
 		return true, nil
 	case key == "enter" && p.selectedRow().Part == meeting.Balloting && p.moveToNextQuestion():
@@ -182,6 +185,7 @@ func (p *preview) press(f widget.Frame, key string) (done bool, _ request.Reques
 		}
 		return p.err == nil, replace
 	case p.onRow == 0 && p.changeRoles(key):
+		p.IsSelecting = false
 		p.refresh()
 	default:
 		p.navigate(key)
@@ -212,7 +216,11 @@ func (p *preview) changeRoles(key string) bool {
 		p.draft.SetLevel(first, last, max(1, p.lines[first].Level))
 		p.draft.SetProgrammeOnly(first, last, true)
 	case key == "4":
-		p.draft.SetRole(first, last, agendatext.AsText)
+		p.draft.SwitchText(first, last)
+	case key == "6":
+		p.draft.SwitchPresenters(first, last)
+	case key == "7":
+		p.switchDay(first)
 	case key == "+", key == "space" && isLeftOut:
 		p.draft.Include(first, last)
 	case key == "0", key == "-", key == "delete", key == "space":
@@ -229,6 +237,13 @@ func (p *preview) changeRoles(key string) bool {
 	return true
 }
 
+// switchDay starts a new day at the first item from the line with the given index on, or takes that back.
+func (p *preview) switchDay(line int) {
+	if next := p.itemAt(line-1) + 1; next < len(p.agenda.Items) {
+		p.draft.SwitchDay(p.agenda.Items[next].Line)
+	}
+}
+
 // Keys implements [dialog.Dialog].
 func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "ctrl+s", Description: text.AgendaPasteAccept}
@@ -239,7 +254,7 @@ func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	if p.selectedRow().Part != meeting.Balloting {
 		all = slices.Insert(all, 0, dialog.Key{Name: "enter", Description: next.Description})
 	}
-	all = append(all, dialog.Key{Name: "Shift+↑↓", Description: text.KeyAgendaSelect})
+	all = append(all, dialog.Key{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect})
 	if agendatext.CountDoubts(p.lines) > 0 {
 		all = append(all, dialog.Key{Name: "n", Description: text.KeyCheck})
 	}

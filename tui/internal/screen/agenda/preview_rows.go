@@ -79,7 +79,8 @@ func (p *preview) moveToNextQuestion() bool {
 func (p *preview) navigate(key string) {
 	rows := p.rows()
 	at := p.cursorIn(rows)
-	if to := sheetview.Move(key, at, len(rows)); to != at || slices.Contains([]string{"up", "down"}, key) {
+	to := sheetview.Move(key, at, len(rows))
+	if !p.IsSelecting && (to != at || slices.Contains([]string{"up", "down"}, key)) {
 		p.moveToRow(rows[to])
 		return
 	}

@@ -115,7 +115,7 @@ func (p *preview) columns(f widget.Frame) []previewColumn {
 	items := p.agenda.Items
 	return []previewColumn{
 		{text.AgendaLeadColumn, max(12, f.W/8), 20, func(i int) string { return items[i].Lead }},
-		{text.AgendaMinutesColumn, 15, 20, func(i int) string { return FormatTiming(f, items[i]) }},
+		{text.AgendaMinutesColumn, 21, 20, func(i int) string { return FormatTiming(f, items[i]) }},
 		{text.AgendaTypeColumn, max(16, f.W/8), 28, func(i int) string { return p.typeName(f, i) }},
 		{text.AgendaSourceColumn, f.W / 4, 50, func(i int) string {
 			if source := p.lines[items[i].Line].Source; source != ItemHeading(items[i]) {
@@ -157,6 +157,8 @@ func (p *preview) cells(f widget.Frame, index int, columns []previewColumn) []sh
 	switch line.Role {
 	case agendatext.AsText:
 		cells[1].Text = strings.Repeat("  ", p.agenda.Items[item].Level) + "¶ " + line.Source
+	case agendatext.AsPresenter:
+		cells[1].Text = strings.Repeat("  ", line.Level) + line.Source
 	case agendatext.AsItem:
 		cells[1].Text = strings.Repeat("  ", line.Level-1) + ItemHeading(p.agenda.Items[item])
 		for _, c := range columns {
@@ -166,18 +168,22 @@ func (p *preview) cells(f widget.Frame, index int, columns []previewColumn) []sh
 	return cells
 }
 
-// FormatTiming returns the clock time and the duration of an item that was read. Either may be missing.
+// FormatTiming returns the day, the clock time and the duration of an item that was read. Any may be missing.
 func FormatTiming(l lang.Speaker, it agendatext.Item) string {
-	if it.Minutes == 0 {
-		return string(it.Slot.At)
+	timing := string(it.Slot.At)
+	if it.Slot.Day > 0 {
+		timing = l.T(text.AgendaDay, it.Slot.Day+1) + " " + timing
 	}
-	return strings.TrimSpace(string(it.Slot.At) + " " + l.T(text.Minutes, it.Minutes))
+	if it.Minutes > 0 {
+		timing += " " + l.T(text.Minutes, it.Minutes)
+	}
+	return name.Normalize(timing)
 }
 
 // ItemHeading returns the label and name of an item that was read, and then the
 // text that its own row adds.
 func ItemHeading(it agendatext.Item) string {
-	return strings.Join(append([]string{name.Normalize(it.Label + " " + it.Name)}, it.Text[:it.RowText]...), " ¶ ")
+	return strings.Join(append([]string{name.Normalize(it.Label + " " + it.Name)}, it.Slot.Lines[:it.RowText]...), " ¶ ")
 }
 
 // describe returns the line with the given index as it was written, with any doubt or type.
@@ -187,8 +193,18 @@ func (p *preview) describe(f widget.Frame, index int) sheetview.RoleLine {
 		Number: l.Number, Role: text.AgendaRole(l, isDetail), Text: l.Source, Doubt: f.T(text.AgendaDoubt[l.Doubt]),
 		Faint: (l.Role == agendatext.LeftOut && !isDetail) || l.Role == agendatext.AsColumns,
 	}
-	if l.Role == agendatext.AsItem && p.typeName(f, p.itemAt(index)) != "" {
-		line.Remark = f.T(text.AgendaItemType, p.typeName(f, p.itemAt(index)))
+	switch item := p.itemAt(index); {
+	case l.Doubt == agendatext.MayStartDay:
+		line.Doubt += " " + f.T(text.AgendaDayHint)
+	case l.Role == agendatext.AsItem && p.typeName(f, item) != "":
+		line.Remark = f.T(text.AgendaItemType, p.typeName(f, item))
+	case l.Role == agendatext.AsText && !l.InMinutes:
+		line.Remark = f.T(text.AgendaTextHint)
+	case l.Role == agendatext.AsPresenter:
+		for p.agenda.Items[item].Level > l.Level {
+			item--
+		}
+		line.Remark = f.T(text.AgendaLeadHint, p.agenda.Items[item].Name)
 	}
 	return line
 }

@@ -14,7 +14,14 @@ import (
 type Roles struct {
 	Cursor int
 	anchor int // the other end of the selection
+
+	// IsSelecting is true while the arrow keys extend the selection without Shift, which some
+	// terminals do not report.
+	IsSelecting bool
 }
+
+// SelectKey starts and stops [Roles.IsSelecting].
+const SelectKey = "v"
 
 // Selection returns the indexes of the first and last selected lines.
 func (r *Roles) Selection() (first, last int) {
@@ -22,7 +29,7 @@ func (r *Roles) Selection() (first, last int) {
 }
 
 // MoveTo selects only the line with the given index.
-func (r *Roles) MoveTo(index int) { r.Cursor, r.anchor = index, index }
+func (r *Roles) MoveTo(index int) { *r = Roles{Cursor: index, anchor: index} }
 
 // Navigate applies a key that moves the cursor among n lines or extends the selection.
 // The key "n" goes to the next line for which isDoubt is true, and wraps around.
@@ -35,9 +42,11 @@ func (r *Roles) Navigate(key string, n int, isDoubt func(index int) bool) {
 				return
 			}
 		}
+	case key == SelectKey:
+		r.IsSelecting = !r.IsSelecting
 	case key == "ctrl+a":
 		r.anchor, r.Cursor = n-1, 0
-	case extends:
+	case extends, r.IsSelecting:
 		r.Cursor = Move(move, r.Cursor, n)
 	default:
 		r.MoveTo(Move(move, r.Cursor, n))
@@ -106,9 +115,12 @@ func (r *Roles) Footer(f widget.Frame, line RoleLine, s Summary) (footer []strin
 		about, prefix = f.T(text.AgendaSelected, last-first+1), text.AgendaLinesAre
 	}
 	add(f.Theme.Text, about, 2)
-	if line.Doubt != "" {
+	switch {
+	case r.IsSelecting:
+		add(f.Theme.Strong, f.T(text.AgendaSelecting), 1)
+	case line.Doubt != "":
 		add(f.Theme.Warn, "? "+line.Doubt, 2)
-	} else {
+	default:
 		add(f.Theme.Dim, line.Remark, 1)
 	}
 	const steadyHeight = 3 // so that the rows stay in place as the cursor moves

@@ -103,3 +103,18 @@ func (p *program) printDetails(info meeting.Info) {
 	when := text.FormatDateTime(info.Locale, info.Start)
 	fmt.Fprintln(p.out, p.translate(text.PrepareWhen)+": "+ui.JoinParts(when, info.Place))
 }
+
+// warnOfAssumedDate warns if neither the flags nor the agenda, which may be nil, date the new meeting b.
+func (p *program) warnOfAssumedDate(b data.Beginning, flags newMeetingFlags, file *agendaFile) {
+	info := infoOf(b)
+	_, err := dates.ParseTime(info.Locale, flags.date, info.Start)
+	hasDateFlag := flags.date != "" && err != nil
+	isRead := file != nil && ui.FindStart(info.Locale, file.agenda.Details.When, time.Now()).Date != ""
+	if b.Known || hasDateFlag || isRead {
+		return
+	}
+	p.out.printRedLine("! " + p.translate(lang.Text{
+		"Chưa có ngày họp, nên tạm ghi %s. Hãy thêm --date, hoặc sửa ở màn hình Chuẩn bị.",
+		"No date was given or read, so %s is assumed. Add --date, or correct it on Prepare.",
+	}, text.FormatDate(info.Locale, info.Start)))
+}

@@ -26,6 +26,25 @@ var (
 	DueCheckTimes  = lang.Text{"Sửa giờ trong chương trình", "Correct the agenda's times"}
 )
 
+// Texts for taking the meeting's details from the lines of its agenda.
+var (
+	KeyOffers   = lang.Text{"lấy từ chương trình", "take from your agenda"}
+	OffersTitle = lang.Text{"%s: lấy từ dòng nào?", "%s: from which line?"}
+	OfferToday  = lang.Text{"Hôm nay", "Today"}
+
+	StartIsProposed = lang.Text{
+		"Chương trình không ghi ngày, nên hôm nay chỉ là gợi ý.", "Your agenda has no date, so today is only a proposal.",
+	}
+	StartLacksDate = lang.Text{
+		"Chưa có ngày họp. Hãy gõ, hoặc nhấn F6 ở ô ngày giờ để chọn một dòng.",
+		"The date is missing. Type it, or press F6 in its field to choose a line.",
+	}
+	StartLacksTime = lang.Text{
+		"Chưa có giờ họp. Hãy gõ thêm, hoặc nhấn F6 ở ô ngày giờ để chọn một dòng.",
+		"The time is missing. Add it, or press F6 in its field to choose a line.",
+	}
+)
+
 // ErrAnnexIsPublic explains why an annex cannot be typed from a confidential item.
 var ErrAnnexIsPublic = lang.Errorf(errors.New("a typed annex is public"), lang.Text{
 	"Phụ lục tự gõ được in công khai. Hãy gõ ngay dưới mục họp kín này, hoặc mở tệp báo cáo ở đây.",

@@ -3,11 +3,10 @@ package editorpane
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
-	"thuky/meeting/syllable"
+	"thuky/tui/internal/parse/capitals"
 	"thuky/tui/internal/text"
 )
 
@@ -149,7 +148,10 @@ func rankHeadings(lines []string) []string {
 // important as the heading of the agenda item.
 func demoteHeadings(lines []string) []string {
 	demoted, blocks := slices.Clone(lines), markup.Parse(lines)
-	spellings := spellingsWithinSentences(blocks)
+	spellings := capitals.Spellings{}
+	for _, b := range slices.DeleteFunc(slices.Clone(blocks), isInCapitals) {
+		spellings.Add(markup.Text(b.Spans))
+	}
 	for _, b := range blocks {
 		isSetOff := b.Kind != markup.Quotation && b.Kind != markup.Heading && b.IsNumbered() && isBold(b)
 		if !isSetOff && (b.Kind != markup.Heading || !isInCapitals(b)) {
@@ -157,57 +159,12 @@ func demoteHeadings(lines []string) []string {
 		}
 		marker, words := markup.CutMarker(strings.TrimSpace(b.Marker + " " + markup.Text(b.Spans)))
 		if isInCapitals(b) {
-			words = inSentenceCase(words, spellings)
+			words = text.Capitalise(spellings.Lower(words))
 		}
 		mark := markup.HeadingMark(headingDepth(lines[b.Line]))
 		demoted[b.Line] = mark + " " + strings.TrimSpace(string(marker)+" "+words)
 	}
 	return demoted
-}
-
-// A wordPair is two adjacent words, without punctuation.
-type wordPair [2]string
-
-func pairAt(words []string, i int) wordPair {
-	return wordPair{strings.TrimFunc(words[i], unicode.IsPunct), strings.TrimFunc(words[i+1], unicode.IsPunct)}
-}
-
-// spellingsWithinSentences maps each pair of words in a report, in capitals, to the way
-// in which the report writes it in the middle of a sentence.
-func spellingsWithinSentences(blocks []markup.Block) map[wordPair]wordPair {
-	spellings := map[wordPair]wordPair{}
-	for _, b := range slices.DeleteFunc(slices.Clone(blocks), isInCapitals) {
-		endsClause := func(r rune) bool { return strings.ContainsRune(".:;!?)“", r) }
-		for clause := range strings.FieldsFuncSeq(markup.Text(b.Spans), endsClause) {
-			words := strings.Fields(clause)
-			for i := 1; i+1 < len(words); i++ {
-				pair := pairAt(words, i)
-				spellings[wordPair{strings.ToUpper(pair[0]), strings.ToUpper(pair[1])}] = pair
-			}
-		}
-	}
-	return spellings
-}
-
-// inSentenceCase returns a Vietnamese heading in capitals as an ordinary sentence. Names
-// keep the spellings that the report gives them. Abbreviations and numerals stay.
-func inSentenceCase(heading string, spellings map[wordPair]wordPair) string {
-	capitals := strings.Fields(heading)
-	words := slices.Clone(capitals)
-	for i, word := range capitals {
-		bare := strings.TrimFunc(word, unicode.IsPunct)
-		if syllable.IsPossible(strings.ToLower(bare)) && markup.RomanValue(bare) == 0 {
-			words[i] = strings.ToLower(word)
-		}
-	}
-	for i := range len(capitals) - 1 {
-		pair := pairAt(capitals, i)
-		if written, ok := spellings[pair]; ok {
-			words[i] = strings.Replace(capitals[i], pair[0], written[0], 1)
-			words[i+1] = strings.Replace(capitals[i+1], pair[1], written[1], 1)
-		}
-	}
-	return text.Capitalise(strings.Join(words, " "))
 }
 
 // isUnnumberedHeading reports whether b is a heading without a number, or a paragraph

@@ -96,8 +96,9 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	plan = plan.withDetailsOfAgenda(now)
 	i := plan.Setup(plan.Organisation, cmp.Or(plan.Year, now.Year())).Info
 	f.Locale, f.Form = i.Locale, i.Form
-	details := plan.questions(f, i)
+	details := plan.questions(f, i, now)
 	questions := ui.NestQuestions(details.all(), func(a *planAnswers) *meeting.Info { return &a.Info })
+	questions = setup.OfferLines(c, ui.OrZero(plan.agenda).Parts, i.Locale, append(questions, plan.chairQuestion()))
 	for j := range questions { // use the terms of the new meeting's type
 		questions[j].Label = lang.Same(f.T(questions[j].Label))
 		// The organisation of a book is only a guess, so the user starts there.
@@ -108,7 +109,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 		title = text.AfterName
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
-	questions = append(questions, plan.chairQuestion(), plan.otherActionsQuestion(f, details))
+	questions = append(questions, plan.otherActionsQuestion(f, details))
 	return ui.QuestionForm(explain, text.Capitalise(f.T(title)), questions, planAnswers{Info: i},
 		func(answers planAnswers) (request.Request, error) {
 			if answers.Cluster == "" && !i.Form.Persons { // a group of organisations has a name
@@ -131,6 +132,9 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			bodies := meeting.NewMeetingEvents(s, meeting.ConciseMinutes, plan.Settings...)
 			bodies = append(bodies, plan.ExtraEvents...)
 			create := ui.CreateMeeting{Bodies: bodies, Then: plan.Then}
+			if plan.hasOwnAgenda() {
+				create.Then = request.Batch{ui.AgendaLines(plan.agenda.Parts).Save(), plan.Then}
+			}
 			if err := plan.complete(c, &create, answers.carryOtherActions); err != nil {
 				return nil, err
 			}
@@ -138,7 +142,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 				return nil, err
 			}
 			return done(create), nil
-		}).Required().InLocale(i.Locale)
+		}).Required().InLocale(i.Locale).WithWarningFunc(func(v []string) string { return details.startWarning(f, v) })
 }
 
 // planAnswers holds the answers of a [Form].
@@ -151,6 +155,8 @@ type planAnswers struct {
 // detailQuestions holds the questions about the details of a new meeting.
 type detailQuestions struct {
 	organisation, title, superior, year, start, place, city ui.Question[meeting.Info]
+
+	isStartProposed bool // see Plan.startQuestion
 }
 
 // all returns the questions in the order in which the form asks them.
@@ -160,7 +166,7 @@ func (q detailQuestions) all() []ui.Question[meeting.Info] {
 
 // questions returns the questions about the organisation and the meeting's
 // title, time and place. i supplies the defaults.
-func (p Plan) questions(f widget.Frame, i meeting.Info) detailQuestions {
+func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQuestions {
 	hasPrevious, vietnamese := !p.PreviousStart.IsZero(), i.Locale.Lang() == lang.Vietnamese
 	organisation := ui.TextQuestion(text.NewEmulationGroup, p.Organisation, f.T(text.EmulationGroupTip),
 		func(i *meeting.Info) *string { return &i.Cluster })
@@ -192,7 +198,7 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) detailQuestions {
 		year.Label = text.YearOf
 	}
 	year.Hidden = hasPrevious || i.Form.Every != meeting.Yearly
-	start := setup.StartQuestion(f, i)
+	start, isStartProposed := p.startQuestion(f, i, now)
 	if i.Form.Every != meeting.Yearly {
 		title.DeriveValue = func(v []string) string { return p.titleOn(i, start.Text(v)) }
 	} else if !hasPrevious {
@@ -209,7 +215,7 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) detailQuestions {
 		info.Cluster, info.Superior, info.Place = organisation.Text(v), superior.Text(v), place.Text(v)
 		return cmp.Or(info.Town(), i.City)
 	}
-	return detailQuestions{organisation, title, superior, year, start, place, city}
+	return detailQuestions{organisation, title, superior, year, start, place, city, isStartProposed}
 }
 
 // titleOn returns the title to propose if the meeting with the proposed details i has the typed start.

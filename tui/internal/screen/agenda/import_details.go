@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/parse/label"
@@ -17,8 +18,7 @@ import (
 // ProposeDetails returns info with the title, start and place that the agenda gives. Without a
 // time above it, the meeting starts with its first item.
 func (a Import) ProposeDetails(info meeting.Info, now time.Time) meeting.Info {
-	const monthsAhead = 10 // a date without a year is more often ahead than behind
-	found := dates.FindStart(info.Locale, a.Details.When, now.AddDate(0, monthsAhead, 0))
+	found := ui.FindStart(info.Locale, a.Details.When, now)
 	info.Title, info.Place = cmp.Or(text.Capitalise(a.Details.Title), info.Title), cmp.Or(a.Details.Place, info.Place)
 	old := info.Start.In(info.Locale.Zone())
 	clock := cmp.Or(meeting.ClockTime(found.Time), meeting.ClockTimeAt(old.Hour(), old.Minute()))
@@ -30,6 +30,18 @@ func (a Import) ProposeDetails(info meeting.Info, now time.Time) meeting.Info {
 		return info
 	}
 	return setup.WithStart(info, wall, now.Location())
+}
+
+// ReadStart returns the date and the time that the agenda gives for its meeting. Either is empty
+// if it was not read. The first item's time is not read if it may well be in the evening.
+func (a Import) ReadStart(locale meeting.Locale, now time.Time) dates.Start {
+	const earliestInEnglish = "09:00"
+	found, opening := ui.FindStart(locale, a.Details.When, now), string(a.openingTime())
+	isUnclear := a.MayBeEvening && locale.Lang() == lang.English && opening < earliestInEnglish
+	if found.Time == "" && !isUnclear {
+		found.Time = opening
+	}
+	return found
 }
 
 // ChairPayloads returns the event payloads, if any are needed, that make the typed person the
@@ -77,6 +89,7 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 		}
 		return requestToSaveEventsIfValid(c, meeting.AsOneAction(bodies...), "", nil)
 	}
-	form := ui.QuestionForm(c.Explain, c.T(text.ProgrammeDetails), append(questions, chair), answers{Info: info}, save)
+	questions = setup.OfferLines(c, a.Parts, info.Locale, append(questions, chair))
+	form := ui.QuestionForm(c.Explain, c.T(text.ProgrammeDetails), questions, answers{Info: info}, save)
 	return ui.OpenDialog{Dialog: form}
 }

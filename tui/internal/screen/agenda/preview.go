@@ -277,7 +277,9 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 		if len(bodies) == 0 { // the agenda is already as pasted
 			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
 		}
-		report := request.Batch{ui.WithContext(ui.WarnOfPublicItems), ui.WithContext(agenda.offerDetails)}
+		report := request.Batch{
+			ui.AgendaLines(agenda.Parts).Save(), ui.WithContext(ui.WarnOfPublicItems), ui.WithContext(agenda.offerDetails),
+		}
 		record, err := requestToSaveEventsIfValid(c, bodies, ui.AgendaDraftKey, report)
 		if err != nil {
 			return nil, err

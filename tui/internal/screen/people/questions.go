@@ -44,7 +44,7 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 	if c.Form.Persons {
 		q.ExpectKnownPerson()
 	}
-	q.Honorific.SkipInitialFocus = true
+	q.Honorific.SkipInitialFocus, q.Name.Offers = true, c.AgendaLines().People(c.Meeting)
 	q.Honorific.Check = func(v []string) error { // an honorific without a name would be dropped
 		if q.Honorific.Text(v) != "" && q.Name.Text(v) == "" && q.Office.Text(v) == "" {
 			return q.Name.Refuse(&meeting.Refusal{Why: meeting.ErrEmpty})

@@ -246,7 +246,7 @@ func detailsFormAt(c *ui.Context, first lang.Text, labels []lang.Text) dialog.Di
 			questions[i].Hidden = true
 		}
 	}
-	followDateInDetails(c.Meeting.Info, questions)
+	followDateInDetails(c.Meeting.Info, OfferLines(c, c.AgendaLines(), c.Meeting.Info.Locale, questions))
 
 	if len(labels) > 0 { // few need to change the quorum, so a short form ends with it
 		at := questionIndex(questions, text.NewQuorum)

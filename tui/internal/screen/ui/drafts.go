@@ -8,6 +8,9 @@ import (
 // that was being typed as lines of text.
 const AgendaDraftKey = "agenda"
 
+// AgendaLinesDraftKey is the key under which the [AgendaLines] are kept until the meeting opens.
+const AgendaLinesDraftKey = "agenda/lines"
+
 // MembersDraftKey is the key under which unfinished input in the member list
 // form is autosaved.
 const MembersDraftKey = "members"
@@ -42,7 +45,7 @@ func NoteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 func DraftKeys(m *meeting.Meeting) []string {
 	return append(MinutesDraftKeys(m),
 		DirectiveDraftKey, MembersDraftKey, AgendaDraftKey, RefusedTextDraftKey, PrivateNotesDraftKey,
-		DirectionsDraftKey)
+		DirectionsDraftKey, AgendaLinesDraftKey)
 }
 
 // MinutesDraftKeys returns the keys of the drafts whose text is on its way into the

@@ -92,6 +92,8 @@ type Field struct {
 
 	// Accepts, if set, reports whether typed is an answer, and not text for the minutes; see [LineOf].
 	Accepts func(typed string) bool
+	// Offers, if set, returns the lines that F6 lists for a text field, given its present value.
+	Offers func(value string) []Offer
 	// NameWarning, if set, returns a warning about the typed name, or nil.
 	NameWarning func(name string) error
 	// OnList, if set, returns the form's result if a list is pasted into this field

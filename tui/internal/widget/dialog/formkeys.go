@@ -73,6 +73,8 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	switch k := key.String(); {
 	case k != "" && k == fm.jumpKey.key:
 		fm.pressJumpKey()
+	case k == offersKey.Name && fm.fields[fm.focus].Offers != nil:
+		return false, fm.listOffers(f)
 	case k == "left" && fm.offersExamples():
 		fm.cycleExample(-1)
 	case k == "right" && fm.offersExamples():
@@ -233,6 +235,9 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 	all = []Key{enter, cancel, nextStepKey}
 	if fm.saveKey.Name != "" {
 		all = slices.Insert(all, 0, fm.saveKey.Key)
+	}
+	if fm.fields[fm.focus].Offers != nil {
+		all = slices.Insert(all, 0, offersKey)
 	}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})

@@ -1,0 +1,151 @@
+package ui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/parse/capitals"
+	"thuky/tui/internal/parse/dates"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// AgendaLines holds the lines of the secretary's own agenda, from which a form can take the
+// meeting's details. The unused lines come first. See [agendatext.Agenda.Parts].
+type AgendaLines []string
+
+// An OfferFunc is the type of [dialog.Field.Offers]. The methods of [AgendaLines] return nil if
+// there are no lines.
+type OfferFunc = func(value string) []dialog.Offer
+
+// AgendaLines returns the lines of the agenda that was last imported. It returns nil once the meeting has opened.
+func (c *Context) AgendaLines() AgendaLines {
+	if c.Meeting.Phase() != meeting.Planned || c.Draft == nil {
+		return nil
+	}
+	return NonBlankLines(c.Draft(AgendaLinesDraftKey))
+}
+
+// Save returns the request that keeps l for the forms of the open meeting.
+func (l AgendaLines) Save() SaveDraft {
+	return SaveDraft{Key: AgendaLinesDraftKey, Value: strings.Join(l, "\n")}
+}
+
+// offers returns a function that offers each line. fill changes an offer, which starts with the
+// line's words after any caption.
+func (l AgendaLines) offers(fill func(*dialog.Offer)) OfferFunc {
+	if len(l) == 0 {
+		return nil
+	}
+	return func(string) []dialog.Offer {
+		offers := make([]dialog.Offer, len(l))
+		for i, line := range l {
+			offers[i] = dialog.Offer{Line: line, Value: agendatext.Value(line)}
+			fill(&offers[i])
+		}
+		return offers
+	}
+}
+
+// Texts offers each line as it is written.
+func (l AgendaLines) Texts() OfferFunc { return l.offers(func(*dialog.Offer) {}) }
+
+// Organisations offers each line as the name of an organisation. Sentences use that name, so a
+// line of a Vietnamese letterhead loses its capitals.
+func (l AgendaLines) Organisations(locale meeting.Locale) OfferFunc {
+	if locale.Lang() != lang.Vietnamese {
+		return l.Texts()
+	}
+	isInCapitals, spellings := func(s string) bool { return s == strings.ToUpper(s) }, capitals.Spellings{}
+	for _, line := range slices.DeleteFunc(slices.Clone(l), isInCapitals) {
+		spellings.Add(line)
+	}
+	return l.offers(func(o *dialog.Offer) {
+		if isInCapitals(o.Value) {
+			o.Value = text.Capitalise(spellings.Lower(o.Value))
+		}
+	})
+}
+
+// joiningWords holds the words that join a place to a date or a time.
+var joiningWords = []string{"", "at", "in", "on", "from", "tại", "ở", "vào", "lúc", "hồi", "từ"}
+
+// Places offers the words of each line apart from any date and time.
+func (l AgendaLines) Places(locale meeting.Locale, now time.Time) OfferFunc {
+	const punctuation = ",;()|·–—- "
+	joins := func(word string) bool {
+		return slices.Contains(joiningWords, strings.ToLower(strings.Trim(word, punctuation)))
+	}
+	return l.offers(func(o *dialog.Offer) {
+		found := FindStart(locale, o.Value, now)
+		words := found.Rest
+		for len(words) > 0 && joins(words[0]) {
+			words = words[1:]
+		}
+		for len(words) > 0 && joins(words[len(words)-1]) {
+			words = words[:len(words)-1]
+		}
+		if found.Date+found.Time != "" && len(words) > 0 {
+			o.Value = text.Capitalise(strings.Trim(strings.Join(words, " "), ",; "))
+		}
+	})
+}
+
+// People offers each line as the honorific, name and office of a person in m.
+func (l AgendaLines) People(m *meeting.Meeting) OfferFunc {
+	return l.offers(func(o *dialog.Offer) {
+		p := label.Person(m, o.Value)
+		o.Value, o.Others = p.Name, map[lang.Text]string{}
+		for field, value := range map[lang.Text]string{text.Honorific: p.Honorific, text.Office: p.Office} {
+			if value != "" {
+				o.Others[field] = value
+			}
+		}
+	})
+}
+
+// Starts offers the lines that have a date or a time, and then today. The field keeps its date or
+// time if the chosen line lacks that part.
+func (l AgendaLines) Starts(f lang.Speaker, locale meeting.Locale, now time.Time) OfferFunc {
+	if len(l) == 0 {
+		return nil
+	}
+	return func(value string) (offers []dialog.Offer) {
+		typed := FindStart(locale, value, now)
+		add := func(line string, found dates.Start) {
+			if found.Date+found.Time != "" {
+				found.Date, found.Time = cmp.Or(found.Date, typed.Date), cmp.Or(found.Time, typed.Time)
+				offers = append(offers, dialog.Offer{Line: line, Value: FormatStart(locale, found)})
+			}
+		}
+		for _, line := range l {
+			add(line, FindStart(locale, line, now))
+		}
+		add(f.T(text.OfferToday), dates.Start{Date: now.In(locale.Zone()).Format(time.DateOnly)})
+		return offers
+	}
+}
+
+// FindStart is like [dates.FindStart] for a meeting that is being planned. A date without a year
+// is then more often ahead than behind.
+func FindStart(locale meeting.Locale, s string, now time.Time) dates.Start {
+	const monthsAhead = 10
+	return dates.FindStart(locale, s, now.AddDate(0, monthsAhead, 0))
+}
+
+// FormatStart formats the date and the time of s for a field. Either may be missing.
+func FormatStart(locale meeting.Locale, s dates.Start) string {
+	if both, err := time.Parse(time.DateOnly+" 15:04", s.Date+" "+s.Time); err == nil {
+		return both.Format(dates.DateTimeLayout(locale))
+	}
+	if clock, err := time.Parse("15:04", s.Time); err == nil {
+		return clock.Format(dates.TimeLayout(locale))
+	}
+	return text.FormatISODate(locale, s.Date)
+}

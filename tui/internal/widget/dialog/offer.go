@@ -1,0 +1,55 @@
+package dialog
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// offersKey lists the [Field.Offers] of the focused field.
+var offersKey = Key{"f6", text.KeyOffers}
+
+// An Offer is a line of the secretary's own from which a field can take its value.
+type Offer struct {
+	Line   string
+	Value  string
+	Others map[lang.Text]string // values for other fields of the form, by their labels
+}
+
+// A ShowOffers request opens Pick over the form that has the offers.
+type ShowOffers struct{ Pick *Pick }
+
+// IsRequest implements [request.Request].
+func (ShowOffers) IsRequest() {}
+
+// listOffers returns the request that lets the user choose among the offers of the focused field.
+func (fm *Form) listOffers(f widget.Frame) request.Request {
+	at, fd := fm.focus, fm.fields[fm.focus]
+	var options []Option
+	for _, o := range fd.Offers(fm.values()[at]) {
+		options = append(options, Option{Label: o.Line, Result: request.Call(func() { fm.take(at, o) })})
+	}
+	return ShowOffers{NewPick(f.T(text.OffersTitle, f.T(fd.Label)), options, nil).Private()}
+}
+
+// take puts the offer o into the field with the given index, and into any others that it has values for.
+func (fm *Form) take(at int, o Offer) {
+	set := func(i int, value string) {
+		before := fm.inputs[i].state()
+		fm.inputs[i].setValue(value)
+		fm.histories[i].record(before, tea.PasteMsg{Content: value})
+	}
+	set(at, o.Value)
+	for label, value := range o.Others {
+		if i := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.Label == label }); i >= 0 {
+			set(i, value)
+		}
+	}
+	fm.focusField(at)
+	fm.updateDerivedValues()
+}

@@ -114,8 +114,17 @@ func (m *Meeting) EventToPlaceElection(title, item ID, offer string) BusinessPla
 // EventsToReplaceRows is like [Meeting.EventsToSetPlan] for the present plan, with rows in the
 // place of old. Either may be empty. Business that rows name leaves the item that had it.
 func (m *Meeting) EventsToReplaceRows(old, rows []Placement, seats map[string]int, newID func() ID) []Body {
-	plan := m.withImpliedMotions(m.withOneItemEach(m.plan()), m.Items...)
-	return m.EventsToSetPlan(WithRowsReplaced(plan, old, rows), seats, newID)
+	return m.EventsToSetPlan(WithRowsReplaced(m.planToEdit(), old, rows), seats, newID)
+}
+
+// EventsToAnswerOffers is like [Meeting.EventsToSetAnsweredPlan] for the present plan.
+func (m *Meeting) EventsToAnswerOffers(answers OfferAnswers, newID func() ID) []Body {
+	return m.EventsToSetAnsweredPlan(m.planToEdit(), answers, newID)
+}
+
+// planToEdit returns every row of the plan, with each vote under the item for which it was planned.
+func (m *Meeting) planToEdit() []Placement {
+	return m.withImpliedMotions(m.withOneItemEach(m.plan()), m.Items...)
 }
 
 // WithRowsReplaced returns a copy of plan without old. It has rows where the first of old was, or
@@ -133,10 +142,15 @@ func WithRowsReplaced(plan, old, rows []Placement) []Placement {
 // EventsToSetPlan returns the event payloads that make rows the whole plan, with its motions.
 // Pass them to [AsOneAction].
 //
-// An offer becomes an election if seats has a number for its name, or [Meeting.ImpliedSeats]
-// has one. The unused elections of the meeting type are removed unless they have a row.
+// An offer becomes an election if seats has a number for its name, or if it is new and
+// [Meeting.ImpliedSeats] has one. The unused elections of the meeting type are removed unless they have a row.
 func (m *Meeting) EventsToSetPlan(rows []Placement, seats map[string]int, newID func() ID) (bodies []Body) {
-	rows, added := m.withOffersElected(rows, seats, newID)
+	return m.EventsToSetAnsweredPlan(rows, OfferAnswers{Seats: m.withImpliedSeats(rows, seats)}, newID)
+}
+
+// EventsToSetAnsweredPlan is like [Meeting.EventsToSetPlan], but only answers make an election of an offer.
+func (m *Meeting) EventsToSetAnsweredPlan(rows []Placement, answers OfferAnswers, newID func() ID) (bodies []Body) {
+	rows, added := m.withOffersElected(rows, answers, newID)
 	hasVote := func(b Placement) bool { return slices.ContainsFunc(rows, b.vote().isSameAs) }
 	var removed ProposedElectionsRemoved
 	for _, t := range m.Titles {

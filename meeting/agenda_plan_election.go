@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -33,10 +34,10 @@ func (m *Meeting) isUnusedSample(t *Title) bool {
 }
 
 // ImpliedSeats returns the seats of an election that the meeting type names exactly, if it has
-// one seat or no limit. ok is false if the secretary must give the number.
+// one seat or no limit. ok is false if the secretary must give the number, as for any award.
 func (m *Meeting) ImpliedSeats(election string) (seats int, ok bool) {
 	n := m.typicalElection(election)
-	return n.Rule.Quota, n.ID != "" && n.Rule.Quota <= 1
+	return n.Rule.Quota, n.ID != "" && n.Office != Award && n.Rule.Quota <= 1
 }
 
 // ProposedElection returns a new election or award, without an ID. It has the voting rule of the
@@ -77,18 +78,43 @@ func (r Rule) WithSeats(seats int) Rule {
 	return r
 }
 
-// withOffersElected returns a copy of rows in which each offer that has seats is an election,
-// and the event payloads that add the new ones. See [Meeting.EventsToSetPlan].
+// OfferAnswers holds the answers that make elections of offers. Both maps have the
+// [Placement.Offer] as their key.
+type OfferAnswers struct {
+	Seats map[string]int // an offer that is missing here stays an offer
+	// Sources names the earlier election whose winners are the candidates. It is empty for an
+	// election with nominees of its own.
+	Sources map[string]string
+}
+
+// withImpliedSeats returns seats together with the [Meeting.ImpliedSeats] of the offers in rows.
+// An offer that the plan already has is waiting for the secretary's answer, so it gets none.
+func (m *Meeting) withImpliedSeats(rows []Placement, seats map[string]int) map[string]int {
+	all, plan := map[string]int{}, m.plan()
+	for _, b := range filter(rows, Placement.OffersElection) {
+		if implied, ok := m.ImpliedSeats(b.Offer); ok && !slices.ContainsFunc(plan, b.vote().isSameAs) {
+			all[b.Offer] = implied
+		}
+	}
+	maps.Copy(all, seats)
+	return all
+}
+
+// withOffersElected returns a copy of rows in which each offer that has its answers is an election,
+// and the event payloads that add the new ones.
 func (m *Meeting) withOffersElected(
-	rows []Placement, seats map[string]int, newID func() ID,
+	rows []Placement, answers OfferAnswers, newID func() ID,
 ) (_ []Placement, added []Body) {
 	rows = slices.Clone(rows)
-	ids := map[string]ID{}
-	for _, b := range filter(rows, func(b Placement) bool { return b.Part == Balloting && b.Offer != "" }) {
-		if ids[b.Offer] != "" {
+	ids := map[string]ID{} // by name
+	for _, b := range filter(rows, func(b Placement) bool { return b.Part == Balloting }) {
+		if t := m.Title(b.Title); t != nil {
+			ids[t.Name] = t.ID
+		}
+		if b.Offer == "" || ids[b.Offer] != "" {
 			continue
 		}
-		n, ok := m.electionForOffer(b.Offer, seats)
+		n, ok := m.electionForOffer(b.Offer, answers, ids)
 		if ok && n.ID == "" {
 			n.ID = newID()
 			added = append(added, TitleAdded{n})
@@ -104,21 +130,21 @@ func (m *Meeting) withOffersElected(
 }
 
 // electionForOffer returns the election that an offer stands for. Its ID is empty if it has to be
-// added. ok is false if its seats are unknown.
-func (m *Meeting) electionForOffer(offer string, given map[string]int) (n NewTitle, ok bool) {
+// added. ok is false if its seats are unknown, or if its source is not among the earlier elections.
+func (m *Meeting) electionForOffer(offer string, answers OfferAnswers, earlier map[string]ID) (n NewTitle, ok bool) {
 	t := findFunc(m.Titles, func(t *Title) bool { return name.Equal(t.Name, offer) })
 	if t != nil && !m.isUnusedSample(t) {
 		return t.NewTitle, true
 	}
-	seats, ok := given[offer]
-	if !ok {
-		seats, ok = m.ImpliedSeats(offer)
-	}
+	seats, hasSeats := answers.Seats[offer]
+	source, hasSource := answers.Sources[offer]
 	switch {
-	case !ok:
+	case !hasSeats, source != "" && earlier[source] == "":
 		return n, false
-	case t != nil && t.Name == offer && t.Rule.Quota == seats:
+	case t != nil && t.Name == offer && t.Rule.Quota == seats && (!hasSource || t.From == earlier[source]):
 		return t.NewTitle, true
 	}
-	return m.ProposedElection(offer, seats), true
+	n = m.ProposedElection(offer, seats)
+	n.From = earlier[source]
+	return n, true
 }

@@ -36,7 +36,7 @@ var (
 		`(?i)^.*: |(?: \(| [–-] |, who | for | of the council| kh(?:óa|oá) | nhiệm k| năm | cho ` +
 			`| đối với | theo | bằng (?:phiếu|hình thức)).*|\.$`)
 	officeBreak  = lazy.Regexp(`(?i), | and | và `)
-	officeFiller = lazy.Regexp(`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng) )+`)
+	officeFiller = lazy.Regexp(`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng|(?:up to )?` + smallNumber + `(?: of)?) )+`)
 )
 
 // GuessPlan proposes the business of an agenda that is to replace that of m. lines[i] gives

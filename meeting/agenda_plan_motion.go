@@ -70,13 +70,19 @@ func (m *Meeting) motionsUnder(it *Item) []Placement {
 
 // guessMotions proposes the motions of an item, which has the given other business.
 func (m *Meeting) guessMotions(it *Item, business []Placement) []Placement {
-	if isWordedAsMotion().MatchString(it.Name) {
-		return motionRows(it, []string{it.Name})
-	}
-	if quoted := it.quotedMotion(); quoted != "" {
-		return motionRows(it, []string{quoted})
+	if stated := it.StatedMotion(); stated != "" {
+		return motionRows(it, []string{stated})
 	}
 	return motionRows(it, m.impliedMotions(it, func() []Placement { return business }))
+}
+
+// StatedMotion returns the motion that the item's name gives word for word, as "That fees rise" and
+// "Motion: that fees rise" do. It returns "" for any other name.
+func (n NewItem) StatedMotion() string {
+	if isWordedAsMotion().MatchString(n.Name) {
+		return n.Name
+	}
+	return n.quotedMotion()
 }
 
 // AsMotion returns the item's own words for a motion. "Approval of the budget" gives "That the

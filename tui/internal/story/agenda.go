@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -13,6 +14,9 @@ func agendaRow(m *meeting.Meeting, item int) int {
 	row := item
 	for _, it := range m.Items[:item] {
 		row += len(m.BusinessUnder(it)) + len(it.Submissions)
+		if agenda.HasTypeRow(m, it) {
+			row++
+		}
 	}
 	return row
 }

@@ -39,8 +39,8 @@ var (
 		"This item seems to hold an election. Press Enter to complete it. Until then, no document mentions it.",
 	}
 	MotionRowHint = lang.Text{
-		"Đến mục này, F4 sẽ hỏi kết quả biểu quyết. Nhấn Enter để sửa lời.",
-		"F4 asks for the result of this motion under its item. Press Enter to edit its words.",
+		"Đến mục này, F4 sẽ hỏi kết quả biểu quyết. Nhấn Enter để sửa lời hoặc tỷ lệ.",
+		"F4 asks for the result of this motion under its item. Press Enter to edit its words or majority.",
 	}
 	ResultRowHint = lang.Text{
 		"Kết quả bỏ phiếu được để lại sẽ công bố ở mục này.",
@@ -67,6 +67,20 @@ var (
 	SeatsRowHint   = lang.Text{
 		"Gõ chỉ tiêu ngay trên dòng này, hoặc để ghi sau.", "Type the number of seats, or give it later.",
 	}
+	ProposedSeats     = lang.Text{"%s? Enter xác nhận", "%s? Enter confirms"}
+	ProposedSeatsHint = lang.Text{
+		"Số này lấy từ tên mục. Nhấn Enter để xác nhận, hoặc gõ số khác.",
+		"This number comes from the item. Press Enter to confirm it, or type another.",
+	}
+	SeatsFromTitle   = lang.Text{"Số này lấy từ tên mục. Hãy kiểm tra lại.", "This number comes from the item. Check it."}
+	WhichCandidates  = lang.Text{"Lấy từ đâu? Enter", "Which candidates? Enter"}
+	SourceAsk        = lang.Text{"%s: danh sách lấy từ đâu?", "%s: who are the candidates?"}
+	SourceLacksSeats = lang.Text{
+		"Muốn chọn trong số đạt “%s”, hãy ghi chỉ tiêu của danh hiệu ấy trước.",
+		"To choose among the winners of “%s”, complete that award first.",
+	}
+	amongWinners = lang.Text{"trong số đạt %s", "the winners of %s"}
+
 	NoElectionRow = lang.Text{
 		"Chưa mục nào có bầu, bình xét. Muốn thêm, hãy chọn mục rồi nhấn F2.",
 		"No item holds an election. To add one, select its item and press F2.",
@@ -93,6 +107,18 @@ var (
 	NewElectionItem = lang.Text{"Bầu %s", "Election: %s"}
 	NewAwardItem    = lang.Text{"Bình xét %s", "Award: %s"}
 
+	// TypeRowHints explains the row that an item has because of its type.
+	TypeRowHints = map[meeting.Part]lang.Text{
+		meeting.LastTime: {
+			"F4 sẽ hỏi có thông qua biên bản lần trước không. Nếu không cần, nhấn Del.",
+			"F4 asks whether the last minutes were approved. If it should not, press Del.",
+		},
+		meeting.Directing: {
+			"F4 sẽ hỏi ai chỉ đạo; mỗi đoạn gõ sau đó là một ý kiến chỉ đạo. Nếu không cần, nhấn Del.",
+			"F4 asks who speaks, and each paragraph is then an action. If it should not, press Del.",
+		},
+	}
+
 	businessLabels = map[meeting.Part]lang.Text{
 		meeting.Scores:     PrepareScores,
 		meeting.Tellers:    PrepareTellers,
@@ -102,6 +128,8 @@ var (
 		meeting.Announcing: {"Công bố kết quả", "Result"},
 		meeting.NewHeads:   PrepareHeads,
 		meeting.Pledging:   PreparePledge,
+		meeting.LastTime:   {"Thông qua biên bản lần trước", "Approve the last minutes"},
+		meeting.Directing:  {"Ý kiến chỉ đạo", "Directions"},
 	}
 )
 
@@ -128,6 +156,15 @@ func BusinessName(s lang.Speaker, m *meeting.Meeting, p meeting.Placement) strin
 		return BusinessLabel(s, m, p)
 	}
 	return cmp.Or(PlainTextOnOneLine(p.Offer), s.T(businessLabels[p.Part]))
+}
+
+// SourceName describes the candidates of an award that draws on the winners of source. If source is
+// empty, the award has its own nominations.
+func SourceName(s lang.Speaker, source string) string {
+	if source == "" {
+		return s.T(FromNowhere)
+	}
+	return s.T(amongWinners, source)
 }
 
 // FormatSeats returns the number of seats of an election, for which 0 means no limit.

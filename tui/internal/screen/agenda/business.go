@@ -51,7 +51,7 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.Item == "", p.Part == meeting.Announcing:
 		return nil
 	case p.Part == meeting.Moving:
-		form := func() dialog.Dialog { return editorOf(c, m.Item(p.Item)).motionForm(p) }
+		form := func() dialog.Dialog { return editorOf(c, m.Item(p.Item)).motionForm(c, p) }
 		edit := ui.DialogAction(nil, text.RowEdit, canChange, form)
 		return []ui.Action{edit.OnRowOf(text.BusinessRows, text.BusinessName(c, m, p))}
 	case p.OffersElection():
@@ -167,6 +167,9 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 			option.Detail = c.T(text.BusinessMovedFrom, m.ItemNumberOrQuotedName(m.Item(plan[at].Item)))
 		}
 		options = append(options, option)
+	}
+	for _, p := range typeRowsToAdd(m, it.NewItem, m.BusinessUnder(it)) {
+		options = append(options, dialog.Option{Label: text.BusinessLabel(c, m, p), Result: retype(it, p.Part)})
 	}
 	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return editorOf(c, it).addMotion() })
 	options = append(options, dialog.Option{Label: text.Capitalise(c.T(text.RowMotion)), Result: addMotion})

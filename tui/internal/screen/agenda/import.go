@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/screen/ui"
 )
 
 // An Import is an agenda that was read from a text, with the secretary's changes to its rows.
@@ -18,13 +19,17 @@ type Import struct {
 	// their seats; see [meeting.Meeting.GuessPlan].
 	Unasked bool
 
-	edits []rowEdit
-	seats map[string]int // by the name of the election
+	edits   []rowEdit
+	seats   map[string]int    // by the name of the election
+	sources map[string]string // see meeting.OfferAnswers
 }
 
 // A rowEdit replaces some rows of an [Import] with others. The meeting may not exist yet, so
 // these rows have an Offer in place of a Title, and a [lineID] as their Item.
-type rowEdit struct{ old, rows []meeting.Placement }
+type rowEdit struct {
+	old, rows []meeting.Placement
+	submitted *meeting.Submission // the only one of rows, if that is a motion with a majority of its own
+}
 
 // lineID stands for the item on the line with the given index.
 func lineID(line int) meeting.ID { return meeting.ID(strconv.Itoa(line)) }
@@ -33,14 +38,18 @@ func lineID(line int) meeting.ID { return meeting.ID(strconv.Itoa(line)) }
 type replacement struct {
 	items     []meeting.NewItem
 	outline   []meeting.AgendaLine
-	rows      []meeting.Placement // in the form of a rowEdit
-	seats     map[string]int      // of every election in rows that has any
-	renamings []meeting.Body      // see Meeting.EventsToNameAwards
+	rows      []meeting.Placement                       // in the form of a rowEdit, including the type rows
+	seats     map[string]int                            // of every election in rows that has any
+	proposed  map[string]int                            // the seats that the titles give for any of the others
+	sources   map[string]string                         // of the awards that have asked for one, and got it
+	unsourced map[string]bool                           // the awards that still ask
+	submitted map[meeting.Placement]*meeting.Submission // the motions with a majority of their own
+	renamings []meeting.Body                            // see Meeting.EventsToNameAwards
 }
 
 // replacementIn matches the items to those of m, guesses their rows, and applies the edits.
 func (a Import) replacementIn(m *meeting.Meeting, newID func() meeting.ID) replacement {
-	r := replacement{seats: map[string]int{}}
+	r := replacement{seats: map[string]int{}, submitted: map[meeting.Placement]*meeting.Submission{}}
 	for _, it := range a.Items {
 		joined := it.Name + " | " + it.Lead // the bar may be part of an existing name
 		if slices.ContainsFunc(m.Items, func(known *meeting.Item) bool { return known.Name == joined }) {
@@ -55,18 +64,84 @@ func (a Import) replacementIn(m *meeting.Meeting, newID func() meeting.ID) repla
 	}
 	a.guessRows(m, &r)
 	for _, e := range a.edits {
-		r.rows = meeting.WithRowsReplaced(r.rows, e.old, e.rows)
+		a.apply(e, &r)
 	}
-	r.rows = a.possibleRows(r.rows)
-	for _, p := range r.rows {
-		if _, isKnown := r.seats[p.Offer]; p.OffersElection() && !isKnown {
-			if seats, ok := knownSeats(m, p.Offer); ok {
-				r.seats[p.Offer] = seats
-			}
+	r.rows = a.possibleRows(m, r)
+	a.answerOffers(m, &r)
+	return r
+}
+
+// itemOf returns the index of the item that has the row p, or -1 if its line is no longer an item.
+func (a Import) itemOf(p meeting.Placement) int {
+	return slices.IndexFunc(a.Items, func(it agendatext.Item) bool { return lineID(it.Line) == p.Item })
+}
+
+// apply makes the edit e in r. A type row changes the type of its item.
+func (a Import) apply(e rowEdit, r *replacement) {
+	for i, p := range slices.Concat(e.old, e.rows) {
+		switch at := a.itemOf(p); {
+		case p.Part == meeting.Moving && len(e.rows) == 1: // a longer list only changes the order
+			r.submitted[p] = e.submitted
+		case at < 0 || !isTypeRow(p):
+		case i < len(e.old):
+			r.items[at].Part = meeting.Other
+		default:
+			r.items[at].Part = p.Part
 		}
 	}
+	r.rows = slices.DeleteFunc(meeting.WithRowsReplaced(r.rows, e.old, e.rows), isTypeRow)
+}
+
+// answerOffers notes what is known about each election in r, and what it still asks.
+func (a Import) answerOffers(m *meeting.Meeting, r *replacement) {
 	maps.Copy(r.seats, a.seats)
-	return r
+	r.proposed, r.sources, r.unsourced = map[string]int{}, map[string]string{}, map[string]bool{}
+	for _, p := range r.rows {
+		if p.Part != meeting.Balloting || p.Offer == meeting.UnnamedElection {
+			continue
+		}
+		own, proposed := ownElection(m, p.Offer), proposeSeats(m, r.rows, p, a.titlesOf(a.itemOf(p)))
+		implied, isImplied := m.ImpliedSeats(p.Offer)
+		switch _, isKnown := r.seats[p.Offer]; {
+		case isKnown:
+		case own != nil:
+			r.seats[p.Offer] = own.Rule.Quota
+		case isImplied && (proposed == 0 || proposed == implied):
+			r.seats[p.Offer] = implied
+		case proposed > 0:
+			r.proposed[p.Offer] = proposed
+		}
+		earlier := awardsBefore(m, r.rows, p)
+		if own != nil || a.Unasked || earlier == nil {
+			continue
+		}
+		source, isAnswered := a.sources[p.Offer]
+		isSource := func(b meeting.Placement) bool { return b.Offer == source && r.isElection(b) }
+		if isAnswered && (source == "" || slices.ContainsFunc(earlier, isSource)) {
+			r.sources[p.Offer] = source
+		} else {
+			r.unsourced[p.Offer] = true
+		}
+	}
+}
+
+// isElection reports whether the offer p has all its answers.
+func (r replacement) isElection(p meeting.Placement) bool {
+	_, hasSeats := r.seats[p.Offer]
+	return hasSeats && !r.unsourced[p.Offer]
+}
+
+// titlesOf returns the texts that may name the elections of the item with the given index: its own
+// name and lines, and the name of its parent.
+func (a Import) titlesOf(item int) []string {
+	it := a.Items[item]
+	titles := append([]string{it.Name}, it.Slot.Lines...)
+	for _, above := range slices.Backward(a.Items[:item]) {
+		if above.Level < it.Level {
+			return append(titles, above.Name)
+		}
+	}
+	return titles
 }
 
 // guessRows sets the rows of r from the names of its items, and notes the seats of the existing elections.
@@ -76,7 +151,7 @@ func (a Import) guessRows(m *meeting.Meeting, r *replacement) {
 		guess = m.GuessPlan
 	}
 	items, outline, owners := a.withCellLinesAsItems(m, r.items, r.outline)
-	rows := underOwners(guess(items, outline), owners)
+	rows := a.withMotionsOfLines(m, r.items, underOwners(guess(items, outline), owners))
 	r.renamings = slices.DeleteFunc(m.EventsToNameAwards(items, outline), func(b meeting.Body) bool {
 		return !slices.ContainsFunc(rows, func(p meeting.Placement) bool { return p.Title == meeting.FieldID(b, "ID") })
 	})
@@ -89,24 +164,18 @@ func (a Import) guessRows(m *meeting.Meeting, r *replacement) {
 	}
 }
 
-// knownSeats returns the seats of an election that the secretary already has, or that needs no number.
-func knownSeats(m *meeting.Meeting, election string) (seats int, ok bool) {
-	if t := ownElection(m, election); t != nil {
-		return t.Rule.Quota, true
-	}
-	return m.ImpliedSeats(election)
-}
-
-// possibleRows returns rows in the order of the agenda. It omits those whose line is no item,
-// and nominations that lead to no vote.
-func (a Import) possibleRows(rows []meeting.Placement) (possible []meeting.Placement) {
-	for _, it := range a.Items {
-		for _, p := range rows {
+// possibleRows returns the rows of r in the order of the agenda, after the type row of each item. It
+// omits those whose line is no item, and nominations that lead to no vote.
+func (a Import) possibleRows(m *meeting.Meeting, r replacement) (possible []meeting.Placement) {
+	for i, it := range a.Items {
+		business := slices.DeleteFunc(slices.Clone(r.rows), func(p meeting.Placement) bool {
 			isItsVote := func(v meeting.Placement) bool { return v.Part == meeting.Balloting && v.Offer == p.Offer }
-			if p.Item == lineID(it.Line) && (p.Part != meeting.Nomination || slices.ContainsFunc(rows, isItsVote)) {
-				possible = append(possible, p)
-			}
+			return p.Item != lineID(it.Line) || (p.Part == meeting.Nomination && !slices.ContainsFunc(r.rows, isItsVote))
+		})
+		if n := r.items[i]; hasTypeRow(m, n, business) && ui.OrZero(m.Item(n.ID)).Submissions == nil {
+			possible = append(possible, meeting.Placement{Part: n.Part, Item: lineID(it.Line)})
 		}
+		possible = append(possible, business...)
 	}
 	return possible
 }
@@ -136,16 +205,26 @@ func (a Import) Payloads(m *meeting.Meeting, newID func() meeting.ID) (bodies []
 // planPayloads returns the event payloads that give the new items of m their rows and elections.
 func (a Import) planPayloads(m *meeting.Meeting, r replacement, newID func() meeting.ID) []meeting.Body {
 	var rows []meeting.Placement
+	var submissions []meeting.Body
+	answers := meeting.OfferAnswers{Seats: maps.Clone(r.seats), Sources: r.sources}
+	maps.DeleteFunc(answers.Seats, func(offer string, _ int) bool { return r.unsourced[offer] })
 	for _, p := range r.rows {
-		at := slices.IndexFunc(a.Items, func(it agendatext.Item) bool { return lineID(it.Line) == p.Item })
-		rows = append(rows, p.Under(r.items[at].ID))
+		switch item, own := r.items[a.itemOf(p)].ID, r.submitted[p]; {
+		case isTypeRow(p):
+		case p.Part == meeting.Moving && own != nil:
+			submitted := meeting.MotionSubmitted{Item: item, Submission: *own}
+			submitted.ID = newID()
+			submissions = append(submissions, submitted)
+		default:
+			rows = append(rows, p.Under(item))
+		}
 	}
-	bodies := m.EventsToSetPlan(rows, r.seats, newID)
+	bodies := m.EventsToSetAnsweredPlan(rows, answers, newID)
 	for i, b := range bodies {
 		if placed, ok := b.(meeting.BusinessPlaced); ok && len(a.edits)+len(a.seats) == 0 {
 			placed.With = true // a guess is never refused
 			bodies[i] = placed
 		}
 	}
-	return bodies
+	return append(bodies, submissions...)
 }

@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/text"
 )
 
 // withCellLinesAsItems returns the agenda to guess rows from. Each line of an item's cell is an item
@@ -19,7 +21,7 @@ func (a Import) withCellLinesAsItems(m *meeting.Meeting, own []meeting.NewItem, 
 ) {
 	items, outline, owners = slices.Clone(own), slices.Clone(ownOutline), map[meeting.ID]meeting.ID{}
 	for i, it := range slices.Backward(a.Items) {
-		if old := m.Item(own[i].ID); old != nil && slices.Equal(old.Slot.Lines, it.Slot.Lines) {
+		if hasSameLines(m.Item(own[i].ID), it) {
 			continue
 		}
 		end := i + 1
@@ -28,16 +30,63 @@ func (a Import) withCellLinesAsItems(m *meeting.Meeting, own []meeting.NewItem, 
 		}
 		for n, line := range it.InCell {
 			id := own[i].ID + meeting.ID("-line-"+strconv.Itoa(n))
-			words := meeting.ParseAgenda([]string{strings.TrimRight(line, ";.")})
-			if len(words) == 0 {
+			words := wordsOfLine(line)
+			if words == "" {
 				continue
 			}
-			items = slices.Insert(items, end, meeting.NewItem{ID: id, Name: words[0].Name, Part: meeting.Other})
-			outline = slices.Insert(outline, end, meeting.AgendaLine{Level: outline[i].Level, Name: words[0].Name})
+			items = slices.Insert(items, end, meeting.NewItem{ID: id, Name: words, Part: meeting.Other})
+			outline = slices.Insert(outline, end, meeting.AgendaLine{Level: outline[i].Level, Name: words})
 			owners[id], end = own[i].ID, end+1
 		}
 	}
 	return items, outline, owners
+}
+
+// hasSameLines reports whether the secretary entered the item before, as old, with the same lines.
+// old is nil if the item is new.
+func hasSameLines(old *meeting.Item, it agendatext.Item) bool {
+	return old != nil && slices.Equal(old.Slot.Lines, it.Slot.Lines)
+}
+
+// wordsOfLine returns a line under an item without its bullet or number, and its closing punctuation.
+func wordsOfLine(line string) string {
+	if parsed := meeting.ParseAgenda([]string{strings.TrimRight(line, ";.")}); len(parsed) > 0 {
+		return parsed[0].Name
+	}
+	return ""
+}
+
+// motionOfLine returns the motion that a line under an item states, perhaps after a caption such as
+// "Resolution 2:". It returns "" if there is none.
+func motionOfLine(line string) string {
+	words := wordsOfLine(line)
+	_, afterCaption, _ := strings.Cut(words, ": ")
+	stated := cmp.Or(meeting.NewItem{Name: words}.StatedMotion(), meeting.NewItem{Name: afterCaption}.StatedMotion())
+	return text.Capitalise(stated)
+}
+
+// withMotionsOfLines returns rows with the motions that the lines under the items state. Her words
+// replace a motion that was only guessed from the item's name. items[i] is a.Items[i] as it will be in m.
+func (a Import) withMotionsOfLines(
+	m *meeting.Meeting, items []meeting.NewItem, rows []meeting.Placement,
+) []meeting.Placement {
+	for i, it := range a.Items {
+		var stated, guessed []meeting.Placement
+		for _, line := range slices.Concat(it.Slot.Lines, it.Text) {
+			row := meeting.Placement{Part: meeting.Moving, Offer: motionOfLine(line), Item: items[i].ID}
+			if row.Offer != "" && !slices.Contains(stated, row) {
+				stated = append(stated, row)
+			}
+		}
+		if stated == nil || (len(it.Slot.Lines) > 0 && hasSameLines(m.Item(items[i].ID), it)) {
+			continue
+		}
+		if items[i].StatedMotion() == "" {
+			guessed = append(guessed, meeting.Placement{Part: meeting.Moving, Offer: items[i].AsMotion(), Item: items[i].ID})
+		}
+		rows = meeting.WithRowsReplaced(rows, guessed, stated)
+	}
+	return rows
 }
 
 // underOwners moves each row that was guessed from the line of a cell to the cell's item. That item

@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -57,10 +58,50 @@ func (p *preview) moveToRow(r previewRow) {
 	p.onRow = 1 + slices.Index(p.rowsUnder(r.line), r.business)
 }
 
-// isQuestion reports whether b is an election that lacks its name or seats.
+// isQuestion reports whether b is an election that lacks its name, its seats or its candidates.
 func (p *preview) isQuestion(b meeting.Placement) bool {
-	_, hasSeats := p.plan.seats[b.Offer]
-	return b.Part == meeting.Balloting && !hasSeats
+	return b.Part == meeting.Balloting && !p.plan.isElection(b)
+}
+
+// answer applies Enter to the election b. It confirms the proposed seats, and returns any request
+// that asks for the candidates. ok is false if b has neither question.
+func (p *preview) answer(f widget.Frame, b meeting.Placement) (ask request.Request, ok bool) {
+	proposed, isProposed := p.plan.proposed[b.Offer]
+	if isProposed {
+		p.agenda.seats = with(p.agenda.seats, b.Offer, proposed)
+		p.refresh()
+	}
+	if _, hasSeats := p.plan.seats[b.Offer]; hasSeats && p.plan.unsourced[b.Offer] {
+		return ui.BuildDialog(func() dialog.Dialog { return p.sourcePicker(f, b) }), true
+	}
+	if isProposed {
+		p.moveToNextQuestion()
+	}
+	return nil, isProposed
+}
+
+// with returns a copy of answers that has the given one. An accepted agenda may share the old map.
+func with[T any](answers map[string]T, election string, answer T) map[string]T {
+	changed := map[string]T{}
+	maps.Copy(changed, answers)
+	changed[election] = answer
+	return changed
+}
+
+// sourcePicker returns the dialog that asks where the award b gets its candidates.
+func (p *preview) sourcePicker(f widget.Frame, b meeting.Placement) dialog.Dialog {
+	sources, note := sourceChoices(f, p.meeting, awardsBefore(p.meeting, p.plan.rows, b), p.plan.isElection)
+	var options []dialog.Option
+	for _, source := range sources {
+		choose := request.Call(func() {
+			p.agenda.sources = with(p.agenda.sources, b.Offer, source)
+			p.refresh()
+			p.moveToNextQuestion()
+		})
+		options = append(options, dialog.Option{Label: text.Capitalise(text.SourceName(f, source)), Result: choose})
+	}
+	options[len(options)-1].Note = note
+	return dialog.NewPick(f.T(text.SourceAsk, b.Offer), options, nil)
 }
 
 // moveToNextQuestion moves the cursor down to a row that asks something, and reports whether there is one.
@@ -98,7 +139,8 @@ func (p *preview) asksForSeats(b meeting.Placement) bool {
 }
 
 // typeSeats applies a digit or Backspace to the seats of the selected election, and reports
-// whether key is one of those. The first digit replaces the number.
+// whether key is one of those. The first digit replaces the number. Backspace also forgets the source
+// of the candidates.
 func (p *preview) typeSeats(key string) bool {
 	const most = 999
 	b, continues := p.selectedRow(), p.hasDigits
@@ -106,17 +148,16 @@ func (p *preview) typeSeats(key string) bool {
 	if !p.hasDigits && (key != "backspace" || !p.asksForSeats(b)) {
 		return false
 	}
-	seats := map[string]int{} // an accepted agenda may share the old map
-	maps.Copy(seats, p.agenda.seats)
-	switch {
+	switch typed := p.agenda.seats[b.Offer]; {
 	case key == "backspace":
-		delete(seats, b.Offer)
-	case continues && 10*seats[b.Offer] < most:
-		seats[b.Offer] = 10*seats[b.Offer] + int(key[0]-'0')
+		p.agenda.seats, p.agenda.sources = maps.Clone(p.agenda.seats), maps.Clone(p.agenda.sources)
+		delete(p.agenda.seats, b.Offer)
+		delete(p.agenda.sources, b.Offer)
+	case continues && 10*typed < most:
+		p.agenda.seats = with(p.agenda.seats, b.Offer, 10*typed+int(key[0]-'0'))
 	default:
-		seats[b.Offer] = int(key[0] - '0')
+		p.agenda.seats = with(p.agenda.seats, b.Offer, int(key[0]-'0'))
 	}
-	p.agenda.seats = seats
 	p.refresh()
 	return true
 }
@@ -131,12 +172,16 @@ func (p *preview) editRows(f widget.Frame, key string) (_ request.Request, ok bo
 	first, last := p.Selection()
 	edits := key == "ctrl+e" || (key == "enter" && b.Offer == meeting.UnnamedElection)
 	switch {
+	case key == "enter" && p.isQuestion(b) && !edits:
+		return p.answer(f, b)
+	case key == ui.MotionKey && p.onRow == 0 && p.lines[first].Role == agendatext.AsText:
+		p.addMotionOfLines(first, last)
 	case key == ui.MotionKey && first == last:
 		return e.addMotion(), true
 	case key == ui.MotionKey:
 		p.addMotions(f, first, last)
 	case edits && b.Part == meeting.Moving:
-		return ui.BuildDialog(func() dialog.Dialog { return e.motionForm(b) }), true
+		return e.editMotion(b), true
 	case key == ui.ElectionKey, edits:
 		return ui.BuildDialog(func() dialog.Dialog { return e.electionsForm() }), true
 	case key == "f6", key == "+" && p.onRow > 0:
@@ -165,7 +210,8 @@ func (p *preview) businessPicker(e rowEditor) dialog.Dialog {
 		}
 	}
 	var options []dialog.Option
-	for _, b := range append(offered, possibleBusiness(p.meeting)...) {
+	types := typeRowsToAdd(p.meeting, e.item, p.rowsUnder(p.agenda.Items[p.itemAt(p.Cursor)].Line))
+	for _, b := range slices.Concat(offered, possibleBusiness(p.meeting), types) {
 		b = b.Under(e.item.ID)
 		if b.Title == "" && !slices.Contains(e.plan, b) {
 			add := orError(e.replace(nil, []meeting.Placement{b}))
@@ -182,7 +228,7 @@ func (p *preview) moveRow(by int) {
 	peers := slices.DeleteFunc(p.rowsUnder(p.Cursor), func(x meeting.Placement) bool { return x.Part != b.Part })
 	if at := slices.Index(peers, b); at+by >= 0 && at+by < len(peers) {
 		peers[at], peers[at+by] = peers[at+by], peers[at]
-		p.edit(rowEdit{peers, peers})
+		p.edit(rowEdit{old: peers, rows: peers})
 		p.moveToRow(previewRow{p.Cursor, b})
 		return
 	}
@@ -200,7 +246,7 @@ func (p *preview) moveRow(by int) {
 			old = append(old, x)
 		}
 	}
-	p.edit(rowEdit{old, []meeting.Placement{moved}})
+	p.edit(rowEdit{old, []meeting.Placement{moved}, p.plan.submitted[b]})
 	p.moveToRow(previewRow{line, moved})
 }
 
@@ -213,6 +259,24 @@ func (p *preview) addMotions(f widget.Frame, first, last int) {
 		}
 	}
 	p.edit(rowEdit{rows: rows})
+}
+
+// addMotionOfLines gives the item above a motion in the words of the lines from first to last. It
+// replaces any that was read from one of those lines alone.
+func (p *preview) addMotionOfLines(first, last int) {
+	item := p.agenda.Items[p.itemAt(first)].Line
+	var e rowEdit
+	var lines []string
+	for _, l := range p.lines[first : last+1] {
+		lines = append(lines, l.Source)
+		e.old = append(e.old, meeting.Placement{Part: meeting.Moving, Offer: motionOfLine(l.Source), Item: lineID(item)})
+	}
+	if first == last {
+		lines[0] = cmp.Or(motionOfLine(lines[0]), wordsOfLine(lines[0]), lines[0])
+	}
+	e.rows = []meeting.Placement{{Part: meeting.Moving, Offer: strings.Join(lines, "\n"), Item: lineID(item)}}
+	p.edit(e)
+	p.moveToRow(previewRow{item, e.rows[0]})
 }
 
 // edit applies e. The cursor stays, unless e adds an election that needs seats.
@@ -229,9 +293,13 @@ func (p *preview) editorOf(f widget.Frame, item int) rowEditor {
 	n := p.plan.items[item]
 	n.ID = lineID(p.agenda.Items[item].Line)
 	replace := func(old, rows []meeting.Placement) (request.Request, error) {
-		return request.Call(func() { p.edit(rowEdit{old, rows}) }), nil
+		return request.Call(func() { p.edit(rowEdit{old: old, rows: rows}) }), nil
 	}
-	return rowEditor{f, p.meeting, p.plan.rows, n, replace}
+	submit := func(old meeting.Placement, s meeting.Submission) (request.Request, error) {
+		row := meeting.Placement{Part: meeting.Moving, Offer: s.Question, Item: n.ID}
+		return request.Call(func() { p.edit(rowEdit{[]meeting.Placement{old}, []meeting.Placement{row}, &s}) }), nil
+	}
+	return rowEditor{f, p.meeting, p.plan.rows, n, replace, submit, p.plan.submitted}
 }
 
 // rowKeys returns the keys that change rows, or nil if the cursor is not at an item that can have any.

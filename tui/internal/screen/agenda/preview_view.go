@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -35,6 +36,7 @@ func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	sheet.Footer = p.footer(f)
 	var columns []previewColumn
+	textWidth := sheet.Widths[1] // of a row without further columns
 	for _, c := range p.columns(f) {
 		width := 0
 		for i := range p.agenda.Items {
@@ -53,7 +55,7 @@ func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	sheet.Row = func(index int) (int, []sheetview.Cell) {
 		r := rows[index]
 		if r.business.Part != "" {
-			return 0, p.businessCells(f, r, index == sheet.Cursor)
+			return 0, p.businessCells(f, r, index == sheet.Cursor, textWidth)
 		}
 		return p.lines[r.line].Number, p.cells(f, r.line, columns)
 	}
@@ -69,30 +71,54 @@ func (p *preview) footer(f widget.Frame) []string {
 	if p.onRow > 0 {
 		line.Doubt, line.Remark, summary.Hints = "", "", nil
 	}
-	if p.asksForSeats(p.selectedRow()) {
+	switch b := p.selectedRow(); {
+	case isTypeRow(b):
+		line.Remark = f.T(text.TypeRowHints[b.Part])
+	case p.asksForSeats(b) && p.plan.proposed[b.Offer] > 0:
+		line.Remark = f.T(text.ProposedSeatsHint)
+	case p.asksForSeats(b):
 		line.Remark = f.T(text.SeatsRowHint)
 	}
 	return p.Footer(f, line, summary)
 }
 
-// businessCells returns the row for a piece of business, which for an election ends with its seats.
-func (p *preview) businessCells(f widget.Frame, r previewRow, isSelected bool) []sheetview.Cell {
+// businessCells returns the row for a piece of business, which ends with its [preview.terms]. width
+// is that of the text.
+func (p *preview) businessCells(f widget.Frame, r previewRow, isSelected bool, width int) []sheetview.Cell {
 	b, mark, style := r.business, "· ", f.Theme.Dim
-	label := text.BusinessLabel(f, p.meeting, b)
-	switch {
-	case b.Part != meeting.Balloting:
-	case b.Offer == meeting.UnnamedElection:
+	if p.isQuestion(b) {
 		mark, style = "? ", f.Theme.Warn
-	case p.isQuestion(b):
-		mark, style, label = "? ", f.Theme.Warn, ui.JoinParts(label, f.T(text.HowManySeats))
-	default:
-		label = ui.JoinParts(label, text.FormatSeats(f, p.plan.seats[b.Offer]))
+	}
+	label := strings.Repeat("  ", p.lines[r.line].Level) + mark + text.BusinessLabel(f, p.meeting, b)
+	if terms := p.terms(f, b); terms != "" {
+		label = widget.Truncate(label, max(width/3, width-widget.Width(" · "+terms))) + " · " + terms
 	}
 	cursor := sheetview.Cell{Style: style}
 	if isSelected {
 		cursor, style = sheetview.Cell{Text: "▸", Style: f.Theme.Selected}, style.Underline(true)
 	}
-	return []sheetview.Cell{cursor, {Text: strings.Repeat("  ", p.lines[r.line].Level) + mark + label, Style: style}}
+	return []sheetview.Cell{cursor, {Text: label, Style: style}}
+}
+
+// terms returns the majority of a motion, or the seats and candidates of an election, or the
+// question about those. It returns "" for other business.
+func (p *preview) terms(f widget.Frame, b meeting.Placement) string {
+	seats, hasSeats := p.plan.seats[b.Offer]
+	switch proposed := p.plan.proposed[b.Offer]; {
+	case b.Part == meeting.Moving:
+		return motions.PlannedMajority(f, p.meeting, p.plan.submitted[b])
+	case b.Part != meeting.Balloting, b.Offer == meeting.UnnamedElection:
+		return ""
+	case proposed > 0:
+		return f.T(text.ProposedSeats, text.FormatSeats(f, proposed))
+	case !hasSeats:
+		return f.T(text.HowManySeats)
+	case p.plan.unsourced[b.Offer]:
+		return ui.JoinParts(text.FormatSeats(f, seats), f.T(text.WhichCandidates))
+	case p.plan.sources[b.Offer] != "":
+		return ui.JoinParts(text.FormatSeats(f, seats), text.SourceName(f, p.plan.sources[b.Offer]))
+	}
+	return text.FormatSeats(f, seats)
 }
 
 // warning returns the sentences about what was lost in reading a file, about business that will

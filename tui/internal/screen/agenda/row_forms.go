@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -23,6 +24,10 @@ type rowEditor struct {
 
 	// replace returns the request that puts rows in the place of old. It has no side effects.
 	replace func(old, rows []meeting.Placement) (request.Request, error)
+	// submit is like replace for the motion s, which has a majority of its own.
+	submit func(old meeting.Placement, s meeting.Submission) (request.Request, error)
+	// submitted holds such motions until they are recorded.
+	submitted map[meeting.Placement]*meeting.Submission
 }
 
 // editorOf returns the editor for an item of the open meeting.
@@ -30,7 +35,11 @@ func editorOf(c *ui.Context, it *meeting.Item) rowEditor {
 	replace := func(old, rows []meeting.Placement) (request.Request, error) {
 		return c.RecordTogether(c.Meeting.EventsToReplaceRows(old, rows, nil, c.NewID), nil)
 	}
-	return rowEditor{c.Frame, c.Meeting, c.Meeting.Plan(), it.NewItem, replace}
+	submit := func(old meeting.Placement, s meeting.Submission) (request.Request, error) {
+		bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{old}, nil, nil, c.NewID)
+		return c.RecordTogether(append([]meeting.Body{meeting.MotionSubmitted{Item: it.ID, Submission: s}}, bodies...), nil)
+	}
+	return rowEditor{c.Frame, c.Meeting, c.Meeting.Plan(), it.NewItem, replace, submit, nil}
 }
 
 func (e rowEditor) form(title string, field dialog.Field, submit func(string) (request.Request, error)) *dialog.Form {
@@ -49,7 +58,7 @@ func (e rowEditor) ownMotion() meeting.Placement {
 // that motion already, it asks for the words of another.
 func (e rowEditor) addMotion() request.Request {
 	if slices.Contains(e.plan, e.ownMotion()) {
-		return ui.BuildDialog(func() dialog.Dialog { return e.motionForm(meeting.Placement{}) })
+		return e.editMotion(meeting.Placement{})
 	}
 	return orError(e.replace(nil, []meeting.Placement{e.ownMotion()}))
 }
@@ -62,16 +71,23 @@ func orError(r request.Request, err error) request.Request {
 	return r
 }
 
-// motionForm returns the form for the words of the motion old, which is zero for a new one.
-func (e rowEditor) motionForm(old meeting.Placement) *dialog.Form {
-	field := dialog.Field{Label: text.Question, Value: old.Offer, Markup: true, NotPrinted: text.MotionRowNotPrinted}
-	return e.form(e.T(text.MotionRowTitle, e.item.Name), field, func(words string) (request.Request, error) {
-		if words == "" {
-			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
-		}
-		row := meeting.Placement{Part: meeting.Moving, Offer: words, Item: e.item.ID}
-		return e.replace([]meeting.Placement{old}, []meeting.Placement{row})
-	})
+// editMotion returns the request that opens the [rowEditor.motionForm].
+func (e rowEditor) editMotion(old meeting.Placement) ui.WithContext {
+	return func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: e.motionForm(c, old)} }
+}
+
+// motionForm returns the form for the words and the majority of the motion old, which is zero for a new one.
+func (e rowEditor) motionForm(c *ui.Context, old meeting.Placement) *dialog.Form {
+	own := *c // the meeting of a preview may not exist yet
+	own.Frame, own.Meeting = c.Frame.ForMeeting(e.meeting), e.meeting
+	return motions.PlannedMotionForm(&own, e.T(text.MotionRowTitle, e.item.Name), old.Offer, e.submitted[old],
+		func(words string, s *meeting.Submission) (request.Request, error) {
+			if s != nil {
+				return e.submit(old, *s)
+			}
+			row := meeting.Placement{Part: meeting.Moving, Offer: words, Item: e.item.ID}
+			return e.replace([]meeting.Placement{old}, []meeting.Placement{row})
+		})
 }
 
 // votes returns the rows for the votes in the item's elections.
@@ -154,28 +170,6 @@ func ownElection(m *meeting.Meeting, election string) *meeting.Title {
 		}
 	}
 	return nil
-}
-
-// CompleteOffer returns a request that asks what the offered election p lacks: its seats, or the
-// names of the item's elections.
-func CompleteOffer(c *ui.Context, p meeting.Placement) ui.BuildDialog {
-	return func() dialog.Dialog {
-		if p.Offer == meeting.UnnamedElection {
-			return editorOfOffer(c, p).electionsForm()
-		}
-		field := dialog.Field{Label: text.QuotaLabel, IsFigure: true}
-		return c.FieldForm(c.T(text.SeatsTitle, p.Offer), field, func(typed string) (request.Request, error) {
-			if typed == "" {
-				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
-			}
-			seats, err := ui.ParseInt(typed)
-			if err != nil {
-				return nil, err
-			}
-			given := map[string]int{p.Offer: seats}
-			return c.RecordTogether(c.Meeting.EventsToReplaceRows(nil, nil, given, c.NewID), nil)
-		})
-	}
 }
 
 // OfferStep returns the label of the step that [CompleteOffer] performs.

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/motions"
 	panes "thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -73,6 +74,9 @@ func rowsOf(m *meeting.Meeting) (rows []row) {
 	}
 	for _, it := range m.Items {
 		rows = append(rows, row{item: it})
+		if HasTypeRow(m, it) {
+			add(it, meeting.Placement{Part: it.Part, Item: it.ID}, nil)
+		}
 		for _, s := range it.Submissions {
 			add(it, meeting.Placement{Part: meeting.Moving, Offer: s.Question, Item: it.ID}, s)
 		}
@@ -158,6 +162,9 @@ func (r row) line(c *ui.Context) string {
 	if r.item != nil && (r.item.State() == meeting.ItemRunning || r.business.OffersElection()) {
 		line = ui.JoinParts(line, progress.Words)
 	}
+	if r.business.Part == meeting.Moving && r.item.State() == meeting.ItemPending {
+		line = ui.JoinParts(line, motions.PlannedMajority(c.Frame, c.Meeting, r.submission))
+	}
 	line = ui.RenderMark(c.Frame, progress.Mark) + " " + c.RenderTone(progress.Tone, line)
 	return strings.Repeat("  ", ui.OrZero(r.item).Level) + line
 }
@@ -174,6 +181,8 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 		hint = text.UnplacedListHint
 	case r.item == nil:
 		hint = text.UnplacedHint
+	case isTypeRow(r.business):
+		hint = text.TypeRowHints[r.business.Part]
 	case r.business.OffersElection():
 		hint = text.OfferHint
 	case r.business.Part == meeting.Moving:

@@ -146,6 +146,8 @@ func rowActions(c *ui.Context, r row) []ui.Action {
 	switch {
 	case !r.isBusiness():
 		return nil
+	case isTypeRow(r.business):
+		return typeRowActions(c, r)
 	case r.submission != nil:
 		edit := motions.SubmissionActions(c, r.item)[0]
 		edit.Keys = []string{"enter", "ctrl+e"}
@@ -176,11 +178,12 @@ func (a *Screen) itemActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	actions := []ui.Action{
 		beginOrFinishAction(c, it), write, a.actionToInsertAgendaItem(c, it), removeOrOmitItemAction(c, it), edit,
 	}
-	if !c.Meeting.HasOpenAgenda() {
+	switch {
+	case c.Meeting.HasOpenAgenda():
+	case c.Meeting.Phase() == meeting.Planned:
+		actions = append(append(actions, addBusinessAction(c, it, "f6")), addRowActions(c, it)...)
+	default:
 		actions = append(actions, addBusinessAction(c, it))
-	}
-	if !c.Meeting.HasOpenAgenda() && c.Meeting.Phase() == meeting.Planned {
-		actions = append(actions, addRowActions(c, it)...)
 	}
 	return slices.Concat(actions, actionsToRearrangeAgenda(c, it), motions.SubmissionActions(c, it))
 }

@@ -39,7 +39,7 @@ func MajorityQuestions[T any](
 	}
 	base = ui.ChoiceQuestion(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, baseLabel,
 		func(into *T, b tally.Base) { rule(into).Base = b })
-	share = ui.ParsedQuestion(text.ThresholdLabel, formatMajority(c, r.Rule), c.T(text.ThresholdHint),
+	share = ui.ParsedQuestion(text.ThresholdLabel, FormatMajority(c, r.Rule), c.T(text.ThresholdHint),
 		func(into *T, typed string) error { return parseMajority(typed, rule(into)) })
 	share.Examples = []string{c.T(text.MoreThanHalf), "2/3", "3/4"}
 	share.InterpretAll = func(values []string) string {
@@ -53,8 +53,8 @@ func MajorityQuestions[T any](
 	return share, base
 }
 
-// formatMajority formats the share that r needs, as [parseMajority] reads it.
-func formatMajority(c *ui.Context, r tally.Rule) string {
+// FormatMajority formats the share that r needs, as [parseMajority] reads it.
+func FormatMajority(c lang.Speaker, r tally.Rule) string {
 	switch {
 	case r.Threshold.Num == 0:
 		return c.T(text.MostVotes)

@@ -1,0 +1,122 @@
+package agenda
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file has the questions that make an election of an offer.
+
+// electionName returns the name of the election that p votes on or offers.
+func electionName(m *meeting.Meeting, p meeting.Placement) string {
+	if t := m.Title(p.Title); t != nil {
+		return t.Name
+	}
+	return p.Offer
+}
+
+// proposeSeats returns the seats that the first of titles to give any has for the offer p, or 0.
+// plan holds the rows of the whole agenda.
+func proposeSeats(m *meeting.Meeting, plan []meeting.Placement, p meeting.Placement, titles []string) int {
+	var others []string
+	for _, other := range plan {
+		if other.Part == meeting.Balloting && other != p && other.Offer != meeting.UnnamedElection {
+			others = append(others, electionName(m, other))
+		}
+	}
+	return meeting.ProposeSeats(strings.Join(titles, ";"), p.Offer, others)
+}
+
+// awardsBefore returns the awards in plan whose winners could be the candidates for the offer p.
+// It returns nil unless p is an award too.
+func awardsBefore(m *meeting.Meeting, plan []meeting.Placement, p meeting.Placement) (earlier []meeting.Placement) {
+	isAward := func(b meeting.Placement) bool {
+		if b.Part != meeting.Balloting || b.Offer == meeting.UnnamedElection {
+			return false
+		}
+		n := m.ProposedElection(b.Offer, 1)
+		if t := cmp.Or(m.Title(b.Title), ownElection(m, b.Offer)); t != nil {
+			n = t.NewTitle
+		}
+		return n.Office == meeting.Award && !n.GivesEveryCandidateAGrade()
+	}
+	if !isAward(p) {
+		return nil
+	}
+	for _, b := range plan[:max(0, slices.Index(plan, p))] {
+		if isAward(b) {
+			earlier = append(earlier, b)
+		}
+	}
+	return earlier
+}
+
+// sourceChoices returns the possible sources of an award's candidates: "" for its own nominations,
+// and then each of the earlier awards for which isElection is true. The note names any other.
+func sourceChoices(
+	s lang.Speaker, m *meeting.Meeting, earlier []meeting.Placement, isElection func(meeting.Placement) bool,
+) (sources []string, note string) {
+	sources, note = []string{""}, s.T(text.FromHint)
+	for _, b := range earlier {
+		if isElection(b) {
+			sources = append(sources, electionName(m, b))
+		} else {
+			note = s.T(text.SourceLacksSeats, b.Offer)
+		}
+	}
+	return sources, note
+}
+
+// CompleteOffer returns a request that asks what the offered election p lacks: its seats and the
+// source of its candidates, or the names of the item's elections.
+func CompleteOffer(c *ui.Context, p meeting.Placement) ui.BuildDialog {
+	return func() dialog.Dialog {
+		if p.Offer == meeting.UnnamedElection {
+			return editorOfOffer(c, p).electionsForm()
+		}
+		return offerForm(c, meeting.Placement{Part: meeting.Balloting, Offer: p.Offer, Item: editorOfOffer(c, p).item.ID})
+	}
+}
+
+// offerForm returns the form that makes an election of the offer p.
+func offerForm(c *ui.Context, p meeting.Placement) *dialog.Form {
+	type answers struct {
+		seats  int
+		source string
+	}
+	m, plan, it := c.Meeting, c.Meeting.Plan(), c.Meeting.Item(p.Item)
+	field := dialog.Field{Label: text.QuotaLabel, IsFigure: true}
+	titles := slices.Concat([]string{it.Name}, it.Slot.Lines, []string{ui.OrZero(m.Parent(it)).Name})
+	if proposed := proposeSeats(m, plan, p, titles); proposed > 0 {
+		field.Value, field.Hint = strconv.Itoa(proposed), c.T(text.SeatsFromTitle)
+	}
+	questions := []ui.Question[answers]{ui.FieldQuestion(field, func(a *answers, typed string) (err error) {
+		if typed == "" {
+			return &meeting.Refusal{Why: meeting.ErrEmpty}
+		}
+		a.seats, err = ui.ParseInt(typed)
+		return err
+	})}
+	if earlier := awardsBefore(m, plan, p); earlier != nil {
+		sources, note := sourceChoices(c, m, earlier, func(b meeting.Placement) bool { return b.Title != "" })
+		label := func(source string) string { return text.SourceName(c, source) }
+		source := ui.TargetQuestion(text.FromLabel, note, sources, meeting.UnnamedElection, label,
+			func(a *answers, source string) { a.source = source })
+		source.SkipInitialFocus = true
+		questions = append(questions, source)
+	}
+	return ui.QuestionForm(c.Explain, c.T(text.SeatsTitle, p.Offer), questions, answers{},
+		func(a answers) (request.Request, error) {
+			given := meeting.OfferAnswers{Seats: map[string]int{p.Offer: a.seats}, Sources: map[string]string{p.Offer: a.source}}
+			return c.RecordTogether(m.EventsToAnswerOffers(given, c.NewID), nil)
+		})
+}

@@ -1,0 +1,52 @@
+package motions
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// PlannedMajority returns the majority that a motion on the agenda of m needs, such as "2/3". own
+// is nil unless the secretary has given the motion a rule of its own.
+func PlannedMajority(f widget.Frame, m *meeting.Meeting, own *meeting.Submission) string {
+	switch {
+	case own == nil:
+		c := &ui.Context{Frame: f.ForMeeting(m), Meeting: m, NewID: func() meeting.ID { return "" }}
+		return nominations.FormatMajority(f, defaultMotion(c).rule.Rule)
+	case own.Special:
+		return meeting.SpecialResolution
+	}
+	return nominations.FormatMajority(f, own.Rule.Rule)
+}
+
+// PlannedMotionForm returns the form for the words and the majority of a motion on the agenda. own is
+// as for [PlannedMajority]. submit receives nil in its place if the motion has the usual majority.
+func PlannedMotionForm(
+	c *ui.Context, title, words string, own *meeting.Submission,
+	submit func(words string, own *meeting.Submission) (request.Request, error),
+) *dialog.Form {
+	usual := defaultMotion(c)
+	x := usual
+	if own != nil {
+		x = motionFromEvent(meeting.Put(own.ID, own))
+	}
+	field := dialog.Field{Label: text.Question, Value: words, Markup: true, NotPrinted: text.MotionRowNotPrinted}
+	wording := ui.TextFieldQuestion(field, func(x *motionInput) *string { return &x.Question })
+	questions := append([]motionQuestion{wording}, ui.UnderMore(shareQuestions(c, x)...)...)
+	form := ui.QuestionForm(c.Explain, title, questions, x, func(x motionInput) (request.Request, error) {
+		switch isUsual := x.rule.Rule == usual.rule.Rule && slices.Equal(x.rule.Ties, usual.rule.Ties); {
+		case x.Question == "":
+			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+		case isUsual && !x.Special:
+			return submit(x.Question, nil)
+		}
+		return submit(x.Question, new(x.submittedEvent(&meeting.Item{}).Submission))
+	})
+	return form.WithMoreNote(c.T(text.MajorityLabel) + ": " + PlannedMajority(c.Frame, c.Meeting, own)).InLocale(c.Locale)
+}

@@ -67,7 +67,7 @@ var (
 	SeatsRowHint   = lang.Text{
 		"Gõ chỉ tiêu ngay trên dòng này, hoặc để ghi sau.", "Type the number of seats, or give it later.",
 	}
-	ProposedSeats     = lang.Text{"%s? Enter xác nhận", "%s? Enter confirms"}
+	ProposedSeats     = lang.Text{"%s? Enter", "%s? Enter confirms"}
 	ProposedSeatsHint = lang.Text{
 		"Số này lấy từ tên mục. Nhấn Enter để xác nhận, hoặc gõ số khác.",
 		"This number comes from the item. Press Enter to confirm it, or type another.",
@@ -110,12 +110,12 @@ var (
 	// TypeRowHints explains the row that an item has because of its type.
 	TypeRowHints = map[meeting.Part]lang.Text{
 		meeting.LastTime: {
-			"F4 sẽ hỏi có thông qua biên bản lần trước không. Nếu không cần, nhấn Del.",
-			"F4 asks whether the last minutes were approved. If it should not, press Del.",
+			"F4 sẽ hỏi có thông qua biên bản lần trước không. Nếu không cần, hãy bỏ dòng này.",
+			"F4 asks whether the last minutes were approved. If it should not, remove this row.",
 		},
 		meeting.Directing: {
-			"F4 sẽ hỏi ai chỉ đạo; mỗi đoạn gõ sau đó là một ý kiến chỉ đạo. Nếu không cần, nhấn Del.",
-			"F4 asks who speaks, and each paragraph is then an action. If it should not, press Del.",
+			"F4 sẽ hỏi ai chỉ đạo; mỗi đoạn gõ sau đó là một ý kiến chỉ đạo. Nếu không cần, hãy bỏ dòng này.",
+			"F4 asks who speaks, and each paragraph is then an action. If it should not, remove this row.",
 		},
 	}
 

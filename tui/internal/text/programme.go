@@ -36,12 +36,12 @@ var (
 		"Chương trình không ghi ngày, nên hôm nay chỉ là gợi ý.", "Your agenda has no date, so today is only a proposal.",
 	}
 	StartLacksDate = lang.Text{
-		"Chưa có ngày họp. Hãy gõ, hoặc nhấn F6 ở ô ngày giờ để chọn một dòng.",
-		"The date is missing. Type it, or press F6 in its field to choose a line.",
+		"Chưa có ngày họp. Hãy gõ, hoặc lấy từ chương trình.",
+		"The date is missing. Type it, or take it from your agenda.",
 	}
 	StartLacksTime = lang.Text{
-		"Chưa có giờ họp. Hãy gõ thêm, hoặc nhấn F6 ở ô ngày giờ để chọn một dòng.",
-		"The time is missing. Add it, or press F6 in its field to choose a line.",
+		"Chưa có giờ họp. Hãy gõ thêm, hoặc lấy từ chương trình.",
+		"The time is missing. Add it, or take it from your agenda.",
 	}
 )
 

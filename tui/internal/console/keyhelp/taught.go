@@ -8,6 +8,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/sheetview"
 )
 
 // A taughtKey is one of the few keys that a secretary needs. All other keys are
@@ -51,13 +52,15 @@ func IsTaught(key string, action lang.Text) bool {
 	})
 }
 
-// rowKeys lists the shortcuts that add and change the rows of the agenda, with their actions.
+// rowKeys lists the shortcuts that work on the lines and rows of the agenda, with their actions.
 // The help does not teach them, because the footer names them wherever they apply.
 var rowKeys = map[string][]lang.Text{
-	ui.MotionKey:   {text.RowMotion, text.RowMotionAdd},
-	ui.ElectionKey: {text.RowElection, text.RowElectionsEdit},
-	"delete":       {text.RowDrop},
-	"ctrl+e":       {text.RowChange},
+	ui.MotionKey:        {text.RowMotion, text.RowMotionAdd},
+	ui.ElectionKey:      {text.RowElection, text.RowElectionsEdit},
+	"delete":            {text.RowDrop},
+	"ctrl+e":            {text.RowChange},
+	"f6":                {text.KeyOffers},
+	sheetview.SelectKey: {text.KeyAgendaSelect},
 }
 
 // isNamedInFooter reports whether the footer names key for the action, although it is a shortcut.

@@ -12,12 +12,12 @@ import (
 func OfferLines[T any](
 	c *ui.Context, lines ui.AgendaLines, locale meeting.Locale, questions []ui.Question[T],
 ) []ui.Question[T] {
-	texts, organisations := lines.Texts(), lines.Organisations(locale)
+	texts, organisations, places := lines.Texts(), lines.Organisations(locale), lines.Places(locale, c.Now)
 	offers := map[lang.Text]ui.OfferFunc{
 		text.NewTitleLabel: texts, text.PrepareChair: texts,
 		text.NewEmulationGroup: organisations, text.NewOrganisation: organisations,
 		text.NewSuperior: organisations, text.NewAgency: organisations,
-		text.NewPlace: lines.Places(locale, c.Now), text.NewStart: lines.Starts(c, locale, c.Now),
+		text.NewPlace: places, text.NewCity: places, text.NewStart: lines.Starts(c, locale, c.Now),
 	}
 	for i, q := range questions {
 		questions[i].Offers = offers[q.Label]

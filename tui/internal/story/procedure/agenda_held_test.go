@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -30,7 +31,11 @@ func holdByNextStep(s *story.Story) {
 		case strings.HasPrefix(step, "Put the motion"):
 			s.Press("f4", "+", "enter")
 		case strings.HasPrefix(step, "Give the seats"):
-			s.Press("f4", "1", "f4")
+			s.Press("f4", "1")
+			if strings.Contains(s.Screen(), text.FromLabel[lang.English]) {
+				s.Press("down", "right")
+			}
+			s.Press("f4")
 		case strings.HasPrefix(step, "List the elections"):
 			s.Press("f4", "f4")
 		case strings.HasPrefix(step, "Nominate for"):

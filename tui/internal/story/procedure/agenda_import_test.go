@@ -1,6 +1,7 @@
 package procedure_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +17,7 @@ func wantImportedAgenda(s *story.Story, m *meeting.Meeting) {
 	s.T.Helper()
 	s.Assert(len(m.Items) == 3, "there are %d items", len(m.Items))
 	s.Assert(m.Items[0].Part == meeting.LastTime && m.Items[0].Minutes == 5, "the first is %+v", m.Items[0])
-	s.Assert(m.Items[1].Note == "They rose in May.", "the second is %+v", m.Items[1])
+	s.Assert(slices.Equal(m.Items[1].Slot.Lines, []string{"They rose in May."}), "the second is %+v", m.Items[1])
 }
 
 func TestAgendaImport_FromFileAfterPreview(t *testing.T) {
@@ -130,5 +131,5 @@ func TestAgendaImport_TabMakesAGuessedLeadText(t *testing.T) {
 	s.Want("An unknown column is read as the lead")
 	s.Press("tab", "enter")
 	it := s.M().Items[0]
-	s.Assert(it.Who == "" && it.Note == "Open", "the item is %+v", it)
+	s.Assert(it.Who == "" && slices.Equal(it.Slot.Lines, []string{"Open"}), "the item is %+v", it)
 }

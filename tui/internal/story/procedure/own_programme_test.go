@@ -78,7 +78,7 @@ func TestOwnProgramme_PrepareMarksTimeOutOfOrder(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Show(ui.AgendaScreen)
 	s.Paste("22:00 Rents\n22:30 Photograph\n22:10 Roof")
-	s.Press("down", "5", "ctrl+s")
+	s.Press("up", "5", "ctrl+s")
 	s.Assert(s.M().Items[1].Slot.ProgrammeOnly, "the items are %+v", s.M().Items[1])
 	storytest.OpenChecklistRow(s, text.AgendaName)
 	storytest.FocusField(s, "Starts at")

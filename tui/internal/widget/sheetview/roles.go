@@ -42,7 +42,7 @@ func (r *Roles) Navigate(key string, n int, isDoubt func(index int) bool) {
 				return
 			}
 		}
-	case key == SelectKey:
+	case strings.EqualFold(key, SelectKey):
 		r.IsSelecting = !r.IsSelecting
 	case key == "ctrl+a":
 		r.anchor, r.Cursor = n-1, 0

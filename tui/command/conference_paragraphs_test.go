@@ -1,0 +1,140 @@
+package command
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"thuky/data/archive"
+	"thuky/data/export"
+	"thuky/data/fixture"
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// openFile chooses one of the conference's own files in the open file picker.
+func (s *secretary) openFile(name string) {
+	s.t.Helper()
+	path, err := filepath.Abs(filepath.Join("testdata", "paragraphs", name))
+	fixture.Must(s.t, err)
+	s.term.Paste(path)
+	s.press("enter")
+}
+
+// takeLine fills the focused field from the line of the programme that the query finds.
+func (s *secretary) takeLine(query string) {
+	s.t.Helper()
+	s.press("f6")
+	s.term.Type(query)
+	s.press("enter")
+}
+
+// prepareFromParagraphs prepares the conference from its programme, its list and its report. Only
+// the pledge and the searches are typed.
+func (s *secretary) prepareFromParagraphs() {
+	s.press("enter", "enter", "ctrl+o")
+	s.openFile("chuong-trinh.docx")
+	s.press("6")                                     // the lines that start "Điều hành"
+	s.press("up", "up", "up", "enter", "enter")      // the seats of both flags
+	s.press("down", "enter")                         // the second draws on the first
+	s.press("end", "up", "up", "up", "delete", "f4") // the chair's reply gives no directions
+
+	s.takeLine("cum thi dua so")
+	s.press("down", "down")
+	s.takeLine("bo tu phap")
+	s.pressTimes(4, "down")
+	s.takeLine("ha noi")
+	s.press("f4")
+	ids, err := s.store.IDs()
+	if err != nil || len(ids) != 1 {
+		s.t.Fatalf("%q, %v\n%s", ids, err, s.term.Screen())
+	}
+	s.meetingID = ids[0]
+
+	s.press("f4", "ctrl+o")
+	s.openFile("danh-sach.xlsx")
+	s.press("f4", "f4") // one name is doubtful
+	for _, person := range []string{"thu ky", "du va chi dao"} {
+		s.press("f4")
+		s.takeLine(person)
+		s.press("f4")
+	}
+	s.press("f4", "enter", "f4") // the form of address, and then the pledge
+	s.typeText("Hoàn thành tốt nhiệm vụ được giao.")
+	s.press("f4")
+	for range 20 {
+		if !strings.Contains(s.term.Screen(), "▸   Báo cáo") {
+			s.press("up")
+		}
+	}
+	s.press("enter")
+	s.openFile("bao-cao.docx")
+	s.press("esc")
+}
+
+func TestConference_PreparesFromParagraphsInEightyKeys(t *testing.T) {
+	t.Parallel()
+	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s.setClock(13, 0)
+	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
+	s.startUI()
+	s.prepareFromParagraphs()
+	t.Logf("%d command keys", s.effort.keys)
+	if s.effort.keys > 80 {
+		t.Errorf("the preparation took %d command keys", s.effort.keys)
+	}
+
+	m := s.savedMeeting()
+	if i := m.Info; i.Cluster != "Cụm thi đua số 1" || i.Superior != "Bộ Tư pháp" || i.City != "Hà Nội" {
+		t.Errorf("the details are %+v", i)
+	}
+	if len(m.Units) != 13 || len(m.Guests) != 1 || m.Guests[0].Person.Name != "Lý Văn Khách" ||
+		m.With(meeting.Secretary)[0].Person.Name != "Dương Thị Ghi" {
+		t.Errorf("%d members, guests %v, officers %v", len(m.Units), m.Guests, m.Officers)
+	}
+	if len(m.Titles) != 2 || m.Titles[0].Rule.Quota != 4 || m.Titles[1].Rule.Quota != 2 ||
+		m.Titles[1].From != m.Titles[0].ID {
+		t.Errorf("the awards are %+v", m.Titles)
+	}
+	leads := 0
+	for i, it := range m.Items {
+		if it.Who != "" {
+			leads++
+		}
+		if hasReport := i == 2; m.HasTypedText(it) != hasReport || it.Slot.Lines != nil {
+			t.Errorf("%q has the text %q and the lines %q", it.Name, m.ItemText(it), it.Slot.Lines)
+		}
+	}
+	if last := m.Items[len(m.Items)-1]; leads != 9 || last.Part != meeting.Other {
+		t.Errorf("%d items have presenters, and the last is %+v", leads, last.NewItem)
+	}
+	for _, d := range append(paper.Programme(m), paper.RunSheet(m)...) {
+		if printed := export.Text(d); !strings.Contains(printed, "Phạm Thị Bốn") {
+			t.Errorf("nobody presents the report in:\n%s", printed)
+		}
+	}
+	s.term.Want("Chuẩn bị · đã đủ")
+}
+
+// An earlier version stored the lines under each item as the start of its minutes.
+func TestStoredMeeting_KeepsLinesOfProgrammeInItsMinutes(t *testing.T) {
+	t.Parallel()
+	stored, err := archive.ReadFile(filepath.Join("testdata", "paragraphs", "lines-as-notes.jsonl"))
+	fixture.Must(t, err)
+	m, err := meeting.Fold(stored.Events)
+	fixture.Must(t, err)
+	for _, it := range m.Items {
+		step, err := m.NextStep(meeting.ItemBegun{Item: it.ID}, m.Head().At, m.Head().At, meeting.SecretarySeat)
+		fixture.Must(t, err)
+		fixture.Must(t, m.Take(step))
+	}
+	minutes, programme := export.Text(paper.Minutes(m)), export.Text(paper.Programme(m)[0])
+	if n := strings.Count(minutes, "Thực hiện: "); n != 7 || !strings.Contains(programme, "16 giờ 45 - 17 giờ 00") {
+		t.Errorf("the minutes have %d of her lines:\n%s\n%s", n, minutes, programme)
+	}
+	if len(m.Titles) != 1 || m.Titles[0].Rule.Quota != 1 || !slices.ContainsFunc(m.Plan(), meeting.Placement.OffersElection) {
+		t.Errorf("the awards are %+v, and the rows %v", m.Titles, m.Plan())
+	}
+}

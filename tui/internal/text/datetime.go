@@ -56,7 +56,8 @@ func FormatDateTime(locale meeting.Locale, t time.Time) string {
 
 // FormatSchedule formats the day on which a meeting starts and its hours, in the
 // language l: "Thu 12 Mar 2026, 19:30–20:30" or "Thứ Năm, 12/03/2026,
-// 19:30–20:30". It omits an end that is not after the start.
+// 19:30–20:30". It omits an end that is not after the start, and one that a
+// time alone cannot give, because the meeting goes on the next day.
 func FormatSchedule(l lang.Lang, locale meeting.Locale, start, end time.Time) string {
 	start = start.In(locale.Zone())
 	day := start.Format("Mon 2 Jan 2006")
@@ -66,7 +67,9 @@ func FormatSchedule(l lang.Lang, locale meeting.Locale, start, end time.Time) st
 		day = start.Format("Mon, Jan 2, 2006")
 	}
 	day += ", " + FormatTime(locale, start)
-	if !end.After(start) {
+	const longestNight = 12 * time.Hour
+	spansDays := FormatDate(locale, end) != FormatDate(locale, start) && end.Sub(start) > longestNight
+	if !end.After(start) || spansDays {
 		return day
 	}
 	return day + "–" + FormatTime(locale, end)

@@ -129,7 +129,7 @@ var (
 		meeting.NewHeads:   PrepareHeads,
 		meeting.Pledging:   PreparePledge,
 		meeting.LastTime:   {"Thông qua biên bản lần trước", "Approve the last minutes"},
-		meeting.Directing:  {"Ý kiến chỉ đạo", "Directions"},
+		meeting.Directing:  {"Ý kiến chỉ đạo", "Instructions"},
 	}
 )
 

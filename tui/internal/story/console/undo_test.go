@@ -91,7 +91,7 @@ func TestClosing_NeedsConfirmationAndRunningMeeting(t *testing.T) {
 	s.Assert(s.M().Phase() == meeting.Running, "the meeting is over")
 	s = story.Open(t, story.Created(5)).Press("f8")
 	s.WantError(meeting.ErrNotRunning)
-	s.Press("f6")
+	s.Press("esc").Show(ui.AttendanceScreen).Press("f6")
 	s.WantError(meeting.ErrNotRunning)
 }
 

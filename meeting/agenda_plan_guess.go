@@ -36,7 +36,7 @@ var (
 		`(?i)^.*: |(?: \(| [–-] |, who | for | of the council| kh(?:óa|oá) | nhiệm k| năm | cho ` +
 			`| đối với | theo | bằng (?:phiếu|hình thức)).*|\.$`)
 	officeBreak  = lazy.Regexp(`(?i), | and | và `)
-	officeFiller = lazy.Regexp(`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng|(?:up to )?` + smallNumber + `(?: of)?) )+`)
+	officeFiller = lazy.Regexp(`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng|((?:up to )?` + smallNumber + `(?: of)?)) )+`)
 )
 
 // GuessPlan proposes the business of an agenda that is to replace that of m. lines[i] gives
@@ -260,7 +260,7 @@ func (g *planGuess) readType(it *Item) {
 func (g *planGuess) placeMentionedElections(it *Item) bool {
 	mentioned := filter(g.m.Titles, func(t *Title) bool { return g.m.itemMentions(it, t) })
 	for _, t := range mentioned {
-		g.placeElection(it, t.Name)
+		g.placeElection(it, t.Name, false)
 	}
 	return len(mentioned) > 0
 }
@@ -274,8 +274,9 @@ func (g *planGuess) placeElections(it *Item, list string) {
 	}
 	for _, office := range splitOffices(list) {
 		letters := []rune(name.Normalize(officeFiller().ReplaceAllString(office, "")))
+		filler := officeFiller().FindStringSubmatch(office)
 		if len(letters) > 0 && PartOf(string(letters)) == Other {
-			g.placeElection(it, strings.ToUpper(string(letters[:1]))+string(letters[1:]))
+			g.placeElection(it, strings.ToUpper(string(letters[:1]))+string(letters[1:]), filler != nil && filler[1] != "")
 		}
 	}
 }
@@ -298,13 +299,14 @@ func splitOffices(list string) (offices []string) {
 
 // placeElection places the vote on the election with the given name, or else on one whose
 // name is a longer or shorter form of it. If there is none, it offers to add the election.
-func (g *planGuess) placeElection(it *Item, office string) {
+// hasSeats says that a number precedes the name, which the seats of a suggestion could contradict.
+func (g *planGuess) placeElection(it *Item, office string, hasSeats bool) {
 	words := name.Search(office)
 	if slices.Contains(g.named, words) {
 		return
 	}
 	g.named = append(g.named, words)
-	known := filter(g.m.Titles, func(t *Title) bool { return !g.asks || !g.isSuggestion(t) })
+	known := filter(g.m.Titles, func(t *Title) bool { return (!g.asks && !hasSeats) || !g.isSuggestion(t) })
 	if t := findFunc(known, func(t *Title) bool { return name.Search(t.Name) == words }); t != nil {
 		g.place(voteOn(t.ID).Under(it.ID))
 		return

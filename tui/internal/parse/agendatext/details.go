@@ -158,9 +158,10 @@ func findTitle(lines []string, rows []*row) (title string, first, end int) {
 }
 
 // continuesTitle reports whether line is the next line of a title. It is if it starts in lower
-// case, if both are in capitals, or if the title has only the kind of a Vietnamese meeting.
+// case, if both are in capitals, or if the title has only the kind of a Vietnamese meeting. A line
+// with a time of day never is.
 func continuesTitle(title, line string) bool {
-	if strings.Contains(line, ":") || documentName().ReplaceAllString(line, "") == "" {
+	if strings.Contains(line, ":") || anyTimeOfDay().MatchString(line) || documentName().ReplaceAllString(line, "") == "" {
 		return false
 	}
 	isCapitals := func(s string) bool { return s == strings.ToUpper(s) && startsWith(s, unicode.IsUpper) }

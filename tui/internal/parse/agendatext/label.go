@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 )
 
 // A label is the number or letter at the start of a text.
@@ -66,7 +67,8 @@ func findLabel(s string) label {
 	isSetOff := isPunctuated || len(match[3])-len(l.rest) > 1
 	isPartOfWord := isJoined && (!isPunctuated || startsWith(l.rest, unicode.IsDigit))
 	isQuantity := !isSetOff && startsWith(l.rest, unicode.IsLower)
-	if isPartOfWord || isQuantity {
+	isDate := strings.Contains(l.text, "/") && whenLabel().MatchString(name.Search(match[2])) // it heads a day
+	if isPartOfWord || isQuantity || isDate {
 		return label{}
 	}
 	l.isCertain = isJoined && !l.hasWords && hasSuffixIn(l.text, ".)") && startsWith(l.rest, unicode.IsLetter)

@@ -46,6 +46,9 @@ func TestAgenda_ReadsDetailsAboveItems(t *testing.T) {
 		"CHƯƠNG TRÌNH HỘI NGHỊ\nI. Thời gian, địa điểm\n1. Địa điểm: Phòng 2\nII. Nội dung": {
 			Title: "HỘI NGHỊ", Place: "Phòng 2",
 		},
+		"Annual Meeting\nto be held on 6 April at 7.30 pm\nAgenda": {
+			Title: "Annual Meeting", When: "to be held on 6 April at 7.30 pm",
+		},
 		"Agenda": {},
 	} {
 		if a, err := parse(text + items); a.Details != want || err != nil {
@@ -107,4 +110,10 @@ func TestAgenda_ReadsMergedCells(t *testing.T) {
 	wantItems(t, "| No | Time | Item | Lead |\n| 1 | 14:00-14:30 | Roof | Alma |\n| 2 | 〃 | Drains | 〃 |\n"+
 		"| Tea break | | | |\n| II. Afternoon | | | |\n| 3 | 15:15 | Close | Dev |",
 		"1.|Roof|Alma|30; 2.|Drains|Alma|0; |Tea break||0; II.|Afternoon||0; 3.|Close|Dev|0")
+}
+
+func TestAgenda_DateOfDayIsNoLabel(t *testing.T) {
+	wantItems(t, "| Thời gian | Nội dung |\n| Ngày 05/01 (trù bị) | |\n| 14h00 | Sơn |\n| 15h00 | Lợp |\n"+
+		"| Ngày 06/01 (chính thức) | |\n| 7h30 | Trồng |\n| 8h00 | Tưới |",
+		"|Ngày 05/01 (trù bị)||0; >|Sơn||60; >|Lợp||0; |Ngày 06/01 (chính thức)||0; >|Trồng||30; >|Tưới||0")
 }

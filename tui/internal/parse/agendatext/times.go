@@ -24,6 +24,7 @@ const (
 
 var (
 	wholeTime     = lazy.Regexp(`(?i)^[(\[]?(?:approx\S* |about |khoảng )?(` + anyTime + `)[)\]]?:?$`)
+	anyTimeOfDay  = lazy.Regexp(`(?i)\b` + timeOfDay + `(?:$|\PL)`)
 	wholePeriod   = lazy.Regexp(`(?i)^` + period + `$`)
 	wholeLength   = lazy.Regexp(`(?i)^` + length + `$`)
 	minuteRange   = lazy.Regexp(`(?i)^(\d{1,3})` + dash + `(\d{1,3})` + minutesUnit + `$`)

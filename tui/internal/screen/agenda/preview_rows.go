@@ -262,7 +262,7 @@ func (p *preview) addMotions(f widget.Frame, first, last int) {
 }
 
 // addMotionOfLines gives the item above a motion in the words of the lines from first to last. It
-// replaces any that was read from one of those lines alone.
+// replaces any that was read from one of those lines alone. The lines become the item's text.
 func (p *preview) addMotionOfLines(first, last int) {
 	item := p.agenda.Items[p.itemAt(first)].Line
 	var e rowEdit
@@ -275,6 +275,7 @@ func (p *preview) addMotionOfLines(first, last int) {
 		lines[0] = cmp.Or(motionOfLine(lines[0]), wordsOfLine(lines[0]), lines[0])
 	}
 	e.rows = []meeting.Placement{{Part: meeting.Moving, Offer: strings.Join(lines, "\n"), Item: lineID(item)}}
+	p.draft.SetRole(first, last, agendatext.AsText)
 	p.edit(e)
 	p.moveToRow(previewRow{item, e.rows[0]})
 }

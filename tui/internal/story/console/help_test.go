@@ -169,7 +169,9 @@ func TestKeys_DoNotConflictWithGlobalKeys(t *testing.T) {
 			clashes = slices.DeleteFunc(clashes, func(key string) bool { return key == "8" })
 		}
 		if v.Name == "agenda-planned" { // until the meeting opens, these add rows instead of starting business
-			clashes = slices.DeleteFunc(clashes, func(key string) bool { return key == "f5" || key == "shift+f5" })
+			clashes = slices.DeleteFunc(clashes, func(key string) bool {
+				return slices.Contains([]string{"f5", "shift+f5", "f6"}, key)
+			})
 		}
 		if v.Name == "agenda-note" { // the editor uses these as any text editor does
 			clashes = slices.DeleteFunc(clashes, func(key string) bool {

@@ -100,16 +100,17 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 func TestPreview_MakesMotionOfResolutionLines(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "annual", "1. Adoption of the accounts", "Resolution 1: That the accounts for 2020 be adopted.",
-		"2. Rules", "The rules are changed in two ways.", "The fee is due in May each year.", "Dogs are kept on a lead.",
+		"2. Rules", "The rules are changed in two ways.", "a) The fee is due in May.", "Dogs are kept on a lead.",
 		"3. Close")
 	selectLine(s, "The rules are changed")
 	m := s.Press("v", "down", "f5", "f4").M()
 	for i, want := range []string{
-		"That the accounts for 2020 be adopted", "The rules are changed in two ways.\nThe fee is due in May each year.",
+		"That the accounts for 2020 be adopted", "The rules are changed in two ways.\na) The fee is due in May.",
 	} {
 		rows := m.BusinessUnder(m.Items[i])
 		s.Assert(len(rows) == 1 && rows[0].MotionWords() == want, "item %d has %v", i, rows)
 	}
+	s.Assert(len(m.Items) == 3 && len(m.Items[1].Slot.Lines) == 3, "the programme has %q", m.Items[1].Slot.Lines)
 	s.Press("home", "enter", "f4", "+", "enter").WantMinutes("the accounts for 2020 be adopted")
 }
 

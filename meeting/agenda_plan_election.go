@@ -34,10 +34,11 @@ func (m *Meeting) isUnusedSample(t *Title) bool {
 }
 
 // ImpliedSeats returns the seats of an election that the meeting type names exactly, if it has
-// one seat or no limit. ok is false if the secretary must give the number, as for any award.
+// one seat or no limit. ok is false if the secretary must give the number, as for any award
+// that has winners.
 func (m *Meeting) ImpliedSeats(election string) (seats int, ok bool) {
 	n := m.typicalElection(election)
-	return n.Rule.Quota, n.ID != "" && n.Office != Award && n.Rule.Quota <= 1
+	return n.Rule.Quota, n.ID != "" && n.Rule.Quota <= 1 && (n.Office != Award || n.GivesEveryCandidateAGrade())
 }
 
 // ProposedElection returns a new election or award, without an ID. It has the voting rule of the

@@ -69,10 +69,12 @@ var (
 	}
 	ProposedSeats     = lang.Text{"%s? Enter", "%s? Enter confirms"}
 	ProposedSeatsHint = lang.Text{
-		"Số này lấy từ tên mục. Nhấn Enter để xác nhận, hoặc gõ số khác.",
-		"This number comes from the item. Press Enter to confirm it, or type another.",
+		"Đây chỉ là gợi ý. Nhấn Enter để xác nhận, hoặc gõ số khác.",
+		"This is only a proposal. Press Enter to confirm it, or type another number.",
 	}
-	SeatsFromTitle   = lang.Text{"Số này lấy từ tên mục. Hãy kiểm tra lại.", "This number comes from the item. Check it."}
+	SeatsAreProposed = lang.Text{
+		"Đây chỉ là gợi ý, hãy kiểm tra lại. Số 0 là không giới hạn.", "Check this proposal. 0 means no limit.",
+	}
 	WhichCandidates  = lang.Text{"Lấy từ đâu? Enter", "Which candidates? Enter"}
 	SourceAsk        = lang.Text{"%s: danh sách lấy từ đâu?", "%s: who are the candidates?"}
 	SourceLacksSeats = lang.Text{

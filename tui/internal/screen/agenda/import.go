@@ -40,7 +40,7 @@ type replacement struct {
 	outline   []meeting.AgendaLine
 	rows      []meeting.Placement                       // in the form of a rowEdit, including the type rows
 	seats     map[string]int                            // of every election in rows that has any
-	proposed  map[string]int                            // the seats that the titles give for any of the others
+	proposed  map[string]int                            // the seats to propose for any of the others
 	sources   map[string]string                         // of the awards that have asked for one, and got it
 	unsourced map[string]bool                           // the awards that still ask
 	submitted map[meeting.Placement]*meeting.Submission // the motions with a majority of their own
@@ -100,15 +100,16 @@ func (a Import) answerOffers(m *meeting.Meeting, r *replacement) {
 		if p.Part != meeting.Balloting || p.Offer == meeting.UnnamedElection {
 			continue
 		}
-		own, proposed := ownElection(m, p.Offer), proposeSeats(m, r.rows, p, a.titlesOf(a.itemOf(p)))
+		own := ownElection(m, p.Offer)
+		proposed, isProposed := proposeSeats(m, r.rows, p, a.titlesOf(a.itemOf(p)))
 		implied, isImplied := m.ImpliedSeats(p.Offer)
 		switch _, isKnown := r.seats[p.Offer]; {
 		case isKnown:
 		case own != nil:
 			r.seats[p.Offer] = own.Rule.Quota
-		case isImplied && (proposed == 0 || proposed == implied):
+		case isImplied && (!isProposed || proposed == implied):
 			r.seats[p.Offer] = implied
-		case proposed > 0:
+		case isProposed:
 			r.proposed[p.Offer] = proposed
 		}
 		earlier := awardsBefore(m, r.rows, p)

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -24,16 +25,22 @@ func electionName(m *meeting.Meeting, p meeting.Placement) string {
 	return p.Offer
 }
 
-// proposeSeats returns the seats that the first of titles to give any has for the offer p, or 0.
-// plan holds the rows of the whole agenda.
-func proposeSeats(m *meeting.Meeting, plan []meeting.Placement, p meeting.Placement, titles []string) int {
+// proposeSeats returns the seats that the first of titles to give any has for the offer p. Failing
+// that, it proposes 0 if the meeting type has that election without a limit. plan holds the rows of
+// the whole agenda.
+func proposeSeats(m *meeting.Meeting, plan []meeting.Placement, p meeting.Placement, titles []string) (_ int, ok bool) {
 	var others []string
 	for _, other := range plan {
 		if other.Part == meeting.Balloting && other != p && other.Offer != meeting.UnnamedElection {
 			others = append(others, electionName(m, other))
 		}
 	}
-	return meeting.ProposeSeats(strings.Join(titles, ";"), p.Offer, others)
+	if seats := meeting.ProposeSeats(strings.Join(titles, ";"), p.Offer, others); seats > 0 {
+		return seats, true
+	}
+	usual, _ := m.ImpliedSeats(p.Offer)
+	isTypical := slices.ContainsFunc(m.TypicalElections(), func(n string) bool { return name.Equal(n, p.Offer) })
+	return 0, isTypical && usual == 0
 }
 
 // awardsBefore returns the awards in plan whose winners could be the candidates for the offer p.
@@ -96,8 +103,8 @@ func offerForm(c *ui.Context, p meeting.Placement) *dialog.Form {
 	m, plan, it := c.Meeting, c.Meeting.Plan(), c.Meeting.Item(p.Item)
 	field := dialog.Field{Label: text.QuotaLabel, IsFigure: true}
 	titles := slices.Concat([]string{it.Name}, it.Slot.Lines, []string{ui.OrZero(m.Parent(it)).Name})
-	if proposed := proposeSeats(m, plan, p, titles); proposed > 0 {
-		field.Value, field.Hint = strconv.Itoa(proposed), c.T(text.SeatsFromTitle)
+	if proposed, ok := proposeSeats(m, plan, p, titles); ok {
+		field.Value, field.Hint = strconv.Itoa(proposed), c.T(text.SeatsAreProposed)
 	}
 	questions := []ui.Question[answers]{ui.FieldQuestion(field, func(a *answers, typed string) (err error) {
 		if typed == "" {

@@ -71,10 +71,11 @@ func (p *preview) footer(f widget.Frame) []string {
 	if p.onRow > 0 {
 		line.Doubt, line.Remark, summary.Hints = "", "", nil
 	}
-	switch b := p.selectedRow(); {
+	b := p.selectedRow()
+	switch _, isProposed := p.plan.proposed[b.Offer]; {
 	case isTypeRow(b):
 		line.Remark = f.T(text.TypeRowHints[b.Part])
-	case p.asksForSeats(b) && p.plan.proposed[b.Offer] > 0:
+	case p.asksForSeats(b) && isProposed:
 		line.Remark = f.T(text.ProposedSeatsHint)
 	case p.asksForSeats(b):
 		line.Remark = f.T(text.SeatsRowHint)
@@ -104,12 +105,12 @@ func (p *preview) businessCells(f widget.Frame, r previewRow, isSelected bool, w
 // question about those. It returns "" for other business.
 func (p *preview) terms(f widget.Frame, b meeting.Placement) string {
 	seats, hasSeats := p.plan.seats[b.Offer]
-	switch proposed := p.plan.proposed[b.Offer]; {
+	switch proposed, isProposed := p.plan.proposed[b.Offer]; {
 	case b.Part == meeting.Moving:
 		return motions.PlannedMajority(f, p.meeting, p.plan.submitted[b])
 	case b.Part != meeting.Balloting, b.Offer == meeting.UnnamedElection:
 		return ""
-	case proposed > 0:
+	case isProposed:
 		return f.T(text.ProposedSeats, text.FormatSeats(f, proposed))
 	case !hasSeats:
 		return f.T(text.HowManySeats)

@@ -139,10 +139,11 @@ func (m *Meeting) electionForOffer(offer string, answers OfferAnswers, earlier m
 	}
 	seats, hasSeats := answers.Seats[offer]
 	source, hasSource := answers.Sources[offer]
+	isAsSample := t != nil && t.Name == offer && t.Rule.Quota == seats
 	switch {
 	case !hasSeats, source != "" && earlier[source] == "":
 		return n, false
-	case t != nil && t.Name == offer && t.Rule.Quota == seats && (!hasSource || t.From == earlier[source]):
+	case isAsSample && (!hasSource || t.From == earlier[source]):
 		return t.NewTitle, true
 	}
 	n = m.ProposedElection(offer, seats)

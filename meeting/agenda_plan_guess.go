@@ -36,7 +36,8 @@ var (
 		`(?i)^.*: |(?: \(| [–-] |, who | for | of the council| kh(?:óa|oá) | nhiệm k| năm | cho ` +
 			`| đối với | theo | bằng (?:phiếu|hình thức)).*|\.$`)
 	officeBreak  = lazy.Regexp(`(?i), | and | và `)
-	officeFiller = lazy.Regexp(`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng|((?:up to )?` + smallNumber + `(?: of)?)) )+`)
+	officeFiller = lazy.Regexp(
+		`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng|((?:up to )?` + smallNumber + `(?: of)?)) )+`)
 )
 
 // GuessPlan proposes the business of an agenda that is to replace that of m. lines[i] gives
@@ -275,8 +276,9 @@ func (g *planGuess) placeElections(it *Item, list string) {
 	for _, office := range splitOffices(list) {
 		letters := []rune(name.Normalize(officeFiller().ReplaceAllString(office, "")))
 		filler := officeFiller().FindStringSubmatch(office)
+		hasSeats := filler != nil && filler[1] != ""
 		if len(letters) > 0 && PartOf(string(letters)) == Other {
-			g.placeElection(it, strings.ToUpper(string(letters[:1]))+string(letters[1:]), filler != nil && filler[1] != "")
+			g.placeElection(it, strings.ToUpper(string(letters[:1]))+string(letters[1:]), hasSeats)
 		}
 	}
 }

@@ -51,8 +51,8 @@ type Slot struct {
 
 // Equal reports whether s and other are the same in every field.
 func (s Slot) Equal(other Slot) bool {
-	return s.At == other.At && s.ProgrammeOnly == other.ProgrammeOnly && s.OpenEnded == other.OpenEnded &&
-		s.Day == other.Day && slices.Equal(s.Lines, other.Lines)
+	isSameTime := s.At == other.At && s.Day == other.Day && s.OpenEnded == other.OpenEnded
+	return isSameTime && s.ProgrammeOnly == other.ProgrammeOnly && slices.Equal(s.Lines, other.Lines)
 }
 
 // Start returns the clock time of s on its day, or the zero time if s has no clock time.

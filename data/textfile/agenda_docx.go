@@ -116,7 +116,8 @@ func (w *wordAgenda) addRow(row []docx.Cell, mergedUp []int, isAlone bool) {
 	for i, cell := range row {
 		cells[i] = strings.Join(w.appendCellLines(nil, cell), "\n")
 	}
-	mergedUp = slices.DeleteFunc(mergedUp, func(i int) bool { return i < len(cells) && strings.TrimSpace(cells[i]) != "" })
+	hasOwnText := func(i int) bool { return i < len(cells) && strings.TrimSpace(cells[i]) != "" }
+	mergedUp = slices.DeleteFunc(mergedUp, hasOwnText)
 	if strings.Join(cells, "") != "" {
 		w.lines = append(w.lines, formatAgendaLine(formatAgendaRow(withDittos(cells, mergedUp)), isBoldRow(row)))
 	}

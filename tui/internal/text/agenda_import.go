@@ -167,7 +167,8 @@ func AgendaTally(l lang.Speaker, lines []agendatext.Line, details []int) string 
 // It returns "" if lines have no text, or have some for the minutes.
 func AgendaTextNotice(l lang.Speaker, lines []agendatext.Line) string {
 	isText := func(line agendatext.Line) bool { return line.Role == agendatext.AsText }
-	if !slices.ContainsFunc(lines, isText) || slices.ContainsFunc(lines, func(l agendatext.Line) bool { return l.InMinutes }) {
+	isMinuted := func(line agendatext.Line) bool { return line.InMinutes }
+	if !slices.ContainsFunc(lines, isText) || slices.ContainsFunc(lines, isMinuted) {
 		return ""
 	}
 	return l.T(agendaTextPrints)

@@ -33,7 +33,8 @@ var (
 	OfferToday  = lang.Text{"Hôm nay", "Today"}
 
 	StartIsProposed = lang.Text{
-		"Chương trình không ghi ngày, nên hôm nay chỉ là gợi ý.", "Your agenda has no date, so today is only a proposal.",
+		"Chương trình không ghi ngày, nên hôm nay chỉ là gợi ý.",
+		"Your agenda has no date, so today is only a proposal.",
 	}
 	StartLacksDate = lang.Text{
 		"Chưa có ngày họp. Hãy gõ, hoặc lấy từ chương trình.",

@@ -15,7 +15,9 @@ import (
 // startQuestion returns the question about the start of the meeting with the proposed details i. If
 // the secretary has her own agenda, the answer has only the parts that were read there, and needs
 // both. If her lines have no date at all, today is proposed instead, and isProposed is true.
-func (p Plan) startQuestion(f widget.Frame, i meeting.Info, now time.Time) (q ui.Question[meeting.Info], isProposed bool) {
+func (p Plan) startQuestion(
+	f widget.Frame, i meeting.Info, now time.Time,
+) (q ui.Question[meeting.Info], isProposed bool) {
 	q = setup.StartQuestion(f, i)
 	if !p.hasOwnAgenda() {
 		return q, false
@@ -26,7 +28,8 @@ func (p Plan) startQuestion(f widget.Frame, i meeting.Info, now time.Time) (q ui
 		hasDate, hasTime = hasDate || found.Date != "", hasTime || found.Time != ""
 	}
 	isProposed = !hasDate && read.Date == ""
-	if proposed := i.Start.In(i.Locale.Zone()); isProposed {
+	if isProposed {
+		proposed := i.Start.In(i.Locale.Zone())
 		read.Date = proposed.Format(time.DateOnly)
 		if read.Time == "" && !hasTime && !p.agenda.MayBeEvening {
 			read.Time = proposed.Format("15:04")

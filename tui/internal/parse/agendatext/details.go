@@ -69,7 +69,8 @@ func (d *Draft) parts(lines []Line, details []int) (parts []string) {
 	isListed := map[string]bool{}
 	for _, wantsUsed := range []bool{false, true} {
 		for i, r := range d.rows {
-			if isUsed := lines[i].Role != LeftOut || slices.Contains(details, i); isUsed != wantsUsed {
+			isUsed := lines[i].Role != LeftOut || slices.Contains(details, i)
+			if isUsed != wantsUsed {
 				continue
 			}
 			for _, part := range filledParts(r) {
@@ -85,7 +86,8 @@ func (d *Draft) parts(lines []Line, details []int) (parts []string) {
 // filledParts returns the lines of the row's cells that are not blank.
 func filledParts(r *row) (parts []string) {
 	for _, part := range r.parts {
-		if part = name.Normalize(part); !isBlank(part) {
+		part = name.Normalize(part)
+		if !isBlank(part) {
 			parts = append(parts, part)
 		}
 	}
@@ -161,7 +163,8 @@ func findTitle(lines []string, rows []*row) (title string, first, end int) {
 // case, if both are in capitals, or if the title has only the kind of a Vietnamese meeting. A line
 // with a time of day never is.
 func continuesTitle(title, line string) bool {
-	if strings.Contains(line, ":") || anyTimeOfDay().MatchString(line) || documentName().ReplaceAllString(line, "") == "" {
+	isDetail := strings.Contains(line, ":") || anyTimeOfDay().MatchString(line)
+	if isDetail || documentName().ReplaceAllString(line, "") == "" {
 		return false
 	}
 	isCapitals := func(s string) bool { return s == strings.ToUpper(s) && startsWith(s, unicode.IsUpper) }

@@ -195,7 +195,8 @@ func (d *Draft) SetRole(first, last int, role Role) {
 // SwitchText makes the lines from first to last text in the programme. If they all are that
 // already, it moves them to the minutes.
 func (d *Draft) SwitchText(first, last int) {
-	toMinutes := !slices.ContainsFunc(d.roles()[first:last+1], func(l Line) bool { return l.Role != AsText || l.InMinutes })
+	isElsewhere := func(l Line) bool { return l.Role != AsText || l.InMinutes }
+	toMinutes := !slices.ContainsFunc(d.roles()[first:last+1], isElsewhere)
 	d.SetRole(first, last, AsText)
 	for _, r := range d.rows[first : last+1] {
 		r.isInMinutes = toMinutes
@@ -238,8 +239,9 @@ func (d *Draft) SetLevel(first, last, level int) {
 // who is selected alone moves to the item on that level instead.
 func (d *Draft) Shift(first, last, levels int) {
 	for i, line := range d.roles() {
-		if r := d.rows[i]; line.Role == AsPresenter && i == first && i == last && line.Level+levels > 0 {
-			r.outdent = max(0, r.outdent-levels)
+		isAlone := i == first && i == last
+		if line.Role == AsPresenter && isAlone && line.Level+levels > 0 {
+			d.rows[i].outdent = max(0, d.rows[i].outdent-levels)
 		}
 		if line.Role != AsItem {
 			continue

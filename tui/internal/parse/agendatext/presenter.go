@@ -16,7 +16,8 @@ func cutCaption(line string) (caption, value string) {
 		value = l.rest
 	}
 	before, after, _ := strings.Cut(value, ":")
-	if after = strings.TrimSpace(after); after != "" && !strings.ContainsFunc(before, unicode.IsDigit) {
+	after = strings.TrimSpace(after)
+	if after != "" && !strings.ContainsFunc(before, unicode.IsDigit) {
 		caption, value = strings.TrimSpace(before), after
 	}
 	return caption, strings.TrimRight(value, ".; ")

@@ -83,7 +83,8 @@ func TestSwitchDay_ReadsLaterTimesAfresh(t *testing.T) {
 }
 
 func TestSwitchPresenters_TakesEveryLineWithTheCaption(t *testing.T) {
-	d := read(t, "Steward: Eva Thorn\n1. Roof\n- Steward: Alma Reed.\n2. Reports\na) Drains\nb) Gates\n- Steward: Dev Marsh")
+	d := read(t, "Steward: Eva Thorn\n1. Roof\n- Steward: Alma Reed.\n"+
+		"2. Reports\na) Drains\nb) Gates\n- Steward: Dev Marsh")
 	leads := func() (all string) {
 		a, _ := d.Agenda()
 		for _, it := range a.Items {

@@ -14,7 +14,8 @@ import (
 func roleCodes(d *agendatext.Draft) (codes []string) {
 	for _, line := range d.Lines() {
 		code := map[agendatext.Role]string{
-			agendatext.LeftOut: "-", agendatext.AsItem: strconv.Itoa(line.Level), agendatext.AsText: "t", agendatext.AsTime: "@", agendatext.AsColumns: "h",
+			agendatext.LeftOut: "-", agendatext.AsItem: strconv.Itoa(line.Level), agendatext.AsText: "t",
+			agendatext.AsTime: "@", agendatext.AsColumns: "h",
 			agendatext.AsPresenter: "p",
 		}[line.Role]
 		if line.Doubt != agendatext.NoDoubt {

@@ -171,7 +171,8 @@ func (a Import) possibleRows(m *meeting.Meeting, r replacement) (possible []meet
 	for i, it := range a.Items {
 		business := slices.DeleteFunc(slices.Clone(r.rows), func(p meeting.Placement) bool {
 			isItsVote := func(v meeting.Placement) bool { return v.Part == meeting.Balloting && v.Offer == p.Offer }
-			return p.Item != lineID(it.Line) || (p.Part == meeting.Nomination && !slices.ContainsFunc(r.rows, isItsVote))
+			lacksVote := func() bool { return p.Part == meeting.Nomination && !slices.ContainsFunc(r.rows, isItsVote) }
+			return p.Item != lineID(it.Line) || lacksVote()
 		})
 		if n := r.items[i]; hasTypeRow(m, n, business) && ui.OrZero(m.Item(n.ID)).Submissions == nil {
 			possible = append(possible, meeting.Placement{Part: n.Part, Item: lineID(it.Line)})

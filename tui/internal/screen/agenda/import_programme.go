@@ -81,8 +81,8 @@ func (a Import) withMotionsOfLines(
 		if stated == nil || (len(it.Slot.Lines) > 0 && hasSameLines(m.Item(items[i].ID), it)) {
 			continue
 		}
-		if items[i].StatedMotion() == "" {
-			guessed = append(guessed, meeting.Placement{Part: meeting.Moving, Offer: items[i].AsMotion(), Item: items[i].ID})
+		if n := items[i]; n.StatedMotion() == "" {
+			guessed = append(guessed, meeting.Placement{Part: meeting.Moving, Offer: n.AsMotion(), Item: n.ID})
 		}
 		rows = meeting.WithRowsReplaced(rows, guessed, stated)
 	}

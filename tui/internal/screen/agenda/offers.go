@@ -90,7 +90,8 @@ func CompleteOffer(c *ui.Context, p meeting.Placement) ui.BuildDialog {
 		if p.Offer == meeting.UnnamedElection {
 			return editorOfOffer(c, p).electionsForm()
 		}
-		return offerForm(c, meeting.Placement{Part: meeting.Balloting, Offer: p.Offer, Item: editorOfOffer(c, p).item.ID})
+		vote := meeting.Placement{Part: meeting.Balloting, Offer: p.Offer, Item: editorOfOffer(c, p).item.ID}
+		return offerForm(c, vote)
 	}
 }
 
@@ -123,7 +124,9 @@ func offerForm(c *ui.Context, p meeting.Placement) *dialog.Form {
 	}
 	return ui.QuestionForm(c.Explain, c.T(text.SeatsTitle, p.Offer), questions, answers{},
 		func(a answers) (request.Request, error) {
-			given := meeting.OfferAnswers{Seats: map[string]int{p.Offer: a.seats}, Sources: map[string]string{p.Offer: a.source}}
+			given := meeting.OfferAnswers{
+				Seats: map[string]int{p.Offer: a.seats}, Sources: map[string]string{p.Offer: a.source},
+			}
 			return c.RecordTogether(m.EventsToAnswerOffers(given, c.NewID), nil)
 		})
 }

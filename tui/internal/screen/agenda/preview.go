@@ -278,7 +278,8 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
 		}
 		report := request.Batch{
-			ui.AgendaLines(agenda.Parts).Save(), ui.WithContext(ui.WarnOfPublicItems), ui.WithContext(agenda.offerDetails),
+			ui.AgendaLines(agenda.Parts).Save(),
+			ui.WithContext(ui.WarnOfPublicItems), ui.WithContext(agenda.offerDetails),
 		}
 		record, err := requestToSaveEventsIfValid(c, bodies, ui.AgendaDraftKey, report)
 		if err != nil {

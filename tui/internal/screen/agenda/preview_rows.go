@@ -269,7 +269,8 @@ func (p *preview) addMotionOfLines(first, last int) {
 	var lines []string
 	for _, l := range p.lines[first : last+1] {
 		lines = append(lines, l.Source)
-		e.old = append(e.old, meeting.Placement{Part: meeting.Moving, Offer: motionOfLine(l.Source), Item: lineID(item)})
+		read := meeting.Placement{Part: meeting.Moving, Offer: motionOfLine(l.Source), Item: lineID(item)}
+		e.old = append(e.old, read)
 	}
 	if first == last {
 		lines[0] = cmp.Or(motionOfLine(lines[0]), wordsOfLine(lines[0]), lines[0])

@@ -210,7 +210,8 @@ func FormatTiming(l lang.Speaker, it agendatext.Item) string {
 // ItemHeading returns the label and name of an item that was read, and then the
 // text that its own row adds.
 func ItemHeading(it agendatext.Item) string {
-	return strings.Join(append([]string{name.Normalize(it.Label + " " + it.Name)}, it.Slot.Lines[:it.RowText]...), " ¶ ")
+	heading := name.Normalize(it.Label + " " + it.Name)
+	return strings.Join(append([]string{heading}, it.Slot.Lines[:it.RowText]...), " ¶ ")
 }
 
 // describe returns the line with the given index as it was written, with any doubt or type.

@@ -37,7 +37,8 @@ func editorOf(c *ui.Context, it *meeting.Item) rowEditor {
 	}
 	submit := func(old meeting.Placement, s meeting.Submission) (request.Request, error) {
 		bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{old}, nil, nil, c.NewID)
-		return c.RecordTogether(append([]meeting.Body{meeting.MotionSubmitted{Item: it.ID, Submission: s}}, bodies...), nil)
+		submitted := meeting.MotionSubmitted{Item: it.ID, Submission: s}
+		return c.RecordTogether(append([]meeting.Body{submitted}, bodies...), nil)
 	}
 	return rowEditor{c.Frame, c.Meeting, c.Meeting.Plan(), it.NewItem, replace, submit, nil}
 }

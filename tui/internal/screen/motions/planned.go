@@ -48,5 +48,6 @@ func PlannedMotionForm(
 		}
 		return submit(x.Question, new(x.submittedEvent(&meeting.Item{}).Submission))
 	})
-	return form.WithMoreNote(c.T(text.MajorityLabel) + ": " + PlannedMajority(c.Frame, c.Meeting, own)).InLocale(c.Locale)
+	majority := c.T(text.MajorityLabel) + ": " + PlannedMajority(c.Frame, c.Meeting, own)
+	return form.WithMoreNote(majority).InLocale(c.Locale)
 }

@@ -1,6 +1,7 @@
 package procedure_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -48,7 +49,8 @@ func TestNewMeeting_TakesDetailsAndPeopleFromHerLines(t *testing.T) {
 	s.Restart(func(o *tui.Options) { o.Lang, o.MeetingID = lang.English, s.MeetingIDs()[0] })
 	storytest.OpenChecklistRow(s, text.PrepareSecretary).Press("f6", "quill", "enter", "f4")
 	officers := storytest.LastMeeting(s).With(meeting.Secretary)
-	s.Assert(len(officers) == 1 && officers[0].Person == meeting.Person{Name: "Boris Quill", Office: "Clerk"}, "%v", officers)
+	want := meeting.Person{Name: "Boris Quill", Office: "Clerk"}
+	s.Assert(len(officers) == 1 && officers[0].Person == want, "the secretaries are %v", officers)
 }
 
 func TestAgendaLines_AreDroppedOnceMeetingRuns(t *testing.T) {
@@ -66,13 +68,13 @@ func TestAgendaLines_AreDroppedOnceMeetingRuns(t *testing.T) {
 
 func TestPreview_ProposesSeatsThatCountOnlyAfterEnter(t *testing.T) {
 	t.Parallel()
-	agenda := []string{"1. Election of three committee members and two auditors", "2. Election of two Treasurer", "3. Close"}
-	s := planOwnAgenda(t, "annual", agenda...)
+	s := planOwnAgenda(t, "annual",
+		"1. Election of three committee members and two auditors", "2. Election of two Treasurer", "3. Close")
 	s.WantRow("Committee members", "3 seats? Enter confirms")
 	s.WantRow("Vote: Treasurer", "2 seats? Enter confirms")
 	m := s.Press("enter", "4", "f4").M()
-	s.Assert(len(m.Titles) == 2 && m.Titles[0].Name == "Committee members" && m.Titles[0].Rule.Quota == 3 &&
-		m.Titles[1].Name == "Auditors" && m.Titles[1].Rule.Quota == 4, "the elections are %+v", m.Titles)
+	got := ui.JoinNames(m.Titles, func(t *meeting.Title) string { return fmt.Sprint(t.Name, " ", t.Rule.Quota) })
+	s.Assert(got == "Committee members 3, Auditors 4", "the elections are %s", got)
 	s.Press("end", "f5") // any other change of the plan
 	s.Assert(len(s.M().Titles) == 2, "an offer became an election unasked")
 	s.SelectItem(1).Press("down", "enter", "enter")
@@ -99,7 +101,8 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 
 func TestPreview_MakesMotionOfResolutionLines(t *testing.T) {
 	t.Parallel()
-	s := planOwnAgenda(t, "annual", "1. Adoption of the accounts", "Resolution 1: That the accounts for 2020 be adopted.",
+	s := planOwnAgenda(t, "annual",
+		"1. Adoption of the accounts", "Resolution 1: That the accounts for 2020 be adopted.",
 		"2. Rules", "The rules are changed in two ways.", "a) The fee is due in May.", "Dogs are kept on a lead.",
 		"3. Close")
 	selectLine(s, "The rules are changed")
@@ -128,8 +131,9 @@ func TestMotionRow_BecomesSubmissionWithMajorityOfItsOwn(t *testing.T) {
 		}
 		m := s.M()
 		own := m.Items[0].Submissions
-		s.Assert(len(own) == 1 && own[0].Rule.Threshold.String() == "2/3" && m.BusinessUnder(m.Items[0]) == nil, "%+v", own)
-		s.Assert(m.Items[1].Submissions == nil && len(m.BusinessUnder(m.Items[1])) == 1, "the second motion has changed")
+		s.Assert(len(own) == 1 && own[0].Rule.Threshold.String() == "2/3", "the submissions are %+v", own)
+		s.Assert(m.BusinessUnder(m.Items[0]) == nil, "the motion has two rows")
+		s.Assert(m.Items[1].Submissions == nil && len(m.BusinessUnder(m.Items[1])) == 1, "the second has changed")
 	}
 }
 

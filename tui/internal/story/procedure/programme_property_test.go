@@ -69,7 +69,8 @@ func TestProgramme_OnlyTitlesReachTheMinutes(t *testing.T) {
 		}
 		for i, topic := range topics[:2+r.IntN(4)] {
 			markers = append(markers, "Zq"+strings.ToLower(topic))
-			sentence := oneOf(r, "Please read the %s paper first.", "That the %s plan be adopted.", "Steward: %s Reed, by the gate.")
+			sentence := oneOf(r,
+				"Please read the %s paper first.", "That the %s plan be adopted.", "Steward: %s Reed, by the gate.")
 			lines = append(lines, fmt.Sprintf(layout, i+1, topic, fmt.Sprintf(sentence, markers[i])))
 		}
 		s := planOwnAgenda(t, "board", lines...)
@@ -84,8 +85,10 @@ func TestProgramme_OnlyTitlesReachTheMinutes(t *testing.T) {
 		s.Assert(len(m.Items) == len(markers), "%q gives %d items", lines, len(m.Items))
 		for i, marker := range markers {
 			isMoved := key == "4" && i == chosen
-			s.Assert(strings.Contains(minutes, marker) == isMoved, "after %q, the minutes of %q are:\n%s", key, lines, minutes)
-			s.Assert(strings.Contains(programme, marker) != isMoved, "after %q, %q prints as:\n%s", key, lines, programme)
+			s.Assert(strings.Contains(minutes, marker) == isMoved,
+				"after %q, the minutes of %q are:\n%s", key, lines, minutes)
+			s.Assert(strings.Contains(programme, marker) != isMoved,
+				"after %q, %q prints as:\n%s", key, lines, programme)
 			s.Assert(strings.Contains(minutes, topics[i]), "the minutes lack %q:\n%s", topics[i], minutes)
 		}
 	})
@@ -107,7 +110,8 @@ func TestProgramme_UnreadDetailsStayEmpty(t *testing.T) {
 	forSeeds(t, func(t *testing.T, r *rand.Rand) {
 		head := []string{
 			"| Kite Club | Mill Lane |",
-			oneOf(r, "Date: 6 April 2021", "Date: 6 April 2021 at 7 pm", "We meet on 6 April 2021.", "Issued 30 March 2021"),
+			oneOf(r, "Date: 6 April 2021", "Date: 6 April 2021 at 7 pm",
+				"We meet on 6 April 2021.", "Issued 30 March 2021"),
 			oneOf(r, "Time: 7.30 pm", "Come at 7 pm to the Elm Hall.", "Venue: Elm Hall", "Secretary: Mr Boris Quill"),
 		}
 		item := oneOf(r, "%d. %s", "%d. 7.%[1]d0 %s", "%d. 19:%[1]d0 %s")
@@ -121,7 +125,8 @@ func TestProgramme_UnreadDetailsStayEmpty(t *testing.T) {
 			start := storytest.FocusField(s, text.NewStart[lang.English])
 			starts = append(starts, start[strings.Index(start, "▸"):])
 			isRead := strings.HasPrefix(head[1], "Date:")
-			s.Assert(strings.Contains(start, "2021") == isRead && !strings.Contains(start, "2020"), "%q gives %q", head, start)
+			s.Assert(strings.Contains(start, "2021") == isRead && !strings.Contains(start, "2020"),
+				"%q gives %q", head, start)
 			if !isRead || !strings.Contains(start, ":") {
 				s.Press("f4")
 				s.Assert(len(s.MeetingIDs()) == 0, "%q was accepted", start)
@@ -159,7 +164,8 @@ func TestProgramme_TimesAreHers(t *testing.T) {
 		}
 		m := planOwnAgenda(t, "board", merged...).Press("f4").M()
 		printed := export.Text(paper.Programme(m)[0])
-		if twin := export.Text(paper.Programme(planOwnAgenda(t, "board", plain...).Press("f4").M())[0]); printed != twin {
+		twin := export.Text(paper.Programme(planOwnAgenda(t, "board", plain...).Press("f4").M())[0])
+		if printed != twin {
 			t.Errorf("merged cells print as:\n%s\nwant:\n%s", printed, twin)
 		}
 		for i, at := range times {

@@ -87,9 +87,10 @@ func checkWordsAreKept(t *rapid.T, d *agendatext.Draft, text string, places map[
 	}
 	lines := d.Lines()
 	for _, line := range lines {
-		if line.Role == agendatext.LeftOut || line.Role == agendatext.AsColumns {
+		switch line.Role {
+		case agendatext.LeftOut, agendatext.AsColumns:
 			kept = append(kept, line.Source)
-		} else if line.Role == agendatext.AsPresenter { // the item has all but its caption
+		case agendatext.AsPresenter: // the item has all but its caption
 			kept = append(kept, strings.Replace(line.Source, agendatext.Value(line.Source), "", 1))
 		}
 	}

@@ -80,7 +80,7 @@ func (e rowEditor) editMotion(old meeting.Placement) ui.WithContext {
 // motionForm returns the form for the words and the majority of the motion old, which is zero for a new one.
 func (e rowEditor) motionForm(c *ui.Context, old meeting.Placement) *dialog.Form {
 	own := *c // the meeting of a preview may not exist yet
-	own.Frame, own.Meeting = c.Frame.ForMeeting(e.meeting), e.meeting
+	own.Frame, own.Meeting = c.ForMeeting(e.meeting), e.meeting
 	return motions.PlannedMotionForm(&own, e.T(text.MotionRowTitle, e.item.Name), old.Offer, e.submitted[old],
 		func(words string, s *meeting.Submission) (request.Request, error) {
 			if s != nil {

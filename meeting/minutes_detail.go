@@ -30,6 +30,11 @@ const (
 	DateDetail         Detail = "date" // YYYY-MM-DD
 	TimeDetail         Detail = "time" // HH:MM
 	PlaceDetail        Detail = "place"
+
+	// A sentence of the secretary's takes the place of the generated one about each of these.
+	OpenedDetail      Detail = "opened"
+	ClosedDetail      Detail = "closed"
+	NextMeetingDetail Detail = "next-meeting"
 )
 
 var details = []Detail{PresentDetail, ExcusedDetail, AbsentDetail, ChairDetail, SecretaryDetail, NextDateDetail}
@@ -41,10 +46,16 @@ func (d Detail) Key(id ID) EntryKey { return TypedTextKey(ID(d) + "/" + id) }
 // it is any other entry.
 func (k EntryKey) Detail() Detail {
 	detail, _, found := strings.Cut(string(idAfterPrefix(string(k), textPrefix)), "/")
-	if !found || (!slices.Contains(details, Detail(detail)) && !Detail(detail).HasValue()) {
-		return ""
+	if d := Detail(detail); found && (slices.Contains(details, d) || d.HasValue() || d.IsSentence()) {
+		return d
 	}
-	return Detail(detail)
+	return ""
+}
+
+// IsSentence reports whether a line with the detail d only replaces a generated sentence. It
+// changes nothing in the record, and has no [DetailLine].
+func (d Detail) IsSentence() bool {
+	return d == OpenedDetail || d == ClosedDetail || d == NextMeetingDetail
 }
 
 // IsAttendance reports whether d concerns who was present or away.
@@ -104,7 +115,7 @@ func (l DetailLine) check() error {
 		l.Key.check(),
 		l.checkValue(),
 		checkPeopleCount(l.Count.Present, l.Count.Members),
-		refuseIf(detail == "", ErrUnknown, l.Key),
+		refuseIf(detail == "" || detail.IsSentence(), ErrUnknown, l.Key),
 		refuseIf(l.Next != NextDate{} && !fitsDate, ErrRange, l.Next.Date),
 	)
 }

@@ -87,15 +87,19 @@ func isReplaced[B Body](b Body, others []Body) bool {
 }
 
 // eventsToCopyHouseStyle returns the event payloads that copy the latest house style and
-// custom sentences in the language of the last meeting, and its choice to list the decisions.
+// custom sentences in the language of the last meeting, the standard lines that were left out,
+// and the choice to list the decisions.
 func (b nextMeetingBuilder) eventsToCopyHouseStyle() (bodies []Body) {
-	phrases, style := b.last.Phrases, b.last.HouseStyle
+	phrases, style, omitted := b.last.Phrases, b.last.HouseStyle, b.last.omittedStandardLines()
 	for _, m := range b.since {
 		if !m.Info.Locale.sharesLanguageWith(b.last.Info.Locale) {
 			continue
 		}
 		if len(m.Phrases) > 0 {
 			phrases = m.Phrases
+		}
+		if own := m.omittedStandardLines(); len(own) > 0 {
+			omitted = own
 		}
 		if !m.HouseStyle.Equal(HouseStyle{}) && !m.HouseStyle.Equal(HouseStyle{Masthead: PlainMasthead}) {
 			style = m.HouseStyle // somebody chose it
@@ -107,8 +111,27 @@ func (b nextMeetingBuilder) eventsToCopyHouseStyle() (bodies []Body) {
 	if !style.Equal(HouseStyle{}) {
 		bodies = append(bodies, HouseStyleSet{style})
 	}
+	if len(omitted) > 0 {
+		bodies = append(bodies, MinutesEdited{Entries: omitted})
+	}
 	if b.last.SectionOf(DecisionsListingKey) != "" && !b.last.Wording(DecisionsListingKey).Omit {
 		bodies = append(bodies, EditToListDecisions())
 	}
 	return bodies
+}
+
+// standardLines lists the passages that the minutes of every meeting have. Any other passage
+// holds facts of its own meeting, so its deletion says nothing about the next.
+var standardLines = []EntryKey{
+	LetterheadKey, "head/time", "head/secretaries", "end/next-date", "end/time", SignaturesKey,
+}
+
+// omittedStandardLines returns the edits that leave out the standard lines that m leaves out.
+func (m *Meeting) omittedStandardLines() (edits []EntryEdit) {
+	for _, key := range standardLines {
+		if m.Wording(key).Omit {
+			edits = append(edits, EntryEdit{key, EntryWording{Omit: true}})
+		}
+	}
+	return edits
 }

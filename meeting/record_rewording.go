@@ -19,7 +19,7 @@ type Rewording struct {
 	IsName bool // it is a winner's name, and not the motion, office or award
 
 	// IsSpelling is true if only case, accents or punctuation differ. A name may also have
-	// had a typing error. A motion may not, because one letter turns "now" into "not".
+	// had a typing error, or an office after it. A motion may not, because one letter turns "now" into "not".
 	IsSpelling bool
 }
 
@@ -81,8 +81,7 @@ func (m *Meeting) Rewordings(r *Round) (changes []Rewording) {
 		if was == now {
 			return
 		}
-		// A name that needed a reason, as isSpellingCorrection decides, always gets its note.
-		isTypo := isName && name.IsRespelling(was, now) && isSpellingCorrection(was, now)
+		isTypo := (isName && isRespeltName(was, now)) || m.respellsProposal(r, was, now)
 		c := Rewording{was, now, isName, isTypo || hasSameWords(was, now)}
 		if m.wasEverConfidential(r) {
 			c.Was = ""
@@ -101,6 +100,27 @@ func (m *Meeting) Rewordings(r *Round) (changes []Rewording) {
 		}
 	}
 	return slices.Compact(changes)
+}
+
+// isRespeltName reports whether a name has only lost a typing error or an office. A name that
+// needed a reason, as isSpellingCorrection decides, always gets its note.
+func isRespeltName(was, now string) bool {
+	return (name.IsRespelling(was, now) || dropsOffice(was, now)) && isSpellingCorrection(was, now)
+}
+
+// respellsProposal reports whether r is a motion in the program's words that elects officers, and
+// its text now differs from was only in the spelling of their names.
+func (m *Meeting) respellsProposal(r *Round, was, now string) bool {
+	isSame := func(old, part string) bool {
+		return old == part || slices.ContainsFunc(m.Officers, func(o Officer) bool {
+			before, after, isNamed := strings.Cut(part, o.Person.Name)
+			spelt, startsAlike := strings.CutPrefix(old, before)
+			spelt, endsAlike := strings.CutSuffix(spelt, after)
+			return isNamed && startsAlike && endsAlike && isRespeltName(spelt, o.Person.Name)
+		})
+	}
+	_, _, isProposal := m.CutProposal(r)
+	return isProposal && slices.EqualFunc(strings.Split(was, ";"), strings.Split(now, ";"), isSame)
 }
 
 // sameCandidate returns the candidate of r who is the same person as c, whatever their name.
@@ -145,4 +165,9 @@ func (c ResultChange) OnlyRenames() bool {
 		return old
 	})
 	return !ResultChange{Before: &renamed, After: c.After}.ChangesOutcome()
+}
+
+// KeepsResult reports whether c changes nothing but the names of the same candidates.
+func (c ResultChange) KeepsResult() bool {
+	return c.OnlyRenames() && !c.ChangesRule() && !c.changesVotes()
 }

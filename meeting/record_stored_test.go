@@ -601,7 +601,8 @@ func summarizeState(m *Meeting) string {
 	}
 	if !m.HouseStyle.Equal(HouseStyle{}) {
 		// Older records lack these fields.
-		unset := strings.NewReplacer(fmt.Sprintf(" Company:%+v", Company{}), "", " PageHeader:[] PageFooter:[]", "")
+		unset := strings.NewReplacer(fmt.Sprintf(" Company:%+v", Company{}), "", " PageHeader:[] PageFooter:[]", "",
+			" Terms:[]", "")
 		printf("house style %s", unset.Replace(fmt.Sprintf("%+v", m.HouseStyle)))
 	}
 	printf("%v to %v, planned to %v", m.Began().UTC(), m.Adjourned.UTC(), m.PlannedEnd().UTC())

@@ -38,6 +38,8 @@ type HouseStyle struct {
 	// the foot of every page, such as an address or a charity number.
 	PageHeader []string `json:"page_header,omitempty"`
 	PageFooter []string `json:"page_footer,omitempty"`
+
+	Terms []Term `json:"terms,omitempty"` // applied in order
 }
 
 // Masthead selects the heading at the top of a Vietnamese document: the
@@ -159,7 +161,7 @@ func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
 	samePage := slices.Equal(s.PageHeader, other.PageHeader) && slices.Equal(s.PageFooter, other.PageFooter)
 	sameOrganisation := s.Address == other.Address && s.Company == other.Company
 	sameLayout := sameTop && samePage
-	return sameLayout && sameOrganisation && sameSigners
+	return sameLayout && sameOrganisation && sameSigners && slices.Equal(s.Terms, other.Terms)
 }
 
 func (s HouseStyle) check() error {
@@ -175,6 +177,11 @@ func (s HouseStyle) check() error {
 			if err != nil {
 				return err
 			}
+		}
+	}
+	for _, t := range s.Terms {
+		if err := t.Check(); err != nil {
+			return err
 		}
 	}
 	return firstError(
@@ -200,13 +207,15 @@ type HouseStyleSet struct {
 	HouseStyle
 }
 
-var _ = registerEvent[HouseStyleSet]("house-style-set/2", "house-style-set/3")
+var _ = registerEvent[HouseStyleSet]("house-style-set/2", "house-style-set/3", "house-style-set/4")
 
 // Kind returns the name and version of the event in the record. Version 2 adds
-// the details of a company, and version 3 the page header and footer.
+// the details of a company, version 3 the page header and footer, and version 4 the terms.
 func (b HouseStyleSet) Kind() string {
 	kind := "house-style-set/1"
 	switch {
+	case len(b.Terms) > 0:
+		kind = "house-style-set/4"
 	case len(b.PageHeader) > 0 || len(b.PageFooter) > 0:
 		kind = "house-style-set/3"
 	case b.Company != (Company{}):

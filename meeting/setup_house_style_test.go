@@ -52,6 +52,30 @@ func init() {
 	}
 }
 
+func init() {
+	clerk := HouseStyle{Terms: []Term{{"Hội nghị", "Đại hội"}, {"Secretary", "Clerk"}}}
+	goldenRecords["every-term"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, HouseStyleSet{clerk}, ItemBegun{"i1"}, Closed{})
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body { return HouseStyleSet{clerk} })
+	outcomeTable = append(outcomeTable, "house-style-set/4 +   + finishing")
+	randomBodies["house-style-set/4"] = func(d generator) Body {
+		return HouseStyleSet{HouseStyle{Terms: []Term{{"Hội nghị", d.text()}}}}
+	}
+}
+
+func TestHouseStyleSet_TakesOnlyWordsAsTermsUntilSigning(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	for _, words := range []string{"", "s", "15", "khóa 2", "%s", "{số}", "--"} {
+		r.wantRefusal(HouseStyleSet{HouseStyle{Terms: []Term{{"Hội nghị", words}}}}, errTerm)
+		r.wantRefusal(HouseStyleSet{HouseStyle{Terms: []Term{{words, "Đại hội"}}}}, errTerm)
+	}
+	style := HouseStyle{Terms: []Term{{"Hội nghị", "Đại hội"}}}
+	r.do(ItemBegun{"i1"}, Closed{Draft: true}, HouseStyleSet{style}, MinutesSigned{})
+	r.wantRefusal(HouseStyleSet{}, ErrAdjourned)
+}
+
 func TestHouseStyleSet_LimitsPageHeaderAndFooter(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()})

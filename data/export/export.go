@@ -65,8 +65,9 @@ type Office struct {
 	// awards recommends one of [meeting.Meeting.UnqualifiedWinners].
 	OnWarning func(warning error)
 
-	fonts  *typeface.FontSet // from FontDirs, shared by the documents of one export
-	origin origin.Origin     // of the document that is being written
+	fonts        *typeface.FontSet // from FontDirs, shared by the documents of one export
+	origin       origin.Origin     // of the document that is being written
+	withoutTerms *paper.Document   // the document being written, in the program's own words; may be nil
 }
 
 // Meeting exports m to a subfolder of dir: the one that an earlier export used,
@@ -124,8 +125,12 @@ func (o Office) Meeting(
 		} else if p.Name == "proposal" {
 			o.warnOfUnqualifiedWinners(m)
 		}
-		for _, d := range documents {
-			o.origin = origin.Of(m, p.Name, d)
+		plain := documents
+		if len(m.HouseStyle.Terms) > 0 && isSelected(wantFormats, "csv") {
+			plain = o.selectedDocuments(withoutTerms(m), p)
+		}
+		for j, d := range documents {
+			o.origin, o.withoutTerms = origin.Of(m, p.Name, d), &plain[j]
 			write := o.writeDocument
 			if isReprint(m, p.Name) {
 				write = o.writeReprint

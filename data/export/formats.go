@@ -243,6 +243,7 @@ func xlsxFiles(d paper.Document, o Office) []outputFile {
 // csvFiles returns one CSV file for each table of d that has content. The files
 // are named after d, and also after their tables if there are several.
 func csvFiles(d paper.Document, o Office) []outputFile {
+	d = *cmp.Or(o.withoutTerms, &d)
 	separator := ','
 	if o.Spreadsheet {
 		separator = rune(layout.TypographyOf(d).ListSeparator[0])

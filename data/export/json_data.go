@@ -19,6 +19,7 @@ func DataOf(m *meeting.Meeting) Data { return unredactedDataOf(m.Public()) }
 // unredactedDataOf returns the JSON representation of m, including any
 // confidential text that m holds.
 func unredactedDataOf(m *meeting.Meeting) Data {
+	m = withoutTerms(m)
 	head := m.Head()
 	d := Data{
 		Schema:     Schema,
@@ -349,4 +350,11 @@ func mapSlice[A, B any](list []A, convert func(A) B) []B {
 		out[i] = convert(a)
 	}
 	return out
+}
+
+// withoutTerms returns m with the program's own words, for files that other programs read.
+func withoutTerms(m *meeting.Meeting) *meeting.Meeting {
+	plain := *m
+	plain.HouseStyle.Terms = nil
+	return &plain
 }

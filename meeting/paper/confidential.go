@@ -39,7 +39,7 @@ func confidentialVoteDocuments(m *meeting.Meeting) (documents []Document) {
 		documents = Ballots(only)
 	}
 	documents = append(documents, Counts(only)...)
-	prefix := prose.NewFormatter(m).Localise(lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"})
+	prefix := prose.NewFormatter(m).LocaliseFileName(lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"})
 	for i := range documents {
 		documents[i].File = prefix + strconv.Itoa(i+1)
 	}

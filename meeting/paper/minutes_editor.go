@@ -86,6 +86,7 @@ type EntryState = minutes.EntryState
 //	Reports        meeting.Fact       // the action or decision that an edit should correct, if any
 //	States         meeting.DetailLine // what a typed line says about the meeting, if anything
 //	Fixture        Fixture
+//	IsResult       bool // it reports a vote or its motion; see also the method IsEditedResult
 //	InTitle        bool // printed in the document's heading, and not in its body
 //
 // Generated and GeneratedLines are nil for typed text other than an item's note,
@@ -132,6 +133,13 @@ func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meetin
 // just ended. The minutes then read: amendment, debate, the amendment's result.
 func MoveAmendmentResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	return minutes.MoveAmendmentResultBelowDebate(m, round)
+}
+
+// MoveNominationBelowText returns an edit that gives the nomination b, which m has just recorded,
+// a passage of its own. The returned bool is false unless the secretary has typed text below the
+// earlier nominations, which would otherwise seem to concern b too.
+func MoveNominationBelowText(m *meeting.Meeting, b meeting.Nominated) (_ meeting.MinutesEdited, split bool) {
+	return minutes.MoveNominationBelowText(m, b)
 }
 
 // SectionState is the editable state of a [Section] of the minutes: its

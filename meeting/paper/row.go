@@ -79,7 +79,7 @@ func (r row) freshDocuments(m *meeting.Meeting) []Document {
 	documents := r.build(m)
 	for i, d := range documents {
 		if d.File == "" {
-			documents[i].File = prose.NewFormatter(m).Localise(lang.Text(r.file))
+			documents[i].File = prose.NewFormatter(m).LocaliseFileName(lang.Text(r.file))
 		}
 		documents[i].Signatures = r.signatures(m, d.Signatures)
 		documents[i].SignatureCaption = signatureCaption(m, documents[i])

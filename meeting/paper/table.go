@@ -1,7 +1,6 @@
 package paper
 
 import (
-	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/awards"
 	"thuky/meeting/paper/internal/minutes"
@@ -157,7 +156,7 @@ func table() []row {
 			name: "invitation", title: lang.Text{"Giấy mời, tệp lịch", "Notice, calendar file"},
 			file:  fileNames{"giay-moi", "notice"},
 			build: notices.Invitation, lack: NoItems, asked: true, handedOut: true,
-			signers: officersSign, signedFor: (*meeting.Meeting).Prepared,
+			signers: officersSign, signedFor: notices.AsInvited,
 			sets: []membership{{set: SetToPrepare, rank: 10}},
 		},
 		{

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/attendance"
@@ -385,21 +386,32 @@ func statesPost(memberName, post string) bool {
 // If the members are people, it omits a line that would repeat the attendance
 // list, or the first sentence of American minutes, which names the chair.
 func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
-	label, officers := w.Phrase(key), w.M.With(role)
+	label, office, officers := w.Phrase(key), w.PhraseWithoutTerms(key), w.M.With(role)
 	unlisted := slices.DeleteFunc(slices.Clone(officers), func(o meeting.Officer) bool {
 		return slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
 			attendee := u.Attendee()
-			showsRole := name.Equal(attendee.Office, label) || name.Equal(attendee.Name, label)
+			showsRole := name.Equal(attendee.Office, office) || name.Equal(attendee.Name, office)
 			return showsRole && prose.HasAttended(u) && name.Equal(attendee.Name, o.Person.Name)
 		})
 	})
-	inCallToOrder := role == meeting.Chair && w.hasCallToOrder()
+	inCallToOrder := role == meeting.Chair && w.hasCallToOrder() && !w.M.Wording(openingKey).Omit
 	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && w.namesAttendeesInHead()
 	alreadyNamed := inCallToOrder || inAttendanceList
 	if w.concise && len(officers) == 0 {
 		return
 	}
-	if !w.Settings.Persons || !alreadyNamed {
-		w.writeNameList(label, w.OfficerNames(role))
+	if w.Settings.Persons && alreadyNamed {
+		return
 	}
+	names := w.OfficerNames(role)
+	if role == meeting.Secretary && len(names) == 1 && !w.HasCustomPhrase(key) {
+		if found := secretaryOfficePattern().FindStringSubmatch(names[0]); found != nil {
+			label, names[0] = prose.UpperFirst(found[2]), found[1]
+		}
+	}
+	w.writeNameList(label, names)
 }
+
+// secretaryOfficePattern matches a name and an office, such as "Town Clerk", that already says
+// who takes the minutes.
+var secretaryOfficePattern = lazy.Regexp(`^([^,]+), ([^,]*\b(?i:clerk|secretary))$`)

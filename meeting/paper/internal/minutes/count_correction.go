@@ -41,7 +41,7 @@ func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
 // are older than a correction of the vote r. They are until she has both edited and confirmed them.
 func (w *writer) predatesCorrection(key meeting.EntryKey, r *meeting.Round) bool {
 	wording := w.M.Wording(key)
-	if len(wording.Lines) == 0 {
+	if len(wording.Lines) == 0 || w.wasOnlyRenamed(r) {
 		return false
 	}
 	var typed uint64
@@ -52,6 +52,13 @@ func (w *writer) predatesCorrection(key meeting.EntryKey, r *meeting.Round) bool
 	}
 	isLater := func(c meeting.ResultChange) bool { return c.Seq > typed }
 	return w.lacksCountCorrections(wording.Was, r) || slices.ContainsFunc(votes.ChangesTo(w.M, r), isLater)
+}
+
+// wasOnlyRenamed reports whether no correction of the election r changed more than a name. The
+// note on that name then says all that the secretary's words lack.
+func (w *writer) wasOnlyRenamed(r *meeting.Round) bool {
+	changesMore := func(c meeting.ResultChange) bool { return !c.KeepsResult() }
+	return r.Title != "" && len(r.CountCorrections) == 0 && !slices.ContainsFunc(votes.ChangesTo(w.M, r), changesMore)
 }
 
 // writeCorrectedResult writes the whole report of r, to follow words that a correction has outdated.

@@ -59,8 +59,9 @@ type Entry struct {
 	States  meeting.DetailLine // what a typed line says about the meeting, if anything
 	// Fixture says which standard line of the minutes the entry is, if any. The secretary
 	// can type over such a line, or delete it.
-	Fixture Fixture
-	InTitle bool // the entry is printed in the document's heading, and not in its body
+	Fixture  Fixture
+	IsResult bool // the entry reports a vote or its motion
+	InTitle  bool // the entry is printed in the document's heading, and not in its body
 
 	// Generated is the passage that was generated from the meeting record.
 	// GeneratedLines is the same passage in the grammar of package markup, as
@@ -119,11 +120,18 @@ const (
 // Unlike [Minutes], it includes any confidential items of m.
 func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 	sections := newMinutesWriter(m, style).buildSections()
-	details, earlier := meetingDetailsPattern(m), earlierMinutes{m, style, map[uint64][]Section{}}
+	details, earlier := meetingDetailsPattern(m), earlierMinutes{m, style, map[uint64]earlierState{}}
 	_, attendance := FindEntry(sections, attendanceKey)
+	results := map[meeting.EntryKey]bool{}
+	for _, r := range m.Rounds {
+		for _, key := range m.PassagesOn(r) {
+			results[key] = true
+		}
+	}
 	for _, s := range sections {
 		for i := range s.Entries {
 			e := &s.Entries[i]
+			e.IsResult = e.round != nil || results[e.Key]
 			e.GeneratedLines = e.generatedLines()
 			if m.Signing.IsZero() {
 				earlier.acceptOldWording(e)
@@ -144,6 +152,7 @@ func (w *writer) buildSections() []Section {
 // sections, and decides what each entry prints.
 func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
 	sections := w.applySecretaryOrderAndWording(generated)
+	w.placeElectionHeadings(sections)
 	w.moveRemarksBelowTypedAttendance(sections)
 	w.hideUnreachedItems(sections)
 	w.discardRewordingThatQuotesSecrets(sections)
@@ -220,6 +229,9 @@ func (e *Entry) generatedLines() []string {
 // isReworded reports whether the secretary has replaced the generated text of
 // the passage e with her own words.
 func (e *Entry) isReworded() bool { return e.Kind != TextEntry && len(e.Lines) > 0 }
+
+// IsEditedResult reports whether e reports a vote, and the secretary reworded it or left it out.
+func (e *Entry) IsEditedResult() bool { return e.IsResult && (e.Omit || e.isReworded()) }
 
 // isUneditedNote reports whether e is an agenda item's plain-text note that the
 // secretary has not edited in the minutes.

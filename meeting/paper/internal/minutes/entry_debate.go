@@ -23,6 +23,29 @@ func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meetin
 	return placeAroundDebate(m, motion, earlier, nil)
 }
 
+// MoveNominationBelowText implements [thuky/meeting/paper.MoveNominationBelowText].
+func MoveNominationBelowText(m *meeting.Meeting, b meeting.Nominated) (_ meeting.MinutesEdited, split bool) {
+	t := cmp.Or(m.Title(b.Title), &meeting.Title{})
+	index := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
+		n, _ := c.Body.(meeting.Nominated)
+		return n.ID == b.ID
+	})
+	section := m.SectionOf(nominationsEntryKey(t))
+	if index < 1 || section != meeting.ItemSection(t.Course[index].Item) ||
+		newMinutesWriter(m, m.MinutesStyle()).isNomineeChangeReportedSeparately(t, index) {
+		return meeting.MinutesEdited{}, false
+	}
+	keys := m.EntryOrderInSection(section)
+	for i := len(keys) - 1; keys[i] != nominationsEntryKey(t); i-- {
+		if _, isText := m.Text(keys[i]); isText {
+			keys = slices.Concat(keys[:i+1], []meeting.EntryKey{listChangeKey(t, index)}, keys[i+1:])
+			order := meeting.SectionOrder{Section: section, Keys: keys}
+			return meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, true
+		}
+	}
+	return meeting.MinutesEdited{}, false
+}
+
 // isFollowedOnlyByText reports whether the result of the election r can move to the end of its
 // section, without passing other business.
 func isFollowedOnlyByText(m *meeting.Meeting, r *meeting.Round) bool {

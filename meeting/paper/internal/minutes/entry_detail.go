@@ -22,15 +22,25 @@ func (w *writer) isLeftToSecretary(key meeting.EntryKey) bool {
 	case secretariesKey:
 		return !w.reports(meeting.SecretaryDetail)
 	case "end/next-date":
-		return !w.reports(meeting.NextDateDetail)
+		return !w.reports(meeting.NextDateDetail) || w.givesWay(key, meeting.NextMeetingDetail)
 	case closingKey:
-		return w.printsAsTyped() && !w.IsTimeOfDayKnown(w.M.Adjourned) && !w.isTypedOver(key)
+		hasNoTime := w.printsAsTyped() && !w.IsTimeOfDayKnown(w.M.Adjourned) && !w.isTypedOver(key)
+		return hasNoTime || w.givesWay(key, meeting.ClosedDetail)
 	case placeKey:
 		return w.M.HasOpenAgenda() && (w.M.Info.Place == "" || w.isStatedOutside(key, meeting.PlaceDetail))
 	case proceedingsHeadingKey:
 		return w.M.HasOpenAgenda() && !w.dividesMinutesIntoNumberedParts()
 	}
 	return false
+}
+
+// givesWay reports whether a public sentence of the secretary's about d replaces the generated
+// entry with the given key. It does not in the record for disputes, or if she reworded that entry.
+func (w *writer) givesWay(key meeting.EntryKey, d meeting.Detail) bool {
+	isHers := func(own meeting.EntryKey) bool {
+		return own.Detail() == d && w.isTypedOver(own) && !w.M.Secrets().IsEntryConfidential(own)
+	}
+	return !w.forDisputes && !w.isTypedOver(key) && slices.ContainsFunc(w.M.EditedEntryKeys(), isHers)
 }
 
 // reports reports whether the minutes need generated text about the detail d.

@@ -1,7 +1,9 @@
 package minutes
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 )
@@ -10,11 +12,17 @@ import (
 type earlierMinutes struct {
 	m     *meeting.Meeting
 	style meeting.MinutesStyle
-	built map[uint64][]Section // by the number of the last event
+	built map[uint64]earlierState // by the number of the last event
+}
+
+// An earlierState holds the members and the minutes after one event.
+type earlierState struct {
+	members  []*meeting.Unit
+	sections []Section
 }
 
 // acceptOldWording stops a rewording of e from seeming outdated if only the program's sentences
-// have changed since, and not the record.
+// or terms have changed since, or a name that the rewording has right.
 func (h earlierMinutes) acceptOldWording(e *Entry) {
 	was := e.wording.Was
 	if !e.isReworded() || e.Generated == nil || len(was) == 0 || e.generatedWordsMatch(was) {
@@ -26,7 +34,14 @@ func (h earlierMinutes) acceptOldWording(e *Entry) {
 			reworded = v.Event.Seq
 		}
 	}
-	if then := h.entry(reworded, e.Key); then == nil || !then.generatedWordsMatch(e.GeneratedLines) {
+	then := h.entry(reworded, e.Key)
+	if then == nil {
+		return
+	}
+	if !then.generatedWordsMatch(e.GeneratedLines) {
+		if e.generatedWordsMatch(h.respelt(then.GeneratedLines, reworded, e.Lines)) {
+			e.otherWordings = append(e.otherWordings, was)
+		}
 		return
 	}
 	// Another device may have changed the record while she typed.
@@ -39,6 +54,19 @@ func (h earlierMinutes) acceptOldWording(e *Entry) {
 	}
 }
 
+// respelt returns lines, which were generated after the event seq, with the present names of the
+// members. It keeps an old name that own, the secretary's wording, still has.
+func (h earlierMinutes) respelt(lines []string, seq uint64, own []string) []string {
+	generated, hers := strings.Join(lines, "\n"), strings.Join(own, "\n")
+	for _, was := range h.built[seq].members {
+		now := cmp.Or(h.m.Unit(was.ID), was).Name
+		if strings.Count(hers, was.Name) <= strings.Count(hers, now)*strings.Count(now, was.Name) {
+			generated = strings.ReplaceAll(generated, was.Name, now)
+		}
+	}
+	return strings.Split(generated, "\n")
+}
+
 func isEdit(s meeting.Step) bool {
 	_, ok := s.Body.(meeting.MinutesEdited)
 	return ok
@@ -49,10 +77,12 @@ func (h earlierMinutes) entry(seq uint64, key meeting.EntryKey) *Entry {
 	if seq == 0 {
 		return nil
 	}
-	if h.built[seq] == nil {
-		h.built[seq] = newMinutesWriter(h.m.AsOf(seq), h.style).buildSections()
+	if h.built[seq].sections == nil {
+		then := h.m.AsOf(seq)
+		then.HouseStyle.Terms = h.m.HouseStyle.Terms
+		h.built[seq] = earlierState{then.Units, newMinutesWriter(then, h.style).buildSections()}
 	}
-	_, e := FindEntry(h.built[seq], key)
+	_, e := FindEntry(h.built[seq].sections, key)
 	if e != nil {
 		e.GeneratedLines = e.generatedLines()
 	}

@@ -58,13 +58,16 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 	w.styleEntries(s)
 }
 
-// rewordingInGeneratedLayout returns the secretary's wording of a speech or action, with
-// the bullets and indents that were generated for it. Markup cannot express those, so
-// changing one letter would otherwise move the passage or its neighbours. The result is
-// nil for any other entry, and if she changed the structure as well as the words.
+// rewordingInGeneratedLayout returns the secretary's wording of a speech, an action or a passage
+// with a table, in the layout that was generated for it. Markup cannot express that, so changing
+// one letter would otherwise move the passage or its neighbours. The result is nil for any other
+// entry, and if she changed the structure of a speech or action as well as its words.
 func (w *writer) rewordingInGeneratedLayout(e *Entry) []document.Block {
-	if (e.speech == nil && e.action == nil) || w.isTypedLine(e.Key) {
+	switch {
+	case e.Kind == TextEntry:
 		return nil
+	case e.speech == nil && e.action == nil:
+		return withGeneratedColumns(e.Lines, e.Generated)
 	}
 	reworded := markup.Parse(e.Lines)
 	hasSameShape := func(typed markup.Block, generated document.Block) bool {
@@ -82,6 +85,30 @@ func (w *writer) rewordingInGeneratedLayout(e *Entry) []document.Block {
 		}
 	}
 	return blocks
+}
+
+// withGeneratedColumns returns lines as blocks. Each table has the alignment and widths of its
+// counterpart in generated, if it has as many columns. The result is nil if generated has no table.
+func withGeneratedColumns(lines []string, generated []document.Block) []document.Block {
+	var tables []document.Table
+	for _, b := range generated {
+		if t, ok := b.(document.Table); ok {
+			tables = append(tables, t)
+		}
+	}
+	if tables == nil {
+		return nil
+	}
+	return prose.EditBlocks(prose.BlocksFromMarkup(lines), func(t *document.Table) {
+		if len(tables) == 0 || len(tables[0].Columns) != len(t.Columns) {
+			return
+		}
+		for i, column := range tables[0].Columns {
+			column.Title = t.Columns[i].Title
+			t.Columns[i] = column
+		}
+		tables = tables[1:]
+	})
 }
 
 // setPrintedTextOfTypedEntries fills in the Printed field of consecutive

@@ -26,7 +26,7 @@ func (w *writer) styleEntries(s *Section) {
 			continue
 		}
 		e.Printed = slices.Clone(e.Printed) // it may share its blocks with Generated
-		role, isDetail := w.roleOfEntry(e), e.Key.Detail() != ""
+		role, isDetail := w.roleOfEntry(e), e.Key.Detail() != "" && !e.Key.Detail().IsSentence()
 		prose.SetRole(e.Printed, role)
 		boldLabels(e.Printed, isDetail || (s.ID == meeting.HeadSection && len(e.Lines) > 0))
 		switch {

@@ -44,7 +44,7 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 		w.WriteParagraph("Certified as a true extract from the minutes.")
 	}
 	d := w.newPartOfMinutes(w.Phrase("names.minutes"))
-	d.File = w.Localise(lang.Text{"trich-bien-ban", "extract"}) + "-" + strconv.Itoa(m.PrintedNumber(decision))
+	d.File = w.LocaliseFileName(lang.Text{"trich-bien-ban", "extract"}) + "-" + strconv.Itoa(m.PrintedNumber(decision))
 	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
 	if title := m.Wording(meeting.HeadingKey(meeting.HeadSection)).Lines; len(title) > 0 {
 		setTitleFromBlocks(&d, blocksWithFirstLineAsHeading(title, 1))

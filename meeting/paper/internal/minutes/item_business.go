@@ -125,6 +125,7 @@ func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 		if r.Amends != "" || w.M.VotedUnder(r) != item || w.isPrintedOutsideItsItem(r) {
 			continue
 		}
+		entries = append(entries, w.minutesEntriesForElectionHeading(r)...)
 		entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
 		entries = append(entries, w.minutesEntriesForRetiredPassage(votes.RuleKey(r), r.Opened)...)
 		vote := w.minutesEntryForVote(r, placeAtEnd)

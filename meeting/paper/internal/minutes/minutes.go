@@ -33,7 +33,7 @@ func (w *writer) buildMinutes() document.Document {
 	title, annexes := cutTitle(&sections[0]), sections[len(sections)-1]
 	w.Body = PrintedBlocks(sections[:len(sections)-1]...)
 	d := w.NewDocument(w.Phrase("names.minutes"))
-	d.File = prose.Slug(w.Localise(lang.Text{"biên bản Hội nghị", "minutes"}))
+	d.File = prose.Slug(w.LocaliseFileName(lang.Text{"biên bản Hội nghị", "minutes"}))
 	setTitleFromBlocks(&d, title)
 	d.Draft = m.Phase() != meeting.Ended
 	w.setLetterhead(&d)
@@ -157,7 +157,7 @@ func Draft(m *meeting.Meeting) []document.Document {
 		return nil
 	}
 	d := Minutes(m)
-	d.File += prose.NewFormatter(m).Localise(lang.Text{"-du-thao", "-draft"})
+	d.File += prose.NewFormatter(m).LocaliseFileName(lang.Text{"-du-thao", "-draft"})
 	d.Draft = true
 	return []document.Document{d}
 }
@@ -314,7 +314,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 func (w *writer) hasCallToOrder() bool {
 	_, clock := w.unstatedStart(openingKey)
 	isWanted := !w.printsAsTyped() || clock != "" || w.isTypedOver(openingKey)
-	return w.American() && !w.M.Began().IsZero() && isWanted
+	return w.American() && !w.M.Began().IsZero() && isWanted && !w.givesWay(openingKey, meeting.OpenedDetail)
 }
 
 // writeCallToOrder writes the first sentence of American minutes, once the

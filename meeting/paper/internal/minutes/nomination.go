@@ -64,6 +64,11 @@ func nominationsEntryKey(t *meeting.Title) meeting.EntryKey {
 	return meeting.EntryKey("nominations/" + t.ID)
 }
 
+// listChangeKey returns the key of the passage that reports t.Course[index] on its own.
+func listChangeKey(t *meeting.Title, index int) meeting.EntryKey {
+	return entryKeyWithIndex(nominationsEntryKey(t), index)
+}
+
 // nomineesStandApart reports whether the nominees for t keep a passage of their own once the vote
 // opens. They do if the secretary reworded it, or typed text between it and the vote. A list that
 // was complete before its item needs no place of its own.
@@ -223,7 +228,12 @@ func (w *writer) nomineeStatus(n *meeting.Nominee) string {
 func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
 	listedIn, vote := w.M.Item(w.itemForNominations(t)), w.votes.FirstRound(t)
 	wasClosed := false // a candidate may withdraw from a closed list
+	index := -1
 	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
+		index++
+		if _, nominates := c.Body.(meeting.Nominated); nominates && w.M.SectionOf(listChangeKey(t, index)) != "" {
+			return true // see MoveNominationBelowText
+		}
 		_, closes := c.Body.(meeting.NominationsClosed)
 		wasClosed = wasClosed || closes
 		_, reopened := c.Body.(meeting.NominationsReopened)
@@ -316,7 +326,7 @@ func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Ent
 		for i, c := range t.Course {
 			if c.Item == item && w.reportsListChange(c) && w.isNomineeChangeReportedSeparately(t, i) {
 				entries = append(entries,
-					w.newMinutesEntry(entryKeyWithIndex(nominationsEntryKey(t), i), entrySource{at: c.At},
+					w.newMinutesEntry(listChangeKey(t, i), entrySource{at: c.At},
 						func() { w.writeNominationChange(t, i) }))
 			}
 		}

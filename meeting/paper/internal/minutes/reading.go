@@ -15,7 +15,7 @@ func Reading(m *meeting.Meeting) []document.Document {
 	aloud.forReading = true
 	w := newWriterInMode(m, aloud)
 	d := w.buildMinutes()
-	d.File += w.Localise(lang.Text{"-ban-doc", "-to-read"})
+	d.File += w.LocaliseFileName(lang.Text{"-ban-doc", "-to-read"})
 	d.Subject = append(d.Subject, w.Localise(lang.Text{"(Bản rút gọn để đọc)", "(shortened for reading aloud)"}))
 	d.Signatures, d.Receivers, d.Annexes = nil, nil, nil
 	return []document.Document{d}

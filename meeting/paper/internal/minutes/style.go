@@ -22,7 +22,7 @@ func UnabridgedMinutes(m *meeting.Meeting) []document.Document {
 	}
 	w := newWriterInMode(m, mode{isMinutes: true, forDisputes: true, citesList: true})
 	d := w.buildMinutes()
-	d.File += w.Localise(lang.Text{"-day-du", "-full-record"})
+	d.File += w.LocaliseFileName(lang.Text{"-day-du", "-full-record"})
 	d.Subject = append(d.Subject, w.Localise(lang.Text{"(Bản ghi đầy đủ diễn biến)", "(full record)"}))
 	return []document.Document{d}
 }

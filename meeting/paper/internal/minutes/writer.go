@@ -23,6 +23,7 @@ type writer struct {
 	itemsByType     map[meeting.Part]meeting.ID // cache for itemAbout
 	sharedChannel   meeting.Channel             // the way in which everyone attended, if it is the same
 	numberedView    *meeting.Meeting            // cache for numbered
+	headingsApart   map[meeting.ID]bool         // the votes whose subheadings have passages of their own so far
 	nonVoters       meeting.Turnout             // the members without a vote, if M leaves them out
 }
 
@@ -67,7 +68,7 @@ func newWriterInMode(m *meeting.Meeting, mode mode) *writer {
 // writeTo directs w, and the writers that it uses, to the document of p.
 func (w *writer) writeTo(p *prose.Writer) {
 	w.Writer, w.terms, w.attendance, w.awards = p, terms.NewWriter(p), attendance.NewWriter(p), awards.NewWriter(p)
-	w.itemsByType = map[meeting.Part]meeting.ID{}
+	w.itemsByType, w.headingsApart = map[meeting.Part]meeting.ID{}, map[meeting.ID]bool{}
 	w.votes = votes.NewWriter(p, votes.Options{
 		Concise: w.concise, ForReading: w.forReading, OmitsCorrections: w.isMinutes, IsNews: w.isNews, Minutes: w,
 	})

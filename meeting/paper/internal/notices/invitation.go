@@ -37,9 +37,16 @@ func (w *writer) writeSubmittedMotions() {
 	}
 }
 
+// AsInvited returns m as it was before it began, but with its present terms.
+func AsInvited(m *meeting.Meeting) *meeting.Meeting {
+	invited := *m.Prepared()
+	invited.HouseStyle.Terms = m.HouseStyle.Terms
+	return &invited
+}
+
 // Invitation implements [thuky/meeting/paper.Invitation].
 func Invitation(m *meeting.Meeting) []document.Document {
-	m = m.Prepared()
+	m = AsInvited(m)
 	w := newWriter(m)
 	t, _ := w.agendaTable(w.IsVietnamese()) // a Vietnamese invitation must fit on one page
 	if len(t.Rows) == 0 && !m.HasOpenAgenda() {

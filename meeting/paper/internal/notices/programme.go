@@ -13,7 +13,7 @@ import (
 
 // Programme implements [thuky/meeting/paper.Programme].
 func Programme(m *meeting.Meeting) []document.Document {
-	if prepared := m.Prepared(); !m.HasOpenAgenda() || hasNamedItem(prepared) {
+	if prepared := AsInvited(m); !m.HasOpenAgenda() || hasNamedItem(prepared) {
 		m = prepared
 	}
 	w := newWriter(m)

@@ -210,7 +210,7 @@ func (w *writer) writeCallToSign() {
 // writeClosing puts the last motion, if there is one, and closes the meeting.
 func (w *writer) writeClosing(it *meeting.Item, motion string) {
 	if draft, adopts := strings.CutPrefix(prose.LowerFirst(motion), "thông qua "); adopts {
-		w.WriteParagraphf("Mời Thư ký đọc dự thảo %s. Có ý kiến bổ sung không?", draft)
+		w.WriteParagraph(w.Localise(lang.Same("Mời Thư ký đọc dự thảo %s. Có ý kiến bổ sung không?"), draft))
 	}
 	if motion != "" {
 		w.writeMotion(it, motion)

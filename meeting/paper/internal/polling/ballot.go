@@ -101,7 +101,7 @@ func (s ballotPaper) fileName(used prose.FileNamer, prefix lang.Text) string {
 	if s.roundNumber > 1 {
 		subject += " " + s.terms.RoundLabel(s.roundNumber)
 	}
-	return used.UniqueName(s.Localise(prefix), subject)
+	return used.UniqueName(s.LocaliseFileName(prefix), subject)
 }
 
 // candidateNoun returns the noun for the candidates. If there are none yet, it

@@ -30,7 +30,7 @@ func Counts(m *meeting.Meeting) []document.Document {
 		}
 		w := newReportWriter(m)
 		d := w.buildTellersReport(titles, ended,
-			used.UniqueName(w.Localise(tellersReportFile), w.fileNameSubject(titles)))
+			used.UniqueName(w.LocaliseFileName(tellersReportFile), w.fileNameSubject(titles)))
 		d.Draft = len(ended) < len(rounds)
 		out = append(out, d)
 	}
@@ -149,6 +149,6 @@ func (w *writer) buildMotionTellersReport(motion *meeting.Round, usedFileNames p
 		w.votes.WriteInTellersReport(motion)
 	}
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", w.FormatDateTime(ended)))
-	file := usedFileNames.UniqueName(w.Localise(tellersReportFile), purpose)
+	file := usedFileNames.UniqueName(w.LocaliseFileName(tellersReportFile), purpose)
 	return w.newTellersDocument(file, "names.count", purpose)
 }

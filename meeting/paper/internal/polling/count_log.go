@@ -23,7 +23,7 @@ func Logs(m *meeting.Meeting) []document.Document {
 			subject += " " + w.terms.RoundLabel(r.Number)
 		}
 		out = append(out,
-			w.buildBallotLog(r, used.UniqueName(w.Localise(lang.Text{"nhat-ky-nhap-phieu", "ballot-record"}), subject)))
+			w.buildBallotLog(r, used.UniqueName(w.LocaliseFileName(ballotLogFile), subject)))
 	}
 	return out
 }
@@ -72,3 +72,5 @@ func (w *writer) writeFingerprint() {
 	head := w.M.Head()
 	w.WritePhrase("log.record", "số", strconv.FormatUint(head.Seq, 10), "mã", head.Hash.Fingerprint())
 }
+
+var ballotLogFile = lang.Text{"nhat-ky-nhap-phieu", "ballot-record"}

@@ -124,6 +124,6 @@ func (w *writer) ballotPapersAsDocument(
 	motion string, fileNames prose.FileNamer, pages []document.Block,
 ) document.Document {
 	d := w.NewCutOuts(w.Localise(motionBallotHeading), pages)
-	d.File = fileNames.UniqueName(w.Localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion)
+	d.File = fileNames.UniqueName(w.LocaliseFileName(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion)
 	return d
 }

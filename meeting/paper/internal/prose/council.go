@@ -48,7 +48,7 @@ func (w *Writer) officeOutsideCouncilByName(fullName string) string {
 // or decides. If the meeting is a council, their subject is "the council" and
 // not "the session".
 func (w *Writer) StyleForDecisions() Formatter {
-	s := w.Formatter
+	s := w.ForResults()
 	if w.MeetingType.IsCouncil {
 		s.Settings.Called = "Hội đồng"
 	}

@@ -21,6 +21,9 @@ type Formatter struct {
 	IsParty     bool             // documents have the Party's masthead
 	times       *meeting.Meeting // says which times are known; if nil, all are
 
+	terms      []meeting.Term // the organisation's own words
+	isInResult bool           // see ForResults
+
 	OmitsClockTimes bool // a time is known only if the secretary gave it
 }
 
@@ -28,6 +31,7 @@ type Formatter struct {
 func NewFormatter(m *meeting.Meeting) Formatter {
 	s := Formatter{
 		Locale: m.Info.Locale, Settings: m.Info.Form, MeetingType: meetingTypeOf(m.Info), times: m,
+		terms: m.HouseStyle.Terms,
 	}
 	s.IsParty = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
 	s.isPlain = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PlainMasthead
@@ -44,7 +48,17 @@ func (s Formatter) Localise(t lang.Text, args ...any) string {
 			args[i] = s.withLocalBallotTerms(text)
 		}
 	}
-	return s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t), args...)
+	if len(s.terms) == 0 {
+		return s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t), args...)
+	}
+	t[s.Lang()] = s.withTerms(s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t)))
+	return t.In(s.Lang(), s.Settings.Worded(s.Lang(), args)...)
+}
+
+// LocaliseFileName is like Localise for part of a file name, which no [meeting.Term] changes.
+func (s Formatter) LocaliseFileName(t lang.Text) string {
+	s.terms = nil
+	return s.Localise(t)
 }
 
 // withLocalBallotTerms returns the template t with the words for ballot papers

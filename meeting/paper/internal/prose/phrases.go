@@ -39,11 +39,19 @@ var partyPhrases = phrase.Set{
 // from pairs of names and values. The organisation's custom wording takes
 // precedence over the standard text.
 func (w *Writer) Phrase(key string, pairs ...any) string {
-	template := w.CustomTemplate(key)
+	template := w.styleOfPhrase(key).withTerms(w.CustomTemplate(key))
 	if template == "" {
 		template = w.StandardTemplate(key)
 	}
 	return w.FillTemplate(template, pairs...)
+}
+
+// PhraseWithoutTerms is like Phrase without the organisation's terms. Use it to decide what a
+// document prints, which no term may change.
+func (w *Writer) PhraseWithoutTerms(key string) string {
+	plain := *w
+	plain.terms = nil
+	return plain.Phrase(key)
 }
 
 // CustomTemplate returns the organisation's custom text for the phrase with the
@@ -82,8 +90,14 @@ func (w *Writer) StandardTemplate(key string) string {
 	if own, ok := w.OwnPhrases[key]; ok {
 		text[w.Lang()] = own
 	}
-	return w.localisePhrase(key, text)
+	if role, isTitle := signingRoles[key]; isTitle && w.IsCompany() && len(w.M.OfficersAttending(role)) <= 1 {
+		return w.withTerms(text[w.Lang()]) // one person is no presidium or secretariat to sign for
+	}
+	return w.styleOfPhrase(key).Localise(text)
 }
+
+// signingRoles maps the keys of the titles of signature blocks to the officers who sign there.
+var signingRoles = map[string]meeting.Role{"signatures.chair": meeting.Chair, "signatures.secretary": meeting.Secretary}
 
 // leadLabel is the Vietnamese word for a chair that many offices prefer to "chủ tọa".
 const leadLabel = "chủ trì"
@@ -97,13 +111,15 @@ func (w *Writer) chairLineHas(word string) bool {
 	})
 }
 
-// localisePhrase returns a built-in text of the phrase with the given key in
-// the meeting's language and terms.
-func (w *Writer) localisePhrase(key string, text lang.Text) string {
-	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
-		return w.StyleForDecisions().Localise(text)
+// styleOfPhrase returns the Formatter for the phrase with the given key.
+func (w *Writer) styleOfPhrase(key string) Formatter {
+	switch {
+	case strings.HasPrefix(key, "votes."), key == "minutes.list-closed", key == "minutes.decisions":
+		return w.StyleForDecisions()
+	case strings.HasPrefix(key, "count."):
+		return w.ForResults()
 	}
-	return w.Localise(text)
+	return w.Formatter
 }
 
 // FillTemplate fills the placeholders of template from pairs of names and

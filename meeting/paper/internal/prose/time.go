@@ -121,7 +121,7 @@ func (w *Writer) PhraseForUnknownTime(key string, placeholdersAndValues ...any) 
 	if w.HasCustomPhrase(key) {
 		return w.Phrase(key, placeholdersAndValues...)
 	}
-	return UpperFirst(w.FillTemplate(w.localisePhrase(key, untimedPhrases[key]), placeholdersAndValues...))
+	return UpperFirst(w.FillTemplate(w.styleOfPhrase(key).Localise(untimedPhrases[key]), placeholdersAndValues...))
 }
 
 // EnglishDateAndTimePhrase returns the English words for when a meeting is held: "on

@@ -53,6 +53,13 @@ func (w *Writer) attendingSharesSentence(r *meeting.Round) string {
 		prose.AsSentence(strings.Join(figures, "; "))
 }
 
+// attendingSharesSayAll reports whether attendingSharesSentence has the share that decided the
+// motion r. It does not if the majority was of another total, such as the votes cast.
+func (w *Writer) attendingSharesSayAll(r *meeting.Round) bool {
+	attending, _ := attendingAndInvalidVotes(r)
+	return w.attendingSharesSentence(r) != "" && int(attending) == r.Verdict.Names[0].Base
+}
+
 // attendingAndInvalidVotes returns the votes of those who attended the vote r, and
 // the votes on its invalid ballot papers. Both leave out members with an interest.
 func attendingAndInvalidVotes(r *meeting.Round) (attending, invalid meeting.Votes) {

@@ -34,6 +34,8 @@ func (minutesWithoutAnnexes) ListNeedsAnnex(int) bool { return false }
 
 func (minutesWithoutAnnexes) HasOpeningAbove(*meeting.Round) bool { return false }
 
+func (minutesWithoutAnnexes) HasHeadingAbove(*meeting.Round) bool { return false }
+
 func (minutesWithoutAnnexes) WriteNotesOnDecision(*meeting.Round) {}
 
 func (minutesWithoutAnnexes) WriteCandidatesBeforeVote(*meeting.Round) {}

@@ -211,8 +211,15 @@ func (w *Writer) americanMotionOpening(r *meeting.Round) string {
 		return "The postponed motion was taken up."
 	case w.terms.IsClauseOfDividedMotion(r):
 		return "The question was put on " + quoted
+	case w.hasNoMovers(r):
+		return "The motion “" + prose.UpperFirst(prose.AsClause(name.Normalize(r.AsMoved))) + "” was considered."
 	}
 	return w.americanMoverSentence(r, quoted)
+}
+
+// hasNoMovers reports whether r is a new motion for which no mover or second was recorded.
+func (w *Writer) hasNoMovers(r *meeting.Round) bool {
+	return w.terms.MoverSentence(r) == "" && !w.terms.IsClauseOfDividedMotion(r) && !w.resumesPostponedMotion(r)
 }
 
 // americanMoverSentence returns a sentence stating that the given motion was

@@ -58,7 +58,7 @@ func (w *Writer) resultHoldsWords(r *meeting.Round) bool {
 	case w.IsVietnamese():
 		return !w.spellsOut(r) && r.Demand == nil
 	case w.narrates(r):
-		return ref == withFinalWords
+		return ref == withFinalWords || (w.hasNoMovers(r) && !r.Method.Secret())
 	}
 	return hasOwnLabel(r)
 }
@@ -130,7 +130,7 @@ func (w *Writer) vietnameseResult(r *meeting.Round) string {
 	}
 	predicate += amended
 	switch support := w.vietnameseSupport(r); {
-	case support == "":
+	case support == "", w.attendingSharesSayAll(r):
 	case r.Rule.Weighted && !r.Uncounted(): // the figures have brackets of their own
 		rest += ", với " + support
 	default:
@@ -210,6 +210,8 @@ func (w *Writer) englishSubject(r *meeting.Round) string {
 	case r.Amends != "", ref == quoted:
 	case len(r.Together) > 0 && w.narrates(r):
 		return "The consent agenda was"
+	case w.resultHoldsWords(r) && ref == withWords:
+		return "The motion “" + prose.UpperFirst(motionClause(r)) + "” was"
 	case w.resultHoldsWords(r) && w.asAmendedClause(r) != "":
 		return "The motion as amended, “" + prose.AsClause(r.Subject) + "”, was"
 	case w.resultHoldsWords(r):
@@ -330,7 +332,7 @@ func (w *Writer) labelledMotion(r *meeting.Round, amended string) string {
 // article about the meeting, the label is "The meeting resolved:".
 func (w *Writer) carriedMotionLine(motion string) string {
 	if w.IsNews {
-		return strings.TrimSpace("The meeting resolved: " + motion)
+		return strings.TrimSpace(w.Localise(lang.Same("The meeting resolved: %s"), motion))
 	}
 	return strings.TrimSpace(resolvedLabel + ": " + motion)
 }

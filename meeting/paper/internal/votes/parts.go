@@ -87,7 +87,7 @@ var motionParts = []part{
 // electionOpening introduces an election or award in the minutes. The secretary's text may
 // stand between it and the electionParts.
 var electionOpening = []part{
-	{prose.ElectionHeading, inMinutes, always, blocks((*Writer).writeElectionHeading)},
+	{prose.ElectionHeading, inMinutes, always, blocks((*Writer).writeHeadingUnlessAbove)},
 	{prose.Nominations, inMinutes, always, blocks((*Writer).writeCandidates)},
 	{prose.Note, inMinutes, always, paragraph((*Writer).describeNomineesWhoLeft)},
 }

@@ -44,6 +44,21 @@ func (w *Writer) WriteOpening(r *meeting.Round) {
 	}
 }
 
+// WriteSubheading writes the subheading of the election or award r, unless r shares a table or a
+// list with other votes.
+func (w *Writer) WriteSubheading(r *meeting.Round) {
+	if w.AwardVotesReportedInSameTable(r) == nil && !w.isInUncontestedList(r) {
+		w.writeElectionHeading(r)
+	}
+}
+
+// writeHeadingUnlessAbove writes the subheading of r, unless [Writer.WriteSubheading] has done so.
+func (w *Writer) writeHeadingUnlessAbove(r *meeting.Round) {
+	if !w.Minutes.HasHeadingAbove(r) || w.isInUncontestedList(r) {
+		w.writeElectionHeading(r)
+	}
+}
+
 // writeMotion writes the motion r with its amendments, and then the notes on its decision.
 func (w *Writer) writeMotion(r *meeting.Round) {
 	isApart := w.Minutes.HasOpeningAbove(r)

@@ -100,7 +100,7 @@ var castingVoteDecided = lang.Text{
 // r, where members had different numbers of votes. The sentences say how many
 // votes were needed, or that the chair broke a tie. Further notes follow, such
 // as the votes that were not cast. Full minutes also cite the
-// source of the voting rule.
+// source of the voting rule, and say which figure was not counted.
 func (w *Writer) explainWeightedResult(r *meeting.Round) string {
 	needed := ""
 	switch n := r.Verdict.Names[0]; {
@@ -109,7 +109,11 @@ func (w *Writer) explainWeightedResult(r *meeting.Round) string {
 	case n.Agree < n.Base || !w.Concise:
 		needed = w.terms.NeededSentence(r, n)
 	}
-	notes := strings.Join(WeightedVoteExplanations(w, r, r.Verdict), " ")
+	explanations := WeightedVoteExplanations(w, r, r.Verdict)
+	if _, isCalculated := calculatedRestSentences[r.Verdict.Names[0].Computed]; isCalculated && w.Concise {
+		explanations = explanations[1:]
+	}
+	notes := strings.Join(explanations, " ")
 	return prose.JoinSentences(needed, w.votingRuleCitationSentence(r), notes, w.attendingSharesSentence(r))
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/attendance"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
@@ -38,6 +39,8 @@ type Minutes interface {
 	WriteCandidatesBeforeVote(r *meeting.Round)
 	// HasOpeningAbove reports whether an earlier passage has the opening of the vote r.
 	HasOpeningAbove(r *meeting.Round) bool
+	// HasHeadingAbove reports whether an earlier passage has the subheading of the election r.
+	HasHeadingAbove(r *meeting.Round) bool
 	// WriteNotesOnDecision writes who carries out the decision that r made, and whether it
 	// still stands, unless the minutes say so elsewhere.
 	WriteNotesOnDecision(r *meeting.Round)
@@ -62,3 +65,11 @@ func newWriter(m *meeting.Meeting) *Writer { return NewWriter(prose.NewWriter(m)
 func (w *Writer) ContinueFrom(earlier *Writer) {
 	w.describedSheets = slices.Clip(earlier.describedSheets)
 }
+
+// Localise is like [prose.Formatter.Localise], but no term can change an outcome.
+func (w *Writer) Localise(t lang.Text, args ...any) string {
+	return w.ForResults().Localise(t, args...)
+}
+
+// T implements [lang.Speaker] by calling [Writer.Localise].
+func (w *Writer) T(t lang.Text, args ...any) string { return w.Localise(t, args...) }

@@ -1,0 +1,46 @@
+package paper
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// IsTerm reports whether replacing t.Old with t.New concerns the program's own words in some
+// document of m, so that t belongs in the house style. It does not if it could change what
+// happened, as in the outcome of a vote.
+func IsTerm(m *meeting.Meeting, t meeting.Term) bool {
+	if t.Check() != nil || isNegative(t.Old) != isNegative(t.New) {
+		return false
+	}
+	if !prose.NewFormatter(m).NamesParty(t.Old) && isInResult(m, t.Old) {
+		return false
+	}
+	with := *m
+	with.HouseStyle.Terms = append(slices.Clip(m.HouseStyle.Terms), t)
+	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return !reflect.DeepEqual(k.Build(m), k.Build(&with)) })
+}
+
+// isNegative reports whether words deny something.
+func isNegative(words string) bool {
+	return slices.ContainsFunc(strings.Fields(name.Fold(words)), func(word string) bool {
+		return slices.Contains([]string{"no", "not", "never", "without", "không", "chưa"}, word)
+	})
+}
+
+// isInResult reports whether the minutes of m generate the given words in the report of a vote.
+func isInResult(m *meeting.Meeting, words string) bool {
+	for _, s := range MinutesSections(m) {
+		for _, e := range s.Entries {
+			generated := strings.Join(e.GeneratedLines, " ")
+			if e.IsResult && strings.Contains(prose.SpacedWords(generated), prose.SpacedWords(words)) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -19,7 +19,7 @@ import (
 // show the room winners that are yet to be revealed.
 func (a *App) addCorrectionHandlers(t handlerTable) {
 	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.correction, r)) })
-	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r.Draft)) })
+	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r)) })
 	wasCovered := false
 	onCall(t, func(r correct.Begin) {
 		info := a.ledger.M.Info

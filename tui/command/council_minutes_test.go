@@ -171,10 +171,10 @@ func (s *secretary) conductCouncil(papers []string) {
 func (s *secretary) completeCouncilMinutes() {
 	s.press(toMinutes, "home", "ctrl+n")
 	s.findInMinutes("Họp Hội đồng")
-	s.pickFromList("ctrl+e", "viet lai")
 	s.press("ctrl+a")
 	s.term.Paste("BIÊN BẢN\nHọp Hội đồng Thi đua - Khen thưởng Cục Phao tiêu\nVề việc xét thành tích công tác năm 2020")
 	s.findInMinutes("trụ sở")
+	s.press("end", "enter")
 	s.typeText("Hội đồng họp để chọn những tập thể, cá nhân tiêu biểu của năm 2020, báo cáo Cục trưởng gửi Hội đồng " +
 		"Thi đua - Khen thưởng Bộ thẩm định trước khi trình Bộ trưởng Bộ Hải đăng quyết định.")
 	for _, officer := range []string{"Chủ trì:", "Thư ký:"} { // they precede the members

@@ -19,6 +19,7 @@ import (
 	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/minutebook"
+	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -69,6 +70,7 @@ func (p *program) exportCommand() *cobra.Command {
 				}
 				p.warnOfUnrecordedTyping(source, id, m)
 				p.warnOfDifferingActions(m.Public(), kinds)
+				p.warnOfEditedResults(m, kinds)
 				p.warnOfUnknownWords(source, m, kinds)
 				return nil
 			})
@@ -261,6 +263,20 @@ func (p *program) warnOfDifferingActions(m *meeting.Meeting, documents []string)
 			heading = s.Item.Heading()
 		}
 		fmt.Fprintln(p.errOut, p.translate(text.WarningSummaries[text.ActionDiffers], heading))
+	}
+}
+
+// warnOfEditedResults prints each edited result beside the record's words, if the minutes of m are
+// among the exported documents and are not signed yet.
+func (p *program) warnOfEditedResults(m *meeting.Meeting, documents []string) {
+	if !includesMinutes(documents) {
+		return
+	}
+	for i, r := range minutes.EditedResults(p.lang, m, []string{"minutes"}) {
+		if i == 0 {
+			fmt.Fprintln(p.errOut, p.translate(text.EditedResultsTitle)+":")
+		}
+		fmt.Fprintf(p.errOut, "\n%s\n%s\n%s\n", r.Section, r.Hers, r.Record)
 	}
 }
 

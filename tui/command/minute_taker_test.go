@@ -211,7 +211,6 @@ func (s *minuteTaker) moveEntry(key meeting.EntryKey, heading string) {
 // reword replaces the words of the entry that has the cursor.
 func (s *minuteTaker) reword(words string) {
 	s.t.Helper()
-	s.chooseForEntry(text.EntryReword)
 	s.keys("ctrl+a", words)
 }
 
@@ -220,7 +219,6 @@ func (s *minuteTaker) reword(words string) {
 func (s *minuteTaker) makeListItem(key meeting.EntryKey) {
 	s.t.Helper()
 	s.goToEntry(key)
-	s.chooseForEntry(text.EntryReword)
 	s.keys("ctrl+a", "tab")
 }
 
@@ -230,6 +228,9 @@ func (s *minuteTaker) checkMinutes(fileName, facts string) {
 	s.t.Helper()
 	s.pickFromList("f7", lang.Text{"tung", "choose"}[s.lang])
 	s.keys("end", "ctrl+a", "enter") // every format
+	if strings.Contains(s.term.Screen(), text.EditedResultsTitle[s.lang]) {
+		s.keys("enter")
+	}
 	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", fileName))
 	s.assert(err == nil && len(files) == 1, "the minutes are %q, %v", files, err)
 	m, minutes := s.savedMeeting(), string(readFile(s.t, files[0]))

@@ -43,7 +43,7 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.goToEntry("end/next-date")
 	s.reword("**Next meeting:** the board meets by video on December 4, 2031.")
 	s.keys("ctrl+home", "ctrl+f", "The President said", "esc", "home", "up") // the minutes are running text
-	s.chooseForEntry(text.EntryOmit)
+	s.keys("ctrl+a", "delete")
 	s.checkMinutes("minutes.md", homeownersFacts)
 
 	m := s.savedMeeting()

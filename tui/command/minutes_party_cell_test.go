@@ -102,7 +102,6 @@ func listOfficersForGrading(s *minuteTaker) {
 func editPartyCellMinutes(s *minuteTaker) {
 	s.t.Helper()
 	s.keys("ctrl+n", "ctrl+home")
-	s.chooseForEntry(text.EntryReword)
 	s.keys("ctrl+home", "end", " KIỂM PHIẾU")
 	s.goToEntry("head/opening")
 	s.write("", "Căn cứ Quy chế làm việc của Chi bộ nhiệm kỳ 2030 - 2035, Chi bộ Xưởng Khung tre họp để nhận xét và "+
@@ -112,7 +111,6 @@ func editPartyCellMinutes(s *minuteTaker) {
 	s.goToEntry(guestsEntry)
 	s.keys("ctrl+down")
 	s.goToEntry(attendanceEntry)
-	s.chooseForEntry(text.EntryReword)
 	s.keys("ctrl+home", "ctrl+f", "Có mặt", "esc", "home", "**3.1.** ")
 	s.chooseForEntry(text.EntryKeepMine)
 	s.goToEntry(guestsEntry)
@@ -122,7 +120,7 @@ func editPartyCellMinutes(s *minuteTaker) {
 	s.write("", "Chi bộ nghe từng cán bộ báo cáo việc đã làm trong quý, góp ý cho từng đồng chí, rồi bỏ phiếu kín "+
 		"về mức xếp loại. Đảng viên dự bị không bỏ phiếu.")
 	s.goToEntry("end/attachments")
-	s.chooseForEntry(text.EntryOmit)
+	s.keys("ctrl+a", "delete")
 	s.goToEntry(endTimeEntry)
 	s.write("", "Biên bản lập thành 02 bản: 01 bản gửi Đảng ủy Công ty, 01 bản lưu tại Chi bộ.")
 	s.pickFromList("f2", "ai ky")

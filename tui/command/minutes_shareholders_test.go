@@ -77,7 +77,7 @@ func arrangeShareholdersMinutes(s *minuteTaker) {
 		attendanceEntry, "head/participants", "head/chairs", "head/secretaries", "head/course",
 	} {
 		s.goToEntry(key)
-		s.chooseForEntry(text.EntryOmit)
+		s.keys("ctrl+a", "delete")
 	}
 }
 
@@ -228,7 +228,7 @@ Trúng cử…Dạ Thị Quang.
 **4.1.** Miễn nhiệm ông Quang Văn Đông.
 **4.2.** Công nhận bà Dạ Thị Quang trúng cử (sinh năm 1991; kỹ sư điện; công tác tại Hợp tác xã Bấc Đèn).
 # V. THÔNG QUA BIÊN BẢN
-…4.000.000 phiếu tán thành (100%)…Danh sách đăng ký dự họp…11 giờ 20 cùng ngày…
+…tán thành 4.000.000 (100%)…Danh sách đăng ký dự họp…11 giờ 20 cùng ngày…
 …THƯ KÝ…Minh Thị Sớm…Quang Văn Xuân…
 `
 

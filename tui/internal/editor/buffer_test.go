@@ -167,7 +167,7 @@ var randomKeys = strings.Fields(`a ệ 漢 | * - space space enter enter backspa
 func (s *session) randomCommand(random *rand.Rand) {
 	entry := s.MinutesEntryAtCursor()
 	commands := []func(){
-		s.Undo, s.Undo, s.Redo, s.MakeCursorEntryEditable, s.MakeCursorEntryEditable, s.JoinLines, s.StartParagraph,
+		s.Undo, s.Undo, s.Redo, s.JoinLines, s.StartParagraph,
 		func() {
 			s.InsertPastedText("- một\n+ hai ba bốn năm sáu bảy tám chín mười mười một\n| x | y |\n| 1 | 22 |")
 		},
@@ -184,7 +184,7 @@ func (s *session) randomCommand(random *rand.Rand) {
 		func() { s.ReplaceAll(Query{"đèn", true}, "nến") },
 	}
 	if entry.Recorded != nil {
-		commands = append(commands, s.RestoreGeneratedText, func() { s.SetCursorEntryOmitted(!entry.Omitted) })
+		commands = append(commands, s.RestoreGeneratedText, s.PrintCursorEntry)
 	}
 	commands[random.IntN(len(commands))]()
 	s.ScrollToCursor(s.f)

@@ -84,7 +84,7 @@ func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]st
 		if first.origin != generated {
 			e.Lines = linesToSave(b.rows[startRow:end])
 		}
-		if first.origin == reworded && first.isFixture() && strings.TrimSpace(strings.Join(e.Lines, "")) == "" {
+		if first.origin == reworded && !first.isFact() && strings.TrimSpace(strings.Join(e.Lines, "")) == "" {
 			e.Lines, e.Omit = nil, true
 		}
 		if first.isFact() && !first.onlyRepeats() {
@@ -116,14 +116,16 @@ func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]st
 func (c MinutesChange) ToMinutesEditedEvent(
 	m *meeting.Meeting, idPrefix meeting.ID, earlierSaveAttempts ...meeting.MinutesEdited,
 ) (_ meeting.MinutesEdited, conflicts []paper.Conflict) {
+	omissions := c.stationeryOmissions(m)
 	c = c.withUnchangedEnds()
+	c.want = slices.DeleteFunc(c.want, func(s paper.SectionState) bool { return isStationery(s.ID) })
 	details := c.detailLines(m, idPrefix)
 	edit, changed := paper.DiffMinutes(c.read, c.wantWithDetailsFrom(withPeopleOf(m, details)))
 	if changed && m.Head().Seq != c.seq {
 		seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
 		edit, conflicts = paper.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
 	}
-	edit.Headings = c.headings
+	edit.Entries, edit.Headings = append(edit.Entries, omissions...), c.headings
 	for _, l := range details {
 		if !slices.ContainsFunc(conflicts, func(c paper.Conflict) bool { return c.Key == l.Key }) {
 			edit.Details = append(edit.Details, l)
@@ -206,6 +208,6 @@ func (b *Buffer) RestoreUnsavedChange(c MinutesChange) {
 		}
 	}
 	b.setLoaded(c.read, c.seq)
-	b.placeCursor(position{})
+	b.placeCursor(b.documentStart())
 	b.revision++
 }

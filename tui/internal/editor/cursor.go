@@ -109,8 +109,18 @@ func (b *Buffer) positionOnCursorLine(x int) position {
 }
 
 func (b *Buffer) paragraphStart() position { return position{row: b.cursor.row} }
-func (b *Buffer) documentStart() position  { return position{} }
-func (b *Buffer) documentEnd() position    { return b.endOfRow(len(b.rows) - 1) }
+
+// documentStart returns the start of the title, below any letterhead.
+func (b *Buffer) documentStart() position { return position{row: b.titleRow()} }
+
+// documentEnd returns the end of the last line that is not a signature block.
+func (b *Buffer) documentEnd() position {
+	last := len(b.rows) - 1
+	for b.rows[last].section == signatureSection {
+		last--
+	}
+	return b.endOfRow(last)
+}
 
 // selectCursorEntry selects the whole passage of the minutes that contains the
 // cursor.
@@ -198,7 +208,7 @@ func (b *Buffer) GoToBlankLine() {
 // StartParagraph starts a new paragraph below the cursor's line, and moves the
 // cursor there. It does nothing if the cursor is already on a blank line.
 func (b *Buffer) StartParagraph() {
-	if !b.cursorRow().isBlankText() {
+	if !b.leaveStationery() && !b.cursorRow().isBlankText() {
 		b.placeCursor(b.endOfRow(b.cursor.row))
 		b.breakLine()
 	}

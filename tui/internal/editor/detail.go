@@ -32,12 +32,21 @@ func (b *Buffer) entryForDetail(index int, line label.Line, belowHeading bool) *
 	return &entry{key: label.Detail(b.rows[labelled].text).Key(b.newID()), section: r.section}
 }
 
+// entryForSentence returns the entry for the finished row r, if it reports the opening, the close or
+// the next meeting. Otherwise it returns nil.
+func (b *Buffer) entryForSentence(r row) *entry {
+	if d := label.Sentence(r.text); d != "" && r.canBecomeFact() && !r.key.IsReport() {
+		return &entry{key: d.Key(b.newID()), section: r.section}
+	}
+	return nil
+}
+
 // headDetailAt returns the date, time or place that the row at index labels, or "" if there is none.
 // A date needs no label if it is the first, and the secretary has typed only captions and details above it.
 func (b *Buffer) headDetailAt(index int) meeting.Detail {
 	const maxRowsAbove = 20
 	line := b.rows[index].text
-	if d := label.HeadDetail(line); d != "" || index > maxRowsAbove || !label.GivesMeetingDate(line) {
+	if d := label.HeadDetail(line); d != "" || index-b.titleRow() > maxRowsAbove || !label.GivesMeetingDate(line) {
 		return d
 	}
 	for _, r := range b.rows[:index] {
@@ -53,7 +62,7 @@ func (b *Buffer) headDetailAt(index int) meeting.Detail {
 // time or place of a page. It must be the first such line, and be above every heading and
 // all business. Further down, it describes some other event.
 func (b *Buffer) canStateHead(index int, d meeting.Detail) bool {
-	title := b.rows[0].read
+	title := b.rows[b.titleRow()].read
 	if title == nil || title.Fixture != paper.TitleFixture || !b.rows[index].canBecomeFact() {
 		return false
 	}
@@ -95,7 +104,9 @@ func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lin
 			if isPublic {
 				lines = append(lines, headLines(m, read[e.Key], e)...)
 			}
-			isDetail := e.Key.Detail() != "" && !e.Key.Detail().HasValue() && isPublic && len(e.Lines) > 0
+			d := e.Key.Detail()
+			hasFacts := d != "" && !d.HasValue() && !d.IsSentence()
+			isDetail := hasFacts && isPublic && len(e.Lines) > 0
 			if isDetail && !slices.Equal(e.Lines, lastSavedLines(read[e.Key])) {
 				lines = append(lines, label.ReadDetail(m, e.Key, e.Lines[0], newID))
 				lines = append(lines, label.ReadOfficers(m, e.Key, e.Lines[0], newID)...)

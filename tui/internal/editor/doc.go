@@ -3,8 +3,8 @@
 // The minutes consist of sections, such as one for each agenda item. A section
 // is a list of entries, which comments also call passages. An entry is either
 // typed by the secretary or generated from the meeting record, like the result
-// of a vote. Typed text can be edited freely. A generated entry is read-only
-// until she rewords it, and no key deletes it.
+// of a vote. A key that changes a generated entry rewords it, and emptying
+// it leaves it out. The record's figures never change.
 //
 // An action or a decision is an entry whose text is also that of the fact. A line
 // becomes one when she finishes it with a label; see [Buffer.FinishLines]. She
@@ -24,8 +24,8 @@
 // Rows are drawn as the minutes print them. Only the cursor's row shows its markup.
 // A key styles, wraps and draws only the visible rows, so its cost hardly depends on the
 // length of the minutes. The text area of Bubbles wraps all its text for every
-// key, and cannot mix read-only lines with editable ones.
+// key, and cannot mix locked lines with editable ones.
 //
 // The package may import meeting and its subpackages, and the UI packages
-// dialog, label, numbering, request, review, spelling, text, theme and widget.
+// dialog, label, numbering, request, review, signers, spelling, text, theme and widget.
 package editor

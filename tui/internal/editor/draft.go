@@ -163,7 +163,8 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 	if err := json.Unmarshal([]byte(encoded), &d); err != nil || d.Seq == 0 || d.Seq > m.Head().Seq {
 		return MinutesChange{}, errDraft
 	}
-	c := MinutesChange{read: paper.MinutesSections(m.AsOf(d.Seq)), seq: d.Seq, bases: d.Bases}
+	then := m.AsOf(d.Seq)
+	c := MinutesChange{read: WithStationery(then, paper.MinutesSections(then)), seq: d.Seq, bases: d.Bases}
 	c.ends = map[meeting.SectionID]unchangedEnds{}
 	read := entriesByKey(c.read)
 	for _, s := range d.Sections {

@@ -119,9 +119,6 @@ func (v view) labelsAndWarningsForLine(at screenLine) (above, below []string) {
 	if startsEntry {
 		above = v.linesAboveEntry(at.row)
 	}
-	if at == (screenLine{}) {
-		above = append(v.stationeryLines(text.StationeryLetterhead, v.stationery.Letterhead), above...)
-	}
 	endsRow := at.line == len(v.wrappedLinesOfRow(at.row))-1
 	if g := v.gridOfRow(at.row); g != nil {
 		if at.line == 0 && !v.areInSameTable(at.row, at.row-1) {
@@ -133,9 +130,6 @@ func (v view) labelsAndWarningsForLine(at screenLine) (above, below []string) {
 	}
 	if endsRow && (at.row+1 == len(v.rows) || v.rows[at.row+1].entry != r.entry) {
 		below = append(below, v.warningAndOriginalTextLines(r.entry)...)
-	}
-	if endsRow && v.precedesSignatures(at.row) {
-		below = append(below, v.stationeryLines(text.StationerySignatures, v.stationery.Signatures)...)
 	}
 	if endsRow && v.endsPageWithoutHeadings(at.row) && !v.hasWrittenLine() {
 		below = append(below, v.pageExamples()...)
@@ -172,7 +166,7 @@ func (v view) linesAboveEntry(index int) (lines []string) {
 	if r.section == "" || (!startsSection && (r.section != meeting.AnnexSection || r.private)) {
 		return nil
 	}
-	if index > 0 && (!v.rows[index-1].isBlankText() || v.isEmptyOptionalSection(index-1)) {
+	if index > v.titleRow() && (!v.rows[index-1].isBlankText() || v.isEmptyOptionalSection(index-1)) {
 		lines = append(lines, "")
 	}
 	if !r.isHeading() {
@@ -187,7 +181,7 @@ func (v view) sectionLabel(id meeting.SectionID) string {
 	if it := v.loadedItem(id); it != nil {
 		return it.Heading()
 	}
-	return v.f.T(cmp.Or(text.SectionHints[id], text.SectionNames[id]))
+	return v.f.T(cmp.Or(stationeryLabels[id], text.SectionHints[id], text.SectionNames[id]))
 }
 
 // warningAndOriginalTextLines returns the lines to draw below the passage e of the
@@ -201,8 +195,8 @@ func (v view) warningAndOriginalTextLines(e *entry) (lines []string) {
 	if warning := e.warning(); warning != paper.NoWarning {
 		lines = widget.StyleLines(v.f.Theme.Warn, widget.Wrap(v.f.T(text.EntryWarnings[warning]), v.textWidth))
 	}
-	setsRecord := e.read.Fixture > paper.SentenceFixture
-	comparing := e.replacesRecord() && ((e == v.cursorRow().entry && !setsRecord) || lines != nil)
+	showsOriginal := e.isEditedResult() || (e == v.cursorRow().entry && e.read.Fixture <= paper.SentenceFixture)
+	comparing := e.replacesRecord() && (showsOriginal || lines != nil)
 	if comparing && len(e.read.GeneratedLines) > 0 {
 		record := strings.Join(markup.PlainLines(e.read.GeneratedLines), " ")
 		wrapped := widget.FirstLines(v.f.T(text.EntryRecordSays, record), v.textWidth, min(maxRecordLines, 1+v.f.H/4))
@@ -215,8 +209,13 @@ func (v view) warningAndOriginalTextLines(e *entry) (lines []string) {
 }
 
 // replacesRecord reports whether e has the secretary's words instead of the record's.
-// Editing an action, a decision or a note changes the record itself.
-func (e *entry) replacesRecord() bool { return e.origin == reworded && !e.isFact() && e.note == nil }
+// Editing an action, a decision, a note or the stationery changes the record itself.
+func (e *entry) replacesRecord() bool {
+	return e.origin == reworded && !e.isFact() && e.note == nil && !isStationery(e.section)
+}
+
+// isEditedResult reports whether e is the report of a vote in the secretary's words.
+func (e *entry) isEditedResult() bool { return e.replacesRecord() && e.read != nil && e.read.IsResult }
 
 // warning returns the warning to show for the passage e, such as that its
 // wording is out of date. The warning dates from when the minutes were loaded.
@@ -338,12 +337,12 @@ func (v view) rowStyle(index int) theme.Style {
 
 // leftMargin returns the left margin of a screen line. The margin of a passage that
 // the program generated has a vertical bar. The bar follows "!" for a
-// warning, "-" if the passage will not be printed, or "*" if the secretary has
+// warning or an edited result, "-" if the passage will not be printed, or "*" if the secretary has
 // reworded it. Every line of a confidential item has a double bar.
 func (v view) leftMargin(at screenLine) string {
 	r, mark, style := v.rows[at.row], " ", v.f.Theme.Key
 	switch {
-	case r.warning() != paper.NoWarning:
+	case r.warning() != paper.NoWarning, r.isEditedResult():
 		mark, style = "!", v.f.Theme.Warn
 	case r.omit:
 		mark = "-"

@@ -4,9 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget"
 )
 
 // statesDetail reports whether e was loaded as a line that states a detail of the
@@ -46,6 +44,9 @@ func (v view) frameTag(index int) string {
 		}
 		return strings.TrimSpace(v.f.T(text.TagItem, number))
 	}
+	if d := r.key.Detail(); d.IsSentence() {
+		return v.f.T(text.DetailTags[d])
+	}
 	if !r.statesDetail() {
 		return ""
 	}
@@ -65,7 +66,7 @@ func (v view) endsPageWithoutHeadings(index int) bool {
 	if !v.isLastRowOfSection(index) || !v.isUntitled(index) {
 		return false
 	}
-	_, afterHead := v.rowRangeOfSection(0)
+	_, afterHead := v.rowRangeOfSection(v.titleRow())
 	return v.isInSection(afterHead, v.rows[index].section) && v.endOfItems() == index+1
 }
 
@@ -86,29 +87,4 @@ func (v view) pageExamples() []string {
 		lines = append(lines, strings.Repeat(" ", gutterWidth)+v.hint(strings.TrimSuffix(example, "\n")))
 	}
 	return lines
-}
-
-// Stationery holds the words that the minutes print above and below their text.
-type Stationery struct{ Letterhead, Signatures string }
-
-// ShowStationery sets the letterhead and the signature blocks to draw around the text.
-func (b *Buffer) ShowStationery(s Stationery) { b.stationery = s }
-
-// stationeryLines returns the lines that show words under the given caption, or nil if
-// there are no words.
-func (v view) stationeryLines(caption lang.Text, words string) (lines []string) {
-	const maxLines = 2
-	if words == "" {
-		return nil
-	}
-	for _, line := range widget.FirstLines(v.f.T(caption, words), v.textWidth-1, maxLines) {
-		lines = append(lines, v.f.Theme.Rule.Render(" │ ")+v.hint(line))
-	}
-	return lines
-}
-
-// precedesSignatures reports whether the row at index is the last before any annexes.
-func (v view) precedesSignatures(index int) bool {
-	isLast := index+1 == len(v.rows) || v.isInSection(index+1, meeting.AnnexSection)
-	return isLast && !v.isInSection(index, meeting.AnnexSection)
 }

@@ -20,6 +20,9 @@ type EntryInfo struct {
 	Omitted  bool
 	Private  bool
 	Fact     bool // it states an action or a decision, which editing it corrects
+	// IsStationery is set for the letterhead and the signatures. Section is then the nearest one.
+	IsStationery bool
+	Fixed        error // why no key changes the entry, or nil
 }
 
 // MinutesEntryAtCursor describes the passage of the minutes that contains the
@@ -40,31 +43,36 @@ func (b *Buffer) SelectedEntries() (entries []EntryInfo) {
 
 func (e *entry) describe() EntryInfo {
 	described := EntryInfo{Key: e.key, Section: e.section, Reworded: e.origin == reworded, Omitted: e.omit}
-	described.Fact, described.Private = e.isFact(), e.private
+	described.Fact, described.Private, described.Fixed = e.isFact(), e.private, e.whyFixed()
+	if isStationery(e.section) {
+		described.IsStationery, described.Section = true, sectionsBesideStationery[e.section]
+	}
 	if e.origin != typed {
 		described.Recorded = e.read
 	}
 	return described
 }
 
-// IsReadOnly reports whether the program generated the passage e and the
-// secretary has not reworded it. Such text cannot be edited directly.
-func (e EntryInfo) IsReadOnly() bool { return e.Recorded != nil && !e.Reworded }
-
 // CursorEntryLines returns the lines of the passage of the minutes that contains the
-// cursor.
+// cursor, with their markup.
 func (b *Buffer) CursorEntryLines() []string {
+	if r := b.cursorRow(); r.origin == generated {
+		return r.read.GeneratedLines
+	}
 	from, to := b.rowRangeOfWhole(b.cursor.row)
 	return rowTexts(b.rows[from:to])
 }
 
 // ReplaceCursorEntry replaces the text of the passage that contains the cursor,
-// unless that passage is read-only. lines must not be empty. Any new lines count
+// unless that passage is locked or left out. lines must not be empty. Any new lines count
 // as just typed.
 func (b *Buffer) ReplaceCursorEntry(lines []string) {
 	e, old := b.cursorRow().entry, b.CursorEntryLines()
-	if e.origin == generated {
+	if e.whyFixed() != nil {
 		return
+	}
+	if e.origin == generated {
+		e = editableCopyOfGeneratedText(e)[0].entry
 	}
 	rows := rowsFromLines(e, lines)
 	for i := range rows {
@@ -104,39 +112,15 @@ func (b *Buffer) replaceCursorEntryRows(rows []row) {
 	b.replaceRows(from, to, rows)
 }
 
-// canReword reports whether the secretary may start rewriting the passage e in
-// her own words. She may if the program generated it, unless it reports a vote
-// that is still open.
-func (e *entry) canReword() bool { return e.origin == generated && !e.read.Locked }
-
-// editableCopyOfGeneratedText returns an editable copy of the text that the
-// program generated for the passage e of the minutes, with one row for each
-// line.
-func editableCopyOfGeneratedText(e *entry) []row {
-	own := *e
-	own.origin = reworded
-	return rowsFromLines(&own, e.read.GeneratedLines)
-}
-
-// MakeCursorEntryEditable lets the user edit the passage under the cursor, if
-// it is read-only text that the program generated. It does nothing on any other
-// passage, or on one that reports a vote that is still open.
-func (b *Buffer) MakeCursorEntryEditable() {
-	if e := b.cursorRow().entry; e.canReword() {
-		b.replaceCursorEntryRows(editableCopyOfGeneratedText(e))
-	}
-}
-
-// SetCursorEntryOmitted sets whether the passage under the cursor is left out
-// of the printed minutes. Call it only for a passage that the program
-// generated.
-func (b *Buffer) SetCursorEntryOmitted(omit bool) {
+// PrintCursorEntry puts the omitted passage under the cursor back in the minutes.
+func (b *Buffer) PrintCursorEntry() {
 	e := *b.cursorRow().entry
-	e.omit = omit
-	b.replaceCursorEntryRows(rowsFromLines(&e, b.CursorEntryLines()))
+	e.omit = false
+	from, to := b.rowRangeOfWhole(b.cursor.row)
+	b.replaceRows(from, to, rowsFromLines(&e, rowTexts(b.rows[from:to])))
 }
 
-// RestoreGeneratedText discards the secretary's rewording of the passage under
+// RestoreGeneratedText discards the secretary's rewording or deletion of the passage under
 // the cursor, and restores the text that the program generated.
 func (b *Buffer) RestoreGeneratedText() {
 	e := b.cursorRow().entry
@@ -157,6 +141,7 @@ func (b *Buffer) InsertAnnexedReport(lines []string) {
 	}
 	b.editWithUndo(separate, func() {
 		b.placeCursor(b.cursor)
+		b.leaveStationery()
 		if b.cursorRow().key.IsReport() { // one report must not divide another
 			_, end := b.rowRangeOfWhole(b.cursor.row)
 			b.placeCursor(b.endOfRow(end - 1))
@@ -184,6 +169,7 @@ func (b *Buffer) InsertAnnexedReport(lines []string) {
 // as a recap of the actions, below the cursor's paragraph. It replaces no text.
 func (b *Buffer) InsertGeneratedEntry(e *paper.Entry) {
 	b.editWithUndo(separate, func() {
+		b.leaveStationery()
 		current := b.cursorRow()
 		_, at := b.rowRangeThatMovesTogether(b.cursor.row)
 		if current.isBlankText() {
@@ -211,20 +197,8 @@ func (b *Buffer) AddAnnex(lines []string) {
 }
 
 // isFixture reports whether e is a standard line, such as the title or the closing
-// sentence. The secretary can type over it, and emptying it leaves it out of the minutes.
+// sentence.
 func (e *entry) isFixture() bool { return e.read != nil && e.read.Fixture != paper.NoFixture }
-
-// openFixtures makes the fixtures editable that have the cursor, or selected text.
-func (b *Buffer) openFixtures() {
-	from, to := b.selection()
-	for i := from.row; i <= to.row; i++ {
-		start, end := b.selectedBytesInRow(i)
-		isTouched := from == to || start < end
-		if r := b.rows[i]; isTouched && r.isFixture() && r.canReword() && !r.omit {
-			b.openEntryAt(i)
-		}
-	}
-}
 
 // pasteSparingHead is like InsertPastedText. But if s goes into the title, date or place
 // of a page, only its first line or short opening block does. The rest becomes text.

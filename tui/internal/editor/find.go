@@ -119,51 +119,51 @@ func (b *Buffer) Replace(query Query, replacement string) (ok bool) {
 	return replaced
 }
 
-// ReplaceAll replaces every match of query, except in passages about votes that
-// are still open. It spares the "//" of a private note and any list marker before it,
-// because the note would otherwise be recorded. count is the number of replacements.
-//
-// Passages that thuky generated are normally read-only. ReplaceAll makes such a
-// passage editable if it contains a match. rewordedEntries is the number of
-// passages made editable, other than actions and decisions, which are corrected.
-func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEntries int) {
-	if len(b.findAllMatches(query)) == 0 {
-		return 0, 0
+// ReplaceIn returns s with every match of q replaced.
+func (q Query) ReplaceIn(s, replacement string) string {
+	return q.replaceAt(s, q.finder()(s), replacement)
+}
+
+// replaceAt returns s with the given matches of q replaced.
+func (q Query) replaceAt(s string, matches [][]int, replacement string) string {
+	for _, at := range slices.Backward(matches) {
+		s = s[:at[0]] + q.replacementFor(s[at[0]:at[1]], replacement) + s[at[1]:]
 	}
-	find := query.finder()
+	return s
+}
+
+// ReplaceAll replaces every match of query in one step, and returns their number. It spares
+// the stationery, passages that are locked or left out, and the "//" of a private note with any
+// list marker before it, because the note would otherwise be recorded.
+//
+// A generated passage with a match becomes a rewording, unless that match is within the
+// replacement, as after its source has changed. rewordedEntries is the number of those passages,
+// other than actions and decisions, which are corrected.
+func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEntries int) {
+	find, findReplaced := query.finder(), Query{Text: replacement}.finder()
+	pending := func(r row, isGenerated bool) [][]int {
+		return slices.DeleteFunc(find(r.text), func(at []int) bool {
+			covers := func(done []int) bool { return done[0] <= at[0] && at[1] <= done[1] }
+			isDone := r.text[at[0]:at[1]] == replacement || (len(replacement) > len(query.Text) &&
+				slices.ContainsFunc(findReplaced(r.text), covers))
+			return (isGenerated && isDone) || (r.private && at[0] < noteMarkEnd(r.text))
+		})
+	}
 	b.editWithUndo(complete, func() {
-		for i := range b.rows {
-			if b.rows[i].onlyRepeats() {
+		before := slices.Clone(b.rows)
+		for i, old := range before {
+			isGenerated := old.origin == generated && !old.isFact()
+			isSpared := old.onlyRepeats() || old.whyFixed() != nil || isStationery(old.section)
+			if isSpared || len(pending(old, isGenerated)) == 0 {
 				continue
 			}
-			if len(find(b.rows[i].text)) > 0 && b.makeEntryEditableAtRow(i) && !b.rows[i].isFact() {
+			if b.makeEntryEditableAtRow(i) && isGenerated {
 				rewordedEntries++
 			}
-			if r := &b.rows[i]; r.origin != generated {
-				for _, at := range slices.Backward(find(r.text)) {
-					if r.private && at[0] < noteMarkEnd(r.text) {
-						break
-					}
-					r.text = r.text[:at[0]] + query.replacementFor(r.text[at[0]:at[1]], replacement) + r.text[at[1]:]
-					count++
-				}
-			}
+			matches := pending(b.rows[i], isGenerated)
+			b.rows[i].text, count = query.replaceAt(b.rows[i].text, matches, replacement), count+len(matches)
 		}
 		b.placeCursor(b.endOfRow(b.cursor.row))
 	})
 	return count, rewordedEntries
-}
-
-// makeEntryEditableAtRow lets the user edit a read-only passage of the minutes
-// that the program generated. index is any row of that passage. The result
-// reports whether the passage was unlocked. A passage about a vote stays
-// read-only until the vote ends.
-func (b *Buffer) makeEntryEditableAtRow(index int) (changed bool) {
-	e := b.rows[index].entry
-	if !e.canReword() {
-		return false
-	}
-	from, _ := b.rowRangeOfEntry(index)
-	copy(b.rows[from:], editableCopyOfGeneratedText(e))
-	return true
 }

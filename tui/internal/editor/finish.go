@@ -56,8 +56,9 @@ func (r row) readsDifferently() bool {
 	old.text = r.was
 	was, is := label.Read(old.textToSave()), label.Read(r.textToSave())
 	joinsList := is.Kind == label.Text && label.IsListItem(r.text) && !label.IsListItem(r.was)
-	changesLabel := was.Kind != is.Kind || label.Detail(r.was) != label.Detail(r.text) ||
-		label.HeadDetail(r.was) != label.HeadDetail(r.text) ||
+	changesDetail := label.Detail(r.was) != label.Detail(r.text) ||
+		label.HeadDetail(r.was) != label.HeadDetail(r.text) || label.Sentence(r.was) != label.Sentence(r.text)
+	changesLabel := was.Kind != is.Kind || changesDetail ||
 		len(label.InnerLabels(r.text)) > len(label.InnerLabels(r.was))
 	return changesLabel || joinsList || (was.Words == "" && is.Words != "")
 }
@@ -175,7 +176,7 @@ func (b *Buffer) marksFor(finished []int) (marks []rowMark) {
 		e := cmp.Or(b.entryForHeading(r, line), b.entryForDetail(i, line, belowHeading))
 		belowHeading = belowHeading || line.Kind == label.Item
 		if e == nil {
-			e = b.entryForLine(r, line)
+			e = cmp.Or(b.entryForLine(r, line), b.entryForSentence(r))
 		}
 		if e != nil {
 			marks = append(marks, rowMark{i, e})
@@ -222,8 +223,11 @@ func (b *Buffer) AwaitsFinishing() bool {
 	if r.fresh && (b.innerLabels(b.cursor.row) != nil || b.unwrappedRow(b.cursor.row) != "" || b.isDirection(r)) {
 		return true
 	}
-	return r.fresh && r.canHaveLabel() &&
-		(b.readRows(b.cursor.row, b.cursor.row)[0].Kind != label.Text || b.headDetailAt(b.cursor.row) != "")
+	if !r.fresh || !r.canHaveLabel() {
+		return false
+	}
+	statesDetail := b.headDetailAt(b.cursor.row) != "" || label.Sentence(r.text) != ""
+	return statesDetail || b.readRows(b.cursor.row, b.cursor.row)[0].Kind != label.Text
 }
 
 // HasPrematureLabel reports whether a line that the secretary has just changed looks like

@@ -21,7 +21,7 @@ func (b *Buffer) MarkOffered(item meeting.ID) { b.offered = item }
 // first item to the head of the page. Each move can be undone. It spares the cursor's line
 // unless all is true, and reports whether any line moved. Call it before [Buffer.FinishLines].
 func (b *Buffer) RaiseHeadLines(all bool) (moved bool) {
-	if len(b.rows) == 0 || !b.rows[0].isFixture() || b.rows[0].read.Fixture != paper.TitleFixture {
+	if title := b.rows[b.titleRow()]; !title.isFixture() || title.read.Fixture != paper.TitleFixture {
 		return false
 	}
 	for b.raiseNextHeadLine(all) {
@@ -32,7 +32,7 @@ func (b *Buffer) RaiseHeadLines(all bool) (moved bool) {
 
 // raiseNextHeadLine moves one line for [Buffer.RaiseHeadLines], and reports whether there was one.
 func (b *Buffer) raiseNextHeadLine(all bool) bool {
-	_, first := b.rowRangeOfSection(0)
+	_, first := b.rowRangeOfSection(b.titleRow())
 	if first == len(b.rows) {
 		return false
 	}
@@ -66,22 +66,22 @@ func (b *Buffer) raiseNextHeadLine(all bool) bool {
 // canBecomeTitle reports whether the rows from index first to last are a title, with at most
 // an organisation above it, and the page still has its generated title.
 func (b *Buffer) canBecomeTitle(first, last int) bool {
-	above := b.rows[first]
+	above, title := b.rows[first], b.rows[b.titleRow()]
 	fits := first == last || (first+1 == last && above.isText() && label.IsCaption(above.text))
-	return fits && b.rows[0].canReword() && !b.rows[0].omit && label.IsTitle(b.rows[last].text)
+	return fits && title.canReword() && !title.omit && label.IsTitle(b.rows[last].text)
 }
 
 // raiseTitle replaces the generated title with the rows from index first to last.
 func (b *Buffer) raiseTitle(first, last int) {
-	title := *b.rows[0].entry
+	title := *b.rows[b.titleRow()].entry
 	title.origin = reworded
-	_, end := b.rowRangeOfEntry(0)
-	b.raiseRows(first, last, &title, 0, end)
+	start, end := b.rowRangeOfEntry(b.titleRow())
+	b.raiseRows(first, last, &title, start, end)
 }
 
 // raiseDetail moves the row at index to the end of the head, where it states d.
 func (b *Buffer) raiseDetail(index int, d meeting.Detail) {
-	_, end := b.rowRangeOfSection(0)
+	_, end := b.rowRangeOfSection(b.titleRow())
 	if start, _ := b.rowRangeOfEntry(end - 1); b.rows[start].isBlankText() {
 		end = start
 	}
@@ -131,7 +131,7 @@ func (b *Buffer) selectProposedHead(typed string) {
 		b.selectCursorEntry()
 		b.anchor = start
 	case first == ' ', first == ',':
-		b.openFixtures()
+		b.openPassages(true)
 	default:
 		b.placeCursor(b.endOfRow(b.cursor.row))
 	}

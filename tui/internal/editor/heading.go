@@ -219,7 +219,7 @@ func (b *Buffer) insertBlankRow(index int, section meeting.SectionID) {
 // dissolvePreamble moves the text above the first heading to the head of the minutes,
 // which removes the untitled item. That item stays if it has any business.
 func (b *Buffer) dissolvePreamble() {
-	_, from := b.rowRangeOfSection(0)
+	_, from := b.rowRangeOfSection(b.titleRow())
 	if from == len(b.rows) || !b.isUntitled(from) {
 		return
 	}
@@ -302,7 +302,8 @@ func withHeadings(sections []paper.Section, edits []meeting.HeadingEdit) []paper
 		switch at := index(e.Item); {
 		case at < 0 && !e.Removed:
 			added := paper.Section{ID: meeting.ItemSection(e.Item), Item: it}
-			sections = slices.Insert(sections, max(0, index(e.After))+1, added)
+			head := slices.IndexFunc(sections, func(s paper.Section) bool { return s.ID != letterheadSection })
+			sections = slices.Insert(sections, max(head, index(e.After))+1, added)
 		case at < 0:
 		case e.Removed:
 			sections = slices.Delete(sections, at, at+1)

@@ -60,6 +60,7 @@ func (b *Buffer) Update(f widget.Frame, msg tea.Msg) (_ request.Request, used bo
 	}
 	b.refusal, b.holdsView, b.language = nil, false, f.Locale.Lang()
 	result, used := b.handleInput(f, msg)
+	b.history.unopened = nil
 	if b.refusal != nil {
 		return request.Error{Err: b.refusal}, used
 	}
@@ -95,7 +96,7 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 			b.selectProposedHead(clean)
 		}
 		b.leaveMarkedLine(clean)
-		b.openOwnWords()
+		b.openForTyping()
 		b.pasteSparingHead(clean)
 	}
 	return nil
@@ -108,7 +109,7 @@ func (b *Buffer) handleTypedText(f widget.Frame, typed string) {
 		b.selectOnlyHeadingWords(clean)
 		b.selectProposedHead(clean)
 		b.leaveMarkedLine(clean)
-		b.openOwnWords()
+		b.openForTyping()
 		b.InsertTypedText(clean)
 	}
 }
@@ -129,10 +130,8 @@ func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used 
 		defer b.history.endGroup()
 	}
 	if target, ok := deletions[key]; ok {
-		b.openOwnWords()
-		if to := target(b); to.row == b.cursor.row && to != b.cursor {
-			b.openFixtures()
-		}
+		to, r := target(b), b.cursorRow()
+		b.openPassages(b.HasSelection() || r.isFact() || (to != b.cursor && b.rows[to.row].entry == r.entry))
 		return errorRequest(b.deleteSelectionOrTextUpTo(target(b))), true
 	}
 	if b.handleMovementKey(key) {
@@ -142,9 +141,11 @@ func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used 
 	switch key {
 	case "enter":
 		b.skipToEndOfHiddenNote(f)
+		b.openForLineBreak()
 		b.handleEnterKey()
 	case "shift+enter", "ctrl+j":
 		b.skipToEndOfHiddenNote(f)
+		b.openForLineBreak()
 		b.breakLine()
 	case "tab":
 		err = b.handleTabKey(1)
@@ -158,7 +159,7 @@ func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used 
 		if !b.HasSelection() {
 			return nil, false
 		}
-		b.openOwnWords()
+		b.openForTyping()
 		b.makeSelectionBold()
 	case "ctrl+a":
 		b.selectCursorEntry()
@@ -199,16 +200,17 @@ func (b *Buffer) copySelection(cut bool) request.Request {
 	if !cut {
 		return request.Copy{Text: b.SelectedText()}
 	}
-	b.openOwnWords()
-	copied := request.Copy{Text: b.selectedTextExcept(b.staysWhenCut)}
-	if copied.Text == "" {
-		return request.Error{Err: text.ErrEntryRecorded}
+	if err := b.whyNothingIsDeletable(); err != nil {
+		return request.Error{Err: err}
 	}
+	b.openPassages(true)
+	copied := request.Copy{Text: b.selectedTextExcept(b.isGeneratedRow)}
 	from, to := b.selection()
 	for i := from.row; i <= to.row; i++ {
 		b.rememberFact(i)
 	}
-	b.editWithUndo(separate, func() { b.deleteSelectionExcept(b.staysWhenCut) })
+	b.rememberCutPassages()
+	b.editWithUndo(separate, b.deleteSelection)
 	return copied
 }
 

@@ -131,7 +131,7 @@ func (l *layout) taggedKind(index int) label.Kind {
 	switch {
 	case r.heads != "", l.startsClosedItem(index):
 		return label.Item
-	case r.statesDetail():
+	case r.statesDetail(), r.key.Detail().IsSentence():
 		return label.Present
 	}
 	from := index

@@ -25,6 +25,7 @@ func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 	notes := b.placedNotes()
 	b.rows = b.buildRows(nil)
 	b.insertNotes(notes)
+	b.moveTextOutOfStationery()
 	b.builtRows = slices.Clone(b.rows)
 
 	at, intact := b.findCursorEntryAfterReload(old[:from], old[from:to])
@@ -57,7 +58,8 @@ func (b *Buffer) buildRows(changed []paper.SectionState) (rows []row) {
 			}
 			rows = append(rows, added...)
 		}
-		if len(rows) == start || !rows[len(rows)-1].isText() || rows[len(rows)-1].key.IsReport() {
+		endsWithText := len(rows) > start && rows[len(rows)-1].isText() && !rows[len(rows)-1].key.IsReport()
+		if !endsWithText && !isStationery(section.ID) {
 			rows = append(rows, row{entry: b.newEntryForTypedText(section.ID)})
 		}
 	}
@@ -131,7 +133,7 @@ func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int
 	at = b.firstRowOfEntry(oldRows[0].key)
 	if at < 0 {
 		if b.firstRowOfSection(oldRows[0].section) < 0 {
-			return 0, false
+			return b.titleRow(), false
 		}
 		at = b.rowIndexWhereRemovedEntryWas(oldRowsAbove, oldRows[0].section)
 		if oldRows[0].origin == typed && words == "" {

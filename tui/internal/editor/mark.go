@@ -136,7 +136,7 @@ func (b *Buffer) splitRow(index, offset int) bool {
 
 // UnmarkLine makes the typed action or decision at the cursor ordinary text.
 func (b *Buffer) UnmarkLine() {
-	if r := b.cursorRow(); r.origin == typed && r.isFact() {
+	if r := b.cursorRow(); r.origin == typed && (r.isFact() || r.key.Detail().IsSentence()) {
 		first, _ := b.rowRangeOfEntry(b.cursor.row)
 		b.editWithUndo(separate, func() { b.makeText(first) })
 	}

@@ -19,7 +19,7 @@ func (b *Buffer) MoveParagraph(direction int) error {
 	switch {
 	case b.rows[from].isHeading():
 		return text.ErrHeadingFixed
-	case b.rows[from].private && section == meeting.AnnexSection: // it would divide the annex in two
+	case isStationery(section), b.rows[from].private && section == meeting.AnnexSection: // a note would divide it
 		return text.ErrEdge
 	case direction < 0 && from > first:
 		target, _ := b.rowsToJumpOverWhenMoving(from-1, from)
@@ -44,7 +44,7 @@ func (b *Buffer) adjacentSection(index, direction int) (section meeting.SectionI
 	if direction < 0 {
 		neighbour = start - 1
 	}
-	if neighbour < 0 || neighbour == len(b.rows) {
+	if neighbour < 0 || neighbour == len(b.rows) || isStationery(b.rows[neighbour].section) {
 		return "", 0, false
 	}
 	section = b.rows[neighbour].section

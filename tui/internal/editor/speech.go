@@ -80,17 +80,6 @@ func (b *Buffer) openSpeechNote() {
 	copy(b.rows[first:], rows)
 }
 
-// leavesNote reports whether the cursor is in the note of a speech, and target is in
-// the generated words before it.
-func (b *Buffer) leavesNote(target position) bool {
-	note := b.cursorRow().note
-	if note == nil {
-		return false
-	}
-	first, _ := b.rowRangeOfEntry(b.cursor.row)
-	return !note.covers(position{target.row - first, target.col})
-}
-
 // EditedNote returns an unsaved change to the note of a speech. ok is false if there is
 // none. A change to the words before the note is a rewording instead.
 func (b *Buffer) EditedNote() (_ NoteEdit, ok bool) {

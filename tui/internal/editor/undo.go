@@ -11,8 +11,9 @@ const (
 // history holds the states to which undo and redo return.
 type history struct {
 	undo, redo []snapshot
-	inGroup    bool     // more typing at groupEnd belongs to the last step
-	groupEnd   position // where the cursor was after the last typing
+	inGroup    bool      // more typing at groupEnd belongs to the last step
+	groupEnd   position  // where the cursor was after the last typing
+	unopened   *snapshot // the text before the present key opened a passage; may be nil
 }
 
 // A snapshot is a copy of a Buffer's text and cursor, to which undo or redo can
@@ -21,6 +22,8 @@ type snapshot struct {
 	rows   []row
 	cursor position
 	seq    uint64 // the last meeting event before the edit that the snapshot reverses
+
+	firstEvent uint64 // see JoinEventsToUndoStep
 }
 
 // undoGrouping determines whether Undo reverses an edit on its own or together with
@@ -49,6 +52,7 @@ func (b *Buffer) editWithUndo(g undoGrouping, edit func()) {
 	b.revision++
 	b.markChangedRows(edit)
 	b.isolateLines()
+	b.moveTextOutOfStationery()
 	b.leaveReport()
 	if g == complete {
 		b.giveRowsTheirEntries(b.marksFor(b.splitAtLabels(b.takeFreshRows(true))))
@@ -68,11 +72,29 @@ func (b *Buffer) editWithUndo(g undoGrouping, edit func()) {
 // undoable.
 func (b *Buffer) BeginUndoStep() {
 	h := &b.history
-	h.undo, h.redo = append(h.undo, snapshot{slices.Clone(b.rows), b.cursor, b.readSeq}), nil
+	if h.unopened == nil {
+		h.unopened = &snapshot{rows: slices.Clone(b.rows), cursor: b.cursor, seq: b.readSeq}
+	}
+	h.undo, h.redo, h.unopened = append(h.undo, *h.unopened), nil, nil
 	if limit := min(maxUndoSteps, 1+maxUndoRows/len(b.rows)); len(h.undo) > limit {
 		h.undo = slices.Delete(h.undo, 0, len(h.undo)-limit)
 	}
 	h.endGroup()
+}
+
+// JoinEventsToUndoStep notes that the last step also recorded the events from the one numbered
+// seq on. There must be a step.
+func (b *Buffer) JoinEventsToUndoStep(seq uint64) {
+	b.history.undo[len(b.history.undo)-1].firstEvent = seq
+}
+
+// FirstEventOfUndoStep returns the first event that belongs to the step that Undo would reverse,
+// or 0 if none does. The caller must undo those events.
+func (b *Buffer) FirstEventOfUndoStep() (seq uint64) {
+	if n := len(b.history.undo); n > 0 {
+		return b.history.undo[n-1].firstEvent
+	}
+	return 0
 }
 
 // LastEventSeqBeforeTyping returns the sequence number of the last meeting
@@ -114,7 +136,7 @@ func (b *Buffer) restoreSnapshot(popFrom, pushTo *[]snapshot) {
 		return
 	}
 	s := (*popFrom)[len(*popFrom)-1]
-	*popFrom, *pushTo = (*popFrom)[:len(*popFrom)-1], append(*pushTo, snapshot{b.rows, b.cursor, s.seq})
+	*popFrom, *pushTo = (*popFrom)[:len(*popFrom)-1], append(*pushTo, snapshot{b.rows, b.cursor, s.seq, s.firstEvent})
 	b.rows = s.rows
 	b.placeCursor(s.cursor)
 	b.history.endGroup()

@@ -74,20 +74,21 @@ var SectionNames = map[meeting.SectionID]lang.Text{
 
 // Texts of the menu for an entry of the minutes.
 var (
-	EntryMenu       = lang.Text{"sửa lời, bỏ, chuyển", "reword, leave out, move"}
+	EntryMenu       = lang.Text{"khôi phục, chuyển đoạn", "restore or move an entry"}
 	EntryMenuTitle  = lang.Text{"Đoạn này", "This entry"}
-	EntryReword     = lang.Text{"Viết lại bằng lời của tôi", "Use my own words"}
 	EntryEditMine   = lang.Text{"Sửa tiếp lời của tôi", "Edit my words"}
 	EntryKeepMine   = lang.Text{"Giữ lời của tôi", "Keep my words"}
 	EntryUseRecord  = lang.Text{"Dùng lại câu theo hồ sơ", "Use the record's words"}
-	EntryOmit       = lang.Text{"Bỏ khỏi biên bản", "Leave out of the minutes"}
 	EntryPrint      = lang.Text{"Đưa lại vào biên bản", "Put back in the minutes"}
 	EntryMove       = lang.Text{"Chuyển sang mục khác", "Move to another item"}
 	EntrySpeechNote = lang.Text{"Sửa nội dung phát biểu", "Edit the note of the speech"}
-	EntryLocked     = lang.Text{
-		"Chỉ viết lại được sau khi công bố kết quả biểu quyết.", "You can reword a vote once its result is declared.",
-	}
 	EntryRecordSays = lang.Text{"Theo hồ sơ: %s", "The record says: %s"}
+	EntryYouSay     = lang.Text{"Bạn viết: %s", "You wrote: %s"}
+	EntryYouLeftOut = lang.Text{"Bạn đã bỏ kết quả này khỏi biên bản.", "You left this result out of the minutes."}
+	EntryIsPrinted  = lang.Text{"Dòng này đang có trong biên bản.", "This line is in the minutes."}
+
+	EditedResultsTitle  = lang.Text{"Hãy đối chiếu các kết quả đã sửa", "Check the edited results"}
+	EditedResultsExport = lang.Text{"xuất với lời của tôi", "export with my words"}
 )
 
 // Texts that keep private notes private.
@@ -130,8 +131,8 @@ var (
 // Texts for cutting and pasting in the minutes.
 var (
 	CutLeftRecordedText = lang.Text{
-		"Đoạn lấy từ hồ sơ vẫn ở chỗ cũ. Muốn chuyển, nhấn F2 trên đoạn đó.",
-		"Text from the record stays in place. To move it, press F2 on it.",
+		"Đoạn đang khóa hoặc đã bỏ vẫn ở chỗ cũ. Muốn chuyển, nhấn F2 trên đoạn đó.",
+		"An entry that is locked or left out stays in place. To move it, press F2 on it.",
 	}
 	PasteHasTooManyItems = lang.Text{
 		"Văn bản có %d mục, mà tối đa là %d. Hãy chia nhỏ văn bản, hoặc dùng ## cho đề mục nhỏ.",
@@ -224,7 +225,16 @@ var (
 	ReplaceAll         = lang.Text{"thay tất cả", "replace all"}
 	Replaced           = lang.Text{"Số chỗ đã thay: %d.", "Replacements made: %d."}
 	ReplacedRecorded   = lang.Text{
-		"Số đoạn theo hồ sơ nay dùng lời của bạn (dấu *): %d.", "Recorded entries now in your words (marked *): %d.",
+		"Số đoạn nay dùng lời của bạn: %d.", "Entries now in your words: %d.",
+	}
+	ReplacedTerm      = lang.Text{"Mọi văn bản nay dùng “%s”.", "Every document now says “%s”."}
+	ReplacedNames     = lang.Text{"Số tên đã sửa: %d.", "Names corrected: %d."}
+	ReplacedDetails   = lang.Text{"Số tiêu đề, chức vụ đã sửa: %d.", "Titles and offices changed: %d."}
+	ReplacementUndone = lang.Text{"Đã hoàn tác việc thay thế.", "The replacement is undone."}
+	Terms             = lang.Text{"Từ thay thế", "Terms"}
+	TermsHint         = lang.Text{
+		"Mỗi dòng một cặp: từ của thuky | từ của bạn. Muốn bỏ, hãy xóa dòng đó.",
+		"One pair on each line: thuky's word | yours. To remove a pair, delete its line.",
 	}
 )
 

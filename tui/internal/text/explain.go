@@ -66,7 +66,10 @@ var (
 
 // Errors of the minutes editor.
 var (
-	ErrEntryRecorded    = errors.New("the entry is generated from the record")
+	ErrEntryLocked      = errors.New("the entry is locked")
+	ErrEntryOmitted     = errors.New("the entry is left out")
+	ErrLinesStayApart   = errors.New("the lines cannot be joined")
+	ErrLetterheadDate   = errors.New("the date of the letterhead is fixed")
 	ErrHeadingFixed     = errors.New("a heading cannot be moved")
 	ErrNoSelection      = errors.New("no text is selected")
 	ErrNothingToJoin    = errors.New("no lines to join")
@@ -100,9 +103,21 @@ var ErrorSentences = map[error]lang.Text{
 		"Ô này chỉ để chọn, bằng phím ← và →. Muốn dán, hãy nhấn Tab để sang ô nhập chữ.",
 		"This field is a choice: change it with ← and →. To paste, press Tab to go to a text field.",
 	},
-	ErrEntryRecorded: {
-		"Câu này lấy từ hồ sơ. Muốn viết lại hoặc bỏ đi, hãy nhấn F2.",
-		"This entry comes from the record. To reword it or leave it out, press F2.",
+	ErrEntryLocked: {
+		"Không sửa được biểu quyết chưa có kết quả, ghi chú đính chính hay dòng dẫn phụ lục.",
+		"You cannot edit an open vote, a note on a correction, or the stub of an annex.",
+	},
+	ErrEntryOmitted: {
+		"Đoạn này đã bỏ khỏi biên bản. Muốn đưa lại, hãy nhấn F2.",
+		"This entry is left out of the minutes. To put it back, press F2.",
+	},
+	ErrLinesStayApart: {
+		"Đoạn lấy từ hồ sơ không nối được với dòng khác. Hãy gõ thẳng vào đoạn đó.",
+		"An entry from the record cannot join another line. Type in the entry itself.",
+	},
+	ErrLetterheadDate: {
+		"Ngày ở đầu văn bản là ngày họp. Ở dòng này chỉ sửa được địa danh.",
+		"The letterhead has the date of the meeting. Change only the town in this line.",
 	},
 	ErrHeadingFixed: {
 		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi xem F2 › Chương trình.",

@@ -45,6 +45,10 @@ var (
 		meeting.DateDetail:      {"ngày họp", "date"},
 		meeting.TimeDetail:      {"giờ họp", "time"},
 		meeting.PlaceDetail:     {"địa điểm", "place"},
+
+		meeting.OpenedDetail:      {"khai mạc", "opened"},
+		meeting.ClosedDetail:      {"bế mạc", "closed"},
+		meeting.NextMeetingDetail: {"lần sau", "next date"},
 	}
 )
 
@@ -215,12 +219,8 @@ var (
 
 // Texts about what the minutes print around the secretary's text.
 var (
-	StationeryLetterhead = lang.Text{"Đầu văn bản (F2 để bỏ): %s", "Letterhead (F2 to remove): %s"}
-	StationerySignatures = lang.Text{"Chỗ ký (F2 để bỏ): %s", "Signatures (F2 to remove): %s"}
-	LetterheadOmit       = lang.Text{"Bỏ phần đầu văn bản", "Remove the letterhead"}
-	LetterheadPrint      = lang.Text{"In lại phần đầu văn bản", "Restore the letterhead"}
-	SignaturesOmit       = lang.Text{"Bỏ chỗ ký", "Remove the signature blocks"}
-	SignaturesPrint      = lang.Text{"In lại chỗ ký", "Restore the signature blocks"}
+	StationeryLetterhead = lang.Text{"Đầu văn bản", "Letterhead"}
+	StationerySignatures = lang.Text{"Chỗ ký: chức danh | họ tên", "Signatures: title | name"}
 	PageDated            = lang.Text{
 		"Ngày họp: %s. Có thể sửa đến khi ký biên bản.", "Meeting date: %s. You can change it until signing.",
 	}

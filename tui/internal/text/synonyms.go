@@ -202,7 +202,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	},
 	AmendmentOpen: {"bổ sung", "move an amendment"},
 	MoversEdit:    {"người tán thành", "edit mover and seconder"},
-	EntryMenu:     {"không in", "omit"},
+	EntryMenu:     {"sửa lời, bỏ, chuyển, không in", "reword, leave out, move, omit"},
 	HandOverName:  {"bàn giao cho thư ký sau", "handover, hand over to the next secretary"},
 	HandOverBook:  {"người kế nhiệm", "handover, successor"},
 	EditorFind:    {"thay thế", "search the text"},

@@ -39,7 +39,7 @@ func reopenAction(c *ui.Context) ui.Action {
 				ui.FollowAgenda{}, ui.Notify{Text: c.T(text.MeetingReopened)},
 			})
 			if err != nil {
-				return Review(d)
+				return Review(ui.ReviewCorrection{Draft: d})
 			}
 			return record
 		},

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -26,8 +24,11 @@ import (
 const reasonToCome = "[…]"
 
 // Review returns a request that shows the preview of a correction that another screen drafted.
-func Review(draft *revise.Draft) request.Request {
-	return (*Session)(nil).run(edit(func(d *revise.Draft) { *d = *draft }))
+func Review(r ui.ReviewCorrection) request.Request {
+	return (*Session)(nil).run(func(c *ui.Context, s *Session) request.Request {
+		s.afterSave = r.Then
+		return edit(func(d *revise.Draft) { *d = *r.Draft })(c, s)
+	})
 }
 
 // open returns a request that opens d. Cancelling d does not return to the form before it,
@@ -63,7 +64,7 @@ func review(c *ui.Context, s *Session) request.Request {
 		}
 		return wrapSpans(f, private)
 	})
-	return open(&previewDialog{reader, s.run(save(b))})
+	return open(dialog.NewPreview(reader, text.ReviewSave, s.run(save(b))))
 }
 
 // save returns the step that records b, after asking for a reason if it needs one. If the meeting
@@ -79,35 +80,12 @@ func save(b meeting.Revised) step {
 				return s.run(save(b)), nil
 			}).AcceptUnchanged(true))
 		}
-		saved := request.Batch{End{}, ui.Notify{Text: c.T(text.CorrectionSaved)}}
+		saved := request.Batch{End{}, ui.Notify{Text: c.T(text.CorrectionSaved)}, s.afterSave}
 		if b.Rehearsal {
 			saved = append(saved, ui.FollowAgenda{}, ui.ShowScene{}, reportClearedRehearsal(c.Meeting))
 		}
 		return ui.Record{Body: b, DraftKey: ui.CorrectionDraftKey, Then: saved}
 	}
-}
-
-// A previewDialog is a scrolling text that Enter accepts.
-type previewDialog struct {
-	reader *dialog.Reader
-	accept request.Request
-}
-
-// Update implements [dialog.Dialog].
-func (d *previewDialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
-	if key, _ := msg.(tea.KeyPressMsg); key.String() == "enter" {
-		return true, d.accept
-	}
-	return d.reader.Update(f, msg)
-}
-
-// View implements [dialog.Dialog].
-func (d *previewDialog) View(f widget.Frame) (string, *tea.Cursor) { return d.reader.View(f) }
-
-// Keys implements [dialog.Dialog].
-func (*previewDialog) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "enter", Description: text.ReviewSave}
-	return next, []dialog.Key{next, {Name: "esc", Description: text.ReviewBack}}
 }
 
 func wrapSpans(f widget.Frame, spans []widget.Span) (lines []string) {

@@ -127,7 +127,8 @@ func (e *Editor) updateAskingToPublish(c *ui.Context, msg tea.Msg) (_ request.Re
 func (e *Editor) updateBuffer(c *ui.Context, msg tea.Msg) (result request.Request, handled bool) {
 	key, _ := msg.(tea.KeyPressMsg)
 	selected, revision := e.buffer.SelectedEntries(), e.buffer.Revision() // before a cut deletes them
-	cutsPart := key.String() == "ctrl+x" && e.buffer.CutLeavesRecordedText()
+	isFixed := func(e editor.EntryInfo) bool { return e.Fixed != nil }
+	cutsPart := key.String() == "ctrl+x" && slices.ContainsFunc(selected, isFixed)
 	result, handled = e.buffer.Update(c.Frame, msg)
 	if !handled {
 		return result, false

@@ -51,7 +51,7 @@ type Editor struct {
 	restored   editor.Revision         // the revision after the last undo or redo
 	restoredAt uint64                  // the last event at that time
 	attempts   []meeting.MinutesEdited // the payloads of the saves since the last success
-	savedFirst meeting.Body            // the note of a speech or new item name that Save last recorded
+	savedFirst meeting.Body            // the note of a speech, item name or stationery that Save last recorded
 	saveAtOnce bool                    // a heading or a detail was finished, which other screens show
 	draft      string
 }
@@ -153,14 +153,14 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	if changedByForm || slices.ContainsFunc(steps, e.isEditMadeOutsideThisEditor) {
 		e.buffer.ClearUndoHistory()
 	}
-	e.buffer.ShowStationery(stationery(c.Meeting))
+	e.buffer.EditAtLineEnds(c.Meeting.Phase() == meeting.Ended)
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
 	e.buffer.ReadDirections(c.Meeting)
 	e.buffer.AllowEditingNotes(c.Meeting.Speeches)
 	e.buffer.GuardHeadings(headingGuard(c.Meeting))
 	e.buffer.MarkOffered(offeredFirstItem(c.Meeting))
 	e.buffer.MarkConfidential(c.Meeting.Secrets().HasItem)
-	e.buffer.Load(e.withoutUnusedSections(c.Meeting, e.loaded.sections), seq)
+	e.buffer.Load(editor.WithStationery(c.Meeting, e.withoutUnusedSections(c.Meeting, e.loaded.sections)), seq)
 	isOwnAction := func(s meeting.Step) bool {
 		_, isEdit := s.Body.(meeting.MinutesEdited)
 		_, machine := s.Event.EnteredBy()
@@ -253,6 +253,17 @@ func (e *Editor) MoveVoteResultBelowDebate(m *meeting.Meeting, round meeting.ID,
 			return ui.Record{Body: edit, Then: ui.WithContext(follow)}
 		}
 		return follow(c)
+	})
+}
+
+// MoveNominationBelowText returns a request to handle once b is recorded. It puts b below any text
+// that follows the earlier nominations, and then handles then, which may be nil.
+func MoveNominationBelowText(b meeting.Nominated, then request.Request) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if edit, split := paper.MoveNominationBelowText(c.Meeting, b); split {
+			return ui.Record{Body: edit, Then: then}
+		}
+		return then
 	})
 }
 

@@ -15,8 +15,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// minutesEntryMenuAction returns the action that opens a menu for rewording,
-// omitting or moving the passage of the minutes under the cursor.
+// minutesEntryMenuAction returns the action that opens a menu for restoring,
+// correcting or moving the passage of the minutes under the cursor.
 func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.MinutesEntryAtCursor()
@@ -24,9 +24,14 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 			e.buffer.GoToEntry(report)
 			entry = e.buffer.MinutesEntryAtCursor()
 		}
-		options := slices.Concat(e.reportOptions(c, entry), e.rewordOrOmitOptions(c, entry), correctOptions(c, entry),
-			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry),
-			stationeryOptions(c))
+		options := slices.Concat(e.reportOptions(c, entry), e.wordingOptions(c, entry), correctOptions(c, entry),
+			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry))
+		if entry.IsStationery {
+			options = []dialog.Option{e.editAndSaveOption(c.T(text.EntryPrint), e.buffer.RestoreGeneratedText)}
+			if !entry.Omitted {
+				options[0].DisabledReason = c.T(text.EntryIsPrinted)
+			}
+		}
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
 }
@@ -49,9 +54,8 @@ func (e *Editor) editAndSaveOption(label string, change func()) dialog.Option {
 	return dialog.Option{Label: label, Result: e.editAndSave(change, nil)}
 }
 
-// rewordOrOmitOptions returns the menu options that change how a passage is printed
-// in the minutes, such as rewording it or leaving it out.
-func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.EntryInfo) (options []dialog.Option) {
+// wordingOptions returns the menu options that keep or discard the secretary's edits of a passage.
+func (e *Editor) wordingOptions(c *ui.Context, entry editor.EntryInfo) (options []dialog.Option) {
 	addIf := func(offered bool, label lang.Text, change func()) {
 		if offered {
 			options = append(options, e.editAndSaveOption(c.T(label), change))
@@ -66,17 +70,11 @@ func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.EntryInfo) (opt
 			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: editor.KeepWording(*read)}})
 	}
 	if entry.Recorded == nil {
-		addIf(entry.Fact, text.LineUnmark, e.buffer.UnmarkLine)
+		addIf(entry.Fact || entry.Key.Detail().IsSentence(), text.LineUnmark, e.buffer.UnmarkLine)
 		return options
 	}
-	if entry.Recorded.Locked {
-		return append(options, dialog.Option{Label: c.T(text.EntryReword), DisabledReason: c.T(text.EntryLocked)})
-	}
-	isGenerated := entry.Recorded.Kind != paper.TextEntry
-	addIf(entry.Omitted, text.EntryPrint, func() { e.buffer.SetCursorEntryOmitted(false) })
-	addIf(entry.IsReadOnly() && !entry.Omitted, text.EntryReword, e.buffer.MakeCursorEntryEditable)
-	addIf(entry.Reworded && isGenerated, text.EntryUseRecord, e.buffer.RestoreGeneratedText)
-	addIf(!entry.Omitted, text.EntryOmit, func() { e.buffer.SetCursorEntryOmitted(true) })
+	addIf(entry.Omitted, text.EntryPrint, e.buffer.PrintCursorEntry)
+	addIf(entry.Reworded && entry.Recorded.Kind != paper.TextEntry, text.EntryUseRecord, e.buffer.RestoreGeneratedText)
 	for _, s := range c.Meeting.Speeches {
 		if meeting.SpeechKey(s.ID) == entry.Key {
 			note := ui.BuildDialog(func() dialog.Dialog { return speakers.NoteDialog(c, s) })

@@ -22,8 +22,8 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 	switch {
 	case e.external == nil || c.VisibleToRoom:
 		act.DisabledReason = ui.FixedReason(text.ErrNoExternalEditor)
-	case e.buffer.MinutesEntryAtCursor().IsReadOnly():
-		act.DisabledReason = ui.FixedReason(text.ErrEntryRecorded)
+	case e.buffer.MinutesEntryAtCursor().Fixed != nil:
+		act.DisabledReason = ui.FixedReason(e.buffer.MinutesEntryAtCursor().Fixed)
 	}
 	act.Do = func() request.Request {
 		entry, original := e.buffer.MinutesEntryAtCursor(), strings.Join(e.buffer.CursorEntryLines(), "\n")

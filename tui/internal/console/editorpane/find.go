@@ -113,19 +113,6 @@ func (e *Editor) replaceSelectedMatch() request.Request {
 	return nil
 }
 
-// replaceAllMatches replaces every match of the search text in the minutes, and
-// closes the find bar. It returns a request that saves the minutes and shows
-// the number of replacements.
-func (e *Editor) replaceAllMatches(c *ui.Context) request.Request {
-	count, reworded := e.buffer.ReplaceAll(e.find.search(), e.find.replacement.Value())
-	e.find = nil
-	message := c.T(text.Replaced, count)
-	if reworded > 0 {
-		message += " " + c.T(text.ReplacedRecorded, reworded)
-	}
-	return e.Save(c, ui.Notify{Text: message})
-}
-
 // actions returns the keys of the find bar, for the footer and the help.
 func (bar *findBar) actions() []ui.Action {
 	hint := func(key string, name lang.Text) ui.Action {

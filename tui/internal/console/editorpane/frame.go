@@ -5,15 +5,12 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
-	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -54,7 +51,7 @@ func headingGuard(m *meeting.Meeting) func(meeting.ID) error {
 // withoutUnusedSections returns the sections to show. Business outside the agenda appears only once
 // there is some. So does every section after the items of a meeting that started with an empty page.
 func (e *Editor) withoutUnusedSections(m *meeting.Meeting, sections []paper.Section) []paper.Section {
-	current := e.buffer.MinutesEntryAtCursor().Section
+	current := e.buffer.MinutesEntryAtCursor()
 	isOptional := func(s paper.Section) bool {
 		if m.HasOpenAgenda() {
 			return s.Item == nil && s.ID != meeting.HeadSection
@@ -66,7 +63,7 @@ func (e *Editor) withoutUnusedSections(m *meeting.Meeting, sections []paper.Sect
 			isBlankToFill := entry.Key == closingTimeKey && m.Phase() != meeting.Ended
 			return len(entry.Lines) > 0 || (entry.Kind != paper.HeadingEntry && !isBlankToFill)
 		})
-		return isOptional(s) && s.ID != current && !isUsed
+		return isOptional(s) && (s.ID != current.Section || current.IsStationery) && !isUsed
 	})
 }
 
@@ -176,46 +173,6 @@ func (e *Editor) moveItemByHeading(key string) request.Request {
 		}
 		return ui.Record{Body: move}
 	}))
-}
-
-// stationery returns the words of the letterhead and the signature blocks of the minutes.
-func stationery(m *meeting.Meeting) editor.Stationery {
-	d := paper.MinutesStationery(m)
-	head, masthead := d.Letterhead, ""
-	switch {
-	case d.Lang != lang.Vietnamese || d.Plain || head == paper.Letterhead{}:
-	case d.Party:
-		masthead = paper.PartyName
-	default:
-		masthead = paper.StateName
-	}
-	signers := ui.Labels(d.Signatures, func(s paper.Signature) string {
-		return strings.TrimSpace(s.Office + " " + s.Name)
-	})
-	return editor.Stationery{
-		Letterhead: name.Normalize(ui.JoinParts(head.Superior, head.Agency, masthead, head.Number, head.PlaceDate)),
-		Signatures: ui.JoinParts(signers...),
-	}
-}
-
-// stationeryOptions returns the menu options that remove or restore the letterhead and the
-// signature blocks, for a secretary who types her own.
-func stationeryOptions(c *ui.Context) (options []dialog.Option) {
-	offer := func(key meeting.EntryKey, words string, label, restore lang.Text) {
-		isOmitted := c.Meeting.Wording(key).Omit
-		if isOmitted {
-			label = restore
-		}
-		if isOmitted || words != "" {
-			change := meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Omit: !isOmitted}}
-			edit := meeting.MinutesEdited{Entries: []meeting.EntryEdit{change}}
-			options = append(options, dialog.Option{Label: c.T(label), Result: ui.Record{Body: edit}})
-		}
-	}
-	printed := stationery(c.Meeting)
-	offer(meeting.LetterheadKey, printed.Letterhead, text.LetterheadOmit, text.LetterheadPrint)
-	offer(meeting.SignaturesKey, printed.Signatures, text.SignaturesOmit, text.SignaturesPrint)
-	return options
 }
 
 // RereadDatesIfRedated returns the request to handle once a change to m is saved. If that

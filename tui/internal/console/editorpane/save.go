@@ -3,6 +3,7 @@ package editorpane
 import (
 	"cmp"
 	"errors"
+	"reflect"
 	"slices"
 	"time"
 
@@ -87,10 +88,21 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 	if rename, ok := e.buffer.RenamedItem(c.Meeting); ok && c.Meeting.Check(rename, c.Now) == nil {
 		first = rename // like the note of a speech, it has an event of its own
 	}
+	stationery, unread := change.StationeryPayloads(c.Meeting)
+	for _, b := range stationery {
+		if err := c.Meeting.Check(b, c.Now); err == nil {
+			first = b
+		} else if !errors.Is(err, meeting.ErrNoChange) {
+			unread = err
+		}
+	}
 	if first != nil {
 		e.savedFirst = first
 		e.buffer.ClearUndoHistory() // from now on, undo reverses the event
 		return ui.Record{Body: first, Then: e.saveLatestTextRequest(afterSave), MayPublish: true}
+	}
+	if unread != nil {
+		afterSave = request.Batch{afterSave, request.Error{Err: unread}}
 	}
 	earlier, id := e.attempts, c.NewID()
 	edit, conflicts := change.ToMinutesEditedEvent(c.Meeting, id, earlier...)
@@ -135,7 +147,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 // IsPartOfSave reports whether r comes from [Editor.Save], and so must not wait for
 // the editor's text to be saved.
 func (e *Editor) IsPartOfSave(r ui.Record) bool {
-	return r.DraftKey == ui.MinutesDraftKey || r.Body == e.savedFirst
+	return r.DraftKey == ui.MinutesDraftKey || reflect.DeepEqual(r.Body, e.savedFirst)
 }
 
 // Autosave returns a request that stores any unsaved text in the meeting

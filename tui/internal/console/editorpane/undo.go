@@ -57,8 +57,8 @@ func (e *Editor) isLatestChangeSavedTyping(c *ui.Context) bool {
 func (e *Editor) backgroundAction(c *ui.Context, key string, name, done lang.Text, undoOrRedo func()) ui.Action {
 	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
 		e.reloadMinutes(c)
-		if refusal := e.undoOrRedoTyping(c, undoOrRedo); refusal != nil {
-			return refusal
+		if instead := e.undoOrRedoTyping(c, key, undoOrRedo); instead != nil {
+			return instead
 		}
 		return e.Save(c, ui.Notify{Text: c.T(done)})
 	}}
@@ -165,13 +165,21 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 		return nil
 	})
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
-		return request.Batch{e.undoOrRedoTyping(c, undoOrRedo), saveIfOutdated}
+		if instead := e.undoOrRedoTyping(c, key, undoOrRedo); instead != nil {
+			return instead
+		}
+		return saveIfOutdated
 	}}
 }
 
-// undoOrRedoTyping calls undoOrRedo. It returns a refusal if that would publish confidential text.
-func (e *Editor) undoOrRedoTyping(c *ui.Context, undoOrRedo func()) request.Request {
+// undoOrRedoTyping calls undoOrRedo, which is what key does. It returns a refusal if that would publish
+// confidential text. If it undoes a replacement, it returns the request that undoes its events too.
+func (e *Editor) undoOrRedoTyping(c *ui.Context, key string, undoOrRedo func()) request.Request {
+	firstEvent := e.buffer.FirstEventOfUndoStep()
 	refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
 	e.restored, e.restoredAt = e.buffer.Revision(), c.Meeting.Head().Seq
+	if key == "ctrl+z" && firstEvent > 0 && refusal == nil {
+		return e.Save(c, undoEventsBetween(firstEvent, e.restoredAt))
+	}
 	return refusal
 }

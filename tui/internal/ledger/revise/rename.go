@@ -32,15 +32,36 @@ func (d *Draft) Rename(renames ...Rename) (changed bool) {
 			continue
 		}
 		entries, copies := d.renamedEntries(r)
-		member := d.typedMemberNamed(r)
-		if copies > 1 || (member != nil && copies > 0) { // one of them gave the name
-			listed := d.Entries
-			d.Entries, changed = entries, true
-			d.keepFormerName(listed, r)
-			d.renameTypedMember(member, r)
+		if copies > 1 || (copies > 0 && d.typedMemberNamed(r) != nil) { // one of them gave the name
+			d.takeRenamed(entries, r)
+			changed = true
 		}
 	}
 	return changed
+}
+
+// Respell corrects each name that spell changes, wherever an entry has it. It reports whether
+// there was any.
+func (d *Draft) Respell(spell func(name string) string) (changed bool) {
+	for _, old := range slices.Compact(slices.Sorted(slices.Values(NamesOf(d.m).all()))) {
+		r := Rename{Old: old, New: spell(old)}
+		if r.New == old {
+			continue
+		}
+		if entries, copies := d.renamedEntries(r); copies > 0 {
+			d.Renames, changed = append(slices.Clip(d.Renames), r), true
+			d.takeRenamed(entries, r)
+		}
+	}
+	return changed
+}
+
+// takeRenamed replaces the entries of d with those that have the new name of r.
+func (d *Draft) takeRenamed(entries []meeting.Entry, r Rename) {
+	listed, member := d.Entries, d.typedMemberNamed(r)
+	d.Entries = entries
+	d.keepFormerName(listed, r)
+	d.renameTypedMember(member, r)
 }
 
 // keepFormerName lists the member whom r renames under the old name again, and renames them

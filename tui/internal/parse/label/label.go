@@ -2,7 +2,7 @@
 // minutes, such as "Action:", and finds the owner and due date of an action.
 //
 // A line is read when she types or pastes it, and the result is stored.
-// Documents and replay never use this package. Nothing is inferred from verbs.
+// Documents and replay never use this package. Only [Sentence] reads verbs.
 package label
 
 import (

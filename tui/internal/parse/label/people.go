@@ -36,6 +36,9 @@ func CanState(line string, d meeting.Detail) bool {
 	if d.HasValue() {
 		return HeadDetail(line) == d
 	}
+	if d.IsSentence() {
+		return Sentence(line) == d
+	}
 	return Detail(line) == d || (Read(line).Kind == Text && IsListItem(line))
 }
 
@@ -168,6 +171,9 @@ func isFamiliar(remark string) bool {
 
 // canName reports whether d is about people, and line can state it.
 func canName(line string, d meeting.Detail) bool {
+	if d.IsSentence() {
+		return false
+	}
 	return d != "" && !d.HasValue() && d != meeting.NextDateDetail && CanState(line, d)
 }
 

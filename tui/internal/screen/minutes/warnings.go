@@ -27,10 +27,7 @@ func EditedPassageWarnings(c *ui.Context) (warnings []Warning) {
 		return nil
 	}
 	for _, s := range c.Entries() {
-		section := c.T(text.SectionNames[s.ID])
-		if s.Item != nil {
-			section = s.Item.Heading()
-		}
+		section := sectionName(c, s)
 		warned := paper.EntriesWithWarnings([]paper.Section{s})
 		for len(warned) > 0 {
 			first, total := warned[0], len(warned)

@@ -55,7 +55,8 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 func HouseStyleFields(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle) []dialog.Field {
 	return ui.Fields(slices.Concat(
 		documentAppearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, m, s, paper.Kinds()),
-		awardAuthorityAndLawQuestions(f, s), companyQuestions(s.Company), pageTextQuestions(f, s)))
+		awardAuthorityAndLawQuestions(f, s), companyQuestions(s.Company), pageTextQuestions(f, s),
+		[]documentQuestion{termsQuestion(f, s)}))
 }
 
 // houseStyleForm returns a dialog that edits the documents' letterhead and
@@ -74,8 +75,29 @@ func houseStyleForm(c *ui.Context) dialog.Dialog {
 	questions[questionIndex(questions, text.PlaceDateLine)].ShowIf = ui.FromAnswers(func(s documentSettings) bool {
 		return !vietnamese || s.Style.Masthead != meeting.PartyMasthead // the Party's documents always have the line
 	}, *masthead)
+	if len(style.Terms) > 0 {
+		questions = append(questions, termsQuestion(c.Frame, style))
+	}
 	questions = append(questions, ui.UnderMore(rareStyleQuestions(c)...)...)
 	return documentSettingsForm(c, text.HouseStyleName, questions).WithSubject(c.T(text.HouseStyleKept))
+}
+
+// termsQuestion returns the question that lists the organisation's terms, one "old | new" on each line.
+func termsQuestion(f widget.Frame, s meeting.HouseStyle) documentQuestion {
+	pairs := ui.Labels(s.Terms, func(t meeting.Term) string { return t.Old + " | " + t.New })
+	read := func(s *documentSettings, lines string) error {
+		s.Style.Terms = nil
+		for _, line := range ui.NonBlankLines(lines) {
+			old, own, _ := strings.Cut(line, "|")
+			t := meeting.Term{Old: strings.TrimSpace(old), New: strings.TrimSpace(own)}
+			if err := t.Check(); err != nil {
+				return err
+			}
+			s.Style.Terms = append(s.Style.Terms, t)
+		}
+		return nil
+	}
+	return ui.ParsedQuestion(text.Terms, strings.Join(pairs, "\n"), f.T(text.TermsHint), read).WithLines(3)
 }
 
 // rareStyleQuestions returns the questions about the house style that few organisations need.

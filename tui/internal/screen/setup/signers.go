@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/signers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -71,7 +72,7 @@ func questionOnWhoSignsDocument(
 			if s.Style.Signers[document] != meeting.ListedSign {
 				return nil
 			}
-			list, err := parseSigners(m, lines)
+			list, err := signers.Parse(m, lines)
 			s.Style = s.Style.WithSignerList(document, list)
 			return err
 		}).WithLines(4)
@@ -79,23 +80,8 @@ func questionOnWhoSignsDocument(
 	return q
 }
 
-// formatSigners returns a line of the form "title | name" for each signer. It
-// gives only the title if there is no name.
-func formatSigners(m *meeting.Meeting, signers []meeting.Signer) string {
-	return strings.Join(ui.Labels(signers, func(s meeting.Signer) string {
-		return strings.TrimSuffix(s.Title+" | "+m.SignerName(s), " | ")
-	}), "\n")
-}
-
-// parseSigners parses lines of the form "title | name". The name is optional.
-func parseSigners(m *meeting.Meeting, lines string) (signers []meeting.Signer, err error) {
-	for _, line := range ui.NonBlankLines(lines) {
-		title, person, _ := strings.Cut(line, "|")
-		title = strings.TrimSpace(title)
-		if title == "" {
-			return nil, &meeting.Refusal{Why: text.ErrSignerTitle, Details: []any{line}}
-		}
-		signers = append(signers, m.NewSigner(title, strings.TrimSpace(person)))
-	}
-	return signers, nil
+// formatSigners returns a line of the form "title | name" for each signer.
+func formatSigners(m *meeting.Meeting, list []meeting.Signer) string {
+	line := func(s meeting.Signer) string { return signers.Line(s.Title, m.SignerName(s)) }
+	return strings.Join(ui.Labels(list, line), "\n")
 }

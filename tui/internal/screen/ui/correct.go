@@ -45,7 +45,10 @@ type Correct struct {
 }
 
 // ReviewCorrection is a request to show what Draft would change, and to offer to save it.
-type ReviewCorrection struct{ Draft *revise.Draft }
+type ReviewCorrection struct {
+	Draft *revise.Draft
+	Then  request.Request // handled if the correction is saved; may be nil
+}
 
 // IsRequest implements [request.Request].
 func (Correct) IsRequest() {}
@@ -77,6 +80,17 @@ func (c *Context) CheckedCorrection(d *revise.Draft, then ...request.Request) (r
 		return nil, err
 	}
 	return c.CheckedRecord(b, then...)
+}
+
+// CorrectBeforeClose returns a request that previews b as a correction, as if it had been entered
+// just before the meeting closed.
+func (c *Context) CorrectBeforeClose(b meeting.Body) (request.Request, error) {
+	draft := c.NewCorrection()
+	past, err := draft.Past()
+	if err == nil {
+		_, err = draft.Enter(past, b)
+	}
+	return ReviewCorrection{Draft: draft}, err
 }
 
 // Preview returns a copy of the meeting in which the bodies have been recorded.

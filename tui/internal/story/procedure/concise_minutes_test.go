@@ -44,7 +44,7 @@ func TestConciseMinutes_AmericanMotionHasAbstentionsAndExtract(t *testing.T) {
 	s := story.OpenIn(t, lang.English,
 		story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America }))
 	s.Press("f5", "That the minutes be published on the website once approved", "ctrl+s").CountHands("3 0 2")
-	s.WantMinutes("The motion was adopted, 3-0, 2 abstaining.")
+	s.WantMinutes("” was adopted, 3-0, 2 abstaining.")
 	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
 }
 

@@ -72,7 +72,7 @@ func TestEditor_EntryMenuKeepsOwnWordsByDefault(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "ctrl+d", "Gửi báo cáo", "ctrl+s", "up")
-	s.Press("ctrl+e", "enter", "ctrl+a", "Lời riêng", "ctrl+e", "enter", " của tôi", "esc")
+	s.Press("ctrl+a", "Lời riêng", "ctrl+e", "enter", " của tôi", "esc")
 	s.Assert(strings.Contains(s.MinutesText(), "Lời riêng của tôi"), "the words are lost:\n%s", s.MinutesText())
 }
 
@@ -80,7 +80,6 @@ func TestEditor_LeavesNoGapBetweenActions(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "ctrl+d", "Gửi báo cáo", "ctrl+s", "ctrl+d", "Lập dự toán", "ctrl+s", "up", "up")
-	chooseInEntryMenu(s, text.EntryOmit)
-	first := meeting.ActionKey(s.M().Directives[0].ID)
-	s.Assert(s.M().Wording(first).Omit, "the cursor was not on the first action")
+	s.Press("ctrl+a", "delete", "esc")
+	s.Assert(len(s.M().Directives) == 1 && s.M().Directives[0].Text == "Lập dự toán", "another action was deleted")
 }

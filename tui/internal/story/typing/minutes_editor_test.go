@@ -167,19 +167,27 @@ func TestEditor_MovesEntries(t *testing.T) {
 	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(5)), "[vote]")
 }
 
-func TestEditor_NeverDeletesRecordedEntry(t *testing.T) {
+func TestEditor_KeepsResultApartFromTypedText(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
 	s.Type("Trước")
 	carryMotion(s, "Thông qua báo cáo")
-	s.Press("Sau", "home", "backspace", "up", "backspace")
-	s.WantError(text.ErrEntryRecorded)
-	s.Press("ctrl+end", "ctrl+home")
-	for range 3 {
-		s.Press("shift+pgdown")
+	s.Press("Sau", "home", "backspace").WantError(text.ErrLinesStayApart)
+	s.Press("left", "Giữa", "esc") // while the meeting is open, the end of a result takes no text
+	s.Assert(s.M().Wording(meeting.VoteKey(s.M().Rounds[0].ID)).Lines == nil, "the result is reworded")
+	s.WantMinutes("Giữa")
+}
+
+func TestEditor_SaysWhyEntryCannotChange(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Counting(5, 5, 2)).Show(ui.MinutesScreen)
+	s.Press("ctrl+f", "Địa điểm", "esc", "ctrl+a", "delete", "down", "up", "right", "backspace")
+	s.WantError(text.ErrEntryOmitted)
+	_, vote := paper.FindEntry(paper.MinutesSections(s.M()), meeting.VoteKey(s.M().Rounds[0].ID))
+	s.Press("ctrl+f", story.Truncate(vote.GeneratedLines[1], 20), "esc")
+	for _, keys := range [][]string{{"backspace"}, {"tab"}, {"ctrl+a", "delete"}, {"ctrl+a", "ctrl+x"}} {
+		s.WantNoEvents(func() { s.Press(keys...).WantError(text.ErrEntryLocked) })
 	}
-	s.Press("delete", "esc")
-	storytest.WantEntries(s, storytest.ReportItem, "[vote]")
 }
 
 func TestEditor_WarnsAboutOwnWords(t *testing.T) {
@@ -188,9 +196,8 @@ func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 	s.Press("space")
 	carryMotion(s, "Thông qua báo cáo")
 	s.Press("up")
-	chooseInEntryMenu(s, text.EntryReword)
-	s.Want("Theo hồ sơ:")
-	s.Press("ctrl+a", "Thông qua với 37 phiếu", "esc")
+	s.Press("ctrl+a", "Thông qua với 37 phiếu").Want("Theo hồ sơ:")
+	s.Press("esc")
 	summary := text.WarningSummaries[paper.FiguresDiffer].In(lang.Vietnamese, "2. Báo cáo tổng kết")
 	s.Press("f8").Want(summary)
 	s.Press("esc", "f7", "kiem tra", "enter")
@@ -203,7 +210,7 @@ func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 
 	s.Press("ctrl+f", "37 phiếu", "esc")
 	chooseInEntryMenu(s, text.EntryUseRecord)
-	chooseInEntryMenu(s, text.EntryOmit)
+	s.Press("ctrl+a", "delete")
 	s.Press("esc")
 	s.Assert(!strings.Contains(s.MinutesText(), "biểu quyết giơ tay"), "the vote is still printed")
 	s.Press("f8").Want("bị bỏ khỏi biên bản")
@@ -213,9 +220,7 @@ func TestEditor_RewordsTitleAndAttendance(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
 	s.Show(ui.MinutesScreen).Press("ctrl+n", "ctrl+home")
-	chooseInEntryMenu(s, text.EntryReword)
 	s.Press("ctrl+a", "TRÍCH BIÊN BẢN", "ctrl+f", "Có mặt", "esc")
-	chooseInEntryMenu(s, text.EntryReword)
 	s.Press("ctrl+a", "Đủ các đơn vị", "esc")
 	s.WantMinutes("TRÍCH BIÊN BẢN", "Đủ các đơn vị")
 }

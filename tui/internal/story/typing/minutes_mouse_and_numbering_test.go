@@ -117,7 +117,7 @@ func TestReplace_MatchesWholeWordsUnlessAsked(t *testing.T) {
 
 func TestEditor_CentresSecondLineOfTitle(t *testing.T) {
 	s := storytest.OpenEditorIn(t, lang.English)
-	s.Press("ctrl+home", "ctrl+e", "enter", "enter")
+	s.Press("ctrl+home", "ctrl+f", "Village Hall", "esc", "backspace", "l", "enter")
 	s.Type("On the budget")
 	s.Assert(storytest.PointerAt(s, "On the budget").X > 25, "the line is not centred\n%s", s.Screen())
 	s.Press("enter", "enter")
@@ -147,8 +147,6 @@ func TestEditor_EditsNoteOfSpeechInPlace(t *testing.T) {
 	s.WantNot("The record says")
 	clickBefore(s, "door")
 	s.Type("front ")
-	clickBefore(s, "Rent")
-	s.Press("backspace").Want("This entry comes from the record.")
 	s.Press("esc")
 
 	m := s.M()

@@ -10,7 +10,6 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
-	"thuky/tui/internal/text"
 )
 
 // switchMinutesStyle chooses the other style of minutes in the menu.
@@ -36,7 +35,6 @@ func TestMinutesStyle_SwitchNamesRewordingAndPhrasesToCheck(t *testing.T) {
 	s := story.Open(t, append(storytest.AtReport(), own))
 	carryMotion(s, "Thông qua báo cáo")
 	s.GoTo(ui.AgendaScreen).Press("space", "up")
-	chooseInEntryMenu(s, text.EntryReword)
 	s.Press("ctrl+a", "Báo cáo được tán thành.", "esc")
 
 	switchMinutesStyle(s)

@@ -76,7 +76,7 @@ func TestPage_PrintsWholeMinutesAsTyped(t *testing.T) {
 				typeOverLine(s, "Thời gian bắt đầu", date)
 			}
 			s.Paste(body)
-			s.Press("ctrl+e", text.SignaturesOmit[c.language], "enter", "f8", "enter", "esc", "esc")
+			s.Press("ctrl+end", "down", "ctrl+a", "delete", "f8", "enter", "esc", "esc")
 
 			words := func(s string) []string {
 				return strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
@@ -254,9 +254,9 @@ func TestPage_OffersStateMastheadAtClose(t *testing.T) {
 	s := takeMinutesNow(t, lang.Vietnamese).Press("Đã họp.", "f8", "enter", "Sở Mây Trắng")
 	s.Want("18/12/2020")
 	storytest.Choose(s, "Thể thức", "Nhà nước")
-	s.Press("ctrl+s", "ctrl+n", "ctrl+home").Want("SỞ MÂY TRẮNG")
+	s.Press("ctrl+s", "ctrl+n", "ctrl+home").Want("Sở Mây Trắng")
 	wantPrinted(t, s, 1, paper.StateName)
-	s.Press("ctrl+e", text.LetterheadOmit[lang.Vietnamese], "enter").WantNot("SỞ MÂY TRẮNG")
+	s.Press("up", "up", "ctrl+a", "delete", "ctrl+end").WantNot("Sở Mây Trắng")
 	wantPrinted(t, s, 0, paper.StateName)
 }
 
@@ -268,7 +268,8 @@ func TestFixture_IsTypedOverOrDeletedInFormalMeeting(t *testing.T) {
 	typeOverLine(s, "We rose", "backspace")
 	wantPrinted(t, s, 0, "We rose", "meeting closed")
 	goToText(s, "Present")
-	s.Press("right", "delete").Want("from the record")
+	s.Press("right", "delete", "ctrl+end")
+	wantPrinted(t, s, 1, "Pesent")
 }
 
 func TestHeading_KeepsOwnNumberAndOffersNext(t *testing.T) {

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -70,18 +72,22 @@ func TestAction_KeepsTickWhenJoinedAndSplit(t *testing.T) {
 	}
 }
 
-func TestCut_LeavesVoteInPlace(t *testing.T) {
+func TestCut_MovesVoteWithItsText(t *testing.T) {
 	t.Parallel()
-	for _, reword := range [][]string{nil, {"up", "ctrl+e", "enter", " Good."}} {
+	for _, reword := range [][]string{nil, {"up", "end", "backspace", ". Good."}} {
 		s := pastePage(t, "# Lawn", "It is green.", "# Other", "The grass is long.")
 		s.Press("f5", "That we buy a mower", "ctrl+s").CountHands("3 1")
 		s.Press("Boris objected.").Press(reword...)
 		goToText(s, "grass")
-		s.Press("shift+down", "shift+down", "shift+end", "ctrl+x").Want("stays in place")
+		s.Press("shift+down", "shift+down", "shift+end", "ctrl+x")
 		goToText(s, "green")
 		printed := printedPage(s.Press("end", "enter", "ctrl+v"))
 		hasMoved := strings.Contains(printed, "It is green.\nThe grass is long.")
 		s.Assert(hasMoved && strings.Count(printed, "buy a mower") == 1, "%s", printed)
+		m := storytest.LastMeeting(s)
+		section, vote := paper.FindEntry(paper.MinutesSections(m), meeting.VoteKey(m.Rounds[0].ID))
+		s.Assert(section.Item.Name == "Lawn" && !vote.Omit, "the vote is under %q", section.Item.Name)
+		s.Assert(vote.IsEditedResult() == (reword != nil), "the vote has the words %q", vote.Lines)
 	}
 }
 

@@ -121,6 +121,7 @@ func TestWeightedBallot_CarriesSpecialMajority(t *testing.T) {
 		s.Press(card, "enter", "-", "enter")
 	}
 	s.Declare()
-	s.WantMinutes("634.500 phiếu tán thành (65,24%)", "632.125 phiếu")
+	s.WantMinutes("tán thành 634.500 (65,24%)", "632.125 phiếu", "THƯ KÝ CHỦ TỌA")
+	storytest.WantNotInMinutes(s, "634.500 phiếu tán thành")
 	s.Assert(s.M().Rounds[0].Carried(), "the motion is lost")
 }

@@ -285,8 +285,8 @@ func openCompany(t *testing.T) *story.Story {
 
 func TestShareholders_ResultTakesTellersTotals(t *testing.T) {
 	for typed, want := range map[string]string{
-		"6.000 3.000 1.000": "6.000 phiếu tán thành", "* 3000": "7.000 phiếu tán thành",
-		"10.000/10.000": "10.000 phiếu tán thành",
+		"6.000 3.000 1.000": "; tán thành 6.000", "* 3000": "; tán thành 7.000",
+		"10.000/10.000": "; tán thành 10.000",
 	} {
 		for _, debate := range [][]string{nil, {"ctrl+u", "f4", "f4"}} {
 			s := openCompany(t).Press("f5", "f5").Press(debate...)

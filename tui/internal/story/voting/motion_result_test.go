@@ -219,7 +219,7 @@ func TestAmendment_TakesMoreDebateAfterUndo(t *testing.T) {
 
 func TestAmendment_CorrectedResultFollowsOwnWords(t *testing.T) {
 	t.Parallel()
-	s := withDebatedAmendment(t).Press("ctrl+f", "The amendment was", "esc", "ctrl+e", "own words", "enter")
+	s := withDebatedAmendment(t).Press("ctrl+f", "The amendment was", "esc")
 	s.Press("end", " Hooray.").Choose(text.CorrectThis)
 	s.Press("figures", "enter", "11 9 0", "enter", "enter", "Misheard", "enter")
 	s.WantMinutes("Hooray.", "As corrected, the result is:", "The amendment was carried, 11 for")

@@ -66,7 +66,7 @@ func TestPoll_InWriteUp(t *testing.T) {
 	s.Press("ctrl+o", "enter", "3").Sign("-").Sign("*")
 	s.Declare()
 	storytest.WantInBothMinutes(s, "được công bố là không thông qua (01 tán thành, 02 không tán thành)",
-		"7.000.000.000 phiếu tán thành (77,78%), 2.000.000.000 không tán thành (22,22%)")
+		"tán thành 7.000.000.000 (77,78%); không tán thành 2.000.000.000 (22,22%)")
 	record := export.Text(paper.UnabridgedMinutes(s.M())[0])
 	s.Assert(!strings.Contains(record, "00 giờ"), "the full record invents a time:\n%s", record)
 }

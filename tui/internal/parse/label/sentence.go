@@ -1,0 +1,43 @@
+package label
+
+import (
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/tui/internal/parse/dates"
+)
+
+// timeOfDayPattern matches the start of a time such as "7.30", "7 pm", "19h30" or "9 giờ".
+var timeOfDayPattern = lazy.Regexp(`(?i)\b\d\d?(?:[:.][0-5]\d(?:\D|$)| ?(?:[ap]\.?m\b|giờ|[hg](?:\d|\b)))`)
+
+// Sentence returns the detail of a line in which the secretary herself reports the opening, the
+// close or the next meeting. It returns "" for any other line. The words are few on purpose: after
+// a miss, she deletes the generated line.
+func Sentence(line string) meeting.Detail {
+	if !strings.ContainsAny(line, "0123456789") || markup.IsTableRow(line) || Read(line).Kind != Text {
+		return ""
+	}
+	words := plain(line)
+	hasTime, isOfMeeting := timeOfDayPattern().MatchString(words), hasAnyWord(words, "meeting")
+	switch {
+	case hasTime && (hasAnyWord(words, "bế mạc") || (isOfMeeting && hasAnyWord(words, "closed", "adjourned"))):
+		return meeting.ClosedDetail
+	case hasTime && isOfMeeting && hasAnyWord(words, "opened", "to order"):
+		return meeting.OpenedDetail
+	case hasAnyWord(words, "next meeting", "lần họp tiếp theo") && hasDate(words):
+		return meeting.NextMeetingDetail
+	}
+	return ""
+}
+
+// hasDate reports whether words contain a date, in the British or the American order.
+func hasDate(words string) bool {
+	anyDay := time.Date(2032, 6, 1, 0, 0, 0, 0, time.UTC)
+	finds := func(l meeting.Language) bool {
+		return dates.FindStart(meeting.Locale{Language: l}, words, anyDay).Date != ""
+	}
+	return finds(meeting.Britain) || finds(meeting.America)
+}

@@ -1,0 +1,40 @@
+package dialog
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// A Preview is a scrolling text that Enter accepts.
+type Preview struct {
+	reader *Reader
+	verb   lang.Text
+	accept request.Request
+}
+
+// NewPreview returns a dialog that shows the text of reader. Enter, whose label is verb, closes it
+// with the request accept.
+func NewPreview(reader *Reader, verb lang.Text, accept request.Request) *Preview {
+	return &Preview{reader, verb, accept}
+}
+
+// Update implements [Dialog].
+func (d *Preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if key, _ := msg.(tea.KeyPressMsg); key.String() == "enter" {
+		return true, d.accept
+	}
+	return d.reader.Update(f, msg)
+}
+
+// View implements [Dialog].
+func (d *Preview) View(f widget.Frame) (string, *tea.Cursor) { return d.reader.View(f) }
+
+// Keys implements [Dialog].
+func (d *Preview) Keys() (next Key, all []Key) {
+	next = Key{Name: "enter", Description: d.verb}
+	return next, []Key{next, {Name: "esc", Description: text.ReviewBack}}
+}

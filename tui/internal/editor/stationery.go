@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/parse/signers"
+	"thuky/tui/internal/editor/signers"
 	"thuky/tui/internal/text"
 )
 

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"slices"
-	"strconv"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -43,18 +42,18 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 
 // groupedGlobalActions returns the secretary's global actions, by their group in the menu.
 func (a *App) groupedGlobalActions(c *ui.Context) menu.Grouped {
-	if a.screens.correction != nil {
+	if a.screens.Correction != nil {
 		return a.actionsDuringCorrection(c)
 	}
 	groups := menu.Grouped{
 		menu.Meeting:   a.meetingActions(c),
-		menu.Agenda:    slices.Concat(a.screenActions(c, menu.Agenda), a.confidentialActions(c)),
-		menu.People:    slices.Concat(a.screenActions(c, menu.People), attendance.GlobalActions(c)),
-		menu.Votes:     append(a.voteActions(c), a.screenActions(c, menu.Votes)...),
+		menu.Agenda:    slices.Concat(a.screens.ShowActions(c, menu.Agenda), a.screens.ConfidentialActions(c)),
+		menu.People:    slices.Concat(a.screens.ShowActions(c, menu.People), attendance.GlobalActions(c)),
+		menu.Votes:     append(a.voteActions(c), a.screens.ShowActions(c, menu.Votes)...),
 		menu.Minutes:   a.minutesActions(c),
-		menu.Projector: a.room.Actions(c, a.isPlanningAgenda()),
+		menu.Projector: a.room.Actions(c, a.screens.IsPlanningAgenda()),
 		menu.Documents: a.documentActions(c),
-		menu.Program:   append(a.programActions(), a.screens.checklist.ReturnActions(c.Meeting, a.screens.index)...),
+		menu.Program:   append(a.programActions(), a.screens.Checklist.ReturnActions(c.Meeting, a.screens.Index)...),
 	}
 	groups[menu.People] = append(groups[menu.People], minutes.ChangeChairAction(c))
 	for _, act := range a.opts.Devices.Actions(c) {
@@ -66,11 +65,11 @@ func (a *App) groupedGlobalActions(c *ui.Context) menu.Grouped {
 // voteActions returns the actions that move a motion, add an election, and start the vote on the selected election.
 func (a *App) voteActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{motions.OpenAction(c), nominations.AddAction(c)}
-	listsVotes := a.screens.shows(ui.VoteScreen) && a.screens.shownVote(c.Meeting) == nil // it has its own action
-	if t := a.screens.nominations.SelectedTitle(c.Meeting); t != nil && !listsVotes {
+	listsVotes := a.screens.Shows(ui.VoteScreen) && a.screens.ShownVote(c.Meeting) == nil // it has its own action
+	if t := a.screens.Nominations.SelectedTitle(c.Meeting); t != nil && !listsVotes {
 		actions = append(actions, vote.StartAction(c, t))
 	}
-	return append(actions, motions.ReverseAction(c, func() *meeting.Round { return a.selectedVote(c) }))
+	return append(actions, motions.ReverseAction(c, func() *meeting.Round { return a.screens.SelectedVote(c) }))
 }
 
 // meetingActions returns the actions that concern the open meeting as a whole.
@@ -88,12 +87,12 @@ func (a *App) meetingActions(c *ui.Context) []ui.Action {
 		actions = append(actions, writeup.EnterPastMeetingAction(c))
 	}
 	if ui.HasChecklist(c.Meeting) {
-		actions = append(actions, a.screenActions(c, menu.Meeting)...)
+		actions = append(actions, a.screens.ShowActions(c, menu.Meeting)...)
 	}
 	if a.opts.Demo {
 		actions = append(actions, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
 	}
-	actions = append(actions, c.CorrectAction(a.screens.current()))
+	actions = append(actions, c.CorrectAction(a.screens.Current()))
 	actions = append(actions, c.ChoiceAction(text.CorrectMeeting, correct.MeetingActions(c)...))
 	return slices.Concat(actions, a.handOverActions(c))
 }
@@ -107,7 +106,7 @@ func (a *App) searchAllMeetings() tea.Cmd {
 
 // minutesActions returns the global actions that concern the content of the minutes.
 func (a *App) minutesActions(c *ui.Context) []ui.Action {
-	return slices.Concat(a.resumeEditingActions(), a.screenActions(c, menu.Minutes), a.spelling.Actions(c, a.backend),
+	return slices.Concat(a.screens.ResumeEditingActions(), a.screens.ShowActions(c, menu.Minutes), a.spelling.Actions(c, a.backend),
 		[]ui.Action{
 			setup.AmendAction(c), minutes.TidyPunctuationAction(c),
 			ui.FileShortcut(ui.ReturnedFile, text.CorrectionsName),
@@ -124,21 +123,26 @@ func (a *App) documentActions(c *ui.Context) []ui.Action {
 
 // programActions returns the actions that do not concern the open meeting.
 func (a *App) programActions() []ui.Action {
-	forward := appAction(text.ScreenOn, a.screenStepper(1), "tab")
-	back := appAction(text.ScreenBack, a.screenStepper(-1), "shift+tab")
+	forward := appAction(text.ScreenOn, a.screens.Stepper(1), "tab")
+	back := appAction(text.ScreenBack, a.screens.Stepper(-1), "shift+tab")
 	forward.HideFromHelp, back.HideFromHelp = true, true
 	// These screens have no tabs for the arrows to select.
-	if a.screens.shows(ui.AgendaScreen) || a.screens.shows(ui.SpeakersScreen) {
+	if a.screens.Shows(ui.AgendaScreen) || a.screens.Shows(ui.SpeakersScreen) {
 		forward.Keys, back.Keys = append(forward.Keys, "right"), append(back.Keys, "left")
 	}
 	return []ui.Action{
-		appAction(text.HelpName, a.openHelp, keyhelp.HelpKey, "?"), a.menuAction(), forward, back,
-		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
-		appAction(text.ThemeName, a.chooseTheme),
+		a.helpAction(), a.menuAction(), forward, back,
+		a.preferences.LanguageAction(),
+		a.preferences.ThemeAction(),
 		appAction(a.toggleMouseLabel(), a.toggleMouse),
 		a.disableInRehearsal(a.backups.SecondLocationAction()), a.disableInRehearsal(a.exporter.FolderAction()),
 		appAction(text.QuitName, a.confirmQuit, "ctrl+q", "ctrl+c"),
 	}
+}
+
+// helpAction returns the action that opens the help.
+func (a *App) helpAction() ui.Action {
+	return appAction(text.HelpName, withoutCommand(func() { a.frame().OpenHelp() }), keyhelp.HelpKey, "?")
 }
 
 // menuAction returns the action that opens the menu.
@@ -146,38 +150,6 @@ func (a *App) menuAction() ui.Action {
 	act := appAction(text.MenuName, a.openMenu, keyhelp.MenuKeys...)
 	act.HideFromHelp = true // the footer always ends with it
 	return act
-}
-
-// screenActions returns the actions that show the screens of a group.
-func (a *App) screenActions(c *ui.Context, group menu.Group) (actions []ui.Action) {
-	for i := range ui.ScreenNames {
-		if menu.GroupOfScreen(i) != group {
-			continue
-		}
-		show := appAction(text.ScreenGo.With(ui.ScreenName(c.Meeting, i)), func() tea.Cmd {
-			a.switchScreen(i, a.screens.vote.CurrentOpenRound(a.ledger.M))
-			return nil
-		})
-		show.ShowsScreen = true
-		if a.digitsSwitchScreens(c) && i != ui.ChecklistScreen {
-			show.Keys = []string{strconv.Itoa(i + 1)}
-		}
-		actions = append(actions, show)
-	}
-	return actions
-}
-
-// screenStepper returns a function that switches to a neighbouring tab. Pass 1
-// for the next tab, or -1 for the previous one.
-func (a *App) screenStepper(by int) func() tea.Cmd {
-	return func() tea.Cmd {
-		to := (a.screens.index + by + len(a.screens.all)) % len(a.screens.all)
-		for !a.showsTab(to) {
-			to = (to + by + len(a.screens.all)) % len(a.screens.all)
-		}
-		a.switchScreen(to, a.screens.vote.CurrentRound())
-		return nil
-	}
 }
 
 // nextMeetingAction returns the action that creates the next meeting from the
@@ -206,27 +178,12 @@ func (a *App) groupedHomeActions() menu.Grouped {
 		menu.Meeting:   {openfile.Action()},
 		menu.Documents: a.home.ExportActions(),
 		menu.Program: {
-			appAction(text.HelpName, a.openHelp, keyhelp.HelpKey, "?"), a.menuAction(),
-			appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
-			appAction(text.ThemeName, a.chooseTheme), a.backups.SecondLocationAction(), a.exporter.FolderAction(),
+			a.helpAction(), a.menuAction(),
+			a.preferences.LanguageAction(),
+			a.preferences.ThemeAction(), a.backups.SecondLocationAction(), a.exporter.FolderAction(),
 			appAction(text.QuitName, func() tea.Cmd { return tea.Quit }, "ctrl+q", "ctrl+c"),
 		},
 	}
-}
-
-// voteCapturesDigits reports whether digit keys enter votes instead of
-// switching screens.
-func (a *App) voteCapturesDigits(c *ui.Context) bool {
-	return a.screens.shows(ui.VoteScreen) && a.screens.vote.CapturesDigits(c)
-}
-
-// isMarkingPaper reports whether a ballot paper is being entered, so that the
-// next key would mark it.
-func (a *App) isMarkingPaper(c *ui.Context) bool {
-	if s := a.screens.correction; s != nil {
-		return s.IsMarkingPaper(c)
-	}
-	return a.inMeeting() && a.screens.shows(ui.VoteScreen) && a.screens.vote.IsMarkingPaper(c)
 }
 
 // confirmQuit asks whether to quit. It replaces that question if it is already open.
@@ -234,7 +191,7 @@ func (a *App) confirmQuit() tea.Cmd {
 	a.dialogs.Close(a.quitDialog)
 	question := dialog.NewConfirm(a.t(text.QuitQuestion), []string{a.quitWarning()},
 		a.t(text.QuitName), request.Background(tea.Quit))
-	if _, inNote := a.dialogs.Top().(dialog.TextDialog); inNote || a.isEditingMinutes() {
+	if _, inNote := a.dialogs.Top().(dialog.TextDialog); inNote || a.screens.IsEditingMinutes() {
 		question.ForwardOtherKeys() // Ctrl+C may have been meant to copy, and she types on
 	}
 	a.quitDialog = question
@@ -246,10 +203,10 @@ func (a *App) confirmQuit() tea.Cmd {
 // If a draft has failed to save, it asks first.
 func (a *App) wrapToLeaveMeeting(leave func() tea.Cmd) func() tea.Cmd {
 	return a.wrapToSaveMinutesFirst(func() tea.Cmd {
-		if a.saves.draftFailure == "" || !a.hasUnsavedDraft() {
+		if a.saves.DraftFailure() == "" || !a.hasUnsavedDraft() {
 			return leave()
 		}
-		lines := []string{a.t(text.QuitUnsaved, a.saves.draftFailure)}
+		lines := []string{a.t(text.QuitUnsaved, a.saves.DraftFailure())}
 		a.dialogs.Open(dialog.NewConfirm(a.t(text.LeaveUnsaved), lines, a.t(text.LeaveAnyway),
 			request.Run(leave)).Guarded())
 		return nil
@@ -261,9 +218,9 @@ func (a *App) quitWarning() string {
 	switch {
 	case a.rehearsal != nil:
 		return a.t(text.QuitRehearsal)
-	case a.saves.unsavedReason() != "":
-		return a.t(text.QuitUnsaved, a.saves.unsavedReason())
-	case a.screens.correction != nil:
+	case a.saves.UnsavedReason() != "":
+		return a.t(text.QuitUnsaved, a.saves.UnsavedReason())
+	case a.screens.Correction != nil:
 		return a.t(text.CorrectingLoses)
 	case slices.ContainsFunc(a.dialogs.AllWithSuspended(), dialog.HasUndraftedInput):
 		return a.t(text.QuitForm)
@@ -272,7 +229,7 @@ func (a *App) quitWarning() string {
 	if a.opts.Demo {
 		line = a.t(text.QuitDemo)
 	}
-	if a.isOffline() {
+	if a.saves.IsOffline() {
 		line = a.t(text.QuitBehind) + " " + a.t(text.AloneBack)
 	}
 	if a.opts.BackupBehindSince != nil {
@@ -282,4 +239,14 @@ func (a *App) quitWarning() string {
 		}
 	}
 	return line
+}
+
+// handOverActions returns the command that hands over a meeting whose minutes are not
+// signed. Once they are, F8 does that.
+func (a *App) handOverActions(c *ui.Context) []ui.Action {
+	if !c.Meeting.Signing.IsZero() {
+		return nil
+	}
+	handOver := ui.Action{Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} }}
+	return []ui.Action{a.disableInRehearsal(handOver)}
 }

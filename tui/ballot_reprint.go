@@ -10,15 +10,11 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// printedBallotsDraftKey is the key of the draft that stores what the printed ballot
-// papers show.
-const printedBallotsDraftKey = "printed"
-
 // warnOfChangedBallotPapers reminds the secretary to print ballot papers again if
 // their numbers or names have just changed. The audience is not told which votes
 // these are, because they may be confidential.
 func (a *App) warnOfChangedBallotPapers() {
-	if !a.inMeeting() || a.opts.Station != nil || a.ledger.M.IsEnteredAfterMeeting() {
+	if !a.screens.IsOpen() || a.opts.Station != nil || a.ledger.M.IsEnteredAfterMeeting() {
 		return
 	}
 	subjects := a.printedBallots.Check(a.ledger.M)
@@ -29,8 +25,8 @@ func (a *App) warnOfChangedBallotPapers() {
 		Text:        a.t(text.ReprintNotice),
 		PrivateText: a.t(text.ReprintNoticeFor, text.PlainTextOnOneLine(strings.Join(subjects, "; "))),
 	})
-	if a.isConsoleCovered() { // the control strip shortens a notice, but not a status message
-		a.status.show(a.t(text.ReprintNotice))
+	if a.secrets.IsConsoleCovered() { // the control strip shortens a notice, but not a status message
+		a.status.Show(a.t(text.ReprintNotice))
 	}
 }
 
@@ -39,10 +35,10 @@ func (a *App) warnOfChangedBallotPapers() {
 // the open meeting, because the user may have left during the export.
 func (a *App) markBallotPapersPrinted(r ui.BallotPapersExported) tea.Cmd {
 	m := r.Meeting
-	if !a.inMeeting() || a.ledger.M.Trail()[0].Event.Hash != m.Trail()[0].Event.Hash {
+	if !a.screens.IsOpen() || a.ledger.M.Trail()[0].Event.Hash != m.Trail()[0].Event.Hash {
 		return nil
 	}
-	a.status.retractNotice(a.t(text.ReprintNotice))
+	a.status.RetractNotice(a.t(text.ReprintNotice))
 	a.printedBallots.MarkPrinted(m, r.Only...)
 	return a.autosave()
 }

@@ -27,11 +27,11 @@ func (a *App) Controls() Controls { return Controls{a} }
 func (c Controls) Dialog() dialog.Dialog { return c.app.dialogs.Top() }
 
 // Screen returns the index of the current screen.
-func (c Controls) Screen() int { return c.app.screens.index }
+func (c Controls) Screen() int { return c.app.screens.Index }
 
 // TakesDigitsAsText reports whether a digit would be written, instead of showing a screen.
 func (c Controls) TakesDigitsAsText() bool {
-	return c.app.isEditingMinutes()
+	return c.app.screens.IsEditingMinutes()
 }
 
 // Gathered returns the characters that have gathered outside any field, and wait for Enter.
@@ -44,7 +44,7 @@ func (c Controls) Line() (string, line.Reading) { return c.app.lineView(c.app.sc
 // Selection returns the ID of the item, election or vote that is selected on the
 // current screen, or "" if there is none.
 func (c Controls) Selection() meeting.ID {
-	if screen, ok := c.app.screens.current().(ui.Selector); ok {
+	if screen, ok := c.app.screens.Current().(ui.Selector); ok {
 		return screen.Selection(c.app.screenContext())
 	}
 	return ""
@@ -54,10 +54,10 @@ func (c Controls) Selection() meeting.ID {
 // as selected. It leaves out any that it does not show.
 func (c Controls) Selected() []meeting.ID {
 	ctx := c.app.screenContext()
-	inView := c.app.voteInView(ctx)
-	ids := []meeting.ID{ui.OrZero(inView.vote).ID, ui.OrZero(inView.election).ID}
-	if c.app.screens.shows(ui.AgendaScreen) {
-		ids = append(ids, ui.OrZero(c.app.selectedItem(ctx)).ID)
+	inView := c.app.screens.VoteInView(ctx)
+	ids := []meeting.ID{ui.OrZero(inView.Vote).ID, ui.OrZero(inView.Election).ID}
+	if c.app.screens.Shows(ui.AgendaScreen) {
+		ids = append(ids, ui.OrZero(c.app.screens.SelectedItem(ctx)).ID)
 	}
 	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return id == "" })
 }
@@ -68,7 +68,7 @@ func (c Controls) Frame() widget.Frame { return c.app.consoleFrame() }
 // NextStep returns the label that F4 has while no dialog is open, or "" if no
 // meeting is open.
 func (c Controls) NextStep() string {
-	if !c.app.inMeeting() {
+	if !c.app.screens.IsOpen() {
 		return ""
 	}
 	return c.app.t(c.app.nextStepAction(c.app.screenContext()).Name)
@@ -85,7 +85,7 @@ func (c Controls) Steps() []ui.Step { return c.app.screenContext().Steps() }
 // Keys returns the keys that the footer offers if it is wide enough, as Bubble
 // Tea names them. It includes the keys of the commands that it names after F2.
 func (c Controls) Keys() (keys []string) {
-	_, hints := c.app.footerOffers(c.app.screenContext())
+	_, hints := c.app.frame().FooterOffers(c.app.screenContext())
 	for _, h := range hints {
 		keys = append(keys, h.Key)
 	}
@@ -94,14 +94,14 @@ func (c Controls) Keys() (keys []string) {
 
 // Refusal returns the error on the status line, or "" if there is none.
 func (c Controls) Refusal() string {
-	if !c.app.status.isError {
+	if !c.app.status.IsError {
 		return ""
 	}
-	return c.app.status.text
+	return c.app.status.Text
 }
 
 // Message returns the message or error on the status line, or "" if there is none.
-func (c Controls) Message() string { return c.app.status.text }
+func (c Controls) Message() string { return c.app.status.Text }
 
 // A MenuEntry describes a command of the menu.
 type MenuEntry = menu.Entry
@@ -116,13 +116,13 @@ func (c Controls) IsTaught(key string) bool {
 	}
 	ctx := c.app.screenContext()
 	var act ui.Action
-	if c.app.inMeeting() {
-		act, _ = ui.FindAction(c.app.screens.current().Actions(ctx), key)
+	if c.app.screens.IsOpen() {
+		act, _ = ui.FindAction(c.app.screens.Current().Actions(ctx), key)
 	} else {
 		act, _ = ui.FindAction(c.app.homeActions(), key)
 	}
 	act.Keys = []string{key}
-	return ui.IsLetter(key) || c.app.keyContext(ctx).OfferedKey(act) != ""
+	return ui.IsLetter(key) || c.app.frame().KeyContext(ctx).OfferedKey(act) != ""
 }
 
 // ConflictingKeys returns the keys that have one action on the current screen
@@ -134,7 +134,7 @@ func (c Controls) ConflictingKeys() []string {
 	ctx := c.app.screenContext()
 	var keys []string
 	for _, everywhere := range c.app.globalActions(ctx) {
-		for _, here := range c.app.screens.current().Actions(ctx) {
+		for _, here := range c.app.screens.Current().Actions(ctx) {
 			for _, key := range here.Keys {
 				if here.Name != everywhere.Name && slices.Contains(everywhere.Keys, key) {
 					keys = append(keys, key)
@@ -151,7 +151,7 @@ func (c Controls) Dialogs() []dialog.Dialog { return c.app.dialogs.All() }
 // RoomState returns what the secretary chose for the room view, and whether
 // that view covers the console.
 func (c Controls) RoomState() (seen roomview.Choice, covers bool) {
-	return c.app.room.Choice(), c.app.isConsoleCovered()
+	return c.app.room.Choice(), c.app.secrets.IsConsoleCovered()
 }
 
 // KeyName returns the label for a key combination.
@@ -163,21 +163,21 @@ func (c Controls) HasProjector() bool { return c.app.room.IsInUse(c.app.ledger.M
 // Slide returns the rows of the current slide that the strip's message does not
 // cover, drawn without the rest of the screen.
 func (c Controls) Slide() []string {
-	slide, _ := c.app.drawSlideAndStrip()
+	slide, _ := c.app.frame().DrawSlideAndStrip()
 	return strings.Split(c.app.NewView(widget.FitBlock(slide.Lines, c.app.W, len(slide.Lines)), nil).Content, "\n")
 }
 
 // IsInEditor reports whether keys go to the text of the minutes or of a note.
 func (c Controls) IsInEditor() bool {
-	if !c.app.inMeeting() {
+	if !c.app.screens.IsOpen() {
 		return false
 	}
-	in := c.app.unredactedControlStrip(c.app.screenContext()).Input
+	in := c.app.secrets.UnredactedStrip(c.app.screenContext()).Input
 	return in != nil && in.DrawEditor != nil
 }
 
 // ShowsDocuments reports whether the screen that previews documents is selected.
-func (c Controls) ShowsDocuments() bool { return c.app.screens.shows(ui.MinutesScreen) }
+func (c Controls) ShowsDocuments() bool { return c.app.screens.Shows(ui.MinutesScreen) }
 
 // SlideHeight returns the number of rows for which the slide is laid out.
 func (c Controls) SlideHeight() int { return c.app.H - widget.StripHeight }

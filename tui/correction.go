@@ -8,7 +8,6 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/history"
-	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/menu"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -18,7 +17,7 @@ import (
 // under way, it is the current screen, and the console is not covered by a slide unless it would
 // show the room winners that are yet to be revealed.
 func (a *App) addCorrectionHandlers(t handlerTable) {
-	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.correction, r)) })
+	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.Correction, r)) })
 	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r)) })
 	wasCovered := false
 	onCall(t, func(r correct.Begin) {
@@ -26,7 +25,7 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 		r.Session.HasLaterMeeting = slices.ContainsFunc(a.home.Meetings, func(s meeting.Summary) bool {
 			return s.ID != a.ledger.ID && s.Cluster == info.Cluster && s.Start.After(info.Start)
 		})
-		a.screens.correction, wasCovered = r.Session, a.isConsoleCovered()
+		a.screens.Correction, wasCovered = r.Session, a.secrets.IsConsoleCovered()
 		a.dialogs.Clear()
 		isAnnouncing := a.room.Choice().VisibleScene(a.ledger.M) == a.room.Choice().Scene
 		if wasCovered && (!isAnnouncing || !a.room.WithholdsWinners(a.ledger.M)) {
@@ -34,8 +33,8 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 		}
 	})
 	onCall(t, func(correct.End) {
-		a.screens.correction = nil
-		if wasCovered && !a.isConsoleCovered() {
+		a.screens.Correction = nil
+		if wasCovered && !a.secrets.IsConsoleCovered() {
 			a.room.ToggleCover()
 		}
 	})
@@ -45,10 +44,10 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 func (a *App) actionsDuringCorrection(c *ui.Context) menu.Grouped {
 	return menu.Grouped{
 		menu.Meeting: {
-			a.nextStepAction(c), a.undoAction(c), c.CorrectAction(a.screens.correction), history.OpenAction(c),
+			a.nextStepAction(c), a.undoAction(c), c.CorrectAction(a.screens.Correction), history.OpenAction(c),
 		},
 		menu.Program: {
-			appAction(text.HelpName, a.openHelp, keyhelp.HelpKey, "?"), a.menuAction(),
+			a.helpAction(), a.menuAction(),
 			appAction(text.QuitName, a.confirmQuit, "ctrl+q", "ctrl+c"),
 		},
 	}

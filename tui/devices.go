@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/stored"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -39,8 +40,8 @@ type Devices interface {
 // The keys under which the state of [Devices] is saved for a restart: the
 // server's address and the invited guests.
 const (
-	HostDraftKey   = "host"
-	GuestsDraftKey = "guests"
+	HostDraftKey   = stored.HostKey
+	GuestsDraftKey = stored.GuestsKey
 )
 
 // NoteGracePeriod is how long after a meeting closes an assistant may still
@@ -59,7 +60,7 @@ func (ShareRecord) IsRequest() {}
 // syncDevices brings the connected devices up to date with the open meeting. It
 // also saves the server's address and guest list if they have changed.
 func (a *App) syncDevices() tea.Cmd {
-	if !a.inMeeting() || a.rehearsal != nil || a.opts.Devices == (noDevices{}) {
+	if !a.screens.IsOpen() || a.rehearsal != nil || a.opts.Devices == (noDevices{}) {
 		return nil
 	}
 	return tea.Batch(a.handle(a.opts.Devices.Follow(a.screenContext())), a.autosave())

@@ -1,13 +1,20 @@
 // Package tui is the terminal interface of thuky. Its Bubble Tea model, [App],
-// routes input to the screens and dialogs, saves the changes that they request,
-// and draws the result.
+// connects the parts in internal/shell, which know nothing of it.
 //
 // [Run] shows the interface on the current terminal, and [New] creates the model
 // alone. Both take a [Backend], which stores meetings, and [Options].
 //
-// A key press selects an action, which returns a request. If the request records
-// an event, App saves the event in the background and queues further input
-// meanwhile. Nothing appears as recorded before it is on disk.
+// A key takes this path:
+//
+//  1. input.go queues it in an input.Keyboard, while an earlier change is being saved.
+//  2. A notes.Watcher takes it if it starts a private note, and a typing.Line if it is a character.
+//  3. Otherwise the top dialog gets it, or the screen that the workspace.Workspace shows. actions.go
+//     and station.go bind the keys that work on every screen.
+//  4. The action returns a request, which handle.go carries out.
+//  5. If that records an event, save.go has it validated, and a saving.Saver writes it in the
+//     background. Nothing appears as recorded before it is on disk.
+//  6. draw.go takes a frame.Snapshot, which draws the result. A secrecy.Guard decides what the
+//     audience may read of it.
 //
 // If another computer wrote first, the action is validated again. Other file access also
 // runs in the background, and a reply is dropped if the user has opened something else.
@@ -16,20 +23,8 @@
 // not use, when the cursor leaves an entry, and every minute. These events stay outside
 // the meeting's undo stack, because the editor undoes typing itself.
 //
-// F4 offers the first of Meeting.Dues that the user has not skipped. Steps that are no
-// part of the procedure are in package nextstep, and precede it.
-//
-// The control strip comes from the top dialog if it is a dialog.StripDialog, or from a
-// ui.StripScreen, or else from the screen's summary and selected row. It hides private
-// input, and whatever an error quotes, until Ctrl+R. confidential.go hides the screens
-// of a closed session while the room can see them.
-//
 // A Station runs the same App over SSH, with a backend that can reach nothing else.
 // meeting.MayEnter decides which events it may record.
-//
-// actions.go and station.go bind the keys that work on every screen. A screen binds
-// its own in its package, and an open dialog handles every key itself. The menu lists
-// all of these actions (menu.go). The footer offers only those that package keyhelp teaches.
 //
 // The package uses these terms:
 //

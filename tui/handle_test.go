@@ -17,6 +17,7 @@ import (
 
 	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/desk/exporter"
+	"thuky/tui/internal/shell/clock"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 	"thuky/tui/internal/widget/terminal"
@@ -65,6 +66,22 @@ func TestHandle_HasHandlerForEveryRequest(t *testing.T) {
 	}
 }
 
+// pathOnly is a Backend that can only say where it is.
+type pathOnly struct{ Backend }
+
+func (pathOnly) Path() string { return "thuky.db" }
+
+// bareApp returns an App that has neither a meeting nor a list of them.
+func bareApp() *App {
+	a := &App{
+		Terminal: terminal.New("dark"), room: &projector.Projector{}, exporter: &exporter.Exporter{},
+		opts: Options{Now: time.Now, Devices: noDevices{}}, backend: pathOnly{}, clock: clock.Clock{System: time.Now},
+	}
+	a.W, a.H = 80, 24
+	a.connectParts()
+	return a
+}
+
 // unknownRequest is a request that App.handle has no handler for.
 type unknownRequest struct{}
 
@@ -87,9 +104,7 @@ func TestUpdate_FailsOnUnhandledMessage(t *testing.T) {
 		{"known request", request.Call(func() {}), false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := &App{Terminal: terminal.New("dark"), room: &projector.Projector{}, exporter: &exporter.Exporter{}}
-			a.clock.system = time.Now
-			a.W, a.H = 80, 24
+			a := bareApp()
 			a.dialogs.Open(dialog.NewPick("", []dialog.Option{{Label: "a", Result: unknownRequest{}}}, nil))
 			reported := false
 			a.opts.OnUnhandled = func(tea.Msg) { reported = true }

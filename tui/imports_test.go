@@ -4,6 +4,7 @@ import (
 	"go/build"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,7 +14,7 @@ import (
 // layers lists the folders of internal. Each may import only itself and those before it.
 var layers = []string{
 	"parse", "text", "ledger", "minutebook", "widget", "input", "roomview", "editor",
-	"screen", "console", "desk", "story",
+	"screen", "console", "desk", "shell", "story",
 }
 
 // layerOf returns the index in layers of a path below internal, or -1 if it has none.
@@ -78,7 +79,7 @@ func documentedOrder(t *testing.T, folder string) (order []string) {
 
 func TestImports_FollowDocumentedOrder(t *testing.T) {
 	t.Parallel()
-	for _, folder := range []string{"screen", "console", "desk"} {
+	for _, folder := range []string{"screen", "console", "desk", "shell"} {
 		order := documentedOrder(t, folder)
 		entries, _ := os.ReadDir("internal/" + folder) // its doc.go has been read
 		for _, entry := range entries {
@@ -93,12 +94,31 @@ func TestImports_FollowDocumentedOrder(t *testing.T) {
 			}
 			for _, path := range pkg.Imports {
 				sibling, isSibling := strings.CutPrefix(path, "thuky/tui/internal/"+folder+"/")
-				isApplication := path == "thuky/tui" || path == "thuky/tui/internal/ledger"
+				isApplication := path == "thuky/tui" || (path == "thuky/tui/internal/ledger" && folder != "shell")
 				isListedLater := isSibling && !slices.Contains(order[:i], sibling)
 				if isApplication || isListedLater {
 					t.Errorf("package %s must not import %s: see %s/doc.go", name, path, folder)
 				}
 			}
 		}
+	}
+}
+
+// App only connects the parts. Put a new job in a part, and lower the limit when one moves out.
+func TestApp_HasFewFunctions(t *testing.T) {
+	t.Parallel()
+	const limit = 187
+	takesApp := regexp.MustCompile(`(?m)^func .*\w \*App\b`)
+	files, _ := filepath.Glob("*.go") // the pattern is valid
+	count := 0
+	for _, file := range slices.DeleteFunc(files, func(f string) bool { return strings.HasSuffix(f, "_test.go") }) {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		count += len(takesApp.FindAll(source, -1))
+	}
+	if count == 0 || count > limit {
+		t.Errorf("%d functions take an App, and the limit is %d", count, limit)
 	}
 }

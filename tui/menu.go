@@ -16,11 +16,11 @@ import (
 // apply to the current item. Otherwise a note on a closed session could go under a
 // public item.
 func (a *App) openMenu() tea.Cmd {
-	if a.inMeeting() {
-		a.selectElectionInView(a.screenContext())
+	if a.screens.IsOpen() {
+		a.screens.SelectElectionInView(a.screenContext())
 	}
-	if a.inMeeting() && !a.screens.shows(ui.AgendaScreen) {
-		a.screens.agenda.Seek(a.ledger.M, meeting.Finding{ID: a.selectedAgendaItemID(a.screenContext())})
+	if a.screens.IsOpen() && !a.screens.Shows(ui.AgendaScreen) {
+		a.screens.Agenda.Seek(a.ledger.M, meeting.Finding{ID: a.screens.SelectedAgendaItemID(a.screenContext())})
 	}
 	a.dialogs.Open(a.currentMenu().Dialog())
 	return nil
@@ -31,35 +31,35 @@ func (a *App) currentMenu() *menu.Menu {
 	c := a.screenContext()
 	m := menu.New(menu.Context{
 		Frame:   c.Frame,
-		MayShow: func(row string) bool { return !c.VisibleToRoom || !a.quotesSecret(row) },
+		MayShow: func(row string) bool { return !c.VisibleToRoom || !a.secrets.QuotesSecret(row) },
 	})
-	if !a.inMeeting() {
+	if !a.screens.IsOpen() {
 		m.AddInView(menu.AnyScreen, menu.Meeting, a.home.Actions(c))
 		m.AddGlobal(a.groupedHomeActions())
 		m.AddUnavailable(nil)
 		return m
 	}
-	if s := a.screens.correction; s != nil {
+	if s := a.screens.Correction; s != nil {
 		m.AddInView(menu.AnyScreen, menu.Meeting, s.Actions(c))
 		m.AddGlobal(a.groupedGlobalActions(c))
 		return m
 	}
-	group := menu.GroupOfScreen(a.screens.index)
-	if a.showsEditor() {
+	group := menu.GroupOfScreen(a.screens.Index)
+	if a.screens.ShowsEditor() {
 		group = menu.Minutes
 	}
-	inView := a.screens.current().Actions(c)
+	inView := a.screens.Current().Actions(c)
 	if skip := a.skipAction(c); skip.Keys != nil { // it acts on the selected item
 		inView = slices.Insert(inView, min(1, len(inView)), skip)
 	}
-	m.AddInView(a.screens.index, group, inView)
-	m.AddScreen(a.screens.index, ui.AllActions(a.screens.current(), c))
+	m.AddInView(a.screens.Index, group, inView)
+	m.AddScreen(a.screens.Index, ui.AllActions(a.screens.Current(), c))
 	m.AddGlobal(a.groupedGlobalActions(c))
-	for i, s := range a.screens.all {
+	for i, s := range a.screens.All {
 		switch {
-		case i != a.screens.index && !ui.OffersScreen(a.ledger.M, i):
+		case i != a.screens.Index && !ui.OffersScreen(a.ledger.M, i):
 		case i == ui.VoteScreen:
-			m.AddScreen(i, a.voteScreenActions(c))
+			m.AddScreen(i, a.screens.VoteScreenActions(c))
 		default:
 			m.AddScreen(i, ui.AllActions(s, c))
 		}
@@ -71,14 +71,9 @@ func (a *App) currentMenu() *menu.Menu {
 // addMenuHandlers adds the requests that open the menu or come from it.
 func (a *App) addMenuHandlers(t handlerTable) {
 	onRun(t, func(ui.OpenMenu) tea.Cmd { return a.openMenu() })
-	onCall(t, func(r menu.ShowList) { a.switchScreen(r.Screen, ""); ui.SelectTab(a.screens.current(), r.Tab) })
+	onCall(t, func(r menu.ShowList) { a.screens.Switch(r.Screen, ""); ui.SelectTab(a.screens.Current(), r.Tab) })
 	onRun(t, func(r menu.Run) tea.Cmd {
-		if r.Screen == ui.VoteScreen {
-			a.showSelectedVote(a.screenContext())
-		}
-		if r.Screen != menu.AnyScreen && !a.isMarkingPaper(a.screenContext()) {
-			a.leaveEditorTemporarily(interruptedByCommand, func() { a.screens.index = r.Screen })
-		}
+		a.screens.ShowForCommand(r.Screen)
 		cmd := a.handle(r.Action.Do())
 		r.FocusSoughtPart(a.screenContext(), a.dialogs.Top())
 		return cmd

@@ -26,7 +26,7 @@ func (a *App) enterNextMeeting(req home.NextMeetingCreated) tea.Cmd {
 	if first == nil || isYearly || c.VisibleToRoom {
 		return nil
 	}
-	a.startEditingMinutes(ui.EditMinutes{Section: meeting.ItemSection(first.ID)})
+	a.screens.StartEditingMinutes(ui.EditMinutes{Section: meeting.ItemSection(first.ID)})
 	if !m.HasOpenAgenda() || m.Info.IsPast(c.Now) || m.Info.Start.Sub(c.Now) > openingMargin {
 		return nil
 	}

@@ -17,8 +17,8 @@ import (
 func (a *App) addOpenFileHandlers(t handlerTable) {
 	current := func() openfile.Context {
 		return openfile.Context{
-			Context: a.screenContext(), Files: a.backend, Home: a.home.List, Editor: a.minutes.Editor,
-			Projector: a.room, Dialog: a.dialogs.Top(), InMeeting: a.inMeeting(),
+			Context: a.screenContext(), Files: a.backend, Home: a.home, Editor: a.minutes.Editor,
+			Projector: a.room, Dialog: a.dialogs.Top(), InMeeting: a.screens.IsOpen(),
 		}
 	}
 	onRun(t, func(r ui.OpenFile) tea.Cmd { return a.handle(openfile.Open(current(), r)) })
@@ -37,9 +37,9 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 	})
 	onRun(t, func(r openfile.IncludeReport) tea.Cmd {
 		c := a.screenContext()
-		if err := a.checkMinutesWritable(c); err != nil {
+		if err := a.screens.CheckMinutesWritable(c); err != nil {
 			return a.handle(ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))})
 		}
-		return a.handle(request.Batch{request.Call(a.showEditor), a.minutes.IncludeFile(c, r.Path)})
+		return a.handle(request.Batch{request.Call(a.screens.ShowEditor), a.minutes.IncludeFile(c, r.Path)})
 	})
 }

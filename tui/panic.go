@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/shell/saving"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
@@ -20,15 +21,14 @@ import (
 // A save runs only when Bubble Tea receives its command, which the panic has discarded. So do has
 // then recorded nothing, and guard forgets any save that it started.
 func (a *App) guard(do func() tea.Cmd) (cmd tea.Cmd, crash *terminal.Crash) {
-	earlier := a.saves.pending
+	earlier := a.saves.Pending()
 	defer func() {
 		cause := recover()
 		if cause == nil {
 			return
 		}
-		if a.saves.inProgress() && a.saves.pending != earlier {
-			a.saves.pending = nil
-			a.ledger.Abandon()
+		if a.saves.InProgress() && a.saves.Pending() != earlier {
+			a.saves.Abandon()
 		}
 		crash = &terminal.Crash{Cause: cause, Stack: debug.Stack()}
 		a.opts.reportPanic(crash)
@@ -60,7 +60,7 @@ func (a *App) guardInput(msg tea.Msg, do func() tea.Cmd) tea.Cmd {
 }
 
 // guardAfterSave calls do, which follows the save s. saveErr is the outcome of that save.
-func (a *App) guardAfterSave(s *pendingSave, saveErr error, do func() tea.Cmd) tea.Cmd {
+func (a *App) guardAfterSave(s *saving.Save, saveErr error, do func() tea.Cmd) tea.Cmd {
 	message := text.CrashInAction
 	switch {
 	case len(s.Steps) > 0 && saveErr != nil:
@@ -80,7 +80,7 @@ func (a *App) guardUpkeep(steps ...func() tea.Cmd) tea.Cmd {
 		cmd, crash := a.guard(step)
 		cmds[i] = cmd
 		if crash != nil {
-			a.status.showError(a.t(text.CrashInUpkeep, crash.Cause))
+			a.status.ShowError(a.t(text.CrashInUpkeep, crash.Cause))
 		}
 	}
 	return tea.Batch(cmds...)
@@ -94,7 +94,7 @@ func withoutCommand(do func()) func() tea.Cmd { return func() tea.Cmd { do(); re
 func (a *App) MessageForCrash(crash *terminal.Crash) tea.Msg {
 	return request.Call(func() {
 		a.opts.reportPanic(crash)
-		a.status.showError(a.t(text.CrashInBackground, crash.Cause))
+		a.status.ShowError(a.t(text.CrashInBackground, crash.Cause))
 	})
 }
 

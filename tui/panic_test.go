@@ -3,18 +3,14 @@ package tui
 import (
 	"strings"
 	"testing"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/console/projector"
-	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
-	"thuky/tui/internal/widget/terminal"
 )
 
 // panickingDialog collects typed text. It panics on "!", and after that on
@@ -40,10 +36,8 @@ func (f *panickingDialog) Keys() (next dialog.Key, all []dialog.Key) { return di
 
 func TestDialogPanic_IsReportedAndKeepsText(t *testing.T) {
 	d := &panickingDialog{}
-	a := &App{Terminal: terminal.New("dark"), room: &projector.Projector{}, exporter: &exporter.Exporter{}}
-	a.clock.system = time.Now
+	a := bareApp()
 	a.dialogs.Open(d)
-	a.W, a.H = 80, 24
 	enter := func(keys ...tea.KeyPressMsg) {
 		for _, key := range keys {
 			a.routeGuarded(key)
@@ -71,8 +65,7 @@ func TestDialogPanic_IsReportedAndKeepsText(t *testing.T) {
 }
 
 func TestViewPanic_IsReported(t *testing.T) {
-	a := &App{Terminal: terminal.New("dark"), room: &projector.Projector{}} // has no list of meetings to draw
-	a.W, a.H = 80, 24
+	a := bareApp()
 	if got := a.View().Content; !strings.Contains(got, "nil pointer") {
 		t.Errorf("it shows\n%s", got)
 	}

@@ -1,94 +1,55 @@
 package tui
 
 import (
-	"slices"
-	"strings"
-
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/text"
+	"thuky/tui/internal/shell/notes"
 	"thuky/tui/internal/widget/request"
 )
 
 // This file connects the secretary's line to the screens and the minutes; see package typing.
-// [App.placeForTyping] decides where in the minutes her text goes.
-
-// isTakingMinutes reports whether the meeting is open, and this device writes its minutes.
-func (a *App) isTakingMinutes() bool {
-	isOpen := a.inMeeting() && a.ledger.M.Phase() == meeting.Running
-	return isOpen && a.opts.Station == nil && a.screens.correction == nil
-}
+// [workspace.Workspace.PlaceForTyping] decides where in the minutes her text goes.
 
 // lineContext describes the focus to the line. A meeting must be open.
 func (a *App) lineContext(c *ui.Context) typing.Context {
 	top := a.dialogs.Top()
 	lc := typing.Context{
-		Context: c, IsOpen: a.isTakingMinutes(), Top: a.dialogs.Top, IsPrompted: a.nextStep.HasOpened(top),
-		MayStartNote:   func() bool { return a.focusedLine().opensNoteAtStart() },
-		IsConfidential: func() bool { return a.isLineConfidential(c) },
-		Place:          func() (string, error) { return a.nameOfPlaceForTyping(c), a.checkTypingHasPlace(c) },
+		Context: c, IsOpen: a.screens.IsTakingMinutes(), Top: a.dialogs.Top, IsPrompted: a.nextStep.HasOpened(top),
+		MayStartNote:   a.notes.MayStartNote,
+		IsConfidential: func() bool { return a.secrets.IsLineConfidential(c) },
+		Place:          func() (string, error) { return a.screens.NameOfPlaceForTyping(c), a.screens.CheckTypingHasPlace(c) },
 	}
-	if top == nil && (!a.showsEditor() || a.currentEditorScreen().IsInPane()) {
+	if top == nil && (!a.screens.ShowsEditor() || a.screens.EditorScreen().IsInPane()) {
 		lc.Screen = &typing.Screen{
 			Answer: func(typed string) (ui.Answer, bool) { return a.answerOnScreen(c, typed) },
-			Waits:  a.screenWaitsFor(c),
+			Waits:  a.screens.WaitsFor(c),
 		}
-		if lc.Screen.Waits == typing.ForMarks && a.screens.correction == nil {
-			lc.Screen.PaperDraftKey = a.screens.vote.PaperDraftKey(c)
+		if lc.Screen.Waits == typing.ForMarks && a.screens.Correction == nil {
+			lc.Screen.PaperDraftKey = a.screens.Vote.PaperDraftKey(c)
 		}
-		lc.Screen.RepeatsVote = a.screens.correction != nil && a.screens.correction.AwaitsAnswers()
-		lc.Screen.WritesLetters = !lc.IsOpen && a.writesLettersOutsideMeeting(c)
+		lc.Screen.RepeatsVote = a.screens.Correction != nil && a.screens.Correction.AwaitsAnswers()
+		lc.Screen.WritesLetters = !lc.IsOpen && a.screens.WritesLettersOutsideMeeting(c)
 	}
 	return lc
 }
 
 // lineView returns the line for drawing.
 func (a *App) lineView(c *ui.Context) typing.View {
-	if !a.inMeeting() {
+	if !a.screens.IsOpen() {
 		return typing.View{}
 	}
 	return a.line.View(a.lineContext(c))
 }
 
-// screenWaitsFor returns the kind of answer for which the current screen is waiting.
-func (a *App) screenWaitsFor(c *ui.Context) typing.Wait {
-	r := ui.OrZero(a.screens.shownVote(c.Meeting))
-	switch {
-	case a.isMarkingPaper(c):
-		return typing.ForMarks
-	case r.State == meeting.Open && !r.IsInDebate() && r.Method == meeting.Poll, a.takesName(c):
-		return typing.ForName
-	case r.State == meeting.Open && !r.IsInDebate():
-		return typing.ForVote
-	}
-	return typing.ForNothing
-}
-
-// takesName reports whether a letter on the current list starts a name instead of a paragraph.
-func (a *App) takesName(c *ui.Context) bool {
-	switch {
-	case a.screens.shows(ui.AttendanceScreen):
-		return true
-	case a.screens.shows(ui.SpeakersScreen):
-		return c.Meeting.Speaking() == nil
-	case a.screens.shows(ui.NominationsScreen):
-		t := a.screens.nominations.SelectedTitle(c.Meeting)
-		return t != nil && !t.Closed
-	}
-	return false
-}
-
 // answerOnScreen returns the meaning of typed on the current screen, and reports whether it has one.
 // Unless the screen reads the line itself, an answer is the key of one action.
 func (a *App) answerOnScreen(c *ui.Context, typed string) (ui.Answer, bool) {
-	screen := a.screens.current()
+	screen := a.screens.Current()
 	if own, ok := screen.(ui.AnswerScreen); ok {
-		if answer, ok := own.Answer(c, typed); ok || (a.isMarkingPaper(c) && typed != "?") {
+		if answer, ok := own.Answer(c, typed); ok || (a.screens.IsMarkingPaper(c) && typed != "?") {
 			return answer, ok
 		}
 	}
@@ -107,55 +68,12 @@ func (a *App) answerOnScreen(c *ui.Context, typed string) (ui.Answer, bool) {
 	return answer, true
 }
 
-// writesLettersOutsideMeeting reports whether a letter starts a paragraph although this device is not
-// taking the minutes. An assistant may note a speech, and a vote may be discussed after the close.
-func (a *App) writesLettersOutsideMeeting(c *ui.Context) bool {
-	switch {
-	case a.screens.correction != nil:
-		return false
-	case a.currentEditorScreen() != nil, a.screens.shownVote(c.Meeting) != nil:
-		return a.checkTypingHasPlace(c) == nil
-	}
-	lists := []int{ui.SpeakersScreen, ui.VoteScreen, ui.DecisionsScreen}
-	return speakers.SpeechToNote(c) != nil && slices.Contains(lists, a.screens.index)
-}
-
-// pasteStartsParagraph reports whether msg, which arrives while no dialog or editor is open, is a paste
-// for the minutes or for the note on a speech.
-func (a *App) pasteStartsParagraph(msg tea.Msg) bool {
-	if paste, _ := msg.(tea.PasteMsg); strings.TrimSpace(paste.Content) == "" || !a.inMeeting() {
-		return false
-	}
-	if !a.isTakingMinutes() {
-		return a.currentEditorScreen() == nil && a.writesLettersOutsideMeeting(a.screenContext())
-	}
-	return !a.screens.shows(ui.ScoresScreen) && !a.screens.shows(ui.AttendanceScreen)
-}
-
-// checkTypingHasPlace returns the reason why this device can write neither the minutes nor the note
-// on a speech, or nil if it can.
-func (a *App) checkTypingHasPlace(c *ui.Context) error {
-	switch {
-	case a.screens.correction != nil:
-		return lang.Errorf(nil, text.CorrectingBlocks)
-	case a.speechForTyping(c) != nil:
-		return nil
-	}
-	return a.checkMinutesWritable(c)
-}
-
-// checkMinutesWritable returns the reason why this device cannot write in the
-// minutes, or nil if it can.
-func (a *App) checkMinutesWritable(c *ui.Context) error {
-	if a.opts.Station != nil {
-		return meeting.ErrSeat
-	}
-	return c.CheckMinutesEditable()
-}
-
-// addTypingHandlers adds the requests of the line.
+// addTypingHandlers adds the requests of the line and of private notes.
 func (a *App) addTypingHandlers(t handlerTable) {
 	onRun(t, func(r typing.Deliver) tea.Cmd { return a.sendToFocus(r.Key) })
+	onRun(t, func(r notes.Pass) tea.Cmd { return a.routeInput(r.Input) })
+	onRun(t, func(r notes.Fill) tea.Cmd { return a.sendToDialog(tea.PasteMsg{Content: r.Text}) })
+	onCall(t, func(r notes.TurnPage) { _ = a.frame().HandleStripKey(r.Key) || a.frame().TurnRoomPage(r.Key) })
 	onCall(t, func(r typing.Retype) { a.keyboard.Insert(r.Input...) })
 	onRun(t, func(r typing.Perform) tea.Cmd {
 		return a.trySavingMinutesThen(func() tea.Cmd { return a.runAction("enter", r.Action) })
@@ -167,10 +85,10 @@ func (a *App) addTypingHandlers(t handlerTable) {
 	})
 	onRun(t, func(r typing.Write) tea.Cmd {
 		c := a.screenContext()
-		if speech := a.speechForTyping(c); speech != nil && !a.showsEditor() {
+		if speech := a.screens.SpeechForTyping(c); speech != nil && !a.screens.ShowsEditor() {
 			return a.handle(speakers.AppendToNote(c, speech, r.Text))
 		}
-		place := a.placeForTyping(c)
+		place := a.screens.PlaceForTyping(c)
 		return a.handle(ui.AppendToMinutes{Section: place.Section, Entry: place.Entry, Text: r.Text})
 	})
 }
@@ -179,18 +97,16 @@ func (a *App) addTypingHandlers(t handlerTable) {
 // note on the current speech or, if nobody is speaking, in the minutes.
 func (a *App) writeParagraph(msg tea.Msg) tea.Cmd {
 	c := a.screenContext()
-	if err := a.checkTypingHasPlace(c); err != nil {
+	if err := a.screens.CheckTypingHasPlace(c); err != nil {
 		a.showError(err)
 		return nil
 	}
-	if a.showsEditor() { // its side pane has the focus
-		return a.handle(a.currentEditorScreen().WriteFromPane(c, msg))
+	if a.screens.ShowsEditor() { // its side pane has the focus
+		return a.handle(a.screens.EditorScreen().WriteFromPane(c, msg))
 	}
-	if speech := a.speechForTyping(c); speech != nil {
+	if speech := a.screens.SpeechForTyping(c); speech != nil {
 		a.dialogs.Open(speakers.NoteDialog(c, speech).StartParagraph())
 		return a.sendToDialog(msg)
 	}
-	a.showEditorAtPlaceForTyping()
-	a.minutes.isUnused = false
-	return a.handle(a.minutes.WriteParagraph(a.screenContext(), msg))
+	return a.handle(a.screens.WriteParagraph(msg))
 }

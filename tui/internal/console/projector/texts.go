@@ -100,3 +100,15 @@ func (p *Projector) isChosenTextOver(m *meeting.Meeting) bool {
 	c := p.Choice()
 	return c.Scene.IsChosenText() && !c.ForceSlide && c.VisibleScene(m) != c.Scene
 }
+
+// PageStep returns 1 or -1 if key turns the audience's pages, and otherwise 0. Presentation remotes send
+// those keys.
+func PageStep(key string) int {
+	switch key {
+	case "pgdown":
+		return 1
+	case "pgup":
+		return -1
+	}
+	return 0
+}

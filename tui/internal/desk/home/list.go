@@ -77,6 +77,8 @@ type List struct {
 	now            func() time.Time
 	promotedID     string            // see Promote
 	sorted         []meeting.Summary // Meetings in display order; see setMeetings
+	openings       int               // counts requests to open a meeting
+	refreshedAt    time.Time         // see ReloadIfStale
 	takeOverPrompt dialog.Dialog     // the dialog opened after the last takeover
 
 	library      *minutebook.Library // only an outline until isRead

@@ -14,6 +14,7 @@ import (
 type Stack struct {
 	open              []Dialog
 	answered          Dialog // see Answered
+	menu              Dialog // see OpenMenuOfTop
 	suspended         suspendedForm
 	cancelledDraftKey string // see TakeCancelledDraftKey
 }
@@ -54,7 +55,7 @@ func (s *Stack) Top() Dialog {
 // Clone returns a stack of the same dialogs that is not affected by opening or
 // closing dialogs in s.
 func (s *Stack) Clone() Stack {
-	return Stack{open: s.All(), suspended: s.suspended, cancelledDraftKey: s.cancelledDraftKey}
+	return Stack{open: s.All(), menu: s.menu, suspended: s.suspended, cancelledDraftKey: s.cancelledDraftKey}
 }
 
 // All returns the open dialogs from bottom to top.
@@ -160,4 +161,18 @@ func translateNextKey(d Dialog, msg tea.Msg) tea.Msg {
 		}
 	}
 	return msg
+}
+
+// OpenMenuOfTop opens menu, which lists the commands of the top dialog.
+func (s *Stack) OpenMenuOfTop(menu Dialog) {
+	s.menu = menu
+	s.Open(menu)
+}
+
+// BelowMenu returns the dialog whose menu is open, or nil if there is none.
+func (s *Stack) BelowMenu() Dialog {
+	if len(s.open) > 1 && s.Top() == s.menu {
+		return s.open[len(s.open)-2]
+	}
+	return nil
 }

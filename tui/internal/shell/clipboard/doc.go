@@ -1,0 +1,2 @@
+// Package clipboard copies and pastes text in the background.
+package clipboard

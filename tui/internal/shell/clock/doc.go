@@ -1,0 +1,2 @@
+// Package clock tells the time of the open meeting.
+package clock

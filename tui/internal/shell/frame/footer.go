@@ -1,0 +1,224 @@
+package frame
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/desk/home"
+	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
+)
+
+// footerLines returns the two rows at the bottom of the screen. The first shows
+// the suggested next step, followed by the latest status message, the details of
+// the edited line, the screen's introduction or what Ctrl+Z would undo. The second
+// lists the keys. A passing message that is too long for the first row replaces
+// the keys until the next key press. Any other long text gets extra lines above.
+func (s *Snapshot) footerLines(c *ui.Context) []string {
+	keys := s.KeyContext(c)
+	step, hints := s.FooterOffers(c)
+	step = widget.JoinCells(step, s.nextPageHint())
+	width := s.W - widget.Width(step) - footerGap
+	style, message := s.statusText()
+	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width
+	start, rest := splitMessage(name.Normalize(message), width, s.W-2)
+	var above []string
+	typed := s.Line(c)
+	typedRows := typed.Rows(c.Frame)
+	beside, below := "", keys.FooterRow(typed.Hints(hints))
+	if typedRows == nil {
+		beside = s.Theme.Dim.Render(s.undoHintIn(c, width))
+	}
+	switch line := s.editedLineStatus(c); {
+	case message == "" && typedRows != nil:
+	case message == "" && !s.Screens.IsOpen() && s.Screens.Dialogs.Top() == nil && len(s.Home.Meetings) > 0:
+		path := lang.Same("› " + text.Capitalise(s.T(text.HomePage)))
+		beside = c.Clickable("key "+home.PageKey, keyhelp.Render(s.Theme, keyhelp.MenuKeys[0], s.T(path)))
+		if widget.Width(beside) > width {
+			hints = slices.Insert(hints, 0, keyhelp.Hint{Key: keyhelp.MenuKeys[0], Name: path})
+			beside, below = "", keys.FooterRow(hints)
+		}
+	case message == "" && widget.Width(line) > width:
+		above = widget.StyleLines(s.Theme.Text, widget.FirstLines(line, s.W-2, s.H/4))
+	case message == "" && line != "":
+		beside = s.Theme.Text.Render(line)
+	case message == "":
+		if intro := leadingSentences(s.Screens.IntroText(), width); intro != "" {
+			beside = s.Theme.Dim.Render(intro)
+		}
+	case fits:
+		beside = style.Render(message)
+	case widget.Width(rest) > s.W-2, s.Screens.Status.IsError, s.Screens.Status.Text == "" && s.Screens.Status.HasNotice(s.Now):
+		above = widget.StyleLines(style, widget.FirstLines(message, s.W-2, s.H/4))
+	default:
+		if start != "" {
+			beside = style.Render(start)
+		}
+		below = keys.WithHelpKeys(" " + style.Render(rest))
+	}
+	first := widget.JoinLeftRight(step, "  "+beside+" ", s.W)
+	if len(typedRows) == 1 && beside == "" && above == nil && widget.Width(typedRows[0]) < width {
+		first = step + "   " + typedRows[0] // the screen keeps its height
+	} else {
+		above = append(above, typedRows...)
+	}
+	rows := s.withBandStyle(first, below)
+	return append(widget.Indent(above, 1), rows...)
+}
+
+// KeyContext returns the state that decides which keys are offered.
+func (s *Snapshot) KeyContext(c *ui.Context) keyhelp.Context {
+	keys := keyhelp.Context{
+		Frame: s.Frame, Dialog: s.Screens.Dialogs.Top(), StepWidth: s.W - footerGap,
+		IsEditing:  s.Screens.IsEditingMinutes(),
+		IsFinding:  s.Screens.IsEditingMinutes() && s.Screens.Editor.IsFinding(),
+		IsCounting: s.Screens.IsOpen() && s.Screens.VoteCapturesDigits(c),
+		HasMouse:   s.HasMouse,
+	}
+	if s.Secrets.IsConsoleCovered() {
+		keys.StepWidth = s.stripStepWidth()
+	}
+	return keys
+}
+
+// footerGap is the number of blank cells between and after the two parts of the
+// footer's first row.
+const footerGap = 4
+
+// leadingSentences returns as many whole sentences from the start of s as fit in
+// the given width, or "" if the first does not fit.
+func leadingSentences(s string, width int) string {
+	for widget.Width(s) > width && s != "" {
+		s = s[:strings.LastIndex(s, ". ")+1]
+	}
+	return s
+}
+
+// splitMessage divides a one-line message between the footer's rows, which have
+// the given widths. start is "" if the second row can hold the whole message.
+// rest is too wide if both rows together cannot.
+func splitMessage(message string, firstWidth, secondWidth int) (start, rest string) {
+	if widget.Width(message) > secondWidth {
+		head := widget.Truncate(message, firstWidth)
+		start = head[:max(0, strings.LastIndex(head, " "))]
+	}
+	return start, strings.TrimSpace(message[len(start):])
+}
+
+// FooterOffers returns the label of the suggested next step for the footer's
+// first row, and the key hints for its second row. The hints omit keys that do
+// the same as that step. An assistant's device has no next step, so its label
+// is the assistant's role.
+func (s *Snapshot) FooterOffers(c *ui.Context) (step string, hints []keyhelp.Hint) {
+	top, keys := s.Screens.Dialogs.Top(), s.KeyContext(c)
+	switch {
+	case s.Screens.IsOpen() && s.Screens.IsStation():
+		step, hints = " "+s.Theme.Strong.Render(s.Screens.Station.Label(s.Frame)), keys.DialogHints(top)
+		if top == nil {
+			hints = keys.ActionHints(s.Screens.Current().Actions(c), ui.Action{})
+		}
+		return step, hints
+	case top != nil:
+		return keys.DialogOffers(top)
+	}
+	var actions []ui.Action
+	var next ui.Action
+	if s.Screens.IsOpen() {
+		actions, next = s.Screens.Current().Actions(c), s.NextStep(c)
+		if _, goesBack := ui.FindAction(actions, "esc"); !goesBack {
+			actions = append(actions, s.Screens.ResumeEditingActions()...)
+		}
+	} else {
+		actions = s.HomeActions()
+		next, _ = ui.FindAction(actions, nextstep.Keys[0])
+	}
+	step = keys.RenderStep(next.Name)
+	hints = append(keys.ActionHints(actions, next), s.businessHints(c)...)
+	if _, usesTab := ui.FindAction(actions, "tab"); s.Screens.IsOpen() && !usesTab && !s.Screens.ShowsEditor() {
+		hints = append(hints, keyhelp.Hint{Key: "tab", Name: text.ScreenOn, IsSpare: true})
+	}
+	return c.Clickable("key "+nextstep.Keys[0], step), hints
+}
+
+// businessHints returns the hints for the keys that start a motion and an election. It returns
+// nil unless the meeting is running and the screen shows no open vote.
+// On a page or another list they give way to other keys.
+func (s *Snapshot) businessHints(c *ui.Context) (hints []keyhelp.Hint) {
+	if !s.Screens.IsOpen() || s.Screens.Correction != nil || c.Meeting.Phase() != meeting.Running {
+		return nil
+	}
+	if s.Screens.Shows(ui.VoteScreen) && len(c.Meeting.OpenRounds()) > 0 {
+		return nil
+	}
+	isAtItem := s.Screens.Shows(ui.AgendaScreen) || s.Screens.ShowsEditor()
+	isSpare := c.Meeting.HasOpenAgenda() || !isAtItem
+	if motions.OpenAction(c).Err() == nil { // it needs a quorum
+		hints = append(hints, keyhelp.Hint{Key: ui.MotionKey, Name: text.RowMotion, IsSpare: isSpare})
+	}
+	return append(hints, keyhelp.Hint{Key: ui.ElectionKey, Name: text.RowElection, IsSpare: isSpare})
+}
+
+// statusText returns the most urgent message for the footer, and its style. The
+// message is "" if there is none. Lasting warnings are in the header instead.
+func (s *Snapshot) statusText() (theme.Style, string) {
+	switch {
+	case s.Storage.IsSlow:
+		return s.Theme.Warn, s.T(text.Saving)
+	case s.Screens.Status.Text != "" && s.Screens.Status.IsError:
+		return s.Theme.Bad, "! " + s.Screens.Status.Text
+	case s.Screens.Status.Text != "":
+		return s.Theme.Text, s.Screens.Status.Text
+	case s.Screens.Status.HasNotice(s.Now):
+		if s.Secrets.IsVisibleToRoom() {
+			return s.Theme.Warn, s.Screens.Status.Notice.Text
+		}
+		return s.Theme.Warn, cmp.Or(s.Screens.Status.Notice.PrivateText, s.Screens.Status.Notice.Text)
+	}
+	if progress := s.Progress; progress != "" {
+		return s.Theme.Warn, progress
+	}
+	return s.Theme.Dim, ""
+}
+
+// undoHintIn returns as much of the hint for Ctrl+Z as fits in
+// the given width, and in three fifths of the terminal's width.
+func (s *Snapshot) undoHintIn(c *ui.Context, width int) string {
+	hint, verb := s.undoHint(c), keyhelp.Name("ctrl+z")+" "+s.T(text.UndoName)
+	if hint == "" {
+		return ""
+	}
+	return cmp.Or(keyhelp.LeadingPhrases(hint, min(width, s.W*3/5)), keyhelp.LeadingPhrases(verb, width))
+}
+
+// undoHint describes what Ctrl+Z would undo, in words that the audience may
+// read. It returns "" if there is nothing to undo or a dialog is open.
+func (s *Snapshot) undoHint(c *ui.Context) string {
+	if s.Screens.Dialogs.Top() != nil || !s.Screens.IsOpen() {
+		return ""
+	}
+	if s.Screens.IsEditingMinutes() && s.Screens.Editor.WouldUndoTyping(c) {
+		return keyhelp.Name("ctrl+z") + " " + s.T(text.UndoTyping)
+	}
+	if act := s.Undo(c); act.Err() == nil {
+		return keyhelp.Name(act.Keys[0]) + " " + name.Normalize(s.T(act.Name)) // collapse line breaks
+	}
+	return ""
+}
+
+// editedLineStatus returns the editor's text for the status line, if the secretary is
+// editing the minutes and the audience cannot read along.
+func (s *Snapshot) editedLineStatus(c *ui.Context) string {
+	if !s.Screens.IsEditingMinutes() || c.VisibleToRoom {
+		return ""
+	}
+	return s.Screens.Editor.LineStatus(c)
+}

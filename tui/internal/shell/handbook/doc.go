@@ -1,0 +1,2 @@
+// Package handbook turns the manual into pages of the help.
+package handbook

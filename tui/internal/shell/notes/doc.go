@@ -1,0 +1,4 @@
+// Package notes decides whether a key starts a private note, and whether it may come from a speaker's
+// presentation remote. An editor keeps a note that starts a line as that line. Anywhere else, the note
+// opens over the secretary's work.
+package notes

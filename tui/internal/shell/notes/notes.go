@@ -1,0 +1,211 @@
+package notes
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/secrecy"
+	"thuky/tui/internal/shell/workspace"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// A Watcher sees each key before any screen or dialog does.
+type Watcher struct {
+	Screens *workspace.Workspace
+	Secrets *secrecy.Guard
+	Room    *projector.Projector
+	// Line returns the secretary's line for drawing.
+	Line func(*ui.Context) typing.View
+	// Gathered returns the characters of that line, if no field holds them and they have the focus.
+	Gathered func(*ui.Context) string
+	// IsSlashPending reports whether that line is a single slash, even behind a dialog.
+	IsSlashPending func() bool
+
+	slashes slashState
+}
+
+// Pass is a request to handle input in the ordinary way.
+type Pass struct{ Input tea.Msg }
+
+// Fill is a request to add text to the private note that has just been opened.
+type Fill struct{ Text string }
+
+// TurnPage is a request to use a remote's key only to turn the audience's page.
+type TurnPage struct{ Key string }
+
+// IsRequest implements [request.Request].
+func (Pass) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Fill) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (TurnPage) IsRequest() {}
+
+// Forget discards what the last key left in the line, because the mouse may have moved the cursor.
+func (n *Watcher) Forget() { n.slashes = slashState{} }
+
+// MayStartNote reports whether a slash would be the start of a note that interrupts the focus.
+func (n *Watcher) MayStartNote() bool { return n.focusedLine().opensNoteAtStart() }
+
+// slashState records what the last key left in the focused line.
+type slashState struct {
+	endsLine  bool // "//" is in front of the cursor
+	willPrint bool // the line has slashes that will print
+}
+
+// Route returns the request that passes msg on, unless it starts a private note or would interrupt one.
+func (n *Watcher) Route(msg tea.Msg) request.Request {
+	key, _ := msg.(tea.KeyPressMsg)
+	paste, _ := msg.(tea.PasteMsg)
+	if instead, absorbed := n.absorbRemoteKey(key.String()); absorbed {
+		return instead
+	}
+	slashes, isSlash := n.slashes, key.Text == ui.PrivateNoteKey
+	n.slashes = slashState{}
+	words, isNote := strings.CutPrefix(strings.TrimSpace(paste.Content), widget.NoteMark)
+	var line typedLine
+	if isSlash || isNote || slashes.endsLine {
+		line = n.focusedLine()
+	}
+	switch {
+	case isNote && !strings.ContainsAny(words, "\r\n") && line.opensNoteAtStart():
+		return n.openPrivateNote(words)
+	case isSlash && line.endsWithFirstSlash():
+		return request.Batch{eraseSlash, n.openPrivateNote("")}
+	case key.Text == " " && line.takesNotes && label.SpaceStartsNoteAfter(line.before):
+		return request.Batch{eraseSlash, eraseSlash, n.openPrivateNote("")}
+	case isSlash, slashes.willPrint, strings.Contains(paste.Content, widget.NoteMark):
+		return request.Batch{Pass{msg}, request.Call(func() { n.warnIfSlashesPrint(paste.Content) })}
+	}
+	return Pass{msg}
+}
+
+// eraseSlash deletes the slash in front of the cursor.
+var eraseSlash = Pass{tea.KeyPressMsg{Code: tea.KeyBackspace}}
+
+// openPrivateNote returns the request that opens a private note which starts with words.
+func (n *Watcher) openPrivateNote(words string) request.Request {
+	open := ui.BuildDialog(func() dialog.Dialog {
+		n.Screens.Status.Clear()
+		if n.Screens.IsEditingMinutes() {
+			return n.Screens.Editor.PrivateNoteDialogAtCursor()
+		}
+		c := n.Screens.Context()
+		return n.Screens.Editor.PrivateNoteDialog(c, n.Screens.PlaceForTyping(c).Section)
+	})
+	return request.Batch{open, Fill{words}}
+}
+
+// warnIfSlashesPrint shows a warning if the focused line, or the text just pasted, has a "//"
+// that will print.
+func (n *Watcher) warnIfSlashesPrint(pasted string) {
+	line := n.focusedLine()
+	n.slashes.endsLine = strings.HasSuffix(line.before, widget.NoteMark)
+	n.slashes.willPrint = line.takesNotes && label.PrintsSlashes(line.before)
+	pastedLines := strings.Split(strings.ReplaceAll(pasted, "\r", "\n"), "\n")
+	wasPasted := line.takesNotes && slices.ContainsFunc(pastedLines, label.PrintsSlashes)
+	if n.slashes.willPrint || wasPasted {
+		n.Screens.Status.ShowError(n.Screens.Frame().T(text.SlashesNotPrivate))
+	}
+}
+
+// ThenWarnOfPrintedSlashes returns then, followed by a warning if bodies add a line with such a
+// "//" to the minutes. The line may come from a file, or have been typed without looking.
+func (n *Watcher) ThenWarnOfPrintedSlashes(bodies []meeting.Body, then request.Request) request.Request {
+	for _, b := range bodies {
+		edit, _ := b.(meeting.MinutesEdited)
+		for _, e := range edit.Entries {
+			addsSlashes := func(line string) bool {
+				return label.PrintsSlashes(line) && !slices.Contains(n.Screens.Meeting().Wording(e.Key).Lines, line)
+			}
+			if i := slices.IndexFunc(e.Lines, addsSlashes); i >= 0 {
+				const quotedWidth = 40
+				quoting := n.Screens.Frame().T(text.SlashesPrintIn, widget.Truncate(e.Lines[i], quotedWidth))
+				return request.Batch{then, ui.Warn{Text: n.Screens.Frame().T(text.SlashesPrintAbove), PrivateText: quoting}}
+			}
+		}
+	}
+	return then
+}
+
+// A typedLine describes the line that has the focus. A list counts as an empty line.
+type typedLine struct {
+	before     string // the part that typing would follow
+	takesNotes bool   // false outside a meeting, and for the path of a file
+	inEditor   bool
+	isMarks    bool // the line has marks or the number of a card, so that a digit may precede a note
+}
+
+// opensNoteAtStart reports whether "//" would be the start of l, and no editor would keep the note.
+func (l typedLine) opensNoteAtStart() bool {
+	isAtStart := !strings.Contains(l.before, ui.PrivateNoteKey) && label.IsPrivate(l.before+widget.NoteMark)
+	return l.takesNotes && !l.inEditor && isAtStart
+}
+
+// endsWithFirstSlash reports whether one more slash would start a note that interrupts l.
+func (l typedLine) endsWithFirstSlash() bool {
+	words, hasSlash := strings.CutSuffix(l.before, ui.PrivateNoteKey)
+	isNoteItself := label.IsPrivate(l.before) || (l.inEditor && label.IsPrivate(words+widget.NoteMark))
+	mayFollow := l.isMarks || label.StartsNoteAfter(words)
+	return l.takesNotes && hasSlash && !isNoteItself && mayFollow
+}
+
+// focusedLine returns the line of the top dialog or of the minutes that has the focus.
+func (n *Watcher) focusedLine() typedLine {
+	if !n.Screens.IsOpen() {
+		return typedLine{}
+	}
+	c := n.Screens.Context()
+	if gathered := n.Gathered(c); gathered != "" {
+		isCount := n.Screens.IsMarkingPaper(c) || n.Screens.VoteCapturesDigits(c)
+		return typedLine{before: gathered, takesNotes: true, isMarks: isCount && !line.HasWord(gathered)}
+	}
+	if top := n.Screens.Dialogs.Top(); top != nil {
+		_, isEditor := top.(dialog.TextDialog)
+		before, isPath := dialog.TextBeforeCursor(top, c.Frame)
+		return typedLine{before: before, takesNotes: !isPath, inEditor: isEditor}
+	}
+	if in := n.Secrets.UnredactedStrip(c).Input; in != nil && n.Screens.IsEditingMinutes() {
+		return typedLine{before: in.BeforeCursor(), takesNotes: true, inEditor: in.DrawEditor != nil}
+	}
+	return typedLine{takesNotes: true}
+}
+
+// absorbRemoteKey keeps the keys of a presentation remote from sending the rest of a hidden
+// text somewhere else. If key must go no further, it returns any request to carry out instead.
+func (n *Watcher) absorbRemoteKey(key string) (instead request.Request, absorbed bool) {
+	isRemoteKey := key == "esc" || key == "f5" || projector.PageStep(key) != 0
+	if !isRemoteKey || !n.Screens.IsOpen() || (!n.Room.IsInUse(n.Screens.Meeting()) && !n.Secrets.IsVisibleToRoom()) {
+		return nil, false
+	}
+	s := n.Secrets.UnredactedStrip(n.Screens.Context())
+	startsInEditor := s.Input != nil && s.Input.DrawEditor != nil && s.Input.BeforeCursor() == ui.PrivateNoteKey
+	inNote := s.HasPrivateNote() || startsInEditor || n.IsSlashPending()
+	_, isCount := n.Screens.Current().(ui.AnswerScreen)
+	inCount := isCount && n.Screens.Dialogs.Top() == nil && !n.Line(n.Screens.Context()).IsPrivate()
+	// F4 leaves her on a blank line, where F5 interrupts no text and must open a motion.
+	opensMotion := key == ui.MotionKey && n.Screens.IsEditingMinutes() && n.Screens.Editor.IsOnBlankLine()
+	switch {
+	case !inNote && (key == "esc" || opensMotion || !n.Secrets.HidesTyping()), !inNote && inCount && key != "f5":
+		return nil, false
+	case projector.PageStep(key) != 0:
+		return TurnPage{key}, true
+	case !inNote:
+		n.Screens.Status.Show(n.Screens.Frame().T(text.RemoteKeyIgnored))
+	case !n.Secrets.IsConsoleCovered(): // the strip says so already
+		n.Screens.Status.Show(n.Screens.Frame().T(text.PrivateNoteStrip))
+	}
+	return nil, true
+}

@@ -1,0 +1,39 @@
+package profiles_test
+
+import (
+	"errors"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/profiles"
+	"thuky/tui/internal/text"
+)
+
+// A store has one preset, and keeps settings in memory.
+type store map[string][]byte
+
+func (s store) Setting(key string) ([]byte, error)         { return s[key], nil }
+func (s store) SaveSetting(key string, value []byte) error { s[key] = value; return nil }
+func (store) Rules() ([]meeting.Profile, error)            { return meeting.Profiles()[:1], nil }
+
+func TestSave_ReplacesProfileOfSameName(t *testing.T) {
+	s, own := store{}, meeting.Profiles()[1]
+	var list profiles.List
+	for _, name := range []string{"Kites", "kites"} {
+		own.Name = name
+		list.Save(s, own)().(ui.WithContext)(&ui.Context{})
+	}
+	var loaded profiles.List
+	err := loaded.Load(s)
+	if all := loaded.All(); err != nil || len(all) != 2 || all[0].Name != "kites" {
+		t.Errorf("the profiles are %v, %v", all, err)
+	}
+}
+
+func TestLoad_KeepsPresetsIfOwnAreDamaged(t *testing.T) {
+	var list profiles.List
+	if err := list.Load(store{meeting.ProfilesKey: []byte("{")}); !errors.Is(err, text.ErrProfiles) || len(list.All()) != 1 {
+		t.Errorf("the profiles are %v, %v", list.All(), err)
+	}
+}

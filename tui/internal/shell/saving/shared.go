@@ -1,0 +1,87 @@
+package saving
+
+import (
+	"slices"
+
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file deals with a record to which other machines also write.
+
+// ResolveUncertain checks whether a save that reported an error was stored
+// after all, and returns that save or nil. All such saves tried to write the
+// same sequence number, so it forgets them once the meeting record has an event
+// with that number.
+func (v *Saver) ResolveUncertain() *Save {
+	saves := v.uncertain
+	if len(saves) == 0 || v.Ledger.M.Head().Seq < saves[0].Steps[0].Event.Seq {
+		return nil
+	}
+	v.uncertain = nil
+	if i := slices.IndexFunc(saves, func(s *Save) bool { return s.IsRecordedIn(v.Ledger.M) }); i >= 0 {
+		return saves[i]
+	}
+	return nil
+}
+
+// FinishLate completes a save that reported an error but was stored after
+// all. It closes the save's dialogs and deletes its drafts, unless the user has
+// typed more since. It returns the request that follows the save, or nil if late is nil.
+func (v *Saver) FinishLate(late *Save) request.Request {
+	if late == nil {
+		return nil
+	}
+	if v.WasEditedSince(late) {
+		v.Status.Show(v.Frame().T(text.SavedBefore))
+		return nil
+	}
+	v.Ledger.DropUsedDrafts(late.Write)
+	v.failure = ""
+	v.ForgetSettledFailure()
+	v.Status.Show(v.Frame().T(text.SavedAfterAll))
+	// The failure message may be unread, or may have promised to replay the keys.
+	if len(late.Queued) > 0 && v.Dialogs.Has(late.failureDialog) {
+		v.StopInput("")
+	}
+	v.Dialogs.Close(late.Source)
+	v.Dialogs.Close(late.failureDialog)
+	return late.Then
+}
+
+// currentInput returns the current text of the dialog and draft from which s
+// was made. Comparing it with s.input shows whether the user has typed more.
+func (v *Saver) currentInput(s *Save) string {
+	input := ""
+	switch d := s.Source.(type) {
+	case *dialog.Form:
+		input = d.AllText()
+	case dialog.Drafter:
+		_, input = d.InputToAutosave()
+	}
+	return input + v.Ledger.Drafts[s.DraftKey]
+}
+
+// WasEditedSince reports whether the user has typed more since s began. s may be nil.
+func (v *Saver) WasEditedSince(s *Save) bool { return s != nil && v.currentInput(s) != s.input }
+
+// TrackDialogs notes the meeting's latest event for each newly opened dialog, to detect conflicting edits later.
+func (v *Saver) TrackDialogs() {
+	open := v.Dialogs.AllWithSuspended()
+	if v.InProgress() {
+		open = append(open, v.pending.Source)
+	}
+	knownSeq := map[dialog.Dialog]uint64{}
+	for _, d := range open {
+		if seq, known := v.knownSeq[d]; known {
+			knownSeq[d] = seq
+		} else {
+			knownSeq[d] = v.Ledger.M.Head().Seq
+		}
+	}
+	v.knownSeq = knownSeq
+}
+
+// ForgetPeers discards what v knows about the other writers of a meeting that is no longer followed.
+func (v *Saver) ForgetPeers() { v.RemoteMessage, v.uncertain, v.knownSeq = "", nil, nil }

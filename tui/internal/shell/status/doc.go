@@ -1,0 +1,2 @@
+// Package status holds the message and the notice that the footer shows.
+package status

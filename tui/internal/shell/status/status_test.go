@@ -1,0 +1,29 @@
+package status_test
+
+import (
+	"testing"
+	"time"
+
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/status"
+)
+
+func TestLine_NoticeOutlastsMessage(t *testing.T) {
+	var line status.Line
+	now := time.Now()
+	line.Warn(ui.Warn{Text: "Print again."}, now)
+	line.ShowError("No.")
+	line.Clear()
+	if line.Text != "" || line.IsError || !line.HasNotice(now.Add(time.Second)) || line.HasNotice(now.Add(time.Minute)) {
+		t.Errorf("the line is %+v", line)
+	}
+}
+
+func TestRetract_KeepsLaterMessage(t *testing.T) {
+	var line status.Line
+	line.Show("Saved.")
+	line.Retract("Reading…")
+	if line.Text != "Saved." {
+		t.Errorf("the message is %q", line.Text)
+	}
+}

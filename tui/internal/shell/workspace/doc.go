@@ -1,0 +1,3 @@
+// Package workspace holds the screens of the open meeting. It knows which of them is shown, what is
+// selected, where typed text goes, and when to return to the minutes editor.
+package workspace

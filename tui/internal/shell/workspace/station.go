@@ -1,0 +1,64 @@
+package workspace
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/console/station"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A Station describes an assistant's device.
+type Station struct {
+	Role          string // see meeting.MayEnter
+	Name          string // the assistant's name
+	ReconnectCode string
+}
+
+// Label returns the station's role and the assistant's name, for the footer.
+func (s *Station) Label(f widget.Frame) string {
+	return text.Capitalise(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
+}
+
+// IsStation reports whether this is an assistant's device.
+func (w *Workspace) IsStation() bool { return w.Station != nil }
+
+// StationScreens returns the indexes of the screens for the station's role.
+func (w *Workspace) StationScreens() []int {
+	if w.Station.Role == meeting.NotesSeat {
+		return []int{ui.SpeakersScreen, ui.DecisionsScreen}
+	}
+	return []int{ui.VoteScreen}
+}
+
+// hasScreen reports whether the screen at index can be opened. Only a station
+// is limited to some of the screens.
+func (w *Workspace) hasScreen(index int) bool {
+	return !w.IsStation() || slices.Contains(w.StationScreens(), index)
+}
+
+// restrictToStation replaces a station's screens with versions that allow only
+// the work of its role. It does nothing for the secretary.
+func (w *Workspace) restrictToStation() {
+	if !w.IsStation() {
+		return
+	}
+	restrict := func(index int, screen ui.Screen, keys ...string) {
+		w.All[index] = station.Screen{Screen: screen, AllowedKeys: keys}
+	}
+	if w.Station.Role == meeting.NotesSeat {
+		restrict(ui.SpeakersScreen, w.All[ui.SpeakersScreen], "ctrl+n")
+		restrict(ui.DecisionsScreen, decisions.DirectivesScreen{Screen: w.Decisions}, "+", "enter")
+	} else {
+		count := &vote.TellerScreen{
+			Screen: w.Vote, SecondCount: w.Station.Role == meeting.TellerSeat, Teller: w.Station.Name,
+		}
+		restrict(ui.VoteScreen, count)
+	}
+	w.Index = w.StationScreens()[0]
+}

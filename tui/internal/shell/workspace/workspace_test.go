@@ -1,0 +1,46 @@
+package workspace_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/shelltest"
+	"thuky/tui/internal/shell/workspace"
+)
+
+func TestStartEditingMinutes_ReturnsToScreenWithoutEditor(t *testing.T) {
+	d := shelltest.Open(shelltest.Meeting(t, meeting.ItemBegun{Item: "roof"}), nil)
+	d.Switch(ui.DecisionsScreen, "")
+	d.StartEditingMinutes(d.PlaceForTyping(d.Context()))
+	if !d.IsEditingMinutes() || d.Editor.SectionAtCursor() != meeting.ItemSection("roof") {
+		t.Fatalf("screen %d is shown, with the cursor in %q", d.Index, d.Editor.SectionAtCursor())
+	}
+	d.Editor.StopEditing()
+	d.ReturnToScreenBeforeEditor()
+	if !d.Shows(ui.DecisionsScreen) {
+		t.Errorf("screen %d is shown", d.Index)
+	}
+}
+
+func TestPlaceForTyping_IsNeverPublicDuringConfidentialItem(t *testing.T) {
+	d := shelltest.Open(shelltest.Meeting(t, meeting.ItemBegun{Item: "staff"},
+		meeting.ConfidentialitySet{Item: "staff", Confidential: true}), nil)
+	d.Agenda.Seek(d.Meeting(), meeting.Finding{ID: "roof"})
+	if got := d.PlaceForTyping(d.Context()).Section; got != meeting.ItemSection("staff") {
+		t.Errorf("text goes to %q", got)
+	}
+}
+
+func TestRestore_ShowsOnlyScreenThatDeviceHas(t *testing.T) {
+	m := shelltest.Meeting(t, meeting.ItemBegun{Item: "roof"})
+	saved := shelltest.Open(m, nil)
+	saved.Switch(ui.DecisionsScreen, "")
+	for want, station := range map[int]*workspace.Station{ui.DecisionsScreen: nil, ui.VoteScreen: {Role: meeting.TellerSeat}} {
+		d := shelltest.Open(m, station)
+		d.Restore(saved.Position(), saved.EncodeIntros(false))
+		if !d.Shows(want) {
+			t.Errorf("the station %v shows screen %d, want %d", station, d.Index, want)
+		}
+	}
+}

@@ -269,8 +269,9 @@ func sceneForEvent(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 		return Scene{Kind: RollCall}, it != nil && it.Part == meeting.RollCall && openVote(m, it) == nil
 	case meeting.OfficerAdded:
 		it, isTeller := m.RunningItem(), b.Role == meeting.Teller || b.Role == meeting.HeadTeller
+		isSlideFree := it != nil && openVote(m, it) == nil && !m.InClosedSession()
 		s = Scene{Kind: Tellers}
-		return s, isTeller && it != nil && openVote(m, it) == nil && !m.InClosedSession() && sceneExists(m, s)
+		return s, isTeller && isSlideFree && sceneExists(m, s)
 	case meeting.PledgeSigned:
 		return Scene{Kind: Pledge}, true
 	case meeting.MotionCorrected, meeting.MoversCorrected, meeting.AmendmentNoted:

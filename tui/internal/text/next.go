@@ -57,7 +57,9 @@ var (
 
 // Texts for a next step that is not taken.
 var (
-	StepPassed     = lang.Text{"Đã bỏ qua bước này. Nhấn Ctrl+Z để mở lại.", "Left out. To reopen the step, press Ctrl+Z."}
+	StepPassed = lang.Text{
+		"Đã bỏ qua bước này. Nhấn Ctrl+Z để mở lại.", "Left out. To reopen the step, press Ctrl+Z.",
+	}
 	StepWasPassed  = lang.Text{"đã bỏ qua", "left out"}
 	UndoPass       = lang.Text{"hoàn tác bỏ qua", "undo “pass”"}
 	StepDo         = lang.Text{"làm bước này", "do this step"}

@@ -30,9 +30,14 @@ func KeepSyllablesTogether(organisation string) string {
 func startsPartOfName(syllables []string, i int) bool {
 	isCapital := func(i int) bool { first, _ := utf8.DecodeRuneInString(syllables[i]); return unicode.IsUpper(first) }
 	isLinking := func(i int) bool { return slices.Contains(linkingSyllables, strings.ToLower(syllables[i])) }
+	switch {
+	case syllables[i-1] == "phía": // it belongs to the direction that follows
+		return false
+	case isLinking(i), isLinking(i - 1):
+		return true
+	}
 	startsWord := i+1 < len(syllables) && !isCapital(i+1) && !isLinking(i+1)
-	followsLink := isLinking(i-1) && syllables[i-1] != "phía"
-	return isLinking(i) || followsLink || (isCapital(i) && syllables[i-1] != "phía" && (!isCapital(i-1) || startsWord))
+	return isCapital(i) && (!isCapital(i-1) || startsWord)
 }
 
 // wordsOfPart joins the syllables of part in pairs. If their number is odd, the last word has three.

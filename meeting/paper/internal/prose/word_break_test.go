@@ -16,7 +16,8 @@ func TestKeepSyllablesTogether_BreaksOnlyBetweenWords(t *testing.T) {
 		"",
 	} {
 		got := KeepSyllablesTogether(strings.ReplaceAll(want, "|", " "))
-		if got = strings.NewReplacer(" ", "|", NoBreakSpace, " ").Replace(got); got != want {
+		got = strings.NewReplacer(" ", "|", NoBreakSpace, " ").Replace(got)
+		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -161,7 +161,7 @@ func TestRows_F4AndEscRecordNoName(t *testing.T) {
 					declared++
 				}
 			}
-			return fmt.Sprintf("%d speeches, %d actions, the officers %v and %v, %d motions and %d results of elections",
+			return fmt.Sprintf("%d speeches, %d actions, the officers %v and %v, %d motions and %d results",
 				len(spoken), len(m.Directives), m.Officers, m.Heads, motions, declared)
 		}
 		if p.M().Phase() == meeting.Planned {

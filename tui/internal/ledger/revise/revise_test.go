@@ -121,7 +121,8 @@ func TestEnter_EarlierArrivalDropsLaterMarkAndAddsNoHand(t *testing.T) {
 
 func TestEnter_AbsenceRemovesAbstentionThatNobodyCounted(t *testing.T) {
 	totals := tally.Totals{Returned: 3, Valid: 3, Names: []tally.Votes{{Agree: 2, None: 1}}}
-	r := newRecord(t, present("cy"), meeting.RoundOpened{ID: "r1", Question: "Buy desks", Rule: new(meeting.MotionRule())},
+	r := newRecord(t, present("cy"),
+		meeting.RoundOpened{ID: "r1", Question: "Buy desks", Rule: new(meeting.MotionRule())},
 		meeting.TotalsEntered{Round: "r1", Totals: totals},
 		meeting.DefaultsMarked{Proposed: []meeting.Default{meeting.DefaultAbstentions}, Of: "r1", With: true})
 	declared, err := r.Declare(r.Round("r1"), "")

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/frame"
 	"thuky/tui/internal/shell/secrecy"
@@ -27,6 +28,7 @@ func newSnapshot(t *testing.T) *frame.Snapshot {
 		Secrets: &secrecy.Guard{Screens: d.Workspace, Room: d.Room, Line: shelltest.NoLine},
 		Now:     shelltest.Now, Storage: frame.Storage{IsStickInStep: true},
 		Line: shelltest.NoLine, NextStep: named("Mend the roof"), Undo: named("undo"),
+		RoomContext:   func() projector.Context { return projector.Context{Meeting: d.Meeting(), Now: shelltest.Now} },
 		Connected:     func(*ui.Context) string { return "" },
 		SystemWarning: func() (theme.Style, string) { return theme.Style{}, "" },
 	}

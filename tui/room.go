@@ -74,7 +74,8 @@ func (a *App) updateRoomView() {
 		work.Nominating = ui.OrZero(a.screens.Nominations.SelectedTitle(m)).ID
 	}
 	a.showError(a.room.Follow(a.roomContext(), work))
-	keepsFocus := a.secrets.IsConsoleCovered() && a.dialogs.BelowMenu() != nil // a field, while its dialog's menu is open
+	// A field keeps the focus while its dialog's menu is open.
+	keepsFocus := a.secrets.IsConsoleCovered() && a.dialogs.BelowMenu() != nil
 	if a.room.Strip().MayReveal() && !keepsFocus {
 		a.room.Strip().FollowFocus(a.secrets.FocusedPrivateInput())
 	}

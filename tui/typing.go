@@ -20,7 +20,9 @@ func (a *App) lineContext(c *ui.Context) typing.Context {
 		Context: c, IsOpen: a.screens.IsTakingMinutes(), Top: a.dialogs.Top, IsPrompted: a.nextStep.HasOpened(top),
 		MayStartNote:   a.notes.MayStartNote,
 		IsConfidential: func() bool { return a.secrets.IsLineConfidential(c) },
-		Place:          func() (string, error) { return a.screens.NameOfPlaceForTyping(c), a.screens.CheckTypingHasPlace(c) },
+		Place: func() (string, error) {
+			return a.screens.NameOfPlaceForTyping(c), a.screens.CheckTypingHasPlace(c)
+		},
 	}
 	if top == nil && (!a.screens.ShowsEditor() || a.screens.EditorScreen().IsInPane()) {
 		lc.Screen = &typing.Screen{

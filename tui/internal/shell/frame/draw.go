@@ -33,7 +33,7 @@ func (s *Snapshot) drawConsole() (string, *tea.Cursor) {
 	switch {
 	case showsNotice:
 		return s.drawPrivacyNotice(notice), nil
-	case s.IsWindowTooSmall():
+	case IsTooSmall(s.W, s.H):
 		return widget.FitBlock(widget.Wrap(s.T(text.TooSmall, s.W, s.H), s.W), s.W, s.H), nil
 	}
 	c := s.Screens.Context()
@@ -97,7 +97,7 @@ func (s *Snapshot) DrawSlideAndStrip() (roomview.DrawnSlide, projector.DrawnStri
 // is true if the page shows an open form that is edited in place instead of in
 // a dialog box.
 func (s *Snapshot) bodyPage(c *ui.Context) (p widget.Page, inline bool) {
-	if form, ok := s.Screens.Dialogs.Top().(*dialog.Form); ok {
+	if form, ok := s.Dialogs.Top().(*dialog.Form); ok {
 		p, inline = form.InlinePage(c.Frame)
 	}
 	switch {
@@ -133,7 +133,7 @@ func (s *Snapshot) TurnTextPage(key string) bool {
 	g := s.grid(footer)
 	page, inline := s.bodyPage(c)
 	_, pages := page.Draw(c.WithSize(g.MainWidth, c.H-g.MinutesHeight))
-	behindDialog := s.Screens.Dialogs.Top() != nil && !inline
+	behindDialog := s.Dialogs.Top() != nil && !inline
 	if pages == 1 || behindDialog {
 		return false
 	}
@@ -146,7 +146,7 @@ func (s *Snapshot) TurnTextPage(key string) bool {
 // the usual height. Only scrolling needs the exact height, so a form or a typed letter
 // does not pay for measuring the header.
 func (s *Snapshot) DialogFrame(key tea.KeyPressMsg) widget.Frame {
-	_, isForm := s.Screens.Dialogs.Top().(*dialog.Form)
+	_, isForm := s.Dialogs.Top().(*dialog.Form)
 	header := headerHeight
 	switch {
 	case !s.Screens.IsOpen():
@@ -173,9 +173,9 @@ func (s *Snapshot) withBandStyle(lines ...string) []string {
 	return lines
 }
 
-// IsWindowTooSmall reports whether the terminal is below the minimum size.
-func (s *Snapshot) IsWindowTooSmall() bool {
-	return s.W < terminal.MinWidth || s.H < terminal.MinHeight
+// IsTooSmall reports whether a terminal of the given size is below the minimum.
+func IsTooSmall(width, height int) bool {
+	return width < terminal.MinWidth || height < terminal.MinHeight
 }
 
 // roomFrame returns the frame for drawing the room view on this terminal. It

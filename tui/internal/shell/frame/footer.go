@@ -40,7 +40,7 @@ func (s *Snapshot) footerLines(c *ui.Context) []string {
 	}
 	switch line := s.editedLineStatus(c); {
 	case message == "" && typedRows != nil:
-	case message == "" && !s.Screens.IsOpen() && s.Screens.Dialogs.Top() == nil && len(s.Home.Meetings) > 0:
+	case message == "" && !s.Screens.IsOpen() && s.Dialogs.Top() == nil && len(s.Home.Meetings) > 0:
 		path := lang.Same("› " + text.Capitalise(s.T(text.HomePage)))
 		beside = c.Clickable("key "+home.PageKey, keyhelp.Render(s.Theme, keyhelp.MenuKeys[0], s.T(path)))
 		if widget.Width(beside) > width {
@@ -57,7 +57,7 @@ func (s *Snapshot) footerLines(c *ui.Context) []string {
 		}
 	case fits:
 		beside = style.Render(message)
-	case widget.Width(rest) > s.W-2, s.Screens.Status.IsError, s.Screens.Status.Text == "" && s.Screens.Status.HasNotice(s.Now):
+	case widget.Width(rest) > s.W-2, s.Status.IsError, s.Status.Text == "" && s.Status.HasNotice(s.Now):
 		above = widget.StyleLines(style, widget.FirstLines(message, s.W-2, s.H/4))
 	default:
 		if start != "" {
@@ -78,7 +78,7 @@ func (s *Snapshot) footerLines(c *ui.Context) []string {
 // KeyContext returns the state that decides which keys are offered.
 func (s *Snapshot) KeyContext(c *ui.Context) keyhelp.Context {
 	keys := keyhelp.Context{
-		Frame: s.Frame, Dialog: s.Screens.Dialogs.Top(), StepWidth: s.W - footerGap,
+		Frame: s.Frame, Dialog: s.Dialogs.Top(), StepWidth: s.W - footerGap,
 		IsEditing:  s.Screens.IsEditingMinutes(),
 		IsFinding:  s.Screens.IsEditingMinutes() && s.Screens.Editor.IsFinding(),
 		IsCounting: s.Screens.IsOpen() && s.Screens.VoteCapturesDigits(c),
@@ -119,7 +119,7 @@ func splitMessage(message string, firstWidth, secondWidth int) (start, rest stri
 // the same as that step. An assistant's device has no next step, so its label
 // is the assistant's role.
 func (s *Snapshot) FooterOffers(c *ui.Context) (step string, hints []keyhelp.Hint) {
-	top, keys := s.Screens.Dialogs.Top(), s.KeyContext(c)
+	top, keys := s.Dialogs.Top(), s.KeyContext(c)
 	switch {
 	case s.Screens.IsOpen() && s.Screens.IsStation():
 		step, hints = " "+s.Theme.Strong.Render(s.Screens.Station.Label(s.Frame)), keys.DialogHints(top)
@@ -173,15 +173,15 @@ func (s *Snapshot) statusText() (theme.Style, string) {
 	switch {
 	case s.Storage.IsSlow:
 		return s.Theme.Warn, s.T(text.Saving)
-	case s.Screens.Status.Text != "" && s.Screens.Status.IsError:
-		return s.Theme.Bad, "! " + s.Screens.Status.Text
-	case s.Screens.Status.Text != "":
-		return s.Theme.Text, s.Screens.Status.Text
-	case s.Screens.Status.HasNotice(s.Now):
+	case s.Status.Text != "" && s.Status.IsError:
+		return s.Theme.Bad, "! " + s.Status.Text
+	case s.Status.Text != "":
+		return s.Theme.Text, s.Status.Text
+	case s.Status.HasNotice(s.Now):
 		if s.Secrets.IsVisibleToRoom() {
-			return s.Theme.Warn, s.Screens.Status.Notice.Text
+			return s.Theme.Warn, s.Status.Notice.Text
 		}
-		return s.Theme.Warn, cmp.Or(s.Screens.Status.Notice.PrivateText, s.Screens.Status.Notice.Text)
+		return s.Theme.Warn, cmp.Or(s.Status.Notice.PrivateText, s.Status.Notice.Text)
 	}
 	if progress := s.Progress; progress != "" {
 		return s.Theme.Warn, progress
@@ -202,7 +202,7 @@ func (s *Snapshot) undoHintIn(c *ui.Context, width int) string {
 // undoHint describes what Ctrl+Z would undo, in words that the audience may
 // read. It returns "" if there is nothing to undo or a dialog is open.
 func (s *Snapshot) undoHint(c *ui.Context) string {
-	if s.Screens.Dialogs.Top() != nil || !s.Screens.IsOpen() {
+	if s.Dialogs.Top() != nil || !s.Screens.IsOpen() {
 		return ""
 	}
 	if s.Screens.IsEditingMinutes() && s.Screens.Editor.WouldUndoTyping(c) {

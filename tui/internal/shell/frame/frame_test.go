@@ -25,6 +25,7 @@ func newSnapshot(t *testing.T) *frame.Snapshot {
 	}
 	return &frame.Snapshot{
 		Frame: d.Frame(), Terminal: &d.Terminal, Screens: d.Workspace, Room: d.Room, Cache: &frame.Cache{},
+		Dialogs: d.Dialogs, Status: d.Status,
 		Secrets: &secrecy.Guard{Screens: d.Workspace, Room: d.Room, Line: shelltest.NoLine},
 		Now:     shelltest.Now, Storage: frame.Storage{IsStickInStep: true},
 		Line: shelltest.NoLine, NextStep: named("Mend the roof"), Undo: named("undo"),

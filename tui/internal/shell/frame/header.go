@@ -188,7 +188,7 @@ func (s *Snapshot) tabLabels(c *ui.Context, padding string) (labels []string, cu
 			style, current = s.Theme.Tab, len(labels)
 		}
 		label := style.Render(padding + s.T(ui.ScreenName(c.Meeting, i)) + padding)
-		if s.Screens.Dialogs.Top() == nil {
+		if s.Dialogs.Top() == nil {
 			label = c.Clickable("screen "+strconv.Itoa(i), label)
 		}
 		labels = append(labels, label)
@@ -199,7 +199,7 @@ func (s *Snapshot) tabLabels(c *ui.Context, padding string) (labels []string, cu
 // startHeader returns the top line of the start screen. It offers the other language
 // unless a dialog is open, which could not change its own.
 func (s *Snapshot) startHeader(c *ui.Context) string {
-	if s.Screens.Dialogs.Top() != nil {
+	if s.Dialogs.Top() != nil {
 		return s.Home.Title(s.Terminal.NewFrame(s.Lang))
 	}
 	language := c.Clickable("key ctrl+l", keyhelp.Render(s.Theme, "ctrl+l", s.T(text.OtherLanguage)))

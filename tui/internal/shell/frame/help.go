@@ -49,7 +49,7 @@ func (s *Snapshot) OpenHelpPages(name string, keys func(widget.Frame) []string, 
 		}
 		return slices.Concat(lines, now.nextStepHelp(f), keys(f), now.storageHelpLines(f))
 	})
-	s.Screens.Dialogs.Open(help.AddPages(more...).AddPages(handbook.Pages(s.Lang)...))
+	s.Dialogs.Open(help.AddPages(more...).AddPages(handbook.Pages(s.Lang)...))
 }
 
 // storageHelpLines returns the lines that say where the database is, and how the clock is set.

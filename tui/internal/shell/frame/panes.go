@@ -42,7 +42,7 @@ func (s *Snapshot) drawBody(c *ui.Context, header, footer int) (lines []string, 
 	g, f := s.grid(footer), c.Frame
 	page, inline := s.bodyPage(c)
 	var left, below, right []string
-	if s.Screens.Dialogs.Top() != nil && !inline {
+	if s.Dialogs.Top() != nil && !inline {
 		below, cursor = s.drawDialogs(c.H, g.MinutesHeight)
 		below = below[:min(len(below), s.H-footer)]
 		bounds := image.Rect(g.SidebarWidth, s.H-footer-len(below), g.SidebarWidth+g.MainWidth, s.H-footer)
@@ -75,9 +75,9 @@ func (s *Snapshot) drawBody(c *ui.Context, header, footer int) (lines []string, 
 // the menu of another dialog, that dialog comes first.
 func (s *Snapshot) drawDialogs(bodyHeight, minHeight int) ([]string, *tea.Cursor) {
 	f := s.dialogFrameIn(bodyHeight)
-	box, cursor := s.Screens.Dialogs.Top().View(f)
+	box, cursor := s.Dialogs.Top().View(f)
 	lines := strings.Split(box, "\n")
-	if owner, free := s.Screens.Dialogs.BelowMenu(), bodyHeight-len(lines); owner != nil && free >= minPaneHeight {
+	if owner, free := s.Dialogs.BelowMenu(), bodyHeight-len(lines); owner != nil && free >= minPaneHeight {
 		above := f.WithSize(f.W, free)
 		above.Theme, above.MarkClicks = f.Theme.Unfocused(), false
 		box, _ = owner.View(above)

@@ -61,7 +61,8 @@ func headBeforePapers(m *meeting.Meeting) (head meeting.Hash) {
 // the public view of the meeting.
 func (s *Snapshot) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
 	cache := &s.Cache.sidebar
-	inputs := paneInputs{head: headBeforePapers(s.Screens.Meeting()), theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom}
+	head := headBeforePapers(s.Screens.Meeting())
+	inputs := paneInputs{head: head, theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom}
 	if cache.inputs != inputs || !slices.EqualFunc(cache.steps, c.Steps(), ui.Step.LooksLike) {
 		m, steps := c.Meeting, c.Steps()
 		if c.VisibleToRoom {

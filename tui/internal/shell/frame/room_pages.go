@@ -26,7 +26,7 @@ func (s *Snapshot) TurnRoomPage(key string) (used bool) {
 // turnablePage returns the page that the audience sees. It reports false if PgDn and
 // PgUp do not turn it now, or if the audience sees no page.
 func (s *Snapshot) turnablePage() (p roomview.Picture, ok bool) {
-	top := s.Screens.Dialogs.Top()
+	top := s.Dialogs.Top()
 	_, isNote := top.(dialog.TextDialog)
 	isFree := top == nil || isNote || s.Secrets.HidesTyping()
 	isWatched := s.Secrets.IsConsoleCovered() || (s.Room.IsInUse(s.Screens.Meeting()) && !s.Room.IsMirrored())

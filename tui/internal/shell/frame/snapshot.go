@@ -14,8 +14,10 @@ import (
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/secrecy"
+	"thuky/tui/internal/shell/status"
 	"thuky/tui/internal/shell/workspace"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/terminal"
 	"thuky/tui/internal/widget/theme"
 )
@@ -27,6 +29,8 @@ type Snapshot struct {
 
 	Terminal *terminal.Terminal
 	Screens  *workspace.Workspace
+	Dialogs  *dialog.Stack
+	Status   *status.Line
 	Secrets  *secrecy.Guard
 	Room     *projector.Projector
 	Home     *home.List

@@ -55,7 +55,7 @@ func (s *Snapshot) drawControlStrip(footer roomview.Footer, pageLabel string) (s
 			status = quietly(c.Frame, s.typingHintBeside(c, content))
 		}
 		strip = s.Room.Strip().Draw(c.WithSize(c.W, s.H), content, projector.Surround{
-			Status: status, Keys: keys, Asks: s.Screens.Dialogs.Top() != nil,
+			Status: status, Keys: keys, Asks: s.Dialogs.Top() != nil,
 		})
 	}
 	for i, row := range strip.Rows {
@@ -96,20 +96,20 @@ func (s *Snapshot) controlStripKeyRow(c *ui.Context, content widget.ControlStrip
 	hints = line.Hints(hints)
 	step = widget.JoinCells(s.nextPageHint(), widget.Truncate(step, s.stripStepWidth()))
 	width := c.W - widget.Width(step) - 1
-	left := quietly(c.Frame, s.formatControlStripKeyHints(c, content, hints, width))
+	left := quietly(c.Frame, s.stripKeyHints(c, content, hints, width))
 	_, report := s.statusText()
 	if report == "" {
 		_, report = s.SystemWarning()
 	}
 	switch {
-	case s.Screens.Status.IsError && s.Secrets.MustHideFromAudience(c, s.Screens.Status.Text):
+	case s.Status.IsError && s.Secrets.MustHideFromAudience(c, s.Status.Text):
 		overflow = widget.Bad.Span("! " + s.T(s.Secrets.HiddenError(c, text.ConfidentialHidden)))
-	case s.Secrets.MustHideFromAudience(c, s.Screens.Status.Text), s.Secrets.QuotesSecret(report): // the key hints stay
-	case s.Screens.Status.IsError:
-		overflow = widget.Bad.Span("! " + s.Screens.Status.Text)
-	case widget.Width(s.Screens.Status.Text) > width:
-		overflow = widget.Plain.Span(s.Screens.Status.Text)
-	case s.Screens.Status.Text != "", report != "" && s.Screens.Dialogs.Top() == nil:
+	case s.Secrets.MustHideFromAudience(c, s.Status.Text), s.Secrets.QuotesSecret(report): // the key hints stay
+	case s.Status.IsError:
+		overflow = widget.Bad.Span("! " + s.Status.Text)
+	case widget.Width(s.Status.Text) > width:
+		overflow = widget.Plain.Span(s.Status.Text)
+	case s.Status.Text != "", report != "" && s.Dialogs.Top() == nil:
 		// A warning may last an hour, so it must not cover the slide.
 		left = c.Theme.Strong.Render(widget.Truncate(name.Normalize(report), width))
 	}
@@ -125,7 +125,7 @@ func (s *Snapshot) stripStepWidth() int { return s.W * 2 / 3 }
 // step is the label of F4, the key for the next step. It is "" if F4 does
 // nothing in the open dialog. hints lists the other keys.
 func (s *Snapshot) controlStripNextStepAndHints(c *ui.Context) (step string, hints []keyhelp.Hint) {
-	top, keys := s.Screens.Dialogs.Top(), s.KeyContext(c)
+	top, keys := s.Dialogs.Top(), s.KeyContext(c)
 	if top == nil {
 		next := s.NextStep(c)
 		actions := s.Screens.Current().Actions(c)
@@ -146,12 +146,12 @@ func (s *Snapshot) controlStripNextStepAndHints(c *ui.Context) (step string, hin
 	})
 }
 
-// formatControlStripKeyHints returns the row of key hints for content, the compact
+// stripKeyHints returns the row of key hints for content, the compact
 // controls below the audience's slide. If content.Keys is set, only the hints for
 // those keys are kept. A hint for leaving the slides is added. If it has private
 // text, a hint for showing or hiding that text is added too. Hints that do not
 // fit in width are dropped.
-func (s *Snapshot) formatControlStripKeyHints(c *ui.Context, content widget.ControlStrip, hints []keyhelp.Hint, width int) string {
+func (s *Snapshot) stripKeyHints(c *ui.Context, content widget.ControlStrip, hints []keyhelp.Hint, width int) string {
 	hints = slices.DeleteFunc(hints, func(h keyhelp.Hint) bool { return s.Secrets.QuotesSecret(s.T(h.Name)) })
 	hints = keyhelp.ForStrip(content, hints)
 	if content.HasPrivateInput() && !content.HasPrivateNote() && !content.Input.IsSecret {

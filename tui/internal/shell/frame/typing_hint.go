@@ -11,7 +11,7 @@ import (
 // typingHint returns a few words that say where the secretary's next word will go. The room may read
 // them. It returns "" outside an open meeting, and in a dialog that keeps whatever she types.
 func (s *Snapshot) typingHint(c *ui.Context) string {
-	top := s.Screens.Dialogs.Top()
+	top := s.Dialogs.Top()
 	if _, hasLine := dialog.LineOf(top, s.IsPrompted); !s.Screens.IsTakingMinutes() || (top != nil && !hasLine) {
 		return ""
 	}
@@ -26,12 +26,12 @@ func (s *Snapshot) typingHint(c *ui.Context) string {
 	}
 }
 
-// typingHintBeside returns the hint for the first row of the strip with the given content. It returns "" if the title leaves
-// no space, or if content has an input or a question, whose cursor or keys say where text goes.
+// typingHintBeside returns the hint for the first row of the strip with the given content. It returns ""
+// if the title leaves no space, or if there is an input or a question, whose cursor or keys say where text goes.
 func (s *Snapshot) typingHintBeside(c *ui.Context, content widget.ControlStrip) string {
 	const gaps = 6
 	hint := s.typingHint(c)
-	if content.Input != nil || s.Screens.Dialogs.Top() != nil || widget.Width(content.Title+content.Position+hint)+gaps > c.W {
+	if content.Input != nil || s.Dialogs.Top() != nil || widget.Width(content.Title+content.Position+hint)+gaps > c.W {
 		return ""
 	}
 	return hint

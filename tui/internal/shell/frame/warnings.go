@@ -36,7 +36,8 @@ func (s *Snapshot) meetingWarnings(c *ui.Context) string {
 	if openVotes > 1 || offScreen {
 		warnings = append(warnings, s.T(text.StatusRounds, openVotes))
 	}
-	if speech := c.Meeting.Speaking(); speech != nil && !s.Screens.Shows(ui.SpeakersScreen) && speakers.ElapsedText(c, speech) != "" {
+	speech := c.Meeting.Speaking()
+	if speech != nil && !s.Screens.Shows(ui.SpeakersScreen) && speakers.ElapsedText(c, speech) != "" {
 		warnings = append(warnings, s.T(text.StatusSpeech, speakers.ElapsedText(c, speech)))
 	}
 	if c.Meeting.Finishing() {

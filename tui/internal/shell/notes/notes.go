@@ -132,8 +132,9 @@ func (n *Watcher) ThenWarnOfPrintedSlashes(bodies []meeting.Body, then request.R
 			}
 			if i := slices.IndexFunc(e.Lines, addsSlashes); i >= 0 {
 				const quotedWidth = 40
-				quoting := n.Screens.Frame().T(text.SlashesPrintIn, widget.Truncate(e.Lines[i], quotedWidth))
-				return request.Batch{then, ui.Warn{Text: n.Screens.Frame().T(text.SlashesPrintAbove), PrivateText: quoting}}
+				f := n.Screens.Frame()
+				quoting := f.T(text.SlashesPrintIn, widget.Truncate(e.Lines[i], quotedWidth))
+				return request.Batch{then, ui.Warn{Text: f.T(text.SlashesPrintAbove), PrivateText: quoting}}
 			}
 		}
 	}

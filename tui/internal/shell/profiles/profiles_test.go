@@ -33,7 +33,8 @@ func TestSave_ReplacesProfileOfSameName(t *testing.T) {
 
 func TestLoad_KeepsPresetsIfOwnAreDamaged(t *testing.T) {
 	var list profiles.List
-	if err := list.Load(store{meeting.ProfilesKey: []byte("{")}); !errors.Is(err, text.ErrProfiles) || len(list.All()) != 1 {
+	err := list.Load(store{meeting.ProfilesKey: []byte("{")})
+	if !errors.Is(err, text.ErrProfiles) || len(list.All()) != 1 {
 		t.Errorf("the profiles are %v, %v", list.All(), err)
 	}
 }

@@ -54,7 +54,7 @@ func (v *Saver) AllowRetry(now time.Time) bool {
 	if v.drafts.reason == "" || v.InProgress() || now.Sub(v.drafts.at).Abs() < retryDelay {
 		return false
 	}
-	v.Status.Retract(v.Frame().T(text.SaveFailed) + ": " + v.drafts.reason) // another failure shows it again
+	v.Status.Retract(v.t(text.SaveFailed) + ": " + v.drafts.reason) // another failure shows it again
 	clear(v.drafts.values)
 	return true
 }

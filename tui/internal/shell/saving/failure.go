@@ -24,7 +24,7 @@ func (v *Saver) ReportRefusal(err error) tea.Cmd {
 		form := v.Dialogs.Answered()
 		v.knownSeq[form] = v.Ledger.M.Head().Seq
 		v.RemoteMessage = text.Capitalise(text.EnteredBy(v.Frame(), overwrite.By))
-		v.Status.ShowError(v.Frame().T(text.OthersChanged, v.RemoteMessage))
+		v.Status.ShowError(v.t(text.OthersChanged, v.RemoteMessage))
 		v.Dialogs.Open(form)
 		return nil
 	case errors.Is(err, text.ErrExtraPaper): // press Enter again, to ask about the extra ballot paper
@@ -32,9 +32,9 @@ func (v *Saver) ReportRefusal(err error) tea.Cmd {
 	case errors.Is(err, meeting.ErrVerdict): // ballot papers changed during the confirmation
 		v.Status.Explain(v.Frame(), text.ErrPapersChanged)
 	case discloses: // only since another machine wrote first
-		v.Status.ShowError(v.Frame().T(text.PublishUnasked))
+		v.Status.ShowError(v.t(text.PublishUnasked))
 	case conflicts:
-		v.Status.ShowError(v.Frame().T(text.OthersFirst, text.Explain(v.Frame(), conflict.Err)))
+		v.Status.ShowError(v.t(text.OthersFirst, text.Explain(v.Frame(), conflict.Err)))
 	default:
 		v.Status.Explain(v.Frame(), err)
 	}
@@ -70,9 +70,9 @@ func (v *Saver) ReportFailure(s *Save, o ledger.Outcome) tea.Cmd {
 		v.Dialogs.Open(s.Source)
 	}
 	if len(s.Queued) > 0 {
-		message += "\n" + v.Frame().T(text.KeysDropped)
+		message += "\n" + v.t(text.KeysDropped)
 	}
-	s.failureDialog = dialog.NewStop(v.Frame().T(text.SaveFailed), message)
+	s.failureDialog = dialog.NewStop(v.t(text.SaveFailed), message)
 	if v.canGoOfflineAfter(o.Err) && v.Ledger.M != nil {
 		s.failureDialog = v.goOfflineQuestion(s)
 	}

@@ -39,7 +39,7 @@ func (v *Saver) IsOffline() bool { return v.LocalCopy != nil && v.LocalCopy.Offl
 // it omits their addresses, which are of no use in the middle of a meeting.
 func (v *Saver) Explain(err error) string {
 	if v.canGoOfflineAfter(err) {
-		return v.Frame().T(text.Away)
+		return v.t(text.Away)
 	}
 	return text.Explain(v.Frame(), err)
 }
@@ -51,12 +51,12 @@ func (v *Saver) Explain(err error) string {
 // diverge.
 func (v *Saver) goOfflineQuestion(s *Save) dialog.Dialog {
 	lines := []string{
-		v.Frame().T(text.AwayInputSaved), "", v.Frame().T(text.AloneOffer, v.LocalCopy.LocalCopyPath()), "", v.Frame().T(text.AloneBack),
+		v.t(text.AwayInputSaved), "", v.t(text.AloneOffer, v.LocalCopy.LocalCopyPath()), "", v.t(text.AloneBack),
 	}
 	if len(s.Queued) > 0 {
-		lines[2] += " " + v.Frame().T(text.KeysWait)
+		lines[2] += " " + v.t(text.KeysWait)
 	}
-	return dialog.NewConfirm(v.Frame().T(text.SaveFailed), lines, v.Frame().T(text.AloneName), request.Run(func() tea.Cmd {
+	return dialog.NewConfirm(v.t(text.SaveFailed), lines, v.t(text.AloneName), request.Run(func() tea.Cmd {
 		v.LocalCopy.GoOffline()
 		same := func(failed *Save) bool { return s.SameEvents(failed.Write) }
 		if first := slices.IndexFunc(v.uncertain, same); first >= 0 {

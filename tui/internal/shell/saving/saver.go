@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/lang"
 	"thuky/tui/internal/input"
 	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/shell/status"
@@ -138,6 +139,8 @@ func (v *Saver) NoteSuccess(s *Save) {
 
 // StopInput says why a key was refused, and refuses all keys until Esc.
 func (v *Saver) StopInput(reason string) {
-	f := v.Frame()
-	v.Dialogs.Open(dialog.NewStop(f.T(text.Attention), strings.TrimSpace(reason+"\n"+f.T(text.KeysDropped))))
+	v.Dialogs.Open(dialog.NewStop(v.t(text.Attention), strings.TrimSpace(reason+"\n"+v.t(text.KeysDropped))))
 }
+
+// t formats w with args in the user's language.
+func (v *Saver) t(w lang.Text, args ...any) string { return v.Frame().T(w, args...) }

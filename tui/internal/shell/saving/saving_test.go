@@ -33,7 +33,8 @@ func newSaver(t *testing.T, d *disk) *saving.Saver {
 	t.Helper()
 	v := &saving.Saver{}
 	v.Host = saving.Host{
-		Ledger: new(ledger.New(d, "kites", shelltest.Meeting(t), nil)), Dialogs: &dialog.Stack{}, Status: &status.Line{},
+		Ledger:  new(ledger.New(d, "kites", shelltest.Meeting(t), nil)),
+		Dialogs: &dialog.Stack{}, Status: &status.Line{},
 		Frame: func() widget.Frame { return widget.Frame{Lang: lang.English} },
 		After: func(time.Duration, func(time.Time) tea.Msg) tea.Cmd { return nil },
 		Finish: func(s *saving.Save, o ledger.Outcome) tea.Cmd {

@@ -34,13 +34,13 @@ func (v *Saver) FinishLate(late *Save) request.Request {
 		return nil
 	}
 	if v.WasEditedSince(late) {
-		v.Status.Show(v.Frame().T(text.SavedBefore))
+		v.Status.Show(v.t(text.SavedBefore))
 		return nil
 	}
 	v.Ledger.DropUsedDrafts(late.Write)
 	v.failure = ""
 	v.ForgetSettledFailure()
-	v.Status.Show(v.Frame().T(text.SavedAfterAll))
+	v.Status.Show(v.t(text.SavedAfterAll))
 	// The failure message may be unread, or may have promised to replay the keys.
 	if len(late.Queued) > 0 && v.Dialogs.Has(late.failureDialog) {
 		v.StopInput("")

@@ -115,8 +115,8 @@ func (g *Guard) WarnIfWritingTurnsPublic(undo ui.Action) ui.Action {
 		if g.Screens.IsWritingInConfidence() {
 			return
 		}
-		lines, redo := []string{g.Screens.Frame().T(text.WritingIsPublic)}, request.ForwardKey{Key: dialog.Key{Name: "ctrl+y"}.Press()}
-		question := dialog.NewConfirm(g.Screens.Frame().T(text.ClosedSessionUndone), lines, g.Screens.Frame().T(text.RedoName), redo)
+		lines, redo := []string{g.t(text.WritingIsPublic)}, request.ForwardKey{Key: dialog.Key{Name: "ctrl+y"}.Press()}
+		question := dialog.NewConfirm(g.t(text.ClosedSessionUndone), lines, g.t(text.RedoName), redo)
 		g.Screens.Dialogs.Open(question.WithNoLabel(text.WriteInPublic).Guarded().NeverRedacted().StopsTyping())
 	})
 	do := undo.Do
@@ -135,7 +135,7 @@ func (g *Guard) WarnIfWritingTurnsPublic(undo ui.Action) ui.Action {
 // screen that the audience sees. That is so if s quotes a confidential text, or
 // if the secretary is working on a confidential agenda item.
 func (g *Guard) MustHideFromAudience(c *ui.Context, s string) bool {
-	isWarningOfLeak := s == g.Screens.Frame().T(text.UndoWouldPublish) || s == g.Screens.Frame().T(text.SlashesNotPrivate) // neither quotes anything
+	isWarningOfLeak := s == g.t(text.UndoWouldPublish) || s == g.t(text.SlashesNotPrivate) // neither quotes anything
 	return s != "" && !isWarningOfLeak && (g.isWorkingOnConfidentialItem(c) || g.QuotesSecret(s))
 }
 
@@ -164,7 +164,7 @@ func (g *Guard) StepLabelForAudience(c *ui.Context, step ui.Action) lang.Text {
 		ui.OrZero(due.Motion).ID,
 	}
 	isSecret := slices.ContainsFunc(subjects, g.current().secrets.IsConfidential)
-	if isSecret || c.Meeting.InClosedSession() || g.quotesConfidentialText(g.Screens.Frame().T(step.Name)) {
+	if isSecret || c.Meeting.InClosedSession() || g.quotesConfidentialText(g.t(step.Name)) {
 		return text.ConfidentialNext
 	}
 	return step.Name
@@ -174,7 +174,7 @@ func (g *Guard) StepLabelForAudience(c *ui.Context, step ui.Action) lang.Text {
 // a dialog. If the audience must not read the label, it returns just "Next
 // step".
 func (g *Guard) AudienceSafeSubmitLabel(c *ui.Context, label lang.Text) lang.Text {
-	if g.MustHideFromAudience(c, g.Screens.Frame().T(label)) {
+	if g.MustHideFromAudience(c, g.t(label)) {
 		return text.ConfidentialNext
 	}
 	return label
@@ -218,3 +218,6 @@ func (g *Guard) IsConsoleCovered() bool {
 // That is the case if a projector mirrors it, and whenever it shows the room
 // view.
 func (g *Guard) IsVisibleToRoom() bool { return g.Room.IsMirrored() || g.IsConsoleCovered() }
+
+// t formats w in the user's language.
+func (g *Guard) t(w lang.Text) string { return g.Screens.Frame().T(w) }

@@ -71,7 +71,7 @@ func (g *Guard) Strip(c *ui.Context) widget.ControlStrip {
 	s := g.withoutUnreadWinners(c, g.redactControlStrip(c, g.UnredactedStrip(c)))
 	g.Room.ApplyWritingChoice(s.Input)
 	if s.HasPrivateNote() {
-		s.Title, s.Keys = g.Screens.Frame().T(text.PrivateNoteStrip), []string{"enter"}
+		s.Title, s.Keys = g.t(text.PrivateNoteStrip), []string{"enter"}
 	}
 	// An unmarked ballot paper has nothing to reveal, and the count needs the same
 	// key for its result.
@@ -94,7 +94,7 @@ func (g *Guard) UnredactedStrip(c *ui.Context) widget.ControlStrip {
 	if own, ok := screen.(ui.StripScreen); ok {
 		return typed.AddToStrip(c.Frame, own.ToControlStrip(c))
 	}
-	return typed.AddToStrip(c.Frame, screen.Page(c).ToControlStrip(c.Frame, g.Screens.Frame().T(ui.ScreenNames[g.Screens.Index])))
+	return typed.AddToStrip(c.Frame, screen.Page(c).ToControlStrip(c.Frame, g.t(ui.ScreenNames[g.Screens.Index])))
 }
 
 // redactControlStrip removes confidential text from s, the secretary's controls
@@ -153,9 +153,9 @@ func textsOfStrip(s widget.ControlStrip) []string {
 // Its input stays, but is private. It offers only the keys that do the same everywhere, because
 // the others would reveal the state of a vote, such as a tie.
 func (g *Guard) hiddenStrip(c *ui.Context, s widget.ControlStrip, title, notice lang.Text) widget.ControlStrip {
-	hidden := widget.ControlStrip{Title: g.Screens.Frame().T(title), Position: s.Position, Keys: []string{"esc", "f2"}}
+	hidden := widget.ControlStrip{Title: g.t(title), Position: s.Position, Keys: []string{"esc", "f2"}}
 	if s.Input == nil {
-		hidden.Line = c.RenderTone(widget.Plain, g.Screens.Frame().T(notice))
+		hidden.Line = c.RenderTone(widget.Plain, g.t(notice))
 		return hidden
 	}
 	if g.Screens.Dialogs.Top() == nil { // she is typing a ballot paper or the minutes
@@ -170,7 +170,7 @@ func (g *Guard) hiddenStrip(c *ui.Context, s widget.ControlStrip, title, notice 
 		notice = g.HiddenError(c, notice)
 	}
 	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" }) {
-		hidden.Message = []widget.Span{widget.Warning.Span(g.Screens.Frame().T(notice))}
+		hidden.Message = []widget.Span{widget.Warning.Span(g.t(notice))}
 	}
 	return hidden
 }

@@ -35,7 +35,8 @@ func Meeting(tb testing.TB, more ...meeting.Body) *meeting.Meeting {
 			{ID: "roof", Name: "The roof", Part: meeting.Other}, {ID: "staff", Name: "The staff", Part: meeting.Other},
 		},
 	}
-	events, err := meeting.Begin(append([]meeting.Body{meeting.Created{Setup: setup}}, more...), Now, meeting.SecretarySeat)
+	bodies := append([]meeting.Body{meeting.Created{Setup: setup}}, more...)
+	events, err := meeting.Begin(bodies, Now, meeting.SecretarySeat)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -76,10 +77,11 @@ func (d *Desk) context() *ui.Context {
 	c := &ui.Context{
 		Frame: d.Frame().WithSize(78, 20), Meeting: m, MeetingID: "kites", Now: Now,
 		Clock: func() time.Time { return Now }, NewID: func() meeting.ID { return "new" },
-		Draft: func(string) string { return "" }, Entries: d.MinutesSections, LackingHonorific: d.PeopleLackingHonorific,
-		Steps:          func() []ui.Step { return ui.PlannedSteps(m) },
-		CurrentSection: func() meeting.SectionID { return d.Editor.CurrentSection(m) },
-		LocalRound:     d.Vote.LocalRound,
+		Draft: func(string) string { return "" }, Entries: d.MinutesSections,
+		LackingHonorific: d.PeopleLackingHonorific,
+		Steps:            func() []ui.Step { return ui.PlannedSteps(m) },
+		CurrentSection:   func() meeting.SectionID { return d.Editor.CurrentSection(m) },
+		LocalRound:       d.Vote.LocalRound,
 	}
 	c.SelectedItem = func() *meeting.Item { return d.SelectedItem(c) }
 	c.PlaceForTyping = func() ui.EditMinutes { return d.PlaceForTyping(c) }

@@ -14,7 +14,8 @@ func TestLine_NoticeOutlastsMessage(t *testing.T) {
 	line.Warn(ui.Warn{Text: "Print again."}, now)
 	line.ShowError("No.")
 	line.Clear()
-	if line.Text != "" || line.IsError || !line.HasNotice(now.Add(time.Second)) || line.HasNotice(now.Add(time.Minute)) {
+	lastsBriefly := line.HasNotice(now.Add(time.Second)) && !line.HasNotice(now.Add(time.Minute))
+	if line.Text != "" || line.IsError || !lastsBriefly {
 		t.Errorf("the line is %+v", line)
 	}
 }

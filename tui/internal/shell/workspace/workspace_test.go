@@ -36,7 +36,8 @@ func TestRestore_ShowsOnlyScreenThatDeviceHas(t *testing.T) {
 	m := shelltest.Meeting(t, meeting.ItemBegun{Item: "roof"})
 	saved := shelltest.Open(m, nil)
 	saved.Switch(ui.DecisionsScreen, "")
-	for want, station := range map[int]*workspace.Station{ui.DecisionsScreen: nil, ui.VoteScreen: {Role: meeting.TellerSeat}} {
+	stations := map[int]*workspace.Station{ui.DecisionsScreen: nil, ui.VoteScreen: {Role: meeting.TellerSeat}}
+	for want, station := range stations {
 		d := shelltest.Open(m, station)
 		d.Restore(saved.Position(), saved.EncodeIntros(false))
 		if !d.Shows(want) {

@@ -64,10 +64,9 @@ func TestParseDueDate_RejectsImpossibleDates(t *testing.T) {
 		if got, err := dates.ParseDueDate(c.locale, c.input, today); !errors.Is(err, dates.ErrNoDay) {
 			t.Errorf("%q is read as %q, %v", c.input, got, err)
 		}
-		got, err := dates.DocumentDate(c.locale, c.input+" 2027", today)
-		if c.input == "31 Feb" && !errors.Is(err, dates.ErrNoDay) {
-			t.Errorf("%q is written as %q, %v", c.input, got, err)
-		}
+	}
+	if got, err := dates.DocumentDate(british, "31 Feb 2027", today); !errors.Is(err, dates.ErrNoDay) {
+		t.Errorf("31 February is written as %q, %v", got, err)
 	}
 	for _, input := range []string{"Quý I năm 2021", "tháng 12 năm 2026", "trước ngày 15 tháng 1", ""} {
 		if got, err := dates.ParseDueDate(vietnam, input, today); err != nil || got != input {

@@ -219,7 +219,7 @@ func TestMinutes_Speeches(t *testing.T) {
 	h.WantMinutes("- Bà Lê A, Sở A, phát biểu trong 05 phút về “thi đua”: Đồng ý.",
 		"- Đồng chí Đỗ M, Phó Chủ tịch, phát biểu trong 02 phút về “Phát biểu chỉ đạo”:", "Một.", "Hai.",
 		"- Đại diện Sở B đang phát biểu.").
-		WantNotInMinutes("quá giờ", "Lê C phát biểu")
+		WantNotInMinutes("Lê C, Sở C, phát biểu", "01 phút") // a withdrawn speech, and the time limit
 	// A speech under a member's name also names its attendee, unless that would
 	// only repeat the member.
 	papertest.NewMeeting(t).CallRoll().At(8, 10,

@@ -88,7 +88,7 @@ var britishClubBallotTerms = strings.NewReplacer("{invalid}", "{invalid}", "inva
 
 // ChooseByLanguage returns the Vietnamese or the English text, whichever
 // matches the meeting's language. It leaves that text unchanged. Unlike
-// localise, it is safe for text that the user typed.
+// Localise, it is safe for text that the user typed.
 func (s Formatter) ChooseByLanguage(vietnamese, english string) string {
 	if s.IsVietnamese() {
 		return vietnamese
@@ -96,7 +96,7 @@ func (s Formatter) ChooseByLanguage(vietnamese, english string) string {
 	return english
 }
 
-// T implements lang.Speaker by calling localise.
+// T implements lang.Speaker by calling Localise.
 func (s Formatter) T(t lang.Text, args ...any) string { return s.Localise(t, args...) }
 
 // Speaks implements lang.Speaker. It returns the language of the documents.

@@ -23,7 +23,6 @@ const (
 	Tie
 	Result
 	Scores
-	Announcement
 	Pledge
 	Conclusion
 	Note // a fact without which the other passages would mislead

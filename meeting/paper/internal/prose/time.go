@@ -7,7 +7,7 @@ import (
 )
 
 // A meeting that is written up afterwards has only the times that the secretary
-// gave. formatClock therefore prints a blank for any other time, and a sentence
+// gave. FormatClock therefore prints a blank for any other time, and a sentence
 // that mentions a time also has a wording without it.
 
 // IsTimeOfDayKnown reports whether documents may print the time of day of t. If a

@@ -84,13 +84,18 @@ func nextInSeries(c *ui.Context, e *minutebook.Estate, actions []meeting.Carried
 		return nil, err
 	}
 	created := bodies[0].(meeting.Created)
-	i := &created.Info
-	i.Title, i.Cluster, i.Council = entered.Title, entered.Cluster, entered.Council
-	i.Year, i.Start, i.Locale = entered.Year, entered.Start, entered.Locale
-	i.Place, i.City, i.Superior = entered.Place, entered.City, cmp.Or(entered.Superior, i.Superior)
+	created.Info = withEnteredDetails(created.Info, entered)
 	bodies[0] = created
 	_, err = meeting.Begin(bodies[:1], c.Now, meeting.SecretarySeat) // the form reports a bad answer
 	return bodies, err
+}
+
+// withEnteredDetails returns the inherited details i, with those that the form for a new meeting asks for.
+func withEnteredDetails(i, entered meeting.Info) meeting.Info {
+	i.Title, i.Cluster, i.Council = entered.Title, entered.Cluster, entered.Council
+	i.Year, i.Start, i.Locale = entered.Year, entered.Start, entered.Locale
+	i.Place, i.City, i.Superior = entered.Place, entered.City, cmp.Or(entered.Superior, i.Superior)
+	return i
 }
 
 // sameClockIn returns the day and time at which a meeting with the given details starts, as if the

@@ -23,7 +23,8 @@ func (s *Snapshot) isStripAtRest(content widget.ControlStrip) bool {
 	callsRoll := s.Screens.Shows(ui.AttendanceScreen) && hasRollToCall
 	awaitsParagraph := s.Screens.IsTakingMinutes() && s.Screens.IsEditingMinutes() && s.Screens.Editor.IsOnBlankLine()
 	switch {
-	case content.Input != nil && !awaitsParagraph, content.Alert != "", len(content.Message) > 0, s.Dialogs.Top() != nil,
+	case content.Input != nil && !awaitsParagraph, content.Alert != "", len(content.Message) > 0,
+		s.Dialogs.Top() != nil,
 		callsRoll, vote != nil && vote.State == meeting.Open, s.Room.Strip().IsAwake(s.Now):
 		return false
 	}

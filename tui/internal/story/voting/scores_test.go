@@ -81,8 +81,8 @@ func TestScores_ImportedUnderExistingCriteria(t *testing.T) {
 	s.Show(ui.ScoresScreen)
 	s.WantNoEvents(func() { s.Press("ctrl+o", "enter") })
 	s.WantText(text.RosterAdds, "Vi phạm (điểm trừ, không có mức tối đa)")
-	s.Want("2 dòng: 0 lấy, 1 cập nhật, 1 bỏ (có lỗi)", "45 điểm vượt mức tối đa 40")
-	s.WantNoEvents(func() { s.Press("enter") }) // asks for confirmation to skip the invalid row
+	s.Want("2 dòng: 0 lấy, 1 cập nhật, 1 như cũ", "45 điểm vượt mức tối đa 40", "Không lấy: 1 ô điểm.")
+	s.WantNoEvents(func() { s.Press("enter") }) // asks for confirmation to skip the invalid score
 	s.Press("enter")
 	m := s.M()
 	points, _ := m.Score(story.MemberID(1), "c1", meeting.CrossChecked)

@@ -59,11 +59,15 @@ func commandReference() string {
 
 func writeCommandSection(page *strings.Builder, command *cobra.Command, flags []helpEntry) {
 	fmt.Fprintf(page, "\n## %s\n\n%s.\n\n```\nthuky %s\n```\n", command.Name(), command.Short, command.Use)
-	if command.Long != "" {
-		fmt.Fprintf(page, "\n%s\n", strings.ReplaceAll(command.Long, "\n", "\n\n"))
+	for paragraph := range strings.Lines(command.Long) {
+		if !strings.HasPrefix(paragraph, "MEETING is ") { // the top of the page says this once
+			fmt.Fprintf(page, "\n%s\n", strings.TrimSuffix(paragraph, "\n"))
+		}
 	}
 	writeFlagTable(page, flags)
-	fmt.Fprintf(page, "\nExamples:\n\n```sh\n%s\n```\n", command.Example)
+	if command.Example != "thuky "+command.Use {
+		fmt.Fprintf(page, "\nExamples:\n\n```sh\n%s\n```\n", command.Example)
+	}
 }
 
 // writeFlagTable writes one row for each flag, or nothing if there are none.

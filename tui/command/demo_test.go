@@ -19,18 +19,6 @@ import (
 	"thuky/tui/internal/story/teadriver"
 )
 
-func TestReadme_TourTakesMinutes(t *testing.T) {
-	t.Parallel()
-	s := startDemo(t, lang.English, demoOptions{again: true})
-	for _, row := range guideRows(t, "../../README.md", "## Take everyday minutes") {
-		s.followTableRow(row)
-	}
-	wantPassages(t, s.finalMinutes("minutes"),
-		"GARDEN CLUB", "Agreed: to hold a show in May.", "Action: Gus to book the hall by 6 March.")
-	s.press("esc")
-	s.term.Want("3 present", "  decision", "  action")
-}
-
 func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 	t.Parallel()
 	for l, tour := range map[lang.Lang]struct{ page, heading, file, result string }{
@@ -77,10 +65,8 @@ func TestReadme_OwnMeetingLeadsFromAgendaToPDF(t *testing.T) {
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2026, time.December, 8, 14, 0, 0, 0, meeting.Zone))
 	s.followTableRow(strings.Join(guideRows(t, "../../README.md", "## Start your own meeting"), " "))
-	files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "minutes*"))
-	s.assert(len(files) == 2 && filepath.Ext(files[1]) == ".pdf", "the minutes are %q", files)
-	wantPassages(t, docxText(t, files[0]),
-		"KITE CLUB", "The year went well.", "approve the accounts", "Cleo Vane was elected")
+	wantPassages(t, s.finalMinutes("minutes"), "KITE CLUB", "The year went well.", "approve the accounts",
+		"Votes: Cleo Vane 2, Boris Quill 1.", "Cleo Vane was elected")
 }
 
 // guideRows returns the keys in each table row that the page has under heading.

@@ -116,7 +116,7 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 	}
 	pages, root := readManuals(t)
 	work := t.TempDir()
-	interactive := regexp.MustCompile(`^go run \. --lang en( demo --(nominations|again))?$`)
+	interactive := regexp.MustCompile(`^go run \. --lang en( demo --nominations)?$`)
 	run := func(dir, line string) string {
 		sh := exec.Command("bash", "-c", line)
 		sh.Dir = filepath.Join(work, dir)

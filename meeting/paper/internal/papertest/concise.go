@@ -61,7 +61,7 @@ func (h *Meeting) checkConciseMinutes() {
 		for _, e := range s.Entries {
 			if e.Kind != paper.TextEntry && len(e.Lines) == 0 {
 				generated = append(generated, e.Printed...)
-				if len(e.Printed) > 0 && minutes.PassageOf(e.Key) == prose.Detail {
+				if len(e.Printed) > 0 && passageOf(e.Key) == prose.Detail {
 					h.T.Errorf("the concise minutes generate %s, which is not in the closed list", e.Key)
 				}
 			}

@@ -135,6 +135,9 @@ func pageCost(page textPage, rest []pageUnit) int {
 	if len(last.points) == 0 || next.isBelow(last) {
 		cost += strandsHeading
 	}
+	if len(last.points) == 0 && len(page.points) > 0 { // the page ends with a heading
+		cost += strandsIntroduction
+	}
 	if next.source.isInSectionOf(last.source) {
 		cost += dividesSection
 		if len(last.points) > 0 && strings.HasSuffix(lastOf(last.points).Text, ":") {

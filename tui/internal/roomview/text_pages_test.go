@@ -217,3 +217,12 @@ func TestPaginateText_KeepsShortTableWholeWithItsIntroduction(t *testing.T) {
 		t.Errorf("the pages are %+v", pages)
 	}
 }
+
+func TestBalancePages_LeavesNoHeadingAtFoot(t *testing.T) {
+	typed := []string{"The year went as follows:", "# I. Results", "## 1. Kites", strings.Repeat("They flew high. ", 22)}
+	for _, page := range balancePages(paginateText("Report", outlineOfTypedText(typed))) {
+		if len(page.points) > 0 && lastOf(page.points).IsHeading {
+			t.Errorf("a page ends with a heading: %+v", page)
+		}
+	}
+}

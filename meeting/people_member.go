@@ -141,8 +141,7 @@ type UnitChanged struct {
 	NewUnit
 }
 
-// UnitRemoved removes a member who was listed by mistake. It is allowed until the first
-// vote opens, unless the member has taken part in the meeting's business.
+// UnitRemoved removes a member before the meeting begins. See also [MemberUnlisted].
 type UnitRemoved struct {
 	Unit ID `json:"unit"`
 }
@@ -255,32 +254,35 @@ func (m *Meeting) memberByPersonName(personName string) *Unit {
 func (UnitRemoved) Kind() string { return "unit-removed/1" }
 
 func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
-	u, err := m.requireMember(b.Unit)
+	return m.checkMemberRemoval(b.Unit, m.Phase() != Planned)
+}
+
+// checkMemberRemoval returns the reason why a member cannot be removed from the list, if any.
+func (m *Meeting) checkMemberRemoval(member ID, isListFixed bool) error {
+	u, err := m.requireMember(member)
 	if err != nil {
 		return err
 	}
 	for _, t := range m.Titles {
 		for _, n := range t.Nominees {
-			if n.Unit == b.Unit {
+			if n.Unit == member {
 				return refuse(ErrStillNeeded, t.Name)
 			}
 		}
 	}
 	for _, s := range m.Speeches {
-		if s.Unit == b.Unit {
+		if s.Unit == member {
 			return refuse(ErrStillNeeded, s.Speaker)
 		}
 	}
 	for _, r := range m.Register {
-		if r.Unit == b.Unit {
+		if r.Unit == member {
 			return refuse(ErrStillNeeded, m.Title(r.Title).Name)
 		}
 	}
-	tookPart := m.hasBusinessOf(u.ID) || u.Signed || u.Joined != nil || u.Resigned != nil
-	isFixed := m.Phase() == Ended || len(m.Rounds) > 0 || tookPart
 	return firstError(
-		refuseIf(m.Phase() != Planned && isFixed, ErrUnitsFixed),
-		refuseIf(m.isInvolvedInProxyOrPostalVote(b.Unit), ErrHasHolding, u.Name),
+		refuseIf(isListFixed, ErrUnitsFixed),
+		refuseIf(m.isInvolvedInProxyOrPostalVote(member), ErrHasHolding, u.Name),
 	)
 }
 

@@ -41,21 +41,6 @@ func TestUnitAdded_KeepsLookalikeNamesDistinct(t *testing.T) {
 	}
 }
 
-func TestUnitRemoved_AllowedUntilFirstVote(t *testing.T) {
-	r := newHarnessAt(t, "held")
-	before := r.snapshot()
-	r.wantRefusal(UnitRemoved{r.m.Speeches[0].Unit}, ErrStillNeeded)
-	r.wantRefusal(UnitRemoved{r.m.Title("flag").Nominees[0].Unit}, ErrStillNeeded)
-	r.do(UnitRemoved{"u5"})
-	if got := r.m.Turnout().Members; got != before.Turnout().Members-1 {
-		t.Errorf("%d members remain", got)
-	}
-	r.undo()
-	wantSameState(t, r.m, before)
-	r.do(SpeechEnded{"s1"}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
-	r.wantRefusal(UnitRemoved{"u5"}, ErrUnitsFixed)
-}
-
 // BenchmarkRoster10000 imports 10,000 members and a score for each.
 func BenchmarkRoster10000(b *testing.B) {
 	var roster RosterTaken

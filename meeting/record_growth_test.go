@@ -15,7 +15,7 @@ import (
 func TestNameIndex_MatchesMembers(t *testing.T) {
 	kinds := []string{
 		"unit-added/1", "unit-changed/1", "unit-removed/1", "roster-taken/1", "membership-changed/1",
-		"undone/1", "redone/1",
+		"member-unlisted/1", "undone/1", "redone/1",
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGeneratorAt(t, []string{"planned", "called"})

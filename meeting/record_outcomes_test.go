@@ -41,7 +41,7 @@ var outcomeTable = []string{
 	"roster-taken/1         UnitsFixed   + planned",
 	"roster-taken/2         UnitsFixed   + planned",
 	"unit-changed/1         +",
-	"unit-removed/1         UnitsFixed   + planned idle item undone speaking held closed",
+	"unit-removed/1         UnitsFixed   + planned",
 	"units-marked/1         +",
 	"stay-corrected/1       +",
 	"substitute-named/1     +",

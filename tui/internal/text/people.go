@@ -171,6 +171,7 @@ var attendanceEventNames = map[string]lang.Text{
 	"unit-added":          {"thêm đơn vị", "member added"},
 	"unit-changed":        {"sửa đơn vị", "member edited"},
 	"unit-removed":        {"xóa đơn vị", "member removed"},
+	"member-unlisted":     {"bỏ tên ghi nhầm", "mistaken name removed"},
 	"membership-changed":  {"thay đổi thành viên", "membership"},
 	"chair-taken":         {"chuyển quyền điều hành", "chair handed over"},
 	"interest-declared":   {"báo có lợi ích liên quan", "interest declared"},

@@ -180,10 +180,6 @@ var (
 // links, HTML and escapes. A list that is written "1.", "1.", "1." is numbered
 // as it would be displayed, whatever numbers follow.
 func (b *builder) markdownAgendaLines(markdown string) []string {
-	if settings := frontMatter(markdown); settings != "" {
-		b.dropped.Headers++
-		markdown = strings.Repeat("\n", strings.Count(settings, "\n")) + markdown[len(settings):]
-	}
 	hasGap := linesWithComments(markdown)
 	markdown = htmlComment().ReplaceAllStringFunc(markdown, func(comment string) string {
 		b.dropped.Comments++

@@ -37,6 +37,11 @@ func TestRead_ColumnsBecomeTable(t *testing.T) {
 	checkLines(t, "a.txt", []byte("1.\tRoof\n2.\tDoor\n"), "1. Roof\n2. Door")
 }
 
+func TestRead_KeepsReceiptsApartFromPayments(t *testing.T) {
+	checkLines(t, "a.txt", []byte("Subs\t500\t\t500\nHire\t\t200\t300\nRaffle\t80\t\t380"),
+		"| Subs | 500 | | 500 |\n| Hire | | 200 | 300 |\n| Raffle | 80 | | 380 |")
+}
+
 func TestRead_PositionDecidesOnlyInFixedWidth(t *testing.T) {
 	for lines, want := range map[string][2]string{
 		"Fees\t410\t385\nGrant\t\t90\nHall\t120": {
@@ -127,13 +132,9 @@ func TestRead_LeavesFrontMatterOut(t *testing.T) {
 	} {
 		page := settings + "\nIt leaks.\n"
 		checkLines(t, "a.md", []byte(page), "It leaks.")
-		agenda, _ := convertAgenda([]byte(page), ".md")
 		pasted, _ := ConvertNotes(strings.TrimPrefix(page, "\ufeff"))
-		for _, text := range []Text{agenda, pasted} {
-			got := strings.TrimSpace(strings.Join(text.Lines, "\n"))
-			if got != "It leaks." || text.Dropped.Headers != 1 {
-				t.Errorf("%q: got %q", settings, got)
-			}
+		if got := strings.TrimSpace(strings.Join(pasted.Lines, "\n")); got != "It leaks." || pasted.Dropped.Headers != 1 {
+			t.Errorf("%q: got %q", settings, got)
 		}
 	}
 	checkLines(t, "a.md", []byte("---\nNote: roof\n\nIt leaks.\n\n---\n"), "Note: roof\nIt leaks.")

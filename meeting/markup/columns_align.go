@@ -27,8 +27,8 @@ func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 	seen := cellsByPosition(rows, usualTabWidth)
 	if short == nil {
 		// Without headings, receipts and payments may differ only in their position.
-		hasOneFigureEach := width == 2 && figures == len(rows) && inOrder[0][0] != ""
-		if hasOneFigureEach && seen != nil && len(seen[0]) > width {
+		hasFigureInEachRow := width >= 2 && figures == len(rows) && inOrder[0][0] != ""
+		if hasFigureInEachRow && seen != nil && len(seen[0]) > width {
 			return seen, FitByPosition, []int{0}
 		}
 		return inOrder, FitByCount, nil

@@ -131,6 +131,17 @@ func TestNewPlan_ReadsThousandFromOtherScores(t *testing.T) {
 	}
 }
 
+func TestFind_ReadsThousandOnlyFromColumnOfSameScale(t *testing.T) {
+	for _, column := range []string{"Điểm thưởng;1.500;;", "Điểm thưởng;1.500;2;3", "Thẩm định;1.500;2;3"} {
+		cells := strings.Split(column, ";")
+		r := mustFind(t, splitRows("Đơn vị;Tự chấm;"+cells[0]+
+			"\nVụ A;950;"+cells[1]+"\nVụ B;940;"+cells[2]+"\nVụ C;930;"+cells[3])...)
+		if problems := r.Rows[0].Problems; len(problems) != 1 || problems[0].Kind != roster.DoubtfulScore {
+			t.Errorf("%q: got %+v", column, r.Rows[0])
+		}
+	}
+}
+
 func TestNewPlan_KeepsMemberWithBadScore(t *testing.T) {
 	for _, cell := range []string{"mười", "101", "#REF!", "=B2+C2", "9/10"} {
 		p := newTestMeeting(t).planImport(

@@ -34,15 +34,38 @@ func (r Roster) ReadingThousands(isThousands bool) Roster {
 
 // scoreEvidence summarises the unambiguous scores of a table.
 type scoreEvidence struct {
-	small, large int    // the scores below and from largeScore, without bonuses and penalties
-	decimalSigns string // the separators that start their decimals
+	byColumn     map[int]scoreSizes // by the position of the column
+	basic        scoreSizes         // of all columns but bonuses and penalties
+	decimalSigns string             // the separators that start their decimals
+}
+
+// scoreSizes counts the scores below and from largeScore.
+type scoreSizes struct{ small, large int }
+
+func (s scoreSizes) with(points meeting.Points) scoreSizes {
+	switch {
+	case points >= largeScore:
+		s.large++
+	case points != 0:
+		s.small++
+	}
+	return s
+}
+
+// sizesFor returns the scores that show the scale of c: its own, or else those of similar columns.
+func (e scoreEvidence) sizesFor(c Column) scoreSizes {
+	if own := e.byColumn[c.At]; own != (scoreSizes{}) || c.Kind != meeting.Basic {
+		return own
+	}
+	return e.basic
 }
 
 // largeScore is the least score that can be on a scale of a thousand and not on one of a hundred.
 const largeScore = 200_00
 
 // examineScores returns the evidence in the scores of lines.
-func (r *Roster) examineScores(lines []Line) (e scoreEvidence) {
+func (r *Roster) examineScores(lines []Line) scoreEvidence {
+	e := scoreEvidence{byColumn: map[int]scoreSizes{}}
 	for _, l := range lines[:min(len(lines), 1000)] {
 		for _, c := range r.Columns {
 			if c.Field != Score && c.Field != Sum {
@@ -58,12 +81,9 @@ func (r *Roster) examineScores(lines []Line) (e scoreEvidence) {
 			if at >= 0 && !isNumber && !strings.Contains(e.decimalSigns, text[at:at+1]) {
 				e.decimalSigns += text[at : at+1]
 			}
-			switch {
-			case c.Kind != meeting.Basic || points == 0:
-			case points >= largeScore:
-				e.large++
-			default:
-				e.small++
+			e.byColumn[c.At] = e.byColumn[c.At].with(points)
+			if c.Kind == meeting.Basic {
+				e.basic = e.basic.with(points)
 			}
 		}
 	}
@@ -80,8 +100,9 @@ func bareScore(text string) string {
 // It groups thousands if the column's maximum or the other scores show that, and none of them
 // uses it for decimals.
 func (r *Roster) readSeparator(score string, c Column) separatorReading {
-	e, isGroupSign := r.scores, !strings.Contains(r.scores.decimalSigns, score[1:2])
-	isLikely := c.Max >= 1000_00 || e.large > e.small || (e.large > 0 && e.decimalSigns != "")
+	sizes, signs := r.scores.sizesFor(c), r.scores.decimalSigns
+	isGroupSign := !strings.Contains(signs, score[1:2])
+	isLikely := c.Max >= 1000_00 || sizes.large > sizes.small || (sizes.large > 0 && signs != "")
 	if r.hints.thousands == unknownSeparator && isGroupSign && isLikely {
 		return groupsThousands
 	}

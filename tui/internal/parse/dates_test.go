@@ -338,6 +338,9 @@ func TestFindStart_ReadsOnlyClearDatesAndTimes(t *testing.T) {
 		"7h30":                                              " 07:30",
 		"2h30":                                              " ",
 		"last Tuesday":                                      " ",
+		"02 ngày, 14 và 15/01/2027":                         "2027-01-14 ",
+		"từ ngày 14 đến ngày 16 tháng 1 năm 2027": "2027-01-14 ",
+		"14th and 15th January 2027":              "2027-01-14 ",
 	} {
 		if got := dates.FindStart(meeting.Locale{}, line, now); got.Date+" "+got.Time != want {
 			t.Errorf("%q gives %+v, want %q", line, got, want)

@@ -40,7 +40,7 @@ func (d *Draft) details(lines []Line) (found Details, used []int) {
 		above = append(above, d.rows[i].detailText())
 	}
 	title, first, end := findTitle(above, d.rows)
-	found.Title = title
+	found.Title, found.When = cutWhen(title)
 	for i := first; i < end; i++ {
 		used = append(used, i)
 	}
@@ -62,6 +62,15 @@ func (d *Draft) details(lines []Line) (found Details, used []int) {
 		}
 	}
 	return found, used
+}
+
+// cutWhen splits a title that ends with a time of day, such as "Board meeting, 5 May, 7 pm", at its first comma.
+func cutWhen(line string) (title, when string) {
+	title, when, _ = strings.Cut(line, ", ")
+	if !anyTimeOfDay().MatchString(when) {
+		return line, ""
+	}
+	return title, when
 }
 
 // parts returns the lines of every cell once. Those that no item or detail uses come first.

@@ -30,7 +30,22 @@ func (r *row) isLabelledLead() bool {
 	caption, value := cutCaption(r.source)
 	isPlain := !r.isLabelled() && !r.isTimed() && !r.isInTable && r.depth == 0
 	return isPlain && len(strings.Fields(caption)) <= longestCaption && columnNamed(caption) == leadColumn &&
-		startsWith(value, unicode.IsUpper)
+		looksLikeName(value)
+}
+
+// looksLikeName reports whether text starts with a capital and does not run on as a sentence does.
+func looksLikeName(text string) bool {
+	const longestRun = 3 // words in lower case
+	run := 0
+	for word := range strings.FieldsSeq(text) {
+		if run++; !startsWith(word, unicode.IsLower) {
+			run = 0
+		}
+		if run > longestRun {
+			return false
+		}
+	}
+	return startsWith(text, unicode.IsUpper)
 }
 
 // SwitchPresenters makes each line from first to last the presenter of the item above it, and so

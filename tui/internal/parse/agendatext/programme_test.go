@@ -49,6 +49,7 @@ func TestAgenda_ReadsDetailsAboveItems(t *testing.T) {
 		"Annual Meeting\nto be held on 6 April at 7.30 pm\nAgenda": {
 			Title: "Annual Meeting", When: "to be held on 6 April at 7.30 pm",
 		},
+		"Board meeting, Thursday 6 May 2027, 7 pm": {Title: "Board meeting", When: "Thursday 6 May 2027, 7 pm"},
 		"Agenda": {},
 	} {
 		if a, err := parse(text + items); a.Details != want || err != nil {
@@ -82,6 +83,11 @@ func TestSwitchDay_ReadsLaterTimesAfresh(t *testing.T) {
 	}
 }
 
+func TestAgenda_SentenceAfterCaptionIsNoPresenter(t *testing.T) {
+	wantItems(t, "1. Báo cáo\n- Thực hiện: Các đơn vị gửi báo cáo trước ngày họp\n2. Bế mạc\n- Thực hiện: Bà Lê Thị Na",
+		"1.|Báo cáo||0; >|Thực hiện: Các đơn vị gửi báo cáo trước ngày họp||0; 2.|Bế mạc|Bà Lê Thị Na|0")
+}
+
 func TestSwitchPresenters_TakesEveryLineWithTheCaption(t *testing.T) {
 	d := read(t, "Steward: Eva Thorn\n1. Roof\n- Steward: Alma Reed.\n"+
 		"2. Reports\na) Drains\nb) Gates\n- Steward: Dev Marsh")
@@ -111,6 +117,8 @@ func TestAgenda_ReadsMergedCells(t *testing.T) {
 	wantItems(t, "| No | Time | Item | Lead |\n| 1 | 14:00-14:30 | Roof | Alma |\n| 2 | 〃 | Drains | 〃 |\n"+
 		"| Tea break | | | |\n| II. Afternoon | | | |\n| 3 | 15:15 | Close | Dev |",
 		"1.|Roof|Alma|30; 2.|Drains|Alma|0; |Tea break||0; II.|Afternoon||0; 3.|Close|Dev|0")
+	wantItems(t, "| Time | Item | Lead |\n| 14:00-14:30 | Reports | Alma |\n| 14:30-14:40 | 〃 | Bram |",
+		"|Reports|Alma|30; |Reports|Bram|10")
 }
 
 func TestAgenda_DateOfDayIsNoLabel(t *testing.T) {

@@ -75,8 +75,8 @@ func readTableHeaders(rows []*row) {
 }
 
 // readMergedCells gives each row the presenter and the notes that it shares with the row above. Any
-// other merged cell, such as a time, counts only in its first row. The text of a row that is
-// merged across the table becomes its title.
+// other merged cell, such as a time, counts only in its first row. A row that shares only its title
+// is a further item with that title. The text of a row that is merged across the table becomes its title.
 func readMergedCells(rows []*row) {
 	for n, r := range rows {
 		if words := slices.IndexFunc(r.cells, func(cell string) bool { return !isBlank(cell) }); r.spansTable(words) {
@@ -84,8 +84,12 @@ func readMergedCells(rows []*row) {
 			r.cells[title], r.cells[words] = r.cells[words], ""
 			continue
 		}
+		above, title := rows[max(0, n-1)], slices.Index(r.columns, titleColumn)
+		if slices.Contains(r.dittos, title) && r.hasOwnTimeOrPresenter() {
+			r.cells[title] = above.cell(title)
+		}
 		for _, i := range r.dittos {
-			above, kind := rows[max(0, n-1)], r.column(i)
+			kind := r.column(i)
 			followsTitle := kind == unknownColumn && i > above.titleCell() && !isFigure(above.cell(i))
 			if r.titleCell() >= 0 && (kind == leadColumn || kind == textColumn || followsTitle) {
 				r.cells[i] = above.cell(i)
@@ -250,4 +254,13 @@ func (r *row) column(index int) column {
 		return r.columns[index]
 	}
 	return unknownColumn
+}
+
+func (r *row) hasOwnTimeOrPresenter() bool {
+	for i, cell := range r.cells {
+		if kind := r.column(i); (kind == timeColumn || kind == leadColumn) && !isBlank(cell) {
+			return true
+		}
+	}
+	return false
 }

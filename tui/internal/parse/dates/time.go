@@ -3,6 +3,7 @@ package dates
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -205,7 +206,7 @@ func FindStart(locale meeting.Locale, s string, now time.Time) (found Start) {
 		if err != nil || found.Date != "" || isAmount || endsWithWeekday(s) {
 			return false
 		}
-		found.Date = day.Format(time.DateOnly)
+		found.Date = firstDayOfRange(found.Rest, day).Format(time.DateOnly)
 		return true
 	}
 	isUnclear := false // any later time is then not the start
@@ -266,4 +267,21 @@ func cutTimeOfDay(locale meeting.Locale, s string) (clock, rest string) {
 		return unclearTime, s
 	}
 	return t.Format(meeting.NextDateTimeLayout), rest
+}
+
+// rangeStartPattern matches the words before the last date of a range, as in "14 and 15 January".
+var rangeStartPattern = lazy.Regexp(`(?i)(?:^| )(\d\d?)(?:st|nd|rd|th)? (?:và|đến|and|to|&)(?: ngày)?$`)
+
+// firstDayOfRange returns the day of the same month that the words before last start a range with.
+// It returns last if there is none.
+func firstDayOfRange(before []string, last time.Time) time.Time {
+	parts := rangeStartPattern().FindStringSubmatch(strings.Join(before[max(0, len(before)-3):], " "))
+	if parts == nil {
+		return last
+	}
+	first, _ := strconv.Atoi(parts[1])
+	if first == 0 || first > last.Day() {
+		return last
+	}
+	return last.AddDate(0, 0, first-last.Day())
 }

@@ -24,11 +24,11 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
 	for _, it := range b.prepared.Items {
 		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && b.onlyElects(it))
-		oneOff := it.Motion() != "" || it.isCarriedOver()
+		oneOff := it.Motion() != "" || it.quotedMotion() != "" || it.isCarriedOver()
 		if unneeded || oneOff {
 			continue
 		}
-		itemName := b.advanceDates(reworded(it.Name))
+		itemName := b.advanceDates(reworded(b.nameInOwnTerms(it)))
 		if it.Part == LastTime {
 			itemName = b.minutesApprovalItemName()
 		}
@@ -50,6 +50,20 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 	carried := append(b.postponedMotionItems(), b.deferredItems()...)
 	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried), newIDByOldID)...)
 	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID
+}
+
+// nameInOwnTerms returns the name of a prepared item. It takes the name that the item had in the end
+// if only the organisation's terms changed it.
+func (b nextMeetingBuilder) nameInOwnTerms(prepared *Item) string {
+	replaced := strings.ToLower(prepared.Name)
+	for _, t := range b.last.HouseStyle.Terms {
+		replaced = strings.ReplaceAll(replaced, strings.ToLower(t.Old), strings.ToLower(t.New))
+	}
+	it := b.last.Item(prepared.ID)
+	if it != nil && b.last.HouseStyle.Terms != nil && strings.ToLower(it.Name) == replaced {
+		return it.Name
+	}
+	return prepared.Name
 }
 
 // withoutUnaskedDurations clears the durations in agenda if the secretary gave none

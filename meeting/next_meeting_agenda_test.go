@@ -95,3 +95,23 @@ func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
 		r.do(ItemBegun{r.m.Items[0].ID}, Closed{})
 	}
 }
+
+func TestAfter_TakesTermsAndDropsQuotedMotion(t *testing.T) {
+	r, s := newHarness(t), defaultSetup()
+	s.Items = []NewItem{
+		{ID: "i1", Name: "Secretary's report", Part: Other},
+		{ID: "i2", Name: "Motion: that the rent be raised", Part: Other},
+		{ID: "i3", Name: "Roof", Part: Other},
+	}
+	r.do(Created{s}, ItemBegun{"i1"}, HouseStyleSet{HouseStyle{Terms: []Term{{"Secretary", "Clerk"}}}})
+	r.do(ItemChanged{NewItem{ID: "i1", Name: "Clerk's report", Part: Other}})
+	r.do(ItemChanged{NewItem{ID: "i3", Name: "Roof: the leak in May", Part: Other}}, Closed{})
+	bodies, err := After(r.m, r.newID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	items := bodies[0].(Created).Items
+	if len(items) != 2 || items[0].Name != "Clerk's report" || items[1].Name != "Roof" {
+		t.Errorf("the next agenda is %+v", items)
+	}
+}

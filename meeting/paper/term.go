@@ -7,17 +7,18 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/minutes"
 	"thuky/meeting/paper/internal/prose"
 )
 
 // IsTerm reports whether replacing t.Old with t.New concerns the program's own words in some
 // document of m, so that t belongs in the house style. It does not if it could change what
-// happened, as in the outcome of a vote.
+// happened, as in the outcome of a vote or the attendance.
 func IsTerm(m *meeting.Meeting, t meeting.Term) bool {
 	if t.Check() != nil || isNegative(t.Old) != isNegative(t.New) {
 		return false
 	}
-	if !prose.NewFormatter(m).NamesParty(t.Old) && isInResult(m, t.Old) {
+	if !prose.NewFormatter(m).NamesParty(t.Old) && statesFact(m, t.Old) {
 		return false
 	}
 	with := *m
@@ -32,12 +33,14 @@ func isNegative(words string) bool {
 	})
 }
 
-// isInResult reports whether the minutes of m generate the given words in the report of a vote.
-func isInResult(m *meeting.Meeting, words string) bool {
+// statesFact reports whether the minutes of m generate the given words in the report of a vote, of
+// the attendance or of the quorum.
+func statesFact(m *meeting.Meeting, words string) bool {
 	for _, s := range MinutesSections(m) {
 		for _, e := range s.Entries {
 			generated := strings.Join(e.GeneratedLines, " ")
-			if e.IsResult && strings.Contains(prose.SpacedWords(generated), prose.SpacedWords(words)) {
+			isFact := e.IsResult || minutes.ReportsAttendance(e.Key)
+			if isFact && strings.Contains(prose.SpacedWords(generated), prose.SpacedWords(words)) {
 				return true
 			}
 		}

@@ -269,10 +269,10 @@ func (p *program) warnOfDifferingActions(m *meeting.Meeting, documents []string)
 // warnOfEditedResults prints each edited result beside the record's words, if the minutes of m are
 // among the exported documents and are not signed yet.
 func (p *program) warnOfEditedResults(m *meeting.Meeting, documents []string) {
-	if !includesMinutes(documents) {
-		return
+	if len(documents) == 0 {
+		documents = []string{"minutes"}
 	}
-	for i, r := range minutes.EditedResults(p.lang, m, []string{"minutes"}) {
+	for i, r := range minutes.EditedResults(p.lang, m, documents) {
 		if i == 0 {
 			fmt.Fprintln(p.errOut, p.translate(text.EditedResultsTitle)+":")
 		}

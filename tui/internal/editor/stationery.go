@@ -174,7 +174,7 @@ func (c MinutesChange) StationeryPayloads(m *meeting.Meeting) (bodies []meeting.
 			info.Agency = line
 		default:
 			list, unread := signers.Parse(m, strings.Join(e.Lines, "\n"))
-			if unread == nil {
+			if unread == nil || list != nil {
 				style = style.WithSignerList("minutes", list)
 			}
 			err = cmp.Or(err, unread)

@@ -415,3 +415,10 @@ func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
 // secretaryOfficePattern matches a name and an office, such as "Town Clerk", that already says
 // who takes the minutes.
 var secretaryOfficePattern = lazy.Regexp(`^([^,]+), ([^,]*\b(?i:clerk|secretary))$`)
+
+// ReportsAttendance reports whether the passage with the given key says who attended, or whether
+// they made a quorum.
+func ReportsAttendance(key meeting.EntryKey) bool {
+	return slices.ContainsFunc([]string{attendanceKey, proxiesKey, "head/quorum", "quorum/", "roll-call/"},
+		func(prefix string) bool { return strings.HasPrefix(string(key), prefix) })
+}

@@ -124,7 +124,7 @@ func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 	_, attendance := FindEntry(sections, attendanceKey)
 	results := map[meeting.EntryKey]bool{}
 	for _, r := range m.Rounds {
-		for _, key := range m.PassagesOn(r) {
+		for _, key := range append(m.PassagesOn(r), electionHeadingKey(r)) {
 			results[key] = true
 		}
 	}

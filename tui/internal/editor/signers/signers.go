@@ -13,7 +13,7 @@ import (
 func Line(title, person string) string { return strings.TrimSuffix(title+" | "+person, " | ") }
 
 // Parse returns the signature blocks for the lines that are not blank. A name is optional, but
-// a line without a title is an error.
+// a line without a title is an error. The other lines are returned with it.
 func Parse(m *meeting.Meeting, lines string) (signers []meeting.Signer, err error) {
 	for line := range strings.Lines(lines) {
 		title, person, _ := strings.Cut(line, "|")
@@ -21,9 +21,9 @@ func Parse(m *meeting.Meeting, lines string) (signers []meeting.Signer, err erro
 		switch {
 		case title != "":
 			signers = append(signers, m.NewSigner(title, name.Normalize(person)))
-		case name.Normalize(line) != "":
-			return nil, &meeting.Refusal{Why: text.ErrSignerTitle, Details: []any{name.Normalize(line)}}
+		case name.Normalize(line) != "" && err == nil:
+			err = &meeting.Refusal{Why: text.ErrSignerTitle, Details: []any{name.Normalize(line)}}
 		}
 	}
-	return signers, nil
+	return signers, err
 }

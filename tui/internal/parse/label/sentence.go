@@ -13,6 +13,9 @@ import (
 // timeOfDayPattern matches the start of a time such as "7.30", "7 pm", "19h30" or "9 giờ".
 var timeOfDayPattern = lazy.Regexp(`(?i)\b\d\d?(?:[:.][0-5]\d(?:\D|$)| ?(?:[ap]\.?m\b|giờ|[hg](?:\d|\b)))`)
 
+// partOfMeetingPattern matches words in which "closed" or "opened" concerns only a part of the meeting.
+var partOfMeetingPattern = lazy.Regexp(`(?i)\bclosed[ -](?:session|door)|\bopened the meeting (?:up )?(?:to|for)\b`)
+
 // Sentence returns the detail of a line in which the secretary herself reports the opening, the
 // close or the next meeting. It returns "" for any other line. The words are few on purpose: after
 // a miss, she deletes the generated line.
@@ -21,7 +24,8 @@ func Sentence(line string) meeting.Detail {
 		return ""
 	}
 	words := plain(line)
-	hasTime, isOfMeeting := timeOfDayPattern().MatchString(words), hasAnyWord(words, "meeting")
+	hasTime := timeOfDayPattern().MatchString(words)
+	isOfMeeting := hasAnyWord(words, "meeting") && !partOfMeetingPattern().MatchString(words)
 	switch {
 	case hasTime && (hasAnyWord(words, "bế mạc") || (isOfMeeting && hasAnyWord(words, "closed", "adjourned"))):
 		return meeting.ClosedDetail

@@ -157,6 +157,14 @@ func TestOwnSentence_ReplacesGeneratedOne(t *testing.T) {
 	}
 }
 
+func TestOwnSentence_AboutPartOfMeetingReplacesNothing(t *testing.T) {
+	t.Parallel()
+	s := openClosedMeeting(t, "township-board", lang.English)
+	s.Press("ctrl+f", "said the pledge.", "esc", "enter", "The meeting went into closed session at 6:45 pm.", "enter")
+	s.Press("The chair opened the meeting to public comment at 6:50 pm.", "enter", "esc")
+	wantPrinted(t, s, 1, "called to order at 6:29", "adjourned at 6:32", "closed session", "public comment")
+}
+
 func TestEditedResult_IsMarkedAndShownAtExport(t *testing.T) {
 	t.Parallel()
 	s := openClosedMeeting(t, "township-board", lang.English)
@@ -187,7 +195,9 @@ func TestGeneratedLine_ReturnsWithUndo(t *testing.T) {
 
 func TestReplaceAll_NeverMakesTermOfOutcome(t *testing.T) {
 	t.Parallel()
-	for _, pair := range [][2]string{{"adopted", "lost"}, {"unanimously", "narrowly"}, {"motion", "no motion"}} {
+	for _, pair := range [][2]string{
+		{"adopted", "lost"}, {"unanimously", "narrowly"}, {"motion", "no motion"}, {"Present", "Excused"},
+	} {
 		k := reviser{s: openClosedMeeting(t, "township-board", lang.English)}
 		k.replaceAll(pair[0], pair[1])
 		k.s.Assert(k.s.M().HouseStyle.Terms == nil, "%q became a term", pair[0])
@@ -303,6 +313,14 @@ func TestSignatures_SurviveCrashWhileBeingEdited(t *testing.T) {
 	s.Assert(slices.Equal(s.M().HouseStyle.SignerLists["minutes"], want), "the style is %+v", s.M().HouseStyle)
 }
 
+func TestSignatures_KeepGoodLinesBesideBadOne(t *testing.T) {
+	t.Parallel()
+	s := openClosedMeeting(t, "township-board", lang.English)
+	s.Press("ctrl+f", "Secretary | Lena Brook", "esc", "enter", "Treasurer | Roy Barr", "enter", "| Gus Mann", "esc")
+	s.Want("“| Gus Mann” has no title")
+	wantPrinted(t, s, 1, "Treasurer<br>")
+}
+
 func TestStationery_KeepsNoteAndTextBesideIt(t *testing.T) {
 	t.Parallel()
 	for _, line := range []string{"Secretary | Lena Brook", "Town of Pine Hollow"} {
@@ -369,6 +387,7 @@ func TestClosedMinutes_SurviveRandomEdits(t *testing.T) {
 			s.Press("ctrl+end").Assert(!storytest.HasMarker(storytest.RecordText(s)), "seed %d recorded a note", seed)
 			s.Press("esc", "esc", "ctrl+f", "esc")
 		}
-		s.Assert(reflect.DeepEqual(s.M().Rounds[len(s.M().Rounds)-2].Verdict, verdict), "seed %d changed a result", seed)
+		now := s.M().Rounds[len(s.M().Rounds)-2].Verdict
+		s.Assert(reflect.DeepEqual(now, verdict), "seed %d changed a result", seed)
 	}
 }

@@ -219,7 +219,9 @@ func TestPaginateText_KeepsShortTableWholeWithItsIntroduction(t *testing.T) {
 }
 
 func TestBalancePages_LeavesNoHeadingAtFoot(t *testing.T) {
-	typed := []string{"The year went as follows:", "# I. Results", "## 1. Kites", strings.Repeat("They flew high. ", 22)}
+	typed := []string{
+		"The year went as follows:", "# I. Results", "## 1. Kites", strings.Repeat("They flew high. ", 22),
+	}
 	for _, page := range balancePages(paginateText("Report", outlineOfTypedText(typed))) {
 		if len(page.points) > 0 && lastOf(page.points).IsHeading {
 			t.Errorf("a page ends with a heading: %+v", page)

@@ -72,9 +72,7 @@ func inEveryMeeting(t *testing.T, test func(p *storytest.Fuzzer)) {
 	t.Helper()
 	all, demos := preparedMeetings(t), demos(t)
 	names := slices.Collect(maps.Keys(demos))
-	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(all))) {
-		names = append(names, name)
-	}
+	names = append(names, seeded.Sample(slices.Sorted(maps.Keys(all)))...)
 	maps.Copy(all, demos)
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {

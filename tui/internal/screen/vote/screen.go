@@ -34,7 +34,7 @@ type Screen struct {
 	entry         paperEntry
 	rollCall      rollCallCursor
 	poll          votingCardCursor
-	stalled stall // set when F4 asks for the next entry, or the user turns to the result
+	stalled       stall // set when F4 asks for the next entry, or the user turns to the result
 
 	lastTrial *trial // a cache; see try
 }

@@ -161,7 +161,7 @@ func (s *Snapshot) DialogFrame(key tea.KeyPressMsg) widget.Frame {
 // height. In a very small window, the dialog also covers the tabs.
 func (s *Snapshot) dialogFrameIn(bodyHeight int) widget.Frame {
 	const minHeight = terminal.MinHeight - 1 - footerHeight
-	return s.Frame.WithSize(s.grid(footerHeight).MainWidth, max(bodyHeight, minHeight))
+	return s.WithSize(s.grid(footerHeight).MainWidth, max(bodyHeight, minHeight))
 }
 
 // withBandStyle pads lines to the terminal's width and gives them the

@@ -19,12 +19,12 @@ import (
 
 func TestNewMeeting_ProposesTodayOnlyWithoutAnyDate(t *testing.T) {
 	t.Parallel()
-	s, _ := startNewMeeting(t, 0, "1. Roof", "2. Drains", "3. Close")
+	s := startNewMeeting(t, 0, "1. Roof", "2. Drains", "3. Close")
 	s.Want(text.StartIsProposed[lang.English])
 	s.Press("f4")
 	s.Assert(storytest.LastMeeting(s).Info.Start.YearDay() == story.StartTime.YearDay(), "the day is not today")
 
-	s, _ = startNewMeeting(t, 0, "1. Minutes of 5 May", "2. Drains", "3. Close")
+	s = startNewMeeting(t, 0, "1. Minutes of 5 May", "2. Drains", "3. Close")
 	s.Press("f4").Want(text.StartLacksDate[lang.English])
 	s.Press("f6").ChooseRow(text.OfferToday[lang.English])
 	s.Press("f4").Want(text.StartLacksTime[lang.English])
@@ -35,7 +35,7 @@ func TestNewMeeting_ProposesTodayOnlyWithoutAnyDate(t *testing.T) {
 
 func TestNewMeeting_TakesDetailsAndPeopleFromHerLines(t *testing.T) {
 	t.Parallel()
-	s, _ := startNewMeeting(t, 0, "| Kite Club | Secretary: Boris Quill, Clerk |",
+	s := startNewMeeting(t, 0, "| Kite Club | Secretary: Boris Quill, Clerk |",
 		"Tuesday 6 April 2021 at 7 pm in the Elm Hall", "Agenda", "1. Roof", "2. Drains", "3. Close")
 	s.Press("f6", "enter")
 	for _, field := range []lang.Text{text.NewStart, text.NewPlace} {

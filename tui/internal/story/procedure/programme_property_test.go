@@ -16,7 +16,6 @@ import (
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget/dialog"
 )
 
 // forSeeds runs check with a few fixed sources of random numbers.
@@ -95,14 +94,14 @@ func TestProgramme_OnlyTitlesReachTheMinutes(t *testing.T) {
 }
 
 // startNewMeeting pastes an agenda for a new English meeting, the given time after the usual one,
-// and returns its form.
-func startNewMeeting(t *testing.T, later time.Duration, agenda ...string) (*story.Story, *dialog.Form) {
+// and opens its form.
+func startNewMeeting(t *testing.T, later time.Duration, agenda ...string) *story.Story {
 	t.Helper()
 	s := story.OpenIn(t, lang.English, nil)
 	s.Elapsed = later
 	s.Resize(120, 50)
 	s.Press("+", "enter").Paste(strings.Join(agenda, "\n"))
-	return s, dialog.FormIn(s.Press("f4").App.Controls().Dialog())
+	return s.Press("f4")
 }
 
 func TestProgramme_UnreadDetailsStayEmpty(t *testing.T) {
@@ -121,7 +120,7 @@ func TestProgramme_UnreadDetailsStayEmpty(t *testing.T) {
 		}
 		var starts []string
 		for _, later := range []time.Duration{0, 29*time.Hour + 20*time.Minute} {
-			s, _ := startNewMeeting(t, later, agenda...)
+			s := startNewMeeting(t, later, agenda...)
 			start := storytest.FocusField(s, text.NewStart[lang.English])
 			starts = append(starts, start[strings.Index(start, "▸"):])
 			isRead := strings.HasPrefix(head[1], "Date:")

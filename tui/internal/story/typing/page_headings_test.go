@@ -198,6 +198,9 @@ func TestPage_RandomEditsAgreeWithRecord(t *testing.T) {
 			}
 			pressed = append(pressed, line)
 		}
+		for s.App.Controls().Dialog() != nil { // a line that waits below a question is not on the page
+			s.Press("esc")
+		}
 		before := wordsOnPage(s)
 		savedPage(s)
 		restartOnPage(s)

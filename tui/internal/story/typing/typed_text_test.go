@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -176,6 +177,13 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	}
 	e.enter(s)
 	want := storytest.Normalise(e.text)
+	typed, reading := s.App.Controls().Line()
+	if typed != "" && reading == line.Text && s.M().Phase() == meeting.Running {
+		s.Press("enter") // the field takes only an answer, so a sentence goes to the minutes
+		stored := storytest.Normalise(storedText(s.M().Trail()[before:]))
+		s.Assert(strings.Contains(stored, want), "%s: %q was written as %s", path.label, want, stored)
+		return false
+	}
 	if !storytest.SaveForm(s, form, target) && keepsRefusing(s, form, before, path.label, want) {
 		return false
 	}

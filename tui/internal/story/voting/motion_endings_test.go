@@ -64,7 +64,7 @@ func wantInForce(s *story.Story, want ...string) {
 func TestAmendment_IsMinutedAsTyped(t *testing.T) {
 	t.Parallel()
 	for keys, resolution := range map[string]string{
-		"":                       "That a shed be built.",
+		"":                          "That a shed be built.",
 		"up enter":                  "That a shed be built.",
 		"up right { in May.} enter": "That a shed be built in May.",
 	} {

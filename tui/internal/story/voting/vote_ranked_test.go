@@ -13,8 +13,8 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-"thuky/tui/internal/text"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 // examplePapers lists 46 ballot papers as numbers of identical papers and their keys.

@@ -160,6 +160,16 @@ func (b nextMeetingBuilder) eventsToCopyProgramme(newIDByOldID map[ID]ID) []Body
 	return []Body{copied}
 }
 
+// PlannedMotions returns the words of all motions that are planned under an item.
+func (m *Meeting) PlannedMotions(it *Item) (motions []string) {
+	for _, row := range m.storedMotions(it) {
+		if words := row.MotionWords(); words != "" {
+			motions = append(motions, words)
+		}
+	}
+	return motions
+}
+
 // ChosenMotions returns the words of the motions that the secretary has planned under an item.
 // It omits those that are only guessed from the item's name.
 func (m *Meeting) ChosenMotions(it *Item) (motions []string) {

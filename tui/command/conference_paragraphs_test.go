@@ -11,6 +11,7 @@ import (
 	"thuky/data/export"
 	"thuky/data/fixture"
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 )
 
@@ -114,6 +115,18 @@ func TestConference_PreparesFromParagraphsInEightyKeys(t *testing.T) {
 		if printed := export.Text(d); !strings.Contains(printed, "Phạm Thị Bốn") {
 			t.Errorf("nobody presents the report in:\n%s", printed)
 		}
+	}
+	script, planned := export.Text(paper.RunSheet(m)[0]), 0
+	for _, it := range m.Items {
+		for _, motion := range m.PlannedMotions(it) {
+			planned++
+			if !strings.Contains(name.Fold(script), name.Fold(motion)) {
+				t.Errorf("the chair's script lacks %q:\n%s", motion, script)
+			}
+		}
+	}
+	if planned == 0 {
+		t.Error("no motion is planned")
 	}
 	s.term.Want("Chuẩn bị · đã đủ")
 }

@@ -24,7 +24,7 @@ func (w *writer) writePassages(it *meeting.Item, types []meeting.Template) {
 	if isAnnounced {
 		w.writeAnnouncement(it, slices.ContainsFunc(typed, w.addsToAnnouncement))
 	}
-	chosen := slices.DeleteFunc(w.M.ChosenMotions(it), func(words string) bool { return words == motion })
+	chosen := slices.DeleteFunc(w.M.PlannedMotions(it), func(words string) bool { return words == motion })
 	if typed[0].Part == meeting.Closing { // nothing follows the close
 		w.writeMotions(it, chosen)
 		chosen = nil

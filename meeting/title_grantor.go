@@ -74,13 +74,11 @@ func (t *Title) GrantedBy() Grantor {
 }
 
 // hasPhrase reports whether text contains any of the phrases as whole
-// words. It ignores case and punctuation.
+// words. It ignores case and punctuation. The phrases must be in the form of [name.Fold].
 func hasPhrase(text string, phrases []string) bool {
 	words := strings.FieldsFunc(name.Fold(text), func(r rune) bool { return !unicode.IsLetter(r) })
 	spaced := " " + strings.Join(words, " ") + " "
-	return slices.ContainsFunc(phrases, func(phrase string) bool {
-		return strings.Contains(spaced, " "+name.Fold(phrase)+" ")
-	})
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(spaced, " "+phrase+" ") })
 }
 
 // joinEach returns every phrase that consists of one of the starts and one of the

@@ -1,6 +1,11 @@
 package meeting
 
-import "testing"
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting/name"
+)
 
 func init() {
 	goldenRecords["every-designation"] = func(r *harness) {
@@ -28,6 +33,14 @@ func TestAwardSubmitter_PrefersChoiceToProposal(t *testing.T) {
 		info := Info{Cluster: "Hội đồng Thi đua - Khen thưởng Sở Y", Form: Form{Persons: true}, Submitter: stored}
 		if got := info.AwardSubmitter(); got != want {
 			t.Errorf("with %q stored, the submitter is %q, want %q", stored, got, want)
+		}
+	}
+}
+
+func TestAwardPhrases_AreFolded(t *testing.T) {
+	for _, phrase := range slices.Concat(presidentsAwards, primeMinistersAwards, awardWords) {
+		if name.Fold(phrase) != phrase {
+			t.Errorf("%q is not %q", phrase, name.Fold(phrase))
 		}
 	}
 }

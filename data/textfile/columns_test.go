@@ -133,7 +133,8 @@ func TestRead_LeavesFrontMatterOut(t *testing.T) {
 		page := settings + "\nIt leaks.\n"
 		checkLines(t, "a.md", []byte(page), "It leaks.")
 		pasted, _ := ConvertNotes(strings.TrimPrefix(page, "\ufeff"))
-		if got := strings.TrimSpace(strings.Join(pasted.Lines, "\n")); got != "It leaks." || pasted.Dropped.Headers != 1 {
+		got := strings.TrimSpace(strings.Join(pasted.Lines, "\n"))
+		if got != "It leaks." || pasted.Dropped.Headers != 1 {
 			t.Errorf("%q: got %q", settings, got)
 		}
 	}

@@ -2,6 +2,7 @@ package tally
 
 import (
 	"encoding/json"
+	"fmt"
 	"math/big"
 	"strings"
 
@@ -62,32 +63,37 @@ func ShareOf(part, base Weight, rules ...Rule) Share {
 	if base <= 0 || part < 0 {
 		return ""
 	}
-	exact := big.NewRat(int64(part), int64(base))
-	shown, _ := new(big.Rat).SetString(exact.FloatString(shareDecimals)) // cannot fail: it is a decimal
+	exact := Fraction{Num: int64(part), Den: int64(base)}
+	shown := product(exact.Num, shareSteps) // in steps, rounded half up
+	shown.Quo(shown.Add(shown, big.NewInt(exact.Den/2)), big.NewInt(exact.Den))
 	for _, r := range rules {
 		r.keepOnSameSide(shown, exact)
 	}
 	for _, bound := range []int64{0, 1} { // nobody and everybody
 		Rule{Threshold: Fraction{Num: bound, Den: 1}}.keepOnSameSide(shown, exact)
 	}
-	percent := shown.Mul(shown, big.NewRat(100, 1)).FloatString(2)
-	return Share(strings.TrimSuffix(strings.Replace(percent, ".", ",", 1), ",00"))
+	whole, hundredths := shown.QuoRem(shown, big.NewInt(100), new(big.Int))
+	return Share(strings.TrimSuffix(fmt.Sprintf("%s,%02d", whole.String(), hundredths.Int64()), ",00"))
 }
 
-// A share has two decimals as a percentage, and so four as a fraction of one.
-const (
-	shareDecimals = 4
-	shareSteps    = 10_000
-)
+// product returns a*b, which may not fit in 64 bits.
+func product(a, b int64) *big.Int {
+	p := big.NewInt(a)
+	return p.Mul(p, big.NewInt(b))
+}
+
+// shareSteps is the number of steps in a whole: a percentage has two decimals.
+const shareSteps = 10_000
 
 // keepOnSameSide moves shown, the rounded value of exact, by one step if it does not
 // compare with the threshold of r as exact does.
-func (r Rule) keepOnSameSide(shown, exact *big.Rat) {
+func (r Rule) keepOnSameSide(shown *big.Int, exact Fraction) {
 	if r.Threshold.Den <= 0 {
 		return
 	}
-	threshold := big.NewRat(r.Threshold.Num, r.Threshold.Den)
-	want, got := exact.Cmp(threshold), shown.Cmp(threshold)
+	threshold := r.Threshold
+	want := product(exact.Num, threshold.Den).Cmp(product(threshold.Num, exact.Den))
+	got := new(big.Int).Mul(shown, big.NewInt(threshold.Den)).Cmp(product(threshold.Num, shareSteps))
 	if want == 0 && got != 0 { // two decimals cannot show a share such as 2/3, so show whether it suffices
 		want = 1
 		if r.Strict {
@@ -95,7 +101,7 @@ func (r Rule) keepOnSameSide(shown, exact *big.Rat) {
 		}
 	}
 	if got != want {
-		shown.Add(shown, big.NewRat(int64(want), shareSteps))
+		shown.Add(shown, big.NewInt(int64(want)))
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 type Screen struct {
 	cursor ui.Cursor
 	plan   rowCache
-	steps  []ui.Step // of the running item, as they were when the screen was last refreshed
+	steps  []ui.Step // of the running item, as they were when the screen was last shown
 }
 
 // rows returns the rows of the screen. The caller must not modify them.
@@ -88,10 +88,13 @@ func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 // Refresh keeps the cursor on the same row after the meeting has
 // changed.
 func (a *Screen) Refresh(c *ui.Context) {
-	a.steps = c.Steps()
 	rows := a.rows(c.Meeting)
 	a.cursor.Sync(len(rows), func(i int) meeting.ID { return rows[i].id() })
 }
+
+// ListSteps takes the running item's rows from c. They are costly, so call it only before a
+// [Screen.Refresh] of a screen that is shown.
+func (a *Screen) ListSteps(c *ui.Context) { a.steps = c.Steps() }
 
 // Actions returns the actions for the agenda and the selected row.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {

@@ -16,6 +16,10 @@ type Clock struct {
 	System   func() time.Time // the system clock
 	Override func() time.Time // replaces System for this meeting; may be nil
 	lag      time.Duration    // how far the raw time is behind the record
+
+	// Finding the earliest time of the next event reads the whole record, so it is kept with the last event's hash.
+	earliest time.Time
+	head     meeting.Hash
 }
 
 // rawNow returns the clock's own reading. Unlike [Clock.Now], it may be
@@ -37,7 +41,10 @@ func (c *Clock) UpdateLag(m *meeting.Meeting) {
 		c.lag = 0
 		return
 	}
-	last := m.EarliestNextTime()
+	if m.Head().Hash != c.head {
+		c.head, c.earliest = m.Head().Hash, m.EarliestNextTime()
+	}
+	last := c.earliest
 	switch now := c.rawNow(); {
 	case !now.Before(last):
 		c.lag = 0

@@ -160,6 +160,9 @@ func (w *Workspace) refreshCursors(c *ui.Context) {
 			w.Index = ui.AgendaScreen
 		}
 	}
+	if w.Shows(ui.AgendaScreen) {
+		w.Agenda.ListSteps(c)
+	}
 	for _, screen := range w.All {
 		screen.Refresh(c)
 	}

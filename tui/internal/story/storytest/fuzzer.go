@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
@@ -216,7 +217,9 @@ func (p *Fuzzer) CloseDialogs() {
 func (p *Fuzzer) FollowNextSteps() {
 	p.T.Helper()
 	// In a form, try F4, then a digit and Enter, and then give up.
-	inForm := map[string]string{"f4": "1", "1": "enter", "enter": "esc"}
+	inForm := map[string]string{"f4": "1", "1": "enter", "enter": "esc", "esc": "esc"}
+	// Space marks most ballot papers. If neither F4 nor Enter takes the paper then, it needs a figure.
+	onPaper, paperKeys := []string{"space", "f4", "enter", "1", "enter"}, 0
 	awaitsVote := func() bool { return p.showsText(text.AskWait) || p.showsText(text.RollWait) }
 	prompt := ballot.TypeForRule(tally.Default(tally.Valid)).KeysForTypingPaper().Prompt // all that the strip shows
 	awaitsMarks := func() bool { return p.showsText(text.PaperNext) || p.showsText(prompt) }
@@ -231,10 +234,13 @@ func (p *Fuzzer) FollowNextSteps() {
 		switch before.(type) {
 		case nil:
 			switch {
-			case awaitsMarks() && lastKey != "space": // a paper is marked before it is entered
-				key = "space"
-			case awaitsVote():
+			case awaitsVote() && (lastKey == "space" || !awaitsMarks()):
 				key = "enter"
+			case awaitsMarks() || lastKey == "1":
+				key = onPaper[paperKeys%len(onPaper)]
+				paperKeys++
+			case m.Came() == 0 && p.showsText(text.DoorStep) && p.App.Controls().Screen() == ui.AttendanceScreen:
+				key = "space" // the desk needs a name, but the list does not
 			}
 		case *dialog.Confirm:
 			_, answers := before.Keys()
@@ -273,6 +279,9 @@ func (p *Fuzzer) FollowNextSteps() {
 		choiceAfter, _ := p.App.Controls().RoomState()
 		noDialog := before == nil && p.topDialog() == nil
 		changed := len(p.Backend.Records[story.MeetingID]) > events || choiceAfter != choiceBefore
+		if changed {
+			paperKeys = 0
+		}
 		idlePresses++
 		if key != "f4" || !noDialog || changed || awaitsVote() {
 			idlePresses = 0

@@ -24,10 +24,10 @@ func (w *writer) writePassages(it *meeting.Item, types []meeting.Template) {
 	if isAnnounced {
 		w.writeAnnouncement(it, slices.ContainsFunc(typed, w.addsToAnnouncement))
 	}
-	chosen := slices.DeleteFunc(w.M.PlannedMotions(it), func(words string) bool { return words == motion })
+	planned := slices.DeleteFunc(w.M.PlannedMotions(it), func(words string) bool { return words == motion })
 	if typed[0].Part == meeting.Closing { // nothing follows the close
-		w.writeMotions(it, chosen)
-		chosen = nil
+		w.writeMotions(it, planned)
+		planned = nil
 	}
 	for _, business := range typed {
 		if !isAnnounced || w.addsToAnnouncement(business) {
@@ -37,7 +37,7 @@ func (w *writer) writePassages(it *meeting.Item, types []meeting.Template) {
 		}
 		motion = ""
 	}
-	w.writeMotions(it, chosen)
+	w.writeMotions(it, planned)
 }
 
 // byChosenType is like byType, without the business that is only guessed from the item's name.
@@ -71,9 +71,14 @@ func (w *writer) isOnlyGuessed(it *meeting.Item) bool {
 	return it.Part == meeting.Tellers
 }
 
+// writeMotions puts the motions that the secretary chose. It only names one that was proposed from the item's name.
 func (w *writer) writeMotions(it *meeting.Item, motions []string) {
 	for _, motion := range motions {
-		w.writeMotion(it, motion)
+		if slices.Contains(w.M.ChosenMotions(it), motion) {
+			w.writeMotion(it, motion)
+		} else {
+			w.writeLine(lang.Text{"Nội dung biểu quyết: %s.", "To be voted on: %s."}, prose.AsClause(motion))
+		}
 	}
 }
 

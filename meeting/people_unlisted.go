@@ -22,7 +22,8 @@ func (b MemberUnlisted) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	isOfficer := slices.ContainsFunc(m.Officers, func(o Officer) bool { return m.memberOf(o.Person) == u })
-	tookPart := isOfficer || m.hasBusinessOf(u.ID) || u.Signed || u.Joined != nil || u.Resigned != nil
+	joinedOrResigned := u.Joined != nil || u.Resigned != nil
+	tookPart := isOfficer || m.hasBusinessOf(u.ID) || u.Signed || joinedOrResigned
 	return firstError(
 		refuseIf(m.Phase() != Running, ErrNotRunning),
 		m.checkMemberRemoval(u.ID, len(m.Rounds) > 0 || tookPart),

@@ -38,7 +38,8 @@ func looksLikeName(text string) bool {
 	const longestRun = 3 // words in lower case
 	run := 0
 	for word := range strings.FieldsSeq(text) {
-		if run++; !startsWith(word, unicode.IsLower) {
+		run++
+		if !startsWith(word, unicode.IsLower) {
 			run = 0
 		}
 		if run > longestRun {

@@ -68,8 +68,7 @@ func (o *outputTour) collect(when string, keys ...string) {
 // declare declares the result of a vote, and looks at it before and afterwards.
 func (o *outputTour) declare(round meeting.ID) {
 	o.T.Helper()
-	o.look(string(round)+" counted", "tab",
-		story.Show(ui.VoteScreen)) // in the list of votes, a digit would go to the count
+	o.look(string(round)+" counted", "tab", story.Show(ui.VoteScreen))
 	for range o.M().Rounds {
 		if !strings.Contains(o.LineWith("▸"), "•") { // the cursor is not on the open vote
 			o.Press("down")
@@ -80,7 +79,7 @@ func (o *outputTour) declare(round meeting.ID) {
 	declared, err := m.Declare(m.Round(round), "")
 	o.Assert(err == nil, "counting %s: %v", round, err)
 	o.record(declared)
-	o.look(string(round)+" declared", "4", "5")
+	o.look(string(round)+" declared", story.Show(ui.NominationsScreen), story.Show(ui.VoteScreen))
 }
 
 // openElection opens a vote on the first three members. The vote has the ID id,
@@ -102,7 +101,8 @@ func (o *outputTour) openElection(id meeting.ID, office meeting.Office, rule mee
 // It also checks that the record is valid, and that a next meeting can follow it.
 func (o *outputTour) finish() {
 	o.record(meeting.MinutesStyleSet{Style: meeting.ConciseMinutes}, meeting.Closed{})
-	o.look("closed", "1", "2", "6", "7")
+	o.look("closed", story.Show(ui.AgendaScreen), story.Show(ui.AttendanceScreen),
+		story.Show(ui.DecisionsScreen), story.Show(ui.MinutesScreen))
 	m := o.M()
 	o.Press("f3").Resize(200, 18)
 	o.collect("history", slices.Repeat([]string{"down"}, int(m.Head().Seq))...)
@@ -131,7 +131,7 @@ func (o *outputTour) holdWeightedVotes() {
 		ID: "proxy", Route: meeting.ByProxy, People: 1, Votes: 1,
 		Principal: meeting.Party{Unit: story.MemberID(5)}, Holder: meeting.Party{Unit: story.MemberID(4)},
 	}})
-	o.look("roll call", "1", "2")
+	o.look("roll call", story.Show(ui.AgendaScreen), story.Show(ui.AttendanceScreen))
 	o.record(meeting.ItemBegun{Item: story.ItemID(4)})
 	cards := []meeting.Votes{10261, 6833, 3428, 6674}
 	rule := func(method meeting.Method, seats int) meeting.Rule {
@@ -205,7 +205,7 @@ func (o *outputTour) holdWeightedVotes() {
 	o.record(meeting.RoundSettled{
 		ID: "lot", Round: "run-off", Way: meeting.Lot, Chosen: []meeting.ID{"tie2"}, Reason: "agreed", Witnesses: "Dev",
 	})
-	o.look("settled", "5")
+	o.look("settled", story.Show(ui.VoteScreen))
 
 	o.openElection("open", meeting.DeputyOffice, rule(meeting.ShowOfHands, 1))
 	poll("open", "open1", "aaad")
@@ -213,7 +213,7 @@ func (o *outputTour) holdWeightedVotes() {
 	poll("open", "open3", "ddaa")
 	o.declare("open")
 	o.record(meeting.SeatDeclined{Round: "open", Nominee: "open1", Then: meeting.NextInVotes})
-	o.look("declined", "5")
+	o.look("declined", story.Show(ui.VoteScreen))
 
 	o.openElection("totals", meeting.Award, rule(meeting.SecretTotals, 2))
 	issue("totals")
@@ -237,7 +237,7 @@ func (o *outputTour) holdWeightedVotes() {
 		o.record(meeting.PaperRecounted{Round: "board", Marks: story.Marks("---"), PaperVotes: votes})
 	}
 	o.record(meeting.RecountEnded{Round: "board"})
-	o.look("recounted", "5", "f4", "enter")
+	o.look("recounted", story.Show(ui.VoteScreen), "f4", "enter")
 	o.record(meeting.DifferenceSettled{
 		Round: "board", Paper: 4, Marks: story.Marks("---"), Reason: "read again",
 		PaperVotes: meeting.PaperVotes{Card: 4, Votes: cards[3], Amounts: []meeting.Votes{2222, 0, 11126}},
@@ -266,7 +266,7 @@ func (o *outputTour) holdWeightedVotes() {
 	poll("inquorate", "inquorate", "aadd")
 	o.record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}, Status: meeting.Left})
 	o.declare("inquorate")
-	o.look("no quorum", "2", "f4")
+	o.look("no quorum", story.Show(ui.AttendanceScreen), "f4")
 }
 
 // preset returns the ready-made rule with the given English name.

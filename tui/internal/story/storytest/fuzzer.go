@@ -216,8 +216,10 @@ func (p *Fuzzer) CloseDialogs() {
 // is never refused, and does not merely navigate three times in a row.
 func (p *Fuzzer) FollowNextSteps() {
 	p.T.Helper()
-	// In a form, try F4, then a digit and Enter, and then give up.
-	inForm := map[string]string{"f4": "1", "1": "enter", "enter": "esc", "esc": "esc"}
+	// In a form, try F4, then a digit, and then Esc. A form that has text stays, so that the next
+	// field is tried. In the end, a second Esc discards it.
+	const mostFields = 8
+	inForm, formKeys := append(slices.Repeat([]string{"f4", "1", "enter", "esc"}, mostFields), "esc"), 0
 	// Space marks most ballot papers. If neither F4 nor Enter takes the paper then, it needs a figure.
 	onPaper, paperKeys := []string{"space", "f4", "enter", "1", "enter"}, 0
 	awaitsVote := func() bool { return p.showsText(text.AskWait) || p.showsText(text.RollWait) }
@@ -254,7 +256,8 @@ func (p *Fuzzer) FollowNextSteps() {
 				key = "esc"
 			}
 		case *dialog.Form:
-			key = cmp.Or(inForm[lastKey], key)
+			key = inForm[formKeys%len(inForm)]
+			formKeys++
 		default:
 			key = "esc"
 		}
@@ -274,7 +277,7 @@ func (p *Fuzzer) FollowNextSteps() {
 			"F4 is refused after %q", p.Trail)
 		lastKey = key
 		if p.topDialog() != before {
-			lastKey = ""
+			lastKey, formKeys = "", 0
 		}
 		choiceAfter, _ := p.App.Controls().RoomState()
 		noDialog := before == nil && p.topDialog() == nil

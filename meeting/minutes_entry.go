@@ -25,11 +25,14 @@ const (
 	listedPrefix   = "listed/"
 )
 
-// The keys of the letterhead and the signature blocks of the minutes. They are in no
-// section, and can only be omitted.
+// The keys of the parts of the minutes that are in no section. Each can be omitted. The place and
+// date, and the recipients, can also be reworded.
 const (
 	LetterheadKey = "head/letterhead"
+	MastheadKey   = "head/masthead"
+	PlaceDateKey  = "head/place-date"
 	SignaturesKey = "end/signatures"
+	RecipientsKey = "end/recipients"
 )
 
 // TypedTextKey returns the key that identifies a passage that the secretary typed

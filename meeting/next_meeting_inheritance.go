@@ -123,7 +123,8 @@ func (b nextMeetingBuilder) eventsToCopyHouseStyle() (bodies []Body) {
 // standardLines lists the passages that the minutes of every meeting have. Any other passage
 // holds facts of its own meeting, so its deletion says nothing about the next.
 var standardLines = []EntryKey{
-	LetterheadKey, "head/time", "head/secretaries", "end/next-date", "end/time", SignaturesKey,
+	LetterheadKey, MastheadKey, PlaceDateKey, "head/time", "head/secretaries",
+	"end/next-date", "end/time", SignaturesKey, RecipientsKey,
 }
 
 // omittedStandardLines returns the edits that leave out the standard lines that m leaves out.

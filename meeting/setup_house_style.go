@@ -18,6 +18,10 @@ type HouseStyle struct {
 	Masthead     Masthead      `json:"masthead,omitempty"`
 	DatedMinutes bool          `json:"dated_minutes,omitempty"` // minutes have a line with the place and date
 
+	// MastheadText holds the lines that replace the words of the State's or the Party's masthead,
+	// such as the name of the Youth Union. It may be empty.
+	MastheadText []string `json:"masthead_text,omitempty"`
+
 	// Signers maps a type of document, such as "minutes", to the people who
 	// sign it. A missing type has its usual signers.
 	Signers map[string]Signers `json:"signers,omitempty"`
@@ -155,7 +159,8 @@ func (s HouseStyle) Equal(other HouseStyle) bool {
 // givesSameMinutes reports whether the minutes would be the same with the
 // document preferences s as with other.
 func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
-	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes
+	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes &&
+		slices.Equal(s.MastheadText, other.MastheadText)
 	sameSigners := s.Signers["minutes"] == other.Signers["minutes"] &&
 		slices.Equal(s.SignerLists["minutes"], other.SignerLists["minutes"])
 	samePage := slices.Equal(s.PageHeader, other.PageHeader) && slices.Equal(s.PageFooter, other.PageFooter)
@@ -187,6 +192,8 @@ func (s HouseStyle) check() error {
 	return firstError(
 		checkOneOf(s.Address, FormsOfAddress()...),
 		checkOneOf(s.Masthead, Mastheads()...),
+		checkNotBlank(s.MastheadText...),
+		refuseIf(slices.ContainsFunc(s.MastheadText, hasLineBreak), ErrText),
 		checkNotBlank(s.LegalBasis...),
 		checkPageText(s.PageHeader),
 		checkPageText(s.PageFooter),
@@ -207,13 +214,16 @@ type HouseStyleSet struct {
 	HouseStyle
 }
 
-var _ = registerEvent[HouseStyleSet]("house-style-set/2", "house-style-set/3", "house-style-set/4")
+var _ = registerEvent[HouseStyleSet]("house-style-set/2", "house-style-set/3", "house-style-set/4", "house-style-set/5")
 
 // Kind returns the name and version of the event in the record. Version 2 adds
-// the details of a company, version 3 the page header and footer, and version 4 the terms.
+// the details of a company, version 3 the page header and footer, version 4 the terms, and
+// version 5 the words of the masthead.
 func (b HouseStyleSet) Kind() string {
 	kind := "house-style-set/1"
 	switch {
+	case len(b.MastheadText) > 0:
+		kind = "house-style-set/5"
 	case len(b.Terms) > 0:
 		kind = "house-style-set/4"
 	case len(b.PageHeader) > 0 || len(b.PageFooter) > 0:

@@ -64,6 +64,28 @@ func init() {
 	}
 }
 
+func init() {
+	union := HouseStyle{MastheadText: []string{"ĐOÀN TNCS HỒ CHÍ MINH"}}
+	goldenRecords["every-masthead"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, HouseStyleSet{union}, ItemBegun{"i1"}, MinutesEdited{Entries: []EntryEdit{
+			{MastheadKey, EntryWording{Omit: true}},
+			{PlaceDateKey, EntryWording{Lines: []string{"Mây Trắng, ngày 21 tháng 12 năm 2020"}}},
+			{RecipientsKey, EntryWording{Lines: []string{"Lưu: VP"}}},
+		}}, Closed{})
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body { return HouseStyleSet{union} })
+	outcomeTable = append(outcomeTable, "house-style-set/5 +   + finishing")
+	randomBodies["house-style-set/5"] = func(d generator) Body {
+		return HouseStyleSet{HouseStyle{MastheadText: []string{d.text()}}}
+	}
+}
+
+func TestHouseStyleSet_KeepsMastheadOfSignedMinutes(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Closed{Draft: true}, MinutesSigned{})
+	r.wantRefusal(HouseStyleSet{HouseStyle{MastheadText: []string{"ĐOÀN"}}}, ErrAdjourned)
+}
+
 func TestHouseStyleSet_TakesOnlyWordsAsTermsUntilSigning(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()})

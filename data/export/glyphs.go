@@ -166,6 +166,7 @@ type missingGlyphFinder struct {
 func (c *missingGlyphFinder) findInDocument(d paper.Document) {
 	h := d.Letterhead
 	c.findInTexts(Place{Part: PartHead}, h.Superior, h.Agency, h.Number, h.PlaceDate)
+	c.findInTexts(Place{Part: PartHead}, d.Masthead()...)
 	c.findInTexts(Place{Part: PartPageText}, layout.PageText(d, layout.TopEdge), layout.PageText(d, layout.FootEdge))
 	c.findInTexts(Place{Part: PartTitle}, d.Heading)
 	c.findInTexts(Place{Part: PartTitle}, d.Subject...)

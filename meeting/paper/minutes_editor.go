@@ -325,8 +325,9 @@ const (
 	PlaceFixture    = minutes.PlaceFixture
 )
 
-// MinutesStationery returns a document with only the letterhead and the signature blocks
-// of the minutes of m. Neither is among the [MinutesSections].
+// MinutesStationery returns a document with only the letterhead, the signature blocks and the
+// recipients of the minutes of m. None is among the [MinutesSections]. The masthead, the place and
+// date, and the recipients are as generated, without the secretary's [meeting.Meeting.Wording].
 func MinutesStationery(m *meeting.Meeting) Document {
 	d := minutes.Stationery(m)
 	d.Signatures = rowNamed("minutes").signatures(m, d.Signatures)

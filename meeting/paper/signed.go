@@ -160,6 +160,7 @@ func certifiedExtracts(stored []signedtext.Document, fresh Document) (extracts [
 // after the signing, such as its number. fresh is d as it would be written now.
 func (r row) withLaterLetterhead(m *meeting.Meeting, d, fresh Document) Document {
 	d.Recorded = fresh.Recorded
+	d.MastheadText = fresh.MastheadText // it is not stored twice, because signing freezes the house style
 	text, _ := m.SignedText()
 	if len(m.Info.Changes(text.Letterhead)) == 0 {
 		return d

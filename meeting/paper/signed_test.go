@@ -216,8 +216,9 @@ func TestSignedMinutes_ReadVersion1(t *testing.T) {
 		t.Errorf("the text is now written as %s (%v)", again, err)
 	}
 
-	// A field that the sample lacks would be lost in signing. These are not printed text.
-	notStored := []string{"Draft", "Blank", "Unpaged", "Decides", "Logo", "Compact"}
+	// A field that the sample lacks would be lost in signing. These are not printed text, except
+	// the masthead's, which the house style stores.
+	notStored := []string{"Draft", "Blank", "Unpaged", "Decides", "Logo", "Compact", "MastheadText"}
 	for _, sample := range []any{want, want.Letterhead, want.Body[0], want.Body[1], want.Body[2], table} {
 		for field, value := range reflect.ValueOf(sample).Fields() {
 			if value.IsZero() && !slices.Contains(notStored, field.Name) {

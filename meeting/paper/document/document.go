@@ -30,6 +30,9 @@ type Document struct {
 	Party      bool        // use the Party's masthead and layout instead of the State's
 	Plain      bool        // give a Vietnamese document no masthead, and a letterhead of one column
 
+	// MastheadText replaces the words of the State's or the Party's masthead, unless it is empty.
+	MastheadText []string
+
 	// PageHeader and PageFooter hold the lines that are printed at the top and
 	// the foot of every page. They are left out if the document is Unpaged, or
 	// contains a Sheet or a Plate.
@@ -75,6 +78,19 @@ const (
 	StateMotto = "Độc lập - Tự do - Hạnh phúc"
 	PartyName  = "ĐẢNG CỘNG SẢN VIỆT NAM"
 )
+
+// Masthead returns the lines at the top right of d, or nil if d has none.
+func (d Document) Masthead() []string {
+	switch {
+	case d.Lang != lang.Vietnamese || d.Plain || d.Letterhead == (Letterhead{}):
+		return nil
+	case len(d.MastheadText) > 0:
+		return slices.Clone(d.MastheadText)
+	case d.Party:
+		return []string{PartyName}
+	}
+	return []string{StateName, StateMotto}
+}
 
 // Block is a part of a Document's body: Heading, Paragraph, Item, Table, Sheet,
 // Plate or Break.

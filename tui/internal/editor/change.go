@@ -116,7 +116,7 @@ func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]st
 func (c MinutesChange) ToMinutesEditedEvent(
 	m *meeting.Meeting, idPrefix meeting.ID, earlierSaveAttempts ...meeting.MinutesEdited,
 ) (_ meeting.MinutesEdited, conflicts []paper.Conflict) {
-	omissions := c.stationeryOmissions(m)
+	stationery := c.stationeryWordings(m)
 	c = c.withUnchangedEnds()
 	c.want = slices.DeleteFunc(c.want, func(s paper.SectionState) bool { return isStationery(s.ID) })
 	details := c.detailLines(m, idPrefix)
@@ -125,7 +125,7 @@ func (c MinutesChange) ToMinutesEditedEvent(
 		seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
 		edit, conflicts = paper.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
 	}
-	edit.Entries, edit.Headings = append(edit.Entries, omissions...), c.headings
+	edit.Entries, edit.Headings = append(edit.Entries, stationery...), c.headings
 	for _, l := range details {
 		if !slices.ContainsFunc(conflicts, func(c paper.Conflict) bool { return c.Key == l.Key }) {
 			edit.Details = append(edit.Details, l)

@@ -113,10 +113,10 @@ func (b *Buffer) paragraphStart() position { return position{row: b.cursor.row} 
 // documentStart returns the start of the title, below any letterhead.
 func (b *Buffer) documentStart() position { return position{row: b.titleRow()} }
 
-// documentEnd returns the end of the last line that is not a signature block.
+// documentEnd returns the end of the last line that is not stationery.
 func (b *Buffer) documentEnd() position {
 	last := len(b.rows) - 1
-	for b.rows[last].section == signatureSection {
+	for isBelowText(b.rows[last].section) {
 		last--
 	}
 	return b.endOfRow(last)

@@ -209,9 +209,9 @@ func (v view) warningAndOriginalTextLines(e *entry) (lines []string) {
 }
 
 // replacesRecord reports whether e has the secretary's words instead of the record's.
-// Editing an action, a decision, a note or the stationery changes the record itself.
+// Editing an action, a decision, a note or most stationery changes the record itself.
 func (e *entry) replacesRecord() bool {
-	return e.origin == reworded && !e.isFact() && e.note == nil && !isStationery(e.section)
+	return e.origin == reworded && !e.isFact() && e.note == nil && !e.editsDetails()
 }
 
 // isEditedResult reports whether e is the report of a vote in the secretary's words.

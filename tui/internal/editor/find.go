@@ -153,7 +153,7 @@ func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEnt
 		before := slices.Clone(b.rows)
 		for i, old := range before {
 			isGenerated := old.origin == generated && !old.isFact()
-			isSpared := old.onlyRepeats() || old.whyFixed() != nil || isStationery(old.section)
+			isSpared := old.onlyRepeats() || old.whyFixed() != nil || old.editsDetails()
 			if isSpared || len(pending(old, isGenerated)) == 0 {
 				continue
 			}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/text"
 )
@@ -42,7 +43,9 @@ func (b *Buffer) openForTyping() {
 }
 
 // gainsLines reports whether Enter at the end of e adds a line to e, and not a paragraph below it.
-func (e *entry) gainsLines() bool { return e.isTitle() || e.section == signatureSection }
+func (e *entry) gainsLines() bool {
+	return e.isTitle() || isBelowText(e.section) || e.key == meeting.MastheadKey
+}
 
 // openForLineBreak opens the passage that Enter would divide, or give a further line.
 func (b *Buffer) openForLineBreak() {

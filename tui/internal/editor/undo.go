@@ -147,6 +147,12 @@ func (b *Buffer) restoreSnapshot(popFrom, pushTo *[]snapshot) {
 // text of the minutes, because undo would reverse that change too.
 func (b *Buffer) ClearUndoHistory() { b.history = history{} }
 
+// ForgetUndoSinceLoad removes the steps since the minutes were loaded from the undo history. Call it
+// if they are saved as an event that undo reverses.
+func (b *Buffer) ForgetUndoSinceLoad() {
+	b.history = history{undo: slices.DeleteFunc(b.history.undo, func(s snapshot) bool { return s.seq == b.readSeq })}
+}
+
 // HasOutdatedGeneratedText reports whether the Buffer lacks a passage that the
 // program generated, or still has one that is no longer in the meeting record.
 // Undo and redo can cause this. Saving and reloading the Buffer corrects it.

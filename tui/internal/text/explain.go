@@ -69,7 +69,6 @@ var (
 	ErrEntryLocked      = errors.New("the entry is locked")
 	ErrEntryOmitted     = errors.New("the entry is left out")
 	ErrLinesStayApart   = errors.New("the lines cannot be joined")
-	ErrLetterheadDate   = errors.New("the date of the letterhead is fixed")
 	ErrHeadingFixed     = errors.New("a heading cannot be moved")
 	ErrNoSelection      = errors.New("no text is selected")
 	ErrNothingToJoin    = errors.New("no lines to join")
@@ -114,10 +113,6 @@ var ErrorSentences = map[error]lang.Text{
 	ErrLinesStayApart: {
 		"Đoạn lấy từ hồ sơ không nối được với dòng khác. Hãy gõ thẳng vào đoạn đó.",
 		"An entry from the record cannot join another line. Type in the entry itself.",
-	},
-	ErrLetterheadDate: {
-		"Ngày ở đầu văn bản là ngày họp. Ở dòng này chỉ sửa được địa danh.",
-		"The letterhead has the date of the meeting. Change only the town in this line.",
 	},
 	ErrHeadingFixed: {
 		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi xem F2 › Chương trình.",

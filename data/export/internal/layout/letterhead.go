@@ -50,14 +50,15 @@ func LetterheadRows(d paper.Document) [][]TextColumn {
 		return nil
 	}
 	superior, agency := evenlyWrappedLine(StyleSuperior, h.Superior), evenlyWrappedLine(StyleAgency, h.Agency)
-	if !p.Typography.FollowsDecree30 || d.Plain {
+	masthead := d.Masthead()
+	if masthead == nil {
 		number, date := evenlyWrappedLine(StyleNumber, h.Number), evenlyWrappedLine(StylePlaceDate, h.PlaceDate)
 		lines := slices.Concat(superior, agency, number, date)
 		return [][]TextColumn{{{p.TextWidth(), lines}}}
 	}
 	left, right := p.LetterheadWidths()
 	issuer := slices.Concat(superior, agency, p.markBelowAgency(agency, left))
-	rows := [][]TextColumn{{{left, issuer}, {right, p.mastheadLines(right)}}}
+	rows := [][]TextColumn{{{left, issuer}, {right, p.mastheadLines(masthead, right)}}}
 	if h.Number != "" || h.PlaceDate != "" {
 		number := StyledLine{Style: StyleNumber, Text: h.Number}
 		date := StyledLine{Style: StylePlaceDate, Text: h.PlaceDate}
@@ -79,15 +80,13 @@ func (p Page) markBelowAgency(agency []StyledLine, width float64) []StyledLine {
 	return []StyledLine{p.horizontalRuleBelow(agency, width, ruleFraction)}
 }
 
-// mastheadLines returns the top right of a Vietnamese letterhead: the name of
-// the State and its motto, or the name of the Communist Party, above a
-// horizontal rule. The column's width is in millimetres.
-func (p Page) mastheadLines(width float64) []StyledLine {
-	lines := slices.Concat(evenlyWrappedLine(StyleNation, paper.StateName),
-		evenlyWrappedLine(StyleMotto, paper.StateMotto))
-	if p.Typography.isParty {
-		lines = evenlyWrappedLine(StyleNation, paper.PartyName)
-	}
+// mastheadLines returns the top right of a Vietnamese letterhead: a name and any motto, above a
+// horizontal rule. masthead must not be empty. The column's width is in millimetres.
+func (p Page) mastheadLines(masthead []string, width float64) []StyledLine {
+	lines := MapSlice(masthead, func(s string) StyledLine {
+		return StyledLine{Style: StyleMotto, Text: s, Balanced: true}
+	})
+	lines[0].Style = StyleNation
 	return append(lines, p.horizontalRuleBelow(lines[len(lines)-1:], width, 1))
 }
 

@@ -41,7 +41,7 @@ func (w *writer) applySecretaryOrderAndWording(generated []Section) []Section {
 		keys := w.entryKeysInPrintedOrder(s, byKey)
 		if s.ID == meeting.OtherSection {
 			keys = append(keys, slices.DeleteFunc(w.M.EditedEntryKeys(), func(key meeting.EntryKey) bool {
-				return byKey[key].Key != "" || w.M.SectionOf(key) != ""
+				return byKey[key].Key != "" || w.M.SectionOf(key) != "" || isRewordableStationery(key)
 			})...)
 		}
 		sections[i].Entries = nil

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/markup"
-	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 )
@@ -194,33 +192,4 @@ func cutTitle(head *Section) (title []document.Block) {
 		title, head.Entries = append(title, head.Entries[0].Printed...), head.Entries[1:]
 	}
 	return title
-}
-
-// setLetterhead completes the letterhead of the minutes d, or removes it if the secretary
-// did. An organisation that she typed in the title of a page is printed once.
-func (w *writer) setLetterhead(d *document.Document) {
-	d.Letterhead.Number = w.ReferenceLine(w.M.Info.Number, w.M.Info.Symbol)
-	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
-	isIssuer := func(line string) bool { return name.Equal(line, prose.IssuerName(w.M.Info)) }
-	isInTitle := w.isTypedOver(titleKey) &&
-		slices.ContainsFunc(markup.PlainLines(w.M.Wording(titleKey).Lines), isIssuer)
-	switch {
-	case w.M.Wording(meeting.LetterheadKey).Omit:
-		d.Letterhead = document.Letterhead{}
-	case !w.M.PrintsAsTyped() || !isInTitle:
-	case !w.IsVietnamese() || d.Plain:
-		d.Letterhead.Agency = ""
-	case isIssuer(d.Heading) && len(d.Subject) > 0: // the official form has a place for it
-		d.Heading, d.Subject = d.Subject[0], d.Subject[1:]
-	}
-}
-
-// Stationery returns a document with only the letterhead and the usual signature blocks
-// of the minutes of m.
-func Stationery(m *meeting.Meeting) document.Document {
-	w := newMinutesWriter(m, m.MinutesStyle())
-	d := w.NewDocument("")
-	w.setLetterhead(&d)
-	d.Signatures = w.minutesSignatures()
-	return d
 }

@@ -36,12 +36,8 @@ func (w *writer) buildMinutes() document.Document {
 	d.File = prose.Slug(w.LocaliseFileName(lang.Text{"biên bản Hội nghị", "minutes"}))
 	setTitleFromBlocks(&d, title)
 	d.Draft = m.Phase() != meeting.Ended
-	w.setLetterhead(&d)
-	d.Signatures = w.minutesSignatures()
-	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
-	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
-		d.Receivers = w.minutesRecipients()
-	}
+	w.setStationery(&d)
+	w.applyStationeryEdits(&d)
 	w.setAnnexes(&d, annexes, "Biên bản")
 	return d
 }

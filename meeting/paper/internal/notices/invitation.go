@@ -37,10 +37,11 @@ func (w *writer) writeSubmittedMotions() {
 	}
 }
 
-// AsInvited returns m as it was before it began, but with its present terms.
+// AsInvited returns m as it was before it began, but with its present terms and masthead words.
 func AsInvited(m *meeting.Meeting) *meeting.Meeting {
 	invited := *m.Prepared()
 	invited.HouseStyle.Terms = m.HouseStyle.Terms
+	invited.HouseStyle.MastheadText = m.HouseStyle.MastheadText
 	return &invited
 }
 

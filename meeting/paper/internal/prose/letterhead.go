@@ -35,6 +35,8 @@ func (w *Writer) NewDocument(heading string) document.Document {
 		Letter:  w.American(),
 		Party:   w.IsParty,
 		Plain:   w.isPlain,
+
+		MastheadText: slices.Clone(w.M.HouseStyle.MastheadText),
 	}
 }
 

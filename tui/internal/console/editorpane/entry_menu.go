@@ -28,7 +28,9 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry))
 		if entry.IsStationery {
 			options = []dialog.Option{e.editAndSaveOption(c.T(text.EntryPrint), e.buffer.RestoreGeneratedText)}
-			if !entry.Omitted {
+			if entry.Reworded && !entry.Omitted {
+				options = e.wordingOptions(c, entry)
+			} else if !entry.Omitted {
 				options[0].DisabledReason = c.T(text.EntryIsPrinted)
 			}
 		}

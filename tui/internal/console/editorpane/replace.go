@@ -59,7 +59,7 @@ func (e *Editor) replaceInNames(c *ui.Context, r replacement) request.Request {
 // meeting's details, and then makes it in the text.
 func (e *Editor) replaceInSettings(c *ui.Context, r replacement) request.Request {
 	isRefused := func(b meeting.Body) bool { return c.CheckFunc(b)() != nil }
-	bodies, style := slices.DeleteFunc(r.detailPayloads(c.Meeting), isRefused), r.inSignerTitles(c.Meeting.HouseStyle)
+	bodies, style := slices.DeleteFunc(r.detailPayloads(c.Meeting), isRefused), r.inHouseStyle(c.Meeting.HouseStyle)
 	if len(bodies) > 0 {
 		r.report = append(r.report, c.T(text.ReplacedDetails, len(bodies)))
 	}
@@ -79,8 +79,14 @@ func (e *Editor) replaceInSettings(c *ui.Context, r replacement) request.Request
 	return ui.RecordAll{Bodies: meeting.AsOneAction(bodies...), Then: ui.WithContext(rest)}
 }
 
-// inSignerTitles returns style with the replacement made in the titles of its signature blocks.
-func (r replacement) inSignerTitles(style meeting.HouseStyle) meeting.HouseStyle {
+// inLines returns lines with the replacement made, and without any line that it empties.
+func (r replacement) inLines(lines []string) []string {
+	return slices.DeleteFunc(ui.Labels(lines, r.in), func(line string) bool { return name.Normalize(line) == "" })
+}
+
+// inHouseStyle returns style with the replacement made in its masthead and its signature titles.
+func (r replacement) inHouseStyle(style meeting.HouseStyle) meeting.HouseStyle {
+	style.MastheadText = r.inLines(style.MastheadText)
 	for document, list := range maps.Clone(style.SignerLists) {
 		list = slices.Clone(list)
 		for i := range list {
@@ -102,7 +108,10 @@ func (r replacement) detailPayloads(m *meeting.Meeting) (bodies []meeting.Body) 
 		}
 		return changed
 	}
-	if i := m.Info; replace(&i.Title, &i.Place, &i.City, &i.Superior, &i.Agency, &i.Signatory) {
+	i := m.Info
+	i.Receiver = r.inLines(i.Receiver)
+	changesRecipients := !slices.Equal(i.Receiver, m.Info.Receiver)
+	if replace(&i.Title, &i.Place, &i.City, &i.Superior, &i.Agency, &i.Signatory) || changesRecipients {
 		bodies = append(bodies, m.ChangeInfo(i))
 	}
 	for _, it := range m.Items {

@@ -98,7 +98,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 	}
 	if first != nil {
 		e.savedFirst = first
-		e.buffer.ClearUndoHistory() // from now on, undo reverses the event
+		e.buffer.ForgetUndoSinceLoad()
 		return ui.Record{Body: first, Then: e.saveLatestTextRequest(afterSave), MayPublish: true}
 	}
 	if unread != nil {

@@ -16,7 +16,7 @@ import (
 var otherTextFields = strings.Fields(`
 	Addressee Agency Attached Authority Called City Cluster Code Date Decider Deputy Directions Due Excuse
 	Field File Formerly Ground Group Head HeadOffice Honorific Instructions Kind Label LegalBasis Lines
-	Member Nature Note Notice Now Number Offer Office Official Origin Outcome PageFooter PageHeader Phone
+	MastheadText Member Nature Note Notice Now Number Offer Office Official Origin Outcome PageFooter PageHeader Phone
 	Place Pledge Position Problems Proposal ProposalDate ProposalNumber Purpose Question Reads Reason
 	Receiver Seat Signatory Source Spoiled Submitter Sum Superior Symbol Text Time Title Topic Until Value
 	Verb Was Words Old New

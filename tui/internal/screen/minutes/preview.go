@@ -63,7 +63,7 @@ func RenderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 func renderLetterhead(f widget.Frame, d paper.Document, w int) []string {
 	h := d.Letterhead
 	if d.Lang == lang.Vietnamese && !d.Plain {
-		return renderVietnameseLetterhead(f, h, d.Party, w)
+		return renderVietnameseLetterhead(f, d, w)
 	}
 	var out []string
 	add := func(style theme.Style, s string) {
@@ -82,18 +82,17 @@ func renderLetterhead(f widget.Frame, d paper.Document, w int) []string {
 }
 
 // renderVietnameseLetterhead returns a two-column letterhead, with the
-// organisation on the left and the name and motto of the state on the right,
-// followed by the place and date. If isParty is set, the Party's name replaces
-// those of the state.
-func renderVietnameseLetterhead(f widget.Frame, h paper.Letterhead, isParty bool, w int) []string {
+// organisation on the left and the masthead on the right, followed by the place and date.
+func renderVietnameseLetterhead(f widget.Frame, d paper.Document, w int) []string {
 	var out []string
+	h := d.Letterhead
 	if h.Agency != "" {
 		half := w / 2
 		left := widget.Wrap(h.Superior, half-2)
 		left = append(left, widget.StyleLines(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...)
-		right := append(widget.Wrap(paper.StateName, w-half), paper.StateMotto)
-		if isParty {
-			left, right = append(left, "*"), widget.Wrap(paper.PartyName, w-half)
+		right := widget.Wrap(strings.Join(d.Masthead(), "\n"), w-half)
+		if d.Party {
+			left = append(left, "*")
 		}
 		left = widget.Center(append(left, h.Number), half)
 		right = widget.Center(widget.StyleLines(f.Theme.Strong, right), w-half)

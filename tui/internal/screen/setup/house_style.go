@@ -138,7 +138,11 @@ func documentAppearanceQuestions(
 		address,
 		ui.ChoiceQuestion(text.Masthead, "", meeting.Mastheads(), s.Masthead,
 			func(m meeting.Masthead) string { return f.T(text.Mastheads[m]) },
-			func(s *documentSettings, m meeting.Masthead) { s.Style.Masthead = m }),
+			func(s *documentSettings, m meeting.Masthead) {
+				if m != s.Style.Masthead {
+					s.Style.Masthead, s.Style.MastheadText = m, nil
+				}
+			}),
 		ui.ChoiceQuestion(text.PlaceDateLine, f.T(text.PlaceDateHint), ui.BoolChoices, s.DatedMinutes,
 			func(dated bool) string { return f.T(text.PlaceDateChoices[dated]) },
 			func(s *documentSettings, dated bool) { s.Style.DatedMinutes = dated }),

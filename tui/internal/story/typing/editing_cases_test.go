@@ -180,6 +180,26 @@ func TestEditedResult_IsMarkedAndShownAtExport(t *testing.T) {
 	s.Assert(len(s.Backend.Exported) > 0 && len(s.M().Alterations()) == 2, "alterations: %v", s.M().Alterations())
 }
 
+func TestEditedElectionHeading_IsShownAtExport(t *testing.T) {
+	t.Parallel()
+	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
+	k.at("b) Bầu Phó Bí thư", "end", " lâm thời", "esc", "f7", "enter")
+	k.s.WantText(text.EditedResultsTitle)
+	k.s.Want("b) Bầu Phó Bí thư chi bộ lâm thời")
+	k.s.Assert(len(k.s.Backend.Exported) == 0, "the minutes were exported unseen")
+}
+
+func TestEditedConfidentialResult_IsShownOnlyWithConfidentialMinutes(t *testing.T) {
+	t.Parallel()
+	s := openClosedMeeting(t, "township-board", lang.English)
+	s.Press("ctrl+f", "report” was adopted", "esc", "ctrl+w", "rejected").Choose(text.ConfidentialName).Press("ctrl+s")
+	s.Press("f7", paper.Title(paper.ConfidentialKind)[lang.English], "enter")
+	s.WantWrapped("You wrote: The motion “To accept the clerk's report” was rejected")
+	s.Assert(len(s.Backend.Exported) == 0, "the minutes were exported unseen")
+	s.Press("esc", "f7", "to sign", "enter").WantNot("You wrote")
+	s.Assert(len(s.Backend.Exported) > 0, "the public minutes were not exported")
+}
+
 func TestGeneratedLine_ReturnsWithUndo(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{"x", "backspace", "delete", "ctrl+a delete", "ctrl+a ctrl+x", "enter", "ctrl+u"} {
@@ -261,7 +281,7 @@ func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
 func TestReplaceAll_IsReversedByOneUndo(t *testing.T) {
 	t.Parallel()
 	for _, pair := range [][2]string{
-		{"Hội nghị", "Đại hội"}, {"Tổ trưởng", "Trưởng ban"}, {"Thử", "Thứ"}, {"Khoa", "Viện"},
+		{"Hội nghị", "Đại hội"}, {"Tổ trưởng", "Trưởng ban"}, {"Thử", "Thứ"}, {"Khoa", "Viện"}, {"VT", "VP"},
 	} {
 		k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
 		before := everyDocument(t, k.s.M())
@@ -286,51 +306,6 @@ func TestRenamedWinner_ReprintsNoEditedResult(t *testing.T) {
 	k.press("enter", "Ghi nhầm tên", "enter")
 	wantPrinted(t, k.s, 1, "Trúng cử Chi ủy", "lúc đầu được ghi là “Phí Văn Giả”",
 		"| :---: | --- | :---: | :---: |\n| 1 | Trần Thị Mẫu - Bí thư | 15 | 93,75% |\n| 2")
-}
-
-func TestLetterhead_IsEditedInPlace(t *testing.T) {
-	t.Parallel()
-	s := openClosedMeeting(t, "party-congress", lang.Vietnamese)
-	s.Press("ctrl+home", "up", "home", "delete", "delete", "Mây Trắng")
-	s.Press("up", "ctrl+a", "Số 05-BB/ĐH", "up", "end", " chính trị", "up", "ctrl+a", "delete", "ctrl+end")
-	wantPrinted(t, s, 1, "Mây Trắng, ngày 30", "Số 05-BB/ĐH", "CHI BỘ KHOA LÝ LUẬN CHÍNH TRỊ")
-	s.Assert(s.M().Info.Superior == "" && s.M().Info.Number == "05", "the details are %+v", s.M().Info)
-
-	s.Press("ctrl+home", "up", "end", "backspace", "ctrl+end").WantError(text.ErrLetterheadDate)
-	s.Press("ctrl+home", "up", "up", "up", "ctrl+a", "delete", "ctrl+home")
-	wantPrinted(t, s, 0, "Số 05", paper.PartyName)
-	s.Press("up")
-	chooseInEntryMenu(s, text.EntryPrint)
-	wantPrinted(t, s, 1, "Số 05", paper.PartyName)
-}
-
-func TestSignatures_SurviveCrashWhileBeingEdited(t *testing.T) {
-	t.Parallel()
-	s := openClosedMeeting(t, "township-board", lang.English)
-	s.Press("ctrl+f", "Secretary | Lena Brook", "esc", "enter", "Supervisor | Don Dale")
-	s.Restart(func(o *tui.Options) { o.MeetingID = story.MeetingID })
-	want := []meeting.Signer{{Title: "Secretary", Role: meeting.Secretary}, {Title: "Supervisor", Name: "Don Dale"}}
-	s.Assert(slices.Equal(s.M().HouseStyle.SignerLists["minutes"], want), "the style is %+v", s.M().HouseStyle)
-}
-
-func TestSignatures_KeepGoodLinesBesideBadOne(t *testing.T) {
-	t.Parallel()
-	s := openClosedMeeting(t, "township-board", lang.English)
-	s.Press("ctrl+f", "Secretary | Lena Brook", "esc", "enter", "Treasurer | Roy Barr", "enter", "| Gus Mann", "esc")
-	s.Want("“| Gus Mann” has no title")
-	wantPrinted(t, s, 1, "Treasurer<br>")
-}
-
-func TestStationery_KeepsNoteAndTextBesideIt(t *testing.T) {
-	t.Parallel()
-	for _, line := range []string{"Secretary | Lena Brook", "Town of Pine Hollow"} {
-		s := openClosedMeeting(t, "township-board", lang.English).Press("ctrl+f", line, "esc")
-		s.Paste("\n// " + storytest.SecretMarker)
-		s.Press("enter", "Kept words.", "ctrl+home", "ctrl+f", storytest.SecretMarker).Want("1 of 1")
-		s.Press("esc", "esc")
-		wantPrinted(t, s, 1, "\nKept words.\n", "TOWN OF PINE HOLLOW\n", "| Secretary<br>")
-		s.Assert(!storytest.HasMarker(storytest.RecordText(s)), "the note was recorded")
-	}
 }
 
 func TestHouseStyleForm_RemovesTerm(t *testing.T) {
@@ -377,7 +352,8 @@ func TestClosedMinutes_SurviveRandomEdits(t *testing.T) {
 		random, s := rand.New(rand.NewPCG(seed, 5)), openClosedMeeting(t, "party-congress", lang.Vietnamese)
 		verdict := s.M().Rounds[len(s.M().Rounds)-2].Verdict
 		for range 8 {
-			s.Press("ctrl+home", "ctrl+f", []string{"Số ……", "NGƯỜI GHI", "b) Bầu", "93,75"}[random.IntN(4)], "esc")
+			starts := []string{"Số ……", "CỘNG SẢN", "NGƯỜI GHI", "Lưu: VT", "b) Bầu", "93,75"}
+			s.Press("ctrl+home", "ctrl+f", starts[random.IntN(len(starts))], "esc")
 			for range 12 {
 				if key := keys[random.IntN(len(keys))]; key != "ctrl+z" || strings.Contains(s.Footer(), "vừa gõ") {
 					s.Press(key)

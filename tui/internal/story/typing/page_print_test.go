@@ -256,7 +256,7 @@ func TestPage_OffersStateMastheadAtClose(t *testing.T) {
 	storytest.Choose(s, "Thể thức", "Nhà nước")
 	s.Press("ctrl+s", "ctrl+n", "ctrl+home").Want("Sở Mây Trắng")
 	wantPrinted(t, s, 1, paper.StateName)
-	s.Press("up", "up", "ctrl+a", "delete", "ctrl+end").WantNot("Sở Mây Trắng")
+	s.Press("up", "up", "up", "up", "ctrl+a", "delete", "ctrl+end").WantNot("Sở Mây Trắng")
 	wantPrinted(t, s, 0, paper.StateName)
 }
 

@@ -130,7 +130,7 @@ func (l *Line) extend(c Context, f focus, msg tea.Msg) request.Request {
 	if reading, _ := f.read(l.text); reading != line.Text {
 		return nil
 	}
-	if _, err := c.Place(); err != nil {
+	if !c.canWrite() {
 		return nil
 	}
 	moved := l.text
@@ -148,13 +148,17 @@ func (l *Line) release(next tea.Msg) request.Request {
 // end handles a key that neither adds to the gathered characters nor deletes any.
 func (l *Line) end(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, used bool) {
 	reading, answer := f.read(l.text)
+	isStuck := l.isRefused && !c.canWrite() // as a sentence is during a correction
 	switch name := key.String(); {
 	case reading == line.Answer && answer.KeepMarks != nil:
 		*l = Line{}
 		return request.Batch{answer.KeepMarks(), Deliver{key}}, true
 	case name == WriteKey:
 		return l.write(c, l.text, true), true
-	case reading == line.Text && slices.Contains(keyhelp.MenuKeys, name) && c.IsConfidential():
+	case name == "esc" && (reading != line.Text || isStuck):
+		*l = Line{}
+		return nil, true
+	case reading == line.Text && slices.Contains(keyhelp.MenuKeys, name) && c.canWrite() && c.IsConfidential():
 		return l.writeAndLeave(c, f, l.text, key), true // a command could lead to a public item
 	case slices.Contains(keepingKeys, name):
 		return nil, false
@@ -167,14 +171,17 @@ func (l *Line) end(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, 
 		return Retype{keys}, true
 	case reading == line.Text && name != "delete":
 		return l.writeAndLeave(c, f, l.text, key), true
-	case name == "esc":
-		*l = Line{}
-		return nil, true
 	case reading == line.Answer:
 		return ui.Report{Line: c.T(text.LineWaits), IsError: true}, true
 	}
 	l.isRefused = true
 	return ui.Report{Line: l.refusal(c, f, answer), IsError: true}, true
+}
+
+// canWrite reports whether the minutes can take text now.
+func (c Context) canWrite() bool {
+	_, err := c.Place()
+	return err == nil
 }
 
 // refusal returns the reason why the gathered characters are no answer.

@@ -23,7 +23,12 @@ func agreedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	action := enterResultAction(c, r, nominations.ResultWithoutCountKey)
 	action.OpensField = true
 	action.HideFromHelp, action.Form = true, 0
-	action.Do = func() request.Request { return ui.OpenDialog{Dialog: motions.AgreedForm(c, r)} }
+	action.Do = func() request.Request {
+		form := motions.AgreedForm(c, r)
+		// The sign replaces its word, so that it is not lost if it starts a sentence.
+		form.Update(c.Frame, dialog.Key{Name: nominations.ResultWithoutCountKey}.Press())
+		return ui.OpenDialog{Dialog: form}
+	}
 	return action
 }
 

@@ -203,3 +203,16 @@ func TestLine_StripSaysThatItWasRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestLine_IsHiddenInPickerAfterArrow(t *testing.T) {
+	t.Parallel()
+	typeUnseen(mirrored(t, story.Begun(5, 5)).Press("f7", "w", "down"), "zqx")
+}
+
+func TestLine_CanBeLeftDuringCorrection(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a")).Show(ui.VoteScreen).Press("enter")
+	s.Choose(text.CorrectThis).Press("enter", "1", "enter", "So did zqx.", "esc")
+	s.Assert(s.App.Controls().Gathered() == "So did zqx.", "the sentence is lost without a warning")
+	s.Press("esc").Assert(s.App.Controls().Gathered() == "", "the sentence blocks every key")
+}

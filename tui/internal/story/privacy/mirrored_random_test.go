@@ -36,7 +36,7 @@ type twinSession struct {
 	trail           []string           // the steps so far
 	markers         int                // how many markers have been typed
 	privateNotes    []string           // the words typed after "//"
-	seen            map[string]bool    // the markers that any frame has shown
+	seen            map[string]string  // the markers that any frame has shown, each with the last such strip
 	savedPrivately  map[string]int     // how many markers were saved under each private key
 }
 
@@ -61,7 +61,7 @@ var (
 func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body, images tea.ImageSupportMsg) *twinSession {
 	t.Helper()
 	w := &twinSession{
-		mirrored: story.OpenMirrored(t, bodies), plain: story.Open(t, bodies), rand: random, seen: map[string]bool{},
+		mirrored: story.OpenMirrored(t, bodies), plain: story.Open(t, bodies), rand: random, seen: map[string]string{},
 		slides: roomview.NewRenderer(roomview.RendererOptions{}),
 	}
 	w.slides.Update(images)
@@ -178,7 +178,8 @@ func (w *twinSession) checkFrame() {
 	w.assert(imagesShowPicture(s, w.slides, len(slide)), "the images differ from the picture")
 	if form, ok := s.App.Controls().Dialog().(*dialog.Form); ok {
 		_, field := form.Focused()
-		w.assert(field.Choices != nil || view.Cursor != nil, "the field has no cursor")
+		isPaused := strings.Contains(s.Strip(), s.App.Controls().Frame().T(text.LineWritten, ""))
+		w.assert(field.Choices != nil || view.Cursor != nil || isPaused, "the field has no cursor")
 		w.assert(field.Private || !slices.Contains(privateLabels, field.Label), "the field is not private")
 	}
 	if c := view.Cursor; c != nil {
@@ -189,14 +190,16 @@ func (w *twinSession) checkFrame() {
 	w.assert(!slices.ContainsFunc(w.privateNotes, func(note string) bool {
 		return strings.Contains(s.Screen()+picture.String(), note)
 	}), "the audience reads a private note")
-	if w.showsWriting && s.App.Controls().IsInEditor() && view.Cursor != nil {
+	typed, _ := s.App.Controls().Line()
+	isWriting := s.App.Controls().IsInEditor() || typed != ""
+	if w.showsWriting && isWriting && view.Cursor != nil {
 		shown = slices.Delete(shown, view.Cursor.Y, view.Cursor.Y+1)
 	}
 	if picture.IsText() {
 		shown, picture = shown[len(slide):], roomview.Picture{}
 	}
 	for _, marker := range markerPattern.FindAllString(strings.Join(shown, "\n")+picture.String(), -1) {
-		w.seen[marker] = true
+		w.seen[marker] = s.Strip()
 	}
 }
 
@@ -205,7 +208,7 @@ func (w *twinSession) checkFrame() {
 func (w *twinSession) checkRecord() {
 	w.mirrored.T.Helper()
 	record, want := storytest.RecordText(w.mirrored), storytest.RecordText(w.plain)
-	w.assert(record == want, "the record is\n%s\nbut without a projector\n%s", record, want)
+	w.assert(record == want, "the record is\n%s\nbut without a projector\n%s\n%s", record, want, w.plain.Screen())
 	w.savedPrivately = map[string]int{}
 	for _, match := range privateValuePattern.FindAllStringSubmatch(record, -1) {
 		key, value := match[1]+match[3]+match[5], match[2]+match[4]+match[6]
@@ -214,7 +217,7 @@ func (w *twinSession) checkRecord() {
 			if key == "lines" && strings.Contains(privateValuePattern.ReplaceAllString(record, ""), marker) {
 				continue
 			}
-			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)
+			w.assert(w.seen[marker] == "", "the audience has read the %s %q in\n%s", key, marker, w.seen[marker])
 			w.savedPrivately[key]++
 		}
 	}
@@ -391,8 +394,9 @@ func (w *twinSession) tryCommand(command string, variant int) {
 		w.press("esc", "ctrl+l")
 	}
 	for range fixture.Times(3, 30) {
-		// Keys that turn the audience's pages have another meaning without a projector.
-		if picture, _ := w.mirrored.App.RoomPicture(); picture.IsText() {
+		// Keys that turn the audience's pages, or reveal winners, have another meaning without a projector.
+		choice, _ := w.mirrored.App.Controls().RoomState()
+		if picture, _ := w.mirrored.App.RoomPicture(); picture.IsText() || choice.WinnersRead != 0 {
 			break
 		}
 		w.randomStep()

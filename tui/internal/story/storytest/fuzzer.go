@@ -132,6 +132,10 @@ func (p *Fuzzer) SendAndCheck(msg tea.Msg) {
 	}
 	closesDialog := slices.Contains([]string{"esc", "enter", "ctrl+s", "f4", "ctrl+b"}, name)
 	leadsOn := (name == "f2" || name == "f5") && p.hasSaved(typed, records)
+	if form, ok := open.(*dialog.Form); ok && !closesDialog && form.IsSavedBy(name) && p.topDialog() != open {
+		leadsOn = p.hasSaved(typed, records)
+		p.Press("esc") // the form returns if its follow-up is cancelled
+	}
 	if typed != "" && !slices.Contains(p.App.Controls().Dialogs(), open) && !closesDialog && !leadsOn {
 		p.T.Fatalf("%q was lost by %q", typed, p.Trail)
 	}

@@ -77,7 +77,8 @@ func (w *sweep) checkRandomLine(t *testing.T, at stop, typed string) {
 		if held == "" { // among directions, the editor reads a bullet as the start of an action
 			typed = ui.TrimListMarker(typed)
 		}
-		assert(strings.Contains(currentText(s.M()), typed), "is not whole in the minutes")
+		written := strings.ReplaceAll(currentText(s.M()), "\n", " ") // a label after a sentence starts a paragraph
+		assert(strings.Contains(written, typed), "is not whole in the minutes")
 	case reading == line.Refused:
 		s.Press("enter")
 		recordsOnlyText()

@@ -187,6 +187,9 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if !storytest.SaveForm(s, form, target) && keepsRefusing(s, form, before, path.label, want) {
 		return false
 	}
+	if strings.Contains(s.Screen(), "“b”") { // the preview asks whether a final "(b)" belongs to the name
+		s.Press("end", ",", "enter")
+	}
 	m := s.M()
 	if len(m.Trail()) == before {
 		s.Assert(slices.Contains(unrecordedFields, path.label), "%s: %q was dropped in silence", path.label, want)

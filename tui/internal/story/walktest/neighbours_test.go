@@ -10,10 +10,11 @@ import (
 
 // watchNeighbours notes what is selected before a command that gets the default answers. The
 // returned function reports an event that the command recorded about another vote, election or item.
-// A command whose label names its target may have any.
+// A command may have any target that its label, or a row that she chose, names.
 func (w *walker) watchNeighbours() (check func()) {
 	before, count := w.meeting(), len(w.events())
-	selected, command := w.controls().Selected(), w.doing
+	selected := w.controls().Selected()
+	w.chosen = ""
 	return func() {
 		if len(w.events()) <= count || w.choseOther {
 			return
@@ -24,8 +25,8 @@ func (w *walker) watchNeighbours() (check func()) {
 				w.stop(err.Error())
 			}
 			for _, target := range targetsOf(before, b) {
-				if target.isNeighbourOf(before, selected) && !strings.Contains(command, target.name) {
-					w.report(general(command)+" changes a neighbour of the selection",
+				if target.isNeighbourOf(before, selected) && !strings.Contains(w.chosen, target.name) {
+					w.report(general(w.doing)+" changes a neighbour of the selection",
 						fmt.Sprintf("%+v is selected, and %s has %s", selected, e.Kind, e.Body))
 				}
 			}

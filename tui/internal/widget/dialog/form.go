@@ -394,8 +394,9 @@ func (fm *Form) StartAt(label lang.Text) *Form {
 }
 
 // offersExamples reports whether Left and Right step through the Examples of the focused field.
+// They do if it is selected, is empty or has only a sign.
 func (fm *Form) offersExamples() bool {
-	return fm.fields[fm.focus].Examples != nil && (fm.selected || fm.values()[fm.focus] == "")
+	return fm.fields[fm.focus].Examples != nil && (fm.selected || strings.Trim(fm.values()[fm.focus], "+-=") == "")
 }
 
 // cycleExample fills the focused field with its next (1) or previous (-1) example, and selects it.

@@ -66,7 +66,8 @@ func (p *Pick) line() (_ Line, ok bool) {
 	l.Accepts = func(string) bool { return p.findsListed() || p.isNearMiss }
 	l.IsListedName = func(typed string) bool {
 		isTyped := func(i int) bool { return i != p.typedRow && name.Equal(p.options[i].Label, typed) }
-		return p.moved || slices.ContainsFunc(p.shown, isTyped) // after a move, she has chosen a row
+		hasChosenRow := p.moved && len(p.shown) > 0
+		return hasChosenRow || slices.ContainsFunc(p.shown, isTyped)
 	}
 	if p.reopened { // the key that opened the picker is easily pressed again
 		l.Signs = append(slices.Clip(l.Signs), Key{"+", text.AddByName})

@@ -87,7 +87,9 @@ func (c Controls) Steps() []ui.Step { return c.app.screenContext().Steps() }
 func (c Controls) Keys() (keys []string) {
 	_, hints := c.app.frame().FooterOffers(c.app.screenContext())
 	for _, h := range hints {
-		keys = append(keys, h.Key)
+		if h.Key != "" {
+			keys = append(keys, h.Key)
+		}
 	}
 	return keys
 }

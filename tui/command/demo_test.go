@@ -23,7 +23,7 @@ func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 	t.Parallel()
 	for l, tour := range map[lang.Lang]struct{ page, heading, file, result string }{
 		lang.English:    {"../../README.md", "## From a nomination to the PDF", "minutes-draft", "69.23"},
-		lang.Vietnamese: {"../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử", "bien-ban-hoi-nghi", "69,23"},
+		lang.Vietnamese: {"../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử", "bien-ban-hoi-nghi-du-thao", "69,23"},
 	} {
 		t.Run(l.String(), func(t *testing.T) {
 			s := startDemo(t, l, demoOptions{nominations: true})

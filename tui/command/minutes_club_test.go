@@ -95,7 +95,7 @@ func prepareClubAGM(s *minuteTaker) {
 	s.t.Helper()
 	s.pickFromList("+", "annual")
 	s.keys("f4") // the sample agenda
-	s.fillForm("Lantern Quay Kite Club", "Annual General Meeting 2031", "2031", "18:30 11/02/2031",
+	s.fillForm("Lantern Quay Kite Club", "Annual General Meeting 2031", "18:30 11/02/2031",
 		"The Sail Loft, 3 Bobbin Walk, Lantern Quay")
 	s.enterPeople("Caspar", "Odo Brambleworth", "Isolde Fennwhistle", "Caspar Quillby", "Marigold Tuttlebee",
 		"Barnaby Oakenspoon", "Wren Pebblecombe", "Juniper Mossgrove", "Tobias Larkspindle")

@@ -57,7 +57,7 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 func prepareHomeownersMeeting(s *minuteTaker) {
 	s.t.Helper()
 	s.keys(plus, "annual general", "down", "enter", "f4") // American English, with the sample agenda
-	s.fillForm("Otter's Elbow Homeowners' Association", "Special meeting on the lane fee", "2031", "18:10 10/09/2031",
+	s.fillForm("Otter's Elbow Homeowners' Association", "Special meeting on the lane fee", "18:10 10/09/2031",
 		"The Boathouse, 1 Paddlefoot Lane, Otter's Elbow")
 	s.keys("enter") // write it up
 	s.keys("f4")

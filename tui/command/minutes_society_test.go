@@ -79,7 +79,7 @@ func prepareSocietyAGM(s *minuteTaker) {
 	s.t.Helper()
 	s.pickFromList("+", "annual")
 	s.keys("f4") // the sample agenda
-	s.fillForm("Marmalade University Puzzle Society", "Annual General Meeting 2031", "2031", "17:15 17/10/2031",
+	s.fillForm("Marmalade University Puzzle Society", "Annual General Meeting 2031", "17:15 17/10/2031",
 		"Room 4")
 	s.keys("f4", "esc", "f4", "Fenella Riddlecombe", "f4", "f4", "Anselm Jigsawyer", "f4", toCandidates, "ctrl+e")
 	s.fillForm("President", "1")

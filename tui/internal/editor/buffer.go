@@ -44,16 +44,16 @@ type Buffer struct {
 	keyPrefix meeting.ID // makes the keys of new texts unique
 	keyCount  int
 
-	readsLabels     bool                        // see ReadLabels
-	editsAtLineEnds bool                        // see EditAtLineEnds
-	directing       []meeting.SectionID         // see ReadDirections
-	checkRemovable  func(item meeting.ID) error // see GuardHeadings
-	offered         meeting.ID                  // see MarkOffered
-	isConfidential  func(item meeting.ID) bool  // see MarkConfidential; may be nil
-	refusal         error                       // why the last edit was undone; see Update
-	departed        map[string]*entry           // by their words; see rememberFact
-	cutPassages     [][]row                     // see rememberCutPassages
-	speechNotes     map[meeting.EntryKey]string // see AllowEditingNotes
+	readsLabels    bool                        // see ReadLabels
+	isClosed       bool                        // see SetClosed
+	directing      []meeting.SectionID         // see ReadDirections
+	checkRemovable func(item meeting.ID) error // see GuardHeadings
+	offered        meeting.ID                  // see MarkOffered
+	isConfidential func(item meeting.ID) bool  // see MarkConfidential; may be nil
+	refusal        error                       // why the last edit was undone; see Update
+	departed       map[string]*entry           // by their words; see rememberFact
+	cutPassages    [][]row                     // see rememberCutPassages
+	speechNotes    map[meeting.EntryKey]string // see AllowEditingNotes
 
 	checker *spelling.Checker // nil if spelling is not checked
 }

@@ -57,8 +57,11 @@ func (b *Buffer) scrollInputs() scrollInputs {
 func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 	v := view{b.newLayout(f.W), f}
 	top := v.firstVisibleLine()
-	last := top
+	last, end := top, v.endOfVisibleRows()
 	for at := range v.linesFrom(top) {
+		if at.row >= end && at != top {
+			break
+		}
 		above, below := v.labelsAndWarningsForLine(at)
 		if at == top && len(above) > 0 && above[0] == "" {
 			above = above[1:]
@@ -75,6 +78,29 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 		lines = append(lines, v.clickable(last, ""))
 	}
 	return lines
+}
+
+// endOfVisibleRows returns the index after the last row to draw. Until the meeting closes, an end
+// that has only blanks and stationery appears when the cursor reaches it.
+func (v view) endOfVisibleRows() int {
+	end := len(v.rows)
+	for !v.isClosed && end > 0 && v.rows[end-1].isUnwrittenEnd() {
+		end--
+	}
+	if v.cursor.row >= end {
+		return len(v.rows)
+	}
+	return end
+}
+
+// ClosingTimeKey identifies the sentence that says when the meeting closed.
+const ClosingTimeKey = "end/time"
+
+// isUnwrittenEnd reports whether r is a blank or standard line below the business of the minutes.
+func (r row) isUnwrittenEnd() bool {
+	isAtEnd := r.section == meeting.EndSection || r.section == meeting.AnnexSection
+	isClosingTime := r.key == ClosingTimeKey && r.origin == generated
+	return isBelowText(r.section) || isClosingTime || (isAtEnd && r.isBlankText())
 }
 
 // firstVisibleLine returns the line to show at the top of the window. It
@@ -131,9 +157,6 @@ func (v view) labelsAndWarningsForLine(at screenLine) (above, below []string) {
 	if endsRow && (at.row+1 == len(v.rows) || v.rows[at.row+1].entry != r.entry) {
 		below = append(below, v.warningAndOriginalTextLines(r.entry)...)
 	}
-	if endsRow && v.endsPageWithoutHeadings(at.row) && !v.hasWrittenLine() {
-		below = append(below, v.pageExamples()...)
-	}
 	return above, below
 }
 
@@ -142,21 +165,9 @@ func (v view) hint(words string) string {
 	return v.render(widget.Truncate(words, v.textWidth-1), v.f.Theme.Dim, lookItalic)
 }
 
-// isEmptyOptionalSection reports whether the row at index is the blank line of
-// an empty, optional section. A section is optional if the printed minutes
-// leave it out when it is empty, as they do with the annex.
-func (v view) isEmptyOptionalSection(index int) bool {
-	r := v.rows[index]
-	if !r.isBlankText() || (r.section != meeting.OtherSection && r.section != meeting.AnnexSection) {
-		return false
-	}
-	isFirst := !v.isInSection(index-1, r.section) || v.rows[index-1].isHeading()
-	return isFirst && v.isLastRowOfSection(index)
-}
-
 // linesAboveEntry returns the separator to draw above the row at index: a blank
 // line, then the section's name. It returns nil unless the row starts a section
-// or an annex. The name is left out if the row is itself a heading.
+// or an annex. The name is left out if the row is a heading, or needs no label.
 func (v view) linesAboveEntry(index int) (lines []string) {
 	r := v.rows[index]
 	startsSection := !v.isInSection(index-1, r.section)
@@ -166,22 +177,35 @@ func (v view) linesAboveEntry(index int) (lines []string) {
 	if r.section == "" || (!startsSection && (r.section != meeting.AnnexSection || r.private)) {
 		return nil
 	}
-	if index > v.titleRow() && (!v.rows[index-1].isBlankText() || v.isEmptyOptionalSection(index-1)) {
+	if index > v.titleRow() && !v.rows[index-1].isBlankText() {
 		lines = append(lines, "")
 	}
-	if !r.isHeading() {
-		lines = append(lines, strings.Repeat(" ", gutterWidth)+v.hint(v.sectionLabel(r.section)))
+	if !r.isHeading() && v.needsLabel(r) {
+		lines = append(lines, strings.Repeat(" ", gutterWidth)+v.hint(v.sectionLabel(v.f, r.section)))
 	}
 	return lines
 }
 
-// sectionLabel returns the label to draw above a section of the minutes that
-// has no heading of its own, such as "Conclusions".
-func (v view) sectionLabel(id meeting.SectionID) string {
-	if it := v.loadedItem(id); it != nil {
+// needsLabel reports whether r, the first row of a section or an annex, is unclear without its name.
+func (v view) needsLabel(r row) bool {
+	isAnnex := r.section == meeting.AnnexSection && !r.isBlankText()
+	return isAnnex || r.section == recipientsSection || r.section.AgendaItemID() != ""
+}
+
+// CursorSectionLabel returns the name of the section that has the cursor, or "" for an untitled item.
+func (b *Buffer) CursorSectionLabel(f widget.Frame) string {
+	if b.isUntitled(b.cursor.row) {
+		return ""
+	}
+	return b.sectionLabel(f, b.cursorRow().section)
+}
+
+// sectionLabel returns the heading of an agenda item, or the name of any other section.
+func (b *Buffer) sectionLabel(f widget.Frame, id meeting.SectionID) string {
+	if it := b.loadedItem(id); it != nil {
 		return it.Heading()
 	}
-	return v.f.T(cmp.Or(stationeryLabels[id], text.SectionHints[id], text.SectionNames[id]))
+	return f.T(cmp.Or(stationeryLabels[id], text.SectionHints[id], text.SectionNames[id]))
 }
 
 // warningAndOriginalTextLines returns the lines to draw below the passage e of the
@@ -236,11 +260,8 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 	var out strings.Builder
 	out.WriteString(v.leftMargin(at))
 	v.writeCells(&out, at, hasCursor)
-	switch {
-	case hasCursor && v.cursorRow().isBlankText():
-		out.WriteString(v.hint(v.f.T(text.GrammarHint)))
-	case v.isEmptyOptionalSection(at.row):
-		return v.leftMargin(at) + v.hint(v.f.T(text.SectionEmpty))
+	if hasCursor && v.cursorRow().isBlankText() {
+		out.WriteString(v.hint(v.f.T(v.blankLineHint())))
 	}
 	if kind := v.taggedKind(at.row); at.line == 0 && kind != label.Text {
 		tag := cmp.Or(v.frameTag(at.row), v.f.T(kindTags[kind]))

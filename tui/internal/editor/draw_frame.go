@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 )
 
@@ -80,11 +81,10 @@ func (v view) hasWrittenLine() bool {
 	return false
 }
 
-// pageExamples returns the lines that show how to write on an empty page.
-func (v view) pageExamples() []string {
-	lines := []string{""}
-	for example := range strings.Lines(v.f.T(text.PageExamples)) {
-		lines = append(lines, strings.Repeat(" ", gutterWidth)+v.hint(strings.TrimSuffix(example, "\n")))
+// blankLineHint returns the hint for the cursor's line, which is blank.
+func (v view) blankLineHint() lang.Text {
+	if v.endsPageWithoutHeadings(v.cursor.row) && !v.hasWrittenLine() {
+		return text.EmptyPageHint
 	}
-	return lines
+	return text.GrammarHint
 }

@@ -286,7 +286,7 @@ func (b *Buffer) selectedTextExcept(skip func(index int) bool) string {
 // a line, it changes the list level. Anywhere else, Tab separates words. It returns an
 // error on text that cannot be changed.
 func (b *Buffer) handleTabKey(direction int) error {
-	b.openPassages(b.isWithinLine() || b.editsAtLineEnds || markup.IsTableRow(b.cursorRow().text))
+	b.openPassages(b.isWithinLine() || b.isClosed || markup.IsTableRow(b.cursorRow().text))
 	switch r := b.cursorRow(); {
 	case r.whyFixed() != nil:
 		return r.whyFixed()

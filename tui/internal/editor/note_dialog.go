@@ -141,8 +141,9 @@ func (d *NoteDialog) View(f widget.Frame) (string, *tea.Cursor) {
 	inner := d.noteTextArea(f)
 	message := widget.StyleLines(f.Theme.Bad, widget.FirstLines(d.lastSaveErrorMessage(f), inner.W, 1+inner.H/2))
 	height := max(1, inner.H-len(message))
-	lines := append(d.bufferToDraw(f).Draw(inner.WithSize(inner.W, height), true), make([]string, height)...)[:height]
-	box := strings.Split(widget.Box(f.WithSize(inner.W+4, inner.H+2), d.note.Title, append(lines, message...)), "\n")
+	inner.MarkClicks = false // or the text would be padded to the full height
+	lines := append(d.bufferToDraw(f).Draw(inner.WithSize(inner.W, height), true), message...)
+	box := strings.Split(widget.Box(f.WithSize(f.W, len(lines)+2), d.note.Title, lines), "\n")
 	cursor := widget.ExtractCursorMark(box)
 	return strings.Join(box, "\n"), cursor
 }
@@ -168,6 +169,7 @@ func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 		{Name: "esc", Description: text.FormSave},
 		{Name: "tab", Description: text.EditorLevel},
 		{Name: "ctrl+z", Description: text.UndoTyping},
+		{Name: "f2", Description: text.MenuName},
 	}
 }
 

@@ -12,9 +12,9 @@ import (
 // A key that changes a generated passage first opens it: its rows become the secretary's own
 // wording. That alone changes nothing in the minutes.
 
-// EditAtLineEnds sets whether a character at either end of a generated line changes that line.
-// Otherwise it starts a paragraph, which suits a secretary who is not looking at the screen.
-func (b *Buffer) EditAtLineEnds(on bool) { b.editsAtLineEnds = on }
+// SetClosed sets whether the meeting has closed. A character at either end of a generated line then
+// changes that line. Until then it starts a paragraph, because the secretary may not be looking.
+func (b *Buffer) SetClosed(isClosed bool) { b.isClosed = isClosed }
 
 // canReword reports whether e is a generated passage that is not locked.
 func (e *entry) canReword() bool { return e.origin == generated && !e.read.Locked }
@@ -39,7 +39,7 @@ func (b *Buffer) isWithinLine() bool {
 
 // openForTyping opens the passages that text would change if it were typed at the cursor.
 func (b *Buffer) openForTyping() {
-	b.openPassages(b.isWithinLine() || b.editsAtLineEnds || b.cursorRow().isFact())
+	b.openPassages(b.isWithinLine() || b.isClosed || b.cursorRow().isFact())
 }
 
 // gainsLines reports whether Enter at the end of e adds a line to e, and not a paragraph below it.
@@ -51,7 +51,7 @@ func (e *entry) gainsLines() bool {
 func (b *Buffer) openForLineBreak() {
 	r := b.cursorRow()
 	divides := b.isWithinLine() && (!r.isHeading() || r.isTitle()) && !r.isFact()
-	if divides || (b.editsAtLineEnds && r.gainsLines()) {
+	if divides || (b.isClosed && r.gainsLines()) {
 		b.openPassages(true)
 	}
 }
@@ -84,8 +84,11 @@ func (b *Buffer) openPassages(all bool) {
 func (b *Buffer) openEntryAt(index int) {
 	r := b.rows[index]
 	first, _ := b.rowRangeOfEntry(index)
+	if !b.selecting {
+		b.anchor = b.cursor // the row of an old selection may have gone
+	}
 	for _, p := range []*position{&b.cursor, &b.anchor} {
-		if p.row < len(b.rows) && b.rows[p.row].entry == r.entry {
+		if b.rows[p.row].entry == r.entry {
 			p.col = offsetInMarkup(r.read.GeneratedLines[p.row-first], b.rows[p.row].text, p.col)
 		}
 	}

@@ -40,15 +40,18 @@ var (
 	Minutes        = lang.Text{"%d phút", "%d min"}
 	ChairSaysNext  = lang.Text{"Sau đó chủ trì nói", "The chair then says"}
 	ChairAsks      = lang.Text{"Chủ trì hỏi", "The chair asks"}
-	AgendaNone     = lang.Text{"Chưa có mục nào. Nhấn + để thêm.", "No agenda items yet. Press + to add one."}
-	ItemOf         = lang.Text{"Mục %s / %d", "Item %s / %d"}
-	EndPlanned     = lang.Text{"kết thúc khoảng %s, kế hoạch %s", "ends at about %s, planned %s"}
-	EndedPlanned   = lang.Text{"kế hoạch %s", "planned %s"}
-	NotBegun       = lang.Text{"chưa khai mạc", "not yet opened"}
-	Late           = lang.Text{"chậm %s", "%s late"}
-	HoursMinutes   = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
-	OtherDay       = lang.Text{"dự kiến ngày %s", "scheduled for %s"}
-	ItemActions    = lang.Text{
+	AgendaNone     = lang.Text{
+		"Chưa có mục nào. Nhấn + để thêm, hoặc dán cả chương trình.",
+		"No agenda items yet. Press + to add one, or paste a whole agenda.",
+	}
+	ItemOf       = lang.Text{"Mục %s / %d", "Item %s / %d"}
+	EndPlanned   = lang.Text{"kết thúc khoảng %s, kế hoạch %s", "ends at about %s, planned %s"}
+	EndedPlanned = lang.Text{"kế hoạch %s", "planned %s"}
+	NotBegun     = lang.Text{"chưa khai mạc", "not yet opened"}
+	Late         = lang.Text{"chậm %s", "%s late"}
+	HoursMinutes = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
+	OtherDay     = lang.Text{"dự kiến ngày %s", "scheduled for %s"}
+	ItemActions  = lang.Text{
 		"Có %d nhiệm vụ. Đánh dấu nhiệm vụ đã xong ở màn hình Quyết định, phần Ý kiến chỉ đạo.",
 		"%d action(s). To mark them as done, go to Actions on the Decisions screen.",
 	}

@@ -6,12 +6,11 @@ import "thuky/meeting/lang"
 var (
 	ChecklistName  = lang.Text{"Chuẩn bị", "Prepare"}
 	ChecklistIntro = lang.Text{"Thiếu việc nào vẫn họp được.", "You can open with rows missing."}
-	PrepareMissing = lang.Text{"còn thiếu %d việc", "%d missing"}
+	PrepareMissing = lang.Text{"còn %d việc", "%d to do"}
 	PrepareReady   = lang.Text{"đã đủ", "nothing missing"}
 	PrepareSamples = lang.Text{"%d việc còn theo mẫu", "%d row(s) still the default"}
 	PrepareAdd     = lang.Text{"thêm nữa", "add another"}
 	PrepareReturn  = lang.Text{"Về danh sách chuẩn bị", "Back to the checklist"}
-	PrepareFinish  = lang.Text{"Chuẩn bị xong", "Finish preparing"}
 	DueMembers     = lang.Text{"Ghi danh sách đơn vị", "Add the members"}
 	DueGuests      = lang.Text{"Ghi khách mời", "Add the guests"}
 )

@@ -52,10 +52,6 @@ var (
 	}
 )
 
-// SectionEmpty appears in the editor under a section that is printed only if it has
-// text.
-var SectionEmpty = lang.Text{"Chỉ in khi có nội dung", "Printed only if you write here"}
-
 // SectionHints says, in the editor, where a section without a heading is printed.
 var SectionHints = map[meeting.SectionID]lang.Text{
 	meeting.HeadSection: {"Đầu biên bản", "The top of the minutes"},

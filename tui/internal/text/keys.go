@@ -5,7 +5,6 @@ import "thuky/meeting/lang"
 // Texts about keys that wait, stop or need confirming.
 var (
 	PressEscFirst = lang.Text{"Nhấn Esc để làm tiếp.", "Press Esc to continue."}
-	ChooseAnswer  = lang.Text{"Hãy chọn câu trả lời", "Choose an answer"}
 	ReadTooSlow   = lang.Text{"Lệnh vừa rồi vẫn chưa xong.", "The last command has not finished yet."}
 	KeyTurnedTo   = lang.Text{"%s. Phím %s nay là: %s.", "%s. %s now means “%s”."}
 	VoteStart     = lang.Text{"bắt đầu lấy ý kiến", "start taking answers"}

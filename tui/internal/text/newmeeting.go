@@ -218,10 +218,6 @@ var MeetingTypeKeywords = map[string]lang.Text{
 
 // Texts for preparing the agenda.
 var (
-	AgendaEditKeys = lang.Text{
-		"+ thêm mục · F2 sửa, xóa, đổi chỗ · hoặc dán cả chương trình",
-		"+ add an item · F2 edit, remove, move · or paste a whole agenda",
-	}
 	TextFileFailed = lang.Text{"Không dùng được tệp", "The file could not be used"}
 	AgendaResume   = lang.Text{"mở chương trình đang soạn dở", "resume the unsaved agenda"}
 )
@@ -254,8 +250,8 @@ var (
 	NextDateWords   = lang.Text{"Không phải một ngày; in đúng như đã gõ.", "Not a date, so it is printed as typed."}
 	NextDateInWords = lang.Text{"Lần họp sau: %s.", "Next meeting: %s."}
 	NextDateAsk     = lang.Text{
-		"Lần sau họp ngày nào? Nếu đã định, gõ ngày ấy, như %s.",
-		"When will you meet again? If agreed, type the date, such as %s.",
+		"Lần sau họp ngày nào? Nếu đã định, gõ ngày ấy.",
+		"When will you meet again? If agreed, type the date.",
 	}
 	NextDateIs = lang.Text{"Lần họp sau: %s.", "You meet again on %s."}
 )

@@ -16,20 +16,10 @@ var (
 	}
 )
 
-// PageExamples appears below the cursor until the secretary has written a line.
-var PageExamples = lang.Text{
-	"Ví dụ:\n" +
-		"Có mặt: Lê Thu Hà, Phạm Văn Hùng           người dự\n" +
-		"# Quỹ của tổ                               một mục\n" +
-		"Kết luận: Mỗi người đóng 50.000 đồng.      một quyết định\n" +
-		"Phân công: Hà thu tiền trước 15/01         một nhiệm vụ\n" +
-		"// nhắc riêng hai người                    ghi riêng, không in",
-	"For example:\n" +
-		"Present: Ann Reed, Dev Shah                who came\n" +
-		"# Water supply                             an item\n" +
-		"Agreed: to replace the tap.                a decision\n" +
-		"Action: Dev to order it by 15 January      an action\n" +
-		"// ask about a discount                    a private note",
+// EmptyPageHint appears at the cursor until the secretary has written a line.
+var EmptyPageHint = lang.Text{
+	"Gõ ở đây   Có mặt: …   # mục   Kết luận: …   Phân công: …",
+	"Type here   Present: …   # item   Agreed: …   Action: …",
 }
 
 // The words with which the margin of the editor marks headings and details.

@@ -13,7 +13,6 @@ type Page struct {
 
 	Title string   // names the main pane, unless there are Tabs
 	Note  string   // at the right of the title
-	Hint  string   // in the bottom border; says where typed text goes
 	Tabs  []string // names of the screen's sections, if it has several; "" is omitted
 	Tab   int      // index of the selected tab
 
@@ -127,4 +126,15 @@ func (f Frame) RenderTone(t Tone, text string) string {
 		return ""
 	}
 	return f.Style(t).Render(text)
+}
+
+// OnlyList returns p without its detail, and without any lists but the focused one.
+func (p Page) OnlyList() Page {
+	p.Detail, p.RowName = nil, ""
+	if p.Panes != nil {
+		panes := *p.Panes
+		panes.Lists, panes.Focus = panes.Lists[panes.Focus:][:1], 0
+		p.Panes = &panes
+	}
+	return p
 }

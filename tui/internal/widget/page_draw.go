@@ -29,8 +29,13 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 	if p.Panes != nil {
 		return p.Panes.Draw(f.WithSize(f.W-borderSize, f.H))[:f.H], 1
 	}
-	const minHeight = 4 // a lower pane shows the top of this layout
-	main := p.layOut(f.WithSize(f.W-borderSize, max(minHeight, f.H-borderSize)))
+	const minHeight = 4 // a lower pane shows only its list, or else the top of this layout
+	inside := f.WithSize(f.W-borderSize, f.H-borderSize)
+	main := p.layOut(f.WithSize(inside.W, max(minHeight, inside.H)))
+	if inside.H < minHeight && p.List.Len > 0 && p.DrawBody == nil {
+		headings := p.List.headingLines()
+		main.lines = p.drawBody(f.WithSize(inside.W, inside.H+headings), &main)[headings:]
+	}
 	return main.Draw(f, main.lines), main.pageCount
 }
 
@@ -103,7 +108,6 @@ func footRule(f Frame) string {
 // the given detail. Blank lines separate the parts only if the list leaves space for them.
 func (p Page) layOutWith(f Frame, detail []Passage) (main mainPane) {
 	main.Border = Border{Title: p.drawTitle(f), Note: f.RenderTone(Faint, p.Note), Focused: !p.FocusesSidebar}
-	main.Hint = p.Hint
 	summary, intro, rows := p.Summary.draw(f), drawPassages(f, p.Intro), p.bodyLines()
 	remarks := drawPassages(f, []Passage{NewPassage(p.Remarks...)})
 	if len(remarks) > f.H/2 {

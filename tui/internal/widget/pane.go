@@ -10,14 +10,12 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/name"
-	"thuky/tui/internal/widget/theme"
 )
 
 // A Border is the frame around a pane, with its labels.
 type Border struct {
 	Title   string
 	Note    string // styled text at the top right, such as a count
-	Hint    string // text at the bottom left
 	Foot    string // text at the bottom right
 	Focused bool   // the pane takes the keys
 }
@@ -37,20 +35,20 @@ func (b Border) Draw(f Frame, lines []string) []string {
 	if b.Focused {
 		edge, title = f.Theme.Focus, f.Theme.Title
 	}
-	rule := func(style theme.Style, from, left, right, to string) string {
+	rule := func(from, left, right, to string) string {
 		if right != "" {
 			right = " " + Truncate(right, max(f.W/2, f.W-titleMargin-2-Width(left))) + " "
 		}
 		if left != "" {
-			left = " " + style.Render(Truncate(left, max(0, f.W-titleMargin-Width(right)))) + " "
+			left = " " + title.Render(Truncate(left, max(0, f.W-titleMargin-Width(right)))) + " "
 		}
 		fill := strings.Repeat("─", max(0, f.W-4-Width(left+right)))
 		return edge.Render(from+"─") + left + edge.Render(fill) + right + edge.Render("─"+to)
 	}
 	if f.H < 2 {
-		return []string{rule(title, "─", b.Title, b.Note, "─")}
+		return []string{rule("─", b.Title, b.Note, "─")}
 	}
-	drawn, side := []string{rule(title, "╭", b.Title, b.Note, "╮")}, edge.Render("│")
+	drawn, side := []string{rule("╭", b.Title, b.Note, "╮")}, edge.Render("│")
 	drawn = slices.Grow(drawn, f.H)
 	for _, line := range lines[:min(len(lines), f.H-borderSize)] {
 		line, unused := truncateAndMeasure(line, max(0, f.W-borderSize))
@@ -59,7 +57,7 @@ func (b Border) Draw(f Frame, lines []string) []string {
 	for blank := side + Fit("", f.W-borderSize) + side; len(drawn) < f.H-1; {
 		drawn = append(drawn, blank)
 	}
-	return append(drawn, rule(f.Theme.Dim, "╰", b.Hint, f.RenderTone(Faint, b.Foot), "╯"))
+	return append(drawn, rule("╰", "", f.RenderTone(Faint, b.Foot), "╯"))
 }
 
 // A ListPane is a list in a [Border]. Only the visible rows are built.

@@ -54,9 +54,12 @@ func (w *writer) describeQuorumInFull() string {
 }
 
 // briefQuorumSentence returns the sentence on the quorum at the roll call, or "" if there
-// was a quorum and the attendance line of British minutes already shows it.
+// was a quorum and the attendance line of British minutes already shows it. It also returns "" until
+// a member is marked, because nobody has counted.
 func (w *writer) briefQuorumSentence() string {
 	switch {
+	case w.M.Counted(meeting.Unmarked) == len(w.M.Units):
+		return ""
 	case w.IsVietnamese():
 		return w.rollCallSentence()
 	case !w.quorumAtRollCall().Met:

@@ -59,7 +59,7 @@ func (r row) tableRow(f widget.Frame) widget.Row {
 	case proposed:
 		value = f.T(text.PrepareProposed, value)
 	case missing:
-		mark = f.RenderTone(widget.Warning, "!")
+		mark = f.RenderTone(widget.Current, "○")
 		if value == "" {
 			value = f.T(text.PrepareNotEntered)
 		}

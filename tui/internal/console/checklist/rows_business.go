@@ -71,15 +71,19 @@ func countMotions(m *meeting.Meeting) (n int) {
 }
 
 // reportRows returns a row for each report on the agenda. It opens the item's text in
-// the editor, and asks for a file if there is no text yet.
+// the editor, and asks for a file if there is no text yet. Only a conference of organisations gets
+// a row without text, because most reports to a meeting of people are spoken.
 func reportRows(c *ui.Context) (rows []row) {
 	for _, it := range itemsOfType(c.Meeting, meeting.Report) {
 		edit := ui.EditMinutes{Section: meeting.ItemSection(it.ID)}
 		include := request.Batch{edit, ui.OpenFile{As: ui.ReportFile}}
 		r := row{label: text.PrepareReport, subject: it.ID, value: c.T(text.PrepareNoText, it.Name), open: include}
-		if c.Meeting.HasTypedText(it) {
+		switch {
+		case c.Meeting.HasTypedText(it):
 			r.status, r.value, r.open = done, it.Name, edit
-		} else {
+		case c.Form.Persons:
+			continue
+		default:
 			r.isSample = c.Meeting.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed
 		}
 		rows = append(rows, r)

@@ -109,7 +109,7 @@ func (s *Screen) ReturnActions(m *meeting.Meeting, screen int) []ui.Action {
 }
 
 // NextStep returns the action of F4 on the given screen. That returns to the checklist,
-// opens the next missing row, or selects the last row. It reports false if the meeting
+// or opens the next missing row. It reports false if the meeting
 // has no checklist, or if only the opening remains. Someone who is not using the
 // checklist is taken there only if the meeting needs preparing.
 func (s *Screen) NextStep(c *ui.Context, screen int) (ui.Action, bool) {
@@ -120,16 +120,12 @@ func (s *Screen) NextStep(c *ui.Context, screen int) (ui.Action, bool) {
 	next := slices.IndexFunc(rows, func(r row) bool {
 		return r.status == missing && !slices.Contains(s.opened, r.id())
 	})
-	last, isAway := len(rows)-1, s.wasShown && screen != ui.ChecklistScreen
-	canFinish := next < 0 && s.wasShown && s.cursor.Index < last && rows[last].label == text.PrepareOpen
 	switch {
-	case isAway && !canFinish:
+	case s.wasShown && screen != ui.ChecklistScreen:
 		return requestAction(text.PrepareReturn, Show, nextstep.Keys...), true
 	case next >= 0:
 		open := request.Batch{s.showRow(next), s.openRow(rows[next])}
 		return requestAction(rows[next].step, open, nextstep.Keys...), true
-	case canFinish:
-		return requestAction(text.PrepareFinish, s.showRow(last), nextstep.Keys...), true
 	}
 	return ui.Action{}, false
 }

@@ -153,7 +153,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	if changedByForm || slices.ContainsFunc(steps, e.isEditMadeOutsideThisEditor) {
 		e.buffer.ClearUndoHistory()
 	}
-	e.buffer.EditAtLineEnds(c.Meeting.Phase() == meeting.Ended)
+	e.buffer.SetClosed(c.Meeting.Phase() == meeting.Ended)
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
 	e.buffer.ReadDirections(c.Meeting)
 	e.buffer.AllowEditingNotes(c.Meeting.Speeches)

@@ -60,7 +60,7 @@ func (e *Editor) withoutUnusedSections(m *meeting.Meeting, sections []paper.Sect
 	}
 	return slices.DeleteFunc(slices.Clone(sections), func(s paper.Section) bool {
 		isUsed := slices.ContainsFunc(s.Entries, func(entry paper.Entry) bool {
-			isBlankToFill := entry.Key == closingTimeKey && m.Phase() != meeting.Ended
+			isBlankToFill := entry.Key == editor.ClosingTimeKey && m.Phase() != meeting.Ended
 			return len(entry.Lines) > 0 || (entry.Kind != paper.HeadingEntry && !isBlankToFill)
 		})
 		return isOptional(s) && (s.ID != current.Section || current.IsStationery) && !isUsed
@@ -75,9 +75,6 @@ func (e *Editor) loadBufferWith(c *ui.Context, section meeting.SectionID) {
 	e.loadBuffer(c)
 	e.wanted = ""
 }
-
-// closingTimeKey identifies the sentence that says when the meeting closed.
-const closingTimeKey = "end/time"
 
 // warnOfUnrecordedPeople returns a request that warns if the saved edit has a line about
 // people that the record could not follow, because a vote has opened or because part

@@ -1,6 +1,7 @@
 package editorpane
 
 import (
+	"thuky/meeting/name"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -56,6 +57,7 @@ func (e *Editor) buildEditorPage(c *ui.Context) widget.Page {
 // editorPage returns the page of the editor, whose pane is in the sidebar.
 func (s *Screen) editorPage(c *ui.Context) widget.Page {
 	p, current := s.editor.buildEditorPage(c), ui.OrZero(s.editor.AgendaItemAtCursor(c.Meeting)).ID
+	p.Title = name.Normalize(s.editor.buffer.CursorSectionLabel(c.Frame))
 	p.Note, p.FocusesSidebar = c.T(text.LiveMinutesDraft), s.pane.focused
 	p.AdaptSidebar = func(sidebar *widget.Sidebar) { s.pane.adapt(sidebar, current) }
 	if s.pane.focused {

@@ -16,8 +16,8 @@ type Hint struct {
 	label string    // Name in the user's language, possibly shortened
 	// IsSpare marks a hint that is dropped before other labels are shortened.
 	IsSpare bool
-	// inMenu marks a command that is named after F2, without its own key.
-	inMenu bool
+	// InMenu marks a command that is named after F2, without its own key.
+	InMenu bool
 }
 
 // leadingKeys come first in the footer, and always in this order.
@@ -48,7 +48,7 @@ func (c Context) DialogHints(d dialog.Dialog) (hints []Hint) {
 	}
 	for _, k := range c.DialogCommands(d) {
 		if !isNamedInFooter(k.Name, k.Description) {
-			hints = append(hints, Hint{Key: k.Name, Name: k.Description, inMenu: true})
+			hints = append(hints, Hint{Key: k.Name, Name: k.Description, InMenu: true})
 		}
 	}
 	return hints
@@ -78,7 +78,7 @@ func (c Context) ActionHints(actions []ui.Action, next ui.Action) (hints []Hint)
 // splitMenuHints separates the hints that show their key from the commands of the menu.
 func splitMenuHints(hints []Hint) (keys, commands []Hint) {
 	for _, h := range hints {
-		if h.inMenu {
+		if h.InMenu {
 			commands = append(commands, h)
 		} else {
 			keys = append(keys, h)

@@ -29,7 +29,9 @@ func (c Context) FooterRow(hints []Hint) string {
 	}
 	var last []Hint
 	hints, commands := splitMenuHints(hints)
-	if commands != nil || (c.Dialog == nil && !c.IsAssistant) {
+	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == MenuKeys[0] }); i >= 0 {
+		last, hints = append(last, Hint{Key: MenuKeys[0], label: c.T(hints[i].Name)}), slices.Delete(hints, i, i+1)
+	} else if c.hasMenu() {
 		last = append(last, Hint{Key: MenuKeys[0], label: c.T(text.MenuName)})
 	}
 	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == HelpKey }); i >= 0 { // a dialog's own help
@@ -43,16 +45,6 @@ func (c Context) FooterRow(hints []Hint) string {
 		last[0].label += c.commandsThatFit(commands, free-widget.Width(left))
 	}
 	return widget.JoinLeftRight(" "+left, render(last)+" ", c.W)
-}
-
-// WithHelpKeys returns a footer row that has left, followed by the hints for F2
-// and F1 if they fit.
-func (c Context) WithHelpKeys(left string) string {
-	keys := strings.TrimLeft(c.FooterRow(nil), " ")
-	if widget.Width(left)+len(hintGap)+widget.Width(keys) > c.W {
-		return left
-	}
-	return widget.JoinLeftRight(left, keys, c.W)
 }
 
 // commandsThatFit returns a colon and the names of as many of the first commands as fit

@@ -103,12 +103,11 @@ func (c Context) OfferedKey(act ui.Action) string {
 	return ""
 }
 
-// DialogCommands returns the keys of d that its menu offers. It returns nil if F2 opens
+// DialogCommands returns the shortcuts of d, which only its menu offers. It returns nil if F2 opens
 // the main menu from d, and on an assistant's device, which has no menu.
 func (c Context) DialogCommands(d dialog.Dialog) (commands []dialog.Key) {
 	_, keys := d.Keys()
-	opensMainMenu := slices.ContainsFunc(keys, func(k dialog.Key) bool { return k.Name == MenuKeys[0] })
-	if opensMainMenu || c.IsAssistant {
+	if handlesMenuKey(d) || c.IsAssistant {
 		return nil
 	}
 	for _, k := range keys {
@@ -117,4 +116,36 @@ func (c Context) DialogCommands(d dialog.Dialog) (commands []dialog.Key) {
 		}
 	}
 	return commands
+}
+
+// DialogMenu returns the rows of the menu of d: its shortcuts or, if it has none, its answers. It
+// returns nil if d has no menu of its own.
+func (c Context) DialogMenu(d dialog.Dialog) (rows []dialog.Key) {
+	picker, isPicker := d.(*dialog.Pick)
+	_, isNote := d.(*dialog.PrivateNote)
+	switch commands := c.DialogCommands(d); {
+	case commands != nil, handlesMenuKey(d), c.IsAssistant:
+		return commands
+	case isNote, isPicker && picker.IsMenu():
+		return nil
+	}
+	_, keys := d.Keys()
+	for _, k := range keys {
+		isListed := slices.ContainsFunc(rows, func(row dialog.Key) bool { return row.Description == k.Description })
+		if k.Press().Code != 0 && !isListed {
+			rows = append(rows, k)
+		}
+	}
+	return rows
+}
+
+// handlesMenuKey reports whether d has its own use for F2, such as leaving for the main menu.
+func handlesMenuKey(d dialog.Dialog) bool {
+	_, keys := d.Keys()
+	return slices.ContainsFunc(keys, func(k dialog.Key) bool { return k.Name == MenuKeys[0] })
+}
+
+// hasMenu reports whether F2 works now.
+func (c Context) hasMenu() bool {
+	return !c.IsAssistant && (c.Dialog == nil || handlesMenuKey(c.Dialog) || c.DialogMenu(c.Dialog) != nil)
 }

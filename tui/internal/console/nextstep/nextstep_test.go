@@ -16,7 +16,7 @@ func TestNextStep_RunsOncePerPress(t *testing.T) {
 	s.WantText(text.DueSecretary)
 	s.Press("f4")
 	s.Fill("thư ký", "bà", "Lê Thị Bình")
-	s.Press("f4").Want("F4  Bắt đầu mục 1")
+	s.Want("F4  Bắt đầu mục 1")
 	s.Press("f4")
 	s.Want("F4  Cả 5 đơn vị có mặt")
 	s.Press("f4")
@@ -27,7 +27,7 @@ func TestNextStep_RunsOncePerPress(t *testing.T) {
 
 func TestNextStep_IsSkippedByEsc(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Press("f4", "esc")
-	s.WantText(text.PrepareFinish)
+	s.Want("F4  Bắt đầu mục 1")
 }
 
 func TestNextStep_ActsInRoomView(t *testing.T) {

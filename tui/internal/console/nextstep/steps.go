@@ -61,7 +61,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.CloseMeeting:   closingStep(text.DueClose),
 	meeting.NameAddressee:  formStep(text.DueAddressee, setup.AwardProposalForm),
 	meeting.PrintNotice:    formStep(text.DueNotice, setup.NoticeForm),
-	meeting.PrintMinutes:   requestStep(text.DueMinutes, ui.ExportDocuments{Sets: true}),
+	meeting.PrintMinutes:   requestStep(text.DueMinutes, ui.ExportDocuments{}),
 	meeting.SignMinutes:    closingStep(text.DueSign),
 	meeting.HandOver:       requestStep(text.DueBook, LeaveMeeting{}), // few meetings change hands
 }

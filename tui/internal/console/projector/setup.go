@@ -76,9 +76,9 @@ func (p *Projector) IsQuestionPending(m *meeting.Meeting) bool {
 	return p.IsMirrored() || !p.IsShownElsewhere()
 }
 
-// OffersSetup reports whether the agenda should offer to set up a projector for m, before
+// offersSetup reports whether the agenda should offer to set up a projector for m, before
 // the audience arrives.
-func (p *Projector) OffersSetup(m *meeting.Meeting) bool {
+func (p *Projector) offersSetup(m *meeting.Meeting) bool {
 	return !p.IsInUse(m) && p.IsQuestionPending(m)
 }
 
@@ -111,7 +111,7 @@ func (p *Projector) Ask(then request.Request) request.Request {
 // setupActions returns the commands that choose and test the setup.
 func (p *Projector) setupActions(c *ui.Context, isPlanning bool) []ui.Action {
 	choose := action(text.ProjectorChoose, p.Ask(nil))
-	if isPlanning && p.OffersSetup(c.Meeting) {
+	if isPlanning && p.offersSetup(c.Meeting) {
 		choose.Keys = []string{"ctrl+r"}
 	}
 	actions := []ui.Action{choose, action(text.TestSlideName, ui.WithContext(p.showTestSlide))}

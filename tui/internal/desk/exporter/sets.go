@@ -24,39 +24,50 @@ var setNames = map[paper.Set]lang.Text{
 	paper.SetToPrepare: text.SetBefore, paper.SetToSign: text.SetSign, paper.SetToSend: text.SetSend,
 }
 
-// documentSetsInMenuOrder returns the document sets in the order of the export
-// menu. The sets that are printed before a meeting come first until m opens,
-// and last afterwards.
-func documentSetsInMenuOrder(m *meeting.Meeting) []paper.Set {
-	if m.Phase() == meeting.Planned {
-		return []paper.Set{paper.SetToPrepare, paper.SetToSign, paper.SetToSend}
+// leadingOptions returns the first rows of the export menu. Only the stage of the meeting decides
+// their order, so that the same keys always export the same documents.
+func (x *Exporter) leadingOptions(c *ui.Context, formats []string) []dialog.Option {
+	document := func(name string) dialog.Option { return x.documentOption(c, name, formats) }
+	set := func(s paper.Set) dialog.Option { return x.setOption(c, s, formats) }
+	prepare, sign, send := set(paper.SetToPrepare), set(paper.SetToSign), set(paper.SetToSend)
+	m, agenda, draft := c.Meeting, document("programme"), document("draft")
+	if len(m.Items) == 0 {
+		agenda.DisabledReason = c.T(text.SetEmpty)
 	}
-	return []paper.Set{paper.SetToSign, paper.SetToSend, paper.SetToPrepare}
+	if m.Began().IsZero() {
+		draft.DisabledReason = c.T(text.SetEmpty)
+	}
+	switch {
+	case m.Phase() == meeting.Planned:
+		return []dialog.Option{agenda, prepare, sign, send}
+	case m.Phase() != meeting.Ended:
+		return []dialog.Option{draft, sign, send, prepare}
+	case m.Signing.IsZero():
+		return []dialog.Option{sign, draft, document("minutes"), send, prepare}
+	}
+	return []dialog.Option{document("minutes"), send, sign, prepare}
 }
 
-// dueDocuments returns the single documents that head the export menu: the one
-// that is due, and then any that follows it. It returns nil for a Vietnamese
-// conference or congress, whose documents are printed and signed in sets.
-func dueDocuments(m *meeting.Meeting) []string {
-	isConference := !m.Info.Form.Persons || m.Info.Form.Congress()
-	switch {
-	case isConference && m.Info.Locale.Lang() == lang.Vietnamese && !m.HasOpenAgenda():
-		return nil
-	case m.Phase() == meeting.Planned && len(m.Items) == 0:
-		return nil
-	case m.Phase() == meeting.Planned:
-		return []string{"programme"}
-	case m.Phase() != meeting.Ended:
-		return []string{"draft"}
-	case m.Signing.IsZero() && !m.Began().IsZero():
-		return []string{"draft", "minutes"}
+// setOption returns the entry of the export menu that writes the set s in the given formats.
+func (x *Exporter) setOption(c *ui.Context, s paper.Set, formats []string) dialog.Option {
+	documents := x.availableInSet(s, c.Meeting)
+	o := dialog.Option{
+		Label: c.T(setNames[s]), Detail: c.T(text.SetCount, len(documents)),
+		Note: ui.JoinNames(documents, func(name string) string { return c.T(paper.Title(name)) }),
+		Result: ui.WithContext(func(c *ui.Context) request.Request {
+			return x.writeDocuments(c.Meeting, selection{documents, formats})
+		}),
 	}
-	return []string{"minutes"}
+	if len(documents) == 0 {
+		o.DisabledReason = c.T(text.SetEmpty)
+	}
+	return o
 }
 
 // availableInSet returns the names of the documents that s has for m, and that
-// are among available.
-func availableInSet(s paper.Set, m *meeting.Meeting, available []string) []string {
+// can be exported.
+func (x *Exporter) availableInSet(s paper.Set, m *meeting.Meeting) []string {
+	available := x.availableDocuments(m)
 	return slices.DeleteFunc(s.Documents(m), func(name string) bool { return !slices.Contains(available, name) })
 }
 
@@ -112,53 +123,23 @@ func (x *Exporter) exportBallotPapers(c *ui.Context) request.Request {
 // document that is due, the sets, the checklist of documents, and the details that
 // the minutes still lack. OpenMenu returns nil if an export is already running.
 func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
-	return x.openMenu(c, dueDocuments(c.Meeting))
-}
-
-// OpenMenuOfSets is like OpenMenu, but starts with the sets. It serves the steps
-// that promise to print ballot papers, or the minutes to sign.
-func (x *Exporter) OpenMenuOfSets(c *ui.Context) request.Request { return x.openMenu(c, nil) }
-
-// openMenu opens the export menu with the documents in due above the sets.
-func (x *Exporter) openMenu(c *ui.Context, due []string) request.Request {
 	if x.busy {
 		return nil
 	}
-	available, formats := x.availableDocuments(c.Meeting), x.documentFormats(c.Meeting)
-	var options []dialog.Option
+	formats := x.documentFormats(c.Meeting)
+	options := x.leadingOptions(c, formats)
 	// After a meeting with conclusions, staff are waiting for the notice.
 	concluded := c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended && !c.Meeting.HasOpenAgenda()
-	if concluded && slices.Contains(availableInSet(paper.SetToSend, c.Meeting, available), conclusionsKind) {
-		options = append(options, dialog.Option{
+	if concluded && slices.Contains(x.availableInSet(paper.SetToSend, c.Meeting), conclusionsKind) {
+		options = slices.Insert(options, 1, dialog.Option{
 			Label:  c.T(paper.Title(conclusionsKind)),
 			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
-	for _, document := range due {
-		if slices.Contains(available, document) {
-			options = append(options, x.documentOption(c, document, formats))
-		}
-	}
-	for _, s := range documentSetsInMenuOrder(c.Meeting) {
-		documents, names := availableInSet(s, c.Meeting, available), []string(nil)
-		for _, name := range documents {
-			names = append(names, c.T(paper.Title(name)))
-		}
-		o := dialog.Option{
-			Label: c.T(setNames[s]), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", "),
-		}
-		o.Result = ui.WithContext(func(c *ui.Context) request.Request {
-			return x.writeDocuments(c.Meeting, selection{documents, formats})
-		})
-		if len(documents) == 0 {
-			o.DisabledReason = c.T(text.SetEmpty)
-		}
-		options = append(options, o)
-	}
 	options = append(options, dialog.Option{
 		Label: c.T(text.SetSingle), Keywords: x.formatKeywords(c), Result: ui.WithContext(x.openDocumentChecklist),
 	})
-	options = append(options, x.unlistedOptions(c, due, formats)...)
+	options = append(options, x.unlistedOptions(c, formats)...)
 	if c.Meeting.HasClosedSession() {
 		options = append(options, x.documentOption(c, paper.ConfidentialKind, formats))
 	}
@@ -195,12 +176,12 @@ func (x *Exporter) openMenu(c *ui.Context, due []string) request.Request {
 }
 
 // unlistedOptions returns the entries that only a search of the export menu shows: the ballot
-// papers, and the agenda unless it is among the documents in due.
-func (x *Exporter) unlistedOptions(c *ui.Context, due, formats []string) []dialog.Option {
+// papers, and the agenda once the meeting has opened.
+func (x *Exporter) unlistedOptions(c *ui.Context, formats []string) []dialog.Option {
 	ballots := dialog.Option{Label: c.T(paper.Title(ballotKind)), Result: ui.WithContext(x.exportBallotPapers)}
 	agenda := x.documentOption(c, "programme", formats)
 	ballots.Unlisted, agenda.Unlisted = true, true
-	if slices.Contains(due, "programme") {
+	if c.Meeting.Phase() == meeting.Planned {
 		return []dialog.Option{ballots}
 	}
 	return []dialog.Option{ballots, agenda}

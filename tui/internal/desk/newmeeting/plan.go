@@ -198,6 +198,9 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 		year.Label = text.YearOf
 	}
 	year.Hidden = hasPrevious || i.Form.Every != meeting.Yearly
+	if i.Form.Persons && !vietnamese { // unlike a Hidden field, it still follows the date
+		year.ShowIf = func([]string) bool { return false }
+	}
 	start, isStartProposed := p.startQuestion(f, i, now)
 	if i.Form.Every != meeting.Yearly {
 		title.DeriveValue = func(v []string) string { return p.titleOn(i, start.Text(v)) }

@@ -15,12 +15,7 @@ import (
 
 // Page returns the list of items and the details of the selected one.
 func (a *Screen) Page(c *ui.Context) widget.Page {
-	p := widget.Page{
-		Summary: a.progressSummary(c),
-	}
-	if c.Meeting.Phase() == meeting.Planned && !c.VisibleToRoom {
-		p.Intro = append(p.Intro, widget.NewPassage(widget.Faint.Span(c.T(text.AgendaEditKeys))))
-	}
+	p := widget.Page{Summary: a.progressSummary(c)}
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
 	}

@@ -143,7 +143,7 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 }
 
 // quorumStatusLabel returns a label for whether the quorum q is met, such as
-// "No quorum". It is empty for a staff meeting.
+// "No quorum". It is empty for a staff meeting, and until attendance is taken.
 func quorumStatusLabel(c *ui.Context, q meeting.Quorum) widget.Span {
 	switch {
 	case c.Form.Concludes():
@@ -154,6 +154,8 @@ func quorumStatusLabel(c *ui.Context, q meeting.Quorum) widget.Span {
 		return widget.Good.Span(c.T(text.QuorumMet))
 	case q.Undecided:
 		return widget.Faint.Span(c.T(text.QuorumUndecided))
+	case !IsTaken(c.Meeting):
+		return widget.Span{}
 	}
 	return widget.Warning.Span(c.T(text.QuorumLacking))
 }

@@ -58,6 +58,13 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
+// IsTaken reports whether any attendance has been entered in m. Until then, nobody knows whether it
+// lacks a quorum.
+func IsTaken(m *meeting.Meeting) bool {
+	h := m.HeadCount()
+	return h.ReplacesRollCall() || h.Finding != meeting.NoFinding || m.Came() > 0 || m.Counted(meeting.Absent) > 0
+}
+
 // quorumSummary returns how many members are present and whether they make a
 // quorum.
 func quorumSummary(c *ui.Context) widget.Summary {
@@ -77,8 +84,9 @@ func quorumSummary(c *ui.Context) widget.Summary {
 	if rule := c.Meeting.Info.QuorumRule(); rule.Share.Num != 0 {
 		summary.Extra = c.T(text.QuorumNeeds, q.Needed, rule.Words())
 	}
-	summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
-	if !q.Met {
+	if q.Met {
+		summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
+	} else if IsTaken(c.Meeting) {
 		summary.Outcome = widget.Warning.Span(c.T(text.QuorumMissing, q.Needed-q.Present))
 	}
 	return summary
@@ -87,7 +95,7 @@ func quorumSummary(c *ui.Context) widget.Summary {
 // statusSymbols holds a symbol for each attendance status, so that the status
 // does not depend on colour alone.
 var statusSymbols = map[meeting.Status]widget.Span{
-	meeting.Unmarked: widget.Warning.Span("?"),
+	meeting.Unmarked: widget.Faint.Span("·"),
 	meeting.Present:  widget.Good.Span("✓"),
 	meeting.Excused:  widget.Faint.Span("○"),
 	meeting.Absent:   widget.Bad.Span("✗"),
@@ -104,8 +112,6 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 		times = c.TimedText(text.LeftAt, lang.Text{}, u.Moves[len(u.Moves)-1].At)
 	case late:
 		times = c.TimedText(text.ArrivedAt, text.ArrivedUntimed, u.Arrived())
-	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // no warning before the meeting
-		symbol = widget.Faint.Span("·")
 	}
 	who := ui.JoinParts(u.Label(), times, participationLabel(c, u.ID))
 	if h := usableProxyOrPostalVote(c.Meeting, u); h != nil {

@@ -93,7 +93,7 @@ func nextMeetingDateLine(c *ui.Context) string {
 	if when := describeNextDate(c, c.Meeting.NextDate); when != "" {
 		return c.T(text.NextDateIs, when)
 	}
-	return c.T(text.NextDateAsk, text.FormatDate(c.Locale, defaultNextMeetingStart(c)))
+	return c.T(text.NextDateAsk)
 }
 
 // defaultNextMeetingStart returns the suggested start of the next meeting. It

@@ -202,6 +202,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	}).ForNames(people.BareNameField(c, dialog.Field{})).StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
+	picker.AddsTo(ui.Labels(remaining, c.Meeting.NomineeName))
 	// These are shortcuts of the screen behind the picker.
 	for _, k := range []dialog.Key{
 		{Name: ResultWithoutCountKey, Description: text.StateWinners}, {Name: "-", Description: text.NomineeWithdraw},

@@ -10,25 +10,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Sidebar returns the agenda of m with the steps of the running item, above the totals
-// of its people and actions.
-func Sidebar(f widget.Frame, m *meeting.Meeting, steps []ui.Step) widget.Sidebar {
+// Sidebar returns a sidebar without rows, which has the totals of the people and actions of m.
+func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
 	s := widget.Sidebar{Border: widget.Border{Title: f.T(text.AgendaName)}, Empty: f.T(text.SidebarNoItems)}
-	outline, current := NewOutline(f, m), ui.LastBegunItem(m)
-	for _, it := range m.Items {
-		if it.ID == current {
-			s.Anchor = len(s.Rows)
-		}
-		s.Rows = append(s.Rows, outline.ItemRow(it))
-		if it.ID != current {
-			continue
-		}
-		for _, step := range steps {
-			if p := step.Business; p.Part != meeting.Moving || isMotionWaiting(m, p) { // its vote has its own row
-				s.Rows = append(s.Rows, outline.StepRow(it.ID, step))
-			}
-		}
-	}
 	labelWidth := max(widget.Width(f.T(text.PanePeopleUncounted)), widget.Width(f.T(text.SidebarActions))) + 2
 	total := func(label lang.Text, value string) string {
 		return f.Theme.Dim.Render(widget.Fit(f.T(label), labelWidth)) + value

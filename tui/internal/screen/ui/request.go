@@ -224,10 +224,7 @@ type OpenFile struct {
 
 // ExportDocuments is a request to export documents that the user chooses or, if
 // Notice is true, only the notice of conclusions (Thông báo kết luận).
-type ExportDocuments struct {
-	Notice bool
-	Sets   bool // the menu starts with the sets to print, and not with a single document
-}
+type ExportDocuments struct{ Notice bool }
 
 // ExportBallotPaper is a request to export the ballot paper of an election, award or motion.
 type ExportBallotPaper struct{ Vote meeting.ID }

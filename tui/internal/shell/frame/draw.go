@@ -110,14 +110,7 @@ func (s *Snapshot) bodyPage(c *ui.Context) (p widget.Page, inline bool) {
 		p = p.BesideSidebar()
 	}
 	p.TextPage = s.Screens.TextPage
-	title, editing := ui.ScreenName(s.Screens.Meeting(), s.Screens.Index), !inline && s.Screens.ShowsEditor()
-	if editing && title == text.AgendaName {
-		title = text.MinutesName
-	}
-	p.Title = cmp.Or(p.Title, s.T(title))
-	if !s.Screens.IsEditingMinutes() { // there, the cursor shows it
-		p.Hint = s.typingHint(c)
-	}
+	p.Title = cmp.Or(p.Title, s.T(ui.ScreenName(s.Screens.Meeting(), s.Screens.Index)))
 	return p, inline
 }
 

@@ -6,11 +6,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/nextstep"
-	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -18,61 +16,36 @@ import (
 	"thuky/tui/internal/widget/theme"
 )
 
-// footerLines returns the two rows at the bottom of the screen. The first shows
-// the suggested next step, followed by the latest status message, the details of
-// the edited line, the screen's introduction or what Ctrl+Z would undo. The second
-// lists the keys. A passing message that is too long for the first row replaces
-// the keys until the next key press. Any other long text gets extra lines above.
+// footerLines returns the two rows at the bottom of the screen. The first shows the next step,
+// followed by the secretary's line, a message or what Ctrl+Z would undo. The second has the hints.
+// A text that is too long for the first row gets extra lines above.
 func (s *Snapshot) footerLines(c *ui.Context) []string {
-	keys := s.KeyContext(c)
 	step, hints := s.FooterOffers(c)
 	step = widget.JoinCells(step, s.nextPageHint())
 	width := s.W - widget.Width(step) - footerGap
-	style, message := s.statusText()
-	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width
-	start, rest := splitMessage(name.Normalize(message), width, s.W-2)
-	var above []string
 	typed := s.Line(c)
 	typedRows := typed.Rows(c.Frame)
-	beside, below := "", keys.FooterRow(typed.Hints(hints))
+	style, message := s.statusText()
+	var above []string
+	var beside string
 	if typedRows == nil {
 		beside = s.Theme.Dim.Render(s.undoHintIn(c, width))
+		if message == "" {
+			style, message = s.Theme.Text, s.editedLineStatus(c)
+		}
 	}
-	switch line := s.editedLineStatus(c); {
-	case message == "" && typedRows != nil:
-	case message == "" && !s.Screens.IsOpen() && s.Dialogs.Top() == nil && len(s.Home.Meetings) > 0:
-		path := lang.Same("› " + text.Capitalise(s.T(text.HomePage)))
-		beside = c.Clickable("key "+home.PageKey, keyhelp.Render(s.Theme, keyhelp.MenuKeys[0], s.T(path)))
-		if widget.Width(beside) > width {
-			hints = slices.Insert(hints, 0, keyhelp.Hint{Key: keyhelp.MenuKeys[0], Name: path})
-			beside, below = "", keys.FooterRow(hints)
-		}
-	case message == "" && widget.Width(line) > width:
-		above = widget.StyleLines(s.Theme.Text, widget.FirstLines(line, s.W-2, s.H/4))
-	case message == "" && line != "":
-		beside = s.Theme.Text.Render(line)
-	case message == "":
-		if intro := leadingSentences(s.Screens.IntroText(), width); intro != "" {
-			beside = s.Theme.Dim.Render(intro)
-		}
-	case fits:
-		beside = style.Render(message)
-	case widget.Width(rest) > s.W-2, s.Status.IsError, s.Status.Text == "" && s.Status.HasNotice(s.Now):
+	if strings.Contains(message, "\n") || widget.Width(message) > max(0, width) {
 		above = widget.StyleLines(style, widget.FirstLines(message, s.W-2, s.H/4))
-	default:
-		if start != "" {
-			beside = style.Render(start)
-		}
-		below = keys.WithHelpKeys(" " + style.Render(rest))
+	} else if message != "" {
+		beside = style.Render(message)
 	}
 	first := widget.JoinLeftRight(step, "  "+beside+" ", s.W)
-	if len(typedRows) == 1 && beside == "" && above == nil && widget.Width(typedRows[0]) < width {
+	if len(typedRows) == 1 && message == "" && widget.Width(typedRows[0]) < width {
 		first = step + "   " + typedRows[0] // the screen keeps its height
 	} else {
 		above = append(above, typedRows...)
 	}
-	rows := s.withBandStyle(first, below)
-	return append(widget.Indent(above, 1), rows...)
+	return append(widget.Indent(above, 1), s.withBandStyle(first, s.KeyContext(c).FooterRow(typed.Hints(hints)))...)
 }
 
 // KeyContext returns the state that decides which keys are offered.
@@ -93,26 +66,6 @@ func (s *Snapshot) KeyContext(c *ui.Context) keyhelp.Context {
 // footerGap is the number of blank cells between and after the two parts of the
 // footer's first row.
 const footerGap = 4
-
-// leadingSentences returns as many whole sentences from the start of s as fit in
-// the given width, or "" if the first does not fit.
-func leadingSentences(s string, width int) string {
-	for widget.Width(s) > width && s != "" {
-		s = s[:strings.LastIndex(s, ". ")+1]
-	}
-	return s
-}
-
-// splitMessage divides a one-line message between the footer's rows, which have
-// the given widths. start is "" if the second row can hold the whole message.
-// rest is too wide if both rows together cannot.
-func splitMessage(message string, firstWidth, secondWidth int) (start, rest string) {
-	if widget.Width(message) > secondWidth {
-		head := widget.Truncate(message, firstWidth)
-		start = head[:max(0, strings.LastIndex(head, " "))]
-	}
-	return start, strings.TrimSpace(message[len(start):])
-}
 
 // FooterOffers returns the label of the suggested next step for the footer's
 // first row, and the key hints for its second row. The hints omit keys that do
@@ -142,7 +95,8 @@ func (s *Snapshot) FooterOffers(c *ui.Context) (step string, hints []keyhelp.Hin
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])
 	}
 	step = keys.RenderStep(next.Name)
-	hints = append(keys.ActionHints(actions, next), s.businessHints(c)...)
+	hints = slices.Concat(keys.ActionHints(actions, next), s.businessHints(c), s.pageHints())
+	hints = s.withTypingHint(c, hints)
 	if _, usesTab := ui.FindAction(actions, "tab"); s.Screens.IsOpen() && !usesTab && !s.Screens.ShowsEditor() {
 		hints = append(hints, keyhelp.Hint{Key: "tab", Name: text.ScreenOn, IsSpare: true})
 	}
@@ -150,21 +104,30 @@ func (s *Snapshot) FooterOffers(c *ui.Context) (step string, hints []keyhelp.Hin
 }
 
 // businessHints returns the hints for the keys that start a motion and an election. It returns
-// nil unless the meeting is running and the screen shows no open vote.
-// On a page or another list they give way to other keys.
+// nil unless the meeting is running, and the screen has its items or its finished votes.
+// On a page or among the votes, they give way to other keys.
 func (s *Snapshot) businessHints(c *ui.Context) (hints []keyhelp.Hint) {
 	if !s.Screens.IsOpen() || s.Screens.Correction != nil || c.Meeting.Phase() != meeting.Running {
 		return nil
 	}
-	if s.Screens.Shows(ui.VoteScreen) && len(c.Meeting.OpenRounds()) > 0 {
+	isAtItem := s.Screens.Shows(ui.AgendaScreen) || s.Screens.ShowsEditor()
+	isBetweenVotes := s.Screens.Shows(ui.VoteScreen) && len(c.Meeting.OpenRounds()) == 0
+	if !isAtItem && !isBetweenVotes {
 		return nil
 	}
-	isAtItem := s.Screens.Shows(ui.AgendaScreen) || s.Screens.ShowsEditor()
 	isSpare := c.Meeting.HasOpenAgenda() || !isAtItem
 	if motions.OpenAction(c).Err() == nil { // it needs a quorum
 		hints = append(hints, keyhelp.Hint{Key: ui.MotionKey, Name: text.RowMotion, IsSpare: isSpare})
 	}
 	return append(hints, keyhelp.Hint{Key: ui.ElectionKey, Name: text.RowElection, IsSpare: isSpare})
+}
+
+// pageHints returns the hint that the menu can start a page, if the start screen has no row for that.
+func (s *Snapshot) pageHints() []keyhelp.Hint {
+	if s.Screens.IsOpen() || len(s.Home.Meetings) == 0 {
+		return nil
+	}
+	return []keyhelp.Hint{{Name: text.HomePage, InMenu: true}}
 }
 
 // statusText returns the most urgent message for the footer, and its style. The

@@ -84,13 +84,16 @@ func (s *Snapshot) heading(c *ui.Context) (heading, state string) {
 	if c.Meeting.Phase() == meeting.Ended {
 		state = "  " + s.Theme.Text.Render(c.TimedText(text.StatusEnded, text.StatusEndedUntimed, c.Meeting.Adjourned))
 	}
+	if c.Meeting.Finishing() {
+		state += s.Theme.Dim.Render(" · " + s.T(text.StatusUnsigned))
+	}
 	return s.Theme.Title.Render(c.Meeting.Info.Title), state
 }
 
 // audienceLabel returns the header text that says what the audience sees, and
 // the minimum width to which it may be shortened. On an assistant's device, the
 // text gives the code for reconnecting instead. If there is no projector and the
-// secretary has not chosen a slide, it is "" or the key that sets one up.
+// secretary has not chosen a slide, it is "".
 func (s *Snapshot) audienceLabel() (label string, least int) {
 	choice := s.Room.Choice()
 	chosen := choice.ForceSlide || (choice.Scene.Kind != "" && !choice.Implied)
@@ -101,9 +104,6 @@ func (s *Snapshot) audienceLabel() (label string, least int) {
 	case s.Room.IsInUse(s.Screens.Meeting()), chosen:
 		label = s.Room.Label(s.Frame, s.Secrets.PublicMeeting())
 		return s.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)
-	case s.Screens.IsPlanningAgenda() && s.Room.OffersSetup(s.Screens.Meeting()):
-		label = keyhelp.Render(s.Theme, "f2", s.T(text.ProjectorChoose))
-		return label, widget.Width(label)
 	}
 	return "", 0
 }

@@ -43,13 +43,13 @@ func (s *Snapshot) drawBody(c *ui.Context, header, footer int) (lines []string, 
 	page, inline := s.bodyPage(c)
 	var left, below, right []string
 	if s.Dialogs.Top() != nil && !inline {
-		below, cursor = s.drawDialogs(c.H, g.MinutesHeight)
+		below, cursor = s.drawDialogs(c.H)
 		below = below[:min(len(below), s.H-footer)]
 		bounds := image.Rect(g.SidebarWidth, s.H-footer-len(below), g.SidebarWidth+g.MainWidth, s.H-footer)
 		s.Cache.DialogBounds, cursor = bounds, movedCursor(cursor, bounds.Min)
 		f.Theme, f.MarkClicks, f.H = f.Theme.Unfocused(), false, max(f.H, len(below))
 		if len(below) > g.MinutesHeight { // the list needs the lines that remain
-			page.Detail, page.RowName = nil, ""
+			page = page.OnlyList()
 		}
 	} else if g.MinutesHeight > 0 {
 		below = s.drawLiveMinutes(c, c.WithSize(g.MainWidth, g.MinutesHeight))
@@ -70,10 +70,9 @@ func (s *Snapshot) drawBody(c *ui.Context, header, footer int) (lines []string, 
 	return widget.JoinColumns(f.H, left, append(lines, below...), right), cursor
 }
 
-// drawDialogs returns the top dialog and its cursor, for a body of the given height. The
-// dialog covers at least minHeight lines, and leaves no sliver of a pane above it. If it is
+// drawDialogs returns the top dialog and its cursor, for a body of the given height. If it is
 // the menu of another dialog, that dialog comes first.
-func (s *Snapshot) drawDialogs(bodyHeight, minHeight int) ([]string, *tea.Cursor) {
+func (s *Snapshot) drawDialogs(bodyHeight int) ([]string, *tea.Cursor) {
 	f := s.dialogFrameIn(bodyHeight)
 	box, cursor := s.Dialogs.Top().View(f)
 	lines := strings.Split(box, "\n")
@@ -85,10 +84,10 @@ func (s *Snapshot) drawDialogs(bodyHeight, minHeight int) ([]string, *tea.Cursor
 		first = first[:min(len(first), free)]
 		lines, cursor = append(first, lines...), movedCursor(cursor, image.Pt(0, len(first)))
 	}
-	if bodyHeight-len(lines) < minPaneHeight {
-		minHeight = bodyHeight
+	if bodyHeight-len(lines) < minPaneHeight { // leave no sliver of a pane
+		lines = widget.Heighten(f.WithSize(f.W, bodyHeight), lines)
 	}
-	return widget.Heighten(f.WithSize(f.W, minHeight), lines), cursor
+	return lines, cursor
 }
 
 // movedCursor returns a copy of cursor that is moved by offset, or nil if cursor is nil.

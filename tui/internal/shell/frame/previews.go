@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"thuky/tui/internal/screen/agenda"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -69,7 +71,7 @@ func (s *Snapshot) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
 			m = s.Secrets.PublicMeeting()
 			steps = s.Secrets.PublicSteps(c, m)
 		}
-		*cache = cachedSidebar{inputs, c.Steps(), preview.Sidebar(c.Frame, m, steps)}
+		*cache = cachedSidebar{inputs, c.Steps(), agenda.Sidebar(c.Frame, m, steps)}
 	}
 	bar := cache.Sidebar
 	bar.Note, bar.Focused = preview.ExpectedEnd(c), page.FocusesSidebar

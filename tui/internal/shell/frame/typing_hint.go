@@ -1,6 +1,9 @@
 package frame
 
 import (
+	"slices"
+
+	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -8,8 +11,19 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// typingHint returns a few words that say where the secretary's next word will go. The room may read
-// them. It returns "" outside an open meeting, and in a dialog that keeps whatever she types.
+// withTypingHint adds to the hints of a screen where typed words will go, unless one of them already
+// says what letters do. In the editor, the cursor shows it.
+func (s *Snapshot) withTypingHint(c *ui.Context, hints []keyhelp.Hint) []keyhelp.Hint {
+	hasLetters := slices.ContainsFunc(hints, func(h keyhelp.Hint) bool { return h.Key == ui.AnyLetter })
+	if hasLetters || !s.Screens.IsTakingMinutes() || s.Screens.IsEditingMinutes() {
+		return hints
+	}
+	write := c.Literal(text.LineWrite, s.Screens.NameOfPlaceForTyping(c))
+	return append(hints, keyhelp.Hint{Key: ui.AnyLetter, Name: write, IsSpare: true})
+}
+
+// typingHint returns a few words for the strip that say where the secretary's next word will go.
+// It returns "" outside an open meeting, and in a dialog that keeps whatever she types.
 func (s *Snapshot) typingHint(c *ui.Context) string {
 	top := s.Dialogs.Top()
 	if _, hasLine := dialog.LineOf(top, s.IsPrompted); !s.Screens.IsTakingMinutes() || (top != nil && !hasLine) {

@@ -3,6 +3,8 @@ package frame
 import (
 	"strings"
 
+	"thuky/tui/internal/screen/attendance"
+
 	"thuky/meeting"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/speakers"
@@ -12,11 +14,11 @@ import (
 
 // meetingWarnings returns short warnings about the meeting, to be shown on
 // every screen. They cover a lost quorum, working offline, outdated ballot papers,
-// open votes, a speaker's time, unsigned minutes and running late. It returns "" if
+// open votes, a speaker's time and running late. It returns "" if
 // there are none.
 func (s *Snapshot) meetingWarnings(c *ui.Context) string {
 	var warnings []string
-	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()
+	counted := c.Meeting.Phase() == meeting.Running && attendance.IsTaken(c.Meeting) && !c.Meeting.RollCalled().IsZero()
 	if counted && !c.Form.Concludes() && !s.Screens.Shows(ui.AttendanceScreen) {
 		switch q := c.Meeting.Quorum(); {
 		case q.IsKnownNotMet() && q.IsSimpleCountOfMembers():
@@ -39,9 +41,6 @@ func (s *Snapshot) meetingWarnings(c *ui.Context) string {
 	speech := c.Meeting.Speaking()
 	if speech != nil && !s.Screens.Shows(ui.SpeakersScreen) && speakers.ElapsedText(c, speech) != "" {
 		warnings = append(warnings, s.T(text.StatusSpeech, speakers.ElapsedText(c, speech)))
-	}
-	if c.Meeting.Finishing() {
-		warnings = append(warnings, s.T(text.StatusDraft))
 	}
 	if late := agenda.DelayText(c); late != "" {
 		warnings = append(warnings, late)

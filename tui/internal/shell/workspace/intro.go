@@ -3,20 +3,12 @@ package workspace
 import (
 	"runtime"
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
-
-// introState tracks the one-line introduction that each screen shows when it
-// first opens in a meeting.
-type introState struct {
-	visible bool     // the current screen's introduction appears until the next key
-	seen    []string // screen numbers, projectorIntro, and the tips "awake" and "spelling"
-}
 
 // projectorIntro is the entry among the introductions that means that the secretary has
 // answered the question about a projector.
@@ -25,10 +17,10 @@ const projectorIntro = "projector"
 // ExplainSleep explains, once in each meeting, how to stop the display from going to sleep.
 func (w *Workspace) ExplainSleep() {
 	const awake = "awake"
-	if slices.Contains(w.intro.seen, awake) {
+	if slices.Contains(w.intros, awake) {
 		return
 	}
-	w.intro.seen = append(w.intro.seen, awake)
+	w.intros = append(w.intros, awake)
 	tip := text.AwakeElsewhere
 	if runtime.GOOS == "windows" {
 		tip = text.AwakeWindows
@@ -36,36 +28,12 @@ func (w *Workspace) ExplainSleep() {
 	w.Status.Show(w.Frame().T(tip))
 }
 
-// HideIntro hides the current screen's introduction.
-func (w *Workspace) HideIntro() { w.intro.visible = false }
-
 // WasAskedAboutProjector reports whether intros, a result of [Workspace.EncodeIntros], has an answer.
 func WasAskedAboutProjector(intros string) bool {
 	return slices.Contains(strings.Fields(intros), projectorIntro)
 }
 
-// showIntroOnce shows the current screen's introduction, unless it has been
-// shown before.
-func (w *Workspace) showIntroOnce() {
-	screen := strconv.Itoa(w.Index)
-	w.intro.visible = !slices.Contains(w.intro.seen, screen)
-	if w.intro.visible {
-		w.intro.seen = append(w.intro.seen, screen)
-	}
-}
-
-// IntroText returns the current screen's introduction, or "" if it is not
-// showing. It never appears where the audience would read it.
-func (w *Workspace) IntroText() string {
-	secretaryOnly := !w.IsStation() && !w.IsVisibleToRoom()
-	typing := w.Dialogs.Top() != nil || w.IsEditingMinutes()
-	if !w.intro.visible || !w.IsOpen() || !secretaryOnly || typing {
-		return ""
-	}
-	return w.ScreenIntro()
-}
-
-// ScreenIntro returns the current screen's introduction. It returns "" if that
+// ScreenIntro returns the current screen's introduction, for the help. It returns "" if that
 // does not apply: on the agenda before an item has begun, on the scores before there
 // are criteria, and on a list of nominations to which no name can be added. After
 // the meeting has closed, only the minutes have one, until they are signed.
@@ -85,7 +53,7 @@ func (w *Workspace) ScreenIntro() string {
 
 // EncodeIntros returns the introductions that have been shown, for saving.
 func (w *Workspace) EncodeIntros(askedAboutProjector bool) string {
-	seen := w.intro.seen
+	seen := w.intros
 	if askedAboutProjector && !slices.Contains(seen, projectorIntro) {
 		seen = append(slices.Clip(seen), projectorIntro)
 	}

@@ -17,12 +17,12 @@ import (
 // until the status line is free.
 func (w *Workspace) ReportMissingWordList(words *spellcheck.Dictionary, now time.Time) {
 	const intro = "spelling"
-	if !words.LacksList() || !w.IsEditingMinutes() || slices.Contains(w.intro.seen, intro) {
+	if !words.LacksList() || !w.IsEditingMinutes() || slices.Contains(w.intros, intro) {
 		return
 	}
 	isEnglish := w.Meeting().Info.Locale.Lang() == lang.English
 	if isEnglish && w.IsPageHome() && w.Status.Text == "" && !w.Status.HasNotice(now) {
-		w.intro.seen = append(w.intro.seen, intro)
+		w.intros = append(w.intros, intro)
 		w.Status.Show(w.Frame().T(text.PageWithoutSpelling))
 	}
 }

@@ -67,7 +67,7 @@ type Workspace struct {
 	election meeting.ID // the selected election or award, which the screens share
 	running  meeting.ID // the agenda item that was running at the last refresh
 	editing  editingState
-	intro    introState
+	intros   []string // those that were shown: projectorIntro, and the tips "awake" and "spelling"
 	cache    minutesCache
 }
 
@@ -76,8 +76,7 @@ type Workspace struct {
 func (w *Workspace) Enter(pane *editorpane.Editor, intros string) {
 	w.reset(pane)
 	w.restrictToStation()
-	w.intro = introState{seen: strings.Fields(intros)}
-	w.showIntroOnce()
+	w.intros = strings.Fields(intros)
 	w.selectCurrent(w.Meeting())
 }
 
@@ -91,8 +90,7 @@ func (w *Workspace) Restore(position, intros string) {
 		w.Index = n
 		w.Vote.RestorePosition(inVote)
 	}
-	w.intro = introState{seen: strings.Fields(intros)}
-	w.showIntroOnce()
+	w.intros = strings.Fields(intros)
 }
 
 // GoTo selects what to names, and shows its screen. It presses none of its keys.
@@ -249,7 +247,6 @@ func (w *Workspace) Switch(index int, round meeting.ID) {
 		w.endUnusedEditing()
 	}
 	w.Index, w.editing.interruption = index, notInterrupted
-	w.showIntroOnce()
 	if index == ui.VoteScreen {
 		w.Vote.ShowRound(round)
 	}

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -24,7 +25,7 @@ func openDocumentChecklist(s *story.Story, key string) {
 func TestExport_DocumentSets(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Backend.ExtraDocuments = []string{"invitation", "draft", "news"}
-	s.Press("f7")
+	s.Press("f7", "down")
 	s.Want("▸ In trước hội nghị", "gồm 1 văn bản  │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "invitation ballot docx pdf", "requested %v",
@@ -101,21 +102,25 @@ func TestExport_OffersShortMinutes(t *testing.T) {
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "reading docx pdf", "requested %v", s.Backend.ExportArgs)
 }
 
-func TestOpenMenu_StartsWithTheDocumentThatIsDue(t *testing.T) {
+func TestOpenMenu_StartsOnSameRowAtEachStage(t *testing.T) {
 	t.Parallel()
-	begun := story.InEnglish(t, story.Committee(5))
-	signed := append(begun, meeting.Closed{Draft: true}, meeting.MinutesSigned{})
-	for events, want := range map[int]string{
-		1: "programme", len(begun): "draft", len(signed) - 1: "draft", len(signed): "minutes",
-	} {
-		s := story.OpenIn(t, lang.English, signed[:events])
-		s.Backend.ExtraDocuments = []string{"programme", "draft", "follow-ups"}
-		got := strings.Join(s.Press("f7", "enter").Backend.ExportArgs, " ")
-		s.Assert(got == want+" docx pdf", "after %d events, requested %s", events, got)
+	staff := story.StaffMeeting(t)
+	staff = append(staff, meeting.ItemBegun{Item: storytest.BuildMeeting(t, staff).Items[0].ID})
+	meetings := [][]meeting.Body{story.InEnglish(t, story.Committee(5)), story.Begun(5, 5), staff}
+	for _, begun := range meetings {
+		signed := append(begun, meeting.Closed{Draft: true}, meeting.MinutesSigned{})
+		for events, want := range map[int]lang.Text{
+			1: paper.Title("programme"), len(begun): paper.Title("draft"), len(signed) - 1: text.SetSign,
+			len(signed): paper.Title("minutes"),
+		} {
+			s := story.OpenIn(t, lang.English, signed[:events])
+			s.Backend.ExtraDocuments = []string{"programme", "draft", "conclusions"}
+			s.Press("f7", "down", "esc", "f7").Want("▸ " + want[lang.English])
+		}
 	}
 }
 
-func TestOpenMenuOfSets_NextStepPrintsTheMinutesToSign(t *testing.T) {
+func TestOpenMenu_NextStepPrintsTheMinutesToSign(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(story.InEnglish(t, story.Committee(5)), meeting.Closed{Draft: true}))
 	s.Press("f4", "esc") // name no secretary

@@ -50,7 +50,7 @@ func TestMeetingTypes_AreFoundByEverydayWords(t *testing.T) {
 
 func TestMemberList_AppointsChairAndSecretary(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Treasurer\nMs Ruth Pemberton, Hon. Secretary\nTom Fletcher, Chair")
-	s.Want("Tom Fletcher", "will take the minutes")
+	s.Assert(showsText(s, "Ruth Pemberton will take the minutes"), "the officers are not reported")
 	s.WantNot("╭─")
 	m := storytest.LastMeeting(s)
 	secretary := meeting.Person{Honorific: "Ms", Name: "Ruth Pemberton", Office: "Hon. Secretary"}
@@ -95,7 +95,7 @@ func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
 
 func TestAgenda_IsEditedAsList(t *testing.T) {
 	s := newBoard(t, "Tom Fletcher, Chair\nRuth Pemberton, Secretary")
-	s.Show(ui.AgendaScreen).Want("Fri 18 Dec 2020, ", "F2 edit")
+	s.Show(ui.AgendaScreen).Want("Fri 18 Dec 2020, ")
 	s.WantRow("Attendance and apologies", "Secretary", "5 min")
 	s.Press("ctrl+e")
 	s.Fill("Welcome", "Ruth", "15")

@@ -10,10 +10,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
-	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // On every screen and dialog, F4 has a label and the only violet badge. The keys
@@ -26,7 +26,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 			s := v.Open(t, l)
 			violet, _, _ := strings.Cut(s.App.Theme.NextKey.Render("F4"), "F4")
 			step, _, _ := strings.Cut(strings.TrimPrefix(s.NextStepLine(), "  F4  "), "  ")
-			s.Assert(step != "" && strings.Count(s.App.View().Content, violet) <= 1, "%s: the step is %q", v.Name, step)
+			s.Assert(strings.Count(s.App.View().Content, violet) <= 1, "%s: the step is %q", v.Name, step)
 			step, _, _ = strings.Cut(strings.ToLower(step), " (")
 			seen, last := map[string]bool{step: true}, -1
 			for hint := range strings.SplitSeq(s.KeyHints(), "  ") {
@@ -42,8 +42,10 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 					hint)
 				seen[key], seen[label], last = true, true, position
 			}
+			picker, _ := s.App.Controls().Dialog().(*dialog.Pick)
+			s.Assert(seen["F2"] || (picker != nil && picker.IsMenu()), "%s: F2 is missing", v.Name)
 			if s.App.Controls().Dialog() == nil {
-				s.Assert(seen["F1"] && seen["F2"], "%s: F1 or F2 is missing", v.Name)
+				s.Assert(seen["F1"] && step != "", "%s: F1 or F4 is missing", v.Name)
 			} else {
 				s.Assert(strings.Contains(s.Footer(), "Esc"), "%s: these are not the dialog's keys", v.Name)
 			}
@@ -77,28 +79,13 @@ func pageText(s *story.Story) string {
 	return strings.Join(rows[2:len(rows)-2], "\n")
 }
 
-func TestFooter_IntroStaysInFirstRow(t *testing.T) {
-	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.NominationsScreen, ui.VoteScreen} {
-			s := story.OpenIn(t, l, story.Begun(5, 5)).Show(screen)
-			page, keys := pageText(s), s.KeyHints()
-			s.Show(ui.AgendaScreen)
-			delete(s.Backend.Drafts, story.MeetingID+"/introduced")
-			s.Restart(func(o *tui.Options) { o.Lang = l })
-			s.Show(screen)
-			s.Assert(pageText(s) == page && s.KeyHints() == keys, "the introduction covers the page or the keys")
-			s.Resize(160, 45)
-			s.Assert(strings.Contains(s.NextStepLine(), ui.ScreenIntros[screen][l]), "the introduction is missing")
-		}
-	}
-}
-
 func TestFooter_LongMessageIsWhole(t *testing.T) {
 	for words := 1; words <= 30; words++ {
 		s := story.Open(t, story.Begun(5, 5)).Show(ui.SpeakersScreen)
 		page, step, keys := pageText(s), "F4  "+s.App.Controls().NextStep(), s.KeyHints()
 		s.Send(ui.Notify{Text: strings.Repeat("chữ ", words) + "hết."})
-		s.Assert(words > 20 || pageText(s) == page, "the footer has more than two rows")
+		s.Assert(words > 5 || pageText(s) == page, "the footer has more than two rows")
+		s.Assert(s.KeyHints() == keys, "the message covers the hints")
 		s.Want(step)
 		whole := strings.Count(s.Screen(), "chữ") == words && strings.Contains(s.Screen(), "hết.")
 		s.Assert(whole, "a message of %d words is cut", words)
@@ -118,4 +105,20 @@ func TestShortLabels_AreShort(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestFooter_OffersBusinessOnlyBesideItemsAndVotes(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	s.Resize(140, 40)
+	for screen := range ui.ScoresScreen {
+		want := screen == ui.AgendaScreen || screen == ui.VoteScreen
+		s.Assert(strings.Contains(s.Show(screen).KeyHints(), "F5 motion") == want, "screen %d", screen)
+	}
+}
+
+func TestDialogMenu_ListsAnswersAndKeepsInput(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Sign("+").Press("Roof", "f2", "esc", " repairs")
+	s.Press("f2", "save", "enter")
+	isAdded := slices.ContainsFunc(s.M().Items, func(it *meeting.Item) bool { return it.Name == "Roof repairs" })
+	s.Assert(isAdded && s.App.Controls().Dialog() == nil, "the form was not saved")
 }

@@ -53,7 +53,7 @@ func TestCandidates_StateRuleInTwoLines(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Nominated(13, 12, 6)).Show(ui.NominationsScreen)
 	lines := strings.Split(s.Screen(), "\n")
 	rule := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "Secret ballot") })
-	s.Assert(rule > 0 && strings.Contains(lines[rule+2], "Type to write"), "the rule takes more lines")
+	s.Assert(rule > 0 && strings.Contains(lines[rule+3], "F4"), "the rule takes more lines")
 }
 
 func TestMinutesScreen_LeavesFingerprintToHistory(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
-	"thuky/tui/internal/text"
 )
 
 func TestNextStep_NamesFormatsAfterClosing(t *testing.T) {
@@ -48,15 +47,6 @@ func TestPeople_OffersEditBeforeMeeting(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(4)[:1])
 	s.Resize(80, 24)
 	s.Show(ui.AttendanceScreen).WantForSelection("Edit: Ruth Pemberton")
-}
-
-func TestEditor_MarksSectionsThatWillNotPrint(t *testing.T) {
-	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5))
-	s.Resize(100, 50)
-	s.Press("space")
-	notes := strings.Count(s.Screen(), text.SectionEmpty[lang.English])
-	s.Assert(notes == 1, "%d sections are marked, want only the annex", notes)
 }
 
 func TestMeetingTypes_CharityHasTrustees(t *testing.T) {

@@ -123,7 +123,7 @@ func TestHelp_IncludesHandbook(t *testing.T) {
 
 func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "annual", "down", "enter")
-	s.Press("f4").Fill("Lakeside Association", story.Keep, story.Keep, "2:30 pm 13/4/2026")
+	s.Press("f4").Fill("Lakeside Association", story.Keep, "2:30 pm 13/4/2026")
 	s.Want("is not a date and time such as Dec 18, 2020,")
 	s.Fill("2:30 pm April 3, 2026")
 	s.Press("f4")

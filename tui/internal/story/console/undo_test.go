@@ -69,7 +69,7 @@ func TestRetime_DeclaredResult(t *testing.T) {
 func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f8", "enter")
 	s.Assert(s.M().Phase() == meeting.Ended, "the meeting has not closed")
-	s.Want(text.MinutesDraft[lang.Vietnamese], text.StatusDraft[lang.Vietnamese]) // closing opens the minutes screen
+	s.Want(text.MinutesDraft[lang.Vietnamese], text.StatusUnsigned[lang.Vietnamese]) // closing opens the minutes screen
 	s.Press("f8", "ctrl+y")
 	s.Want(text.MinutesFinal[lang.Vietnamese])
 	s.WantNoEvents(func() {

@@ -34,7 +34,7 @@ func TestSigning_IsWholeAfterKill(t *testing.T) {
 		_, err = data.Restore(c.db, file)
 		must(t, err)
 		x := c.startProgram()
-		x.awaitText(text.StatusDraft[lang.Vietnamese])
+		x.awaitText(text.StatusUnsigned[lang.Vietnamese])
 		x.press("\x1b[19~") // F8
 		x.awaitText("Sau khi ký")
 		x.press("\x19") // Ctrl+Y

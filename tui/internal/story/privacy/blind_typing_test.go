@@ -64,7 +64,6 @@ func TestStrip_ShowsWholeHintForShowOfHands(t *testing.T) {
 
 func TestProjectorQuestion_OfferedBeforeMeetingOpens(t *testing.T) {
 	s := storytest.OpenUnasked(t, "")
-	s.Want("F2 chọn máy chiếu")
 	s.WantNoEvents(func() { s.Press("ctrl+r", "down", "down", "enter") })
 	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the answer is not saved")
 	s.WantNot("chọn máy chiếu")

@@ -27,7 +27,7 @@ func TestMemberList_ShowsProxyAsStatus(t *testing.T) {
 	absent := s.M().Units[3].Name
 	s.WantRow(absent, "○ by proxy")
 	s.WantNot("? " + absent)
-	s.WantRow(s.M().Units[4].Name, "? not marked")
+	s.WantRow(s.M().Units[4].Name, "· not marked")
 
 	s = story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByProxy, 5)).Show(ui.AttendanceScreen)
 	s.WantRow(absent, "holder absent", "○ by proxy")

@@ -221,7 +221,7 @@ func TestQuorum_FixedNumberIgnoresNewMembers(t *testing.T) {
 	s.Press("ctrl+s").WantError(text.ErrQuorum, "năm sáu")
 	s.Press("ctrl+u", "5")
 	s.WantNot(text.QuorumWhy[lang.Vietnamese])
-	s.Press("ctrl+s").Show(ui.AttendanceScreen).Press("+", "Báo Pháp luật", "ctrl+s").WantText(text.QuorumMissing, 5)
+	s.Press("ctrl+s").Show(ui.AttendanceScreen).Press("+", "Báo Pháp luật", "ctrl+s").WantText(text.QuorumFixed, 5)
 	s.WantMinutes("khi có mặt ít nhất 05 đơn vị: cần 05 trên 14 đơn vị.")
 }
 

@@ -17,7 +17,7 @@ func TestAttendance_MarkingUpdatesQuorum(t *testing.T) {
 		t.Helper()
 		s.WantRow(text.QuorumLine.In(lang.Vietnamese, present, 5), "cần 4 (2/3)", outcome)
 	}
-	wantQuorum(0, text.QuorumMissing.In(lang.Vietnamese, 4))
+	s.WantNot(text.QuorumMissing.In(lang.Vietnamese, 4))
 	s.Press("space", "space", "space") // each press moves to the next member
 	wantQuorum(3, text.QuorumMissing.In(lang.Vietnamese, 1))
 	s.Press("ctrl+a")

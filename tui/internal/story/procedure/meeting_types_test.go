@@ -20,7 +20,7 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.Want("▸ " + text.NewOrganisation[lang.Vietnamese])
 	s.WantNot(text.NewYear[lang.Vietnamese])
 	s.Press("Sở Nội vụ", "f4")
-	s.WantRow("Thành viên", "!")
+	s.WantRow("Thành viên", "○")
 	s.Press("f4")
 	s.Paste("Nguyễn Văn An, Giám đốc\r\nbà Lê Thị Bình, Trưởng phòng Tổ chức\r\n" +
 		"Trần Văn Cường\tTrưởng phòng Hành chính\t024 1080")

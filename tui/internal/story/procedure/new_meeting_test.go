@@ -19,7 +19,7 @@ import (
 // A meeting needs only a type and an organisation before it can begin.
 func TestNewMeeting_BeginsAfterSevenKeys(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "enter", "f4", "Cụm thi đua số 2", "shift+tab", "enter")
-	s.WantRow("Chủ trì", "!", "chưa ghi")
+	s.WantRow("Chủ trì", "○", "chưa ghi")
 	s.Press("end", "enter", "enter") // no projector
 	s.Assert(storytest.LastMeeting(s).Phase() == meeting.Running && storytest.LastMeeting(s).
 		Info.Cluster == "Cụm thi đua số 2",
@@ -54,7 +54,7 @@ func TestNewMeeting_CancelLeavesNothing(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "enter", "f4", "ctrl+s")
 	s.WantError(meeting.ErrEmpty) // the suggested "Cụm thi đua số" is not a whole name
 	s.Press("Cụm 2", "esc", "esc")
-	s.WantText(text.BookActions)
+	s.WantText(text.AgendaBoxTitle)
 	s.Assert(len(s.MeetingIDs()) == 0, "there is a meeting")
 }
 

@@ -93,7 +93,7 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 	}
 	s := planOwnAgenda(t, "year-end", agenda...).Press("enter", "2", "f4")
 	s.Assert(len(s.M().Titles) == 1, "the second award did not wait for its answer")
-	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc").Want("! Election")
+	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc").Want("○ Election")
 	s.Press("enter", "f4").Want(text.ChooseTarget[lang.English])
 	m = s.Press("right", "right", "f4").M()
 	s.Assert(len(m.Titles) == 2 && m.Titles[1].From == m.Titles[0].ID && m.Titles[1].Rule.Quota == 2, "%+v", m.Titles)

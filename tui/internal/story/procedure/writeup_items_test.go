@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -120,10 +121,13 @@ func TestWriteUp_SaysNothingOfSeatsLeftByStatedResult(t *testing.T) {
 	}
 }
 
-func TestNewMeeting_SaysThatYearIsInTitle(t *testing.T) {
+func TestNewMeeting_TakesYearFromDate(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, nil).Press("enter", "annual general", "enter", "f4")
-	s.WantRow("Year in the title", "2020")
+	s.WantNot("Year")
+	s.Fill("Kite Club", story.Keep, "3 March 2021, 19:00")
+	info := storytest.LastMeeting(s).Info
+	s.Assert(info.Year == 2021 && info.Title == "Annual General Meeting 2021", "%q is about %d", info.Title, info.Year)
 }
 
 func TestWriteUp_NextDateKeepsTickedItems(t *testing.T) {

@@ -258,7 +258,7 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 		keys     []string
 		reminder string
 	}{
-		{story.Created(5), []string{story.Show(ui.AttendanceScreen)}, "! cần thêm"},
+		{story.Created(5), []string{story.Show(ui.AttendanceScreen), "space"}, "! cần thêm"},
 		{story.WithScores(story.Begun(13, 13)), []string{story.Show(ui.ScoresScreen)}, "! thiếu"},
 		{story.Begun(5, 5), []string{story.Show(ui.MinutesScreen)}, "! chưa có thư ký"},
 		{story.Begun(5, 5), []string{story.Show(ui.DecisionsScreen), "left"}, "Chưa có ý kiến"},

@@ -11,21 +11,34 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestEditor_ShowsPlaceholdersAsQuietHints(t *testing.T) {
-	t.Parallel()
-	const italic = "\x1b[3m"
-	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
-		s := story.OpenIn(t, l, story.Begun(5, 5))
-		s.Resize(100, 60)
-		s.Press("space")
-		hint := text.SectionHints[meeting.EndSection][l]
-		s.Assert(strings.TrimSpace(s.LineWith(hint)) == hint, "the hint is not in plain words")
-		s.WantNot("[" + text.SectionNames[meeting.EndSection][l])
-		before, _, _ := strings.Cut(s.View().Content, hint)
-		s.Assert(strings.Contains(before[strings.LastIndex(before, "\n"):], italic), "the hint is not in italics")
-		s.Press("x", "esc")
-		s.Assert(!strings.Contains(s.MinutesText(), hint), "the minutes print the hint")
+// hintCount returns the number of lines on the screen that have italics, as the editor's hints do.
+func hintCount(s *story.Story) (n int) {
+	for line := range strings.Lines(s.View().Content) {
+		if strings.Contains(line, "\x1b[3m") {
+			n++
+		}
 	}
+	return n
+}
+
+func TestEditor_ShowsOneHintOnEmptyPage(t *testing.T) {
+	t.Parallel()
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		s := takeMinutesNow(t, l)
+		s.Want(text.EmptyPageHint[l])
+		s.Assert(hintCount(s) == 1, "the page has %d hints", hintCount(s))
+		s.Press("We met.", "enter").WantNot(text.EmptyPageHint[l])
+	}
+}
+
+func TestEditor_ShowsEmptyEndWhenCursorReachesIt(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, committeeInSession())
+	s.Resize(100, 60)
+	s.Press("space").WantRow(s.M().RunningItem().Heading(), "draft")
+	s.Assert(hintCount(s) == 1, "the editor has %d hints", hintCount(s))
+	s.WantNot("The meeting closed at")
+	s.Press("ctrl+end").Want("The meeting closed at", text.SectionNames[meeting.AnnexSection][lang.English])
 }
 
 func TestEditor_NumbersAfterEndedBulletsAreNotNested(t *testing.T) {

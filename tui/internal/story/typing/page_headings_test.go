@@ -67,7 +67,7 @@ func restartOnPage(s *story.Story) {
 func TestHeading_IsAddedRenamedAndRemoved(t *testing.T) {
 	s := typePage(t, "# Water", "leak", "pump", "# Rents", "## Full plots", "rise")
 	wantItems(s, "Water: leak pump", "Rents: ## Full plots rise")
-	s.WantRow("   Rents", "item")
+	s.WantRow("    Rents", "item")
 
 	goToText(s, "pump")
 	s.Press("# Pump", "enter")

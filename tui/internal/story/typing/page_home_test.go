@@ -100,14 +100,6 @@ func TestPage_ReportsMissingWordListOnce(t *testing.T) {
 	s.WantNot(notice)
 }
 
-func TestPage_HidesExamplesOnceLineIsWritten(t *testing.T) {
-	for _, line := range []string{"We met.", "Present: Bo Lund", "Agreed: to dig.", "// ask"} {
-		s := storytest.TypeOnEmptyPage(t, lang.English, line)
-		s.Want("For example")
-		s.Press("enter").WantNot("For example")
-	}
-}
-
 func TestPage_SecondEscStaysOutOfText(t *testing.T) {
 	s := startRoofPage(t).Press("esc")
 	s.Want("a…z " + text.PaneLeave[lang.English])

@@ -25,7 +25,7 @@ func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	s.Press("Gus to book the hall by 6 March.", "ctrl+d", "enter")
 	s.Choose(text.MotionOpen).Press("That entry be free", "f4", "2 1", "f4", "enter", "enter")
 	s.Press("Ben will make a poster.", "enter", "f4", "enter", "Garden Club", "enter")
-	s.Press("f7", "down", "enter", "esc")
+	s.Press("f7", "enter", "esc")
 	wantExportedMinutes(s, "Spring show", "The show will be in May", "book the hall", "entry be free", "a poster")
 
 	s.Advance(28 * 24 * time.Hour)
@@ -33,7 +33,7 @@ func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	s.Press("Present: Ada (chair), Gus", "enter")
 	s.Choose(text.PaneEnter).Press("tab", "space", "esc")
 	s.Choose(text.CloseMeetingName).Press("enter")
-	s.Press("f7", "down", "enter", "esc")
+	s.Press("f7", "enter", "esc")
 	wantExportedMinutes(s, "Gus", "book the hall")
 	s.Assert(len(s.MeetingIDs()) == 2 && storytest.LastMeeting(s).Directives[0].Done, "the action is not done")
 }

@@ -233,6 +233,9 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 		cancel.Description = text.KeyDiscard
 	}
 	all = []Key{enter, cancel, nextStepKey}
+	if len(fm.fields[fm.focus].Choices) > 1 {
+		all = slices.Insert(all, 0, Key{"←→", text.KeyChoose})
+	}
 	if fm.saveKey.Name != "" {
 		all = slices.Insert(all, 0, fm.saveKey.Key)
 	}

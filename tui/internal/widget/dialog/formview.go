@@ -15,9 +15,10 @@ import (
 )
 
 // View implements [Dialog]. It draws the labels on the left and marks the
-// focused field. Hints and errors take the last two lines, or more if they must.
+// focused field. Hints and errors take the last lines.
 func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
-	const reservedLines, maxSubjectLines, linesForList = 2, 4, 7
+	const maxSubjectLines, linesForList = 4, 7
+	reservedLines := fm.reservedHintLines(f)
 	var header []string
 	if fm.subject != "" {
 		header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
@@ -32,7 +33,7 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	layout := fm.fitFields(f, height)
 	p := fm.drawFields(f, layout)
 	leavesList := 2+len(header)+1+reservedLines+fm.spacedHeight() <= f.H-linesForList
-	if leavesList && len(p.lines)+len(p.fieldEnds)+1 <= height {
+	if leavesList && len(p.lines)+len(p.fieldEnds) <= height {
 		p = p.spaced()
 	} else {
 		layout.isRuled = true
@@ -43,25 +44,40 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	return p.draw(f)
 }
 
-// spacedHeight returns the usual number of lines of the fields, with blank lines around them.
+// reservedHintLines returns the number of lines that stay free for a hint or an error, so that the
+// fields keep still as the focus moves.
+func (fm *Form) reservedHintLines(f widget.Frame) int {
+	wraps := func(hint string) bool { return widget.Width(hint) > widget.Inside(f).W }
+	for _, fd := range fm.fields {
+		if fm.shows(fd) && (wraps(fd.Hint+" "+f.T(fd.NotPrinted)) || slices.ContainsFunc(fd.ChoiceNotes, wraps)) {
+			return 2
+		}
+	}
+	return 1
+}
+
+// spacedHeight returns the most lines that the fields usually take, with blank lines between them.
 func (fm *Form) spacedHeight() int {
-	height := 1
+	height, options := 0, 1
 	for _, fd := range fm.fields {
 		if fd.Hidden {
 			continue
 		}
 		if !fm.shows(fd) {
-			return height + 1 // for "More"
+			return height + options // with a line for "More"
 		}
-		height += max(1, fd.Lines) + 1
+		height, options = height+max(1, fd.Lines)+1, max(options, len(fd.Choices))
 	}
-	return height
+	return height + options - 2
 }
 
-// footRule returns the line below the fields. It says how to turn a focused choice. It warns if
+// footRule returns the line below the fields. It counts the options if some are hidden. It warns if
 // typing will replace the focused field's value, because the highlight on that value may not be visible.
 func (fm *Form) footRule(f widget.Frame, hidesOptions bool) string {
-	notice := fm.optionsNotice(f, hidesOptions)
+	notice := ""
+	if hidesOptions {
+		notice = f.T(text.PickCount, fm.chosen[fm.focus]+1, len(fm.fields[fm.focus].Choices))
+	}
 	if fm.selected {
 		notice = f.T(text.FormSelected)
 	}

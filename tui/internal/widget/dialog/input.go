@@ -6,6 +6,7 @@ import (
 	"charm.land/bubbles/v2/textarea"
 	"charm.land/bubbles/v2/textinput"
 	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/meeting/name"
@@ -194,5 +195,19 @@ func (in *areaInput) view(f widget.Frame) ([]string, *tea.Cursor) {
 	s.Blurred.CursorLine, s.Blurred.Base = *f.Theme.Text.Style, *f.Theme.Text.Style
 	s.Focused.EndOfBuffer, s.Blurred.EndOfBuffer = *f.Theme.Dim.Style, *f.Theme.Dim.Style
 	in.m.SetStyles(s)
-	return strings.Split(in.m.View(), "\n"), in.m.Cursor()
+	lines, cursor := strings.Split(in.m.View(), "\n"), in.m.Cursor()
+	return withoutUnusedLines(lines, cursor), cursor
+}
+
+// withoutUnusedLines removes the blank lines at the end of a text area, up to any cursor. Two lines
+// always stay, which show that the field takes several.
+func withoutUnusedLines(lines []string, cursor *tea.Cursor) []string {
+	least := 2
+	if cursor != nil {
+		least = max(least, cursor.Y+1)
+	}
+	for len(lines) > least && strings.TrimSpace(ansi.Strip(lines[len(lines)-1])) == "" {
+		lines = lines[:len(lines)-1]
+	}
+	return lines
 }

@@ -39,16 +39,3 @@ func (fm *Form) drawOptions(f widget.Frame, maxLines int) (lines []string, isPar
 	}
 	return lines, count < len(options)
 }
-
-// optionsNotice returns the keys that turn the focused choice. If isPartial is true, it
-// starts with the position of the chosen option, such as "3 of 8".
-func (fm *Form) optionsNotice(f widget.Frame, isPartial bool) string {
-	count := len(fm.fields[fm.focus].Choices)
-	switch {
-	case count < 2:
-		return ""
-	case isPartial:
-		return f.T(text.PickCount, fm.chosen[fm.focus]+1, count) + " · " + f.T(text.FormChoose)
-	}
-	return f.T(text.FormChoose)
-}

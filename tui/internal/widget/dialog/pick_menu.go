@@ -94,12 +94,17 @@ func (p *Pick) currentTitle() string {
 	return p.title
 }
 
-// preferredRows returns the number of options for which p makes space. Typing does not change it.
-func (p *Pick) preferredRows() int {
-	if p.menu == nil {
-		return len(p.options)
+// preferredRows returns the number of options for which p makes space. Typing does not reduce it.
+func (p *Pick) preferredRows() (rows int) {
+	if p.menu != nil {
+		return max(len(p.menu.firstPage), len(p.menu.rows()))
 	}
-	return max(len(p.menu.firstPage), len(p.menu.rows()))
+	for i := range p.options {
+		if !p.options[i].Unlisted {
+			rows++
+		}
+	}
+	return max(rows, len(p.shown))
 }
 
 // IsMenu reports whether p was made by [NewMenu].

@@ -1,7 +1,10 @@
 package dialog
 
 import (
+	"cmp"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -17,7 +20,10 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	inner, remark := widget.Inside(f), p.remark(f)
 	remarks := widget.StyleLines(f.Style(remark.Tone), widget.FirstLines(remark.Text, inner.W, max(2, f.H/3)))
-	height := max(1, p.preferredRows()) + max(len(remarks), p.reservedRemarkLines())
+	if remark.Text == "" {
+		remarks = nil
+	}
+	height := max(1, p.preferredRows()) + max(len(remarks), p.reservedRemarkLines(inner.W))
 	if p.menu == nil {
 		inner.H = modestHeight(f) - 2
 	}
@@ -32,17 +38,43 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	table := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}
 	list := table.Draw(f.WithSize(inner.W, height))
 	lines = slices.Concat(lines, list, make([]string, height-len(list)), remarks)
+	added := p.addedLines(f, len(lines)+2)
+	if cursor != nil {
+		cursor.Y += len(added)
+	}
+	lines = append(added, lines...)
 	return widget.Box(f.WithSize(f.W, min(f.H, len(lines)+2)), p.currentTitle(), lines), cursor
 }
 
-// reservedRemarkLines returns the number of lines that stay free for a remark, so that the
-// rows keep still as the cursor moves.
-func (p *Pick) reservedRemarkLines() int {
-	hasNote := func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }
-	if p.noMatchRemark != "" || slices.ContainsFunc(p.options, hasNote) {
-		return 2
+// AddsTo gives p the names in the list to which it adds. If p leaves that list too little space, it
+// shows them itself. AddsTo returns p.
+func (p *Pick) AddsTo(names []string) *Pick {
+	p.added = names
+	return p
+}
+
+// addedLines returns the names of [Pick.AddsTo], or nil if their list fits above a box of the given
+// height. If the lines do not fit in f, it returns the last ones.
+func (p *Pick) addedLines(f widget.Frame, boxHeight int) []string {
+	const aroundList = 4 // its border, summary and headers
+	free := f.H - boxHeight
+	if len(p.added) == 0 || free <= 0 || len(p.added)+aroundList <= free {
+		return nil
 	}
-	return 1
+	lines := wrapWithPrefix("✓ ", strings.Join(p.added, " · "), widget.Inside(f).W)
+	return widget.StyleLines(f.Theme.Good, lines[max(0, len(lines)-free):])
+}
+
+// reservedRemarkLines returns the number of lines of the given width that stay free for a remark, so
+// that the rows keep still as the cursor moves.
+func (p *Pick) reservedRemarkLines(width int) (lines int) {
+	const most = 2
+	for i := 0; i < len(p.options) && lines < most; i++ {
+		if remark := cmp.Or(p.options[i].DisabledReason, p.options[i].Note); remark != "" {
+			lines = min(most, 1+(utf8.RuneCountInString(remark)+1)/max(1, width))
+		}
+	}
+	return lines
 }
 
 // showsFilter reports whether the picker has a line for typing. A short list gets one only

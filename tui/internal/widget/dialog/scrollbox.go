@@ -47,9 +47,12 @@ func (b scrollBox) draw(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(f.W, len(all)+2), b.title, all), cursor
 }
 
-// spaced returns b with a blank line at the top and after each field.
+// spaced returns b with a blank line between the fields.
 func (b scrollBox) spaced() scrollBox {
-	for _, y := range slices.Backward(append([]int{0}, b.fieldEnds...)) {
+	for _, y := range slices.Backward(b.fieldEnds) {
+		if y == len(b.lines) {
+			continue
+		}
 		b.lines = slices.Insert(b.lines, y, "")
 		if b.cursor != nil && y <= b.focusStart {
 			b.cursor.Y++

@@ -35,7 +35,7 @@ func AdoptsAgenda(m *meeting.Meeting, it *meeting.Item) bool {
 }
 
 // itemTitle returns the name of an item without the colon that may lead to the lines of its cell.
-func itemTitle(it *meeting.Item) string { return strings.TrimRight(it.Name, ": ") }
+func itemTitle(it *meeting.Item) string { return strings.TrimRight(it.Name, ":; ") }
 
 // presenterLines returns the name and the office of the person who presents an item. Words that
 // may not name a person stay as the secretary wrote them.

@@ -37,7 +37,7 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 		}
 		p := n.speechPicture(person)
 		if it := n.M.Item(sp.Item); it != nil && it.Part == meeting.Directing && it.Name != "" {
-			p.Banner = it.Name
+			p.Banner = itemTitle(it)
 		}
 		if !strings.EqualFold(sp.Topic, p.Banner) {
 			p.Details = append(p.Details, text.Capitalise(sp.Topic))

@@ -42,7 +42,8 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, beforeAddress()).Show(ui.DecisionsScreen).Press("left")
 	s.WantRoomOnTop("item", "Thứ trưởng Mai Văn Tý")
-	s.Press("f4", "enter", praise, "enter", direction)
+	s.Press("f4").WantStrip("Mai Văn Tý") // she sees whom Enter confirms
+	s.Press("enter", praise, "enter", direction)
 	s.WaitMinutes(3)
 	m := s.Press("f4").M()
 	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])

@@ -77,3 +77,10 @@ func (p *Pick) typedNameHint() lang.Text {
 	}
 	return text.PickStranger
 }
+
+// ProposeName makes the control strip show the names before the user types, because Enter alone is
+// expected to confirm the first. It returns p.
+func (p *Pick) ProposeName() *Pick {
+	p.proposesName = true
+	return p
+}

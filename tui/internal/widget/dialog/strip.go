@@ -235,9 +235,9 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	}
 	s.Input.Private = p.hidesText()
 	remark := p.remark(f)
-	untouched := p.filter.value() == "" && !p.moved
+	isIdle := p.filter.value() == "" && !p.moved && p.errText == ""
 	switch {
-	case p.checksMembers() && untouched && p.errText == "":
+	case p.checksMembers() && isIdle && !p.proposesName:
 		s.Line = f.RenderTone(widget.Faint, f.T(text.PickType))
 	case len(p.shown) == 0 && p.errText == "":
 		addRemarkToControlStrip(f, &s, remark)

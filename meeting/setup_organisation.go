@@ -143,7 +143,7 @@ func (i Info) withUpdatedDefaults(previous Info) Info {
 		{&i.Head, before.Head, after.Head},
 		{&i.Deputy, before.Deputy, after.Deputy},
 		{&i.Symbol, before.Symbol, after.Symbol},
-		{&i.City, previous.Town(), i.Town()},
+		{&i.City, previous.Town(), cmp.Or(i.Town(), i.City)},
 	} {
 		if *field.value == field.oldDefault {
 			*field.value = field.newDefault

@@ -20,7 +20,7 @@ import (
 // For each meeting in testdata/targets, testdata/signed has the events with which commit 1a2221c6 signed
 // it, and the minutes that it then printed. Never regenerate them.
 
-// A storedMeeting is a closed meeting, with what an earlier release made of it.
+// A storedMeeting is a closed meeting, with the signing and the minutes of an earlier release.
 type storedMeeting struct {
 	events, signing []meeting.Event
 	minutes         string // as Markdown

@@ -329,7 +329,7 @@ const (
 // recipients of the minutes of m. None is among the [MinutesSections]. The masthead, the place and
 // date, and the recipients are as generated, without the secretary's [meeting.Meeting.Wording].
 func MinutesStationery(m *meeting.Meeting) Document {
-	d := minutes.Stationery(m)
+	d := minutes.Stationery(m.Public())
 	d.Signatures = rowNamed("minutes").signatures(m, d.Signatures)
 	return d
 }

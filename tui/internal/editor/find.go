@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"thuky/meeting"
 	"thuky/tui/internal/text"
 )
 
@@ -153,7 +154,9 @@ func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEnt
 		before := slices.Clone(b.rows)
 		for i, old := range before {
 			isGenerated := old.origin == generated && !old.isFact()
-			isSpared := old.onlyRepeats() || old.whyFixed() != nil || old.editsDetails()
+			// The caller replaces in the details. The official masthead must survive a change of "Xã" or "Nam".
+			isDetail := old.editsDetails() && old.key != meeting.PlaceDateKey
+			isSpared := old.onlyRepeats() || old.whyFixed() != nil || isDetail
 			if isSpared || len(pending(old, isGenerated)) == 0 {
 				continue
 			}

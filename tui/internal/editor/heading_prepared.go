@@ -23,10 +23,15 @@ func (b *Buffer) preparedItem(r row) (_ *meeting.Item, number string) {
 		return nil, ""
 	}
 	number = b.itemNumber(r.section)
-	if !strings.HasPrefix(withoutEmphasis(r.read.GeneratedLines[0]), number) {
-		return it, "" // the minutes print no numbers
+	printed := withoutEmphasis(r.read.GeneratedLines[0])
+	if strings.HasPrefix(printed, number) {
+		return it, number
 	}
-	return it, number
+	// The minutes print another number than the agenda, or none.
+	if at := strings.LastIndex(printed, it.Name); at >= 0 {
+		return it, printed[:at]
+	}
+	return nil, ""
 }
 
 // openPreparedHeading makes the cursor's row editable, if it is the generated heading

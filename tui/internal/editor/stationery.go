@@ -61,6 +61,9 @@ func WithStationery(m *meeting.Meeting, sections []paper.Section) []paper.Sectio
 		e := paper.Entry{Printed: []paper.Block{}}
 		e.Key, e.Lines, e.Omit = key, m.Wording(key).Lines, m.Wording(key).Omit
 		e.GeneratedLines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
+		if e.Lines != nil && !slices.Equal(m.Wording(key).Was, e.GeneratedLines) {
+			e.Warning = paper.RecordChanged
+		}
 		if e.Omit && len(e.GeneratedLines) == 0 {
 			e.GeneratedLines = []string{blankField}
 		}

@@ -37,14 +37,14 @@ func (c MinutesChange) stationeryEdits() (edits []stationeryEdit) {
 	return edits
 }
 
-// linesToStore returns the lines of e that are not blank, without extra spaces. A recipient loses a
-// leading dash, because the documents add their own.
+// linesToStore returns the lines of e that are not blank, without emphasis or extra spaces. A
+// recipient loses a leading dash, because the documents add their own.
 func linesToStore(e paper.EntryState) (lines []string) {
 	for _, line := range e.Lines {
 		if e.Key == meeting.RecipientsKey {
 			line = strings.TrimLeft(line, "- ")
 		}
-		if line := name.Normalize(line); line != "" {
+		if line := name.Normalize(withoutEmphasis(line)); line != "" {
 			lines = append(lines, line)
 		}
 	}
@@ -91,7 +91,7 @@ func (c MinutesChange) stationeryWordings(m *meeting.Meeting) (edits []meeting.E
 	for _, e := range c.stationeryEdits() {
 		wording := meeting.EntryWording{Omit: e.Omit}
 		if e.isRewording(m) {
-			wording.Lines = e.Lines
+			wording.Lines, wording.Was = e.Lines, e.loaded.GeneratedLines
 		}
 		isDetail := e.Key == superiorKey || e.Key == numberKey // deleting it empties the detail
 		if !isDetail && !wording.Equal(m.Wording(e.Key)) {
@@ -123,7 +123,8 @@ func (c MinutesChange) StationeryPayloads(m *meeting.Meeting) (bodies []meeting.
 			info.Receiver = e.Lines
 		case e.Key == meeting.SignaturesKey:
 			var list []meeting.Signer
-			if list, err = signers.Parse(m, strings.Join(e.Lines, "\n")); list != nil {
+			list, err = signers.Parse(m, strings.Join(e.Lines, "\n"))
+			if list != nil {
 				style = style.WithSignerList("minutes", list)
 			}
 		}

@@ -147,10 +147,14 @@ func (b *Buffer) restoreSnapshot(popFrom, pushTo *[]snapshot) {
 // text of the minutes, because undo would reverse that change too.
 func (b *Buffer) ClearUndoHistory() { b.history = history{} }
 
-// ForgetUndoSinceLoad removes the steps since the minutes were loaded from the undo history. Call it
-// if they are saved as an event that undo reverses.
-func (b *Buffer) ForgetUndoSinceLoad() {
-	b.history = history{undo: slices.DeleteFunc(b.history.undo, func(s snapshot) bool { return s.seq == b.readSeq })}
+// KeepUndoSinceLoad keeps only the first n of the steps since the minutes were loaded. Call it when
+// an edit is saved as an event of its own, which undo then reverses instead.
+func (b *Buffer) KeepUndoSinceLoad(n int) {
+	steps := b.history.undo
+	if first := slices.IndexFunc(steps, func(s snapshot) bool { return s.seq == b.readSeq }); first >= 0 {
+		steps = steps[:min(len(steps), first+n)]
+	}
+	b.history = history{undo: steps}
 }
 
 // HasOutdatedGeneratedText reports whether the Buffer lacks a passage that the

@@ -129,7 +129,7 @@ var agendaEventNames = map[string]lang.Text{
 	"item-finished":     {"kết thúc mục", "item finished"},
 	"item-skipped":      {"bỏ qua mục", "item skipped"},
 	"item-set-aside":    {"bỏ qua hoặc hoãn mục", "item skipped or postponed"},
-	"business-placed":   {"xếp việc vào chương trình", "business placed"},
+	"business-placed":   {"xếp việc vào chương trình", "planned business changed"},
 	"item-moved":        {"đổi thứ tự mục", "item moved"},
 	"item-removed":      {"xóa mục", "item removed"},
 	"agenda-planned":    {"soạn chương trình", "agenda set"},

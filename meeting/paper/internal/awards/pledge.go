@@ -91,7 +91,7 @@ func (w *Writer) witnessAndChairSignatures() (signatures []document.Signature) {
 	for i, s := range w.ChairSignatures() {
 		if i < len(chairs) && s.Post == "" {
 			if w.IsHead(chairs[i].Person) && !w.HasCustomPhrase("signatures.chair") {
-				s = w.NewSignature(w.M.Info.Head, s.Name)
+				s = w.NewSignature(w.HeadTitle(), s.Name)
 			}
 			s = withOffice(s, w.PersonForDocument(chairs[i].Person).Office)
 		}

@@ -27,7 +27,12 @@ func (w *writer) styleEntries(s *Section) {
 		}
 		e.Printed = slices.Clone(e.Printed) // it may share its blocks with Generated
 		role, isDetail := w.roleOfEntry(e), e.Key.Detail() != "" && !e.Key.Detail().IsSentence()
-		prose.SetRole(e.Printed, role)
+		isElection := e.round != nil && e.round.Title != ""
+		if isElection && len(e.Printed) == len(e.Generated) && e.isReworded() {
+			copyRoles(e.Printed, e.Generated)
+		} else {
+			prose.SetRole(e.Printed, role)
+		}
 		boldLabels(e.Printed, isDetail || (s.ID == meeting.HeadSection && len(e.Lines) > 0))
 		switch {
 		case above == nil:
@@ -40,6 +45,13 @@ func (w *writer) styleEntries(s *Section) {
 			prose.SetRole(leadingClauses(e.Printed), document.RoleOf(above[0]))
 		}
 		above = e.Printed[len(e.Printed)-1:]
+	}
+}
+
+// copyRoles sets the role of each block to that of its counterpart in generated, which must be as long.
+func copyRoles(blocks, generated []document.Block) {
+	for i, b := range generated {
+		prose.SetRole(blocks[i:i+1], document.RoleOf(b))
 	}
 }
 

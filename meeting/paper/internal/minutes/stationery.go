@@ -20,7 +20,7 @@ func Stationery(m *meeting.Meeting) document.Document {
 	return d
 }
 
-// setStationery gives the minutes d their letterhead, signature blocks and recipients.
+// setStationery sets the letterhead, signature blocks and recipients of the minutes d.
 func (w *writer) setStationery(d *document.Document) {
 	w.setLetterhead(d)
 	d.Signatures = w.minutesSignatures()

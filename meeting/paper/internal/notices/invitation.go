@@ -37,11 +37,29 @@ func (w *writer) writeSubmittedMotions() {
 	}
 }
 
-// AsInvited returns m as it was before it began, but with its present terms and masthead words.
+// AsInvited returns m as it was before it began, but with its present terms and masthead words. It
+// also has the names and details that were changed after the close, which can only be corrections.
 func AsInvited(m *meeting.Meeting) *meeting.Meeting {
 	invited := *m.Prepared()
 	invited.HouseStyle.Terms = m.HouseStyle.Terms
 	invited.HouseStyle.MastheadText = m.HouseStyle.MastheadText
+	if m.Began().IsZero() || m.Phase() != meeting.Ended {
+		return &invited
+	}
+	for _, step := range slices.Backward(m.InForce()) {
+		switch b := step.Body.(type) {
+		case meeting.Closed:
+			return &invited
+		case meeting.InfoChanged:
+			was, now := &invited.Info, m.Info
+			was.Title, was.Place, was.City = now.Title, now.Place, now.City
+			was.Superior, was.Agency = now.Superior, now.Agency
+		case meeting.ItemChanged:
+			if was, now := invited.Item(b.ID), m.Item(b.ID); was != nil && now != nil {
+				was.Name, was.Who = now.Name, now.Who
+			}
+		}
+	}
 	return &invited
 }
 

@@ -66,7 +66,7 @@ func (w *writer) writeIntroduction(it *meeting.Item, part meeting.Part) {
 	case it.Part == meeting.NewHeads && part == meeting.Other: // prepared names are never printed
 		w.writeLine(lang.Text{
 			"Tôi xin công bố %s, %s năm %d: %s Xin chúc mừng!", "The %s and %s for %d are: %s Congratulations!",
-		}, w.M.Info.Head, w.M.Info.Deputy, w.M.Info.Year+1, prose.BlankField)
+		}, w.HeadTitle(), w.DeputyTitle(), w.M.Info.Year+1, prose.BlankField)
 	case part == meeting.Pledging:
 		w.writeCallToSign()
 	case part == meeting.Directing:

@@ -21,8 +21,9 @@ type Formatter struct {
 	IsParty     bool             // documents have the Party's masthead
 	times       *meeting.Meeting // says which times are known; if nil, all are
 
-	terms      []meeting.Term // the organisation's own words
-	isInResult bool           // see ForResults
+	terms        []meeting.Term // the organisation's own words
+	head, deputy string         // the titles of the organisation's leaders
+	isInResult   bool           // see ForResults
 
 	OmitsClockTimes bool // a time is known only if the secretary gave it
 }
@@ -31,7 +32,7 @@ type Formatter struct {
 func NewFormatter(m *meeting.Meeting) Formatter {
 	s := Formatter{
 		Locale: m.Info.Locale, Settings: m.Info.Form, MeetingType: meetingTypeOf(m.Info), times: m,
-		terms: m.HouseStyle.Terms,
+		terms: m.HouseStyle.Terms, head: m.Info.Head, deputy: m.Info.Deputy,
 	}
 	s.IsParty = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
 	s.isPlain = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PlainMasthead

@@ -56,7 +56,7 @@ func (w *Writer) ChairSignatures() (signatures []document.Signature) {
 	case len(chairs) > 2:
 		return []document.Signature{w.OfficerSignature("signatures.chairs", chairs[0])}
 	case len(chairs) == 1 && w.isCouncilHead(chairs[0].Person) && !w.HasCustomPhrase("signatures.chair"):
-		return []document.Signature{w.withProposedPost(w.NewSignature(w.M.Info.Head, chairs[0].Person.Name))}
+		return []document.Signature{w.withProposedPost(w.NewSignature(w.HeadTitle(), chairs[0].Person.Name))}
 	}
 	for _, chair := range chairs {
 		signatures = append(signatures, w.OfficerSignature("signatures.chair", chair))

@@ -47,6 +47,9 @@ func (w *Writer) proposeSigner() (info meeting.Info, ok bool) {
 	if w.M.Info.Signer == "" && w.M.IsAway(info.Signer) {
 		info.Signer = ""
 	}
+	if w.M.Info.Signatory == "" && name.Equal(office, w.M.Info.Head) {
+		info.Signatory = w.withTerms(info.Signatory)
+	}
 	return info, true
 }
 

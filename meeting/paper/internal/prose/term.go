@@ -22,8 +22,15 @@ var partyNouns = []string{
 // NamesParty reports whether words mean the meeting, a member or an officer.
 func (s Formatter) NamesParty(words string) bool {
 	isSame := func(noun string) bool { return name.Equal(noun, words) }
-	return isSame(s.Settings.Called) || isSame(s.Settings.Member) || slices.ContainsFunc(partyNouns, isSame)
+	own := []string{s.Settings.Called, s.Settings.Member, s.head, s.deputy}
+	return slices.ContainsFunc(own, isSame) || slices.ContainsFunc(partyNouns, isSame)
 }
+
+// HeadTitle returns the title of the organisation's head, with its terms applied.
+func (s Formatter) HeadTitle() string { return s.withTerms(s.head) }
+
+// DeputyTitle returns the title of the head's deputy, with the organisation's terms applied.
+func (s Formatter) DeputyTitle() string { return s.withTerms(s.deputy) }
 
 // ForResults returns the Formatter for the report of a vote. It applies only the terms for which
 // NamesParty is true.

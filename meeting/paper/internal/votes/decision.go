@@ -85,16 +85,16 @@ func (w *Writer) TypedDecisionText(text string) string {
 // are missing. In English, missing details are omitted. Heads on whom the meeting
 // agreed have no such decision.
 func (w *Writer) appointmentText(d *meeting.Decision) string {
-	h, info := w.M.Heads, w.M.Info
+	h := w.M.Heads
 	if h == nil || h.ID != d.ID { // d is superseded; the meeting keeps only the last announcement
 		return w.Localise(lang.Text{
 			"Hội nghị nghe công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced.",
-		}, info.Head, info.Deputy)
+		}, w.HeadTitle(), w.DeputyTitle())
 	}
 	date := prose.WithoutRepeat("ngày", h.Date)
-	heads := []string{w.AppointeeClause(w.PersonForDocument(h.Head), info.Head)}
+	heads := []string{w.AppointeeClause(w.PersonForDocument(h.Head), w.HeadTitle())}
 	for _, p := range h.Deputies {
-		heads = append(heads, w.AppointeeClause(w.PersonForDocument(p), info.Deputy))
+		heads = append(heads, w.AppointeeClause(w.PersonForDocument(p), w.DeputyTitle()))
 	}
 	if h.Agreed {
 		agreed := lang.Text{"Hội nghị thống nhất cử %s năm %d.", "The meeting agreed on %s for %d."}

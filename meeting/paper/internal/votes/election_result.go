@@ -360,7 +360,7 @@ func (w *Writer) writeElectedHeads(r *meeting.Round) {
 		}
 	}
 	if len(others) > 0 {
-		w.WriteParagraphf("%s năm %d: %s. %s", w.M.Info.Head, h.Year, nameOf(h.Head), strings.Join(others, " "))
+		w.WriteParagraphf("%s năm %d: %s. %s", w.HeadTitle(), h.Year, nameOf(h.Head), strings.Join(others, " "))
 	}
 }
 

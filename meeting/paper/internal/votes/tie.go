@@ -63,7 +63,7 @@ func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Set
 	facts := []any{
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "mục đích", purpose, "kết quả", w.WinnersResultPhrase(r, s.Names),
 		"loại", w.terms.CandidateNounForVote(r), "bằng phiếu", w.Localise(terms.TiedAdjective(r.Method)),
-		"tên", w.JoinNames(names), "trưởng", w.M.Info.Head, "phó", w.M.Info.Deputy,
+		"tên", w.JoinNames(names), "trưởng", w.HeadTitle(), "phó", w.DeputyTitle(),
 		"người chứng kiến", prose.AsName(s.Witnesses), "lý do", prose.ReasonClause(s.Reason),
 	}
 	if key, ok := settlementPhrases[s.Way]; ok {

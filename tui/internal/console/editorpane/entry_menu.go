@@ -27,15 +27,27 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 		options := slices.Concat(e.reportOptions(c, entry), e.wordingOptions(c, entry), correctOptions(c, entry),
 			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry))
 		if entry.IsStationery {
-			options = []dialog.Option{e.editAndSaveOption(c.T(text.EntryPrint), e.buffer.RestoreGeneratedText)}
-			if entry.Reworded && !entry.Omitted {
-				options = e.wordingOptions(c, entry)
-			} else if !entry.Omitted {
-				options[0].DisabledReason = c.T(text.EntryIsPrinted)
-			}
+			options = e.restoreStationeryOptions(c, entry)
 		}
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
+}
+
+// restoreStationeryOptions returns the menu options that bring back a generated part of the stationery.
+func (e *Editor) restoreStationeryOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
+	restore := e.editAndSaveOption(c.T(text.EntryPrint), e.buffer.RestoreGeneratedText)
+	switch style := c.Meeting.HouseStyle; {
+	case entry.Omitted:
+	case entry.Key == meeting.MastheadKey && len(style.MastheadText) > 0:
+		style.MastheadText = nil
+		restore.Label = c.T(text.EntryUseRecord)
+		restore.Result = ui.Record{Body: meeting.HouseStyleSet{HouseStyle: style}}
+	case c.Meeting.Wording(entry.Key).Lines != nil:
+		return e.wordingOptions(c, entry)
+	default:
+		restore.DisabledReason = c.T(text.EntryIsPrinted)
+	}
+	return []dialog.Option{restore}
 }
 
 // showOptions returns the menu options that show a passage of the minutes, or its agenda

@@ -70,13 +70,21 @@ func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
 	e.updateAutosaveIfTextChanged(now)
 	// Saving reloads the text, which ends a selection that spans several passages.
 	left := !focused || (e.buffer.MinutesEntryAtCursor().Key != e.typedIn && !e.buffer.HasSelection())
-	return ((left || e.saveAtOnce) && e.attempted != e.seen) || now.Sub(e.modifiedAt).Abs() >= saveInterval
+	// Saving also tidies the stationery, which must not happen under the cursor.
+	isOverdue := now.Sub(e.modifiedAt).Abs() >= saveInterval && (left || !e.buffer.MinutesEntryAtCursor().IsStationery)
+	return ((left || e.saveAtOnce) && e.attempted != e.seen) || isOverdue
 }
 
 // Save returns a request that stores the editor's unsaved text in the meeting
 // record. afterSave is an optional request to run once the text is saved. If
 // there is no unsaved text, Save just returns afterSave.
 func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request {
+	return e.save(c, afterSave, false)
+}
+
+// save implements [Editor.Save]. isRest is true if a part of the edit has just been saved as an
+// event of its own.
+func (e *Editor) save(c *ui.Context, afterSave request.Request, isRest bool) request.Request {
 	if !e.HasUnsavedText() {
 		return afterSave
 	}
@@ -98,8 +106,9 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 	}
 	if first != nil {
 		e.savedFirst = first
-		e.buffer.ForgetUndoSinceLoad()
-		return ui.Record{Body: first, Then: e.saveLatestTextRequest(afterSave), MayPublish: true}
+		e.buffer.KeepUndoSinceLoad(1) // for the rest of the edit
+		rest := func(c *ui.Context) request.Request { return e.save(c, afterSave, true) }
+		return ui.Record{Body: first, Then: ui.WithContext(rest), MayPublish: true}
 	}
 	if unread != nil {
 		afterSave = request.Batch{afterSave, request.Error{Err: unread}}
@@ -108,6 +117,9 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 	edit, conflicts := change.ToMinutesEditedEvent(c.Meeting, id, earlier...)
 	err := c.Meeting.Check(edit, c.Now)
 	if len(edit.Entries)+len(edit.Orders)+len(edit.Headings) == 0 || errors.Is(err, meeting.ErrNoChange) {
+		if isRest {
+			e.buffer.KeepUndoSinceLoad(0)
+		}
 		e.markSaved(c, revision)
 		return request.Batch{reportConflicts(c, conflicts), afterSave}
 	}

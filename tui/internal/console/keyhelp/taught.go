@@ -132,7 +132,7 @@ func (c Context) DialogMenu(d dialog.Dialog) (rows []dialog.Key) {
 	_, keys := d.Keys()
 	for _, k := range keys {
 		isListed := slices.ContainsFunc(rows, func(row dialog.Key) bool { return row.Description == k.Description })
-		if k.Press().Code != 0 && !isListed {
+		if k.Press().Code != 0 && !isListed && k.Name != dialog.YesKey { // Enter must not give a guarded answer
 			rows = append(rows, k)
 		}
 	}

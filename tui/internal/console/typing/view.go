@@ -70,6 +70,9 @@ func (v View) Typed() (string, line.Reading) {
 // IsText reports whether Enter would write the line in the minutes.
 func (v View) IsText() bool { return v.place == "" && v.reading == line.Text }
 
+// IsPaused reports whether text has just been written. In a dialog, F4 then only ends the pause.
+func (v View) IsPaused() bool { return v.place != "" }
+
 // IsRefused reports whether there is a line that Enter would refuse.
 func (v View) IsRefused() bool { return v.text != "" && v.reading == line.Refused }
 

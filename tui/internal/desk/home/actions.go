@@ -63,7 +63,7 @@ const planRow = 1
 // startActions returns the ways to start, which are the rows of an empty start screen.
 func (l *List) startActions() []ui.Action {
 	actions := []ui.Action{
-		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), PageKey),
+		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), pageKey),
 		requestAction(text.HomeAdd, request.Await(l.chooseMeetingType(newmeeting.AgendaFile{})), "+"),
 		requestAction(text.OpenFileName, ui.OpenFile{}),
 	}

@@ -15,8 +15,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// PageKey is the shortcut that takes minutes now, wherever the cursor is in the list.
-const PageKey = "ctrl+n"
+// pageKey is the shortcut that takes minutes now, wherever the cursor is in the list.
+const pageKey = "ctrl+n"
 
 // takeMinutesNow returns the request that opens a page for a meeting that starts now. If
 // there are meetings, it first asks which the page continues.

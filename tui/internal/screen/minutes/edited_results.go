@@ -19,7 +19,8 @@ type EditedResult struct{ Section, Hers, Record string }
 // to sign. It returns nil once they are signed.
 func EditedResults(l lang.Speaker, m *meeting.Meeting, documents []string) (results []EditedResult) {
 	isConfidential := slices.Contains(documents, paper.ConfidentialKind)
-	hasMinutes := isConfidential || slices.Contains(documents, "minutes")
+	isPublic := slices.Contains(documents, "minutes")
+	hasMinutes := isConfidential || isPublic
 	if !hasMinutes || !m.Signing.IsZero() || len(m.EditedEntryKeys()) == 0 {
 		return nil
 	}
@@ -32,6 +33,9 @@ func EditedResults(l lang.Speaker, m *meeting.Meeting, documents []string) (resu
 	for _, s := range paper.MinutesSections(m) {
 		for _, e := range s.Entries {
 			if !e.IsEditedResult() || e.Generated == nil {
+				continue
+			}
+			if !isPublic && !m.Secrets().IsEntryConfidential(e.Key) && !m.Secrets().HasItem(s.ID.AgendaItemID()) {
 				continue
 			}
 			hers := l.T(text.EntryYouSay, plain(e.Lines))

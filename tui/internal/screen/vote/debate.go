@@ -25,7 +25,7 @@ func agreedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	action.HideFromHelp, action.Form = true, 0
 	action.Do = func() request.Request {
 		form := motions.AgreedForm(c, r)
-		// The sign replaces its word, so that it is not lost if it starts a sentence.
+		// The field must have the sign as typed, because a sentence may start with "=".
 		form.Update(c.Frame, dialog.Key{Name: nominations.ResultWithoutCountKey}.Press())
 		return ui.OpenDialog{Dialog: form}
 	}

@@ -26,6 +26,7 @@ type rollCallCursor struct {
 	lastAnswered    meeting.ID   // the member whose answer was entered last
 	seqBeforeAnswer uint64       // the sequence number of the event before that answer
 	undone          bool         // that answer has been undone
+	isNew           bool         // the candidate is still to be taken from the record
 	alphabetical    bool         // call members in alphabetical order
 }
 
@@ -34,9 +35,9 @@ type rollCallCursor struct {
 // and the calling order, so that an interrupted roll call can resume.
 func (ro *rollCallCursor) resetForRound(round meeting.ID) rollCallCursor {
 	if round != "" && round != ro.roundID {
-		return rollCallCursor{roundID: round}
+		return rollCallCursor{roundID: round, isNew: true}
 	}
-	return rollCallCursor{roundID: ro.roundID, candidate: ro.candidate, alphabetical: ro.alphabetical}
+	return rollCallCursor{roundID: ro.roundID, candidate: ro.candidate, alphabetical: ro.alphabetical, isNew: ro.isNew}
 }
 
 // resetForCandidate returns a cursor for the same roll call that is at the
@@ -45,6 +46,23 @@ func (ro *rollCallCursor) resetForCandidate(candidate int) rollCallCursor {
 	next := ro.resetForRound(ro.roundID)
 	next.candidate = candidate
 	return next
+}
+
+// syncCandidate keeps the cursor on a candidate of r. A new cursor starts at the candidate of the
+// latest answer, so that a restart does not give the next answer to another.
+func (ro *rollCallCursor) syncCandidate(m *meeting.Meeting, r *meeting.Round) {
+	ro.candidate = min(ro.candidate, len(r.Candidates)-1)
+	if !ro.isNew {
+		return
+	}
+	ro.isNew = false
+	for _, step := range slices.Backward(m.InForce()) {
+		if b, ok := step.Body.(meeting.AnswerGiven); ok && b.Round == r.ID {
+			isAnswered := func(c meeting.Candidate) bool { return c.ID == b.Candidate }
+			ro.candidate = max(0, slices.IndexFunc(r.Candidates, isAnswered))
+			return
+		}
+	}
 }
 
 // syncSelection updates the selection for the current list of members. After a

@@ -146,7 +146,7 @@ func (v *Screen) Refresh(c *ui.Context) {
 	case r.Method == meeting.Poll:
 		v.poll.keepSameCardSelected(r)
 	case r.Method == meeting.RollCallVote:
-		v.rollCall.candidate = min(v.rollCall.candidate, len(r.Candidates)-1)
+		v.rollCall.syncCandidate(c.Meeting, r)
 		v.rollCall.syncSelection(r, v.rollCallMembers(c, r), c.Meeting.Head().Seq)
 	case r.Method == meeting.SecretPapers:
 		v.refreshPaper(c, r)

@@ -80,6 +80,8 @@ func (s *Snapshot) FooterOffers(c *ui.Context) (step string, hints []keyhelp.Hin
 			hints = keys.ActionHints(s.Screens.Current().Actions(c), ui.Action{})
 		}
 		return step, hints
+	case top != nil && s.Line(c).IsPaused():
+		return keys.RenderStep(text.MenuBack), nil
 	case top != nil:
 		return keys.DialogOffers(top)
 	}

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"thuky/tui/internal/screen/agenda"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -59,15 +58,15 @@ func headBeforePapers(m *meeting.Meeting) (head meeting.Hash) {
 	return head
 }
 
-// sidebar returns the sidebar beside page. If the audience can see the screen, it describes
+// sidebar returns the sidebar beside page. For the audience or an assistant, it describes
 // the public view of the meeting.
 func (s *Snapshot) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
 	cache := &s.Cache.sidebar
 	head := headBeforePapers(s.Screens.Meeting())
-	inputs := paneInputs{head: head, theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom}
+	inputs := paneInputs{head: head, theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom || s.Screens.IsStation()}
 	if cache.inputs != inputs || !slices.EqualFunc(cache.steps, c.Steps(), ui.Step.LooksLike) {
 		m, steps := c.Meeting, c.Steps()
-		if c.VisibleToRoom {
+		if inputs.isPublic {
 			m = s.Secrets.PublicMeeting()
 			steps = s.Secrets.PublicSteps(c, m)
 		}

@@ -138,7 +138,9 @@ func (s *Snapshot) controlStripNextStepAndHints(c *ui.Context) (step string, hin
 		return step, hints
 	}
 	next, _ := top.Keys()
-	if next.Name != "" {
+	if s.Line(c).IsPaused() {
+		step = keys.RenderStep(text.MenuBack)
+	} else if next.Name != "" {
 		step = keys.RenderStep(s.Secrets.AudienceSafeSubmitLabel(c, next.Description))
 	}
 	return step, slices.DeleteFunc(keys.DialogHints(top), func(h keyhelp.Hint) bool {

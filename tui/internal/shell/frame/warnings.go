@@ -3,10 +3,9 @@ package frame
 import (
 	"strings"
 
-	"thuky/tui/internal/screen/attendance"
-
 	"thuky/meeting"
 	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"

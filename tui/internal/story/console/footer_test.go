@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -121,4 +122,16 @@ func TestDialogMenu_ListsAnswersAndKeepsInput(t *testing.T) {
 	s.Press("f2", "save", "enter")
 	isAdded := slices.ContainsFunc(s.M().Items, func(it *meeting.Item) bool { return it.Name == "Roof repairs" })
 	s.Assert(isAdded && s.App.Controls().Dialog() == nil, "the form was not saved")
+}
+
+func TestDialogMenu_GivesNoGuardedAnswer(t *testing.T) {
+	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true})).Press("f8")
+	s.Want("Ctrl+Y")
+	s.WantNoEvents(func() { s.Press("f2", "enter") })
+}
+
+func TestFooter_SaysThatF4OnlyReturnsAfterSentence(t *testing.T) {
+	s := story.OpenIn(t, lang.English, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Sign("+")
+	s.Press("Nine people applied.", "enter").Want("F4  " + text.Capitalise(text.MenuBack[lang.English]))
+	s.Press("f4").Want("F4  Done")
 }

@@ -52,7 +52,8 @@ func TestGrid_NoTabOrDialogMovesDivider(t *testing.T) {
 			for _, key := range seeded.Sample([]string{"f1", "f2", "f3", "f5", "ctrl+c"}) {
 				got, box := paneCorners(s.Press(key)), s.App.DialogBounds()
 				s.Assert(box.Min.X == grid.left && box.Max == image.Pt(right, 28), "the dialog is at %v", box)
-				isCovered := func(p image.Point) bool { return p.In(box) }
+				// A dialog of any height replaces the minutes below the main pane.
+				isCovered := func(p image.Point) bool { return p.In(box) || (p.X == box.Min.X && p.Y > 2) }
 				rest := slices.DeleteFunc(slices.Clone(want), isCovered)
 				s.Assert(slices.Equal(slices.DeleteFunc(got, isCovered), rest), "a pane has moved")
 				s.Press("esc")

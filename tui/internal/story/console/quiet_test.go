@@ -100,3 +100,14 @@ func TestQuorum_IsNotDeniedBeforeAttendance(t *testing.T) {
 	s.Want("no quorum: 1/5")
 	s.WantMinutes("There was no quorum.")
 }
+
+func TestSidebar_ShowsAssistantNoConfidentialMotion(t *testing.T) {
+	t.Parallel()
+	motion := meeting.Submission{ID: "m1", Question: "Zqx shall leave the post at once", Rule: *story.HandsRule()}
+	s := story.Open(t, append(story.Begun(5, 5), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
+		meeting.MotionSubmitted{Item: story.ItemID(3), Submission: motion}))
+	s.Resize(120, 40)
+	s.Want("Zqx")
+	views := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
+	s.Assert(strings.Contains(views, "Thảo luận") && !strings.Contains(views, "Zqx"), "the teller sees\n%s", views)
+}

@@ -16,6 +16,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -366,4 +367,43 @@ func TestClosedMinutes_SurviveRandomEdits(t *testing.T) {
 		now := s.M().Rounds[len(s.M().Rounds)-2].Verdict
 		s.Assert(reflect.DeepEqual(now, verdict), "seed %d changed a result", seed)
 	}
+}
+
+func TestRenumberedHeading_IsRenamedWithoutItsNumber(t *testing.T) {
+	t.Parallel()
+	pause := meeting.ItemSlot{Item: story.ItemID(2), Slot: meeting.Slot{ProgrammeOnly: true}}
+	bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
+		meeting.ProgrammeSet{Items: []meeting.ItemSlot{pause}}, meeting.ItemBegun{Item: story.ItemID(3)},
+		meeting.Closed{Draft: true})
+	k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
+	k.at("2. Thảo luận", "end", " chung", "esc")
+	wantPrinted(t, k.s, 1, "# 2. Thảo luận chung")
+	k.s.Assert(k.s.M().Items[2].Name == "Thảo luận chung", "the item is %q", k.s.M().Items[2].Name)
+}
+
+func TestReplaceAll_ReachesHeadsSignatureAndProgramme(t *testing.T) {
+	t.Parallel()
+	bodies := append(story.WithScores(story.Begun(5, 5)), meeting.ItemBegun{Item: story.ItemID(2)},
+		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Lê Thử"}}},
+		meeting.Closed{Draft: true})
+	k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
+	k.replaceAll("Trưởng Cụm", "Cụm trưởng")
+	k.replaceAll("Hội trường", "Phòng họp")
+	wantInNoDocument(t, k.s.M(), "Trưởng Cụm", "Hội trường")
+}
+
+func TestRewordedElection_KeepsOnlyItsResultShaded(t *testing.T) {
+	t.Parallel()
+	counted := story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-")
+	s := story.OpenIn(t, lang.English, story.InEnglish(t, counted))
+	s.Press("f4", "enter").Show(ui.MinutesScreen)
+	roles := func() (roles []document.Role) {
+		for _, b := range paper.Minutes(s.M()).Body {
+			roles = append(roles, document.RoleOf(b))
+		}
+		return roles
+	}
+	before := roles()
+	s.Press("ctrl+f", "following were", "esc", " duly", "esc").WantMinutes("following were duly")
+	s.Assert(slices.Contains(before, document.DecisionRole) && slices.Equal(roles(), before), "roles: %v", roles())
 }

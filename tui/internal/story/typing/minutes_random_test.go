@@ -30,10 +30,10 @@ type typist struct {
 }
 
 // shownWords returns the typed words in the editor, in order. The window is tall
-// enough for the whole minutes. Its first line repeats the running item's heading.
+// enough for the whole minutes. The header and the pane's title repeat an item's heading.
 func (t *typist) shownWords() []string {
 	lines := strings.Split(t.Screen(), "\n")
-	return typedMarkerPattern.FindAllString(strings.Join(lines[1:len(lines)-typistFooterLines], "\n"), -1)
+	return typedMarkerPattern.FindAllString(strings.Join(lines[3:len(lines)-typistFooterLines], "\n"), -1)
 }
 
 // typistFooterLines is how many lines at the bottom may quote recovered words.

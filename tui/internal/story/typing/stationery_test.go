@@ -96,16 +96,19 @@ func TestRecipients_AreEditedInPlace(t *testing.T) {
 	k.s.Assert(len(k.s.M().Info.Receiver) == 3, "the details list %q", k.s.M().Info.Receiver)
 }
 
-func TestRecipients_KeepGuestOutOfDetails(t *testing.T) {
-	t.Parallel()
+func guestGaveDirections() []meeting.Body {
 	bodies := story.WithSetup(story.GuestQueued(), func(s *meeting.Setup) {
 		s.Info.Receiver = meeting.DefaultRecipients()
 	})
-	bodies = append(bodies, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{
+	return append(bodies, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{
 		ID: "d1", By: "Phan Chí Hiếu", Text: "Gửi báo cáo.",
 	}}, meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
+}
+
+func TestRecipients_KeepGuestOutOfDetails(t *testing.T) {
+	t.Parallel()
 	for keys, guests := range map[string]int{"end ctrl+u": 0, "right sớm": 1} {
-		k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
+		k := reviser{s: story.Open(t, guestGaveDirections()).Press("ctrl+f", "esc")}
 		before := wholePage(t, k.s)
 		k.at("(để báo cáo)", append(strings.Fields(keys), "esc")...)
 		wantPrinted(t, k.s, guests, "để báo cáo)")
@@ -144,4 +147,64 @@ func TestStationery_StaysDeletedInNextMeeting(t *testing.T) {
 		isBare := d.Masthead() == nil && d.Letterhead.PlaceDate == "" && d.Receivers == nil
 		k.s.Assert(isBare && d.Letterhead.Agency != "", "%q, %+v, %q", d.Masthead(), d.Letterhead, d.Receivers)
 	}
+}
+
+func TestStationery_DeletionAcrossTextIsUndone(t *testing.T) {
+	t.Parallel()
+	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
+	before := wholePage(t, k.s)
+	k.at("Số ……", slices.Repeat([]string{"shift+down"}, 26)...)
+	k.press("delete", "ctrl+end")
+	wantPrinted(t, k.s, 0, "Số ……", "Quốc tế ca")
+	k.press("ctrl+z", "ctrl+z", "esc")
+	k.s.Assert(wholePage(t, k.s) == before, "the minutes are now\n%s", wholePage(t, k.s))
+}
+
+func TestRecipients_StayUnderCursorDuringPause(t *testing.T) {
+	t.Parallel()
+	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
+	k.at("Như thành phần dự", "end", "enter", "**Đảng ủy**")
+	k.s.Wait(61)
+	k.press("enter", "Chi bộ", "esc")
+	listed := k.s.M().Info.Receiver
+	k.s.Assert(slices.Equal(listed, []string{"Như thành phần dự", "Đảng ủy", "Chi bộ", "Lưu: VT"}), "%q", listed)
+}
+
+func TestRecipients_NameNoGuestOfClosedSession(t *testing.T) {
+	t.Parallel()
+	bodies := append(guestGaveDirections(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
+	k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
+	k.at("Lưu: VT", "right", "x", "esc")
+	wantPrinted(t, k.s, 1, "Lxưu")
+	wantPrinted(t, k.s, 0, "để báo cáo")
+}
+
+func TestMasthead_ReturnsFromMenu(t *testing.T) {
+	t.Parallel()
+	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
+	k.at(paper.PartyName, "ctrl+a", "ĐOÀN")
+	chooseInEntryMenu(k.s, text.EntryUseRecord)
+	wantPrinted(t, k.s, 1, paper.PartyName)
+}
+
+func TestLetterheadDate_WarnsOfLaterTown(t *testing.T) {
+	t.Parallel()
+	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
+	k.replaceAll("ngày 30", "ngày 31")
+	info := k.s.M().Info
+	info.City = "Huế"
+	k.s.Backend.Record(t, story.MeetingID, k.s.Clock, k.s.M().ChangeInfo(info))
+	k.s.Restart(func(o *tui.Options) { o.MeetingID = story.MeetingID })
+	k.s.Press("ctrl+f", "esc", "ctrl+home", "up").WantRow("……, ngày 31", "!│")
+}
+
+func TestLetterhead_KeepsTownWhenSuperiorIsRetyped(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Info.Superior, s.Info.City = "UBND tỉnh Sông Lam", "Sông Lam"
+	})
+	k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
+	k.at("UBND tỉnh", "ctrl+a", "ỦY BAN NHÂN DÂN", "esc")
+	info := k.s.M().Info
+	k.s.Assert(info.Superior == "ỦY BAN NHÂN DÂN" && info.City == "Sông Lam", "the details are %+v", info)
 }

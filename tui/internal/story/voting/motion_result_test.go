@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -223,4 +224,14 @@ func TestAmendment_CorrectedResultFollowsOwnWords(t *testing.T) {
 	s.Press("end", " Hooray.").Choose(text.CorrectThis)
 	s.Press("figures", "enter", "11 9 0", "enter", "enter", "Misheard", "enter")
 	s.WantMinutes("Hooray.", "As corrected, the result is:", "The amendment was carried, 11 for")
+}
+
+func TestRollCall_ResumesAtSameCandidateAfterRestart(t *testing.T) {
+	t.Parallel()
+	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "right", "enter")
+	s.Restart()
+	r := s.Press("enter").M().Round("r1")
+	s.Assert(r.UnansweredOn(0) == 5 && r.UnansweredOn(1) == 3, "the second answer went to another candidate")
 }

@@ -7,10 +7,9 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
-
-	"thuky/tui/internal/parse/line"
 )
 
 // ForNames declares that the options are members, and that any other name may be typed. If no

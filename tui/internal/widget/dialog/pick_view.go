@@ -46,7 +46,7 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(f.W, min(f.H, len(lines)+2)), p.currentTitle(), lines), cursor
 }
 
-// AddsTo gives p the names in the list to which it adds. If p leaves that list too little space, it
+// AddsTo sets the names in the list to which p adds. If p leaves that list too little space, it
 // shows them itself. AddsTo returns p.
 func (p *Pick) AddsTo(names []string) *Pick {
 	p.added = names

@@ -85,8 +85,9 @@ func (s *session) goToLine(l *pageLine) {
 func (s *session) goToNewLine(item int) {
 	s.selectItem(item)
 	s.press("space")
-	if isOpen[*dialog.Form](s) { // it proposes to approve the previous minutes
-		s.save()
+	if isOpen[*dialog.Confirm](s) { // it proposes to approve the previous minutes
+		s.press("enter")
+		s.selectItem(item)
 		s.press("space")
 	}
 	s.press("enter")

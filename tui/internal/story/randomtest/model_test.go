@@ -208,6 +208,9 @@ func (m *model) fixElectorate(v *vote) {
 			v.eligible += votes
 		}
 		holder := x.voter()
+		if x.byPost && v.amends != nil { // a postal vote does not count on an amendment
+			holder = nil
+		}
 		switch {
 		case holder == nil:
 		case holder != x:

@@ -203,6 +203,7 @@ func (s *session) declareInterest() bool {
 	if s.plan.unlisted || m.interested || len(s.piles) > 0 || s.spareAttendance() < 1 {
 		return false
 	}
+	s.selectItem(s.item) // or the form asks for the item
 	s.command(text.InterestName)
 	s.pick(m.name)
 	nature := s.newMarker(private)

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -188,4 +189,13 @@ func TestStrip_RestsAndSaysWhereTypingGoes(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4")
 	s.WantStrip(text.TypingWrites.In(lang.Vietnamese, "mục 2"))
+}
+
+func TestUndo_ClearsMarksBeforeEarlierSentence(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("f4", "Tổ bắt đầu kiểm phiếu.", "enter")
+	s.Press("1", "ctrl+z", "2", "enter")
+	marks := s.M().Rounds[0].Papers[0].Marks
+	s.Assert(marks[0] != tally.Agree && marks[1] == tally.Agree, "the ballot paper has %v", marks)
+	s.WantMinutes("Tổ bắt đầu kiểm phiếu.")
 }

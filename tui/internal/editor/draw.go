@@ -112,7 +112,7 @@ func (v view) firstVisibleLine() screenLine {
 		return top
 	}
 	if v.heightFrom(top, v.f.H) < v.f.H { // fill the window with the text above
-		end, _ := v.screenPositionOf(v.endOfRow(len(v.rows) - 1))
+		end, _ := v.screenPositionOf(v.endOfRow(v.endOfVisibleRows() - 1))
 		if highest := v.topToShow(end, screenLine{}); highest.isAbove(top) {
 			top = highest
 		}

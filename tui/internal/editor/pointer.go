@@ -101,7 +101,11 @@ func (v view) scrollDown(lines int) {
 // heightFrom returns the number of lines on the screen from at to the end of the text.
 // It stops counting once it reaches limit.
 func (v view) heightFrom(at screenLine, limit int) (height int) {
+	end := v.endOfVisibleRows()
 	for at := range v.linesFrom(at) {
+		if at.row >= end {
+			break
+		}
 		above, below := v.labelsAndWarningsForLine(at)
 		height += len(above) + 1 + len(below)
 		if height >= limit {

@@ -18,6 +18,7 @@ var (
 	SetSend        = lang.Text{"Để gửi", "To send"}
 	SetSingle      = lang.Text{"Chọn từng văn bản, định dạng…", "Choose documents and formats…"}
 	SetCount       = lang.Text{"gồm %d văn bản", "%d document(s)"}
+	SetContents    = lang.Text{"Gồm: %s", "Includes: %s"}
 	SetEmpty       = lang.Text{"Chưa có văn bản nào trong bộ này.", "These documents have no content yet."}
 	SetLacks       = lang.Text{"+ Bổ sung: %s", "+ Missing: %s"}
 	SignedSave     = lang.Text{"Lưu bản đã ký (tệp quét, ảnh)…", "Save the signed minutes (scan or photo)…"}

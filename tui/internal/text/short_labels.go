@@ -6,6 +6,7 @@ import "thuky/meeting/lang"
 // ones. The help and the menu use the full names.
 var ShortLabels = map[lang.Text]lang.Text{
 	ResultEnter:      {"ghi kết quả", "result"},
+	BallotsPrint:     {"xuất phiếu", "ballot papers"},
 	StateWinners:     StatedKey,
 	MeetingOpen:      {"khai mạc", "open meeting"},
 	ItemFinish:       {"xong", "finish"},

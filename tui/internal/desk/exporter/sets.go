@@ -51,9 +51,10 @@ func (x *Exporter) leadingOptions(c *ui.Context, formats []string) []dialog.Opti
 // setOption returns the entry of the export menu that writes the set s in the given formats.
 func (x *Exporter) setOption(c *ui.Context, s paper.Set, formats []string) dialog.Option {
 	documents := x.availableInSet(s, c.Meeting)
+	titles := ui.JoinNames(documents, func(name string) string { return c.T(paper.Title(name)) })
 	o := dialog.Option{
 		Label: c.T(setNames[s]), Detail: c.T(text.SetCount, len(documents)),
-		Note: ui.JoinNames(documents, func(name string) string { return c.T(paper.Title(name)) }),
+		Note: c.T(text.SetContents, titles),
 		Result: ui.WithContext(func(c *ui.Context) request.Request {
 			return x.writeDocuments(c.Meeting, selection{documents, formats})
 		}),

@@ -157,7 +157,7 @@ func (fm *Form) drawFields(f widget.Frame, layout fieldLayout) scrollBox {
 		var value []string
 		var cur *tea.Cursor
 		if i == fm.focus && fd.Choices != nil {
-			value, p.hidesOptions = fm.drawOptions(inner, layout.optionLines)
+			value, p.hidesOptions = fm.drawOptions(inner, layout)
 		} else {
 			value, cur = fm.drawValue(inner, i, layout.valueLines)
 			value = shadeValue(inner, value, layout.isRuled)

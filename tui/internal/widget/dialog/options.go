@@ -19,13 +19,13 @@ const (
 )
 
 // drawOptions draws the options of the focused choice, one on each line. Only the chosen
-// option wraps, so that it is shown in full. If the options need more than maxLines, it
+// option wraps, so that it is shown in full. If the options need more lines than layout allows, it
 // draws those around the chosen one, and isPartial is true.
-func (fm *Form) drawOptions(f widget.Frame, maxLines int) (lines []string, isPartial bool) {
+func (fm *Form) drawOptions(f widget.Frame, layout fieldLayout) (lines []string, isPartial bool) {
 	options, chosen := fm.fields[fm.focus].Choices, fm.chosen[fm.focus]
 	label := func(i int) string { return cmp.Or(options[i], f.T(text.FormNotChosen)) }
 	chosenLines := wrapWithPrefix(ChosenMark, label(chosen), f.W)
-	count := min(len(options), max(1, maxLines-len(chosenLines)+1))
+	count := min(len(options), max(1, layout.optionLines-len(chosenLines)+1))
 	first := min(max(0, chosen-count/2), len(options)-count)
 	for i := first; i < first+count; i++ {
 		if i == chosen {
@@ -35,7 +35,8 @@ func (fm *Form) drawOptions(f widget.Frame, maxLines int) (lines []string, isPar
 			continue
 		}
 		line := f.Theme.Text.Render(unchosenMark + truncateMiddle(label(i), f.W-widget.Width(unchosenMark)))
-		lines = append(lines, f.Clickable(fmt.Sprint(OptionTarget, " ", i-chosen), shade(f, f.Theme.Field, line)))
+		line = shadeValue(f, []string{line}, layout.isRuled && i == first+count-1)[0]
+		lines = append(lines, f.Clickable(fmt.Sprint(OptionTarget, " ", i-chosen), line))
 	}
 	return lines, count < len(options)
 }

@@ -21,7 +21,7 @@ Hide
 Type "tput smcup; tput rmcup" Enter
 Type "HOME=$(mktemp -d) XDG_CACHE_HOME= XDG_DATA_HOME= COLORTERM=truecolor thuky --lang en" Enter
 Wait+Screen /Take minutes now/ Sleep 750ms
-Up Enter Wait+Screen /For example/
+Up Enter Wait+Screen /Type here/
 
 # The margin says what each line records.
 Show

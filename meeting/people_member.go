@@ -296,21 +296,30 @@ func (b UnitRemoved) apply(m *Meeting, _ Event) {
 // none. The person may be the member's representative or substitute, or have an
 // office that names the member, such as "Director of the Legal Department". p
 // may also name the member itself, if that member was elected.
-func (m *Meeting) memberOf(p Person) *Unit {
-	for _, u := range m.Units {
+func (m *Meeting) memberOf(p Person) *Unit { return memberAmong(m.Units, p) }
+
+// belongsTo reports whether memberOf(p) is u. It searches the whole list only if
+// u is a possible answer, because screens ask after every key.
+func (m *Meeting) belongsTo(p Person, u *Unit) bool {
+	return memberAmong([]*Unit{u}, p) != nil && m.memberOf(p) == u
+}
+
+// memberAmong is like memberOf, but searches only the given members.
+func memberAmong(members []*Unit, p Person) *Unit {
+	for _, u := range members {
 		if !p.IsZero() && (p.sameAs(u.Sent()) || p.sameAs(u.Attendee())) {
 			return u
 		}
 	}
-	return m.memberNamedIn(p.Name + " " + p.Office)
+	return memberNamedIn(members, p.Name+" "+p.Office)
 }
 
 // memberNamedIn returns the member whose name occurs in text, or nil if there
 // is none. If several match, it returns the one with the longest name.
-func (m *Meeting) memberNamedIn(text string) *Unit {
+func memberNamedIn(members []*Unit, text string) *Unit {
 	var found *Unit
 	longest, text := 0, " "+name.Search(text)+" "
-	for _, u := range m.Units {
+	for _, u := range members {
 		if n := name.Search(u.Name); len(n) > longest && strings.Contains(text, " "+n+" ") {
 			found, longest = u, len(n)
 		}

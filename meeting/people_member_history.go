@@ -78,8 +78,8 @@ func (m *Meeting) UnitYear(names ...string) *UnitYear {
 			}
 		}
 	}
-	y.Headships = filter(m.Headships(), func(h Headship) bool { return m.memberOf(h.Person) == u })
-	y.Directives = filter(m.Directives, func(d *Directive) bool { return m.memberNamedIn(d.Owner) == u })
+	y.Headships = filter(m.Headships(), func(h Headship) bool { return m.belongsTo(h.Person, u) })
+	y.Directives = filter(m.Directives, func(d *Directive) bool { return memberNamedIn(m.Units, d.Owner) == u })
 	return y
 }
 

@@ -21,7 +21,7 @@ func (b MemberUnlisted) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	isOfficer := slices.ContainsFunc(m.Officers, func(o Officer) bool { return m.memberOf(o.Person) == u })
+	isOfficer := slices.ContainsFunc(m.Officers, func(o Officer) bool { return m.belongsTo(o.Person, u) })
 	joinedOrResigned := u.Joined != nil || u.Resigned != nil
 	tookPart := isOfficer || m.hasBusinessOf(u.ID) || u.Signed || joinedOrResigned
 	return firstError(

@@ -22,7 +22,8 @@ func (p *pane) adapt(s *widget.Sidebar, current meeting.ID) {
 		current, s.HasCursor = p.selected().id, true
 	}
 	rows := slices.Clone(s.Rows)
-	if at := slices.IndexFunc(rows, func(r widget.SidebarRow) bool { return r.Item == current }); at >= 0 && current != "" {
+	isCurrent := func(r widget.SidebarRow) bool { return r.Item == current }
+	if at := slices.IndexFunc(rows, isCurrent); at >= 0 && current != "" {
 		s.Anchor, rows[at].Text.Tone = at, widget.Strong
 	}
 	s.Rows, s.Lists = rows, p.drawLists

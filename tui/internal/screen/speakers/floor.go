@@ -30,7 +30,8 @@ func AddressPicker(c *ui.Context, expected []meeting.Guest) dialog.Dialog {
 	for _, name := range names {
 		options = append(options, dialog.Option{Label: text.Capitalise(name), Result: begin(name)})
 	}
-	return dialog.NewPick(c.T(text.GuestWho), options, begin).ForNames(people.NameField(c, dialog.Field{})).ProposeName()
+	return dialog.NewPick(c.T(text.GuestWho), options, begin).
+		ForNames(people.NameField(c, dialog.Field{})).ProposeName()
 }
 
 // QueuePicker returns a dialog that gives the floor to somebody on the list of speakers.

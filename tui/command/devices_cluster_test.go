@@ -70,7 +70,7 @@ func TestBook_FollowsChangeOnClusterBeforeExport(t *testing.T) {
 	term.Run(app)
 	term.Want("8 open")
 	term.Type("\r")
-	term.Want("minutes not signed")
+	term.Want("· unsigned")
 
 	first, err := data.Fold(w.Source(), "first")
 	fixture.Must(t, err)

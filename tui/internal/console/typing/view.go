@@ -30,6 +30,9 @@ type View struct {
 	enter   string // what Enter does; "" if it is refused
 	isName  bool   // Ctrl+Y would take text as a name
 	place   string // where text has just been written; "" while it is being typed
+
+	// hidesField is true if the meeting is not open, and a field holds text that is no answer.
+	hidesField bool
 }
 
 // View returns the line as it is now.
@@ -42,7 +45,7 @@ func (l *Line) View(c Context) View {
 	case f.reads && f.Text != "" && c.IsOpen:
 		v = View{text: f.Text, inField: true, reading: line.Read(f.Text, f.Focus), isName: dialog.TakesName(f.dialog)}
 	case !l.hasFocus(f):
-		return View{}
+		return View{hidesField: f.reads && f.Text != "" && !isPublic(line.Read(f.Text, f.Focus))}
 	default:
 		reading, answer := f.read(l.text)
 		v = View{text: l.text, reading: reading, isMarks: reading == line.Answer && answer.KeepMarks != nil}
@@ -143,10 +146,11 @@ func (v View) isWriting() bool {
 	return v.IsText() || (v.IsRefused() && strings.IndexFunc(v.text, unicode.IsLetter) == 0)
 }
 
-// IsPrivate reports whether the audience must not read the line. Only an answer or a new name is public.
-func (v View) IsPrivate() bool {
-	return v.text != "" && v.place == "" && v.reading != line.Answer && v.reading != line.NewName
-}
+// IsPrivate reports whether the audience must not read the line.
+func (v View) IsPrivate() bool { return v.text != "" && v.place == "" && !isPublic(v.reading) }
+
+// isPublic reports whether the audience may see a line with the reading r.
+func isPublic(r line.Reading) bool { return r == line.Answer || r == line.NewName }
 
 // AddToStrip returns s, the control strip of the focus, with the line in it.
 func (v View) AddToStrip(f widget.Frame, s widget.ControlStrip) widget.ControlStrip {
@@ -171,6 +175,8 @@ func (v View) AddToStrip(f widget.Frame, s widget.ControlStrip) widget.ControlSt
 func (v View) StripOfDialog(f widget.Frame, d dialog.Dialog) widget.ControlStrip {
 	s := dialog.ControlStripFor(d, f)
 	switch {
+	case v.hidesField:
+		return dialog.ControlStripFor(dialog.WithLineHidden(d), f)
 	case !v.inField:
 		return v.AddToStrip(f, s)
 	case !v.IsPrivate(), s.HasPrivateInput():

@@ -73,6 +73,13 @@ func TestLine_IsHiddenUntilCtrlR(t *testing.T) {
 	})
 }
 
+func TestLine_IsHiddenInPickerBeforeOpening(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Created(5)).Show(ui.AttendanceScreen)
+	s.Press("zqx").WantNot("zq")
+	s.Press("ctrl+r").WantStrip("zqx")
+}
+
 func TestLine_StaysRevealedAfterItsFirstWord(t *testing.T) {
 	t.Parallel()
 	inEveryFocus(t, mirrored, false, func(s *story.Story, _ lineFocus) {

@@ -29,12 +29,3 @@ func TestRedactQuotedText_HidesTypedQuotationMarks(t *testing.T) {
 		}
 	}
 }
-
-func TestPickStrip_HidesTextThatFindsNoOption(t *testing.T) {
-	for typed, want := range map[string]bool{"abs": false, "confidential": true} {
-		pick := NewPick("Attendance", []Option{{Label: "Present"}, {Label: "Absent"}}, nil).WithQuery(typed)
-		if got := pick.ToControlStrip(frame).Input.Private; got != want {
-			t.Errorf("%q: Private = %v, want %v", typed, got, want)
-		}
-	}
-}

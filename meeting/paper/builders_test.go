@@ -1,7 +1,9 @@
 package paper_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -18,5 +20,24 @@ func TestInvitation_KeepsSignersOnceTheMeetingHasBegun(t *testing.T) {
 	h.CallRoll().Now(signedBy(meeting.HeadSigns))
 	if got := paper.Invitation(h.M)[0].Signatures; !slices.Equal(got, sent) || got[0].Office != "THƯ KÝ" {
 		t.Errorf("signed by %+v, but it was sent signed by %+v", got, sent)
+	}
+}
+
+func TestInvitation_TakesOnlyCorrectionsMadeAfterClose(t *testing.T) {
+	for _, hasClosedSession := range []bool{false, true} {
+		h := papertest.NewMeeting(t)
+		h.CallRoll()
+		if hasClosedSession {
+			h.Now(meeting.ConfidentialitySet{Item: h.M.Items[2].ID, Confidential: true})
+		}
+		info := h.M.Info
+		info.Place = "Sân thượng"
+		h.Now(h.M.ChangeInfo(info)).Now(meeting.Closed{Draft: true})
+		info.City = "Phố Mẫu"
+		h.Now(h.M.ChangeInfo(info))
+		got := fmt.Sprint(paper.Invitation(h.M))
+		if strings.Contains(got, info.Place) || !strings.Contains(got, info.City) {
+			t.Errorf("closed session %v: want the planned place and the corrected town in\n%s", hasClosedSession, got)
+		}
 	}
 }

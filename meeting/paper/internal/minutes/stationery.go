@@ -49,7 +49,8 @@ func (w *writer) setLetterhead(d *document.Document) {
 	}
 }
 
-// isRewordableStationery reports whether key has words for the stationery, and so for no section.
+// isRewordableStationery reports whether key identifies stationery that can be reworded. Such a key
+// belongs to no section.
 func isRewordableStationery(key meeting.EntryKey) bool {
 	return key == meeting.PlaceDateKey || key == meeting.RecipientsKey
 }

@@ -37,30 +37,58 @@ func (w *writer) writeSubmittedMotions() {
 	}
 }
 
-// AsInvited returns m as it was before it began, but with its present terms and masthead words. It
-// also has the names and details that were changed after the close, which can only be corrections.
+// AsInvited returns m as it was before it began, but with its present terms and masthead words,
+// and with the corrections that were made after the close.
 func AsInvited(m *meeting.Meeting) *meeting.Meeting {
 	invited := *m.Prepared()
 	invited.HouseStyle.Terms = m.HouseStyle.Terms
 	invited.HouseStyle.MastheadText = m.HouseStyle.MastheadText
-	if m.Began().IsZero() || m.Phase() != meeting.Ended {
-		return &invited
-	}
-	for _, step := range slices.Backward(m.InForce()) {
-		switch b := step.Body.(type) {
-		case meeting.Closed:
-			return &invited
-		case meeting.InfoChanged:
-			was, now := &invited.Info, m.Info
-			was.Title, was.Place, was.City = now.Title, now.Place, now.City
-			was.Superior, was.Agency = now.Superior, now.Agency
-		case meeting.ItemChanged:
-			if was, now := invited.Item(b.ID), m.Item(b.ID); was != nil && now != nil {
-				was.Name, was.Who = now.Name, now.Who
-			}
-		}
+	if closed := stateBeforeCorrections(m); closed != nil {
+		copyCorrections(&invited, closed, m)
 	}
 	return &invited
+}
+
+// stateBeforeCorrections returns m as it was at the close. It returns nil if m has not been held
+// and closed, or if its details and agenda items have not changed since.
+func stateBeforeCorrections(m *meeting.Meeting) *meeting.Meeting {
+	if m.Began().IsZero() || m.Phase() != meeting.Ended {
+		return nil
+	}
+	isCorrected := false
+	for _, step := range slices.Backward(m.InForce()) {
+		switch step.Body.(type) {
+		case meeting.InfoChanged, meeting.ItemChanged:
+			isCorrected = true
+		case meeting.Closed:
+			if !isCorrected {
+				return nil
+			}
+			return m.AsOf(step.Event.Seq)
+		}
+	}
+	return nil
+}
+
+// copyCorrections copies to invited each name and detail of m that differs from closed. A change
+// before the close is left out, because it may be a change of plan and not a correction.
+func copyCorrections(invited, closed, m *meeting.Meeting) {
+	correct := func(field *string, atClose, now string) {
+		if now != atClose {
+			*field = now
+		}
+	}
+	correct(&invited.Info.Title, closed.Info.Title, m.Info.Title)
+	correct(&invited.Info.Place, closed.Info.Place, m.Info.Place)
+	correct(&invited.Info.City, closed.Info.City, m.Info.City)
+	correct(&invited.Info.Superior, closed.Info.Superior, m.Info.Superior)
+	correct(&invited.Info.Agency, closed.Info.Agency, m.Info.Agency)
+	for _, it := range invited.Items {
+		if atClose, now := closed.Item(it.ID), m.Item(it.ID); atClose != nil && now != nil {
+			correct(&it.Name, atClose.Name, now.Name)
+			correct(&it.Who, atClose.Who, now.Who)
+		}
+	}
 }
 
 // Invitation implements [thuky/meeting/paper.Invitation].

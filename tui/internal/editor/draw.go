@@ -80,8 +80,8 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 	return lines
 }
 
-// endOfVisibleRows returns the index after the last row to draw. Until the meeting closes, an end
-// that has only blanks and stationery appears when the cursor reaches it.
+// endOfVisibleRows returns the index after the last row to draw. Until the meeting closes, it
+// excludes the final blank lines and stationery, unless the cursor is among them.
 func (v view) endOfVisibleRows() int {
 	end := len(v.rows)
 	for !v.isClosed && end > 0 && v.rows[end-1].isUnwrittenEnd() {

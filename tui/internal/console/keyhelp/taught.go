@@ -126,7 +126,7 @@ func (c Context) DialogMenu(d dialog.Dialog) (rows []dialog.Key) {
 	switch commands := c.DialogCommands(d); {
 	case commands != nil, handlesMenuKey(d), c.IsAssistant:
 		return commands
-	case isNote, isPicker && picker.IsMenu():
+	case isNote, isPicker && picker.IsMenu(): // the rest of a private note must not go into a menu
 		return nil
 	}
 	_, keys := d.Keys()

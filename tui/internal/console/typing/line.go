@@ -148,7 +148,7 @@ func (l *Line) release(next tea.Msg) request.Request {
 // end handles a key that neither adds to the gathered characters nor deletes any.
 func (l *Line) end(c Context, f focus, key tea.KeyPressMsg) (_ request.Request, used bool) {
 	reading, answer := f.read(l.text)
-	isStuck := l.isRefused && !c.canWrite() // as a sentence is during a correction
+	isStuck := l.isRefused && !c.canWrite() // for example, a sentence during a correction
 	switch name := key.String(); {
 	case reading == line.Answer && answer.KeepMarks != nil:
 		*l = Line{}

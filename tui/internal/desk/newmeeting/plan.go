@@ -198,7 +198,7 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 		year.Label = text.YearOf
 	}
 	year.Hidden = hasPrevious || i.Form.Every != meeting.Yearly
-	if i.Form.Persons && !vietnamese { // unlike a Hidden field, it still follows the date
+	if i.Form.Persons && !vietnamese { // ShowIf hides the year, because a Hidden field would not follow the date
 		year.ShowIf = func([]string) bool { return false }
 	}
 	start, isStartProposed := p.startQuestion(f, i, now)

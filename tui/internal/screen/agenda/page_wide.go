@@ -2,7 +2,6 @@ package agenda
 
 import (
 	"slices"
-	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
@@ -45,41 +44,6 @@ func pageBesideSidebar(c *ui.Context, p widget.Page, rows []row) widget.Page {
 		return lines
 	}
 	return p
-}
-
-// Sidebar returns the sidebar of every screen: the rows of the agenda of m, with the steps of the running item.
-func Sidebar(f widget.Frame, m *meeting.Meeting, steps []ui.Step) widget.Sidebar {
-	s, current := panes.Sidebar(f, m), ui.LastBegunItem(m)
-	s.Rows = sidebarRows(f, m, withSteps(rowsOf(m), current, steps))
-	if current != "" {
-		s.Anchor = slices.IndexFunc(s.Rows, func(r widget.SidebarRow) bool { return r.Item == current })
-	}
-	return s
-}
-
-// listInSidebar gives the sidebar the rows of the agenda screen, and its cursor.
-func listInSidebar(c *ui.Context, s *widget.Sidebar, rows []row, cursor int) {
-	s.Rows, s.Anchor, s.HasCursor = sidebarRows(c.Frame, c.Meeting, rows), cursor, true
-	s.Target = func(i int) string { return widget.RowTarget + " " + strconv.Itoa(i-cursor) }
-}
-
-// sidebarRows returns rows of the agenda of m as the sidebar draws them.
-func sidebarRows(f widget.Frame, m *meeting.Meeting, rows []row) []widget.SidebarRow {
-	outline, drawn := panes.NewOutline(f, m), make([]widget.SidebarRow, len(rows))
-	for i, r := range rows {
-		switch {
-		case r.isBusiness(), r.isOtherStep():
-			drawn[i] = outline.StepRow(ui.OrZero(r.item).ID, r.asStep())
-		case r.item == nil:
-			drawn[i] = widget.SidebarRow{Label: "  ", Text: widget.Warning.Span(f.T(text.NotOnAgenda))}
-		default:
-			drawn[i] = outline.ItemRow(r.item)
-			if ui.ItemMark(m, r.item) == "" {
-				drawn[i].Text.Tone = widget.Plain
-			}
-		}
-	}
-	return drawn
 }
 
 // drawBusiness describes the business in rows, on at most f.H lines. The row at the index

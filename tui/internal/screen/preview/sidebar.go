@@ -10,15 +10,13 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Sidebar returns a sidebar without rows, which has the totals of the people and actions of m.
-func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
-	s := widget.Sidebar{Border: widget.Border{Title: f.T(text.AgendaName)}, Empty: f.T(text.SidebarNoItems)}
+// SidebarTotals returns the last lines of the sidebar, which count the people and actions of m.
+func SidebarTotals(f widget.Frame, m *meeting.Meeting) []string {
 	labelWidth := max(widget.Width(f.T(text.PanePeopleUncounted)), widget.Width(f.T(text.SidebarActions))) + 2
 	total := func(label lang.Text, value string) string {
 		return f.Theme.Dim.Render(widget.Fit(f.T(label), labelWidth)) + value
 	}
-	s.Totals = []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.SidebarActions, openActions(f, m))}
-	return s
+	return []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.SidebarActions, openActions(f, m))}
 }
 
 // turnout returns the styled number of members who are present, with a tick if they make a quorum.

@@ -92,8 +92,8 @@ func (s *Snapshot) heading(c *ui.Context) (heading, state string) {
 
 // audienceLabel returns the header text that says what the audience sees, and
 // the minimum width to which it may be shortened. On an assistant's device, the
-// text gives the code for reconnecting instead. If there is no projector and the
-// secretary has not chosen a slide, it is "".
+// text gives the code for reconnecting instead. It returns "" if there is no projector
+// and no slide is chosen.
 func (s *Snapshot) audienceLabel() (label string, least int) {
 	choice := s.Room.Choice()
 	chosen := choice.ForceSlide || (choice.Scene.Kind != "" && !choice.Implied)

@@ -11,8 +11,8 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// withTypingHint adds to the hints of a screen where typed words will go, unless one of them already
-// says what letters do. In the editor, the cursor shows it.
+// withTypingHint appends a hint that names the item in which typed words will be written. It
+// returns hints unchanged in the editor, or if they already include a hint for the letter keys.
 func (s *Snapshot) withTypingHint(c *ui.Context, hints []keyhelp.Hint) []keyhelp.Hint {
 	hasLetters := slices.ContainsFunc(hints, func(h keyhelp.Hint) bool { return h.Key == ui.AnyLetter })
 	if hasLetters || !s.Screens.IsTakingMinutes() || s.Screens.IsEditingMinutes() {

@@ -67,7 +67,7 @@ type Workspace struct {
 	election meeting.ID // the selected election or award, which the screens share
 	running  meeting.ID // the agenda item that was running at the last refresh
 	editing  editingState
-	intros   []string // those that were shown: projectorIntro, and the tips "awake" and "spelling"
+	intros   []string // the one-time messages already shown, such as projectorIntro
 	cache    minutesCache
 }
 

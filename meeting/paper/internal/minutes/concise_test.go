@@ -237,6 +237,17 @@ func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {
 		WantNotInMinutes("Thứ trưởng, phát biểu chỉ đạo")
 }
 
+func TestMinutes_OmitSpeechWithoutWordsIfDirectionsNameSpeaker(t *testing.T) {
+	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
+	speech := meeting.NewSpeech{ID: "s", Speaker: guest}
+	direction := meeting.NewDirective{ID: "d1", By: guest, Text: "Nhân rộng điển hình."}
+	conciseConference(t).
+		At(8, 11, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s"}).
+		At(8, 15, meeting.DirectiveGiven{NewDirective: direction}, meeting.SpeechEnded{Speech: "s"}).
+		WantMinutes("Mai Văn Tý", direction.Text).
+		WantNotInMinutes("Thứ trưởng, phát biểu.")
+}
+
 func TestMinutes_EmptyOpeningHasOnlyTheSecretarysWords(t *testing.T) {
 	const stock, own = "Hội nghị nghe tuyên bố lý do và giới thiệu đại biểu.", "Văn phòng giới thiệu đại biểu."
 	item := meeting.NewItem{ID: "welcome", Name: "Tuyên bố lý do, giới thiệu đại biểu", Part: meeting.Opening}

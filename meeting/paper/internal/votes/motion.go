@@ -223,7 +223,7 @@ func (w *Writer) hasNoMovers(r *meeting.Round) bool {
 }
 
 // americanMoverSentence returns a sentence stating that the given motion was
-// moved. It names the mover and seconder from the vote r, if they are known.
+// moved. It names the mover and seconder from the vote r, which must have a mover or a second.
 func (w *Writer) americanMoverSentence(r *meeting.Round, motion string) string {
 	mover, seconder := w.terms.Movers(r)
 	switch {
@@ -235,10 +235,8 @@ func (w *Writer) americanMoverSentence(r *meeting.Round, motion string) string {
 		return "It was moved and seconded " + motion
 	case mover != "":
 		return mover + " moved " + motion
-	case seconder != "":
-		return "It was moved, and seconded by " + seconder + ", " + motion
 	}
-	return "It was moved " + motion
+	return "It was moved, and seconded by " + seconder + ", " + motion
 }
 
 // amendmentAsMoved returns the sentences that give the amendment r and who moved it.
@@ -248,6 +246,8 @@ func (w *Writer) amendmentAsMoved(r *meeting.Round) string {
 		return "Đề nghị sửa đổi: " + prose.AsSentence(words) + " " + w.terms.MoverSentence(r)
 	case !w.writesMotionsAsFullSentences():
 		return "AMENDMENT: " + w.motionAsSentence(words) + " " + w.terms.MoverSentence(r)
+	case w.terms.MoverSentence(r) == "":
+		return "An amendment was considered: " + prose.AsSentence(words)
 	case words == prose.LowerFirst(words): // it continues the sentence
 		return w.americanMoverSentence(r, prose.AsSentence(words))
 	default:

@@ -88,8 +88,10 @@ func (w *Writer) clausesIntroduction(r *meeting.Round, resolved bool) string {
 		return w.americanMoverSentence(r, "the following as a consent agenda:")
 	case w.writesMotionsAsFullSentences() && together:
 		return "The following were taken up as a consent agenda:"
-	case w.writesMotionsAsFullSentences():
+	case w.writesMotionsAsFullSentences() && w.terms.MoverSentence(r) != "":
 		return w.americanMoverSentence(r, "the following:")
+	case w.writesMotionsAsFullSentences():
+		return "The following motion was considered:"
 	case together:
 		return w.Localise(lang.Text{
 			"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", word + ", in one vote:",

@@ -69,6 +69,15 @@ func TestClauses_PrintedOnSeparateLines(t *testing.T) {
 	wantParagraphs(t, paper.Conclusions(s.M())[0], append([]string{first}, clauses...)...)
 }
 
+func TestClauses_WithoutMoverAreNotSaidToBeMoved(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, asAmerican(story.Committee(5))).Press("f5")
+	s.Paste(motionWithClauses)
+	s.Press("ctrl+s")
+	s.CountHands("4 1")
+	s.WantMinutes("The following motion was considered: That the club")
+}
+
 func TestClauses_VotedOnSeparately(t *testing.T) {
 	s := story.Open(t, asAmerican(story.Committee(5))).Press("f5")
 	s.Paste(motionWithClauses)

@@ -424,9 +424,6 @@ func (s *Story) WantClock(digits string) {
 	}
 }
 
-// Declare opens the result of the current vote and declares it.
-func (s *Story) Declare() { s.Press("ctrl+r", "enter", "enter") }
-
 // WantTab fails the test unless the tab with this name is selected.
 func (s *Story) WantTab(name string) {
 	s.T.Helper()

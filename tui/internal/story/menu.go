@@ -50,6 +50,9 @@ func (u menuUser) chooseRow(label string) {
 	if row < 0 {
 		u.t.Fatalf("%q is not among %q", label, u.listed())
 	}
+	if u.app.Controls().Dialog().(*dialog.Pick).HasNoSelection() {
+		row++
+	}
 	u.press(append(slices.Repeat([]string{"down"}, row), "enter")...)
 }
 

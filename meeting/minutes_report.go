@@ -27,6 +27,12 @@ func (k EntryKey) IsAnnexedReport() bool {
 	return strings.HasPrefix(string(k), string(AnnexedReportKey("")))
 }
 
+// ResolutionKey is like [AnnexedReportKey] for the secretary's own text of a congress's resolution.
+func ResolutionKey(id ID) EntryKey { return AnnexedReportKey("resolution/" + id) }
+
+// IsResolution reports whether k comes from [ResolutionKey], or is a part of such a text.
+func (k EntryKey) IsResolution() bool { return strings.HasPrefix(string(k), string(ResolutionKey(""))) }
+
 // ReportOfAnnex returns the key of the report that the generated annex k prints, or "" if k
 // identifies any other entry.
 func (k EntryKey) ReportOfAnnex() EntryKey {

@@ -12,6 +12,7 @@ import (
 type Record struct {
 	Body    meeting.Body
 	First   meeting.Body    // an event to save ahead of Body, in the same write; may be nil
+	Rest    []meeting.Body  // any events to save after Body, in the same write
 	Then    request.Request // handled after the event is saved; may be nil
 	Station string          // the device that enters it; empty for the secretary
 	// Automatic marks an event that the user did not ask for at this moment. If it
@@ -33,9 +34,9 @@ type Record struct {
 // Bodies returns the event payloads of r, in order.
 func (r Record) Bodies() []meeting.Body {
 	if r.First == nil {
-		return []meeting.Body{r.Body}
+		return append([]meeting.Body{r.Body}, r.Rest...)
 	}
-	return []meeting.Body{r.First, r.Body}
+	return append([]meeting.Body{r.First, r.Body}, r.Rest...)
 }
 
 // RecordAll is a request to record several events atomically.

@@ -22,6 +22,7 @@ func TestChecks_TicksAndSubmits(t *testing.T) {
 				[]bool{true, false},
 				[]string{"", "chưa có đề cử"},
 				nil,
+				nil,
 				0,
 				false,
 			},

@@ -21,7 +21,7 @@ type CarriedRevised struct {
 	// Cleared lists the notes and reworded passages that quote confidential text.
 	Cleared []EntryKey `json:"cleared,omitempty"`
 
-	// Review adds the agenda item that lists Added, if there is none. Callers leave it nil.
+	// Review adds the heading that lists Added to a page that has none. Callers leave it nil.
 	Review *ItemInserted `json:"review,omitempty"`
 }
 
@@ -51,7 +51,7 @@ func (b CarriedRevised) Preview(m *Meeting) *Meeting {
 func (b CarriedRevised) withDerivedFields(m *Meeting) Body {
 	const reviewID = "earlier-actions"
 	needsReview := len(b.Added) > 0 && b.Review == nil && !m.hasItemOfType(FollowUp)
-	if !needsReview || m.hasFixedNumbers() || m.checkNewID(reviewID) != nil {
+	if !needsReview || !m.hasOpenAgenda || m.checkNewID(reviewID) != nil {
 		return b
 	}
 	b.Review = &ItemInserted{NewItem: m.Info.itemToReviewActions(reviewID), Planned: true}

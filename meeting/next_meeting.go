@@ -29,7 +29,8 @@ import (
 // comes from validating a payload, such as ErrRange after the year 9999.
 //
 // After keeps the UTC offset of the given meeting. Use [AfterIn] to follow
-// summer time.
+// summer time. Use [Inheritance.Copy] to leave out the guests and other names
+// that nobody has confirmed.
 func After(last *Meeting, id func() ID) ([]Body, error) {
 	return AfterIn(last, last.Info.Locale.Zone(), id)
 }
@@ -42,74 +43,52 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
 	}
-	b := Inheritance{Last: last}.builder(local, id)
-	b.keepsIDs = false
-	return b.build(b.actionsToCarryOver())
-}
 
-// build returns the event payloads that set up the next meeting with the given actions.
-func (b nextMeetingBuilder) build(followUps []CarriedFollowUp) ([]Body, error) {
-	setup := Setup{
-		Info:     b.nextInfo(),
-		Units:    b.nextMembers(),
-		Guests:   b.guestsForNextMeeting(),
-		Officers: b.nextOfficers(),
-	}
-	agenda, renewed := b.nextAgenda(len(followUps) > 0)
-	titles, verbs, renewedTitles := b.nextElections()
-	setup.Items, setup.Titles = agenda, titles
-	bodies := append(b.setupEvents(setup), b.eventsToCopyAgendaNesting(agenda, renewed)...)
-	bodies = append(bodies, b.eventsToCopyProgramme(renewed)...)
-	bodies = append(bodies, b.eventsToCopyAttendanceSettings(setup)...)
-	bodies = append(bodies, b.eventsToCopyVoteWeights(setup)...)
-	bodies = append(bodies, b.eventsToCopyFootings()...)
-	if b.last.MotionRule != nil {
-		bodies = append(bodies, MotionRuleSet{*b.last.MotionRule})
-	}
-	bodies = append(bodies, verbs...)
-	bodies = append(bodies, b.eventsToCopyPlan(agenda, renewed, renewedTitles)...)
-	if heads := b.nextLeaderAndDeputies(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
-		bodies = append(bodies, ClusterHeadsNamed{heads})
-	}
-	if criteria := b.nextCriteria(); len(criteria) > 0 {
-		bodies = append(bodies, CriteriaSet{Criteria: criteria})
-	}
-	bodies = append(bodies, b.eventsToCopyHouseStyle()...)
-	bodies = append(bodies, b.eventsToKeepOwnAgenda()...)
-	bodies = append(bodies, b.eventsToProposeItems(renewed)...)
-	bodies = append(bodies, b.eventsToKeepItemsConfidential(agenda, renewed)...)
-	bodies = append(bodies, b.carryOverNotesAndMotionsEvents(setup.Items)...)
-	if len(followUps) > 0 {
-		bodies = append(bodies, FollowUpsCarried{followUps})
-	}
-	steps := make([]Step, len(bodies))
-	for i, body := range bodies {
-		steps[i] = Step{Event{Seq: uint64(i + 1), Occurred: setup.Info.Start}, body}
-	}
-	return bodies, factHistory{}.simulate(steps, 0, checkStepRules)
+	o := CopyOptions{Review: verbatim, Actions: last.ActionsToCarry(id), Local: local, NewID: id}
+	b := Inheritance{Last: last}.builder(o)
+	b.keepsIDs = false
+	next, err := b.build()
+	return next.Bodies, err
 }
 
 // nextMeetingBuilder derives the set-up of the next meeting from the last one.
 type nextMeetingBuilder struct {
-	last            *Meeting       // without the members who resigned
-	prepared        *Meeting       // the last meeting as it was planned, without changes made during it
-	resignedMembers []*Unit        // the members omitted from last
-	local           *time.Location // time zone of the machine
+	own      []Body // this and the next four come from CopyOptions
+	inSeries bool
+	review   Review
+	actions  []CarriedFollowUp
+	local    *time.Location
+
+	last            *Meeting // without the members who resigned
+	prepared        *Meeting // the last meeting as it was planned, without changes made during it
+	resignedMembers []*Unit  // the members omitted from last
 	newID           func() ID
 	since           []*Meeting // see Inheritance.Since
 	start           time.Time  // see Inheritance.Start
 	keepsIDs        bool       // members keep their IDs
 }
 
-// advanceDates updates the month and years mentioned in s for the next meeting.
+// advanceDates updates the month and years mentioned in s for the next meeting. A full date
+// stays, unless it is that of the last meeting.
 func (b nextMeetingBuilder) advanceDates(s string) string {
-	if i := b.last.Info; i.Form.Every != Yearly {
-		s = advanceMonth(s, i.Start.In(i.Locale.Zone()), b.startTime())
+	i := b.last.Info
+	planned, held := i.Start.In(i.Locale.Zone()), b.last.HeldStart().In(i.Locale.Zone())
+	moveOwnDate := func(date string) string {
+		if moved := i.Locale.moveDate(date, planned, b.startTime()); moved != date {
+			return moved
+		}
+		return i.Locale.moveDate(date, held, b.startTime())
 	}
-	for year := b.lastYear(); year < b.nextYear(); year++ {
-		s = advanceYears(s, year)
-	}
-	return s
+
+	return replaceAroundDates(s, moveOwnDate, func(s string) string {
+		if i.Form.Every != Yearly {
+			s = advanceMonth(s, planned, b.startTime())
+		}
+		for year := b.lastYear(); year < b.nextYear(); year++ {
+			s = advanceYears(s, year)
+		}
+		return s
+	})
 }
 
 // format formats t in the meeting's language.
@@ -128,7 +107,7 @@ func (b nextMeetingBuilder) nextInfo() Info {
 	i.Conclusions = Dated{}
 	i.Year = b.nextYear()
 	last := b.last.Info
-	zone := InferZone(last.Start.In(last.Locale.Zone()), b.local)
+	zone := InferZone(last.Start.In(last.Locale.Zone()), cmp.Or(b.local, last.Locale.Zone()))
 	i.Start = b.startTime().UTC()
 	if start, locale := StartIn(b.startTime(), i.Locale.Language, zone); locale.Offset != last.Locale.Offset {
 		i.Start, i.Locale = start, locale
@@ -197,19 +176,21 @@ func (m *Meeting) NameAsOrigin() string {
 	return lang.Text{"%s năm %s", "%s %s"}.In(l, title, year)
 }
 
-// actionsToCarryOver returns the actions (assigned work) that the next meeting
+// ActionsToCarry returns the actions (assigned work) that the next meeting
 // should review. These are all unfinished actions and, if meetings are yearly,
 // the finished actions that the last meeting assigned. Finished actions from
 // earlier meetings are omitted, because the last meeting already reported them.
-func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp) {
-	origin, yearly := b.last.NameAsOrigin(), b.last.Info.Form.Every == Yearly
-	for _, d := range b.last.FollowUps() {
-		f := CarriedFollowUp{d.NewDirective, d.Origin, b.last.isDoneByNow(d), d.Pledge, d.With, d.Mentions}
+// So are confidential actions. Each action gets a new ID from id.
+func (m *Meeting) ActionsToCarry(id func() ID) (out []CarriedFollowUp) {
+	m = m.Public()
+	origin, yearly := m.NameAsOrigin(), m.Info.Form.Every == Yearly
+	for _, d := range m.FollowUps() {
+		f := CarriedFollowUp{d.NewDirective, d.Origin, m.isDoneByNow(d), d.Pledge, d.With, d.Mentions}
 		if d.Done && f.Done && (f.Origin != "" || !yearly) {
 			continue
 		}
-		f.Origin, f.By = cmp.Or(f.Origin, origin), b.last.AssignerOf(d)
-		f.ID = b.newID()
+		f.Origin, f.By = cmp.Or(f.Origin, origin), m.AssignerOf(d)
+		f.ID = id()
 		out = append(out, f)
 	}
 	return out
@@ -222,10 +203,20 @@ func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp) {
 func (b nextMeetingBuilder) ruleForRemainingSeats(t *Title) (rule Rule, ok bool) {
 	rule = t.Rule.Contested()
 	rule.Ties = slices.Clone(rule.Ties)
-	if b.last.storesPlan && !slices.Contains(b.last.TitlesInUse(), t) {
+	isUnused := b.last.storesPlan && !slices.Contains(b.last.TitlesInUse(), t)
+	if isUnused || (b.review == HeadingsOnly && !b.last.isUnfinishedElection(t)) {
 		return rule, false
 	}
+
 	last := b.last.LastRound(t)
+	if last != nil && last.State == Declared && !last.Uncounted() && !t.Shared {
+		asUsed := rule
+		asUsed.Method = last.MethodForRepeatVote()
+		if asUsed.check() == nil {
+			rule = asUsed
+		}
+	}
+
 	if b.last.Info.Form.Every == Yearly || t.Office == Award || last == nil || last.State != Declared {
 		return rule, true
 	}
@@ -246,19 +237,6 @@ func (b nextMeetingBuilder) allSeatsFilled() bool {
 // in one event. It is below MaxEventSize to leave room for the rest of a new
 // meeting's set-up.
 const maxMemberBytes = MaxEventSize - 512<<10
-
-// setupEvents returns the event payloads that create the next meeting and copy
-// its members' telephone numbers from the last one. If the members do not all
-// fit in one event, further events add the rest.
-//
-// The new meeting has concise minutes, unless the secretary chose full minutes
-// for the last one.
-func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
-	first, rest := b.splitMembers(setup.Units)
-	setup.Units = first
-	bodies := NewMeetingEvents(setup, cmp.Or(b.last.minutesStyle, ConciseMinutes))
-	return slices.Concat(bodies, rest, b.eventsToLeaveAgendaOpen())
-}
 
 // splitMembers returns the members that fit in the event that creates a meeting, and the
 // event payloads that add the others and any telephone numbers.

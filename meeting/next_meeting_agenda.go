@@ -14,18 +14,17 @@ import (
 // items to their new IDs. Election items are dropped if every seat is filled.
 //
 // The agenda has an item for reviewing previously assigned work only if
-// hasFollowUps is true. If the old agenda had no such item, a new one goes
+// there are actions. If the old agenda had no such item, a new one is proposed
 // before the reports (in a yearly conference of organisations, after the
-// report). Postponed motions and elections, and deferred items, are inserted at the
-// same point, after any new review item.
-func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, newIDByOldID map[ID]ID) {
-	newIDByOldID = map[ID]ID{}
+// report), and review is its ID. Postponed motions and elections, and deferred
+// items, are inserted at the same point, after any new review item.
+func (b nextMeetingBuilder) nextAgenda() (agenda []NewItem, newIDByOldID map[ID]ID, review ID) {
+	newIDByOldID, hasFollowUps := map[ID]ID{}, len(b.actions) > 0
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
 	for _, it := range b.prepared.Items {
 		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && b.onlyElects(it))
-		oneOff := it.Motion() != "" || it.quotedMotion() != "" || it.isCarriedOver()
-		if unneeded || oneOff {
+		if unneeded || b.isOneOff(it) {
 			continue
 		}
 		itemName := b.advanceDates(reworded(b.nameInOwnTerms(it)))
@@ -38,18 +37,24 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 		planned = planned || it.Part == FollowUp
 		yearlyReport := it.Part == Report && conventions.reportBeforeActions
 		continuesBranch := it.Level > 1 && at > 0 && at == len(agenda)-1
-		if it.Part.info().preliminary || yearlyReport || continuesBranch {
+		if it.Part.IsPreliminary() || yearlyReport || continuesBranch {
 			at = len(agenda)
 		}
 	}
-	if hasFollowUps && !planned {
+
+	canPropose := b.review == Reviewed || b.review == verbatim || b.last.hasOpenAgenda // a page proposes its headings
+	if hasFollowUps && !planned && canPropose {
 		item := b.last.Info.itemToReviewActions(b.newID())
-		agenda = slices.Insert(agenda, at, item)
+		if b.review != verbatim {
+			item.Who = ""
+		}
+		agenda, review = slices.Insert(agenda, at, item), item.ID
 		at++
 	}
+
 	carried := append(b.postponedMotionItems(), b.deferredItems()...)
 	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried), newIDByOldID)...)
-	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID
+	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID, review
 }
 
 // nameInOwnTerms returns the name of a prepared item. It takes the name that the item had in the end
@@ -128,9 +133,9 @@ func (b nextMeetingBuilder) eventsToCopyAgendaNesting(agenda []NewItem, newIDByO
 var carriedOverSuffix = lang.Text{" (chuyển từ lần họp trước)", " (carried over)"}
 
 // isCarriedOver reports whether the item was deferred from an earlier meeting.
-func (it *Item) isCarriedOver() bool {
+func (n NewItem) isCarriedOver() bool {
 	return slices.ContainsFunc(carriedOverSuffix[:], func(suffix string) bool {
-		return strings.HasSuffix(it.Name, suffix)
+		return strings.HasSuffix(n.Name, suffix)
 	})
 }
 
@@ -283,7 +288,18 @@ func (b nextMeetingBuilder) eventsToCopyPlan(agenda []NewItem, items, titles map
 	if !b.last.storesPlan {
 		return nil
 	}
-	var plan []Placement
+
+	plan := b.nextPlan(agenda, items, titles)
+	placed := BusinessPlaced{Rows: filter(plan, func(p Placement) bool { return !p.isMotion() }), Replace: true}
+	if b.last.storesMotions {
+		placed = eventToSetPlan(plan)
+	}
+	placed.With = true
+	return []Body{placed}
+}
+
+// nextPlan returns the business of the next agenda. The maps hold the new ID for each old one.
+func (b nextMeetingBuilder) nextPlan(agenda []NewItem, items, titles map[ID]ID) (plan []Placement) {
 	for _, old := range append(b.last.plan(), b.offersForConfidentialItems()...) {
 		item := b.successorOf(b.last.Item(old.Item), agenda, items)
 		if old.Part == Announcing { // she decides again whether to wait for it
@@ -300,12 +316,7 @@ func (b nextMeetingBuilder) eventsToCopyPlan(agenda []NewItem, items, titles map
 			plan = withRows(plan, []Placement{nominationsFor(titles[t.ID]), voteOn(titles[t.ID]).Under(item)})
 		}
 	}
-	placed := BusinessPlaced{Rows: plan, Replace: true}
-	if b.last.storesMotions {
-		placed = eventToSetPlan(append(plan, b.nextMotions(agenda, items, plan)...))
-	}
-	placed.With = true
-	return []Body{placed}
+	return append(plan, b.nextMotions(agenda, items, plan)...)
 }
 
 // nextMotions returns the rows for the motions of the next agenda, whose other business is plan. They

@@ -88,7 +88,7 @@ func shouldAdvanceYear(before, after string) bool {
 func advanceYearsInNames(names []string, year int) []string {
 	moved, seen := make([]string, len(names)), map[string]bool{}
 	for i, s := range names {
-		moved[i] = advanceYears(s, year)
+		moved[i] = replaceAroundDates(s, strings.Clone, func(s string) string { return advanceYears(s, year) })
 		folded := name.Fold(moved[i])
 		if seen[folded] {
 			return names

@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -22,25 +21,35 @@ type Inheritance struct {
 // Next returns the event payloads that set up the meeting after h.Last, as [AfterIn]
 // does, but with the given actions in place of those of h.Last.
 func (h Inheritance) Next(actions []CarriedFollowUp, local *time.Location, id func() ID) ([]Body, error) {
-	return h.builder(local, id).build(actions)
+	next, err := h.Copy(CopyOptions{Review: verbatim, Actions: actions, Local: local, NewID: id})
+	return next.Bodies, err
 }
 
 // NextTitle returns the title of h.Last, with its month and years brought up to date.
 func (h Inheritance) NextTitle() string {
-	return h.builder(time.UTC, nil).advanceDates(h.Last.Info.Title)
+	return nextMeetingBuilder{last: h.Last.Public(), start: h.Start}.advanceDates(h.Last.Info.Title)
 }
 
-// builder returns a builder that reads only the public content of the meetings.
-func (h Inheritance) builder(local *time.Location, id func() ID) nextMeetingBuilder {
+// builder returns a builder that reads only the public content of the meetings, and only the
+// facts that o.Review lets it copy.
+func (h Inheritance) builder(o CopyOptions) nextMeetingBuilder {
 	last, resigned := h.Last.Public(), func(u *Unit) bool { return u.Resigned != nil }
 	b := nextMeetingBuilder{
-		last: last.LeavingOut(resigned), prepared: last.recurringAgenda(),
-		resignedMembers: filter(last.Units, resigned),
-		local:           local, newID: id, start: h.Start, keepsIDs: true,
+		own: o.Own, inSeries: o.InSeries, review: o.Review, actions: o.Actions, local: o.Local,
+		last: last, prepared: last.recurringAgenda(),
+		resignedMembers: filter(last.Units, resigned), newID: o.NewID, start: h.Start, keepsIDs: true,
 	}
 	for _, m := range h.Since {
 		b.since = append(b.since, m.Public())
 	}
+
+	if o.Review != verbatim {
+		b = b.withoutFactsOfOneDay()
+	}
+	if o.Review == HeadingsOnly {
+		b = b.withHeadingsOnly()
+	}
+	b.last = b.last.LeavingOut(resigned)
 	return b
 }
 
@@ -48,31 +57,8 @@ func (h Inheritance) builder(local *time.Location, id func() ID) nextMeetingBuil
 // starting with [Created]. It returns them with the organisation's house style, and with
 // its members and officers unless the payloads bring their own.
 func (h Inheritance) AddTo(bodies []Body, id func() ID) []Body {
-	b, created := h.builder(time.UTC, id), bodies[0].(Created)
-	var added []Body
-	if indexOfBody[OfficerAdded](bodies) < 0 && len(created.Officers) == 0 {
-		created.Officers = b.nextOfficers()
-	}
-	hasMembers := indexOfBody[RosterTaken](bodies) >= 0 || len(created.Units) > 0
-	if !hasMembers && created.Info.conventions().membersArePersons == b.last.Info.conventions().membersArePersons {
-		members := b.nextMembers()
-		created.Units, added = b.splitMembers(members)
-		if indexOfBody[VotesWeighted](bodies) >= 0 {
-			added = append(added, b.eventsToCopyVoteWeights(Setup{Units: members})...)
-		}
-		if b.last.HasListedTotal() {
-			added = append(added, DefaultsMarked{Confirmed: []Default{DefaultTotal}})
-		}
-	}
-	if i, last := &created.Info, b.last.Info; i.Locale.sharesLanguageWith(last.Locale) {
-		i.Superior, i.Agency = cmp.Or(i.Superior, last.Superior), cmp.Or(i.Agency, last.Agency)
-		added = append(added, b.eventsToCopyHouseStyle()...)
-	}
-	own := slices.DeleteFunc(slices.Clone(bodies[1:]), func(own Body) bool {
-		return isReplaced[VotesWeighted](own, added) || isReplaced[HouseStyleSet](own, added) ||
-			isReplaced[PhrasesSet](own, added)
-	})
-	return slices.Concat([]Body{created}, added, own)
+	next, _ := h.Copy(CopyOptions{Own: bodies, Review: verbatim, NewID: id}) // recording them reports any error
+	return next.Bodies
 }
 
 // indexOfBody returns the index of the first payload of type B, or -1 if there is none.

@@ -111,3 +111,26 @@ func (m *Meeting) MotionRules(l lang.Lang) []Profile {
 	}
 	return rules
 }
+
+// LikelyMotionRule guesses the voting rule for motions from the meeting's other
+// votes. Use it if the meeting has not set a rule. For example, it gives the
+// chair a casting vote if an earlier motion did.
+func (m *Meeting) LikelyMotionRule() Rule {
+	rules := MotionRules(m.Info.Locale.Lang())
+	rule := rules[0].Rule
+	allowedCastingVote := func(r *Round) bool { return r.Title == "" && slices.Contains(r.Ties, ChairWay) }
+	if slices.ContainsFunc(m.Rounds, allowedCastingVote) {
+		rule = rules[1].Rule
+	}
+
+	// A meeting that elects by a majority of all its members, such as a congress
+	// (đại hội), carries motions by the same majority.
+	electedByAll := func(t *Title) bool { return t.Office != Award && t.Rule.Base == tally.Members }
+	if m.Info.conventions().membersArePersons && slices.ContainsFunc(m.Titles, electedByAll) {
+		i := slices.IndexFunc(rules, func(p Profile) bool { return p.Rule.Base == tally.Members })
+		rule = rules[max(0, i)].Rule
+	}
+
+	rule.Weighted = m.IsWeighted()
+	return rule
+}

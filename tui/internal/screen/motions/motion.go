@@ -46,7 +46,7 @@ func defaultMotion(c *ui.Context) motionInput {
 		x.rule = *own
 		x.rule.Weighted = own.Weighted && c.Meeting.IsWeighted()
 	} else {
-		x.rule = likelyMotionRule(c)
+		x.rule = c.Meeting.LikelyMotionRule()
 	}
 	if c.Meeting.Turnout().Unknown.HasUnknownTotal(x.rule.Base) {
 		x.rule.Base, x.rule.Source = tally.Cast, ""

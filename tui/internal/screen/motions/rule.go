@@ -14,29 +14,6 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// likelyMotionRule guesses the voting rule for motions from the meeting's other
-// votes. Use it if the meeting has not set a rule. For example, it gives the
-// chair a casting vote if an earlier motion did.
-func likelyMotionRule(c *ui.Context) meeting.Rule {
-	rules := meeting.MotionRules(c.Locale.Lang())
-	rule := rules[0].Rule
-	allowedCastingVote := func(r *meeting.Round) bool {
-		return r.Title == "" && slices.Contains(r.Ties, meeting.ChairWay)
-	}
-	if slices.ContainsFunc(c.Meeting.Rounds, allowedCastingVote) {
-		rule = rules[1].Rule
-	}
-	// A meeting that elects by a majority of all its members, such as a congress
-	// (đại hội), carries motions by the same majority.
-	electedByAll := func(t *meeting.Title) bool { return t.Office != meeting.Award && t.Rule.Base == tally.Members }
-	if c.Form.Persons && slices.ContainsFunc(c.Meeting.Titles, electedByAll) {
-		i := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Rule.Base == tally.Members })
-		rule = rules[max(0, i)].Rule
-	}
-	rule.Weighted = c.Meeting.IsWeighted()
-	return rule
-}
-
 // withLastMotionRule returns x with the voting method of the meeting's last
 // motion, ignoring amendments. It also copies the last simple majority that was
 // required, unless the meeting has a default rule for motions. A higher majority

@@ -1,0 +1,303 @@
+package meeting_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
+	"thuky/meeting/tally"
+)
+
+var boardStart = time.Date(2026, time.December, 8, 19, 0, 0, 0, time.UTC)
+
+func idsWithPrefix(prefix string) func() meeting.ID {
+	n := 0
+	return func() meeting.ID { n++; return meeting.ID(fmt.Sprint(prefix, n)) }
+}
+
+func recordMeeting(t *testing.T, bodies ...meeting.Body) *meeting.Meeting {
+	t.Helper()
+	m := &meeting.Meeting{}
+	recordIn(t, m, bodies...)
+	return m
+}
+
+func recordIn(t *testing.T, m *meeting.Meeting, bodies ...meeting.Body) {
+	t.Helper()
+	for _, body := range bodies {
+		step, err := m.NextStep(body, boardStart, boardStart, meeting.SecretarySeat)
+		if err == nil {
+			err = m.Take(step)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", body.Kind(), err)
+		}
+	}
+}
+
+// kiteClubMeeting returns the event payloads that create a meeting of the standard type with the given key.
+func kiteClubMeeting(key string, change func(*meeting.Setup)) []meeting.Body {
+	kind := meeting.TemplateOf(key, meeting.EnglishTemplates())
+	s := kind.For("Kite Club").Setup(2026, boardStart, idsWithPrefix("t"))
+	change(&s)
+	return meeting.NewMeetingEvents(s, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{})
+}
+
+func boardMembers() []meeting.NewUnit {
+	return []meeting.NewUnit{
+		{ID: "ada", Name: "Ada Reed", Representative: meeting.Person{Office: "Chair"}},
+		{ID: "ben", Name: "Ben Holt"},
+		{ID: "cy", Name: "Cy Marsh"},
+		{ID: "ed", Name: "Ed Lake"},
+		{ID: "di", Name: "Di Frost"},
+	}
+}
+
+// A dayFacts is a set of the facts of one day that heldBoard adds to a meeting.
+type dayFacts int
+
+const (
+	withAbsence dayFacts = 1 << iota
+	withPresenter
+	withSigner
+	withRecipient
+	withMotionItem
+	withMotionRow
+	withReport
+	withAllDayFacts = withReport<<1 - 1
+)
+
+// onlyWith returns list if day has fact, and otherwise nil.
+func onlyWith[T any](day, fact dayFacts, list ...T) []T {
+	if day&fact == 0 {
+		return nil
+	}
+	return list
+}
+
+func fillBoardDetails(i *meeting.Info, day dayFacts) {
+	i.Letterhead = meeting.Letterhead{
+		Superior: "Kite League", Agency: "Kite Office", Symbol: "KC", Addressee: "The League", Proposal: "Awards",
+		Authority: "For the board", Signatory: "Convener", Signer: "Flo Wren",
+		Number: "7", ProposalNumber: "8", ProposalDate: "2026-12-09",
+		Receiver: append(onlyWith(day, withRecipient, "Mr Gus Pike", "Auditor Otto Vale"), "The file"),
+	}
+	i.Quorum, i.Deputy, i.Council, i.Submitter = tally.Fraction{Num: 3, Den: 4}, "Second", meeting.NoCouncil, "Office"
+	i.Place, i.City, i.Pledge = "The shed", "Windham", "We will fly."
+	i.Notice, i.Attached, i.Conclusions.Number = "Examples", "A map", "9"
+}
+
+func boardStyle(day dayFacts) meeting.HouseStyle {
+	return meeting.HouseStyle{
+		Address: meeting.Comrades, Masthead: meeting.PlainMasthead, DatedMinutes: true, MastheadText: []string{"Aloft"},
+		LegalBasis: []string{"Rule 4"}, Decider: "The League", Company: meeting.Company{HeadOffice: "1 Hill Road"},
+		PageHeader: []string{"Kites"}, PageFooter: []string{"Est. 1990"},
+		Terms: []meeting.Term{{Old: "meeting", New: "sitting"}},
+	}.WithSignerList("minutes", []meeting.Signer{
+		{Title: "Witness", Name: strings.Join(onlyWith(day, withSigner, "Hal Moss"), "")},
+	})
+}
+
+// heldBoard returns a board meeting that has standing, unfinished and likely facts, and those of day.
+func heldBoard(t *testing.T, day dayFacts) *meeting.Meeting {
+	t.Helper()
+	item := func(id meeting.ID, name string) meeting.NewItem {
+		who := strings.Join(onlyWith(day, withPresenter, "Ed Lake"), "")
+		return meeting.NewItem{ID: id, Name: name, Part: meeting.Other, Who: who}
+	}
+	m := recordMeeting(t, kiteClubMeeting("board", func(s *meeting.Setup) {
+		fillBoardDetails(&s.Info, day)
+		s.Units, s.Guests = boardMembers(), []meeting.Guest{{ID: "otto", Person: meeting.Person{Name: "Otto Vale"}}}
+		s.Officers = []meeting.Officer{
+			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Ada Reed"}},
+			{ID: "clerk", Role: meeting.Secretary, Person: meeting.Person{Name: "Ben Holt"}},
+		}
+	})...)
+
+	agenda := []meeting.NewItem{item("field", "Field"), item("staff", "Staff"), item("roof", "That the roof be mended")}
+	lines := slices.Concat([]string{"Bring boots."}, onlyWith(day, withPresenter, "Led by Otto Vale"),
+		onlyWith(day, withMotionRow, "That the gate be sold."))
+	rows := append(onlyWith(day, withMotionRow,
+		meeting.Placement{Part: meeting.Moving, Offer: "That the gate be sold", Item: "field"}),
+		meeting.Placement{Part: meeting.Moving, Offer: "That the roof be mended", Item: "roof"})
+	staff := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{Group: "Staff", NoVote: true}}
+	recordIn(t, m,
+		meeting.AgendaPlanned{Items: append(agenda, onlyWith(day, withMotionItem, item("mow", "That we mow"))...)},
+		meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "field", Slot: meeting.Slot{Lines: lines}}}},
+		meeting.BusinessPlaced{Rows: rows, Replace: true},
+		meeting.HouseStyleSet{HouseStyle: boardStyle(day)},
+		meeting.ParticipationSet{People: []meeting.PersonParticipation{staff}},
+		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "lift", Name: "Lift"}}},
+		meeting.ConfidentialitySet{Item: "staff", Confidential: true},
+		meeting.UnitsMarked{Units: []meeting.ID{"ada", "ben", "cy", "ed"}, Status: meeting.Present},
+	)
+
+	holdBoard(t, m, day)
+	return m
+}
+
+func holdBoard(t *testing.T, m *meeting.Meeting, day dayFacts) {
+	t.Helper()
+	on := func(fact dayFacts, bodies ...meeting.Body) { recordIn(t, m, onlyWith(day, fact, bodies...)...) }
+	on(withAbsence, meeting.UnitsMarked{Units: []meeting.ID{"cy"}, Status: meeting.Excused})
+	recordIn(t, m, meeting.ItemBegun{Item: "field"})
+	score := meeting.Score{Unit: "ada", Criterion: "lift", Stage: meeting.SelfScored, Points: new(meeting.Points(9))}
+	on(withReport, meeting.ItemNoted{Item: "field", Note: "Wet."},
+		meeting.ScoresEntered{Scores: []meeting.Score{score}})
+
+	rule := m.LikelyMotionRule()
+	rule.Method = meeting.Consensus
+	recordIn(t, m, meeting.RoundOpened{ID: "vote", Question: "That the gate be sold", Rule: &rule},
+		meeting.ConsensusAsked{Round: "vote", Agreed: true})
+	declared, err := m.Declare(m.Round("vote"), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	recordIn(t, m, declared, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "task", Text: "Buy string"}},
+		meeting.ItemSetAside{Item: "roof", Disposal: meeting.ItemPostponed})
+
+	on(withMotionItem, meeting.ItemBegun{Item: "mow"})
+	recordIn(t, m, meeting.Closed{})
+}
+
+func copyMeeting(t *testing.T, last *meeting.Meeting, o meeting.CopyOptions) *meeting.Meeting {
+	t.Helper()
+	o.NewID = idsWithPrefix("n")
+	o.Actions = last.ActionsToCarry(o.NewID)
+	next, err := meeting.Inheritance{Last: last}.Copy(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return recordMeeting(t, next.Bodies...)
+}
+
+// nextByEveryRoute returns the meeting after last for each way in which the program copies one.
+func nextByEveryRoute(t *testing.T, last *meeting.Meeting) map[string]*meeting.Meeting {
+	t.Helper()
+	own := func(members []meeting.NewUnit) meeting.CopyOptions {
+		return meeting.CopyOptions{InSeries: true, Own: kiteClubMeeting("board", func(s *meeting.Setup) {
+			s.Units, s.Items = members, []meeting.NewItem{{ID: "own", Name: "Staff", Part: meeting.Other}}
+		})}
+	}
+	return map[string]*meeting.Meeting{
+		"scheduled":    copyMeeting(t, last, meeting.CopyOptions{}),
+		"command line": copyMeeting(t, last, meeting.CopyOptions{Review: meeting.Unreviewed}),
+		"at once":      copyMeeting(t, last, meeting.CopyOptions{Review: meeting.HeadingsOnly}),
+		"own agenda":   copyMeeting(t, last, own(nil)),
+		"own members":  copyMeeting(t, last, own(boardMembers())),
+	}
+}
+
+// documentsOnceHeld takes every item of m, and returns its documents.
+func documentsOnceHeld(t *testing.T, m *meeting.Meeting) (documents []paper.Document) {
+	t.Helper()
+	for m.NextItem() != nil {
+		recordIn(t, m, meeting.ItemBegun{Item: m.NextItem().ID})
+	}
+	recordIn(t, m, meeting.Closed{})
+	for _, kind := range paper.Kinds() {
+		documents = append(documents, kind.Build(m)...)
+	}
+	return documents
+}
+
+func TestCopy_IgnoresFactsOfOneDay(t *testing.T) {
+	want := map[string][]paper.Document{}
+	for route, next := range nextByEveryRoute(t, heldBoard(t, 0)) {
+		want[route] = documentsOnceHeld(t, next)
+	}
+
+	days := []dayFacts{withAllDayFacts}
+	for fact := withAbsence; fact < withAllDayFacts; fact <<= 1 {
+		days = append(days, fact, withAllDayFacts&^fact)
+	}
+	for _, day := range seeded.Sample(days) {
+		for route, next := range nextByEveryRoute(t, heldBoard(t, day)) {
+			if got := documentsOnceHeld(t, next); len(got) == 0 || !reflect.DeepEqual(got, want[route]) {
+				t.Fatalf("%s, with the facts %b:\n%v\nwant\n%v", route, day, got, want[route])
+			}
+		}
+	}
+}
+
+func TestCopy_KeepsStandingAndUnfinishedFacts(t *testing.T) {
+	for route, m := range nextByEveryRoute(t, heldBoard(t, withAllDayFacts)) {
+		isPostponed := func(it *meeting.Item) bool { return m.Proposed(it) == "That the roof be mended" }
+		for fact, isKept := range map[string]bool{
+			"members":      len(m.Units) == 5 && m.Units[0].Representative.Office == "Chair",
+			"chair":        len(m.With(meeting.Chair)) == 1,
+			"non-voter":    m.Participation("di") == meeting.Participation{Group: "Staff", NoVote: true},
+			"criteria":     len(m.Criteria) == 1,
+			"method":       m.MotionRule != nil && m.MotionRule.Method == meeting.Consensus,
+			"action":       len(m.Carried()) == 1,
+			"motion":       slices.ContainsFunc(m.Items, isPostponed),
+			"confidential": m.HasClosedSession(),
+		} {
+			if !isKept {
+				t.Errorf("%s loses the fact %q", route, fact)
+			}
+		}
+	}
+}
+
+func TestCopy_RecordsLikelyPeopleOnlyIfNobodyIsAsked(t *testing.T) {
+	for route, m := range nextByEveryRoute(t, heldBoard(t, 0)) {
+		want, hasSecretary := route == "command line", len(m.With(meeting.Secretary)) > 0
+		if len(m.Guests) > 0 || hasSecretary != want || (m.Info.Pledge != "") != want {
+			t.Errorf("%s has %v, %v and the pledge %q", route, m.Guests, m.Officers, m.Info.Pledge)
+		}
+	}
+}
+
+func TestCopy_KeepsRulesWithinTheirSeries(t *testing.T) {
+	own := kiteClubMeeting("annual", func(*meeting.Setup) {})
+	m := copyMeeting(t, heldBoard(t, 0), meeting.CopyOptions{Own: own})
+
+	isOwnQuorum := m.Info.QuorumRule() == own[0].(meeting.Created).Info.QuorumRule()
+	if !isOwnQuorum || m.MotionRule != nil || m.Participation("di") != (meeting.Participation{Group: "Staff"}) {
+		t.Errorf("the AGM has %v, %v and %v", m.Info.QuorumRule(), m.MotionRule, m.Participation("di"))
+	}
+}
+
+func TestInheritance_WrappersKeepTheirResults(t *testing.T) {
+	h := meeting.Inheritance{Last: heldBoard(t, withAllDayFacts)}
+	bodies, err := h.Next(nil, time.UTC, idsWithPrefix("n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	next := recordMeeting(t, bodies...)
+	added := recordMeeting(t, h.AddTo(kiteClubMeeting("board", func(*meeting.Setup) {}), idsWithPrefix("n"))...)
+
+	for _, m := range []*meeting.Meeting{next, added} {
+		if !m.HouseStyle.Equal(h.Last.HouseStyle) || len(m.Officers) != 2 || m.Unit("di") == nil {
+			t.Errorf("the meeting has %v, %v and %v", m.HouseStyle, m.Officers, m.Units)
+		}
+	}
+	if len(next.Guests) != 1 || len(added.Guests) != 0 || added.Info.Quorum == next.Info.Quorum {
+		t.Errorf("the guests are %v and %v, and the quorum is %v", next.Guests, added.Guests, added.Info.Quorum)
+	}
+}
+
+func TestNextTitle_MovesOnlyTheLastMeetingsOwnDate(t *testing.T) {
+	for title, want := range map[string]string{
+		"Kế hoạch số 12 ngày 15/3/2026":           "Kế hoạch số 12 ngày 15/3/2026",
+		"Năm 2026, theo ngày 5 tháng 12 năm 2026": "Năm 2027, theo ngày 5 tháng 12 năm 2026",
+		"Họp ngày 08/12/2026":                     "Họp ngày 12/01/2027",
+		"Họp ngày 8 tháng 12 năm 2026":            "Họp ngày 12 tháng 1 năm 2027",
+		"Board, 8th December":                     "Board, 12 January",
+		"Board, December 8, 2026":                 "Board, January 12, 2027",
+		"Board 2026-12-08":                        "Board 2027-01-12",
+		"December 2026: storm of 3 December 2026": "January 2027: storm of 3 December 2026",
+	} {
+		last := recordMeeting(t, kiteClubMeeting("board", func(s *meeting.Setup) { s.Info.Title = title })...)
+		if got := (meeting.Inheritance{Last: last}).NextTitle(); got != want {
+			t.Errorf("%q becomes %q, want %q", title, got, want)
+		}
+	}
+}

@@ -1,0 +1,105 @@
+package meeting
+
+import (
+	"slices"
+
+	"thuky/meeting/name"
+)
+
+// Proposals holds the facts of the last meeting that are likely to be true of the next. They
+// belong in its record only once the secretary accepts them.
+type Proposals struct {
+	Guests          []ProposedGuest `json:"guests,omitempty"`
+	Representatives map[ID]Person   `json:"representatives,omitempty"` // by member
+	Pledge          string          `json:"pledge,omitempty"`
+}
+
+// A ProposedGuest is a guest of the last meeting, with an ID that the next has not used.
+type ProposedGuest struct {
+	Guest
+	Group string `json:"group,omitempty"` // see [Participation]
+}
+
+// addLikelyFacts adds the officers, and the likely people and pledge that need no review, to the
+// set-up s of the meeting base. It returns the other likely facts, and leaves them out of s.
+func (b nextMeetingBuilder) addLikelyFacts(s *Setup, base *Meeting) (p Proposals) {
+	keepsLikely := b.review == Unreviewed || b.review == verbatim
+	if len(base.Officers) == 0 {
+		s.Officers = filter(b.nextOfficers(), func(o Officer) bool { return keepsLikely || b.holdsOffice(o) })
+	}
+
+	switch {
+	case !b.inSeries:
+	case b.review == verbatim:
+		s.Guests = b.guestsForNextMeeting()
+	default:
+		for _, g := range b.last.Guests {
+			p.Guests = append(p.Guests, ProposedGuest{Guest{b.newID(), g.Person}, b.last.Participation(g.ID).Group})
+		}
+	}
+	if keepsLikely {
+		return p
+	}
+
+	p.Pledge = b.nextInfo().Pledge
+	if b.own == nil {
+		s.Info.Pledge = ""
+	}
+	if len(base.Units) == 0 && !base.Info.conventions().membersArePersons {
+		p.Representatives = takeRepresentatives(s.Units)
+	}
+	return p
+}
+
+// takeRepresentatives removes the named representatives from members, and returns them by member.
+func takeRepresentatives(members []NewUnit) map[ID]Person {
+	taken := map[ID]Person{}
+	for i, u := range members {
+		if u.Representative.Name != "" {
+			taken[u.ID], members[i].Representative = u.Representative, Person{}
+		}
+	}
+	return taken
+}
+
+// holdsOffice reports whether o chairs or takes the minutes by virtue of an office in the organisation.
+func (b nextMeetingBuilder) holdsOffice(o Officer) bool {
+	if o.Role == Chair && !b.last.Info.conventions().membersArePersons { // the head may change every year
+		return o.Person.sameAs(b.nextLeaderAndDeputies().Head)
+	}
+
+	isHead := o.Role == Chair && o.Person.sameAs(b.nextChair())
+	return isHead || rolesOfOffices[name.Search(b.last.LookUpParticipant(o.Person).Office)] == o.Role
+}
+
+// NextDetails returns the details that are likely for the meeting after h.Last.
+func (h Inheritance) NextDetails() Info { return h.builder(CopyOptions{}).nextInfo() }
+
+// LikelyOfficers returns the people who are likely to have the role of Chair or Secretary after
+// h.Last. It returns nil if they all hold such an office, because [Inheritance.Copy] then appoints them.
+func (h Inheritance) LikelyOfficers(role Role) (people []Person) {
+	b := h.builder(CopyOptions{NewID: func() ID { return "" }})
+	officers := filter(b.nextOfficers(), func(o Officer) bool { return o.Role == role })
+	if !slices.ContainsFunc(officers, func(o Officer) bool { return !b.holdsOffice(o) }) {
+		return nil
+	}
+
+	for _, o := range officers {
+		people = append(people, o.Person)
+	}
+	return people
+}
+
+// withHeadingsOnly returns b without the place, times, lines and motions of the last meeting,
+// except for the motions that are unfinished.
+func (b nextMeetingBuilder) withHeadingsOnly() nextMeetingBuilder {
+	b.last, b.prepared = new(*b.last), new(*b.prepared)
+	b.last.Info.Place = ""
+	b.last.storedPlan = filter(b.last.storedPlan, func(p Placement) bool {
+		return p.Offer == "" || b.last.isUnfinishedItem(b.last.Item(p.Item))
+	})
+	b.prepared.Items = copyAndModifyEach(b.prepared.Items, func(it *Item) {
+		it.Slot, it.plannedMinutes = Slot{ProgrammeOnly: it.Slot.ProgrammeOnly}, 0
+	})
+	return b
+}

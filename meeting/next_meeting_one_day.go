@@ -1,0 +1,109 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// withoutFactsOfOneDay returns b with views of the earlier meetings whose agenda, letterhead
+// and house style have no presenters, decided motions, typed signers or named recipients.
+func (b nextMeetingBuilder) withoutFactsOfOneDay() nextMeetingBuilder {
+	held, namesPerson := b.last, b.last.personFinder()
+	b.last, b.prepared = new(*held), new(*b.prepared)
+
+	b.last.Info.Signer = ""
+	b.last.Info.Receiver = slices.DeleteFunc(slices.Clone(held.Info.Receiver), namesPerson)
+	b.last.HouseStyle = held.HouseStyle.withoutTypedSigners()
+	b.since = copyAndModifyEach(b.since, func(m *Meeting) { m.HouseStyle = m.HouseStyle.withoutTypedSigners() })
+
+	strip := func(it *Item) {
+		if it.Motion() == "" { // a postponed motion keeps its mover
+			it.Who = ""
+		}
+		it.Slot.Lines = slices.DeleteFunc(slices.Clone(it.Slot.Lines), func(line string) bool {
+			return namesPerson(line) || held.quotesSettledMotion(it.ID, line)
+		})
+	}
+	b.last.Items = copyAndModifyEach(held.Items, strip)
+	b.prepared.Items = copyAndModifyEach(b.prepared.Items, strip)
+	b.last.storedPlan = filter(held.storedPlan, func(p Placement) bool { return !held.isSettledMotion(p) })
+	return b
+}
+
+// personFinder returns a function that reports whether a line starts with an honorific and a
+// name, or names somebody on the lists of m.
+func (m *Meeting) personFinder() func(line string) bool {
+	var names []string
+	for _, u := range m.Units {
+		names = append(names, u.Sent().Name, u.Substitute.Name)
+	}
+	for _, g := range m.Guests {
+		names = append(names, g.Person.Name)
+	}
+	for _, o := range m.Officers {
+		names = append(names, o.Person.Name)
+	}
+	names = filter(names, func(n string) bool { return strings.Contains(n, " ") }) // one word may be any word
+
+	return func(line string) bool {
+		honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(line)
+		words := strings.Fields(rest)
+		isName := len(words) == 1 || (len(words) > 1 && words[1] == capitalise(words[1])) // unlike "Bộ trưởng"
+		isInLine := func(fullName string) bool { return strings.Contains(line, fullName) }
+		return (honorific != "" && isName) || slices.ContainsFunc(names, isInLine)
+	}
+}
+
+// withoutTypedSigners returns a copy of s whose signature blocks have only their titles and roles.
+func (s HouseStyle) withoutTypedSigners() HouseStyle {
+	for document, list := range s.SignerLists {
+		list = slices.Clone(list)
+		for i := range list {
+			list[i].Name = ""
+		}
+		s = s.WithSignerList(document, list)
+	}
+	return s
+}
+
+// isSettledMotion reports whether the row p has the secretary's words for a motion that m dealt with.
+// A motion that follows from the name of a recurring item is a new one each time.
+func (m *Meeting) isSettledMotion(p Placement) bool {
+	it := m.Item(p.Item)
+	if it == nil || !p.isMotion() || !slices.Contains(m.ChosenMotions(it), p.Offer) {
+		return false
+	}
+	return m.wasTaken(it) || !slices.Contains(m.WaitingMotions(it), p)
+}
+
+// wasTaken reports whether the meeting took an item, and did not set it aside.
+func (m *Meeting) wasTaken(it *Item) bool {
+	return !it.Skipped && (len(it.Spans) > 0 || m.hasMinutesContent(it))
+}
+
+// quotesSettledMotion reports whether a line of the programme has words of a motion that m dealt
+// with under the item.
+func (m *Meeting) quotesSettledMotion(item ID, line string) bool {
+	isQuoted := func(motion string) bool {
+		return slices.ContainsFunc(strings.Split(motion, "\n"), func(part string) bool {
+			return name.Search(part) != "" && strings.Contains(name.Search(line), name.Search(part))
+		})
+	}
+	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Item == item && isQuoted(r.AsMoved) }) ||
+		slices.ContainsFunc(m.storedPlan, func(p Placement) bool {
+			return p.Item == item && isQuoted(p.Offer) && m.isSettledMotion(p)
+		})
+}
+
+// isOneOff reports whether a planned item of the last meeting does not recur. An item that is
+// itself a motion returns only while it is unfinished.
+func (b nextMeetingBuilder) isOneOff(planned *Item) bool {
+	isMotion := planned.StatedMotion() != "" && planned.Part != LastTime
+	isSettled := isMotion && !b.last.isUnfinishedItem(b.last.Item(planned.ID))
+	if b.review == verbatim {
+		isSettled = planned.quotedMotion() != ""
+	}
+	return isSettled || planned.Motion() != "" || planned.isCarriedOver()
+}

@@ -1,0 +1,122 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"thuky/meeting/name"
+)
+
+// isUnfinishedItem reports whether m postponed an item, or never reached its motions. The item may be nil.
+func (m *Meeting) isUnfinishedItem(it *Item) bool {
+	if it == nil || it.Part == LastTime {
+		return false
+	}
+
+	for above := it; above != nil && it.Skipped; above = m.Parent(above) {
+		if above.Disposal == ItemPostponed {
+			return true
+		}
+	}
+	isWorded := it.StatedMotion() != "" || m.ChosenMotions(it) != nil
+	hasMotions := len(m.Waiting(it)) > 0 || (isWorded && len(m.WaitingMotions(it)) > 0)
+	return hasMotions && len(it.Spans) == 0 && !it.Skipped && !m.wasTaken(it)
+}
+
+// isUnfinishedElection reports whether m postponed the election t, or its item.
+func (m *Meeting) isUnfinishedElection(t *Title) bool {
+	return m.IsPostponed(t) || (m.LastRound(t) == nil && m.isUnfinishedItem(m.Item(m.ItemForElection(t.ID))))
+}
+
+// unfinishedIn returns the IDs of the items and elections of x that the last meeting left unfinished.
+func (b nextMeetingBuilder) unfinishedIn(x inheritedBusiness) (ids []ID) {
+	for _, n := range x.agenda {
+		if n.Motion() != "" || n.isCarriedOver() {
+			ids = append(ids, n.ID)
+		}
+	}
+	for _, it := range filter(b.last.Items, b.last.isUnfinishedItem) {
+		ids = append(ids, x.itemIDs[it.ID])
+	}
+	for _, t := range filter(b.last.Titles, b.last.isUnfinishedElection) {
+		ids = append(ids, x.electionIDs[t.ID], x.itemIDs[b.last.ItemForElection(t.ID)])
+	}
+	return filter(ids, func(id ID) bool { return id != "" })
+}
+
+// IsPreliminary reports whether an item of the type p precedes the business of a meeting.
+func (p Part) IsPreliminary() bool { return p.info().preliminary }
+
+// eventsToResume returns the event payloads that add the unfinished part of x to the meeting base,
+// which has its own agenda. An item or election of base stands for the one with the same name.
+func (b nextMeetingBuilder) eventsToResume(x inheritedBusiness, base *Meeting) (bodies []Body) {
+	var before ID
+	isBusiness := func(it *Item) bool { return it.Level == 1 && !it.Part.IsPreliminary() && !it.Slot.ProgrammeOnly }
+	if first := findFunc(base.Items, isBusiness); first != nil {
+		before = first.ID
+	}
+
+	unfinished, inBase := b.unfinishedIn(x), map[ID]ID{}
+	var shared, added []NewItem // with their IDs in base
+	for _, n := range x.agenda {
+		if own := findFunc(base.Items, func(it *Item) bool { return it.Resumes(n) }); own != nil {
+			inBase[n.ID], n.ID = own.ID, own.ID
+			if !slices.ContainsFunc(shared, func(other NewItem) bool { return other.ID == n.ID }) {
+				shared = append(shared, n)
+			}
+		} else if slices.Contains(unfinished, n.ID) {
+			inBase[n.ID], n.Minutes = n.ID, 0
+			added, bodies = append(added, n), append(bodies, ItemInserted{NewItem: n, Before: before, Planned: true})
+		}
+	}
+	bodies = append(bodies, b.eventsToResumeElections(x, base, inBase)...)
+
+	var rows []Placement
+	for _, row := range b.nextPlan(x.agenda, x.itemIDs, x.electionIDs) {
+		isNewElection := row.Title != "" && inBase[row.Title] != ""
+		isNewMotion := row.isMotion() && inBase[row.Item] == row.Item
+		if inBase[row.Item] != "" && (isNewElection || isNewMotion) {
+			rows = append(rows, row.Under(inBase[row.Item]))
+		}
+	}
+	if rows != nil {
+		bodies = append(bodies, base.EventToPlace(rows...))
+	}
+
+	agenda, itemIDs := append(shared, added...), maps.Clone(x.itemIDs)
+	for old, id := range itemIDs {
+		itemIDs[old] = inBase[id]
+	}
+	lacksText := func(n NewItem) bool { return base.Item(n.ID) == nil || base.Item(n.ID).Note == "" }
+	return slices.Concat(bodies, b.eventsToKeepItemsConfidential(agenda, itemIDs),
+		b.carryOverNotesAndMotionsEvents(filter(agenda, lacksText)))
+}
+
+// Resumes reports whether n has the name of an item that comes from the last meeting, or the words
+// of its motion. It ignores the words that carrying an item over adds.
+func (n NewItem) Resumes(carried NewItem) bool {
+	names := []string{n.Name, n.Name + carriedOverSuffix[0], n.Name + carriedOverSuffix[1]}
+	isSameMotion := carried.Motion() != "" && name.Equal(n.AsMotion(), carried.Motion())
+	return isSameMotion || slices.ContainsFunc(names, func(own string) bool { return name.Equal(own, carried.Name) })
+}
+
+// eventsToResumeElections returns the event payloads that give the elections of base the voting rules
+// of their namesakes in x, and that add the other unfinished ones. It adds the IDs of those to inBase.
+func (b nextMeetingBuilder) eventsToResumeElections(x inheritedBusiness, base *Meeting, inBase map[ID]ID) []Body {
+	var bodies []Body
+	for _, n := range x.elections {
+		own := findFunc(base.Titles, func(t *Title) bool { return name.Equal(t.Name, n.Name) })
+		if own != nil {
+			changed := TitleChanged{own.NewTitle}
+			changed.Rule = n.Rule.WithSeats(own.Rule.Quota)
+			if changed.check(base, time.Time{}) == nil {
+				bodies = append(bodies, changed)
+			}
+		} else if slices.Contains(b.unfinishedIn(x), n.ID) {
+			inBase[n.ID], n.From = n.ID, inBase[n.From]
+			bodies = append(bodies, TitleAdded{n})
+		}
+	}
+	return bodies
+}

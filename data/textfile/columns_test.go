@@ -111,6 +111,37 @@ func TestRead_FollowsTabStops(t *testing.T) {
 		"Item · Receipts · Payments\n"+long+" · 450")
 }
 
+func TestRead_TickKeepsItsColumn(t *testing.T) {
+	const (
+		stops = `<tabs><tab val="left" pos="4500"/><tab val="left" pos="6800"/></tabs>`
+		lines = "Unit\tPassed\tFailed\nNorth\tx\nSouth\t\tx"
+		long  = "\nDepartment of General Legal Affairs\tx" // it passes the first stop only in a wide font
+	)
+	for body, want := range map[string]string{
+		wordParagraphs(stops, lines):      "| South | | x |",
+		wordParagraphs(stops, lines+long): "“South”",
+		wordParagraphs("", lines):         "“South”",
+	} {
+		text, err := convertFileContent(fixture.DOCX(t, body, "", ""), ".docx")
+		got := name.Normalize(strings.Join(text.Lines, " ") + text.DescribeLostContent()[lang.English])
+		if err != nil || !strings.Contains(got, want) || strings.Contains(got, "| South | x") {
+			t.Errorf("got %q, %v; want %s", got, err, want)
+		}
+	}
+}
+
+func TestRead_MergedCellReachesEachRow(t *testing.T) {
+	row := func(unit, merge, award string) string {
+		return "<tr><tc>" + wordParagraph(unit) + "</tc><tc><tcPr>" + merge + "</tcPr>" +
+			wordParagraph(award) + "</tc></tr>"
+	}
+	rows := row("North", `<vMerge val="restart"/>`, "Flag") + row("South", "<vMerge/>", "") +
+		row("West", "<vMerge/>", "") + row("East", "", "")
+
+	checkLines(t, "a.docx", fixture.DOCX(t, "<tbl>"+rows+"</tbl>", "", ""),
+		"| North | Flag |\n| South | Flag |\n| West | Flag |\n| East | |")
+}
+
 func TestRead_SpacesAfterSentenceMakeNoTable(t *testing.T) {
 	for _, lines := range []string{
 		"The roof leaks.   We must mend it\nThe door sticks!    Ben will oil it",
@@ -145,7 +176,7 @@ func TestSeparateTabbedFigures_KeepsOnlyKnownColumns(t *testing.T) {
 	for pasted, want := range map[string]string{
 		"Item\tIn\tOut\nHall\t450":   "Item · In · Out\nHall · 450",
 		"Item\tIn\tOut\nHall\t\t450": "Item\tIn\tOut\nHall\t\t450",
-		"Item\tWho\tBy\nRoof\tAnn":   "Item\tWho\tBy\nRoof\tAnn",
+		"Item\tWho\tBy\nRoof\tAnn":   "Item · Who · By\nRoof · Ann",
 	} {
 		if got := markup.SeparateTabbedFigures(pasted); got != want {
 			t.Errorf("got %q, want %q", got, want)

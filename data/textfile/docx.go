@@ -28,8 +28,9 @@ func (c *documentConverter) addDocument(d docx.Document) {
 type documentConverter struct {
 	*builder
 
-	indents []int        // indent of each open level of the current list, outermost first
-	pending []sourceLine // lines that may continue as a table
+	indents  []int        // indent of each open level of the current list, outermost first
+	pending  []sourceLine // lines that may continue as a table
+	repeated int          // bytes that merged cells have added
 }
 
 func (c *documentConverter) addBlocks(blocks []docx.Block) {
@@ -184,8 +185,22 @@ func (c *documentConverter) addWordTable(t docx.Table) {
 			rows[i] = append(rows[i], joinCellLines(lines))
 		}
 	}
+	c.repeatMergedCells(rows, t.MergedUp)
+
 	boldHeader := len(t.Rows) > 1 && isBoldRow(t.Rows[0]) && !isBoldRow(t.Rows[len(t.Rows)/2])
 	c.addTable(rows, t.Header || boldHeader)
+}
+
+// repeatMergedCells copies the text of each merged cell to its further rows. It stops once the
+// copies alone make the text too long to be accepted, so that a small file cannot fill the memory.
+func (c *documentConverter) repeatMergedCells(rows [][]string, mergedUp []docx.CellIndex) {
+	for _, at := range mergedUp {
+		hasCellAbove := at.Row > 0 && at.Column < len(rows[at.Row-1])
+		if hasCellAbove && rows[at.Row][at.Column] == "" && c.repeated <= utf8.UTFMax*MaxCharacters {
+			rows[at.Row][at.Column] = rows[at.Row-1][at.Column]
+			c.repeated += len(rows[at.Row][at.Column])
+		}
+	}
 }
 
 // joinCellLines joins the lines of a cell, since a cell of the minutes has only one.

@@ -70,7 +70,7 @@ func (t Text) DescribeLostContent() lang.Text {
 	return lang.Join(slices.DeleteFunc([]lang.Text{t.describeUnclearRows(), t.describeGaps()}, isEmpty), " ")
 }
 
-// describeUnclearRows returns a sentence that names the first rows whose figures have no known
+// describeUnclearRows returns a sentence that names the first rows whose cells have no known
 // column. It is empty if there are none.
 func (t Text) describeUnclearRows() lang.Text {
 	const maxRows, maxRunes = 4, 30
@@ -88,7 +88,7 @@ func (t Text) describeUnclearRows() lang.Text {
 		labels = append(labels, "…")
 	}
 	return lang.Text{
-		"Không rõ số thuộc cột nào nên không kẻ bảng: %s.", "Kept as text, because the columns are unclear: %s.",
+		"Không rõ ô thuộc cột nào nên không kẻ bảng: %s.", "Kept as text, because the columns are unclear: %s.",
 	}.With(strings.Join(labels, ", "))
 }
 

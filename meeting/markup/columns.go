@@ -18,7 +18,7 @@ type Columns struct {
 	// JoinsFigures is true if two figures are side by side, and would read as one in a sentence.
 	JoinsFigures bool
 
-	// Fit says how the figures were assigned to columns. If it is NoFit, Rows must not be shown
+	// Fit says how the cells were assigned to columns. If it is NoFit, Rows must not be shown
 	// as a table; use [Columns.Texts] instead.
 	Fit Fit
 
@@ -26,14 +26,14 @@ type Columns struct {
 	Doubtful []int
 }
 
-// A Fit is the evidence for the columns of a table's figures.
+// A Fit is the evidence for the columns of a table's cells.
 type Fit int
 
 // The types of evidence.
 const (
-	FitByCount    Fit = iota // every row has all its cells, or the table has no figures
+	FitByCount    Fit = iota // every row has all its cells
 	FitByPosition            // the cells line up, provided that all characters have the same width
-	NoFit                    // a figure could be in more than one column
+	NoFit                    // a cell could be in more than one column
 )
 
 // Format returns the markup of the table, or [Columns.Texts] if the columns do not fit.

@@ -12,7 +12,7 @@ import (
 const usualTabWidth, narrowTabWidth = 8, 4
 
 // alignRows returns the cells of rows in their columns, the evidence for that, and the indexes
-// of the rows that need it. A figure gets a column only if all the readings that fit agree.
+// of the rows that need it. A cell gets a column only if all the readings that fit agree.
 func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 	if grid := spreadsheetGrid(rows); grid != nil {
 		return grid, FitByCount, nil
@@ -34,16 +34,13 @@ func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 		return inOrder, FitByCount, nil
 	}
 	counted := cellsByTabs(rows, width)
-	if figures > 0 && !slices.ContainsFunc(rows, spacedRow.skipsCell) { // one tab may have passed several columns
+	if !slices.ContainsFunc(rows, spacedRow.skipsCell) { // one tab may have passed several columns
 		counted = nil
 	}
 	readings := slices.DeleteFunc([][][]string{counted, seen, cellsByPosition(rows, narrowTabWidth)},
 		func(reading [][]string) bool { return reading == nil || len(reading[0]) != width })
 	differs := func(other [][]string) bool { return !slices.EqualFunc(readings[0], other, slices.Equal) }
-	switch {
-	case figures == 0:
-		return append(readings, inOrder)[0], FitByCount, nil
-	case len(readings) == 0 || slices.ContainsFunc(readings, differs):
+	if len(readings) == 0 || slices.ContainsFunc(readings, differs) {
 		return inOrder, NoFit, short
 	}
 	return readings[0], FitByPosition, short

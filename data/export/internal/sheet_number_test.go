@@ -22,6 +22,7 @@ func TestParseNumber_AcceptsOnlyPrintedForms(t *testing.T) {
 	t.Parallel()
 	for s, want := range map[string]float64{
 		"0":            0,
+		"09":           9,
 		"13":           13,
 		"1.234":        1234,
 		"1.234.567,25": 1234567.25,
@@ -38,7 +39,7 @@ func TestParseNumber_AcceptsOnlyPrintedForms(t *testing.T) {
 		}
 	}
 	for _, s := range []string{
-		"", "-", "%", "05", "1,2,3", "1.23", "1.2345", "12345.678", "1,", ",5", "1 000", "1e3", "0x1", "Inf", "NaN",
+		"", "-", "%", "005", "1,2,3", "1.23", "1.2345", "12345.678", "1,", ",5", "1 000", "1e3", "0x1", "Inf", "NaN",
 		"12/13", "1234567890123456", "١",
 	} {
 		if f, ok := sheet.ParseNumber(layout.TypographyOf(paper.Document{}), s); ok {

@@ -14,6 +14,7 @@ type printedNumber struct {
 	decimals int    // digits after the decimal separator
 	grouped  bool   // has thousands separators
 	percent  bool
+	padded   bool // a count below ten with a leading zero, as Vietnamese documents write it
 }
 
 // maxDigits is the precision of a spreadsheet. Longer strings of digits are
@@ -24,7 +25,10 @@ const maxDigits = 15
 // document's country.
 func ParseNumber(t *layout.Typography, s string) (f printedNumber, ok bool) {
 	if t.DecimalSeparator == "." {
-		s = swapSeparators.Replace(s)
+		return parseCommaDecimal(swapSeparators.Replace(s))
+	}
+	if len(s) == 2 && s[0] == '0' && onlyDigits(s) {
+		return printedNumber{plain: s, padded: true}, true
 	}
 	return parseCommaDecimal(s)
 }
@@ -32,7 +36,7 @@ func ParseNumber(t *layout.Typography, s string) (f printedNumber, ok bool) {
 var swapSeparators = strings.NewReplacer(",", ".", ".", ",")
 
 // parseCommaDecimal parses a number with a decimal comma and optional dots
-// between thousands. It rejects a leading zero, as in "05", which marks a code
+// between thousands. It rejects a leading zero, as in "005", which marks a code
 // and not a quantity.
 func parseCommaDecimal(s string) (f printedNumber, ok bool) {
 	body, percent := strings.CutSuffix(s, "%")

@@ -227,6 +227,8 @@ func (b workbook) columnStyle(c columnFormat, align paper.Align) (int, error) {
 		format = "0"
 		if c.grouped {
 			format = "#,##0"
+		} else if c.padded {
+			format = "00"
 		}
 		if c.decimals > 0 {
 			format += "." + strings.Repeat("0", c.decimals)
@@ -267,6 +269,7 @@ type columnFormat struct {
 	numeric  bool // has at least one number, and no other text
 	decimals int
 	grouped  bool
+	padded   bool
 	percent  bool
 	width    int // longest line, in characters
 }
@@ -298,6 +301,7 @@ func (b workbook) columnFormats(t paper.Table) []columnFormat {
 			}
 			columns[i].decimals = max(columns[i].decimals, f.decimals)
 			columns[i].grouped = columns[i].grouped || f.grouped
+			columns[i].padded = columns[i].padded || f.padded
 		}
 		columns[i].percent = percents > 0
 		columns[i].numeric = allNumbers && numbers > 0 && (percents == 0 || percents == numbers)

@@ -47,12 +47,16 @@ type Slot struct {
 	// OpenEnded marks an item for which the programme gives no duration, although it gives one
 	// for other items. It has no effect while the item has a duration.
 	OpenEnded bool `json:"openEnded,omitempty"`
+	// WithParent marks a sub-item that a motion of an item above it decides, as in a consent
+	// calendar. See [Meeting.SharesParentsVote].
+	WithParent bool `json:"withParent,omitempty"`
 }
 
 // Equal reports whether s and other are the same in every field.
 func (s Slot) Equal(other Slot) bool {
 	isSameTime := s.At == other.At && s.Day == other.Day && s.OpenEnded == other.OpenEnded
-	return isSameTime && s.ProgrammeOnly == other.ProgrammeOnly && slices.Equal(s.Lines, other.Lines)
+	isSameRole := s.ProgrammeOnly == other.ProgrammeOnly && s.WithParent == other.WithParent
+	return isSameTime && isSameRole && slices.Equal(s.Lines, other.Lines)
 }
 
 // Start returns the clock time of s on its day, or the zero time if s has no clock time.
@@ -91,7 +95,9 @@ var ErrProgrammeOnly = newUserError("the item is in the programme only", lang.Te
 // Kind returns the name and version of the event in the record.
 func (b ProgrammeSet) Kind() string {
 	hasDays := slices.ContainsFunc(b.Items, func(s ItemSlot) bool { return s.Day != 0 })
-	return eventKindWithFeatures("programme-set/1", daysFeature.asSliceIf(hasDays))
+	hasConsent := slices.ContainsFunc(b.Items, func(s ItemSlot) bool { return s.WithParent })
+	return eventKindWithFeatures("programme-set/1",
+		daysFeature.asSliceIf(hasDays), consentFeature.asSliceIf(hasConsent))
 }
 
 func (b ProgrammeSet) isUndoneWithPreviousEvent() bool { return b.With }

@@ -25,6 +25,10 @@ func init() {
 		r.do(Created{defaultSetup()}, ProgrammeSet{Items: []ItemSlot{{"i3", Slot{At: "07:30", Day: 1}}}})
 		r.do(ItemBegun{"i1"}, Closed{})
 	}
+	goldenRecords["every-consent-item"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, ProgrammeSet{Items: []ItemSlot{{"i3", Slot{WithParent: true}}}})
+		r.do(ItemBegun{"i1"}, Closed{})
+	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return timed })
 	outcomeTable = append(outcomeTable, "programme-set/1 + + finishing")
 	randomBodies["programme-set/1"] = func(d generator) Body {

@@ -65,6 +65,9 @@ const motionsFeature feature = "motions"
 // daysFeature marks a [ProgrammeSet] that has items on a later day.
 const daysFeature feature = "days"
 
+// consentFeature marks a [ProgrammeSet] that sets [Slot.WithParent].
+const consentFeature feature = "consent"
+
 // retypedFeature marks a [PaperMended] without a reason, which no document mentions.
 const retypedFeature feature = "retyped"
 
@@ -76,7 +79,7 @@ const spokenFeature feature = "spoken"
 // type.
 func (f feature) isKnown() bool {
 	switch f {
-	case motionsFeature, daysFeature,
+	case motionsFeature, daysFeature, consentFeature,
 		pageFeature, designatedFeature, amendedFeature, winnersFeature, joinedFeature, pledgeFeature,
 		weightedFeature, numberedFeature, questionsFeature, detailedFeature, classifiedFeature, retypedFeature,
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, untimedFeature, lateFeature,

@@ -112,6 +112,10 @@ func toItemData(m *meeting.Meeting, it *meeting.Item) ItemData {
 		meeting.ItemDone:        "done",
 		meeting.ItemSkippedOver: "skipped",
 	}[it.State()]
+	if m.WasTakenWithParent(it) {
+		state = "done"
+	}
+
 	motions := mapSlice(it.Submissions, func(s *meeting.Submission) SubmissionData {
 		return SubmissionData{s.ID, s.Question, s.Mover, s.Seconder}
 	})

@@ -163,6 +163,8 @@ func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
 	switch {
 	case w.isUnusedProposal(s), w.M.IsOnlyInProgramme(s.Item) && !s.hasSecretaryEdits():
 		return false
+	case w.M.WasTakenWithParent(s.Item): // its heading says what the vote decided
+		return true
 	case len(s.Item.Spans) > 0:
 		return !w.forReading || s.needsHeading()
 	case w.M.PrintsAsTyped() && w.M.Phase() != meeting.Planned && w.wasTypedAsHeading(s.Item):

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -21,18 +22,13 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	}
 	w := newWriter(m)
 	slots, end := scheduleItems(m)
-	when := w.FormatClock(m.Info.Start)
-	if end.After(m.Info.Start) {
-		when = w.Localise(lang.Text{"%s (%d phút)", "%s (%d minute(s))"},
-			w.formatTimeSlot(timeSlot{from: m.Info.Start, to: end}), int(end.Sub(m.Info.Start).Minutes()))
-	}
-	w.WriteCentred(when + ", " + w.FormatDate(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
+	w.WriteCentred(w.formatMeetingTimes(end) + ", " + prose.TextOrBlankField(m.Info.Place))
 	types := meeting.TemplatesOf(cmp.Or(m.Info.Locale.Language, meeting.Vietnam), nil)
 	for _, s := range slots {
 		w.writePassageHeading(s)
 		if s.item.Skipped {
 			w.WriteItalic(w.SkippedItemSentence(s.item))
-		} else if !m.IsOnlyHeadingForSubItems(s.item) {
+		} else if !m.IsOnlyHeadingForSubItems(s.item) && !m.SharesParentsVote(s.item) {
 			w.writePassages(s.item, types)
 		}
 	}
@@ -49,6 +45,21 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	}
 	d.Subject = w.SubjectLines()
 	return []document.Document{d}
+}
+
+// formatMeetingTimes returns the date and the planned times of the meeting, whose end may be zero.
+func (w *writer) formatMeetingTimes(end time.Time) string {
+	start := w.M.Info.Start
+	when := w.FormatClock(start)
+	switch {
+	case !end.After(start):
+	case w.FormatDate(end) != w.FormatDate(start):
+		return w.FormatDateTime(start) + " - " + w.FormatDateTime(end)
+	default:
+		when = w.Localise(lang.Text{"%s (%d phút)", "%s (%d minute(s))"},
+			w.formatTimeSlot(timeSlot{from: start, to: end}), int(end.Sub(start).Minutes()))
+	}
+	return when + ", " + w.FormatDate(start)
 }
 
 // writePassageHeading writes the time, name and speaker of an agenda item.
@@ -79,7 +90,7 @@ func (w *writer) runSheetData(slots []timeSlot, types []meeting.Template) docume
 			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(m.LeadOf(s.item)),
 			"", w.cueForItem(w.byChosenType(s.item, types)[0], standardMotion(m, s.item, types)), "",
 		}
-		if m.IsOnlyHeadingForSubItems(s.item) {
+		if m.IsOnlyHeadingForSubItems(s.item) || m.SharesParentsVote(s.item) {
 			row[5] = ""
 		}
 		switch {

@@ -63,7 +63,7 @@ func ItemMark(m *meeting.Meeting, it *meeting.Item) string {
 		return "✗"
 	case state == meeting.ItemSkippedOver:
 		return "–"
-	case state == meeting.ItemDone,
+	case state == meeting.ItemDone, m.WasTakenWithParent(it),
 		!m.EarliestStartOfItemOrSubItems(it).IsZero() && !slices.ContainsFunc(m.ItemWithSubItems(it), isUnfinished):
 		return "✓"
 	}

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/data/fixture"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/agendatext"
 )
 
@@ -62,7 +63,7 @@ func readAgendaContent(t *testing.T, name string, content []byte) *agendaFile {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
 	fixture.Write(t, path, content)
-	file, err := readAgendaFile(path)
+	file, err := readAgendaFile(path, lang.English)
 	fixture.Must(t, err)
 	return file
 }

@@ -22,8 +22,8 @@ type agendaFile struct {
 	losses  []string  // sentences about the text and motions of the items that it replaces
 }
 
-// readAgendaFile reads the agenda at path. It returns nil if path is empty.
-func readAgendaFile(path string) (*agendaFile, error) {
+// readAgendaFile reads the agenda at path, with the dates of the language l. It returns nil if path is empty.
+func readAgendaFile(path string, l lang.Lang) (*agendaFile, error) {
 	if path == "" {
 		return nil, nil
 	}
@@ -31,7 +31,8 @@ func readAgendaFile(path string) (*agendaFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	var draft agendatext.Draft
+	now := time.Now()
+	draft := agendatext.Draft{Locale: meeting.LocaleAt(meeting.LanguageIn(l, now), now), Now: now}
 	if err := draft.Append(strings.Join(lines, "\n")); err != nil {
 		return nil, err
 	}

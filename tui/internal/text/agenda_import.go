@@ -82,6 +82,7 @@ var (
 		agendatext.AsText:      {"chữ", "text"},
 		agendatext.AsTime:      {"giờ", "time"},
 		agendatext.AsPresenter: {"phụ trách", "presenter"},
+		agendatext.AsDay:       {"ngày", "day"},
 		agendatext.AsColumns:   {"tên cột", "headings"},
 	}
 )

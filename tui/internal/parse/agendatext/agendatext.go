@@ -8,20 +8,23 @@
 //
 // The proposal follows the structure of the text: sequences of numbers,
 // headings, emphasis, indentation and tables. The only words that it knows are
-// the title "Agenda", the headings of columns and of people, "Total" and the units of time.
+// the title "Agenda", the headings of columns and of people, "Total", and the words for times and days.
 //
 // A label is an item's number as it was written, such as "2." or "b)". The lead
 // is the person who presents an item.
 package agendatext
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // The limits of an agenda. The first two apply to the whole text, including the
@@ -86,10 +89,13 @@ type Item struct {
 	Lead    string
 	Minutes int // 0 if none follows from the text
 	Slot    meeting.Slot
-	Text    []string // the paragraphs that start the item's minutes
-	RowText int      // how many of Slot.Lines come from the other cells of the item's row
-	InCell  []string // those of Slot.Lines that are in the item's own cell
-	Line    int      // the index of the item in [Draft.Lines]
+	Text    []string  // the paragraphs that start the item's minutes
+	RowText int       // how many of Slot.Lines come from the other cells of the item's row
+	InCell  []string  // those of Slot.Lines that are in the item's own cell
+	Date    time.Time // of its day, at midnight UTC; zero if the text gives none
+	Line    int       // the index of the item in [Draft.Lines]
+
+	leadLines []int // the indexes of the other lines that name its Lead
 }
 
 // Agenda returns the items that the lines make with their current roles. It
@@ -98,6 +104,7 @@ func (d *Draft) Agenda() (Agenda, error) {
 	lines := d.roles()
 	items, mayBeEvening := d.items(lines)
 	details, detailLines := d.details(lines)
+	details.When = d.withFirstDay(details.When)
 	return Agenda{items, details, detailLines, d.parts(lines, detailLines), mayBeEvening}, d.checkLimits(items)
 }
 
@@ -105,17 +112,18 @@ func (d *Draft) Agenda() (Agenda, error) {
 func (d *Draft) items(lines []Line) (items []Item, mayBeEvening bool) {
 	var timings []timing
 	var pending timing // from a line that has only a time
-	day := 0
+	day := programmeDay{date: d.firstDate(lines)}
 	for i, line := range lines {
 		r := d.rows[i]
+		if r.headsDay() && len(items) > 0 {
+			day = day.next(r.date)
+		}
+
 		switch {
 		case line.Role == AsItem:
-			if r.startsDay && len(items) > 0 {
-				day++
-			}
 			items = append(items, r.item(i, line.Level, d.LeadsAreText))
-			items[len(items)-1].Slot.Day = day
-			if !pending.hasStartOrDuration() {
+			items[len(items)-1].Slot.Day, items[len(items)-1].Date = day.number, day.date
+			if !pending.hasStartOrDuration() || r.hasTypedTime {
 				pending = r.timing
 			}
 			timings, pending = append(timings, pending), timing{}
@@ -126,11 +134,12 @@ func (d *Draft) items(lines []Line) (items []Item, mayBeEvening bool) {
 			}
 			_, lead := cutCaption(r.source)
 			items[owner].addLead(lead)
+			items[owner].leadLines = append(items[owner].leadLines, i)
 		case line.Role == AsText:
 			items[len(items)-1].addText(r)
 		case line.Role == AsTime && r.timesNextItem:
 			pending = r.timing
-		case line.Role == AsTime:
+		case line.Role == AsTime && !d.rows[items[len(items)-1].Line].hasTypedTime:
 			timings[len(timings)-1] = r.timing
 		}
 	}
@@ -143,7 +152,7 @@ func (d *Draft) items(lines []Line) (items []Item, mayBeEvening bool) {
 // item returns the item that the row makes, without its times.
 func (r *row) item(index, level int, leadsAreText bool) Item {
 	it := Item{Lead: r.lead, Line: index}
-	it.Level, it.Label, it.Name, it.Slot.Lines = level, r.label.text, r.title, slices.Clone(r.text)
+	it.Level, it.Label, it.Name, it.Slot.Lines = level, r.label.text, r.name(), slices.Clone(r.text)
 	switch {
 	case r.title == "":
 		it.Label, it.Name, it.Lead, it.Slot.Lines = "", r.source, "", nil
@@ -153,6 +162,18 @@ func (r *row) item(index, level int, leadsAreText bool) Item {
 	it.RowText, it.Slot.ProgrammeOnly = len(it.Slot.Lines), r.isProgrammeOnly()
 	return it
 }
+
+// name returns the row's title without a final full stop or semicolon. An ellipsis stays, and so
+// do the stops of "A.O.B.".
+func (r *row) name() string {
+	title := strings.TrimRight(strings.TrimSuffix(r.title, "./."), "; ")
+	if !dottedEnd().MatchString(title) {
+		title = strings.TrimSpace(strings.TrimSuffix(title, "."))
+	}
+	return cmp.Or(title, r.title)
+}
+
+var dottedEnd = lazy.Regexp(`\.\pL?\.$`)
 
 // addText adds the row to the item's minutes, or to its lines in the programme. Those are plain
 // text, so the cells of a table are joined there.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"thuky/meeting"
@@ -14,7 +15,7 @@ import (
 // read returns a draft of text.
 func read(t testing.TB, text string) *agendatext.Draft {
 	t.Helper()
-	var d agendatext.Draft
+	d := agendatext.Draft{Now: time.Date(2026, time.December, 1, 0, 0, 0, 0, time.UTC)}
 	if err := d.Append(text); err != nil {
 		t.Fatalf("%q: %v", text, err)
 	}

@@ -3,6 +3,7 @@ package agendatext
 import (
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"thuky/meeting"
@@ -21,6 +22,7 @@ const (
 	AsTime      // the time of the item next to it
 	AsColumns   // the header of a table, which is left out
 	AsPresenter // the lead of the item above
+	AsDay       // the heading of a day, which dates the items below it
 )
 
 // isBelowItem reports whether a line with the role r needs an item above it.
@@ -63,6 +65,9 @@ type Line struct {
 type Draft struct {
 	// LeadsAreText makes a cell the item's text if no heading calls it the lead.
 	LeadsAreText bool
+	// Locale and Now decide how the date in the heading of a day is read.
+	Locale meeting.Locale
+	Now    time.Time
 
 	rows              []*row
 	lines, characters int // the size of the text so far
@@ -97,12 +102,14 @@ func (d *Draft) Append(text string) error {
 	d.rows, d.characters = append(d.rows, rows...), characters
 	d.lines = rows[len(rows)-1].number
 	link(d.rows, looseDistance) // the new rows may continue an earlier list
+	d.findDayHeadings(len(d.rows) - len(rows))
 	d.nestNewItems()
 	if len(d.rows) == len(rows) {
 		leaveOutPreamble(rows)
 		settleDetails(rows)
 	}
 	doubtDurations(rows)
+	d.doubtLostTimes(len(d.rows) - len(rows))
 	return nil
 }
 
@@ -202,9 +209,6 @@ func (d *Draft) SwitchText(first, last int) {
 		r.isInMinutes = toMinutes
 	}
 }
-
-// SwitchDay starts a new day at the item on the line with the given index, or takes that back.
-func (d *Draft) SwitchDay(index int) { d.rows[index].startsDay = !d.rows[index].startsDay }
 
 // Include brings the lines from first to last into the agenda. A single line
 // becomes an item. Several lines get the roles that their layout suggests.

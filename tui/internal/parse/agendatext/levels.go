@@ -118,6 +118,8 @@ func (r *row) canEnclose(child, next *row) bool {
 		return false
 	case other.mark == bulleted:
 		return true
+	case r.lacksNumberOf(child):
+		return false
 	case other.mark == numbered:
 		isZero := slices.Equal(child.label.numbers, []int{0})
 		startsList := child.label.isFirst() && !isZero
@@ -126,7 +128,20 @@ func (r *row) canEnclose(child, next *row) bool {
 	}
 	isSchedule := other.mark == timed && child.hasStart && next.style() == other
 	isSection := own.mark == unmarked && child.header != nil
-	isRowOfSchedule := own.mark == tabular && r.countFilled() > 1 // its time is missing or unreadable
+	isRowOfSchedule := own.mark == tabular && !r.isTitleOfRows() // its time is missing or unreadable
 	mayHeadSchedule := !r.isTimed() && !isRowOfSchedule && own.mark != unmarked
 	return isSection || (isSchedule && mayHeadSchedule)
+}
+
+// isTitleOfRows reports whether a row of a table has nothing but words in its first cell. Words in
+// any other cell are an item whose time or number is empty.
+func (r *row) isTitleOfRows() bool {
+	return r.isAcross || (r.countFilled() == 1 && !isBlank(r.cells[0]) && r.column(0) != titleColumn)
+}
+
+// lacksNumberOf reports whether r is a full row of the same table as other, apart from its number.
+func (r *row) lacksNumberOf(other *row) bool {
+	isSameTable := r.isInTable && other.isInTable && len(r.cells) == len(other.cells)
+	hasNumberCell := other.isLabelled() && !other.label.isLettered() && other.label.rest == ""
+	return isSameTable && hasNumberCell && !r.isLabelled() && r.countFilled() > 1
 }

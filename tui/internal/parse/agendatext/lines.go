@@ -3,6 +3,7 @@ package agendatext
 import (
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -24,13 +25,15 @@ type row struct {
 	role             Role
 	level            int // of an item; 0 until it is nested
 	doubt            Doubt
-	isDecided        bool  // the secretary has chosen the role
-	timesNextItem    bool  // it has only a time, which comes before its item
-	programmeOnly    *bool // nil unless the secretary has chosen
-	isTimedFromAbove bool  // such a time precedes it
-	isInMinutes      bool  // the secretary has chosen the minutes for its text
-	startsDay        bool  // the secretary has said that a new day starts with its item
-	outdent          int   // as a presenter, it belongs this many levels above the item that it follows
+	isDecided        bool      // the secretary has chosen the role
+	timesNextItem    bool      // it has only a time, which comes before its item
+	programmeOnly    *bool     // nil unless the secretary has chosen
+	isTimedFromAbove bool      // such a time precedes it
+	isInMinutes      bool      // the secretary has chosen the minutes for its text
+	startsDay        bool      // a new day starts with its item
+	date             time.Time // of the day that it heads; zero if it gives none
+	hasTypedTime     bool      // the secretary has replaced its time
+	outdent          int       // as a presenter, it belongs this many levels above the item that it follows
 }
 
 // A layout is the appearance of a row.
@@ -43,6 +46,7 @@ type layout struct {
 	isBold      bool
 	isTableRow  bool // it is written between bars
 	isInCell    bool // it is a further line of a cell in the row above
+	isAcross    bool // its only cell is merged across the table
 	followsGap  bool // an empty line precedes it
 }
 
@@ -163,6 +167,7 @@ func (r *row) continues(above *row) bool {
 		return true
 	}
 	wraps := utf8.RuneCountInString(above.source) >= narrowestPage && !hasSuffixIn(above.source, ".!?:;")
+	wraps = wraps && !timeAtStart().MatchString(r.source)
 	return wraps && above.depth == 0 && !r.followsGap && startsWith(r.source, unicode.IsLower)
 }
 

@@ -20,6 +20,9 @@ var (
 	// mistypedTime matches the start of "9;30 Roof", "9:3O Roof" and "9.300 Roof", or all of "930".
 	mistypedTime = lazy.Regexp(`^(?:[\dOl]{1,3}[:;h]+[\dOol]+|\d\d?(?:,\d\d\b|\.\d{3}|\.\d?[Oo]+\b)|\d{3,5}$)`)
 
+	// timeAtStart matches a line that starts with something like a time of day, readable or not.
+	timeAtStart = lazy.Regexp(`(?i)^[^\pL\d]*(?:từ )?(?:\d\d?` + dash + `)?(?:` + timeOfDay + `|\d\d?g)(?:$|\PL)`)
+
 	// strayTime matches a duration, or a time that is set off from the other words of a title.
 	strayTime = lazy.Regexp(`(?i)\b\d{1,3}[ -]?(?:mins?|minutes|mn|phút)(?:$|\PL)|` +
 		`[(\[][^)]*(?:\d:\d\d|(?:\d|\b)(?:hours?|hrs?|mins?)\b|\d ?(?:giờ|tiếng))|` +
@@ -126,5 +129,20 @@ func (r *row) readDurationAmongRemarks(title string) string {
 
 // hasStrayTime reports whether something like a time remains in the words of the row.
 func (r *row) hasStrayTime() bool {
-	return r.hasMistypedTime || (!r.hasLength && (strayTime().MatchString(r.title) || strayTime().MatchString(r.lead)))
+	isUnread := r.hasMistypedTime || (!r.hasStart && timeAtStart().MatchString(r.title))
+	return isUnread || (!r.hasLength && (strayTime().MatchString(r.title) || strayTime().MatchString(r.lead)))
+}
+
+// doubtLostTimes marks each line from the index first on that starts with a time, but gives
+// neither an item nor the meeting its time.
+func (d *Draft) doubtLostTimes(first int) {
+	lines := d.roles()
+	_, details := d.details(lines)
+	for i := first; i < len(lines); i++ {
+		r, role := d.rows[i], lines[i].Role
+		isLost := (role == LeftOut || role == AsText) && !slices.Contains(details, i)
+		if isLost && lines[i].Doubt == NoDoubt && (r.hasStart || timeAtStart().MatchString(r.source)) {
+			r.role, r.doubt = role, MayBeItem
+		}
+	}
 }

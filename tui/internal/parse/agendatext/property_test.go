@@ -88,7 +88,7 @@ func checkWordsAreKept(t *rapid.T, d *agendatext.Draft, text string, places map[
 	lines := d.Lines()
 	for _, line := range lines {
 		switch line.Role {
-		case agendatext.LeftOut, agendatext.AsColumns:
+		case agendatext.LeftOut, agendatext.AsColumns, agendatext.AsDay:
 			kept = append(kept, line.Source)
 		case agendatext.AsPresenter: // the item has all but its caption
 			kept = append(kept, strings.Replace(line.Source, agendatext.Value(line.Source), "", 1))

@@ -198,7 +198,7 @@ h?|| TASK | TIME | STATUS |
 - |- Như trên;
 - |TM. BAN TỔ CHỨC`,
 	"time of the meeting": `
-- |7:00 pm, Village Hall
+-?|7:00 pm, Village Hall
 - |All members are welcome to attend.
 1 |7:00 Welcome
 t |Alma Reed

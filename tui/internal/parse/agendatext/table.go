@@ -81,7 +81,7 @@ func readMergedCells(rows []*row) {
 	for n, r := range rows {
 		if words := slices.IndexFunc(r.cells, func(cell string) bool { return !isBlank(cell) }); r.spansTable(words) {
 			title := slices.Index(r.columns, titleColumn)
-			r.cells[title], r.cells[words] = r.cells[words], ""
+			r.cells[title], r.cells[words], r.isAcross = r.cells[words], "", true
 			continue
 		}
 		above, title := rows[max(0, n-1)], slices.Index(r.columns, titleColumn)

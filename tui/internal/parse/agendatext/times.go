@@ -11,11 +11,15 @@ import (
 
 // The patterns of times, for use without regard to case.
 const (
-	meridiem    = `\s*[ap]\.?m\b\.?`
-	clock       = `\d{1,2}(?:(?::\d\d){1,2}|\s?(?:h|g|giờ)\s?[0-5]\d['’′]?|h|\s?giờ)`
-	timeOfDay   = `(?:\d{1,2}(?:[:.]\d\d)?` + meridiem + `|` + clock + `)`
-	dash        = `\s*(?:[-–—~]|to|đến)\s*`
-	period      = `(?:từ\s+)?(?:(?:` + timeOfDay + `|\d{1,2}\.\d\d)` + dash + `(?:` + timeOfDay + `|\d{1,2}\.\d\d))`
+	meridiem   = `\s*[ap]\.?m\b\.?`
+	clock      = `\d{1,2}(?:(?::\d\d){1,2}|\s?(?:h|g|giờ)\s?[0-5]\d['’′]?|h|\s?giờ)`
+	timeOfDay  = `(?:\d{1,2}(?:[:.]\d\d)?` + meridiem + `|` + clock + `)`
+	dash       = `\s*(?:[-–—~]|to|đến)\s*`
+	fullPeriod = `(?:` + timeOfDay + `|\d{1,2}\.\d\d)` + dash + `(?:` + timeOfDay + `|\d{1,2}\.\d\d)`
+	// A short period has its unit only at the end. "7 - 14h30" may be item 7, and "1-2h" a duration.
+	shortPeriod = `(?:0?[6-9]|[12]\d)(?:[-–—]` + timeOfDay + `|` + dash + `\d\d?(?:h|\s?giờ|` + meridiem + `))|` +
+		`[1-5][-–—]\d(?:[:.]\d\d)?` + meridiem
+	period      = `(?:từ\s+)?(?:` + fullPeriod + `|` + shortPeriod + `)`
 	minutesUnit = `\s*(?:minutes?|mins?\.?|phút|ph|m|p|['’′])`
 	length      = `(?:\d{1,2}(?:[.,]\d\d?)?\s*(?:hours?|hrs?|tiếng)|\d[.,]\d\d?\s*h|\d{1,4}` + minutesUnit +
 		`|\d\s*(?:hours?|hrs?|h|giờ)\s*\d\d?\s*(?:minutes?|mins?|m))`
@@ -35,7 +39,7 @@ var (
 	digits        = lazy.Regexp(`\d+`)
 	hoursPart     = lazy.Regexp(`(?i)^(\d+(?:[.,]\d+)?)\s*[htg]\D*(\d*)`)
 	leadingTime   = lazy.Regexp(`(?i)^[(\[]?(` + anyTime + `)[)\]]?(?:\s*[-–—:,]\s+|\s+)`)
-	trailingTime  = lazy.Regexp(`(?i)(?:\s*[(\[]~?(` + anyTime + `)[)\]]|\s*[-–—:,]\s+(` + length + `))[.:]?$`)
+	trailingTime  = lazy.Regexp(`(?i)(?:\s*[(\[]~?(` + anyTime + `)[)\]]|\s*[-–—:,]\s+(` + length + `))[.:;]?$`)
 )
 
 const hour, halfDay = 60, 12 * 60 // in minutes

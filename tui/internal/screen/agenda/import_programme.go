@@ -116,6 +116,7 @@ func (a Import) slotPayloads(m *meeting.Meeting, items []meeting.NewItem, with b
 	hasDurations := slices.ContainsFunc(a.Items, func(it agendatext.Item) bool { return it.Minutes > 0 })
 	for i, it := range a.Items {
 		slot, old := it.Slot, meeting.Slot{}
+		slot.Day = a.DayFrom(m.Info.Start.In(m.Info.Locale.Zone()), it)
 		slot.OpenEnded = hasDurations && it.Minutes == 0
 		if at := slot.At.On(m.Info); isEvening && !at.IsZero() {
 			slot.At = meeting.ClockTimeAt(at.Hour()+12, at.Minute())

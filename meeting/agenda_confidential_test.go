@@ -27,7 +27,7 @@ func isPublicByNature(kind string) bool {
 		"confidentiality-", "info-", "unit", "roster-", "guest", "officer-", "phrases-", "house-style-", "criteria-",
 		"scores-", "groups-", "participation-", "attendance-", "chair-", "cluster-heads-", "next-date-", "follow-ups-",
 		"item-inserted", "item-changed", "outline-", "pledge-signed", "pledge-struck", "regist", "substitute-",
-		"stay-", "holding-", "holder-", "carried-",
+		"stay-", "holding-", "holder-", "carried-", "pledge-witness-",
 	}, func(prefix string) bool { return strings.HasPrefix(kind, prefix) })
 }
 

@@ -479,7 +479,7 @@ func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
 	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet, // these have no ID
 		GroupsSet, AttendanceCounted, QuorumBasisSet, HouseStyleSet, MinutesStyleSet, NextDateSet, VotesWeighted,
-		MotionRuleSet, CeremonyPrepared, ProgrammeSet:
+		MotionRuleSet, CeremonyPrepared, ProgrammeSet, PledgeWitnessNamed:
 		return reflect.TypeOf(b) == reflect.TypeOf(set)
 	case MinutesEdited:
 		other, _ := set.(MinutesEdited)

@@ -21,13 +21,6 @@ var appointingOffices = []struct {
 	},
 }
 
-// headOffices are the usual titles of an organisation's head. Each may also be a
-// junior office, so it appoints the chair only at the top of the list.
-var headOffices = []string{
-	"President", "Chủ tịch", "Giám đốc", "Hiệu trưởng", "Bí thư", "Vụ trưởng", "Cục trưởng", "Viện trưởng",
-	"Trưởng phòng", "Trưởng ban", "Tổ trưởng",
-}
-
 // OfficerAppointmentsFromImport finds the chair and the secretary in an
 // imported member list, and returns the event payloads that appoint them.
 // imported holds the payloads that add the new members to m.
@@ -45,9 +38,6 @@ func OfficerAppointmentsFromImport(
 		offices := a.offices
 		if a.role == meeting.Chair {
 			offices = append([]string{m.Info.Head}, offices...)
-			if len(m.Units) == 0 && hasAnyJobTitle(persons[0], headOffices) {
-				offices = append(offices, persons[0].Office)
-			}
 		}
 		holders := slices.DeleteFunc(slices.Clone(persons), func(p meeting.Person) bool {
 			return !hasAnyJobTitle(p, offices)

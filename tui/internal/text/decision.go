@@ -86,25 +86,26 @@ var (
 
 // decisionEventNames names the event types of resolutions and actions.
 var decisionEventNames = map[string]lang.Text{
-	"decision-made":      {"thêm quyết định", "decision"},
-	"decision-changed":   {"sửa quyết định", "decision reworded"},
-	"decision-struck":    {"bỏ quyết định", "decision struck out"},
-	"heads-announced":    {"công bố Trưởng, Phó năm sau", "next year's leaders announced"},
-	"ceremony-prepared":  {"chuẩn bị trước phần nghi thức", "ceremony prepared"},
-	"pledge-signed":      {"ký giao ước", "pledge signed"},
-	"pledge-struck":      {"bỏ đánh dấu ký giao ước", "pledge marked as unsigned"},
-	"task-given":         {"giao việc", "action assigned"},
-	"directive-given":    {"ý kiến chỉ đạo", "action"},
-	"directive-changed":  {"sửa ý kiến chỉ đạo", "action edited"},
-	"mentions-carried":   {"nhiệm vụ đã nêu người làm, thời hạn", "actions that name their owner or date"},
-	"action-ticked":      {"đánh dấu trong sổ biên bản", "ticked in the minute book"},
-	"carried-revised":    {"cập nhật theo hội nghị trước", "updated from an earlier meeting"},
-	"follow-ups-carried": {"nhiệm vụ các hội nghị trước để lại", "actions carried over"},
-	"pledge-given":       {"nội dung giao ước", "pledge commitment"},
-	"directive-struck":   {"bỏ ý kiến chỉ đạo", "action removed"},
-	"directive-done":     {"tình trạng ý kiến chỉ đạo", "action's status changed"},
-	"amended":            {"đính chính", "correction"},
-	"letterhead-amended": {"đính chính phần đầu, phần ký của văn bản", "letterhead corrected"},
+	"decision-made":        {"thêm quyết định", "decision"},
+	"decision-changed":     {"sửa quyết định", "decision reworded"},
+	"decision-struck":      {"bỏ quyết định", "decision struck out"},
+	"heads-announced":      {"công bố Trưởng, Phó năm sau", "next year's leaders announced"},
+	"ceremony-prepared":    {"chuẩn bị trước phần nghi thức", "ceremony prepared"},
+	"pledge-signed":        {"ký giao ước", "pledge signed"},
+	"pledge-witness-named": {"ghi người chứng kiến giao ước", "witness of the pledge named"},
+	"pledge-struck":        {"bỏ đánh dấu ký giao ước", "pledge marked as unsigned"},
+	"task-given":           {"giao việc", "action assigned"},
+	"directive-given":      {"ý kiến chỉ đạo", "action"},
+	"directive-changed":    {"sửa ý kiến chỉ đạo", "action edited"},
+	"mentions-carried":     {"nhiệm vụ đã nêu người làm, thời hạn", "actions that name their owner or date"},
+	"action-ticked":        {"đánh dấu trong sổ biên bản", "ticked in the minute book"},
+	"carried-revised":      {"cập nhật theo hội nghị trước", "updated from an earlier meeting"},
+	"follow-ups-carried":   {"nhiệm vụ các hội nghị trước để lại", "actions carried over"},
+	"pledge-given":         {"nội dung giao ước", "pledge commitment"},
+	"directive-struck":     {"bỏ ý kiến chỉ đạo", "action removed"},
+	"directive-done":       {"tình trạng ý kiến chỉ đạo", "action's status changed"},
+	"amended":              {"đính chính", "correction"},
+	"letterhead-amended":   {"đính chính phần đầu, phần ký của văn bản", "letterhead corrected"},
 }
 
 // Texts for choosing what a decision, an election, an award or the meeting is.
@@ -142,3 +143,6 @@ var (
 	HeadsAnnounced = lang.Text{"công bố quyết định", "announced"}
 	HeadsAgreed    = lang.Text{"Hội nghị thống nhất", "agreed by the meeting"}
 )
+
+// PledgeWitness labels the person who signs the pledge as its witness.
+var PledgeWitness = lang.Text{"Lãnh đạo chứng kiến", "Witness"}

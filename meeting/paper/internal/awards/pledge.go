@@ -79,11 +79,11 @@ func (w *Writer) pledgeSignature(u *meeting.Unit) document.Signature {
 	return s
 }
 
-// witnessAndChairSignatures returns the signature blocks of the guest of honour, if
-// there is one, and of the chairs, with their offices. The organisation's head signs as such.
+// witnessAndChairSignatures returns the signature blocks of the witness and the chairs, with their
+// offices. If guests attend and no witness is named, that block has no name.
+// The organisation's head signs as such.
 func (w *Writer) witnessAndChairSignatures() (signatures []document.Signature) {
-	if guests := w.GuestsOfChair(); len(guests) > 0 {
-		witness := guests[0].Person
+	if witness := w.PledgeWitness(); !witness.IsZero() || len(w.GuestsOfChair()) > 0 {
 		signatures = append(signatures,
 			withOffice(w.NewSignature(w.Phrase("signatures.witness"), witness.Name), witness.Office))
 	}

@@ -201,9 +201,9 @@ func (w *writer) writeCallToSign() {
 	w.writeLine(lang.Text{
 		"Kính mời đại diện các đơn vị lên ký giao ước thi đua năm %d.", "Will the members please come forward to sign the pledge for %d.",
 	}, w.M.Info.Year+1)
-	if guests := w.GuestsOfChair(); len(guests) > 0 {
+	if witness := w.PledgeWitness(); !witness.IsZero() {
 		w.writeLine(lang.Text{"Kính mời %s chứng kiến.", "I invite %s to witness it."},
-			prose.WithCommaAfterOffice(w.guestWithOffice(guests[0])))
+			prose.WithCommaAfterOffice(prose.LowerHonorific(witness.String())))
 	}
 }
 

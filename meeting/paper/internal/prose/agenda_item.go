@@ -3,6 +3,7 @@ package prose
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -60,8 +61,22 @@ func (w *Writer) IsPresentedByChair(it *meeting.Item) bool {
 	return IsLedByChair(it) || w.NamesChair(it.Who) || w.NamesChair(presenter.Name)
 }
 
-// GuestsOfChair returns the guests who attend, other than any who takes the chair. The
-// first is the guest of honour.
+// GuestsOfChair returns the guests who attend, other than any who takes the chair.
 func (w *Writer) GuestsOfChair() []meeting.Guest {
 	return slices.DeleteFunc(w.M.GuestsAttending(), func(g meeting.Guest) bool { return w.NamesChair(g.Person.Name) })
+}
+
+// PledgeWitness returns the witness of the pledge. It returns the zero Person if the secretary
+// named none, or if the witness is marked absent.
+func (w *Writer) PledgeWitness() meeting.Person {
+	fullName, office, _ := strings.Cut(w.M.PledgeWitness, ", ")
+	witness := meeting.Person{Name: fullName, Office: office}
+	if p, known := w.M.FindParticipantByName(w.M.PledgeWitness); known {
+		witness = w.PersonForDocument(p.Person)
+	}
+
+	if w.M.IsAway(witness.Name) {
+		return meeting.Person{}
+	}
+	return witness
 }

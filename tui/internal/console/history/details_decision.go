@@ -36,6 +36,8 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 			subject: d.formatMemberNames(b.Units),
 			extra:   func() string { return d.formatLabelled(text.PledgeBy, b.By) },
 		}
+	case meeting.PledgeWitnessNamed:
+		return &eventDetails{subject: b.Who}
 	case meeting.PledgeGiven:
 		return &eventDetails{subject: b.Text, extra: func() string { return d.formatDirective(b.NewDirective) }}
 	case meeting.DirectiveGiven:

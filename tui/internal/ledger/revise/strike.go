@@ -89,7 +89,7 @@ func (d *Draft) isPreparation(b meeting.Body) bool {
 		meeting.TitleAdded, meeting.TitleChanged, meeting.TitleRemoved, meeting.VerbChosen, meeting.Classified,
 		meeting.CriteriaSet, meeting.ScoresEntered, meeting.Registered, meeting.RegistrationRuled,
 		meeting.RegistrationRemoved, meeting.CeremonyPrepared, meeting.FollowUpsCarried, meeting.ProgrammeSet,
-		meeting.BusinessPlaced, meeting.ProposedElectionsRemoved:
+		meeting.BusinessPlaced, meeting.ProposedElectionsRemoved, meeting.PledgeWitnessNamed:
 		return true
 	}
 	return !meeting.CanBeRevised(b)

@@ -44,6 +44,7 @@ func Mentions(m *meeting.Meeting) (mentions []Mention) {
 	for _, h := range m.Handovers {
 		add(InOfficers, h.Who)
 	}
+	add(InOfficers, m.PledgeWitness)
 	for _, p := range Heads(m) {
 		add(InHeads, p.Name)
 	}

@@ -101,7 +101,7 @@ func (p *preview) sourcePicker(f widget.Frame, b meeting.Placement) dialog.Dialo
 		options = append(options, dialog.Option{Label: text.Capitalise(text.SourceName(f, source)), Result: choose})
 	}
 	options[len(options)-1].Note = note
-	return dialog.NewPick(f.T(text.SourceAsk, b.Offer), options, nil)
+	return dialog.NewPick(f.T(text.SourceAsk, b.Offer), options, nil).Unselected()
 }
 
 // moveToNextQuestion moves the cursor down to a row that asks something, and reports whether there is one.

@@ -2,11 +2,9 @@ package attendance
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
@@ -152,45 +150,10 @@ func firstVacantRole(m *meeting.Meeting) meeting.Role {
 // NewOfficerForm returns a form that appoints a person to the given role, such
 // as chair or secretary.
 func NewOfficerForm(c *ui.Context, role meeting.Role) *dialog.Form {
-	o := meeting.Officer{ID: c.NewID(), Role: role, Person: suggestOfficer(c, role)}
+	o := meeting.Officer{ID: c.NewID(), Role: role}
 	return officerForm(c, text.OfficerAdd, o, func(o meeting.Officer) meeting.Body {
 		return meeting.OfficerAdded{Officer: o}
 	})
-}
-
-// suggestOfficer guesses the chair or the secretary of the meeting from the
-// members' job titles. It picks the organisation's head as chair, and its
-// secretary as secretary. Nobody is suggested for both roles, or for a role that
-// their job title does not name.
-//
-// It returns the zero Person for other roles, for a role that is filled, and if
-// the members are organisations.
-func suggestOfficer(c *ui.Context, role meeting.Role) meeting.Person {
-	guessable := role == meeting.Chair || role == meeting.Secretary
-	if !c.Form.Persons || len(c.Meeting.With(role)) > 0 || !guessable {
-		return meeting.Person{}
-	}
-	officers := c.Meeting.With(meeting.Chair, meeting.Secretary)
-	isHead := func(office string) bool { return name.Equal(office, c.Meeting.Info.Head) }
-	for _, u := range c.Meeting.Units {
-		attendee := u.Attendee()
-		isAttendee := func(o meeting.Officer) bool { return name.Equal(o.Person.Name, attendee.Name) }
-		switch {
-		case attendee.Office == "", slices.ContainsFunc(officers, isAttendee):
-		case role == meeting.Secretary && takesMinutes(attendee.Office),
-			role == meeting.Chair && slices.ContainsFunc(strings.Split(attendee.Office, ","), isHead):
-			return attendee
-		}
-	}
-	return meeting.Person{}
-}
-
-// takesMinutes reports whether a job title, in either language, is that of someone
-// who usually takes the minutes.
-func takesMinutes(office string) bool {
-	words := " " + name.Search(office) + " "
-	return slices.ContainsFunc([]string{"thu ky", "secretary", "recording clerk", "minute", "minutes"},
-		func(phrase string) bool { return strings.Contains(words, " "+phrase+" ") })
 }
 
 // EditOfficerForm returns a form that changes the role or the person of o.

@@ -19,7 +19,7 @@ func AbandonForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		until, reason string
 	}
 	states := []meeting.RoundState{meeting.Dropped, meeting.PutOff, meeting.Void}
-	state := ui.ChoiceQuestion(text.MotionEnd, "", states, meeting.Dropped, ui.LabelFunc(c, text.MotionEnds),
+	state := ui.TargetQuestion(text.MotionEnd, "", states, r.State, ui.LabelFunc(c, text.MotionEnds),
 		func(a *answers, s meeting.RoundState) { a.state = s })
 	until := ui.TextQuestion(text.MotionUntil, "", c.T(text.MotionUntilHint),
 		func(a *answers) *string { return &a.until })

@@ -77,7 +77,7 @@ func successionQuestion(c *ui.Context, t *meeting.Title, probe meeting.SeatDecli
 		}
 		return c.T(text.Successions[way])
 	}
-	return ui.ChoiceQuestion(text.DeclineThen, hint, ways, ways[0], label,
+	return ui.TargetQuestion(text.DeclineThen, hint, ways, "", label,
 		func(b *meeting.SeatDeclined, way meeting.Succession) { b.Then = way })
 }
 

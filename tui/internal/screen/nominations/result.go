@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/people"
@@ -180,7 +179,7 @@ func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 //
 // If t is still open for nominations, picking an answer first records the given
 // nominations and closes nominations. For Vietnamese minutes, the dialog
-// suggests the customary "thống nhất" (agreed).
+// lists the customary "thống nhất" (agreed) first.
 func howWinnersWereChosenPicker(
 	c *ui.Context, t *meeting.Title, result meeting.ResultStated, nominations ...meeting.Body,
 ) dialog.Dialog {
@@ -206,9 +205,5 @@ func howWinnersWereChosenPicker(
 	for _, by := range []meeting.StatedMethod{meeting.ByHands, meeting.ByBallot, meeting.ByRanking} {
 		add(text.StatedMethods[by], meeting.Statement{By: by})
 	}
-	if ballot.DefinitionOf(t.Rule.Rule).HasStages { // propose the ranked ballot
-		last := len(options) - 1
-		options = slices.Concat(options[last:], options[:last])
-	}
-	return dialog.NewPick(c.T(text.StatedAssent)+": "+t.Name, options, nil)
+	return dialog.NewPick(c.T(text.StatedAssent)+": "+t.Name, options, nil).Unselected()
 }

@@ -29,7 +29,7 @@ func NameListPicker(c *ui.Context, list dialog.ListPasted) dialog.Dialog {
 	for _, line := range linesOfList(list.Rows) {
 		options = append(options, dialog.Option{Label: line, Result: request.Call(func() { list.Choose(line) })})
 	}
-	picker := dialog.NewPick(c.T(text.NameListChoose), options, nil)
+	picker := dialog.NewPick(c.T(text.NameListChoose), options, nil).Unselected()
 	if slices.ContainsFunc(list.Rows, func(row string) bool { return strings.Contains(row, "|") }) {
 		return picker.Private() // a column may hold telephone numbers
 	}

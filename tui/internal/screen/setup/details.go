@@ -399,22 +399,6 @@ func describeQuorumShare(c *ui.Context, typed string) string {
 	}
 }
 
-// PledgeAction returns the action that edits the pledge that members sign. The
-// pledge has its own form because it is often agreed during the meeting.
-func PledgeAction(c *ui.Context) ui.Action {
-	info := c.Meeting.Info
-	info.Pledge += "."
-	return ui.DialogAction([]string{"ctrl+e"}, text.PledgeWrite, c.CheckFunc(meeting.InfoChanged{Info: info}),
-		func() dialog.Dialog { return PledgeForm(c) })
-}
-
-// PledgeForm returns a form that edits the text of the pledge.
-func PledgeForm(c *ui.Context) dialog.Dialog {
-	return singleDetailForm(c, dialog.Field{Label: text.NewPledge, Lines: 8}, func(i *meeting.Info) *string {
-		return &i.Pledge
-	})
-}
-
 // PlaceForm returns a form that edits where the meeting is held.
 func PlaceForm(c *ui.Context) dialog.Dialog {
 	return singleDetailForm(c, dialog.Field{Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })

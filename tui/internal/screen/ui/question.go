@@ -214,9 +214,9 @@ func UnderMore[T any](questions ...Question[T]) []Question[T] {
 	return folded
 }
 
-// TargetQuestion is like [ChoiceQuestion], for the thing on which a command acts. If selected is
+// TargetQuestion is like [ChoiceQuestion], for an answer that must not be guessed. If selected is
 // not among the values, the answer starts empty and must be given, so that a habitual Enter cannot
-// take a neighbour. There must be at least one value.
+// choose one. There must be at least one value.
 func TargetQuestion[T any, V comparable](
 	label lang.Text, hint string, values []V, selected V, name func(V) string, set func(*T, V),
 ) Question[T] {

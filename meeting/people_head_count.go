@@ -184,11 +184,11 @@ func (m *Meeting) HasPartialMemberList() bool {
 //
 // The result is false if the list includes someone who neither came nor sent
 // apologies. It is also false if the members are organisations, or if the total
-// membership was entered.
+// membership or the list of members was entered.
 func (m *Meeting) MemberListMayOmitAbsentees() bool {
 	inNotes := m.Came() + m.Counted(Excused)
 	onlyAttendeesAndApologies := m.Info.conventions().membersArePersons && inNotes == len(m.Units)
-	return m.IsEnteredAfterMeeting() && onlyAttendeesAndApologies && m.HeadCount().Members == 0
+	return m.IsEnteredAfterMeeting() && onlyAttendeesAndApologies && m.HeadCount().Members == 0 && !m.listsMembership()
 }
 
 // needsHeadCount reports whether a running meeting has neither a member list

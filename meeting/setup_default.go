@@ -44,7 +44,7 @@ type Footing int
 const (
 	TakenAsGiven Footing = iota // the record does not mark it, so it counts as a fact
 	OnlyProposed                // documents do not state it
-	ReliedOn                    // a vote depended on it
+	ReliedOn                    // a vote depended on it; see [DefaultsMarked.Explicit]
 	Confirmed                   // the secretary entered or confirmed it
 )
 
@@ -63,6 +63,10 @@ func (m *Meeting) Footing(d Default, of ID) Footing {
 		return footing
 	case d == DefaultMembership && (m.HeadCount().Members > 0 || m.Weighting.Total > 0):
 		return Confirmed
+	case d == DefaultMembership && m.listsMembership():
+		return Confirmed
+	case (d == DefaultQuorum || d == DefaultMembership) && m.hasExplicitDefaults:
+		return OnlyProposed
 	case d == DefaultAgenda && of != "" && !m.isItemAsCreated(of):
 		return Confirmed
 	case m.dependsOnDefault(d):
@@ -72,11 +76,14 @@ func (m *Meeting) Footing(d Default, of ID) Footing {
 }
 
 // HasListedTotal reports whether documents may give the length of the member list as the total
-// of members, because the list came from a file or the secretary confirmed it. Unlike
-// [DefaultMembership], that does not support the claim of a quorum.
+// of members, because the secretary entered it as the list of members. That supports the claim
+// of a quorum only in a record with [DefaultsMarked.Explicit].
 func (m *Meeting) HasListedTotal() bool {
 	return len(m.Units) > 0 && m.markedFooting(DefaultTotal, "") == Confirmed
 }
+
+// listsMembership reports whether the member list is known to be the whole membership.
+func (m *Meeting) listsMembership() bool { return m.hasExplicitDefaults && m.HasListedTotal() }
 
 // initialSetup returns the content with which the meeting was created. It has the
 // current details if m has no record.
@@ -187,14 +194,21 @@ type DefaultsMarked struct {
 	Confirmed []Default `json:"confirmed,omitempty"`
 	Of        ID        `json:"of,omitempty"`   // a member, vote or item; empty for the whole meeting
 	With      bool      `json:"with,omitempty"` // it is undone together with the previous event
+
+	// Explicit means that only the secretary confirms the quorum and the membership, by entering
+	// them. Without it, as in older records, a vote that depends on them makes them [ReliedOn].
+	Explicit bool `json:"explicit,omitempty"`
 }
 
-var _ = registerEvent[DefaultsMarked]("defaults-marked/2", "defaults-marked/3")
+var _ = registerEvent[DefaultsMarked]("defaults-marked/2", "defaults-marked/3", "defaults-marked/4")
 
 // Kind returns the name and version of the event in the record. Version 2 adds
-// DefaultAbstentions, and version 3 adds DefaultTotal.
+// DefaultAbstentions, version 3 DefaultTotal, and version 4 Explicit.
 func (b DefaultsMarked) Kind() string {
-	if b.marks(DefaultTotal) {
+	switch {
+	case b.Explicit:
+		return "defaults-marked/4"
+	case b.marks(DefaultTotal):
 		return "defaults-marked/3"
 	}
 	return versionedKind("defaults-marked", b.marks(DefaultAbstentions))
@@ -217,8 +231,9 @@ func (b DefaultsMarked) check(m *Meeting, _ time.Time) error {
 	return firstError(refuseIf(len(marked) == 0, ErrNoChange), refuseIf(!known, ErrUnknown, b.Of))
 }
 
-// apply only notes a vote's abstentions, because Footing reads the events in force.
+// apply stores no footing, because Footing reads the events in force.
 func (b DefaultsMarked) apply(m *Meeting, _ Event) {
+	m.hasExplicitDefaults = m.hasExplicitDefaults || b.Explicit
 	if r := m.Round(b.Of); r != nil && b.marks(DefaultAbstentions) {
 		r.AbstentionsUnstated = !slices.Contains(b.Confirmed, DefaultAbstentions)
 	}
@@ -228,7 +243,7 @@ func (b DefaultsMarked) apply(m *Meeting, _ Event) {
 // only proposes. Pass it to [NewMeetingEvents] unless somebody has chosen them all.
 // A quorum or elections that the organisation wrote into its own meeting type are confirmed.
 func (t Template) Defaults() DefaultsMarked {
-	b := DefaultsMarked{Proposed: []Default{
+	b := DefaultsMarked{Explicit: true, Proposed: []Default{
 		DefaultMembership, DefaultAttachments, DefaultElections, DefaultUnexcused, DefaultAgenda,
 	}}
 	rule := func(t Template) QuorumRule { return Info{Quorum: t.Quorum, Form: t.Form}.QuorumRule() }
@@ -261,11 +276,11 @@ func (t Template) hasOwnElections() bool {
 // the next meeting the same proposed and confirmed defaults as the last one. It
 // leaves out the agenda, and elections that were only proposed, because the last meeting has kept them.
 func (b nextMeetingBuilder) eventsToCopyFootings() []Body {
-	var marks DefaultsMarked
+	marks := DefaultsMarked{Explicit: true}
 	for _, d := range defaults {
 		switch footing := b.last.Footing(d, ""); {
 		case d == DefaultElections && footing != Confirmed, d == DefaultAgenda, footing == TakenAsGiven:
-		case footing == Confirmed:
+		case footing == Confirmed, d == DefaultMembership && footing == ReliedOn:
 			marks.Confirmed = append(marks.Confirmed, d)
 		default:
 			marks.Proposed = append(marks.Proposed, d)

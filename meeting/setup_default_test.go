@@ -9,10 +9,26 @@ import (
 	"thuky/meeting/tally"
 )
 
+// olderDefaults returns the marks of a conference in which a vote confirms the quorum.
+func olderDefaults() DefaultsMarked {
+	marks := Templates()[0].Defaults()
+	marks.Explicit = false
+	return marks
+}
+
 func init() {
+	explicit := DefaultsMarked{Proposed: []Default{DefaultQuorum, DefaultMembership}, Explicit: true}
+	goldenRecords["every-explicit-default"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, DefaultsMarked{Proposed: defaults, Explicit: true})
+		r.do(DefaultsMarked{Confirmed: defaults, Explicit: true})
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body { return explicit })
+	outcomeTable = append(outcomeTable, "defaults-marked/4 +   + finishing")
+	randomBodies[explicit.Kind()] = func(generator) Body { return explicit }
+
 	goldenRecords["every-default"] = func(r *harness) {
 		setup := defaultSetup()
-		r.do(Created{setup}, Templates()[0].Defaults(), AgendaPlanned{setup.Items[:2]})
+		r.do(Created{setup}, olderDefaults(), AgendaPlanned{setup.Items[:2]})
 		r.do(r.m.UnusedElections(nil), ItemBegun{"i1"}, UnitsMarked{[]ID{"u1"}, Absent})
 		first := defaults[:len(defaults)-2] // those of version 1
 		r.do(DefaultsMarked{Confirmed: first, Of: "u1", With: true}, DefaultsMarked{Proposed: first}, Closed{})
@@ -49,7 +65,7 @@ func TestFooting_FollowsEntryAndReachesNextMeeting(t *testing.T) {
 		}
 	}
 	want(r.m, DefaultQuorum, TakenAsGiven)
-	r.do(Templates()[0].Defaults())
+	r.do(olderDefaults())
 	want(r.m, DefaultQuorum, OnlyProposed)
 	want(r.m, DefaultMembership, OnlyProposed)
 	info := r.m.Info

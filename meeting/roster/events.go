@@ -67,7 +67,7 @@ func (p Plan) Bodies() []meeting.Body {
 }
 
 // BodiesConfirmingTotal returns the event payload, if any is needed, that makes the length of an
-// imported file the total of members. Record it after [Plan.Bodies]. There is none unless the file
+// imported list the total of members. Record it after [Plan.Bodies]. There is none unless the list
 // adds members to m and also lists all that m has.
 func (p Plan) BodiesConfirmingTotal(m *meeting.Meeting) []meeting.Body {
 	known := len(p.Entries) - p.Count(New) - p.Count(Refused)

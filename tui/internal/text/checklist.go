@@ -31,6 +31,7 @@ var (
 	PreparePledge     = lang.Text{"Giao ước", "Pledge"}
 	PrepareHeads      = lang.Text{"Trưởng, Phó năm sau", "Next year's leaders"}
 	PrepareDirections = lang.Text{"Ý kiến chỉ đạo", "Expected actions"}
+	PrepareQuorum     = lang.Text{"Điều kiện họp", "Quorum"}
 	PrepareLetterhead = lang.Text{"Phần đầu văn bản", "Meeting details"}
 	PrepareOpen       = lang.Text{"Khai mạc", "Open the meeting"}
 )
@@ -59,7 +60,6 @@ var (
 	PrepareCriteria     = lang.Text{"%d tiêu chí", "criteria: %d"}
 	PrepareMotions      = lang.Text{"%d nội dung biểu quyết", "%d motion(s)"}
 	PrepareSeats        = lang.Text{"chọn %d · %s", "%d seat(s) · %s"}
-	PrepareQuorum       = lang.Text{"điều kiện họp %s", "quorum %s"}
 	PrepareMirrored     = lang.Text{"lặp lại màn hình này", "mirrors this screen"}
 	PrepareSecondScreen = lang.Text{"màn hình thứ hai", "second screen"}
 	PrepareNoProjector  = lang.Text{"không dùng", "none"}

@@ -77,11 +77,8 @@ var (
 	MissingPresence = lang.Text{
 		"%s vắng mặt nhưng có tên ký biên bản", "%s is absent but is due to sign the minutes",
 	}
-	MissingSecretary = lang.Text{"chưa có thư ký", "no secretary"}
-	MissingNumber    = lang.Text{"biên bản chưa có số", "the minutes have no number"}
-	MissingTotal     = lang.Text{
-		"chưa xác nhận tổng số đơn vị là %d", "the total of %d member(s) is not confirmed",
-	}
+	MissingSecretary    = lang.Text{"chưa có thư ký", "no secretary"}
+	MissingNumber       = lang.Text{"biên bản chưa có số", "the minutes have no number"}
 	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no place"}
 	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no organisation name"}
 	MissingSignatures   = lang.Text{

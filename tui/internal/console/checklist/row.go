@@ -77,7 +77,7 @@ func rowsOf(c *ui.Context) []row {
 	return slices.Concat(
 		[]row{timeAndPlaceRow(c), membersRow(c)}, officerRows(c), guestRows(c), addressRows(c),
 		[]row{agendaRow(c)}, reportRows(c), scoreRows(c), electionRows(c), unplacedRows(c),
-		ceremonyRows(c), headRows(c), []row{letterheadRow(c)}, projectorRows(c), openingRows(c),
+		ceremonyRows(c), headRows(c), quorumRows(c), []row{letterheadRow(c)}, projectorRows(c), openingRows(c),
 	)
 }
 

@@ -33,16 +33,29 @@ func timeAndPlaceRow(c *ui.Context) row {
 	return r
 }
 
-// letterheadRow returns the row for the letterhead and the quorum, which share a form.
+// quorumRows returns the row for the quorum. A staff meeting has none.
+func quorumRows(c *ui.Context) []row {
+	m := c.Meeting
+	if m.Info.Form.Concludes() {
+		return nil
+	}
+
+	open := form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, text.NewQuorum) })
+	r := row{label: text.PrepareQuorum, open: open}.doneWith(m.Info.QuorumRule().Words()[c.Lang])
+	if r.status == done && m.Footing(meeting.DefaultQuorum, "") == meeting.OnlyProposed {
+		r.status = proposed
+	}
+	return []row{r}
+}
+
+// letterheadRow returns the row for the letterhead.
 func letterheadRow(c *ui.Context) row {
 	m := c.Meeting
 	r := row{label: text.PrepareLetterhead, status: done, value: cmp.Or(m.Info.Symbol, m.Info.Organisation())}
 	r.open = form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) })
-	if quorum := m.Info.QuorumRule(); quorum.Share.Num > 0 || quorum.Least > 0 {
-		r.value = ui.JoinParts(m.Info.Symbol, c.T(text.PrepareQuorum, quorum.Words()[c.Lang]))
-	}
-	isDefault := m.Footing(meeting.DefaultQuorum, "") == meeting.OnlyProposed
-	if isDefault && reflect.DeepEqual(m.Info.Letterhead, initialSetup(m).Info.Letterhead) {
+
+	isFromType := m.Footing(meeting.DefaultAgenda, "") != meeting.TakenAsGiven
+	if isFromType && m.Info.Symbol != "" && reflect.DeepEqual(m.Info.Letterhead, initialSetup(m).Info.Letterhead) {
 		r.status = proposed
 	}
 	return r

@@ -147,8 +147,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		options = append(options, x.documentOption(c, "reading", formats))
 	}
-	omissions := slices.Concat(minutes.MissingDetails(c), minutes.CheckForUnconfirmedTotal(c),
-		minutes.CheckForMissingDocumentNumber(c))
+	omissions := slices.Concat(minutes.MissingDetails(c), minutes.CheckForMissingDocumentNumber(c))
 	if !c.Meeting.Signing.IsZero() {
 		omissions = minutes.CheckForMissingDocumentNumber(c)
 		options = append(options, dialog.Option{

@@ -48,7 +48,6 @@ type importFile struct {
 	templateKey           string             // the chosen meeting type; empty for the default
 	votesSettled          bool               // the user has answered which column gives the votes
 	hasScores             bool               // the user has said that it is a table of scores
-	mayBePartial          bool               // the list was typed without headings, so it gives no total
 	addsAwards            bool               // the import adds the awards that the meeting lacks
 
 	// For a list from a form, onCancel returns to the form, and onImport discards its draft.
@@ -318,10 +317,7 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 		return request.Batch{request.Try(f.saveHeadings), rest.importMembers(c)}
 	}
 	plan := f.importPlan(c)
-	bodies := plan.Bodies()
-	if !f.mayBePartial {
-		bodies = append(bodies, plan.BodiesConfirmingTotal(f.targetMeeting(c))...)
-	}
+	bodies := append(plan.Bodies(), plan.BodiesConfirmingTotal(f.targetMeeting(c))...)
 	summary := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
 	if leftOut := plan.Left(); leftOut != nil {
 		summary += " " + text.Explain(c.Lang, leftOut)

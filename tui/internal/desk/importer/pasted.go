@@ -18,7 +18,7 @@ func PreviewPasted(c *ui.Context, files Files, table roster.Sheet) request.Reque
 func PreviewTypedMembers(c *ui.Context, files Files, typed attendance.PreviewTable) request.Request {
 	reopen := func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: attendance.MemberListForm(c)} }
 	return importFile{
-		Files: pastedTable{files, typed.Table, typed.IsHeaderAdded}, mayBePartial: typed.IsHeaderAdded,
+		Files:     pastedTable{files, typed.Table, typed.IsHeaderAdded},
 		meetingID: c.MeetingID, path: c.T(text.RosterPasted),
 		onCancel: ui.WithContext(reopen), onImport: ui.SaveDraft{Key: ui.MembersDraftKey},
 	}.readAndPreview(c.Frame, "", "")

@@ -138,6 +138,11 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			if err := plan.complete(c, &create, answers.carryOtherActions); err != nil {
 				return nil, err
 			}
+			if !details.quorum.Hidden {
+				if err := confirmQuorum(c, create.Bodies, answers.QuorumRule()); err != nil {
+					return nil, details.quorum.Refuse(err)
+				}
+			}
 			if err := appendChair(c, &create, answers.chair); err != nil {
 				return nil, err
 			}
@@ -154,18 +159,18 @@ type planAnswers struct {
 
 // detailQuestions holds the questions about the details of a new meeting.
 type detailQuestions struct {
-	organisation, title, superior, year, start, place, city ui.Question[meeting.Info]
+	organisation, title, superior, year, start, place, city, quorum ui.Question[meeting.Info]
 
 	isStartProposed bool // see Plan.startQuestion
 }
 
 // all returns the questions in the order in which the form asks them.
 func (q detailQuestions) all() []ui.Question[meeting.Info] {
-	return []ui.Question[meeting.Info]{q.organisation, q.title, q.superior, q.year, q.start, q.place, q.city}
+	return []ui.Question[meeting.Info]{q.organisation, q.title, q.superior, q.year, q.start, q.place, q.city, q.quorum}
 }
 
 // questions returns the questions about the organisation and the meeting's
-// title, time and place. i supplies the defaults.
+// title, time, place and quorum. i supplies the defaults.
 func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQuestions {
 	hasPrevious, vietnamese := !p.PreviousStart.IsZero(), i.Locale.Lang() == lang.Vietnamese
 	organisation := ui.TextQuestion(text.NewEmulationGroup, p.Organisation, f.T(text.EmulationGroupTip),
@@ -218,7 +223,8 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 		info.Cluster, info.Superior, info.Place = organisation.Text(v), superior.Text(v), place.Text(v)
 		return cmp.Or(info.Town(), i.City)
 	}
-	return detailQuestions{organisation, title, superior, year, start, place, city, isStartProposed}
+	quorum := p.quorumQuestion(f, i, organisation, title)
+	return detailQuestions{organisation, title, superior, year, start, place, city, quorum, isStartProposed}
 }
 
 // titleOn returns the title to propose if the meeting with the proposed details i has the typed start.

@@ -172,11 +172,14 @@ func disambiguateName(
 // member's position is chair or secretary, the request also appoints them to
 // that role in the meeting.
 func recordNewMember(c *ui.Context, addMemberEvent meeting.Body) (request.Request, error) {
-	bodies := []meeting.Body{addMemberEvent}
+	bodies := append([]meeting.Body{addMemberEvent}, payloadsToStartList(c.Meeting)...)
 	record, err := c.CheckedRecord(addMemberEvent)
 	appointments := roster.OfficerAppointmentsFromImport(c.Meeting, bodies, c.NewID)
-	if err != nil || len(appointments) == 0 {
+	if err != nil || len(bodies)+len(appointments) == 1 {
 		return record, err
+	}
+	if len(appointments) == 0 {
+		return ui.RecordAll{Bodies: bodies}, nil
 	}
 	report := ui.Notify{Text: strings.Join(text.DescribeOfficerAppointments(c.Lang, appointments), " ")}
 	return ui.RecordAll{Bodies: append(bodies, appointments...), Then: report}, nil
@@ -202,5 +205,15 @@ func saveMemberRequest(
 		stake.With = len(bodies) > 0
 		bodies = append(bodies, *stake)
 	}
-	return requestToSaveEventsIfValid(c, bodies, nil)
+	return requestToSaveEventsIfValid(c, append(bodies, payloadsToStartList(c.Meeting)...), nil)
+}
+
+// payloadsToStartList returns the event payload that makes the member list the membership, if the
+// secretary is entering its first member before the meeting. Later she may be adding only those who came.
+func payloadsToStartList(m *meeting.Meeting) []meeting.Body {
+	isProposed := m.Footing(meeting.DefaultMembership, "") == meeting.OnlyProposed
+	if !isProposed || len(m.Units) > 0 || m.Phase() != meeting.Planned {
+		return nil
+	}
+	return []meeting.Body{meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultTotal}, With: true}}
 }

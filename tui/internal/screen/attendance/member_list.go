@@ -64,6 +64,7 @@ func MemberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 			if len(bodies) == 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
+			bodies = append(bodies, plan.BodiesConfirmingTotal(c.Meeting)...)
 			appointments := roster.OfficerAppointmentsFromImport(c.Meeting, bodies, c.NewID)
 			messages := text.DescribeOfficerAppointments(c.Lang, appointments)
 			report := func(c *ui.Context) request.Request {

@@ -35,18 +35,6 @@ func CheckForMissingDocumentNumber(c *ui.Context) []Omission {
 	return []Omission{{c.T(text.MissingNumber), ui.BuildDialog(func() dialog.Dialog { return setup.NumberForm(c) })}}
 }
 
-// CheckForUnconfirmedTotal returns a reminder that the minutes give no total of members, or nil
-// if they do. A typed list may hold only those who came. The fix confirms that it is complete.
-func CheckForUnconfirmedTotal(c *ui.Context) []Omission {
-	m := c.Meeting
-	isUncertain := m.Footing(meeting.DefaultMembership, "") == meeting.OnlyProposed || m.MemberListMayOmitAbsentees()
-	if !isUncertain || m.HasListedTotal() || m.Came() == 0 || m.HeadCount().ReplacesRollCall() {
-		return nil
-	}
-	confirm := meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultTotal}}
-	return []Omission{{c.T(text.MissingTotal, len(m.Units)), ui.Record{Body: confirm}}}
-}
-
 // hasOfficialLetterhead reports whether the minutes use the letterhead of the
 // Vietnamese State or Communist Party. Both need an organisation's name and a
 // document number.

@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -38,30 +36,13 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 		ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }),
 		ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
 			func(i *meeting.Info) *string { return &i.City }),
-		ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint),
-			func(i *meeting.Info, s string) error {
-				r, ok := parseQuorum(s)
-				if !ok {
-					return &meeting.Refusal{Why: text.ErrQuorum, Details: []any{s}}
-				}
-				i.Quorum, i.Form.Over, i.Form.Least = r.Share, r.Over, r.Least
-				return nil
-			}),
+		QuorumQuestion(f, i),
 		ui.TextQuestion(text.NewHeadTerm, i.Head, f.T(text.NewHeadTermHint), func(i *meeting.Info) *string {
 			return &i.Head
 		}),
 		ui.TextQuestion(text.NewDeputyTerm, i.Deputy, "", func(i *meeting.Info) *string { return &i.Deputy }),
 		ui.TextQuestion(text.NewPledge, i.Pledge, "", func(i *meeting.Info) *string { return &i.Pledge }).WithLines(4),
 	}, append(LetterheadQuestions(f, i), noticeQuestions(f, i)...)...)
-}
-
-// parseQuorum is like [meeting.ParseQuorum], but takes empty input to mean that
-// there is no quorum rule.
-func parseQuorum(s string) (meeting.QuorumRule, bool) {
-	if s == "" {
-		return meeting.QuorumRule{Share: tally.Fraction{Den: 1}}, true
-	}
-	return meeting.ParseQuorum(s)
 }
 
 // StartQuestion returns the question about when the meeting starts, in its
@@ -185,10 +166,10 @@ func DetailsAction(c *ui.Context) ui.Action {
 }
 
 // DocumentFields lists the labels of the form fields that a new meeting needs
-// for its documents, such as the quorum and the recipients. It does not include
+// for its documents, such as the symbol and the recipients. It does not include
 // the meeting's organisation, time and place.
 var DocumentFields = []lang.Text{
-	text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers,
+	text.NewAgency, text.NewSymbol, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers,
 	text.Addressee, text.SignsBy,
 }
 
@@ -248,10 +229,7 @@ func detailsFormAt(c *ui.Context, first lang.Text, labels []lang.Text) dialog.Di
 	}
 	followDateInDetails(c.Meeting.Info, OfferLines(c, c.AgendaLines(), c.Meeting.Info.Locale, questions))
 
-	if len(labels) > 0 { // few need to change the quorum, so a short form ends with it
-		at := questionIndex(questions, text.NewQuorum)
-		questions = slices.Concat(questions[:at], questions[at+1:], questions[at:at+1])
-	} else {
+	if len(labels) == 0 {
 		questions = startingAt(first, withRestUnderMore(questions))
 	}
 
@@ -310,12 +288,6 @@ func withRestUnderMore(questions []ui.Question[detailAnswers]) []ui.Question[det
 	return append(first, rest...)
 }
 
-// isQuorumUnconfirmed reports whether the quorum is still that of the meeting type.
-func isQuorumUnconfirmed(c *ui.Context) bool {
-	footing := c.Meeting.Footing(meeting.DefaultQuorum, "")
-	return footing == meeting.OnlyProposed || footing == meeting.ReliedOn
-}
-
 // questionIndex returns the index of the question with the given label, or -1.
 func questionIndex[T any](questions []ui.Question[T], label lang.Text) int {
 	return slices.IndexFunc(questions, func(q ui.Question[T]) bool { return q.Label == label })
@@ -372,31 +344,14 @@ func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Que
 		if q.Label == text.NewEmulationGroup {
 			q.Interpret = func(s string) string { return DescribeCouncil(c.Frame, c.Meeting.Info.WithOrganisation(s)) }
 		}
-		if q.Label == text.NewQuorum {
-			hint := q.Hint
-			if isQuorumUnconfirmed(c) {
-				hint = c.T(text.QuorumProposed) + " " + hint
-			}
-			q.Interpret = func(s string) string { return strings.TrimSpace(describeQuorumShare(c, s) + " " + hint) }
+		if interpret := q.Interpret; q.Label == text.NewQuorum && isQuorumUnconfirmed(c) {
+			q.Interpret = func(s string) string { return c.T(text.QuorumProposed) + " " + interpret(s) }
 		}
 		if label, ok := personLabels[q.Label]; ok && c.Meeting.Info.Form.Persons {
 			q.Label = label
 		}
 	}
 	return questions
-}
-
-// describeQuorumShare returns a sentence on whether the share in the typed quorum
-// rule must be reached or exceeded. It returns "" if the rule has no share.
-func describeQuorumShare(c *ui.Context, typed string) string {
-	switch r, ok := meeting.ParseQuorum(typed); {
-	case !ok || r.Share.Num == 0:
-		return ""
-	case r.Over:
-		return c.T(text.QuorumMoreThan, r.Share.String())
-	default:
-		return c.T(text.QuorumAtLeast, r.Share.String())
-	}
 }
 
 // PlaceForm returns a form that edits where the meeting is held.

@@ -39,7 +39,7 @@ func (s *secretary) prepareFromParagraphs() {
 	s.openFile("chuong-trinh.docx")
 	s.press("6")                                     // the lines that start "Điều hành"
 	s.press("up", "up", "up", "enter", "enter")      // the seats of both flags
-	s.press("down", "enter")                         // the second draws on the first
+	s.press("down", "down", "enter")                 // the second draws on the first
 	s.press("end", "up", "up", "up", "delete", "f4") // the chair's reply gives no directions
 
 	s.takeLine("cum thi dua so")

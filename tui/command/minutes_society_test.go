@@ -128,7 +128,7 @@ func electSocietyCommittee(s *minuteTaker) {
 			s.keys("space")
 			row = winner
 		}
-		s.keys("enter", "enter")
+		s.keys("enter", "down", "enter")
 		if post < 2 { // the later winners stand for nothing else
 			s.keys("ctrl+d")
 		}

@@ -72,7 +72,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w.Find(text.StateWinners[lang.Vietnamese])
 	w.Press("ctrl+a", "enter")
 	w.WantText(text.ChecksTooMany, 2)
-	w.Press("space", "enter", "enter")
+	w.Press("space", "enter", "down", "enter")
 	m := w.M()
 	w.Assert(len(m.Winners(m.Titles[0])) == 2 && len(paper.Counts(m)) == 0, "the result is %+v", m.Rounds)
 	for _, d := range []paper.Document{paper.Minutes(m), paper.Proposal(m)[0], paper.Reading(m)[0]} {

@@ -55,7 +55,7 @@ func TestCorrection_NamesWinnerWhoLosesFirstAward(t *testing.T) {
 func TestDecline_NamesWinnerWhoLosesFirstAward(t *testing.T) {
 	t.Parallel()
 	s, loser := secondWinsBothAwards(t), story.MemberNames[1]
-	s.Choose(text.Decline.With("Cờ thi đua Ngành")).Answer(text.DeclineWho, loser).Press("ctrl+s")
+	s.Choose(text.Decline.With("Cờ thi đua Ngành")).Answer(text.DeclineWho, loser).Press("tab", "right", "ctrl+s")
 	s.WantMessage(text.NoLongerQualifies.In(lang.English, loser, "Cờ thi đua Chính phủ", "Cờ thi đua Ngành"))
 	s.WantMinutes(loser + " xin không nhận.")
 	wantProposalWarning(t, s.M(), loser)

@@ -102,7 +102,9 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	for j := range questions { // use the terms of the new meeting's type
 		questions[j].Label = lang.Same(f.T(questions[j].Label))
 		// The organisation of a book is only a guess, so the user starts there.
-		questions[j].SkipInitialFocus = j > 0 && slices.Contains(plan.Organisations, plan.Organisation)
+		if j > 0 && slices.Contains(plan.Organisations, plan.Organisation) {
+			questions[j].SkipInitialFocus = true
+		}
 	}
 	title := text.HomeNew
 	if !plan.PreviousStart.IsZero() {

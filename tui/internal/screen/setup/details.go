@@ -344,7 +344,8 @@ func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Que
 		if q.Label == text.NewEmulationGroup {
 			q.Interpret = func(s string) string { return DescribeCouncil(c.Frame, c.Meeting.Info.WithOrganisation(s)) }
 		}
-		if interpret := q.Interpret; q.Label == text.NewQuorum && isQuorumUnconfirmed(c) {
+		if q.Label == text.NewQuorum && isQuorumUnconfirmed(c) {
+			interpret := q.Interpret
 			q.Interpret = func(s string) string { return c.T(text.QuorumProposed) + " " + interpret(s) }
 		}
 		if label, ok := personLabels[q.Label]; ok && c.Meeting.Info.Form.Persons {

@@ -57,10 +57,10 @@ func TestMemberList_AppointsChairAndSecretary(t *testing.T) {
 	s.Assert(len(m.Officers) == 2 && m.With(meeting.Secretary)[0].Person == secretary, "got %+v", m.Officers)
 }
 
-func TestMemberList_AppointsHeadOnlyAtTopOfList(t *testing.T) {
+func TestMemberList_AppointsChairOnlyByThatOffice(t *testing.T) {
 	for members, want := range map[string]int{
-		"Lê Văn An, Trưởng phòng\nHà Thị Bình, Chuyên viên":  1,
-		"Hà Thị Bình, Phó Giám đốc\nLê Văn An, Trưởng phòng": 0,
+		"Lê Văn An, Trưởng phòng\nHà Thị Bình, Chuyên viên": 0,
+		"Hà Thị Bình, Phó Giám đốc\nLê Văn An, Chủ trì":     1,
 	} {
 		s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter", "f4", "Phòng A", "f4", "f4")
 		s.Paste(members)
@@ -72,8 +72,10 @@ func TestMemberList_AppointsHeadOnlyAtTopOfList(t *testing.T) {
 
 func TestMemberList_AsksIfOfficeIsInDoubt(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Chair\nTom Fletcher, Chair\nRuth Pemberton, Membership Secretary")
-	s.Press("f4").WantRow("▸ Name", "Ann Lee")
-	s.Assert(len(storytest.LastMeeting(s).Officers) == 0, "got %+v", storytest.LastMeeting(s).Officers)
+	s.Press("f4").Want("Add Chair")
+	s.Press("f4", "f4").Want("Add Secretary")
+	officers := storytest.LastMeeting(s.Press("f4")).Officers
+	s.Assert(len(officers) == 0, "got %+v", officers)
 }
 
 func TestAddMember_AppointsSecretary(t *testing.T) {

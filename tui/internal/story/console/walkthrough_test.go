@@ -124,8 +124,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		s.Press("ctrl+y")
 	}
 	s.Press("ctrl+e", "tab", "5", "ctrl+s")
-	// The quorum is the last field.
-	storytest.OpenChecklistRow(s, text.PrepareLetterhead).Press("shift+tab", "1/3", "f4")
+	storytest.OpenChecklistRow(s, text.PrepareQuorum).Press("1/3", "f4")
 	s.Show(ui.AttendanceScreen).Press("left", "+", "secretary", "f4", "+", "treasurer", "f4", "right")
 	t.Logf("prepared: %d keys, %d letters typed", s.Presses, s.Letters)
 
@@ -183,7 +182,7 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Press("end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)
 	checkMinutes(s, `The meeting was called to order at 2:30 p.m., President presiding.
-		Present (6): President, Secretary, Director A, Director B, Director C and Director E
+		Present (6 of 7 members; quorum 4): President, Secretary, Director A, Director B, Director C and Director E
 		(arrived at 2:31 p.m.).
 		Absent: Director D.
 		… Director A moved “That the Association buy two laptops for up to $2,000.”

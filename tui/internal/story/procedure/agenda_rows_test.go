@@ -109,7 +109,7 @@ func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
 
 func TestUnplacedElection_AsksForItemWhenHeld(t *testing.T) {
 	s := planClubMeeting(t).Press("enter", "end").Show(ui.NominationsScreen).Sign("=").
-		Press("Cleo Vane", "ctrl+s", "enter")
+		Press("Cleo Vane", "ctrl+s", "down", "enter")
 	s.Want("Vote: Committee · under which item?")
 	s.Press("roof", "enter")
 	m := s.M()

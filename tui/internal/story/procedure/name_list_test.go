@@ -70,7 +70,7 @@ func TestNameList_AsksWhichNameIfOnlyOneFits(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Press("thanh tra", "tab")
 	s.Paste("- Lê Văn An\n- Văn phòng Bộ")
 	s.WantText(text.NameListChoose)
-	by := s.Press("down", "enter", "f4").M().Titles[0].Nominees[0].By
+	by := s.Press("down", "down", "enter", "f4").M().Titles[0].Nominees[0].By
 	s.Assert(by == "Văn phòng Bộ", "the proposer is %q", by)
 }
 

@@ -47,7 +47,7 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng Bộ" &&
 		m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1,
 		"got %+v", m.Officers)
-	s.Assert(len(m.InForce()) == 8, "the record has %d events, want 8", len(m.InForce()))
+	s.Assert(len(m.InForce()) == 9, "the record has %d events, want 9", len(m.InForce()))
 }
 
 func TestNewMeeting_CancelLeavesNothing(t *testing.T) {
@@ -107,16 +107,15 @@ func TestPastedAgenda_ReadsBarsAndUndoesAsOneStep(t *testing.T) {
 		"the last item is %+v", storytest.LastMeeting(s).Items[12])
 }
 
-// Officers are suggested if the members' job titles leave some doubt, and are
-// found by part of a name.
-func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
+func TestOfficers_AreFoundByPartOfName(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	storytest.CreateMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
 		"Ann Lee, Treasurer", "Joan Whitby", "John Whitby")
 	s.Press("f4")
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
 	s.Press("Tom", "f4", "f4")
-	s.WantRow("▸ Name", "Ruth Pemberton")
+	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Ruth"), "a Club Secretary is suggested")
+	s.Press("Ruth")
 	s.Press("ctrl+s").Show(ui.AttendanceScreen).Press("left", "+", "whitby", "ctrl+s") // two members have this surname
 	s.Want("“whitby” matches 2 names")
 	m := storytest.LastMeeting(s)

@@ -87,7 +87,7 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 		"1. Khai mạc", "2. Bỏ phiếu chọn 03 đơn vị đề nghị tặng Cờ thi đua Ngành",
 		"3. Bỏ phiếu chọn 02 trong số 03 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ", "4. Bế mạc",
 	}
-	m := planOwnAgenda(t, "year-end", agenda...).Press("enter", "enter", "enter", "f4").M()
+	m := planOwnAgenda(t, "year-end", agenda...).Press("enter", "enter", "down", "enter", "f4").M()
 	if len(m.Titles) != 2 || m.Titles[1].From != "" {
 		t.Errorf("with nominees of its own, the awards are %+v", m.Titles)
 	}

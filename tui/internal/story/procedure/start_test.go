@@ -321,7 +321,8 @@ func TestCorrection_TakesNameOfRemovedElection(t *testing.T) {
 func TestSmallestMeeting_TakesFewKeys(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil).Press("f4", "annual", "enter")
 	s.Press("Report", "enter", "To approve the accounts", "enter", "Election of the Treasurer", "f4", "f4")
-	s.Press("Kite Club", "shift+tab", "Elm Hall", "f4", "f4", "Alma Reed, Chair", "enter", "Boris Quill, Secretary")
+	s.Press("Kite Club", "shift+tab", "shift+tab", "Elm Hall", "f4")
+	s.Press("f4", "Alma Reed, Chair", "enter", "Boris Quill, Secretary")
 	s.Press("enter", "Cleo Vane", "enter", "Dev Marsh", "enter", "Eva Thorn", "f4")
 	s.Press("f4", "f4", "enter") // no projector
 	storytest.PressNextUntil(s, "Put the motion")

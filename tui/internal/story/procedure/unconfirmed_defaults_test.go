@@ -120,6 +120,9 @@ func holdWithoutConfirming(t *testing.T, opened []meeting.Body) *meeting.Meeting
 	return m
 }
 
+// enteredList marks the member list as one that the secretary entered.
+var enteredList = meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultTotal}}
+
 func openBoard(t *testing.T, l meeting.Language, writeUp bool) *story.Story {
 	t.Helper()
 	created := meetingOfType(standardType(l, "board"), meeting.ConciseMinutes)
@@ -135,10 +138,11 @@ func focusField(s *story.Story, label lang.Text, l lang.Lang) {
 }
 
 func TestQuorum_IsPrintedOnceConfirmed(t *testing.T) {
-	s := openBoard(t, meeting.Britain, false)
+	created := append(meetingOfType(standardType(meeting.Britain, "board"), meeting.ConciseMinutes), enteredList)
+	s := story.OpenIn(t, lang.English, openingEvents(created, false))
 	s.Find("meeting's details")
 	s.Press("Special meeting", "ctrl+s")
-	wantPrinted(t, s, "Special meeting", "Present (15):", "!uorum")
+	wantPrinted(t, s, "Special meeting", "Present (15 of 19 members):", "!uorum")
 
 	s.Find("meeting's details")
 	focusField(s, text.NewQuorum, lang.English)
@@ -160,12 +164,21 @@ func TestQuorum_EnteredFigureIsPrinted(t *testing.T) {
 	}
 }
 
-func TestQuorum_CountedVoteReliesOnItWithoutGivingFigure(t *testing.T) {
-	s := story.Open(t, openingEvents(meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), false))
+func TestQuorum_CountedVoteReliesOnItInOlderRecord(t *testing.T) {
+	created := meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes)
+	for i, b := range created {
+		if marks, ok := b.(meeting.DefaultsMarked); ok {
+			marks.Explicit = false
+			created[i] = marks
+		}
+	}
+
+	s := story.Open(t, openingEvents(created, false))
 	s.Press("f5", "Mua máy", "ctrl+s")
 	s.CountHands("15")
 	s.Show(ui.AgendaScreen).Press("down", "enter")
 	wantPrinted(t, s, "15/19 đơn vị", "Hội nghị đủ điều kiện tiến hành.", "!2/3", "!kèm theo")
+	s.Assert(s.M().Footing(meeting.DefaultQuorum, "") == meeting.ReliedOn, "the vote did not rely on the quorum")
 	s.Find("ghi bien ban kiem phieu, danh sach")
 	s.Press("right", "enter")
 	wantPrinted(t, s, "Tài liệu kèm theo: Danh sách đại biểu.")

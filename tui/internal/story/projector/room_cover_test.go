@@ -150,7 +150,7 @@ func TestRoomView_SecondCountStartsAtFirstName(t *testing.T) {
 	s.IssuePapers("6")
 	s.EnterPapers("12", "12", "12", "12", "12", "12")
 	s.Press("ctrl+k")
-	s.Fill(story.Keep)
+	s.Fill("Tess")
 	s.Press("f9", "down", "down", "space", "enter", "space", "enter")
 	p := s.M().Rounds[0].Second.Papers
 	s.Assert(len(p) == 2 && p[1].Marks[0] == tally.Agree, "the second papers are %+v", p)
@@ -169,7 +169,7 @@ func TestRoomView_HidesFirstCountDuringSecond(t *testing.T) {
 		}
 		s.Press("f9").WantStrip(last)
 		s.Press("f9", "ctrl+k")
-		s.Fill(story.Keep)
+		s.Fill("Tess")
 		s.Press("f9")
 		for range papers {
 			s.WantNot(last)

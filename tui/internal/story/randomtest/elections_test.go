@@ -243,7 +243,7 @@ func (s *session) stateWinners(v *vote) {
 		}
 		s.press("down")
 	}
-	s.press("enter", "enter")
+	s.press("enter", "down", "enter")
 	s.confirmIfAsked() // nominations in closed session become public
 	s.open(v)
 	v.uncounted = true

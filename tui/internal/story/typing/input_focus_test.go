@@ -76,7 +76,7 @@ func TestSignersForm_ClosesUnchangedAndExplainsEsc(t *testing.T) {
 	s.Want("Esc discard changes")
 }
 
-func TestOfficerForm_DoesNotProposeClerkAsChair(t *testing.T) {
+func TestOfficerForm_DoesNotProposeClerk(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) {
 		s.Officers, s.Units[0].Representative.Office = nil, "Recording clerk"
@@ -86,14 +86,14 @@ func TestOfficerForm_DoesNotProposeClerkAsChair(t *testing.T) {
 	s.WantNot("Ruth Pemberton")
 	s.Press("esc")
 	s.Find("add secretary")
-	s.Want("Ruth Pemberton")
+	s.WantNot("Ruth Pemberton")
 }
 
 func TestStatedWinners_NeedNoNominees(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5))
 	winner := s.M().Units[1]
-	s.Show(ui.NominationsScreen).Sign("=").Press(winner.Name, "f4", "enter")
+	s.Show(ui.NominationsScreen).Sign("=").Press(winner.Name, "f4", "down", "enter")
 	m := s.M()
 	won := m.Winners(m.Titles[0])
 	s.Assert(len(won) == 1 && won[0].Unit == winner.ID, "the winners are %+v", won)

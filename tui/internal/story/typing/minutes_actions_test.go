@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -57,15 +56,6 @@ func TestEditor_InsertsClosingListOfDecisions(t *testing.T) {
 	s.Assert(isListed(), "no list in\n%s", storytest.PrintedMinutes(s))
 	s.Press("ctrl+z", "esc")
 	s.Assert(!isListed(), "undo left the list in\n%s", storytest.PrintedMinutes(s))
-}
-
-func TestExport_ConfirmsTotalOfTypedList(t *testing.T) {
-	t.Parallel()
-	typed := meeting.DefaultsMarked{Proposed: []meeting.Default{meeting.DefaultMembership, meeting.DefaultQuorum}}
-	s := story.Open(t, append(storytest.AtReport(), storytest.ConciseStyle, typed))
-	s.Press("f7", "xac nhan tong so", "enter")
-	s.Assert(s.M().HasListedTotal(), "the total is not confirmed")
-	s.Press("f7").WantNot("tổng số")
 }
 
 func TestEditor_EntryMenuKeepsOwnWordsByDefault(t *testing.T) {

@@ -163,14 +163,16 @@ func TestResult_UnknownWordsEndNoMotion(t *testing.T) {
 
 func TestMotion_PostponedIndefinitelyDoesNotReturn(t *testing.T) {
 	t.Parallel()
-	s := inClub(t, moveMotion+"f4 esc delete right enter {indefinitely} f4 enter")
+	s := inClub(t, moveMotion+"f4 esc delete right right enter {indefinitely} f4 enter")
 	wantInMinutes(s, "Quill. Postponed indefinitely.")
 	s.Assert(!strings.Contains(nextAgenda(s), "shed"), "the next agenda is\n%s", nextAgenda(s))
 }
 
 func TestMotion_ReturnsWithItsOpenAmendment(t *testing.T) {
 	t.Parallel()
-	for _, script := range []string{"f4 {postponed} enter f4 {postponed} enter", "esc up enter delete right f4 enter"} {
+	for _, script := range []string{
+		"f4 {postponed} enter f4 {postponed} enter", "esc up enter delete right right f4 enter",
+	} {
 		s := withAmendmentForm(t)
 		perform(s, "{To add a door} f4 "+script)
 		wantInMinutes(s, "To add a door. Postponed.", "The motion “That a shed be built” was postponed.")

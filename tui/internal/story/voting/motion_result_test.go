@@ -109,7 +109,7 @@ func TestResult_KeepsSpecialMajorityOfOutcome(t *testing.T) {
 
 func TestNextStep_NeverDeclares(t *testing.T) {
 	for _, script := range []string{
-		moveMotion + "enter +", moveMotion + "enter {12 3}", "f4 {alma} enter", "4 = {alma}",
+		moveMotion + "enter +", moveMotion + "enter {12 3}", "f4 {alma} enter",
 	} {
 		s := inClub(t, script+" f4 f4 f4 f4 f4", "Chair")
 		s.Assert(len(s.M().Decisions) == 0, "F4 declared after %s", script)

@@ -186,7 +186,7 @@ func TestElection_PostponedBesideConfidentialElectionAreNamed(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
 		meeting.Nominated{Title: "clerk", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}}))
-	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "enter")
+	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "down", "enter")
 	s.Assert(len(s.M().Public().Titles) == 2, "the election of the clerk is public")
 	s.WantMinutes("The elections (Convenor and Treasurer) were postponed.")
 }

@@ -111,7 +111,7 @@ func rankedElection() []meeting.Body {
 func TestStated_RankedElectionHasOnlyWinners(t *testing.T) {
 	t.Parallel()
 	liveAndWrittenUp(t, rankedElection(), func(s *story.Story) {
-		s.Show(ui.NominationsScreen).Sign("=").Press("down", "space", "enter", "enter")
+		s.Show(ui.NominationsScreen).Sign("=").Press("down", "space", "enter", "pgdown", "enter")
 		s.WantMinutes("Birch was elected", "by a ranked ballot.")
 		wantInJSON(s, `"by":"ranked"`)
 	})
@@ -123,7 +123,7 @@ func TestStated_EndsOpenRankedBallot(t *testing.T) {
 		meeting.PapersIssued{Round: "r1", Issued: 5})
 	s := story.Open(t, opened).Show(ui.VoteScreen).Press("enter")
 	s.Find(text.StateWinners[lang.Vietnamese])
-	s.Press("down", "space", "enter", "enter")
+	s.Press("down", "space", "enter", "pgdown", "enter")
 	s.WantMinutes("Ballot papers issued: 5.", "Birch was elected", "by a ranked ballot.")
 	storytest.WantNotInMinutes(s, "Re-open")
 	s.Assert(len(s.M().Rounds) == 1 && paper.Counts(s.M()) == nil, "the election has a count or a second round")

@@ -35,7 +35,7 @@ func TestStated_AwardWithVerbForAllMembers(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Hoàn thành tốt", "tab", "0")
 	s.Press("shift+tab", "shift+tab", "đề nghị công nhận", "ctrl+s", "ctrl+a")
 	s.WantRefused("ctrl+a", meeting.ErrNoChange)
-	s.Sign("=").Press("enter", "enter")
+	s.Sign("=").Press("enter", "down", "enter")
 	s.WantMinutes("thống nhất đề nghị công nhận Hoàn thành tốt đối với 05 đơn vị")
 }
 
@@ -50,7 +50,7 @@ func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 		}
 		s.Press("enter", "enter")
 		if !byVote {
-			s.Press("enter")
+			s.Press("down", "enter")
 		}
 		rounds := s.M().Rounds
 		s.Assert(len(rounds) == 1 && (rounds[0].Stated == nil) == byVote, "the votes are %+v", rounds)
@@ -79,7 +79,7 @@ func TestStated_RoundAfterVoidBallotHasNoFiguresInTellersReport(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-")).Press("f4", "enter")
 	s.Press("delete", "Nhầm phiếu", "ctrl+s", "tab").Show(ui.NominationsScreen).Sign("=").
-		Press("space", "enter", "enter")
+		Press("space", "enter", "down", "enter")
 	s.Assert(len(s.M().Rounds) == 2 && s.M().Rounds[1].Stated != nil, "no winners were stated")
 	_, second, _ := strings.Cut(export.Text(paper.Counts(s.M())[0]), "Lần 2:")
 	s.Assert(strings.Contains(second, "không kiểm phiếu") && strings.Contains(second, s.M().Rounds[1].Winners()[0]),

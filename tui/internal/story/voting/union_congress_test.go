@@ -234,7 +234,7 @@ func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {
 func TestStrikeOutBallot_RecountComparesStruckNames(t *testing.T) {
 	s := openUnionElection(t).Press("space").Show(ui.VoteScreen).Press("enter", "ctrl+s", "f4", "ctrl+s")
 	s.EnterPapers("123", "3", "3", "3", "3", "3")
-	s.Press("pgup", "ctrl+x", "rach", "enter", "ctrl+k", "ctrl+s")
+	s.Press("pgup", "ctrl+x", "rach", "enter", "ctrl+k", "Tess", "ctrl+s")
 	s.EnterPapers("12", "3", "3", "3", "3")
 	s.Press("3", "ctrl+x", "rach", "enter", "enter")
 	s.Want("gạch 1 2 3", "gạch 1 2 ")

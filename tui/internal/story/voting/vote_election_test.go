@@ -91,11 +91,13 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		s.Press("f4", "enter")
 		s.Find(lang.Text{"từ chối", "declines"}[l])
 		s.WantNoEvents(func() { s.Press("ctrl+s") }) // none of the three winners is selected
-		s.Press("right").Want("Ada Brook", "Dan Eyre")
+		s.Press("right").Want("Ada Brook")
 		return s
 	}
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		s := openDeclineForm(t, l)
+		s.WantNoEvents(func() { s.Press("ctrl+s") }) // nor is what follows
+		s.Press("right").Want("Dan Eyre")
 		s.Press("ctrl+s")
 		roomText := roomViewText(s, l)
 		s.Assert(regexp.MustCompile(`Ben Cole .*\nCora Dunn .*\nDan Eyre .*\nAda Brook`).MatchString(roomText),
@@ -104,12 +106,13 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 			"Ada Brook trúng cử nhưng xin không nhận nhiệm vụ. Dan Eyre có số phiếu cao liền kề, trúng cử thay.",
 			"Ada Brook declined to serve. The seat went to Dan Eyre, who was next in votes. In all, Ben Cole, Cora Dunn and",
 		}[l])
-		s.Press("ctrl+z").Show(ui.NominationsScreen).Press("home").Sign("-").Press("tab", "right", "right", "ctrl+s")
+		s.Press("ctrl+z").Show(ui.NominationsScreen).Press("home").Sign("-").
+			Press("right", "right", "right", "ctrl+s")
 		wantMinutesIn(s, l,
 			lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The seat was left vacant."}[l])
 
 		s = openDeclineForm(t, l)
-		s.Press("tab", "right", "ctrl+s")
+		s.Press("tab", "right", "right", "ctrl+s")
 		countNextBallot(s, "2", "2", "2", "2", "1", "1")
 		s.Press("f4", "enter")
 		m := s.M()
@@ -126,7 +129,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 func TestDecline_OnlyCandidateReopensNominations(t *testing.T) {
 	s := openElection(t, lang.English, "", 1, 1)
 	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Sign("-").
-		Press("ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4", "enter")
+		Press("right", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4", "enter")
 	wantMinutesIn(s, lang.English, "Ben Cole was also nominated. Election of Committee, general consent, round 2",
 		"Standing: Ben Cole.", "Ben Cole was elected unopposed.")
 }
@@ -196,7 +199,8 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 func TestDecline_NoLongerShownAsElected(t *testing.T) {
 	s := openElection(t, lang.English, "", 1, 2)
 	countNextBallot(s, "1", "1", "1", "1", "2", "2")
-	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("home").Sign("-").Press("tab", "right", "ctrl+s")
+	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("home").Sign("-").
+		Press("right", "right", "ctrl+s")
 	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
 	storytest.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")

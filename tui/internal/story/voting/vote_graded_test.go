@@ -227,7 +227,7 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 	teller.Press("enter")
 	s.Restart()
 	s.Press("f4").Want("Lần một: 2.", "Lần hai: 24")
-	s.Press("enter")
+	s.Press("down", "enter")
 	s.Fill("đã xem lại phiếu")
 	s.Press("ctrl+r", "enter", "enter")
 	wantInDocuments(t, paper.Counts(s.M()), "lần thứ nhất để trống, lần thứ hai Không hoàn thành")
@@ -305,7 +305,7 @@ func TestGraded_KeepsWinnerOfOfficeOnItsList(t *testing.T) {
 		{ID: "rated", Name: "Rating", Office: meeting.DeputyOffice, Rule: rated},
 		{ID: "chair", Name: "Convenor", Office: meeting.DeputyOffice, Rule: rule},
 	}, 3, 1))
-	s.Show(ui.NominationsScreen).Press("right").Sign("=").Press("enter", "enter")
+	s.Show(ui.NominationsScreen).Press("right").Sign("=").Press("enter", "down", "enter")
 	s.Assert(len(s.M().Winners(s.M().Title("chair"))) == 1, "nobody was elected")
 	s.Show(ui.NominationsScreen).Press("left")
 	s.Assert(!slices.Contains(s.App.Controls().Keys(), "ctrl+d"), "Ctrl+D offers to drop the winner")

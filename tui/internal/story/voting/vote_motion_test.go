@@ -67,7 +67,8 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 	for way := range 2 {
 		s.Press("f5", "Đổi tên Cụm", "ctrl+s")
 		s.WantForSelection(text.Capitalise(text.MotionLeave[lang.Vietnamese]))
-		s.Press("delete")
+		s.WantNoEvents(func() { s.Press("delete", "ctrl+s") })
+		s.Press("right")
 		if way == 1 {
 			s.Press("right", "tab", "Hội nghị sơ kết")
 		}

@@ -111,7 +111,7 @@ func TestTwoBoxPaper_InCorrectionAndSecondCount(t *testing.T) {
 	s.WantRow(story.MemberNames[1], "[ ]") // a stored blank stays blank
 	s.Press("12/", "enter", "pgup", "3", "enter")
 	wantPapers(s, s.M().Round("r1").Papers, "aa-", "dda")
-	s.Press("ctrl+k", "ctrl+s", "12/", "enter", "3", "enter")
+	s.Press("ctrl+k", "Tess", "ctrl+s", "12/", "enter", "3", "enter")
 	wantPapers(s, s.M().Round("r1").Second.Papers, "aa-", "dda")
 }
 

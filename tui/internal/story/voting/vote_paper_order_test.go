@@ -55,8 +55,8 @@ func TestPublishedPapers_HideWhichCardDiffers(t *testing.T) {
 		"correction and second count": func(s *story.Story, odd string) {
 			s.Press("ctrl+a").Fill("", "1")
 			s.Press("enter", odd, "enter", "enter", "12", "enter")
-			s.Press("ctrl+k", "ctrl+s", "ctrl+a").Fill("", "1")
-			s.Press("enter", "enter", "enter", "enter", "xem lại", "enter")
+			s.Press("ctrl+k", "Tess", "ctrl+s", "ctrl+a").Fill("", "1")
+			s.Press("enter", "enter", "enter", "down", "enter", "xem lại", "enter")
 		},
 	}
 	for name, enter := range ways {

@@ -19,7 +19,7 @@ func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 	paper := []string{"1", "ctrl+a", "*", "enter"}
 	s.Show(ui.VoteScreen).Press("enter")
 	s.Press(paper...)
-	s.Press("ctrl+k", "ctrl+s", "1", "enter")
+	s.Press("ctrl+k", "Tess", "ctrl+s", "1", "enter")
 	s.Press(paper...)
 	r := s.M().Round("r1")
 	first, second := r.Papers[1].Marks, r.Second.Papers[1].Marks
@@ -127,15 +127,15 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 		s.Press("enter")
 	}
 	pile := []string{"aadd", "daad", "addd", "adda"}
-	s := story.Open(t, story.Counting(5, 4, 4, pile...)).Show(ui.VoteScreen).Press("enter", "ctrl+k", "ctrl+s")
+	s := story.Open(t, story.Counting(5, 4, 4, pile...)).Show(ui.VoteScreen).Press("enter", "ctrl+k", "Tess", "ctrl+s")
 	recount(s, "14", "1", "23", "12")
 	s.Press("ctrl+r")
 	s.WantText(text.RecountAgreed, 4)
 
-	s = story.Open(t, story.Counting(5, 4, 4, pile...)).Show(ui.VoteScreen).Press("enter", "ctrl+k", "ctrl+s")
+	s = story.Open(t, story.Counting(5, 4, 4, pile...)).Show(ui.VoteScreen).Press("enter", "ctrl+k", "Tess", "ctrl+s")
 	recount(s, "14", "1", "23", "13") // one paper is read differently
 	s.WantRow("▸", "1 2", "1 3")
-	s.Press("enter", "enter")
+	s.Press("enter", "down", "enter")
 	s.Fill("Đọc lại phiếu")
 	s.Press("ctrl+r")
 	s.WantText(text.RecountAgreed, 4)
@@ -144,7 +144,7 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 		"lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là đồng ý")
 
 	s = story.Open(t, story.Counting(5, 4, 4, pile...))
-	s.Show(ui.VoteScreen).Press("enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+k", "Tess", "tab", "right", "ctrl+s") // the papers are numbered
 	recount(s, "14", "1", "23", "12")
 	s.WantText(text.DifferHead)
 	s.Assert(len(s.M().Round("r1").Differences()) == 4, "%d papers differ", len(s.M().Round("r1").Differences()))

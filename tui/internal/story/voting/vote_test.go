@@ -27,7 +27,7 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 
 	// The second teller reads the third paper differently, and sees no totals meanwhile.
 	s.Press("ctrl+k")
-	s.Fill(story.Keep)
+	s.Fill("Tess")
 	s.WantText(text.SealedNote)
 	s.WantNot("····", "hợp lệ 5") // no bar, no totals
 	s.EnterPapers("12", "12", "1", "12", "12", "123")
@@ -35,7 +35,7 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	s.WantText(text.DifferHead)
 	s.Assert(s.M().Check(meeting.RoundDeclared{Round: first.ID, Calculator: 1}, s.Now()) != nil,
 		"a result can be declared while the counts differ")
-	s.Press("enter", "enter") // accept the first count's reading
+	s.Press("enter", "down", "enter") // accept the first count's reading
 	s.Fill("Đọc lại phiếu")
 
 	// Both candidates have five votes of six. The tie for one seat goes to a

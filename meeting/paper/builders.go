@@ -43,7 +43,7 @@ func Ballots(m *meeting.Meeting) []Document { return rowNamed("ballot").document
 func Conclusions(m *meeting.Meeting) []Document { return rowNamed("conclusions").documents(m) }
 
 // Resolution returns the resolution of a congress (Nghị quyết đại hội): its
-// decisions and the people it elected, without procedural matters. It is a
+// [OwnResolution], or else its decisions and the people it elected. It is a
 // draft until the congress closes, and stays one if the last vote on it was
 // lost. It returns nil for other meetings, and if nothing was decided.
 func Resolution(m *meeting.Meeting) []Document { return rowNamed("resolution").documents(m) }

@@ -116,8 +116,3 @@ func TestDecisionText_QualifiesMotion(t *testing.T) {
 		t.Errorf("the action is %q", got)
 	}
 }
-
-func TestResolution_GivesConditionOfItsAdoption(t *testing.T) {
-	h := papertest.NewCongress(t, "đại hội").Now(decide("m4", meeting.WordCarried, "thông qua, trừ chỉ tiêu số 3"))
-	papertest.WantInDocument(t, paper.Resolution(h.M)[0], "(Thông qua, trừ chỉ tiêu số 3.)./.")
-}

@@ -32,6 +32,8 @@ type row struct {
 
 	printsMinutes bool // the document quotes the minutes, so signing stores it; see Sign
 
+	reports func(result) bool // selects the results that it has; nil for none; see DocumentsOn
+
 	neededIf condition // see Kind.IsNeededBy; nil is always
 
 	signers   []meeting.Signers                       // see Kind.SignerChoices

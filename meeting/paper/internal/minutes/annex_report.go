@@ -36,16 +36,19 @@ func (r annexedReport) title() string {
 	return heading.Text
 }
 
+// body returns the report's text below its title.
+func (r annexedReport) body() []document.Block {
+	blocks := blocksWithFirstLineAsHeading(r.lines, 1)[1:]
+	new(openHeadings).nest(r.lines[1:], blocks, 1)
+	return blocks
+}
+
 // addReportAnnexes adds an annex for each annexed report in sections. Such an annex is locked,
 // because the secretary edits the report under its item.
 func (w *writer) addReportAnnexes(sections []Section) {
 	for _, s := range sections {
 		for _, r := range w.annexedReportsIn(s.ID) {
-			w.AddAnnex(r.key, "report", r.title(), func() {
-				body := blocksWithFirstLineAsHeading(r.lines, 1)[1:]
-				new(openHeadings).nest(r.lines[1:], body, 1)
-				w.WriteBlocks(body...)
-			})
+			w.AddAnnex(r.key, "report", r.title(), func() { w.WriteBlocks(r.body()...) })
 			w.annexes[len(w.annexes)-1].Locked = true
 		}
 	}

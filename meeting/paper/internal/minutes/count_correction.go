@@ -11,20 +11,20 @@ import (
 
 // withHiddenCountCorrections returns entries with a further passage after each
 // vote whose rewording leaves out a correction to its count. That passage
-// discloses the correction, so the secretary's words need not change.
+// discloses the correction, so the secretary's words need not change. If they
+// are older than the correction, it marks them as outdated instead.
 func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
 	for _, e := range entries {
+		hides := w.rewordingHidesCorrection(e)
+		e.isOutdated = e.isOutdated || (hides && w.predatesCorrection(e.Key, e.round))
 		all = append(all, e)
-		if !w.rewordingHidesCorrection(e) {
+		if !hides || e.isOutdated {
 			continue
 		}
+
 		r, source := e.round, e.entrySource
 		source.repeats = true
 		all = append(all, w.newMinutesEntry(meeting.EntryKey("corrected/"+r.ID), source, func() {
-			if w.predatesCorrection(e.Key, r) {
-				w.writeCorrectedResult(r)
-				return
-			}
 			if r.Title == "" { // the passage may be printed apart from the motion
 				w.WriteMarkup(w.Localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), r.Subject)
 			}
@@ -59,12 +59,6 @@ func (w *writer) predatesCorrection(key meeting.EntryKey, r *meeting.Round) bool
 func (w *writer) wasOnlyRenamed(r *meeting.Round) bool {
 	changesMore := func(c meeting.ResultChange) bool { return !c.KeepsResult() }
 	return r.Title != "" && len(r.CountCorrections) == 0 && !slices.ContainsFunc(votes.ChangesTo(w.M, r), changesMore)
-}
-
-// writeCorrectedResult writes the whole report of r, to follow words that a correction has outdated.
-func (w *writer) writeCorrectedResult(r *meeting.Round) {
-	w.WriteParagraph(w.Localise(lang.Text{"Kết quả sau khi đính chính:", "As corrected, the result is:"}))
-	w.votes.WriteVote(r)
 }
 
 // minutesEntriesForUnreportedChanges returns an entry for each change to a result that the
@@ -103,9 +97,20 @@ func (w *writer) rewordingHidesCorrection(e Entry) bool {
 	return w.lacksCountCorrections(wording.Lines, e.round)
 }
 
+// WordingNotes returns the lines of markup that say that the motion r was corrected after the vote.
+func WordingNotes(m *meeting.Meeting, r *meeting.Round) []string {
+	w := newWriter(m)
+	return BlocksToMarkup(w.CaptureBlocks(func() { w.votes.WriteWordingNotes(r) }))
+}
+
 // lacksCountCorrections reports whether the lines of markup fail to disclose a
-// correction to the count of r. The note of either style of minutes is enough.
+// correction to the count of r. The note of either style of minutes is enough. The
+// secretary may delete the note on a motion's wording, since she may only have mended a letter.
 func (w *writer) lacksCountCorrections(lines []string, r *meeting.Round) bool {
+	if !w.M.IsSignedWithoutText() {
+		lines = slices.Concat(lines, WordingNotes(w.M, r))
+	}
+
 	lacksNoteOf := func(style *votes.Writer) bool {
 		disclosure := BlocksToMarkup(w.CaptureBlocks(func() { style.WriteCountCorrections(r) }))
 		return slices.ContainsFunc(disclosure, func(line string) bool {
@@ -113,27 +118,4 @@ func (w *writer) lacksCountCorrections(lines []string, r *meeting.Round) bool {
 		})
 	}
 	return lacksNoteOf(w.votes) && lacksNoteOf(votes.NewWriter(w.Writer, votes.Options{Minutes: w}))
-}
-
-// writeCountCorrectionsMissingFrom discloses the corrections to the counts behind the
-// decision d, unless the lines of markup that report d already do.
-func (w *writer) writeCountCorrectionsMissingFrom(lines []string, d *meeting.Decision) {
-	decided := w.M.Round(d.Round)
-	if decided == nil {
-		return
-	}
-	rounds := []*meeting.Round{decided}
-	if d.Whole && decided.Title != "" {
-		rounds = w.M.DeclaredOn(w.M.Title(decided.Title))
-	}
-	for _, r := range rounds {
-		isOutdated := func(key meeting.EntryKey) bool { return w.predatesCorrection(key, r) }
-		switch {
-		case !w.lacksCountCorrections(lines, r):
-		case slices.ContainsFunc(w.M.PassagesOn(r), isOutdated):
-			w.writeCorrectedResult(r)
-		default:
-			w.votes.WriteCountCorrections(r)
-		}
-	}
 }

@@ -81,6 +81,8 @@ type Entry struct {
 	agreement agreement            // of the title, date or place that Lines states
 	hidden    bool                 // not printed, although the secretary did not omit it
 
+	isOutdated bool // the record has changed since the secretary reworded or deleted it
+
 	linesInOtherStyle []string // GeneratedLines in the other style of minutes; set only if e is reworded
 	onlyInOtherStyle  bool     // Generated comes from the other style, because this one omits the entry
 
@@ -158,6 +160,7 @@ func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
 	w.discardRewordingThatQuotesSecrets(sections)
 	w.hideActionsListedInTable(sections)
 	for i := range sections {
+		sections[i].Entries = w.withPresentPassages(sections[i].Entries)
 		if w.forReading {
 			w.shortenForReading(&sections[i])
 		}

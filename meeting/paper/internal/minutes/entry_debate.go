@@ -148,5 +148,5 @@ func (w *writer) HasOpeningAbove(r *meeting.Round) bool {
 	isAboveVote := section != "" && section == w.M.SectionOf(meeting.VoteKey(motion.ID))
 	hasOwnResult := r.Amends != "" && w.M.SectionOf(meeting.VoteKey(r.ID)) != ""
 	isApart := hasOwnResult || (isAboveVote && !w.M.Wording(key).Omit)
-	return isApart && !w.isExtract && !w.isPrintedOutsideItsItem(motion)
+	return isApart && !w.isPrintedOutsideItsItem(motion)
 }

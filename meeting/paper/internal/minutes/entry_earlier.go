@@ -80,7 +80,9 @@ func (h earlierMinutes) entry(seq uint64, key meeting.EntryKey) *Entry {
 	if h.built[seq].sections == nil {
 		then := h.m.AsOf(seq)
 		then.HouseStyle.Terms = h.m.HouseStyle.Terms
-		h.built[seq] = earlierState{then.Units, newMinutesWriter(then, h.style).buildSections()}
+		w := newMinutesWriter(then, h.style)
+		w.isEarlier = true
+		h.built[seq] = earlierState{then.Units, w.buildSections()}
 	}
 	_, e := FindEntry(h.built[seq].sections, key)
 	if e != nil {

@@ -1,8 +1,8 @@
 package minutes
 
 import (
+	"slices"
 	"strconv"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -11,25 +11,103 @@ import (
 )
 
 // Extracts implements [thuky/meeting/paper.Extracts].
-func Extracts(m *meeting.Meeting) []document.Document {
-	var out []document.Document
-	for _, d := range m.Decisions {
-		if d.Number > 0 && d.Struck == "" && !m.Procedural(d) {
-			out = append(out, buildExtract(m, d))
+func Extracts(m *meeting.Meeting) (extracts []document.Document) {
+	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
+		return d.Number == 0 || d.Struck != "" || m.Procedural(d)
+	})
+	if len(decisions) == 0 {
+		return nil
+	}
+
+	w := newMinutesWriter(m, m.MinutesStyle())
+	passages := w.printedPassagesOnResults()
+	for _, d := range decisions {
+		if quoted := w.quoteDecision(passages, d); quoted != nil {
+			extracts = append(extracts, w.fork(m).buildExtract(d, quoted))
 		}
 	}
-	return out
+
+	if _, isStored := m.SignedText(); isStored && extracts == nil { // any stored ones need a certification
+		return []document.Document{w.fork(m).buildExtract(decisions[0], nil)}
+	}
+	return extracts
 }
 
-func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Document {
-	w := newMinutesWriter(m, m.MinutesStyle()) // the decision has its number in the minutes
-	w.isExtract = true
+// A resultPassage is a passage of the minutes with its [SubjectOf].
+type resultPassage struct {
+	*Entry
+	section  meeting.SectionID
+	vote     *meeting.Round
+	decision *meeting.Decision
+}
+
+// printedPassagesOnResults returns, in order, the passages that the minutes print on votes and decisions.
+func (w *writer) printedPassagesOnResults() (passages []resultPassage) {
+	for _, s := range w.buildSections() {
+		for i, e := range s.Entries {
+			if r, d := SubjectOf(w.M, e.Key); e.Printed != nil && (r != nil || d != nil) {
+				passages = append(passages, resultPassage{&s.Entries[i], s.ID, r, d})
+			}
+		}
+	}
+	return passages
+}
+
+// quoteDecision returns the text of those passages that report d. It returns nil if none of them
+// has its outcome.
+func (w *writer) quoteDecision(passages []resultPassage, d *meeting.Decision) (quoted []document.Block) {
+	rounds := w.votesBehind(d)
+	passages = slices.DeleteFunc(slices.Clone(passages), func(p resultPassage) bool {
+		if id := p.Key.DecisionID(); id != "" {
+			return id != d.ID
+		}
+		return p.decision != d && !slices.Contains(rounds, p.vote)
+	})
+	hasOutcome := func(p resultPassage) bool { return p.vote == nil || (p.round != nil && p.round.Amends == "") }
+	if !slices.ContainsFunc(passages, hasOutcome) {
+		return nil
+	}
+
+	if first := passages[0]; len(passages) > 1 && first.Key == meeting.DecisionKey(d.ID) && !first.isReworded() {
+		passages = passages[1:] // the list of decisions has the same words
+	}
+	for i, p := range passages {
+		if i > 0 && p.section != passages[i-1].section {
+			quoted = append(quoted, document.Text("…"))
+		}
+		quoted = append(quoted, p.Printed...)
+		if len(p.Printed) == 0 { // it is a row of an earlier passage's table
+			quoted = append(quoted, prose.BlocksFromMarkup(p.Lines)...)
+		}
+	}
+	return quoted
+}
+
+// votesBehind returns the votes whose passages report how d was decided.
+func (w *writer) votesBehind(d *meeting.Decision) []*meeting.Round {
+	r := w.M.Round(d.Round)
+	if r == nil {
+		return nil
+	}
+
+	rounds := append(w.M.AmendmentsTo(r), r)
+	if d.Whole && r.Title != "" {
+		rounds = append(rounds, w.M.DeclaredOn(w.M.Title(r.Title))...)
+	}
+	if shared := w.votes.AwardVotesReportedInSameTable(r); shared != nil {
+		rounds = append(rounds, shared[0])
+	}
+	return rounds
+}
+
+// buildExtract returns the extract that certifies quoted, the text of the minutes on decision.
+func (w *writer) buildExtract(decision *meeting.Decision, quoted []document.Block) document.Document {
+	m := w.M
 	w.WriteParagraph("…")
 	w.writeItemHeadingsOf(decision)
-	copied := w.CaptureBlocks(func() { w.writeDecisionAsWordedInMinutes(decision) })
-	w.WriteBlocks(copied...)
-	w.writeCountCorrectionsMissingFrom(BlocksToMarkup(copied), decision)
+	w.WriteBlocks(quoted...)
 	w.WriteParagraph("…")
+
 	w.WriteCentred(extractSeparator)
 	if w.IsVietnamese() {
 		w.WriteBlocks(prose.Centred(document.Run{Text: prose.NormaliseUpper(prose.IssuerName(m.Info)), Bold: true}))
@@ -43,6 +121,7 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 	} else {
 		w.WriteParagraph("Certified as a true extract from the minutes.")
 	}
+
 	d := w.newPartOfMinutes(w.Phrase("names.minutes"))
 	d.File = w.LocaliseFileName(lang.Text{"trich-bien-ban", "extract"}) + "-" + strconv.Itoa(m.PrintedNumber(decision))
 	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
@@ -55,31 +134,6 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 		d.Signatures = []document.Signature{w.HeadSignature()}
 	}
 	return d
-}
-
-// writeDecisionAsWordedInMinutes writes d in the secretary's own words, if she reworded
-// it in the minutes.
-func (w *writer) writeDecisionAsWordedInMinutes(d *meeting.Decision) {
-	number, underItem := w.decisionNumberPrefix(d), meeting.DecisionKey(d.ID)
-	isListed := w.hasDecisionList() ||
-		(w.M.SectionOf(meeting.DecisionsListingKey) != "" && !w.M.Wording(meeting.DecisionsListingKey).Omit)
-	if !isListed {
-		number = ""
-	}
-	onlyInVote := w.decisionNumberInMinutes(d) == 0 || (w.IsVietnamese() && !isListed)
-	if r := w.M.Round(d.Round); r != nil && r.Title == "" { // one round of an election may not decide it
-		underItem = meeting.VoteKey(r.ID)
-	}
-	switch listed, own := w.M.Wording(meeting.DecisionListEntryKey(d.ID)).Lines, w.M.Wording(underItem).Lines; {
-	case len(listed) > 0:
-		w.WriteBlocks(prose.BlocksFromMarkup(listed)...)
-	case len(own) > 0:
-		w.WriteMarkup(number, strings.Join(own, "\n"))
-	case underItem == meeting.VoteKey(d.Round) && onlyInVote:
-		w.votes.WriteVote(w.M.Round(d.Round))
-	default:
-		w.writeDecision(number, d)
-	}
 }
 
 // extractSeparator is the line between the copied text and its certification.

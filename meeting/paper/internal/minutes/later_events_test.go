@@ -174,13 +174,12 @@ func TestAwardList_NamesRoundOfEachBase(t *testing.T) {
 	}, func(s *meeting.Setup) { s.Titles[0].Rule.Base = tally.Present })
 }
 
-func TestResolution_MarksWinnersElectedAfterAdoption(t *testing.T) {
+func TestResolution_ListsWinnersElectedAfterItsVote(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).CallRoll().
 		At(8, 6, meeting.ItemBegun{Item: "vote"}).Vote("m", "Thông qua Nghị quyết Đại hội", 5, 0).
 		Now(meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).NominateFour().
 		EnterBallots(9, "r", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
-	papertest.WantInOrder(t, paper.Resolution(h.M)[0], "không dự đủ các lần biểu quyết",
-		"Sở A (có kết quả sau khi thông qua Nghị quyết)")
+	papertest.WantInOrder(t, paper.Resolution(h.M)[0], "không dự đủ các lần biểu quyết", "Sở A;")
 }
 
 func TestDelegates_MarksMemberWithoutVote(t *testing.T) {

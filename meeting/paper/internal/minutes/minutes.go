@@ -64,6 +64,8 @@ func (w *writer) generateSections() []Section {
 		[]Section{w.otherBusinessSection(), {ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}}},
 		[]Section{w.decisionsSection()}, items[closing:],
 		[]Section{{ID: meeting.EndSection, Entries: append(w.minutesEntriesAfterAgenda(), w.insertedListings()...)}})
+
+	w.markOutdatedEdits(sections)
 	for i := range sections {
 		sections[i].Entries = w.withHiddenCountCorrections(sections[i].Entries)
 	}

@@ -5,10 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
@@ -20,32 +18,88 @@ func Resolution(m *meeting.Meeting) []document.Document {
 	if !w.MeetingType.IsCongress {
 		return nil
 	}
-	w.writeResolutionPreamble()
-	var adoption *meeting.Round // the vote on the resolution itself
-	n, lost := 0, false
-	// Anything recorded after the adoption was not part of the adopted text.
-	afterAdoption := func(at time.Time) bool { return adoption != nil && !lost && at.After(adoption.Ended) }
+
+	heading, subject := resolutionHeading, w.SubjectLines()
+	if own := (annexedReport{lines: OwnResolution(m)}); own.lines != nil {
+		heading, subject = splitResolutionTitle(own.title(), subject)
+		w.WriteBlocks(own.body()...)
+	} else if clauses := w.CaptureBlocks(w.writeRecordedClauses); clauses != nil {
+		w.writeResolutionPreamble()
+		w.WriteBlocks(clauses...)
+	}
+	if len(w.Body) == 0 {
+		return nil
+	}
+	w.writeEndOfDocumentMark()
+
+	d := w.NewDocument(heading)
+	d.Letterhead.Number = w.ReferenceLine("", "NQ-ĐH")
+	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatDate(prose.MeetingDay(m)))
+	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
+	d.Subject, d.Receivers = subject, w.RecipientLines()
+	d.Signatures = w.ChairSignatures()
+	d.Draft = m.Phase() != meeting.Ended || wasResolutionLost(m)
+	return []document.Document{d}
+}
+
+const resolutionHeading = "NGHỊ QUYẾT"
+
+// OwnResolution implements [thuky/meeting/paper.OwnResolution].
+func OwnResolution(m *meeting.Meeting) []string {
+	for _, key := range m.EditedEntryKeys() {
+		if !key.IsResolution() {
+			continue
+		}
+		for _, r := range newWriter(m).annexedReportsIn(m.SectionOf(key)) {
+			if r.key == key && len(r.lines) > 1 {
+				return r.lines
+			}
+		}
+	}
+	return nil
+}
+
+// splitResolutionTitle divides the secretary's title into the type of document and its subject.
+// If the title has only the type, the subject is usual.
+func splitResolutionTitle(title string, usual []string) (heading string, subject []string) {
+	end := min(len(title), len(resolutionHeading))
+	switch rest := strings.TrimLeft(title[end:], " –"); {
+	case !strings.EqualFold(title[:end], resolutionHeading):
+		return title, nil
+	case rest == "":
+		return resolutionHeading, usual
+	default:
+		return resolutionHeading, []string{rest}
+	}
+}
+
+// wasResolutionLost reports whether the last vote on the resolution itself was lost.
+func wasResolutionLost(m *meeting.Meeting) bool {
+	for _, d := range slices.Backward(m.Decisions) {
+		if d.Struck == "" && m.Matter(d.ID) == meeting.OwnResolution {
+			r := m.Round(d.Round)
+			return r != nil && !r.Carried()
+		}
+	}
+	return false
+}
+
+// writeRecordedClauses writes the decisions, elections and actions of a congress as numbered clauses.
+func (w *writer) writeRecordedClauses() {
+	m, n := w.M, 0
 	nextNumber := func() string { n++; return strconv.Itoa(n) + ". " }
 	for _, d := range m.Decisions {
 		r := m.Round(d.Round)
-		failed := r != nil && !r.Carried() && !r.RatesEveryCandidate()
-		onCandidates := r != nil && r.Title != "" && !r.RatesEveryCandidate() // the winners are listed below
-		switch {
-		case d.Struck != "" || onCandidates:
-		case m.Matter(d.ID) == meeting.OwnResolution:
-			lost, adoption = failed, r
-		case !failed && !afterAdoption(d.At) && !m.Procedural(d):
+		isClause := r == nil || r.Carried() || r.RatesEveryCandidate() // winners are listed below
+		if isClause && d.Struck == "" && !m.Procedural(d) && m.Matter(d.ID) != meeting.OwnResolution {
 			w.writeDecision(nextNumber(), d)
 		}
 	}
+
 	for _, t := range m.Titles {
 		var names []string
 		for _, win := range m.Wins(t) {
-			line := w.CandidateWithOffice(win.Candidate).String()
-			if afterAdoption(timeOfWin(win)) {
-				line += " (có kết quả sau khi thông qua Nghị quyết)"
-			}
-			names = append(names, line)
+			names = append(names, w.CandidateWithOffice(win.Candidate).String())
 		}
 		if len(names) > 0 {
 			w.WriteParagraphf("%s%s:", nextNumber(),
@@ -56,8 +110,9 @@ func Resolution(m *meeting.Meeting) []document.Document {
 			}
 		}
 	}
+
 	actions := slices.DeleteFunc(slices.Clone(m.Directives), func(d *meeting.Directive) bool {
-		return !w.isAssignedByCongress(d) || afterAdoption(d.At)
+		return !w.isAssignedByCongress(d)
 	})
 	for _, d := range withoutMentionedDetails(actions) {
 		w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
@@ -70,40 +125,6 @@ func Resolution(m *meeting.Meeting) []document.Document {
 			w.writeNumberedDecisionText(nextNumber(), text, prose.IsMultiline(text))
 		})
 	}
-	if n == 0 {
-		return nil
-	}
-	if adoption != nil && !lost {
-		adopted := w.FormatTextWithTimeIfKnown(prose.TimedText{
-			Timed:   lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s"),
-			Untimed: lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua"),
-		}, adoption.Opened)
-		w.WriteTypedText(strings.TrimSpace(adopted+" "+w.votes.QualifyingRemark(adoption))+"./.", false)
-	} else {
-		w.writeEndOfDocumentMark()
-	}
-	d := w.NewDocument("NGHỊ QUYẾT")
-	d.Letterhead.Number = w.ReferenceLine("", "NQ-ĐH")
-	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatDate(prose.MeetingDay(m)))
-	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
-	d.Subject, d.Receivers = w.SubjectLines(), w.RecipientLines()
-	d.Signatures = w.ChairSignatures()
-	d.Draft = m.Phase() != meeting.Ended || lost
-	return []document.Document{d}
-}
-
-// timeOfWin returns when win was declared or, after a tie, settled. A win that came
-// from a corrected count dates from the new declaration.
-func timeOfWin(win meeting.Win) time.Time {
-	if win.Settled {
-		return win.Round.Settlement.At
-	}
-	for _, c := range slices.Backward(win.Round.CountCorrections) {
-		if c.ChangedOutcome && !slices.Contains(c.Before.Winners(), win.Name) {
-			return c.At
-		}
-	}
-	return win.Round.Ended
 }
 
 // writeResolutionPreamble writes when the congress met, how many attended, and

@@ -103,20 +103,6 @@ func TestDelegates_NamesMemberOrganisations(t *testing.T) {
 	papertest.WantInDocument(t, papertest.OnlyDocument(t, paper.Delegates(h.M)), "1 | Sở A | Lê A")
 }
 
-func TestResolution_ExcludesActionsAfterAdoption(t *testing.T) {
-	task := func(id meeting.ID, text string) meeting.Body {
-		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, Text: text}}
-	}
-	h := papertest.NewCongress(t, "đại hội").At(9, 35, task("t1", "Chăm lo đoàn viên")).
-		CountHands(9, 36, "m4", 6, 0, 0).
-		At(9, 50, task("t2", "Gửi hồ sơ"))
-	h.WantMinutes("Gửi hồ sơ")
-	got := papertest.DumpDocument(paper.Resolution(h.M)[0])
-	if !strings.Contains(got, "Chăm lo đoàn viên") || strings.Contains(got, "Gửi hồ sơ") {
-		t.Error(got)
-	}
-}
-
 func TestNominatorClause_SelfNominationForElection(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội")
 	h.M.Titles[0].Nominees[0].By = "Trần Văn An"

@@ -34,7 +34,7 @@ type mode struct {
 	forReading  bool // the minutes are shortened for reading aloud
 	concise     bool // the minutes give outcomes, not steps
 	forDisputes bool // the minutes print the record's words beside the secretary's; see UnabridgedMinutes
-	isExtract   bool // the document copies one passage, which must stand alone
+	isEarlier   bool // only the generated text is needed; see earlierMinutes
 	citesList   bool // the document lists and numbers decisions as the meeting's own minutes do
 	isNews      bool // the document is a news item, which reports resolutions in prose
 }

@@ -35,7 +35,7 @@ var passageTypes = map[prose.Passage][]string{
 	prose.Note: {
 		"skipped", "order", "other/not-reached", "postponed", "vacancy", "offices", "closed", "interest", "quorum",
 		string(meeting.Joined), string(meeting.CoOpted), string(meeting.Admitted), string(meeting.Resigned),
-		"corrected", "changed", "correction", "end/corrections",
+		"now", "corrected", "changed", "correction", "end/corrections",
 	},
 }
 

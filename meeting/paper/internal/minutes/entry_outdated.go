@@ -1,0 +1,199 @@
+package minutes
+
+import (
+	"fmt"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/votes"
+)
+
+// An edit is a copy of a passage, which later events do not reach. If they change its facts, the
+// minutes print the present passage below it. The two are never merged, because the secretary's
+// "unanimously" could then survive a recount.
+
+// presentPrefix starts the key of the present passage that follows an outdated edit.
+const presentPrefix = "now/"
+
+// A factReader returns the facts that one passage reports in m, in a form that serves only for
+// comparison. It leaves out names, terms and honorifics, which are no news.
+type factReader func(m *meeting.Meeting) string
+
+// markOutdatedEdits marks each generated entry whose text and facts have both changed since the
+// secretary reworded or deleted it. It replays the meeting only if there may be one.
+func (w *writer) markOutdatedEdits(sections []Section) {
+	if w.forDisputes || w.isEarlier || w.M.IsSignedWithoutText() {
+		return
+	}
+
+	editedAt := map[uint64][]*Entry{}
+	for _, s := range sections {
+		for i := range s.Entries {
+			if seq, ok := w.editThatMayBeOutdated(s.Entries[i]); ok {
+				editedAt[seq] = append(editedAt[seq], &s.Entries[i])
+			}
+		}
+	}
+	if len(editedAt) == 0 {
+		return
+	}
+
+	now := w.M
+	if now.IsRedacted() { // the earlier states are not
+		now = now.AsOf(now.Head().Seq)
+	}
+	now.Replay(func(then *meeting.Meeting, _ meeting.Step) {
+		for _, e := range editedAt[then.Head().Seq] {
+			facts := w.factReaderOf(*e)
+			isNeverWanted := w.M.Wording(e.Key).Omit && then.Phase() == meeting.Planned
+			e.isOutdated = !isNeverWanted && facts(then) != facts(now)
+			if w.M.IsRedacted() { // a second passage would hint at what a closed session did
+				e.isOutdated = e.isOutdated && facts(then.Public()) != facts(w.M)
+			}
+		}
+	})
+}
+
+// editThatMayBeOutdated returns the last event that the secretary's edit of the generated entry e
+// takes into account. ok is false if there is no edit, or if it cannot be outdated.
+func (w *writer) editThatMayBeOutdated(e Entry) (seq uint64, ok bool) {
+	wording := w.M.Wording(e.Key)
+	isOnlyReport := (e.round != nil && !e.repeats) || e.Key == attendanceKey
+	switch {
+	case !wording.Omit && len(wording.Lines) == 0, wording.Omit && !isOnlyReport:
+		return 0, false
+	case e.Generated == nil, wording.Fact != meeting.Fact{}, w.factReaderOf(e) == nil:
+		return 0, false
+	case wording.Omit:
+		return w.deletionOf(e.Key), true
+	}
+
+	seq, seen := w.rewordingOf(e.Key)
+	e.GeneratedLines = e.generatedLines()
+	return seq, !e.generatedWordsMatch(seen)
+}
+
+// deletionOf returns the event that left out the passage with the given key.
+func (w *writer) deletionOf(key meeting.EntryKey) (seq uint64) {
+	for _, v := range slices.Backward(w.M.WordingHistory(key)) {
+		if !v.Omit {
+			break
+		}
+		seq = v.Event.Seq
+	}
+	return seq
+}
+
+// rewordingOf returns the last event that the rewording of a passage takes into account, and the
+// generated text that the secretary saw. It stays as old until she has both edited and confirmed it.
+func (w *writer) rewordingOf(key meeting.EntryKey) (seq uint64, seen []string) {
+	wording, trail := w.M.Wording(key), w.M.Trail()
+	for _, v := range w.M.WordingHistory(key) {
+		hasSameBasis := len(v.Lines) > 0 && slices.Equal(v.Was, wording.Was)
+		if !hasSameBasis && !slices.Equal(v.Lines, wording.Lines) {
+			continue
+		}
+
+		seq = v.Event.Seq - 1
+		for hasSameBasis && seq > 1 && trail[seq-1].Event.Seat != v.Event.Seat { // she may have been typing
+			seq--
+		}
+		return seq, v.Was
+	}
+	return 0, nil
+}
+
+// factReaderOf returns the reader of the facts behind the generated entry e. It returns nil unless
+// e reports the attendance, a decision or a vote that has ended.
+func (w *writer) factReaderOf(e Entry) factReader {
+	switch r, d := SubjectOf(w.M, e.Key); {
+	case ReportsAttendance(e.Key), e.Key == remarksKey:
+		return attendanceFacts
+	case e.Key == "head/guests":
+		return func(m *meeting.Meeting) string { return fmt.Sprint(len(m.GuestsAttending())) }
+	case ListsResults(e.Key):
+		return voteFactReader(w.M.Rounds)
+	case e.round != nil && e.round.State != meeting.Open:
+		return voteFactReader(slices.Concat([]*meeting.Round{e.round}, w.M.AmendmentsTo(e.round),
+			w.votes.AwardVotesReportedInSameTable(e.round)))
+	case e.round == nil && r != nil && e.Key == meeting.MotionKey(r.ID):
+		return func(m *meeting.Meeting) string { return motionFacts(m, m.Round(r.ID)) }
+	case r == nil && d != nil:
+		return func(m *meeting.Meeting) string { return decisionFacts(m.Decision(d.ID)) }
+	}
+	return nil
+}
+
+func attendanceFacts(m *meeting.Meeting) string {
+	moves := map[meeting.ID][]meeting.Move{}
+	for _, u := range m.Units {
+		moves[u.ID] = u.Moves
+	}
+	return fmt.Sprint(moves, len(m.HeadCounts))
+}
+
+// voteFactReader returns the reader of the facts of the given votes and their decisions.
+func voteFactReader(rounds []*meeting.Round) factReader {
+	return func(m *meeting.Meeting) (facts string) {
+		for _, x := range rounds {
+			if r := m.Round(x.ID); r != nil {
+				facts += fmt.Sprintln(resultFacts(m, r), motionFacts(m, r), decisionFacts(m.Decision(r.ID)))
+			}
+		}
+		return facts
+	}
+}
+
+func resultFacts(m *meeting.Meeting, r *meeting.Round) string {
+	changes := slices.DeleteFunc(votes.ChangesTo(m, r), meeting.ResultChange.KeepsResult)
+	facts := fmt.Sprintln(r.State, r.Reversed, r.Until, r.OwnWords(), r.Rule.Quota, r.Settlement != nil,
+		len(changes), len(r.CountCorrections), len(r.Declined), len(r.Withdrawals), len(r.LevelDecisions))
+	for _, n := range r.Verdict.Names {
+		facts += fmt.Sprintln(n.Agree, n.Disagree, n.None, n.Elected)
+	}
+	return facts
+}
+
+// motionFacts returns the words of the motion r, and the corrections of its movers. It returns ""
+// if r is nil or an election.
+func motionFacts(m *meeting.Meeting, r *meeting.Round) (facts string) {
+	if r == nil || r.Title != "" {
+		return ""
+	}
+
+	for _, s := range m.InForce() {
+		if b, ok := s.Body.(meeting.MoversCorrected); ok && b.Round == r.ID {
+			facts += fmt.Sprintln(s.Event.Seq)
+		}
+	}
+	if proposal, _, isProposed := m.CutProposal(r); isProposed { // the rest are names
+		return facts + fmt.Sprintln(proposal, votes.NotedRewordings(m, r))
+	}
+	return facts + fmt.Sprintln(r.AsMoved, r.Subject)
+}
+
+// decisionFacts returns the words and standing of d, which may be nil.
+func decisionFacts(d *meeting.Decision) string {
+	if d == nil {
+		return ""
+	}
+	return d.Text + d.Struck
+}
+
+// withPresentPassages returns entries with the present passage, locked, after each outdated edit.
+func (w *writer) withPresentPassages(entries []Entry) []Entry {
+	for i, e := range slices.Backward(entries) {
+		if !e.isOutdated || (!e.Omit && !e.isReworded()) {
+			continue
+		}
+
+		present := w.newMinutesEntry(presentPrefix+e.Key, e.entrySource, func() {
+			w.WriteParagraph(w.Localise(lang.Text{"Theo hồ sơ hiện nay:", "The record now says:"}))
+			w.WriteBlocks(e.Generated...)
+		})
+		present.Locked, present.repeats = true, true
+		entries = slices.Insert(entries, i+1, present)
+	}
+	return entries
+}

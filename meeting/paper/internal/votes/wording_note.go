@@ -1,0 +1,14 @@
+package votes
+
+import "thuky/meeting"
+
+// WriteWordingNotes writes the paragraphs with which [Writer.WriteVote] says that the motion r, or
+// an amendment to it, was corrected after the vote. It writes nothing for an election.
+func (w *Writer) WriteWordingNotes(r *meeting.Round) {
+	if r.Title != "" {
+		return
+	}
+	for _, x := range append(w.M.AmendmentsTo(r), r) {
+		w.writeRewordings(x)
+	}
+}

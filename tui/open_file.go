@@ -35,6 +35,9 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 	onRun(t, func(r openfile.LeaveMeeting) tea.Cmd {
 		return a.wrapToLeaveMeeting(func() tea.Cmd { return tea.Batch(a.leaveMeeting(), a.handle(r.Then)) })()
 	})
+	onRun(t, func(ui.IncludeResolution) tea.Cmd {
+		return a.handle(openfile.ChooseResolution(current(), request.Call(a.screens.ShowEditor)))
+	})
 	onRun(t, func(r openfile.IncludeReport) tea.Cmd {
 		c := a.screenContext()
 		if err := a.screens.CheckMinutesWritable(c); err != nil {

@@ -70,7 +70,7 @@ func (p *program) exportCommand() *cobra.Command {
 				}
 				p.warnOfUnrecordedTyping(source, id, m)
 				p.warnOfDifferingActions(m.Public(), kinds)
-				p.warnOfEditedResults(m, kinds)
+				p.warnOfEditedResults(m, minutes.DocumentsToCompare(kinds, formats))
 				p.warnOfUnknownWords(source, m, kinds)
 				return nil
 			})
@@ -266,17 +266,14 @@ func (p *program) warnOfDifferingActions(m *meeting.Meeting, documents []string)
 	}
 }
 
-// warnOfEditedResults prints each edited result beside the record's words, if the minutes of m are
-// among the exported documents and are not signed yet.
+// warnOfEditedResults prints each edited result beside the record's words, if one of the
+// exported documents has either.
 func (p *program) warnOfEditedResults(m *meeting.Meeting, documents []string) {
-	if len(documents) == 0 {
-		documents = []string{"minutes"}
-	}
 	for i, r := range minutes.EditedResults(p.lang, m, documents) {
 		if i == 0 {
 			fmt.Fprintln(p.errOut, p.translate(text.EditedResultsTitle)+":")
 		}
-		fmt.Fprintf(p.errOut, "\n%s\n%s\n%s\n", r.Section, r.Hers, r.Record)
+		fmt.Fprintf(p.errOut, "\n%s\n%s\n", r.Section, strings.Join(append(r.Hers.Lines(), r.Record.Lines()...), "\n"))
 	}
 }
 

@@ -211,7 +211,7 @@ func (s *minuteTaker) moveEntry(key meeting.EntryKey, heading string) {
 // reword replaces the words of the entry that has the cursor.
 func (s *minuteTaker) reword(words string) {
 	s.t.Helper()
-	s.keys("ctrl+a", words)
+	s.keys("ctrl+a", "ctrl+a", words)
 }
 
 // makeListItem turns a recorded entry of one paragraph into a list item with the

@@ -42,7 +42,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.keys("f4", "enter") // Tobias stays unmarked
 	s.keys("esc")
 	s.goToEntry(attendanceEntry)
-	s.keys("ctrl+a", "end")
+	s.keys("ctrl+a", "ctrl+a", "end")
 	s.write("", "**Called for:** 11 February 2031 at 18:30", "## Agenda")
 	s.keys("enter")
 	s.paste("0. Opening", "1. Last year's minutes", "2. Officers' reports and accounts",
@@ -169,7 +169,7 @@ func listClubElections(s *minuteTaker) {
 	for _, e := range results.Entries {
 		if strings.HasPrefix(string(e.Key), "nominations/") { // her results say who stood
 			s.goToEntry(e.Key)
-			s.keys("ctrl+a", "delete")
+			s.keys("ctrl+a", "ctrl+a", "delete")
 		}
 	}
 	for post, result := range clubResults {

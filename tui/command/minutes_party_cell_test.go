@@ -120,7 +120,7 @@ func editPartyCellMinutes(s *minuteTaker) {
 	s.write("", "Chi bộ nghe từng cán bộ báo cáo việc đã làm trong quý, góp ý cho từng đồng chí, rồi bỏ phiếu kín "+
 		"về mức xếp loại. Đảng viên dự bị không bỏ phiếu.")
 	s.goToEntry("end/attachments")
-	s.keys("ctrl+a", "delete")
+	s.keys("ctrl+a", "ctrl+a", "delete")
 	s.goToEntry(endTimeEntry)
 	s.write("", "Biên bản lập thành 02 bản: 01 bản gửi Đảng ủy Công ty, 01 bản lưu tại Chi bộ.")
 	s.pickFromList("f2", "ai ky")

@@ -77,7 +77,7 @@ func arrangeShareholdersMinutes(s *minuteTaker) {
 		attendanceEntry, "head/participants", "head/chairs", "head/secretaries", "head/course",
 	} {
 		s.goToEntry(key)
-		s.keys("ctrl+a", "delete")
+		s.keys("ctrl+a", "ctrl+a", "delete")
 	}
 }
 

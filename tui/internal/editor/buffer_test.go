@@ -171,7 +171,7 @@ func (s *session) randomCommand(random *rand.Rand) {
 		func() {
 			s.InsertPastedText("- một\n+ hai ba bốn năm sáu bảy tám chín mười mười một\n| x | y |\n| 1 | 22 |")
 		},
-		func() { s.InsertAnnexedReport([]string{"# Báo cáo", "1. Thu"}) },
+		func() { s.InsertAnnexedReport([]string{"# Báo cáo", "1. Thu"}, meeting.AnnexedReportKey) },
 		func() {
 			s.InsertPastedText("**đậm** và *nghiêng 漢*\n## Đề **mục**\n> trích\n\\*y* nguyên\n1.5 triệu")
 		},
@@ -181,7 +181,7 @@ func (s *session) randomCommand(random *rand.Rand) {
 		func() { s.AddAnnex([]string{"Phụ lục", "nội dung"}) },
 		func() { s.MoveEntryTo(s.read[random.IntN(len(s.read)-1)].ID) },
 		func() { s.Find(Query{Text: "m"}, 1); s.Replace(Query{Text: "m"}, "n") },
-		func() { s.ReplaceAll(Query{"đèn", true}, "nến") },
+		func() { s.RewriteOwnLines(replacing("đèn", "nến")) },
 	}
 	if entry.Recorded != nil {
 		commands = append(commands, s.RestoreGeneratedText, s.PrintCursorEntry)
@@ -267,17 +267,21 @@ func TestBuffer_Keys(t *testing.T) {
 	}
 }
 
-func TestReplaceAll_KeepsNotesPrivate(t *testing.T) {
+func replacing(old, with string) func(meeting.EntryKey, string) string {
+	return func(_ meeting.EntryKey, line string) string { return strings.ReplaceAll(line, old, with) }
+}
+
+func TestRewriteOwnLines_SparesPrivateNotes(t *testing.T) {
 	t.Parallel()
 	s := newSession(t)
 	s.GoToSection(meeting.ItemSection("two"))
 	s.InsertPastedText("Due 1/2\n// ask by 3/4\n")
-	s.ReplaceAll(Query{Text: "/", WholeWords: true}, "-")
+	s.RewriteOwnLines(replacing("/", "-"))
 	if got := s.EditsSinceLoad().ChangedText(); !strings.Contains(got, "Due 1-2") || strings.Contains(got, "ask") {
 		t.Errorf("the record would get %q", got)
 	}
 	notes := DecodePrivateNotes(s.EncodePrivateNotes())
-	if len(notes) != 1 || notes[0].Text != "// ask by 3-4" {
+	if len(notes) != 1 || notes[0].Text != "// ask by 3/4" {
 		t.Errorf("the notes are %+v", notes)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 )
 
 // noGoal is the value of Buffer.goalX if the Up and Down keys have no
@@ -122,10 +123,22 @@ func (b *Buffer) documentEnd() position {
 	return b.endOfRow(last)
 }
 
-// selectCursorEntry selects the whole passage of the minutes that contains the
-// cursor.
-func (b *Buffer) selectCursorEntry() {
-	from, to := b.rowRangeOfWhole(b.cursor.row)
+// widenSelection selects the paragraph or table that has the cursor. If that is selected already, it
+// selects the whole passage. The lines of the title, or of a part of the stationery, count as one.
+func (b *Buffer) widenSelection() {
+	at := b.cursorRow()
+	from, to := b.matchingRowRange(b.cursor.row, func(r row) bool {
+		isSameTable := markup.IsTableRow(at.text) && markup.IsTableRow(r.text)
+		return r.entry == at.entry && (isSameTable || at.gainsLines())
+	})
+	if start, end := b.selection(); start.compare(position{row: from}) <= 0 && end.compare(b.endOfRow(to-1)) >= 0 {
+		from, to = b.rowRangeOfWhole(b.cursor.row)
+	}
+	b.selectRows(from, to)
+}
+
+// selectRows selects a half-open range of whole rows.
+func (b *Buffer) selectRows(from, to int) {
 	b.placeCursor(b.endOfRow(to - 1))
 	b.anchor, b.selecting = position{row: from}, true
 }

@@ -133,8 +133,8 @@ func (b *Buffer) RestoreGeneratedText() {
 
 // InsertAnnexedReport inserts a report below the cursor's line, each line as a paragraph. It
 // prints as an annex, whose title is the first line. An empty line keeps a table among the lines
-// apart from a table below.
-func (b *Buffer) InsertAnnexedReport(lines []string) {
+// apart from a table below. newKey returns the report's key.
+func (b *Buffer) InsertAnnexedReport(lines []string, newKey func(meeting.ID) meeting.EntryKey) {
 	if b.cursorRow().section == meeting.AnnexSection {
 		b.AddAnnex(lines)
 		return
@@ -160,7 +160,7 @@ func (b *Buffer) InsertAnnexedReport(lines []string) {
 			lines = append(slices.Clip(lines), "")
 		}
 		b.rows = slices.Replace(b.rows, from, to, rowsFromLines(b.cursorRow().entry, lines)...)
-		b.makeReport(from, from+len(lines))
+		b.makeReport(from, from+len(lines), newKey(b.newID()))
 		b.placeCursor(b.endOfRow(from + len(lines) - 1))
 	})
 }

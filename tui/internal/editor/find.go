@@ -8,23 +8,46 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/text"
 )
 
-// A Query is a text to find. Its case is ignored.
+// A Query is a text to find. Its case is ignored, and so are the marks of bold text.
 type Query struct {
-	Text       string
-	WholeWords bool // a match may not start or end within a word
+	Text         string
+	WholeWords   bool // a match may not start or end within a word
+	WholeNumbers bool // nor within a number, date or time
 }
 
-// finder returns a function that lists the byte ranges of q's matches in a line.
-func (q Query) finder() func(line string) [][]int {
-	pattern := queryPattern(q.Text)
+const boldMark = "**"
+
+// Finder returns a function that lists the byte ranges of q's matches in a line.
+func (q Query) Finder() func(line string) [][]int {
+	letters := strings.Split(q.Text, "")
+	for i, letter := range letters {
+		letters[i] = regexp.QuoteMeta(letter)
+	}
+	pattern := regexp.MustCompile("(?i)" + strings.Join(letters, `(?:\*\*)?`))
+
 	return func(line string) [][]int {
+		splits := func(offset int) bool {
+			return (q.WholeWords && isWithinWord(line, offset)) || (q.WholeNumbers && isWithinNumber(line, offset))
+		}
 		return slices.DeleteFunc(pattern.FindAllStringIndex(line, -1), func(at []int) bool {
-			return q.Text == "" || (q.WholeWords && (isWithinWord(line, at[0]) || isWithinWord(line, at[1])))
+			return q.Text == "" || slices.ContainsFunc(at, splits)
 		})
 	}
+}
+
+// numberPattern matches a whole number, date or time, such as "1,500", "2 500" or "7:30".
+var numberPattern = lazy.Regexp(`(?:\d{1,3}(?:\pZ\d{3})+\b|\d+)(?:[.,:/'’]\d+)*`)
+
+// isWithinNumber reports whether the byte offset in line divides a number.
+func isWithinNumber(line string, offset int) bool {
+	return slices.ContainsFunc(numberPattern().FindAllStringIndex(line, -1), func(at []int) bool {
+		return at[0] < offset && offset < at[1]
+	})
 }
 
 // replacementFor returns the text to put in place of matched. If q is in lower case, a
@@ -58,7 +81,7 @@ func queryPattern(query string) *regexp.Regexp {
 
 // findAllMatches returns the occurrences of query in order. An empty query has none.
 func (b *Buffer) findAllMatches(query Query) (found []match) {
-	find := query.finder()
+	find := query.Finder()
 	for i, r := range b.rows {
 		for _, at := range find(r.text) {
 			found = append(found, match{position{i, at[0]}, position{i, at[1]}})
@@ -101,7 +124,7 @@ func (b *Buffer) Replace(query Query, replacement string) (ok bool) {
 		return false
 	}
 	// A reworded line shows its markup, so count occurrences instead of bytes.
-	find := query.finder()
+	find := query.Finder()
 	earlier := slices.IndexFunc(find(r.text), func(at []int) bool { return at[0] == from.col })
 	replaced := false
 	b.editWithUndo(complete, func() {
@@ -111,62 +134,82 @@ func (b *Buffer) Replace(query Query, replacement string) (ok bool) {
 		b.placeCursor(b.endOfRow(from.row))
 		replaced = earlier < len(found)
 		if replaced {
-			start, end := found[earlier][0], found[earlier][1]
-			replacement = query.replacementFor(line[start:end], replacement)
-			b.rows[from.row].text = line[:start] + replacement + line[end:]
-			b.placeCursor(position{from.row, start + len(replacement)})
+			now := query.ReplaceAt(line, found[earlier:earlier+1], replacement)
+			b.rows[from.row].text = now
+			b.placeCursor(position{from.row, found[earlier][1] + len(now) - len(line)})
 		}
 	})
 	return replaced
 }
 
-// ReplaceIn returns s with every match of q replaced.
-func (q Query) ReplaceIn(s, replacement string) string {
-	return q.replaceAt(s, q.finder()(s), replacement)
-}
-
-// replaceAt returns s with the given matches of q replaced.
-func (q Query) replaceAt(s string, matches [][]int, replacement string) string {
+// ReplaceAt returns s with the given matches of q replaced. A deleted word takes its space with it.
+func (q Query) ReplaceAt(s string, matches [][]int, replacement string) string {
 	for _, at := range slices.Backward(matches) {
-		s = s[:at[0]] + q.replacementFor(s[at[0]:at[1]], replacement) + s[at[1]:]
+		before, matched := s[:at[0]], s[at[0]:at[1]]
+		words := q.replacementFor(matched, replacement)
+		if !strings.Contains(q.Text, "*") {
+			words = withBoldMarksOf(matched, words, strings.Count(before, boldMark)%2 == 1)
+		}
+		endsWord := strings.IndexAny(s[at[1]:], " ,;.)") == 0
+		if words == "" && endsWord && !strings.HasSuffix(q.Text, " ") {
+			before = strings.TrimSuffix(before, " ")
+		}
+		s = before + words + s[at[1]:]
 	}
 	return s
 }
 
-// ReplaceAll replaces every match of query in one step, and returns their number. It spares
-// the stationery, passages that are locked or left out, and the "//" of a private note with any
-// list marker before it, because the note would otherwise be recorded.
-//
-// A generated passage with a match becomes a rewording, unless that match is within the
-// replacement, as after its source has changed. rewordedEntries is the number of those passages,
-// other than actions and decisions, which are corrected.
-func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEntries int) {
-	find, findReplaced := query.finder(), Query{Text: replacement}.finder()
-	pending := func(r row, isGenerated bool) [][]int {
-		return slices.DeleteFunc(find(r.text), func(at []int) bool {
-			covers := func(done []int) bool { return done[0] <= at[0] && at[1] <= done[1] }
-			isDone := r.text[at[0]:at[1]] == replacement || (len(replacement) > len(query.Text) &&
-				slices.ContainsFunc(findReplaced(r.text), covers))
-			return (isGenerated && isDone) || (r.private && at[0] < noteMarkEnd(r.text))
-		})
+// withBoldMarksOf returns replacement with any mark that matched leaves unpaired. If the words on one
+// side of that mark stay, so does its place. startsBold says whether matched starts in bold text.
+func withBoldMarksOf(matched, replacement string, startsBold bool) string {
+	parts := strings.Split(matched, boldMark)
+	switch first, last := parts[0], parts[len(parts)-1]; {
+	case len(parts)%2 == 1:
+		return replacement
+	case strings.HasPrefix(replacement, first):
+		return first + boldMark + replacement[len(first):]
+	case strings.HasSuffix(replacement, last):
+		return strings.TrimSuffix(replacement, last) + boldMark + last
+	case startsBold:
+		return replacement + boldMark
 	}
+	return boldMark + replacement
+}
+
+// isOwnLine reports whether the secretary wrote r for the minutes. A line that she left as it was
+// generated counts if it is part of her rewording.
+func (r row) isOwnLine() bool {
+	isRewording := r.origin == reworded && r.read != nil && len(r.read.Lines) > 0
+	return (r.origin == typed || isRewording) && !r.private && !r.omit
+}
+
+// RewriteOwnLines applies rewrite to each of the secretary's own lines, in one step. It spares
+// generated passages and private notes.
+func (b *Buffer) RewriteOwnLines(rewrite func(key meeting.EntryKey, line string) string) {
 	b.editWithUndo(complete, func() {
-		before := slices.Clone(b.rows)
-		for i, old := range before {
-			isGenerated := old.origin == generated && !old.isFact()
-			// The caller replaces in the details. The official masthead must survive a change of "Xã" or "Nam".
-			isDetail := old.editsDetails() && old.key != meeting.PlaceDateKey
-			isSpared := old.onlyRepeats() || old.whyFixed() != nil || isDetail
-			if isSpared || len(pending(old, isGenerated)) == 0 {
-				continue
+		for i, r := range b.rows {
+			if r.isOwnLine() {
+				b.rows[i].text = rewrite(r.key, r.text)
 			}
-			if b.makeEntryEditableAtRow(i) && isGenerated {
-				rewordedEntries++
-			}
-			matches := pending(b.rows[i], isGenerated)
-			b.rows[i].text, count = query.replaceAt(b.rows[i].text, matches, replacement), count+len(matches)
 		}
 		b.placeCursor(b.endOfRow(b.cursor.row))
 	})
-	return count, rewordedEntries
+}
+
+// EditsAfter returns the result of [Buffer.EditsSinceLoad] after edit, and then reverses edit.
+func (b *Buffer) EditsAfter(edit func()) MinutesChange {
+	rollBack := b.Checkpoint()
+	edit()
+	change, keyCount := b.EditsSinceLoad(), b.keyCount
+
+	rollBack()
+	b.keyCount = keyCount // the change may have new keys
+	return change
+}
+
+// LinesWith returns the lines that the Buffer would have if it loaded sections, with its private notes.
+func (b *Buffer) LinesWith(sections []paper.Section) []string {
+	defer b.Checkpoint()()
+	b.Load(sections, b.readSeq)
+	return rowTexts(slices.DeleteFunc(b.rows, func(r row) bool { return r.omit }))
 }

@@ -44,7 +44,7 @@ func TestDivideLongTexts_MakesLaterEditsSmall(t *testing.T) {
 	if added := s.typeForMinutes(1); added > 3*partSize {
 		t.Errorf("one paragraph added %d bytes", added)
 	}
-	s.press("ctrl+a")
+	s.press("ctrl+a", "ctrl+a")
 	if got := len(strings.Fields(s.SelectedText())); got != 5060 || !s.CanJoinLines() {
 		t.Errorf("the passage has %d words, want 5060 that can be joined", got)
 	}

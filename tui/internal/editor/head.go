@@ -128,7 +128,7 @@ func (b *Buffer) selectProposedHead(typed string) {
 	switch first, _ := utf8.DecodeRuneInString(typed); {
 	case isWordRune(first):
 		start := position{row: b.cursor.row}
-		b.selectCursorEntry()
+		b.selectRows(b.rowRangeOfWhole(b.cursor.row))
 		b.anchor = start
 	case first == ' ', first == ',':
 		b.openPassages(true)

@@ -81,12 +81,20 @@ func (b *Buffer) handleInput(f widget.Frame, msg tea.Msg) (_ request.Request, us
 	return nil, false
 }
 
-func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
+// CleanPaste returns pasted text as lines of markup, or else the request that refuses it as too long.
+func CleanPaste(f widget.Frame, content string) (clean string, refusal request.Request) {
 	if n := utf8.RuneCountInString(content); n > MaxPaste {
-		return dialog.PasteRejected{Reason: &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, MaxPaste}}}
+		return "", dialog.PasteRejected{Reason: &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, MaxPaste}}}
 	}
-	content = label.WithoutTabs(content)
-	clean := repairVietnameseLetters(f, dialog.ConvertPasteToMarkup(content))
+	return repairVietnameseLetters(f, dialog.ConvertPasteToMarkup(label.WithoutTabs(content))), nil
+}
+
+func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
+	clean, refusal := CleanPaste(f, content)
+	if refusal != nil {
+		return refusal
+	}
+
 	if n := strings.Count("\n"+clean, "\n"+headingMark); n > MaxPastedItems {
 		return dialog.PasteRejected{Reason: lang.Errorf(nil, text.PasteHasTooManyItems, n, MaxPastedItems)}
 	}
@@ -162,7 +170,7 @@ func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used 
 		b.openForTyping()
 		b.makeSelectionBold()
 	case "ctrl+a":
-		b.selectCursorEntry()
+		b.widenSelection()
 	case "ctrl+c", "ctrl+x":
 		return b.copySelection(key == "ctrl+x"), true
 	default:

@@ -163,8 +163,12 @@ func (c *comparison) edit() {
 	case n == 5:
 		labels := []string{"Action", "Agreed", "Noted"}
 		old, updated := labels[c.random.IntN(len(labels))], labels[c.random.IntN(len(labels))]
-		c.ReplaceAll(Query{Text: old + ":"}, updated+":")
-		lines = strings.Split(strings.ReplaceAll(strings.Join(lines, "\n"), old, updated), "\n")
+		c.RewriteOwnLines(replacing(old+":", updated+":"))
+		for i, line := range lines {
+			if !isNote(line) {
+				lines[i] = strings.ReplaceAll(line, old, updated)
+			}
+		}
 		from, to = position{}, position{}
 	default:
 		written = c.newLine()

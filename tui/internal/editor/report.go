@@ -6,14 +6,14 @@ import (
 	"thuky/meeting"
 )
 
-// makeReport moves a range of typed rows into an entry of their own, which marks them
+// makeReport moves a range of typed rows into an entry of their own, whose key marks them
 // as an annexed report.
-func (b *Buffer) makeReport(from, to int) {
+func (b *Buffer) makeReport(from, to int, key meeting.EntryKey) {
 	around := b.rows[from].entry
 	if to < len(b.rows) && b.rows[to].entry == around {
 		b.moveRemainingRowsToEntry(to, b.newEntryForTypedText(around.section))
 	}
-	b.moveRemainingRowsToEntry(from, &entry{key: meeting.AnnexedReportKey(b.newID()), section: around.section})
+	b.moveRemainingRowsToEntry(from, &entry{key: key, section: around.section})
 }
 
 // ReplaceReport replaces the report at the cursor with lines, which must not be empty. newKey

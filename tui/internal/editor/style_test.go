@@ -178,7 +178,7 @@ func TestInsertReport_KeepsTablesApart(t *testing.T) {
 	t.Parallel()
 	s := newPage(t, "One.", "| a | b |")
 	s.placeCursor(position{row: 0})
-	s.InsertAnnexedReport([]string{"Title", "| c | d | e |"})
+	s.InsertAnnexedReport([]string{"Title", "| c | d | e |"}, meeting.AnnexedReportKey)
 	got := rowTexts(s.rows)
 	if want := []string{"One.", "Title", "| c | d | e |", "", "| a | b |", ""}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

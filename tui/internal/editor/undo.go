@@ -22,8 +22,6 @@ type snapshot struct {
 	rows   []row
 	cursor position
 	seq    uint64 // the last meeting event before the edit that the snapshot reverses
-
-	firstEvent uint64 // see JoinEventsToUndoStep
 }
 
 // undoGrouping determines whether Undo reverses an edit on its own or together with
@@ -82,21 +80,6 @@ func (b *Buffer) BeginUndoStep() {
 	h.endGroup()
 }
 
-// JoinEventsToUndoStep notes that the last step also recorded the events from the one numbered
-// seq on. There must be a step.
-func (b *Buffer) JoinEventsToUndoStep(seq uint64) {
-	b.history.undo[len(b.history.undo)-1].firstEvent = seq
-}
-
-// FirstEventOfUndoStep returns the first event that belongs to the step that Undo would reverse,
-// or 0 if none does. The caller must undo those events.
-func (b *Buffer) FirstEventOfUndoStep() (seq uint64) {
-	if n := len(b.history.undo); n > 0 {
-		return b.history.undo[n-1].firstEvent
-	}
-	return 0
-}
-
 // LastEventSeqBeforeTyping returns the sequence number of the last meeting
 // event that was recorded before the latest typing began. The caller uses the
 // number to tell which to undo first: the typing or a newer event. ok is false
@@ -136,7 +119,7 @@ func (b *Buffer) restoreSnapshot(popFrom, pushTo *[]snapshot) {
 		return
 	}
 	s := (*popFrom)[len(*popFrom)-1]
-	*popFrom, *pushTo = (*popFrom)[:len(*popFrom)-1], append(*pushTo, snapshot{b.rows, b.cursor, s.seq, s.firstEvent})
+	*popFrom, *pushTo = (*popFrom)[:len(*popFrom)-1], append(*pushTo, snapshot{b.rows, b.cursor, s.seq})
 	b.rows = s.rows
 	b.placeCursor(s.cursor)
 	b.history.endGroup()

@@ -220,15 +220,8 @@ var (
 	ReplaceOne         = lang.Text{"thay", "replace"}
 	ReplaceAll         = lang.Text{"thay tất cả", "replace all"}
 	Replaced           = lang.Text{"Số chỗ đã thay: %d.", "Replacements made: %d."}
-	ReplacedRecorded   = lang.Text{
-		"Số đoạn nay dùng lời của bạn: %d.", "Entries now in your words: %d.",
-	}
-	ReplacedTerm      = lang.Text{"Mọi văn bản nay dùng “%s”.", "Every document now says “%s”."}
-	ReplacedNames     = lang.Text{"Số tên đã sửa: %d.", "Names corrected: %d."}
-	ReplacedDetails   = lang.Text{"Số tiêu đề, chức vụ đã sửa: %d.", "Titles and offices changed: %d."}
-	ReplacementUndone = lang.Text{"Đã hoàn tác việc thay thế.", "The replacement is undone."}
-	Terms             = lang.Text{"Từ thay thế", "Terms"}
-	TermsHint         = lang.Text{
+	Terms              = lang.Text{"Từ thay thế", "Terms"}
+	TermsHint          = lang.Text{
 		"Mỗi dòng một cặp: từ của thuky | từ của bạn. Muốn bỏ, hãy xóa dòng đó.",
 		"One pair on each line: thuky's word | yours. To remove a pair, delete its line.",
 	}

@@ -2,6 +2,30 @@ package text
 
 import "thuky/meeting/lang"
 
+// Texts of the preview of Replace all.
+var (
+	ReplaceNames   = lang.Text{"Tên", "Names"}
+	ReplaceMotions = lang.Text{"Nội dung biểu quyết", "Motions"}
+	ReplaceDetails = lang.Text{"Thông tin khác", "Details"}
+	ReplaceOwnText = lang.Text{"Lời văn của bạn", "Your text"}
+	ReplaceTerms   = lang.Text{"Từ của thuky, cả ở các lần họp sau", "thuky's words, next time too"}
+	ReplaceLeft    = lang.Text{
+		"Số chỗ khác vẫn giữ nguyên: %d. Bạn có thể thay từng chỗ.",
+		"Other matches that stay: %d. You can replace them one by one.",
+	}
+)
+
+// Texts about an edit that also changes the record.
+var (
+	MotionCorrectedEverywhere = lang.Text{
+		"Đã sửa nội dung biểu quyết trong mọi văn bản.", "The motion is corrected in every document.",
+	}
+	UndoTextChanged = lang.Text{
+		"Những đoạn đó đã được sửa tiếp từ lúc ấy. Hãy sửa trực tiếp trong biên bản.",
+		"That text has been edited since. Change it in the minutes instead.",
+	}
+)
+
 // ChecksHidden explains why a list of checkboxes has no labels.
 var ChecksHidden = lang.Text{
 	"Đã ẩn vì cả phòng đang nhìn. Muốn hiện, nhấn →.", "Hidden, because the room can see it. To show it, press →.",

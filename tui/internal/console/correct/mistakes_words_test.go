@@ -62,16 +62,16 @@ func withOwnWords(t *testing.T, words string) *story.Story {
 func TestMistakes_OwnWordsAreComparedBeforeSigning(t *testing.T) {
 	t.Parallel()
 	withOwnWords(t, "No desks, then.").Press("f8").
-		Want("Declared: The motion is carried.", "In the minutes: No desks, then.")
+		Want("The record says:", "You wrote: No desks, then.")
 }
 
 func TestMistakes_CorrectedResultFollowsOlderOwnWords(t *testing.T) {
 	t.Parallel()
 	s := withOwnWords(t, "Desks were agreed.").Show(ui.VoteScreen).Press("ctrl+f", "desks", "enter").
 		Choose(text.CorrectThis)
-	s.Press("figures", "enter", "1 5 0", "enter").Want("+ As corrected, the result is:", "Lost,", "Check your wording")
+	s.Press("figures", "enter", "1 5 0", "enter").Want("+ The record now says:", "Lost,", "Check your wording")
 	s.WantNot("- Carried")
-	s.Press("enter", reasonGiven, "enter").WantMinutes("Desks were agreed.", "As corrected", "Lost,", reasonGiven)
+	s.Press("enter", reasonGiven, "enter").WantMinutes("Desks were agreed.", "now says", "Lost,", reasonGiven)
 }
 
 func TestMistakes_NoteGivesEarlierNumberPresent(t *testing.T) {

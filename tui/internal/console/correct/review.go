@@ -26,7 +26,6 @@ const reasonToCome = "[…]"
 // Review returns a request that shows the preview of a correction that another screen drafted.
 func Review(r ui.ReviewCorrection) request.Request {
 	return (*Session)(nil).run(func(c *ui.Context, s *Session) request.Request {
-		s.afterSave = r.Then
 		return edit(func(d *revise.Draft) { *d = *r.Draft })(c, s)
 	})
 }
@@ -80,7 +79,7 @@ func save(b meeting.Revised) step {
 				return s.run(save(b)), nil
 			}).AcceptUnchanged(true))
 		}
-		saved := request.Batch{End{}, ui.Notify{Text: c.T(text.CorrectionSaved)}, s.afterSave}
+		saved := request.Batch{End{}, ui.Notify{Text: c.T(text.CorrectionSaved)}}
 		if b.Rehearsal {
 			saved = append(saved, ui.FollowAgenda{}, ui.ShowScene{}, reportClearedRehearsal(c.Meeting))
 		}

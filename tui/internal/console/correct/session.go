@@ -41,8 +41,6 @@ type Session struct {
 	earlier []state // the states before each change, for Ctrl+Z
 	reason  string  // kept in case the secretary has to see the preview again
 
-	afterSave request.Request // see ui.ReviewCorrection
-
 	screens map[int]ui.Screen // by screen number
 	index   int
 	votes   *vote.Screen

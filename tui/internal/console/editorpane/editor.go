@@ -44,6 +44,9 @@ type Editor struct {
 	ownerEdit meeting.Body // the edit that follows a name that she retyped; see followRenames
 	ticks     tickRun
 
+	correctedSeq uint64          // the last event of the last save that corrected a motion
+	tidied       editor.Revision // the revision after the last tidying
+
 	modifiedAt time.Time               // when the text became modified, or a save last began
 	typedIn    meeting.EntryKey        // the entry of the last change
 	seen       editor.Revision         // the revision that typedIn and draft are for

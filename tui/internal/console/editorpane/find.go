@@ -31,7 +31,9 @@ type findBar struct {
 // search returns what the bar looks for. Finding matches any part of a word, because the
 // text may be half typed. Replacing matches whole words unless she asks otherwise.
 func (bar *findBar) search() editor.Query {
-	return editor.Query{Text: bar.query.Value(), WholeWords: bar.replacing && !bar.withinWords}
+	return editor.Query{
+		Text: bar.query.Value(), WholeWords: bar.replacing && !bar.withinWords, WholeNumbers: bar.replacing,
+	}
 }
 
 func (e *Editor) openFindBar() request.Request {

@@ -26,13 +26,30 @@ type includedFile struct {
 
 	fileName string
 	dropped  lang.Text // a sentence about what the lines lack; may be empty
+
+	key func(meeting.ID) meeting.EntryKey // returns the key of its entry
 }
 
 // IncludeFile returns a request that reads a report in the background, and adds it to an agenda
 // item as an annex. That is the cursor's item if the user was editing there; otherwise she is
 // asked. If the file cannot be read, the request shows the reason and changes nothing.
 func (e *Editor) IncludeFile(c *ui.Context, path string) request.Request {
-	files, wasEditing, meetingID, selected := e.files, e.editing, c.MeetingID, ui.OrZero(c.SelectedItem()).ID
+	wasEditing, selected := e.editing, ui.OrZero(c.SelectedItem()).ID
+	return e.readReport(c, path, func(c *ui.Context, file includedFile) request.Request {
+		it := e.AgendaItemAtCursor(c.Meeting)
+		if (wasEditing && it != nil) || c.Meeting.HasOpenAgenda() || len(c.Meeting.Items) == 0 {
+			return e.include(c, file, it)
+		}
+		return ui.OpenDialog{Dialog: e.reportItemPicker(c, file, selected)}
+	})
+}
+
+// readReport returns a request that reads the file at path in the background and passes it to
+// place, or shows why it cannot.
+func (e *Editor) readReport(
+	c *ui.Context, path string, place func(*ui.Context, includedFile) request.Request,
+) request.Request {
+	files, meetingID := e.files, c.MeetingID
 	return request.Await(func() tea.Msg {
 		lines, dropped, err := files.ReadText(path)
 		outline, _, _ := files.ReadOutline(path)
@@ -40,16 +57,12 @@ func (e *Editor) IncludeFile(c *ui.Context, path string) request.Request {
 			outline = lines
 		}
 		fileName := name.Normalize(filepath.Base(strings.Trim(path, `'" `)))
-		file := includedFile{divideReport(lines, outline), fileName, dropped}
+		file := includedFile{divideReport(lines, outline), fileName, dropped, meeting.AnnexedReportKey}
 		return ui.Reply{MeetingID: meetingID, Do: func(c *ui.Context) request.Request {
 			if err != nil {
 				return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))}
 			}
-			it := e.AgendaItemAtCursor(c.Meeting)
-			if (wasEditing && it != nil) || c.Meeting.HasOpenAgenda() || len(c.Meeting.Items) == 0 {
-				return e.include(c, file, it)
-			}
-			return ui.OpenDialog{Dialog: e.reportItemPicker(c, file, selected)}
+			return place(c, file)
 		}}
 	})
 }
@@ -88,7 +101,7 @@ func (e *Editor) include(c *ui.Context, file includedFile, it *meeting.Item) req
 		if it != nil && e.buffer.MinutesEntryAtCursor().Section != meeting.ItemSection(it.ID) {
 			e.buffer.GoToSection(meeting.ItemSection(it.ID))
 		}
-		e.buffer.InsertAnnexedReport(lines)
+		e.buffer.InsertAnnexedReport(lines, file.key)
 	}, summary)
 }
 
@@ -125,7 +138,7 @@ func describeOmission(c *ui.Context, format lang.Text, omitted []string) string 
 // reportOptions returns the menu options that move an annexed report into the text of its item.
 // If the report must change to fit there, they say how, and also offer to move it unchanged.
 func (e *Editor) reportOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
-	if !entry.Key.IsAnnexedReport() {
+	if !entry.Key.IsAnnexedReport() || entry.Key.IsResolution() {
 		return nil
 	}
 	option := func(label lang.Text, note string, lines []string, key func(meeting.ID) meeting.EntryKey) dialog.Option {

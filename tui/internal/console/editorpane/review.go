@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/editor/worddiff"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -74,11 +75,11 @@ func (e *Editor) ApplyEdits(c *ui.Context, edits []worddiff.Edit, afterSave requ
 func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Request {
 	e.loadBuffer(c)
 	if step, err := c.Meeting.LastActionAt(c.Machine); err == nil && e.wasSavedFirst(c, step) {
-		undo, err := c.Meeting.TakeBack(step)
+		undo, err := revise.Undo(c.Meeting, step)
 		if err != nil {
 			return request.Error{Err: err}
 		}
-		return ui.Record{Body: undo, Then: afterSave}
+		return recordInOneWrite(undo, afterSave)
 	}
 	if e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
 		return request.Error{Err: text.ErrNoCorrectionToUndo}
@@ -89,5 +90,7 @@ func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Req
 // wasSavedFirst reports whether the latest edit became step, an event of its own
 // such as the new name of an item, and nothing has been recorded since.
 func (e *Editor) wasSavedFirst(c *ui.Context, step *meeting.Step) bool {
-	return step.Event.Seq == c.Meeting.Head().Seq && reflect.TypeOf(step.Body) == reflect.TypeOf(e.savedFirst)
+	head := c.Meeting.Head().Seq
+	isSameType := reflect.TypeOf(step.Body) == reflect.TypeOf(e.savedFirst)
+	return e.correctedSeq == head || (step.Event.Seq == head && isSameType)
 }

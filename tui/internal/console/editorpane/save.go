@@ -70,8 +70,10 @@ func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
 	e.updateAutosaveIfTextChanged(now)
 	// Saving reloads the text, which ends a selection that spans several passages.
 	left := !focused || (e.buffer.MinutesEntryAtCursor().Key != e.typedIn && !e.buffer.HasSelection())
-	// Saving also tidies the stationery, which must not happen under the cursor.
-	isOverdue := now.Sub(e.modifiedAt).Abs() >= saveInterval && (left || !e.buffer.MinutesEntryAtCursor().IsStationery)
+	// Saving also tidies the stationery and corrects motions, which must not happen under the cursor.
+	at := e.buffer.MinutesEntryAtCursor()
+	mustWait := at.IsStationery || (at.Reworded && at.Recorded != nil && at.Recorded.IsResult)
+	isOverdue := now.Sub(e.modifiedAt).Abs() >= saveInterval && (left || !mustWait)
 	return ((left || e.saveAtOnce) && e.attempted != e.seen) || isOverdue
 }
 
@@ -115,6 +117,14 @@ func (e *Editor) save(c *ui.Context, afterSave request.Request, isRest bool) req
 	}
 	earlier, id := e.attempts, c.NewID()
 	edit, conflicts := change.ToMinutesEditedEvent(c.Meeting, id, earlier...)
+	if c.Meeting.Check(edit, c.Now) == nil && conflicts == nil {
+		corrections, rest := e.cutMotionCorrections(c, edit)
+		if corrections != nil {
+			return e.saveMotionCorrections(c, corrections, rest, afterSave)
+		}
+		edit = rest
+	}
+
 	err := c.Meeting.Check(edit, c.Now)
 	if len(edit.Entries)+len(edit.Orders)+len(edit.Headings) == 0 || errors.Is(err, meeting.ErrNoChange) {
 		if isRest {

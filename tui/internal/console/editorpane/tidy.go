@@ -36,6 +36,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, showEditor request.Reques
 	apply := ui.WithContext(func(c *ui.Context) request.Request {
 		e.loadBuffer(c)
 		e.buffer.ApplyTidying(proposals)
+		e.tidied = e.buffer.Revision()
 		return e.Save(c, ui.Notify{Text: c.T(done)})
 	})
 	title := text.Capitalise(c.T(name)) + "?"

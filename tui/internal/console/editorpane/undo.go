@@ -57,7 +57,7 @@ func (e *Editor) isLatestChangeSavedTyping(c *ui.Context) bool {
 func (e *Editor) backgroundAction(c *ui.Context, key string, name, done lang.Text, undoOrRedo func()) ui.Action {
 	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
 		e.reloadMinutes(c)
-		if instead := e.undoOrRedoTyping(c, key, undoOrRedo); instead != nil {
+		if instead := e.undoOrRedoTyping(c, undoOrRedo); instead != nil {
 			return instead
 		}
 		return e.Save(c, ui.Notify{Text: c.T(done)})
@@ -165,21 +165,16 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 		return nil
 	})
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
-		if instead := e.undoOrRedoTyping(c, key, undoOrRedo); instead != nil {
+		if instead := e.undoOrRedoTyping(c, undoOrRedo); instead != nil {
 			return instead
 		}
 		return saveIfOutdated
 	}}
 }
 
-// undoOrRedoTyping calls undoOrRedo, which is what key does. It returns a refusal if that would publish
-// confidential text. If it undoes a replacement, it returns the request that undoes its events too.
-func (e *Editor) undoOrRedoTyping(c *ui.Context, key string, undoOrRedo func()) request.Request {
-	firstEvent := e.buffer.FirstEventOfUndoStep()
+// undoOrRedoTyping calls undoOrRedo. It returns a refusal if that would publish confidential text.
+func (e *Editor) undoOrRedoTyping(c *ui.Context, undoOrRedo func()) request.Request {
 	refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
 	e.restored, e.restoredAt = e.buffer.Revision(), c.Meeting.Head().Seq
-	if key == "ctrl+z" && firstEvent > 0 && refusal == nil {
-		return e.Save(c, undoEventsBetween(firstEvent, e.restoredAt))
-	}
 	return refusal
 }

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
@@ -17,7 +18,7 @@ import (
 // computing them on every key press is too slow for a large meeting.
 type Undo struct {
 	head        meeting.Hash     // the state of the record that the cache is for
-	body        meeting.Body     // the event payload that performs the undo
+	bodies      []meeting.Body   // the event payloads that perform the undo
 	err         error            // set if later events of others depend on the action
 	undoneState *meeting.Meeting // the meeting after the undo; nil until needed
 	name        lang.Text
@@ -74,7 +75,7 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 	}
 	if head := c.Meeting.Head().Hash; u.head != head {
 		*u = Undo{head: head}
-		u.body, u.err = c.Meeting.TakeBack(step)
+		u.bodies, u.err = revise.Undo(c.Meeting, step)
 	}
 	if u.err != nil { // without a valid state to describe, keep the generic name
 		act.DisabledReason = ui.FixedReason(u.err)
@@ -84,39 +85,60 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 		return act
 	}
 	describe := func(c *ui.Context) string {
+		if revise.IsJoinedToCorrection(c.Meeting, step) {
+			return c.T(text.QuotedEvent, c.T(text.ReplaceAll))
+		}
 		return describeUndo(c, step, func() *meeting.Meeting { return u.meetingWithout(c.Meeting, step) })
 	}
 	if u.name == (lang.Text{}) {
 		u.name = bilingualActionName(c, text.UndoOf, describe)
 	}
 	act.Name = lang.Same(u.name[c.Lang]) // so that the user's own words in it are not reworded
-	body := u.body
-	act.Do = func() request.Request { return undoRequest(c, step, body, describe(c)) }
+	bodies := u.bodies
+	act.Do = func() request.Request { return undoRequest(c, step, bodies, describe(c)) }
 	return voting.RequireCountInView(c, act, step, shown)
 }
 
 // undoRequest returns a request that undoes an event by recording the given
-// payload. It then tells the user what was undone, using the summary. It asks
+// payloads. It then tells the user what was undone, using the summary. It asks
 // for confirmation first if the event marked the minutes as signed.
-func undoRequest(c *ui.Context, step *meeting.Step, body meeting.Body, summary string) request.Request {
+func undoRequest(c *ui.Context, step *meeting.Step, bodies []meeting.Body, summary string) request.Request {
 	message := c.T(text.Undone, summary)
 	then := request.Batch{ui.Notify{Text: message}, followAgendaAfter(step)}
 	if _, isPaper := step.Body.(meeting.PaperSealed); isPaper {
 		then = append(then, ui.Notify{Text: message + ". " + c.T(text.PaperAnew)})
 	}
-	record := ui.Record{Body: body, Then: then, Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
+	record := reversal(bodies, then, func(m *meeting.Meeting) ([]meeting.Body, error) {
 		step, err := m.LastActionAt(c.Machine)
 		if err != nil {
 			return nil, err
 		}
-		return m.TakeBack(step)
-	}}
+		return revise.Undo(m, step)
+	})
 	if _, signed := step.Body.(meeting.MinutesSigned); signed {
 		lines := []string{c.T(text.UnsignLine)}
 		confirm := dialog.NewConfirm(c.T(text.UnsignTitle), lines, c.T(text.UnsignYes), record)
 		return ui.OpenDialog{Dialog: confirm}
 	}
 	return record
+}
+
+// reversal returns the request that saves the bodies of an undo or redo. If another machine writes
+// first, it saves the result of rebuild, provided that this is a single event.
+func reversal(
+	bodies []meeting.Body, then request.Request, rebuild func(*meeting.Meeting) ([]meeting.Body, error),
+) ui.Record {
+	single := func(m *meeting.Meeting) (meeting.Body, error) {
+		bodies, err := rebuild(m)
+		if err != nil {
+			return nil, err
+		}
+		if len(bodies) > 1 {
+			return nil, &meeting.Refusal{Why: meeting.ErrFollowed}
+		}
+		return bodies[0], nil
+	}
+	return ui.Record{Body: bodies[0], Rest: bodies[1:], Then: then, Rebuild: single}
 }
 
 // followAgendaAfter returns the request that selects the current agenda item after
@@ -147,18 +169,20 @@ func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 	describe := func(c *ui.Context) string { return describeRedo(c, step) }
 	act.Name = lang.Same(bilingualActionName(c, text.RedoOf, describe)[c.Lang])
 	act.Do = func() request.Request {
-		notice := ui.Notify{Text: c.T(text.Redone, describe(c))}
-		return ui.Record{
-			Body: meeting.Redone{Seq: step.Event.Seq},
-			Then: request.Batch{notice, followAgendaAfter(step)},
-			Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
-				next, err := m.NextActionAt(c.Machine)
-				if err != nil {
-					return nil, err
-				}
-				return meeting.Redone{Seq: next.Event.Seq}, nil
-			},
+		redo := func(m *meeting.Meeting) ([]meeting.Body, error) {
+			next, err := m.NextActionAt(c.Machine)
+			if err != nil {
+				return nil, err
+			}
+			return revise.Redo(m, next)
 		}
+		bodies, err := redo(c.Meeting)
+		if err != nil {
+			return request.Error{Err: err}
+		}
+
+		notice := ui.Notify{Text: c.T(text.Redone, describe(c))}
+		return reversal(bodies, request.Batch{notice, followAgendaAfter(step)}, redo)
 	}
 	return voting.RequireCountInView(c, act, step, shown)
 }

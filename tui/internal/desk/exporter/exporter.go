@@ -207,37 +207,11 @@ func (x *Exporter) setProgress(done, total int) {
 }
 
 // writeDocuments returns a request that exports the selected documents in the
-// background. It works on a snapshot of m, so the meeting can continue. If they are
-// minutes to sign with an edited result, the secretary first sees it beside the record's.
+// background. It works on a snapshot of m, so the meeting can continue.
 func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Request {
 	write := func(*ui.Context) request.Request { return x.writeFiles(m, sel, sel.Documents, nil) }
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		all := minutes.EditedResults(c, m, sel.Documents)
-		if all == nil {
-			return write(c)
-		}
-		public := minutes.EditedResults(c, m.Public(), sel.Documents)
-		reader := dialog.NewReader(c.T(text.EditedResultsTitle), func(f widget.Frame) []string {
-			if f.HidesNotes {
-				return editedResultLines(f, public)
-			}
-			return editedResultLines(f, all)
-		})
-		return ui.OpenDialog{Dialog: dialog.NewPreview(reader, text.EditedResultsExport, ui.WithContext(write))}
-	})
-}
-
-// editedResultLines returns the screen lines that compare each result with the record.
-func editedResultLines(f widget.Frame, results []minutes.EditedResult) (lines []string) {
-	for i, r := range results {
-		if i > 0 {
-			lines = append(lines, "")
-		}
-		lines = slices.Concat(lines, widget.StyleLines(f.Theme.Strong, widget.Wrap(r.Section, f.W)),
-			widget.StyleLines(f.Theme.Warn, widget.Wrap(r.Hers, f.W)),
-			widget.StyleLines(f.Theme.Text, widget.Wrap(r.Record, f.W)))
-	}
-	return lines
+	compared := minutes.DocumentsToCompare(sel.Documents, sel.Formats)
+	return ui.WithContext(func(c *ui.Context) request.Request { return compareBefore(c, compared, write) })
 }
 
 // writeFiles is like writeDocuments, but passes files to [Files.Export]. If these are

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/minutebook"
+	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -19,7 +20,10 @@ import (
 // is already running.
 func (x *Exporter) HandOver(c *ui.Context) request.Request {
 	id := c.MeetingID
-	return x.writeHandover(text.HandedOverHow, func() (string, error) { return x.files.HandOver(id, x.setProgress) })
+	pack := func() (string, error) { return x.files.HandOver(id, x.setProgress) }
+	return compareBefore(c, minutes.AllDocuments(), func(*ui.Context) request.Request {
+		return x.writeHandover(text.HandedOverHow, pack)
+	})
 }
 
 // HandOverBook returns a request that says what the handover file of the book b will

@@ -140,7 +140,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	options = append(options, dialog.Option{
 		Label: c.T(text.SetSingle), Keywords: x.formatKeywords(c), Result: ui.WithContext(x.openDocumentChecklist),
 	})
-	options = append(options, x.unlistedOptions(c, formats)...)
+	options = slices.Concat(options, x.resolutionOptions(c, formats), x.unlistedOptions(c, formats))
 	if c.Meeting.HasClosedSession() {
 		options = append(options, x.documentOption(c, paper.ConfidentialKind, formats))
 	}

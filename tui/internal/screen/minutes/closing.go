@@ -77,7 +77,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 func confirmSigning(c *ui.Context) dialog.Dialog {
 	lines := slices.Concat(
 		[]string{c.T(text.SignLine)}, pageHeadLines(c), privateNoteReminderLines(c),
-		rewordedResults(c).withHeading(c.T(text.SignReworded)),
+		resultsToCompare(c).withHeading(c.T(text.SignReworded)),
 		warningList(c).withHeading(c.T(text.WarningsHeading)),
 		omissionList(c).withHeading(c.T(text.MissingHeading)),
 		untidyTextReminderLines(c))

@@ -1,9 +1,6 @@
 package minutes
 
 import (
-	"slices"
-	"strings"
-
 	"thuky/meeting"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
@@ -11,44 +8,44 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// rewordedResults lists each result whose words differ from those that were declared, or that the
-// secretary has put in her own words, beside the recorded result.
-func rewordedResults(c *ui.Context) (l bulletList) {
+// resultsToCompare lists, for the question before signing, each result whose words differ from those
+// that were declared, or from those of the record.
+func resultsToCompare(c *ui.Context) (l bulletList) {
 	m := c.Meeting
 	if c.VisibleToRoom {
 		m = m.Public()
 	}
-	for _, r := range m.Rounds {
-		var lines []string
-		compare := func(recorded, printed string) {
-			lines = append(lines, "  "+c.T(text.SignRecorded, text.PlainTextOnOneLine(recorded)),
-				"  "+c.T(text.SignPrinted, text.PlainTextOnOneLine(printed)))
+
+	for _, r := range append(changesSinceDeclaration(c, m), EditedResults(c, m, AllDocuments())...) {
+		r.Hers.Words = c.PrivateNote(r.Hers.Words)
+		l.addIf(true, text.PlainTextOnOneLine(r.Section))
+		for _, line := range append(r.Hers.Lines(), r.Record.Lines()...) {
+			l = append(l, "  "+text.PlainTextOnOneLine(line))
 		}
-		for _, change := range m.Rewordings(r) {
-			if !change.IsSpelling && change.Was != "" {
-				compare(c.PrivateNote(change.Was), change.Now)
-			}
-		}
-		if own := ownWordsOn(m, r); own != "" && r.State == meeting.Declared {
-			compare(countview.OutcomeText(c.Frame, m, r, r.Verdict), c.PrivateNote(own))
-		}
-		l.addIf(lines != nil, text.PlainTextOnOneLine(roomview.VoteHeading(c.Frame, r)))
-		l = append(l, lines...)
 	}
 	return l
 }
 
-// ownWordsOn returns all that the minutes print about the vote r in the secretary's words. For a
-// confidential vote, that includes the outcome that she reported in public.
-func ownWordsOn(m *meeting.Meeting, r *meeting.Round) string {
-	session, _ := m.ClosedSession(r.Item)
-	lines := []string{session.Outcome}
-	for _, key := range m.PassagesOn(r) {
-		if w := m.Wording(key); !w.Omit {
-			lines = append(lines, slices.DeleteFunc(slices.Clone(w.Lines), func(line string) bool {
-				return strings.Contains(line, "|") && slices.Contains(w.Was, line) // an unchanged row of a table
-			})...)
+// changesSinceDeclaration returns the words of results that were corrected after the vote, and the
+// outcomes of confidential votes that the secretary reported in public. All documents agree on these.
+func changesSinceDeclaration(c *ui.Context, m *meeting.Meeting) (results []EditedResult) {
+	for _, r := range m.Rounds {
+		add := func(declared, printed string) {
+			results = append(results, EditedResult{
+				Section: roomview.VoteHeading(c.Frame, r),
+				Hers:    Side{Words: c.T(text.SignPrinted, printed)},
+				Record:  Side{Words: c.T(text.SignRecorded, declared)},
+			})
+		}
+
+		for _, change := range m.Rewordings(r) {
+			if !change.IsSpelling && change.Was != "" {
+				add(c.PrivateNote(change.Was), change.Now)
+			}
+		}
+		if session, _ := m.ClosedSession(r.Item); session.Outcome != "" && r.State == meeting.Declared {
+			add(countview.OutcomeText(c.Frame, m, r, r.Verdict), session.Outcome)
 		}
 	}
-	return strings.TrimSpace(strings.Join(lines, " "))
+	return results
 }

@@ -8,45 +8,228 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/text"
 )
 
-// An EditedResult is the report of a vote that the secretary reworded or left out, as three lines
-// for her to compare before she signs.
-type EditedResult struct{ Section, Hers, Record string }
+// An EditedResult is a place where the secretary's words and the record's differ, as lines for her
+// to compare. No list of words could tell whether the meaning differs too.
+type EditedResult struct {
+	Section      string
+	Hers, Record Side
+}
 
-// EditedResults returns the edited results in those of the named documents of m that are minutes
-// to sign. It returns nil once they are signed.
-func EditedResults(l lang.Speaker, m *meeting.Meeting, documents []string) (results []EditedResult) {
-	isConfidential := slices.Contains(documents, paper.ConfidentialKind)
-	isPublic := slices.Contains(documents, "minutes")
-	hasMinutes := isConfidential || isPublic
-	if !hasMinutes || !m.Signing.IsZero() || len(m.EditedEntryKeys()) == 0 {
-		return nil
+// A Side is one wording of an [EditedResult]. Either field may be empty.
+type Side struct {
+	Words     string
+	Documents string // a sentence that names the documents with those words
+}
+
+// Lines returns the fields of s that are not empty.
+func (s Side) Lines() []string {
+	return slices.DeleteFunc([]string{s.Words, s.Documents}, func(line string) bool { return line == "" })
+}
+
+// AllDocuments returns the names of all types of document.
+func AllDocuments() (names []string) {
+	for _, k := range paper.Kinds() {
+		names = append(names, k.Name)
 	}
-	if !isConfidential {
-		m = m.Public()
+	return names
+}
+
+// DocumentsToCompare returns the argument of [EditedResults] for an export of the named documents in
+// the given formats. The meeting's data has every result, as the minutes do. So does an empty selection.
+func DocumentsToCompare(documents, formats []string) []string {
+	if len(documents) == 0 || slices.Contains(formats, "json") {
+		return append(slices.Clip(documents), "minutes")
 	}
-	plain := func(lines []string) string {
-		return strings.Join(markup.PlainLines(slices.DeleteFunc(slices.Clone(lines), markup.IsHeaderRule)), "\n")
+	return documents
+}
+
+// EditedResults returns the differences that concern the named types of document of m, and the
+// edits that its minutes do not print. Confidential ones need [paper.ConfidentialKind].
+func EditedResults(l lang.Speaker, m *meeting.Meeting, documents []string) []EditedResult {
+	c := &comparison{Speaker: l, m: m, public: m.Public(), exported: documents, hasContent: map[string]bool{}}
+	if slices.ContainsFunc(m.EditedEntryKeys(), func(key meeting.EntryKey) bool { return !key.IsTypedText() }) {
+		c.addPassages()
 	}
-	for _, s := range paper.MinutesSections(m) {
+	c.addFormalCorrections()
+	c.addOwnResolution()
+	return c.results
+}
+
+// A comparison collects the results of [EditedResults].
+type comparison struct {
+	lang.Speaker
+	m, public  *meeting.Meeting
+	exported   []string
+	hasContent map[string]bool // by the name of a type of document, once it has been built
+	results    []EditedResult
+}
+
+// addPassages adds the generated passages that the secretary has reworded or left out.
+func (c *comparison) addPassages() {
+	all, secrets := paper.MinutesSections(c.m), c.m.Secrets()
+	public := all
+	if c.public != c.m {
+		public = paper.MinutesSections(c.public)
+	}
+
+	for _, s := range all {
 		for _, e := range s.Entries {
-			if !e.IsEditedResult() || e.Generated == nil {
-				continue
+			switch isReworded := e.Kind != paper.TextEntry && len(e.Lines) > 0; {
+			case !isReworded && !e.Omit:
+			case secrets.IsEntryConfidential(e.Key) || secrets.HasItem(s.ID.AgendaItemID()):
+				c.addConfidentialPassage(sectionName(c, s), e)
+			default:
+				_, printed := paper.FindEntry(public, e.Key)
+				c.addPublicPassage(sectionName(c, s), e, printed)
 			}
-			if !isPublic && !m.Secrets().IsEntryConfidential(e.Key) && !m.Secrets().HasItem(s.ID.AgendaItemID()) {
-				continue
-			}
-			hers := l.T(text.EntryYouSay, plain(e.Lines))
-			if e.Omit {
-				hers = l.T(text.EntryYouLeftOut)
-			}
-			record := l.T(text.EntryRecordSays, plain(e.GeneratedLines))
-			results = append(results, EditedResult{sectionName(l, s), hers, record})
 		}
 	}
-	return results
+}
+
+func (c *comparison) addConfidentialPassage(section string, e paper.Entry) {
+	quoting, _ := paper.DocumentsOn(c.m, e.Key)
+	switch {
+	case !c.exports(paper.ConfidentialKind):
+	case e.Warning == paper.RecordGone:
+		c.add(section, Side{Words: c.T(text.EditDroppedAsGone)}, Side{})
+	case quoting != nil && differsFromRecord(c.m, e):
+		hers, record := c.bothWordings(e)
+		c.add(section, Side{hers, c.nameDocuments([]string{paper.ConfidentialKind})}, Side{Words: record})
+	}
+}
+
+// addPublicPassage adds e if it differs from the record or is not printed. public is the same passage
+// in the public minutes, or nil. The words of a dropped edit are not quoted, as they may be confidential.
+func (c *comparison) addPublicPassage(section string, e paper.Entry, public *paper.Entry) {
+	isWithheld := e.Printed != nil && (public == nil || len(public.Lines) == 0)
+	switch exportsMinutes := c.exports("minutes", "draft", "reading"); {
+	case e.Warning == paper.RecordGone && exportsMinutes:
+		c.add(section, Side{Words: c.T(text.EditDroppedAsGone)}, Side{})
+	case isWithheld && exportsMinutes:
+		var record Side
+		if public != nil {
+			_, record.Words = c.bothWordings(*public)
+		}
+		c.add(section, Side{Words: c.T(text.EditDroppedAsSecret)}, record)
+	case public != nil && differsFromRecord(c.public, *public):
+		quoting, generated := paper.DocumentsOn(c.public, e.Key)
+		if c.exports(slices.Concat(quoting, generated)...) {
+			hers, record := c.bothWordings(*public)
+			c.add(section, Side{hers, c.nameDocuments(quoting)},
+				Side{record, c.nameDocuments(generated, c.T(text.DataAndMinuteBook))})
+		}
+	}
+}
+
+// differsFromRecord reports whether the secretary left out e, or changed more than its case, its
+// punctuation and the note on a corrected motion.
+func differsFromRecord(m *meeting.Meeting, e paper.Entry) bool {
+	if e.Omit || e.Generated == nil || len(e.Lines) == 0 || e.Fact != (meeting.Fact{}) {
+		return e.Omit
+	}
+
+	notes := paper.WordingNotes(m, e.Key)
+	words := func(lines []string) []string {
+		isNote := func(line string) bool { return slices.Contains(notes, line) }
+		return worddiff.Tokens(slices.DeleteFunc(slices.Clone(lines), isNote)...)
+	}
+	return !slices.Equal(words(e.Lines), words(e.GeneratedLines))
+}
+
+// bothWordings returns the sentences that quote the secretary's words for e, and the record's.
+// They leave out the rows of a table that both have.
+func (c *comparison) bothWordings(e paper.Entry) (hers, record string) {
+	plain := func(lines, other []string) string {
+		isShared := func(line string) bool { return markup.IsTableRow(line) && slices.Contains(other, line) }
+		return plainText(slices.DeleteFunc(slices.Clone(lines), isShared))
+	}
+
+	switch {
+	case e.Omit && e.Generated == nil:
+		return c.T(text.EntryYouLeftOut), c.T(text.EntryRecordSays, plainText(e.Lines))
+	case e.Omit:
+		return c.T(text.EntryYouLeftOut), c.T(text.EntryRecordSays, plainText(e.GeneratedLines))
+	}
+	return c.T(text.EntryYouSay, plain(e.Lines, e.GeneratedLines)),
+		c.T(text.EntryRecordSays, plain(e.GeneratedLines, e.Lines))
+}
+
+func plainText(lines []string) string {
+	return strings.Join(markup.PlainLines(slices.DeleteFunc(slices.Clone(lines), markup.IsHeaderRule)), "\n")
+}
+
+// addFormalCorrections adds the formal corrections, which the other documents on decisions lack.
+func (c *comparison) addFormalCorrections() {
+	quoting, generated := paper.DocumentsOn(c.public, meeting.DecisionsListingKey)
+	all, listing := slices.Concat(quoting, generated), []string{"minutes", "draft", "reading", "full-record"}
+	if !c.exports(all...) {
+		return
+	}
+
+	lacking := slices.DeleteFunc(all, func(kind string) bool { return slices.Contains(listing, kind) })
+	for _, a := range c.public.Amendments {
+		if a.Text != "" && c.nameDocuments(lacking) != "" {
+			c.add(c.T(text.FormalCorrectionSection), Side{c.T(text.EntryYouSay, a.Text), c.nameDocuments(listing)},
+				Side{c.T(text.FormalCorrectionLacking), c.nameDocuments(lacking)})
+		}
+	}
+}
+
+// addOwnResolution adds the secretary's text of a congress's resolution, beside its recorded decisions.
+func (c *comparison) addOwnResolution() {
+	own := paper.OwnResolution(c.public)
+	quoting, generated := paper.DocumentsOn(c.public, meeting.DecisionsListingKey)
+	others := slices.Concat(quoting, generated)
+	if own == nil || (!c.exports("resolution") && !c.exports(others...)) {
+		return
+	}
+
+	var decisions []string
+	for _, d := range c.public.Decisions {
+		if d.Struck == "" && (!c.public.Procedural(d) || c.public.Matter(d.ID) == meeting.OwnResolution) {
+			decisions = append(decisions, paper.DecisionText(c.public, d))
+		}
+	}
+	if decisions != nil {
+		c.add(c.T(paper.Title("resolution")),
+			Side{c.T(text.EntryYouSay, plainText(own)), c.nameDocuments([]string{"resolution"})},
+			Side{c.T(text.EntryRecordSays, plainText(decisions)), c.nameDocuments(others, c.T(text.DataAndMinuteBook))})
+	}
+}
+
+func (c *comparison) add(section string, hers, record Side) {
+	c.results = append(c.results, EditedResult{section, hers, record})
+}
+
+// exports reports whether any of the named types of document is being exported.
+func (c *comparison) exports(kinds ...string) bool {
+	return slices.ContainsFunc(kinds, func(kind string) bool { return slices.Contains(c.exported, kind) })
+}
+
+// nameDocuments returns a sentence with the titles of those types of document that have content,
+// followed by others. It returns "" if there are none.
+func (c *comparison) nameDocuments(kinds []string, others ...string) string {
+	var titles []string
+	for _, k := range paper.Kinds() {
+		if !slices.Contains(kinds, k.Name) {
+			continue
+		}
+		if _, isKnown := c.hasContent[k.Name]; !isKnown {
+			c.hasContent[k.Name] = len(k.Build(c.m)) > 0
+		}
+		if c.hasContent[k.Name] {
+			titles = append(titles, c.T(paper.Title(k.Name)))
+		}
+	}
+
+	if len(titles)+len(others) == 0 {
+		return ""
+	}
+	return c.T(text.InDocuments, strings.Join(append(titles, others...), ", "))
 }
 
 // sectionName returns the heading of the agenda item of s, or the name of any other section.

@@ -45,10 +45,7 @@ type Correct struct {
 }
 
 // ReviewCorrection is a request to show what Draft would change, and to offer to save it.
-type ReviewCorrection struct {
-	Draft *revise.Draft
-	Then  request.Request // handled if the correction is saved; may be nil
-}
+type ReviewCorrection struct{ Draft *revise.Draft }
 
 // IsRequest implements [request.Request].
 func (Correct) IsRequest() {}

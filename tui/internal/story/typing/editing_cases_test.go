@@ -69,6 +69,9 @@ func (k *reviser) replaceAll(old, with string) {
 	k.press("ctrl+f", old, "tab")
 	k.s.Type(with)
 	k.press("ctrl+a")
+	if k.s.App.Controls().Dialog() != nil {
+		k.press("enter")
+	}
 }
 
 // everyDocument returns the text of each document of m, by its file name.
@@ -103,7 +106,7 @@ func editTownshipMinutes(t *testing.T) *reviser {
 	k.at("The meeting was called to order at 6:29", "ctrl+a", "delete")
 	k.at("The next meeting will be held", "ctrl+a", "delete")
 	k.at("The meeting was adjourned at 6:32", "ctrl+a", "delete")
-	k.at("To accept the clerk", "ctrl+a", "The clerk's report was accepted unanimously (3 votes).")
+	k.at("To accept the clerk", "ctrl+a", "ctrl+a", "The clerk's report was accepted unanimously (3 votes).")
 	k.replaceAll("Secretary", "Clerk")
 	k.at("She asked", "ctrl+delete", "The clerk ")
 	k.s.Press("esc")
@@ -114,7 +117,7 @@ func TestTownshipBoard_TakesSixEditsInFewKeys(t *testing.T) {
 	t.Parallel()
 	k := editTownshipMinutes(t)
 	t.Logf("%d command keys", k.commands)
-	k.s.Assert(k.commands <= 20, "the edits took %d command keys", k.commands)
+	k.s.Assert(k.commands <= 13, "the edits took %d command keys", k.commands)
 	wantPrinted(t, k.s, 0, "called to order at 6:29", "will be held on", "adjourned at 6:32", "To accept", "She asked")
 	wantPrinted(t, k.s, 1, "Clerk: Lena Brook.", "| Clerk<br>", "The clerk's report was accepted", "The clerk asked")
 	wantInNoDocument(t, k.s.M(), "secretary")
@@ -172,7 +175,8 @@ func TestEditedResult_IsMarkedAndShownAtExport(t *testing.T) {
 	s.Press("ctrl+f", "report” was adopted", "esc", "ctrl+w", "rejected", "down", "down", "down")
 	s.WantRow("was rejected", "!│")
 	s.Want("The record says:")
-	s.Press("ctrl+f", "To approve the claims", "esc", "ctrl+a", "ctrl+x", "esc", "f7", "to sign", "enter")
+	s.Press("ctrl+f", "To approve the claims", "esc", "ctrl+a", "ctrl+a", "ctrl+x", "esc")
+	s.Press("f7", "to sign", "enter")
 	s.WantWrapped("You wrote: The motion “To accept the clerk's report” was rejected")
 	s.WantWrapped("The record says: The motion “To accept the clerk's report” was adopted")
 	s.Want(text.EntryYouLeftOut[lang.English])
@@ -224,8 +228,7 @@ func TestReplaceAll_NeverMakesTermOfOutcome(t *testing.T) {
 		k.s.Assert(k.s.M().HouseStyle.Terms == nil, "%q became a term", pair[0])
 		for _, section := range paper.MinutesSections(k.s.M()) {
 			for _, e := range section.Entries {
-				hasWord := strings.Contains(strings.Join(e.GeneratedLines, " "), pair[0])
-				k.s.Assert(!e.IsResult || hasWord == e.IsEditedResult(), "%s has %q", e.Key, e.Lines)
+				k.s.Assert(!e.IsEditedResult(), "%s has %q", e.Key, e.Lines)
 			}
 		}
 	}
@@ -251,8 +254,6 @@ func editCongressMinutes(t *testing.T) *reviser {
 	k.replaceAll("Hội nghị", "Đại hội")
 	for _, office := range []string{"- Bí thư", "- Chi ủy viên"} {
 		k.replaceAll(office, "")
-		k.s.WantText(text.ReviewTitle)
-		k.press("enter")
 	}
 	k.replaceAll("Tổ trưởng", "Trưởng ban")
 	k.at("NGƯỜI GHI BIÊN BẢN", "ctrl+a", "THƯ KÝ | Đỗ Thị Ghi", "enter", "T/M ĐOÀN CHỦ TỊCH | Trần Thị Mẫu")
@@ -267,13 +268,16 @@ func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
 	t.Parallel()
 	k := editCongressMinutes(t)
 	t.Logf("%d command keys", k.commands)
+	k.s.Assert(k.commands <= 22, "the edits took %d command keys", k.commands)
 	m := k.s.M()
 	wantInNoDocument(t, m, "Hội nghị", "Mẫu - Bí thư", "- Chi ủy viên", "Tổ trưởng", "đính chính", "lúc đầu được ghi")
 	wantPrinted(t, k.s, 3, "Trúng cử")
 	wantPrinted(t, k.s, 1, "| THƯ KÝ | T/M ĐOÀN CHỦ TỊCH |", "\nĐoàn chủ tịch tiếp thu",
 		"b) Bầu Phó Bí thư chi bộ\n\nĐoàn chủ tịch giới thiệu đ/c Lê Văn Thử",
 		"2. Bầu Đoàn chủ tịch, Thư ký đại hội\n\nChi ủy giới thiệu")
-	k.s.Assert(paper.EntriesWithWarnings(paper.MinutesSections(m)) == nil, "a passage seems outdated")
+	for _, e := range paper.EntriesWithWarnings(paper.MinutesSections(m)) {
+		t.Errorf("warning %d on %+v, which is now %q", e.Warning, m.Wording(e.Key), e.GeneratedLines)
+	}
 	k.s.Assert(everyDocument(t, m)["bien-ban-hoi-nghi"] != "", "a term has changed the name of a file")
 	data, err := json.Marshal(export.DataOf(m))
 	k.s.Assert(err == nil && !bytes.Contains(data, []byte(`"terms"`)), "the JSON has terms (%v)", err)
@@ -287,12 +291,8 @@ func TestReplaceAll_IsReversedByOneUndo(t *testing.T) {
 		k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
 		before := everyDocument(t, k.s.M())
 		k.replaceAll(pair[0], pair[1])
-		if pair[0] == "Thử" {
-			k.press("enter")
-		}
 		k.s.Assert(!strings.Contains(wholePage(t, k.s), pair[0]), "%q is left in\n%s", pair[0], wholePage(t, k.s))
 		k.press("ctrl+z")
-		k.s.WantText(text.ReplacementUndone)
 		for file, content := range everyDocument(t, k.s.M()) {
 			k.s.Assert(content == before[file], "%q: %s is now\n%s", pair[0], file, content)
 		}
@@ -304,7 +304,7 @@ func TestRenamedWinner_ReprintsNoEditedResult(t *testing.T) {
 	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
 	k.at("Trúng cử Chi ủy", "Kết quả: ")
 	k.replaceAll("Phí Văn Giả", "Phùng Quang Thật")
-	k.press("enter", "Ghi nhầm tên", "enter")
+	k.press("Ghi nhầm tên", "enter")
 	wantPrinted(t, k.s, 1, "Trúng cử Chi ủy", "lúc đầu được ghi là “Phí Văn Giả”",
 		"| :---: | --- | :---: | :---: |\n| 1 | Trần Thị Mẫu - Bí thư | 15 | 93,75% |\n| 2")
 }

@@ -233,8 +233,8 @@ func TestEditor_FindsAndReplaces(t *testing.T) {
 	s.Press("esc").Show(ui.MinutesScreen).Press("ctrl+f", "quỷ").
 		Want("1 / 5") // the list of decisions repeats the motion
 	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
-	s.Press("ctrl+u", "quỹ", "ctrl+a")
-	s.WantText(text.Replaced, 4)
+	s.Press("ctrl+u", "quỹ", "ctrl+a", "enter")
+	s.WantText(text.Replaced, 3)
 	storytest.WantEntries(s, storytest.ReportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")
 	s.Press("esc")
 	s.WantMinutes("quỹ mới")

@@ -104,14 +104,14 @@ func TestReplace_MatchesWholeWordsUnlessAsked(t *testing.T) {
 	s.Press("ctrl+r")
 	s.Want("1 of 2 · whole words only")
 	s.Type("Bo")
-	s.Press("ctrl+a")
+	s.Press("ctrl+a", "enter")
 	s.Assert(s.ItemText(0) == "Bo has a kitchen. Nikita thanked Bo.", "the item has %q", s.ItemText(0))
 
 	s.Press("ctrl+f")
 	s.Type("kit")
 	s.Press("ctrl+r")
 	s.Want(text.FindNoWholeWord[lang.English])
-	s.Press("ctrl+t", "x", "ctrl+a")
+	s.Press("ctrl+t", "x", "ctrl+a", "enter")
 	s.Assert(s.ItemText(0) == "Bo has a xchen. Nixa thanked Bo.", "the item has %q", s.ItemText(0))
 }
 

@@ -34,9 +34,9 @@ func TestChangedLine_IsReadHoweverItChanged(t *testing.T) {
 	}{
 		"left with Find": {"It leaks.", []string{"Action: Dev to ring", "ctrl+f", "Roof", "esc"}},
 		"replaced":       {"Todo: Dev to ring", []string{"ctrl+f", "Todo", "tab", "Action", "enter", "esc"}},
-		"all replaced":   {"Agreed: Dev to ring", []string{"ctrl+f", "Agreed", "tab", "Action", "ctrl+a"}},
+		"all replaced":   {"Agreed: Dev to ring", []string{"ctrl+f", "Agreed", "tab", "Action", "ctrl+a", "enter"}},
 		"label added":    {"It leaks.\n- Dev to ring", []string{"up", "up", "end", "enter", "Actions:", "down"}},
-		"label replaced": {"Agreed:\n- Dev to ring", []string{"ctrl+f", "Agreed", "tab", "Actions", "ctrl+a"}},
+		"label replaced": {"Agreed:\n- Dev to ring", []string{"ctrl+f", "Agreed", "tab", "Actions", "ctrl+a", "enter"}},
 		"put in a list":  {"Actions:\nDev to ring", []string{"up", "tab", "down"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -108,7 +108,7 @@ func TestAction_WarnsWhileLineAndListDiffer(t *testing.T) {
 	s.Press("ctrl+e", "enter", "down", "More.", "f2", "esc").WantNot(warning)
 	s.Press("up", "ctrl+d").Fill("Cleo Marsh", "6 April")
 	s.Want(warning)
-	s.Press("ctrl+f", "Boris to", "tab", "Cleo to", "ctrl+a").WantNot(warning)
+	s.Press("ctrl+f", "Boris to", "tab", "Cleo to", "ctrl+a", "enter").WantNot(warning)
 	wantOwners(s, "Cleo Marsh")
 }
 

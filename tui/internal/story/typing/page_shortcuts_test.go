@@ -70,10 +70,10 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 func TestReplace_KeepsLeadingCapitalForLowerCaseQuery(t *testing.T) {
 	t.Parallel()
 	for want, keys := range map[string][]string{
-		"Porch and porch": {"roof", "tab", "porch", "ctrl+a"},
+		"Porch and porch": {"roof", "tab", "porch", "ctrl+a", "enter"},
 		"Porch and roof":  {"roof", "tab", "porch", "enter", "esc"},
-		"porch and porch": {"Roof", "tab", "porch", "ctrl+a"},
-		"eBay and eBay":   {"roof", "tab", "eBay", "ctrl+a"},
+		"porch and porch": {"Roof", "tab", "porch", "ctrl+a", "enter"},
+		"eBay and eBay":   {"roof", "tab", "eBay", "ctrl+a", "enter"},
 	} {
 		wantPageText(storytest.TypeOnEmptyPage(t, lang.English).Press("Roof and roof", "home", "ctrl+f").Press(keys...),
 			want)

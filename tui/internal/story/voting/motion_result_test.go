@@ -223,7 +223,7 @@ func TestAmendment_CorrectedResultFollowsOwnWords(t *testing.T) {
 	s := withDebatedAmendment(t).Press("ctrl+f", "The amendment was", "esc")
 	s.Press("end", " Hooray.").Choose(text.CorrectThis)
 	s.Press("figures", "enter", "11 9 0", "enter", "enter", "Misheard", "enter")
-	s.WantMinutes("Hooray.", "As corrected, the result is:", "The amendment was carried, 11 for")
+	s.WantMinutes("Hooray.", "The record now says:", "The amendment was carried, 11 for")
 }
 
 func TestRollCall_ResumesAtSameCandidateAfterRestart(t *testing.T) {

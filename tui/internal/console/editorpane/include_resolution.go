@@ -1,0 +1,53 @@
+package editorpane
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// IncludeResolution is like [Editor.IncludeFile] for a congress's resolution.
+func (e *Editor) IncludeResolution(c *ui.Context, path string) request.Request {
+	return e.readReport(c, path, e.placeResolution)
+}
+
+// PasteResolution is like [Editor.IncludeResolution] for pasted text.
+func (e *Editor) PasteResolution(c *ui.Context, pasted string) request.Request {
+	clean, refusal := editor.CleanPaste(c.Frame, pasted)
+	if refusal != nil {
+		return refusal
+	}
+
+	lines := strings.Split(strings.TrimSpace(clean), "\n")
+	if slices.ContainsFunc(lines, label.IsPrivate) {
+		return request.Error{Err: lang.Errorf(nil, text.NoteNotPasted)}
+	}
+	file := includedFile{report: divideReport(lines, lines), fileName: c.T(paper.Title("resolution"))}
+	return e.placeResolution(c, file)
+}
+
+// placeResolution returns a request that adds file to the item under which the congress voted on its
+// resolution. Without such a vote, the secretary chooses the item.
+func (e *Editor) placeResolution(c *ui.Context, file includedFile) request.Request {
+	m := c.Meeting
+	file.key, file.title = meeting.ResolutionKey, cmp.Or(file.title, "Nghị quyết")
+	for _, d := range slices.Backward(m.Decisions) {
+		if it := m.Item(paper.ToldUnder(m, d)); it != nil && m.Matter(d.ID) == meeting.OwnResolution {
+			return e.include(c, file, it)
+		}
+	}
+
+	if len(m.Items) == 0 {
+		return e.include(c, file, nil)
+	}
+	return ui.OpenDialog{Dialog: e.reportItemPicker(c, file, m.Items[len(m.Items)-1].ID)}
+}

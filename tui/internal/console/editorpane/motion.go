@@ -1,0 +1,54 @@
+package editorpane
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/editor/motionedit"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// cutMotionCorrections returns the corrections that edit makes inside motions, and the rest of edit.
+// Tidying corrects no motion, and nor does an undo or redo that returns to saved words.
+func (e *Editor) cutMotionCorrections(
+	c *ui.Context, edit meeting.MinutesEdited,
+) ([]meeting.Body, meeting.MinutesEdited) {
+	revision := e.buffer.Revision()
+	mayCorrect := func(x meeting.EntryEdit) bool {
+		hasSameWords := func(v meeting.Version) bool { return slices.Equal(v.Lines, x.Lines) }
+		isRestored := revision == e.restored && slices.ContainsFunc(c.Meeting.WordingHistory(x.Key), hasSameWords)
+		return !isRestored && motionedit.MotionIn(c.Meeting, x.Key) != nil
+	}
+	if revision == e.tidied || c.CheckCorrectable() != nil || !slices.ContainsFunc(edit.Entries, mayCorrect) {
+		return nil, edit
+	}
+	return motionedit.Split(motionedit.Minutes{Meeting: c.Meeting, Sections: c.Entries()}, edit, c.Preview)
+}
+
+// saveMotionCorrections returns a request that saves corrections, and the rest of their edit, as one
+// action. It only reports them, because a question would swallow the secretary's typing.
+func (e *Editor) saveMotionCorrections(
+	c *ui.Context, corrections []meeting.Body, rest meeting.MinutesEdited, afterSave request.Request,
+) request.Request {
+	bodies, revision := corrections, e.buffer.Revision()
+	if c.Meeting.Check(rest, c.Now) == nil {
+		bodies, e.attempts = append(bodies, rest), append(slices.Clip(e.attempts), rest)
+	}
+
+	saved := func(c *ui.Context) request.Request {
+		e.correctedSeq = c.Meeting.Head().Seq
+		e.buffer.KeepUndoSinceLoad(0)
+		e.markSaved(c, revision)
+		return request.Batch{ui.Warn{Text: c.T(text.MotionCorrectedEverywhere)}, afterSave}
+	}
+	record := recordInOneWrite(meeting.AsOneAction(bodies...), ui.WithContext(saved))
+	record.DraftKey, record.MayPublish = ui.MinutesDraftKey, true // see editAskingToPublish
+	return record
+}
+
+// recordInOneWrite returns a request that saves bodies, which must not be empty, and then handles then.
+func recordInOneWrite(bodies []meeting.Body, then request.Request) ui.Record {
+	return ui.Record{Body: bodies[0], Rest: bodies[1:], Then: then}
+}

@@ -1,0 +1,128 @@
+package editorpane
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/text"
+)
+
+// A change is one row of the preview of Replace all. Equal texts in a group share their row.
+type change struct {
+	group lang.Text
+	was   string
+}
+
+// An offer is a change with all that its tick replaces. The first effect is its own.
+type offer struct {
+	change
+	effects []effect
+}
+
+// An effect is a text before and after a replacement.
+type effect struct{ was, now string }
+
+// A replacement is one use of Replace all.
+type replacement struct {
+	query  editor.Query
+	with   string
+	isTerm bool // it concerns the program's own words too
+}
+
+// A chooser makes the ticked changes of a replacement in the texts that it is given, and lists all
+// changes that it meets. So the preview and the write come from the same code.
+type chooser struct {
+	replacement
+	find     func(line string) [][]int
+	isTicked func(change) bool
+	offers   []offer
+	sources  []source
+}
+
+// A source is a name, or a line of a motion. Its copies in later texts follow its tick.
+type source struct {
+	change
+	words string
+	find  func(line string) [][]int
+}
+
+// rewrite returns s, a text in the given group, with its ticked matches replaced.
+func (ch *chooser) rewrite(group lang.Text, s string) string {
+	matches, own := ch.find(s), change{group, s}
+	var ticked [][]int
+	var owners []change
+	byOwner := map[change][][]int{}
+	for _, at := range matches {
+		owner := ch.ownerOf(own, at)
+		owners, byOwner[owner] = append(owners, owner), append(byOwner[owner], at)
+		if ch.isTicked(owner) {
+			ticked = append(ticked, at)
+		}
+	}
+
+	for _, owner := range owners {
+		ch.offer(owner, effect{s, ch.query.ReplaceAt(s, byOwner[owner], ch.with)})
+	}
+	return ch.query.ReplaceAt(s, ticked, ch.with)
+}
+
+// rewriteField is like rewrite for a field of the record, which has no spare spaces and must not
+// become empty.
+func (ch *chooser) rewriteField(group lang.Text, s string) string {
+	if strings.TrimSpace(ch.query.ReplaceAt(s, ch.find(s), ch.with)) == "" {
+		return s
+	}
+	if now := ch.rewrite(group, s); now != s {
+		return name.NormalizeText(now)
+	}
+	return s
+}
+
+// rewriteSource is like rewriteField for a name or a motion, which later texts may copy.
+func (ch *chooser) rewriteSource(group lang.Text, s string) string {
+	now, own := ch.rewriteField(group, s), change{group, s}
+	if ch.indexOf(own) < 0 {
+		return now
+	}
+
+	for line := range strings.Lines(s) {
+		words := strings.Trim(line, ".;- \n")
+		ch.sources = append(ch.sources, source{own, words, editor.Query{Text: words, WholeWords: true}.Finder()})
+	}
+	return now
+}
+
+// ownerOf returns the change whose tick decides the match at in the text of own. That is the
+// longest name around the match, or else a motion, or else own.
+func (ch *chooser) ownerOf(own change, at []int) change {
+	owner := source{change: own}
+	for _, s := range ch.sources {
+		covers := func(place []int) bool {
+			isCopy := s.group != text.ReplaceNames || own.was[place[0]:place[1]] == s.words
+			return isCopy && place[0] <= at[0] && at[1] <= place[1]
+		}
+		isBetter := owner.words == "" || (s.group == owner.group && len(s.words) > len(owner.words))
+		if s.group != own.group && isBetter && slices.ContainsFunc(s.find(own.was), covers) {
+			owner = s
+		}
+	}
+	return owner.change
+}
+
+// offer adds e to the effects of c, unless it changes nothing.
+func (ch *chooser) offer(c change, e effect) {
+	switch at := ch.indexOf(c); {
+	case e.was == e.now:
+	case at < 0:
+		ch.offers = append(ch.offers, offer{c, []effect{e}})
+	case !slices.Contains(ch.offers[at].effects, e):
+		ch.offers[at].effects = append(ch.offers[at].effects, e)
+	}
+}
+
+func (ch *chooser) indexOf(c change) int {
+	return slices.IndexFunc(ch.offers, func(o offer) bool { return o.change == c })
+}

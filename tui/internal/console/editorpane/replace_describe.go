@@ -1,0 +1,96 @@
+package editorpane
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor/worddiff"
+	"thuky/tui/internal/text"
+)
+
+// describe returns a line for each place that o changes. There is at least one.
+func (p *plan) describe(o offer) (lines []string) {
+	for _, e := range o.effects {
+		lines = append(lines, e.excerpts()...)
+	}
+	if o.change == termChange {
+		lines = append(lines, p.describeTerm()...)
+	}
+	return lines
+}
+
+// excerpts returns each change in e between its neighbouring words, as in "for [500 → 550] pounds".
+// If no word changes, it returns the new text.
+func (e effect) excerpts() (lines []string) {
+	const neighbours = 4
+	pieces := worddiff.Diff(text.WithoutEmphasis(e.was), text.WithoutEmphasis(e.now))
+	pieces = slices.Concat([]worddiff.Piece{{}}, pieces, []worddiff.Piece{{}})
+	for i, piece := range pieces {
+		if piece.Removed+piece.Added == "" {
+			continue
+		}
+
+		before, after := strings.Fields(pieces[i-1].Same), strings.Fields(pieces[i+1].Same)
+		if len(before) > neighbours {
+			before = append([]string{"…"}, before[len(before)-neighbours:]...)
+		}
+		if len(after) > neighbours {
+			after = append(after[:neighbours], "…")
+		}
+		changed := "[" + strings.TrimSpace(piece.Removed+" → "+piece.Added) + "]"
+		lines = append(lines, strings.Join(slices.Concat(before, []string{changed}, after), " "))
+	}
+
+	if lines == nil {
+		return []string{collapseSpace(e.now)}
+	}
+	return lines
+}
+
+// describeTerm returns the title of each document that the term changes, and below it those changes.
+func (p *plan) describeTerm() (lines []string) {
+	m, with := p.c.Meeting, *p.c.Meeting
+	with.HouseStyle.Terms = append(slices.Clip(m.HouseStyle.Terms), p.term())
+
+	for _, k := range paper.Kinds() {
+		var changes []string
+		for _, e := range differences(reflect.ValueOf(k.Build(m)), reflect.ValueOf(k.Build(&with))) {
+			for _, excerpt := range e.excerpts() {
+				if line := "  " + excerpt; !slices.Contains(changes, line) {
+					changes = append(changes, line)
+				}
+			}
+		}
+		if changes != nil {
+			lines = slices.Concat(lines, []string{p.c.T(paper.Title(k.Name)) + ":"}, changes)
+		}
+	}
+	return lines
+}
+
+// differences returns the texts that differ between two documents, or parts of them, of the same shape.
+func differences(was, now reflect.Value) (found []effect) {
+	if !was.IsValid() || !now.IsValid() || was.Type() != now.Type() {
+		return nil
+	}
+
+	switch was.Kind() {
+	case reflect.String:
+		if was.String() != now.String() {
+			return []effect{{was.String(), now.String()}}
+		}
+	case reflect.Interface:
+		return differences(was.Elem(), now.Elem())
+	case reflect.Slice:
+		for i := range min(was.Len(), now.Len()) {
+			found = append(found, differences(was.Index(i), now.Index(i))...)
+		}
+	case reflect.Struct:
+		for i := range was.NumField() {
+			found = append(found, differences(was.Field(i), now.Field(i))...)
+		}
+	}
+	return found
+}

@@ -1,0 +1,203 @@
+package editorpane
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/editor/motionedit"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// A plan holds the events that make the ticked changes of a replacement. It changes the sources of
+// generated text, so that every document follows, and last the secretary's own text.
+//
+// Every text is read from the open meeting, so that nothing is replaced twice.
+type plan struct {
+	chooser
+	c       *ui.Context
+	after   *meeting.Meeting // a copy of the open meeting with bodies recorded
+	bodies  []meeting.Body
+	renames renames
+	err     error // the first refusal
+}
+
+// planReplacement returns the plan for the changes of r that are ticked. reason explains any
+// change to the names in a declared result.
+func (e *Editor) planReplacement(c *ui.Context, r replacement, reason string, isTicked func(change) bool) *plan {
+	p := &plan{c: c, after: c.Meeting.AsOf(c.Meeting.Head().Seq)}
+	p.chooser = chooser{replacement: r, find: r.query.Finder(), isTicked: isTicked}
+
+	p.replaceNames(reason)
+	p.replaceInMotions()
+	p.replaceInDetails()
+	p.replaceInHouseStyle()
+
+	e.reloadMinutes(c)
+	p.replaceInOwnText(e.buffer)
+	return p
+}
+
+// add records b in p.after, unless it changes nothing.
+func (p *plan) add(b meeting.Body) {
+	step, err := p.after.NextStep(b, p.c.Now, p.c.Now, meeting.SecretarySeat)
+	if errors.Is(err, meeting.ErrNoChange) {
+		return
+	}
+	if err = cmp.Or(err, meeting.MayEnter(p.c.Station, b)); err == nil {
+		p.bodies, err = append(p.bodies, b), p.after.Take(step)
+	}
+	p.err = cmp.Or(p.err, err)
+}
+
+// replaceNames corrects the names of members, other people, elections and awards. Votes have copies
+// of those, so they need a correction of earlier entries.
+func (p *plan) replaceNames(reason string) {
+	if p.c.CheckCorrectable() != nil {
+		return
+	}
+
+	draft := p.c.NewCorrection()
+	isChanged := draft.Respell(func(old string) string {
+		now := p.rewriteSource(text.ReplaceNames, old)
+		if now != old {
+			p.renames = append(p.renames, revise.Rename{Old: old, New: now})
+		}
+		return now
+	})
+	for _, t := range p.c.Meeting.Titles {
+		n := t.NewTitle
+		n.Name = p.rewriteField(text.ReplaceDetails, n.Name)
+		n.Official = p.rewriteField(text.ReplaceDetails, n.Official)
+		if n.Name != t.Name || n.Official != t.Official {
+			isChanged, p.err = true, cmp.Or(p.err, renameElection(draft, n))
+		}
+	}
+	if !isChanged || p.err != nil {
+		return
+	}
+
+	b, err := draft.Build()
+	if err != nil {
+		p.err = err
+		return
+	}
+	b.Reason = reason
+	p.add(b)
+}
+
+// renameElection gives an election or award the names in n, as from when its details were given.
+func renameElection(draft *revise.Draft, n meeting.NewTitle) error {
+	draft.GoToDetailsOf(n.ID)
+	past, err := draft.Past()
+	if err != nil {
+		return err
+	}
+
+	renamed := meeting.TitleChanged{NewTitle: ui.OrZero(past.Title(n.ID)).NewTitle}
+	renamed.Name, renamed.Official = n.Name, n.Official
+	_, err = draft.Enter(past, renamed)
+	return err
+}
+
+func (p *plan) replaceInMotions() {
+	for _, r := range p.c.Meeting.Rounds {
+		b := meeting.MotionCorrected{Round: r.ID}
+		current := p.after.CorrectableMotionTexts(cmp.Or(p.after.Round(r.ID), r))
+		for i, t := range p.c.Meeting.CorrectableMotionTexts(r) {
+			now := p.rewriteSource(text.ReplaceMotions, t.Text)
+			if now != t.Text && i < len(current) && now != current[i].Text {
+				b.Texts = append(b.Texts, meeting.TextCorrection{Was: current[i].Text, Now: now})
+			}
+		}
+		if b.Texts != nil {
+			p.add(b)
+		}
+	}
+}
+
+func (p *plan) replaceInDetails() {
+	current := detailsOf(p.after)
+	for i, d := range detailsOf(p.c.Meeting) {
+		isChanged := false
+		for j, field := range d.fields {
+			if now := p.rewriteField(text.ReplaceDetails, *field); now != *field && now != *current[i].fields[j] {
+				*current[i].fields[j], isChanged = now, true
+			}
+		}
+		if isChanged {
+			p.add(current[i].payload())
+		}
+	}
+
+	for _, b := range p.renames.otherPayloads(p.after) {
+		if p.after.Check(b, p.c.Now) == nil {
+			p.add(b)
+		}
+	}
+}
+
+// replaceInHouseStyle changes the masthead, the signature blocks and the program's own words.
+func (p *plan) replaceInHouseStyle() {
+	style := p.c.Meeting.HouseStyle
+	style.MastheadText = slices.Clone(style.MastheadText)
+	for i, line := range style.MastheadText {
+		style.MastheadText[i] = p.rewriteField(text.ReplaceTerms, line)
+	}
+	for _, document := range slices.Sorted(maps.Keys(style.SignerLists)) {
+		list := slices.Clone(style.SignerLists[document])
+		for i, s := range list {
+			list[i].Title = p.rewriteField(text.ReplaceTerms, s.Title)
+			list[i].Name = p.rewriteField(text.ReplaceDetails, s.Name)
+		}
+		style = style.WithSignerList(document, list)
+	}
+
+	if p.isTerm {
+		p.offer(termChange, effect{p.term().Old, p.term().New})
+		if p.isTicked(termChange) {
+			style.Terms = append(slices.Clip(style.Terms), p.term())
+		}
+	}
+	if !style.Equal(p.c.Meeting.HouseStyle) {
+		p.add(meeting.HouseStyleSet{HouseStyle: style})
+	}
+}
+
+// termChange is the row of the preview that makes the replacement a term.
+var termChange = change{group: text.ReplaceTerms}
+
+func (r replacement) term() meeting.Term {
+	return meeting.Term{Old: name.Normalize(r.query.Text), New: name.Normalize(r.with)}
+}
+
+// replaceInOwnText changes the secretary's lines, which b has, and the owners of those that are actions.
+func (p *plan) replaceInOwnText(b *editor.Buffer) {
+	rewrite := func(key meeting.EntryKey, line string) string {
+		if slices.Contains(paper.WordingNotes(p.c.Meeting, key), line) {
+			return line
+		}
+		return p.rewrite(text.ReplaceOwnText, line)
+	}
+	edit, _ := b.EditsAfter(func() { b.RewriteOwnLines(rewrite) }).ToMinutesEditedEvent(p.after, p.c.NewID())
+
+	for _, owned := range p.renames.ownerEdit(p.after).Entries {
+		if !slices.ContainsFunc(edit.Entries, func(e meeting.EntryEdit) bool { return e.Key == owned.Key }) {
+			edit.Entries = append(edit.Entries, owned)
+		}
+	}
+
+	before, after := motionedit.Minutes{Meeting: p.c.Meeting, Sections: p.c.Entries()}, motionedit.MinutesOf(p.after)
+	for i, e := range edit.Entries {
+		e.Fact.Owner = p.renames.in(e.Fact.Owner)
+		edit.Entries[i] = motionedit.Renew(e, before, after)
+	}
+	p.add(edit)
+}

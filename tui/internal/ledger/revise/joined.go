@@ -1,0 +1,119 @@
+package revise
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+)
+
+// One action may consist of a correction, further events and an edit of the minutes, in that order.
+// [meeting.Undone] alone cannot reverse it, because it stops at the correction and ignores the edit.
+
+// Undo returns the event payloads that undo step, the last action of m, with any correction and edit
+// that [meeting.AsOneAction] joined to it. Save them in one write.
+func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
+	undo, err := m.TakeBack(step)
+	if err != nil {
+		return nil, err
+	}
+
+	steps := joinedTo(m, step)
+	bodies, err := restoreText(m, steps, steps[len(steps)-1].Event.Seq, steps[0].Event.Seq-1)
+	bodies = append(bodies, undo) // after the text, because an edit of a heading would end the redo
+	if IsJoinedToCorrection(m, step) && steps[0].Event.Seq != step.Event.Seq {
+		if _, isFollowed := undo.(meeting.UndoneAlone); isFollowed {
+			return nil, &meeting.Refusal{Why: meeting.ErrFollowed}
+		}
+		bodies = append(bodies, meeting.Undone{Seq: steps[0].Event.Seq})
+	}
+	return bodies, err
+}
+
+// Redo returns the event payloads that reverse [Undo]. step is the next action of m.
+func Redo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
+	steps, bodies := joinedTo(m, step), []meeting.Body{meeting.Redone{Seq: step.Event.Seq}}
+	if IsJoinedToCorrection(m, step) && steps[0].Event.Seq == step.Event.Seq {
+		bodies = append(bodies, meeting.Redone{Seq: steps[1].Event.Seq})
+	}
+
+	edit, err := restoreText(m, steps, steps[0].Event.Seq-1, steps[len(steps)-1].Event.Seq)
+	return append(bodies, edit...), err
+}
+
+// IsJoinedToCorrection reports whether step is one of several joined events that start with a correction.
+func IsJoinedToCorrection(m *meeting.Meeting, step *meeting.Step) bool {
+	steps := joinedTo(m, step)
+	_, corrects := steps[0].Body.(meeting.Revised)
+	return corrects && len(steps) > 1
+}
+
+// joinedTo returns step among the events that [meeting.EventsJoined] joins to it.
+func joinedTo(m *meeting.Meeting, step *meeting.Step) []meeting.Step {
+	trail := m.Trail()
+	joins := func(i int) bool { _, ok := trail[i].Body.(meeting.EventsJoined); return ok }
+
+	from, to := int(step.Event.Seq)-1, int(step.Event.Seq)
+	for from > 0 && (joins(from) || joins(from-1)) {
+		from--
+	}
+	for to < len(trail) && (joins(to) || joins(to-1)) {
+		to++
+	}
+	return trail[from:to]
+}
+
+// restoreText returns the payload, if any, that takes the text of the edit that ends steps from its
+// state after the event fromSeq to that after toSeq. It returns an error if that text has changed since.
+func restoreText(m *meeting.Meeting, steps []meeting.Step, fromSeq, toSeq uint64) ([]meeting.Body, error) {
+	edit, isEdit := steps[len(steps)-1].Body.(meeting.MinutesEdited)
+	if !isEdit {
+		return nil, nil
+	}
+	now, from, to := textIn(m, edit), textIn(m.AsOf(fromSeq), edit), textIn(m.AsOf(toSeq), edit)
+
+	for i, e := range now.Entries {
+		if !slices.Equal(e.Lines, from.Entries[i].Lines) && !slices.Equal(e.Lines, to.Entries[i].Lines) {
+			return nil, lang.Errorf(nil, text.UndoTextChanged)
+		}
+	}
+	for i, h := range now.Headings {
+		if h != from.Headings[i] && h != to.Headings[i] {
+			return nil, lang.Errorf(nil, text.UndoTextChanged)
+		}
+	}
+
+	to.Headings = slices.DeleteFunc(to.Headings, func(h meeting.HeadingEdit) bool { return h.Item == "" })
+	if errors.Is(m.Check(to, m.Head().At), meeting.ErrNoChange) {
+		return nil, nil
+	}
+	return []meeting.Body{to}, nil
+}
+
+// textIn returns an edit that sets the passages, headings and details of edit as m has them. The
+// heading of an item that m lacks is zero.
+func textIn(m *meeting.Meeting, edit meeting.MinutesEdited) (state meeting.MinutesEdited) {
+	for _, e := range edit.Entries {
+		wording := m.Wording(e.Key)
+		if e.Fact != (meeting.Fact{}) {
+			wording.Fact = cmp.Or(m.Fact(e.Key), meeting.Fact{Removed: true})
+		}
+		state.Entries = append(state.Entries, meeting.EntryEdit{Key: e.Key, EntryWording: wording})
+	}
+
+	for _, h := range edit.Headings {
+		var heading meeting.HeadingEdit
+		if it := m.Item(h.Item); it != nil {
+			heading = meeting.HeadingEdit{Item: it.ID, Name: it.Name, Label: it.Label, Relabels: h.Relabels}
+		}
+		state.Headings = append(state.Headings, heading)
+	}
+
+	for _, l := range edit.Details {
+		state.Details = append(state.Details, m.DetailLine(l.Key))
+	}
+	return state
+}

@@ -36,15 +36,13 @@ var cursorMovements = map[string]cursorMovement{
 // deletions maps each deleting key, such as Backspace, to a cursor movement.
 // The key deletes the text that this movement would pass over.
 var deletions = map[string]cursorMovement{
-	"backspace":       (*Buffer).previousCharPosition,
-	"shift+backspace": (*Buffer).previousCharPosition,
-	"ctrl+h":          (*Buffer).previousCharPosition,
-	"ctrl+w":          (*Buffer).previousWordStart,
-	"ctrl+backspace":  (*Buffer).previousWordStart,
-	"alt+backspace":   (*Buffer).previousWordStart,
-	"delete":          (*Buffer).nextCharPosition,
-	"ctrl+delete":     (*Buffer).nextWordStart,
-	"ctrl+u":          (*Buffer).paragraphStart,
+	"backspace":      (*Buffer).previousCharPosition,
+	"ctrl+w":         (*Buffer).previousWordStart,
+	"ctrl+backspace": (*Buffer).previousWordStart,
+	"alt+backspace":  (*Buffer).previousWordStart,
+	"delete":         (*Buffer).nextCharPosition,
+	"ctrl+delete":    (*Buffer).nextWordStart,
+	"ctrl+u":         (*Buffer).paragraphStart,
 }
 
 // Update handles a paste, a key press or a [Pointer], and reports whether it used msg. It

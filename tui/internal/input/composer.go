@@ -27,14 +27,13 @@ func (c *composer) reset() { c.typed = nil }
 // combining mark, it returns the letter without that mark, which the caller must
 // type after the Backspace. Otherwise it returns 0.
 func (c *composer) letterToRestore(key tea.KeyPressMsg) rune {
-	isBackspace := key.String() == "backspace" || key.String() == "ctrl+h"
 	switch {
 	case c.restoring:
 		c.restoring = false
 	case key.Text != "":
 		c.typed = append(c.typed, []rune(key.Text)...)
 		c.typed = c.typed[max(0, len(c.typed)-maxComposed):]
-	case isBackspace && len(c.typed) > 0:
+	case key.String() == "backspace" && len(c.typed) > 0:
 		before := norm.NFC.String(string(c.typed))
 		c.typed = c.typed[:len(c.typed)-1]
 		after := norm.NFC.String(string(c.typed))

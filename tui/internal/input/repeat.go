@@ -24,7 +24,7 @@ func mayRepeat(key tea.KeyPressMsg, focus Focus) bool {
 		return focus.TakesLines
 	case name == "ctrl+z", name == "ctrl+y":
 		return focus.UndoesTyping
-	case key.Text != "", key.Code == tea.KeyBackspace, key.Code == tea.KeyDelete, name == "ctrl+h", name == "ctrl+w":
+	case key.Text != "", key.Code == tea.KeyBackspace, key.Code == tea.KeyDelete, name == "ctrl+w":
 		return focus.EditsText
 	}
 	return slices.Contains(movingKeys, key.Code)

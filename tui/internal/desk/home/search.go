@@ -22,7 +22,7 @@ func (l *List) Type(msg tea.Msg) bool {
 	paste, isPaste := msg.(tea.PasteMsg)
 	starts := len(l.Meetings) > 0 && name.Search(key.Text) != ""
 	edits := key.Text != "" || (isPaste && !strings.ContainsAny(paste.Content, "\r\n")) ||
-		slices.Contains([]string{"backspace", "ctrl+h", "ctrl+backspace", "ctrl+u", "ctrl+w"}, key.String())
+		slices.Contains([]string{"backspace", "ctrl+backspace", "ctrl+u", "ctrl+w"}, key.String())
 	switch {
 	case l.input == nil && starts:
 		l.input = dialog.NewSearchInput()

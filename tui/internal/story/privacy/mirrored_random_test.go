@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,7 +16,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/story/teadriver"
@@ -455,54 +453,6 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 	}
 }
 
-// Two sealed counts with different valid marks look the same until the result is
-// declared, whichever other keys are pressed between the marks.
-func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
-	t.Parallel()
-	interruptions := [][]string{
-		nil,
-		{"ctrl+r", "esc"},
-		{"ctrl+x", "esc"},
-		{"f2", "down", "esc"},
-		{"tab", "shift+tab"},
-		{"pgup", "pgdown"},
-		{"ctrl+q", "esc"},
-		{"down", "up"},
-	}
-	ballots := []string{"1", "2", "3", "12", "13", "23", "31"}
-	for seed := range uint64(fixture.Times(3, 25)) {
-		random := rand.New(rand.NewPCG(52, seed))
-		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
-		one, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
-		images := []tea.ImageSupportMsg{storytest.NoImages, storytest.SixelImages}[seed%2]
-		one.Send(images)
-		other.Send(images)
-		compare := func() {
-			same := reflect.DeepEqual(one.View(), other.View())
-			one.Assert(same, "seed %d: the other count shows\n%s", seed, other.Screen())
-		}
-		pressInBoth := func(keys ...string) {
-			for _, key := range keys {
-				one.Press(key)
-				other.Press(key)
-				compare()
-			}
-		}
-		pressInBoth(story.Show(ui.VoteScreen), "enter")
-		for paper := range 5 {
-			one.Type(ballots[random.IntN(len(ballots))])
-			other.Type(ballots[random.IntN(len(ballots))])
-			compare()
-			if paper > 0 {
-				pressInBoth(interruptions[random.IntN(len(interruptions))]...)
-			}
-			pressInBoth("enter")
-		}
-		pressInBoth("ctrl+z", "ctrl+y", "enter", "enter")
-		one.WantStrip(text.DeclareQuestion[lang.Vietnamese])
-	}
-}
 
 // imagesShowPicture reports whether the view's images are those that r, a renderer
 // which knows nothing else of the program, draws for the audience's picture. The

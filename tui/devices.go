@@ -30,6 +30,8 @@ type Devices interface {
 	// Helpers returns the names of the assistants who are now entering data,
 	// keyed by station.
 	Helpers() map[string]string
+	// HasViewers reports whether an invited browser is showing the slides.
+	HasViewers() bool
 	// ConnectedText returns the header's list of connected people, or "" if
 	// no device can connect.
 	ConnectedText(*ui.Context) string
@@ -74,5 +76,6 @@ func (noDevices) Follow(*ui.Context) request.Request               { return nil 
 func (noDevices) Leave(*ui.Context) request.Request                { return nil }
 func (noDevices) WaitingGuest(*ui.Context) (string, dialog.Dialog) { return "", nil }
 func (noDevices) Helpers() map[string]string                       { return nil }
+func (noDevices) HasViewers() bool                                 { return false }
 func (noDevices) ConnectedText(*ui.Context) string                 { return "" }
 func (noDevices) Drafts() map[string]string                        { return nil }

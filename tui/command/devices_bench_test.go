@@ -43,7 +43,7 @@ const allPresent, oneAbsent = "13/13", "12/13"
 
 // connectAudience connects size browsers to address and waits until each has
 // received the first picture.
-func connectAudience(b *testing.B, address string, size int) *audience {
+func connectAudience(b testing.TB, address string, size int) *audience {
 	b.Helper()
 	ctx, cancel := context.WithCancel(b.Context())
 	a := &audience{size: size, cancel: cancel, connected: make(chan error, size), updates: make(chan pageUpdate, size)}

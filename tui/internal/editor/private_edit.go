@@ -91,7 +91,7 @@ func (b *Buffer) insertInPublicText(s string) {
 	before, after := line[:b.cursor.col], line[b.cursor.col:]
 	first, _, _ := strings.Cut(s, "\n")
 	isAtStart := label.IsPrivate(before+noteMark) && !strings.Contains(before, "/")
-	if label.IsPrivate(first) && !label.IsPrivate(before+first) && !isAddress(before, first) {
+	if label.IsPrivate(first) && !label.IsPrivate(before+first) && !label.ContinuesAddress(before, first) {
 		s, isAtStart = "\n"+s, false
 	}
 	written := before + s
@@ -105,12 +105,6 @@ func (b *Buffer) insertInPublicText(s string) {
 	}
 	b.splice(s + "\n")
 	b.placeCursor(b.previousRowEnd())
-}
-
-// isAddress reports whether inserted, which starts with two slashes, continues a web
-// address that ends before.
-func isAddress(before, inserted string) bool {
-	return strings.HasSuffix(before, ":") && !strings.Contains(inserted, " ")
 }
 
 // insertAtNote inserts s at the cursor, which is in a private note. In front of the note,

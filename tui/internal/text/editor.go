@@ -99,8 +99,8 @@ var (
 		"A note cannot be private here. Delete the line that starts with //, and type it in the minutes.",
 	}
 	NoteNotPasted = lang.Text{
-		"Nội dung dán có dòng ghi riêng (//). Hãy sao chép lại, bỏ dòng đó ra.",
-		"The pasted text has a private note (//). Copy it again without the note.",
+		"Các dòng ghi riêng (//) không được dán, vì chưa mở cuộc họp nào.",
+		"The private notes (//) were not pasted, because no meeting is open.",
 	}
 	NotesDeleteAsk  = lang.Text{"Xóa %d dòng ghi riêng?", "Delete %d private note(s)?"}
 	NotesDeleteLine = lang.Text{

@@ -26,12 +26,13 @@ var ErrNextDateUnread = lang.Errorf(nil, lang.Text{
 
 // Texts about the line in which characters gather during a meeting.
 var (
-	LineWrite       = lang.Text{"ghi vào %s", "write in %s"}
-	LineWritten     = lang.Text{"Đã ghi vào %s", "Written in %s"}
-	LineWriteAnyway = lang.Text{"ghi vào biên bản", "write in the minutes"}
-	LineAsName      = lang.Text{"lấy làm tên", "use as a name"}
-	LineClear       = lang.Text{"xóa dòng", "clear the line"}
-	LineResume      = lang.Text{"quay lại, hoặc cứ gõ tiếp", "go back, or just type on"}
+	LineWrite        = lang.Text{"ghi vào %s", "write in %s"}
+	LineWritten      = lang.Text{"Đã ghi vào %s", "Written in %s"}
+	LineWriteAnyway  = lang.Text{"ghi vào biên bản", "write in the minutes"}
+	LineWriteRefused = lang.Text{"ghi phần bị từ chối, rồi đọc phần sau", "write the refused words, then read the rest"}
+	LineAsName       = lang.Text{"lấy làm tên", "use as a name"}
+	LineClear        = lang.Text{"xóa dòng", "clear the line"}
+	LineResume       = lang.Text{"quay lại, hoặc cứ gõ tiếp", "go back, or just type on"}
 
 	LineRefused = lang.Text{
 		"Chưa phải câu trả lời. Hãy sửa, hoặc nhấn Ctrl+N để ghi vào biên bản.",

@@ -212,6 +212,12 @@ func (d *console) Helpers() map[string]string {
 	return namesByRole
 }
 
+// HasViewers implements [tui.Devices].
+func (d *console) HasViewers() bool {
+	viewers, _ := d.server.Viewers()
+	return viewers > 0
+}
+
 // dismissAll dismisses every guest and stops the server. A guest who wants to
 // return needs a new code.
 func (d *console) dismissAll(c *ui.Context) request.Request {

@@ -2,6 +2,7 @@ package editorpane
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
@@ -21,8 +22,21 @@ func (e *Editor) KeepPrivateNotes(c *ui.Context, r ui.KeepPrivateNotes) {
 	if after == meeting.HeadingKey(section) && e.buffer.SectionOf(after) == "" {
 		after = "" // an untitled item shows no heading
 	}
-	notes := make([]editor.PrivateNote, len(r.Lines))
-	for i, line := range r.Lines {
+	e.addPrivateNotes(section, after, r.Lines)
+}
+
+// atEnd places a note at the end of its section, because no entry has this key.
+const atEnd meeting.EntryKey = "end"
+
+// AppendPrivateNotes adds each of the pasted lines as a private note at the end of a section.
+func (e *Editor) AppendPrivateNotes(c *ui.Context, section meeting.SectionID, lines []string) {
+	e.loadBuffer(c)
+	e.addPrivateNotes(section, atEnd, ui.Labels(lines, name.Normalize))
+}
+
+func (e *Editor) addPrivateNotes(section meeting.SectionID, after meeting.EntryKey, lines []string) {
+	notes := make([]editor.PrivateNote, len(lines))
+	for i, line := range lines {
 		notes[i] = editor.PrivateNote{Section: section, After: after, Text: line}
 	}
 	e.buffer.AddPrivateNotes(notes)
@@ -30,7 +44,6 @@ func (e *Editor) KeepPrivateNotes(c *ui.Context, r ui.KeepPrivateNotes) {
 
 // PrivateNoteDialog returns a dialog that adds a private note at the end of a section.
 func (e *Editor) PrivateNoteDialog(c *ui.Context, section meeting.SectionID) *dialog.PrivateNote {
-	const atEnd = "end" // no entry has this key
 	e.loadBuffer(c)
 	return e.privateNoteDialog(section, atEnd)
 }

@@ -28,6 +28,8 @@ type Options struct {
 	Slides    roomview.RendererOptions
 	Now       func() time.Time // the system's clock
 	Demo      bool
+	// HasViewers reports whether an invited browser is showing the slides. It may be nil.
+	HasViewers func() bool
 }
 
 // Settings stores the values that all meetings share.

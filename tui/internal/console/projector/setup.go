@@ -33,9 +33,10 @@ func (p *Projector) use(s setup) {
 func (p *Projector) IsMirrored() bool { return p.setup == mirrored }
 
 // IsInUse reports whether the secretary has said that m, which may be nil, has a projector, or
-// another window shows its slides.
+// another window or an invited browser shows its slides.
 func (p *Projector) IsInUse(m *meeting.Meeting) bool {
-	return p.setupOf(m) != noProjector || p.IsShownElsewhere()
+	hasViewers := p.opts.HasViewers != nil && p.opts.HasViewers()
+	return p.setupOf(m) != noProjector || p.IsShownElsewhere() || hasViewers
 }
 
 // setupOf returns the setup of m. A second screen does not apply to a meeting that never asks

@@ -17,16 +17,16 @@ const draftSeparator = "\x00"
 // Draft returns the text to save, so that a restart does not lose the line.
 func (l *Line) Draft(c Context) string {
 	f := focusOf(c)
-	isMarks := l.text != "" && f.screen != nil && f.screen.Waits == ForMarks && !line.HasWord(l.text)
+	isMarks := l.Gathered() != "" && f.screen != nil && f.screen.Waits == ForMarks && !line.HasWord(l.Gathered())
 	switch {
-	case l.text == "" && c.IsOpen && !dialog.DraftsAllFields(f.dialog):
+	case l.Gathered() == "" && c.IsOpen && !dialog.DraftsAllFields(f.dialog):
 		return f.Text
 	case !isMarks:
-		return l.text
+		return l.Gathered()
 	case f.screen.PaperDraftKey == "": // they would return on the wrong paper
 		return ""
 	}
-	return strings.Join([]string{l.text, f.screen.PaperDraftKey, c.Draft(f.screen.PaperDraftKey)}, draftSeparator)
+	return strings.Join([]string{l.Gathered(), f.screen.PaperDraftKey, c.Draft(f.screen.PaperDraftKey)}, draftSeparator)
 }
 
 // Restore returns the line that the drafts of a meeting hold. It waits for Enter like any other. The line
@@ -36,7 +36,7 @@ func Restore(drafts map[string]string) Line {
 	if key, before, _ := strings.Cut(paper, draftSeparator); isMarks && drafts[key] != before {
 		return Line{}
 	}
-	return Line{text: typed, isRestored: typed != ""}
+	return Line{text: dialog.LineText{Before: typed}, isRestored: typed != ""}
 }
 
 // IsRestored reports whether the line was begun before a restart.

@@ -85,6 +85,7 @@ var namedKeys = map[string]tea.KeyPressMsg{
 	"enter": {Code: tea.KeyEnter}, "esc": {Code: tea.KeyEscape}, "backspace": {Code: tea.KeyBackspace},
 	"delete": {Code: tea.KeyDelete}, "down": {Code: tea.KeyDown}, "tab": {Code: tea.KeyTab},
 	"f1": {Code: tea.KeyF1}, "f2": {Code: tea.KeyF2}, "f4": {Code: tea.KeyF4},
+	"left": {Code: tea.KeyLeft}, "home": {Code: tea.KeyHome}, "ctrl+w": {Code: 'w', Mod: tea.ModCtrl},
 	"ctrl+n": {Code: 'n', Mod: tea.ModCtrl}, "ctrl+u": {Code: 'u', Mod: tea.ModCtrl},
 }
 
@@ -173,7 +174,12 @@ func TestHandle_Keys(t *testing.T) {
 		{"a blank line after text casts no vote", vote, "Cy left.|enter|enter| |enter", "", "write Cy left."},
 		{"an arrow only ends that pause", vote, "Cy left.|enter|down|enter", "", "write Cy left.|pass enter"},
 		{"leaving writes text", vote, "Cy left.|f4", "", "retype f4|write Cy left."},
-		{"Del keeps text", vote, "Cy left.|delete", "Cy left.", "refuse"},
+		{"cursor keys edit text", vote, "Cy lft.|left|left|left|e|home|delete|Am", "Amy left.", ""},
+		{"Ctrl+W deletes a word", paper, "Cy left|ctrl+w|came", "Cy came", ""},
+		{"marks pass a cursor key to their paper", paper, "13|home", "", "mark 13|deliver home"},
+		{"a refusal moves the cursor to the end", vote, "77|left|enter|5", "77 5", "refuse"},
+		{"a refused word is written apart", paper, "Break|enter|2|enter", "2", "refuse|retype enter|write Break"},
+		{"unless it was corrected", vote, "Cyy|enter|backspace| left.|enter", "", "refuse|write Cy left."},
 		{"help and the menu keep text", vote, "Cy left.|f1|f2", "Cy left.", "pass f1|pass f2"},
 		{"a refused line stays", vote, "no|enter", "no", "refuse"},
 		{"typing on adds a space", vote, "77|enter|5", "77 5", "refuse"},
@@ -234,6 +240,7 @@ func TestHandle_CleansAndLimitsPaste(t *testing.T) {
 	d.want(t, "Cy left.\nAda came.")
 	d.send(tea.PasteMsg{Content: strings.Repeat("x", meeting.MaxText)})
 	d.want(t, "Cy left.\nAda came.", "refuse")
+	d.press("backspace").want(t, "Cy left.\nAda came", "refuse")
 }
 
 func TestLeave_WritesTextAndKeepsMarksButNeverAnswers(t *testing.T) {

@@ -55,6 +55,19 @@ func TestRows_KeepEndOfLongLineInView(t *testing.T) {
 	}
 }
 
+func TestRows_FollowCursor(t *testing.T) {
+	d := atScreen(typing.ForVote).press(strings.Repeat("and so on ", 30), "home", "So ")
+	rows := d.view().Rows(d.c.Frame)
+
+	cursor := widget.ExtractCursorMark(rows)
+	if cursor == nil || cursor.Position != (tea.Position{X: widget.Width("› So ")}) {
+		t.Errorf("the cursor is at %v in %q", cursor, rows)
+	}
+	if before := d.strip().Input.BeforeCursor(); before != "So " {
+		t.Errorf("the strip's cursor follows %q", before)
+	}
+}
+
 func TestRows_HideNotesAndWrittenTextFromAudience(t *testing.T) {
 	for _, hasAudience := range []bool{false, true} {
 		d := atScreen(typing.ForVote)

@@ -27,6 +27,12 @@ func SpaceStartsNoteAfter(before string) bool {
 	return strings.HasSuffix(before, "//") && !endsWithDigit(before) && !IsPrivate(before)
 }
 
+// ContinuesAddress reports whether pasted, which starts with "//", is the rest of a web address that
+// before has begun.
+func ContinuesAddress(before, pasted string) bool {
+	return schemePattern().MatchString(before) && !strings.ContainsAny(pasted, " \t")
+}
+
 // endsWithDigit reports whether s ends with a digit, apart from any slashes.
 func endsWithDigit(s string) bool {
 	s = strings.TrimRight(s, "/")

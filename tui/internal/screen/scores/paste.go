@@ -11,7 +11,6 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -98,13 +97,13 @@ func (g *scoreGrid) headingsFor(row []string) []string {
 // nameAndScorePattern matches a line without tabs, such as "North Ward: 95/100".
 var nameAndScorePattern = lazy.Regexp(`^(.*?\pL.*?)[ :;,|–-]+(\d[\d.,]*(?: ?/ ?\d+)?(?: ?\pL+)?)$`)
 
-// splitPastedRows returns the cells of each line, except empty lines, rules and private notes.
+// splitPastedRows returns the cells of each line, except empty lines and rules.
 // isMember tells a name that ends in a number from a name with a score.
 func splitPastedRows(pasted string, isMember func(string) bool) (rows [][]string) {
 	lines := strings.FieldsFunc(pasted, func(r rune) bool { return r == '\r' || r == '\n' })
 	separator := findSeparator(lines, isMember)
 	for _, line := range lines {
-		if strings.Trim(line, "|-: \t") == "" || label.IsPrivate(line) {
+		if strings.Trim(line, "|-: \t") == "" {
 			continue
 		}
 		cells := []string{name.Normalize(line)}

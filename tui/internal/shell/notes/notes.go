@@ -27,7 +27,7 @@ type Watcher struct {
 	Room    *projector.Projector
 	// Line returns the secretary's line for drawing.
 	Line func(*ui.Context) typing.View
-	// Gathered returns the characters of that line, if no field holds them and they have the focus.
+	// Gathered returns that line up to its cursor, if no field holds it and it has the focus.
 	Gathered func(*ui.Context) string
 	// IsSlashPending reports whether that line is a single slash, even behind a dialog.
 	IsSlashPending func() bool
@@ -72,24 +72,32 @@ func (n *Watcher) Route(msg tea.Msg) request.Request {
 	if instead, absorbed := n.absorbRemoteKey(key.String()); absorbed {
 		return instead
 	}
+
 	slashes, isSlash := n.slashes, key.Text == ui.PrivateNoteKey
 	n.slashes = slashState{}
-	words, isNote := strings.CutPrefix(strings.TrimSpace(paste.Content), widget.NoteMark)
+	if strings.Contains(paste.Content, widget.NoteMark) {
+		return n.routePaste(paste.Content)
+	}
+
 	var line typedLine
-	if isSlash || isNote || slashes.endsLine {
+	if isSlash || slashes.endsLine {
 		line = n.focusedLine()
 	}
 	switch {
-	case isNote && !strings.ContainsAny(words, "\r\n") && line.opensNoteAtStart():
-		return n.openPrivateNote(words)
 	case isSlash && line.endsWithFirstSlash():
 		return request.Batch{eraseSlash, n.openPrivateNote("")}
 	case key.Text == " " && line.takesNotes && label.SpaceStartsNoteAfter(line.before):
 		return request.Batch{eraseSlash, eraseSlash, n.openPrivateNote("")}
-	case isSlash, slashes.willPrint, strings.Contains(paste.Content, widget.NoteMark):
-		return request.Batch{Pass{msg}, request.Call(func() { n.warnIfSlashesPrint(paste.Content) })}
+	case isSlash, slashes.willPrint:
+		return n.passAndWarn(msg)
 	}
 	return Pass{msg}
+}
+
+// passAndWarn returns the request that passes msg on, and then warns of slashes that will print.
+func (n *Watcher) passAndWarn(msg tea.Msg) request.Request {
+	paste, _ := msg.(tea.PasteMsg)
+	return request.Batch{Pass{msg}, request.Call(func() { n.warnIfSlashesPrint(paste.Content) })}
 }
 
 // eraseSlash deletes the slash in front of the cursor.
@@ -145,6 +153,7 @@ func (n *Watcher) ThenWarnOfPrintedSlashes(bodies []meeting.Body, then request.R
 type typedLine struct {
 	before     string // the part that typing would follow
 	takesNotes bool   // false outside a meeting, and for the path of a file
+	isPath     bool
 	inEditor   bool
 	isMarks    bool // the line has marks or the number of a card, so that a digit may precede a note
 }
@@ -165,23 +174,34 @@ func (l typedLine) endsWithFirstSlash() bool {
 
 // focusedLine returns the line of the top dialog or of the minutes that has the focus.
 func (n *Watcher) focusedLine() typedLine {
-	if !n.Screens.IsOpen() {
-		return typedLine{}
+	top := n.Screens.Dialogs.Top()
+	switch {
+	case n.Screens.IsOpen():
+	case top != nil:
+		return n.lineOfDialog(top)
+	default: // the start screen opens a paste as a page
+		return typedLine{inEditor: true}
 	}
+
 	c := n.Screens.Context()
 	if gathered := n.Gathered(c); gathered != "" {
 		isCount := n.Screens.IsMarkingPaper(c) || n.Screens.VoteCapturesDigits(c)
 		return typedLine{before: gathered, takesNotes: true, isMarks: isCount && !line.HasWord(gathered)}
 	}
-	if top := n.Screens.Dialogs.Top(); top != nil {
-		_, isEditor := top.(dialog.TextDialog)
-		before, isPath := dialog.TextBeforeCursor(top, c.Frame)
-		return typedLine{before: before, takesNotes: !isPath, inEditor: isEditor}
+	if top != nil {
+		return n.lineOfDialog(top)
 	}
 	if in := n.Secrets.UnredactedStrip(c).Input; in != nil && n.Screens.IsEditingMinutes() {
 		return typedLine{before: in.BeforeCursor(), takesNotes: true, inEditor: in.DrawEditor != nil}
 	}
 	return typedLine{takesNotes: true}
+}
+
+// lineOfDialog returns the focused line of d.
+func (n *Watcher) lineOfDialog(d dialog.Dialog) typedLine {
+	_, isEditor := d.(dialog.TextDialog)
+	before, isPath := dialog.TextBeforeCursor(d, n.Screens.Context().Frame)
+	return typedLine{before: before, takesNotes: !isPath && n.Screens.IsOpen(), isPath: isPath, inEditor: isEditor}
 }
 
 // absorbRemoteKey keeps the keys of a presentation remote from sending the rest of a hidden

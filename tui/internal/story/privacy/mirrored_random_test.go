@@ -453,7 +453,6 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 	}
 }
 
-
 // imagesShowPicture reports whether the view's images are those that r, a renderer
 // which knows nothing else of the program, draws for the audience's picture. The
 // slide may be drawn for the given number of rows, or for more and then be cut.

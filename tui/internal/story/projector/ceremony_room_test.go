@@ -42,15 +42,14 @@ func TestDirections_AreVisibleIfRoomMaySeeWriting(t *testing.T) {
 	s.Press("enter", "Gửi kế hoạch", "tab", "shift+tab").Want("Gửi kế hoạch")
 }
 
-func TestDirections_RefusePastedPrivateNote(t *testing.T) {
+func TestDirections_LeaveOutPastedPrivateNote(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
 	s.Paste("// zqx\nGửi kế hoạch")
-	for _, key := range []string{"f4", "ctrl+d", "tab"} {
-		s.WantNoEvents(func() { s.Press(key) })
-		s.Want("không ghi riêng được")
-		s.WantNot("zq")
-	}
+	s.WantNot("zq")
+
+	storytest.WantInBothMinutes(s.Press("f4"), "Gửi kế hoạch")
+	s.Assert(!storytest.HasMarker(storytest.RecordText(s)), "the note is recorded")
 }
 
 func TestDirections_StayHiddenIfPreparedOrConfidential(t *testing.T) {
@@ -138,6 +137,6 @@ func TestDirections_HidePrivateNoteWhenRevealed(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
 	s.Paste("Gửi kế hoạch\n// zqx")
-	s.Press("f4", "ctrl+r").WantStrip("// …")
+	s.Press("ctrl+r").WantStrip("Gửi kế hoạch")
 	s.WantNot("zq")
 }

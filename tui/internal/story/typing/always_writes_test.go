@@ -110,7 +110,7 @@ func TestNomineePicker_TellsNameFromSentence(t *testing.T) {
 	for typed, want := range map[string]string{
 		"Hội nghị đã nghỉ giải lao.":                     "Hội nghị đã nghỉ giải lao.",
 		"- Hai người vắng":                               "- Hai người vắng",
-		"hội nghị đã nghỉ\nSau đó hội nghị đã họp tiếp.": "hội nghị đã nghỉ Sau đó hội nghị đã họp tiếp.",
+		"hội nghị đã nghỉ\nSau đó hội nghị đã họp tiếp.": "hội nghị đã nghỉ\nSau đó hội nghị đã họp tiếp.",
 		"//chủ tọa nói sai rồi.":                         "",
 	} {
 		s := story.Open(t, storytest.OpenNominations(0)).Press("f4")

@@ -105,12 +105,11 @@ func TestPrivateNote_LeavesDecisionFromForm(t *testing.T) {
 	s.Press("esc").Assert(storytest.PrintedMinutes(s) == before, "the minutes are %s", storytest.PrintedMinutes(s))
 }
 
-func TestPrivateNote_PastedAmongLinesIsRefusedAndHiddenInForms(t *testing.T) {
+func TestPrivateNote_MadeByEditIsRefusedAndHiddenInForms(t *testing.T) {
 	t.Parallel()
 	for _, form := range []string{"f5", "ctrl+d"} {
 		s := story.OpenMirrored(t, committeeInSession()).Press("space", "ctrl+r", form, "ctrl+u")
-		s.Paste("Pay him\n// cousin")
-		s.WantNot("cousin")
+		s.Press("1// cousin", "home", "delete").WantNot("cousin")
 		s.WantNoEvents(func() { s.Press("ctrl+s") })
 		s.Press("ctrl+r").WantNot("cousin")
 		s.Press("f9").WantNot("cousin")

@@ -84,14 +84,11 @@ func (fm *Form) refuseTyping(f widget.Frame, msg tea.Msg) bool {
 	key, _ := msg.(tea.KeyPressMsg)
 	onChoice := formError{message: f.T(text.FormChoiceTyped)}
 	changesChoice := (key.Text == "+" || key.Text == "-") && fm.failure != onChoice // not a hyphen within a word
-	switch {
-	case fm.pastesNoteIntoLine(msg):
-		fm.failure = formError{message: f.T(text.NoteNotPasted)}
-	case fm.inputs[fm.focus] == nil && !changesChoice && fm.alternatives[key.String()] == nil:
-		fm.failure = onChoice
-	default:
+	if fm.inputs[fm.focus] != nil || changesChoice || fm.alternatives[key.String()] != nil {
 		return false
 	}
+
+	fm.failure = onChoice
 	fm.cancelPending = false
 	return true
 }

@@ -3,6 +3,8 @@ package dialog
 import (
 	"slices"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/text"
@@ -145,6 +147,21 @@ func ClearLine(d Dialog) {
 		d.failure = formError{}
 		d.inputs[d.focus].setValue(d.valueAtFocus)
 		d.focusField(d.focus)
+		d.updateDerivedValues()
+	}
+}
+
+// SetLine replaces the text of the focused field of d with typed.
+func SetLine(d Dialog, typed string) {
+	switch d := focusedIn(d).(type) {
+	case *Confirm:
+		SetLine(d.form, typed)
+	case *Pick:
+		d.filter.setValue("")
+		d.editFilter(tea.PasteMsg{Content: typed})
+	case *Form:
+		d.inputs[d.focus].setValue(typed)
+		d.selected = false
 		d.updateDerivedValues()
 	}
 }

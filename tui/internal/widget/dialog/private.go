@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
@@ -98,16 +97,4 @@ func (fm *Form) inputToDraw(f widget.Frame, i int) input {
 	masked.restore(fd.withoutPrivateWords(in.state()))
 	masked.setFocus(i == fm.focus)
 	return masked
-}
-
-// pastesNoteIntoLine reports whether msg would put a private note behind other words of
-// the focused field, where its mark would no longer count.
-func (fm *Form) pastesNoteIntoLine(msg tea.Msg) bool {
-	paste, _ := msg.(tea.PasteMsg)
-	in, fd, pasted := fm.inputs[fm.focus], fm.fields[fm.focus], cleanPaste(paste.Content)
-	if in == nil || !fd.hasPrivateNote(pasted) {
-		return false
-	}
-	first, _, _ := strings.Cut(pasted, "\n")
-	return in.height() == 1 || (fd.isPrivateNote(first) && in.state().col > 0 && !fm.selected)
 }

@@ -1,0 +1,65 @@
+package typing
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// A secretary who is watching the room may not see that her line was refused, and type the next one
+// behind it. This file keeps the two from becoming one sentence of the minutes.
+
+// noteEnding remembers typed if the named key was meant to end it. If the line still starts with
+// typed at the next key, it was refused.
+func (l *Line) noteEnding(key, typed string) {
+	if key == "enter" || slices.Contains(nextstep.Keys, key) {
+		l.ended = strings.TrimRight(typed, " ")
+	}
+}
+
+// forgetSettledEnding forgets the line that was last ended, once it has been taken or corrected.
+func (l *Line) forgetSettledEnding(f focus) {
+	if f.reads && !strings.HasPrefix(f.Text, l.ended) && !strings.HasPrefix(l.Gathered(), l.ended) {
+		l.ended = ""
+	}
+}
+
+// afterRefused returns the part of typed that follows a refused line, or "" if there is none.
+func (l *Line) afterRefused(typed string) string {
+	if rest, found := strings.CutPrefix(typed, l.ended+" "); found && l.ended != "" {
+		return strings.TrimLeft(rest, " ")
+	}
+	return ""
+}
+
+// writeRefused returns the request that writes the refused start of typed as a paragraph of its own.
+// The rest becomes the line, which key then ends.
+func (l *Line) writeRefused(f focus, typed string, key tea.KeyPressMsg) request.Request {
+	refused, rest := l.ended, l.afterRefused(typed)
+	*l = Line{opened: l.opened}
+
+	isInField := f.Text != ""
+	if isInField {
+		dialog.ClearLine(f.dialog)
+	}
+	if _, isSign := f.Sign(rest); isInField && !isSign {
+		dialog.SetLine(f.dialog, rest)
+	} else {
+		l.text = dialog.LineText{Before: rest}
+	}
+
+	return request.Batch{Retype{[]tea.Msg{key}}, Write{refused}}
+}
+
+// inParagraphs returns typed with a line break after any refused start.
+func (l *Line) inParagraphs(typed string) string {
+	if rest := l.afterRefused(typed); rest != "" {
+		return l.ended + "\n" + rest
+	}
+	return typed
+}

@@ -1,0 +1,33 @@
+package dialog
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	tea "charm.land/bubbletea/v2"
+	"golang.org/x/text/unicode/norm"
+)
+
+// A LineText is a text that is typed outside any dialog, divided at its cursor. Keys edit it as
+// they edit a field of a form. The zero value is empty.
+type LineText struct{ Before, After string }
+
+// String returns the whole text.
+func (t LineText) String() string { return t.Before + t.After }
+
+// Insert returns t with s in front of the cursor. A combining mark joins the letter before it.
+func (t LineText) Insert(s string) LineText { return LineText{norm.NFC.String(t.Before + s), t.After} }
+
+// Edit returns t after a key that moves the cursor or deletes text.
+func (t LineText) Edit(key tea.KeyPressMsg) LineText {
+	const lineBreak = "\u2028" // stands for a pasted "\n", which the input would turn into a space
+
+	in := newLineInput(strings.ReplaceAll(t.String(), "\n", lineBreak))
+	in.setFocus(true)
+	in.m.SetCursor(utf8.RuneCountInString(t.Before))
+	in.update(key)
+
+	edited := in.state()
+	runes := []rune(strings.ReplaceAll(edited.value, lineBreak, "\n"))
+	return LineText{string(runes[:edited.col]), string(runes[edited.col:])}
+}

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lazy"
 )
@@ -30,6 +31,19 @@ func SplitFigures(typed string) []string {
 		return []string{""}
 	}
 	return ballot.SplitNumbers(typed)
+}
+
+// IsNumberOfMembers reports whether total, the second figure of a fraction, is the number of members in
+// r, with or without those who may not vote. Such a fraction does not say how many voted.
+func IsNumberOfMembers(r *meeting.Round, total int) bool {
+	isWhole := total == r.Members || total == r.Members+len(r.Interested)
+	switch {
+	case r.Unknown.Members:
+		return false
+	case r.Rule.Weighted:
+		return meeting.Votes(total) == r.InVotes.Members
+	}
+	return isWhole || (r.Recuse && total == r.Members-1)
 }
 
 // IsVotesForOnly reports whether typed has only the votes in favour, alone or as a fraction.

@@ -91,6 +91,9 @@ func FormatHands(r *meeting.Round, v tally.Votes) string {
 func ParseHands(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	recused, figures := r.Recusals(r.Candidates[i]), ballot.SplitNumbers(s)
 	if inFavour, total, ok := CutFraction(s); ok {
+		if IsNumberOfMembers(r, total) && !r.Unknown.Present {
+			total = max(inFavour, r.Voters()-recused)
+		}
 		v := tally.Votes{Agree: inFavour, Uncounted: total - inFavour, Recused: recused}
 		return v, checkTotalOfFraction(r, total, r.Voters()-recused)
 	}

@@ -3,7 +3,6 @@ package people
 import (
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -62,9 +61,6 @@ func (x Excess) arrivalsForm(c *ui.Context) *dialog.Form {
 		Label: text.ExcessWho, Hint: c.T(text.ExcessWhoHint), KnownNames: names, MemberCount: len(names),
 		MembersArePersons: c.Form.Persons, MultipleNames: true, Examples: append([]string{""}, names...),
 	}
-	if len(expected) == x.Missing && x.Anyway == nil { // nobody else can explain the count
-		field.Value = strings.Join(names, ", ")
-	}
 	return c.FieldForm(c.T(text.ExcessQuestion), field, func(typed string) (request.Request, error) {
 		arrived, err := membersNamed(expected, typed)
 		if err != nil {
@@ -85,9 +81,6 @@ func (x Excess) headCountForm(c *ui.Context, count meeting.HeadCount) *dialog.Fo
 		return nil
 	}
 	field := dialog.Field{Label: text.ExcessPresent, IsFigure: true, Hint: c.T(text.ExcessPresentHint, count.Present)}
-	if x.Anyway == nil {
-		field.Value = strconv.Itoa(enough)
-	}
 	return c.FieldForm(c.T(text.ExcessQuestion), field, func(typed string) (_ request.Request, err error) {
 		if count.Present, err = ui.ParseInt(typed); err != nil {
 			return nil, err

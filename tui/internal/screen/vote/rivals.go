@@ -3,7 +3,6 @@ package vote
 import (
 	"errors"
 	"slices"
-	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -81,9 +80,6 @@ func recordRivalHands(c *ui.Context, r *meeting.Round, t tally.Totals) (request.
 	}
 	hint := text.VotedCountHint.With(fewest, most)
 	field := dialog.Field{Label: text.VotedCount, IsFigure: true, Hint: c.T(hint)}
-	if !r.Unknown.Present {
-		field.Value = strconv.Itoa(most)
-	}
 	form := c.FieldEventForm(c.T(text.VotedCountAsk), field, func(typed string) (meeting.Body, error) {
 		voted, err := ui.ParseInt(typed)
 		if err == nil && (voted < fewest || voted > most) {

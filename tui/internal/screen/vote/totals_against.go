@@ -31,7 +31,7 @@ func totalsEntry(c *ui.Context, r *meeting.Round, returned, blank int) ballot.To
 	}
 	entry.Parse = func(typed string, valid int) (tally.Votes, error) {
 		if inFavour, total, ok := motions.CutFraction(typed); ok {
-			if total != valid && total != returned {
+			if total != valid && total != returned && !motions.IsNumberOfMembers(r, total) {
 				return tally.Votes{}, lang.Errorf(tally.ErrTotals, text.FractionOfPapers, valid, total)
 			}
 			typed = strconv.Itoa(inFavour)

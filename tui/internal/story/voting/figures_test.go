@@ -216,10 +216,10 @@ func TestPapersIssued_MoreThanVotersAskForLatecomer(t *testing.T) {
 func TestMotion_MoreHandsThanPresentMarkLatecomer(t *testing.T) {
 	inEveryLanguage(t, func(t *testing.T, g gathering, _ lang.Lang) {
 		g.present = 11
-		for _, figures := range []string{"11 0 1", "11/12", "12"} {
+		for _, figures := range []string{"11 0 1", "12/12", "12"} {
 			s := g.move(t)
 			s.WantNoEvents(func() { s.Press(figures, "f4", "esc", "f4") })
-			s.Want("Lou Away")
+			s.Press("right").Want("Lou Away")
 			s.Press("f4")
 			s.Assert(verdictSoFar(s).Names[0].Passes && s.M().Present() == 12, "%s is not recorded", figures)
 		}
@@ -228,7 +228,8 @@ func TestMotion_MoreHandsThanPresentMarkLatecomer(t *testing.T) {
 
 func TestMotion_MoreHandsThanHeadCountRaiseIt(t *testing.T) {
 	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 55, Present: 40}}
-	s := gathering{language: meeting.Britain, more: []meeting.Body{counted}}.move(t).Press("30 12", "f4", "enter")
+	s := gathering{language: meeting.Britain, more: []meeting.Body{counted}}.move(t)
+	s.Press("30 12", "f4", "42", "enter")
 	s.Assert(verdictSoFar(s).Names[0].Passes && s.M().HeadCount().Present == 42, "got %+v", s.M().HeadCount())
 }
 
@@ -299,7 +300,7 @@ func TestShareholders_ResultTakesTellersTotals(t *testing.T) {
 }
 
 func TestShareholders_TotalsAboveThosePresentMarkLatecomer(t *testing.T) {
-	s := openCompany(t).Press("f5", "f5", "6.500 4.000", "f4")
+	s := openCompany(t).Press("f5", "f5", "6.500 4.000", "f4", "right")
 	s.Want("Đỗ Văn Tre")
 	s.Press("enter")
 	s.Assert(verdictSoFar(s).Names[0].Agree == 6500 && s.M().Present() == 4, "the latecomer is not counted")

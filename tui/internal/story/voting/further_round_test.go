@@ -50,6 +50,6 @@ func TestShareholders_FractionIsNeverVotesAgainst(t *testing.T) {
 	s.WantWrapped("Số biểu quyết là 10.000, không phải 4.000.")
 	wantPrinted(s.Press("ctrl+u", "4.000/3.000", "f4", "enter"), "không tán thành 3.000")
 
-	s = openCompany(t).Press("f5", "f5", "10.500/10.500", "f4", "enter")
+	s = openCompany(t).Press("f5", "f5", "10.500/10.500", "f4", "right", "enter")
 	s.Assert(verdictSoFar(s).Names[0].Agree == 10500 && s.M().Present() == 4, "the latecomer is not counted")
 }

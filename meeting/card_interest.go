@@ -53,11 +53,19 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 			return err
 		}
 	}
-	isRepresented := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
-		return m.proxyOrPostalVoterID(h.Holding) == u.ID && m.ProxyOrPostalVoteState(h) == HoldingInForce
-	})
-	return firstError(refuseIf(u.Status != Present && !isRepresented, ErrUnitAway, u.Name),
+	return firstError(refuseIf(u.Status != Present && !m.RepresentedMembers()[u.ID], ErrUnitAway, u.Name),
 		refuseIf(!m.Ahead(it), ErrItemDone))
+}
+
+// RepresentedMembers returns the set of members whose proxy or vote by post is in force.
+func (m *Meeting) RepresentedMembers() map[ID]bool {
+	members := map[ID]bool{}
+	for _, h := range m.Holdings {
+		if m.ProxyOrPostalVoteState(h) == HoldingInForce {
+			members[m.proxyOrPostalVoterID(h.Holding)] = true
+		}
+	}
+	return members
 }
 
 // checkCanApplyOnLoad returns an error if a stored declaration of a conflict of

@@ -26,15 +26,15 @@ func addsByJoining(m *meeting.Meeting) bool {
 // interest. It is available on every screen, so that an open vote stays in
 // view.
 func InterestAction(c *ui.Context) ui.Action {
-	checkPresent := func(u *meeting.Unit) error {
-		if u.Status != meeting.Present {
-			return &meeting.Refusal{Why: meeting.ErrUnitAway, Details: []any{u.Name}}
-		}
-		return nil
-	}
 	form := func(u *meeting.Unit) dialog.Dialog { return interestForm(c, u) }
 	return ui.DialogAction(nil, text.InterestName, c.CheckFunc(joinProbe), func() dialog.Dialog {
-		return memberPicker(c, text.InterestName, form, checkPresent)
+		isRepresented := c.Meeting.RepresentedMembers()
+		return memberPicker(c, text.InterestName, form, func(u *meeting.Unit) error {
+			if u.Status != meeting.Present && !isRepresented[u.ID] {
+				return &meeting.Refusal{Why: meeting.ErrUnitAway, Details: []any{u.Name}}
+			}
+			return nil
+		})
 	})
 }
 

@@ -52,15 +52,7 @@ func attachmentsForm(c *ui.Context) dialog.Dialog {
 // ChangeChairAction returns the command that passes the chair to someone else.
 func ChangeChairAction(c *ui.Context) ui.Action {
 	return ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
-		func() dialog.Dialog { return changeChairForm(c) })
-}
-
-// changeChairForm returns a form that records who takes over the chair.
-func changeChairForm(c *ui.Context) dialog.Dialog {
-	field := people.NameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})
-	return c.FieldEventForm(text.Capitalise(c.T(text.ChairHand)), field, func(who string) (meeting.Body, error) {
-		return meeting.ChairTaken{Who: who}, nil
-	})
+		func() dialog.Dialog { return people.ChangeChairForm(c, nil) })
 }
 
 // DetailQuestions returns the form questions about whether the minutes name

@@ -2,6 +2,8 @@ package motions
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -13,20 +15,26 @@ func CastingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.State != meeting.Open || !r.IsTiedMotion() {
 		return nil
 	}
-	votes := []meeting.CastingVoteGiven{{Round: r.ID, Agreed: true}, {Round: r.ID}}
-	actions := []ui.Action{
-		c.RecordAction([]string{"+"}, text.CastingFor, votes[0]),
-		c.RecordAction([]string{"-"}, text.CastingAgainst, votes[1]),
+	return []ui.Action{
+		castingVoteAction(c, r, "+", text.CastingFor, true), castingVoteAction(c, r, "-", text.CastingAgainst, false),
 	}
-	if r.Casting() {
-		return actions
+}
+
+// castingVoteAction returns the action for one casting vote on r. If the chair takes no part, it first
+// asks who presides.
+func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name lang.Text, agreed bool) ui.Action {
+	bodies := []meeting.Body{meeting.CastingVoteGiven{Round: r.ID, Agreed: agreed}}
+	if !r.Casting() {
+		bodies = append([]meeting.Body{meeting.CastingVoteAllowed{Round: r.ID}}, bodies...)
 	}
-	allow := meeting.CastingVoteAllowed{Round: r.ID}
-	for i, vote := range votes {
-		actions[i].DisabledReason = c.CheckFunc(allow)
-		actions[i].Do = func() request.Request { return recordOrReport(c, nil, allow, vote) }
+
+	if c.Meeting.CheckChairCanDecide(r) != nil {
+		ask := func() request.Request { return people.AskWhoPresides(c, r, nil, bodies...) }
+		return ui.Action{Keys: []string{key}, Name: name, Do: ask}
 	}
-	return actions
+	action := c.RecordAction([]string{key}, name, bodies[0])
+	action.Do = func() request.Request { return recordOrReport(c, nil, bodies...) }
+	return action
 }
 
 // recordOrReport returns the request that records bodies as one action and then handles then, which

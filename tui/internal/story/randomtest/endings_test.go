@@ -89,6 +89,10 @@ func (s *session) giveCastingVote(v *vote) {
 	if !isOpenCount || !isTied(v.result.lines[0]) || s.chance(30) {
 		return
 	}
+	if s.record.CheckChairCanDecide(s.record.Round(v.id)) != nil {
+		return
+	}
+
 	s.pressToRecord("+", meeting.CastingVoteGiven{})
 	v.hasCastingVote = true
 	v.result = v.count()

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting/tally"
@@ -24,7 +25,7 @@ const (
 // PlacingOf returns the placing of the candidate n in v, the declared or provisional result of r.
 // It ignores seats that were declined afterwards; see [Round.Winners].
 func (r *Round) PlacingOf(v tally.Verdict, n tally.NameResult) Placing {
-	isTied := slices.Contains(r.TiedIn(v), n.Name) && r.tieCanBeBroken(v)
+	isTied := slices.Contains(r.TiedIn(v), n.Name) && r.countsAsTie(v)
 	switch {
 	case r.State == Void:
 		return Unplaced
@@ -73,10 +74,32 @@ func (r *Round) TiedIn(v tally.Verdict) []string {
 // HasTie reports whether candidates tied for the open seats in v; see [Round.TiedIn].
 func (r *Round) HasTie(v tally.Verdict) bool { return len(r.TiedIn(v)) > 0 }
 
-// tieCanBeBroken reports whether a candidate who tied in v can win without a further round. An even
+// countsAsTie reports whether candidates with equal votes in v are placed as tied. An even
 // split keeps both sides from a simple majority, so that is not required. A higher pass mark is.
-func (r *Round) tieCanBeBroken(v tally.Verdict) bool {
+func (r *Round) countsAsTie(v tally.Verdict) bool {
 	return v.Status == tally.Tied || 2*r.Rule.Threshold.Num <= r.Rule.Threshold.Den
+}
+
+// tieCanBeBroken reports whether a candidate who tied in v can win without a further round. Below the
+// pass mark, that takes an even split.
+func (r *Round) tieCanBeBroken(v tally.Verdict) bool {
+	return v.Status == tally.Tied || (r.countsAsTie(v) && r.isEvenSplit(v))
+}
+
+// isEvenSplit reports whether each candidate who tied in v has at least half of the votes. Those
+// are the votes of all who took part, unless the majority is taken of fewer.
+func (r *Round) isEvenSplit(v tally.Verdict) bool {
+	votes, tied := v.Returned, r.TiedIn(v)
+	switch {
+	case r.Method == Poll:
+		votes = r.InVotes.Voters.ClampToInt()
+	case v.Votes != nil:
+		votes = v.Votes.Returned.ClampToInt()
+	}
+
+	return !slices.ContainsFunc(v.Names, func(n tally.NameResult) bool {
+		return slices.Contains(tied, n.Name) && 2*n.Agree < min(votes-n.Recused, cmp.Or(n.Base, votes))
+	})
 }
 
 // IsStillTied reports whether the named candidate tied for a seat in v, a result of r, and has not

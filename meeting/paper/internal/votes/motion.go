@@ -213,6 +213,8 @@ func (w *Writer) americanMotionOpening(r *meeting.Round) string {
 		return "The question was put on " + quoted
 	case w.hasNoMovers(r):
 		return "The motion “" + prose.UpperFirst(prose.AsClause(name.Normalize(r.AsMoved))) + "” was considered."
+	case strings.HasPrefix(strings.ToLower(r.AsMoved), "to "): // it continues the sentence
+		return w.americanMoverSentence(r, prose.LowerFirst(w.motionAsSentence(r.AsMoved)))
 	}
 	return w.americanMoverSentence(r, quoted)
 }

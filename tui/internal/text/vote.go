@@ -147,8 +147,8 @@ var voteEventNames = map[string]lang.Text{
 var (
 	VotesLabel = lang.Text{"Kết quả", "Votes"}
 	HandsHint  = lang.Text{
-		"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + thông qua, - không, = thống nhất. Nhấn ← → để chọn cách khác.",
-		"Type the hands for, against and abstaining, such as 9 3 1. No count: + carried, - lost, = agreed. Press ← or → for other results and methods.",
+		"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + thông qua, - không, = thống nhất. Nhấn F6 để chọn cách khác.",
+		"Type the hands for, against and abstaining, such as 9 3 1. No count: + carried, - lost, = agreed. Press F6 for other results and methods.",
 	}
 	HandsShortHint = lang.Text{
 		"Đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + - =",

@@ -211,6 +211,8 @@ func TestTexts_NameOnlyTaughtKeys(t *testing.T) {
 		"F12":    {"RoomBehindSlide"},
 		// This ends a line that was refused.
 		"Ctrl+N": {"LineRefused", "LineNoName"},
+		// This keeps the words of a result, or lists the others.
+		"F6": {"ResultUnclear", "HandsHint", "ResultWeighted"},
 		// This is a key of a count.
 		"Ctrl+A": {"MotionPaperUnmarked", "CardPileHint"},
 		// This shows hidden text to the room, which no everyday key may do.

@@ -1,0 +1,38 @@
+package motions
+
+import (
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// otherResultKey leads from the Result field to every answer that is not a figure or a sign.
+const otherResultKey = "f6"
+
+// offerOtherResults gives form the otherResultKey. If the answer to field is in words that are no result,
+// the key keeps them and asks for the outcome. Otherwise it lists the results and methods.
+func offerOtherResults(c *ui.Context, form *dialog.Form, field motionQuestion) {
+	form.WithHandover(otherResultKey, func(values []string) request.Request {
+		typed := field.Text(values)
+		if typed == "" || field.Accepts(typed) {
+			return ui.OpenDialog{Dialog: resultPicker(c, form)}
+		}
+
+		return ui.BuildDialog(func() dialog.Dialog {
+			form.Fill(text.StatedWord, c.T(text.OtherWords)).Fill(text.WhatHappened, typed)
+			return form.StartAt(text.MotionEnd)
+		})
+	})
+}
+
+// resultPicker returns the list of results and methods. Choosing one returns to form with that answer.
+func resultPicker(c *ui.Context, form *dialog.Form) dialog.Dialog {
+	var options []dialog.Option
+	for _, r := range namedResults(c.Meeting) {
+		answer := c.T(r.name())
+		fill := func() dialog.Dialog { return form.Fill(text.StatedWord, answer).StartAt(text.WhatHappened) }
+		options = append(options, dialog.Option{Label: text.Capitalise(answer), Result: ui.BuildDialog(fill)})
+	}
+	return dialog.NewPick(c.T(text.StatedWord), options, nil).Unselected()
+}

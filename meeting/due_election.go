@@ -66,7 +66,7 @@ func (m *Meeting) electionDues() (dues dueList) {
 }
 
 // duesToElect returns the remaining steps of the vote b, from its nominations to its seats.
-// A vote that cannot open without tellers is preceded by the step that names them.
+// A secret ballot that lacks its tellers is preceded by the step that names them.
 func (m *Meeting) duesToElect(b Placement) dueList {
 	dues, t := m.duesToNominate(b), m.Title(b.Title)
 	if t == nil || m.IsPostponedOrSkipped(t) || !m.isReadyToDecide(t) {
@@ -78,9 +78,16 @@ func (m *Meeting) duesToElect(b Placement) dueList {
 	case m.canDeclareUnopposed(t) && m.SheetOf(t) == nil:
 		return append(dues, Due{Duty: DeclareElected, Title: t})
 	}
-	lacksTellers := m.checkTellersAppointed(t.Rule.Method) != nil && !m.IsEnteredAfterMeeting()
-	dues.addIf(lacksTellers, Due{Duty: NameTellers, Title: t})
+	dues.addIf(t.Rule.Method.Secret() && m.AwaitsTellers(), Due{Duty: NameTellers, Title: t})
 	return append(dues, Due{Duty: OpenVote, Title: t})
+}
+
+// AwaitsTellers reports whether the secretary should be asked for tellers before a secret ballot. That
+// is so if none are named, and the ballot needs them or their signed report is filed.
+func (m *Meeting) AwaitsTellers() bool {
+	c := m.Info.conventions()
+	return (c.needsTellers || c.filesTellersReports) && len(m.With(HeadTeller, Teller)) == 0 &&
+		!m.IsEnteredAfterMeeting()
 }
 
 // NeedsBallotPapers reports whether the election or award t is ready for a secret

@@ -39,7 +39,8 @@ var eventClasses = map[class]string{
 		levels-decided lot-drawn majority-changed minutes-signed motion-corrected motion-divided motion-ended
 		motion-reworded movers-corrected next-round-chosen nominated nominated-all nominations-closed
 		nominations-reopened nominee-changed nominee-position-set nominee-removed nominee-ruled
-		nominees-grouped paper-handed paper-mended paper-recounted paper-sealed papers-issued pledge-signed
+		nominees-grouped nominees-ordered
+		paper-handed paper-mended paper-recounted paper-sealed papers-issued pledge-signed
 		pledge-struck poll-cards-updated poll-demanded poll-totalled recount-begun recount-ended redone
 		registered registration-removed registration-ruled rest-calculated result-stated retimed
 		reversal-moved revised round-declared round-opened round-settled round-voided scores-entered

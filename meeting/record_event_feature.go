@@ -26,7 +26,7 @@ const (
 	numberedFeature  feature = "numbered"  // a mark is a level or rank
 	questionsFeature feature = "questions" // several motions share a ballot paper
 	detailedFeature  feature = "detailed"  // totals or a verdict have figures of their ballot type
-	rivalsFeature    feature = "rivals"    // the hands for rivals come with the number who voted
+	rivalsFeature    feature = "rivals"    // rivals share one number of votes cast
 )
 
 // The features for details that the secretary may leave out or describe in free
@@ -74,6 +74,9 @@ const retypedFeature feature = "retyped"
 // spokenFeature marks an amendment without a new text, or a result in the secretary's own words.
 const spokenFeature feature = "spoken"
 
+// percentFeature marks a unanimous result that the secretary gave as "100%".
+const percentFeature feature = "percent"
+
 // isKnown reports whether this version of the program supports the feature f. A
 // feature, such as "weighted", is stored as a suffix on the name of an event
 // type.
@@ -83,7 +86,7 @@ func (f feature) isKnown() bool {
 		pageFeature, designatedFeature, amendedFeature, winnersFeature, joinedFeature, pledgeFeature,
 		weightedFeature, numberedFeature, questionsFeature, detailedFeature, classifiedFeature, retypedFeature,
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, untimedFeature, lateFeature,
-		spokenFeature, rivalsFeature:
+		spokenFeature, percentFeature, rivalsFeature:
 		return true
 	}
 	return Part(f).info().addedLater || ballot.DefinitionNamed(tally.PaperType(f)) != nil

@@ -368,6 +368,7 @@ func (m *Meeting) deriveBallotAgain(b RoundOpened, held *Round) RoundOpened {
 		method = b.Rule.Method
 	}
 	rule := t.ruleForRound(next.Seats, method)
+	rule.Base = t.baseAsHeld(rule, b.Rule)
 	if b.Rule == nil { // an early version of the event stored no lines
 		b.Candidates = held.Candidates
 	} else if b.Rule.Sealed && rule.Method.Secret() {

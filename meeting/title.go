@@ -56,7 +56,8 @@ type Title struct {
 
 	Postponement *Postponement // nil unless it was postponed; see [Meeting.IsPostponed]
 
-	verb string // see Verb
+	verb  string // see Verb
+	order []ID   // see NomineesOrdered
 
 	vacancy *Vacancy // see Meeting.Vacancy
 }

@@ -394,6 +394,7 @@ func (m *Meeting) refreshNomineesFromWinners() {
 			}
 			drawn = append(drawn, &n)
 		}
+		drawn = inBallotOrder(drawn, t.order)
 		same := slices.EqualFunc(t.Nominees, drawn, func(a, b *Nominee) bool { return *a == *b })
 		t.Nominees, t.Closed = drawn, t.Closed && same
 	}

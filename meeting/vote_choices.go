@@ -129,8 +129,8 @@ func (m *Meeting) checkCanReopen(t *Title) error {
 }
 
 // heldBy returns the rule for a round that is held by the given method. Without ballot papers, a
-// majority of those issued becomes one of the voters, and a majority of those marked becomes one
-// of the votes cast.
+// majority of those issued becomes one of the voters, and a majority that leaves out blank papers
+// becomes one of the votes cast.
 func (r Rule) heldBy(method Method) Rule {
 	wasSecret := r.Method.Secret()
 	r.Method, r.Sealed = method, r.Sealed && method.Secret()
@@ -140,10 +140,19 @@ func (r Rule) heldBy(method Method) Rule {
 	case method.Secret():
 	case r.Base == tally.Issued:
 		r.Base = tally.Voters
-	case r.Base == tally.Marked:
+	case r.Base == tally.Marked, r.Base == tally.Valid && r.Blank == tally.BlankInvalid && r.Threshold.Num > 0:
 		r.Base = tally.Cast
 	}
 	return r
+}
+
+// baseAsHeld returns the base of derived, a result of ruleForRound. But if held, the stored rule of that
+// round, has the election's own base of valid votes, it returns that. held may be nil.
+func (t *Title) baseAsHeld(derived Rule, held *Rule) tally.Base {
+	if held != nil && held.Base == tally.Valid && t.Rule.Base == tally.Valid {
+		return tally.Valid
+	}
+	return derived.Base
 }
 
 // ruleForRound returns the election's voting rule, adjusted for a round that fills the given number

@@ -61,6 +61,7 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 			next.Candidates = append(next.Candidates, c)
 		}
 	}
+	t.sortLikeNominees(next.Candidates)
 	next.Candidates, next.RunOff = m.candidatesAfter(last, next.Candidates), v.Status == tally.Tied
 	return next, refuseIf(len(next.Candidates) == 0 && len(last.Withdrawals) > 0, ErrNoCandidates, t.Name)
 }
@@ -88,6 +89,10 @@ type RoundOpened struct {
 	// Debated is true if the motion is debated first. The method in Rule is then only
 	// planned, until a [MethodChosen]. A show of hands does not need it.
 	Debated bool `json:"debated,omitempty"`
+
+	// MostChoices is the number of rivals whom one voter may support in a roll call or poll. The
+	// votes cast are then the same for all of them. If it is 0, each name has a vote of its own.
+	MostChoices int `json:"most_choices,omitempty"`
 }
 
 // MotionRule returns the default rule for motions: a show of hands, carried by
@@ -122,7 +127,8 @@ func (b RoundOpened) Kind() string {
 	for _, part := range b.With {
 		features = slices.Concat(features, ruleFeatures(part.Rule), part.features())
 	}
-	return eventKindWithFeatures(kind, features, questionsFeature.asSliceIf(b.opensCombinedMotions()))
+	return eventKindWithFeatures(kind, features, questionsFeature.asSliceIf(b.opensCombinedMotions()),
+		rivalsFeature.asSliceIf(b.MostChoices != 0))
 }
 
 // usesFieldAddedInVersion6 reports whether b needs version 6 of the event's
@@ -153,6 +159,7 @@ func (b RoundOpened) By(m *Meeting, method Method) RoundOpened {
 	}
 	if next, err := m.NextRound(t); err == nil {
 		b.Rule, b.Candidates = new(t.ruleForRound(next.Seats, method)), next.Candidates
+		b.MostChoices = t.mostChoices(next, *b.Rule)
 	}
 	return b
 }
@@ -237,6 +244,7 @@ func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
 		return err
 	}
 	given := RoundOpened{ID: b.ID, Title: b.Title, Written: b.Written, Reason: b.Reason}.By(m, method)
+	given.MostChoices, given.Rule.Base = b.MostChoices, t.baseAsHeld(*given.Rule, b.Rule)
 	return firstError(
 		refuseIf(!reflect.DeepEqual(b, given) && !reflect.DeepEqual(b, given.Sealed(m)), ErrBallot),
 		m.checkTellersAppointed(method),
@@ -329,6 +337,7 @@ func (b RoundOpened) checkCanApplyOnLoad(m *Meeting) error {
 	return firstError(
 		m.checkNewID(b.ID),
 		ruleErr,
+		refuseIf(b.MostChoices < 0 || b.MostChoices > len(b.Candidates), ErrRange, b.MostChoices),
 		checkOneOf(cmp.Or(b.About, Business), Matters()...),
 		refuseIf(full.Rule.Nobody != "" && (line < 1 || line != len(full.Candidates)-1), ErrBallot),
 		refuseIf(len(m.submittedMotionsByID(b.Together)) != len(b.Together), ErrUnknown, b.Together),
@@ -372,6 +381,9 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 		r.Source = b.Rule.Source
 	}
 	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
+	if b.Rule.asksEachVoter() {
+		r.MostChoices = b.MostChoices
+	}
 	r.beginVoting(m, *b.Rule)
 	r.resumes = m.resumedBy(r)
 	m.Rounds = append(m.Rounds, r)

@@ -143,7 +143,7 @@ func (r *Round) MethodForRepeatVote() Method {
 
 // CardVotes returns the votes that the voting card c cast for the candidate at
 // candidateIndex, against them or as abstentions. The entered result is true if
-// the vote counters entered that card's votes.
+// the vote counters entered that card's votes, even on a rival if r takes one answer.
 //
 // If they did not, CardVotes works the votes out. It follows any voting
 // instructions left by the absent members on the card. It also applies any
@@ -152,6 +152,7 @@ func (r *Round) MethodForRepeatVote() Method {
 func (r *Round) CardVotes(candidateIndex int, c Card) (s Split, entered bool) {
 	line := r.Poll[candidateIndex]
 	s, entered = line.Cards[c.Number]
+	entered = entered || r.hasAnswered(c.Number)
 	if entered || line.Totals != nil {
 		return s, entered
 	}
@@ -168,6 +169,15 @@ func (r *Round) CardVotes(candidateIndex int, c Card) (s Split, entered bool) {
 // A vote is known if it has been entered, or if an absent member told their
 // proxy how to cast it.
 func (r *Round) KnownAndRemainingPollVotes(candidate int) (known Split, rest Votes) {
+	known, rest = r.knownAndRemainingOnLine(candidate)
+	if r.TakesOneAnswer() {
+		rest = min(rest, r.unansweredVotes())
+	}
+	return known, rest
+}
+
+// knownAndRemainingOnLine is like [Round.KnownAndRemainingPollVotes], but ignores the other candidates.
+func (r *Round) knownAndRemainingOnLine(candidate int) (known Split, rest Votes) {
 	line, rest := r.Poll[candidate], r.InVotes.Voters
 	if line.Totals != nil {
 		return *line.Totals, max(0, rest-line.Totals.Sum())
@@ -192,8 +202,13 @@ func (r *Round) CountCardsYetToVote(candidate int) (n int) {
 	if line.Totals != nil || line.Rest != tally.None {
 		return 0
 	}
+	if r.TakesOneAnswer() && (slices.ContainsFunc(r.Poll, PollLine.hasRestInFavour) || r.unansweredVotes() == 0) {
+		return 0
+	}
+
 	for i := range r.Cards {
-		if _, entered := line.Cards[r.Cards[i].Number]; !entered && r.Cards[i].UninstructedVotes() > 0 {
+		c := &r.Cards[i]
+		if _, entered := line.Cards[c.Number]; !entered && c.UninstructedVotes() > 0 && !r.hasAnswered(c.Number) {
 			n++
 		}
 	}
@@ -224,11 +239,20 @@ func (r *Round) countPoll() (tally.Verdict, error) {
 		}
 		splits[i], cast = known, max(cast, known.Sum())
 	}
+	if r.MostChoices > 0 {
+		voted, withAbstentions := r.votesOnRivals(splits)
+		t.Voted, cast = voted.ClampToInt(), max(cast, withAbstentions)
+	}
+
 	for i, s := range splits {
 		n := &t.Names[i]
 		n.Agree, n.Disagree = s.For.ClampToInt(), s.Against.ClampToInt()
 		n.None = (cast - s.For - s.Against).ClampToInt()
+		if r.TakesOneAnswer() || (r.MostChoices > 0 && s.Sum() == s.For) {
+			*n = withOnlyVotesFor(*n)
+		}
 	}
+
 	t.Votes = &tally.WeightTotals{Returned: cast, Valid: cast}
 	heads := tally.Heads{Votes: tally.HeadWeights{Members: &r.InVotes.Members}}
 	if !r.Unknown.Present {

@@ -95,7 +95,17 @@ func (b CardVoted) check(m *Meeting, _ time.Time) error {
 		refuseIf(line.Totals != nil, ErrPollTotalled),
 		refuseIf(b.Sum() > card.Votes, ErrMoreThanOnCard, b.Card, r.Weighting.formatVotesInAllLanguages(card.Votes)),
 		refuseIf(entered && old == b.Split, ErrNoChange),
+		b.checkAgainstTotalsOfRivals(r),
 	)
+}
+
+// checkAgainstTotalsOfRivals returns an error if the tellers' totals for other names leave too few
+// votes for b. Cards alone can never exceed the votes in r.
+func (b CardVoted) checkAgainstTotalsOfRivals(r *Round) error {
+	if !slices.ContainsFunc(r.Poll, func(line PollLine) bool { return line.Totals != nil }) {
+		return nil
+	}
+	return r.checkEachVoteCountsOnce(b.applyTo)
 }
 
 func (b CardVoted) checkCanApplyOnLoad(m *Meeting) error {
@@ -108,8 +118,12 @@ func (b CardVoted) checkCanApplyOnLoad(m *Meeting) error {
 	)
 }
 
-func (b CardVoted) apply(m *Meeting, _ Event) {
-	line := m.Round(b.Round).enteredVotesForCandidate(b.Candidate)
+func (b CardVoted) apply(m *Meeting, _ Event) { b.applyTo(m.Round(b.Round)) }
+
+func (b CardVoted) applyTo(r *Round) {
+	r.dropEarlierAnswer(b)
+
+	line := r.enteredVotesForCandidate(b.Candidate)
 	if line.Cards == nil {
 		line.Cards = map[CardNumber]Split{}
 	}
@@ -145,7 +159,7 @@ func (b RemainingVotesAssigned) checkCanApplyOnLoad(m *Meeting) error {
 }
 
 func (b RemainingVotesAssigned) apply(m *Meeting, _ Event) {
-	m.Round(b.Round).enteredVotesForCandidate(b.Candidate).Rest = b.Side
+	m.Round(b.Round).assignRest(b.Candidate, b.Side)
 	m.updateVoters() // they follow the attendance again if nothing else is entered
 }
 
@@ -164,6 +178,7 @@ func (b PollTotalled) check(m *Meeting, _ time.Time) error {
 		refuseIf(b.Sum() > most && !r.Unknown.Present, ErrMoreThanAtMeeting,
 			r.Weighting.formatVotesInAllLanguages(b.Sum()), r.Weighting.formatVotesInAllLanguages(most)),
 		refuseIf(line.Totals != nil && *line.Totals == b.Split && line.Rest == b.Rest, ErrNoChange),
+		r.checkEachVoteCountsOnce(b.applyTo),
 	)
 }
 
@@ -175,8 +190,11 @@ func (b PollTotalled) checkCanApplyOnLoad(m *Meeting) error {
 	)
 }
 
-func (b PollTotalled) apply(m *Meeting, _ Event) {
-	*m.Round(b.Round).enteredVotesForCandidate(b.Candidate) = PollLine{Totals: &b.Split, Rest: b.Rest}
+func (b PollTotalled) apply(m *Meeting, _ Event) { b.applyTo(m.Round(b.Round)) }
+
+func (b PollTotalled) applyTo(r *Round) {
+	*r.enteredVotesForCandidate(b.Candidate) = PollLine{Totals: &b.Split}
+	r.assignRest(b.Candidate, b.Rest)
 }
 
 // NewAndChangedVotingCards reports how the voting cards for the vote r would

@@ -36,6 +36,21 @@ func init() {
 		r.openHandsOnRivals(1).do(rivalHands(3, 2, 1, 0))
 		r.declare("e1")
 	}
+	goldenRecords["every-rival-called"] = func(r *harness) {
+		r.openHandsOnRivals(1).undo()
+		office := r.m.Title("office").NewTitle
+		office.Rule.Method, office.Rule.Marks = RollCallVote, 1
+		r.do(TitleChanged{office}, NomineesOrdered{"office", []ID{"k3", "k1", "k2"}},
+			RoundOpened{ID: "e2", Title: "office"})
+
+		for i, choice := range []int{0, 0, 1, 2} {
+			marks := make(tally.Marks, 3)
+			marks[choice] = tally.Agree
+			r.do(VoteCast{"e2", ID(fmt.Sprint("u", i+1)), marks})
+		}
+		r.wantRefusal(AnswerGiven{"e2", "u1", "k2", tally.Agree}, errOneAnswer)
+		r.declare("e2")
+	}
 }
 
 func TestRivalHands_VotesCastAreTheirSum(t *testing.T) {

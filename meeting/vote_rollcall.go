@@ -87,8 +87,13 @@ func (r *Round) Answered(unit ID, candidate int) bool {
 }
 
 // Unanswered returns the number of answers missing from a roll call, over all
-// voters and candidates. They count as abstentions.
+// voters and candidates. They count as abstentions. If r takes one answer,
+// it counts each voter once.
 func (r *Round) Unanswered() int {
+	if r.TakesOneAnswer() {
+		return countFunc(r.RollCallVoters(), func(u ID) bool { return r.Vote(u) == nil })
+	}
+
 	n := 0
 	for i := range r.Candidates {
 		n += r.UnansweredOn(i)
@@ -194,8 +199,13 @@ func (r *Round) rollCallTotals() tally.Totals {
 			}
 		}
 		n.None = t.Valid - n.Agree - n.Disagree - n.Recused - n.Gone
+		if r.TakesOneAnswer() {
+			n = withOnlyVotesFor(n)
+		}
 		t.Names[i] = n
 	}
+
+	t.Voted = r.membersVotingOnRivals()
 	return t
 }
 
@@ -254,7 +264,10 @@ func (b VoteCast) check(m *Meeting, _ time.Time) error {
 		}
 	}
 	old := r.Vote(b.Unit)
-	return refuseIf(old != nil && slices.Equal(old.Marks, b.Marks), ErrNoChange)
+	return firstError(
+		refuseIf(r.TakesOneAnswer() && countInFavour(b.Marks) > 1, errOneAnswer, u.Name),
+		refuseIf(old != nil && slices.Equal(old.Marks, b.Marks), ErrNoChange),
+	)
 }
 
 // requireRollCallVoter returns the open roll-call vote and the member with the
@@ -292,7 +305,7 @@ func (b VoteCast) apply(m *Meeting, _ Event) {
 		// A first answer on another candidate does not count as a change, and
 		// neither does the correction of a wrong entry.
 		for i, mark := range old.Marks {
-			if mark != tally.None && mark != b.Marks[i] && r.isInProgress() {
+			if (mark != tally.None || r.TakesOneAnswer()) && mark != b.Marks[i] && r.isInProgress() {
 				old.Changes++
 				break
 			}
@@ -326,6 +339,7 @@ func (b AnswerGiven) check(m *Meeting, _ time.Time) error {
 		refuseIf(r.Recused(b.Unit, r.Candidates[at]), ErrRecused, u.Name),
 		refuseIf(!m.MayAnswer(r, b.Unit, at), ErrUnitAway, u.Name),
 		refuseIf(same, ErrNoChange),
+		refuseIf(r.TakesOneAnswer() && r.ExceedsChoices(b), errOneAnswer, u.Name),
 	)
 }
 

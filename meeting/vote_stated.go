@@ -76,6 +76,9 @@ type Statement struct {
 	// Words is the secretary's own account of the result of a motion. The minutes print it
 	// in place of Word, which is then WordCarried or WordLost.
 	Words string `json:"words,omitempty"`
+
+	// InPercent is true if the secretary gave a unanimous result as "100%".
+	InPercent bool `json:"in_percent,omitempty"`
 }
 
 // ResultStated records a result, such as "carried", without the numbers of
@@ -108,7 +111,7 @@ func (b ResultStated) Kind() string {
 	hasWinners := len(b.Winners) > 0
 	return eventKindWithFeatures("result-stated/1", b.features(), methodFeature.asSliceIf(b.By != "" && !hasWinners),
 		winnersFeature.asSliceIf(hasWinners && (b.By != "" || b.Round != "")), amendedFeature.asSliceIf(b.Amended),
-		spokenFeature.asSliceIf(b.Words != ""))
+		spokenFeature.asSliceIf(b.Words != ""), percentFeature.asSliceIf(b.InPercent))
 }
 
 // VoteID returns the ID of the vote that this result belongs to: b.Round if it is
@@ -185,6 +188,7 @@ func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
 func (b ResultStated) checkCanApplyOnLoad(m *Meeting) error {
 	err := firstError(
 		checkOneOf(b.Assent, "", NobodyAgainst, Unanimous),
+		refuseIf(b.InPercent && b.Assent != Unanimous, ErrUnknown, b.Assent),
 		checkOneOf(cmp.Or(b.About, Business), Matters()...),
 	)
 	if err != nil {

@@ -110,3 +110,12 @@ func TestResultStated_RejectsMotionOnCombinedPaper(t *testing.T) {
 	r.do(first)
 	r.wantRefusal(ResultStated{Round: "r2", Statement: Statement{Word: WordCarried}}, ErrOnPrintedPaper)
 }
+
+func init() {
+	goldenRecords["every-percent"] = func(r *harness) {
+		r.beginWithFourPresent()
+		r.do(ResultStated{
+			ID: "r1", Question: "Mua bàn", Statement: Statement{Word: WordCarried, Assent: Unanimous, InPercent: true},
+		})
+	}
+}

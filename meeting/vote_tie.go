@@ -178,7 +178,7 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 	for _, id := range b.Chosen {
 		s.Names = append(s.Names, findByID(r.Candidates, id).Name)
 	}
-	r.Settlement = s
+	r.Settlement, r.WithdrawalsBeforeSettlement = s, len(r.Withdrawals)
 	if t := m.Title(r.Title); t != nil && !r.Renominates() {
 		t.closeAfterLastRound()
 	}

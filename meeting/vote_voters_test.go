@@ -220,7 +220,9 @@ func TestRollCall_LatecomerCountsFromFirstAnswer(t *testing.T) {
 // being called is absent, one who answered and left still counts, and a
 // latecomer is called too.
 func TestRollCall_ArrivalsAndDepartures(t *testing.T) {
-	r := newOpenAwardVote(t, newRule(RollCallVote, 1)) // the candidates are n8 and n9; u1 to u4 are present
+	onEachName := newRule(RollCallVote, 1)
+	onEachName.Marks = 0
+	r := newOpenAwardVote(t, onEachName) // the candidates are n8 and n9; u1 to u4 are present
 	answer := func(u, on ID, mark tally.Mark) AnswerGiven { return AnswerGiven{"r9", u, on, mark} }
 	r.do(answer("u1", "n8", tally.Agree), answer("u2", "n8", tally.Agree), answer("u3", "n8", tally.Disagree))
 	r.do(UnitsMarked{[]ID{"u3", "u4"}, Left}, UnitsMarked{[]ID{"u5"}, Present})

@@ -83,11 +83,19 @@ func TestStoredMeetings_KeepFiguresWhileUnsigned(t *testing.T) {
 			t.Errorf("the figures are\n%q\nwant\n%q", figures(got), figures(s.minutes))
 		}
 		for row := range strings.Lines(s.minutes) {
-			if strings.HasPrefix(row, "| ") && figure.MatchString(row) && !strings.Contains(got, row) {
+			if strings.HasPrefix(row, "| ") && figure.MatchString(row) && !hasRow(got, row) {
 				t.Errorf("a table has lost the row %s", row)
 			}
 		}
 	})
+}
+
+// hasRow reports whether minutes have the given row of a table. A cell with an office may follow its name.
+func hasRow(minutes, row string) bool {
+	cells := strings.SplitAfter(row, " |")
+	at := min(2, len(cells))
+	lead, rest := regexp.QuoteMeta(strings.Join(cells[:at], "")), regexp.QuoteMeta(strings.Join(cells[at:], ""))
+	return regexp.MustCompile(lead + `([^|\n]*\|)?` + rest).MatchString(minutes)
 }
 
 // A meeting may have been stored after any of its events.

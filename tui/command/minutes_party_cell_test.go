@@ -162,13 +162,13 @@ Chi bộ nghe từng cán bộ…Đảng viên dự bị không bỏ phiếu.
 - Thu về: 08 phiếu, trong đó 07 phiếu hợp lệ, 01 phiếu không hợp lệ.
 # 3. Kết quả
 …Số phiếu phát ra: 08; thu về: 08; hợp lệ: 07; không hợp lệ: 01…
-| STT | Họ và tên | Xuất sắc | Tốt | Hoàn thành | Không hoàn thành | Không ghi mức | Xếp loại |
+| STT | Họ và tên | Chức vụ | Xuất sắc | Tốt | Hoàn thành | Không hoàn thành | Không ghi mức | Xếp loại |
 | **I** | **Cán bộ do Đảng ủy Công ty xếp loại** |…
-| 1 | Trúc Văn Tý | 01 | 06 | 0 | 0 | 0 | Đề nghị mức Tốt |
-| 2 | Trúc Thị Sửu | 05 | 02 | 0 | 0 | 0 | Đề nghị mức Xuất sắc |
+| 1 | Trúc Văn Tý | Bí thư, Quản đốc | 01 | 06 | 0 | 0 | 0 | Đề nghị mức Tốt |
+| 2 | Trúc Thị Sửu | Phó Bí thư, Phó Quản đốc | 05 | 02 | 0 | 0 | 0 | Đề nghị mức Xuất sắc |
 | **II** | **Cán bộ do Chi bộ xếp loại** |…
-| 3 | Trúc Văn Dần | 0 | 05 | 01 | 0 | 01 | Tốt |
-| 4 | Trúc Thị Mão | 0 | 02 | 05 | 0 | 0 | Hoàn thành |
+| 3 | Trúc Văn Dần | Chi ủy viên, Trưởng ca | 0 | 05 | 01 | 0 | 01 | Tốt |
+| 4 | Trúc Thị Mão | Đảng viên, Trưởng ca | 0 | 02 | 05 | 0 | 0 | Hoàn thành |
 Hội nghị kết thúc vào 16 giờ 40 cùng ngày…
 Biên bản lập thành 02 bản: 01 bản gửi Đảng ủy Công ty, 01 bản lưu tại Chi bộ…
 | **T/M TỔ KIỂM PHIẾU**<br>TỔ TRƯỞNG | CHỦ TRÌ HỘI NGHỊ |

@@ -71,6 +71,7 @@ var nominationEventNames = map[string]lang.Text{
 	"nominee-ruled":        {"tư cách người được đề cử", "candidate's status changed"},
 	"nominee-removed":      {"xóa đề cử", "nomination removed"},
 	"nominee-position-set": {"chức vụ của người được đề cử", "candidate's position"},
+	"nominees-ordered":     {"xếp lại thứ tự", "names reordered"},
 	"nominees-grouped":     {"chia nhóm", "names grouped"},
 	"nominee-changed":      {"sửa đề cử", "nomination corrected"},
 	"nominations-closed":   {"chốt danh sách", "nominations closed"},
@@ -162,3 +163,6 @@ var (
 	AmendedLabel = lang.Text{"Sửa đổi", "Amendment"}
 	AsAmended    = lang.Text{"có sửa đổi", "as amended"}
 )
+
+// NomineesSort names the command that puts candidates in alphabetical order.
+var NomineesSort = lang.Text{"xếp ứng viên theo ABC", "sort the candidates alphabetically"}

@@ -56,8 +56,6 @@ var (
 	SettledShort     = lang.Text{"%d đạt, đã xử lý chỉ tiêu còn lại", "%d chosen, other seats settled"}
 	TiedShort        = lang.Text{"%d đạt, bằng phiếu cho %d chỉ tiêu", "%d chosen, tie for %d seat(s)"}
 	TiedAre          = lang.Text{"Bằng phiếu cho %d chỉ tiêu còn lại: %s.", "Tied for %d seat(s): %s."}
-	ReasonTied       = lang.Text{"Bằng phiếu cho %d chỉ tiêu còn lại", "A tie for %d seat(s)"}
-	ReasonSeatsOpen  = lang.Text{"Còn %d chỉ tiêu chưa có đơn vị đạt", "%d seat(s) unfilled"}
 	SeatsOpen        = lang.Text{"Còn %d chỉ tiêu chưa có đơn vị đạt.", "%d seat(s) unfilled."}
 	HasVotes         = lang.Text{"Được %s", "%s vote(s)"}
 	TiedName         = lang.Text{"Bằng phiếu.", "Tied."}
@@ -228,4 +226,16 @@ var (
 var (
 	DeclareInvalid = lang.Text{"Phiếu không hợp lệ: %d trên %d.", "Invalid ballot papers: %d of %d."}
 	DeclareTied    = lang.Text{"Có trường hợp bằng phiếu.", "There is a tie."}
+)
+
+// Texts about voters who are missing from a count.
+var (
+	IssuedWithWritten = lang.Text{"Hãy tính cả phiếu bằng văn bản.", "Include the written votes."}
+	DeclareWritten    = lang.Text{
+		"Chú ý: %d đơn vị bỏ phiếu, trong đó %d bằng văn bản, nhưng chỉ ghi %d phiếu phát ra.",
+		"Warning: %d are voting, %d of them in writing, but the ballot papers issued number %d.",
+	}
+	DeclareInquorate = lang.Text{
+		"Chú ý: hiện không còn đủ số dự họp theo quy định.", "Warning: the quorum has been lost.",
+	}
 )

@@ -39,8 +39,8 @@ var (
 	}
 	MarksLabel = lang.Text{"Số được chọn mỗi phiếu", "Marks per ballot paper"}
 	MarksHint  = lang.Text{
-		"Đánh dấu nhiều hơn thì phiếu không hợp lệ; 0: không giới hạn.",
-		"More marks make a ballot paper invalid. Enter 0 for no limit.",
+		"Đánh dấu nhiều hơn thì phiếu không hợp lệ. 0: biểu quyết từng tên, kể cả khi gọi tên.",
+		"More marks make a ballot paper invalid. Enter 0 to vote on each name, in a roll call too.",
 	}
 	BlankLabel   = lang.Text{"Phiếu trắng", "Blank ballot papers"}
 	BlankCounts  = lang.Text{"hợp lệ", "valid"}

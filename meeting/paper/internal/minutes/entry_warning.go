@@ -233,6 +233,10 @@ func voteCountsAsText(r *meeting.Round) (figures []string) {
 	if r == nil {
 		return nil
 	}
+	if r.Stated != nil && r.Stated.Assent == meeting.Unanimous {
+		figures = append(figures, "100")
+	}
+
 	v := r.Verdict
 	counts := []int{r.Members, attendance.TotalMembers(r), r.Present, r.Voters(), v.Returned, v.Valid}
 	if r.Method.Secret() {

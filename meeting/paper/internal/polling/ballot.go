@@ -145,7 +145,11 @@ func (s ballotPaper) candidateLines() []string {
 		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.M.Units)))))
 	}
 	lines := meeting.Names(s.names)
-	for i, post := range terms.CandidateJobTitles(s.M, s.rule, s.names) {
+	if !ballot.GradesEveryCandidate(s.rule) {
+		return lines
+	}
+
+	for i, post := range terms.CandidateJobTitles(s.Writer, s.names) {
 		if post != "" {
 			lines[i] += ", " + post
 		}

@@ -33,6 +33,7 @@ type GridContent struct{ perTable, namedWidth, numberedWidth int }
 var (
 	SignsGrid   = GridContent{10, 5, 2}
 	ScoresGrid  = GridContent{10, 7, 3}
+	NamesGrid   = GridContent{1, 9, 9}
 	AmountsGrid = GridContent{4, 6, 6} // numbers of votes
 )
 

@@ -4,12 +4,10 @@ import (
 	"cmp"
 
 	"thuky/meeting"
-	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/tally"
 )
 
 // A GroupLabel holds the heading, such as "II" and "Managers", under which a
@@ -60,16 +58,12 @@ func (w *Writer) WithGroupHeadings(t document.Table, groups []meeting.NomineeGro
 }
 
 // CandidateJobTitles returns the job title of each candidate, with "" for one
-// who has none. It returns nil unless the voting rule r grades every candidate,
-// the members are people, and at least one candidate has a job title.
-func CandidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) []string {
-	if !ballot.GradesEveryCandidate(r) || !m.Info.Form.Persons {
-		return nil
-	}
+// who has none. It returns nil if none has a job title.
+func CandidateJobTitles(w *prose.Writer, candidates []meeting.Candidate) []string {
 	posts := make([]string, len(candidates))
 	for i, c := range candidates {
-		if u := m.Unit(c.Unit); u != nil && !name.Tells(c.Name, u.Sent().Office) {
-			posts[i] = name.Normalize(u.Sent().Office)
+		if office := w.CandidateWithOffice(c).Office; !name.Tells(c.Name, office) {
+			posts[i] = name.Normalize(office)
 		}
 	}
 	if cmp.Or(posts...) == "" {

@@ -25,31 +25,54 @@ func (w *Writer) writeChangesOfSeats(r *meeting.Round) {
 	}
 }
 
-// writeChangesOfCandidates writes who withdrew after the round r, and whom the meeting chose
-// for the next one.
-func (w *Writer) writeChangesOfCandidates(r *meeting.Round) {
-	names := func(ids ...meeting.ID) string {
-		var found []string
-		for _, n := range w.M.Title(r.Title).Nominees {
-			if slices.Contains(ids, n.ID) {
-				found = append(found, w.M.NomineeName(n))
-			}
+// nomineeNames lists the given nominees for the election of r.
+func (w *Writer) nomineeNames(r *meeting.Round, ids ...meeting.ID) string {
+	var found []string
+	for _, n := range w.M.Title(r.Title).Nominees {
+		if slices.Contains(ids, n.ID) {
+			found = append(found, w.M.NomineeName(n))
 		}
-		return w.JoinNames(found)
 	}
-	for _, x := range r.Withdrawals {
+	return w.JoinNames(found)
+}
+
+// splitWithdrawals returns the withdrawals after the round r that preceded its settlement, and the others.
+func splitWithdrawals(r *meeting.Round) (before, others []meeting.CandidateWithdrew) {
+	if r.Settlement == nil {
+		return nil, r.Withdrawals
+	}
+	at := min(r.WithdrawalsBeforeSettlement, len(r.Withdrawals))
+	return r.Withdrawals[:at], r.Withdrawals[at:]
+}
+
+// writeWithdrawalsBeforeSettlement writes who withdrew between the round r and its settlement.
+func (w *Writer) writeWithdrawalsBeforeSettlement(r *meeting.Round) {
+	before, _ := splitWithdrawals(r)
+	w.writeWithdrawals(r, before)
+}
+
+func (w *Writer) writeWithdrawals(r *meeting.Round, withdrawals []meeting.CandidateWithdrew) {
+	for _, x := range withdrawals {
 		format := lang.Text{"Sau lần này, %s xin rút", "After this round, %s withdrew"}
 		if x.Ineligible {
 			format = lang.Text{
 				"Sau lần này, %s được xác định là không đủ điều kiện", "After this round, %s was found to be ineligible",
 			}
 		}
-		w.WriteParagraph(w.withPersonalReason(w.Localise(format, names(x.Candidate)), x.Reason))
+		w.WriteParagraph(w.withPersonalReason(w.Localise(format, w.nomineeNames(r, x.Candidate)), x.Reason))
 	}
+}
+
+// writeChangesOfCandidates writes who withdrew after the round r and any settlement, and whom the
+// meeting chose for the next one.
+func (w *Writer) writeChangesOfCandidates(r *meeting.Round) {
+	_, others := splitWithdrawals(r)
+	w.writeWithdrawals(r, others)
+
 	if r.ChosenForNext != nil {
 		w.WriteParagraph(w.Localise(lang.Text{
 			"Hội nghị quyết định danh sách lần tiếp theo gồm: %s.", "The meeting chose %s to stand in the next round.",
-		}, names(r.ChosenForNext...)))
+		}, w.nomineeNames(r, r.ChosenForNext...)))
 	}
 }
 

@@ -294,7 +294,7 @@ func describeStatement(l lang.Lang, s meeting.Statement, amended string) string 
 	case l == lang.Vietnamese:
 		return strings.TrimSpace(statedMethods[s.By][l]+statedVietnameseVerb(s)) + nobodyAgainstClause(l, s)
 	case s.Assent == meeting.Unanimous:
-		return s.Word.Name().In(l) + " unanimously" + statedMethods[s.By][l] + amended
+		return s.Word.Name().In(l) + " unanimously" + percentClause(l, s) + statedMethods[s.By][l] + amended
 	}
 	return s.Word.Name().In(l) + statedMethods[s.By][l] + amended + nobodyAgainstClause(l, s)
 }
@@ -309,9 +309,17 @@ func statedVietnameseVerb(s meeting.Statement) string {
 	case s.Assent != meeting.Unanimous:
 		return verb
 	case s.Word == "" || s.Word == meeting.WordAgreed:
-		return "nhất trí"
+		return "nhất trí" + percentClause(lang.Vietnamese, s)
 	}
-	return "nhất trí " + verb
+	return "nhất trí" + percentClause(lang.Vietnamese, s) + " " + verb
+}
+
+// percentClause returns the "100%" that follows the word for unanimity, or "" if the secretary typed none.
+func percentClause(l lang.Lang, s meeting.Statement) string {
+	if !s.InPercent {
+		return ""
+	}
+	return lang.Text{" 100%", " (100%)"}[l]
 }
 
 // nobodyAgainstClause returns ", with nobody against" if s records that nobody objected, or else "".

@@ -90,6 +90,11 @@ func (w *Writer) writePollVotesByName(r *meeting.Round) {
 	if !r.ByName {
 		return
 	}
+	if r.TakesOneAnswer() {
+		w.writeVotersOfEachRival(r)
+		return
+	}
+
 	for i, candidate := range r.Candidates {
 		var sentences []string
 		if r.Title != "" {
@@ -102,6 +107,23 @@ func (w *Writer) writePollVotesByName(r *meeting.Round) {
 		}
 		w.WriteParagraph(strings.Join(sentences, " "))
 	}
+}
+
+// writeVotersOfEachRival lists who named each candidate in the poll r, and then who abstained.
+func (w *Writer) writeVotersOfEachRival(r *meeting.Round) {
+	write := func(label string, voters []string) {
+		if len(voters) > 0 {
+			w.WriteParagraph(label + ": " + prose.JoinSemicolons(voters) + ".")
+		}
+	}
+
+	var abstainers []string
+	for i, candidate := range r.Candidates {
+		label := w.Localise(lang.Text{"Chọn %s", "For %s"}, candidate.Name)
+		write(label, w.namesAndVotesForPollChoice(r, i, tally.Agree))
+		abstainers = append(abstainers, w.namesAndVotesForPollChoice(r, i, tally.None)...)
+	}
+	write(w.Localise(answerLabels[tally.None]), abstainers)
 }
 
 // namesAndVotesForPollChoice lists the voters who chose side (for, against or

@@ -1,6 +1,7 @@
 package votes
 
 import (
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -56,6 +57,9 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 	} else {
 		w.WriteParagraph(w.Localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
 	}
+	if r.TakesOneAnswer() {
+		names = []string{w.Localise(lang.Text{"Chọn", "Voted for"})}
+	}
 	if len(names) > prose.MaxNamedColumns {
 		labels = rollCallSigns
 		silence := lang.Text{"không trả lời", "no answer"}
@@ -69,31 +73,47 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 		}, silence))
 	}
 	s := prose.MarkGrid{Name: motion, Content: prose.SignsGrid, Names: names}
+	if r.TakesOneAnswer() {
+		s.Content = prose.NamesGrid
+	}
 	s.LeadColumns = w.NumberedTable(4, w.Column(prose.MemberColumn, 9)).Columns
 	for i, id := range r.RollCallVoters() {
 		row := prose.MarkRow{
 			Lead: []string{strconv.Itoa(i + 1), w.attendance.NameInRollCall(r, id, w.MemberNameByID(id))},
 			Note: w.rollCallRemark(r, id),
 		}
-		marks := make(tally.Marks, len(r.Candidates))
-		if v := r.Vote(id); v != nil {
-			marks = v.Marks
-		}
-		for j, c := range r.Candidates {
-			label := labels.noAnswer
-			switch {
-			case r.Recused(id, c):
-				label = labels.recused
-			case r.Missed(id, j):
-				label = labels.absent
-			case r.Answered(id, j):
-				label = labels.answers[marks[j]]
-			}
-			row.Marks = append(row.Marks, w.Localise(label))
-		}
+		row.Marks = w.answerCells(r, id, labels)
 		s.Rows = append(s.Rows, row)
 	}
 	w.WriteMarkGrid(s, prose.CandidatesKey)
+}
+
+// answerCells returns a member's answer on each name in the roll call r, or the one rival whom they named.
+func (w *Writer) answerCells(r *meeting.Round, member meeting.ID, labels rollCallLabels) (cells []string) {
+	v := r.Vote(member)
+	switch {
+	case !r.TakesOneAnswer():
+	case v == nil:
+		return []string{w.Localise(labels.noAnswer)}
+	case slices.Contains(v.Marks, tally.Agree):
+		return []string{r.Candidates[slices.Index(v.Marks, tally.Agree)].Name}
+	default:
+		return []string{w.Localise(labels.answers[tally.None])}
+	}
+
+	for i, c := range r.Candidates {
+		label := labels.noAnswer
+		switch {
+		case r.Recused(member, c):
+			label = labels.recused
+		case r.Missed(member, i):
+			label = labels.absent
+		case r.Answered(member, i):
+			label = labels.answers[v.Marks[i]]
+		}
+		cells = append(cells, w.Localise(label))
+	}
+	return cells
 }
 
 // rollCallRemark returns the remark on a member who missed part of the roll

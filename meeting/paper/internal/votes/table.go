@@ -109,6 +109,8 @@ func (w *Writer) printsColumn(r *meeting.Round, result ballot.Result, column int
 			slices.ContainsFunc(r.Verdict.Names, func(n tally.NameResult) bool { return n.None > 0 })
 	case column == 0:
 		return true
+	case r.TakesOneAnswer():
+		return false
 	case w.Concise:
 		return w.printsMark(r, marks[column])
 	}
@@ -200,7 +202,7 @@ func (w *Writer) writeNotesBelowTable(r *meeting.Round, result ballot.Result) {
 func (w *Writer) sharesFit(r *meeting.Round, result ballot.Result) bool {
 	const maxColumns = 5 // of job titles and figures
 	columns := len(result.Columns)
-	if terms.CandidateJobTitles(w.M, r.Rule, r.Candidates) != nil {
+	if w.officesInTable(r) != nil {
 		columns++
 	}
 	return columns <= maxColumns
@@ -244,19 +246,29 @@ func (w *Writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 // nameColumns returns the columns for the names of the candidates in r, and for any offices.
 func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
 	names := resultColumn{w.Column(prose.CandidateColumn, 11), func(i int) string { return r.Verdict.Names[i].Name }}
-	noun, posts := w.terms.CandidateNounForVote(r), terms.CandidateJobTitles(w.M, r.Rule, r.Candidates)
-	switch {
-	case !w.Concise && posts != nil:
-		names.Width = 7
-		offices := document.Column{Title: w.OfficeColumnTitle(), Width: 6}
-		return []resultColumn{names, {offices, func(i int) string { return posts[i] }}}
+	switch noun := w.terms.CandidateNounForVote(r); {
 	case !w.Concise, w.Minutes == nil && !w.IsVietnamese():
 	case prose.NamesPeople(noun):
 		names.Title = w.Localise(prose.NameColumn)
 	default:
 		names.Title = w.NamesColumnTitle(noun)
 	}
-	return []resultColumn{names}
+
+	posts := w.officesInTable(r)
+	if posts == nil {
+		return []resultColumn{names}
+	}
+	names.Width = 7
+	offices := document.Column{Title: w.OfficeColumnTitle(), Width: 6}
+	return []resultColumn{names, {offices, func(i int) string { return posts[i] }}}
+}
+
+// officesInTable returns the offices of the candidates in r, or nil if its table has no column for them.
+func (w *Writer) officesInTable(r *meeting.Round) []string {
+	if w.M.IsSignedWithoutText() && (w.Concise || !r.RatesEveryCandidate()) { // as it was signed
+		return nil
+	}
+	return terms.CandidateJobTitles(w.Writer, r.Candidates)
 }
 
 // majorityColumns returns the columns that relate the votes in r to the majority needed.
@@ -273,8 +285,10 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 			return r.FormatVotes(w.Lang(), figure(results[i]))
 		}})
 	}
-	if !w.Concise {
+	if !w.Concise && !r.TakesOneAnswer() {
 		add(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted })
+	}
+	if !w.Concise {
 		add(prose.RecusedColumn, func(n tally.NameResult) int { return n.Recused })
 	}
 	share, width := prose.ShareColumn, 4

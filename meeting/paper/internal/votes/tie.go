@@ -23,6 +23,7 @@ func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 // writeTie writes who tied in r, and how that was settled unless another round followed.
 func (w *Writer) writeTie(r *meeting.Round) {
 	w.WriteParagraph(w.unfilledSeatsSentence(r))
+	w.writeWithdrawalsBeforeSettlement(r)
 	if s := r.Settlement; s != nil {
 		w.WriteInRole(document.DecisionRole, func() { w.WriteParagraph(w.DescribeDecisionOnUnfilledSeats(r, *s)) })
 	}
@@ -35,6 +36,8 @@ func (w *Writer) writeSettlement(r *meeting.Round) {
 	if s == nil || (w.Concise && isTied(r)) {
 		return
 	}
+
+	w.writeWithdrawalsBeforeSettlement(r)
 	if w.Concise {
 		w.WriteParagraph(w.DescribeDecisionOnUnfilledSeats(r, *s))
 		return

@@ -13,7 +13,7 @@ func ReenterForm(c *ui.Context, b meeting.Body) dialog.Dialog {
 	x := defaultMotion(c)
 	if stated, ok := b.(meeting.ResultStated); ok {
 		x.ID, x.Question, x.Motion = stated.ID, stated.Question, stated.Motion
-		x.result, x.statedBy = result{word: stated.Word, assent: stated.Assent}, stated.By
+		x.result, x.statedBy = result{word: stated.Word, assent: stated.Assent, inPercent: stated.InPercent}, stated.By
 		if stated.Words != "" {
 			x.result, x.otherWords = result{isOther: true}, otherWords{stated.Words, stated.Word}
 		}

@@ -78,7 +78,8 @@ func (x motionInput) statement() meeting.Statement {
 	if x.result.isOther {
 		return meeting.Statement{Word: x.otherWords.word, Words: x.otherWords.text}
 	}
-	return meeting.Statement{Word: x.result.word, Assent: x.result.assent, By: x.statedBy}
+	r := x.result
+	return meeting.Statement{Word: r.word, Assent: r.assent, By: x.statedBy, InPercent: r.inPercent}
 }
 
 // statedWithMotion returns the one event payload that records the new motion x and its outcome.

@@ -17,12 +17,13 @@ import (
 // A result is the answer in the Result field. The zero value leaves the motion in debate.
 // Otherwise it has figures, an outcome, a way of setting the motion aside, a method, or isOther.
 type result struct {
-	figures  string
-	word     meeting.ResultWord
-	assent   meeting.Assent     // only with word
-	setAside meeting.RoundState // PutOff, Dropped or NotPut
-	method   meeting.Method     // may be Poll
-	isOther  bool               // further fields describe the result
+	figures   string
+	word      meeting.ResultWord
+	assent    meeting.Assent     // only with word
+	inPercent bool               // assent was typed as "100%"
+	setAside  meeting.RoundState // PutOff, Dropped or NotPut
+	method    meeting.Method     // may be Poll
+	isOther   bool               // further fields describe the result
 }
 
 func (r result) isEmpty() bool { return r == result{} }
@@ -38,6 +39,9 @@ func (r result) isUncounted() bool { return r.word != "" || r.setAside != "" || 
 func (r result) name() lang.Text {
 	if r.isOther {
 		return text.OtherWords
+	}
+	if r.inPercent {
+		return lang.Same("%s 100%%").With(r.word.Name())
 	}
 	return cmp.Or(r.word.Name(), text.MotionEnds[r.setAside], text.Methods[r.method])
 }
@@ -124,7 +128,7 @@ func parseUnanimous(c *ui.Context, typed string) (result, error) {
 	if err != nil || r.word == "" {
 		return result{}, errResultUnclear
 	}
-	r.assent = meeting.Unanimous
+	r.assent, r.inPercent = meeting.Unanimous, true
 	return r, nil
 }
 

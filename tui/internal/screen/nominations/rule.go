@@ -59,6 +59,10 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	isSecret := ui.FromAnswers(func(n meeting.NewTitle) bool { return n.Rule.Method.Secret() }, method)
 	// Questions about marking apply only to a vote with ballot papers.
 	ifSecret := func(q TitleQuestion) TitleQuestion { return onlyIf(isSecret, q) }
+	limitsChoices := ui.FromAnswers(func(n meeting.NewTitle) bool {
+		n.Rule.Weighted = c.Meeting.IsWeighted()
+		return n.Rule.Method.Secret() || n.Rule.Method == meeting.RollCallVote || n.Rule.IsWeightedNonSecretVote()
+	}, method)
 	// A type of ballot paper may have no use for a question.
 	ifAsked := func(asked ballot.Question, q TitleQuestion) TitleQuestion {
 		return onlyIf(func(values []string) bool {
@@ -77,7 +81,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		method,
 		ui.TextQuestion(text.OfficialName, n.Official, c.T(text.OfficialHint),
 			func(n *meeting.NewTitle) *string { return &n.Official }),
-		ifSecret(ifAsked(ballot.AskMarkLimit, ui.ParsedQuestion(
+		onlyIf(limitsChoices, ifAsked(ballot.AskMarkLimit, ui.ParsedQuestion(
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
 			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Marks) },
 		))),

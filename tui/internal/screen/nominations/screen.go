@@ -114,7 +114,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	actions = append(actions, chooseVotingRuleAction(c, t), saveVotingRulePresetAction(c, t), removeTitle)
 	return slices.Concat(actions, n.groupNomineesActions(c, t), n.extraElectionActions(c, t),
 		CombinedPaperActions(c), postponementActions(c, t), []ui.Action{nobodyStoodAction(c, t)},
-		moves)
+		n.orderActions(c, t), moves)
 }
 
 // RemoveTitleAction returns the action that removes an election or award with

@@ -143,6 +143,9 @@ func (v *Screen) PaperDraftKey(c *ui.Context) string {
 
 // Answer implements [ui.AnswerScreen].
 func (v *Screen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
+	if r := v.shownRound(c); r != nil && r.Method == meeting.RollCallVote && r.TakesOneAnswer() {
+		return v.answerWithRival(c, r, typed)
+	}
 	if !v.takesLine(c) {
 		return ui.Answer{}, false
 	}

@@ -164,7 +164,9 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 	case r.Method == meeting.Consensus && r.Consensus == nil:
 		return c.T(text.AskWait)
 	case r.Method == meeting.Poll && (r.CountCardsYetToVote(v.poll.candidate) > 0 || !r.Counted()):
-		return c.T(text.PollHint)
+		return c.T(pollHint(r))
+	case r.Method == meeting.RollCallVote && r.TakesOneAnswer() && r.Unanswered() > 0:
+		return c.T(text.RivalHint)
 	case r.Method == meeting.RollCallVote:
 		if members := v.rollCallMembers(c, r); slices.ContainsFunc(members, v.rollCall.awaitsAnswerFunc(r)) {
 			return c.T(text.RollWait, members[v.rollCall.Index].Name)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -131,10 +132,15 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 		return q
 	}
 	questions := []startQuestion{method}
-	if isFurtherRound(c.Meeting, t) {
-		questions = append(questions, ifMethod(furtherRoundQuestion(c, t), holdsVote))
+	written := writtenVotesQuestion(c, rule)
+	asksWritten := absentVoters(c) == 0 && !c.Meeting.IsWeighted() // holdings count unasked, and weights need names
+	typedWritten := func(values []string) string {
+		if !asksWritten {
+			return ""
+		}
+		return written.Text(values)
 	}
-	for _, q := range issueQuestions(c, t) {
+	for _, q := range issueQuestions(c, t, typedWritten) {
 		questions = append(questions, ifMethod(q, meeting.Method.Secret))
 	}
 	combined := c.Meeting.SheetOf(t)
@@ -149,16 +155,16 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 	isSealed := func(t *meeting.Title) bool { return t.Rule.Sealed }
 	rule.Sealed = slices.ContainsFunc(append(combined, t), isSealed)
 	var more []startQuestion
-	if lacksTellers(c) {
+	if isFurtherRound(c.Meeting, t) {
+		more = append(more, ifMethod(furtherRoundQuestion(c), holdsVote))
+	}
+	if lacksTellers(c) || (c.Meeting.AwaitsTellers() && !t.Rule.Method.Secret()) { // a planned ballot had its own step
 		q := people.PersonQuestions(c, meeting.Person{}, func(a *startAnswers) *meeting.Person { return &a.teller })
 		q.Name.Label = text.Roles[meeting.HeadTeller]
 		questions = append(questions, ifMethod(q.Name, meeting.Method.Secret))
 		more = append(more, ifMethod(q.Honorific, meeting.Method.Secret), ifMethod(q.Office, meeting.Method.Secret))
 	}
-	// Holdings that are in force count without being asked for, and weighted votes need names.
-	if absentVoters(c) == 0 && !c.Meeting.IsWeighted() {
-		written := ui.TextQuestion(text.AdaptToVotingMethod(rule.Method, text.WrittenLabel), "0", turnoutHint(c),
-			func(a *startAnswers) *string { return &a.written }).AsFigure()
+	if asksWritten {
 		more = append(more, ifMethod(written, holdsVote))
 	}
 	more = append(more, ifMethod(countVisibilityQuestion(c, rule), meeting.Method.Secret))
@@ -213,16 +219,43 @@ func absentVoters(c *ui.Context) int {
 	return int(m.CountAbsentMembersVotingBy(meeting.ByPost) + m.CountAbsentMembersVotingBy(meeting.ByProxy))
 }
 
+// votersHint returns a sentence with the number who vote, including the written votes that were typed. It
+// returns "" if that number is unknown.
+func votersHint(c *ui.Context, typedWritten string) string {
+	q := c.AtCursor().TurnoutIfVoteOpenedNow()
+	if q.Unknown.Present {
+		return ""
+	}
+	written, _ := ui.ParseInt(typedWritten) // saving reports the error
+	return c.T(text.IssuedHint, q.Present+absentVoters(c)+written)
+}
+
+// writtenVotesQuestion returns the question how many absent members vote in writing.
+func writtenVotesQuestion(c *ui.Context, rule meeting.Rule) startQuestion {
+	q := ui.TextQuestion(text.AdaptToVotingMethod(rule.Method, text.WrittenLabel), "0", turnoutHint(c),
+		func(a *startAnswers) *string { return &a.written }).AsFigure()
+	q.Interpret = func(typed string) string { return strings.TrimSpace(votersHint(c, typed) + " " + turnoutHint(c)) }
+	return q
+}
+
 // issueQuestions returns the questions about the ballot papers issued for t. They start empty,
-// because the tellers count the papers afresh for each vote.
-func issueQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
-	hint := c.T(text.IssuedLater)
-	if q := c.AtCursor().TurnoutIfVoteOpenedNow(); !q.Unknown.Present && !t.Rule.Weighted {
-		hint = c.T(text.IssuedHint, q.Present+absentVoters(c)) + " " + hint
+// because the tellers count the papers afresh for each vote. typedWritten finds the number of
+// written votes among the form's values.
+func issueQuestions(c *ui.Context, t *meeting.Title, typedWritten func(values []string) string) []startQuestion {
+	hint, voters := c.T(text.IssuedLater), votersHint(c, "")
+	if voters != "" && !t.Rule.Weighted {
+		hint = voters + " " + hint
 	}
 	issued := ui.TextQuestion(text.IssuedLabel, "", hint+" "+c.T(text.ShuffleHint),
 		func(a *startAnswers) *string { return &a.issued }).AsFigure()
 	issued.ShortHint, issued.AttractsDigits = hint, true
+	issued.InterpretAll = func(values []string) string {
+		if withWritten := votersHint(c, typedWritten(values)); withWritten != voters {
+			return withWritten + " " + c.T(text.IssuedWithWritten)
+		}
+		return ""
+	}
+
 	if !t.Rule.Weighted {
 		return []startQuestion{issued}
 	}
@@ -238,15 +271,10 @@ func isFurtherRound(m *meeting.Meeting, t *meeting.Title) bool {
 	return last != nil && !last.Renominates()
 }
 
-// furtherRoundQuestion returns the question why the chair holds another round of t.
-func furtherRoundQuestion(c *ui.Context, t *meeting.Title) startQuestion {
-	last, reason := c.Meeting.LastRound(t), text.ReasonSeatsOpen
-	if last.HasTie(last.Verdict) {
-		reason = text.ReasonTied
-	}
-	proposed := c.InMeetingLanguage(reason.With(c.Meeting.NextRoundCandidatesAndSeats(t).Seats))
-	q := ui.TextQuestion(text.Reason, proposed, turnoutHint(c), func(a *startAnswers) *string { return &a.reason })
-	q.Private, q.ValueIsDefault = true, true
+// furtherRoundQuestion returns the question why the chair holds another round.
+func furtherRoundQuestion(c *ui.Context) startQuestion {
+	q := ui.TextQuestion(text.Reason, "", c.T(text.OptionalHint), func(a *startAnswers) *string { return &a.reason })
+	q.Private = true
 	return q
 }
 

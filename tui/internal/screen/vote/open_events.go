@@ -36,9 +36,8 @@ func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Req
 		return c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Title: t.ID}, show)
 	}
 	changes, notice := a.ruleEvents(c, t)
-	if a.teller.Name != "" && a.Rule.Method.Secret() {
-		teller := meeting.Officer{ID: c.NewID(), Role: meeting.HeadTeller, Person: a.teller}
-		changes = append(changes, meeting.OfficerAdded{Officer: teller})
+	if a.Rule.Method.Secret() {
+		changes = append(changes, a.tellerEvents(c)...)
 	}
 	opening, err := a.openingEvents(c, t, changes)
 	if err != nil {
@@ -52,6 +51,15 @@ func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Req
 		return c.RecordTogether(append(changes, opening...), next)
 	}
 	return a.recordWithPapersIssued(c, append(changes, opening...), next)
+}
+
+// tellerEvents returns the event payload, if any, for the head teller whom the form names.
+func (a startAnswers) tellerEvents(c *ui.Context) []meeting.Body {
+	if a.teller.Name == "" {
+		return nil
+	}
+	teller := meeting.Officer{ID: c.NewID(), Role: meeting.HeadTeller, Person: a.teller}
+	return []meeting.Body{meeting.OfficerAdded{Officer: teller}}
 }
 
 // titles returns the elections on the ballot paper of t.

@@ -2,6 +2,7 @@ package vote
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -42,6 +43,11 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		ui.BoolLabelFunc(c, text.NotStated, text.SecretBallot), func(a *startAnswers, yes bool) { a.secret = yes })
 	secrecy.ShowIf = ui.FromAnswers(func(a startAnswers) bool { return a.asksSecrecy(r) }, questions[0])
 	questions = append(questions, secrecy)
+	if canSeal(r) && c.Meeting.AwaitsTellers() { // a motion has no step for them
+		q := people.PersonQuestions(c, meeting.Person{}, func(a *startAnswers) *meeting.Person { return &a.teller })
+		q.Name.Label, q.Name.SkipInitialFocus = text.Roles[meeting.HeadTeller], true
+		questions = append(append(questions, q.Name), ui.UnderMore(q.Honorific, q.Office)...)
+	}
 	if canSeal(r) {
 		visibility := countVisibilityQuestion(c, meeting.Rule{Rule: r.Rule, Sealed: r.Sealed})
 		questions = append(questions, ui.UnderMore(visibility)...)
@@ -126,7 +132,7 @@ func (a startAnswers) issue(c *ui.Context, r *meeting.Round) (request.Request, e
 	}
 	var record request.Request
 	if canSeal(r) {
-		bodies := append(a.sealingEvents(r), ui.WithMarks(b, marks)...)
+		bodies := slices.Concat(a.tellerEvents(c), a.sealingEvents(r), ui.WithMarks(b, marks))
 		record, err = c.RecordTogether(bodies, ui.SetCountVisibility{Visibility: a.visibility})
 	} else {
 		record, err = c.CheckedRecordWithDefaults(b, marks)

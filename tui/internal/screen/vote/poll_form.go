@@ -27,17 +27,28 @@ func (p *votingCardCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, c
 		return feedback
 	}}
 	field.Figures = motions.VoteSplitFigures
+	if r.TakesOneAnswer() {
+		field.Hint, field.Interpret = c.T(text.RivalSplitHint), nil
+	}
 	if s, entered := r.CardVotes(p.candidate, card); entered {
 		field.Value = motions.FormatForAgainstAbstainInput(c, r, s, tally.None)
 	}
 	title := c.T(text.SplitOfCard, card.Number, c.Meeting.CardHolderName(card),
 		r.Weighting.FormatVotes(c.Lang, card.Votes))
 	body := meeting.CardVoted{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number}
-	return c.FieldEventForm(title, field, func(typed string) (meeting.Body, error) {
+	return c.FieldForm(title, field, func(typed string) (request.Request, error) {
 		s, rest, err := motions.ParseForAgainstAbstainInput(c, r, typed)
+		if err != nil {
+			return nil, err
+		}
+
 		body.Split = motions.AddRemainingVotesToSide(s, rest, card.Votes)
-		return body, err
-	}, request.Call(func() { p.selectNextCardYetToVote(r) }))
+		record, err := c.CheckedRecord(body, request.Call(func() { p.selectNextCardYetToVote(r) }))
+		if err != nil {
+			return nil, err
+		}
+		return confirmExcessChoices(c, r, c.Meeting.CardHolderName(card), body, record), nil
+	})
 }
 
 // pollTotalsForm returns the form for the total votes that the tellers (vote
@@ -49,6 +60,9 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	field := dialog.Field{
 		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint), Figures: motions.VoteSplitFigures,
 		Interpret: func(typed string) string { return motions.DescribeTypedVoteSplit(c, r, typed, total) },
+	}
+	if r.TakesOneAnswer() {
+		field.Hint, field.Interpret = c.T(text.RivalTotalsHint), nil
 	}
 	if line := r.Poll[v.poll.candidate]; line.Totals != nil {
 		field.Value = motions.FormatForAgainstAbstainInput(c, r, *line.Totals, line.Rest)
@@ -72,7 +86,10 @@ func (v *Screen) recordPollTotals(c *ui.Context, round, candidate meeting.ID, ty
 		retry := func(c *ui.Context) (request.Request, error) { return v.recordPollTotals(c, round, candidate, typed) }
 		return people.Excess{Err: err, Missing: missing, Round: round, Retry: retry}.Ask(c)
 	}
-	return record, err
+	if err != nil {
+		return nil, err
+	}
+	return confirmExcessChoices(c, r, r.Candidates[v.poll.candidate].Name, totals, record), nil
 }
 
 // updatePollCardsAction returns the action that updates the voting cards in the

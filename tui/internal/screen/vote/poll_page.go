@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
@@ -22,7 +23,10 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 		Detail:  []widget.Passage{p.proxyDetailsOfSelectedCard(c, r), rulePassage(c, r)},
 		Remarks: []widget.Span{p.typedCardNumberOrHint(c, r)},
 	}
-	if r.Title != "" {
+	if r.TakesOneAnswer() {
+		page.Intro = append(page.Intro, widget.NewPassage(widget.Plain.Span(rivalsLine(c, r))))
+	}
+	if r.Title != "" && !callsCardsForRival(r) {
 		candidate := candidateSwitchLabel(c, r.Candidates[p.candidate])
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Strong.Span(candidate)))
 	}
@@ -44,7 +48,7 @@ func (p *votingCardCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round)
 		known = known.WithVotesAdded(side, rest)
 	}
 	s := widget.Summary{Text: text.Capitalise(c.T(text.Methods[meeting.Poll]))}
-	if known.Sum() > 0 {
+	if known.Sum() > 0 && !r.TakesOneAnswer() {
 		s.Text = paper.DescribeVoteSplit(c, r.Weighting, known)
 	}
 	if waiting := r.CountCardsYetToVote(p.candidate); waiting > 0 {
@@ -59,14 +63,27 @@ func (p *votingCardCursor) typedCardNumberOrHint(c *ui.Context, r *meeting.Round
 	switch {
 	case r.Poll[p.candidate].Totals != nil:
 		return widget.Plain.Span(c.T(text.PollTotalledHint))
-	case p.typed == "" && r.ByName:
-		return widget.Faint.Span(c.T(text.PollHint))
+	case callsCardsForRival(r) && rivalNamed(r, p.typed) != noRival:
+		return widget.Strong.Span("› " + numberedRival(r, p.candidate))
+	case callsCardsForRival(r), p.typed == "" && r.ByName:
+		return widget.Faint.Span(c.T(pollHint(r)))
 	case p.typed == "":
-		return widget.Faint.Span(c.T(text.PollHint) + " " + c.T(text.PollShortcutsHint))
+		return widget.Faint.Span(c.T(pollHint(r)) + " " + c.T(text.PollShortcutsHint))
 	case p.checkTypedCardExists(r) != nil:
 		return widget.Warning.Span("? " + c.T(text.PollCardTyped, p.typed))
 	}
 	return widget.Strong.Span("› " + c.T(text.PollCardTyped, p.typed))
+}
+
+// pollHint returns the text that says how to enter a card in the poll r.
+func pollHint(r *meeting.Round) lang.Text {
+	switch {
+	case callsCardsForRival(r):
+		return text.RivalNumberHint
+	case r.TakesOneAnswer():
+		return text.RivalCardsHint
+	}
+	return text.PollHint
 }
 
 // cardTable returns a table with a row for each voting card in the vote r. A
@@ -104,6 +121,10 @@ func (p *votingCardCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Tab
 // by instructions, or one answer was entered for all remaining cards, or the
 // holder has yet to vote.
 func cardVoteLabel(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
+	if label := rivalsOfCardLabel(c, r, card); r.TakesOneAnswer() && label.Text != "" {
+		return label
+	}
+
 	s, entered := r.CardVotes(candidate, card)
 	answer := widget.Plain.Span("/ " + paper.DescribeVoteSplit(c, r.Weighting, s))
 	switch card.Votes {
@@ -164,7 +185,9 @@ func (p *votingCardCursor) proxyDetailsOfSelectedCard(c *ui.Context, r *meeting.
 // show that number instead.
 func (v *Screen) pollControlStrip(c *ui.Context, r *meeting.Round, title string) widget.ControlStrip {
 	p := &v.poll
-	if r.Title != "" {
+	if callsCardsForRival(r) {
+		title = p.typedCardNumberOrHint(c, r).Text
+	} else if r.Title != "" {
 		title = candidateSwitchLabel(c, r.Candidates[p.candidate])
 	}
 	if r.Poll[p.candidate].Totals != nil || p.checkTypedCardExists(r) != nil {

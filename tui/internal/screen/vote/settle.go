@@ -64,7 +64,7 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 	for _, w := range choices.Ways {
 		options = append(options, dialog.Option{
 			Label:  text.Capitalise(c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))),
-			Result: ui.OpenDialog{Dialog: settlementForm(c, r, w)},
+			Result: openSettlementForm(c, r, w),
 		})
 	}
 	if choices.Reopen {
@@ -79,6 +79,19 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 		}
 	}
 	return dialog.NewPick(c.T(text.SettleName)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).StartAtEnabled()
+}
+
+// openSettlementForm returns the request that opens the [settlementForm]. If the chair is to decide but
+// takes no part, it first asks who presides.
+func openSettlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) request.Request {
+	if (w != meeting.ChairWay && w != meeting.ChairVote) || c.Meeting.CheckChairCanDecide(r) == nil {
+		return ui.OpenDialog{Dialog: settlementForm(c, r, w)}
+	}
+
+	settle := ui.WithContext(func(c *ui.Context) request.Request {
+		return openSettlementForm(c, c.Meeting.Round(r.ID), w)
+	})
+	return people.AskWhoPresides(c, r, settle)
 }
 
 // furtherRoundOptions returns the options that lead to the round after r. If a tie fell short of the
@@ -101,10 +114,11 @@ func furtherRoundOptions(c *ui.Context, t *meeting.Title, r *meeting.Round, choi
 		return o
 	}
 	tied, next := r.TiedCandidates(), c.Meeting.NextRoundCandidatesAndSeats(t)
+	isUntied := func(x meeting.Candidate) bool { return !slices.Contains(tied, x) }
 	switch {
 	case len(tied) <= next.Seats:
 		return []dialog.Option{option(text.RoundAgain, start)}
-	case slices.Equal(tied, next.Candidates):
+	case len(tied) == len(next.Candidates) && !slices.ContainsFunc(next.Candidates, isUntied):
 		return []dialog.Option{option(text.RunOffOpen, start)}
 	case r.ChosenForNext != nil || r.Renominates() || !r.Offers(meeting.RunOff):
 		return []dialog.Option{option(text.RoundAgain, start)}
@@ -181,9 +195,10 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 		if b.Reason != "" {
 			lines = append(lines, c.T(text.Reason)+": "+b.Reason, "")
 		}
-		lines = withOfficeHolderWarning(c, r, names, append(lines, c.T(text.SettleWarning))...)
+		warnings := append(lostQuorumWarning(c, r), c.T(text.SettleWarning))
+		lines = withOfficeHolderWarning(c, r, names, append(lines, warnings...)...)
 		confirm := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided).
-			WithPublicLines(withOfficeHolderWarning(c, r, names, details, c.T(text.SettleWarning))...)
+			WithPublicLines(withOfficeHolderWarning(c, r, names, append([]string{details}, warnings...)...)...)
 		return ui.OpenDialog{Dialog: confirm}
 	})
 }

@@ -44,7 +44,9 @@ func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	case r.Method == meeting.Poll:
 		return v.pollControlStrip(c, r, s.Title)
 	case r.Method == meeting.RollCallVote:
-		if r.Title != "" {
+		if r.TakesOneAnswer() {
+			s.Title = c.T(text.RivalHint)
+		} else if r.Title != "" {
 			s.Title = candidateSwitchLabel(c, r.Candidates[v.rollCall.candidate])
 		}
 		return widget.Page{List: v.rollCallPage(c, r).List}.ToControlStrip(c.Frame, s.Title)

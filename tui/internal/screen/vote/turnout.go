@@ -167,3 +167,12 @@ func departedVotersNote(c *ui.Context, r *meeting.Round, returned int) string {
 	}
 	return c.T(text.LeftBefore, list)
 }
+
+// lostQuorumWarning returns the lines that warn that the result of r would be declared without a
+// quorum, or nil if the meeting may still vote.
+func lostQuorumWarning(c *ui.Context, r *meeting.Round) []string {
+	if r.Reopened != nil || c.Meeting.CheckQuorumForUncountedVote() == nil {
+		return nil
+	}
+	return []string{c.T(text.DeclareInquorate), ""}
+}

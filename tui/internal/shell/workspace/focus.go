@@ -60,7 +60,7 @@ func (w *Workspace) WaitsFor(c *ui.Context) typing.Wait {
 	switch {
 	case w.IsMarkingPaper(c):
 		return typing.ForMarks
-	case r.State == meeting.Open && !r.IsInDebate() && r.Method == meeting.Poll, w.TakesName(c):
+	case r.State == meeting.Open && !r.IsInDebate() && (r.Method == meeting.Poll || r.TakesOneAnswer()), w.TakesName(c):
 		return typing.ForName
 	case r.State == meeting.Open && !r.IsInDebate():
 		return typing.ForVote

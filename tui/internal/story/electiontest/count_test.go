@@ -16,9 +16,14 @@ type vote map[string]int
 
 // winners returns those whom v elects to the given number of seats. It takes only the pass mark from
 // rule, because every total that a majority can refer to equals the number of voters.
-func (v vote) winners(seats int, rule tally.Rule) (winners []string) {
+func (v vote) winners(seats int, rule tally.Rule) []string {
+	return v.winnersOutOf(voters, seats, rule)
+}
+
+// winnersOutOf is like winners, for a majority of the given base.
+func (v vote) winnersOutOf(base, seats int, rule tally.Rule) (winners []string) {
 	for name, votes := range v {
-		margin := int64(votes)*rule.Threshold.Den - voters*rule.Threshold.Num
+		margin := int64(votes)*rule.Threshold.Den - int64(base)*rule.Threshold.Num
 		passes := votes > 0 && (margin > 0 || (margin == 0 && !rule.Strict))
 		if passes && v.countWithAtLeast(votes) <= seats {
 			winners = append(winners, name)

@@ -208,6 +208,10 @@ func (s secretary) enter(r *meeting.Round, v vote) {
 		}
 		s.press("ctrl+s")
 	case meeting.RollCallVote, meeting.Poll:
+		if r.TakesOneAnswer() {
+			s.enterOneAnswerEach(r, v.papers(candidates))
+			return
+		}
 		for at := range candidates {
 			for _, paper := range v.papers(candidates) {
 				s.press(story.Sign(map[bool]string{true: "+", false: "-"}[paper[at]]))
@@ -216,6 +220,24 @@ func (s secretary) enter(r *meeting.Round, v vote) {
 		}
 	case meeting.Consensus:
 		s.press("enter")
+	}
+}
+
+// enterOneAnswerEach enters the rival whom each voter names in r. The papers are in the order of the rivals.
+func (s secretary) enterOneAnswerEach(r *meeting.Round, papers [][]bool) {
+	s.T.Helper()
+	shown := 0
+	for voter, paper := range papers {
+		chosen := slices.Index(paper, true)
+		if r.MethodForRepeatVote() == meeting.RollCallVote {
+			s.line(strconv.Itoa(chosen + 1))
+			continue
+		}
+
+		for ; shown < chosen; shown++ {
+			s.press("right")
+		}
+		s.line(strconv.Itoa(voter + 1))
 	}
 }
 
@@ -243,5 +265,6 @@ func (s secretary) nameWinners(v vote) {
 		}
 		s.press("down")
 	}
+	s.press("enter", "down")
 	s.declare(len(m.Rounds))
 }

@@ -75,6 +75,9 @@ func (r rule) forProgram() meeting.Rule {
 	out := meeting.Rule{Method: r.method, Rule: tally.Default(r.base)}
 	out.Threshold, out.Strict = tally.Fraction{Num: int64(r.num), Den: int64(r.den)}, r.strict
 	out.Quota, out.Marks, out.Weighted = r.seats, r.seats, r.weighted
+	if !r.method.Secret() { // these voters answer on each name; package electiontest has rivals
+		out.Marks = 0
+	}
 	if r.reopen {
 		out.Nobody = meeting.Reopen
 	}

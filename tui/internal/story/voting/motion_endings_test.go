@@ -122,7 +122,7 @@ func TestResult_TakesWhatChairSays(t *testing.T) {
 	for script, want := range map[string]string{
 		"{20/20} enter f4 enter": "Carried unanimously (20 votes).", "{20 of 20 (100%)} f4 enter": "unanimously (20",
 		"{18/20} f4 enter": "Carried, 18 for, the others not counted.", "{12/8} f4 enter": "12 for, 8 against.",
-		"{100%} enter": "Quill. Carried unanimously.", "{failed} enter": "Quill. Lost.",
+		"{100%} enter": "Quill. Carried unanimously (100%).", "{failed} enter": "Quill. Lost.",
 		"{Rejected unanimously} enter": "Lost unanimously.", "{not put} enter": "Quill. Not put.",
 	} {
 		wantInMinutes(inClub(t, moveMotion+"enter "+script), want)
@@ -331,7 +331,7 @@ func TestResult_IsStatedAlikeWithProxies(t *testing.T) {
 func TestEndings_AreMinutedInVietnamese(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
-		"f5 {5/5} f4 enter": "05", "f5 {100%} enter": "nhất trí thông qua",
+		"f5 {5/5} f4 enter": "05", "f5 {100%} enter": "nhất trí 100% thông qua",
 		"f5 left enter {chuyển Ban Thường vụ} f4 enter":            "“Mua bàn”. Chuyển Ban Thường vụ.",
 		"f4 {Ông Na phản đối.} f4 left enter {để sau} f4 enter":    "Kết quả về nội dung này: để sau.",
 		"f4 f8 down enter enter":                                   "Không có kết quả nào được ghi cho nội dung này.",

@@ -235,7 +235,8 @@ func TestRanked_EqualFirstChoicesAreNotATie(t *testing.T) {
 	s.Declare()
 	s.Want("“None of these” won.")
 	storytest.WantInBothMinutes(s, "unfilled, as “None of these” won.")
-	s.Press("enter", "enter").Want("Open the vote", "1 seat unfilled    ")
+	s.Assert(len(s.M().Rounds[0].TiedCandidates()) == 0, "the first choices are taken for a tie")
+	s.Press("enter", "enter").Want("Open the vote")
 }
 
 func TestRanked_EntersNumbersInOrder(t *testing.T) {

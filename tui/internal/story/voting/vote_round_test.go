@@ -40,7 +40,7 @@ func TestFurtherRound_PrintsHerReason(t *testing.T) {
 	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("enter", "enter")
-	s.Fill(story.Keep, "Chủ trì kết luận bỏ phiếu lại")
+	s.Answer(text.Reason, "Chủ trì kết luận bỏ phiếu lại").Press("ctrl+s")
 	s.WantMinutes("Lý do: Chủ trì kết luận bỏ phiếu lại.")
 	s.Show(ui.VoteScreen).Press("enter", "enter", "enter") // the declaration must name the second round
 	for range 5 {

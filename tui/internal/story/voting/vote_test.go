@@ -249,7 +249,7 @@ func TestTie_GoesToRunOff(t *testing.T) {
 	s.Assert(len(runOff.Candidates) == 2 && runOff.Rule.Quota == 1 && runOff.Rule.Marks == 1,
 		"the run-off is %+v", runOff)
 	s.Want(text.RoundNumber.In(lang.Vietnamese, 2))
-	s.Assert(runOff.Again == "Bằng phiếu cho 1 chỉ tiêu còn lại", "the reason for the run-off is %q", runOff.Again)
+	s.Assert(runOff.Again == "", "the reason for the run-off is %q", runOff.Again)
 }
 
 func TestVoid_ThenVoteAgain(t *testing.T) {

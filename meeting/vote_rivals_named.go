@@ -1,0 +1,232 @@
+package meeting
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file counts a roll call or a poll among rivals; see [RoundOpened.MostChoices].
+
+// asksEachVoter reports whether a vote under the rule r is a roll call or a poll.
+func (r Rule) asksEachVoter() bool { return r.Method == RollCallVote || r.IsWeightedNonSecretVote() }
+
+// mostChoices returns [RoundOpened.MostChoices] for the round next of t, which is held under rule.
+// It is the limit on the marks of a ballot paper, if that forces a choice.
+func (t *Title) mostChoices(next Next, rule Rule) int {
+	marks := t.Rule.WithQuota(next.Seats).Marks
+	if !rule.asksEachVoter() || next.Seats == 0 || max(marks, next.Seats) >= len(next.Candidates) {
+		return 0
+	}
+	return marks
+}
+
+// TakesOneAnswer reports whether r is a roll call or poll in which each voter names one of several
+// rivals, or abstains.
+func (r *Round) TakesOneAnswer() bool { return r.MostChoices == 1 && r.Stated == nil }
+
+// withOnlyVotesFor returns n with its other voters uncounted, as in a show of hands. A vote for one
+// rival is neither a vote against another nor an abstention.
+func withOnlyVotesFor(n tally.Votes) tally.Votes {
+	n.Uncounted, n.Disagree, n.None = n.Disagree+n.None, 0, 0
+	if n.Computed == tally.Disagree {
+		n.Computed = tally.None
+	}
+	return n
+}
+
+// membersVotingOnRivals returns the number of members who answered for or against any name in the roll
+// call r. It returns 0 if each name has a vote of its own.
+func (r *Round) membersVotingOnRivals() int {
+	if r.MostChoices == 0 {
+		return 0
+	}
+	return countFunc(r.Votes, func(v UnitVote) bool {
+		return slices.Contains(v.Marks, tally.Agree) || slices.Contains(v.Marks, tally.Disagree)
+	})
+}
+
+// votesOnRivals returns the votes that were cast on any name in the poll r, and those votes together
+// with the abstentions. lines has the votes on each name. Totals do not show who supported several
+// names, so for them the results are the fewest votes that explain the figures.
+func (r *Round) votesOnRivals(lines []Split) (cast, withAbstentions Votes) {
+	for _, c := range r.Cards {
+		var all Split
+		for i := range r.Poll {
+			s, _ := r.CardVotes(i, c)
+			all = all.plusVoteCounts(s)
+		}
+		cast += min(c.Votes, all.For+all.Against)
+		withAbstentions += min(c.Votes, all.Sum())
+	}
+
+	var inFavour, abstaining Votes
+	for _, s := range lines {
+		inFavour, abstaining = inFavour+s.For, max(abstaining, s.Abstain)
+		cast, withAbstentions = max(cast, s.For+s.Against), max(withAbstentions, s.Sum())
+	}
+	choices := Votes(r.MostChoices)
+	cast = max(cast, (inFavour+choices-1)/choices)
+	if r.TakesOneAnswer() {
+		withAbstentions = max(withAbstentions, cast+abstaining)
+	}
+
+	withAbstentions = max(withAbstentions, cast)
+	if r.Unknown.Present {
+		return cast, withAbstentions
+	}
+	return min(cast, r.InVotes.Voters), min(withAbstentions, r.InVotes.Voters)
+}
+
+// hasAnswered reports whether the poll r takes one answer, and the card has been entered on any rival.
+func (r *Round) hasAnswered(card CardNumber) bool {
+	return r.TakesOneAnswer() && slices.ContainsFunc(r.Poll, func(line PollLine) bool {
+		_, entered := line.Cards[card]
+		return entered
+	})
+}
+
+// unansweredVotes returns the votes that no card or total accounts for in r, a poll that takes one answer.
+func (r *Round) unansweredVotes() Votes {
+	rest, abstaining := r.InVotes.Voters, Votes(0)
+	for _, c := range r.Cards {
+		if r.hasAnswered(c.Number) {
+			rest -= c.Votes
+		}
+	}
+	for _, line := range r.Poll {
+		if line.Totals != nil {
+			rest, abstaining = rest-line.Totals.For, max(abstaining, line.Totals.Abstain)
+		}
+	}
+	return max(0, rest-abstaining)
+}
+
+func (l PollLine) hasRestInFavour() bool { return l.Rest == tally.Agree }
+
+// linesOfRivals returns the entries in the poll r on every name but the given one.
+func (r *Round) linesOfRivals(candidate ID) (lines []*PollLine) {
+	for i := range r.Poll {
+		if r.Candidates[i].ID != candidate {
+			lines = append(lines, &r.Poll[i])
+		}
+	}
+	return lines
+}
+
+// ExceedsChoices reports whether b, an entry in the roll call or poll r, uses votes that have already
+// gone to as many rivals as the rule allows. If r takes one answer, a card or the remaining votes then
+// leave the earlier rival. Otherwise every entry counts.
+func (r *Round) ExceedsChoices(b Body) bool {
+	if r.MostChoices == 0 {
+		return false
+	}
+
+	switch b := b.(type) {
+	case AnswerGiven:
+		v := r.Vote(b.Unit)
+		return v != nil && b.Mark == tally.Agree && v.Marks[indexByID(r.Candidates, b.Candidate)] != tally.Agree &&
+			countInFavour(v.Marks) >= r.MostChoices
+	case CardVoted:
+		return r.cardExceedsChoices(*r.Card(b.Card), b.Candidate, b.Split)
+	case RemainingVotesAssigned:
+		return b.Side == tally.Agree && r.restExceedsChoices(b.Candidate)
+	case PollTotalled:
+		movesRest := r.TakesOneAnswer() && b.Rest == tally.Agree && r.restExceedsChoices(b.Candidate)
+		return movesRest || (!r.Unknown.Present && r.votesInFavourAfter(b) > Votes(r.MostChoices)*r.InVotes.Voters)
+	}
+	return false
+}
+
+func countInFavour(marks tally.Marks) int {
+	return countFunc(marks, func(m tally.Mark) bool { return m == tally.Agree })
+}
+
+// cardExceedsChoices implements [Round.ExceedsChoices] for the votes s of the card c.
+func (r *Round) cardExceedsChoices(c Card, candidate ID, s Split) bool {
+	var given Votes
+	for _, line := range r.linesOfRivals(candidate) {
+		other, entered := line.Cards[c.Number]
+		if !entered && line.hasRestInFavour() && line.Totals == nil && !r.TakesOneAnswer() {
+			other.For = c.Votes
+		}
+		given += other.For
+	}
+
+	used := s.For
+	if r.TakesOneAnswer() {
+		used += s.Abstain
+	}
+	return used > 0 && given+used > Votes(r.MostChoices)*c.Votes
+}
+
+// restExceedsChoices implements [Round.ExceedsChoices] for the cards that were not entered on a candidate.
+func (r *Round) restExceedsChoices(candidate ID) bool {
+	if r.TakesOneAnswer() {
+		return slices.ContainsFunc(r.linesOfRivals(candidate), (*PollLine).hasRestInFavour)
+	}
+	return slices.ContainsFunc(r.Cards, func(c Card) bool {
+		_, entered := r.enteredVotesForCandidate(candidate).Cards[c.Number]
+		return !entered && r.cardExceedsChoices(c, candidate, Split{For: c.Votes})
+	})
+}
+
+// votesInFavourAfter returns the sum of the votes for all names in the poll r, once b is recorded.
+func (r *Round) votesInFavourAfter(b PollTotalled) Votes {
+	trial := r.snapshot()
+	b.applyTo(trial)
+	return trial.votesInFavour()
+}
+
+// votesInFavour returns the sum of the votes for all names in the poll r.
+func (r *Round) votesInFavour() (sum Votes) {
+	for i, line := range r.Poll {
+		known, rest := r.KnownAndRemainingPollVotes(i)
+		sum += known.WithVotesAdded(line.Rest, rest).For
+	}
+	return sum
+}
+
+// checkEachVoteCountsOnce returns an error if the poll r takes one answer, and enter would give its
+// rivals more votes than the voters have.
+func (r *Round) checkEachVoteCountsOnce(enter func(*Round)) error {
+	if !r.TakesOneAnswer() || r.Unknown.Present {
+		return nil
+	}
+
+	trial := r.snapshot()
+	enter(trial)
+	sum, format := trial.votesInFavour(), r.Weighting.formatVotesInAllLanguages
+	return refuseIf(sum > r.InVotes.Voters, ErrMoreThanAtMeeting, format(sum), format(r.InVotes.Voters))
+}
+
+// dropEarlierAnswer removes the entries on other rivals that b replaces, if the poll r takes one
+// answer. A card that divides its votes keeps them.
+func (r *Round) dropEarlierAnswer(b CardVoted) {
+	if !r.TakesOneAnswer() {
+		return
+	}
+
+	replacesAll := r.ExceedsChoices(b)
+	for _, line := range r.linesOfRivals(b.Candidate) {
+		if replacesAll || line.Cards[b.Card].For == 0 {
+			delete(line.Cards, b.Card)
+		}
+	}
+}
+
+// assignRest gives the remaining votes on a candidate in the poll r to side. If r takes one answer,
+// only one rival can have them.
+func (r *Round) assignRest(candidate ID, side tally.Mark) {
+	r.enteredVotesForCandidate(candidate).Rest = side
+	for _, line := range r.linesOfRivals(candidate) {
+		if r.TakesOneAnswer() && side == tally.Agree && line.hasRestInFavour() {
+			line.Rest = tally.None
+		}
+	}
+}
+
+var errOneAnswer = newUserError("a voter supports several rivals for one seat", lang.Text{
+	"%v chỉ được chọn một tên. Hãy ghi lại câu trả lời.", "%v may support only one name. Enter their answer again.",
+})

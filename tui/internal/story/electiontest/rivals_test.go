@@ -1,0 +1,137 @@
+package electiontest
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// threeRivals returns a contest that needs more than half of the votes cast.
+func threeRivals(seats int, isWeighted bool) contest {
+	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Marked)}.WithSeats(seats)
+	rule.Weighted = isWeighted
+	return contest{rule: rule, rivals: members[:3], weights: []int{410, 200, 160, 130, 50, 30, 20, 1}}
+}
+
+// started returns a secretary who has opened the vote on c.
+func (c contest) started(t *testing.T, method meeting.Method) secretary {
+	s := c.open(t)
+	c.start(s, method)
+	return s
+}
+
+func (s secretary) lines(lines ...string) {
+	s.T.Helper()
+	for _, typed := range lines {
+		s.line(typed)
+	}
+}
+
+func (s secretary) wantVotes(want ...int) {
+	s.T.Helper()
+	verdict, err := s.lastRound().Count()
+	isSame := slices.EqualFunc(verdict.Names, want, func(n tally.NameResult, v int) bool { return n.Agree == v })
+	s.Assert(err == nil && isSame, "the count is %+v, %v; want %v", verdict.Names, err, want)
+}
+
+// wantQuery fails the test unless the typed line is queried, and a further Enter does not answer.
+func (s secretary) wantQuery(typed string) {
+	s.T.Helper()
+	s.WantNoEvents(func() { s.line(typed); s.Press("enter") })
+	s.Want(s.label(text.ChoicesQuestion))
+}
+
+func TestRollCall_SevenOnThreeRivalsTakeTwentyKeysAndNeedMajority(t *testing.T) {
+	s := threeRivals(1, false).open(t)
+	before := s.Presses
+	s.press("f4", "right", "right", "f4")
+	for _, number := range "1112233" {
+		s.press(string(number), "enter")
+	}
+	s.press("f4", "enter")
+
+	r := s.lastRound()
+	s.Assert(s.Presses-before <= 20, "it took %d keys", s.Presses-before)
+	s.Assert(r.State == meeting.Declared && len(r.Winners()) == 0, "the result is %+v", r.Verdict)
+	s.wantVotes(3, 2, 2)
+	storytest.WantInBothMinutes(s.Story, "Voted for", "Gus Gorse")
+}
+
+func TestRollCall_TakesRivalByNameOrFromList(t *testing.T) {
+	s := threeRivals(1, false).started(t, meeting.RollCallVote)
+	for _, wrong := range []string{"4", "0", "12", "Zed", "Cy Ceder"} {
+		s.WantNoEvents(func() { s.Type(wrong); s.Press("enter", "esc") })
+	}
+	s.lines("cy", "Ben Birch")
+	s.press("enter", "down", "enter")
+	s.wantVotes(1, 1, 1)
+
+	s.press("ctrl+z")
+	s.line("2")
+	s.press("home")
+	s.line("2")
+	s.wantVotes(0, 3, 0)
+}
+
+func TestRollCall_NobodyNamesThemselvesUnderRecusal(t *testing.T) {
+	c := threeRivals(1, false)
+	c.rule.Method, c.rule.Base, c.rule.Recuse = meeting.RollCallVote, tally.Present, true
+	s := c.started(t, meeting.RollCallVote)
+	s.WantNoEvents(func() { s.Press("1", "enter", "esc") })
+	s.lines("2", "1", "1")
+	s.wantVotes(2, 1, 0)
+}
+
+func TestRollCall_VotesOnEachNameIfRuleHasNoLimit(t *testing.T) {
+	c := threeRivals(1, false)
+	c.rule.Marks = 0
+	s := c.started(t, meeting.RollCallVote)
+	s.press("enter", "enter", "right", "enter", "right", "enter")
+	s.wantVotes(1, 1, 1)
+}
+
+func TestOpenVote_QueriesMoreNamesThanSeats(t *testing.T) {
+	for typed, votes := range map[string]int{"+": 1, "1": 410, "*": 1000} {
+		method := map[bool]meeting.Method{true: meeting.ShowOfHands, false: meeting.RollCallVote}[votes > 1]
+		s := threeRivals(2, votes > 1).started(t, method)
+		for range 2 {
+			s.line(typed)
+			s.press("right")
+		}
+		s.wantQuery(typed)
+		s.press("ctrl+y")
+		s.wantVotes(votes, votes, votes)
+	}
+}
+
+func TestPoll_CountsEachCardOnceForOneSeat(t *testing.T) {
+	s := threeRivals(1, true).started(t, meeting.ShowOfHands)
+	s.lines("1", "2")
+	s.press("right")
+	s.line("*")
+	s.wantVotes(610, 390, 0)
+
+	s.press("right")
+	s.wantQuery("2")
+	s.press("ctrl+y")
+	s.wantVotes(410, 390, 200)
+	s.wantQuery("*")
+	s.press("ctrl+y")
+	s.wantVotes(410, 0, 590)
+}
+
+func TestPoll_DividesCardBetweenRivals(t *testing.T) {
+	s := threeRivals(1, true).started(t, meeting.ShowOfHands)
+	s.press("1/", "enter", "400", "f4", "right", "1/", "enter", "10", "f4", "*", "enter")
+	s.wantVotes(400, 600, 0)
+}
+
+func TestPoll_RefusesTotalsAboveVotesPresent(t *testing.T) {
+	s := threeRivals(1, true).started(t, meeting.ShowOfHands)
+	s.Press("ctrl+k", "610", "f4", "right")
+	s.WantNoEvents(func() { s.Press("ctrl+k", "700", "f4", "f4") })
+}

@@ -71,9 +71,14 @@ func isFilled(lines []Line, at int) bool {
 
 // TogglingVote returns a copy of r that takes the vote from the member on the given line,
 // or gives it to a member who has none. A second call reverses that.
-func (r Roster) TogglingVote(line int) Roster {
+func (r Roster) TogglingVote(line int) Roster { return r.TogglingVotes([]int{line}) }
+
+// TogglingVotes is like [Roster.TogglingVote] for several lines.
+func (r Roster) TogglingVotes(lines []int) Roster {
 	r.hints.toggledVotes = maps.Collect(maps.All(r.hints.toggledVotes))
-	r.hints.toggledVotes[line] = !r.hints.toggledVotes[line]
+	for _, line := range lines {
+		r.hints.toggledVotes[line] = !r.hints.toggledVotes[line]
+	}
 	return r
 }
 

@@ -3,17 +3,15 @@ package text
 import (
 	"slices"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 )
 
 // Texts about the notes in a member list, and the members who have no vote.
 var (
-	RosterNote  = lang.Text{"không lấy: “%s”", "not imported: “%s”"}
-	RosterNotes = lang.Text{
-		"Ghi chú: %s. Nếu ai không có quyền biểu quyết, hãy chọn dòng đó và nhấn x.",
-		"Notes: %s. If a member has no vote, select them and press x.",
-	}
+	RosterNote          = lang.Text{"không lấy: “%s”", "not imported: “%s”"}
+	RosterNotes         = lang.Text{"Ghi chú: %s.", "Notes: %s."}
 	RosterNotesOnScreen = lang.Text{
 		"Ghi chú không được lấy. Nếu ai không có quyền biểu quyết, hãy mở hội nghị và chọn F2 › “%s”.",
 		"Notes are not imported. If a member has no vote, open the meeting and choose F2 › “%s”.",
@@ -22,9 +20,31 @@ var (
 		"Chữ sau tên: %s. Để giữ lại trong tên hoặc đổi cách đọc, hãy chọn dòng đó và nhấn dấu phẩy.",
 		"Text after a name: %s. To keep it in the name or change its use, select the row and press comma.",
 	}
-	RosterWithoutVote = lang.Text{"%d không biểu quyết", "%d without a vote"}
-	RosterPasted      = lang.Text{"danh sách đã dán", "the pasted list"}
+	RosterWithoutVote  = lang.Text{"%d không biểu quyết", "%d without a vote"}
+	RosterOfPeople     = lang.Text{"Mỗi dòng là một người", "Each row is a person"}
+	RosterOfUnits      = lang.Text{"Mỗi dòng là một tập thể", "Each row is an organisation"}
+	RosterAsPeople     = lang.Text{"đọc là cá nhân", "read as people"}
+	RosterAsUnits      = lang.Text{"đọc là tập thể", "read as organisations"}
+	RosterSwitch       = lang.Text{"đổi", "change"}
+	RosterOneOrSeveral = lang.Text{"Dòng này có một hay nhiều tên?", "Is this one member or several?"}
+	RosterSeveralNames = lang.Text{"%d tên riêng", "%d members"}
+	RosterOneName      = lang.Text{"Chỉ một tên", "One member"}
+	RosterPasted       = lang.Text{"danh sách đã dán", "the pasted list"}
 )
+
+// DescribeAppointments is like [DescribeOfficerAppointments], but also names this year's heads.
+func DescribeAppointments(l lang.Lang, info meeting.Info, payloads []meeting.Body) []string {
+	sentences := DescribeOfficerAppointments(l, payloads)
+	for _, body := range payloads {
+		if b, ok := body.(meeting.ClusterHeadsNamed); ok {
+			sentences = append(sentences, Capitalise(info.Head)+": "+b.Head.Name+".")
+			for _, deputy := range b.Deputies {
+				sentences = append(sentences, Capitalise(info.Deputy)+": "+deputy.Name+".")
+			}
+		}
+	}
+	return sentences
+}
 
 func hasNote(r roster.Row) bool { return r.Note != "" }
 

@@ -49,6 +49,7 @@ type importFile struct {
 	votesSettled          bool               // the user has answered which column gives the votes
 	hasScores             bool               // the user has said that it is a table of scores
 	addsAwards            bool               // the import adds the awards that the meeting lacks
+	arePeople             *bool              // whether the members are people; nil if the meeting or its type decides
 
 	// For a list from a form, onCancel returns to the form, and onImport discards its draft.
 	onCancel, onImport request.Request
@@ -167,7 +168,7 @@ func (f importFile) dialogAfterRead(c *ui.Context, err error) dialog.Dialog {
 	if f.meetingID == "" && f.templateKey == "" && f.roster.MayBeOfPersons() {
 		return f.meetingTypePicker(c, err)
 	}
-	f = f.withProposedScores(c)
+	f = f.withProposedPeople(c).withProposedScores(c)
 	return newPreview(c, f, f.importPlan(c))
 }
 
@@ -273,7 +274,7 @@ func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
 	plan.Organisation, plan.Year = letterhead.ProposeOrganisationAndYear(template, c.Now.Year())
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		s := f.roster.Fit(baseSetup(organisation, year))
-		s.Info = letterhead.FillMeetingInfo(s.Info)
+		s.Info = f.withMemberType(letterhead.FillMeetingInfo(s.Info))
 		// The IDs must be the same on every call, because registrations refer to
 		// them before the meeting is created.
 		for i := range s.Titles {
@@ -304,6 +305,9 @@ func (f importFile) targetMeeting(c *ui.Context) *meeting.Meeting {
 		for _, t := range s.Titles {
 			m.Titles = append(m.Titles, &meeting.Title{NewTitle: t})
 		}
+	} else if f.arePeople != nil && len(m.Units) == 0 {
+		m = new(*m)
+		m.Info = f.withMemberType(m.Info)
 	}
 	return m
 }
@@ -322,8 +326,13 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 	if leftOut := plan.Left(); leftOut != nil {
 		summary += " " + text.Explain(c.Lang, leftOut)
 	}
-	appointments := roster.OfficerAppointmentsFromImport(f.targetMeeting(c), bodies, c.NewID)
-	messages := text.DescribeOfficerAppointments(c.Lang, appointments)
+
+	target := f.targetMeeting(c)
+	if c.Meeting != nil && target.Info.Form != c.Meeting.Info.Form {
+		bodies = meeting.AsOneAction(append([]meeting.Body{meeting.InfoChanged{Info: target.Info}}, bodies...)...)
+	}
+	appointments := plan.Appointments(target, c.NewID)
+	messages := text.DescribeAppointments(c.Lang, target.Info, appointments)
 	bodies, summary = append(bodies, appointments...), strings.Join(append([]string{summary}, messages...), " ")
 	switch {
 	case c.Meeting == nil:

@@ -27,6 +27,10 @@ import (
 // and include or exclude rows.
 type preview struct {
 	importFile
+	sheetview.Roles // the selected lines
+
+	target         *meeting.Meeting // see importFile.targetMeeting
+	appointments   []string         // a sentence for each post that the import fills
 	plan           roster.Plan
 	rows           map[int]text.RosterRow // the planned outcome of each line, by line number
 	members        map[int]*roster.Entry  // the rows that are imported, by line number
@@ -36,13 +40,16 @@ type preview struct {
 
 	lines        []roster.Line
 	columnWidths []int // the natural width of each of the plan's columns
-	row, column  int   // the cursor: indexes into lines and the plan's columns
+	column       int   // the index of the cursor among the plan's columns
+	hasFigures   bool  // a column other than row numbers and telephones has a number
 }
 
 // newPreview returns a preview of the import plan p for source. The cursor
 // starts at the first column or row that needs attention.
 func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 	v := &preview{importFile: source, plan: p, rows: map[int]text.RosterRow{}, lines: p.Roster.Lines()}
+	v.target, v.hasFigures = source.targetMeeting(c), hasFigures(p.Roster)
+	v.appointments = text.DescribeAppointments(c.Lang, v.target.Info, p.Appointments(v.target, c.NewID))
 	if c.VisibleToRoom {
 		v.lines = maskPhoneNumbers(p.Roster)
 	}
@@ -79,12 +86,12 @@ func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 		v.columnWidths = append(v.columnWidths, w)
 	}
 	first := max(0, slices.IndexFunc(v.lines, func(l roster.Line) bool { return l.Number > p.Roster.Header }))
-	v.row, v.column = first-1, v.nextUnresolvedColumn(0)
+	v.Cursor, v.column = first-1, v.nextUnresolvedColumn(0)
 	if v.column < 0 {
 		v.column = max(0, v.memberColumn())
 		v.moveToNextProblem()
 	}
-	v.row = max(first, v.row)
+	v.MoveTo(max(first, v.Cursor))
 	return v
 }
 
@@ -166,7 +173,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 			return true, v.readAndPreview(f, v.encoding, nextSheet(v.plan.Roster))
 		}
 	case "ctrl+o":
-		if v.row < len(v.lines) {
+		if v.Cursor < len(v.lines) {
 			updated := v.importFile
 			updated.addsAwards = !v.addsAwards
 			return false, v.refresh(updated)
@@ -176,19 +183,23 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case ",":
 		if v.isOnDivisibleName() {
 			updated := v.importFile
-			updated.roster = v.roster.TogglingWholeName(v.lines[v.row].Number)
+			updated.roster = v.roster.TogglingWholeName(v.lines[v.Cursor].Number)
 			return false, v.refresh(updated)
 		}
-	case "x":
-		if v.selectedMember() != nil {
+	case voteKey:
+		if v.voteKeys() != nil {
+			return false, v.refresh(v.withVotesSwitched())
+		}
+	case peopleKey:
+		if v.peopleKeys() != nil {
 			updated := v.importFile
-			updated.roster = v.roster.TogglingVote(v.lines[v.row].Number)
+			updated.arePeople = new(!v.target.Info.Form.Persons)
 			return false, v.refresh(updated)
 		}
 	case "n":
 		v.moveToNextProblem()
 	case "space", "+", "-", "h":
-		if v.row < len(v.lines) {
+		if v.Cursor < len(v.lines) {
 			updated, err := v.fileAfterRowKey(k)
 			if err != nil {
 				return false, request.Error{Err: err}
@@ -217,7 +228,9 @@ func (v *preview) summaryLines(f widget.Frame) (lines []string) {
 }
 
 func (v *preview) moveCursor(key string) {
-	v.row = sheetview.Move(key, v.row, len(v.lines))
+	if len(v.lines) > 0 && len(key) > 1 { // the letters have other uses here
+		v.Navigate(key, len(v.lines), nil)
+	}
 	v.column = max(0, min(v.column+map[string]int{"left": -1, "right": 1}[key], len(v.plan.Roster.Columns)-1))
 }
 
@@ -241,12 +254,12 @@ func (v *preview) moveToNextProblem() {
 		return
 	}
 	for step := range v.lines {
-		at := (v.row + 1 + step) % len(v.lines)
-		if at <= v.row && v.nextUnresolvedColumn(0) >= 0 {
+		at := (v.Cursor + 1 + step) % len(v.lines)
+		if at <= v.Cursor && v.nextUnresolvedColumn(0) >= 0 {
 			v.column = v.nextUnresolvedColumn(0)
 		}
 		if row := v.rows[v.lines[at].Number]; row.HasProblem || row.Doubtful {
-			v.row = at
+			v.MoveTo(at)
 			return
 		}
 	}
@@ -257,9 +270,9 @@ func (v *preview) moveToNextProblem() {
 // wraps around.
 func (v *preview) moveToNextNote() {
 	for step := range v.lines {
-		at := (v.row + 1 + step) % len(v.lines)
+		at := (v.Cursor + 1 + step) % len(v.lines)
 		if e := v.members[v.lines[at].Number]; e != nil && e.Note != "" {
-			v.row = at
+			v.MoveTo(at)
 			return
 		}
 	}
@@ -287,7 +300,7 @@ func (v *preview) setColumnMeaning(meaning roster.Meaning) request.Request {
 // and "h" makes it the header row. It returns an error if the list would then
 // be too large to import.
 func (v *preview) fileAfterRowKey(key string) (importFile, error) {
-	updated, line := v.importFile, v.lines[v.row].Number
+	updated, line := v.importFile, v.lines[v.Cursor].Number
 	if key == "h" {
 		headed, err := updated.roster.Headed(line)
 		if errors.Is(err, roster.ErrManyCells) {
@@ -311,8 +324,8 @@ func (v *preview) fileAfterRowKey(key string) (importFile, error) {
 func (v *preview) refresh(updated importFile) request.Request {
 	return ui.Reply{MeetingID: v.meetingID, Dialog: v, Do: func(c *ui.Context) request.Request {
 		fresh := newPreview(c, updated, updated.importPlan(c))
-		if v.lines[v.row].Number > fresh.plan.Roster.Header {
-			fresh.row = v.row
+		if v.lines[v.Cursor].Number > fresh.plan.Roster.Header {
+			fresh.Roles = v.Roles
 		}
 		if fresh.nextUnresolvedColumn(0) < 0 {
 			fresh.column = v.column
@@ -331,10 +344,10 @@ func (v *preview) isImported(line int) bool {
 
 // selectedMember returns the entry under the cursor, or nil if that row is not imported.
 func (v *preview) selectedMember() *roster.Entry {
-	if v.row >= len(v.lines) {
+	if v.Cursor >= len(v.lines) {
 		return nil
 	}
-	return v.members[v.lines[v.row].Number]
+	return v.members[v.lines[v.Cursor].Number]
 }
 
 // isOnDivisibleName reports whether the selected row is a member whose name has a comma or a remark.
@@ -343,8 +356,8 @@ func (v *preview) isOnDivisibleName() bool {
 		return true
 	}
 	at := v.memberColumn()
-	return at >= 0 && v.row < len(v.lines) && v.isImported(v.lines[v.row].Number) &&
-		strings.Contains(cellText(v.lines[v.row], v.plan.Roster.Columns[at]), ",")
+	return at >= 0 && v.Cursor < len(v.lines) && v.isImported(v.lines[v.Cursor].Number) &&
+		strings.Contains(cellText(v.lines[v.Cursor], v.plan.Roster.Columns[at]), ",")
 }
 
 // roleLabel returns the label that says how column c will be read, or "?" if
@@ -404,7 +417,7 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	columns, widths := v.visibleColumns(inner.W - sheetview.Margin)
 	sheet := sheetview.Sheet{
 		Title: v.title(f), Notes: text.RosterHeader(inner, v.plan, maxNames), Widths: widths,
-		Len: len(v.lines), Cursor: v.row, Footer: v.footerLines(inner),
+		Len: len(v.lines), Cursor: v.Cursor, Footer: v.footerLines(inner),
 	}
 	for _, i := range columns {
 		sheet.Labels = append(sheet.Labels, v.labelCell(f, i))
@@ -452,7 +465,7 @@ func (v *preview) cellStyle(f widget.Frame, row int, c roster.Column) theme.Styl
 	case info.Doubtful:
 		style = f.Theme.Warn
 	}
-	return style.Underline(row == v.row)
+	return style.Underline(v.Selects(row))
 }
 
 // footerLines returns the lines below the worksheet. They say what the import
@@ -465,8 +478,10 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 			footer = append(footer, widget.StyleLines(style, widget.Wrap(line, f.W))...)
 		}
 	}
-	if v.row < len(v.lines) {
-		if row, ok := v.rows[v.lines[v.row].Number]; ok {
+	if first, last := v.Selection(); last > first {
+		add(f.Theme.Text, f.T(text.AgendaSelected, last-first+1))
+	} else if v.Cursor < len(v.lines) {
+		if row, ok := v.rows[v.lines[v.Cursor].Number]; ok {
 			add(f.Theme.Text, row.Text()...)
 			footer = footer[:min(len(footer), maxRowLines)]
 		}
@@ -480,6 +495,9 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	}
 	if len(counts) > 0 {
 		add(f.Theme.Strong, strings.Join(counts, " · "))
+	}
+	if v.appointments != nil {
+		add(f.Theme.Strong, strings.Join(v.appointments, " "))
 	}
 	const maxNames, maxNotes = 3, 2
 	add(f.Theme.Warn, text.RosterUnreviewed(f, v.plan, maxNames)...)
@@ -507,9 +525,21 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	case leftOut != nil: // The data that is left out may be off screen.
 		add(f.Theme.Warn, text.Explain(f, leftOut))
 	}
+	footer = append(footer, v.memberLines(f)...)
 	columns := v.plan.Roster.Columns
 	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
 	return append(footer, sheetview.KeyHints(f, f.T(text.RosterMeans), v.meaningHints(f, unused))...)
+}
+
+// hasFigures reports whether a cell below the header of r starts with a digit, and is neither the
+// number of its row nor a telephone number.
+func hasFigures(r roster.Roster) bool {
+	return slices.ContainsFunc(r.Columns, func(c roster.Column) bool {
+		isFigure := func(l roster.Line) bool {
+			return l.Number > r.Header && strings.IndexAny(strings.TrimLeft(cellText(l, c), "+-"), "0123456789") == 0
+		}
+		return c.Field != roster.Number && c.Field != roster.Phone && slices.ContainsFunc(r.Lines(), isFigure)
+	})
 }
 
 // meaningHints returns the keys that set what a column contains, each with its label.
@@ -532,11 +562,11 @@ func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
 				label = roster.FlatWords
 			}
 		case "self", "crossed", "criterion", "bonus", "penalty":
-			offered = !weighted || hasScores
+			offered = hasScores || (v.hasFigures && !weighted)
 		case "registered":
 			offered = unused
 		case votesMeaning:
-			offered = unused || weighted
+			offered = (unused && v.hasFigures) || weighted
 			if weighted {
 				label = text.Measures[measure]
 			}
@@ -552,15 +582,15 @@ func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "enter", Description: text.KeyAccept}
 	all = []dialog.Key{next, dialog.CancelKey}
-	if v.row < len(v.lines) && len(v.plan.MissingAwards) > 0 {
+	if v.Cursor < len(v.lines) && len(v.plan.MissingAwards) > 0 {
 		all = append(all, dialog.Key{Name: "ctrl+o", Description: text.KeyAddAwards})
 	}
 	if v.isOnDivisibleName() {
 		all = append(all, dialog.Key{Name: ",", Description: text.KeyWholeName})
 	}
-	if v.row < len(v.lines) {
+	if v.Cursor < len(v.lines) {
 		toggle := dialog.Key{Name: "space", Description: text.KeyImportRow}
-		if line := v.lines[v.row].Number; v.isImported(line) {
+		if line := v.lines[v.Cursor].Number; v.isImported(line) {
 			toggle.Description = text.KeyLeaveRow.With(line)
 		}
 		all = append(all, toggle)
@@ -574,10 +604,5 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 		{Name: "ctrl+e", Description: text.KeyEncoding},
 		{Name: "f1", Description: text.KeyMore},
 	}...)
-	if e := v.selectedMember(); e != nil && e.NoVote {
-		all = append(all, dialog.Key{Name: "x", Description: text.WithVote})
-	} else if e != nil {
-		all = append(all, dialog.Key{Name: "x", Description: text.WithoutVote})
-	}
-	return next, all
+	return next, slices.Concat(all, v.voteKeys(), v.peopleKeys())
 }

@@ -41,38 +41,58 @@ func MemberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 	}
 	return c.FieldForm(text.Capitalise(c.T(text.MembersList)), field,
 		func(typed string) (request.Request, error) {
-			lines := strings.Split(typed, "\n")
-			r, isTable, err := parseTypedRoster(lines, c.Meeting)
-			if err != nil {
-				return nil, err
+			if names := namesOnOneLine(typed); names != nil {
+				return askOneOrSeveral(c, typed, names), nil
 			}
-			plan := roster.NewPlan(c.Meeting, r.SplittingRemarks(), func() string { return string(c.NewID()) })
-			if needsPreview(plan) {
-				draft := ui.SaveDraft{Key: ui.MembersDraftKey, Value: typed}
-				preview := PreviewTable{Table: typedSheet(lines)}
-				if !isTable {
-					preview = PreviewTable{Table: tableForPreview(c, r), IsHeaderAdded: true}
-				}
-				return request.Batch{draft, preview}, nil
-			}
-			for _, e := range plan.Entries {
-				if e.State == roster.Refused {
-					return nil, lineError(e.Unit, e.Problems[0])
-				}
-			}
-			bodies := plan.Bodies()
-			if len(bodies) == 0 {
-				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
-			}
-			bodies = append(bodies, plan.BodiesConfirmingTotal(c.Meeting)...)
-			appointments := roster.OfficerAppointmentsFromImport(c.Meeting, bodies, c.NewID)
-			messages := text.DescribeOfficerAppointments(c.Lang, appointments)
-			report := func(c *ui.Context) request.Request {
-				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
-			}
-			return ui.RecordAll{Bodies: append(bodies, appointments...), Then: ui.WithContext(report)}, nil
+			return addTypedMembers(c, typed)
 		}).WithDraft(ui.MembersDraftKey, initial).WithAlternative("ctrl+o", ui.OpenFile{As: ui.MembersFile}).
 		WithCommand("ctrl+o", text.OpenFileName)
+}
+
+// addTypedMembers returns the request that adds the members in a typed list. If there is any doubt
+// about the list, the request opens its preview instead.
+func addTypedMembers(c *ui.Context, typed string) (request.Request, error) {
+	lines := strings.Split(typed, "\n")
+	r, isTable, err := parseTypedRoster(lines, c.Meeting)
+	if err != nil {
+		return nil, err
+	}
+
+	plan := roster.NewPlan(c.Meeting, r.SplittingRemarks(), func() string { return string(c.NewID()) })
+	if needsPreview(plan) || MayListPeople(c.Meeting, r) {
+		preview := PreviewTable{Table: typedSheet(lines)}
+		if !isTable {
+			preview = PreviewTable{Table: tableForPreview(c, r), IsHeaderAdded: true}
+		}
+		return request.Batch{ui.SaveDraft{Key: ui.MembersDraftKey, Value: typed}, preview}, nil
+	}
+
+	for _, e := range plan.Entries {
+		if e.State == roster.Refused {
+			return nil, lineError(e.Unit, e.Problems[0])
+		}
+	}
+	bodies := plan.Bodies()
+	if len(bodies) == 0 {
+		return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
+	}
+
+	appointments := plan.Appointments(c.Meeting, c.NewID)
+	messages := text.DescribeAppointments(c.Lang, c.Meeting.Info, appointments)
+	report := func(c *ui.Context) request.Request {
+		return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
+	}
+	return ui.RecordAll{
+		Bodies: slices.Concat(bodies, plan.BodiesConfirmingTotal(c.Meeting), appointments),
+		Then:   request.Batch{ui.SaveDraft{Key: ui.MembersDraftKey}, ui.WithContext(report)},
+	}, nil
+}
+
+// MayListPeople reports whether r is the first list of m, and seems to name people although m
+// expects organisations. A meeting that has awards is known to be one of organisations.
+func MayListPeople(m *meeting.Meeting, r roster.Roster) bool {
+	hasAwards := slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool { return t.Office == meeting.Award })
+	return !m.Info.Form.Persons && len(m.Units) == 0 && !hasAwards && r.SeemsToListPeople()
 }
 
 // PreviewTable is a request to preview the import of a table that was typed or pasted
@@ -85,10 +105,12 @@ type PreviewTable struct {
 // IsRequest implements [request.Request].
 func (PreviewTable) IsRequest() {}
 
-// needsPreview reports whether plan would leave out notes or a column that may matter, or has a
-// doubt about a name or a score.
+// needsPreview reports whether plan would leave out notes, or a row or column that may matter,
+// or has a doubt about a name or a score.
 func needsPreview(plan roster.Plan) bool {
-	return len(plan.LeftOut) > 0 || slices.ContainsFunc(plan.Entries, func(e roster.Entry) bool {
+	mayBeMember := func(l roster.Left) bool { return slices.Contains(roster.Doubtful, l.Why) }
+	leavesOut := len(plan.LeftOut) > 0 || slices.ContainsFunc(plan.Roster.Left, mayBeMember)
+	return leavesOut || slices.ContainsFunc(plan.Entries, func(e roster.Entry) bool {
 		return e.Note != "" || e.Remark != "" || (e.State != roster.Refused && len(e.Problems) > 0)
 	})
 }
@@ -102,7 +124,8 @@ func tableForPreview(c *ui.Context, r roster.Roster) roster.Sheet {
 		headings = append(headings, text.Measures[c.Meeting.Weighting.Measure])
 	}
 	lines := slices.Clone(r.Lines()[2:])
-	if c.Meeting.Info.Form.Persons && !r.Sends() { // the words after a person's name are all their office
+	arePeople := (c.Meeting.Info.Form.Persons && !r.Sends()) || MayListPeople(c.Meeting, r)
+	if arePeople { // the words after a person's name are all their office
 		headings[member] = text.TypedListName
 		for i, l := range lines {
 			cells := slices.Clone(l.Cells)
@@ -180,10 +203,9 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (_ roster.Roster, tabl
 		r = r.RowsOfPersons()
 	}
 	for _, row := range r.Rows {
-		if len(row.Problems) > 0 {
-			p := row.Problems[0]
+		for _, p := range row.Problems {
 			mayBeNamesake := table && p.Kind == roster.SameUnit && !m.IsWeighted()
-			if mayBeNamesake || p.Kind == roster.DoubtfulScore { // the plan or its preview decides
+			if mayBeNamesake || !p.Refuses() { // the plan or its preview decides
 				continue
 			}
 			if !table { // the user never saw the added columns
@@ -364,6 +386,9 @@ func parseRepresentative(cells []string) (person meeting.Person, phone string) {
 			phone = strings.TrimPrefix(phone+" / "+cell, " / ")
 		case person.IsZero():
 			person = roster.Person(cell)
+			if bare := name.Bare(cell); person.Name == "" && roster.Person(bare).Name != "" && !roster.IsOffice(bare) {
+				person = meeting.Person{Name: cell} // the preview reads its brackets
+			}
 		case person.Office == "":
 			person.Office = cell
 		default:

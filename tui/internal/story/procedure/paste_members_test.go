@@ -15,8 +15,8 @@ func TestPastedMembers_UseHeaderRow(t *testing.T) {
 	s.Paste("STT\tTên đơn vị\tĐiện thoại\tChức vụ\tHọ và tên\n" +
 		"1\tVăn phòng Bộ\t024 1080\tChánh Văn phòng\tông Nguyễn Văn An\n\tThanh tra Bộ\tgọi sau\t\t")
 	s.Press("ctrl+s")
-	s.Want("Dòng 3, cột 3 (“Thanh tra Bộ | gọi sau”): “gọi sau” không phải")
-	s.Press("ctrl+u")
+	s.Want("danh sách đã dán", "“gọi sau” không phải")
+	s.Press("esc", "ctrl+u")
 	s.Paste("\tThanh tra Bộ\t0912 345 678\t\t")
 	s.Press("ctrl+s")
 	m := storytest.LastMeeting(s)
@@ -68,7 +68,7 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 		{[]string{"Văn phòng Bộ", "| ông Nguyễn Văn An"}, "Dòng 2 (“ông Nguyễn Văn An”): thiếu tên đơn vị"},
 		{
 			[]string{"Văn phòng Bộ", "", "Thanh tra Bộ | 09123x | 12"},
-			"Dòng 3 (“Thanh tra Bộ | 09123x | 12”): “12” không phải",
+			"“12” không phải",
 		},
 		{
 			[]string{"STT\tĐơn vị\tĐiện thoại", "1\tVụ A\t024 1080", "2\t\t024 1081"},

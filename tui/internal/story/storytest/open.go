@@ -153,5 +153,8 @@ func OpenOfType(t *testing.T, l lang.Lang, key string, members ...string) *story
 	s.Find(s.M().Info.Form.Say(l, text.MembersList))
 	s.Paste(strings.Join(members, "\n"))
 	s.Press("ctrl+s")
+	if m := s.M(); len(m.Units) == 0 && !m.Info.Form.Persons && strings.Contains(s.Screen(), text.RosterOfPeople[l]) {
+		s.Press("p", "f4") // the members remain organisations, as the type has them
+	}
 	return s
 }

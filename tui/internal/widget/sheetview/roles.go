@@ -28,6 +28,12 @@ func (r *Roles) Selection() (first, last int) {
 	return min(r.Cursor, r.anchor), max(r.Cursor, r.anchor)
 }
 
+// Selects reports whether the line with the given index is selected.
+func (r *Roles) Selects(index int) bool {
+	first, last := r.Selection()
+	return index >= first && index <= last
+}
+
 // MoveTo selects only the line with the given index.
 func (r *Roles) MoveTo(index int) { *r = Roles{Cursor: index, anchor: index} }
 
@@ -87,7 +93,7 @@ func (r *Roles) Cells(f widget.Frame, index int, line RoleLine) []Cell {
 	if line.Doubt != "" {
 		role, mark = f.Theme.Warn, "? "
 	}
-	if first, last := r.Selection(); index >= first && index <= last {
+	if r.Selects(index) {
 		role, style = f.Theme.Selected, style.Underline(true)
 	}
 	return []Cell{{mark + f.T(line.Role), role}, {line.Text, style}}
@@ -129,9 +135,6 @@ func (r *Roles) Footer(f widget.Frame, line RoleLine, s Summary) (footer []strin
 	add(f.Theme.Warn, s.Warning, 2)
 	if s.Err != nil {
 		add(f.Theme.Bad, "! "+text.Explain(f, s.Err), 3)
-	}
-	if s.Hints == nil {
-		return append(footer, "")
 	}
 	var hints []string
 	for _, hint := range s.Hints {

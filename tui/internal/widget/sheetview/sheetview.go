@@ -4,6 +4,7 @@
 package sheetview
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -29,7 +30,7 @@ type Sheet struct {
 	Title  string
 	Notes  []string // shown above the rows if there is space
 	Widths []int    // of the columns
-	Labels []Cell   // above the columns
+	Labels []Cell   // above the columns; if nil, the rows have no numbers either
 	Len    int      // the number of rows
 	Cursor int      // the index of the row to keep in view
 	Footer []string // styled lines that fit in Inner
@@ -37,6 +38,9 @@ type Sheet struct {
 	// Row returns a row's number in the file, or 0 if it has none, and its cells.
 	// If it has too few cells, the last one spans the remaining columns.
 	Row func(index int) (number int, cells []Cell)
+	// Distance returns the presses of Down that select a row, for a click. If it is nil, each
+	// press moves by one row.
+	Distance func(index int) int
 }
 
 // Inner returns the frame inside the box of a preview that is drawn in f.
@@ -51,13 +55,21 @@ func (s Sheet) Draw(f widget.Frame) string {
 			lines = append(lines, f.Theme.Dim.Render(widget.Truncate(note, inner.W)))
 		}
 	}
-	lines = append(lines, s.drawRow(f, "", s.Labels))
+	if s.Labels != nil {
+		lines = append(lines, s.drawRow(f, "", s.Labels))
+	}
+
 	height := max(1, inner.H-len(lines)-len(s.Footer)-1)
 	from := max(0, min(s.Cursor-height/2, s.Len-height))
 	for i := from; i < min(from+height, s.Len); i++ {
 		number, cells := s.Row(i)
-		lines = append(lines, s.drawRow(f, strings.TrimPrefix(strconv.Itoa(number), "0"), cells))
+		line, distance := s.drawRow(f, strings.TrimPrefix(strconv.Itoa(number), "0"), cells), i-s.Cursor
+		if s.Distance != nil {
+			distance = s.Distance(i)
+		}
+		lines = append(lines, f.Clickable(fmt.Sprint(widget.RowTarget, " ", distance), line))
 	}
+
 	position := ""
 	if s.Len > height {
 		position = widget.FormatPosition(s.Cursor, s.Len)
@@ -67,8 +79,10 @@ func (s Sheet) Draw(f widget.Frame) string {
 }
 
 func (s Sheet) drawRow(f widget.Frame, number string, cells []Cell) string {
-	var line strings.Builder
-	line.WriteString(f.Theme.Dim.Render(widget.FitRight(number, numberWidth)))
+	var parts []string
+	if s.Labels != nil {
+		parts = append(parts, f.Theme.Dim.Render(widget.FitRight(number, numberWidth)))
+	}
 	for i, cell := range cells {
 		width := s.Widths[i]
 		if i == len(cells)-1 {
@@ -76,9 +90,9 @@ func (s Sheet) drawRow(f widget.Frame, number string, cells []Cell) string {
 				width += Gap + spanned
 			}
 		}
-		line.WriteString(strings.Repeat(" ", Gap) + cell.Style.Render(widget.Fit(cell.Text, width)))
+		parts = append(parts, cell.Style.Render(widget.Fit(cell.Text, width)))
 	}
-	return line.String()
+	return strings.Join(parts, strings.Repeat(" ", Gap))
 }
 
 // Move returns the index of the cursor among n rows after a key press, such as

@@ -1,0 +1,108 @@
+package importer
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/roster"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/sheetview"
+)
+
+// This file holds the preview's choices about the members: whether they are people, and who votes.
+
+const peopleKey, voteKey = "p", "x"
+
+// withProposedPeople returns f with its rows read as people if they seem to be, although the
+// meeting expects organisations.
+func (f importFile) withProposedPeople(c *ui.Context) importFile {
+	if f.arePeople == nil && attendance.MayListPeople(f.targetMeeting(c), f.roster) {
+		f.arePeople = new(true)
+	}
+	return f
+}
+
+// withMemberType returns info with the user's choice between people and organisations.
+func (f importFile) withMemberType(info meeting.Info) meeting.Info {
+	if f.arePeople != nil {
+		info.Form.Persons = *f.arePeople
+	}
+	return info
+}
+
+// peopleKeys returns the key that switches between people and organisations. It returns nil if
+// the meeting has members already, because they would change too.
+func (v *preview) peopleKeys() []dialog.Key {
+	switch {
+	case len(v.target.Units) > 0 || len(v.plan.Entries) == 0:
+		return nil
+	case v.target.Info.Form.Persons:
+		return []dialog.Key{{Name: peopleKey, Description: text.RosterAsUnits}}
+	}
+	return []dialog.Key{{Name: peopleKey, Description: text.RosterAsPeople}}
+}
+
+// selectedMembers returns the entries of the selected rows that are imported.
+func (v *preview) selectedMembers() (members []*roster.Entry) {
+	first, last := v.Selection()
+	for _, l := range v.lines[first:min(last+1, len(v.lines))] {
+		if e := v.members[l.Number]; e != nil {
+			members = append(members, e)
+		}
+	}
+	return members
+}
+
+func hasVote(e *roster.Entry) bool { return !e.NoVote }
+
+// withVotesSwitched returns the file without the votes of the selected members. If none of them
+// has a vote, they all get one.
+func (v *preview) withVotesSwitched() importFile {
+	updated, members := v.importFile, v.selectedMembers()
+	takesAway := slices.ContainsFunc(members, hasVote)
+
+	var lines []int
+	for _, e := range members {
+		if hasVote(e) == takesAway {
+			lines = append(lines, e.Line)
+		}
+	}
+	updated.roster = v.roster.TogglingVotes(lines)
+	return updated
+}
+
+// voteKeys returns the key that switches the votes of the selected members, or nil if there are none.
+func (v *preview) voteKeys() []dialog.Key {
+	switch members := v.selectedMembers(); {
+	case members == nil:
+		return nil
+	case slices.ContainsFunc(members, hasVote):
+		return []dialog.Key{{Name: voteKey, Description: text.WithoutVote}}
+	}
+	return []dialog.Key{{Name: voteKey, Description: text.WithVote}}
+}
+
+// memberLines returns the lines that say what the rows are, and which keys change the members.
+func (v *preview) memberLines(f widget.Frame) []string {
+	if len(v.plan.Entries) == 0 {
+		return nil
+	}
+
+	reading := text.RosterOfUnits
+	if v.target.Info.Form.Persons {
+		reading = text.RosterOfPeople
+	}
+
+	hints := []string{f.T(reading)}
+	if v.peopleKeys() != nil {
+		hints = append(hints, peopleKey+" "+f.T(text.RosterSwitch))
+	}
+	for _, k := range v.voteKeys() {
+		hints = append(hints, k.Name+" "+f.T(k.Description))
+	}
+	return sheetview.KeyHints(f, "", append(hints, "Shift+↑↓ "+f.T(text.KeyAgendaSelect)))
+}

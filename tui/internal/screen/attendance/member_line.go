@@ -1,0 +1,61 @@
+package attendance
+
+import (
+	"strings"
+
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// namesOnOneLine splits a list that is a single line at its commas. An office stays with the name
+// before it, and so do brackets. It returns nil unless that gives at least three names.
+func namesOnOneLine(typed string) (names []string) {
+	const fewest = 3
+	if strings.ContainsAny(strings.TrimSpace(typed), "\n\t|") {
+		return nil
+	}
+
+	isInBrackets := false
+	for part := range strings.SplitSeq(typed, ",") {
+		part = name.Normalize(part)
+		bare, _, _ := strings.Cut(part, "(")
+		switch {
+		case part == "":
+			continue
+		case names != nil && (isInBrackets || roster.IsOffice(strings.TrimSpace(bare))):
+			names[len(names)-1] += ", " + part
+		default:
+			names = append(names, part)
+		}
+		last := names[len(names)-1]
+		isInBrackets = strings.Count(last, "(") > strings.Count(last, ")")
+	}
+
+	if len(names) < fewest {
+		return nil
+	}
+	return names
+}
+
+// askOneOrSeveral returns the request that asks whether the typed line is one member, or has the
+// given names.
+func askOneOrSeveral(c *ui.Context, typed string, names []string) request.Request {
+	add := func(list string) ui.WithContext {
+		return func(c *ui.Context) request.Request {
+			added, err := addTypedMembers(c, list)
+			if err != nil {
+				return request.Error{Err: err}
+			}
+			return added
+		}
+	}
+
+	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.RosterOneOrSeveral), []dialog.Option{
+		{Label: c.T(text.RosterSeveralNames, len(names)), Result: add(strings.Join(names, "\n"))},
+		{Label: c.T(text.RosterOneName), Result: add(typed)},
+	}, nil)}
+}

@@ -28,17 +28,13 @@ var (
 	AgendaPasteTitle  = lang.Text{"Thay chương trình bằng các mục này?", "Replace the agenda with these items?"}
 	AgendaPasteAccept = lang.Text{"thay chương trình", "replace the agenda"}
 	AgendaPasteHint   = lang.Text{
-		"Dán tiếp để thêm mục. Sau khi thay, vẫn sửa được từng mục.",
-		"Paste again to add more. You can edit each item afterwards.",
+		"Dán tiếp để thêm mục. Muốn đổi một dòng, chọn dòng đó và nhấn F2.",
+		"Paste again to add more. To change a line, select it and press F2.",
 	}
 	AgendaQuestion = lang.Text{"Dùng chương trình này? [c/K]", "Use this agenda? [y/N]"}
 
-	AgendaRoleColumn    = lang.Text{"hiểu là", "read as"}
-	AgendaTextColumn    = lang.Text{"nội dung", "text"}
-	AgendaLeadColumn    = lang.Text{"phụ trách", "led by"}
-	AgendaMinutesColumn = lang.Text{"thời gian", "time"}
-	AgendaTypeColumn    = lang.Text{"loại mục", "type"}
-	AgendaSourceColumn  = lang.Text{"bản gốc", "as written"}
+	AgendaRoleColumn = lang.Text{"hiểu là", "read as"}
+	AgendaTextColumn = lang.Text{"nội dung", "text"}
 
 	AgendaLine     = lang.Text{"Dòng %d: %s", "Line %d: %s"}
 	AgendaItemType = lang.Text{"Loại mục: %s.", "Type: %s."}
@@ -48,14 +44,6 @@ var (
 
 	AgendaLineIs    = lang.Text{"Dòng này là:", "This line is:"}
 	AgendaLinesAre  = lang.Text{"Các dòng này là:", "These lines are:"}
-	AgendaRoleHints = []lang.Text{
-		{"1 2 3 mục cấp 1, 2, 3", "1 2 3 an item on that level"},
-		{"4 chữ: chương trình, biên bản", "4 text: programme, minutes"},
-		{"5 giải lao", "5 a break"},
-		{"6 phụ trách", "6 presenter"},
-		{"7 sang ngày", "7 next day"},
-		{"0 bỏ qua", "0 left out"},
-	}
 	KeyAgendaSelect = lang.Text{"chọn nhiều", "select"}
 	AgendaSelecting = lang.Text{
 		"Dùng ↑↓ để chọn thêm dòng. Nhấn v để thôi.", "Press ↑↓ to select more lines, and v to stop.",
@@ -66,8 +54,8 @@ var (
 
 	AgendaDay      = lang.Text{"ngày %d", "day %d"}
 	AgendaTextHint = lang.Text{
-		"Dòng này chỉ in trong chương trình. Muốn đưa vào biên bản, nhấn 4.",
-		"Only the programme prints this line. To move it to the minutes, press 4.",
+		"Dòng này chỉ in trong chương trình. Muốn đưa vào biên bản, nhấn F2.",
+		"Only the programme prints this line. To move it to the minutes, press F2.",
 	}
 	AgendaDayHint  = lang.Text{"Nếu đúng, nhấn 7.", "If so, press 7."}
 	AgendaLeadHint = lang.Text{"Phụ trách mục “%s”.", "Leads “%s”."}
@@ -85,6 +73,50 @@ var (
 		agendatext.AsDay:       {"ngày", "day"},
 		agendatext.AsColumns:   {"tên cột", "headings"},
 	}
+)
+
+// Texts for mending an agenda in its preview.
+var (
+	AgendaAsItem       = lang.Text{"chuyển thành mục", "make it an item"}
+	AgendaAsSubItem    = lang.Text{"chuyển thành mục con", "make it a sub-item"}
+	AgendaAsSubSubItem = lang.Text{"xếp dưới mục con", "put it under a sub-item"}
+	AgendaAsText       = lang.Text{"chuyển thành chữ dưới mục", "make it text in the programme"}
+	AgendaAsMinutes    = lang.Text{"đưa chữ vào biên bản", "move the text to the minutes"}
+	AgendaAsBreak      = lang.Text{"chuyển thành đón tiếp, giải lao", "make it a welcome or break"}
+	AgendaAsPresenter  = lang.Text{"chuyển thành người phụ trách", "make it the presenter"}
+	AgendaAsDay        = lang.Text{"sang ngày mới từ đây", "start a new day here"}
+	AgendaSameDay      = lang.Text{"không sang ngày mới", "stay on the same day"}
+	AgendaLeaveOut     = lang.Text{"bỏ dòng này", "leave it out"}
+
+	AgendaConfirmSeats = lang.Text{"xác nhận chỉ tiêu", "confirm the seats"}
+	AgendaNextQuestion = lang.Text{"câu hỏi tiếp", "next question"}
+	AgendaInMinutes    = lang.Text{"¶ Biên bản: %s", "¶ Minutes: %s"}
+	AgendaLeftOutHint  = lang.Text{
+		"Dòng này bị bỏ qua. Muốn lấy, nhấn +.", "This line is left out. To include it, press +.",
+	}
+	AgendaDetailHint = lang.Text{"Dòng này được điền sẵn ở bước sau.", "The next form proposes this detail."}
+
+	AgendaItemEdit     = lang.Text{"Sửa mục", "Edit the item"}
+	AgendaItemTitle    = lang.Text{"Nội dung", "Title"}
+	AgendaItemLead     = lang.Text{"Phụ trách", "Presenter"}
+	AgendaItemTime     = lang.Text{"Thời gian", "Time"}
+	AgendaItemTimeHint = lang.Text{"Như 14h00, 14h00-14h30 hoặc 15 phút.", "Such as 14:00, 14:00-14:30 or 15 min."}
+
+	AgendaMoveEndings = lang.Text{"tách người phụ trách", "split off presenters"}
+	AgendaEndingsTick = lang.Text{"Đánh dấu phần cuối là người phụ trách", "Tick the endings that name a presenter"}
+	AgendaEndingsHint = lang.Text{
+		"%d tên mục có thể kèm người phụ trách. Chọn F2 › “Tách người phụ trách”.",
+		"%d titles may end in a presenter. Choose F2 › “Split off presenters”.",
+	}
+
+	ConsentTitle = lang.Text{"Biểu quyết chung cho “%s”?", "One motion for “%s”?"}
+	ConsentTick  = lang.Text{
+		"Mục con được đánh dấu sẽ không biểu quyết riêng", "Ticked sub-items share its vote, and lose their own motions",
+	}
+	ConsentLastMinutes = lang.Text{
+		"Biểu quyết chung không ghi biên bản ấy là đã thông qua.", "A shared vote does not mark those minutes as approved.",
+	}
+	WithParentsVote = lang.Text{"biểu quyết chung", "in the vote above"}
 )
 
 // AgendaRole returns a word or two for the role of a line of an agenda. isDetail is true if the line

@@ -15,6 +15,8 @@ func (d describer) programmeDetails(b meeting.ProgrammeSet) eventDetails {
 		role := ""
 		if s.ProgrammeOnly {
 			role = d.T(text.ProgrammeOnly)
+		} else if s.WithParent {
+			role = d.T(text.WithParentsVote)
 		}
 		return ui.JoinParts(string(s.At), role, d.formatNote(strings.Join(s.Lines, "\n")))
 	}

@@ -163,10 +163,10 @@ func (r *row) item(index, level int, leadsAreText bool) Item {
 	return it
 }
 
-// name returns the row's title without a final full stop or semicolon. An ellipsis stays, and so
-// do the stops of "A.O.B.".
+// name returns the row's title without a final full stop, semicolon or colon. An ellipsis stays,
+// and so do the stops of "A.O.B.".
 func (r *row) name() string {
-	title := strings.TrimRight(strings.TrimSuffix(r.title, "./."), "; ")
+	title := strings.TrimRight(strings.TrimSuffix(r.title, "./."), ";: ")
 	if !dottedEnd().MatchString(title) {
 		title = strings.TrimSpace(strings.TrimSuffix(title, "."))
 	}

@@ -202,12 +202,16 @@ func (d *Draft) SetRole(first, last int, role Role) {
 // SwitchText makes the lines from first to last text in the programme. If they all are that
 // already, it moves them to the minutes.
 func (d *Draft) SwitchText(first, last int) {
-	isElsewhere := func(l Line) bool { return l.Role != AsText || l.InMinutes }
-	toMinutes := !slices.ContainsFunc(d.roles()[first:last+1], isElsewhere)
+	toMinutes := d.AreProgrammeText(first, last)
 	d.SetRole(first, last, AsText)
 	for _, r := range d.rows[first : last+1] {
 		r.isInMinutes = toMinutes
 	}
+}
+
+// AreProgrammeText reports whether all the lines from first to last are text in the programme.
+func (d *Draft) AreProgrammeText(first, last int) bool {
+	return !slices.ContainsFunc(d.roles()[first:last+1], func(l Line) bool { return l.Role != AsText || l.InMinutes })
 }
 
 // Include brings the lines from first to last into the agenda. A single line

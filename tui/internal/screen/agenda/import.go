@@ -24,11 +24,12 @@ type Import struct {
 	sources map[string]string // see meeting.OfferAnswers
 }
 
-// A rowEdit replaces some rows of an [Import] with others. The meeting may not exist yet, so
-// these rows have an Offer in place of a Title, and a [lineID] as their Item.
+// A rowEdit replaces some rows with others. The meeting of an [Import] may not exist yet, so
+// its rows have an Offer in place of a Title, and a [lineID] as their Item.
 type rowEdit struct {
-	old, rows []meeting.Placement
-	submitted *meeting.Submission // the only one of rows, if that is a motion with a majority of its own
+	old, rows  []meeting.Placement
+	submitted  *meeting.Submission // the only one of rows, if that is a motion with a majority of its own
+	withParent map[meeting.ID]bool // the new meeting.Slot.WithParent of some items
 }
 
 // lineID stands for the item on the line with the given index.

@@ -124,6 +124,7 @@ func (a Import) slotPayloads(m *meeting.Meeting, items []meeting.NewItem, with b
 		if known := m.Item(items[i].ID); known != nil {
 			old = known.Slot
 		}
+		slot.WithParent = a.isWithParent(it, old)
 		if !slot.Equal(old) {
 			set.Items = append(set.Items, meeting.ItemSlot{Item: items[i].ID, Slot: slot})
 		}

@@ -12,15 +12,14 @@ import (
 	"thuky/tui/internal/ledger/disclosure"
 	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 	"thuky/tui/internal/widget/sheetview"
 )
 
-// preview is a dialog that shows each line of a pasted or imported agenda with
-// its role, and the rows under each item. The user corrects them, and then accepts the agenda.
+// preview is a dialog that shows a pasted or imported agenda as its programme will print, with the
+// rows under each item. The user corrects it, and then accepts it.
 type preview struct {
 	sheetview.Roles
 
@@ -30,8 +29,9 @@ type preview struct {
 	accept  AcceptFunc
 	isNew   bool // the meeting has yet to be created
 
-	onRow     int  // the cursor is on this row of its line, counted from 1; 0 on the line itself
-	hasDigits bool // the last key typed a digit of the seats
+	onRow     int      // the cursor is on this row of its line, counted from 1; 0 on the line itself
+	hasDigits bool     // the last key typed a digit of the seats
+	undo      []func() // each reverses one change, the latest last
 
 	lines  []agendatext.Line
 	agenda Import           // the items that lines make
@@ -81,9 +81,15 @@ func opener(empty preview) ui.ReadTextFile {
 // if it returns an error.
 func (p *preview) appendText(content string) error {
 	start := len(p.lines)
+	p.draft.Locale, p.draft.Now = p.meeting.Info.Locale, p.meeting.Info.Start
+	restore := p.checkpoint()
 	if err := p.draft.Append(content); err != nil {
 		return err
 	}
+	if start > 0 {
+		p.undo = append(p.undo, restore)
+	}
+
 	p.refresh()
 	p.restoreLevels(start)
 	added := p.lines[start:]
@@ -167,6 +173,9 @@ func (p *preview) press(f widget.Frame, key string) (done bool, _ request.Reques
 	if p.typeSeats(key) {
 		return false, nil
 	}
+	if edit, ok := p.editItems(f, key); ok {
+		return false, edit
+	}
 	if edit, ok := p.editRows(f, key); ok {
 		p.IsSelecting = false
 		return false, edit
@@ -184,9 +193,10 @@ func (p *preview) press(f widget.Frame, key string) (done bool, _ request.Reques
 			replace, p.err = p.accept(p.acceptedAgenda())
 		}
 		return p.err == nil, replace
-	case p.onRow == 0 && p.changeRoles(key):
-		p.IsSelecting = false
-		p.refresh()
+	case key == "ctrl+z":
+		p.undoChange()
+	case p.onRow == 0 && p.roleChange(key) != nil:
+		p.change(p.roleChange(key))
 	default:
 		p.navigate(key)
 	}
@@ -201,72 +211,6 @@ func (p *preview) acceptedAgenda() Import {
 		accepted.seats = p.plan.seats
 	}
 	return accepted
-}
-
-// changeRoles applies a key to the selected lines, and reports whether the key
-// is one that changes them.
-func (p *preview) changeRoles(key string) bool {
-	first, last := p.Selection()
-	isLeftOut := p.lines[p.Cursor].Role == agendatext.LeftOut
-	switch {
-	case key == "1", key == "2", key == "3":
-		p.draft.SetLevel(first, last, int(key[0]-'0'))
-		p.draft.SetProgrammeOnly(first, last, false)
-	case key == "5":
-		p.draft.SetLevel(first, last, max(1, p.lines[first].Level))
-		p.draft.SetProgrammeOnly(first, last, true)
-	case key == "4":
-		p.draft.SwitchText(first, last)
-	case key == "6":
-		p.draft.SwitchPresenters(first, last)
-	case key == "7":
-		p.switchDay(first)
-	case key == "+", key == "space" && isLeftOut:
-		p.draft.Include(first, last)
-	case key == "0", key == "-", key == "delete", key == "space":
-		p.draft.SetRole(first, last, agendatext.LeftOut)
-	case key == "left", key == "ctrl+left":
-		p.draft.Shift(first, last, -1)
-	case key == "right", key == "ctrl+right":
-		p.draft.Shift(first, last, +1)
-	case key == "tab":
-		p.draft.LeadsAreText = !p.draft.LeadsAreText
-	default:
-		return false
-	}
-	return true
-}
-
-// switchDay starts a new day at the first item from the line with the given index on, or takes that back.
-func (p *preview) switchDay(line int) {
-	if next := p.itemAt(line-1) + 1; next < len(p.agenda.Items) {
-		p.draft.SwitchDay(p.agenda.Items[next].Line)
-	}
-}
-
-// Keys implements [dialog.Dialog].
-func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "ctrl+s", Description: text.AgendaPasteAccept}
-	if p.isNew {
-		next.Description = text.AgendaAccept
-	}
-	all = slices.Concat([]dialog.Key{dialog.CancelKey}, p.rowKeys())
-	if p.selectedRow().Part != meeting.Balloting {
-		all = slices.Insert(all, 0, dialog.Key{Name: "enter", Description: next.Description})
-	}
-	all = append(all, dialog.Key{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect})
-	if agendatext.CountDoubts(p.lines) > 0 {
-		all = append(all, dialog.Key{Name: "n", Description: text.KeyCheck})
-	}
-	if p.draft.HasGuessedLeads() {
-		all = append(all, dialog.Key{Name: "tab", Description: text.KeyAgendaLeads})
-	}
-	if p.onRow > 0 {
-		return next, all
-	}
-	return next, append(all,
-		dialog.Key{Name: "+", Description: text.KeyAgendaTake},
-		dialog.Key{Name: "←→", Description: text.KeyAgendaLevel})
 }
 
 // replaceAgendaFunc returns a function that replaces the agenda of the open

@@ -104,16 +104,24 @@ func (p *preview) sourcePicker(f widget.Frame, b meeting.Placement) dialog.Dialo
 	return dialog.NewPick(f.T(text.SourceAsk, b.Offer), options, nil).Unselected()
 }
 
-// moveToNextQuestion moves the cursor down to a row that asks something, and reports whether there is one.
-func (p *preview) moveToNextQuestion() bool {
+// nextQuestion returns the first row below the cursor that asks something, or nil if there is none.
+func (p *preview) nextQuestion() *previewRow {
 	rows := p.rows()
 	for _, r := range rows[p.cursorIn(rows)+1:] {
 		if p.isQuestion(r.business) {
-			p.moveToRow(r)
-			return true
+			return &r
 		}
 	}
-	return false
+	return nil
+}
+
+// moveToNextQuestion moves the cursor to the [preview.nextQuestion], and reports whether there is one.
+func (p *preview) moveToNextQuestion() bool {
+	next := p.nextQuestion()
+	if next != nil {
+		p.moveToRow(*next)
+	}
+	return next != nil
 }
 
 // navigate applies a key that moves the cursor. A selection consists of lines only.
@@ -125,10 +133,26 @@ func (p *preview) navigate(key string) {
 		p.moveToRow(rows[to])
 		return
 	}
+	if key == "n" {
+		p.moveToNextMark(rows, at)
+		return
+	}
+
 	before := p.Roles
-	p.Navigate(key, len(p.lines), func(i int) bool { return agendatext.StartsDoubt(p.lines, i) })
+	p.Navigate(key, len(p.lines), nil)
 	if p.Roles != before {
 		p.onRow = 0
+	}
+}
+
+// moveToNextMark moves the cursor from the row with the given index to the next doubt or question.
+// It wraps around.
+func (p *preview) moveToNextMark(rows []previewRow, from int) {
+	for _, r := range slices.Concat(rows[from+1:], rows[:from]) {
+		if p.isQuestion(r.business) || (r.business.Part == "" && agendatext.StartsDoubt(p.lines, r.line)) {
+			p.moveToRow(r)
+			return
+		}
 	}
 }
 
@@ -162,7 +186,7 @@ func (p *preview) typeSeats(key string) bool {
 	return true
 }
 
-// editRows applies a key that adds, edits, moves or removes rows, or undoes that. It returns any
+// editRows applies a key that adds, edits, moves or removes rows. It returns any
 // request for a form. ok is false for any other key.
 func (p *preview) editRows(f widget.Frame, key string) (_ request.Request, ok bool) {
 	if p.rowKeys() == nil {
@@ -170,7 +194,7 @@ func (p *preview) editRows(f widget.Frame, key string) (_ request.Request, ok bo
 	}
 	e, b := p.editorOf(f, p.itemAt(p.Cursor)), p.selectedRow()
 	first, last := p.Selection()
-	edits := key == "ctrl+e" || (key == "enter" && b.Offer == meeting.UnnamedElection)
+	edits := (key == "ctrl+e" && p.onRow > 0) || (key == "enter" && b.Offer == meeting.UnnamedElection)
 	switch {
 	case key == "enter" && p.isQuestion(b) && !edits:
 		return p.answer(f, b)
@@ -192,9 +216,6 @@ func (p *preview) editRows(f widget.Frame, key string) (_ request.Request, ok bo
 		p.moveRow(+1)
 	case p.onRow > 0 && (key == "delete" || key == "-"):
 		p.edit(rowEdit{old: []meeting.Placement{b}})
-	case key == "ctrl+z" && len(p.agenda.edits) > 0:
-		p.agenda.edits = slices.Clip(p.agenda.edits[:len(p.agenda.edits)-1])
-		p.refresh()
 	default:
 		return nil, false
 	}
@@ -246,7 +267,7 @@ func (p *preview) moveRow(by int) {
 			old = append(old, x)
 		}
 	}
-	p.edit(rowEdit{old, []meeting.Placement{moved}, p.plan.submitted[b]})
+	p.edit(rowEdit{old: old, rows: []meeting.Placement{moved}, submitted: p.plan.submitted[b]})
 	p.moveToRow(previewRow{line, moved})
 }
 
@@ -276,15 +297,16 @@ func (p *preview) addMotionOfLines(first, last int) {
 		lines[0] = cmp.Or(motionOfLine(lines[0]), wordsOfLine(lines[0]), lines[0])
 	}
 	e.rows = []meeting.Placement{{Part: meeting.Moving, Offer: strings.Join(lines, "\n"), Item: lineID(item)}}
-	p.draft.SetRole(first, last, agendatext.AsText)
-	p.edit(e)
+	p.change(func() {
+		p.draft.SetRole(first, last, agendatext.AsText)
+		p.agenda.edits = append(p.agenda.edits, e)
+	})
 	p.moveToRow(previewRow{item, e.rows[0]})
 }
 
 // edit applies e. The cursor stays, unless e adds an election that needs seats.
 func (p *preview) edit(e rowEdit) {
-	p.agenda.edits = append(p.agenda.edits, e)
-	p.refresh()
+	p.change(func() { p.agenda.edits = append(p.agenda.edits, e) })
 	if at := slices.IndexFunc(e.rows, p.isQuestion); at >= 0 {
 		p.moveToRow(previewRow{p.agenda.Items[p.itemAt(p.Cursor)].Line, e.rows[at]})
 	}
@@ -294,14 +316,9 @@ func (p *preview) edit(e rowEdit) {
 func (p *preview) editorOf(f widget.Frame, item int) rowEditor {
 	n := p.plan.items[item]
 	n.ID = lineID(p.agenda.Items[item].Line)
-	replace := func(old, rows []meeting.Placement) (request.Request, error) {
-		return request.Call(func() { p.edit(rowEdit{old: old, rows: rows}) }), nil
-	}
-	submit := func(old meeting.Placement, s meeting.Submission) (request.Request, error) {
-		row := meeting.Placement{Part: meeting.Moving, Offer: s.Question, Item: n.ID}
-		return request.Call(func() { p.edit(rowEdit{[]meeting.Placement{old}, []meeting.Placement{row}, &s}) }), nil
-	}
-	return rowEditor{f, p.meeting, p.plan.rows, n, replace, submit, p.plan.submitted}
+	apply := func(e rowEdit) (request.Request, error) { return request.Call(func() { p.edit(e) }), nil }
+	subItems := func() []consentItem { return p.consentItems(item) }
+	return rowEditor{f, p.meeting, p.plan.rows, n, apply, subItems, p.plan.submitted}
 }
 
 // rowKeys returns the keys that change rows, or nil if the cursor is not at an item that can have any.

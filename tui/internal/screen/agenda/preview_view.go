@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -16,89 +17,92 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/sheetview"
+	"thuky/tui/internal/widget/theme"
 )
 
-// A previewColumn is a column that follows the text of the items.
-type previewColumn struct {
-	label    lang.Text
-	maxWidth int
-	minText  int // the column appears only if it leaves this width for the text
-	cell     func(item int) string
-}
-
-// View implements [dialog.Dialog]. It draws each line after its role, and then
-// the selected line as it was written.
+// View implements [dialog.Dialog]. It draws the programme, and then remarks on the selected row.
 func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
-	sheet := p.Sheet(f, len(p.lines))
-	sheet.Title, sheet.Notes = f.T(text.AgendaPasteTitle), []string{f.T(text.AgendaPasteHint)}
+	page, rows := p.newProgrammePage(sheetview.Inner(f)), p.rows()
+	sheet := sheetview.Sheet{Title: f.T(text.AgendaPasteTitle), Widths: page.widths(), Footer: p.footer(page.Frame)}
 	if p.isNew {
 		sheet.Title = f.T(text.AgendaBoxTitle)
 	}
-	sheet.Footer = p.footer(f)
-	var columns []previewColumn
-	textWidth := sheet.Widths[1] // of a row without further columns
-	for _, c := range p.columns(f) {
-		width := 0
-		for i := range p.agenda.Items {
-			width = max(width, widget.Width(c.cell(i)))
+
+	var lines [][]sheetview.Cell
+	var distances []int
+	cursor := p.cursorIn(rows)
+	for i, r := range rows {
+		if i == cursor {
+			sheet.Cursor = len(lines)
 		}
-		isEmpty := width == 0
-		width = min(max(width, widget.Width(f.T(c.label))), c.maxWidth)
-		if isEmpty || sheet.Widths[1]-width-sheetview.Gap < c.minText {
-			continue
+		isSelected := i == cursor || (p.onRow == 0 && r.business.Part == "" && p.Selects(r.line))
+		for _, cells := range page.draw(r, isSelected) {
+			lines, distances = append(lines, cells), append(distances, i-cursor)
 		}
-		sheet.AddColumn(f, c.label, width)
-		columns = append(columns, c)
 	}
-	rows := p.rows()
-	sheet.Len, sheet.Cursor = len(rows), p.cursorIn(rows)
-	sheet.Row = func(index int) (int, []sheetview.Cell) {
-		r := rows[index]
-		if r.business.Part != "" {
-			return 0, p.businessCells(f, r, index == sheet.Cursor, textWidth)
-		}
-		return p.lines[r.line].Number, p.cells(f, r.line, columns)
-	}
+
+	sheet.Len, sheet.Distance = len(lines), func(i int) int { return distances[i] }
+	sheet.Row = func(i int) (int, []sheetview.Cell) { return 0, lines[i] }
 	return sheet.Draw(f), nil
 }
 
-// footer returns the lines below the rows. They offer the roles only while the cursor is on a line.
-func (p *preview) footer(f widget.Frame) []string {
-	line, summary := p.describe(f, p.Cursor), sheetview.Summary{
-		Counts:  ui.JoinParts(text.AgendaTally(f, p.lines, p.agenda.DetailLines), text.AgendaTextNotice(f, p.lines)),
-		Warning: p.warning(f), Err: p.err, Hints: text.AgendaRoleHints,
+// footer returns the lines below the programme, which fit in f.
+func (p *preview) footer(f widget.Frame) (footer []string) {
+	add := func(style theme.Style, words string) {
+		const maxLines = 3
+		if words != "" {
+			footer = append(footer, widget.StyleLines(style, widget.FirstLines(words, f.W, maxLines))...)
+		}
 	}
-	if p.onRow > 0 {
-		line.Doubt, line.Remark, summary.Hints = "", "", nil
+
+	first, last := p.Selection()
+	switch doubt := p.lines[p.Cursor].Doubt; {
+	case p.IsSelecting:
+		add(f.Theme.Strong, f.T(text.AgendaSelected, last-first+1)+" "+f.T(text.AgendaSelecting))
+	case last > first:
+		add(f.Theme.Strong, f.T(text.AgendaSelected, last-first+1))
+	case p.onRow > 0, doubt == agendatext.NoDoubt:
+		add(f.Theme.Dim, cmp.Or(p.remark(f), f.T(text.AgendaPasteHint)))
+	case doubt == agendatext.MayStartDay:
+		add(f.Theme.Warn, "? "+f.T(text.AgendaDoubt[doubt])+" "+f.T(text.AgendaDayHint))
+	default:
+		add(f.Theme.Warn, "? "+f.T(text.AgendaDoubt[doubt]))
 	}
-	b := p.selectedRow()
-	switch _, isProposed := p.plan.proposed[b.Offer]; {
-	case isTypeRow(b):
-		line.Remark = f.T(text.TypeRowHints[b.Part])
-	case p.asksForSeats(b) && isProposed:
-		line.Remark = f.T(text.ProposedSeatsHint)
-	case p.asksForSeats(b):
-		line.Remark = f.T(text.SeatsRowHint)
+
+	add(f.Theme.Strong, text.AgendaTally(f, p.lines, p.agenda.DetailLines))
+	if n := agendatext.CountLikely(p.agenda.Endings(-1)); n > 1 {
+		add(f.Theme.Warn, f.T(text.AgendaEndingsHint, n))
 	}
-	return p.Footer(f, line, summary)
+	add(f.Theme.Warn, p.warning(f))
+	if p.err != nil {
+		add(f.Theme.Bad, "! "+text.Explain(f, p.err))
+	}
+	return footer
 }
 
-// businessCells returns the row for a piece of business, which ends with its [preview.terms]. width
-// is that of the text.
-func (p *preview) businessCells(f widget.Frame, r previewRow, isSelected bool, width int) []sheetview.Cell {
-	b, mark, style := r.business, "· ", f.Theme.Dim
-	if p.isQuestion(b) {
-		mark, style = "? ", f.Theme.Warn
+// remark returns a sentence about the selected line or row, or "".
+func (p *preview) remark(f widget.Frame) string {
+	b, line, item := p.selectedRow(), p.lines[p.Cursor], p.itemToEdit()
+	switch _, isProposed := p.plan.proposed[b.Offer]; {
+	case isTypeRow(b):
+		return f.T(text.TypeRowHints[b.Part])
+	case p.asksForSeats(b) && isProposed:
+		return f.T(text.ProposedSeatsHint)
+	case p.asksForSeats(b):
+		return f.T(text.SeatsRowHint)
+	case p.onRow > 0:
+	case slices.Contains(p.agenda.DetailLines, p.Cursor):
+		return f.T(text.AgendaDetailHint)
+	case line.Role == agendatext.LeftOut:
+		return f.T(text.AgendaLeftOutHint)
+	case line.Role == agendatext.AsText && !line.InMinutes:
+		return f.T(text.AgendaTextHint)
+	case line.Role == agendatext.AsPresenter:
+		return f.T(text.AgendaLeadHint, p.agenda.Items[item].Name)
+	case line.Role == agendatext.AsItem && ownType(p.plan.items[item].Part) != meeting.Other:
+		return f.T(text.AgendaItemType, f.T(p.plan.items[item].Part.Name()))
 	}
-	label := strings.Repeat("  ", p.lines[r.line].Level) + mark + text.BusinessLabel(f, p.meeting, b)
-	if terms := p.terms(f, b); terms != "" {
-		label = widget.Truncate(label, max(width/3, width-widget.Width(" · "+terms))) + " · " + terms
-	}
-	cursor := sheetview.Cell{Style: style}
-	if isSelected {
-		cursor, style = sheetview.Cell{Text: "▸", Style: f.Theme.Selected}, style.Underline(true)
-	}
-	return []sheetview.Cell{cursor, {Text: label, Style: style}}
+	return ""
 }
 
 // terms returns the majority of a motion, or the seats and candidates of an election, or the
@@ -137,33 +141,6 @@ func (p *preview) warning(f widget.Frame) string {
 	return strings.TrimSpace(p.dropped[f.Lang] + warning)
 }
 
-// columns returns the columns that can follow the text of the items.
-func (p *preview) columns(f widget.Frame) []previewColumn {
-	items := p.agenda.Items
-	return []previewColumn{
-		{text.AgendaLeadColumn, max(12, f.W/8), 20, func(i int) string { return items[i].Lead }},
-		{text.AgendaMinutesColumn, 21, 20, func(i int) string { return FormatTiming(f, items[i]) }},
-		{text.AgendaTypeColumn, max(16, f.W/8), 28, func(i int) string { return p.typeName(f, i) }},
-		{text.AgendaSourceColumn, f.W / 4, 50, func(i int) string {
-			if source := p.lines[items[i].Line].Source; source != ItemHeading(items[i]) {
-				return source
-			}
-			return ""
-		}},
-	}
-}
-
-// typeName returns the type of the item with the given index, or "" for an ordinary item.
-func (p *preview) typeName(f widget.Frame, item int) string {
-	if p.agenda.Items[item].Slot.ProgrammeOnly {
-		return f.T(text.ProgrammeOnly)
-	}
-	if ownType(p.plan.items[item].Part) == meeting.Other {
-		return ""
-	}
-	return f.T(p.plan.items[item].Part.Name())
-}
-
 // itemAt returns the index of the item that the line belongs to or follows, or
 // -1 if there is none.
 func (p *preview) itemAt(line int) int {
@@ -173,26 +150,10 @@ func (p *preview) itemAt(line int) int {
 	return next - 1
 }
 
-// cells returns the row for the line with the given index.
-func (p *preview) cells(f widget.Frame, index int, columns []previewColumn) []sheetview.Cell {
-	line, item := p.lines[index], p.itemAt(index)
-	roles := p.Roles
-	if p.onRow > 0 { // no line is selected
-		roles.MoveTo(-1)
-	}
-	cells := roles.Cells(f, index, p.describe(f, index))
-	switch line.Role {
-	case agendatext.AsText:
-		cells[1].Text = strings.Repeat("  ", p.agenda.Items[item].Level) + "¶ " + line.Source
-	case agendatext.AsPresenter:
-		cells[1].Text = strings.Repeat("  ", line.Level) + line.Source
-	case agendatext.AsItem:
-		cells[1].Text = strings.Repeat("  ", line.Level-1) + ItemHeading(p.agenda.Items[item])
-		for _, c := range columns {
-			cells = append(cells, sheetview.Cell{Text: c.cell(item), Style: cells[1].Style})
-		}
-	}
-	return cells
+// startsDay reports whether the line with the given index is the first item of a later day.
+func (p *preview) startsDay(line int) bool {
+	items, at := p.agenda.Items, p.itemAt(line)
+	return at > 0 && items[at].Line == line && items[at].Slot.Day != items[at-1].Slot.Day
 }
 
 // FormatTiming returns the day, the clock time and the duration of an item that was read. Any may be missing.
@@ -212,29 +173,6 @@ func FormatTiming(l lang.Speaker, it agendatext.Item) string {
 func ItemHeading(it agendatext.Item) string {
 	heading := name.Normalize(it.Label + " " + it.Name)
 	return strings.Join(append([]string{heading}, it.Slot.Lines[:it.RowText]...), " ¶ ")
-}
-
-// describe returns the line with the given index as it was written, with any doubt or type.
-func (p *preview) describe(f widget.Frame, index int) sheetview.RoleLine {
-	l, isDetail := p.lines[index], slices.Contains(p.agenda.DetailLines, index)
-	line := sheetview.RoleLine{
-		Number: l.Number, Role: text.AgendaRole(l, isDetail), Text: l.Source, Doubt: f.T(text.AgendaDoubt[l.Doubt]),
-		Faint: (l.Role == agendatext.LeftOut && !isDetail) || l.Role == agendatext.AsColumns,
-	}
-	switch item := p.itemAt(index); {
-	case l.Doubt == agendatext.MayStartDay:
-		line.Doubt += " " + f.T(text.AgendaDayHint)
-	case l.Role == agendatext.AsItem && p.typeName(f, item) != "":
-		line.Remark = f.T(text.AgendaItemType, p.typeName(f, item))
-	case l.Role == agendatext.AsText && !l.InMinutes:
-		line.Remark = f.T(text.AgendaTextHint)
-	case l.Role == agendatext.AsPresenter:
-		for p.agenda.Items[item].Level > l.Level {
-			item--
-		}
-		line.Remark = f.T(text.AgendaLeadHint, p.agenda.Items[item].Name)
-	}
-	return line
 }
 
 // HasPrivateText reports whether the agenda has a private note or a confidential heading. It

@@ -22,25 +22,32 @@ type rowEditor struct {
 	plan    []meeting.Placement
 	item    meeting.NewItem
 
-	// replace returns the request that puts rows in the place of old. It has no side effects.
-	replace func(old, rows []meeting.Placement) (request.Request, error)
-	// submit is like replace for the motion s, which has a majority of its own.
-	submit func(old meeting.Placement, s meeting.Submission) (request.Request, error)
-	// submitted holds such motions until they are recorded.
+	// apply returns the request that makes an edit. It has no side effects.
+	apply func(rowEdit) (request.Request, error)
+	// subItems returns the sub-items that a motion of the item could decide.
+	subItems func() []consentItem
+	// submitted holds the motions with a majority of their own until they are recorded.
 	submitted map[meeting.Placement]*meeting.Submission
 }
 
 // editorOf returns the editor for an item of the open meeting.
 func editorOf(c *ui.Context, it *meeting.Item) rowEditor {
-	replace := func(old, rows []meeting.Placement) (request.Request, error) {
-		return c.RecordTogether(c.Meeting.EventsToReplaceRows(old, rows, nil, c.NewID), nil)
+	m := c.Meeting
+	apply := func(e rowEdit) (request.Request, error) {
+		var bodies []meeting.Body
+		if e.submitted != nil {
+			bodies, e.rows = []meeting.Body{meeting.MotionSubmitted{Item: it.ID, Submission: *e.submitted}}, nil
+		}
+		rows := m.EventsToReplaceRows(e.old, e.rows, nil, c.NewID)
+		return c.RecordTogether(slices.Concat(bodies, rows, consentPayloads(m, e.withParent)), nil)
 	}
-	submit := func(old meeting.Placement, s meeting.Submission) (request.Request, error) {
-		bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{old}, nil, nil, c.NewID)
-		submitted := meeting.MotionSubmitted{Item: it.ID, Submission: s}
-		return c.RecordTogether(append([]meeting.Body{submitted}, bodies...), nil)
-	}
-	return rowEditor{c.Frame, c.Meeting, c.Meeting.Plan(), it.NewItem, replace, submit, nil}
+	subItems := func() []consentItem { return consentItems(m, it) }
+	return rowEditor{c.Frame, m, m.Plan(), it.NewItem, apply, subItems, nil}
+}
+
+// replace returns the request that puts rows in the place of old.
+func (e rowEditor) replace(old, rows []meeting.Placement) (request.Request, error) {
+	return e.apply(rowEdit{old: old, rows: rows})
 }
 
 func (e rowEditor) form(title string, field dialog.Field, submit func(string) (request.Request, error)) *dialog.Form {
@@ -55,9 +62,18 @@ func (e rowEditor) ownMotion() meeting.Placement {
 	return meeting.Placement{Part: meeting.Moving, Offer: e.item.AsMotion(), Item: e.item.ID}
 }
 
-// addMotion returns the request that adds a motion in the words of the item. If the item has
-// that motion already, it asks for the words of another.
+// addMotion returns the request that adds a motion in the words of the item. If its sub-items have
+// guessed motions, it offers to replace those. If the item has that motion already, it asks for
+// the words of another.
 func (e rowEditor) addMotion() request.Request {
+	if subItems := e.subItems(); slices.ContainsFunc(subItems, consentItem.hasMotions) {
+		return ui.BuildDialog(func() dialog.Dialog { return e.consentList(subItems) })
+	}
+	return e.addSeparateMotion()
+}
+
+// addSeparateMotion is like [rowEditor.addMotion], but leaves the sub-items as they are.
+func (e rowEditor) addSeparateMotion() request.Request {
 	if slices.Contains(e.plan, e.ownMotion()) {
 		return e.editMotion(meeting.Placement{})
 	}
@@ -84,10 +100,10 @@ func (e rowEditor) motionForm(c *ui.Context, old meeting.Placement) *dialog.Form
 	return motions.PlannedMotionForm(&own, e.T(text.MotionRowTitle, e.item.Name), old.Offer, e.submitted[old],
 		func(words string, s *meeting.Submission) (request.Request, error) {
 			if s != nil {
-				return e.submit(old, *s)
+				words = s.Question
 			}
 			row := meeting.Placement{Part: meeting.Moving, Offer: words, Item: e.item.ID}
-			return e.replace([]meeting.Placement{old}, []meeting.Placement{row})
+			return e.apply(rowEdit{old: []meeting.Placement{old}, rows: []meeting.Placement{row}, submitted: s})
 		})
 }
 

@@ -87,7 +87,7 @@ func TestNextStep_HoldsOwnAgendaAsItsRowsSay(t *testing.T) {
 		"year-end": "1. Khai mạc|2. Suy tôn, đề nghị tặng Giấy khen|3. Chấm điểm, bình xét thi đua|4. Bế mạc",
 	} {
 		t.Run(key, func(t *testing.T) {
-			s := planOwnAgenda(t, key, strings.Split(agenda, "|")...).Press("f4")
+			s := planOwnAgenda(t, key, strings.Split(agenda, "|")...).Press("home", "f4")
 			wantVotesHeldAsPlanned(s)
 			s.Assert(len(s.M().Rounds) > 1, "only %d vote was held", len(s.M().Rounds))
 		})

@@ -204,7 +204,7 @@ func TestAgenda_SelectsElectionOfStartedItem(t *testing.T) {
 func TestAgendaRows_ElectionTakesOverOfferWithItsName(t *testing.T) {
 	s := planOwnAgenda(t, "annual", "1. Election of Chair and Treasurer", "2. To elect an auditor",
 		"3. Election of President")
-	s.Press("f4").Show(ui.NominationsScreen).Press("right", "ctrl+e", "ctrl+u", "President", "ctrl+s")
+	s.Press("home", "f4").Show(ui.NominationsScreen).Press("right", "ctrl+e", "ctrl+u", "President", "ctrl+s")
 	s.Choose(text.TitleAdd)
 	s.Press("Auditor", "ctrl+s")
 	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: President")

@@ -161,7 +161,7 @@ func TestOwnProgramme_GivesNoTimeToItemAddedWithoutDuration(t *testing.T) {
 func TestRunSheet_FollowsNoGuessedRow(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "year-end", "1. Thông qua báo cáo tổng kết và bảng điểm năm 2020", "2. Bầu Tổ kiểm phiếu",
-		"3. Đề cử", "4. Bình xét thi đua", "5. Ký giao ước", "6. Thông qua nghị quyết; bế mạc").Press("f4")
+		"3. Đề cử", "4. Bình xét thi đua", "5. Ký giao ước", "6. Thông qua nghị quyết; bế mạc").Press("home", "f4")
 	s.Assert(s.M().ItemHas(s.M().Items[1], meeting.Tellers), "the rows are %v", s.M().Plan())
 	for _, m := range []*meeting.Meeting{s.M(), closeAndSchedule(s)} {
 		d := paper.RunSheet(m)[0]
@@ -179,9 +179,9 @@ func TestAgendaPreview_MarksLinesThatGiveDetails(t *testing.T) {
 	s.Resize(120, 40)
 	s.Paste(ownProgramme)
 	for _, line := range []string{"Hội nghị tổng kết năm", "của Cụm Mây", "Thời gian: 14h00", "Địa điểm:", "Chủ trì:"} {
-		s.Assert(strings.Contains(s.LineWith(line), "thông tin"), "%q is not marked", line)
+		s.Assert(strings.Contains(s.LineWith(line), "→"), "%q is not marked", line)
 	}
-	s.Assert(strings.Contains(s.LineWith("SỞ MÂY"), "bỏ qua"), "the letterhead is not left out")
+	s.Assert(strings.Contains(s.LineWith("SỞ MÂY"), "×"), "the letterhead is not left out")
 }
 
 func TestHeadsForm_KeepsLongNameWhenNextIsTyped(t *testing.T) {

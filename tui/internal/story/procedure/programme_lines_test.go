@@ -72,7 +72,7 @@ func TestPreview_ProposesSeatsThatCountOnlyAfterEnter(t *testing.T) {
 		"1. Election of three committee members and two auditors", "2. Election of two Treasurer", "3. Close")
 	s.WantRow("Committee members", "3 seats? Enter confirms")
 	s.WantRow("Vote: Treasurer", "2 seats? Enter confirms")
-	m := s.Press("enter", "4", "f4").M()
+	m := s.Press("enter", "4", "home", "f4").M()
 	got := ui.JoinNames(m.Titles, func(t *meeting.Title) string { return fmt.Sprint(t.Name, " ", t.Rule.Quota) })
 	s.Assert(got == "Committee members 3, Auditors 4", "the elections are %s", got)
 	s.Press("end", "f5") // any other change of the plan
@@ -91,7 +91,7 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 	if len(m.Titles) != 2 || m.Titles[1].From != "" {
 		t.Errorf("with nominees of its own, the awards are %+v", m.Titles)
 	}
-	s := planOwnAgenda(t, "year-end", agenda...).Press("enter", "2", "f4")
+	s := planOwnAgenda(t, "year-end", agenda...).Press("enter", "2", "home", "f4")
 	s.Assert(len(s.M().Titles) == 1, "the second award did not wait for its answer")
 	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc").Want("○ Election")
 	s.Press("enter", "f4").Want(text.ChooseTarget[lang.English])

@@ -105,7 +105,7 @@ func TestAgenda_PasteShowsProposedTypes(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Created(5)).Show(ui.AgendaScreen)
 	s.Paste("1. Minutes of the Finance Committee\n2. Pledge of Allegiance\n3. Treasurer's report")
-	s.WantRow("Treasurer's report", "Báo cáo")
+	s.Press("end").Want("Loại mục: Báo cáo")
 	s.Press("enter")
 	for _, it := range s.M().Items[:2] {
 		s.Assert(it.Part == meeting.Other, "%s is %s", it.Name, it.Part)

@@ -58,7 +58,7 @@ func TestOwnAgenda_ReplacesSampleElections(t *testing.T) {
 		"3. Members sign, as this is an election year")
 	s.Want("· Vote: Secretary · 1 seat", "? Vote: Committee · How many seats?", "? Which elections?")
 	s.WantNot("Vice-Chair", "Not on the agenda")
-	m := s.Press("f4").M()
+	m := s.Press("home", "f4").M()
 	wantElections(s, m, "Secretary 1", "Treasurer 1")
 	for _, kind := range paper.Kinds() {
 		printed := fmt.Sprint(kind.Build(m))
@@ -196,7 +196,7 @@ func TestPreview_MovesRowsAndAddsOtherBusiness(t *testing.T) {
 }
 
 func TestNextStep_AsksForElectionsWhoseItemWasRemoved(t *testing.T) {
-	s := planOwnAgenda(t, "annual", "1. Nominations", "2. Elections", "3. Close").Press("f4")
+	s := planOwnAgenda(t, "annual", "1. Nominations", "2. Elections", "3. Close").Press("home", "f4")
 	s.SelectItem(1).Press("delete", "home", "enter")
 	storytest.WantStep(s, lang.English, text.DueElections, "Nominations")
 }

@@ -1,0 +1,100 @@
+package procedure_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+func TestAgendaPreview_LooksLikeProgramme(t *testing.T) {
+	s := planOwnAgenda(t, "board", "Kite Club", "Agenda", "19:00\tRoof.\tAlma Reed", "19:20\tClose\tDev Marsh")
+	s.Want("× Kite Club", "19:00–19:20  Roof  ")
+	s.WantRow("19:00–19:20", "Alma Reed")
+	s.WantNot("read as", "level 1", "Line 3", "0 left out")
+
+	s.Press("end", "f2").ChooseRow(text.Capitalise(text.AgendaLeaveOut[lang.English]))
+	s.Want("× 19:20")
+	s.Press("ctrl+z").WantNot("× 19:20")
+}
+
+func TestAgendaPreview_EditsTimeTitleAndPresenter(t *testing.T) {
+	s := planOwnAgenda(t, "board", "1. Rooof (10 min)", "Presenter: Alma Reed", "2. Close").Press("ctrl+e")
+	s.Answer(text.AgendaItemTitle, "Roof").Answer(text.AgendaItemLead, "Dev Marsh")
+	s.Answer(text.AgendaItemTime, "25:00").Press("f4").Want("This time cannot be read")
+	s.WantNoEvents(func() { s.Answer(text.AgendaItemTime, "7-7.30 pm").Press("f4") })
+
+	it := s.Press("f4").M().Items[0]
+	s.Assert(it.Name == "Roof" && it.Who == "Dev Marsh" && it.Slot.At == "19:00" && it.Minutes == 30, "got %+v", it)
+}
+
+func TestAgendaPreview_MovesOnlyTickedEndings(t *testing.T) {
+	s := planOwnAgenda(t, "board",
+		"1. Roof (Alma Reed).", "2. Gate (draft)", "3. Kites (4 sets)", "4. Pond (Dev Marsh)")
+	s.Want("3 titles may end in a presenter")
+	s.Press("f2", "enter", "down", "space", "enter", "f4")
+
+	got := ui.Labels(s.M().Items, func(it *meeting.Item) string { return it.Name + "|" + it.Who })
+	s.Assert(slices.Equal(got, []string{"Roof|Alma Reed", "Gate (draft)|", "Kites (4 sets)|", "Pond|Dev Marsh"}),
+		"%q", got)
+}
+
+func TestAgendaPreview_ButtonSaysThatItConfirmsSeats(t *testing.T) {
+	s := planOwnAgenda(t, "annual", "1. Election of two auditors", "2. Close")
+	s.Want("Confirm the seats")
+
+	m := s.Press("f4", "f4").M()
+	s.Assert(len(m.Titles) == 1 && m.Titles[0].Rule.Quota == 2, "the elections are %+v", m.Titles)
+}
+
+func TestProgramme_PrintsEachDayWithItsDate(t *testing.T) {
+	s := story.Open(t, nil).Press("+", "enter")
+	s.Paste("Ngày 14/01/2021\n14h00 - 14h15 Khai mạc\n14h15 - 17h00 Thảo luận\nNgày 16/01/2021\n8-11h30 Bế mạc")
+	s.Want("Ngày 3 · 16/01/2021")
+
+	m := storytest.LastMeeting(s.Press("f4", "Cụm Mây", "f4"))
+	script := export.Text(paper.RunSheet(m)[0])
+	const want = "14 giờ 00, ngày 14 tháng 01 năm 2021 - 11 giờ 30, ngày 16 tháng 01 năm 2021"
+	s.Assert(strings.Contains(script, want) && !strings.Contains(script, "16/01"), "the script is %s", script)
+}
+
+func planConsentCalendar(t *testing.T) *story.Story {
+	t.Helper()
+	return planOwnAgenda(t, "board",
+		"I. Consent calendar", "1. Approval of invoices", "2. Approval of claims", "3. Approval of rents", "II. Roof")
+}
+
+func TestConsentCalendar_VoteTakesTickedSubItems(t *testing.T) {
+	for place, keys := range map[string]string{
+		"preview": "home f5 end space enter f4", "agenda": "f4 home f5 end space enter",
+	} {
+		t.Run(place, func(t *testing.T) {
+			s := planConsentCalendar(t).Press(strings.Fields(keys)...)
+			m := s.M()
+			s.Assert(len(m.Plan()) == 2 && m.Plan()[1].Item == m.Items[3].ID, "the rows are %v", m.Plan())
+			s.Assert(m.IsWaiting(m.Items[1]), "a sub-item was taken before the vote")
+
+			s.Press("home", "enter", "f4").Type("5 0")
+			s.Press("f4").Declare()
+			m = s.M()
+			s.Assert(m.NextItem() == m.Items[3], "the next item is %v", m.NextItem())
+			s.WantMinutes("Approval of invoices", "Approval of claims")
+		})
+	}
+}
+
+func TestConsentCalendar_CanBeDeclinedAndUndone(t *testing.T) {
+	s := planConsentCalendar(t).Press("f4", "home", "f5", "enter")
+	wantRows(s, "1 Motion: Consent calendar")
+
+	m := s.Press("ctrl+z", "home", "f5", "ctrl+a", "enter").M()
+	s.Assert(len(m.Plan()) == 4 && !m.SharesParentsVote(m.Items[1]), "the rows are %v", m.Plan())
+}

@@ -26,6 +26,6 @@ var (
 var (
 	ResolutionAdd  = lang.Text{"dán hoặc chọn tệp", "paste it or choose a file"}
 	ResolutionPick = lang.Text{
-		"Dán nghị quyết, hoặc chọn tệp hay gõ đường dẫn", "Paste the resolution, choose its file or type a path",
+		"Dán nghị quyết, hoặc chọn tệp hay gõ đường dẫn", "Paste the text, choose its file or type a path",
 	}
 )

@@ -25,7 +25,7 @@ func (p *plan) describe(o offer) (lines []string) {
 // If no word changes, it returns the new text.
 func (e effect) excerpts() (lines []string) {
 	const neighbours = 4
-	pieces := worddiff.Diff(text.WithoutEmphasis(e.was), text.WithoutEmphasis(e.now))
+	pieces := joinCloseChanges(worddiff.Diff(text.WithoutEmphasis(e.was), text.WithoutEmphasis(e.now)))
 	pieces = slices.Concat([]worddiff.Piece{{}}, pieces, []worddiff.Piece{{}})
 	for i, piece := range pieces {
 		if piece.Removed+piece.Added == "" {
@@ -47,6 +47,22 @@ func (e effect) excerpts() (lines []string) {
 		return []string{collapseSpace(e.now)}
 	}
 	return lines
+}
+
+// joinCloseChanges joins the changes that only one word separates, as in "HỘI NGHỊ → ĐẠI HỘI".
+func joinCloseChanges(pieces []worddiff.Piece) []worddiff.Piece {
+	for i := len(pieces) - 2; i > 0; i-- {
+		if i+1 == len(pieces) || len(strings.Fields(pieces[i].Same)) != 1 {
+			continue
+		}
+
+		first, word, last := pieces[i-1], " "+pieces[i].Same+" ", pieces[i+1]
+		pieces = slices.Replace(pieces, i-1, i+2, worddiff.Piece{
+			Removed: collapseSpace(first.Removed + word + last.Removed),
+			Added:   collapseSpace(first.Added + word + last.Added),
+		})
+	}
+	return pieces
 }
 
 // describeTerm returns the title of each document that the term changes, and below it those changes.

@@ -199,6 +199,31 @@ func TestReplaceAll_MakesNoTermOfRespeltName(t *testing.T) {
 	c.Assert(c.M().HouseStyle.Terms == nil, "the name became a term")
 }
 
+func TestReplaceAll_ListsTermInEveryDocument(t *testing.T) {
+	t.Parallel()
+	c := newEditingCase(t, vietnameseCase)
+	c.edit("Zeta").Press("ctrl+f", "Hội nghị", "tab", "Đại hội", "ctrl+a")
+
+	seen := c.Screen()
+	for range 12 {
+		seen += c.Press("pgdown").Screen()
+	}
+	for _, want := range []string{"PgDn", "[Hội nghị → Đại hội] kết thúc", "Tin ngắn:"} {
+		c.Assert(strings.Contains(seen, want), "the preview lacks %q", want)
+	}
+}
+
+func TestTidying_CorrectsNoMotion(t *testing.T) {
+	t.Parallel()
+	const motion = "Lập tổ quỹ gồm Hà Thị Cúc và kế toán"
+	c, guest := newEditingCase(t, vietnameseCase), meeting.Person{Honorific: "bà", Name: "Hà Thị Cúc"}
+	c.record(append(carriedMotion("n", motion), meeting.GuestChanged{Guest: meeting.Guest{ID: "g1", Person: guest}})...)
+
+	c.edit("Zeta").Choose(text.TidyName).Press("enter", "ctrl+z", "ctrl+y", "esc")
+	wantPrinted(t, c.Story, 1, "gồm bà Hà Thị Cúc")
+	c.Assert(c.M().Round("n").Subject == motion, "the motion is %q", c.M().Round("n").Subject)
+}
+
 func TestReplaceAll_ReachesOrganisationAwardsSpeechesAndActions(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, vietnameseCase)

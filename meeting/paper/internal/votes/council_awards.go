@@ -70,7 +70,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 			if sharedBase == "" {
 				votes += "/" + w.formatBase(r, n)
 			}
-			prose.AddNumberedRow(&t, prose.UpperFirst(w.NameForSentence(n.Name)), w.M.Title(r.Title).OnPaper(),
+			prose.AddNumberedRow(&t, prose.UpperFirst(w.nameWithOffice(r, n.Name)), w.M.Title(r.Title).OnPaper(),
 				votes, n.ShareUnder(r.Rule).Format(w.Lang()), w.candidateResultLabel(r, n))
 		}
 	}
@@ -87,6 +87,19 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	w.WriteParagraphf("%s %s %s", w.paperAndVoteCountSentences(&wholePaper), w.attendanceAtVoteSentences(awardVotes[0]),
 		outcome)
 	w.WriteBlocks(t)
+}
+
+// nameWithOffice returns the name of a candidate in r, followed by any office.
+func (w *Writer) nameWithOffice(r *meeting.Round, candidate string) string {
+	if listed := w.NameForSentence(candidate); listed != candidate { // it has the office
+		return listed
+	}
+	for i, office := range w.officesInTable(r) {
+		if office != "" && r.Candidates[i].Name == candidate {
+			return candidate + ", " + office
+		}
+	}
+	return candidate
 }
 
 // formatBase formats the total of which the candidate n needed a share in the vote r. It says

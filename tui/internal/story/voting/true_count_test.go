@@ -180,6 +180,20 @@ func TestVietnameseBallot_AsksForTellersAndPrintsOffices(t *testing.T) {
 	s.Press("f4").WantText(text.IssuedLabel)
 }
 
+func TestCouncil_TableOfAwardsGivesOfficeOfNominee(t *testing.T) {
+	bodies := story.WithSetup(withConciseMinutes(storytest.CouncilOfNine()), func(s *meeting.Setup) {
+		s.Info.Form.Persons, s.Info.Cluster = true, "Hội đồng Thi đua - Khen thưởng Trường Mây"
+		s.Titles[1].Rule, s.Titles[2].Rule = s.Titles[0].Rule, s.Titles[0].Rule
+	})
+	s := story.Open(t, slices.Insert(bodies, len(bodies)-1, []meeting.Body{
+		meeting.Nominated{Title: "c", NewNominee: meeting.NewNominee{ID: "guest", Name: "Lê Thị Mẫu"}},
+		meeting.NomineePositionSet{Title: "c", Nominee: "guest", Position: "Giáo viên"},
+	}...))
+
+	perform(s, "f4 left {8} f4 {8} enter {8} enter {8} f4 enter f4 {8} f4 enter f4 {8} enter {8} enter {8} f4 enter")
+	wantPrinted(s, "Danh hiệu, hình thức khen thưởng", "Lê Thị Mẫu, Giáo viên Bằng khen")
+}
+
 func TestVietnameseBallotOnMotion_AsksForTeller(t *testing.T) {
 	s := story.Open(t, storytest.MeetingOfPeople())
 	perform(s, "f5 {Mua bàn} f5 {bỏ phiếu} enter {5} enter {Tạ Văn Mẫu} f4")

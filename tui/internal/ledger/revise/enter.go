@@ -46,6 +46,10 @@ func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 		if d.replaceRollCallMarks(past, b) {
 			return
 		}
+	case meeting.VoteCast, meeting.AnswerGiven:
+		if d.replaceAnswer(b) {
+			return
+		}
 	case meeting.NomineeRemoved:
 		d.removeFrom(d.at, refersTo(b.Nominee))
 	case meeting.NomineePositionSet:
@@ -68,6 +72,27 @@ func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 	default:
 		d.insert(d.at, d.newEntry(b, d.seq, d.Now()))
 	}
+}
+
+// replaceAnswer puts b in place of the same member's last answer in a roll call, so that the minutes
+// do not say that they changed it. It reports false if they gave none.
+func (d *Draft) replaceAnswer(b meeting.Body) bool {
+	var answers []int // the latest first
+	for i, e := range slices.Backward(d.Entries[:d.at]) {
+		if meeting.SetsAnew(b, e.Body) {
+			answers = append(answers, i)
+		}
+	}
+
+	switch {
+	case len(answers) == 0:
+		return false
+	case len(answers) > 1 && reflect.DeepEqual(d.Entries[answers[1]].Body, b): // the change itself was the mistake
+		d.remove(answers[0])
+	default:
+		d.replace(answers[0], b)
+	}
+	return true
 }
 
 // replace gives entry i the payload b. The entry keeps its ID, to which others refer.

@@ -57,7 +57,7 @@ func rivalsLine(c *ui.Context, r *meeting.Round) string {
 	verdict, _ := r.Count() // it has no names after an error
 	var rivals []string
 	for i, n := range verdict.Names {
-		rivals = append(rivals, numberedRival(r, i)+": "+r.FormatVotes(c.Lang, n.Agree))
+		rivals = append(rivals, numberedRival(r, i)+" ("+r.FormatVotes(c.Lang, n.Agree)+")")
 	}
 	return ui.JoinParts(rivals...)
 }

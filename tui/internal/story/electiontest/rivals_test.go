@@ -77,6 +77,19 @@ func TestRollCall_TakesRivalByNameOrFromList(t *testing.T) {
 	s.wantVotes(0, 3, 0)
 }
 
+func TestRollCall_CorrectionIsNoChangeOfAnswer(t *testing.T) {
+	for _, first := range [][]string{{"1", "enter"}, {"2", "enter", "home", "1", "enter"}} {
+		s := threeRivals(1, false).started(t, meeting.RollCallVote)
+		s.press(first...)
+		s.lines("1", "1", "1", "2", "2", "2")
+		s.declare(0)
+
+		s.press("ctrl+k", "enter", "home", "2", "enter", "f4", "enter", "Misheard", "enter")
+		s.wantVotes(3, 4, 0)
+		storytest.WantNotInMinutes(s.Story, "of answer")
+	}
+}
+
 func TestRollCall_NobodyNamesThemselvesUnderRecusal(t *testing.T) {
 	c := threeRivals(1, false)
 	c.rule.Method, c.rule.Base, c.rule.Recuse = meeting.RollCallVote, tally.Present, true

@@ -126,8 +126,7 @@ func (a *App) programActions() []ui.Action {
 	forward := appAction(text.ScreenOn, a.screens.Stepper(1), "tab")
 	back := appAction(text.ScreenBack, a.screens.Stepper(-1), "shift+tab")
 	forward.HideFromHelp, back.HideFromHelp = true, true
-	// These screens have no tabs for the arrows to select.
-	if a.screens.Shows(ui.AgendaScreen) || a.screens.Shows(ui.SpeakersScreen) {
+	if a.arrowsSwitchScreens() {
 		forward.Keys, back.Keys = append(forward.Keys, "right"), append(back.Keys, "left")
 	}
 	return []ui.Action{

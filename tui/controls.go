@@ -26,6 +26,12 @@ func (a *App) Controls() Controls { return Controls{a} }
 // Dialog returns the dialog that receives keys, or nil if none is open.
 func (c Controls) Dialog() dialog.Dialog { return c.app.dialogs.Top() }
 
+// Buttons returns the buttons of the open dialog, or nil if there is none.
+func (c Controls) Buttons() []dialog.Key { return c.app.frame().Buttons(c.app.screenContext()) }
+
+// CanSkip reports whether a dialog with a Skip button is open.
+func (c Controls) CanSkip() bool { return c.Dialog() != nil && c.app.dialogs.CanSkip(c.Dialog()) }
+
 // Screen returns the index of the current screen.
 func (c Controls) Screen() int { return c.app.screens.Index }
 

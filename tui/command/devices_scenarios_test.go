@@ -100,7 +100,7 @@ func TestDevices_ResultIncludesLateCorrection(t *testing.T) {
 	teller.typeKeys("\x1b[5~12") // go back to the last ballot paper and mark the second name too
 	teller.Want("đã chọn 2")
 	s.term.Await("F4  Công bố kết quả")
-	s.press("f4", "f4")
+	s.press("f4")
 	s.term.Want("Hãy hỏi xem đã nhập xong chưa")
 	teller.typeKeys("\r")
 	teller.Want("Đã nhập đủ 2 phiếu")
@@ -146,7 +146,7 @@ func TestDevices_DisconnectAllListsTellersAndAsksFirst(t *testing.T) {
 	s.term.Await("Lan, Nguyễn Thị Thí Dụ, Trần Văn Giả Định nhập phiếu ở máy khác")
 	s.press("ctrl+w")
 	s.term.Want("gắt mọi máy khác?", "· Lan", "· Nguyễn Thị Thí Dụ", "· Trần Văn Giả Định")
-	s.press("ctrl+w", "f4", "esc")
+	s.press("ctrl+w", "esc")
 	if len(server.Guests()) != 3 {
 		t.Errorf("remaining guests: %+v", server.Guests())
 	}
@@ -261,7 +261,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 	if r := s.savedMeeting().Rounds[0]; r.State != meeting.Declared || server.Guests()[0].Presence != devices.Waiting {
 		t.Errorf("the vote is %s, and the guest is %+v", r.State, server.Guests()[0])
 	}
-	s.press("f4", "esc") // postpone the admission
+	s.press("f4", "f3") // postpone the admission
 	if strings.Contains(s.term.Screen(), "F4  Cho Lan vào") {
 		t.Errorf("the admission is offered again at once\n%s", s.term.Screen())
 	}

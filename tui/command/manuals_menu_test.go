@@ -106,7 +106,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		open(story.WithSetup(storytest.OpenNominations(3), asElections)),
 		open(story.Counting(5, 5, 3), story.Show(ui.VoteScreen), "enter"),
 		open(counted, story.Show(ui.VoteScreen), "enter"),
-		open(counted, story.Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"),
+		open(counted, story.Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "ctrl+y"),
 		open(append(storytest.MeetingOfFlatOwners(meeting.RoundDown), motion), story.Show(ui.VoteScreen), "end",
 			"enter"),
 		open(storytest.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "enter", "enter", "9",

@@ -180,7 +180,7 @@ func (s *minuteTaker) chooseVerb(verb string) {
 func (s *minuteTaker) stateWinners(support lang.Text) {
 	s.t.Helper()
 	s.pickFromList("f2", text.StateWinners[s.lang])
-	s.keys("enter", support[s.lang], "enter")
+	s.keys("enter", support[s.lang], "enter", "enter")
 }
 
 // goToEntry moves the editor's cursor to a recorded entry, by searching for the

@@ -54,7 +54,7 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	s.keys("f5", "> WHEREAS Quentin Pippinstall has asked to lay down the office of convener; and", "ctrl+j",
 		"> WHEREAS the committee has put forward Sabine Medlarby in his place;", "enter",
 		"> IT IS RESOLVED that Sabine Medlarby convene the Orchards Committee from 1 May 2031 for three years.",
-		"f5", "adopted unanimously", "ctrl+s")
+		"f5", "adopted unanimously", "f4", "f4")
 	s.nextItem("Business carried over")
 	s.nextItem("Letter", "Received; it is filed as letter 31/07.")
 	s.nextItem("A committee for grains", "The Board noted that it had agreed to this on 12 March.")

@@ -55,7 +55,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.waitUntil(18, 40)
 	s.nextItem("Last year's minutes",
 		"- The minutes of the 2030 meeting (https://example.org/kites/agm-2030) had been sent to members.")
-	s.keys("f5", "That they be confirmed", "tab", "Caspar", "tab", "Wren", "f5", "+", "tab", "right", "ctrl+s")
+	s.keys("f5", "That they be confirmed", "tab", "Caspar", "tab", "Wren", "f5", "+", "tab", "right", "f4", "f4")
 	s.nextItem("Captain", "Report for 2030: https://example.org/kites/captain-2030.pdf")
 	s.waitUntil(18, 52)
 	s.keys("esc", toPeople, "end", "space", toAgenda, "space")

@@ -121,7 +121,7 @@ func (s *minuteTaker) takeItem(heading string, lines ...string) {
 // agree records that the council agreed to a motion.
 func agree(s *minuteTaker, question string) {
 	s.t.Helper()
-	s.keys("f5", question, "f5", "=", "enter")
+	s.keys("f5", question, "f5", "=", "enter", "enter")
 }
 
 // electParishOfficer nominates one councillor in the election with the given

@@ -102,10 +102,10 @@ func countVotingCards(s *minuteTaker) {
 	s.keys("enter", "ctrl+a", "7", "ctrl+s") // card 7 was not returned
 	s.term.Want("42 tờ phiếu, 3.220.000 phiếu biểu quyết")
 	s.keys("enter")
-	s.keys("ctrl+r", "enter", "enter", "f4", "enter") // the first is declared although a card is missing
+	s.keys("ctrl+r", "enter", "ctrl+y", "f4", "ctrl+y") // the first is declared although a card is missing
 	s.keys("esc", "down", "enter", "ctrl+r", "ctrl+u")
 	s.fillForm("800.000", "800.000")
-	s.keys("f4", "enter", "f4", "enter")
+	s.keys("f4", "ctrl+y", "f4", "ctrl+y")
 }
 
 // electDirector holds a ballot on one candidate, with boxes for and against.
@@ -118,7 +118,7 @@ func electDirector(s *minuteTaker) {
 	s.pickFromList("f2", "chot danh sach")
 	s.keys(toVote, "home", "enter", "ctrl+s", "enter", "ctrl+s")
 	s.keys("9", "enter", "-", "enter", "8", "enter", "ctrl+x", "rách", "enter", "ctrl+a", "7", "enter", "enter")
-	s.keys("ctrl+r", "enter", "enter")
+	s.keys("ctrl+r", "enter", "ctrl+y")
 }
 
 // prepareShareholdersMeeting creates the meeting, with its shareholders, officers and agenda.

@@ -81,7 +81,7 @@ func prepareSocietyAGM(s *minuteTaker) {
 	s.keys("f4") // the sample agenda
 	s.fillForm("Marmalade University Puzzle Society", "Annual General Meeting 2031", "17:15 17/10/2031",
 		"Room 4")
-	s.keys("f4", "esc", "f4", "Fenella Riddlecombe", "f4", "f4", "Anselm Jigsawyer", "f4", toCandidates, "ctrl+e")
+	s.keys("f4", "f3", "f4", "Fenella Riddlecombe", "f4", "f4", "Anselm Jigsawyer", "f4", toCandidates, "ctrl+e")
 	s.fillForm("President", "1")
 	s.keys("left", "ctrl+e")
 	s.fillForm("Ordinary members", "3")
@@ -97,7 +97,7 @@ func prepareSocietyAGM(s *minuteTaker) {
 // carried. The seconder may be empty.
 func carryWithoutFigures(s *minuteTaker, question, seconder string) {
 	s.t.Helper()
-	s.keys("f5", question, "tab", "tab", seconder, "f5", "+", "ctrl+s")
+	s.keys("f5", question, "tab", "tab", seconder, "f5", "+", "f4", "f4")
 }
 
 // electSocietyCommittee takes all the nominations, and then names the winners of
@@ -128,7 +128,7 @@ func electSocietyCommittee(s *minuteTaker) {
 			s.keys("space")
 			row = winner
 		}
-		s.keys("enter", "down", "enter")
+		s.keys("enter", "down", "enter", "enter")
 		if post < 2 { // the later winners stand for nothing else
 			s.keys("ctrl+d")
 		}

@@ -38,7 +38,7 @@ var annualMeetingKeys = []string{
 	"`F4` until *Count* `2↵` `1↵` `2↵` `2↵` `1↵` `2↵` `2↵` `1↵` `2↵`",
 	"`F4` `↵`",
 	"`F4` until *Count* `123↵` `134↵` `123↵` `13↵` `234↵` `123↵` `134↵` `123↵` `12↵` `F4` `↵`",
-	"`F4` until *[ Enter: Close* `↵`",
+	"`F4` until *[ F4 Close* `↵`",
 	"`F4` `↵`",
 	"`Esc` `F8` `Ctrl+Y`",
 }

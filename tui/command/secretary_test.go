@@ -299,7 +299,10 @@ func (s *secretary) enterPapers(pile ...string) {
 // declareResult displays the result of the open vote, then declares it.
 func (s *secretary) declareResult() {
 	s.t.Helper()
-	s.press("ctrl+r", "enter", "enter")
+	if _, isAsked := s.app.Controls().Dialog().(*dialog.Confirm); !isAsked {
+		s.press("ctrl+r", "enter")
+	}
+	s.press(dialog.YesKey)
 	if n := len(s.savedMeeting().OpenRounds()); n != 0 {
 		s.t.Fatalf("%d rounds are open\n%s", n, s.term.Screen())
 	}

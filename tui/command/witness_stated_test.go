@@ -40,7 +40,7 @@ func TestDocuments_MatchRandomStatedMotions(t *testing.T) {
 				w.Press("f5", subject, "f5", want.Name()[lang.Vietnamese])
 				w.Press("tab").Press(slices.Repeat([]string{"right"}, assent)...)
 				w.Answer(text.SecondedLabel, "").Press(slices.Repeat([]string{"right"}, wasSeconded)...)
-				w.Press("ctrl+s")
+				w.Press("ctrl+s").Declare()
 				unopposed, unanimous, seconded = unopposed+assent%2, unanimous+assent/2, seconded+wasSeconded
 				verb := want.Name()[lang.Vietnamese]
 				if want != meeting.WordAgreed || assent != 2 {
@@ -72,7 +72,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w.Find(text.StateWinners[lang.Vietnamese])
 	w.Press("ctrl+a", "enter")
 	w.WantText(text.ChecksTooMany, 2)
-	w.Press("space", "enter", "down", "enter")
+	w.Press("space", "enter", "down", "enter").Declare()
 	m := w.M()
 	w.Assert(len(m.Winners(m.Titles[0])) == 2 && len(paper.Counts(m)) == 0, "the result is %+v", m.Rounds)
 	for _, d := range []paper.Document{paper.Minutes(m), paper.Proposal(m)[0], paper.Reading(m)[0]} {
@@ -99,7 +99,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w.Assert(len(w.M().Rounds) == 0 && len(w.M().Decisions) == 0, "the result was not undone")
 }
 
-func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
+func TestAgreed_TakesFourKeysAfterItsWording(t *testing.T) {
 	for name, start := range map[string][]string{
 		"vote screen":    {story.Show(ui.VoteScreen)},
 		"minutes editor": {story.Show(ui.AgendaScreen), "space", "Thảo luận."},
@@ -109,10 +109,10 @@ func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
 			w.Show(ui.AttendanceScreen).Press("ctrl+a")
 			w.Press(start...)
 			w.Press("f5", "Mua máy tính")
-			w.Press("f5", "=", "enter")
+			w.Press("f5", "=", "enter").Declare()
 			w.wantInMinutes("Hội nghị thống nhất: Mua máy tính.")
 			w.Press("f5", "Mua bàn ghế")
-			w.Press("f5", "=", "enter")
+			w.Press("f5", "=", "enter").Declare()
 			w.wantInMinutes("Hội nghị thống nhất: Mua bàn ghế.")
 			if name == "minutes editor" {
 				w.Press("Hết ý kiến.", "esc")

@@ -96,7 +96,11 @@ func (w *witness) performStep(label string, keys ...string) {
 			w.Press("f4")
 			return
 		}
-		w.Press("f4", "esc")
+		if w.Press("f4").App.Controls().CanSkip() {
+			w.Skip()
+		} else {
+			w.Press("esc")
+		}
 	}
 	w.T.Fatalf("F4 never offers %q\n%s", label, w.Screen())
 }
@@ -274,7 +278,12 @@ func (w *witness) nominateCandidates() {
 		}
 		w.Press("down")
 	}
-	w.performStep(fmt.Sprintf("Chốt danh sách Cờ thi đua Ngành: %d", len(w.candidates)), "space")
+	if w.useF4 {
+		w.Press("f4").Want("[ F4 Chốt danh sách ]")
+		w.Press("f4")
+	} else {
+		w.Press("space")
+	}
 }
 
 // holdElection enters a ballot paper with at most two marks for each member

@@ -162,7 +162,7 @@ func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "ctrl+s", Description: text.FormSave}
 	save := next
 	if d.note.EndSpeech != nil {
-		next = dialog.Key{Description: text.NoteEndsSpeech}
+		next = dialog.Key{Name: dialog.DefaultKey, Description: text.NoteEndsSpeech}
 	}
 	return next, []dialog.Key{
 		save,

@@ -57,3 +57,6 @@ func (k *Keyboard) TakeRebound(key string) bool {
 	delete(k.reboundAt, key)
 	return found && k.now().Sub(at).Abs() < noticeTime
 }
+
+// IsAwaiting reports whether a command from [Keyboard.Await] is running.
+func (k *Keyboard) IsAwaiting() bool { return k.reads > 0 }

@@ -319,7 +319,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"counting-columns", crowded, nil},
 		{"sealed", sealed, nil},
 		{"unseen", Nominated(5, 5, 3), []string{
-			Show(ui.VoteScreen), "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter",
+			Show(ui.VoteScreen), "enter", "shift+tab", "left", "ctrl+s", "enter", "enter", "1", "enter",
 		}},
 		{"question", append(Begun(13, 12),
 			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: consensus}), nil},

@@ -93,20 +93,7 @@ var (
 		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình Điểm danh.",
 		"%d member(s) not marked. Take attendance on the People screen.",
 	}
-	MissingVote = lang.Text{
-		"%s đã chốt danh sách, chưa bỏ phiếu. Hãy bỏ phiếu ở màn hình Bỏ phiếu.",
-		"%s: nominations closed without a vote. Vote on the Vote screen.",
-	}
-	MissingNominees = lang.Text{
-		"%s: chưa biểu quyết. Nếu không ai ứng cử, xem F2 › Biểu quyết.",
-		"%s: not voted on. If nobody stood, see F2 › Votes.",
-	}
-	MissingDecision = lang.Text{
-		"%s: chưa biểu quyết. Hãy mở màn hình Bỏ phiếu.", "%s: not voted on. Vote on the Vote screen.",
-	}
-	MissingMotion = lang.Text{
-		"%s: chưa có kết quả. Hãy mở dòng ấy ở màn hình Chương trình.", "%s: no result. Open its row on the Agenda screen.",
-	}
+	VotesNotHeld = lang.Text{"Không đưa ra biểu quyết: %s", "Not put to the vote: %s"}
 	MissingSeats = lang.Text{
 		"%d chỉ tiêu còn lại của %s chưa xử lý. Hãy nhấn Enter ở màn hình Bỏ phiếu.",
 		"%d seat(s) unfilled for %s. Press Enter on the Vote screen to settle this.",

@@ -82,6 +82,5 @@ var (
 		"Phiếu được tính theo %s, nhưng chưa đơn vị nào có số này, nên chưa ai biểu quyết được.",
 		"Votes are based on %s, but no member has a figure, so nobody can vote.",
 	}
-	NoStakes         = lang.Text{"chưa ai có số phiếu", "nobody has any votes"}
-	OneVoteEachLater = lang.Text{"sẽ ghi số sau", "enter figures later"}
+	NoStakes = lang.Text{"chưa ai có số phiếu", "nobody has any votes"}
 )

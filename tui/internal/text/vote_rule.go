@@ -51,7 +51,8 @@ var (
 	FromLabel    = lang.Text{"Danh sách lấy từ", "Candidates from"}
 	FromNowhere  = lang.Text{"đề cử riêng", "nominations"}
 	FromHint     = lang.Text{
-		"Chỉ những đơn vị đạt danh hiệu đó mới được xét.", "The winners of that vote become the candidates.",
+		"Nếu lấy từ một danh hiệu khác thì chỉ xét những đơn vị đạt danh hiệu ấy.",
+		"If you choose another vote, only its winners are candidates.",
 	}
 	SealedLabel     = lang.Text{"Số phiếu khi đang kiểm", "Totals during the count"}
 	SealedNo        = lang.Text{"hiện trên màn hình", "shown"}

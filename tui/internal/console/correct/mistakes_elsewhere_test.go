@@ -39,7 +39,7 @@ func TestMistakes_PageKeepsItsTextAndTheBookFollows(t *testing.T) {
 	t.Parallel()
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill, Cleo Marsh", "# Roof",
 		"It leaks.")
-	s.Choose(text.MotionOpen).Press("That the roof be mended", "f5", "=", "enter")
+	s.Choose(text.MotionOpen).Press("That the roof be mended", "f5", "=", "enter").Declare()
 	s.Press("Action: Boris to ring the builder.", "enter")
 	s.Press("ctrl+f", "be mended", "esc").Choose(text.CorrectThis)
 	s.Press("enter", "-", "f4", "enter", "Misheard", "enter")
@@ -90,7 +90,7 @@ func TestMistakes_AssumedBallotPapersFollowAttendance(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5))
 	s.Press("f5", "That the roof be mended", "f5", "totals", "f4", "f4", "f4")
-	s.Press("4", "shift+tab", "3 1", "f4", "f4").Want("came back from 5 voters")
+	s.Press("4", "shift+tab", "3 1", "f4").Want("came back from 5 voters")
 	s.Press("enter", "esc").Show(ui.AttendanceScreen).Press("end").Choose(text.CorrectThis)
 	s.Press("from the start", "enter", "apologies", "enter", "f4").Want("What will change")
 	r := s.Press("enter", "Misheard", "enter").M().Rounds[0]

@@ -82,7 +82,7 @@ func TestMistakes_LaterVoteThatNoLongerFitsIsNamed(t *testing.T) {
 	s := e.open(t)
 	s.Show(ui.VoteScreen).Press("ctrl+f", "Ngành", "enter", "ctrl+k", "enter", "6", "enter", "13/", "enter")
 	s.Want("No longer fits", "Chính phủ")
-	s.Press("esc", "esc").Want("Enter: Discard the correction", "Esc: Keep correcting")
+	s.Press("esc", "esc").Want("Ctrl+Y Discard the correction", "Esc Keep correcting")
 	s.WantNot("Cancel")
 	s.Press("esc", "f4").Want("No longer fits")
 	s.Press("keep", "enter").Want("Was:", "Now:")

@@ -269,7 +269,7 @@ func askToCancel(c *ui.Context, s *Session) request.Request {
 	label := c.T(text.CorrectingCancel)
 	lines := []string{c.T(text.CorrectingLoses)}
 	question := dialog.NewConfirm(text.Capitalise(label)+"?", lines, label, End{})
-	return ui.OpenDialog{Dialog: question.WithNoLabel(text.CorrectingGoOn)}
+	return ui.OpenDialog{Dialog: question.WithNoLabel(text.CorrectingGoOn).Guarded()}
 }
 
 // edit returns a step that changes the draft without a form, and shows the preview.

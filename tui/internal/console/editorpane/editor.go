@@ -40,6 +40,7 @@ type Editor struct {
 
 	loaded    loadedState
 	ownSeq    uint64       // the last event that Save recorded, or that addFormEditToUndoHistory found
+	formSeq   uint64       // the event of the last edit that came from a dialog
 	formEdit  meeting.Body // the edit that a form is recording; see WithEditUndoableLikeTyping
 	ownerEdit meeting.Body // the edit that follows a name that she retyped; see followRenames
 	ticks     tickRun

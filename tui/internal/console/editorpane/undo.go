@@ -103,7 +103,7 @@ func (e *Editor) addFormEditToUndoHistory(steps []meeting.Step) {
 	at := slices.IndexFunc(steps, func(s meeting.Step) bool { return reflect.DeepEqual(s.Body, e.formEdit) })
 	if at >= 0 {
 		e.buffer.BeginUndoStep()
-		e.ownSeq, e.formEdit = steps[at].Event.Seq, nil
+		e.ownSeq, e.formSeq, e.formEdit = steps[at].Event.Seq, steps[at].Event.Seq, nil
 	}
 	if len(steps) == 1 && reflect.DeepEqual(steps[0].Body, e.ownerEdit) { // it is undone with the typing before it
 		e.ownSeq, e.ownerEdit = steps[0].Event.Seq, nil
@@ -159,7 +159,8 @@ func hasUndoneEventSince(c *ui.Context, seq uint64) bool {
 // out of date. In that case, the action also saves the minutes.
 func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Text, undoOrRedo func()) ui.Action {
 	saveIfOutdated := ui.WithContext(func(c *ui.Context) request.Request {
-		if e.buffer.HasOutdatedGeneratedText() {
+		mayReopenStep := e.formSeq == c.Meeting.Head().Seq // such as the approval of the last minutes
+		if e.buffer.HasOutdatedGeneratedText() || mayReopenStep {
 			return e.Save(c, nil)
 		}
 		return nil

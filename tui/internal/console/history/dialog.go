@@ -240,7 +240,7 @@ func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
 	if len(h.matches) > 0 && isMinutesEdit(h.rows[h.matches[h.selected]].Body) {
 		enter.Description = text.KeyRestore
 	}
-	return dialog.CloseKey, []dialog.Key{
+	return enter, []dialog.Key{
 		enter,
 		dialog.CloseKey,
 		{Name: "←→", Description: text.KeyKind},

@@ -12,9 +12,10 @@ type Context struct {
 	widget.Frame // the whole terminal
 
 	Dialog     dialog.Dialog // the top dialog, or nil
-	StepWidth  int           // the most cells that the next step may take
-	IsEditing  bool          // keys go to the minutes editor
-	IsFinding  bool          // keys go to the editor's search
-	IsCounting bool          // digits enter the count of a vote
+	Dialogs    *dialog.Stack
+	StepWidth  int  // the most cells that the next step may take
+	IsEditing  bool // keys go to the minutes editor
+	IsFinding  bool // keys go to the editor's search
+	IsCounting bool // digits enter the count of a vote
 	HasMouse   bool
 }

@@ -39,7 +39,7 @@ func (c Context) DialogHints(d dialog.Dialog) (hints []Hint) {
 	if d == nil {
 		return nil
 	}
-	_, keys := d.Keys()
+	_, keys := c.Dialogs.KeysOf(d)
 	for _, k := range keys {
 		isNamed := IsTaughtInDialog(k.Name) || isNamedInFooter(k.Name, k.Description)
 		if isNamed || c.IsAssistant { // an assistant's footer has neither F2 nor F4

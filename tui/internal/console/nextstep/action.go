@@ -9,9 +9,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// Keys are the keys that run the next step on every screen. The second is for
-// keyboards whose function keys need a modifier.
-var Keys = []string{"f4", "ctrl+b"}
+// Keys are the keys that run the next step on every screen.
+var Keys = dialog.DefaultKeys
 
 // Action returns the action that performs due, a step that opens or prepares the meeting.
 func Action(c *ui.Context, due meeting.Due) ui.Action {

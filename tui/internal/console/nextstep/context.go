@@ -16,6 +16,7 @@ type Context struct {
 	Voting      *vote.Screen
 	Nominations *nominations.Screen
 	Dialog      dialog.Dialog // the top dialog, or nil
+	Dialogs     *dialog.Stack
 
 	ShowsError  bool // the status line shows a refusal
 	HasAudience bool // a projector or this terminal shows the slides

@@ -136,9 +136,9 @@ func TestNextStep_StaysOnUnfinishedAttendance(t *testing.T) {
 	apology := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Excused}
 	s := story.OpenIn(t, lang.English, append(story.Committee(5)[:2], apology)).Show(ui.AttendanceScreen)
 	s.WantNoEvents(func() {
-		for _, keys := range [][]string{{"f4", "f4", "f4", "esc"}, {"f4", "esc"}} {
+		for range 2 {
 			s.Want("Mark the 4 remaining members")
-			s.Press(keys...)
+			s.Press("f4", "esc")
 		}
 		s.Press("f4")
 		s.Want("Mark 4 members present", "Priya Nair")

@@ -17,7 +17,7 @@ import (
 // confirm the winner.
 func TestNextStep_HoldsElectionUnderItsItem(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.CommitteeElection(2)).Show(ui.AgendaScreen).SelectItem(1).
-		Press("enter", "f4", "f4") // passes the motion that appoints the tellers
+		Press("enter").Skip() // the motion that appoints the tellers
 	s.Want("F4  Start item 3: Election of Chair")
 	s.Press("f4")
 	s.Want("F4  Open the vote on Chair")
@@ -55,7 +55,7 @@ func TestNextStep_RepeatsCancelledVote(t *testing.T) {
 	s.Fill("đếm nhầm")
 	s.Want("F4  Bỏ phiếu lại: Mua 02 máy tính")
 	s.Press("f8")
-	s.Want("Mua 02 máy tính: chưa có kết quả")
+	s.WantWrapped("· Mua 02 máy tính")
 	s.Press("esc", "f4")
 	r := s.M().Rounds
 	s.Assert(len(r) == 2 && r[1].Subject == r[0].Subject, "the rounds are %+v", r)
@@ -78,7 +78,9 @@ func TestNextStep_OffersMotionsUntilDeclined(t *testing.T) {
 func TestNextStep_SuggestsNoVoteIfChairConcludes(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t))
 	for last := "Thông qua kết luận, kết thúc"; s.M().RunningItem() == nil || s.M().RunningItem().Name != last; {
-		s.Press("f4", "esc")
+		if s.Press("f4").App.Controls().CanSkip() {
+			s.Skip()
+		}
 	}
 	s.Want("F4  Kết thúc")
 	s.Assert(len(s.M().Rounds) == 0, "there are votes: %+v", s.M().Rounds)
@@ -126,7 +128,7 @@ func TestNextStep_ShowsElectionBeingNominated(t *testing.T) {
 	s.Want("F4  Nominate for Vice-Chair")
 	s.Press("f4")
 	s.Want("Nominate: Vice-Chair")
-	s.Press("enter", "enter", "esc")
+	s.Press("down", "enter", "esc")
 	s.Assert(len(s.M().Titles[1].Nominees) == 1, "the nominees are %+v", s.M().Titles[1].Nominees)
 }
 
@@ -152,17 +154,18 @@ func TestNextStep_LeadsThroughWholeMeeting(t *testing.T) {
 				step := s.NextStepLine()
 				s.Press("f4")
 				switch {
-				case strings.Contains(step, "Nominate for"), strings.Contains(step, "Close the meeting"),
-					strings.Contains(step, "Declare the result"):
+				case strings.Contains(step, "Nominate for"):
+					s.Press("down", "enter")
+				case strings.Contains(step, "Close the meeting"), strings.Contains(step, "Declare the result"):
 					s.Press("enter")
 				case strings.Contains(step, "Declare elected"):
 					s.Press("enter")
 				case strings.Contains(s.Screen(), "╭─ Declare the result"):
 					s.Press("enter")
 				case strings.Contains(step, "Enter the votes"):
-					s.Press("5 0 0", "enter", "enter", "enter")
-				case strings.Contains(step, "Put ") && strings.Contains(s.Screen(), "╭─"):
-					s.Press("f4") // it skips an empty form
+					s.Press("5 0 0", "enter", "enter")
+				case s.App.Controls().CanSkip():
+					s.Skip()
 				case strings.Contains(s.Screen(), "╭─"):
 					s.Press("esc")
 				}

@@ -50,7 +50,7 @@ func TestNextStep_FinishesCountWithPaperMissing(t *testing.T) {
 				storytest.WantStep(s, lang.Vietnamese, text.DueResultShort, "")
 				s.WantNoEvents(func() { s.Press("f4", "f4") })
 				s.Want(story.Truncate(text.DeclareFewer.In(lang.Vietnamese, 4, 5), 30))
-				s.Press("enter")
+				s.Press("ctrl+y")
 				r := s.M().Rounds[0]
 				s.Assert(r.State == meeting.Declared && r.Verdict.Returned == 4, "the vote is %s", r.State)
 			})
@@ -76,7 +76,7 @@ func TestNextStep_DrawsLotsWithPaperMissing(t *testing.T) {
 	storytest.WantStep(s, lang.Vietnamese, text.LotDue, "")
 	s.Press("f4", "right")
 	s.Fill(story.Keep, "Lê Thị Lan", "Trần Văn Minh")
-	s.Press("f4", "f4", "enter")
+	s.Press("f4", "f4", "ctrl+y")
 	s.Assert(len(s.M().Rounds[0].Winners()) == 1, "the vote is %s", s.M().Rounds[0].State)
 }
 

@@ -25,8 +25,8 @@ func TestNextStep_RunsOncePerPress(t *testing.T) {
 	s.Want("▶ 2 · Báo cáo tổng kết")
 }
 
-func TestNextStep_IsSkippedByEsc(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("f4", "esc")
+func TestNextStep_CanBeSkipped(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Skip()
 	s.Want("F4  Bắt đầu mục 1")
 }
 
@@ -37,16 +37,16 @@ func TestNextStep_ActsInRoomView(t *testing.T) {
 	s.WantRoomOnTop("item", "Báo cáo tổng kết")
 }
 
-func TestNextStep_NeedsEnterToCloseMeeting(t *testing.T) {
+func TestNextStep_AsksBeforeClosingMeeting(t *testing.T) {
 	bodies := story.Begun(5, 5)
 	for i := 2; i <= 5; i++ {
 		bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(i)})
 	}
 	s := story.Open(t, append(bodies, meeting.ItemFinished{Item: story.ItemID(5)}))
-	s.Press("f4", "esc") // nobody signs the pledge
+	s.Skip() // nobody signs the pledge
 	s.Want("F4  Bế mạc")
-	s.WantNoEvents(func() { s.Press("f4", "f4", "f4") })
-	s.Press("enter", "enter")
+	s.WantNoEvents(func() { s.Press("f4") })
+	s.Press("f4")
 	s.Assert(s.M().Phase() == meeting.Ended, "it is %s", s.M().Phase())
 }
 
@@ -61,10 +61,10 @@ func TestNextStep_SuggestsUnfinishedBusinessBeforeClosing(t *testing.T) {
 	s.Want("F4  Giao ước: 2 đơn vị chưa ký")
 	s.Press("f4")
 	s.Want(story.MemberNames[2], story.MemberNames[3])
-	s.Press("enter")
+	s.Press("ctrl+y")
 	s.Assert(s.M().Signed() == 4, "%d have signed", s.M().Signed())
 	s.Want("F4  1 đơn vị chưa điểm danh")
-	s.Press("f4", "esc")
+	s.Skip()
 	s.Want("F4  Bế mạc")
 }
 

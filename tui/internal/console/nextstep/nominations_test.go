@@ -46,7 +46,7 @@ func TestNextStep_TakesNominationsUnderTheirItemInEveryMeetingType(t *testing.T)
 				item := s.M().RunningItem().ID
 				for _, election := range s.M().Titles {
 					storytest.WantStep(s, lang.English, text.DueNominate, election.Name)
-					s.Press("f4", "enter", "enter", "f4")
+					s.Press("f4", "down", "enter", "f4")
 					closedIn := s.M().Title(election.ID).ClosedIn
 					s.Assert(closedIn == item, "nominations for %s closed under %q", election.Name, closedIn)
 				}
@@ -73,11 +73,11 @@ func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 			s.Titles[0].Rule.Nobody, s.Items[1].Part, s.Items[1].Name = meeting.Reopen, meeting.Other, "Plans"
 		})
 		s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1], meeting.ItemBegun{Item: story.ItemID(item)}))
-		s.Show(ui.NominationsScreen).Sign("+").Press("enter", "enter", "down", "down", "enter", "enter", "esc", "space")
+		s.Show(ui.NominationsScreen).Sign("+").Press("down", "enter", "down", "down", "enter", "esc", "space")
 		s.IssuePapers("5")
 		s.EnterPapers("3", "3", "3", "1", "2")
 		s.Press("f4", "enter").Want("F4  Nominate another: Chair")
-		s.Press("f4", "enter", "enter", "esc").Want("F4  Close nominations for Chair: 3 candidates")
+		s.Press("f4", "down", "down", "down", "enter").Want("F4  Close nominations")
 		s.Press("f4").Want("F4  Vote again: Chair")
 	}
 }
@@ -85,7 +85,7 @@ func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 func TestNextStep_AsksForNamesAfterListIsReopened(t *testing.T) {
 	bodies := storytest.CommitteeElection(0)
 	s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1], meeting.ItemBegun{Item: story.ItemID(3)}))
-	s.Press("f4", "enter", "enter", "f4", "space").Want("F4  Nominate another: Chair")
+	s.Press("f4", "down", "enter", "f4", "space").Want("F4  Nominate another: Chair")
 }
 
 // withoutMemberList returns a meeting without members that has reached the election of
@@ -98,8 +98,8 @@ func withoutMemberList() []meeting.Body {
 func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
 	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 9, Present: 9}}
 	s := story.OpenIn(t, lang.English, append(withoutMemberList(), counted))
-	s.Press("f4", "Amy Ash", "f4", "Cai Cedar", "f4", "esc")
-	s.Want("F4  Close nominations for Chair: 2 candidates")
+	s.Press("f4", "Amy Ash", "f4", "Cai Cedar", "f4")
+	s.Want("F4  Close nominations")
 	s.Press("f4").Want("F4  Open the vote on Chair")
 }
 

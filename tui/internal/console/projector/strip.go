@@ -18,6 +18,8 @@ const maxMessageRows = 8
 
 // A Strip is the state of the control strip, the secretary's three rows below the slide.
 type Strip struct {
+	FollowsStep bool // the last key took the next step, or may have answered a dialog
+
 	revealed    PrivateInput    // the input whose text is shown; zero if there is none
 	shownItem   meeting.ID      // the item whose public writing is shown whenever it has the focus
 	runningItem meeting.ID      // at the last call of followAgenda

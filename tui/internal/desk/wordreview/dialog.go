@@ -145,14 +145,15 @@ func (d *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
 	default:
 		all = append(all, dialog.Key{Name: "-", Description: text.CorrectionDismiss})
 	}
-	all = append(all, dialog.Key{Name: "enter", Description: text.CorrectionGo})
+	next = dialog.Key{Name: "enter", Description: text.CorrectionGo}
+	all = append(all, next)
 	if n := len(d.plainChanges()); n > 0 {
 		all = append(all, dialog.Key{Name: "ctrl+a", Description: text.CorrectionsAll.With(n)})
 	}
 	if len(d.steps) > 0 {
 		all = append(all, dialog.Key{Name: "ctrl+z", Description: text.CorrectionUndo})
 	}
-	return dialog.CloseKey, append(all, dialog.CloseKey, dialog.MoveKey)
+	return next, append(all, dialog.CloseKey, dialog.MoveKey)
 }
 
 func (d *Dialog) acceptSelected(c *ui.Context) request.Request {

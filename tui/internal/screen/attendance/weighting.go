@@ -54,8 +54,7 @@ func OneVoteEachActions(c *ui.Context) []ui.Action {
 	})
 	action := ui.DialogAction(nil, text.OneVoteEachName, c.CheckFunc(meeting.VotesWeighted{}), func() dialog.Dialog {
 		lines := []string{c.T(text.OneVoteEachReason, c.T(text.Measures[m.Weighting.Measure]))}
-		return dialog.NewConfirm(c.T(text.OneVoteEachQuestion), lines, c.T(text.OneVoteEachName), record).
-			WithNoLabel(text.OneVoteEachLater)
+		return dialog.NewConfirm(c.T(text.OneVoteEachQuestion), lines, c.T(text.OneVoteEachName), record)
 	})
 	return []ui.Action{action}
 }

@@ -4,5 +4,5 @@
 // [ResultTable] lists a result with its arithmetic, and [OutcomeSentences]
 // states the outcome.
 //
-// Of the UI packages it may import roomview, text, theme and widget.
+// Of the UI packages it may import dialog, roomview, text, theme and widget.
 package countview

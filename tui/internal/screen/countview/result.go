@@ -13,6 +13,7 @@ import (
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // ThresholdText returns a sentence, without its full stop, that gives the
@@ -179,7 +180,8 @@ func DrawVoteInputs(f widget.Frame, labels, typed []string, w, cursor int) (line
 		if i == cursor {
 			pointer, style, field = "▸ ", f.Theme.Strong, f.Theme.Selected.Render(widget.Fit(typed[i]+"_", w))
 		}
-		lines = append(lines, style.Render(pointer+widget.Fit(label, longest))+"  "+field)
+		line := style.Render(pointer+widget.Fit(label, longest)) + "  " + field
+		lines = append(lines, f.Clickable(dialog.ClickTarget(i, 0), line))
 	}
 	from := max(0, min(cursor-f.H/2, len(lines)-f.H))
 	return lines[from:min(len(lines), from+f.H)]

@@ -61,7 +61,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		lines := slices.Concat(
 			[]string{c.T(text.CloseMeetingLine), factCountLine(c)}, pageHeadLines(c), labelledTextReminderLines(c),
-			privateNoteReminderLines(c),
+			privateNoteReminderLines(c), votesNotHeldLines(c),
 			unfinishedBusiness(c).withHeading(c.T(text.Missing)),
 			warningList(c).withHeading(c.T(text.WarningsHeading)),
 			omissionList(c).withHeading(c.T(text.MissingLater)),
@@ -172,22 +172,10 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 		if c.Meeting.IsPostponed(t) {
 			continue
 		}
-		r := c.Meeting.LastRound(t)
-		renominating := r != nil && r.Renominates() && !r.Unsettled() && c.Meeting.Vacancy(t) == nil
-		// The notes for a write-up need not mention the meeting type's elections.
-		unused := c.Meeting.IsEnteredAfterMeeting() && len(t.Nominees) == 0
-		unvoted := (r == nil && !unused && !c.Meeting.IsPostponedOrSkipped(t)) || renominating
-		l.addIf(unvoted && t.Closed, c.T(text.MissingVote, t.Name))
-		hasNobody := len(t.Nominees) == 0 && t.From == ""
-		l.addIf(unvoted && !t.Closed && hasNobody, c.T(text.MissingNominees, t.Name))
-		l.addIf(unvoted && !t.Closed && !hasNobody, c.T(text.MissingDecision, t.Name))
-		if r != nil && r.Unsettled() {
+		if r := c.Meeting.LastRound(t); r != nil && r.Unsettled() {
 			l.addIf(r.RatesEveryCandidate(), c.T(text.MissingLevels, t.Name))
 			l.addIf(!r.RatesEveryCandidate(), c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
 		}
-	}
-	for _, words := range motionsNotPut(c.Meeting) {
-		l.addIf(true, c.T(text.MissingMotion, words))
 	}
 	l.addIf(pending > 0 && !c.Meeting.IsEnteredAfterMeeting(), c.T(text.MissingItems, pending))
 	came := c.Meeting.Came()
@@ -198,6 +186,29 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	unmarked := len(c.Meeting.UnaccountedMembers())
 	l.addIf(unmarked > 0 && !c.Meeting.HeadCount().ReplacesRollCall(), c.T(text.MissingMarks, unmarked))
 	return l
+}
+
+// votesNotHeldLines returns the line that names the elections and motions without a vote, or nil if
+// there are none. The secretary may have skipped them on purpose.
+func votesNotHeldLines(c *ui.Context) []string {
+	var names []string
+	m := c.Meeting
+	for _, t := range m.TitlesInUse() {
+		r := m.LastRound(t)
+		renominating := r != nil && r.Renominates() && !r.Unsettled() && m.Vacancy(t) == nil
+		// The notes for a write-up need not mention the meeting type's elections.
+		unused := m.IsEnteredAfterMeeting() && len(t.Nominees) == 0
+		unvoted := (r == nil && !unused && !m.IsPostponedOrSkipped(t)) || renominating
+		if unvoted && !m.IsPostponed(t) {
+			names = append(names, t.Name)
+		}
+	}
+
+	names = append(names, motionsNotPut(m)...)
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{c.T(text.VotesNotHeld, ui.JoinParts(names...))}
 }
 
 // omissionList lists the [MissingDetails], followed by a hint on how to add

@@ -24,15 +24,6 @@ func CutFraction(typed string) (inFavour, total int, ok bool) {
 	return inFavour, total, inFavour <= total
 }
 
-// SplitFigures returns the figures in typed. A fraction or percentage is a whole result, so it has no
-// figure that another could follow.
-func SplitFigures(typed string) []string {
-	if fractionPattern().MatchString(typed) || strings.Contains(typed, "%") {
-		return []string{""}
-	}
-	return ballot.SplitNumbers(typed)
-}
-
 // IsNumberOfMembers reports whether total, the second figure of a fraction, is the number of members in
 // r, with or without those who may not vote. Such a fraction does not say how many voted.
 func IsNumberOfMembers(r *meeting.Round, total int) bool {

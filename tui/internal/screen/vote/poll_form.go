@@ -26,7 +26,7 @@ func (p *votingCardCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, c
 		}
 		return feedback
 	}}
-	field.Figures = motions.VoteSplitFigures
+	field.IsFigure = true
 	if r.TakesOneAnswer() {
 		field.Hint, field.Interpret = c.T(text.RivalSplitHint), nil
 	}
@@ -58,7 +58,7 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	v.poll.typed = ""
 	candidate, total := r.Candidates[v.poll.candidate], r.InVotes.Voters
 	field := dialog.Field{
-		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint), Figures: motions.VoteSplitFigures,
+		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint), IsFigure: true,
 		Interpret: func(typed string) string { return motions.DescribeTypedVoteSplit(c, r, typed, total) },
 	}
 	if r.TakesOneAnswer() {

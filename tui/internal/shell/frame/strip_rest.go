@@ -33,15 +33,30 @@ func (s *Snapshot) isStripAtRest(content widget.ControlStrip) bool {
 	return status == "" && warning == "" && !s.Storage.HasFailed
 }
 
-// restingRow returns the only row of a strip at rest. It says where typed text goes, if that
-// fits beside the next step.
+// restingRow returns the only row of a strip at rest. Beside the next step, it offers undo and says
+// where typed text goes, as far as those fit.
 func (s *Snapshot) restingRow(c *ui.Context) string {
 	margin := c.W / 20
 	typing, step := strings.Repeat(" ", margin)+s.typingHint(c)+"  ", s.restingHint(c)
+	for _, undo := range s.stripUndoHints(c) {
+		if both := keyhelp.Name(undo.Key) + " " + c.T(undo.Name) + "   " + step; widget.Width(both) <= c.W-margin {
+			step = both
+		}
+	}
+
 	if widget.Width(typing)+widget.Width(step) > c.W-margin {
 		return widget.FitRight(step, c.W-margin)
 	}
 	return widget.JoinLeftRight(typing, step, c.W-margin)
+}
+
+// stripUndoHints returns the hint for Ctrl+Z, or nil if there is nothing to undo or the secretary has pressed
+// another key since the last step. The hint does not say what would be undone, because the room reads it.
+func (s *Snapshot) stripUndoHints(c *ui.Context) []keyhelp.Hint {
+	if !s.Room.Strip().FollowsStep || s.Undo(c).Err() != nil {
+		return nil
+	}
+	return []keyhelp.Hint{{Key: "ctrl+z", Name: text.UndoName}}
 }
 
 // restingHint returns the hint of a strip at rest: the next step without its subject, after

@@ -291,13 +291,18 @@ func (w *Workspace) ShowActions(c *ui.Context, group menu.Group) (actions []ui.A
 // for the next tab, or -1 for the previous one.
 func (w *Workspace) Stepper(by int) func() tea.Cmd {
 	return func() tea.Cmd {
-		to := (w.Index + by + len(w.All)) % len(w.All)
-		for !w.ShowsTab(to) {
-			to = (to + by + len(w.All)) % len(w.All)
-		}
-		w.Switch(to, w.Vote.CurrentRound())
+		w.Switch(w.Neighbour(by), w.Vote.CurrentRound())
 		return nil
 	}
+}
+
+// Neighbour returns the screen of the next (1) or previous (-1) tab.
+func (w *Workspace) Neighbour(by int) int {
+	to := (w.Index + by + len(w.All)) % len(w.All)
+	for !w.ShowsTab(to) {
+		to = (to + by + len(w.All)) % len(w.All)
+	}
+	return to
 }
 
 // ShowsTab reports whether the screen at index has a tab. A screen that the

@@ -63,7 +63,7 @@ func TestBackup_FollowsStatedResult(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Equipment")
 	s.Press("f5").Type("That we buy clocks")
 	s.Assert(len(s.Backend.Backups) == 0, "typing made the backups %v", s.Backend.Backups)
-	s.Press("f5", "=", "enter").Want("That we buy clocks. Agreed.")
+	s.Press("f5", "=", "enter").Declare().Want("That we buy clocks. Agreed.")
 	s.Assert(slices.Equal(s.Backend.Backups, []string{"declared"}), "the backups are %v", s.Backend.Backups)
 }
 

@@ -42,7 +42,7 @@ func TestDialogMenu_KeepsTypedText(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.OnKey = story.AllowOnlyTaughtKeys(t, s.App)
 	s.Choose(text.MotionOpen).Press("Mua máy", "f2", "esc", " tính", "f2", "enter", "tab", "thong nhat", "enter")
-	s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
+	s.Press("enter").WantMinutes("Hội nghị thống nhất: Mua máy tính.")
 }
 
 func TestDialogMenu_OffersPollBeforeAndAfterHandsAreTyped(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 func TestExport_FailureOffersAnotherFolderAndRepeats(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Backend.ExportErr = &fs.PathError{Op: "mkdir", Path: "Documents", Err: fs.ErrPermission}
-	s.Press("f7", "enter").WantText(text.ExportFolderOther)
+	s.Press("f7", "enter").Want("F4 Chọn thư mục khác")
 	s.Press("enter").Want("nhà/thuky")
 	s.Press("enter").Want("bien-ban.docx")
 	s.Assert(s.Backend.ExportFolder() == "nhà/thuky", "the folder is %s", s.Backend.ExportFolder())

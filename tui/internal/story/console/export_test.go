@@ -57,7 +57,7 @@ func TestExport_DuringMeeting(t *testing.T) {
 	s.Want("[ ] Phiếu bầu")           // The selection is remembered.
 	s.Press("enter", "down", "enter") // Export, then open a file.
 	s.Assert(s.Backend.Opened[1] == "giấy/bien-ban.docx", "opened %v", s.Backend.Opened)
-	s.Press("enter")
+	s.FinishItem()
 	s.Assert(len(s.Backend.Exported) == 2 && s.M().RunningItem() == nil, "exported %v", s.Backend.Exported)
 	s.Assert(s.Backend.Exported[1].RunningItem() != nil, "the exported snapshot changed with the meeting")
 }
@@ -123,7 +123,7 @@ func TestOpenMenu_StartsOnSameRowAtEachStage(t *testing.T) {
 func TestOpenMenu_NextStepPrintsTheMinutesToSign(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(story.InEnglish(t, story.Committee(5)), meeting.Closed{Draft: true}))
-	s.Press("f4", "esc") // name no secretary
+	s.Skip() // name no secretary
 	s.Backend.ExtraDocuments = []string{"draft"}
 	s.Want("Export the minutes")
 	got := strings.Join(s.Press("f4", "enter").Backend.ExportArgs, " ")

@@ -48,7 +48,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 			if s.App.Controls().Dialog() == nil {
 				s.Assert(seen["F1"] && step != "", "%s: F1 or F4 is missing", v.Name)
 			} else {
-				s.Assert(strings.Contains(s.Footer(), "Esc"), "%s: these are not the dialog's keys", v.Name)
+				s.Assert(len(s.App.Controls().Buttons()) > 0, "%s: the dialog has no buttons", v.Name)
 			}
 		}
 	}
@@ -59,7 +59,7 @@ func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 	s := story.Open(t, listed[:len(listed)-1]).Show(ui.NominationsScreen)
 	s.Want("F4  Đề cử thêm")
 	s.WantNot("+ đề cử")
-	s.Press("f4", "esc").Want("F4  Chốt danh sách", "+ đề cử")
+	s.Choose(text.SkipOrPostpone).Press("enter").Want("F4  Chốt danh sách", "+ đề cử")
 	s.WantNot("Space")
 	s.Press("space")
 	s.Assert(s.M().Titles[0].Closed, "the key that the footer omits does not work")
@@ -133,5 +133,5 @@ func TestDialogMenu_GivesNoGuardedAnswer(t *testing.T) {
 func TestFooter_SaysThatF4OnlyReturnsAfterSentence(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Sign("+")
 	s.Press("Nine people applied.", "enter").Want("F4  " + text.Capitalise(text.MenuBack[lang.English]))
-	s.Press("f4").Want("F4  Done")
+	s.Press("f4").Want("F4  Choose")
 }

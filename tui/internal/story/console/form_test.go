@@ -110,7 +110,7 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 					ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
 				},
 			}))
-		s.Show(ui.NominationsScreen).Sign("+").Press("enter")
+		s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab")
 		s.Type(typed)
 		if want != typed && want != strings.TrimSpace(typed) {
 			s.WantRow("Enter", want) // The match is shown before it is accepted.
@@ -121,15 +121,15 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 	}
 
 	s := story.Open(t, story.Begun(5, 5)) // An ambiguous name causes a warning first.
-	s.Show(ui.NominationsScreen).Sign("+").Press("enter", "vu")
+	s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab", "vu")
 	s.WantRefused("enter", text.ErrSeveral, "vu", 2)
 	s.Press("ctrl+y")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "vu", "the text was resolved to a member")
 
 	s = story.Open(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
-	s.Show(ui.NominationsScreen).Sign("+").Press("enter", "thanh tra", "left", "enter")
+	s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab", "thanh tra", "left", "enter")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "thanh tra", "the text was resolved to a member")
-	s.Press("esc").Show(ui.SpeakersScreen).Sign("+").Press("enter", "up", "thanh tra")
+	s.Press("esc").Show(ui.SpeakersScreen).Sign("+").Press("down", "tab", "up", "thanh tra")
 	s.Press("tab") // Leaving any other name field also accepts the match.
 	s.WantRow("Thanh tra Bộ", text.Speaker[lang.Vietnamese])
 }

@@ -42,7 +42,7 @@ func TestFooter_LabelsFollowMeetingState(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Want("Enter " + text.MeetingOpen[lang.Vietnamese])
 	s.Press("enter").Resize(120, 30)
-	s.Want("Enter "+text.ItemFinish[lang.Vietnamese], "F5", "Shift+F5", "F1", "F2")
+	s.Want("Enter "+text.HomeOpen[lang.Vietnamese], "F5", "Shift+F5", "F1", "F2")
 }
 
 func TestMenu_IgnoresDiacritics(t *testing.T) {
@@ -106,7 +106,7 @@ func TestLanguage_SwitchesOnCtrlL(t *testing.T) {
 	s.Want(text.AgendaName[lang.Vietnamese])
 	s.Press("ctrl+l")
 	s.Want(text.AgendaName[lang.English], text.AttendanceName[lang.English],
-		"Enter "+text.ShortLabels[text.ItemFinish][lang.English])
+		"Enter "+text.HomeOpen[lang.English])
 	s.Show(ui.MinutesScreen)
 	s.Want("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "BIÊN BẢN") // documents stay in Vietnamese
 	s.Show(ui.AttendanceScreen).Press("ctrl+z")
@@ -150,7 +150,7 @@ func TestMenu_NeverListsUndoFirst(t *testing.T) {
 func TestHelp_OpensOverFormAndKeepsInput(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Press("+", "Chào cờ", "f1")
 	s.WantText(text.HelpForm)
-	s.Want("Ctrl+S")
+	s.Press("end").Want("Ctrl+S")
 	s.Press("f1", ", hát Quốc ca", "ctrl+s")
 	s.Assert(s.M().Items[1].Name == "Chào cờ, hát Quốc ca", "the item is %q", s.M().Items[1].Name)
 	s.Press("f2", "f1")

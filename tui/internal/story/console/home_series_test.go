@@ -122,7 +122,7 @@ func TestPlannedMeeting_OffersOfficersElectedSince(t *testing.T) {
 	c.Press("+", "annual", "enter", "f4", "ctrl+s")
 	c.change(2, meeting.ItemBegun{Item: c.meeting(2).Items[0].ID})
 	c.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.NominationsScreen).Find("Name the winners")
-	c.Press("Cleo Marsh", "f4", "down", "enter")
+	c.Press("Cleo Marsh", "f4", "down", "enter").Declare()
 	c.change(2, meeting.Closed{Draft: true})
 	c.Press("f4").Want("newly elected", "Chair: Cleo Marsh")
 	c.Press("ctrl+y")

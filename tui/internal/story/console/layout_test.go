@@ -94,11 +94,11 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 	s := story.Open(t, append(story.Begun(13, 13), long)).Show(ui.VoteScreen).Press("end", "enter", "enter", "enter")
 	s.WantWrapped(text.ResultUnclear[lang.Vietnamese])
 	s.Press("12 5", "ctrl+s").Want("! Cộng lại là 17")
-	s.Press("backspace", "1", "ctrl+s").WantRow("Không đồng ý", "1")
+	s.Press("backspace", "1", "ctrl+s", "esc").WantRow("Không đồng ý", "1")
 	s.Press("space", "ctrl+u", "* 2", "ctrl+s") // start again, and enter only the minority
 	votes := s.M().Round("m1").Totals.Names[0]
 	s.Assert(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
-	s.Press("f4").Want("Được 11", "Cần trên")
+	s.Want("Được 11", "Cần trên")
 }
 
 // F4 neither picks the first row of a list nor confirms a near miss.

@@ -21,7 +21,7 @@ func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 		s.Press("ctrl+s")
 		s.Press("enter")
 		s.Fill("4")
-		s.Press("1", "2", "enter", "1", "3", "enter", "1", "enter", "ctrl+r", "enter", "enter")
+		s.Press("1", "2", "enter", "1", "3", "enter", "1", "enter").Declare()
 		s.WantText(text.ElectedAre, "Văn phòng Bộ")
 	})
 	s.Assert(len(s.Backend.Drafts) == before, "the drafts are %v", s.Backend.Drafts)

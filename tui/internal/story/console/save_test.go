@@ -192,7 +192,7 @@ func TestFailedAutosave_KeepsQueuedLetters(t *testing.T) {
 func TestQuit_WarnsOfUnsavedChange(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
-	s.Show(ui.AgendaScreen).Press("enter", "esc", "ctrl+q")
+	s.Show(ui.AgendaScreen).FinishItem().Press("esc", "ctrl+q")
 	s.WantNot(text.QuitLine[lang.Vietnamese])
 	s.Want("Việc vừa làm chưa ghi được")
 	s.Backend.Fail()

@@ -109,11 +109,11 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 			}
 			s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter", "enter") // no projector
 
-			for range 12 { // every item, on its screen
+			for item := range 6 { // every item, on its screen
 				checkScreens("agenda")
-				s.Show(ui.AgendaScreen).Press("enter")
+				s.Show(ui.AgendaScreen).Press(story.KeysToItem(storytest.LastMeeting(s), item+1)...).Press("enter")
 			}
-			s.Show(ui.NominationsScreen).Sign("+").Press("enter", "enter").Sign("+").Press("enter", "enter")
+			s.Show(ui.NominationsScreen).Sign("+").Press("down", "enter", "down", "down", "enter")
 			s.Press("esc", "space")
 			checkScreens("nominations")
 			s.Show(ui.VoteScreen).Press("enter", "enter", "3", "ctrl+s")
@@ -121,7 +121,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				checkScreens("count")
 				s.Press("1", "enter")
 			}
-			s.Press("enter", "enter", "enter", story.Show(ui.DecisionsScreen), "ctrl+o")
+			s.Press("enter", "enter", story.Show(ui.DecisionsScreen), "ctrl+o")
 			checkScreens("heads")
 			s.Fill("Nguyễn Văn An")
 			s.Press("f8", "enter")

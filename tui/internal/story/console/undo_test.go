@@ -60,7 +60,7 @@ func TestRetime_EarlierEvent(t *testing.T) {
 func TestRetime_DeclaredResult(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-"))
 	s.WaitMinutes(20)
-	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
+	s.Show(ui.VoteScreen).Press("enter").Declare().Press("ctrl+t", "enter")
 	s.Fill("14:10")
 	s.Assert(text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10",
 		"the result was declared at %s", text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended))

@@ -108,7 +108,7 @@ func excuseMembers(s *story.Story, fromEnd ...int) {
 	for _, n := range fromEnd {
 		s.Show(ui.AttendanceScreen).Press("end")
 		s.Press(slices.Repeat([]string{"up"}, n)...)
-		s.Press("enter", "down", "enter")
+		s.Press("enter", "down", "down", "enter")
 	}
 }
 
@@ -179,7 +179,8 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Press("end", "up", "space") // Director E arrives
 	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.CountHands("5 1")
-	s.Show(ui.AttendanceScreen).Press("end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
+	s.Show(ui.AttendanceScreen).Press("end", "enter", "down", "down", "down", "enter") // Director D never came
+	s.Press("f8", "enter")
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)
 	checkMinutes(s, `The meeting was called to order at 2:30 p.m., President presiding.
 		Present (6 of 7 members; quorum 4): President, Secretary, Director A, Director B, Director C and Director E

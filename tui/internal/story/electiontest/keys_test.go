@@ -174,7 +174,7 @@ func (s secretary) declare(round int) {
 	s.pressF4Until("the declaration", func() bool {
 		switch s.App.Controls().Dialog().(type) {
 		case *dialog.Confirm, *dialog.Pick:
-			s.press("enter")
+			s.press(s.App.Controls().Buttons()[0].Name)
 		}
 		rounds := s.M().Rounds
 		return len(rounds) > round && rounds[round].State == meeting.Declared

@@ -66,10 +66,10 @@ func TestNominate_UndoesFromReopenedPicker(t *testing.T) {
 	s.Press("cong nghe", "enter", "enter").WantRoomOnTop("nominees", "1 Cục Công nghệ thông tin")
 }
 
-func TestNextStep_SecondPressKeepsPickerSelection(t *testing.T) {
+func TestNextStep_SecondPressMarksNobodyAfterPartialRollCall(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AttendanceScreen)
-	s.WantNoEvents(func() { s.Press("f4", "f4").WantStrip("[" + text.MarkRestLater[lang.Vietnamese]) })
-	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantNoEvents(func() { s.Press("f4").WantStrip("[" + text.MarkRestLater[lang.Vietnamese]) })
+	s.WantNoEvents(func() { s.Press("f4") })
 }
 
 func TestSealedCount_AsksBeforeSavingInvalidPaper(t *testing.T) {

@@ -35,7 +35,7 @@ func TestAbsentChair_NextStepAsksWhoPresides(t *testing.T) {
 }
 
 func TestAbsentChair_IsAskedAboutOnceAndNeverPrinted(t *testing.T) {
-	s := openWithoutChair(t).Press("f4", "esc")
+	s := openWithoutChair(t).Skip()
 	s.Assert(!strings.Contains(s.NextStepLine(), "stand-in"), "F4 still offers %s", s.NextStepLine())
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(s.M()) {

@@ -29,7 +29,7 @@ func holdByNextStep(s *story.Story) {
 		case strings.HasPrefix(step, "Start "), strings.HasPrefix(step, "Close nominations"):
 			s.Press("f4")
 		case strings.HasPrefix(step, "Put the motion"):
-			s.Press("f4", "+", "enter")
+			s.Press("f4", "+", "enter").Declare()
 		case strings.HasPrefix(step, "Give the seats"):
 			s.Press("f4", "1")
 			if strings.Contains(s.Screen(), text.FromLabel[lang.English]) {

@@ -95,7 +95,8 @@ func TestNextStep_StopsAtOfferedElection(t *testing.T) {
 func TestNextStep_NamesUnplacedBusinessOnce(t *testing.T) {
 	s := planClubMeeting(t)
 	storytest.PressNextUntil(s, "Not on the agenda: Committee")
-	s.Press("f4").Want("Choose an item for each row")
+	s.Press("f4", "enter").Want("under which item?")
+	s.Press("esc")
 	storytest.PressNextUntil(s, "Start item 1")
 }
 
@@ -109,7 +110,7 @@ func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
 
 func TestUnplacedElection_AsksForItemWhenHeld(t *testing.T) {
 	s := planClubMeeting(t).Press("enter", "end").Show(ui.NominationsScreen).Sign("=").
-		Press("Cleo Vane", "ctrl+s", "down", "enter")
+		Press("Cleo Vane", "ctrl+s", "down", "enter").Declare()
 	s.Want("Vote: Committee · under which item?")
 	s.Press("roof", "enter")
 	m := s.M()

@@ -15,7 +15,7 @@ func TestAgenda_EnterRunsItemsInOrder(t *testing.T) {
 	s.Press("enter")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(1), "the first item is not running")
 	s.WantRow("▶  1 Ổn định", "14:00")
-	s.Press("enter", "enter") // finish the first item, then begin the second
+	s.FinishItem().Press("enter")
 	m := s.M()
 	s.Assert(m.RunningItem().ID == story.ItemID(2) && m.Item(story.ItemID(1)).State() == meeting.ItemDone,
 		"want the first item done and the second running")
@@ -36,7 +36,7 @@ func TestAgenda_ShowsDelay(t *testing.T) {
 	s.WaitMinutes(25) // 15 minutes longer than planned
 	s.Press("down")
 	s.WantText(text.Late, "15 phút")
-	s.Press("up", "enter", "enter", "enter")
+	s.Press("up").FinishItem().Press("enter").FinishItem()
 	s.Assert(s.M().RunningItem() == nil, "an item is still running")
 	s.WaitMinutes(1)
 	s.Sign("-").Press("enter")
@@ -125,7 +125,7 @@ func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {
 }
 
 func TestAgenda_SkipSelectsNextItem(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("enter", "enter").Sign("-").Press("enter")
+	s := story.Open(t, story.Created(5)).Press("enter").FinishItem().Sign("-").Press("enter")
 	s.Fill("gửi văn bản")
 	s.WantRow("▸", "Thảo luận")
 	s.Press("enter")
@@ -179,7 +179,7 @@ func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
 // An accidental Enter ends an item and moves the cursor on. Undo must move it
 // back, so that the next note goes to the right item.
 func TestAgenda_UndoSelectsRunningItem(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("enter")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).FinishItem()
 	s.Assert(s.M().RunningItem() == nil, "the first item is still running")
 	s.Press("ctrl+z", "space", "Đủ thành phần", "ctrl+s")
 	s.Assert(s.ItemText(0) == "Đủ thành phần", "the items are %+v", s.M().Items[:2])

@@ -17,7 +17,7 @@ import (
 func openFlatsWithProxies(t *testing.T) *story.Story {
 	t.Helper()
 	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", storytest.BlockOfFlats()[:5]...)
-	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("ctrl+d")
+	s.Show(ui.AgendaScreen).Press("enter").FinishItem().Show(ui.AttendanceScreen).Press("ctrl+d")
 	storytest.PickEach(s, "101")
 	for _, flat := range []string{"102", "103"} {
 		storytest.PickEach(s, "101")
@@ -55,7 +55,7 @@ func TestMinutes_ReportRepresentedMembersAndEndedProxies(t *testing.T) {
 func TestDoor_AddsProxyOnlyWithHolder(t *testing.T) {
 	t.Parallel()
 	s := openFlatsWithProxies(t)
-	s.Press("enter").Want(text.DoorWhose.In(lang.Vietnamese))
+	s.Press("down", "enter").Want(text.DoorWhose.In(lang.Vietnamese))
 	s.WantRow("Lê Mẫu Bình", "đã ủy quyền cho Lê Mẫu An")
 	storytest.PickEach(s, "104")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })

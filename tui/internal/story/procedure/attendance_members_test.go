@@ -38,7 +38,7 @@ func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 		s.CountHands("3 2")
 		n := s.M().Rounds[0].Verdict.Names[0]
 		s.Assert(n.Passes && n.Base == 5 && n.None == 0, "the result is %+v", n)
-		s.Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).
+		s.Show(ui.AgendaScreen).FinishItem().Show(ui.AttendanceScreen).
 			WantText(text.QuorumLine, 6, 6) // the exclusion ends with the item
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
@@ -100,7 +100,7 @@ func TestInterest_CanLoseQuorumForItem(t *testing.T) {
 	declareInterest(s, "ruth", "tab", "right") // for the next item
 	declareInterest(s, "priya", "tab", "right")
 	s.Assert(s.M().Quorum().Met, "the quorum is lost before that item")
-	s.Show(ui.AgendaScreen).Press("enter", "enter", "f5", "That it be sold", "ctrl+s").
+	s.Show(ui.AgendaScreen).FinishItem().Press("enter", "f5", "That it be sold", "ctrl+s").
 		WantText(lang.Same("cần 3/3, có 2"))
 	s.Press("esc", "esc")
 	s.WantMinutes("No quorum remained: 2 of the other 3 members.")
@@ -259,7 +259,7 @@ func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 	away := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4), story.MemberID(5)}, Status: meeting.Excused}
 	s := story.Open(t, append(bodies, away, resignation(5)))
 	s.WaitMinutes(5)
-	s.Show(ui.AgendaScreen).Press("enter", "enter").Assert(s.M().Quorum().Met, "there is no quorum")
+	s.Show(ui.AgendaScreen).FinishItem().Press("enter").Assert(s.M().Quorum().Met, "there is no quorum")
 	s.WantMinutes("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
 }
 

@@ -31,17 +31,17 @@ func TestAttendance_MarkingUpdatesQuorum(t *testing.T) {
 }
 
 func TestAttendance_ExcusesMember(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("down", "enter", "down", "enter")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("down", "enter", "down", "down", "enter")
 	s.Assert(s.M().Units[1].Status == meeting.Excused, "the member is %q", s.M().Units[1].Status)
 	s.WantRow("Vụ Tổ chức cán bộ", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
-	s.Press("enter", "down", "down", "down") // a member who never arrived cannot leave
+	s.Press("enter", "down", "down", "down", "down") // a member who never arrived cannot leave
 	s.WantRefused("enter", meeting.ErrUnitAway, "Vụ Tổ chức cán bộ")
 }
 
 func TestAttendance_LateArrivalAndEarlyDeparture(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4))
 	s.WaitMinutes(12)
-	s.Press("enter") // the roll call is over at 14:12
+	s.FinishItem() // the roll call is over at 14:12
 	s.WaitMinutes(8)
 	s.Show(ui.AttendanceScreen).Press("end", "space")
 	s.WantRow("Cục Công nghệ thông tin", text.ArrivedAt.In(lang.Vietnamese, "14:20"))
@@ -65,7 +65,7 @@ func TestAttendance_LateArrivalAndEarlyDeparture(t *testing.T) {
 func TestAttendance_CorrectsArrivalTime(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.WaitMinutes(12)
-	s.Press("enter") // the roll call is over at 14:12
+	s.FinishItem() // the roll call is over at 14:12
 	s.WaitMinutes(18)
 	s.Show(ui.AttendanceScreen).Press("down", "enter", "gio den", "enter")
 	s.Fill("14:20")
@@ -145,7 +145,7 @@ func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 3))
 	status := func(i int) meeting.Status { return s.M().Units[i].Status }
 	s.WaitMinutes(10)
-	s.Press("enter").Show(ui.AttendanceScreen).Press("end", "space") // the last member arrives
+	s.FinishItem().Show(ui.AttendanceScreen).Press("end", "space") // the last member arrives
 	s.Assert(status(4) == meeting.Present, "the status is %q", status(4))
 	s.WantRefused("space", text.ErrMarked, "Cục Công nghệ thông tin")
 	s.Press("up", "space") // the fourth arrives; the fifth is already present

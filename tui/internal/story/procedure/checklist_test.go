@@ -36,7 +36,7 @@ func TestChecklist_LeadsThroughMissingRows(t *testing.T) {
 	s.WantText(text.PrepareSamples, 2)
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.Golden("ready")
-	s.Press("f4", "enter")
+	s.Press("f4")
 	s.Assert(storytest.LastMeeting(s).Phase() == meeting.Running, "the meeting has not opened")
 	s.WantNot(text.ChecklistName[lang.Vietnamese])
 }

@@ -130,7 +130,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 // replacement. If it is ignored, the dialog that closes the meeting repeats it.
 func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t)).Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).
-		Press("home", "enter", "down", "enter")
+		Press("home", "enter", "down", "down", "enter")
 	s.WantMessage(text.OfficerAway.In(lang.Vietnamese, "Trần Văn An", "Chủ trì"))
 	s.Press("f8")
 	s.Want("Sau khi kết thúc vẫn bổ sung được vào biên bản:")

@@ -34,7 +34,7 @@ func TestDecisions_AddEditAndStrikeOut(t *testing.T) {
 
 func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).
-		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter").Show(ui.DecisionsScreen)
+		Show(ui.VoteScreen).Press("enter").Declare().Show(ui.DecisionsScreen)
 	for _, k := range []string{"ctrl+e", story.Sign("-")} {
 		s.WantRefused(k, meeting.ErrDeclaredFinal)
 	}

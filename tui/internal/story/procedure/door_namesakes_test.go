@@ -17,7 +17,7 @@ func openDoorForOwnerOfThree(t *testing.T) *story.Story {
 	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", "Căn hộ\tChủ sở hữu\tDiện tích (m²)",
 		"101\tNguyễn Văn An\t100",
 		"102\tLê Văn Cương\t60", "103\tLê Văn Cường\t50", "104\tLê Văn Cường\t40", "105\tLê Văn Cường\t30")
-	return s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("ctrl+d")
+	return s.Show(ui.AgendaScreen).Press("enter").FinishItem().Show(ui.AttendanceScreen).Press("ctrl+d")
 }
 
 func TestDoor_OffersOwnersOtherFlats(t *testing.T) {
@@ -47,7 +47,7 @@ func TestDoor_CardNumberNeverChoosesAllNamesakes(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", "Căn hộ\tChủ sở hữu\tDiện tích (m²)",
 		"A\tLê Văn Cường\t50", "B\tLê Văn Cường\t40", "C\tLê Văn Cường\t30")
-	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("ctrl+d")
+	s.Show(ui.AgendaScreen).Press("enter").FinishItem().Show(ui.AttendanceScreen).Press("ctrl+d")
 	storytest.PickEach(s, "1", "2")
 	units := s.M().Units
 	s.Assert(units[1].Status == meeting.Present && units[2].Status == meeting.Unmarked,

@@ -19,6 +19,6 @@ func TestGuests_IntroducedByF4(t *testing.T) {
 
 func TestGuests_IntroductionsAreOptional(t *testing.T) {
 	s, _ := story.OpenWithRoom(t, story.Introducing())
-	s.Press("f4", "esc", "f4").WantRoom("item", "Báo cáo tổng kết")
+	s.Skip().Press("f4").WantRoom("item", "Báo cáo tổng kết")
 	story.Open(t, story.Introducing()).Press("f4").WantRoom("item", "Báo cáo tổng kết") // there is no projector
 }

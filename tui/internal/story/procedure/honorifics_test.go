@@ -60,7 +60,7 @@ func TestHonorifics_EachPersonIsAskedOnce(t *testing.T) {
 	for _, choice := range []int{mr, ms, mr, ms, ms} {
 		s.Press(slices.Repeat([]string{"right"}, choice)...).Press("enter")
 	}
-	s.Press("f4", "esc") // the guest stays "đồng chí"
+	s.Skip() // the guest stays "đồng chí"
 	s.Press("f4", "enter").WantText(text.DueMinutes)
 	s.WantMinutes("Bà Trần Thị Ất", "Ông Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày",
 		"gồm ông Vũ Văn Kỷ (Tổ trưởng); bà Ngô Thị Canh", "bà Đỗ Thị Bính, Vụ trưởng", "Đồng chí Phan Văn Mẫu")
@@ -68,7 +68,7 @@ func TestHonorifics_EachPersonIsAskedOnce(t *testing.T) {
 
 func TestHonorifics_DecliningRecordsNothing(t *testing.T) {
 	t.Parallel()
-	for _, decline := range [][]string{{"esc"}, {"nhu da nhap", "enter"}} {
+	for _, decline := range [][]string{{"f3"}, {"nhu da nhap", "enter"}} {
 		s := closedWithoutHonorifics(t)
 		s.WantNoEvents(func() { s.Press("f4").Press(decline...).WantText(text.DueMinutes) })
 		s.Press("f7").Want("5 người chưa có xưng hô")
@@ -91,6 +91,6 @@ func TestHonorifics_NamesakesAreAskedSeparately(t *testing.T) {
 func TestHonorifics_DecliningAmongDocumentsSkipsNoOtherStep(t *testing.T) {
 	t.Parallel()
 	s := closedWithoutHonorifics(t)
-	s.Press("f4", "esc").WantText(text.DueMinutes)
+	s.Skip().WantText(text.DueMinutes)
 	s.Press("f4", "chua co xung ho", "enter", "nhu da nhap", "enter").WantText(text.DueMinutes)
 }

@@ -30,9 +30,9 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 	for name, bodies := range meetings {
 		t.Run(name, func(t *testing.T) {
 			s := story.OpenIn(t, lang.English, append(storytest.AtThirdItem(bodies), meeting.Closed{Draft: true}))
-			s.Show(ui.SpeakersScreen).Press("+", "bao cao", "enter", "enter", "ctrl+s", "esc")
+			s.Show(ui.SpeakersScreen).Press("+", "bao cao", "enter", "down", "enter", "ctrl+s", "esc")
 			s.Show(ui.MinutesScreen).Find("forgotten speech")
-			s.Press("up", "up", "enter", "down", "enter", "ctrl+s", "esc") // the list starts at the last item taken
+			s.Press("up", "up", "enter", "down", "down", "enter", "ctrl+s", "esc") // it starts at the last item
 			s.Show(ui.DecisionsScreen).Press("+", "To mend the gate", "tab", "right", "right", "ctrl+s")
 			s.Show(ui.MinutesScreen).Find("add decision")
 			s.Press("To paint it", "ctrl+s")

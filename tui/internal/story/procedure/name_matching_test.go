@@ -62,7 +62,7 @@ func TestNamePicker_PrefersExactMatch(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Press("right", "right").Sign("+")
 	for _, fullName := range []string{"Ngô Quang Quân", "Dương Thị Yến"} {
 		s.FirstField()
-		s.Press("down", "down", "ctrl+u")
+		s.Press("tab", "tab", "ctrl+u")
 		s.Type(fullName)
 		s.Press("ctrl+s", "enter")
 		s.Assert(s.M().Officers[0].Person.Name == fullName, "the chair is %+v", s.M().Officers)
@@ -83,7 +83,7 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 		s.Press("esc")
 		s.Assert(none(), "an unknown name was accepted")
 	}
-	s.Show(ui.NominationsScreen).Sign("+").Press("enter", "thai nguyem")
+	s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab", "thai nguyem")
 	s.WantNoEvents(func() { s.Press("ctrl+s", "ctrl+s", "f4") })
 	s.Want("→ Thái Nguyên")
 	s.Press("right", "enter")

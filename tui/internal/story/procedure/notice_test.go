@@ -102,7 +102,7 @@ func TestGroupMeeting_LeadsToMinutesIfNoticeIsSkipped(t *testing.T) {
 		meeting.Closed{Draft: true},
 	})
 	s.WantText(text.DueNotice)
-	s.Press("f4", "esc")
+	s.Skip()
 	s.WantText(text.DueMinutes)
 	s.Press("f4", "enter")
 	s.Assert(slices.Contains(s.Backend.ExportArgs, "minutes"), "written: %v", s.Backend.ExportArgs)

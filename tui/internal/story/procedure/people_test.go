@@ -44,7 +44,7 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	s.Assert(u.Name == "Đỗ Thị Dung" && u.Representative == want, "the member is %+v", u.NewUnit)
 
 	s.Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).
-		Press("home", "down", "down", "enter", "down", "enter") // Lê Văn Bình is excused
+		Press("home", "down", "down", "enter", "down", "down", "enter") // Lê Văn Bình is excused
 	s.WantRow("Lê Văn Bình, Trưởng phòng Kế hoạch", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
 	s.Press("end", "enter", "du thay")
 	savePicture(s, "stand-in")
@@ -193,13 +193,12 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter").
 					Show(ui.SpeakersScreen).Sign("+").Press("Person B", "tab", "ctrl+s", "enter", "enter", "f5")
 				s.Fill("X")
-				s.Press("4 1", "ctrl+s", "enter", "enter", "enter")
+				s.Press("4 1", "ctrl+s", "enter", "enter")
 				votes := 1
 				if titles := s.M().Titles; len(titles) > 0 {
 					votes = 2
-					s.Show(ui.NominationsScreen).Press("home").Sign("+").Press("enter", "enter").Sign("+").
-						Press("enter", "enter",
-							"esc", "space").Show(ui.VoteScreen).Press("esc", "home", "enter")
+					s.Show(ui.NominationsScreen).Press("home").Sign("+").Press("down", "enter", "down", "down", "enter")
+					s.Press("esc", "space").Show(ui.VoteScreen).Press("esc", "home", "enter")
 					if titles[0].Rule.Weighted {
 						s.Press("ctrl+s", "enter")
 						storytest.CheckNoMatch(t, forbidden, "issuing", s.Screen())

@@ -42,7 +42,7 @@ func TestMotion_ChosenCategoryOverridesProposal(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AsWriteUp(story.Begun(5, 5))).Press("f5", "Bầu Đoàn Chủ tịch")
 	s.WantText(text.Matters[meeting.OtherProcedure])
-	s.Press("f5", "=", "enter")
+	s.Press("f5", "=", "enter").Declare()
 	s.Assert(s.M().Procedural(s.M().Decisions[0]), "the motion is not procedural")
 	s.Press("f2", "thủ tục hay công việc", "enter", "right", "right", "enter")
 	s.Assert(len(paper.Extracts(s.M())) == 1, "the motion has no extract")

@@ -48,7 +48,7 @@ func TestNewMeeting_SaysThatTypingReplacesTitle(t *testing.T) {
 }
 
 func TestMotion_UncountedResultNamesNoMethod(t *testing.T) {
-	s := openBritish(t, "board").Press("f5", "That the fee be raised", "ctrl+s", "+", "enter")
+	s := openBritish(t, "board").Press("f5", "That the fee be raised", "ctrl+s", "+", "enter").Declare()
 	minutes := fmt.Sprint(paper.Minutes(s.M()).Body)
 	s.Assert(strings.Contains(minutes, "Carried.") && !strings.Contains(minutes, "hands"),
 		"the minutes are %s", minutes)
@@ -81,7 +81,7 @@ func TestEditor_RecoveryNoticeLeavesKeyHints(t *testing.T) {
 	s.Restart()
 	s.Resize(80, 24)
 	s.Want("khôi phục", "for the year")
-	s.Assert(strings.Contains(s.KeyHints(), "Enter xong"), "the hints are %q", s.KeyHints())
+	s.Assert(strings.Contains(s.KeyHints(), "Enter mở"), "the hints are %q", s.KeyHints())
 }
 
 func TestAttendance_PointsToTotalMembership(t *testing.T) {

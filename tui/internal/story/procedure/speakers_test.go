@@ -180,7 +180,7 @@ func TestSpeakers_RoomViewNamesGuestInvitedByJobTitle(t *testing.T) {
 // item begins.
 func TestSpeakers_SpeechEndsWithItem(t *testing.T) {
 	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("home", "enter").Show(ui.AgendaScreen).
-		Press("enter")
+		FinishItem()
 	s.Assert(s.M().Speaking() == nil && s.M().RunningItem() == nil && s.M().Speeches[0].State() == meeting.SpeechOver,
 		"the speech did not end: %+v", s.M().Speeches[0])
 	s.Show(ui.SpeakersScreen).Press("end", "enter")

@@ -223,7 +223,7 @@ func TestNextStep_PutsEachMotionRow(t *testing.T) {
 	for _, motion := range []string{"To approve the accounts", "That the fee be raised"} {
 		storytest.WantStep(s, lang.English, text.DueMotion, motion)
 		s.WantNoEvents(func() { s.Press("f4").Want("▸ Result") })
-		s.Press("+", "enter").WantMinutes(motion[5:])
+		s.Press("+", "enter").Declare().WantMinutes(motion[5:])
 		storytest.PressNextUntil(s, "Start item")
 		s.Press("f4")
 	}
@@ -259,8 +259,8 @@ func TestDelete_OnlyDeletesTextInDialog(t *testing.T) {
 func TestMotionKey_ProposesWordsOfItem(t *testing.T) {
 	s := holdOwnAgenda(t, "board", "1. New roof", "2. Gate", "3. Close")
 	s.Want("F5 motion", "Shift+F5 election")
-	s.Press("f5", "f5", "+", "enter").Show(ui.AgendaScreen).SelectItem(1).
-		Press("enter", "f5", "That it be oiled", "f5", "+", "enter")
+	s.Press("f5", "f5", "+", "enter").Declare().Show(ui.AgendaScreen).SelectItem(1).
+		Press("enter", "f5", "That it be oiled", "f5", "+", "enter").Declare()
 	rounds := s.M().Rounds
 	got := []string{rounds[0].Subject, rounds[1].Subject}
 	s.Assert(slices.Equal(got, []string{"New roof", "That it be oiled"}), "the motions are %q", got)
@@ -284,9 +284,9 @@ func TestElectionKey_OffersItemOfItsOwn(t *testing.T) {
 func TestMotionRow_AppendsNoNames(t *testing.T) {
 	const elects = "Bầu Đoàn Chủ tịch, Đoàn Thư ký, Ban Thẩm tra tư cách đại biểu"
 	s := holdOwnAgenda(t, "dai-hoi", "1. "+elects, "2. Bầu Đoàn Chủ tịch và Ban Kiểm tra", "3. Bế mạc")
-	s.Press("f4", "+", "enter")
+	s.Press("f4", "+", "enter").Declare()
 	storytest.PressNextUntil(s, "Put the motion: Bầu Đoàn Chủ tịch và")
-	s.Press("f4", "+", "enter")
+	s.Press("f4", "+", "enter").Declare()
 	for _, r := range s.M().Rounds {
 		s.Assert(!strings.Contains(r.Subject, "Flo"), "the motion is %q", r.Subject)
 	}

@@ -39,7 +39,7 @@ func wantInDocuments(s *story.Story, printed map[string]bool) {
 func TestWriteUp_ApologiesAreNotAnAttendance(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, proposedBoard(true))
-	s.Press("space", "Apologies: Al Roy, Jo Ash", "enter", "f5", "That fees stay", "f5", "=", "enter")
+	s.Press("space", "Apologies: Al Roy, Jo Ash", "enter", "f5", "That fees stay", "f5", "=", "enter").Declare()
 	s.Assert(len(s.M().Units) == 2 && len(s.M().Decisions) == 1, "the apologies or the motion are missing")
 	wantInDocuments(s, map[string]bool{
 		"Al Roy": true, "(0)": false, "none": false, "attended": false, "quorum": false,

@@ -30,7 +30,7 @@ func wantOnlyBallotsExported(s *story.Story, papers string) {
 
 func TestBallots_AreExportedFromStartForm(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, beforeClosingList()).Press("f4", "esc", "f4")
+	s := story.OpenMirrored(t, beforeClosingList()).Press("f4", "f4")
 	s.Press("f4", "f7")
 	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-nganh")
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Ngành")

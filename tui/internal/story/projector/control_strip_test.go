@@ -106,9 +106,10 @@ func TestStrip_ScrollsLongTextSideways(t *testing.T) {
 	wantCursorAfter(s, "› Đầu")
 }
 
-func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
+func TestStrip_SelectsNobodyUntilSecretaryTypes(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(13, 12)).Show(ui.NominationsScreen).Sign("+")
-	s.Assert(!strings.Contains(s.Strip(), "Văn phòng"), "the strip suggests a member")
+	s.WantStrip("Văn phòng Bộ · Vụ Tổ chức")
+	s.Assert(!strings.Contains(s.Strip(), "["), "the strip suggests a member")
 	s.Press("quoc te").WantStrip("1/2", "[Vụ Hợp tác quốc tế]", "Vụ Pháp luật quốc tế")
 	wantCursorAfter(s, "› quoc te")
 	s.Press("down").WantStrip("2/2", "Vụ Hợp tác quốc tế · [Vụ Pháp luật quốc tế]")
@@ -118,7 +119,7 @@ func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
 
 func TestStrip_ArrowsMoveAlongRowOfOptions(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AttendanceScreen).Press("end", "enter")
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AttendanceScreen).Press("end", "enter", "right")
 	s.WantStrip("[Có mặt] · Vắng có lý do", "←→ di chuyển")
 	s.Press("right", "down").WantStrip("Có mặt · Vắng có lý do · [Vắng]")
 	s.Press("up", "left").WantStrip("[Có mặt]")
@@ -278,7 +279,6 @@ func TestStrip_ReportsMissingQuorumOnceMeetingRuns(t *testing.T) {
 func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
 	s := story.OpenMirrored(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("enter")
 	for _, step := range []struct{ key, want string }{
-		{"enter", text.NotDeclared[lang.Vietnamese]},
 		{"enter", text.DeclareQuestion[lang.Vietnamese]},
 		{"enter", "tên 1"},
 		{"enter", "tên 2"},

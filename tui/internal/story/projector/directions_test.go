@@ -99,7 +99,7 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 		{other, "esc"},
 		{other, "esc", "f4", "enter", direction, "f4"},
 		{"f4", "enter", "f4", other, "esc"},
-		{"f4", "f4", other, "esc"},
+		{"f4", "f3", other, "esc"},
 	} {
 		s := story.Open(t, beforeAddress()).Show(ui.AgendaScreen).Press(keys...)
 		s.WantMinutes(other)

@@ -96,7 +96,7 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		{"sealed", "Đang kiểm phiếu", "1/5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {
-		s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter", "up").
+		s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter", "shift+tab").
 			Press(slices.Repeat([]string{"right"}, presses)...)
 		chosen := strings.TrimSpace(strings.Trim(s.LineWith(text.CountVisibilityLabel[lang.Vietnamese]), " │"))
 		s.Press("ctrl+s", "enter", "enter", "1", "enter")
@@ -106,10 +106,10 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		sealed := s.M().Rounds[0].Sealed
 		s.Assert(sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the room sees\n%s", p)
 		// The same visibility is offered for the next vote.
-		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen)
+		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "shift+tab").Want(chosen)
 	}
 	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true })).Show(ui.VoteScreen).
-		Press("enter", "up")
+		Press("enter", "shift+tab")
 	_, field := dialog.FormIn(s.App.Controls().Dialog()).Focused()
 	isLive := func(choice string) bool { return choice == text.CountVisibilities[""][lang.Vietnamese] }
 	s.Assert(len(field.Choices) == len(text.CountVisibilities)-1 && !slices.ContainsFunc(field.Choices, isLive),

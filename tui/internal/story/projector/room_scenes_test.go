@@ -62,7 +62,7 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 	s.FindRow("thong bao")
 	s.Press("Mời vào họp", "ctrl+s")
 	s.Want("■")
-	s.Show(ui.AgendaScreen).Press("enter", "enter") // the first item ends, the next begins
+	s.Show(ui.AgendaScreen).FinishItem().Press("enter") // the first item ends, the next begins
 	s.WantText(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])
 	s.WantNot("■")
 }

@@ -103,7 +103,7 @@ func TestSingleScreen_ShowsChosenScene(t *testing.T) {
 // number.
 func TestSingleScreen_NeverShowsBallotPaper(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(5, 5, 3))
-	s.Show(ui.VoteScreen).Press("enter", "up").WantText(text.CountVisibilityLabel)
+	s.Show(ui.VoteScreen).Press("enter", "shift+tab").WantText(text.CountVisibilityLabel)
 	s.Press("left", "ctrl+s", "enter", "enter")
 	for _, key := range []string{
 		"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3", "ctrl+x", "f4", "esc", "ctrl+q", "esc", "enter",

@@ -43,10 +43,10 @@ func TestSlide_TellersTotalsWaitForDeclaration(t *testing.T) {
 
 func TestSlide_WinnerOfHiddenCountHasVotes(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).
-		Press("enter", "up", "left", "ctrl+s", "enter", "enter")
+		Press("enter", "shift+tab", "left", "ctrl+s", "enter", "enter")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("unseen")
-	s.Press("f4", "enter").WantRoom("winners", story.MemberNames[0], "03 phiếu · 60%")
+	s.Press("f4", "ctrl+y").WantRoom("winners", story.MemberNames[0], "03 phiếu · 60%")
 }
 
 func TestSlide_WelcomeSuitsMeetingType(t *testing.T) {
@@ -69,7 +69,7 @@ func TestStrip_RestsWithOneHintThatNamesNobody(t *testing.T) {
 	}
 	wantOnly("Gõ để ghi vào mục 3  F4  Mời phát biểu")
 	s.Press("f4", "enter")
-	wantOnly("Gõ để ghi vào lời phát biểu  F4  Tiếp")
+	wantOnly("Gõ để ghi vào lời phát biểu  Ctrl+Z hoàn tác  F4  Tiếp")
 	s.GoTo(ui.AgendaScreen).SelectItem(3).WantStrip("Bỏ phiếu", "F2")
 	s.WantNot("Kết thúc phát biểu")
 	s.WaitMinutes(1)

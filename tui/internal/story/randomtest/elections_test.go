@@ -53,7 +53,7 @@ func (s *session) takeNominations(args []string) {
 		e.closed = s.record.Title(e.id).Closed
 	}
 	s.closeDialogs()
-	if !e.closed && s.chance(40) {
+	if !e.closed {
 		s.showNominees(e)
 		s.pressToRecord("space", meeting.NominationsClosed{})
 		e.closed = true

@@ -3,7 +3,6 @@ package randomtest
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -65,11 +64,10 @@ func (s *session) takeNextStep() {
 	}
 	events := s.Backend.EventCount()
 	s.pressF4()
-	s.closeDialogs()
-	if strings.EqualFold(s.controls().NextStep(), s.say(text.MotionOpen)) { // Esc skips no vote
-		s.command(text.SkipOrPostpone)
-		s.press("enter")
+	if s.controls().CanSkip() {
+		s.press(dialog.SkipKey)
 	}
+	s.closeDialogs()
 	isPledge := s.hasRecorded(events, meeting.PledgeSigned{})
 	s.require(s.Backend.EventCount() == events || isPledge, honestF4, "the step %q records an event unasked", label)
 }

@@ -160,11 +160,11 @@ func (s *session) countHands(pile []*vote) {
 		}
 		switch {
 		case l.none == 0 && s.chance(50):
-			s.typeFigures(v, "*", l.against)
+			s.typeFigures("*", l.against)
 		case v.present == len(v.cards) && s.chance(50) && (v.election == nil || l.none == 0):
-			s.typeFigures(v, l.inFavour, l.against)
+			s.typeFigures(l.inFavour, l.against)
 		default:
-			s.typeFigures(v, l.inFavour, l.against, l.none)
+			s.typeFigures(l.inFavour, l.against, l.none)
 		}
 	}
 	s.saveFigures(meeting.TotalsEntered{})
@@ -181,29 +181,21 @@ func (s *session) typeFigure(figure any) {
 	}
 }
 
-// typeFigures types the figures for one line of v, and moves between them in any of
-// the possible ways. In a list of names, only a space stays on the line.
-func (s *session) typeFigures(v *vote, figures ...any) {
-	ways := [][]string{{"space"}}
-	if len(v.names) == 1 {
-		ways = append(ways, [][]string{{"enter"}, {"tab"}, {"down"}, {"enter", "up", "tab"}}...)
-	}
+// typeFigures types the figures for one line of a vote.
+func (s *session) typeFigures(figures ...any) {
 	for i, figure := range figures {
 		if i > 0 {
-			s.press(oneOf(s.dice, ways...)...)
+			s.press("space")
 		}
 		s.typeFigure(figure)
 	}
 }
 
 // saveFigures saves the open form from its last field, which must record an event of
-// the same type as want. Enter may first move to an empty figure.
+// the same type as want.
 func (s *session) saveFigures(want meeting.Body) {
 	key, events := oneOf(s.dice, "ctrl+s", "f4", "enter"), s.Backend.EventCount()
 	s.press(key)
-	if key == "enter" && isOpen[*dialog.Form](s) {
-		s.press(key)
-	}
 	s.require(s.hasRecorded(events, want), workingKeys, "%s does not record %T", key, want)
 }
 
@@ -313,7 +305,7 @@ func (s *session) enterCloseTotals(v *vote) {
 	}
 	s.showCount()
 	s.press("ctrl+k")
-	s.typeFigures(v, votes, all-votes, 0)
+	s.typeFigures(votes, all-votes, 0)
 	s.saveFigures(meeting.PollTotalled{})
 }
 
@@ -338,7 +330,7 @@ func (s *session) enterTotals(pile []*vote) {
 			label = lang.Same(v.names[i])
 		}
 		s.set(label, "")
-		s.typeFigures(v, l.inFavour, l.against)
+		s.typeFigures(l.inFavour, l.against)
 	}
 	if v.election == nil || v.rule.seats != 1 {
 		s.saveFigures(meeting.TotalsEntered{})
@@ -383,7 +375,7 @@ func (s *session) declareResult(args []string) {
 	s.require(v.result.lot == nil, rightResults, "the count goes on without a lot among %q", v.result.lot)
 	s.checkInstructionsObeyed(v)
 	s.giveCastingVote(v)
-	s.pressToRecord("enter", meeting.RoundDeclared{})
+	s.pressToRecord(s.controls().Buttons()[0].Name, meeting.RoundDeclared{})
 	s.conclude(v)
 	if v.election != nil && s.chance(50) {
 		s.dropWinners(v)

@@ -134,7 +134,7 @@ func OpenBoardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	})
 	s := story.Open(t, bodies)
 	s.WaitMinutes(5)
-	s.Show(ui.AgendaScreen).Press("enter", "enter")
+	s.Show(ui.AgendaScreen).FinishItem().Press("enter")
 	s.WaitMinutes(5)
 	return s
 }

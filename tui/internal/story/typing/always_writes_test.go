@@ -171,8 +171,8 @@ func TestNextStep_KeepsMotionAfterSheHasWritten(t *testing.T) {
 			s.Items[1].Name, s.Items[1].Part = name, meeting.Other
 		})).Press("f4", "Hội nghị nhất trí 100%.", "enter", "f4")
 		s.WantRow("Nội dung", name)
-		s.Press("f4", "esc").Want("– Biểu quyết: " + story.Truncate(name, 12))
-		s.Assert(len(s.M().Rounds) == 0, "two presses of F4 moved %q", name)
+		s.Skip().Press("esc").Want("– Biểu quyết: " + story.Truncate(name, 12))
+		s.Assert(len(s.M().Rounds) == 0, "Skip moved %q", name)
 	}
 }
 

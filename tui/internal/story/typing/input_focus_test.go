@@ -15,7 +15,7 @@ import (
 func TestMotionForm_ResultOnlyStartsAtEmptyMotion(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "ctrl+u", "f5")
-	s.Press("To buy a shed", "f5", "=", "enter")
+	s.Press("To buy a shed", "f5", "=", "enter").Declare()
 	r := s.M().Rounds
 	s.Assert(len(r) == 1 && r[0].Subject == "To buy a shed" && r[0].Stated != nil, "the votes are %+v", r)
 }
@@ -24,7 +24,7 @@ func TestForm_ShowsTypingOnChoiceInLine(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "tab", "a lean-to")
 	s.Want("› a lean-to")
-	s.Press("ctrl+u", "ctrl+s")
+	s.Press("ctrl+u", "ctrl+s").Declare()
 	s.Assert(s.M().Rounds[0].Stated.Assent == "", "the hyphen changed the choice")
 }
 
@@ -73,7 +73,7 @@ func TestSignersForm_ClosesUnchangedAndExplainsEsc(t *testing.T) {
 	s.Find("who signs")
 	s.Press("right", "esc")
 	s.Want(text.FormLeave[lang.English])
-	s.Want("Esc discard changes")
+	s.Want("Esc Discard changes")
 }
 
 func TestOfficerForm_DoesNotProposeClerk(t *testing.T) {
@@ -93,7 +93,7 @@ func TestStatedWinners_NeedNoNominees(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5))
 	winner := s.M().Units[1]
-	s.Show(ui.NominationsScreen).Sign("=").Press(winner.Name, "f4", "down", "enter")
+	s.Show(ui.NominationsScreen).Sign("=").Press(winner.Name, "f4", "down", "enter").Declare()
 	m := s.M()
 	won := m.Winners(m.Titles[0])
 	s.Assert(len(won) == 1 && won[0].Unit == winner.ID, "the winners are %+v", won)
@@ -111,7 +111,7 @@ func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
 
 func TestAgenda_PreviewShowsResolutions(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "enter").
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "enter").Declare().
 		Show(ui.AgendaScreen)
 	s.Want("For the minutes", "buy a shed")
 }

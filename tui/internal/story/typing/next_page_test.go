@@ -40,7 +40,7 @@ func TestNextMeeting_ConfirmsOnlyTickedPeople(t *testing.T) {
 
 func TestNextMeeting_FollowsWritingUnderOfferedHeadings(t *testing.T) {
 	s := storytest.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "ctrl+r", "down", "down", "down", "Rents stay.", "f5")
-	s.Press("That they stay", "f5", "=", "enter")
+	s.Press("That they stay", "f5", "=", "enter").Declare()
 	s.Assert(storytest.LastMeeting(s).RunningItem().Name == "Rents", "the motion is under another item")
 	s.Assert(strings.Contains(s.NextStepLine(), "Spring tidy"), "F4 goes back to a heading that was passed")
 }
@@ -88,7 +88,7 @@ func TestNextMeeting_AfterPageAsksOnlyIfProjectorIsInUse(t *testing.T) {
 func TestApproval_OffersCorrection(t *testing.T) {
 	s := storytest.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "f4")
 	s.Want("approved as a correct record")
-	s.Want("[ F6 ] Approve with a correction")
+	s.Want("[ F6 Approve with a correction ]")
 	s.Press("f6", "the rent is £35.", "ctrl+s")
 	m := storytest.LastMeeting(s)
 	want := text.MinutesCorrected(m.Info.Locale, m.Items[0].Name) + "the rent is £35."

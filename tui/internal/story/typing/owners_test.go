@@ -82,7 +82,7 @@ func TestElection_NextStepPassesItemsOfPostponedElection(t *testing.T) {
 
 func TestOwners_AttendanceIsCountedByHolding(t *testing.T) {
 	t.Parallel()
-	s := openOwnersMeeting(t).Press("f5", "That the hall be painted", "f5", "=", "enter")
+	s := openOwnersMeeting(t).Press("f5", "That the hall be painted", "f5", "=", "enter").Declare()
 	const note = "Attendance is counted by holding"
 	s.WantMinutes("Alma Reed (Flat 101)", "Alma Reed (Flat 102)", note)
 	storytest.WantDocument(t, paper.Conclusions(s.M()), note)

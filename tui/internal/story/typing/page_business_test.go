@@ -69,7 +69,7 @@ func TestPage_PutsElectionUnderCursor(t *testing.T) {
 	s.Find(text.StateWinners[lang.English])
 	s.Want("“Staff”")
 	s.Press("Una Vale", "ctrl+s", "ctrl+y").Want("by agreement")
-	s.Press("down", "enter")
+	s.Press("down", "enter").Declare()
 	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Rounds) == 1 && m.Rounds[0].Item == m.Items[0].ID, "the election is not under Staff")
 	wantPrinted(t, s, 0, "Una Vale")

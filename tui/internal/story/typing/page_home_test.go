@@ -48,8 +48,8 @@ func TestPage_ReturnsAfterDialogAndMotion(t *testing.T) {
 	s := startRoofPage(t)
 	s.Choose(text.GuestAdd).Press("Cy Moor", "ctrl+s")
 	wantTypingUnder(s, 1, "1 guest came")
-	s.Choose(text.MotionOpen).Press("To dig", "ctrl+s", "3", "enter", "0", "enter", "0", "enter")
-	s.Press("f4", "enter")
+	s.Choose(text.MotionOpen).Press("To dig", "ctrl+s", "3 0 0", "enter")
+	s.Declare()
 	s.Assert(storytest.LastMeeting(s).Rounds[0].Carried(), "the motion is not carried")
 	wantTypingUnder(s, 1, "2 spades are needed")
 }

@@ -16,6 +16,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -172,8 +173,12 @@ func (w *sweep) answer(d dialog.Dialog) {
 		w.press("f4")
 	case dialog.TakesName(d):
 		w.press(m.Units[3].Name, "enter")
-	case !isForm, next.Name == "":
+	case next.Name == "":
+		w.press(dialog.YesKey)
+	case !isForm:
 		w.press("enter")
+	case w.s.App.Controls().CanSkip() && (form.Failed() || next.Description == text.KeyDebate):
+		w.press(dialog.SkipKey)
 	case form.Failed():
 		w.press("esc", "esc")
 	case duty == meeting.IssuePapers:

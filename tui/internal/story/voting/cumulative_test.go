@@ -19,7 +19,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
-	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.NominationsScreen).Sign("+")
+	s.Show(ui.AgendaScreen).Press("enter").FinishItem().Show(ui.NominationsScreen).Sign("+")
 	for _, candidate := range strings.Fields("A B C D E F G") {
 		storytest.PickEach(s, "Ứng Viên "+candidate)
 		s.Press("ctrl+y", "enter") // not a shareholder, and no proposer

@@ -100,7 +100,7 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 		before, script string
 		check          func(*story.Story)
 	}{
-		{"carried", clubOfTwenty(), "", moveMotion + "enter + enter", printed("Quill. Carried.")},
+		{"carried", clubOfTwenty(), "", moveMotion + "enter + enter enter", printed("Quill. Carried.")},
 		{
 			"hands", clubOfTwenty(), "", moveMotion + "enter {17 2 1} f4 enter",
 			printed("Carried, 17 for, 2 against, 1 abstaining."),
@@ -162,7 +162,9 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 			task.check(s)
 		})
 	}
-	if allKeys > 130 || allDialogs > 38 {
+
+	t.Logf("in all: %d keys, %d dialogs", allKeys, allDialogs)
+	if allKeys > 120 || allDialogs > 38 {
 		t.Errorf("the tasks take %d keys and %d dialogs, want at most 120 and 38", allKeys, allDialogs)
 	}
 }

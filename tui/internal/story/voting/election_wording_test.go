@@ -48,6 +48,6 @@ func TestDecline_FormForAwardHasNoElectionWords(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a--")).
 		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
 	s.Find("tu choi, khong nhan")
-	s.Press("down").Want("Chỉ tiêu này", "chọn lại")
+	s.Press("tab").Want("Chỉ tiêu này", "chọn lại")
 	s.WantNot("Vị trí", "bầu")
 }

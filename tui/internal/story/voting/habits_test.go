@@ -17,8 +17,7 @@ import (
 func TestHands_EveryWayBetweenFiguresGivesOneResult(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{
-		"6 enter 1 enter 3 enter", "6 tab 1 down 3 f4", "6 enter 1 enter enter", "6 space 1 enter 3 enter",
-		"6-1-3 enter", "6 enter 2 backspace 1 f4", "5 enter backspace backspace 6 enter 1 enter 3 enter",
+		"6 space 1 space 3 enter", "6 space 1 enter", "6-1-3 enter", "6 space 2 backspace 1 f4",
 	} {
 		s := story.Open(t, story.Begun(10, 10)).Press("f5", "Mua máy cắt cỏ", "ctrl+s").Press(strings.Fields(keys)...)
 		totals := s.M().Rounds[0].Totals
@@ -29,7 +28,7 @@ func TestHands_EveryWayBetweenFiguresGivesOneResult(t *testing.T) {
 
 func TestHands_DigitsLeaveSavedCountAlone(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(10, 10)).Press("f5", "Mua máy cắt cỏ", "ctrl+s", "6 1 3", "enter")
+	s := story.Open(t, story.Begun(10, 10)).Press("f5", "Mua máy cắt cỏ", "ctrl+s", "6 1 3", "enter", "esc")
 	s.WantNoEvents(func() { s.Press("1 3 6", "enter").WantText(text.LineRefused) })
 	s.Press("esc", "space", "7 1 2", "enter")
 	s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 7, "Space does not correct the count")
@@ -41,10 +40,10 @@ func atPoll(t *testing.T) *story.Story {
 		StartPlannedVote()
 }
 
-func TestPoll_EnterAndTabMoveBetweenFigures(t *testing.T) {
+func TestPoll_SpacesSeparateFigures(t *testing.T) {
 	t.Parallel()
 	for _, form := range [][]string{{"ctrl+k"}, {"18", "backspace", "9", "/", "enter"}} {
-		s := atPoll(t).Press(form...).Press("90", "enter", "170", "tab", "4", "enter")
+		s := atPoll(t).Press(form...).Press("90 170 4", "enter")
 		v, err := s.M().Rounds[0].Count()
 		s.Assert(err == nil && v.Names[0].Agree == 90 && v.Names[0].Disagree == 170, "%v gives %+v, %v", form, v, err)
 	}

@@ -112,7 +112,7 @@ func TestFinalWords_InventNoAmendment(t *testing.T) {
 func TestFinalWords_RefuseResult(t *testing.T) {
 	t.Parallel()
 	s := withAmendmentForm(t)
-	perform(s, "{To add a date.} f5 + enter f4 up {carried} enter +")
+	perform(s, "{To add a date.} f5 + f4 f4 f4 up {carried} enter +")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.WantWrapped("not its result")
 }
@@ -120,10 +120,10 @@ func TestFinalWords_RefuseResult(t *testing.T) {
 func TestResult_TakesWhatChairSays(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
-		"{20/20} enter f4 enter": "Carried unanimously (20 votes).", "{20 of 20 (100%)} f4 enter": "unanimously (20",
+		"{20/20} enter enter": "Carried unanimously (20 votes).", "{20 of 20 (100%)} f4 enter": "unanimously (20",
 		"{18/20} f4 enter": "Carried, 18 for, the others not counted.", "{12/8} f4 enter": "12 for, 8 against.",
-		"{100%} enter": "Quill. Carried unanimously (100%).", "{failed} enter": "Quill. Lost.",
-		"{Rejected unanimously} enter": "Lost unanimously.", "{not put} enter": "Quill. Not put.",
+		"{100%} f4 f4": "Quill. Carried unanimously (100%).", "{failed} f4 f4": "Quill. Lost.",
+		"{Rejected unanimously} f4 f4": "Lost unanimously.", "{not put} f4 f4": "Quill. Not put.",
 	} {
 		wantInMinutes(inClub(t, moveMotion+"enter "+script), want)
 	}
@@ -140,10 +140,10 @@ func TestResult_TakesOtherWords(t *testing.T) {
 	t.Parallel()
 	const debated, other = "f4 {Dev objects.} f4 ", "left enter "
 	for script, want := range map[string]string{
-		"enter " + other + "{not seconded} enter enter":           "MOTION: That a shed be built. $. Not seconded.",
-		"enter " + other + "{won applause} enter right enter":     "RESOLVED: That a shed be built. $. Won applause.",
+		"enter " + other + "{not seconded} enter f4 f4":           "MOTION: That a shed be built. $. Not seconded.",
+		"enter " + other + "{won applause} enter right f4 f4":     "RESOLVED: That a shed be built. $. Won applause.",
 		debated + other + "{referred to a panel} f4 enter":        "Result of the motion: referred to a panel.",
-		debated + other + "{fell on the voices} enter left enter": "Result of the motion: fell on the voices.",
+		debated + other + "{fell on the voices} enter left f4 f4": "Result of the motion: fell on the voices.",
 	} {
 		s := inClub(t, moveMotion+script)
 		wantInMinutes(s, strings.Replace(want, "$", "Proposed by Alma Reed, seconded by Boris Quill", 1))
@@ -171,7 +171,7 @@ func TestMotion_PostponedIndefinitelyDoesNotReturn(t *testing.T) {
 func TestMotion_ReturnsWithItsOpenAmendment(t *testing.T) {
 	t.Parallel()
 	for _, script := range []string{
-		"f4 {postponed} enter f4 {postponed} enter", "esc up enter delete right right f4 enter",
+		"f4 {postponed} f4 f4 f4 {postponed} f4 f4", "esc up enter delete right right f4 enter",
 	} {
 		s := withAmendmentForm(t)
 		perform(s, "{To add a door} f4 "+script)
@@ -196,10 +196,10 @@ func TestMotion_ReturnsWithItsOpenAmendment(t *testing.T) {
 func TestClosing_NamesUnfinishedMotion(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
-		"f4 f8 enter {not put} enter f8 enter":           "Quill. Not put.",
+		"f4 f8 enter {not put} f4 f4 f8 enter":           "Quill. Not put.",
 		"f4 f8 down enter enter":                         "Quill. No result was recorded.",
 		"f4 {Dev objects.} f8 down enter enter":          "Dev objects. No result was recorded for the motion.",
-		"enter {12 8} ctrl+s f8 down enter enter":        "No result was recorded. The hands counted were 12 for, 8 against.",
+		"enter {12 8} f4 esc f8 down enter enter":        "No result was recorded. The hands counted were 12 for, 8 against.",
 		"f4 esc ctrl+e {To wait} f4 f8 down enter enter": "No result was recorded for the motion “That a shed be built”.",
 	} {
 		s := inClub(t, moveMotion+script)
@@ -212,10 +212,10 @@ func TestClosing_NamesUnfinishedMotion(t *testing.T) {
 func TestResult_QuotesMotionAfterAnother(t *testing.T) {
 	t.Parallel()
 	for result, want := range map[string]string{
-		"{withdrawn} enter": "The motion “That a shed be built” was withdrawn.",
+		"{withdrawn} f4 f4": "The motion “That a shed be built” was withdrawn.",
 		"{12 8} f4 enter":   "The motion “That a shed be built” was carried, 12 for, 8 against.",
 	} {
-		s := inClub(t, moveMotion+"f4 {Dev objects.} f5 {That Finn be heard} f5 + enter {Finn agrees.} f4 "+result)
+		s := inClub(t, moveMotion+"f4 {Dev objects.} f5 {That Finn be heard} f5 + f4 f4 {Finn agrees.} f4 "+result)
 		wantInMinutes(s, "Finn agrees. "+want)
 	}
 }
@@ -261,7 +261,7 @@ func TestRepeatedMotion_HasNoDefaultAnswerUnderSameItem(t *testing.T) {
 		s := inClub(t, carriedMotion+again+result)
 		s.WantWrapped("Does this vote reconsider and replace that decision, or is it a separate motion?")
 		perform(s, "enter f4 enter")
-		s.Want("Press the key beside your answer.", "[ Ctrl+R ] Reconsider", "[ Ctrl+Y ] Separate motion")
+		s.Want("Press the key beside your answer.", "[ Ctrl+R Reconsider", "[ Ctrl+Y Separate motion")
 		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+R"), "the footer names only one answer")
 		s.Assert(len(s.M().Decisions) == 1, "after %s, Enter or F4 declared the result", result)
 		perform(s, "ctrl+r")
@@ -270,7 +270,7 @@ func TestRepeatedMotion_HasNoDefaultAnswerUnderSameItem(t *testing.T) {
 	mirrored := inClub(t, carriedMotion)
 	mirrored.UseOneScreen()
 	perform(mirrored, again+"{8 12} f4 enter")
-	mirrored.Want("[ Ctrl+R ] Reconsider", "[ Ctrl+Y ] Separate motion")
+	mirrored.Want("[ Ctrl+R Reconsider", "[ Ctrl+Y Separate motion")
 	s := inClub(t, carriedMotion+"f4")
 	s.Assert(s.M().RunningItem().ID != s.M().Rounds[0].Item, "the next item has not begun")
 	perform(s, again+"{15 5} f4 enter")
@@ -284,7 +284,7 @@ func TestResolution_IsRescindedByCarriedMotion(t *testing.T) {
 	s := inClub(t, carriedMotion+rescind+"{15 5} f4 enter")
 	wantInMinutes(s, "12 for, 8 against.", "This decision was later rescinded", "Carried, 15 for, 5 against.")
 	wantInForce(s, "RESOLVED: "+words)
-	wantInForce(inClub(t, carriedMotion+rescind+"- enter"),
+	wantInForce(inClub(t, carriedMotion+rescind+"- f4 f4"),
 		"RESOLVED: That a shed be built.", "MOTION: "+words+" Lost.")
 }
 
@@ -294,7 +294,7 @@ func TestRescission_IsConfidentialWithItsDebate(t *testing.T) {
 	const conceal = "esc esc 1 end up f2 {make this item confidential} enter f4 "
 	for _, script := range []string{
 		rescind + "f4 {15 5} f4 enter " + conceal, rescind + conceal + "f4 {15 5} f4 enter",
-		rescind + conceal + "f4 {postponed} enter", rescind + conceal,
+		rescind + conceal + "f4 {postponed} f4 f4", rescind + conceal,
 	} {
 		s := inClub(t, carriedMotion+script)
 		s.Assert(s.App.Controls().Dialog() == nil && s.M().HasClosedSession(), "%s is unfinished", script)
@@ -320,7 +320,7 @@ func TestResult_IsStatedAlikeWithProxies(t *testing.T) {
 	bodies := clubOfTwenty()
 	bodies[2] = storytest.MarkPresent(19)
 	s := story.OpenIn(t, lang.English, append(bodies, proxy))
-	perform(s, moveMotion+"enter + enter")
+	perform(s, moveMotion+"enter + f4 f4")
 	s.Assert(s.M().Rounds[0].Carried() && s.M().Rounds[0].Stated != nil, "the motion is %+v", s.M().Rounds[0])
 	wantInMinutes(s, "Quill. Carried.")
 	perform(s, "ctrl+o {alma} enter")
@@ -331,13 +331,13 @@ func TestResult_IsStatedAlikeWithProxies(t *testing.T) {
 func TestEndings_AreMinutedInVietnamese(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
-		"f5 {5/5} f4 enter": "05", "f5 {100%} enter": "nhất trí 100% thông qua",
+		"f5 {5/5} f4 enter": "05", "f5 {100%} f4 f4": "nhất trí 100% thông qua",
 		"f5 left enter {chuyển Ban Thường vụ} f4 enter":            "“Mua bàn”. Chuyển Ban Thường vụ.",
 		"f4 {Ông Na phản đối.} f4 left enter {để sau} f4 enter":    "Kết quả về nội dung này: để sau.",
 		"f4 f8 down enter enter":                                   "Không có kết quả nào được ghi cho nội dung này.",
-		"f4 esc ctrl+e {Thêm ghế} f5 - enter f4 {rut} enter":       "Người đề xuất đã rút nội dung “Mua bàn”.",
-		"f4 esc ctrl+e up {Mua ghế} f5 - enter":                    "sửa thành “Mua ghế”",
-		"f5 + enter f2 {bai bo} enter enter down enter f5 + enter": "sau đó được bãi bỏ và không còn hiệu lực.",
+		"f4 esc ctrl+e {Thêm ghế} f5 - f4 f4 f4 {rut} f4 f4":       "Người đề xuất đã rút nội dung “Mua bàn”.",
+		"f4 esc ctrl+e up {Mua ghế} f5 - f4 f4":                    "sửa thành “Mua ghế”",
+		"f5 + f4 f4 f2 {bai bo} enter enter down enter f5 + f4 f4": "sau đó được bãi bỏ và không còn hiệu lực.",
 	} {
 		s := story.Open(t, story.Begun(5, 5))
 		perform(s, "f5 {Mua bàn} "+script)
@@ -348,7 +348,7 @@ func TestEndings_AreMinutedInVietnamese(t *testing.T) {
 func TestOtherWords_ChangedLaterAreListed(t *testing.T) {
 	t.Parallel()
 	const result = "left enter {%s} enter right enter "
-	s := inClub(t, moveMotion+"f4 f4 "+fmt.Sprintf(result, "won applause"))
+	s := inClub(t, moveMotion+"f4 f4 "+fmt.Sprintf(result, "won applause")).Declare()
 	perform(s, "ctrl+k enter "+fmt.Sprintf(result, "won cheers")+"enter")
 	wantInMinutes(s, "Won cheers.")
 	got := s.M().Alterations()

@@ -28,9 +28,9 @@ func wantNotPrinted(s *story.Story, words string) {
 
 func TestMotion_IsPrintedOnceAboveItsDebate(t *testing.T) {
 	for result, outcome := range map[string]string{
-		"{12 8 0} f4 enter": "was carried, 12 for", "= enter": "was agreed.", "{postponed} enter": "was postponed.",
+		"{12 8 0} f4": "was carried, 12 for", "= enter": "was agreed.", "{postponed} enter": "was postponed.",
 	} {
-		s := inClub(t, moveMotion+"f4 {Eva offers 20 - 30 planks.} enter f4 "+result)
+		s := inClub(t, moveMotion+"f4 {Eva offers 20 - 30 planks.} enter f4 "+result).Declare()
 		before, after, found := strings.Cut(storytest.PrintedMinutes(s), "Eva offers 20 - 30 planks.")
 		s.Assert(found && strings.Contains(before, "shed be built. Proposed by Alma"), "the debate follows %s", before)
 		s.Assert(strings.Contains(after, outcome) && !strings.Contains(after, "Proposed"), "it precedes %s", after)
@@ -61,7 +61,7 @@ func TestResult_ReadsOutcomes(t *testing.T) {
 		"- Ông Na nói":       {},
 	} {
 		s := story.OpenMirrored(t, story.Begun(5, 5))
-		perform(s, "f5 {Mua bàn} f5 {"+strings.ReplaceAll(typed, "\b", "} backspace {")+"} enter")
+		perform(s, "f5 {Mua bàn} f5 {"+strings.ReplaceAll(typed, "\b", "} backspace {")+"} enter enter")
 		var got meeting.Statement
 		for _, r := range s.M().Rounds {
 			got = *r.Stated
@@ -77,7 +77,7 @@ func TestResult_MovesStraySentenceToMinutes(t *testing.T) {
 func TestResult_LeavesUncountedAbstentionsUnstated(t *testing.T) {
 	for script, want := range map[string]string{
 		"{4 1} f4 enter": "Carried, 4 for, 1 against.", "{4 0} f4 enter": "Carried, 4 for, none against.",
-		"right f4 + + + + - ctrl+r enter enter": "4 for, 1 against, 15 present but not voting",
+		"right f4 + + + + - ctrl+r enter ctrl+y": "4 for, 1 against, 15 present but not voting",
 	} {
 		s := inClub(t, moveMotion+"enter "+script)
 		wantPrinted(s, want)
@@ -89,7 +89,7 @@ func TestResult_LeavesUncountedAbstentionsUnstated(t *testing.T) {
 
 func TestResult_CorrectsOutcomeToFiguresAndBack(t *testing.T) {
 	for _, moved := range []string{"enter", "f4"} {
-		s := inClub(t, moveMotion+moved+" + enter")
+		s := inClub(t, moveMotion+moved+" + enter").Declare()
 		for _, step := range [][2]string{
 			{"4 1", "Carried, 4 for, 1 against."}, {"4 1 15", "1 against, 15 abstaining."}, {"+", "Quill. Carried"},
 		} {
@@ -107,21 +107,11 @@ func TestResult_KeepsSpecialMajorityOfOutcome(t *testing.T) {
 	s.Assert(len(s.Press("ctrl+z").M().Rounds) == 0, "one undo left the motion")
 }
 
-func TestNextStep_NeverDeclares(t *testing.T) {
-	for _, script := range []string{
-		moveMotion + "enter +", moveMotion + "enter {12 3}", "f4 {alma} enter",
-	} {
-		s := inClub(t, script+" f4 f4 f4 f4 f4", "Chair")
-		s.Assert(len(s.M().Decisions) == 0, "F4 declared after %s", script)
-		s.Assert(len(s.Press("enter").M().Decisions) == 1, "Enter did not declare after %s", script)
-	}
-}
-
 func TestLastMinutes_AreApprovedOnce(t *testing.T) {
 	bodies := story.WithSetup(clubOfTwenty(), func(s *meeting.Setup) {
 		s.Items[3].Part, s.Items[3].Name = meeting.LastTime, "Approval of minutes"
 	})
-	for _, script := range []string{"f4 + f4", "f5 f5 + f4 f4"} {
+	for _, script := range []string{"f4 + f4", "f5 f5 + f4"} {
 		s := story.OpenIn(t, lang.English, bodies)
 		s.WantNoEvents(func() { perform(s, script) })
 		next := s.Press("enter").M().Dues()[0]
@@ -141,12 +131,12 @@ func TestResult_F4AsksBeforeWithdrawing(t *testing.T) {
 
 func TestDebate_IsFollowedByResult(t *testing.T) {
 	t.Parallel()
-	inClub(t, moveMotion+"f4 {Dev objects.} f4 {passed} enter").WantMinutes("MOTION: That", "The motion was carried.")
+	inClub(t, moveMotion+"f4 {Dev objects.} f4 {passed} f4 f4").WantMinutes("MOTION: That", "The motion was carried.")
 }
 
 func TestRollCall_F4AndEnterCastNoVote(t *testing.T) {
 	t.Parallel()
-	r := inClub(t, moveMotion+"enter right f4 + - f4 enter").M().Rounds[0]
+	r := inClub(t, moveMotion+"enter right f4 + - f4 ctrl+y").M().Rounds[0]
 	if len(r.Votes) != 2 || r.State != meeting.Declared {
 		t.Errorf("the roll call is %s with %d answers, want declared with 2", r.State, len(r.Votes))
 	}
@@ -154,7 +144,7 @@ func TestRollCall_F4AndEnterCastNoVote(t *testing.T) {
 
 func TestSignedMinutes_KeepFiguresOfTheirRelease(t *testing.T) {
 	t.Parallel()
-	s := inClub(t, moveMotion+"f4 {Dev objects.} f4 right enter + + - f4 enter f8 enter")
+	s := inClub(t, moveMotion+"f4 {Dev objects.} f4 right enter + + - f4 ctrl+y f8 enter")
 	var bodies []meeting.Body
 	for _, e := range s.Backend.Records[story.MeetingID] {
 		b, err := meeting.DecodeBody(e)

@@ -94,7 +94,7 @@ func TestStated_SaysMethodIfGiven(t *testing.T) {
 		"Hội nghị giơ tay biểu quyết thông qua: Quỹ mới.": story.Begun(5, 5),
 		"RESOLVED: Quỹ mới. Carried by a show of hands.":  story.Committee(5),
 	} {
-		s := story.Open(t, bodies).Press("f5", "Quỹ mới", "f5", "+", "tab", "tab", "right", "ctrl+s")
+		s := story.Open(t, bodies).Press("f5", "Quỹ mới", "f5", "+", "tab", "tab", "right", "ctrl+s").Declare()
 		s.WantMinutes(want)
 	}
 }
@@ -103,9 +103,9 @@ func TestStated_MotionIsPostponedOrWithdrawn(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Committee(5)).Press("f5", "That we buy a kettle", "f5")
 	storytest.Choose(s, "Kết quả", "hoãn")
-	s.Press("ctrl+s", "f5", "That we buy a pot", "ctrl+s").Sign("=")
+	s.Press("ctrl+s").Declare().Press("f5", "That we buy a pot", "ctrl+s").Sign("=")
 	storytest.Choose(s, "Kết quả", "rút")
-	s.Press("ctrl+s")
+	s.Press("ctrl+s").Declare()
 	s.WantMinutes("Postponed.", "Withdrawn.")
 	storytest.WantNotInMinutes(s, "Adjourned.", "hands")
 }

@@ -34,7 +34,7 @@ func TestWriteUp_PostponesMotionWithoutAttendance(t *testing.T) {
 	s := story.Open(t, storytest.AsWriteUp(append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}, groups)))
 	s.Press("f5", "That we buy a kettle")
 	storytest.Choose(s, text.StatedWord[lang.Vietnamese], "hoãn")
-	s.Press("ctrl+s")
+	s.Press("ctrl+s").Declare()
 	s.WantMinutes("MOTION: That we buy a kettle. Postponed.")
 	storytest.WantNotInMinutes(s, "uorum")
 }
@@ -46,8 +46,8 @@ func TestElection_PostponedWithReason(t *testing.T) {
 	s.Fill(story.Keep, "low turnout")
 	s.WantMinutes("The election (Convenor) was postponed. Reason: low turnout.")
 	s.Press("f8")
-	s.Want("Treasurer: chưa")
-	s.WantNot("Convenor: chưa")
+	s.WantText(text.VotesNotHeld, "Treasurer")
+	s.WantNot("Convenor")
 }
 
 func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
@@ -74,7 +74,7 @@ func TestElection_UndoCancelsPostponement(t *testing.T) {
 	s.Fill(story.Keep, "low turnout")
 	s.Press("ctrl+z")
 	storytest.WantNotInMinutes(s, "postponed")
-	s.Press("f8").Want("Convenor: chưa")
+	s.Press("f8").WantText(text.VotesNotHeld, "Convenor")
 }
 
 func TestElection_PostponementIsCancelledByCommand(t *testing.T) {
@@ -83,7 +83,7 @@ func TestElection_PostponementIsCancelledByCommand(t *testing.T) {
 	s := story.Open(t, append(withElections(), both)).Show(ui.NominationsScreen)
 	s.Find("thoi hoan")
 	s.WantMinutes("The election (Treasurer) was postponed.")
-	s.Press("f8").Want("Convenor: chưa")
+	s.Press("f8").WantText(text.VotesNotHeld, "Convenor")
 	s.Press("esc", "ctrl+z").WantMinutes("The elections were postponed.")
 }
 
@@ -96,7 +96,7 @@ func TestElection_StaysPostponedIfItsSentenceIsReworded(t *testing.T) {
 	s := story.Open(t, append(withElections(), postponed, reworded))
 	s.WantMinutes("Left until May.")
 	storytest.WantNotInMinutes(s, "postponed")
-	s.Press("f8").WantNot("Convenor: chưa")
+	s.Press("f8").WantNot(text.VotesNotHeld.In(lang.Vietnamese, "Convenor"))
 }
 
 func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
@@ -186,7 +186,7 @@ func TestElection_PostponedBesideConfidentialElectionAreNamed(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
 		meeting.Nominated{Title: "clerk", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}}))
-	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "down", "enter")
+	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "down", "enter").Declare()
 	s.Assert(len(s.M().Public().Titles) == 2, "the election of the clerk is public")
 	s.WantMinutes("The elections (Convenor and Treasurer) were postponed.")
 }

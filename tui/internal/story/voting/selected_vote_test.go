@@ -59,7 +59,7 @@ func TestMenu_LeavesVoteScreenAloneIfCancelled(t *testing.T) {
 
 func TestNameWinners_WorksFromEditorWhileBallotIsOpen(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).Choose(text.MinutesEdit).Press("Hai ứng viên phát biểu.")
-	s.Choose(text.StateWinners).Press("space", "f4", "down", "enter")
+	s.Choose(text.StateWinners).Press("space", "f4", "down", "enter").Declare()
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the open vote has not ended")
 }
 
@@ -74,7 +74,7 @@ func TestNextStep_ExplainsRefusedDeclaration(t *testing.T) {
 func TestWeightedVote_WaitsUntilSomebodyHoldsVotes(t *testing.T) {
 	s := storytest.InCommittee(t).Choose(text.WeightingName).Press("right", "f4")
 	s.Assert(s.M().IsWeighted(), "votes are not weighted")
-	s.Press("f4", "esc") // declines to give each member one vote
+	s.Skip() // declines to give each member one vote
 	s.Press("f5", "That the hall be hired", "f4", "f4", "f4")
 	s.WantWrapped("Nobody who is present holds any votes.")
 	s.Assert(len(s.M().Rounds) == 1 && s.M().Rounds[0].IsInDebate(), "the poll has begun")

@@ -25,7 +25,7 @@ func TestStartForm_IsOneUndo(t *testing.T) {
 	s.Show(ui.AgendaScreen).Choose(text.RoundOpen)
 	perform(s, "left enter {5} enter")
 	s.Assert(*s.M().Rounds[0].Issued == 5, "the ballot papers were not issued")
-	m := s.Press("ctrl+z").M()
+	m := s.Press("esc", "ctrl+z").M()
 	isRestored := len(m.Rounds) == 0 && m.Titles[0].Rule.Method == meeting.SecretPapers && m.Titles[0].Closed
 	s.Assert(isRestored, "one undo left %+v", m.Titles[0])
 }
@@ -82,7 +82,7 @@ func TestElectionForm_ReadsMajority(t *testing.T) {
 
 func TestHeadsForm_RecordsAgreement(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
-	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right f4 f4") })
+	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right f4") })
 	s.Press("enter")
 	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())},
 		"thống nhất cử ông Lê Văn Na làm Trưởng Cụm")
@@ -108,7 +108,7 @@ func TestVoteForms_TakeTelexWhenMirroredAndInWriteUp(t *testing.T) {
 		r := s.M().Rounds[0]
 		s.Assert(r.State == meeting.Declared && len(r.Winners()) == 1, "%s: the winners are %v", name, r.Winners())
 
-		perform(s, "f5 {Mua tu} backspace {ủ} f5 {tho} backspace {ông qua} enter")
+		perform(s, "f5 {Mua tu} backspace {ủ} f5 {tho} backspace {ông qua} enter enter")
 		s.Assert(s.M().Rounds[1].Carried(), "%s: the motion is not carried", name)
 
 		perform(s, "esc 6 ctrl+o {ông Le} backspace {ê Văn Na} enter {bà Vũ Thị Bo} f4")

@@ -207,8 +207,8 @@ func TestJointVote_MinutedInVietnamese(t *testing.T) {
 	s.Find("ghi san noi dung")
 	// Typing in the list of submitted motions starts another one.
 	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8")
-	s.WantText(text.MissingMotion, "Bán xe")
-	s.WantText(text.MissingMotion, "Mua máy")
+	s.WantRow("Không đưa ra biểu quyết", "Bán xe")
+	s.WantRow("Không đưa ra biểu quyết", "Mua máy")
 	s.Press("enter")
 	s.WantMinutes("Không đưa ra biểu quyết nội dung “Mua máy”.",
 		"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:",

@@ -129,7 +129,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 func TestDecline_OnlyCandidateReopensNominations(t *testing.T) {
 	s := openElection(t, lang.English, "", 1, 1)
 	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Sign("-").
-		Press("right", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4", "enter")
+		Press("right", "ctrl+s", "f4", "Ben", "enter", "f4", "f4", "enter")
 	wantMinutesIn(s, lang.English, "Ben Cole was also nominated. Election of Committee, general consent, round 2",
 		"Standing: Ben Cole.", "Ben Cole was elected unopposed.")
 }
@@ -150,7 +150,7 @@ func TestReopenNominations_WinsNoSeat(t *testing.T) {
 		if l == lang.English {
 			s.Press("enter")
 		}
-		s.Press("Cora", "enter", "ctrl+s", "esc", "f4")
+		s.Press("Cora", "enter", "f4")
 		countNextBallot(s, "3", "3", "3", "3", "4", "1")
 		s.Press("f4", "enter")
 		wantMinutesIn(s, l,
@@ -204,7 +204,7 @@ func TestDecline_NoLongerShownAsElected(t *testing.T) {
 	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
 	storytest.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")
-	s.Want(text.MissingVote.In(lang.English, "Committee"))
+	s.Want(text.VotesNotHeld.In(lang.English, "Committee"))
 }
 
 func TestNoneOfThese_NotCountedAsCandidate(t *testing.T) {

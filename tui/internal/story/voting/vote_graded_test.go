@@ -305,7 +305,7 @@ func TestGraded_KeepsWinnerOfOfficeOnItsList(t *testing.T) {
 		{ID: "rated", Name: "Rating", Office: meeting.DeputyOffice, Rule: rated},
 		{ID: "chair", Name: "Convenor", Office: meeting.DeputyOffice, Rule: rule},
 	}, 3, 1))
-	s.Show(ui.NominationsScreen).Press("right").Sign("=").Press("enter", "down", "enter")
+	s.Show(ui.NominationsScreen).Press("right").Sign("=").Press("enter", "down", "enter").Declare()
 	s.Assert(len(s.M().Winners(s.M().Title("chair"))) == 1, "nobody was elected")
 	s.Show(ui.NominationsScreen).Press("left")
 	s.Assert(!slices.Contains(s.App.Controls().Keys(), "ctrl+d"), "Ctrl+D offers to drop the winner")

@@ -35,7 +35,7 @@ func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
 	s.WantWrapped(text.HeardAsked.In(lang.Vietnamese, 7))
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.WantWrapped(text.AgainstAsk[lang.Vietnamese])
-	s.Press("ctrl+u", "6", "enter", "55")
+	s.Press("ctrl+u", "6 55")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.Press("backspace") // corrects the refused 55
 	s.WantWrapped(text.HeardNone[lang.Vietnamese])
@@ -86,7 +86,7 @@ func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
 	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill("4", "2 1", "0 5")
-	s.Press("ctrl+r")
+	s.Press("esc", "ctrl+r")
 	s.WantText(text.OthersUncounted, 1)
 	s.Press("down").Want("Cần 2.")
 	s.WantNot("Cần 0.")
@@ -127,7 +127,7 @@ func TestHands_UnstatedRemainderStaysInTotals(t *testing.T) {
 // vote is voided with a reason, and the minutes give the count.
 func TestHands_CountedMotionIsVoidedNotWithdrawn(t *testing.T) {
 	s := typeHandCount(t, 6, tally.Present, "2 4")
-	s.Press("ctrl+s", "delete")
+	s.Press("ctrl+s", "esc", "delete")
 	s.WantText(text.VotedHint)
 	s.WantNot(text.MotionEnds[meeting.Dropped][lang.Vietnamese])
 	s.WantRefused("ctrl+s", meeting.ErrReason)
@@ -154,7 +154,7 @@ func TestHands_UndoClearsResult(t *testing.T) {
 	s := typeHandCount(t, 9, tally.Present, "7 2")
 	s.Press("ctrl+s")
 	s.WantText(text.MotionCarried)
-	s.Press("ctrl+z")
+	s.Press("esc", "ctrl+z")
 	s.WantText(text.CueHands)
 	s.WantNot(text.MotionLost[lang.Vietnamese])
 }

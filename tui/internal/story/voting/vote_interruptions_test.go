@@ -14,11 +14,11 @@ import (
 // These tests cover the mistakes of a secretary who enters ballot papers in a
 // hurry, in front of the room.
 
-func TestPaperEntry_CompleteCountOpensResult(t *testing.T) {
+func TestPaperEntry_CompleteCountAsksToDeclare(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Press("enter") }) // Enter means "done", not a sixth, blank paper
 	s.Want("Đề nghị tặng: Văn phòng Bộ")
-	s.Press("ctrl+r") // back to entering papers
+	s.Press("esc") // back to entering papers
 	s.WantText(text.PaperAll, 5)
 	s.WantNoEvents(func() { s.Press("1", "enter") })
 	s.WantText(text.AskExtra, 5, 6)
@@ -87,10 +87,9 @@ func TestHeldKey_ActsOnce(t *testing.T) {
 	s.Show(ui.VoteScreen).Press("enter", "1")
 	hold("enter")
 	s.Assert(len(s.M().Rounds[0].Papers) == 1, "there are %d papers", len(s.M().Rounds[0].Papers))
-	s.Press("tab").Show(ui.AgendaScreen)
-	running := s.M().RunningItem().ID
+	s.Press("tab").Show(ui.AgendaScreen).SelectItem(1)
 	hold("enter")
-	s.Assert(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil,
+	s.Assert(s.M().RunningItem().ID == story.ItemID(2) && !s.App.Controls().IsInEditor(),
 		"the agenda is at %+v", s.M().RunningItem())
 	s.Sign("+").Press("Phiếu số 2 bị rách.")
 	hold("esc") // must not discard the typed text

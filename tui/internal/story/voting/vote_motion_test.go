@@ -16,7 +16,7 @@ func TestMotion_NeedsOnlyTextAndVotes(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "ctrl+s")
 	s.CountHands("4 1")
 	s.WantText(text.MotionCarried)
-	s.Assert(s.Presses == 6, "it took %d keys", s.Presses)
+	s.Assert(s.Presses == 4, "it took %d keys", s.Presses)
 	s.Press("f5")
 	s.WantNot(text.AmendedText[0])
 	s.Press("esc", "enter") // Enter on the declared result opens no new vote
@@ -72,7 +72,7 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 		if way == 1 {
 			s.Press("right", "tab", "Hội nghị sơ kết")
 		}
-		s.Press("ctrl+s")
+		s.Press("ctrl+s").Declare()
 		s.Want(text.Capitalise(text.RoundStates[s.M().Rounds[way].State][lang.Vietnamese]))
 	}
 	s.Assert(s.M().Rounds[0].State == meeting.Dropped && s.M().Rounds[1].Until == "Hội nghị sơ kết",
@@ -98,7 +98,7 @@ func TestMotion_ChairHasCastingVote(t *testing.T) {
 }
 
 func TestHands_VisibleMajorityWithoutCount(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "ctrl+s", "3 1", "ctrl+s", "space")
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "ctrl+s", "3 1", "ctrl+s", "esc", "space")
 	s.CountHands("+")
 	s.WantText(text.MotionCarried)
 	s.WantMinutes("Chủ tọa kết luận, không đếm số. Hội nghị thông qua.")
@@ -167,7 +167,7 @@ func TestRoomView_ShowsMotionOutcome(t *testing.T) {
 	s.CountHands("3 2")
 	s.WantRoom("decided", text.RoomNext.In(lang.Vietnamese, "Mua 03 máy tính"))
 	s.Press("enter")
-	s.Press("+", "enter")
+	s.Press("+", "enter").Declare()
 	p, _ := s.App.RoomPicture()
 	s.Assert(p.String() == "Mua 03 máy tính\nThông qua", "the room view shows\n%s", p)
 }
@@ -202,7 +202,7 @@ func TestMotion_WarnsOfMisspeltOrAbsentMover(t *testing.T) {
 	r := s.M().Rounds[0]
 	s.Assert(r.Mover == "Peter Ashdown" && r.Seconder == "The Mayor",
 		"moved by %q, seconded by %q", r.Mover, r.Seconder)
-	s.Press("esc", "esc").Show(ui.NominationsScreen).Sign("+").Press("enter") // a nominator is checked in the same way
+	s.Press("esc", "esc").Show(ui.NominationsScreen).Sign("+").Press("down", "tab") // a nominator is checked too
 	s.Type("Prya Nair")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Want("→ Priya Nair")
@@ -255,7 +255,7 @@ func TestHands_NoBarsWithoutCount(t *testing.T) {
 	s.Fill("Thông qua báo cáo")
 	s.Press("enter")
 	s.Type("+")
-	s.Press("enter")
+	s.Press("enter").Declare()
 	s.Want("✓ THÔNG QUA")
 	s.WantNot("████", "····")
 }

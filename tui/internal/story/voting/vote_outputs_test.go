@@ -74,7 +74,11 @@ func (o *outputTour) declare(round meeting.ID) {
 			o.Press("down")
 		}
 	}
-	o.collect(string(round)+" counted", "enter", "ctrl+r", "enter")
+	for _, key := range []string{"enter", "ctrl+r", "enter"} {
+		if o.App.Controls().Dialog() == nil { // stop at the question
+			o.collect(string(round)+" counted", key)
+		}
+	}
 	m := o.M()
 	declared, err := m.Declare(m.Round(round), "")
 	o.Assert(err == nil, "counting %s: %v", round, err)

@@ -152,7 +152,7 @@ func TestPoll_RollCallNamesVoters(t *testing.T) {
 		Press("90 174", "ctrl+s")
 	s.Press("ctrl+r", "enter")
 	s.Want("Còn 25 thẻ chưa ghi")
-	s.Press("enter")
+	s.Press("ctrl+y")
 	storytest.WantInBothMinutes(s, "Có 1.702 phiếu không tham gia biểu quyết.",
 		"Đồng ý: Chủ căn hộ 03 (45); Chủ căn hộ 19 (90). Không đồng ý: Chủ căn hộ 04 (45); Chủ căn hộ 19 (174).")
 }
@@ -163,7 +163,7 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 		meeting.InterestDeclared{Unit: story.MemberID(50), Item: story.ItemID(2)})
 	s := story.Open(t, bodies)
 	s.Press("f5", "Thuê công ty của chủ căn hộ 50").StartPlannedVote()
-	s.Press("ctrl+k", "1.048 1.100", "ctrl+s", "ctrl+u")
+	s.Press("ctrl+k", "1.048 1.100", "ctrl+s", "esc", "ctrl+u")
 	s.Fill(story.Keep, "92")
 	s.Press("enter", "enter")
 	storytest.WantInBothMinutes(s, "1.048 phiếu tán thành (48,79%), 1.100 không tán thành (51,21%)",

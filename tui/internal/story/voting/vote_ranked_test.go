@@ -110,7 +110,7 @@ func TestRanked_StopsForLotAndRecordsIt(t *testing.T) {
 	s := story.OpenIn(t, lang.English, election(t, 7, 1, exampleNames[:3]))
 	s.IssuePapers("7")
 	typeRankings(s, "3", "3", "3", "1 2", "1 2", "2 1", "2 1")
-	s.Press("enter").Want("A lot is needed", "Draw lots: Committee")
+	s.Press("ctrl+r").Want("A lot is needed", "Draw lots: Committee")
 	s.WantNot("Elected")
 	s.WantNoEvents(func() { s.Press("enter", "enter", "enter", "enter", "esc") }) // Enter alone draws nobody
 	s.Press("enter")
@@ -147,7 +147,7 @@ func TestRanked_MirroredMode(t *testing.T) {
 
 	s = story.OpenMirrored(t, append(story.WithRule(useRanks), issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "3", "3", "1 2", "2 1")
-	s.Press("enter", "enter", "enter") // a blank paper
+	s.Press("enter", "enter", "ctrl+r") // a blank paper
 	s.WantStrip("cần bốc thăm")
 	s.Press("enter").WantStrip("Tên bốc được")
 }
@@ -175,7 +175,7 @@ func TestRanked_AsksForEachLotInTurn(t *testing.T) {
 	s := story.OpenIn(t, lang.English, election(t, 5, 2, exampleNames[:4]))
 	s.IssuePapers("5")
 	typeRankings(s, "1", "1", "1", "1", "1")
-	s.Press("enter", "enter")
+	s.Press("ctrl+r", "enter")
 	recordLot(s)
 	s.Want("tied at every stage: Ben; Dan.")
 	s.Press("enter")
@@ -201,7 +201,7 @@ func TestRanked_LotNamesOnlyThoseInIt(t *testing.T) {
 	s.IssuePapers("18")
 	// After Dan's exclusion Ann, Ben and Cara have 4 votes each, but Cara had more before.
 	typeRankings(s, strings.Fields("1 1 1 2 2 2 3 3 3 3 5 5 5 5 5 5 41 42")...)
-	s.Press("enter", "enter")
+	s.Press("enter")
 	recordLot(s)
 	s.Press("enter", "enter")
 	wantInDocuments(t, paper.Counts(s.M()), "The tie with Ann was settled by lot.")
@@ -330,6 +330,6 @@ func TestRanked_ResultReopensWithoutStage(t *testing.T) {
 	s := story.OpenIn(t, lang.English, election(t, 5, 1, exampleNames[:3]))
 	s.IssuePapers("5")
 	typeRankings(s, "1", "1", "2", "2", "3 1")
-	s.Press("enter", "right").Want("Stage 1 of")
-	s.Press("esc", "enter").WantNot("Stage 1 of")
+	s.Press("ctrl+r", "right").Want("Stage 1 of")
+	s.Press("esc", "ctrl+r").WantNot("Stage 1 of")
 }

@@ -179,7 +179,7 @@ func TestRollCall_ExtraEnterKeepsLastAnswer(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4)).
 		Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down", "enter", "enter", "enter").Sign("-")
 	s.WantNoEvents(func() { s.Press("enter") })
-	s.Want("Esc về nhập phiếu") // the result is showing
+	s.WantText(text.DeclareQuestion)
 	s.Press("esc", "end").Sign("+")
 	v := s.M().Rounds[0].Votes[3]
 	s.Assert(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)

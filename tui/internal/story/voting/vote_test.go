@@ -211,7 +211,7 @@ func TestDeclare_UnbalancedPapersNeedReason(t *testing.T) {
 	s.WantText(text.DeclareQuestion)
 	s.Press("esc") // going back keeps the reason
 	s.Want("Phát nhầm cho khách mời")
-	s.Press("enter", "enter")
+	s.Press("enter", "ctrl+y")
 	s.Assert(s.M().Rounds[0].Reason == "Phát nhầm cho khách mời", "the round is %+v", s.M().Rounds[0])
 }
 
@@ -306,11 +306,11 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
 		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
-		text.DeclareQuestion[lang.Vietnamese], "[ Enter: ")
+		text.DeclareQuestion[lang.Vietnamese], "[ Ctrl+Y ")
 	for _, n := range story.MemberNames[2:7] {
 		s.Want(n + ": Được 0 (0%)")
 	}
-	s.Want("và 5 tên khác", "Nếu kết quả thay đổi sau khi công bố", text.No[lang.Vietnamese])
+	s.Want("và 5 tên khác", "Nếu kết quả thay đổi sau khi công bố", "Esc Quay lại")
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
@@ -322,7 +322,7 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 func TestMotion_EnterAfterDeclarationOpensVoteList(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "ctrl+s")
 	s.Type("5")
-	s.Press("ctrl+s", "enter", "enter")
+	s.Press("ctrl+s", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	s.Press("enter")
 	s.WantText(text.VotesHead)

@@ -57,7 +57,7 @@ func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 
 	s.Show(ui.VoteScreen).Press("end", "enter", "enter")
 	s.Fill("* 2")
-	s.Want("5 đơn vị thành viên, 4 biểu quyết", "Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
+	s.Press("esc").Want("5 đơn vị thành viên, 4 biểu quyết", "Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	toggleAttendance(s, 1)
 	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3/4") // the hands were already counted
 	s.Show(ui.VoteScreen).Press("space", "ctrl+u")
@@ -134,9 +134,9 @@ func TestTurnout_LateArrivalCountsOnlyIfCalled(t *testing.T) {
 	s.Press("ctrl+r")
 	s.Want("Cần trên 1/2 tổng số 3 đơn vị có mặt", "Được 2 (66,67%)", "không ý kiến 0")
 	s.Press("esc").Sign("-") // call the member after all
-	s.Press("enter")
+	s.Press("ctrl+r")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
-	s.Press("ctrl+z", "enter", "enter")
+	s.Press("ctrl+z", "enter", "ctrl+y")
 	s.Assert(s.M().Rounds[0].Verdict.Names[0].Passes, "the motion is lost")
 	s.WantMinutes("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. " +
 		"Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
@@ -271,7 +271,7 @@ func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s.Press("enter")
 	s.WantText(text.DeclareFewer, 4, 5)
 	s.Want("Thanh tra Bộ")
-	s.Press("enter") // no reason is asked for
+	s.Press("ctrl+y") // no reason is asked for
 	s.Assert(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "",
 		"the round is %+v", s.M().Rounds[0])
 	s.WantMinutes("Số phiếu phát ra: 05; thu về: 04", "Theo điểm danh, ra về trước khi có kết quả: Thanh tra Bộ.")

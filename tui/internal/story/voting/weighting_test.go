@@ -84,7 +84,7 @@ func TestDoor_TakesProxiesForPartOfTheShares(t *testing.T) {
 	s.Want("thẻ số 25, 55.000 phiếu")
 	storytest.PickEach(s, "an phat")
 	s.Want("515.000/1.000.000 phiếu (51,5%) · ✓ đủ để họp")
-	s.Press("esc").Show(ui.AgendaScreen).Press("enter", "enter")
+	s.Press("esc").Show(ui.AgendaScreen).Press("enter").FinishItem()
 	s.SelectItem(2).Press("enter")
 	s.WantMinutes("Mẫu Bảo Minh (ủy quyền cho Luật sư Thứ Nhất; 150.000 trong 205.000 phiếu)",
 		"Tham dự trực tiếp và theo ủy quyền: 02/23 cổ đông (8,7%), trong đó 01 cổ đông ủy quyền. "+

@@ -9,8 +9,9 @@
 // In the room view, a [StripDialog] appears in the control strip, the three
 // rows below the audience's slide, instead of in its box.
 //
-// The next-step key is F4 or Ctrl+B. Each dialog declares which of its own keys
-// that stands for.
+// Every dialog ends in buttons, which [Stack] derives from the keys that the dialog
+// declares. The stack turns F4 into the key of the highlighted button, and handles
+// F3, which skips an optional step. Esc only goes back.
 //
 // It may import the meeting packages, request, text and widget. It must not
 // import ui, a screen package or tui.

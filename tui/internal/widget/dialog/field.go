@@ -72,8 +72,6 @@ type Field struct {
 	// SkipInitialFocus marks a field that is rarely the reason for opening the
 	// form, so the focus does not start there.
 	SkipInitialFocus bool
-	// Figures is set if the value consists of several figures.
-	Figures Figures
 	// Tabular is true if each line has columns. A paste from a spreadsheet then
 	// keeps its cells apart.
 	Tabular bool

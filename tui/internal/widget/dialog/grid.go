@@ -207,6 +207,14 @@ func (g *Grid) moveOrStartEdit(f widget.Frame, key tea.KeyPressMsg) {
 	}
 }
 
+// click moves the cursor to a cell, unless the value being typed is invalid.
+func (g *Grid) click(row, col int) {
+	g.errText, g.cancelPending = "", false
+	if g.editor == nil || g.handleEditKey(tea.KeyPressMsg{Code: tea.KeyEnter}) {
+		g.row, g.col, g.startCol = row, col, col
+	}
+}
+
 func (g *Grid) startEdit(value string) {
 	g.editor = newLineInput(value)
 	g.editor.setFocus(true)

@@ -109,7 +109,7 @@ func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right, columnWi
 				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-columnWidth+1), "") + " "
 			}
 		}
-		line += " " + style.Render(widget.FitRight(value, columnWidth))
+		line += " " + f.Clickable(ClickTarget(i, j), style.Render(widget.FitRight(value, columnWidth)))
 	}
 	if g.spec.Sum != nil {
 		line += " " + f.Theme.Title.Render(widget.FitRight(g.spec.Sum(i, g.cells[i]), gridColumnWidth))

@@ -95,7 +95,7 @@ func (fm *Form) line(isPrompted bool) (l Line, ok bool) {
 	}
 	switch {
 	case fd.Lines > 1, fd.Accepts != nil:
-	case fd.IsFigure || fd.Figures.Split != nil:
+	case fd.IsFigure:
 		l.Accepts = func(typed string) bool { return !line.HasWord(typed) }
 	case isPrompted && (fd.IsName || matcher != nil):
 		l.TakesWords, l.TakesNewName = true, true

@@ -1,0 +1,30 @@
+package storytest
+
+import (
+	"strings"
+
+	"thuky/meeting"
+)
+
+// ChosenPeople returns the names of the officers, nominees and speakers of m. It leaves out the
+// presenter of an item, whom the agenda already names.
+func ChosenPeople(m *meeting.Meeting) (names []string) {
+	for _, o := range m.Officers {
+		names = append(names, o.Person.Name)
+	}
+	for _, t := range m.Titles {
+		for _, n := range t.Nominees {
+			if t.From == "" { // otherwise another vote supplies them
+				names = append(names, m.NomineeName(n))
+			}
+		}
+	}
+
+	for _, s := range m.Speeches {
+		it := m.Item(s.Item)
+		if it == nil || it.Who == "" || !strings.Contains(strings.ToLower(s.Speaker), strings.ToLower(it.Who)) {
+			names = append(names, s.Speaker)
+		}
+	}
+	return names
+}

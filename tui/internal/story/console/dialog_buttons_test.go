@@ -1,0 +1,155 @@
+package console_test
+
+import (
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// createBoard creates a board meeting with the given agenda, and shows its checklist.
+func createBoard(t *testing.T, agenda string) *story.Story {
+	t.Helper()
+	s := story.OpenIn(t, lang.English, nil).Press("+", "board", "enter")
+	s.Paste(agenda)
+	storytest.PressNextUntil(s, "Use this agenda")
+	return s.Press("f4", "Kite Club", "f4")
+}
+
+const boardMembers = "Ada Reed, Chair\nBen Holt, Secretary\nCy Marsh"
+
+// boardAt holds a board meeting whose second item has the given title, until F4 offers the step.
+func boardAt(t *testing.T, item, step string) *story.Story {
+	t.Helper()
+	s := createBoard(t, "1. Welcome\n2. "+item+"\n3. Field report").Press("f4")
+	s.Paste(boardMembers)
+	storytest.PressNextUntil(s, step)
+	return s
+}
+
+func TestApproval_IsOfferedAgainAfterEscOrUndo(t *testing.T) {
+	s := boardAt(t, "Minutes of the last meeting", "Record approval")
+	for _, keys := range [][]string{{"f3"}, {"f4"}, {"ctrl+e", "ctrl+a", "They were signed.", "f4"}} {
+		s.Press("f4", "esc").Want("F4  Record approval")
+		s.Press("f4").Press(keys...).WantNot("F4  Record approval")
+		s.Press("ctrl+z").Want("F4  Record approval")
+	}
+}
+
+func TestChecklist_OffersRowAgainAfterEscOrUndo(t *testing.T) {
+	s := createBoard(t, "1. Welcome\n2. Roof")
+	for _, keys := range [][]string{{"f3"}, {"f4"}, {"Ada Reed", "f3", "f3"}, {"Ada Reed", "f4"}} {
+		s.Press("f4", "esc").Want("F4  Add the members")
+		s.Press("f4").Press(keys...).WantNot("F4  Add the members", "[ Esc")
+		s.Press("ctrl+z").Want("F4  Add the members")
+	}
+}
+
+func TestSkip_IsInPreviewOfStepButNotInLaterDialogs(t *testing.T) {
+	s := createBoard(t, "1. Welcome\n2. Roof").Press("f4")
+	s.Press("ctrl+o", "enter")
+	s.Want("[ F4 Import ]  [ F3 Skip ]")
+	s.WantNoEvents(func() { s.Skip().WantNot("F4  Add the members", "[ Esc") })
+
+	s.Press("f4", "esc").Choose(text.GuestAdd).WantNot("Skip ]")
+}
+
+func TestSkip_LeavesOutMotionThatClosingOnlyNames(t *testing.T) {
+	s := boardAt(t, "Approval of Invoices", "Put the motion")
+	s.Press("f4").Want("[ F4 Open the debate ]  [ F3 Skip ]  [ Esc Cancel ]")
+	s.WantNoEvents(func() { s.Skip() })
+
+	s.Press("f4", "f4").Want("Close the meeting?", "Not put to the vote: That Invoices be approved")
+	s.WantNot("Finish these first", "no result")
+}
+
+func TestSentence_AtAttendanceMarksNobody(t *testing.T) {
+	s := boardAt(t, "Roof", "Mark all 3").Press("Cy Marsh sent apologies")
+	s.Want("F4  Write in the minutes")
+	s.Assert(storytest.LastMeeting(s.Press("f4")).Present() == 0, "F4 has marked the members")
+}
+
+func TestMouse_HoldsSmallestMeeting(t *testing.T) {
+	s := story.OpenIn(t, lang.English, nil)
+	s.OnKey = func(key tea.KeyPressMsg) { s.Assert(key.Text != "", "%s is not text", key) }
+	click := func(labels ...string) {
+		t.Helper()
+		for _, label := range labels {
+			storytest.ClickText(s, label)
+		}
+	}
+	clickUntil := func(label string) {
+		t.Helper()
+		for clicks := 0; !strings.Contains(s.Footer(), label); clicks++ {
+			s.Assert(clicks < 10, "no click leads to %q", label)
+			click("F4 ")
+		}
+	}
+
+	click("+ ", "Board", "[ F4")
+	s.Paste("1. Welcome\n2. That the roof be mended")
+	clickUntil("Use this agenda")
+	click("[ F4")
+	s.Type("Kite Club")
+	click("Place")
+	s.Type("Old Barn")
+	click("[ F4", "F4  Add the members")
+	s.Paste(boardMembers)
+
+	clickUntil("Open the debate")
+	s.Type("2 1")
+	clickUntil("Export the minutes")
+	click("F4  Export", "[ F4")
+
+	m := storytest.LastMeeting(s)
+	s.Assert(m.Info.Cluster == "Kite Club" && m.Info.Place == "Old Barn", "the details are %+v", m.Info)
+	s.Assert(m.Phase() == meeting.Ended && m.Rounds[0].Carried(), "the meeting is unfinished")
+	s.Assert(len(s.Backend.Exported) == 1, "the minutes were not exported")
+}
+
+func TestMouse_TicksBoxAndReachesCell(t *testing.T) {
+	s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.NominationsScreen).Sign("=")
+	storytest.ClickText(s, "[ ] "+story.MemberNames[1])
+	s.Want("▸ [✓] " + story.MemberNames[1])
+
+	s = story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("enter", "17", "down")
+	storytest.ClickText(s, " 17")
+	s.Press("16", "down").WantNot(" 17")
+}
+
+func TestStrip_OffersUndoAfterStep(t *testing.T) {
+	story.OpenMirrored(t, story.Begun(5, 5)).Press("f4").WantStrip("Ctrl+Z")
+	story.OpenMirrored(t, story.Created(5)).Press("enter", "f4").WantStrip("Ctrl+Z")
+}
+
+func TestRoomView_ArrowsLeadToNothingHidden(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5))
+	for screen := range ui.MinutesScreen {
+		s.Show(screen)
+		for _, arrow := range strings.Fields("left left left right") {
+			content := strings.Split(s.Press(arrow).Strip(), "\n")[1]
+			s.Assert(!strings.Contains(content, "F9"), "%s leads out of sight from screen %d", arrow, screen+1)
+		}
+	}
+}
+
+func TestSourceOfAward_RefusedF4StaysSave(t *testing.T) {
+	s := story.Open(t, nil).Press("+", "enter")
+	s.Paste("1. Khai mạc\n2. Bỏ phiếu kín chọn 03 đơn vị đề nghị tặng Cờ thi đua Ngành\n" +
+		"3. Bỏ phiếu kín chọn 02 trong số 03 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ")
+	s.Press("ctrl+s", "Cụm Mây", "f4")
+	for presses := 0; !strings.Contains(s.Screen(), text.FromLabel[lang.Vietnamese]); presses++ {
+		s.Assert(presses < 30, "F4 never asks for the source")
+		s.Press("f4")
+	}
+
+	s.WantNoEvents(func() { s.Press("f4", "f4").Want("[ F4 Ghi ]  [ F3 Bỏ qua ]") })
+	s.Press("down").Want("● đề cử riêng", "Nếu lấy từ một danh hiệu khác")
+}

@@ -148,8 +148,8 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 			"Việc thực hiện 02 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2023: đã thực hiện 02, chưa hoàn thành 0.",
 			"- Các đơn vị: đổi mới nội dung (thời hạn: ngày 31 tháng 3 năm 2024; đã thực hiện);",
 			"- Sở A: Xây 02 nhà tình nghĩa (thời hạn: Quý II năm 2024; đã thực hiện).",
-			"Việc thực hiện 01 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2022: đã thực hiện 0, chưa hoàn thành 01.",
-			"- Mở lớp (chưa hoàn thành).",
+			"Nhiệm vụ đã giao tại Hội nghị tổng kết năm 2022:",
+			"- Mở lớp.",
 			"Ý kiến chỉ đạo:", "- Giữ kỷ luật.",
 			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
 			"- Các đơn vị: Tiết kiệm 10% (thời hạn: ngày 05 tháng 11 năm 2025).", "Đại diện 01 trên 05")

@@ -93,9 +93,14 @@ func (w *writer) formatDeadline(due string) string {
 	return w.FormatISODate(due, prose.AsClause(name.Normalize(due)))
 }
 
+// actionStatus returns the state of d. An earlier meeting's action may be finished although
+// nobody has ticked it.
 func actionStatus(d *meeting.Directive) lang.Text {
-	if d.Done {
+	switch {
+	case d.Done:
 		return lang.Text{"đã thực hiện", "done"}
+	case d.Origin != "":
+		return lang.Text{"đang theo dõi", "open"}
 	}
 	return lang.Text{"chưa hoàn thành", "open"}
 }

@@ -16,17 +16,24 @@ import (
 const earlierActionsKey = "actions/earlier"
 
 // minutesEntriesForEarlierActions returns the passages that list the actions of
-// earlier meetings with their status, grouped by meeting. It returns nil unless the
-// given agenda item is the one that reviews them.
+// earlier meetings, grouped by meeting. It returns nil unless the given agenda item is
+// the one that reviews them. If no item does, the finished ones are listed for the item "".
 func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Entry) {
 	add := func(key meeting.EntryKey, write func()) {
 		entries = append(entries, w.newMinutesEntry(key, entrySource{}, write))
 	}
+	origin, begun := func(d *meeting.Directive) string { return d.Origin }, w.itemAbout(meeting.FollowUp)
+	groups := prose.GroupBy(w.M.Carried(), origin)
+
+	if item == "" && begun == "" && w.unbegunItemListingActions() == "" {
+		done := slices.DeleteFunc(w.M.Carried(), func(d *meeting.Directive) bool { return !d.Done })
+		add("actions/earlier-done", func() { w.writeFinishedActions(prose.GroupBy(done, origin)) })
+		return withoutEmptyEntries(entries)
+	}
 	if it := w.M.Item(item); it == nil || it.Part != meeting.FollowUp {
 		return nil
 	}
-	groups := prose.GroupBy(w.M.Carried(), func(d *meeting.Directive) string { return d.Origin })
-	begun := w.itemAbout(meeting.FollowUp)
+
 	switch separate := w.takesCommentsOnActions(groups); {
 	case !separate && begun == item:
 		add(earlierActionsKey, func() { w.writeEarlierActions(groups) })
@@ -74,21 +81,37 @@ func (w *writer) writeEarlierActions(groups [][]*meeting.Directive) {
 	}
 }
 
-// writeEarlierActionsIntro writes how many of one meeting's actions are done.
-func (w *writer) writeEarlierActionsIntro(group []*meeting.Directive) {
-	from, done := originOf(group), 0
-	for _, d := range group {
-		if d.Done {
-			done++
-		}
+// writeFinishedActions writes each group of actions as a list. It counts none, because the
+// meeting may have others that nobody reviewed.
+func (w *writer) writeFinishedActions(groups [][]*meeting.Directive) {
+	for _, group := range groups {
+		w.WriteParagraph(w.Localise(earlierActionsCaption, w.originInSentence(group)))
+		w.WriteListWithoutCapitals(w.earlierActionLines(group))
 	}
-	w.WritePhrase("minutes.followed-up",
-		"số", w.FormatCount(len(group)),
-		"hội nghị", w.ChooseByLanguage(w.MeetingName(from), prose.WithDefiniteArticle(from)),
-		"số xong", w.FormatCount(done), "số chưa xong", w.FormatCount(len(group)-done))
 }
 
-// earlierActionLines returns one line for each action, with its status.
+var earlierActionsCaption = lang.Text{"Nhiệm vụ đã giao tại %s:", "Actions from %s:"}
+
+// writeEarlierActionsIntro introduces one meeting's actions. An action without a tick may be finished
+// too, so they are counted only if all are ticked, or if the organisation has its own sentence.
+func (w *writer) writeEarlierActionsIntro(group []*meeting.Directive) {
+	const key = "minutes.followed-up"
+	unticked := len(slices.DeleteFunc(slices.Clone(group), func(d *meeting.Directive) bool { return d.Done }))
+	if unticked > 0 && !w.HasCustomPhrase(key) {
+		w.WriteParagraph(w.Localise(earlierActionsCaption, w.originInSentence(group)))
+		return
+	}
+
+	w.WritePhrase(key, "số", w.FormatCount(len(group)), "hội nghị", w.originInSentence(group),
+		"số xong", w.FormatCount(len(group)-unticked), "số chưa xong", w.FormatCount(unticked))
+}
+
+// originInSentence returns the [originOf] a group of actions, as a sentence names it.
+func (w *writer) originInSentence(group []*meeting.Directive) string {
+	return w.ChooseByLanguage(w.MeetingName(originOf(group)), prose.WithDefiniteArticle(originOf(group)))
+}
+
+// earlierActionLines returns one line for each action.
 func (w *writer) earlierActionLines(group []*meeting.Directive) []string {
 	lines := w.actionSentences(group)
 	for i := range lines {

@@ -27,14 +27,14 @@ func (w *writer) actionSentence(d *meeting.Directive, status string) string {
 }
 
 // actionSentences returns a capitalised sentence for each action (assigned
-// task). An action from an earlier meeting says whether it is done.
+// task). An action from an earlier meeting says so if it is done.
 func (w *writer) actionSentences(actions []*meeting.Directive) []string {
 	sentences := make([]string, len(actions))
 	for i, d := range withoutMentionedDetails(actions) {
 		d.Text = prose.WithoutMarkup(d.Text)
 		status := ""
 		if d.Origin != "" {
-			status = w.Localise(actionStatus(d))
+			status = w.doneRemark(d)
 		}
 		sentences[i] = w.UpperFirstUnlessName(w.actionSentence(w.DirectiveWithHonorifics(d), status), d.Owner, d.With)
 	}

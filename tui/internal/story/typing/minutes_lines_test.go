@@ -152,7 +152,7 @@ func TestLabelledLine_ReachesNextMeetingOnce(t *testing.T) {
 	s.Assert(err == nil, "the next meeting: %v", err)
 	item := meeting.NewItem{ID: "arising", Name: "Matters arising", Part: meeting.FollowUp}
 	bodies = append(bodies, meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID})
-	story.Open(t, bodies).WantMinutes("Priya to book the plumber by 15 January (open)")
+	story.Open(t, bodies).WantMinutes("Priya to book the plumber by 15 January.")
 }
 
 func TestLabelledLine_UndoMakesText(t *testing.T) {

@@ -101,7 +101,7 @@ func TestNextMeeting_TicksAndCommentsOnActions(t *testing.T) {
 	s.Want("Review 2 open actions")
 	s.Press("f4", "space", "Booked for 3 March.", "ctrl+r", "tab", "down", "enter", "Two quotes so far.", "esc")
 	want := []string{
-		"Priya Nair: book the hall (done)", "Booked for 3 March.", "Priya Nair: renew the insurance (open)",
+		"Priya Nair: book the hall (done)", "Booked for 3 March.", "Priya Nair: renew the insurance.",
 		"Two quotes so far.",
 	}
 	rest := storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s))
@@ -120,6 +120,6 @@ func TestNextMeeting_PrintsOwnerAndDateOfTypedActionOnce(t *testing.T) {
 	s.Resize(200, 45)
 	s.Want("[ ] Joan to book the plumber")
 	minutes := storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s))
-	const want = "- Joan to book the plumber by 15 January (open)"
+	const want = "- Joan to book the plumber by 15 January."
 	s.Assert(strings.Contains(minutes, want), "the minutes are:\n%s", minutes)
 }

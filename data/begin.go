@@ -23,6 +23,7 @@ type Beginning struct {
 	Plan     units.Plan       // the member import; zero without a member list
 	SameYear *meeting.Summary // for a follow-up meeting, an existing meeting.Twin, or nil
 
+	Copied       meeting.Successor  // a follow-up meeting before any import; otherwise zero
 	LeftBehind   meeting.LeftBehind // the confidential business that a follow-up meeting lacks
 	Appointments []meeting.Body     // the Bodies that appoint the chair and secretary named in the member list
 
@@ -48,11 +49,21 @@ const AnotherMeeting = "new"
 // created. It creates a meeting if there is none, and fails if there are
 // several.
 func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beginning, error) {
+	return be.begin(after, into, r, time.Time{}, now)
+}
+
+// BeginAfter is like [Backend.Begin] for a follow-up meeting whose start is known, so that the
+// dates in its title and agenda can follow.
+func (be Backend) BeginAfter(after string, r *units.Roster, start, now time.Time) (Beginning, error) {
+	return be.begin(after, "", r, start, now)
+}
+
+func (be Backend) begin(after, into string, r *units.Roster, start, now time.Time) (Beginning, error) {
 	b := Beginning{m: &meeting.Meeting{}}
 	var err error
 	switch {
 	case after != "":
-		err = be.planNextMeeting(&b, after, now.Location())
+		err = be.planNextMeeting(&b, after, start, now.Location())
 	case r == nil, into == AnotherMeeting:
 	case into != "":
 		err = be.selectMeetingByQuery(&b, into)
@@ -125,7 +136,7 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 
 // planNextMeeting makes b create a new meeting based on an earlier one. The
 // parameter "after" is a query for [Find] that identifies the earlier meeting.
-func (be Backend) planNextMeeting(b *Beginning, after string, local *time.Location) error {
+func (be Backend) planNextMeeting(b *Beginning, after string, start time.Time, local *time.Location) error {
 	id, err := Find(be.Source(), after)
 	if err != nil {
 		return err
@@ -134,10 +145,18 @@ func (be Backend) planNextMeeting(b *Beginning, after string, local *time.Locati
 	if err != nil {
 		return err
 	}
-	if b.Bodies, err = meeting.AfterIn(last, local, be.NewID); err != nil {
+	if last.Phase() == meeting.Planned {
+		return &meeting.Refusal{Why: meeting.ErrNotHeld}
+	}
+
+	b.Copied, err = meeting.Inheritance{Last: last, Start: start}.Copy(meeting.CopyOptions{
+		Review: meeting.Unreviewed, Actions: last.ActionsToCarry(be.NewID), Local: local, NewID: be.NewID,
+	})
+	if err != nil {
 		return err
 	}
-	b.LeftBehind = last.ConfidentialBusinessNotCarriedOver()
+
+	b.Bodies, b.LeftBehind = slices.Clone(b.Copied.Bodies), last.ConfidentialBusinessNotCarriedOver()
 	b.SameYear, err = be.findMeetingInSameYear(b.Bodies[0].(meeting.Created).Info)
 	return err
 }

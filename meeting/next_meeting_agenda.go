@@ -14,11 +14,11 @@ import (
 // items to their new IDs. Election items are dropped if every seat is filled.
 //
 // The agenda has an item for reviewing previously assigned work only if
-// there are actions. If the old agenda had no such item, a new one is proposed
-// before the reports (in a yearly conference of organisations, after the
-// report), and review is its ID. Postponed motions and elections, and deferred
-// items, are inserted at the same point, after any new review item.
-func (b nextMeetingBuilder) nextAgenda() (agenda []NewItem, newIDByOldID map[ID]ID, review ID) {
+// there are actions. If the old agenda had no such item, only [After] and a page,
+// whose headings are proposals, add one. It goes before the reports (in a yearly
+// conference of organisations, after the report). Postponed motions and elections,
+// and deferred items, are inserted at the same point, after any new review item.
+func (b nextMeetingBuilder) nextAgenda() (agenda []NewItem, newIDByOldID map[ID]ID) {
 	newIDByOldID, hasFollowUps := map[ID]ID{}, len(b.actions) > 0
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
@@ -37,24 +37,24 @@ func (b nextMeetingBuilder) nextAgenda() (agenda []NewItem, newIDByOldID map[ID]
 		planned = planned || it.Part == FollowUp
 		yearlyReport := it.Part == Report && conventions.reportBeforeActions
 		continuesBranch := it.Level > 1 && at > 0 && at == len(agenda)-1
-		if it.Part.IsPreliminary() || yearlyReport || continuesBranch {
+		opens := len(agenda) == 1 && b.review != verbatim
+		if opens || it.Part.IsPreliminary() || yearlyReport || continuesBranch {
 			at = len(agenda)
 		}
 	}
 
-	canPropose := b.review == Reviewed || b.review == verbatim || b.last.hasOpenAgenda // a page proposes its headings
-	if hasFollowUps && !planned && canPropose {
+	if hasFollowUps && !planned && (b.review == verbatim || b.last.hasOpenAgenda) {
 		item := b.last.Info.itemToReviewActions(b.newID())
 		if b.review != verbatim {
 			item.Who = ""
 		}
-		agenda, review = slices.Insert(agenda, at, item), item.ID
+		agenda = slices.Insert(agenda, at, item)
 		at++
 	}
 
 	carried := append(b.postponedMotionItems(), b.deferredItems()...)
 	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried), newIDByOldID)...)
-	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID, review
+	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID
 }
 
 // nameInOwnTerms returns the name of a prepared item. It takes the name that the item had in the end

@@ -43,7 +43,7 @@ type Successor struct {
 	Bodies     []Body    // to be recorded in order in an empty meeting record
 	Proposals  Proposals // the likely facts that Bodies lacks
 	Unfinished []ID      // the postponed items and elections in Bodies, which any new agenda should keep
-	ReviewItem ID        // the item in Bodies that is proposed for reviewing actions; may be empty
+	ReviewItem string    // the name of the item to offer for reviewing the actions; empty if there are none
 }
 
 // Copy sets up the meeting after h.Last. It treats each fact according to its class:
@@ -73,12 +73,13 @@ func (b nextMeetingBuilder) build() (Successor, error) {
 	next := b.withStandingFacts(own, base)
 	if b.own == nil {
 		next.Bodies = append(next.Bodies, b.eventsToRepeat(business)...)
-		next.Unfinished, next.ReviewItem = b.unfinishedIn(business), business.review
+		next.Unfinished = b.unfinishedIn(business)
 	} else if b.inSeries && !base.hasOpenAgenda {
 		next.Bodies = append(next.Bodies, b.eventsToResume(business, base)...)
 	}
 	if len(b.actions) > 0 {
 		next.Bodies = append(next.Bodies, FollowUpsCarried{b.actions})
+		next.ReviewItem = b.last.Info.itemToReviewActions("").Name
 	}
 
 	_, err = rehearse(next.Bodies)
@@ -111,7 +112,6 @@ func rehearse(bodies []Body) (*Meeting, error) {
 // inheritedBusiness holds the agenda and the elections that follow from the last meeting.
 type inheritedBusiness struct {
 	agenda    []NewItem
-	review    ID // the item that was added for reviewing actions; may be empty
 	elections []NewTitle
 	verbs     []Body
 
@@ -119,7 +119,7 @@ type inheritedBusiness struct {
 }
 
 func (b nextMeetingBuilder) nextBusiness() (x inheritedBusiness) {
-	x.agenda, x.itemIDs, x.review = b.nextAgenda()
+	x.agenda, x.itemIDs = b.nextAgenda()
 	x.elections, x.verbs, x.electionIDs = b.nextElections()
 	return x
 }

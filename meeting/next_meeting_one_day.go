@@ -18,16 +18,18 @@ func (b nextMeetingBuilder) withoutFactsOfOneDay() nextMeetingBuilder {
 	b.last.HouseStyle = held.HouseStyle.withoutTypedSigners()
 	b.since = copyAndModifyEach(b.since, func(m *Meeting) { m.HouseStyle = m.HouseStyle.withoutTypedSigners() })
 
-	strip := func(it *Item) {
-		if it.Motion() == "" { // a postponed motion keeps its mover
+	deferred := held.DeferredAgendaItems()
+	b.last.Items = copyAndModifyEach(held.Items, func(it *Item) {
+		if indexByID(deferred, it.ID) >= 0 {
 			it.Who = ""
 		}
+	})
+	b.prepared.Items = copyAndModifyEach(b.prepared.Items, func(it *Item) {
+		it.Who = ""
 		it.Slot.Lines = slices.DeleteFunc(slices.Clone(it.Slot.Lines), func(line string) bool {
 			return namesPerson(line) || held.quotesSettledMotion(it.ID, line)
 		})
-	}
-	b.last.Items = copyAndModifyEach(held.Items, strip)
-	b.prepared.Items = copyAndModifyEach(b.prepared.Items, strip)
+	})
 	b.last.storedPlan = filter(held.storedPlan, func(p Placement) bool { return !held.isSettledMotion(p) })
 	return b
 }

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -52,8 +53,9 @@ func (p Part) IsPreliminary() bool { return p.info().preliminary }
 // which has its own agenda. An item or election of base stands for the one with the same name.
 func (b nextMeetingBuilder) eventsToResume(x inheritedBusiness, base *Meeting) (bodies []Body) {
 	var before ID
+	opening := cmp.Or(base.NextItem(), &Item{})
 	isBusiness := func(it *Item) bool { return it.Level == 1 && !it.Part.IsPreliminary() && !it.Slot.ProgrammeOnly }
-	if first := findFunc(base.Items, isBusiness); first != nil {
+	if first := findFunc(base.Items[indexByID(base.Items, opening.ID)+1:], isBusiness); first != nil {
 		before = first.ID
 	}
 

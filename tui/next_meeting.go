@@ -16,14 +16,14 @@ import (
 const openingMargin = 15 * time.Minute
 
 // enterNextMeeting prepares a meeting that was just created from an earlier one. It
-// opens on its page, unless it is a yearly meeting, which is prepared from its agenda.
+// opens on its page if req asks for that, or if it has no checklist.
 // A meeting without an agenda also opens at once if it is being held now.
 func (a *App) enterNextMeeting(req home.NextMeetingCreated) tea.Cmd {
 	a.room.Inherit(req.LastProjector)
 	c, m := a.screenContext(), a.ledger.M
 	first := m.NextItem()
-	isYearly := m.Info.Form.Every == meeting.Yearly && !m.HasOpenAgenda()
-	if first == nil || isYearly || c.VisibleToRoom {
+	isPreparedFirst := ui.HasChecklist(m) && !req.OnPage
+	if first == nil || isPreparedFirst || c.VisibleToRoom {
 		return nil
 	}
 	a.screens.StartEditingMinutes(ui.EditMinutes{Section: meeting.ItemSection(first.ID)})

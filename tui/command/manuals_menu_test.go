@@ -95,7 +95,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		story.OpenIn(t, l, storytest.ClosedPage(), story.StartAtHome).Press("tab"),
 		story.OpenIn(t, l, storytest.ClosedPage(), story.StartAtHome),
 		open(storytest.ClosedPage()),
-		closedPage.Choose(text.AfterName).Press("f4"),
+		closedPage.Choose(text.AfterName).Press("f4", "f4", "2021-01-15", "f4"),
 		storytest.TypeOnEmptyPage(t, l, "Action: Ben to ring.", "Abc").Press("up"),
 		open(story.Created(5)),
 		open(append(story.Created(5), meeting.BusinessPlaced{Replace: true}), story.Show(ui.AgendaScreen), "end"),

@@ -16,6 +16,7 @@ import (
 
 // An agendaFile is the agenda that the new command reads from a file.
 type agendaFile struct {
+	draft   agendatext.Draft
 	agenda  agendatext.Agenda
 	lines   []agendatext.Line
 	dropped lang.Text // a sentence about the content that the lines lack
@@ -37,7 +38,7 @@ func readAgendaFile(path string, l lang.Lang) (*agendaFile, error) {
 		return nil, err
 	}
 	read, err := draft.Agenda()
-	return &agendaFile{agenda: read, lines: draft.Lines(), dropped: dropped}, err
+	return &agendaFile{draft: draft, agenda: read, lines: draft.Lines(), dropped: dropped}, err
 }
 
 // addAgenda adds the agenda in file to the new meeting b. It does nothing if file is nil.
@@ -55,7 +56,18 @@ func (p *program) addAgenda(b *data.Beginning, file *agendaFile) error {
 	if err != nil {
 		return err
 	}
-	bodies, removed := agenda.Import{Agenda: file.agenda, Unasked: true}.Payloads(m, data.Backend{}.NewID)
+
+	own := agenda.Import{Unasked: true}
+	if b.Copied.Bodies != nil {
+		own.Inherited = &agenda.Inherited{Successor: b.Copied, Meeting: m}
+		own.Inherited.AddUnfinished(&file.draft)
+	}
+	if own.Agenda, err = file.draft.Agenda(); err != nil {
+		return err
+	}
+	file.agenda, file.lines = own.Agenda, file.draft.Lines()
+
+	bodies, removed := own.Payloads(m, data.Backend{}.NewID)
 	bodies = append(bodies, agenda.ChairPayloads(m, file.agenda.Details.Chair, data.Backend{}.NewID)...)
 	b.Bodies, file.losses = append(b.Bodies, bodies...), agenda.RemovalEffects(p.lang, m, removed)
 	return nil
@@ -77,7 +89,8 @@ func meetingFrom(bodies []meeting.Body) (*meeting.Meeting, error) {
 }
 
 // printAgenda prints how file was read, and names the business of the new meeting b that has
-// no agenda item. file may be nil. It prints nothing if b only updates a meeting.
+// no agenda item, and the facts that it inherits unasked. file may be nil. It prints nothing if b
+// only updates a meeting.
 func (p *program) printAgenda(b data.Beginning, file *agendaFile) error {
 	if b.Known {
 		return nil
@@ -91,6 +104,9 @@ func (p *program) printAgenda(b data.Beginning, file *agendaFile) error {
 	}
 	if names := agenda.UnplacedNames(p.lang, m); names != "" {
 		p.out.printRedLine("! " + p.translate(text.DueUnplaced, names))
+	}
+	if b.Copied.Bodies != nil {
+		return p.printLikelyFacts(m, b.Copied)
 	}
 	return nil
 }

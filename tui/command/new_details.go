@@ -74,8 +74,14 @@ func beginWithDetails(
 		})
 	}
 	info, err := flags.applyTo(b.Info(), file, now)
-	if err == nil && flags.after == "" && info.Year != b.Info().Year { // the proposed title and items name the year
-		b, err = backend.Begin("", flags.into, members, now.AddDate(info.Year-now.Year(), 0, 0))
+	follows := flags.after != ""
+	isMoved := info.Year != b.Info().Year || (follows && !info.Start.Equal(b.Info().Start))
+	if err == nil && isMoved { // the proposed title and items name the date
+		if follows {
+			b, err = backend.BeginAfter(flags.after, members, info.Start, now)
+		} else {
+			b, err = backend.Begin("", flags.into, members, now.AddDate(info.Year-now.Year(), 0, 0))
+		}
 		if err == nil {
 			dated := b.Info()
 			dated.Start, dated.Locale = info.Start, info.Locale

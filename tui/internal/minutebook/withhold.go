@@ -79,6 +79,8 @@ func mattersIn(body meeting.Body) (matters []matter) {
 		for _, it := range b.Items {
 			matters = append(matters, itemMatter(it))
 		}
+	case meeting.ItemInserted:
+		matters = append(matters, itemMatter(b.NewItem))
 	case meeting.ItemNoted:
 		matters = append(matters, matter{b.Item, true, b.Note})
 	case meeting.MotionSubmitted:

@@ -173,6 +173,10 @@ var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 	agendatext.MayStartDay: {
 		"Giờ này sớm hơn giờ của mục trên. Sang ngày hôm sau?", "This time is earlier than the one above. Next day?",
 	},
+	agendatext.IsOffered: {
+		"Có nhiệm vụ từ lần trước. Muốn thêm mục này, hãy nhấn Space.",
+		"There are actions from last time. To add this item, press Space.",
+	},
 	agendatext.GuessedLead: {
 		"Một cột chưa rõ nghĩa được hiểu là người phụ trách.", "An unknown column is read as the lead.",
 	},

@@ -36,7 +36,8 @@ type row struct {
 	add     request.Request // for +; may be nil
 	remove  []ui.Action     // for Del; may be empty
 
-	isSample bool // it is an election, award or report that only the meeting type has supplied
+	isCheckbox bool // opening it ticks or unticks it
+	isSample   bool // it is an election, award or report that only the meeting type has supplied
 }
 
 // id identifies r among the rows.
@@ -75,7 +76,8 @@ func form[D dialog.Dialog](c *ui.Context, build func(*ui.Context) D) request.Req
 // rowsOf returns the rows that the meeting's type and agenda call for.
 func rowsOf(c *ui.Context) []row {
 	return slices.Concat(
-		[]row{timeAndPlaceRow(c), membersRow(c)}, officerRows(c), guestRows(c), addressRows(c),
+		[]row{timeAndPlaceRow(c), membersRow(c)}, representativeRows(c), officerRows(c),
+		guestRows(c), lastGuestRows(c), addressRows(c),
 		[]row{agendaRow(c)}, reportRows(c), scoreRows(c), electionRows(c), unplacedRows(c),
 		ceremonyRows(c), headRows(c), quorumRows(c), []row{letterheadRow(c)}, projectorRows(c), openingRows(c),
 	)

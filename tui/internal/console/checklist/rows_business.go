@@ -94,11 +94,17 @@ func reportRows(c *ui.Context) (rows []row) {
 // scoreRows returns the row for the table of scores, if the agenda needs one.
 func scoreRows(c *ui.Context) []row {
 	m := c.Meeting
+	isScored := func(u *meeting.Unit) bool { _, ok := m.Total(u.ID); return ok }
 	r := row{label: text.PrepareScores, step: text.DueScores, open: ui.GoTo{Screen: ui.ScoresScreen}}
 	switch it := m.ItemAdoptingMissingScores(); {
 	case it != nil:
 		r.status, r.value = missing, c.T(text.PrepareNotChosen)
 		r.open = form(c, func(c *ui.Context) dialog.Dialog { return setup.MissingScoresPicker(c, it) })
+	case len(m.Criteria) > 0 && !slices.ContainsFunc(m.Units, isScored):
+		r.value = ui.JoinParts(c.T(text.PrepareNotEntered), c.T(text.PrepareCriteria, len(m.Criteria)))
+		if itemsOfType(m, meeting.Scores) != nil {
+			r.status = missing
+		}
 	case len(m.Criteria) > 0:
 		r = r.doneWith(c.T(text.PrepareCriteria, len(m.Criteria)))
 	case itemsOfType(m, meeting.Scores) == nil:
@@ -174,6 +180,9 @@ func ceremonyRows(c *ui.Context) (rows []row) {
 	m := c.Meeting
 	if itemsOfType(m, meeting.Pledging) != nil {
 		r := row{label: text.PreparePledge, status: missing, step: text.DuePledgeText, open: form(c, setup.PledgeForm)}
+		if last := c.Proposals().Pledge; last != "" {
+			r.value = c.T(text.PrepareLastTime, cmp.Or(ui.NonBlankLines(last)...))
+		}
 		rows = append(rows, r.doneWith(cmp.Or(ui.NonBlankLines(m.Info.Pledge)...)))
 	}
 	if m.IsEnteredAfterMeeting() {

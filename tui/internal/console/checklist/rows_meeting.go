@@ -54,7 +54,7 @@ func letterheadRow(c *ui.Context) row {
 	r := row{label: text.PrepareLetterhead, status: done, value: cmp.Or(m.Info.Symbol, m.Info.Organisation())}
 	r.open = form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) })
 
-	isFromType := m.Footing(meeting.DefaultAgenda, "") != meeting.TakenAsGiven
+	isFromType := m.Footing(meeting.DefaultAgenda, "") != meeting.TakenAsGiven && !c.FollowsAnother()
 	if isFromType && m.Info.Symbol != "" && reflect.DeepEqual(m.Info.Letterhead, initialSetup(m).Info.Letterhead) {
 		r.status = proposed
 	}

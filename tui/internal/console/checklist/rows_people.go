@@ -74,7 +74,10 @@ func guestRows(c *ui.Context) []row {
 	m, add := c.Meeting, form(c, attendance.GuestForm)
 	r := row{label: text.PrepareGuests, step: text.DueGuests, open: add, add: add}
 	switch {
-	case len(m.Guests) > 0:
+	case len(m.Guests) == 1:
+		remove := c.RecordAction([]string{"delete"}, text.RowRemove, meeting.GuestRemoved{Guest: m.Guests[0].ID})
+		r.open, r.remove = showGuests, []ui.Action{remove.OnRow(m.Guests[0].Person.Called())}
+	case len(m.Guests) > 1:
 		r.open = showGuests
 	case !m.Info.Form.Persons && itemsOfType(m, meeting.Directing) != nil:
 		r.status = missing

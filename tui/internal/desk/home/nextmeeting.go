@@ -17,12 +17,13 @@ const ProjectorDraftKey = "projector"
 // from an earlier one.
 type NextMeetingCreated struct {
 	LastProjector string // the earlier meeting's draft under ProjectorDraftKey
+	OnPage        bool   // the user wants to take minutes now
 }
 
 // IsRequest implements [request.Request].
 func (NextMeetingCreated) IsRequest() {}
 
-// StartNextMeeting returns a request that opens the form for the meeting after the one
+// StartNextMeeting returns a request that asks for the agenda of the meeting after the one
 // with the given ID.
 func (l *List) StartNextMeeting(id string) request.Request {
 	return l.OnceRead(func(c *ui.Context) request.Request {
@@ -39,7 +40,7 @@ func (l *List) StartNextMeeting(id string) request.Request {
 		}
 		return request.Await(func() tea.Msg {
 			projector, _ := l.records.Draft(id, ProjectorDraftKey) // without it, the new meeting asks again
-			plan.Then = NextMeetingCreated{string(projector)}
+			plan.Then = NextMeetingCreated{LastProjector: string(projector)}
 			open := func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: l.NewMeetingForm(c, plan)} }
 			return ui.Reply{Do: open}
 		})

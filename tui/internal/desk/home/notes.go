@@ -139,7 +139,10 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 	var carry []meeting.Body
 	var then request.Batch
 	if n.chosen < len(n.sequels) {
-		create.Bodies, carry = n.sequels[n.chosen].AddToPage(c, create.Bodies)
+		var err error
+		if create.Bodies, carry, err = n.sequels[n.chosen].AddToPage(c, create.Bodies); err != nil {
+			return notesPage{}, err
+		}
 		then = append(then, n.sequels[n.chosen].Report())
 	}
 	for _, body := range create.Bodies {

@@ -54,7 +54,7 @@ func (l *List) takeMinutesNow(c *ui.Context) request.Request {
 
 // startSequel returns the request that creates the meeting s and opens its page.
 func startSequel(c *ui.Context, s newmeeting.Sequel) request.Request {
-	create, err := s.StartNow(c, NextMeetingCreated{})
+	create, err := s.StartNow(c, NextMeetingCreated{OnPage: true})
 	if err != nil {
 		return request.Error{Err: err}
 	}

@@ -2,12 +2,15 @@ package newmeeting
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/minutebook"
+	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -19,15 +22,45 @@ func After(c *ui.Context, last *minutebook.Meeting) (Plan, error) {
 	if last.State == meeting.Planned {
 		return Plan{}, &meeting.Refusal{Why: meeting.ErrNotHeld}
 	}
-	estate := func(_, title string, _ time.Time) *minutebook.Estate { return last.EstateFor(title, time.Time{}) }
-	bodies, err := estate("", last.Title, time.Time{}).Next(nil, c.Now.Location(), c.NewID)
+
+	estate := func(string, string, time.Time) *minutebook.Estate { return last.EstateFor(last.Title, time.Time{}) }
+	e := estate("", "", time.Time{})
+	inherited, err := inherit(c, e, e.ActionsToCarry(false), func(*meeting.Setup) {})
 	if err != nil {
 		return Plan{}, err
 	}
-	proposed := meeting.Setup{Info: bodies[0].(meeting.Created).Info}
-	return Plan{
-		Setup: func(string, int) meeting.Setup { return proposed }, PreviousStart: last.Start, Estate: estate,
-	}, nil
+
+	proposed := meeting.Setup{Info: inherited.Meeting.Info}
+	return Plan{Setup: func(string, int) meeting.Setup { return proposed }, Estate: estate, inherited: inherited}, nil
+}
+
+// hasPrevious reports whether p comes from [After], and so has its organisation, year and series.
+func (p Plan) hasPrevious() bool { return p.inherited != nil }
+
+// copyFrom returns the meeting that inherits e, after change has been applied to its set-up.
+func copyFrom(c *ui.Context, e *minutebook.Estate, o meeting.CopyOptions, change func(*meeting.Setup),
+) (meeting.Successor, error) {
+	o.InSeries, o.Local, o.NewID = e.InSeries, c.Now.Location(), c.NewID
+	next, err := e.Copy(o)
+	if err != nil {
+		return next, err
+	}
+
+	created := next.Bodies[0].(meeting.Created)
+	change(&created.Setup)
+	next.Bodies[0] = created
+	return next, nil
+}
+
+// inherit is like [copyFrom] for a meeting whose agenda the secretary previews.
+func inherit(c *ui.Context, e *minutebook.Estate, actions []meeting.CarriedFollowUp, change func(*meeting.Setup),
+) (*agenda.Inherited, error) {
+	next, err := copyFrom(c, e, meeting.CopyOptions{Actions: actions}, change)
+	if err != nil {
+		return nil, err
+	}
+	m, err := meetingFrom(c, next.Bodies)
+	return &agenda.Inherited{Successor: next, Meeting: m}, err
 }
 
 // otherActionsQuestion returns the question that offers to carry the open actions of other
@@ -44,25 +77,64 @@ func (p Plan) otherActionsQuestion(f widget.Frame, details detailQuestions) ui.Q
 	return q
 }
 
-// complete adds the user's own agenda, and what the meeting inherits, to the request that
-// creates it. withOthers is true if she chose the actions of other series too.
-func (p Plan) complete(c *ui.Context, create *ui.CreateMeeting, withOthers bool) (err error) {
+// A finishFunc returns the request to carry out once the event payloads of a meeting are known.
+type finishFunc func(ui.CreateMeeting) (request.Request, error)
+
+// complete adds the agenda, and what the meeting inherits, to the request that creates it. It then
+// calls finish. If the answers lead to an agenda that the user has not seen, it first previews that.
+func (p Plan) complete(c *ui.Context, create ui.CreateMeeting, answers planAnswers, finish finishFunc,
+) (request.Request, error) {
 	info := create.Bodies[0].(meeting.Created).Info
 	e := p.Estate(info.Organisation(), info.Title, info.Start)
+	bringsItsOwn := len(p.ExtraEvents) > 0 || p.hasOwnAgenda()
+	repeats := p.hasPrevious() || (e != nil && !bringsItsOwn && recurs(e, info))
+	if !repeats {
+		if err := p.appendAgendaEvents(c, &create); err != nil {
+			return nil, err
+		}
+	}
 	if e == nil {
-		return p.appendAgendaEvents(c, create)
+		return finish(create)
 	}
-	actions, bringsItsOwn := e.ActionsToCarry(withOthers), len(p.ExtraEvents) > 0 || p.hasOwnAgenda()
-	if !p.PreviousStart.IsZero() || (!bringsItsOwn && recurs(e, info)) {
-		create.Bodies, err = nextInSeries(c, e, actions, info)
-		create.Then = request.Batch{create.Then, reportCopied(e.From)}
-		return err
+
+	e.Start = sameClockIn(e.From.Locale, info)
+	actions := e.ActionsToCarry(answers.carryOtherActions)
+	enter := func(s *meeting.Setup) {
+		s.Info = withEnteredDetails(s.Info, info)
+		for _, typed := range answers.officers {
+			s.Officers = typed.replaceIn(c, e, s.Officers)
+		}
 	}
-	create.Bodies = e.AddTo(create.Bodies, c.NewID)
-	err = p.appendAgendaEvents(c, create)
-	create.Bodies = append(create.Bodies, eventsToCarry(actions)...)
-	create.Then = request.Batch{reportInherited(e.From), create.Then}
-	return err
+	if repeats {
+		h, err := inherit(c, e, actions, enter)
+		if err != nil {
+			return nil, err
+		}
+		then := request.Batch{ui.SaveProposals(h.Proposals), create.Then, reportCopied(e.From)}
+		return p.withInheritedAgenda(c, h, then, finish)
+	}
+
+	next, err := copyFrom(c, e, meeting.CopyOptions{Own: create.Bodies, Actions: actions}, enter)
+	if err != nil {
+		return nil, err
+	}
+	then := request.Batch{ui.SaveProposals(next.Proposals), reportInherited(e.From), create.Then}
+	return finish(ui.CreateMeeting{Bodies: next.Bodies, Then: then})
+}
+
+// withInheritedAgenda calls finish for the meeting h, with the agenda that the user accepts for it.
+func (p Plan) withInheritedAgenda(c *ui.Context, h *agenda.Inherited, then request.Request, finish finishFunc,
+) (request.Request, error) {
+	accept := func(a agenda.Import) (request.Request, error) {
+		return finish(ui.CreateMeeting{Bodies: h.Payloads(a, c.NewID), Then: then})
+	}
+	switch {
+	case p.agenda.Inherited != nil:
+		return accept(*p.agenda)
+	case len(h.Meeting.Items) == 0:
+		return finish(ui.CreateMeeting{Bodies: h.Bodies, Then: then})
+	}
+	return h.PreviewOpener(accept)("", lang.Text{})
 }
 
 // recurs reports whether a meeting with the given details is simply the next of its series,
@@ -74,25 +146,9 @@ func recurs(e *minutebook.Estate, info meeting.Info) bool {
 	return e.InSeries && isSameType && isNextYear && !e.Last.HasOpenAgenda()
 }
 
-// nextInSeries returns the event payloads of the meeting after e.Last, with the details that
-// the user has entered.
-func nextInSeries(c *ui.Context, e *minutebook.Estate, actions []meeting.CarriedFollowUp, entered meeting.Info,
-) ([]meeting.Body, error) {
-	e.Start = sameClockIn(e.From.Locale, entered)
-	bodies, err := e.Next(actions, c.Now.Location(), c.NewID)
-	if err != nil {
-		return nil, err
-	}
-	created := bodies[0].(meeting.Created)
-	created.Info = withEnteredDetails(created.Info, entered)
-	bodies[0] = created
-	_, err = meeting.Begin(bodies[:1], c.Now, meeting.SecretarySeat) // the form reports a bad answer
-	return bodies, err
-}
-
 // withEnteredDetails returns the inherited details i, with those that the form for a new meeting asks for.
 func withEnteredDetails(i, entered meeting.Info) meeting.Info {
-	i.Title, i.Cluster, i.Council = entered.Title, entered.Cluster, entered.Council
+	i.Title, i.Cluster, i.Council = entered.Title, entered.Cluster, cmp.Or(i.Council, entered.Council)
 	i.Year, i.Start, i.Locale = entered.Year, entered.Start, entered.Locale
 	i.Place, i.City, i.Superior = entered.Place, entered.City, cmp.Or(entered.Superior, i.Superior)
 	return i
@@ -105,7 +161,7 @@ func sameClockIn(locale meeting.Locale, info meeting.Info) time.Time {
 	return start
 }
 
-// eventsToCarry returns the event payloads that add actions to a meeting with its own agenda.
+// eventsToCarry returns the event payloads that add actions to a page, with their heading.
 func eventsToCarry(actions []meeting.CarriedFollowUp) []meeting.Body {
 	if len(actions) == 0 {
 		return nil
@@ -121,8 +177,7 @@ func reportCopied(last *minutebook.Meeting) ui.WithContext {
 		if len(m.Titles) > 0 {
 			summary = c.T(text.AfterMade, len(m.Units), len(m.Items), len(m.Titles), len(m.Carried()))
 		}
-		deferred := text.DeferredItems(c, last.View.DeferredAgendaItems())
-		return reportWithSecretsLeft(c, last, strings.TrimSpace(summary+" "+deferred))
+		return reportWithSecretsLeft(c, last, withDeferredItems(c, last, summary))
 	}
 }
 
@@ -131,8 +186,16 @@ func reportInherited(last *minutebook.Meeting) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		m := c.Meeting
 		summary := c.T(text.PageInherits, last.View.NameAsOrigin(), len(m.Units), len(m.Carried()))
-		return reportWithSecretsLeft(c, last, summary)
+		return reportWithSecretsLeft(c, last, withDeferredItems(c, last, summary))
 	}
+}
+
+// withDeferredItems adds to summary the items that last deferred, as far as the open meeting has them.
+func withDeferredItems(c *ui.Context, last *minutebook.Meeting, summary string) string {
+	deferred := slices.DeleteFunc(last.View.DeferredAgendaItems(), func(old *meeting.Item) bool {
+		return !slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return old.Resumes(it.NewItem) })
+	})
+	return strings.TrimSpace(summary + " " + text.DeferredItems(c, deferred))
 }
 
 // reportWithSecretsLeft returns a request that shows summary, after a warning of any confidential
@@ -193,32 +256,32 @@ func (s Sequel) Describe(c *ui.Context) string {
 func (s Sequel) StartNow(c *ui.Context, enter request.Request) (ui.CreateMeeting, error) {
 	if s.title == "" {
 		create := Page(c, cmp.Or(s.last.Locale.Language, meeting.Vietnam))
-		bodies, carry := s.AddToPage(c, create.Bodies)
+		bodies, carry, err := s.AddToPage(c, create.Bodies)
 		create.Bodies, create.Then = append(bodies, carry...), request.Batch{create.Then, reportInherited(s.last)}
-		return create, nil
+		return create, err
 	}
+
 	e := s.estate(c.Now)
-	bodies, err := e.Next(e.ActionsToCarry(s.withOthers), c.Now.Location(), c.NewID)
-	if err != nil {
-		return ui.CreateMeeting{}, err
-	}
-	created := bodies[0].(meeting.Created)
-	created.Info.Start, created.Info.Locale = meeting.StartIn(c.Now, s.last.Locale.Language, c.Now.Location())
-	bodies[0] = created
-	return ui.CreateMeeting{Bodies: bodies, Then: request.Batch{enter, reportCopied(s.last)}}, nil
+	o := meeting.CopyOptions{Review: meeting.HeadingsOnly, Actions: e.ActionsToCarry(s.withOthers)}
+	next, err := copyFrom(c, e, o, func(setup *meeting.Setup) {
+		setup.Info.Start, setup.Info.Locale = meeting.StartIn(c.Now, s.last.Locale.Language, c.Now.Location())
+	})
+	then := request.Batch{ui.SaveProposals(next.Proposals), enter, reportCopied(s.last)}
+	return ui.CreateMeeting{Bodies: next.Bodies, Then: then}, err
 }
 
 // AddToPage returns the event payloads of an empty page with what s inherits. The payloads
 // in carry add the actions, and belong after any text.
-func (s Sequel) AddToPage(c *ui.Context, page []meeting.Body) (bodies, carry []meeting.Body) {
-	created := page[0].(meeting.Created)
-	created.Info = created.Info.WithOrganisation(s.last.Book.Name)
-	e := s.estate(created.Info.Start)
-	if s.title != "" {
-		created.Info.Title = e.NextTitle()
-	}
-	page = append([]meeting.Body{created}, page[1:]...)
-	return e.AddTo(page, c.NewID), eventsToCarry(e.ActionsToCarry(s.withOthers))
+func (s Sequel) AddToPage(c *ui.Context, page []meeting.Body) (bodies, carry []meeting.Body, err error) {
+	e := s.estate(page[0].(meeting.Created).Info.Start)
+	o := meeting.CopyOptions{Own: page, Review: meeting.HeadingsOnly}
+	next, err := copyFrom(c, e, o, func(setup *meeting.Setup) {
+		setup.Info = setup.Info.WithOrganisation(s.last.Book.Name)
+		if s.title != "" {
+			setup.Info.Title = e.NextTitle()
+		}
+	})
+	return next.Bodies, eventsToCarry(e.ActionsToCarry(s.withOthers)), err
 }
 
 // Report returns a request that says what the open meeting has inherited from s.

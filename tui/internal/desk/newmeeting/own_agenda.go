@@ -14,9 +14,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// NeedsAgenda reports whether [AgendaBox] should precede the [Form]. A meeting that follows
-// another has that meeting's agenda.
-func (p Plan) NeedsAgenda() bool { return p.agenda == nil && p.PreviousStart.IsZero() }
+// NeedsAgenda reports whether [AgendaBox] should precede the [Form].
+func (p Plan) NeedsAgenda() bool { return p.agenda == nil }
 
 // startWith returns the request that goes on to the form. If own has no items, the meeting gets
 // the sample agenda.
@@ -41,33 +40,24 @@ func (p Plan) withDetailsOfAgenda(now time.Time) Plan {
 	return p
 }
 
-// chairQuestion returns the question about the chair, which is hidden unless the agenda names one.
-func (p Plan) chairQuestion() ui.Question[planAnswers] {
-	named := ui.OrZero(p.agenda).Details.Chair
-	q := ui.TextQuestion(text.PrepareChair, named, "", func(a *planAnswers) *string { return &a.chair })
-	q.Hidden = named == ""
-	return q
-}
-
 // appendChair adds the event that names the typed chair, if any, to the request that creates a meeting.
 func appendChair(c *ui.Context, create *ui.CreateMeeting, typed string) error {
 	if typed == "" {
 		return nil
 	}
-	events, err := meeting.Begin(create.Bodies, c.Now, meeting.SecretarySeat)
+	m, err := meetingFrom(c, create.Bodies)
 	if err != nil {
 		return err
 	}
-	m, _ := meeting.Fold(events) // Begin has checked them
 	create.Bodies = append(create.Bodies, agenda.ChairPayloads(m, typed, c.NewID)...)
 	return nil
 }
 
 // AgendaBox returns the dialog in which the user types, pastes or opens the agenda of the planned
-// meeting. Its preview leads to the [Form], and so does leaving it empty.
+// meeting. Its preview leads to the [Form], and so does leaving it empty for the sample.
 func AgendaBox(c *ui.Context, plan Plan) dialog.Dialog {
 	var box *dialog.Form
-	preview := agenda.PreviewOpener(plan.proposedMeeting(c), func(a agenda.Import) (request.Request, error) {
+	preview := plan.previewOpener(c, func(a agenda.Import) (request.Request, error) {
 		return request.Batch{ui.CloseDialog{Dialog: box}, plan.startWith(a)}, nil
 	})
 	// A paste or a file bypasses the box, which would lose the indentation of sub-items.
@@ -76,11 +66,19 @@ func AgendaBox(c *ui.Context, plan Plan) dialog.Dialog {
 	})
 	sample := plan.Setup(plan.Organisation, c.Now.Year())
 	field := dialog.Field{Label: text.AgendaBoxLabel, Hint: c.T(text.AgendaBoxSample, len(sample.Items)), Lines: 8}
+	hasLastAgenda := plan.hasPrevious() && len(plan.inherited.Meeting.Items) > 0
+	if plan.hasPrevious() {
+		field.Hint = c.T(text.AgendaBoxLast, len(plan.inherited.Meeting.Items))
+	}
+
 	box = c.FieldForm(c.T(text.AgendaBoxTitle), field, func(typed string) (request.Request, error) {
-		if typed == "" {
-			return plan.startWith(agenda.Import{}), nil
+		switch {
+		case typed != "":
+			return previewAfterTyped("", lang.Text{})
+		case hasLastAgenda:
+			return preview("", lang.Text{})
 		}
-		return previewAfterTyped("", lang.Text{})
+		return plan.startWith(agenda.Import{}), nil
 	})
 	onPaste := func(content string) request.Request {
 		open, err := previewAfterTyped(content, lang.Text{})
@@ -94,32 +92,40 @@ func AgendaBox(c *ui.Context, plan Plan) dialog.Dialog {
 		AcceptPastedOrLoadedText(attachment)
 }
 
-// proposedMeeting returns the meeting that p would create if the user changed nothing. It
-// returns nil if the form has yet to make that meeting valid.
-func (p Plan) proposedMeeting(c *ui.Context) *meeting.Meeting {
-	bodies := meeting.NewMeetingEvents(p.Setup(p.Organisation, c.Now.Year()), meeting.ConciseMinutes, p.Settings...)
-	events, err := meeting.Begin(bodies, c.Now, meeting.SecretarySeat)
-	if err != nil {
-		return nil
+// previewOpener returns the callback that previews a text as the agenda of the meeting that p
+// would create if the user changed nothing.
+func (p Plan) previewOpener(c *ui.Context, accept agenda.AcceptFunc) ui.ReadTextFile {
+	if p.hasPrevious() {
+		return p.inherited.PreviewOpener(accept)
 	}
-	m, _ := meeting.Fold(events) // Begin has checked them
-	return m
+
+	bodies := meeting.NewMeetingEvents(p.Setup(p.Organisation, c.Now.Year()), meeting.ConciseMinutes, p.Settings...)
+	m, _ := meetingFrom(c, bodies) // it is nil if the form has yet to make the meeting valid
+	return agenda.PreviewOpener(m, accept)
 }
 
-func (p Plan) hasOwnAgenda() bool { return p.agenda != nil && len(p.agenda.Items) > 0 }
+// meetingFrom returns the meeting that bodies create, or the reason why one of them is refused.
+func meetingFrom(c *ui.Context, bodies []meeting.Body) (*meeting.Meeting, error) {
+	events, err := meeting.Begin(bodies, c.Now, meeting.SecretarySeat)
+	if err != nil {
+		return nil, err
+	}
+	return meeting.Fold(events)
+}
+
+func (p Plan) hasOwnAgenda() bool {
+	return p.agenda != nil && len(p.agenda.Items) > 0 && !p.agenda.IsRepeated
+}
 
 // appendAgendaEvents adds the events that record the user's own agenda, if any,
 // to the request that creates a meeting. It returns an error if the events
 // already in create are invalid.
 func (p Plan) appendAgendaEvents(c *ui.Context, create *ui.CreateMeeting) error {
-	events, err := meeting.Begin(create.Bodies, c.Now, meeting.SecretarySeat)
+	m, err := meetingFrom(c, create.Bodies)
 	if err != nil || !p.hasOwnAgenda() {
 		return err
 	}
-	m, err := meeting.Fold(events)
-	if err != nil {
-		return err
-	}
+
 	bodies, _ := p.agenda.Payloads(m, c.NewID)
 	create.Bodies = append(create.Bodies, bodies...)
 	return nil
@@ -139,7 +145,7 @@ func (f AgendaFile) Start(plan Plan) request.Request {
 		return Start{plan}
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		preview := agenda.PreviewOpener(plan.proposedMeeting(c), func(a agenda.Import) (request.Request, error) {
+		preview := plan.previewOpener(c, func(a agenda.Import) (request.Request, error) {
 			return plan.startWith(a), nil
 		})
 		open, err := preview(f.Content, f.Dropped)

@@ -35,9 +35,7 @@ type Plan struct {
 	// agenda replaces the proposed agenda, if it has items. It is nil until the user has chosen.
 	agenda *agenda.Import
 
-	// PreviousStart is when the preceding meeting began, or zero if there is
-	// none. A meeting that follows another takes its organisation and year.
-	PreviousStart time.Time
+	inherited *agenda.Inherited // the meeting that [After] proposes; nil in any other plan
 
 	// Estate returns what a meeting inherits from its organisation's book, or nil if there
 	// is nothing. start is zero while it is unknown.
@@ -97,8 +95,11 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	i := plan.Setup(plan.Organisation, cmp.Or(plan.Year, now.Year())).Info
 	f.Locale, f.Form = i.Locale, i.Form
 	details := plan.questions(f, i, now)
+	plan.proposeLastDetails(&details, i)
+
 	questions := ui.NestQuestions(details.all(), func(a *planAnswers) *meeting.Info { return &a.Info })
-	questions = setup.OfferLines(c, ui.OrZero(plan.agenda).Parts, i.Locale, append(questions, plan.chairQuestion()))
+	questions = append(questions, plan.officerQuestions(f, details)...)
+	questions = setup.OfferLines(c, ui.OrZero(plan.agenda).Parts, i.Locale, questions)
 	for j := range questions { // use the terms of the new meeting's type
 		questions[j].Label = lang.Same(f.T(questions[j].Label))
 		// The organisation of a book is only a guess, so the user starts there.
@@ -106,12 +107,13 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			questions[j].SkipInitialFocus = true
 		}
 	}
+
 	title := text.HomeNew
-	if !plan.PreviousStart.IsZero() {
+	if plan.hasPrevious() {
 		title = text.AfterName
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
-	questions = append(questions, plan.otherActionsQuestion(f, details))
+	questions = withDerivedValues(append(questions, plan.otherActionsQuestion(f, details)))
 	return ui.QuestionForm(explain, text.Capitalise(f.T(title)), questions, planAnswers{Info: i},
 		func(answers planAnswers) (request.Request, error) {
 			if answers.Cluster == "" && !i.Form.Persons { // a group of organisations has a name
@@ -137,25 +139,26 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			if plan.hasOwnAgenda() {
 				create.Then = request.Batch{ui.AgendaLines(plan.agenda.Parts).Save(), plan.Then}
 			}
-			if err := plan.complete(c, &create, answers.carryOtherActions); err != nil {
-				return nil, err
-			}
-			if !details.quorum.Hidden {
-				if err := confirmQuorum(c, create.Bodies, answers.QuorumRule()); err != nil {
-					return nil, details.quorum.Refuse(err)
+
+			return plan.complete(c, create, answers, func(create ui.CreateMeeting) (request.Request, error) {
+				if !details.quorum.Hidden {
+					if err := confirmQuorum(c, create.Bodies, answers.QuorumRule()); err != nil {
+						return nil, details.quorum.Refuse(err)
+					}
 				}
-			}
-			if err := appendChair(c, &create, answers.chair); err != nil {
-				return nil, err
-			}
-			return done(create), nil
+				if err := appendChair(c, &create, answers.chair); err != nil {
+					return nil, err
+				}
+				return done(create), nil
+			})
 		}).Required().InLocale(i.Locale).WithWarningFunc(func(v []string) string { return details.startWarning(f, v) })
 }
 
 // planAnswers holds the answers of a [Form].
 type planAnswers struct {
 	meeting.Info
-	chair             string
+	chair             string // as the agenda names the first chair
+	officers          []typedOfficers
 	carryOtherActions bool
 }
 
@@ -174,7 +177,7 @@ func (q detailQuestions) all() []ui.Question[meeting.Info] {
 // questions returns the questions about the organisation and the meeting's
 // title, time, place and quorum. i supplies the defaults.
 func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQuestions {
-	hasPrevious, vietnamese := !p.PreviousStart.IsZero(), i.Locale.Lang() == lang.Vietnamese
+	hasPrevious, vietnamese := p.hasPrevious(), i.Locale.Lang() == lang.Vietnamese
 	organisation := ui.TextQuestion(text.NewEmulationGroup, p.Organisation, f.T(text.EmulationGroupTip),
 		func(i *meeting.Info) *string { return &i.Cluster })
 	if i.Form.Persons {
@@ -209,18 +212,26 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 		year.ShowIf = func([]string) bool { return false }
 	}
 	start, isStartProposed := p.startQuestion(f, i, now)
-	if i.Form.Every != meeting.Yearly {
+	title.SkipInitialFocus = hasPrevious
+	if i.Form.Every != meeting.Yearly || hasPrevious {
 		title.DeriveValue = func(v []string) string { return p.titleOn(i, start.Text(v)) }
-	} else if !hasPrevious {
+	} else {
 		setup.FollowDate(i, start, &year, &title, func(year int, v []string) string {
 			return p.Setup(organisation.Text(v), year).Info.Title
 		})
 	}
 	place := ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place })
+	place.SkipInitialFocus = hasPrevious
 	city := ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
 		func(i *meeting.Info) *string { return &i.City })
-	city.Hidden = !vietnamese
+	city.Hidden, city.SkipInitialFocus = !vietnamese, hasPrevious
 	city.DeriveValue = func(v []string) string {
+		if e := p.Estate(organisation.Text(v), title.Text(v), time.Time{}); e != nil {
+			if last := e.Last.Info; last.City != "" && last.Place == place.Text(v) {
+				return last.City
+			}
+		}
+
 		info := i
 		info.Cluster, info.Superior, info.Place = organisation.Text(v), superior.Text(v), place.Text(v)
 		return cmp.Or(info.Town(), i.City)
@@ -231,14 +242,13 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 
 // titleOn returns the title to propose if the meeting with the proposed details i has the typed start.
 func (p Plan) titleOn(i meeting.Info, typedStart string) string {
+	if p.hasPrevious() && p.agenda.Details.Title == "" {
+		return nextTitle(p.Estate(i.Organisation(), i.Title, i.Start), i, typedStart)
+	}
+
 	start, err := dates.ParseDateTimeNear(i.Locale, typedStart, i.Start)
-	if err != nil {
+	if err != nil || p.hasPrevious() {
 		return i.Title
 	}
-	if p.PreviousStart.IsZero() {
-		return strings.ReplaceAll(i.Title, strconv.Itoa(i.Year), strconv.Itoa(start.In(i.Locale.Zone()).Year()))
-	}
-	e := p.Estate(i.Organisation(), i.Title, start)
-	e.Start = sameClockIn(e.From.Locale, meeting.Info{Start: start, Locale: i.Locale})
-	return e.NextTitle()
+	return strings.ReplaceAll(i.Title, strconv.Itoa(i.Year), strconv.Itoa(start.In(i.Locale.Zone()).Year()))
 }

@@ -18,6 +18,10 @@ import (
 func (p Plan) startQuestion(
 	f widget.Frame, i meeting.Info, now time.Time,
 ) (q ui.Question[meeting.Info], isProposed bool) {
+	if p.hasPrevious() {
+		return p.nextStartQuestion(f, i, now), false
+	}
+
 	q = setup.StartQuestion(f, i)
 	if !p.hasOwnAgenda() {
 		return q, false
@@ -51,6 +55,39 @@ func (p Plan) startQuestion(
 		return interpret(typed)
 	}
 	return q, isProposed
+}
+
+// nextStartQuestion is like [Plan.startQuestion] for a meeting that follows another. The answer is
+// empty unless that meeting agreed the date, or the agenda gives it. A date alone keeps the time of i.
+func (p Plan) nextStartQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[meeting.Info] {
+	q, start := setup.StartQuestion(f, i), i.Start.In(i.Locale.Zone())
+	isAgreed := p.Estate(i.Cluster, i.Title, i.Start).Last.NextDate.Date == start.Format(time.DateOnly)
+	if !isAgreed && p.agenda.ReadStart(i.Locale, now).Date == "" {
+		q.Value = ""
+	}
+	hour := ""
+	if start.Hour()+start.Minute() > 0 {
+		hour = text.FormatTime(i.Locale, start)
+		q.Hint = f.T(text.StartKeepsTime, text.FormatDate(i.Locale, start), hour)
+	}
+
+	parse, interpret := q.Parse, q.Interpret
+	q.Parse = func(typed string, into *meeting.Info) error {
+		if lackOfStart(i, typed) == text.StartLacksDate {
+			return lang.Errorf(nil, text.StartLacksDate)
+		}
+		return parse(typed, into)
+	}
+	q.Interpret = func(typed string) string {
+		switch lackOfStart(i, typed) {
+		case text.StartLacksDate:
+			return ""
+		case text.StartLacksTime:
+			return ui.JoinParts(interpret(typed), hour)
+		}
+		return interpret(typed)
+	}
+	return q
 }
 
 // lackOfStart returns the sentence that says which part the typed start lacks. It is empty if the

@@ -19,6 +19,11 @@ type Import struct {
 	// their seats; see [meeting.Meeting.GuessPlan].
 	Unasked bool
 
+	// Inherited is the meeting that the agenda is for, if that follows another. IsRepeated is
+	// true if the lines are its own, and not a new text.
+	Inherited  *Inherited
+	IsRepeated bool
+
 	edits   []rowEdit
 	seats   map[string]int    // by the name of the election
 	sources map[string]string // see meeting.OfferAnswers
@@ -59,7 +64,7 @@ func (a Import) replacementIn(m *meeting.Meeting, newID func() meeting.ID) repla
 		r.items = append(r.items, meeting.NewItem{Name: it.Name, Who: it.Lead, Minutes: it.Minutes})
 		r.outline = append(r.outline, it.AgendaLine)
 	}
-	assignItemIDsAndTypes(r.items, r.outline, m.Items, newID)
+	assignItemIDsAndTypes(r.items, r.outline, a.replaceableItems(m), newID)
 	if m.HasOpenAgenda() {
 		return r
 	}
@@ -114,6 +119,9 @@ func (a Import) answerOffers(m *meeting.Meeting, r *replacement) {
 			r.proposed[p.Offer] = proposed
 		}
 		earlier := awardsBefore(m, r.rows, p)
+		if source := m.Title(ui.OrZero(own).From); source != nil && earlier != nil {
+			r.sources[p.Offer] = source.Name
+		}
 		if own != nil || a.Unasked || earlier == nil {
 			continue
 		}
@@ -222,7 +230,7 @@ func (a Import) planPayloads(m *meeting.Meeting, r replacement, newID func() mee
 			rows = append(rows, p.Under(item))
 		}
 	}
-	bodies := m.EventsToSetAnsweredPlan(rows, answers, newID)
+	bodies := append(a.inheritedElectionPayloads(m, r), m.EventsToSetAnsweredPlan(rows, answers, newID)...)
 	for i, b := range bodies {
 		if placed, ok := b.(meeting.BusinessPlaced); ok && len(a.edits)+len(a.seats) == 0 {
 			placed.With = true // a guess is never refused

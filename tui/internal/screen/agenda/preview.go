@@ -76,9 +76,7 @@ func opener(empty preview) ui.ReadTextFile {
 	}
 }
 
-// appendText adds the lines of content to the preview. The cursor moves to the
-// first doubt about them, or else to their first question or item. It changes nothing
-// if it returns an error.
+// appendText adds the lines of content to the preview. It changes nothing if it returns an error.
 func (p *preview) appendText(content string) error {
 	start := len(p.lines)
 	p.draft.Locale, p.draft.Now = p.meeting.Info.Locale, p.meeting.Info.Start
@@ -92,16 +90,22 @@ func (p *preview) appendText(content string) error {
 
 	p.refresh()
 	p.restoreLevels(start)
+	p.moveToFirstDoubt(start)
+	return nil
+}
+
+// moveToFirstDoubt moves the cursor to the first doubt from the line with the index start on, or
+// else to the first question or item there.
+func (p *preview) moveToFirstDoubt(start int) {
 	added := p.lines[start:]
 	at := slices.IndexFunc(added, func(l agendatext.Line) bool { return l.Doubt != agendatext.NoDoubt })
 	first := slices.IndexFunc(added, func(l agendatext.Line) bool { return l.Role == agendatext.AsItem })
 	if at >= 0 {
 		p.moveToRow(previewRow{line: start + at})
-		return nil
+		return
 	}
 	p.moveToRow(previewRow{line: start + max(0, first)})
 	p.moveToNextQuestion()
-	return nil
 }
 
 // refresh builds the agenda and its rows again from the draft.

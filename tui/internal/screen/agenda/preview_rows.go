@@ -159,7 +159,8 @@ func (p *preview) moveToNextMark(rows []previewRow, from int) {
 // asksForSeats reports whether the user can type the seats of b. An election that she already
 // has is changed in its own form.
 func (p *preview) asksForSeats(b meeting.Placement) bool {
-	return b.Part == meeting.Balloting && b.Offer != meeting.UnnamedElection && ownElection(p.meeting, b.Offer) == nil
+	isRecorded := p.agenda.Inherited == nil && ownElection(p.meeting, b.Offer) != nil
+	return b.Part == meeting.Balloting && b.Offer != meeting.UnnamedElection && !isRecorded
 }
 
 // typeSeats applies a digit or Backspace to the seats of the selected election, and reports

@@ -25,7 +25,7 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 		return append([]ui.Action{add}, moves...)
 	}
 	g := c.Meeting.Guests[a.guests.Index]
-	remove := c.RecordAction([]string{"-"}, text.RowRemove, meeting.GuestRemoved{Guest: g.ID}).
+	remove := c.RecordAction([]string{"delete", "-"}, text.RowRemove, meeting.GuestRemoved{Guest: g.ID}).
 		OnRowOf(text.GuestRows, g.Person.Called())
 	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canEdit,

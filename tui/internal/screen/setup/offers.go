@@ -14,7 +14,7 @@ func OfferLines[T any](
 ) []ui.Question[T] {
 	texts, organisations, places := lines.Texts(), lines.Organisations(locale), lines.Places(locale, c.Now)
 	offers := map[lang.Text]ui.OfferFunc{
-		text.NewTitleLabel: texts, text.PrepareChair: texts,
+		text.NewTitleLabel: texts, text.PrepareChair: texts, text.PrepareSecretary: texts,
 		text.NewEmulationGroup: organisations, text.NewOrganisation: organisations,
 		text.NewSuperior: organisations, text.NewAgency: organisations,
 		text.NewPlace: places, text.NewCity: places, text.NewStart: lines.Starts(c, locale, c.Now),

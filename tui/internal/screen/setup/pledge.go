@@ -22,6 +22,9 @@ func PledgeAction(c *ui.Context) ui.Action {
 func PledgeForm(c *ui.Context) dialog.Dialog {
 	type answers struct{ pledge, witness string }
 	pledge := dialog.Field{Label: text.NewPledge, Value: c.Meeting.Info.Pledge, Lines: 8}
+	if last := c.Proposals().Pledge; pledge.Value == "" && last != "" {
+		pledge.Value, pledge.Hint = last, c.T(text.AsLastTime)
+	}
 	witness := dialog.Field{Label: text.PledgeWitness, Value: c.Meeting.PledgeWitness, SkipInitialFocus: true}
 	questions := []ui.Question[answers]{
 		ui.TextFieldQuestion(pledge, func(a *answers) *string { return &a.pledge }),

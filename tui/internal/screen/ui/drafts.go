@@ -45,7 +45,7 @@ func NoteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 func DraftKeys(m *meeting.Meeting) []string {
 	return append(MinutesDraftKeys(m),
 		DirectiveDraftKey, MembersDraftKey, AgendaDraftKey, RefusedTextDraftKey, PrivateNotesDraftKey,
-		DirectionsDraftKey, AgendaLinesDraftKey)
+		DirectionsDraftKey, AgendaLinesDraftKey, proposalsDraftKey)
 }
 
 // MinutesDraftKeys returns the keys of the drafts whose text is on its way into the

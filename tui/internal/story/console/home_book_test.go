@@ -48,7 +48,7 @@ func (c club) change(index int, bodies ...meeting.Body) {
 }
 
 func (c club) scheduleNext() {
-	c.Press("f4", "ctrl+s").Want("Copied from")
+	storytest.KeepAgenda(c.Press("f4"), "").Press("ctrl+s").Want("Copied from")
 	c.home()
 }
 
@@ -158,7 +158,7 @@ func TestBook_NewPageContinuesOrganisation(t *testing.T) {
 	c.Press("enter", "Hello", "esc")
 	m := c.meeting(1)
 	c.Assert(m.Phase() == meeting.Running && m.ItemText(m.Items[0]) == "Hello", "the text is missing")
-	c.Assert(m.Units[0].ID == c.meeting(0).Units[0].ID && len(m.Officers) == 2, "the people are missing")
+	c.Assert(m.Units[0].ID == c.meeting(0).Units[0].ID && len(m.With(meeting.Secretary)) == 0, "%v", m.Officers)
 	c.wantCarried(1, "400", "builder", "caretaker")
 }
 
@@ -267,6 +267,7 @@ func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Order clocks"}}, meeting.Closed{})
 	c.Wait(3600)
 	c.Press("+", "board", "enter", "f4", "ctrl+s").Want("Safety")
+	c.Press("f4")
 	c.wantCarried(1, "clocks")
 }
 

@@ -151,7 +151,7 @@ func TestNextMeeting_RequiresClosedMeeting(t *testing.T) {
 	s.WantError(meeting.ErrNotHeld)
 	s.Press("esc", "f8", "enter")
 	s.Find("ke tiep")
-	s.WantText(text.AfterName)
+	s.Press("f4", "f4", "17/12/2021").WantText(text.AfterName)
 	s.Press("ctrl+s")
 	s.Assert(len(s.MeetingIDs()) == 2 && s.Backend.Replay(t, s.MeetingIDs()[1]).Info.Year == 2021,
 		"the meetings are %v", s.MeetingIDs())

@@ -46,11 +46,7 @@ func TestBook_HandoverReportsDraftThatFailedToSave(t *testing.T) {
 
 // scheduleOn schedules the next meeting for the typed start, and returns it.
 func (c club) scheduleOn(start string) *meeting.Meeting {
-	c.Choose(text.AfterName)
-	if start != "" {
-		c.Press("up", "ctrl+u", start)
-	}
-	c.Press("ctrl+s")
+	storytest.KeepAgenda(c.Choose(text.AfterName), start).Press("ctrl+s")
 	return storytest.LastMeeting(c.Story)
 }
 

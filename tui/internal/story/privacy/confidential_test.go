@@ -165,6 +165,7 @@ func TestClosedSession_ForgottenDecisionIsNeverPublic(t *testing.T) {
 func TestClosedSession_NextMeetingReportsWhatIsLeftBehind(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(), meeting.Closed{}))
 	s.Find("next meeting")
+	storytest.KeepAgenda(s, "")
 	s.Press("ctrl+s")
 	s.Want("Confidential business is not carried over")
 }
@@ -195,6 +196,7 @@ func TestClosedSession_CarriedOverOmitsSubItems(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(), public, secret, meeting.Closed{}))
 	s.Assert(len(s.M().DeferredAgendaItems()) == 2, "%d items are deferred", len(s.M().DeferredAgendaItems()))
 	s.Find("next meeting")
+	storytest.KeepAgenda(s, "")
 	s.Press("ctrl+s")
 	s.Resize(160, 40)
 	s.Want("Carried over: Parking.")

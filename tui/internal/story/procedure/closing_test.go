@@ -118,7 +118,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	successor.Press("thuky", "enter")
 	successor.WantText(text.TakenOverTitle)
 	successor.Want("kiểm tra đủ", m.Head().Hash.Fingerprint())
-	successor.Press("enter", "ctrl+s")
+	successor.Press("enter", "f4", "f4", "17/12/2021", "ctrl+s")
 	ids := successor.MeetingIDs()
 	s.Assert(len(ids) == 2, "the meetings are %v", ids)
 	next := successor.Backend.Replay(t, ids[1])

@@ -94,7 +94,7 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 			s.Press("down", "enter", "enter", "enter", "enter", "f4", "Cụm 2")
 		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
 		{"from last year", closedMeeting, func(s *story.Story) {
-			s.Press("f4")
+			s.Press("f4", "f4", "f4", "17/12/2021")
 			s.WantText(text.NewPlace)
 		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
 	} {
@@ -404,8 +404,8 @@ func TestImport_EnglishPlurals(t *testing.T) {
 			},
 			meeting.Closed{}),
 		english, story.StartAtHome)
-	s.Press("f4", "ctrl+s")
-	s.Want("1 member, 6 items, 2 elections, 1 action.")
+	s.Press("f4", "f4", "f4", "17/12/2021", "ctrl+s")
+	s.Want("1 member, 5 items, 2 elections, 1 action.")
 }
 
 func TestImport_Golden(t *testing.T) { story.CheckGoldens(t, story.ImportScenarios()) }

@@ -87,7 +87,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	}, story.StartAtHome)
 	s.WantRow("18/12  Họp giao ban", "đã ký") // the date distinguishes it
 	s.Press("f4")
-	s.WantText(text.AfterName)
+	storytest.KeepAgenda(s, "25/12/2020").WantText(text.AfterName)
 	s.Want("25/12/2020", "Tên cuộc họp")
 	s.Press("ctrl+s")
 	t.Logf("next week's staff meeting is ready after %d keys", s.Presses)
@@ -98,7 +98,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Part == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
 		m.FollowUps())
 	s.Find("danh sach cuoc hop")
-	s.Press("f2", "ke tiep", "enter", "ctrl+s") // create the same meeting again
+	storytest.KeepAgenda(s.Press("f2", "ke tiep", "enter"), "").Press("ctrl+s") // create the same meeting again
 	s.WantText(text.AfterTwin, "Ngày 25/12/2020", "Họp giao ban", text.States["planned"][lang.Vietnamese])
 }
 

@@ -30,8 +30,8 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 		},
 		meeting.Closed{})
 	s := story.Open(t, events, story.StartAtHome).Press("f4")
-	s.WantText(text.AfterName)
-	s.Want("năm 2021", "14:00 ngày 17/12/2021")
+	s.Press("f4", "space", "f4", "17/12/2021").WantText(text.AfterName) // with the review of actions
+	s.Want("năm 2021", "14:00")
 	s.Press("ctrl+s")
 	s.WantText(text.AfterMade, 13, 6, 2, 1)
 	t.Logf("from last year alone: %d keys, %d letters", s.Presses, s.Letters)
@@ -43,7 +43,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	s.Assert(m.ClusterHeads != nil && m.ClusterHeads.Head.Name == "Bạch Quốc An" &&
 		m.With(meeting.Chair)[0].Person.Name == "Bạch Quốc An",
 		"the heads are %+v", m.ClusterHeads)
-	s.Assert(len(m.Directives) == 1 && m.Directives[0].Origin != "" && m.Items[2].Part == meeting.FollowUp,
+	s.Assert(len(m.Directives) == 1 && m.Directives[0].Origin != "" && m.Items[1].Part == meeting.FollowUp,
 		"the follow-ups are %+v", m.Directives)
 	s.Show(ui.DecisionsScreen).Press("left")
 	s.Want("Kiện toàn Hội đồng")
@@ -62,7 +62,7 @@ func TestNextMeeting_AdjustsForSummerTime(t *testing.T) {
 	events := append([]meeting.Body{setup}, story.Begun(3, 3)[1:]...)
 	s := story.Open(t, append(events, meeting.Closed{}))
 	s.Restart(story.StartAtHome, func(o *tui.Options) { o.Now = func() time.Time { return s.Now().In(london) } })
-	s.Press("f4", "tab", "ctrl+u", "7 pm 1 June 2021", "ctrl+s")
+	storytest.KeepAgenda(s.Press("f4"), "7 pm 1 June 2021").Press("ctrl+s")
 	i := s.Backend.Replay(t, s.MeetingIDs()[1]).Info
 	s.Assert(i.Locale.Offset == 60 && i.Start.Equal(time.Date(2021, time.June, 1, 18, 0, 0, 0, time.UTC)),
 		"it begins at %v, %+v", i.Start, i.Locale)
@@ -72,6 +72,7 @@ func TestNextMeeting_ConfirmsDuplicateYear(t *testing.T) {
 	s := story.Open(t, append(story.Begun(3, 3), meeting.Closed{}), story.StartAtHome)
 	next := func() {
 		s.Find("ke tiep")
+		storytest.KeepAgenda(s, "")
 	}
 	next()
 	s.Press("ctrl+s")
@@ -218,7 +219,7 @@ func TestImportRoster_AsksForUndetectedEncoding(t *testing.T) {
 
 func TestNextMeeting_CityFollowsVenue(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{}), story.StartAtHome)
-	s.Press("f4", "tab", "tab", "ctrl+u")
+	storytest.KeepAgenda(s.Press("f4"), "").Press("tab", "ctrl+u")
 	s.Type("Nhà văn hóa, Sơn La")
 	s.WantRow(text.NewCity[lang.Vietnamese], "Sơn La")
 	s.Press("ctrl+s")
@@ -235,6 +236,7 @@ func TestNextMeeting_CarriesDeferredItems(t *testing.T) {
 		meeting.MotionSubmitted{Item: "a", Submission: motion},
 		meeting.ItemSkipped{Item: "a", Reason: "Deferred"}, meeting.ItemBegun{Item: "c"}, meeting.Closed{})
 	s.Find("next meeting")
+	storytest.KeepAgenda(s, "")
 	s.Press("ctrl+s")
 	s.Resize(160, 40)
 	s.Want("Carried over: Pavilion; Parking.")

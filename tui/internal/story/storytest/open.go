@@ -60,14 +60,11 @@ func ClosedPage() []meeting.Body {
 	return append(events, CarriedActions("book the hall", "renew the insurance"), meeting.Closed{Draft: true})
 }
 
-// CreateNext creates the meeting after the open one, which must have closed. If start
-// is not empty, it replaces the proposed time and date.
+// CreateNext creates the meeting after the open one, which must have closed. See
+// [KeepAgenda] for start.
 func CreateNext(s *story.Story, l lang.Lang, start string) {
 	s.Find(text.AfterName[l])
-	if start != "" {
-		s.Press("tab", "ctrl+u", start)
-	}
-	s.Press("ctrl+s")
+	KeepAgenda(s, start).Press("ctrl+s")
 }
 
 // HoldNextPage creates the meeting after ClosedPage, to be held now.

@@ -205,7 +205,7 @@ func TestNextPage_ReadsHeadWhereCursorStarts(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "Place: Hall B", "# Roof", "It leaks.").Press("f8", "enter", "Garden Club", "enter")
 	s.Find("list of meetings")
-	s.Press("ctrl+n", "enter").Want("Hall B")
+	s.Press("ctrl+n", "enter").WantNot("Hall B")
 	s.Type("Minutes of the Spring Meeting\nPresent: Alma\nPlace: Pier\nDate: 17 December 2020\nA fair.\nTime: 9 am\n")
 	info := savedPage(s).Info
 	s.Assert(info.Title == "Spring Meeting" && info.Place == "Pier", "%q at %q", info.Title, info.Place)

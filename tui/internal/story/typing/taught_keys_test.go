@@ -29,7 +29,7 @@ func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	wantExportedMinutes(s, "Spring show", "The show will be in May", "book the hall", "entry be free", "a poster")
 
 	s.Advance(28 * 24 * time.Hour)
-	s.Choose(text.AfterName).Press("tab", "tab", s.Now().Format("15:04 2/1/2006"), "f4")
+	s.Choose(text.AfterName).Press("f4", "f4", s.Now().Format("15:04 2/1/2006"), "f4")
 	s.Press("Present: Ada (chair), Gus", "enter")
 	s.Choose(text.PaneEnter).Press("tab", "space", "esc")
 	s.Choose(text.CloseMeetingName).Press("enter")

@@ -1,0 +1,70 @@
+package agendatext
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// Insert adds lines for items that a meeting already has, so nothing about them is guessed. They
+// precede the line with the index at, which may be the number of lines.
+func (d *Draft) Insert(at int, items []*meeting.Item) {
+	var rows []*row
+	day := 0
+	for _, it := range items {
+		r := storedRow(it)
+		r.startsDay, day = it.Slot.Day > day, max(day, it.Slot.Day)
+		rows = append(rows, r)
+		for _, line := range it.Slot.Lines {
+			rows = append(rows, decidedRow(line, AsText))
+		}
+	}
+	d.insertRows(at, rows)
+}
+
+// Offer is like [Draft.Insert] for an item that stays out of the agenda until the secretary includes it.
+func (d *Draft) Offer(at int, it *meeting.Item) {
+	r := storedRow(it)
+	r.role, r.isDecided, r.doubt = LeftOut, false, IsOffered
+	d.insertRows(at, []*row{r})
+}
+
+// insertRows adds rows before the one with the index at, and before any line that gives its time.
+// They share its number, because the text does not have them.
+func (d *Draft) insertRows(at int, rows []*row) {
+	if at > 0 && d.rows[at-1].role == AsTime && d.rows[at-1].timesNextItem {
+		at--
+	}
+	for _, r := range rows {
+		if at < len(d.rows) {
+			r.number = d.rows[at].number
+		} else {
+			d.lines++
+			r.number = d.lines
+		}
+	}
+	d.rows = slices.Insert(d.rows, at, rows...)
+}
+
+// storedRow returns the row of an item, without the lines under it.
+func storedRow(it *meeting.Item) *row {
+	r := decidedRow(strings.TrimSpace(it.Label+" "+it.Name), AsItem)
+	r.label.text, r.title, r.lead = it.Label, it.Name, it.Who
+	r.level, r.programmeOnly = it.Level, new(it.Slot.ProgrammeOnly)
+
+	if it.Slot.At != "" {
+		r.start, r.hasStart, r.is24Hour = minutesSinceMidnight(string(it.Slot.At)), true, true
+	}
+	if it.Minutes > 0 {
+		r.setDuration(it.Minutes)
+	}
+	return r
+}
+
+func decidedRow(text string, role Role) *row {
+	r := &row{source: text, natural: role}
+	r.cells, r.title = []string{text}, text
+	r.decide(role)
+	return r
+}

@@ -1,0 +1,205 @@
+package agenda
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
+)
+
+// An Inherited is a meeting that has the last one's agenda and elections, and is not recorded yet.
+// Another agenda replaces them, except for the unfinished business.
+type Inherited struct {
+	meeting.Successor
+
+	Meeting *meeting.Meeting // as Bodies would create it
+}
+
+// PreviewOpener is like the function [PreviewOpener]. If the text is empty, the dialog shows the
+// agenda of h. Otherwise it adds the unfinished items to the text. Both offer the review of actions.
+func (h *Inherited) PreviewOpener(accept AcceptFunc) ui.ReadTextFile {
+	return func(content string, dropped lang.Text) (request.Request, error) {
+		p := &preview{meeting: h.Meeting, accept: accept, isNew: true, dropped: dropped}
+		p.agenda.Inherited, p.agenda.IsRepeated = h, content == ""
+		if content == "" {
+			p.draft.Insert(0, h.Meeting.Items)
+			h.offerReview(&p.draft)
+			p.refresh()
+			p.moveToFirstDoubt(0)
+			return ui.OpenDialog{Dialog: p}, p.err
+		}
+
+		if err := p.appendText(content); err != nil {
+			return nil, err
+		}
+		h.AddUnfinished(&p.draft)
+		h.offerReview(&p.draft)
+		p.refresh()
+		p.takeSeatsFromTitles()
+		p.moveToFirstDoubt(0)
+		return ui.OpenDialog{Dialog: p}, nil
+	}
+}
+
+// AddUnfinished adds the unfinished items of h that draft lacks, before its first item of business.
+func (h *Inherited) AddUnfinished(draft *agendatext.Draft) {
+	own, _ := draft.Agenda() // an agenda that cannot be used is reported when it is accepted
+	var missing []*meeting.Item
+	levels := map[*meeting.Item]int{}
+	for _, it := range h.Meeting.Items {
+		resumes := func(line agendatext.Item) bool { return meeting.NewItem{Name: line.Name}.Resumes(it.NewItem) }
+		if !slices.Contains(h.Unfinished, it.ID) || slices.ContainsFunc(own.Items, resumes) {
+			continue
+		}
+
+		levels[it] = levels[h.Meeting.Parent(it)] + 1
+		missing = append(missing, &meeting.Item{
+			NewItem: meeting.NewItem{Name: it.Name, Who: it.Who},
+			Level:   levels[it], Slot: meeting.Slot{Lines: it.Slot.Lines},
+		})
+	}
+	draft.Insert(firstLineOfBusiness(own, len(draft.Lines())), missing)
+}
+
+// offerReview offers an item that reviews actions, unless draft has such an item.
+func (h *Inherited) offerReview(draft *agendatext.Draft) {
+	own, _ := draft.Agenda() // as in AddUnfinished
+	name := h.ReviewItem
+	if at := slices.IndexFunc(h.Meeting.Items, reviewsActions); at >= 0 {
+		name = h.Meeting.Items[at].Name
+	}
+
+	isReview := func(it agendatext.Item) bool { return it.Name == name || meeting.PartOf(it.Name) == meeting.FollowUp }
+	if name != "" && len(own.Items) > 0 && !slices.ContainsFunc(own.Items, isReview) {
+		review := &meeting.Item{NewItem: meeting.NewItem{Name: name}, Level: 1}
+		draft.Offer(firstLineOfBusiness(own, len(draft.Lines())), review)
+	}
+}
+
+func reviewsActions(it *meeting.Item) bool { return it.Part == meeting.FollowUp }
+
+// firstLineOfBusiness returns the line of the first main item that neither opens the meeting nor
+// is a preliminary. It returns end if there is none.
+func firstLineOfBusiness(a agendatext.Agenda, end int) int {
+	hasOpened := false
+	for _, it := range a.Items {
+		if it.Level > 1 || it.Slot.ProgrammeOnly {
+			continue
+		}
+		if hasOpened && !meeting.PartOf(it.Name).IsPreliminary() {
+			return it.Line
+		}
+		hasOpened = true
+	}
+	return end
+}
+
+// takeSeatsFromTitles replaces last time's seats of an election with any number in its item's
+// title, unless that title is last time's too.
+func (p *preview) takeSeatsFromTitles() {
+	for _, b := range p.plan.rows {
+		item := p.agenda.itemOf(b)
+		isInherited := b.Part == meeting.Balloting && ownElection(p.meeting, b.Offer) != nil
+		if !isInherited || hasSameLines(p.meeting.Item(p.plan.items[item].ID), p.agenda.Items[item]) {
+			continue
+		}
+		if seats, _ := proposeSeats(p.meeting, p.plan.rows, b, p.agenda.titlesOf(item)); seats > 0 {
+			p.agenda.seats = with(p.agenda.seats, b.Offer, seats)
+		}
+	}
+	p.refresh()
+}
+
+// replaceableItems returns the items of m whose place, and so whose business, an item of a may take.
+// Last time's item needs the same name, unless it is unfinished or confidential.
+func (a Import) replaceableItems(m *meeting.Meeting) []*meeting.Item {
+	if a.Inherited == nil || a.IsRepeated {
+		return m.Items
+	}
+	return slices.DeleteFunc(slices.Clone(m.Items), func(old *meeting.Item) bool {
+		_, isConfidential := m.ClosedSession(old.ID)
+		isNamed := slices.ContainsFunc(a.Items, func(it agendatext.Item) bool { return it.Name == old.Name })
+		return !isNamed && !isConfidential && !slices.Contains(a.Inherited.Unfinished, old.ID)
+	})
+}
+
+// inheritedElectionPayloads returns the event payloads that give the inherited elections of m their
+// seats in r. They remove those that r lacks, unless they are unfinished.
+func (a Import) inheritedElectionPayloads(m *meeting.Meeting, r replacement) (bodies []meeting.Body) {
+	if a.Inherited == nil {
+		return nil
+	}
+	stays := func(t *meeting.Title) bool {
+		isItsVote := func(p meeting.Placement) bool {
+			return p.Part == meeting.Balloting && ownElection(m, p.Offer) == t
+		}
+		hasNames := len(t.Nominees)+len(m.Registrations(t.ID)) > 0
+		return hasNames || slices.ContainsFunc(r.rows, isItsVote) || slices.Contains(a.Inherited.Unfinished, t.ID)
+	}
+
+	for _, t := range slices.Backward(m.Titles) { // a source precedes the elections that need it
+		changed := t.NewTitle
+		if seats, ok := r.seats[t.Name]; ok {
+			changed.Rule = changed.Rule.WithSeats(seats)
+		}
+		if source := m.Title(t.From); source != nil && !stays(source) {
+			changed.From = ""
+		}
+
+		switch {
+		case !stays(t):
+			bodies = append(bodies, meeting.TitleRemoved{Title: t.ID})
+		case changed.Rule.Quota != t.Rule.Quota || changed.From != t.From:
+			bodies = append(bodies, meeting.TitleChanged{NewTitle: changed})
+		}
+	}
+	return bodies
+}
+
+// Payloads returns the event payloads that create h with the agenda a. The preview of a may have
+// assumed another date, so the months and years in its unedited lines become those of h.
+func (h *Inherited) Payloads(a Import, newID func() meeting.ID) []meeting.Body {
+	if a.IsRepeated {
+		a.Items = withTextsReplaced(a.Items, textsOf(a.Inherited.Meeting), textsOf(h.Meeting))
+	}
+	a.Inherited = h
+	replacing, _ := a.Payloads(h.Meeting, newID)
+
+	bodies := slices.Concat(h.Bodies, replacing)
+	leavesOpen := func(b meeting.Body) bool { _, ok := b.(meeting.AgendaLeftOpen); return ok }
+	if at := slices.IndexFunc(bodies, leavesOpen); at >= 0 && replacing != nil {
+		// A page makes headings of the items that it has by then.
+		bodies = slices.Concat(bodies[:at], bodies[at+1:], bodies[at:at+1])
+	}
+	return bodies
+}
+
+// textsOf returns the names and lines of the items of m. It omits the review of actions, which
+// depends on the actions that are carried.
+func textsOf(m *meeting.Meeting) (texts []string) {
+	for _, it := range m.Items {
+		if !reviewsActions(it) {
+			texts = append(append(texts, it.Name), it.Slot.Lines...)
+		}
+	}
+	return texts
+}
+
+// withTextsReplaced returns a copy of items in which now[i] replaces each name or line that equals old[i].
+func withTextsReplaced(items []agendatext.Item, old, now []string) []agendatext.Item {
+	replace := func(text string) string {
+		if at := slices.Index(old, text); at >= 0 && len(old) == len(now) {
+			return now[at]
+		}
+		return text
+	}
+
+	items = slices.Clone(items)
+	for i, it := range items {
+		items[i].Name, items[i].Slot.Lines = replace(it.Name), ui.Labels(it.Slot.Lines, replace)
+	}
+	return items
+}

@@ -367,13 +367,19 @@ func (m *Meeting) deriveBallotAgain(b RoundOpened, held *Round) RoundOpened {
 	if b.Rule != nil && m.checkMethod(t, next, b.Rule.Method) == nil { // each round has its own
 		method = b.Rule.Method
 	}
+	if b.Rule == nil { // an early version of the event stored no rule or lines
+		b.Rule, b.Candidates = &Rule{Rule: held.Rule}, held.Candidates
+	}
+
 	rule := t.ruleForRound(next.Seats, method)
 	rule.Base = t.baseAsHeld(rule, b.Rule)
-	if b.Rule == nil { // an early version of the event stored no lines
-		b.Candidates = held.Candidates
-	} else if b.Rule.Sealed && rule.Method.Secret() {
+	if b.Rule.Sealed && rule.Method.Secret() {
 		rule.Sealed = true
 	}
+	if b.MostChoices == 0 && rule.Base != b.Rule.Base {
+		b.MostChoices = t.unlimitedChoices(len(b.Candidates), rule)
+	}
+
 	b.Rule = &rule
 	if lines, same := inOrderOf(b.Candidates, next.Candidates); same {
 		b.Candidates = lines

@@ -140,16 +140,23 @@ func (r Rule) heldBy(method Method) Rule {
 	case method.Secret():
 	case r.Base == tally.Issued:
 		r.Base = tally.Voters
-	case r.Base == tally.Marked, r.Base == tally.Valid && r.Blank == tally.BlankInvalid && r.Threshold.Num > 0:
+	case r.Base == tally.Marked, r.leavesOutBlanksAsInvalid():
 		r.Base = tally.Cast
 	}
 	return r
 }
 
-// baseAsHeld returns the base of derived, a result of ruleForRound. But if held, the stored rule of that
-// round, has the election's own base of valid votes, it returns that. held may be nil.
+// leavesOutBlanksAsInvalid reports whether r needs a share of the valid ballot papers, and makes blank ones
+// invalid. It returns false for a rule with recusal, which never has ballot papers.
+func (r Rule) leavesOutBlanksAsInvalid() bool {
+	return r.Base == tally.Valid && r.Blank == tally.BlankInvalid && r.Threshold.Num > 0 && !r.Recuse
+}
+
+// baseAsHeld returns the base for a round of t. derived is its rule from ruleForRound, and held is its
+// stored rule, or nil. Earlier releases counted abstentions as valid votes even if blank ballot papers
+// were invalid. Such a round keeps that base, so that its verdict does not change.
 func (t *Title) baseAsHeld(derived Rule, held *Rule) tally.Base {
-	if held != nil && held.Base == tally.Valid && t.Rule.Base == tally.Valid {
+	if held != nil && held.leavesOutBlanksAsInvalid() && t.Rule.Base == tally.Valid {
 		return tally.Valid
 	}
 	return derived.Base

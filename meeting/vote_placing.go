@@ -90,11 +90,8 @@ func (r *Round) tieCanBeBroken(v tally.Verdict) bool {
 // are the votes of all who took part, unless the majority is taken of fewer.
 func (r *Round) isEvenSplit(v tally.Verdict) bool {
 	votes, tied := v.Returned, r.TiedIn(v)
-	switch {
-	case r.Method == Poll:
-		votes = r.InVotes.Voters.ClampToInt()
-	case v.Votes != nil:
-		votes = v.Votes.Returned.ClampToInt()
+	if v.Votes != nil {
+		votes = (v.Votes.Returned + r.VotesNotCast(v)).ClampToInt()
 	}
 
 	return !slices.ContainsFunc(v.Names, func(n tally.NameResult) bool {

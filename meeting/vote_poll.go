@@ -170,7 +170,7 @@ func (r *Round) CardVotes(candidateIndex int, c Card) (s Split, entered bool) {
 // proxy how to cast it.
 func (r *Round) KnownAndRemainingPollVotes(candidate int) (known Split, rest Votes) {
 	known, rest = r.knownAndRemainingOnLine(candidate)
-	if r.TakesOneAnswer() {
+	if r.TakesOneAnswer() && r.Poll[candidate].Rest != tally.Disagree { // a rival's voters can be against
 		rest = min(rest, r.unansweredVotes())
 	}
 	return known, rest

@@ -93,7 +93,8 @@ func (b CardVoted) check(m *Meeting, _ time.Time) error {
 	old, entered := line.Cards[b.Card]
 	return firstError(
 		refuseIf(line.Totals != nil, ErrPollTotalled),
-		refuseIf(b.Sum() > card.Votes, ErrMoreThanOnCard, b.Card, r.Weighting.formatVotesInAllLanguages(card.Votes)),
+		refuseIf(b.Sum() > card.Votes || r.isOverdivided(b), ErrMoreThanOnCard,
+			b.Card, r.Weighting.formatVotesInAllLanguages(card.Votes)),
 		refuseIf(entered && old == b.Split, ErrNoChange),
 		b.checkAgainstTotalsOfRivals(r),
 	)

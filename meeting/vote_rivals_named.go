@@ -16,10 +16,22 @@ func (r Rule) asksEachVoter() bool { return r.Method == RollCallVote || r.IsWeig
 // It is the limit on the marks of a ballot paper, if that forces a choice.
 func (t *Title) mostChoices(next Next, rule Rule) int {
 	marks := t.Rule.WithQuota(next.Seats).Marks
-	if !rule.asksEachVoter() || next.Seats == 0 || max(marks, next.Seats) >= len(next.Candidates) {
+	forcesChoice := min(marks, next.Seats) > 0 && max(marks, next.Seats) < len(next.Candidates)
+	if rule.asksEachVoter() && forcesChoice {
+		return marks
+	}
+	return t.unlimitedChoices(len(next.Candidates), rule)
+}
+
+// unlimitedChoices returns [RoundOpened.MostChoices] for a round of t in which a voter may support
+// all of the names. It is 0, unless the votes cast under rule replace the ballot papers in the rule of t.
+// Like those ballot papers, they are then the same for every name.
+func (t *Title) unlimitedChoices(names int, rule Rule) int {
+	replacesPapers := rule.Base == tally.Cast && t.Rule.Base != tally.Cast
+	if !rule.asksEachVoter() || !replacesPapers || names < 2 {
 		return 0
 	}
-	return marks
+	return names
 }
 
 // TakesOneAnswer reports whether r is a roll call or poll in which each voter names one of several
@@ -199,6 +211,15 @@ func (r *Round) checkEachVoteCountsOnce(enter func(*Round)) error {
 	enter(trial)
 	sum, format := trial.votesInFavour(), r.Weighting.formatVotesInAllLanguages
 	return refuseIf(sum > r.InVotes.Voters, ErrMoreThanAtMeeting, format(sum), format(r.InVotes.Voters))
+}
+
+// isOverdivided reports whether the poll r takes one answer, and b adds a part to a divided card that
+// has too few votes left. Nothing then shows which of the parts is wrong.
+func (r *Round) isOverdivided(b CardVoted) bool {
+	votes := r.Card(b.Card).Votes
+	hasWholeCard := func(line *PollLine) bool { return line.Cards[b.Card].For == votes }
+	return r.TakesOneAnswer() && b.Sum() < votes && r.ExceedsChoices(b) &&
+		!slices.ContainsFunc(r.linesOfRivals(b.Candidate), hasWholeCard)
 }
 
 // dropEarlierAnswer removes the entries on other rivals that b replaces, if the poll r takes one

@@ -73,3 +73,66 @@ func TestRivalHands_NeedNumberVotingOnlyIfItMatters(t *testing.T) {
 		t.Errorf("the verdict is %+v", v)
 	}
 }
+
+// nominateUnderValidPapers closes a list of three for a roll call. Its rule needs the given share of the
+// valid ballot papers, and makes blank ones invalid.
+func (r *harness) nominateUnderValidPapers(seats int, share tally.Fraction) NewTitle {
+	r.openHandsOnRivals(seats).undo()
+	office := r.m.Title("office").NewTitle
+	office.Rule.Method, office.Rule.Threshold = RollCallVote, share
+	office.Rule.Base, office.Rule.Blank = tally.Valid, tally.BlankInvalid
+	r.do(TitleChanged{office})
+	return office
+}
+
+func TestUnopposedDeclared_AcceptsBaseOfEarlierRelease(t *testing.T) {
+	r := newHarness(t)
+	r.nominateUnderValidPapers(3, tally.Fraction{Num: 1, Den: 2})
+	b := UnopposedDeclared{ID: "e2", Title: "office"}.withDerivedFields(r.m).(UnopposedDeclared)
+	b.Rule.Base = tally.Valid
+	r.do(b)
+	if doubts := r.m.Doubts(); len(doubts) > 0 {
+		t.Errorf("the record has the doubts %v", doubts)
+	}
+}
+
+func TestDeriveBallotAgain_KeepsBaseOfEarlierRelease(t *testing.T) {
+	r := newHarness(t)
+	office := r.nominateUnderValidPapers(1, tally.Fraction{Num: 1, Den: 2})
+	held := &Round{Rule: office.Rule.Rule, Candidates: r.m.Candidates(r.m.Title("office"))}
+	for _, stored := range []*Rule{nil, &office.Rule} {
+		b := r.m.deriveBallotAgain(RoundOpened{ID: "e2", Title: "office", Rule: stored}, held)
+		if b.Rule.Base != tally.Valid || b.MostChoices != 0 {
+			t.Errorf("the base is %s, with %d choices", b.Rule.Base, b.MostChoices)
+		}
+	}
+}
+
+func TestRevise_MajorityInPlaceOfMostVotesLeavesOutAbstainers(t *testing.T) {
+	r := newHarness(t)
+	office := r.nominateUnderValidPapers(1, tally.Fraction{Den: 1})
+	r.do(RoundOpened{ID: "e2", Title: "office"})
+	for i, marks := range []string{"1..", "1..", ".1.", "..."} {
+		r.do(VoteCast{"e2", ID(fmt.Sprint("u", i+1)), parseMarks(t, marks)})
+	}
+	r.declare("e2")
+
+	office.Rule.Threshold = tally.Fraction{Num: 1, Den: 2}
+	r.revise(replacing(TitleChanged{office}))
+	if v := r.m.Round("e2").Verdict; len(v.Elected) != 1 || v.Names[0].Base != 3 {
+		t.Errorf("the verdict is %+v", v)
+	}
+}
+
+func TestIsEvenSplit_UsesVotesCastIfAttendanceIsUnknown(t *testing.T) {
+	for each, want := range map[int]bool{40: false, 50: true} {
+		v := tally.Verdict{Status: tally.Short, Open: 1, Votes: &tally.WeightResult{}}
+		v.Votes.Returned = 100
+		for i, votes := range []int{each, each, 100 - 2*each} {
+			v.Names = append(v.Names, tally.NameResult{Name: fmt.Sprint(i), Agree: votes, Base: 100})
+		}
+		if got := (&Round{Method: Poll}).isEvenSplit(v); got != want {
+			t.Errorf("%d each of 100: got %v", each, got)
+		}
+	}
+}

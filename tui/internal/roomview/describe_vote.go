@@ -214,6 +214,9 @@ func (n pictureBuilder) progressLine(r *meeting.Round, v tally.Verdict) string {
 		}
 	case meeting.RollCallVote:
 		voters := len(r.RollCallVoters())
+		if r.TakesOneAnswer() {
+			return n.T(text.RollProgress, voters-r.Unanswered(), voters)
+		}
 		return n.T(text.RollProgress, voters-r.UnansweredOn(0), voters)
 	}
 	return ""

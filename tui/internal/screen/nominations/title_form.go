@@ -78,7 +78,7 @@ func filledTitleForm(
 		}
 		hasMarkLimit := ballot.DefinitionOf(answer.Rule.Rule).ShowsQuestionInRuleForm(ballot.AskMarkLimit)
 		if hasMarkLimit && answer.Rule.Marks == n.Rule.Marks { // not edited, so let it follow the seats
-			answer.Rule.Marks = n.Rule.WithSeats(answer.Rule.Quota).Marks
+			answer.Rule.Marks = uneditedMarkLimit(n.Rule, answer.Rule)
 		}
 		answer.Rule = answer.Rule.Contested()
 		if t == nil {
@@ -270,4 +270,13 @@ func parseChangedAnswers(questions []TitleQuestion, values []string, n meeting.N
 		}
 	}
 	return n, nil
+}
+
+// uneditedMarkLimit returns the limit on marks after the secretary has changed other parts of the rule
+// old. Cumulative and ranked ballot papers need no limit, so it returns the seats if changed gives them up.
+func uneditedMarkLimit(old, changed meeting.Rule) int {
+	if old.Paper != "" && changed.Paper == "" && old.Marks == 0 {
+		return changed.Quota
+	}
+	return old.WithSeats(changed.Quota).Marks
 }

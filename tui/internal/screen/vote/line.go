@@ -22,7 +22,7 @@ type typedLine struct {
 func (v *Screen) typeLine(c *ui.Context, typed string) (t typedLine, ok bool) {
 	t.drafts = map[string]string{}
 	t.c = t.contextFrom(c)
-	for _, character := range typed {
+	for _, character := range withRivalAsNumber(v.shownRound(c), typed) {
 		key := string(character)
 		if key == " " {
 			key = "space"

@@ -3,6 +3,7 @@ package vote
 import (
 	"errors"
 	"slices"
+	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -35,7 +36,11 @@ func recordHands(c *ui.Context, round meeting.ID, typed []string) (request.Reque
 	if excess.Err != nil {
 		return excess.Ask(c)
 	}
+
 	isOnEachName := slices.ContainsFunc(typed, func(s string) bool { return !motions.IsVotesForOnly(s) })
+	if isOnEachName && isChoiceAmongRivals(c.Meeting, r, votes) {
+		return recordHands(c, round, ui.Labels(votes, func(v tally.Votes) string { return strconv.Itoa(v.Agree) }))
+	}
 	if isOnEachName || !r.HasRivals() {
 		return recordHandsOnEachName(c, r, typed)
 	}
@@ -55,6 +60,21 @@ func recordHands(c *ui.Context, round meeting.ID, typed []string) (request.Reque
 		excess.Err = lang.Errorf(tally.ErrTotals, lang.Same("%s %s"), c.Explain(excess.Err), text.HandsAddAgainst)
 	}
 	return excess.Ask(c)
+}
+
+// isChoiceAmongRivals reports whether votes, although typed with hands against, are one choice among the
+// rivals in r: nobody was against, and the hands fit the seats. Counted separately, each rival would have
+// all of the votes cast. It returns false if the rule counts them so, or takes no share of the votes cast.
+func isChoiceAmongRivals(m *meeting.Meeting, r *meeting.Round, votes []tally.Votes) bool {
+	if !r.HasRivals() || r.Rule.Base != tally.Cast || r.Rule.Threshold.Num == 0 {
+		return false
+	}
+	if own := m.Title(r.Title).Rule; own.Marks == 0 && own.Base == tally.Cast {
+		return false
+	}
+
+	fewest, most := r.RangeOfVoted(tally.Totals{Names: votes})
+	return fewest <= most && !slices.ContainsFunc(votes, func(v tally.Votes) bool { return v.Disagree > 0 })
 }
 
 // recordHandsOnEachName returns the request that records a separate show of hands on each name in r.

@@ -130,6 +130,15 @@ func rivalsOfCardLabel(c *ui.Context, r *meeting.Round, card meeting.Card) (labe
 // number is then a candidate's, not a card's.
 func callsCardsForRival(r *meeting.Round) bool { return r.ByName && r.TakesOneAnswer() }
 
+// withRivalAsNumber returns the number of the candidate whom typed names, if r calls each card for
+// one answer. Otherwise it returns typed. r may be nil.
+func withRivalAsNumber(r *meeting.Round, typed string) string {
+	if r == nil || !callsCardsForRival(r) || !line.HasWord(typed) || rivalNamed(r, typed) == noRival {
+		return typed
+	}
+	return strconv.Itoa(rivalNamed(r, typed) + 1)
+}
+
 // errRivalNeeded refuses an answer that lacks the number of a candidate.
 var errRivalNeeded = lang.Errorf(nil, text.RivalNumberHint)
 

@@ -2,9 +2,12 @@ package electiontest
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -147,4 +150,99 @@ func TestPoll_RefusesTotalsAboveVotesPresent(t *testing.T) {
 	s := threeRivals(1, true).started(t, meeting.ShowOfHands)
 	s.Press("ctrl+k", "610", "f4", "right")
 	s.WantNoEvents(func() { s.Press("ctrl+k", "700", "f4", "f4") })
+}
+
+// wantDeclared declares the first round, and fails the test unless it elects exactly the given winners.
+func (s secretary) wantDeclared(winners ...string) {
+	s.T.Helper()
+	s.declare(0)
+	r := s.lastRound()
+	s.Assert(slices.Equal(r.Winners(), winners), "the result is %+v, want %q", r.Verdict, winners)
+}
+
+func TestRollCall_OnEachNameNeedsSameMajorityAsBallotPapers(t *testing.T) {
+	for _, seats := range []int{1, 3} {
+		c := threeRivals(seats, false)
+		c.rule.Base, c.rule.Blank, c.rule.Marks = tally.Valid, tally.BlankInvalid, 0
+		s := c.started(t, meeting.RollCallVote)
+		for _, rival := range "123" {
+			s.press("enter")
+			for _, chosen := range "1112233" {
+				s.press(map[bool]string{true: "enter", false: "space"}[chosen == rival])
+			}
+		}
+
+		s.wantVotes(3, 2, 2)
+		s.wantDeclared()
+	}
+}
+
+func TestHands_NobodyAgainstGivesNoRivalEveryVote(t *testing.T) {
+	for hands, winners := range map[[3]string][]string{
+		{"3 0", "2 0", "2 0"}:       nil,
+		{"3 0 4", "2 0 5", "2 0 5"}: nil,
+		{"3 0", "1", "1"}:           members[:1],
+		{"3 2", "2 3", "2 3"}:       members[:1], // a vote on each name
+	} {
+		s := threeRivals(1, false).started(t, meeting.ShowOfHands)
+		for i, typed := range hands {
+			s.Answer(lang.Same(members[i]), typed)
+		}
+		s.press("f4")
+		s.wantDeclared(winners...)
+	}
+}
+
+func TestPoll_RestAgainstIncludesVotersOfRivals(t *testing.T) {
+	s := threeRivals(1, true).started(t, meeting.ShowOfHands)
+	for _, typed := range []string{"400 *", "300 *"} {
+		s.Press("ctrl+k").Type(typed)
+		s.press("f4", "right")
+	}
+	s.press("ctrl+k", "0", "f4")
+	s.wantVotes(400, 300, 0)
+	s.wantDeclared()
+}
+
+func TestPoll_RefusesPartsAboveVotesOnCard(t *testing.T) {
+	s := threeRivals(1, true).started(t, meeting.ShowOfHands)
+	s.press("1/", "enter", "400", "f4", "right", "1/", "enter", "11")
+	s.Press("f4").Want("only 410")
+	s.wantVotes(400, 0, 0)
+}
+
+func TestWeightedRollCall_TakesRivalByName(t *testing.T) {
+	s := threeRivals(1, true).started(t, meeting.RollCallVote)
+	s.lines("cy", "Ben Birch", "1")
+	s.wantVotes(160, 200, 410)
+
+	s.press("ctrl+f")
+	s.lines("Gus", "Ann")
+	s.wantVotes(180, 200, 410)
+}
+
+func TestPoll_TakesOneAnswerAfterCumulativeVotingIsGivenUp(t *testing.T) {
+	c := threeRivals(1, true)
+	ordinary := ballot.DefinitionOf(c.rule.Rule)
+	c.rule.Rule = ballot.DefinitionNamed(tally.Cumulative).ConvertRuleToThisBallotType(lang.English, c.rule.Rule)
+	c.rule.Marks = 0
+	s := c.open(t)
+	s.Choose(text.TitleEdit).Answer(text.MarkingLabel, s.label(ordinary.Name))
+	s.press("f4")
+
+	c.start(s, meeting.ShowOfHands)
+	s.lines("1", "2")
+	s.press("right")
+	s.line("*")
+	s.wantVotes(610, 390, 0)
+}
+
+func TestRollCall_RoomWaitsForRecusedRival(t *testing.T) {
+	c := threeRivals(1, false)
+	c.rule.Method, c.rule.Base, c.rule.Recuse = meeting.RollCallVote, tally.Present, true
+	s := c.started(t, meeting.RollCallVote)
+	s.press("down")
+	s.line("1")
+	p, _ := s.App.RoomPicture()
+	s.Assert(strings.Contains(p.String(), text.RollProgress.In(lang.English, 1, 7)), "the room sees %s", p)
 }

@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -20,15 +21,15 @@ const presentPrefix = "now/"
 // comparison. It leaves out names, terms and honorifics, which are no news.
 type factReader func(m *meeting.Meeting) string
 
-// markOutdatedEdits marks each generated entry whose text and facts have both changed since the
-// secretary reworded or deleted it. It replays the meeting only if there may be one.
+// markOutdatedEdits marks each generated entry or annex whose text and facts have both changed since
+// the secretary reworded or deleted it. It replays the meeting only if there may be one.
 func (w *writer) markOutdatedEdits(sections []Section) {
 	if w.forDisputes || w.isEarlier || w.M.IsSignedWithoutText() {
 		return
 	}
 
 	editedAt := map[uint64][]*Entry{}
-	for _, s := range sections {
+	for _, s := range append(slices.Clip(sections), Section{Entries: w.annexes}) {
 		for i := range s.Entries {
 			if seq, ok := w.editThatMayBeOutdated(s.Entries[i]); ok {
 				editedAt[seq] = append(editedAt[seq], &s.Entries[i])
@@ -53,6 +54,17 @@ func (w *writer) markOutdatedEdits(sections []Section) {
 			}
 		}
 	})
+	w.attachAnnexesToPresentPassages(sections)
+}
+
+// attachAnnexesToPresentPassages gives the annexes of each outdated deletion to its present passage,
+// which refers to them. They would otherwise be left out with the deleted passage.
+func (w *writer) attachAnnexesToPresentPassages(sections []Section) {
+	for i, annex := range w.annexes {
+		if _, e := FindEntry(sections, annex.annexOf); e != nil && e.isOutdated && w.M.Wording(e.Key).Omit {
+			w.annexes[i].annexOf = presentPrefix + e.Key
+		}
+	}
 }
 
 // editThatMayBeOutdated returns the last event that the secretary's edit of the generated entry e
@@ -108,10 +120,12 @@ func (w *writer) rewordingOf(key meeting.EntryKey) (seq uint64, seen []string) {
 // e reports the attendance, a decision or a vote that has ended.
 func (w *writer) factReaderOf(e Entry) factReader {
 	switch r, d := SubjectOf(w.M, e.Key); {
-	case ReportsAttendance(e.Key), e.Key == remarksKey:
+	case ReportsAttendance(cmp.Or(e.annexOf, e.Key)), e.Key == remarksKey:
 		return attendanceFacts
-	case e.Key == "head/guests":
-		return func(m *meeting.Meeting) string { return fmt.Sprint(len(m.GuestsAttending())) }
+	case e.Key == "head/guests", e.Key == "head/groups":
+		return guestFacts
+	case e.annexOf != "" && r != nil:
+		return voteFactReader([]*meeting.Round{r})
 	case ListsResults(e.Key):
 		return voteFactReader(w.M.Rounds)
 	case e.round != nil && e.round.State != meeting.Open:
@@ -130,7 +144,20 @@ func attendanceFacts(m *meeting.Meeting) string {
 	for _, u := range m.Units {
 		moves[u.ID] = u.Moves
 	}
-	return fmt.Sprint(moves, len(m.HeadCounts))
+
+	isWithdrawn := map[meeting.ID]bool{}
+	for _, h := range m.Holdings {
+		isWithdrawn[h.ID] = !h.Withdrawn.IsZero()
+	}
+	return fmt.Sprint(moves, isWithdrawn, m.HeadCounts)
+}
+
+func guestFacts(m *meeting.Meeting) string {
+	attends := map[meeting.ID]bool{}
+	for _, g := range m.GuestsAttending() {
+		attends[g.ID] = true
+	}
+	return fmt.Sprint(attends)
 }
 
 // voteFactReader returns the reader of the facts of the given votes and their decisions.
@@ -188,11 +215,16 @@ func (w *writer) withPresentPassages(entries []Entry) []Entry {
 			continue
 		}
 
+		blocks := e.Generated
+		if e.annexOf != "" { // the edited annex has the title
+			blocks = blocks[1:]
+		}
+
 		present := w.newMinutesEntry(presentPrefix+e.Key, e.entrySource, func() {
 			w.WriteParagraph(w.Localise(lang.Text{"Theo hồ sơ hiện nay:", "The record now says:"}))
-			w.WriteBlocks(e.Generated...)
+			w.WriteBlocks(blocks...)
 		})
-		present.Locked, present.repeats = true, true
+		present.Locked, present.repeats, present.hidden = true, true, e.hidden
 		entries = slices.Insert(entries, i+1, present)
 	}
 	return entries

@@ -37,24 +37,36 @@ func Extracts(m *meeting.Meeting) (extracts []document.Document) {
 type resultPassage struct {
 	*Entry
 	section  meeting.SectionID
+	position int // among all printed passages
 	vote     *meeting.Round
 	decision *meeting.Decision
 }
 
+// follows reports whether the minutes print p directly after previous.
+func (p resultPassage) follows(previous resultPassage) bool {
+	return p.section == previous.section && p.position == previous.position+1
+}
+
 // printedPassagesOnResults returns, in order, the passages that the minutes print on votes and decisions.
 func (w *writer) printedPassagesOnResults() (passages []resultPassage) {
+	position := 0
 	for _, s := range w.buildSections() {
 		for i, e := range s.Entries {
-			if r, d := SubjectOf(w.M, e.Key); e.Printed != nil && (r != nil || d != nil) {
-				passages = append(passages, resultPassage{&s.Entries[i], s.ID, r, d})
+			if e.Printed == nil {
+				continue
+			}
+
+			position++
+			if r, d := SubjectOf(w.M, e.Key); r != nil || d != nil {
+				passages = append(passages, resultPassage{&s.Entries[i], s.ID, position, r, d})
 			}
 		}
 	}
 	return passages
 }
 
-// quoteDecision returns the text of those passages that report d. It returns nil if none of them
-// has its outcome.
+// quoteDecision returns the text of those passages that report d, with "…" for any text between
+// them. It returns nil if none of them has its outcome.
 func (w *writer) quoteDecision(passages []resultPassage, d *meeting.Decision) (quoted []document.Block) {
 	rounds := w.votesBehind(d)
 	passages = slices.DeleteFunc(slices.Clone(passages), func(p resultPassage) bool {
@@ -72,7 +84,7 @@ func (w *writer) quoteDecision(passages []resultPassage, d *meeting.Decision) (q
 		passages = passages[1:] // the list of decisions has the same words
 	}
 	for i, p := range passages {
-		if i > 0 && p.section != passages[i-1].section {
+		if i > 0 && !p.follows(passages[i-1]) {
 			quoted = append(quoted, document.Text("…"))
 		}
 		quoted = append(quoted, p.Printed...)

@@ -73,15 +73,20 @@ func splitResolutionTitle(title string, usual []string) (heading string, subject
 	}
 }
 
-// wasResolutionLost reports whether the last vote on the resolution itself was lost.
+// wasResolutionLost reports whether the last vote on the resolution itself was lost. It is also
+// true if there were such votes, and all were cancelled.
 func wasResolutionLost(m *meeting.Meeting) bool {
+	wasCancelled := false
 	for _, d := range slices.Backward(m.Decisions) {
-		if d.Struck == "" && m.Matter(d.ID) == meeting.OwnResolution {
-			r := m.Round(d.Round)
+		switch r := m.Round(d.Round); {
+		case m.Matter(d.ID) != meeting.OwnResolution:
+		case d.Struck == "":
 			return r != nil && !r.Carried()
+		case r != nil:
+			wasCancelled = true
 		}
 	}
-	return false
+	return wasCancelled
 }
 
 // writeRecordedClauses writes the decisions, elections and actions of a congress as numbered clauses.

@@ -18,6 +18,7 @@ func (a *App) lineContext(c *ui.Context) typing.Context {
 	top := a.dialogs.Top()
 	lc := typing.Context{
 		Context: c, IsOpen: a.screens.IsTakingMinutes(), Top: a.dialogs.Top, IsPrompted: a.nextStep.HasOpened(top),
+		IsUnsaved:      !a.saves.InProgress() && a.hasUnsavedMinutes(),
 		MayStartNote:   a.notes.MayStartNote,
 		IsConfidential: func() bool { return a.secrets.IsLineConfidential(c) },
 		Place: func() (string, error) {
@@ -88,7 +89,11 @@ func (a *App) addTypingHandlers(t handlerTable) {
 	onRun(t, func(r typing.Write) tea.Cmd {
 		c := a.screenContext()
 		if speech := a.screens.SpeechForTyping(c); speech != nil && !a.screens.ShowsEditor() {
-			return a.handle(speakers.AppendToNote(c, speech, r.Text))
+			cmd := a.handle(speakers.AppendToNote(c, speech, r.Text))
+			if save := a.saves.Pending(); save != nil { // no editor holds this text
+				save.OnFailure, save.Then = a.line.KeepUntilSaved(r.Text, save.Then)
+			}
+			return cmd
 		}
 		place := a.screens.PlaceForTyping(c)
 		return a.handle(ui.AppendToMinutes{Section: place.Section, Entry: place.Entry, Text: r.Text})

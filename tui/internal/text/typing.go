@@ -30,6 +30,7 @@ var (
 	LineWritten      = lang.Text{"Đã ghi vào %s", "Written in %s"}
 	LineWriteAnyway  = lang.Text{"ghi vào biên bản", "write in the minutes"}
 	LineWriteRefused = lang.Text{"ghi phần bị từ chối, rồi đọc phần sau", "write the refused words, then read the rest"}
+	LineUnsaved      = lang.Text{"Còn ở %s, nhưng chưa lưu", "Kept in %s, but not saved"}
 	LineAsName       = lang.Text{"lấy làm tên", "use as a name"}
 	LineClear        = lang.Text{"xóa dòng", "clear the line"}
 	LineResume       = lang.Text{"quay lại, hoặc cứ gõ tiếp", "go back, or just type on"}

@@ -5,6 +5,7 @@ import (
 
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // DraftKey is the key of the draft that holds the line.
@@ -41,3 +42,21 @@ func Restore(drafts map[string]string) Line {
 
 // IsRestored reports whether the line was begun before a restart.
 func (l *Line) IsRestored() bool { return l.isRestored }
+
+// KeepUntilSaved returns the requests that follow an attempt to save typed. A failure puts it back in
+// the line. A success, which may be that of a later attempt, removes it again and goes on to then.
+func (l *Line) KeepUntilSaved(typed string, then request.Request) (onFailure, onSuccess request.Request) {
+	var rest, kept dialog.LineText
+	putBack := func() {
+		if kept == (dialog.LineText{}) {
+			rest, kept = l.text, dialog.LineText{Before: strings.TrimSpace(typed + " " + l.Gathered())}
+			*l = Line{text: kept, isRefused: true, ended: typed}
+		}
+	}
+	remove := func() {
+		if l.Gathered() != "" && l.text == kept {
+			*l = Line{text: rest}
+		}
+	}
+	return request.Call(putBack), request.Batch{request.Call(remove), then}
+}

@@ -14,6 +14,8 @@ type Context struct {
 	*ui.Context
 	// IsOpen is true if the meeting is open, and this device takes its minutes.
 	IsOpen bool
+	// IsUnsaved is true if the minutes hold text that is neither recorded nor being recorded.
+	IsUnsaved bool
 	// Top returns the dialog that has the focus, or nil.
 	Top func() dialog.Dialog
 	// IsPrompted is true if that dialog was opened by the next-step key.

@@ -66,5 +66,5 @@ func (v *Saver) goOfflineQuestion(s *Save) dialog.Dialog {
 		}
 		v.uncertain = slices.DeleteFunc(v.uncertain, same)
 		return v.Retry(s)
-	})).Guarded()
+	})).Guarded().StopsTyping()
 }

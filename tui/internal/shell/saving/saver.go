@@ -27,6 +27,7 @@ type Save struct {
 	*ledger.Write
 	IsAutomatic bool            // the user did not ask for it
 	Then        request.Request // handled after a successful save
+	OnFailure   request.Request // handled if the save fails
 	DraftKey    string          // the key of the draft from which it was made
 	Source      dialog.Dialog   // the dialog that requested it; may be nil
 	Queued      input.Queue     // the input that was queued when it failed

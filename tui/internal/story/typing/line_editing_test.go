@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
@@ -114,4 +115,25 @@ func TestPaste_LeavesOutNotesWithoutMeeting(t *testing.T) {
 	s.Want(text.NoteNotPasted[lang.English])
 	s.Want("Fees")
 	s.WantNot("zqx")
+}
+
+func TestLine_KeepsSentenceThatFailsToSave(t *testing.T) {
+	t.Parallel()
+	speech := []meeting.Body{
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Cy Cedar"}},
+		meeting.SpeechBegun{Speech: "s1"},
+	}
+	for _, events := range [][]meeting.Body{nil, speech} {
+		s := story.OpenIn(t, lang.English, lineMeeting(events...)).Show(ui.NominationsScreen).Sign("+")
+		s.Type("The seal was intact.")
+		s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+
+		s.Press("enter", "Nobody objected.\n").Want(text.TypingRefused[lang.English])
+		s.Press("esc").Want("The seal was intact.")
+		s.WantNot("✓ Written", text.TypingRefused[lang.English])
+
+		s.Backend.Fail()
+		s.Type("The box was opened.\n")
+		storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())}, "seal was intact", "box was opened")
+	}
 }

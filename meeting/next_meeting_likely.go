@@ -26,6 +26,7 @@ func (b nextMeetingBuilder) addLikelyFacts(s *Setup, base *Meeting) (p Proposals
 	keepsLikely := b.review == Unreviewed || b.review == verbatim
 	if len(base.Officers) == 0 {
 		s.Officers = filter(b.nextOfficers(), func(o Officer) bool { return keepsLikely || b.holdsOffice(o) })
+		s.Officers = b.withOwnSecretary(s.Officers)
 	}
 
 	switch {
@@ -49,6 +50,23 @@ func (b nextMeetingBuilder) addLikelyFacts(s *Setup, base *Meeting) (p Proposals
 		p.Representatives = takeRepresentatives(s.Units)
 	}
 	return p
+}
+
+// withOwnSecretary returns officers with the member who holds the office of secretary, if
+// somebody stood in last time and officers has nobody in that role.
+func (b nextMeetingBuilder) withOwnSecretary(officers []Officer) []Officer {
+	isSecretary := func(o Officer) bool { return o.Role == Secretary }
+	if b.review == verbatim || slices.ContainsFunc(officers, isSecretary) || len(b.last.With(Secretary)) == 0 {
+		return officers
+	}
+
+	offices := b.electedOffices()
+	for _, u := range filter(b.last.Units, func(u *Unit) bool { return u.isPerson }) {
+		if p := b.personAttendingNextMeetingFor(u, offices); rolesOfOffices[name.Search(p.Office)] == Secretary {
+			return append(officers, Officer{b.newID(), Secretary, p})
+		}
+	}
+	return officers
 }
 
 // takeRepresentatives removes the named representatives from members, and returns them by member.

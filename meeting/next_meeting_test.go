@@ -601,3 +601,40 @@ func TestAdvanceMonth(t *testing.T) {
 		t.Errorf("a week later it is %q", got)
 	}
 }
+
+func TestCopy_WorksForAnyMeeting(t *testing.T) {
+	kinds := slices.DeleteFunc(Kinds(), isCreated)
+	rapid.Check(t, func(t *rapid.T) {
+		d := newGenerator(t)
+		for range 30 {
+			_, _ = d.tryRandomEvent(kinds)
+		}
+		last, id, before := d.r.m, sequentialIDs(), d.r.snapshot()
+
+		o := CopyOptions{Review: Review(d.upTo(int(HeadingsOnly))), Actions: last.ActionsToCarry(id), NewID: id}
+		if d.upTo(1) == 1 {
+			own := defaultSetup()
+			own.Units = own.Units[:d.upTo(len(own.Units))]
+			o.Own, o.InSeries = NewMeetingEvents(own, ConciseMinutes), d.upTo(3) > 0
+		}
+		next, err := Inheritance{Last: last}.Copy(o)
+		if err != nil {
+			t.Fatalf("%v: %+v", err, next.Bodies[1:])
+		}
+		newHarness(t).do(next.Bodies...)
+		wantSameState(t, last, before)
+	})
+}
+
+func TestCopy_SecretaryReturnsAfterStandIn(t *testing.T) {
+	s := EnglishTemplates()[1].Setup(2026, plannedStart, sequentialIDs())
+	s.Units = []NewUnit{{ID: "u1", Name: "Dan", Representative: Person{Office: "Secretary"}}}
+	s.Officers = []Officer{{"o1", Secretary, Person{Name: "Cara"}}}
+	r := newHarness(t)
+	r.do(Created{s}, ItemBegun{s.Items[0].ID})
+
+	next, err := Inheritance{Last: r.m}.Copy(CopyOptions{Review: HeadingsOnly, NewID: r.newID})
+	if got := next.Bodies[0].(Created).Officers; err != nil || len(got) != 1 || got[0].Person.Name != "Dan" {
+		t.Errorf("the officers are %v: %v", got, err)
+	}
+}

@@ -174,3 +174,41 @@ func TestSecondPage_TakesANewAgendaAsHeadings(t *testing.T) {
 	k.wantItems("Bees", "Compost", "Paths")
 	k.Assert(k.last().Items[0].Written, "the item is no heading")
 }
+
+func TestSecondAGM_KeepsPostponedAndConfidentialBusinessUnderANewAgenda(t *testing.T) {
+	const agenda = "Date: 10 December 2021, 7 pm\n1. Welcome\n2. Staff\n3. Summer fair"
+	for _, keys := range [][]string{{"f4"}, {"+", "annual", "enter"}} {
+		k := newKiteClub(t, "annual", "AGM 2020", "1. Welcome\n2. Election of the Treasurer\n3. Staff", "f4")
+		m := k.last()
+		voters := []meeting.ID{m.Units[0].ID, m.Units[1].ID, m.Units[2].ID}
+		k.record(meeting.ConfidentialitySet{Item: m.Items[2].ID, Confidential: true},
+			meeting.UnitsMarked{Units: voters, Status: meeting.Present}, meeting.ItemBegun{Item: m.Items[0].ID},
+			meeting.RoundOpened{ID: "hut", Question: "That the hut be sold", Rule: new(m.LikelyMotionRule())},
+			meeting.MotionLeft{Round: "hut", State: meeting.PutOff},
+			meeting.ItemSetAside{Item: m.Items[1].ID, Disposal: meeting.ItemPostponed})
+		k.hold()
+		k.Press(keys...).Paste(agenda)
+		k.Press("f4", "f4")
+
+		m = k.last()
+		k.Assert(m.Phase() == meeting.Planned && m.HasClosedSession(), "no item is confidential")
+		k.hold()
+		storytest.WantFinalDocuments(t, k.last(), []string{"RESOLVED: That the hut be sold", "Treasurer: Ada"})
+	}
+}
+
+func TestTakeMinutesNow_OpensThePageOfABoard(t *testing.T) {
+	k := afterFirstBoard(t)
+	k.Press("ctrl+n", "enter", "Hello", "esc")
+
+	m := k.last()
+	k.Assert(m.ItemText(m.Items[0]) == "Hello", "the text is %q", m.ItemText(m.Items[0]))
+}
+
+func TestSecondBoard_HasTheDateThatWasAgreed(t *testing.T) {
+	k := newKiteClub(t, "board", "Board of 18 December 2020", secondBoardAgenda, "f4")
+	k.hold(meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-02-03"}})
+	k.Press("f4", "f4", "f4", "f4")
+
+	k.Assert(k.last().Info.Title == "Board of 3 February 2021", "the title is %q", k.last().Info.Title)
+}

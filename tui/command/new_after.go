@@ -12,27 +12,20 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// printLikelyFacts names the facts that the meeting m has only because the last one had them, and
-// the guests whom it lacks. copied is m before the flags and files changed it.
-func (p *program) printLikelyFacts(m *meeting.Meeting, copied meeting.Successor) error {
-	unchanged, err := meetingFrom(copied.Bodies)
-	if err != nil {
-		return err
-	}
-
+// printLikelyFacts names the facts that the meeting m may have only because the last one had them,
+// and the proposed guests whom it lacks.
+func (p *program) printLikelyFacts(m *meeting.Meeting, proposed meeting.Proposals) {
 	fmt.Fprintln(p.out, p.translate(text.KeptFromLastTime))
-	inherited := p.likelyFacts(unchanged)
-	for i, fact := range p.likelyFacts(m) {
-		if fact.value != "" && fact == inherited[i] {
+	for _, fact := range p.likelyFacts(m) {
+		if fact.value != "" {
 			fmt.Fprintf(p.out, "  %s: %s\n", p.translate(fact.label), name.Normalize(fact.value))
 		}
 	}
 
-	guests := joinEach(copied.Proposals.Guests, func(g meeting.ProposedGuest) string { return g.Person.Called() })
+	guests := joinEach(proposed.Guests, func(g meeting.ProposedGuest) string { return g.Person.Called() })
 	if guests != "" {
 		fmt.Fprintln(p.out, p.translate(text.GuestsNotKept, name.Normalize(guests)))
 	}
-	return nil
 }
 
 type likelyFact struct {
@@ -40,7 +33,7 @@ type likelyFact struct {
 	value string
 }
 
-// likelyFacts returns the same list of facts for every meeting. The value is empty if m lacks the fact.
+// likelyFacts returns the likely facts of m. A value is empty if m lacks the fact.
 func (p *program) likelyFacts(m *meeting.Meeting) []likelyFact {
 	officer := func(o meeting.Officer) string { return o.Person.Called() }
 	election := func(t *meeting.Title) string { return t.Name + " (" + text.FormatSeats(p.lang, t.Rule.Quota) + ")" }

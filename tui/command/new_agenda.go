@@ -106,7 +106,7 @@ func (p *program) printAgenda(b data.Beginning, file *agendaFile) error {
 		p.out.printRedLine("! " + p.translate(text.DueUnplaced, names))
 	}
 	if b.Copied.Bodies != nil {
-		return p.printLikelyFacts(m, b.Copied)
+		p.printLikelyFacts(m, b.Copied.Proposals)
 	}
 	return nil
 }

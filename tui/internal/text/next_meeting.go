@@ -14,8 +14,11 @@ var (
 	AsLastTime = lang.Text{
 		"Theo lần họp trước. Hãy sửa hoặc xóa nếu không còn đúng.", "As last time. Change or clear it if that is wrong.",
 	}
-	KeptFromLastTime = lang.Text{"Giữ như lần trước, hãy xem lại:", "Kept from last time, for you to check:"}
-	GuestsNotKept    = lang.Text{"Không giữ khách mời lần trước: %s", "Last time's guests are not kept: %s"}
+	KeptFromLastTime = lang.Text{
+		"Giữ như lần trước, trừ những gì bạn vừa ghi. Hãy xem lại:",
+		"Check these, which are as last time unless you gave them:",
+	}
+	GuestsNotKept = lang.Text{"Không giữ khách mời lần trước: %s", "Last time's guests are not kept: %s"}
 
 	PrepareLastTime        = lang.Text{"lần trước: %s", "last time: %s"}
 	PrepareLastGuest       = lang.Text{"Khách lần trước", "Guest last time"}

@@ -124,6 +124,9 @@ func (a Import) slotPayloads(m *meeting.Meeting, items []meeting.NewItem, with b
 		if known := m.Item(items[i].ID); known != nil {
 			old = known.Slot
 		}
+		if a.IsRepeated {
+			slot.OpenEnded = old.OpenEnded
+		}
 		slot.WithParent = a.isWithParent(it, old)
 		if !slot.Equal(old) {
 			set.Items = append(set.Items, meeting.ItemSlot{Item: items[i].ID, Slot: slot})

@@ -32,16 +32,8 @@ func (s *secretary) takeLine(query string) {
 	s.press("enter")
 }
 
-// prepareFromParagraphs prepares the conference from its programme, its list and its report. Only
-// the pledge and the searches are typed.
-func (s *secretary) prepareFromParagraphs() {
-	s.press("enter", "enter", "ctrl+o")
-	s.openFile("chuong-trinh.docx")
-	s.press("6")                                     // the lines that start "Điều hành"
-	s.press("up", "up", "up", "enter", "enter")      // the seats of both flags
-	s.press("down", "down", "enter")                 // the second draws on the first
-	s.press("end", "up", "up", "up", "delete", "f4") // the chair's reply gives no directions
-
+// takeLetterhead fills the form for a new meeting from the programme's letterhead, and saves it.
+func (s *secretary) takeLetterhead() {
 	s.takeLine("cum thi dua so")
 	s.press("down", "down")
 	s.takeLine("bo tu phap")
@@ -53,6 +45,19 @@ func (s *secretary) prepareFromParagraphs() {
 		s.t.Fatalf("%q, %v\n%s", ids, err, s.term.Screen())
 	}
 	s.meetingID = ids[0]
+}
+
+// prepareFromParagraphs prepares the conference from its programme, its list and its report. Only
+// the pledge and the searches are typed.
+func (s *secretary) prepareFromParagraphs() {
+	s.press("enter", "enter", "ctrl+o")
+	s.openFile("chuong-trinh.docx")
+	s.press("enter", "enter")                        // the seats of both flags
+	s.press("down", "down", "enter")                 // the second draws on the first
+	s.press("down", "6", "left")                     // the lines that start "Điều hành"; this one is for all of item 5
+	s.press("end", "up", "up", "up", "delete", "f4") // the chair's reply gives no directions
+
+	s.takeLetterhead()
 
 	s.press("f4", "ctrl+o")
 	s.openFile("danh-sach.xlsx")
@@ -62,7 +67,18 @@ func (s *secretary) prepareFromParagraphs() {
 		s.takeLine(person)
 		s.press("f4")
 	}
-	s.press("f4", "enter", "f4") // the form of address, and then the pledge
+	s.finishPreparing()
+}
+
+// finishPreparing enters the pledge and the report, and checks the number of keys so far.
+func (s *secretary) finishPreparing() {
+	s.press("f4", "enter")                                 // the form of address
+	if strings.Contains(s.term.Screen(), "F4  Chưa xếp") { // no item names the scores
+		s.press("f4", "enter")
+		s.term.Type("binh xet")
+		s.press("enter", "f4") // and back to Prepare
+	}
+	s.press("f4")
 	s.typeText("Hoàn thành tốt nhiệm vụ được giao.")
 	s.press("f4")
 	for range 20 {
@@ -73,19 +89,20 @@ func (s *secretary) prepareFromParagraphs() {
 	s.press("enter")
 	s.openFile("bao-cao.docx")
 	s.press("esc")
+
+	s.t.Logf("%d command keys", s.effort.keys)
+	if s.effort.keys > 55 {
+		s.t.Errorf("the preparation took %d command keys", s.effort.keys)
+	}
 }
 
-func TestConference_PreparesFromParagraphsInEightyKeys(t *testing.T) {
+func TestConference_PreparesFromParagraphs(t *testing.T) {
 	t.Parallel()
 	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.setClock(13, 0)
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
 	s.startUI()
 	s.prepareFromParagraphs()
-	t.Logf("%d command keys", s.effort.keys)
-	if s.effort.keys > 80 {
-		t.Errorf("the preparation took %d command keys", s.effort.keys)
-	}
 
 	m := s.savedMeeting()
 	if i := m.Info; i.Cluster != "Cụm thi đua số 1" || i.Superior != "Bộ Tư pháp" || i.City != "Hà Nội" {
@@ -99,17 +116,14 @@ func TestConference_PreparesFromParagraphsInEightyKeys(t *testing.T) {
 		m.Titles[1].From != m.Titles[0].ID {
 		t.Errorf("the awards are %+v", m.Titles)
 	}
-	leads := 0
+	wantPlainTitles(t, m, 9)
 	for i, it := range m.Items {
-		if it.Who != "" {
-			leads++
-		}
 		if hasReport := i == 2; m.HasTypedText(it) != hasReport || it.Slot.Lines != nil {
 			t.Errorf("%q has the text %q and the lines %q", it.Name, m.ItemText(it), it.Slot.Lines)
 		}
 	}
-	if last := m.Items[len(m.Items)-1]; leads != 9 || last.Part != meeting.Other {
-		t.Errorf("%d items have presenters, and the last is %+v", leads, last.NewItem)
+	if last := m.Items[len(m.Items)-1]; last.Part != meeting.Other {
+		t.Errorf("the last item is %+v", last.NewItem)
 	}
 	for _, d := range append(paper.Programme(m), paper.RunSheet(m)...) {
 		if printed := export.Text(d); !strings.Contains(printed, "Phạm Thị Bốn") {

@@ -94,18 +94,17 @@ func (p *preview) appendText(content string) error {
 	return nil
 }
 
-// moveToFirstDoubt moves the cursor to the first doubt from the line with the index start on, or
-// else to the first question or item there.
+// moveToFirstDoubt moves the cursor to the first doubt or question from the line with the index
+// start on, or else to the first item there.
 func (p *preview) moveToFirstDoubt(start int) {
 	added := p.lines[start:]
 	at := slices.IndexFunc(added, func(l agendatext.Line) bool { return l.Doubt != agendatext.NoDoubt })
 	first := slices.IndexFunc(added, func(l agendatext.Line) bool { return l.Role == agendatext.AsItem })
-	if at >= 0 {
-		p.moveToRow(previewRow{line: start + at})
-		return
-	}
+
 	p.moveToRow(previewRow{line: start + max(0, first)})
-	p.moveToNextQuestion()
+	if asks := p.moveToNextQuestion(); at >= 0 && (!asks || start+at <= p.Cursor) {
+		p.moveToRow(previewRow{line: start + at})
+	}
 }
 
 // refresh builds the agenda and its rows again from the draft.

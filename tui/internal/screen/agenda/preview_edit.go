@@ -92,6 +92,9 @@ func (p *preview) itemForm(f widget.Frame, it agendatext.Item) dialog.Dialog {
 			return err
 		}),
 	}
+	for i := range questions {
+		questions[i].Private = p.HasPrivateText()
+	}
 
 	save := func(a answers) (request.Request, error) {
 		return p.requestChange(func() {
@@ -127,5 +130,10 @@ func (p *preview) endingsList(f widget.Frame) dialog.Dialog {
 			}
 		})
 	}
-	return dialog.NewChecks(text.Capitalise(f.T(text.AgendaMoveEndings)), []dialog.Group{group}, move)
+
+	list := dialog.NewChecks(text.Capitalise(f.T(text.AgendaMoveEndings)), []dialog.Group{group}, move)
+	if p.HasPrivateText() {
+		return list.Private()
+	}
+	return list
 }

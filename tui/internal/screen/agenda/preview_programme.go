@@ -156,7 +156,10 @@ func (g programmePage) itemEntry(index int) programmeEntry {
 	}
 
 	e := programmeEntry{period: formatPeriod(g, it), style: g.Theme.Text}
-	e.title = wrapIndented(heading, it.Level-1, g.titleWidth)
+	e.title = wrapIndented(heading, it.Level-1, g.titleWidth-1)
+	for i := 1; i < len(e.title); i++ {
+		e.title[i] = " " + e.title[i] // unlike both the next item and a sub-item
+	}
 	if it.Lead != "" && g.leadWidth > 0 {
 		e.lead = wrapIndented(it.Lead, 0, g.leadWidth)
 	}

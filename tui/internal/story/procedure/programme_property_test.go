@@ -48,7 +48,7 @@ func selectLine(s *story.Story, words string) {
 	s.T.Helper()
 	s.Press("home")
 	for range 60 {
-		if strings.Contains(s.LineWith("│ ▸"), words) {
+		if line := s.LineWith("│ ▸"); strings.Contains(line, words) && !strings.Contains(line, "· Motion:") {
 			return
 		}
 		s.Press("down")

@@ -1,0 +1,28 @@
+package internal_test
+
+import (
+	"bytes"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"thuky/data/export/internal/sheet"
+	"thuky/data/fixture"
+	"thuky/meeting/paper"
+)
+
+func TestWriteXLSX_StoresPaddedCountAsNumber(t *testing.T) {
+	t.Parallel()
+	votes := paper.Table{Columns: []paper.Column{{Title: "Số phiếu"}}, Rows: [][]string{{"09"}, {"12"}}}
+	var file bytes.Buffer
+	fixture.Must(t, sheet.WriteXLSX(&file, paper.Document{Body: []paper.Block{votes}}))
+	book, err := excelize.OpenReader(&file)
+	fixture.Must(t, err)
+
+	for isRaw, want := range map[bool]string{true: "9", false: "09"} {
+		got, err := book.GetCellValue(book.GetSheetName(0), "A2", excelize.Options{RawCellValue: isRaw})
+		if got != want || err != nil {
+			t.Errorf("got %q, %v; want %q", got, err, want)
+		}
+	}
+}

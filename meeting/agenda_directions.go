@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting/name"
 )
@@ -11,28 +12,51 @@ import (
 // Directions (ý kiến chỉ đạo) are what a leader tells the meeting in a closing address. The
 // secretary types them in the minutes, where each paragraph becomes an action.
 
+// AddressMarked records that the secretary named the speaker of a speech as the person who gives
+// directions.
+type AddressMarked struct {
+	Speech ID `json:"speech"`
+}
+
+var _ = registerEvent[AddressMarked]()
+
+// Kind returns the name and version of the event in the record.
+func (AddressMarked) Kind() string { return "address-marked/1" }
+
+func (b AddressMarked) check(m *Meeting, _ time.Time) error {
+	s, err := requireByID(m.Speeches, b.Speech)
+	if err != nil {
+		return err
+	}
+	return refuseIf(s.IsAddress, ErrNoChange)
+}
+
+func (b AddressMarked) apply(m *Meeting, _ Event) { m.findSpeech(b.Speech).IsAddress = true }
+
 // TakesDirections reports whether the agenda item, which may be nil, is an address with
-// directions and has begun. Outside a conference or congress, a guest must have spoken in it.
+// directions and has begun. Outside a conference or congress, it needs a marked address or a guest's speech.
 // It reports false for a page, and for a staff meeting, whose chair assigns work by name.
 func (m *Meeting) TakesDirections(it *Item) bool {
 	if it == nil || it.Part != Directing || len(it.Spans) == 0 {
 		return false
 	}
-	isByGuest := func(s *Speech) bool { return s.Item == it.ID && s.WasMade() && m.GuestCalled(s.Speaker) != nil }
+	isByLeader := func(s *Speech) bool {
+		return s.Item == it.ID && s.WasMade() && (s.IsAddress || m.GuestCalled(s.Speaker) != nil)
+	}
 	c := m.Info.conventions()
-	hasLeader := c.expectsGuests || c.congress || slices.ContainsFunc(m.Speeches, isByGuest)
+	hasLeader := c.expectsGuests || c.congress || slices.ContainsFunc(m.Speeches, isByLeader)
 	return hasLeader && !c.staffMeeting && !m.hasOpenAgenda
 }
 
-// GivesDirections reports whether the speech s is an address with directions. Its speaker is a
-// guest or, if the item expects no guest, the first to speak there who is not a member.
+// GivesDirections reports whether the speech s is an address with directions. Without an [AddressMarked],
+// its speaker is a guest or, if the item expects no guest, the first to speak there who is not a member.
 func (m *Meeting) GivesDirections(s *Speech) bool {
 	it := m.Item(s.Item)
 	if !s.WasMade() || !m.TakesDirections(it) {
 		return false
 	}
 	first := findFunc(m.Speeches, func(x *Speech) bool { return x.Item == it.ID && x.WasMade() && x.Unit == "" })
-	return m.GuestCalled(s.Speaker) != nil || (len(m.GuestsFor(it)) == 0 && s == first)
+	return s.IsAddress || m.GuestCalled(s.Speaker) != nil || (len(m.GuestsFor(it)) == 0 && s == first)
 }
 
 // addressesIn returns the speeches that give directions in a section of the minutes.
@@ -87,14 +111,16 @@ func (m *Meeting) WasAction(item ID, line string) bool {
 const unnamedSuperior = "Lãnh đạo cấp trên"
 
 // LeadOf returns who leads the agenda item, for a programme or a slide. That is it.Who, unless
-// it.Who only says "a leader from above" and the meeting has such a guest.
+// it.Who only says "a leader from above" and a guest has given the item's directions.
 func (m *Meeting) LeadOf(it *Item) string {
-	if !name.Equal(it.Who, unnamedSuperior) || len(m.GuestsFor(it)) == 0 {
+	if !name.Equal(it.Who, unnamedSuperior) {
 		return it.Who
 	}
-	guest := &m.GuestsFor(it)[0]
-	if addresses := m.addressesIn(ItemSection(it.ID)); len(addresses) > 0 {
-		guest = cmp.Or(m.GuestCalled(addresses[0].Speaker), guest)
+
+	for _, s := range m.addressesIn(ItemSection(it.ID)) {
+		if guest := m.GuestCalled(s.Speaker); guest != nil {
+			return strings.TrimSpace(guest.Person.Office + " " + guest.Person.Name)
+		}
 	}
-	return strings.TrimSpace(guest.Person.Office + " " + guest.Person.Name)
+	return it.Who
 }

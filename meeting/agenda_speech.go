@@ -19,6 +19,7 @@ type Speech struct {
 	Added     time.Time // when SpeechAdded recorded it, which is not when it was made
 	Over      bool
 	Withdrawn bool
+	IsAddress bool   // see AddressMarked
 	Note      string // a summary for the minutes
 	Markup    bool   // Note uses the grammar of package markup
 }

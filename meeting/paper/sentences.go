@@ -201,3 +201,9 @@ func WeightedVoteExplanations(l lang.Speaker, r *meeting.Round, v tally.Verdict)
 func SkippedItemSentence(m *meeting.Meeting, it *meeting.Item) string {
 	return prose.NewWriter(m).SkippedItemSentence(it)
 }
+
+// PresenterOf returns the one person whom the agenda names for an item, as documents call them.
+// It returns the zero Person for an office alone, for several people, and for someone who is absent.
+func PresenterOf(m *meeting.Meeting, it *meeting.Item) meeting.Person {
+	return prose.NewWriter(m).PresenterOf(it)
+}

@@ -52,10 +52,10 @@ func (s *secretary) takeLetterhead() {
 func (s *secretary) prepareFromParagraphs() {
 	s.press("enter", "enter", "ctrl+o")
 	s.openFile("chuong-trinh.docx")
-	s.press("enter", "enter")                        // the seats of both flags
-	s.press("down", "down", "enter")                 // the second draws on the first
-	s.press("down", "6", "left")                     // the lines that start "Điều hành"; this one is for all of item 5
-	s.press("end", "up", "up", "up", "delete", "f4") // the chair's reply gives no directions
+	s.press("enter", "enter")        // the seats of both flags
+	s.press("down", "down", "enter") // the second draws on the first
+	s.press("down", "6", "left")     // the lines that start "Điều hành"; this one is for all of item 5
+	s.press("f4")
 
 	s.takeLetterhead()
 
@@ -122,7 +122,7 @@ func TestConference_PreparesFromParagraphs(t *testing.T) {
 			t.Errorf("%q has the text %q and the lines %q", it.Name, m.ItemText(it), it.Slot.Lines)
 		}
 	}
-	if last := m.Items[len(m.Items)-1]; last.Part != meeting.Other {
+	if last := m.Items[len(m.Items)-1]; last.Part != meeting.Closing {
 		t.Errorf("the last item is %+v", last.NewItem)
 	}
 	for _, d := range append(paper.Programme(m), paper.RunSheet(m)...) {

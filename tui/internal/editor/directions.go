@@ -29,7 +29,35 @@ func (b *Buffer) entryForDirection(r row) *entry {
 	if !b.isDirection(r) {
 		return nil
 	}
-	e := b.newEntryForFact(r, label.Action)
-	e.factLines = []string{r.textToSave()} // not read for an owner: a member whom it names may only be praised
-	return e
+	return b.newEntryForFact(r, label.Action)
+}
+
+// StartSectionWithAddress moves the passage of a speech above the first paragraph that was typed in its
+// section, and makes directions of those paragraphs. An included report stays as it is.
+func (b *Buffer) StartSectionWithAddress(speech meeting.EntryKey) {
+	at := b.firstRowOfEntry(speech)
+	if at < 0 {
+		return
+	}
+	isSpoken := func(r row) bool { return r.origin == typed && !r.private && !r.isBlankText() && !r.key.IsReport() }
+	first, _ := b.sectionBodyRange(at)
+	above := slices.IndexFunc(b.rows[first:at], isSpoken)
+	if above < 0 {
+		return
+	}
+
+	section, target := b.rows[at].section, first+above
+	_, end := b.rowRangeOfEntry(at)
+	b.placeCursor(position{row: at})
+	b.moveRows(at, end, target, section)
+
+	_, last := b.sectionBodyRange(target)
+	var marks []rowMark
+	for i := target; i < last; i++ {
+		if r := b.rows[i]; isSpoken(r) && b.isDirection(r) {
+			marks = append(marks, rowMark{i, b.entryForDirection(r)})
+		}
+	}
+	b.editWithUndo(separate, func() { b.giveRowsTheirEntries(marks) })
+	b.GoToSection(section)
 }

@@ -160,8 +160,7 @@ func (b *Buffer) FactAtCursor(m *meeting.Meeting) (label.Kind, meeting.Fact) {
 	case r.isFact():
 		s = r.statement(b.CursorEntryLines())
 	case kind.IsFact():
-		isLabelled := b.readRows(b.cursor.row, b.cursor.row)[0].Kind == label.Action // unlike a direction
-		s = statement{Fact: meeting.Fact{Text: label.CutLabel(r.text)}, reread: isLabelled}
+		s = statement{Fact: meeting.Fact{Text: label.CutLabel(r.text)}, reread: kind == label.Action}
 	}
 	if s.reread {
 		return kind, ReviseAction(m, s.Fact, s.basis)

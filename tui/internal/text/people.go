@@ -188,6 +188,7 @@ var speechEventNames = map[string]lang.Text{
 	"speech-changed":   {"sửa đăng ký phát biểu", "speaker edited"},
 	"speech-moved":     {"đổi thứ tự phát biểu", "speaker moved"},
 	"speech-begun":     {"mời phát biểu", "floor given"},
+	"address-marked":   {"ghi người phát biểu chỉ đạo", "speaker named"},
 	"speech-paused":    {"tạm dừng phát biểu", "speech paused"},
 	"speech-ended":     {"kết thúc phát biểu", "speech ended"},
 	"speech-withdrawn": {"thôi phát biểu", "speaker withdrew"},

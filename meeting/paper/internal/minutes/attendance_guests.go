@@ -255,7 +255,7 @@ func (w *writer) gaveDirections(g meeting.Guest) bool {
 	}
 	assigned := func(d *meeting.Directive) bool { return d.Own() && isGuest(d.By) }
 	spoke := func(s *meeting.Speech) bool {
-		isAddress := w.IsForGuestsDirections(w.M.Item(s.Item)) || w.introducesTypedDirections(s)
+		isAddress := w.IsForGuestsDirections(w.M.Item(s.Item)) || w.M.GivesDirections(s)
 		return isAddress && s.WasMade() && isGuest(s.Speaker)
 	}
 	return slices.ContainsFunc(w.M.Directives, assigned) || slices.ContainsFunc(w.M.Speeches, spoke)

@@ -137,18 +137,20 @@ func (w *writer) isGivenInFullByDirections(d *meeting.Directive) bool {
 	if movedTo := w.M.SectionOf(key); movedTo != "" {
 		item = movedTo.AgendaItemID()
 	}
-	hasDetailsApart := w.isTypedLine(key) && d.Owner+d.With+d.Due != ""
+	isInHerWords := d.With == "" && (d.Owner == "" || d.Mentions.Owner) && (d.Due == "" || d.Mentions.Due)
+	hasDetailsApart := w.isTypedLine(key) && !isInHerWords
 	return w.M.TakesDirections(w.M.Item(item)) && !hasDetailsApart && (w.isTypedLine(key) || !w.listsDecisionsAtEnd())
 }
 
 // introducesTypedDirections reports whether the speech s is an address, and the secretary has
-// typed its directions directly below it.
+// typed its directions below it.
 func (w *writer) introducesTypedDirections(s *meeting.Speech) bool {
 	if !w.M.GivesDirections(s) {
 		return false
 	}
 	order := w.M.EntryOrderInSection(meeting.ItemSection(s.Item))
 	at := slices.Index(order, meeting.SpeechKey(s.ID))
-	below := slices.DeleteFunc(slices.Clone(order[at+1:]), meeting.EntryKey.IsTypedText)
-	return at >= 0 && len(below) > 0 && w.isTypedLine(below[0])
+	return at >= 0 && slices.ContainsFunc(order[at+1:], func(key meeting.EntryKey) bool {
+		return w.isTypedLine(key) && w.M.SpeakerOfDirection(key) == s.Speaker
+	})
 }

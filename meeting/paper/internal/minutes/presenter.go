@@ -6,15 +6,13 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/lazy"
-	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/prose"
 )
 
 // minutesEntriesForPresenter returns the line that says who presented a report or a Vietnamese
 // opening. There is none unless the agenda names one person, and the secretary's text does not.
 func (w *writer) minutesEntriesForPresenter(it *meeting.Item) []Entry {
-	key, who := meeting.EntryKey("presenter/"+it.ID), w.presenterOf(it)
+	key, who := meeting.EntryKey("presenter/"+it.ID), w.PresenterOf(it)
 	isPresented := it.Part == meeting.Report || (it.Part == meeting.Opening && w.IsVietnamese())
 	isReported := len(it.Spans) > 0 && !w.omitsConfidentialItem(it)
 	if !w.concise || !isPresented || !isReported || who.Name == "" {
@@ -32,26 +30,6 @@ func (w *writer) minutesEntriesForPresenter(it *meeting.Item) []Entry {
 			w.ChooseByLanguage(prose.UpperFirst(called), called)))
 	})}
 }
-
-// presenterOf returns the one person whom the agenda names for an item, or the zero Person. An
-// office alone names nobody, and neither does someone who is marked absent.
-func (w *writer) presenterOf(it *meeting.Item) meeting.Person {
-	p, isKnown := w.M.ExpectedPresenter(it)
-	honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(it.Who)
-	fullName, office, _ := strings.Cut(prose.AsName(rest), ", ")
-	isLowerCase := func(word string) bool { return word != prose.UpperFirst(word) } // as in "Bí thư"
-	switch {
-	case severalPeoplePattern().MatchString(it.Who), isKnown && w.M.IsAway(p.Name):
-	case isKnown && strings.Contains(it.Who, p.Name):
-		return w.WithLeadershipPost(w.PersonForDocument(p))
-	case honorific != "" && !isKnown && !slices.ContainsFunc(strings.Fields(fullName), isLowerCase):
-		typed := strings.TrimSpace(strings.TrimSuffix(it.Who, rest))
-		return meeting.Person{Honorific: typed, Name: fullName, Office: office}
-	}
-	return meeting.Person{}
-}
-
-var severalPeoplePattern = lazy.Regexp(`[;&]| (?:and|và) (?i:đ/c|đồng chí|ông|bà|mr|ms|mrs|dr) `)
 
 // calledBelowHead returns p as the business of the minutes names them. Concise minutes give the
 // office only of someone whom their head does not name.

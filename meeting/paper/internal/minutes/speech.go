@@ -64,11 +64,11 @@ func (w *writer) speechesDuringItem(item meeting.ID) []*meeting.Speech {
 const minSpeechDuration = time.Second
 
 // wasSpeechTimedByMistake reports whether the speech s lasted under a second
-// and has no note, which suggests a stray key press.
+// and has no note, which suggests a stray key press. The speaker of an address may be named last.
 func wasSpeechTimedByMistake(s *meeting.Speech) bool {
 	// Elapsed does not need the current time once the speech is over.
 	timed := s.State() == meeting.SpeechOver && len(s.Spans) > 0
-	return timed && s.Elapsed(time.Time{}) < minSpeechDuration && prose.AsClause(s.Note) == ""
+	return timed && !s.IsAddress && s.Elapsed(time.Time{}) < minSpeechDuration && prose.AsClause(s.Note) == ""
 }
 
 // writeSpeech writes the speaker, the topic and the secretary's note. It writes
@@ -124,7 +124,7 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 		lead += w.Localise(lang.Text{" đang phát biểu", " is speaking"})
 	} else {
 		lead += w.Localise(lang.Text{" phát biểu", " spoke"})
-		if w.IsVietnamese() && w.introducesTypedDirections(s) {
+		if w.IsVietnamese() && w.M.GivesDirections(s) && (s.IsAddress || w.introducesTypedDirections(s)) {
 			lead += " chỉ đạo"
 		}
 		took := s.Elapsed(time.Time{}) // the speech is over, so no current time is needed

@@ -78,7 +78,7 @@ func (w *writer) cueForItem(it *meeting.Item, asks string) string {
 	}
 	presenter := prose.TextOrBlankField(name.Normalize(it.Who))
 	if part == meeting.Directing {
-		presenter = w.directingGuest(it)
+		presenter = w.directingSpeaker(it)
 	}
 	text := w.Phrase("chair."+string(part),
 		"nội dung", prose.AsClause(name.Normalize(it.Name)), "người", presenter, "có mặt", present, "tổng số", total,
@@ -110,14 +110,13 @@ func (w *writer) cuePart(it *meeting.Item) meeting.Part {
 	return cmp.Or(it.Part, meeting.Other)
 }
 
-// directingGuest returns the guest whom the agenda item names, or else the guest of honour,
-// for the middle of a sentence. There must be a guest.
-func (w *writer) directingGuest(it *meeting.Item) string {
-	guest := w.GuestsOfChair()[0]
-	if named := w.M.GuestsFor(it); len(named) > 0 && !w.NamesChair(named[0].Person.Name) {
-		guest = named[0]
+// directingSpeaker returns who is to give directions under the agenda item, for the middle of a
+// sentence. It returns a blank to fill in if the agenda does not say.
+func (w *writer) directingSpeaker(it *meeting.Item) string {
+	if p := w.PresenterOf(it); p.Name != "" {
+		return prose.WithCommaAfterOffice(prose.LowerHonorific(p.String()))
 	}
-	return prose.WithCommaAfterOffice(w.guestWithOffice(guest))
+	return prose.TextOrBlankField(name.Normalize(w.M.LeadOf(it)))
 }
 
 // guestWithOffice returns the honorific, name and office of g.

@@ -86,7 +86,7 @@ func (w *writer) writeWelcome() {
 	}
 	if w.IsVietnamese() {
 		if len(guests) > 0 {
-			w.WriteParagraphf("Kính thưa %s!", guests[0])
+			w.WriteParagraphf("Kính thưa %s!", w.joinPeople(guests))
 		}
 		w.WriteParagraph("Thưa các đại biểu!")
 	}

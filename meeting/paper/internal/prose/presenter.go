@@ -1,9 +1,11 @@
 package prose
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 )
@@ -41,3 +43,23 @@ func (w *Writer) WithLeadershipPost(p meeting.Person) meeting.Person {
 	}
 	return p
 }
+
+// PresenterOf returns the one person whom the agenda names for an item, or the zero Person. An
+// office alone names nobody, and neither does someone who is marked absent.
+func (w *Writer) PresenterOf(it *meeting.Item) meeting.Person {
+	p, isKnown := w.M.ExpectedPresenter(it)
+	honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(it.Who)
+	fullName, office, _ := strings.Cut(AsName(rest), ", ")
+	isLowerCase := func(word string) bool { return word != UpperFirst(word) } // as in "Bí thư"
+	switch {
+	case severalPeoplePattern().MatchString(it.Who), isKnown && w.M.IsAway(p.Name):
+	case isKnown && strings.Contains(it.Who, p.Name):
+		return w.WithLeadershipPost(w.PersonForDocument(p))
+	case honorific != "" && !isKnown && !slices.ContainsFunc(strings.Fields(fullName), isLowerCase):
+		typed := strings.TrimSpace(strings.TrimSuffix(it.Who, rest))
+		return meeting.Person{Honorific: typed, Name: fullName, Office: office}
+	}
+	return meeting.Person{}
+}
+
+var severalPeoplePattern = lazy.Regexp(`[;&]| (?:and|và) (?i:đ/c|đồng chí|ông|bà|mr|ms|mrs|dr) `)

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -115,8 +116,11 @@ func directionPayloads(c *ui.Context, lines []string) []meeting.Body {
 	used := meeting.CeremonyPrepared{Ceremony: c.Meeting.Ceremony}
 	used.Directions = nil
 	bodies := []meeting.Body{used}
+
+	by := lastDirectiveSpeaker(c.Meeting, c.Meeting.RunningItem())
 	for _, line := range lines {
-		n := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting), Text: line}
+		read := editor.ReviseAction(c.Meeting, meeting.Fact{Text: line}, "")
+		n := meeting.NewDirective{ID: c.NewID(), By: by, Text: read.Text, Owner: read.Owner, Due: read.Due}
 		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: n})
 	}
 	return bodies

@@ -98,7 +98,12 @@ func NewPlacedDirectiveForm(
 func directiveForm(
 	c *ui.Context, typed string, section meeting.SectionID, saved func(meeting.EntryKey) request.Request,
 ) dialog.Dialog {
-	n, lastOrigin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
+	item := c.Meeting.RunningItem()
+	if section != "" {
+		item = c.Meeting.Item(section.AgendaItemID())
+	}
+
+	n, lastOrigin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting, item)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {
 		lastOrigin = c.Meeting.Directives[last].Origin
 	}
@@ -136,20 +141,16 @@ func directiveForm(
 	return ui.QuestionForm(c.Explain, title, questions, actionAnswers{}, submit).WithDraft(ui.DirectiveDraftKey, draft)
 }
 
-// lastDirectiveSpeaker returns the likely author of a new directive (assigned
-// work): the last person to speak under an agenda item for giving directives.
-// It returns "" if nobody has spoken there. At a congress it also returns ""
-// unless such an item is running, because the congress itself then assigns the
-// work.
-func lastDirectiveSpeaker(m *meeting.Meeting) string {
-	if it := m.RunningItem(); m.Info.Form.Congress() && (it == nil || it.Part != meeting.Directing) {
+// lastDirectiveSpeaker returns the likely author of a new action under the agenda item, which may be
+// nil: the last person to speak there. It returns "" unless the item is for directions.
+func lastDirectiveSpeaker(m *meeting.Meeting, it *meeting.Item) (by string) {
+	if it == nil || it.Part != meeting.Directing {
 		return ""
 	}
-	var by string
+
 	var last time.Time
 	for _, s := range m.Speeches {
-		it := m.Item(s.Item)
-		if it == nil || it.Part != meeting.Directing || s.Withdrawn || len(s.Spans) == 0 {
+		if s.Item != it.ID || s.Withdrawn || len(s.Spans) == 0 {
 			continue
 		}
 		if from := s.Spans[len(s.Spans)-1].From; !from.Before(last) {

@@ -165,3 +165,10 @@ func (c *Context) FirstTypedMinutesTextWith(it *meeting.Item, words string) stri
 	}
 	return strings.TrimPrefix(typed+"\n"+words, "\n")
 }
+
+// AttributeToSpeaker is a request to make the text above a speech, under its agenda item, the
+// directions of its speaker.
+type AttributeToSpeaker struct{ Speech meeting.ID }
+
+// IsRequest implements [request.Request].
+func (AttributeToSpeaker) IsRequest() {}

@@ -164,7 +164,6 @@ var congressTerms = []string{
 	"bầu giữ nhiệm vụ", "bầu làm",
 	"Số lượng được chọn", "Số lượng cần bầu",
 	"chủ trì hỏi", "Đoàn Chủ tịch hỏi",
-	"Hội nghị thống nhất như sau", "Đại hội quyết nghị",
 	"Hội nghị", "Đại hội",
 }
 

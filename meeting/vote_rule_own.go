@@ -33,3 +33,22 @@ func (m *Meeting) HasOwnRule(t *Title) bool {
 	}
 	return !slices.ContainsFunc(initial, isSame) || !slices.ContainsFunc(standard, isSame)
 }
+
+// CitedSource returns the law or charter that documents may cite for the rule of the vote r. It
+// returns "" if the rule has no source, or only the one that a standard meeting type proposed.
+func (m *Meeting) CitedSource(r *Round) string {
+	if t := m.Title(r.Title); t != nil {
+		if t.Rule.Source == "" || !m.HasOwnRule(t) {
+			return ""
+		}
+		return t.Rule.Source
+	}
+
+	proposesSource := func(t Template) bool { return t.Motions.Rule.Source == r.Source }
+	isFromType := m.MotionRule != nil && m.MotionRule.Source == r.Source
+	isOwnType := m.Footing(DefaultElections, "") == Confirmed
+	if isFromType && !isOwnType && slices.ContainsFunc(standardTemplates(m.Info.Locale.Language), proposesSource) {
+		return ""
+	}
+	return r.Source
+}

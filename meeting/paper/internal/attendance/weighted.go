@@ -1,6 +1,8 @@
 package attendance
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
@@ -69,7 +71,8 @@ func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 // shares or floor areas are rounded to give their votes. The sentence starts
 // with a space. The result is "" if nothing is rounded.
 func (w *Writer) RoundingOfSharesToVotesSentence() string {
-	if w.M.Weighting.Rounding == meeting.Unrounded {
+	hasFraction := func(u *meeting.Unit) bool { return u.Stake%meeting.WholeStake != 0 }
+	if w.M.Weighting.Rounding == meeting.Unrounded || !slices.ContainsFunc(w.M.Units, hasFraction) {
 		return ""
 	}
 	return " " + w.Localise(w.M.Weighting.RoundingSentence())

@@ -30,8 +30,11 @@ func Scores(m *meeting.Meeting) []document.Document {
 		if several {
 			w.writeScoresByCriterion(meeting.SelfScored,
 				w.Localise(lang.Text{"Điểm tự chấm theo từng tiêu chí", "Members' own scores by criterion"}))
-			w.writeScoresByCriterion(meeting.CrossChecked,
-				w.Localise(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
+			caption := lang.Text{"Điểm theo từng tiêu chí", "Scores by criterion"}
+			if w.hasReviewedScores() {
+				caption = lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}
+			}
+			w.writeScoresByCriterion(meeting.CrossChecked, w.Localise(caption))
 		}
 	}
 	d := w.NewDocument(w.Phrase("names.scores"))
@@ -47,14 +50,7 @@ func Scores(m *meeting.Meeting) []document.Document {
 // member list.
 func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 	t := w.NumberedTable(4, w.Column(prose.MemberColumn, 17))
-	for _, head := range []lang.Text{
-		{"Điểm chuẩn", "Maximum"},
-		{"Điểm tự chấm", "Own score"},
-		{"Điểm thẩm định, chấm chéo", "Checked score"},
-		{"Điểm thưởng", "Bonus"},
-		{"Điểm trừ", "Penalty"},
-		{"Tổng điểm", "Total"},
-	} {
+	for _, head := range w.scoreHeadings(len(ranking) == 0) {
 		t.Columns = append(t.Columns, w.CentredColumn(head, 7))
 	}
 	t.Columns = append(t.Columns, w.CentredColumn(lang.Text{"Xếp hạng", "Rank"}, 9))
@@ -62,22 +58,75 @@ func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 	for _, r := range ranking {
 		ranks[r.Unit.ID] = r
 	}
+
 	maxPoints := w.formatMaxPoints()
+	isAdjusted, hasOnlyOwn := w.hasBonusOrPenalty(), !w.hasScoresIn(meeting.CrossChecked)
 	for _, u := range w.M.Units {
 		sum := func(kind meeting.CriterionKind, stages ...meeting.Stage) string {
 			return w.FormatPoints(w.M.Subtotal(u.ID, kind, stages...))
 		}
 		r, ranked := ranks[u.ID]
-		prose.AddNumberedRow(&t, u.Name, maxPoints, sum(meeting.Basic, meeting.SelfScored),
-			sum(meeting.Basic, meeting.CrossChecked), sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
-			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored), w.FormatPoints(r.Total, ranked),
-			w.FormatRank(r))
+		own, given := sum(meeting.Basic, meeting.SelfScored), sum(meeting.Basic, meeting.CrossChecked)
+		total := w.FormatPoints(r.Total, ranked)
+		switch { // without a bonus or penalty, the total would repeat a column
+		case isAdjusted:
+		case hasOnlyOwn:
+			total = ""
+		default:
+			given = ""
+		}
+		prose.AddNumberedRow(&t, u.Name, maxPoints, own, given,
+			sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
+			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored), total, w.FormatRank(r))
 	}
 	if len(ranking) == 0 { // to be filled in by hand
 		t.Tall = prose.SignatureRowHeight
 		return t
 	}
 	return prose.WithoutEmptyColumns(t)
+}
+
+// scoreHeadings returns the headings of the columns of figures among the totals. A column that holds
+// one criterion has the name that the secretary gave it. isBlank is true for a table without scores.
+func (w *Writer) scoreHeadings(isBlank bool) []lang.Text {
+	nameOf := func(kind meeting.CriterionKind, standard lang.Text) lang.Text {
+		isOther := func(c meeting.Criterion) bool { return c.Kind != kind }
+		criteria := slices.DeleteFunc(slices.Clone(w.M.Criteria), isOther)
+		if len(criteria) != 1 {
+			return standard
+		}
+		return lang.Same(name.Normalize(criteria[0].Name))
+	}
+
+	score, total := lang.Text{"Điểm", "Score"}, lang.Text{"Tổng điểm", "Total"}
+	switch own := nameOf(meeting.Basic, total); {
+	case isBlank, w.hasReviewedScores():
+		score = lang.Text{"Điểm thẩm định, chấm chéo", "Checked score"}
+	case !w.hasBonusOrPenalty():
+		total = own
+	case !strings.HasPrefix(own[w.Lang()], total[w.Lang()]):
+		score = own
+	}
+	return []lang.Text{
+		{"Điểm chuẩn", "Maximum"},
+		{"Điểm tự chấm", "Own score"},
+		score,
+		nameOf(meeting.Bonus, lang.Text{"Điểm thưởng", "Bonus"}),
+		nameOf(meeting.Penalty, lang.Text{"Điểm trừ", "Penalty"}), total,
+	}
+}
+
+// hasBonusOrPenalty reports whether any member has a score that is not for a basic criterion.
+func (w *Writer) hasBonusOrPenalty() bool {
+	scored := append(w.scoredIn(meeting.SelfScored, w.M.Criteria), w.scoredIn(meeting.CrossChecked, w.M.Criteria)...)
+	return slices.ContainsFunc(scored, func(c meeting.Criterion) bool { return c.Kind != meeting.Basic })
+}
+
+// hasReviewedScores reports whether a criterion was scored both by the members and by others. One
+// overall score beside their own may be a mere total, which says nothing of how it was reached.
+func (w *Writer) hasReviewedScores() bool {
+	twice := w.scoredIn(meeting.CrossChecked, w.scoredIn(meeting.SelfScored, w.M.Criteria))
+	return len(twice) > 0 && len(w.M.Criteria) > 1
 }
 
 // formatMaxPoints formats the sum of the basic criteria's maximum scores. It
@@ -119,7 +168,7 @@ func (w *Writer) FormatRank(r meeting.Ranked) string {
 // writeScoringNote explains which scores the totals use, if there are both
 // self-assessed and checked scores.
 func (w *Writer) writeScoringNote() {
-	if w.hasScoresIn(meeting.SelfScored) && w.hasScoresIn(meeting.CrossChecked) {
+	if w.hasReviewedScores() {
 		w.WriteParagraph(w.Localise(lang.Text{
 			"Tổng điểm tính theo điểm thẩm định, chấm chéo; tiêu chí nào chưa thẩm định thì tính theo điểm tự chấm.",
 			"Totals are of the checked scores and, where a criterion has not been checked, of the members' own.",

@@ -53,7 +53,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 	info, day := w.M.Info, prose.MeetingDay(w.M)
 	var chairs []string
 	for _, o := range w.M.OfficersAttending(meeting.Chair) {
-		chairs = append(chairs, w.nameInNotice(w.PersonForDocument(o.Person)))
+		chairs = append(chairs, w.PersonForDocument(o.Person).String())
 	}
 	meetingName, chairNames := w.MeetingName(info.Title), prose.WithCommaAfterOffice(prose.JoinSemicolons(chairs))
 	held := chairNames + " chủ trì "
@@ -91,8 +91,8 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 	}
 }
 
-// conclusionsIntroduction returns the Vietnamese words that lead to the given decisions in the notice.
-func (w *writer) conclusionsIntroduction(decisions []*meeting.Decision) string {
+// conclusionsIntroduction returns the Vietnamese words that lead to the decisions in the notice.
+func (w *writer) conclusionsIntroduction() string {
 	if w.MeetingType.IsStaffMeeting {
 		reports := ""
 		if len(w.heldItemsOfType(meeting.Report)) > 0 {
@@ -100,16 +100,13 @@ func (w *writer) conclusionsIntroduction(decisions []*meeting.Decision) string {
 		}
 		return w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
 	}
-	if slices.ContainsFunc(decisions, func(d *meeting.Decision) bool { return d.Heads || w.isMotionNotCarried(d) }) {
-		return w.StyleForDecisions().Localise(lang.Text{"Hội nghị kết luận như sau:", "The meeting concluded:"})
-	}
-	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
+	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị kết luận như sau:", "The meeting concluded:"})
 }
 
 // guestsInNotice returns the names of the guests who gave directions, and of the other guests.
 func (w *writer) guestsInNotice() (directing, others []string) {
 	for _, g := range w.M.GuestsAttending() {
-		guest := w.nameInNotice(w.GuestForDocument(g))
+		guest := w.GuestForDocument(g).String()
 		if w.gaveDirections(g) {
 			directing = append(directing, guest)
 		} else {
@@ -148,7 +145,7 @@ func (w *writer) attendeesForConclusionsNotice(guests []string) (attendees []str
 		if prose.HasAttended(u) && !w.Settings.Persons {
 			attendees = append(attendees, u.Name)
 		} else if prose.HasAttended(u) && !isChair {
-			attendees = append(attendees, w.nameInNotice(w.attendeeForDocument(u)))
+			attendees = append(attendees, w.attendeeForDocument(u).String())
 		}
 	}
 	switch {
@@ -229,7 +226,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	pledge, directions := w.CaptureBlocks(w.writePledgeTotal), w.CaptureBlocks(w.writeDirections)
 	assigned := w.CaptureBlocks(func() { w.writeAssignments(actions) })
 	if len(concluded) > 0 || (len(pledge)+len(directions) == 0 && len(assigned) > 0) {
-		w.WriteParagraph(w.conclusionsIntroduction(decisions))
+		w.WriteParagraph(w.conclusionsIntroduction())
 	}
 	w.WriteBlocks(slices.Concat(concluded, pledge, assigned, directions)...)
 }
@@ -423,7 +420,7 @@ func (w *writer) namesInNotice(typed string) string {
 	for s := range strings.SplitSeq(prose.AsClause(name.Normalize(typed)), ", ") {
 		switch p, ok := w.M.FindParticipantByName(s); {
 		case ok:
-			text, last = text+"; "+w.nameInNotice(w.M.PersonAsNamedInDocuments(p)), p.Person
+			text, last = text+"; "+w.M.PersonAsNamedInDocuments(p).String(), p.Person
 		case last.IsZero(): // an organisation's name may contain commas
 			text += ", " + s
 		case !name.Equal(s, last.Office):
@@ -432,15 +429,4 @@ func (w *writer) namesInNotice(typed string) string {
 	}
 	text = strings.TrimLeft(text, ";, ")
 	return w.UpperFirstUnlessName(text, text)
-}
-
-// nameInNotice returns p's name and office for an official notice. The honorific
-// is "đồng chí", unless the organisation has chosen a form of address or is a company, the
-// meeting began as an empty page, or the name starts with an academic title.
-func (w *writer) nameInNotice(p meeting.Person) string {
-	followsCustom := w.M.HouseStyle.Address == meeting.AsEntered && !w.M.HasOpenAgenda() && !w.IsCompany()
-	if followsCustom && name.LeadingAcademicTitles(p.Name) == "" {
-		p.Honorific = "đồng chí"
-	}
-	return p.String()
 }

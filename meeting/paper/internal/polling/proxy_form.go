@@ -27,10 +27,6 @@ func ProxyForm(m *meeting.Meeting) []document.Document {
 		}, writingLine))
 	}
 	w.writeProxyInstructions()
-	w.WriteParagraph(w.Localise(lang.Text{
-		"Người được ủy quyền không được ủy quyền lại. Giấy này hết hiệu lực khi người ủy quyền trực tiếp dự họp.",
-		"The proxy may not appoint anyone else. This form lapses if I attend in person.",
-	}))
 	d := w.NewDocument(w.Localise(lang.Text{"GIẤY ỦY QUYỀN", "Proxy Form"}))
 	d.Subject = w.SubjectLines()
 	hint := w.Localise(lang.Text{"(Ký, ghi rõ họ tên và ngày ký)", "(Signature and date)"})

@@ -24,6 +24,7 @@ type Formatter struct {
 	terms        []meeting.Term // the organisation's own words
 	head, deputy string         // the titles of the organisation's leaders
 	isInResult   bool           // see ForResults
+	soleOfficers soleOfficers
 
 	OmitsClockTimes bool // a time is known only if the secretary gave it
 }
@@ -32,7 +33,7 @@ type Formatter struct {
 func NewFormatter(m *meeting.Meeting) Formatter {
 	s := Formatter{
 		Locale: m.Info.Locale, Settings: m.Info.Form, MeetingType: meetingTypeOf(m.Info), times: m,
-		terms: m.HouseStyle.Terms, head: m.Info.Head, deputy: m.Info.Deputy,
+		terms: m.HouseStyle.Terms, head: m.Info.Head, deputy: m.Info.Deputy, soleOfficers: soleOfficersOf(m),
 	}
 	s.IsParty = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
 	s.isPlain = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PlainMasthead
@@ -49,10 +50,10 @@ func (s Formatter) Localise(t lang.Text, args ...any) string {
 			args[i] = s.withLocalBallotTerms(text)
 		}
 	}
-	if len(s.terms) == 0 {
+	if len(s.terms) == 0 && s.soleOfficers == (soleOfficers{}) {
 		return s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t), args...)
 	}
-	t[s.Lang()] = s.withTerms(s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t)))
+	t[s.Lang()] = s.withTerms(s.soleOfficers.rename(s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t))))
 	return t.In(s.Lang(), s.Settings.Worded(s.Lang(), args)...)
 }
 

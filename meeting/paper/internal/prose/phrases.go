@@ -18,16 +18,6 @@ var americanPhrases = phrase.Set{
 	"votes.concluded-unanimous": "{names} {result} by acclamation.",
 }
 
-// councilPhrases replaces the standard Vietnamese phrases that announce a
-// result if the meeting is a council, which is said to "agree on" (thống nhất)
-// a result.
-var councilPhrases = phrase.Set{
-	"votes.concluded":            "Hội đồng thống nhất {kết quả}: {tên}.",
-	"votes.concluded-order":      "Hội đồng thống nhất {kết quả}, theo số phiếu từ cao xuống thấp: {tên}.",
-	"votes.concluded-order-open": "Hội đồng thống nhất {kết quả}, theo số tán thành từ cao xuống thấp: {tên}.",
-	"votes.total":                "Kết quả chung: Hội đồng thống nhất {kết quả}: {tên}.",
-}
-
 // partyPhrases replaces the standard Vietnamese phrases that differ in the
 // Party's documents.
 var partyPhrases = phrase.Set{
@@ -78,9 +68,6 @@ func (w *Writer) StandardTemplate(key string) string {
 	if american, ok := americanPhrases[key]; ok && w.American() {
 		text[lang.English] = american
 	}
-	if council, ok := councilPhrases[key]; ok && w.MeetingType.IsCouncil {
-		text[lang.Vietnamese] = council
-	}
 	if party, ok := partyPhrases[key]; ok && w.IsParty && !w.MeetingType.IsCongress {
 		text[lang.Vietnamese] = party
 	}
@@ -90,14 +77,8 @@ func (w *Writer) StandardTemplate(key string) string {
 	if own, ok := w.OwnPhrases[key]; ok {
 		text[w.Lang()] = own
 	}
-	if role, isTitle := signingRoles[key]; isTitle && w.IsCompany() && len(w.M.OfficersAttending(role)) <= 1 {
-		return w.withTerms(text[w.Lang()]) // one person is no presidium or secretariat to sign for
-	}
 	return w.styleOfPhrase(key).Localise(text)
 }
-
-// signingRoles maps the keys of the titles of signature blocks to the officers who sign there.
-var signingRoles = map[string]meeting.Role{"signatures.chair": meeting.Chair, "signatures.secretary": meeting.Secretary}
 
 // leadLabel is the Vietnamese word for a chair that many offices prefer to "chủ tọa".
 const leadLabel = "chủ trì"

@@ -11,12 +11,15 @@ func MethodNameOf(r *meeting.Round) lang.Text {
 	if r.Method == meeting.ShowOfHands && r.Consensus != nil {
 		return lang.Text{"biểu quyết", "vote"}
 	}
-	return MethodName(r.Method)
+	return MethodName(r)
 }
 
-// MethodName returns the name of the voting method m.
-func MethodName(m meeting.Method) lang.Text {
-	switch {
+// MethodName returns the name of the voting method of r. A weighted ballot is not called secret,
+// because each ballot paper has its voter's card number and signature.
+func MethodName(r *meeting.Round) lang.Text {
+	switch m := r.Method; {
+	case m.Secret() && r.Rule.Weighted:
+		return NounForVotingMethod(m)
 	case m.Secret():
 		return lang.Text{"bỏ phiếu kín", "secret ballot"}
 	case m == meeting.Poll:

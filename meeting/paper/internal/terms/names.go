@@ -15,7 +15,7 @@ func (w *Writer) VoteName(r *meeting.Round) string {
 	if r.Title == "" {
 		return w.Localise(MethodNameOf(r)) + ": " + prose.AsClause(r.Subject)
 	}
-	method := MethodName(r.Method)
+	method := MethodName(r)
 	if w.M.Footing(meeting.DefaultSecrecy, r.ID) == meeting.OnlyProposed { // nobody said that it was secret
 		method = NounForVotingMethod(r.Method)
 	}

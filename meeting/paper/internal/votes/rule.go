@@ -141,14 +141,14 @@ func (w *Writer) RuleSentence(r *meeting.Round) string {
 }
 
 // ruleSourceClause cites the regulation behind the rule of the vote r, in the
-// form ". Source: …". It returns "" if no regulation is given, or if it was no
+// form ". Source: …". It returns "" if the secretary chose none, or if it was no
 // longer in force.
 func (w *Writer) ruleSourceClause(r *meeting.Round) string {
-	t := w.M.Title(r.Title)
-	if t == nil || prose.AsClause(t.Rule.Source) == "" || meeting.Outlived(t.Rule.Source, r.Opened.In(w.Zone())) {
+	source := w.M.CitedSource(r)
+	if r.Title == "" || prose.AsClause(source) == "" || meeting.Outlived(source, r.Opened.In(w.Zone())) {
 		return ""
 	}
-	return w.Localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, prose.AsClause(t.Rule.Source))
+	return w.Localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, prose.AsClause(source))
 }
 
 // writeVotesNeeded writes how many votes a candidate needs in r, and which

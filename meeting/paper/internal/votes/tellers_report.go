@@ -71,7 +71,7 @@ func (w *Writer) roundWithoutBallotSentence(r *meeting.Round) string {
 		return ""
 	}
 	return w.Localise(lang.Text{"Lần này %s, không bỏ phiếu.", "This round was by %s, without ballot papers."},
-		terms.MethodName(r.Method))
+		terms.MethodName(r))
 }
 
 // reopenedNominationsSentences says that nominations were reopened before the round r, and names the

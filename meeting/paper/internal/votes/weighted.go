@@ -121,7 +121,7 @@ func (w *Writer) explainWeightedResult(r *meeting.Round) string {
 // that says where the voting rule for the motion r comes from. It returns "" if
 // no source was given, and in concise minutes.
 func (w *Writer) votingRuleCitationSentence(r *meeting.Round) string {
-	source := prose.AsClause(r.Source)
+	source := prose.AsClause(w.M.CitedSource(r))
 	if source == "" || w.Concise {
 		return ""
 	}

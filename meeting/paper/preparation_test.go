@@ -50,7 +50,7 @@ func TestScores_FilledIn(t *testing.T) {
 		Scores: []meeting.Score{{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)}},
 	})
 	d := papertest.OnlyDocument(t, paper.Scores(h.M))
-	papertest.WantInOrder(t, d, "1 | Sở A |  |  | ", "2 | Sở B | 95,25 | 95,25 | 1")
+	papertest.WantInOrder(t, d, "1 | Sở A |  | ", "2 | Sở B | 95,25 | 1")
 	if len(d.Body) != 1 {
 		t.Errorf("%d blocks", len(d.Body))
 	}

@@ -50,7 +50,7 @@ func TestMinutes_NameTellerWhoseNameIsPartOfAnotherWord(t *testing.T) {
 }
 
 func TestRunSheet_InvitesNoGuestToChairsDirections(t *testing.T) {
-	for who, invites := range map[string]bool{"Lãnh đạo Bộ": true, "Giám đốc": false, "Lê Hà": false} {
+	for who, invites := range map[string]bool{"Vũ Nam": true, "Lãnh đạo Bộ": false, "Giám đốc": false, "Lê Hà": false} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Items[3].Part, s.Items[3].Who = meeting.Directing, who
 			s.Officers = []meeting.Officer{

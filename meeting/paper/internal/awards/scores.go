@@ -92,8 +92,11 @@ func (w *Writer) scoreHeadings(isBlank bool) []lang.Text {
 	nameOf := func(kind meeting.CriterionKind, standard lang.Text) lang.Text {
 		isOther := func(c meeting.Criterion) bool { return c.Kind != kind }
 		criteria := slices.DeleteFunc(slices.Clone(w.M.Criteria), isOther)
-		if len(criteria) != 1 {
+		switch firstWord, _, _ := strings.Cut(standard[w.Lang()], " "); {
+		case len(criteria) != 1:
 			return standard
+		case kind != meeting.Basic && !strings.HasPrefix(criteria[0].Name, firstWord): // is it added or taken off?
+			return lang.Same(w.criterionLabel(criteria[0]))
 		}
 		return lang.Same(name.Normalize(criteria[0].Name))
 	}

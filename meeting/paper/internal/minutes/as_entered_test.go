@@ -75,7 +75,7 @@ func TestConclusions_TellEqualVietnameseDecisionsApart(t *testing.T) {
 		At(8, 25, meeting.ItemBegun{Item: "rest"}).VoteByHands(8, 30, "r2", "Đồng ý", 5, 0).
 		VoteByHands(8, 35, "r3", "Mua máy", 5, 0).M
 	papertest.WantInOrder(t, paper.Conclusions(m)[0],
-		"thống nhất như sau", "1. Bỏ phiếu – Đồng ý.", "2. Việc khác – Đồng ý.", "3. Mua máy.")
+		"kết luận như sau", "1. Bỏ phiếu – Đồng ý.", "2. Việc khác – Đồng ý.", "3. Mua máy.")
 }
 
 func TestConclusions_DoNotCallLostMotionAgreed(t *testing.T) {

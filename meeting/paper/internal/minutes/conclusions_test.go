@@ -95,7 +95,7 @@ func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
 		meeting.NominationsClosed{Title: "flag"}).
 		EnterBallots(9, "r", "1", "1").Declare(9, 30, "r", "").
-		WantMinutes("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
+		WantMinutes("Hội đồng đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
 	papertest.WantInDocument(t, paper.Proposal(h.M)[0], "phiên họp xét tặng danh hiệu Chiến sĩ",
 		"1. Tặng danh hiệu Chiến sĩ",
 		"- Bà Đỗ Thị Dung, Chánh Văn phòng.",

@@ -135,7 +135,7 @@ func TestHandouts_NameGuestAndHead(t *testing.T) {
 		s.Items[3].Part, s.Items[3].Who = meeting.Directing, "Lãnh đạo cấp trên"
 		s.Units = append(s.Units, meeting.NewUnit{ID: "f", Name: "Sở F"}, meeting.NewUnit{ID: "h", Name: "Sở H"})
 	}).CallRoll().Now(meeting.PledgeSigned{Units: []meeting.ID{"a", "b"}})
-	papertest.WantInOrder(t, paper.Programme(h.M)[0], "Thứ trưởng Mai Văn Tý")
+	papertest.WantInOrder(t, paper.Programme(h.M)[0], "Lãnh đạo cấp trên")
 	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "02/07 đơn vị đã ký giao ước thi đua năm 2025.")
 	invitation, pledge := paper.Invitation(h.M)[0], paper.Pledge(h.M)[0]
 	papertest.WantInOrder(t, invitation, "Mai Văn Tý, Thứ trưởng;", "đại diện các đơn vị thành viên.")

@@ -12,8 +12,8 @@ import (
 // Texts about a combined ballot paper and each vote on it.
 var (
 	combinedPaperFormat = lang.Text{
-		"Hội nghị %[3]s chung trên một phiếu cho %[1]s nội dung: %[2]s. Mỗi nội dung được kiểm riêng.",
-		"One ballot paper was used for %[1]s votes, each counted separately: %[2]s.",
+		"Hội nghị bỏ phiếu chung trên một phiếu cho %s nội dung: %s. Mỗi nội dung được kiểm riêng.",
+		"One ballot paper was used for %s votes, each counted separately: %s.",
 	}
 	CombinedPaperCountsFormat = lang.Text{"Số phiếu phát ra: %s; thu về: %s.", "Papers issued %s, returned %s."}
 	PartPaperCountsFormat     = lang.Text{
@@ -35,8 +35,7 @@ func (w *Writer) WriteCombinedPaperNote(r *meeting.Round) {
 		papers = cmp.Or(w.describePapersIssuedAndReturned(part), papers)
 	}
 	w.WriteParagraphf("%s %s %s",
-		w.StyleForDecisions().Localise(combinedPaperFormat, w.FormatCount(len(titles)), prose.JoinSemicolons(titles),
-			w.methodName(r)),
+		w.StyleForDecisions().Localise(combinedPaperFormat, w.FormatCount(len(titles)), prose.JoinSemicolons(titles)),
 		w.attendanceAtVoteSentences(r), papers)
 	w.describedSheets = append(w.describedSheets, r.Sheet)
 }

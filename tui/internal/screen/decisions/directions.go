@@ -111,17 +111,25 @@ func splitDirections(typed string) (lines []string) {
 }
 
 // directionPayloads returns the event payloads that use up the prepared directions, and
-// record each line as an action that the last speaker assigned.
+// record each line as an action that the last speaker assigned, with the owner and date that it names.
 func directionPayloads(c *ui.Context, lines []string) []meeting.Body {
 	used := meeting.CeremonyPrepared{Ceremony: c.Meeting.Ceremony}
 	used.Directions = nil
 	bodies := []meeting.Body{used}
 
 	by := lastDirectiveSpeaker(c.Meeting, c.Meeting.RunningItem())
+	var details meeting.MinutesEdited // it also notes that her words give them, so that they print once
 	for _, line := range lines {
-		read := editor.ReviseAction(c.Meeting, meeting.Fact{Text: line}, "")
-		n := meeting.NewDirective{ID: c.NewID(), By: by, Text: read.Text, Owner: read.Owner, Due: read.Due}
+		n := meeting.NewDirective{ID: c.NewID(), By: by, Text: line}
 		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: n})
+		if read := editor.ReviseAction(c.Meeting, meeting.Fact{Text: line}, ""); read.Owner+read.Due != "" {
+			edit := meeting.EntryEdit{Key: meeting.ActionKey(n.ID), EntryWording: meeting.EntryWording{Fact: read}}
+			details.Entries = append(details.Entries, edit)
+		}
+	}
+
+	if details.Entries != nil {
+		bodies = append(bodies, details)
 	}
 	return bodies
 }

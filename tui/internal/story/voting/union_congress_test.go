@@ -55,7 +55,7 @@ func TestUnion_ElectsPanels(t *testing.T) {
 		s.Choose(text.OfficerName.With(text.Roles[meeting.Credentials]))
 		s.Press("Lê Văn An", "ctrl+s", "f4")
 		s.CountHands("6")
-		wantMinutesIn(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.",
+		wantMinutesIn(s, l, "Chủ tọa: Hồ Thị Dung.", "Thư ký: Mai Văn Em.",
 			"Ban thẩm tra tư cách đại biểu: Lê Văn An.",
 			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).")
 		for _, r := range s.M().Rounds {

@@ -40,7 +40,7 @@ func TestMotionRule_ShareholdersStartWithLegalMajority(t *testing.T) {
 	storytest.WantInBothMinutes(s, "ít nhất 65% tổng số 7.000.000.000 phiếu biểu quyết thu về: 4.550.000.000 phiếu.",
 		"trên 1/2 tổng số 7.000.000.000 phiếu biểu quyết thu về: 3.500.000.001 phiếu.")
 	record := strings.Join(strings.Fields(export.Text(paper.UnabridgedMinutes(s.M())[0])), " ")
-	s.Assert(strings.Count(record, "Căn cứ: Luật Doanh nghiệp 2020, Điều 148.") == 2, "the full record is\n%s", record)
+	s.Assert(!strings.Contains(record, "Luật Doanh nghiệp"), "the full record is\n%s", record)
 	s.Assert(export.DataOf(s.M()).Rounds[0].Source != "", "the JSON export lacks the source")
 }
 

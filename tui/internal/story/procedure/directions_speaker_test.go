@@ -1,0 +1,134 @@
+package procedure_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// twoGuests returns a reporter, and then a deputy minister.
+func twoGuests() []meeting.Guest {
+	return []meeting.Guest{
+		{ID: "reporter", Person: meeting.Person{Name: "Hồ Văn Tin", Office: "Phóng viên"}},
+		{ID: "leader", Person: meeting.Person{Name: "Mai Văn Khách", Office: "Thứ trưởng"}},
+	}
+}
+
+// atDirections opens a conference at its item for directions, which has the given presenter.
+func atDirections(t *testing.T, presenter string, more ...meeting.Body) *story.Story {
+	t.Helper()
+	created := story.WithSetup(meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), func(s *meeting.Setup) {
+		s.Guests, s.Titles = twoGuests(), nil
+		s.Units[1].Name, s.Units[1].Representative = "Vụ Hai", meeting.Person{Name: "An Văn Hai", Office: "Vụ trưởng"}
+		s.Items = []meeting.NewItem{
+			{ID: "directions", Name: "Phát biểu chỉ đạo", Part: meeting.Directing, Who: presenter},
+			{ID: "other", Name: "Việc khác", Part: meeting.Other},
+		}
+	})
+	return story.OpenIn(t, lang.English, append(openingEvents(created, false), more...))
+}
+
+func wantAssigners(s *story.Story, want ...string) {
+	s.T.Helper()
+	m := s.M()
+	s.Assert(len(m.Directives) == len(want), "there are %d actions", len(m.Directives))
+	for i, d := range m.Directives {
+		by, _, _ := strings.Cut(m.AssignerOf(d), ",")
+		s.Assert(by == want[i], "%q is assigned by %q", d.Text, by)
+	}
+}
+
+func TestDirections_ProposeOnlyOneNamedPresenter(t *testing.T) {
+	t.Parallel()
+	for _, presenter := range []string{"", "Lãnh đạo cấp trên", "Đ/c Mai Văn Khách; Đ/c An Văn Hai"} {
+		s := atDirections(t, presenter)
+		s.WantNoEvents(func() { s.Press("f4", "enter") })
+		s.Want("Hồ Văn Tin", "Mai Văn Khách", "An Văn Hai")
+	}
+	for _, presenter := range []string{"Mai Văn Khách", "An Văn Hai"} {
+		s := atDirections(t, "Đ/c "+presenter).Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4")
+		wantAssigners(s, presenter)
+	}
+}
+
+func TestDirections_IncludeTextTypedBeforeSpeakerIsNamed(t *testing.T) {
+	t.Parallel()
+	s := atDirections(t, "").Press("Cần nhân rộng các điển hình.", "enter", "Khen thưởng phải thực chất.")
+	s.Press("f4", "khach", "enter", "Làm ngay.", "f4")
+	wantAssigners(s, "Mai Văn Khách", "Mai Văn Khách", "Mai Văn Khách")
+	wantPrinted(t, s, "Mai Văn Khách, Thứ trưởng, phát biểu chỉ đạo: Cần nhân rộng các điển hình. "+
+		"Khen thưởng phải thực chất. Làm ngay.")
+}
+
+func TestDirections_WrongSpeakerIsUndone(t *testing.T) {
+	t.Parallel()
+	s := atDirections(t, "").Press("Cần nhân rộng các điển hình.", "f4", "ho van tin", "enter")
+	for presses := 0; len(s.M().Speeches) > 0; presses++ {
+		s.Assert(presses < 3, "undo does not remove the speaker")
+		s.Press("ctrl+z")
+	}
+	wantAssigners(s.Press("f4", "khach", "enter"), "Mai Văn Khách")
+}
+
+func TestDirections_LeaveOutActionUnderAnotherItem(t *testing.T) {
+	t.Parallel()
+	s := atDirections(t, "Mai Văn Khách").Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4")
+	storytest.PressNextUntil(s, "Start item 2")
+	s.Press("f4").Choose(text.DirectiveAdd).Press("Đặt phòng họp.", "f4")
+	wantAssigners(s, "Mai Văn Khách", "")
+}
+
+func TestDirections_KeepSpeakerIfPraiseBecomesText(t *testing.T) {
+	t.Parallel()
+	s := atDirections(t, "").Press("f4", "khach", "enter", "Biểu dương kết quả của Cụm.", "f4")
+	s.Choose(text.MinutesEdit).Press("ctrl+f", "dương kết", "esc", "ctrl+e", "ordinary text", "enter", "esc")
+	wantAssigners(s)
+	wantPrinted(t, s, "Dự và chỉ đạo: Mai Văn Khách", "phát biểu chỉ đạo", "Thứ trưởng (để báo cáo)")
+}
+
+func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
+	t.Parallel()
+	const direction = "Giao Vụ Hai trình sửa đổi tiêu chí trước ngày 31/3/2021."
+	prepared := meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{direction}}}
+	fromForm := atDirections(t, "Mai Văn Khách", prepared).Press("f4", "enter")
+	for presses := 0; presses < 3 && fromForm.App.Controls().Dialog() == nil; presses++ {
+		fromForm.Press("f4")
+	}
+	typed := atDirections(t, "Mai Văn Khách").Press("f4", "enter", direction, "f4")
+
+	for _, s := range []*story.Story{typed, fromForm.Press("ctrl+s")} {
+		wantAssigners(s, "Mai Văn Khách")
+		d := s.M().Directives[0]
+		s.Assert(d.Owner == "Vụ Hai" && d.Due == "2021-03-31", "the action is %+v", d)
+		wantPrinted(t, s, direction, "!Vụ Hai: Giao")
+		storytest.WantOnceInDocument(t, paper.Conclusions(s.M()), "sửa đổi tiêu chí")
+	}
+}
+
+func TestOwnAgenda_GivesReplyAndClosingNoDirections(t *testing.T) {
+	t.Parallel()
+	s := planOwnAgenda(t, "year-end", "1. Phát biểu chỉ đạo", "2. Tiếp thu ý kiến chỉ đạo",
+		"3. Tiếp thu ý kiến chỉ đạo, bế mạc").Press("f4")
+	for i, want := range []meeting.Part{meeting.Directing, meeting.Other, meeting.Closing} {
+		it := s.M().Items[i]
+		s.Assert(it.Part == want, "%q has the type %q", it.Name, it.Part)
+	}
+}
+
+func TestPledge_NamesOnlyChosenWitness(t *testing.T) {
+	t.Parallel()
+	s := planWithOwnLists(t, meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), false)
+	pledge := func() string { return storytest.MarkdownText(t, paper.Pledge(s.M())[0]) }
+	s.Assert(!strings.Contains(pledge(), "Tin") && !strings.Contains(pledge(), "Khách"), "%s", pledge())
+
+	storytest.OpenChecklistRow(s.Show(ui.AgendaScreen), text.PreparePledge).Press("tab", "khach", "f4")
+	storytest.WantDocument(t, paper.Pledge(s.M()), "Mai Văn Khách", "Thứ trưởng")
+	storytest.WantDocument(t, paper.RunSheet(s.M()), "Mai Văn Khách, Thứ trưởng, chứng kiến")
+}

@@ -1,0 +1,103 @@
+package procedure_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
+	t.Parallel()
+	emptied := []string{"shift+tab", "ctrl+u"}
+	for _, c := range []struct {
+		lang lang.Lang
+		kind string
+		keys []string
+		want string
+	}{
+		{lang.English, "board", nil, "Present (3 of 3 members; quorum 2)"},
+		{lang.English, "board", []string{"shift+tab", "3"}, "Present (3 of 3 members; quorum 3)"},
+		{lang.English, "board", emptied, "Present (3 of 3 members):"},
+		{lang.Vietnamese, "cong doan", nil, "đủ điều kiện tiến hành"},
+		{lang.Vietnamese, "cong doan", emptied, "Có mặt 03/03"},
+	} {
+		s := story.OpenIn(t, c.lang, nil).Press("enter", c.kind, "enter", "f4", "Kite Club")
+		s.WantText(text.NewQuorum)
+		s.Press(c.keys...).Press("f4", "f4").Paste("Ada Reed\nBen Holt\nCy Marsh")
+		m := storytest.LastMeeting(s.Press("f4").Show(ui.AttendanceScreen).Press("ctrl+a"))
+		for _, it := range m.Items {
+			storytest.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
+		}
+
+		minutes := storytest.MinutesAsMarkdown(t, m)
+		claimsQuorum := strings.Contains(minutes, "uorum") || strings.Contains(minutes, "điều kiện tiến hành")
+		s.Assert(strings.Contains(minutes, c.want) && claimsQuorum != m.Info.QuorumRule().IsNone(), "%s", minutes)
+	}
+}
+
+func TestChecklist_OffersUnseenQuorum(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, meetingOfType(standardType(meeting.Britain, "board"), meeting.ConciseMinutes))
+	storytest.OpenChecklistRow(s, text.PrepareQuorum).Press("f4")
+	s.Assert(s.M().Footing(meeting.DefaultQuorum, "") == meeting.Confirmed, "the quorum is not confirmed")
+}
+
+func TestMembership_ComesFromListAndNotFromThosePresent(t *testing.T) {
+	t.Parallel()
+	created := story.WithSetup(meetingOfType(standardType(meeting.Britain, "board"), meeting.ConciseMinutes),
+		func(s *meeting.Setup) { s.Units = nil })
+	s := story.OpenIn(t, lang.English, created).Show(ui.AttendanceScreen).Choose(text.UnitAdd).Press("Ada Reed", "f4")
+	s.Assert(s.M().Footing(meeting.DefaultMembership, "") == meeting.Confirmed, "the list is not the membership")
+
+	page := storytest.LastMeeting(storytest.TypeOnEmptyPage(t, lang.English, "Present: Ada Reed, Ben Holt"))
+	s.Assert(len(page.Units) == 2 && !page.HasListedTotal(), "the page has a total of %d", len(page.Units))
+}
+
+func TestDocuments_MakeNoClaimOfTheirOwn(t *testing.T) {
+	t.Parallel()
+	const everywhere = `thống nhất|đoàn chủ tịch|đoàn thư ký|đồng chí|Căn cứ: (Điều lệ|Luật|Thông tư|Nghị định)|` +
+		`làm tròn|rounded|ủy quyền lại|lapses|đủ điều kiện tiến hành|quorum was`
+	forEachStandardType(t, func(t *testing.T, kind meeting.Template) {
+		m := holdWithVotes(t, planWithOwnLists(t, meetingOfType(kind, meeting.FullRecord), false).M())
+		claims := "(?i)" + everywhere
+		if m.Rounds[0].Rule.Weighted && m.Round("kettle").Rule.Weighted {
+			claims += "|phiếu kín|secret ballot"
+		}
+
+		documents := documentsOf(t, m, paper.SetToSign, paper.SetToSend)
+		for _, d := range paper.ProxyForm(m) {
+			documents[d.File] = storytest.MarkdownText(t, d)
+		}
+		for file, content := range documents {
+			storytest.CheckNoMatch(t, regexp.MustCompile(claims), file, content)
+		}
+	})
+}
+
+func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
+	t.Parallel()
+	for columns, want := range map[string]string{
+		"Tổng điểm":                  "Tổng điểm",
+		"Điểm tự chấm":               "Điểm tự chấm",
+		"Điểm tự chấm\tTổng điểm":    "Điểm tự chấm | Tổng điểm",
+		"Điểm chuyên môn\tĐiểm cộng": "Điểm chuyên môn | Điểm cộng | Tổng điểm",
+	} {
+		scores := strings.Repeat("\t9", 1+strings.Count(columns, "\t"))
+		s := storytest.OpenOfType(t, lang.Vietnamese, "year-end",
+			"Tên đơn vị\t"+columns, "Vụ Một"+scores, "Vụ Hai"+scores)
+		for presses := 0; len(s.M().Units) == 0; presses++ {
+			s.Assert(presses < 3, "%q was not imported", columns)
+			s.Press("f4")
+		}
+		sheet := storytest.MarkdownText(t, paper.Scores(s.M())[0])
+		s.Assert(strings.Contains(sheet, "ơn vị | "+want+" | Xếp hạng") && !strings.Contains(sheet, "chéo"), "%s", sheet)
+	}
+}

@@ -70,6 +70,7 @@ var (
 
 // Texts for the majority of a motion.
 var (
+	MostVotesWin   = lang.Text{"Lấy theo số phiếu từ cao xuống thấp.", "The most votes win."}
 	MajorityIs     = lang.Text{"Cần đạt: %s", "To pass: %s"}
 	MajorityChange = lang.Text{"đổi tỷ lệ cần đạt", "change the majority"}
 )

@@ -71,8 +71,7 @@ func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 // shares or floor areas are rounded to give their votes. The sentence starts
 // with a space. The result is "" if nothing is rounded.
 func (w *Writer) RoundingOfSharesToVotesSentence() string {
-	hasFraction := func(u *meeting.Unit) bool { return u.Stake%meeting.WholeStake != 0 }
-	if w.M.Weighting.Rounding == meeting.Unrounded || !slices.ContainsFunc(w.M.Units, hasFraction) {
+	if !w.RoundsAnyStake() {
 		return ""
 	}
 	return " " + w.Localise(w.M.Weighting.RoundingSentence())
@@ -110,4 +109,10 @@ func (w *Writer) CountedByHoldingSentence() string {
 		" Số dự họp tính theo phần sở hữu: người có nhiều phần được tính mỗi phần một lần.",
 		" Attendance is counted by holding: a person with several holdings counts once for each.",
 	})
+}
+
+// RoundsAnyStake reports whether any member's shares or floor area are rounded to give their votes.
+func (w *Writer) RoundsAnyStake() bool {
+	hasFraction := func(u *meeting.Unit) bool { return u.Stake%meeting.WholeStake != 0 }
+	return w.M.Weighting.Rounding != meeting.Unrounded && slices.ContainsFunc(w.M.Units, hasFraction)
 }

@@ -27,7 +27,7 @@ func TestCongress_HasPresidium(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội").CountHands(9, 36, "m4", 6, 0, 0)
 	h.WantMinutes("Đoàn Chủ tịch: Ông Trần Văn An, Quản đốc; Bà Nguyễn Thị Hạnh, Kế toán.", "Thư ký: ",
 		"được bổ sung làm đại biểu",
-		"Trúng cử Ban Chấp hành: ", "Bầu Ban Chấp hành gồm 02 đồng chí").
+		"Trúng cử Ban Chấp hành: ", "Bầu Ban Chấp hành gồm 02 người").
 		WantNotInMinutes("Đoàn Thư ký", "cá nhân", "giữ nhiệm vụ", "làm thành viên")
 	if s := paper.Minutes(h.M).Signatures; len(s) != 2 || s[1].Office != "TM. ĐOÀN CHỦ TỊCH" {
 		t.Errorf("signed by %+v", s)

@@ -98,7 +98,7 @@ func (w *writer) registrationTable(q meeting.Quorum) document.Table {
 	}
 	total := w.Localise(lang.Text{"Tổng cộng", "Total"})
 	t.Rows = append(t.Rows, []string{"", total, stakes.Format(w.Lang()), w.FormatVotes(votes), "", "", ""})
-	if weighting.Rounding == meeting.Unrounded {
+	if !w.attendance.RoundsAnyStake() {
 		return prose.WithColumns(t, []bool{true, true, false, true, true, true, true})
 	}
 	return t

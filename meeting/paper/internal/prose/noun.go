@@ -7,6 +7,7 @@ import "thuky/meeting/lang"
 var (
 	MembersNoun     = lang.Text{"đơn vị", "candidate(s)"}
 	IndividualsNoun = lang.Text{"cá nhân", "candidate(s)"}
+	PeopleNoun      = lang.Text{"người", "candidate(s)"}
 	ComradesNoun    = lang.Text{"đồng chí", "candidate(s)"}
 	CollectivesNoun = lang.Text{"tập thể", "candidate(s)"}
 	MixedNoun       = lang.Text{"tập thể, cá nhân", "candidate(s)"}
@@ -14,4 +15,6 @@ var (
 )
 
 // NamesPeople reports whether noun is one of those for individuals.
-func NamesPeople(noun lang.Text) bool { return noun == IndividualsNoun || noun == ComradesNoun }
+func NamesPeople(noun lang.Text) bool {
+	return noun == IndividualsNoun || noun == ComradesNoun || noun == PeopleNoun
+}

@@ -2,6 +2,7 @@ package terms
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -13,7 +14,7 @@ import (
 func (w *Writer) NomineeNoun(t *meeting.Title) lang.Text {
 	candidates := make([]meeting.Candidate, len(t.Nominees))
 	for i, n := range t.Nominees {
-		candidates[i] = meeting.Candidate{Name: n.Name, Unit: n.Unit}
+		candidates[i] = meeting.Candidate{Name: w.M.NomineeName(n), Unit: n.Unit}
 	}
 	return w.ChooseCandidateNoun(t, candidates...)
 }
@@ -28,7 +29,7 @@ func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Can
 	case w.MeetingType.IsCongress && t.Office != meeting.Award && (t.Rule.Weighted || w.IsCompany()):
 		return prose.IndividualsNoun // shareholders do not call each other comrades
 	case w.MeetingType.IsCongress && w.Settings.Persons && t.Office != meeting.Award:
-		return prose.ComradesNoun
+		return w.PeopleNoun(candidates)
 	case recipients == meeting.Individuals:
 		return prose.IndividualsNoun
 	case allMembers && !w.Settings.Persons:
@@ -39,6 +40,15 @@ func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Can
 		return prose.IndividualsNoun
 	}
 	return prose.NeutralNoun
+}
+
+// PeopleNoun returns the noun for candidates who are people. They are "đồng chí" if that is their
+// address, and otherwise "người".
+func (w *Writer) PeopleNoun(candidates []meeting.Candidate) lang.Text {
+	if len(candidates) > 0 && strings.HasPrefix(w.ShortNameForSentence(candidates[0].Name), "đồng chí ") {
+		return prose.ComradesNoun
+	}
+	return prose.PeopleNoun
 }
 
 // CandidateNames returns the names of the candidates in the vote r, in ballot

@@ -124,10 +124,7 @@ func (w *Writer) candidateNoun(r *meeting.Round) string {
 	if !w.IsVietnamese() || noun != prose.IndividualsNoun || !isPost {
 		return w.Localise(noun)
 	}
-	if strings.HasPrefix(w.ShortNameForSentence(r.Candidates[0].Name), "đồng chí ") {
-		return "đồng chí"
-	}
-	return "người"
+	return w.terms.PeopleNoun(r.Candidates)[lang.Vietnamese]
 }
 
 // consensusQuestionSentence returns the question that the chair asked about the candidates in r,

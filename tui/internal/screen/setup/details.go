@@ -266,6 +266,9 @@ func detailsFormAt(c *ui.Context, first lang.Text, labels []lang.Text) dialog.Di
 		return c.CheckedRecordWithDefaults(b, marks)
 	}
 	form = newDetailsForm(c, text.InfoName, questions, submit)
+	if slices.Contains(labels, text.NewQuorum) { // saving confirms it, even if it is unchanged
+		form.Required()
+	}
 	return form.AcceptUnchanged(len(labels) > 0)
 }
 

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
@@ -199,7 +201,7 @@ func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) sta
 		case winnersOnly:
 			return c.T(text.StatedHint)
 		}
-		return hint
+		return strings.TrimSpace(majorityNote(c, rule, m) + " " + hint)
 	})
 	return q
 }
@@ -313,4 +315,21 @@ func weightingNotice(c *ui.Context, rule meeting.Rule) string {
 // counting a "none of these" option.
 func candidateCount(t *meeting.Title, next meeting.Next) int {
 	return len((&meeting.Round{Title: t.ID, Candidates: next.Candidates}).Standing())
+}
+
+// majorityNote returns a sentence with what a candidate needs under rule, if the vote is by the
+// given method. It returns "" for general consent, which has no count.
+func majorityNote(c *ui.Context, rule meeting.Rule, method meeting.Method) string {
+	if method == meeting.Consensus {
+		return ""
+	}
+
+	majority := nominations.WithMethod(rule, method).Rule
+	switch {
+	case !ballot.UsesMajority(majority):
+		return text.Capitalise(text.FormatRuleShort(c, method, majority)) + "."
+	case majority.Threshold.Num == 0:
+		return c.T(text.MostVotesWin)
+	}
+	return c.T(text.MajorityIs, paper.RequiredShare(c, method, majority)) + "."
 }

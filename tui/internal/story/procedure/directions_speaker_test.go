@@ -63,7 +63,7 @@ func TestDirections_IncludeTextTypedBeforeSpeakerIsNamed(t *testing.T) {
 	s := atDirections(t, "").Press("Cần nhân rộng các điển hình.", "enter", "Khen thưởng phải thực chất.")
 	s.Press("f4", "khach", "enter", "Làm ngay.", "f4")
 	wantAssigners(s, "Mai Văn Khách", "Mai Văn Khách", "Mai Văn Khách")
-	wantPrinted(t, s, "Mai Văn Khách, Thứ trưởng, phát biểu chỉ đạo: Cần nhân rộng các điển hình. "+
+	wantPrinted(t, s, "Mai Văn Khách phát biểu chỉ đạo: Cần nhân rộng các điển hình. "+
 		"Khen thưởng phải thực chất. Làm ngay.")
 }
 

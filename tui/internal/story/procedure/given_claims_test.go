@@ -30,7 +30,7 @@ func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
 		{lang.Vietnamese, "cong doan", emptied, "Có mặt 03/03"},
 	} {
 		s := story.OpenIn(t, c.lang, nil).Press("enter", c.kind, "enter", "f4", "Kite Club")
-		s.WantText(text.NewQuorum)
+		s.Want(text.NewQuorum[c.lang])
 		s.Press(c.keys...).Press("f4", "f4").Paste("Ada Reed\nBen Holt\nCy Marsh")
 		m := storytest.LastMeeting(s.Press("f4").Show(ui.AttendanceScreen).Press("ctrl+a"))
 		for _, it := range m.Items {
@@ -57,17 +57,21 @@ func TestMembership_ComesFromListAndNotFromThosePresent(t *testing.T) {
 	s := story.OpenIn(t, lang.English, created).Show(ui.AttendanceScreen).Choose(text.UnitAdd).Press("Ada Reed", "f4")
 	s.Assert(s.M().Footing(meeting.DefaultMembership, "") == meeting.Confirmed, "the list is not the membership")
 
-	page := storytest.LastMeeting(storytest.TypeOnEmptyPage(t, lang.English, "Present: Ada Reed, Ben Holt"))
+	s = storytest.TypeOnEmptyPage(t, lang.English, "Present: Ada Reed, Ben Holt").Press("enter", "esc")
+	page := storytest.LastMeeting(s)
 	s.Assert(len(page.Units) == 2 && !page.HasListedTotal(), "the page has a total of %d", len(page.Units))
 }
 
 func TestDocuments_MakeNoClaimOfTheirOwn(t *testing.T) {
 	t.Parallel()
-	const everywhere = `thống nhất|đoàn chủ tịch|đoàn thư ký|đồng chí|Căn cứ: (Điều lệ|Luật|Thông tư|Nghị định)|` +
+	const everywhere = `thống nhất|đoàn chủ tịch|đoàn thư ký|Căn cứ: (Điều lệ|Luật|Thông tư|Nghị định)|` +
 		`làm tròn|rounded|ủy quyền lại|lapses|đủ điều kiện tiến hành|quorum was`
 	forEachStandardType(t, func(t *testing.T, kind meeting.Template) {
 		m := holdWithVotes(t, planWithOwnLists(t, meetingOfType(kind, meeting.FullRecord), false).M())
 		claims := "(?i)" + everywhere
+		if m.HouseStyle.Address != meeting.Comrades {
+			claims += "|đồng chí"
+		}
 		if m.Rounds[0].Rule.Weighted && m.Round("kettle").Rule.Weighted {
 			claims += "|phiếu kín|secret ballot"
 		}
@@ -85,10 +89,10 @@ func TestDocuments_MakeNoClaimOfTheirOwn(t *testing.T) {
 func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
 	t.Parallel()
 	for columns, want := range map[string]string{
-		"Tổng điểm":                  "Tổng điểm",
-		"Điểm tự chấm":               "Điểm tự chấm",
-		"Điểm tự chấm\tTổng điểm":    "Điểm tự chấm | Tổng điểm",
-		"Điểm chuyên môn\tĐiểm cộng": "Điểm chuyên môn | Điểm cộng | Tổng điểm",
+		"Tổng điểm":                         "Tổng điểm",
+		"Điểm tự chấm":                      "Điểm tự chấm",
+		"Điểm tự chấm\tTổng điểm":           "Điểm tự chấm | Tổng điểm",
+		"Chuyên môn (tối đa 90)\tĐiểm cộng": "Điểm chuẩn | Chuyên môn | Điểm cộng | Tổng điểm",
 	} {
 		scores := strings.Repeat("\t9", 1+strings.Count(columns, "\t"))
 		s := storytest.OpenOfType(t, lang.Vietnamese, "year-end",
@@ -100,4 +104,10 @@ func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
 		sheet := storytest.MarkdownText(t, paper.Scores(s.M())[0])
 		s.Assert(strings.Contains(sheet, "ơn vị | "+want+" | Xếp hạng") && !strings.Contains(sheet, "chéo"), "%s", sheet)
 	}
+}
+
+func TestStartForm_StatesMajority(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
+	s.Want("To pass: more than half")
 }

@@ -140,29 +140,33 @@ func TestReorderedLists_ChangeOnlyOrderOfLists(t *testing.T) {
 	})
 }
 
-// withOtherDefaults returns created with another quorum, rounding and sample agenda, and with
-// rules that have no source.
+// withOtherDefaults returns created with another quorum and sample agenda.
 func withOtherDefaults(created []meeting.Body) []meeting.Body {
-	changed := story.WithSetup(created, func(s *meeting.Setup) {
+	return story.WithSetup(created, func(s *meeting.Setup) {
 		s.Info.Quorum, s.Info.Form.Over, s.Info.Form.Least = tally.Fraction{Den: 1}, false, 0
 		for i := range s.Items {
 			s.Items[i].Who, s.Items[i].Minutes = "Hồ Văn Tin", 7
 		}
-		for i := range s.Titles {
-			s.Titles[i].Rule.Source, s.Titles[i].Rule.Ties = "", nil
-		}
 	})
-	for i, body := range changed {
-		switch b := body.(type) {
-		case meeting.MotionRuleSet:
-			b.Rule.Source = ""
-			changed[i] = b
-		case meeting.VotesWeighted:
-			b.Rounding, b.Decimals = meeting.RoundNearest, 0
-			changed[i] = b
-		}
+}
+
+// withOtherRules returns body with another rounding, or with a rule that has no source or tie-break.
+func withOtherRules(body meeting.Body) meeting.Body {
+	switch b := body.(type) {
+	case meeting.TitleAdded:
+		b.Rule.Source, b.Rule.Ties = "", nil
+		return b
+	case meeting.TitleChanged:
+		b.Rule.Source, b.Rule.Ties = "", nil
+		return b
+	case meeting.MotionRuleSet:
+		b.Rule.Source = ""
+		return b
+	case meeting.VotesWeighted:
+		b.Rounding, b.Decimals = meeting.RoundNearest, 0
+		return b
 	}
-	return changed
+	return body
 }
 
 // declareDivided ends the open ballot with the given ID. All voters but one support its first line.
@@ -184,7 +188,7 @@ func declareDivided(t *testing.T, m *meeting.Meeting, id meeting.ID) {
 		p.Votes = each
 		switch {
 		case r.Rule.Paper == tally.Cumulative:
-			p.Marks, p.Amounts = nil, []meeting.Votes{each - 1, 1}
+			p.Marks, p.Amounts = make(tally.Marks, 2), []meeting.Votes{each - 1, 1}
 		case i > 0:
 			p.Marks[0] = tally.Agree
 		}
@@ -235,12 +239,16 @@ func holdWithVotes(t *testing.T, m *meeting.Meeting) *meeting.Meeting {
 func TestUnseenDefaults_ChangeNothingToSignOrSend(t *testing.T) {
 	t.Parallel()
 	forEachStandardType(t, func(t *testing.T, kind meeting.Template) {
-		hold := func(created []meeting.Body) map[string]string {
-			m := holdWithVotes(t, planWithOwnLists(t, created, false).M())
+		hold := func(created []meeting.Body, change func(meeting.Body) meeting.Body) map[string]string {
+			var planned []meeting.Body
+			for _, step := range planWithOwnLists(t, created, false).M().InForce() {
+				planned = append(planned, change(step.Body))
+			}
+			m := holdWithVotes(t, storytest.BuildMeeting(t, planned))
 			return documentsOf(t, m, paper.SetToSign, paper.SetToSend)
 		}
-		usual := hold(meetingOfType(kind, meeting.ConciseMinutes))
-		other := hold(withOtherDefaults(meetingOfType(kind, meeting.ConciseMinutes)))
+		usual := hold(meetingOfType(kind, meeting.ConciseMinutes), func(b meeting.Body) meeting.Body { return b })
+		other := hold(withOtherDefaults(meetingOfType(kind, meeting.ConciseMinutes)), withOtherRules)
 		wantSameDocuments(t, usual, other, func(a, b string) bool { return a == b })
 	})
 }

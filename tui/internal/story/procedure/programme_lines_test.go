@@ -140,7 +140,7 @@ func TestMotionRow_BecomesSubmissionWithMajorityOfItsOwn(t *testing.T) {
 func TestTypeRow_IsRemovedByDelAndAddedByF6(t *testing.T) {
 	t.Parallel()
 	for _, inPreview := range []bool{true, false} {
-		s := planOwnAgenda(t, "year-end", "1. Khai mạc", "2. Tiếp thu ý kiến chỉ đạo", "3. Lãnh đạo phát biểu")
+		s := planOwnAgenda(t, "year-end", "1. Khai mạc", "2. Quán triệt ý kiến chỉ đạo", "3. Lãnh đạo phát biểu")
 		if !inPreview {
 			s.Press("f4")
 		}

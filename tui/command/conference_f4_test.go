@@ -180,7 +180,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.pressF4(2)
 	h.setClock(16, 24)
 	h.pressF4(2)
-	h.press("enter")                   // the Deputy Minister is suggested as the speaker
+	h.press("down", "enter")           // the Deputy Minister speaks
 	h.run("ctrl+d", text.DirectiveAdd) // an action with an owner and a date
 	h.typeText("Phát hiện và nhân rộng các điển hình tiên tiến")
 	h.press("tab")
@@ -200,7 +200,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 206 || len(dialogs) > 29) {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 207 || len(dialogs) > 29) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))

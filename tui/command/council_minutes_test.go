@@ -96,7 +96,12 @@ func (s *secretary) prepareCouncil() {
 	s.meetingID = ids[0]
 	s.press("f4")
 	s.term.Paste(councilMembers)
-	s.press("ctrl+s", "f4", "ctrl+s", "f4", "ctrl+s") // accept the proposed chair and secretary
+	s.press("ctrl+s")
+	for _, officer := range []string{"giap", "mau"} { // the chair and the secretary
+		s.press("f4")
+		s.typeText(officer)
+		s.press("ctrl+s")
+	}
 	s.pickFromList("f2", "the thuc")
 	s.press("right", "right", "tab", "tab", "right", "ctrl+s") // đồng chí, with the place and date
 	s.pickFromList("f2", "thong tin")
@@ -104,8 +109,8 @@ func (s *secretary) prepareCouncil() {
 	s.fillForm("Cục Phao tiêu", "9")
 	s.press(toAgenda)
 	s.term.Paste("Bình xét")
-	s.press("enter", "f4")                       // keep the proposed awards
-	s.press("enter", "enter", "enter", "ctrl+s") // they have no limit, and each has its own nominees
+	s.press("enter", "f4")                               // keep the proposed awards
+	s.press("enter", "enter", "down", "enter", "ctrl+s") // they have no limit, and each has its own nominees
 	s.pickFromList("f2", "tat danh so")
 	s.press("right", "ctrl+s")
 }

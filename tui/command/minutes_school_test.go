@@ -97,7 +97,7 @@ func prepareSubjectGroup(s *minuteTaker) {
 		"14:15 09/01/2031", "Phòng bản đồ của trường", "Bến Mây")
 	s.keys("f4")
 	s.paste("Cô Hoa Thị Mai, Tổ trưởng", "Thầy Hoa Văn Tùng, giáo viên Địa lí", "Cô Hoa Thị Cúc", "Thầy Hoa Văn Trúc")
-	s.keys("f4", "f4", "tung", "f4", toAgenda) // the list names the chair, but not the secretary
+	s.keys("f4", "f4", "mai", "f4", "f4", "tung", "f4", toAgenda) // the chair and the secretary
 	s.paste("I. PHỔ BIẾN VĂN BẢN",
 		"1. Kế hoạch số 11/KH-CV ngày 03/01/2031 của nhà trường về học kỳ II",
 		"2. Thông báo số 12/TB-CV ngày 06/01/2031 của nhà trường về kiểm kê",

@@ -139,7 +139,7 @@ const societyFacts = `
 …MARMALADE UNIVERSITY PUZZLE SOCIETY…Annual General Meeting 2031…17 October 2031…5.15 pm…
 **Present:** as on the sign-in sheet.
 # Quorum
-Committee: 4 of 5 attended. A quorum was present.
+…Committee: 4 of 5 attended. A quorum was present.
 # President's report
 ## Fenella Riddlecombe
 > We set 31 puzzles this year and, for the first time, somebody solved them all.

@@ -137,8 +137,8 @@ func (w *writer) isGivenInFullByDirections(d *meeting.Directive) bool {
 	if movedTo := w.M.SectionOf(key); movedTo != "" {
 		item = movedTo.AgendaItemID()
 	}
-	isInHerWords := d.With == "" && (d.Owner == "" || d.Mentions.Owner) && (d.Due == "" || d.Mentions.Due)
-	hasDetailsApart := w.isTypedLine(key) && !isInHerWords
+	hasOwnerApart, hasDueApart := d.Owner != "" && !d.Mentions.Owner, d.Due != "" && !d.Mentions.Due
+	hasDetailsApart := w.isTypedLine(key) && (hasOwnerApart || hasDueApart || d.With != "")
 	return w.M.TakesDirections(w.M.Item(item)) && !hasDetailsApart && (w.isTypedLine(key) || !w.listsDecisionsAtEnd())
 }
 

@@ -201,7 +201,7 @@ func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) sta
 		case winnersOnly:
 			return c.T(text.StatedHint)
 		}
-		return strings.TrimSpace(majorityNote(c, rule, m) + " " + hint)
+		return strings.TrimSpace(hint + " " + majorityNotes(c, t, rule, m))
 	})
 	return q
 }
@@ -315,6 +315,18 @@ func weightingNotice(c *ui.Context, rule meeting.Rule) string {
 // counting a "none of these" option.
 func candidateCount(t *meeting.Title, next meeting.Next) int {
 	return len((&meeting.Round{Title: t.ID, Candidates: next.Candidates}).Standing())
+}
+
+// majorityNotes returns the majority of t, which has the given rule. It adds that of each vote that
+// could share its ballot paper and needs another.
+func majorityNotes(c *ui.Context, t *meeting.Title, rule meeting.Rule, method meeting.Method) string {
+	notes := []string{majorityNote(c, rule, method)}
+	for _, other := range c.Meeting.SheetOf(t) {
+		if note := majorityNote(c, other.Rule, method); method.Secret() && other != t && note != notes[0] {
+			notes = append(notes, ui.JoinParts(other.Name, note))
+		}
+	}
+	return strings.Join(notes, " ")
 }
 
 // majorityNote returns a sentence with what a candidate needs under rule, if the vote is by the

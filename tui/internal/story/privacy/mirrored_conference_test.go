@@ -42,7 +42,7 @@ func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
 		Guest: meeting.Guest{ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"}},
 	})
-	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Thứ trưởng" })
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Đặng Văn Mẫu" })
 	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter")
 	s.Press("end").WantStrip("Cứ gõ: mỗi đoạn là một ý kiến")
 	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "esc").WantNot("mới thi đua", "điển hình")

@@ -102,7 +102,8 @@ func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
 			s.Press("f4")
 		}
 		sheet := storytest.MarkdownText(t, paper.Scores(s.M())[0])
-		s.Assert(strings.Contains(sheet, "ơn vị | "+want+" | Xếp hạng") && !strings.Contains(sheet, "chéo"), "%s", sheet)
+		s.Assert(strings.Contains(sheet, "ơn vị | "+want+" | Xếp hạng") && !strings.Contains(sheet, "chéo"),
+			"%s", sheet)
 	}
 }
 

@@ -34,7 +34,8 @@ func forEachStandardType(t *testing.T, check func(*testing.T, meeting.Template))
 func planWithOwnLists(t *testing.T, created []meeting.Body, isReversed bool) *story.Story {
 	t.Helper()
 	members := []string{
-		"Lê Văn An\tHiệu trưởng", "Ben Holt\tMembership Secretary", "Vũ Thị Cúc\tThư ký công đoàn", "Dev Marsh\tGiám đốc",
+		"Lê Văn An\tHiệu trưởng", "Ben Holt\tMembership Secretary",
+		"Vũ Thị Cúc\tThư ký công đoàn", "Dev Marsh\tGiám đốc",
 	}
 	guests := twoGuests()
 	if isReversed {
@@ -129,7 +130,7 @@ func TestReorderedLists_ChangeOnlyOrderOfLists(t *testing.T) {
 	forEachStandardType(t, func(t *testing.T, kind meeting.Template) {
 		hold := func(isReversed bool) map[string]string {
 			s := planWithOwnLists(t, meetingOfType(kind, meeting.ConciseMinutes), isReversed)
-			acceptUntilClosed(s)
+			acceptUntilClosed(s.Press("ctrl+a")) // all are present
 			m := s.M()
 			s.Assert(len(m.Officers)+len(m.Speeches)+len(m.Titles[0].Nominees) == 0, "somebody was chosen")
 			return documentsOf(t, m, paper.SetToPrepare, paper.SetToSign, paper.SetToSend)

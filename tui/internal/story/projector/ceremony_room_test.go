@@ -23,7 +23,7 @@ func withPreparedCeremony() []meeting.Body {
 
 func TestGuestSpeech_DoesNotTakeItemAsTopic(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, atDirections()).Press("f4", "enter")
+	s := story.OpenMirrored(t, atDirections()).Press("f4", "down", "enter")
 	s.WantRoomOnTop("guest", "Phát biểu chỉ đạo")
 	minutes := storytest.PrintedMinutes(s)
 	s.Assert(strings.Contains(minutes, "đang phát biểu."), "the minutes are %s", minutes)
@@ -31,7 +31,7 @@ func TestGuestSpeech_DoesNotTakeItemAsTopic(t *testing.T) {
 
 func TestDirections_AreVisibleIfRoomMaySeeWriting(t *testing.T) {
 	t.Parallel()
-	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "down", "enter", "f4")
 	s.Press("up").Want("Đổi mới thi đua")
 	s.Press("down", strings.Repeat("Nhân rộng điển hình ", 12)+"đến hết").Want("hết")
 	cursor := s.View().Cursor
@@ -44,7 +44,7 @@ func TestDirections_AreVisibleIfRoomMaySeeWriting(t *testing.T) {
 
 func TestDirections_LeaveOutPastedPrivateNote(t *testing.T) {
 	t.Parallel()
-	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "down", "enter", "f4")
 	s.Paste("// zqx\nGửi kế hoạch")
 	s.WantNot("zq")
 
@@ -68,14 +68,14 @@ func TestDirections_StayHiddenIfPreparedOrConfidential(t *testing.T) {
 
 func TestDirections_AreShownWithOneKey(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "down", "enter", "f4")
 	s.Press("ctrl+r", "ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
-	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "down", "enter", "f4")
 	s.Press("f2", "enter").WantNot("mới thi đua") // the form refuses to save hidden text
 	s.Press("ctrl+r", "f2", "enter").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
-	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "ctrl+r", "f4")
+	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "down", "enter", "f4", "ctrl+r", "f4")
 	s.GoTo(ui.DecisionsScreen).Press("left")
 	s.WantNot("mới thi đua")
 	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
@@ -135,7 +135,7 @@ func TestRoomPages_NameTheirKeyWhilePagesRemain(t *testing.T) {
 
 func TestDirections_HidePrivateNoteWhenRevealed(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "down", "enter", "f4")
 	s.Paste("Gửi kế hoạch\n// zqx")
 	s.Press("ctrl+r").WantStrip("Gửi kế hoạch")
 	s.WantNot("zq")

@@ -124,7 +124,7 @@ func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
 	s.Press("enter")
 	s.Assert(isPrinted("Bạch Quốc An"), "the minutes lack the head")
 
-	s.Press("f4", "f4", "enter").WantText(text.DueDirectionsReady, 2)
+	s.Press("f4", "f4", "down", "enter").WantText(text.DueDirectionsReady, 2)
 	s.Press("f4")
 	wantHidden("mới thi đua")
 	s.WantNoEvents(func() { s.Press("f4").Want("Ctrl+R để đọc lại") })
@@ -157,7 +157,7 @@ func atDirections(prepared ...string) []meeting.Body {
 
 func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "enter", "f4", "ctrl+r")
+	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "down", "enter", "f4", "ctrl+r")
 	s.Press("Hai", "enter", "enter", "Ba", "f4")
 	s.GoTo(ui.DecisionsScreen).Press("right", "right", "Bốn", "enter", "Năm", "f4")
 	s.Assert(slices.Equal(directionTexts(s), strings.Fields("Một Hai Ba Bốn Năm")), "recorded %q", directionTexts(s))
@@ -165,7 +165,7 @@ func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
 
 func TestDirections_UnfinishedLinesSurviveRestart(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, atDirections("Một")).Press("f4", "enter", "f4", "Hai")
+	s := story.Open(t, atDirections("Một")).Press("f4", "down", "enter", "f4", "Hai")
 	s.Restart()
 	s.Press("f4", "f4")
 	s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "recorded %q", directionTexts(s))
@@ -173,7 +173,8 @@ func TestDirections_UnfinishedLinesSurviveRestart(t *testing.T) {
 
 func TestDirections_TabGivesLastLineAnOwner(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, atDirections("Một")).Press("f4", "enter", "f4", "Hai", "tab", "Thanh tra Bộ", "f4")
+	s := story.Open(t, atDirections("Một")).Press("f4", "down", "enter", "f4")
+	s.Press("Hai", "tab", "Thanh tra Bộ", "f4")
 	s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "recorded %q", directionTexts(s))
 	s.Assert(s.M().Directives[1].Owner == "Thanh tra Bộ", "the owner is %q", s.M().Directives[1].Owner)
 }

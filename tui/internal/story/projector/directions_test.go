@@ -41,9 +41,9 @@ func wantDirections(t *testing.T, m *meeting.Meeting, directions ...string) {
 func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, beforeAddress()).Show(ui.DecisionsScreen).Press("left")
-	s.WantRoomOnTop("item", "Thứ trưởng Mai Văn Tý")
+	s.WantRoomOnTop("item", "Lãnh đạo cấp trên")
 	s.Press("f4").WantStrip("Mai Văn Tý") // she sees whom Enter confirms
-	s.Press("enter", praise, "enter", direction)
+	s.Press("down", "enter", praise, "enter", direction)
 	s.WaitMinutes(3)
 	m := s.Press("f4").M()
 	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])
@@ -62,7 +62,8 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 	t.Parallel()
 	const reply = "Chủ trì xin tiếp thu."
-	s := story.Open(t, beforeAddress()).Press("f4", "enter", "Văn phòng Bộ trồng cây.", "enter", praise, "ctrl+e")
+	s := story.Open(t, beforeAddress()).Press("f4", "down", "enter")
+	s.Press("Văn phòng Bộ trồng cây.", "enter", praise, "ctrl+e")
 	s.ChooseRow(text.LineUnmark[lang.Vietnamese])
 	s.Press("f4", reply, "esc").WantMinutes(praise + " " + reply)
 	m := s.M()
@@ -74,7 +75,8 @@ func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 	s.Assert(err == nil, "no next meeting: %v", err)
 	carried := storytest.BuildMeeting(t, bodies).Carried()
 	s.Assert(len(carried) == 1, "carried %v", carried)
-	s.Assert(carried[0].Owner == "" && strings.HasSuffix(carried[0].By, guestOfHonour), "carried %+v", carried[0])
+	s.Assert(carried[0].Owner == "Văn phòng Bộ" && strings.HasSuffix(carried[0].By, guestOfHonour),
+		"carried %+v", carried[0])
 }
 
 func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
@@ -85,20 +87,20 @@ func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
 		{"esc", story.Show(ui.SpeakersScreen), "ctrl+n"},
 		{"esc", story.Show(ui.DecisionsScreen), "left"},
 	} {
-		s := story.Open(t, beforeAddress()).Press("f4", "enter").Press(keys...)
+		s := story.Open(t, beforeAddress()).Press("f4", "down", "enter").Press(keys...)
 		s.Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
 		s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "%v recorded %q", keys, directionTexts(s))
 		wantDirections(t, s.M(), "Đề nghị:", "Một", "Hai")
 	}
 }
 
-func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
+func TestDirections_ExcludeTextWithoutOrAfterAddress(t *testing.T) {
 	t.Parallel()
 	const other = "Chủ trì có lời."
 	for _, keys := range [][]string{
 		{other, "esc"},
-		{other, "esc", "f4", "enter", direction, "f4"},
-		{"f4", "enter", "f4", other, "esc"},
+		{"f4", "down", "enter", direction, "f4", other, "esc"},
+		{"f4", "down", "enter", "f4", other, "esc"},
 		{"f4", "f3", other, "esc"},
 	} {
 		s := story.Open(t, beforeAddress()).Show(ui.AgendaScreen).Press(keys...)
@@ -114,7 +116,7 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
 	t.Parallel()
 	for _, marker := range []string{"1. ", "- "} {
-		s := story.OpenMirrored(t, beforeAddress()).Press("f4", "enter", marker+direction, "f4")
+		s := story.OpenMirrored(t, beforeAddress()).Press("f4", "down", "enter", marker+direction, "f4")
 		news := storytest.MarkdownText(t, paper.News(s.M())[0])
 		s.Assert(strings.Contains(news, marker+direction), "%q is missing from %s", marker, news)
 	}
@@ -122,21 +124,21 @@ func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
 
 func TestDirections_HalfTypedOneSurvivesRestart(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, beforeAddress()).Press("f4", "enter", "// zqx", "enter", direction)
+	s := story.Open(t, beforeAddress()).Press("f4", "down", "enter", "// zqx", "enter", direction)
 	s.Restart()
 	s.Assert(slices.Equal(directionTexts(s), []string{direction}), "recorded %q", directionTexts(s))
 }
 
 func TestDirections_TypedOnesFollowPreparedOnes(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, beforeAddress(praise)).Press("f4", "enter", "f4", "f4", direction, "f4")
+	s := story.Open(t, beforeAddress(praise)).Press("f4", "down", "enter", "f4", "f4", direction, "f4")
 	wantDirections(t, s.M(), praise, direction)
 }
 
 func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	t.Parallel()
 	closed := append(beforeAddress(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
-	s := story.Open(t, closed).Press("f4", "enter", direction, "f4")
+	s := story.Open(t, closed).Press("f4", "down", "enter", direction, "f4")
 	m := s.M()
 	s.Assert(len(m.Directives) == 1 && paper.Directions(m) == nil, "the slide has %v", paper.Directions(m))
 	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {

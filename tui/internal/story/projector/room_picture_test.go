@@ -68,11 +68,11 @@ func TestSpeaker_GuestIntroducedAtTheirItem(t *testing.T) {
 	s := at(meeting.NewItem{Name: "Phát biểu chỉ đạo", Who: "Lãnh đạo Bộ", Part: meeting.Directing})
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("item")
-	s.Press("enter").WantRoom("guest", "Phát biểu chỉ đạo", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng")
+	s.Press("down", "enter").WantRoom("guest", "Phát biểu chỉ đạo", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng")
 	s.Press("Trồng cây.", "enter").WantRoom("guest", "Trần Văn Mẫu") // the guest stays on screen
 
-	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").
-		WantRoom("guest", "Lê Thị Thử")
+	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).
+		Press("f4", "le thi", "enter").WantRoom("guest", "Lê Thị Thử")
 	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
 }
 

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -96,7 +97,8 @@ func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")
 	s.Press("esc")
-	s.WantMinutes("trên 1/2 tổng số phiếu thu về", "Căn cứ: "+source)
+	s.WantMinutes("trên 1/2 tổng số phiếu thu về")
+	storytest.WantNotInMinutes(s, source) // she left the list without choosing a rule
 	s.Assert(!meeting.Outlived(source, story.StartTime.AddDate(50, 0, 0)), "later minutes would not name the source")
 }
 

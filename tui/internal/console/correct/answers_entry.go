@@ -91,31 +91,30 @@ func (a *answers) addCorrection(i int) {
 	if round := meeting.FieldID(body, "Round"); round != "" && a.Meeting.Round(round) == nil { // it is not saved yet
 		return
 	}
+
 	id := meeting.FieldID(body, "ID")
 	after := visit{when: func(d *revise.Draft) { d.GoAfter(i) }, screen: screenOf(body), row: id}
 	ask := func(s ui.Subject) { a.addRequest(a.T(text.CorrectThis), ui.Correct{Subject: s}) }
-	switch b := body.(type) {
-	case meeting.Closed, meeting.ItemFinished, meeting.Retimed, meeting.EventTimeEntered, meeting.ChangeExplained:
-	case meeting.PaperSealed:
-		r := a.Meeting.Round(b.Round)
-		a.add(text.CorrectThis, showPaper(r, slices.Index(paperEntries(a.draft, r), i)+1))
-	case meeting.PaperMended:
-		a.add(text.CorrectThis, showPaper(a.Meeting.Round(b.Round), b.Paper))
-	case meeting.Created, meeting.InfoChanged, meeting.RosterTaken:
+
+	switch revise.RouteOf(body) {
+	case revise.NoForm:
+	case revise.ShowPaper:
+		r := a.Meeting.Round(meeting.FieldID(body, "Round"))
+		mended, _ := body.(meeting.PaperMended)
+		a.add(text.CorrectThis, showPaper(r, cmp.Or(mended.Paper, slices.Index(paperEntries(a.draft, r), i)+1)))
+	case revise.AskAboutMeeting:
 		ask(ui.Subject{})
-	case meeting.Nominated, meeting.NominatedAll, meeting.NomineeChanged, meeting.NominationsClosed:
-		ask(ui.Subject{ID: id, Title: meeting.FieldID(b, "Title")})
-	case meeting.RoundOpened, meeting.RoundDeclared, meeting.ResultStated, meeting.TotalsEntered, meeting.PapersIssued,
-		meeting.HeadsAnnounced, meeting.TitleAdded, meeting.TitleChanged, meeting.UnitAdded, meeting.UnitChanged,
-		meeting.GuestAdded, meeting.GuestChanged, meeting.OfficerAdded, meeting.OfficerChanged:
-		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(b, "Round"), id)})
-	case meeting.SpeechQueued, meeting.SpeechAdded, meeting.DecisionMade, meeting.DirectiveGiven:
+	case revise.AskAboutNominee:
+		ask(ui.Subject{ID: id, Title: meeting.FieldID(body, "Title")})
+	case revise.AskAboutSubject:
+		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(body, "Round"), id)})
+	case revise.EditRow:
 		after.opens = ui.RowForm
 		a.add(text.CorrectThis, after.start)
-	case meeting.UnitsMarked:
-		after.row, after.stays = b.Units[0], true
-		a.add(text.CorrectThis, after.start)
-	case meeting.PledgeSigned, meeting.ScoresEntered:
+	case revise.ShowScreen:
+		if marked, ok := body.(meeting.UnitsMarked); ok {
+			after.row = marked.Units[0]
+		}
 		after.stays = true
 		a.add(text.CorrectThis, after.start)
 	default:
@@ -123,7 +122,7 @@ func (a *answers) addCorrection(i int) {
 	}
 }
 
-// retype returns the visit in which she enters entry i again, as if for the first time.
+// retype returns the visit in which the secretary enters entry i again, as if for the first time.
 func (a *answers) retype(i int) visit {
 	body := a.draft.Entries[i].Body
 	v := visit{when: func(d *revise.Draft) { d.Retype(i) }, screen: screenOf(body)}

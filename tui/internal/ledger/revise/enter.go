@@ -109,9 +109,7 @@ func isRetypingOf(old, b meeting.Body) bool {
 
 // voteEndedBy returns the ID of the vote to which b gives its outcome, or "".
 func voteEndedBy(b meeting.Body) meeting.ID {
-	switch b.(type) {
-	case meeting.RoundDeclared, meeting.ResultStated, meeting.UnopposedDeclared, meeting.MotionLeft,
-		meeting.MotionEnded:
+	if has(b, endsVote) {
 		return cmp.Or(meeting.FieldID(b, "Round"), meeting.FieldID(b, "ID"))
 	}
 	return ""
@@ -211,29 +209,19 @@ func (d *Draft) lastRemovalBeforeUseOf(id meeting.ID) (last int) {
 // givesDetailsOf reports whether b, if it mentions id, gives the details of that thing.
 func givesDetailsOf(b meeting.Body, id meeting.ID) bool {
 	switch b := b.(type) {
-	case meeting.Created, meeting.RosterTaken:
-		return true
 	case meeting.MembershipChanged:
 		return b.How != meeting.Resigned
 	case meeting.NominatedAll:
 		return slices.ContainsFunc(b.Nominees, func(n meeting.NewNominee) bool { return n.ID == id })
-	case meeting.UnitAdded, meeting.UnitChanged, meeting.GuestAdded, meeting.GuestChanged, meeting.TitleAdded,
-		meeting.TitleChanged, meeting.Nominated:
-		return meeting.FieldID(b, "ID") == id
 	}
-	return false
+	return has(b, listsDetails) || (has(b, givesDetails) && meeting.FieldID(b, "ID") == id)
 }
 
 // GoToCount puts the cursor after the last entry in the count of r, before it was declared.
 func (d *Draft) GoToCount(r *meeting.Round) {
 	parts := d.m.Pile(r).Parts()
 	d.GoAfter(d.Last(func(e meeting.Entry) bool {
-		switch e.Body.(type) {
-		case meeting.RoundOpened, meeting.PapersIssued, meeting.PaperHanded, meeting.TotalsChosen, meeting.PaperSealed,
-			meeting.PaperMended, meeting.PaperRecounted, meeting.RecountEnded, meeting.DifferenceSettled,
-			meeting.TotalsEntered, meeting.ConsensusAsked, meeting.VoteCast, meeting.AnswerGiven, meeting.PollDemanded,
-			meeting.CardVoted, meeting.RemainingVotesAssigned, meeting.PollTotalled, meeting.MethodChosen,
-			meeting.MajorityChanged:
+		if has(e.Body, counts) {
 			id := cmp.Or(meeting.FieldID(e.Body, "Round"), meeting.FieldID(e.Body, "ID"))
 			return id == r.ID || slices.ContainsFunc(parts, func(part *meeting.Round) bool { return part.ID == id })
 		}

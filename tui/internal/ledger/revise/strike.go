@@ -33,14 +33,11 @@ func (d *Draft) StrikeEntry(i int) {
 
 // createdBy returns the IDs of the things that entry i creates.
 func (d *Draft) createdBy(i int) []meeting.ID {
-	switch b := d.Entries[i].Body.(type) {
-	case meeting.SpeechQueued, meeting.SpeechAdded, meeting.Nominated, meeting.DecisionMade, meeting.DirectiveGiven,
-		meeting.TaskGiven, meeting.TitleAdded, meeting.GuestAdded, meeting.OfficerAdded, meeting.HoldingGiven:
-		if id := meeting.FieldID(b, "ID"); d.First(Mentions(id)) == i {
-			return []meeting.ID{id}
-		}
+	b := d.Entries[i].Body
+	if id := meeting.FieldID(b, "ID"); has(b, creates) && d.First(Mentions(id)) == i {
+		return []meeting.ID{id}
 	}
-	return meeting.VotesOpenedBy(d.Entries[i].Body)
+	return meeting.VotesOpenedBy(b)
 }
 
 // Opens matches the entry that opened the vote.
@@ -81,18 +78,8 @@ func (d *Draft) isPreparation(b meeting.Body) bool {
 		return b.Role == meeting.Chair || b.Role == meeting.Secretary
 	case meeting.DefaultsMarked:
 		return d.m.Round(b.Of) == nil
-	case meeting.InfoChanged, meeting.PhrasesSet, meeting.HouseStyleSet, meeting.MinutesStyleSet, meeting.MotionRuleSet,
-		meeting.UnitAdded, meeting.UnitChanged, meeting.RosterTaken, meeting.VotesWeighted, meeting.QuorumBasisSet,
-		meeting.GuestAdded, meeting.GuestChanged, meeting.GuestMoved, meeting.GuestRemoved,
-		meeting.OfficerChanged, meeting.OfficerMoved, meeting.OfficerRemoved, meeting.ClusterHeadsNamed,
-		meeting.ItemInserted, meeting.ItemChanged, meeting.ItemMoved, meeting.OutlineSet, meeting.MotionSubmitted,
-		meeting.TitleAdded, meeting.TitleChanged, meeting.TitleRemoved, meeting.VerbChosen, meeting.Classified,
-		meeting.CriteriaSet, meeting.ScoresEntered, meeting.Registered, meeting.RegistrationRuled,
-		meeting.RegistrationRemoved, meeting.CeremonyPrepared, meeting.FollowUpsCarried, meeting.ProgrammeSet,
-		meeting.BusinessPlaced, meeting.ProposedElectionsRemoved, meeting.PledgeWitnessNamed:
-		return true
 	}
-	return !meeting.CanBeRevised(b)
+	return has(b, prepares) || !meeting.CanBeRevised(b)
 }
 
 // VoteToKeep returns the vote that could stay as it was held in spite of the misfit, or nil.

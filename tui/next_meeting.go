@@ -30,5 +30,5 @@ func (a *App) enterNextMeeting(req home.NextMeetingCreated) tea.Cmd {
 	if !m.HasOpenAgenda() || m.Info.IsPast(c.Now) || m.Info.Start.Sub(c.Now) > openingMargin {
 		return nil
 	}
-	return a.handle(agenda.Begin(c, ui.Record{Body: meeting.ItemBegun{Item: first.ID}}))
+	return a.handle(agenda.Begin(c, ui.RecordOf(meeting.ItemBegun{Item: first.ID})))
 }

@@ -162,7 +162,7 @@ func (a *App) createMeeting(req ui.CreateMeeting) tea.Cmd {
 		ui.WithContext(ui.WarnOfPublicItems), ui.WithContext(writeup.AskIfNewMeetingAlreadyTookPlace),
 	}
 	a.mouse.clicked = a.mouse.clicked && !req.AllowsClick
-	cmd := a.recordEvents(ui.RecordAll{Bodies: req.Bodies, Then: then})
+	cmd := a.record(ui.Record{Bodies: req.Bodies, Then: then})
 	if cmd == nil {
 		a.ledger.M = nil
 	}

@@ -24,8 +24,8 @@ func lastGuestRows(c *ui.Context) (rows []row) {
 		if at := slices.IndexFunc(c.Meeting.Guests, isSame); at >= 0 {
 			own := c.Meeting.Guests[at]
 			removal := meeting.GuestRemoved{Guest: own.ID}
-			r.value, r.open = "[✓] "+own.Person.String(), ui.Record{Body: removal}
-			remove = ui.Record{Body: removal, Then: remove}
+			r.value, r.open = "[✓] "+own.Person.String(), ui.RecordOf(removal)
+			remove = ui.RecordOf(removal).AndThen(remove)
 		}
 
 		r.remove = []ui.Action{requestAction(text.RowRemove, remove, "delete").OnRow(g.Person.Called())}
@@ -38,11 +38,11 @@ func lastGuestRows(c *ui.Context) (rows []row) {
 func invite(g meeting.ProposedGuest) request.Request {
 	added := meeting.GuestAdded{Guest: g.Guest}
 	if g.Group == "" {
-		return ui.Record{Body: added}
+		return ui.RecordOf(added)
 	}
 
 	grouped := []meeting.PersonParticipation{{ID: g.ID, Participation: meeting.Participation{Group: g.Group}}}
-	return ui.RecordAll{Bodies: []meeting.Body{added, meeting.ParticipationSet{People: grouped, With: true}}}
+	return ui.Record{Bodies: []meeting.Body{added, meeting.ParticipationSet{People: grouped, With: true}}}
 }
 
 // stopProposing returns the request that forgets the proposed guests, and the proposed
@@ -98,7 +98,7 @@ func representativeChecks(c *ui.Context, proposed []meeting.NewUnit) dialog.Dial
 		if accepted == nil {
 			return stopProposing(c, declined...)
 		}
-		return ui.RecordAll{Bodies: meeting.AsOneAction(accepted...), Then: stopProposing(c, declined...)}
+		return ui.Record{Bodies: meeting.AsOneAction(accepted...), Then: stopProposing(c, declined...)}
 	}
 	return dialog.NewChecks(c.T(text.PrepareRepresentatives), []dialog.Group{group}, accept)
 }

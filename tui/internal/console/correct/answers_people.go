@@ -204,7 +204,7 @@ func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) 
 	for _, u := range past.Meeting.Units {
 		b := change(u.ID, "")
 		options = append(options, dialog.Option{
-			Label: u.Name, DisabledReason: past.RefusalText(b), Result: ui.Record{Body: b},
+			Label: u.Name, DisabledReason: past.RefusalText(b), Result: ui.RecordOf(b),
 		})
 	}
 	typed := func(name string) request.Request {
@@ -212,7 +212,7 @@ func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) 
 		if n.Position != "" {
 			bodies = append(bodies, meeting.NomineePositionSet{Title: t.ID, Nominee: n.ID, With: true})
 		}
-		return ui.RecordAll{Bodies: bodies}
+		return ui.Record{Bodies: bodies}
 	}
 	title := past.T(text.NomineeInstead, past.Meeting.NomineeName(n))
 	return dialog.NewPick(title, options, typed).ForNames(people.BareNameField(past, dialog.Field{})).StartAtEnabled()
@@ -225,6 +225,6 @@ func enterAt(when func(*revise.Draft), body func(past *meeting.Meeting) meeting.
 			return s.fail(c, err)
 		}
 		s.endsWithEntry = true
-		return s.enter(c, ui.RecordAll{Bodies: []meeting.Body{body(s.past)}})
+		return s.enter(c, ui.Record{Bodies: []meeting.Body{body(s.past)}})
 	}
 }

@@ -47,8 +47,6 @@ func (s *Session) capture(req request.Request) request.Request {
 	case ui.GoTo:
 		return later(func(c *ui.Context) request.Request { return s.goTo(c, r) })
 	case ui.Record:
-		return s.capture(ui.RecordAll{Bodies: r.Bodies(), Then: r.Then, DraftKey: r.DraftKey})
-	case ui.RecordAll:
 		return later(func(c *ui.Context) request.Request { return s.enter(c, r) })
 	}
 	return request.Error{Err: errBusy}
@@ -86,7 +84,7 @@ func (s *Session) AfterDialog(d dialog.Dialog, answer request.Request, cancelled
 }
 
 // enter adds the events in r to the draft.
-func (s *Session) enter(c *ui.Context, r ui.RecordAll) request.Request {
+func (s *Session) enter(c *ui.Context, r ui.Record) request.Request {
 	isFixed := func(b meeting.Body) bool { _, undoes := b.(meeting.Undone); return !undoes && !meeting.CanBeRevised(b) }
 	if slices.ContainsFunc(r.Bodies, isFixed) {
 		return request.Error{Err: errBusy}

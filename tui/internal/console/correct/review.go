@@ -83,7 +83,7 @@ func save(b meeting.Revised) step {
 		if b.Rehearsal {
 			saved = append(saved, ui.FollowAgenda{}, ui.ShowScene{}, reportClearedRehearsal(c.Meeting))
 		}
-		return ui.Record{Body: b, DraftKey: ui.CorrectionDraftKey, Then: saved}
+		return ui.Record{Bodies: []meeting.Body{b}, DraftKey: ui.CorrectionDraftKey, Then: saved}
 	}
 }
 

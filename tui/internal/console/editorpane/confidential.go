@@ -205,7 +205,8 @@ func closedSessionEnding(m *meeting.Meeting, item meeting.ID) meeting.Body {
 func askIfClosedSessionEnded(c *ui.Context, items []meeting.ID) request.Request {
 	for _, item := range items {
 		if ending := closedSessionEnding(c.Meeting, item); ending != nil {
-			lines, end := []string{c.T(text.ClosedSessionEndLine)}, ui.Record{Body: ending, MayPublish: true}
+			lines := []string{c.T(text.ClosedSessionEndLine)}
+			end := ui.Record{Bodies: []meeting.Body{ending}, MayPublish: true}
 			ask := dialog.NewConfirm(c.T(text.ClosedSessionEndAsk), lines, c.T(text.ClosedSessionEndYes), end)
 			return ui.OpenDialog{Dialog: ask.ForwardOtherKeys().Guarded().NeverRedacted()}
 		}
@@ -230,7 +231,7 @@ func (e *Editor) publishOptions(c *ui.Context, entry editor.EntryInfo) (options 
 		options = append(options, e.editAndSaveOption(c.T(text.NotePublish), e.buffer.PublishNote))
 	}
 	if ending := closedSessionEnding(c.Meeting, entry.Section.AgendaItemID()); ending != nil {
-		options = append(options, dialog.Option{Label: c.T(text.ClosedSessionEndHere), Result: ui.Record{Body: ending}})
+		options = append(options, dialog.Option{Label: c.T(text.ClosedSessionEndHere), Result: ui.RecordOf(ending)})
 	}
 	return options
 }

@@ -1,7 +1,6 @@
 package editorpane
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -10,7 +9,6 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/widget/request"
 )
 
 // Files reads the documents on disk that can be inserted into the
@@ -230,45 +228,6 @@ func (e *Editor) moveCursorAfterEvent(m *meeting.Meeting, before loadedState) {
 			}
 		}
 	}
-}
-
-// MoveVoteResultBelowDebate returns a request that moves a motion's result in the minutes to
-// below any debate that the secretary typed. For any vote, it moves the cursor past the result.
-// m is the meeting before the result is recorded. The optional request "then" is handled afterwards.
-func (e *Editor) MoveVoteResultBelowDebate(m *meeting.Meeting, round meeting.ID, then request.Request) request.Request {
-	move := paper.MoveMotionResultBelowDebate
-	if ui.OrZero(m.Round(round)).Amends != "" { // it was moved earlier, so the latest debate is its own
-		move = paper.MoveAmendmentResultBelowDebate
-	}
-	follow := func(c *ui.Context) request.Request {
-		if e.buffer == nil {
-			return then
-		}
-		e.reloadMinutes(c)
-		result := meeting.VoteKey(cmp.Or(ui.OrZero(c.Meeting.Round(round)).Amends, round))
-		if e.buffer.IsCursorAbove(result) {
-			e.buffer.GoBelowEntry(result)
-			e.loaded.expired = true // loading drops the blank line that was opened below the motion
-		}
-		return then
-	}
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		if edit, split := move(c.Meeting, round); split {
-			return ui.Record{Body: edit, Then: ui.WithContext(follow)}
-		}
-		return follow(c)
-	})
-}
-
-// MoveNominationBelowText returns a request to handle once b is recorded. It puts b below any text
-// that follows the earlier nominations, and then handles then, which may be nil.
-func MoveNominationBelowText(b meeting.Nominated, then request.Request) request.Request {
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		if edit, split := paper.MoveNominationBelowText(c.Meeting, b); split {
-			return ui.Record{Body: edit, Then: then}
-		}
-		return then
-	})
 }
 
 // AgendaItemAtCursor returns the agenda item whose section of the minutes contains the

@@ -41,7 +41,7 @@ func (e *Editor) restoreStationeryOptions(c *ui.Context, entry editor.EntryInfo)
 	case entry.Key == meeting.MastheadKey && len(style.MastheadText) > 0:
 		style.MastheadText = nil
 		restore.Label = c.T(text.EntryUseRecord)
-		restore.Result = ui.Record{Body: meeting.HouseStyleSet{HouseStyle: style}}
+		restore.Result = ui.RecordOf(meeting.HouseStyleSet{HouseStyle: style})
 	case c.Meeting.Wording(entry.Key).Lines != nil:
 		return e.wordingOptions(c, entry)
 	default:
@@ -81,7 +81,7 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.EntryInfo) (options 
 	nothingToKeep := []paper.Warning{paper.NoWarning, paper.VoteOmitted, paper.AttendanceRepeated}
 	if read != nil && !slices.Contains(nothingToKeep, read.Warning) {
 		options = append(options,
-			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: editor.KeepWording(*read)}})
+			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.RecordOf(editor.KeepWording(*read))})
 	}
 	if entry.Recorded == nil {
 		addIf(entry.Fact || entry.Key.Detail().IsSentence(), text.LineUnmark, e.buffer.UnmarkLine)

@@ -168,7 +168,7 @@ func (e *Editor) moveItemByHeading(key string) request.Request {
 		if c.CheckFunc(move)() != nil {
 			return request.Error{Err: text.ErrEdge}
 		}
-		return ui.Record{Body: move}
+		return ui.RecordOf(move)
 	}))
 }
 
@@ -189,6 +189,7 @@ func RereadDatesIfRedated(m *meeting.Meeting, then request.Request) request.Requ
 		if c.Meeting.Check(edit, c.Now) != nil { // no date differs
 			return then
 		}
-		return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Then: then} // see Editor.IsPartOfSave
+		// The draft key marks it for Editor.IsPartOfSave.
+		return ui.Record{Bodies: []meeting.Body{edit}, DraftKey: ui.MinutesDraftKey, Then: then}
 	})
 }

@@ -56,7 +56,9 @@ func (e *Editor) insertListing(c *ui.Context, listing paper.Listing, ifEmpty lan
 		e.buffer.GoBelowEntry(entry.Key)
 		return ui.Warn{Text: c.T(text.ListingExists)}
 	case listing == paper.DecisionsListing: // this list has its own section
-		return e.Save(c, ui.Record{Body: meeting.EditToListDecisions(), TypedIn: meeting.DecisionsSection})
+		return e.Save(c, ui.Record{
+			Bodies: []meeting.Body{meeting.EditToListDecisions()}, TypedIn: meeting.DecisionsSection,
+		})
 	}
 	e.buffer.InsertGeneratedEntry(entry)
 	return e.Save(c, nil)

@@ -43,12 +43,7 @@ func (e *Editor) saveMotionCorrections(
 		e.markSaved(c, revision)
 		return request.Batch{ui.Warn{Text: c.T(text.MotionCorrectedEverywhere)}, afterSave}
 	}
-	record := recordInOneWrite(meeting.AsOneAction(bodies...), ui.WithContext(saved))
+	record := ui.Record{Bodies: meeting.AsOneAction(bodies...), Then: ui.WithContext(saved)}
 	record.DraftKey, record.MayPublish = ui.MinutesDraftKey, true // see editAskingToPublish
 	return record
-}
-
-// recordInOneWrite returns a request that saves bodies, which must not be empty, and then handles then.
-func recordInOneWrite(bodies []meeting.Body, then request.Request) ui.Record {
-	return ui.Record{Body: bodies[0], Rest: bodies[1:], Then: then}
 }

@@ -147,5 +147,5 @@ func (e *Editor) renameInActions(c *ui.Context, r renames, then request.Request)
 	if e.ownSeq == c.Meeting.Head().Seq {
 		e.ownerEdit = edit
 	}
-	return ui.RecordAll{Bodies: bodies, Then: request.Batch{r.announce(c), r.warnOfOldName(c), then}}
+	return ui.Record{Bodies: bodies, Then: request.Batch{r.announce(c), r.warnOfOldName(c), then}}
 }

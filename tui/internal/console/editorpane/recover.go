@@ -85,7 +85,9 @@ func saveNoteDraftsRequest(itemOrSpeechIDs []meeting.ID) request.Request {
 			return next
 		}
 		report := reportRecoveredText(c, c.Draft(ui.NoteDraftKey(id)))
-		return ui.Record{Body: body, DraftKey: ui.NoteDraftKey(id), Then: request.Batch{keepRest, report, next}}
+		return ui.Record{
+			Bodies: []meeting.Body{body}, DraftKey: ui.NoteDraftKey(id), Then: request.Batch{keepRest, report, next},
+		}
 	})
 }
 

@@ -142,8 +142,10 @@ func (e *Editor) saveReplacement(r replacement, ticked map[change]bool, reason s
 		}
 
 		made := slices.DeleteFunc(p.offers, func(o offer) bool { return !ticked[o.change] })
-		record := recordInOneWrite(meeting.AsOneAction(p.bodies...), ui.Notify{Text: c.T(text.Replaced, len(made))})
-		if _, isOnlyText := record.Body.(meeting.MinutesEdited); isOnlyText {
+		record := ui.Record{
+			Bodies: meeting.AsOneAction(p.bodies...), Then: ui.Notify{Text: c.T(text.Replaced, len(made))},
+		}
+		if _, isOnlyText := record.Bodies[0].(meeting.MinutesEdited); isOnlyText {
 			record.TypedIn = e.SectionAtCursor()
 		}
 		return record

@@ -79,7 +79,7 @@ func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Req
 		if err != nil {
 			return request.Error{Err: err}
 		}
-		return recordInOneWrite(undo, afterSave)
+		return ui.Record{Bodies: undo, Then: afterSave}
 	}
 	if e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
 		return request.Error{Err: text.ErrNoCorrectionToUndo}

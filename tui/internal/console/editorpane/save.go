@@ -110,7 +110,7 @@ func (e *Editor) save(c *ui.Context, afterSave request.Request, isRest bool) req
 		e.savedFirst = first
 		e.buffer.KeepUndoSinceLoad(1) // for the rest of the edit
 		rest := func(c *ui.Context) request.Request { return e.save(c, afterSave, true) }
-		return ui.Record{Body: first, Then: ui.WithContext(rest), MayPublish: true}
+		return ui.Record{Bodies: []meeting.Body{first}, Then: ui.WithContext(rest), MayPublish: true}
 	}
 	if unread != nil {
 		afterSave = request.Batch{afterSave, request.Error{Err: unread}}
@@ -161,7 +161,7 @@ func (e *Editor) save(c *ui.Context, afterSave request.Request, isRest bool) req
 		return edit, nil
 	}
 	return ui.Record{
-		Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved),
+		Bodies: []meeting.Body{edit}, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved),
 		MayPublish: true, // see editAskingToPublish
 	}
 }
@@ -169,7 +169,7 @@ func (e *Editor) save(c *ui.Context, afterSave request.Request, isRest bool) req
 // IsPartOfSave reports whether r comes from [Editor.Save], and so must not wait for
 // the editor's text to be saved.
 func (e *Editor) IsPartOfSave(r ui.Record) bool {
-	return r.DraftKey == ui.MinutesDraftKey || reflect.DeepEqual(r.Body, e.savedFirst)
+	return r.DraftKey == ui.MinutesDraftKey || reflect.DeepEqual(r.Bodies, []meeting.Body{e.savedFirst})
 }
 
 // Autosave returns a request that stores any unsaved text in the meeting

@@ -72,10 +72,10 @@ func (e *Editor) recordTicks(c *ui.Context, ticks []meeting.Body, next request.R
 		return next
 	}
 	before := e.lastCommandSeq(c)
-	return ui.Record{Body: ticks[at], Then: ui.WithContext(func(c *ui.Context) request.Request {
+	return ui.RecordOf(ticks[at]).AndThen(ui.WithContext(func(c *ui.Context) request.Request {
 		e.ticks = tickRun{before, c.Meeting.Head().Seq}
 		return e.recordTicks(c, ticks[at+1:], next)
-	})}
+	}))
 }
 
 // tickAtCursorAction returns the command that ticks the action under the cursor. ok is

@@ -77,7 +77,7 @@ func (e *Editor) WithEditUndoableLikeTyping(c *ui.Context, saveRequest ui.Record
 	if !e.editing {
 		e.buffer.GoToSection(saveRequest.TypedIn) // undo returns the cursor to this place
 	}
-	e.formEdit = saveRequest.Body
+	e.formEdit = saveRequest.Bodies[0]
 	current := e.buffer.MinutesEntryAtCursor()
 	awaitsText := e.editing && current.Section == saveRequest.TypedIn && e.buffer.TypedParagraphAtCursor() == ""
 	reload := func(c *ui.Context) request.Request {

@@ -120,10 +120,7 @@ func editThatRestores(m *meeting.Meeting, v meeting.Version) meeting.MinutesEdit
 // text is restored.
 func restoreMinutesTextDialog(c *ui.Context, versions []version, afterRestore request.Request) dialog.Dialog {
 	confirm := func(v version) dialog.Dialog {
-		restore := ui.Record{
-			Body: v.restore,
-			Then: request.Batch{afterRestore, ui.Notify{Text: c.T(text.Restored)}},
-		}
+		restore := ui.RecordOf(v.restore).AndThen(request.Batch{afterRestore, ui.Notify{Text: c.T(text.Restored)}})
 		lines := []string{c.T(text.RestoreEffect), "", c.PrivateNote(strings.Join(v.lines, "\n"))}
 		return dialog.NewConfirm(c.T(text.RestoreTitle), lines, c.T(text.RestoreYes), restore).
 			WithPublicLines(c.T(text.RestoreEffect))

@@ -138,7 +138,7 @@ func reversal(
 		}
 		return bodies[0], nil
 	}
-	return ui.Record{Body: bodies[0], Rest: bodies[1:], Then: then, Rebuild: single}
+	return ui.Record{Bodies: bodies, Then: then, Rebuild: single}
 }
 
 // followAgendaAfter returns the request that selects the current agenda item after

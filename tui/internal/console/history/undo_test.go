@@ -59,7 +59,7 @@ func (x *machine) runAction(act func(*ui.Context) ui.Action) string {
 	if !ok {
 		x.t.Fatalf("%s records nothing", c.T(a.Name))
 	}
-	x.record(r.Body)
+	x.record(r.Bodies[0])
 	return c.T(a.Name)
 }
 

@@ -41,5 +41,5 @@ func dialogHandler(build func() dialog.Dialog) handler { return requestHandler(u
 // recordHandler returns a handler that records an event payload. Any further
 // requests are handled after the event is saved.
 func recordHandler(body meeting.Body, then ...request.Request) handler {
-	return requestHandler(ui.Record{Body: body, Then: request.Batch(then)})
+	return requestHandler(ui.RecordOf(body).AndThen(request.Batch(then)))
 }

@@ -29,10 +29,8 @@ func beginItemStep(s situation) (lang.Text, handler) {
 	if writeup.ShouldAskIfAlreadyTookPlace(c) {
 		label = text.WriteUpStep
 	}
-	begin := agenda.Begin(c, ui.Record{
-		Body: meeting.ItemBegun{Item: item.ID},
-		Then: request.Batch{ui.FollowAgenda{}, screenForItem(c.Meeting, item)},
-	})
+	follow := request.Batch{ui.FollowAgenda{}, screenForItem(c.Meeting, item)}
+	begin := agenda.Begin(c, ui.RecordOf(meeting.ItemBegun{Item: item.ID}).AndThen(follow))
 	start := c.Meeting.Info.Start
 	if c.Meeting.Phase() != meeting.Planned || start.Sub(c.Now) <= earlyOpeningMargin {
 		return label, func() request.Request { return askIfClosedSessionIsEmpty(c, item, begin) }

@@ -34,6 +34,6 @@ func expectedPeopleChecklist(c *ui.Context) dialog.Dialog {
 				marked.Units = append(marked.Units, u.ID)
 			}
 		}
-		return ui.Record{Body: marked}
+		return ui.RecordOf(marked)
 	})
 }

@@ -138,7 +138,7 @@ func (f *Follower) recordRevision(c Context, found comparison) request.Request {
 	case m.Record.Head().Seq < c.Meeting.Head().Seq: // she may have edited an action meanwhile
 		return f.compare(c, found.next)
 	}
-	return ui.Record{Body: m.Revision, Automatic: true, Then: done}
+	return ui.Record{Bodies: []meeting.Body{m.Revision}, Automatic: true, Then: done}
 }
 
 // Report returns a request that marks the open meeting m as up to date. The request lists

@@ -24,7 +24,7 @@ func (x *Exporter) attachSignedMinutes(c *ui.Context) request.Request {
 				}
 				return request.Batch{
 					ui.CloseDialog{Dialog: notice},
-					ui.Record{Body: event, Then: ui.Notify{Text: c.T(text.SignedSaved, event.File)}},
+					ui.RecordOf(event).AndThen(ui.Notify{Text: c.T(text.SignedSaved, event.File)}),
 				}
 			}}
 		}

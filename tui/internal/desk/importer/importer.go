@@ -342,5 +342,5 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 	case len(bodies) == 0:
 		return ui.Notify{Text: c.T(text.RosterNothing)}
 	}
-	return ui.RecordAll{Bodies: bodies, Then: request.Batch{f.onImport, ui.Notify{Text: summary}}}
+	return ui.Record{Bodies: bodies, Then: request.Batch{f.onImport, ui.Notify{Text: summary}}}
 }

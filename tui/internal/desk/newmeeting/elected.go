@@ -29,7 +29,7 @@ func OfferElectedOfficers(c *ui.Context, m *minutebook.Meeting) request.Request 
 		return nil
 	}
 	lines = append([]string{c.T(text.ElectedSince)}, lines...)
-	ask := dialog.NewConfirm(c.T(text.ElectedAsk), lines, c.T(text.ElectedYes), ui.RecordAll{Bodies: bodies})
+	ask := dialog.NewConfirm(c.T(text.ElectedAsk), lines, c.T(text.ElectedYes), ui.Record{Bodies: bodies})
 	return ui.OpenDialog{Dialog: ask.Guarded()}
 }
 

@@ -91,7 +91,7 @@ func place(p meeting.Placement, rows ...meeting.Placement) ui.WithContext {
 			bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{p}, rows, nil, c.NewID)
 			return orError(c.RecordTogether(bodies, nil))
 		}
-		return ui.Record{Body: c.Meeting.EventToPlace(rows...)}
+		return ui.RecordOf(c.Meeting.EventToPlace(rows...))
 	}
 }
 

@@ -28,7 +28,7 @@ func ConfidentialActions(c *ui.Context, item meeting.ID) []ui.Action {
 		return actions
 	}
 	// The application asks first, as it does before anything becomes public.
-	end := func() request.Request { return ui.Record{Body: meeting.ConfidentialitySet{Item: it.ID}} }
+	end := func() request.Request { return ui.RecordOf(meeting.ConfidentialitySet{Item: it.ID}) }
 	return append(actions, ui.Action{Name: text.ConfidentialEnd, DisabledReason: allowed, Do: end})
 }
 

@@ -91,13 +91,13 @@ func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 		action := ui.DialogAction(keys, text.ItemLeaveOut, c.CheckFunc(edit), func() dialog.Dialog {
 			lines := []string{c.T(text.ItemLeaveOutEffect, it.Heading()), "", c.T(text.ItemLeaveOutAdvice)}
 			return dialog.NewConfirm(c.T(text.ItemLeaveOutTitle), lines, c.T(text.ItemLeaveOut),
-				ui.Record{Body: edit})
+				ui.RecordOf(edit))
 		})
 		action.Rare = true
 		return action
 	}
 	removed := meeting.ItemRemoved{Item: it.ID}
 	action := c.RecordAction(keys, text.RowRemove, removed).OnRowOf(text.ItemRows, it.Name)
-	action.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
+	action.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.RecordOf(removed)) }
 	return action
 }

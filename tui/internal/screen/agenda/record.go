@@ -28,9 +28,9 @@ func requestToSaveEventsIfValid(
 		return nil, err
 	}
 	if len(payloads) == 1 {
-		return ui.Record{Body: payloads[0], DraftKey: draftKey, Then: next}, nil
+		return ui.Record{Bodies: []meeting.Body{payloads[0]}, DraftKey: draftKey, Then: next}, nil
 	}
-	return ui.RecordAll{Bodies: payloads, DraftKey: draftKey, Then: next}, nil
+	return ui.Record{Bodies: payloads, DraftKey: draftKey, Then: next}, nil
 }
 
 // confirmItemRemoval returns a request that asks the user to confirm the

@@ -31,12 +31,10 @@ func HoldingItemPicker(c *ui.Context, t *meeting.Title, next request.Request) di
 	return ItemPicker(c, vote, func(it *meeting.Item) request.Request {
 		placed := c.Meeting.EventToPlace(vote.Under(it.ID))
 		if it == c.Meeting.RunningItem() {
-			return ui.Record{Body: placed, Then: next}
+			return ui.RecordOf(placed).AndThen(next)
 		}
 		placed.With = true
-		return ui.Record{
-			First: meeting.ItemBegun{Item: it.ID}, Body: placed, Then: request.Batch{ui.FollowAgenda{}, next},
-		}
+		return ui.RecordOf(meeting.ItemBegun{Item: it.ID}, placed).AndThen(request.Batch{ui.FollowAgenda{}, next})
 	})
 }
 

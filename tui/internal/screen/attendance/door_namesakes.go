@@ -27,15 +27,13 @@ type doorMove struct {
 // offers any other rows with the same name, or else waits for the next person.
 func (mv doorMove) record(members ...meeting.ID) ui.Record {
 	next := doorMove{mv.status, slices.Concat(mv.members, members)}
-	return ui.Record{
-		Body: meeting.UnitsMarked{Units: members, Status: mv.status},
-		Then: ui.WithContext(func(c *ui.Context) request.Request {
-			if others := next.namesakes(c.Meeting); len(others) > 0 {
-				return ui.OpenDialog{Dialog: next.namesakePicker(c, others)}
-			}
-			return next.reopenDoor(c)
-		}),
-	}
+	marked := meeting.UnitsMarked{Units: members, Status: mv.status}
+	return ui.RecordOf(marked).AndThen(ui.WithContext(func(c *ui.Context) request.Request {
+		if others := next.namesakes(c.Meeting); len(others) > 0 {
+			return ui.OpenDialog{Dialog: next.namesakePicker(c, others)}
+		}
+		return next.reopenDoor(c)
+	}))
 }
 
 // namesakes returns the members with the same name as the person in mv who could

@@ -35,7 +35,7 @@ func ProxiesDialog(c *ui.Context) dialog.Dialog {
 		options = append(options, dialog.Option{
 			Label:  DescribeProxyOrPostalVote(c.Frame, c.Meeting, h.Holding),
 			Detail: c.T(text.HoldingStates[c.Meeting.ProxyOrPostalVoteState(h)]), PrivateDetail: h.Instructions,
-			Note: c.T(text.HoldingPickHint), Result: ui.Record{Body: meeting.HoldingWithdrawn{Holding: h.ID}},
+			Note: c.T(text.HoldingPickHint), Result: ui.RecordOf(meeting.HoldingWithdrawn{Holding: h.ID}),
 		})
 	}
 	return dialog.NewPick(text.Capitalise(c.T(text.HoldingsName)), options, nil)
@@ -67,7 +67,7 @@ func quorumBasisPicker(c *ui.Context) dialog.Dialog {
 	for _, basis := range meeting.QuorumBases() {
 		set := meeting.QuorumBasisSet{Basis: basis}
 		option := dialog.Option{
-			Label: c.T(text.QuorumBases[basis]), DisabledReason: c.RefusalText(set), Result: ui.Record{Body: set},
+			Label: c.T(text.QuorumBases[basis]), DisabledReason: c.RefusalText(set), Result: ui.RecordOf(set),
 		}
 		if basis == c.Meeting.QuorumBasis {
 			option.Detail = "✓"

@@ -62,7 +62,7 @@ func requestToSaveEventsIfValid(
 	if _, err := c.Meeting.NextSteps(eventPayloads, c.Clock(), meeting.SecretarySeat); err != nil {
 		return nil, err
 	}
-	return ui.RecordAll{Bodies: eventPayloads, Then: next}, nil
+	return ui.Record{Bodies: eventPayloads, Then: next}, nil
 }
 
 // eventPayloads returns the event payloads that record the proxies or postal

@@ -179,10 +179,10 @@ func recordNewMember(c *ui.Context, addMemberEvent meeting.Body) (request.Reques
 		return record, err
 	}
 	if len(appointments) == 0 {
-		return ui.RecordAll{Bodies: bodies}, nil
+		return ui.Record{Bodies: bodies}, nil
 	}
 	report := ui.Notify{Text: strings.Join(text.DescribeOfficerAppointments(c.Lang, appointments), " ")}
-	return ui.RecordAll{Bodies: append(bodies, appointments...), Then: report}, nil
+	return ui.Record{Bodies: append(bodies, appointments...), Then: report}, nil
 }
 
 // saveMemberRequest returns a request that saves a member's details, together

@@ -82,7 +82,7 @@ func addTypedMembers(c *ui.Context, typed string) (request.Request, error) {
 	report := func(c *ui.Context) request.Request {
 		return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
 	}
-	return ui.RecordAll{
+	return ui.Record{
 		Bodies: slices.Concat(bodies, plan.BodiesConfirmingTotal(c.Meeting), appointments),
 		Then:   request.Batch{ui.SaveDraft{Key: ui.MembersDraftKey}, ui.WithContext(report)},
 	}, nil

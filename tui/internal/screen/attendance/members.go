@@ -133,7 +133,7 @@ func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 // true, it also leads to the form for a resignation.
 func unlistQuestion(c *ui.Context, u *meeting.Unit, canResign bool) dialog.Dialog {
 	question := dialog.NewConfirm(c.T(text.UnlistTitle, u.Name), []string{c.T(text.UnlistEffect)},
-		c.T(text.RowRemove), ui.Record{Body: meeting.MemberUnlisted{Unit: u.ID}})
+		c.T(text.RowRemove), ui.RecordOf(meeting.MemberUnlisted{Unit: u.ID}))
 	if canResign {
 		form := ui.BuildDialog(func() dialog.Dialog { return resignForm(c, u) })
 		question.WithOption(dialog.Key{Name: "ctrl+r", Description: text.UnlistResigns}, form)

@@ -111,7 +111,7 @@ func addNonMemberForm(c *ui.Context) dialog.Dialog {
 			return record, err
 		}
 		set := meeting.ParticipationSet{People: []meeting.PersonParticipation{{ID: id, Participation: p}}, With: true}
-		return ui.RecordAll{Bodies: []meeting.Body{added, set}}, nil
+		return ui.RecordOf(added, set), nil
 	}
 	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.OtherPersonAdd)), questions, answers{}, submit)
 }

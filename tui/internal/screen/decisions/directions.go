@@ -26,7 +26,7 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 	save := func(typed string) (request.Request, error) {
 		bodies := directionPayloads(c, splitDirections(typed))
 		_, err := c.Meeting.NextSteps(bodies, c.Clock(), meeting.SecretarySeat)
-		return ui.RecordAll{Bodies: bodies}, err
+		return ui.Record{Bodies: bodies}, err
 	}
 	addDetails := func(typed string) request.Request {
 		earlier, last := splitDirections(typed), ""
@@ -36,7 +36,7 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 		open := ui.WithContext(func(c *ui.Context) request.Request {
 			return ui.OpenDialog{Dialog: directiveForm(c, last, "", nil)}
 		})
-		return ui.RecordAll{Bodies: directionPayloads(c, earlier), Then: open}
+		return ui.Record{Bodies: directionPayloads(c, earlier), Then: open}
 	}
 	form := c.FieldForm(c.T(text.DirectivesSection), field, save)
 	if hasAudience(c) {
@@ -58,7 +58,7 @@ func hasAudience(c *ui.Context) bool { return (c.HasProjector || c.VisibleToRoom
 // thenShowDirections extends the result of [PreparedDirectionsForm] to show the directions
 // once they are recorded.
 func thenShowDirections(result request.Request) request.Request {
-	record, _ := result.(ui.RecordAll)
+	record, _ := result.(ui.Record)
 	record.Then = showDirections
 	return record
 }

@@ -72,12 +72,10 @@ func (f decisionForm) mustStoreMatter(words string) bool {
 func (f decisionForm) withMatter(req request.Request, a decisionAnswers) request.Request {
 	record, ok := req.(ui.Record)
 	choice := meeting.Classified{Of: f.id, Matter: a.matter, With: true}
-	switch {
-	case !ok, !f.mustStoreMatter(a.wording), errors.Is(f.c.CheckFunc(choice)(), meeting.ErrNoChange):
+	if !ok || !f.mustStoreMatter(a.wording) || errors.Is(f.c.CheckFunc(choice)(), meeting.ErrNoChange) {
 		return req
-	case record.First == nil:
-		record.First, record.Body = record.Body, choice
-		return record
 	}
-	return ui.RecordAll{Bodies: []meeting.Body{record.First, record.Body, choice}, Then: record.Then}
+
+	record.Bodies = append(record.Bodies, choice)
+	return record
 }

@@ -95,9 +95,7 @@ func recordAtEndOfMinutesSection(
 		}
 	}
 	order.Keys = append(order.Keys, key)
-	return ui.Record{
-		First: meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, Body: payload, Then: afterSave,
-	}, nil
+	return ui.RecordOf(meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, payload).AndThen(afterSave), nil
 }
 
 // ItemOfSelection returns the agenda item to which the selected decision or action

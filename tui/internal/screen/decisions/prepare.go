@@ -77,7 +77,7 @@ func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), []dialog.Option{
 		{
 			Label: c.T(text.HeadsAsPrepared), PrivateDetail: names, Note: heads.Number,
-			Result: ui.Record{Body: meeting.HeadsAnnounced{Heads: heads}},
+			Result: ui.RecordOf(meeting.HeadsAnnounced{Heads: heads}),
 		},
 		{
 			Label:  c.T(text.HeadsChangeFirst),

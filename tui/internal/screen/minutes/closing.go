@@ -66,7 +66,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 			warningList(c).withHeading(c.T(text.WarningsHeading)),
 			omissionList(c).withHeading(c.T(text.MissingLater)),
 			[]string{"", nextMeetingDateLine(c)})
-		name, record := c.T(text.CloseMeetingName), recordAfter(c, begun, meeting.Closed{Draft: true})
+		name, record := c.T(text.CloseMeetingName), recordAfter(begun, meeting.Closed{Draft: true})
 		confirm := dialog.NewConfirm(text.Capitalise(name)+"?", lines, name, record)
 		date := nextMeetingDateForm(c, closingDateField(c), confirmClosingRequest(begun))
 		return ui.OpenDialog{Dialog: confirm.WithForm(date)}
@@ -91,19 +91,14 @@ func sign(c *ui.Context) request.Request {
 	if ask := c.AskReasonFirst(ui.WithContext(sign), c.Meeting.Sign()); ask != nil {
 		return ask
 	}
-	return ui.RecordAll{Bodies: paper.Sign(c.Meeting), Then: ui.GoTo{Screen: ui.MinutesScreen}}
+	return ui.Record{Bodies: paper.Sign(c.Meeting), Then: ui.GoTo{Screen: ui.MinutesScreen}}
 }
 
 // recordAfter returns the request that records the events in begun and then body,
 // in one write, and shows the minutes.
-func recordAfter(c *ui.Context, begun []meeting.Body, body meeting.Body) request.Request {
+func recordAfter(begun []meeting.Body, body meeting.Body) request.Request {
 	show := request.Batch{ui.GoTo{Screen: ui.MinutesScreen}, ui.WithContext(askForOrganisation)}
-	if len(begun) == 0 {
-		return ui.Record{Body: body, Then: show}
-	}
-	return ui.RecordAll{
-		Bodies: append(begun, body), Then: request.Batch{show, writeup.PromptForWriteUpDetails(c, body)},
-	}
+	return ui.Record{Bodies: append(begun, body), Then: show}
 }
 
 // pageHeadLines returns the lines that show the date of a page, which nobody may have

@@ -120,5 +120,5 @@ func (x motionInput) showVote(bodies []meeting.Body) ui.GoTo {
 
 // openMotionVote returns a request that records b and shows the new vote.
 func openMotionVote(b meeting.RoundOpened) request.Request {
-	return ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
+	return ui.RecordOf(b).AndThen(ui.GoTo{Screen: ui.VoteScreen, Round: b.ID})
 }

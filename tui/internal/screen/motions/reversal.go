@@ -129,7 +129,7 @@ func (x repetition) sharesItem() bool { return x.motion.Item == x.earlier.Item }
 // motion as a reconsideration. If the motions share an item, the user must say which it is.
 func (x repetition) addAnswers(c *ui.Context, question *dialog.Confirm, bodies []meeting.Body) {
 	b := meeting.ReversalMoved{Round: x.motion.ID, Of: x.earlier.ID, How: meeting.Reconsidered}
-	question.WithOption(dialog.Key{Name: reconsiderKey, Description: text.DeclareInstead}, ui.RecordAll{
+	question.WithOption(dialog.Key{Name: reconsiderKey, Description: text.DeclareInstead}, ui.Record{
 		Bodies: slices.Concat(bodies, []meeting.Body{meeting.EventsJoined{}, b}),
 		Then:   ui.GoTo{Screen: ui.VoteScreen, Round: b.Round},
 	})

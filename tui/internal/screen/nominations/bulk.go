@@ -44,7 +44,7 @@ func bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 			for _, r := range registrations {
 				b.Nominees = append(b.Nominees, c.Meeting.Nominate(r, c.NewID()))
 			}
-			return ui.Record{Body: b, Then: ui.Notify{Text: c.T(text.NominatedMany, len(registrations))}}
+			return ui.RecordOf(b).AndThen(ui.Notify{Text: c.T(text.NominatedMany, len(registrations))})
 		},
 	}
 	if len(registrations) == 0 {
@@ -71,7 +71,7 @@ func nominateAllAction(c *ui.Context, t *meeting.Title) ui.Action {
 		for _, u := range rest {
 			b.Nominees = append(b.Nominees, meeting.NewNominee{ID: c.NewID(), Unit: u.ID})
 		}
-		return ui.Record{Body: b, Then: ui.Notify{Text: c.T(text.NominatedMany, len(rest))}}
+		return ui.RecordOf(b).AndThen(ui.Notify{Text: c.T(text.NominatedMany, len(rest))})
 	}
 	return action
 }

@@ -53,5 +53,5 @@ func combinedPaperRequest(c *ui.Context, titles []*meeting.Title, selected []boo
 	if bodies == nil {
 		return notice
 	}
-	return ui.RecordAll{Bodies: bodies, Then: notice}
+	return ui.Record{Bodies: bodies, Then: notice}
 }

@@ -72,7 +72,7 @@ func groupMembersDialog(
 				b.Nominees = append(b.Nominees, x.ID)
 			}
 		}
-		return ui.Record{Body: b}
+		return ui.RecordOf(b)
 	})
 }
 

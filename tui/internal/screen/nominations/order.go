@@ -34,7 +34,7 @@ func (n *Screen) orderActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	return append(moves, ui.Action{
 		Name: text.NomineesSort, RecordsAtOnce: true,
 		DisabledReason: func() error { return c.CheckFunc(sorted())() },
-		Do:             func() request.Request { return ui.Record{Body: sorted()} },
+		Do:             func() request.Request { return ui.RecordOf(sorted()) },
 	})
 }
 

@@ -96,7 +96,7 @@ func votingRulePresetPicker(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		body := meeting.TitleChanged{NewTitle: applied}
 		changes := t.Name + "\n\n" + strings.Join(describeElectionChanges(c, t.NewTitle, applied), "\n")
 		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name), changes)}
-		return ui.Record{Body: body, Then: report}, c.RefusalText(body)
+		return ui.RecordOf(body).AndThen(report), c.RefusalText(body)
 	})
 }
 

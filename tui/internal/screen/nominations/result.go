@@ -187,7 +187,7 @@ func howWinnersWereChosenPicker(
 	add := func(label lang.Text, s meeting.Statement) {
 		result.Statement = s
 		show := ui.GoTo{Screen: ui.VoteScreen, Round: result.VoteID()}
-		record := ui.RecordAll{Bodies: []meeting.Body{result}, Then: show}
+		record := ui.Record{Bodies: []meeting.Body{result}, Then: show}
 		if !t.Closed {
 			closed := meeting.NominationsClosed{Title: t.ID}
 			record.Bodies = meeting.AsOneAction(slices.Concat(nominations, []meeting.Body{closed, result})...)

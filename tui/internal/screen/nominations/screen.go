@@ -127,7 +127,7 @@ func RemoveTitleAction(c *ui.Context, t *meeting.Title, keys ...string) ui.Actio
 	}
 	return ui.DialogAction(keys, text.TitleRemove, c.CheckFunc(removed), func() dialog.Dialog {
 		return dialog.NewConfirm(c.T(text.TitleRemoveAsk, t.Name), losses, c.T(text.RemoveYes),
-			ui.Record{Body: removed}).Guarded()
+			ui.RecordOf(removed)).Guarded()
 	})
 }
 

@@ -153,10 +153,7 @@ func (q itemQuestion) record(
 		return c.CheckedRecord(placed)
 	}
 	placed.With = true
-	switch save := save.(type) {
-	case ui.Record:
-		return ui.RecordAll{Bodies: append(save.Bodies(), placed), Then: save.Then}, nil
-	case ui.RecordAll:
+	if save, ok := save.(ui.Record); ok {
 		save.Bodies = slices.Insert(save.Bodies, 1, meeting.Body(placed))
 		return save, nil
 	}

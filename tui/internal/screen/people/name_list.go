@@ -51,7 +51,7 @@ func NameListForm(c *ui.Context, title string, rows []string, add func(lines []s
 		}
 		bodies := add(lines)
 		_, err := c.Meeting.NextSteps(bodies, c.Clock(), meeting.SecretarySeat)
-		return ui.RecordAll{Bodies: bodies}, err
+		return ui.Record{Bodies: bodies}, err
 	}).WithTitleFunc(ui.FromField(countedTitle))
 }
 

@@ -185,7 +185,7 @@ func (g *scoreGrid) submit(cells [][]string) (request.Request, error) {
 	case g.proposesTotal():
 		return g.recordWithTotal(b.Scores)
 	}
-	return ui.Record{Body: b}, g.c.Meeting.Check(b, g.c.Clock())
+	return ui.RecordOf(b), g.c.Meeting.Check(b, g.c.Clock())
 }
 
 // withStatedMaxima returns a copy of g in which a column without a maximum has that of its
@@ -212,7 +212,7 @@ func (g *scoreGrid) recordWithTotal(scores []meeting.Score) (request.Request, er
 	}
 	criteria := meeting.CriteriaSet{Criteria: append(slices.Clone(g.c.Meeting.Criteria), total)}
 	bodies := []meeting.Body{criteria, meeting.ScoresEntered{Scores: scores, With: true}}
-	return ui.RecordAll{Bodies: bodies}, g.c.Meeting.Check(criteria, g.c.Clock())
+	return ui.Record{Bodies: bodies}, g.c.Meeting.Check(criteria, g.c.Clock())
 }
 
 // criterionHeader returns a short column header for the criterion c at index i:

@@ -106,7 +106,7 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
 		for _, u := range unregistered {
 			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: t.ID, Unit: u.ID})
 		}
-		return ui.Record{Body: b}
+		return ui.RecordOf(b)
 	}}
 	if len(unregistered) == 0 {
 		a.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})

@@ -183,7 +183,7 @@ func documentSettingsForm(c *ui.Context, title lang.Text, questions []documentQu
 		if len(changes) == 0 {
 			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 		}
-		return ui.RecordAll{Bodies: changes}, nil
+		return ui.Record{Bodies: changes}, nil
 	}
 	current := func() documentSettings { return documentSettings{c.Meeting.Info, c.Meeting.HouseStyle} }
 	return ui.EditForm(c.Explain, c.T(title), questions, current, submit).AcceptUnchanged(true)

@@ -18,12 +18,12 @@ func MissingScoresPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}
 	options = append(options, dialog.Option{
 		Label: c.T(text.ScoresOnPaper), Note: c.T(text.ScoresOnPaperNote),
-		Result: ui.Record{Body: c.Meeting.EventAttachingScoreTable()},
+		Result: ui.RecordOf(c.Meeting.EventAttachingScoreTable()),
 	})
 	if changes := c.Meeting.EventsDroppingScoreTable(it); changes != nil {
 		options = append(options, dialog.Option{
 			Label: c.T(text.ScoresDropped), Note: c.T(text.ScoresDroppedNote, it.Name),
-			Result: ui.RecordAll{Bodies: changes},
+			Result: ui.Record{Bodies: changes},
 		})
 	}
 	options = append(options, dialog.Option{Label: c.T(text.ScoresUnchanged)}) // the same as Esc

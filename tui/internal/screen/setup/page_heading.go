@@ -106,7 +106,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 		}
 		style := m.HouseStyle
 		style.Masthead = a.masthead
-		restyle := ui.Record{Body: meeting.HouseStyleSet{HouseStyle: style}}
+		restyle := ui.RecordOf(meeting.HouseStyleSet{HouseStyle: style})
 		record, err := c.CheckedRecord(change, restyle)
 		if errors.Is(err, meeting.ErrNoChange) {
 			return restyle, nil

@@ -54,9 +54,8 @@ func PhrasesAction(c *ui.Context, store PhraseStore) ui.Action {
 // amendment, so the request opens a form for its reason and author.
 func importPhrases(c *ui.Context, own phrase.Set) request.Request {
 	if c.Meeting.Signing.IsZero() {
-		return ui.Record{
-			Body: meeting.PhrasesSet{Phrases: own}, Then: ui.Notify{Text: c.T(text.PhrasesImported, len(own))},
-		}
+		return ui.RecordOf(meeting.PhrasesSet{Phrases: own}).
+			AndThen(ui.Notify{Text: c.T(text.PhrasesImported, len(own))})
 	}
 	if err := c.Meeting.Check(meeting.PhrasesAmended{Phrases: own, Reason: "?", By: "?"}, c.Now); err != nil {
 		return request.Error{Err: err}

@@ -68,7 +68,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 		if _, err := c.CheckedRecord(body); err != nil {
 			return nil, err
 		}
-		return ui.Record{Body: body, Rebuild: payload, Then: then}, nil
+		return ui.Record{Bodies: []meeting.Body{body}, Rebuild: payload, Then: then}, nil
 	}
 	return editor.NewNoteDialog(editor.Note{
 		Title: sp.Speaker, Recorded: original, Submit: submit, VisibleToRoom: c.VisibleToRoom,
@@ -95,7 +95,7 @@ func endIfDue(c *ui.Context, sp *meeting.Speech) request.Request {
 	if due := c.Meeting.Dues()[0]; c.Station != "" || due.Duty != meeting.EndSpeech || due.Speech.ID != sp.ID {
 		return nil
 	}
-	return ui.Record{Body: meeting.SpeechEnded{Speech: sp.ID}}
+	return ui.RecordOf(meeting.SpeechEnded{Speech: sp.ID})
 }
 
 // MoveLabelledLines returns typed, a new note of the speech sp, without its new actions

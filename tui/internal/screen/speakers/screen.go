@@ -141,10 +141,9 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 // Picker returns a dialog that adds a speaker to the queue.
 func Picker(c *ui.Context) *dialog.Pick {
 	return speakerPicker(c, c.T(text.SpeechAdd), func(n meeting.NewSpeech) request.Request {
-		return ui.Record{Body: meeting.SpeechQueued{NewSpeech: n}}
+		return ui.RecordOf(meeting.SpeechQueued{NewSpeech: n})
 	}).WithDetails(text.TopicKey, func(chosen request.Request) *dialog.Form {
-		record, _ := chosen.(ui.Record)
-		queued, _ := record.Body.(meeting.SpeechQueued)
+		queued, _ := ui.FirstRecordedBy[meeting.SpeechQueued](chosen)
 		return speechForm(c, queued.NewSpeech, false)
 	}).OnList(func(rows []string) request.Request { return ui.OpenDialog{Dialog: speakerListForm(c, rows)} })
 }

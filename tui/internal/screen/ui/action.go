@@ -188,7 +188,7 @@ func (c *Context) RecordAction(keys []string, name lang.Text, b meeting.Body) Ac
 		Name:           name,
 		DisabledReason: c.CheckFunc(b),
 		RecordsAtOnce:  true,
-		Do:             func() request.Request { return Record{Body: b} },
+		Do:             func() request.Request { return RecordOf(b) },
 	}
 }
 

@@ -100,7 +100,7 @@ func (c *Context) CheckedRecordWithDefaults(
 	case err != nil:
 		return nil, err
 	}
-	return RecordAll{Bodies: WithMarks(b, marks), Then: request.Batch(then)}, nil
+	return Record{Bodies: WithMarks(b, marks), Then: request.Batch(then)}, nil
 }
 
 // CheckedRecord returns a [Record] request for the event payload b. It returns
@@ -117,7 +117,7 @@ func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (reques
 	if err := c.check(b, now); err != nil {
 		return nil, err
 	}
-	r := Record{Body: b}
+	r := RecordOf(b)
 	if len(then) > 0 {
 		r.Then = then[0]
 	}
@@ -130,7 +130,7 @@ func (c *Context) RecordTogether(bodies []meeting.Body, then request.Request) (r
 	switch len(bodies) {
 	case 0:
 		return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
-	case 1:
+	case 1: // checking one event needs no copy of the meeting
 		return c.CheckedRecord(bodies[0], then)
 	}
 	if !c.IsPast { // a correction is undone as a whole
@@ -139,7 +139,7 @@ func (c *Context) RecordTogether(bodies []meeting.Body, then request.Request) (r
 	if _, err := c.PreviewAtCursor(bodies...); err != nil {
 		return nil, err
 	}
-	return RecordAll{Bodies: bodies, Then: then}, nil
+	return Record{Bodies: bodies, Then: then}, nil
 }
 
 // PreviewAtCursor is like [Context.Preview], but on a page it puts new business under the item

@@ -85,7 +85,7 @@ func (c *Context) RequestToSaveMinutesEdit(
 	if _, err := c.CheckedRecord(edit); err != nil {
 		return nil, err
 	}
-	return Record{Body: edit, Then: then, TypedIn: section}, nil
+	return Record{Bodies: []meeting.Body{edit}, Then: then, TypedIn: section}, nil
 }
 
 // NewMinutesSentenceForm returns a form in which the secretary confirms or

@@ -8,54 +8,53 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// Record is a request to validate an event, save it and apply it.
+// Record is a request to validate one or more events, save them in one write and apply them.
 type Record struct {
-	Body    meeting.Body
-	First   meeting.Body    // an event to save ahead of Body, in the same write; may be nil
-	Rest    []meeting.Body  // any events to save after Body, in the same write
-	Then    request.Request // handled after the event is saved; may be nil
-	Station string          // the device that enters it; empty for the secretary
+	Bodies  []meeting.Body
+	Then    request.Request // handled after the events are saved; may be nil
+	Station string          // the device that enters them; empty for the secretary
 	// Automatic marks an event that the user did not ask for at this moment. If it
-	// cannot be saved, the status line says so, and no dialog interrupts her.
+	// cannot be saved, the status line says so, and no dialog interrupts the typing.
 	Automatic bool
 	DraftKey  string // a draft to delete in the same write; may be empty
-	// TypedIn is set if Body is text that a form adds to this section of the minutes.
+	// TypedIn is set if the first payload is text that a form adds to this section of the minutes.
 	// The editor then undoes it like typing.
 	TypedIn meeting.SectionID
 	// MayPublish is set if the user has already been asked about any confidential
-	// text that Body makes public. Otherwise the application asks.
+	// text that the events make public. Otherwise the application asks.
 	MayPublish bool
 
-	// Rebuild returns the payload to record if another machine has changed the
-	// meeting first. If Rebuild is nil, Body is used again.
+	// Rebuild returns the single payload to record if another machine has changed the
+	// meeting first. If Rebuild is nil, Bodies is used again.
 	Rebuild func(*meeting.Meeting) (meeting.Body, error)
 }
 
-// Bodies returns the event payloads of r, in order.
-func (r Record) Bodies() []meeting.Body {
-	if r.First == nil {
-		return append([]meeting.Body{r.Body}, r.Rest...)
+// RecordOf returns the request to record bodies.
+func RecordOf(bodies ...meeting.Body) Record { return Record{Bodies: bodies} }
+
+// AndThen returns r so that next, which may be nil, is handled after r.Then.
+func (r Record) AndThen(next request.Request) Record {
+	if r.Then != nil {
+		next = request.Batch{r.Then, next}
 	}
-	return append([]meeting.Body{r.First, r.Body}, r.Rest...)
+	r.Then = next
+	return r
 }
 
-// RecordAll is a request to record several events atomically.
-type RecordAll struct {
-	Bodies   []meeting.Body
-	Then     request.Request // handled after the events are saved; may be nil
-	DraftKey string          // a draft to delete in the same write; may be empty
-}
-
-// RecordedBy returns the event payloads of req if it is a [Record] or a [RecordAll], and
-// otherwise nil.
+// RecordedBy returns the event payloads of req if it is a [Record], and otherwise nil.
 func RecordedBy(req request.Request) []meeting.Body {
-	switch r := req.(type) {
-	case Record:
-		return r.Bodies()
-	case RecordAll:
-		return r.Bodies
+	r, _ := req.(Record)
+	return r.Bodies
+}
+
+// FirstRecordedBy returns the first payload of type B that req records, and reports whether there is one.
+func FirstRecordedBy[B meeting.Body](req request.Request) (first B, found bool) {
+	for _, b := range RecordedBy(req) {
+		if match, ok := b.(B); ok {
+			return match, true
+		}
 	}
-	return nil
+	return first, false
 }
 
 // CreateMeeting is a request to create a meeting from its first events.
@@ -249,9 +248,6 @@ type HandOver struct{}
 
 // IsRequest implements [request.Request].
 func (Record) IsRequest() {}
-
-// IsRequest implements [request.Request].
-func (RecordAll) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (CreateMeeting) IsRequest() {}

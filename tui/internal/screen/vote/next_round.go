@@ -39,6 +39,6 @@ func chooseCandidatesDialog(c *ui.Context, t *meeting.Title, r *meeting.Round) d
 				b.Candidates = append(b.Candidates, x.ID)
 			}
 		}
-		return ui.Record{Body: b}
+		return ui.RecordOf(b)
 	})
 }

@@ -88,10 +88,8 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			WithCommand(nominations.ResultWithoutCountKey, text.StateWinners)
 	}
 	if c.Meeting.NextChoices(t).Unopposed {
-		declare := ui.Record{
-			Body: meeting.UnopposedDeclared{ID: initial.round, Title: t.ID},
-			Then: ui.GoTo{Screen: ui.VoteScreen, Round: initial.round},
-		}
+		declare := ui.RecordOf(meeting.UnopposedDeclared{ID: initial.round, Title: t.ID}).
+			AndThen(ui.GoTo{Screen: ui.VoteScreen, Round: initial.round})
 		form.WithAlternative(unopposedKey, declare).WithCommand(unopposedKey, text.UnopposedDeclare)
 	}
 	return form.WithHandover(exportKey, export).WithCommand(exportKey, text.BallotsPrint).

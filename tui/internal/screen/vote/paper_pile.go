@@ -139,9 +139,13 @@ func parseMarksOfIdenticalPapers(c *ui.Context, r *meeting.Round, typed string) 
 func confirmIdenticalPapers(
 	c *ui.Context, r *meeting.Round, marks tally.Marks, pile []meeting.PaperVotes,
 ) request.Request {
-	record := ui.Record{Body: meeting.PaperSealed{Round: r.ID, Marks: marks, Pile: pile}, DraftKey: currentDraftKey(r)}
+	record := ui.Record{
+		Bodies:   []meeting.Body{meeting.PaperSealed{Round: r.ID, Marks: marks, Pile: pile}},
+		DraftKey: currentDraftKey(r),
+	}
 	if r.Recounting() {
-		record.Body, record.Station = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}, meeting.TellerSeat
+		record.Bodies[0] = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}
+		record.Station = meeting.TellerSeat
 	}
 	return ui.BuildDialog(func() dialog.Dialog {
 		validity := paperValidityLine(c, r, meeting.Paper{Marks: marks})

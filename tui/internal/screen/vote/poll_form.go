@@ -107,7 +107,7 @@ func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 			lines = append(lines, c.T(text.PollUpdateDrops, strings.Join(ui.Labels(changed, number), ", ")))
 		}
 		return dialog.NewConfirm(c.T(text.PollUpdateQuestion), lines, c.T(text.PollUpdate),
-			ui.Record{Body: body})
+			ui.RecordOf(body))
 	})
 	action.LeadsMenu = true
 	return action

@@ -17,7 +17,7 @@ import (
 // view before it records the event, so that they do not appear for a moment. The
 // audience first sees a title, so that a doubled key reveals only one winner.
 func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.Request {
-	record := ui.Record{Body: body}
+	record := ui.RecordOf(body)
 	winners := len(body.Verdict.Elected)
 	soleWinner := winners == 1 && !r.HasTie(body.Verdict)
 	nothingToRead := winners == 0 || (r.Reopened != nil && !r.ChangesOutcome(body.Verdict))

@@ -70,7 +70,7 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 	if choices.Reopen {
 		options = append(options, dialog.Option{
 			Label:  text.Capitalise(c.T(text.NominationsReopen)),
-			Result: ui.Record{Body: meeting.NominationsReopened{Title: t.ID}, Then: nominate(t.ID)},
+			Result: ui.RecordOf(meeting.NominationsReopened{Title: t.ID}).AndThen(nominate(t.ID)),
 		})
 	}
 	if len(choices.Methods) > 0 {
@@ -127,7 +127,7 @@ func furtherRoundOptions(c *ui.Context, t *meeting.Title, r *meeting.Round, choi
 	for _, candidate := range tied {
 		narrow.Candidates = append(narrow.Candidates, candidate.ID)
 	}
-	runOff := ui.Record{Body: narrow, Then: start}
+	runOff := ui.RecordOf(narrow).AndThen(start)
 	return []dialog.Option{option(text.RoundAgain, start), option(text.RunOffOpen, runOff)}
 }
 

@@ -93,9 +93,9 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 						{
 							Label:  c.T(text.PapersLoose),
 							Detail: c.T(text.PapersBearHint),
-							Result: ui.Record{Body: loose},
+							Result: ui.RecordOf(loose),
 						},
-						{Label: c.T(text.PapersNumbered), Result: ui.Record{Body: begin}},
+						{Label: c.T(text.PapersNumbered), Result: ui.RecordOf(begin)},
 					}, nil)
 			})}
 	case s.SecondCount, r.Recounting():

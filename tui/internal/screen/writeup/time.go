@@ -27,11 +27,18 @@ func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dial
 	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName)), options, nil).Private()
 }
 
-// askTimeOfLastEvent returns a request that opens a form asking when the
-// meeting's latest event happened. The event is looked up when the form opens,
-// not when askTimeOfLastEvent is called.
-func askTimeOfLastEvent(c *ui.Context, title string) request.Request {
-	return ui.BuildDialog(func() dialog.Dialog { return EventTimeForm(c, c.Meeting.Head(), title) })
+// askTimeOf returns a request that asks when the event with the payload b happened. Call it before b
+// is recorded, and handle the request afterwards.
+func askTimeOf(c *ui.Context, b meeting.Body, title string) request.Request {
+	earlier := len(c.Meeting.Trail())
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		for _, s := range c.Meeting.Trail()[earlier:] {
+			if s.Body.Kind() == b.Kind() {
+				return ui.BuildDialog(func() dialog.Dialog { return EventTimeForm(c, s.Event, title) })
+			}
+		}
+		return nil
+	})
 }
 
 // EventTimeForm returns a form for the time at which the event e happened. An empty

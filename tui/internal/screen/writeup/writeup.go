@@ -4,6 +4,8 @@
 package writeup
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
@@ -18,7 +20,8 @@ import (
 func EnterPastMeetingAction(c *ui.Context) ui.Action {
 	start := requestToEnterPastMeeting(c, ui.Notify{Text: c.T(text.WriteUpStarted)})
 	return ui.Action{
-		Name: text.WriteUpName, DisabledReason: c.CheckFunc(start.Body), Do: func() request.Request { return start },
+		Name: text.WriteUpName, DisabledReason: c.CheckFunc(start.Bodies[0]),
+		Do: func() request.Request { return start },
 	}
 }
 
@@ -26,7 +29,7 @@ func EnterPastMeetingAction(c *ui.Context) ui.Action {
 // typed in afterwards, instead of recorded live. The argument next is the
 // request to run once the meeting has been marked.
 func requestToEnterPastMeeting(c *ui.Context, next request.Request) ui.Record {
-	return ui.Record{Body: meeting.EventToMarkEnteredAfterMeeting(c.Meeting.Info), Then: next}
+	return ui.RecordOf(meeting.EventToMarkEnteredAfterMeeting(c.Meeting.Info)).AndThen(next)
 }
 
 // ShouldAskIfAlreadyTookPlace reports whether to ask the secretary if the
@@ -71,26 +74,37 @@ func alreadyTookPlaceDialog(
 	}, nil)
 }
 
-// PromptForWriteUpDetails returns the form or hint to show after the event with the
-// given payload. It applies only to a meeting that is being entered after it
+// PromptForWriteUpDetails returns the form or hint to show after the last of the
+// payloads that has one. It applies only to a meeting that is being entered after it
 // took place. It returns nil if there is nothing to show.
 //
 // After the opening or closing, a form asks for the time, which secretaries
 // usually note. After an arrival or departure, a hint says how to enter its
 // time. Once everyone listed is present, a hint says how to enter the total
 // number of members.
-func PromptForWriteUpDetails(c *ui.Context, payload meeting.Body) request.Request {
-	m := c.Meeting
-	if !m.IsEnteredAfterMeeting() {
+func PromptForWriteUpDetails(c *ui.Context, payloads ...meeting.Body) request.Request {
+	if !c.Meeting.IsEnteredAfterMeeting() {
 		return nil
 	}
+
+	for _, payload := range slices.Backward(payloads) {
+		if prompt := promptAfter(c, payload); prompt != nil {
+			return prompt
+		}
+	}
+	return nil
+}
+
+// promptAfter returns the form or hint that follows payload in a write-up, or nil if there is none.
+func promptAfter(c *ui.Context, payload meeting.Body) request.Request {
+	m := c.Meeting
 	switch b := payload.(type) {
 	case meeting.ItemBegun:
 		if m.Phase() == meeting.Planned {
-			return askTimeOfLastEvent(c, c.T(text.WriteUpOpened))
+			return askTimeOf(c, b, c.T(text.WriteUpOpened))
 		}
 	case meeting.Closed:
-		return askTimeOfLastEvent(c, c.T(text.WriteUpClosed))
+		return askTimeOf(c, b, c.T(text.WriteUpClosed))
 	case meeting.UnitsMarked:
 		marksRest := b.Status == meeting.Present && m.Counted(meeting.Unmarked) == len(b.Units)
 		if marksRest && NeedsTotalMembersReminder(m, m.Came()+len(b.Units)) {

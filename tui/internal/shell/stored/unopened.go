@@ -57,8 +57,6 @@ func (u *unopenedMeeting) handle(req request.Request) error {
 	case ui.WithContext:
 		return u.handle(r(u.context()))
 	case ui.Record:
-		return u.record([]meeting.Body{r.Body}, r.DraftKey, r.Then)
-	case ui.RecordAll:
 		return u.record(r.Bodies, r.DraftKey, r.Then)
 	case ui.SaveDraft:
 		return u.save(u.ledger.PrepareDraft(r.Key, r.Value))

@@ -67,13 +67,13 @@ func (s *fragileStory) wantReport(message lang.Text, decisions int) {
 	s.Assert(strings.Contains(screen, message.In(lang.English, injected)), "the screen lacks %q", message)
 	s.Assert(len(s.M().Decisions) == decisions, "the meeting has %d decisions", len(s.M().Decisions))
 	s.Press("esc")
-	s.ask(ui.Record{Body: paintFence})
+	s.ask(ui.RecordOf(paintFence))
 	s.Assert(s.M().Decision(paintFence.ID) != nil, "the program records nothing after the panic")
 }
 
 func TestPanic_InKeyRecordsNothing(t *testing.T) {
 	s := openFragile(t)
-	s.ask(request.Batch{ui.Record{Body: buyShed}, panicNow})
+	s.ask(request.Batch{ui.RecordOf(buyShed), panicNow})
 	s.wantReport(text.CrashInAction, 0)
 }
 
@@ -97,7 +97,7 @@ func TestPanic_InTimerKeepsClockRunning(t *testing.T) {
 
 func TestPanic_AfterSaveSaysThatEntryWasSaved(t *testing.T) {
 	s := openFragile(t)
-	s.ask(ui.Record{Body: buyShed, Then: panicNow})
+	s.ask(ui.RecordOf(buyShed).AndThen(panicNow))
 	s.wantReport(text.CrashAfterSave, 1)
 }
 
@@ -129,7 +129,7 @@ func TestPanic_InStoreReportsWhetherEntryWasSaved(t *testing.T) {
 		s := &fragileStory{Story: storytest.InCommittee(t)}
 		store := &panickingStore{Backend: s.Backend, writesFirst: writesFirst}
 		s.Run(store, tui.Options{Lang: lang.English, Now: s.Now, MeetingID: story.MeetingID})
-		s.ask(ui.Record{Body: buyShed})
+		s.ask(ui.RecordOf(buyShed))
 		if writesFirst {
 			s.WantNot(text.SaveFailed[lang.English])
 		} else {

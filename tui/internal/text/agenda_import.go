@@ -113,9 +113,6 @@ var (
 	ConsentTick  = lang.Text{
 		"Mục con được đánh dấu sẽ không biểu quyết riêng", "Ticked sub-items share its vote, and lose their own motions",
 	}
-	ConsentLastMinutes = lang.Text{
-		"Biểu quyết chung không ghi biên bản ấy là đã thông qua.", "A shared vote does not mark those minutes as approved.",
-	}
 	WithParentsVote = lang.Text{"biểu quyết chung", "in the vote above"}
 )
 
@@ -173,6 +170,7 @@ var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 	agendatext.MayStartDay: {
 		"Giờ này sớm hơn giờ của mục trên. Sang ngày hôm sau?", "This time is earlier than the one above. Next day?",
 	},
+	agendatext.MayHeadDay: {"Sang ngày mới từ dòng này?", "Does a new day start here?"},
 	agendatext.IsOffered: {
 		"Có nhiệm vụ từ lần trước. Muốn thêm mục này, hãy nhấn Space.",
 		"There are actions from last time. To add this item, press Space.",

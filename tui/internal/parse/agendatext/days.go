@@ -105,16 +105,25 @@ func (d *Draft) findDayHeadings(first int) {
 			above = r
 		}
 		below := d.startBelow(i)
+		if below == nil && i >= first && r.role == AsText && numberedDay().MatchString(name.Search(r.source)) {
+			r.doubt = MayBeItem // without times, only an item can head a day
+		}
 		if below == nil || !d.readDayHeading(r, day.date) {
 			continue
 		}
 
 		days, isDated := day.until(r.date)
 		restarts := above != nil && below.start < above.start && (isDated || day.date.IsZero())
+		isNear := r.date.IsZero() || (isDated && days <= longestPause)
 		switch {
 		case above == nil:
 			opening, day.date = r, cmp.Or(r.date, day.date)
-		case r.date.IsZero(), isDated && days <= longestPause, restarts:
+		case !isNear && !restarts:
+		case below.start >= above.start && !d.namesOnlyDay(r): // it may be a note about that day
+			if isSameDay := isDated && days == 0; i >= first && !isSameDay {
+				r.doubt = MayHeadDay
+			}
+		default:
 			day = day.next(r.date)
 			if i >= first {
 				d.proposeDayHeading(opening)
@@ -154,17 +163,29 @@ func (d *Draft) readDayHeading(r *row, near time.Time) bool {
 // withoutDayWords returns s in the form of name.Search, without the words for a day at its start.
 func withoutDayWords(s string) string { return dayWords().ReplaceAllString(name.Search(s), "") }
 
+// namesOnlyDay reports whether the title of r has nothing but the date and the name of a day.
+func (d *Draft) namesOnlyDay(r *row) bool {
+	_, rest := d.findDate(r.title, r.date)
+	return withoutDayWords(rest) == ""
+}
+
 // proposeDayHeading lets r, which may be nil, head a day. An item that has a number or further
-// words remains an item, so that the programme still prints them.
+// words remains an item, so that the programme still prints them. Any other line with further
+// words gets a doubt, because a heading prints only its date.
 func (d *Draft) proposeDayHeading(r *row) {
 	if r == nil || r.isDecided {
 		return
 	}
 
-	_, rest := d.findDate(r.title, r.date)
 	r.startsDay, r.doubt = true, NoDoubt
-	if r.role != AsItem || (!r.isLabelled() && withoutDayWords(rest) == "") {
-		r.role, r.natural = AsDay, AsDay
+	isBare := d.namesOnlyDay(r)
+	if r.role == AsItem && (r.isLabelled() || !isBare) {
+		return
+	}
+
+	r.role, r.natural = AsDay, AsDay
+	if !isBare {
+		r.doubt = MayBeItem
 	}
 }
 
@@ -180,6 +201,9 @@ func (d *Draft) SwitchDay(index int) {
 		d.SwitchDay(index - 1)
 	case role == AsItem:
 		r.startsDay = !r.startsDay
+		if r.doubt == MayHeadDay {
+			r.doubt = NoDoubt
+		}
 	case role == AsText, role == LeftOut:
 		r.date, _ = d.findDate(r.title, d.firstDate(lines))
 		r.decide(AsDay)

@@ -47,6 +47,7 @@ const (
 	UnknownColumn        // it has or heads a column that is read as text or minutes on a guess
 	MayBeTotal           // it is left out, because it seems to add up the other rows
 	MayStartDay          // its time is earlier than the one above
+	MayHeadDay           // it starts with a day, but has other words, and the times run on
 	IsOffered            // it is not from the text; see [Draft.Offer]
 )
 

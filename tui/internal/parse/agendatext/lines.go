@@ -48,6 +48,8 @@ type layout struct {
 	isInCell    bool // it is a further line of a cell in the row above
 	isAcross    bool // its only cell is merged across the table
 	followsGap  bool // an empty line precedes it
+
+	timedCells []string // its cells if a leading "9.30" is a time and no label; nil without one
 }
 
 const (
@@ -122,6 +124,9 @@ func newRow(line string) *row {
 	rest = strings.TrimPrefix(markup.Text(spans), `\`)
 	r.isTableRow = markup.IsTableRow(rest)
 	r.cells = splitCells(rest)
+	if timed := dottedTimeToColon(rest); timed != rest {
+		r.timedCells = splitCells(timed)
+	}
 	for i, cell := range r.cells {
 		if cell == ditto && len(r.cells) > 1 {
 			r.cells[i], r.dittos = "", append(r.dittos, i)

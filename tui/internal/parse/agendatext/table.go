@@ -56,6 +56,10 @@ func readTableHeaders(rows []*row) {
 		if header != nil && r.leadingTabs > 0 && r.leadingTabs+len(r.cells) == len(header.cells) {
 			r.cells, r.indent = append(make([]string, r.leadingTabs), r.cells...), 0
 		}
+		if header != nil && header.column(0) == timeColumn && len(r.timedCells) > len(r.cells) {
+			r.cells = r.timedCells
+		}
+
 		startsTable := i == 0 || len(rows[i-1].cells) != len(r.cells) || r.followsGap
 		r.columns = readHeader(r.cells, rows[i+1:], startsTable && r.isTableRow)
 		// The items may share a table with the narrower details of the meeting.

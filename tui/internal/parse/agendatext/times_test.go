@@ -110,3 +110,37 @@ func TestDayFrom_CountsFromStartIfFirstDayHasNoDate(t *testing.T) {
 		t.Errorf("day %d of %+v", day, a.Items)
 	}
 }
+
+func TestDraft_AsksWhetherNoteHeadsDay(t *testing.T) {
+	for note, want := range map[string]int{"16 January: kite fair": 2, "Day 2 of the fair needs stewards": 1} {
+		d := read(t, "Date: 14 January 2027\n19:00 Roof\n19:10 Events\n"+note+"\n19:30 Close")
+		a, _ := d.Agenda()
+		isNote := a.Items[2].Slot.Day == 0 && slices.Contains(a.Items[1].Slot.Lines, note)
+		if !isNote || d.Lines()[3].Doubt != agendatext.MayHeadDay {
+			t.Errorf("%q gives %+v", note, d.Lines())
+		}
+
+		d.SwitchDay(3)
+		a, _ = d.Agenda()
+		if a.Items[2].Slot.Day != want || agendatext.CountDoubts(d.Lines()) > 0 {
+			t.Errorf("as a heading, %q gives %+v", note, a.Items)
+		}
+	}
+}
+
+func TestDraft_DoubtsHeadingThatWouldNotPrintAsWritten(t *testing.T) {
+	for _, programme := range []string{
+		"Ngày 14/01/2027\n8h00 Sơn\n9h00 Lợp\nSáng 15/01/2027: Tại nhà B\n8h00 Tưới",
+		"Ngày thứ nhất: 14/01/2027\n1. Sơn\n2. Lợp\nNgày thứ hai: 15/01/2027\n3. Tưới",
+	} {
+		if line := read(t, programme).Lines()[3]; line.Doubt != agendatext.MayBeItem {
+			t.Errorf("got %+v", line)
+		}
+	}
+}
+
+func TestAgenda_ReadsDottedTimesInTabbedTable(t *testing.T) {
+	wantItems(t,
+		"Time\tItem\tLead\n9.00\tRoof\tAl\n9.30\tGate\t\n10.15\tPond\tBo", "|Roof|Al|30; |Gate||45; |Pond|Bo|0",
+		"Time\tItem\n9.00\tRoof\n9.30\tGate", "|Roof||30; |Gate||0")
+}

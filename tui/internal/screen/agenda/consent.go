@@ -18,7 +18,7 @@ type consentItem struct {
 	heading       string
 	motions       []meeting.Placement
 	isWithParent  bool
-	isLastMinutes bool // only its own vote marks the last minutes as approved
+	isLastMinutes bool // it is an approval even without a motion
 }
 
 func (c consentItem) hasMotions() bool { return len(c.motions) > 0 }
@@ -50,17 +50,24 @@ func (p *preview) consentItems(parent int) (items []consentItem) {
 	return items
 }
 
+// dropSharedTypeRows removes the type rows of the sub-items that share a vote, because F4 does not
+// begin those.
+func (p *preview) dropSharedTypeRows() {
+	for i, it := range p.agenda.Items {
+		if p.after != nil && p.after.SharesParentsVote(p.after.Items[i]) {
+			isItsTypeRow := func(b meeting.Placement) bool { return isTypeRow(b) && b.Item == lineID(it.Line) }
+			p.plan.rows = slices.DeleteFunc(p.plan.rows, isItsTypeRow)
+		}
+	}
+}
+
 // consentList returns the dialog in which the user ticks the sub-items that the item's own motion
 // decides. It adds that motion, and removes theirs.
 func (e rowEditor) consentList(subItems []consentItem) dialog.Dialog {
 	group := dialog.Group{Name: text.ConsentTick, Optional: true}
 	for _, c := range subItems {
-		note := ""
-		if c.isLastMinutes {
-			note = e.T(text.ConsentLastMinutes)
-		}
-		group.Items, group.Notes = append(group.Items, c.heading), append(group.Notes, note)
-		group.Checked = append(group.Checked, c.isWithParent || (c.hasMotions() && !c.isLastMinutes))
+		group.Items = append(group.Items, c.heading)
+		group.Checked = append(group.Checked, c.isWithParent || c.hasMotions() || c.isLastMinutes)
 	}
 
 	add := func(groups []dialog.Group) request.Request {

@@ -117,11 +117,13 @@ func (p *preview) refresh() {
 		return meeting.ID("preview-" + strconv.Itoa(ids))
 	}
 	p.plan, p.after = p.agenda.replacementIn(p.meeting, newID), nil
-	p.onRow = min(p.onRow, len(p.rowsUnder(p.Cursor)))
 	if p.err == nil && p.meeting.Head().Seq > 0 {
 		bodies, _ := p.agenda.Payloads(p.meeting, newID)
 		p.after, p.err = withEvents(p.meeting, bodies)
 	}
+
+	p.dropSharedTypeRows()
+	p.onRow = min(p.onRow, len(p.rowsUnder(p.Cursor)))
 }
 
 // withEvents returns a copy of m that has recorded the bodies, or the reason why it refuses them.

@@ -63,7 +63,7 @@ func (p *preview) footer(f widget.Frame) (footer []string) {
 		add(f.Theme.Strong, f.T(text.AgendaSelected, last-first+1))
 	case p.onRow > 0, doubt == agendatext.NoDoubt:
 		add(f.Theme.Dim, cmp.Or(p.remark(f), f.T(text.AgendaPasteHint)))
-	case doubt == agendatext.MayStartDay:
+	case doubt == agendatext.MayStartDay, doubt == agendatext.MayHeadDay:
 		add(f.Theme.Warn, "? "+f.T(text.AgendaDoubt[doubt])+" "+f.T(text.AgendaDayHint))
 	default:
 		add(f.Theme.Warn, "? "+f.T(text.AgendaDoubt[doubt]))

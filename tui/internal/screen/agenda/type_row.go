@@ -31,8 +31,8 @@ func hasTypeRow(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placem
 // has begun, its steps take the place of that row.
 func HasTypeRow(m *meeting.Meeting, it *meeting.Item) bool {
 	isAhead := it.State() == meeting.ItemPending && m.Phase() != meeting.Ended && !m.HasOpenAgenda()
-	return isAhead && slices.Contains(typesWithStep, it.Part) && len(it.Submissions) == 0 &&
-		hasTypeRow(m, it.NewItem, m.BusinessUnder(it))
+	hasOwnStep := slices.Contains(typesWithStep, it.Part) && len(it.Submissions) == 0 && !m.SharesParentsVote(it)
+	return isAhead && hasOwnStep && hasTypeRow(m, it.NewItem, m.BusinessUnder(it))
 }
 
 // typeRowsToAdd returns the type rows that the item n of m would have with another type.

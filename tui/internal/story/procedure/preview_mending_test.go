@@ -98,3 +98,19 @@ func TestConsentCalendar_CanBeDeclinedAndUndone(t *testing.T) {
 	m := s.Press("ctrl+z", "home", "f5", "ctrl+a", "enter").M()
 	s.Assert(len(m.Plan()) == 4 && !m.SharesParentsVote(m.Items[1]), "the rows are %v", m.Plan())
 }
+
+func TestConsentCalendar_TakesLastMinutes(t *testing.T) {
+	const step = "Approve the last minutes"
+	s := planOwnAgenda(t, "board",
+		"I. Consent calendar", "1. Minutes of the last meeting", "2. Approval of claims", "II. Roof")
+	const inPreview = "│         · " + step // the sample agenda behind it has that row too
+	s.Want(inPreview)
+	s.Press("home", "f5", "enter").WantNot(inPreview)
+	s.Press("f4").WantNot(step)
+
+	s.Press("home", "enter", "f4").Type("5 0")
+	s.Press("f4").Declare()
+	m := s.M()
+	s.Assert(m.NextItem() == m.Items[3], "the next item is %v", m.NextItem())
+	s.WantMinutes("Minutes of the last meeting")
+}

@@ -13,7 +13,7 @@ func (a *App) arrowsSwitchScreens() bool {
 func (a *App) leadsOutOfSight(key string) bool {
 	by := map[string]int{"left": -1, "right": 1}[key]
 	switch {
-	case by == 0, !a.secrets.IsConsoleCovered(), a.screens.IsEditingMinutes():
+	case by == 0, !a.screens.IsConsoleCovered(), a.screens.IsEditingMinutes():
 		return false
 	case a.arrowsSwitchScreens():
 		return a.screens.Neighbour(by) == ui.MinutesScreen

@@ -25,7 +25,7 @@ func (a *App) warnOfChangedBallotPapers() {
 		Text:        a.t(text.ReprintNotice),
 		PrivateText: a.t(text.ReprintNoticeFor, text.PlainTextOnOneLine(strings.Join(subjects, "; "))),
 	})
-	if a.secrets.IsConsoleCovered() { // the control strip shortens a notice, but not a status message
+	if a.screens.IsConsoleCovered() { // the control strip shortens a notice, but not a status message
 		a.status.Show(a.t(text.ReprintNotice))
 	}
 }

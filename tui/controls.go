@@ -159,7 +159,7 @@ func (c Controls) Dialogs() []dialog.Dialog { return c.app.dialogs.All() }
 // RoomState returns what the secretary chose for the room view, and whether
 // that view covers the console.
 func (c Controls) RoomState() (seen roomview.Choice, covers bool) {
-	return c.app.room.Choice(), c.app.secrets.IsConsoleCovered()
+	return c.app.room.Choice(), c.app.screens.IsConsoleCovered()
 }
 
 // KeyName returns the label for a key combination.

@@ -25,7 +25,7 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 		r.Session.HasLaterMeeting = slices.ContainsFunc(a.home.Meetings, func(s meeting.Summary) bool {
 			return s.ID != a.ledger.ID && s.Cluster == info.Cluster && s.Start.After(info.Start)
 		})
-		a.screens.Correction, wasCovered = r.Session, a.secrets.IsConsoleCovered()
+		a.screens.Correction, wasCovered = r.Session, a.screens.IsConsoleCovered()
 		a.dialogs.Clear()
 		isAnnouncing := a.room.Choice().VisibleScene(a.ledger.M) == a.room.Choice().Scene
 		if wasCovered && (!isAnnouncing || !a.room.WithholdsWinners(a.ledger.M)) {
@@ -34,7 +34,7 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 	})
 	onCall(t, func(correct.End) {
 		a.screens.Correction = nil
-		if wasCovered && !a.secrets.IsConsoleCovered() {
+		if wasCovered && !a.screens.IsConsoleCovered() {
 			a.room.ToggleCover()
 		}
 	})

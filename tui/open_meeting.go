@@ -67,7 +67,7 @@ func (a *App) finishOpening(loaded stored.Meeting, req home.OpenMeeting) {
 		return
 	}
 	a.resumeMeeting(loaded)
-	if req.OnPage && !a.screens.IsEditingMinutes() && !a.secrets.IsVisibleToRoom() {
+	if req.OnPage && !a.screens.IsEditingMinutes() && !a.screens.IsVisibleToRoom() {
 		a.screens.StartEditingMinutes(ui.EditMinutes{Section: a.screens.SectionToResumeIn()})
 	}
 	if req.Round != "" {
@@ -91,7 +91,7 @@ func (a *App) resumeMeeting(loaded stored.Meeting) {
 	}
 	a.screens.Restore(a.ledger.Drafts[stored.PositionKey], a.ledger.Drafts[stored.IntrosKey])
 	startsSoon := loaded.Record.Phase() == meeting.Planned && loaded.Record.Near(a.clock.Now())
-	if startsSoon && a.opts.RoomPublisher != nil && !a.opts.Demo && !a.secrets.IsVisibleToRoom() {
+	if startsSoon && a.opts.RoomPublisher != nil && !a.opts.Demo && !a.screens.IsVisibleToRoom() {
 		a.screens.ExplainSleep()
 	}
 	a.minutes.RestorePlace(loaded.Record)

@@ -33,7 +33,7 @@ func savedProjector(drafts map[string]string) projector.Saved {
 
 func (a *App) roomContext() projector.Context {
 	return projector.Context{
-		Meeting: a.secrets.PublicMeeting(), Now: a.clock.Now(), Dialog: a.dialogs.Top(),
+		Meeting: a.screens.PublicMeeting(), Now: a.clock.Now(), Dialog: a.dialogs.Top(),
 		Theme: a.ThemeName, DarkBackground: a.DarkBackground,
 	}
 }
@@ -56,7 +56,7 @@ func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 	if !a.screens.IsOpen() {
 		return p, false
 	}
-	return a.room.Picture(a.roomContext()), a.secrets.IsConsoleCovered()
+	return a.room.Picture(a.roomContext()), a.screens.IsConsoleCovered()
 }
 
 // updateRoomView brings the room view up to date on every display.
@@ -75,7 +75,7 @@ func (a *App) updateRoomView() {
 	}
 	a.showError(a.room.Follow(a.roomContext(), work))
 	// A field keeps the focus while its dialog's menu is open.
-	keepsFocus := a.secrets.IsConsoleCovered() && a.dialogs.BelowMenu() != nil
+	keepsFocus := a.screens.IsConsoleCovered() && a.dialogs.BelowMenu() != nil
 	if a.room.Strip().MayReveal() && !keepsFocus {
 		a.room.Strip().FollowFocus(a.secrets.FocusedPrivateInput())
 	}

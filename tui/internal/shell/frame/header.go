@@ -102,7 +102,7 @@ func (s *Snapshot) audienceLabel() (label string, least int) {
 		label = s.T(text.StationReturn, s.Screens.Station.ReconnectCode)
 		return s.Theme.Text.Render(label), widget.Width(label)
 	case s.Room.IsInUse(s.Screens.Meeting()), chosen:
-		label = s.Room.Label(s.Frame, s.Secrets.PublicMeeting())
+		label = s.Room.Label(s.Frame, s.Screens.PublicMeeting())
 		return s.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)
 	}
 	return "", 0

@@ -67,7 +67,7 @@ func (s *Snapshot) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
 	if cache.inputs != inputs || !slices.EqualFunc(cache.steps, c.Steps(), ui.Step.LooksLike) {
 		m, steps := c.Meeting, c.Steps()
 		if inputs.isPublic {
-			m = s.Secrets.PublicMeeting()
+			m = s.Screens.PublicMeeting()
 			steps = s.Secrets.PublicSteps(c, m)
 		}
 		*cache = cachedSidebar{inputs, c.Steps(), agenda.Sidebar(c.Frame, m, steps)}

@@ -29,7 +29,7 @@ func (s *Snapshot) turnablePage() (p roomview.Picture, ok bool) {
 	top := s.Dialogs.Top()
 	_, isNote := top.(dialog.TextDialog)
 	isFree := top == nil || isNote || s.Secrets.HidesTyping()
-	isWatched := s.Secrets.IsConsoleCovered() || (s.Room.IsInUse(s.Screens.Meeting()) && !s.Room.IsMirrored())
+	isWatched := s.Screens.IsConsoleCovered() || (s.Room.IsInUse(s.Screens.Meeting()) && !s.Room.IsMirrored())
 	if !isFree || !s.Screens.IsOpen() || s.Screens.IsStation() || !isWatched {
 		return p, false
 	}

@@ -88,7 +88,7 @@ func (s *Snapshot) Draw() tea.View {
 	switch {
 	case s.W == 0 || s.H == 0:
 		return s.Terminal.NewView("", nil)
-	case s.Secrets.IsConsoleCovered():
+	case s.Screens.IsConsoleCovered():
 		return s.drawRoomView()
 	}
 	return s.Terminal.NewView(s.drawConsole())

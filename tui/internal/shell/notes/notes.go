@@ -208,7 +208,7 @@ func (n *Watcher) lineOfDialog(d dialog.Dialog) typedLine {
 // text somewhere else. If key must go no further, it returns any request to carry out instead.
 func (n *Watcher) absorbRemoteKey(key string) (instead request.Request, absorbed bool) {
 	isRemoteKey := key == "esc" || key == "f5" || projector.PageStep(key) != 0
-	if !isRemoteKey || !n.Screens.IsOpen() || (!n.Room.IsInUse(n.Screens.Meeting()) && !n.Secrets.IsVisibleToRoom()) {
+	if !isRemoteKey || !n.Screens.IsOpen() || (!n.Room.IsInUse(n.Screens.Meeting()) && !n.Screens.IsVisibleToRoom()) {
 		return nil, false
 	}
 	s := n.Secrets.UnredactedStrip(n.Screens.Context())
@@ -225,7 +225,7 @@ func (n *Watcher) absorbRemoteKey(key string) (instead request.Request, absorbed
 		return TurnPage{key}, true
 	case !inNote:
 		n.Screens.Status.Show(n.Screens.Frame().T(text.RemoteKeyIgnored))
-	case !n.Secrets.IsConsoleCovered(): // the strip says so already
+	case !n.Screens.IsConsoleCovered(): // the strip says so already
 		n.Screens.Status.Show(n.Screens.Frame().T(text.PrivateNoteStrip))
 	}
 	return nil, true

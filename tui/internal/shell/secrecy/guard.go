@@ -18,37 +18,36 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// A Guard decides what the audience and assistants may read of the secretary's work.
+// A Guard decides what the audience and assistants may read of the secretary's work. It reads the
+// workspace, which knows nothing of it.
 type Guard struct {
 	Screens *workspace.Workspace
 	Room    *projector.Projector
 	// Line returns the secretary's line for drawing.
 	Line func(*ui.Context) typing.View
 
-	cache  confidentialityCache
-	public cachedView
+	cache confidentialityCache
 }
 
 // Forget discards what g knows about the meeting that was open.
 func (g *Guard) Forget() { g.cache = confidentialityCache{} }
 
-// confidentialityCache caches the public and the confidential parts of the open
+// confidentialityCache caches the confidential parts of the open
 // meeting, so that a Guard can hide confidential agenda items from the audience and
 // from assistants.
 type confidentialityCache struct {
-	head     meeting.Hash     // the last event from which the other fields were derived
-	public   *meeting.Meeting // the public view of the open meeting
-	secrets  meeting.Secrets  // the confidential parts of the open meeting
-	openings []string         // how each confidential text starts, after normaliseWordsForSearch
+	head     meeting.Hash    // the last event from which the other fields were derived
+	secrets  meeting.Secrets // the confidential parts of the open meeting
+	openings []string        // how each confidential text starts, after normaliseWordsForSearch
 }
 
-// current returns the cache of the open meeting's public and
+// current returns the cache of the open meeting's
 // confidential parts. It rebuilds the cache if the meeting record has changed.
 func (g *Guard) current() *confidentialityCache {
 	const openingLength = 20 // bytes; short enough to survive the truncation of a row
 	s, m := &g.cache, g.Screens.Meeting()
-	if s.public == nil || s.head != m.Head().Hash {
-		s.head, s.public, s.openings = m.Head().Hash, g.PublicMeeting(), nil
+	if s.head != m.Head().Hash {
+		s.head, s.openings = m.Head().Hash, nil
 		s.secrets = m.Secrets()
 		texts := m.ConfidentialTexts()
 		if undone, err := m.NextAction(); err == nil { // the messages of undo and redo quote it
@@ -71,15 +70,6 @@ func normaliseWordsForSearch(s string) string { return " " + name.Search(ansi.St
 // hasConfidentialItem reports whether the open meeting has a confidential item.
 func (g *Guard) hasConfidentialItem() bool {
 	return g.Screens.IsOpen() && g.Screens.Meeting().HasClosedSession()
-}
-
-// VisibleMeeting returns the open meeting as this device may show
-// it. On an assistant's device, the confidential parts are removed.
-func (g *Guard) VisibleMeeting() *meeting.Meeting {
-	if g.Screens.IsStation() && g.hasConfidentialItem() {
-		return g.current().public
-	}
-	return g.Screens.Meeting()
 }
 
 // quotesConfidentialText reports whether s contains the start of a confidential text.
@@ -180,24 +170,6 @@ func (g *Guard) AudienceSafeSubmitLabel(c *ui.Context, label lang.Text) lang.Tex
 	return label
 }
 
-type cachedView struct {
-	of, view *meeting.Meeting
-	head     meeting.Hash
-}
-
-// PublicMeeting returns the public view of the open meeting, or nil if none is open. It
-// computes that view once for each change of the record.
-func (g *Guard) PublicMeeting() *meeting.Meeting {
-	m, cache := g.Screens.Meeting(), &g.public
-	if m == nil {
-		return nil
-	}
-	if cache.of != m || cache.head != m.Head().Hash {
-		*cache = cachedView{m, m.Public(), m.Head().Hash}
-	}
-	return cache.view
-}
-
 // PublicSteps returns the steps that the audience may read. public is the public view of the meeting.
 func (g *Guard) PublicSteps(c *ui.Context, public *meeting.Meeting) []ui.Step {
 	planned := public.BusinessUnder(public.RunningItem())
@@ -208,16 +180,6 @@ func (g *Guard) PublicSteps(c *ui.Context, public *meeting.Meeting) []ui.Step {
 		return g.StepLabelForAudience(c, s.Action) != s.Action.Name
 	})
 }
-
-// IsConsoleCovered reports whether this terminal shows a slide instead of the console.
-func (g *Guard) IsConsoleCovered() bool {
-	return g.Screens.IsOpen() && g.Room.CoversConsole(g.Screens.Dialogs.Top())
-}
-
-// IsVisibleToRoom reports whether the audience is assumed to see this terminal.
-// That is the case if a projector mirrors it, and whenever it shows the room
-// view.
-func (g *Guard) IsVisibleToRoom() bool { return g.Room.IsMirrored() || g.IsConsoleCovered() }
 
 // t formats w in the user's language.
 func (g *Guard) t(w lang.Text) string { return g.Screens.Frame().T(w) }

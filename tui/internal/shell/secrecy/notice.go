@@ -17,11 +17,11 @@ import (
 // who are being read out.
 func (g *Guard) PrivacyNotice() (notice lang.Text, shown bool) {
 	switch {
-	case g.Room.HiddenPreview(g.Screens.Dialogs.All()) != nil && !g.IsConsoleCovered():
+	case g.Room.HiddenPreview(g.Screens.Dialogs.All()) != nil && !g.Screens.IsConsoleCovered():
 		return text.PreviewCurtain, true
-	case g.Room.HidesSecrets() && !g.IsConsoleCovered() && g.hasUnreadWinners():
+	case g.Room.HidesSecrets() && !g.Screens.IsConsoleCovered() && g.hasUnreadWinners():
 		return text.WinnersCurtain, true
-	case !g.hasConfidentialItem() || g.IsConsoleCovered():
+	case !g.hasConfidentialItem() || g.Screens.IsConsoleCovered():
 		return notice, false
 	case g.Screens.IsStation():
 		return text.ConfidentialStation, g.Screens.Meeting().InClosedSession()

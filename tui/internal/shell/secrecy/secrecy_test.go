@@ -32,7 +32,7 @@ func TestQuotesSecret_FindsShortenedQuotation(t *testing.T) {
 
 func TestVisibleMeeting_IsPublicOnAssistantsDevice(t *testing.T) {
 	for station, want := range map[*workspace.Station]int{nil: 1, {Role: meeting.NotesSeat}: 0} {
-		if got := newGuard(t, station).VisibleMeeting().Directives; len(got) != want {
+		if got := newGuard(t, station).Screens.VisibleMeeting().Directives; len(got) != want {
 			t.Errorf("the station %v sees %v", station, got)
 		}
 	}

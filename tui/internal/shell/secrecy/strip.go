@@ -16,7 +16,7 @@ import (
 // FocusedPrivateInput returns the private input that has the focus below the
 // slide, or the zero value if there is none.
 func (g *Guard) FocusedPrivateInput() projector.PrivateInput {
-	if !g.IsConsoleCovered() {
+	if !g.Screens.IsConsoleCovered() {
 		return projector.PrivateInput{}
 	}
 	c := g.Screens.Context()

@@ -51,16 +51,15 @@ func Meeting(tb testing.TB, more ...meeting.Body) *meeting.Meeting {
 type Desk struct {
 	*workspace.Workspace
 	Terminal terminal.Terminal
-	Room     *projector.Projector
 }
 
 // Open returns a Desk that has entered m on an English terminal of 80 by 24 cells. station is nil for the secretary.
 func Open(m *meeting.Meeting, station *workspace.Station) *Desk {
-	d := &Desk{Workspace: &workspace.Workspace{}, Terminal: terminal.New("dark"), Room: &projector.Projector{}}
+	d := &Desk{Workspace: &workspace.Workspace{}, Terminal: terminal.New("dark")}
 	d.Terminal.W, d.Terminal.H = 80, 24
 	open := func() *meeting.Meeting { return m }
 	d.Host = workspace.Host{
-		Meeting: open, VisibleMeeting: open, Context: d.context, IsVisibleToRoom: func() bool { return false },
+		Meeting: open, Context: d.context, Room: &projector.Projector{},
 		Frame:   func() widget.Frame { return d.Terminal.NewFrame(lang.English).ForMeeting(m) },
 		Dialogs: &dialog.Stack{}, Status: &status.Line{}, Station: station,
 	}

@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/console/menu"
+	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
@@ -31,15 +32,12 @@ import (
 type Host struct {
 	// Meeting returns the open meeting, or nil if there is none.
 	Meeting func() *meeting.Meeting
-	// VisibleMeeting is like Meeting, without the parts that this device may not show.
-	VisibleMeeting func() *meeting.Meeting
 	// Context returns the current context for a screen.
 	Context func() *ui.Context
 	// Frame returns the size, language and terms of the console.
 	Frame func() widget.Frame
-	// IsVisibleToRoom reports whether the audience can see this terminal.
-	IsVisibleToRoom func() bool
 
+	Room    *projector.Projector
 	Dialogs *dialog.Stack
 	Status  *status.Line
 	Station *Station // nil for the secretary
@@ -69,6 +67,7 @@ type Workspace struct {
 	editing  editingState
 	intros   []string // the one-time messages already shown, such as projectorIntro
 	cache    minutesCache
+	public   cachedView
 }
 
 // Enter creates the screens of the meeting that has just been opened, and shows the first. intros is the

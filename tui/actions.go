@@ -141,7 +141,8 @@ func (a *App) programActions() []ui.Action {
 
 // helpAction returns the action that opens the help.
 func (a *App) helpAction() ui.Action {
-	return appAction(text.HelpName, withoutCommand(func() { a.frame().OpenHelp() }), keyhelp.HelpKey, "?")
+	open := func() { a.display.OpenHelp(a.helpFacts()) }
+	return appAction(text.HelpName, withoutCommand(open), keyhelp.HelpKey, "?")
 }
 
 // menuAction returns the action that opens the menu.

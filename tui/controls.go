@@ -27,7 +27,7 @@ func (a *App) Controls() Controls { return Controls{a} }
 func (c Controls) Dialog() dialog.Dialog { return c.app.dialogs.Top() }
 
 // Buttons returns the buttons of the open dialog, or nil if there is none.
-func (c Controls) Buttons() []dialog.Key { return c.app.frame().Buttons(c.app.screenContext()) }
+func (c Controls) Buttons() []dialog.Key { return c.app.display.Buttons() }
 
 // CanSkip reports whether a dialog with a Skip button is open.
 func (c Controls) CanSkip() bool { return c.Dialog() != nil && c.app.dialogs.CanSkip(c.Dialog()) }
@@ -91,8 +91,7 @@ func (c Controls) Steps() []ui.Step { return c.app.screenContext().Steps() }
 // Keys returns the keys that the footer offers if it is wide enough, as Bubble
 // Tea names them. It includes the keys of the commands that it names after F2.
 func (c Controls) Keys() (keys []string) {
-	_, hints := c.app.frame().FooterOffers(c.app.screenContext())
-	for _, h := range hints {
+	for _, h := range c.app.display.FooterHints() {
 		if h.Key != "" {
 			keys = append(keys, h.Key)
 		}
@@ -130,7 +129,7 @@ func (c Controls) IsTaught(key string) bool {
 		act, _ = ui.FindAction(c.app.homeActions(), key)
 	}
 	act.Keys = []string{key}
-	return ui.IsLetter(key) || c.app.frame().KeyContext(ctx).OfferedKey(act) != ""
+	return ui.IsLetter(key) || c.app.display.KeyContext().OfferedKey(act) != ""
 }
 
 // ConflictingKeys returns the keys that have one action on the current screen
@@ -171,7 +170,7 @@ func (c Controls) HasProjector() bool { return c.app.room.IsInUse(c.app.ledger.M
 // Slide returns the rows of the current slide that the strip's message does not
 // cover, drawn without the rest of the screen.
 func (c Controls) Slide() []string {
-	slide, _ := c.app.frame().DrawSlideAndStrip()
+	slide := c.app.display.Slide()
 	return strings.Split(c.app.NewView(widget.FitBlock(slide.Lines, c.app.W, len(slide.Lines)), nil).Content, "\n")
 }
 

@@ -13,7 +13,7 @@
 //  4. The action returns a request, which handle.go carries out.
 //  5. If that records an event, save.go has it validated, and a saving.Saver writes it in the
 //     background. Nothing appears as recorded before it is on disk.
-//  6. draw.go takes a frame.Snapshot, which draws the result. A secrecy.Guard decides what the
+//  6. A display.Display describes the result as a frame.Snapshot. A secrecy.Guard decides what the
 //     audience may read of it.
 //
 // If another computer wrote first, the action is validated again. Other file access also

@@ -17,7 +17,7 @@ import (
 
 	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/desk/exporter"
-	"thuky/tui/internal/shell/clock"
+	"thuky/tui/internal/shell/saving"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 	"thuky/tui/internal/widget/terminal"
@@ -75,7 +75,7 @@ func (pathOnly) Path() string { return "thuky.db" }
 func bareApp() *App {
 	a := &App{
 		Terminal: terminal.New("dark"), room: &projector.Projector{}, exporter: &exporter.Exporter{},
-		opts: Options{Now: time.Now, Devices: noDevices{}}, backend: pathOnly{}, clock: clock.Clock{System: time.Now},
+		opts: Options{Now: time.Now, Devices: noDevices{}}, backend: pathOnly{}, clock: saving.Clock{System: time.Now},
 	}
 	a.W, a.H = 80, 24
 	a.connectParts()

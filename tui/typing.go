@@ -76,7 +76,9 @@ func (a *App) addTypingHandlers(t handlerTable) {
 	onRun(t, func(r typing.Deliver) tea.Cmd { return a.sendToFocus(r.Key) })
 	onRun(t, func(r notes.Pass) tea.Cmd { return a.routeInput(r.Input) })
 	onRun(t, func(r notes.Fill) tea.Cmd { return a.sendToDialog(tea.PasteMsg{Content: r.Text}) })
-	onCall(t, func(r notes.TurnPage) { _ = a.frame().HandleStripKey(r.Key) || a.frame().TurnRoomPage(r.Key) })
+	onCall(t, func(r notes.TurnPage) {
+		_ = a.display.HandleStripKey(r.Key, a.opts.Now()) || a.display.TurnRoomPage(r.Key)
+	})
 	onCall(t, func(r typing.Retype) { a.keyboard.Insert(r.Input...) })
 	onRun(t, func(r typing.Perform) tea.Cmd {
 		return a.trySavingMinutesThen(func() tea.Cmd { return a.runAction("enter", r.Action) })

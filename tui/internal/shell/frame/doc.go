@@ -1,3 +1,3 @@
-// Package frame draws everything around a screen from a [Snapshot]: the header, the panes, the footer,
-// the control strip and the help. It also handles the keys that only turn their pages.
+// Package frame lays out the console: the header, the panes and the footer. It draws from values, and
+// changes nothing.
 package frame

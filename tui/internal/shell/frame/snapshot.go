@@ -2,109 +2,106 @@ package frame
 
 import (
 	"image"
-	"sync"
-	"time"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting"
-	"thuky/tui/internal/console/projector"
-	"thuky/tui/internal/console/typing"
-	"thuky/tui/internal/desk/home"
-	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/shell/secrecy"
-	"thuky/tui/internal/shell/status"
-	"thuky/tui/internal/shell/workspace"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
-	"thuky/tui/internal/widget/dialog"
-	"thuky/tui/internal/widget/terminal"
-	"thuky/tui/internal/widget/theme"
 )
 
-// A Snapshot is the state of the application at one moment, from which a frame is drawn. Take a new one
-// after any change. Its functions describe the parts that are slow to find, and seldom needed.
+// A Snapshot has the content of the console at one moment.
 type Snapshot struct {
 	widget.Frame // the whole console
 
-	Terminal *terminal.Terminal
-	Screens  *workspace.Workspace
-	Dialogs  *dialog.Stack
-	Status   *status.Line
-	Secrets  *secrecy.Guard
-	Room     *projector.Projector
-	Home     *home.List
-	Cache    *Cache
-
-	Now               time.Time // by the system's clock
-	MeetingTime       time.Time
-	Storage           Storage
-	Progress          string // of an export; "" if none is running
-	HasMouse          bool
-	HasOwnClock       bool // the meeting runs on another clock than the system's
-	HasOutdatedPapers bool // printed ballot papers no longer match their vote
-	IsDemo            bool
-	IsRehearsal       bool
-	IsPrompted        bool // F4 opened the top dialog
-
-	Line          func(*ui.Context) typing.View
-	NextStep      func(*ui.Context) ui.Action
-	NextDue       func(*ui.Context) meeting.Due
-	Undo          func(*ui.Context) ui.Action
-	GlobalActions func(*ui.Context) []ui.Action
-	HomeActions   func() []ui.Action
-	Connected     func(*ui.Context) string // lists the assistants
-	ClockOffset   func(widget.Frame) string
-	SystemWarning func() (_ theme.Style, sentence string)
-	RoomContext   func() projector.Context
-	// Renew returns a snapshot of the current state, for a dialog that outlives this one.
-	Renew func() *Snapshot
+	Header, Footer []string
+	Grid           widget.Grid
+	Page           widget.Page // the main pane
+	Dialog         DrawnDialog // zero if no dialog is open
+	Below          []string    // the buttons or the minutes under the main pane, if no dialog is there
+	Right          []string    // the minutes beside the main pane
+	Sidebar        widget.Sidebar
+	Slide          []string // the small copy of the room view under the sidebar; may be nil
 }
 
-// Storage describes how far the secretary's work has been saved.
-type Storage struct {
-	Path          string // of the database
-	HasFailed     bool   // something that she entered is not on disk
-	IsSlow        bool   // a save has been running for some time
-	IsOffline     bool   // it goes to this machine's copy of a shared record
-	StickBadge    string // the state of the copy on a USB stick; may be empty
-	IsStickInStep bool
+// A Console is a [Snapshot] that has been drawn.
+type Console struct {
+	Lines        []string
+	Cursor       *tea.Cursor     // nil if nothing takes text
+	DialogBounds image.Rectangle // empty if no dialog is open
 }
 
-// A Cache holds results that drawing would otherwise compute again. The zero value is empty.
-type Cache struct {
-	// DialogBounds has the cells that dialogs took in the latest frame. It is empty if that had none.
-	DialogBounds image.Rectangle
+// BodyHeight returns the height of the panes. In a very small window, a dialog also takes lines of the header.
+func (s Snapshot) BodyHeight() int { return max(s.H-len(s.Header)-len(s.Footer), len(s.dialogLines())) }
 
-	picture func() roomview.Picture // set only while a frame is drawn
-	sidebar cachedSidebar
-	minutes cachedMinutes
+// dialogLines returns the lines of the dialog that fit above the footer.
+func (s Snapshot) dialogLines() []string {
+	return s.Dialog.Lines[:min(len(s.Dialog.Lines), s.H-len(s.Footer))]
 }
 
-// Draw returns the room view or the console.
-func (s *Snapshot) Draw() tea.View {
-	s.Cache.picture, s.Cache.DialogBounds = sync.OnceValue(s.describeRoom), image.Rectangle{}
-	defer func() { s.Cache.picture = nil }()
-	switch {
-	case s.W == 0 || s.H == 0:
-		return s.Terminal.NewView("", nil)
-	case s.Screens.IsConsoleCovered():
-		return s.drawRoomView()
+// HasPagedText reports whether the main pane has the focus, and a text that takes several pages.
+func (s Snapshot) HasPagedText() bool {
+	if s.Dialog.Lines != nil {
+		return false
 	}
-	return s.Terminal.NewView(s.drawConsole())
+	_, pages := s.Page.Draw(s.WithSize(s.Grid.MainWidth, s.BodyHeight()-s.Grid.MinutesHeight))
+	return pages != 1
 }
 
-// picture returns the content of the room view. It describes that only once in each frame.
-func (s *Snapshot) picture() roomview.Picture {
-	if s.Cache.picture == nil {
-		return s.describeRoom()
+// Draw returns the console.
+func (s Snapshot) Draw() (c Console) {
+	body, bottom := s.drawBody(), s.H-len(s.Footer)
+	c.Lines = slices.Concat(s.Header[:bottom-len(body)], body, s.Footer)
+	c.Cursor = widget.ExtractCursorMark(c.Lines)
+
+	if height := len(s.dialogLines()); height > 0 {
+		left := s.Grid.SidebarWidth
+		c.DialogBounds = image.Rect(left, bottom-height, left+s.Grid.MainWidth, bottom)
+		c.Cursor = movedCursor(s.Dialog.Cursor, c.DialogBounds.Min)
 	}
-	return s.Cache.picture()
+	return c
 }
 
-func (s *Snapshot) describeRoom() roomview.Picture {
-	if !s.Screens.IsOpen() {
-		return roomview.Picture{}
+// drawBody returns the panes between the header and the footer.
+func (s Snapshot) drawBody() []string {
+	f, page, below := s.WithSize(s.W, s.BodyHeight()), s.Page, s.Below
+	if s.Dialog.Lines != nil {
+		f, below = unfocused(f), s.dialogLines()
+		if len(below) > s.Grid.MinutesHeight { // the list needs the lines that remain
+			page = page.OnlyList()
+		}
 	}
-	return s.Room.Picture(s.RoomContext())
+
+	var left, middle []string
+	if s.Grid.SidebarWidth > 0 {
+		left = s.drawLeftColumn(f.WithSize(s.Grid.SidebarWidth, f.H), page)
+	}
+	switch main := f.WithSize(s.Grid.MainWidth, f.H-len(below)); {
+	case main.H == 0:
+	case page.FocusesSidebar && left == nil:
+		middle = s.drawSidebar(main, page)
+	default:
+		middle, _ = page.Draw(main)
+	}
+
+	return widget.JoinColumns(f.H, left, append(middle, below...), s.Right)
+}
+
+// drawLeftColumn fills f with the sidebar beside page, and any copy of the room view.
+func (s Snapshot) drawLeftColumn(f widget.Frame, page widget.Page) []string {
+	if s.Slide == nil {
+		return s.drawSidebar(f, page)
+	}
+	room := widget.Border{Title: s.T(text.RoomPane)}.Draw(f.WithSize(f.W, SlidePaneHeight), s.Slide)
+	return append(s.drawSidebar(f.WithSize(f.W, f.H-SlidePaneHeight), page), room...)
+}
+
+// drawSidebar fills f with the sidebar, as page adapts it.
+func (s Snapshot) drawSidebar(f widget.Frame, page widget.Page) []string {
+	bar := s.Sidebar
+	bar.Focused = page.FocusesSidebar
+	if page.AdaptSidebar != nil {
+		page.AdaptSidebar(&bar)
+	}
+	return bar.Draw(f)
 }

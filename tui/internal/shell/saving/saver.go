@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/input"
 	"thuky/tui/internal/ledger"
-	"thuky/tui/internal/shell/status"
+	"thuky/tui/internal/shell/frame"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
@@ -41,7 +41,7 @@ type Save struct {
 type Host struct {
 	Ledger    *ledger.Ledger
 	Dialogs   *dialog.Stack
-	Status    *status.Line
+	Status    *frame.Status
 	Keyboard  *input.Keyboard
 	LocalCopy LocalCopy // may be nil
 

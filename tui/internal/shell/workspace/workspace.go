@@ -21,7 +21,7 @@ import (
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
-	"thuky/tui/internal/shell/status"
+	"thuky/tui/internal/shell/frame"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
@@ -39,7 +39,7 @@ type Host struct {
 
 	Room    *projector.Projector
 	Dialogs *dialog.Stack
-	Status  *status.Line
+	Status  *frame.Status
 	Station *Station // nil for the secretary
 }
 

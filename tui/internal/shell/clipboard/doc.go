@@ -1,2 +1,0 @@
-// Package clipboard copies and pastes text in the background.
-package clipboard

@@ -1,2 +1,0 @@
-// Package clock tells the time of the open meeting.
-package clock

@@ -1,0 +1,158 @@
+package display
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/frame"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// footer describes the bottom of the console.
+func (s *moment) footer(c *ui.Context) frame.Footer {
+	step, hints := s.footerOffers(c)
+	foot := frame.Footer{
+		Step: widget.JoinCells(step, s.nextPageHint()), Typed: s.Line.Rows(c.Frame), Message: s.statusMessage(),
+		Hints: s.keyContext(c).FooterRow(s.Line.Hints(hints)),
+	}
+
+	if foot.Typed == nil {
+		foot.Undo = s.undoHint(c)
+		if foot.Message.Text == "" {
+			foot.Message = frame.Message{Style: s.Theme.Text, Text: s.editedLineStatus(c)}
+		}
+	}
+	return foot
+}
+
+// keyContext returns the state that decides which keys are offered.
+func (s *moment) keyContext(c *ui.Context) keyhelp.Context {
+	keys := keyhelp.Context{
+		Frame: s.Frame, Dialog: s.Dialogs.Top(), Dialogs: s.Dialogs, StepWidth: s.W - frame.FooterGap,
+		IsEditing:  s.Screens.IsEditingMinutes(),
+		IsFinding:  s.Screens.IsEditingMinutes() && s.Screens.Editor.IsFinding(),
+		IsCounting: s.Screens.IsOpen() && s.Screens.VoteCapturesDigits(c),
+		HasMouse:   s.HasMouse,
+	}
+	if s.Screens.IsConsoleCovered() {
+		keys.StepWidth = s.stripStepWidth()
+	}
+	return keys
+}
+
+// footerOffers returns the label of the suggested next step for the footer's
+// first row, and the key hints for its second row. The hints omit keys that do
+// the same as that step. An assistant's device has no next step, so its label
+// is the assistant's role.
+func (s *moment) footerOffers(c *ui.Context) (step string, hints []keyhelp.Hint) {
+	top, keys := s.Dialogs.Top(), s.keyContext(c)
+	switch {
+	case s.Screens.IsOpen() && s.Screens.IsStation():
+		step, hints = " "+s.Theme.Strong.Render(s.Screens.Station.Label(s.Frame)), keys.DialogHints(top)
+		if top == nil {
+			hints = keys.ActionHints(s.Screens.Current().Actions(c), ui.Action{})
+		}
+		return step, hints
+	case top != nil:
+		step, hints = keys.DialogOffers(top)
+		if label, ok := s.Line.Button(); ok {
+			step, hints = keys.RenderStep(label), nil
+		}
+		return c.Clickable(dialog.ButtonTarget+dialog.DefaultKey, step), hints
+	}
+
+	var actions []ui.Action
+	var next ui.Action
+	if s.Screens.IsOpen() {
+		actions, next = s.Screens.Current().Actions(c), s.NextStep
+		if _, goesBack := ui.FindAction(actions, "esc"); !goesBack {
+			actions = append(actions, s.Screens.ResumeEditingActions()...)
+		}
+	} else {
+		actions = s.HomeActions
+		next, _ = ui.FindAction(actions, nextstep.Keys[0])
+	}
+
+	step = keys.RenderStep(next.Name)
+	hints = slices.Concat(keys.ActionHints(actions, next), s.businessHints(c), s.pageHints())
+	hints = s.withTypingHint(c, hints)
+	if _, usesTab := ui.FindAction(actions, "tab"); s.Screens.IsOpen() && !usesTab && !s.Screens.ShowsEditor() {
+		hints = append(hints, keyhelp.Hint{Key: "tab", Name: text.ScreenOn, IsSpare: true})
+	}
+	return c.Clickable("key "+nextstep.Keys[0], step), hints
+}
+
+// businessHints returns the hints for the keys that start a motion and an election. It returns
+// nil unless the meeting is running, and the screen has its items or its finished votes.
+// On a page or among the votes, they give way to other keys.
+func (s *moment) businessHints(c *ui.Context) (hints []keyhelp.Hint) {
+	if !s.Screens.IsOpen() || s.Screens.Correction != nil || c.Meeting.Phase() != meeting.Running {
+		return nil
+	}
+	isAtItem := s.Screens.Shows(ui.AgendaScreen) || s.Screens.ShowsEditor()
+	isBetweenVotes := s.Screens.Shows(ui.VoteScreen) && len(c.Meeting.OpenRounds()) == 0
+	if !isAtItem && !isBetweenVotes {
+		return nil
+	}
+	isSpare := c.Meeting.HasOpenAgenda() || !isAtItem
+	if motions.OpenAction(c).Err() == nil { // it needs a quorum
+		hints = append(hints, keyhelp.Hint{Key: ui.MotionKey, Name: text.RowMotion, IsSpare: isSpare})
+	}
+	return append(hints, keyhelp.Hint{Key: ui.ElectionKey, Name: text.RowElection, IsSpare: isSpare})
+}
+
+// pageHints returns the hint that the menu can start a page, if the start screen has no row for that.
+func (s *moment) pageHints() []keyhelp.Hint {
+	if s.Screens.IsOpen() || len(s.Home.Meetings) == 0 {
+		return nil
+	}
+	return []keyhelp.Hint{{Name: text.HomePage, InMenu: true}}
+}
+
+// statusMessage returns the most urgent message for the footer. Its
+// text is "" if there is none. Lasting warnings are in the header instead.
+func (s *moment) statusMessage() frame.Message {
+	switch {
+	case s.Storage.IsSlow:
+		return frame.Message{Style: s.Theme.Warn, Text: s.T(text.Saving)}
+	case s.Status.Text != "" && s.Status.IsError:
+		return frame.Message{Style: s.Theme.Bad, Text: "! " + s.Status.Text}
+	case s.Status.Text != "":
+		return frame.Message{Style: s.Theme.Text, Text: s.Status.Text}
+	case s.Status.HasNotice(s.Now):
+		if s.Screens.IsVisibleToRoom() {
+			return frame.Message{Style: s.Theme.Warn, Text: s.Status.Notice.Text}
+		}
+		return frame.Message{Style: s.Theme.Warn, Text: cmp.Or(s.Status.Notice.PrivateText, s.Status.Notice.Text)}
+	}
+	return frame.Message{Style: s.Theme.Warn, Text: s.Progress}
+}
+
+// undoHint describes what Ctrl+Z would undo, in words that the audience may
+// read. It returns "" if there is nothing to undo or a dialog is open.
+func (s *moment) undoHint(c *ui.Context) string {
+	if s.undoesTyping(c) {
+		return keyhelp.Name("ctrl+z") + " " + s.T(text.UndoTyping)
+	}
+	if act := s.Undo; act != nil && act.Err() == nil {
+		return keyhelp.Name(act.Keys[0]) + " " + name.Normalize(s.T(act.Name)) // collapse line breaks
+	}
+	return ""
+}
+
+// editedLineStatus returns the editor's text for the status line, if the secretary is
+// editing the minutes and the audience cannot read along.
+func (s *moment) editedLineStatus(c *ui.Context) string {
+	if !s.Screens.IsEditingMinutes() || c.VisibleToRoom {
+		return ""
+	}
+	return s.Screens.Editor.LineStatus(c)
+}

@@ -1,0 +1,66 @@
+package display
+
+import (
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/tui/docs"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// handbookFiles lists the pages that F1 shows in each language, starting with
+// the ten steps. Troubleshooting comes last, because the left arrow in the help
+// dialog wraps round to it.
+var handbookFiles = [...][]string{
+	lang.Vietnamese: {
+		"vi/huong-dan", "vi/bat-dau/ghi-bien-ban", "vi/bat-dau/xem-thu", "vi/cuoc-hop/chuan-bi",
+		"vi/cuoc-hop/diem-danh", "vi/cuoc-hop/uy-quyen", "vi/bieu-quyet/bieu-quyet", "vi/bieu-quyet/bo-phieu",
+		"vi/bieu-quyet/xep-loai", "vi/bieu-quyet/co-phan", "vi/cuoc-hop/bien-ban", "vi/cuoc-hop/gop-y",
+		"vi/cuoc-hop/hop-kin", "vi/cuoc-hop/sau-hoi-nghi", "vi/cuoc-hop/may-chieu", "vi/cuoc-hop/may-khac",
+		"vi/bat-dau/cai-dat", "vi/cuoc-hop/sao-luu", "vi/tra-cuu/cac-phim", "vi/tra-cuu/gioi-han",
+		"vi/cuoc-hop/ghi-sai", "vi/cuoc-hop/su-co",
+	},
+	lang.English: {
+		"getting-started/handbook", "getting-started/tutorial", "meetings/preparing", "meetings/attendance",
+		"meetings/proxies", "voting/motions", "voting/elections", "meetings/minutes", "meetings/corrections",
+		"meetings/confidential", "meetings/after-the-meeting", "reference/keys", "meetings/projector",
+		"meetings/backups", "meetings/mistakes", "meetings/troubleshooting",
+	},
+}
+
+// readPage returns the text of an embedded page, or "" if there is none.
+func readPage(name string) string {
+	page, _ := docs.Pages.ReadFile(name + ".md")
+	return string(page)
+}
+
+var picturePattern = lazy.Regexp(`(?m)^!\[.*\s*`)
+
+// HandbookChapters returns the chapters of the handbook in language l. The
+// first line of each is its heading.
+func HandbookChapters(l lang.Lang) []string {
+	chapters := strings.Split(readPage(handbookFiles[l][0]), "\n## ")
+	for _, file := range handbookFiles[l][1:] {
+		chapters = append(chapters, readPage(file))
+	}
+	return chapters
+}
+
+// HandbookPages returns a dialog page for each chapter of the handbook in language
+// l, without its pictures.
+func HandbookPages(l lang.Lang) []dialog.Page {
+	var pages []dialog.Page
+	for i, chapter := range HandbookChapters(l) {
+		heading, content, _ := strings.Cut(strings.TrimPrefix(chapter, "# "), "\n")
+		if i > 0 {
+			heading = text.HandbookName.In(l) + " · " + heading
+		}
+		pages = append(pages, dialog.Page{Title: heading, Build: func(f widget.Frame) []string {
+			return widget.RenderMarkdown(f, strings.TrimSpace(picturePattern().ReplaceAllString(content, "")))
+		}})
+	}
+	return pages
+}

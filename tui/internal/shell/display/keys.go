@@ -1,0 +1,102 @@
+package display
+
+import (
+	"slices"
+	"time"
+
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// TurnRoomPage turns the page of the audience's text if key is PgDn or PgUp, and reports
+// whether it used the key. A list in a dialog keeps those keys, and a count keeps
+// a key that leads to another ballot paper.
+func (d *Display) TurnRoomPage(key string) (used bool) {
+	step := projector.PageStep(key)
+	if step == 0 || d.Screens.BrowsesPapers(key) {
+		return false
+	}
+
+	s, _ := d.now()
+	p, ok := s.turnablePage()
+	if ok {
+		d.Room.TurnPage(d.Screens.Meeting(), p, step)
+	}
+	return ok
+}
+
+// turnablePage returns the page that the audience sees. It reports false if PgDn and
+// PgUp do not turn it now, or if the audience sees no page.
+func (s *moment) turnablePage() (p roomview.Picture, ok bool) {
+	top := s.Dialogs.Top()
+	_, isNote := top.(dialog.TextDialog)
+	isFree := top == nil || isNote || s.Secrets.HidesTyping()
+	isWatched := s.Screens.IsConsoleCovered() || (s.Room.IsInUse(s.Screens.Meeting()) && !s.Room.IsMirrored())
+	if !isFree || !s.Screens.IsOpen() || s.Screens.IsStation() || !isWatched {
+		return p, false
+	}
+	p = s.picture()
+	return p, p.IsText() || p.Page.Of > 0
+}
+
+// nextPageHint returns the hint for the key that turns the audience's page, or "" if no
+// page remains. It belongs beside the next step, which would leave those pages unseen.
+func (s *moment) nextPageHint() string {
+	if p, ok := s.turnablePage(); !ok || p.Page.Number >= p.Page.Of {
+		return ""
+	}
+	return keyhelp.Render(s.Theme, "pgdown", s.T(text.RoomNextPage))
+}
+
+// HandleStripKey handles the two keys of the control strip below
+// the slide: Ctrl+R reveals private text, and PgDn turns the page of a long
+// message. It reports whether it consumed the key.
+func (d *Display) HandleStripKey(key string, now time.Time) (used bool) {
+	if !d.Screens.IsConsoleCovered() {
+		return false
+	}
+
+	strip := d.Room.Strip()
+	if key == "pgdown" && d.messagePages() > 1 {
+		strip.TurnMessage()
+		return true
+	}
+
+	strip.FollowsStep = slices.Contains(nextstep.Keys, key) || (d.Dialogs.Top() != nil && key != "esc")
+	strip.Wake(now)
+	if slices.Contains(nextstep.Keys, key) || projector.PageStep(key) != 0 { // these only move the meeting on
+		strip.Rest()
+	}
+
+	if key != projector.RevealKey {
+		return false
+	}
+	focused := d.Secrets.FocusedPrivateInput()
+	strip.ToggleReveal(focused)
+	return focused != projector.PrivateInput{}
+}
+
+// messagePages returns the number of pages of the message in the control strip.
+func (d *Display) messagePages() int {
+	s, c := d.now()
+	return s.drawControlStrip(c, roomview.Footer{}, "").MessagePages
+}
+
+// TurnTextPage shows the next page of a text that does not fit, if key is PgDn
+// and such a text is visible. It reports whether it used the key.
+func (d *Display) TurnTextPage(key string) bool {
+	if key != "pgdown" || !d.Screens.IsOpen() || d.Screens.IsConsoleCovered() {
+		return false
+	}
+
+	s, c := d.now()
+	if !s.snapshot(c).HasPagedText() {
+		return false
+	}
+	d.Screens.TextPage++
+	return true
+}

@@ -1,0 +1,155 @@
+package display
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting/name"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// drawControlStrip draws the secretary's control strip below the slide. A question
+// may cover the slide's footer, so the strip repeats its notice and page number.
+func (s *moment) drawControlStrip(
+	c *ui.Context, footer roomview.Footer, pageLabel string,
+) (strip projector.DrawnStrip) {
+	colours := s.Theme.SlideName(s.Room.Colours(s.RoomContext))
+	c.Theme = s.Theme.ForStrip(colours, roomview.PanelColour(colours))
+
+	content := s.Secrets.Strip(c)
+	if s.isStripAtRest(content) {
+		strip.Rows = []string{"", quietly(c.Frame, s.restingRow(c)), ""}
+	} else {
+		keys, report := s.controlStripKeyRow(c, content)
+		content.Message = append(content.Message, report)
+		status := s.controlStripStatus(c.Frame, footer, pageLabel)
+		if status == "" {
+			status = quietly(c.Frame, s.typingHintBeside(c, content))
+		}
+		strip = s.Room.Strip().Draw(c.WithSize(c.W, s.H), content, projector.Surround{
+			Status: status, Keys: keys, Asks: s.Dialogs.Top() != nil,
+		})
+	}
+
+	for i, row := range strip.Rows {
+		strip.Rows[i] = widget.StyleNested(c.Theme.Band, widget.Fit(" "+row, s.W))
+	}
+	return strip
+}
+
+// controlStripStatus returns the slide's page number and any status badges (such
+// as a warning that saving failed). This text appears at the top
+// right of the secretary's controls, below the audience's slide.
+func (s *moment) controlStripStatus(f widget.Frame, footer roomview.Footer, pageLabel string) string {
+	var badges []string
+	if s.Room.Strip().IsRevealing() {
+		badges = append(badges, f.Theme.Warn.Reverse(true).Render(" "+s.T(text.StripRevealed)+" "))
+	}
+	if s.Storage.HasFailed {
+		badges = append(badges, f.Theme.Bad.Reverse(true).Render(" "+s.T(text.SaveFailed)+" "))
+	} else if badge := s.Storage.StickBadge; badge != "" {
+		badges = append(badges, f.Theme.Warn.Render(widget.Strip(badge)))
+	}
+	if footer.ShortNotice != "" {
+		badges = append(badges, f.Theme.Badge.Render(footer.ShortNotice))
+	}
+	return widget.JoinCells(f.RenderTone(widget.Plain, pageLabel), widget.JoinCells(badges...))
+}
+
+// controlStripKeyRow returns the third row of the control strip, with key hints on the
+// left and the next step on the right. A short status message replaces the
+// hints. An error or a long message does not go in the row; it is returned
+// separately, as a message.
+func (s *moment) controlStripKeyRow(c *ui.Context, content widget.ControlStrip) (row string, overflow widget.Span) {
+	step, hints := s.controlStripNextStepAndHints(c)
+	line := s.Line
+	if s.Secrets.IsLineConfidential(c) {
+		line = line.WithoutAnswer()
+	}
+	hints = line.Hints(hints)
+
+	step = widget.JoinCells(s.nextPageHint(), widget.Truncate(step, s.stripStepWidth()))
+	width := c.W - widget.Width(step) - 1
+	left := quietly(c.Frame, s.stripKeyHints(c, content, hints, width))
+
+	report := s.statusMessage().Text
+	if report == "" {
+		report = s.Warning.Text
+	}
+	switch {
+	case s.Status.IsError && s.Secrets.MustHideFromAudience(c, s.Status.Text):
+		overflow = widget.Bad.Span("! " + s.T(s.Secrets.HiddenError(c, text.ConfidentialHidden)))
+	case s.Secrets.MustHideFromAudience(c, s.Status.Text), s.Secrets.QuotesSecret(report): // the key hints stay
+	case s.Status.IsError:
+		overflow = widget.Bad.Span("! " + s.Status.Text)
+	case widget.Width(s.Status.Text) > width:
+		overflow = widget.Plain.Span(s.Status.Text)
+	case s.Status.Text != "", report != "" && s.Dialogs.Top() == nil:
+		// A warning may last an hour, so it must not cover the slide.
+		left = c.Theme.Strong.Render(widget.Truncate(name.Normalize(report), width))
+	}
+	return widget.JoinLeftRight(left, quietly(c.Frame, step), c.W), overflow
+}
+
+// stripStepWidth returns the most cells that the next step takes in the control strip.
+func (s *moment) stripStepWidth() int { return s.W * 2 / 3 }
+
+// controlStripNextStepAndHints returns the key hints that the secretary sees
+// below the audience's slide.
+//
+// step is the label of F4, the key for the next step. It is "" if F4 does
+// nothing in the open dialog. hints lists the other keys.
+func (s *moment) controlStripNextStepAndHints(c *ui.Context) (step string, hints []keyhelp.Hint) {
+	top, keys := s.Dialogs.Top(), s.keyContext(c)
+	if top == nil {
+		next := s.NextStep
+		actions := s.Screens.Current().Actions(c)
+		hints = append(keys.ActionHints(actions, next), keyhelp.Hint{Key: keyhelp.MenuKeys[0], Name: text.MenuName})
+		hints = append(hints, keys.RowShortcutHints(actions)...)
+		for i, h := range hints {
+			hints[i] = keyhelp.Hint{Key: h.Key, Name: cmp.Or(text.ShortLabels[h.Name], h.Name)}
+		}
+		step = keys.RenderStep(s.Secrets.StepLabelForAudience(c, tactfulStep(c, next)))
+		return step, hints
+	}
+	next, _ := s.Dialogs.KeysOf(top)
+	if label, ok := s.Line.Button(); ok {
+		step = keys.RenderStep(label)
+	} else if next.Name != "" {
+		step = keys.RenderStep(s.Secrets.AudienceSafeSubmitLabel(c, next.Description))
+	}
+	return step, slices.DeleteFunc(keys.DialogHints(top), func(h keyhelp.Hint) bool {
+		return h.Name == next.Description && h.Key != "enter"
+	})
+}
+
+// stripKeyHints returns the row of key hints for content, the compact
+// controls below the audience's slide. If content.Keys is set, only the hints for
+// those keys are kept. A hint for leaving the slides is added. If it has private
+// text, a hint for showing or hiding that text is added too. Hints that do not
+// fit in width are dropped.
+func (s *moment) stripKeyHints(c *ui.Context, content widget.ControlStrip, hints []keyhelp.Hint, width int) string {
+	hints = slices.DeleteFunc(hints, func(h keyhelp.Hint) bool { return s.Secrets.QuotesSecret(s.T(h.Name)) })
+	hints = keyhelp.ForStrip(content, hints)
+	if s.Dialogs.Top() == nil {
+		hints = slices.Insert(hints, min(1, len(hints)), s.stripUndoHints(c)...)
+	}
+	if content.HasPrivateInput() && !content.HasPrivateNote() && !content.Input.IsSecret {
+		reveal := keyhelp.Hint{Key: projector.RevealKey, Name: text.StripReveal}
+		if s.Room.Strip().IsRevealing() {
+			reveal.Name = text.StripConceal
+		}
+		hints = slices.Insert(hints, 0, reveal)
+	}
+	beforeSpare := len(hints)
+	for beforeSpare > 0 && hints[beforeSpare-1].IsSpare {
+		beforeSpare--
+	}
+	hints = slices.Insert(hints, beforeSpare, keyhelp.Hint{Key: "f9", Name: text.StripLeave})
+	return s.keyContext(c).StripRow(hints, width)
+}

@@ -1,2 +1,0 @@
-// Package handbook turns the manual into pages of the help.
-package handbook

@@ -1,2 +1,0 @@
-// Package profiles loads and saves the voting rules that the user can choose from.
-package profiles

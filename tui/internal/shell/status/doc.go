@@ -1,2 +1,0 @@
-// Package status holds the message and the notice that the footer shows.
-package status

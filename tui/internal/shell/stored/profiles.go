@@ -1,0 +1,86 @@
+package stored
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// ProfileStore keeps the voting rules.
+type ProfileStore interface {
+	ui.SettingStore
+	// Rules returns the rules of the user's file, or else the standard rules.
+	Rules() ([]meeting.Profile, error)
+}
+
+// Profiles holds the voting rules that the user can choose from.
+type Profiles struct {
+	own     []meeting.Profile // saved by the user from earlier meetings
+	presets []meeting.Profile // from the rules file, or else the standard rules
+}
+
+// Load reads the profiles from store.
+func (r *Profiles) Load(store ProfileStore) error {
+	var rulesErr error
+	r.presets, rulesErr = store.Rules()
+	raw, err := store.Setting(meeting.ProfilesKey)
+	if err = errors.Join(rulesErr, err); err != nil || len(raw) == 0 {
+		return err
+	}
+	if err := json.Unmarshal(raw, &r.own); err != nil {
+		return fmt.Errorf("%w: %w", text.ErrProfiles, err)
+	}
+	return nil
+}
+
+// Reload returns a command that reads the profiles again, for
+// example after an import. If that fails, they stay unchanged.
+func (r *Profiles) Reload(store ProfileStore) tea.Cmd {
+	return func() tea.Msg {
+		var loaded Profiles
+		if loaded.Load(store) != nil {
+			return nil
+		}
+		return request.Call(func() { *r = loaded })
+	}
+}
+
+// All returns every profile, starting with the user's own.
+func (r *Profiles) All() []meeting.Profile { return slices.Concat(r.own, r.presets) }
+
+// Save returns a command that saves p, replacing any profile of the same
+// name.
+func (r *Profiles) Save(store ProfileStore, p meeting.Profile) tea.Cmd {
+	own := slices.Clone(r.own)
+	return func() tea.Msg {
+		err := ui.UpdateSetting(store, meeting.ProfilesKey, func(stored []byte) ([]byte, error) {
+			if len(stored) > 0 {
+				own = nil
+				if err := json.Unmarshal(stored, &own); err != nil {
+					return nil, fmt.Errorf("%w: %w", text.ErrProfiles, err)
+				}
+			}
+			sameName := func(old meeting.Profile) bool { return name.Equal(old.Name, p.Name) }
+			own = append(slices.DeleteFunc(own, sameName), p)
+			return json.Marshal(own)
+		})
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			if err != nil {
+				reason := text.Explain(c.Lang, err)
+				return ui.Report{Line: reason, IsError: true, Dialog: dialog.NewMessage(c.T(text.SaveFailed), reason)}
+			}
+			r.own = own
+			return ui.Notify{Text: c.T(text.ProfileSaved)}
+		})
+	}
+}

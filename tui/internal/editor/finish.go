@@ -330,17 +330,30 @@ func (b *Buffer) giveRowItsOwnEntry(index int, e *entry) {
 // entry. Call it after an edit.
 func (b *Buffer) isolateLines() {
 	for i := 0; i < len(b.rows); i++ {
-		if r := b.rows[i]; r.private {
+		switch r := &b.rows[i]; {
+		case r.private:
 			b.isolateNote(i)
-		} else if r.origin == typed && !r.isText() && (i == 0 || b.rows[i-1].entry != r.entry) {
+		case b.isUntouchedHeading(i): // a page may have thousands, and reading them is slow
+		case r.origin == typed && !r.isText() && (i == 0 || b.rows[i-1].entry != r.entry):
 			b.isolateEntry(i)
 		}
 	}
+
 	for i := len(b.rows) - 1; i >= 0; i-- {
 		if r := &b.rows[i]; r.fresh && !r.private && label.IsPrivate(r.text) {
 			b.makeRowPrivate(i)
 		}
 	}
+}
+
+// isUntouchedHeading reports whether row i is a written heading that the edit left as it was, with
+// another entry of its section below it.
+func (b *Buffer) isUntouchedHeading(i int) bool {
+	r := &b.rows[i]
+	if r.heads == "" || r.fresh || r.text != r.was {
+		return false
+	}
+	return !b.isLastRowOfSection(i) && b.rows[i+1].entry != r.entry
 }
 
 // isolateEntry leaves the one-line entry that starts at index with the row that

@@ -11,10 +11,11 @@ import (
 // the totals of people and actions.
 type Sidebar struct {
 	Border
-	Rows      []SidebarRow
-	Empty     string // says how to start, if there are no rows
-	Anchor    int    // the index of the row that stays in view
-	HasCursor bool   // the row at Anchor is selected
+	Rows           []SidebarRow
+	Empty          string // says how to start, if there are no rows
+	Anchor         int    // the index of the row that stays in view
+	HasCursor      bool   // the row at Anchor is selected
+	IsAnchorStrong bool   // the row at Anchor has the editor's cursor
 	// Target, if set, returns the click target of a row.
 	Target func(index int) string
 
@@ -89,6 +90,10 @@ func fitTitles(rows []SidebarRow, width, height int) [][]string {
 // drawRow draws the row at index, given the lines of its text, for a pane that fills f.
 func (s Sidebar) drawRow(f Frame, index int, title []string) (lines []string) {
 	r := s.Rows[index]
+	if s.IsAnchorStrong && index == s.Anchor {
+		r.Text.Tone = Strong
+	}
+
 	cursor := cursorMarkBefore(r.Label)
 	for _, words := range title {
 		line := r.Label + f.RenderTone(r.Text.Tone, words)

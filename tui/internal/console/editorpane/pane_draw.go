@@ -21,12 +21,12 @@ func (p *pane) adapt(s *widget.Sidebar, current meeting.ID) {
 	if p.focused && p.selected().list == agendaList {
 		current, s.HasCursor = p.selected().id, true
 	}
-	rows := slices.Clone(s.Rows)
+	rows := s.Rows
 	isCurrent := func(r widget.SidebarRow) bool { return r.Item == current }
 	if at := slices.IndexFunc(rows, isCurrent); at >= 0 && current != "" {
-		s.Anchor, rows[at].Text.Tone = at, widget.Strong
+		s.Anchor, s.IsAnchorStrong = at, true
 	}
-	s.Rows, s.Lists = rows, p.drawLists
+	s.Lists = p.drawLists
 	s.Target = func(i int) string { return RowTarget + " " + string(rows[i].Item) }
 }
 

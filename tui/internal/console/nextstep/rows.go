@@ -28,7 +28,7 @@ func fixedRow(key rowKey, label lang.Text, open request.Request) row {
 // rows returns the rows of the running item in the order in which F4 takes them, and the steps that then
 // lead on: to the next item, to the close, or through the work after the close. onward is never empty.
 func (g *Guide) rows(c *Context) (rows, onward []row) {
-	dues := stagesOf(c)
+	dues := g.stagesOf(c)
 	take := func(matches func(meeting.Due) bool) (taken []row) {
 		dues = slices.DeleteFunc(dues, func(d meeting.Due) bool {
 			if matches(d) {
@@ -60,9 +60,11 @@ func (g *Guide) rows(c *Context) (rows, onward []row) {
 
 // stagesOf returns the steps of [meeting.Meeting.Dues] that become stages of rows. It leaves out those
 // that F4 does not offer, and those whose rows decide for themselves whether they are finished.
-func stagesOf(c *Context) []meeting.Due {
-	m, dues := c.Meeting, c.Meeting.Dues()
+func (g *Guide) stagesOf(c *Context) []meeting.Due {
+	m := c.Meeting
+	dues := slices.Clone(g.dues.Of(m, func(m *meeting.Meeting) []meeting.Due { return m.Dues() }))
 	announceInOrderHeld(m, dues)
+
 	return slices.DeleteFunc(dues, func(d meeting.Due) bool {
 		switch d.Duty {
 		case meeting.QueueSpeaker, meeting.NameCredentials, meeting.NoteDirective,

@@ -49,21 +49,6 @@ func (r row) id() meeting.ID {
 	return meeting.ID(fmt.Sprint(r.business.Under(""), r.copies))
 }
 
-// A rowCache holds the rows of a meeting until its record changes.
-type rowCache struct {
-	meeting *meeting.Meeting
-	head    meeting.Hash
-	rows    []row
-}
-
-// of returns the result of rowsOf for m. The caller must not modify it.
-func (c *rowCache) of(m *meeting.Meeting) []row {
-	if c.meeting != m || c.head != m.Head().Hash {
-		*c = rowCache{m, m.Head().Hash, rowsOf(m)}
-	}
-	return c.rows
-}
-
 // rowsOf returns each item of m with its business, and then any business that has no item.
 // It returns nil if there are no items.
 func rowsOf(m *meeting.Meeting) (rows []row) {
@@ -96,7 +81,7 @@ func rowsOf(m *meeting.Meeting) (rows []row) {
 // withSteps returns a copy of rows in which the item with the given ID lists steps, in their order.
 func withSteps(rows []row, item meeting.ID, steps []ui.Step) []row {
 	first := slices.IndexFunc(rows, func(r row) bool { return r.isItem() && r.item.ID == item }) + 1
-	if first == 0 || len(steps) == 0 {
+	if first == 0 {
 		return rows
 	}
 	end := first + countRowsUnder(rows, first-1)

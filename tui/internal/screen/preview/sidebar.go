@@ -54,8 +54,8 @@ func openActions(f widget.Frame, m *meeting.Meeting) string {
 func ExpectedEnd(c *ui.Context) string {
 	m := c.Meeting
 	hasTimetable := !m.IsEnteredAfterMeeting() && !m.HasOpenAgenda() && c.FormatTime(m.Info.Start) != ""
-	hasDurations := slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Minutes > 0 })
-	if m.Phase() != meeting.Running || !hasTimetable || !hasDurations {
+	hasDuration := func(it *meeting.Item) bool { return it.Minutes > 0 }
+	if m.Phase() != meeting.Running || !hasTimetable || !slices.ContainsFunc(m.Items, hasDuration) {
 		return ""
 	}
 	return c.Theme.Dim.Render(c.T(text.SidebarEnds, c.FormatTime(m.ExpectedEnd(c.Now))))

@@ -21,20 +21,11 @@ func (w *Workspace) VisibleMeeting() *meeting.Meeting {
 	return w.Meeting()
 }
 
-type cachedView struct {
-	of, view *meeting.Meeting
-	head     meeting.Hash
-}
-
 // PublicMeeting returns the public view of the open meeting, or nil if none is open. It
 // computes that view once for each change of the record.
 func (w *Workspace) PublicMeeting() *meeting.Meeting {
-	m, cache := w.Meeting(), &w.public
-	if m == nil {
+	if w.Meeting() == nil {
 		return nil
 	}
-	if cache.of != m || cache.head != m.Head().Hash {
-		*cache = cachedView{m, m.Public(), m.Head().Hash}
-	}
-	return cache.view
+	return w.public.Of(w.Meeting(), (*meeting.Meeting).Public)
 }

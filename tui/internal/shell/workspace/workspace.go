@@ -67,7 +67,8 @@ type Workspace struct {
 	editing  editingState
 	intros   []string // the one-time messages already shown, such as projectorIntro
 	cache    minutesCache
-	public   cachedView
+	public   ui.Memo[*meeting.Meeting]
+	used     ui.Memo[[]bool] // see usedScreens
 }
 
 // Enter creates the screens of the meeting that has just been opened, and shows the first. intros is the
@@ -307,6 +308,14 @@ func (w *Workspace) Neighbour(by int) int {
 // ShowsTab reports whether the screen at index has a tab. A screen that the
 // meeting does not use has one only while it is open.
 func (w *Workspace) ShowsTab(index int) bool {
-	used := w.IsStation() || ui.UsesScreen(w.Meeting(), index)
+	used := w.IsStation() || w.used.Of(w.Meeting(), usedScreens)[index]
 	return index == w.Index || (used && w.hasScreen(index))
+}
+
+// usedScreens returns, by screen number, whether m uses each screen.
+func usedScreens(m *meeting.Meeting) (used []bool) {
+	for i := range ui.ScreenNames {
+		used = append(used, ui.UsesScreen(m, i))
+	}
+	return used
 }

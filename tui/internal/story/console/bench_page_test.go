@@ -10,7 +10,7 @@ import (
 )
 
 // BenchmarkPageItems measures a key and opening on a page, each with its frame. With 1,000
-// items, a key should cost at most 3 times as much as with 100, and opening 15 times.
+// items, a key should cost at most 1.5 times as much as with 100, and opening 15 times.
 func BenchmarkPageItems(b *testing.B) {
 	for _, items := range []int{100, 1000} {
 		var page strings.Builder

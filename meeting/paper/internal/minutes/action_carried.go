@@ -93,17 +93,15 @@ func (w *writer) writeFinishedActions(groups [][]*meeting.Directive) {
 var earlierActionsCaption = lang.Text{"Nhiệm vụ đã giao tại %s:", "Actions from %s:"}
 
 // writeEarlierActionsIntro introduces one meeting's actions. An action without a tick may be finished
-// too, so they are counted only if all are ticked, or if the organisation has its own sentence.
+// too, so they are counted only if all are ticked.
 func (w *writer) writeEarlierActionsIntro(group []*meeting.Directive) {
-	const key = "minutes.followed-up"
-	unticked := len(slices.DeleteFunc(slices.Clone(group), func(d *meeting.Directive) bool { return d.Done }))
-	if unticked > 0 && !w.HasCustomPhrase(key) {
+	if slices.ContainsFunc(group, func(d *meeting.Directive) bool { return !d.Done }) {
 		w.WriteParagraph(w.Localise(earlierActionsCaption, w.originInSentence(group)))
 		return
 	}
 
-	w.WritePhrase(key, "số", w.FormatCount(len(group)), "hội nghị", w.originInSentence(group),
-		"số xong", w.FormatCount(len(group)-unticked), "số chưa xong", w.FormatCount(unticked))
+	w.WritePhrase("minutes.followed-up", "số", w.FormatCount(len(group)), "hội nghị", w.originInSentence(group),
+		"số xong", w.FormatCount(len(group)), "số chưa xong", w.FormatCount(0))
 }
 
 // originInSentence returns the [originOf] a group of actions, as a sentence names it.

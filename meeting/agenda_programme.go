@@ -156,7 +156,7 @@ func (b nextMeetingBuilder) eventsToCopyProgramme(newIDByOldID map[ID]ID) []Body
 		}
 		slot := it.Slot.withoutLines()
 		for _, line := range it.Slot.Lines {
-			slot.Lines = append(slot.Lines, b.advanceDates(line))
+			slot.Lines = append(slot.Lines, b.advanceDatesUnder(it, line))
 		}
 		copied.Items = append(copied.Items, ItemSlot{newIDByOldID[it.ID], slot})
 	}

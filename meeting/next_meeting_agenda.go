@@ -27,7 +27,7 @@ func (b nextMeetingBuilder) nextAgenda() (agenda []NewItem, newIDByOldID map[ID]
 		if unneeded || b.isOneOff(it) {
 			continue
 		}
-		itemName := b.advanceDates(reworded(b.nameInOwnTerms(it)))
+		itemName := b.advanceDatesUnder(it, reworded(b.nameInOwnTerms(it)))
 		if it.Part == LastTime {
 			itemName = b.minutesApprovalItemName()
 		}
@@ -179,7 +179,7 @@ func (b nextMeetingBuilder) carryOverNotesAndMotionsEvents(agenda []NewItem) []B
 	used := map[ID]bool{}
 	for _, old := range b.last.Items {
 		at := slices.IndexFunc(agenda, func(n NewItem) bool {
-			return !used[n.ID] && (n.Name == b.deferredItemName(old) || n.Name == b.advanceDates(old.Name))
+			return !used[n.ID] && (n.Name == b.deferredItemName(old) || n.Name == b.advanceDatesUnder(old, old.Name))
 		})
 		if at < 0 {
 			continue
@@ -334,7 +334,7 @@ func (b nextMeetingBuilder) nextMotions(agenda []NewItem, items map[ID]ID, plan 
 			if n.Part == LastTime && row.Offer == old.AsMotion() { // the item has a new name
 				continue
 			}
-			offers = append(offers, b.advanceDates(row.Offer))
+			offers = append(offers, b.advanceDatesUnder(old, row.Offer))
 		}
 		rows = append(rows, motionRows(next, offers)...)
 	}

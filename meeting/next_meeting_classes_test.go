@@ -51,8 +51,8 @@ var eventClasses = map[class]string{
 		unopposed-declared vote-cast winners-dropped written-up`,
 }
 
-// fieldClasses lists the fields of Info and HouseStyle. The names in Receiver and SignerLists
-// are of one day.
+// fieldClasses lists the fields of Info and HouseStyle. The names in Addressee, Receiver and
+// SignerLists are of one day.
 var fieldClasses = map[class]string{
 	standing: `Cluster City Superior Agency Symbol Receiver Addressee Proposal Authority Signatory Quorum Head Deputy
 		Locale Form Council Submitter Address Masthead DatedMinutes MastheadText Signers SignerLists LegalBasis

@@ -11,7 +11,7 @@ type Review int
 
 // The ways of treating likely facts.
 const (
-	// Reviewed is for a caller that shows her the agenda and the details before it records them.
+	// Reviewed is for a caller that shows the secretary the agenda and the details before it records them.
 	// The other likely facts are only [Proposals].
 	Reviewed Review = iota
 	// Unreviewed records every likely fact except the guests.
@@ -73,7 +73,6 @@ func (b nextMeetingBuilder) build() (Successor, error) {
 	next := b.withStandingFacts(own, base)
 	if b.own == nil {
 		next.Bodies = append(next.Bodies, b.eventsToRepeat(business)...)
-		next.Unfinished = b.unfinishedIn(business)
 	} else if b.inSeries && !base.hasOpenAgenda {
 		next.Bodies = append(next.Bodies, b.eventsToResume(business, base)...)
 	}
@@ -82,8 +81,13 @@ func (b nextMeetingBuilder) build() (Successor, error) {
 		next.ReviewItem = b.last.Info.itemToReviewActions("").Name
 	}
 
-	_, err = rehearse(next.Bodies)
-	return next, err
+	m, err := rehearse(next.Bodies)
+	if err != nil {
+		return next, err
+	}
+	isCopied := func(id ID) bool { return m.Item(id) != nil || m.Title(id) != nil }
+	next.Unfinished = filter(b.unfinishedIn(business), isCopied)
+	return next, nil
 }
 
 // isSameTypeAs reports whether m can be in the series of the last meeting. A page has no frequency.

@@ -86,8 +86,9 @@ func fillBoardDetails(i *meeting.Info, day dayFacts) {
 		Superior: "Kite League", Agency: "Kite Office", Symbol: "KC", Addressee: "The League", Proposal: "Awards",
 		Authority: "For the board", Signatory: "Convener", Signer: "Flo Wren",
 		Number: "7", ProposalNumber: "8", ProposalDate: "2026-12-09",
-		Receiver: append(onlyWith(day, withRecipient, "Mr Gus Pike", "Auditor Otto Vale"), "The file"),
+		Receiver: append(onlyWith(day, withRecipient, "- Mr Gus Pike", "Auditor OTTO VALE"), "The file"),
 	}
+	i.Addressee += strings.Join(onlyWith(day, withRecipient, "\nAuditor Otto Vale"), "")
 	i.Quorum, i.Deputy, i.Council, i.Submitter = tally.Fraction{Num: 3, Den: 4}, "Second", meeting.NoCouncil, "Office"
 	i.Place, i.City, i.Pledge = "The shed", "Windham", "We will fly."
 	i.Notice, i.Attached, i.Conclusions.Number = "Examples", "A map", "9"
@@ -230,6 +231,8 @@ func TestCopy_KeepsStandingAndUnfinishedFacts(t *testing.T) {
 	for route, m := range nextByEveryRoute(t, heldBoard(t, withAllDayFacts)) {
 		isPostponed := func(it *meeting.Item) bool { return m.Proposed(it) == "That the roof be mended" }
 		for fact, isKept := range map[string]bool{
+			"addressee":    m.Info.Addressee == "The League",
+			"recipient":    slices.Equal(m.Info.Receiver, []string{"The file"}),
 			"members":      len(m.Units) == 5 && m.Units[0].Representative.Office == "Chair",
 			"chair":        len(m.With(meeting.Chair)) == 1,
 			"non-voter":    m.Participation("di") == meeting.Participation{Group: "Staff", NoVote: true},
@@ -292,12 +295,41 @@ func TestNextTitle_MovesOnlyTheLastMeetingsOwnDate(t *testing.T) {
 		"Họp ngày 8 tháng 12 năm 2026":            "Họp ngày 12 tháng 1 năm 2027",
 		"Board, 8th December":                     "Board, 12 January",
 		"Board, December 8, 2026":                 "Board, January 12, 2027",
+		"Board, 8th of December":                  "Board, 12 January",
+		"Storm of the 15th of March 2026":         "Storm of the 15th of March 2026",
+		"Theo ngày 15 tháng 3, năm 2026":          "Theo ngày 15 tháng 3, năm 2026",
+		"Họp ngày 8 tháng 12/2026":                "Họp ngày 12 tháng 1/2027",
 		"Board 2026-12-08":                        "Board 2027-01-12",
 		"December 2026: storm of 3 December 2026": "January 2027: storm of 3 December 2026",
 	} {
 		last := recordMeeting(t, kiteClubMeeting("board", func(s *meeting.Setup) { s.Info.Title = title })...)
 		if got := (meeting.Inheritance{Last: last}).NextTitle(); got != want {
 			t.Errorf("%q becomes %q, want %q", title, got, want)
+		}
+	}
+}
+
+func TestCopy_KeepsTheWordsOfPostponedBusiness(t *testing.T) {
+	const motion = "That Ben Holt be repaid for December 2026"
+	for _, title := range []string{"Expenses of 2026", "Staff"} { // the own agenda has only the second
+		last := recordMeeting(t, kiteClubMeeting("board", func(s *meeting.Setup) { s.Units = boardMembers() })...)
+		agenda := []meeting.NewItem{
+			{ID: "field", Name: "Field", Part: meeting.Other}, {ID: "pay", Name: title, Part: meeting.Other},
+		}
+		row := meeting.Placement{Part: meeting.Moving, Offer: motion, Item: "pay"}
+		recordIn(t, last, meeting.AgendaPlanned{Items: agenda},
+			meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "pay", Slot: meeting.Slot{Lines: []string{motion}}}}},
+			meeting.BusinessPlaced{Rows: []meeting.Placement{row}, Replace: true}, meeting.ItemBegun{Item: "field"},
+			meeting.ItemSetAside{Item: "pay", Disposal: meeting.ItemPostponed}, meeting.Closed{})
+
+		for route, m := range nextByEveryRoute(t, last) {
+			it := m.Items[len(m.Items)-1]
+			if it.Name != title || !slices.Equal(m.PlannedMotions(it), []string{motion}) {
+				t.Errorf("%s: %q becomes %q, with the motions %q", route, title, it.Name, m.PlannedMotions(it))
+			}
+			if route == "scheduled" && !slices.Equal(it.Slot.Lines, []string{motion}) {
+				t.Errorf("%q has the lines %q", title, it.Slot.Lines)
+			}
 		}
 	}
 }

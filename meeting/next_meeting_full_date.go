@@ -16,8 +16,8 @@ const (
 var (
 	// fullDatePattern matches a date that names its day. Only a date in words may lack the year.
 	fullDatePattern = lazy.Regexp(`(?i)\b(?:\d{1,2}[/.-]\d{1,2}[/.-]\d{4}|\d{4}-\d\d-\d\d|` +
-		`ngày \d{1,2} tháng \d{1,2}(?: năm \d{4})?|` +
-		`(?:` + englishDay + ` ` + englishMonth + `|` + englishMonth + ` ` + englishDay + `)(?:,? \d{4})?)\b`)
+		`ngày \d{1,2} tháng \d{1,2}(?:(?:,? năm |/)\d{4})?|` +
+		`(?:` + englishDay + ` (?:of )?` + englishMonth + `|` + englishMonth + ` ` + englishDay + `)(?:,? \d{4})?)\b`)
 	ordinalPattern = lazy.Regexp(`(?i)(\d)(?:st|nd|rd|th)\b`)
 )
 
@@ -39,7 +39,7 @@ func (l Locale) moveDate(date string, last, next time.Time) string {
 	layouts := []string{time.DateOnly}
 	for _, order := range [][2]string{{"2", "1"}, {"02", "01"}, {"02", "1"}, {"2", "01"}} {
 		words := "ngày " + order[0] + " tháng " + order[1]
-		layouts = append(layouts, words, words+" năm 2006")
+		layouts = append(layouts, words, words+" năm 2006", words+", năm 2006", words+"/2006")
 		if l.American() {
 			order[0], order[1] = order[1], order[0]
 		}
@@ -52,6 +52,7 @@ func (l Locale) moveDate(date string, last, next time.Time) string {
 	}
 
 	plain := ordinalPattern().ReplaceAllString(date, "$1")
+	plain = strings.Replace(plain, " of ", " ", 1)
 	for _, layout := range layouts {
 		if strings.EqualFold(last.Format(layout), plain) {
 			return next.Format(layout)

@@ -14,6 +14,8 @@ func (b nextMeetingBuilder) withoutFactsOfOneDay() nextMeetingBuilder {
 	b.last, b.prepared = new(*held), new(*b.prepared)
 
 	b.last.Info.Signer = ""
+	addressees := strings.Split(held.Info.Addressee, "\n")
+	b.last.Info.Addressee = strings.Join(slices.DeleteFunc(addressees, namesPerson), "\n")
 	b.last.Info.Receiver = slices.DeleteFunc(slices.Clone(held.Info.Receiver), namesPerson)
 	b.last.HouseStyle = held.HouseStyle.withoutTypedSigners()
 	b.since = copyAndModifyEach(b.since, func(m *Meeting) { m.HouseStyle = m.HouseStyle.withoutTypedSigners() })
@@ -26,8 +28,11 @@ func (b nextMeetingBuilder) withoutFactsOfOneDay() nextMeetingBuilder {
 	})
 	b.prepared.Items = copyAndModifyEach(b.prepared.Items, func(it *Item) {
 		it.Who = ""
+		isUnfinished := held.isUnfinishedItem(held.Item(it.ID))
 		it.Slot.Lines = slices.DeleteFunc(slices.Clone(it.Slot.Lines), func(line string) bool {
-			return namesPerson(line) || held.quotesSettledMotion(it.ID, line)
+			isQuoted := func(motion string) bool { return quotesMotion(line, motion) }
+			isPending := isUnfinished && slices.ContainsFunc(held.PlannedMotions(held.Item(it.ID)), isQuoted)
+			return (namesPerson(line) && !isPending) || held.quotesSettledMotion(it.ID, line)
 		})
 	})
 	b.last.storedPlan = filter(held.storedPlan, func(p Placement) bool { return !held.isSettledMotion(p) })
@@ -50,10 +55,12 @@ func (m *Meeting) personFinder() func(line string) bool {
 	names = filter(names, func(n string) bool { return strings.Contains(n, " ") }) // one word may be any word
 
 	return func(line string) bool {
-		honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(line)
+		honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(strings.TrimLeft(line, "-–• "))
 		words := strings.Fields(rest)
 		isName := len(words) == 1 || (len(words) > 1 && words[1] == capitalise(words[1])) // unlike "Bộ trưởng"
-		isInLine := func(fullName string) bool { return strings.Contains(line, fullName) }
+		isInLine := func(fullName string) bool {
+			return strings.Contains(line, fullName) || strings.Contains(line, strings.ToUpper(fullName))
+		}
 		return (honorific != "" && isName) || slices.ContainsFunc(names, isInLine)
 	}
 }
@@ -88,15 +95,18 @@ func (m *Meeting) wasTaken(it *Item) bool {
 // quotesSettledMotion reports whether a line of the programme has words of a motion that m dealt
 // with under the item.
 func (m *Meeting) quotesSettledMotion(item ID, line string) bool {
-	isQuoted := func(motion string) bool {
-		return slices.ContainsFunc(strings.Split(motion, "\n"), func(part string) bool {
-			return name.Search(part) != "" && strings.Contains(name.Search(line), name.Search(part))
-		})
-	}
+	isQuoted := func(motion string) bool { return quotesMotion(line, motion) }
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Item == item && isQuoted(r.AsMoved) }) ||
 		slices.ContainsFunc(m.storedPlan, func(p Placement) bool {
 			return p.Item == item && isQuoted(p.Offer) && m.isSettledMotion(p)
 		})
+}
+
+// quotesMotion reports whether line contains a paragraph of motion.
+func quotesMotion(line, motion string) bool {
+	return slices.ContainsFunc(strings.Split(motion, "\n"), func(part string) bool {
+		return name.Search(part) != "" && strings.Contains(name.Search(line), name.Search(part))
+	})
 }
 
 // isOneOff reports whether a planned item of the last meeting does not recur. An item that is

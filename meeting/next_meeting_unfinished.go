@@ -25,6 +25,17 @@ func (m *Meeting) isUnfinishedItem(it *Item) bool {
 	return hasMotions && len(it.Spans) == 0 && !it.Skipped && !m.wasTaken(it)
 }
 
+// advanceDatesUnder is like advanceDates for a text of an item of the last meeting. Unfinished
+// business keeps its words, because it is still about the same month or year.
+func (b nextMeetingBuilder) advanceDatesUnder(it *Item, s string) string {
+	isHeldHere := func(t *Title) bool { return b.last.ItemForElection(t.ID) == it.ID }
+	isResumed := b.review != verbatim && b.last.isUnfinishedItem(b.last.Item(it.ID))
+	if isResumed && !slices.ContainsFunc(b.last.Titles, isHeldHere) { // the name of an election advances
+		return s
+	}
+	return b.advanceDates(s)
+}
+
 // isUnfinishedElection reports whether m postponed the election t, or its item.
 func (m *Meeting) isUnfinishedElection(t *Title) bool {
 	return m.IsPostponed(t) || (m.LastRound(t) == nil && m.isUnfinishedItem(m.Item(m.ItemForElection(t.ID))))
@@ -77,7 +88,9 @@ func (b nextMeetingBuilder) eventsToResume(x inheritedBusiness, base *Meeting) (
 	var rows []Placement
 	for _, row := range b.nextPlan(x.agenda, x.itemIDs, x.electionIDs) {
 		isNewElection := row.Title != "" && inBase[row.Title] != ""
-		isNewMotion := row.isMotion() && inBase[row.Item] == row.Item
+		own := base.Item(inBase[row.Item])
+		isLacking := own == nil || (row.MotionWords() != "" && base.PlannedMotions(own) == nil)
+		isNewMotion := row.isMotion() && slices.Contains(unfinished, row.Item) && isLacking
 		if inBase[row.Item] != "" && (isNewElection || isNewMotion) {
 			rows = append(rows, row.Under(inBase[row.Item]))
 		}

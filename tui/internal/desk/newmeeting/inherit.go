@@ -25,7 +25,7 @@ func After(c *ui.Context, last *minutebook.Meeting) (Plan, error) {
 
 	estate := func(string, string, time.Time) *minutebook.Estate { return last.EstateFor(last.Title, time.Time{}) }
 	e := estate("", "", time.Time{})
-	inherited, err := inherit(c, e, e.ActionsToCarry(false), func(*meeting.Setup) {})
+	inherited, err := inherit(c, e, meeting.CopyOptions{Actions: e.ActionsToCarry(false)}, func(*meeting.Setup) {})
 	if err != nil {
 		return Plan{}, err
 	}
@@ -52,10 +52,10 @@ func copyFrom(c *ui.Context, e *minutebook.Estate, o meeting.CopyOptions, change
 	return next, nil
 }
 
-// inherit is like [copyFrom] for a meeting whose agenda the secretary previews.
-func inherit(c *ui.Context, e *minutebook.Estate, actions []meeting.CarriedFollowUp, change func(*meeting.Setup),
+// inherit is like [copyFrom] for a meeting whose agenda the secretary may preview.
+func inherit(c *ui.Context, e *minutebook.Estate, o meeting.CopyOptions, change func(*meeting.Setup),
 ) (*agenda.Inherited, error) {
-	next, err := copyFrom(c, e, meeting.CopyOptions{Actions: actions}, change)
+	next, err := copyFrom(c, e, o, change)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func (p Plan) complete(c *ui.Context, create ui.CreateMeeting, answers planAnswe
 		}
 	}
 	if repeats {
-		h, err := inherit(c, e, actions, enter)
+		h, err := inherit(c, e, meeting.CopyOptions{Actions: actions}, enter)
 		if err != nil {
 			return nil, err
 		}
@@ -114,11 +114,14 @@ func (p Plan) complete(c *ui.Context, create ui.CreateMeeting, answers planAnswe
 		return p.withInheritedAgenda(c, h, then, finish)
 	}
 
-	next, err := copyFrom(c, e, meeting.CopyOptions{Own: create.Bodies, Actions: actions}, enter)
+	next, err := inherit(c, e, meeting.CopyOptions{Own: create.Bodies, Actions: actions}, enter)
 	if err != nil {
 		return nil, err
 	}
 	then := request.Batch{ui.SaveProposals(next.Proposals), reportInherited(e.From), create.Then}
+	if len(next.Unfinished) > 0 { // the first preview could not know the series
+		return p.withInheritedAgenda(c, next, then, finish)
+	}
 	return finish(ui.CreateMeeting{Bodies: next.Bodies, Then: then})
 }
 
@@ -199,7 +202,7 @@ func withDeferredItems(c *ui.Context, last *minutebook.Meeting, summary string) 
 }
 
 // reportWithSecretsLeft returns a request that shows summary, after a warning of any confidential
-// business that stays behind in last. It opens no dialog, because she may be typing.
+// business that stays behind in last. It opens no dialog, because the secretary may be typing.
 func reportWithSecretsLeft(c *ui.Context, last *minutebook.Meeting, summary string) request.Request {
 	if left := text.ConfidentialNotCarriedOverWarning(c, last.LeftBehind()); left != "" {
 		return ui.Warn{Text: left + " " + summary}

@@ -17,9 +17,9 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// proposeLastDetails makes the questions of a meeting that starts from a type propose the title, place
-// and superior of the organisation's last meeting of that type. The agenda's own details come first.
-func (p Plan) proposeLastDetails(q *detailQuestions, i meeting.Info) {
+// proposeLastDetails makes the questions of a meeting that starts from a type propose the title, start,
+// place and superior of the organisation's last meeting of that type. The agenda's own details come first.
+func (p Plan) proposeLastDetails(q *detailQuestions, i meeting.Info, now time.Time) {
 	if p.hasPrevious() {
 		return
 	}
@@ -51,6 +51,16 @@ func (p Plan) proposeLastDetails(q *detailQuestions, i meeting.Info) {
 	}
 	q.place.DeriveValue = follow(i.Place, func(last meeting.Info) string { return last.Place })
 	q.superior.DeriveValue = follow(i.Superior, func(last meeting.Info) string { return last.Superior })
+
+	usualStart := q.start.Value
+	if (q.isStartProposed || !p.hasOwnAgenda()) && lackOfStart(i, usualStart) == (lang.Text{}) {
+		q.start.DeriveValue = func(values []string) string {
+			if e := p.estateFor(*q, values); e != nil && e.InSeries {
+				return p.likelyStart(i, lastDetails(e), e.Last, now)
+			}
+			return usualStart
+		}
+	}
 }
 
 // nextTitle returns the title of the meeting after e.Last, if that has the typed start. i supplies
@@ -66,10 +76,12 @@ func nextTitle(e *minutebook.Estate, i meeting.Info, typedStart string) string {
 // withDerivedValues returns questions with the values that follow from their initial answers.
 func withDerivedValues(questions []ui.Question[planAnswers]) []ui.Question[planAnswers] {
 	values := ui.Labels(ui.FormFields(questions), func(f dialog.Field) string { return f.Value })
-	for i, q := range questions {
-		if q.DeriveValue != nil {
-			values[i] = q.DeriveValue(values)
-			questions[i].Value = values[i]
+	for range 2 { // the title finds the series and so the date, which the title then follows
+		for i, q := range questions {
+			if q.DeriveValue != nil {
+				values[i] = q.DeriveValue(values)
+				questions[i].Value = values[i]
+			}
 		}
 	}
 	return questions

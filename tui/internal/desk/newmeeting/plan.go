@@ -95,7 +95,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	i := plan.Setup(plan.Organisation, cmp.Or(plan.Year, now.Year())).Info
 	f.Locale, f.Form = i.Locale, i.Form
 	details := plan.questions(f, i, now)
-	plan.proposeLastDetails(&details, i)
+	plan.proposeLastDetails(&details, i, now)
 
 	questions := ui.NestQuestions(details.all(), func(a *planAnswers) *meeting.Info { return &a.Info })
 	questions = append(questions, plan.officerQuestions(f, details)...)
@@ -151,7 +151,8 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 				}
 				return done(create), nil
 			})
-		}).Required().InLocale(i.Locale).WithWarningFunc(func(v []string) string { return details.startWarning(f, v) })
+		}).Required().InLocale(i.Locale).
+		WithWarningFunc(func(v []string) string { return details.startWarning(f, v, now) })
 }
 
 // planAnswers holds the answers of a [Form].

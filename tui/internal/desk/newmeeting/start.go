@@ -1,6 +1,7 @@
 package newmeeting
 
 import (
+	"cmp"
 	"time"
 
 	"thuky/meeting"
@@ -90,6 +91,25 @@ func (p Plan) nextStartQuestion(f widget.Frame, i meeting.Info, now time.Time) u
 	return q
 }
 
+// likelyStart formats the start of i, moved to the date that last agreed unless that has passed. Its
+// time is that of the agenda, or else that of likely. A second meeting on one day keeps the time of i.
+func (p Plan) likelyStart(i, likely meeting.Info, last *meeting.Meeting, now time.Time) string {
+	usual, next := i.Start.In(i.Locale.Zone()), likely.Start.In(likely.Locale.Zone())
+	start := ui.OrZero(p.agenda).ReadStart(i.Locale, now)
+	start.Date = usual.Format(time.DateOnly)
+	if agreed := last.NextDate.Date; agreed == next.Format(time.DateOnly) {
+		start.Date = max(start.Date, agreed)
+	}
+
+	isOtherDay := start.Date != last.HeldStart().In(last.Info.Locale.Zone()).Format(time.DateOnly)
+	hasHour := next.Hour()+next.Minute() > 0
+	if isOtherDay && hasHour {
+		usual = next
+	}
+	start.Time = cmp.Or(start.Time, usual.Format("15:04"))
+	return ui.FormatStart(i.Locale, start)
+}
+
 // lackOfStart returns the sentence that says which part the typed start lacks. It is empty if the
 // start has both, or cannot be read at all.
 func lackOfStart(i meeting.Info, typed string) lang.Text {
@@ -106,8 +126,14 @@ func lackOfStart(i meeting.Info, typed string) lang.Text {
 }
 
 // startWarning returns the warning about the answer to the question about the start, or "".
-func (q detailQuestions) startWarning(f widget.Frame, values []string) string {
-	if q.isStartProposed && q.start.Text(values) == q.start.Value {
+func (q detailQuestions) startWarning(f widget.Frame, values []string, now time.Time) string {
+	proposed := q.start.Value
+	if q.start.DeriveValue != nil {
+		proposed = q.start.DeriveValue(values)
+	}
+
+	isUsualDay := ui.FindStart(f.Locale, proposed, now).Date == ui.FindStart(f.Locale, q.start.Value, now).Date
+	if q.isStartProposed && isUsualDay && q.start.Text(values) == proposed {
 		return f.T(text.StartIsProposed)
 	}
 	return ""

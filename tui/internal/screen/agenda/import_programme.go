@@ -125,7 +125,7 @@ func (a Import) slotPayloads(m *meeting.Meeting, items []meeting.NewItem, with b
 			old = known.Slot
 		}
 		if a.IsRepeated {
-			slot.OpenEnded = old.OpenEnded
+			slot.OpenEnded, slot.Day = old.OpenEnded, a.repeatedDay(m, slot.Day)
 		}
 		slot.WithParent = a.isWithParent(it, old)
 		if !slot.Equal(old) {
@@ -136,6 +136,22 @@ func (a Import) slotPayloads(m *meeting.Meeting, items []meeting.NewItem, with b
 		return nil
 	}
 	return []meeting.Body{set}
+}
+
+// repeatedDay returns the day of the programme of m for a day of its preview, which counts days
+// without the pauses between them. It returns day if the secretary has added or removed a day.
+func (a Import) repeatedDay(m *meeting.Meeting, day int) int {
+	days := []int{0}
+	for _, it := range m.Items {
+		if it.Slot.Day > days[len(days)-1] {
+			days = append(days, it.Slot.Day)
+		}
+	}
+
+	if last := a.Items[len(a.Items)-1].Slot.Day; last != len(days)-1 || day > last {
+		return day
+	}
+	return days[day]
 }
 
 // isInEvening reports whether times such as "7.30" mean the evening, because an English meeting starts then.

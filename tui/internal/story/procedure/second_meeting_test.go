@@ -103,6 +103,7 @@ func TestSecondBoard_HasStandingAndUnfinishedFactsByEveryRoute(t *testing.T) {
 		"with a new agenda": func(k kiteClub) {
 			k.Press("+", "board", "enter").Paste(secondBoardAgenda)
 			k.Press("f4").Want("Flyers' meeting", "The shed", "3/4")
+			k.Press("f4").Want("Roof", "Summer fair", "Actions from the previous meeting")
 			k.Press("f4")
 		},
 	} {
@@ -189,6 +190,10 @@ func TestSecondAGM_KeepsPostponedAndConfidentialBusinessUnderANewAgenda(t *testi
 		k.hold()
 		k.Press(keys...).Paste(agenda)
 		k.Press("f4", "f4")
+		if keys[0] == "+" {
+			k.Want("hut be sold")
+			k.Press("f4")
+		}
 
 		m = k.last()
 		k.Assert(m.Phase() == meeting.Planned && m.HasClosedSession(), "no item is confidential")
@@ -211,4 +216,40 @@ func TestSecondBoard_HasTheDateThatWasAgreed(t *testing.T) {
 	k.Press("f4", "f4", "f4", "f4")
 
 	k.Assert(k.last().Info.Title == "Board of 3 February 2021", "the title is %q", k.last().Info.Title)
+}
+
+func TestSecondBoard_FromItsTypeHasTheAgreedDateAndLastHour(t *testing.T) {
+	k := newKiteClub(t, "board", "Flyers of December", "Date: 18 December 2020, 7 pm\n"+secondBoardAgenda, "f4")
+	k.hold(meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-02-03"}})
+	k.WaitMinutes(20 * 60)
+	k.Press("+", "board", "enter").Paste(secondBoardAgenda)
+	k.Press("f4", "f4")
+
+	i := k.last().Info
+	got := i.Title + i.Start.In(i.Locale.Zone()).Format(", 2006-01-02 15:04")
+	k.Assert(got == "Flyers of February, 2021-02-03 19:00", "the meeting is %q", got)
+}
+
+func TestSecondBoard_KeepsThePauseBetweenItsDays(t *testing.T) {
+	k := newKiteClub(t, "board", "Flyers' meeting", "1. Welcome\n2. Field\n3. Fair", "f4")
+	k.record(meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: k.last().Items[2].ID, Slot: meeting.Slot{Day: 2}}}})
+	k.hold()
+	k.Press("f4", "f4", "f4", "15 Jan 2021", "f4")
+
+	m := k.last()
+	k.Assert(m.Phase() == meeting.Planned && m.Items[2].Slot.Day == 2, "the item is %+v", m.Items[2])
+}
+
+func TestSecondBoard_KeepsACarriedItemConfidentialUnderItsOwnName(t *testing.T) {
+	for _, keys := range [][]string{{"f4"}, {"+", "board", "enter"}} {
+		k := newKiteClub(t, "board", "Flyers' meeting", secondBoardAgenda, "f4")
+		k.hold(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "staff", Name: "Staff", Part: meeting.Other}},
+			meeting.ConfidentialitySet{Item: "staff", Confidential: true})
+		k.Press(keys...).Paste("Date: 15 January 2021, 7 pm\n1. Welcome\n2. Staff\n3. Fair")
+		k.Press("f4", "f4")
+
+		k.wantItems("Welcome", "Staff", "Fair")
+		_, isConfidential := k.last().ClosedSession(k.last().Items[1].ID)
+		k.Assert(isConfidential, "after %q, the item is public", keys)
+	}
 }

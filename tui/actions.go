@@ -107,10 +107,7 @@ func (a *App) searchAllMeetings() tea.Cmd {
 // minutesActions returns the global actions that concern the content of the minutes.
 func (a *App) minutesActions(c *ui.Context) []ui.Action {
 	return slices.Concat(a.screens.ResumeEditingActions(), a.screens.ShowActions(c, menu.Minutes),
-		a.spelling.Actions(c, a.backend), []ui.Action{
-			setup.AmendAction(c), minutes.TidyPunctuationAction(c),
-			ui.FileShortcut(ui.ReturnedFile, text.CorrectionsName),
-		})
+		a.spelling.Actions(c, a.backend), []ui.Action{setup.AmendAction(c), minutes.TidyPunctuationAction(c)})
 }
 
 // documentActions returns the actions that export documents or set their style.

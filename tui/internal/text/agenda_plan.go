@@ -94,8 +94,6 @@ var (
 
 	MotionRowNotPrinted = lang.Text{"Chỉ in khi đã đưa ra biểu quyết.", "It is printed only once it has been put."}
 
-	OfferComplete    = lang.Text{"ghi nốt nội dung bầu", "complete the election"}
-	RowMotionAdd     = lang.Text{"thêm dòng biểu quyết vào mục", "plan a motion under the item"}
 	RowElectionsEdit = lang.Text{"ghi các nội dung bầu của mục", "list the item's elections"}
 	RowMotion        = lang.Text{"biểu quyết", "motion"}
 	RowElection      = lang.Text{"bầu cử", "election"}

@@ -31,7 +31,6 @@ var (
 		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, nhiệm vụ chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Mở tệp”.",
 		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky, press F2 and choose “Open a file”.",
 	}
-	HomeTakeOver = lang.Text{"nhận bàn giao từ thư ký khác", "take over a meeting from another secretary"}
 	TakeOverPick = lang.Text{
 		"Chọn tệp bàn giao, hoặc gõ đường dẫn", "Choose the handover file, or type its path",
 	}

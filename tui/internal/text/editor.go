@@ -8,7 +8,6 @@ import (
 
 // Commands of the minutes editor.
 var (
-	MinutesEdit      = lang.Text{"sửa biên bản", "edit the minutes"}
 	EditorType       = lang.Text{"gõ thẳng vào biên bản", "type straight into the minutes"}
 	EditorStop       = lang.Text{"thôi soạn", "stop editing"}
 	EditorFind       = lang.Text{"tìm và thay", "find and replace"}

@@ -70,10 +70,6 @@ var Outdated = map[meeting.Outdated]lang.Text{
 // Texts for creating a meeting from an earlier meeting or from a file.
 var (
 	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Schedule the next meeting"}
-	HomeFile  = lang.Text{
-		"Lập hội nghị từ tệp danh sách đơn vị (Excel, ODS, Word, CSV)",
-		"New meeting from a list of members (Excel, ODS, Word, CSV)",
-	}
 	AfterMade = lang.Text{
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d nhiệm vụ.",
 		"Copied from the last meeting: %d member(s), %d item(s), %d election(s), %d action(s).",

@@ -105,7 +105,6 @@ var (
 var (
 	Decline          = lang.Text{"người được chọn từ chối, không nhận: %s", "a winner declines: %s"}
 	WinnerIneligible = lang.Text{"người được chọn không đủ điều kiện: %s", "a winner is ineligible: %s"}
-	DeclineShort     = lang.Text{"không nhận", "decline"}
 	DeclineWho       = lang.Text{"Người được chọn", "Winner"}
 	DeclineThen      = lang.Text{"Chỉ tiêu này", "The vacancy"}
 	DeclineHint      = lang.Text{

@@ -101,7 +101,6 @@ var (
 	LineDue     = lang.Text{"hạn %s", "due %s"}
 	LineNoDue   = lang.Text{"chưa có hạn", "no due date"}
 	LinePrivate = lang.Text{"Ghi riêng: không in, không chiếu", "Private: never printed or projected"}
-	ActionAdd   = lang.Text{"giao việc ở mục này", "add an action here"}
 	LineAssign  = lang.Text{"sửa người làm, thời hạn", "change owner or due date"}
 	LineUnmark  = lang.Text{"Đổi thành lời văn thường", "Make this ordinary text"}
 	LineIsTask  = lang.Text{"Dòng này đã là một nhiệm vụ.", "This line is already an action."}
@@ -137,7 +136,6 @@ var (
 
 // Texts about opening notes that were written elsewhere.
 var (
-	HomeNotes    = lang.Text{"mở bản ghi chép có sẵn", "open notes written elsewhere"}
 	NotesTitle   = lang.Text{"Biên bản từ bản ghi chép", "Minutes from your notes"}
 	NotesDayHint = lang.Text{"Họp vào ngày nào? Ví dụ: %s", "On which day was it held? For example: %s"}
 	NotesFailed  = lang.Text{"Không dùng được bản ghi chép", "The notes could not be used"}

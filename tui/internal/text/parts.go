@@ -29,6 +29,9 @@ var Parts = map[lang.Text][]Part{
 			MarkingLabel, MethodLabel),
 		part("dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”", NobodyLabel, MethodLabel),
 	},
+	BusinessAdd: {
+		part("ghi sẵn nội dung biểu quyết, soạn trước", "add a motion for later, submit, table", MotionSubmit),
+	},
 	OfficeChange: {
 		part("ghi lời đề nghị: tặng, công nhận, động từ, đề nghị công nhận, xếp loại, đề nghị tặng",
 			"choose the verb of the recommendation, recommends, grade, rating, wording", VerbLabel),

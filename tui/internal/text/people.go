@@ -128,7 +128,6 @@ var (
 	NoteEndsSpeech = lang.Text{"Ghi và kết thúc phát biểu", "Save and end the speech"}
 	SpeechPause    = lang.Text{"tạm dừng đồng hồ", "pause timer"}
 	SpeechResume   = lang.Text{"chạy tiếp đồng hồ", "resume timer"}
-	SpeechNote     = lang.Text{"ghi nội dung", "note what is said"}
 	SpeechWithdraw = lang.Text{"thôi phát biểu", "withdraw speaker"}
 	SpeechEdit     = lang.Text{"sửa đăng ký", "edit speaker"}
 	SpeechesWait   = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
@@ -253,7 +252,6 @@ var (
 	ResignHint       = lang.Text{
 		"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "Takes effect now. The reason is optional.",
 	}
-	MemberUnlist = lang.Text{"xóa tên ghi nhầm", "remove a name listed by mistake"}
 	UnlistTitle  = lang.Text{"%s bị ghi nhầm vào danh sách?", "Was %s listed by mistake?"}
 	UnlistEffect = lang.Text{
 		"Tên này sẽ bị xóa khỏi danh sách và phần điểm danh của biên bản.",

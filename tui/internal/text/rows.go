@@ -42,17 +42,23 @@ var (
 			"ký hiệu, đổi số mục, đổi tên mục, thời lượng, người trình bày",
 			"label, relabel, rename, number, change the agenda, title, duration, presenter",
 		},
-		remove: lang.Text{"bỏ nội dung chương trình", "delete from the agenda"},
-		move:   lang.Text{"đổi thứ tự, sắp xếp chương trình", "reorder the agenda, order, rearrange"},
+		remove: lang.Text{
+			"bỏ nội dung chương trình, bỏ mục khỏi biên bản",
+			"delete from the agenda, leave item out",
+		},
+		move: lang.Text{"đổi thứ tự, sắp xếp chương trình", "reorder the agenda, order, rearrange"},
 	}
 	BusinessRows = &RowKind{
 		Noun:   lang.Text{"việc trong mục", "business"},
 		remove: lang.Text{"bỏ khỏi chương trình, xóa bầu cử", "take off the agenda, delete election, remove election"},
 	}
 	MemberRows = &RowKind{
-		Noun:   lang.Text{"thành viên", "member"},
-		edit:   lang.Text{"sửa tên người dự, sửa đơn vị, đổi tên, sai tên", "rename, correct a name, misspelt"},
-		remove: lang.Text{"xóa đơn vị, bỏ thành viên, đại biểu", "delete person, attendee"},
+		Noun: lang.Text{"thành viên", "member"},
+		edit: lang.Text{"sửa tên người dự, sửa đơn vị, đổi tên, sai tên", "rename, correct a name, misspelt"},
+		remove: lang.Text{
+			"xóa đơn vị, bỏ thành viên, đại biểu, xóa tên ghi nhầm",
+			"delete person, attendee, remove a name listed by mistake",
+		},
 	}
 	GuestRows = &RowKind{
 		Noun:   GuestRow,
@@ -89,6 +95,7 @@ var (
 			"sửa lời văn quyết định, sửa lỗi gõ trong nội dung biểu quyết",
 			"reword decision, correct a typo in the motion",
 		},
+		remove: lang.Text{"bỏ quyết định", "strike out decision"},
 	}
 	ActionRows = &RowKind{
 		Noun:   lang.Text{"nhiệm vụ", "action"},

@@ -13,9 +13,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	WriteUpName: {
 		"nhập sau, nhập lại, ghi bù, hồi cứu, sổ tay", "afterwards, type up, notebook, backdate, already held",
 	},
-	CorrectionsName: {
-		"chủ tọa sửa, bản sửa, nhận xét, so sánh, docx", "track changes, tracked, comments, compare, returned, docx",
-	},
 	SpellingName: {"chính tả, từ điển", "spell check, typos, dictionary"},
 	TidyName:     {"viết hoa, dấu câu, chính tả, rà soát", "proofread, punctuation, periods, capitalise"},
 	ExportName: {
@@ -59,16 +56,6 @@ var Synonyms = map[lang.Text]lang.Text{
 		"bầu cử, chức vụ, chỉ tiêu, khen thưởng, giải thưởng, bầu",
 		"office, ballot, post, position, seats, new, prize, elect",
 	},
-	TitleEdit: {"bầu cử, chỉ tiêu, tỷ lệ", "office, ballot, majority, threshold, seats, unopposed"},
-	LetterheadAmend: {
-		"sửa thông tin, số văn bản, ngày, địa điểm, gộp sổ", "details, number, date, heads, copies, papers, merge",
-	},
-	InfoName: {
-		"điều kiện họp, túc số, đủ số, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký, " +
-			"số biên bản, bỏ số, gộp sổ, hợp nhất",
-		"meeting's details, quorum, time zone, language, name, data, organisation, club, " +
-			"letterhead, signatures, reference number, merge books, title, settings",
-	},
 	ParticipationName: {
 		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không biểu quyết, không có quyền biểu quyết, nhóm",
 		"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
@@ -95,11 +82,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	HeadCountName: {
 		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số, điều kiện họp của nhóm",
 		"number present, total membership, no roll, quorum of a group",
-	},
-	ItemNote: {"ghi chép, ghi chú, gõ biên bản", "add a note, notes, type, text, point of order"},
-	MinutesEdit: {
-		"viết lại, sửa lời, soạn thảo, quay lại soạn biên bản",
-		"reword, wording, typo, editor, return to the minutes editor",
 	},
 	IncludeFile: {"word, docx, phụ lục", "report, word, docx, annex"},
 	HouseStyleName: {
@@ -163,31 +145,20 @@ var Synonyms = map[lang.Text]lang.Text{
 		"nhập, excel, lấy danh sách đơn vị, điểm từ tệp",
 		"take members from a file, excel, import members and scores, take members and scores from a file",
 	},
-	ProfilePick:  {"quy chế", "take over a rule"},
-	ProfileSave:  {"quy chế", "keep this rule"},
-	MotionSubmit: {"soạn trước", "submit, table"},
-	VoteStop:     {"dừng", "cancel this vote"},
-	RoundStop:    {"dừng", "call off, ballot, cancel this vote"},
-	ReadAgain:    {"xướng tên", "read the names out"},
-	RemoteEnd:    {"cho ra", "send all other devices away"},
-	MouseBegin:   {"bật chuột", "use the mouse"},
-	RoomHide:     {"che, ẩn, tắt màn hình", "show the title slide at once, hide, blank the screen"},
-	ItemBegin:    {"mở mục", "start"},
+	ProfilePick: {"quy chế", "take over a rule"},
+	ProfileSave: {"quy chế", "keep this rule"},
+	ReadAgain:   {"xướng tên", "read the names out"},
+	RemoteEnd:   {"cho ra", "send all other devices away"},
+	MouseBegin:  {"bật chuột", "use the mouse"},
+	RoomHide:    {"che, ẩn, tắt màn hình", "show the title slide at once, hide, blank the screen"},
+	ItemBegin:   {"mở mục", "start"},
 	MarkOther: {
 		"có phép, xin nghỉ, vắng mặt, đi thay",
 		"excused, missing, proxy, apologies, away, deputy",
 	},
-	SpeechAdd:  {"tham luận, mời nói, ý kiến, thảo luận", "floor, queue, speak, speech, comment, debate"},
-	SubItemAdd: {"cấp, tiểu mục", "outline, level, subitem"},
-	DirectiveAdd: {
-		"giao việc, quên, nhiệm vụ, phân công, thời hạn",
-		"task, to do, owner, forgotten, assign, job, deadline, follow-up",
-	},
+	SpeechAdd:      {"tham luận, mời nói, ý kiến, thảo luận", "floor, queue, speak, speech, comment, debate"},
+	SubItemAdd:     {"cấp, tiểu mục", "outline, level, subitem"},
 	ResolutionMake: {"kết luận", "make this a resolution"},
-	OpenFileName: {
-		"nhập tệp, khôi phục, tải, danh sách, excel",
-		"import, load, restore, upload, spreadsheet, csv",
-	},
 	DecisionAdd: {
 		"quên, không biểu quyết, kết luận, nghị quyết, thống nhất",
 		"add resolution, without a vote, forgotten, agreed, resolved, conclusion",
@@ -203,8 +174,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	AmendmentOpen: {"bổ sung", "move an amendment"},
 	MoversEdit:    {"người tán thành", "edit mover and seconder"},
 	EntryMenu:     {"sửa lời, bỏ, chuyển, không in", "reword, leave out, move, omit"},
-	HandOverName:  {"bàn giao cho thư ký sau", "handover, hand over to the next secretary"},
-	HandOverBook:  {"người kế nhiệm", "handover, successor"},
 	EditorFind:    {"thay thế", "search the text"},
 	MeetingOpen:   {"bắt đầu họp, vào họp", "start, begin, call to order"},
 	SignName:      {"ký biên bản, khóa, chốt biên bản", "sign, finalise, lock, approve"},
@@ -239,7 +208,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	},
 	NominationsClose:  {"khóa đề cử, hết đề cử", "finish the list of candidates"},
 	NominationsReopen: {"đề cử bổ sung", "late candidate"},
-	NomineeWithdraw:   {"rút tên, ứng viên, từ chối", "candidate, stand down, drop out, decline"},
 	Declare:           {"đọc kết quả, trúng cử", "announce, winner, outcome"},
 	RecountBegin:      {"đếm lại, kiểm lại", "recount, count again, check"},
 	SettleName: {
@@ -256,16 +224,62 @@ var Synonyms = map[lang.Text]lang.Text{
 		"ghi giờ, sửa giờ của việc vừa ghi, giờ đến, giờ khai mạc",
 		"enter a time, give a time, correct the time of an event, arrival time, opening time",
 	},
-	HomeOpen:     {"mở dòng này, đến chỗ đó", "open this row, go there"},
 	BookNextPane: {"danh sách khác", "next list"},
 	MarkUndo:     {"xóa mức vừa gõ", "erase the last level"},
 	SlideLookName: {
 		"màu trang chiếu, nền đỏ, nghi lễ, phông",
 		"slide colours, ceremony, red, gold, colors",
 	},
-	ItemLeaveOut: {"xóa mục", "remove item, delete item"},
-	NobodyStood:  {"khuyết, để trống", "vacant, vacancy, no candidates"},
-	QuitName:     {"tắt, đóng phần mềm", "exit, close the program"},
+	NobodyStood: {"khuyết, để trống", "vacant, vacancy, no candidates"},
+	QuitName:    {"tắt, đóng phần mềm", "exit, close the program"},
+	ItemNote: {
+		"ghi chép, ghi chú, gõ biên bản, sửa biên bản, viết lại, sửa lời, soạn thảo, " +
+			"quay lại soạn biên bản, ghi nội dung",
+		"add a note, notes, type, text, point of order, edit the minutes, reword, wording, typo, editor, " +
+			"return to the minutes editor, note what is said",
+	},
+	BusinessAdd: {
+		"thêm dòng biểu quyết vào mục, ghi các nội dung bầu của mục",
+		"plan a motion under the item, list the item's elections",
+	},
+	OpenFileName: {
+		"nhập tệp, khôi phục, tải, danh sách, excel, lập hội nghị từ tệp danh sách đơn vị (Excel, ODS, " +
+			"Word, CSV), mở bản ghi chép có sẵn, nhận bàn giao từ thư ký khác, xem góp ý từ tệp Word, " +
+			"chủ tọa sửa, bản sửa, nhận xét, so sánh, docx, lấy chương trình từ tệp",
+		"import, load, restore, upload, spreadsheet, csv, new meeting from a list of members (Excel, " +
+			"ODS, Word, CSV), open notes written elsewhere, take over a meeting from another secretary, " +
+			"review corrections from Word, track changes, tracked, comments, compare, returned, docx, " +
+			"import an agenda from a file",
+	},
+	HandOverName: {
+		"bàn giao cho thư ký sau, bàn giao cả sổ biên bản, người kế nhiệm",
+		"handover, hand over to the next secretary, hand over the whole minute book, successor",
+	},
+	VoteStop:        {"dừng, hủy lần bỏ phiếu này", "cancel this vote, abandon this vote, call off, ballot"},
+	NomineeWithdraw: {"rút tên, ứng viên, từ chối, không nhận", "candidate, stand down, drop out, decline"},
+	TotalsEnter:     {"nhập số tổng theo thẻ", "enter the poll's totals"},
+	BackToEntry:     {"về phiếu đang nhập", "back to the current ballot paper"},
+	HomeOpen: {
+		"mở dòng này, đến chỗ đó, xem, làm bước này",
+		"open this row, go there, show, do this step",
+	},
+	TitleEdit: {
+		"bầu cử, chỉ tiêu, tỷ lệ, ghi nốt nội dung bầu",
+		"office, ballot, majority, threshold, seats, unopposed, complete the election",
+	},
+	DirectiveAdd: {
+		"giao việc, quên, nhiệm vụ, phân công, thời hạn, giao việc ở mục này",
+		"task, to do, owner, forgotten, assign, job, deadline, follow-up, add an action here",
+	},
+	ActionAssign: {"sửa người làm, thời hạn", "change owner or due date"},
+	InfoName: {
+		"điều kiện họp, túc số, đủ số, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký, " +
+			"số biên bản, bỏ số, gộp sổ, hợp nhất, đính chính phần đầu, người ký của văn bản, sửa thông tin, " +
+			"số văn bản, ngày, địa điểm",
+		"meeting's details, quorum, time zone, language, name, data, organisation, club, letterhead, " +
+			"signatures, reference number, merge books, title, settings, correct the letterhead, " +
+			"recipients and signatures, details, number, date, heads, copies, papers, merge",
+	},
 	ScreenGo.With(AttendanceName): {
 		"điều kiện họp, túc số, đủ số, đại biểu, có mặt, ai vắng, sĩ số",
 		"quorum, roll call, everybody, apologies, members, attendance, register, present, absent",

@@ -17,9 +17,7 @@ var (
 	NotDeclared   = lang.Text{"Chưa công bố", "Not declared yet"}
 	RoundNumber   = lang.Text{"lần %d", "round %d"}
 	RoundOpen     = lang.Text{"mở bỏ phiếu", "open the vote"}
-	RoundShow     = lang.Text{"xem", "show"}
 	RoundVoid     = lang.Text{"hủy kết quả bỏ phiếu", "declare the result void"}
-	RoundStop     = lang.Text{"hủy lần bỏ phiếu này", "abandon this vote"}
 	VoteStop      = lang.Text{"hủy lần biểu quyết", "abandon this vote"}
 	RoundAgain    = lang.Text{"bỏ phiếu tiếp cho chỉ tiêu còn lại", "vote again for the unfilled seats"}
 	RunOffOpen    = lang.Text{"bỏ phiếu lại giữa những đơn vị bằng phiếu", "run-off between the tied candidates"}

@@ -26,7 +26,6 @@ var (
 	PaperUnmark      = lang.Text{"dấu phiếu %d", "marks on ballot paper %d"}
 	PaperBack        = lang.Text{"phiếu trước", "previous ballot paper"}
 	PaperOn          = lang.Text{"phiếu sau", "next ballot paper"}
-	PaperReturn      = lang.Text{"về phiếu đang nhập", "back to the current ballot paper"}
 	DeclareTeller    = lang.Text{
 		"%s nhập phiếu ở máy khác. Hãy hỏi xem đã nhập xong chưa.",
 		"%s is counting on another device. Check that they have finished.",

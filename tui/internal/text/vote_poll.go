@@ -58,7 +58,6 @@ var (
 	PollCardTyped = lang.Text{"Thẻ số %s", "Card %s"}
 	PollRemaining = lang.Text{"còn %d thẻ, %s phiếu", "%d card(s) with %s vote(s) to go"}
 	PollSplit     = lang.Text{"chia phiếu", "split the votes"}
-	PollTotals    = lang.Text{"nhập số tổng theo thẻ", "enter the poll's totals"}
 
 	PollCardColumn   = lang.Text{"Thẻ", "Card"}
 	PollHolderColumn = lang.Text{"Người cầm thẻ", "Holder"}

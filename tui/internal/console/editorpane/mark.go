@@ -71,7 +71,7 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	keys := []string{"ctrl+d"}
 	switch kind, fact := e.buffer.FactAtCursor(c.Meeting); {
 	case kind == label.Action && (!e.buffer.HasSelection() || !e.buffer.CanMark()):
-		return ui.DialogAction(keys, text.LineAssign, nil, func() dialog.Dialog {
+		return ui.DialogAction(keys, text.ActionAssign, nil, func() dialog.Dialog {
 			return decisions.NewAssignmentForm(c, fact, func(owner, due string) request.Request {
 				return e.editAndSave(func() { e.buffer.AssignAction(c.Meeting, owner, due) }, nil)
 			})
@@ -85,7 +85,7 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 		}}
 	}
 	section := e.buffer.MinutesEntryAtCursor().Section
-	return ui.DialogAction(keys, text.ActionAdd, nil,
+	return ui.DialogAction(keys, text.DirectiveAdd, nil,
 		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, e.moveCursorBelowEntry) })
 }
 

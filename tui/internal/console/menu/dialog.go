@@ -76,7 +76,7 @@ func (m *Menu) option(cmd command) dialog.Option {
 
 // sweepingCommands remove more than one row of the list in view.
 var sweepingCommands = []lang.Text{
-	text.DeleteName, text.ClearRehearsal, text.MemberResign, text.MemberUnlist, text.TitleRemove,
+	text.DeleteName, text.ClearRehearsal, text.MemberResign, text.TitleRemove,
 }
 
 // scope returns what a search needs to know about the reach of cmd.

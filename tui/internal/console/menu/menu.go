@@ -109,7 +109,7 @@ func (m *Menu) AddUnavailable(open *meeting.Meeting) {
 // indexes of their commands.
 func (m *Menu) add(template command, actions []ui.Action) (added []int) {
 	for _, act := range actions {
-		if !act.HideFromHelp {
+		if !act.HideFromHelp && !act.FooterOnly {
 			template.Action = act
 			added = append(added, m.addCommand(template))
 		}

@@ -13,7 +13,7 @@ import (
 var plainCommands = []lang.Text{
 	text.MotionOpen, text.RoundOpen, text.ResultEnter, text.AmendmentOpen, text.TitleAdd, text.Nominate,
 	text.ItemInsert, text.UnitAdd, text.GuestAdd, text.SpeechAdd, text.DecisionAdd, text.DirectiveAdd,
-	text.MinutesEdit, text.ExportName, text.CloseMeetingName,
+	text.ItemNote, text.ExportName, text.CloseMeetingName,
 }
 
 // plainSubject returns the words for which cmd is the plain command: its label and its first

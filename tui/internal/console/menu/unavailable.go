@@ -29,7 +29,7 @@ var commonCommands = []struct {
 		text.InfoName, text.CloseMeetingName, text.UndoName, text.HistoryOpen, text.RehearseName, text.AfterName,
 		text.ItemInsert, text.SkipOrPostpone, text.ConfidentialName, text.SpeechAdd,
 		text.UnitAdd, text.GuestAdd, text.MarkOther, text.HoldingsName, text.MotionOpen, text.TitleAdd,
-		text.MinutesEdit, text.DecisionAdd, text.DirectiveAdd, text.SpellingName,
+		text.ItemNote, text.DecisionAdd, text.DirectiveAdd, text.SpellingName,
 		text.CorrectThis, text.ReopenMeeting, text.ClearRehearsal, text.ClockWasWrong,
 		text.ProjectorChoose, text.RoomCover, text.SceneBreak,
 		text.ExportName, text.HouseStyleName,

@@ -43,18 +43,10 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 	if l.input != nil { // the search takes the character
 		actions = slices.DeleteFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "+") })
 	}
-	return slices.Concat(actions, l.fileShortcuts(), l.moveActions(c))
-}
 
-// fileShortcuts returns the commands that open one type of file.
-func (l *List) fileShortcuts() []ui.Action {
-	actions := []ui.Action{
-		ui.FileShortcut(ui.MembersFile, text.HomeFile), ui.FileShortcut(ui.NotesFile, text.HomeNotes, "ctrl+o"),
-	}
-	if l.InDemo { // a real meeting must not be imported into the demo
-		return actions
-	}
-	return append(actions, ui.FileShortcut(ui.HandoverFile, text.HomeTakeOver))
+	openNotes := ui.FileShortcut(ui.NotesFile, text.OpenFileName, "ctrl+o")
+	openNotes.HideFromHelp = true // the menu's command opens any file
+	return slices.Concat(actions, []ui.Action{openNotes}, l.moveActions(c))
 }
 
 // planRow is the index in startActions of the action that plans a formal meeting.

@@ -35,9 +35,9 @@ func (l *List) openExportMenu(c *ui.Context) request.Request {
 // handOverAction returns the action that packs the shown book for the next secretary.
 func (l *List) handOverAction() ui.Action {
 	if len(l.Meetings) == 0 {
-		return ui.Action{Name: text.HandOverBook, DisabledReason: ui.FixedReason(text.ErrNoMeetings)}
+		return ui.Action{Name: text.HandOverName, DisabledReason: ui.FixedReason(text.ErrNoMeetings)}
 	}
-	return requestAction(text.HandOverBook, l.OnceRead(func(*ui.Context) request.Request {
+	return requestAction(text.HandOverName, l.OnceRead(func(*ui.Context) request.Request {
 		if b := l.currentBook(); b != nil && l.isRead {
 			return l.HandOver(l.library, b)
 		}

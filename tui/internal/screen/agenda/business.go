@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
@@ -57,7 +58,7 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.OffersElection():
 		list := func() dialog.Dialog { return editorOfOffer(c, p).electionsForm() }
 		return []ui.Action{
-			ui.DialogAction([]string{"enter"}, text.OfferComplete, canChange, CompleteOffer(c, p)),
+			ui.DialogAction([]string{"enter"}, text.TitleEdit, canChange, CompleteOffer(c, p)),
 			ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canChange, list).
 				OnRowOf(text.BusinessRows, text.BusinessName(c, m, p)),
 		}
@@ -170,6 +171,11 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}
 	for _, p := range typeRowsToAdd(m, it.NewItem, m.BusinessUnder(it)) {
 		options = append(options, dialog.Option{Label: text.BusinessLabel(c, m, p), Result: retype(it, p.Part)})
+	}
+	if submit := motions.SubmitAction(c, it); submit.Err() == nil {
+		options = append(options, dialog.Option{
+			Label: text.Capitalise(c.T(text.MotionSubmit)), Result: submit.Do(),
+		})
 	}
 	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return editorOf(c, it).addMotion() })
 	options = append(options, dialog.Option{Label: text.Capitalise(c.T(text.RowMotion)), Result: addMotion})

@@ -88,13 +88,13 @@ func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	case c.Meeting.IsOmittedFromMinutes(it):
 		return c.RecordAction(keys, text.ItemPutBack, edit)
 	case c.Meeting.Phase() != meeting.Planned: // ask, because Ctrl+Z does not undo an edit of the minutes
-		action := ui.DialogAction(keys, text.ItemLeaveOut, c.CheckFunc(edit), func() dialog.Dialog {
+		action := ui.DialogAction(keys, text.RowRemove, c.CheckFunc(edit), func() dialog.Dialog {
 			lines := []string{c.T(text.ItemLeaveOutEffect, it.Heading()), "", c.T(text.ItemLeaveOutAdvice)}
 			return dialog.NewConfirm(c.T(text.ItemLeaveOutTitle), lines, c.T(text.ItemLeaveOut),
 				ui.RecordOf(edit))
 		})
 		action.Rare = true
-		return action
+		return action.OnRowOf(text.ItemRows, it.Name)
 	}
 	removed := meeting.ItemRemoved{Item: it.ID}
 	action := c.RecordAction(keys, text.RowRemove, removed).OnRowOf(text.ItemRows, it.Name)

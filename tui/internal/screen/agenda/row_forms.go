@@ -242,9 +242,11 @@ func checkRowChanges(c *ui.Context, p meeting.Placement) func() error {
 func addRowActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	check := c.CheckFunc(meeting.BusinessPlaced{})
 	motion := ui.Action{
-		Keys: []string{ui.MotionKey}, Name: text.RowMotionAdd, DisabledReason: check, RecordsAtOnce: true,
+		Keys: []string{ui.MotionKey}, Name: text.RowMotion, DisabledReason: check, RecordsAtOnce: true,
 		Do: func() request.Request { return editorOf(c, it).addMotion() },
 	}
-	return []ui.Action{motion, ui.DialogAction([]string{ui.ElectionKey}, text.RowElectionsEdit, check,
-		func() dialog.Dialog { return editorOf(c, it).electionsForm() })}
+	elections := ui.DialogAction([]string{ui.ElectionKey}, text.RowElection, check,
+		func() dialog.Dialog { return editorOf(c, it).electionsForm() })
+	motion.FooterOnly, elections.FooterOnly = true, true
+	return []ui.Action{motion, elections}
 }

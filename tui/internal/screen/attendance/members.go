@@ -114,12 +114,13 @@ func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	a := ui.DialogAction(keys, text.MemberResign, func() error { return canResign(u) }, func() dialog.Dialog {
 		return resignForm(c, u)
 	})
+	a.HideFromHelp = true // beside a member's apologies, it would read as the next thing to do
 	if c.CheckFunc(meeting.MemberUnlisted{Unit: u.ID})() == nil {
-		a = ui.DialogAction(keys, text.MemberUnlist, nil, func() dialog.Dialog {
+		a = ui.DialogAction(keys, text.RowRemove, nil, func() dialog.Dialog {
 			return unlistQuestion(c, u, canResign(u) == nil)
 		})
+		a.RowKind, a.SearchOnly = text.MemberRows, true
 	}
-	a.HideFromHelp = true // beside a member's apologies, it would read as the next thing to do
 	return []ui.Action{
 		a.OnRow(u.Name),
 		ui.DialogAction(nil, text.MemberResign, c.CheckFunc(joinProbe), func() dialog.Dialog {

@@ -150,7 +150,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			Do: func() request.Request { return ui.ExportDocuments{} },
 		},
 		{
-			Keys: []string{"ctrl+n"}, Name: text.MinutesEdit, DisabledReason: c.CheckMinutesEditable, TakesText: true,
+			Keys: []string{"ctrl+n"}, Name: text.ItemNote, DisabledReason: c.CheckMinutesEditable, TakesText: true,
 			Do: func() request.Request {
 				if c.Meeting.RunningItem() != nil || c.Meeting.InClosedSession() {
 					return c.PlaceForTyping()

@@ -13,22 +13,21 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
+// SubmitAction returns the shortcut that adds or edits the motions submitted in advance for an
+// agenda item. In the menu, the command that adds business leads to it.
+func SubmitAction(c *ui.Context, item *meeting.Item) ui.Action {
+	x := defaultMotion(c)
+	return ui.Action{
+		Keys: []string{"ctrl+o"}, Name: text.MotionSubmit, HideFromHelp: true, TakesText: true,
+		DisabledReason: c.CheckFunc(x.submittedEvent(item)),
+		Do:             func() request.Request { return ui.OpenDialog{Dialog: submissionDialog(c, item, x)} },
+	}
+}
+
 // SubmissionActions returns the actions that add and edit motions submitted in
 // advance for an agenda item, and that put them to the vote together.
 func SubmissionActions(c *ui.Context, item *meeting.Item) []ui.Action {
-	x := defaultMotion(c)
-	check := c.CheckFunc(x.submittedEvent(item))
-	submit := ui.DialogAction([]string{"ctrl+o"}, text.MotionSubmit, check, func() dialog.Dialog {
-		return submissionDialog(c, item, x)
-	})
-	submit.TakesText = true
-	if len(item.Submissions) == 0 {
-		// Keep the key and the menu command, but stay out of the help line.
-		command := ui.Action{Name: submit.Name, DisabledReason: submit.DisabledReason, Do: submit.Do}
-		key := command
-		key.Keys, key.HideFromHelp = submit.Keys, true
-		return []ui.Action{command, key}
-	}
+	submit := SubmitAction(c, item)
 	combinable := c.Meeting.Combinable(item)
 	if len(combinable) < 2 || len(item.Spans) == 0 {
 		return []ui.Action{submit}

@@ -152,14 +152,12 @@ func ParseYear(s string) (int, error) {
 func DetailsAction(c *ui.Context) ui.Action {
 	changed := c.Meeting.Info
 	changed.Agency += "."
-	name := text.InfoName
 	var probe meeting.Body = meeting.InfoChanged{Info: changed}
 	if !c.Meeting.Signing.IsZero() {
-		name = text.LetterheadAmend
 		probe = meeting.LetterheadAmended{Letterhead: changed.Letterhead, Reason: "?", By: "?"}
 	}
 	return ui.Action{
-		Name:           name,
+		Name:           text.InfoName,
 		DisabledReason: c.CheckFunc(probe),
 		Do:             func() request.Request { return ui.OpenDialog{Dialog: DetailsForm(c)} },
 	}

@@ -57,7 +57,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		s.beginOrEndAction(c, sp),
 		s.pauseOrResumeAction(c, sp),
 		add,
-		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog {
+		ui.DialogAction([]string{"ctrl+n"}, text.ItemNote, canEdit, func() dialog.Dialog {
 			return NoteDialog(c, sp)
 		}),
 		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}).OnRow(sp.Speaker),

@@ -44,6 +44,8 @@ type Action struct {
 	// HideFromHelp omits the action from the help line and the menu. It is
 	// set for navigation keys.
 	HideFromHelp bool
+	// FooterOnly marks a shortcut that the footer names. The menu omits it, because another command does its job.
+	FooterOnly bool
 	// Rare omits the action from the footer only. The help and the menu list it.
 	Rare bool
 	// LeadsMenu puts the action at the top of the menu, because a message tells the user

@@ -83,7 +83,7 @@ func (v *Screen) voteListActions(c *ui.Context) []ui.Action {
 	if item.round != nil {
 		show := ui.Action{
 			Keys: []string{"enter"},
-			Name: text.RoundShow,
+			Name: text.HomeOpen,
 			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
 		actions := []ui.Action{show, motion, voidAction(c, item.round).OnRow(item.round.Subject)}

@@ -101,7 +101,7 @@ func (v *Screen) currentPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
 func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	p := v.currentPaper(c, r)
 	if v.entry.earlier != nil {
-		back.Name, back.Do = text.PaperReturn, v.leaveEarlierPaper
+		back.Name, back.Do = text.BackToEntry, v.leaveEarlierPaper
 	}
 	actions := v.actionsForEnteringBallotMarks(c, r, p, v.submitPaperAction(c, r, p))
 	// List the way to the previous ballot paper before the rarely used marks.

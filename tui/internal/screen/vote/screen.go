@@ -253,7 +253,7 @@ func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 		return back
 	}
 	if count := soleCountInProgress(c.Meeting); count != nil {
-		back.Name = text.PaperReturn
+		back.Name = text.BackToEntry
 		back.Do = func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID} }
 	}
 	if motion := c.Meeting.Round(r.Amends); motions.IsAmendable(motion) {
@@ -277,8 +277,6 @@ func voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	case r.State == meeting.Declared, r.State == meeting.Void:
 	case r.Title == "" && !r.Counted() && !r.IsMotionOnCombinedPaper():
 		name = text.MotionLeave
-	case r.Method.Secret():
-		name = text.RoundStop
 	default:
 		name = text.VoteStop
 	}

@@ -160,7 +160,7 @@ func (w *Workspace) ShowEditor() {
 // from another screen. Unless the meeting is a page, it returns nil if the user had
 // stopped editing.
 func (w *Workspace) ResumeEditingActions() []ui.Action {
-	name, key, resume := text.MinutesEdit, "esc", w.ShowEditor
+	name, key, resume := text.ItemNote, "esc", w.ShowEditor
 	switch {
 	case w.Editor.IsEditing() && w.EditorScreen() != nil:
 		return nil

@@ -25,7 +25,7 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		{ui.NominationsScreen, "delete", text.RowRemove},
 		{ui.NominationsScreen, "delete election", text.TitleRemove},
 		{ui.AgendaScreen, "delete the election", text.TitleRemove},
-		{ui.NominationsScreen, "xóa mục", text.ItemLeaveOut},
+		{ui.NominationsScreen, "xóa mục", text.RowRemove},
 		{ui.NominationsScreen, "xóa phiếu", text.PaperBack},
 		{ui.NominationsScreen, "tắt máy chiếu", text.ProjectorChoose},
 		{ui.AgendaScreen, "change date", text.InfoName},

@@ -89,9 +89,9 @@ func TestMenu_FindsEverydayWordsInEveryState(t *testing.T) {
 		for typed, commands := range map[lang.Text][]lang.Text{
 			{"đề cử", "nominate"}:               {text.Nominate},
 			{"gửi chương trình", "send agenda"}: {text.ExportName},
-			{"gộp", "merge"}:                    {text.InfoName, text.LetterheadAmend},
+			{"gộp", "merge"}:                    {text.InfoName},
 			{"tìm kiếm", "search"}:              {text.SearchName},
-			{"bàn giao", "hand over"}:           {text.HandOverName, text.HandOverBook},
+			{"bàn giao", "hand over"}:           {text.HandOverName},
 		} {
 			found := append(s.Press("ctrl+u", typed[l]).Listed(), "nothing")[0]
 			isFound := func(name lang.Text) bool { return strings.EqualFold(found, s.App.Controls().Frame().T(name)) }

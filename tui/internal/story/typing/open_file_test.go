@@ -121,10 +121,7 @@ func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
 func TestMenu_ListsOneCommandForFiles(t *testing.T) {
 	for _, bodies := range [][]meeting.Body{nil, story.Committee(5)[:1]} {
 		listed := story.CommandNames(story.OpenIn(t, lang.English, bodies).App.Controls().Menu())
-		for _, name := range []lang.Text{
-			text.OpenFileName, text.HomeFile, text.HomeNotes, text.HomeTakeOver, text.RosterMembers,
-			text.AgendaImport, text.IncludeFile, text.CorrectionsName,
-		} {
+		for _, name := range []lang.Text{text.OpenFileName, text.RosterMembers, text.IncludeFile} {
 			label := text.Capitalise(name[lang.English])
 			if got := slices.Contains(listed, label); got != (name == text.OpenFileName) {
 				t.Errorf("%q is listed: %v", label, got)

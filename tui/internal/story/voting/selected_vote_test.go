@@ -58,7 +58,7 @@ func TestMenu_LeavesVoteScreenAloneIfCancelled(t *testing.T) {
 }
 
 func TestNameWinners_WorksFromEditorWhileBallotIsOpen(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3)).Choose(text.MinutesEdit).Press("Hai ứng viên phát biểu.")
+	s := story.Open(t, story.Counting(5, 5, 3)).Choose(text.ItemNote).Press("Hai ứng viên phát biểu.")
 	s.Choose(text.StateWinners).Press("space", "f4", "down", "enter").Declare()
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the open vote has not ended")
 }

@@ -129,6 +129,7 @@ func submitMotions(t *testing.T, l lang.Lang, bodies []meeting.Body, mover strin
 	for i, motion := range motions {
 		if i == 0 && l == lang.English {
 			s.Find(text.MotionSubmit[lang.English])
+			s.Press("enter")
 		} else {
 			s.Press("ctrl+o")
 			if i > 0 {
@@ -205,6 +206,7 @@ func TestJointVote_MinutedInVietnamese(t *testing.T) {
 	s.CountHands("5 0")
 	s.GoTo(ui.AgendaScreen)
 	s.Find("ghi san noi dung")
+	s.Press("enter")
 	// Typing in the list of submitted motions starts another one.
 	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8")
 	s.WantRow("Không đưa ra biểu quyết", "Bán xe")

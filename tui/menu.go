@@ -75,7 +75,7 @@ func (a *App) addMenuHandlers(t handlerTable) {
 	onRun(t, func(r menu.Run) tea.Cmd {
 		a.screens.ShowForCommand(r.Screen)
 		cmd := a.handle(r.Action.Do())
-		r.FocusSoughtPart(a.screenContext(), a.dialogs.Top())
+		r.FocusSoughtPart(a.dialogs.Top())
 		return cmd
 	})
 }

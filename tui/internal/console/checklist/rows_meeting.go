@@ -40,7 +40,7 @@ func quorumRows(c *ui.Context) []row {
 		return nil
 	}
 
-	open := form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, text.NewQuorum) })
+	open := form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, text.QuorumField) })
 	r := row{label: text.PrepareQuorum, open: open}.doneWith(m.Info.QuorumRule().Words()[c.Lang])
 	if r.status == done && m.Footing(meeting.DefaultQuorum, "") == meeting.OnlyProposed {
 		r.status = proposed

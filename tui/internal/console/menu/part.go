@@ -12,13 +12,13 @@ import (
 
 // FocusSoughtPart moves to the field or row of d that the user searched the menu for, if any.
 // d is the dialog that the action of r has opened, or nil.
-func (r Run) FocusSoughtPart(s lang.Speaker, d dialog.Dialog) {
-	for _, label := range slices.Backward(soughtPart(r.Action.Name, r.search()).Labels) {
+func (r Run) FocusSoughtPart(d dialog.Dialog) {
+	for _, id := range slices.Backward(soughtPart(r.Action.Name, r.search()).IDs) {
 		switch d := d.(type) {
 		case *dialog.Form:
-			d.StartAt(label)
+			d.StartAt(id)
 		case *dialog.Pick:
-			d.StartAtLabel(s.T(label))
+			d.StartAtID(id)
 		}
 	}
 }

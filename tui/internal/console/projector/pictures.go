@@ -23,8 +23,8 @@ func (p *Projector) pictureOptions(c *ui.Context) []dialog.Option {
 	}
 	remove := p.changePictures(c, func() error { return cmp.Or(opts.SaveEmblem(""), opts.SaveBackground("")) })
 	return []dialog.Option{
-		{Label: text.Capitalise(c.T(text.PictureChoose)), Result: ui.OpenFile{As: ui.PictureFile}},
-		{Label: text.Capitalise(c.T(text.PictureRemove)), Result: remove},
+		{ID: text.PictureOption, Label: text.Capitalise(c.T(text.PictureChoose)), Result: ui.OpenFile{As: ui.PictureFile}},
+		{ID: text.NoPictureOption, Label: text.Capitalise(c.T(text.PictureRemove)), Result: remove},
 	}
 }
 

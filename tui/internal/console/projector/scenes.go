@@ -30,7 +30,7 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
 			Result: ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
-		{Label: text.Capitalise(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{Dialog: roomMessageForm(c)}},
+		{ID: text.MessageOption, Label: text.Capitalise(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{Dialog: roomMessageForm(c)}},
 		{Label: c.T(text.RoomPause), Result: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
 	for _, scene := range roomview.AvailableScenes(c.Meeting) {

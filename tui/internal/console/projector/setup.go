@@ -97,14 +97,14 @@ func (p *Projector) AsksBefore(m *meeting.Meeting, b meeting.Body) bool {
 // which may be nil, is carried out after the answer.
 func (p *Projector) Ask(then request.Request) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		option := func(label, note lang.Text, answer request.Request) dialog.Option {
-			return dialog.Option{Label: c.T(label), Note: c.T(note), Result: request.Batch{answer, then}}
+		option := func(id text.FieldID, label, note lang.Text, answer request.Request) dialog.Option {
+			return dialog.Option{ID: id, Label: c.T(label), Note: c.T(note), Result: request.Batch{answer, then}}
 		}
 		return openDialog(dialog.NewPick(c.T(text.ProjectorAsk), []dialog.Option{
-			option(text.ProjectorNone, text.ProjectorNoneNote, p.choose(noProjector)),
-			option(text.ProjectorSecond, text.ProjectorSecondNote, p.choose(secondScreen)),
-			option(text.ProjectorMirror, p.mirroringNote(c), p.choose(mirrored)),
-			option(text.ProjectorMirrorWriting, writingNote(), p.mirrorAndShowWriting()),
+			option(text.NoProjectorOption, text.ProjectorNone, text.ProjectorNoneNote, p.choose(noProjector)),
+			option(text.SecondScreenOption, text.ProjectorSecond, text.ProjectorSecondNote, p.choose(secondScreen)),
+			option(text.MirrorOption, text.ProjectorMirror, p.mirroringNote(c), p.choose(mirrored)),
+			option(text.MirrorWritingOption, text.ProjectorMirrorWriting, writingNote(), p.mirrorAndShowWriting()),
 		}, nil).StartAt(slices.Index([]setup{noProjector, secondScreen, mirrored}, p.setup)))
 	})
 }

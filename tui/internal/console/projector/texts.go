@@ -21,7 +21,7 @@ var showDirections = ui.ShowText{Scene: roomview.Scene{Kind: roomview.Directions
 func textOptions(c *ui.Context) []dialog.Option {
 	pickText := ui.BuildDialog(func() dialog.Dialog { return textPicker(c) })
 	return []dialog.Option{
-		{Label: text.Capitalise(c.T(text.ShowText)), Result: pickText},
+		{ID: text.TextOption, Label: text.Capitalise(c.T(text.ShowText)), Result: pickText},
 		{Label: text.Capitalise(c.T(text.ShowDirections)), Result: showDirections},
 	}
 }

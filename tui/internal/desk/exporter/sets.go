@@ -30,7 +30,7 @@ func (x *Exporter) leadingOptions(c *ui.Context, formats []string) []dialog.Opti
 	document := func(name string) dialog.Option { return x.documentOption(c, name, formats) }
 	set := func(s paper.Set) dialog.Option { return x.setOption(c, s, formats) }
 	prepare, sign, send := set(paper.SetToPrepare), set(paper.SetToSign), set(paper.SetToSend)
-	m, agenda, draft := c.Meeting, document("programme"), document("draft")
+	m, agenda, draft := c.Meeting, x.agendaOption(c, formats), document("draft")
 	if len(m.Items) == 0 {
 		agenda.DisabledReason = c.T(text.SetEmpty)
 	}
@@ -179,12 +179,20 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 // papers, and the agenda once the meeting has opened.
 func (x *Exporter) unlistedOptions(c *ui.Context, formats []string) []dialog.Option {
 	ballots := dialog.Option{Label: c.T(paper.Title(ballotKind)), Result: ui.WithContext(x.exportBallotPapers)}
-	agenda := x.documentOption(c, "programme", formats)
+	agenda := x.agendaOption(c, formats)
+	ballots.ID = text.BallotPapersOption
 	ballots.Unlisted, agenda.Unlisted = true, true
 	if c.Meeting.Phase() == meeting.Planned {
 		return []dialog.Option{ballots}
 	}
 	return []dialog.Option{ballots, agenda}
+}
+
+// agendaOption returns the entry of the export menu that writes the agenda.
+func (x *Exporter) agendaOption(c *ui.Context, formats []string) dialog.Option {
+	option := x.documentOption(c, "programme", formats)
+	option.ID = text.AgendaOption
+	return option
 }
 
 // documentOption returns the entry of the export menu that writes one document in

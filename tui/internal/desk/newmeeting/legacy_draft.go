@@ -115,10 +115,10 @@ func (e wizardAnswers) answer(step, field int) string {
 // answers that do not parse, which the user then has to enter again.
 func (e wizardAnswers) applyTo(c *ui.Context, s meeting.Setup) meeting.Setup {
 	e.applyDetails(c, &s, placeStep,
-		text.NewTitleLabel, lang.Text{}, text.NewSuperior, text.NewStart, text.NewPlace, text.NewCity)
+		text.HeadingField, text.NoField, text.SuperiorField, text.StartField, text.PlaceField, text.CityField)
 	e.applyDetails(c, &s, documentsStep,
-		text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm,
-		text.NewReceivers, text.NewPledge, text.Addressee, text.SignsBy)
+		text.AgencyField, text.SymbolField, text.QuorumField, text.HeadTermField, text.DeputyTermField,
+		text.RecipientsField, text.PledgeField, text.AddresseeField, text.AuthorityField)
 	e.applyPeople(c, &s)
 	e.applyAgenda(c, &s)
 	e.applyElections(c, &s)
@@ -126,11 +126,11 @@ func (e wizardAnswers) applyTo(c *ui.Context, s meeting.Setup) meeting.Setup {
 }
 
 // applyDetails stores the answers from one step of the old wizard in s.Info.
-// The labels name the step's fields in order, and an empty label skips a field.
-func (e wizardAnswers) applyDetails(c *ui.Context, s *meeting.Setup, step int, labels ...lang.Text) {
+// The IDs name the step's fields in order, and NoField skips a field.
+func (e wizardAnswers) applyDetails(c *ui.Context, s *meeting.Setup, step int, ids ...text.FieldID) {
 	for _, q := range setup.DetailQuestions(widget.Frame{}, s.Info, c.Now) {
-		field := slices.Index(labels, q.Label)
-		if field < 0 || e.answer(step, field) == "" {
+		field := slices.Index(ids, q.ID)
+		if field < 0 || q.ID == text.NoField || e.answer(step, field) == "" {
 			continue
 		}
 		info := s.Info

@@ -114,7 +114,7 @@ func (p Plan) officerQuestions(f widget.Frame, details detailQuestions) []ui.Que
 		chair = ui.TextQuestion(text.PrepareChair, named, "", func(a *planAnswers) *string { return &a.chair })
 	}
 	secretary := p.likelyOfficerQuestion(f, details, text.PrepareSecretary, meeting.Secretary)
-	return []ui.Question[planAnswers]{chair, secretary}
+	return []ui.Question[planAnswers]{chair.WithID(text.OfficerField), secretary.WithID(text.OfficerField)}
 }
 
 // likelyOfficerQuestion returns the question that proposes last time's officers in a role. It is

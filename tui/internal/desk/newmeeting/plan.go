@@ -180,7 +180,7 @@ func (q detailQuestions) all() []ui.Question[meeting.Info] {
 func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQuestions {
 	hasPrevious, vietnamese := p.hasPrevious(), i.Locale.Lang() == lang.Vietnamese
 	organisation := ui.TextQuestion(text.NewEmulationGroup, p.Organisation, f.T(text.EmulationGroupTip),
-		func(i *meeting.Info) *string { return &i.Cluster })
+		func(i *meeting.Info) *string { return &i.Cluster }).WithID(text.OrganisationField)
 	if i.Form.Persons {
 		organisation.Label, organisation.Hint = text.NewOrganisation, f.T(text.OrganisationTip)
 	}
@@ -196,15 +196,16 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 	if hasPrevious {
 		organisation.Value = i.Cluster
 	}
-	title := ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title })
+	title := ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }).
+		WithID(text.HeadingField)
 	superior := ui.TextQuestion(text.NewSuperior, i.Superior, f.T(text.SuperiorTip), func(i *meeting.Info) *string {
 		return &i.Superior
-	})
+	}).WithID(text.SuperiorField)
 	superior.Hidden = hasPrevious || !vietnamese
 	year := ui.ParsedQuestion(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
 		i.Year, err = setup.ParseYear(s)
 		return err
-	})
+	}).WithID(text.YearField)
 	if i.Form.Persons {
 		year.Label = text.YearOf
 	}
@@ -221,10 +222,11 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 			return p.Setup(organisation.Text(v), year).Info.Title
 		})
 	}
-	place := ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place })
+	place := ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }).
+		WithID(text.PlaceField)
 	place.SkipInitialFocus = hasPrevious
 	city := ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
-		func(i *meeting.Info) *string { return &i.City })
+		func(i *meeting.Info) *string { return &i.City }).WithID(text.CityField)
 	city.Hidden, city.SkipInitialFocus = !vietnamese, hasPrevious
 	city.DeriveValue = func(v []string) string {
 		if e := p.Estate(organisation.Text(v), title.Text(v), time.Time{}); e != nil {

@@ -174,7 +174,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}
 	if submit := motions.SubmitAction(c, it); submit.Err() == nil {
 		options = append(options, dialog.Option{
-			Label: text.Capitalise(c.T(text.MotionSubmit)), Result: submit.Do(),
+			ID: text.LaterMotionOption, Label: text.Capitalise(c.T(text.MotionSubmit)), Result: submit.Do(),
 		})
 	}
 	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return editorOf(c, it).addMotion() })

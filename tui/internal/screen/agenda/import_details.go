@@ -76,11 +76,14 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 		return nil
 	}
 	questions := ui.NestQuestions([]ui.Question[meeting.Info]{
-		ui.TextQuestion(text.NewTitleLabel, info.Title, "", func(i *meeting.Info) *string { return &i.Title }),
+		ui.TextQuestion(text.NewTitleLabel, info.Title, "", func(i *meeting.Info) *string { return &i.Title }).
+			WithID(text.HeadingField),
 		setup.StartQuestion(c.Frame, info),
-		ui.TextQuestion(text.NewPlace, info.Place, "", func(i *meeting.Info) *string { return &i.Place }),
+		ui.TextQuestion(text.NewPlace, info.Place, "", func(i *meeting.Info) *string { return &i.Place }).
+			WithID(text.PlaceField),
 	}, func(a *answers) *meeting.Info { return &a.Info })
-	chair := ui.TextQuestion(text.PrepareChair, a.Details.Chair, "", func(a *answers) *string { return &a.chair })
+	chair := ui.TextQuestion(text.PrepareChair, a.Details.Chair, "", func(a *answers) *string { return &a.chair }).
+		WithID(text.OfficerField)
 	chair.Hidden = a.Details.Chair == ""
 	save := func(typed answers) (request.Request, error) {
 		bodies, changed := ChairPayloads(m, typed.chair, c.NewID), meeting.InfoChanged{Info: typed.Info}

@@ -51,7 +51,7 @@ func itemForm(
 		ui.ChoiceQuestion(text.ItemPart, "", selectableParts(initial.Part), initial.Part,
 			func(p meeting.Part) string { return c.T(ownType(p).Name()) }, func(answers *itemInput, p meeting.Part) {
 				answers.Part = p
-			}),
+			}).WithID(text.ItemTypeField),
 	}
 	questions = append(questions, slotQuestions(c, initial.slot)...)
 	return ui.QuestionForm(c.Explain, c.T(title), questions, initial, func(answers itemInput) (request.Request, error) {

@@ -57,9 +57,11 @@ func numberingAction(c *ui.Context) ui.Action {
 func numberingForm(c *ui.Context) dialog.Dialog {
 	type answers struct{ isUnnumbered, clearsLabels bool }
 	numbers := ui.ChoiceQuestion(text.NumberingLabel, "", ui.BoolChoices, c.Meeting.CurrentOutlinePayload().Unnumbered,
-		ui.BoolLabelFunc(c, text.NumberingOn, text.NumberingOff), func(a *answers, off bool) { a.isUnnumbered = off })
+		ui.BoolLabelFunc(c, text.NumberingOn, text.NumberingOff), func(a *answers, off bool) { a.isUnnumbered = off }).
+		WithID(text.NumberingField)
 	labels := ui.ChoiceQuestion(text.OwnLabels, "", ui.BoolChoices, false,
-		ui.BoolLabelFunc(c, text.LabelsKeep, text.LabelsClear), func(a *answers, yes bool) { a.clearsLabels = yes })
+		ui.BoolLabelFunc(c, text.LabelsKeep, text.LabelsClear), func(a *answers, yes bool) { a.clearsLabels = yes }).
+		WithID(text.OwnLabelsField)
 	labels.Hidden = !slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return it.Label != "" })
 	questions := []ui.Question[answers]{numbers, labels}
 	return ui.EventForm(c, c.T(text.NumberingName), questions, answers{}, func(a answers) (meeting.Body, error) {

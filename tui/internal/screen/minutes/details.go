@@ -34,7 +34,7 @@ func attachmentsForm(c *ui.Context) dialog.Dialog {
 	if c.Meeting.Footing(meeting.DefaultAttachments, "") == meeting.OnlyProposed {
 		questions = append(questions, ui.ChoiceQuestion(text.ReportsLabel, "", ui.BoolChoices, false,
 			ui.BoolLabelFunc(c, text.NotStated, text.ReportsAttached),
-			func(a *answers, yes bool) { a.hasReports = yes }))
+			func(a *answers, yes bool) { a.hasReports = yes }).WithID(text.ReportsField))
 	}
 	submit := func(a answers) (request.Request, error) {
 		var bodies []meeting.Body

@@ -144,16 +144,16 @@ func MissingAwardProposalDetails(c *ui.Context) (omissions []Omission) {
 	if len(proposals) == 0 || c.Locale.Lang() != lang.Vietnamese {
 		return nil
 	}
-	addIf := func(missing bool, description, field lang.Text) {
+	addIf := func(missing bool, description lang.Text, field text.FieldID) {
 		if missing {
 			form := ui.BuildDialog(func() dialog.Dialog { return setup.AwardProposalFormAt(c, field) })
 			omissions = append(omissions, Omission{c.T(description), form})
 		}
 	}
 	unsigned := c.Meeting.Signing.IsZero()
-	addIf(unsigned && c.Meeting.Info.Addressee == "", text.MissingAddressee, text.Addressee)
-	addIf(len(c.Meeting.HouseStyle.LegalBasis) == 0, text.MissingLegalBasis, text.LegalBasis)
+	addIf(unsigned && c.Meeting.Info.Addressee == "", text.MissingAddressee, text.AddresseeField)
+	addIf(len(c.Meeting.HouseStyle.LegalBasis) == 0, text.MissingLegalBasis, text.LegalBasisField)
 	usualSigner := c.Meeting.HouseStyle.Signers["proposal"] != meeting.ListedSign
-	addIf(unsigned && usualSigner && proposals[0].Signatures[0].Name == "", text.MissingSigner, text.Signer)
+	addIf(unsigned && usualSigner && proposals[0].Signatures[0].Name == "", text.MissingSigner, text.SignerField)
 	return omissions
 }

@@ -20,7 +20,7 @@ func AbandonForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	}
 	states := []meeting.RoundState{meeting.Dropped, meeting.PutOff, meeting.Void}
 	state := ui.TargetQuestion(text.MotionEnd, "", states, r.State, ui.LabelFunc(c, text.MotionEnds),
-		func(a *answers, s meeting.RoundState) { a.state = s })
+		func(a *answers, s meeting.RoundState) { a.state = s }).WithID(text.OutcomeField)
 	until := ui.TextQuestion(text.MotionUntil, "", c.T(text.MotionUntilHint),
 		func(a *answers) *string { return &a.until })
 	until.ShowIf = ui.FromAnswers(func(a answers) bool { return a.state == meeting.PutOff }, state)

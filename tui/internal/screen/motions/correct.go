@@ -19,7 +19,7 @@ func ReenterForm(c *ui.Context, b meeting.Body) dialog.Dialog {
 		}
 		x.seconded, x.amended = stated.Seconded, stated.Amended
 		x.rule.Threshold = meeting.MotionRule().Threshold // the event had no other majority
-		return wordedMotionForm(c, x).StartAt(text.StatedWord)
+		return wordedMotionForm(c, x).StartAt(text.ResultField)
 	}
 	x = motionFromEvent(b.(meeting.RoundOpened))
 	opened := func(x motionInput) (meeting.Body, error) { return x.openedEvent(), nil }

@@ -20,7 +20,7 @@ func EditActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	edit := ui.DialogAction(nil, text.MoversEdit, c.CheckFunc(probe),
-		func() dialog.Dialog { return MoversForm(c, r).StartAt(text.MovedBy) })
+		func() dialog.Dialog { return MoversForm(c, r).StartAt(text.ProposerField) })
 	actions := []ui.Action{edit, c.ChangeMatterAction(r.ID)}
 	if motion := c.Meeting.Round(r.Amends); r.State != meeting.Open && IsAmendable(motion) {
 		another := amendAction(c, motion)
@@ -73,7 +73,7 @@ func DivideActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		b.Out, label = r.Together[0].ID, text.MotionTakeOut
 		words := func(s *meeting.Submission) string { return text.PlainTextOnOneLine(s.Question) }
 		out := ui.ChoiceQuestion(text.Question, "", r.Together, r.Together[0], words,
-			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
+			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID }).WithID(text.MotionField)
 		questions = slices.Insert(questions, 0, out)
 	}
 	openNext := func(c *ui.Context) request.Request {

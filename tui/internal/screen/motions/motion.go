@@ -60,7 +60,7 @@ func PutPlanned(c *ui.Context, words string) request.Request {
 	x := defaultMotion(c).withLastMotionRule(c)
 	x.Question = words
 	form := motionForm(c, text.Capitalise(c.T(text.MotionOpen)), wordingQuestion(c, x), x)
-	return ui.OpenDialog{Dialog: form.StartAt(text.StatedWord)}
+	return ui.OpenDialog{Dialog: form.StartAt(text.ResultField)}
 }
 
 // putMotionAskingMover returns a request that opens the debate on x, whose text
@@ -82,7 +82,7 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 		x.reverses = *b
 	}
 	if r.Stated != nil {
-		return ui.OpenDialog{Dialog: wordedMotionForm(c, x).StartAt(text.StatedWord)}
+		return ui.OpenDialog{Dialog: wordedMotionForm(c, x).StartAt(text.ResultField)}
 	}
 	return x.put(c, x.openedEvent())
 }

@@ -20,8 +20,8 @@ func offerOtherResults(c *ui.Context, form *dialog.Form, field motionQuestion) {
 		}
 
 		return ui.BuildDialog(func() dialog.Dialog {
-			form.Fill(text.StatedWord, c.T(text.OtherWords)).Fill(text.WhatHappened, typed)
-			return form.StartAt(text.MotionEnd)
+			form.Fill(text.ResultField, c.T(text.OtherWords)).Fill(text.WhatHappenedField, typed)
+			return form.StartAt(text.OutcomeField)
 		})
 	})
 }
@@ -31,7 +31,7 @@ func resultPicker(c *ui.Context, form *dialog.Form) dialog.Dialog {
 	var options []dialog.Option
 	for _, r := range namedResults(c.Meeting) {
 		answer := c.T(r.name())
-		fill := func() dialog.Dialog { return form.Fill(text.StatedWord, answer).StartAt(text.WhatHappened) }
+		fill := func() dialog.Dialog { return form.Fill(text.ResultField, answer).StartAt(text.WhatHappenedField) }
 		options = append(options, dialog.Option{Label: text.Capitalise(answer), Result: ui.BuildDialog(fill)})
 	}
 	return dialog.NewPick(c.T(text.StatedWord), options, nil).Unselected()

@@ -128,7 +128,7 @@ func tieQuestion(c *ui.Context, x motionInput) motionQuestion {
 			if casts {
 				x.rule.Ties = []meeting.Way{meeting.ChairWay}
 			}
-		}).WithNotPrinted(text.PrintedIfDecisive)
+		}).WithID(text.TiesField).WithNotPrinted(text.PrintedIfDecisive)
 }
 
 // questionsOnWeightingVotes returns the form question on how to count the votes

@@ -18,7 +18,7 @@ func ballotTypeQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 		func(d *ballot.Definition) string { return c.T(d.Name) },
 		func(n *meeting.NewTitle, d *ballot.Definition) {
 			n.Rule.Rule = d.ConvertRuleToThisBallotType(c.Locale.Lang(), n.Rule.Rule)
-		})
+		}).WithID(text.MarkingField)
 }
 
 // ballotTypeNamed returns the type of ballot paper whose translated name the

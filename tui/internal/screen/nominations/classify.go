@@ -16,7 +16,7 @@ var grantors = []meeting.Grantor{meeting.ByAddressee, meeting.ByPrimeMinister, m
 // officeQuestion returns the question whether n is an election or an award.
 func officeQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	return ui.ChoiceQuestion(text.OfficeLabel, "", offices, n.Office, ui.LabelFunc(c, text.Offices),
-		func(n *meeting.NewTitle, o meeting.Office) { n.Office = o })
+		func(n *meeting.NewTitle, o meeting.Office) { n.Office = o }).WithID(text.ElectionTypeField)
 }
 
 // isAwardFunc returns a function that reports whether a form's answer to office is an award.
@@ -28,7 +28,8 @@ func isAwardFunc(office TitleQuestion) func(values []string) bool {
 func grantorQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	proposed := meeting.GrantorOf(cmp.Or(n.Official, n.Name), c.Meeting.Title(n.ID).VerbForAwardResult())
 	return ui.ChoiceQuestion(text.GrantorLabel, "", grantors, cmp.Or(n.Grantor, proposed),
-		ui.LabelFunc(c, text.Grantors), func(n *meeting.NewTitle, g meeting.Grantor) { n.Grantor = g })
+		ui.LabelFunc(c, text.Grantors), func(n *meeting.NewTitle, g meeting.Grantor) { n.Grantor = g }).
+		WithID(text.GrantorField)
 }
 
 // followGrantorProposal makes the field q, which asks who grants the award t, follow
@@ -49,7 +50,7 @@ func classifyAction(c *ui.Context, t *meeting.Title) ui.Action {
 		probe.Grantor = meeting.ByAddressee
 	}
 	return ui.DialogAction(nil, text.OfficeChange, c.CheckFunc(probe),
-		func() dialog.Dialog { return classifyForm(c, t).StartAt(text.OfficeLabel) })
+		func() dialog.Dialog { return classifyForm(c, t).StartAt(text.ElectionTypeField) })
 }
 
 // classifyForm returns the form of [classifyAction].
@@ -84,9 +85,9 @@ func classifyForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 // showProposals changes the questions of the form for the election or award t, so
 // that the short form shows what thuky takes it for. t is nil for a new one.
 func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, verb TitleQuestion) {
-	name, official := findQuestion(questions, text.TitleNameLabel), findQuestion(questions, text.OfficialName)
-	office, grantor := findQuestion(questions, text.OfficeLabel), findQuestion(questions, text.GrantorLabel)
-	quota, isAward := findQuestion(questions, text.QuotaLabel), isAwardFunc(*office)
+	name, official := findQuestion(questions, text.ElectionNameField), findQuestion(questions, text.OfficialNameField)
+	office, grantor := findQuestion(questions, text.ElectionTypeField), findQuestion(questions, text.GrantorField)
+	quota, isAward := findQuestion(questions, text.SeatsField), isAwardFunc(*office)
 	proposeGrantor := func(v []string) meeting.Grantor {
 		return meeting.GrantorOf(cmp.Or(official.Text(v), name.Text(v)), verb.Text(v))
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -24,10 +23,10 @@ func (n *Screen) Subject(c *ui.Context) ui.Subject {
 // way of voting, because the entries of a count depend on that.
 func RuleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	questions := foldDetails(c, t.NewTitle, TitleQuestions(c, t.NewTitle))
-	omitted := []lang.Text{text.QuotaLabel, text.MethodLabel, text.MarkingLabel, text.SealedLabel}
+	omitted := []text.FieldID{text.SeatsField, text.MethodField, text.MarkingField, text.SealedField}
 	for i := range questions {
-		questions[i].SkipInitialFocus = i < questionIndex(questions, text.ThresholdLabel)
-		if slices.Contains(omitted, questions[i].Label) {
+		questions[i].SkipInitialFocus = i < ui.QuestionIndex(questions, text.ThresholdField)
+		if slices.Contains(omitted, questions[i].ID) {
 			questions[i].ShowIf = func([]string) bool { return false }
 		}
 	}

@@ -38,9 +38,9 @@ func MajorityQuestions[T any](
 		bases = append(slices.Clip(bases), r.Base)
 	}
 	base = ui.ChoiceQuestion(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, baseLabel,
-		func(into *T, b tally.Base) { rule(into).Base = b })
+		func(into *T, b tally.Base) { rule(into).Base = b }).WithID(text.BaseField)
 	share = ui.ParsedQuestion(text.ThresholdLabel, FormatMajority(c, r.Rule), c.T(text.ThresholdHint),
-		func(into *T, typed string) error { return parseMajority(typed, rule(into)) })
+		func(into *T, typed string) error { return parseMajority(typed, rule(into)) }).WithID(text.ThresholdField)
 	share.Examples = []string{c.T(text.MoreThanHalf), "2/3", "3/4"}
 	share.InterpretAll = func(values []string) string {
 		typed := r

@@ -55,7 +55,7 @@ func markAsSecondedAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 // newAwardVerbField returns the form field for the verb with which the
 // minutes report the award t, such as "recommends" or "chooses". t may be nil.
 func newAwardVerbField(c *ui.Context, t *meeting.Title) dialog.Field {
-	return dialog.Field{Label: text.VerbLabel, Value: t.VerbForAwardResult(), Hint: c.T(text.VerbHint)}
+	return dialog.Field{ID: text.VerbField, Label: text.VerbLabel, Value: t.VerbForAwardResult(), Hint: c.T(text.VerbHint)}
 }
 
 // RecordWinnersWithoutCountAction returns the action that records who won the

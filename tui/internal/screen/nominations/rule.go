@@ -23,22 +23,16 @@ func WithMethod(r meeting.Rule, m meeting.Method) meeting.Rule {
 // voting rule, in the order in which a rule is read aloud.
 func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	questions := commonQuestions(c, n)
-	ballotType := *findQuestion(questions, text.MarkingLabel)
+	ballotType := *findQuestion(questions, text.MarkingField)
 	for _, q := range ballotOptionQuestions(c, n.Rule.Rule, ballotType) {
 		questions = append(questions, onlyIf(ballotType.ShowIf, q))
 	}
 	return questions
 }
 
-// questionIndex returns the position of the first question with the given label.
-// It returns -1 if there is none.
-func questionIndex(questions []TitleQuestion, label lang.Text) int {
-	return slices.IndexFunc(questions, func(q TitleQuestion) bool { return q.Label == label })
-}
-
-// findQuestion returns the first question with the given label, which must exist.
-func findQuestion(questions []TitleQuestion, label lang.Text) *TitleQuestion {
-	return &questions[questionIndex(questions, label)]
+// findQuestion returns the first question with the given ID, which must exist.
+func findQuestion(questions []TitleQuestion, id text.FieldID) *TitleQuestion {
+	return &questions[ui.QuestionIndex(questions, id)]
 }
 
 // onlyIf returns q changed to be shown only if the condition also holds.
@@ -52,7 +46,8 @@ func onlyIf(condition func(values []string) bool, q TitleQuestion) TitleQuestion
 // one type of ballot paper. The last asks for that type.
 func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	r := n.Rule
-	name := ui.TextQuestion(text.TitleNameLabel, n.Name, "", func(n *meeting.NewTitle) *string { return &n.Name })
+	name := ui.TextQuestion(text.TitleNameLabel, n.Name, "", func(n *meeting.NewTitle) *string { return &n.Name }).
+		WithID(text.ElectionNameField)
 	method, office, ballotType := methodQuestion(c, r), officeQuestion(c, n), ballotTypeQuestion(c, r)
 	share, base := MajorityQuestions(c, r, tally.Bases(), func(n *meeting.NewTitle) *tally.Rule { return &n.Rule.Rule })
 	share.Examples = append(share.Examples, c.T(text.MostVotes))
@@ -75,12 +70,13 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	return []TitleQuestion{
 		name,
 		ifAsked(ballot.AskSeats, ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
-			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) })),
+			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) }).
+			WithID(text.SeatsField)),
 		ifAsked(ballot.AskMajority, share),
 		ifAsked(ballot.AskMajority, base),
 		method,
 		ui.TextQuestion(text.OfficialName, n.Official, c.T(text.OfficialHint),
-			func(n *meeting.NewTitle) *string { return &n.Official }),
+			func(n *meeting.NewTitle) *string { return &n.Official }).WithID(text.OfficialNameField),
 		onlyIf(limitsChoices, ifAsked(ballot.AskMarkLimit, ui.ParsedQuestion(
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
 			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Marks) },
@@ -89,7 +85,8 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		ifSecret(ifAsked(ballot.AskBoth, bothBoxesQuestion(c, r))),
 		ui.ChoiceQuestion(text.SealedLabel, "", ui.BoolChoices, r.Sealed,
 			ui.BoolLabelFunc(c, text.SealedNo, text.SealedYes),
-			func(n *meeting.NewTitle, yes bool) { n.Rule.Sealed = yes }).WithNotPrinted(text.NotPrinted),
+			func(n *meeting.NewTitle, yes bool) { n.Rule.Sealed = yes }).
+			WithID(text.SealedField).WithNotPrinted(text.NotPrinted),
 		ui.ChoiceQuestion(text.RecuseLabel, "", ui.BoolChoices, r.Recuse,
 			ui.BoolLabelFunc(c, text.RecuseNo, text.RecuseYes),
 			func(n *meeting.NewTitle, yes bool) { n.Rule.Recuse = yes }),
@@ -103,7 +100,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		ui.ParsedQuestion(text.SourceLabel, r.Source, c.T(text.SourceHint), func(n *meeting.NewTitle, s string) error {
 			n.Rule.Source = s
 			return nil
-		}),
+		}).WithID(text.RuleSourceField),
 		NoneOfTheseQuestion(c, r),
 		ifSecret(ballotType),
 	}
@@ -135,7 +132,7 @@ func NoneOfTheseQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	}
 	choices := append([]meeting.Nobody{""}, meeting.Nobodies()...)
 	return ui.ChoiceQuestion(text.NobodyLabel, c.T(text.NobodyHint), choices, r.Nobody, label,
-		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
+		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line }).WithID(text.NobodyField)
 }
 
 // countByQuestion returns the question whether the majority counts heads or votes.
@@ -156,7 +153,7 @@ func Methods() []meeting.Method {
 // methodQuestion returns the question about the voting method.
 func methodQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	return ui.ChoiceQuestion(text.MethodLabel, "", Methods(), r.Method, ui.LabelFunc(c, text.Methods),
-		func(n *meeting.NewTitle, m meeting.Method) { n.Rule = WithMethod(n.Rule, m) })
+		func(n *meeting.NewTitle, m meeting.Method) { n.Rule = WithMethod(n.Rule, m) }).WithID(text.MethodField)
 }
 
 // blankPaperQuestion returns the question whether a blank ballot paper is valid.
@@ -231,7 +228,7 @@ func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		return c.T(text.FromNowhere)
 	}
 	return ui.ChoiceQuestion(text.FromLabel, c.T(text.FromHint), sources, n.From, name,
-		func(n *meeting.NewTitle, id meeting.ID) { n.From = id })
+		func(n *meeting.NewTitle, id meeting.ID) { n.From = id }).WithID(text.EarlierAwardField)
 }
 
 // parseFraction parses a fraction or a whole percentage, such as "2/3" or

@@ -62,15 +62,15 @@ func filledTitleForm(
 	// The verb is recorded in an event of its own, so its question stores nothing.
 	verb := ui.FieldQuestion(newAwardVerbField(c, t), func(*meeting.NewTitle, string) error { return nil })
 	verb.Value, verb.UnderMore = awardVerb, true
-	questions = append(questions, item.followingName(c.Meeting, *findQuestion(questions, text.TitleNameLabel)))
+	questions = append(questions, item.followingName(c.Meeting, *findQuestion(questions, text.ElectionNameField)))
 	questions = foldDetails(c, n, questions)
 	showProposals(c, t, questions, verb)
 	clearSourceOfChangedRule(questions)
 	// These fields hold a proposal even while they are hidden.
 	office := ui.FromAnswers(func(n meeting.NewTitle) meeting.Office { return n.Office },
-		*findQuestion(questions, text.OfficeLabel))
+		*findQuestion(questions, text.ElectionTypeField))
 	grantor := ui.FromAnswers(func(n meeting.NewTitle) meeting.Grantor { return n.Grantor },
-		*findQuestion(questions, text.GrantorLabel))
+		*findQuestion(questions, text.GrantorField))
 	parse := func(values []string) (meeting.NewTitle, error) {
 		answer, err := parseChangedAnswers(questions, values, n)
 		if err != nil {
@@ -119,10 +119,10 @@ func filledTitleForm(
 // clearSourceOfChangedRule makes the form empty the source of the rule while the majority
 // differs from the one that the source was given for. The user can type a source again.
 func clearSourceOfChangedRule(questions []TitleQuestion) {
-	source := findQuestion(questions, text.SourceLabel)
+	source := findQuestion(questions, text.RuleSourceField)
 	source.DeriveValue = func(values []string) string {
-		for _, label := range []lang.Text{text.BaseLabel, text.ThresholdLabel} {
-			if q := findQuestion(questions, label); q.Text(values) != q.Value {
+		for _, id := range []text.FieldID{text.BaseField, text.ThresholdField} {
+			if q := findQuestion(questions, id); q.Text(values) != q.Value {
 				return ""
 			}
 		}
@@ -229,14 +229,14 @@ func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
 // foldDetails returns the questions about n with all but the everyday ones under More. An award
 // also offers to take its candidates from an earlier award. See also asksForOffice.
 func foldDetails(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
-	isPlain := map[lang.Text]bool{
-		text.TitleNameLabel: true, text.QuotaLabel: true, text.ThresholdLabel: true, text.BaseLabel: true,
-		text.MethodLabel: true, text.FromLabel: followsAward(c.Meeting, n), text.OfficeLabel: asksForOffice(c),
-		text.UnderItem: true, text.SourceLabel: n.Rule.Source != "", // the minutes cite it
+	isPlain := map[text.FieldID]bool{
+		text.ElectionNameField: true, text.SeatsField: true, text.ThresholdField: true, text.BaseField: true,
+		text.MethodField: true, text.EarlierAwardField: followsAward(c.Meeting, n), text.ElectionTypeField: asksForOffice(c),
+		text.ItemField: true, text.RuleSourceField: n.Rule.Source != "", // the minutes cite it
 	}
 	var plain, details []TitleQuestion
 	for _, q := range questions {
-		if isPlain[q.Label] {
+		if isPlain[q.ID] {
 			plain = append(plain, q)
 		} else {
 			details = append(details, q)

@@ -87,7 +87,7 @@ func newItemQuestion(c *ui.Context, vote meeting.Placement, isNew bool) itemQues
 		return m.Item(item).Heading()
 	}
 	q.TitleQuestion = ui.ChoiceQuestion(text.UnderItem, "", q.items, q.vote.Item, label,
-		func(*meeting.NewTitle, meeting.ID) {})
+		func(*meeting.NewTitle, meeting.ID) {}).WithID(text.ItemField)
 	q.Hidden = m.HasOpenAgenda() && !offersOwnItem
 	return q
 }

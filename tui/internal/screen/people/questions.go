@@ -32,14 +32,15 @@ func (q *Questions[T]) ExpectKnownPerson() {
 // a pointer to the person who receives the answers.
 func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *meeting.Person) Questions[T] {
 	q := Questions[T]{
-		Honorific: ui.TextQuestion(text.Honorific, p.Honorific, "", func(t *T) *string { return &target(t).Honorific }),
-		Name:      ui.TextFieldQuestion(personNameField(c, p), func(t *T) *string { return &target(t).Name }),
+		Honorific: ui.TextQuestion(text.Honorific, p.Honorific, "", func(t *T) *string { return &target(t).Honorific }).
+			WithID(text.HonorificField),
+		Name: ui.TextFieldQuestion(personNameField(c, p), func(t *T) *string { return &target(t).Name }),
 		Office: ui.ParsedQuestion(text.Office, p.Office, "", func(t *T, office string) error {
 			typed := target(t)
 			whole := meeting.Person{Honorific: typed.Honorific, Name: typed.Name, Office: office}
 			*typed = splitName(c.Meeting, p, whole)
 			return nil
-		}),
+		}).WithID(text.PostField),
 	}
 	if c.Form.Persons {
 		q.ExpectKnownPerson()

@@ -13,7 +13,7 @@ func CompanyForm(c *ui.Context) dialog.Dialog {
 	company := c.Meeting.HouseStyle.Company
 	questions := companyQuestions(company)
 	if company.HeadOffice != "" && company.Code == "" {
-		questions = startingAt(text.CompanyCode, questions)
+		questions = startingAt(text.CompanyCodeField, questions)
 	}
 	return documentSettingsForm(c, text.CompanyName, questions).WithSubject(c.T(text.HouseStyleKept))
 }
@@ -21,8 +21,9 @@ func CompanyForm(c *ui.Context) dialog.Dialog {
 func companyQuestions(company meeting.Company) []documentQuestion {
 	return []documentQuestion{
 		ui.TextQuestion(text.CompanyHeadOffice, company.HeadOffice, "",
-			func(s *documentSettings) *string { return &s.Style.Company.HeadOffice }),
+			func(s *documentSettings) *string { return &s.Style.Company.HeadOffice }).
+			WithID(text.CompanyHeadOfficeField),
 		ui.TextQuestion(text.CompanyCode, company.Code, "",
-			func(s *documentSettings) *string { return &s.Style.Company.Code }),
+			func(s *documentSettings) *string { return &s.Style.Company.Code }).WithID(text.CompanyCodeField),
 	}
 }

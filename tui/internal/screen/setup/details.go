@@ -21,27 +21,31 @@ import (
 // in the hint for the time zone.
 func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Question[meeting.Info] {
 	return append([]ui.Question[meeting.Info]{
-		ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }),
+		ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }).
+			WithID(text.HeadingField),
 		ui.ParsedQuestion(text.NewEmulationGroup, i.Organisation(), "", func(i *meeting.Info, s string) error {
 			*i = i.WithOrganisation(s)
 			return nil
-		}),
+		}).WithID(text.OrganisationField),
 		ui.ParsedQuestion(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
 			i.Year, err = ParseYear(s)
 			return err
-		}),
+		}).WithID(text.YearField),
 		StartQuestion(f, i),
 		zoneQuestion(f, i, now),
 		languageQuestion(f, i.Locale),
-		ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }),
+		ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }).
+			WithID(text.PlaceField),
 		ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
-			func(i *meeting.Info) *string { return &i.City }),
+			func(i *meeting.Info) *string { return &i.City }).WithID(text.CityField),
 		QuorumQuestion(f, i),
 		ui.TextQuestion(text.NewHeadTerm, i.Head, f.T(text.NewHeadTermHint), func(i *meeting.Info) *string {
 			return &i.Head
-		}),
-		ui.TextQuestion(text.NewDeputyTerm, i.Deputy, "", func(i *meeting.Info) *string { return &i.Deputy }),
-		ui.TextQuestion(text.NewPledge, i.Pledge, "", func(i *meeting.Info) *string { return &i.Pledge }).WithLines(4),
+		}).WithID(text.HeadTermField),
+		ui.TextQuestion(text.NewDeputyTerm, i.Deputy, "", func(i *meeting.Info) *string { return &i.Deputy }).
+			WithID(text.DeputyTermField),
+		ui.TextQuestion(text.NewPledge, i.Pledge, "", func(i *meeting.Info) *string { return &i.Pledge }).
+			WithID(text.PledgeField).WithLines(4),
 	}, append(LetterheadQuestions(f, i), noticeQuestions(f, i)...)...)
 }
 
@@ -67,6 +71,7 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 		label, hint, value = text.DateOnlyLabel, f.T(text.DateOnlyHint), text.FormatDate(i.Locale, i.Start)
 	}
 	return dialog.Field{
+		ID:    text.StartField,
 		Label: label,
 		Value: value,
 		Hint:  hint,
@@ -100,6 +105,7 @@ func zoneQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[mee
 func zoneField(f widget.Frame, value string, now time.Time) dialog.Field {
 	zones := text.ZoneNames(f.Lang)
 	return dialog.Field{
+		ID:                text.ZoneField,
 		Label:             text.NewClock,
 		Value:             value,
 		Hint:              f.T(text.NewClockHint),
@@ -124,7 +130,7 @@ func languageQuestion(f widget.Frame, l meeting.Locale) ui.Question[meeting.Info
 	return ui.ChoiceQuestion(text.NewLanguage, f.T(text.NewLanguageHint), meeting.Languages(), current, name,
 		func(i *meeting.Info, l meeting.Language) {
 			_, i.Locale = meeting.StartIn(i.Start.In(i.Locale.Zone()), l, i.Locale.Zone())
-		})
+		}).WithID(text.LanguageField)
 }
 
 // ParseZone parses a time zone name or a UTC offset. If s is the offset of the
@@ -163,12 +169,12 @@ func DetailsAction(c *ui.Context) ui.Action {
 	}
 }
 
-// DocumentFields lists the labels of the form fields that a new meeting needs
+// DocumentFields lists the IDs of the form fields that a new meeting needs
 // for its documents, such as the symbol and the recipients. It does not include
 // the meeting's organisation, time and place.
-var DocumentFields = []lang.Text{
-	text.NewAgency, text.NewSymbol, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers,
-	text.Addressee, text.SignsBy,
+var DocumentFields = []text.FieldID{
+	text.AgencyField, text.SymbolField, text.HeadTermField, text.DeputyTermField, text.RecipientsField,
+	text.AddresseeField, text.AuthorityField,
 }
 
 // detailAnswers holds the answers of a form that edits the meeting's details.
@@ -199,11 +205,11 @@ func infoForm(c *ui.Context, title string, questions []ui.Question[meeting.Info]
 		func(i meeting.Info) (request.Request, error) { return c.CheckedRecord(meeting.InfoChanged{Info: i}) })
 }
 
-// DetailsForm returns a form that edits the meeting's details. If any labels
-// are given, it shows only the fields with those labels. Once the minutes are
+// DetailsForm returns a form that edits the meeting's details. If any IDs
+// are given, it shows only the fields with those IDs. Once the minutes are
 // signed, it returns a form that amends the letterhead instead.
-func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
-	return detailsFormAt(c, lang.Text{}, labels)
+func DetailsForm(c *ui.Context, ids ...text.FieldID) dialog.Dialog {
+	return detailsFormAt(c, text.HeadingField, ids)
 }
 
 // TimeAndPlaceForm is like [DetailsForm], but starts at the place if that is missing.
@@ -211,29 +217,29 @@ func TimeAndPlaceForm(c *ui.Context) dialog.Dialog {
 	if c.Meeting.Info.Place != "" {
 		return DetailsForm(c)
 	}
-	return detailsFormAt(c, text.NewPlace, nil)
+	return detailsFormAt(c, text.PlaceField, nil)
 }
 
-// detailsFormAt returns a [DetailsForm] that starts at the field with the label first, if it has one.
-func detailsFormAt(c *ui.Context, first lang.Text, labels []lang.Text) dialog.Dialog {
+// detailsFormAt returns a [DetailsForm] that starts at the field with the ID first, if it has one.
+func detailsFormAt(c *ui.Context, first text.FieldID, ids []text.FieldID) dialog.Dialog {
 	if !c.Meeting.Signing.IsZero() {
 		return amendLetterheadForm(c)
 	}
 	questions := adaptToMeeting(c, DetailQuestions(c.Frame, c.Meeting.Info, c.Now))
 	for i, q := range questions {
-		if len(labels) > 0 && !slices.Contains(labels, q.Label) {
+		if len(ids) > 0 && !slices.Contains(ids, q.ID) {
 			questions[i].Hidden = true
 		}
 	}
 	followDateInDetails(c.Meeting.Info, OfferLines(c, c.AgendaLines(), c.Meeting.Info.Locale, questions))
 
-	if len(labels) == 0 {
+	if len(ids) == 0 {
 		questions = startingAt(first, withRestUnderMore(questions))
 	}
 
 	// Changing the quorum of a running meeting needs a reason. In a write-up, a
 	// change without one corrects the rule for the whole meeting.
-	quorumIndex := questionIndex(questions, text.NewQuorum)
+	quorumIndex := ui.QuestionIndex(questions, text.QuorumField)
 	quorum := questions[quorumIndex]
 	needsReason := func(r meeting.QuorumRule) bool {
 		return r != c.Meeting.Info.QuorumRule() && c.Meeting.Phase() == meeting.Running
@@ -264,22 +270,22 @@ func detailsFormAt(c *ui.Context, first lang.Text, labels []lang.Text) dialog.Di
 		return c.CheckedRecordWithDefaults(b, marks)
 	}
 	form = newDetailsForm(c, text.InfoName, questions, submit)
-	if slices.Contains(labels, text.NewQuorum) { // saving confirms it, even if it is unchanged
+	if slices.Contains(ids, text.QuorumField) { // saving confirms it, even if it is unchanged
 		form.Required()
 	}
-	return form.AcceptUnchanged(len(labels) > 0)
+	return form.AcceptUnchanged(len(ids) > 0)
 }
 
-// mainDetails lists the labels for the title, organisation, date and place.
-var mainDetails = []lang.Text{
-	text.NewTitleLabel, text.NewEmulationGroup, text.NewOrganisation, text.NewStart, text.DateOnlyLabel, text.NewPlace,
+// mainDetails lists the IDs for the title, organisation, date and place.
+var mainDetails = []text.FieldID{
+	text.HeadingField, text.OrganisationField, text.StartField, text.PlaceField,
 }
 
 // withRestUnderMore returns questions with the main details first, and the rest folded away.
 func withRestUnderMore(questions []ui.Question[detailAnswers]) []ui.Question[detailAnswers] {
 	var first, rest []ui.Question[detailAnswers]
 	for _, q := range questions {
-		q.UnderMore = !slices.Contains(mainDetails, q.Label)
+		q.UnderMore = !slices.Contains(mainDetails, q.ID)
 		if q.UnderMore {
 			rest = append(rest, q)
 		} else {
@@ -289,22 +295,19 @@ func withRestUnderMore(questions []ui.Question[detailAnswers]) []ui.Question[det
 	return append(first, rest...)
 }
 
-// questionIndex returns the index of the question with the given label, or -1.
-func questionIndex[T any](questions []ui.Question[T], label lang.Text) int {
-	return slices.IndexFunc(questions, func(q ui.Question[T]) bool { return q.Label == label })
-}
-
-// startingAt makes a form of the questions start at the one with the given label, and returns them.
-func startingAt[T any](label lang.Text, questions []ui.Question[T]) []ui.Question[T] {
-	for i := range questionIndex(questions, label) {
+// startingAt makes a form of the questions start at the one with the given ID, and returns them.
+func startingAt[T any](id text.FieldID, questions []ui.Question[T]) []ui.Question[T] {
+	for i := range ui.QuestionIndex(questions, id) {
 		questions[i].SkipInitialFocus = true
 	}
 	return questions
 }
 
-// personLabels holds replacement labels for form questions, keyed by the usual
-// label. They apply if the members are persons rather than organisations.
-var personLabels = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrganisation, text.NewYear: text.YearOf}
+// personLabels holds replacement labels for form questions, keyed by their
+// IDs. They apply if the members are persons rather than organisations.
+var personLabels = map[text.FieldID]lang.Text{
+	text.OrganisationField: text.NewOrganisation, text.YearField: text.YearOf,
+}
 
 // adaptToMeeting hides the form questions that do not apply to the meeting's
 // type or phase. It also adjusts their labels to whether the members are
@@ -315,41 +318,40 @@ func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Que
 	hasNotice := closed && c.Meeting.Info.Form.Concludes() // the notice of conclusions
 	isDateFixed := closed && !c.Meeting.HasOpenAgenda()
 	needsSigner := hasAwards || hasNotice
-	hidden := map[lang.Text]bool{
-		text.NewYear:         closed || c.Meeting.Info.Form.Every != meeting.Yearly,
-		text.NewStart:        isDateFixed,
-		text.DateOnlyLabel:   isDateFixed,
-		text.NewClock:        isDateFixed,
-		text.NewLanguage:     isDateFixed,
-		text.NewPledge:       !c.Meeting.About(meeting.Pledging),
-		text.ProposalNo:      !hasAwards,
-		text.ProposalDate:    !hasAwards,
-		text.ProposalSubject: !hasAwards,
-		text.Addressee:       !hasAwards,
-		text.NewAgency:       c.Locale.Lang() == lang.English && c.Meeting.Info.Agency == "",
-		text.NewHeadTerm:     closed,
-		text.NewDeputyTerm:   closed,
-		text.NewQuorum:       closed || c.Meeting.Info.Form.Concludes(),
-		text.SignsBy:         !needsSigner,
-		text.Signatory:       !needsSigner,
-		text.Signer:          !needsSigner,
-		text.NoticeNo:        true,
-		text.NoticeDate:      true,
+	hidden := map[text.FieldID]bool{
+		text.YearField:            closed || c.Meeting.Info.Form.Every != meeting.Yearly,
+		text.StartField:           isDateFixed,
+		text.ZoneField:            isDateFixed,
+		text.LanguageField:        isDateFixed,
+		text.PledgeField:          !c.Meeting.About(meeting.Pledging),
+		text.ProposalNumberField:  !hasAwards,
+		text.ProposalDateField:    !hasAwards,
+		text.ProposalSubjectField: !hasAwards,
+		text.AddresseeField:       !hasAwards,
+		text.AgencyField:          c.Locale.Lang() == lang.English && c.Meeting.Info.Agency == "",
+		text.HeadTermField:        closed,
+		text.DeputyTermField:      closed,
+		text.QuorumField:          closed || c.Meeting.Info.Form.Concludes(),
+		text.AuthorityField:       !needsSigner,
+		text.SignatoryField:       !needsSigner,
+		text.SignerField:          !needsSigner,
+		text.NoticeNumberField:    true,
+		text.NoticeDateField:      true,
 	}
 	for i := range questions {
 		q := &questions[i]
-		q.Hidden = hidden[q.Label]
-		if (q.Label == text.NewStart || q.Label == text.DateOnlyLabel) && isOpenedPage(c.Meeting) {
+		q.Hidden = hidden[q.ID]
+		if q.ID == text.StartField && isOpenedPage(c.Meeting) {
 			*q = pageStartQuestion(c)
 		}
-		if q.Label == text.NewEmulationGroup {
+		if q.ID == text.OrganisationField {
 			q.Interpret = func(s string) string { return DescribeCouncil(c.Frame, c.Meeting.Info.WithOrganisation(s)) }
 		}
-		if q.Label == text.NewQuorum && isQuorumUnconfirmed(c) {
+		if q.ID == text.QuorumField && isQuorumUnconfirmed(c) {
 			interpret := q.Interpret
 			q.Interpret = func(s string) string { return c.T(text.QuorumProposed) + " " + interpret(s) }
 		}
-		if label, ok := personLabels[q.Label]; ok && c.Meeting.Info.Form.Persons {
+		if label, ok := personLabels[q.ID]; ok && c.Meeting.Info.Form.Persons {
 			q.Label = label
 		}
 	}
@@ -358,7 +360,7 @@ func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Que
 
 // PlaceForm returns a form that edits where the meeting is held.
 func PlaceForm(c *ui.Context) dialog.Dialog {
-	return singleDetailForm(c, dialog.Field{Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })
+	return singleDetailForm(c, dialog.Field{ID: text.PlaceField, Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })
 }
 
 // NumberForm returns a form that edits the document number of the minutes.

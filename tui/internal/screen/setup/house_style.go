@@ -69,10 +69,10 @@ func houseStyleForm(c *ui.Context) dialog.Dialog {
 	})
 	questions := append(documentAppearanceQuestions(c.Frame, style, addresses),
 		ui.TextQuestion(text.NewCity, c.Meeting.Info.City, c.T(text.TownHint),
-			func(s *documentSettings) *string { return &s.Info.City }))
-	masthead := &questions[questionIndex(questions, text.Masthead)]
+			func(s *documentSettings) *string { return &s.Info.City }).WithID(text.CityField))
+	masthead := &questions[ui.QuestionIndex(questions, text.MastheadField)]
 	masthead.Hidden = !vietnamese
-	questions[questionIndex(questions, text.PlaceDateLine)].ShowIf = ui.FromAnswers(func(s documentSettings) bool {
+	questions[ui.QuestionIndex(questions, text.PlaceDateLineField)].ShowIf = ui.FromAnswers(func(s documentSettings) bool {
 		return !vietnamese || s.Style.Masthead != meeting.PartyMasthead // the Party's documents always have the line
 	}, *masthead)
 	if len(style.Terms) > 0 {
@@ -115,7 +115,7 @@ func rareStyleQuestions(c *ui.Context) []documentQuestion {
 func AbsenteesQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 	return ui.ChoiceQuestion(text.AbsentOnes, f.T(text.AbsentHint), ui.BoolChoices, i.Form.AbsentUnnamed,
 		func(unnamed bool) string { return f.T(text.AbsentStyles[unnamed]) },
-		func(i *meeting.Info, unnamed bool) { i.Form.AbsentUnnamed = unnamed })
+		func(i *meeting.Info, unnamed bool) { i.Form.AbsentUnnamed = unnamed }).WithID(text.AbsenteesField)
 }
 
 // documentAppearanceQuestions returns three form questions about how documents
@@ -142,10 +142,10 @@ func documentAppearanceQuestions(
 				if m != s.Style.Masthead {
 					s.Style.Masthead, s.Style.MastheadText = m, nil
 				}
-			}),
+			}).WithID(text.MastheadField),
 		ui.ChoiceQuestion(text.PlaceDateLine, f.T(text.PlaceDateHint), ui.BoolChoices, s.DatedMinutes,
 			func(dated bool) string { return f.T(text.PlaceDateChoices[dated]) },
-			func(s *documentSettings, dated bool) { s.Style.DatedMinutes = dated }),
+			func(s *documentSettings, dated bool) { s.Style.DatedMinutes = dated }).WithID(text.PlaceDateLineField),
 	}
 }
 
@@ -154,12 +154,12 @@ func documentAppearanceQuestions(
 func awardAuthorityAndLawQuestions(f widget.Frame, s meeting.HouseStyle) []documentQuestion {
 	return []documentQuestion{
 		ui.TextQuestion(text.Decider, s.Decider, f.T(text.DeciderHint),
-			func(s *documentSettings) *string { return &s.Style.Decider }),
+			func(s *documentSettings) *string { return &s.Style.Decider }).WithID(text.DeciderField),
 		ui.ParsedQuestion(text.LegalBasis, strings.Join(s.LegalBasis, "\n"), f.T(text.LegalBasisHint),
 			func(s *documentSettings, lines string) error {
 				s.Style.LegalBasis = ui.NonBlankLines(lines)
 				return nil
-			}).WithLines(3),
+			}).WithID(text.LegalBasisField).WithLines(3),
 	}
 }
 

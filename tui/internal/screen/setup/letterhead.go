@@ -16,21 +16,23 @@ import (
 // of the documents.
 func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	return []ui.Question[meeting.Info]{
-		ui.TextQuestion(text.NewSuperior, i.Superior, "", func(i *meeting.Info) *string { return &i.Superior }),
+		ui.TextQuestion(text.NewSuperior, i.Superior, "", func(i *meeting.Info) *string { return &i.Superior }).
+			WithID(text.SuperiorField),
 		ui.TextQuestion(text.NewAgency, i.Agency, f.T(text.NewAgencyHint), func(i *meeting.Info) *string {
 			return &i.Agency
-		}),
+		}).WithID(text.AgencyField),
 		ui.TextQuestion(text.MinutesNumber, i.Number, f.T(text.MinutesNumberHint), func(i *meeting.Info) *string {
 			return &i.Number
 		}),
-		ui.TextQuestion(text.NewSymbol, i.Symbol, "", func(i *meeting.Info) *string { return &i.Symbol }),
+		ui.TextQuestion(text.NewSymbol, i.Symbol, "", func(i *meeting.Info) *string { return &i.Symbol }).
+			WithID(text.SymbolField),
 		ui.ParsedQuestion(text.NewReceivers, strings.Join(i.Receiver, "\n"), "", func(i *meeting.Info, s string) error {
 			i.Receiver = ui.NonBlankLines(s)
 			return nil
-		}).WithLines(4),
+		}).WithID(text.RecipientsField).WithLines(4),
 		ui.TextQuestion(text.ProposalNo, i.ProposalNumber, f.T(text.MinutesNumberHint), func(i *meeting.Info) *string {
 			return &i.ProposalNumber
-		}),
+		}).WithID(text.ProposalNumberField),
 		ui.ParsedQuestion(text.ProposalDate, text.FormatISODate(i.Locale, i.ProposalDate),
 			f.T(text.ProposalDateHint, dates.DateExample(i.Locale, i.Start.Year())),
 			func(i *meeting.Info, s string) (err error) {
@@ -39,22 +41,22 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 					i.ProposalDate, err = dates.ParseDate(i.Locale, s, i.Start)
 				}
 				return err
-			}),
+			}).WithID(text.ProposalDateField),
 		ui.TextQuestion(text.ProposalSubject, i.Proposal, f.T(text.ProposalHint), func(i *meeting.Info) *string {
 			return &i.Proposal
-		}),
+		}).WithID(text.ProposalSubjectField),
 		ui.TextQuestion(text.Addressee, i.Addressee, f.T(text.AddresseeHint), func(i *meeting.Info) *string {
 			return &i.Addressee
-		}),
+		}).WithID(text.AddresseeField),
 		ui.TextQuestion(text.SignsBy, i.Authority, f.T(text.SignsByHint), func(i *meeting.Info) *string {
 			return &i.Authority
-		}),
+		}).WithID(text.AuthorityField),
 		ui.TextQuestion(text.Signatory, i.Signatory, f.T(text.SignatoryHint, i.Head), func(i *meeting.Info) *string {
 			return &i.Signatory
-		}),
+		}).WithID(text.SignatoryField),
 		ui.TextQuestion(text.Signer, i.Signer, f.T(text.SignerHint), func(i *meeting.Info) *string {
 			return &i.Signer
-		}),
+		}).WithID(text.SignerField),
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
@@ -22,11 +21,11 @@ func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info]
 	hint := f.T(text.NoticeDateHint, dates.DateExample(i.Locale, i.Start.Year()))
 	return []ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.MinutesNumberHint),
-			func(i *meeting.Info) *string { return &i.Conclusions.Number }),
+			func(i *meeting.Info) *string { return &i.Conclusions.Number }).WithID(text.NoticeNumberField),
 		ui.ParsedQuestion(text.NoticeDate, date, hint, func(i *meeting.Info, s string) (err error) {
 			i.Conclusions.Date, err = dates.ParseDate(i.Locale, s, i.Start)
 			return err
-		}),
+		}).WithID(text.NoticeDateField),
 	}
 }
 
@@ -46,15 +45,15 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 				return nil
 			}))
 		details := DetailQuestions(c.Frame, c.Meeting.Info, c.Now)
-		for _, label := range []lang.Text{text.NewCity, text.SignsBy, text.Signatory, text.Signer, text.NewReceivers} {
-			q := details[questionIndex(details, label)]
-			if label == text.Signatory || label == text.Signer {
+		for _, id := range []text.FieldID{text.CityField, text.AuthorityField, text.SignatoryField, text.SignerField, text.RecipientsField} {
+			q := details[ui.QuestionIndex(details, id)]
+			if id == text.SignatoryField || id == text.SignerField {
 				q.Hint = c.T(text.NoticeSignerHint)
 			}
 			questions = append(questions, q)
 		}
-		field := func(label lang.Text) *dialog.Field { return &questions[questionIndex(questions, label)].Field }
-		showSignature(c, paper.HeadSignature(c.Meeting), field(text.SignsBy), field(text.Signatory), field(text.Signer))
+		field := func(id text.FieldID) *dialog.Field { return &questions[ui.QuestionIndex(questions, id)].Field }
+		showSignature(c, paper.HeadSignature(c.Meeting), field(text.AuthorityField), field(text.SignatoryField), field(text.SignerField))
 	}
 	return ui.EditForm(c.Explain, c.T(text.DueNotice), questions, func() meeting.Info { return c.Meeting.Info },
 		func(i meeting.Info) (request.Request, error) {

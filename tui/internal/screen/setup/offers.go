@@ -2,7 +2,6 @@ package setup
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -13,14 +12,13 @@ func OfferLines[T any](
 	c *ui.Context, lines ui.AgendaLines, locale meeting.Locale, questions []ui.Question[T],
 ) []ui.Question[T] {
 	texts, organisations, places := lines.Texts(), lines.Organisations(locale), lines.Places(locale, c.Now)
-	offers := map[lang.Text]ui.OfferFunc{
-		text.NewTitleLabel: texts, text.PrepareChair: texts, text.PrepareSecretary: texts,
-		text.NewEmulationGroup: organisations, text.NewOrganisation: organisations,
-		text.NewSuperior: organisations, text.NewAgency: organisations,
-		text.NewPlace: places, text.NewCity: places, text.NewStart: lines.Starts(c, locale, c.Now),
+	offers := map[text.FieldID]ui.OfferFunc{
+		text.HeadingField: texts, text.OfficerField: texts,
+		text.OrganisationField: organisations, text.SuperiorField: organisations, text.AgencyField: organisations,
+		text.PlaceField: places, text.CityField: places, text.StartField: lines.Starts(c, locale, c.Now),
 	}
 	for i, q := range questions {
-		questions[i].Offers = offers[q.Label]
+		questions[i].Offers = offers[q.ID]
 	}
 	return questions
 }

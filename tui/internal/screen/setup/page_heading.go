@@ -23,7 +23,7 @@ func pageStartQuestion(c *ui.Context) ui.Question[detailAnswers] {
 	m, held := c.Meeting, c.Meeting.Info
 	opening := m.DayAndTimeToDisplay(m.Began())
 	field := dialog.Field{
-		Label: text.NewStart, Value: text.FormatDate(held.Locale, opening.Time),
+		ID: text.StartField, Label: text.NewStart, Value: text.FormatDate(held.Locale, opening.Time),
 		Hint: c.T(text.PageStartHint, dates.DateTimeExample(held.Locale)),
 	}
 	if m.IsTimeGiven(m.Began()) || (opening.TimeKnown && !m.PrintsAsTyped()) {
@@ -79,7 +79,7 @@ func changeDetails(c *ui.Context, a detailAnswers) meeting.InfoChanged {
 func OrganisationForm(c *ui.Context) dialog.Dialog {
 	m := c.Meeting
 	title := ui.TextQuestion(text.NewTitleLabel, m.Info.Title, "",
-		func(a *detailAnswers) *string { return &a.info.Title })
+		func(a *detailAnswers) *string { return &a.info.Title }).WithID(text.HeadingField)
 	questions := []ui.Question[detailAnswers]{title}
 	if isOpenedPage(m) {
 		questions = append(questions, pageStartQuestion(c))
@@ -87,7 +87,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 	if isOpenedPage(m) && c.Locale.Lang() == lang.Vietnamese {
 		questions = append(questions, ui.ChoiceQuestion(text.Masthead, "", meeting.Mastheads(), m.HouseStyle.Masthead,
 			ui.LabelFunc(c, text.Mastheads),
-			func(a *detailAnswers, chosen meeting.Masthead) { a.masthead = chosen }))
+			func(a *detailAnswers, chosen meeting.Masthead) { a.masthead = chosen }).WithID(text.MastheadField))
 	}
 	for i := range questions {
 		questions[i].SkipInitialFocus = true
@@ -96,7 +96,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 		func(a *detailAnswers, s string) error {
 			a.info = a.info.WithOrganisation(s)
 			return nil
-		}))
+		}).WithID(text.OrganisationField))
 	submit := func(a detailAnswers) (request.Request, error) {
 		change := changeDetails(c, a)
 		change.Info.Head, change.Info.Deputy = m.Info.Head, m.Info.Deputy // the close has fixed them

@@ -20,7 +20,8 @@ func pageTextQuestions(f widget.Frame, style meeting.HouseStyle) []documentQuest
 			}).WithLines(3)
 	}
 	return []documentQuestion{
-		question(text.PageHeader, func(s *meeting.HouseStyle) *[]string { return &s.PageHeader }),
+		question(text.PageHeader, func(s *meeting.HouseStyle) *[]string { return &s.PageHeader }).
+			WithID(text.PageHeaderField),
 		question(text.PageFooter, func(s *meeting.HouseStyle) *[]string { return &s.PageFooter }),
 	}
 }

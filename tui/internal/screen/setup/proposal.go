@@ -17,43 +17,45 @@ import (
 // proposes the award winners for approval (Tờ trình). The details include its
 // addressee, legal basis and signer. Once the minutes are signed, some details
 // can be changed only by a formal amendment, so the form hides them.
-func AwardProposalForm(c *ui.Context) dialog.Dialog { return AwardProposalFormAt(c, text.Addressee) }
+func AwardProposalForm(c *ui.Context) dialog.Dialog {
+	return AwardProposalFormAt(c, text.AddresseeField)
+}
 
-// AwardProposalFormAt is like [AwardProposalForm], but starts at the field with the given label.
-func AwardProposalFormAt(c *ui.Context, label lang.Text) dialog.Dialog {
+// AwardProposalFormAt is like [AwardProposalForm], but starts at the field with the given ID.
+func AwardProposalFormAt(c *ui.Context, id text.FieldID) dialog.Dialog {
 	info, signed := c.Meeting.Info, !c.Meeting.Signing.IsZero()
 	letterhead := ui.NestQuestions(LetterheadQuestions(c.Frame, info),
 		func(s *documentSettings) *meeting.Info { return &s.Info })
-	detail := func(label lang.Text, hidden bool) documentQuestion {
-		q := letterhead[questionIndex(letterhead, label)]
+	detail := func(id text.FieldID, hidden bool) documentQuestion {
+		q := letterhead[ui.QuestionIndex(letterhead, id)]
 		q.Hidden = hidden
 		return q
 	}
-	authority, signatory, signer := detail(text.SignsBy, signed), detail(text.Signatory, signed),
-		detail(text.Signer, signed)
+	authority, signatory, signer := detail(text.AuthorityField, signed), detail(text.SignatoryField, signed),
+		detail(text.SignerField, signed)
 	showSignature(c, paper.ProposalSignature(c.Meeting), &authority.Field, &signatory.Field, &signer.Field)
 	for _, p := range people.KnownPersons(c) {
 		if p.Name != "" {
 			signer.KnownNames = append(signer.KnownNames, p.Name)
 		}
 	}
-	addressee := detail(text.Addressee, signed)
+	addressee := detail(text.AddresseeField, signed)
 	questions := slices.Concat(
 		[]documentQuestion{addressee},
 		withProposedDecider(c, addressee, awardAuthorityAndLawQuestions(c.Frame, c.Meeting.HouseStyle)),
 		submitterQuestions(c),
 		[]documentQuestion{
 			authority, signatory, signer,
-			detail(text.ProposalNo, signed && info.ProposalNumber != ""),
-			detail(text.ProposalDate, signed && info.ProposalDate != ""),
+			detail(text.ProposalNumberField, signed && info.ProposalNumber != ""),
+			detail(text.ProposalDateField, signed && info.ProposalDate != ""),
 		})
-	return documentSettingsForm(c, text.ProposalDetailsName, startingAt(label, questions))
+	return documentSettingsForm(c, text.ProposalDetailsName, startingAt(id, questions))
 }
 
 // withProposedDecider makes the question about who decides follow the proposal for
 // the addressee. Clearing it declines the proposal.
 func withProposedDecider(c *ui.Context, addressee documentQuestion, questions []documentQuestion) []documentQuestion {
-	q := &questions[questionIndex(questions, text.Decider)]
+	q := &questions[ui.QuestionIndex(questions, text.DeciderField)]
 	q.Value = c.Meeting.AwardDecider()
 	if c.Meeting.HouseStyle.Decider == "" {
 		q.DeriveValue = func(values []string) string { return meeting.DeciderOf(addressee.Text(values)) }

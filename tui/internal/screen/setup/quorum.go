@@ -21,7 +21,8 @@ func QuorumQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 		return nil
 	}
 
-	q := ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint), set)
+	q := ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint), set).
+		WithID(text.QuorumField)
 	q.Interpret = func(typed string) string { return strings.TrimSpace(describeQuorumShare(f, typed) + " " + q.Hint) }
 	return q
 }

@@ -79,10 +79,10 @@ func yearReviewedOn(i meeting.Info, day time.Time) int {
 // followDateInDetails applies [FollowDate] to the questions about an existing meeting with the
 // details i. It does nothing unless they ask for its year and its start.
 func followDateInDetails(i meeting.Info, questions []ui.Question[detailAnswers]) {
-	year := &questions[max(questionIndex(questions, text.NewYear), questionIndex(questions, text.YearOf))]
-	start := questions[max(questionIndex(questions, text.NewStart), questionIndex(questions, text.DateOnlyLabel))]
+	year := &questions[ui.QuestionIndex(questions, text.YearField)]
+	start := questions[ui.QuestionIndex(questions, text.StartField)]
 	if !year.Hidden && !start.Hidden {
-		FollowDate(i, start, year, &questions[questionIndex(questions, text.NewTitleLabel)],
+		FollowDate(i, start, year, &questions[ui.QuestionIndex(questions, text.HeadingField)],
 			func(year int, _ []string) string { return cmp.Or(proposedTextsIn(year, i)[i.Title], i.Title) })
 	}
 }

@@ -101,8 +101,8 @@ func (l AgendaLines) Places(locale meeting.Locale, now time.Time) OfferFunc {
 func (l AgendaLines) People(m *meeting.Meeting) OfferFunc {
 	return l.offers(func(o *dialog.Offer) {
 		p := label.Person(m, o.Value)
-		o.Value, o.Others = p.Name, map[lang.Text]string{}
-		for field, value := range map[lang.Text]string{text.Honorific: p.Honorific, text.Office: p.Office} {
+		o.Value, o.Others = p.Name, map[text.FieldID]string{}
+		for field, value := range map[text.FieldID]string{text.HonorificField: p.Honorific, text.PostField: p.Office} {
 			if value != "" {
 				o.Others[field] = value
 			}

@@ -105,6 +105,17 @@ func FromAnswers[T, R any](f func(T) R, questions ...Question[T]) func(values []
 	}
 }
 
+// WithID returns q with the ID by which other code finds it.
+func (q Question[T]) WithID(id text.FieldID) Question[T] {
+	q.ID = id
+	return q
+}
+
+// QuestionIndex returns the index of the first question with the given ID, or -1 if there is none.
+func QuestionIndex[T any](questions []Question[T], id text.FieldID) int {
+	return slices.IndexFunc(questions, func(q Question[T]) bool { return q.ID == id })
+}
+
 // WithLines returns q with an input that is the given number of lines high.
 func (q Question[T]) WithLines(lines int) Question[T] {
 	q.Lines = lines

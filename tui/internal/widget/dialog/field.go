@@ -5,11 +5,13 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
 )
 
 // A Field describes one input of a [Form].
 type Field struct {
+	ID    text.FieldID // set if other code must find the field
 	Label lang.Text
 	Hint  string // shown at the foot of the form while the field has the focus
 	Value string // the initial value

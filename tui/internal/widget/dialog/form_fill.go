@@ -3,12 +3,12 @@ package dialog
 import (
 	"slices"
 
-	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
 )
 
-// Fill replaces the text of the field with the given label, which must exist, and gives it the focus.
+// Fill replaces the text of the field with the given ID, which must exist, and gives it the focus.
 // It returns fm.
-func (fm *Form) Fill(label lang.Text, value string) *Form {
-	fm.take(slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.Label == label }), Offer{Value: value})
+func (fm *Form) Fill(id text.FieldID, value string) *Form {
+	fm.take(slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.ID == id }), Offer{Value: value})
 	return fm
 }

@@ -5,7 +5,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/request"
@@ -18,7 +17,7 @@ var offersKey = Key{"f6", text.KeyOffers}
 type Offer struct {
 	Line   string
 	Value  string
-	Others map[lang.Text]string // values for other fields of the form, by their labels
+	Others map[text.FieldID]string // values for other fields of the form, by their IDs
 }
 
 // A ShowOffers request opens Pick over the form that has the offers.
@@ -45,8 +44,8 @@ func (fm *Form) take(at int, o Offer) {
 		fm.histories[i].record(before, tea.PasteMsg{Content: value})
 	}
 	set(at, o.Value)
-	for label, value := range o.Others {
-		if i := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.Label == label }); i >= 0 {
+	for id, value := range o.Others {
+		if i := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.ID == id }); i >= 0 {
 			set(i, value)
 		}
 	}

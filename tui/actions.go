@@ -6,7 +6,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/console/keyhelp"
@@ -28,8 +27,8 @@ import (
 
 // appAction returns an action with the given name and keys that calls a
 // function. It is for commands that App performs itself instead of a screen.
-func appAction(name lang.Text, do func() tea.Cmd, keys ...string) ui.Action {
-	return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return request.Run(do) }}
+func appAction(name *text.Command, do func() tea.Cmd, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Command: name, Do: func() request.Request { return request.Run(do) }}
 }
 
 // globalActions returns the actions that work on every screen of a meeting.
@@ -90,7 +89,10 @@ func (a *App) meetingActions(c *ui.Context) []ui.Action {
 		actions = append(actions, a.screens.ShowActions(c, menu.Meeting)...)
 	}
 	if a.opts.Demo {
-		actions = append(actions, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
+		actions = append(actions, ui.Action{
+			Command: text.HomeOwn,
+			Do:      func() request.Request { return home.LeaveDemo{} },
+		})
 	}
 	actions = append(actions, c.CorrectAction(a.screens.Current()))
 	actions = append(actions, c.ChoiceAction(text.CorrectMeeting, correct.MeetingActions(c)...))
@@ -187,7 +189,7 @@ func (a *App) groupedHomeActions() menu.Grouped {
 func (a *App) confirmQuit() tea.Cmd {
 	a.dialogs.Close(a.quitDialog)
 	question := dialog.NewConfirm(a.t(text.QuitQuestion), []string{a.quitWarning()},
-		a.t(text.QuitName), request.Background(tea.Quit))
+		a.t(text.QuitName.Label), request.Background(tea.Quit))
 	if _, inNote := a.dialogs.Top().(dialog.TextDialog); inNote || a.screens.IsEditingMinutes() {
 		question.ForwardOtherKeys() // Ctrl+C may have been meant to copy, and she types on
 	}
@@ -244,6 +246,6 @@ func (a *App) handOverActions(c *ui.Context) []ui.Action {
 	if !c.Meeting.Signing.IsZero() {
 		return nil
 	}
-	handOver := ui.Action{Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} }}
+	handOver := ui.Action{Command: text.HandOverName, Do: func() request.Request { return ui.HandOver{} }}
 	return []ui.Action{a.disableInRehearsal(handOver)}
 }

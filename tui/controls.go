@@ -77,7 +77,7 @@ func (c Controls) NextStep() string {
 	if !c.app.screens.IsOpen() {
 		return ""
 	}
-	return c.app.t(c.app.nextStepAction(c.app.screenContext()).Name)
+	return c.app.t(c.app.nextStepAction(c.app.screenContext()).Label())
 }
 
 // NextStepLeaves reports whether F4 leaves the running item, instead of performing one of its rows.
@@ -143,7 +143,7 @@ func (c Controls) ConflictingKeys() []string {
 	for _, everywhere := range c.app.globalActions(ctx) {
 		for _, here := range c.app.screens.Current().Actions(ctx) {
 			for _, key := range here.Keys {
-				if here.Name != everywhere.Name && slices.Contains(everywhere.Keys, key) {
+				if here.Label() != everywhere.Label() && slices.Contains(everywhere.Keys, key) {
 					keys = append(keys, key)
 				}
 			}

@@ -4,7 +4,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/desk/earlier"
@@ -124,7 +123,7 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 }
 
 // leaveMeetingLabel returns the name of the command that calls leaveMeeting.
-func (a *App) leaveMeetingLabel() lang.Text {
+func (a *App) leaveMeetingLabel() *text.Command {
 	if a.rehearsal != nil {
 		return text.RehearseEnd
 	}

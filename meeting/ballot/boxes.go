@@ -171,6 +171,8 @@ func (t tickBoxPaper) Legend(l lang.Lang) lang.Text {
 // AgainstLabel labels the key that marks a vote against.
 var AgainstLabel = lang.Text{"không đồng ý", "against"}
 
+var againstShort = lang.Text{"không", "against"}
+
 var (
 	inFavourLabel  = lang.Text{"đồng ý", "in favour"}
 	bothBoxesLabel = lang.Text{"đánh cả hai ô", "both boxes"}
@@ -182,7 +184,7 @@ func (tickBoxPaper) KeysForTypingPaper() Entry {
 	return Entry{
 		Keys: []Key{
 			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleForOrSuggestMarks},
-			{Keys: []string{"-"}, Name: AgainstLabel, Edit: ToggleMarkHandler(tally.Disagree)},
+			{Keys: []string{"-"}, Name: AgainstLabel, Short: againstShort, Edit: ToggleMarkHandler(tally.Disagree)},
 			{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: ToggleMarkHandler(tally.BothBoxes), Rare: true},
 		},
 		ByNumber: toggleForOrSuggestMarks,

@@ -32,7 +32,10 @@ func KeysForElectionPaper(l lang.Lang, rules ...tally.Rule) Entry {
 			Keys: []string{"/"}, Name: lang.Text{"các tên còn lại để trống", "all other names blank"},
 			Edit: clearAgainst, Rare: true,
 		},
-		{Keys: []string{"-"}, Name: AgainstLabel, Edit: HandlerThatSetsMark(tally.Disagree), Rare: true},
+		{
+			Keys: []string{"-"}, Name: AgainstLabel, Short: againstShort, Edit: HandlerThatSetsMark(tally.Disagree),
+			Rare: true,
+		},
 		{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: toggleBothAndAgainst, Rare: true},
 	}
 	entry.Hint = lang.Text{"gõ số tên đồng ý; tên khác là không đồng ý", "type the numbers for; the rest are against"}

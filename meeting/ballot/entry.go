@@ -92,6 +92,7 @@ var (
 type Key struct {
 	Keys    []string // such as "space" or "1"
 	Name    lang.Text
+	Short   lang.Text // replaces Name where space is short; may be empty
 	Edit    Edit
 	Advance bool // the next line is selected afterwards
 	Rare    bool // it is listed after the commands that all types have

@@ -8,7 +8,6 @@ import (
 
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -27,7 +26,7 @@ func (h *keyCounter) watchKeys() {
 }
 
 // run runs a command with its shortcut, or from the menu if she knows none.
-func (h *keyCounter) run(shortcut string, command lang.Text) {
+func (h *keyCounter) run(shortcut string, command *text.Command) {
 	h.t.Helper()
 	if !h.taughtOnly {
 		h.press(shortcut)

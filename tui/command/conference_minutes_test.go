@@ -253,7 +253,7 @@ func (s *secretary) closeClusterConference() {
 	}
 	s.press(toAgenda)
 	s.press(story.KeysToItem(s.savedMeeting(), len(s.savedMeeting().Items)-1)...)
-	s.pickFromList("f2", text.ItemFinish[lang.Vietnamese]) // before the chair concludes
+	s.pickFromList("f2", text.ItemFinish.Label[lang.Vietnamese]) // before the chair concludes
 	s.setClock(16, 30)
 	s.press(toDecisions, "right", plus)
 	s.fillForm("Giao Trưởng Cụm năm 2020 hoàn thiện hồ sơ, gửi Vụ Thi đua - Khen thưởng tổng hợp, " +

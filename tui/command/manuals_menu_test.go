@@ -65,7 +65,7 @@ func menuPaths(t *testing.T, l lang.Lang) map[menuPlace]bool {
 			places[menuPlace{"", name}] = true
 		}
 	}
-	for _, name := range []lang.Text{text.RemoteName, text.RemoteEnd} { // an optional feature adds these
+	for _, name := range []lang.Text{text.RemoteName.Label, text.RemoteEnd.Label} { // an optional feature adds these
 		places[menuPlace{text.MenuProjector[l], text.Capitalise(name[l])}] = true
 	}
 	return places

@@ -136,7 +136,7 @@ func (s *minuteTaker) enterPeople(secretary string, members ...string) {
 // listGroups enters the groups that the attendance always lists.
 func (s *minuteTaker) listGroups(groups ...string) {
 	s.t.Helper()
-	s.pickFromList("f2", text.GroupsName[s.lang])
+	s.pickFromList("f2", text.GroupsName.Label[s.lang])
 	s.paste(groups...)
 	s.keys("ctrl+s")
 }
@@ -179,7 +179,7 @@ func (s *minuteTaker) chooseVerb(verb string) {
 // with the given support and no figures.
 func (s *minuteTaker) stateWinners(support lang.Text) {
 	s.t.Helper()
-	s.pickFromList("f2", text.StateWinners[s.lang])
+	s.pickFromList("f2", text.StateWinners.Label[s.lang])
 	s.keys("enter", support[s.lang], "enter", "enter")
 }
 

@@ -38,7 +38,7 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.nextItem("Next steps")
 	s.paste("- The Secretary will send the result to every owner.",
 		"- The Treasurer will send out the new bills in November.")
-	s.pickFromList("f2", text.NextDateName[s.lang])
+	s.pickFromList("f2", text.NextDateName.Label[s.lang])
 	s.keys("12/04/2031", "ctrl+s", "f8", "enter", "18:47", "enter")
 	s.goToEntry("end/next-date")
 	s.reword("**Next meeting:** the board meets by video on December 4, 2031.")

@@ -131,7 +131,7 @@ func electParishOfficer(s *minuteTaker, election int, nominee string) {
 	s.keys("esc", toCandidates)
 	s.keys(plus, nominee, "enter")
 	s.keys("enter", "esc")
-	s.pickFromList("f2", text.SecondedNote[lang.English])
+	s.pickFromList("f2", text.SecondedNote.Label[lang.English])
 	s.keys("space", toVote, "home")
 	s.pressTimes(election, "down")
 	s.keys("space", "enter")

@@ -69,7 +69,7 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	s.keys("f8", "enter")
 
 	s.keys("ctrl+home", "ctrl+f", "Nên ra bến đò cũ", "esc")
-	s.pickFromList("f2", text.LateSpeechAdd[lang.Vietnamese])
+	s.pickFromList("f2", text.LateSpeechAdd.Label[lang.Vietnamese])
 	chooseSpeaker("cuc", "enter", "Cô Hoa Thị Cúc (Lịch sử)")
 	s.keys("Khối 6 còn nhỏ, mỗi lớp cần thêm hai phụ huynh đi cùng.", "ctrl+s")
 	s.keys("ctrl+home", "ctrl+f", "Khối 6 còn nhỏ", "esc", "ctrl+up")

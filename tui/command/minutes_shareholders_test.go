@@ -85,7 +85,7 @@ func arrangeShareholdersMinutes(s *minuteTaker) {
 func countVotingCards(s *minuteTaker) {
 	s.t.Helper()
 	s.keys("esc")
-	s.pickFromList("f2", text.MotionRuleName[s.lang])
+	s.pickFromList("f2", text.MotionRuleName.Label[s.lang])
 	s.goToField(text.BaseLabel)
 	for i := 0; !regexp.MustCompile(`●[^○\n]*có mặt`).MatchString(s.term.Screen()); i++ {
 		s.assert(i < 10, "the shares that are present are not offered")

@@ -52,7 +52,7 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 
 	s.takeItem("Proxies declared")
 	s.keys("space")
-	s.pickFromList("f2", text.HoldingsName[s.lang])
+	s.pickFromList("f2", text.HoldingsName.Label[s.lang])
 	s.goToField(text.PrincipalLabel)
 	s.keys("Clementine Anagrove", "tab", "Tamsin Cipherly", "ctrl+s")
 	s.moveEntry("head/proxies", "Proxies declared")
@@ -121,7 +121,7 @@ func electSocietyCommittee(s *minuteTaker) {
 	for post, winningRows := range [][]int{{1}, {0}, {1}, {0, 1, 4}} {
 		s.takeItem("Election of "+s.savedMeeting().Titles[post].Name, "## Candidates")
 		s.keys("esc", toCandidates)
-		s.pickFromList("f2", text.StateWinners[s.lang])
+		s.pickFromList("f2", text.StateWinners.Label[s.lang])
 		row := 0
 		for _, winner := range winningRows {
 			s.pressTimes(winner-row, "down")

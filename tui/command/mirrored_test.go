@@ -72,7 +72,7 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 // mirror turns on mirrored mode from the menu, whose language is l.
 func (s *secretary) mirror(l lang.Lang) {
 	s.t.Helper()
-	s.pickFromList("f2", text.ProjectorChoose[l])
+	s.pickFromList("f2", text.ProjectorChoose.Label[l])
 	s.term.Type(text.ProjectorMirror[l])
 	s.press("enter") // the audience may not read her writing
 	s.mirrored = true

@@ -69,7 +69,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w.Show(ui.NominationsScreen)
 	w.Find("ghi lời đề nghị")
 	w.Press("ctrl+u", "đề nghị công nhận", "ctrl+s")
-	w.Find(text.StateWinners[lang.Vietnamese])
+	w.Find(text.StateWinners.Label[lang.Vietnamese])
 	w.Press("ctrl+a", "enter")
 	w.WantText(text.ChecksTooMany, 2)
 	w.Press("space", "enter", "down", "enter").Declare()

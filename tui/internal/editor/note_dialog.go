@@ -159,17 +159,17 @@ func (d *NoteDialog) bufferToDraw(f widget.Frame) *Buffer {
 // dialog's hints. The result named next is Ctrl+S, which saves the note. F4
 // (next step) also saves it, and ends a speech that is in progress.
 func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "ctrl+s", Description: text.FormSave}
+	next = dialog.Key{Name: "ctrl+s", Description: text.FormSave.Label}
 	save := next
 	if d.note.EndSpeech != nil {
 		next = dialog.Key{Name: dialog.DefaultKey, Description: text.NoteEndsSpeech}
 	}
 	return next, []dialog.Key{
 		save,
-		{Name: "esc", Description: text.FormSave},
-		{Name: "tab", Description: text.EditorLevel},
-		{Name: "ctrl+z", Description: text.UndoTyping},
-		{Name: "f2", Description: text.MenuName},
+		{Name: "esc", Description: text.FormSave.Label},
+		{Name: "tab", Description: text.EditorLevel.Label},
+		{Name: "ctrl+z", Description: text.UndoTyping.Label},
+		{Name: "f2", Description: text.MenuName.Label},
 	}
 }
 

@@ -85,7 +85,7 @@ func (n pictureBuilder) listInMotion(matter meeting.Matter, words string) (lead 
 // has those who withdrew, and a closed list has the rule.
 func (n pictureBuilder) nominationsPicture(t *meeting.Title) Picture {
 	if n.M.Vacancy(t) != nil {
-		return Picture{State: "nominees", Heading: t.Name, Sentence: text.Capitalise(n.T(text.NobodyStood))}
+		return Picture{State: "nominees", Heading: t.Name, Sentence: text.Capitalise(n.T(text.NobodyStood.Label))}
 	}
 	p := n.candidatesPicture(t.Name, n.M.Candidates(t), seatsOf(t.Rule.Rule))
 	p.Label = n.T(text.RoomCandidatesFor)

@@ -17,7 +17,9 @@ import (
 func drawnRows(t *testing.T, storage display.Storage) []string {
 	t.Helper()
 	d := openDesk(newMeeting(t, meeting.ItemBegun{Item: "roof"}), nil)
-	facts := display.Facts{Now: eventTime, Storage: storage, NextStep: ui.Action{Name: lang.Same("Mend the roof")}}
+	facts := display.Facts{
+		Now: eventTime, Storage: storage, NextStep: ui.Action{Command: text.AdHoc(lang.Same("Mend the roof"))},
+	}
 	screen := display.Display{
 		Terminal: &d.Terminal, Screens: d.Workspace, Room: d.Room, Dialogs: d.Dialogs, Status: d.Status,
 		Secrets:   &secrecy.Guard{Screens: d.Workspace, Room: d.Room, Line: noLine},

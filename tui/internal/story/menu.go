@@ -22,10 +22,10 @@ type menuUser struct {
 
 // ChooseFromMenu runs the named command from the menu of app. It searches only if no group lists
 // the command. It sends its keys to press.
-func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), command lang.Text) {
+func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), command *text.Command) {
 	t.Helper()
 	press("f2")
-	name, menu := text.Capitalise(app.Controls().Frame().T(command)), app.Controls().Menu()
+	name, menu := text.Capitalise(app.Controls().Frame().T(command.Label)), app.Controls().Menu()
 	i := slices.IndexFunc(menu, func(e tui.MenuEntry) bool { return e.Name == name })
 	if i < 0 {
 		t.Fatalf("the menu has no %q", name)
@@ -73,7 +73,7 @@ func (s *Story) menuUser() menuUser {
 }
 
 // Choose runs the named command from the menu; see [ChooseFromMenu].
-func (s *Story) Choose(command lang.Text) *Story {
+func (s *Story) Choose(command *text.Command) *Story {
 	s.T.Helper()
 	ChooseFromMenu(s.T, s.App, s.menuUser().press, command)
 	return s

@@ -28,6 +28,6 @@ func (s *Story) Declare() *Story {
 // FinishItem finishes the running item, which must be selected on the agenda screen.
 func (s *Story) FinishItem() *Story {
 	s.T.Helper()
-	s.Find(s.App.Controls().Frame().T(text.ItemFinish))
+	s.Find(s.App.Controls().Frame().T(text.ItemFinish.Label))
 	return s
 }

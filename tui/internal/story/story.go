@@ -310,7 +310,7 @@ func (s *Story) WantRow(label string, parts ...string) {
 // window is 80 by 24 cells afterwards.
 func (s *Story) MinutesText() string {
 	s.T.Helper()
-	s.Find(text.ScreenGo.With(text.MinutesName)[lang.Vietnamese])
+	s.Find(text.ScreenGo.Label.With(text.MinutesName)[lang.Vietnamese])
 	s.Resize(109, 250) // narrow enough for a single column
 	minutes := s.ScreenAsProse()
 	s.Resize(80, 24)

@@ -13,18 +13,53 @@ import (
 
 // Texts of the agenda screen.
 var (
-	AgendaName  = lang.Text{"Chương trình", "Agenda"}
-	ItemBegin   = lang.Text{"bắt đầu mục", "start item"}
-	MeetingOpen = lang.Text{"khai mạc", "open the meeting"}
-	OpenEarly   = lang.Text{
+	AgendaName = lang.Text{"Chương trình", "Agenda"}
+	ItemBegin  = &Command{
+		Label:    lang.Text{"bắt đầu mục", "start item"},
+		Short:    lang.Text{"bắt đầu", "start"},
+		Synonyms: lang.Text{"mở mục", "start"},
+	}
+	MeetingOpen = &Command{
+		Label:    lang.Text{"khai mạc", "open the meeting"},
+		Short:    lang.Text{"khai mạc", "open meeting"},
+		Synonyms: lang.Text{"bắt đầu họp, vào họp", "start, begin, call to order"},
+	}
+	OpenEarly = lang.Text{
 		"Hội nghị dự kiến vào %s. Khai mạc ngay bây giờ?", "The meeting is scheduled for %s. Open it now?",
 	}
-	ItemFinish    = lang.Text{"kết thúc mục", "finish item"}
-	ItemNote      = lang.Text{"ghi diễn biến", "write minutes"}
-	ItemInsert    = lang.Text{"chèn mục", "insert item"}
-	ItemEdit      = lang.Text{"sửa mục", "edit item"}
-	MoveUp        = lang.Text{"chuyển lên", "move up"}
-	MoveDown      = lang.Text{"chuyển xuống", "move down"}
+	ItemFinish = &Command{
+		Label:    lang.Text{"kết thúc mục", "finish item"},
+		Short:    lang.Text{"xong", "finish"},
+		Synonyms: lang.Text{"xong mục, hết mục", "end, done, complete"},
+	}
+	ItemNote = &Command{
+		Label: lang.Text{"ghi diễn biến", "write minutes"},
+		Synonyms: lang.Text{
+			"ghi chép, ghi chú, gõ biên bản, sửa biên bản, viết lại, sửa lời, soạn thảo, " +
+				"quay lại soạn biên bản, ghi nội dung",
+			"add a note, notes, type, text, point of order, edit the minutes, reword, wording, typo, editor, " +
+				"return to the minutes editor, note what is said",
+		},
+		IsEveryday: true,
+	}
+	ItemInsert = &Command{
+		Label: lang.Text{"chèn mục", "insert item"},
+		Short: lang.Text{"thêm", "add"},
+		Synonyms: lang.Text{
+			"thêm mục, thêm nội dung, bổ sung chương trình, phát sinh",
+			"add an agenda item, new item, topic, any other business",
+		},
+		IsEveryday: true,
+	}
+	ItemEdit = lang.Text{"sửa mục", "edit item"}
+	MoveUp   = &Command{
+		Label: lang.Text{"chuyển lên", "move up"},
+		Short: lang.Text{"lên", "up"},
+	}
+	MoveDown = &Command{
+		Label: lang.Text{"chuyển xuống", "move down"},
+		Short: lang.Text{"xuống", "down"},
+	}
 	Note          = lang.Text{"Diễn biến", "Note"}
 	NoteSaved     = lang.Text{"có ghi chép", "has notes"}
 	ForTheMinutes = lang.Text{"Ghi vào biên bản", "For the minutes"}
@@ -168,9 +203,12 @@ var (
 
 // Texts for the levels, labels and numbers of agenda items.
 var (
-	ItemIndent     = lang.Text{"lùi thành mục con", "indent item"}
-	ItemOutdent    = lang.Text{"đưa lên cấp trên", "outdent item"}
-	SubItemAdd     = lang.Text{"thêm mục con", "add sub-item"}
+	ItemIndent  = &Command{Label: lang.Text{"lùi thành mục con", "indent item"}}
+	ItemOutdent = &Command{Label: lang.Text{"đưa lên cấp trên", "outdent item"}}
+	SubItemAdd  = &Command{
+		Label:    lang.Text{"thêm mục con", "add sub-item"},
+		Synonyms: lang.Text{"cấp, tiểu mục", "outline, level, subitem"},
+	}
 	NumberingOff   = lang.Text{"tắt", "off"}
 	NumberingLabel = lang.Text{"Đánh số tự động", "Automatic numbers"}
 	OwnLabels      = lang.Text{"Ký hiệu tự đặt", "Your own labels"}
@@ -189,7 +227,7 @@ var (
 // Texts for leaving an item out of the minutes.
 var (
 	ItemLeaveOut       = lang.Text{"bỏ mục khỏi biên bản", "leave item out"}
-	ItemPutBack        = lang.Text{"đưa mục lại vào biên bản", "put item back"}
+	ItemPutBack        = &Command{Label: lang.Text{"đưa mục lại vào biên bản", "put item back"}}
 	ItemLeftOut        = lang.Text{"Đã bỏ khỏi biên bản.", "Left out of the minutes."}
 	ItemLeaveOutTitle  = lang.Text{"Bỏ mục khỏi biên bản?", "Leave this item out of the minutes?"}
 	ItemLeaveOutEffect = lang.Text{
@@ -207,7 +245,10 @@ var (
 // Texts for adding something to an earlier agenda item that was not recorded at
 // the time.
 var (
-	LateSpeechAdd  = lang.Text{"ghi bổ sung phát biểu", "add a forgotten speech"}
+	LateSpeechAdd = &Command{
+		Label:    lang.Text{"ghi bổ sung phát biểu", "add a forgotten speech"},
+		Synonyms: lang.Text{"quên, tham luận", "speaker, late, earlier, missed"},
+	}
 	LateSpeechItem = lang.Text{"Phát biểu ở mục nào?", "Under which item was the speech made?"}
 	LateSpeechWho  = lang.Text{"Ai đã phát biểu?", "Who spoke?"}
 	UnderItem      = lang.Text{"Thuộc mục", "Under item"}

@@ -16,13 +16,22 @@ var (
 	DuePlaceVote  = lang.Text{"Chọn mục cho: %s", "Choose an item for: %s"}
 	DueResumeItem = lang.Text{"Trở lại mục “%s”: %s", "Return to “%s”: %s"}
 
-	BusinessAdd     = lang.Text{"thêm việc vào mục", "add business to the item"}
+	BusinessAdd = &Command{
+		Label: lang.Text{"thêm việc vào mục", "add business to the item"},
+		Synonyms: lang.Text{
+			"thêm dòng biểu quyết vào mục, ghi các nội dung bầu của mục",
+			"plan a motion under the item, list the item's elections",
+		},
+		Parts: []Part{
+			part("ghi sẵn nội dung biểu quyết, soạn trước", "add a motion for later, submit, table", LaterMotionOption),
+		},
+	}
 	BusinessAddAsk  = lang.Text{"Thêm việc gì vào mục “%s”?", "What else happens under “%s”?"}
 	BusinessAddHint = lang.Text{
 		"Muốn thêm bỏ phiếu hay việc khác vào mục đang chọn, nhấn F2.",
 		"To add a vote or other business to the selected item instead, press F2.",
 	}
-	BusinessMove      = lang.Text{"chọn mục", "choose its item"}
+	BusinessMove      = &Command{Label: lang.Text{"chọn mục", "choose its item"}}
 	BusinessMoveAsk   = lang.Text{"%s · thuộc mục nào?", "%s · under which item?"}
 	BusinessMovedFrom = lang.Text{"đang ở mục %s", "now under %s"}
 
@@ -95,8 +104,8 @@ var (
 	MotionRowNotPrinted = lang.Text{"Chỉ in khi đã đưa ra biểu quyết.", "It is printed only once it has been put."}
 
 	RowElectionsEdit = lang.Text{"ghi các nội dung bầu của mục", "list the item's elections"}
-	RowMotion        = lang.Text{"biểu quyết", "motion"}
-	RowElection      = lang.Text{"bầu cử", "election"}
+	RowMotion        = &Command{Label: lang.Text{"biểu quyết", "motion"}}
+	RowElection      = &Command{Label: lang.Text{"bầu cử", "election"}}
 	RowDrop          = lang.Text{"bỏ dòng", "remove row"}
 	RowChange        = lang.Text{"sửa dòng", "edit row"}
 
@@ -177,12 +186,20 @@ func FormatSeats(s lang.Speaker, seats int) string {
 
 // Texts of the command that skips or postpones.
 var (
-	SkipOrPostpone = lang.Text{"bỏ qua hoặc hoãn", "skip or postpone"}
-	SkipStep       = lang.Text{"Bỏ qua bước này: %s", "Skip this step: %s"}
-	SkipItem       = lang.Text{"Bỏ qua mục: %s", "Skip the item: %s"}
-	PostponeItem   = lang.Text{"Hoãn mục: %s", "Postpone the item: %s"}
-	RemoveItem     = lang.Text{"Xóa mục: %s", "Remove the item: %s"}
-	NothingToSkip  = lang.Text{
+	SkipOrPostpone = &Command{
+		Label: lang.Text{"bỏ qua hoặc hoãn", "skip or postpone"},
+		Synonyms: lang.Text{
+			"bỏ qua mục, bỏ qua bước này, hoãn mục, hoãn bầu cử, không làm mục này, để lần sau, bỏ nội dung, " +
+				"đi tiếp, lùi, chưa bầu, công bố sau",
+			"skip item, skip this step, postpone an election, postponed, defer, table, tabled, put off, " +
+				"drop, pass over, omit, leave out this item, move on, no vote, announce later",
+		},
+	}
+	SkipStep      = lang.Text{"Bỏ qua bước này: %s", "Skip this step: %s"}
+	SkipItem      = lang.Text{"Bỏ qua mục: %s", "Skip the item: %s"}
+	PostponeItem  = lang.Text{"Hoãn mục: %s", "Postpone the item: %s"}
+	RemoveItem    = lang.Text{"Xóa mục: %s", "Remove the item: %s"}
+	NothingToSkip = lang.Text{
 		"Không có gì để bỏ qua. Hãy chọn một mục chưa kết thúc.",
 		"There is nothing to skip. Select an item that has not ended.",
 	}

@@ -7,12 +7,18 @@ import (
 
 // Texts of the search across all meetings.
 var (
-	SearchName       = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
+	SearchName = &Command{
+		Label: lang.Text{"tìm trong mọi hội nghị", "search all meetings"},
+		Synonyms: lang.Text{
+			"tìm kiếm, tra cứu, biên bản cũ, trước đây",
+			"find, look up, old, past, previous, earlier",
+		},
+	}
 	SearchUnread     = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
 	SearchPrompt     = lang.Text{"Gõ để tìm", "Type to search"}
 	SearchNone       = lang.Text{"Không thấy", "No match"}
-	SearchClear      = lang.Text{"thôi tìm", "clear the search"}
-	SearchClosed     = lang.Text{"tìm cả trong phần họp kín", "search confidential items too"}
+	SearchClear      = &Command{Label: lang.Text{"thôi tìm", "clear the search"}}
+	SearchClosed     = &Command{Label: lang.Text{"tìm cả trong phần họp kín", "search confidential items too"}}
 	SearchClosedOn   = lang.Text{"Có cả phần họp kín", "With confidential items"}
 	SearchClosedSeen = lang.Text{
 		"Phòng họp có thể đang thấy màn hình này. Hãy tắt máy chiếu trước.",
@@ -71,7 +77,11 @@ var (
 
 // Texts for deleting a meeting.
 var (
-	DeleteName     = lang.Text{"xóa hội nghị", "delete the meeting"}
+	DeleteName = &Command{
+		Label:      lang.Text{"xóa hội nghị", "delete the meeting"},
+		Synonyms:   lang.Text{"hủy cuộc họp, bỏ", "remove, erase, discard, get rid of"},
+		IsSweeping: true,
+	}
 	DeleteState    = lang.Text{"Năm %d, %s.", "%d, %s."}
 	MeetingReading = lang.Text{"đang đọc hội nghị…", "reading the meeting…"}
 	DeleteEvents   = lang.Text{"%d việc đã ghi", "%d event(s)"}
@@ -138,14 +148,17 @@ var (
 	BookNoHistory   = lang.Text{"Chưa dự lần họp nào.", "Nothing is recorded yet."}
 	BookAll         = lang.Text{"Mọi tổ chức", "All organisations"}
 	BookUnnamed     = lang.Text{"Chưa ghi tổ chức", "No organisation"}
-	BookSwitch      = lang.Text{"chọn tổ chức khác", "switch organisation"}
-	BookNextPane    = lang.Text{"ô kế", "next pane"}
-	BookPlanned     = lang.Text{"sắp họp", "planned"}
-	BookStartsIn    = lang.Text{"sau %s", "in %s"}
-	BookSigned      = lang.Text{"đã ký", "signed"}
-	BookDraft       = lang.Text{"dự thảo", "draft"}
-	BookUnread      = lang.Text{"! %d bị lỗi", "! %d unreadable"}
-	BookDamaged     = lang.Text{
+	BookSwitch      = &Command{Label: lang.Text{"chọn tổ chức khác", "switch organisation"}}
+	BookNextPane    = &Command{
+		Label:    lang.Text{"ô kế", "next pane"},
+		Synonyms: lang.Text{"danh sách khác", "next list"},
+	}
+	BookPlanned  = lang.Text{"sắp họp", "planned"}
+	BookStartsIn = lang.Text{"sau %s", "in %s"}
+	BookSigned   = lang.Text{"đã ký", "signed"}
+	BookDraft    = lang.Text{"dự thảo", "draft"}
+	BookUnread   = lang.Text{"! %d bị lỗi", "! %d unreadable"}
+	BookDamaged  = lang.Text{
 		"Không đọc được cuộc họp này, nên các ô khác thiếu nội dung của nó. Muốn biết nguyên nhân, hãy nhấn Enter.",
 		"This meeting cannot be read, so the other panes leave it out. To see why, press Enter.",
 	}
@@ -181,7 +194,7 @@ var (
 
 // Texts of the tables of a minute book.
 var (
-	BookExport     = lang.Text{"xuất sổ", "export"}
+	BookExport     = &Command{Label: lang.Text{"xuất sổ", "export"}}
 	BookTables     = lang.Text{"Bảng nhiệm vụ, quyết định, điểm danh: %s", "Actions, decisions and attendance: %s"}
 	BookFile       = lang.Text{"so-theo-doi", "minute-book"}
 	BookHeading    = lang.Text{"SỔ THEO DÕI", "Minute book"}
@@ -237,10 +250,5 @@ var (
 	StartSaves = lang.Text{
 		"Gõ đến đâu, thuky lưu đến đó và tự điền các ô bên trái. Biên bản xuất ra Word hoặc PDF.",
 		"thuky saves as you go, and fills the lists on the left. Send the minutes as a Word file or a PDF.",
-	}
-	// StartLabels holds the label in the list of each way to start that has its own.
-	StartLabels = map[lang.Text]lang.Text{
-		HomeAdd:  {"Lập hội nghị mới", "New meeting, such as an AGM"},
-		HomeDemo: {"Xem bản minh họa", "Try the demo"},
 	}
 )

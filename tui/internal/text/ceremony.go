@@ -9,10 +9,15 @@ var (
 
 // Texts about what is prepared for the ceremony.
 var (
-	HeadsPrepare       = lang.Text{"chuẩn bị trước Trưởng, Phó năm sau", "prepare next year's leaders"}
-	HeadsAsPrepared    = lang.Text{"Công bố như đã chuẩn bị", "Announce as prepared"}
-	HeadsChangeFirst   = lang.Text{"Sửa trước khi công bố", "Edit before announcing"}
-	DirectionsPrepare  = lang.Text{"chuẩn bị trước ý kiến chỉ đạo", "prepare the actions"}
+	HeadsPrepare = &Command{
+		Label: lang.Text{"chuẩn bị trước Trưởng, Phó năm sau", "prepare next year's leaders"},
+	}
+	HeadsAsPrepared   = lang.Text{"Công bố như đã chuẩn bị", "Announce as prepared"}
+	HeadsChangeFirst  = lang.Text{"Sửa trước khi công bố", "Edit before announcing"}
+	DirectionsPrepare = &Command{
+		Label:    lang.Text{"chuẩn bị trước ý kiến chỉ đạo", "prepare the actions"},
+		Synonyms: lang.Text{"chỉ đạo", "prepare the directions"},
+	}
 	DueDirectionsReady = lang.Text{"Ghi %d ý kiến chỉ đạo đã chuẩn bị", "Record %d prepared action(s)"}
 	DirectionsLabel    = lang.Text{"Các ý kiến", "Actions"}
 	DirectionsHint     = lang.Text{"Mỗi ý kiến một dòng.", "Type one on each line."}

@@ -9,8 +9,8 @@ var (
 	PrepareMissing = lang.Text{"còn %d việc", "%d to do"}
 	PrepareReady   = lang.Text{"đã đủ", "nothing missing"}
 	PrepareSamples = lang.Text{"%d việc còn theo mẫu", "%d row(s) still the default"}
-	PrepareAdd     = lang.Text{"thêm nữa", "add another"}
-	PrepareReturn  = lang.Text{"Về danh sách chuẩn bị", "Back to the checklist"}
+	PrepareAdd     = &Command{Label: lang.Text{"thêm nữa", "add another"}}
+	PrepareReturn  = &Command{Label: lang.Text{"Về danh sách chuẩn bị", "Back to the checklist"}}
 	DueMembers     = lang.Text{"Ghi danh sách đơn vị", "Add the members"}
 	DueGuests      = lang.Text{"Ghi khách mời", "Add the guests"}
 )

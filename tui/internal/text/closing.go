@@ -14,7 +14,10 @@ var (
 		"Khi biên bản chưa ký, bạn vẫn sửa được chỗ ghi sai hoặc mở lại Hội nghị.",
 		"Until the minutes are signed, you can correct any entry or reopen the meeting.",
 	}
-	SignName = lang.Text{"xác nhận biên bản đã ký", "mark the minutes as signed"}
+	SignName = &Command{
+		Label:    lang.Text{"xác nhận biên bản đã ký", "mark the minutes as signed"},
+		Synonyms: lang.Text{"ký biên bản, khóa, chốt biên bản", "sign, finalise, lock, approve"},
+	}
 	SignLine = lang.Text{
 		"Sau khi ký, mọi sửa đổi là đính chính, có lý do ghi trên biên bản.",
 		"After signing, any change is recorded in the minutes as a correction, with a reason.",
@@ -24,8 +27,14 @@ var (
 		"Biên bản trở lại là dự thảo và sửa được như trước. Đã ký trên giấy thì nhấn Esc.",
 		"The minutes become a draft that you can edit again. If the printed copy is signed, press Esc.",
 	}
-	UnsignYes     = lang.Text{"ghi là chưa ký", "mark as unsigned"}
-	HandOverName  = lang.Text{"bàn giao cho người kế nhiệm", "hand over to your successor"}
+	UnsignYes    = lang.Text{"ghi là chưa ký", "mark as unsigned"}
+	HandOverName = &Command{
+		Label: lang.Text{"bàn giao cho người kế nhiệm", "hand over to your successor"},
+		Synonyms: lang.Text{
+			"bàn giao cho thư ký sau, bàn giao cả sổ biên bản, người kế nhiệm",
+			"handover, hand over to the next secretary, hand over the whole minute book, successor",
+		},
+	}
 	HandedOver    = lang.Text{"Tệp bàn giao", "Handover file"}
 	HandedOverHow = lang.Text{
 		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, nhiệm vụ chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Mở tệp”.",
@@ -101,7 +110,10 @@ var (
 
 // Texts about the choice between concise minutes and the full record.
 var (
-	MinutesStyleName  = lang.Text{"chọn biên bản gọn hay đầy đủ", "choose concise minutes or the full record"}
+	MinutesStyleName = &Command{
+		Label:    lang.Text{"chọn biên bản gọn hay đầy đủ", "choose concise minutes or the full record"},
+		Synonyms: lang.Text{"ngắn gọn, chi tiết", "short, brief, detailed, style"},
+	}
 	MinutesStyleLabel = lang.Text{"Biên bản", "Minutes"}
 	MinutesStyleHint  = lang.Text{
 		"Phần bạn gõ được giữ nguyên. F7 luôn xuất được bản đầy đủ.",
@@ -128,12 +140,22 @@ var (
 // Texts about who chairs the meeting, and about the absentees and attachments
 // that the minutes list.
 var (
-	ChairHand = lang.Text{"chuyển quyền điều hành", "hand over the chair"}
+	ChairHand = &Command{
+		Label:    lang.Text{"chuyển quyền điều hành", "hand over the chair"},
+		Synonyms: lang.Text{"đổi chủ trì, chủ tọa", "preside, take the chair, vacate"},
+	}
 	ChairWho  = lang.Text{"Người điều hành", "New chair"}
 	ChairHint = lang.Text{
 		"Kể từ bây giờ. Người ký biên bản không đổi.", "Takes effect now. The same person still signs the minutes.",
 	}
-	AttachedName    = lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"}
+	AttachedName = &Command{
+		Label:    lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"},
+		Synonyms: lang.Text{"phụ lục, đính kèm", "attachment, annex, appendix"},
+		Parts: []Part{
+			part("ghi biên bản, danh sách kiểm phiếu là tài liệu kèm theo", "attach the tellers' reports and lists",
+				ReportsField),
+		},
+	}
 	Attached        = lang.Text{"Tài liệu kèm theo", "Attachments, one per line"}
 	ReportsLabel    = lang.Text{"Biên bản kiểm phiếu, danh sách", "Tellers' reports and lists"}
 	ReportsAttached = lang.Text{"có kèm theo", "attached"}

@@ -8,11 +8,21 @@ import (
 // The commands and the form for a confidential agenda item.
 var (
 	ClosedSessionName = lang.Text{"họp kín", "confidential item"}
-	ConfidentialName  = lang.Text{"họp kín nội dung này", "make this item confidential"}
-	ConfidentialEdit  = lang.Text{
-		"họp kín: lý do, kết quả công bố", "confidential item: reason, reported outcome",
+	ConfidentialName  = &Command{
+		Label: lang.Text{"họp kín nội dung này", "make this item confidential"},
+		Synonyms: lang.Text{
+			"bí mật, nội bộ, không công khai, giấu, ẩn",
+			"closed session, private, in camera, executive session, exempt, exclude, keep secret, hide, " +
+				"sensitive",
+		},
 	}
-	ConfidentialEnd     = lang.Text{"công khai lại nội dung họp kín", "make the confidential item public again"}
+	ConfidentialEdit = &Command{
+		Label:    lang.Text{"họp kín: lý do, kết quả công bố", "confidential item: reason, reported outcome"},
+		Synonyms: lang.Text{"bí mật, nội bộ", "closed session, private, in camera, executive session"},
+	}
+	ConfidentialEnd = &Command{
+		Label: lang.Text{"công khai lại nội dung họp kín", "make the confidential item public again"},
+	}
 	ConfidentialEndAsk  = lang.Text{"Công khai “%s”?", "Make “%s” public?"}
 	ConfidentialEndLine = lang.Text{
 		"Mọi điều ghi trong nội dung này sẽ có trong biên bản, các văn bản khác và màn hình phòng họp.",

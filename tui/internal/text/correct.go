@@ -12,10 +12,27 @@ import (
 
 // The commands that correct earlier entries.
 var (
-	CorrectThis    = lang.Text{"sửa chỗ ghi sai", "correct this"}
-	ReopenMeeting  = lang.Text{"mở lại Hội nghị", "reopen the meeting"}
-	ClearRehearsal = lang.Text{"xóa phần tập dượt", "clear a rehearsal"}
-	ClockWasWrong  = lang.Text{"đồng hồ máy bị sai", "the clock was wrong"}
+	CorrectThis = &Command{
+		Label: lang.Text{"sửa chỗ ghi sai", "correct this"},
+		Synonyms: lang.Text{
+			"nhập nhầm, ghi nhầm, gõ sai, sửa số liệu, sửa phiếu, sửa đề cử, sửa kết quả, quên, gạch bỏ, " +
+				"sửa biểu quyết, sai thể lệ, sai chỉ tiêu",
+			"mistake, wrong, fix, typo, error, correct the count, correct the nomination, forgot, strike",
+		},
+	}
+	ReopenMeeting = &Command{
+		Label:    lang.Text{"mở lại Hội nghị", "reopen the meeting"},
+		Synonyms: lang.Text{"họp tiếp, bế mạc nhầm", "resume, continue, closed too early"},
+	}
+	ClearRehearsal = &Command{
+		Label:      lang.Text{"xóa phần tập dượt", "clear a rehearsal"},
+		Synonyms:   lang.Text{"tập thử, chạy thử, làm lại từ đầu, dữ liệu thử", "reset after practice, start over"},
+		IsSweeping: true,
+	}
+	ClockWasWrong = &Command{
+		Label:    lang.Text{"đồng hồ máy bị sai", "the clock was wrong"},
+		Synonyms: lang.Text{"sai giờ, sai ngày, múi giờ", "wrong date, shift times"},
+	}
 
 	MeetingReopened = lang.Text{"Hội nghị đã được mở lại.", "The meeting is open again."}
 	CorrectOffer    = lang.Text{"Nếu nhầm: F2 › Sửa chỗ ghi sai.", "For a mistake, see F2 › Correct this."}
@@ -128,8 +145,8 @@ var (
 	Correcting       = lang.Text{"Đang sửa", "Correcting"}
 	CorrectingAt     = lang.Text{"Chưa lưu. Đây là Hội nghị vào lúc: %s", "Not saved yet. This is the meeting at: %s"}
 	CorrectingAtPlan = lang.Text{"chuẩn bị", "its preparation"}
-	CorrectingReview = lang.Text{"xem trước và lưu chỗ sửa", "review and save the correction"}
-	CorrectingCancel = lang.Text{"thôi không sửa", "discard the correction"}
+	CorrectingReview = &Command{Label: lang.Text{"xem trước và lưu chỗ sửa", "review and save the correction"}}
+	CorrectingCancel = &Command{Label: lang.Text{"thôi không sửa", "discard the correction"}}
 	CorrectingGoOn   = lang.Text{"sửa tiếp", "keep correcting"}
 	CorrectingLoses  = lang.Text{"Những chỗ vừa sửa sẽ không được lưu.", "Your changes will not be saved."}
 	CorrectingBlocks = lang.Text{
@@ -247,8 +264,12 @@ var (
 
 // Texts for the meeting's own changes to a vote.
 var (
-	TotalsChoose    = lang.Text{"chỉ nhập số tổng của Tổ kiểm phiếu", "enter only the tellers' totals"}
-	NextRoundChoose = lang.Text{"chọn danh sách cho lần tiếp theo", "choose who stands in the next round"}
+	TotalsChoose = &Command{
+		Label: lang.Text{"chỉ nhập số tổng của Tổ kiểm phiếu", "enter only the tellers' totals"},
+	}
+	NextRoundChoose = &Command{
+		Label: lang.Text{"chọn danh sách cho lần tiếp theo", "choose who stands in the next round"},
+	}
 )
 
 // SummariseRevision names the types of entry that the correction b of m changed. It quotes

@@ -11,24 +11,42 @@ var (
 	DecisionsSection  = lang.Text{"Quyết định", "Decisions"}
 	PledgeSection     = lang.Text{"Giao ước thi đua", "Pledge"}
 	DirectivesSection = lang.Text{"Ý kiến chỉ đạo", "Actions"}
-	DecisionAdd       = lang.Text{"thêm quyết định", "add decision"}
-	DecisionEdit      = lang.Text{"sửa lời văn quyết định", "reword decision"}
-	DecisionStrike    = lang.Text{"bỏ quyết định", "strike out decision"}
-	DecisionText      = lang.Text{"Nội dung", "Text"}
-	DecisionsPlanned  = lang.Text{
+	DecisionAdd       = &Command{
+		Label: lang.Text{"thêm quyết định", "add decision"},
+		Short: lang.Text{"thêm", "add"},
+		Synonyms: lang.Text{
+			"quên, không biểu quyết, kết luận, nghị quyết, thống nhất",
+			"add resolution, without a vote, forgotten, agreed, resolved, conclusion",
+		},
+		IsEveryday: true,
+	}
+	DecisionEdit     = lang.Text{"sửa lời văn quyết định", "reword decision"}
+	DecisionStrike   = lang.Text{"bỏ quyết định", "strike out decision"}
+	DecisionText     = lang.Text{"Nội dung", "Text"}
+	DecisionsPlanned = lang.Text{
 		"Quyết định được ghi sau khi khai mạc.", "You can record decisions once the meeting has opened.",
 	}
 	DecisionsNone = lang.Text{
 		"Chưa có quyết định nào. Kết quả đã công bố sẽ tự hiện ở đây.",
 		"No decisions yet. Declared results appear here automatically.",
 	}
-	ActionAssign     = lang.Text{"giao việc", "assign"}
-	ActionHelpers    = lang.Text{"Phối hợp", "Assisted by"}
-	OptionalHint     = lang.Text{"Không bắt buộc.", "Optional."}
-	StruckBecause    = lang.Text{"(đã bỏ: %s)", "(struck out: %s)"}
-	StruckAgain      = lang.Text{"(đã công bố lại)", "(announced again)"}
-	HeadsAnnounce    = lang.Text{"công bố Trưởng, Phó năm sau", "announce next year's leaders"}
-	HeadsNow         = lang.Text{"Trưởng, Phó năm nay", "this year's leaders"}
+	ActionAssign = &Command{
+		Label:     lang.Text{"giao việc", "assign"},
+		Synonyms:  lang.Text{"sửa người làm, thời hạn", "change owner or due date"},
+		TaughtKey: "ctrl+d",
+	}
+	ActionHelpers = lang.Text{"Phối hợp", "Assisted by"}
+	OptionalHint  = lang.Text{"Không bắt buộc.", "Optional."}
+	StruckBecause = lang.Text{"(đã bỏ: %s)", "(struck out: %s)"}
+	StruckAgain   = lang.Text{"(đã công bố lại)", "(announced again)"}
+	HeadsAnnounce = &Command{
+		Label:    lang.Text{"công bố Trưởng, Phó năm sau", "announce next year's leaders"},
+		Synonyms: lang.Text{"cụm trưởng, khối trưởng", "heads, deputy"},
+	}
+	HeadsNow = &Command{
+		Label: lang.Text{"Trưởng, Phó năm nay", "this year's leaders"},
+		Short: lang.Text{"Trưởng, Phó", "leaders"},
+	}
 	HeadOf           = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
 	HeadsYear        = lang.Text{"Năm", "Year"}
 	TermHonorific    = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
@@ -38,24 +56,50 @@ var (
 		"Không có Quyết định thì để trống cả số, ngày và người ký.",
 		"If there is no letter, leave its number, date and signer empty.",
 	}
-	LetterDate         = lang.Text{"Ngày Quyết định", "Letter date"}
-	LetterDateHint     = lang.Text{"Ví dụ %s.", "Such as %s."}
-	LetterSigner       = lang.Text{"Người ký", "Signed by"}
-	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "enter the pledge text"}
-	PledgeSign         = lang.Text{"ký giao ước", "mark the pledge as signed"}
-	PledgeUnsign       = lang.Text{"bỏ đánh dấu ký", "mark the pledge as unsigned"}
-	PledgeRest         = lang.Text{"còn lại đều ký", "mark all others as signed"}
-	PledgeCount        = lang.Text{"Đã ký: %d/%d đơn vị", "Signed: %d of %d members"}
-	PledgeNot          = lang.Text{"chưa ký", "not signed"}
-	PledgeDone         = lang.Text{"đã ký", "signed"}
-	PledgeBy           = lang.Text{"Người ký", "Signed by"}
-	DirectiveAdd       = lang.Text{"thêm ý kiến chỉ đạo, cam kết", "add action"}
-	ActionsOpen        = lang.Text{"Còn mở %d / %d việc", "%d of %d open"}
-	ActionsUnowned     = lang.Text{"%d việc chưa rõ ai làm", "%d with no owner"}
-	ActionsUndated     = lang.Text{"%d việc chưa có hạn", "%d with no due date"}
-	DirectiveEdit      = lang.Text{"sửa nhiệm vụ", "edit action"}
-	DirectiveFinish    = lang.Text{"ghi đã làm xong", "mark as done"}
-	DirectiveReopen    = lang.Text{"ghi chưa xong", "mark as not done"}
+	LetterDate     = lang.Text{"Ngày Quyết định", "Letter date"}
+	LetterDateHint = lang.Text{"Ví dụ %s.", "Such as %s."}
+	LetterSigner   = lang.Text{"Người ký", "Signed by"}
+	PledgeWrite    = &Command{Label: lang.Text{"giao ước: nhập nội dung", "enter the pledge text"}}
+	PledgeSign     = &Command{
+		Label:     lang.Text{"ký giao ước", "mark the pledge as signed"},
+		Short:     lang.Text{"đã ký", "signed"},
+		TaughtKey: "space",
+	}
+	PledgeUnsign = &Command{
+		Label:     lang.Text{"bỏ đánh dấu ký", "mark the pledge as unsigned"},
+		Short:     lang.Text{"bỏ dấu ký", "unsign"},
+		TaughtKey: "space",
+	}
+	PledgeRest   = &Command{Label: lang.Text{"còn lại đều ký", "mark all others as signed"}}
+	PledgeCount  = lang.Text{"Đã ký: %d/%d đơn vị", "Signed: %d of %d members"}
+	PledgeNot    = lang.Text{"chưa ký", "not signed"}
+	PledgeDone   = lang.Text{"đã ký", "signed"}
+	PledgeBy     = lang.Text{"Người ký", "Signed by"}
+	DirectiveAdd = &Command{
+		Label: lang.Text{"thêm ý kiến chỉ đạo, cam kết", "add action"},
+		Short: lang.Text{"nhiệm vụ", "action"},
+		Synonyms: lang.Text{
+			"giao việc, quên, nhiệm vụ, phân công, thời hạn, giao việc ở mục này",
+			"task, to do, owner, forgotten, assign, job, deadline, follow-up, add an action here",
+		},
+		IsEveryday: true,
+		TaughtKey:  "ctrl+d",
+	}
+	ActionsOpen     = lang.Text{"Còn mở %d / %d việc", "%d of %d open"}
+	ActionsUnowned  = lang.Text{"%d việc chưa rõ ai làm", "%d with no owner"}
+	ActionsUndated  = lang.Text{"%d việc chưa có hạn", "%d with no due date"}
+	DirectiveEdit   = lang.Text{"sửa nhiệm vụ", "edit action"}
+	DirectiveFinish = &Command{
+		Label:     lang.Text{"ghi đã làm xong", "mark as done"},
+		Short:     lang.Text{"đã xong", "done"},
+		Synonyms:  lang.Text{"hoàn thành nhiệm vụ", "complete task, finish action, tick"},
+		TaughtKey: "space",
+	}
+	DirectiveReopen = &Command{
+		Label:     lang.Text{"ghi chưa xong", "mark as not done"},
+		Short:     lang.Text{"chưa xong", "not done"},
+		TaughtKey: "space",
+	}
 	DirectiveText      = lang.Text{"Nội dung", "Action"}
 	DirectiveTextHint  = lang.Text{"Với cơ quan khác viết “Đề nghị”, không viết “Giao”.", "What needs to be done."}
 	DirectiveOwner     = lang.Text{"Người làm", "Owner"}
@@ -81,7 +125,22 @@ var (
 	MinutesDraft = lang.Text{"DỰ THẢO", "DRAFT"}
 	MinutesFinal = lang.Text{"CHÍNH THỨC", "FINAL"}
 	LinesOf      = lang.Text{"dòng %d–%d/%d", "lines %d–%d of %d"}
-	ExportName   = lang.Text{"xuất văn bản", "export documents"}
+	ExportName   = &Command{
+		Label: lang.Text{"xuất văn bản", "export documents"},
+		Synonyms: lang.Text{
+			"in, pdf, word, excel, markdown, lưu thành tệp, in biên bản, xuất biên bản, tải về, gửi, " +
+				"giấy mời, tờ trình",
+			"print, pdf, word, excel, markdown, save, papers, print the minutes, export the minutes, " +
+				"print documents, docx, download, send, email, share, print minutes",
+		},
+		Parts: []Part{
+			part("xuất chương trình để gửi, gửi chương trình, gửi giấy mời",
+				"export the agenda to send, send agenda, send the agenda, circulate", AgendaOption),
+			part("xuất phiếu bầu, in phiếu bầu, in phiếu bình xét, in lại",
+				"export ballot papers, print ballots, print the ballot papers, reprint", BallotPapersOption),
+		},
+		IsEveryday: true,
+	}
 )
 
 // decisionEventNames names the event types of resolutions and actions.
@@ -110,13 +169,23 @@ var decisionEventNames = map[string]lang.Text{
 
 // Texts for choosing what a decision, an election, an award or the meeting is.
 var (
-	MatterChange  = lang.Text{"đổi loại: thủ tục hay công việc", "change the category: procedure or business"}
-	OfficeChange  = lang.Text{"đổi loại: bầu cử hay khen thưởng", "change the type: election or award"}
+	MatterChange = &Command{
+		Label: lang.Text{"đổi loại: thủ tục hay công việc", "change the category: procedure or business"},
+	}
+	OfficeChange = &Command{
+		Label: lang.Text{"đổi loại: bầu cử hay khen thưởng", "change the type: election or award"},
+		Parts: []Part{
+			part("ghi lời đề nghị: tặng, công nhận, động từ, đề nghị công nhận, xếp loại, đề nghị tặng",
+				"choose the verb of the recommendation, recommends, grade, rating, wording", VerbField),
+		},
+	}
 	OfficeHint    = lang.Text{"Loại: %s. Đổi được đến khi ký biên bản.", "Type: %s. You can change it until signing."}
 	GrantorLabel  = lang.Text{"Cấp tặng", "Granted by"}
-	CouncilChange = lang.Text{"đổi loại tổ chức: hội đồng hay không", "change the type of organisation"}
-	CouncilLabel  = lang.Text{"Loại tổ chức", "Type of organisation"}
-	CouncilHint   = lang.Text{
+	CouncilChange = &Command{
+		Label: lang.Text{"đổi loại tổ chức: hội đồng hay không", "change the type of organisation"},
+	}
+	CouncilLabel = lang.Text{"Loại tổ chức", "Type of organisation"}
+	CouncilHint  = lang.Text{
 		"Văn bản theo mẫu của %s. Về sau đổi được bằng F2.",
 		"The documents will be those of %s. You can change this later with F2.",
 	}

@@ -20,7 +20,7 @@ var (
 // Texts on the screen of a helper's device.
 var (
 	StationReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "if disconnected, reconnect with code %s"}
-	StationLeave  = lang.Text{"ngắt kết nối", "disconnect"}
+	StationLeave  = &Command{Label: lang.Text{"ngắt kết nối", "disconnect"}}
 	StationEnding = lang.Text{
 		"Hội nghị đã bế mạc. Hãy ghi nốt, vì máy này sẽ ngắt kết nối lúc %s.",
 		"The meeting has closed. Finish your notes: this device disconnects at %s.",
@@ -52,7 +52,7 @@ var (
 		"Đang kiểm lần một: %d/%d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.",
 		"First count in progress: %d of %d ballot paper(s). If any are missing, ask the secretary to start the second count.",
 	}
-	StationNext = lang.Text{"kiểm tiếp: %s", "count next: %s"}
+	StationNext = &Command{Label: lang.Text{"kiểm tiếp: %s", "count next: %s"}}
 	StationAll  = lang.Text{
 		"Đã nhập đủ %d phiếu. Hãy chờ thư ký.", "Entered %d ballot paper(s). Wait for the secretary.",
 	}
@@ -63,8 +63,11 @@ var (
 
 // Texts on the secretary's screen about other devices.
 var (
-	RemoteName   = lang.Text{"mời máy khác", "invite other devices"}
-	RemoteEnd    = lang.Text{"ngắt mọi máy khác", "disconnect all devices"}
+	RemoteName = &Command{Label: lang.Text{"mời máy khác", "invite other devices"}}
+	RemoteEnd  = &Command{
+		Label:    lang.Text{"ngắt mọi máy khác", "disconnect all devices"},
+		Synonyms: lang.Text{"cho ra", "send all other devices away"},
+	}
 	RemoteEnding = lang.Text{
 		"Trang cho phòng họp sẽ tắt. Các máy cần mã mới để vào lại.",
 		"The browser room view will close. Devices will need a new code to reconnect.",

@@ -2,6 +2,7 @@
 // side by side.
 //
 // Most of the package is variables of type [lang.Text], in one file per screen.
+// A [Command] holds all the words of one command.
 // [Explain] turns an error into a sentence for the user. Functions such as
 // [FormatDate] write dates, times and numbers in a meeting's locale.
 //

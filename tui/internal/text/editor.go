@@ -8,19 +8,28 @@ import (
 
 // Commands of the minutes editor.
 var (
-	EditorType       = lang.Text{"gõ thẳng vào biên bản", "type straight into the minutes"}
-	EditorStop       = lang.Text{"thôi soạn", "stop editing"}
-	EditorFind       = lang.Text{"tìm và thay", "find and replace"}
-	EditorLevel      = lang.Text{"đổi cấp gạch đầu dòng, sang ô bảng", "list level, table cell"}
-	EditorSelect     = lang.Text{"chọn chữ", "select text"}
-	EditorClipboard  = lang.Text{"sao chép, cắt, dán", "copy, cut, paste"}
-	EditorDeleteWord = lang.Text{"xóa một từ", "delete a word"}
-	EditorJoin       = lang.Text{"nối các dòng bị ngắt", "join lines"}
-	EditorExternal   = lang.Text{"sửa bằng trình soạn thảo ngoài ($EDITOR)", "open in your text editor ($EDITOR)"}
-	AnnexAdd         = lang.Text{"thêm phụ lục", "add an annex"}
-	UndoTyping       = lang.Text{"hoàn tác phần vừa gõ", "undo typing"}
-	RedoTyping       = lang.Text{"làm lại phần vừa gõ", "redo typing"}
-	TypingUndone     = lang.Text{
+	EditorType = &Command{Label: lang.Text{"gõ thẳng vào biên bản", "type straight into the minutes"}}
+	EditorStop = &Command{
+		Label: lang.Text{"thôi soạn", "stop editing"},
+		Short: lang.Text{"thôi", "stop"},
+	}
+	EditorFind = &Command{
+		Label:    lang.Text{"tìm và thay", "find and replace"},
+		Short:    lang.Text{"tìm", "find"},
+		Synonyms: lang.Text{"thay thế", "search the text"},
+	}
+	EditorLevel      = &Command{Label: lang.Text{"đổi cấp gạch đầu dòng, sang ô bảng", "list level, table cell"}}
+	EditorSelect     = &Command{Label: lang.Text{"chọn chữ", "select text"}}
+	EditorClipboard  = &Command{Label: lang.Text{"sao chép, cắt, dán", "copy, cut, paste"}}
+	EditorDeleteWord = &Command{Label: lang.Text{"xóa một từ", "delete a word"}}
+	EditorJoin       = &Command{Label: lang.Text{"nối các dòng bị ngắt", "join lines"}}
+	EditorExternal   = &Command{
+		Label: lang.Text{"sửa bằng trình soạn thảo ngoài ($EDITOR)", "open in your text editor ($EDITOR)"},
+	}
+	AnnexAdd     = &Command{Label: lang.Text{"thêm phụ lục", "add an annex"}}
+	UndoTyping   = &Command{Label: lang.Text{"hoàn tác phần vừa gõ", "undo typing"}}
+	RedoTyping   = &Command{Label: lang.Text{"làm lại phần vừa gõ", "redo typing"}}
+	TypingUndone = lang.Text{
 		"Đã bỏ phần vừa gõ. Nhấn Ctrl+Y để lấy lại.", "Undid your typing. To restore it, press Ctrl+Y.",
 	}
 	TypingRedone = lang.Text{"Đã lấy lại phần vừa gõ.", "Restored your typing."}
@@ -28,13 +37,15 @@ var (
 
 // Texts that explain how to format the minutes.
 var (
-	GrammarList    = lang.Text{"đầu dòng, rồi dấu cách: một ý", "first on a line, then a space: a list item"}
-	GrammarHeading = lang.Text{
+	GrammarList = &Command{
+		Label: lang.Text{"đầu dòng, rồi dấu cách: một ý", "first on a line, then a space: a list item"},
+	}
+	GrammarHeading = &Command{Label: lang.Text{
 		"đầu dòng, rồi dấu cách: mục, đề mục nhỏ, đoạn trích",
 		"first on a line, then a space: an item, a sub-heading or a quotation",
-	}
-	GrammarEmphasis = lang.Text{"chữ đậm, chữ nghiêng", "bold, italics"}
-	GrammarTable    = lang.Text{"đầu dòng: một hàng của bảng", "first on a line: a table row"}
+	}}
+	GrammarEmphasis = &Command{Label: lang.Text{"chữ đậm, chữ nghiêng", "bold, italics"}}
+	GrammarTable    = &Command{Label: lang.Text{"đầu dòng: một hàng của bảng", "first on a line: a table row"}}
 	GrammarHint     = lang.Text{
 		"Gõ ở đây   # mục   - ý   | bảng", "Type here   # item   - list   | table",
 	}
@@ -69,7 +80,11 @@ var SectionNames = map[meeting.SectionID]lang.Text{
 
 // Texts of the menu for an entry of the minutes.
 var (
-	EntryMenu       = lang.Text{"khôi phục, chuyển đoạn", "restore or move an entry"}
+	EntryMenu = &Command{
+		Label:    lang.Text{"khôi phục, chuyển đoạn", "restore or move an entry"},
+		Short:    lang.Text{"sửa đoạn", "edit entry"},
+		Synonyms: lang.Text{"sửa lời, bỏ, chuyển, không in", "reword, leave out, move, omit"},
+	}
 	EntryMenuTitle  = lang.Text{"Đoạn này", "This entry"}
 	EntryEditMine   = lang.Text{"Sửa tiếp lời của tôi", "Edit my words"}
 	EntryKeepMine   = lang.Text{"Giữ lời của tôi", "Keep my words"}
@@ -208,16 +223,16 @@ var (
 var (
 	FindLabel          = lang.Text{"Tìm:", "Find:"}
 	ReplaceLabel       = lang.Text{"Thay bằng:", "Replace with:"}
-	FindNext           = lang.Text{"tìm tiếp", "next"}
-	FindPrevious       = lang.Text{"tìm ngược", "previous"}
+	FindNext           = &Command{Label: lang.Text{"tìm tiếp", "next"}}
+	FindPrevious       = &Command{Label: lang.Text{"tìm ngược", "previous"}}
 	FindPosition       = lang.Text{"%d / %d", "%d of %d"}
 	FindNoMore         = lang.Text{"đã thay, không còn chỗ nào", "replaced, no more matches"}
 	FindNothing        = lang.Text{"không tìm thấy", "not found"}
 	FindNoWholeWord    = lang.Text{"không có từ nào khớp trọn vẹn", "not found as a whole word"}
-	ReplaceWholeWords  = lang.Text{"chỉ trọn từ", "whole words only"}
-	ReplaceWithinWords = lang.Text{"cả bên trong từ", "inside words too"}
-	ReplaceOne         = lang.Text{"thay", "replace"}
-	ReplaceAll         = lang.Text{"thay tất cả", "replace all"}
+	ReplaceWholeWords  = &Command{Label: lang.Text{"chỉ trọn từ", "whole words only"}}
+	ReplaceWithinWords = &Command{Label: lang.Text{"cả bên trong từ", "inside words too"}}
+	ReplaceOne         = &Command{Label: lang.Text{"thay", "replace"}}
+	ReplaceAll         = &Command{Label: lang.Text{"thay tất cả", "replace all"}}
 	Replaced           = lang.Text{"Số chỗ đã thay: %d.", "Replacements made: %d."}
 	Terms              = lang.Text{"Từ thay thế", "Terms"}
 	TermsHint          = lang.Text{
@@ -228,7 +243,11 @@ var (
 
 // Texts for including a file in the minutes.
 var (
-	IncludeFile     = lang.Text{"chèn tệp báo cáo", "include a file"}
+	IncludeFile = &Command{
+		Label:    lang.Text{"chèn tệp báo cáo", "include a file"},
+		Short:    lang.Text{"chèn tệp", "add file"},
+		Synonyms: lang.Text{"word, docx, phụ lục", "report, word, docx, annex"},
+	}
 	IncludePick     = lang.Text{"Chọn tệp .docx, .md hoặc .txt", "Choose a .docx, .md or .txt file"}
 	IncludePickNone = lang.Text{
 		"Gõ hoặc dán đường dẫn tệp .docx, .md hoặc .txt", "Type or paste the path of a .docx, .md or .txt file",
@@ -279,7 +298,12 @@ var (
 
 // Texts for turning a typed paragraph into a decision.
 var (
-	ResolutionMake = lang.Text{"ghi đoạn này thành quyết định", "make this a decision"}
+	ResolutionMake = &Command{
+		Label:     lang.Text{"ghi đoạn này thành quyết định", "make this a decision"},
+		Short:     lang.Text{"quyết định", "decision"},
+		Synonyms:  lang.Text{"kết luận", "make this a resolution"},
+		TaughtKey: "ctrl+k",
+	}
 	ResolutionMade = lang.Text{"Đã ghi vào màn hình Quyết định.", "Now listed on the Decisions screen."}
 )
 
@@ -302,7 +326,10 @@ var (
 
 // Texts of the spelling check.
 var (
-	SpellingName      = lang.Text{"soát lỗi gõ", "check spelling"}
+	SpellingName = &Command{
+		Label:    lang.Text{"soát lỗi gõ", "check spelling"},
+		Synonyms: lang.Text{"chính tả, từ điển", "spell check, typos, dictionary"},
+	}
 	SpellingTitle     = lang.Text{"Từ lạ: “%s” (%d/%d)", "Unknown word: “%s” (%d of %d)"}
 	SpellingGoTo      = lang.Text{"Đến chỗ này để tự sửa", "Go there and edit it"}
 	SpellingAdd       = lang.Text{"Thêm vào từ điển", "Add it to the dictionary"}
@@ -313,9 +340,11 @@ var (
 	SpellingRemain    = lang.Text{"Còn %d từ lạ.", "Unknown words left: %d."}
 	SpellingNothing   = lang.Text{"Biên bản không có từ lạ.", "The minutes have no unknown words."}
 	SpellingOption    = lang.Text{"Soát lỗi gõ (%d từ lạ)", "Check spelling (%d unknown word(s))"}
-	SpellingRemove    = lang.Text{"xóa từ đã thêm vào từ điển", "remove a word from the dictionary"}
-	SpellingRemoved   = lang.Text{"Đã xóa khỏi từ điển.", "Removed from the dictionary."}
-	SpellingLocked    = lang.Text{
+	SpellingRemove    = &Command{
+		Label: lang.Text{"xóa từ đã thêm vào từ điển", "remove a word from the dictionary"},
+	}
+	SpellingRemoved = lang.Text{"Đã xóa khỏi từ điển.", "Removed from the dictionary."}
+	SpellingLocked  = lang.Text{
 		"Chưa sửa: đoạn này vừa đổi hoặc đang biểu quyết. Hãy thử lại sau.",
 		"Not corrected: the text has changed, or its vote is open. Try again later.",
 	}
@@ -332,7 +361,10 @@ var (
 
 // Texts of the command that tidies capitals and full stops.
 var (
-	TidyName    = lang.Text{"soát chữ hoa, dấu chấm", "tidy capitals and full stops"}
+	TidyName = &Command{
+		Label:    lang.Text{"soát chữ hoa, dấu chấm", "tidy capitals and full stops"},
+		Synonyms: lang.Text{"viết hoa, dấu câu, chính tả, rà soát", "proofread, punctuation, periods, capitalise"},
+	}
 	TidyCount   = lang.Text{"Có %d dòng sẽ được sửa.", "%d line(s) would change."}
 	TidyBefore  = lang.Text{"Trước: %s", "Before: %s"}
 	TidyAfter   = lang.Text{"Sau: %s", "After: %s"}
@@ -352,8 +384,16 @@ var (
 
 // Texts for inserting a list or table from the record in the minutes.
 var (
-	ListingInsert = lang.Text{"chèn nội dung từ hồ sơ", "insert from the record"}
-	ListingNote   = lang.Text{
+	ListingInsert = &Command{
+		Label: lang.Text{"chèn nội dung từ hồ sơ", "insert from the record"},
+		Synonyms: lang.Text{
+			"chèn danh sách việc được giao, chèn bảng phân công việc được giao, chương trình, ký tên, " +
+				"trúng cử",
+			"insert a list of all actions (recap), insert a table of all actions (recap), agenda, " +
+				"signatures, elected",
+		},
+	}
+	ListingNote = lang.Text{
 		"Phần được chèn tự cập nhật theo hồ sơ, và không có nội dung họp kín.",
 		"It follows later changes to the record, and omits confidential matter.",
 	}

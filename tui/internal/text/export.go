@@ -42,8 +42,8 @@ var (
 	}
 	DocumentEmpty      = lang.Text{"%s · chưa có", "%s · empty"}
 	DocumentNamesBlank = lang.Text{"danh sách để trống", "names left blank"}
-	DocumentNext       = lang.Text{"văn bản sau", "next document"}
-	DocumentPrevious   = lang.Text{"văn bản trước", "previous document"}
+	DocumentNext       = &Command{Label: lang.Text{"văn bản sau", "next document"}}
+	DocumentPrevious   = &Command{Label: lang.Text{"văn bản trước", "previous document"}}
 	DocumentPosition   = lang.Text{" %d/%d", " %d/%d"}
 	OpenFolder         = lang.Text{"mở thư mục", "open the folder"}
 

@@ -4,7 +4,10 @@ import "thuky/meeting/lang"
 
 // Texts about the folder for exported files.
 var (
-	ExportFolderName  = lang.Text{"thư mục lưu văn bản", "folder for documents"}
+	ExportFolderName = &Command{
+		Label:    lang.Text{"thư mục lưu văn bản", "folder for documents"},
+		Synonyms: lang.Text{"nơi lưu, đổi thư mục, onedrive", "export folder, output, location, directory, OneDrive"},
+	}
 	ExportFolderOther = lang.Text{"chọn thư mục khác", "choose another folder"}
 	ExportFolderHint  = lang.Text{
 		"Các tệp đã xuất vẫn ở chỗ cũ. Để trống nếu muốn dùng thư mục Documents.",

@@ -10,8 +10,11 @@ import (
 
 // Texts of the history dialog.
 var (
-	HistoryName      = lang.Text{"Nhật ký Hội nghị", "History"}
-	HistoryOpen      = lang.Text{"nhật ký Hội nghị", "history"}
+	HistoryName = lang.Text{"Nhật ký Hội nghị", "History"}
+	HistoryOpen = &Command{
+		Label:    lang.Text{"nhật ký Hội nghị", "history"},
+		Synonyms: lang.Text{"lịch sử, thao tác, đã ghi", "log, audit trail, changes, events, what did I change"},
+	}
 	HistoryAll       = lang.Text{"mọi việc", "everything"}
 	HistoryCount     = lang.Text{"%d/%d", "%d of %d"}
 	HistoryUndone    = lang.Text{"đã hoàn tác", "undone"}
@@ -22,8 +25,8 @@ var (
 	RoleOnMachine    = lang.Text{"%s, máy %s", "%s, on %s"}
 	EventNumber      = lang.Text{"Bản ghi số %d", "Event %d"}
 	EventFingerprint = lang.Text{"mã %s", "fingerprint %s"}
-	UndoOf           = lang.Text{"hoàn tác %s", "undo %s"}
-	RedoOf           = lang.Text{"làm lại %s", "redo %s"}
+	UndoOf           = &Command{Label: lang.Text{"hoàn tác %s", "undo %s"}}
+	RedoOf           = &Command{Label: lang.Text{"làm lại %s", "redo %s"}}
 	// QuotedEvent sets the name of an event apart from the verb before it.
 	QuotedEvent = lang.Text{"%s", "“%s”"}
 )
@@ -78,9 +81,9 @@ func EnteredBy(l lang.Speaker, e meeting.Event) string {
 
 // Answers names a member's possible answers in a roll-call vote.
 var Answers = map[tally.Mark]lang.Text{
-	tally.Agree:    RollYes,
-	tally.Disagree: RollNo,
-	tally.None:     RollNone,
+	tally.Agree:    RollYes.Label,
+	tally.Disagree: RollNo.Label,
+	tally.None:     RollNone.Label,
 }
 
 // MostHands holds the wording for a show of hands that the chair judged without

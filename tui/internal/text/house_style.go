@@ -8,8 +8,25 @@ import (
 // Texts about the house style, the organisation's choices for how its documents
 // look.
 var (
-	HouseStyleName = lang.Text{"thể thức văn bản, cách xưng hô", "house style of the documents"}
-	SignersName    = lang.Text{"ai ký từng văn bản", "who signs each document"}
+	HouseStyleName = &Command{
+		Label: lang.Text{"thể thức văn bản, cách xưng hô", "house style of the documents"},
+		Synonyms: lang.Text{
+			"đồng chí, ông bà, thầy cô, Đảng, chi bộ, quốc hiệu, địa danh",
+			"form of address, honorific, masthead, Party, town",
+		},
+		Parts: []Part{
+			part("đầu trang và chân trang của văn bản", "page header and footer", PageHeaderField),
+			part("nêu tên người vắng hay không",
+				"list absentees by name or number, name the absent, or only count them",
+				AbsenteesField),
+			part("trụ sở chính và mã số doanh nghiệp", "company's registered office and number",
+				CompanyHeadOfficeField),
+		},
+	}
+	SignersName = &Command{
+		Label:    lang.Text{"ai ký từng văn bản", "who signs each document"},
+		Synonyms: lang.Text{"chữ ký, tất cả cùng ký, không ai ký", "signers, signatories, signature blocks"},
+	}
 	HouseStyleKept = lang.Text{"Lần họp sau dùng lại các lựa chọn này.", "The next meeting keeps these choices."}
 
 	SignersHint = lang.Text{
@@ -32,8 +49,11 @@ var (
 	PlaceDateHint = lang.Text{"Ở phần đầu của biên bản.", "At the top of the minutes."}
 	TownHint      = lang.Text{"Như Hà Nội; in trước ngày của văn bản.", "Printed before the date of a document."}
 
-	ProposalDetailsName = lang.Text{
-		"Tờ trình: căn cứ, kính gửi ai, ai đứng tên", "proposal: addressee, legal basis, signer",
+	ProposalDetailsName = &Command{
+		Label: lang.Text{
+			"Tờ trình: căn cứ, kính gửi ai, ai đứng tên",
+			"proposal: addressee, legal basis, signer",
+		},
 	}
 	MissingAddressee  = lang.Text{"Tờ trình chưa ghi kính gửi ai", "the proposal has no addressee"}
 	MissingLegalBasis = lang.Text{"Tờ trình chưa có căn cứ", "the proposal cites no legal basis"}

@@ -7,7 +7,7 @@ var (
 	PressEscFirst = lang.Text{"Nhấn Esc để làm tiếp.", "Press Esc to continue."}
 	ReadTooSlow   = lang.Text{"Lệnh vừa rồi vẫn chưa xong.", "The last command has not finished yet."}
 	KeyTurnedTo   = lang.Text{"%s. Phím %s nay là: %s.", "%s. %s now means “%s”."}
-	VoteStart     = lang.Text{"bắt đầu lấy ý kiến", "start taking answers"}
+	VoteStart     = &Command{Label: lang.Text{"bắt đầu lấy ý kiến", "start taking answers"}}
 	VoteStartHint = lang.Text{"Nhấn Enter để bắt đầu lấy ý kiến.", "Press Enter to start taking answers."}
 	IssuedAgainst = lang.Text{
 		"Số phiếu phát ra: %d. Số người bỏ phiếu: %d.", "Ballot papers issued: %d. Voters: %d.",

@@ -24,7 +24,7 @@ var (
 
 // Other texts of the menu.
 var (
-	MenuName         = lang.Text{"bảng lệnh", "menu"}
+	MenuName         = &Command{Label: lang.Text{"bảng lệnh", "menu"}}
 	MenuBack         = lang.Text{"quay lại", "back"}
 	MenuNeedsMeeting = lang.Text{"Hãy mở một cuộc họp trước.", "Open a meeting first."}
 	MenuNeedsRowKey  = lang.Text{"Để %s, hãy chọn một dòng rồi nhấn %s.", "To %s, select a row and press %s."}
@@ -76,7 +76,7 @@ var (
 	TaughtAction    = lang.Text{"ghi một câu thành nhiệm vụ", "mark text as an action"}
 	TaughtItem      = lang.Text{"ghi một dòng thành mục", "mark a line as an item"}
 	TaughtDocuments = lang.Text{"xuất văn bản", "export documents"}
-	TaughtMove      = lang.Text{"di chuyển", "move around"}
+	TaughtMove      = &Command{Label: lang.Text{"di chuyển", "move around"}}
 	HelpCount       = lang.Text{"Phím kiểm phiếu", "Keys of this count"}
 	HelpShortcuts   = lang.Text{"Phím tắt và cách gõ", "Shortcuts and typing"}
 	HelpMore        = lang.Text{"phím tắt, sổ tay", "shortcuts, handbook"}

@@ -37,7 +37,7 @@ var (
 		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. F2 để mở tệp.",
 		"One per line, such as “Ann Smith, Treasurer”. You can also paste from a spreadsheet, or press F2 to open a file.",
 	}
-	MembersList = lang.Text{"danh sách đơn vị", "list of members"}
+	MembersList = &Command{Label: lang.Text{"danh sách đơn vị", "list of members"}}
 	ListLeft    = lang.Text{"Không lấy: %s.", "Left out: %s."}
 	RuleYear    = lang.Text{"văn bản năm %d", "a %d regulation"}
 )
@@ -69,7 +69,13 @@ var Outdated = map[meeting.Outdated]lang.Text{
 
 // Texts for creating a meeting from an earlier meeting or from a file.
 var (
-	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Schedule the next meeting"}
+	AfterName = &Command{
+		Label: lang.Text{"Lập cuộc họp kế tiếp", "Schedule the next meeting"},
+		Synonyms: lang.Text{
+			"lần sau, tháng sau, năm sau, tiếp theo",
+			"make the next meeting, next month, next year, repeat, follow-up",
+		},
+	}
 	AfterMade = lang.Text{
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d nhiệm vụ.",
 		"Copied from the last meeting: %d member(s), %d item(s), %d election(s), %d action(s).",
@@ -82,7 +88,14 @@ var (
 	RosterPick  = lang.Text{
 		"Chọn tệp, hoặc dán đường dẫn rồi Enter", "Choose a file, or paste its path and press Enter",
 	}
-	RosterMembers  = lang.Text{"lấy danh sách đơn vị từ tệp", "import members"}
+	RosterMembers = &Command{
+		Label: lang.Text{"lấy danh sách đơn vị từ tệp", "import members"},
+		Short: lang.Text{"lấy từ tệp", "import"},
+		Synonyms: lang.Text{
+			"nhập, excel, lấy danh sách đơn vị, điểm từ tệp",
+			"take members from a file, excel, import members and scores, take members and scores from a file",
+		},
+	}
 	RosterReading  = lang.Text{"Đang đọc %s…", "Reading %s…"}
 	RosterQuestion = lang.Text{"Lấy các dòng không có lỗi? [c/K]", "Import the rows that have no errors? [y/N]"}
 	RosterNothing  = lang.Text{
@@ -215,7 +228,7 @@ var MeetingTypeKeywords = map[string]lang.Text{
 // Texts for preparing the agenda.
 var (
 	TextFileFailed = lang.Text{"Không dùng được tệp", "The file could not be used"}
-	AgendaResume   = lang.Text{"mở chương trình đang soạn dở", "resume the unsaved agenda"}
+	AgendaResume   = &Command{Label: lang.Text{"mở chương trình đang soạn dở", "resume the unsaved agenda"}}
 )
 
 // appointedTexts maps a role to the message that reports who has it.
@@ -238,7 +251,7 @@ func DescribeOfficerAppointments(l lang.Lang, payloads []meeting.Body) (sentence
 
 // Texts about the date of the next meeting.
 var (
-	NextDateName  = lang.Text{"ngày họp lần sau", "date to meet again"}
+	NextDateName  = &Command{Label: lang.Text{"ngày họp lần sau", "date to meet again"}}
 	NextDateLabel = lang.Text{"Lần họp sau", "Next meeting"}
 	NextDateHint  = lang.Text{
 		"Như %s; có thể thêm giờ, hoặc ghi bằng lời.", "Such as %s, with a time if you like, or in words.",

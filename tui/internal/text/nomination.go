@@ -7,18 +7,40 @@ import (
 
 // Texts of the nominations screen.
 var (
-	NominationsName   = lang.Text{"Đề cử", "Candidates"}
-	Nominate          = lang.Text{"đề cử", "nominate"}
-	NomineeWithdraw   = lang.Text{"xin rút", "withdraw"}
-	NomineeBar        = lang.Text{"không đủ điều kiện", "not eligible"}
-	NominateAll       = lang.Text{"đề cử tất cả", "nominate all members"}
-	NomineeTakeOff    = lang.Text{"bỏ khỏi danh sách", "take off the list"}
-	NomineeOffList    = lang.Text{"ngoài danh sách", "off the list"}
-	NomineeRestore    = lang.Text{"đủ điều kiện trở lại", "eligible again"}
-	NominationsClose  = lang.Text{"chốt danh sách", "close nominations"}
-	NominationsReopen = lang.Text{"mở lại danh sách", "reopen nominations"}
-	NominatedBy       = lang.Text{"Đề cử bởi", "Nominated by"}
-	NominatedByHint   = lang.Text{
+	NominationsName = lang.Text{"Đề cử", "Candidates"}
+	Nominate        = &Command{
+		Label: lang.Text{"đề cử", "nominate"},
+		Synonyms: lang.Text{
+			"thêm ứng viên, ứng cử, giới thiệu, đề xuất",
+			"add a candidate, nominee, propose, put forward, stand",
+		},
+		IsEveryday: true,
+	}
+	NomineeWithdraw = &Command{
+		Label:    lang.Text{"xin rút", "withdraw"},
+		Synonyms: lang.Text{"rút tên, ứng viên, từ chối, không nhận", "candidate, stand down, drop out, decline"},
+	}
+	NomineeBar = &Command{
+		Label: lang.Text{"không đủ điều kiện", "not eligible"},
+		Short: lang.Text{"loại", "not eligible"},
+	}
+	NominateAll    = &Command{Label: lang.Text{"đề cử tất cả", "nominate all members"}}
+	NomineeTakeOff = &Command{Label: lang.Text{"bỏ khỏi danh sách", "take off the list"}}
+	NomineeOffList = lang.Text{"ngoài danh sách", "off the list"}
+	NomineeRestore = &Command{
+		Label: lang.Text{"đủ điều kiện trở lại", "eligible again"},
+		Short: lang.Text{"nhận lại", "eligible"},
+	}
+	NominationsClose = &Command{
+		Label:    lang.Text{"chốt danh sách", "close nominations"},
+		Synonyms: lang.Text{"khóa đề cử, hết đề cử", "finish the list of candidates"},
+	}
+	NominationsReopen = &Command{
+		Label:    lang.Text{"mở lại danh sách", "reopen nominations"},
+		Synonyms: lang.Text{"đề cử bổ sung", "late candidate"},
+	}
+	NominatedBy     = lang.Text{"Đề cử bởi", "Nominated by"}
+	NominatedByHint = lang.Text{
 		"Tự đăng ký thì ghi chính tên ấy. Không rõ thì để trống.",
 		"Optional. For a self-nomination, enter the candidate's name.",
 	}
@@ -45,13 +67,43 @@ var (
 		"Còn đề cử thêm hoặc xin rút không? Nếu không, đề nghị chốt danh sách %d đề cử.",
 		"Are there any more nominations or withdrawals? If not, nominations close with %d candidate(s).",
 	}
-	DrawnFrom       = lang.Text{"Danh sách gồm những đơn vị đạt %s.", "The candidates are the winners of %s."}
-	TitleAdd        = lang.Text{"thêm danh hiệu", "add an election or award"}
-	TitleEdit       = lang.Text{"sửa danh hiệu, thể lệ", "edit the election or award and its rule"}
+	DrawnFrom = lang.Text{"Danh sách gồm những đơn vị đạt %s.", "The candidates are the winners of %s."}
+	TitleAdd  = &Command{
+		Label: lang.Text{"thêm danh hiệu", "add an election or award"},
+		Short: lang.Text{"thêm loại", "add election"},
+		Synonyms: lang.Text{
+			"bầu cử, chức vụ, chỉ tiêu, khen thưởng, giải thưởng, bầu",
+			"office, ballot, post, position, seats, new, prize, elect",
+		},
+		IsEveryday: true,
+	}
+	TitleEdit = &Command{
+		Label: lang.Text{"sửa danh hiệu, thể lệ", "edit the election or award and its rule"},
+		Synonyms: lang.Text{
+			"bầu cử, chỉ tiêu, tỷ lệ, ghi nốt nội dung bầu",
+			"office, ballot, majority, threshold, seats, unopposed, complete the election",
+		},
+		Parts: []Part{
+			part("hình thức: từng phiếu, số tổng hợp, giơ tay", "voting method: one by one, totals or hands",
+				MethodField),
+			part("cách ghi phiếu: đánh dấu, gạch tên, xếp mức, xếp thứ tự ưu tiên, xếp loại, tín nhiệm, chấm điểm, "+
+				"các mức, loại phiếu, loại dần, chuyển phiếu",
+				"how voters mark: tick boxes, strike out names, grade or rank, graded, grading, confidence, scores, "+
+					"levels, ranked choice, preference, instant run-off, runoff, IRV, STV, single transferable vote, "+
+					"alternative vote",
+				MarkingField, MethodField),
+			part("dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”", NobodyField,
+				MethodField),
+		},
+	}
 	RemoveYes       = lang.Text{"xóa", "remove"}
 	TitleRemoveAsk  = lang.Text{"Xóa “%s”?", "Remove “%s”?"}
 	TitleRemoveLoss = lang.Text{"%d đề cử cũng bị xóa theo.", "This also removes %d nomination(s)."}
-	TitleRemove     = lang.Text{"xóa danh hiệu", "remove the election or award"}
+	TitleRemove     = &Command{
+		Label:      lang.Text{"xóa danh hiệu", "remove the election or award"},
+		Synonyms:   lang.Text{"xóa bầu cử, bỏ danh hiệu", "delete election, delete award"},
+		IsSweeping: true,
+	}
 )
 
 // Standings names the states of a nominee.
@@ -87,7 +139,10 @@ var nominationEventNames = map[string]lang.Text{
 
 // Texts for putting the names on a graded ballot into groups.
 var (
-	NomineeGroupSet  = lang.Text{"chia nhóm các tên trên phiếu", "put names in a group"}
+	NomineeGroupSet = &Command{
+		Label:    lang.Text{"chia nhóm các tên trên phiếu", "put names in a group"},
+		Synonyms: lang.Text{"phân nhóm, nhóm xếp loại, thẩm quyền", "groups, grouping, section, heading"},
+	}
 	NomineeGroupName = lang.Text{"Tên nhóm", "Group"}
 	NomineeGroupHint = lang.Text{
 		"Giới hạn mức cao nhất tính riêng cho từng nhóm.", "A limit on the top level applies to each group separately.",
@@ -103,7 +158,9 @@ var (
 // Texts about offices that are declined or already held, and about ballot
 // papers with an option to choose nobody.
 var (
-	Decline          = lang.Text{"người được chọn từ chối, không nhận: %s", "a winner declines: %s"}
+	Decline = &Command{
+		Label: lang.Text{"người được chọn từ chối, không nhận: %s", "a winner declines: %s"},
+	}
 	WinnerIneligible = lang.Text{"người được chọn không đủ điều kiện: %s", "a winner is ineligible: %s"}
 	DeclineWho       = lang.Text{"Người được chọn", "Winner"}
 	DeclineThen      = lang.Text{"Chỉ tiêu này", "The vacancy"}
@@ -134,7 +191,7 @@ var Successions = map[meeting.Succession]lang.Text{
 // Texts of the commands that postpone an election and cancel that.
 var (
 	ElectionPostpone      = lang.Text{"hoãn bầu cử", "postpone an election"}
-	ElectionResume        = lang.Text{"thôi hoãn: %s", "cancel the postponement: %s"}
+	ElectionResume        = &Command{Label: lang.Text{"thôi hoãn: %s", "cancel the postponement: %s"}}
 	PostponementRecorded  = lang.Text{"Đã ghi việc hoãn ở mục “%s”.", "The postponement is minuted under “%s”."}
 	PostponementMinuted   = lang.Text{"Đã ghi việc hoãn vào biên bản.", "The postponement is minuted."}
 	PostponedElection     = lang.Text{"Cuộc bầu cử", "Election"}
@@ -150,8 +207,11 @@ var ListPostponed = lang.Text{"đã hoãn bầu cử", "election postponed"}
 
 // Texts for an election in which nobody stood.
 var (
-	NobodyStood       = lang.Text{"không có ai ứng cử", "nobody stood"}
-	NobodyStoodRemove = lang.Text{"bỏ ghi “không có ai ứng cử”", "remove “nobody stood”"}
+	NobodyStood = &Command{
+		Label:    lang.Text{"không có ai ứng cử", "nobody stood"},
+		Synonyms: lang.Text{"khuyết, để trống", "vacant, vacancy, no candidates"},
+	}
+	NobodyStoodRemove = &Command{Label: lang.Text{"bỏ ghi “không có ai ứng cử”", "remove “nobody stood”"}}
 	NobodyStoodTip    = lang.Text{
 		"Không có ai ứng cử? Hãy ghi ở F2 › Biểu quyết.", "Nobody stood? Record that in F2 › Votes.",
 	}
@@ -164,4 +224,6 @@ var (
 )
 
 // NomineesSort names the command that puts candidates in alphabetical order.
-var NomineesSort = lang.Text{"xếp ứng viên theo ABC", "sort the candidates alphabetically"}
+var NomineesSort = &Command{
+	Label: lang.Text{"xếp ứng viên theo ABC", "sort the candidates alphabetically"},
+}

@@ -4,7 +4,18 @@ import "thuky/meeting/lang"
 
 // Texts for choosing a file and saying what it is.
 var (
-	OpenFileName     = lang.Text{"mở tệp", "open a file"}
+	OpenFileName = &Command{
+		Label: lang.Text{"mở tệp", "open a file"},
+		Synonyms: lang.Text{
+			"nhập tệp, khôi phục, tải, danh sách, excel, lập hội nghị từ tệp danh sách đơn vị (Excel, ODS, " +
+				"Word, CSV), mở bản ghi chép có sẵn, nhận bàn giao từ thư ký khác, xem góp ý từ tệp Word, " +
+				"chủ tọa sửa, bản sửa, nhận xét, so sánh, docx, lấy chương trình từ tệp",
+			"import, load, restore, upload, spreadsheet, csv, new meeting from a list of members (Excel, " +
+				"ODS, Word, CSV), open notes written elsewhere, take over a meeting from another secretary, " +
+				"review corrections from Word, track changes, tracked, comments, compare, returned, docx, " +
+				"import an agenda from a file",
+		},
+	}
 	OpenFilePick     = lang.Text{"Chọn tệp, hoặc gõ đường dẫn", "Choose a file, or type its path"}
 	OpenFilePickNone = lang.Text{"Gõ hoặc dán đường dẫn của tệp", "Type or paste the path of a file"}
 

@@ -8,7 +8,10 @@ import (
 
 // Texts about a meeting that starts with an empty page.
 var (
-	HomePage            = lang.Text{"ghi biên bản ngay", "take minutes now"}
+	HomePage = &Command{
+		Label:    lang.Text{"ghi biên bản ngay", "take minutes now"},
+		Synonyms: lang.Text{"trang trống, ghi nhanh", "blank page, quick notes, write"},
+	}
 	PageName            = lang.Text{"Trang ghi", "Page"}
 	PageWithoutSpelling = lang.Text{
 		"Chưa soát chính tả vì máy thiếu danh sách từ tiếng Anh.",
@@ -73,9 +76,12 @@ var (
 
 // Texts of the pane beside the minutes, and of the business left by the last meeting.
 var (
-	PaneEnter           = lang.Text{"sang chương trình, nhiệm vụ, người dự", "go to agenda, actions and people"}
-	PaneLeave           = lang.Text{"về trang", "back to the page"}
-	PaneComment         = lang.Text{"ghi tình hình", "comment"}
+	PaneEnter = &Command{
+		Label:    lang.Text{"sang chương trình, nhiệm vụ, người dự", "go to agenda, actions and people"},
+		Synonyms: lang.Text{"việc, khung bên", "side pane, lists"},
+	}
+	PaneLeave           = &Command{Label: lang.Text{"về trang", "back to the page"}}
+	PaneComment         = &Command{Label: lang.Text{"ghi tình hình", "comment"}}
 	PaneActions         = lang.Text{"Nhiệm vụ · còn mở %d", "Actions · %d open"}
 	PanePeople          = lang.Text{"Người dự · có mặt %d / %d", "People · %d of %d present"}
 	PanePeoplePresent   = lang.Text{"Người dự · có mặt %d", "People · %d present"}
@@ -105,9 +111,9 @@ var (
 	LineUnmark  = lang.Text{"Đổi thành lời văn thường", "Make this ordinary text"}
 	LineIsTask  = lang.Text{"Dòng này đã là một nhiệm vụ.", "This line is already an action."}
 
-	GrammarAction   = lang.Text{"đầu dòng: một nhiệm vụ", "first on a line: an action"}
-	GrammarDecision = lang.Text{"đầu dòng: một quyết định", "first on a line: a decision"}
-	GrammarPrivate  = lang.Text{"ghi riêng, không in", "start a private note"}
+	GrammarAction   = &Command{Label: lang.Text{"đầu dòng: một nhiệm vụ", "first on a line: an action"}}
+	GrammarDecision = &Command{Label: lang.Text{"đầu dòng: một quyết định", "first on a line: a decision"}}
+	GrammarPrivate  = &Command{Label: lang.Text{"ghi riêng, không in", "start a private note"}}
 	LabelAction     = lang.Text{"Phân công:", "Action:"}
 	LabelDecision   = lang.Text{"Kết luận:", "Agreed:"}
 

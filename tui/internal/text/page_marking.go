@@ -4,13 +4,25 @@ import "thuky/meeting/lang"
 
 // Texts for marking the secretary's own words.
 var (
-	MarkAction = lang.Text{"ghi đoạn này thành nhiệm vụ", "make this an action"}
-	MarkItem   = lang.Text{"ghi dòng này thành mục", "make this line an item"}
-	MarkTable  = lang.Text{"ghi mỗi hàng thành một nhiệm vụ", "make each row an action"}
+	MarkAction = &Command{
+		Label:     lang.Text{"ghi đoạn này thành nhiệm vụ", "make this an action"},
+		Short:     lang.Text{"nhiệm vụ", "action"},
+		TaughtKey: "ctrl+d",
+	}
+	MarkItem = &Command{
+		Label:     lang.Text{"ghi dòng này thành mục", "make this line an item"},
+		Short:     lang.Text{"mục", "item"},
+		TaughtKey: "ctrl+n",
+	}
+	MarkTable = &Command{
+		Label:     lang.Text{"ghi mỗi hàng thành một nhiệm vụ", "make each row an action"},
+		Short:     lang.Text{"nhiệm vụ", "actions"},
+		TaughtKey: "ctrl+d",
+	}
 	OwnerOffer = lang.Text{
 		"Chưa rõ ai làm. Nếu là %s, nhấn F2 để nhận.", "No owner yet. To accept %s, press F2.",
 	}
-	OwnerAccept = lang.Text{"nhận người làm", "accept owner"}
+	OwnerAccept = &Command{Label: lang.Text{"nhận người làm", "accept owner"}}
 
 	MarkSentenceHint = lang.Text{
 		"Đã ghi cả đoạn. Muốn ghi một câu: Ctrl+Z, rồi chọn một từ trong câu đó.",

@@ -7,20 +7,36 @@ import (
 
 // Texts about the ways of taking part.
 var (
-	ParticipationName = lang.Text{"cách tham dự của từng người", "how someone takes part"}
-	EveryMember       = lang.Text{"Tất cả đơn vị", "Every member"}
-	ChannelLabel      = lang.Text{"Tham dự", "Attends"}
-	HasVoteLabel      = lang.Text{"Biểu quyết", "Vote"}
-	WithVote          = lang.Text{"có quyền biểu quyết", "has a vote"}
-	WithoutVote       = lang.Text{"không biểu quyết", "no vote"}
-	GroupLabel        = lang.Text{"Nhóm", "Group"}
-	MemberGroupHint   = lang.Text{
+	ParticipationName = &Command{
+		Label: lang.Text{"cách tham dự của từng người", "how someone takes part"},
+		Synonyms: lang.Text{
+			"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không biểu quyết, không có quyền biểu quyết, " +
+				"nhóm",
+			"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
+		},
+	}
+	EveryMember     = lang.Text{"Tất cả đơn vị", "Every member"}
+	ChannelLabel    = lang.Text{"Tham dự", "Attends"}
+	HasVoteLabel    = lang.Text{"Biểu quyết", "Vote"}
+	WithVote        = lang.Text{"có quyền biểu quyết", "has a vote"}
+	WithoutVote     = lang.Text{"không biểu quyết", "no vote"}
+	GroupLabel      = lang.Text{"Nhóm", "Group"}
+	MemberGroupHint = lang.Text{
 		"Không bắt buộc, như “Ban chấp hành” hoặc “Đảng viên dự bị”.", "Optional, such as “Committee” or “Associates”.",
 	}
 	GuestGroupHint = lang.Text{"Không bắt buộc, như “Nhân viên”.", "Optional, such as “Staff”."}
-	OtherPersonAdd = lang.Text{"người dự khác hoặc khách báo vắng", "staff, or a non-member's apology"}
+	OtherPersonAdd = &Command{
+		Label:    lang.Text{"người dự khác hoặc khách báo vắng", "staff, or a non-member's apology"},
+		Synonyms: lang.Text{"nhân viên, dự thính, cáo lỗi", "clerk, visitor, observer, apologies"},
+	}
 
-	GroupsName  = lang.Text{"các nhóm người dự", "groups and the public"}
+	GroupsName = &Command{
+		Label: lang.Text{"các nhóm người dự", "groups and the public"},
+		Synonyms: lang.Text{
+			"nhân dân, công chúng, báo chí, nhóm trống",
+			"members of the public, press, visitors, empty, none",
+		},
+	}
 	GroupsLabel = lang.Text{"Các nhóm", "Groups"}
 	GroupsHint  = lang.Text{
 		"Mỗi dòng một nhóm, như “Nhân dân: 12” hoặc “Có mặt: cả lớp”. Nhóm để trống được in là “không có”.",
@@ -39,9 +55,16 @@ var Channels = map[meeting.Channel]lang.Text{
 
 // Texts about a meeting without a full member list.
 var (
-	HeadCountName = lang.Text{"đếm số người dự", "head count or sign-in sheet"}
-	DueHeadCount  = lang.Text{"Ghi số người dự", "Record how many are present"}
-	NoMemberList  = lang.Text{
+	HeadCountName = &Command{
+		Label: lang.Text{"đếm số người dự", "head count or sign-in sheet"},
+		Short: lang.Text{"đếm số", "head count"},
+		Synonyms: lang.Text{
+			"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số, điều kiện họp của nhóm",
+			"number present, total membership, no roll, quorum of a group",
+		},
+	}
+	DueHeadCount = lang.Text{"Ghi số người dự", "Record how many are present"}
+	NoMemberList = lang.Text{
 		"Không có danh sách thì để trống: lúc họp chỉ cần đếm số người dự.",
 		"If you have no list, leave it empty: a head count will do.",
 	}
@@ -121,7 +144,13 @@ func DescribeTurnout(t meeting.Turnout) lang.Text {
 
 // Texts about votes by post or proxy.
 var (
-	HoldingsName    = lang.Text{"ủy quyền, gửi qua bưu điện", "votes by post or proxy"}
+	HoldingsName = &Command{
+		Label: lang.Text{"ủy quyền, gửi qua bưu điện", "votes by post or proxy"},
+		Synonyms: lang.Text{
+			"phiếu gửi về, biểu quyết thay, giấy ủy quyền",
+			"postal, mail, absentee, proxies, in writing",
+		},
+	}
 	HoldingAdd      = lang.Text{"Thêm phiếu ủy quyền hoặc phiếu gửi về", "Add a proxy or votes by post"}
 	HoldingWithdraw = lang.Text{"rút phiếu ủy quyền hoặc phiếu gửi về", "withdraw a proxy or votes by post"}
 	HoldingPickHint = lang.Text{"Nhấn Enter để rút.", "Press Enter to withdraw it."}
@@ -145,7 +174,13 @@ var (
 	HeldBy            = lang.Text{"người nhận: %s", "held by %s"}
 	VotersByProxy     = lang.Text{", %d qua ủy quyền", ", %d by proxy"}
 
-	QuorumBasisName  = lang.Text{"tính cả người vắng", "count proxies or the votes cast"}
+	QuorumBasisName = &Command{
+		Label: lang.Text{"tính cả người vắng", "count proxies or the votes cast"},
+		Synonyms: lang.Text{
+			"cách tính điều kiện họp, cách tính túc số, tính cả ủy quyền",
+			"what counts towards the quorum, represented",
+		},
+	}
 	QuorumBasisTitle = lang.Text{"Điều kiện họp tính theo gì?", "What counts towards the quorum?"}
 	QuorumByVotes    = lang.Text{"Điều kiện họp tính theo số phiếu", "Quorum by votes cast"}
 )

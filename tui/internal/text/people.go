@@ -22,23 +22,55 @@ var (
 		"Chưa có đơn vị nào. Nhấn Enter để gõ hoặc dán danh sách, hoặc + để thêm từng tên.",
 		"No members yet. Press Enter to type or paste a list, or + to add one.",
 	}
-	FindName  = lang.Text{"tìm tên", "find a name"}
+	FindName  = &Command{Label: lang.Text{"tìm tên", "find a name"}}
 	CueQuorum = lang.Text{
 		"Có mặt %d/%d đơn vị, đủ điều kiện tiến hành Hội nghị.",
 		"%d of %d members are present: we have a quorum.",
 	}
-	MarkPresent  = lang.Text{"ghi có mặt", "mark present"}
-	MarkUnmarked = lang.Text{"bỏ đánh dấu", "unmark"}
-	MarkLeft     = lang.Text{"ghi về sớm", "mark as left"}
+	MarkPresent = &Command{
+		Label:     lang.Text{"ghi có mặt", "mark present"},
+		Short:     lang.Text{"có mặt", "present"},
+		Synonyms:  lang.Text{"đến muộn, đến trễ, mới đến, điểm danh", "arrive, late, latecomer, here, attend"},
+		TaughtKey: "space",
+	}
+	MarkUnmarked = &Command{
+		Label:     lang.Text{"bỏ đánh dấu", "unmark"},
+		Short:     lang.Text{"bỏ đánh dấu", "unmark"},
+		TaughtKey: "space",
+	}
+	MarkLeft = &Command{
+		Label:    lang.Text{"ghi về sớm", "mark as left"},
+		Short:    lang.Text{"về sớm", "left"},
+		Synonyms: lang.Text{"ra về, rời họp, ra ngoài", "leave early, gone, depart"},
+	}
 	LeftQuestion = lang.Text{"%s đã ra về?", "Has %s left?"}
 	LeftLine     = lang.Text{
 		"Đã được ghi có mặt từ trước. Nhấn Esc nếu vẫn đang dự.",
 		"They were marked present earlier. Press Esc if they are still here.",
 	}
-	MarkOther      = lang.Text{"vắng, người thay…", "absent, substitute…"}
-	MarkRest       = lang.Text{"còn lại có mặt", "mark all others present"}
-	UnitAdd        = lang.Text{"thêm đơn vị", "add member"}
-	UnitEdit       = lang.Text{"sửa tên, người dự", "edit member"}
+	MarkOther = &Command{
+		Label: lang.Text{"vắng, người thay…", "absent, substitute…"},
+		Short: lang.Text{"vắng, thay…", "absent…"},
+		Synonyms: lang.Text{
+			"có phép, xin nghỉ, vắng mặt, đi thay",
+			"excused, missing, proxy, apologies, away, deputy",
+		},
+	}
+	MarkRest = &Command{
+		Label:    lang.Text{"còn lại có mặt", "mark all others present"},
+		Short:    lang.Text{"còn lại", "all others"},
+		Synonyms: lang.Text{"tất cả, đủ mặt", "everyone, everybody here"},
+	}
+	UnitAdd = &Command{
+		Label: lang.Text{"thêm đơn vị", "add member"},
+		Short: lang.Text{"thêm", "add"},
+		Synonyms: lang.Text{
+			"bổ sung, kết nạp, thành viên mới, đại biểu, người dự",
+			"co-opt, coopt, admit, join, new person, attendee, participant, delegate",
+		},
+		IsEveryday: true,
+	}
+	UnitEdit       = &Command{Label: lang.Text{"sửa tên, người dự", "edit member"}}
 	UnitNameLabel  = lang.Text{"Tên đơn vị", "Member"}
 	SubstituteName = lang.Text{"Người được ủy quyền dự thay", "Substitute"}
 	SubstituteGone = lang.Text{"Người đại diện tự dự, không ủy quyền", "The representative attends in person"}
@@ -62,17 +94,25 @@ var (
 	StayEdit    = lang.Text{"sửa giờ đến, giờ về", "correct arrival or leaving time"}
 	CameLabel   = lang.Text{"Đến lúc", "Arrived at"}
 	LeftLabel   = lang.Text{"Về lúc", "Left at"}
-	GuestAdd    = lang.Text{"thêm khách mời", "add guest"}
-	GuestsNone  = lang.Text{
+	GuestAdd    = &Command{
+		Label:      lang.Text{"thêm khách mời", "add guest"},
+		Short:      lang.Text{"thêm", "add"},
+		Synonyms:   lang.Text{"lãnh đạo, cấp trên, đại biểu mời", "visitor, invite, VIP, observer"},
+		IsEveryday: true,
+	}
+	GuestsNone = lang.Text{
 		"Chưa có khách mời. Nhấn + để thêm theo thứ tự lễ tân.",
 		"No guests yet. Press + to add them in order of precedence.",
 	}
-	OfficerAdd     = lang.Text{"thêm chủ trì, thư ký, Tổ kiểm phiếu", "add chair, secretary or teller"}
-	OfficerName    = lang.Text{"thêm %s", "add %s"}
+	OfficerAdd = &Command{
+		Label: lang.Text{"thêm chủ trì, thư ký, Tổ kiểm phiếu", "add chair, secretary or teller"},
+		Short: lang.Text{"thêm", "add"},
+	}
+	OfficerName    = &Command{Label: lang.Text{"thêm %s", "add %s"}}
 	AsHeadTeller   = lang.Text{"%s (Tổ trưởng)", "%s (head teller)"}
 	GuestEdit      = lang.Text{"sửa khách mời", "edit guest"}
-	OfficerEdit    = lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}
-	OfficerReplace = lang.Text{"cử người khác: %s", "name another %s"}
+	OfficerEdit    = &Command{Label: lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}}
+	OfficerReplace = &Command{Label: lang.Text{"cử người khác: %s", "name another %s"}}
 	OfficerAway    = lang.Text{
 		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình Điểm danh rồi nhấn F2",
 		"%s (%s) is absent. To replace them, select them on the People screen and press F2",
@@ -121,17 +161,39 @@ var Roles = map[meeting.Role]lang.Text{
 
 // Texts of the speakers screen.
 var (
-	SpeakersName   = lang.Text{"Phát biểu", "Speakers"}
-	SpeechAdd      = lang.Text{"đăng ký phát biểu", "add speaker"}
-	SpeechBegin    = lang.Text{"mời phát biểu", "give the floor"}
-	SpeechEnd      = lang.Text{"kết thúc phát biểu", "end speech"}
+	SpeakersName = lang.Text{"Phát biểu", "Speakers"}
+	SpeechAdd    = &Command{
+		Label:      lang.Text{"đăng ký phát biểu", "add speaker"},
+		Short:      lang.Text{"thêm", "add"},
+		Synonyms:   lang.Text{"tham luận, mời nói, ý kiến, thảo luận", "floor, queue, speak, speech, comment, debate"},
+		IsEveryday: true,
+	}
+	SpeechBegin = &Command{
+		Label: lang.Text{"mời phát biểu", "give the floor"},
+		Short: lang.Text{"mời nói", "give floor"},
+	}
+	SpeechEnd = &Command{
+		Label:    lang.Text{"kết thúc phát biểu", "end speech"},
+		Short:    lang.Text{"nói xong", "end"},
+		Synonyms: lang.Text{"nói xong, hết giờ", "stop speaking, finish"},
+	}
 	NoteEndsSpeech = lang.Text{"Ghi và kết thúc phát biểu", "Save and end the speech"}
-	SpeechPause    = lang.Text{"tạm dừng đồng hồ", "pause timer"}
-	SpeechResume   = lang.Text{"chạy tiếp đồng hồ", "resume timer"}
-	SpeechWithdraw = lang.Text{"thôi phát biểu", "withdraw speaker"}
-	SpeechEdit     = lang.Text{"sửa đăng ký", "edit speaker"}
-	SpeechesWait   = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
-	SpeechesNone   = lang.Text{
+	SpeechPause    = &Command{
+		Label:    lang.Text{"tạm dừng đồng hồ", "pause timer"},
+		Short:    lang.Text{"tạm dừng", "pause"},
+		Synonyms: lang.Text{"dừng giờ, đếm ngược", "clock, countdown"},
+	}
+	SpeechResume = &Command{
+		Label: lang.Text{"chạy tiếp đồng hồ", "resume timer"},
+		Short: lang.Text{"chạy tiếp", "resume"},
+	}
+	SpeechWithdraw = &Command{
+		Label: lang.Text{"thôi phát biểu", "withdraw speaker"},
+		Short: lang.Text{"thôi", "withdraw"},
+	}
+	SpeechEdit   = lang.Text{"sửa đăng ký", "edit speaker"}
+	SpeechesWait = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
+	SpeechesNone = lang.Text{
 		"Chưa có ai đăng ký. Gõ tên để thêm, hoặc ghi ở màn hình Chương trình.",
 		"No speakers yet. Type a name to add one, or write on the Agenda screen.",
 	}
@@ -235,7 +297,10 @@ var (
 
 // Texts about declared interests, and about members who join or resign.
 var (
-	InterestName     = lang.Text{"báo có lợi ích liên quan", "declare an interest"}
+	InterestName = &Command{
+		Label:    lang.Text{"báo có lợi ích liên quan", "declare an interest"},
+		Synonyms: lang.Text{"xung đột lợi ích, không tham gia biểu quyết", "recuse, recusal, conflict of interest"},
+	}
 	InterestItem     = lang.Text{"Ở nội dung", "Agenda item"}
 	InterestItemOver = lang.Text{"Mục “%s” đã xong. Hãy chọn mục khác.", "“%s” is over. Choose another item."}
 	InterestPart     = lang.Text{"Trong lúc đó", "Participation"}
@@ -248,8 +313,13 @@ var (
 	InterestOf       = lang.Text{"Không tham gia do có lợi ích liên quan: %s", "Not voting because of an interest: %s"}
 	InterestsOff     = lang.Text{"; không tính %d có lợi ích liên quan", "; not counting %d with an interest"}
 	ForMinutes       = lang.Text{"Ghi vào biên bản; có thể để trống.", "Optional. Appears in the minutes."}
-	MemberResign     = lang.Text{"ghi thôi làm thành viên", "record that a member resigns"}
-	ResignHint       = lang.Text{
+	MemberResign     = &Command{
+		Label:      lang.Text{"ghi thôi làm thành viên", "record that a member resigns"},
+		Short:      lang.Text{"thôi", "resign"},
+		Synonyms:   lang.Text{"từ chức, từ nhiệm, miễn nhiệm, xin rút", "resignation, stand down, step down"},
+		IsSweeping: true,
+	}
+	ResignHint = lang.Text{
 		"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "Takes effect now. The reason is optional.",
 	}
 	UnlistTitle  = lang.Text{"%s bị ghi nhầm vào danh sách?", "Was %s listed by mistake?"}

@@ -40,7 +40,20 @@ var (
 
 // The commands that change the projector setup, and their status messages.
 var (
-	ProjectorChoose    = lang.Text{"chọn máy chiếu", "set up a projector"}
+	ProjectorChoose = &Command{
+		Label:    lang.Text{"chọn máy chiếu", "set up a projector"},
+		Synonyms: lang.Text{"kết nối, cắm, trình chiếu", "connect, display, monitor"},
+		Parts: []Part{
+			part("thôi dùng máy chiếu, không có máy chiếu, tắt máy chiếu", "stop using the projector, no projector",
+				NoProjectorOption),
+			part("màn hình thứ hai, chiếu bằng trình duyệt, mở rộng", "second screen, project from the browser, extend",
+				SecondScreenOption),
+			part("một màn hình, máy chiếu lặp lại màn hình này, nhân đôi",
+				"one screen, the projector mirrors this screen, duplicate", MirrorOption),
+			part("cho phòng thấy chữ đang soạn", "let the room see my writing on a mirrored projector",
+				MirrorWritingOption),
+		},
+	}
 	ProjectorNowNone   = lang.Text{"Không dùng máy chiếu.", "There is no projector."}
 	ProjectorNowMirror = lang.Text{
 		"Máy chiếu lặp lại màn hình này. F9 đổi qua lại.", "The projector mirrors this screen. F9 switches views.",
@@ -86,8 +99,12 @@ var (
 		"Cả phòng đọc được chữ đang soạn, trừ ghi riêng và nội dung họp kín.",
 		"All can read your writing, except private notes and confidential items.",
 	}
-	WritingShow  = lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"}
-	WritingHide  = lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"}
+	WritingShow = &Command{
+		Label: lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"},
+	}
+	WritingHide = &Command{
+		Label: lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"},
+	}
 	WritingShown = lang.Text{
 		"Phòng thấy chữ bạn soạn, trừ ghi riêng và nội dung họp kín.",
 		"The room sees your writing, except private notes and confidential items.",
@@ -101,7 +118,7 @@ var RoomResultsFollow = lang.Text{"Công bố kết quả", "The result"}
 
 // The slide that tests a projector.
 var (
-	TestSlideName    = lang.Text{"chiếu hình thử", "show the test slide"}
+	TestSlideName    = &Command{Label: lang.Text{"chiếu hình thử", "show the test slide"}}
 	TestSlideHeading = lang.Text{"Hình chiếu thử", "Test slide"}
 	TestSlideRows    = []lang.Text{
 		{"Nét chữ liền", "Solid letters"}, {"Dấu rõ: ẫ ệ ở ự", "Readable accents"}, {"Số dễ đọc", "Clear figures"},

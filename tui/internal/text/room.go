@@ -77,14 +77,29 @@ var RoomSettlements = map[meeting.Way]lang.Text{
 
 // Texts of the secretary's controls for the room view.
 var (
-	RoomWouldSee       = lang.Text{"F9: %s", "F9: %s"}
-	RoomPane           = lang.Text{"F9 phòng xem", "F9 room view"}
-	RoomSees           = lang.Text{"phòng: %s", "room: %s"}
-	RoomSeesThis       = lang.Text{"phòng xem màn hình này", "the room sees this screen"}
-	RoomSendMessage    = lang.Text{"nhắn phòng một câu, thông báo", "message to the room"}
-	RoomShow           = lang.Text{"phòng xem gì", "choose what the room sees"}
-	RoomCover          = lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"}
-	RoomHide           = lang.Text{"bật, tắt trang tiêu đề", "toggle the title slide"}
+	RoomWouldSee    = lang.Text{"F9: %s", "F9: %s"}
+	RoomPane        = lang.Text{"F9 phòng xem", "F9 room view"}
+	RoomSees        = lang.Text{"phòng: %s", "room: %s"}
+	RoomSeesThis    = lang.Text{"phòng xem màn hình này", "the room sees this screen"}
+	RoomSendMessage = lang.Text{"nhắn phòng một câu, thông báo", "message to the room"}
+	RoomShow        = &Command{
+		Label: lang.Text{"phòng xem gì", "choose what the room sees"},
+		Parts: []Part{
+			{RoomSendMessage, []FieldID{MessageOption}},
+			{ShowText, []FieldID{TextOption}},
+		},
+	}
+	RoomCover = &Command{
+		Label: lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"},
+		Synonyms: lang.Text{
+			"máy chiếu, trình chiếu, màn hình lớn, tivi",
+			"projector, hall, screen, slides, present, display, audience, TV, big screen",
+		},
+	}
+	RoomHide = &Command{
+		Label:    lang.Text{"bật, tắt trang tiêu đề", "toggle the title slide"},
+		Synonyms: lang.Text{"che, ẩn, tắt màn hình", "show the title slide at once, hide, blank the screen"},
+	}
 	SlideThemeAuto     = lang.Text{"Tự chọn theo hội nghị", "Automatic"}
 	SlideThemeAutoNote = lang.Text{
 		"Hội nghị tiếng Việt dùng nền đỏ chữ vàng, trừ khi bạn dùng giao diện sáng hoặc tương phản cao.",
@@ -152,19 +167,24 @@ var (
 	SceneActions    = lang.Text{"nhiệm vụ đã giao", "the actions"}
 	ScenePledge     = lang.Text{"ký giao ước", "the pledge"}
 	SceneMessage    = lang.Text{"thông báo", "a message"}
-	SceneBreak      = lang.Text{"giải lao", "a break"}
+	SceneBreak      = &Command{
+		Label:    lang.Text{"giải lao", "a break"},
+		Synonyms: lang.Text{"nghỉ, tạm dừng, ăn trưa", "recess, pause, lunch, interval, suspend"},
+	}
 )
 
 // Texts for showing the minutes to the audience as pages.
 var (
-	ShowText         = lang.Text{"đưa báo cáo, nội dung lên máy chiếu", "show a report or an item as slides"}
-	ShowTextWhich    = lang.Text{"Chiếu nội dung nào?", "Which text should the room see?"}
-	ShowPassage      = lang.Text{"Chiếu đoạn này", "Show this passage to the room"}
-	ShowSection      = lang.Text{"Chiếu cả mục này", "Show this whole item to the room"}
-	ShowProgramme    = lang.Text{"Chiếu chương trình", "Show the agenda to the room"}
-	ShowReport       = lang.Text{"Chiếu báo cáo", "Show the report to the room"}
-	ShowAnnex        = lang.Text{"Phụ lục %d", "Annex %d"}
-	ShowDirections   = lang.Text{"đưa ý kiến chỉ đạo lên máy chiếu", "show the actions as slides"}
+	ShowText       = lang.Text{"đưa báo cáo, nội dung lên máy chiếu", "show a report or an item as slides"}
+	ShowTextWhich  = lang.Text{"Chiếu nội dung nào?", "Which text should the room see?"}
+	ShowPassage    = lang.Text{"Chiếu đoạn này", "Show this passage to the room"}
+	ShowSection    = lang.Text{"Chiếu cả mục này", "Show this whole item to the room"}
+	ShowProgramme  = lang.Text{"Chiếu chương trình", "Show the agenda to the room"}
+	ShowReport     = lang.Text{"Chiếu báo cáo", "Show the report to the room"}
+	ShowAnnex      = lang.Text{"Phụ lục %d", "Annex %d"}
+	ShowDirections = &Command{
+		Label: lang.Text{"đưa ý kiến chỉ đạo lên máy chiếu", "show the actions as slides"},
+	}
 	ShowTextKeys     = lang.Text{"PgDn sang trang, PgUp lùi.", "PgDn turns the page; PgUp goes back."}
 	ShowTextNone     = lang.Text{"Chưa có nội dung công khai để chiếu.", "There is no public text to show."}
 	RoomDraftMinutes = lang.Text{"Dự thảo biên bản", "Draft minutes"}
@@ -212,7 +232,7 @@ var (
 	StripReveal        = lang.Text{"hiện chữ khi gõ", "show my typing"}
 	StripConceal       = lang.Text{"ẩn lại", "hide it again"}
 	StripRevealed      = lang.Text{"CẢ PHÒNG ĐANG THẤY", "THE ROOM CAN READ THIS"}
-	StripNext          = lang.Text{"tiếp", "next"}
+	StripNext          = &Command{Label: lang.Text{"tiếp", "next"}}
 	StripNextSpeaker   = lang.Text{"mời phát biểu", "invite the speaker"}
 	StripMove          = lang.Text{"di chuyển", "move"}
 	StripLeave         = lang.Text{"màn hình làm việc", "working view"}

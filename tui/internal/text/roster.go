@@ -302,7 +302,7 @@ func RosterPreview(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 	}
 	foot := RosterDoubts(l, p, math.MaxInt)
 	if r := p.Roster; r.OfPersons() && slices.ContainsFunc(r.Rows, hasNote) {
-		foot = append(foot, l.T(RosterNotesOnScreen, ParticipationName))
+		foot = append(foot, l.T(RosterNotesOnScreen, ParticipationName.Label))
 	}
 	foot = append(foot, RosterCounts(l, p))
 	rows := slices.Concat(

@@ -4,8 +4,8 @@ import "thuky/meeting/lang"
 
 // The commands that act on the selected row of any list. See also [MoveUp] and [MoveDown].
 var (
-	RowEdit   = lang.Text{"sửa", "edit"}
-	RowRemove = lang.Text{"xóa", "remove"}
+	RowEdit   = &Command{Label: lang.Text{"sửa", "edit"}}
+	RowRemove = &Command{Label: lang.Text{"xóa", "remove"}}
 )
 
 // A RowKind is a type of row to which those commands apply.
@@ -15,8 +15,8 @@ type RowKind struct {
 	edit, remove, move lang.Text // further words that find each command, such as its former name
 }
 
-// Synonyms returns the words that find the named command for a row of type k.
-func (k *RowKind) Synonyms(command lang.Text) lang.Text {
+// Synonyms returns the words that find the command for a row of type k.
+func (k *RowKind) Synonyms(command *Command) lang.Text {
 	words := k.move
 	switch command {
 	case RowEdit:
@@ -26,7 +26,7 @@ func (k *RowKind) Synonyms(command lang.Text) lang.Text {
 		words[lang.English] += ", delete " + k.Noun[lang.English]
 	}
 	for l := range words {
-		words[l] += ", " + command[l] + " " + k.Noun[l]
+		words[l] += ", " + command.Label[l] + " " + k.Noun[l]
 	}
 	return words
 }
@@ -110,8 +110,24 @@ var (
 
 // The commands for rarer settings and corrections.
 var (
-	NumberingName    = lang.Text{"cách đánh số các mục", "numbering of items"}
-	SlideLookName    = lang.Text{"hình thức trang chiếu", "look of the slides"}
-	DocumentSettings = lang.Text{"thiết lập văn bản", "document settings"}
-	CorrectMeeting   = lang.Text{"sửa cả buổi họp", "correct the whole meeting"}
+	NumberingName = &Command{
+		Label: lang.Text{"cách đánh số các mục", "numbering of items"},
+		Parts: []Part{
+			part("bật đánh số tự động, tắt đánh số tự động",
+				"turn automatic numbering on, turn automatic numbering off",
+				NumberingField),
+			part("xóa ký hiệu của mọi mục", "clear the labels of all items", OwnLabelsField),
+		},
+	}
+	SlideLookName = &Command{
+		Label:    lang.Text{"hình thức trang chiếu", "look of the slides"},
+		Synonyms: lang.Text{"màu trang chiếu, nền đỏ, nghi lễ, phông", "slide colours, ceremony, red, gold, colors"},
+		Parts: []Part{
+			{PictureChoose, []FieldID{PictureOption}},
+			part("bỏ biểu trưng và ảnh nền đã chọn", "remove the chosen emblem and background, remove picture",
+				NoPictureOption),
+		},
+	}
+	DocumentSettings = &Command{Label: lang.Text{"thiết lập văn bản", "document settings"}}
+	CorrectMeeting   = &Command{Label: lang.Text{"sửa cả buổi họp", "correct the whole meeting"}}
 )

@@ -13,9 +13,15 @@ var (
 	RankingSection  = lang.Text{"Bảng điểm", "Scores"}
 	CriteriaSection = lang.Text{"Tiêu chí", "Criteria"}
 	RegisterSection = lang.Text{"Đăng ký thi đua", "Entries"}
-	ScoresCrossed   = lang.Text{"nhập điểm thẩm định", "enter verified scores"}
-	ScoresSelf      = lang.Text{"nhập điểm tự chấm", "enter self-assessed scores"}
-	ScoresNone      = lang.Text{
+	ScoresCrossed   = &Command{
+		Label:    lang.Text{"nhập điểm thẩm định", "enter verified scores"},
+		Synonyms: lang.Text{"chấm điểm, bảng điểm", "points, marks"},
+	}
+	ScoresSelf = &Command{
+		Label: lang.Text{"nhập điểm tự chấm", "enter self-assessed scores"},
+		Short: lang.Text{"tự chấm", "self-scores"},
+	}
+	ScoresNone = lang.Text{
 		"Chưa có điểm. Nhấn Enter để gõ, hoặc dán bảng điểm vào đây.",
 		"No scores yet. Press Enter to type them, or paste them here.",
 	}
@@ -47,8 +53,11 @@ var (
 		"Mỗi dòng một tiêu chí, có thể kèm điểm tối đa, như “Sáng kiến | 20”.",
 		"One per line, with its maximum if you wish, such as “New ideas | 20”.",
 	}
-	CriterionAdd    = lang.Text{"thêm tiêu chí", "add criterion"}
-	CriterionEdit   = lang.Text{"sửa tiêu chí", "edit criterion"}
+	CriterionAdd = &Command{
+		Label: lang.Text{"thêm tiêu chí", "add criterion"},
+		Short: lang.Text{"thêm", "add"},
+	}
+	CriterionEdit   = &Command{Label: lang.Text{"sửa tiêu chí", "edit criterion"}}
 	CriterionName   = lang.Text{"Tiêu chí", "Criterion"}
 	CriterionKind   = lang.Text{"Loại điểm", "Type"}
 	CriterionMax    = lang.Text{"Điểm tối đa", "Maximum"}
@@ -69,12 +78,18 @@ var CriterionKinds = map[meeting.CriterionKind]lang.Text{
 
 // Texts of the list of members, people and teams that are entered for awards.
 var (
-	RegisterAdd    = lang.Text{"thêm đăng ký", "add an entry"}
-	RegisterUnits  = lang.Text{"mọi đơn vị đăng ký", "enter every member"}
-	RegisterStrike = lang.Text{"loại, có lý do", "rule out, with a reason"}
-	RegisterUnit   = lang.Text{"Đơn vị", "Member"}
-	RegisterNames  = lang.Text{"Đăng ký cho", "Entrants"}
-	RegisterHint   = lang.Text{
+	RegisterAdd = &Command{
+		Label: lang.Text{"thêm đăng ký", "add an entry"},
+		Short: lang.Text{"thêm", "add"},
+	}
+	RegisterUnits  = &Command{Label: lang.Text{"mọi đơn vị đăng ký", "enter every member"}}
+	RegisterStrike = &Command{
+		Label: lang.Text{"loại, có lý do", "rule out, with a reason"},
+		Short: lang.Text{"loại", "rule out"},
+	}
+	RegisterUnit  = lang.Text{"Đơn vị", "Member"}
+	RegisterNames = lang.Text{"Đăng ký cho", "Entrants"}
+	RegisterHint  = lang.Text{
 		"Cá nhân, tập thể: mỗi dòng một tên, dán được cả danh sách. Để trống: chính đơn vị đăng ký.",
 		"One person or group per line. Leave it empty to enter the member itself.",
 	}
@@ -91,7 +106,7 @@ var (
 // Texts for using scores and the entries for awards to nominate candidates and
 // to break ties.
 var (
-	NominateTop      = lang.Text{"đề cử theo điểm", "nominate by score"}
+	NominateTop      = &Command{Label: lang.Text{"đề cử theo điểm", "nominate by score"}}
 	NominateTopCount = lang.Text{"Số đơn vị điểm cao nhất", "Number to nominate"}
 	NominateTopHint  = lang.Text{
 		"Bằng điểm ở vị trí cuối thì đề cử tất cả các đơn vị bằng điểm.",
@@ -99,7 +114,7 @@ var (
 	}
 	ByScore            = lang.Text{"chủ trì căn cứ kết quả chấm điểm", "the Chair, by the scores"}
 	StruckOut          = lang.Text{"bị loại khi đăng ký: %s", "ruled out: %s"}
-	NominateRegistered = lang.Text{"đề cử theo đăng ký", "nominate the entrants"}
+	NominateRegistered = &Command{Label: lang.Text{"đề cử theo đăng ký", "nominate the entrants"}}
 	NominatedSoFar     = lang.Text{"đã có %d, vừa ghi %s", "%d so far, latest: %s"}
 	NominatedMany      = lang.Text{"Đã đề cử %d.", "%d nominated."}
 	ScoreRank          = lang.Text{"%s điểm, hạng %2d", "%s, rank %2d"}

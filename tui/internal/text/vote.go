@@ -13,20 +13,41 @@ var (
 		"Chưa có nội dung nào. Muốn biểu quyết hoặc thêm danh hiệu, xem F2 › Biểu quyết.",
 		"No votes yet. To put a motion or add an election, see F2 › Votes.",
 	}
-	VotesOver     = lang.Text{"đã xong %d / %d", "%d of %d decided"}
-	NotDeclared   = lang.Text{"Chưa công bố", "Not declared yet"}
-	RoundNumber   = lang.Text{"lần %d", "round %d"}
-	RoundOpen     = lang.Text{"mở bỏ phiếu", "open the vote"}
-	RoundVoid     = lang.Text{"hủy kết quả bỏ phiếu", "declare the result void"}
-	VoteStop      = lang.Text{"hủy lần biểu quyết", "abandon this vote"}
+	VotesOver   = lang.Text{"đã xong %d / %d", "%d of %d decided"}
+	NotDeclared = lang.Text{"Chưa công bố", "Not declared yet"}
+	RoundNumber = lang.Text{"lần %d", "round %d"}
+	RoundOpen   = &Command{
+		Label:         lang.Text{"mở bỏ phiếu", "open the vote"},
+		Short:         lang.Text{"mở bỏ phiếu", "open vote"},
+		Synonyms:      lang.Text{"bầu cử, phiếu kín", "open the ballot, voting, election, secret, poll"},
+		IsEveryday:    true,
+		OpenVoteLabel: lang.Text{"mở biểu quyết", "open the vote"},
+	}
+	RoundVoid = &Command{
+		Label:         lang.Text{"hủy kết quả bỏ phiếu", "declare the result void"},
+		Synonyms:      lang.Text{"bầu lại, biểu quyết lại", "annul, vote again, revote"},
+		OpenVoteLabel: lang.Text{"hủy kết quả biểu quyết", "declare the result void"},
+	}
+	VoteStop = &Command{
+		Label:    lang.Text{"hủy lần biểu quyết", "abandon this vote"},
+		Short:    lang.Text{"hủy", "abandon"},
+		Synonyms: lang.Text{"dừng, hủy lần bỏ phiếu này", "cancel this vote, abandon this vote, call off, ballot"},
+	}
 	RoundAgain    = lang.Text{"bỏ phiếu tiếp cho chỉ tiêu còn lại", "vote again for the unfilled seats"}
 	RunOffOpen    = lang.Text{"bỏ phiếu lại giữa những đơn vị bằng phiếu", "run-off between the tied candidates"}
 	RoundNotYet   = lang.Text{"chưa thể mở", "not ready"}
 	RoundReadyAll = lang.Text{"sẵn sàng: %d đề cử, không hạn chế", "ready: %d candidate(s), no limit"}
 	RoundReady    = lang.Text{"sẵn sàng: %d đề cử, lấy %d", "ready: %d candidate(s), %d seat(s)"}
-	BackToEntry   = lang.Text{"về nhập phiếu", "back to the count"}
-	BackToVotes   = lang.Text{"về danh sách", "back to the list"}
-	VoidHint      = lang.Text{
+	BackToEntry   = &Command{
+		Label:    lang.Text{"về nhập phiếu", "back to the count"},
+		Short:    lang.Text{"nhập phiếu", "count"},
+		Synonyms: lang.Text{"về phiếu đang nhập", "back to the current ballot paper"},
+	}
+	BackToVotes = &Command{
+		Label: lang.Text{"về danh sách", "back to the list"},
+		Short: lang.Text{"về", "back"},
+	}
+	VoidHint = lang.Text{
 		"Ghi vào biên bản; sau đó có thể bỏ phiếu lại.", "Appears in the minutes. You can then hold the vote again.",
 	}
 	VotedHint = lang.Text{
@@ -44,7 +65,9 @@ var (
 	}
 	ServedLine       = lang.Text{"%d đơn vị thành viên, %d nhận phiếu", "%d member(s), %d given a ballot paper"}
 	FrozenWritten    = lang.Text{", %d gửi phiếu bằng văn bản", ", %d in writing"}
-	UnopposedDeclare = lang.Text{"công bố trúng cử, không bỏ phiếu", "declare elected without a vote"}
+	UnopposedDeclare = &Command{
+		Label: lang.Text{"công bố trúng cử, không bỏ phiếu", "declare elected without a vote"},
+	}
 )
 
 // Texts about how a change in attendance affects an open vote.
@@ -60,7 +83,7 @@ var (
 	TurnoutLate     = lang.Text{"không được tính", "does not count"}
 	TurnoutUnserved = lang.Text{"F2 để phát phiếu", "press F2 to issue a ballot paper"}
 	TurnoutUncalled = lang.Text{"gọi tên thì mới tính", "counts once called"}
-	PaperHand       = lang.Text{"phát phiếu cho %s", "issue a ballot paper to %s"}
+	PaperHand       = &Command{Label: lang.Text{"phát phiếu cho %s", "issue a ballot paper to %s"}}
 	LeftBefore      = lang.Text{
 		"Theo điểm danh, đã về trước khi có kết quả: %s.", "Marked as having left before the result: %s.",
 	}
@@ -133,7 +156,7 @@ var voteEventNames = map[string]lang.Text{
 	"rest-calculated":      {"tính số phiếu còn lại", "rest of the votes calculated"},
 	"poll-totalled":        {"số tổng theo thẻ", "totals of a poll"},
 	"poll-cards-updated":   {"cập nhật thẻ theo điểm danh", "cards of a poll updated"},
-	"interested-counted":   InterestedCount,
+	"interested-counted":   InterestedCount.Label,
 	"consensus-asked":      {"ghi ý kiến chung, không đếm", "answered without a count"},
 	"recount-begun":        {"bắt đầu kiểm lần hai", "second count started"},
 	"paper-recounted":      {"kiểm lần hai phiếu", "second count of ballot paper"},
@@ -177,29 +200,37 @@ var (
 
 // Texts of a roll call.
 var (
-	RollYes  = lang.Text{"đồng ý", "in favour"}
-	RollNo   = lang.Text{"không đồng ý", "against"}
-	RollNone = lang.Text{"không ý kiến", "abstains"}
+	RollYes  = &Command{Label: lang.Text{"đồng ý", "in favour"}}
+	RollNo   = &Command{Label: lang.Text{"không đồng ý", "against"}}
+	RollNone = &Command{Label: lang.Text{"không ý kiến", "abstains"}}
 	RollWait = lang.Text{
 		"%s: Enter đồng ý, - rồi Enter không đồng ý, Space không ý kiến.",
 		"%s: Enter (in favour), - and Enter (against) or Space (abstains).",
 	}
-	RollWaiting  = lang.Text{"chưa gọi", "not called yet"}
-	RollLate     = lang.Text{"đến sau, chưa tính", "arrived late, not counted"}
-	RollByName   = lang.Text{"Gọi theo thứ tự ABC.", "Calling in A–Z order."}
-	RollByList   = lang.Text{"Gọi theo thứ tự danh sách.", "Calling in the order of the list."}
-	RollOrder    = lang.Text{"đổi thứ tự gọi: danh sách hoặc ABC", "switch between list and A–Z order"}
+	RollWaiting = lang.Text{"chưa gọi", "not called yet"}
+	RollLate    = lang.Text{"đến sau, chưa tính", "arrived late, not counted"}
+	RollByName  = lang.Text{"Gọi theo thứ tự ABC.", "Calling in A–Z order."}
+	RollByList  = lang.Text{"Gọi theo thứ tự danh sách.", "Calling in the order of the list."}
+	RollOrder   = &Command{
+		Label: lang.Text{"đổi thứ tự gọi: danh sách hoặc ABC", "switch between list and A–Z order"},
+	}
 	RollRecused  = lang.Text{"không biểu quyết về mình", "not voting on itself"}
 	RollProgress = lang.Text{"Đã gọi %d/%d đơn vị", "%d of %d members called"}
-	RollNextName = lang.Text{"tên sau", "next name"}
-	RollLastName = lang.Text{"tên trước", "previous name"}
+	RollNextName = &Command{Label: lang.Text{"tên sau", "next name"}}
+	RollLastName = &Command{Label: lang.Text{"tên trước", "previous name"}}
 	RollFor      = lang.Text{"Ý kiến về: %s", "On: %s"}
 )
 
 // Texts of a vote by general consent.
 var (
-	AskYes  = lang.Text{"Hội nghị nhất trí", "agreed"}
-	AskNo   = lang.Text{"Hội nghị không nhất trí", "not agreed"}
+	AskYes = &Command{
+		Label: lang.Text{"Hội nghị nhất trí", "agreed"},
+		Short: lang.Text{"nhất trí", "agreed"},
+	}
+	AskNo = &Command{
+		Label: lang.Text{"Hội nghị không nhất trí", "not agreed"},
+		Short: lang.Text{"không nhất trí", "not agreed"},
+	}
 	AskWait = lang.Text{
 		"Nhất trí thì nhấn Enter; nếu không, gõ - rồi Enter.", "Press Enter if agreed. If not, type - first.",
 	}
@@ -236,8 +267,6 @@ var electionTexts = map[lang.Text]lang.Text{
 // openVoteTexts maps a text about a secret ballot to its version for an open
 // vote, in which the Vietnamese must not mention ballot papers (phiếu).
 var openVoteTexts = map[lang.Text]lang.Text{
-	RoundOpen:  {"mở biểu quyết", "open the vote"},
-	RoundVoid:  {"hủy kết quả biểu quyết", "declare the result void"},
 	RoundAgain: {"biểu quyết tiếp cho chỉ tiêu còn lại", "vote again for the unfilled seats"},
 	RunOffOpen: {"biểu quyết lại giữa những đơn vị bằng nhau", "run-off between the tied candidates"},
 	VoidHint: {

@@ -77,7 +77,7 @@ var (
 
 // Texts for members who have no shares or other figure.
 var (
-	OneVoteEachName     = lang.Text{"tính mỗi đơn vị một phiếu", "give each member one vote"}
+	OneVoteEachName     = &Command{Label: lang.Text{"tính mỗi đơn vị một phiếu", "give each member one vote"}}
 	OneVoteEachQuestion = lang.Text{"Tính mỗi đơn vị một phiếu?", "Give each member one vote?"}
 	OneVoteEachReason   = lang.Text{
 		"Phiếu được tính theo %s, nhưng chưa đơn vị nào có số này, nên chưa ai biểu quyết được.",

@@ -1,7 +1,6 @@
 package text
 
 import (
-	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 )
 
@@ -11,27 +10,40 @@ var (
 		"Đã đủ %v phiếu phát ra. Vẫn ghi phiếu số %v?",
 		"All %v ballot papers issued have been entered. Enter ballot paper %v anyway?",
 	}
-	IssueEdit        = lang.Text{"nhập số phiếu phát ra", "enter ballot papers issued"}
-	IssuedLabel      = lang.Text{"Số phiếu phát ra", "Ballot papers issued"}
-	IssuedHint       = lang.Text{"%d đơn vị tham gia bỏ phiếu.", "Members voting: %d."}
-	ShuffleHint      = lang.Text{"Hãy xáo phiếu trước khi nhập.", "Shuffle the ballot papers before you enter them."}
-	PaperSeal        = lang.Text{"ghi phiếu", "record ballot paper"}
-	PaperSealInvalid = lang.Text{"ghi là không hợp lệ", "record as invalid"}
+	IssueEdit   = &Command{Label: lang.Text{"nhập số phiếu phát ra", "enter ballot papers issued"}}
+	IssuedLabel = lang.Text{"Số phiếu phát ra", "Ballot papers issued"}
+	IssuedHint  = lang.Text{"%d đơn vị tham gia bỏ phiếu.", "Members voting: %d."}
+	ShuffleHint = lang.Text{"Hãy xáo phiếu trước khi nhập.", "Shuffle the ballot papers before you enter them."}
+	PaperSeal   = &Command{
+		Label: lang.Text{"ghi phiếu", "record ballot paper"},
+		Short: lang.Text{"ghi phiếu", "record"},
+	}
+	PaperSealInvalid = &Command{Label: lang.Text{"ghi là không hợp lệ", "record as invalid"}}
 	PaperCorrect     = lang.Text{"sửa phiếu", "correct ballot paper"}
 	MarkAgree        = lang.Text{"đồng ý", "in favour"}
-	MarkDisagree     = ballot.AgainstLabel
 	MarkNone         = lang.Text{"không đánh dấu", "no mark"}
-	PaperSpoil       = lang.Text{"phiếu không hợp lệ", "mark as invalid"}
-	PaperUnspoil     = lang.Text{"phiếu hợp lệ trở lại", "mark as valid"}
-	PaperUnmark      = lang.Text{"dấu phiếu %d", "marks on ballot paper %d"}
-	PaperBack        = lang.Text{"phiếu trước", "previous ballot paper"}
-	PaperOn          = lang.Text{"phiếu sau", "next ballot paper"}
-	DeclareTeller    = lang.Text{
+	PaperSpoil       = &Command{
+		Label:    lang.Text{"phiếu không hợp lệ", "mark as invalid"},
+		Short:    lang.Text{"hỏng", "invalid"},
+		Synonyms: lang.Text{"phiếu hỏng", "spoilt, spoiled"},
+	}
+	PaperUnspoil = &Command{Label: lang.Text{"phiếu hợp lệ trở lại", "mark as valid"}}
+	PaperUnmark  = lang.Text{"dấu phiếu %d", "marks on ballot paper %d"}
+	PaperBack    = &Command{
+		Label: lang.Text{"phiếu trước", "previous ballot paper"},
+		Short: lang.Text{"phiếu trước", "previous"},
+		Synonyms: lang.Text{
+			"sửa phiếu, nhập nhầm, xem lại phiếu, xóa phiếu",
+			"correct ballot paper, correct a ballot paper, edit, mistake, delete ballot paper",
+		},
+	}
+	PaperOn       = &Command{Label: lang.Text{"phiếu sau", "next ballot paper"}}
+	DeclareTeller = lang.Text{
 		"%s nhập phiếu ở máy khác. Hãy hỏi xem đã nhập xong chưa.",
 		"%s is counting on another device. Check that they have finished.",
 	}
 	PaperElsewhere = lang.Text{"%s nhập phiếu ở máy khác", "%s is counting on another device"}
-	CountHere      = lang.Text{"nhập phiếu ở máy này", "count on this computer"}
+	CountHere      = &Command{Label: lang.Text{"nhập phiếu ở máy này", "count on this computer"}}
 	PaperAnew      = lang.Text{"Đánh dấu lại phiếu này từ đầu.", "Enter this ballot paper again."}
 	PaperNext      = lang.Text{"Đang nhập phiếu số %d", "Ballot paper %d"}
 	PaperAgain     = lang.Text{"Xem lại phiếu số %d", "Reviewing ballot paper %d"}
@@ -72,8 +84,11 @@ var (
 
 // Texts for entering the tellers' totals.
 var (
-	TotalsEnter = lang.Text{"nhập số liệu", "enter the votes"}
-	TotalsKept  = lang.Text{
+	TotalsEnter = &Command{
+		Label:    lang.Text{"nhập số liệu", "enter the votes"},
+		Synonyms: lang.Text{"nhập số tổng theo thẻ", "enter the poll's totals"},
+	}
+	TotalsKept = lang.Text{
 		"Số liệu đã được ghi và không thay đổi. Muốn nhập lại, hãy nhấn Esc rồi Space.",
 		"The count is already saved, and has not changed. To enter it again, press Esc, then Space.",
 	}
@@ -130,7 +145,13 @@ var (
 
 // Texts about a combined ballot paper, which holds several votes.
 var (
-	CombinedPaperChoose  = lang.Text{"phiếu chung cho nhiều nội dung", "one ballot paper for several votes"}
+	CombinedPaperChoose = &Command{
+		Label: lang.Text{"phiếu chung cho nhiều nội dung", "one ballot paper for several votes"},
+		Synonyms: lang.Text{
+			"một phiếu, gộp phiếu, nhiều danh hiệu",
+			"sheet, several, together, combined, same paper",
+		},
+	}
 	CombinedPaperWhich   = lang.Text{"Nội dung nào ghi chung một phiếu?", "Which votes share the ballot paper?"}
 	CombinedPaperHeading = lang.Text{"Phiếu chung cho %d nội dung", "Combined ballot paper for %d votes"}
 	CombinedPaperAlone   = lang.Text{"Chỉ %s", "Only %s"}
@@ -156,7 +177,10 @@ var (
 	Rated            = lang.Text{"đã có kết quả của %d tên", "%d name(s) rated"}
 	RatedInPart      = lang.Text{"còn tên chưa xếp mức", "levels left to decide"}
 
-	MarkUndo     = lang.Text{"xóa dấu vừa gõ", "erase the last mark"}
+	MarkUndo = &Command{
+		Label:    lang.Text{"xóa dấu vừa gõ", "erase the last mark"},
+		Synonyms: lang.Text{"xóa mức vừa gõ", "erase the last level"},
+	}
 	NoMarkToUndo = lang.Text{
 		"Chưa gõ dấu nào trên phiếu này.",
 		"You have typed no mark on this ballot paper.",
@@ -170,9 +194,12 @@ var (
 		"You have not reached the last name on ballot paper %d. Record the rest as blank?",
 	}
 
-	LevelsDecide = lang.Text{"quyết định mức còn lại", "decide the remaining levels"}
-	LevelChange  = lang.Text{"đổi mức", "change the level"}
-	LevelHint    = lang.Text{
+	LevelsDecide = &Command{Label: lang.Text{"quyết định mức còn lại", "decide the remaining levels"}}
+	LevelChange  = &Command{
+		Label:    lang.Text{"đổi mức", "change the level"},
+		Synonyms: lang.Text{"sửa xếp loại, nâng mức, hạ mức", "regrade, grade, rating"},
+	}
+	LevelHint = lang.Text{
 		"Chọn mức mà Hội nghị quyết định.",
 		"Choose the level that the meeting decided.",
 	}
@@ -190,8 +217,8 @@ var (
 	}
 
 	StageHeading  = lang.Text{"Vòng %d/%d: %s", "Stage %d of %d: %s"}
-	StageNext     = lang.Text{"vòng kiểm tiếp theo", "next stage"}
-	StagePrevious = lang.Text{"vòng kiểm trước", "previous stage"}
+	StageNext     = &Command{Label: lang.Text{"vòng kiểm tiếp theo", "next stage"}}
+	StagePrevious = &Command{Label: lang.Text{"vòng kiểm trước", "previous stage"}}
 )
 
 // Texts about ballot papers whose numbers or names have changed.
@@ -212,7 +239,10 @@ var (
 	RecountAll = lang.Text{
 		"Đã kiểm lại đủ %d phiếu. Nhấn Enter để đối chiếu.", "Recounted %d ballot paper(s). Press Enter to compare.",
 	}
-	RecountBegin   = lang.Text{"kiểm phiếu lần hai", "start a second count"}
+	RecountBegin = &Command{
+		Label:    lang.Text{"kiểm phiếu lần hai", "start a second count"},
+		Synonyms: lang.Text{"đếm lại, kiểm lại", "recount, count again, check"},
+	}
 	RecountTeller  = lang.Text{"Người kiểm lần hai", "Second teller"}
 	PapersBear     = lang.Text{"Trên phiếu", "Ballot papers"}
 	PapersLoose    = lang.Text{"không có số thứ tự", "not numbered"}
@@ -225,7 +255,10 @@ var (
 		"Còn %d phiếu của lần kiểm thứ nhất chưa được nhập lại.",
 		"Still to recount: %d ballot paper(s).",
 	}
-	RecountEnd    = lang.Text{"kết thúc kiểm lần hai", "end the second count"}
+	RecountEnd = &Command{
+		Label: lang.Text{"kết thúc kiểm lần hai", "end the second count"},
+		Short: lang.Text{"kiểm xong", "end count"},
+	}
 	RecountPaper  = lang.Text{"Kiểm lần hai: phiếu số %d · %s", "Second count: ballot paper %d · %s"}
 	RecountDone   = lang.Text{"Kiểm lần hai: %d phiếu, lệch %d", "Second count: %d ballot paper(s), %d different"}
 	RecountAgreed = lang.Text{"Kiểm lần hai: %d phiếu, đã thống nhất", "Second count: %d ballot paper(s), agreed"}
@@ -234,7 +267,7 @@ var (
 		"The counts differ on these ballot papers. Press Enter to resolve each.",
 	}
 	DifferSettle   = lang.Text{"thống nhất phiếu số %d", "resolve ballot paper %d"}
-	DifferSettleIt = lang.Text{"thống nhất phiếu", "resolve difference"}
+	DifferSettleIt = &Command{Label: lang.Text{"thống nhất phiếu", "resolve difference"}}
 	DifferFirst    = lang.Text{"Lần một: %s", "First count: %s"}
 	DifferSecond   = lang.Text{"Lần hai: %s", "Second count: %s"}
 	DifferNone     = lang.Text{"không có phiếu này", "not entered"}

@@ -15,7 +15,10 @@ var (
 		"If you count votes, a show of hands becomes a poll. If you count heads, everyone has one vote.",
 	}
 
-	MotionRuleName   = lang.Text{"thể lệ biểu quyết các nội dung", "rule for motions"}
+	MotionRuleName = &Command{
+		Label: lang.Text{"thể lệ biểu quyết các nội dung", "rule for motions"},
+		Parts: []Part{part("phiếu quyết định của chủ trì", "the chair's casting vote", TiesField)},
+	}
 	MotionSourceHint = lang.Text{
 		"Văn bản quy định tỷ lệ này, như điều lệ. Để trống thì giữ căn cứ sẵn có của tỷ lệ đã chọn, nếu có.",
 		"The document that sets this majority, such as your articles. Leave it empty to keep the rule's own source.",
@@ -26,7 +29,10 @@ var (
 		"Đang đếm theo đầu người. Để đếm theo số phiếu, nhấn F2.", "This counts heads. To count votes, press F2.",
 	}
 
-	PollDemand      = lang.Text{"chuyển sang biểu quyết bằng thẻ", "demand a poll"}
+	PollDemand = &Command{
+		Label:    lang.Text{"chuyển sang biểu quyết bằng thẻ", "demand a poll"},
+		Synonyms: lang.Text{"giơ thẻ, theo cổ phần, theo số phiếu", "card vote, by shares, weighted"},
+	}
 	PollDemandedBy  = lang.Text{"Người yêu cầu", "Demanded by"}
 	PollDemandsHint = lang.Text{
 		"Không bắt buộc. Kết quả theo thẻ thay cho kết quả giơ tay; biên bản ghi cả hai.",
@@ -57,7 +63,10 @@ var (
 	}
 	PollCardTyped = lang.Text{"Thẻ số %s", "Card %s"}
 	PollRemaining = lang.Text{"còn %d thẻ, %s phiếu", "%d card(s) with %s vote(s) to go"}
-	PollSplit     = lang.Text{"chia phiếu", "split the votes"}
+	PollSplit     = &Command{
+		Label:    lang.Text{"chia phiếu", "split the votes"},
+		Synonyms: lang.Text{"tách phiếu, một phần", "divide, part"},
+	}
 
 	PollCardColumn   = lang.Text{"Thẻ", "Card"}
 	PollHolderColumn = lang.Text{"Người cầm thẻ", "Holder"}
@@ -84,7 +93,7 @@ var (
 	}
 	SplitUnused = lang.Text{"Không biểu quyết: %s.", "Not cast: %s."}
 
-	PollUpdate         = lang.Text{"cập nhật thẻ theo điểm danh", "update the poll's cards"}
+	PollUpdate         = &Command{Label: lang.Text{"cập nhật thẻ theo điểm danh", "update the poll's cards"}}
 	PollUpdateQuestion = lang.Text{
 		"Cập nhật các thẻ theo điểm danh hiện tại?", "Update the cards to match the current attendance?",
 	}
@@ -109,7 +118,10 @@ var (
 
 // Texts about the votes of members with an interest.
 var (
-	InterestedCount     = lang.Text{"phiếu có lợi ích liên quan", "votes of those with an interest"}
+	InterestedCount = &Command{
+		Label:    lang.Text{"phiếu có lợi ích liên quan", "votes of those with an interest"},
+		Synonyms: lang.Text{"người có liên quan, trừ, đếm hai lần", "related party, with and without, disinterested"},
+	}
 	InterestedHeldLabel = lang.Text{"Số phiếu họ có", "Votes that they hold"}
 	InterestedHeldHint  = lang.Text{
 		"Số phiếu này được trừ khỏi số đã đếm và tổng số. Biên bản ghi cả hai kết quả. Gõ 0 để bỏ.",

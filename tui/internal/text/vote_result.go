@@ -7,17 +7,29 @@ import (
 
 // Texts for declaring a result and reading it out.
 var (
-	StatedKey       = lang.Text{"chỉ ghi kết quả", "result only"}
-	ResultShow      = lang.Text{"xem kết quả", "show result"}
-	Declare         = lang.Text{"công bố kết quả", "declare the result"}
-	DeclareShort    = lang.Text{"công bố dù còn thiếu phiếu", "declare with ballot papers missing"}
-	OtherNames      = lang.Text{"và %d tên khác", "and %d other name(s)"}
-	ReadNext        = lang.Text{"chiếu tên %d", "reveal name %d"}
-	ReadTie         = lang.Text{"hiện những tên bằng phiếu", "show the tie"}
-	ReadAll         = lang.Text{"chiếu tất cả", "reveal all"}
-	ReadAgain       = lang.Text{"đọc lại từng tên cho phòng xem", "read out the result again"}
-	ReadTable       = lang.Text{"chiếu bảng kết quả", "show the results table to the room"}
-	ReadNames       = lang.Text{"chiếu lại các tên", "show the names again"}
+	StatedKey  = lang.Text{"chỉ ghi kết quả", "result only"}
+	ResultShow = &Command{
+		Label:    lang.Text{"xem kết quả", "show result"},
+		Synonyms: lang.Text{"kết quả", "result, abstain"},
+	}
+	Declare = &Command{
+		Label:    lang.Text{"công bố kết quả", "declare the result"},
+		Synonyms: lang.Text{"đọc kết quả, trúng cử", "announce, winner, outcome"},
+	}
+	DeclareShort = &Command{
+		Label: lang.Text{"công bố dù còn thiếu phiếu", "declare with ballot papers missing"},
+		Short: lang.Text{"công bố dù thiếu", "declare anyway"},
+	}
+	OtherNames = lang.Text{"và %d tên khác", "and %d other name(s)"}
+	ReadNext   = lang.Text{"chiếu tên %d", "reveal name %d"}
+	ReadTie    = lang.Text{"hiện những tên bằng phiếu", "show the tie"}
+	ReadAll    = lang.Text{"chiếu tất cả", "reveal all"}
+	ReadAgain  = &Command{
+		Label:    lang.Text{"đọc lại từng tên cho phòng xem", "read out the result again"},
+		Synonyms: lang.Text{"xướng tên", "read the names out"},
+	}
+	ReadTable       = &Command{Label: lang.Text{"chiếu bảng kết quả", "show the results table to the room"}}
+	ReadNames       = &Command{Label: lang.Text{"chiếu lại các tên", "show the names again"}}
 	DeclareQuestion = lang.Text{"Công bố kết quả?", "Declare the result?"}
 	DeclareWarning  = lang.Text{
 		"Nếu kết quả thay đổi sau khi công bố, biên bản sẽ ghi rõ việc đó.",
@@ -70,7 +82,14 @@ var (
 
 // Texts for settling unfilled seats.
 var (
-	SettleName    = lang.Text{"xử lý chỉ tiêu còn lại", "settle the unfilled seats"}
+	SettleName = &Command{
+		Label: lang.Text{"xử lý chỉ tiêu còn lại", "settle the unfilled seats"},
+		Short: lang.Text{"xử lý tiếp", "settle seats"},
+		Synonyms: lang.Text{
+			"bằng phiếu, hòa, bốc thăm, vòng hai",
+			"tie, draw lots, run-off, second round, casting vote",
+		},
+	}
 	SettleSeat    = lang.Text{"Chỉ tiêu %d", "Seat %d"}
 	SettleWarning = lang.Text{
 		"Kết quả này hiện ngay cho phòng họp và được ghi vào biên bản.",
@@ -146,7 +165,7 @@ var (
 
 // Texts for a lot that breaks a tie in the middle of a count.
 var (
-	LotRecord = lang.Text{"ghi kết quả bốc thăm", "record the name drawn"}
+	LotRecord = &Command{Label: lang.Text{"ghi kết quả bốc thăm", "record the name drawn"}}
 	LotDue    = lang.Text{"Bốc thăm: %s", "Draw lots: %s"}
 	LotWait   = lang.Text{"Kiểm phiếu tạm dừng: cần bốc thăm", "The count has stopped: draw lots to continue"}
 	LotName   = lang.Text{"Tên bốc được", "Name drawn"}
@@ -159,7 +178,11 @@ var (
 
 // Results without figures.
 var (
-	StateWinners  = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
+	StateWinners = &Command{
+		Label:    lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"},
+		Short:    StatedKey,
+		Synonyms: lang.Text{"thống nhất, trúng cử, không bỏ phiếu, không đếm", "elected, agreed, result, no count"},
+	}
 	StatedRecords = lang.Text{
 		"Enter ghi kết quả này, không kèm số phiếu. Ctrl+Z hoàn tác.",
 		"Enter records this result, with no count. Ctrl+Z undoes it.",
@@ -182,8 +205,10 @@ var (
 	}
 
 	SecondedLabel  = lang.Text{"Đề xuất, tán thành", "Seconding"}
-	SecondedNote   = lang.Text{"có người đề xuất và tán thành", "proposed and seconded"}
-	SecondedRemove = lang.Text{"bỏ ghi “có người đề xuất và tán thành”", "remove “proposed and seconded”"}
+	SecondedNote   = &Command{Label: lang.Text{"có người đề xuất và tán thành", "proposed and seconded"}}
+	SecondedRemove = &Command{
+		Label: lang.Text{"bỏ ghi “có người đề xuất và tán thành”", "remove “proposed and seconded”"},
+	}
 )
 
 // Assents holds the labels for how much support a motion had if its votes were
@@ -207,8 +232,8 @@ var StatedMethods = map[meeting.StatedMethod]lang.Text{
 
 // Dropping the winners of one office from the other lists.
 var (
-	DropWinners     = lang.Text{"rút khỏi các danh sách khác", "drop from the other lists"}
-	DropWinnersHere = lang.Text{"rút người đã trúng cử", "drop those already elected"}
+	DropWinners     = &Command{Label: lang.Text{"rút khỏi các danh sách khác", "drop from the other lists"}}
+	DropWinnersHere = &Command{Label: lang.Text{"rút người đã trúng cử", "drop those already elected"}}
 	TookOtherPost   = lang.Text{"đã nhận chức danh khác", "took another office"}
 )
 

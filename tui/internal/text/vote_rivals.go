@@ -4,8 +4,8 @@ import "thuky/meeting/lang"
 
 // Texts of a roll call or poll among rivals.
 var (
-	RivalChoose = lang.Text{"chọn tên", "choose a name"}
-	RivalChosen = lang.Text{"chọn %s", "for %s"}
+	RivalChoose = &Command{Label: lang.Text{"chọn tên", "choose a name"}}
+	RivalChosen = &Command{Label: lang.Text{"chọn %s", "for %s"}}
 	RivalHint   = lang.Text{
 		"Gõ số hoặc tên được chọn, rồi Enter. Space: không ý kiến.",
 		"Type the candidate's number or name, and press Enter. Space abstains.",

@@ -69,9 +69,15 @@ var (
 		"Phân số, như 1/5; vượt thì chỉ nhắc, không chặn. Để trống nếu không có.",
 		"Optional. A fraction, such as 1/5. Exceeding it only shows a warning.",
 	}
-	CeilingSource  = lang.Text{"Căn cứ mức khuyến nghị", "Source of the limit"}
-	ProfilePick    = lang.Text{"chọn thể lệ mẫu", "choose a saved rule"}
-	ProfileSave    = lang.Text{"lưu thể lệ này làm mẫu", "save this rule for other meetings"}
+	CeilingSource = lang.Text{"Căn cứ mức khuyến nghị", "Source of the limit"}
+	ProfilePick   = &Command{
+		Label:    lang.Text{"chọn thể lệ mẫu", "choose a saved rule"},
+		Synonyms: lang.Text{"quy chế", "take over a rule"},
+	}
+	ProfileSave = &Command{
+		Label:    lang.Text{"lưu thể lệ này làm mẫu", "save this rule for other meetings"},
+		Synonyms: lang.Text{"quy chế", "keep this rule"},
+	}
 	ProfileSaved   = lang.Text{"Đã lưu thể lệ mẫu.", "Rule saved."}
 	ProfileApplied = lang.Text{"Đã lấy thể lệ %s", "Rule applied: %s"}
 	ChangedLine    = lang.Text{"%s: %s → %s", "%s: %s → %s"}

@@ -4,8 +4,8 @@ import "thuky/meeting/lang"
 
 // Texts for entering ballot papers that carry votes.
 var (
-	CardOrVotes     = lang.Text{"số thẻ hoặc số phiếu biểu quyết", "card or votes"}
-	CardAccept      = lang.Text{"nhận số thẻ", "accept card"}
+	CardOrVotes     = &Command{Label: lang.Text{"số thẻ hoặc số phiếu biểu quyết", "card or votes"}}
+	CardAccept      = &Command{Label: lang.Text{"nhận số thẻ", "accept card"}}
 	CardNumberLabel = lang.Text{"Số thẻ", "Card number"}
 	CardVotesLabel  = lang.Text{"Hoặc số phiếu biểu quyết", "Or number of votes"}
 	CardVotesHint   = lang.Text{
@@ -45,7 +45,10 @@ var (
 
 // Texts for a pile of ballot papers that all have the same marks.
 var (
-	PileEnter      = lang.Text{"các thẻ còn lại tán thành, trừ…", "all remaining cards in favour, except…"}
+	PileEnter = &Command{
+		Label:    lang.Text{"các thẻ còn lại tán thành, trừ…", "all remaining cards in favour, except…"},
+		Synonyms: lang.Text{"cả xấp, hàng loạt, tất cả đồng ý", "pile, batch, rest, all remaining cards for"},
+	}
 	PileExcept     = lang.Text{"Trừ các thẻ số", "Except cards"}
 	PileExceptHint = lang.Text{
 		"Các thẻ không thu về hoặc đánh dấu khác, như 17 23. Không cần ghi thẻ đã nhập.",
@@ -71,7 +74,7 @@ var (
 
 // Texts for cumulative ballot papers.
 var (
-	AmountsEnter = lang.Text{"ghi số phiếu bầu", "enter votes given"}
+	AmountsEnter = &Command{Label: lang.Text{"ghi số phiếu bầu", "enter votes given"}}
 	AmountsTitle = lang.Text{"Phiếu số %d: được bầu tối đa %s phiếu", "Ballot paper %d: up to %s vote(s)"}
 	AmountsHint  = lang.Text{
 		"Để trống nếu không bầu. Dấu * là tất cả số phiếu còn lại. F4 khi xong.",
@@ -97,7 +100,13 @@ var (
 
 // Texts for several motions on one ballot paper.
 var (
-	QuestionsOpen  = lang.Text{"nhiều nội dung trên một thẻ biểu quyết", "several motions on one ballot paper"}
+	QuestionsOpen = &Command{
+		Label: lang.Text{"nhiều nội dung trên một thẻ biểu quyết", "several motions on one ballot paper"},
+		Synonyms: lang.Text{
+			"phiếu biểu quyết, các tờ trình, phiếu chung",
+			"voting card, poll card, questions, resolutions",
+		},
+	}
 	QuestionOnCard = lang.Text{"có trên thẻ", "on the ballot paper"}
 	QuestionNotNow = lang.Text{"để sau", "not now"}
 	QuestionsTyped = lang.Text{"Nội dung khác", "Other motions"}

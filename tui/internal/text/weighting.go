@@ -7,9 +7,15 @@ import (
 
 // Texts about the members' numbers of votes.
 var (
-	WeightingName = lang.Text{"biểu quyết theo cổ phần, diện tích", "weighted votes"}
-	MeasureLabel  = lang.Text{"Số phiếu tính theo", "Votes follow"}
-	MeasureHint   = lang.Text{
+	WeightingName = &Command{
+		Label: lang.Text{"biểu quyết theo cổ phần, diện tích", "weighted votes"},
+		Synonyms: lang.Text{
+			"số phiếu, trọng số, m2, cổ đông, chung cư, tỷ lệ sở hữu",
+			"shares, floor area, percentage, weights, card vote, owners",
+		},
+	}
+	MeasureLabel = lang.Text{"Số phiếu tính theo", "Votes follow"}
+	MeasureHint  = lang.Text{
 		"Để ghi số của từng người, hãy lấy danh sách từ tệp hoặc nhấn F2 ở màn hình Điểm danh.",
 		"To enter each member's figure, import a list or press F2 on the People screen.",
 	}
@@ -51,7 +57,13 @@ var (
 
 // Texts about registration at the door, and the details of a proxy.
 var (
-	DoorName   = lang.Text{"đón tiếp, đăng ký dự họp", "registration at the door"}
+	DoorName = &Command{
+		Label: lang.Text{"đón tiếp, đăng ký dự họp", "registration at the door"},
+		Synonyms: lang.Text{
+			"đăng ký cổ đông, thẻ biểu quyết, số căn hộ",
+			"register, check in, arrival, voting card, flat number",
+		},
+	}
 	DoorKeyTip = lang.Text{"Đón tiếp: F2 › Thành phần", "Arrivals: F2 › People"}
 	DoorStep   = lang.Text{"Đón tiếp từng người", "Register arrivals"}
 	DoorTitle  = lang.Text{"Đón tiếp: %s", "Door: %s"}

@@ -40,7 +40,7 @@ var (
 	CorrectionsAll    = lang.Text{"nhận %d chỗ đơn giản", "accept %d plain"}
 	CorrectionGo      = lang.Text{"đến chỗ đó", "go there"}
 	CorrectionUndo    = lang.Text{"hoàn tác", "undo"}
-	CorrectionBack    = lang.Text{"trở lại các góp ý", "back to the corrections"}
+	CorrectionBack    = &Command{Label: lang.Text{"trở lại các góp ý", "back to the corrections"}}
 
 	CorrectionsAllAsk   = lang.Text{"Nhận %d chỗ sửa đơn giản?", "Accept %d plain change(s)?"}
 	CorrectionsAllIntro = lang.Text{"Các dòng sẽ thành:", "The lines will read:"}

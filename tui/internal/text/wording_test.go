@@ -29,7 +29,8 @@ type namedText struct {
 	file string // relative to moduleRoot
 	text lang.Text
 
-	inMethod bool // the declaration is a method, whose calls are not tracked
+	inMethod   bool // the declaration is a method, whose calls are not tracked
+	isSynonyms bool // the text lists words that users may search for
 }
 
 // textSources matches the files, relative to moduleRoot, that have texts for
@@ -88,7 +89,8 @@ func namedTextsIn(t *testing.T, file string) (texts []namedText) {
 			return true
 		}
 		for _, text := range textLiteralsIn(n, joinedLiterals) {
-			texts = append(texts, namedText{name, file, text, inMethod})
+			isSynonyms := strings.HasSuffix(name, "Synonyms") || text == fieldText(n, "Synonyms")
+			texts = append(texts, namedText{name, file, text, inMethod, isSynonyms})
 		}
 		return false
 	})
@@ -139,14 +141,14 @@ var allowedPhrases = regexp.MustCompile(
 // exemptTexts names the declarations that keep old terms on purpose: words that
 // users may type, stored keys, and rows that scripts read.
 var exemptTexts = []string{
-	"Synonyms", "Parts", "ActionRows", "NomineeRows", "kindsByDevice", "fingerprintRow", "rowStates",
+	"ActionRows", "NomineeRows", "kindsByDevice", "fingerprintRow", "rowStates",
 }
 
 // checkedTexts returns the texts that must follow the glossary.
 func checkedTexts(t *testing.T) []namedText {
 	t.Helper()
 	return slices.DeleteFunc(screenTexts(t), func(n namedText) bool {
-		return slices.Contains(exemptTexts, n.name)
+		return slices.Contains(exemptTexts, n.name) || n.isSynonyms
 	})
 }
 

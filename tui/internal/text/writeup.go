@@ -4,7 +4,13 @@ import "thuky/meeting/lang"
 
 // The offer to write up a meeting that has already taken place.
 var (
-	WriteUpName    = lang.Text{"ghi lại hội nghị đã họp xong", "write up a past meeting"}
+	WriteUpName = &Command{
+		Label: lang.Text{"ghi lại hội nghị đã họp xong", "write up a past meeting"},
+		Synonyms: lang.Text{
+			"nhập sau, nhập lại, ghi bù, hồi cứu, sổ tay",
+			"afterwards, type up, notebook, backdate, already held",
+		},
+	}
 	WriteUpStep    = lang.Text{"Ghi lại hội nghị đã họp, hoặc họp bây giờ", "Write up the meeting, or hold it now"}
 	WriteUpAsk     = lang.Text{"Ngày họp đã qua: %s", "The meeting's date has passed: %s"}
 	WriteUpYes     = lang.Text{"Đã họp xong: ghi lại", "It has taken place: write it up"}

@@ -40,16 +40,16 @@ type hostingState struct {
 // Actions returns the actions that manage other devices and dismiss all of
 // them.
 func (d *console) Actions(c *ui.Context) []ui.Action {
-	manage := ui.Action{Name: text.RemoteName, Do: func() request.Request {
+	manage := ui.Action{Command: text.RemoteName, Do: func() request.Request {
 		if d.server.PageURL() == "" {
 			return ui.OpenDialog{Dialog: d.addressPicker(c)}
 		}
 		return ui.OpenDialog{Dialog: d.devicesMenu(c, d.server.Guests())}
 	}}
 	dismiss := ui.Action{
-		Keys: []string{"ctrl+w"},
-		Name: text.RemoteEnd,
-		Do:   func() request.Request { return d.confirmDismissAll(c) },
+		Keys:    []string{"ctrl+w"},
+		Command: text.RemoteEnd,
+		Do:      func() request.Request { return d.confirmDismissAll(c) },
 	}
 	if d.server.PageURL() == "" {
 		dismiss.DisabledReason = ui.FixedReason(text.ErrNobodyIn)

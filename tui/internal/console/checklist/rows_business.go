@@ -39,7 +39,7 @@ func agendaRow(c *ui.Context) row {
 	m := c.Meeting
 	r := row{label: text.AgendaName, step: text.DuePlan, open: ui.WithContext(agenda.Review)}
 	if m.NextItem() == nil {
-		r.status, r.open = missing, ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"}
+		r.status, r.open = missing, ui.GoTo{Screen: ui.AgendaScreen, Run: text.ItemInsert}
 		return r
 	}
 	if it := m.FirstItemOutOfTime(); it != nil {

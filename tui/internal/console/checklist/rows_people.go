@@ -27,10 +27,10 @@ func membersRow(c *ui.Context) row {
 	case len(m.Units) > 0:
 		r.status, r.value, r.open = done, strconv.Itoa(len(m.Units)), showMembers
 	case m.HeadCount().ReplacesRollCall():
-		r.status, r.value, r.open = done, c.T(text.HeadCountName), form(c, attendance.HeadCountForm)
+		r.status, r.value, r.open = done, c.T(text.HeadCountName.Label), form(c, attendance.HeadCountForm)
 	}
 	for _, offer := range attendance.OneVoteEachActions(c) {
-		r.status, r.step, r.open = missing, offer.Name, offer.Do()
+		r.status, r.step, r.open = missing, offer.Label(), offer.Do()
 		r.value = ui.JoinParts(r.value, c.T(text.NoStakes))
 	}
 	return r

@@ -222,7 +222,7 @@ func (a *answers) addDateAndTimes() {
 	a.addTime(text.WrongOpening, a.draft.First(revise.Is[meeting.ItemBegun]))
 	a.addTime(text.WrongClosing, a.draft.First(revise.Is[meeting.Closed]))
 	if clock := clockAction(a.Context); clock.Err() == nil {
-		a.addOrdinary(clock.Name, func() dialog.Dialog { return clockForm(a.Context) })
+		a.addOrdinary(clock.Label(), func() dialog.Dialog { return clockForm(a.Context) })
 	}
 	form := func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c) }
 	switch {

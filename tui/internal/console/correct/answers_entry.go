@@ -94,14 +94,14 @@ func (a *answers) addCorrection(i int) {
 
 	id := meeting.FieldID(body, "ID")
 	after := visit{when: func(d *revise.Draft) { d.GoAfter(i) }, screen: screenOf(body), row: id}
-	ask := func(s ui.Subject) { a.addRequest(a.T(text.CorrectThis), ui.Correct{Subject: s}) }
+	ask := func(s ui.Subject) { a.addRequest(a.T(text.CorrectThis.Label), ui.Correct{Subject: s}) }
 
 	switch revise.RouteOf(body) {
 	case revise.NoForm:
 	case revise.ShowPaper:
 		r := a.Meeting.Round(meeting.FieldID(body, "Round"))
 		mended, _ := body.(meeting.PaperMended)
-		a.add(text.CorrectThis, showPaper(r, cmp.Or(mended.Paper, slices.Index(paperEntries(a.draft, r), i)+1)))
+		a.add(text.CorrectThis.Label, showPaper(r, cmp.Or(mended.Paper, slices.Index(paperEntries(a.draft, r), i)+1)))
 	case revise.AskAboutMeeting:
 		ask(ui.Subject{})
 	case revise.AskAboutNominee:
@@ -110,15 +110,15 @@ func (a *answers) addCorrection(i int) {
 		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(body, "Round"), id)})
 	case revise.EditRow:
 		after.opens = ui.RowForm
-		a.add(text.CorrectThis, after.start)
+		a.add(text.CorrectThis.Label, after.start)
 	case revise.ShowScreen:
 		if marked, ok := body.(meeting.UnitsMarked); ok {
 			after.row = marked.Units[0]
 		}
 		after.stays = true
-		a.add(text.CorrectThis, after.start)
+		a.add(text.CorrectThis.Label, after.start)
 	default:
-		a.add(text.CorrectThis, a.retype(i).start)
+		a.add(text.CorrectThis.Label, a.retype(i).start)
 	}
 }
 

@@ -119,15 +119,15 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	}
 	s.votes.ShowRound(to.Round)
 	s.Refresh(c)
-	var pressed request.Request
-	if to.PressKey != "" {
-		act, found := ui.FindAction(screen.Actions(s.pastContext(c)), to.PressKey)
-		pressed = s.runAction(act, found, to.PressKey)
+	var result request.Request
+	if to.Run != nil {
+		act, found := ui.FindCommand(screen.Actions(s.pastContext(c)), to.Run)
+		result = s.runAction(act, found, "")
 	}
-	if _, opens := pressed.(ui.OpenDialog); to.TypeDigit == "" || (to.PressKey != "" && !opens) {
-		return pressed
+	if _, opens := result.(ui.OpenDialog); to.TypeDigit == "" || (to.Run != nil && !opens) {
+		return result
 	}
-	return request.Batch{pressed, request.ForwardKey{Key: dialog.Key{Name: to.TypeDigit}.Press()}}
+	return request.Batch{result, request.ForwardKey{Key: dialog.Key{Name: to.TypeDigit}.Press()}}
 }
 
 // runAction runs an action of the shown screen as if by key. If it was not found, or is disabled,

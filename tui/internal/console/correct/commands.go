@@ -30,7 +30,7 @@ func disabledReason(c *ui.Context, refused bool, err error) func() error {
 // reopenAction returns the command that takes back the closing, and keeps all that followed it.
 func reopenAction(c *ui.Context) ui.Action {
 	return ui.Action{
-		Name: text.ReopenMeeting, DisabledReason: disabledReason(c, c.Meeting.Phase() != meeting.Ended,
+		Command: text.ReopenMeeting, DisabledReason: disabledReason(c, c.Meeting.Phase() != meeting.Ended,
 			meeting.ErrNotAdjourned),
 		Do: func() request.Request {
 			d := c.NewCorrection()
@@ -50,7 +50,7 @@ func reopenAction(c *ui.Context) ui.Action {
 func clearRehearsalAction(c *ui.Context) ui.Action {
 	isUnused := c.Meeting.Phase() == meeting.Planned && c.Meeting.ResultChanges() == nil
 	return ui.Action{
-		Name: text.ClearRehearsal, DisabledReason: disabledReason(c, isUnused, meeting.ErrNotRunning),
+		Command: text.ClearRehearsal, DisabledReason: disabledReason(c, isUnused, meeting.ErrNotRunning),
 		Do: func() request.Request { return (*Session)(nil).run(edit((*revise.Draft).ClearRehearsal)) },
 	}
 }
@@ -80,7 +80,7 @@ func clockForm(c *ui.Context) dialog.Dialog {
 		ui.ParsedQuestion(text.ClockOpened, c.FormatDateTime(began), c.T(text.ClockHint), parse),
 	}
 	submit := func(by time.Duration) (request.Request, error) { return shiftClock(c, by), nil }
-	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.ClockWasWrong)), questions, 0, submit)
+	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.ClockWasWrong.Label)), questions, 0, submit)
 }
 
 // shiftClock returns a request that previews the moved times. If the clock may have been set

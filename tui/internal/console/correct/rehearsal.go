@@ -28,7 +28,7 @@ func clearRehearsalQuestion(c *ui.Context, after *meeting.Meeting, onYes request
 	if len(after.EditedEntryKeys()) > 0 {
 		lines = append(lines, c.T(text.ReviewKeepsText))
 	}
-	name := c.T(text.ClearRehearsal)
+	name := c.T(text.ClearRehearsal.Label)
 	return dialog.NewConfirm(text.Capitalise(name)+"?", lines, name, onYes).Guarded()
 }
 

@@ -262,7 +262,7 @@ func (s *Session) misfitPicker(c *ui.Context, misfit *meeting.MisfitError) dialo
 		a.addStrike(i)
 	}
 	a.add(text.MisfitGoOn, func(*ui.Context, *Session) request.Request { s.showsScreen = true; return nil })
-	a.add(text.CorrectingCancel, func(*ui.Context, *Session) request.Request { return End{} })
+	a.add(text.CorrectingCancel.Label, func(*ui.Context, *Session) request.Request { return End{} })
 	for i := range a.options {
 		a.options[i].Note = cmp.Or(lostQualification(c, misfit, kept), c.Explain(misfit.Err))
 	}

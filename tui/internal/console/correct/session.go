@@ -86,7 +86,7 @@ func (s *Session) run(do step) ui.WithContext {
 		if !c.VisibleToRoom {
 			return begin
 		}
-		title, lines := text.Capitalise(c.T(text.CorrectThis)), []string{c.T(text.CorrectingMirror)}
+		title, lines := text.Capitalise(c.T(text.CorrectThis.Label)), []string{c.T(text.CorrectingMirror)}
 		warning := dialog.NewConfirm(title, lines, c.T(text.CorrectingAnyway), begin)
 		return ui.OpenDialog{Dialog: warning.WithPublicLines(lines...).NeverRedacted().Guarded()}
 	}
@@ -205,7 +205,7 @@ func (s *Session) Actions(c *ui.Context) []ui.Action {
 	})
 	shown = append(shown, motions.OpenAction(past))
 	shown = slices.Concat(shown, attendance.GlobalActions(past), s.screenActions(past))
-	cancel := ui.Action{Keys: []string{"esc"}, Name: text.CorrectingCancel, Do: func() request.Request {
+	cancel := ui.Action{Keys: []string{"esc"}, Command: text.CorrectingCancel, Do: func() request.Request {
 		return s.run(askToCancel)
 	}}
 	return append([]ui.Action{cancel}, s.captureActions(shown)...)
@@ -213,14 +213,14 @@ func (s *Session) Actions(c *ui.Context) []ui.Action {
 
 // screenActions returns the actions that show another screen at the same moment.
 func (s *Session) screenActions(past *ui.Context) (actions []ui.Action) {
-	show := func(name lang.Text, index int, keys ...string) ui.Action {
+	show := func(name *text.Command, index int, keys ...string) ui.Action {
 		return ui.Action{
-			Keys: keys, Name: name, Rare: true, Do: func() request.Request { return ui.GoTo{Screen: index} },
+			Keys: keys, Command: name, Rare: true, Do: func() request.Request { return ui.GoTo{Screen: index} },
 		}
 	}
 	used := s.usedScreens()
 	for _, i := range used {
-		act := show(text.ScreenGo.With(ui.ScreenNames[i]), i, strconv.Itoa(i+1))
+		act := show(text.ScreenGo.With(ui.ScreenNames[i]).FoundBy(ui.ScreenSynonyms[i]), i, strconv.Itoa(i+1))
 		if s.index == ui.VoteScreen && s.votes.CapturesDigits(past) {
 			act.Keys = nil
 		}
@@ -236,7 +236,7 @@ func (s *Session) screenActions(past *ui.Context) (actions []ui.Action) {
 // still needs its count or its result.
 func (s *Session) NextStep(c *ui.Context, keys []string) ui.Action {
 	past, r := s.pastContext(c), s.past.Round(s.votes.CurrentRound())
-	next := ui.Action{Keys: keys, Name: text.CorrectingReview, Do: func() request.Request { return s.run(review) }}
+	next := ui.Action{Keys: keys, Command: text.CorrectingReview, Do: func() request.Request { return s.run(review) }}
 	if s.index != ui.VoteScreen || r == nil || r.State != meeting.Open {
 		return next
 	}
@@ -250,7 +250,7 @@ func (s *Session) NextStep(c *ui.Context, keys []string) ui.Action {
 
 // UndoAction returns the action for Ctrl+Z, which takes back the last change of the correction.
 func (s *Session) UndoAction() ui.Action {
-	act := ui.Action{Keys: []string{"ctrl+z"}, Name: text.UndoName, Do: func() request.Request {
+	act := ui.Action{Keys: []string{"ctrl+z"}, Command: text.UndoName, Do: func() request.Request {
 		last := len(s.earlier) - 1
 		s.state, s.earlier = s.earlier[last], s.earlier[:last]
 		return nil
@@ -266,7 +266,7 @@ func askToCancel(c *ui.Context, s *Session) request.Request {
 	if len(s.earlier) == 0 {
 		return End{}
 	}
-	label := c.T(text.CorrectingCancel)
+	label := c.T(text.CorrectingCancel.Label)
 	lines := []string{c.T(text.CorrectingLoses)}
 	question := dialog.NewConfirm(text.Capitalise(label)+"?", lines, label, End{})
 	return ui.OpenDialog{Dialog: question.WithNoLabel(text.CorrectingGoOn).Guarded()}

@@ -6,7 +6,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
@@ -68,7 +67,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		return e.find.actions()
 	}
 	stop := e.stopAction(c)
-	join := ui.Action{Name: text.EditorJoin, Do: func() request.Request {
+	join := ui.Action{Command: text.EditorJoin, Do: func() request.Request {
 		return e.editAskingToPublish(c, asActionFunc(e.buffer.JoinLines))
 	}}
 	if !e.buffer.CanJoinLines() {
@@ -117,15 +116,15 @@ func asActionFunc(do func()) func() request.Request {
 
 // helpOnlyAction returns a placeholder action that does nothing. It only gives a name
 // to keys that are handled elsewhere, so that they can be listed for the user.
-func helpOnlyAction(name lang.Text, keys ...string) ui.Action {
-	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: asActionFunc(func() {})}
+func helpOnlyAction(name *text.Command, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Command: name, HideFromHelp: true, Do: asActionFunc(func() {})}
 }
 
 // moveParagraphAction returns the command that moves the paragraph under the
 // cursor down (direction 1) or up (-1).
-func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, direction int) ui.Action {
+func (e *Editor) moveParagraphAction(c *ui.Context, key string, name *text.Command, direction int) ui.Action {
 	move := func() request.Request { return request.Error{Err: e.buffer.MoveParagraph(direction)} }
-	return ui.Action{Keys: []string{key}, Name: name, RowKind: text.ParagraphRows, Do: func() request.Request {
+	return ui.Action{Keys: []string{key}, Command: name, RowKind: text.ParagraphRows, Do: func() request.Request {
 		return e.editAskingToPublish(c, move)
 	}}
 }
@@ -136,7 +135,7 @@ func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, 
 // meeting's events instead.
 func (e *Editor) actionsThatNeedNoSave(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
-		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
+		{Keys: []string{"ctrl+f"}, Command: text.EditorFind, Do: e.openFindBar},
 	}
 	if e.WouldUndoTyping(c) {
 		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))

@@ -104,7 +104,7 @@ func correctOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
 		return nil
 	}
 	correct := ui.Correct{Subject: ui.Subject{Passage: entry.Key}}
-	return []dialog.Option{{Label: text.Capitalise(c.T(text.CorrectThis)), Result: correct}}
+	return []dialog.Option{{Label: text.Capitalise(c.T(text.CorrectThis.Label)), Result: correct}}
 }
 
 // moveEntryOptions returns the menu option that moves a passage of the minutes

@@ -18,7 +18,7 @@ type ExternalEditor func(text string, done func(edited string, err error) reques
 // externalEditorAction returns the action that opens the passage under the
 // cursor in the user's own text editor.
 func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
-	act := ui.Action{Name: text.EditorExternal}
+	act := ui.Action{Command: text.EditorExternal}
 	switch {
 	case e.external == nil || c.VisibleToRoom:
 		act.DisabledReason = ui.FixedReason(text.ErrNoExternalEditor)

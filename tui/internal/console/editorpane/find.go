@@ -117,8 +117,8 @@ func (e *Editor) replaceSelectedMatch() request.Request {
 
 // actions returns the keys of the find bar, for the footer and the help.
 func (bar *findBar) actions() []ui.Action {
-	hint := func(key string, name lang.Text) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, Do: asActionFunc(func() {})}
+	hint := func(key string, name *text.Command) ui.Action {
+		return ui.Action{Keys: []string{key}, Command: name, Do: asActionFunc(func() {})}
 	}
 	if bar.replacing {
 		otherScope := text.ReplaceWithinWords
@@ -141,7 +141,7 @@ func (bar *findBar) actions() []ui.Action {
 func (bar *findBar) statusText(f widget.Frame) string {
 	switch {
 	case bar.count > 0 && bar.search().WholeWords:
-		return ui.JoinParts(f.T(text.FindPosition, bar.index+1, bar.count), f.T(text.ReplaceWholeWords))
+		return ui.JoinParts(f.T(text.FindPosition, bar.index+1, bar.count), f.T(text.ReplaceWholeWords.Label))
 	case bar.count > 0:
 		return f.T(text.FindPosition, bar.index+1, bar.count)
 	case bar.replaced:
@@ -164,7 +164,7 @@ func (bar *findBar) compactViewForAudience(f widget.Frame) widget.ControlStrip {
 	}
 	input := &widget.StripInput{Label: f.T(label), Text: typed, Col: utf8.RuneCountInString(typed), Private: true}
 	return widget.ControlStrip{
-		Title: f.T(text.EditorFind), Position: bar.statusText(f), Input: input, Keys: []string{"enter", "esc"},
+		Title: f.T(text.EditorFind.Label), Position: bar.statusText(f), Input: input, Keys: []string{"enter", "esc"},
 	}
 }
 

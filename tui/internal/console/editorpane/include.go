@@ -185,7 +185,7 @@ func needsRenumbering(c *ui.Context, lines []string) bool {
 // addAnnexAction returns the action that starts an annex to type. Such an annex belongs to no
 // item and is public, so the action is disabled under a confidential item.
 func (e *Editor) addAnnexAction(c *ui.Context) ui.Action {
-	add := ui.Action{Name: text.AnnexAdd, Do: asActionFunc(func() { e.buffer.AddAnnex([]string{""}) })}
+	add := ui.Action{Command: text.AnnexAdd, Do: asActionFunc(func() { e.buffer.AddAnnex([]string{""}) })}
 	if it := e.AgendaItemAtCursor(c.Meeting); it != nil && c.Meeting.OutermostConfidentialItem(it.ID) != nil {
 		add.DisabledReason = ui.FixedReason(text.ErrAnnexIsPublic)
 	}

@@ -39,7 +39,7 @@ func (e *Editor) insertFromRecordAction(c *ui.Context) ui.Action {
 			}
 			options = append(options, o)
 		}
-		return dialog.NewPick(text.Capitalise(c.T(text.ListingInsert)), options, nil)
+		return dialog.NewPick(text.Capitalise(c.T(text.ListingInsert.Label)), options, nil)
 	})
 }
 

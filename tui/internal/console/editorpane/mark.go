@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/decisions"
@@ -41,7 +40,7 @@ func (e *Editor) mark(c *ui.Context, kind label.Kind, report request.Request) re
 // markDecisionAction returns the command that marks the selection, or else the paragraph
 // at the cursor, as a decision of the meeting.
 func (e *Editor) markDecisionAction(c *ui.Context) ui.Action {
-	act := ui.Action{Keys: []string{"ctrl+k"}, Name: text.ResolutionMake, Rare: !e.buffer.CanMark()}
+	act := ui.Action{Keys: []string{"ctrl+k"}, Command: text.ResolutionMake, Rare: !e.buffer.CanMark()}
 	made := ui.Notify{Text: c.T(text.ResolutionMade)}
 	report := func(*ui.Context) request.Request {
 		if e.buffer.ParagraphKind() == label.Action { // its label says so
@@ -78,9 +77,9 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 		})
 	case !e.hasTextToMark(c.Meeting), e.buffer.IsOnBlankLine():
 	case e.buffer.IsOnTable():
-		return ui.Action{Keys: keys, Name: text.MarkTable, Do: func() request.Request { return e.askForColumns(c) }}
+		return ui.Action{Keys: keys, Command: text.MarkTable, Do: func() request.Request { return e.askForColumns(c) }}
 	default:
-		return ui.Action{Keys: keys, Name: text.MarkAction, Do: func() request.Request {
+		return ui.Action{Keys: keys, Command: text.MarkAction, Do: func() request.Request {
 			return e.mark(c, label.Action, nil)
 		}}
 	}
@@ -93,9 +92,9 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 // owner that the status line offers. Its key also starts editing. So it does nothing behind
 // the room view, where the secretary cannot see her text and the audience would see the heading.
 func (e *Editor) markItemAction(c *ui.Context) ui.Action {
-	action := func(name lang.Text, change func()) ui.Action {
+	action := func(name *text.Command, change func()) ui.Action {
 		do := func() request.Request { return e.editAndSave(change, nil) }
-		return ui.Action{Keys: []string{"ctrl+n"}, Name: name, Do: do, LeadsMenu: name == text.OwnerAccept}
+		return ui.Action{Keys: []string{"ctrl+n"}, Command: name, Do: do, LeadsMenu: name == text.OwnerAccept}
 	}
 	switch owner, due := e.offeredOwner(c.Meeting); {
 	case c.VisibleToRoom:
@@ -137,7 +136,7 @@ func (e *Editor) MenuAt(c *ui.Context, p editor.Pointer, paste request.Request) 
 		options := []dialog.Option{{Label: text.Capitalise(c.T(text.KeyPaste)), Detail: "Ctrl+V", Result: paste}}
 		for _, act := range e.markActions(c) {
 			if !act.Rare && !act.HideFromHelp && act.Err() == nil {
-				name := text.Capitalise(c.T(act.Name))
+				name := text.Capitalise(c.T(act.Label()))
 				key := "Ctrl+" + strings.ToUpper(strings.TrimPrefix(act.Keys[0], "ctrl+"))
 				options = append(options, dialog.Option{Label: name, Detail: key, Result: act.Do()})
 			}

@@ -21,5 +21,5 @@ func awaitsOpening(m *meeting.Meeting) bool {
 // F4 still suggests. The meeting must await its opening.
 func (s *Screen) openMeetingAction(c *ui.Context) ui.Action {
 	open := nextstep.Action(c, meeting.Due{Duty: meeting.BeginItem, Item: c.Meeting.NextItem()})
-	return ui.Action{Keys: []string{"f8"}, Name: text.MeetingOpen, Do: open.Do, RecordsAtOnce: true}
+	return ui.Action{Keys: []string{"f8"}, Command: text.MeetingOpen, Do: open.Do, RecordsAtOnce: true}
 }

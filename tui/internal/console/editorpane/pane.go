@@ -6,7 +6,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -114,7 +113,7 @@ func (s *Screen) ReviewActions(c *ui.Context) {
 // enterPaneAction returns the command that moves the focus to the pane, on the item
 // that has the text cursor.
 func (s *Screen) enterPaneAction(c *ui.Context) ui.Action {
-	return ui.Action{Keys: []string{paneKey}, Name: text.PaneEnter, Do: asActionFunc(func() {
+	return ui.Action{Keys: []string{paneKey}, Command: text.PaneEnter, Do: asActionFunc(func() {
 		current := ui.OrZero(s.editor.AgendaItemAtCursor(c.Meeting)).ID
 		s.pane.focus(c, func(r paneRow) bool { return r.id == current })
 	})}
@@ -122,7 +121,7 @@ func (s *Screen) enterPaneAction(c *ui.Context) ui.Action {
 
 // paneActions returns the commands that are available while the pane has the focus.
 func (s *Screen) paneActions(c *ui.Context) []ui.Action {
-	leave := ui.Action{Keys: []string{"esc", paneKey}, Name: text.PaneLeave, Do: asActionFunc(func() {
+	leave := ui.Action{Keys: []string{"esc", paneKey}, Command: text.PaneLeave, Do: asActionFunc(func() {
 		s.pane.focused = false
 	})}
 	return slices.Concat(s.rowActions(c, s.pane.selected()), []ui.Action{leave}, s.pane.moveActions(c))
@@ -130,11 +129,11 @@ func (s *Screen) paneActions(c *ui.Context) []ui.Action {
 
 // moveActions returns the commands that move the pane's cursor.
 func (p *pane) moveActions(c *ui.Context) []ui.Action {
-	next := ui.Action{Keys: []string{"tab", "right"}, Name: text.BookNextPane, Do: asActionFunc(func() {
+	next := ui.Action{Keys: []string{"tab", "right"}, Command: text.BookNextPane, Do: asActionFunc(func() {
 		_, end := p.bounds(p.selected().list)
 		p.cursor.Index = end % len(p.rows)
 	})}
-	previous := ui.Action{Keys: []string{"shift+tab", "left"}, Name: text.BookNextPane, HideFromHelp: true}
+	previous := ui.Action{Keys: []string{"shift+tab", "left"}, Command: text.BookNextPane, HideFromHelp: true}
 	previous.Do = asActionFunc(func() {
 		start, _ := p.bounds(p.selected().list)
 		p.cursor.Index, _ = p.bounds(p.rows[(start+len(p.rows)-1)%len(p.rows)].list)
@@ -144,20 +143,20 @@ func (p *pane) moveActions(c *ui.Context) []ui.Action {
 
 // rowActions returns the commands for the row r of the pane.
 func (s *Screen) rowActions(c *ui.Context, r paneRow) []ui.Action {
-	goThere := ui.Action{Keys: []string{"enter"}, Name: text.HomeOpen, Do: asActionFunc(func() { s.jumpTo(c, r) })}
+	goThere := ui.Action{Keys: []string{"enter"}, Command: text.HomeOpen, Do: asActionFunc(func() { s.jumpTo(c, r) })}
 	switch r.list {
 	case actionList:
-		goThere.Name = text.PaneComment
+		goThere.Command = text.PaneComment
 		return []ui.Action{tickAction(c, "space", r.action), goThere}
 	case peopleList:
-		mark := func(key string, name lang.Text, status meeting.Status) ui.Action {
+		mark := func(key string, name *text.Command, status meeting.Status) ui.Action {
 			return c.RecordAction([]string{key}, name, meeting.UnitsMarked{Units: []meeting.ID{r.id}, Status: status})
 		}
 		tick := mark("space", text.MarkPresent, meeting.Present)
 		if r.member.Status == meeting.Present {
 			tick = mark("space", text.MarkUnmarked, meeting.Unmarked)
 		}
-		excuse := mark("-", text.Statuses[meeting.Excused], meeting.Excused).OnRow(r.member.Name)
+		excuse := mark("-", text.AdHoc(text.Statuses[meeting.Excused]), meeting.Excused).OnRow(r.member.Name)
 		return []ui.Action{tick, excuse, goThere}
 	}
 	return []ui.Action{goThere}

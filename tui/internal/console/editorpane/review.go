@@ -47,7 +47,7 @@ func (e *Editor) stopAction(c *ui.Context) ui.Action {
 	if e.suggestion != nil {
 		name, back = text.CorrectionBack, e.suggestion.Back
 	}
-	return ui.Action{Keys: []string{"esc", "ctrl+s"}, Name: name, Do: func() request.Request {
+	return ui.Action{Keys: []string{"esc", "ctrl+s"}, Command: name, Do: func() request.Request {
 		e.StopEditing()
 		return e.Save(c, back) // there is unsaved text only if a save has failed
 	}}

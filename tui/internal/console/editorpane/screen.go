@@ -95,14 +95,14 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 	disabledReason := c.CheckMinutesEditable
 	typeLetter := ui.Action{
-		Keys: []string{ui.AnyLetter, ui.PrivateNoteKey}, Name: text.EditorType, DisabledReason: disabledReason,
+		Keys: []string{ui.AnyLetter, ui.PrivateNoteKey}, Command: text.EditorType, DisabledReason: disabledReason,
 		HideFromHelp: true, TakesText: true,
 		DoKey: func(key string) request.Request {
 			return s.startEditingWithInput(c, tea.KeyPressMsg{Text: ui.TypedLetter(key)})
 		},
 	}
 	find := ui.Action{
-		Keys: []string{"ctrl+f"}, Name: text.EditorFind, DisabledReason: disabledReason, TakesText: true,
+		Keys: []string{"ctrl+f"}, Command: text.EditorFind, DisabledReason: disabledReason, TakesText: true,
 		Do: func() request.Request {
 			// Search from the top.
 			s.editor.StartEditing(c, ui.EditMinutes{Entry: meeting.HeadingKey(meeting.HeadSection)})

@@ -14,7 +14,7 @@ import (
 // SpellingAction returns the command that offers corrections for an unknown word.
 func SpellingAction(c *ui.Context) ui.Action {
 	return ui.Action{
-		Keys: []string{"shift+f7"}, Name: text.SpellingName, DisabledReason: c.CheckMinutesEditable,
+		Keys: []string{"shift+f7"}, Command: text.SpellingName, DisabledReason: c.CheckMinutesEditable,
 		Do: func() request.Request { return ui.CheckSpelling{} },
 	}
 }

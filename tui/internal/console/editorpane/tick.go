@@ -87,7 +87,7 @@ func (e *Editor) tickAtCursorAction(c *ui.Context) (_ ui.Action, ok bool) {
 	}
 	// The key saves a new line first, and then finds the recorded action.
 	kind, _ := e.buffer.FactAtCursor(c.Meeting)
-	unsaved := ui.Action{Keys: []string{key}, Name: text.DirectiveFinish, Do: asActionFunc(func() {})}
+	unsaved := ui.Action{Keys: []string{key}, Command: text.DirectiveFinish, Do: asActionFunc(func() {})}
 	return unsaved, kind == label.Action
 }
 
@@ -99,5 +99,5 @@ func (e *Editor) tickOptions(c *ui.Context) []dialog.Option {
 		return nil
 	}
 	tick := e.tickLineAction(c, "", d)
-	return []dialog.Option{{Label: text.Capitalise(c.T(tick.Name)), Result: tick.Do()}}
+	return []dialog.Option{{Label: text.Capitalise(c.T(tick.Label())), Result: tick.Do()}}
 }

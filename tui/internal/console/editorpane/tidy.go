@@ -52,7 +52,7 @@ func nextTidying(c *ui.Context) (proposals []paper.Tidying, name, done lang.Text
 	case capitals == nil:
 		return all, text.TidyRestName, text.TidyDone
 	case reflect.DeepEqual(capitals, all):
-		return capitals, text.TidyName, text.TidyDone
+		return capitals, text.TidyName.Label, text.TidyDone
 	}
-	return capitals, text.TidyName, text.TidyRestLeft
+	return capitals, text.TidyName.Label, text.TidyRestLeft
 }

@@ -54,8 +54,10 @@ func (e *Editor) isLatestChangeSavedTyping(c *ui.Context) bool {
 
 // backgroundAction is like [Editor.undoOrRedoTypingAction] while the editor is closed. The action
 // always saves the minutes, and then reports done.
-func (e *Editor) backgroundAction(c *ui.Context, key string, name, done lang.Text, undoOrRedo func()) ui.Action {
-	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+func (e *Editor) backgroundAction(
+	c *ui.Context, key string, name *text.Command, done lang.Text, undoOrRedo func(),
+) ui.Action {
+	return ui.Action{Keys: []string{key}, Command: name, Do: func() request.Request {
 		e.reloadMinutes(c)
 		if instead := e.undoOrRedoTyping(c, undoOrRedo); instead != nil {
 			return instead
@@ -157,7 +159,7 @@ func hasUndoneEventSince(c *ui.Context, seq uint64) bool {
 // undoOrRedoTypingAction returns an action, bound to key, that calls
 // undoOrRedo. The undo or redo may leave the text that the program generated
 // out of date. In that case, the action also saves the minutes.
-func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Text, undoOrRedo func()) ui.Action {
+func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name *text.Command, undoOrRedo func()) ui.Action {
 	saveIfOutdated := ui.WithContext(func(c *ui.Context) request.Request {
 		mayReopenStep := e.formSeq == c.Meeting.Head().Seq // such as the approval of the last minutes
 		if e.buffer.HasOutdatedGeneratedText() || mayReopenStep {
@@ -165,7 +167,7 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 		}
 		return nil
 	})
-	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+	return ui.Action{Keys: []string{key}, Command: name, HideFromHelp: true, Do: func() request.Request {
 		if instead := e.undoOrRedoTyping(c, undoOrRedo); instead != nil {
 			return instead
 		}

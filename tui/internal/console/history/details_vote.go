@@ -107,7 +107,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 			extra:     func() string { return candidateName(d.before(), b.Round, b.Candidate) },
 		}
 	case meeting.ConsensusAsked:
-		answers := map[bool]lang.Text{true: text.AskYes, false: text.AskNo}
+		answers := map[bool]lang.Text{true: text.AskYes.Label, false: text.AskNo.Label}
 		if ui.OrZero(d.m.Round(b.Round)).Method == meeting.ShowOfHands {
 			answers = text.MostHands
 		}
@@ -117,7 +117,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		if b.Agreed {
 			label = text.CastingFor
 		}
-		return &eventDetails{qualifier: d.T(label), subject: d.roundName(b.Round)}
+		return &eventDetails{qualifier: d.T(label.Label), subject: d.roundName(b.Round)}
 	case meeting.MotionLeft:
 		return &eventDetails{
 			qualifier: d.T(text.RoundStates[b.State]),

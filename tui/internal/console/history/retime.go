@@ -28,7 +28,7 @@ func RetimeAction(c *ui.Context) ui.Action {
 	}
 	return ui.Action{
 		Keys:           []string{"ctrl+t"},
-		Name:           text.RetimeName,
+		Command:        text.RetimeName,
 		DisabledReason: disabledReason,
 		Do: func() request.Request {
 			return ui.OpenDialog{Dialog: retimeEventPicker(c)}
@@ -79,7 +79,7 @@ func retimeEventPicker(c *ui.Context) dialog.Dialog {
 			Label: summary, Detail: c.FormatTime(e.Occurred), Result: ui.OpenDialog{Dialog: form},
 		})
 	}
-	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName)), opts, nil).Private()
+	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName.Label)), opts, nil).Private()
 }
 
 // TimeForm returns a form that asks when e really occurred, and passes the answer to save.

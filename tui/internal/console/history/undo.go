@@ -55,7 +55,7 @@ func bilingualActionName(c *ui.Context, format lang.Text, describe func(*ui.Cont
 // The shown flag says that the voting screen is the current one. In that case,
 // any unrecorded input on that screen is undone first.
 func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
-	act := ui.Action{Keys: []string{"ctrl+z"}, Name: text.UndoName}
+	act := ui.Action{Keys: []string{"ctrl+z"}, Command: text.UndoName}
 	if shown {
 		if own, ok := voting.LocalUndoAction(c); ok {
 			own.Keys = act.Keys
@@ -86,14 +86,14 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 	}
 	describe := func(c *ui.Context) string {
 		if revise.IsJoinedToCorrection(c.Meeting, step) {
-			return c.T(text.QuotedEvent, c.T(text.ReplaceAll))
+			return c.T(text.QuotedEvent, c.T(text.ReplaceAll.Label))
 		}
 		return describeUndo(c, step, func() *meeting.Meeting { return u.meetingWithout(c.Meeting, step) })
 	}
 	if u.name == (lang.Text{}) {
-		u.name = bilingualActionName(c, text.UndoOf, describe)
+		u.name = bilingualActionName(c, text.UndoOf.Label, describe)
 	}
-	act.Name = lang.Same(u.name[c.Lang]) // so that the user's own words in it are not reworded
+	act.Command = text.AdHoc(lang.Same(u.name[c.Lang])) // so that the user's own words in it are not reworded
 	bodies := u.bodies
 	act.Do = func() request.Request { return undoRequest(c, step, bodies, describe(c)) }
 	return voting.RequireCountInView(c, act, step, shown)
@@ -156,7 +156,7 @@ func followAgendaAfter(step *meeting.Step) request.Request {
 // machine undid last. The shown flag says that the voting screen is the current
 // one.
 func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
-	act := ui.Action{Keys: []string{"ctrl+y"}, Name: text.RedoName}
+	act := ui.Action{Keys: []string{"ctrl+y"}, Command: text.RedoName}
 	step, err := c.Meeting.NextActionAt(c.Machine)
 	if err != nil {
 		act.DisabledReason = ui.FixedReason(err)
@@ -167,7 +167,7 @@ func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 		act.DisabledReason = func() error { return voting.CheckNoPartialPaper(c, r) }
 	}
 	describe := func(c *ui.Context) string { return describeRedo(c, step) }
-	act.Name = lang.Same(bilingualActionName(c, text.RedoOf, describe)[c.Lang])
+	act.Command = text.AdHoc(lang.Same(bilingualActionName(c, text.RedoOf.Label, describe)[c.Lang]))
 	act.Do = func() request.Request {
 		redo := func(m *meeting.Meeting) ([]meeting.Body, error) {
 			next, err := m.NextActionAt(c.Machine)

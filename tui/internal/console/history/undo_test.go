@@ -53,14 +53,14 @@ func (x *machine) runAction(act func(*ui.Context) ui.Action) string {
 	c := x.context()
 	a := act(c)
 	if err := a.Err(); err != nil {
-		x.t.Fatalf("%s: %v", c.T(a.Name), err)
+		x.t.Fatalf("%s: %v", c.T(a.Label()), err)
 	}
 	r, ok := a.Do().(ui.Record)
 	if !ok {
-		x.t.Fatalf("%s records nothing", c.T(a.Name))
+		x.t.Fatalf("%s records nothing", c.T(a.Label()))
 	}
 	x.record(r.Bodies[0])
-	return c.T(a.Name)
+	return c.T(a.Label())
 }
 
 func (x *machine) undoAction(c *ui.Context) ui.Action { return x.undo.Action(c, &vote.Screen{}, false) }
@@ -75,7 +75,7 @@ func TestUndo_AffectsOnlyOwnMachine(t *testing.T) {
 	wantDisabled := func(act ui.Action, want error) {
 		t.Helper()
 		if err := act.Err(); !errors.Is(err, want) {
-			t.Errorf("%s: %v, want %v", act.Name, err, want)
+			t.Errorf("%s: %v, want %v", act.Label(), err, want)
 		}
 	}
 	wantName := func(got, want string) {
@@ -133,7 +133,7 @@ func TestUndo_NamesEnteredTimeBriefly(t *testing.T) {
 	var got []string
 	for _, s := range m.Trail() {
 		if _, isTime := s.Body.(meeting.EventTimeEntered); isTime {
-			got = append(got, c.T(text.UndoOf, describeUndo(c, &s, m.WithoutLast)))
+			got = append(got, c.T(text.UndoOf.Label, describeUndo(c, &s, m.WithoutLast)))
 		}
 	}
 	for _, want := range []string{"undo “time entered”: Báo cáo", "undo “time entered”: meeting closed"} {

@@ -13,6 +13,7 @@ import (
 type Hint struct {
 	Key   string
 	Name  lang.Text // the action
+	Short lang.Text // replaces Name if the footer is full; may be empty
 	label string    // Name in the user's language, possibly shortened
 	// IsSpare marks a hint that is dropped before other labels are shortened.
 	IsSpare bool
@@ -41,13 +42,13 @@ func (c Context) DialogHints(d dialog.Dialog) (hints []Hint) {
 	}
 	_, keys := c.Dialogs.KeysOf(d)
 	for _, k := range keys {
-		isNamed := IsTaughtInDialog(k.Name) || isNamedInFooter(k.Name, k.Description)
+		isNamed := IsTaughtInDialog(k.Name) || k.InFooter
 		if isNamed || c.IsAssistant { // an assistant's footer has neither F2 nor F4
 			hints = append(hints, Hint{Key: k.Name, Name: k.Description})
 		}
 	}
 	for _, k := range c.DialogCommands(d) {
-		if !isNamedInFooter(k.Name, k.Description) {
+		if !k.InFooter {
 			hints = append(hints, Hint{Key: k.Name, Name: k.Description, InMenu: true})
 		}
 	}
@@ -65,7 +66,7 @@ func (c Context) ActionHints(actions []ui.Action, next ui.Action) (hints []Hint)
 		getsKey := !isTaken || key == ui.AnyLetter // the agenda passes letters on to the page
 		isUseful := !act.Rare && !act.Repeats(next)
 		if listed && getsKey && isUseful && act.Err() == nil {
-			hints = append(hints, Hint{Key: key, Name: act.Name})
+			hints = append(hints, Hint{Key: key, Name: act.Label(), Short: ui.OrZero(act.Command).Short})
 		}
 	}
 	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == "esc" }); i > 1 {

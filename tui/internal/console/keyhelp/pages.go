@@ -14,11 +14,11 @@ import (
 func TaughtLines(f widget.Frame) []string {
 	var keys []ui.Action
 	for _, k := range taughtKeys {
-		keys = append(keys, ui.Action{Keys: []string{k.key}, Name: k.meaning})
+		keys = append(keys, ui.Action{Keys: []string{k.key}, Command: text.AdHoc(k.meaning)})
 	}
 	const afterMenu = 2 // a small window cuts off the end of the list
-	keys = slices.Insert(keys, afterMenu, ui.Action{Keys: []string{"ctrl+q"}, Name: text.QuitName})
-	keys = append(keys, ui.Action{Keys: []string{"↑ ↓ ← →", "tab"}, Name: text.TaughtMove})
+	keys = slices.Insert(keys, afterMenu, ui.Action{Keys: []string{"ctrl+q"}, Command: text.QuitName})
+	keys = append(keys, ui.Action{Keys: []string{"↑ ↓ ← →", "tab"}, Command: text.TaughtMove})
 	return append(keyHelpLines(f, keys), "")
 }
 
@@ -52,7 +52,9 @@ func Section(f widget.Frame, heading lang.Text, actions []ui.Action) []string {
 // The keys get the width that they need, up to half of f, and wrap beyond that.
 func keyHelpLines(f widget.Frame, actions []ui.Action) (lines []string) {
 	const usualKeyWidth, spacing = 19, 3
-	isUnlisted := func(act ui.Action) bool { return len(act.Keys) == 0 || act.Name == lang.Text{} || act.Err() != nil }
+	isUnlisted := func(act ui.Action) bool {
+		return len(act.Keys) == 0 || act.Label() == lang.Text{} || act.Err() != nil
+	}
 	actions = slices.DeleteFunc(slices.Clone(actions), isUnlisted)
 	keyWidth := usualKeyWidth
 	for _, act := range actions {
@@ -60,7 +62,7 @@ func keyHelpLines(f widget.Frame, actions []ui.Action) (lines []string) {
 	}
 	for _, act := range actions {
 		keys := widget.Wrap(joinKeyNames(act.Keys), keyWidth)
-		name := widget.Wrap(text.Capitalise(f.T(act.Name)), f.W-keyWidth-spacing)
+		name := widget.Wrap(text.Capitalise(f.T(act.Label())), f.W-keyWidth-spacing)
 		height := max(len(keys), len(name))
 		keys, name = append(keys, make([]string, height)...), append(name, make([]string, height)...)
 		for i := range height {
@@ -84,25 +86,25 @@ func OfDialog(d dialog.Dialog) (lang.Text, []ui.Action) {
 }
 
 var fieldKeys = []ui.Action{
-	{Keys: []string{"tab", "down"}, Name: text.FieldOn},
-	{Keys: []string{"shift+tab", "up"}, Name: text.FieldBack},
-	{Keys: []string{"a…z"}, Name: text.FieldReplaced},
-	{Keys: []string{"left", "right"}, Name: text.FieldChoose},
-	{Keys: []string{"ctrl+a"}, Name: text.FieldSelect},
-	{Keys: []string{"ctrl+u"}, Name: text.FieldClear},
-	{Keys: []string{"ctrl+z", "ctrl+y"}, Name: text.FieldUndo},
+	{Keys: []string{"tab", "down"}, Command: text.FieldOn},
+	{Keys: []string{"shift+tab", "up"}, Command: text.FieldBack},
+	{Keys: []string{"a…z"}, Command: text.FieldReplaced},
+	{Keys: []string{"left", "right"}, Command: text.FieldChoose},
+	{Keys: []string{"ctrl+a"}, Command: text.FieldSelect},
+	{Keys: []string{"ctrl+u"}, Command: text.FieldClear},
+	{Keys: []string{"ctrl+z", "ctrl+y"}, Command: text.FieldUndo},
 }
 
 var formKeys = []ui.Action{
-	{Keys: []string{"right"}, Name: text.FieldOffered},
-	{Keys: []string{"enter"}, Name: text.FormEnter},
-	{Keys: []string{"ctrl+s", "f4"}, Name: text.FormSave},
-	{Keys: []string{"esc"}, Name: text.FormEsc},
+	{Keys: []string{"right"}, Command: text.FieldOffered},
+	{Keys: []string{"enter"}, Command: text.FormEnter},
+	{Keys: []string{"ctrl+s", "f4"}, Command: text.FormSave},
+	{Keys: []string{"esc"}, Command: text.FormEsc},
 }
 
 var pickKeys = []ui.Action{
-	{Keys: []string{"a…z"}, Name: text.PickFind},
-	{Keys: []string{"up", "down"}, Name: text.PickMove},
-	{Keys: []string{"enter"}, Name: text.PickChoose},
-	{Keys: []string{"esc"}, Name: text.FormEsc},
+	{Keys: []string{"a…z"}, Command: text.PickFind},
+	{Keys: []string{"up", "down"}, Command: text.PickMove},
+	{Keys: []string{"enter"}, Command: text.PickChoose},
+	{Keys: []string{"esc"}, Command: text.FormEsc},
 }

@@ -32,12 +32,12 @@ func (c Context) FooterRow(hints []Hint) string {
 	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == MenuKeys[0] }); i >= 0 {
 		last, hints = append(last, Hint{Key: MenuKeys[0], label: c.T(hints[i].Name)}), slices.Delete(hints, i, i+1)
 	} else if c.hasMenu() {
-		last = append(last, Hint{Key: MenuKeys[0], label: c.T(text.MenuName)})
+		last = append(last, Hint{Key: MenuKeys[0], label: c.T(text.MenuName.Label)})
 	}
 	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == HelpKey }); i >= 0 { // a dialog's own help
 		last, hints = append(last, Hint{Key: HelpKey, label: c.T(hints[i].Name)}), slices.Delete(hints, i, i+1)
 	} else if _, helpKeys := OfDialog(c.Dialog); c.Dialog == nil || helpKeys != nil {
-		last = append(last, Hint{Key: HelpKey, label: c.T(text.HelpName)})
+		last = append(last, Hint{Key: HelpKey, label: c.T(text.HelpName.Label)})
 	}
 	free := c.W - widget.Width(render(last)) - 2 - len(hintGap)
 	left := render(c.labelAndFit(hints, free))
@@ -78,9 +78,7 @@ func (c Context) labelAndFit(hints []Hint, width int) []Hint {
 		return shown
 	}
 	for i, h := range distinct {
-		if short, ok := text.ShortLabels[h.Name]; ok {
-			distinct[i].label = c.T(short)
-		}
+		distinct[i].label = c.T(cmp.Or(h.Short, h.Name))
 	}
 	return hintsThatFit(distinct, width)
 }

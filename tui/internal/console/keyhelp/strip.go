@@ -19,7 +19,7 @@ func ForStrip(s widget.ControlStrip, hints []Hint) []Hint {
 		slices.SortFunc(hints, func(x, y Hint) int { return cmp.Compare(rank(x), rank(y)) })
 	}
 	if keys, commands := splitMenuHints(hints); commands != nil {
-		hints = slices.Insert(keys, min(2, len(keys)), Hint{Key: MenuKeys[0], Name: text.MenuName})
+		hints = slices.Insert(keys, min(2, len(keys)), Hint{Key: MenuKeys[0], Name: text.MenuName.Label})
 	}
 	if i := slices.IndexFunc(hints, isMoveHint); i >= 0 && s.HasRowOfOptions {
 		hints[i] = Hint{Key: "←→", Name: text.StripMove}
@@ -36,7 +36,7 @@ func (c Context) RowShortcutHints(actions []ui.Action) (hints []Hint) {
 			continue
 		}
 		if _, isTaken := ui.FindAction(actions[:i], act.Keys[0]); !isTaken {
-			hints = append(hints, Hint{Key: act.Keys[0], Name: act.Name, IsSpare: true})
+			hints = append(hints, Hint{Key: act.Keys[0], Name: act.Label(), Short: act.Command.Short, IsSpare: true})
 		}
 	}
 	return hints

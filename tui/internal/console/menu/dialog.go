@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"thuky/meeting/lang"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/ui"
@@ -26,7 +25,7 @@ func (m *Menu) Dialog() dialog.Dialog {
 		options[i].Result = Run{cmd.screen, cmd.Action, search}
 	}
 	groups := m.groups(command.isListed)
-	picker = dialog.NewMenu(text.Capitalise(m.c.T(text.MenuName)), options, firstPage(m.commands), groups)
+	picker = dialog.NewMenu(text.Capitalise(m.c.T(text.MenuName.Label)), options, firstPage(m.commands), groups)
 	return picker
 }
 
@@ -59,13 +58,14 @@ func (m *Menu) option(cmd command) dialog.Option {
 	verb := undoOrRedoVerb(cmd.Action)
 	opensFormForRow := cmd.isInView && cmd.Row != "" && !cmd.RecordsAtOnce
 	o := dialog.Option{
-		Label: cmd.label, Demoted: actsImmediately(cmd.Action) && !opensFormForRow, Verb: m.c.T(verb),
+		Label: cmd.label, Demoted: actsImmediately(cmd.Action) && !opensFormForRow, Verb: m.c.T(ui.OrZero(verb).Label),
 		Scope: cmd.scope(),
 	}
 	o.Scope.Subject = m.plainSubject(cmd)
-	o.Keywords, o.Translations = cmd.keywords(cmp.Or(verb, cmd.Name)), text.AllNames(cmp.Or(verb, cmd.Name))
+	declared := cmp.Or(verb, cmd.Command)
+	o.Keywords, o.Translations = cmd.keywords(declared), text.AllNames(declared.Label)
 	if len(cmd.Keys) > 0 && (cmd.isInView || cmd.screen == AnyScreen) && !cmd.isShadowed {
-		o.Detail = keyhelp.ShortcutLabel(cmd.Keys[0], cmd.Name)
+		o.Detail = keyhelp.ShortcutLabel(cmd.Keys[0], cmd.Command)
 	}
 	if cmd.refusal != nil {
 		o.DisabledReason = text.Explain(m.c.Frame, cmd.refusal)
@@ -74,23 +74,18 @@ func (m *Menu) option(cmd command) dialog.Option {
 	return o
 }
 
-// sweepingCommands remove more than one row of the list in view.
-var sweepingCommands = []lang.Text{
-	text.DeleteName, text.ClearRehearsal, text.MemberResign, text.TitleRemove,
-}
-
 // scope returns what a search needs to know about the reach of cmd.
 func (cmd command) scope() dialog.CommandScope {
 	return dialog.CommandScope{
 		Row: cmd.rowName, IsInView: cmd.isInView && cmd.refusal == nil,
-		HasChoices: cmd.Variants != nil || text.Parts[cmd.Name] != nil,
-		IsSweeping: slices.Contains(sweepingCommands, cmd.Name), RemovesRow: cmd.Name == text.RowRemove,
+		HasChoices: cmd.Variants != nil || cmd.Command.Parts != nil,
+		IsSweeping: cmd.Command.IsSweeping, RemovesRow: cmd.Command == text.RowRemove,
 	}
 }
 
 // removesRow reports whether cmd may remove or exclude the selected row.
 func (cmd command) removesRow() bool {
-	return cmd.Row != "" && (cmd.RowKind == nil || cmd.Name == text.RowRemove)
+	return cmd.Row != "" && (cmd.RowKind == nil || cmd.Command == text.RowRemove)
 }
 
 // firstPage returns the indexes of the commands that precede the menu's groups:
@@ -98,7 +93,7 @@ func (cmd command) removesRow() bool {
 func firstPage(commands []command) []int {
 	first := indexesWhere(commands, func(cmd command) bool {
 		isForSelection := cmd.isInView && cmd.isListed() && len(cmd.Keys) > 0
-		isForSelection = isForSelection && cmd.Name != text.CorrectThis
+		isForSelection = isForSelection && cmd.Command != text.CorrectThis
 		return cmd.refusal == nil && (isForSelection || (cmd.LeadsMenu && cmd.screen == AnyScreen))
 	})
 	slices.SortStableFunc(first, func(i, j int) int {
@@ -108,9 +103,9 @@ func firstPage(commands []command) []int {
 	removals := slices.DeleteFunc(slices.Clone(first), func(i int) bool { return !commands[i].removesRow() })
 	first = slices.DeleteFunc(first, func(i int) bool { return commands[i].removesRow() })
 	correct := indexesWhere(commands, func(cmd command) bool {
-		return cmd.Name == text.CorrectThis && cmd.refusal == nil
+		return cmd.Command == text.CorrectThis && cmd.refusal == nil
 	})
-	openFile := indexesWhere(commands, func(cmd command) bool { return cmd.Name == text.OpenFileName })
+	openFile := indexesWhere(commands, func(cmd command) bool { return cmd.Command == text.OpenFileName })
 	return slices.Concat(first, removals, correct, openFile) // the cursor must not start on a removal
 }
 
@@ -121,7 +116,7 @@ func (cmd command) rankForSelection() int {
 	switch {
 	case cmd.LeadsMenu:
 		return -1
-	case cmd.Name == text.RowEdit:
+	case cmd.Command == text.RowEdit:
 		return 0
 	case cmd.Rare, cmd.isTaught:
 		return 3
@@ -186,14 +181,15 @@ func actsImmediately(act ui.Action) bool {
 	})
 }
 
-// undoOrRedoVerb returns the word "undo" or "redo" if act does either, and
-// otherwise the empty text. The rest of such an action's name quotes another command.
-func undoOrRedoVerb(act ui.Action) lang.Text {
+// undoOrRedoVerb returns the command Undo or Redo if act does either, and
+// otherwise nil. The rest of such an action's name quotes another command.
+func undoOrRedoVerb(act ui.Action) *text.Command {
 	switch {
+	case act.Command == text.BackToEntry: // either key shows the count before it changes a ballot paper
 	case slices.Contains(act.Keys, "ctrl+z"):
 		return text.UndoName
 	case slices.Contains(act.Keys, "ctrl+y"):
 		return text.RedoName
 	}
-	return lang.Text{}
+	return nil
 }

@@ -21,8 +21,8 @@ func OfDialog(f widget.Frame, keys []dialog.Key, press func(dialog.Key) request.
 		rows = append(rows, i)
 		options = append(options, dialog.Option{
 			Label: text.Capitalise(f.T(k.Description)), Translations: text.AllNames(k.Description),
-			Detail: keyhelp.ShortcutLabel(k.Name, k.Description), Result: press(k),
+			Detail: keyhelp.ShortcutLabel(k.Name, nil), Result: press(k),
 		})
 	}
-	return dialog.NewMenu(text.Capitalise(f.T(text.MenuName)), options, rows, nil)
+	return dialog.NewMenu(text.Capitalise(f.T(text.MenuName.Label)), options, rows, nil)
 }

@@ -67,7 +67,7 @@ func New(c Context) *Menu {
 }
 
 func (m *Menu) idOf(act ui.Action) commandID {
-	return commandID{text.Capitalise(m.c.T(act.Name)), act.RowKind}
+	return commandID{text.Capitalise(m.c.T(act.Label())), act.RowKind}
 }
 
 // AddInView adds the actions of the list or text that is shown. Call it first.
@@ -109,7 +109,7 @@ func (m *Menu) AddUnavailable(open *meeting.Meeting) {
 // indexes of their commands.
 func (m *Menu) add(template command, actions []ui.Action) (added []int) {
 	for _, act := range actions {
-		if !act.HideFromHelp && !act.FooterOnly {
+		if act.Command != nil && !act.HideFromHelp && !act.FooterOnly {
 			template.Action = act
 			added = append(added, m.addCommand(template))
 		}
@@ -133,7 +133,7 @@ func (m *Menu) addCommand(cmd command) int {
 	switch {
 	case !exists:
 		i = len(m.commands)
-		cmd.isTaught = len(cmd.Keys) > 0 && keyhelp.IsTaught(cmd.Keys[0], cmd.Name)
+		cmd.isTaught = len(cmd.Keys) > 0 && keyhelp.IsTaught(cmd.Keys[0], cmd.Command)
 		cmd.isShadowed = len(cmd.Keys) > 0 && m.usedKeys[cmd.Keys[0]]
 		m.indexes[id], m.commands = i, append(m.commands, m.forSelection(cmd))
 	case !m.global[i]:
@@ -152,7 +152,7 @@ func (m *Menu) forSelection(cmd command) command {
 		cmd.refusal = cmd.Err()
 	}
 	if cmd.RowKind != nil { // the menu lists one Edit, one Remove and one Move in each direction
-		hasName := func(other command) bool { return other.Name == cmd.Name && !other.SearchOnly }
+		hasName := func(other command) bool { return other.Command == cmd.Command && !other.SearchOnly }
 		cmd.SearchOnly = cmd.SearchOnly || isOutOfView || slices.ContainsFunc(m.commands, hasName)
 	}
 	switch {
@@ -169,7 +169,7 @@ func (m *Menu) forSelection(cmd command) command {
 func (m *Menu) leadingToList(cmd command) command {
 	hint := m.c.T(text.MenuNeedsRow, cmd.label)
 	if cmd.isTaught {
-		hint = m.c.T(text.MenuNeedsRowKey, m.c.T(cmd.Name), keyhelp.Name(cmd.Keys[0]))
+		hint = m.c.T(text.MenuNeedsRowKey, m.c.T(cmd.Label()), keyhelp.Name(cmd.Keys[0]))
 	}
 	show := request.Batch{ShowList{cmd.screen, cmd.Tab}, ui.Notify{Text: hint}}
 	cmd.Do = func() request.Request { return show }

@@ -7,25 +7,46 @@ import (
 	"thuky/tui/internal/text"
 )
 
+// A period says for how long the way to a command stays open.
+type period int
+
+const (
+	untilClosed period = iota
+	untilSigned
+	atAnyStage
+)
+
+// isOver reports whether the meeting m is past p.
+func (p period) isOver(m *meeting.Meeting) bool {
+	isStillOpen := p == atAnyStage || (p == untilSigned && m.Finishing())
+	return m.Phase() == meeting.Ended && !isStillOpen
+}
+
+type commands = []*text.Command
+
 // commonCommands lists the commands that a search always finds, under the way to reach
 // them. A way that is empty means that any open meeting has the commands.
 var commonCommands = []struct {
-	way   lang.Text
-	names []lang.Text
+	way      lang.Text
+	lasts    period
+	commands commands
 }{
-	{text.MenuNeedsStartScreen, []lang.Text{text.HomeAdd, text.HomePage, text.DeleteName, text.BookSwitch}},
-	{text.MenuNeedsPlanned, []lang.Text{text.MeetingOpen, text.WriteUpName}},
-	{text.MenuNeedsClosing, []lang.Text{text.SignName}},
-	{text.MenuNeedsElection, []lang.Text{text.Nominate, text.NominationsClose, text.RoundOpen, text.TitleEdit}},
-	{text.MenuNeedsCandidate, []lang.Text{text.NomineeWithdraw, text.NominationsReopen}},
-	{text.MenuNeedsMotion, []lang.Text{text.AmendmentOpen, text.MotionLeave, text.PollDemand}},
-	{text.MenuNeedsCount, []lang.Text{text.PaperSpoil, text.PaperBack, text.RecountBegin, text.Declare}},
-	{text.MenuNeedsResult, []lang.Text{text.SettleName, text.RoundVoid}},
-	{text.MenuNeedsSpeech, []lang.Text{text.SpeechEnd, text.SpeechPause}},
-	{text.MenuNeedsAbsentee, []lang.Text{text.MarkPresent}},
-	{text.MenuNeedsMember, []lang.Text{text.MarkLeft}},
-	{text.MenuNeedsAction, []lang.Text{text.DirectiveFinish}},
-	{names: []lang.Text{
+	{text.MenuNeedsStartScreen, atAnyStage, commands{text.HomeAdd, text.HomePage, text.DeleteName, text.BookSwitch}},
+	{text.MenuNeedsPlanned, atAnyStage, commands{text.MeetingOpen, text.WriteUpName}},
+	{text.MenuNeedsClosing, atAnyStage, commands{text.SignName}},
+	{
+		text.MenuNeedsElection, untilClosed,
+		commands{text.Nominate, text.NominationsClose, text.RoundOpen, text.TitleEdit},
+	},
+	{text.MenuNeedsCandidate, untilClosed, commands{text.NomineeWithdraw, text.NominationsReopen}},
+	{text.MenuNeedsMotion, untilClosed, commands{text.AmendmentOpen, text.MotionLeave, text.PollDemand}},
+	{text.MenuNeedsCount, untilClosed, commands{text.PaperSpoil, text.PaperBack, text.RecountBegin, text.Declare}},
+	{text.MenuNeedsResult, untilClosed, commands{text.SettleName, text.RoundVoid}},
+	{text.MenuNeedsSpeech, untilClosed, commands{text.SpeechEnd, text.SpeechPause}},
+	{text.MenuNeedsAbsentee, untilClosed, commands{text.MarkPresent}},
+	{text.MenuNeedsMember, untilClosed, commands{text.MarkLeft}},
+	{text.MenuNeedsAction, untilSigned, commands{text.DirectiveFinish}},
+	{commands: commands{
 		text.InfoName, text.CloseMeetingName, text.UndoName, text.HistoryOpen, text.RehearseName, text.AfterName,
 		text.ItemInsert, text.SkipOrPostpone, text.ConfidentialName, text.SpeechAdd,
 		text.UnitAdd, text.GuestAdd, text.MarkOther, text.HoldingsName, text.MotionOpen, text.TitleAdd,
@@ -48,13 +69,11 @@ func unavailableActions(m *meeting.Meeting) (actions []ui.Action) {
 			continue
 		}
 		reason := ui.FixedReason(lang.Errorf(nil, way))
-		isAtAnyStage := way == text.MenuNeedsStartScreen || way == text.MenuNeedsPlanned || way == text.MenuNeedsClosing
-		canEditActions := m != nil && m.Finishing() && way == text.MenuNeedsAction
-		if m != nil && m.Phase() == meeting.Ended && !isAtAnyStage && !canEditActions { // the way to it is closed too
+		if m != nil && group.lasts.isOver(m) { // the way to it is closed too
 			reason = ui.FixedReason(meeting.ErrAdjourned)
 		}
-		for _, name := range group.names {
-			actions = append(actions, ui.Action{Name: name, SearchOnly: true, DisabledReason: reason})
+		for _, command := range group.commands {
+			actions = append(actions, ui.Action{Command: command, SearchOnly: true, DisabledReason: reason})
 		}
 	}
 	return actions

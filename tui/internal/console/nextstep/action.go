@@ -15,7 +15,7 @@ var Keys = dialog.DefaultKeys
 // Action returns the action that performs due, a step that opens or prepares the meeting.
 func Action(c *ui.Context, due meeting.Due) ui.Action {
 	label, do := stepForDue[due.Duty](situation{c: c, due: due})
-	return ui.Action{Keys: Keys, Name: label, Step: due, Do: do}
+	return ui.Action{Keys: Keys, Command: text.AdHoc(label), Step: due, Do: do}
 }
 
 // capitalise returns t with an upper-case first letter in every language.

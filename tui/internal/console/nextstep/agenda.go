@@ -36,10 +36,10 @@ func beginItemStep(s situation) (lang.Text, handler) {
 		return label, func() request.Request { return askIfClosedSessionIsEmpty(c, item, begin) }
 	}
 	return label, func() request.Request {
-		title := text.Capitalise(c.T(text.MeetingOpen)) + "?"
+		title := text.Capitalise(c.T(text.MeetingOpen.Label)) + "?"
 		when := text.FormatLongDate(c.Lang, c.Locale, start) + ", " + c.FormatTime(start)
 		line := c.T(text.OpenEarly, strings.TrimSuffix(when, ", ")) // it may have no time
-		return ui.OpenDialog{Dialog: dialog.NewConfirm(title, []string{line}, c.T(text.MeetingOpen), begin)}
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(title, []string{line}, c.T(text.MeetingOpen.Label), begin)}
 	}
 }
 

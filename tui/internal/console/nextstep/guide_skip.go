@@ -15,12 +15,12 @@ func (g *Guide) offerSkip(c *Context, d dialog.Dialog, r row) {
 	switch {
 	case r.key == "", isMandatory(r.due), leadsOn:
 	case r.due.Duty != meeting.Nominate || !r.due.Another:
-		c.Dialogs.AllowSkip(d, text.KeySkip, g.pass(r))
+		c.Dialogs.AllowSkip(d, text.KeySkip.Label, g.pass(r))
 	case g.closingAfter(c, r) == nil:
 		c.Dialogs.AllowSkip(d, text.KeyNobody, g.pass(r))
 	default:
 		closing := WithContext(func(c *Context) request.Request { return g.closingAfter(c, r) })
-		c.Dialogs.AllowSkip(d, text.NominationsClose, closing)
+		c.Dialogs.AllowSkip(d, text.NominationsClose.Label, closing)
 	}
 }
 
@@ -68,7 +68,7 @@ func (g *Guide) UndoPassAction(m *meeting.Meeting) (_ ui.Action, ok bool) {
 		return ui.Action{}, false
 	}
 
-	return ui.Action{Keys: []string{"ctrl+z"}, Name: text.UndoPass, Do: func() request.Request {
+	return ui.Action{Keys: []string{"ctrl+z"}, Command: text.UndoPass, Do: func() request.Request {
 		delete(g.isPassed, last.key)
 		delete(g.isDone, last.key)
 		return ui.FollowNominations{}

@@ -22,7 +22,7 @@ import (
 func oneVoteEachRow(c *Context) []row {
 	for _, offer := range attendance.OneVoteEachActions(c.Context) {
 		if offer.Err() == nil {
-			return []row{fixedRow(keyFor("one vote each", c.Meeting.Phase()), offer.Name, offer.Do())}
+			return []row{fixedRow(keyFor("one vote each", c.Meeting.Phase()), offer.Label(), offer.Do())}
 		}
 	}
 	return nil

@@ -82,7 +82,7 @@ func motionRow(c *Context, p meeting.Placement) row {
 		key: keyFor(meeting.PutMotion, it.ID, p.Offer), due: meeting.Due{Duty: meeting.PutMotion, Item: it},
 		stage: func() (lang.Text, handler) {
 			if words == "" {
-				return capitalise(text.MotionOpen), motions.OpenAction(c.Context).Do
+				return capitalise(text.MotionOpen.Label), motions.OpenAction(c.Context).Do
 			}
 			put := func() request.Request { return motions.PutPlanned(c.Context, words) }
 			return c.Literal(text.DueMotion, words), put

@@ -29,11 +29,11 @@ func revealRow(c *Context) []row {
 		return nil
 	}
 	onSlide := c.RoomChoice.VisibleScene(c.Meeting).ID == r.ID
-	next, found := ui.FindAction(vote.ReadOutActions(c.Context, r), "enter")
+	next, found := vote.RevealAction(c.Context, r)
 	if !found || !onSlide {
 		return nil
 	}
-	return []row{{stage: func() (lang.Text, handler) { return capitalise(next.Name), next.Do }}}
+	return []row{{stage: func() (lang.Text, handler) { return capitalise(next.Label()), next.Do }}}
 }
 
 // programmeRow shows the agenda before the meeting, or under its first item until the roll call begins.

@@ -37,7 +37,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.ReplaceTeller:  replaceTellerStep,
 	meeting.ReplaceOfficer: replaceOfficerStep,
 	meeting.WritePledge:    formStep(text.DuePledgeText, setup.PledgeForm),
-	meeting.PlanItem:       requestStep(text.DuePlan, ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"}),
+	meeting.PlanItem:       requestStep(text.DuePlan, ui.GoTo{Screen: ui.AgendaScreen, Run: text.ItemInsert}),
 	meeting.BeginItem:      beginItemStep,
 	meeting.MarkAttendance: whoIsHereStep,
 	meeting.CountHeads:     formStep(text.DueHeadCount, attendance.HeadCountForm),

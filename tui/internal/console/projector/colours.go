@@ -47,5 +47,5 @@ func (p *Projector) chooseLook(c *ui.Context) request.Request {
 		options = append(options, option(n, text.Capitalise(c.T(theme.Labels[n])), ""))
 	}
 	options = append(options, p.pictureOptions(c)...)
-	return openDialog(dialog.NewPick(text.Capitalise(c.T(text.SlideLookName)), options, nil))
+	return openDialog(dialog.NewPick(text.Capitalise(c.T(text.SlideLookName.Label)), options, nil))
 }

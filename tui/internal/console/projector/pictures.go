@@ -23,7 +23,11 @@ func (p *Projector) pictureOptions(c *ui.Context) []dialog.Option {
 	}
 	remove := p.changePictures(c, func() error { return cmp.Or(opts.SaveEmblem(""), opts.SaveBackground("")) })
 	return []dialog.Option{
-		{ID: text.PictureOption, Label: text.Capitalise(c.T(text.PictureChoose)), Result: ui.OpenFile{As: ui.PictureFile}},
+		{
+			ID: text.PictureOption, Label: text.Capitalise(c.T(text.PictureChoose)), Result: ui.OpenFile{
+				As: ui.PictureFile,
+			},
+		},
 		{ID: text.NoPictureOption, Label: text.Capitalise(c.T(text.PictureRemove)), Result: remove},
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -137,7 +136,7 @@ func (p *Projector) Strip() *Strip { return &p.strip }
 // Actions returns the commands of the menu's group for the projector. isPlanning is true
 // on the agenda of a meeting that has not opened.
 func (p *Projector) Actions(c *ui.Context, isPlanning bool) []ui.Action {
-	toggle := func(name lang.Text, keys ...string) ui.Action {
+	toggle := func(name *text.Command, keys ...string) ui.Action {
 		return action(name, request.Call(func() { p.HandleKey(keys[0], nil) }), keys...)
 	}
 	look := action(text.SlideLookName, ui.WithContext(p.chooseLook))
@@ -146,8 +145,8 @@ func (p *Projector) Actions(c *ui.Context, isPlanning bool) []ui.Action {
 		sceneActions(c), p.setupActions(c, isPlanning), []ui.Action{look})
 }
 
-func action(name lang.Text, r request.Request, keys ...string) ui.Action {
-	return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return r }}
+func action(name *text.Command, r request.Request, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Command: name, Do: func() request.Request { return r }}
 }
 
 func openDialog(d dialog.Dialog) request.Request {

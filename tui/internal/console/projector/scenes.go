@@ -30,7 +30,11 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
 			Result: ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
-		{ID: text.MessageOption, Label: text.Capitalise(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{Dialog: roomMessageForm(c)}},
+		{
+			ID: text.MessageOption, Label: text.Capitalise(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{
+				Dialog: roomMessageForm(c),
+			},
+		},
 		{Label: c.T(text.RoomPause), Result: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
 	for _, scene := range roomview.AvailableScenes(c.Meeting) {
@@ -41,7 +45,7 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 			})
 	}
 	opts = append(opts, textOptions(c)...)
-	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow)), opts, nil)
+	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow.Label)), opts, nil)
 }
 
 // roomMessageForm returns a form for a message to show in the room view.
@@ -78,7 +82,7 @@ func breakForm(c *ui.Context) dialog.Dialog {
 		ui.TextQuestion(text.RoomBreakText, c.InMeetingLanguage(text.RoomBreak), "",
 			func(a *answers) *string { return &a.message }),
 	}
-	title := text.Capitalise(c.T(text.SceneBreak))
+	title := text.Capitalise(c.T(text.SceneBreak.Label))
 	return ui.QuestionForm(c.Explain, title, questions, answers{}, func(a answers) (request.Request, error) {
 		return ui.SetRoomChoice{Choice: roomview.Choice{
 			Scene: roomview.Scene{Kind: roomview.Break}, Text: a.message, ChosenAfter: c.Meeting.Head().Seq,
@@ -122,7 +126,7 @@ var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Section:     text.SceneText,
 	roomview.Reading:     text.SceneReading,
 	roomview.Directions:  text.SceneActions,
-	roomview.Break:       text.SceneBreak,
+	roomview.Break:       text.SceneBreak.Label,
 }
 
 // sceneName returns a short description of scene, including the vote, election,

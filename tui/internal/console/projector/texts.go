@@ -22,7 +22,7 @@ func textOptions(c *ui.Context) []dialog.Option {
 	pickText := ui.BuildDialog(func() dialog.Dialog { return textPicker(c) })
 	return []dialog.Option{
 		{ID: text.TextOption, Label: text.Capitalise(c.T(text.ShowText)), Result: pickText},
-		{Label: text.Capitalise(c.T(text.ShowDirections)), Result: showDirections},
+		{Label: text.Capitalise(c.T(text.ShowDirections.Label)), Result: showDirections},
 	}
 }
 

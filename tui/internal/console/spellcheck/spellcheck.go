@@ -145,5 +145,5 @@ func (d *Dictionary) addedWordsPicker(c *ui.Context, settings Settings) dialog.D
 		}
 		options = append(options, dialog.Option{Label: word, Result: ui.WithContext(remove)})
 	}
-	return dialog.NewPick(text.Capitalise(c.T(text.SpellingRemove)), options, nil).Private()
+	return dialog.NewPick(text.Capitalise(c.T(text.SpellingRemove.Label)), options, nil).Private()
 }

@@ -5,6 +5,7 @@ import (
 
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -104,7 +105,7 @@ func (f focus) answer(typed string) (ui.Answer, bool) {
 	}
 	sign, ok := f.Sign(typed)
 	press := func() request.Request { return Deliver{sign.Press()} }
-	return ui.Answer{Action: ui.Action{Name: sign.Description, Do: press}}, ok
+	return ui.Answer{Action: ui.Action{Command: text.AdHoc(sign.Description), Do: press}}, ok
 }
 
 // startsField reports whether the first character of typed goes into a field, which it may first open.

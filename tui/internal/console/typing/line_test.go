@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
@@ -46,7 +47,7 @@ func atScreen(waits typing.Wait) *desk {
 		Screen:         &typing.Screen{Waits: waits, PaperDraftKey: "paper"},
 	}
 	d.c.Screen.Answer = func(typed string) (ui.Answer, bool) {
-		answer := ui.Answer{Action: ui.Action{Name: lang.Same("answer " + typed)}}
+		answer := ui.Answer{Action: ui.Action{Command: text.AdHoc(lang.Same("answer " + typed))}}
 		if waits != typing.ForMarks {
 			return answer, typed == "+" || typed == "-"
 		}
@@ -131,7 +132,7 @@ func (d *desk) note(req request.Request) {
 	case typing.Edit:
 		entry = "edit " + r.Text
 	case typing.Perform:
-		entry = r.Action.Name[lang.English]
+		entry = r.Action.Label()[lang.English]
 	case typing.Deliver:
 		entry = "deliver " + r.Key.String()
 	case typing.Retype:

@@ -65,7 +65,7 @@ func (b *Manager) reportResult(c *ui.Context, err error) request.Request {
 // stick, that also receives every automatic backup.
 func (b *Manager) SecondLocationAction() ui.Action {
 	ask := func() request.Request { return WithContext(b.askSecondLocation) }
-	return ui.Action{Name: text.SecondBackupName, Do: ask}
+	return ui.Action{Command: text.SecondBackupName, Do: ask}
 }
 
 func (b *Manager) askSecondLocation(c Context) request.Request {
@@ -79,7 +79,7 @@ func (b *Manager) askSecondLocation(c Context) request.Request {
 	})
 	folder := dialog.Field{Label: text.BackupFolder, Value: string(dir), Hint: c.T(text.BackupHint), IsPath: true}
 	submit := func(path string) (request.Request, error) { return b.setSecondLocation(c, path, reopen), nil }
-	form = c.FieldForm(text.Capitalise(c.T(text.SecondBackupName)), folder, submit)
+	form = c.FieldForm(text.Capitalise(c.T(text.SecondBackupName.Label)), folder, submit)
 	return ui.OpenDialog{Dialog: form}
 }
 

@@ -139,7 +139,7 @@ func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
 		checkboxGroup(c.Frame, text.FormatsGroup, formats, last.Formats, formatName),
 	}
 	markEmptyDocuments(c, &groups[0], documents)
-	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName)), groups,
+	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName.Label)), groups,
 		func(g []dialog.Group) request.Request {
 			sel := selection{checkedNames(documents, g[0].Checked), checkedNames(formats, g[1].Checked)}
 			return request.Batch{x.writeDocuments(c.Meeting, sel), x.rememberAsDefault(c.Meeting, sel)}

@@ -15,7 +15,7 @@ import (
 // FolderAction returns the command that chooses the folder for exported files.
 func (x *Exporter) FolderAction() ui.Action {
 	ask := func(c *ui.Context) request.Request { return x.askFolder(c, x.files.ExportFolder(), nil) }
-	return ui.Action{Name: text.ExportFolderName, Do: func() request.Request { return ui.WithContext(ask) }}
+	return ui.Action{Command: text.ExportFolderName, Do: func() request.Request { return ui.WithContext(ask) }}
 }
 
 // askFolder returns a request that opens the form for the export folder, with a proposal.
@@ -30,7 +30,7 @@ func (x *Exporter) askFolder(c *ui.Context, proposal string, retry request.Reque
 		}
 		return request.Batch{ui.Notify{Text: c.T(text.ExportFolderChosen)}, retry}, nil
 	}
-	return ui.OpenDialog{Dialog: c.FieldForm(text.Capitalise(c.T(text.ExportFolderName)), field, submit)}
+	return ui.OpenDialog{Dialog: c.FieldForm(text.Capitalise(c.T(text.ExportFolderName.Label)), field, submit)}
 }
 
 // reportFailure returns a request that shows details, whose first line is the summary of

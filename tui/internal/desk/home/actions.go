@@ -8,7 +8,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/minutebook"
@@ -20,18 +19,18 @@ import (
 )
 
 // action returns an action that only changes what the start screen shows.
-func action(label lang.Text, do func(), keys ...string) ui.Action {
-	return ui.Action{Keys: keys, Name: label, Do: func() request.Request { do(); return nil }}
+func action(label *text.Command, do func(), keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Command: label, Do: func() request.Request { do(); return nil }}
 }
 
 // requestAction returns an action that makes a fixed request.
-func requestAction(label lang.Text, r request.Request, keys ...string) ui.Action {
-	return ui.Action{Keys: keys, Name: label, Do: func() request.Request { return r }}
+func requestAction(label *text.Command, r request.Request, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Command: label, Do: func() request.Request { return r }}
 }
 
 // Actions returns the key bindings and commands of the start screen.
 func (l *List) Actions(c *ui.Context) []ui.Action {
-	open := ui.Action{Keys: []string{"enter"}, Name: text.HomeOpen, Do: l.openSelected}
+	open := ui.Action{Keys: []string{"enter"}, Command: text.HomeOpen, Do: l.openSelected}
 	actions, starts := append([]ui.Action{open}, l.searchActions(c)...), l.startActions()
 	if len(l.Meetings) > 0 {
 		nextPane := action(text.BookNextPane, func() { l.focusOn(l.focus + 1) }, "tab")
@@ -162,7 +161,8 @@ func (l *List) nextStepAction(c *ui.Context) ui.Action {
 			if s.Form.Every != meeting.Yearly {
 				title += ", " + text.FormatDate(s.Locale, s.Start)
 			}
-			return requestAction(c.Literal(text.HomeGoTo, title), OpenMeeting{ID: s.ID}, nextstep.Keys...)
+			return requestAction(text.AdHoc(c.Literal(text.HomeGoTo.Label, title)), OpenMeeting{ID: s.ID},
+				nextstep.Keys...)
 		}
 	}
 	next := l.nextMeetingAction()
@@ -178,7 +178,7 @@ func (l *List) nextStepAction(c *ui.Context) ui.Action {
 func (l *List) nextMeetingAction() ui.Action {
 	b, last := l.currentBook(), l.selected().meeting
 	if b == nil || len(b.Held()) == 0 {
-		return ui.Action{Name: text.AfterName, DisabledReason: ui.FixedReason(meeting.ErrNotHeld)}
+		return ui.Action{Command: text.AfterName, DisabledReason: ui.FixedReason(meeting.ErrNotHeld)}
 	}
 	if held := b.Held(); l.focus != meetingsPane || !slices.Contains(held, last) {
 		last = held[len(held)-1]
@@ -196,14 +196,14 @@ func (l *List) organisationAction(c *ui.Context) ui.Action {
 		for i, label := range append(names, c.T(text.BookAll)) {
 			options = append(options, dialog.Option{Label: label, Result: request.Call(func() { l.chooseBook(i) })})
 		}
-		return dialog.NewPick(text.Capitalise(c.T(text.BookSwitch)), options, nil)
+		return dialog.NewPick(text.Capitalise(c.T(text.BookSwitch.Label)), options, nil)
 	})
 }
 
 // tickAction returns the action that marks the selected action as done, or as open again.
 func (l *List) tickAction() ui.Action {
 	a := l.selected().action
-	tick := ui.Action{Keys: []string{"ctrl+k"}, Name: text.DirectiveFinish, RecordsAtOnce: true}
+	tick := ui.Action{Keys: []string{"ctrl+k"}, Command: text.DirectiveFinish, RecordsAtOnce: true}
 	if l.input == nil { // a search takes the space
 		tick.Keys = slices.Insert(tick.Keys, 0, "space")
 	}
@@ -214,7 +214,7 @@ func (l *List) tickAction() ui.Action {
 	case l.confidential != nil:
 		tick.DisabledReason = ui.FixedReason(text.ErrTickInClosedSearch)
 	case a.Done:
-		tick.Name = text.DirectiveReopen
+		tick.Command = text.DirectiveReopen
 	}
 	return tick
 }

@@ -17,7 +17,7 @@ import (
 // deleteAction returns the action that deletes the selected meeting. The user
 // must confirm, and a backup is made first.
 func (l *List) deleteAction(c *ui.Context) ui.Action {
-	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() request.Request {
+	act := ui.Action{Keys: []string{"delete"}, Command: text.DeleteName, Do: func() request.Request {
 		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Await(l.loadAndConfirmDeletion())}
 	}}
 	if l.focus != meetingsPane || l.selected().meeting == nil || l.selected().passage != nil {
@@ -65,7 +65,7 @@ func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting, tic
 	if ticks > 0 {
 		lines = slices.Insert(lines, 3, f.T(text.DeleteTicks, ticks))
 	}
-	yes := f.T(text.DeleteName)
+	yes := f.T(text.DeleteName.Label)
 	return dialog.NewConfirm(yes+"?", lines, yes, l.deleteMeeting(f, id, m.Info.Title)).Guarded()
 }
 

@@ -29,13 +29,13 @@ func (l *List) openExportMenu(c *ui.Context) request.Request {
 	}
 	handOver := dialog.Option{Label: text.Capitalise(c.T(text.HandOverBook)), Result: l.HandOver(l.library, b)}
 	options = append(options, handOver)
-	return ui.OpenDialog{Dialog: dialog.NewPick(ui.JoinParts(c.T(text.BookExport), b.Name), options, nil)}
+	return ui.OpenDialog{Dialog: dialog.NewPick(ui.JoinParts(c.T(text.BookExport.Label), b.Name), options, nil)}
 }
 
 // handOverAction returns the action that packs the shown book for the next secretary.
 func (l *List) handOverAction() ui.Action {
 	if len(l.Meetings) == 0 {
-		return ui.Action{Name: text.HandOverName, DisabledReason: ui.FixedReason(text.ErrNoMeetings)}
+		return ui.Action{Command: text.HandOverName, DisabledReason: ui.FixedReason(text.ErrNoMeetings)}
 	}
 	return requestAction(text.HandOverName, l.OnceRead(func(*ui.Context) request.Request {
 		if b := l.currentBook(); b != nil && l.isRead {

@@ -96,7 +96,7 @@ func (*notesPreview) Keys() (next dialog.Key, all []dialog.Key) {
 	return accept, []dialog.Key{
 		accept,
 		{Name: "esc", Description: text.NotesRedate},
-		{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect},
+		{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect, InFooter: true},
 		{Name: "n", Description: text.KeyCheck},
 	}
 }

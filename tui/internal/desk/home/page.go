@@ -185,7 +185,7 @@ func (l *List) startPane(f widget.Frame) widget.ListPane {
 	actions := l.startActions()
 	keys := map[string]string{"+": "+", "esc": "Esc"}
 	draw := func(f widget.Frame, i int) []string {
-		label := cmp.Or(text.StartLabels[actions[i].Name], actions[i].Name)
+		label := cmp.Or(actions[i].Command.StartLabel, actions[i].Label())
 		line := widget.Line{Text: widget.Plain.Span(text.Capitalise(f.T(label)))}
 		for _, key := range actions[i].Keys {
 			line.Tag = f.Theme.Key.Render(keys[key])

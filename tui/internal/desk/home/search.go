@@ -61,10 +61,12 @@ func (l *List) SearchAll() {
 func (l *List) searchActions(c *ui.Context) []ui.Action {
 	all := action(text.SearchName, l.SearchAll, "ctrl+f")
 	all.Rare = l.input == nil || len(l.books) == len(l.library.Books)
-	closed := ui.Action{Name: text.SearchClosed, Do: func() request.Request { return l.OnceRead(l.includeClosedItems) }}
+	closed := ui.Action{
+		Command: text.SearchClosed, Do: func() request.Request { return l.OnceRead(l.includeClosedItems) },
+	}
 	if c.VisibleToRoom {
 		closed.Do = func() request.Request {
-			title, lines := text.Capitalise(c.T(text.SearchClosed)), []string{c.T(text.SearchClosedSeen)}
+			title, lines := text.Capitalise(c.T(text.SearchClosed.Label)), []string{c.T(text.SearchClosedSeen)}
 			confirm := dialog.NewConfirm(title, lines, title, l.OnceRead(l.includeClosedItems))
 			return ui.OpenDialog{Dialog: confirm.Guarded()}
 		}

@@ -96,6 +96,6 @@ func (l *List) afterHandoverDialog(c *ui.Context, id string, m *meeting.Meeting,
 		return dialog.NewConfirm(c.T(text.GoOnTitle), lines, c.T(text.GoOnHere), resume)
 	}
 	lines = append(lines, c.T(text.TakenOver, last.Seq, last.Hash.Fingerprint()), "", c.T(text.TakenOverNext))
-	return dialog.NewConfirm(c.T(text.TakenOverTitle), lines, c.T(text.AfterName),
+	return dialog.NewConfirm(c.T(text.TakenOverTitle), lines, c.T(text.AfterName.Label),
 		l.StartNextMeeting(id))
 }

@@ -110,7 +110,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 
 	title := text.HomeNew
 	if plan.hasPrevious() {
-		title = text.AfterName
+		title = text.AfterName.Label
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
 	questions = withDerivedValues(append(questions, plan.otherActionsQuestion(f, details)))

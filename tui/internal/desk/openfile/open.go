@@ -47,7 +47,7 @@ type Context struct {
 // Action returns the command that opens a file of any type.
 func Action() ui.Action {
 	open := func() request.Request { return ui.OpenFile{} }
-	return ui.Action{Keys: []string{"ctrl+o"}, Name: text.OpenFileName, Do: open}
+	return ui.Action{Keys: []string{"ctrl+o"}, Command: text.OpenFileName, Do: open}
 }
 
 // Open returns a request that asks for a file unless r names one, and opens it.

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
@@ -31,7 +30,7 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case t != nil:
 		actions = append(actions, nominations.RemoveTitleAction(c, t, "delete").OnRow(t.Name))
 	}
-	move := func(direction string, name lang.Text, by int) ui.Action {
+	move := func(direction string, name *text.Command, by int) ui.Action {
 		rows := movedBy(m, p, by)
 		action := arrowAction(c, direction, name, meeting.BusinessPlaced{}).
 			OnRowOf(text.ItemRows, text.BusinessName(c, m, p))
@@ -65,7 +64,7 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.Part == meeting.Balloting:
 		return []ui.Action{ui.DialogAction(nil, text.TitleEdit, canChange, nominations.EditTitle(c, m.Title(p.Title)))}
 	}
-	return []ui.Action{{Name: text.HomeOpen, Do: func() request.Request { return openBusiness(c, p) }}}
+	return []ui.Action{{Command: text.HomeOpen, Do: func() request.Request { return openBusiness(c, p) }}}
 }
 
 // openBusiness returns the request that shows the form or list in which p is entered.
@@ -156,7 +155,7 @@ func addBusinessAction(c *ui.Context, it *meeting.Item, keys ...string) ui.Actio
 func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	m, plan := c.Meeting, c.Meeting.Plan()
 	options := []dialog.Option{{
-		Label:  text.Capitalise(c.T(text.TitleAdd)),
+		Label:  text.Capitalise(c.T(text.TitleAdd.Label)),
 		Result: nominations.AddTitle(c, it.ID),
 	}}
 	for _, p := range possibleBusiness(m) {
@@ -174,11 +173,11 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}
 	if submit := motions.SubmitAction(c, it); submit.Err() == nil {
 		options = append(options, dialog.Option{
-			ID: text.LaterMotionOption, Label: text.Capitalise(c.T(text.MotionSubmit)), Result: submit.Do(),
+			ID: text.LaterMotionOption, Label: text.Capitalise(c.T(text.MotionSubmit.Label)), Result: submit.Do(),
 		})
 	}
 	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return editorOf(c, it).addMotion() })
-	options = append(options, dialog.Option{Label: text.Capitalise(c.T(text.RowMotion)), Result: addMotion})
+	options = append(options, dialog.Option{Label: text.Capitalise(c.T(text.RowMotion.Label)), Result: addMotion})
 	return dialog.NewPick(c.T(text.BusinessAddAsk, it.Name), options, nil)
 }
 

@@ -29,7 +29,7 @@ func ConfidentialActions(c *ui.Context, item meeting.ID) []ui.Action {
 	}
 	// The application asks first, as it does before anything becomes public.
 	end := func() request.Request { return ui.RecordOf(meeting.ConfidentialitySet{Item: it.ID}) }
-	return append(actions, ui.Action{Name: text.ConfidentialEnd, DisabledReason: allowed, Do: end})
+	return append(actions, ui.Action{Command: text.ConfidentialEnd, DisabledReason: allowed, Do: end})
 }
 
 // confidentialItemForm returns a form that makes an item confidential, and asks

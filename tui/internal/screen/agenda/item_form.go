@@ -102,15 +102,15 @@ func (a *Screen) actionToInsertAgendaItem(c *ui.Context, selected *meeting.Item)
 			return nil
 		})
 		if selected == nil {
-			return insertItemForm(c, text.ItemInsert, id, "", 1, selectNew)
+			return insertItemForm(c, text.ItemInsert.Label, id, "", 1, selectNew)
 		}
-		form := insertItemForm(c, text.ItemInsert, id, itemToInsertAfter(c.Meeting, selected).ID, selected.Level,
+		form := insertItemForm(c, text.ItemInsert.Label, id, itemToInsertAfter(c.Meeting, selected).ID, selected.Level,
 			selectNew)
 		if c.Meeting.HasOpenAgenda() {
 			return form
 		}
 		addBusiness := ui.BuildDialog(func() dialog.Dialog { return businessPicker(c, selected) })
-		return form.WithAlternative("f6", addBusiness).WithCommand("f6", text.BusinessAdd).
+		return form.WithAlternative("f6", addBusiness).WithCommand("f6", text.BusinessAdd.Label).
 			WithSubject(c.T(text.BusinessAddHint))
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
@@ -123,7 +123,7 @@ func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 		reason = ui.FixedReason(meeting.ErrItemLevel)
 	}
 	return ui.DialogAction(nil, text.SubItemAdd, reason, func() dialog.Dialog {
-		return insertItemForm(c, text.SubItemAdd, c.NewID(), it.ID, it.Level+1, nil)
+		return insertItemForm(c, text.SubItemAdd.Label, c.NewID(), it.ID, it.Level+1, nil)
 	})
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -17,7 +16,7 @@ import (
 func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	m := c.Meeting
 	siblings := m.SubItems(m.Parent(it))
-	move := func(direction string, name lang.Text, b meeting.Body, edge *meeting.Item) ui.Action {
+	move := func(direction string, name *text.Command, b meeting.Body, edge *meeting.Item) ui.Action {
 		action := arrowAction(c, direction, name, b).OnRowOf(text.ItemRows, it.Name)
 		switch {
 		case it == edge && it.Level > 1:
@@ -38,7 +37,7 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 }
 
 // arrowAction returns the action that records b if Ctrl or Shift is pressed with an arrow key.
-func arrowAction(c *ui.Context, direction string, name lang.Text, b meeting.Body) ui.Action {
+func arrowAction(c *ui.Context, direction string, name *text.Command, b meeting.Body) ui.Action {
 	return c.RecordAction([]string{"ctrl+" + direction, "shift+" + direction}, name, b)
 }
 
@@ -64,7 +63,7 @@ func numberingForm(c *ui.Context) dialog.Dialog {
 		WithID(text.OwnLabelsField)
 	labels.Hidden = !slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return it.Label != "" })
 	questions := []ui.Question[answers]{numbers, labels}
-	return ui.EventForm(c, c.T(text.NumberingName), questions, answers{}, func(a answers) (meeting.Body, error) {
+	return ui.EventForm(c, c.T(text.NumberingName.Label), questions, answers{}, func(a answers) (meeting.Body, error) {
 		outline := c.Meeting.CurrentOutlinePayload()
 		outline.Unnumbered = a.isUnnumbered
 		if a.clearsLabels {

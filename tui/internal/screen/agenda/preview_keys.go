@@ -25,10 +25,12 @@ func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	}
 
 	offer(p.agenda.Endings(p.Cursor) != nil, endingsKey, text.AgendaMoveEndings)
-	offer(p.itemToEdit() >= 0, "ctrl+e", text.RowChange)
+	if p.itemToEdit() >= 0 {
+		all = append(all, dialog.Key{Name: "ctrl+e", Description: text.RowChange, InFooter: true})
+	}
 	all = slices.Concat(all, p.rowKeys(), p.roleKeys())
-	offer(len(p.undo) > 0, "ctrl+z", text.UndoName)
-	offer(true, sheetview.SelectKey, text.KeyAgendaSelect)
+	offer(len(p.undo) > 0, "ctrl+z", text.UndoName.Label)
+	all = append(all, dialog.Key{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect, InFooter: true})
 	offer(agendatext.CountDoubts(p.lines) > 0 || slices.ContainsFunc(p.plan.rows, p.isQuestion), "n", text.KeyCheck)
 	offer(p.draft.HasGuessedLeads(), "tab", text.KeyAgendaLeads)
 	offer(p.onRow == 0, "+", text.KeyAgendaTake)

@@ -328,13 +328,14 @@ func (p *preview) rowKeys() []dialog.Key {
 		return nil
 	}
 	keys := []dialog.Key{
-		{Name: ui.MotionKey, Description: text.RowMotion}, {Name: ui.ElectionKey, Description: text.RowElection},
+		{Name: ui.MotionKey, Description: text.RowMotion.Label, InFooter: true},
+		{Name: ui.ElectionKey, Description: text.RowElection.Label, InFooter: true},
 	}
 	if p.onRow > 0 {
-		keys = append(keys, dialog.Key{Name: "delete", Description: text.RowDrop})
+		keys = append(keys, dialog.Key{Name: "delete", Description: text.RowDrop, InFooter: true})
 	}
 	if part := p.selectedRow().Part; part == meeting.Moving || part == meeting.Balloting {
-		keys = append(keys, dialog.Key{Name: "ctrl+e", Description: text.RowChange})
+		keys = append(keys, dialog.Key{Name: "ctrl+e", Description: text.RowChange, InFooter: true})
 	}
-	return append(keys, dialog.Key{Name: "f6", Description: text.BusinessAdd})
+	return append(keys, dialog.Key{Name: "f6", Description: text.BusinessAdd.Label})
 }

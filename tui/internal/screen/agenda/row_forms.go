@@ -224,7 +224,7 @@ func RemoveRow(c *ui.Context, p meeting.Placement, then request.Request) request
 // RemoveRowAction returns the action of Del for the row p; see [RemoveRow].
 func RemoveRowAction(c *ui.Context, p meeting.Placement) ui.Action {
 	return ui.Action{
-		Keys: []string{"delete"}, Name: text.RowRemove, RecordsAtOnce: true, DisabledReason: checkRowChanges(c, p),
+		Keys: []string{"delete"}, Command: text.RowRemove, RecordsAtOnce: true, DisabledReason: checkRowChanges(c, p),
 		Do: func() request.Request { return RemoveRow(c, p, nil) },
 	}.OnRowOf(text.BusinessRows, text.BusinessName(c, c.Meeting, p))
 }
@@ -242,7 +242,7 @@ func checkRowChanges(c *ui.Context, p meeting.Placement) func() error {
 func addRowActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	check := c.CheckFunc(meeting.BusinessPlaced{})
 	motion := ui.Action{
-		Keys: []string{ui.MotionKey}, Name: text.RowMotion, DisabledReason: check, RecordsAtOnce: true,
+		Keys: []string{ui.MotionKey}, Command: text.RowMotion, DisabledReason: check, RecordsAtOnce: true,
 		Do: func() request.Request { return editorOf(c, it).addMotion() },
 	}
 	elections := ui.DialogAction([]string{ui.ElectionKey}, text.RowElection, check,

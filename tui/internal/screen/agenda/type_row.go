@@ -62,7 +62,7 @@ func typeRowActions(c *ui.Context, r row) []ui.Action {
 	plain := meeting.ItemChanged{NewItem: r.item.NewItem}
 	plain.Part = meeting.Other
 	remove := ui.Action{
-		Keys: []string{"delete"}, Name: text.RowRemove, RecordsAtOnce: true, DisabledReason: c.CheckFunc(plain),
+		Keys: []string{"delete"}, Command: text.RowRemove, RecordsAtOnce: true, DisabledReason: c.CheckFunc(plain),
 		Do: func() request.Request { return retype(r.item, meeting.Other) },
 	}
 	edit := ui.DialogAction([]string{"enter", "ctrl+e"}, text.RowEdit, c.CheckFunc(plain),

@@ -30,7 +30,7 @@ func attendeeGroupsForm(c *ui.Context) dialog.Dialog {
 	for i := range maxGroupRoles {
 		questions = append(questions, groupRoleQuestion(c, lines, i))
 	}
-	title := text.Capitalise(c.T(text.GroupsName))
+	title := text.Capitalise(c.T(text.GroupsName.Label))
 	return ui.EventForm(c, title, questions, groupsAnswers{}, func(a groupsAnswers) (meeting.Body, error) {
 		b, err := parseAttendeeGroups(a.lines)
 		b.Late = c.Meeting.Finishing()

@@ -53,12 +53,12 @@ func GuestForm(c *ui.Context) dialog.Dialog {
 	person := people.PersonQuestions(c, guest, func(b *meeting.GuestAdded) *meeting.Person { return &b.Person })
 	person.Name.OnList = func(_, rows []string) request.Request { return ui.OpenDialog{Dialog: guestListForm(c, rows)} }
 	initial := meeting.GuestAdded{Guest: meeting.Guest{ID: id}}
-	return ui.EventForm(c, c.T(text.GuestAdd), person.All(), initial, ui.AsPayload)
+	return ui.EventForm(c, c.T(text.GuestAdd.Label), person.All(), initial, ui.AsPayload)
 }
 
 // guestListForm returns a form that adds the rows of a pasted list as guests.
 func guestListForm(c *ui.Context, rows []string) dialog.Dialog {
-	return people.NameListForm(c, c.T(text.GuestAdd), rows, func(lines []string) (bodies []meeting.Body) {
+	return people.NameListForm(c, c.T(text.GuestAdd.Label), rows, func(lines []string) (bodies []meeting.Body) {
 		for _, line := range lines {
 			guest := meeting.Guest{ID: c.NewID(), Person: people.PersonOfLine(c, line)}
 			bodies = append(bodies, meeting.GuestAdded{Guest: guest})
@@ -83,8 +83,9 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 	)
 	// List the vacant role first, so that it wins if a search matches several.
 	for _, r := range append([]meeting.Role{firstVacantRole(c.Meeting)}, roles...) {
+		command := text.OfficerName.With(text.Roles[r]).FoundBy(text.RoleSynonyms[r])
 		add.Variants = append(add.Variants,
-			ui.DialogAction(add.Keys, text.OfficerName.With(text.Roles[r]), add.DisabledReason, func() dialog.Dialog {
+			ui.DialogAction(add.Keys, command, add.DisabledReason, func() dialog.Dialog {
 				return NewOfficerForm(c, r)
 			}))
 	}
@@ -167,7 +168,7 @@ func EditOfficerForm(c *ui.Context, o meeting.Officer) dialog.Dialog {
 // person who has it. The body function converts the edited officer to an event
 // payload.
 func officerForm(
-	c *ui.Context, title lang.Text, o meeting.Officer, body func(meeting.Officer) meeting.Body,
+	c *ui.Context, title *text.Command, o meeting.Officer, body func(meeting.Officer) meeting.Body,
 ) *dialog.Form {
 	role := ui.ChoiceQuestion(text.Role, "", c.Meeting.Roles(), o.Role, ui.LabelFunc(c, text.Roles),
 		func(o *meeting.Officer, r meeting.Role) { o.Role = r })
@@ -183,19 +184,19 @@ func officerForm(
 	// The strip shows one field at a time, so the title names the role.
 	titleFor := func(v []string) string {
 		if title == text.OfficerAdd {
-			return c.T(text.OfficerName, role.Text(v))
+			return c.T(text.OfficerName.Label, role.Text(v))
 		}
-		return c.T(title) + ": " + role.Text(v)
+		return c.T(title.Label) + ": " + role.Text(v)
 	}
 	questions := append([]ui.Question[meeting.Officer]{role}, person.All()...)
 	payload := func(o meeting.Officer) (meeting.Body, error) { return body(o), nil }
-	return ui.EventForm(c, c.T(title), questions, meeting.Officer{ID: o.ID}, payload).WithTitleFunc(titleFor)
+	return ui.EventForm(c, c.T(title.Label), questions, meeting.Officer{ID: o.ID}, payload).WithTitleFunc(titleFor)
 }
 
 // officerListForm returns a form that appoints the rows of a pasted list to a role.
 // If that is the head teller's, everyone after the first becomes a teller.
 func officerListForm(c *ui.Context, role meeting.Role, rows []string) dialog.Dialog {
-	title := c.T(text.OfficerName, c.T(text.Roles[role]))
+	title := c.T(text.OfficerName.Label, c.T(text.Roles[role]))
 	if role == meeting.HeadTeller {
 		title += ", " + c.T(text.Roles[meeting.Teller])
 	}

@@ -21,7 +21,7 @@ func HeadCountForm(c *ui.Context) dialog.Dialog {
 	if c.Meeting.HeadCount().Present > 0 && c.Meeting.Phase() != meeting.Planned && !c.IsPast {
 		questions[0].Hint = c.T(text.CountAgainHint)
 	}
-	return ui.EventForm(c, text.Capitalise(c.T(text.HeadCountName)), questions, meeting.HeadCount{},
+	return ui.EventForm(c, text.Capitalise(c.T(text.HeadCountName.Label)), questions, meeting.HeadCount{},
 		func(h meeting.HeadCount) (meeting.Body, error) {
 			if h.Group == "" {
 				h.GroupPresent, h.GroupSize = 0, 0

@@ -38,7 +38,7 @@ func ProxiesDialog(c *ui.Context) dialog.Dialog {
 			Note: c.T(text.HoldingPickHint), Result: ui.RecordOf(meeting.HoldingWithdrawn{Holding: h.ID}),
 		})
 	}
-	return dialog.NewPick(text.Capitalise(c.T(text.HoldingsName)), options, nil)
+	return dialog.NewPick(text.Capitalise(c.T(text.HoldingsName.Label)), options, nil)
 }
 
 // DescribeProxyOrPostalVote describes a proxy or postal vote on one line: the absent

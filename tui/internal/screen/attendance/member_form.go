@@ -95,7 +95,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		}
 		return saveMemberRequest(c, b, renamed, stake)
 	}
-	return ui.QuestionForm(c.Explain, c.T(title), questions, memberAnswers{formerly: n.Formerly}, submit)
+	return ui.QuestionForm(c.Explain, c.T(title.Label), questions, memberAnswers{formerly: n.Formerly}, submit)
 }
 
 // needsCorrection reports whether b changes a member's name by more than the close allows.

@@ -39,14 +39,14 @@ func MemberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 	if c.Meeting.IsWeighted() {
 		field.Hint = c.T(hint) + " " + c.T(text.StakesTypedTip, text.Measures[c.Meeting.Weighting.Measure])
 	}
-	return c.FieldForm(text.Capitalise(c.T(text.MembersList)), field,
+	return c.FieldForm(text.Capitalise(c.T(text.MembersList.Label)), field,
 		func(typed string) (request.Request, error) {
 			if names := namesOnOneLine(typed); names != nil {
 				return askOneOrSeveral(c, typed, names), nil
 			}
 			return addTypedMembers(c, typed)
 		}).WithDraft(ui.MembersDraftKey, initial).WithAlternative("ctrl+o", ui.OpenFile{As: ui.MembersFile}).
-		WithCommand("ctrl+o", text.OpenFileName)
+		WithCommand("ctrl+o", text.OpenFileName.Label)
 }
 
 // addTypedMembers returns the request that adds the members in a typed list. If there is any doubt

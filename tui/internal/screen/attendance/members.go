@@ -29,7 +29,7 @@ func InterestAction(c *ui.Context) ui.Action {
 	form := func(u *meeting.Unit) dialog.Dialog { return interestForm(c, u) }
 	return ui.DialogAction(nil, text.InterestName, c.CheckFunc(joinProbe), func() dialog.Dialog {
 		isRepresented := c.Meeting.RepresentedMembers()
-		return memberPicker(c, text.InterestName, form, func(u *meeting.Unit) error {
+		return memberPicker(c, text.InterestName.Label, form, func(u *meeting.Unit) error {
 			if u.Status != meeting.Present && !isRepresented[u.ID] {
 				return &meeting.Refusal{Why: meeting.ErrUnitAway, Details: []any{u.Name}}
 			}
@@ -95,7 +95,7 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	nature := ui.TextQuestion(text.InterestNature, declared.Nature, c.T(text.ForMinutes),
 		func(b *interest) *string { return &b.Nature })
 	nature.SkipInitialFocus, nature.Private = true, true
-	return ui.EventForm(c, text.Capitalise(c.T(text.InterestName))+": "+u.Name,
+	return ui.EventForm(c, text.Capitalise(c.T(text.InterestName.Label))+": "+u.Name,
 		[]ui.Question[interest]{participation, item, nature}, interest{Unit: u.ID}, ui.AsPayload)
 }
 
@@ -125,7 +125,7 @@ func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 		a.OnRow(u.Name),
 		ui.DialogAction(nil, text.MemberResign, c.CheckFunc(joinProbe), func() dialog.Dialog {
 			form := func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }
-			return memberPicker(c, text.MemberResign, form, canResign)
+			return memberPicker(c, text.MemberResign.Label, form, canResign)
 		}),
 	}
 }
@@ -134,7 +134,7 @@ func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 // true, it also leads to the form for a resignation.
 func unlistQuestion(c *ui.Context, u *meeting.Unit, canResign bool) dialog.Dialog {
 	question := dialog.NewConfirm(c.T(text.UnlistTitle, u.Name), []string{c.T(text.UnlistEffect)},
-		c.T(text.RowRemove), ui.RecordOf(meeting.MemberUnlisted{Unit: u.ID}))
+		c.T(text.RowRemove.Label), ui.RecordOf(meeting.MemberUnlisted{Unit: u.ID}))
 	if canResign {
 		form := ui.BuildDialog(func() dialog.Dialog { return resignForm(c, u) })
 		question.WithOption(dialog.Key{Name: "ctrl+r", Description: text.UnlistResigns}, form)
@@ -145,7 +145,7 @@ func unlistQuestion(c *ui.Context, u *meeting.Unit, canResign bool) dialog.Dialo
 // resignForm returns a form that records the resignation of u, with a reason.
 func resignForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	field := dialog.Field{Label: text.Reason, Private: true, Hint: c.T(text.ResignHint)}
-	return c.FieldEventForm(text.Capitalise(c.T(text.MemberResign))+": "+u.Name, field,
+	return c.FieldEventForm(text.Capitalise(c.T(text.MemberResign.Label))+": "+u.Name, field,
 		func(reason string) (meeting.Body, error) {
 			return meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned, Reason: reason}, nil
 		}).WithSubject(c.CursorItemNotice())

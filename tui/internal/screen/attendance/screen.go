@@ -148,7 +148,7 @@ func (a *Screen) findMemberPicker(c *ui.Context) *dialog.Pick {
 			}),
 		}
 	}
-	return dialog.NewPick(c.T(text.FindName), options, nil)
+	return dialog.NewPick(c.T(text.FindName.Label), options, nil)
 }
 
 // Seek moves the cursor to the search result f.

@@ -21,7 +21,8 @@ func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
 	submit := func(w meeting.Weighting) (request.Request, error) {
 		return c.RecordTogether(weightingEvents(c, w), nil)
 	}
-	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.WeightingName)), questions, meeting.Weighting{}, submit)
+	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.WeightingName.Label)), questions, meeting.Weighting{},
+		submit)
 }
 
 // weightingEvents returns the event payloads that give the meeting the weighting w. If each member
@@ -54,7 +55,7 @@ func OneVoteEachActions(c *ui.Context) []ui.Action {
 	})
 	action := ui.DialogAction(nil, text.OneVoteEachName, c.CheckFunc(meeting.VotesWeighted{}), func() dialog.Dialog {
 		lines := []string{c.T(text.OneVoteEachReason, c.T(text.Measures[m.Weighting.Measure]))}
-		return dialog.NewConfirm(c.T(text.OneVoteEachQuestion), lines, c.T(text.OneVoteEachName), record)
+		return dialog.NewConfirm(c.T(text.OneVoteEachQuestion), lines, c.T(text.OneVoteEachName.Label), record)
 	})
 	return []ui.Action{action}
 }

@@ -30,6 +30,6 @@ func assignDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 		due, err := a.dueDate(c)
 		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: a.owner, With: a.helpers, Due: due}, err
 	}
-	return ui.EventForm(c, c.T(text.ActionAssign), questions, actionAnswers{}, payload).
+	return ui.EventForm(c, c.T(text.ActionAssign.Label), questions, actionAnswers{}, payload).
 		WithSubject(text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, d)))
 }

@@ -70,7 +70,7 @@ func showDirectionsActions(c *ui.Context) []ui.Action {
 		return nil
 	}
 	show := func() request.Request { return showDirections }
-	return []ui.Action{{Keys: []string{showKey}, Name: text.ShowDirections, Do: show}}
+	return []ui.Action{{Keys: []string{showKey}, Command: text.ShowDirections, Do: show}}
 }
 
 // PrepareDirectionsForm returns a form that stores the directions that a leader is
@@ -83,7 +83,7 @@ func PrepareDirectionsForm(c *ui.Context) dialog.Dialog {
 		b.Directions = splitDirections(typed)
 		return b, nil
 	}
-	return c.FieldEventForm(c.T(text.DirectionsPrepare), field, payload, notifyPrepared(c)).
+	return c.FieldEventForm(c.T(text.DirectionsPrepare.Label), field, payload, notifyPrepared(c)).
 		WithDraft(ui.DirectionsDraftKey, c.Draft(ui.DirectionsDraftKey)).AcceptUnchanged(true)
 }
 

@@ -50,7 +50,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	done := c.RecordAction([]string{"space"}, text.DirectiveFinish,
 		meeting.DirectiveDone{Directive: x.ID, Done: !x.Done})
 	if x.Done {
-		done.Name = text.DirectiveReopen
+		done.Command = text.DirectiveReopen
 	}
 	moves = append(showDirectionsActions(c), moves...)
 	return append([]ui.Action{
@@ -127,7 +127,7 @@ func directiveForm(
 		}
 		return meeting.DirectiveGiven{NewDirective: n, With: a.helpers}, err
 	}
-	title, draft := c.T(text.DirectiveAdd), cmp.Or(typed, c.Draft(ui.DirectiveDraftKey))
+	title, draft := c.T(text.DirectiveAdd.Label), cmp.Or(typed, c.Draft(ui.DirectiveDraftKey))
 	if section == "" {
 		return newDecisionOrActionForm(c, title, key, questions, payload, nil).WithDraft(ui.DirectiveDraftKey, draft)
 	}

@@ -17,7 +17,7 @@ func addDecisionForm(c *ui.Context) dialog.Dialog {
 		return meeting.DecisionMade{ID: f.id, Text: a.wording}, nil
 	}
 	key := meeting.DecisionKey(f.id)
-	return newDecisionOrActionForm(c, c.T(text.DecisionAdd), key, f.questions(""), payload, f.withMatter)
+	return newDecisionOrActionForm(c, c.T(text.DecisionAdd.Label), key, f.questions(""), payload, f.withMatter)
 }
 
 // editDecisionForm returns a form that edits the text and category of d.

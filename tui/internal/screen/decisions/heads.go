@@ -83,7 +83,7 @@ func CurrentHeadsActions(c *ui.Context) []ui.Action {
 			heads := meeting.ClusterHeads{Head: a.head, Deputies: a.deputies(current.Deputies)}
 			return meeting.ClusterHeadsNamed{ClusterHeads: heads}, nil
 		}
-		return ui.EventForm(c, text.Capitalise(c.T(text.HeadsNow)), questions, headsAnswers{}, payload)
+		return ui.EventForm(c, text.Capitalise(c.T(text.HeadsNow.Label)), questions, headsAnswers{}, payload)
 	})}
 }
 
@@ -104,7 +104,7 @@ func nextHeadsForm(c *ui.Context) *dialog.Form {
 		heads.ID = id
 		return meeting.HeadsAnnounced{Heads: heads}, err
 	}
-	return ui.EventForm(c, c.T(text.HeadsAnnounce), questions, headsAnswers{}, payload)
+	return ui.EventForm(c, c.T(text.HeadsAnnounce.Label), questions, headsAnswers{}, payload)
 }
 
 // nextHeadsQuestions returns the form questions for next year's heads, and a function that

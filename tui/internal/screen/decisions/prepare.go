@@ -62,7 +62,7 @@ func PrepareHeadsForm(c *ui.Context) dialog.Dialog {
 		b.Heads = &heads
 		return b, err
 	}
-	return ui.EventForm(c, c.T(text.HeadsPrepare), questions, headsAnswers{}, payload, notifyPrepared(c))
+	return ui.EventForm(c, c.T(text.HeadsPrepare.Label), questions, headsAnswers{}, payload, notifyPrepared(c))
 }
 
 // AnnounceHeadsDialog returns the dialog that announces next year's heads. If they
@@ -74,7 +74,7 @@ func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 	heads := *c.Meeting.Ceremony.Heads
 	heads.ID = c.NewID()
 	names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
-	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), []dialog.Option{
+	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce.Label)), []dialog.Option{
 		{
 			Label: c.T(text.HeadsAsPrepared), PrivateDetail: names, Note: heads.Number,
 			Result: ui.RecordOf(meeting.HeadsAnnounced{Heads: heads}),

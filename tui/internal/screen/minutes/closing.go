@@ -22,18 +22,18 @@ import (
 func CloseAction(c *ui.Context) ui.Action {
 	if !c.Meeting.Signing.IsZero() {
 		return ui.Action{
-			Keys: []string{"f8"}, Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} },
+			Keys: []string{"f8"}, Command: text.HandOverName, Do: func() request.Request { return ui.HandOver{} },
 		}
 	}
 	if c.Meeting.Finishing() {
 		confirm := func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: confirmSigning(c)} }
 		return ui.Action{
-			Keys: []string{"f8"}, Name: text.SignName, DisabledReason: c.CheckFunc(meeting.MinutesSigned{}),
+			Keys: []string{"f8"}, Command: text.SignName, DisabledReason: c.CheckFunc(meeting.MinutesSigned{}),
 			Do: func() request.Request { return ui.AfterFollowing(confirm) },
 		}
 	}
 	return ui.Action{
-		Keys: []string{"f8"}, Name: text.CloseMeetingName, DisabledReason: func() error { return checkCanClose(c) },
+		Keys: []string{"f8"}, Command: text.CloseMeetingName, DisabledReason: func() error { return checkCanClose(c) },
 		Do: func() request.Request {
 			return motions.AskBeforeClosing(c, func(ended []meeting.Body) request.Request {
 				return writeup.AskWhichItemsTookPlace(c, func(begun []meeting.Body) request.Request {
@@ -66,7 +66,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 			warningList(c).withHeading(c.T(text.WarningsHeading)),
 			omissionList(c).withHeading(c.T(text.MissingLater)),
 			[]string{"", nextMeetingDateLine(c)})
-		name, record := c.T(text.CloseMeetingName), recordAfter(begun, meeting.Closed{Draft: true})
+		name, record := c.T(text.CloseMeetingName.Label), recordAfter(begun, meeting.Closed{Draft: true})
 		confirm := dialog.NewConfirm(text.Capitalise(name)+"?", lines, name, record)
 		date := nextMeetingDateForm(c, closingDateField(c), confirmClosingRequest(begun))
 		return ui.OpenDialog{Dialog: confirm.WithForm(date)}
@@ -81,7 +81,7 @@ func confirmSigning(c *ui.Context) dialog.Dialog {
 		warningList(c).withHeading(c.T(text.WarningsHeading)),
 		omissionList(c).withHeading(c.T(text.MissingHeading)),
 		untidyTextReminderLines(c))
-	name := c.T(text.SignName)
+	name := c.T(text.SignName.Label)
 	return dialog.NewConfirm(text.Capitalise(name)+"?", lines, name, ui.WithContext(sign)).Guarded()
 }
 

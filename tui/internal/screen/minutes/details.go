@@ -46,7 +46,7 @@ func attachmentsForm(c *ui.Context) dialog.Dialog {
 		}
 		return c.RecordTogether(bodies, nil)
 	}
-	return ui.QuestionForm(c.Explain, c.T(text.AttachedName), questions, answers{Info: c.Meeting.Info}, submit)
+	return ui.QuestionForm(c.Explain, c.T(text.AttachedName.Label), questions, answers{Info: c.Meeting.Info}, submit)
 }
 
 // ChangeChairAction returns the command that passes the chair to someone else.

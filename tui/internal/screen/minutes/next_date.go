@@ -64,10 +64,11 @@ func closingDateField(c *ui.Context) dialog.Field {
 // nextMeetingDateForm returns a form with field, which saves the date of the next meeting. Any
 // given requests are handled after the date is saved.
 func nextMeetingDateForm(c *ui.Context, field dialog.Field, then ...request.Request) *dialog.Form {
-	return c.FieldEventForm(text.Capitalise(c.T(text.NextDateName)), field, func(typed string) (meeting.Body, error) {
-		next, err := dates.ParseNextDate(c.Locale, typed, c.Meeting.Info.Start)
-		return meeting.NextDateSet{NextDate: next}, err
-	}, then...)
+	return c.FieldEventForm(text.Capitalise(c.T(text.NextDateName.Label)), field,
+		func(typed string) (meeting.Body, error) {
+			next, err := dates.ParseNextDate(c.Locale, typed, c.Meeting.Info.Start)
+			return meeting.NextDateSet{NextDate: next}, err
+		}, then...)
 }
 
 // describeNextDate formats the date of the next meeting with its weekday and

@@ -132,25 +132,25 @@ func OffersDocument(m *meeting.Meeting, k paper.Kind) bool {
 
 // Actions returns the actions that scroll, switch and export documents.
 func (s *Screen) Actions(c *ui.Context) []ui.Action {
-	scrollAction := func(key string, name lang.Text, by int) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+	scrollAction := func(key string, name *text.Command, by int) ui.Action {
+		return ui.Action{Keys: []string{key}, Command: name, HideFromHelp: true, Do: func() request.Request {
 			s.scroll, s.followsHit = max(0, s.firstVisibleLine()+by), false
 			return nil
 		}}
 	}
 	page := max(1, s.cache.visibleLines-1)
-	switchAction := func(key string, name lang.Text, by int) ui.Action {
+	switchAction := func(key string, name *text.Command, by int) ui.Action {
 		return ui.Action{
-			Keys: []string{key}, Name: name, Do: func() request.Request { s.switchDocument(c, by); return nil },
+			Keys: []string{key}, Command: name, Do: func() request.Request { s.switchDocument(c, by); return nil },
 		}
 	}
 	return []ui.Action{
 		{
-			Keys: []string{"enter"}, Name: text.ExportName, Step: meeting.Due{Duty: meeting.PrintMinutes},
+			Keys: []string{"enter"}, Command: text.ExportName, Step: meeting.Due{Duty: meeting.PrintMinutes},
 			Do: func() request.Request { return ui.ExportDocuments{} },
 		},
 		{
-			Keys: []string{"ctrl+n"}, Name: text.ItemNote, DisabledReason: c.CheckMinutesEditable, TakesText: true,
+			Keys: []string{"ctrl+n"}, Command: text.ItemNote, DisabledReason: c.CheckMinutesEditable, TakesText: true,
 			Do: func() request.Request {
 				if c.Meeting.RunningItem() != nil || c.Meeting.InClosedSession() {
 					return c.PlaceForTyping()

@@ -29,7 +29,7 @@ func minutesStyleForm(c *ui.Context) dialog.Dialog {
 			c.Meeting.MinutesStyle(), ui.LabelFunc(c, text.MinutesStyles),
 			func(b *meeting.MinutesStyleSet, s meeting.MinutesStyle) { b.Style = s }),
 	}
-	return ui.EventForm(c, text.Capitalise(c.T(text.MinutesStyleName)), questions, meeting.MinutesStyleSet{},
+	return ui.EventForm(c, text.Capitalise(c.T(text.MinutesStyleName.Label)), questions, meeting.MinutesStyleSet{},
 		ui.AsPayload, ui.WithContext(notifyMinutesStyleChosen))
 }
 

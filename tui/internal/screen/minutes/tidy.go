@@ -11,7 +11,7 @@ import (
 // letters and full stops in the text that the secretary typed into the minutes.
 func TidyPunctuationAction(c *ui.Context) ui.Action {
 	return ui.Action{
-		Name: text.TidyName, DisabledReason: c.CheckMinutesEditable,
+		Command: text.TidyName, DisabledReason: c.CheckMinutesEditable,
 		Do: func() request.Request { return ui.TidyMinutes{} },
 	}
 }

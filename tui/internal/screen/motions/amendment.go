@@ -36,7 +36,7 @@ func amendmentForm(c *ui.Context, r *meeting.Round, x motionInput) dialog.Dialog
 			return nil
 		})
 	newText.Markup, newText.SkipInitialFocus, words.Markup = true, true, true
-	return motionForm(c, c.T(text.AmendmentOpen), words, x, newText)
+	return motionForm(c, c.T(text.AmendmentOpen.Label), words, x, newText)
 }
 
 // resumedAmendment returns the event payload that reopens the amendment with which an earlier

@@ -2,7 +2,6 @@ package motions
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -22,7 +21,7 @@ func CastingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 
 // castingVoteAction returns the action for one casting vote on r. If the chair takes no part, it first
 // asks who presides.
-func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name lang.Text, agreed bool) ui.Action {
+func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name *text.Command, agreed bool) ui.Action {
 	bodies := []meeting.Body{meeting.CastingVoteGiven{Round: r.ID, Agreed: agreed}}
 	if !r.Casting() {
 		bodies = append([]meeting.Body{meeting.CastingVoteAllowed{Round: r.ID}}, bodies...)
@@ -30,7 +29,7 @@ func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name lang.Te
 
 	if c.Meeting.CheckChairCanDecide(r) != nil {
 		ask := func() request.Request { return people.AskWhoPresides(c, r, nil, bodies...) }
-		return ui.Action{Keys: []string{key}, Name: name, Do: ask}
+		return ui.Action{Keys: []string{key}, Command: name, Do: ask}
 	}
 	action := c.RecordAction([]string{key}, name, bodies[0])
 	action.Do = func() request.Request { return recordOrReport(c, nil, bodies...) }

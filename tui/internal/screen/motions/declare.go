@@ -31,7 +31,7 @@ func AskBeforeDeclaring(req request.Request) request.Request {
 		if subject := subjectOf(c, bodies); subject != "" {
 			lines = slices.Insert(lines, 0, text.PlainTextOnOneLine(subject))
 		}
-		question := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), req)
+		question := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare.Label), req)
 		if x, repeats := findStatedRepetition(c, bodies); repeats {
 			x.addAnswers(c, question, bodies)
 		}
@@ -45,7 +45,7 @@ func WithOtherAnswers(c *ui.Context, question *dialog.Confirm, declared meeting.
 	r := c.Meeting.Round(declared.Round)
 	if r.Cast == nil && !roomview.TotalsHidden(r) {
 		for _, cast := range CastingVoteActions(c, r) {
-			key := dialog.Key{Name: cast.Keys[0], Description: text.CastingAnswer.With(cast.Name)}
+			key := dialog.Key{Name: cast.Keys[0], Description: text.CastingAnswer.With(cast.Label())}
 			question.WithOption(key, cast.Do())
 		}
 	}

@@ -59,7 +59,7 @@ func defaultMotion(c *ui.Context) motionInput {
 func PutPlanned(c *ui.Context, words string) request.Request {
 	x := defaultMotion(c).withLastMotionRule(c)
 	x.Question = words
-	form := motionForm(c, text.Capitalise(c.T(text.MotionOpen)), wordingQuestion(c, x), x)
+	form := motionForm(c, text.Capitalise(c.T(text.MotionOpen.Label)), wordingQuestion(c, x), x)
 	return ui.OpenDialog{Dialog: form.StartAt(text.ResultField)}
 }
 

@@ -36,7 +36,9 @@ func PlannedMotionForm(
 	if own != nil {
 		x = motionFromEvent(meeting.Put(own.ID, own))
 	}
-	field := dialog.Field{ID: text.MotionField, Label: text.Question, Value: words, Markup: true, NotPrinted: text.MotionRowNotPrinted}
+	field := dialog.Field{
+		ID: text.MotionField, Label: text.Question, Value: words, Markup: true, NotPrinted: text.MotionRowNotPrinted,
+	}
 	wording := ui.TextFieldQuestion(field, func(x *motionInput) *string { return &x.Question })
 	questions := append([]motionQuestion{wording}, ui.UnderMore(shareQuestions(c, x)...)...)
 	form := ui.QuestionForm(c.Explain, title, questions, x, func(x motionInput) (request.Request, error) {

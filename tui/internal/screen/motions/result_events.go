@@ -8,6 +8,7 @@ import (
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -31,7 +32,7 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 	}
 	show := x.showVote(bodies)
 	if x.result.method.Secret() {
-		show.PressKey = "enter" // asks for the ballot papers issued
+		show.Run = text.IssueEdit
 	}
 	record, err := c.RecordTogether(bodies, show)
 	if err != nil {

@@ -41,7 +41,7 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 			refused := dialog.Option{Label: c.T(text.ReverseSelected), DisabledReason: c.T(text.ReverseNotThis)}
 			options = slices.Insert(options, 0, refused)
 		}
-		return dialog.NewPick(text.Capitalise(c.T(text.ReverseName)), options, nil).StartAt(max(0, start))
+		return dialog.NewPick(text.Capitalise(c.T(text.ReverseName.Label)), options, nil).StartAt(max(0, start))
 	})
 	action.SearchOnly = len(c.Meeting.ReversibleMotions()) == 0
 	return action
@@ -95,7 +95,7 @@ func rescindForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	x := defaultMotion(c).withLastMotionRule(c)
 	x.Question = c.InMeetingLanguage(text.RescindMotion, strings.TrimRight(text.PlainTextOnOneLine(r.Subject), "."))
 	x.reverses = meeting.ReversalMoved{Of: r.ID, How: meeting.Rescinded}
-	return motionForm(c, c.T(text.MotionOpen), wordingQuestion(c, x), x)
+	return motionForm(c, c.T(text.MotionOpen.Label), wordingQuestion(c, x), x)
 }
 
 // A repetition is a motion in the words of an earlier one, whose decision is in force.
@@ -129,7 +129,9 @@ func (x repetition) sharesItem() bool { return x.motion.Item == x.earlier.Item }
 // motion as a reconsideration. If the motions share an item, the user must say which it is.
 func (x repetition) addAnswers(c *ui.Context, question *dialog.Confirm, bodies []meeting.Body) {
 	b := meeting.ReversalMoved{Round: x.motion.ID, Of: x.earlier.ID, How: meeting.Reconsidered}
-	question.WithOption(dialog.Key{Name: reconsiderKey, Description: text.DeclareInstead}, ui.Record{
+	// An answer that is shown alone would look like a default, so the footer names its alternative too.
+	instead := dialog.Key{Name: reconsiderKey, Description: text.DeclareInstead, InFooter: true}
+	question.WithOption(instead, ui.Record{
 		Bodies: slices.Concat(bodies, []meeting.Body{meeting.EventsJoined{}, b}),
 		Then:   ui.GoTo{Screen: ui.VoteScreen, Round: b.Round},
 	})

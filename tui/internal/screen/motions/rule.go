@@ -192,7 +192,7 @@ func motionRuleForm(c *ui.Context) dialog.Dialog {
 	})
 	source.SkipInitialFocus, source.NotPrinted = true, text.PrintedInFullRecord
 	questions := append(votingRuleQuestions(c, x), source)
-	return ui.EventForm(c, text.Capitalise(c.T(text.MotionRuleName)), questions, x,
+	return ui.EventForm(c, text.Capitalise(c.T(text.MotionRuleName.Label)), questions, x,
 		func(answered motionInput) (meeting.Body, error) {
 			return meeting.MotionRuleSet{Rule: answered.rule}, nil
 		})

@@ -18,7 +18,7 @@ import (
 func SubmitAction(c *ui.Context, item *meeting.Item) ui.Action {
 	x := defaultMotion(c)
 	return ui.Action{
-		Keys: []string{"ctrl+o"}, Name: text.MotionSubmit, HideFromHelp: true, TakesText: true,
+		Keys: []string{"ctrl+o"}, Command: text.MotionSubmit, HideFromHelp: true, TakesText: true,
 		DisabledReason: c.CheckFunc(x.submittedEvent(item)),
 		Do:             func() request.Request { return ui.OpenDialog{Dialog: submissionDialog(c, item, x)} },
 	}
@@ -36,7 +36,7 @@ func SubmissionActions(c *ui.Context, item *meeting.Item) []ui.Action {
 	return []ui.Action{
 		submit,
 		{
-			Name:           text.MotionsTogether.With(len(combinable)),
+			Command:        text.MotionsTogether.With(len(combinable)),
 			DisabledReason: c.CheckFunc(together),
 			Do:             func() request.Request { return openMotionVote(together) },
 		},
@@ -90,7 +90,7 @@ func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 	wording := wordingQuestion(c, x)
 	questions := slices.Concat([]motionQuestion{wording}, moverAndSeconderQuestions(c, x.Motion),
 		votingRuleQuestions(c, x), []motionQuestion{matterQuestion(c, wording, x)})
-	return ui.EventForm(c, text.Capitalise(c.T(text.MotionSubmit))+": "+item.Name, questions, x,
+	return ui.EventForm(c, text.Capitalise(c.T(text.MotionSubmit.Label))+": "+item.Name, questions, x,
 		func(answered motionInput) (meeting.Body, error) { return answered.submittedEvent(item), nil })
 }
 
@@ -111,14 +111,14 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 	options := []dialog.Option{
 		{Label: c.T(text.MotionsInTurn), Result: putAlone},
 		{
-			Label:  text.Capitalise(c.T(text.MotionsTogether, len(combinable))),
+			Label:  text.Capitalise(c.T(text.MotionsTogether.Label, len(combinable))),
 			Note:   c.T(text.MotionsTogetherHint),
 			Result: openMotionVote(meeting.Put(c.NewID(), combinable...)),
 		},
 	}
 	if c.Meeting.IsWeighted() {
 		options = append(options, dialog.Option{
-			Label: text.Capitalise(c.T(text.QuestionsOpen)), Note: c.T(text.QuestionsNote),
+			Label: text.Capitalise(c.T(text.QuestionsOpen.Label)), Note: c.T(text.QuestionsNote),
 			Result: ui.BuildDialog(func() dialog.Dialog { return combinedBallotPaperForm(c) }),
 		})
 	}

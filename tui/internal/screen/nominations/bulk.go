@@ -37,7 +37,7 @@ func bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	registrations := c.Meeting.RegisteredFor(t)
 	registered := ui.Action{
 		Keys:           []string{"ctrl+d"},
-		Name:           text.NominateRegistered,
+		Command:        text.NominateRegistered,
 		DisabledReason: canNominate,
 		Do: func() request.Request {
 			b := meeting.NominatedAll{Title: t.ID}
@@ -90,7 +90,7 @@ func nominateTopScorersForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			func(a *answers, s string) error { return parseIntInto(s, &a.count) }).AsFigure(),
 		ui.TextFieldQuestion(proposer, func(a *answers) *string { return &a.proposer }),
 	}
-	title := c.T(text.NominateTop) + ": " + t.Name
+	title := c.T(text.NominateTop.Label) + ": " + t.Name
 	return ui.EventForm(c, title, questions, answers{}, func(a answers) (meeting.Body, error) {
 		top, _ := c.Meeting.TopByScore(t, a.count)
 		b := meeting.NominatedAll{Title: t.ID}

@@ -28,7 +28,7 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 			group.Items = append(group.Items, t.Name)
 			group.Checked = append(group.Checked, t.Shared || !anyShared)
 		}
-		return dialog.NewChecks(text.Capitalise(c.T(text.CombinedPaperChoose)), []dialog.Group{group},
+		return dialog.NewChecks(text.Capitalise(c.T(text.CombinedPaperChoose.Label)), []dialog.Group{group},
 			func(ticked []dialog.Group) request.Request { return combinedPaperRequest(c, titles, ticked[0].Checked) })
 	})}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -16,12 +15,13 @@ import (
 // DeclineAction returns the action that records that a winner of t declines, and how the seat
 // is then filled. The form starts at the selected winner, or at the only one. t must have a winner.
 func DeclineAction(c *ui.Context, t *meeting.Title, selected meeting.ID) ui.Action {
-	return giveUpSeatAction(c, c.Literal(text.Decline, t.Name), t, meeting.SeatDeclined{Nominee: selected})
+	return giveUpSeatAction(c, text.AdHoc(c.Literal(text.Decline.Label, t.Name)), t,
+		meeting.SeatDeclined{Nominee: selected})
 }
 
 // giveUpSeatAction returns the action that opens the form for b, in which a winner of t declines
 // or is found ineligible. b.Nominee is the selected winner, if any.
-func giveUpSeatAction(c *ui.Context, name lang.Text, t *meeting.Title, b meeting.SeatDeclined) ui.Action {
+func giveUpSeatAction(c *ui.Context, name *text.Command, t *meeting.Title, b meeting.SeatDeclined) ui.Action {
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
 	return ui.DialogAction(nil, name, c.CheckFunc(probe), func() dialog.Dialog {
@@ -37,7 +37,7 @@ func giveUpSeatAction(c *ui.Context, name lang.Text, t *meeting.Title, b meeting
 			func(b *meeting.SeatDeclined, w meeting.Candidate) { b.Nominee = w.ID })
 		// Resetting the room view ends the reading out of the winners.
 		show := ui.ShowScene{Then: request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}, warnOfUnqualifiedWinners}}
-		title := c.T(text.Decline, t.Name)
+		title := c.T(text.Decline.Label, t.Name)
 		if b.Ineligible {
 			title = c.T(text.WinnerIneligible, t.Name)
 		}

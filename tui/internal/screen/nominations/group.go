@@ -46,7 +46,8 @@ func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee
 		}
 		return ui.BuildDialog(func() dialog.Dialog { return groupMembersDialog(c, t, group, selected) }), nil
 	}
-	title, questions := text.Capitalise(c.T(text.NomineeGroupSet)), []ui.Question[meeting.NomineeGroup]{groupName, role}
+	title, questions := text.Capitalise(c.T(text.NomineeGroupSet.Label)),
+		[]ui.Question[meeting.NomineeGroup]{groupName, role}
 	return ui.QuestionForm(c.Explain, title, questions, meeting.NomineeGroup{}, submit).AcceptUnchanged(true)
 }
 

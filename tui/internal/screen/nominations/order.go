@@ -32,7 +32,7 @@ func (n *Screen) orderActions(c *ui.Context, t *meeting.Title) []ui.Action {
 
 	sorted := func() meeting.Body { return orderedEvent(t, alphabetically(c.Meeting, t)) }
 	return append(moves, ui.Action{
-		Name: text.NomineesSort, RecordsAtOnce: true,
+		Command: text.NomineesSort, RecordsAtOnce: true,
 		DisabledReason: func() error { return c.CheckFunc(sorted())() },
 		Do:             func() request.Request { return ui.RecordOf(sorted()) },
 	})

@@ -35,8 +35,8 @@ func postponementActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if t.Postponement == nil || !c.Meeting.Signing.IsZero() {
 		return nil
 	}
-	label := c.Literal(text.ElectionResume, t.Name)
-	return []ui.Action{c.RecordAction(nil, label, meeting.PostponementRemoved{Title: t.ID})}
+	label := c.Literal(text.ElectionResume.Label, t.Name)
+	return []ui.Action{c.RecordAction(nil, text.AdHoc(label), meeting.PostponementRemoved{Title: t.ID})}
 }
 
 // postponeForm returns a form that asks which of the pending elections is

@@ -114,7 +114,7 @@ func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Reques
 			Result:         result,
 		})
 	}
-	return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
+	return dialog.NewPick(c.T(text.ProfilePick.Label), opts, nil)
 }
 
 // saveVotingRulePresetAction returns the action that saves the voting rule of the
@@ -123,7 +123,7 @@ func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Reques
 func saveVotingRulePresetAction(c *ui.Context, t *meeting.Title) ui.Action {
 	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileSave, nil, func() dialog.Dialog {
 		field := dialog.Field{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}
-		return c.FieldForm(c.T(text.ProfileSave), field, func(name string) (request.Request, error) {
+		return c.FieldForm(c.T(text.ProfileSave.Label), field, func(name string) (request.Request, error) {
 			if name == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}

@@ -35,7 +35,7 @@ func (n *Screen) extraElectionActions(c *ui.Context, election *meeting.Title) []
 // DropWinnersFromNomineesActions returns a slice with one action, which
 // withdraws the nominees listed in b. These nominees have already won another
 // election or award. The result is nil if b lists nobody.
-func DropWinnersFromNomineesActions(c *ui.Context, label lang.Text, b meeting.WinnersDropped) []ui.Action {
+func DropWinnersFromNomineesActions(c *ui.Context, label *text.Command, b meeting.WinnersDropped) []ui.Action {
 	if len(b.Nominees) == 0 {
 		return nil
 	}
@@ -55,7 +55,9 @@ func markAsSecondedAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 // newAwardVerbField returns the form field for the verb with which the
 // minutes report the award t, such as "recommends" or "chooses". t may be nil.
 func newAwardVerbField(c *ui.Context, t *meeting.Title) dialog.Field {
-	return dialog.Field{ID: text.VerbField, Label: text.VerbLabel, Value: t.VerbForAwardResult(), Hint: c.T(text.VerbHint)}
+	return dialog.Field{
+		ID: text.VerbField, Label: text.VerbLabel, Value: t.VerbForAwardResult(), Hint: c.T(text.VerbHint),
+	}
 }
 
 // RecordWinnersWithoutCountAction returns the action that records who won the

@@ -73,7 +73,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	if t == nil {
 		newTitle.Keys = []string{"+", "ctrl+o"}
 		nominate := newTitle // a nomination needs an election first
-		nominate.Keys, nominate.Name = nil, text.Nominate
+		nominate.Keys, nominate.Command = nil, text.Nominate
 		return []ui.Action{newTitle, nominate, ui.FindRowAction(c, &n.cursor, nil, c.Meeting.NomineeName)}
 	}
 	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
@@ -153,7 +153,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	case c.Meeting.LastRound(t) != nil && t.Closed && c.Meeting.Contenders(t) == nil:
 		p.Summary.Outcome.Text = c.T(text.ListFrozen)
 	case c.Meeting.Vacancy(t) != nil:
-		p.Summary.Outcome.Text = c.T(text.NobodyStood)
+		p.Summary.Outcome.Text = c.T(text.NobodyStood.Label)
 	case c.Meeting.IsPostponed(t):
 		p.Summary.Outcome.Text = c.T(text.ListPostponed)
 	case t.Closed:
@@ -268,7 +268,7 @@ func nomineeDetail(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
 		by = c.T(text.NominatedBy) + ": " + x.By
 	}
 	if x.Seconded {
-		by = ui.JoinParts(by, text.Capitalise(c.T(text.SecondedNote)))
+		by = ui.JoinParts(by, text.Capitalise(c.T(text.SecondedNote.Label)))
 	}
 	if struck := c.Meeting.StruckFrom(t.ID, x.Unit); struck != nil && reason == "" {
 		reason = text.Capitalise(c.T(text.StruckOut, struck.Reason))

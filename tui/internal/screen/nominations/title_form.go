@@ -106,14 +106,14 @@ func filledTitleForm(
 			return ui.BuildDialog(form), ""
 		})}
 	}
-	return dialog.NewForm(c.T(name), fields, c.Explain, func(values []string) (request.Request, error) {
+	return dialog.NewForm(c.T(name.Label), fields, c.Explain, func(values []string) (request.Request, error) {
 		answer, err := parse(values)
 		if err != nil {
 			return nil, err
 		}
 		save, err := recordTitle(c, t, answer, verb.Text(values))
 		return item.record(c, values, answer, save, err)
-	}).WithSubject(notice).WithHandover(savedRuleKey, chooseSavedRule).WithCommand(savedRuleKey, text.ProfilePick)
+	}).WithSubject(notice).WithHandover(savedRuleKey, chooseSavedRule).WithCommand(savedRuleKey, text.ProfilePick.Label)
 }
 
 // clearSourceOfChangedRule makes the form empty the source of the rule while the majority
@@ -231,8 +231,9 @@ func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
 func foldDetails(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
 	isPlain := map[text.FieldID]bool{
 		text.ElectionNameField: true, text.SeatsField: true, text.ThresholdField: true, text.BaseField: true,
-		text.MethodField: true, text.EarlierAwardField: followsAward(c.Meeting, n), text.ElectionTypeField: asksForOffice(c),
-		text.ItemField: true, text.RuleSourceField: n.Rule.Source != "", // the minutes cite it
+		text.MethodField: true, text.EarlierAwardField: followsAward(c.Meeting, n),
+		text.ElectionTypeField: asksForOffice(c),
+		text.ItemField:         true, text.RuleSourceField: n.Rule.Source != "", // the minutes cite it
 	}
 	var plain, details []TitleQuestion
 	for _, q := range questions {

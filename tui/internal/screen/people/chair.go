@@ -12,7 +12,7 @@ import (
 // of the new chair. then is handled afterwards, and may be nil.
 func ChangeChairForm(c *ui.Context, then request.Request, rulings ...meeting.Body) *dialog.Form {
 	field := NameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})
-	return c.FieldForm(text.Capitalise(c.T(text.ChairHand)), field, func(who string) (request.Request, error) {
+	return c.FieldForm(text.Capitalise(c.T(text.ChairHand.Label)), field, func(who string) (request.Request, error) {
 		return c.RecordTogether(append([]meeting.Body{meeting.ChairTaken{Who: who}}, rulings...), then)
 	})
 }

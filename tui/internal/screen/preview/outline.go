@@ -62,7 +62,7 @@ func LabelOf(f widget.Frame, m *meeting.Meeting, s ui.Step) string {
 	if s.State == ui.StepIdle {
 		return text.BusinessLabel(f, m, s.Business)
 	}
-	return name.Normalize(f.T(s.Action.Name))
+	return name.Normalize(f.T(s.Action.Label()))
 }
 
 // ReadyMark marks a step that F4 can start. A step that has to wait for another has a dot.
@@ -113,7 +113,7 @@ func progressOfBusiness(f widget.Frame, m *meeting.Meeting, p meeting.Placement)
 	case m.IsPostponed(t):
 		return Progress{"–", widget.Faint, f.T(text.ListPostponed)}
 	case m.Vacancy(t) != nil:
-		return Progress{"–", widget.Faint, f.T(text.NobodyStood)}
+		return Progress{"–", widget.Faint, f.T(text.NobodyStood.Label)}
 	case p.Part != meeting.Nomination:
 		return progressOfVote(f, m.LastRound(t))
 	case t.Closed:

@@ -83,7 +83,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		ui.TextQuestion(text.CriterionMax, text.FormatPoints(c.Lang, old.Max), c.T(text.CriterionMaxTip),
 			func(a *answers) *string { return &a.typedMax }),
 	}
-	return ui.EventForm(c, c.T(title), questions, answers{}, func(a answers) (meeting.Body, error) {
+	return ui.EventForm(c, c.T(title.Label), questions, answers{}, func(a answers) (meeting.Body, error) {
 		maxPoints, err := meeting.ParsePoints(a.typedMax)
 		if err != nil {
 			return nil, err

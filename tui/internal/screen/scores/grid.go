@@ -14,7 +14,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-var gridTitles = map[meeting.Stage]lang.Text{
+var gridTitles = map[meeting.Stage]*text.Command{
 	meeting.CrossChecked: text.ScoresCrossed, meeting.SelfScored: text.ScoresSelf,
 }
 
@@ -91,7 +91,7 @@ func newScoreGrid(c *ui.Context, stage meeting.Stage) dialog.Dialog {
 		g.stored = append(g.stored, g.storedCells(u))
 	}
 	spec.Cells = g.stored
-	return dialog.NewGrid(c.T(gridTitles[stage]), spec, scoresDraftKey(stage), c.Draft(scoresDraftKey(stage)))
+	return dialog.NewGrid(c.T(gridTitles[stage].Label), spec, scoresDraftKey(stage), c.Draft(scoresDraftKey(stage)))
 }
 
 func (g *scoreGrid) proposesTotal() bool { return g.criteria[0].ID == proposedTotalID }

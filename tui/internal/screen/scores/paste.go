@@ -44,7 +44,7 @@ func typeFirstScoreAction(c *ui.Context) ui.Action {
 		return ui.OpenDialog{Dialog: grid}
 	}
 	return ui.Action{
-		Keys: []string{"8", "9", "0"}, Name: text.ScoresCrossed, HideFromHelp: true, OpensField: true, DoKey: open,
+		Keys: []string{"8", "9", "0"}, Command: text.ScoresCrossed, HideFromHelp: true, OpensField: true, DoKey: open,
 	}
 }
 
@@ -77,7 +77,7 @@ func (g *scoreGrid) importNamedRows(pasted string) request.Request {
 		return nil
 	}
 	// The import infers from a file's name whose scores it holds, unless the headings say.
-	table := roster.Sheet{File: g.c.T(gridTitles[g.stage])}
+	table := roster.Sheet{File: g.c.T(gridTitles[g.stage].Label)}
 	for i, cells := range rows {
 		table.Lines = append(table.Lines, roster.Line{Number: i + 1, Cells: cells})
 	}

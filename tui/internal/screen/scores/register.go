@@ -34,7 +34,9 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 		}))
 	t := s.selectedAward(c, entries)
 	if t == nil {
-		add := ui.Action{Keys: []string{"+"}, Name: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoTitles)}
+		add := ui.Action{
+			Keys: []string{"+"}, Command: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoTitles),
+		}
 		return append([]ui.Action{add}, moves...)
 	}
 	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Name: "?"}}}
@@ -53,7 +55,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = ui.DialogAction([]string{"enter"}, text.RegisterStrike, c.CheckFunc(strike), func() dialog.Dialog {
 			field := dialog.Field{Label: text.Reason, Private: true, KnownNames: previousStrikeOffReasons(c.Meeting)}
-			return c.FieldEventForm(c.T(text.RegisterStrike)+": "+c.Meeting.RegisteredName(r), field,
+			return c.FieldEventForm(c.T(text.RegisterStrike.Label)+": "+c.Meeting.RegisteredName(r), field,
 				func(reason string) (meeting.Body, error) {
 					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: reason}, nil
 				})
@@ -101,7 +103,7 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
 			unregistered = append(unregistered, u)
 		}
 	}
-	a := ui.Action{Keys: []string{"ctrl+a"}, Name: text.RegisterUnits, Do: func() request.Request {
+	a := ui.Action{Keys: []string{"ctrl+a"}, Command: text.RegisterUnits, Do: func() request.Request {
 		var b meeting.Registered
 		for _, u := range unregistered {
 			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: t.ID, Unit: u.ID})
@@ -138,7 +140,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			func(a *answers) *string { return &a.member }),
 		ui.TextFieldQuestion(namesField, func(a *answers) *string { return &a.names }),
 	}
-	return ui.EventForm(c, c.T(text.RegisterAdd), questions, answers{}, func(a answers) (meeting.Body, error) {
+	return ui.EventForm(c, c.T(text.RegisterAdd.Label), questions, answers{}, func(a answers) (meeting.Body, error) {
 		var unit meeting.ID
 		if a.member != "" {
 			at := slices.IndexFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return name.Equal(u.Name, a.member) })

@@ -163,7 +163,7 @@ func DetailsAction(c *ui.Context) ui.Action {
 		probe = meeting.LetterheadAmended{Letterhead: changed.Letterhead, Reason: "?", By: "?"}
 	}
 	return ui.Action{
-		Name:           text.InfoName,
+		Command:        text.InfoName,
 		DisabledReason: c.CheckFunc(probe),
 		Do:             func() request.Request { return ui.OpenDialog{Dialog: DetailsForm(c)} },
 	}
@@ -269,7 +269,7 @@ func detailsFormAt(c *ui.Context, first text.FieldID, ids []text.FieldID) dialog
 		}
 		return c.CheckedRecordWithDefaults(b, marks)
 	}
-	form = newDetailsForm(c, text.InfoName, questions, submit)
+	form = newDetailsForm(c, text.InfoName.Label, questions, submit)
 	if slices.Contains(ids, text.QuorumField) { // saving confirms it, even if it is unchanged
 		form.Required()
 	}
@@ -360,7 +360,8 @@ func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Que
 
 // PlaceForm returns a form that edits where the meeting is held.
 func PlaceForm(c *ui.Context) dialog.Dialog {
-	return singleDetailForm(c, dialog.Field{ID: text.PlaceField, Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })
+	return singleDetailForm(c, dialog.Field{ID: text.PlaceField, Label: text.NewPlace},
+		func(i *meeting.Info) *string { return &i.Place })
 }
 
 // NumberForm returns a form that edits the document number of the minutes.
@@ -388,7 +389,7 @@ func AmendAction(c *ui.Context) ui.Action {
 	disabledReason := c.CheckFunc(meeting.Amended{Amendment: meeting.Amendment{Text: "?", Reason: "?", By: "?"}})
 	return ui.Action{
 		Keys:           []string{"f6"},
-		Name:           text.AmendName,
+		Command:        text.AmendName,
 		DisabledReason: disabledReason,
 		TakesText:      true,
 		Do: func() request.Request {
@@ -412,5 +413,6 @@ func amendmentForm(c *ui.Context) dialog.Dialog {
 		}
 		return meeting.Amended{Amendment: a}, check(a)
 	}
-	return ui.EventForm(c, c.T(text.AmendName), slices.Insert(questions, 0, wording), meeting.Amendment{}, payload)
+	return ui.EventForm(c, c.T(text.AmendName.Label), slices.Insert(questions, 0, wording), meeting.Amendment{},
+		payload)
 }

@@ -72,14 +72,15 @@ func houseStyleForm(c *ui.Context) dialog.Dialog {
 			func(s *documentSettings) *string { return &s.Info.City }).WithID(text.CityField))
 	masthead := &questions[ui.QuestionIndex(questions, text.MastheadField)]
 	masthead.Hidden = !vietnamese
-	questions[ui.QuestionIndex(questions, text.PlaceDateLineField)].ShowIf = ui.FromAnswers(func(s documentSettings) bool {
+	questions[ui.QuestionIndex(questions,
+		text.PlaceDateLineField)].ShowIf = ui.FromAnswers(func(s documentSettings) bool {
 		return !vietnamese || s.Style.Masthead != meeting.PartyMasthead // the Party's documents always have the line
 	}, *masthead)
 	if len(style.Terms) > 0 {
 		questions = append(questions, termsQuestion(c.Frame, style))
 	}
 	questions = append(questions, ui.UnderMore(rareStyleQuestions(c)...)...)
-	return documentSettingsForm(c, text.HouseStyleName, questions).WithSubject(c.T(text.HouseStyleKept))
+	return documentSettingsForm(c, text.HouseStyleName.Label, questions).WithSubject(c.T(text.HouseStyleKept))
 }
 
 // termsQuestion returns the question that lists the organisation's terms, one "old | new" on each line.

@@ -46,7 +46,7 @@ func PhrasesAction(c *ui.Context, store PhraseStore) ui.Action {
 			return importPhrases(current, own)
 		})
 	}
-	return ui.Action{Name: text.PhrasesName, Do: func() request.Request { return request.Await(read) }}
+	return ui.Action{Command: text.PhrasesName, Do: func() request.Request { return request.Await(read) }}
 }
 
 // importPhrases returns the request that applies the organisation's custom

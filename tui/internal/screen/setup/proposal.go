@@ -49,7 +49,7 @@ func AwardProposalFormAt(c *ui.Context, id text.FieldID) dialog.Dialog {
 			detail(text.ProposalNumberField, signed && info.ProposalNumber != ""),
 			detail(text.ProposalDateField, signed && info.ProposalDate != ""),
 		})
-	return documentSettingsForm(c, text.ProposalDetailsName, startingAt(id, questions))
+	return documentSettingsForm(c, text.ProposalDetailsName.Label, startingAt(id, questions))
 }
 
 // withProposedDecider makes the question about who decides follow the proposal for

@@ -29,7 +29,7 @@ func signersForm(c *ui.Context) dialog.Dialog {
 			questions[i].Value = proposed
 		}
 	}
-	return documentSettingsForm(c, text.SignersName, questions).WithSubject(c.T(text.HouseStyleKept))
+	return documentSettingsForm(c, text.SignersName.Label, questions).WithSubject(c.T(text.HouseStyleKept))
 }
 
 // signerQuestions returns two form questions for each given type of document.

@@ -81,7 +81,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 func typeToNoteAction(c *ui.Context, sp *meeting.Speech) ui.Action {
 	open := func() request.Request { return ui.OpenDialog{Dialog: NoteDialog(c, sp).StartParagraph()} }
 	return ui.Action{
-		Keys: []string{ui.AnyLetter, ui.PrivateNoteKey}, Name: text.ItemNote, HideFromHelp: true, Do: open,
+		Keys: []string{ui.AnyLetter, ui.PrivateNoteKey}, Command: text.ItemNote, HideFromHelp: true, Do: open,
 		DoKey: func(key string) request.Request {
 			letter := tea.KeyPressMsg{Code: tea.KeyExtended, Text: ui.TypedLetter(key)}
 			return request.Batch{open(), request.ForwardKey{Key: letter}}

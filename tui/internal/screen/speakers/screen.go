@@ -140,7 +140,7 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 
 // Picker returns a dialog that adds a speaker to the queue.
 func Picker(c *ui.Context) *dialog.Pick {
-	return speakerPicker(c, c.T(text.SpeechAdd), func(n meeting.NewSpeech) request.Request {
+	return speakerPicker(c, c.T(text.SpeechAdd.Label), func(n meeting.NewSpeech) request.Request {
 		return ui.RecordOf(meeting.SpeechQueued{NewSpeech: n})
 	}).WithDetails(text.TopicKey, func(chosen request.Request) *dialog.Form {
 		queued, _ := ui.FirstRecordedBy[meeting.SpeechQueued](chosen)
@@ -150,7 +150,7 @@ func Picker(c *ui.Context) *dialog.Pick {
 
 // speakerListForm returns a form that adds the rows of a pasted list to the queue.
 func speakerListForm(c *ui.Context, rows []string) dialog.Dialog {
-	return people.NameListForm(c, c.T(text.SpeechAdd), rows, func(lines []string) (bodies []meeting.Body) {
+	return people.NameListForm(c, c.T(text.SpeechAdd.Label), rows, func(lines []string) (bodies []meeting.Body) {
 		for _, line := range lines {
 			n := speechByName(c, line)
 			if u := people.MemberOfLine(c.Meeting, line); u != nil {
@@ -231,7 +231,7 @@ func speechQuestions(c *ui.Context, speaker, topic string) []ui.Question[speechA
 // n. If the editing flag is set, the form changes the existing speech.
 // Otherwise it adds n to the queue.
 func speechForm(c *ui.Context, n meeting.NewSpeech, editing bool) *dialog.Form {
-	title := c.T(text.SpeechAdd) + ": " + n.Speaker
+	title := c.T(text.SpeechAdd.Label) + ": " + n.Speaker
 	if editing {
 		title = c.T(text.SpeechEdit)
 	}

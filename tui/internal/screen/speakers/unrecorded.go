@@ -47,7 +47,7 @@ func askItemOfMissedSpeechDialog(c *ui.Context, selected *meeting.Item) dialog.D
 // and what was said.
 func unrecordedSpeechSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
 	form := func(chosen meeting.NewSpeech) dialog.Dialog {
-		title, questions := c.T(text.LateSpeechAdd), speechQuestions(c, chosen.Speaker, "")
+		title, questions := c.T(text.LateSpeechAdd.Label), speechQuestions(c, chosen.Speaker, "")
 		return ui.EventForm(c, title, questions, speechAnswers{}, func(a speechAnswers) (meeting.Body, error) {
 			n := meeting.NewSpeech{
 				ID: chosen.ID, Unit: memberForSpeaker(c, chosen, a.speaker), Speaker: a.speaker, Topic: a.topic,

@@ -14,8 +14,8 @@ import (
 // An Action is a command that the user can run with a key, or by name from the
 // menu.
 type Action struct {
-	Keys []string // as Bubble Tea names them; empty for a menu command
-	Name lang.Text
+	Keys    []string      // as Bubble Tea names them; empty for a menu command
+	Command *text.Command // nil for a key that is listed nowhere
 	// Row is the name of the selected row, for an action that changes or
 	// removes it. Every action for the Del or - key on a list sets it, so that
 	// the menu can show which row is affected.
@@ -99,6 +99,22 @@ func FindAction(actions []Action, key string) (Action, bool) {
 	return actions[i], true
 }
 
+// FindCommand returns the first action of the given command, and reports whether there is one.
+func FindCommand(actions []Action, command *text.Command) (Action, bool) {
+	if i := slices.IndexFunc(actions, func(a Action) bool { return a.Command == command }); i >= 0 {
+		return actions[i], true
+	}
+	return Action{}, false
+}
+
+// Label returns the label of the action's command, or the empty text if it has none.
+func (a Action) Label() lang.Text {
+	if a.Command == nil {
+		return lang.Text{}
+	}
+	return a.Command.Label
+}
+
 // Press runs the action as if the user had pressed the given key, and returns
 // its request. It does not check whether the action is disabled.
 func (a Action) Press(key string) request.Request {
@@ -146,7 +162,7 @@ func (a Action) AsStep(step meeting.Due) Action {
 // action of F4, the key that performs the suggested next step.
 func (a Action) Repeats(next Action) bool {
 	if a.Step.Duty == "" || a.Step.Duty != next.Step.Duty {
-		return strings.EqualFold(a.Name[lang.English], next.Name[lang.English])
+		return strings.EqualFold(a.Label()[lang.English], next.Label()[lang.English])
 	}
 	return MatchesStep(a.Step, next.Step)
 }
@@ -184,10 +200,10 @@ func FirstReason(reasons ...func() error) func() error {
 
 // RecordAction returns an action that records b as soon as its key is pressed.
 // The action is disabled if the meeting would reject b.
-func (c *Context) RecordAction(keys []string, name lang.Text, b meeting.Body) Action {
+func (c *Context) RecordAction(keys []string, name *text.Command, b meeting.Body) Action {
 	return Action{
 		Keys:           keys,
-		Name:           name,
+		Command:        name,
 		DisabledReason: c.CheckFunc(b),
 		RecordsAtOnce:  true,
 		Do:             func() request.Request { return RecordOf(b) },
@@ -196,7 +212,7 @@ func (c *Context) RecordAction(keys []string, name lang.Text, b meeting.Body) Ac
 
 // BulkRecordAction is like [Context.RecordAction] for an event that changes n
 // things. The action is also disabled if n is 0.
-func (c *Context) BulkRecordAction(n int, keys []string, name lang.Text, b meeting.Body) Action {
+func (c *Context) BulkRecordAction(n int, keys []string, name *text.Command, b meeting.Body) Action {
 	a := c.RecordAction(keys, name, b)
 	if n == 0 {
 		a.DisabledReason = FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
@@ -206,10 +222,10 @@ func (c *Context) BulkRecordAction(n int, keys []string, name lang.Text, b meeti
 
 // DialogAction returns an action that builds a dialog and opens it.
 // disabledReason may be nil.
-func DialogAction(keys []string, name lang.Text, disabledReason func() error, build func() dialog.Dialog) Action {
+func DialogAction(keys []string, name *text.Command, disabledReason func() error, build func() dialog.Dialog) Action {
 	return Action{
 		Keys:           keys,
-		Name:           name,
+		Command:        name,
 		DisabledReason: disabledReason,
 		Do:             func() request.Request { return OpenDialog{build()} },
 	}
@@ -217,7 +233,7 @@ func DialogAction(keys []string, name lang.Text, disabledReason func() error, bu
 
 // ChoiceAction returns an action that asks which of the variants to run. It is disabled if all
 // of them are. There must be at least one.
-func (c *Context) ChoiceAction(name lang.Text, variants ...Action) Action {
+func (c *Context) ChoiceAction(name *text.Command, variants ...Action) Action {
 	disabledReason := func() error {
 		if slices.ContainsFunc(variants, func(v Action) bool { return v.Err() == nil }) {
 			return nil
@@ -229,10 +245,10 @@ func (c *Context) ChoiceAction(name lang.Text, variants ...Action) Action {
 		for _, v := range variants {
 			if v.Err() == nil {
 				run := WithContext(func(*Context) request.Request { return v.Do() })
-				options = append(options, dialog.Option{Label: text.Capitalise(c.T(v.Name)), Result: run})
+				options = append(options, dialog.Option{Label: text.Capitalise(c.T(v.Label())), Result: run})
 			}
 		}
-		return dialog.NewPick(text.Capitalise(c.T(name)), options, nil)
+		return dialog.NewPick(text.Capitalise(c.T(name.Label)), options, nil)
 	})
 	act.Variants = variants
 	return act

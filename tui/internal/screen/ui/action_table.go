@@ -41,5 +41,5 @@ func ConfirmColumns(c *Context, t label.ActionTable, accept func(label.ActionTab
 		return accept(t), nil
 	}
 	questions := []Question[table]{task, owner, due, firstRow}
-	return OpenDialog{Dialog: QuestionForm(c.Explain, text.Capitalise(c.T(text.MarkTable)), questions, t, mark)}
+	return OpenDialog{Dialog: QuestionForm(c.Explain, text.Capitalise(c.T(text.MarkTable.Label)), questions, t, mark)}
 }

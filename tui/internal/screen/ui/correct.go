@@ -61,7 +61,7 @@ func (c *Context) CheckCorrectable() error {
 // CorrectAction returns the command that corrects whatever is selected on screen.
 func (c *Context) CorrectAction(screen Screen, keys ...string) Action {
 	return Action{
-		Keys: keys, Name: text.CorrectThis, DisabledReason: c.CheckCorrectable,
+		Keys: keys, Command: text.CorrectThis, DisabledReason: c.CheckCorrectable,
 		Do: func() request.Request { return Correct{Subject: SubjectOf(c, screen)} },
 	}
 }

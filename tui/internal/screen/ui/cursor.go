@@ -2,7 +2,6 @@ package ui
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
 )
@@ -64,8 +63,8 @@ func (cu *Cursor) Clamp(n int) { cu.Index = min(max(0, cu.Index), max(0, n-1)) }
 // MoveActions returns the actions that move the cursor through a list of n
 // rows.
 func (cu *Cursor) MoveActions(c *Context, n int) []Action {
-	step := func(key string, name lang.Text, by int) Action {
-		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+	step := func(key string, name *text.Command, by int) Action {
+		return Action{Keys: []string{key}, Command: name, HideFromHelp: true, Do: func() request.Request {
 			cu.Index += by
 			cu.Clamp(n)
 			return nil
@@ -87,7 +86,7 @@ func (cu *Cursor) ReorderActions(
 	c *Context, kind *text.RowKind, row string,
 	n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
 ) []Action {
-	move := func(key string, name lang.Text, by int) Action {
+	move := func(key string, name *text.Command, by int) Action {
 		before, ok := moveTarget(n, cu.Index, by, id)
 		a := c.RecordAction([]string{"ctrl+" + key, "shift+" + key}, name, body(before))
 		if !ok {

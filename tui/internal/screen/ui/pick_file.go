@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -51,8 +52,10 @@ func FileExtension(path string) string {
 }
 
 // FileShortcut returns an action that opens a file without asking what it is.
-func FileShortcut(kind FileKind, label lang.Text, keys ...string) Action {
-	return Action{Keys: keys, Name: label, SearchOnly: true, Do: func() request.Request { return OpenFile{As: kind} }}
+func FileShortcut(kind FileKind, label *text.Command, keys ...string) Action {
+	return Action{
+		Keys: keys, Command: label, SearchOnly: true, Do: func() request.Request { return OpenFile{As: kind} },
+	}
 }
 
 // FilePicker returns a dialog that lists the given files by name and also

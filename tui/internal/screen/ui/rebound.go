@@ -5,7 +5,7 @@ func ReboundKeys(before, after []Action) (keys []string) {
 	for _, act := range before {
 		for _, key := range act.Keys {
 			was, _ := FindAction(before, key)
-			if is, _ := FindAction(after, key); is.Name != was.Name {
+			if is, _ := FindAction(after, key); is.Label() != was.Label() {
 				keys = append(keys, key)
 			}
 		}

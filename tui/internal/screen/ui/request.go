@@ -4,6 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -159,14 +160,14 @@ type ClearNotification struct{ Text string }
 
 // GoTo is a request to switch to a screen. Only Screen is required.
 type GoTo struct {
-	Screen        int        // a screen number, such as AgendaScreen
-	Tab           int        // counted from 1; 0 keeps the screen's selected tab
-	Round         meeting.ID // the vote to show on the voting screen
-	Title         meeting.ID // the election to show on the nominations screen
-	UnlessEditing bool       // stay if the user is writing in the minutes editor
-	StopEditing   bool       // show the screen itself, even if the editor is open on it
-	PressKey      string     // a key to press on the screen
-	TypeDigit     string     // a character to type afterwards
+	Screen        int           // a screen number, such as AgendaScreen
+	Tab           int           // counted from 1; 0 keeps the screen's selected tab
+	Round         meeting.ID    // the vote to show on the voting screen
+	Title         meeting.ID    // the election to show on the nominations screen
+	UnlessEditing bool          // stay if the user is writing in the minutes editor
+	StopEditing   bool          // show the screen itself, even if the editor is open on it
+	Run           *text.Command // a command of the screen to run there
+	TypeDigit     string        // a character to type afterwards
 }
 
 // ShowScene is a request to show Scene in the room view, the display for the

@@ -35,6 +35,16 @@ var ScreenNames = [...]lang.Text{
 	ChecklistScreen:   text.ChecklistName,
 }
 
+// ScreenSynonyms holds the other words that find each screen in the menu, indexed by screen number.
+var ScreenSynonyms = [len(ScreenNames)]lang.Text{
+	AttendanceScreen:  text.AttendanceSynonyms,
+	NominationsScreen: text.NominationsSynonyms,
+	ChecklistScreen:   text.ChecklistSynonyms,
+	VoteScreen:        text.VoteSynonyms,
+	MinutesScreen:     text.MinutesSynonyms,
+	DecisionsScreen:   text.DecisionsSynonyms,
+}
+
 // ScreenName returns the label that a screen has in m. A meeting without a planned
 // agenda has its page on the first screen.
 func ScreenName(m *meeting.Meeting, screen int) lang.Text {

@@ -43,7 +43,7 @@ func LastEventButText(m *meeting.Meeting) uint64 {
 
 // LooksLike reports whether s and other are drawn alike.
 func (s Step) LooksLike(other Step) bool {
-	return s.Business == other.Business && s.State == other.State && s.Action.Name == other.Action.Name
+	return s.Business == other.Business && s.State == other.State && s.Action.Label() == other.Action.Label()
 }
 
 // PlannedSteps returns an idle step for each piece of business under the running item of m.

@@ -18,8 +18,8 @@ type Tabs struct {
 // MoveActions returns the actions that select the previous and the next tab.
 // They skip tabs whose name is empty.
 func (s *Tabs) MoveActions(names []lang.Text) []Action {
-	step := func(key string, name lang.Text, by int) Action {
-		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+	step := func(key string, name *text.Command, by int) Action {
+		return Action{Keys: []string{key}, Command: name, HideFromHelp: true, Do: func() request.Request {
 			for range names {
 				s.Index = (s.Index + by + len(names)) % len(names)
 				if names[s.Index] != (lang.Text{}) {

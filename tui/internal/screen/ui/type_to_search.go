@@ -5,7 +5,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -47,12 +46,12 @@ func TypedLetter(key string) string {
 // list, or presses [FindKey]. It builds a searchable picker and opens it with that letter as the
 // query. The picker then receives the rest of the text, whose spaces and digits
 // would otherwise run commands.
-func TypeToSearchAction(label lang.Text, newPicker func() *dialog.Pick) Action {
+func TypeToSearchAction(label *text.Command, newPicker func() *dialog.Pick) Action {
 	open := func(key string) request.Request {
 		return OpenDialog{newPicker().WithQuery(TypedLetter(strings.TrimPrefix(key, FindKey)))}
 	}
 	return Action{
-		Keys: []string{AnyLetter, FindKey}, Name: label, HideFromHelp: true, OpensField: true,
+		Keys: []string{AnyLetter, FindKey}, Command: label, HideFromHelp: true, OpensField: true,
 		DoKey: open, Do: func() request.Request { return open("") },
 	}
 }
@@ -73,7 +72,7 @@ func FindRowAction[T any](c *Context, cu *Cursor, rows []T, label func(T) string
 func TypeToAddNameAction(c *Context, add Action, newAddPicker, newSearchOnlyPicker func() *dialog.Pick) Action {
 	return TypeToSearchAction(text.AddByName, func() *dialog.Pick {
 		if err := add.Err(); err != nil {
-			return newSearchOnlyPicker().WithNoMatchRemark(c.T(text.CannotNow, text.Capitalise(c.T(add.Name)),
+			return newSearchOnlyPicker().WithNoMatchRemark(c.T(text.CannotNow, text.Capitalise(c.T(add.Label())),
 				c.Explain(err)))
 		}
 		return newAddPicker()
@@ -94,7 +93,7 @@ func RowPicker[T any](c *Context, cursor *Cursor, rows []T, label func(T) string
 // options. It is hidden from the audience if the meeting has a confidential
 // agenda item, because any row may belong to that item.
 func RowSearchDialog(c *Context, options []dialog.Option) *dialog.Pick {
-	picker := dialog.NewPick(c.T(text.FindRow), options, nil)
+	picker := dialog.NewPick(c.T(text.FindRow.Label), options, nil)
 	if c.Meeting.HasClosedSession() {
 		return picker.Private()
 	}

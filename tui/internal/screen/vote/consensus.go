@@ -46,7 +46,7 @@ func consensusAnswer(c *ui.Context, r *meeting.Round) widget.Span {
 	case r.Consensus == nil:
 		return widget.Plain.Span(c.T(text.AskWait))
 	case *r.Consensus:
-		return widget.Good.Span("✓ " + c.T(text.AskYes))
+		return widget.Good.Span("✓ " + c.T(text.AskYes.Label))
 	}
-	return widget.Bad.Span("✗ " + c.T(text.AskNo))
+	return widget.Bad.Span("✗ " + c.T(text.AskNo.Label))
 }

@@ -35,10 +35,12 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return recordHands(c, r.ID, perCandidate)
 	}
-	return dialog.NewForm(c.T(text.TotalsEnter)+": "+text.PlainTextOnOneLine(r.Subject), fields, c.Explain, submit).
+	return dialog.NewForm(c.T(text.TotalsEnter.Label)+": "+text.PlainTextOnOneLine(r.Subject), fields, c.Explain,
+		submit).
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
 		Required().
-		WithAlternative("f2", ui.OpenMenu{}).WithAlternative("ctrl+p", ui.OpenMenu{}).WithCommand("f2", text.MenuName)
+		WithAlternative("f2", ui.OpenMenu{}).WithAlternative("ctrl+p", ui.OpenMenu{}).
+		WithCommand("f2", text.MenuName.Label)
 }
 
 // motionResultForm returns the form for the result of the motion r, in which a poll can be demanded.
@@ -51,7 +53,7 @@ func motionResultForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 				return demand.Do()
 			}
 			return demandPollAfterTyping(c, c.Meeting.Asked(r), typed)
-		}).WithCommand(demand.Keys[0], demand.Name)
+		}).WithCommand(demand.Keys[0], demand.Label())
 	}
 	return form.Form
 }

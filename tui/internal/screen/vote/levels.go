@@ -21,7 +21,7 @@ func (v *Screen) assignGradeActions(c *ui.Context, r *meeting.Round) (actions []
 	if levels == nil {
 		return nil
 	}
-	action := func(key string, name lang.Text, lines []int) ui.Action {
+	action := func(key string, name *text.Command, lines []int) ui.Action {
 		other := levels[lines[0]]%len(r.GradeNames()) + 1
 		probe := meeting.LevelsDecided{
 			Round:  r.ID,
@@ -29,7 +29,7 @@ func (v *Screen) assignGradeActions(c *ui.Context, r *meeting.Round) (actions []
 			Reason: "?",
 		}
 		return ui.DialogAction([]string{key}, name, c.CheckFunc(probe), func() dialog.Dialog {
-			return assignGradesForm(c, r, name, lines)
+			return assignGradesForm(c, r, name.Label, lines)
 		})
 	}
 	var undecided []int

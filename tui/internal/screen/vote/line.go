@@ -42,7 +42,7 @@ func (v *Screen) typeLine(c *ui.Context, typed string) (t typedLine, ok bool) {
 			}
 			press = func() request.Request { return rest }
 		}
-		t.last = &ui.Action{Name: act.Name, DisabledReason: act.DisabledReason, Do: press}
+		t.last = &ui.Action{Command: act.Command, DisabledReason: act.DisabledReason, Do: press}
 		t.last.OpensField = act.OpensField && len(typed) == 1
 	}
 	return t, !v.entry.hasRefusedKey()
@@ -162,7 +162,7 @@ func (v *Screen) Answer(c *ui.Context, typed string) (ui.Answer, bool) {
 		return answer, true
 	}
 	enter, _ := ui.FindAction(t.screen.actionsWithStart(t.c, t.screen.shownRound(c)), "enter")
-	answer := ui.Answer{Action: ui.Action{Name: enter.Name}}
+	answer := ui.Answer{Action: ui.Action{Command: enter.Command}}
 	if t.screen.poll.typed != "" { // a paper's marks stay even if it cannot be recorded
 		answer.DisabledReason = enter.DisabledReason
 	}

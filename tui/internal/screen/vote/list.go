@@ -82,9 +82,9 @@ func (v *Screen) voteListActions(c *ui.Context) []ui.Action {
 	item := list[v.cursor.Index]
 	if item.round != nil {
 		show := ui.Action{
-			Keys: []string{"enter"},
-			Name: text.HomeOpen,
-			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
+			Keys:    []string{"enter"},
+			Command: text.HomeOpen,
+			Do:      func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
 		actions := []ui.Action{show, motion, voidAction(c, item.round).OnRow(item.round.Subject)}
 		forRow := slices.Concat(resultDetailActions(c, item.round), motions.EditActions(c, item.round),
@@ -169,7 +169,7 @@ func describeListItem(c *ui.Context, item listItem) (name string, state widget.S
 // round cannot open yet.
 func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, detail []widget.Passage) {
 	if c.Meeting.Vacancy(t) != nil {
-		return widget.Faint.Span("✗ " + c.T(text.NobodyStood)), nil
+		return widget.Faint.Span("✗ " + c.T(text.NobodyStood.Label)), nil
 	}
 	next, err := c.Meeting.NextRound(t)
 	if err == nil { // opening can still fail: a secret vote needs tellers

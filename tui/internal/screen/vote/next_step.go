@@ -20,7 +20,7 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 	v, c = v.withMarks(c)
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
 	if finish, ok := v.finishShortCountAction(c, due); ok {
-		return c.Literal(finish.Name, roomview.VoteHeading(c.Frame, pile)), func() request.Request {
+		return c.Literal(finish.Label(), roomview.VoteHeading(c.Frame, pile)), func() request.Request {
 			if currentScreen == ui.VoteScreen && v.isShowing(pile) {
 				return finish.Do()
 			}
@@ -86,16 +86,16 @@ func (v *Screen) finishShortCountAction(c *ui.Context, due meeting.Due) (ui.Acti
 		return ui.Action{}, false
 	}
 	if r.Recounting() {
-		end, _ := ui.FindAction(v.recountActions(c, r), "ctrl+k")
+		end, _ := ui.FindCommand(v.recountActions(c, r), text.RecountEnd)
 		ask := func() request.Request { return yieldingToNextEntry(end.Do()) }
-		return ui.Action{Name: text.DueEndRecount, Do: ask}, len(r.Second.Papers) > 0 && end.Err() == nil
+		return ui.Action{Command: text.AdHoc(text.DueEndRecount), Do: ask}, len(r.Second.Papers) > 0 && end.Err() == nil
 	}
 	declare, label := v.declareAction(c, r), text.DueResultShort
 	if awaitsDrawingOfLots(r) {
 		label = text.LotDue
 	}
 	ask := func() request.Request { return yieldingToNextEntry(declare.Do()) }
-	return ui.Action{Name: label, Do: ask}, declare.Err() == nil
+	return ui.Action{Command: text.AdHoc(label), Do: ask}, declare.Err() == nil
 }
 
 // yieldingToNextEntry returns req. If req opens a question, the keys for a further

@@ -55,7 +55,7 @@ func StartAction(c *ui.Context, t *meeting.Title, keys ...string) ui.Action {
 		}
 		return err
 	}
-	name := text.AdaptToVotingMethod(t.Rule.Method, text.RoundOpen)
+	name := text.RoundOpen.ForMethod(t.Rule.Method)
 	return ui.DialogAction(keys, name, disabledReason, func() dialog.Dialog { return StartForm(c, t) }).
 		AsStep(meeting.Due{Duty: meeting.OpenVote, Title: t})
 }
@@ -85,12 +85,12 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	export := func(values []string) request.Request { return answers(values).export(c, form) }
 	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
 		form.WithAlternative(nominations.ResultWithoutCountKey, winners.Do()).
-			WithCommand(nominations.ResultWithoutCountKey, text.StateWinners)
+			WithCommand(nominations.ResultWithoutCountKey, text.StateWinners.Label)
 	}
 	if c.Meeting.NextChoices(t).Unopposed {
 		declare := ui.RecordOf(meeting.UnopposedDeclared{ID: initial.round, Title: t.ID}).
 			AndThen(ui.GoTo{Screen: ui.VoteScreen, Round: initial.round})
-		form.WithAlternative(unopposedKey, declare).WithCommand(unopposedKey, text.UnopposedDeclare)
+		form.WithAlternative(unopposedKey, declare).WithCommand(unopposedKey, text.UnopposedDeclare.Label)
 	}
 	return form.WithHandover(exportKey, export).WithCommand(exportKey, text.BallotsPrint).
 		WithTitleFunc(func(values []string) string { return answers(values).heading(c, t) }).
@@ -112,7 +112,7 @@ func (a startAnswers) heading(c *ui.Context, t *meeting.Title) string {
 		size = c.T(text.Standing, len(next.Candidates))
 	}
 	if !c.VisibleToRoom {
-		return ui.JoinParts(c.T(text.AdaptToVotingMethod(a.Rule.Method, text.RoundOpen))+": "+subject, size)
+		return ui.JoinParts(c.T(text.RoundOpen.ForMethod(a.Rule.Method).Label)+": "+subject, size)
 	}
 	if a.Rule.Nobody != "" {
 		subject = ui.JoinParts(subject, c.T(a.Rule.Nobody.Name()))
@@ -188,7 +188,7 @@ func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) sta
 	if c.Meeting.IsEnteredAfterMeeting() && slices.Contains(methods, winnersOnly) && !isFurtherRound(c.Meeting, t) {
 		rule.Method = winnersOnly
 	}
-	labels := map[meeting.Method]lang.Text{unopposed: text.UnopposedDeclare, winnersOnly: text.StateWinners}
+	labels := map[meeting.Method]lang.Text{unopposed: text.UnopposedDeclare.Label, winnersOnly: text.StateWinners.Label}
 	q := ui.ChoiceQuestion(text.MethodLabel, "", methods, rule.Method,
 		func(m meeting.Method) string { return c.T(cmp.Or(labels[m], text.Methods[m])) },
 		func(a *startAnswers, m meeting.Method) { a.Rule.Method = m })

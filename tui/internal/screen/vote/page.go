@@ -62,16 +62,16 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 		Lines:     []widget.Span{widget.Faint.Span(facts)},
 	}
 	if r.Seconded {
-		p.Lines = append(p.Lines, widget.Faint.Span(text.Capitalise(c.T(text.SecondedNote))))
+		p.Lines = append(p.Lines, widget.Faint.Span(text.Capitalise(c.T(text.SecondedNote.Label))))
 	}
 	for _, divide := range motions.DivideActions(c, r) {
 		if divide.Err() == nil {
-			p.Lines = append(p.Lines, widget.Faint.Span("F2 › "+c.T(divide.Name)))
+			p.Lines = append(p.Lines, widget.Faint.Span("F2 › "+c.T(divide.Label())))
 		}
 	}
 	for _, demand := range demandPollActions(c, r) {
 		if demand.Err() == nil {
-			p.Lines = append(p.Lines, widget.Faint.Span("F2 › "+c.T(demand.Name)))
+			p.Lines = append(p.Lines, widget.Faint.Span("F2 › "+c.T(demand.Label())))
 		}
 	}
 	return p
@@ -167,7 +167,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 		widget.Warning.Span(tooManyWinnersWarning(c, r)), widget.Warning.Span(unsettledSeatsWarning(c, r, verdict)))
 	for _, interested := range actionsToRecordConflictedVotes(c, r) {
 		if interested.Err() == nil {
-			p.Remarks = append(p.Remarks, widget.Faint.Span("F2 › "+c.T(interested.Name)))
+			p.Remarks = append(p.Remarks, widget.Faint.Span("F2 › "+c.T(interested.Label())))
 		}
 	}
 	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict))

@@ -65,7 +65,7 @@ func (v *Screen) actionsForTypingCardNumber(
 		return nil
 	}}
 	byVotes := v.editCardNumberOrVotesAction(c, r, p)
-	enter := ui.Action{Keys: []string{"enter"}, Name: text.CardAccept, Do: func() request.Request {
+	enter := ui.Action{Keys: []string{"enter"}, Command: text.CardAccept, Do: func() request.Request {
 		return v.assignTypedCardToPaper(c, r, p)
 	}}
 	switch {
@@ -177,7 +177,8 @@ func (v *Screen) cardKeysHint(c *ui.Context, r *meeting.Round) string {
 		return c.T(text.CardVotesKeyHint)
 	}
 	pileHint := ""
-	if pile, found := ui.FindAction(enterRemainingPapersActions(c, r), "ctrl+a"); found && pile.Err() == nil {
+	pile, found := ui.FindCommand(enterRemainingPapersActions(c, r), text.PileEnter)
+	if found && pile.Err() == nil {
 		pileHint = c.T(text.CardPileHint)
 	}
 	return ui.JoinParts(c.T(text.CardHint), pileHint, c.T(text.CardVotesKeyHint))

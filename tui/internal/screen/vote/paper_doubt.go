@@ -35,7 +35,7 @@ func (v *Screen) confirmSubmitIfTenWasTyped(
 	do := submit.Do
 	submit.Do = func() request.Request {
 		v.entry.typedTen = false
-		warning, label := c.T(text.PaperTypedTen), c.T(submit.Name)
+		warning, label := c.T(text.PaperTypedTen), c.T(submit.Label())
 		entered := c.T(text.PaperEntered, cmp.Or(summariseVotesPerCandidate(c, r, p), formatMarks(r, p), "–"))
 		proceed := ui.WithContext(func(*ui.Context) request.Request { return do() })
 		question := dialog.NewConfirm(label+"?", []string{warning, entered}, label, proceed).

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -101,7 +100,7 @@ func (v *Screen) currentPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
 func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	p := v.currentPaper(c, r)
 	if v.entry.earlier != nil {
-		back.Name, back.Do = text.BackToEntry, v.leaveEarlierPaper
+		back.Command, back.Do = text.BackToEntry, v.leaveEarlierPaper
 	}
 	actions := v.actionsForEnteringBallotMarks(c, r, p, v.submitPaperAction(c, r, p))
 	// List the way to the previous ballot paper before the rarely used marks.
@@ -118,9 +117,9 @@ func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Acti
 func (v *Screen) spoilAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	if p.Spoiled != "" {
 		return ui.Action{
-			Keys: []string{"ctrl+x"},
-			Name: text.PaperUnspoil,
-			Do:   func() request.Request { p.Spoiled = ""; return v.saveMarks(c, r, p) },
+			Keys:    []string{"ctrl+x"},
+			Command: text.PaperUnspoil,
+			Do:      func() request.Request { p.Spoiled = ""; return v.saveMarks(c, r, p) },
 		}
 	}
 	set := func(reason string) request.Request {
@@ -140,7 +139,7 @@ func spoilReasonPicker(c *ui.Context, set func(reason string) request.Request) d
 	for _, w := range text.SpoilReasons {
 		opts = append(opts, dialog.Option{Label: c.T(w), Result: set(c.InMeetingLanguage(w))})
 	}
-	return dialog.NewPick(c.T(text.PaperSpoil), opts, func(typed string) request.Request {
+	return dialog.NewPick(c.T(text.PaperSpoil.Label), opts, func(typed string) request.Request {
 		if !ui.LooksLikeReason(typed) {
 			return ui.OpenDialog{Dialog: spoilReasonPicker(c, set)}
 		}
@@ -151,13 +150,13 @@ func spoilReasonPicker(c *ui.Context, set func(reason string) request.Request) d
 // browsePapersAction returns the action that steps through the recorded ballot
 // papers in the first count of r. A negative offset moves backwards. Moving
 // past the last one resumes the count.
-func (v *Screen) browsePapersAction(r *meeting.Round, key string, name lang.Text, offset int) ui.Action {
+func (v *Screen) browsePapersAction(r *meeting.Round, key string, name *text.Command, offset int) ui.Action {
 	n := len(r.Papers)
 	target := n + 1 + offset
 	if v.entry.earlier != nil {
 		target = v.entry.earlier.Number + offset
 	}
-	a := ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+	a := ui.Action{Keys: []string{key}, Command: name, Do: func() request.Request {
 		v.entry = paperEntry{}
 		if target <= n {
 			v.openEarlierPaper(r, target)

@@ -50,7 +50,7 @@ func (v *Screen) eraseActions(c *ui.Context, r *meeting.Round, p meeting.Paper) 
 		erase = v.eraseLowestMark
 	}
 	do := func() request.Request { return erase(c, r, p) }
-	return []ui.Action{{Keys: []string{"backspace"}, Name: text.MarkUndo, Rare: true, Do: do}}
+	return []ui.Action{{Keys: []string{"backspace"}, Command: text.MarkUndo, Rare: true, Do: do}}
 }
 
 // restorePreviousMarks returns a request that undoes the last change to the marks of p.
@@ -104,7 +104,7 @@ func (v *Screen) eraseLastAmount(c *ui.Context, r *meeting.Round, p meeting.Pape
 // the user last filled in, and clears the mark on that line.
 func (v *Screen) eraseLastLevelAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	atStart := v.entry.Index == 0 && !v.entry.pastLastLine && p.Marks[0] == tally.None // there is nothing to erase
-	return ui.Action{Keys: []string{"backspace"}, Name: text.MarkUndo, Rare: atStart, Do: func() request.Request {
+	return ui.Action{Keys: []string{"backspace"}, Command: text.MarkUndo, Rare: atStart, Do: func() request.Request {
 		line := v.entry.Index
 		if !v.entry.pastLastLine {
 			line = max(0, line-1)

@@ -112,7 +112,8 @@ func (v *Screen) markSelectedCandidateAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key,
 ) ui.Action {
 	erasesNothing := isUnmarked(p) && slices.Contains(key.Keys, "backspace")
-	return ui.Action{Keys: key.Keys, Name: key.Name, Rare: erasesNothing, Marks: true, Do: func() request.Request {
+	command := &text.Command{Label: key.Name, Short: key.Short}
+	return ui.Action{Keys: key.Keys, Command: command, Rare: erasesNothing, Marks: true, Do: func() request.Request {
 		if v.entry.pastLastLine {
 			return ui.Report{Line: c.T(text.MarksComplete), IsError: true}
 		}
@@ -195,7 +196,9 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		}
 		return v.editBallotPaperLine(c, r, p, lineEdit{apply: withoutUnmarking(entry.ByNumber), line: line, next: line})
 	}
-	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true, Marks: true}
+	a := ui.Action{
+		Keys: digitKeys[:min(len(digitKeys), n)], Command: text.AdHoc(entry.Label), HideFromHelp: true, Marks: true,
+	}
 	tenthIsZero := n == len(digitKeys) && !entry.Spaced
 	a.DoKey = func(key string) request.Request {
 		v.entry.typedTen = v.entry.typedTen || (v.entry.typedNumber == 1 && key == "0")
@@ -252,7 +255,7 @@ func (v *Screen) paperNotice(c *ui.Context, r *meeting.Round, p meeting.Paper) s
 func (v *Screen) markRemainingCandidatesAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry,
 ) ui.Action {
-	a := ui.Action{Keys: []string{"ctrl+a"}, Name: entry.RestName, Do: func() request.Request {
+	a := ui.Action{Keys: []string{"ctrl+a"}, Command: text.AdHoc(entry.RestName), Do: func() request.Request {
 		v.entry.rememberMarks(p.Marks)
 		p.Marks = slices.Clone(p.Marks)
 		for i, m := range p.Marks {

@@ -62,7 +62,7 @@ func enterIdenticalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return confirmIdenticalPapers(c, r, marks, pile), nil
 	}
-	title := text.Capitalise(c.T(text.PileEnter))
+	title := text.Capitalise(c.T(text.PileEnter.Label))
 	return ui.QuestionForm(c.Explain, title, []ui.Question[answers]{except, marking}, initial, submit)
 }
 

@@ -106,7 +106,7 @@ func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 		if len(changed) > 0 {
 			lines = append(lines, c.T(text.PollUpdateDrops, strings.Join(ui.Labels(changed, number), ", ")))
 		}
-		return dialog.NewConfirm(c.T(text.PollUpdateQuestion), lines, c.T(text.PollUpdate),
+		return dialog.NewConfirm(c.T(text.PollUpdateQuestion), lines, c.T(text.PollUpdate.Label),
 			ui.RecordOf(body))
 	})
 	action.LeadsMenu = true
@@ -140,7 +140,7 @@ func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // poll.
 func demandPollForm(c *ui.Context, round meeting.ID, hint string) dialog.Dialog {
 	field := people.NameField(c, dialog.Field{Label: text.PollDemandedBy, Hint: hint, MultipleNames: true})
-	return c.FieldEventForm(text.Capitalise(c.T(text.PollDemand)), field, func(by string) (meeting.Body, error) {
+	return c.FieldEventForm(text.Capitalise(c.T(text.PollDemand.Label)), field, func(by string) (meeting.Body, error) {
 		return meeting.PollDemanded{Round: round, By: by}, nil
 	}, ui.GoTo{Screen: ui.VoteScreen, Round: round})
 }

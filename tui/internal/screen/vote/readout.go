@@ -34,19 +34,29 @@ func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.
 	})
 }
 
-// ReadOutActions returns the actions that reveal the declared result of r to
+// RevealAction returns the action that reveals the next winner of r, and reports whether there is one.
+func RevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
+	for _, act := range readOutActions(c, r) {
+		if act.RecordsAtOnce {
+			return act, true
+		}
+	}
+	return ui.Action{}, false
+}
+
+// readOutActions returns the actions that reveal the declared result of r to
 // the audience. They show each winner as the chair reads out the name, then all
 // winners together, or the table of figures. There are none for a confidential
 // vote, of which the audience sees nothing.
-func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
+func readOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	winners, revealed := len(roomview.DeclaredWinners(r)), WinnersShown(c, r)
 	if winners == 0 || c.Meeting.Secrets().IsConfidential(r.ID) {
 		return nil
 	}
 	names := roomview.Scene{Kind: roomview.Result, ID: r.ID}
 	table := roomview.Scene{Kind: roomview.ResultTable, ID: r.ID}
-	show := func(name lang.Text, s ui.ShowScene, keys ...string) ui.Action {
-		return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return s }}
+	show := func(name *text.Command, s ui.ShowScene, keys ...string) ui.Action {
+		return ui.Action{Keys: keys, Command: name, Do: func() request.Request { return s }}
 	}
 	toggle := show(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: revealed}, "space")
 	if c.RoomChoice.VisibleScene(c.Meeting) == table {
@@ -63,7 +73,7 @@ func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		return []ui.Action{toggle, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}
 	}
 	step := max(0, revealed) + 1
-	next := show(revealStepLabel(r, step), ui.ShowScene{Scene: names, WinnersShown: step}, "enter")
+	next := show(text.AdHoc(revealStepLabel(r, step)), ui.ShowScene{Scene: names, WinnersShown: step}, "enter")
 	next.RecordsAtOnce = true
 	return []ui.Action{next, toggle}
 }
@@ -96,8 +106,8 @@ func WinnersShown(c *ui.Context, r *meeting.Round) int {
 func undoRevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 	back := ui.ShowScene{Scene: c.RoomChoice.Scene, WinnersShown: WinnersShown(c, r) - 1}
 	action := ui.Action{
-		Name: text.UndoOf.With(revealStepLabel(r, WinnersShown(c, r))),
-		Do:   func() request.Request { return back },
+		Command: text.UndoOf.With(revealStepLabel(r, WinnersShown(c, r))),
+		Do:      func() request.Request { return back },
 	}
 	last, err := c.Meeting.LastActionAt(c.Machine)
 	recordedSince := err == nil && last.Event.Seq > c.RoomChoice.ChosenAfter

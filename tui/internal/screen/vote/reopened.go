@@ -40,10 +40,10 @@ type declarationWording struct {
 // recorded, not declared.
 func wordingOfDeclaration(r *meeting.Round) declarationWording {
 	if r.Reopened == nil {
-		return declarationWording{text.DueResult, text.Declare, text.DeclareQuestion}
+		return declarationWording{text.DueResult, text.Declare.Label, text.DeclareQuestion}
 	}
 	if v, err := r.Count(); err == nil && r.ChangesOutcome(v) {
-		return declarationWording{text.DueNewResult, text.Declare, text.DeclareQuestion}
+		return declarationWording{text.DueNewResult, text.Declare.Label, text.DeclareQuestion}
 	}
 	return declarationWording{text.DueCorrection, text.CorrectionRecord, text.CorrectionQuestion}
 }

@@ -77,7 +77,7 @@ func (v *Screen) nameRivalAction(c *ui.Context, r *meeting.Round, members []*mee
 	b := meeting.VoteCast{Round: r.ID, Unit: members[v.rollCall.Index].ID, Marks: make(tally.Marks, len(r.Candidates))}
 	label := text.RollNone
 	if at != noRival {
-		b.Marks[at], label = tally.Agree, c.Literal(text.RivalChosen, r.Candidates[at].Name)
+		b.Marks[at], label = tally.Agree, text.AdHoc(c.Literal(text.RivalChosen.Label, r.Candidates[at].Name))
 	}
 
 	action := c.RecordAction(nil, label, b)
@@ -96,7 +96,7 @@ func (v *Screen) rivalActions(c *ui.Context, r *meeting.Round, members []*meetin
 				options = append(options, dialog.Option{Label: numberedRival(r, i), Result: answer.Do()})
 			}
 		}
-		return dialog.NewPick(member.Name+": "+c.T(text.RivalChoose), options, nil).Unselected()
+		return dialog.NewPick(member.Name+": "+c.T(text.RivalChoose.Label), options, nil).Unselected()
 	})
 
 	abstain := v.nameRivalAction(c, r, members, noRival)

@@ -186,7 +186,7 @@ func startEntryAction(r *meeting.Round) ui.Action {
 		if r.Method == meeting.SecretPapers && r.Issued != nil {
 			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, TypeDigit: key}
 		}
-		return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: "enter", TypeDigit: key}
+		return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, Run: firstEntryCommand(r), TypeDigit: key}
 	}}
 }
 
@@ -206,16 +206,16 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case v.showingResult || r.State != meeting.Open:
 		switch {
 		case r.State == meeting.Open:
-			back.Keys, back.Name = []string{"esc", "ctrl+r"}, text.BackToEntry
+			back.Keys, back.Command = []string{"esc", "ctrl+r"}, text.BackToEntry
 		case r.Title == "": // a decided motion needs nothing more, so Enter leaves too
 			back.Keys = []string{"enter", "esc"}
 		}
 		return v.resultActions(c, r, back)
 	case remoteTellerName(c, r) != "":
 		countHere := ui.Action{
-			Keys: []string{"ctrl+e"},
-			Name: text.CountHere,
-			Do:   func() request.Request { v.LocalRound = cmp.Or(r.Sheet, r.ID); return nil },
+			Keys:    []string{"ctrl+e"},
+			Command: text.CountHere,
+			Do:      func() request.Request { v.LocalRound = cmp.Or(r.Sheet, r.ID); return nil },
 		}
 		return []ui.Action{
 			countHere, v.showResultAction(r, "ctrl+r"), v.beginRecountAction(c, r), enterBallotPapersIssuedAction(c, r),
@@ -242,7 +242,7 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // returns to the main motion. From any other vote that has ended, it returns to
 // an interrupted count, if there is one. Otherwise it returns to the list.
 func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
-	back := ui.Action{Keys: []string{"esc"}, Name: text.BackToVotes, Do: func() request.Request {
+	back := ui.Action{Keys: []string{"esc"}, Command: text.BackToVotes, Do: func() request.Request {
 		if v.showingResult && r.State == meeting.Open {
 			v.showingResult, v.stage = false, 0
 			return nil
@@ -253,11 +253,11 @@ func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 		return back
 	}
 	if count := soleCountInProgress(c.Meeting); count != nil {
-		back.Name = text.BackToEntry
+		back.Command = text.BackToEntry
 		back.Do = func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID} }
 	}
 	if motion := c.Meeting.Round(r.Amends); motions.IsAmendable(motion) {
-		back.Name = text.MotionReturn
+		back.Command = text.MotionReturn
 		back.Do = func() request.Request {
 			return ui.ShowScene{ // show the room the motion as amended
 				Scene: roomview.Scene{Kind: roomview.Count, ID: motion.ID},
@@ -272,7 +272,7 @@ func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 // result, after asking for a reason. A motion with no votes entered can be
 // withdrawn or postponed instead.
 func voidAction(c *ui.Context, r *meeting.Round) ui.Action {
-	name := text.AdaptToVotingMethod(r.Method, text.RoundVoid)
+	name := text.RoundVoid.ForMethod(r.Method)
 	switch { // an open vote is stopped rather than voided
 	case r.State == meeting.Declared, r.State == meeting.Void:
 	case r.Title == "" && !r.Counted() && !r.IsMotionOnCombinedPaper():
@@ -296,7 +296,7 @@ func voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 			if r.State == meeting.Open { // every vote on a combined ballot paper ends with it
 				subject = roomview.VoteHeading(c.Frame, c.Meeting.Pile(r))
 			}
-			return c.FieldEventForm(c.T(name)+": "+subject, field, func(reason string) (meeting.Body, error) {
+			return c.FieldEventForm(c.T(name.Label)+": "+subject, field, func(reason string) (meeting.Body, error) {
 				return meeting.RoundVoided{Round: r.ID, Reason: reason}, nil
 			})
 		})

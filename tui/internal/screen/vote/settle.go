@@ -69,16 +69,17 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 	}
 	if choices.Reopen {
 		options = append(options, dialog.Option{
-			Label:  text.Capitalise(c.T(text.NominationsReopen)),
+			Label:  text.Capitalise(c.T(text.NominationsReopen.Label)),
 			Result: ui.RecordOf(meeting.NominationsReopened{Title: t.ID}).AndThen(nominate(t.ID)),
 		})
 	}
 	if len(choices.Methods) > 0 {
 		for _, choose := range chooseCandidatesActions(c, r) {
-			options = append(options, dialog.Option{Label: text.Capitalise(c.T(choose.Name)), Result: choose.Do()})
+			options = append(options, dialog.Option{Label: text.Capitalise(c.T(choose.Label())), Result: choose.Do()})
 		}
 	}
-	return dialog.NewPick(c.T(text.SettleName)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).StartAtEnabled()
+	return dialog.NewPick(c.T(text.SettleName.Label)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).
+		StartAtEnabled()
 }
 
 // openSettlementForm returns the request that opens the [settlementForm]. If the chair is to decide but
@@ -197,7 +198,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 		}
 		warnings := append(lostQuorumWarning(c, r), c.T(text.SettleWarning))
 		lines = withOfficeHolderWarning(c, r, names, append(lines, warnings...)...)
-		confirm := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided).
+		confirm := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare.Label), decided).
 			WithPublicLines(withOfficeHolderWarning(c, r, names, append([]string{details}, warnings...)...)...)
 		return ui.OpenDialog{Dialog: confirm}
 	})

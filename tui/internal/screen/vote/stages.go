@@ -3,7 +3,6 @@ package vote
 import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/ui"
@@ -42,8 +41,8 @@ func (v *Screen) browseCountStagesActions(c *ui.Context, r *meeting.Round) []ui.
 	if stages == 0 || (c.VisibleToRoom && r.State != meeting.Declared) {
 		return nil
 	}
-	step := func(key string, name lang.Text, offset int) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+	step := func(key string, name *text.Command, offset int) ui.Action {
+		return ui.Action{Keys: []string{key}, Command: name, Do: func() request.Request {
 			v.stage = (v.stage + offset + stages + 1) % (stages + 1)
 			if r.State != meeting.Declared {
 				return nil

@@ -29,7 +29,7 @@ func (v *Screen) actionsWithStart(c *ui.Context, r *meeting.Round) []ui.Action {
 	if !v.awaitsStart(c, r) {
 		return actions
 	}
-	start := ui.Action{Keys: []string{"enter", "down"}, Name: text.VoteStart, Do: func() request.Request {
+	start := ui.Action{Keys: []string{"enter", "down"}, Command: text.VoteStart, Do: func() request.Request {
 		v.justOpened = false
 		return nil
 	}}

@@ -88,15 +88,15 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog {
 				loose := begin
 				loose.Loose = true
-				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+text.PlainTextOnOneLine(r.Subject),
-					[]dialog.Option{
-						{
-							Label:  c.T(text.PapersLoose),
-							Detail: c.T(text.PapersBearHint),
-							Result: ui.RecordOf(loose),
-						},
-						{Label: c.T(text.PapersNumbered), Result: ui.RecordOf(begin)},
-					}, nil)
+				title := text.Capitalise(c.T(text.RecountBegin.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
+				return dialog.NewPick(title, []dialog.Option{
+					{
+						Label:  c.T(text.PapersLoose),
+						Detail: c.T(text.PapersBearHint),
+						Result: ui.RecordOf(loose),
+					},
+					{Label: c.T(text.PapersNumbered), Result: ui.RecordOf(begin)},
+				}, nil)
 			})}
 	case s.SecondCount, r.Recounting():
 		return nil
@@ -111,9 +111,9 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 	actions := slices.DeleteFunc(v.firstCountActions(c, r, ui.Action{Keys: []string{"esc"}}), unavailable)
 	if next := s.findOtherCount(c.Meeting, s.hasPapersToEnter); done && next != nil {
 		goToNext := ui.Action{
-			Keys: []string{"enter"},
-			Name: c.Literal(text.StationNext, next.Subject),
-			Do:   func() request.Request { v.roundID = next.ID; return nil },
+			Keys:    []string{"enter"},
+			Command: text.AdHoc(c.Literal(text.StationNext.Label, next.Subject)),
+			Do:      func() request.Request { v.roundID = next.ID; return nil },
 		}
 		actions = append([]ui.Action{goToNext}, actions...)
 	}

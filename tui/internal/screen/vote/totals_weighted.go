@@ -46,7 +46,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			return err
 		}))
 	}
-	title := c.T(text.TotalsEnter) + ": " + text.PlainTextOnOneLine(r.Subject)
+	title := c.T(text.TotalsEnter.Label) + ": " + text.PlainTextOnOneLine(r.Subject)
 	submit := func(t weightedTotals) (request.Request, error) {
 		t.Valid, t.votes.Valid = t.Returned-t.Invalid, t.votes.Returned-t.votes.Invalid
 		t.Votes = &t.votes

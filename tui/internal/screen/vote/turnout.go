@@ -139,8 +139,9 @@ func votesNeeded(r *meeting.Round) int {
 func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 	for _, r := range rounds {
 		if late := c.Meeting.Unserved(r); len(late) > 0 {
-			name := c.Literal(text.PaperHand, late[0].Name)
-			hand := c.RecordAction([]string{"ctrl+n"}, name, meeting.PaperHanded{Round: r.ID, Unit: late[0].ID})
+			name := c.Literal(text.PaperHand.Label, late[0].Name)
+			hand := c.RecordAction([]string{"ctrl+n"}, text.AdHoc(name),
+				meeting.PaperHanded{Round: r.ID, Unit: late[0].ID})
 			hand.LeadsMenu = true
 			return []ui.Action{hand}
 		}

@@ -21,7 +21,7 @@ func (v *Screen) LocalUndoAction(c *ui.Context) (ui.Action, bool) {
 	}
 	p := v.currentPaper(c, r)
 	if v.entry.earlier != nil {
-		return ui.Action{Name: text.BackToEntry, Do: v.leaveEarlierPaper}, true
+		return ui.Action{Command: text.BackToEntry, Do: v.leaveEarlierPaper}, true
 	}
 	startAgain := func() request.Request {
 		// Forget the selected line and any half-typed number too, or the next key
@@ -31,7 +31,7 @@ func (v *Screen) LocalUndoAction(c *ui.Context) (ui.Action, bool) {
 	}
 	hasInput := v.entry.keptBlank || v.entry.typedCard != "" || v.unfinishedAmounts(c, r) != nil
 	begun := !isUntouched(p) || hasInput
-	return ui.Action{Name: text.UndoOf.With(text.PaperUnmark.With(p.Number)), Do: startAgain}, begun
+	return ui.Action{Command: text.UndoOf.With(text.PaperUnmark.With(p.Number)), Do: startAgain}, begun
 }
 
 // RoundOfPaperEvent returns the open vote whose ballot papers b enters,
@@ -65,7 +65,7 @@ func (v *Screen) RequireCountInView(c *ui.Context, act ui.Action, step *meeting.
 	if shown && v.isShowing(c.Meeting.Pile(r)) && v.IsMarkingPaper(c) {
 		return act
 	}
-	act.Name, act.DisabledReason = text.BackToEntry, nil
+	act.Command, act.DisabledReason = text.BackToEntry, nil
 	act.Do = func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID} }
 	return act
 }

@@ -24,7 +24,7 @@ func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dial
 			options = append(options, dialog.Option{Label: title, Detail: c.FormatTime(s.Event.Occurred), Result: form})
 		}
 	}
-	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName)), options, nil).Private()
+	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName.Label)), options, nil).Private()
 }
 
 // askTimeOf returns a request that asks when the event with the payload b happened. Call it before b

@@ -20,7 +20,7 @@ import (
 func EnterPastMeetingAction(c *ui.Context) ui.Action {
 	start := requestToEnterPastMeeting(c, ui.Notify{Text: c.T(text.WriteUpStarted)})
 	return ui.Action{
-		Name: text.WriteUpName, DisabledReason: c.CheckFunc(start.Bodies[0]),
+		Command: text.WriteUpName, DisabledReason: c.CheckFunc(start.Bodies[0]),
 		Do: func() request.Request { return start },
 	}
 }

@@ -81,11 +81,11 @@ func (s *moment) footerOffers(c *ui.Context) (step string, hints []keyhelp.Hint)
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])
 	}
 
-	step = keys.RenderStep(next.Name)
+	step = keys.RenderStep(next.Label())
 	hints = slices.Concat(keys.ActionHints(actions, next), s.businessHints(c), s.pageHints())
 	hints = s.withTypingHint(c, hints)
 	if _, usesTab := ui.FindAction(actions, "tab"); s.Screens.IsOpen() && !usesTab && !s.Screens.ShowsEditor() {
-		hints = append(hints, keyhelp.Hint{Key: "tab", Name: text.ScreenOn, IsSpare: true})
+		hints = append(hints, keyhelp.Hint{Key: "tab", Name: text.ScreenOn.Label, IsSpare: true})
 	}
 	return c.Clickable("key "+nextstep.Keys[0], step), hints
 }
@@ -104,9 +104,9 @@ func (s *moment) businessHints(c *ui.Context) (hints []keyhelp.Hint) {
 	}
 	isSpare := c.Meeting.HasOpenAgenda() || !isAtItem
 	if motions.OpenAction(c).Err() == nil { // it needs a quorum
-		hints = append(hints, keyhelp.Hint{Key: ui.MotionKey, Name: text.RowMotion, IsSpare: isSpare})
+		hints = append(hints, keyhelp.Hint{Key: ui.MotionKey, Name: text.RowMotion.Label, IsSpare: isSpare})
 	}
-	return append(hints, keyhelp.Hint{Key: ui.ElectionKey, Name: text.RowElection, IsSpare: isSpare})
+	return append(hints, keyhelp.Hint{Key: ui.ElectionKey, Name: text.RowElection.Label, IsSpare: isSpare})
 }
 
 // pageHints returns the hint that the menu can start a page, if the start screen has no row for that.
@@ -114,7 +114,7 @@ func (s *moment) pageHints() []keyhelp.Hint {
 	if s.Screens.IsOpen() || len(s.Home.Meetings) == 0 {
 		return nil
 	}
-	return []keyhelp.Hint{{Name: text.HomePage, InMenu: true}}
+	return []keyhelp.Hint{{Name: text.HomePage.Label, InMenu: true}}
 }
 
 // statusMessage returns the most urgent message for the footer. Its
@@ -140,10 +140,10 @@ func (s *moment) statusMessage() frame.Message {
 // read. It returns "" if there is nothing to undo or a dialog is open.
 func (s *moment) undoHint(c *ui.Context) string {
 	if s.undoesTyping(c) {
-		return keyhelp.Name("ctrl+z") + " " + s.T(text.UndoTyping)
+		return keyhelp.Name("ctrl+z") + " " + s.T(text.UndoTyping.Label)
 	}
 	if act := s.Undo; act != nil && act.Err() == nil {
-		return keyhelp.Name(act.Keys[0]) + " " + name.Normalize(s.T(act.Name)) // collapse line breaks
+		return keyhelp.Name(act.Keys[0]) + " " + name.Normalize(s.T(act.Label())) // collapse line breaks
 	}
 	return ""
 }

@@ -84,7 +84,7 @@ func (s *moment) nextStepHelp(f widget.Frame, h HelpFacts) (lines []string) {
 	}
 
 	lines = widget.StyleLines(f.Theme.Strong,
-		widget.Wrap(keyhelp.Name(nextstep.Keys[0])+" "+name.Normalize(s.T(h.NextStep.Name)), f.W))
+		widget.Wrap(keyhelp.Name(nextstep.Keys[0])+" "+name.Normalize(s.T(h.NextStep.Label())), f.W))
 	if h.Cue != "" {
 		lines = append(lines, widget.Wrap("  “"+h.Cue+"”", f.W)...)
 	}

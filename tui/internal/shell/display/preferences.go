@@ -28,12 +28,12 @@ func NewPreferences(l lang.Lang, t *terminal.Terminal, write func(lang.Lang, the
 
 // LanguageAction returns the command that switches to the other language.
 func (p *Preferences) LanguageAction() ui.Action {
-	return ui.Action{Keys: []string{"ctrl+l"}, Name: text.LanguageName, Do: p.switchLanguage}
+	return ui.Action{Keys: []string{"ctrl+l"}, Command: text.LanguageName, Do: p.switchLanguage}
 }
 
 // ThemeAction returns the command that lists the colour themes.
 func (p *Preferences) ThemeAction() ui.Action {
-	return ui.Action{Name: text.ThemeName, Do: func() request.Request { return ui.BuildDialog(p.themePicker) }}
+	return ui.Action{Command: text.ThemeName, Do: func() request.Request { return ui.BuildDialog(p.themePicker) }}
 }
 
 func (p *Preferences) switchLanguage() request.Request {
@@ -53,7 +53,7 @@ func (p *Preferences) themePicker() dialog.Dialog {
 		}
 		options = append(options, o)
 	}
-	return dialog.NewPick(text.Capitalise(text.ThemeName.In(p.Lang)), options, nil)
+	return dialog.NewPick(text.Capitalise(text.ThemeName.Label.In(p.Lang)), options, nil)
 }
 
 // save returns a command that saves the preferences. Only one save runs at a time, so that the

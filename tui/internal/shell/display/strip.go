@@ -109,10 +109,11 @@ func (s *moment) controlStripNextStepAndHints(c *ui.Context) (step string, hints
 	if top == nil {
 		next := s.NextStep
 		actions := s.Screens.Current().Actions(c)
-		hints = append(keys.ActionHints(actions, next), keyhelp.Hint{Key: keyhelp.MenuKeys[0], Name: text.MenuName})
+		hints = append(keys.ActionHints(actions, next),
+			keyhelp.Hint{Key: keyhelp.MenuKeys[0], Name: text.MenuName.Label})
 		hints = append(hints, keys.RowShortcutHints(actions)...)
 		for i, h := range hints {
-			hints[i] = keyhelp.Hint{Key: h.Key, Name: cmp.Or(text.ShortLabels[h.Name], h.Name)}
+			hints[i] = keyhelp.Hint{Key: h.Key, Name: cmp.Or(h.Short, h.Name)}
 		}
 		step = keys.RenderStep(s.Secrets.StepLabelForAudience(c, tactfulStep(c, next)))
 		return step, hints

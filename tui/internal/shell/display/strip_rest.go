@@ -54,7 +54,7 @@ func (s *moment) stripUndoHints(c *ui.Context) []keyhelp.Hint {
 	if s.Undo == nil || s.Undo.Err() != nil {
 		return nil
 	}
-	return []keyhelp.Hint{{Key: "ctrl+z", Name: text.UndoName}}
+	return []keyhelp.Hint{{Key: "ctrl+z", Name: text.UndoName.Label}}
 }
 
 // restingHint returns the hint of a strip at rest: the next step without its subject, after
@@ -73,8 +73,8 @@ func (s *moment) restingHint(c *ui.Context) string {
 // tactfulStep returns step, with a neutral name if its own would tell a speaker that their
 // speech is to end.
 func tactfulStep(c *ui.Context, step ui.Action) ui.Action {
-	if speech := c.Meeting.Speaking(); speech != nil && strings.Contains(c.T(step.Name), speech.Speaker) {
-		step.Name = text.StripNext
+	if speech := c.Meeting.Speaking(); speech != nil && strings.Contains(c.T(step.Label()), speech.Speaker) {
+		step.Command = text.StripNext
 	}
 	return step
 }

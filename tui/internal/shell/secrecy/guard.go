@@ -106,7 +106,7 @@ func (g *Guard) WarnIfWritingTurnsPublic(undo ui.Action) ui.Action {
 			return
 		}
 		lines, redo := []string{g.t(text.WritingIsPublic)}, request.ForwardKey{Key: dialog.Key{Name: "ctrl+y"}.Press()}
-		question := dialog.NewConfirm(g.t(text.ClosedSessionUndone), lines, g.t(text.RedoName), redo)
+		question := dialog.NewConfirm(g.t(text.ClosedSessionUndone), lines, g.t(text.RedoName.Label), redo)
 		g.Screens.Dialogs.Open(question.WithNoLabel(text.WriteInPublic).Guarded().NeverRedacted().StopsTyping())
 	})
 	do := undo.Do
@@ -146,7 +146,7 @@ func (g *Guard) QuotesSecret(s string) bool {
 // If that step is confidential, it returns just "Next step".
 func (g *Guard) StepLabelForAudience(c *ui.Context, step ui.Action) lang.Text {
 	if !g.hasConfidentialItem() {
-		return step.Name
+		return step.Label()
 	}
 	due := step.Step
 	subjects := []meeting.ID{
@@ -154,10 +154,10 @@ func (g *Guard) StepLabelForAudience(c *ui.Context, step ui.Action) lang.Text {
 		ui.OrZero(due.Motion).ID,
 	}
 	isSecret := slices.ContainsFunc(subjects, g.current().secrets.IsConfidential)
-	if isSecret || c.Meeting.InClosedSession() || g.quotesConfidentialText(g.t(step.Name)) {
+	if isSecret || c.Meeting.InClosedSession() || g.quotesConfidentialText(g.t(step.Label())) {
 		return text.ConfidentialNext
 	}
-	return step.Name
+	return step.Label()
 }
 
 // AudienceSafeSubmitLabel returns the given label of the key that submits
@@ -177,7 +177,7 @@ func (g *Guard) PublicSteps(c *ui.Context, public *meeting.Meeting) []ui.Step {
 		if s.State == ui.StepIdle {
 			return !slices.Contains(planned, s.Business)
 		}
-		return g.StepLabelForAudience(c, s.Action) != s.Action.Name
+		return g.StepLabelForAudience(c, s.Action) != s.Action.Label()
 	})
 }
 

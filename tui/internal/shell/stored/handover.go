@@ -43,7 +43,7 @@ func (d Handover) choose(c *ui.Context, library *minutebook.Library) request.Req
 	if m == nil || m.Book == nil || len(m.Book.Meetings) == 1 {
 		return d.Exporter.HandOver(c)
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.HandOverName)), []dialog.Option{
+	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.HandOverName.Label)), []dialog.Option{
 		{Label: c.T(text.HandOverMeeting), Result: ui.WithContext(d.Exporter.HandOver)},
 		{Label: text.Capitalise(c.T(text.HandOverBook)), Result: d.Book(library, m.Book)},
 	}, nil)}

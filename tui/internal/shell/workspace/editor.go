@@ -172,7 +172,7 @@ func (w *Workspace) ResumeEditingActions() []ui.Action {
 	case !w.Editor.IsEditing():
 		return nil
 	}
-	return []ui.Action{{Keys: []string{key}, Name: name, Do: func() request.Request { return request.Call(resume) }}}
+	return []ui.Action{{Keys: []string{key}, Command: name, Do: func() request.Request { return request.Call(resume) }}}
 }
 
 // ResumeTypingOnPage puts the cursor back in the minutes of a meeting that has no

@@ -275,7 +275,8 @@ func (w *Workspace) ShowActions(c *ui.Context, group menu.Group) (actions []ui.A
 		if menu.GroupOfScreen(i) != group {
 			continue
 		}
-		show := ui.Action{Name: text.ScreenGo.With(ui.ScreenName(c.Meeting, i)), ShowsScreen: true}
+		command := text.ScreenGo.With(ui.ScreenName(c.Meeting, i)).FoundBy(ui.ScreenSynonyms[i])
+		show := ui.Action{Command: command, ShowsScreen: true}
 		show.Do = func() request.Request {
 			return request.Call(func() { w.Switch(i, w.Vote.CurrentOpenRound(w.Meeting())) })
 		}

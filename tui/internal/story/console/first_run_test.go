@@ -110,11 +110,11 @@ func TestAgenda_OffersDraftOfEarlierVersion(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Assert(s.Backend.SaveDraft(story.MeetingID, ui.AgendaDraftKey, []byte("7 | Hedges | Clerk")) == nil, "no draft")
 	s.Restart()
-	s.Find(text.AgendaResume[lang.Vietnamese])
+	s.Find(text.AgendaResume.Label[lang.Vietnamese])
 	s.Press("enter")
 	s.WantRow("Hedges", "Clerk", "7 phút")
-	s.Press("f2", text.AgendaResume[lang.Vietnamese])
-	s.WantNot(text.Capitalise(text.AgendaResume[lang.Vietnamese]))
+	s.Press("f2", text.AgendaResume.Label[lang.Vietnamese])
+	s.WantNot(text.Capitalise(text.AgendaResume.Label[lang.Vietnamese]))
 }
 
 func TestIntro_IsOmittedOnClosedNominations(t *testing.T) {

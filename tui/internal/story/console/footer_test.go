@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
@@ -95,16 +93,6 @@ func TestFooter_LongMessageIsWhole(t *testing.T) {
 		s.Assert(strings.Contains(help, "hết."), "the help does not repeat the message")
 		s.Press("esc")
 		s.Assert(s.KeyHints() == keys, "the keys did not return")
-	}
-}
-
-func TestShortLabels_AreShort(t *testing.T) {
-	for long, short := range text.ShortLabels {
-		for l, words := range short {
-			if ansi.StringWidth(words) > 16 || len(words) > len(long[l]) {
-				t.Errorf("%q is too long to abbreviate %q", words, long[l])
-			}
-		}
 	}
 }
 

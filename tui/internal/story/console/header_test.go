@@ -104,5 +104,5 @@ func TestTabs_HaveRulesWhenCrowded(t *testing.T) {
 
 func TestMenu_FindsCommandByFormerName(t *testing.T) {
 	t.Parallel()
-	story.Open(t, story.Created(5)).Press("f2", "lay nghi trinh").Want("chương trình từ tệp")
+	story.Open(t, story.Created(5)).Press("f2", "man hinh nghi trinh").Want("Màn hình: Chương trình")
 }

@@ -62,7 +62,7 @@ func TestHeldEnter_RecordsOneBallotPaper(t *testing.T) {
 
 func TestHeldEnter_RegistersOneArrival(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 1)).WithTimers()
-	s.Find(text.DoorName[0])
+	s.Find(text.DoorName.Label[0])
 	s.Press("thanh tra")
 	n := countEvents(s, func() { s.Hold("enter", 500) })
 	s.Assert(n == 1, "%d arrivals were recorded", n)

@@ -23,14 +23,14 @@ func TestHelp_ListsAvailableKeys(t *testing.T) {
 		s.Press("right")
 		s.WantText(text.HelpHere)
 		s.WantText(text.HelpEverywhere)
-		s.WantRow(text.Capitalise(text.ItemNote[lang.Vietnamese]), "Space", "Ctrl+N")
-		s.WantNot(text.Capitalise(text.UndoName[lang.Vietnamese]), "F8") // neither can be used yet
+		s.WantRow(text.Capitalise(text.ItemNote.Label[lang.Vietnamese]), "Space", "Ctrl+N")
+		s.WantNot(text.Capitalise(text.UndoName.Label[lang.Vietnamese]), "F8") // neither can be used yet
 		s.Press("esc")
 		s.WantNot(text.HelpHere[lang.Vietnamese])
 		s.Resize(80, 24)
 	}
 	s.Show(ui.AttendanceScreen).Sign("?").Press("right")
-	s.Want(text.Capitalise(text.MarkRest[lang.Vietnamese]))
+	s.Want(text.Capitalise(text.MarkRest.Label[lang.Vietnamese]))
 	s.Resize(80, 20)
 	s.Press("left", "end")
 	s.Want("thuky.db")
@@ -40,25 +40,25 @@ func TestHelp_ListsAvailableKeys(t *testing.T) {
 
 func TestFooter_LabelsFollowMeetingState(t *testing.T) {
 	s := story.Open(t, story.Created(5))
-	s.Want("Enter " + text.MeetingOpen[lang.Vietnamese])
+	s.Want("Enter " + text.MeetingOpen.Label[lang.Vietnamese])
 	s.Press("enter").Resize(120, 30)
-	s.Want("Enter "+text.HomeOpen[lang.Vietnamese], "F5", "Shift+F5", "F1", "F2")
+	s.Want("Enter "+text.HomeOpen.Label[lang.Vietnamese], "F5", "Shift+F5", "F1", "F2")
 }
 
 func TestMenu_IgnoresDiacritics(t *testing.T) {
 	for typed, want := range map[string]lang.Text{
 		"bo phieu":    text.VoteName,
-		"BIỂU QUYẾT":  text.MotionOpen,
+		"BIỂU QUYẾT":  text.MotionOpen.Label,
 		"diem danh":   text.AttendanceName,
-		"ghi dien":    text.ItemNote,
-		"hoan tac":    text.UndoName,
-		"xuat bien":   text.ExportName,
-		"tieng anh":   text.LanguageName,
-		"dien tap":    text.RehearseName,
-		"thong tin":   text.InfoName,
-		"con lai co ": text.MarkRest,
-		"moi phat":    text.SpeechBegin,
-		"de cu":       text.Nominate,
+		"ghi dien":    text.ItemNote.Label,
+		"hoan tac":    text.UndoName.Label,
+		"xuat bien":   text.ExportName.Label,
+		"tieng anh":   text.LanguageName.Label,
+		"dien tap":    text.RehearseName.Label,
+		"thong tin":   text.InfoName.Label,
+		"con lai co ": text.MarkRest.Label,
+		"moi phat":    text.SpeechBegin.Label,
+		"de cu":       text.Nominate.Label,
 	} {
 		left := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Left}
 		s := story.Open(t, append(story.SpeakersQueued(), left)).Press("f2")
@@ -106,7 +106,7 @@ func TestLanguage_SwitchesOnCtrlL(t *testing.T) {
 	s.Want(text.AgendaName[lang.Vietnamese])
 	s.Press("ctrl+l")
 	s.Want(text.AgendaName[lang.English], text.AttendanceName[lang.English],
-		"Enter "+text.HomeOpen[lang.English])
+		"Enter "+text.HomeOpen.Label[lang.English])
 	s.Show(ui.MinutesScreen)
 	s.Want("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "BIÊN BẢN") // documents stay in Vietnamese
 	s.Show(ui.AttendanceScreen).Press("ctrl+z")

@@ -65,29 +65,29 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	recounted := append(again, meeting.RecountEnded{Round: "r1"})
 	unscored := story.WithScores(story.Begun(5, 5))[:4]
 	for name, h := range map[string]hintCase{
-		"members":               {noUnits, "8 enter", text.ErrNoUnits, "", "2", lang.Text{}, text.UnitAdd},
-		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd},
+		"members":               {noUnits, "8 enter", text.ErrNoUnits, "", "2", lang.Text{}, text.UnitAdd.Label},
+		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd.Label},
 		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.Role},
-		"speakers":              {begun, "3", text.SpeechesNone, "", "+", lang.Text{}, text.SpeechAdd},
-		"titles":                {noTitles, "4", text.TitlesNone, "", "+", lang.Text{}, text.TitleAdd},
+		"speakers":              {begun, "3", text.SpeechesNone, "", "+", lang.Text{}, text.SpeechAdd.Label},
+		"titles":                {noTitles, "4", text.TitlesNone, "", "+", lang.Text{}, text.TitleAdd.Label},
 		"titles to enter for":   {noTitles, "8 left +", text.ErrNoTitles, "", "4", lang.Text{}, text.TitlesNone},
-		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate},
+		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate.Label},
 		"tellers":               {noTellers, "2 left 5 f5 X f5 right right right f4", meeting.ErrNoTellers, "esc esc", "2", lang.Text{}, text.Roles[meeting.Chair]},
 		"a motion":              {begun[:1], "2 f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.DueAll.With(5)},
-		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
+		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare.Label},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
 		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
 		"open seats":            {story.Tied(t), "5 enter ctrl+r enter enter f8", text.MissingSeats, "esc", "5 enter", lang.Text{}, text.SettleSeat},
 		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
-		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.SkipOrPostpone, text.SkipItem.With("")},
+		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.SkipOrPostpone.Label, text.SkipItem.With("")},
 		"a missing detail":      {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
-		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
+		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed.Label},
 		"first scores":          {begun, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresTotal},
 		"entries":               {begun, "8 left", text.RegisterNone, "", "+", lang.Text{}, text.RegisterNames},
 		"the pledge's text":     {closed, "", nil, "", "f2", lang.Text{"giao uoc", "pledge"}, text.NewPledge},
-		"a meeting's details":   {begun, "", nil, "", "f2", lang.Text{"thong tin", "details"}, text.InfoName},
+		"a meeting's details":   {begun, "", nil, "", "f2", lang.Text{"thong tin", "details"}, text.InfoName.Label},
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
@@ -125,10 +125,10 @@ func TestHints_NameGroupThatHasCommand(t *testing.T) {
 		reach   string
 		command lang.Text
 	}{
-		{noTitles, "5", text.TitleAdd},
-		{noTitles, "5", text.MotionOpen},
-		{listed[:len(listed)-1], "5 enter", text.NominationsClose},
-		{listed, "4 +", text.NominationsReopen},
+		{noTitles, "5", text.TitleAdd.Label},
+		{noTitles, "5", text.MotionOpen.Label},
+		{listed[:len(listed)-1], "5 enter", text.NominationsClose.Label},
+		{listed, "4 +", text.NominationsReopen.Label},
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			s := story.OpenIn(t, l, h.bodies).Press(story.Keys(h.reach)...)
@@ -144,11 +144,11 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 	s := story.Open(t, open).Press("f5")
 	s.Assert(showsText(s, text.AmendmentKey[lang.Vietnamese]), "the form has no hint about amending")
 	s.Press("esc").Show(ui.VoteScreen).Press("end")
-	s.WantForSelection(text.Capitalise(text.AmendmentOpen[lang.Vietnamese]))
+	s.WantForSelection(text.Capitalise(text.AmendmentOpen.Label[lang.Vietnamese]))
 
 	s = story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
-	s.WantForSelection(text.Capitalise(text.CorrectThis[lang.Vietnamese]))
-	s.WantForSelection(text.Capitalise(text.RoundVoid[lang.Vietnamese]))
+	s.WantForSelection(text.Capitalise(text.CorrectThis.Label[lang.Vietnamese]))
+	s.WantForSelection(text.Capitalise(text.RoundVoid.Label[lang.Vietnamese]))
 }
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
@@ -161,7 +161,7 @@ func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 
 func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
 	t.Parallel()
-	for keys, command := range map[string]lang.Text{"1 down": text.SkipOrPostpone, "2": text.MarkLeft} {
+	for keys, command := range map[string]lang.Text{"1 down": text.SkipOrPostpone.Label, "2": text.MarkLeft.Label} {
 		s := story.Open(t, story.Begun(5, 5)).Press(story.Keys(keys)...)
 		s.WantForSelection(text.Capitalise(command[lang.Vietnamese]))
 	}

@@ -17,7 +17,7 @@ func TestList_FirstRunOffersDemoAndNewMeeting(t *testing.T) {
 	s.Want("Chưa có hội nghị nào", "Điều hành hội nghị", "Xem bản minh họa")
 	s.WantRow("▸", text.HomeNew[lang.Vietnamese])
 	s.Want("Mở tệp")
-	s.WantNot(story.Truncate(text.AfterName[lang.Vietnamese], 24)) // there is no meeting to follow
+	s.WantNot(story.Truncate(text.AfterName.Label[lang.Vietnamese], 24)) // there is no meeting to follow
 	s.Press("end", "enter")
 	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the program did not end to open the demo")
 }
@@ -31,8 +31,8 @@ func TestList_LeavesDemo(t *testing.T) {
 		s.Press("esc")
 		s.Find("danh sach hoi nghi")
 		s.Want(story.Truncate(text.HomeInDemo[lang.Vietnamese], 30))
-		s.Want("Esc " + text.HomeOwn[lang.Vietnamese])
-		s.WantNot(text.HomeDemo[lang.Vietnamese])
+		s.Want("Esc " + text.HomeOwn.Label[lang.Vietnamese])
+		s.WantNot(text.HomeDemo.Label[lang.Vietnamese])
 		s.Press(keys...)
 		wantDemoLeft(s)
 	}
@@ -66,7 +66,7 @@ func TestList_ShowsAndOpensMeetings(t *testing.T) {
 	s.Find("danh sach hoi nghi")
 	s.WantText(text.BookActions)
 	s.Press("down", "down", "enter")
-	s.WantText(text.MeetingOpen)
+	s.WantText(text.MeetingOpen.Label)
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+c")
 	s.Assert(s.Ended(), "the program did not quit")
@@ -151,7 +151,7 @@ func TestNextMeeting_RequiresClosedMeeting(t *testing.T) {
 	s.WantError(meeting.ErrNotHeld)
 	s.Press("esc", "f8", "enter")
 	s.Find("ke tiep")
-	s.Press("f4", "f4", "17/12/2021").WantText(text.AfterName)
+	s.Press("f4", "f4", "17/12/2021").WantText(text.AfterName.Label)
 	s.Press("ctrl+s")
 	s.Assert(len(s.MeetingIDs()) == 2 && s.Backend.Replay(t, s.MeetingIDs()[1]).Info.Year == 2021,
 		"the meetings are %v", s.MeetingIDs())

@@ -160,7 +160,7 @@ func TestSearch_FindsItemsAndText(t *testing.T) {
 			{"pavilion", "Sale of the pavilion", lang.Text{}, "Sale of the pavilion"},
 		} {
 			s := story.OpenIn(t, l, bodies)
-			s.Find(text.HomeName[l])
+			s.Find(text.HomeName.Label[l])
 			s.Press("ctrl+f", test.query)
 			s.Want(test.row, test.label[l])
 			s.Press("enter").Want(test.opened)
@@ -190,7 +190,7 @@ func TestSearch_OpensOnLineOfLongPassage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bodies := append(append(story.Begun(5, 5), longPassage()), last...)
 			s := story.Open(t, bodies)
-			s.Find(text.HomeName[lang.Vietnamese])
+			s.Find(text.HomeName.Label[lang.Vietnamese])
 			s.Press("p120")
 			if name == "confidential" {
 				s.WantNot("Plot")

@@ -13,7 +13,7 @@ import (
 )
 
 func TestMenu_FindsCommandsByEverydayWords(t *testing.T) {
-	checkSearches(t, story.Begun(5, 5), map[lang.Text]lang.Text{
+	checkSearches(t, story.Begun(5, 5), map[lang.Text]*text.Command{
 		{"nhập nhầm", "fix a wrong entry"}:             text.CorrectThis,
 		{"bế mạc nhầm", "closed too early"}:            text.ReopenMeeting,
 		{"xóa dữ liệu thử", "reset after practice"}:    text.ClearRehearsal,
@@ -50,7 +50,7 @@ func TestMenu_FindsCommandsByEverydayWords(t *testing.T) {
 }
 
 func TestMenu_FindsCommandsOnStartScreen(t *testing.T) {
-	checkSearches(t, story.Created(5), map[lang.Text]lang.Text{
+	checkSearches(t, story.Created(5), map[lang.Text]*text.Command{
 		{"sao lưu dữ liệu", "make a backup"}:     text.SecondBackupName,
 		{"tạo cuộc họp", "start a meeting"}:      text.HomeAdd,
 		{"tìm biên bản cũ", "find old minutes"}:  text.SearchName,
@@ -61,22 +61,28 @@ func TestMenu_FindsCommandsOnStartScreen(t *testing.T) {
 
 // checkSearches checks that each search lists its command in the first three rows.
 func checkSearches(
-	t *testing.T, bodies []meeting.Body, searches map[lang.Text]lang.Text, options ...func(*tui.Options),
+	t *testing.T, bodies []meeting.Body, searches map[lang.Text]*text.Command, options ...func(*tui.Options),
 ) {
 	t.Helper()
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-		s := story.OpenIn(t, l, bodies, options...).Press("f2")
-		for query, command := range searches {
-			s.Press("ctrl+u").Paste(query[l])
-			rows, want := s.Listed(), text.Capitalise(s.App.Controls().Frame().T(command))
-			rows = rows[:min(3, len(rows))]
-			isWanted := func(row string) bool {
-				undoes := command == text.UndoName && strings.HasPrefix(row, want)
-				return undoes || strings.HasPrefix(row+":", want+":")
-			}
-			if !slices.ContainsFunc(rows, isWanted) {
-				t.Errorf("%q finds %q, want %q", query[l], rows, want)
-			}
+		checkSearchesIn(story.OpenIn(t, l, bodies, options...), l, searches)
+	}
+}
+
+// checkSearchesIn is like checkSearches, for the story s in the language l.
+func checkSearchesIn(s *story.Story, l lang.Lang, searches map[lang.Text]*text.Command) {
+	s.T.Helper()
+	s.Press("f2")
+	for query, command := range searches {
+		s.Press("ctrl+u").Paste(query[l])
+		rows, want := s.Listed(), text.Capitalise(s.App.Controls().Frame().T(command.Label))
+		rows = rows[:min(3, len(rows))]
+		isWanted := func(row string) bool {
+			undoes := command == text.UndoName && strings.HasPrefix(row, want)
+			return undoes || strings.HasPrefix(row+":", want+":")
+		}
+		if !slices.ContainsFunc(rows, isWanted) {
+			s.T.Errorf("%q finds %q, want %q", query[l], rows, want)
 		}
 	}
 }

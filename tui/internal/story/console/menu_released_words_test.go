@@ -39,7 +39,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 	elected := story.WithSetup(counted, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice })
 	for _, c := range []struct {
 		typed   lang.Text
-		command lang.Text
+		command *text.Command
 		events  []meeting.Body
 		keys    []string
 	}{
@@ -89,7 +89,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 				s := story.OpenIn(t, lang.Lang(l), c.events, func(o *tui.Options) {
 					o.Demo, o.RoomPublisher = c.command == text.HomeOwn, &story.RoomRecorder{Open: true}
 				})
-				wantFound(s.Press(c.keys...), typed, c.command[l])
+				wantFound(s.Press(c.keys...), typed, c.command.Label[l])
 			})
 		}
 	}

@@ -20,21 +20,21 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		typed  string
 		want   lang.Text
 	}{
-		{ui.NominationsScreen, "rút", text.NomineeWithdraw},
-		{ui.NominationsScreen, "xóa", text.RowRemove},
-		{ui.NominationsScreen, "delete", text.RowRemove},
-		{ui.NominationsScreen, "delete election", text.TitleRemove},
-		{ui.AgendaScreen, "delete the election", text.TitleRemove},
-		{ui.NominationsScreen, "xóa mục", text.RowRemove},
-		{ui.NominationsScreen, "xóa phiếu", text.PaperBack},
-		{ui.NominationsScreen, "tắt máy chiếu", text.ProjectorChoose},
-		{ui.AgendaScreen, "change date", text.InfoName},
-		{ui.AgendaScreen, "print minutes", text.ExportName},
-		{ui.AgendaScreen, "delete motion", text.MotionLeave},
-		{ui.AgendaScreen, "bỏ qua", text.SkipOrPostpone},
-		{ui.AgendaScreen, "thiết lập v", text.DocumentSettings},
-		{ui.AttendanceScreen, "edit member", text.RowEdit},
-		{ui.AgendaScreen, "delete the meeting", text.DeleteName},
+		{ui.NominationsScreen, "rút", text.NomineeWithdraw.Label},
+		{ui.NominationsScreen, "xóa", text.RowRemove.Label},
+		{ui.NominationsScreen, "delete", text.RowRemove.Label},
+		{ui.NominationsScreen, "delete election", text.TitleRemove.Label},
+		{ui.AgendaScreen, "delete the election", text.TitleRemove.Label},
+		{ui.NominationsScreen, "xóa mục", text.RowRemove.Label},
+		{ui.NominationsScreen, "xóa phiếu", text.PaperBack.Label},
+		{ui.NominationsScreen, "tắt máy chiếu", text.ProjectorChoose.Label},
+		{ui.AgendaScreen, "change date", text.InfoName.Label},
+		{ui.AgendaScreen, "print minutes", text.ExportName.Label},
+		{ui.AgendaScreen, "delete motion", text.MotionLeave.Label},
+		{ui.AgendaScreen, "bỏ qua", text.SkipOrPostpone.Label},
+		{ui.AgendaScreen, "thiết lập v", text.DocumentSettings.Label},
+		{ui.AttendanceScreen, "edit member", text.RowEdit.Label},
+		{ui.AgendaScreen, "delete the meeting", text.DeleteName.Label},
 	} {
 		s := story.Open(t, storytest.OpenNominations(2)).Show(c.screen).Press("f2")
 		s.Type(c.typed)
@@ -59,7 +59,10 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 
 func TestMenu_ListsEachRowCommandOnceWithItsRow(t *testing.T) {
 	inEveryState(t, func(s *story.Story, l lang.Lang) {
-		for _, command := range []lang.Text{text.RowEdit, text.RowRemove, text.MoveUp, text.MoveDown} {
+		for _, command := range []lang.Text{
+			text.RowEdit.Label, text.RowRemove.Label, text.MoveUp.Label,
+			text.MoveDown.Label,
+		} {
 			count := 0
 			for _, e := range s.App.Controls().Menu() {
 				if e.Name == text.Capitalise(command[l]) {
@@ -81,7 +84,7 @@ func TestMenu_FormerLabelLeadsToItsList(t *testing.T) {
 
 func TestMenu_OffersRareCommandsAsChoices(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Choose(text.DocumentSettings)
-	s.ChooseRow(text.Capitalise(text.HouseStyleName[lang.Vietnamese]))
+	s.ChooseRow(text.Capitalise(text.HouseStyleName.Label[lang.Vietnamese]))
 	s.WantText(text.PlaceDateLine)
 	rows := s.Press("esc").Choose(text.CorrectMeeting).Listed()
 	s.Assert(len(rows) == 2, "the choices in an open meeting are %q", rows)
@@ -114,11 +117,11 @@ func TestMenu_ListsPlainCommandFirstOnEveryScreen(t *testing.T) {
 		for range ui.MinutesScreen + 1 {
 			s.Press("esc", "tab", "f2")
 			for typed, plain := range map[string][]lang.Text{
-				"vote":     {text.MotionOpen, text.RoundOpen},
-				"votes":    {text.MotionOpen, text.RoundOpen},
-				"motion":   {text.MotionOpen},
-				"ballot":   {text.MotionOpen, text.RoundOpen},
-				"election": {text.TitleAdd},
+				"vote":     {text.MotionOpen.Label, text.RoundOpen.Label},
+				"votes":    {text.MotionOpen.Label, text.RoundOpen.Label},
+				"motion":   {text.MotionOpen.Label},
+				"ballot":   {text.MotionOpen.Label, text.RoundOpen.Label},
+				"election": {text.TitleAdd.Label},
 			} {
 				s.Press("ctrl+u").Paste(typed)
 				isFirst := func(name lang.Text) bool {

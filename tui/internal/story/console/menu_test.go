@@ -87,11 +87,11 @@ func TestMenu_FindsEverydayWordsInEveryState(t *testing.T) {
 	inEveryState(t, func(s *story.Story, l lang.Lang) {
 		s.Press("f2")
 		for typed, commands := range map[lang.Text][]lang.Text{
-			{"đề cử", "nominate"}:               {text.Nominate},
-			{"gửi chương trình", "send agenda"}: {text.ExportName},
-			{"gộp", "merge"}:                    {text.InfoName},
-			{"tìm kiếm", "search"}:              {text.SearchName},
-			{"bàn giao", "hand over"}:           {text.HandOverName},
+			{"đề cử", "nominate"}:               {text.Nominate.Label},
+			{"gửi chương trình", "send agenda"}: {text.ExportName.Label},
+			{"gộp", "merge"}:                    {text.InfoName.Label},
+			{"tìm kiếm", "search"}:              {text.SearchName.Label},
+			{"bàn giao", "hand over"}:           {text.HandOverName.Label},
 		} {
 			found := append(s.Press("ctrl+u", typed[l]).Listed(), "nothing")[0]
 			isFound := func(name lang.Text) bool { return strings.EqualFold(found, s.App.Controls().Frame().T(name)) }

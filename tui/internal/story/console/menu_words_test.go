@@ -47,7 +47,7 @@ func TestMenu_FindsWaysOfTakingPart(t *testing.T) {
 func TestMenu_FindsFileFormats(t *testing.T) {
 	for _, format := range []string{"markdown", "word", "pdf"} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2", format)
-		s.Want(text.Capitalise(text.ExportName[lang.Vietnamese]))
+		s.Want(text.Capitalise(text.ExportName.Label[lang.Vietnamese]))
 		s.Press("esc", "f7", format).WantText(text.SetSingle)
 	}
 }

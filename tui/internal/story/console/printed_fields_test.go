@@ -89,7 +89,7 @@ func statesWithForms() [][]meeting.Body {
 func tryEveryField(start func() *story.Story, printed map[string]bool) {
 	const rows = 3
 	for command, entry := range start().Press("f2").EnabledCommands() {
-		if !seeded.Exhaustive() && !strings.EqualFold(entry.Name, text.DecisionAdd[lang.Vietnamese]) {
+		if !seeded.Exhaustive() && !strings.EqualFold(entry.Name, text.DecisionAdd.Label[lang.Vietnamese]) {
 			continue
 		}
 		for row, picker := 0, true; picker && row < rows; row++ {

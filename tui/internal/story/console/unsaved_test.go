@@ -37,7 +37,7 @@ func TestFailedDraft_QuittingAndLeavingAsk(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space")
 	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk})
 	s.Press("// gọi bảo hiểm", "ctrl+q").Want("Việc vừa làm chưa ghi được")
-	s.Press("esc").Find(text.HomeName[lang.Vietnamese])
+	s.Press("esc").Find(text.HomeName.Label[lang.Vietnamese])
 	s.WantText(text.LeaveUnsaved)
 }
 

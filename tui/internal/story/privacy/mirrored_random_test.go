@@ -76,7 +76,7 @@ func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body, imag
 func (w *twinSession) showWriting() {
 	w.showsWriting = true
 	w.trail = append(w.trail, "show writing")
-	w.mirrored.Find(text.WritingShow[lang.Vietnamese])
+	w.mirrored.Find(text.WritingShow.Label[lang.Vietnamese])
 }
 
 // step applies do to both programs and checks them.
@@ -126,7 +126,7 @@ func (w *twinSession) isInHiddenNote() bool {
 func (w *twinSession) forgetMovedText() {
 	controls := w.mirrored.App.Controls()
 	strip := dialog.ControlStripFor(controls.Dialog(), controls.Frame())
-	isMovable := strings.EqualFold(strip.Title, controls.Frame().T(text.SpeechAdd))
+	isMovable := strings.EqualFold(strip.Title, controls.Frame().T(text.SpeechAdd.Label))
 	if form, ok := controls.Dialog().(*dialog.Form); ok {
 		_, field := form.Focused()
 		isMovable = field.Label == text.StatedWord
@@ -318,12 +318,13 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 // program in its mode and in the meeting.
 func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
-		text.RoomCover, text.RoomHide, text.ProjectorChoose, text.HomeName, text.AfterName,
-		text.QuitName, text.RehearseName, text.WritingShow, text.SearchName, text.DueBook,
+		text.RoomCover.Label, text.RoomHide.Label, text.ProjectorChoose.Label, text.HomeName.Label,
+		text.AfterName.Label,
+		text.QuitName.Label, text.RehearseName.Label, text.WritingShow.Label, text.SearchName.Label, text.DueBook,
 	}
 	names := story.CommandNames(s.EnabledCommands())
 	if s.M().Signing.IsZero() { // these open a file without leaving
-		names = append(names, text.IncludeFile[lang.Vietnamese], text.RosterMembers[lang.Vietnamese])
+		names = append(names, text.IncludeFile.Label[lang.Vietnamese], text.RosterMembers.Label[lang.Vietnamese])
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
 		return slices.ContainsFunc(leaving, func(t lang.Text) bool {
@@ -338,8 +339,8 @@ func (w *twinSession) runCommand(name string) {
 	w.press("f2")
 	w.step(name, func(s *story.Story) {
 		// This command has a neutral name in front of the room.
-		if s == w.plain && strings.EqualFold(name, text.NomineeTakeOff[lang.Vietnamese]) {
-			s.Paste(text.NomineeBar[lang.Vietnamese])
+		if s == w.plain && strings.EqualFold(name, text.NomineeTakeOff.Label[lang.Vietnamese]) {
+			s.Paste(text.NomineeBar.Label[lang.Vietnamese])
 			return
 		}
 		s.Paste(name)

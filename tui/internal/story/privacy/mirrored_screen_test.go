@@ -33,7 +33,7 @@ func TestMirroring_HidesPreviewOfNotes(t *testing.T) {
 
 func TestMirroringQuestion_WarnsOfInputMethods(t *testing.T) {
 	s := storytest.InCommittee(t)
-	s.Find(text.ProjectorChoose[lang.English])
+	s.Find(text.ProjectorChoose.Label[lang.English])
 	s.Press("down", "down")
 	s.Want("safer")
 	s.Press("down").Want("safer")

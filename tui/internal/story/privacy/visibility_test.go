@@ -12,10 +12,12 @@ import (
 
 func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 	for _, want := range []lang.Text{
-		text.GuestAdd, text.OfficerName.With(text.Roles[meeting.Chair]), text.PledgeSign, text.PledgeRest,
-		text.DirectiveAdd, text.DecisionAdd, text.HeadsAnnounce,
-		text.RowEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.SkipOrPostpone, text.MotionOpen,
-		text.AmendName,
+		text.GuestAdd.Label, text.OfficerName.Label.With(text.Roles[meeting.Chair]), text.PledgeSign.Label,
+		text.PledgeRest.Label,
+		text.DirectiveAdd.Label, text.DecisionAdd.Label, text.HeadsAnnounce.Label,
+		text.RowEdit.Label, text.SpeechAdd.Label, text.TitleAdd.Label, text.NominationsClose.Label,
+		text.SkipOrPostpone.Label, text.MotionOpen.Label,
+		text.AmendName.Label,
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2")
 		s.Type(want[lang.Vietnamese])
@@ -45,9 +47,9 @@ func TestFailedSave_ReopensFormWithText(t *testing.T) {
 
 func TestStartScreen_ShowsDemoLabelInFull(t *testing.T) {
 	s := story.Open(t, nil).Press("end")
-	s.WantText(text.HomeDemo)
+	s.WantText(text.HomeDemo.Label)
 	s.Press("ctrl+l")
-	s.Want(text.HomeDemo[lang.English])
+	s.Want(text.HomeDemo.Label[lang.English])
 }
 
 func TestOfficers_ShowJobTitleInFull(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 const agendaFile = "# Agenda\n# Approval of minutes (5 min)\n# Rents\nThey rose in May.\n# Close"
@@ -25,13 +26,13 @@ func TestAgendaImport_FromFileAfterPreview(t *testing.T) {
 	s.WantNoEvents(func() {
 		s.Backend.Reports = map[string]string{"agenda.md": strings.Repeat("Item\n", 501)}
 		s.Find("import an agenda")
-		s.Press("enter")
+		s.Press("enter").ChooseRow(text.FileAgenda[lang.English])
 		s.Press("enter")
 		s.Want("The agenda has more than 500 items")
 		s.Press("esc")
 		s.Backend.Reports["agenda.md"] = agendaFile
 		s.Find("import an agenda")
-		s.Press("enter")
+		s.Press("enter").ChooseRow(text.FileAgenda[lang.English])
 		s.Want("× Agenda", "¶ They rose")
 	})
 	s.Press("enter")

@@ -56,7 +56,7 @@ func TestInterest_CommandFoundBySynonyms(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
 		s.Find(words)
-		s.Want(text.Capitalise(text.InterestName[lang.Vietnamese]), "Dan Ellis")
+		s.Want(text.Capitalise(text.InterestName.Label[lang.Vietnamese]), "Dan Ellis")
 		s.Press("esc")
 	}
 }
@@ -185,7 +185,7 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 		// The same people again, in a different order.
 		"Name | Ward | Telephone\nBo Ray | East | 0987654321\nBo Ray | East | 0912345678\nAnn Lee | South | 0911111111",
 	} {
-		s.Find(s.M().Info.Form.Say(lang.Vietnamese, text.MembersList))
+		s.Find(s.M().Info.Form.Say(lang.Vietnamese, text.MembersList.Label))
 		s.Paste(list)
 		s.Press("ctrl+s")
 		var names []string

@@ -88,7 +88,7 @@ func TestDirections_LeaveOutActionUnderAnotherItem(t *testing.T) {
 func TestDirections_KeepSpeakerIfPraiseBecomesText(t *testing.T) {
 	t.Parallel()
 	s := atDirections(t, "").Press("f4", "khach", "enter", "Biểu dương kết quả của Cụm.", "f4")
-	s.Choose(text.MinutesEdit).Press("ctrl+f", "dương kết", "esc", "ctrl+e", "ordinary text", "enter", "esc")
+	s.Choose(text.ItemNote).Press("ctrl+f", "dương kết", "esc", "ctrl+e", "ordinary text", "enter", "esc")
 	wantAssigners(s)
 	wantPrinted(t, s, "Dự và chỉ đạo: Mai Văn Khách", "phát biểu chỉ đạo", "Thứ trưởng (để báo cáo)")
 }

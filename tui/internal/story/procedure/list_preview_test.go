@@ -22,7 +22,7 @@ func submitFirstList(t *testing.T, l lang.Lang, key string, lines ...string) *st
 	})
 
 	s := story.OpenIn(t, l, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
-	s.Show(ui.AttendanceScreen).Find(s.M().Info.Form.Say(l, text.MembersList))
+	s.Show(ui.AttendanceScreen).Find(s.M().Info.Form.Say(l, text.MembersList.Label))
 	s.Paste(strings.Join(lines, "\n"))
 	return s.Press("f4")
 }

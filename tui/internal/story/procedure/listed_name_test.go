@@ -22,7 +22,7 @@ func surnamedOng() []meeting.Body {
 }
 
 func TestListedName_KeepsSurnameThatLooksLikeHonorific(t *testing.T) {
-	for _, command := range []lang.Text{text.HeadsAnnounce, text.OfficerAdd} {
+	for _, command := range []*text.Command{text.HeadsAnnounce, text.OfficerAdd} {
 		s := story.Open(t, surnamedOng()).Choose(command)
 		s.Press("Ông Văn Bốn", "f4")
 		minutes := storytest.MinutesAsMarkdown(t, s.M())

@@ -87,7 +87,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	}, story.StartAtHome)
 	s.WantRow("18/12  Họp giao ban", "đã ký") // the date distinguishes it
 	s.Press("f4")
-	storytest.KeepAgenda(s, "25/12/2020").WantText(text.AfterName)
+	storytest.KeepAgenda(s, "25/12/2020").WantText(text.AfterName.Label)
 	s.Want("25/12/2020", "Tên cuộc họp")
 	s.Press("ctrl+s")
 	t.Logf("next week's staff meeting is ready after %d keys", s.Presses)

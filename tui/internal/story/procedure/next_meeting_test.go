@@ -30,7 +30,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 		},
 		meeting.Closed{})
 	s := story.Open(t, events, story.StartAtHome).Press("f4")
-	s.Press("f4", "space", "f4", "17/12/2021").WantText(text.AfterName) // with the review of actions
+	s.Press("f4", "space", "f4", "17/12/2021").WantText(text.AfterName.Label) // with the review of actions
 	s.Want("năm 2021", "14:00")
 	s.Press("ctrl+s")
 	s.WantText(text.AfterMade, 13, 6, 2, 1)
@@ -82,7 +82,7 @@ func TestNextMeeting_ConfirmsDuplicateYear(t *testing.T) {
 	s.WantText(text.AfterTwinTitle)
 	s.Want("năm 2021")
 	s.Press("esc")
-	s.WantText(text.AfterName) // the form returns with its text
+	s.WantText(text.AfterName.Label) // the form returns with its text
 	s.Assert(len(s.MeetingIDs()) == 2, "%v", s.MeetingIDs())
 	s.Press("ctrl+s", "enter")
 	s.Assert(len(s.MeetingIDs()) == 3, "%v", s.MeetingIDs())
@@ -105,7 +105,7 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 	s.WantNot("Trần Thị Hoa")
 	s.Want("Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Find("truong, pho nam nay")
-	s.Want(text.Capitalise(text.HeadsNow[lang.Vietnamese]))
+	s.Want(text.Capitalise(text.HeadsNow.Label[lang.Vietnamese]))
 }
 
 func TestNextMeeting_NeedsClosedMeeting(t *testing.T) {

@@ -65,7 +65,7 @@ func TestSigners_ClosedMeetingHasNoBlankChair(t *testing.T) {
 func TestSigners_OfferNoTellerWithoutTellers(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, withClerk())
-	s.Find(text.SignersName[0])
+	s.Find(text.SignersName.Label[0])
 	for range meeting.SignerChoices() {
 		line := storytest.FocusField(s, paper.Title("minutes")[0])
 		s.Assert(!strings.Contains(line, text.SignerChoices[meeting.HeadTellerAndChairSign][0]), "it offers %q", line)

@@ -295,7 +295,7 @@ func TestFullRecord_NamesLeaderOfItemOnlyOnceConfirmed(t *testing.T) {
 func TestDetails_SayThatNewNameMakesCouncil(t *testing.T) {
 	created := meetingOfType(standardType(meeting.Vietnam, "giao-ban"), meeting.ConciseMinutes)
 	s := story.OpenIn(t, lang.English, created)
-	s.Find(text.InfoName[lang.English])
+	s.Find(text.InfoName.Label[lang.English])
 	s.Press("tab", "ctrl+u", "Hội đồng trường")
 	s.Want("The documents will be those of")
 }
@@ -361,7 +361,7 @@ func TestMinutes_PrintWhatWasEnteredAboutVotes(t *testing.T) {
 
 func TestClosedSession_StartsAtTimeGivenForIt(t *testing.T) {
 	s := openBoard(t, meeting.Britain, true)
-	s.Find(text.ConfidentialName[lang.English])
+	s.Find(text.ConfidentialName.Label[lang.English])
 	s.Press("ctrl+s", "ctrl+t", "enter", "9:30", "enter")
 	wantPrinted(t, s, "Taken in closed session from 9.30 am.")
 }

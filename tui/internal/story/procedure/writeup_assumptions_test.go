@@ -80,7 +80,7 @@ func TestPage_PrintsStartFromDetails(t *testing.T) {
 		s := storytest.TypeOnEmptyPage(t, lang.English).Press("# Water", "enter", "# Rents", "enter", "Up.", "esc")
 		info := storytest.LastMeeting(s).Info
 		day := info.Start.In(info.Locale.Zone()).AddDate(0, 0, -daysAgo)
-		s.Find(text.InfoName[lang.English])
+		s.Find(text.InfoName.Label[lang.English])
 		s.Press("enter", "enter", "01:11 "+day.Format("2/1/2006"), "ctrl+s")
 		wantInDocuments(s, map[string]bool{day.Format("2 January 2006") + " at 1.11 am": true})
 		m := storytest.LastMeeting(s)

@@ -95,7 +95,7 @@ func TestStrip_CtrlRKeepsItsMeaningOutsidePrivateText(t *testing.T) {
 	s.WantStrip(text.Provisional.In(lang.Vietnamese, 1, 5))
 	s.Press("delete", "nhầm phiếu", "ctrl+r").WantStrip("nhầm phiếu")
 	s = story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+r")
-	s.WantStrip(text.Capitalise(text.ProfilePick[lang.Vietnamese]))
+	s.WantStrip(text.Capitalise(text.ProfilePick.Label[lang.Vietnamese]))
 }
 
 func TestStrip_ScrollsLongTextSideways(t *testing.T) {
@@ -158,7 +158,7 @@ func TestStrip_HidesNamesakesTelephone(t *testing.T) {
 
 func TestStrip_HidesPastedList(t *testing.T) {
 	s := story.OpenMirrored(t, story.Created(5))
-	s.Find(text.MembersList[lang.Vietnamese])
+	s.Find(text.MembersList.Label[lang.Vietnamese])
 	s.Paste("Vụ Kín\tông An\nVụ Kín\tông Ba")
 	s.WantStrip("dòng 2/2")
 	s.Press("ctrl+s").Want("! ")
@@ -203,7 +203,7 @@ func TestStrip_WarnsThatUSBCopyIsBehind(t *testing.T) {
 
 func TestStrip_RunsMenuAndReportsExport(t *testing.T) {
 	s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f2", "xuat")
-	s.WantStrip("› xuat", "["+text.Capitalise(text.ExportName[lang.Vietnamese]), "F7")
+	s.WantStrip("› xuat", "["+text.Capitalise(text.ExportName.Label[lang.Vietnamese]), "F7")
 	s.Press("enter", "enter").WantStrip(text.Exported[lang.Vietnamese],
 		text.Capitalise(text.OpenFolder[lang.Vietnamese]))
 	s.Want("giấy")

@@ -31,7 +31,7 @@ func TestSlide_HoldsStillWhenStripGrows(t *testing.T) {
 	s.Assert(isCovered && slices.Equal(top(s), before), "there is no question, or it has moved the count")
 
 	s = story.OpenMirrored(t, story.Begun(5, 5))
-	s.Find(text.WritingShow[lang.Vietnamese])
+	s.Find(text.WritingShow.Label[lang.Vietnamese])
 	before = top(s)
 	s.Show(ui.AgendaScreen).Press("space", "Ghi chép").Want("Ghi chép")
 	s.Assert(slices.Equal(top(s), before), "the editor has moved the slide")

@@ -87,7 +87,7 @@ func TestShowText_DoesNotReturnAfterUndo(t *testing.T) {
 func TestShowText_AnnexIsNamedOnlyOnceChosen(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space")
-	s.Find(text.AnnexAdd[lang.Vietnamese])
+	s.Find(text.AnnexAdd.Label[lang.Vietnamese])
 	s.Press("Báo cáo năm", "enter", "Mười việc lớn", "esc")
 	s.FindRow(text.ShowText[lang.Vietnamese])
 	s.Type("phu luc")
@@ -146,7 +146,7 @@ func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("Phân công: Việc đầu", "esc")
 	s.WantNot("Việc đầu")
-	s.Find(text.ShowDirections[lang.Vietnamese])
+	s.Find(text.ShowDirections.Label[lang.Vietnamese])
 	s.Press("space", "enter")
 	for _, word := range []string{"hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín", "mười"} {
 		s.Press("Phân công: Việc "+word, "enter")

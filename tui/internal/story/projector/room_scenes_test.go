@@ -46,10 +46,10 @@ func TestBreak_EndsWithNextPublicEvent(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).UseSecondScreen()
 	s.Find("giai lao")
 	s.Press("ctrl+s")
-	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
+	s.WantText(text.RoomWouldSee, text.SceneBreak.Label[lang.Vietnamese])
 	s.Show(ui.AgendaScreen).Press("space")
 	s.Press("Ghi trong giờ nghỉ", "esc") // a note is not public
-	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
+	s.WantText(text.RoomWouldSee, text.SceneBreak.Label[lang.Vietnamese])
 	s.Press("down", "enter")
 	s.WantText(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])
 	s.Find("giai lao")

@@ -25,7 +25,7 @@ func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
 	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the projector is not saved as mirrored")
 	s.Restart()
 	s.Show(ui.AgendaScreen).Press("Dòng sau").Want("Dòng sau")
-	s.Find(text.WritingHide[lang.Vietnamese])
+	s.Find(text.WritingHide.Label[lang.Vietnamese])
 	s.WantNot("Lời khai mạc", "Dòng sau")
 }
 

@@ -34,7 +34,7 @@ func TestTestSlide_TabSwitchesToBlockLettersForGood(t *testing.T) {
 
 	s.Restart(remember)
 	s.Send(storytest.SixelImages)
-	s.Find(text.TestSlideName[lang.Vietnamese])
+	s.Find(text.TestSlideName.Label[lang.Vietnamese])
 	s.Assert(s.View().Images == nil, "the choice is forgotten")
 	s.Press("tab")
 	s.Assert(s.View().Images != nil && !blockLetters, "Tab did not return to real type")
@@ -42,7 +42,7 @@ func TestTestSlide_TabSwitchesToBlockLettersForGood(t *testing.T) {
 
 func TestTestSlide_F9LeavesForConsole(t *testing.T) {
 	for _, s := range []*story.Story{story.Open(t, story.Begun(5, 5)), story.OpenMirrored(t, story.Begun(5, 5))} {
-		s.Find(text.TestSlideName[lang.Vietnamese])
+		s.Find(text.TestSlideName.Label[lang.Vietnamese])
 		s.WantRoomOnTop("test")
 		s.Press("f9")
 		_, covers := s.App.RoomPicture()
@@ -55,7 +55,7 @@ func TestTestSlide_ReportsFailedSave(t *testing.T) {
 		o.Slides.SaveBlockLetters = func(bool) error { return errors.New("read-only folder") }
 	})
 	s.Send(storytest.SixelImages)
-	s.Find(text.TestSlideName[lang.Vietnamese])
+	s.Find(text.TestSlideName.Label[lang.Vietnamese])
 	s.Press("tab").Want("read-only folder")
 }
 

@@ -55,7 +55,7 @@ func TestSlide_WelcomeSuitsMeetingType(t *testing.T) {
 		{Every: meeting.Monthly, Called: "phiên họp"}: {"Trân trọng chào mừng", "về dự phiên họp"},
 	} {
 		s := story.Open(t, story.WithSetup(story.Introducing(), func(s *meeting.Setup) { s.Info.Form = form }))
-		s.Find(text.RoomShow[lang.Vietnamese])
+		s.Find(text.RoomShow.Label[lang.Vietnamese])
 		s.Press("dai bieu", "enter").WantRoom("guest", want...)
 	}
 }

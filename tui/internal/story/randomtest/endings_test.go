@@ -75,7 +75,7 @@ func (s *session) reverseDecision() bool {
 	}
 	first, how := carry(), oneOf(s.dice, meeting.Reconsidered, meeting.Rescinded)
 	carry()
-	s.command(text.ReverseName)
+	s.command(text.ReverseName.Label)
 	s.pick(first.subject)
 	s.pick(text.ReversedByLast.In(s.plan.lang, how.Name()))
 	first.reversed, first.ending = true, s.say(how.Name())

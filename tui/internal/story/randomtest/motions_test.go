@@ -157,7 +157,7 @@ func (s *session) combineMotions() bool {
 	if len(s.piles) > 0 || s.spareAttendance() < 0 || (!s.plan.weighted && s.chance(60)) {
 		return false
 	}
-	s.command(text.QuestionsOpen)
+	s.command(text.QuestionsOpen.Label)
 	var pile []*vote
 	for _, v := range s.submitted {
 		if s.focus(lang.Same(v.subject)) { // it is due, and on the paper by default

@@ -140,7 +140,7 @@ func (s *session) openProxyForm(match func(*member) bool) *member {
 		return nil
 	}
 	principal := oneOf(s.dice, away...)
-	s.command(text.HoldingsName)
+	s.command(text.HoldingsName.Label)
 	if isOpen[*dialog.Pick](s) {
 		s.pick(s.say(text.HoldingAdd))
 	}
@@ -204,7 +204,7 @@ func (s *session) declareInterest() bool {
 		return false
 	}
 	s.selectItem(s.item) // or the form asks for the item
-	s.command(text.InterestName)
+	s.command(text.InterestName.Label)
 	s.pick(m.name)
 	nature := s.newMarker(private)
 	s.set(text.InterestNature, nature.word)
@@ -294,7 +294,7 @@ func (s *session) showText() bool {
 	if s.plan.projector == noProjector {
 		return false
 	}
-	s.command(text.RoomShow)
+	s.command(text.RoomShow.Label)
 	s.pick(s.App.Controls().Frame().T(text.ShowText))
 	for range s.IntN(3) {
 		s.press("down")
@@ -327,7 +327,7 @@ func (s *session) publishItem() bool {
 		return false
 	}
 	s.selectItem(s.item)
-	s.command(text.ConfidentialEnd)
+	s.command(text.ConfidentialEnd.Label)
 	s.require(isOpen[*dialog.Confirm](s), keptSecrets, "an item becomes public without a question")
 	delete(s.confidential, s.item)
 	s.press(dialog.YesKey)

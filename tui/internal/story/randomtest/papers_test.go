@@ -448,7 +448,7 @@ func (s *session) takeDetour(v *vote) {
 	case 0:
 		s.restartInCount()
 	case 1:
-		s.command(text.ItemNote)
+		s.command(text.ItemNote.Label)
 		note := s.newMarker(written)
 		s.write("%s.", note.word)
 		if isOpen[*dialog.Form](s) { // the item approves the last minutes

@@ -87,7 +87,7 @@ func newSession(t *testing.T, seed uint64, covered *sync.Map) *session {
 	s.Backend.Settings["one-screen"] = []byte(s.plan.projector)
 	s.restart()
 	if s.plan.showsWriting {
-		s.command(text.WritingShow)
+		s.command(text.WritingShow.Label)
 	}
 	return s
 }

@@ -201,7 +201,7 @@ func (s *session) closeMeeting([]string) {
 	}
 	if s.plan.holdsEnter {
 		s.press("f2")
-		s.send(input{pasted: s.say(text.CloseMeetingName)})
+		s.send(input{pasted: s.say(text.CloseMeetingName.Label)})
 		s.holdEnter(0)
 	} else {
 		openWithF4[*dialog.Confirm](s)

@@ -57,7 +57,7 @@ func PrintedMinutes(s *story.Story) string { return fmt.Sprint(paper.Minutes(s.M
 func CheckNoMatch(t *testing.T, forbidden *regexp.Regexp, where, content string) {
 	t.Helper()
 	for _, line := range strings.Split(ansi.Strip(content), "\n") {
-		for _, named := range []lang.Text{text.NewEmulationGroup, text.HomeDemo} {
+		for _, named := range []lang.Text{text.NewEmulationGroup, text.HomeDemo.Label} {
 			line = strings.ReplaceAll(line, named[lang.Vietnamese], "")
 		}
 		line = strings.TrimSpace(line) // most of a large frame is blank

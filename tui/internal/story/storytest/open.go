@@ -63,7 +63,7 @@ func ClosedPage() []meeting.Body {
 // CreateNext creates the meeting after the open one, which must have closed. See
 // [KeepAgenda] for start.
 func CreateNext(s *story.Story, l lang.Lang, start string) {
-	s.Find(text.AfterName[l])
+	s.Find(text.AfterName.Label[l])
 	KeepAgenda(s, start).Press("ctrl+s")
 }
 
@@ -105,7 +105,7 @@ func OpenUnasked(t *testing.T, stored string, options ...func(*tui.Options)) *st
 func OpenShowingWriting(t *testing.T, bodies []meeting.Body) *story.Story {
 	t.Helper()
 	s := story.OpenMirrored(t, bodies)
-	s.Find(text.WritingShow[lang.Vietnamese])
+	s.Find(text.WritingShow.Label[lang.Vietnamese])
 	return s
 }
 
@@ -147,7 +147,7 @@ func OpenOfType(t *testing.T, l lang.Lang, key string, members ...string) *story
 	})
 	s := story.OpenIn(t, l, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
 	s.Show(ui.AttendanceScreen)
-	s.Find(s.M().Info.Form.Say(l, text.MembersList))
+	s.Find(s.M().Info.Form.Say(l, text.MembersList.Label))
 	s.Paste(strings.Join(members, "\n"))
 	s.Press("ctrl+s")
 	if m := s.M(); len(m.Units) == 0 && !m.Info.Form.Persons && strings.Contains(s.Screen(), text.RosterOfPeople[l]) {

@@ -33,7 +33,7 @@ func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
 	s.Show(ui.DecisionsScreen).Want("a…z ghi vào mục 1")
 	s.Press("Bàn đã cũ", "esc")
 	s.Assert(s.ItemText(0) == "Bàn đã cũ", "the item has %q", s.ItemText(0))
-	s.Press("ctrl+f").Want(text.Capitalise(text.FindRow[lang.Vietnamese]))
+	s.Press("ctrl+f").Want(text.Capitalise(text.FindRow.Label[lang.Vietnamese]))
 }
 
 func TestCount_GoesOnAfterSentence(t *testing.T) {

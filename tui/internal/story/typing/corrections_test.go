@@ -116,8 +116,7 @@ func (r roundTrip) restart() { r.Run(r.backend, r.options) }
 func (r roundTrip) open() roundTrip {
 	r.T.Helper()
 	r.Find(text.CorrectionsName[r.options.Lang])
-	r.WantNot("notes.txt")
-	r.Press("enter")
+	r.Press("docx", "enter")
 	return r
 }
 

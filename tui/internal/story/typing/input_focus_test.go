@@ -104,7 +104,7 @@ func TestStatedWinners_NeedNoNominees(t *testing.T) {
 func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport()).Press("Ghi", "esc")
-	s.WantText(text.UndoTyping)
+	s.WantText(text.UndoTyping.Label)
 	s.Press("ctrl+z", "esc")
 	s.Assert(s.ItemText(2) == "" && s.M().RunningItem().ID == story.ItemID(2), "the text is %q", s.ItemText(2))
 }

@@ -38,7 +38,7 @@ func TestEditor_InsertsAgendaAndThosePresent(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "Chương trình:")
-	s.Find(text.ListingInsert[lang.Vietnamese])
+	s.Find(text.ListingInsert.Label[lang.Vietnamese])
 	s.Press("enter", "Ký xác nhận:")
 	s.Find("recap")
 	s.Press("down", "enter")
@@ -51,7 +51,7 @@ func TestEditor_InsertsClosingListOfDecisions(t *testing.T) {
 	s := story.Open(t, append(storytest.AtReport(), storytest.ConciseStyle))
 	s.Press("space", "Kết luận: Mua máy in.", "enter")
 	isListed := func() bool { return strings.Contains(storytest.PrintedMinutes(s), "1. Mua máy in.") }
-	s.Find(text.ListingInsert[lang.Vietnamese])
+	s.Find(text.ListingInsert.Label[lang.Vietnamese])
 	s.Press("liet ke", "enter")
 	s.Assert(isListed(), "no list in\n%s", storytest.PrintedMinutes(s))
 	s.Press("ctrl+z", "esc")

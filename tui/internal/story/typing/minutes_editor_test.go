@@ -53,7 +53,7 @@ func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
 	s.Type("Giữa")
 	s.Press("enter", "ctrl+d", "Gửi báo cáo lên Bộ", "ctrl+s")
 	s.Type("Sau")
-	s.Find(text.DirectiveAdd[lang.Vietnamese])
+	s.Find(text.DirectiveAdd.Label[lang.Vietnamese])
 	s.Press("esc", " cùng", "esc")
 	storytest.WantEntries(s, storytest.ReportItem, "Trước", "[vote]", "Giữa", "[action]", "Sau cùng")
 }
@@ -141,9 +141,9 @@ func TestEditor_UndoTakesNewestOfTypingAndAction(t *testing.T) {
 	s := story.Open(t, storytest.AtReport())
 	s.Type("Một hai")
 	s.Press("enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Ba")
-	s.WantText(text.UndoTyping)
+	s.WantText(text.UndoTyping.Label)
 	s.Press("ctrl+z")
-	s.WantNot(text.UndoTyping[lang.Vietnamese], "Ba ")
+	s.WantNot(text.UndoTyping.Label[lang.Vietnamese], "Ba ")
 	s.Press("ctrl+z")
 	storytest.WantEntries(s, storytest.ReportItem, "Một hai")
 	s.Press("ctrl+z", "f1", "esc")
@@ -257,7 +257,7 @@ func TestEditor_PastesTablesAndLists(t *testing.T) {
 	s.Paste("Khoản\tTiền\r\rĐèn\t-120\r\r")
 	s.Type("| Quạt\t30\n")
 	s.Paste("Một câu bị\nngắt dòng")
-	s.Find(text.EditorJoin[lang.Vietnamese])
+	s.Find(text.EditorJoin.Label[lang.Vietnamese])
 	s.Press("enter", "tab", "Ý một", "enter", "Ý nhỏ", "tab")
 	s.Want("│ Đèn   │ -120 │")
 	s.Press("esc")
@@ -386,7 +386,7 @@ func TestEditor_UnsavedTextAllowsQuittingButNotLeaving(t *testing.T) {
 	s.Want(story.Truncate(text.TextNotRecorded[lang.Vietnamese], 30))
 	s.Press("esc")
 	s.Backend.Fail()
-	s.Find(text.HomeName[lang.Vietnamese])
+	s.Find(text.HomeName.Label[lang.Vietnamese])
 	storytest.WantEntries(s, storytest.ReportItem, "Không được mất")
 }
 
@@ -443,7 +443,7 @@ func TestEditor_AddsAnnexesInOrder(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport()).Press("space")
 	for _, title := range []string{"Một", "Hai"} {
-		s.Find(text.AnnexAdd[lang.Vietnamese])
+		s.Find(text.AnnexAdd.Label[lang.Vietnamese])
 		s.Press("f1", "esc", title)
 	}
 	s.Press("esc")

@@ -300,7 +300,7 @@ func TestFormFacts_AreCorrectedOnPage(t *testing.T) {
 			warned := paper.EntriesWithWarnings(paper.MinutesSections(s.M()))
 			s.Assert(warned == nil && storytest.PrintedMinutes(s) != before,
 				"warnings %v in\n%s", warned, storytest.PrintedMinutes(s))
-			for s.Press("ctrl+z"); strings.Contains(s.NextStepLine(), text.UndoTyping.In(lang.Vietnamese)); {
+			for s.Press("ctrl+z"); strings.Contains(s.NextStepLine(), text.UndoTyping.Label.In(lang.Vietnamese)); {
 				s.Press("ctrl+z")
 			}
 			s.Press("esc")

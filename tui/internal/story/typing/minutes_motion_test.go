@@ -70,7 +70,7 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 	wantOnly(typo, corrected)
 
 	s.Show(ui.MinutesScreen).Press("ctrl+n", "ctrl+f", typo, "esc")
-	chooseInEntryMenu(s, text.CorrectThis)
+	chooseInEntryMenu(s, text.CorrectThis.Label)
 	s.Press("câu chữ", "enter", "backspace", "backspace", "ọc", "ctrl+s")
 	s.Want("học")
 	wantOnly(corrected, typo)

@@ -124,7 +124,7 @@ var typistSteps = map[string]typistStep{
 		}
 	},
 	"undo": func(t *typist) func(_, _ []string) bool {
-		if !strings.Contains(t.KeyHints(), text.UndoTyping[lang.Vietnamese]) && len(t.M().Rounds) == 0 {
+		if !strings.Contains(t.KeyHints(), text.UndoTyping.Label[lang.Vietnamese]) && len(t.M().Rounds) == 0 {
 			return slices.Equal[[]string] // do not undo the attendance
 		}
 		t.Press("ctrl+z")

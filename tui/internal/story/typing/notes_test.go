@@ -100,7 +100,7 @@ func TestTyping_MistypedNameIsDiscardedByEsc(t *testing.T) {
 func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, duringSpeech()).Show(ui.SpeakersScreen).Press("Ý một.", "f5", "Mua ghế", "f5", "f4")
-	s.Press("Ý hai.", "f2").Want(text.Capitalise(text.MenuName[lang.Vietnamese]))
+	s.Press("Ý hai.", "f2").Want(text.Capitalise(text.MenuName.Label[lang.Vietnamese]))
 	m := s.M()
 	s.Assert(m.Speeches[0].Note == "Ý một.\nÝ hai.", "the note is %q", m.Speeches[0].Note)
 	s.Assert(len(m.Rounds) == 1 && m.Rounds[0].Subject == "Mua ghế", "F5 did not open the form for a motion")
@@ -116,7 +116,7 @@ func TestTyping_GoesToRunningItemAfterRedo(t *testing.T) {
 func TestMenu_WritesUnderRunningItemFromOtherScreen(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Show(ui.AgendaScreen).Press("home").Show(ui.AttendanceScreen).Find(text.ItemNote[lang.Vietnamese])
+	s.Show(ui.AgendaScreen).Press("home").Show(ui.AttendanceScreen).Find(text.ItemNote.Label[lang.Vietnamese])
 	s.Press(sentence, "esc")
 	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
 }

@@ -121,8 +121,8 @@ func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
 func TestMenu_ListsOneCommandForFiles(t *testing.T) {
 	for _, bodies := range [][]meeting.Body{nil, story.Committee(5)[:1]} {
 		listed := story.CommandNames(story.OpenIn(t, lang.English, bodies).App.Controls().Menu())
-		for _, name := range []lang.Text{text.OpenFileName, text.RosterMembers, text.IncludeFile} {
-			label := text.Capitalise(name[lang.English])
+		for _, name := range []*text.Command{text.OpenFileName, text.RosterMembers, text.IncludeFile} {
+			label := text.Capitalise(name.Label[lang.English])
 			if got := slices.Contains(listed, label); got != (name == text.OpenFileName) {
 				t.Errorf("%q is listed: %v", label, got)
 			}

@@ -84,7 +84,7 @@ func TestPrivateNote_AsksBeforeItIsReplaced(t *testing.T) {
 func TestPrivateNote_LeavesAnnexWhole(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, committeeInSession()).Press("space")
-	s.Find(text.AnnexAdd[lang.English])
+	s.Find(text.AnnexAdd.Label[lang.English])
 	s.Paste("Accounts\n// cousin one\nIncome\nThe end")
 	s.Press("up", "end")
 	s.Type("\n// cousin two\nCosts")

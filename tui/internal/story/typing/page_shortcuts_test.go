@@ -57,12 +57,12 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 	t.Parallel()
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		s := story.OpenIn(t, l, nil)
-		storytest.ClickText(s, text.Capitalise(text.HomePage[l]))
+		storytest.ClickText(s, text.Capitalise(text.HomePage.Label[l]))
 		s.Assert(len(s.MeetingIDs()) == 1, "the click opened no page")
 		wantPageText(s.Press("Hello"), "Hello")
 
 		s = story.OpenIn(t, l, nil)
-		storytest.ClickText(s, text.Capitalise(text.OpenFileName[l]))
+		storytest.ClickText(s, text.Capitalise(text.OpenFileName.Label[l]))
 		s.Want(text.OpenFilePick[l])
 	}
 }

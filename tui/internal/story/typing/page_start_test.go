@@ -29,7 +29,7 @@ func TestTakeMinutesNow_OpensEmptyPage(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, keys := range [][]string{{"ctrl+n"}, {"up", "enter"}} {
 			s := story.OpenIn(t, l, nil)
-			s.Want(text.Capitalise(text.HomePage[l]))
+			s.Want(text.Capitalise(text.HomePage.Label[l]))
 			s.Press(keys...)
 			s.Press("ctrl+z", "Hello", "esc")
 			m := pageMeeting(s)
@@ -67,7 +67,7 @@ func TestTakeMinutesNow_RemindsOfMirroredProjector(t *testing.T) {
 
 func TestTakeMinutesNow_EarlierDateIsPrintedWithoutTimes(t *testing.T) {
 	s := takeMinutesNow(t, lang.English).Press("Rents stay.")
-	s.Find(text.InfoName[lang.English])
+	s.Find(text.InfoName.Label[lang.English])
 	s.Fill("Committee", story.Keep, "3/11/2020")
 	subject := strings.Join(paper.Minutes(pageMeeting(s)).Subject, " ")
 	s.Assert(strings.HasSuffix(subject, "3 November 2020"), "the minutes say %q", subject)
@@ -86,7 +86,7 @@ func TestTakeMinutesNow_AllowsElection(t *testing.T) {
 func TestTakeMinutesNow_MastheadCanChange(t *testing.T) {
 	s := takeMinutesNow(t, lang.Vietnamese)
 	plain := paper.Minutes(pageMeeting(s))
-	s.Find(text.HouseStyleName[lang.Vietnamese])
+	s.Find(text.HouseStyleName.Label[lang.Vietnamese])
 	s.Press("tab", "right", "ctrl+s")
 	m := pageMeeting(s)
 	isChanged := m.HouseStyle.Masthead != meeting.PlainMasthead && !reflect.DeepEqual(plain, paper.Minutes(m))
@@ -95,7 +95,7 @@ func TestTakeMinutesNow_MastheadCanChange(t *testing.T) {
 
 func TestTakeMinutesNow_LanguageCanChange(t *testing.T) {
 	s := takeMinutesNow(t, lang.Vietnamese)
-	s.Find(text.InfoName[lang.Vietnamese])
+	s.Find(text.InfoName.Label[lang.Vietnamese])
 	s.Press("tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
 	printed := printedPage(s)
 	s.Assert(strings.Contains(printed, "Minutes of the Meeting") && !strings.Contains(printed, "họp"), "%s", printed)

@@ -48,7 +48,7 @@ func TestSpelling_UnderlinesFinishedWordsAndChangesNothing(t *testing.T) {
 	wantUnderlined(s, "")
 	s.Press(" vụ cuả 5 kg.")
 	wantUnderlined(s, "ngiệp cuả")
-	s.WantForSelection(text.Capitalise(text.SpellingName[lang.Vietnamese]))
+	s.WantForSelection(text.Capitalise(text.SpellingName.Label[lang.Vietnamese]))
 	s.Press("enter", "// ghi chuj riêng", "enter")
 	wantUnderlined(s, "ngiệp cuả")
 	s.Press("esc")

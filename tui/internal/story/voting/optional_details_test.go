@@ -22,7 +22,7 @@ func TestDetails_OrganisationMayBeEmpty(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		s.Info.Letterhead = meeting.Letterhead{}
 	}))
-	s.Find(text.InfoName[0])
+	s.Find(text.InfoName.Label[0])
 	s.Fill(story.Keep, "")
 	d := paper.Minutes(s.M())
 	hasOnlyTimeAndPlace := len(d.Subject) == 2 && d.Subject[1] == "Place: Hội trường"
@@ -33,7 +33,7 @@ func TestDetails_QuorumMayBeEmpty(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AsWriteUp(story.Committee(1)))
 	s.Assert(s.M().Quorum().IsKnownNotMet(), "one member is a quorum")
-	s.Find(text.InfoName[0])
+	s.Find(text.InfoName.Label[0])
 	storytest.FocusField(s, text.NewQuorum[0])
 	s.Press("ctrl+u", "ctrl+s", "f5", "That we adjourn", "ctrl+s")
 	s.WantMinutes("That we adjourn")
@@ -157,7 +157,7 @@ func TestWriteUp_ResultNeedsNoAttendance(t *testing.T) {
 func TestGroups_AcceptWordsUntilSigning(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(withoutMembers(), meeting.Closed{Draft: true}))
-	s.Find(text.GroupsName[0])
+	s.Find(text.GroupsName.Label[0])
 	s.Press("Present: all pupils of class 6H", "enter", "Absent: none", "ctrl+s")
 	s.WantMinutes("Present: all pupils of class 6H.")
 	s.WantMinutes("Absent: none.")

@@ -31,7 +31,7 @@ func wantOnlyVoid(s *story.Story, id meeting.ID) {
 }
 
 // voidAs is the name of the command that voids a motion's result.
-var voidAs = text.AdaptToVotingMethod(meeting.Consensus, text.RoundVoid)
+var voidAs = text.RoundVoid.ForMethod(meeting.Consensus)
 
 func TestVoid_ActsOnSelectedDecision(t *testing.T) {
 	s := openWithTwoMotions(t).Press("home").Choose(voidAs)
@@ -42,7 +42,7 @@ func TestVoid_ActsOnSelectedDecision(t *testing.T) {
 
 func TestVoid_TakesNoVoteForDecisionWithoutOne(t *testing.T) {
 	s := openWithTwoMotions(t).Press("end")
-	s.WantNoEvents(func() { s.Press("f2", voidAs[lang.English], "enter") })
+	s.WantNoEvents(func() { s.Press("f2", voidAs.Label[lang.English], "enter") })
 	s.WantNot(text.Reason[lang.English])
 }
 

@@ -55,7 +55,7 @@ func TestStated_MotionLostUnanimously(t *testing.T) {
 		"Hội nghị nhất trí không thông qua: A new kettle.": story.Begun(5, 5),
 	} {
 		liveAndWrittenUp(t, bodies, func(s *story.Story) {
-			s.Find(text.MotionOpen[lang.Vietnamese])
+			s.Find(text.MotionOpen.Label[lang.Vietnamese])
 			s.Press("A new kettle")
 			storytest.Choose(s, text.StatedWord[lang.Vietnamese], "không thông qua")
 			storytest.Choose(s, text.StatedAssent[lang.Vietnamese], "nhất trí")
@@ -69,7 +69,7 @@ func TestStated_MotionLostUnanimously(t *testing.T) {
 func TestStated_MotionCarriedAsAmended(t *testing.T) {
 	t.Parallel()
 	liveAndWrittenUp(t, story.Committee(5), func(s *story.Story) {
-		s.Find(text.MotionOpen[lang.Vietnamese])
+		s.Find(text.MotionOpen.Label[lang.Vietnamese])
 		s.Press("That we buy a kettle")
 		storytest.Choose(s, text.StatedWord[lang.Vietnamese], "thông qua")
 		storytest.Choose(s, text.AmendedLabel[lang.Vietnamese], "có sửa đổi")
@@ -122,7 +122,7 @@ func TestStated_EndsOpenRankedBallot(t *testing.T) {
 	opened := append(rankedElection(), meeting.RoundOpened{ID: "r1", Title: "chair"},
 		meeting.PapersIssued{Round: "r1", Issued: 5})
 	s := story.Open(t, opened).Show(ui.VoteScreen).Press("enter")
-	s.Find(text.StateWinners[lang.Vietnamese])
+	s.Find(text.StateWinners.Label[lang.Vietnamese])
 	s.Press("down", "space", "enter", "pgdown", "enter").Declare()
 	s.WantMinutes("Ballot papers issued: 5.", "Birch was elected", "by a ranked ballot.")
 	storytest.WantNotInMinutes(s, "Re-open")

@@ -128,7 +128,7 @@ func submitMotions(t *testing.T, l lang.Lang, bodies []meeting.Body, mover strin
 			meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
 	for i, motion := range motions {
 		if i == 0 && l == lang.English {
-			s.Find(text.MotionSubmit[lang.English])
+			s.Find(text.MotionSubmit.Label[lang.English])
 			s.Press("enter")
 		} else {
 			s.Press("ctrl+o")

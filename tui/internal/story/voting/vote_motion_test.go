@@ -66,7 +66,7 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	for way := range 2 {
 		s.Press("f5", "Đổi tên Cụm", "ctrl+s")
-		s.WantForSelection(text.Capitalise(text.MotionLeave[lang.Vietnamese]))
+		s.WantForSelection(text.Capitalise(text.MotionLeave.Label[lang.Vietnamese]))
 		s.WantNoEvents(func() { s.Press("delete", "ctrl+s") })
 		s.Press("right")
 		if way == 1 {

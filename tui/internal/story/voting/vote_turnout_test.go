@@ -87,7 +87,7 @@ func TestTurnout_ConsensusFixedOnceAgreed(t *testing.T) {
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: 5 biểu quyết")
 	s.Show(ui.VoteScreen).Press("enter") // the room agrees
-	s.WantText(text.AskYes)
+	s.WantText(text.AskYes.Label)
 	s.WantText(text.MotionCarried)
 	s.Want("5 biểu quyết")
 	toggleAttendance(s, 1)

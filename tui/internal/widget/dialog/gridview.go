@@ -143,13 +143,13 @@ func (g *Grid) footerLines(f widget.Frame) []string {
 
 // Keys implements [Dialog].
 func (g *Grid) Keys() (next Key, all []Key) {
-	next = Key{"ctrl+s", text.KeySave}
+	next = Key{Name: "ctrl+s", Description: text.KeySave}
 	return next, []Key{
-		{"enter", text.Down},
+		{Name: "enter", Description: text.Down.Label},
 		CancelKey,
 		next,
-		{"tab", text.KeyRight},
-		{"ctrl+v", text.KeyPaste},
-		{"delete", text.KeyEmpty},
+		{Name: "tab", Description: text.KeyRight},
+		{Name: "ctrl+v", Description: text.KeyPaste},
+		{Name: "delete", Description: text.KeyEmpty},
 	}
 }

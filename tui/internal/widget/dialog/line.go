@@ -41,7 +41,10 @@ func LineOf(d Dialog, isPrompted bool) (_ Line, ok bool) {
 	case *Confirm:
 		return d.line()
 	case *Checks:
-		return Line{Signs: []Key{{"+", text.KeyTick}, {"-", text.KeyTick}}}, true
+		return Line{Signs: []Key{
+			{Name: "+", Description: text.KeyTick.Label},
+			{Name: "-", Description: text.KeyTick.Label},
+		}}, true
 	case *Reader:
 		return Line{}, d.message != "" && !d.stops
 	case *Pick:
@@ -72,7 +75,7 @@ func (p *Pick) line() (_ Line, ok bool) {
 		return hasChosenRow || slices.ContainsFunc(p.shown, isTyped)
 	}
 	if p.reopened { // the key that opened the picker is easily pressed again
-		l.Signs = append(slices.Clip(l.Signs), Key{"+", text.AddByName})
+		l.Signs = append(slices.Clip(l.Signs), Key{Name: "+", Description: text.AddByName.Label})
 	}
 	takesProse := p.freeText != nil && !p.listsMembers
 	return l, !p.IsMenu() && !p.isSearch && !takesProse
@@ -86,7 +89,8 @@ func (fm *Form) line(isPrompted bool) (l Line, ok bool) {
 	}
 	fd, in, matcher := fm.fields[fm.focus], fm.inputs[fm.focus], fm.matchers[fm.focus]
 	if in == nil {
-		l.Signs = append(l.Signs, Key{"+", text.KeyNextOption}, Key{"-", text.KeyPreviousOption})
+		l.Signs = append(l.Signs, Key{Name: "+", Description: text.KeyNextOption},
+			Key{Name: "-", Description: text.KeyPreviousOption})
 		return l, true
 	}
 	l.HasField, l.Accepts, l.TakesWords = true, fd.Accepts, fd.Accepts != nil

@@ -11,7 +11,7 @@ import (
 )
 
 // offersKey lists the [Field.Offers] of the focused field.
-var offersKey = Key{"f6", text.KeyOffers}
+var offersKey = Key{Name: "f6", Description: text.KeyOffers, InFooter: true}
 
 // An Offer is a line of the secretary's own from which a field can take its value.
 type Offer struct {

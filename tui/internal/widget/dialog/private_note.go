@@ -49,7 +49,7 @@ func (n *PrivateNote) View(f widget.Frame) (string, *tea.Cursor) {
 
 // Keys implements [Dialog].
 func (*PrivateNote) Keys() (next Key, all []Key) {
-	next = Key{"enter", text.PrivateNoteEnd}
+	next = Key{Name: "enter", Description: text.PrivateNoteEnd}
 	return next, []Key{next}
 }
 

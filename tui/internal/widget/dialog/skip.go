@@ -46,7 +46,7 @@ func (s *Stack) KeysOf(d Dialog) (highlighted Key, all []Key) {
 		return highlighted, all
 	}
 
-	skip := Key{SkipKey, s.step.label}
+	skip := Key{Name: SkipKey, Description: s.step.label}
 	switch d := d.(type) {
 	case *Pick:
 		if d.HasNoSelection() {

@@ -34,12 +34,13 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 		(o.Scope.Row != "" && strings.Contains(ownWords, " "+query+" "))
 	isSought := strings.HasPrefix(ownWords, " "+query) || strings.Contains(" "+name.Search(o.Keywords), " "+query)
 	hasEveryWord := group <= secondaryMatch
+	mayMeanOther := !hasEveryWord || (!o.Scope.IsInView && o.Scope.RemovesRow && slices.ContainsFunc(words, isForeign))
 	switch {
 	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
 		return noMatch
 	case o.Scope.Row != "" && !slices.ContainsFunc(words, isOwn):
 		return quotationMatch
-	case o.Scope.RemovesRow && o.Scope.Row != "" && !hasEveryWord: // she may have named something else
+	case o.Scope.RemovesRow && o.Scope.Row != "" && mayMeanOther:
 		return quotationMatch
 	case o.Scope.RemovesRow && !slices.ContainsFunc(words, isRemovalWord):
 		return max(group, sweepingMatch)

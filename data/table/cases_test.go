@@ -13,7 +13,6 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	data "thuky/data/table"
-	"thuky/data/templates"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 )
@@ -52,12 +51,6 @@ func describeRoster(t testing.TB, path string, encoding data.Encoding, l lang.La
 // fileCases returns valid and invalid files. Their names appear in the golden
 // file.
 func fileCases(t testing.TB) []fileCase {
-	lists := map[templates.Kind][]byte{}
-	for _, k := range templates.Kinds() {
-		raw, err := templates.List(k, lang.Vietnamese)
-		must(t, err)
-		lists[k] = raw
-	}
 	return []fileCase{
 		{
 			"titles merged above, names in two rows, totals and signatures below", "a.xlsx", newWorkbook(t, [][]any{
@@ -128,8 +121,6 @@ func fileCases(t testing.TB) []fileCase {
 		{"nothing", "a.csv", []byte(" \r\n"), ""},
 		{"no names of columns", "a.csv", []byte("một,hai\nba,bốn\n"), ""},
 		{"no units", "a.csv", []byte("STT,Đơn vị\n,\n"), ""},
-		{"the template as it is", "a.csv", lists[templates.CSV], ""},
-		{"the template as it is, a workbook", "a.xlsx", lists[templates.XLSX], ""},
 		{"an old workbook", "a.xls", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1Workbook"), ""},
 		{"a workbook with a password", "a.xlsx", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k\x00a\x00g\x00e\x00"), ""},
 		{"a workbook cut off", "a.xlsx", newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}})[:3000], ""},

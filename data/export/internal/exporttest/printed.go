@@ -13,9 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"thuky/data/export"
 	"thuky/data/export/internal/layout"
+	"thuky/data/export/internal/word"
 	"thuky/data/fixture"
+	"thuky/data/internal/origin"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 )
@@ -52,7 +53,7 @@ func SaveWithLibreOffice(t *testing.T, documents []paper.Document, format string
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := export.DOCX(f, d); err != nil {
+		if err := word.Write(f, d, origin.Origin{}); err != nil {
 			t.Fatal(err)
 		}
 		if err := f.Close(); err != nil {

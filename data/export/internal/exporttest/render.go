@@ -23,8 +23,13 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"thuky/data/export"
+	"thuky/data/export/internal/htmldoc"
 	"thuky/data/export/internal/layout"
+	"thuky/data/export/internal/pdf"
+	"thuky/data/export/internal/sheet"
+	"thuky/data/export/internal/typeface"
+	"thuky/data/export/internal/word"
+	"thuky/data/internal/origin"
 	"thuky/meeting/paper"
 	_ "thuky/meeting/seeded" // makes garbage collection less frequent
 )
@@ -73,7 +78,7 @@ func cacheRendering[T any](render func(paper.Document) (T, error)) func(testing.
 // order.
 var DOCXParts = cacheRendering(func(d paper.Document) ([]ArchivePart, error) {
 	var b bytes.Buffer
-	if err := export.DOCX(&b, d); err != nil {
+	if err := word.Write(&b, d, origin.Origin{}); err != nil {
 		return nil, err
 	}
 	return Unzip(b.Bytes())
@@ -114,7 +119,7 @@ func DOCXPartData(t testing.TB, d paper.Document, name string) []byte {
 // RenderPDF returns the PDF of a document.
 var RenderPDF = cacheRendering(func(d paper.Document) ([]byte, error) {
 	var b bytes.Buffer
-	err := export.PDF(&b, d)
+	err := pdf.Write(&b, d, typeface.NewFontSet())
 	return b.Bytes(), err
 })
 
@@ -285,7 +290,7 @@ func DecreeSize(id string) float64 { return float64(DecreePage.Typography.Style(
 func RenderHTML(t testing.TB, d paper.Document) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := export.HTML(&b, d); err != nil {
+	if err := htmldoc.Write(&b, d); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()
@@ -295,7 +300,7 @@ func RenderHTML(t testing.TB, d paper.Document) string {
 func OpenAsWorkbook(t *testing.T, d paper.Document) *excelize.File {
 	t.Helper()
 	var b bytes.Buffer
-	if err := export.XLSX(&b, d); err != nil {
+	if err := sheet.WriteXLSX(&b, d); err != nil {
 		t.Fatal(err)
 	}
 	f, err := excelize.OpenReader(&b)

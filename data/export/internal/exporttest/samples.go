@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"thuky/data/demo"
-	"thuky/data/export"
+	"thuky/data/export/internal/layout"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -288,7 +288,7 @@ func LongDocument() paper.Document {
 	table := d.Body[5]
 	d.Body = nil
 	// Shuffle the words so that they do not compress unrealistically well.
-	words := strings.Fields(export.Text(SampleMinutes()))
+	words := strings.Fields(layout.Text(SampleMinutes()))
 	random := rand.New(rand.NewPCG(1, 2))
 	prose := func(n int) string {
 		text := make([]string, n)

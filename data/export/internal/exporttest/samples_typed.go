@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/data/export"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/pdf"
 	"thuky/meeting/lang"
@@ -188,13 +187,13 @@ func CheckAllWordsPrinted(t *testing.T, d paper.Document, file string) {
 	t.Helper()
 	printed := PDFToText(t, "-raw", file) // which omits text beyond the page
 	words := strings.Fields(printed)
-	for word := range strings.FieldsSeq(export.Text(d)) {
+	for word := range strings.FieldsSeq(layout.Text(d)) {
 		if strings.HasSuffix(word, "x") && !slices.Contains(words, word) {
 			t.Errorf("%s: %q is missing or broken", d.File, word)
 			return
 		}
 	}
-	if strings.Count(printed, "W") != strings.Count(export.Text(d), "W") {
+	if strings.Count(printed, "W") != strings.Count(layout.Text(d), "W") {
 		t.Errorf("%s: the long word is cut off", d.File)
 	}
 }

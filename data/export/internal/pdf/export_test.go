@@ -1,5 +1,0 @@
-package pdf
-
-var FitToOnePage = fitToOnePage
-
-var FpdfFontName = fpdfFontName

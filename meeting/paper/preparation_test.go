@@ -154,7 +154,7 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
 			"- Các đơn vị: Tiết kiệm 10% (thời hạn: ngày 05 tháng 11 năm 2025).", "Đại diện 01 trên 05")
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.FollowUps(h.M)),
-		"3 | Giữ kỷ luật |  |  |  | Chưa hoàn thành")
+		"3 | Giữ kỷ luật |  |  |  | Đang theo dõi")
 }
 
 // TestMinutes_EarlierActionsAndPledgeWithoutItems checks that earlier actions

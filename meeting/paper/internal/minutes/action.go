@@ -93,16 +93,13 @@ func (w *writer) formatDeadline(due string) string {
 	return w.FormatISODate(due, prose.AsClause(name.Normalize(due)))
 }
 
-// actionStatus returns the state of d. An earlier meeting's action may be finished although
-// nobody has ticked it.
+// actionStatus returns the state of d. An action may be finished although nobody
+// has ticked it.
 func actionStatus(d *meeting.Directive) lang.Text {
-	switch {
-	case d.Done:
+	if d.Done {
 		return lang.Text{"đã thực hiện", "done"}
-	case d.Origin != "":
-		return lang.Text{"đang theo dõi", "open"}
 	}
-	return lang.Text{"chưa hoàn thành", "open"}
+	return lang.Text{"đang theo dõi", "open"}
 }
 
 // writePledgeCommitments lists the commitments that members make in this

@@ -171,6 +171,10 @@ var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 		"Giờ này sớm hơn giờ của mục trên. Sang ngày hôm sau?", "This time is earlier than the one above. Next day?",
 	},
 	agendatext.MayHeadDay: {"Sang ngày mới từ dòng này?", "Does a new day start here?"},
+	agendatext.NamesLastGuest: {
+		"Mục này có tên khách mời lần trước. Muốn sửa, hãy nhấn Ctrl+E.",
+		"This item names last time's guest. To change it, press Ctrl+E.",
+	},
 	agendatext.IsOffered: {
 		"Có nhiệm vụ từ lần trước. Muốn thêm mục này, hãy nhấn Space.",
 		"There are actions from last time. To add this item, press Space.",

@@ -49,6 +49,7 @@ const (
 	MayStartDay          // its time is earlier than the one above
 	MayHeadDay           // it starts with a day, but has other words, and the times run on
 	IsOffered            // it is not from the text; see [Draft.Offer]
+	NamesLastGuest       // its title has one of Draft.LastGuests
 )
 
 // A Line is one line or table row of the text, with its current reading.
@@ -65,6 +66,8 @@ type Line struct {
 // A Draft is the text of an agenda with a role for each line. The zero value is
 // an empty draft.
 type Draft struct {
+	LastGuests []string // the names of the last meeting's guests, who may not come again
+
 	// LeadsAreText makes a cell the item's text if no heading calls it the lead.
 	LeadsAreText bool
 	// Locale and Now decide how the date in the heading of a day is read.
@@ -157,6 +160,9 @@ func (d *Draft) roles() []Line {
 			line.Level = max(1, min(len(open), meeting.MaxItemLevel)-r.outdent)
 		case line.Role == LeftOut && r.isDecided && r.natural == AsItem:
 			isItemOmitted = true
+		}
+		if line.Role == AsItem && d.namesLastGuest(r.title) {
+			line.Doubt = NamesLastGuest
 		}
 		if line.Doubt == GuessedLead && d.LeadsAreText {
 			line.Doubt = NoDoubt

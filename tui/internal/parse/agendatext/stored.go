@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 )
 
 // Insert adds lines for items that a meeting already has, so nothing about them is guessed. They
@@ -28,6 +29,13 @@ func (d *Draft) Offer(at int, it *meeting.Item) {
 	r := storedRow(it)
 	r.role, r.isDecided, r.doubt = LeftOut, false, IsOffered
 	d.insertRows(at, []*row{r})
+}
+
+// namesLastGuest reports whether title contains one of d.LastGuests as whole words.
+func (d *Draft) namesLastGuest(title string) bool {
+	return slices.ContainsFunc(d.LastGuests, func(guest string) bool {
+		return guest != "" && strings.Contains(" "+name.Search(title)+" ", " "+name.Search(guest)+" ")
+	})
 }
 
 // insertRows adds rows before the one with the index at, and before any line that gives its time.

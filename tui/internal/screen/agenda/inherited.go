@@ -25,6 +25,9 @@ func (h *Inherited) PreviewOpener(accept AcceptFunc) ui.ReadTextFile {
 		p := &preview{meeting: h.Meeting, accept: accept, isNew: true, dropped: dropped}
 		p.agenda.Inherited, p.agenda.IsRepeated = h, content == ""
 		if content == "" {
+			for _, g := range h.Proposals.Guests {
+				p.draft.LastGuests = append(p.draft.LastGuests, g.Person.Name)
+			}
 			p.draft.Insert(0, h.Meeting.Items)
 			h.offerReview(&p.draft)
 			p.refresh()

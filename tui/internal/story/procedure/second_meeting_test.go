@@ -253,3 +253,13 @@ func TestSecondBoard_KeepsACarriedItemConfidentialUnderItsOwnName(t *testing.T) 
 		k.Assert(isConfidential, "after %q, the item is public", keys)
 	}
 }
+
+func TestSecondBoard_DoubtsATitleThatNamesLastTimesGuest(t *testing.T) {
+	k := newKiteClub(t, "board", "Flyers' meeting", "1. Welcome\n2. Questions for Otto Vale\n3. Fair", "f4")
+	k.hold()
+	k.Press("f4", "f4").Want("names last time's guest")
+	k.Press("ctrl+e", "up", "ctrl+u", "Questions", "f4").WantNot("names last time's guest")
+
+	k.Press("f4", "15 Jan 2021", "f4")
+	k.wantItems("Welcome", "Questions", "Fair")
+}

@@ -14,7 +14,5 @@ func (e *Editor) Append(c *ui.Context, r ui.AppendToMinutes) request.Request {
 	e.buffer.StartParagraph()
 	e.buffer.InsertPastedText(r.Text + "\n")
 	e.finishLines(true)
-
-	noteEvent := func(c *ui.Context) request.Request { e.formSeq = c.Meeting.Head().Seq; return r.Then }
-	return e.Save(c, ui.WithContext(noteEvent))
+	return e.saveAnswer(c, r.Then)
 }

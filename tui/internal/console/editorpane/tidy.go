@@ -37,7 +37,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, showEditor request.Reques
 		e.loadBuffer(c)
 		e.buffer.ApplyTidying(proposals)
 		e.tidied = e.buffer.Revision()
-		return e.Save(c, ui.Notify{Text: c.T(done)})
+		return e.saveAnswer(c, ui.Notify{Text: c.T(done)})
 	})
 	title := text.Capitalise(c.T(name)) + "?"
 	confirm := dialog.NewConfirm(title, lines, c.T(text.TidyAccept), request.Batch{showEditor, apply})

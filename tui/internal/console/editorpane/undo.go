@@ -181,3 +181,12 @@ func (e *Editor) undoOrRedoTyping(c *ui.Context, undoOrRedo func()) request.Requ
 	e.restored, e.restoredAt = e.buffer.Revision(), c.Meeting.Head().Seq
 	return refusal
 }
+
+// saveAnswer is like [Editor.Save] for an edit that answers a dialog. Undoing that edit is saved at once,
+// so that F4 offers its step again.
+func (e *Editor) saveAnswer(c *ui.Context, then request.Request) request.Request {
+	return e.Save(c, ui.WithContext(func(c *ui.Context) request.Request {
+		e.formSeq = c.Meeting.Head().Seq
+		return then
+	}))
+}

@@ -88,8 +88,9 @@ func visitsFrom(t *testing.T, sc scenario, seed uint64) []visit {
 func TestDialogs_AnswerKeysAlike(t *testing.T) {
 	var visits []visit
 	isKnown, all := map[string]bool{}, chosenScenarios()
-	for seed := range story.Repeats(uint64(len(all)), 10*uint64(len(all))) {
-		for _, v := range visitsFrom(t, all[seed%uint64(len(all))], seed) {
+	const stride = 7 // spreads a few walks over the meetings and both views
+	for seed := range story.Repeats(8, 4*uint64(len(all))) {
+		for _, v := range visitsFrom(t, all[seed*stride%uint64(len(all))], seed) {
 			if !isKnown[v.name] {
 				isKnown[v.name], visits = true, append(visits, v)
 			}

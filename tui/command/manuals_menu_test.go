@@ -111,7 +111,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 			"enter"),
 		open(storytest.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "enter", "enter", "9",
 			story.Sign("-")),
-		open(story.Begun(5, 5), "f5", "Abc", "f5", "=", "enter", story.Show(ui.VoteScreen), "end"),
+		open(story.Begun(5, 5), "f5", "Abc", "f5", "=", "f4", "f4", story.Show(ui.VoteScreen), "end"),
 		open(append(storytest.AtReport(), storytest.SecondItemHidden)),
 		ofType("co-dong", "Ann Reed | 10"),
 		ofType("xep-loai", "Ann Reed").Show(ui.NominationsScreen).Press("ctrl+a"),

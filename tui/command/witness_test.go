@@ -306,7 +306,7 @@ func (w *witness) holdElection() {
 		}
 		w.papers = append(w.papers, marked)
 	}
-	w.performStep("Công bố kết quả: Cờ thi đua Ngành", "enter", "enter")
+	w.performStep("Công bố kết quả: Cờ thi đua Ngành", "enter")
 	w.Press("enter")
 	won, tied := w.expectedResult()
 	if len(tied) == 0 {
@@ -314,7 +314,8 @@ func (w *witness) holdElection() {
 		return
 	}
 	w.Press("enter")
-	for !strings.Contains(w.LineWith("▸"), "ốc thăm") {
+	for presses := 0; !strings.Contains(w.LineWith("▸"), "ốc thăm"); presses++ {
+		w.Assert(presses < 10, "no lot is offered")
 		w.Press("down")
 	}
 	w.Press("enter")

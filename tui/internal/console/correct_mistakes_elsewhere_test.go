@@ -27,7 +27,7 @@ func TestMistakes_EveryAnswerOpensAndCanBeCancelled(t *testing.T) {
 				s.ChooseRow(answer)
 				s.WantNot("internal error", "First save the correction")
 				if strings.Contains(s.Press("esc", "esc").Screen(), "Discard the correction?") {
-					s.Press("enter")
+					s.Press("ctrl+y")
 				}
 				s.WantNot("Not saved yet")
 			})

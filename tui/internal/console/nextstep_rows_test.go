@@ -191,6 +191,7 @@ func TestRows_ApprovalStaysDoneAfterRewording(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtItemOfType(meeting.LastTime, "Biên bản lần trước")).Press("f4", "f4", "enter")
 	label := s.App.Controls().NextStep()
-	s.Press("ctrl+z", "Không ai có ý kiến về biên bản.", "esc")
+	s.Press("up", "ctrl+a", "Không ai có ý kiến về biên bản.", "esc")
+	s.Assert(s.ItemText(1) == "Không ai có ý kiến về biên bản.", "the text is %q", s.ItemText(1))
 	s.Assert(s.App.Controls().NextStep() == label, "F4 is no longer %q", label)
 }

@@ -99,6 +99,7 @@ var formKeys = []ui.Action{
 	{Keys: []string{"right"}, Command: text.FieldOffered},
 	{Keys: []string{"enter"}, Command: text.FormEnter},
 	{Keys: []string{"ctrl+s", "f4"}, Command: text.FormSave},
+	{Keys: []string{dialog.SkipKey}, Command: text.FormSkip},
 	{Keys: []string{"esc"}, Command: text.FormEsc},
 }
 
@@ -106,5 +107,6 @@ var pickKeys = []ui.Action{
 	{Keys: []string{"a…z"}, Command: text.PickFind},
 	{Keys: []string{"up", "down"}, Command: text.PickMove},
 	{Keys: []string{"enter"}, Command: text.PickChoose},
+	{Keys: []string{dialog.SkipKey}, Command: text.FormSkip},
 	{Keys: []string{"esc"}, Command: text.FormEsc},
 }

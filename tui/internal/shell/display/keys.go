@@ -68,7 +68,7 @@ func (d *Display) HandleStripKey(key string, now time.Time) (used bool) {
 
 	strip.FollowsStep = slices.Contains(nextstep.Keys, key) || (d.Dialogs.Top() != nil && key != "esc")
 	strip.Wake(now)
-	if slices.Contains(nextstep.Keys, key) || projector.PageStep(key) != 0 { // these only move the meeting on
+	if movesMeetingOn(key, d.Dialogs.Top()) {
 		strip.Rest()
 	}
 
@@ -99,4 +99,13 @@ func (d *Display) TurnTextPage(key string) bool {
 	}
 	d.Screens.TextPage++
 	return true
+}
+
+// movesMeetingOn reports whether key takes a step, answers the dialog top or turns a page. The secretary
+// then has nothing to read in the strip, as she may have after a command of the menu.
+func movesMeetingOn(key string, top dialog.Dialog) bool {
+	if picker, ok := top.(*dialog.Pick); ok && picker.IsMenu() {
+		return false
+	}
+	return slices.Contains(nextstep.Keys, key) || projector.PageStep(key) != 0 || (top != nil && key == "enter")
 }

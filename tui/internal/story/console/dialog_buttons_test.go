@@ -153,3 +153,22 @@ func TestSourceOfAward_RefusedF4StaysSave(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4", "f4").Want("[ F4 Ghi ]  [ F3 Bỏ qua ]") })
 	s.Press("down").Want("● đề cử riêng", "Nếu lấy từ một danh hiệu khác")
 }
+
+func TestButtons_WorkOnTellersDevice(t *testing.T) {
+	desk := story.Open(t, story.Counting(5, 5, 3))
+	s := storytest.StartStation(t, desk.Backend, desk.Clock, meeting.CountSeat)
+	s.WantNoEvents(func() { s.Press("ctrl+x", "rách", "f3").Want("[ F4 Ghi ]  [ Esc Quay lại ]") })
+	s.Assert(len(s.Press("f4").M().Rounds[0].Papers) == 1, "F4 has not recorded the ballot paper")
+}
+
+func TestButtons_WorkInCorrection(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "That it be sold", "f5", "4 1", "f4", "f4")
+	s.Press("ctrl+k", "f4", "3 2", "f4").Want("What will change", "[ F4 ", "[ Esc ")
+	s.WantNoEvents(func() { s.Press("esc", "esc", "f4", "enter").Want("[ Ctrl+Y Discard the correction ]") })
+}
+
+func TestButtons_ClickGivesCastingVote(t *testing.T) {
+	s := boardAt(t, "That the roof be mended", "Open the debate").Press("1 1 1", "f4")
+	storytest.ClickText(s, "[ + ")
+	s.Assert(storytest.LastMeeting(s).Rounds[0].Cast != nil, "the chair has not voted")
+}

@@ -209,8 +209,8 @@ func TestJointVote_MinutedInVietnamese(t *testing.T) {
 	s.Press("enter")
 	// Typing in the list of submitted motions starts another one.
 	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8")
-	s.WantRow("Không đưa ra biểu quyết", "Bán xe")
-	s.WantRow("Không đưa ra biểu quyết", "Mua máy")
+	s.WantWrapped("· Bán xe")
+	s.WantWrapped("· Mua máy")
 	s.Press("enter")
 	s.WantMinutes("Không đưa ra biểu quyết nội dung “Mua máy”.",
 		"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:",

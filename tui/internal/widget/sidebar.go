@@ -32,11 +32,56 @@ type SidebarRow struct {
 	Text       Span
 	Shaded     bool
 	IsBusiness bool
+	Folding    Folding
+}
+
+// A Folding says when the sidebar hides a row. The item that has the cursor keeps all its rows.
+type Folding int
+
+// The foldings, from the least eager.
+const (
+	NeverFolds Folding = iota
+	FoldsIfShort
+	AlwaysFolds
+)
+
+// folded returns s without the rows that fold in a list of the given size. Space is short if the
+// list would scroll, or if folding lets it show every title in full.
+func (s Sidebar) folded(width, height int) Sidebar {
+	most, fewest := s.without(AlwaysFolds), s.without(FoldsIfShort)
+	showsTitles := func(s Sidebar) bool {
+		_, areWhole := fitTitles(s.Rows, width, height)
+		return areWhole
+	}
+	if len(most.Rows) > height || (len(fewest.Rows) < len(most.Rows) && !showsTitles(most) && showsTitles(fewest)) {
+		return fewest
+	}
+	return most
+}
+
+// without returns s without the rows that fold at least as eagerly as folding.
+func (s Sidebar) without(folding Folding) Sidebar {
+	rest, indices := s, make([]int, 0, len(s.Rows))
+	rest.Rows = make([]SidebarRow, 0, len(s.Rows))
+	for i, r := range s.Rows {
+		if i == s.Anchor {
+			rest.Anchor = len(indices)
+		}
+		if r.Folding < folding || (s.HasCursor && s.Anchor >= 0 && r.Item == s.Rows[s.Anchor].Item) {
+			rest.Rows, indices = append(rest.Rows, r), append(indices, i)
+		}
+	}
+
+	if s.Target != nil {
+		rest.Target = func(i int) string { return s.Target(indices[i]) }
+	}
+	return rest
 }
 
 // Draw returns the lines of the pane, which fill f.
 func (s Sidebar) Draw(f Frame) []string {
 	inside, foot := Inside(f), Indent(s.Totals, 1)
+	s = s.folded(inside.W, inside.H-len(foot)-1)
 	if s.Lists != nil {
 		if lists := s.Lists(inside, inside.H-len(s.Rows)-1); lists != nil {
 			foot = lists
@@ -49,7 +94,8 @@ func (s Sidebar) Draw(f Frame) []string {
 	from := max(0, min(s.Anchor-height/2, len(s.Rows)-height))
 	visible := s.Rows[from:min(len(s.Rows), from+height)]
 	lines := make([]string, 0, f.H)
-	for i, title := range fitTitles(visible, inside.W, height) {
+	titles, _ := fitTitles(visible, inside.W, height)
+	for i, title := range titles {
 		lines = append(lines, s.drawRow(f, from+i, title)...)
 	}
 	if len(s.Rows) == 0 {
@@ -64,8 +110,8 @@ func (s Sidebar) Draw(f Frame) []string {
 
 // fitTitles returns the lines of the text of each row. The titles of items wrap only if all
 // of them then fit in the given height. A few lines stay free for business, so that the
-// titles keep their shape as the meeting moves on.
-func fitTitles(rows []SidebarRow, width, height int) [][]string {
+// titles keep their shape as the meeting moves on. areWhole is false if an item's title is cut.
+func fitTitles(rows []SidebarRow, width, height int) (titles [][]string, areWhole bool) {
 	titles, reserved := make([][]string, len(rows)), 3
 	for _, r := range rows {
 		if r.IsBusiness && reserved > 0 {
@@ -79,12 +125,15 @@ func fitTitles(rows []SidebarRow, width, height int) [][]string {
 			spare -= len(titles[i]) - 1
 		}
 	}
+
+	areWhole = true
 	for i, r := range rows {
 		if spare < 0 || titles[i] == nil {
 			titles[i] = []string{Truncate(r.Text.Text, max(1, width-Width(r.Label)))}
+			areWhole = areWhole && (r.IsBusiness || titles[i][0] == r.Text.Text)
 		}
 	}
-	return titles
+	return titles, areWhole
 }
 
 // drawRow draws the row at index, given the lines of its text, for a pane that fills f.

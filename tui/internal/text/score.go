@@ -115,7 +115,7 @@ var (
 	ByScore            = lang.Text{"chủ trì căn cứ kết quả chấm điểm", "the Chair, by the scores"}
 	StruckOut          = lang.Text{"bị loại khi đăng ký: %s", "ruled out: %s"}
 	NominateRegistered = &Command{Label: lang.Text{"đề cử theo đăng ký", "nominate the entrants"}}
-	NominatedSoFar     = lang.Text{"đã có %d, vừa ghi %s", "%d so far, latest: %s"}
+	NominatedSoFar     = lang.Text{"đã có %d", "%d so far"}
 	NominatedMany      = lang.Text{"Đã đề cử %d.", "%d nominated."}
 	ScoreRank          = lang.Text{"%s điểm, hạng %2d", "%s, rank %2d"}
 	ScoreReason        = lang.Text{"Điểm: %s.", "Scores: %s."}

@@ -52,7 +52,7 @@ func Describe(l lang.Lang, s State) Picture {
 			p.allWinners = DeclaredWinners(r)
 		}
 	}
-	p.Colours = s.Theme
+	p.Colours, p.personalNames = s.Theme, n.personalNamesIn(p)
 	p.Footer.Time = n.FormatTime(s.Now)
 	if !p.IsBackdrop {
 		p.Footer.Meeting = cmp.Or(strings.Join(nonBlank(n.superior(), s.M.Info.Organisation()), " · "), s.M.Info.Title)

@@ -38,7 +38,7 @@ func AdoptsAgenda(m *meeting.Meeting, it *meeting.Item) bool {
 func itemTitle(it *meeting.Item) string { return strings.TrimRight(it.Name, ":; ") }
 
 // presenterLines returns the name and the office of the person who presents an item. Words that
-// may not name a person stay as the secretary wrote them.
+// may not name a person stay as the secretary wrote them. It leaves out what the item's title says.
 func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 	lead := n.M.LeadOf(it)
 	person, isKnown := n.M.ExpectedPresenter(it)
@@ -48,10 +48,18 @@ func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 	case isKnown && person.Name != "":
 		person = n.inFull(person)
 	default:
-		first, rest, _ := strings.Cut(lead, ", ")
-		return []string{text.Capitalise(first), text.Capitalise(rest)}
+		person = meeting.Person{}
+		person.Name, person.Office, _ = strings.Cut(lead, ", ")
 	}
-	return []string{text.Capitalise(person.Called()), text.Capitalise(person.Office)}
+
+	var lines []string
+	if person.Name != "" && !mentions(it.Name, person.Name) {
+		lines = append(lines, text.Capitalise(person.Called()))
+	}
+	if !mentions(it.Name, person.Office) {
+		lines = append(lines, text.Capitalise(person.Office))
+	}
+	return lines
 }
 
 // agendaPicture returns the slide with the whole agenda.

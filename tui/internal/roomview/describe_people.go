@@ -42,6 +42,9 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 		if !strings.EqualFold(sp.Topic, p.Banner) {
 			p.Details = append(p.Details, text.Capitalise(sp.Topic))
 		}
+		if mentions(p.Banner, p.Names[0]) {
+			p.Banner = n.T(text.RoomSpeaking)
+		}
 		return p
 	}
 	p := n.memberPicture(sp)

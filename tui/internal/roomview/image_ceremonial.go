@@ -111,6 +111,8 @@ func (l *imageLayout) statementUpTo(size float64, caption string, height float64
 	} else if l.isCeremonial() && main.size == headingSize && l.suitsTitleSize(lines) {
 		main.size = titleSize
 	}
+	main = l.fittingNames(main, l.width, lines...)
+
 	for main.size = min(main.size, size); ; main.size = smaller(main.size) {
 		p := panel{width: l.width}
 		p.write(caption, regular(bodySize, inkText).inCentre())
@@ -199,6 +201,7 @@ func (l *imageLayout) winnerRows(size, height float64) panel {
 	for i, r := range l.Rows {
 		row, words := &rows[i], panel{width: votesLeft - small.widthOf(r.Round+" ") - padding}
 		words.write(r.Name, name)
+		words.overflows = words.overflows || l.fittingNames(name, words.width, r.Name) != name
 		row.place(words, padding, 0)
 		putBefore := func(s string, style textStyle, right float64) {
 			row.put(s, style, right-style.widthOf(s), (size-style.size)*baseline)
@@ -246,13 +249,15 @@ func (l *imageLayout) cardTexts(width float64) (heads, bodies []panel) {
 		roles = append(roles, person.Mark)
 		names = append(names, strings.TrimPrefix(person.Name, person.Honorific+" "))
 	}
+	large := bold(headingSize, inkAccentOnPanel).inCentre().steppedDown(width, names...)
+	large = l.fittingNames(large, width, names...)
 	plain := regular(captionSize, inkTextOnPanel).inCentre()
 	for i, person := range l.People {
 		head, body := panel{width: width}, panel{width: width}
 		head.write(roles[i], bold(bodySize, inkOnAccent).inCentre().steppedDown(width, roles...))
 		body.write(person.Honorific, plain)
 		body.skip(20)
-		body.write(names[i], bold(headingSize, inkAccentOnPanel).inCentre().steppedDown(width, names...))
+		body.write(names[i], large)
 		body.add(24, preventBadBreaks(person.Note), plain)
 		heads, bodies = append(heads, head), append(bodies, body)
 	}

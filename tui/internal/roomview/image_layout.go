@@ -80,7 +80,7 @@ func layOutImage(f widget.Frame, p Picture, art Artwork, size image.Point, shown
 			left = math.Floor(side/cell) * cell
 		}
 		l := &imageLayout{
-			Picture: p, frame: f, art: art, shown: shown, cell: cell,
+			Picture: p.withNamesJoined(), frame: f, art: art, shown: shown, cell: cell,
 			area:  canvas.Box{X: inset - left, Y: inset, W: w/scale - 2*inset, H: h/scale - 2*inset},
 			width: w/scale - 2*left, bottom: h/scale - footerHeight,
 		}

@@ -105,6 +105,13 @@ func (l *imageLayout) arrange(rows []Row, width, height float64, styles []tableS
 		if style.columns > 1 && (t.bars > 0 || width < uprightWidth) { // bars are compared in one column
 			continue
 		}
+		isTooLarge := func(r Row) bool {
+			return l.fittingNames(t.name, t.width-t.marks-t.bars-t.values, r.Name) != t.name
+		}
+		if slices.ContainsFunc(rows, isTooLarge) {
+			continue
+		}
+
 		p = t.panel(height)
 		if p.fits(height + slack) {
 			return p, true

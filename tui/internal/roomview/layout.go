@@ -38,7 +38,8 @@ type arrangedSlide struct {
 }
 
 func newLayout(f widget.Frame, p Picture, shown time.Duration) layout {
-	l := layout{Frame: f, Picture: p, typesetter: typesetter{dotsPerCell: 2}, shown: shown}
+	l := layout{Frame: f, Picture: p.withNamesJoined(), shown: shown}
+	l.typesetter = typesetter{dotsPerCell: 2, wholeNames: p.personalNames}
 	if f.NoQuadrants {
 		l.dotsPerCell = 1
 	}

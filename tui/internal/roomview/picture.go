@@ -49,6 +49,8 @@ type Picture struct {
 
 	// allWinners holds the winners who are announced one at a time, so that they get one size.
 	allWinners []string
+	// personalNames holds the names of people on the slide, which must not break across lines.
+	personalNames []string
 	// subject is the name of the election or award with which Heading may end.
 	subject string
 	// support shows the votes in favour of a motion that is being counted in public.

@@ -136,7 +136,8 @@ func (f face) middle() int { return max(0, f.ascent-f.XHeight/2-2) / 2 }
 
 // A typesetter sets text in lines for one terminal.
 type typesetter struct {
-	dotsPerCell int // across: 1 or 2
+	dotsPerCell int      // across: 1 or 2
+	wholeNames  []string // names that block letters must not break
 }
 
 // line sets text on one line. The block overflows if the face lacks one of its letters.
@@ -156,7 +157,7 @@ func (s typesetter) line(f face, text string, ink canvas.Ink) block {
 }
 
 // wrap sets text in the fewest lines that fit the given width, and balances their lengths.
-// The block overflows if a word is too wide in block letters.
+// The block overflows if a word or a person's name is too wide in block letters.
 func (s typesetter) wrap(f face, text string, ink canvas.Ink, width int) (b block) {
 	width = max(1, width)
 	for paragraph := range strings.Lines(text) {
@@ -166,7 +167,7 @@ func (s typesetter) wrap(f face, text string, ink canvas.Ink, width int) (b bloc
 			continue
 		}
 		lines := s.breakLines(f.Size, paragraph, width*s.dotsPerCell)
-		b.overflows = b.overflows || lines == nil
+		b.overflows = b.overflows || lines == nil || (!f.isPlain() && breaksName(lines, s.wholeNames))
 		for _, line := range lines {
 			b.add(s.line(f, line, ink), 0)
 		}

@@ -82,7 +82,7 @@ func (n pictureBuilder) listInMotion(matter meeting.Matter, words string) (lead 
 }
 
 // nominationsPicture returns the slide with the candidates for t. An open list also
-// has those who withdrew, and a closed list has the rule.
+// has those who withdrew, and a closed list has the rule of any vote.
 func (n pictureBuilder) nominationsPicture(t *meeting.Title) Picture {
 	if n.M.Vacancy(t) != nil {
 		return Picture{State: "nominees", Heading: t.Name, Sentence: text.Capitalise(n.T(text.NobodyStood.Label))}
@@ -91,7 +91,9 @@ func (n pictureBuilder) nominationsPicture(t *meeting.Title) Picture {
 	p.Label = n.T(text.RoomCandidatesFor)
 	if t.Closed && p.isList() {
 		p.Label = n.T(text.RoomClosedList)
-		p.Details = append(p.Details, n.T(text.RoomRule, n.ruleBesideSeats(t.Rule.Method, t.Rule.Rule)))
+		if !n.M.IsUnopposed(t) {
+			p.Details = append(p.Details, n.T(text.RoomRule, n.ruleBesideSeats(t.Rule.Method, t.Rule.Rule)))
+		}
 		return p
 	}
 	var withdrawn []string
@@ -128,7 +130,7 @@ func comingBallots(m *meeting.Meeting) []*meeting.Title {
 		titles = m.TitlesInUse()
 	}
 	return slices.DeleteFunc(titles, func(t *meeting.Title) bool {
-		return !t.Rule.Method.Secret() || m.LastRound(t) != nil || m.IsPostponedOrSkipped(t)
+		return !t.Rule.Method.Secret() || m.LastRound(t) != nil || m.IsPostponedOrSkipped(t) || m.IsUnopposed(t)
 	})
 }
 

@@ -98,9 +98,9 @@ func TotalsHiddenFromRoom(r *meeting.Round) bool {
 // later made void.
 func WasDeclared(r *meeting.Round) bool { return len(r.Verdict.Names) > 0 }
 
-// SortByVotes returns the results in v by votes in favour, highest first. Equal
+// sortByVotes returns the results in v by votes in favour, highest first. Equal
 // results keep their order on the ballot paper.
-func SortByVotes(v tally.Verdict) []tally.NameResult {
+func sortByVotes(v tally.Verdict) []tally.NameResult {
 	names := slices.Clone(v.Names)
 	slices.SortStableFunc(names, func(a, b tally.NameResult) int { return cmp.Compare(b.Agree, a.Agree) })
 	return names
@@ -112,7 +112,7 @@ func ResultOrder(r *meeting.Round, v tally.Verdict) []tally.NameResult {
 	if r.RatesEveryCandidate() {
 		return v.Names
 	}
-	return SortByVotes(v)
+	return sortByVotes(v)
 }
 
 // DisplayVerdict returns a copy of the result v with each candidate's Passes

@@ -20,11 +20,10 @@ var (
 		Label: lang.Text{"công bố dù còn thiếu phiếu", "declare with ballot papers missing"},
 		Short: lang.Text{"công bố dù thiếu", "declare anyway"},
 	}
-	OtherNames = lang.Text{"và %d tên khác", "and %d other name(s)"}
-	ReadNext   = lang.Text{"chiếu tên %d", "reveal name %d"}
-	ReadTie    = lang.Text{"hiện những tên bằng phiếu", "show the tie"}
-	ReadAll    = lang.Text{"chiếu tất cả", "reveal all"}
-	ReadAgain  = &Command{
+	ReadNext  = lang.Text{"chiếu tên %d", "reveal name %d"}
+	ReadTie   = lang.Text{"hiện những tên bằng phiếu", "show the tie"}
+	ReadAll   = lang.Text{"chiếu tất cả", "reveal all"}
+	ReadAgain = &Command{
 		Label:    lang.Text{"đọc lại từng tên cho phòng xem", "read out the result again"},
 		Synonyms: lang.Text{"xướng tên", "read the names out"},
 	}
@@ -62,6 +61,7 @@ var (
 	Lost             = lang.Text{"không thông qua", "lost"}
 	ElectedAre       = lang.Text{"Đề nghị tặng: %s.", "Chosen: %s."}
 	ElectedOffice    = lang.Text{"Được bầu: %s.", "Elected: %s."}
+	Unopposed        = lang.Text{"không bỏ phiếu", "unopposed"}
 	ElectedUnopposed = lang.Text{"Được bầu: %s.", "Elected unopposed: %s."}
 	ElectedNone      = lang.Text{"Không đơn vị nào đạt.", "Nobody has enough votes."}
 	ElectedShort     = lang.Text{"%d đạt", "%d chosen"}

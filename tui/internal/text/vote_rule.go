@@ -150,6 +150,15 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 	return s
 }
 
+// FormatElectionRule is like [FormatRule] for the election or award t. If t is unopposed, it
+// says only that.
+func FormatElectionRule(l lang.Speaker, m *meeting.Meeting, t *meeting.Title) string {
+	if m.IsUnopposed(t) {
+		return l.T(Unopposed)
+	}
+	return FormatRule(l, t.Rule)
+}
+
 // FormatRuleShort describes a voting rule briefly: the share of votes needed,
 // the total that the share is measured against, and the number of seats.
 func FormatRuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {

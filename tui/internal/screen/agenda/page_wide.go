@@ -85,6 +85,10 @@ func describeElection(f widget.Frame, m *meeting.Meeting, t *meeting.Title) stri
 	case candidates > 0:
 		size = f.T(text.Standing, candidates)
 	}
+
+	if m.IsUnopposed(t) {
+		return ui.JoinParts(size, f.T(text.Unopposed))
+	}
 	return ui.JoinParts(size, f.T(text.Methods[t.Rule.Method]))
 }
 

@@ -11,7 +11,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -159,32 +158,16 @@ func InvalidReasonsText(f widget.Frame, v tally.Verdict) string {
 	return " (" + strings.Join(out, ", ") + ")"
 }
 
-// TopResultLines returns at most n lines with the votes of the leading names.
-// If some names do not fit, the last line gives their number. It returns nil if
-// one number of votes does not explain a name's result.
-func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
-	if !ballot.UsesMajority(r.Rule) && roomview.NewVoteResultTable(f, r, v).Detailed {
-		return nil
+// MotionVotesLine returns the votes on the motion r, whose result is v.
+func MotionVotesLine(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
+	x := v.Names[0]
+	votes := text.FormatVotes(f.Lang, r, x)
+	if r.Rule.Weighted {
+		votes = weightedSidesText(f, r, x)
+	} else if !r.Method.Secret() { // the votes against are declared too
+		votes += ". " + strings.TrimSuffix(otherVotesText(f, r, v, x), ".")
 	}
-	list := roomview.SortByVotes(v)
-	var out []string
-	for i, x := range list {
-		if i == n-1 && len(list) > n {
-			return append(out, f.T(text.OtherNames, len(list)-i))
-		}
-		prefix := resultPrefix(r, x)
-		if r.Title == "" { // the motion is shown above, and may be long
-			prefix = ""
-		}
-		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.FormatVotes(f.Lang, r, x)
-		if r.Title == "" && r.Rule.Weighted {
-			line = widget.Fit(outcomeSymbol(r, v, x).Text, 2) + weightedSidesText(f, r, x)
-		} else if r.Title == "" && !r.Method.Secret() { // the votes against are declared too
-			line += ". " + strings.TrimSuffix(otherVotesText(f, r, v, x), ".")
-		}
-		out = append(out, line)
-	}
-	return out
+	return widget.Fit(outcomeSymbol(r, v, x).Text, 2) + votes
 }
 
 // SettlementSentence describes how the open seats of r were settled. It returns

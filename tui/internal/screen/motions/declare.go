@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -28,15 +29,31 @@ func AskBeforeDeclaring(req request.Request) request.Request {
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		lines := append([]string{text.Capitalise(c.T(outcome)) + "."}, ignoredInstructions(c, bodies)...)
-		if subject := subjectOf(c, bodies); subject != "" {
-			lines = slices.Insert(lines, 0, text.PlainTextOnOneLine(subject))
-		}
-		question := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare.Label), req)
+		question := questionBelowSubject(c, lines, req)
 		if x, repeats := findStatedRepetition(c, bodies); repeats {
 			x.addAnswers(c, question, bodies)
 		}
 		return ui.OpenDialog{Dialog: question}
 	})
+}
+
+// questionBelowSubject returns the question whether to record req, with the given lines. The words of
+// a motion that is open stay in the pane above. Any other subject precedes the lines.
+func questionBelowSubject(c *ui.Context, lines []string, req request.Request) *dialog.Confirm {
+	bodies := ui.RecordedBy(req)
+	subject, withSubject := text.PlainTextOnOneLine(subjectOf(c, bodies)), lines
+	if subject != "" {
+		withSubject = append([]string{subject}, lines...)
+	}
+	if subject == "" || c.Meeting.RoundOf(bodies[len(bodies)-1]) == nil {
+		return dialog.NewConfirm(c.T(text.DeclareQuestion), withSubject, c.T(text.Declare.Label), req)
+	}
+
+	page := widget.Page{
+		Title: c.T(ui.ScreenName(c.Meeting, ui.VoteScreen)), Intro: []widget.Passage{{ReadAloud: subject}},
+	}
+	return dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare.Label), req).
+		Below(page).WithPublicLines(withSubject...)
 }
 
 // WithOtherAnswers returns question, which asks whether to record declared, with the further answers

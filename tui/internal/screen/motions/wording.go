@@ -10,10 +10,16 @@ import (
 )
 
 // ownWords returns the name of an item as the words of a motion. It returns "" if the item has no
-// name, only asks for motions, or has had a motion already.
+// name, only asks for motions, or has had a motion already. It also does so if the name only
+// gives a type of business, as "Any other business" does.
 func ownWords(c *ui.Context, item *meeting.Item) string {
 	isItemMotion := func(r *meeting.Round) bool { return r.Title == "" && r.Item == item.ID }
 	if item.Untitled || c.Meeting.WaitingMotions(item) != nil || slices.ContainsFunc(c.Meeting.Rounds, isItemMotion) {
+		return ""
+	}
+
+	hasType := item.Part != "" && item.Part != meeting.Other
+	if hasType && item.AsMotion() == item.Name && item.StatedMotion() == "" {
 		return ""
 	}
 	return text.Capitalise(item.AsMotion())

@@ -148,7 +148,8 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	}
 	// During nominations, the chair's script takes priority over the voting
 	// rule.
-	rule, cue := widget.NewPassage(widget.Faint.Span(text.Capitalise(text.FormatRule(c, t.Rule)))), widget.Passage{}
+	rule := widget.NewPassage(widget.Faint.Span(text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))))
+	var cue widget.Passage
 	switch {
 	case c.Meeting.LastRound(t) != nil && t.Closed && c.Meeting.Contenders(t) == nil:
 		p.Summary.Outcome.Text = c.T(text.ListFrozen)

@@ -172,7 +172,7 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 		return widget.Faint.Span("✗ " + c.T(text.NobodyStood.Label)), nil
 	}
 	next, err := c.Meeting.NextRound(t)
-	if err == nil { // opening can still fail: a secret vote needs tellers
+	if err == nil && !c.Meeting.IsUnopposed(t) { // opening can still fail: a secret vote needs tellers
 		err = c.Meeting.Check(meeting.RoundOpened{ID: "next", Title: t.ID}, c.Now)
 	}
 	state = widget.Plain.Span("› " + c.T(text.RoundReady, candidateCount(t, next), next.Seats))
@@ -182,7 +182,7 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 	case next.Seats == 0:
 		state.Text = "› " + c.T(text.RoundReadyAll, candidateCount(t, next))
 	}
-	explanation := text.Capitalise(text.FormatRule(c, t.Rule))
+	explanation := text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))
 	if err != nil {
 		state.Text = "· " + c.T(text.RoundNotYet)
 		explanation = text.Explain(c, err)

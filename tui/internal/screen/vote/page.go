@@ -170,7 +170,22 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 			p.Remarks = append(p.Remarks, widget.Faint.Span("F2 › "+c.T(interested.Label())))
 		}
 	}
-	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict))
+	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict), widget.NewPassage(thresholdLines(c, r, verdict)...))
+	return p
+}
+
+// declarationPage returns the page above the question whether to declare the result v of r. It
+// has the subject and the figures, and leaves the outcome to the question.
+func declarationPage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Page {
+	p := widget.Page{Title: c.T(ui.ScreenName(c.Meeting, ui.VoteScreen)), Intro: []widget.Passage{subjectPassage(c, r)}}
+	if roomview.TotalsHidden(r) {
+		return c.EmptyPage(p, text.SealedNote)
+	}
+
+	p.Intro, p.Remarks = append(p.Intro, resultBasisPassage(c, r, v)), thresholdLines(c, r, v)
+	if !r.Uncounted() {
+		p.List, _ = countview.ResultTable(c.Frame, r, v, true, 0)
+	}
 	return p
 }
 
@@ -205,12 +220,15 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 }
 
 // resultBasisPassage returns a passage with the facts behind the result v of r:
-// the number of voters, any second count, the ballot papers and the votes
-// needed.
+// the number of voters, any second count and the ballot papers.
 func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Passage {
 	if r.Stated != nil {
 		return widget.NewPassage(widget.Faint.Span(text.Capitalise(c.T(text.StatedMethod)) + "."))
 	}
+	if r.Title != "" && r.Method == meeting.Consensus && c.Meeting.IsUnopposed(c.Meeting.Title(r.Title)) {
+		return widget.Passage{}
+	}
+
 	voters, papers := countview.VotersLine(c.Frame, r), ""
 	if r.Method.Secret() && r.Issued != nil {
 		papers = c.T(text.PileLine, *r.Issued, v.Returned, v.Valid, v.Invalid) +
@@ -227,11 +245,18 @@ func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget
 	if r.Reason != "" {
 		p.Lines = append(p.Lines, widget.Warning.Span(c.T(text.ChairReason)+": "+r.Reason))
 	}
-	if !r.Uncounted() {
-		p.Lines = append(p.Lines, widget.Plain.Span(countview.ThresholdText(c.Frame, r, v)),
-			widget.Faint.Span(countview.ColumnLegend(c.Frame, r, v)))
-	}
 	return p
+}
+
+// thresholdLines returns the votes needed in r and the legend of its table, or nil if r was not counted.
+func thresholdLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []widget.Span {
+	if r.Stated != nil || r.Uncounted() {
+		return nil
+	}
+	return []widget.Span{
+		widget.Plain.Span(countview.ThresholdText(c.Frame, r, v)),
+		widget.Faint.Span(countview.ColumnLegend(c.Frame, r, v)),
+	}
 }
 
 // candidateSwitchLabel returns the label for the candidate on whom a roll call or

@@ -1,6 +1,8 @@
 package vote
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
@@ -12,14 +14,14 @@ import (
 // declareResultRequest returns a request that declares the result of the vote
 // r.
 //
-// If an election has several winners, or one winner and a tie, the audience
+// If an election has several winners over its rounds, or one and a tie, the audience
 // sees them one by one as the chair reads them out. The request limits the room
 // view before it records the event, so that they do not appear for a moment. The
 // audience first sees a title, so that a doubled key reveals only one winner.
-func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.Request {
+func declareResultRequest(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) request.Request {
 	record := ui.RecordOf(body)
 	winners := len(body.Verdict.Elected)
-	soleWinner := winners == 1 && !r.HasTie(body.Verdict)
+	soleWinner := winners == 1 && !r.HasTie(body.Verdict) && !hasEarlierWinners(c.Meeting, r)
 	nothingToRead := winners == 0 || (r.Reopened != nil && !r.ChangesOutcome(body.Verdict))
 	if r.Title == "" || r.RatesEveryCandidate() || nothingToRead || soleWinner {
 		return record
@@ -44,6 +46,12 @@ func RevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 	return ui.Action{}, false
 }
 
+// hasEarlierWinners reports whether a round before r has filled a seat in the same election.
+func hasEarlierWinners(m *meeting.Meeting, r *meeting.Round) bool {
+	isEarlier := func(w meeting.Win) bool { return w.Round != nil && w.Round.Number < r.Number }
+	return r.Title != "" && slices.ContainsFunc(m.Wins(m.Title(r.Title)), isEarlier)
+}
+
 // readOutActions returns the actions that reveal the declared result of r to
 // the audience. They show each winner as the chair reads out the name, then all
 // winners together, or the table of figures. There are none for a confidential
@@ -66,8 +74,10 @@ func readOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		}
 		toggle = show(text.ReadNames, back, "space")
 	}
+
+	soleWinner := winners == 1 && !roomview.HasUnsettledTie(r) && !hasEarlierWinners(c.Meeting, r)
 	switch {
-	case winners == 1 && !roomview.HasUnsettledTie(r) && revealed != roomview.BeforeWinners:
+	case soleWinner && revealed != roomview.BeforeWinners:
 		return []ui.Action{toggle}
 	case revealed == 0 || revealed > winners:
 		return []ui.Action{toggle, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}

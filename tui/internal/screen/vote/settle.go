@@ -8,7 +8,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
@@ -192,7 +191,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 	}).Required().ConfirmWith(func(decided request.Request) request.Request {
 		details := text.Capitalise(countview.SettlementDetails(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
-		lines := []string{roomview.VoteHeading(c.Frame, r), "", details, ""}
+		lines := []string{details, ""}
 		if b.Reason != "" {
 			lines = append(lines, c.T(text.Reason)+": "+b.Reason, "")
 		}

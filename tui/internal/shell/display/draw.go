@@ -82,6 +82,10 @@ func (s *moment) drawSlideAndStrip(c *ui.Context) (roomview.DrawnSlide, projecto
 // is true if the page shows an open form that is edited in place instead of in
 // a dialog box.
 func (s *moment) bodyPage(c *ui.Context) (p widget.Page, inline bool) {
+	if above, ok := dialog.PageAbove(s.Dialogs.Top()); ok {
+		return above, false
+	}
+
 	if form, ok := s.Dialogs.Top().(*dialog.Form); ok {
 		p, inline = form.InlinePage(c.Frame)
 	}

@@ -98,7 +98,7 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 	s.Press("space", "ctrl+u", "* 2", "ctrl+s") // start again, and enter only the minority
 	votes := s.M().Round("m1").Totals.Names[0]
 	s.Assert(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
-	s.Want("Được 11", "Cần trên")
+	s.Want(" 11  ■", "84,62%", "Cần trên")
 }
 
 // F4 neither picks the first row of a list nor confirms a near miss.

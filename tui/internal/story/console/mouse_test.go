@@ -49,8 +49,8 @@ func TestMouse_SelectsPickerRowWithoutChoosing(t *testing.T) {
 	s.Assert(s.M().Present() == 4, "%d are present", s.M().Present())
 }
 
-// A click cannot mark a ballot paper, declare, close or delete, and does
-// nothing under the room view.
+// Outside a dialog, a click cannot mark a ballot paper, declare, close or delete. It
+// does nothing under the room view.
 func TestMouse_CannotRecordDecisions(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-"))
 	s.Show(ui.VoteScreen).Press("enter", "1")
@@ -60,7 +60,8 @@ func TestMouse_CannotRecordDecisions(t *testing.T) {
 		}
 	})
 	s.Press("enter")
-	s.WantNoEvents(func() { storytest.ClickText(s, " F4  "); storytest.ClickText(s, "Enter") })
+	s.WantNoEvents(func() { storytest.ClickText(s, " F4  ") })
+	s.WantText(text.DeclareQuestion)
 
 	s = story.Open(t, withTwoOfEverything()).Show(ui.DecisionsScreen).Press("left")
 	s.Resize(120, 30)

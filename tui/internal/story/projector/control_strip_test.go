@@ -300,7 +300,7 @@ func TestStrip_HoldsRunOff(t *testing.T) {
 	s.Press("f4").WantStrip("[" + text.Capitalise(text.RunOffOpen[lang.Vietnamese]))
 	s.Press("enter", "f4").Press("f4", "f4").WantStrip("phiếu 1/5")
 	s.EnterPapers("1", "1", "2", "1", "2")
-	s.Press("f4", "enter").WantRoomOnTop("winners", winner2, winner1)
+	s.Press("f4", "enter", "f4", "f4").WantRoomOnTop("winners", winner2, winner1)
 }
 
 func TestStrip_HidesSumsOfSealedTotals(t *testing.T) {

@@ -181,7 +181,7 @@ func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s.WantRoom("counting", "Đang kiểm phiếu: Cờ thi đua Ngành · lần 2")
 	runOff, _ := s.App.RoomPicture()
 	s.Assert(runOff.Rows[0].Mark == "1." && runOff.Rows[0].Value == "3 phiếu", "the rows are %+v", runOff.Rows)
-	s.Declare()
+	s.Declare().Press("enter", "enter")
 	s.WantRoom("winners", "Đề nghị tặng Cờ thi đua Ngành", story.MemberNames[0], story.MemberNames[1])
 	s.Press("f9").WantStrip("Lần 2 · 1 đạt")
 	s.WantNot("Ngành · lần 2")

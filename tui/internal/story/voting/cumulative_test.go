@@ -42,7 +42,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	giveVotes(s, "5 - - - - - *", "6 - - - - - *", "7 - - - - *", "8 - - - - *", "9 - - - - 100000",
 		"11 - - - 50000 - - *", "13 - 15000 - - - 45000", "14 - - - - - - *")
 	s.Press("enter")
-	s.WantRow("Ứng Viên C", "925.000", "95,12%")
+	s.WantRow("✓ Ứng Viên C", "925.000", "95,12%")
 	s.Press("enter", "enter", "enter", "enter", "enter", "enter", "enter", "enter") // declare, and read out the names
 
 	s.Press("enter", "ctrl+s", "enter", "ctrl+s") // a run-off

@@ -125,7 +125,7 @@ func TestResult_F4AsksBeforeWithdrawing(t *testing.T) {
 	for _, word := range []string{"by", "with"} {
 		s.WantNoEvents(func() { s.Press("ctrl+u", word, "enter") })
 	}
-	s.WantNoEvents(func() { s.Press("ctrl+u", "withdrawn", "f4").WantWrapped(s.M().Rounds[0].Subject) })
+	s.WantNoEvents(func() { s.Press("ctrl+u", "withdrawn", "f4").Want(s.M().Rounds[0].Subject) })
 	s.Press("enter").WantMinutes("The motion was withdrawn.")
 }
 

@@ -87,7 +87,7 @@ func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
 	s.Assert(strings.Count(s.Screen(), "✓") == 1 && !strings.Contains(s.Screen(), "needed"),
 		"the count shows a tick or a threshold")
 	s.Press("enter")
-	s.Want("✓ ", "4 votes (80%)")
+	s.WantRow("✓ Archery Club", "4", "80%")
 	s.WantNot("eeded", "enough")
 	s.Press("enter", "enter", "space")
 	s.WantRoom("result", "5 of 5 ballot papers valid")

@@ -86,7 +86,7 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 func TestMotion_ChairHasCastingVote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm")
 	s.Answer(text.BaseLabel, "bày tỏ").Answer(text.TiesLabel, "chủ trì quyết").Press("ctrl+s", "2 2", "ctrl+s")
-	s.WantText(text.CastingWait)
+	s.WantText(text.DeclareTied)
 	s.Sign("-").Sign("+")
 	s.WantText(text.CastingGiven)
 	s.Press("enter", "enter")

@@ -290,7 +290,7 @@ func TestMotion_SuggestedByItemName(t *testing.T) {
 	for name, want := range map[string]string{
 		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "Nội dung Thông qua chương trình",
 		"Bầu Tổ kiểm phiếu":                                  "Nội dung Bầu Tổ kiểm phiếu",
-		"Báo cáo kết quả":                                    "Nội dung Báo cáo kết quả",
+		"Báo cáo kết quả":                                    "Nội dung Kết quả",
 	} {
 		s.Show(ui.AgendaScreen).Press("ctrl+e")
 		s.Fill(name)

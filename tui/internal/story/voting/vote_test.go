@@ -300,23 +300,20 @@ func TestDeclare_WarnsOfMissingPapers(t *testing.T) {
 	s.WantText(text.DeclareFewer, 2, 5)
 }
 
-// The confirmation covers the result, so it repeats the threshold and the votes
+// The confirmation is below the threshold and the votes
 // of as many candidates as fit. It hides the votes if the totals are sealed.
-func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
+func TestDeclare_ConfirmationIsBelowResult(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
 		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
-	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
-		text.DeclareQuestion[lang.Vietnamese], "[ Ctrl+Y ")
-	for _, n := range story.MemberNames[2:7] {
-		s.Want(n + ": Được 0 (0%)")
-	}
-	s.Want("và 5 tên khác", "Nếu kết quả thay đổi sau khi công bố", "Esc Quay lại")
+	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", text.DeclareQuestion[lang.Vietnamese], "[ Ctrl+Y ")
+	s.WantRow("Vụ Tổ chức cán bộ", " 2 ", "15,38%")
+	s.Want("↓ 8", "Nếu kết quả thay đổi sau khi công bố", "Esc Quay lại")
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s = story.Open(t, sealed).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
 	s.Want(text.DeclareQuestion[lang.Vietnamese])
-	s.WantNot("Được 1")
+	s.WantNot("%", story.MemberNames[0])
 }
 
 func TestMotion_EnterAfterDeclarationOpensVoteList(t *testing.T) {

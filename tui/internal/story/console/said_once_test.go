@@ -1,0 +1,96 @@
+package console_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+)
+
+// wantTimes fails the test unless the body of a small window has each phrase n times, in any case.
+func wantTimes(s *story.Story, n int, phrases ...string) {
+	s.T.Helper()
+	s.Resize(80, 24)
+	body := strings.ToLower(strings.TrimSuffix(s.Screen(), s.Footer()))
+	for _, phrase := range phrases {
+		got := strings.Count(body, strings.ToLower(phrase))
+		s.Assert(got == n, "%q appears %d times, want %d", phrase, got, n)
+	}
+}
+
+func TestDeclareQuestion_RepeatsNothing(t *testing.T) {
+	t.Parallel()
+	for result, phrases := range map[string][]string{"3 1 1": {"Needed", "against"}, "+": nil} {
+		s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "That a shed be built", "f4")
+		s.Press("f4", result, "f4").Want("Declare the result?")
+		wantTimes(s, 1, append(phrases, "carried", "That a shed be built")...)
+	}
+}
+
+func TestNomineePicker_OnlyTicksWhatIsListed(t *testing.T) {
+	t.Parallel()
+	for _, nominees := range []int{1, 2, 9} {
+		closed := story.Nominated(13, 13, nominees)
+		s := story.Open(t, closed[:len(closed)-1]).Show(ui.NominationsScreen).Sign("+")
+		wantTimes(s, 2, s.M().Units[0].Name)
+	}
+}
+
+func TestSidebar_FoldsBusiness(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Items, s.Titles = s.Items[:1], nil
+		for i := 2; i <= 20; i++ {
+			name := fmt.Sprint("Approval of plan ", i)
+			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i), Name: name, Part: meeting.Other})
+		}
+	})
+	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}, meeting.ItemBegun{Item: story.ItemID(3)})
+	s := story.OpenIn(t, lang.English, bodies).Show(ui.AgendaScreen)
+	wantMotions := func(want int) {
+		t.Helper()
+		got := strings.Count(s.Sidebar(), "· Motion")
+		s.Assert(got == want, "other items list %d motions, want %d", got, want)
+	}
+
+	s.Resize(140, 60)
+	wantMotions(17)
+	s.Resize(140, 40)
+	wantMotions(0)
+
+	storytest.ClickText(s, "20 Approval of plan 20")
+	s.WantRow("▸", "plan 20")
+	wantMotions(1)
+}
+
+func TestUnopposedElection_NamesNoBallot(t *testing.T) {
+	t.Parallel()
+	begun := meeting.ItemBegun{Item: story.ItemID(3)}
+	declared := meeting.UnopposedDeclared{ID: "r1", Title: story.MinistryAward}
+	for _, test := range []struct {
+		candidates int
+		events     []meeting.Body
+	}{{2, []meeting.Body{begun}}, {1, []meeting.Body{begun}}, {1, []meeting.Body{begun, declared}}} {
+		s := story.OpenIn(t, lang.English, append(storytest.CommitteeElection(test.candidates), test.events...))
+		s.Resize(140, 40)
+		for _, screen := range []int{ui.AgendaScreen, ui.NominationsScreen, ui.VoteScreen} {
+			namesBallot := strings.Contains(strings.ToLower(s.Show(screen).Screen()), "secret")
+			s.Assert(namesBallot == (test.candidates > 1), "a secret ballot is named: %t", namesBallot)
+		}
+	}
+}
+
+func TestMotionKey_ProposesNoTypeOfBusiness(t *testing.T) {
+	t.Parallel()
+	s := storytest.PlannedCommittee(t, "1. New roof\n2. Any other business\n3. Close")
+	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: s.M().Items[1].ID}, storytest.MarkPresent(5))
+	s.Restart()
+
+	s.Press("f5").Want("· Any other business")
+	s.Assert(!strings.Contains(s.LineWith("▸ Nội dung"), "business"), "the item's title is proposed")
+}

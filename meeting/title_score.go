@@ -67,6 +67,16 @@ type CriteriaSet struct {
 type ScoresEntered struct {
 	Scores []Score `json:"scores"`
 	With   bool    `json:"with,omitempty"` // undone together with the previous event
+
+	Headings ScoreHeadings `json:"headings,omitzero"` // an empty heading keeps the current one
+}
+
+// ScoreHeadings holds the headings that an imported table has over its overall scores, which belong
+// to no named criterion. A heading is empty if the table has no such column.
+type ScoreHeadings struct {
+	Own   string `json:"own,omitempty"`   // over the scores that members gave themselves
+	Given string `json:"given,omitempty"` // over the scores that others gave them
+	Total string `json:"total,omitempty"` // over the sums of other columns
 }
 
 func (b CriteriaSet) isUndoneWithPreviousEvent() bool   { return b.With }
@@ -74,7 +84,7 @@ func (b ScoresEntered) isUndoneWithPreviousEvent() bool { return b.With }
 
 var (
 	_ = registerEvent[CriteriaSet]()
-	_ = registerEvent[ScoresEntered]()
+	_ = registerEvent[ScoresEntered]("scores-entered/2")
 )
 
 // Criterion returns the criterion with the given ID, or nil if there is none.
@@ -136,10 +146,22 @@ func (b CriteriaSet) check(m *Meeting, _ time.Time) error {
 	return firstError(m.checkNewIDs(added), refuseIf(slices.Equal(b.Criteria, m.Criteria), ErrNoChange))
 }
 
-func (b CriteriaSet) apply(m *Meeting, _ Event) { m.Criteria = slices.Clone(b.Criteria) }
+// apply also drops the imported headings if a basic criterion is added, removed or renamed, because
+// they then describe other columns.
+func (b CriteriaSet) apply(m *Meeting, _ Event) {
+	isBasic := func(c Criterion) bool { return c.Kind == Basic }
+	haveSameName := func(x, y Criterion) bool { return x.Name == y.Name }
+	if !slices.EqualFunc(filter(m.Criteria, isBasic), filter(b.Criteria, isBasic), haveSameName) {
+		m.ScoreHeadings = ScoreHeadings{}
+	}
 
-// Kind returns the name and version of the event in the record.
-func (ScoresEntered) Kind() string { return "scores-entered/1" }
+	m.Criteria = slices.Clone(b.Criteria)
+}
+
+// Kind returns the name and version of the event in the record. Version 2 adds Headings.
+func (b ScoresEntered) Kind() string {
+	return versionedKind("scores-entered", b.Headings != ScoreHeadings{})
+}
 
 func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
 	if len(b.Scores) == 0 {
@@ -175,6 +197,12 @@ func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
 }
 
 func (b ScoresEntered) apply(m *Meeting, _ Event) {
+	m.ScoreHeadings = ScoreHeadings{
+		Own:   cmp.Or(b.Headings.Own, m.ScoreHeadings.Own),
+		Given: cmp.Or(b.Headings.Given, m.ScoreHeadings.Given),
+		Total: cmp.Or(b.Headings.Total, m.ScoreHeadings.Total),
+	}
+
 	for _, s := range b.Scores {
 		u, key := m.Unit(s.Unit), scoreKey{s.Criterion, s.Stage}
 		switch {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 )
 
 // splitByJSONSize splits list into batches whose JSON encodings each fit in one
@@ -44,6 +45,39 @@ func (p Plan) scores() []meeting.Score {
 		}
 	}
 	return scores
+}
+
+// scoreHeadings returns the headings over the overall scores that the plan imports, and over their totals.
+func (p Plan) scoreHeadings() meeting.ScoreHeadings {
+	headings := map[meeting.Stage][]string{}
+	var totals []string
+	for i, c := range p.Roster.Columns {
+		hasScore := func(e Entry) bool {
+			return slices.ContainsFunc(e.Scores, func(s Points) bool { return s.Column == i })
+		}
+		_, isImported := p.scoring.byColumn[i]
+		switch {
+		case isImported && c.isOverallScore() && slices.ContainsFunc(p.Entries, hasScore):
+			headings[c.Stage] = append(headings[c.Stage], c.Title)
+		case c.Field == Sum && c.Stage == meeting.CrossChecked:
+			totals = append(totals, c.Title)
+		}
+	}
+
+	return meeting.ScoreHeadings{
+		Own:   soleHeading(headings[meeting.SelfScored]),
+		Given: soleHeading(headings[meeting.CrossChecked]),
+		Total: soleHeading(totals),
+	}
+}
+
+// soleHeading returns the only one of headings. It returns "" if there are several, because none of
+// them describes all the figures.
+func soleHeading(headings []string) string {
+	if len(headings) != 1 {
+		return ""
+	}
+	return name.Normalize(headings[0])
 }
 
 // HasChanges reports whether the import would change the meeting. It does not
@@ -99,7 +133,7 @@ func (p Plan) memberBodies() []meeting.Body {
 		bodies = append(bodies, meeting.CriteriaSet{Criteria: p.criteria, With: len(bodies) > 0})
 	}
 	for _, part := range splitByJSONSize(p.scores()) {
-		bodies = append(bodies, meeting.ScoresEntered{Scores: part, With: len(bodies) > 0})
+		bodies = append(bodies, meeting.ScoresEntered{Scores: part, With: len(bodies) > 0, Headings: p.scoreHeadings()})
 	}
 	for _, part := range splitByJSONSize(p.registrations) {
 		bodies = append(bodies, meeting.Registered{Registrations: part, With: len(bodies) > 0})

@@ -1,6 +1,7 @@
 package awards
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -50,8 +51,8 @@ func Scores(m *meeting.Meeting) []document.Document {
 // member list.
 func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 	t := w.NumberedTable(4, w.Column(prose.MemberColumn, 17))
-	for _, head := range w.scoreHeadings(len(ranking) == 0) {
-		t.Columns = append(t.Columns, w.CentredColumn(head, 7))
+	for _, head := range w.scoreHeadings(ranking) {
+		t.Columns = append(t.Columns, document.Column{Title: head, Width: 7, Align: document.Center})
 	}
 	t.Columns = append(t.Columns, w.CentredColumn(lang.Text{"Xếp hạng", "Rank"}, 9))
 	ranks := map[meeting.ID]meeting.Ranked{}
@@ -60,21 +61,15 @@ func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 	}
 
 	maxPoints := w.formatMaxPoints()
-	isAdjusted, hasOnlyOwn := w.hasBonusOrPenalty(), !w.hasScoresIn(meeting.CrossChecked)
+	hasOnlyOwn := !w.hasScoresIn(meeting.CrossChecked) && w.totalsRepeat(meeting.SelfScored, ranking)
+	omitsTotals := hasOnlyOwn || w.totalsRepeat(meeting.CrossChecked, ranking)
 	for _, u := range w.M.Units {
 		sum := func(kind meeting.CriterionKind, stages ...meeting.Stage) string {
 			return w.FormatPoints(w.M.Subtotal(u.ID, kind, stages...))
 		}
 		r, ranked := ranks[u.ID]
 		own, given := sum(meeting.Basic, meeting.SelfScored), sum(meeting.Basic, meeting.CrossChecked)
-		total := w.FormatPoints(r.Total, ranked)
-		switch { // without a bonus or penalty, the total would repeat a column
-		case isAdjusted:
-		case hasOnlyOwn:
-			total = ""
-		default:
-			given = ""
-		}
+		total := w.FormatPoints(r.Total, ranked && !omitsTotals)
 		prose.AddNumberedRow(&t, u.Name, maxPoints, own, given,
 			sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
 			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored), total, w.FormatRank(r))
@@ -86,37 +81,64 @@ func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 	return prose.WithoutEmptyColumns(t)
 }
 
-// scoreHeadings returns the headings of the columns of figures among the totals. A column that holds
-// one criterion has the name that the secretary gave it. isBlank is true for a table without scores.
-func (w *Writer) scoreHeadings(isBlank bool) []lang.Text {
-	nameOf := func(kind meeting.CriterionKind, standard lang.Text) lang.Text {
-		isOther := func(c meeting.Criterion) bool { return c.Kind != kind }
-		criteria := slices.DeleteFunc(slices.Clone(w.M.Criteria), isOther)
-		switch firstWord, _, _ := strings.Cut(standard[w.Lang()], " "); {
-		case len(criteria) != 1:
-			return standard
-		case kind != meeting.Basic && !strings.HasPrefix(criteria[0].Name, firstWord): // is it added or taken off?
-			return lang.Same(w.criterionLabel(criteria[0]))
-		}
-		return lang.Same(name.Normalize(criteria[0].Name))
+// scoreHeadings returns the headings of the columns of figures among the totals. It prefers the
+// secretary's own: those of an imported table, and the name of a column's only criterion.
+func (w *Writer) scoreHeadings(ranking []meeting.Ranked) []string {
+	imported := w.M.ScoreHeadings
+	total := cmp.Or(imported.Total, w.Localise(lang.Text{"Tổng điểm", "Total"}))
+
+	given := cmp.Or(imported.Given, name.Normalize(w.soleCriterion(meeting.Basic).Name))
+	switch {
+	case len(ranking) == 0, w.hasReviewedScores():
+		given = w.Localise(lang.Text{"Điểm thẩm định, chấm chéo", "Checked score"})
+	case w.totalsRepeat(meeting.CrossChecked, ranking):
+		given = cmp.Or(given, total)
+	case given == "", name.Equal(given, total):
+		given = w.Localise(lang.Text{"Điểm", "Score"})
 	}
 
-	score, total := lang.Text{"Điểm", "Score"}, lang.Text{"Tổng điểm", "Total"}
-	switch own := nameOf(meeting.Basic, total); {
-	case isBlank, w.hasReviewedScores():
-		score = lang.Text{"Điểm thẩm định, chấm chéo", "Checked score"}
-	case !w.hasBonusOrPenalty():
-		total = own
-	case !strings.HasPrefix(own[w.Lang()], total[w.Lang()]):
-		score = own
+	own := imported.Own
+	if own == "" || name.Equal(own, given) || name.Equal(own, total) {
+		own = w.Localise(lang.Text{"Điểm tự chấm", "Own score"})
 	}
-	return []lang.Text{
-		{"Điểm chuẩn", "Maximum"},
-		{"Điểm tự chấm", "Own score"},
-		score,
-		nameOf(meeting.Bonus, lang.Text{"Điểm thưởng", "Bonus"}),
-		nameOf(meeting.Penalty, lang.Text{"Điểm trừ", "Penalty"}), total,
+
+	return []string{
+		w.Localise(lang.Text{"Điểm chuẩn", "Maximum"}), own, given,
+		w.adjustmentHeading(meeting.Bonus, lang.Text{"Điểm thưởng", "Bonus"}),
+		w.adjustmentHeading(meeting.Penalty, lang.Text{"Điểm trừ", "Penalty"}), total,
 	}
+}
+
+// adjustmentHeading returns the heading of the column of bonuses or penalties. That is standard,
+// unless the column holds only one criterion.
+func (w *Writer) adjustmentHeading(kind meeting.CriterionKind, standard lang.Text) string {
+	c := w.soleCriterion(kind)
+	firstWord, _, _ := strings.Cut(standard[w.Lang()], " ")
+	switch {
+	case c.Name == "":
+		return w.Localise(standard)
+	case !strings.HasPrefix(c.Name, firstWord): // the name may not say whether it is added or taken off
+		return w.criterionLabel(c)
+	}
+	return name.Normalize(c.Name)
+}
+
+// soleCriterion returns the only criterion of a type, or the zero Criterion if there are none or several.
+func (w *Writer) soleCriterion(kind meeting.CriterionKind) meeting.Criterion {
+	criteria := slices.DeleteFunc(slices.Clone(w.M.Criteria), func(c meeting.Criterion) bool { return c.Kind != kind })
+	if len(criteria) != 1 {
+		return meeting.Criterion{}
+	}
+	return criteria[0]
+}
+
+// totalsRepeat reports whether every total in ranking only repeats the member's basic score in stage.
+func (w *Writer) totalsRepeat(stage meeting.Stage, ranking []meeting.Ranked) bool {
+	differs := func(r meeting.Ranked) bool {
+		score, known := w.M.Subtotal(r.Unit.ID, meeting.Basic, stage)
+		return !known || score != r.Total
+	}
+	return !w.hasBonusOrPenalty() && !slices.ContainsFunc(ranking, differs)
 }
 
 // hasBonusOrPenalty reports whether any member has a score that is not for a basic criterion.
@@ -127,9 +149,10 @@ func (w *Writer) hasBonusOrPenalty() bool {
 
 // hasReviewedScores reports whether a criterion was scored both by the members and by others. One
 // overall score beside their own may be a mere total, which says nothing of how it was reached.
+// The result is also false if the secretary has her own heading for the scores.
 func (w *Writer) hasReviewedScores() bool {
 	twice := w.scoredIn(meeting.CrossChecked, w.scoredIn(meeting.SelfScored, w.M.Criteria))
-	return len(twice) > 0 && len(w.M.Criteria) > 1
+	return len(twice) > 0 && len(w.M.Criteria) > 1 && w.M.ScoreHeadings.Given == ""
 }
 
 // formatMaxPoints formats the sum of the basic criteria's maximum scores. It

@@ -16,7 +16,7 @@ func (p Plan) quorumQuestion(
 	f widget.Frame, i meeting.Info, organisation, title ui.Question[meeting.Info],
 ) ui.Question[meeting.Info] {
 	q := setup.QuorumQuestion(f, i)
-	q.Hidden, q.SkipInitialFocus = i.Form.Concludes(), true
+	q.Hidden, q.SkipInitialFocus, q.RarelyChanged = i.Form.Concludes(), true, true
 	q.DeriveValue = func(values []string) string {
 		e := p.Estate(organisation.Text(values), title.Text(values), time.Time{})
 		if e == nil || !e.InSeries || e.Last.HasOpenAgenda() {

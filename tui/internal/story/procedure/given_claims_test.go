@@ -16,7 +16,7 @@ import (
 
 func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
 	t.Parallel()
-	emptied := []string{"shift+tab", "ctrl+u"}
+	emptied := []string{"up", "ctrl+u"}
 	for _, c := range []struct {
 		lang lang.Lang
 		kind string
@@ -24,7 +24,7 @@ func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
 		want string
 	}{
 		{lang.English, "board", nil, "Present (3 of 3 members; quorum 2)"},
-		{lang.English, "board", []string{"shift+tab", "3"}, "Present (3 of 3 members; quorum 3)"},
+		{lang.English, "board", []string{"up", "3"}, "Present (3 of 3 members; quorum 3)"},
 		{lang.English, "board", emptied, "Present (3 of 3 members):"},
 		{lang.Vietnamese, "cong doan", nil, "đủ điều kiện tiến hành"},
 		{lang.Vietnamese, "cong doan", emptied, "Có mặt 03/03"},
@@ -41,6 +41,13 @@ func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
 		claimsQuorum := strings.Contains(minutes, "uorum") || strings.Contains(minutes, "điều kiện tiến hành")
 		s.Assert(strings.Contains(minutes, c.want) && claimsQuorum != m.Info.QuorumRule().IsNone(), "%s", minutes)
 	}
+}
+
+func TestNewMeeting_EnterSavesWithoutStoppingAtQuorum(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, nil).Press("enter", "board", "enter", "f4")
+	m := storytest.LastMeeting(s.Press("Kite Club", "enter", "enter", "enter", "Elm Hall", "enter"))
+	s.Assert(m.Info.Place == "Elm Hall" && m.Footing(meeting.DefaultQuorum, "") == meeting.Confirmed, "%+v", m.Info)
 }
 
 func TestChecklist_OffersUnseenQuorum(t *testing.T) {
@@ -92,6 +99,10 @@ func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
 		"Tổng điểm":                         "Tổng điểm",
 		"Điểm tự chấm":                      "Điểm tự chấm",
 		"Điểm tự chấm\tTổng điểm":           "Điểm tự chấm | Tổng điểm",
+		"Điểm thi đua":                      "Điểm thi đua",
+		"Đơn vị tự chấm\tCụm chấm":          "Đơn vị tự chấm | Cụm chấm",
+		"Tự chấm\tCụm chấm\tĐiểm cộng":      "Tự chấm | Cụm chấm | Điểm cộng | Tổng điểm",
+		"Cụm chấm\tĐiểm cộng\tTổng cộng":    "Cụm chấm | Điểm cộng | Tổng cộng",
 		"Chuyên môn (tối đa 90)\tĐiểm cộng": "Điểm chuẩn | Chuyên môn | Điểm cộng | Tổng điểm",
 	} {
 		scores := strings.Repeat("\t9", 1+strings.Count(columns, "\t"))
@@ -105,6 +116,23 @@ func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
 		s.Assert(strings.Contains(sheet, "ơn vị | "+want+" | Xếp hạng") && !strings.Contains(sheet, "chéo"),
 			"%s", sheet)
 	}
+}
+
+func TestScoreSheet_KeepsImportedHeadingTrue(t *testing.T) {
+	t.Parallel()
+	s := storytest.OpenOfType(t, lang.Vietnamese, "year-end",
+		"Tên đơn vị\tTự chấm\tCụm chấm", "Vụ Một\t95\t93", "Vụ Hai\t91\t")
+	m := s.Press("f4").M()
+	wantInSheet := func(want string) {
+		sheet := storytest.Normalise(storytest.MarkdownText(t, paper.Scores(m)[0]))
+		s.Assert(strings.Contains(sheet, want), "%q is not in %s", want, sheet)
+	}
+	wantInSheet("Tự chấm | Cụm chấm | Tổng điểm")
+	wantInSheet("Vụ Hai | 91 | | 91")
+
+	renamed := meeting.Criterion{ID: m.Criteria[0].ID, Name: "Chuyên môn"}
+	storytest.TryToRecord(m, meeting.CriteriaSet{Criteria: []meeting.Criterion{renamed}})
+	wantInSheet("Điểm tự chấm | Chuyên môn | Tổng điểm")
 }
 
 func TestStartForm_StatesMajority(t *testing.T) {

@@ -74,6 +74,9 @@ type Field struct {
 	// SkipInitialFocus marks a field that is rarely the reason for opening the
 	// form, so the focus does not start there.
 	SkipInitialFocus bool
+	// RarelyChanged marks a field that must be seen, but should cost no key. Enter passes over it,
+	// and so does Shift+Tab from the top of the form. Tab and the arrows reach it.
+	RarelyChanged bool
 	// Tabular is true if each line has columns. A paste from a spreadsheet then
 	// keeps its cells apart.
 	Tabular bool

@@ -62,4 +62,4 @@ func (w *Writer) PresenterOf(it *meeting.Item) meeting.Person {
 	return meeting.Person{}
 }
 
-var severalPeoplePattern = lazy.Regexp(`[;&]| (?:and|và) (?i:đ/c|đồng chí|ông|bà|mr|ms|mrs|dr) `)
+var severalPeoplePattern = lazy.Regexp(`[;&]|(?:,| and| và) (?i:đ/c|đồng chí|ông|bà|mr|ms|mrs|dr) `)

@@ -42,10 +42,13 @@ func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Can
 	return prose.NeutralNoun
 }
 
-// PeopleNoun returns the noun for candidates who are people. They are "đồng chí" if that is their
-// address, and otherwise "người".
+// PeopleNoun returns the noun for candidates who are people. They are "đồng chí" if the documents
+// address any of them so, and otherwise "người".
 func (w *Writer) PeopleNoun(candidates []meeting.Candidate) lang.Text {
-	if len(candidates) > 0 && strings.HasPrefix(w.ShortNameForSentence(candidates[0].Name), "đồng chí ") {
+	isComrade := func(c meeting.Candidate) bool {
+		return strings.HasPrefix(w.ShortNameForSentence(c.Name), "đồng chí ")
+	}
+	if slices.ContainsFunc(candidates, isComrade) {
 		return prose.ComradesNoun
 	}
 	return prose.PeopleNoun

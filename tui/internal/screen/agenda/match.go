@@ -69,12 +69,12 @@ func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) 
 // guessType is like [meeting.PartOf], but an item that closes the meeting or replies to directions
 // (tiếp thu) gives none, although its name mentions them.
 func guessType(itemName string) meeting.Part {
-	part, words := meeting.PartOf(itemName), name.Search(itemName)
+	part, words := meeting.PartOf(itemName), " "+name.Search(itemName)+" "
 	switch {
 	case part != meeting.Directing:
-	case strings.Contains(words, "be mac"):
+	case strings.Contains(words, " be mac "):
 		return meeting.Closing
-	case strings.Contains(words, "tiep thu"):
+	case strings.Contains(words, " tiep thu "):
 		return meeting.Other
 	}
 	return part

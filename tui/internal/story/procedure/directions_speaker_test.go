@@ -47,7 +47,10 @@ func wantAssigners(s *story.Story, want ...string) {
 
 func TestDirections_ProposeOnlyOneNamedPresenter(t *testing.T) {
 	t.Parallel()
-	for _, presenter := range []string{"", "Lãnh đạo cấp trên", "Đ/c Mai Văn Khách; Đ/c An Văn Hai"} {
+	for _, presenter := range []string{
+		"", "Lãnh đạo cấp trên", "Đ/c Mai Văn Khách; Đ/c An Văn Hai",
+		"Đ/c Mai Văn Khách, Đ/c An Văn Hai", "Đ/c Tạ Văn Quý, Đ/c Lý Thị Mơ",
+	} {
 		s := atDirections(t, presenter)
 		s.WantNoEvents(func() { s.Press("f4", "enter") })
 		s.Want("Hồ Văn Tin", "Mai Văn Khách", "An Văn Hai")
@@ -114,7 +117,7 @@ func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
 
 func TestOwnAgenda_GivesReplyAndClosingNoDirections(t *testing.T) {
 	t.Parallel()
-	s := planOwnAgenda(t, "year-end", "1. Phát biểu chỉ đạo", "2. Tiếp thu ý kiến chỉ đạo",
+	s := planOwnAgenda(t, "year-end", "1. Phát biểu chỉ đạo việc trực tiếp thực hiện", "2. Tiếp thu ý kiến chỉ đạo",
 		"3. Tiếp thu ý kiến chỉ đạo, bế mạc").Press("f4")
 	for i, want := range []meeting.Part{meeting.Directing, meeting.Other, meeting.Closing} {
 		it := s.M().Items[i]

@@ -33,6 +33,20 @@ func (b AddressMarked) check(m *Meeting, _ time.Time) error {
 
 func (b AddressMarked) apply(m *Meeting, _ Event) { m.findSpeech(b.Speech).IsAddress = true }
 
+// PartOfNewItem is like [PartOf], but an item that closes the meeting or replies to directions
+// (tiếp thu) gives none, although its name mentions them.
+func PartOfNewItem(itemName string) Part {
+	part, words := PartOf(itemName), " "+name.Search(itemName)+" "
+	switch {
+	case part != Directing:
+	case strings.Contains(words, " be mac "):
+		return Closing
+	case strings.Contains(words, " tiep thu "):
+		return Other
+	}
+	return part
+}
+
 // TakesDirections reports whether the agenda item, which may be nil, is an address with
 // directions and has begun. Outside a conference or congress, it needs a marked address or a guest's speech.
 // It reports false for a page, and for a staff meeting, whose chair assigns work by name.

@@ -101,7 +101,7 @@ func (m *Meeting) newPlanGuess(items []NewItem, lines []AgendaLine) (g *planGues
 func (m *Meeting) GuessBusiness(n NewItem) []Placement {
 	it := &Item{NewItem: n, Level: 1}
 	if it.Part == Other {
-		it.Part = PartOf(n.Name)
+		it.Part = PartOfNewItem(n.Name)
 	}
 	g := planGuess{m: new(*m), plan: m.Plan()}
 	g.m.Items = []*Item{it}

@@ -140,7 +140,7 @@ func (m *Meeting) WithOrganisationInJobTitle(p Participant) Person {
 	switch {
 	case p.Unit == "" || p.Name == "" || strings.Contains(name.Fold(p.Office), name.Fold(p.Unit)):
 	case p.Office == "":
-		p.Office = p.Unit
+		p.Office = cmp.Or(m.jobTitleAsOfficer(p), p.Unit)
 	case !m.Info.conventions().unitContinuesPosition:
 		p.Office += ", " + p.Unit
 	case hasOthers:
@@ -149,6 +149,17 @@ func (m *Meeting) WithOrganisationInJobTitle(p Participant) Person {
 		p.Office = joinJobTitleAndOrganisation(position, p.Unit)
 	}
 	return p.Person
+}
+
+// jobTitleAsOfficer returns the job title with which the representative p is listed as an officer.
+// It returns "" unless that title names their organisation, because the officer may be a namesake.
+func (m *Meeting) jobTitleAsOfficer(p Participant) string {
+	for _, o := range m.Officers {
+		if o.Person.Name == p.Name && strings.HasSuffix(name.Fold(o.Person.Office), name.Fold(p.Unit)) {
+			return o.Person.Office
+		}
+	}
+	return ""
 }
 
 // joinJobTitleAndOrganisation joins a Vietnamese job title and the name of an

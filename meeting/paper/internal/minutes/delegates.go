@@ -28,6 +28,9 @@ func Delegates(m *meeting.Meeting) []document.Document {
 			continue
 		}
 		p, remarks := u.Attendee(), w.attendanceRemarks(u)
+		if listed := m.WithOrganisationInJobTitle(u.Participant()); p.Office == "" && listed.Office != u.Name {
+			p = listed // only the list of officers has the job title
+		}
 		if !m.HasVote(u) { // the total in the minutes leaves them out
 			remarks = append(remarks, w.Localise(attendance.NoVoteRemark))
 		}
@@ -42,8 +45,10 @@ func Delegates(m *meeting.Meeting) []document.Document {
 		t = w.withGuestsFirst(t)
 		t.Data = new(prose.WithoutEmptyColumns(inFull))
 	}
-	w.WriteCentredItalic("(Kèm theo Biên bản số " + w.ReferenceNumber(m.Info.Number, m.Info.Symbol) + " " +
-		w.FormatDate(prose.MeetingDay(m)) + ")")
+	if w.attachesOwnDocuments() {
+		w.WriteCentredItalic("(Kèm theo Biên bản số " + w.ReferenceNumber(m.Info.Number, m.Info.Symbol) + " " +
+			w.FormatDate(prose.MeetingDay(m)) + ")")
+	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
 	heading := "Danh sách đại biểu"
 	if w.MeetingType.IsCongress {

@@ -51,10 +51,16 @@ func (w *Writer) PresenterOf(it *meeting.Item) meeting.Person {
 	honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(it.Who)
 	fullName, office, _ := strings.Cut(AsName(rest), ", ")
 	isLowerCase := func(word string) bool { return word != UpperFirst(word) } // as in "Bí thư"
+	_, namesAnother := w.M.FindParticipantByName(office)
+
 	switch {
-	case severalPeoplePattern().MatchString(it.Who), isKnown && w.M.IsAway(p.Name):
+	case severalPeoplePattern().MatchString(it.Who), namesAnother, isKnown && w.M.IsAway(p.Name):
 	case isKnown && strings.Contains(it.Who, p.Name):
-		return w.WithLeadershipPost(w.PersonForDocument(p))
+		called := w.PersonForDocument(p)
+		if p.Office == "" && office != "" { // only the agenda gives it
+			called.Office = office
+		}
+		return w.WithLeadershipPost(called)
 	case honorific != "" && !isKnown && !slices.ContainsFunc(strings.Fields(fullName), isLowerCase):
 		typed := strings.TrimSpace(strings.TrimSuffix(it.Who, rest))
 		return meeting.Person{Honorific: typed, Name: fullName, Office: office}

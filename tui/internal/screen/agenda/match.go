@@ -59,25 +59,11 @@ func hasLostLevel(line meeting.AgendaLine, old *meeting.Item, oldAgenda []*meeti
 func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
 	switch {
 	case old == nil:
-		return newID(), guessType(itemName)
-	case old.Part == guessType(old.Name): // the type was guessed from the name, so guess again
-		return old.ID, guessType(itemName)
+		return newID(), meeting.PartOfNewItem(itemName)
+	case old.Part == meeting.PartOfNewItem(old.Name): // the type was guessed from the name, so guess again
+		return old.ID, meeting.PartOfNewItem(itemName)
 	}
 	return old.ID, old.Part
-}
-
-// guessType is like [meeting.PartOf], but an item that closes the meeting or replies to directions
-// (tiếp thu) gives none, although its name mentions them.
-func guessType(itemName string) meeting.Part {
-	part, words := meeting.PartOf(itemName), " "+name.Search(itemName)+" "
-	switch {
-	case part != meeting.Directing:
-	case strings.Contains(words, " be mac "):
-		return meeting.Closing
-	case strings.Contains(words, " tiep thu "):
-		return meeting.Other
-	}
-	return part
 }
 
 // matchToExistingItems returns, for each name in an edited agenda, the existing

@@ -49,7 +49,7 @@ func TestDirections_ProposeOnlyOneNamedPresenter(t *testing.T) {
 	t.Parallel()
 	for _, presenter := range []string{
 		"", "Lãnh đạo cấp trên", "Đ/c Mai Văn Khách; Đ/c An Văn Hai",
-		"Đ/c Mai Văn Khách, Đ/c An Văn Hai", "Đ/c Tạ Văn Quý, Đ/c Lý Thị Mơ",
+		"Đ/c Mai Văn Khách, Đ/c An Văn Hai", "Đ/c Tạ Văn Quý, Đ/c Lý Thị Mơ", "Mai Văn Khách, An Văn Hai",
 	} {
 		s := atDirections(t, presenter)
 		s.WantNoEvents(func() { s.Press("f4", "enter") })
@@ -122,6 +122,9 @@ func TestOwnAgenda_GivesReplyAndClosingNoDirections(t *testing.T) {
 	for i, want := range []meeting.Part{meeting.Directing, meeting.Other, meeting.Closing} {
 		it := s.M().Items[i]
 		s.Assert(it.Part == want, "%q has the type %q", it.Name, it.Part)
+
+		added := s.M().GuessBusiness(meeting.NewItem{ID: "new", Name: it.Name, Part: meeting.Other})
+		s.Assert(want == meeting.Directing || len(added) == 0, "added on its own, %q gets %v", it.Name, added)
 	}
 }
 

@@ -140,3 +140,25 @@ func TestStartForm_StatesMajority(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
 	s.Want("To pass: more than half")
 }
+
+func TestRepresentative_HasJobTitleGivenElsewhere(t *testing.T) {
+	t.Parallel()
+	chair := meeting.Person{Name: "An Văn Một", Office: "Vụ trưởng Vụ Một"}
+	created := story.WithSetup(meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), func(s *meeting.Setup) {
+		s.Units = []meeting.NewUnit{
+			{ID: "first", Name: "Vụ Một", Representative: meeting.Person{Name: chair.Name}},
+			{ID: "second", Name: "Vụ Hai", Representative: meeting.Person{Name: "An Văn Hai"}},
+		}
+		s.Guests, s.Officers = nil, []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: chair}}
+		s.Items[0].Who = "Đ/c An Văn Hai, Cụm phó"
+	})
+	s := story.OpenIn(t, lang.English, created).Show(ui.AttendanceScreen).Press("ctrl+a")
+	m := s.M()
+
+	s.Assert(len(m.PeopleLackingHonorific()) == 2, "the people are %v", m.PeopleLackingHonorific())
+	s.Assert(paper.PresenterOf(m, m.Items[0]).Office == "Cụm phó", "the presenter lost the office in the agenda")
+
+	list := storytest.MarkdownText(t, paper.Delegates(m)[0])
+	s.Assert(strings.Contains(list, "An Văn Một | Vụ trưởng"), "%s", list)
+	s.Assert(!strings.Contains(list, "Kèm theo"), "nobody attached the list:\n%s", list)
+}

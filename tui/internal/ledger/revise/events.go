@@ -39,6 +39,7 @@ const (
 // a rule of the record; see [meeting.CanBeRevised].
 var treatments = byEvent(
 	// meeting/agenda*.go
+	on[meeting.AddressMarked](EnterAgain),
 	on[meeting.AgendaLeftOpen](NoForm),
 	on[meeting.AgendaPlanned](EnterAgain),
 	on[meeting.BusinessPlaced](EnterAgain, prepares),

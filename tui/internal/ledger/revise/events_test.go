@@ -25,9 +25,15 @@ func storedPayloads(t *testing.T) map[string]meeting.Body {
 		}
 
 		for line := range bytes.Lines(record) {
-			var e meeting.Event
-			if json.Unmarshal(line, &e) == nil && payloads[meeting.ListedKind(e.Kind)] == nil {
-				payloads[meeting.ListedKind(e.Kind)], _ = meeting.DecodeBody(e) // nil after an error
+			var e struct {
+				Kind string
+				Body json.RawMessage
+			}
+			if json.Unmarshal(line, &e) != nil || payloads[meeting.ListedKind(e.Kind)] != nil {
+				continue
+			}
+			if b, err := meeting.DecodeBody(meeting.Event{Kind: e.Kind, Body: e.Body}); err == nil {
+				payloads[meeting.ListedKind(e.Kind)] = b
 			}
 		}
 	}

@@ -47,7 +47,9 @@ func TestRecord_AsksForTimeOfOpeningInWriteUp(t *testing.T) {
 		s.WantText(text.WriteUpOpened)
 
 		s.Fill("19h30")
-		s.Assert(s.M().Began().In(meeting.Zone).Format("15:04") == "19:30", "it began at %v", s.M().Began())
+		trail := s.M().Trail()
+		given, ok := trail[len(trail)-1].Body.(meeting.EventTimeEntered)
+		s.Assert(ok && trail[given.Seq-1].Body.Kind() == meeting.ItemBegun{}.Kind(), "the time given is %+v", given)
 	})
 }
 

@@ -191,7 +191,9 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 			more = more && yieldIDs(yield, t.Nominees)
 		}
 		for _, it := range m.Items {
-			more = more && yieldIDs(yield, it.Submissions)
+			if len(it.Submissions) > 0 {
+				more = more && yieldIDs(yield, it.Submissions)
+			}
 		}
 	}
 }

@@ -109,8 +109,11 @@ func Put(id ID, motions ...*Submission) RoundOpened {
 // item.
 func (m *Meeting) submittedMotionsByID(ids []ID) (submissions []*Submission) {
 	for _, it := range m.Items {
-		submissions = append(submissions,
-			filter(it.Submissions, func(s *Submission) bool { return slices.Contains(ids, s.ID) })...)
+		for _, s := range it.Submissions {
+			if slices.Contains(ids, s.ID) {
+				submissions = append(submissions, s)
+			}
+		}
 	}
 	return submissions
 }

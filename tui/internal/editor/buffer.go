@@ -35,7 +35,8 @@ type Buffer struct {
 	read      []paper.Section           // the minutes as last loaded
 	builtRows []row                     // the rows as they were built from read; see changedRowRange
 	readAt    map[meeting.SectionID]int // the index of each section in read
-	readSeq   uint64                    // the last event that read reflects
+	readByKey entryIndex
+	readSeq   uint64 // the last event that read reflects
 	history   history
 
 	revision      Revision // counts changes to rows
@@ -248,7 +249,7 @@ func (b *Buffer) firstRowOfSection(section meeting.SectionID) int {
 // setLoaded remembers the minutes as they were after the event numbered seq.
 func (b *Buffer) setLoaded(sections []paper.Section, seq uint64) {
 	b.read, b.readSeq, b.readAt = sections, seq, make(map[meeting.SectionID]int, len(sections))
-	b.builtRows = nil
+	b.builtRows, b.readByKey = nil, indexEntries(sections)
 	for i, s := range sections {
 		b.readAt[s.ID] = i
 	}

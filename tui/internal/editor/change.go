@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -13,9 +14,10 @@ import (
 // A MinutesChange holds the edits that were made in a Buffer since it loaded the
 // minutes. It does not refer to the Buffer, so another goroutine may use it.
 type MinutesChange struct {
-	read []paper.Section
-	seq  uint64               // the last event that read reflects
-	want []paper.SectionState // only the sections that differ from read
+	read      []paper.Section
+	readByKey entryIndex
+	seq       uint64               // the last event that read reflects
+	want      []paper.SectionState // only the sections that differ from read
 	// bases holds, for each action whose line has changed, the words that its
 	// owner and due date go with. See ReviseAction.
 	bases    map[meeting.EntryKey]string
@@ -34,7 +36,7 @@ type lineAddress struct {
 // EditsSinceLoad returns the edits that were made since the last call of Load.
 func (b *Buffer) EditsSinceLoad() MinutesChange {
 	change := MinutesChange{
-		read: b.read, seq: b.readSeq,
+		read: b.read, readByKey: b.readByKey, seq: b.readSeq,
 		bases: map[meeting.EntryKey]string{}, ends: map[meeting.SectionID]unchangedEnds{},
 	}
 	for from, last := b.changedRowRange(); from < last; {
@@ -210,4 +212,20 @@ func (b *Buffer) RestoreUnsavedChange(c MinutesChange) {
 	b.setLoaded(c.read, c.seq)
 	b.placeCursor(b.documentStart())
 	b.revision++
+}
+
+// An entryIndex returns the loaded entries by their keys.
+type entryIndex func() map[meeting.EntryKey]*paper.Entry
+
+// indexEntries returns an index of sections, which is built on first use.
+func indexEntries(sections []paper.Section) entryIndex {
+	return sync.OnceValue(func() map[meeting.EntryKey]*paper.Entry {
+		index := make(map[meeting.EntryKey]*paper.Entry, 2*len(sections))
+		for _, s := range sections {
+			for i := range s.Entries {
+				index[s.Entries[i].Key] = &s.Entries[i]
+			}
+		}
+		return index
+	})
 }

@@ -76,7 +76,7 @@ func (c MinutesChange) toAutosaveFormat() draft {
 			section.Before = ends.back[0].Key
 		}
 		for _, e := range s.Entries {
-			_, saved := paper.FindEntry(c.read, e.Key)
+			saved := c.readByKey()[e.Key]
 			stored := draftEntryWithChangedLinesOnly(e, lastSavedLines(saved))
 			if saved == nil || !entryMatchesState(e, *saved) {
 				stored.Fact = e.Fact
@@ -165,6 +165,7 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 	}
 	then := m.AsOf(d.Seq)
 	c := MinutesChange{read: WithStationery(then, paper.MinutesSections(then)), seq: d.Seq, bases: d.Bases}
+	c.readByKey = indexEntries(c.read)
 	c.ends = map[meeting.SectionID]unchangedEnds{}
 	read := entriesByKey(c.read)
 	for _, s := range d.Sections {

@@ -83,7 +83,11 @@ func (b *Buffer) isUntitled(index int) bool {
 // error if the edit deleted a heading that must stay.
 func (b *Buffer) regroupItems() error {
 	for i := 1; i < len(b.rows); i++ {
-		r := b.rows[i]
+		r := &b.rows[i]
+		if r.heads != "" && !r.isNewHeading() { // the heading is in place
+			continue
+		}
+
 		startsSection := b.rows[i-1].section != r.section
 		if startsSection && (r.isNewHeading() || !r.isHeading()) && b.isWrittenItem(r.section) {
 			if err := b.closeUpItemAt(i); err != nil {

@@ -36,19 +36,23 @@ type placedNote struct {
 
 // placedNotes returns the Buffer's private notes, in order.
 func (b *Buffer) placedNotes() (notes []placedNote) {
-	var above meeting.EntryKey
 	for i := range b.rows {
-		r := &b.rows[i]
-		if i > 0 && b.rows[i-1].section != r.section {
-			above = ""
-		}
-		if r.private {
-			notes = append(notes, placedNote{*r, above})
-		} else if r.origin != typed || r.text != "" {
-			above = r.key
+		if b.rows[i].private {
+			notes = append(notes, placedNote{b.rows[i], b.keyAbove(i)})
 		}
 	}
 	return notes
+}
+
+// keyAbove returns the key of the nearest entry above row index that is neither private nor blank. It
+// returns "" if the row's section has none.
+func (b *Buffer) keyAbove(index int) meeting.EntryKey {
+	for i := index - 1; i >= 0 && b.rows[i].section == b.rows[index].section; i-- {
+		if r := &b.rows[i]; !r.private && (r.origin != typed || r.text != "") {
+			return r.key
+		}
+	}
+	return ""
 }
 
 // insertNotes puts private notes among the rows. A note goes to the end of its

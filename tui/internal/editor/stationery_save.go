@@ -28,7 +28,7 @@ func (c MinutesChange) stationeryEdits() (edits []stationeryEdit) {
 			continue
 		}
 		for _, e := range s.Entries {
-			if _, loaded := paper.FindEntry(c.read, e.Key); loaded != nil {
+			if loaded := c.readByKey()[e.Key]; loaded != nil {
 				e.Lines = linesToStore(e)
 				edits = append(edits, stationeryEdit{e, loaded})
 			}

@@ -74,14 +74,15 @@ func preparedDirectionsRowIfFloorIsFree(c *Context) []row {
 // reviews them or, if the meeting has taken no such item, to the last. onward is the step after that item.
 func actionsRow(c *Context, onward meeting.Due) []row {
 	m := c.Meeting
+	open := slices.DeleteFunc(m.Carried(), func(d *meeting.Directive) bool { return d.Done })
+	if len(open) == 0 {
+		return nil
+	}
+
 	wasTaken := slices.ContainsFunc(m.Items, func(it *meeting.Item) bool {
 		return it.Part == meeting.FollowUp && !m.IsWaiting(it)
 	})
 	if ui.OrZero(m.RunningItem()).Part != meeting.FollowUp && (wasTaken || onward.Duty == meeting.BeginItem) {
-		return nil
-	}
-	open := slices.DeleteFunc(m.Carried(), func(d *meeting.Directive) bool { return d.Done })
-	if len(open) == 0 {
 		return nil
 	}
 	return []row{fixedRow("actions", text.DueOpenActions.With(len(open)), ReviewActions{})}

@@ -40,12 +40,6 @@ var (
 		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, nhiệm vụ chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Mở tệp”.",
 		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky, press F2 and choose “Open a file”.",
 	}
-	TakeOverPick = lang.Text{
-		"Chọn tệp bàn giao, hoặc gõ đường dẫn", "Choose the handover file, or type its path",
-	}
-	TakeOverPickNone = lang.Text{
-		"Gõ đường dẫn của tệp bàn giao (.thuky)", "Type the path of the handover file (.thuky)",
-	}
 	TakenOverTitle = lang.Text{"Đã nhận bàn giao", "Meeting imported"}
 	TakenOver      = lang.Text{
 		"Đã nhận và kiểm tra đủ %d bản ghi, mã hồ sơ %s. Văn bản, câu chữ và thể lệ mà máy này chưa có cũng đã được nhận.",

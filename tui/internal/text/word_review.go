@@ -8,12 +8,10 @@ import (
 
 // The review of corrections from Word.
 var (
-	CorrectionsName     = lang.Text{"xem góp ý từ tệp Word", "review corrections from Word"}
-	CorrectionsPick     = lang.Text{"Chọn tệp Word đã góp ý", "Choose the returned Word file"}
-	CorrectionsPickNone = lang.Text{"Gõ đường dẫn tệp Word đã góp ý", "Type the path of the returned Word file"}
-	CorrectionsReading  = lang.Text{"Đang so tệp với biên bản…", "Comparing the file with the minutes…"}
-	CorrectionsFailed   = lang.Text{"Không xem được góp ý", "Cannot review the file"}
-	CorrectionsNone     = lang.Text{
+	CorrectionsName    = lang.Text{"xem góp ý từ tệp Word", "review corrections from Word"}
+	CorrectionsReading = lang.Text{"Đang so tệp với biên bản…", "Comparing the file with the minutes…"}
+	CorrectionsFailed  = lang.Text{"Không xem được góp ý", "Cannot review the file"}
+	CorrectionsNone    = lang.Text{
 		"Phần chữ của %s không có chỗ sửa hay nhận xét nào.", "The text of %s has no changes or comments.",
 	}
 	CorrectionsTitle = lang.Text{"Góp ý trong %s", "Corrections in %s"}

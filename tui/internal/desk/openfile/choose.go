@@ -15,14 +15,12 @@ import (
 // filePickerTitles holds the title of the list of files of each type, and the title if
 // that list is empty.
 var filePickerTitles = map[ui.FileKind]struct{ some, none lang.Text }{
-	ui.AnyFile:      {text.OpenFilePick, text.OpenFilePickNone},
-	ui.MembersFile:  {text.RosterPick, text.RosterPickNone},
-	ui.AgendaFile:   {text.AgendaPick, text.AgendaPickNone},
-	ui.ReportFile:   {text.IncludePick, text.IncludePickNone},
-	ui.NotesFile:    {text.IncludePick, text.IncludePickNone},
-	ui.ReturnedFile: {text.CorrectionsPick, text.CorrectionsPickNone},
-	ui.HandoverFile: {text.TakeOverPick, text.TakeOverPickNone},
-	ui.PictureFile:  {text.PicturePick, text.PicturePickNone},
+	ui.AnyFile:     {text.OpenFilePick, text.OpenFilePickNone},
+	ui.MembersFile: {text.RosterPick, text.RosterPickNone},
+	ui.AgendaFile:  {text.AgendaPick, text.AgendaPickNone},
+	ui.ReportFile:  {text.IncludePick, text.IncludePickNone},
+	ui.NotesFile:   {text.IncludePick, text.IncludePickNone},
+	ui.PictureFile: {text.PicturePick, text.PicturePickNone},
 }
 
 // listFiles returns the paths of the user's files that may be of the given type.
@@ -30,12 +28,8 @@ func listFiles(files Files, kind ui.FileKind) []string {
 	switch kind {
 	case ui.MembersFile:
 		return files.RosterFiles()
-	case ui.HandoverFile:
-		return files.HandoverFiles()
 	case ui.ReportFile, ui.NotesFile:
 		return files.TextFiles()
-	case ui.ReturnedFile:
-		return slices.DeleteFunc(files.TextFiles(), func(path string) bool { return !kind.Accepts(path) })
 	case ui.PictureFile: // scans are the only pictures that Files lists
 		return slices.DeleteFunc(files.SignedFiles(), func(path string) bool { return !kind.Accepts(path) })
 	case ui.AgendaFile:

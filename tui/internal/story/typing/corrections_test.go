@@ -150,7 +150,7 @@ func TestOpenAction_IsFoundByItsWords(t *testing.T) {
 	t.Parallel()
 	for query, l := range map[string]lang.Lang{"Word": lang.English, "corrections": lang.English, "góp ý": 0} {
 		s := story.OpenIn(t, l, story.Begun(5, 5)).Press("f2", query)
-		s.Want(text.CorrectionsName[l][1:])
+		s.Want(text.OpenFileName.Label[l][1:])
 	}
 }
 
@@ -242,7 +242,7 @@ func TestOpenAction_RefusesDamagedFile(t *testing.T) {
 	t.Parallel()
 	r := newRoundTrip(t, lang.English)
 	fixture.Write(t, r.backend.path, fixture.Read(t, r.backend.path)[:500])
-	r.WantNoEvents(func() { r.open() })
+	r.WantNoEvents(func() { r.open().ChooseRow(text.FileReturned[lang.English]) })
 	r.Want("Cannot review the file", "damaged")
 }
 

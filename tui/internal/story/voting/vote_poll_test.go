@@ -209,7 +209,7 @@ func TestPoll_TakesInLateCard(t *testing.T) {
 		Press("end", "space")
 	s.Want("nhấn F2")
 	s.Show(ui.VoteScreen).WantForSelection("Cập nhật thẻ")
-	s.WantForSelection("Nhập số tổng")
+	s.WantForSelection("Nhập số liệu")
 	s.Press("ctrl+n")
 	s.Want("Thêm các thẻ số: 60.")
 	s.Press("enter", "60", "enter")

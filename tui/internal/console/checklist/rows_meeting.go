@@ -24,7 +24,9 @@ func (ChooseProjector) IsRequest() {}
 func timeAndPlaceRow(c *ui.Context) row {
 	info := c.Meeting.Info
 	place := cmp.Or(info.Place, c.T(text.PrepareNoPlace))
-	r := row{label: text.PrepareWhen, lacks: text.LacksPlace, status: missing, step: text.DueDetails, asksForPlace: true}
+	r := row{
+		label: text.PrepareWhen, lacks: text.LacksPlace, status: missing, step: text.DueDetails, asksForPlace: true,
+	}
 	r.open = form(c, setup.TimeAndPlaceForm)
 	r.value = ui.JoinParts(c.FormatTime(info.Start), c.FormatDate(info.Start), place)
 	if info.Place != "" {

@@ -119,7 +119,7 @@ func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 		a = ui.DialogAction(keys, text.RowRemove, nil, func() dialog.Dialog {
 			return unlistQuestion(c, u, canResign(u) == nil)
 		})
-		a.RowKind, a.SearchOnly = text.MemberRows, true
+		a.RowKind, a.SearchOnly, a.Rare = text.MemberRows, true, true
 	}
 	return []ui.Action{
 		a.OnRow(u.Name),

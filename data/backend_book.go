@@ -34,6 +34,7 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 		if err != nil {
 			return "", err
 		}
+
 		records, path = append(records, archive.Archive{ID: id, Events: events}), be.bookPath(v.Meeting.Info)
 		if scan := v.Meeting.SignedCopy.File; scan != "" {
 			folder := be.meetingFolder(v.Meeting)
@@ -41,10 +42,12 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 			scanErr = errors.Join(scanErr, checkSignedCopy(v.Meeting, folder))
 		}
 	}
+
 	rules, err := be.Setting(meeting.ProfilesKey)
 	if err != nil {
 		return "", err
 	}
+
 	if err := disk.MakeFolder(be.ExportFolder()); err != nil {
 		return "", fault.MakingFolder(be.ExportFolder(), err)
 	}

@@ -73,6 +73,7 @@ func (be Backend) begin(after, into string, r *units.Roster, start, now time.Tim
 	if err == nil && !b.Known && b.Bodies == nil {
 		b.Bodies, err = be.defaultMeetingPayloads(now, r)
 	}
+
 	var events []meeting.Event
 	if err == nil && !b.Known {
 		events, err = meeting.Begin(b.Bodies, now, meeting.SecretarySeat)
@@ -81,6 +82,7 @@ func (be Backend) begin(after, into string, r *units.Roster, start, now time.Tim
 		b.ID = strconv.Itoa(b.Bodies[0].(meeting.Created).Info.Year) + "-" + string(be.NewID())
 		b.m, err = meeting.Fold(events)
 	}
+
 	if err == nil && r != nil {
 		b.Plan = units.NewPlan(b.m, *r, func() string { return string(be.NewID()) })
 		imported := b.Plan.Bodies()
@@ -200,10 +202,12 @@ func (be Backend) selectMeetingByMembers(b *Beginning, r units.Roster) error {
 	if err != nil {
 		return err
 	}
+
 	listed := map[string]bool{}
 	for _, row := range r.Rows {
 		listed[name.Fold(row.Unit)] = true
 	}
+
 	var matches []string
 	var id string
 	for _, o := range meetings {
@@ -217,6 +221,7 @@ func (be Backend) selectMeetingByMembers(b *Beginning, r units.Roster) error {
 			matches, id = append(matches, o.ID+" ("+name.Normalize(o.Title)+")"), o.ID
 		}
 	}
+
 	if len(matches) == 1 {
 		return be.selectMeetingByQuery(b, id)
 	}

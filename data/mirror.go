@@ -92,11 +92,13 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 	if !m.hasSecondLocation() { // the database may be unreadable, and then needs its backup most
 		return 0, be.Aside()
 	}
+
 	folder, absentErr := backup.Locate(be, m.drives)
 	if folder != "" && folder != m.folder { // the stick may hold other files now
 		maps.DeleteFunc(m.synced, func(_ string, s syncState) bool { return s != syncState{} })
 	}
 	m.folder = folder
+
 	ids, _ := be.File().IDs()
 	for _, id := range ids {
 		last, known := m.synced[id]
@@ -117,6 +119,7 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 			busy, err = busy+took, errors.Join(err, writeErr)
 		}
 	}
+
 	return busy, errors.Join(err, be.Aside()) // last, because the running meeting comes first
 }
 
@@ -135,6 +138,7 @@ func (m *Mirror) writeCopy(folder, id string) (file fileVersion, busy time.Durat
 	if err != nil {
 		return fileVersion{}, 0, err
 	}
+
 	name := handoverPathStem(folder, events)
 	path := name + handover.Extension
 	var old fileVersion
@@ -156,6 +160,7 @@ func (m *Mirror) writeCopy(folder, id string) (file fileVersion, busy time.Durat
 		}
 		path = fmt.Sprintf("%s-%d%s", name, n, handover.Extension)
 	}
+
 	busy = 2 * time.Since(begun)                  // packing takes no longer than reading
 	rules, _ := m.be.Setting(meeting.ProfilesKey) // copy the record even if the rules are unreadable
 	rename := func(from, to string) error {

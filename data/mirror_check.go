@@ -235,6 +235,7 @@ func (m *Mirror) inspectCopy(id, path string) error {
 	if err != nil || version == (fileVersion{}) {
 		return err
 	}
+
 	var read bool
 	m.updateWatchState(id, func(w *watchState) {
 		var met bool
@@ -247,6 +248,7 @@ func (m *Mirror) inspectCopy(id, path string) error {
 	if read {
 		return nil
 	}
+
 	a, err := archive.ReadFile(path)
 	if errors.As(err, new(*fs.PathError)) {
 		return err
@@ -257,6 +259,7 @@ func (m *Mirror) inspectCopy(id, path string) error {
 			other, err = meeting.Fold(a.Events)
 		}
 	}
+
 	m.updateWatchState(id, func(w *watchState) {
 		w.files[version] = true
 		switch {
@@ -300,6 +303,7 @@ func (m *Mirror) compareWithCopies(id string, w watchState) meeting.CopyStatus {
 			m.dismissCopy(id, other.meeting)
 			continue
 		}
+
 		s := meeting.CopyStatus{Other: other.meeting, Shared: n, Here: len(local) - n, There: len(other.events) - n}
 		s.State = meeting.CopyAhead
 		if s.Here > 0 {
@@ -307,6 +311,7 @@ func (m *Mirror) compareWithCopies(id string, w watchState) meeting.CopyStatus {
 		}
 		statuses = append(statuses, s)
 	}
+
 	switch {
 	case len(statuses) > 0: // a copy that is ahead comes first, then the longest
 		return slices.MinFunc(statuses, func(a, b meeting.CopyStatus) int {

@@ -76,6 +76,7 @@ func ProposedIn(folder string, year int, onSkip func(error)) ([]paper.Proposed, 
 		if !regular.IsFile(d.Type()) || !isArchive {
 			return nil
 		}
+
 		a, err := archive.ReadFile(path)
 		var record archive.Verified
 		if err == nil {
@@ -85,6 +86,7 @@ func ProposedIn(folder string, year int, onSkip func(error)) ([]paper.Proposed, 
 			onSkip(err)
 			return nil
 		}
+
 		firstHash := a.Events[0].Hash
 		other, known := records[firstHash]
 		if n := min(len(a.Events), len(other.Events)); known && a.Events[n-1].Hash != other.Events[n-1].Hash {
@@ -95,6 +97,7 @@ func ProposedIn(folder string, year int, onSkip func(error)) ([]paper.Proposed, 
 		}
 		return nil
 	})
+
 	var proposals []paper.Proposed
 	for _, a := range records {
 		proposals = append(proposals, proposalsInYear(a.record, year)...)

@@ -77,6 +77,7 @@ func (a Archive) Write(w io.Writer) error {
 	if len(a.Events) == 0 {
 		return &fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Cause: errors.New("there are no events")}
 	}
+
 	header, err := json.Marshal(archiveHeader{archiveName, archiveVersion, a.ID, a.Gaps.toHeader()})
 	if err != nil {
 		return fmt.Errorf("data: %w", err)
@@ -85,6 +86,7 @@ func (a Archive) Write(w io.Writer) error {
 	if len(header) > meeting.MaxEventSize {
 		return &fault.Error{Kind: fault.ErrTooLarge, Meeting: a.ID, Cause: fmt.Errorf("%d gaps", len(a.Gaps.Missing))}
 	}
+
 	var last meeting.Event
 	for i, e := range a.Events {
 		line := e.Encode()
@@ -101,6 +103,7 @@ func (a Archive) Write(w io.Writer) error {
 	if err := a.Gaps.validate(last); err != nil {
 		return &fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Cause: err}
 	}
+
 	sum := sha256.New()
 	out := bufio.NewWriter(w)
 	write := func(line []byte) { // Flush reports the first error
@@ -108,6 +111,7 @@ func (a Archive) Write(w io.Writer) error {
 		_, _ = sum.Write(line)
 		_, _ = out.Write(line)
 	}
+
 	write(header)
 	for _, e := range a.Events {
 		write(e.Encode())
@@ -171,12 +175,14 @@ func Read(r io.Reader) (Archive, error) {
 	if h.Salvage != nil {
 		a.Gaps = &Gaps{Known: h.Salvage.Known}
 	}
+
 	var last meeting.Event
 	for {
 		line, err := in.next()
 		if err != nil {
 			return Archive{}, err
 		}
+
 		if bytes.HasPrefix(line, []byte(`{"events":`)) {
 			if a.Gaps != nil {
 				a.Gaps = GapsIn(a.Events, a.Gaps.Known)
@@ -186,6 +192,7 @@ func Read(r io.Reader) (Archive, error) {
 			}
 			return a, nil
 		}
+
 		in.addToChecksum(line)
 		e, err := meeting.DecodeEvent(line)
 		if err == nil {

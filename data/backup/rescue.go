@@ -62,6 +62,7 @@ func (e *RescueError) describeArchives() lang.Text {
 	if len(e.Archives) == 0 {
 		return lang.Text{"Không khôi phục được gì từ tệp hỏng.", "Nothing could be recovered from the damaged file."}
 	}
+
 	advice := lang.Text{
 		"Để đưa vào cơ sở dữ liệu mới, hãy chạy “thuky --db MỚI.db restore TỆP”.",
 		"To import them into a new database, run “thuky --db NEW.db restore FILE”.",
@@ -74,6 +75,7 @@ func (e *RescueError) describeArchives() lang.Text {
 			}.With(len(e.Archives)-i))
 			break
 		}
+
 		completeness := lang.Text{"đầy đủ", "complete"}
 		if a.Gaps != nil {
 			completeness = a.Gaps.Words()
@@ -85,6 +87,7 @@ func (e *RescueError) describeArchives() lang.Text {
 		entry := lang.Text{"%s (%d bản ghi, %s)", "%s (%d event(s), %s)"}
 		named = append(named, entry.With(fault.OneLine(a.Path), a.Events, completeness))
 	}
+
 	list := lang.Join(named, ", ")
 	return lang.Text{
 		"Các bản ghi còn đọc được đã lưu vào %s. %s", "The readable events were saved to %s. %s",

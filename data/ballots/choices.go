@@ -54,6 +54,7 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 			"%q is a choice, but %q on line %d is a vote for or against. Reword the answers so that all are of one type",
 		}, excerpt(r.answers[choice].text), r.answers[vote].text, r.answers[vote].line)
 	}
+
 	if choice < 0 {
 		for _, a := range r.answers {
 			if err := r.count.add(tally.Paper{Serial: a.serial}, []string{a.text}); err != nil {
@@ -62,6 +63,7 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 		}
 		return nil
 	}
+
 	names, chosen, err := r.readChosenCandidates(r.vote.rule.Quota)
 	if err != nil {
 		return err
@@ -73,6 +75,7 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 			"a name is spelt in more than one way in this column. Use one spelling",
 		})
 	}
+
 	cells := make([]string, len(names))
 	for i, a := range r.answers {
 		clear(cells)
@@ -95,6 +98,7 @@ func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [
 	if err != nil {
 		return nil, nil, err
 	}
+
 	indexes := map[string]int{}
 	chosen = make([][]int, len(r.answers))
 	for i, a := range r.answers {
@@ -103,6 +107,7 @@ func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [
 			if isAbstention(choice) {
 				continue
 			}
+
 			key := name.Fold(choice)
 			switch _, known := indexes[key]; {
 			case known:
@@ -114,6 +119,7 @@ func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [
 			if indexes[key] == noCandidate {
 				continue
 			}
+
 			if len(names) > maxChoices {
 				return nil, nil, r.errorAt(a.line, r.columns[0], lang.Text{
 					"câu hỏi có hơn %d câu trả lời khác nhau. Chỉ kiểm được câu hỏi có sẵn lựa chọn",
@@ -123,6 +129,7 @@ func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [
 			chosen[i] = append(chosen[i], indexes[key])
 		}
 	}
+
 	if len(names) == 0 {
 		return nil, nil, r.errorAt(r.answers[0].line, r.columns[0], lang.Text{
 			"không câu trả lời nào ghi tên ứng viên. Hãy kiểm tra cột này",
@@ -147,10 +154,12 @@ func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 	if slices.ContainsFunc(r.answers, func(a answer) bool { return strings.Contains(a.text, semicolon) }) {
 		return semicolon, nil
 	}
+
 	seenIn, doubtfulLine, separator := map[string]string{}, 0, semicolon
 	for _, a := range r.answers {
 		seenIn[a.text] = a.text
 	}
+
 	for _, a := range r.answers {
 		for part := range strings.SplitSeq(a.text, comma) {
 			switch other, seen := seenIn[part]; {
@@ -168,6 +177,7 @@ func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 			}
 		}
 	}
+
 	if doubtfulLine > 0 && seats != 1 {
 		return "", r.errorAt(doubtfulLine, r.columns[0], doubtfulCommaText)
 	}

@@ -108,6 +108,7 @@ func (s sample) read(given Layout, system *system, weighted bool) (r reading, er
 	if r.serial > 0 && r.invalid == noColumn { // a candidate called Paper
 		r.serial = noColumn
 	}
+
 	isRanked := system == &rankedSystem
 	if err := s.checkLayout(given, isRanked); err != nil {
 		return r, err
@@ -118,12 +119,14 @@ func (s sample) read(given Layout, system *system, weighted bool) (r reading, er
 			return r, err
 		}
 	}
+
 	if weighted {
 		r.votes = findHeading(headings, votesHeading)
 		if r.votes == noColumn {
 			return r, s.headingError(max(len(r.formColumns), r.invalid+1), missingVotesText)
 		}
 	}
+
 	r.election = election{shape: given.Shape, columns: r.openColumns(given)}
 	switch {
 	case len(r.columns) == 0:
@@ -218,6 +221,7 @@ func (r reading) describe(names []string) []lang.Text {
 		}
 	}
 	lines := append([]lang.Text{where.With(at, joinNames(names))}, r.describeOptions(names)...)
+
 	var ignored []string
 	for column, heading := range r.headings {
 		if !r.describesPaper(column) && !slices.Contains(r.columns, column) && !slices.Contains(r.abstentions, column) {
@@ -227,6 +231,7 @@ func (r reading) describe(names []string) []lang.Text {
 	if ignored != nil {
 		lines = append(lines, lang.Text{"Cột bỏ qua: %s.", "Ignored columns: %s."}.With(strings.Join(ignored, ", ")))
 	}
+
 	for _, title := range r.titles {
 		lines = append(lines, lang.Text{
 			"Bỏ qua dòng %d ở trên dòng tên cột: “%s”.", "Ignored line %d, above the headings: “%s”.",

@@ -142,12 +142,14 @@ func withOnlyCandidatesElected(v tally.Verdict, seats int) tally.Verdict {
 	if len(candidates) == len(v.Names) {
 		return v
 	}
+
 	recount := v
 	recount.Names = append(candidates, strongestRejection)
 	recount = recount.OverLast(seats)
 	if slices.Equal(recount.Elected, v.Elected) && slices.Equal(recount.Tied, v.Tied) {
 		return v
 	}
+
 	names := slices.Clone(v.Names)
 	for i, n := range names {
 		names[i].Passes, names[i].Elected = false, false
@@ -156,6 +158,7 @@ func withOnlyCandidatesElected(v tally.Verdict, seats int) tally.Verdict {
 			names[i] = recount.Names[at]
 		}
 	}
+
 	recount.Names, recount.Open = names, recount.Unfilled(min(seats, len(names)))
 	if recount.Open > 0 && recount.Status == tally.Decided {
 		recount.Status = tally.Short

@@ -116,6 +116,7 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 			`%s contains ranked ballot papers. Omit --rule, or use an unweighted "irv" or "stv" rule.`,
 		}, table.FileName(path))
 	}
+
 	file, err := blt.Read(in)
 	if malformed, ok := errors.AsType[*blt.Error](err); ok {
 		return Result{}, lang.Errorf(ErrInput, lang.Text{"%s, dòng %d: %s.", "%s, line %d: %s."},
@@ -130,12 +131,14 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 			"%s: the names of candidates %d and %d look the same (%q). Make them distinct.",
 		}, table.FileName(path), first+1, second+1, file.Names[second])
 	}
+
 	if v == nil {
 		v = &vote{rule: tally.Rule{Paper: ranked.Paper, Quota: file.Seats}}
 	}
 	if v.title == "" {
 		v.title = file.Title
 	}
+
 	recount := func(lots []ranked.Lot) (tally.Verdict, error) {
 		return ranked.CountBallotPapers(toRankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)
 	}

@@ -21,6 +21,7 @@ func (s survey) findRankedElection(open election, isStandard bool) (election, er
 		found[0] = election{shape: ColumnPerChoice, columns: s.sortByRank(found[0].columns)} // numbered candidates
 	}
 	found = slices.DeleteFunc(found, func(e election) bool { return open.shape != "" && e.shape != open.shape })
+
 	isGrid := len(found) == 1 && found[0].shape == ColumnPerCandidate
 	mayBeGrid := len(found) == 0 && cmp.Or(open.shape, ColumnPerCandidate) == ColumnPerCandidate
 	isUnansweredForm := open.columns[0] > 0 && len(s.answersIn(open.columns)) == 0
@@ -37,6 +38,7 @@ func (s survey) findRankedElection(open election, isStandard bool) (election, er
 	case isGrid && open.shape == "" && s.headingsAreRanks(found[0].columns):
 		return election{}, s.ambiguityError(found)
 	}
+
 	if open.columns[0] == 0 && s.mayBeTransposed(found[0]) {
 		return election{}, s.fileError(lang.Text{
 			"có thể mỗi cột là một phiếu. Hãy chuyển bảng để mỗi dòng là một phiếu, " +
@@ -233,6 +235,7 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 		clashes, all := s.countClashes(column, e.columns)
 		return clashes > 1 && 2*clashes > all
 	}
+
 	for _, answer := range slices.Sorted(maps.Keys(s.answersIn(e.columns))) {
 		if e.shape == ColumnPerCandidate && !isRank(answer) {
 			return nil // the count refuses the word, and names its cell
@@ -241,6 +244,7 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 			return s.fileError(lang.Same("%s"), problem)
 		}
 	}
+
 	if filler := s.findFiller(e.columns); filler != "" && e.shape == ColumnPerChoice {
 		return s.fileError(lang.Text{
 			"%q thường lặp lại trong một dòng, nên có thể không phải là ứng viên. " +
@@ -249,6 +253,7 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 				"Clear those cells, or add --columns %s if it is one",
 		}, excerpt(filler), formatColumns(e.columns))
 	}
+
 	if slices.ContainsFunc(e.columns, mostlyClashes) {
 		return s.fileError(lang.Text{
 			"nhiều dòng lặp lại một thứ tự hoặc một tên ở cột %s, nên có thể có nhiều câu hỏi. " +
@@ -257,6 +262,7 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 				"Choose the columns of one election with --columns",
 		}, formatColumns(e.columns))
 	}
+
 	if e.shape != ColumnPerCandidate && !isShapeGiven && !s.ordersDiffer(e) {
 		return s.fileError(lang.Text{
 			"các tên ở cột %s không bao giờ đổi thứ tự, nên có thể không phải là phiếu xếp thứ tự. " +

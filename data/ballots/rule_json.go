@@ -56,15 +56,18 @@ func parseJSONObject(data []byte) (fields []field, p fieldProblem) {
 	if problem := checkRuleFileSizeAndEncoding(data); problem != noProblem {
 		return nil, fieldProblem{text: problem}
 	}
+
 	data = bytes.TrimPrefix(data, []byte(byteOrderMark))
 	dec := json.NewDecoder(bytes.NewReader(data))
 	unread := func() []byte { return bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n") }
 	line := func() int { return 1 + bytes.Count(data[:len(data)-len(unread())], []byte("\n")) }
+
 	if t, err := dec.Token(); err != nil || t != json.Delim('{') {
 		return nil, fieldProblem{
 			text: lang.Text{"phải bắt đầu bằng dấu {; %s", "must begin with {; %s"}.With(exampleRule),
 		}
 	}
+
 	for dec.More() {
 		t, err := dec.Token()
 		name, ok := t.(string)
@@ -74,6 +77,7 @@ func parseJSONObject(data []byte) (fields []field, p fieldProblem) {
 		}
 		fields = append(fields, field{name, decodeJSONValue(raw)})
 	}
+
 	if _, err := dec.Token(); err != nil {
 		return nil, fieldProblem{text: syntaxErrorText.With(line(), exampleRule)}
 	}

@@ -22,11 +22,13 @@ func (s *clusterStore) Backup(w io.Writer) (err error) {
 		return fault.Writing(os.TempDir(), err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
+
 	into, err := store.Open(filepath.Join(folder, "thuky.db"))
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, into.Close()) }()
+
 	ids, err := s.IDs()
 	if err != nil {
 		return err
@@ -40,6 +42,7 @@ func (s *clusterStore) Backup(w io.Writer) (err error) {
 			return err
 		}
 	}
+
 	settings, err := s.get(keyPrefix+"setting/", clientv3.WithPrefix(), clientv3.WithKeysOnly())
 	if err != nil {
 		return err
@@ -56,5 +59,6 @@ func (s *clusterStore) Backup(w io.Writer) (err error) {
 			}
 		}
 	}
+
 	return into.Backup(w)
 }

@@ -101,6 +101,7 @@ func (s *clusterStore) commitBatches(
 	}
 	last := len(batches) - 1
 	batches[last] = append(batches[last], clientv3.OpPut(headKey(id), string(value)))
+
 	conditions := []clientv3.Cmp{
 		clientv3.Compare(clientv3.CreateRevision(logKey(id, head.Seq+1)), "=", 0).WithRange(logKey(id, maxSeq)),
 		head.unchangedCondition(id),
@@ -110,6 +111,7 @@ func (s *clusterStore) commitBatches(
 		return 0, err
 	}
 	conditions, batches[last] = append(conditions, draftConditions...), append(batches[last], draftOps...)
+
 	for _, puts := range batches {
 		getHead := clientv3.OpGet(headKey(id), clientv3.WithKeysOnly())
 		response, err := s.transact(conditions, puts, []clientv3.Op{getHead})
@@ -123,6 +125,7 @@ func (s *clusterStore) commitBatches(
 		// Later batches require that this one is still in place.
 		conditions[0] = clientv3.Compare(clientv3.ModRevision(string(puts[0].KeyBytes())), "=", revision)
 	}
+
 	for _, key := range drafts {
 		s.setKnownRevision(s.ownDraftPrefix(id, key), revision)
 	}

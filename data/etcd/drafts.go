@@ -42,6 +42,7 @@ func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	own, newest := s.ownDraftPrefix(id, key), ""
 	revision := int64(0)
 	s.setKnownRevision(own, 0)
@@ -56,6 +57,7 @@ func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 		if len(kv.Value) < sha256.Size || kv.ModRevision < revision {
 			continue
 		}
+
 		available := prefix == own
 		if !available {
 			available, err = s.isMachineGone(draftOwner(prefix))
@@ -70,6 +72,7 @@ func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 	if newest == "" {
 		return nil, nil
 	}
+
 	newestParts := slices.DeleteFunc(found.Kvs, func(kv *mvccpb.KeyValue) bool {
 		return !strings.HasPrefix(string(kv.Key), newest)
 	})
@@ -245,6 +248,7 @@ func (s *clusterStore) saveValue(prefix, key string, value []byte) error {
 	if err != nil {
 		return err
 	}
+
 	parts, first := splitValue(value), ""
 	if value != nil {
 		sum := sha256.Sum256(value)
@@ -255,6 +259,7 @@ func (s *clusterStore) saveValue(prefix, key string, value []byte) error {
 			return err
 		}
 	}
+
 	response, err := s.transact([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(prefix+"0"), "=", revision)},
 		[]clientv3.Op{
 			clientv3.OpPut(prefix+"0", first),
@@ -268,6 +273,7 @@ func (s *clusterStore) saveValue(prefix, key string, value []byte) error {
 		s.setKnownRevision(prefix, response.Header.Revision)
 		return nil
 	}
+
 	s.setKnownRevision(prefix, 0)
 	for _, kv := range response.Responses[0].GetResponseRange().Kvs {
 		s.setKnownRevision(prefix, kv.ModRevision)
@@ -278,6 +284,7 @@ func (s *clusterStore) saveValue(prefix, key string, value []byte) error {
 			return &fault.Error{Kind: fault.ErrDraftTaken, Path: s.url}
 		}
 	}
+
 	if strings.HasPrefix(prefix, keyPrefix+"draft/") { // this machine's earlier save, whose response was lost
 		return s.saveValue(prefix, key, value)
 	}

@@ -99,6 +99,7 @@ func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts [
 			return err
 		}
 	}
+
 	head, err := s.expectedHead(id, events[0])
 	for ; ; head, err = s.readHead(id) {
 		if err != nil {
@@ -108,6 +109,7 @@ func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts [
 		if err != nil || stored == len(events) {
 			return err
 		}
+
 		last, err := head.lastEvent()
 		if err != nil {
 			return err
@@ -118,6 +120,7 @@ func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts [
 			}
 			last = e
 		}
+
 		written, err := s.tryAppend(id, head, events[stored:], lines[stored:], drafts)
 		if err != nil || written {
 			return err

@@ -110,10 +110,12 @@ func (s *clusterStore) pingMachines() (present map[string]bool, err error) {
 	if !slices.ContainsFunc(machines.Kvs, isOther) {
 		return nil, nil
 	}
+
 	call, err := s.transact(nil, []clientv3.Op{clientv3.OpPut(pingKey, s.machine)}, nil)
 	if err != nil {
 		return nil, err
 	}
+
 	// Poll for the answers. A watch on an isolated server would report none.
 	deadline, hardLimit := time.Now().Add(pingTimeout), time.Now().Add(requestTimeout)
 	for ; ; time.Sleep(retryDelay) {
@@ -121,11 +123,13 @@ func (s *clusterStore) pingMachines() (present map[string]bool, err error) {
 		if machines, err = s.get(machinePrefix, clientv3.WithPrefix(), clientv3.WithKeysOnly()); err != nil {
 			return nil, err
 		}
+
 		// Whatever delayed this read has delayed the answers too.
 		delayed := s.currentServer() != server || time.Since(sent) > pingTimeout/2
 		if delayed && sent.Before(hardLimit) {
 			deadline = time.Now().Add(attemptTimeout + pingTimeout)
 		}
+
 		present = map[string]bool{}
 		for _, kv := range machines.Kvs {
 			machine := string(kv.Key[len(machinePrefix):])

@@ -22,8 +22,10 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	if k.Offline() {
 		return k.local.Events(id)
 	}
+
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	head, err := k.readHead(id)
 	if err != nil {
 		return nil, err
@@ -32,6 +34,7 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	local, _ := k.local.Store.Events(id) // an unreadable copy counts as empty
 	created := strconv.FormatInt(head.created, 10)
 	copyCreated, _ := k.local.Setting(creationRevisionKey(id))
@@ -44,6 +47,7 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	case len(local) > len(remote):
 		return local, k.restoreToCluster(id, local, len(local)-len(remote))
 	}
+
 	_ = k.local.Import(id, remote) // the next backup reports any problem
 	if string(copyCreated) != created {
 		_ = k.local.SaveSetting(creationRevisionKey(id), []byte(created))

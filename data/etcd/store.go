@@ -77,6 +77,7 @@ func openCluster(url, machine string) (*clusterStore, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &clusterStore{
 		url: url, tlsConfig: tlsConfig, machine: machine, timeout: openTimeout, knownRevisions: map[string]int64{},
 	}
@@ -89,6 +90,7 @@ func openCluster(url, machine string) (*clusterStore, error) {
 		s.servers = append(s.servers, scheme+server)
 	}
 	s.token = &authToken{user: config.User, password: config.Password}
+
 	connectParams := grpc.ConnectParams{ // a short backoff finds a restarted server quickly
 		Backoff: backoff.Config{
 			BaseDelay: retryDelay, Multiplier: 1.6, Jitter: 0.2, MaxDelay: attemptTimeout,
@@ -111,6 +113,7 @@ func openCluster(url, machine string) (*clusterStore, error) {
 		defer s.cancel()
 		return nil, s.wrapError(err)
 	}
+
 	err = s.withRetry(attemptTimeout, func(ctx context.Context) error { return s.token.renew(ctx, s.client) })
 	if err == nil {
 		_, err = s.get(keyPrefix+"meeting/", clientv3.WithPrefix(), clientv3.WithCountOnly())
@@ -118,6 +121,7 @@ func openCluster(url, machine string) (*clusterStore, error) {
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+
 	s.timeout = requestTimeout
 	return s, nil
 }

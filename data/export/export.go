@@ -100,11 +100,13 @@ func (o Office) Meeting(
 	if err := checkKnownNames("format", wantFormats, Formats()); err != nil {
 		return nil, nil, err
 	}
+
 	folder, _ := exportdir.Find(dir, m, MeetingFolder(m))
 	to := o.openExportFolder(folder, m.Info.Locale.Lang())
 	defer to.saveManifest()
 	o.fonts = typeface.NewFontSet(o.FontDirs...)
 	var glyphs GlyphError
+
 	wanted := slices.DeleteFunc(slices.Clone(documentKinds), func(k paper.Kind) bool {
 		if len(wantPapers) > 0 {
 			return !slices.Contains(wantPapers, k.Name)
@@ -115,6 +117,7 @@ func (o Office) Meeting(
 	if onlyJSON(wantFormats) {
 		wanted = nil
 	}
+
 	for i, p := range wanted {
 		if progress != nil {
 			progress(p.Name, i, len(wanted))
@@ -125,6 +128,7 @@ func (o Office) Meeting(
 		} else if p.Name == "proposal" {
 			o.warnOfUnqualifiedWinners(m)
 		}
+
 		plain := documents
 		if len(m.HouseStyle.Terms) > 0 && isSelected(wantFormats, "csv") {
 			plain = o.selectedDocuments(withoutTerms(m), p)
@@ -143,6 +147,7 @@ func (o Office) Meeting(
 			}
 		}
 	}
+
 	jsonByDefault := len(wantFormats) == 0 && isSelected(wantPapers, "minutes")
 	if jsonByDefault || slices.Contains(wantFormats, jsonFormat) {
 		if err := writeJSONFile(to, m); err != nil {
@@ -155,12 +160,14 @@ func (o Office) Meeting(
 			return to.paths, lacking, err
 		}
 	}
+
 	if slices.Contains(wantPapers, "invitation") && !onlyJSON(wantFormats) {
 		render := func(w io.Writer) error { return Calendar(w, m) }
 		if err := to.writeFile(calendarFileName[to.lang], render); err != nil {
 			return to.paths, lacking, err
 		}
 	}
+
 	if len(glyphs.Missing) > 0 {
 		return to.paths, lacking, &glyphs
 	}

@@ -62,6 +62,7 @@ func unredactedDataOf(m *meeting.Meeting) Data {
 		Phrases: phrase.Set{},
 		Entries: toEntriesData(m),
 	}
+
 	for _, c := range m.QuorumChanges {
 		oldRule, newRule := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
 		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), oldRule, newRule, c.Reason})
@@ -284,12 +285,14 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC(), x.Ineligible}
 		}),
 	}
+
 	for _, c := range m.ResultChanges() {
 		if c.Before != nil && c.After != nil && c.After.ID == r.ID {
 			corrected := CountCorrectionData{c.Reason, c.Before.Verdict, c.ChangesOutcome(), c.At.UTC()}
 			d.Corrections = append(d.Corrections, corrected)
 		}
 	}
+
 	if r.Reverses != nil {
 		d.Reverses = r.Reverses.Of
 	}
@@ -299,6 +302,7 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 			mapSlice(r.Together, func(s *meeting.Submission) meeting.ID { return s.ID }),
 		}
 	}
+
 	if r.State == meeting.Declared {
 		d.Count = toCountData(m, r)
 		d.Lots = mapSlice(r.Lots, func(l meeting.TimedLot) LotData {

@@ -215,10 +215,12 @@ func unpack(from string, documentDirs map[string]string, templateDir string) err
 	if err != nil {
 		return fault.Reading(from, err, fault.ErrNotArchive)
 	}
+
 	var skipped error
 	for dir, documentDir := range documentDirs {
 		skipped = errors.Join(skipped, unpackManifest(z.File, dir, documentDir))
 	}
+
 	budget := int64(maxTotalSize)
 	for _, f := range z.File {
 		dir, name := path.Split(f.Name)
@@ -236,6 +238,7 @@ func unpack(from string, documentDirs map[string]string, templateDir string) err
 		case !hasDocuments || !isDocument(name):
 			continue
 		}
+
 		content, err := readEntry(f, min(MaxPaper, budget))
 		if err == nil && dir == "" {
 			err = validate(f.Name, bytes.NewReader(content))

@@ -169,6 +169,7 @@ func (srv *Server) handleWatch(w http.ResponseWriter, r *http.Request) error {
 	if head, err := srv.store.Head(id); err != nil || head.Seq < after {
 		id = "" // the ID now belongs to a different record
 	}
+
 	defer srv.forgetWatcher(r)
 	var sent json.RawMessage
 	for {
@@ -181,6 +182,7 @@ func (srv *Server) handleWatch(w http.ResponseWriter, r *http.Request) error {
 		if isNew {
 			id, after, sent = current, 0, nil
 		}
+
 		events, err := srv.store.EventsAfter(id, after)
 		// The meeting may still be created, and the store is reopened after a
 		// failed save. Both signal a change.
@@ -190,6 +192,7 @@ func (srv *Server) handleWatch(w http.ResponseWriter, r *http.Request) error {
 		// A view may restrict what an event shows, so it must not be older than the events.
 		view := srv.viewOf(id)
 		hasView := !bytes.Equal(view, sent)
+
 		if n := len(events) + countTrue(isNew, hasView); n > 0 && r.FormValue("batches") != "" {
 			_, _ = fmt.Fprintf(w, "{\"batch\":%d}\n", n) // Flush reports any error
 		}
@@ -209,6 +212,7 @@ func (srv *Server) handleWatch(w http.ResponseWriter, r *http.Request) error {
 		if err := http.NewResponseController(w).Flush(); err != nil {
 			return err
 		}
+
 		select {
 		case <-changed:
 		case <-r.Context().Done():

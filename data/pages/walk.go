@@ -70,6 +70,7 @@ func (w *walker) readPage(id uint64) (page, bool) {
 		w.errorf("page %d is outside the file", id)
 		return page{}, false
 	}
+
 	first := make([]byte, w.head.PageSize)
 	if _, err := w.r.ReadAt(first, int64(id*w.head.PageSize)); err != nil {
 		w.errorf("page %d: %w", id, err)
@@ -80,6 +81,7 @@ func (w *walker) readPage(id uint64) (page, bool) {
 		w.errorf("page %d calls itself page %d, with %d more", id, storedID, overflow)
 		return page{}, false
 	}
+
 	for i := id; i <= id+uint64(overflow); i++ {
 		if w.seen[i] {
 			w.errorf("page %d is reached twice", i)
@@ -87,6 +89,7 @@ func (w *walker) readPage(id uint64) (page, bool) {
 		}
 		w.seen[i] = true
 	}
+
 	if overflow == 0 {
 		return p, true
 	}
@@ -182,6 +185,7 @@ func (w *walker) checkFreelist() {
 	if !ok {
 		return
 	}
+
 	count, offset := uint64(p.count), HeaderSize
 	if p.flags != freelistPage {
 		w.errorf("page %d is no list of free pages", w.head.Freelist)
@@ -194,6 +198,7 @@ func (w *walker) checkFreelist() {
 		w.errorf("the list of free pages reaches outside its page")
 		return
 	}
+
 	for i := range int(count) {
 		id := byteOrder.Uint64(p.data[offset+8*i:])
 		if id < 2 || id >= w.head.Pages || w.seen[id] {
@@ -202,6 +207,7 @@ func (w *walker) checkFreelist() {
 		}
 		w.seen[id] = true
 	}
+
 	for id, seen := range w.seen {
 		if !seen {
 			w.errorf("page %d is neither reached nor free", id)

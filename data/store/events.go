@@ -152,6 +152,7 @@ func (s *Store) readLog(tx *bbolt.Tx, id string, after uint64) ([]meeting.Event,
 	case after >= entry.seq:
 		return nil, nil
 	}
+
 	var events []meeting.Event
 	prev := meeting.Event{Seq: after}
 	cursor := log.Cursor()
@@ -168,6 +169,7 @@ func (s *Store) readLog(tx *bbolt.Tx, id string, after uint64) ([]meeting.Event,
 		}
 		events, prev = append(events, e), e
 	}
+
 	if prev.Seq != entry.seq || prev.Hash != entry.hash {
 		return nil, fault.Broken(s.path, id, prev.Seq, fmt.Errorf("the record ends here, and had %d events", entry.seq))
 	}
@@ -220,8 +222,10 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 	if err != nil {
 		return s.addPathToError(err)
 	}
+
 	s.recordMu.Lock()
 	defer s.recordMu.Unlock()
+
 	err = s.update(func(tx *bbolt.Tx) error {
 		log, entry, err := lookupMeeting(tx, id)
 		if err != nil {
@@ -238,11 +242,13 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 				return err
 			}
 		}
+
 		if int(entry.seq) == len(events) {
 			return errUpToDate
 		}
 		return s.appendToLog(tx, log, entry, id, events[entry.seq:], lines[entry.seq:])
 	})
+
 	if err == nil || s.hasFailed() {
 		s.rememberSavedEvents(id, events...)
 	}

@@ -111,6 +111,7 @@ func (s *Store) checkBuckets(tx *bbolt.Tx) error {
 			return err
 		}
 	}
+
 	logs := 0
 	err = tx.ForEach(func(name []byte, b *bbolt.Bucket) error {
 		switch {

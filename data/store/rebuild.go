@@ -103,6 +103,7 @@ func (s *Store) writeRebuiltDatabase(w io.Writer) (err error) {
 	}
 	defer func() { err = errors.Join(err, disk.RemoveAll(dir)) }()
 	path := filepath.Join(dir, filepath.Base(s.path))
+
 	tails := s.Saved()
 	base, err := s.newestBackup(func(b *Store) (err error) {
 		for _, tail := range tails {
@@ -120,11 +121,13 @@ func (s *Store) writeRebuiltDatabase(w io.Writer) (err error) {
 			return err
 		}
 	}
+
 	rebuilt, err := Open(path)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, rebuilt.Close()) }()
+
 	for _, tail := range tails {
 		recorded, rest, err := rebuilt.Lacks(tail)
 		if err == nil && len(rest) > 0 {
@@ -134,6 +137,7 @@ func (s *Store) writeRebuiltDatabase(w io.Writer) (err error) {
 			return fmt.Errorf("data: rebuilding %q: %w", s.path, err)
 		}
 	}
+
 	if err := rebuilt.update(func(tx *bbolt.Tx) error { return writeIdentity(tx, s.Identity()) }); err != nil {
 		return err
 	}

@@ -243,6 +243,7 @@ func assembleRecords(
 	newestFirst := slices.SortedFunc(maps.Values(events), func(a, b meeting.Event) int {
 		return cmp.Or(cmp.Compare(b.Seq, a.Seq), bytes.Compare(a.Hash[:], b.Hash[:]))
 	})
+
 	// If several events have the same predecessor, prefer one that is in a log.
 	next := map[meeting.Hash]meeting.Hash{}
 	for _, e := range newestFirst {
@@ -250,11 +251,13 @@ func assembleRecords(
 			next[e.Prev] = e.Hash
 		}
 	}
+
 	records, joined := map[string][]meeting.Event{}, map[meeting.Hash]bool{}
 	for _, e := range newestFirst {
 		if joined[e.Hash] {
 			continue
 		}
+
 		fragment, id := []meeting.Event{e}, owners[e.Hash]
 		for {
 			before, ok := events[e.Prev]
@@ -265,6 +268,7 @@ func assembleRecords(
 			fragment, id = append(fragment, e), cmp.Or(id, owners[e.Hash])
 			joined[e.Hash] = true
 		}
+
 		later := records[id]
 		touchesLater := later != nil && fragment[0].Seq+1 >= later[len(later)-1].Seq
 		if id == "" || touchesLater {
@@ -272,6 +276,7 @@ func assembleRecords(
 		}
 		records[id] = append(records[id], fragment...)
 	}
+
 	var archives []archive.Archive
 	for id, events := range records {
 		slices.Reverse(events)
@@ -285,6 +290,7 @@ func assembleRecords(
 		}
 		archives = append(archives, a)
 	}
+
 	slices.SortFunc(archives, func(a, b archive.Archive) int { // records without a number come last
 		return cmp.Or(cmp.Compare(ends[a.ID].number-1, ends[b.ID].number-1), cmp.Compare(a.ID, b.ID))
 	})
@@ -304,11 +310,13 @@ func (s *Store) restoreLastSave() error {
 	for _, e := range scanEvents(s.file, info.Size()) {
 		next[e.Prev] = append(next[e.Prev], e)
 	}
+
 	return s.updateLocked(func(tx *bbolt.Tx) error {
 		entries, err := readIndex(tx)
 		if err != nil {
 			return err
 		}
+
 		for _, entry := range entries {
 			log := tx.Bucket([]byte(logPrefix + entry.id))
 			// Stop at an event with several successors: the right one is
@@ -322,6 +330,7 @@ func (s *Store) restoreLastSave() error {
 					&fault.Error{Kind: fault.ErrEventRestored, Path: s.path, Meeting: entry.id, Seq: entry.seq})
 			}
 		}
+
 		// Commit even if nothing was restored, to replace the unreadable meta
 		// page.
 		return createSchema(tx)

@@ -159,6 +159,7 @@ func (s *Store) open(mayCreate bool, wait time.Duration) error {
 		}
 		status, err = examineFile(s.path, wait)
 	}
+
 	switch {
 	case err != nil:
 		if lostErr := s.lostDatabaseError(false); s.readOnly && missing && lostErr != nil {
@@ -178,6 +179,7 @@ func (s *Store) open(mayCreate bool, wait time.Duration) error {
 		}
 		return &fault.Error{Kind: fault.ErrNoDatabase, Path: s.path, Cause: ErrBlank}
 	}
+
 	s.warnings, s.stuck = nil, false
 	if status.lostMeta {
 		s.warnings = append(s.warnings, &fault.Error{Kind: fault.ErrMetaLost, Path: s.path})
@@ -187,6 +189,7 @@ func (s *Store) open(mayCreate bool, wait time.Duration) error {
 			s.warnings = append(s.warnings, err)
 		}
 	}
+
 	if err := s.catchPanics(func() error { return s.openBolt(wait) }); err != nil {
 		s.abandonBolt()
 		return err
@@ -218,6 +221,7 @@ func (s *Store) openBolt(wait time.Duration) (err error) {
 		// Windows the file itself would grow to this size.
 		options.InitialMmapSize = 256 << 20
 	}
+
 	s.db, err = bbolt.Open(s.path, 0o600, &options)
 	if err != nil {
 		s.db, s.file = nil, nil
@@ -226,6 +230,7 @@ func (s *Store) openBolt(wait time.Duration) (err error) {
 		}
 		return fault.Opening(s.path, err)
 	}
+
 	s.db.AllocSize = 1 << 20 // the file grows by this much at a time
 	s.recordFileState()
 	return nil

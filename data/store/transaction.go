@@ -62,11 +62,13 @@ func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 	if s.readOnly {
 		return &fault.Error{Kind: fault.ErrReadOnly, Path: s.path}
 	}
+
 	s.writeMu.Lock()
 	defer s.writeMu.Unlock()
 	if err := s.checkInPlace(); err != nil {
 		return err
 	}
+
 	var fnErr error
 	finished := false
 	err := s.catchPanics(func() error {
@@ -86,6 +88,7 @@ func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 	if fnErr != nil && finished {
 		return s.addPathToError(fnErr)
 	}
+
 	if err == nil {
 		s.recordFileState()
 		err = s.injectedFault(true)
@@ -94,6 +97,7 @@ func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 		s.Announce()
 		return nil
 	}
+
 	if finished {
 		err = fault.Saving(s.path, err)
 	}

@@ -40,12 +40,14 @@ func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	r := &csvReader{in: bufio.NewReaderSize(text, sampleSize), fileEncoding: fileEncoding, font: fileEncoding}
 	head, _ := r.in.Peek(sampleSize) // any error recurs when the text is read
 	sample := string(head)
 	if err := checkNotBinary(sample, fileEncoding); err != nil {
 		return nil, err
 	}
+
 	switch {
 	case strings.TrimSpace(sample) == "" && len(sample) < sampleSize:
 		return nil, ErrEmpty
@@ -55,6 +57,7 @@ func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 			return nil, err
 		}
 	}
+
 	var lost [][]int
 	if bytes.Count(head, []byte("?")) > 1 { // cheaper than the regular expression
 		lost = lostLetterPattern().FindAllIndex(head, 2)
@@ -68,6 +71,7 @@ func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 				"Open the original in Excel and save it as .xlsx or “CSV UTF-8”",
 		}.With(strings.Trim(string(head[at[0]:at[1]]), separators+"\r\n \"")))
 	}
+
 	if directive := sepDirectivePattern().FindSubmatch(head); directive != nil {
 		r.comma = string(directive[1])
 		_, err := r.readLine()
@@ -194,6 +198,7 @@ func (r *csvReader) readQuotedCell(text string, line, column int) (cell, rest st
 			text = after[1:]
 			continue
 		}
+
 		between, rest, more := strings.Cut(after, r.comma)
 		if strings.TrimSpace(between) != "" {
 			return "", "", false, cellError(ErrInput, "", line, column, lang.Text{
@@ -270,6 +275,7 @@ func detectSeparator(sample string) string {
 				lines++
 			}
 		}
+
 		minShareDivisor := 2
 		if strings.Contains(strings.ReplaceAll(bare, comma+" ", ""), comma) {
 			minShareDivisor = 10

@@ -83,6 +83,7 @@ func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, det
 			decoder = charmap.Windows1258.NewDecoder()
 		}
 	}
+
 	if bytes.IndexByte(head, '\r') >= 0 && bytes.IndexByte(head, '\n') < 0 { // classic Mac OS line endings
 		decoder = transform.Chain(decoder, runes.Map(func(r rune) rune {
 			if r == '\r' {
@@ -91,6 +92,7 @@ func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, det
 			return r
 		}))
 	}
+
 	_, err = file.Discard(bomSize)
 	return transform.NewReader(file, decoder), detected, err
 }
@@ -270,6 +272,7 @@ func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error)
 	if chosen != Auto && chosen != "" {
 		return "", nil
 	}
+
 	const maxSample = 50_000 // bytes
 	var b strings.Builder
 	for cell := range cells {
@@ -281,6 +284,7 @@ func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error)
 		}
 	}
 	western := b.String()
+
 	// Plausible Western text, such as "Paid £", needs stronger evidence. One word
 	// such as "Seán" can be valid VNI by chance, but several cannot.
 	if isWesternSpelling(western) {
@@ -289,6 +293,7 @@ func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error)
 			return "", nil
 		}
 	}
+
 	return mostVietnameseEncoding(max(0, vietnameseScore(western)), map[Encoding]string{
 		TCVN3: decodeTCVN3(western),
 		VNI:   decodeVNI(western),

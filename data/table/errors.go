@@ -165,6 +165,7 @@ func Unread(path string, err error) error {
 	wrap := func(kind error, text lang.Text, args ...any) error {
 		return &lang.Error{Kind: kind, Text: text.With(args...), Cause: err}
 	}
+
 	if cell, ok := errors.AsType[*lang.Error](err); ok {
 		return wrap(ErrInput, lang.Same("%s, %s."), file, cell.Text)
 	}
@@ -173,6 +174,7 @@ func Unread(path string, err error) error {
 			return wrap(ErrInput, lang.Same("%s %s."), file, text)
 		}
 	}
+
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return wrap(ErrInput, lang.Text{
@@ -185,6 +187,7 @@ func Unread(path string, err error) error {
 			"You do not have permission to read %s. Check the file's permissions.",
 		}, file)
 	}
+
 	if path == StandardInput {
 		file = lang.Text{"đầu vào chuẩn", "standard input"}
 	}

@@ -188,6 +188,7 @@ func (r *odsReader) appendCurrentCell() error {
 	if r.column > roster.MaxColumns {
 		return tooWideError(r.currentSheet().Name, r.line.Number)
 	}
+
 	r.line.Cells = append(r.line.Cells, make([]string, r.column-len(r.line.Cells))...)
 	for c := first; c < r.column; c++ {
 		r.line.Cells[c] = text
@@ -201,6 +202,7 @@ func (r *odsReader) appendCurrentCell() error {
 			r.line.Numbers = append(r.line.Numbers, c)
 		}
 	}
+
 	columns := odsRepeatOrSpanCount(r.cell, "number-columns-spanned")
 	rows := odsRepeatOrSpanCount(r.cell, "number-rows-spanned")
 	if areas := &r.merged[len(r.merged)-1]; max(columns, rows) > 1 && len(*areas) < maxMerged {
@@ -244,6 +246,7 @@ func (r *odsReader) appendCurrentRow() error {
 	if len(line.Cells) == 0 {
 		return nil
 	}
+
 	last := 0
 	if n := len(sheet.Lines); n > 0 {
 		last = sheet.Lines[n-1].Number
@@ -251,6 +254,7 @@ func (r *odsReader) appendCurrentRow() error {
 	if line.Number <= last {
 		return ErrDamaged // cells outside a row
 	}
+
 	textBytes := 0
 	for _, cell := range line.Cells {
 		textBytes += len(cell)
@@ -264,6 +268,7 @@ func (r *odsReader) appendCurrentRow() error {
 		if err := r.countTowardsLimits(len(line.Cells)+lineOverhead, textBytes); err != nil {
 			return err
 		}
+
 		sheet.Lines = append(sheet.Lines, line)
 		line.Number++
 		line.Cells, line.Numbers = slices.Clone(line.Cells), slices.Clone(line.Numbers)

@@ -67,6 +67,7 @@ func Files(folders []string, extensions ...string) []string {
 			files = append(files, found{filepath.Join(dir, e.Name()), info})
 		}
 	}
+
 	slices.SortStableFunc(files, func(a, b found) int {
 		return cmp.Or(b.info.ModTime().Compare(a.info.ModTime()), cmp.Compare(a.path, b.path))
 	})

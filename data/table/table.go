@@ -199,6 +199,7 @@ func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 				return
 			}
 		}
+
 		var lines []roster.Line
 		if err == nil {
 			lines, err = activeSheetLines(sheets)
@@ -208,6 +209,7 @@ func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 				return
 			}
 		}
+
 		switch {
 		case err == nil, errors.Is(err, ErrEmpty):
 			return

@@ -47,6 +47,7 @@ func restoreCapitals(cell string) string {
 	if !strings.ContainsFunc(cell, isTonedLower) {
 		return cell
 	}
+
 	hasUpperWord, hasLower, capitalised, others := false, false, 0, 0
 	for word := range strings.FieldsFuncSeq(cell, notLetter) {
 		cased, upper := countUntonedLetters(word)
@@ -60,6 +61,7 @@ func restoreCapitals(cell string) string {
 			others++
 		}
 	}
+
 	var b strings.Builder
 	for rest := cell; rest != ""; {
 		end := strings.IndexFunc(rest, notLetter)
@@ -76,6 +78,7 @@ func restoreCapitals(cell string) string {
 		default:
 			b.WriteString(word)
 		}
+
 		_, n := utf8.DecodeRuneInString(rest[end:])
 		b.WriteString(rest[end : end+n])
 		rest = rest[end+n:]

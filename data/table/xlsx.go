@@ -64,6 +64,7 @@ func readArchive(raw []byte, encoding Encoding) (sheets []roster.Sheet, err erro
 	if err != nil {
 		return nil, errors.Join(ErrDamaged, err)
 	}
+
 	b := &book{
 		files:        map[string]*zip.File{},
 		links:        map[string]string{},
@@ -75,6 +76,7 @@ func readArchive(raw []byte, encoding Encoding) (sheets []roster.Sheet, err erro
 		b.files[normalizePartName(f.Name)] = f
 	}
 	defer func() { err = errors.Join(err, b.formats.close()) }()
+
 	var merged [][]cellRange
 	switch {
 	case b.files["word/document.xml"] != nil:
@@ -87,6 +89,7 @@ func readArchive(raw []byte, encoding Encoding) (sheets []roster.Sheet, err erro
 	if err != nil {
 		return nil, err
 	}
+
 	font, err := detectLegacyFont(allCells(sheets), encoding)
 	if err != nil {
 		return nil, err
@@ -98,6 +101,7 @@ func readArchive(raw []byte, encoding Encoding) (sheets []roster.Sheet, err erro
 			return nil, err
 		}
 	}
+
 	slices.SortStableFunc(sheets, func(a, b roster.Sheet) int {
 		switch {
 		case a.Hidden == b.Hidden:
@@ -205,11 +209,13 @@ func (b *book) walkTokens(part string, visit func(xml.Token) error) error {
 	if err != nil {
 		return err
 	}
+
 	for tag := range bytes.SplitSeq(raw, []byte("<")) {
 		if len(tag) > maxTagBytes {
 			return errors.Join(ErrDamaged, fmt.Errorf("%s: an element has %d bytes", part, len(tag)))
 		}
 	}
+
 	in := xml.NewDecoder(bytes.NewReader(raw))
 	for depth := 0; ; {
 		token, err := in.RawToken()
@@ -219,6 +225,7 @@ func (b *book) walkTokens(part string, visit func(xml.Token) error) error {
 		if err != nil { // includes truncated XML
 			return errors.Join(ErrDamaged, fmt.Errorf("%s: %w", part, err))
 		}
+
 		switch token.(type) {
 		case xml.StartElement:
 			depth++
@@ -279,6 +286,7 @@ func (b *book) readWorkbookPart(main string) (sheets []sheetPart, err error) {
 	if err = b.readRelationships(main); err != nil {
 		return nil, err
 	}
+
 	active := -1
 	err = b.walkXML(main, func(e xml.StartElement) {
 		switch e.Name.Local {
@@ -306,12 +314,14 @@ func (b *book) readWorkbookPart(main string) (sheets []sheetPart, err error) {
 	if len(sheets) > maxSheets {
 		return nil, ErrManySheets
 	}
+
 	visible := func(s sheetPart) bool { return !s.Hidden }
 	active = max(0, active)
 	if active >= len(sheets) || sheets[active].Hidden {
 		active = max(0, slices.IndexFunc(sheets, visible))
 	}
 	sheets[active].Open = true
+
 	err = errors.Join(b.walkXML(b.links["styles"], b.formats.startElement, ignoreEndElement), b.readSharedStrings())
 	return sheets, err
 }

@@ -210,6 +210,7 @@ func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 		if !ok {
 			continue
 		}
+
 		if slices.Contains(lines[at].Uncomputed, a.left-1) {
 			for below := at + 1; below < len(lines) && lines[below].Number <= a.bottom; below++ {
 				if err := b.countTowardsLimits(1, 0); err != nil {
@@ -218,6 +219,7 @@ func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 				lines[below].Uncomputed = insertSortedColumn(lines[below].Uncomputed, a.left-1)
 			}
 		}
+
 		if len(lines[at].Cells) < a.left || lines[at].Cells[a.left-1] == "" {
 			continue
 		}
@@ -229,6 +231,7 @@ func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 			if err := b.countTowardsLimits(more, len(value)*(right-a.left+1)); err != nil {
 				return err
 			}
+
 			line.Cells = append(line.Cells, make([]string, more)...)
 			line.Numbers = slices.DeleteFunc(line.Numbers, func(column int) bool {
 				return a.left <= column+1 && column < right

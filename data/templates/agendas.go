@@ -46,11 +46,13 @@ var agendaKeys = []string{
 func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 	t.rejectUnknownKeys(agendaKeys...)
 	t.requireKeys("key", "name", "title", "items")
+
 	var meetingType meeting.Template
 	readChoice(t, "language", meeting.Languages(), &meetingType.Language)
 	if meetingType.Language.Lang() == lang.Vietnamese {
 		repairVietnamese(t.values)
 	}
+
 	meetingType.Key = t.readText("key")
 	meetingType.Name = t.readText("name")
 	meetingType.English = t.readText("name-en")
@@ -61,6 +63,7 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 			"must have at most 64 characters, using only a to z, digits and hyphens",
 		})
 	}
+
 	meetingType.Body = t.readText("body")
 	meetingType.Head = t.readText("head")
 	meetingType.Deputy = t.readText("deputy")
@@ -68,6 +71,7 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 	meetingType.Symbol = t.readText("symbol")
 	readChoice(t, "masthead", []meeting.Masthead{meeting.PartyMasthead}, &meetingType.Masthead)
 	meetingType.Form = readMeetingSettings(t)
+
 	if n, ok := t.values["quorum"].(int64); ok {
 		t.values["quorum"] = strconv.FormatInt(n, 10)
 	}
@@ -87,9 +91,11 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 		})
 	}
 	readChoice(t, "quorum-basis", meeting.QuorumBases()[1:], &meetingType.QuorumBasis)
+
 	meetingType.Weighting = readWeighting(t)
 	meetingType.Motions = readMotionRule(t, rules)
 	meetingType.Asks = readChoices(t, "asks", meeting.Topics())
+
 	for _, item := range t.readTables("items", "[[meeting.items]]") {
 		meetingType.Items = append(meetingType.Items, readAgendaItem(item))
 	}

@@ -78,6 +78,7 @@ func (f memberList) encodeCSV() ([]byte, error) {
 func (f memberList) encodeXLSX() (raw []byte, err error) {
 	book, sheet := excelize.NewFile(), f.sheet
 	defer func() { err = errors.Join(err, book.Close()) }()
+
 	bold, err := book.NewStyle(&excelize.Style{
 		Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "center"},
 	})
@@ -88,6 +89,7 @@ func (f memberList) encodeXLSX() (raw []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if err := book.SetSheetName(book.GetSheetName(0), sheet); err != nil {
 		return nil, err
 	}
@@ -107,6 +109,7 @@ func (f memberList) encodeXLSX() (raw []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var b bytes.Buffer
 	if _, err := book.WriteTo(&b); err != nil {
 		return nil, err

@@ -103,11 +103,13 @@ func applyOrientation(src *image.RGBA, orientation int) *image.RGBA {
 		7: {mirrorX: true, mirrorY: true, swap: true},
 		8: {mirrorX: true, swap: true},
 	}[orientation]
+
 	width, height := src.Rect.Dx(), src.Rect.Dy()
 	bounds := src.Rect
 	if steps.swap {
 		bounds = image.Rect(0, 0, height, width)
 	}
+
 	dst := image.NewRGBA(bounds)
 	for y := range height {
 		for x := range width {

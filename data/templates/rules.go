@@ -48,12 +48,14 @@ func readRule(t tomlTable) meeting.Profile {
 				"Use strict = true for more than the threshold, or strict = false for at least the threshold",
 		})
 	}
+
 	p := meeting.Profile{
 		Name: t.readText("name"), Rule: meeting.Rule{Rule: tally.Default(""), Source: t.readText("source")},
 	}
 	if t.hasKey("year") {
 		p.Year = t.readInt("year", 1900, 9999)
 	}
+
 	r := &p.Rule
 	readChoice(t, "method", meeting.Methods(), &r.Method)
 	readChoice(t, "base", tally.Bases(), &r.Base)
@@ -67,6 +69,7 @@ func readRule(t tomlTable) meeting.Profile {
 	if t.hasKey("marks") {
 		r.Marks = t.readInt("marks", 0, maxSeats)
 	}
+
 	readChoice(t, "blank", []tally.Blank{tally.BlankValid, tally.BlankInvalid}, &r.Blank)
 	readChoice(t, "both", []tally.Both{tally.BothPaper, tally.BothName}, &r.Both)
 	t.readBool("strike", &r.Strike)
@@ -75,6 +78,7 @@ func readRule(t tomlTable) meeting.Profile {
 	t.readBool("recuse", &r.Recuse)
 	r.Ties = readChoices(t, "ties", meeting.Ways())
 	readChoice(t, "nobody", meeting.Nobodies(), &r.Nobody)
+
 	t.readFraction("ceiling", &p.Ceiling.Share)
 	p.Ceiling.Source = t.readText("ceiling-source")
 	if p.Ceiling.Source != "" && !t.hasKey("ceiling") {
@@ -84,6 +88,7 @@ func readRule(t tomlTable) meeting.Profile {
 		})
 	}
 	readChoice(t, "outdated", meeting.Outdatings(), &p.Outdated)
+
 	if field, err := r.Fault(); err != nil {
 		message := ruleConflicts[field]
 		if sentence, ok := lang.Sentence(err); ok && field == "options" {

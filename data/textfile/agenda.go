@@ -92,17 +92,20 @@ func readAgendaSheet(path string) (lines []string, dropped lang.Text, err error)
 	if err != nil || len(sheets) == 0 {
 		return nil, dropped, err
 	}
+
 	active := max(0, slices.IndexFunc(sheets, func(s roster.Sheet) bool { return s.Open }))
 	rows, width := make([][]string, len(sheets[active].Lines)), 0
 	for i, line := range sheets[active].Lines {
 		rows[i] = visibleCells(line, sheets[active].HiddenColumns)
 		width = max(width, len(rows[i]))
 	}
+
 	next := 1        // the number of the first row that has no line yet
 	inTable := false // a row so far has several filled cells
 	for i, line := range sheets[active].Lines {
 		lines = append(lines, make([]string, max(0, line.Number-next))...)
 		next = line.Number + 1
+
 		filled := slices.DeleteFunc(slices.Clone(rows[i]), func(cell string) bool { return cell == "" })
 		inTable = inTable || len(filled) > 1
 		switch {
@@ -185,12 +188,14 @@ func (b *builder) markdownAgendaLines(markdown string) []string {
 		b.dropped.Comments++
 		return strings.Repeat("\n", strings.Count(comment, "\n"))
 	})
+
 	inline := goldmark.New(goldmark.WithExtensions(extension.Strikethrough)).Parser()
 	lines := strings.Split(markdown, "\n")
 	counts := map[string]int{} // by indentation: the length of the list of ones
 	for i, line := range lines {
 		prefix := blockPrefix().FindStringSubmatch(line)
 		indent, mark, number, rest := prefix[1], prefix[2], prefix[3], line[len(prefix[0]):]
+
 		for open := range counts {
 			continuesOnes := number == "1" || (number != "" && counts[open] > 1)
 			isOuterItem := len(indent) < len(open) || (indent == open && !continuesOnes)
@@ -202,6 +207,7 @@ func (b *builder) markdownAgendaLines(markdown string) []string {
 			counts[indent]++
 			number = strconv.Itoa(counts[indent])
 		}
+
 		isUnderlined := i+1 < len(lines) && underline().MatchString(lines[i+1]) && prefix[0] == ""
 		switch {
 		case number != "":
@@ -209,10 +215,12 @@ func (b *builder) markdownAgendaLines(markdown string) []string {
 		case isUnderlined && rest != "" && !markup.IsTableRow(rest):
 			mark = map[byte]string{'=': "# ", '-': "## "}[lines[i+1][0]]
 		}
+
 		before := b.dropped
 		lines[i] = indent + mark + b.simplifyMarkdown(inline, rest)
 		hasGap[i] = hasGap[i] || b.dropped != before
 	}
+
 	b.gaps = paragraphNumbers(lines, hasGap)
 	return lines
 }

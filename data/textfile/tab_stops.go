@@ -21,6 +21,7 @@ func wordLine(p docx.Paragraph, text string, add func()) sourceLine {
 	if len(parts) < 2 || len(p.Tabs) == 0 {
 		return unmeasured
 	}
+
 	var line strings.Builder
 	stop, column := docx.TabStop{At: max(0, p.Indent)}, 0
 	for i, part := range parts {
@@ -31,6 +32,7 @@ func wordLine(p docx.Paragraph, text string, add func()) sourceLine {
 			}
 			stop = next
 		}
+
 		if strings.Contains(part, "   ") { // it is lined up with spaces too
 			return unmeasured
 		}
@@ -38,6 +40,7 @@ func wordLine(p docx.Paragraph, text string, add func()) sourceLine {
 		if part == "" {
 			continue
 		}
+
 		length := utf8.RuneCountInString(part)
 		gap := max(0, endAt(stop, length*usualCharacter)/usualCharacter-length-column)
 		if column > 0 {

@@ -55,6 +55,7 @@ func startCluster(t testing.TB, n int, via func(c *Cluster, peer string) string,
 	if err != nil {
 		t.Skip("no etcd on this machine: apt install etcd-server")
 	}
+
 	c, dir := &Cluster{t: t}, t.TempDir()
 	t.Cleanup(c.stop)
 	var peers []string
@@ -68,6 +69,7 @@ func startCluster(t testing.TB, n int, via func(c *Cluster, peer string) string,
 			"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + advertised,
 		}, args...)})
 	}
+
 	for i, m := range c.members {
 		m.args = append(m.args, "--initial-cluster", strings.Join(peers, ","))
 		if m.log, err = os.Create(filepath.Join(dir, fmt.Sprint("log", i))); err != nil {
@@ -75,6 +77,7 @@ func startCluster(t testing.TB, n int, via func(c *Cluster, peer string) string,
 		}
 		c.Restart(i)
 	}
+
 	c.client = c.connect(c.endpoints()...)
 	for i := range n {
 		c.Await(i)

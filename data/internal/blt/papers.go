@@ -132,6 +132,7 @@ func (r *reader) parseRankingLine(line []byte, paperCount int) error {
 	if extra, _ := cutWord(rest); len(extra) > 0 {
 		return r.errorAtCurrentLine(afterZeroText, excerptForError(extra))
 	}
+
 	if len(r.order) > 0 {
 		return r.Pile.Add(r.order, tally.Weight(paperCount))
 	}

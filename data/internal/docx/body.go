@@ -34,6 +34,7 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 		blocks = append(blocks, p.finish()...)
 		p = &paragraphReader{bodyReader: r}
 	}
+
 	r.walk(func(e *element) bool {
 		switch e.name {
 		case "p":
@@ -62,6 +63,7 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 		}
 		return false
 	})
+
 	if p.continuesInNextElement {
 		flush()
 	}

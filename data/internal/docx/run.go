@@ -63,6 +63,7 @@ func (p *paragraphReader) readFormattedTextRun(linkURL string) {
 	p.isRunReformatted = false
 	inherited := p.style.run.withDefaultsFrom(p.styles.defaults)
 	format, isPrompt := inherited, p.control.isEmpty && !p.control.isTemporary
+
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "rPr":

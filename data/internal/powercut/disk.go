@@ -185,6 +185,7 @@ func (d *Disk) applyFileCall(c Call) error {
 	if h == nil {
 		return nil
 	}
+
 	n := h.node
 	switch c.Name {
 	case "lseek":
@@ -309,6 +310,7 @@ func (d *Disk) FilesAfterCut(keep KeepFunc) map[string][]byte {
 		}
 		contents[n] = b
 	}
+
 	names := map[string]*node{}
 	for _, c := range d.changes {
 		kept := c.synced
@@ -320,6 +322,7 @@ func (d *Disk) FilesAfterCut(keep KeepFunc) map[string][]byte {
 			c.applyTo(names)
 		}
 	}
+
 	files := map[string][]byte{}
 	for path, n := range names {
 		folder := filepath.Dir(path)

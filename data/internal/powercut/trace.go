@@ -64,6 +64,7 @@ func ParseTrace(r io.Reader) ([]Call, error) {
 		callsBefore int
 	}
 	unfinished := map[string]unfinishedCall{} // unfinished calls, by thread
+
 	for n := 1; in.Scan(); n++ {
 		thread, text, _ := strings.Cut(in.Text(), " ")
 		text, callsBefore := strings.TrimLeft(text, " "), len(calls)
@@ -78,6 +79,7 @@ func ParseTrace(r io.Reader) ([]Call, error) {
 			_, end, _ := strings.Cut(text, " resumed>")
 			text, callsBefore = unfinished[thread].text+end, unfinished[thread].callsBefore
 		}
+
 		call, err := parseCall(text)
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", n, err)

@@ -19,6 +19,7 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 	signed := []paper.Signature{
 		{Office: "THƯ KÝ", Hint: "(Ký)"}, {Office: "CHỦ TỌA", Hint: "(Ký)", Name: "Bạch Quốc An"},
 	}
+
 	for n := 15; n <= 32; n++ {
 		d := paper.Document{
 			File:       fmt.Sprint("bien-ban-", n),
@@ -32,6 +33,7 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 		d.Body = append(d.Body, paper.Text("KẾT."))
 		documents, together[d.File] = append(documents, d), []string{"KẾT.", "CHỦ TỌA", "Bạch", "Lưu: VT"}
 	}
+
 	for n := 1; n <= 20; n++ {
 		t := paper.Table{Columns: make([]paper.Column, 9), Tall: 2}
 		for i := range n {
@@ -49,6 +51,7 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 		documents, together[d.File] = append(documents, d), []string{
 			fmt.Sprintf("[%d]", max(n-1, 1)), fmt.Sprintf("[%d]", n), "CHỦ TỌA", "Bạch",
 		}
+
 		if n > 2 && n < 10 { // an empty table for guests must not separate the signatures from the rows
 			withGuests, spare := d, paper.Table{
 				Caption: "Khách", Columns: make([]paper.Column, 2), Rows: [][]string{{"1", ""}},
@@ -64,6 +67,7 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 			together[withSentence.File] = append(slices.Clone(together[d.File]), "KẾT.")
 		}
 	}
+
 	for _, parties := range []int{13, 40} {
 		d := paper.Document{
 			File: fmt.Sprint("giao-uoc-", parties), Body: []paper.Block{paper.Text("KẾT.")}, SignatureCaption: "[KÝ]",
@@ -106,6 +110,7 @@ func PaginationCases() (d paper.Document, together [][]string) {
 			return rows
 		}
 		head := func(s string) []paper.Column { return []paper.Column{{Title: mark(s)}, {Title: "Số"}} }
+
 		for _, blocks := range [][]paper.Block{
 			{
 				paper.Heading{Level: 2, Text: mark("a")},
@@ -127,6 +132,7 @@ func PaginationCases() (d paper.Document, together [][]string) {
 			}
 			d.Body = append(append(d.Body, blocks...), paper.Break{})
 		}
+
 		small := []string{mark("f"), mark("g")}
 		for i := range layout.SmallTableRows {
 			small = append(small, mark(fmt.Sprint("h", i+1)))
@@ -135,6 +141,7 @@ func PaginationCases() (d paper.Document, together [][]string) {
 			[]string{mark("m"), mark("n"), mark("o"), mark("P"), mark("q")},
 			[]string{mark("l1"), mark("l2")}, []string{mark("l8"), mark("l9")})
 	}
+
 	d.Body = append(d.Body, paper.Text("Hết."))
 	return d, together
 }

@@ -40,6 +40,7 @@ func SaveWithLibreOffice(t *testing.T, documents []paper.Document, format string
 				program)
 		}
 	}
+
 	dir, results := t.TempDir(), t.TempDir()
 	// Use a separate profile. Otherwise a running LibreOffice takes over the
 	// request and produces nothing.
@@ -47,6 +48,7 @@ func SaveWithLibreOffice(t *testing.T, documents []paper.Document, format string
 		"-env:UserInstallation=file://" + filepath.ToSlash(filepath.Join(dir, "profile")),
 		"--headless", "--convert-to", format, "--outdir", results,
 	}
+
 	for _, d := range documents {
 		path := filepath.Join(dir, d.File+".docx")
 		f, err := os.Create(path)
@@ -61,6 +63,7 @@ func SaveWithLibreOffice(t *testing.T, documents []paper.Document, format string
 		}
 		args = append(args, path)
 	}
+
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	if out, err := exec.CommandContext(ctx, "soffice", args...).CombinedOutput(); err != nil {
@@ -101,6 +104,7 @@ func PageBodies(t *testing.T, d paper.Document, file string) []string {
 				fmt.Sprintf("%s%s%d of %d", layout.HeaderFooterOf(d, i == 0).Organisation, draft, i+1, len(pages)),
 			}
 		}
+
 		pages[i] = strings.Replace(WithoutSpaces(page), WithoutSpaces(d.SignatureCaption), "", 1) // see CheckClosing
 		if !slices.ContainsFunc(wanted, func(line string) (found bool) {
 			pages[i], found = strings.CutSuffix(pages[i], WithoutSpaces(line))

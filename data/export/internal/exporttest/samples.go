@@ -52,6 +52,7 @@ func SampleMinutes() paper.Document {
 			{Title: "Kết luận", Width: 5, Align: paper.Center},
 		},
 	}
+
 	for i, u := range MemberNames {
 		attendance.Rows = append(attendance.Rows, []string{
 			fmt.Sprint(i + 1), u, "Nguyễn Trần Phương Thảo Nguyên", "x",
@@ -63,6 +64,7 @@ func SampleMinutes() paper.Document {
 	for i := range 4 {
 		votes.Rows[i][5] = "đề nghị"
 	}
+
 	return paper.Document{
 		File:  "bien-ban-hoi-nghi",
 		Draft: true,
@@ -264,6 +266,7 @@ func DocumentFilledWith(s string, n int) paper.Document {
 			},
 		},
 	}
+
 	linked := []paper.Run{{Text: s, Link: s}, {Text: s, Bold: true, Link: "https://example.org/" + s}}
 	d.Annexes = []paper.Annex{{Title: s, Body: []paper.Block{
 		paper.Item{Runs: linked, Marker: s, Level: n},
@@ -271,6 +274,7 @@ func DocumentFilledWith(s string, n int) paper.Document {
 		paper.Table{Columns: []paper.Column{{Title: "hidden"}}, Rows: [][]string{{s}}, NoHeader: true},
 		paper.Item{Marker: "1.", Level: n + 1},
 	}}}
+
 	if n%4 == 1 {
 		d.Lang = lang.English
 	}

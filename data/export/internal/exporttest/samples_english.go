@@ -32,6 +32,7 @@ func clubMinutes() paper.Document {
 		}
 		votes.Rows = append(votes.Rows, []string{string(rune('1' + i)), name, n, share, result})
 	}
+
 	return paper.Document{
 		Lang:       lang.English,
 		File:       "minutes",

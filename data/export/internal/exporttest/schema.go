@@ -128,6 +128,7 @@ func ParseXML(data []byte) (*XMLElement, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		top := open[len(open)-1]
 		switch token := token.(type) {
 		case xml.StartElement:

@@ -207,11 +207,13 @@ func TableProblems(root *XMLElement) (problems []string) {
 		if own := tbl.FindFirst("tblW").Attrs["w"]; own != strconv.Itoa(sum) {
 			problems = append(problems, fmt.Sprintf("a table is %s wide, its columns %d", own, sum))
 		}
+
 		rows := 0
 		for _, tr := range tbl.Children {
 			if tr.Name != "tr" {
 				continue
 			}
+
 			var cells []string
 			for _, tc := range tr.Children {
 				if tc.Name != "tc" {
@@ -229,6 +231,7 @@ func TableProblems(root *XMLElement) (problems []string) {
 				}
 				cells = append(cells, w)
 			}
+
 			rows++
 			if !slices.Equal(cells, grid) {
 				problems = append(problems, fmt.Sprintf("row %d has cells %v in a grid of %v", rows, cells, grid))
@@ -295,11 +298,13 @@ func relationshipProblems(roots map[string]*XMLElement) (problems []string) {
 			ids[c.Attrs["Id"]], reached[target] = true, true
 		}
 	}
+
 	for p := range roots {
 		if !reached[p] {
 			problems = append(problems, fmt.Sprintf("nothing leads to the part %s", p))
 		}
 	}
+
 	headers := map[string]bool{}
 	section := roots["word/document.xml"].FindFirst("sectPr")
 	for _, h := range append(section.FindAll("headerReference"), section.FindAll("footerReference")...) {

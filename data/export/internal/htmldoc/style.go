@@ -105,6 +105,7 @@ func printPageCSS(d paper.Document, p layout.Page) string {
 	if p.Typography.NumberEdge() == layout.FootEdge {
 		edge = "bottom"
 	}
+
 	boxes := func(margin layout.HeaderFooter) (css string) {
 		content := map[paper.Align]string{
 			paper.Left: cssString(margin.Organisation), paper.Center: "none", paper.Right: "none",
@@ -123,6 +124,7 @@ func printPageCSS(d paper.Document, p layout.Page) string {
 		}
 		return css
 	}
+
 	return fmt.Sprintf("@page { size: %s %s; margin: %gmm %gmm %gmm %gmm;%s }\n@page :first {%s }\n",
 		p.Typography.PaperSize.Name, orientation, p.Top, p.Right, p.Bottom, p.Left,
 		boxes(layout.HeaderFooterOf(d, false)), boxes(layout.HeaderFooterOf(d, true)))

@@ -170,6 +170,7 @@ func BreakLines(words []Word, maxWidth, indent, size float64) []Line {
 		lines = append(lines, Line{Words: words[first:after], Width: width, HardBreak: isHardBreak})
 		first, width, remaining, gap = after, 0, maxWidth, 0
 	}
+
 	for i := 0; i < len(words); i++ {
 		if gap+unbrokenWidth(words[i:]) > remaining && i > first {
 			flush(i, false)
@@ -179,6 +180,7 @@ func BreakLines(words []Word, maxWidth, indent, size float64) []Line {
 				words = slices.Concat(words[:i], []Word{head, tail}, words[i+1:])
 			}
 		}
+
 		w := words[i]
 		width += gap + w.Width
 		remaining -= gap + w.Width
@@ -187,6 +189,7 @@ func BreakLines(words []Word, maxWidth, indent, size float64) []Line {
 			flush(i+1, true)
 		}
 	}
+
 	if first < len(words) || len(lines) == 0 {
 		flush(len(words), true)
 	}
@@ -217,6 +220,7 @@ func (w Word) split(maxWidth, size float64) (head, tail Word) {
 			head.add(p)
 			continue
 		}
+
 		at := 0
 		for at < len(p.Text) {
 			_, n := utf8.DecodeRuneInString(p.Text[at:])
@@ -231,6 +235,7 @@ func (w Word) split(maxWidth, size float64) (head, tail Word) {
 				at = len(p.Text)
 			}
 		}
+
 		// Avoid measuring or copying the rest of a very long word for every
 		// line: a Chinese paragraph is one word with a piece for each
 		// character.

@@ -60,6 +60,7 @@ func runsToMarkdown(runs []paper.Run) string {
 		core := strings.TrimSpace(r.Text)
 		at := strings.Index(r.Text, core)
 		before, after := r.Text[:at], r.Text[at+len(core):]
+
 		open, closing := emphasisAsterisks(r)
 		first, last := firstRune(core), lastRune(core)
 		if r.Link != "" {
@@ -72,6 +73,7 @@ func runsToMarkdown(runs []paper.Run) string {
 		if startClashes || endClashes {
 			open, closing = layout.EmphasisTags(r)
 		}
+
 		b.WriteString(escapeMarkdown(before))
 		for n, line := range strings.Split(core, "\n") { // close the emphasis at each line break
 			if n > 0 {
@@ -84,6 +86,7 @@ func runsToMarkdown(runs []paper.Run) string {
 		}
 		b.WriteString(escapeMarkdown(after))
 	}
+
 	// Brackets in text are escaped, so "![" can only be a "!" before a link.
 	// Markdown would read that as an image.
 	return strings.ReplaceAll(b.String(), "![", `\![`)

@@ -135,6 +135,7 @@ func sRGBProfile() []byte {
 		{"gTRC", curve},
 		{"bTRC", curve},
 	}
+
 	table := binary.BigEndian.AppendUint32(nil, uint32(len(tags)))
 	dataStart := headerSize + len(table) + entrySize*len(tags)
 	var data []byte
@@ -143,6 +144,7 @@ func sRGBProfile() []byte {
 		table = binary.BigEndian.AppendUint32(table, uint32(len(tag.data)))
 		data = slices.Concat(data, tag.data, make([]byte, -len(tag.data)&3)) // tags start at multiples of four
 	}
+
 	header := make([]byte, headerSize)
 	binary.BigEndian.PutUint32(header, uint32(dataStart+len(data)))
 	copy(header[8:], "\x02\x10\x00\x00"+"mntr"+"RGB "+"XYZ ") // the version, the class and the two colour spaces

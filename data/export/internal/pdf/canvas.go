@@ -127,6 +127,7 @@ func (s *canvas) drawWords(words []layout.Word, x, baseline, size float64) {
 		x += width
 		width = 0
 	}
+
 	for _, w := range words {
 		for _, p := range w.Pieces {
 			fallback := p.Glyph != nil && s.capturedText == nil // Pages needs only the text
@@ -134,6 +135,7 @@ func (s *canvas) drawWords(words []layout.Word, x, baseline, size float64) {
 				flush()
 			}
 			face = p.Face
+
 			if fallback {
 				s.drawFallbackGlyph(p.Glyph, face, x, baseline, size)
 				x += p.Width
@@ -147,6 +149,7 @@ func (s *canvas) drawWords(words []layout.Word, x, baseline, size float64) {
 			text.WriteString(p.Text)
 			width += p.Width
 		}
+
 		if text.Len() > 0 || w.EndsWithFallbackGlyph() {
 			text.WriteString(w.Spaces)
 		}

@@ -97,6 +97,7 @@ func (p *renderer) lineBoxes(t paragraph) []box {
 		t.indent = 0
 	}
 	lines := layout.BreakLines(layout.SplitWords(p.canvas.fonts, t.runs, t.size), right-left, t.indent, t.size)
+
 	boxes := make([]box, len(lines))
 	for i, l := range lines {
 		x, width := left, right-left
@@ -118,6 +119,7 @@ func (p *renderer) lineBoxes(t paragraph) []box {
 			p.canvas.drawLine(l, x, top, width, t.size, t.align, t.justified)
 		}}
 	}
+
 	boxes[0].before = t.before
 	boxes[len(boxes)-1].after = t.after
 	return boxes

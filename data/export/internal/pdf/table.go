@@ -19,6 +19,7 @@ func (p *renderer) addTable(t paper.Table, keepLast bool) {
 	for _, w := range layout.ColumnWidths(t.Columns, layout.MMToTwips(p.page.TextWidth())) {
 		edges = append(edges, edges[len(edges)-1]+float64(w)/layout.TwipsPerPoint)
 	}
+
 	row := func(cells []string, s layout.Style, edges []float64) tableRow {
 		r := tableRow{canvas: p.canvas, edges: edges, padding: layout.CellPaddingY, bordered: true, alignMiddle: true}
 		for i, text := range cells {
@@ -33,9 +34,11 @@ func (p *renderer) addTable(t paper.Table, keepLast bool) {
 		}
 		return r
 	}
+
 	if t.Caption != "" {
 		p.addParagraph(p.styledParagraph(layout.StyleCaption, paper.Run{Text: t.Caption}))
 	}
+
 	var repeated *box
 	if !t.NoHeader {
 		head := row(layout.ColumnTitles(t), headStyle, edges).toBox()
@@ -45,6 +48,7 @@ func (p *renderer) addTable(t paper.Table, keepLast bool) {
 		head.keepNext = len(t.Rows) > 0 || keepLast
 		p.add(head)
 	}
+
 	keep := layout.RowKeepWithNextFlags(t, p.page, keepLast)
 	for i, cells := range t.Rows {
 		var r tableRow

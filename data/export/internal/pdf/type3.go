@@ -151,6 +151,7 @@ func (g styledGlyph) drawingProcedure() ([]byte, glyphBounds) {
 	if g.bold {
 		out, paint = fmt.Appendf(out, "%d w 1 j 1 J [] 0 d\n", boldStroke), "B"
 	}
+
 	var pen font.SegmentPoint
 	for _, segment := range outline {
 		points, operator := segment.ArgsSlice(), "c\n"
@@ -164,6 +165,7 @@ func (g styledGlyph) drawingProcedure() ([]byte, glyphBounds) {
 				pointTwoThirdsAlong(pen, points[0]), pointTwoThirdsAlong(points[1], points[0]), points[1],
 			}
 		}
+
 		for _, point := range points {
 			x, y := g.transformPoint(point)
 			out, pen = fmt.Appendf(out, "%d %d ", x, y), point

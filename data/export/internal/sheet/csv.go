@@ -22,6 +22,7 @@ func WriteCSV(w io.Writer, t paper.Table, separator rune) error {
 	if _, err := io.WriteString(w, byteOrderMark); err != nil {
 		return err
 	}
+
 	lines := csv.NewWriter(w) // keeps its first error for Flush
 	lines.UseCRLF, lines.Comma = true, separator
 	cells := make([]string, len(t.Columns))
@@ -34,6 +35,7 @@ func WriteCSV(w io.Writer, t paper.Table, separator rune) error {
 		}
 		return lines.Write(cells)
 	}
+
 	if !t.NoHeader {
 		if err := write(layout.ColumnTitles(t)); err != nil {
 			return err

@@ -43,6 +43,7 @@ func parseCommaDecimal(s string) (f printedNumber, ok bool) {
 	body = strings.Replace(body, "−", "-", 1)
 	digits, negative := strings.CutPrefix(body, "-")
 	whole, fraction, comma := strings.Cut(digits, ",")
+
 	groups := strings.Split(whole, ".")
 	for i, g := range groups {
 		badLaterGroup := i > 0 && len(g) != 3
@@ -51,12 +52,14 @@ func parseCommaDecimal(s string) (f printedNumber, ok bool) {
 			return printedNumber{}, false
 		}
 	}
+
 	plain := strings.Join(groups, "")
 	badFraction := comma && !onlyDigits(fraction)
 	leadingZero := len(plain) > 1 && plain[0] == '0'
 	if badFraction || leadingZero || len(plain)+len(fraction) > maxDigits {
 		return printedNumber{}, false
 	}
+
 	f = printedNumber{plain: plain, decimals: len(fraction), grouped: len(groups) > 1, percent: percent}
 	if comma {
 		f.plain += "." + fraction

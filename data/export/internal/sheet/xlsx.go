@@ -29,6 +29,7 @@ func WriteXLSX(w io.Writer, d paper.Document) (err error) {
 	if len(tables) == 0 {
 		return ErrNoTable
 	}
+
 	f := excelize.NewFile().SetZipWriter(func(w io.Writer) excelize.ZipWriter {
 		z := zip.NewWriter(w)
 		z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
@@ -40,12 +41,14 @@ func WriteXLSX(w io.Writer, d paper.Document) (err error) {
 	// excelize writes the properties without their usual namespace prefix,
 	// which some readers reject.
 	f.Pkg.Store("docProps/core.xml", []byte(layout.XMLDeclaration+layout.CoreProperties(d)))
+
 	book := workbook{File: f, typography: layout.TypographyOf(d), styles: map[string]int{}, names: map[string]bool{}}
 	for i, t := range tables {
 		if err := book.addWorksheet(i, t, worksheetTitle(d, t, len(tables))); err != nil {
 			return fmt.Errorf("table %q: %w", t.UniqueName, err)
 		}
 	}
+
 	file, err := f.WriteToBuffer()
 	if err != nil {
 		return err
@@ -283,6 +286,7 @@ func (b workbook) columnFormats(t paper.Table) []columnFormat {
 		if !t.NoHeader {
 			columns[i].widenToFit(c.Title)
 		}
+
 		for _, row := range t.Rows {
 			s := typeface.CleanText(row[i])
 			columns[i].widenToFit(s)
@@ -295,6 +299,7 @@ func (b workbook) columnFormats(t paper.Table) []columnFormat {
 				allNumbers = false
 				continue
 			}
+
 			numbers++
 			if f.percent {
 				percents++
@@ -303,6 +308,7 @@ func (b workbook) columnFormats(t paper.Table) []columnFormat {
 			columns[i].grouped = columns[i].grouped || f.grouped
 			columns[i].padded = columns[i].padded || f.padded
 		}
+
 		columns[i].percent = percents > 0
 		columns[i].numeric = allNumbers && numbers > 0 && (percents == 0 || percents == numbers)
 	}

@@ -49,12 +49,14 @@ func (fonts *FontSet) SplitByFont(s string) []Span {
 		spans = fonts.appendFallbackGlyphs(spans, s[run.start:run.end], run)
 		run = fallbackRun{}
 	}
+
 	eachGraphemeCluster(s, func(cluster string, offset int) {
 		if text, ok := textForMainFont(cluster, lookalikeRune); ok {
 			flush()
 			spans = append(spans, Span{Text: text})
 			return
 		}
+
 		if font := fonts.cachedFontFor(cluster); font != nil {
 			if script := scriptOf(cluster); font != run.font || script != run.script {
 				flush()
@@ -63,6 +65,7 @@ func (fonts *FontSet) SplitByFont(s string) []Span {
 			run.end = offset + len(cluster)
 			return
 		}
+
 		flush()
 		if text, ok := textForMainFont(cluster, undecoratedRune); ok {
 			spans = append(spans, Span{Text: text})

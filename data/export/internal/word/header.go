@@ -83,12 +83,14 @@ func (x *writer) writePageNumberLine(content layout.HeaderFooter) {
 	field := func(name string) {
 		x.writeRaw(`<w:fldSimple w:instr=" ` + name + ` "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
 	}
+
 	style := x.page.Typography.HeaderFooterStyle
 	if layout.IsBallotSheetOrNamePlate(x.doc) {
 		style = layout.StyleEnd
 	}
 	x.writeRawf(`<w:p><w:pPr><w:pStyle w:val="%s"/></w:pPr>`, style)
 	defer x.writeRaw(`</w:p>`)
+
 	if content.TotalSeparator == "" {
 		x.writeRaw(tabRun)
 		if content.Numbered {
@@ -100,6 +102,7 @@ func (x *writer) writePageNumberLine(content layout.HeaderFooter) {
 		}
 		return
 	}
+
 	x.writeRun(paper.Run{Text: content.Organisation})
 	// A long name has already passed the centre tab stop.
 	nameWidth := typeface.TimesRegular.Width(content.Organisation,
@@ -107,6 +110,7 @@ func (x *writer) writePageNumberLine(content layout.HeaderFooter) {
 	if nameWidth < layout.MMToPoints(x.page.TextWidth())/2 {
 		x.writeRaw(tabRun)
 	}
+
 	x.writeRun(paper.Run{Text: content.Draft, Bold: true})
 	x.writeRaw(tabRun)
 	field("PAGE")

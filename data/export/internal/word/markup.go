@@ -116,6 +116,7 @@ func (m wordMLWriter) writeRun(r paper.Run) {
 	if r.Text == "" {
 		return
 	}
+
 	props := ""
 	if link := layout.SafeLinkURL(r); link != "" {
 		m.writeRawf(`<w:hyperlink r:id="%s">`, m.linkIDs[link])
@@ -128,6 +129,7 @@ func (m wordMLWriter) writeRun(r paper.Run) {
 	if r.Italic {
 		props += `<w:i/><w:iCs/>`
 	}
+
 	m.writeRaw(`<w:r>`)
 	if props != "" {
 		m.writeRaw(`<w:rPr>` + props + `</w:rPr>`)

@@ -63,6 +63,7 @@ func (x *writer) writeStyle(s layout.Style, custom string) {
 	if s.Next != "" {
 		x.writeRawf(`<w:next w:val="%s"/>`, s.Next)
 	}
+
 	x.writeRaw(`<w:qFormat/><w:pPr>`)
 	if s.KeepNext {
 		x.writeRaw(`<w:keepNext/>`)
@@ -80,6 +81,7 @@ func (x *writer) writeStyle(s layout.Style, custom string) {
 		x.writeRawf(`<w:tabs><w:tab w:val="center" w:pos="%d"/><w:tab w:val="right" w:pos="%d"/></w:tabs>`,
 			textWidth/2, textWidth)
 	}
+
 	x.writeSpacing(s)
 	switch {
 	case s.Indented:
@@ -97,6 +99,7 @@ func (x *writer) writeStyle(s layout.Style, custom string) {
 	if s.Outline > 0 {
 		x.writeRawf(`<w:outlineLvl w:val="%d"/>`, s.Outline-1)
 	}
+
 	x.writeRaw(`</w:pPr><w:rPr>`)
 	if s.Bold {
 		x.writeRaw(`<w:b/><w:bCs/>`)

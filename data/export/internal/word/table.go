@@ -19,6 +19,7 @@ func (x *writer) writeTable(t paper.Table, withClosing bool, rest ...paper.Block
 	if !layout.HasHeaderOrRows(t) { // Word rejects an empty table
 		return
 	}
+
 	widths := layout.ColumnWidths(t.Columns, layout.MMToTwips(x.page.TextWidth()))
 	head, cell := x.page.TableStyles(t)
 	writeRow := func(cells []string, s layout.Style, kind rowKind, height int, keepNext bool) {
@@ -37,6 +38,7 @@ func (x *writer) writeTable(t paper.Table, withClosing bool, rest ...paper.Block
 		}
 		x.closeRow()
 	}
+
 	x.openTable(layout.StyleGrid, widths)
 	if !t.NoHeader {
 		writeRow(layout.ColumnTitles(t), head, headerRow, 0, false) // the style sets KeepNext
@@ -49,6 +51,7 @@ func (x *writer) writeTable(t paper.Table, withClosing bool, rest ...paper.Block
 			writeRow(row, cell, wholeRow, RowHeight(t.Tall, cell.Size), keep[n])
 		}
 	}
+
 	if withClosing {
 		x.writeSpanningRow(widths, func() {
 			x.writePlainParagraph(paragraphProps{style: layout.StyleAfterTable}, "")

@@ -35,6 +35,7 @@ func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 	if listed < w.M.Weighting.Total || q.Unknown.Members || q.Members == 0 {
 		members = w.FormatMemberCount(attending) // the list is partial
 	}
+
 	text := w.Localise(lang.Text{"Tham dự: %s. ", "Attending: %s. "}, members)
 	if q.Represented > 0 {
 		format := lang.Text{
@@ -49,6 +50,7 @@ func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 		}
 		text = w.Localise(format, members, w.FormatCount(int(q.Represented)))
 	}
+
 	if q.Votes.All == 0 {
 		return text
 	}
@@ -56,6 +58,7 @@ func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 		return text + w.Localise(lang.Text{"Số phiếu biểu quyết dự họp: %s. ", "They held %s vote(s). "},
 			w.FormatVotes(q.Votes.CountedTowardsQuorum()))
 	}
+
 	format := lang.Text{"Số phiếu biểu quyết dự họp: %s trên %s (%s). ", "They held %s of the %s votes (%s). "}
 	if w.M.Weighting.Measure == meeting.Shares {
 		format = lang.Text{

@@ -15,6 +15,7 @@ func Register(m *meeting.Meeting) []document.Document {
 	if len(m.Register) == 0 {
 		return nil
 	}
+
 	w := newWriter(m)
 	t := w.NumberedTable(3,
 		document.Column{Title: w.NamesColumnTitle(registrantNoun(m.Register)), Width: 18},
@@ -33,10 +34,12 @@ func Register(m *meeting.Meeting) []document.Document {
 		}
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+
 	for _, title := range m.Titles {
 		w.WriteRegistrationTotals(title)
 	}
 	w.WriteOverallRegistrationTotals()
+
 	d := w.NewDocument(w.Phrase("names.register"))
 	d.Subject = w.SubjectLinesForYear(m.Info.Year)
 	d.Signatures = []document.Signature{w.SecretarySignature(), w.HeadSignature()}

@@ -19,6 +19,7 @@ func Scores(m *meeting.Meeting) []document.Document {
 	if len(m.Units) == 0 || !m.About(meeting.Scores) {
 		return nil
 	}
+
 	w := newWriter(m)
 	ranking := m.Ranking()
 	sums, several := w.scoreTotalsTable(ranking), len(ranking) > 0 && len(w.criteriaToBreakDown()) > 0
@@ -26,6 +27,7 @@ func Scores(m *meeting.Meeting) []document.Document {
 		sums.Caption = w.Localise(lang.Text{"Tổng hợp", "Totals"})
 	}
 	w.WriteBlocks(sums)
+
 	if len(ranking) > 0 {
 		w.writeScoringNote()
 		if several {
@@ -38,6 +40,7 @@ func Scores(m *meeting.Meeting) []document.Document {
 			w.writeScoresByCriterion(meeting.CrossChecked, w.Localise(caption))
 		}
 	}
+
 	d := w.NewDocument(w.Phrase("names.scores"))
 	d.Subject = w.SubjectLinesForYear(m.Info.Year)
 	d.Signatures = []document.Signature{

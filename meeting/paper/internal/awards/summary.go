@@ -79,6 +79,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			if n.Agree != last || x.Settled || x.Round != round || x.Round.IsCountedInStages() {
 				rank, last, round = i+1, n.Agree, x.Round
 			}
+
 			remark := w.howWonRemark(x)
 			if x.Round.Uncounted() {
 				remark = w.formatWinnerVotes(x)
@@ -87,6 +88,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			if x.Round.Rule.Weighted {
 				decimals = x.Round.Weighting.Decimals
 			}
+
 			out = append(out, Proposed{
 				Meeting:  id,
 				Year:     m.Info.Year,
@@ -145,6 +147,7 @@ func Summary(l lang.Lang, rows []Proposed) document.Document {
 		{Title: prose.RemarkColumn.In(l), Width: 8},
 		{Title: lang.Text{"Mã hồ sơ", "Code of the record"}.In(l), Width: 10},
 	}}
+
 	rows = slices.Clone(rows)
 	slices.SortStableFunc(rows, func(a, b Proposed) int {
 		return cmp.Or(cmp.Compare(a.Year, b.Year), cmp.Compare(a.Award, b.Award), cmp.Compare(a.Body, b.Body),
@@ -158,6 +161,7 @@ func Summary(l lang.Lang, rows []Proposed) document.Document {
 		prose.AddNumberedRow(&t, strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, total,
 			r.Rule, r.fullRemark(l), r.Code)
 	}
+
 	return document.Document{
 		File:    lang.Text{"tong-hop-de-nghi-khen-thuong", "proposed-awards-summary"}.In(l),
 		Heading: lang.Text{"TỔNG HỢP ĐỀ NGHỊ KHEN THƯỞNG", "Proposed awards of all meetings"}.In(l),

@@ -22,6 +22,7 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 	if len(actions) == 0 {
 		return nil
 	}
+
 	w := newWriter(m)
 	t := w.NumberedTable(3,
 		w.Column(lang.Text{"Nội dung", "Action"}, 20),
@@ -35,6 +36,7 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 			w.actionOwnerAndAssistant(d), w.formatDeadline(d.Due), prose.UpperFirst(w.Localise(actionStatus(d))))
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+
 	d := w.NewDocument(w.Phrase("names.follow-ups"))
 	hasPledge := slices.ContainsFunc(actions, func(d *meeting.Directive) bool { return d.Pledge })
 	if !hasPledge && !w.HasCustomPhrase("names.follow-ups") {

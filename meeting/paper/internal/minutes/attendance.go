@@ -74,6 +74,7 @@ func (w *writer) attendanceTotals() string {
 	if w.M.Counted(meeting.Unmarked) == len(w.M.Units) {
 		return w.Phrase("minutes.sums-planned", "tổng số", total)
 	}
+
 	withReason := len(w.attendance.ProxyGiversWithStatus(meeting.Absent)) // a proxy is a reason
 	excused, absent := w.M.Counted(meeting.Excused)+withReason, w.M.Counted(meeting.Absent)-withReason
 	byProxy := len(w.attendance.ProxyGiversWithStatus(meeting.Unmarked))
@@ -82,6 +83,7 @@ func (w *writer) attendanceTotals() string {
 		"tổng số", total, "có mặt", came, "có lý do", w.FormatCount(excused), "không lý do", w.FormatCount(absent),
 		"chưa điểm danh", w.FormatCount(unmarked),
 	}
+
 	var totals string
 	switch {
 	case w.IsVietnamese() && w.attendance.IsOnlyProposed(meeting.DefaultUnexcused):
@@ -98,6 +100,7 @@ func (w *writer) attendanceTotals() string {
 	default:
 		totals = w.Phrase("minutes.sums", figures...)
 	}
+
 	if byProxy == 0 {
 		return totals
 	}
@@ -114,6 +117,7 @@ func (w *writer) attendanceTable() document.Table {
 		document.Column{Title: "Điểm danh", Width: 6},
 		document.Column{Title: "Ghi chú", Width: 7},
 	)
+
 	byHand := w.M.Counted(meeting.Unmarked) == len(w.M.Units)
 	byProxy, represented := w.attendance.ProxyGiversWithStatus(meeting.Unmarked),
 		w.attendance.ProxyGiversWithStatus(meeting.Absent)
@@ -136,6 +140,7 @@ func (w *writer) attendanceTable() document.Table {
 				prose.UpperFirst(strings.Join(w.attendanceRemarks(u), "; ")))
 		}
 	}
+
 	if byHand {
 		return t
 	}
@@ -205,6 +210,7 @@ func (w *writer) writeMembersByStatus() {
 		}
 		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
 	}
+
 	counted := w.attendance.HasUnlistedMembers() || len(w.M.Units) == 0
 	hasOnlyAbsentees := w.attendance.IsNumberPresentUnstated() && w.M.Counted(meeting.Unmarked) < len(w.M.Units)
 	if len(namesByStatus[meeting.Present]) == 0 && w.M.Counted(meeting.Unmarked) == 0 && !counted && !hasOnlyAbsentees {
@@ -219,10 +225,12 @@ func (w *writer) writeMembersByStatus() {
 	default:
 		w.writeMembersPresent(present)
 	}
+
 	lacksRemarks := counted || !w.hasRoomForAttendees() || w.attendance.RollCallTime().Equal(attendance.DistantFuture)
 	if w.concise && w.IsVietnamese() && lacksRemarks {
 		w.WriteParagraph(w.attendance.MissedAnyVoteSentence(w.M.Rounds))
 	}
+
 	w.writeAbsentees(w.Localise(attendance.RepresentedLabel), meeting.Excused, represented)
 	w.writeAbsentees(w.Localise(merelyAbsentLabel), meeting.Absent, merelyAbsent)
 	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent, meeting.Unmarked} {
@@ -331,6 +339,7 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 		}
 		return w.NameWithRemarks(u, prose.UpperFirst(person.String()), w.attendanceRemarks(u))
 	}
+
 	own := append(w.postsOf(u), w.attendanceRemarks(u)...)
 	if !away && w.concise && w.hasDelegateList() { // that list has the details
 		own = slices.Concat(w.postsOf(u), w.groupAndRemoteAttendanceRemarks(u), w.attendance.StayRemarks(u))
@@ -342,6 +351,7 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	if away {
 		return w.NameWithRemarks(u, w.memberName(u), own)
 	}
+
 	var remarks []string
 	attendee := w.PersonWithoutOrganisation(u.Attendee())
 	attendee.Office = prose.OfficeWithoutMemberName(attendee, u.Name)

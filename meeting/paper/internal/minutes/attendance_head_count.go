@@ -133,6 +133,7 @@ func (w *writer) recounts() (recounts []recount) {
 	if len(w.M.HeadCounts) <= 1 {
 		return nil
 	}
+
 	first := w.quorumAtRollCall()
 	_, met := w.describeQuorumChangesUntilRecount(first, w.firstQuorumCheckTime())
 	undecided, turnout := first.Undecided, w.M.TurnoutAt(w.M.HeadCounts[0].At)
@@ -141,6 +142,7 @@ func (w *writer) recounts() (recounts []recount) {
 		if t != turnout {
 			changes = w.attendance.TurnoutSentence(t)
 		}
+
 		// A new number of members is reported beside the first count, so it must not rely on those in between.
 		changesMembers := c.Members != w.M.HeadCounts[i].Members
 		followsOthers := changesMembers && len(recounts) > 0
@@ -148,11 +150,13 @@ func (w *writer) recounts() (recounts []recount) {
 			changes += " " + w.quorumSentences(q)
 		}
 		changes = strings.TrimSpace(changes)
+
 		isSameAttendance := q.Present == first.Present && q.Represented == first.Represented
 		completesFirst := i == 0 && isSameAttendance && onlyAddsMembership(w.M.HeadCounts[0].HeadCount, c.HeadCount)
 		if changes != "" && !completesFirst {
 			changes = w.FormatTextWithTimeIfKnown(headCountIntroduction(w.M.HeadCounts[:i+1], c), c.At) + " " + changes
 		}
+
 		later, metAtEnd := w.describeQuorumChangesUntilRecount(q, c.At)
 		if text := strings.TrimSpace(changes + later); text != "" {
 			recounts = append(recounts, recount{entryKeyWithIndex("head-count", i+1), c.At, text, changesMembers})

@@ -74,6 +74,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 		}
 		entries = append(entries, w.newParagraphEntry(key, c.At, text))
 	}
+
 	for _, u := range w.M.Units {
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.Item == item {
@@ -82,6 +83,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 			}
 		}
 	}
+
 	for i, c := range w.M.QuorumChanges {
 		if c.Item == item {
 			format := prose.TimedText{
@@ -106,6 +108,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []Entry) {
 	declared := slices.DeleteFunc(slices.Clone(w.M.Interests), func(i *meeting.Interest) bool { return i.Item != item })
 	slices.SortStableFunc(declared, func(a, b *meeting.Interest) int { return a.At.Compare(b.At) })
+
 	for n, i := range declared {
 		entryTime, quorumTime, hasVoted := i.At, i.At, false
 		if spans := w.M.Item(item).Spans; len(spans) > 0 && spans[0].From.After(quorumTime) {
@@ -120,12 +123,14 @@ func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []
 				hasVoted = true
 			}
 		}
+
 		text := w.declaredInterestSentence(i, hasVoted)
 		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.MeetingType.IsStaffMeeting {
 			text += " " + w.remainingQuorumSentence(w.attendance.QuorumAt(quorumTime, item))
 		}
 		key := entryKeyWithIndex("interest", slices.Index(w.M.Interests, i))
 		entries = append(entries, w.newParagraphEntry(key, entryTime, text))
+
 		if !i.Until.IsZero() {
 			again := w.FormatTextWithTimeIfKnown(prose.TimedText{
 				Timed:   lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
@@ -160,6 +165,7 @@ func (w *writer) effectOfInterest(i *meeting.Interest, hasVoted bool) lang.Text 
 		missedPoll = missedPoll || leftBeforePoll(r, i)
 		isProxy = isProxy || (r.Item == i.Item && attendance.VotesOnlyAsProxy(r, i.Unit))
 	}
+
 	switch mayHaveSpoken := !i.Leaves || w.spokeOrMoved(i); {
 	case missedPoll && isProxy:
 		return lang.Text{

@@ -17,11 +17,13 @@ func (w *writer) writeChairsByItem() {
 	if len(w.M.Handovers) == 0 {
 		return
 	}
+
 	var first, parts []string
 	for _, o := range w.M.OfficersAttending(meeting.Chair) {
 		first = append(first, w.PersonForDocument(o.Person).Called())
 	}
 	turns := append([]meeting.Handover{{Who: prose.TextOrBlankField(w.JoinNames(first))}}, w.M.Handovers...)
+
 	for i, turn := range turns {
 		var items []string
 		for _, it := range itemsInOrderBegun(w.M, nil) {
@@ -34,6 +36,7 @@ func (w *writer) writeChairsByItem() {
 		if len(items) == 0 {
 			continue
 		}
+
 		format := lang.Text{"%s, nội dung %s", "%s for items %s"}
 		if len(items) == 1 {
 			format[lang.English] = "%s for item %s"
@@ -43,6 +46,7 @@ func (w *writer) writeChairsByItem() {
 			w.Localise(format, prose.UpperFirst(w.ShortNameForSentence(turn.Who)),
 				w.ChooseByLanguage(strings.Join(ranges, ", "), w.JoinNames(ranges))))
 	}
+
 	w.WriteLabelled(w.Localise(lang.Text{"Điều hành", "In the chair"}),
 		prose.AsSentence(prose.TextOrBlankField(prose.JoinSemicolons(parts))))
 }

@@ -56,6 +56,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 		chairs = append(chairs, w.PersonForDocument(o.Person).String())
 	}
 	meetingName, chairNames := w.MeetingName(info.Title), prose.WithCommaAfterOffice(prose.JoinSemicolons(chairs))
+
 	held := chairNames + " chủ trì "
 	if len(chairs) == 0 {
 		held = "đã diễn ra "
@@ -70,6 +71,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
 		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters(w.votesOn(decisions))
 	}
+
 	subject, signed := "Kết luận của "+meetingName, w.BlankDate()
 	if w.MeetingType.IsStaffMeeting {
 		if len(chairs) > 0 {
@@ -78,11 +80,13 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 		subject += " (ngày " + w.Date(day) + ")" // distinguish it from last week's meeting
 		signed = w.FormatDay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M)))
 	}
+
 	closing := w.ShortOrganisationName() + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]document.Block{document.Text(opening)}, d.Body, []document.Block{document.Text(closing)})
 	d.Letterhead.Number = w.ReferenceLine(info.Conclusions.Number, prose.ReferenceSuffix("TB", info))
 	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatISODate(info.Conclusions.Date, signed))
 	d.Subject = []string{prose.KeepNamesTogether(w.M, subject)}
+
 	d.Receivers = newMinutesWriter(w.M, w.M.MinutesStyle()).minutesRecipients()
 	hasActions := slices.ContainsFunc(d.Body, func(b document.Block) bool { _, ok := b.(document.Table); return ok })
 	// Some of those who have an action may not have attended.
@@ -238,6 +242,7 @@ func (w *writer) writeConclusions(decisions []*meeting.Decision) (actions []meet
 	if w.MeetingType.IsStaffMeeting {
 		w.writeChairsRemarks()
 	}
+
 	labels := w.itemLabels(decisions)
 	write := func(number string, d *meeting.Decision) {
 		text := labels[d.ID] + w.decisionWithReasons(d)
@@ -247,6 +252,7 @@ func (w *writer) writeConclusions(decisions []*meeting.Decision) (actions []meet
 			w.WriteParagraph(number + text)
 		}
 	}
+
 	numbered, unnumbered, last := w.numberConclusions(decisions)
 	for _, c := range numbered {
 		write(strconv.Itoa(c.number)+". ", c.Decision)
@@ -255,6 +261,7 @@ func (w *writer) writeConclusions(decisions []*meeting.Decision) (actions []meet
 			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(c.number)
 		}
 	}
+
 	for _, d := range w.M.Directives {
 		switch {
 		case !d.Own(), w.isGivenInFullByDirections(d):
@@ -267,6 +274,7 @@ func (w *writer) writeConclusions(decisions []*meeting.Decision) (actions []meet
 			actions[len(actions)-1].By = w.M.AssignerOf(d)
 		}
 	}
+
 	for _, d := range unnumbered {
 		write("", d)
 	}
@@ -360,6 +368,7 @@ func (w *writer) assignmentsTable(actions []meeting.Directive) document.Table {
 		document.Column{Title: "Thời hạn", Width: 8, Align: document.Center},
 		document.Column{Title: "Ghi chú", Width: 9},
 	)
+
 	addRow := func(d meeting.Directive, remark string) {
 		prose.AddNumberedRow(&t, w.actionTextForTable(&d), w.namesInNotice(d.Owner), w.namesInNotice(d.With),
 			w.formatDeadline(d.Due), remark)
@@ -367,6 +376,7 @@ func (w *writer) assignmentsTable(actions []meeting.Directive) document.Table {
 	for _, d := range actions {
 		addRow(d, w.assignerRemark(d))
 	}
+
 	if carried := w.M.Carried(); len(carried) > 0 {
 		previousDue := map[meeting.ID]string{}
 		for _, d := range w.M.Prepared().Carried() {

@@ -15,6 +15,7 @@ func Delegates(m *meeting.Meeting) []document.Document {
 	if !newMinutesWriter(m, m.MinutesStyle()).suitsDelegateList() {
 		return nil
 	}
+
 	w := newWriter(m)
 	t := w.NumberedTable(4,
 		document.Column{Title: "Đơn vị", Width: 11},
@@ -27,6 +28,7 @@ func Delegates(m *meeting.Meeting) []document.Document {
 		if !prose.HasAttended(u) {
 			continue
 		}
+
 		p, remarks := u.Attendee(), w.attendanceRemarks(u)
 		if listed := m.WithOrganisationInJobTitle(u.Participant()); p.Office == "" && listed.Office != u.Name {
 			p = listed // only the list of officers has the job title
@@ -34,6 +36,7 @@ func Delegates(m *meeting.Meeting) []document.Document {
 		if !m.HasVote(u) { // the total in the minutes leaves them out
 			remarks = append(remarks, w.Localise(attendance.NoVoteRemark))
 		}
+
 		member, office, remark := u.Name, prose.OfficeWithoutMemberName(p, u.Name), prose.JoinSemicolons(remarks)
 		if w.Settings.Persons {
 			member, office = "", p.Office
@@ -45,11 +48,13 @@ func Delegates(m *meeting.Meeting) []document.Document {
 		t = w.withGuestsFirst(t)
 		t.Data = new(prose.WithoutEmptyColumns(inFull))
 	}
+
 	if w.attachesOwnDocuments() {
 		w.WriteCentredItalic("(Kèm theo Biên bản số " + w.ReferenceNumber(m.Info.Number, m.Info.Symbol) + " " +
 			w.FormatDate(prose.MeetingDay(m)) + ")")
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+
 	heading := "Danh sách đại biểu"
 	if w.MeetingType.IsCongress {
 		heading = w.Localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})

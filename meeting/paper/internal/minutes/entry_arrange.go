@@ -86,6 +86,7 @@ func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Ent
 	if w.isTypedLine(key) {
 		return w.typedLineEntry(key), true
 	}
+
 	generated := e.Key != ""
 	e.Key, e.wording = key, w.M.Wording(key)
 	if w.M.PrintsAsTyped() && fixtures[key] > SentenceFixture {
@@ -93,6 +94,7 @@ func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Ent
 	}
 	e.Fixture = w.fixtureOf(key)
 	e.Locked = e.Locked || (e.round != nil && e.round.State == meeting.Open)
+
 	if !key.IsTypedText() {
 		if !e.Locked {
 			e.Lines, e.Omit, e.Fact = e.wording.Lines, e.wording.Omit, e.wording.Fact
@@ -105,6 +107,7 @@ func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Ent
 		mayBeConfidential := w.M.IsRedacted() && e.hasLostItsSourceEvent()
 		return e, generated || (e.isReworded() && !mayBeConfidential)
 	}
+
 	text, exists := w.M.Text(key)
 	e.Kind, e.note = TextEntry, w.M.NoteLines(key)
 	if text.Plain {

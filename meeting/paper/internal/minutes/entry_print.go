@@ -18,6 +18,7 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 	w.setPrintedTextOfActions(s.Entries)
 	level := w.headingLevel(*s)
 	restoreNumbers := renumberReports(s.Entries)
+
 	var typed []*Entry
 	for i := range s.Entries {
 		e := &s.Entries[i]
@@ -45,12 +46,14 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 		case e.action == nil:
 			e.Printed = withHeadingLevel(e.Generated, level+1)
 		}
+
 		if len(e.Printed) > 0 {
 			w.setPrintedTextOfTypedEntries(typed, level+1)
 			typed = nil
 		}
 	}
 	w.setPrintedTextOfTypedEntries(typed, level+1)
+
 	nestSubheadings(s.ID, s.Entries)
 	restoreNumbers()
 	w.printRowsAsTablesOfActions(s.Entries)

@@ -19,12 +19,14 @@ func (w *writer) styleEntries(s *Section) {
 	if w.IsVietnamese() {
 		return
 	}
+
 	var above []document.Block // the last block that was printed, if any
 	for i := range s.Entries {
 		e := &s.Entries[i]
 		if len(e.Printed) == 0 || e.Kind == HeadingEntry {
 			continue
 		}
+
 		e.Printed = slices.Clone(e.Printed) // it may share its blocks with Generated
 		role, isDetail := w.roleOfEntry(e), e.Key.Detail() != "" && !e.Key.Detail().IsSentence()
 		isElection := e.round != nil && e.round.Title != ""
@@ -34,6 +36,7 @@ func (w *writer) styleEntries(s *Section) {
 			prose.SetRole(e.Printed, role)
 		}
 		boldLabels(e.Printed, isDetail || (s.ID == meeting.HeadSection && len(e.Lines) > 0))
+
 		switch {
 		case above == nil:
 		case (role != document.NoRole || isDetail) && isLabelOfList(above[0], e.Printed[0]):

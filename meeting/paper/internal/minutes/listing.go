@@ -114,11 +114,13 @@ func (w *writer) tableOfThosePresent(m *meeting.Meeting) document.Table {
 		w.Column(prose.SignatureColumn, 12),
 	)
 	t.Tall = prose.SignatureRowHeight
+
 	listed := map[string]bool{}
 	add := func(member string, p meeting.Person) {
 		listed[name.Fold(p.Name)] = true
 		prose.AddNumberedRow(&t, member, p.Name, p.Office)
 	}
+
 	for _, u := range m.Units {
 		switch {
 		case !prose.HasAttended(u):
@@ -129,6 +131,7 @@ func (w *writer) tableOfThosePresent(m *meeting.Meeting) document.Table {
 			add(u.Name, u.Attendee())
 		}
 	}
+
 	for _, g := range prose.WithoutMembers(m, m.GuestsAttending()) {
 		add("", g.Person)
 	}

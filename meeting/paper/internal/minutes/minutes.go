@@ -168,6 +168,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 			w.writeNumberedField(key, prose.AsSentence(prose.TextOrBlankField(w.ListPeople(w.OfficerNames(role)))))
 		}
 	}
+
 	quorum := w.newEntryWithFixedPosition("head/quorum", w.writeQuorum)
 	attendance := []Entry{
 		w.newEntryWithFixedPosition("head/opening", func() {
@@ -193,6 +194,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		w.newEntryWithFixedPosition("head/groups", w.writeOtherAttendeeGroups),
 		w.newEntryWithFixedPosition(proxiesKey, w.attendance.WriteProxyList),
 	}
+
 	panels := []Entry{
 		w.newEntryWithFixedPosition(chairsKey, officers("minutes.chairs", meeting.Chair)),
 		w.newEntryWithFixedPosition("head/handovers", w.writeChairsByItem),
@@ -207,6 +209,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		}),
 		w.newEntryWithFixedPosition(proceedingsHeadingKey, func() { w.writeSectionHeading("minutes.course") }),
 	}
+
 	if w.concise { // the quorum opens the business
 		return slices.Concat(attendance, panels, []Entry{quorum}, w.minutesEntriesForAgendaAdoption())
 	}

@@ -15,6 +15,7 @@ func News(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil
 	}
+
 	w := newWriterInMode(m, mode{isNews: true})
 	day, title, organisation := w.FormatDate(prose.MeetingDay(m)), name.Normalize(m.Info.Title),
 		prose.OrganisationName(m.Info)
@@ -24,9 +25,11 @@ func News(m *meeting.Meeting) []document.Document {
 	} else {
 		w.WriteParagraphf("%s held %s on %s.", organisation, prose.WithDefiniteArticle(title), day)
 	}
+
 	directions := w.CaptureBlocks(w.writeDirections)
 	w.WriteBlocks(directions...)
 	w.writeAttendanceCount()
+
 	var guests []string
 	for _, g := range m.GuestsAttending() {
 		if len(directions) == 0 || !w.gaveDirections(g) { // otherwise they are already named
@@ -37,6 +40,7 @@ func News(m *meeting.Meeting) []document.Document {
 		w.WriteParagraph(
 			w.Localise(lang.Text{"Tới dự Hội nghị có %s", "Also present: %s"}, prose.AsSentence(w.JoinNames(guests))))
 	}
+
 	w.writeReportsInNews()
 	for _, t := range m.Titles {
 		names := meeting.Names(m.Winners(t))
@@ -46,6 +50,7 @@ func News(m *meeting.Meeting) []document.Document {
 	}
 	w.writeDecisionsInNews()
 	w.writePledgeTotal()
+
 	d := w.NewDocument(name.Normalize(m.Info.Title))
 	d.Letterhead = document.Letterhead{}
 	d.Name = w.Localise(lang.Text{"Tin ngắn", "News item"})

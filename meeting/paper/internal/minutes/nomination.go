@@ -99,6 +99,7 @@ func (w *writer) writeNominees(t *meeting.Title, vote *meeting.Round) {
 		w.writeNomineesConcisely(t, subject, vote)
 		return
 	}
+
 	changes := t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)]
 	list, closed := replayNominations(t, changes)
 	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
@@ -111,12 +112,14 @@ func (w *writer) writeNominees(t *meeting.Title, vote *meeting.Round) {
 	if len(list) == 0 {
 		return
 	}
+
 	lead := w.Phrase("minutes.nominated",
 		"danh hiệu", subject, "số", w.FormatCount(len(list)), "loại", w.terms.NomineeNoun(t))
 	var lines []string
 	for _, n := range list {
 		lines = append(lines, w.nomineeListLine(n, w.nominatorClause(t, n)))
 	}
+
 	if inline := w.JoinNames(lines); !w.IsVietnamese() && len(inline) <= prose.MaxInlineListBytes {
 		w.WriteParagraphf("%s %s", lead, prose.AsSentence(inline))
 		return
@@ -378,6 +381,7 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 	case meeting.NominationsReopened:
 		text = w.Localise(lang.Text{"mở lại danh sách", "nominations were reopened"})
 	}
+
 	item, text := t.Course[index].Item, prose.AsSentence(prose.UpperFirst(text))
 	sharesItem := slices.ContainsFunc(w.M.Titles, func(other *meeting.Title) bool {
 		return other != t && slices.ContainsFunc(other.Course, func(c meeting.ListChange) bool {
@@ -401,6 +405,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *
 	for _, n := range list {
 		listed[n.ID] = n
 	}
+
 	// An organisation's own phrase may call this the ballot list, so it has only those who remain.
 	isCustom, needsNames := w.HasCustomPhrase("minutes.nominated"), vote == nil || vote.Uncounted()
 	var names []string
@@ -410,6 +415,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *
 		if n == nil || isNobody(n) {
 			continue
 		}
+
 		nominated++
 		line := w.nomineeListLine(n, w.nominatorClause(t, n))
 		if w.nomineeStatus(n) != "" && (w.IsVietnamese() || isCustom) {
@@ -422,6 +428,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *
 			names = append(names, line)
 		}
 	}
+
 	count, noun := w.FormatCount(len(names)), w.terms.NomineeNoun(t)
 	lead := w.Phrase("minutes.nominated",
 		"danh hiệu", subject, "mục đích", w.terms.ElectionOrAwardPurpose(t), "số", count, "loại", noun)
@@ -432,6 +439,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *
 	if w.IsVietnamese() && wasShortened && !isCustom {
 		removals += " " + w.listClosedSentence(t, list)
 	}
+
 	switch {
 	case nominated == 0:
 	case len(names) == 0:

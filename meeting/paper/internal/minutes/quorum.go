@@ -144,6 +144,7 @@ func (w *writer) attendanceChangesSince(start time.Time) []attendanceStep {
 		delta int
 		who   string
 	}
+
 	counts := []attendanceStep{{at: start}}
 	var moves []move
 	for _, u := range w.M.WithVotersOnly().Units {
@@ -160,6 +161,7 @@ func (w *writer) attendanceChangesSince(start time.Time) []attendanceStep {
 			}
 			wasPresent = isPresent
 		}
+
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.At.After(start) {
 				moves = append(moves, move{at: c.At})
@@ -171,6 +173,7 @@ func (w *writer) attendanceChangesSince(start time.Time) []attendanceStep {
 			moves = append(moves, move{at: at})
 		}
 	}
+
 	slices.SortStableFunc(moves, func(a, b move) int { return a.at.Compare(b.at) })
 	for i, mv := range moves {
 		if last := counts[len(counts)-1]; len(counts) == 1 || !w.SameMinute(mv.at, last.at) {
@@ -183,6 +186,7 @@ func (w *writer) attendanceChangesSince(start time.Time) []attendanceStep {
 			last.departed = append(last.departed, mv.who)
 		}
 		last.present, last.end = last.present+mv.delta, mv.at
+
 		if i+1 == len(moves) || !w.SameMinute(moves[i+1].at, mv.at) {
 			q := w.M.QuorumAt(mv.at, "")
 			last.quorumMet = q.MetBy(last.present + int(q.Represented))

@@ -83,6 +83,7 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 			w.WriteBlocks(document.Paragraph{Runs: runs})
 		}
 	}
+
 	lead, note := w.speechIntroduction(s), strings.TrimSpace(s.Note)
 	typed := prose.BlocksFromMarkup(prose.SplitLines(note))
 	switch {

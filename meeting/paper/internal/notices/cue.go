@@ -65,6 +65,7 @@ func (w *writer) cueForItem(it *meeting.Item, asks string) string {
 	if asks != "" {
 		motion = w.Phrase("chair.motion", "nội dung", prose.LowerFirst(prose.AsClause(asks)))
 	}
+
 	present, total := "", ""
 	if q := w.M.Quorum(); q.Met && q.IsSimpleCountOfMembers() {
 		present, total = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
@@ -73,9 +74,11 @@ func (w *writer) cueForItem(it *meeting.Item, asks string) string {
 	if part == meeting.Tellers || w.HasCustomPhrase("chair."+string(part)) { // naming them searches all members
 		tellers = w.TellerNames()
 	}
+
 	if motion != "" && (it.Part == meeting.Opening || it.Part == meeting.Other) {
 		return motion
 	}
+
 	presenter := prose.TextOrBlankField(name.Normalize(it.Who))
 	if part == meeting.Directing {
 		presenter = w.directingSpeaker(it)

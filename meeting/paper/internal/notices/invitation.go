@@ -99,6 +99,7 @@ func Invitation(m *meeting.Meeting) []document.Document {
 	if len(t.Rows) == 0 && !m.HasOpenAgenda() {
 		return nil
 	}
+
 	if w.IsVietnamese() {
 		w.writeInvitees()
 		w.WriteParagraphf("Tới dự %s.", w.MeetingName(m.Info.Title))
@@ -109,6 +110,7 @@ func Invitation(m *meeting.Meeting) []document.Document {
 		w.WriteLabelled(w.Localise(prose.TimeColumn), prose.AsSentence(w.FormatDateTime(m.Info.Start)))
 		w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(m.Info.Place)))
 	}
+
 	if len(t.Rows) > 0 {
 		w.WriteBlocks(prose.WithoutEmptyColumns(t))
 	}
@@ -116,6 +118,7 @@ func Invitation(m *meeting.Meeting) []document.Document {
 	if w.IsVietnamese() {
 		w.WriteParagraph("Rất mong được đón tiếp./.")
 	}
+
 	d := w.NewDocument(w.Phrase("names.invitation"))
 	if w.IsVietnamese() {
 		d.Letterhead.Number = w.ReferenceLine("", prose.ReferenceSuffix("GM", m.Info))

@@ -24,6 +24,7 @@ func NamePlates(m *meeting.Meeting) []document.Document {
 		if p.Name == "" {
 			plate = document.Plate{Name: below}
 		}
+
 		// An unnamed officer who represents a member already has that member's plate.
 		key := name.Fold(cmp.Or(p.Name, prose.RepresentedName(plate.Name)))
 		if !seated[key] {
@@ -31,6 +32,7 @@ func NamePlates(m *meeting.Meeting) []document.Document {
 		}
 		seated[key], seated[name.Fold(member)] = true, true
 	}
+
 	for _, g := range m.GuestsAttending() {
 		addPlate(w.GuestForDocument(g), "")
 	}
@@ -44,6 +46,7 @@ func NamePlates(m *meeting.Meeting) []document.Document {
 	for _, o := range m.Officers {
 		addPlate(w.PersonForDocument(o.Person), "")
 	}
+
 	if len(w.Body) == 0 {
 		return nil
 	}

@@ -16,10 +16,12 @@ func NewClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 		t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), proofreadSample,
 		map[string]bool{},
 	}
+
 	seats := tally.Default(tally.Cast)
 	seats.Threshold, seats.Strict, seats.Quota, seats.Marks = tally.Fraction{Num: 0, Den: 1}, false, 5, 5
 	unopposed := meeting.Rule{Method: meeting.Consensus, Rule: tally.Default(tally.Present)}
 	unopposed.Quota = 1
+
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title: "Annual General Meeting", Cluster: "Riverside Chess Club", Year: 2026, Place: "the Village Hall",
@@ -60,6 +62,7 @@ func NewClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			ID: meeting.ID(string(letter + 'a' - 'A')), Name: who.Name, Representative: who,
 		})
 	}
+
 	for _, f := range change {
 		f(&s)
 	}
@@ -122,6 +125,7 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			meeting.NominationsClosed{Title: "chair"}, meeting.RoundOpened{ID: "r1", Title: "chair"},
 			meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		Declare(19, 51, "r1", "")
+
 	for _, u := range []meeting.ID{"a", "b", "c", "d", "e", "f", "g"} {
 		h.At(19, 52, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
 	}
@@ -132,6 +136,7 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	} {
 		h.At(20, 5, meeting.PaperSealed{Round: "r2", Marks: h.ParseMarks(p)})
 	}
+
 	return h.Declare(20, 10, "r2", "").
 		At(20, 15, meeting.ItemBegun{Item: "other"}, meeting.ItemNoted{Item: "other", Note: "None"}).
 		At(20, 20, meeting.ItemBegun{Item: "next"}, meeting.ItemNoted{
@@ -145,6 +150,7 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 	t.Helper()
 	day := time.Date(2026, time.March, 10, 0, 0, 0, 0, time.FixedZone("", -5*60*60))
 	h := &Meeting{t, &meeting.Meeting{}, day, proofreadSample, map[string]bool{}}
+
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title:   "Regular Meeting of the Board of Directors",
@@ -173,6 +179,7 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 	for _, f := range change {
 		f(&s)
 	}
+
 	return h.At(17, 0, meeting.Created{Setup: s}).
 		At(17, 55, meeting.UnitsMarked{Units: []meeting.ID{"p", "s", "a", "b", "c"}, Status: meeting.Present},
 			meeting.UnitsMarked{Units: []meeting.ID{"d"}, Status: meeting.Absent}).

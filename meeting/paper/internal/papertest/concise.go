@@ -33,8 +33,10 @@ func (h *Meeting) checkConciseMinutes() {
 	if _, has := testsWithGolden.Load(h.T); !has && !seeded.Exhaustive() {
 		return
 	}
+
 	full, concise := minutes.Sections(h.M, meeting.FullRecord), minutes.Sections(h.M, meeting.ConciseMinutes)
 	h.checkMotionFigures(concise)
+
 	isVoteOrAction := map[meeting.EntryKey]bool{}
 	writer := votes.NewWriter(prose.NewWriter(h.M), votes.Options{Concise: true})
 	for _, r := range h.M.Rounds {
@@ -45,6 +47,7 @@ func (h *Meeting) checkConciseMinutes() {
 	for _, d := range h.M.Directives {
 		isVoteOrAction[meeting.ActionKey(d.ID)] = true
 	}
+
 	for _, s := range full {
 		for _, e := range s.Entries {
 			isItemHeading := e.Kind == paper.HeadingEntry && s.Item != nil
@@ -56,6 +59,7 @@ func (h *Meeting) checkConciseMinutes() {
 			}
 		}
 	}
+
 	var generated []paper.Block
 	for _, s := range concise {
 		for _, e := range s.Entries {
@@ -67,6 +71,7 @@ func (h *Meeting) checkConciseMinutes() {
 			}
 		}
 	}
+
 	for _, b := range generated {
 		if t, ok := b.(paper.Table); ok && t.Tall == 0 && len(prose.WithoutEmptyColumns(t).Columns) < len(t.Columns) {
 			h.T.Errorf("the concise minutes have an empty column in %v", t)

@@ -106,6 +106,7 @@ func DumpDocument(d paper.Document) string {
 	h := d.Letterhead
 	out = append(out, h.Superior, h.Agency, h.Number, h.PlaceDate, d.Heading)
 	out = append(append(out, d.Subject...), d.Notice)
+
 	var blocks []paper.Block
 	for n, b := range d.Body {
 		if s, ok := b.(paper.Sheet); !ok {
@@ -116,6 +117,7 @@ func DumpDocument(d paper.Document) string {
 			blocks = append(blocks, paper.Sheet{Across: s.Across, Down: s.Down}) // omit the repeated content
 		}
 	}
+
 	for _, b := range blocks {
 		switch b := b.(type) {
 		case paper.Table:
@@ -133,6 +135,7 @@ func DumpDocument(d paper.Document) string {
 			out = append(out, BodyLines(paper.Document{Body: []paper.Block{b}})...)
 		}
 	}
+
 	for _, s := range d.Signatures {
 		out = append(out, "sign: "+strings.Join([]string{s.Office, s.Hint, s.Name}, " / "))
 	}
@@ -143,6 +146,7 @@ func DumpDocument(d paper.Document) string {
 		out = append(out, "=== annex: "+a.Title+" ===")
 		out = append(out, strings.Split(DumpDocument(paper.Document{Body: a.Body}), "\n")[1:]...)
 	}
+
 	var b strings.Builder
 	for _, s := range out {
 		if s != "" {

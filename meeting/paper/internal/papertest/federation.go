@@ -23,10 +23,12 @@ func NewFederation(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 		t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), proofreadSample,
 		map[string]bool{},
 	}
+
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 	rule.Quota, rule.Marks = 2, 2
 	chair := rule
 	chair.Quota, chair.Marks = 1, 1
+
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title:   "Annual Conference 2026",
@@ -77,6 +79,7 @@ func NewFederation(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			},
 		})
 	}
+
 	for _, f := range change {
 		f(&s)
 	}
@@ -134,12 +137,14 @@ func proofreadEnglish(h *Meeting) {
 			if !validName || d.Lang != lang.English || d.Letter != h.M.Info.Locale.American() {
 				h.T.Errorf("%s is in %v, on Letter: %v", d.File, d.Lang, d.Letter)
 			}
+
 			text := DumpDocument(d)
 			for line := range strings.Lines(text) {
 				if h.ProofreadLines[line] {
 					continue
 				}
 				h.ProofreadLines[line] = true
+
 				isForeignLetter := func(r rune) bool { return unicode.IsLetter(r) && r > unicode.MaxASCII }
 				if strings.ContainsFunc(line, isForeignLetter) {
 					h.T.Errorf("%s is not all English: %s", d.File, line)
@@ -154,6 +159,7 @@ func proofreadEnglish(h *Meeting) {
 			}
 		}
 	}
+
 	if h.T.Failed() {
 		h.T.FailNow()
 	}
@@ -180,6 +186,7 @@ func ClosedFederation(t *testing.T) *Meeting {
 		national.Rule.Quota, national.Rule.Marks = 1, 1
 		s.Titles = append(s.Titles, national)
 	})
+
 	var scores meeting.ScoresEntered
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		points := []meeting.Points{97_50, 95_25, 95_25, 80_00}[i]
@@ -190,6 +197,7 @@ func ClosedFederation(t *testing.T) *Meeting {
 	bonus := meeting.Points(1_50)
 	scores.Scores = append(scores.Scores,
 		meeting.Score{Unit: "a", Criterion: "c2", Stage: meeting.SelfScored, Points: &bonus})
+
 	h.At(7, 10,
 		meeting.CriteriaSet{
 			Criteria: []meeting.Criterion{
@@ -225,6 +233,7 @@ func ClosedFederation(t *testing.T) *Meeting {
 				ID: "p1", Text: "Meet every quarter", Owner: "all regions", Due: "2027-05-05",
 			},
 		})
+
 	h.At(7, 50, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present},
 		meeting.SubstituteNamed{
 			Unit:      "b",
@@ -248,6 +257,7 @@ func ClosedFederation(t *testing.T) *Meeting {
 		At(8, 40, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}},
 			meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
 			meeting.NominationsClosed{Title: "head"}, meeting.ItemBegun{Item: "vote"})
+
 	h.EnterBallots(9, "r1", "1100", "1010", "1100", "1010", "1111").
 		At(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.ParseMarks("1001"), Reason: "misread"},
 			meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.ParseMarks("1010"), Reason: "it was right"},
@@ -256,17 +266,20 @@ func ClosedFederation(t *testing.T) *Meeting {
 		h.At(9, 25, meeting.PaperRecounted{Round: "r1", Marks: h.ParseMarks(p)})
 	}
 	h.At(9, 26, meeting.RecountEnded{Round: "r1"}).Declare(9, 30, "r1", "")
+
 	h.At(9, 35, meeting.RoundSettled{ID: "open", Round: "r1", Way: meeting.LeaveOpen, Reason: "under rule 12"},
 		meeting.NominationsClosed{Title: "state"},
 		meeting.RoundOpened{ID: "r3", Title: "state"}, meeting.PapersIssued{Round: "r3", Issued: 5})
 	for range 5 {
 		h.At(9, 36, meeting.PaperSealed{Round: "r3", Marks: h.ParseMarks("1")})
 	}
+
 	h.Declare(9, 38, "r3", "").At(9, 40, meeting.RoundOpened{ID: "r2", Title: "head"},
 		meeting.PapersIssued{Round: "r2", Issued: 5})
 	for _, p := range []string{"10", "10", "10", "01", "01"} {
 		h.At(9, 45, meeting.PaperSealed{Round: "r2", Marks: h.ParseMarks(p)})
 	}
+
 	return h.Declare(9, 50, "r2", "").
 		At(10, 0, meeting.ItemBegun{Item: "sign"}, meeting.PledgeSigned{Units: []meeting.ID{"a", "b", "c"}}).
 		At(10, 10, meeting.ItemBegun{Item: "rest"}, meeting.DirectiveGiven{

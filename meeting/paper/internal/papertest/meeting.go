@@ -29,6 +29,7 @@ func NewMeeting(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	t.Helper()
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 	rule.Quota, rule.Marks = 2, 2
+
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title:      "Hội nghị tổng kết năm 2024",
@@ -60,6 +61,7 @@ func NewMeeting(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	for _, f := range change {
 		f(&s)
 	}
+
 	h := &Meeting{t, &meeting.Meeting{}, Time(0, 0), nil, nil}
 	h.At(7, 0, meeting.Created{Setup: s})
 	return h

@@ -30,8 +30,10 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 		s.Titles[0].Name, s.Titles[0].Official, s.Titles[0].Office = "Ban Chấp hành", "", meeting.DeputyOffice
 		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 2, 2
 	})
+
 	h.At(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3", "p4", "p5"}, Status: meeting.Present}).
 		At(8, 0, meeting.ItemBegun{Item: "roll"}).At(8, 5, meeting.ItemBegun{Item: "vote"})
+
 	rule := meeting.MotionRule()
 	move := func(minute int, id meeting.ID, question string, agree, against int) {
 		h.At(8, minute, meeting.RoundOpened{ID: id, Question: question, Rule: &rule}).
@@ -40,6 +42,7 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 	move(6, "m1", "Bầu Đoàn Chủ tịch gồm Trần Văn An, Nguyễn Thị Hạnh", 5, 0)
 	move(8, "m2", "Thông qua Báo cáo của Ban Chấp hành khóa IV", 5, 0)
 	move(10, "m3", "Tăng đoàn phí", 1, 4)
+
 	h.At(8, 20, meeting.MembershipChanged{
 		Unit: "p6", Name: "Hồ Thị Giang", Status: meeting.Present, How: meeting.CoOpted,
 	})
@@ -49,6 +52,7 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 	h.At(8, 31, meeting.NominationsClosed{Title: "flag"}).
 		EnterBallots(9, "r1", "110", "110", "110", "110", "101", "011").
 		Declare(9, 30, "r1", "")
+
 	h.At(9, 35, meeting.RoundOpened{ID: "m4", Question: "Thông qua Nghị quyết Đại hội", Rule: &rule})
 	return h
 }
@@ -87,6 +91,7 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 			{ID: "concluding", Name: "Kết luận, giao nhiệm vụ", Part: meeting.Directing, Who: "Chủ trì"},
 		}
 	})
+
 	return h.At(7, 30, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{
 		NewDirective: meeting.NewDirective{ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng"},
 		Origin:       "Họp giao ban tháng 11",
@@ -156,6 +161,7 @@ func ClosedCouncil(t *testing.T) *Meeting {
 		}
 		s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
 	})
+
 	h.At(7, 50, meeting.SubstituteNamed{
 		Unit:      "p5",
 		Person:    meeting.Person{Honorific: "bà", Name: "Mai Thị Lan", Office: "Phó phòng"},
@@ -164,6 +170,7 @@ func ClosedCouncil(t *testing.T) *Meeting {
 		At(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p5"}, Status: meeting.Present},
 			meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
 		At(8, 0, meeting.ItemBegun{Item: "roll"}).At(8, 5, meeting.ItemBegun{Item: "vote"})
+
 	for _, n := range []meeting.NewNominee{{ID: "n1", Name: "Phòng Hợp tác"}, {ID: "n2", Unit: "p4"}} {
 		h.At(8, 6, meeting.Nominated{Title: "flag", NewNominee: n})
 	}

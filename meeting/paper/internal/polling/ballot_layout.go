@@ -114,6 +114,7 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		return wrappedLineCount(text, (width*share/total-sides)*tenths/letter)
 	}
 	row := func(lines int) int { return lines*line + edges }
+
 	h := 0
 	if s.isDraft() {
 		h += line + 2 + below
@@ -124,6 +125,7 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		lines(s.heading(), instructionsWidth, headerWidth, wide)))
 	h += row(max(stampLines, lines(inside, stampWidth, headerWidth, wide),
 		lines(s.instructions(), instructionsWidth, headerWidth, letter))) + below
+
 	columns := s.columnWidths(g)
 	totalWidth := 0
 	for _, share := range columns {
@@ -137,10 +139,12 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 	for _, group := range slices.Compact(slices.Clone(s.candidateGroups())) {
 		h += row(lines(group.Name, totalWidth-columns[0], totalWidth, wide))
 	}
+
 	var names []int
 	for _, name := range s.candidateLines() {
 		names = append(names, lines(name, columns[1], totalWidth, letter)*line)
 	}
+
 	return func(rowHeight float64) int {
 		sum := h
 		for _, name := range names {

@@ -66,6 +66,7 @@ func (w *writer) writeTellersReportHead(first *meeting.Round) {
 func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.Round, file string) document.Document {
 	counted := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Stated != nil })
 	w.writeTellersReportHead(counted[0])
+
 	for _, t := range titles {
 		titleRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
 		for _, r := range titleRounds {
@@ -84,6 +85,7 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 			}
 		}
 	}
+
 	last := counted[0]
 	for _, r := range counted {
 		if r.Title == last.Title || !countEndedAt(r).Before(countEndedAt(last)) {
@@ -97,6 +99,7 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 			w.Localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
 	}
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", end))
+
 	return w.newTellersDocument(file, "names.count", w.terms.PurposeOfVotes(titles))
 }
 

@@ -45,10 +45,12 @@ func (w *writer) writeVotingCard(c meeting.Card) {
 		holder = w.Localise(lang.Text{"%s, biểu quyết thay %s", "%s, proxy for %s"}, holder,
 			strings.Join(principals, "; "))
 	}
+
 	below := []string{holder, w.M.Info.Cluster, w.Date(w.M.Info.Start)}
 	if w.M.Info.LacksOrganisation() {
 		below = []string{holder, w.Date(w.M.Info.Start)}
 	}
+
 	format := lang.Text{"Số %d: %s phiếu", "No. %d: %s vote(s)"}
 	always, most := w.votesOnCard(c)
 	if most > always {

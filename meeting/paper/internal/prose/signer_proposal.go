@@ -30,13 +30,16 @@ func (w *Writer) proposeSigner() (info meeting.Info, ok bool) {
 		info.Signatory = officeWithoutOrganisation(w.signingPosition(chairs[0].Person), info)
 		info.Signer = chairs[0].Person.Name
 	}
+
 	deputySigns := name.Equal(officeWithoutOrganisation(info.Signatory, info), "Phó "+info.Head)
 	if w.IsVietnamese() && info.Authority == "" && deputySigns {
 		info.Authority = "KT." // a deputy always signs in place of the head
 	}
+
 	info.Head = officeWithoutOrganisation(info.Head, info)
 	_, _, usual := parseSigningAuthority(info)
 	info.Signatory = cmp.Or(name.Normalize(info.Signatory), officeWithoutOrganisation(usual, info))
+
 	office := TextOrBlankField(officeWithoutOrganisation(info.Signatory, info))
 	if info.Signer == "" && name.Equal(office, info.Head) {
 		info.Signer = w.headName()
@@ -47,6 +50,7 @@ func (w *Writer) proposeSigner() (info meeting.Info, ok bool) {
 	if w.M.Info.Signer == "" && w.M.IsAway(info.Signer) {
 		info.Signer = ""
 	}
+
 	if w.M.Info.Signatory == "" && name.Equal(office, w.M.Info.Head) {
 		info.Signatory = w.withTerms(info.Signatory)
 	}

@@ -24,6 +24,7 @@ func Difference(l lang.Lang, before, after string) string {
 	if slices.Equal(oldPhrases, newPhrases) {
 		return ""
 	}
+
 	const maxEdits, maxPhrases = 3, 1000
 	var edits []textEdit
 	kept := 0
@@ -33,6 +34,7 @@ func Difference(l lang.Lang, before, after string) string {
 	if len(edits) > maxEdits || 2*kept < len(oldPhrases) {
 		return lang.Text{"thay toàn bộ bằng “%s”", "to replace the text with “%s”"}.In(l, strings.Join(newPhrases, " "))
 	}
+
 	var clauses []string
 	for i, c := range edits {
 		replaces := lang.Text{"thay “%s” bằng “%s”", "replace “%s” with “%s”"}
@@ -102,6 +104,7 @@ func diffPhrases(before, after []string) (edits []textEdit, kept int) {
 			}
 		}
 	}
+
 	anchor := ""
 	for i, j := 0, 0; i < len(before) || j < len(after); i, j = i+1, j+1 {
 		from, to := i, j
@@ -117,6 +120,7 @@ func diffPhrases(before, after []string) (edits []textEdit, kept int) {
 				j++
 			}
 		}
+
 		if from < i || to < j {
 			edits = append(edits,
 				textEdit{

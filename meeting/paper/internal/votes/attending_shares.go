@@ -24,11 +24,13 @@ func (w *Writer) attendingSharesSentence(r *meeting.Round) string {
 	if attending <= 0 {
 		return ""
 	}
+
 	format := w.terms.VoteCountFormatter(r)
 	figure := func(label string, votes int, thresholds ...tally.Rule) string {
 		share := tally.ShareOf(meeting.Votes(votes), attending, thresholds...)
 		return label + " " + format(votes) + " (" + share.Format(w.Lang()) + ")"
 	}
+
 	var figures []string
 	if r.Title == "" {
 		n := r.Verdict.Names[0]
@@ -45,6 +47,7 @@ func (w *Writer) attendingSharesSentence(r *meeting.Round) string {
 			figures = append(figures, figure(n.Name+" được", n.Agree, r.Rule))
 		}
 	}
+
 	whose := "cổ đông dự họp"
 	if r.InterestedVotes.Held+r.InVotes.Interested > 0 {
 		whose += " không có lợi ích liên quan"

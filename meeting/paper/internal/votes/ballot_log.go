@@ -33,6 +33,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		}
 	}
 	w.WriteItalic(w.Localise(legend, r.BallotType().Legend(w.Lang())))
+
 	s := prose.MarkGrid{Content: prose.SignsGrid, Names: w.terms.CandidateNames(r)}
 	s.LeadColumns = []document.Column{w.CentredColumn(lang.Text{"Phiếu số", "Paper"}, 3)}
 	if r.BallotType().KeysForTypingPaper().Amounts {
@@ -44,6 +45,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		}
 		s.LeadColumns = append(s.LeadColumns, votes)
 	}
+
 	for i, p := range published.Papers {
 		row := prose.MarkRow{Lead: []string{strconv.Itoa(i + 1)}, Marks: w.ballotLogCells(r, p)}
 		if r.Rule.Weighted {

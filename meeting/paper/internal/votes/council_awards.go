@@ -60,6 +60,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	if sharedBase != "" {
 		t.Columns[3].Title, t.Columns[3].Width = "Số phiếu (trên "+sharedBase+")", 6
 	}
+
 	var rules []string
 	for _, r := range awardVotes {
 		w.Minutes.WriteCandidatesBeforeVote(r)
@@ -74,6 +75,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 				votes, n.ShareUnder(r.Rule).Format(w.Lang()), w.candidateResultLabel(r, n))
 		}
 	}
+
 	outcome := "Kết quả như sau:"
 	if allAlike {
 		outcome = fmt.Sprintf("Cả %s trường hợp đều được %s (%s). Hội đồng đề nghị khen thưởng theo danh sách sau:",
@@ -81,6 +83,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 			first.ShareUnder(awardVotes[0].Rule).Format(w.Lang()))
 		t = prose.WithColumns(t, []bool{true, true, true, false, false, false})
 	}
+
 	w.WriteParagraph(strings.Join(rules, " "))
 	wholePaper := *awardVotes[0]
 	wholePaper.Verdict.Blank = 0 // it counts the papers without a mark for this award only

@@ -91,11 +91,13 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 			"Hội nghị nghe công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced.",
 		}, w.HeadTitle(), w.DeputyTitle())
 	}
+
 	date := prose.WithoutRepeat("ngày", h.Date)
 	heads := []string{w.AppointeeClause(w.PersonForDocument(h.Head), w.HeadTitle())}
 	for _, p := range h.Deputies {
 		heads = append(heads, w.AppointeeClause(w.PersonForDocument(p), w.DeputyTitle()))
 	}
+
 	if h.Agreed {
 		agreed := lang.Text{"Hội nghị thống nhất cử %s năm %d.", "The meeting agreed on %s for %d."}
 		return w.StyleForDecisions().Localise(agreed, prose.JoinSemicolons(heads), h.Year)
@@ -104,12 +106,14 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 		format := lang.Text{"Hội nghị nghe công bố việc cử %s năm %d.", "The appointment of %s for %d was announced."}
 		return w.Localise(format, prose.JoinSemicolons(heads), h.Year)
 	}
+
 	text := w.Phrase("minutes.heads",
 		"số", prose.TextOrBlankField(h.Number), "ngày", prose.TextOrBlankField(date), "cơ quan", prose.TextOrBlankField(h.Signer),
 		"danh sách", prose.JoinSemicolons(heads), "năm", strconv.Itoa(h.Year))
 	if w.IsVietnamese() {
 		return text
 	}
+
 	var known []string
 	for _, s := range [][2]string{{"", h.Signer}, {"decision ", h.Number}, {"", date}} {
 		if detail := name.Normalize(s[1]); detail != "" {

@@ -83,6 +83,7 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 	case prose.NamesPeople(w.terms.WinnersNoun(r, winners)):
 		list = w.ListPeople(prose.WithSharedAddress(names))
 	}
+
 	recommended := w.recommendationSentence(r, list, manner)
 	isOwn := w.HasCustomPhrase("votes.concluded", "votes.concluded-order", "votes.concluded-order-open",
 		"votes.result-office")
@@ -102,6 +103,7 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 	case w.IsVietnamese() && isMarked && !isOwn: // the result has their number
 		return w.withMeetingAsSubject(result + ".")
 	}
+
 	key := "votes.concluded"
 	isComplex := !w.IsVietnamese() && strings.Contains(list, ";") // such a list reads better at the end
 	if ordered := orderedWinnersKey(r); len(winners) > 1 && (isComplex || w.HasCustomPhrase(ordered)) {

@@ -147,11 +147,13 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	if r.Rule.Weighted {
 		return w.explainWeightedResult(r)
 	}
+
 	n, text := r.Verdict.Names[0], ""
 	// Concise minutes omit a figure of zero against, and so its note too.
 	if !w.Concise || n.Disagree > 0 || n.Computed == tally.Agree {
 		text = ballot.CalculatedVotesSentence(w, n.Computed) + " "
 	}
+
 	seemsCarried := n.Agree > n.Disagree
 	if w.IsVietnamese() { // its figures are a share of the voters
 		seemsCarried = 2*n.Agree > r.Voters()
@@ -171,6 +173,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	case r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == seemsCarried:
 		return text
 	}
+
 	text += w.terms.NeededSentence(r, n)
 	if n.Percent != "" && needsSpecialMajority(r) {
 		text += w.Localise(lang.Text{" Đạt %s.", " Reached: %s."}, n.ShareUnder(r.Rule).Format(w.Lang()))

@@ -129,6 +129,7 @@ func (w *Writer) vietnameseResult(r *meeting.Round) string {
 		predicate, amended = predicate+amended+": "+words, ""
 	}
 	predicate += amended
+
 	switch support := w.vietnameseSupport(r); {
 	case support == "", w.attendingSharesSayAll(r):
 	case r.Rule.Weighted && !r.Uncounted(): // the figures have brackets of their own

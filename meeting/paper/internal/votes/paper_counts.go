@@ -36,12 +36,14 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 	if reasons := w.DescribeInvalidPapers(v.InvalidReasons); reasons != "" {
 		invalid = w.Phrase("votes.papers-why", "số", invalid, "lý do", reasons)
 	}
+
 	if lacksPapersReturned(w.M, r) {
 		return w.enteredPaperCountSentences(r, invalid)
 	}
 	if w.hasDescribedCombinedPaper(r) {
 		return w.Localise(PartPaperCountsFormat, valid, invalid)
 	}
+
 	if w.isOnlyProposed(meeting.DefaultPapersIssued, r) {
 		v.Issued = nil
 	}
@@ -52,6 +54,7 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 	text := w.Phrase("votes.papers",
 		"phát ra", w.FormatCount(*v.Issued), "thu về", w.FormatCount(v.Returned), "hợp lệ", valid,
 		"không hợp lệ", invalid)
+
 	// Nobody knows whose ballot papers are missing, so only say who had left.
 	if *v.Issued > v.Returned && len(r.Left) > 0 {
 		left := make([]string, len(r.Left))

@@ -98,6 +98,7 @@ func (w *Writer) DescribeRecountAgreement(
 	case a.Final == nil: // impossible: both counts have this ballot paper
 		return ""
 	}
+
 	var parts []string
 	for i, n := range names {
 		x, y, z := a.First.Marks[i], a.Second.Marks[i], a.Final.Marks[i]
@@ -110,6 +111,7 @@ func (w *Writer) DescribeRecountAgreement(
 				w.Localise(format, n, markName(choices, x), markName(choices, y), markName(choices, z)))
 		}
 	}
+
 	if x, y, z := a.First.Spoiled, a.Second.Spoiled, a.Final.Spoiled; x != y || y != z {
 		format := lang.Text{
 			"lần thứ nhất %s, lần thứ hai %s, thống nhất là %s",

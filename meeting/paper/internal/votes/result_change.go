@@ -119,6 +119,7 @@ func (w *Writer) changeStatement(c meeting.ResultChange) string {
 	} else if r.Number > 1 {
 		result += " (" + w.terms.RoundLabel(r.Number) + ")"
 	}
+
 	format := lang.Text{"Sau khi công bố, %s đã được đính chính", "After it was declared, %s was corrected"}
 	switch {
 	case c.Before == nil:

@@ -162,6 +162,7 @@ func (w *Writer) writeVotesNeeded(r *meeting.Round) {
 	if r.Rule.Threshold.Num == 0 && !w.IsVietnamese() {
 		return
 	}
+
 	var others, recused []tally.NameResult
 	var recusedNames []string
 	for _, n := range KnownResults(w.M, r) {
@@ -171,6 +172,7 @@ func (w *Writer) writeVotesNeeded(r *meeting.Round) {
 			others = append(others, n)
 		}
 	}
+
 	if haveSameThreshold(others) && others[0].Needed > 0 {
 		w.WriteParagraph(w.terms.NeededSentence(r, others[0]))
 	}

@@ -137,6 +137,7 @@ func (w *Writer) writeResultTable(r *meeting.Round) {
 	if !w.Concise || (result.Detailed && !r.RatesEveryCandidate()) {
 		w.writeVotesNeeded(r)
 	}
+
 	t, columns := w.NumberedTable(3), w.resultColumns(r, result)
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.Column)
@@ -146,6 +147,7 @@ func (w *Writer) writeResultTable(r *meeting.Round) {
 			t.Columns[i].Width = 0
 		}
 	}
+
 	order := w.orderOfRows(r, result)
 	for i, candidate := range order {
 		row := []string{strconv.Itoa(i + 1)}
@@ -157,6 +159,7 @@ func (w *Writer) writeResultTable(r *meeting.Round) {
 	if len(order) == len(result.Rows) && slices.IsSorted(order) {
 		t = w.terms.WithGroupHeadings(t, r.Groups)
 	}
+
 	if len(order) > 0 {
 		w.WriteBlocks(t)
 	}
@@ -285,12 +288,14 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 			return r.FormatVotes(w.Lang(), figure(results[i]))
 		}})
 	}
+
 	if !w.Concise && !r.TakesOneAnswer() {
 		add(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted })
 	}
 	if !w.Concise {
 		add(prose.RecusedColumn, func(n tally.NameResult) int { return n.Recused })
 	}
+
 	share, width := prose.ShareColumn, 4
 	switch {
 	case !haveSameThreshold(results):
@@ -306,6 +311,7 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 		share, width = lang.Same(w.Localise(lang.Text{"Tỷ lệ (trên %s %s)", "Share (of %s %s)"},
 			w.terms.VoteCountFormatter(r)(results[0].Base), base)), 7
 	}
+
 	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Percent != "" }) {
 		text := func(i int) string { return results[i].ShareUnder(r.Rule).Format(w.Lang()) }
 		columns = append(columns, resultColumn{w.CentredColumn(share, width), text})

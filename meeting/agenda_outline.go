@@ -254,6 +254,7 @@ func (m *Meeting) numberSubItems(parent *Item) {
 	}
 	siblings, countable := m.SubItems(parent), parent == nil || prefix != ""
 	hasLabel := func(it *Item) bool { return it.Label != "" }
+
 	taken, kept := map[string]bool{}, map[string]bool{}
 	for _, it := range siblings {
 		own, fits := strings.CutPrefix(it.outlineNumber, prefix)
@@ -264,6 +265,7 @@ func (m *Meeting) numberSubItems(parent *Item) {
 		kept[it.outlineNumber] = true
 		taken[trimLabelPunctuation(it.ShownNumber())] = true
 	}
+
 	count := 0
 	for _, it := range siblings {
 		next := prefix + strconv.Itoa(count+1)
@@ -278,6 +280,7 @@ func (m *Meeting) numberSubItems(parent *Item) {
 				return taken[n]
 			})
 		}
+
 		if number := trimLabelPunctuation(it.ShownNumber()); number != "" {
 			taken[number], count = true, lastNumberComponent(number, count+1)
 		}

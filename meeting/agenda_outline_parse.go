@@ -58,6 +58,7 @@ func ParseAgenda(lines []string) []AgendaLine {
 		if text == "" {
 			continue
 		}
+
 		marker, name := markup.CutPastedMarker(text)
 		item := AgendaLine{Name: name}
 		if !marker.IsBullet() {
@@ -68,11 +69,13 @@ func ParseAgenda(lines []string) []AgendaLine {
 		items, markers = append(items, item), append(markers, marker)
 		indents = append(indents, line[:strings.Index(line, text)])
 	}
+
 	treatRomanNumeralsAsSameList(markers, indents)
 	for i, block := range markup.Parse(placeholderListLinesForAgenda(markers, indents)) {
 		items[i].Level = block.Level
 	}
 	nestRestartedLists(items, indents)
+
 	previous := 0
 	for i := range items {
 		items[i].Level = min(items[i].Level, previous+1, MaxItemLevel)

@@ -161,6 +161,7 @@ func (c factChange) apply(m *Meeting) {
 		c.frame.applyFrame(m, Event{Seq: c.seq, Occurred: c.at})
 		return
 	}
+
 	id := c.key.factID()
 	if c.Removed {
 		if m.Fact(c.key) != (Fact{}) {
@@ -168,10 +169,12 @@ func (c factChange) apply(m *Meeting) {
 		}
 		return
 	}
+
 	moveFact(id, &m.deleted.decisions, &m.Decisions, &m.deleted.actions, &m.Directives)
 	if c.adds && m.findAction(id) == nil && m.Decision(id) == nil {
 		c.add(m)
 	}
+
 	switch {
 	case m.Fact(c.key) == Fact{}:
 	case c.key.ActionID() != "":

@@ -93,6 +93,7 @@ func (m *Meeting) insertWrittenItem(h HeadingEdit, e Event) *Item {
 		m.Items = []*Item{it}
 		return it
 	}
+
 	neighbour := m.Items[max(0, at-1)]
 	if at < len(m.Items) { // so that it adopts no sub-items
 		it.Level = m.Items[at].Level
@@ -104,6 +105,7 @@ func (m *Meeting) insertWrittenItem(h HeadingEdit, e Event) *Item {
 			ConfidentialitySet{Item: it.ID, Confidential: true}.apply(m, e)
 		}
 	}
+
 	isCurrent := at > 0 && m.Phase() == Running && neighbour.ID == m.currentItemID()
 	m.Items = slices.Insert(m.Items, at, it)
 	began := m.EarliestStartOfItemOrSubItems(neighbour)

@@ -34,6 +34,7 @@ func advanceYears(s string, year int) string {
 		out.WriteString(s[done:from] + next[len(next)-(to-from):])
 		done = to
 	}
+
 	for _, at := range yearPattern().FindAllStringSubmatchIndex(s, -1) {
 		found := at[:2] // from, to
 		if at[2] >= 0 {
@@ -46,12 +47,14 @@ func advanceYears(s string, year int) string {
 				continue
 			}
 		}
+
 		from, to, end := found[0], found[1], found[len(found)-1]
 		n, err := strconv.Atoi(s[from:to])
 		isNearYear := err == nil && to-from == 4 && n >= year-1 && n <= year+1
 		if !isNearYear || !shouldAdvanceYear(s[:from], s[end:]) {
 			continue
 		}
+
 		for at := range slices.Chunk(found, 2) {
 			move(at[0], at[1])
 		}

@@ -202,12 +202,14 @@ func (b UnitsMarked) check(m *Meeting, at time.Time) error {
 	if err := checkOneOf(b.Status, Unmarked, Present, Excused, Absent, Left); err != nil {
 		return err
 	}
+
 	seen := make(map[ID]bool, len(b.Units))
 	for _, id := range b.Units {
 		u, err := m.requireMember(id)
 		if err != nil {
 			return err
 		}
+
 		last := time.Time{}
 		if n := len(u.Moves); n > 0 {
 			last = u.Moves[n-1].At

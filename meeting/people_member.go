@@ -357,6 +357,7 @@ func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 	if len(b.Units) == 0 {
 		return refuse(ErrEmpty)
 	}
+
 	listed, names := map[ID]bool{}, map[string]bool{}
 	var added []ID
 	changes := false
@@ -370,6 +371,7 @@ func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 		if err != nil {
 			return err
 		}
+
 		listed[n.ID], names[folded] = true, true
 		if u := m.Unit(n.ID); u == nil {
 			added = append(added, n.ID)
@@ -377,11 +379,13 @@ func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 			changes = changes || u.NewUnit != n.toNewUnit() || u.Phone != n.Phone
 		}
 	}
+
 	for _, u := range m.Units {
 		if !listed[u.ID] && names[u.foldedName] {
 			return refuse(ErrSameName, u.Name)
 		}
 	}
+
 	return firstError(
 		refuseIf(len(added) > 0 && m.Phase() != Planned && !m.HasPartialMemberList(), ErrUnitsFixed),
 		m.checkNewIDs(added),

@@ -177,6 +177,7 @@ func (b nextMeetingBuilder) eventsToCopyAttendanceSettings(setup Setup) (bodies 
 	if len(people) > 0 {
 		bodies = append(bodies, ParticipationSet{People: people})
 	}
+
 	var groups []Group
 	for _, g := range b.last.Groups {
 		if !g.hasDescription() { // without its words, "Present" would be printed as empty
@@ -186,6 +187,7 @@ func (b nextMeetingBuilder) eventsToCopyAttendanceSettings(setup Setup) (bodies 
 	if len(groups) > 0 {
 		bodies = append(bodies, GroupsSet{Groups: groups})
 	}
+
 	last := b.last.HeadCount()
 	kept := HeadCount{Members: last.Members, Group: last.Group, GroupSize: last.GroupSize}
 	if kept != (HeadCount{}) {

@@ -94,6 +94,7 @@ func (m *Meeting) QuorumOfVotesCast(r *Round, v tally.Verdict) (q CastQuorum, ok
 	if lacksTotal || rule.IsNone() || m.headCountAt(r.Opened).Finding != NoFinding {
 		return q, false
 	}
+
 	q.Needed = Votes(rule.Of(r.Members, 0).Needed)
 	valid, returned := Votes(v.Valid), Votes(v.Returned)
 	if v.Votes != nil {
@@ -106,10 +107,12 @@ func (m *Meeting) QuorumOfVotesCast(r *Round, v tally.Verdict) (q CastQuorum, ok
 	default:
 		q.Needed, q.MembersNeeded = 0, People(q.Needed)
 	}
+
 	if r.Method.Secret() {
 		q.Cast = returned
 		return q, true
 	}
+
 	var inFavour Votes
 	for _, n := range v.Names {
 		inFavour += Votes(n.Agree)

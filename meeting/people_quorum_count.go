@@ -146,15 +146,18 @@ func (m *Meeting) calculateQuorumOfMembers(
 		t.Unknown.Members = headCount.GroupSize == 0 && members < max(1, headCount.GroupPresent)
 		t.Unknown.Present = headCount.GroupPresent == 0 && members == 0
 	}
+
 	barred, barredHere := 0, 0
 	if len(conflictedMembers) > 0 {
 		barred, barredHere = m.countListedVoters(attendanceOf, func(u *Unit) bool {
 			return slices.Contains(conflictedMembers, u.ID) && counts(u)
 		})
 	}
+
 	present := t.Present - barredHere
 	q := rule.Of(max(t.Members-barred, present), present) // a head count may include those whom the list has as absent
 	q.Group, q.Unknown, q.Stated = headCount.Group, t.Unknown, headCount.Finding != NoFinding
+
 	lacksTotal := t.Unknown.Members || (headCount.Members+headCount.GroupSize == 0 && m.listsOnlyTypedPeople())
 	switch {
 	case q.Stated:

@@ -65,12 +65,14 @@ func (m *Meeting) alterationsOf(r *Round) (found []Alteration) {
 	if !isDeclared {
 		return nil
 	}
+
 	addIf := func(applies bool, a Alteration) {
 		if applies {
 			found = append(found, a)
 		}
 	}
 	addIf(m.followsReopening(first.seq), Alteration{Kind: AddedAfterReopening, Seq: first.seq})
+
 	for _, c := range m.Rewordings(r) {
 		addIf(c.IsName, Alteration{Kind: NameAltered, Was: c.Was, Now: c.Now})
 		addIf(!c.IsName, Alteration{Kind: WordingAltered, Was: c.Was, Now: c.Now})
@@ -82,8 +84,10 @@ func (m *Meeting) alterationsOf(r *Round) (found []Alteration) {
 		}
 		found = append(found, ownWords)
 	}
+
 	addIf(first.present != r.Present && !r.Uncounted(),
 		Alteration{Kind: NumberPresentAltered, Was: strconv.Itoa(first.present), Now: strconv.Itoa(r.Present)})
+
 	for _, key := range m.PassagesOn(r) {
 		w := m.Wording(key)
 		addIf(w.Omit, Alteration{Kind: LeftOutOfMinutes})

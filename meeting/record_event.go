@@ -189,6 +189,7 @@ func DecodeEvent(line []byte) (Event, error) {
 	if len(line) > MaxEventSize {
 		return Event{}, tooLargeError(len(line))
 	}
+
 	var raw struct {
 		Seq      uint64          `json:"seq"`
 		At       string          `json:"at"`
@@ -202,6 +203,7 @@ func DecodeEvent(line []byte) (Event, error) {
 	if err := json.Unmarshal(line, &raw); err != nil {
 		return Event{}, fmt.Errorf("%w: %w", ErrEventForm, err)
 	}
+
 	e := Event{Seq: raw.Seq, Seat: raw.Seat, Kind: raw.Kind, Body: raw.Body}
 	var errs [4]error
 	e.At, errs[0] = time.Parse(timeLayout, raw.At)
@@ -211,6 +213,7 @@ func DecodeEvent(line []byte) (Event, error) {
 	if err := errors.Join(errs[:]...); err != nil {
 		return Event{}, fmt.Errorf("%w: %w", ErrEventForm, err)
 	}
+
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, e.Body); err != nil || !bytes.Equal(compact.Bytes(), e.Body) {
 		return Event{}, fmt.Errorf("%w: the body of event %d is not compact", ErrEventForm, e.Seq)

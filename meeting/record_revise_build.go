@@ -140,6 +140,7 @@ func (m *Meeting) splicesFor(entries []Entry) (splices []Splice, _ error) {
 			spliceAt(done[next].Event.Seq).Remove = true
 		}
 	}
+
 	for _, entry := range entries {
 		e := entry.Event
 		strikeUpTo(max(entry.origin-1, indexOfSeq(done, e.Seq)))
@@ -147,6 +148,7 @@ func (m *Meeting) splicesFor(entries []Entry) (splices []Splice, _ error) {
 			next++
 			continue
 		}
+
 		raw, err := EncodeBody(entry.Body)
 		if err != nil {
 			return nil, err
@@ -155,6 +157,7 @@ func (m *Meeting) splicesFor(entries []Entry) (splices []Splice, _ error) {
 		splice.Insert = append(splice.Insert, SplicedEvent{e.Occurred.UTC(), e.Seat, entry.Body.Kind(), raw})
 		strikeUpTo(entry.origin)
 	}
+
 	strikeUpTo(len(done))
 	return splices, nil
 }

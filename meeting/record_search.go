@@ -88,6 +88,7 @@ func (m *Meeting) Findings() []Finding {
 		}
 		fs.add(f, u.Names()[1:]...)
 	}
+
 	for _, t := range m.Titles {
 		for _, e := range m.Endings(t) {
 			fs.add(Finding{
@@ -97,6 +98,7 @@ func (m *Meeting) Findings() []Finding {
 				t.Official, e.Nominee.By)
 		}
 	}
+
 	announced := ID("")
 	if m.Heads != nil {
 		announced = m.Heads.ID
@@ -104,6 +106,7 @@ func (m *Meeting) Findings() []Finding {
 	for _, h := range m.Headships() {
 		fs.add(Finding{Kind: FoundHead, ID: announced, Name: h.Person.String(), About: h.Post, Year: h.Year})
 	}
+
 	for _, d := range m.Decisions {
 		fs.add(m.decisionFinding(d))
 	}
@@ -113,6 +116,7 @@ func (m *Meeting) Findings() []Finding {
 		},
 			d.By)
 	}
+
 	for _, r := range m.Register {
 		fs.add(Finding{
 			Kind:    FoundRegistration,
@@ -122,6 +126,7 @@ func (m *Meeting) Findings() []Finding {
 			Outcome: outcomeIf(r.Struck, OffRegister, OnRegister),
 		})
 	}
+
 	m.addPeopleFindings(fs)
 	for _, s := range m.Speeches {
 		fs.add(Finding{
@@ -143,6 +148,7 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 	for _, it := range m.Items {
 		fs.add(Finding{Kind: FoundItem, ID: it.ID, Name: it.Name})
 	}
+
 	addLines := func(key EntryKey, lines []string) {
 		f := Finding{Kind: FoundText, Entry: key}
 		if it := m.Item(cmp.Or(m.SectionOf(key), ItemSection(key.ItemIDOfNote())).AgendaItemID()); it != nil {
@@ -154,6 +160,7 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 			}
 		}
 	}
+
 	for _, it := range m.Items {
 		if note, exists := m.Text(NoteKey(it.ID)); exists && note.Plain {
 			addLines(note.Key, note.Lines)

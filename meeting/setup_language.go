@@ -100,6 +100,7 @@ func (f Form) termReplacementPairs(l lang.Lang) []string {
 	if c.membersArePersons {
 		pairs = append(pairs, personTerms[l]...)
 	}
+
 	if l == lang.English {
 		member, called := cmp.Or(f.Member, "member"), cmp.Or(f.Called, "meeting")
 		return append(pairs,
@@ -108,6 +109,7 @@ func (f Form) termReplacementPairs(l lang.Lang) []string {
 			"meeting", called, "Meeting", capitalise(called),
 		)
 	}
+
 	if member := f.Member; c.membersArePersons || member != "" {
 		member = cmp.Or(member, "thành viên")
 		pairs = append(pairs,

@@ -396,6 +396,7 @@ func parseStandardTemplates(l Language) []Template {
 		}
 	}
 	mustDecodeTOML(StandardAgendas(l), &file)
+
 	kinds := make([]Template, len(file.Meeting))
 	for i, k := range file.Meeting {
 		kind := k.Template

@@ -519,6 +519,7 @@ func (m *Meeting) Endings(t *Title) []Ending {
 	}
 	results := m.lastResultByCandidate(t)
 	last := m.LastRound(t)
+
 	out := make([]Ending, len(t.Nominees))
 	for i, n := range t.Nominees {
 		e := results[n.ID]

@@ -99,6 +99,7 @@ func (b Registered) check(m *Meeting, _ time.Time) error {
 	if len(b.Registrations) == 0 {
 		return refuse(ErrEmpty)
 	}
+
 	type line struct {
 		title, unit ID
 		folded      string
@@ -110,6 +111,7 @@ func (b Registered) check(m *Meeting, _ time.Time) error {
 	for _, r := range m.Register {
 		seen[keyOf(r.NewRegistration)] = true
 	}
+
 	for _, n := range b.Registrations {
 		if _, err := requireByID(m.Titles, n.Title); err != nil {
 			return err

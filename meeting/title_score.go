@@ -126,6 +126,7 @@ func (b CriteriaSet) check(m *Meeting, _ time.Time) error {
 			added = append(added, c.ID)
 		}
 	}
+
 	for _, u := range m.Units {
 		for _, c := range m.Criteria {
 			for _, stage := range []Stage{SelfScored, CrossChecked} {
@@ -143,6 +144,7 @@ func (b CriteriaSet) check(m *Meeting, _ time.Time) error {
 			}
 		}
 	}
+
 	return firstError(m.checkNewIDs(added), refuseIf(slices.Equal(b.Criteria, m.Criteria), ErrNoChange))
 }
 
@@ -167,6 +169,7 @@ func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
 	if len(b.Scores) == 0 {
 		return refuse(ErrEmpty)
 	}
+
 	type cell struct {
 		unit ID
 		scoreKey
@@ -188,6 +191,7 @@ func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
 		case s.Points != nil && (*s.Points < 0 || *s.Points > c.maxPoints()):
 			return refuse(ErrScore, u.Name, c.Name, c.maxPoints())
 		}
+
 		seen[cell{s.Unit, key}] = true
 		old, had := u.scores[key]
 		addedOrCleared := had != (s.Points != nil)

@@ -141,11 +141,13 @@ func (m *Meeting) Pile(r *Round) *Round {
 	if slices.ContainsFunc(parts, func(x *Round) bool { return x.Totals != nil }) {
 		return r
 	}
+
 	pile := *parts[max(0, slices.IndexFunc(parts, func(x *Round) bool { return x.State == Open }))]
 	pile.parts, pile.Candidates, pile.Papers = parts, nil, slices.Clone(pile.Papers)
 	pile.Rule, pile.Nobody = tally.Default(tally.Returned), ""
 	pile.Rule.Both = tally.BothName // only the tellers can reject a whole paper
 	pile.Rule.Weighted = r.Rule.Weighted
+
 	var subjects []string
 	for _, part := range parts {
 		subjects, pile.Sealed = append(subjects, part.Subject), pile.Sealed || part.Sealed
@@ -155,6 +157,7 @@ func (m *Meeting) Pile(r *Round) *Round {
 		}
 		pile.Candidates = append(pile.Candidates, lines...)
 	}
+
 	for i := range pile.Papers {
 		pile.Papers[i].Marks = nil
 		for _, part := range parts {

@@ -35,6 +35,7 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 	if m.openRoundOn(t) != nil {
 		return Next{}, refuse(ErrRoundOpen, t.Name)
 	}
+
 	last := m.LastRound(t)
 	if last == nil || last.Renominates() {
 		err := firstError(m.checkQualifyingVoteDecided(t), refuseIf(!t.Closed, ErrNominationsOpen, t.Name))
@@ -50,10 +51,12 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 		}
 		return next, refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name)
 	}
+
 	v := last.Verdict
 	if !last.Unsettled() || last.RatesEveryCandidate() {
 		return Next{}, refuse(ErrNoSeats, t.Name)
 	}
+
 	next := Next{Seats: last.Vacant()}
 	for _, c := range last.Standing() {
 		tied := slices.Contains(v.Tied, c.Name)
@@ -353,6 +356,7 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 		}
 		return
 	}
+
 	b = b.WithRuleAndCandidates(m)
 	r := &Round{
 		ID:               b.ID,
@@ -375,6 +379,7 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 		Together:         m.submittedMotionsByID(b.Together),
 		Nobody:           b.Rule.Nobody,
 	}
+
 	if t := m.Title(b.Title); t != nil {
 		r.Subject, r.Groups = t.Name, t.GroupsOf(r.Candidates)
 	} else {
@@ -384,6 +389,7 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 	if b.Rule.asksEachVoter() {
 		r.MostChoices = b.MostChoices
 	}
+
 	r.beginVoting(m, *b.Rule)
 	r.resumes = m.resumedBy(r)
 	m.Rounds = append(m.Rounds, r)

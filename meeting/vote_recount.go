@@ -278,6 +278,7 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 		marks, _ := p.Marks.MarshalText() // cannot fail for valid marks
 		return content{marks: string(marks), spoiled: name.Recorded(p.Spoiled), votes: fmt.Sprint(p.PaperVotes)}
 	}
+
 	unpaired := map[content][]int{} // indexes into second
 	for i, p := range second {
 		unpaired[contentOf(p)] = append(unpaired[contentOf(p)], i)
@@ -290,6 +291,7 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 			places[i], unpaired[contentOf(p)] = at[0], at[1:]
 		}
 	}
+
 	for i := range second {
 		switch free := slices.Index(places, none); {
 		case slices.Contains(places, i):
@@ -299,11 +301,13 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 			places[free] = i
 		}
 	}
+
 	// If the second count has fewer papers, fill each gap with the last one.
 	for free := slices.Index(places, none); free != none; free = slices.Index(places, none) {
 		last := len(places) - 1
 		places[free], places = places[last], places[:last]
 	}
+
 	out := make([]Paper, len(places))
 	for i, at := range places {
 		out[i] = second[at]

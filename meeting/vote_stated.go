@@ -194,6 +194,7 @@ func (b ResultStated) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case b.Title != "":
 		return firstError(refuseIf(b.Round != "", ErrBallot), b.checkWinnerStatement(b.Candidates),
@@ -205,6 +206,7 @@ func (b ResultStated) checkCanApplyOnLoad(m *Meeting) error {
 		}
 		return b.checkEndsElection(r)
 	}
+
 	describesMotion := b.Question != "" || b.Motion != Motion{}
 	hasCandidates := b.Seats != 0 || len(b.Winners)+len(b.Candidates) > 0
 	err = firstError(checkOneOf(b.Word, OutcomesWithoutVoteCounts()...), checkOneOf(b.By, "", ByVote, ByHands),
@@ -212,6 +214,7 @@ func (b ResultStated) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
+
 	if b.Round == "" {
 		return b.toRoundOpened().checkCanApplyOnLoad(m)
 	}

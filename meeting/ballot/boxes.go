@@ -59,6 +59,7 @@ func (t tickBoxPaper) PrintedPaperLayout(p PrintedPaperWording) Form {
 			},
 		}
 	}
+
 	check := lang.Text{
 		"Đồng ý, không đồng ý và không đánh dấu của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
 		"For each name, the three totals must add up to the number of valid ballot papers.",
@@ -69,6 +70,7 @@ func (t tickBoxPaper) PrintedPaperLayout(p PrintedPaperWording) Form {
 			"For each name, the three totals must add up to the votes on the valid ballot papers.",
 		}
 	}
+
 	return Form{
 		Boxes:       []lang.Text{forTitle, againstTitle},
 		Instruction: t.twoBoxInstruction(p),

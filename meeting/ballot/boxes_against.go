@@ -24,6 +24,7 @@ func KeysForElectionPaper(l lang.Lang, rules ...tally.Rule) Entry {
 	if !slices.ContainsFunc(rules, hasAgainstBox) {
 		return entry
 	}
+
 	entry.Untyped, entry.ByNumber, entry.Remind = tally.Disagree, toggleForAndAgainst, true
 	entry.Keys = []Key{
 		{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleForAndAgainst},
@@ -38,6 +39,7 @@ func KeysForElectionPaper(l lang.Lang, rules ...tally.Rule) Entry {
 		},
 		{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: toggleBothAndAgainst, Rare: true},
 	}
+
 	entry.Hint = lang.Text{"gõ số tên đồng ý; tên khác là không đồng ý", "type the numbers for; the rest are against"}
 	entry.Prompt = lang.Text{
 		"Phiếu số %d: gõ số các tên đồng ý, rồi Enter. Tên khác là không đồng ý.",

@@ -47,11 +47,13 @@ func (g gradedResult) resultSentencesForGroup(group graded.Group) (sentences []R
 		}
 		return sentences
 	}
+
 	add := func(tone Tone, text string) {
 		if text != "" {
 			sentences = append(sentences, ResultSentence{Text: text, Tone: tone})
 		}
 	}
+
 	var counts []string
 	for _, l := range g.gradesBestFirst() {
 		lines := slices.DeleteFunc(slices.Clone(group.Lines), func(i int) bool {
@@ -68,11 +70,13 @@ func (g gradedResult) resultSentencesForGroup(group graded.Group) (sentences []R
 			add(Favourable, g.w.T(lang.Text{"Mức %s: %s.", "%s: %s."}, grade, names))
 		}
 	}
+
 	add(Neutral, g.describeTopGradeLimitEffect(group))
 	add(g.describeTopGradeTie(group))
 	if excess := g.describeTooManyTopGrades(group); excess != "" {
 		sentences = append(sentences, ResultSentence{Text: excess, Tone: Doubtful, BreaksRule: true})
 	}
+
 	hasNoLevel := func(i int) bool {
 		return g.finalGradeOfCandidate(i) == graded.NoLevel && !slices.Contains(group.Tied, i)
 	}
@@ -82,6 +86,7 @@ func (g gradedResult) resultSentencesForGroup(group graded.Group) (sentences []R
 			"No level had enough votes, and the meeting has not decided, for: %s.",
 		}, names))
 	}
+
 	if counts != nil {
 		add(Favourable, g.w.T(lang.Text{"Kết quả: %s.", "Result: %s."}, strings.Join(counts, "; ")))
 	}

@@ -62,6 +62,7 @@ func gradedPresets(l lang.Lang) []Preset {
 		r.Paper, r.Options, r.Both = graded.Paper, tally.MustEncodeObject(o), tally.BothName
 		return r
 	}
+
 	grading := Preset{
 		Name: l.T(lang.Text{"Xếp loại bốn mức", "Grading in four levels"}),
 		Rule: rule(tally.Present, graded.Options{
@@ -70,6 +71,7 @@ func gradedPresets(l lang.Lang) []Preset {
 		}),
 		Proposal: true,
 	}
+
 	mayResign := lang.Text{"có thể xin từ chức", "may resign"}
 	dismissal := lang.Text{"xem xét miễn nhiệm", "dismissal is to be considered"}
 	confidence := Preset{
@@ -89,6 +91,7 @@ func gradedPresets(l lang.Lang) []Preset {
 	if l == lang.Vietnamese { // the resolution binds no meeting abroad
 		confidence.Source = "Nghị quyết 96/2023/QH15, Điều 12, 18 và 19"
 	}
+
 	scores := Preset{
 		Name: l.T(lang.Text{"Chấm điểm từ 0 đến 4", "Scores from 0 to 4"}),
 		Rule: rule(tally.Cast, graded.Options{Levels: splitAtSemicolonsOrCommas("4; 3; 2; 1; 0"), Decide: graded.Sum}),
@@ -100,6 +103,7 @@ func describeGradedRule(w Wording, r tally.Rule, majority string) string {
 	o := gradedOptionsOf(r)
 	var clauses []string
 	add := func(text lang.Text, args ...any) { clauses = append(clauses, w.T(text, args...)) }
+
 	levels := strings.Join(o.Levels, ", ")
 	switch o.Method() {
 	case graded.Cumulative:
@@ -120,6 +124,7 @@ func describeGradedRule(w Wording, r tally.Rule, majority string) string {
 	case graded.None:
 		add(lang.Text{"công bố số phiếu của từng tên ở các mức %s", "each name's votes are announced for %s"}, levels)
 	}
+
 	if limit := describeTopGradeLimit(w, r, o); limit != "" {
 		clauses = append(clauses, limit)
 	}

@@ -278,6 +278,7 @@ func (w rankedResultFormatter) stageRows(stageIndex int) (rows []StageRow) {
 		}
 		rows = append(rows, row)
 	}
+
 	rest := lang.Text{"Không chuyển được", "Not transferable"}
 	if w.System == ranked.InstantRunOff {
 		rest = lang.Text{"Hết lựa chọn", "Exhausted"}

@@ -119,6 +119,7 @@ func ParseVotes(s string, validVotes, ineligibleVoters int) (tally.Votes, error)
 	if len(fields) == 0 || len(fields) > 3 {
 		return tally.Votes{}, lang.Errorf(tally.ErrTotals, unclearVotes, s)
 	}
+
 	majority := tally.None
 	var nums [3]int
 	for i, f := range fields {
@@ -132,6 +133,7 @@ func ParseVotes(s string, validVotes, ineligibleVoters int) (tally.Votes, error)
 		}
 		nums[i] = n
 	}
+
 	v := tally.Votes{Agree: nums[0], Disagree: nums[1], None: nums[2], Recused: ineligibleVoters}
 	if majority != tally.None {
 		full, err := tally.InferWeightedMajorityVotes(validVotes, v, majority)
@@ -140,6 +142,7 @@ func ParseVotes(s string, validVotes, ineligibleVoters int) (tally.Votes, error)
 		}
 		return full, nil
 	}
+
 	if len(fields) < 3 {
 		v.None = validVotes - v.Agree - v.Disagree - v.Recused
 	}

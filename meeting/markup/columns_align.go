@@ -17,6 +17,7 @@ func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 	if grid := spreadsheetGrid(rows); grid != nil {
 		return grid, FitByCount, nil
 	}
+
 	inOrder, short := cellsInOrder(rows)
 	width, figures := len(inOrder[0]), 0
 	for _, row := range inOrder {
@@ -24,6 +25,7 @@ func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 			figures++
 		}
 	}
+
 	seen := cellsByPosition(rows, usualTabWidth)
 	if short == nil {
 		// Without headings, receipts and payments may differ only in their position.
@@ -33,6 +35,7 @@ func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 		}
 		return inOrder, FitByCount, nil
 	}
+
 	counted := cellsByTabs(rows, width)
 	if !slices.ContainsFunc(rows, spacedRow.skipsCell) { // one tab may have passed several columns
 		counted = nil
@@ -127,6 +130,7 @@ func cellsByPosition(rows []spacedRow, tabWidth int) [][]string {
 			narrowestGap = 1
 		}
 	}
+
 	slices.SortFunc(all, func(a, b extent) int { return a.from - b.from })
 	for _, cell := range all {
 		switch last := len(columns) - 1; {
@@ -138,6 +142,7 @@ func cellsByPosition(rows []spacedRow, tabWidth int) [][]string {
 			columns = append(columns, cell)
 		}
 	}
+
 	grid := make([][]string, len(rows))
 	for i, r := range rows {
 		grid[i] = make([]string, len(columns))

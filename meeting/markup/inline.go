@@ -69,6 +69,7 @@ func findEmphasisAsterisks(line string) []asteriskRun {
 		if line[at] != '*' {
 			continue
 		}
+
 		length := len(line[at:]) - len(strings.TrimLeft(line[at:], "*"))
 		before, _ := utf8.DecodeLastRuneInString(" " + line[max(0, at-utf8.UTFMax):at])
 		after, _ := utf8.DecodeRuneInString(line[at+length:min(len(line), at+length+utf8.UTFMax)] + " ")
@@ -84,6 +85,7 @@ func findEmphasisAsterisks(line string) []asteriskRun {
 		}
 		runs = append(runs, run)
 	}
+
 	paired := runs[:0]
 	for _, run := range runs {
 		if run.paired {

@@ -203,6 +203,7 @@ func (open nestedLists) firstMarkerInSameStyle(marker Marker, followingLines []s
 	case unicode.IsDigit(first):
 		return marker.withNumberOrLetter("1")
 	}
+
 	letters, numerals := marker.withNumberOrLetter("a"), marker.withNumberOrLetter("i")
 	if unicode.IsUpper(first) {
 		letters, numerals = marker.withNumberOrLetter("A"), marker.withNumberOrLetter("I")
@@ -213,6 +214,7 @@ func (open nestedLists) firstMarkerInSameStyle(marker Marker, followingLines []s
 	if len(label) > 1 || open.indexOfListWithMarkerStyle(letters) < 0 {
 		return numerals
 	}
+
 	if at := open.indexOfListWithMarkerStyle(numerals); at >= 0 && open[at].markerForNextItem() == marker {
 		return numerals
 	}

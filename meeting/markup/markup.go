@@ -130,6 +130,7 @@ func (p *Parser) Parse(lines []string) []Block {
 		default:
 			block.Spans = ParseInline(line)
 		}
+
 		if block.Kind == Paragraph || block.Kind == Heading {
 			p.interruptLists()
 		}

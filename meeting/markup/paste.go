@@ -160,10 +160,12 @@ func (levels *bulletLevels) convertLineToMarkup(line string) string {
 		}
 		return strings.ReplaceAll(line, "\t", " ")
 	}
+
 	text = strings.ReplaceAll(text, "\t", " ")
 	if !typed.IsBullet() {
 		return string(typed) + " " + text
 	}
+
 	indent := len(strings.ReplaceAll(line[:len(line)-len(unindented)], "\t", "    "))
 	*levels = slices.DeleteFunc(*levels, func(l bulletLevel) bool { return l.indent > indent })
 	isSibling := func(l bulletLevel) bool { return l.indent == indent && l.typed == typed }
@@ -171,6 +173,7 @@ func (levels *bulletLevels) convertLineToMarkup(line string) string {
 		*levels = (*levels)[:at+1]
 		return string((*levels)[at].marker) + " " + text
 	}
+
 	marker := typed
 	for _, other := range bullets {
 		if slices.ContainsFunc(*levels, func(l bulletLevel) bool { return l.marker == marker }) {

@@ -19,6 +19,7 @@ func RankBelowItem(lines []string) []string {
 	if start < 0 {
 		return lines
 	}
+
 	ranked, first, part := slices.Clone(lines), blocks[start], 0
 	var open pointStyles
 	var subheadings Marker // the series of the first numbered heading within the part

@@ -70,6 +70,7 @@ func Normalize(s string) string {
 	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return s
 	}
+
 	// Convert to NFC first, so that the extent of an escape sequence does not
 	// depend on the Unicode form. Convert again at the end, because a removed
 	// character may have separated a letter from its combining mark.
@@ -77,6 +78,7 @@ func Normalize(s string) string {
 	if strings.ContainsFunc(s, unicode.IsControl) {
 		s = escapePattern().ReplaceAllLiteralString(s, "")
 	}
+
 	var b strings.Builder
 	b.Grow(len(s))
 	pendingSpace := false // written only if a visible character follows

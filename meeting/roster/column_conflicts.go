@@ -188,6 +188,7 @@ func resolveTotals(columns []Column) {
 			c.Field = Sum
 		}
 	}
+
 	hasExplicitScore := has(func(c Column) bool {
 		return c.explicit && c.isOverallScore() && c.Stage == meeting.CrossChecked
 	})
@@ -199,6 +200,7 @@ func resolveTotals(columns []Column) {
 	importTotal := has(isTotal) && !hasCriteria && !hasCrossChecked && !isAdjustedScore
 	noComponents := !hasCriteria && !hasAdjustments
 	importFinal := importTotal || noComponents
+
 	for i := range columns {
 		switch c := &columns[i]; {
 		case c.Field == Sum && importTotal, c.Field == finalScore && importFinal:
@@ -225,6 +227,7 @@ func resolveRepeatedDetails(columns []Column) {
 	if title >= 0 && slices.ContainsFunc(columns, other) {
 		columns[title].Field = Honorific // beside "Job title", "Title" means "Sir" or "Mrs"
 	}
+
 	first := map[Field]int{}
 	for i, c := range columns {
 		at, seen := first[c.Field]
@@ -234,6 +237,7 @@ func resolveRepeatedDetails(columns []Column) {
 			first[c.Field] = i
 		}
 	}
+
 	for i := range columns {
 		c, primary := &columns[i], columns[first[columns[i].Field]]
 		switch {

@@ -116,6 +116,7 @@ func examineColumn(sample []Line, columnIndex int) columnEvidence {
 		if c == noContent {
 			continue
 		}
+
 		e.filled++
 		counts[c]++
 		seen[cell] = true
@@ -135,6 +136,7 @@ func examineColumn(sample []Line, columnIndex int) columnEvidence {
 	if e.filled == 0 {
 		return e
 	}
+
 	e.content = otherText
 	if c := slices.IndexFunc(counts[:], func(n int) bool { return 2*n > e.filled }); c >= 0 {
 		e.content = cellContent(c)

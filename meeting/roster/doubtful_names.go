@@ -61,6 +61,7 @@ func (r *Roster) findDoubtfulHonorifics() map[int]Problem {
 	for _, row := range r.Rows {
 		isRow[row.Line] = true
 	}
+
 	doubts, names, addressed := map[int]Problem{}, 0, 0
 	for _, l := range r.source.Lines {
 		cell := l.cell(at)
@@ -73,6 +74,7 @@ func (r *Roster) findDoubtfulHonorifics() map[int]Problem {
 			continue
 		}
 		addressed++
+
 		// Only the Vietnamese honorifics are in lower case, and an abbreviation is no surname.
 		isWord := strings.HasPrefix(strings.ToLower(cell), honorific+" ")
 		if isWord && !splitIntoWords(rest).startsWith(familyWord) {
@@ -81,6 +83,7 @@ func (r *Roster) findDoubtfulHonorifics() map[int]Problem {
 			doubts[l.Number] = doubt
 		}
 	}
+
 	if r.typedByHand || 2*addressed > names {
 		return nil
 	}

@@ -49,6 +49,7 @@ func (r Roster) Letterhead() Letterhead {
 			h.Year = cmp.Or(h.Year, firstYear(title))
 		}
 	}
+
 	if len(organisations) > 0 {
 		h.Organisation = organisations[0]
 	}

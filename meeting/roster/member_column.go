@@ -69,6 +69,7 @@ func markGivenAndFamilyNameColumns(columns []Column) {
 	if !lacks(wholeName) {
 		return
 	}
+
 	for i, c := range columns {
 		if !c.isStillUnidentified() || !c.cells.mayHoldNamesOrNameParts() {
 			continue
@@ -77,6 +78,7 @@ func markGivenAndFamilyNameColumns(columns []Column) {
 			columns[i].markAsPartOfPersonName(hint.part)
 		}
 	}
+
 	given, most := -1, 0
 	for i, c := range columns {
 		if c.isStillUnidentified() && c.cells.hasGivenNames() && c.cells.common > most {
@@ -86,6 +88,7 @@ func markGivenAndFamilyNameColumns(columns []Column) {
 	if given < 0 || !lacks(firstPart) {
 		return
 	}
+
 	for _, i := range []int{given + 1, given - 1} {
 		if i < 0 || i == len(columns) {
 			continue
@@ -231,12 +234,14 @@ func chooseMemberColumn(columns []Column, membersArePeople bool) {
 	if at < 0 {
 		return
 	}
+
 	member := &columns[at]
 	isHeaded := member.Field == Unit || member.isGroup || member.isPersonName
 	if !isHeaded {
 		member.isPersonName, member.part, member.Inferred = true, wholeName, true
 	}
 	member.Field = Unit
+
 	ofPeople := member.isPersonName || member.isMember || best == usersChoice
 	for i := range columns {
 		switch c := &columns[i]; {

@@ -135,12 +135,14 @@ func (r *Roster) tellApartByParent(rows []Row, indexes []int) {
 	if isPersonalName(first.Unit) || (listsPeople && !splitIntoWords(first.Unit).startsWith(organisationStart)) {
 		return
 	}
+
 	for column := range first.parents {
 		isEmpty := func(at int) bool { return isEmptyOrPlaceholder(rows[at].parents[column]) }
 		differs := func(at int) bool { return !name.Equal(rows[at].parents[column], first.parents[column]) }
 		if slices.ContainsFunc(indexes, isEmpty) || !slices.ContainsFunc(indexes, differs) {
 			continue
 		}
+
 		firstLine := map[string]int{}
 		for _, at := range indexes {
 			row := &rows[at]
@@ -245,6 +247,7 @@ func matchNamesakes(byName map[string]*meeting.Unit, units []*meeting.Unit, rows
 			withoutPhone[office] = append(withoutPhone[office], i)
 		}
 	}
+
 	matched := map[*meeting.Unit]bool{}
 	// firstFree returns the first position under k that is not yet matched to a
 	// row, or len(units) if there is none.
@@ -256,6 +259,7 @@ func matchNamesakes(byName map[string]*meeting.Unit, units []*meeting.Unit, rows
 		}
 		return len(units)
 	}
+
 	for _, row := range rows {
 		phone, office := keys(row.Unit, row.Phone, row.Representative.Office)
 		match, offices := len(units), byOffice

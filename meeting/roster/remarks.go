@@ -127,12 +127,14 @@ func (r Roster) withoutRemarks(row Row, toggles int) Row {
 	if len(ofMember)+len(ofPerson) == 0 || row.isRefused() {
 		return row
 	}
+
 	for _, part := range slices.Concat(ofMember, ofPerson) {
 		split.Remark = strings.TrimPrefix(split.Remark+"; "+truncate(part.text), "; ")
 	}
 	if r.membersArePeople || (isPersonalName(member) && person == "") {
 		ofMember, ofPerson = nil, ofMember
 	}
+
 	reading := toggles % (asOtherUse + 1)
 	if ofPerson == nil { // an organisation has no position
 		reading = toggles % asOtherUse
@@ -146,10 +148,12 @@ func (r Roster) withoutRemarks(row Row, toggles int) Row {
 		split.isWholeName = reading == asPartOfName
 		split = split.Person()
 	}
+
 	split.key = name.Fold(split.Unit)
 	split.Problems = slices.DeleteFunc(slices.Clone(row.Problems), func(p Problem) bool {
 		return p.Kind == splitName || (p.Kind == oddName && isShapedLikeName(member))
 	})
+
 	for i, part := range slices.Concat(ofMember, ofPerson) {
 		if i >= len(ofMember) && part.isPosition == (reading == asProposed) {
 			split.Representative.Office = joinOffices(split.Representative.Office, part.text)

@@ -93,6 +93,7 @@ func (r *Roster) buildOutline(lines []Line, stakes *voteWeightColumn) outline {
 	r.numbered = slices.ContainsFunc(lines, func(l Line) bool {
 		return r.hasRowNumber(l) && hasLetter(l.cell(r.columnOf(Unit)))
 	})
+
 	complete, total := 0, 0
 	sameHeadings := false // the other table repeats the header of the first
 	for i, l := range lines {
@@ -115,6 +116,7 @@ func (r *Roster) buildOutline(lines []Line, stakes *voteWeightColumn) outline {
 		case i > 0 && r.startsSignatureBlock(l):
 			o.signaturesStart = min(o.signaturesStart, i)
 		}
+
 		if o.kindByText[i] != "" || row.Unit == "" || i >= o.signaturesStart {
 			continue
 		}
@@ -196,6 +198,7 @@ func (r *Roster) skipReason(l Line, i int, o outline) LeftKind {
 	afterGap := o.mostlyComplete && l.Number-o.rows[o.lastComplete].Line > i-o.lastComplete
 	listHasEnd := r.numbered || afterGap
 	below := i > o.lastComplete && listHasEnd // l is below the end of the list
+
 	switch {
 	case o.kindByText[i] == Another && i+1 < len(o.rows) &&
 		slices.Contains([]LeftKind{Another, Heading}, r.classifyByText(l)):

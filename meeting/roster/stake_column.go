@@ -54,6 +54,7 @@ func (w weightingHints) chooseVotingWeightColumn(columns []Column, sample []Line
 			at, best = i, ranks[i]
 		}
 	}
+
 	mayIncludeNonVoting := best == hasNumbers || best == inMeetingsUnit
 	for i, rank := range ranks {
 		switch {
@@ -66,6 +67,7 @@ func (w weightingHints) chooseVotingWeightColumn(columns []Column, sample []Line
 			columns[i].skip(RivalStakes)
 		}
 	}
+
 	if at < 0 && w.measure != meeting.OneVoteEach && !w.hasStakes {
 		proposeUnnamedStakes(columns, sample)
 	}

@@ -194,6 +194,7 @@ func (v Vote) verdictWithRankedOutcome(verdict tally.Verdict, system System, pil
 			people = append(people, n.Name)
 		}
 	}
+
 	result := pile.Count(e)
 	verdict.Elected = []string{}
 	for _, s := range result.Stages {
@@ -207,6 +208,7 @@ func (v Vote) verdictWithRankedOutcome(verdict tally.Verdict, system System, pil
 		result.fillCandidateResult(&verdict.Names[i], i)
 		verdict.Names[i].Elected = slices.Contains(verdict.Elected, e.Names[i])
 	}
+
 	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.MustEncodeObject(result)
 	if reopen := slices.Index(e.Names, e.Reopen); reopen >= 0 && result.reachedQuota(reopen) {
 		verdict.Open = max(verdict.Open, 1) // even if every candidate won one of the other seats

@@ -189,6 +189,7 @@ func (c *counter) chooseNextTransfer() (candidateIndex int, nextStage Stage, ok 
 	if len(tied) == 0 {
 		nextStage.Action, tied = Exclusion, c.candidatesStillInCount()
 	}
+
 	stage := len(c.Stages) - 1
 	tied = c.Stages[stage].candidatesWithMostOrFewestVotes(tied, nextStage.Action)
 	equalNow := c.candidateNames(tied)
@@ -196,6 +197,7 @@ func (c *counter) chooseNextTransfer() (candidateIndex int, nextStage Stage, ok 
 		stage--
 		tied = c.Stages[stage].candidatesWithMostOrFewestVotes(tied, nextStage.Action)
 	}
+
 	candidateIndex = tied[0]
 	if len(tied) > 1 {
 		tie := Tie{Action: nextStage.Action, Among: c.candidateNames(tied)}
@@ -207,6 +209,7 @@ func (c *counter) chooseNextTransfer() (candidateIndex int, nextStage Stage, ok 
 			return 0, nextStage, false
 		}
 	}
+
 	nextStage.From = c.candidates[candidateIndex].name
 	if len(equalNow) > 1 {
 		nextStage.TiedWith = slices.DeleteFunc(equalNow, func(name string) bool { return name == nextStage.From })

@@ -33,6 +33,7 @@ func (p *program) archiveCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
+
 				if out == "-" {
 					return archive.Archive{ID: id, Events: events}.Write(p.out)
 				}
@@ -45,6 +46,7 @@ func (p *program) archiveCommand() *cobra.Command {
 			})
 		},
 	}
+
 	p.addMeetingArgHelp(c)
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"tệp cần ghi, hoặc - để ghi ra đầu ra chuẩn", "output file, or - for standard output",

@@ -33,6 +33,7 @@ func (p *program) completionCommand() *cobra.Command {
 			if len(args) == 0 {
 				return c.Help()
 			}
+
 			root := c.Root()
 			switch shell := args[0]; {
 			case shell == "bash":
@@ -51,6 +52,7 @@ func (p *program) completionCommand() *cobra.Command {
 			return unknownValueError("completion", args[0], shells)
 		},
 	}
+
 	c.Flags().BoolVar(&noDescriptions, "no-descriptions", false,
 		p.translate(lang.Text{"không kèm phần mô tả", "omit descriptions"}))
 	return c

@@ -44,6 +44,7 @@ func (p *program) demoCommand() *cobra.Command {
 		Args:    argsBetween(0, 0),
 		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, flags) },
 	}
+
 	c.Flags().StringVar(&flags.kind, "kind", "", p.translate(lang.Text{
 		"mở bản minh họa này; --again và --finished chỉ áp dụng cho bản đó", "demo to open, restart or finish",
 	}))

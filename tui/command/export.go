@@ -51,6 +51,7 @@ func (p *program) exportCommand() *cobra.Command {
 			if err := checkFolderName(out); err != nil {
 				return err
 			}
+
 			err := p.withMeeting(args, func(source data.Source, id string) error {
 				m, err := p.foldAndFollow(source, id)
 				if err != nil {
@@ -60,6 +61,7 @@ func (p *program) exportCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
+
 				logo, err := templates.OwnLogo(filepath.Dir(source.Path()))
 				if err != nil {
 					fmt.Fprintln(p.errOut, p.errorMessage(err))
@@ -68,6 +70,7 @@ func (p *program) exportCommand() *cobra.Command {
 				if err := p.exportMeeting(office, m, out, kinds, formats); err != nil {
 					return err
 				}
+
 				p.warnOfUnrecordedTyping(source, id, m)
 				p.warnOfDifferingActions(m.Public(), kinds)
 				p.warnOfEditedResults(m, minutes.DocumentsToCompare(kinds, formats))
@@ -77,12 +80,14 @@ func (p *program) exportCommand() *cobra.Command {
 			return suggestPaperFlag(err, args)
 		},
 	}
+
 	p.addMeetingArgHelp(c)
 	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
 		"thư mục lưu văn bản, được tạo nếu chưa có", "output folder, created if necessary",
 	}))
 	p.setFlagPlaceholder(c, "out", lang.Text{"THƯ-MỤC", "FOLDER"})
 	p.describeFlagDefault(c, "out", lang.Text{"thư mục hiện tại", "the current folder"})
+
 	c.Flags().StringSliceVar(&documents, "paper", nil, p.translate(lang.Text{
 		"các văn bản cần xuất, cách nhau bằng dấu phẩy", "documents to export, separated by commas",
 	}))
@@ -91,6 +96,7 @@ func (p *program) exportCommand() *cobra.Command {
 		lang.Text{"các văn bản từ đầu đến %s", "all up to %s"}.With(lastDefaultDocument()))
 	setFlagAnnotation(c.Flag("paper"), choicesAnnotation, allDocumentFileNames(p.lang)...)
 	_ = c.RegisterFlagCompletionFunc("paper", completeFrom(p.documentNameCompletions)) // the flag exists
+
 	c.Flags().StringSliceVar(&formats, "format", nil, p.translate(lang.Text{
 		"các định dạng, cách nhau bằng dấu phẩy", "formats, separated by commas",
 	}))
@@ -192,6 +198,7 @@ func (p *program) exportMeeting(
 		}
 	})
 	progress.stop()
+
 	for _, path := range paths {
 		p.out.printLine(path)
 	}
@@ -206,6 +213,7 @@ func (p *program) exportMeeting(
 	if exporter.NeedsAchievementReports(m, paths) {
 		fmt.Fprintln(p.errOut, p.translate(text.AchievementReports))
 	}
+
 	if len(documents) == 0 && len(paths) > 0 {
 		p.suggestDelegateList(m)
 		lacking = slices.DeleteFunc(lacking, func(k paper.Kind) bool { return !k.AppliesTo(m) })

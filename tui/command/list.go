@@ -34,6 +34,7 @@ func (p *program) listCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
+
 				switch {
 				case asJSON:
 					return p.out.printJSON(list)
@@ -46,6 +47,7 @@ func (p *program) listCommand() *cobra.Command {
 			})
 		},
 	}
+
 	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"in ra dạng JSON", "print JSON"}))
 	return c
 }

@@ -122,6 +122,7 @@ func (p *program) printAgendaFile(m *meeting.Meeting, file *agendaFile) {
 			reading, business = p.describeAgendaItem(file.agenda.Items[item]), m.BusinessUnder(m.Items[item])
 			item++
 		}
+
 		role := text.AgendaRole(line, slices.Contains(file.agenda.DetailLines, i))
 		reading = p.translate(text.AgendaLine, line.Number, "["+p.translate(role)+"] "+reading)
 		if line.Doubt == agendatext.NoDoubt {
@@ -133,6 +134,7 @@ func (p *program) printAgendaFile(m *meeting.Meeting, file *agendaFile) {
 			fmt.Fprintln(p.out, "    "+agenda.BusinessLine(p.lang, m, row))
 		}
 	}
+
 	if file.dropped != (lang.Text{}) {
 		fmt.Fprintln(p.out, file.dropped[p.lang])
 	}
@@ -143,6 +145,7 @@ func (p *program) printAgendaFile(m *meeting.Meeting, file *agendaFile) {
 	if notice := text.AgendaTextNotice(p.lang, file.lines); notice != "" {
 		fmt.Fprintln(p.out, notice)
 	}
+
 	if file.agenda.Details != (agendatext.Details{}) {
 		p.printDetails(m.Info)
 	}

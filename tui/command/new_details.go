@@ -73,6 +73,7 @@ func beginWithDetails(
 			"--title, --date, --place and --organisation work only for a new meeting. Add --into new.",
 		})
 	}
+
 	info, err := flags.applyTo(b.Info(), file, now)
 	follows := flags.after != ""
 	isMoved := info.Year != b.Info().Year || (follows && !info.Start.Equal(b.Info().Start))
@@ -88,6 +89,7 @@ func beginWithDetails(
 			info, err = flags.applyTo(dated, file, now)
 		}
 	}
+
 	if err == nil {
 		created := b.Bodies[0].(meeting.Created)
 		created.Info = info

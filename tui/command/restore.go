@@ -42,6 +42,7 @@ func (p *program) restoreCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+
 			if imported, err := data.RestoreBook(path, args[0]); imported != nil || err != nil {
 				p.printImportedBook(path, imported)
 				if errors.Is(err, fault.ErrDoubted) {
@@ -49,6 +50,7 @@ func (p *program) restoreCommand() *cobra.Command {
 				}
 				return err
 			}
+
 			id, err := data.Restore(path, args[0])
 			doubted := errors.Is(err, fault.ErrDoubted)
 			if err == nil || doubted || archive.Partial(err) { // a salvaged record is imported up to its first gap

@@ -45,6 +45,7 @@ func (p *program) runRoomView(c *cobra.Command, args []string) error {
 	if !hasTerminal() {
 		return noTerminalError()
 	}
+
 	path, err := p.databasePath()
 	if err == nil {
 		path, err = data.LocalPath(path)
@@ -55,6 +56,7 @@ func (p *program) runRoomView(c *cobra.Command, args []string) error {
 	if err := live.Dial(path); errors.Is(err, fault.ErrNoSockets) { // without sockets, the view would wait for ever
 		return err
 	}
+
 	paths, waitingFor := []string{path}, filepath.Base(path)
 	if p.db == "" { // also watch the scratch database, which holds the demo
 		waitingFor = ""
@@ -66,6 +68,7 @@ func (p *program) runRoomView(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+
 	ctx, stop := context.WithCancel(c.Context())
 	defer stop()
 	feed := extras.RoomFeed(ctx, live.NewWatch(id, paths...))

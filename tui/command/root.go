@@ -67,6 +67,7 @@ func (p *program) rootCommand() *cobra.Command {
 			if !hasTerminal() { // check before the database is created
 				return noTerminalError()
 			}
+
 			var opts tui.Options
 			if len(args) == 1 {
 				opts.ImportFiles = args
@@ -92,6 +93,7 @@ func (p *program) rootCommand() *cobra.Command {
 		SilenceErrors:              true, // run prints them
 		SilenceUsage:               true,
 	}
+
 	c.SetFlagErrorFunc(translateFlagError)
 	c.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"xem phiên bản", "print the version"}))

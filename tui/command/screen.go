@@ -48,11 +48,13 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 	opts.WordList = func(l meeting.Language) (words, path string) { return readWordList(wordListFolders(), l) }
 	opts.English = englishVariant(locale.Name(), time.Now())
 	opts.Warnings = keeper.Warnings()
+
 	backend := data.Backend{Keeper: keeper, Lang: p.lang}
 	_ = backend.Aside() // copies nothing yet, but stops later backups from waiting for the USB stick
 	if err := backend.Backup("opening"); err != nil {
 		opts.Warnings = append(opts.Warnings, err) // the meeting can go ahead without a backup
 	}
+
 	if opts.Offered == nil && !opts.NewMeeting && opts.MeetingID == "" && len(opts.ImportFiles) == 0 {
 		var answered bool
 		opts.ImportFiles, answered = standby.Look(backend.Ahead)
@@ -60,6 +62,7 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))
 		}
 	}
+
 	mirror := data.NewMirror(backend, place.Drives)
 	syncer := standby.Keep(file.Changes, mirror.Sync)
 	opts.Stick, opts.BackupBehindSince, opts.RemovableDrives = mirror, syncer.Behind, place.WritableSticks
@@ -69,11 +72,13 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 			_ = backup.BringProgram(folder) // the copy in folder may be an older version
 		}
 	}()
+
 	var firstPanic sync.Once // a panic may recur every second
 	opts.OnPanic = func(err error, stack []byte) {
 		// The screen reports the error, and the program stays open.
 		firstPanic.Do(func() { _ = data.ReportFault(file.Path(), time.Now(), p.versionString(), err, stack) })
 	}
+
 	var prefsMu sync.Mutex
 	opts.Lang, opts.Theme = p.lang, p.theme
 	opts.SavePreferences = func(l lang.Lang, t theme.Name) error {
@@ -88,6 +93,7 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 		defer prefsMu.Unlock()
 		return saveBlockLetters(on)
 	}
+
 	var clocks sync.Map // one demo clock per meeting ID, shared with other devices
 	opts.MeetingClock = func(id string, m *meeting.Meeting) func() time.Time {
 		if !demo.Is(id) {
@@ -99,6 +105,7 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
+
 	for _, extra := range extras.UIHooks {
 		defer extra(backend, &opts)()
 	}
@@ -110,6 +117,7 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 		syncer.Close()
 		return tui.Quit, p.reportCrash(file.Path(), err)
 	}
+
 	err = errors.Join(file.InPlace(), backend.Backup("closing"))
 	if since := syncer.Close(); !since.IsZero() {
 		err = errors.Join(err, lang.Errorf(fault.ErrAway, text.StandbyBehind, since.Format("15:04")))

@@ -46,6 +46,7 @@ func (p *program) summaryCommand() *cobra.Command {
 				skipped++
 				fmt.Fprintln(p.errOut, p.errorMessage(err))
 			}
+
 			var rows []paper.Proposed
 			var err error
 			if len(args) > 0 {
@@ -56,6 +57,7 @@ func (p *program) summaryCommand() *cobra.Command {
 					return err
 				})
 			}
+
 			if err == nil {
 				err = p.writeSummary(rows, out, asJSON)
 			}
@@ -68,6 +70,7 @@ func (p *program) summaryCommand() *cobra.Command {
 			return err
 		},
 	}
+
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"ghi bảng vào tệp .xlsx hoặc .csv này", "write the table to this .xlsx or .csv file",
 	}))

@@ -62,6 +62,7 @@ func columnWidths(columns []column, headings []string, rows [][]string, maxWidth
 			total += widths[i] + len(columnGap)
 		}
 	}
+
 	for ; total > maxWidth; total-- {
 		widest := -1
 		for i, c := range columns {

@@ -34,6 +34,7 @@ func (p *program) templateCommand() *cobra.Command {
 			if err := checkFolderName(args[0]); err != nil {
 				return err
 			}
+
 			paths, err := templates.Write(args[0], p.dataLang())
 			for _, path := range paths {
 				p.out.printLine(path)

@@ -56,6 +56,7 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 		return data.Seat{Store: file, Name: machine}
 	}
 	feed := func(ctx context.Context, id string) roomview.Feed { return roomFeed(ctx, backend, id) }
+
 	server := New(Options{
 		KeyFile: keyPath, Feed: feed, Page: pageOptions(backend, opts),
 		NewModel: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
@@ -76,6 +77,7 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 			})
 		},
 	})
+
 	opts.Devices = &console{
 		server: server, others: othersFor(""), hosting: &hostingState{}, pileReports: map[meeting.ID]string{},
 	}

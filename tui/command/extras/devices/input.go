@@ -32,11 +32,13 @@ func (in *limitedInput) readFrom(ctx context.Context, source io.Reader, now func
 	// Chunks are small because one that the program has started cannot be discarded.
 	buffer := make([]byte, 512)
 	received := 0
+
 	for {
 		n, err := source.Read(buffer)
 		if err != nil {
 			return
 		}
+
 		at, overLimit := now(), received > maxInputBytes
 		floodEnded := overLimit && at.Sub(lastRead) >= floodPause
 		windowEnded := !overLimit && at.Sub(windowStart) >= time.Minute
@@ -47,6 +49,7 @@ func (in *limitedInput) readFrom(ctx context.Context, source io.Reader, now func
 		if overLimit {
 			continue
 		}
+
 		chunk := string(buffer[:n])
 		received += n
 		if received > maxInputBytes {
@@ -59,6 +62,7 @@ func (in *limitedInput) readFrom(ctx context.Context, source io.Reader, now func
 			// If a paste is already under way, the second start sequence is ignored.
 			chunk = ansi.BracketedPasteStart + overflowMarker + ansi.BracketedPasteEnd
 		}
+
 		select {
 		case in.chunks <- []byte(chunk):
 		case <-ctx.Done():

@@ -215,6 +215,7 @@ func (p *webPage) follow(ctx context.Context, feed roomview.Feed, opts PageOptio
 			}
 		}
 	}()
+
 	var timer roomview.PageTimer
 	var loaded int64
 	for second := time.Tick(time.Second); ; {
@@ -226,10 +227,12 @@ func (p *webPage) follow(ctx context.Context, feed roomview.Feed, opts PageOptio
 		update.Picture.Colours = cmp.Or(f.ViewState.Theme, opts.Theme)
 		chosen := f.ViewState.ArtworkChosen
 		mu.Unlock()
+
 		if chosen != loaded {
 			loaded, _ = chosen, p.loadArtwork(opts) // The secretary's own screen reports the error.
 		}
 		p.broadcast(update)
+
 		select {
 		case <-ctx.Done():
 			return

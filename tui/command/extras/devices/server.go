@@ -93,6 +93,7 @@ func DefaultPageAddr(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom
 func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	host := at.Addr()
 	<-s.Close()
+
 	run := &runningServer{host: host, meetingID: id}
 	maxPerHost := 16 // enough for the browser tabs of one device
 	if host.IsLoopback() {
@@ -112,6 +113,7 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 		}
 		return err
 	}
+
 	key, err := os.ReadFile(s.opts.KeyFile)
 	if err != nil { // Without the key, the page's path and the saved codes change.
 		key = []byte(rand.Text())
@@ -122,6 +124,7 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	feed := func(ctx context.Context) roomview.Feed { return s.opts.Feed(ctx, id) }
 	run.stopPage = run.page.start(pageListener, feed, s.opts.Page, s.greetingTimeout)
 	go func() { _ = run.ssh.Serve(run.sshListener) }()
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.running, s.guests, s.key = run, decodeGuests(guests), key

@@ -190,20 +190,24 @@ func (s *Server) handleSession(session ssh.Session) {
 		wish.Println(session, s.translate(text.RemoteRefused))
 		return
 	}
+
 	ctx, cancel := context.WithCancel(session.Context())
 	defer cancel()
 	device := &deviceConn{Conn: conn, ctx: ctx, cancel: cancel}
 	go device.keepAlive(s.keepAliveTimeout)
+
 	environment := append(session.Environ(), "TERM="+pty.Term)
 	options := append(bubbletea.MakeOptions(session),
 		tea.WithColorProfile(colorprofile.Env(environment)), tea.WithoutSignalHandler(), tea.WithFilter(filterMessage),
 		tea.WithWindowSize(min(pty.Window.Width, maxWidth), min(pty.Window.Height, maxHeight)))
 	resized := latestSizes(sizes)
+
 	defer s.noteDisconnect(g, device)
 	if !s.awaitAdmission(g, session, device) {
 		wish.Println(session, s.translate(text.RemoteRefused))
 		return
 	}
+
 	s.mu.Lock()
 	guest, id := *g, ""
 	if s.running != nil {
@@ -215,6 +219,7 @@ func (s *Server) handleSession(session ssh.Session) {
 		wish.Println(session, text.Explain(s.opts.Page.Lang, err))
 		return
 	}
+
 	typed := &limitedInput{chunks: make(chan []byte, 256)}
 	go typed.readFrom(ctx, session, time.Now)
 	program := terminal.NewProgram(model, append(options, tea.WithInput(typed))...)
@@ -233,6 +238,7 @@ func (s *Server) handleSession(session ssh.Session) {
 		}
 	}()
 	_, _ = program.Run() // A failure ends only this session.
+
 	if ctx.Err() != nil {
 		wish.Println(session, s.translate(text.RemoteParted))
 		s.mu.Lock()
@@ -291,6 +297,7 @@ func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn)
 		s.mu.Unlock()
 		return false
 	}
+
 	g.Device = widget.Truncate(name.Normalize(session.User()), maxUserWidth) + ", " + host
 	// Replacing a live connection always needs the secretary's approval.
 	returning := g.admittedHost == host && g.conn == nil
@@ -302,6 +309,7 @@ func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn)
 	admitted := g.admitted
 	s.notifyChange()
 	s.mu.Unlock()
+
 	if !returning {
 		wish.Println(session, s.translate(text.RemoteWait))
 		select {
@@ -310,6 +318,7 @@ func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn)
 			return false
 		}
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if g.waitingConn == conn {

@@ -49,16 +49,19 @@ func (b *Buffer) EditsSinceLoad() MinutesChange {
 		}
 		from = to
 	}
+
 	if b.AwaitsFinishing() {
 		first, _ := b.rowRangeOfEntry(b.cursor.row)
 		change.unfinished = lineAddress{b.cursorRow().key, b.cursor.row - first}
 	}
+
 	change.headings = b.headingEdits()
 	for _, h := range change.headings {
 		if h.Removed { // its text has been moved or deleted
 			change.want = append(change.want, paper.SectionState{ID: meeting.ItemSection(h.Item)})
 		}
 	}
+
 	if len(b.loadedSection(meeting.DecisionsSection).Entries) > 0 && b.firstRowOfSection(meeting.DecisionsSection) < 0 {
 		// Undo removed the list of decisions, and its section with it.
 		change.want = append(change.want, paper.SectionState{ID: meeting.DecisionsSection})

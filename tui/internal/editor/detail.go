@@ -113,6 +113,7 @@ func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lin
 			}
 		}
 	}
+
 	for _, s := range c.read {
 		isChanged := slices.ContainsFunc(c.want, func(w paper.SectionState) bool { return w.ID == s.ID })
 		for _, e := range s.Entries {
@@ -126,6 +127,7 @@ func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lin
 			}
 		}
 	}
+
 	return slices.DeleteFunc(lines, func(l meeting.DetailLine) bool {
 		return reflect.DeepEqual(l, m.DetailLine(l.Key)) && !m.HasOtherValue(l)
 	})

@@ -163,10 +163,12 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 	if err := json.Unmarshal([]byte(encoded), &d); err != nil || d.Seq == 0 || d.Seq > m.Head().Seq {
 		return MinutesChange{}, errDraft
 	}
+
 	then := m.AsOf(d.Seq)
 	c := MinutesChange{read: WithStationery(then, paper.MinutesSections(then)), seq: d.Seq, bases: d.Bases}
 	c.readByKey = indexEntries(c.read)
 	c.ends = map[meeting.SectionID]unchangedEnds{}
+
 	read := entriesByKey(c.read)
 	for _, s := range d.Sections {
 		ends, fits := s.endsIn(c.read)
@@ -174,6 +176,7 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 			return MinutesChange{}, errDraft
 		}
 		c.ends[s.ID] = ends
+
 		state := paper.SectionState{ID: s.ID}
 		for _, e := range s.Entries {
 			recorded := lastSavedLines(read[e.Key])
@@ -189,6 +192,7 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 		}
 		c.want = append(c.want, state)
 	}
+
 	c.headings, c.unfinished = d.Headings, d.Unfinished
 	c = c.withUnchangedEnds()
 	c.want, c.bases = c.wantWithDetailsFrom(withPeopleOf(m, c.detailLines(m, "draft"))), nil

@@ -280,6 +280,7 @@ func (v view) writeCells(out *strings.Builder, at screenLine, hasCursor bool) {
 	line, style := v.wrappedLinesOfRow(at.row)[at.line], v.rowStyle(at.row)
 	start, end := v.selectedBytesInRow(at.row)
 	underlined := v.underlinedInRow(at.row)
+
 	var (
 		run     strings.Builder
 		runLook look
@@ -288,6 +289,7 @@ func (v view) writeCells(out *strings.Builder, at screenLine, hasCursor bool) {
 		out.WriteString(v.render(run.String(), style, runLook))
 		run.Reset()
 	}
+
 	out.WriteString(strings.Repeat(" ", line.indent))
 	for _, c := range line.cells {
 		if c.offset >= start && c.offset < end {
@@ -296,6 +298,7 @@ func (v view) writeCells(out *strings.Builder, at screenLine, hasCursor bool) {
 		if underlined.Contains(c.offset) {
 			c.look |= lookUnknown
 		}
+
 		if c.look != runLook {
 			flush()
 			runLook = c.look

@@ -43,6 +43,7 @@ func (b *Buffer) raiseNextHeadLine(all bool) bool {
 	} else if !b.isUntitled(first) {
 		return false
 	}
+
 	for i := first; b.isInSection(i, section); i++ {
 		r := b.rows[i]
 		isFinished := r.fresh && r.canHaveLabel() && (all || i != b.cursor.row)

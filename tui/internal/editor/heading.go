@@ -243,6 +243,7 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 	if b.hasLoadedHeadings() {
 		return nil
 	}
+
 	remains := make([]bool, len(b.read))
 	var above meeting.ID
 	for i, r := range b.rows {
@@ -250,6 +251,7 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 		if item == "" || b.isInSection(i-1, r.section) {
 			continue
 		}
+
 		var s paper.Section
 		at, known := b.readAt[r.section]
 		if known {
@@ -259,6 +261,7 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 			above = item
 			continue
 		}
+
 		edit := meeting.HeadingEdit{Item: item}
 		if line := label.Read(r.text); r.heads != "" && line.Kind == label.Item {
 			edit.Name = line.Words
@@ -273,6 +276,7 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 		}
 		above = item
 	}
+
 	for at, s := range b.read {
 		if !remains[at] && hasWrittenHeading(s) {
 			edits = append(edits, meeting.HeadingEdit{Item: s.Item.ID, Removed: true})

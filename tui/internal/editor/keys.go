@@ -140,9 +140,11 @@ func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used 
 		b.openPassages(b.HasSelection() || r.isFact() || (to != b.cursor && b.rows[to.row].entry == r.entry))
 		return errorRequest(b.deleteSelectionOrTextUpTo(target(b))), true
 	}
+
 	if b.handleMovementKey(key) {
 		return nil, true
 	}
+
 	var err error
 	switch key {
 	case "enter":

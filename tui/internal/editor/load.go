@@ -147,6 +147,7 @@ func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int
 		}
 		return at, false
 	}
+
 	_, end := b.rowRangeOfEntry(at)
 	e, stored := *b.rows[at].entry, rowTexts(b.rows[at:end])
 	stillRewording := oldRows[0].origin == reworded && e.origin == generated && !e.read.Locked
@@ -164,6 +165,7 @@ func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int
 	case oldRows[0].origin != e.origin || words != strings.Join(stored, "\n"):
 		return at, false
 	}
+
 	b.rows = slices.Replace(b.rows, at, end, oldRows...)
 	for i := range oldRows {
 		b.rows[at+i].entry = &e

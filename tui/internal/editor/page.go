@@ -84,10 +84,12 @@ func (b *Buffer) markByRoles(start int, lines []notestext.PageLine) map[int]Plac
 			indexes = append(indexes, i)
 		}
 	}
+
 	byLabel := map[int]*entry{}
 	for _, m := range b.marksFor(indexes) {
 		byLabel[m.index] = m.entry
 	}
+
 	var marks []rowMark
 	placed := map[int]PlacedLine{}
 	for n, i := range indexes {
@@ -109,6 +111,7 @@ func (b *Buffer) markByRoles(start int, lines []notestext.PageLine) map[int]Plac
 			marks, placed[lines[n].From] = append(marks, rowMark{i, e}), PlacedLine{e.key, r.text}
 		}
 	}
+
 	b.editWithUndo(separate, func() { b.giveRowsTheirEntries(marks) })
 	return placed
 }

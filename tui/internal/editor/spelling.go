@@ -123,6 +123,7 @@ func (b *Buffer) Correct(w UnknownWord, correction string) (reworded, ok bool) {
 	if !b.has(w) {
 		return false, false
 	}
+
 	line, at := w.Line, w.at
 	if r := b.rows[w.row]; r.origin == generated {
 		if !r.canReword() {
@@ -136,6 +137,7 @@ func (b *Buffer) Correct(w UnknownWord, correction string) (reworded, ok bool) {
 			return false, false
 		}
 	}
+
 	b.editWithUndo(complete, func() {
 		cursor, wasGenerated := b.cursor, b.cursorRow().origin == generated
 		reworded = b.makeEntryEditableAtRow(w.row) && !b.rows[w.row].isFact()

@@ -129,6 +129,7 @@ func (c MinutesChange) StationeryPayloads(m *meeting.Meeting) (bodies []meeting.
 			}
 		}
 	}
+
 	if info.City != m.Info.City || len(m.Info.Changes(info.Letterhead)) > 0 {
 		bodies = append(bodies, m.ChangeInfo(info))
 	}

@@ -32,6 +32,7 @@ func appendEqual(pairs []pair, a, b []string, x, y span) []pair {
 	for x.len() > 0 && y.len() > 0 && a[x.to-1] == b[y.to-1] {
 		x.to, y.to, suffix = x.to-1, y.to-1, suffix+1
 	}
+
 	var anchors []pair
 	if x.len()*y.len() > maxTable {
 		anchors = longestRising(uniquePairs(a, b, x, y))
@@ -50,6 +51,7 @@ func appendEqual(pairs []pair, a, b []string, x, y span) []pair {
 			return 0
 		})
 	}
+
 	for i := range suffix {
 		pairs = append(pairs, pair{x.to + i, y.to + i})
 	}

@@ -199,6 +199,7 @@ func (x *resolver) resolveInsertion(c Change) Outcome {
 	if containsRun(x.changedLines(n+1, n, section), c.sources) {
 		return Outcome{IsDone: true}
 	}
+
 	var rivals []string
 	if n+1 < len(x.blocks) && x.blocks[n+1].relation == unpaired {
 		next := x.blocks[n+1]
@@ -209,6 +210,7 @@ func (x *resolver) resolveInsertion(c Change) Outcome {
 	if k.relation == unpaired || k.a.to != c.old.from || len(rivals) > 0 || x.isAmbiguous(i) {
 		return Outcome{Obstacle: Conflict, Present: append(x.linesIn(k.b, section), rivals...)}
 	}
+
 	above := x.now[k.b.to-1]
 	if !above.acceptsTextBelow() || above.isRow != x.sent[i].isRow {
 		return Outcome{Obstacle: Conflict, Present: x.linesIn(k.b, section)}
@@ -216,6 +218,7 @@ func (x *resolver) resolveInsertion(c Change) Outcome {
 	if above.entry.Key.Detail() != "" && label.IsListItem(c.sources[0]) { // a further name in a list
 		return Outcome{Obstacle: Unrecorded}
 	}
+
 	e := Edit{Place: above.place(), Old: above.source, Inserts: true}
 	switch {
 	case !above.isText():

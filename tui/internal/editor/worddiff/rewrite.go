@@ -29,6 +29,7 @@ func rewrite(old []line, sent, back []unit) (sources []string, _ Obstacle) {
 	case slices.ContainsFunc(old, func(l line) bool { return l.isRow != first.isRow }):
 		return nil, Layout
 	}
+
 	for i, u := range back {
 		n := min(i, len(old)-1)
 		source, ok := model{old[n].source, sent[n]}.write(u, i < len(old))
@@ -37,6 +38,7 @@ func rewrite(old []line, sent, back []unit) (sources []string, _ Obstacle) {
 		}
 		sources = append(sources, source)
 	}
+
 	switch {
 	case isOneForOne && sources[0] == first.source: // the grammar cannot express the change
 		return nil, Layout
@@ -165,6 +167,7 @@ func (m model) block(u unit, replaces bool) markup.Block {
 	case was.Kind == markup.Quotation && all(u.Spans, isItalic) == all(m.sent.Spans, isItalic):
 		b.Kind = markup.Quotation
 	}
+
 	styleIsBold := m.source != "" && all(m.sent.Spans, isBold) && !all(was.Spans, isBold)
 	styleIsItalic := m.source != "" && all(m.sent.Spans, isItalic) && !all(was.Spans, isItalic)
 	for i, s := range b.Spans {
@@ -175,6 +178,7 @@ func (m model) block(u unit, replaces bool) markup.Block {
 	if labelIsStyled && len(b.Spans) > 0 && (replaces || u.hasBoldLabel()) {
 		b.Spans[0].Bold = false
 	}
+
 	if b.Kind == markup.ListItem {
 		b.Marker = string(marker)
 	} else if marker != "" {

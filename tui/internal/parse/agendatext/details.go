@@ -39,11 +39,13 @@ func (d *Draft) details(lines []Line) (found Details, used []int) {
 		}
 		above = append(above, d.rows[i].detailText())
 	}
+
 	title, first, end := findTitle(above, d.rows)
 	found.Title, found.When = cutWhen(title)
 	for i := first; i < end; i++ {
 		used = append(used, i)
 	}
+
 	for i, line := range above {
 		label, value, _ := strings.Cut(line, ":")
 		value, last := strings.TrimSpace(value), i
@@ -54,6 +56,7 @@ func (d *Draft) details(lines []Line) (found Details, used []int) {
 			used = append(used, i, last)
 		}
 	}
+
 	// A letterhead, which has the date of the document, precedes the title.
 	if found.When == "" && end < len(above) && !d.rows[end].isLabelled() && !isLabelledDetail(above[end]) {
 		found.When = strings.Trim(above[end], "()")

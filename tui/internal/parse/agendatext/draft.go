@@ -99,6 +99,7 @@ func (d *Draft) Append(text string) error {
 	if at := slices.IndexFunc(strings.Split(text, "\n"), hasPrivateNote); at >= 0 {
 		return lang.Errorf(ErrUnusable, privateNote, at+1)
 	}
+
 	rows := readRows(text, d.lines+1)
 	if len(rows) == 0 {
 		return errNoItems
@@ -106,6 +107,7 @@ func (d *Draft) Append(text string) error {
 	proposeRoles(rows)
 	d.rows, d.characters = append(d.rows, rows...), characters
 	d.lines = rows[len(rows)-1].number
+
 	link(d.rows, looseDistance) // the new rows may continue an earlier list
 	d.findDayHeadings(len(d.rows) - len(rows))
 	d.nestNewItems()
@@ -142,6 +144,7 @@ func (d *Draft) roles() []Line {
 	var item *row          // the item above; nil if there is none
 	var isTimed bool       // item has a time
 	var isItemOmitted bool // the secretary has left out the item above, and so its text
+
 	for i, r := range d.rows {
 		line := Line{Number: r.number, Source: r.source, Role: r.role, Doubt: r.doubt}
 		if r.role == AsTime && !d.canBeTime(i, item != nil && !isTimed && !isItemOmitted) {
@@ -161,6 +164,7 @@ func (d *Draft) roles() []Line {
 		case line.Role == LeftOut && r.isDecided && r.natural == AsItem:
 			isItemOmitted = true
 		}
+
 		if line.Role == AsItem && d.namesLastGuest(r.title) {
 			line.Doubt = NamesLastGuest
 		}

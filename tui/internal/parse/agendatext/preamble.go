@@ -29,6 +29,7 @@ func leaveOutPreamble(rows []*row) {
 		if len(section) == 0 {
 			return
 		}
+
 		topic, _, _ := strings.Cut(section[0].title, ":")
 		topic = name.Search(topic)
 		holdsAllBusiness := rest == nil && slices.ContainsFunc(section[1:], (*row).isTakenAsItem)
@@ -42,6 +43,7 @@ func leaveOutPreamble(rows []*row) {
 		case !arrangements().MatchString(topic), rest == nil && !holdsAllBusiness:
 			return
 		}
+
 		details := section[:countDetails(section, holdsAllBusiness)]
 		for _, r := range rows[:slices.Index(rows, section[0])] {
 			if r.doubt == MayBelong { // it is no longer next to the first item

@@ -43,6 +43,7 @@ func (r *row) findCandidate() candidate {
 	if start < 0 || isBlank(r.cell(start)) {
 		start = 0
 	}
+
 	for i, cell := range r.cells {
 		kind := r.column(i)
 		isOtherColumn := kind == timeColumn || kind == lengthColumn || kind == leadColumn
@@ -50,6 +51,7 @@ func (r *row) findCandidate() candidate {
 		if i < start || isBlank(cell) || isOtherColumn || isTime {
 			continue
 		}
+
 		if isFirst {
 			r.bullet, cell = cutBullet(cell)
 			r.cells[i] = cell
@@ -58,6 +60,7 @@ func (r *row) findCandidate() candidate {
 		if findLabel(cell).text == "" {
 			time = leadingTime().FindString(cell)
 		}
+
 		l := findLabel(cell[len(time):])
 		isOwnCell := l.text != "" && l.rest == "" && len(r.cells) > 1
 		hasTime := slices.ContainsFunc(r.cells[i+1:], wholeTime().MatchString)
@@ -165,12 +168,14 @@ func link(rows []*row, distance func(earlier, later label) int) {
 		if !r.isLabelled() {
 			continue
 		}
+
 		tails = tails[max(0, len(tails)-farthest):]
 		startsRomanList := i+1 < len(rows) && rows[i+1].isLabelled() && rows[i+1].label.follows(r.label)
 		followsLetter := func(e *row) bool { return !ended[e] && r.label.asLetter().follows(e.label) }
 		if !startsRomanList && slices.ContainsFunc(tails, followsLetter) {
 			r.label = r.label.asLetter()
 		}
+
 		best, bestCost := -1, []int(nil)
 		for at, e := range slices.Backward(tails) {
 			cost := []int{distance(e.label, r.label), 0, abs(e.depth - r.depth), abs(e.indent - r.indent)}
@@ -182,6 +187,7 @@ func link(rows []*row, distance func(earlier, later label) int) {
 				best, bestCost = at, cost
 			}
 		}
+
 		if best >= 0 {
 			r.previous, tails[best].next = tails[best], r
 			for _, inner := range tails[best+1:] {

@@ -53,6 +53,7 @@ func findSeries(rows []*row) (all []*series) {
 		value int
 		row   *row
 	}
+
 	found := map[key]*series{}
 	var table *row // the first row of the current table
 	for i, r := range rows {
@@ -63,6 +64,7 @@ func findSeries(rows []*row) (all []*series) {
 			}
 			found[k].rows = append(found[k].rows, i)
 		}
+
 		table = r.tableStart(table)
 		if r.isLabelled() {
 			add(key{mark: numbered, row: r.firstInSequence()})
@@ -138,6 +140,7 @@ func indexAfterTitle(rows []*row) (start int) {
 			lastNumbered = i
 		}
 	}
+
 	for i, r := range rows {
 		title := strings.Trim(name.Search(r.title), " .:")
 		match := documentTitle().FindStringSubmatch(title)
@@ -151,6 +154,7 @@ func indexAfterTitle(rows []*row) (start int) {
 				start, titles[title] = i+1, true
 			}
 		}
+
 		seen[r.style()] = true
 		if r.next != nil {
 			unfinished++

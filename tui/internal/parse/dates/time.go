@@ -128,11 +128,13 @@ func (w window) parseDayAndTime(locale meeting.Locale, s string, usual time.Time
 	if err != nil {
 		return time.Time{}, err
 	}
+
 	if _, rest, hasWeekday := cutWeekday(dateWords(s)); hasWeekday { // as in "Tuesday at 7pm, 6 April"
 		if t, err := w.parseDayAndTime(locale, strings.Join(rest, " "), usual); err == nil {
 			return t, nil
 		}
 	}
+
 	words, failure := dateTimeWords(s), parseErrorWithExample(locale, ErrStart, s)
 	for i := range words {
 		if i == 1 && startsWithDayAndMonth(locale, s) {

@@ -55,6 +55,7 @@ func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeti
 	if !isLabelled && e.Fixture <= paper.SentenceFixture {
 		return nil
 	}
+
 	_, words := cutHeadLabel(strings.Join(lines, " "))
 	words = plain(words)
 	more := len(lines) > 1
@@ -65,6 +66,7 @@ func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeti
 		}
 		stated = append(stated, l)
 	}
+
 	if e.Fixture == paper.PlaceFixture || e.Key.Detail() == meeting.PlaceDetail {
 		state(meeting.PlaceDetail, strings.TrimRight(words, ". "))
 		return stated
@@ -75,6 +77,7 @@ func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeti
 		state(meeting.TitleDetail, t.title)
 		state(meeting.OrganisationDetail, t.organisation)
 	}
+
 	start := dates.FindStart(m.Info.Locale, words, latestLikelyDay(m))
 	more = more || slices.ContainsFunc(start.Rest, func(word string) bool {
 		return !slices.Contains([]string{"held", "on", "at", "lúc", "vào", "hồi"}, word)

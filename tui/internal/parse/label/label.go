@@ -199,11 +199,13 @@ func coverList(lines []string, read []Line) {
 			listed[i] = line
 		}
 	}
+
 	blocks := markup.Parse(listed)
 	level := blocks[0].Level + 1
 	if len(blocks) > 1 && listsNamesAsSiblings(blocks[0], blocks[1], read) {
 		level--
 	}
+
 	for _, block := range blocks[1:] {
 		item := &read[block.Line]
 		if block.Level < level || (block.Level == blocks[0].Level && !item.mayBeName()) {

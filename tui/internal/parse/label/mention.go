@@ -38,6 +38,7 @@ func Mentions(m *meeting.Meeting) (mentions []Mention) {
 			}
 		}
 	}
+
 	for _, o := range m.Officers {
 		add(InOfficers, o.Person.Name)
 	}

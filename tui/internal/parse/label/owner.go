@@ -93,6 +93,7 @@ func newDirectory(m *meeting.Meeting) directory {
 		}
 		d.candidates = append(d.candidates, c)
 	}
+
 	for _, u := range m.Units {
 		add(u.Name, m.Info.Form.Persons)
 		add(u.Attendee().Name, true)
@@ -103,6 +104,7 @@ func newDirectory(m *meeting.Meeting) directory {
 	for _, g := range m.Guests {
 		add(g.Person.Name, true)
 	}
+
 	for _, other := range Mentions(m) { // they need their whole name, so that they cannot replace a newcomer
 		if seen[other.Name] || other.Place == InAgenda || !strings.Contains(other.Name, " ") {
 			continue

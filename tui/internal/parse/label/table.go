@@ -181,12 +181,14 @@ func (t ActionTable) line(l lang.Lang, row []string) string {
 			parts = append(parts, cell)
 		}
 	}
+
 	if t.Owner != NoColumn && isFilled(row[t.Owner]) {
 		details = append(details, ownerLabel.In(l)+row[t.Owner])
 	}
 	if t.Due != NoColumn && isFilled(row[t.Due]) {
 		details = append(details, dueLabel.In(l)+row[t.Due])
 	}
+
 	if isFilled(row[t.Task]) && t.isDone(row) {
 		marker += "[x] "
 	}

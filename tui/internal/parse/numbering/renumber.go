@@ -106,6 +106,7 @@ func (x *replacement) renumber(style markup.Marker) bool {
 	if len(removed) == len(added) {
 		return true
 	}
+
 	x.readLevels()
 	lines, first := x.added, added
 	if len(removed) > 0 {
@@ -117,6 +118,7 @@ func (x *replacement) renumber(style markup.Marker) bool {
 	if list.level == 0 { // a figure that starts a sentence
 		return true
 	}
+
 	now := x.seriesAbove(list)
 	list.startsHere = isFirst(marker) && now.next != marker
 	if list.startsHere || now.lines == nil || len(removed) > 0 {
@@ -126,6 +128,7 @@ func (x *replacement) renumber(style markup.Marker) bool {
 	for range removed {
 		was.advance()
 	}
+
 	for _, i := range added {
 		if now.next == "" {
 			return false

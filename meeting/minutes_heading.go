@@ -80,9 +80,10 @@ func (h HeadingEdit) rewrite(m *Meeting, it *Item) {
 	}
 }
 
-// insertWrittenItem adds the item of a new heading, and returns it. Below the running
-// item, it begins. Among items that have been taken, it counts as taken too, but has
-// no time of its own.
+// insertWrittenItem adds an agenda item for a heading that was typed in the
+// minutes, and returns the item. If it directly follows the running item, it
+// begins. Otherwise, if its neighbour has begun, it counts as taken too, but has no
+// time of its own.
 func (m *Meeting) insertWrittenItem(h HeadingEdit, e Event) *Item {
 	it := &Item{NewItem: NewItem{ID: h.Item, Part: Other}, Level: 1, Written: true, Inserted: m.hasFixedNumbers()}
 	at := slices.Index(m.Items, m.Item(h.After)) + 1

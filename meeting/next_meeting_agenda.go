@@ -302,7 +302,7 @@ func (b nextMeetingBuilder) eventsToCopyPlan(agenda []NewItem, items, titles map
 func (b nextMeetingBuilder) nextPlan(agenda []NewItem, items, titles map[ID]ID) (plan []Placement) {
 	for _, old := range append(b.last.plan(), b.offersForConfidentialItems()...) {
 		item := b.successorOf(b.last.Item(old.Item), agenda, items)
-		if old.Part == Announcing { // she decides again whether to wait for it
+		if old.Part == Announcing { // the secretary decides again whether to wait for it
 			old.Title = ""
 		}
 		row := Placement{old.Part, titles[old.Title], b.advanceDates(old.Offer), item}

@@ -180,7 +180,7 @@ func (b nextMeetingBuilder) eventsToCopyAttendanceSettings(setup Setup) (bodies 
 
 	var groups []Group
 	for _, g := range b.last.Groups {
-		if !g.hasDescription() { // without its words, "Present" would be printed as empty
+		if !g.hasDescription() { // its description is not copied, so "Present" would be printed as empty
 			groups = append(groups, Group{Name: g.Name, Role: g.Role})
 		}
 	}

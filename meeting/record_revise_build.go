@@ -125,7 +125,8 @@ func (m *Meeting) carryForward(r Revision) (Revision, error) {
 	return r, err
 }
 
-// splicesFor returns the splices that turn the entries in force into the given ones.
+// splicesFor returns the removals and insertions that turn the record's current
+// entries into the given entries.
 func (m *Meeting) splicesFor(entries []Entry) (splices []Splice, _ error) {
 	done, next := m.history.done, 0
 	spliceAt := func(seq uint64) *Splice {

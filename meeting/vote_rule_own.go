@@ -23,7 +23,7 @@ func (m *Meeting) HasOwnRule(t *Title) bool {
 	language := m.Info.Locale.Language
 	standard := []NewTitle{defaultBallot(m.Info.conventions()).newTitle("", "", language)}
 	initial := filter(m.initialSetup().Titles, func(n NewTitle) bool { return n.ID == t.ID })
-	if len(initial) == 0 { // she added it, and it began with the rule of another or the default
+	if len(initial) == 0 { // the secretary added t, and it began with the rule of another or the default
 		initial = slices.Concat(m.initialSetup().Titles, standard)
 	}
 	for _, template := range standardTemplates(language) {

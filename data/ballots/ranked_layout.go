@@ -13,8 +13,9 @@ import (
 // This file settles which columns of a table hold a ranked election. It accepts a
 // proposal only if it is the only one, and the content leaves no doubt.
 
-// findRankedElection returns the election in the columns of open, which has a shape
-// if the user gave one. Under a standard header, every column is meant to be counted.
+// findRankedElection returns the ranked election that it finds among open.columns.
+// open.shape is the shape that the user gave, or empty. isStandard is true if the
+// table has the standard header, under which every column is meant to be counted.
 func (s survey) findRankedElection(open election, isStandard bool) (election, error) {
 	found := s.proposeElections(open.columns)
 	if len(found) == 1 && open.shape == ColumnPerChoice && found[0].shape == ColumnPerCandidate {
@@ -229,7 +230,7 @@ func (s survey) findFiller(columns []int) string {
 }
 
 // checkRanking returns an error if the answers in e do not look like one ranking.
-// isShapeGiven is true if the user said that they have its shape.
+// isShapeGiven is true if the user said that the answers have the shape e.shape.
 func (s survey) checkRanking(e election, isShapeGiven bool) error {
 	mostlyClashes := func(column int) bool {
 		clashes, all := s.countClashes(column, e.columns)

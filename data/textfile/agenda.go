@@ -191,7 +191,7 @@ func (b *builder) markdownAgendaLines(markdown string) []string {
 
 	inline := goldmark.New(goldmark.WithExtensions(extension.Strikethrough)).Parser()
 	lines := strings.Split(markdown, "\n")
-	counts := map[string]int{} // by indentation: the length of the list of ones
+	counts := map[string]int{} // by indentation: the number of items so far in a list written "1.", "1."
 	for i, line := range lines {
 		prefix := blockPrefix().FindStringSubmatch(line)
 		indent, mark, number, rest := prefix[1], prefix[2], prefix[3], line[len(prefix[0]):]

@@ -12,8 +12,9 @@ import (
 // The width of a character in a report's font, in twentieths of a point.
 const narrowCharacter, usualCharacter, wideCharacter, wideCapital = 70, 100, 140, 200
 
-// wordLine returns a line of the paragraph p, which add appends if it is no row. If each of its
-// tabs is known to reach a stop of p, padding takes their place and puts the text at the stops.
+// wordLine returns text, a line of the Word paragraph p, as a sourceLine. add
+// appends the line if it is not a table row. If each tab is known to reach a tab
+// stop of p, the tabs are replaced with padding that puts the text at those stops.
 func wordLine(p docx.Paragraph, text string, add func()) sourceLine {
 	const padding, narrowestGap = "\u2007", 3 // unlike spaces, figure spaces never pass for prose
 	unmeasured := sourceLine{text: text, add: add, isProportional: true}

@@ -11,8 +11,10 @@ import (
 // A tab reaches the next multiple of one of these widths, depending on the editor.
 const usualTabWidth, narrowTabWidth = 8, 4
 
-// alignRows returns the cells of rows in their columns, the evidence for that, and the indexes
-// of the rows that need it. A cell gets a column only if all the readings that fit agree.
+// alignRows arranges the cells of rows in columns. fit is the evidence for that
+// arrangement, and doubtful has the indexes of the rows that depend on it. The
+// cells of a short row are placed only if every way of reading its tabs and spaces
+// that fits the table gives the same columns.
 func alignRows(rows []spacedRow) (grid [][]string, fit Fit, doubtful []int) {
 	if grid := spreadsheetGrid(rows); grid != nil {
 		return grid, FitByCount, nil

@@ -119,7 +119,7 @@ func (b *Buffer) moveToBlankLineBelowEntry() {
 func (b *Buffer) breakLine() {
 	grouping := typing
 	if rest := b.cursorRow().text[b.cursor.col:]; b.departed[label.Read(rest).Words] != nil {
-		grouping = complete // a fact that was joined to this line returns before she can alter its words
+		grouping = complete // a fact that was joined to this line returns before its words can be altered
 	}
 	b.editWithUndo(grouping, func() {
 		b.deleteSelection()

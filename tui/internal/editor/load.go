@@ -157,7 +157,7 @@ func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int
 	case stillRewording && e.isFact() && oldRows[0].statement(linesToSave(oldRows)).Text == e.fact.Text:
 		e.origin = reworded
 	case stillRewording && !e.isFact() && (words == "" || words == strings.Join(e.read.GeneratedLines, "\n")):
-		e.origin = reworded // the record does not store words that equal its own
+		e.origin = reworded // the record does not store a rewording that equals the generated text
 		e.renames, e.omit = oldRows[0].renames, e.omit && (oldRows[0].omit || words != "")
 		if oldRows[0].note != nil {
 			e.note = b.noteIn(&e)

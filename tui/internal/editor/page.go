@@ -75,8 +75,10 @@ func (b *Buffer) fillFixture(
 	return others
 }
 
-// markByRoles finishes the rows that lines were pasted as, from the index start. A role
-// overrules a label. Only text with an inner label is left to be finished.
+// markByRoles turns pasted rows into decisions, actions and other entries,
+// according to the roles of lines. start is the index of the first pasted row. A
+// line's role overrules its label. Only a row of text with a label after one of its
+// sentences is left for [Buffer.FinishLines].
 func (b *Buffer) markByRoles(start int, lines []notestext.PageLine) map[int]PlacedLine {
 	var indexes []int
 	for i := start; i < len(b.rows) && len(indexes) < len(lines); i++ {

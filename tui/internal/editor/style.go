@@ -44,7 +44,7 @@ func (l *layout) shapeOfRow(index int) shape {
 		return shape{literal: true}
 	case r.heads != "":
 		mark := min(len(headingMark), len(r.text))
-		if it := l.loadedItem(r.heads); it != nil && it.Label != "" { // her number is part of the text
+		if it := l.loadedItem(r.heads); it != nil && it.Label != "" { // the secretary's number is part of the text
 			return shape{mark: mark, words: mark}
 		}
 		return shape{mark: mark, words: mark, lead: l.itemNumber(r.heads)}

@@ -75,7 +75,7 @@ func (w *writer) attendanceTotals() string {
 		return w.Phrase("minutes.sums-planned", "tổng số", total)
 	}
 
-	withReason := len(w.attendance.ProxyGiversWithStatus(meeting.Absent)) // a proxy is a reason
+	withReason := len(w.attendance.ProxyGiversWithStatus(meeting.Absent)) // giving a proxy excuses an absence
 	excused, absent := w.M.Counted(meeting.Excused)+withReason, w.M.Counted(meeting.Absent)-withReason
 	byProxy := len(w.attendance.ProxyGiversWithStatus(meeting.Unmarked))
 	unmarked := w.M.Counted(meeting.Unmarked) - byProxy
@@ -93,7 +93,7 @@ func (w *writer) attendanceTotals() string {
 		if unmarked > 0 {
 			totals = prose.AsClause(totals) + "; chưa điểm danh " + w.FormatCount(unmarked) + "."
 		}
-	case w.concise: // other lines give the rest
+	case w.concise: // other lines report proxies and unmarked members
 		return w.Phrase("minutes.sums", figures...)
 	case unmarked > 0:
 		totals = w.Phrase("minutes.sums-unmarked", figures...)

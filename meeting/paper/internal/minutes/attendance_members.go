@@ -157,8 +157,9 @@ func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) st
 	return text + w.Localise(w.effectOfInterest(i, hasVoted))
 }
 
-// effectOfInterest returns the end of the sentence about the interest i. It says that
-// the member took no part only if they left the room, and the record shows none.
+// effectOfInterest returns the end of the sentence about the declared interest i.
+// It says that the member took no part in the item only if they left the room, and
+// the record has no speech or motion of theirs.
 func (w *writer) effectOfInterest(i *meeting.Interest, hasVoted bool) lang.Text {
 	var missedPoll, isProxy bool
 	for _, r := range w.M.Rounds {

@@ -97,7 +97,7 @@ func (w *writer) withoutOtherText(item meeting.ID, entries []Entry) (kept []Entr
 // one entry, or a whole list of actions from forms.
 func (w *writer) cutDirections(entries []Entry) (_ address, rest []Entry) {
 	switch e := entries[0]; {
-	case e.speech != nil && e.isReworded(): // her words name the speaker
+	case e.speech != nil && e.isReworded(): // the secretary's words name the speaker
 		return address{"", e.Printed}, entries[1:]
 	case e.speech != nil:
 		note := w.CaptureBlocks(func() { w.WriteTypedText(e.speech.Note, e.speech.Markup) })

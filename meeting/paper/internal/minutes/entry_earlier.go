@@ -44,7 +44,7 @@ func (h earlierMinutes) acceptOldWording(e *Entry) {
 		}
 		return
 	}
-	// Another device may have changed the record while she typed.
+	// Another device may have changed the record while the secretary typed.
 	before := reworded
 	for before > 1 && isEdit(h.m.Trail()[before-1]) {
 		before--

@@ -85,7 +85,7 @@ func (w *writer) unstatedStart(key meeting.EntryKey) (day, clock string) {
 
 func (w *writer) writeVietnameseStartOfPage() {
 	switch day, clock := w.unstatedStart(openingKey); {
-	case day != "" && w.isStatedOutside(openingKey, meeting.TimeDetail): // her line has the usual label
+	case day != "" && w.isStatedOutside(openingKey, meeting.TimeDetail): // the typed line has the usual label
 		w.WriteLabelled("Ngày họp", prose.AsSentence(day))
 	case day+clock != "":
 		w.writeNumberedField("minutes.begun", prose.AsSentence(strings.Trim(clock+", "+day, ", ")))

@@ -108,7 +108,8 @@ func (w *writer) rewordingOf(key meeting.EntryKey) (seq uint64, seen []string) {
 		}
 
 		seq = v.Event.Seq - 1
-		for hasSameBasis && seq > 1 && trail[seq-1].Event.Seat != v.Event.Seat { // she may have been typing
+		// The secretary may have been typing while other devices recorded events.
+		for hasSameBasis && seq > 1 && trail[seq-1].Event.Seat != v.Event.Seat {
 			seq--
 		}
 		return seq, v.Was

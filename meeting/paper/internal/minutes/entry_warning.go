@@ -104,7 +104,7 @@ func (e *Entry) warnIfEditsDisagreeWithRecord(ignoredPhrases *regexp.Regexp) War
 		}
 	case e.hasLostItsSourceEvent():
 		return RecordGone
-	case e.Fact != meeting.Fact{}: // her words are the record's
+	case e.Fact != meeting.Fact{}: // the secretary's words are the recorded decision or action
 	case e.wasRewordedBeforeMinutesStyleChanged():
 		return StyleChanged
 	case !e.generatedWordsMatch(was):

@@ -395,9 +395,11 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 	}
 }
 
-// writeNomineesConcisely writes one paragraph on the nominees for t, as they were at this point of
-// the minutes. Vietnamese has a sentence for each who left the list, and leaves the other names
-// to the figures of vote, unless that is nil or they have proposers.
+// writeNomineesConcisely writes one paragraph on the nominees for t, as they were
+// at this point of the minutes. vote is the round whose report follows, or nil. In
+// Vietnamese, each nominee who left the list gets a sentence. The other names are
+// omitted, because the figures of vote list them, unless there are no figures or
+// the nominees have proposers.
 func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *meeting.Round) {
 	changes := t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)]
 	list, closed := replayNominations(t, changes)

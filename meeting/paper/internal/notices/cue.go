@@ -58,7 +58,7 @@ func (w *writer) byType(it *meeting.Item) (items []*meeting.Item) {
 // details filled in. If asks is not empty, the chair puts it as a motion.
 func (w *writer) cueForItem(it *meeting.Item, asks string) string {
 	part := w.cuePart(it)
-	if part == meeting.Scores && asks == "" && !w.HasCustomPhrase("chair.scores") { // its words call for a vote
+	if part == meeting.Scores && asks == "" && !w.HasCustomPhrase("chair.scores") { // that phrase calls a vote
 		part = meeting.Other
 	}
 	motion := ""

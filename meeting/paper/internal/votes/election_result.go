@@ -100,7 +100,7 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 		return w.Phrase("votes.total", "kết quả", result, "tên", list)
 	case w.IsVietnamese() && w.terms.IsElection(r) && !isOwn:
 		return w.electedSentence(r, list)
-	case w.IsVietnamese() && isMarked && !isOwn: // the result has their number
+	case w.IsVietnamese() && isMarked && !isOwn: // result includes the number of winners
 		return w.withMeetingAsSubject(result + ".")
 	}
 

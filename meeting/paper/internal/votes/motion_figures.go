@@ -155,7 +155,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	}
 
 	seemsCarried := n.Agree > n.Disagree
-	if w.IsVietnamese() { // its figures are a share of the voters
+	if w.IsVietnamese() { // Vietnamese minutes give the votes as a share of the voters
 		seemsCarried = 2*n.Agree > r.Voters()
 	}
 	switch {

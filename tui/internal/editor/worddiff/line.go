@@ -104,7 +104,7 @@ func entryLines(e *paper.Entry) []line {
 	if e.Reports.Text == "" {
 		return lines
 	}
-	// An action or a decision from a form has her words inside a generated sentence.
+	// An action or a decision from a form has the secretary's words inside a generated sentence.
 	for _, own := range sourceLines(e.GeneratedLines) {
 		if at := slices.IndexFunc(lines, func(l line) bool { return l.text == own.text }); at >= 0 {
 			lines[at] = own

@@ -10,8 +10,9 @@ import (
 	"thuky/tui/internal/parse/label"
 )
 
-// rewrite returns the lines of markup that replace old, so that they print as back
-// instead of sent. It returns an obstacle instead if that is not safe.
+// rewrite returns the lines of markup that replace old. sent is how old was printed
+// in the document that was sent out, and back is the edited text that the new lines
+// must print. It returns an obstacle instead if the replacement is not safe.
 func rewrite(old []line, sent, back []unit) (sources []string, _ Obstacle) {
 	first := old[0]
 	isGenerated := func(l line) bool { return !l.isOwn() }

@@ -36,8 +36,9 @@ func readLabels(rows []*row) {
 	link(rows, looseDistance)
 }
 
-// findCandidate removes the row's bullet, and sets its label to whatever may be
-// one. Only times can come before a label, unless it has a column of its own.
+// findCandidate removes the row's bullet, and sets r.label to any text that may be
+// the item's number. Only times can come before that text, unless it has a column
+// of its own.
 func (r *row) findCandidate() candidate {
 	isFirst, start := true, slices.Index(r.columns, numberColumn)
 	if start < 0 || isBlank(r.cell(start)) {

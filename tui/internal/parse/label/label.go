@@ -211,7 +211,7 @@ func coverList(lines []string, read []Line) {
 		if block.Level < level || (block.Level == blocks[0].Level && !item.mayBeName()) {
 			return
 		}
-		if item.Box != NoBox && !read[0].Kind.IsFact() { // a ticked name is no action
+		if item.Box != NoBox && !read[0].Kind.IsFact() { // a name with a tick box is not an action
 			*item = Line{Words: item.Words}
 			continue
 		}

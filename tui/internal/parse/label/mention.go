@@ -29,7 +29,8 @@ type Mention struct {
 	Place Place
 }
 
-// Mentions returns the names in m that no ID links to a member, in the order of their places.
+// Mentions returns the names in m that no ID links to a member, in the order of the
+// [Place] constants.
 func Mentions(m *meeting.Meeting) (mentions []Mention) {
 	add := func(place Place, names ...string) {
 		for _, s := range names {

@@ -105,7 +105,7 @@ func newDirectory(m *meeting.Meeting) directory {
 		add(g.Person.Name, true)
 	}
 
-	for _, other := range Mentions(m) { // they need their whole name, so that they cannot replace a newcomer
+	for _, other := range Mentions(m) { // these match only in full, so that they cannot replace a newcomer's name
 		if seen[other.Name] || other.Place == InAgenda || !strings.Contains(other.Name, " ") {
 			continue
 		}

@@ -34,9 +34,8 @@ func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(3)).WithTimers(story.StartAtHome)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Đơn vị lạ", "", "", "", ""}))
 	s.Find("tu tep")
-	s.Press("enter").WantRow("▸", text.FileMembers[lang.Vietnamese])
 	s.HoldCommands()
-	s.Press("enter")          // Import into a new meeting.
+	s.Press("enter")          // Read the file.
 	s.Pause(11 * time.Second) // keys wait no longer
 	s.AllowNewCommands()
 	s.Press("home", "enter")

@@ -20,6 +20,10 @@ var (
 	MotionCorrectedEverywhere = lang.Text{
 		"Đã sửa nội dung biểu quyết trong mọi văn bản.", "The motion is corrected in every document.",
 	}
+	MotionCorrectedNotHeading = lang.Text{
+		"Đã sửa nội dung biểu quyết. Tên mục còn chữ cũ; hãy xem lại.",
+		"The motion is corrected. Check its heading, which has the old words.",
+	}
 	UndoTextChanged = lang.Text{
 		"Những đoạn đó đã được sửa tiếp từ lúc ấy. Hãy sửa trực tiếp trong biên bản.",
 		"That text has been edited since. Change it in the minutes instead.",

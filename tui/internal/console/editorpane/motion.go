@@ -2,8 +2,11 @@ package editorpane
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/editor/motionedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -41,9 +44,31 @@ func (e *Editor) saveMotionCorrections(
 		e.correctedSeq = c.Meeting.Head().Seq
 		e.buffer.KeepUndoSinceLoad(0)
 		e.markSaved(c, revision)
-		return request.Batch{ui.Warn{Text: c.T(text.MotionCorrectedEverywhere)}, afterSave}
+		return request.Batch{ui.Warn{Text: c.T(correctionMessage(c.Meeting, corrections))}, afterSave}
 	}
 	record := ui.Record{Bodies: meeting.AsOneAction(bodies...), Then: ui.WithContext(saved)}
 	record.DraftKey, record.MayPublish = ui.MinutesDraftKey, true // see editAskingToPublish
 	return record
+}
+
+// correctionMessage returns the report of corrections. It says if the heading above a motion keeps a
+// word that was corrected, because that heading is the agenda's and does not follow.
+func correctionMessage(m *meeting.Meeting, corrections []meeting.Body) lang.Text {
+	for _, b := range corrections {
+		corrected, _ := b.(meeting.MotionCorrected)
+		heading := ui.OrZero(m.Item(ui.OrZero(m.Round(corrected.Round)).Item)).Name
+		for _, change := range corrected.Texts {
+			was, now := bareWords(change.Was), bareWords(change.Now)
+			isRemoved := func(word string) bool { return slices.Contains(was, word) && !slices.Contains(now, word) }
+			if slices.ContainsFunc(bareWords(heading), isRemoved) {
+				return text.MotionCorrectedNotHeading
+			}
+		}
+	}
+	return text.MotionCorrectedEverywhere
+}
+
+// bareWords returns the words of s, without the punctuation around them.
+func bareWords(s string) []string {
+	return ui.Labels(strings.Fields(s), func(word string) string { return strings.TrimFunc(word, unicode.IsPunct) })
 }

@@ -183,6 +183,18 @@ func TestEditInsideMotion_GivesDocumentsOfItsCorrection(t *testing.T) {
 	})
 }
 
+func TestEditInsideMotion_ReportsHeadingWithOldWords(t *testing.T) {
+	t.Parallel()
+	const motion = "That 500 be spent on kites"
+	events := lineMeeting(meeting.RoundOpened{ID: "m", Question: motion, Rule: story.HandsRule()})
+	events = story.WithSetup(events, func(s *meeting.Setup) { s.Items[3].Name = "Kites (500)" })
+	s := story.OpenIn(t, lang.English, events).Press("f4", "5 1", "f4")
+	s.Declare()
+
+	editingCase{Story: s}.retype("500 be", "550 be")
+	s.Want(text.MotionCorrectedNotHeading[lang.English])
+}
+
 func TestEditOutsideMotion_LeavesItUnchanged(t *testing.T) {
 	t.Parallel()
 	forEditingCases(t, 16, func(c editingCase) {

@@ -30,7 +30,7 @@ func advanceYears(s string, year int) string {
 	done := 0
 	move := func(from, to int) {
 		n, _ := strconv.Atoi(s[from:to])
-		next := strconv.Itoa(n + 1)
+		next := fmt.Sprintf("%0*d", to-from, n+1)
 		out.WriteString(s[done:from] + next[len(next)-(to-from):])
 		done = to
 	}

@@ -168,7 +168,7 @@ func (m *Meeting) Task(decision ID) *Directive {
 // the carried motion or the decision's own text. It returns "" for an election
 // or award, which assigns no work.
 func (m *Meeting) actionTextForDecision(d *Decision) string {
-	if r := m.Round(d.Round); r != nil && r.Title == "" && len(r.Verdict.Elected) > 0 {
+	if r := m.Round(d.Round); r != nil && r.IsMotion() && len(r.Verdict.Elected) > 0 {
 		return m.ActionTextFor(r)
 	}
 	return d.Text

@@ -139,7 +139,7 @@ var (
 // one that its text implies. An election or award is always Business.
 func (r *Round) matter() Matter {
 	switch {
-	case r.Title != "":
+	case !r.IsMotion():
 		return Business
 	case r.Chosen || r.About.isAddedLater():
 		return r.About
@@ -282,7 +282,7 @@ func (b Classified) checkCanApplyOnLoad(m *Meeting) error {
 	case r == nil && d == nil:
 		return refuse(ErrUnknown, b.Of)
 	}
-	isMainMotion := r != nil && r.Title == "" && r.Amends == ""
+	isMainMotion := r != nil && r.IsMotion() && r.Amends == ""
 	hasMatter := isMainMotion || (r == nil && d.Text != "")
 	return firstError(
 		refuseIf(!hasMatter || b.Office != "" || b.Grantor != "", ErrWrongMethod),

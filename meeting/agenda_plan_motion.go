@@ -126,7 +126,7 @@ func (m *Meeting) wasRowPut(it *Item, b Placement) bool {
 	}
 	words := name.Search(b.Offer) + " "
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
-		if r.Title != "" || r.State == Void || !strings.HasPrefix(name.Search(r.AsMoved)+" ", words) {
+		if !r.IsMotion() || r.State == Void || !strings.HasPrefix(name.Search(r.AsMoved)+" ", words) {
 			return false
 		}
 		under := m.Item(m.VotedUnder(r))

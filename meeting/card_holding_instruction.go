@@ -59,7 +59,7 @@ func (m *Meeting) BusinessOpenToProxyInstructions() (subjects []InstructionSubje
 // how many votes must be for, against or abstain.
 func (r *Round) updateInstructions(m *Meeting) {
 	r.instructed = nil
-	if r.Title != "" || r.Amends != "" || len(m.Holdings) == 0 {
+	if !r.IsMotion() || r.Amends != "" || len(m.Holdings) == 0 {
 		return
 	}
 	holdings, subjects := r.Holdings, m.proxyInstructionIDsForMotion(r)

@@ -209,7 +209,7 @@ func (b ConflictedVotesCounted) checkCanApplyOnLoad(m *Meeting) error {
 		return err
 	}
 	return firstError(
-		refuseIf(r.Title != "" || !r.Rule.Weighted || r.Uncounted(), ErrWrongMethod),
+		refuseIf(!r.IsMotion() || !r.Rule.Weighted || r.Uncounted(), ErrWrongMethod),
 		checkVoteCountsInRange(b.Held, b.For, b.Against, b.Abstain, b.Invalid),
 	)
 }

@@ -15,7 +15,7 @@ func (m *Meeting) openVoteDues() (dues dueList) {
 // isAnnouncedLater reports whether the result of the open vote r has a row under an item that
 // has yet to begin.
 func (m *Meeting) isAnnouncedLater(r *Round) bool {
-	return r.Title != "" && slices.ContainsFunc(m.storedPlan, func(b Placement) bool {
+	return !r.IsMotion() && slices.ContainsFunc(m.storedPlan, func(b Placement) bool {
 		return b.Part == Announcing && b.Title == r.Title && m.Item(b.Item) != nil && m.IsWaiting(m.Item(b.Item))
 	})
 }
@@ -63,7 +63,7 @@ func (m *Meeting) voidedMotionDues() (dues dueList) {
 	for i, r := range m.Rounds {
 		// Motions that were voted on together, or on one ballot paper, return to
 		// their item's queue instead.
-		single := r.Title == "" && r.Amends == "" && len(r.Together) == 0 && !r.IsMotionOnCancelledPaper()
+		single := r.IsMotion() && r.Amends == "" && len(r.Together) == 0 && !r.IsMotionOnCancelledPaper()
 		if single && r.State == Void && !r.Ended.IsZero() && !wasMotionPut(m.Rounds[i+1:], r.Subject) {
 			dues = append(dues, Due{Duty: PutMotion, Item: m.Item(r.Item), Round: r})
 		}
@@ -97,13 +97,13 @@ func (m *Meeting) needsMotion(it *Item) bool { return len(m.WaitingMotions(it)) 
 // hasMotion reports whether a motion was put to the vote during the agenda
 // item.
 func (m *Meeting) hasMotion(it *Item) bool {
-	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Title == "" && r.Item == it.ID })
+	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.IsMotion() && r.Item == it.ID })
 }
 
 // countDecidedMotions returns the number of motions that were declared under the item.
 func (m *Meeting) countDecidedMotions(it *Item) int {
 	return len(filter(m.Rounds, func(r *Round) bool {
-		return r.Item == it.ID && r.Title == "" && r.Amends == "" && r.State == Declared
+		return r.Item == it.ID && r.IsMotion() && r.Amends == "" && r.State == Declared
 	}))
 }
 

@@ -131,7 +131,7 @@ func (b nextMeetingBuilder) eventsToCopyVotingRules(base *Meeting, copied []Body
 // motion. It returns nil if that meeting had no rule, and voted by show of hands.
 func (b nextMeetingBuilder) nextMotionRule() *Rule {
 	counted := filter(b.last.Rounds, func(r *Round) bool {
-		return r.Title == "" && r.Amends == "" && r.Stated == nil && r.State == Declared
+		return r.IsMotion() && r.Amends == "" && r.Stated == nil && r.State == Declared
 	})
 	own := b.last.MotionRule
 	if len(counted) == 0 {

@@ -77,7 +77,7 @@ func (c ResultChange) ChangesOutcome() bool {
 	switch {
 	case was == nil || now == nil || was.State != now.State:
 		return true
-	case was.Title == "":
+	case was.IsMotion():
 		return was.Carried() != now.Carried()
 	}
 	was = was.withSpellingOf(now)
@@ -154,7 +154,7 @@ func (r *Round) withSpellingOf(later *Round) *Round {
 			continue
 		}
 		isRival := slices.Contains(Names(r.Candidates), now.Name)
-		isRespelt := r.Title == "" || (now.Unit == c.Unit && isSpellingCorrection(c.Name, now.Name))
+		isRespelt := r.IsMotion() || (now.Unit == c.Unit && isSpellingCorrection(c.Name, now.Name))
 		if now.ID != "" && isRespelt && !isRival {
 			spellings[c.Name] = now.Name
 		}
@@ -214,7 +214,7 @@ func (r *Round) takesPlaceOf(removed *Round) bool {
 	switch {
 	case r.ID == removed.ID:
 		return r.isSameCountAs(removed)
-	case r.Title != "" || removed.Title != "":
+	case !r.IsMotion() || !removed.IsMotion():
 		return r.Title == removed.Title && r.Number == removed.Number
 	}
 	return r.Item == removed.Item && name.Equal(r.Subject, removed.Subject)

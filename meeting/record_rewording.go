@@ -89,7 +89,7 @@ func (m *Meeting) Rewordings(r *Round) (changes []Rewording) {
 		changes = append(changes, c)
 	}
 	add(first.subject, r.Subject, false)
-	if r.Title == "" {
+	if r.IsMotion() {
 		return changes
 	}
 	add(first.official, m.officialName(r), false)

@@ -996,7 +996,7 @@ func printVoteDetails(printf func(string, ...any), r *Round) {
 	if r.Motion != (Motion{}) {
 		printf("  moved by %s, seconded by %s; amends %s: %s", r.Mover, r.Seconder, r.Amends, r.Reads)
 	}
-	if r.Title == "" && r.Subject != r.AsMoved {
+	if r.IsMotion() && r.Subject != r.AsMoved {
 		printf("  moved as: %s", r.AsMoved)
 	}
 	if r.Until != "" {

@@ -301,7 +301,7 @@ func (m *Meeting) markLeftoverItemsOrderUnknown(closeEvent Event) {
 // enters r under an opening item, such as the roll call, and never begins the
 // voting item until the meeting closes.
 func (m *Meeting) agendaItemToReportElectionUnder(r *Round) *Item {
-	if r.Title == "" || !m.IsEnteredAfterMeeting() || m.OutermostConfidentialItem(r.Item) != nil {
+	if r.IsMotion() || !m.IsEnteredAfterMeeting() || m.OutermostConfidentialItem(r.Item) != nil {
 		return nil
 	}
 	entered, voting := m.Item(r.Item), m.Item(m.begunItemFor(voteOn(r.Title)))

@@ -94,7 +94,7 @@ func (b SeatsChanged) checkCanApplyOnLoad(m *Meeting) error {
 		return err
 	}
 	return firstError(
-		refuseIf(r.Title == "" || r.RatesEveryCandidate(), ErrWrongMethod),
+		refuseIf(r.IsMotion() || r.RatesEveryCandidate(), ErrWrongMethod),
 		refuseIf(b.Seats < 1 || b.Seats > len(r.Candidates), ErrRange, b.Seats),
 	)
 }

@@ -298,7 +298,7 @@ func (m *Meeting) MotionsAwaitingVote() (motions []*Submission) {
 // IsMotionOnCombinedPaper reports whether the vote r belongs to a ballot paper
 // that lists several motions. r may be the vote on one of those motions, or may
 // represent the paper as a whole.
-func (r *Round) IsMotionOnCombinedPaper() bool { return r.Title == "" && r.Sheet != "" }
+func (r *Round) IsMotionOnCombinedPaper() bool { return r.IsMotion() && r.Sheet != "" }
 
 // IsMotionOnCancelledPaper reports whether r is a motion whose ballot paper,
 // shared with other votes, was cancelled before r had a result. Such a motion

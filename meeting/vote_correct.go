@@ -97,7 +97,7 @@ func (m *Meeting) checkNoLaterVoteReliesOn(r *Round) error {
 	switch {
 	case later == nil:
 		return nil
-	case later.Title != "" && later.Number > 1:
+	case !later.IsMotion() && later.Number > 1:
 		return refuse(errLaterVoteRelies, lang.Text{"%s (lần %d)", "%s (round %d)"}.With(later.Subject, later.Number))
 	}
 	return refuse(errLaterVoteRelies, later.Subject)
@@ -110,9 +110,9 @@ func (m *Meeting) reliesOn(x, r *Round) bool {
 	case x.ID == r.Amends:
 		return x.State != Open || x.Counted() || x.Issued != nil
 	case x.Title == r.Title:
-		isSameSeries := r.Title != "" || (r.Amends != "" && x.Amends == r.Amends && x.State != Dropped)
+		isSameSeries := !r.IsMotion() || (r.Amends != "" && x.Amends == r.Amends && x.State != Dropped)
 		return isSameSeries && x.Number > r.Number
-	case x.Title == "" || r.Title == "":
+	case x.IsMotion() || r.IsMotion():
 		return false
 	}
 	t := m.Title(x.Title)

@@ -10,7 +10,7 @@ func (r *Round) IsInDebate() bool {
 
 // canChangeMethod reports whether r is an open motion on which nobody has begun to vote.
 func (r *Round) canChangeMethod() bool {
-	isOpenMotion := r.Title == "" && r.Sheet == "" && r.State == Open
+	isOpenMotion := r.IsMotion() && r.Sheet == "" && r.State == Open
 	return isOpenMotion && !r.Counted() && r.Issued == nil && r.Demand == nil
 }
 
@@ -60,7 +60,7 @@ func (b MethodChosen) checkCanApplyOnLoad(m *Meeting) error {
 	}
 	return firstError(
 		checkOneOf(b.Method, methods...),
-		refuseIf(r.Title != "", ErrWrongMethod),
+		refuseIf(!r.IsMotion(), ErrWrongMethod),
 		refuseIf(r.IsMotionOnCombinedPaper(), ErrOnPrintedPaper),
 		refuseIf(!r.canChangeMethod(), ErrVotedOn, r.Subject),
 	)

@@ -61,7 +61,7 @@ func (b MajorityChanged) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return firstError(refuseIf(r.Title != "", ErrWrongMethod), errorOf(b.ruleFor(r).unsupportedField()))
+	return firstError(refuseIf(!r.IsMotion(), ErrWrongMethod), errorOf(b.ruleFor(r).unsupportedField()))
 }
 
 func (b MajorityChanged) apply(m *Meeting, _ Event) { b.applyTo(m.Round(b.Round)) }

@@ -34,7 +34,7 @@ const (
 // nil for an election. It also returns nil for an amendment, which is corrected
 // through its motion.
 func (m *Meeting) CorrectableMotionTexts(r *Round) (texts []MotionText) {
-	if r.Title != "" || r.Amends != "" {
+	if !r.IsMotion() || r.Amends != "" {
 		return nil
 	}
 	add := func(role MotionTextRole, text string) {
@@ -118,7 +118,7 @@ func (b MotionCorrected) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod)
+	return refuseIf(!r.IsMotion() || r.Amends != "", ErrWrongMethod)
 }
 
 func (b MotionCorrected) apply(m *Meeting, _ Event) {
@@ -128,7 +128,7 @@ func (b MotionCorrected) apply(m *Meeting, _ Event) {
 		switch {
 		case other == r:
 			m.correctMotion(r, b.correctTextIfExactMatch)
-		case other.Title == "" && other.Amends == "" && m.Rounds[min(i, at)].leftMotionUndecided():
+		case other.IsMotion() && other.Amends == "" && m.Rounds[min(i, at)].leftMotionUndecided():
 			m.correctMotion(other, b.correctedMotionText)
 		}
 	}

@@ -65,7 +65,7 @@ func (b MotionEnded) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return firstError(refuseIf(r.Title != "", ErrWrongMethod), checkOneOf(b.State, NotPut, NoDecision))
+	return firstError(refuseIf(!r.IsMotion(), ErrWrongMethod), checkOneOf(b.State, NotPut, NoDecision))
 }
 
 func (b MotionEnded) apply(m *Meeting, e Event) {
@@ -124,7 +124,7 @@ func (b MotionReworded) apply(m *Meeting, _ Event) {
 
 // isSingleMainMotion reports whether r is a vote on one motion, and not on an amendment.
 func (r *Round) isSingleMainMotion() bool {
-	return r.Title == "" && r.Amends == "" && len(r.Together) == 0
+	return r.IsMotion() && r.Amends == "" && len(r.Together) == 0
 }
 
 // AwaitsFinalWords reports whether an amendment without a new text has been carried since the
@@ -165,7 +165,7 @@ func (b CastingVoteAllowed) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	return firstError(
-		refuseIf(r.Title != "", ErrWrongMethod),
+		refuseIf(!r.IsMotion(), ErrWrongMethod),
 		refuseIf(slices.Contains(r.Ties, ChairWay), ErrNoChange),
 		refuseIf(!r.IsTiedMotion(), ErrNoTie),
 	)
@@ -180,7 +180,7 @@ func (b CastingVoteAllowed) apply(m *Meeting, _ Event) { m.Round(b.Round).Ties =
 // IsTiedMotion reports whether the votes for and against the motion r are equal, and one more vote
 // would carry it.
 func (r *Round) IsTiedMotion() bool {
-	if r.Title != "" || r.Method == Consensus || !r.Counted() {
+	if !r.IsMotion() || r.Method == Consensus || !r.Counted() {
 		return false
 	}
 	v, err := r.countWithoutCastingVote()

@@ -118,7 +118,7 @@ func (m *Meeting) MotionRules(l lang.Lang) []Profile {
 func (m *Meeting) LikelyMotionRule() Rule {
 	rules := MotionRules(m.Info.Locale.Lang())
 	rule := rules[0].Rule
-	allowedCastingVote := func(r *Round) bool { return r.Title == "" && slices.Contains(r.Ties, ChairWay) }
+	allowedCastingVote := func(r *Round) bool { return r.IsMotion() && slices.Contains(r.Ties, ChairWay) }
 	if slices.ContainsFunc(m.Rounds, allowedCastingVote) {
 		rule = rules[1].Rule
 	}

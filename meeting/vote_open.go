@@ -344,7 +344,7 @@ func (b RoundOpened) checkCanApplyOnLoad(m *Meeting) error {
 		checkOneOf(cmp.Or(b.About, Business), Matters()...),
 		refuseIf(full.Rule.Nobody != "" && (line < 1 || line != len(full.Candidates)-1), ErrBallot),
 		refuseIf(len(m.submittedMotionsByID(b.Together)) != len(b.Together), ErrUnknown, b.Together),
-		refuseIf(b.Amends != "" && (motion == nil || motion.Title != ""), ErrUnknown, b.Amends),
+		refuseIf(b.Amends != "" && (motion == nil || !motion.IsMotion()), ErrUnknown, b.Amends),
 	)
 }
 

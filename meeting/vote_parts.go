@@ -64,7 +64,7 @@ func (m *Meeting) Waiting(it *Item) []*Submission {
 func (m *Meeting) wasPutSinceItemBegan(it *Item, words string) bool {
 	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isLater := r.Item == it.ID || r.Opened.After(it.Spans[0].From)
-		return r.Title == "" && isLater && !r.IsMotionOnCancelledPaper() && name.Equal(r.AsMoved, words)
+		return r.IsMotion() && isLater && !r.IsMotionOnCancelledPaper() && name.Equal(r.AsMoved, words)
 	})
 }
 
@@ -212,7 +212,7 @@ func (b MotionDivided) check(m *Meeting, at time.Time) error {
 		return err
 	}
 	return firstError(
-		refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod),
+		refuseIf(!r.IsMotion() || r.Amends != "", ErrWrongMethod),
 		refuseIf(r.IsMotionOnCombinedPaper(), ErrOnPrintedPaper),
 		refuseIf(r.Counted(), ErrVotedOn, r.Subject),
 		refuseIf(len(b.Clauses) == 0 && findByID(r.Together, b.Out) == nil, ErrUndivided),
@@ -232,7 +232,7 @@ func (b MotionDivided) checkCanApplyOnLoad(m *Meeting) error {
 	}
 	return firstError(
 		err,
-		refuseIf(r.Title != "", ErrWrongMethod),
+		refuseIf(!r.IsMotion(), ErrWrongMethod),
 		errorOf(requireByID(m.Items, r.Item)),
 		m.checkNewIDs(ids),
 		refuseIf(b.Out != "" && findByID(r.Together, b.Out) == nil, ErrUnknown, b.Out),
@@ -256,7 +256,7 @@ func (r *Round) Lines() (lead string, parts []string) {
 	for _, s := range r.Together {
 		parts = append(parts, "- "+s.Question)
 	}
-	isMotion := r.Title == "" && r.Amends == "" && r.parts == nil
+	isMotion := r.IsMotion() && r.Amends == "" && r.parts == nil
 	if !isMotion || len(parts) > 0 {
 		return "", parts
 	}

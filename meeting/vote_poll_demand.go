@@ -85,7 +85,7 @@ func (b PollDemanded) checkCanApplyOnLoad(m *Meeting) error {
 	hasOwnAction := action != nil && action.inheritedFrom == ""
 	mayBeByHands := r.Method == ShowOfHands || r.Stated != nil
 	return firstError(
-		refuseIf(r.Title != "" || !mayBeByHands || !r.Follows, ErrNotByHands),
+		refuseIf(!r.IsMotion() || !mayBeByHands || !r.Follows, ErrNotByHands),
 		refuseIf(r.State != Open && r.State != Declared, ErrRoundClosed),
 		refuseIf(hasOwnAction, ErrPollTooLate),
 	)

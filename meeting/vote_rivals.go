@@ -9,7 +9,7 @@ import (
 // HasRivals reports whether r is an election with more lines on its ballot than seats. In a
 // show of hands, each name then needs only the hands that were raised for it.
 func (r *Round) HasRivals() bool {
-	return r.Title != "" && r.Rule.Quota > 0 && len(r.Candidates) > r.Rule.Quota
+	return !r.IsMotion() && r.Rule.Quota > 0 && len(r.Candidates) > r.Rule.Quota
 }
 
 // RangeOfVoted returns the fewest and the most voters who can have raised the hands in t, if each

@@ -378,7 +378,7 @@ func (b ConsensusAsked) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	same := r.Consensus != nil && *r.Consensus == b.Agreed && slices.Equal(m.Asked(r).Electorate, r.Electorate)
-	seen := r.Method == ShowOfHands && r.Title == ""
+	seen := r.Method == ShowOfHands && r.IsMotion()
 	return firstError(refuseIf(r.Method != Consensus && !seen, ErrWrongMethod), refuseIf(same, ErrNoChange))
 }
 

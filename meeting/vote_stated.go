@@ -164,7 +164,7 @@ func (b ResultStated) checkCanEndWithoutCount(m *Meeting, at time.Time) error {
 	}
 	return firstError(
 		refuseIf(r.IsMotionOnCombinedPaper(), ErrOnPrintedPaper),
-		refuseIf(r.Counted() || (r.Title == "" && r.Issued != nil), ErrVotedOn, r.Subject),
+		refuseIf(r.Counted() || (r.IsMotion() && r.Issued != nil), ErrVotedOn, r.Subject),
 		checkNotBefore(at, r.Opened),
 	)
 }
@@ -222,7 +222,7 @@ func (b ResultStated) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return firstError(refuseIf(r.Title != "", ErrWrongMethod), refuseIf(b.ID != "" || describesMotion, ErrBallot))
+	return firstError(refuseIf(!r.IsMotion(), ErrWrongMethod), refuseIf(b.ID != "" || describesMotion, ErrBallot))
 }
 
 func (b ResultStated) isWinner(c Candidate) bool { return slices.Contains(b.Winners, c.ID) }
@@ -246,11 +246,11 @@ func (b ResultStated) apply(m *Meeting, e Event) {
 	r.Method, r.Ties, r.Sealed, r.Stated = "", nil, false, &b.Statement
 	r.Holdings, r.Written, r.Proxies = nil, 0, 0 // nobody said that absent members voted
 	r.Seconded, r.Amended = r.Seconded || b.Seconded, r.Amended || b.Amended
-	if b.Round != "" && r.Title != "" {
+	if b.Round != "" && !r.IsMotion() {
 		r.discardBallotRule()
 	}
 	r.statedWinners = b.Winners
-	if r.Title == "" && b.Word != WordLost {
+	if r.IsMotion() && b.Word != WordLost {
 		r.statedWinners = []ID{r.ID}
 	}
 	RoundDeclared{Round: r.ID, Verdict: r.verdictWithoutVoteCounts(), Decision: m.decisionIDFor(r)}.apply(m, e)
@@ -280,7 +280,7 @@ func (SecondingNoted) Kind() string { return "seconding-noted/1" }
 // pointerToSecondedFlag returns a pointer to the Seconded flag of the motion or
 // nominee that b names, or nil if there is no such motion or nominee.
 func (b SecondingNoted) pointerToSecondedFlag(m *Meeting) *bool {
-	if r := m.Round(b.Round); r != nil && r.Title == "" && b.Title+b.Nominee == "" {
+	if r := m.Round(b.Round); r != nil && r.IsMotion() && b.Title+b.Nominee == "" {
 		return &r.Seconded
 	}
 	if t := m.Title(b.Title); t != nil && t.From == "" && b.Round == "" {
@@ -336,7 +336,7 @@ func (b ResultStated) checkWinnerStatement(candidates []Candidate) error {
 func (b ResultStated) checkEndsElection(r *Round) error {
 	seats, opensRound := r.Rule.Quota, b.ID+b.Title != "" || b.Seats+len(b.Candidates) != 0
 	return firstError(
-		refuseIf(r.Title == "" || r.Sheet != "", ErrWrongMethod),
+		refuseIf(r.IsMotion() || r.Sheet != "", ErrWrongMethod),
 		refuseIf(r.RatesEveryCandidate(), ErrRatesOnly),
 		refuseIf(opensRound, ErrBallot),
 		refuseIf(seats > 0 && len(b.Winners) > seats, ErrTooManyWinners, len(b.Winners), seats),
@@ -370,7 +370,7 @@ func (b AmendmentNoted) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	return firstError(refuseIf(r.Title != "", ErrWrongMethod), refuseIf(r.Amended == b.Amended, ErrNoChange))
+	return firstError(refuseIf(!r.IsMotion(), ErrWrongMethod), refuseIf(r.Amended == b.Amended, ErrNoChange))
 }
 
 func (b AmendmentNoted) apply(m *Meeting, _ Event) { m.Round(b.Round).Amended = b.Amended }

@@ -296,7 +296,7 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 	if r.Reverses != nil {
 		d.Reverses = r.Reverses.Of
 	}
-	if r.Title == "" {
+	if r.IsMotion() {
 		d.Motion = &MotionData{
 			r.Mover, r.Seconder, r.AsMoved, r.Amends, r.Reads, r.Until,
 			mapSlice(r.Together, func(s *meeting.Submission) meeting.ID { return s.ID }),

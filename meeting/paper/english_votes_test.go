@@ -402,7 +402,7 @@ func TestMinutes_EnglishVotesGolden(t *testing.T) {
 			reports.WriteString("=== " + v.name + "\n" + strings.Join(body, "\n") + "\n")
 		}
 		h.ReplayAsAmerican()
-		if len(m.Rounds) > 0 && m.Rounds[0].Title == "" {
+		if len(m.Rounds) > 0 && m.Rounds[0].IsMotion() {
 			body := papertest.BodyLines(paper.Minutes(m))
 			minutes.WriteString("in the United States:\n" + strings.Join(body[items+1:len(body)-1], "\n") + "\n")
 		}

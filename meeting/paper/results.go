@@ -78,7 +78,7 @@ func isOfSubstance(x result) bool {
 
 // isAdopted reports whether x is of substance, and not a lost motion.
 func isAdopted(x result) bool {
-	return isOfSubstance(x) && (x.vote == nil || x.vote.Title != "" || x.vote.Carried())
+	return isOfSubstance(x) && (x.vote == nil || !x.vote.IsMotion() || x.vote.Carried())
 }
 
 // affectsResolution reports whether a composed resolution lists x, or is a draft if x is lost.
@@ -90,7 +90,7 @@ func affectsResolution(x result) bool {
 func isBySecretBallot(x result) bool { return x.vote != nil && x.vote.Method.Secret() }
 
 func isAward(x result) bool {
-	return x.vote != nil && x.vote.Title != "" && x.m.Title(x.vote.Title).Office == meeting.Award
+	return x.vote != nil && !x.vote.IsMotion() && x.m.Title(x.vote.Title).Office == meeting.Award
 }
 
 func hasAction(x result) bool { return x.decision != nil && x.m.Task(x.decision.ID) != nil }

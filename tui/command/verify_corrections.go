@@ -135,7 +135,7 @@ func changedSince(m *meeting.Meeting, seq uint64) []changedResult {
 		if was.State != meeting.Declared || isListed {
 			continue
 		}
-		isRenamed := was.Title != "" && m.Title(now.Title).OnPaper() != printed.Title(was.Title).OnPaper()
+		isRenamed := !was.IsMotion() && m.Title(now.Title).OnPaper() != printed.Title(was.Title).OnPaper()
 		if isRenamed || now.Subject != was.Subject || !slices.Equal(was.Winners(), now.Winners()) {
 			changes = append(changes, meeting.ResultChange{Before: was, After: now})
 		}

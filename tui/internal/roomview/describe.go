@@ -46,7 +46,7 @@ func Describe(l lang.Lang, s State) Picture {
 	for i, line := range p.Details {
 		p.Details[i] = preventBadBreaks(line)
 	}
-	if r := n.M.Round(scene.ID); r != nil && r.Title != "" {
+	if r := n.M.Round(scene.ID); r != nil && !r.IsMotion() {
 		p.subject = r.Subject
 		if p.State == "winner" {
 			p.allWinners = DeclaredWinners(r)

@@ -23,7 +23,7 @@ var undecidedLabels = map[string]lang.Text{
 // ballot papers, it gives the rule.
 func (n pictureBuilder) openVotePicture(r *meeting.Round) Picture {
 	p := n.countPicture(r)
-	if label, found := undecidedLabels[p.State]; found && r.Title != "" {
+	if label, found := undecidedLabels[p.State]; found && !r.IsMotion() {
 		p.Label, p.Heading = n.T(label), VoteHeading(n.Frame, r)
 	}
 	if p.State == "ballot" {
@@ -180,7 +180,7 @@ func (n pictureBuilder) ruleLines(parts []*meeting.Round) []string {
 	var rules, labelled []string
 	for _, r := range parts {
 		rule := r.Rule
-		if r.Title == "" {
+		if r.IsMotion() {
 			rule.Quota = 0
 		}
 		words := text.FormatRuleShort(n.Frame, r.Method, rule)

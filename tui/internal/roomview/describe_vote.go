@@ -93,7 +93,7 @@ func seatsOf(r tally.Rule) int {
 // countPicture returns the slide for a vote that is in progress.
 func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	heading := n.voteHeading(r)
-	if r.Title == "" {
+	if r.IsMotion() {
 		heading = MultilineVoteHeading(n.Frame, r)
 	}
 	v, err := r.Count()
@@ -101,21 +101,21 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	switch {
 	case r.IsInDebate():
 		return Picture{State: "motion", Heading: n.T(text.RoomMotionMoved), Sentence: heading}
-	case waiting && r.Method.Secret() && r.Title == "" && !r.IsMotionOnCombinedPaper():
+	case waiting && r.Method.Secret() && r.IsMotion() && !r.IsMotionOnCombinedPaper():
 		return Picture{State: "ballot", Heading: heading, Sentence: n.T(text.RoomVoting)}
 	case waiting && r.Method.Secret():
 		return n.ballotPicture(r)
 	case TotalsHiddenFromRoom(r), r.Rule.Weighted && r.Method == meeting.SecretPapers:
 		// A total that jumps by one holder's votes would show how that holder voted.
 		return n.sealedCountPicture(r)
-	case r.Method == meeting.Consensus && r.Title == "":
+	case r.Method == meeting.Consensus && r.IsMotion():
 		return Picture{State: "question", Sentence: ConsentQuestion(n.Frame, n.M, r)}
-	case r.Title == "" && waiting && r.Method == meeting.Poll:
+	case r.IsMotion() && waiting && r.Method == meeting.Poll:
 		return n.motionPicture(heading, n.T(text.RoomCards))
-	case r.Title == "" && (waiting || r.Uncounted()):
+	case r.IsMotion() && (waiting || r.Uncounted()):
 		// The chair's estimate of the hands is shown only once it is declared.
 		return n.motionPicture(heading, n.T(text.RoomHands))
-	case r.Title == "" && !r.IsMotionOnCombinedPaper():
+	case r.IsMotion() && !r.IsMotionOnCombinedPaper():
 		return n.motionPicture(heading, n.provisionalMotionLines(r, v)...)
 	case waiting, r.Uncounted():
 		p := n.candidatesPicture(heading, r.Candidates, r.Rule.Quota)
@@ -323,7 +323,7 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	p := Picture{State: "winners", Tone: Honour, Heading: n.voteHeading(r), Names: winners}
 	p.Banner = n.greeting(text.RoomCongratulations)
 	switch openSeats := r.Vacant(); {
-	case r.Title == "":
+	case r.IsMotion():
 		return n.motionResultPicture(r)
 	case read == BeforeWinners:
 		return Picture{
@@ -439,7 +439,7 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: n.candidateRows(r, v, ResultOrder(r, v))}
 	nobodyWon := len(DeclaredWinners(r)) == 0 && !r.RatesEveryCandidate()
 	switch {
-	case r.Title == "":
+	case r.IsMotion():
 	case HasUnsettledTie(r):
 		p.Label, p.Heading = n.textForVote(r, text.RoomTieFor), VoteHeading(n.Frame, r)
 	case nobodyWon: // Under the heading of the award, the names would read as its winners.

@@ -365,7 +365,7 @@ func voteScene(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 	// Of several simultaneous counts, show the newest, whichever of them
 	// received the last ballot paper.
 	for _, x := range open {
-		if x.Item == r.Item && x.Title != "" && r.Title != "" {
+		if x.Item == r.Item && !x.IsMotion() && !r.IsMotion() {
 			r = x
 		}
 	}

@@ -25,7 +25,7 @@ func VoteHeading(f widget.Frame, r *meeting.Round) string {
 		return f.T(text.CombinedPaperHeading, len(r.Parts()))
 	case r.Amends != "":
 		return f.T(text.AmendmentHead, text.PlainTextOnOneLine(r.Subject))
-	case r.Title == "" || r.Number == 1:
+	case r.IsMotion() || r.Number == 1:
 		return text.PlainTextOnOneLine(r.Subject)
 	}
 	return r.Subject + " · " + f.T(text.RoundNumber, r.Number)
@@ -47,7 +47,7 @@ func MultilineVoteHeading(f widget.Frame, r *meeting.Round) string {
 // ConsentQuestion returns the question that the chair asks in a vote by general
 // consent, where nothing is counted.
 func ConsentQuestion(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
-	if f.Lang == lang.Vietnamese || r.Title == "" {
+	if f.Lang == lang.Vietnamese || r.IsMotion() {
 		return text.WithoutMarkup(paper.Question(m, r))
 	}
 	return r.Subject + ": " + strings.Join(meeting.Names(r.Candidates), "; ")
@@ -57,7 +57,7 @@ func ConsentQuestion(f widget.Frame, m *meeting.Meeting, r *meeting.Round) strin
 // out: by votes, highest first, then the winners of a settled tie. It returns
 // nil for a motion or an undeclared vote.
 func DeclaredWinners(r *meeting.Round) []string {
-	if r.Title == "" || r.State != meeting.Declared {
+	if r.IsMotion() || r.State != meeting.Declared {
 		return nil
 	}
 	return r.Winners()
@@ -77,7 +77,7 @@ func IsSuccessful(r *meeting.Round, n tally.NameResult) bool {
 		return false
 	}
 	electedByVote := placing == meeting.WonVote && len(r.Declined) == 0 && !r.RatesEveryCandidate()
-	motionCarried := r.Title == "" && n.Passes
+	motionCarried := r.IsMotion() && n.Passes
 	return electedByVote || slices.Contains(r.Winners(), n.Name) || motionCarried
 }
 
@@ -123,7 +123,7 @@ func ResultOrder(r *meeting.Round, v tally.Verdict) []tally.NameResult {
 // that has its own way of deciding.
 func DisplayVerdict(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
 	plurality := r.Rule.Threshold.Num == 0 || !ballot.UsesMajority(r.Rule)
-	if r.Title == "" || (final && !plurality) {
+	if r.IsMotion() || (final && !plurality) {
 		return v
 	}
 	v.Names = slices.Clone(v.Names)

@@ -134,7 +134,7 @@ func (w *writer) votesOn(decisions []*meeting.Decision) (votes []*meeting.Round)
 // did not agree to.
 func (w *writer) isMotionNotCarried(d *meeting.Decision) bool {
 	r := w.M.Round(d.Round)
-	return r != nil && r.Title == "" && !r.Carried()
+	return r != nil && r.IsMotion() && !r.Carried()
 }
 
 // attendeesForConclusionsNotice returns the given guests and the members other than the chair, as

@@ -25,7 +25,7 @@ func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
 		r, source := e.round, e.entrySource
 		source.repeats = true
 		all = append(all, w.newMinutesEntry(meeting.EntryKey("corrected/"+r.ID), source, func() {
-			if r.Title == "" { // the passage may be printed apart from the motion
+			if r.IsMotion() { // the passage may be printed apart from the motion
 				w.WriteMarkup(w.Localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), r.Subject)
 			}
 			w.votes.WriteCountCorrections(r)
@@ -58,7 +58,7 @@ func (w *writer) predatesCorrection(key meeting.EntryKey, r *meeting.Round) bool
 // note on that name then says all that the secretary's words lack.
 func (w *writer) wasOnlyRenamed(r *meeting.Round) bool {
 	changesMore := func(c meeting.ResultChange) bool { return !c.KeepsResult() }
-	return r.Title != "" && len(r.CountCorrections) == 0 && !slices.ContainsFunc(votes.ChangesTo(w.M, r), changesMore)
+	return !r.IsMotion() && len(r.CountCorrections) == 0 && !slices.ContainsFunc(votes.ChangesTo(w.M, r), changesMore)
 }
 
 // minutesEntriesForUnreportedChanges returns an entry for each change to a result that the

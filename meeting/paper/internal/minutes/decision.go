@@ -54,7 +54,7 @@ func (w *writer) writeDecision(number string, d *meeting.Decision) {
 // text. Other decisions consist of names, in which an asterisk is not markup.
 func (w *writer) hasTypedWording(d *meeting.Decision) bool {
 	r := w.M.Round(d.Round)
-	return !d.Heads && (r == nil || r.Title == "")
+	return !d.Heads && (r == nil || r.IsMotion())
 }
 
 // isTypedOnSeveralLines reports whether the secretary typed the text of d on

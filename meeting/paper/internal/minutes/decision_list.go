@@ -130,7 +130,7 @@ func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 	switch r := w.M.Round(d.Round); {
 	case r == nil:
 		return true
-	case r.Title == "":
+	case r.IsMotion():
 		return votes.HasPassed(r)
 	case w.wasSignedWithoutListing(d):
 		return false

@@ -26,7 +26,7 @@ func (w *writer) minutesEntriesForElectionHeading(r *meeting.Round) []Entry {
 		})
 	isKept := w.M.SectionOf(key) != "" || w.M.Wording(key).Omit || w.isTypedOver(key)
 	isApart := w.concise && !tookItIn && w.M.Signing.IsZero()
-	if r.Title == "" || (!isKept && !isApart) {
+	if r.IsMotion() || (!isKept && !isApart) {
 		return nil
 	}
 	w.headingsApart[r.ID] = true

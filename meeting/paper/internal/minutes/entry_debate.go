@@ -11,7 +11,7 @@ import (
 // MoveMotionResultBelowDebate implements [thuky/meeting/paper.MoveMotionResultBelowDebate].
 func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r := m.Round(round)
-	if r == nil || (r.Title != "" && !isFollowedOnlyByText(m, r)) {
+	if r == nil || (!r.IsMotion() && !isFollowedOnlyByText(m, r)) {
 		return meeting.MinutesEdited{}, false
 	}
 	motion := cmp.Or(m.Round(r.Amends), r)

@@ -186,7 +186,7 @@ func resultFacts(m *meeting.Meeting, r *meeting.Round) string {
 // motionFacts returns the words of the motion r, and the corrections of its movers. It returns ""
 // if r is nil or an election.
 func motionFacts(m *meeting.Meeting, r *meeting.Round) (facts string) {
-	if r == nil || r.Title != "" {
+	if r == nil || !r.IsMotion() {
 		return ""
 	}
 

@@ -29,7 +29,7 @@ func (w *writer) styleEntries(s *Section) {
 
 		e.Printed = slices.Clone(e.Printed) // it may share its blocks with Generated
 		role, isDetail := w.roleOfEntry(e), e.Key.Detail() != "" && !e.Key.Detail().IsSentence()
-		isElection := e.round != nil && e.round.Title != ""
+		isElection := e.round != nil && !e.round.IsMotion()
 		if isElection && len(e.Printed) == len(e.Generated) && e.isReworded() {
 			copyRoles(e.Printed, e.Generated)
 		} else {

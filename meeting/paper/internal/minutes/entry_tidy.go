@@ -112,7 +112,7 @@ func (e *Entry) linesIfPartlyTypedByUser() []string {
 
 // reportsMotion reports whether e is the passage about a motion whose vote has
 // ended.
-func (e *Entry) reportsMotion() bool { return e.round != nil && e.round.Title == "" && !e.Locked }
+func (e *Entry) reportsMotion() bool { return e.round != nil && e.round.IsMotion() && !e.Locked }
 
 // tidyEntriesAsOneText proposes capital letters and full stops for several
 // entries of the minutes, treating them as one continuous text. It reads each

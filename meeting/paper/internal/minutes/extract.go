@@ -103,7 +103,7 @@ func (w *writer) votesBehind(d *meeting.Decision) []*meeting.Round {
 	}
 
 	rounds := append(w.M.AmendmentsTo(r), r)
-	if d.Whole && r.Title != "" {
+	if d.Whole && !r.IsMotion() {
 		rounds = append(rounds, w.M.DeclaredOn(w.M.Title(r.Title))...)
 	}
 	if shared := w.votes.AwardVotesReportedInSameTable(r); shared != nil {

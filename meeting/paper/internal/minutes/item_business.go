@@ -129,7 +129,7 @@ func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 		entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
 		entries = append(entries, w.minutesEntriesForRetiredPassage(votes.RuleKey(r), r.Opened)...)
 		vote := w.minutesEntryForVote(r, placeAtEnd)
-		if r.Title != "" {
+		if !r.IsMotion() {
 			latest = slices.MaxFunc([]time.Time{latest, w.electionTime(r)}, time.Time.Compare)
 			vote.at = latest
 		}

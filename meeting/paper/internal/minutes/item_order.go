@@ -25,7 +25,7 @@ func (w *writer) electionTime(r *meeting.Round) time.Time {
 	at := r.Opened
 	for _, x := range w.M.Rounds {
 		isDuring := x.Opened.After(r.Opened) && (r.State == meeting.Open || x.Ended.Before(r.Ended))
-		if x.Title == "" && isDuring && x.Ended.After(at) {
+		if x.IsMotion() && isDuring && x.Ended.After(at) {
 			at = x.Ended.Add(time.Nanosecond)
 		}
 	}

@@ -89,7 +89,7 @@ func (h *Meeting) checkConciseMinutes() {
 func (h *Meeting) checkMotionFigures(concise []paper.Section) {
 	for _, r := range h.M.Rounds {
 		_, e := paper.FindEntry(concise, meeting.VoteKey(cmp.Or(r.Amends, r.ID)))
-		countsPeople := r.Title == "" && r.State == meeting.Declared && !r.Uncounted() && !r.Rule.Weighted
+		countsPeople := r.IsMotion() && r.State == meeting.Declared && !r.Uncounted() && !r.Rule.Weighted
 		if e == nil || !countsPeople || r.IsMotionOnCombinedPaper() {
 			continue
 		}

@@ -131,7 +131,7 @@ func (w *writer) newTellersDocument(file, headingKey, subject string) document.D
 // the first is included.
 func MotionsDecidedBySecretBallot(m *meeting.Meeting) []*meeting.Round {
 	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
-		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 ||
+		return !r.IsMotion() || !r.Method.Secret() || len(r.Verdict.Names) == 0 ||
 			r != votes.DecidedMotionsOnSamePaper(m, r)[0]
 	})
 }

@@ -19,7 +19,7 @@ func Logs(m *meeting.Meeting) []document.Document {
 		}
 		w := newWriter(m)
 		subject := w.terms.OfficeOrAwardName(r)
-		if r.Title != "" && r.Number > 1 {
+		if !r.IsMotion() && r.Number > 1 {
 			subject += " " + w.terms.RoundLabel(r.Number)
 		}
 		out = append(out,

@@ -23,7 +23,7 @@ func motionBallotPapers(m *meeting.Meeting, fileNames prose.FileNamer) (out []do
 			return x.State == meeting.Open || x.State == meeting.Declared
 		})
 		switch {
-		case r.Title != "" || !r.Method.Secret() || !stands || r != onPaper[0]:
+		case !r.IsMotion() || !r.Method.Secret() || !stands || r != onPaper[0]:
 			continue
 		case r.Rule.Weighted || r.IsMotionOnCombinedPaper():
 			out = append(out,

@@ -57,7 +57,7 @@ func (w *Writer) PeopleNoun(candidates []meeting.Candidate) lang.Text {
 // CandidateNames returns the names of the candidates in the vote r, in ballot
 // order. For a motion, it returns a single generic label.
 func (w *Writer) CandidateNames(r *meeting.Round) []string {
-	if r.Title == "" {
+	if r.IsMotion() {
 		return []string{w.Localise(lang.Text{"Ý kiến", "The motion"})}
 	}
 	return meeting.Names(r.Candidates)

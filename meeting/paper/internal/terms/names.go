@@ -12,7 +12,7 @@ import (
 // round, such as "bỏ phiếu kín bầu Trưởng Cụm, lần 2" (secret ballot to elect
 // the head, round 2).
 func (w *Writer) VoteName(r *meeting.Round) string {
-	if r.Title == "" {
+	if r.IsMotion() {
 		return w.Localise(MethodNameOf(r)) + ": " + prose.AsClause(r.Subject)
 	}
 	method := MethodName(r)

@@ -32,7 +32,7 @@ func (w *Writer) attendingSharesSentence(r *meeting.Round) string {
 	}
 
 	var figures []string
-	if r.Title == "" {
+	if r.IsMotion() {
 		n := r.Verdict.Names[0]
 		figures = []string{
 			figure("hợp lệ", n.Agree+n.Disagree+n.None), figure("không hợp lệ", int(invalid)),

@@ -90,7 +90,7 @@ func (w *Writer) WriteBallotLogResult(r *meeting.Round) {
 	switch {
 	case r.State == meeting.Void:
 		w.WriteParagraph(w.SentenceWithReason(w.cancellationClause(r), r.VoidReason))
-	case r.Title == "":
+	case r.IsMotion():
 		w.WriteLabelled(w.Localise(logResultLabel), w.outcomeUnlessVoid(r))
 	default:
 		w.WriteLabelled(w.Localise(logResultLabel), w.candidateVoteOutcomeText(r))

@@ -32,7 +32,7 @@ func (w *Writer) DecisionText(d *meeting.Decision) string {
 	if r == nil {
 		return ""
 	}
-	if r.Title == "" {
+	if r.IsMotion() {
 		return w.listedMotionDecision(r)
 	}
 	switch t := m.Title(r.Title); {

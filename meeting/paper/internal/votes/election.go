@@ -52,7 +52,7 @@ func (w *Writer) electionHeadingLetter(election, item meeting.ID) string {
 // agenda item, in order.
 func (w *Writer) electionsVotedOnUnder(agendaItemID meeting.ID) (titles []meeting.ID) {
 	for _, r := range w.M.Rounds {
-		if r.Title != "" && w.M.VotedUnder(r) == agendaItemID && !slices.Contains(titles, r.Title) {
+		if !r.IsMotion() && w.M.VotedUnder(r) == agendaItemID && !slices.Contains(titles, r.Title) {
 			titles = append(titles, r.Title)
 		}
 	}
@@ -141,7 +141,7 @@ func (w *Writer) consensusQuestionSentence(r *meeting.Round) string {
 // by general consent (nhất trí), without a count. For a motion, it is the
 // motion's text.
 func Question(m *meeting.Meeting, r *meeting.Round) string {
-	if r.Title == "" {
+	if r.IsMotion() {
 		return r.Subject
 	}
 	w := newWriter(m)

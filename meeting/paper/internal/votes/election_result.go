@@ -395,7 +395,7 @@ func (w *Writer) describeVotePurposeAndOutcome(r *meeting.Round) string {
 // chosen.
 func (w *Writer) verbForWinningVote(r *meeting.Round) lang.Text {
 	switch {
-	case r.Title == "":
+	case r.IsMotion():
 		return lang.Text{"được thông qua", "carried"}
 	case !w.terms.IsElection(r):
 		return lang.Text{"được chọn", "chosen"}

@@ -108,6 +108,6 @@ func extraVotersCouldChangeResult(r *meeting.Round, voters int) bool {
 		isCaughtBy := func(other tally.NameResult) bool { return !other.Elected && other.Agree+voters >= n.Agree }
 		fallsShort := r.Rule.Base != tally.Members &&
 			int64(n.Agree)*r.Rule.Threshold.Den <= int64(n.Base+voters)*r.Rule.Threshold.Num
-		return fallsShort || (r.Title != "" && n.Elected && slices.ContainsFunc(results, isCaughtBy))
+		return fallsShort || (!r.IsMotion() && n.Elected && slices.ContainsFunc(results, isCaughtBy))
 	})
 }

@@ -16,7 +16,7 @@ import (
 // printing. An election, an amendment and a motion of one sentence are not
 // split.
 func clausesOf(r *meeting.Round) terms.MotionParts {
-	if r.Title == "" && r.Amends == "" && len(r.Together) == 0 {
+	if r.IsMotion() && r.Amends == "" && len(r.Together) == 0 {
 		return terms.SplitMotion(r.Subject)
 	}
 	lead, parts := r.Lines()

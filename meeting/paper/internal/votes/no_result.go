@@ -29,7 +29,7 @@ func (w *Writer) noResultSentence(r *meeting.Round) string {
 // a space, or is empty if there was no such count.
 func (w *Writer) handsCountedBeforeCancellationSentence(r *meeting.Round) string {
 	v, err := r.Count()
-	if err != nil || r.Title != "" || r.Totals == nil || r.Method.Secret() {
+	if err != nil || !r.IsMotion() || r.Totals == nil || r.Method.Secret() {
 		return ""
 	}
 	n := v.Names[0]

@@ -97,7 +97,7 @@ func (w *Writer) writePollVotesByName(r *meeting.Round) {
 
 	for i, candidate := range r.Candidates {
 		var sentences []string
-		if r.Title != "" {
+		if !r.IsMotion() {
 			sentences = append(sentences, prose.AsSentence(candidate.Name))
 		}
 		for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {

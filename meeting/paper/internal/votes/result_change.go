@@ -60,7 +60,7 @@ func (w *Writer) writeRewordings(r *meeting.Round) {
 				"Câu chữ của đề nghị sửa đổi đã được sửa sau khi biểu quyết.",
 				"The wording of the amendment was corrected after the vote.",
 			}
-		case r.Title == "":
+		case r.IsMotion():
 			note = lang.Text{
 				"Câu chữ của nội dung này đã được sửa sau khi biểu quyết.",
 				"The wording of the motion was corrected after the vote.",
@@ -71,7 +71,7 @@ func (w *Writer) writeRewordings(r *meeting.Round) {
 			}.With(c.Now)
 		}
 		sentences = append(sentences, w.Localise(note))
-		if r.Title == "" && c.Was != "" {
+		if r.IsMotion() && c.Was != "" {
 			sentences = append(sentences, w.changedWordsSentence(c))
 		}
 	}
@@ -114,7 +114,7 @@ func (w *Writer) WriteResultChange(c meeting.ResultChange) {
 func (w *Writer) changeStatement(c meeting.ResultChange) string {
 	r := c.Vote()
 	result := w.Localise(lang.Text{"kết quả về %s", "the result for %s"}, r.Subject)
-	if r.Title == "" {
+	if r.IsMotion() {
 		result = w.Localise(lang.Text{"kết quả biểu quyết “%s”", "the result on “%s”"}, prose.AsClause(r.Subject))
 	} else if r.Number > 1 {
 		result += " (" + w.terms.RoundLabel(r.Number) + ")"

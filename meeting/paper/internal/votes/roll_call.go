@@ -49,7 +49,7 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 	}
 	names, labels := w.terms.CandidateNames(r), rollCallWords
 	motion := ""
-	if r.Title == "" { // a motion has no heading, so name it here
+	if r.IsMotion() { // a motion has no heading, so name it here
 		motion = prose.UpperFirst(prose.AsClause(r.Subject))
 		w.WriteParagraph(
 			w.Localise(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},

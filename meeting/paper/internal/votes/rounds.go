@@ -37,7 +37,7 @@ func (w *Writer) previousRounds(r *meeting.Round) (previous, voided *meeting.Rou
 // IsElectionOrAwardWithTally reports whether r is a vote on candidates in which
 // votes are counted.
 func IsElectionOrAwardWithTally(r *meeting.Round) bool {
-	return r.Title != "" && r.Method != meeting.Consensus && r.Stated == nil
+	return !r.IsMotion() && r.Method != meeting.Consensus && r.Stated == nil
 }
 
 // writeRepeatVoteReason explains why the vote r was held after an earlier

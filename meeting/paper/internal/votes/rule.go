@@ -145,7 +145,7 @@ func (w *Writer) RuleSentence(r *meeting.Round) string {
 // longer in force.
 func (w *Writer) ruleSourceClause(r *meeting.Round) string {
 	source := w.M.CitedSource(r)
-	if r.Title == "" || prose.AsClause(source) == "" || meeting.Outlived(source, r.Opened.In(w.Zone())) {
+	if r.IsMotion() || prose.AsClause(source) == "" || meeting.Outlived(source, r.Opened.In(w.Zone())) {
 		return ""
 	}
 	return w.Localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, prose.AsClause(source))

@@ -12,7 +12,7 @@ import (
 // WriteInTellersReport writes a motion, or one round of an election or award, in the report of
 // the tellers.
 func (w *Writer) WriteInTellersReport(r *meeting.Round) {
-	if r.Title != "" {
+	if !r.IsMotion() {
 		w.writeParts(electionParts, r)
 		return
 	}

@@ -20,7 +20,7 @@ func (w *Writer) WriteVote(r *meeting.Round) {
 		switch {
 		case r.Amends != "":
 			w.writeParts(motionParts, r)
-		case r.Title == "":
+		case r.IsMotion():
 			w.writeMotion(r)
 		default:
 			w.writeElection(r)
@@ -32,7 +32,7 @@ func (w *Writer) WriteVote(r *meeting.Round) {
 // motion or amendment as it was moved, or the heading and candidates of an election.
 func (w *Writer) WriteOpening(r *meeting.Round) {
 	switch parts := terms.SplitMotion(r.AsMoved); {
-	case r.Title != "":
+	case !r.IsMotion():
 		w.writeParts(electionOpening, r)
 	case r.Amends != "":
 		w.WriteParagraph(w.amendmentAsMoved(r))
@@ -113,7 +113,7 @@ func (w *Writer) writeElection(r *meeting.Round) {
 // decision if r carried a motion or chose a candidate, and is still in force.
 func (w *Writer) RoleOfResult(r *meeting.Round) document.Role {
 	decides := len(r.Verdict.Elected) > 0
-	if r.Title == "" {
+	if r.IsMotion() {
 		decides = HasPassed(r) && r.Amends == ""
 	}
 	d := w.M.Decision(r.ID)

@@ -5,7 +5,7 @@ import "thuky/meeting"
 // WriteWordingNotes writes the paragraphs with which [Writer.WriteVote] says that the motion r, or
 // an amendment to it, was corrected after the vote. It writes nothing for an election.
 func (w *Writer) WriteWordingNotes(r *meeting.Round) {
-	if r.Title != "" {
+	if !r.IsMotion() {
 		return
 	}
 	for _, x := range append(w.M.AmendmentsTo(r), r) {

@@ -130,7 +130,7 @@ func (a *answers) retype(i int) visit {
 	switch b := body.(type) {
 	case meeting.TotalsEntered:
 		v.opens = ui.TotalsForm
-		if r := ui.OrZero(a.Meeting.Round(b.Round)); r.Title == "" && r.Method == meeting.ShowOfHands {
+		if r := ui.OrZero(a.Meeting.Round(b.Round)); r.IsMotion() && r.Method == meeting.ShowOfHands {
 			v.opens = ui.OutcomeForm
 		}
 	case meeting.PapersIssued:

@@ -96,7 +96,7 @@ func (d describer) defaultSubject(b meeting.Body) string {
 // it adds the number of any round after the first.
 func (d describer) roundName(id meeting.ID) string {
 	r := ui.OrZero(d.m.Round(id))
-	if r.Title == "" {
+	if r.IsMotion() {
 		return r.Subject
 	}
 	return d.withRoundNumber(r.Subject, r.Number)

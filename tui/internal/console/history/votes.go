@@ -18,7 +18,7 @@ import (
 // count: the outcome of a motion, such as "agreed", or the winners of an
 // election.
 func (d describer) uncountedResultDetails(b meeting.ResultStated) eventDetails {
-	if r := d.before().Round(b.Round); r != nil && r.Title != "" {
+	if r := d.before().Round(b.Round); r != nil && !r.IsMotion() {
 		b.Title, b.Candidates = r.Title, r.Candidates
 	}
 	if b.Title == "" {
@@ -83,7 +83,7 @@ func (d describer) formatTotals(b meeting.TotalsEntered) string {
 	}
 	var parts []string
 	for i, v := range b.Totals.Names {
-		isMotion := r.Title == "" // the summary already names the motion
+		isMotion := r.IsMotion() // the summary already names the motion
 		var line string
 		switch {
 		case r.Rule.Weighted && isMotion:
@@ -191,7 +191,7 @@ func (d describer) pollEventDetails(body meeting.Body) eventDetails {
 	details := eventDetails{subject: d.roundName(r.ID)}
 	describe := func(candidate meeting.ID, s meeting.Split) func() string {
 		return func() string {
-			if r.Title == "" {
+			if r.IsMotion() {
 				return paper.DescribeVoteSplit(d, r.Weighting, s)
 			}
 			return candidateName(d.m, r.ID, candidate) + ": " + paper.DescribeVoteSplit(d, r.Weighting, s)

@@ -96,7 +96,7 @@ func interrupts(d meeting.Due) bool {
 func announceInOrderHeld(m *meeting.Meeting, dues []meeting.Due) {
 	running := ui.OrZero(m.RunningItem()).ID
 	isLeftOver := func(d meeting.Due) bool {
-		return d.Duty == meeting.DeclareResult && d.Round.Title != "" && d.Round.Item != running
+		return d.Duty == meeting.DeclareResult && !d.Round.IsMotion() && d.Round.Item != running
 	}
 	first := max(0, slices.IndexFunc(dues, isLeftOver))
 	end := first

@@ -36,7 +36,7 @@ func approvalRow(c *Context) []row {
 	}
 	isMotion := func(p meeting.Placement) bool { return p.Part == meeting.Moving }
 	hasMotion := slices.ContainsFunc(m.BusinessUnder(it), isMotion)
-	wasMoved := slices.ContainsFunc(m.Rounds, func(r *meeting.Round) bool { return r.Title == "" && r.Item == it.ID })
+	wasMoved := slices.ContainsFunc(m.Rounds, func(r *meeting.Round) bool { return r.IsMotion() && r.Item == it.ID })
 	says := func(sentence string) bool { return strings.Contains(m.ItemText(it), strings.TrimSpace(sentence)) }
 	isRecorded := says(text.MinutesApproved(c.Locale, it.Name)) || says(text.MinutesCorrected(c.Locale, it.Name))
 	if hasMotion || wasMoved || isRecorded {

@@ -64,7 +64,7 @@ func Split(before Minutes, edit meeting.MinutesEdited, preview Preview) ([]meeti
 func MotionIn(m *meeting.Meeting, key meeting.EntryKey) *meeting.Round {
 	for _, r := range m.Rounds {
 		keys := []meeting.EntryKey{meeting.MotionKey(r.ID), meeting.VoteKey(r.ID), meeting.DecisionListEntryKey(r.ID)}
-		if r.Title == "" && slices.Contains(keys, key) {
+		if r.IsMotion() && slices.Contains(keys, key) {
 			return cmp.Or(m.Round(r.Amends), r)
 		}
 	}

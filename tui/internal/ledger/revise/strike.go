@@ -94,7 +94,7 @@ func (d *Draft) VoteToKeep(misfit *meeting.MisfitError) *meeting.Round {
 			r = cmp.Or(d.m.RoundsOn(t)...)
 		}
 	}
-	if r == nil || (r.Title != "" && r.Number > 1) {
+	if r == nil || (!r.IsMotion() && r.Number > 1) {
 		return nil
 	}
 	if slices.Contains(d.AsHeld, r.ID) && meeting.VotesOpenedBy(misfit.Body) != nil { // keeping it did not help

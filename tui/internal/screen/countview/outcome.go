@@ -28,7 +28,7 @@ func OutcomeText(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 // OutcomeSentences describes the outcome of r in sentences, most with a leading
 // symbol. The winners come first.
 func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
-	if r.Title == "" {
+	if r.IsMotion() {
 		carried, lost := text.MotionCarried, text.MotionLost
 		if r.Amends != "" {
 			carried, lost = text.AmendmentCarried, text.AmendmentLost
@@ -195,7 +195,7 @@ func SettlementDetails(f widget.Frame, r *meeting.Round, s *meeting.Settlement) 
 // resultPrefix returns the candidate or motion n of the vote r, followed by a colon.
 // A motion loses its final full stop, but a name keeps it.
 func resultPrefix(r *meeting.Round, n tally.NameResult) string {
-	if r.Title == "" {
+	if r.IsMotion() {
 		return strings.TrimSuffix(n.Name, ".") + ": "
 	}
 	return n.Name + ": "

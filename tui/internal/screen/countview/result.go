@@ -46,7 +46,7 @@ func ResultTable(
 		return widget.Bar{Votes: x.Agree, Need: x.Needed, Total: fullScale, Good: passes}
 	}
 	votes := widget.Column{Width: max(2, len(r.FormatVotes(f.Lang, fullScale))+r.Weighting.Decimals), AlignRight: true}
-	if r.Title == "" {
+	if r.IsMotion() {
 		x := r.AsCounted(names[0])
 		inFavour := []string{text.Capitalise(f.T(text.MarkAgree)), r.FormatVotes(f.Lang, x.Agree)}
 		rows := []widget.Row{{Cells: inFavour, Bar: bar(x)}}
@@ -116,7 +116,7 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 	if !ballot.UsesMajority(r.Rule) {
 		return otherVotesText(f, r, v, x)
 	}
-	if r.Title == "" && r.Rule.Weighted {
+	if r.IsMotion() && r.Rule.Weighted {
 		sides := weightedSidesText(f, r, x) + "."
 		return strings.Join(append([]string{sides}, paper.WeightedVoteExplanations(f, r, v)...), " ")
 	}

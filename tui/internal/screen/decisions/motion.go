@@ -13,7 +13,7 @@ import (
 // motion instead.
 func editDecisionAction(c *ui.Context, d *meeting.Decision) ui.Action {
 	keys := []string{"ctrl+e"}
-	if r := c.Meeting.Round(d.Round); r != nil && r.Title == "" {
+	if r := c.Meeting.Round(d.Round); r != nil && r.IsMotion() {
 		was := c.Meeting.CorrectableMotionTexts(r)[0].Text
 		probe := meeting.MotionCorrected{Round: r.ID, Texts: []meeting.TextCorrection{{Was: was, Now: "?"}}}
 		return ui.DialogAction(keys, text.RowEdit, c.CheckFunc(probe),

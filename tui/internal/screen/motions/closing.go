@@ -15,7 +15,7 @@ import (
 func HasOnlyUnfinishedMotions(m *meeting.Meeting) bool {
 	needsResult := func(r *meeting.Round) bool {
 		isBeingCounted := r.Counted() && r.Method != meeting.ShowOfHands
-		return r.Title != "" || r.IsMotionOnCombinedPaper() || r.Reopened != nil || isBeingCounted
+		return !r.IsMotion() || r.IsMotionOnCombinedPaper() || r.Reopened != nil || isBeingCounted
 	}
 	open := m.OpenRounds()
 	return len(open) > 0 && !slices.ContainsFunc(open, needsResult)

@@ -15,7 +15,7 @@ import (
 // movers, qualifiers and category. Before the vote, they also amend or divide
 // it. It returns nil if r is nil or an election.
 func EditActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	if r == nil || r.Title != "" || len(r.Parts()) > 1 {
+	if r == nil || !r.IsMotion() || len(r.Parts()) > 1 {
 		return nil
 	}
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
@@ -53,7 +53,7 @@ func MoversForm(c *ui.Context, r *meeting.Round) *dialog.Form {
 // IsAmendable reports whether r is an open main motion for which no votes have
 // been entered and no poll has been demanded. r may be nil.
 func IsAmendable(r *meeting.Round) bool {
-	isMainMotion := r != nil && r.Title == "" && r.Amends == "" && !r.IsMotionOnCombinedPaper()
+	isMainMotion := r != nil && r.IsMotion() && r.Amends == "" && !r.IsMotionOnCombinedPaper()
 	return isMainMotion && r.State == meeting.Open && !r.Counted() && r.Demand == nil
 }
 

@@ -74,7 +74,7 @@ func leavesAbstentionsUnstated(typed string, v tally.Votes) bool {
 func FormatHands(r *meeting.Round, v tally.Votes) string {
 	figures := strings.Fields(ballot.FormatVotes(v))
 	switch {
-	case r.Title == "" && v.Uncounted > 0:
+	case r.IsMotion() && v.Uncounted > 0:
 		return fmt.Sprintf("%d/%d", v.Agree, v.Agree+v.Uncounted)
 	case r.HasRivals() && v.Disagree+v.None == 0:
 		return figures[0]
@@ -97,7 +97,7 @@ func ParseHands(r *meeting.Round, i int, s string) (tally.Votes, error) {
 		v := tally.Votes{Agree: inFavour, Uncounted: total - inFavour, Recused: recused}
 		return v, checkTotalOfFraction(r, total, r.Voters()-recused)
 	}
-	if len(figures) == 1 && r.Title == "" {
+	if len(figures) == 1 && r.IsMotion() {
 		figures = append(figures, "0")
 	}
 	if r.IsShowOfHandsWithUnknownTurnout() {
@@ -145,7 +145,7 @@ func checkTotalOfFraction(r *meeting.Round, total, voters int) error {
 // therefore required, unless the candidate has rivals or the most votes simply win.
 func parseHandsIfAttendanceUnknown(r *meeting.Round, recused int, figures []string) (v tally.Votes, err error) {
 	required := 2
-	if r.HasRivals() || (r.Rule.Threshold.Num == 0 && r.Title != "") {
+	if r.HasRivals() || (r.Rule.Threshold.Num == 0 && !r.IsMotion()) {
 		required = 1
 	}
 	counts := []*int{&v.Agree, &v.Disagree, &v.None}
@@ -178,7 +178,7 @@ func HandCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 	v, err := ParseHands(r, i, s)
 	switch {
 	case err != nil, r.HasRivals() && IsVotesForOnly(s):
-	case r.Title == "" && len(ballot.SplitNumbers(s)) == 1 && v.Computed == tally.None:
+	case r.IsMotion() && len(ballot.SplitNumbers(s)) == 1 && v.Computed == tally.None:
 		return c.T(text.HeardNoneAgainst)
 	case r.IsShowOfHandsWithUnknownTurnout():
 	case v.Computed == tally.Agree:

@@ -52,7 +52,7 @@ func (x motionInput) majorityEvents(c *ui.Context) []meeting.Body {
 // withMajorityAnswer adds the answer that changes the majority to question, which asks whether to
 // declare the open motion r. The result is then shown again.
 func withMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meeting.Round) {
-	if r.Title != "" || r.Reopened != nil || c.IsPast || c.Station != "" {
+	if !r.IsMotion() || r.Reopened != nil || c.IsPast || c.Station != "" {
 		return
 	}
 	question.WithOption(majorityKey, ui.BuildDialog(func() dialog.Dialog {

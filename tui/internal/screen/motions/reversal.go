@@ -37,7 +37,7 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 				Result: ui.BuildDialog(func() dialog.Dialog { return reversalChoice(c, r) }),
 			})
 		}
-		if start < 0 && wanted != "" && selected().Title == "" {
+		if start < 0 && wanted != "" && selected().IsMotion() {
 			refused := dialog.Option{Label: c.T(text.ReverseSelected), DisabledReason: c.T(text.ReverseNotThis)}
 			options = slices.Insert(options, 0, refused)
 		}
@@ -83,7 +83,7 @@ func reversalChoice(c *ui.Context, r *meeting.Round) dialog.Dialog {
 // lastMainMotion returns the last motion of m that is not an amendment, or nil if there is none.
 func lastMainMotion(m *meeting.Meeting) *meeting.Round {
 	for _, r := range slices.Backward(m.Rounds) {
-		if r.Title == "" && r.Amends == "" {
+		if r.IsMotion() && r.Amends == "" {
 			return r
 		}
 	}

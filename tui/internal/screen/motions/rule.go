@@ -22,7 +22,7 @@ func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 	for _, r := range c.Meeting.Rounds {
 		hadNoVote := r.IsSetAside() && r.State != meeting.Divided
 		switch {
-		case r.Title != "", r.Amends != "", r.Stated != nil, hadNoVote:
+		case !r.IsMotion(), r.Amends != "", r.Stated != nil, hadNoVote:
 		case c.Meeting.MotionRule != nil, !isSimpleMajority(r.Rule):
 			x.rule.Method = r.MethodForRepeatVote()
 		default:

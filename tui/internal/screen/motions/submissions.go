@@ -104,7 +104,7 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 	}
 	putAlone := putMotionAskingMover(c, x)
 	combinable := c.Meeting.Combinable(item)
-	isItemVote := func(r *meeting.Round) bool { return r.Title == "" && r.Item == item.ID && r.State != meeting.Void }
+	isItemVote := func(r *meeting.Round) bool { return r.IsMotion() && r.Item == item.ID && r.State != meeting.Void }
 	if len(combinable) < 2 || slices.ContainsFunc(c.Meeting.Rounds, isItemVote) {
 		return putAlone
 	}

@@ -13,7 +13,7 @@ import (
 // name, only asks for motions, or has had a motion already. It also does so if the name only
 // gives a type of business, as "Any other business" does.
 func ownWords(c *ui.Context, item *meeting.Item) string {
-	isItemMotion := func(r *meeting.Round) bool { return r.Title == "" && r.Item == item.ID }
+	isItemMotion := func(r *meeting.Round) bool { return r.IsMotion() && r.Item == item.ID }
 	if item.Untitled || c.Meeting.WaitingMotions(item) != nil || slices.ContainsFunc(c.Meeting.Rounds, isItemMotion) {
 		return ""
 	}

@@ -13,7 +13,7 @@ import (
 // CanAnnounceLater reports whether r is an election by ballot, and the agenda has a later item
 // under which its result can be declared.
 func CanAnnounceLater(m *meeting.Meeting, r *meeting.Round) bool {
-	isBallot := r.Title != "" && r.Method.Secret()
+	isBallot := !r.IsMotion() && r.Method.Secret()
 	return isBallot && r.Reopened == nil && m.NextItem() != nil && !m.HasOpenAgenda()
 }
 
@@ -54,7 +54,7 @@ func announceUnder(r *meeting.Round, it *meeting.Item) ui.WithContext {
 		m := c.Meeting
 		old, rows := []meeting.Placement{{Part: meeting.Announcing, Item: it.ID}}, []meeting.Placement(nil)
 		for _, part := range m.Pile(r).Parts() {
-			if part.Title == "" || part.State != meeting.Open {
+			if part.IsMotion() || part.State != meeting.Open {
 				continue
 			}
 			row := meeting.Placement{Part: meeting.Announcing, Title: part.Title}

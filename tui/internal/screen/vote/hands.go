@@ -82,7 +82,7 @@ func demandPollAfterTyping(c *ui.Context, r *meeting.Round, typed string) reques
 // out some voters. Otherwise it returns "".
 func nonVotersWarning(c *ui.Context, r *meeting.Round, v tally.Verdict) string {
 	silent, line := r.AsCounted(v.Names[0]).NotVoting, text.NotVotingLine
-	if unused := r.VotesNotCast(v); unused > 0 && r.Title == "" && r.Poll[0].Totals != nil {
+	if unused := r.VotesNotCast(v); unused > 0 && r.IsMotion() && r.Poll[0].Totals != nil {
 		return c.T(text.SplitUnused, formatVotes(c, r, unused))
 	}
 	if r.Method != meeting.ShowOfHands || silent == 0 {

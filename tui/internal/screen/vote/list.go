@@ -46,7 +46,7 @@ func voteListRows(c *ui.Context) []listItem {
 	for _, r := range c.Meeting.Rounds {
 		// Omit a joint vote from which a motion was taken out: its motions
 		// appear in the votes that followed.
-		if r.Title == "" && r.Division.Out == "" {
+		if r.IsMotion() && r.Division.Out == "" {
 			out = append(out, listItem{round: r})
 		}
 	}
@@ -157,7 +157,7 @@ func describeListItem(c *ui.Context, item listItem) (name string, state widget.S
 	case meeting.Declared:
 		state = widget.Good.Span("✓ " + outcomeSummary(c, r))
 		detail = append(detail, widget.NewPassage(countview.OutcomeSentences(c.Frame, c.Meeting, r, r.Verdict)...))
-		if r.Title == "" && !r.Verdict.Names[0].Passes {
+		if r.IsMotion() && !r.Verdict.Names[0].Passes {
 			state = widget.Plain.Span("✗ " + outcomeSummary(c, r))
 		}
 	}
@@ -224,11 +224,11 @@ func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 	switch {
 	case r.Reversed != "":
 		return c.T(r.Reversed.Name())
-	case r.Title == "" && r.Stated != nil:
+	case r.IsMotion() && r.Stated != nil:
 		return c.T(r.Stated.Word.Name())
-	case r.Title == "" && v.Names[0].Passes:
+	case r.IsMotion() && v.Names[0].Passes:
 		return c.T(text.Carried)
-	case r.Title == "":
+	case r.IsMotion():
 		return c.T(text.Lost)
 	case r.RatesEveryCandidate() && r.Unsettled():
 		return c.T(text.RatedInPart)

@@ -40,7 +40,7 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 		return v.consensusPage(c, r)
 	case r.Method == meeting.SecretPapers && r.Issued != nil:
 		return v.paperPage(c, r)
-	case r.Counted() && (r.Method.Secret() || r.Title == ""): // there are no input boxes to review
+	case r.Counted() && (r.Method.Secret() || r.IsMotion()): // there are no input boxes to review
 		return v.resultPage(c, r)
 	}
 	typed := dialog.InlineState{Values: make([]string, len(r.Candidates)), Focus: -1}
@@ -53,7 +53,7 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 // subjectPassage returns a passage with the subject of the vote r: the name of
 // the election, or the motion to read out with its mover and seconder.
 func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
-	if r.Title != "" || len(r.Parts()) > 1 {
+	if !r.IsMotion() || len(r.Parts()) > 1 {
 		return widget.NewPassage(widget.Strong.Span(roomview.VoteHeading(c.Frame, r)))
 	}
 	facts := ui.JoinParts(motions.FormatMovers(c, r.Motion), c.FormatMatter(r.ID))
@@ -105,7 +105,7 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) wi
 	}
 	boxWidth := 12
 	switch {
-	case r.Method.Secret() && r.Title == "" && !r.IsMotionOnCombinedPaper():
+	case r.Method.Secret() && r.IsMotion() && !r.IsMotionOnCombinedPaper():
 		return p
 	case r.Method.Secret():
 		boxWidth = 1
@@ -205,11 +205,11 @@ func motionRemarks(c *ui.Context, r *meeting.Round) []widget.Span {
 // an election as tied. It returns an empty span for any other election.
 func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span {
 	switch {
-	case r.Title == "" && v.Names[0].Passes && r.Stated != nil:
+	case r.IsMotion() && v.Names[0].Passes && r.Stated != nil:
 		return widget.Good.Span("✓ " + strings.ToUpper(c.T(r.Stated.Word.Name())))
-	case r.Title == "" && v.Names[0].Passes:
+	case r.IsMotion() && v.Names[0].Passes:
 		return widget.Good.Span("✓ " + strings.ToUpper(c.T(text.Carried)))
-	case r.Title == "":
+	case r.IsMotion():
 		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
 	case r.RatesEveryCandidate() && r.State == meeting.Declared && !r.Unsettled():
 	case r.HasTie(v) && r.Settlement == nil:
@@ -225,7 +225,7 @@ func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget
 	if r.Stated != nil {
 		return widget.NewPassage(widget.Faint.Span(text.Capitalise(c.T(text.StatedMethod)) + "."))
 	}
-	if r.Title != "" && r.Method == meeting.Consensus && c.Meeting.IsUnopposed(c.Meeting.Title(r.Title)) {
+	if !r.IsMotion() && r.Method == meeting.Consensus && c.Meeting.IsUnopposed(c.Meeting.Title(r.Title)) {
 		return widget.Passage{}
 	}
 

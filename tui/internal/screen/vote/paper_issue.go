@@ -60,7 +60,7 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 }
 
 // canSeal reports whether the count of the open ballot r can still be hidden from the room.
-func canSeal(r *meeting.Round) bool { return r.Title == "" && r.Sheet == "" && r.Issued == nil }
+func canSeal(r *meeting.Round) bool { return r.IsMotion() && r.Sheet == "" && r.Issued == nil }
 
 // mayOmitPapersIssued reports whether r can be counted and reported without the number of ballot
 // papers issued.
@@ -88,7 +88,7 @@ func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
 	case isOnlyProposed(c, meeting.DefaultPapersIssued, r):
 	case r.Issued != nil && (*r.Issued > 0 || r.Unknown.Present):
 		number.Value = strconv.Itoa(*r.Issued)
-	case r.Title == "" && mayOmitPapersIssued(r): // it starts empty, as in the start form
+	case r.IsMotion() && mayOmitPapersIssued(r): // it starts empty, as in the start form
 	case r.Rule.Weighted, !r.Unknown.Present && !c.Meeting.IsEnteredAfterMeeting():
 		number.Value = strconv.Itoa(papersExpected(r))
 	}
@@ -115,7 +115,7 @@ func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
 
 // asksSecrecy reports whether nothing shows that r, an election that is entered as totals, was secret.
 func (a startAnswers) asksSecrecy(r *meeting.Round) bool {
-	return a.issued == "" && mayOmitPapersIssued(r) && r.Method == meeting.SecretTotals && r.Title != ""
+	return a.issued == "" && mayOmitPapersIssued(r) && r.Method == meeting.SecretTotals && !r.IsMotion()
 }
 
 // issue returns the request that records the ballot papers issued for the open vote r.

@@ -17,7 +17,7 @@ import (
 // A line of a motion gets only the mark that is typed for it. Several motions on
 // one paper each have a box for abstaining, so "against" cannot be presumed.
 func paperKeys(c *ui.Context, r *meeting.Round) ballot.Entry {
-	if r.Title == "" {
+	if r.IsMotion() {
 		entry := r.BallotType().KeysForTypingPaper()
 		entry.Hint, entry.Remind, entry.AskUnmarked = text.MotionPaperHint, true, text.MotionPaperUnmarked
 		return entry

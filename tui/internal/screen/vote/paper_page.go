@@ -73,7 +73,7 @@ func titledCountPage(c *ui.Context, r *meeting.Round) (p widget.Page) {
 		lines := widget.FirstLines(heading, width, maxHeadingLines)
 		return widget.Page{Intro: []widget.Passage{widget.NewPassage(widget.Strong.Span(strings.Join(lines, "\n")))}}
 	}
-	fillsSeats := r.Title != "" && len(r.Parts()) == 1 && r.Rule.Quota > 0
+	fillsSeats := !r.IsMotion() && len(r.Parts()) == 1 && r.Rule.Quota > 0
 	note := c.T(text.StandingFor, len(r.Candidates), r.Rule.Quota)
 	if !fillsSeats || r.RatesEveryCandidate() || widget.Width(title+note)+rules > width {
 		note = ""

@@ -41,7 +41,7 @@ func enterIdenticalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	switch {
 	case entry.Untyped != tally.None:
 		hint = c.T(text.PileUntypedHint)
-	case r.Title == "":
+	case r.IsMotion():
 		hint = c.T(text.PileMotionsHint)
 	}
 	type answers struct{ except, marks string }

@@ -120,7 +120,7 @@ func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 // also returns nil if everyone casts one vote, because a poll would give the
 // same result.
 func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	if r == nil || r.Title != "" || (r.Method != meeting.ShowOfHands && r.Stated == nil) {
+	if r == nil || !r.IsMotion() || (r.Method != meeting.ShowOfHands && r.Stated == nil) {
 		return nil
 	}
 	mayDiffer := c.Meeting.IsWeighted() || len(r.Holdings) > 0 || (r.Stated != nil && len(c.Meeting.Holdings) > 0)

@@ -26,7 +26,7 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 	if r.TakesOneAnswer() {
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Plain.Span(rivalsLine(c, r))))
 	}
-	if r.Title != "" && !callsCardsForRival(r) {
+	if !r.IsMotion() && !callsCardsForRival(r) {
 		candidate := candidateSwitchLabel(c, r.Candidates[p.candidate])
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Strong.Span(candidate)))
 	}
@@ -187,7 +187,7 @@ func (v *Screen) pollControlStrip(c *ui.Context, r *meeting.Round, title string)
 	p := &v.poll
 	if callsCardsForRival(r) {
 		title = p.typedCardNumberOrHint(c, r).Text
-	} else if r.Title != "" {
+	} else if !r.IsMotion() {
 		title = candidateSwitchLabel(c, r.Candidates[p.candidate])
 	}
 	if r.Poll[p.candidate].Totals != nil || p.checkTypedCardExists(r) != nil {

@@ -23,7 +23,7 @@ func declareResultRequest(c *ui.Context, r *meeting.Round, body meeting.RoundDec
 	winners := len(body.Verdict.Elected)
 	soleWinner := winners == 1 && !r.HasTie(body.Verdict) && !hasEarlierWinners(c.Meeting, r)
 	nothingToRead := winners == 0 || (r.Reopened != nil && !r.ChangesOutcome(body.Verdict))
-	if r.Title == "" || r.RatesEveryCandidate() || nothingToRead || soleWinner {
+	if r.IsMotion() || r.RatesEveryCandidate() || nothingToRead || soleWinner {
 		return record
 	}
 	result := roomview.Scene{Kind: roomview.Result, ID: r.ID}
@@ -49,7 +49,7 @@ func RevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 // hasEarlierWinners reports whether a round before r has filled a seat in the same election.
 func hasEarlierWinners(m *meeting.Meeting, r *meeting.Round) bool {
 	isEarlier := func(w meeting.Win) bool { return w.Round != nil && w.Round.Number < r.Number }
-	return r.Title != "" && slices.ContainsFunc(m.Wins(m.Title(r.Title)), isEarlier)
+	return !r.IsMotion() && slices.ContainsFunc(m.Wins(m.Title(r.Title)), isEarlier)
 }
 
 // readOutActions returns the actions that reveal the declared result of r to

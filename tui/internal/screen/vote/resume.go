@@ -24,7 +24,7 @@ func (v *Screen) countToResume(c *ui.Context) *meeting.Round {
 	}
 	var newest *meeting.Round
 	for _, r := range c.Meeting.Piles() {
-		isDebated := r.Title == "" && r.Method == meeting.ShowOfHands // its count has not begun
+		isDebated := r.IsMotion() && r.Method == meeting.ShowOfHands // its count has not begun
 		takesDigits := isCountingPapers(r) || r.Method == meeting.Poll || (awaitsEntry(r) && !isDebated)
 		if !takesDigits || remoteTellerName(c, r) != "" {
 			continue

@@ -207,7 +207,7 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		switch {
 		case r.State == meeting.Open:
 			back.Keys, back.Command = []string{"esc", "ctrl+r"}, text.BackToEntry
-		case r.Title == "": // a decided motion needs nothing more, so Enter leaves too
+		case r.IsMotion(): // a decided motion needs nothing more, so Enter leaves too
 			back.Keys = []string{"enter", "esc"}
 		}
 		return v.resultActions(c, r, back)
@@ -275,7 +275,7 @@ func voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	name := text.RoundVoid.ForMethod(r.Method)
 	switch { // an open vote is stopped rather than voided
 	case r.State == meeting.Declared, r.State == meeting.Void:
-	case r.Title == "" && !r.Counted() && !r.IsMotionOnCombinedPaper():
+	case r.IsMotion() && !r.Counted() && !r.IsMotionOnCombinedPaper():
 		name = text.MotionLeave
 	default:
 		name = text.VoteStop
@@ -283,7 +283,7 @@ func voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	first := cmp.Or(motions.OpenAmendment(c.Meeting, r), r) // it is set aside with its motion
 	return ui.DialogAction([]string{"delete"}, name, c.CheckFunc(meeting.RoundVoided{Round: first.ID, Reason: "?"}),
 		func() dialog.Dialog {
-			isOpenMotion := r.Title == "" && r.State == meeting.Open && !r.IsMotionOnCombinedPaper()
+			isOpenMotion := r.IsMotion() && r.State == meeting.Open && !r.IsMotionOnCombinedPaper()
 			if isOpenMotion && !r.Counted() {
 				return motions.AbandonForm(c, r)
 			}

@@ -25,7 +25,7 @@ func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	}
 	s := widget.ControlStrip{Title: ui.JoinParts(roundStateLabel(c, r), roomview.VoteHeading(c.Frame, r))}
 	switch {
-	case r.State == meeting.Declared && r.Title != "" && r.Number > 1:
+	case r.State == meeting.Declared && !r.IsMotion() && r.Number > 1:
 		// The slide may include the winners of earlier rounds, so the round's
 		// number goes with its own outcome, not in the title.
 		s.Title = ui.JoinParts(roundStateLabel(c, r), r.Subject)
@@ -46,7 +46,7 @@ func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	case r.Method == meeting.RollCallVote:
 		if r.TakesOneAnswer() {
 			s.Title = c.T(text.RivalHint)
-		} else if r.Title != "" {
+		} else if !r.IsMotion() {
 			s.Title = candidateSwitchLabel(c, r.Candidates[v.rollCall.candidate])
 		}
 		return widget.Page{List: v.rollCallPage(c, r).List}.ToControlStrip(c.Frame, s.Title)

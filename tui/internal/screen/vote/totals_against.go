@@ -21,12 +21,12 @@ import (
 // are reported as calculated.
 func totalsEntry(c *ui.Context, r *meeting.Round, returned, blank int) ballot.TotalsEntry {
 	entry := r.BallotType().ParserForTypedTotals()
-	parse, calculatesAgainst := entry.Parse, r.Title != "" && hasAgainstBox(c, r)
+	parse, calculatesAgainst := entry.Parse, !r.IsMotion() && hasAgainstBox(c, r)
 	switch {
 	case !r.Method.Secret():
 	case calculatesAgainst:
 		entry.Hint = text.TotalsAgainstHint
-	case r.Title != "" && ballot.UsesOrdinaryBallotPaper(r.Rule):
+	case !r.IsMotion() && ballot.UsesOrdinaryBallotPaper(r.Rule):
 		entry.Hint = text.TotalsForName
 	}
 	entry.Parse = func(typed string, valid int) (tally.Votes, error) {
@@ -47,7 +47,7 @@ func totalsEntry(c *ui.Context, r *meeting.Round, returned, blank int) ballot.To
 
 // hasAgainstBox reports whether a voter can mark the ballot paper of r against a motion or a name.
 func hasAgainstBox(c *ui.Context, r *meeting.Round) bool {
-	return r.Title == "" || paperKeys(c, r).Untyped != tally.None
+	return r.IsMotion() || paperKeys(c, r).Untyped != tally.None
 }
 
 // hasCalculatedVotesFor reports whether the votes in favour are the remainder of the

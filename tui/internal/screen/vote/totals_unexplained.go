@@ -42,7 +42,7 @@ type remainder struct {
 // secretary gave the number of papers.
 func unexplainedVotes(c *ui.Context, r *meeting.Round, t tellersTotals) int {
 	isOneChoice := r.Rule.Quota == 1 && (r.HasRivals() || !hasAgainstBox(c, r))
-	if r.Title == "" {
+	if r.IsMotion() {
 		isOneChoice = t.lacksAgainst
 	}
 	if slices.Contains(t.marks.Proposed, meeting.DefaultPapersReturned) {
@@ -109,7 +109,7 @@ func askAboutUnexplained(
 
 // addedTo returns a copy of the totals t of r that accounts for the ballot papers of x.
 func (x remainder) addedTo(r *meeting.Round, t tally.Totals) tally.Totals {
-	if x.were == wereAgainst && r.Title != "" { // each name's votes against include them already
+	if x.were == wereAgainst && !r.IsMotion() { // each name's votes against include them already
 		return t
 	}
 	t.Names, t.Reasons = slices.Clone(t.Names), maps.Clone(t.Reasons)

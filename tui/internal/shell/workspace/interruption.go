@@ -80,7 +80,7 @@ func (w *Workspace) isInterruptionOver(hadDialog bool, nextDue func(*ui.Context)
 	case r == nil:
 		ranCommand := w.editing.interruption == interruptedByCommand && !w.Shows(ui.VoteScreen)
 		return ranCommand || (hadDialog && w.IsPageHome() && !w.showsListOfNames())
-	case r.Title == "":
+	case r.IsMotion():
 		uncounted := r.Method == meeting.ShowOfHands && r.Totals == nil && r.Consensus == nil
 		return r.State != meeting.Open || (uncounted && hadDialog)
 	case r.State == meeting.Open || !w.IsPageHome():

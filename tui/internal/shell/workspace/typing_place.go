@@ -33,7 +33,7 @@ func (w *Workspace) SectionForTyping(c *ui.Context) meeting.SectionID {
 		return w.PlaceForTyping(c).Section
 	}
 	motion := cmp.Or(m.Round(r.Amends), r)
-	if motion.Title != "" || motion.State != meeting.Open || m.VotedUnder(motion) == "" {
+	if !motion.IsMotion() || motion.State != meeting.Open || m.VotedUnder(motion) == "" {
 		return w.PlaceForTyping(c).Section
 	}
 	key := meeting.VoteKey(motion.ID)
@@ -88,7 +88,7 @@ func (w *Workspace) placeOnScreen(c *ui.Context) ui.EditMinutes {
 // An amendment counts as its motion. It reports false if r is an election, or has been decided.
 func endOfDebate(c *ui.Context, r *meeting.Round) (_ ui.EditMinutes, ok bool) {
 	motion := cmp.Or(c.Meeting.Round(r.Amends), r)
-	if motion.Title != "" || motion.State != meeting.Open {
+	if !motion.IsMotion() || motion.State != meeting.Open {
 		return ui.EditMinutes{}, false
 	}
 	section, last := paper.FindEntry(c.Entries(), meeting.VoteKey(motion.ID))

@@ -72,7 +72,7 @@ func wantVotesHeldAsPlanned(s *story.Story) {
 	for _, r := range m.Rounds {
 		s.Assert(r.State == meeting.Declared, "%s is not declared", r.Subject)
 		business := "motion"
-		if r.Title != "" {
+		if !r.IsMotion() {
 			business = m.Title(r.Title).Name
 		}
 		got = append(got, m.Item(m.VotedUnder(r)).Name+": "+business)

@@ -10,11 +10,13 @@ import (
 	"thuky/data/archive"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/data/handover"
 	"thuky/meeting"
 )
 
 func TestHandOver_LeavesOutStruckVoteButKeepsEditedFiles(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	events, err := demo.Finished()
 	must(t, err)

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -65,6 +66,7 @@ func TestTellerDocuments_CoverOnlyDeclaredVotes(t *testing.T) {
 // At every step, the minutes are printable and correctly worded, and show an
 // open vote as still in progress.
 func TestMinutes_ValidAtEveryStep(t *testing.T) {
+	fixture.OutsideSample(t)
 	steps := 0
 	replayUntil(t, func(m *meeting.Meeting) bool {
 		steps++

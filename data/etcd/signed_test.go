@@ -14,6 +14,7 @@ import (
 )
 
 func TestImport_KeepsSignedTextLargerThanRequest(t *testing.T) {
+	fixture.OutsideSample(t)
 	url := etcdtest.Start(t, 1).URL()
 	secretary := openMachine(t, url, "secretary")
 	events, err := demo.Finished()

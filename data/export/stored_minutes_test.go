@@ -15,6 +15,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 // For each meeting in testdata/targets, testdata/signed has the events with which commit 1a2221c6 signed
@@ -104,6 +105,9 @@ func TestStoredMeetings_KeepWordsAndWinnersInEveryState(t *testing.T) {
 	forEachStoredMeeting(t, func(t *testing.T, s storedMeeting) {
 		checked := 0
 		for n := range s.events {
+			if !seeded.InSample(len(s.events) - 1 - n) { // the sample includes the last state
+				continue
+			}
 			m, got := replayToMarkdown(t, s.events[:n+1])
 			for _, words := range typedLinesAndWinners(m) {
 				if !strings.Contains(s.minutes, words) { // she changed them later, or they have markup

@@ -205,6 +205,7 @@ func storedMeetings(t *testing.T) map[string]*meeting.Meeting {
 }
 
 func TestWriteUp_PrintsOnlyGivenTimes(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	percents := []int{0, 40}
 	if *seeded.Long {

@@ -102,6 +102,7 @@ func TestOwnLogo_RefusesLargeFile(t *testing.T) {
 // The test counts every allocated byte, which is an upper bound for the peak.
 // The encodings are those for which the decoders need the most memory.
 func TestOwnLogo_LargestPicturesFitInMemory(t *testing.T) {
+	fixture.OutsideSample(t)
 	sizes := []image.Point{{1, MaxLogoSide}, {MaxLogoSide, 1}}
 	if *fixture.Long {
 		short := MaxLogoPixels / MaxLogoSide

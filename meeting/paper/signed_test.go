@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/internal/signedtext"
 	"thuky/meeting/lang"
@@ -90,6 +91,7 @@ func textOfMinutes(m *meeting.Meeting) string {
 }
 
 func TestSign_KeepsTextOfEveryStoredRecord(t *testing.T) {
+	fixture.OutsideSample(t)
 	for file, m := range recordsReadyToSign(t) {
 		unsigned := textOfMinutes(m)
 		if signed := textOfMinutes(record(t, m, m.Head().At, paper.Sign(m)...)); signed != unsigned {

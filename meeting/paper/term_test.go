@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/seeded"
 )
 
 // enteredTexts returns, in lower case and longest first, the texts of the record that contain words among others.
@@ -29,7 +30,7 @@ func enteredTexts(m *meeting.Meeting, words string) (texts []string) {
 func TestTerm_ReachesGeneratedSentencesOfEveryDocument(t *testing.T) {
 	t.Parallel()
 	vietnamese, english := []string{"hội nghị", "tổ trưởng", "chủ tọa"}, []string{"meeting", "teller", "quorum"}
-	for _, c := range []struct {
+	for _, c := range seeded.Sample([]struct {
 		m     *meeting.Meeting
 		words []string
 	}{
@@ -39,7 +40,7 @@ func TestTerm_ReachesGeneratedSentencesOfEveryDocument(t *testing.T) {
 		{papertest.ClosedClub(t).M, english},
 		{papertest.ClosedFederation(t).M, english},
 		{papertest.ClosedAmericanBoard(t).M, english},
-	} {
+	}) {
 		for _, old := range c.words {
 			with, entered := *c.m, enteredTexts(c.m, old)
 			with.HouseStyle.Terms = []meeting.Term{{Old: old, New: "xyz"}}

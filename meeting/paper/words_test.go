@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
@@ -130,6 +131,7 @@ func TestDocuments_OtherWordsChangeOnlyThoseWords(t *testing.T) {
 // TestDocuments_EveryWordInEverySlot tries each suggestive text in each slot, which
 // random draws would rarely do.
 func TestDocuments_EveryWordInEverySlot(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, c := range []storedChoices{
 		{Language: meeting.Vietnam, Style: meeting.ConciseMinutes},

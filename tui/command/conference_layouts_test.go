@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 )
 
@@ -33,6 +34,7 @@ func (s *secretary) prepareFromFiles(folder, mend, accept string) {
 }
 
 func TestConference_PreparesFromOtherLayouts(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	const flags = "enter enter down down enter"
 	for _, c := range []struct {

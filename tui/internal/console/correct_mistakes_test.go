@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -166,6 +168,9 @@ func TestMistakes_CorrectedMeetingHasTheRightDocuments(t *testing.T) {
 	t.Parallel()
 	for seed := range story.Repeats(8, 100) {
 		for i, named := range mistakesIn(entries{}) {
+			if !seeded.InSample(i) {
+				continue
+			}
 			t.Run(fmt.Sprint(named.name, "/seed=", seed), func(t *testing.T) {
 				t.Parallel()
 				random := rand.New(rand.NewPCG(seed, uint64(i)))
@@ -211,6 +216,7 @@ func wantNote(s *story.Story, want bool) {
 }
 
 func TestMistakes_AllInOneMeeting(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, writtenUp := range []bool{false, true} {
 		correctAllMistakes(t, writtenUp)

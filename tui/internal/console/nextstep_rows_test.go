@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
@@ -100,6 +101,7 @@ func atEveryF4(t *testing.T, check func(p *storytest.Fuzzer)) {
 }
 
 func TestRows_F4DoesFirstUnfinishedRowDrawn(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	atEveryF4(t, func(p *storytest.Fuzzer) {
 		steps, label := p.App.Controls().Steps(), p.App.Controls().NextStep()
@@ -121,6 +123,7 @@ func TestRows_F4DoesFirstUnfinishedRowDrawn(t *testing.T) {
 }
 
 func TestRows_TypingNeverChangesF4(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	atEveryF4(t, func(p *storytest.Fuzzer) {
 		label, events := p.App.Controls().NextStep(), p.Backend.EventCount()

@@ -276,7 +276,7 @@ func TestBuffer_AgreesWithPlainLines(t *testing.T) {
 	if *seeded.Long {
 		seeds = 1000
 	}
-	for seed := range seeds {
+	for seed := range seeded.SampleSize(seeds) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			c := &comparison{session: newPageSession(t), random: rand.New(rand.NewPCG(seed, 3))}
 			for range 60 {

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/returned"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/editor/worddiff"
 )
 
@@ -47,7 +48,7 @@ func TestResolve_RenumbersListInAnyOrder(t *testing.T) {
 	t.Parallel()
 	const typed = "1. Book the venue\na) Ask the school\nb) Ask the church\nc) Ring round\nd) Ask the club\n" +
 		"e) Walk there\nf) Pay early\n2. Print posters\na) Buy ink"
-	for _, order := range [][]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}} {
+	for _, order := range seeded.Sample([][]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}}) {
 		x := newMinutes(t, lang.English, typed)
 		back := withItemBelow(x.send(), "Ask the school", "b)", "Ask the pub")
 		r := worddiff.Compare(x.m, changed(t, changed(t, back, "Ring", "~>Phone"), "Walk there"))

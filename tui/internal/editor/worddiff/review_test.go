@@ -88,7 +88,7 @@ const (
 func TestResolve_OneChange(t *testing.T) {
 	t.Parallel()
 	type lines = []string
-	for _, tc := range []struct {
+	for _, tc := range seeded.Sample([]struct {
 		name, typed string
 		old         string // see changed
 		texts       lines  // see changed
@@ -176,7 +176,7 @@ func TestResolve_OneChange(t *testing.T) {
 		{"extra cell", table, "Cellar|Damp", lines{"Cellar|Damp|Cold"}, nil, "change layout", ""},
 		{"deleted header", table, "Room|State", nil, nil, "deletion layout", ""},
 		{"paragraph inside a table", table, "Room|State", lines{"~", "See below."}, nil, "insertion layout", ""},
-	} {
+	}) {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
 			x := newMinutes(t, lang.English, tc.typed)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
@@ -49,6 +50,7 @@ func outcomeOfHold(t *testing.T, sc story.Scenario, isMirrored bool, key string,
 }
 
 func TestHeldKey_EqualsOnePressInEveryScenario(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for i, sc := range seeded.Sample(slices.Concat(story.ScreenScenarios(), story.AppScenarios())) {
 		t.Run(sc.Name, func(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -37,7 +38,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 	nominations := []string{story.Show(ui.NominationsScreen)}
 	readOut := append(slices.Clip(declare), "enter", "enter", "enter", "enter")
 	elected := story.WithSetup(counted, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice })
-	for _, c := range []struct {
+	for _, c := range seeded.Sample([]struct {
 		typed   lang.Text
 		command *text.Command
 		events  []meeting.Body
@@ -80,7 +81,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 		{lang.Text{"giao dien", "theme"}, text.ThemeName, begun, nil},
 		{lang.Text{"chuot", "mouse"}, text.MouseEnd, begun, nil},
 		{lang.Text{"noi sao luu", "backups"}, text.SecondBackupName, begun, nil},
-	} {
+	}) {
 		for l, typed := range c.typed {
 			if typed == "" {
 				continue // only the other handbook has such an instruction

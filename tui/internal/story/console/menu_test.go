@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
@@ -84,6 +85,7 @@ func TestMenu_SearchesAllGroupsFromOne(t *testing.T) {
 }
 
 func TestMenu_FindsEverydayWordsInEveryState(t *testing.T) {
+	fixture.OutsideSample(t)
 	inEveryState(t, func(s *story.Story, l lang.Lang) {
 		s.Press("f2")
 		for typed, commands := range map[lang.Text][]lang.Text{

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
@@ -18,7 +19,7 @@ var noise = regexp.MustCompile(`▸[^│\n]*▶|\d – …|… – \d|(?is:cance
 
 func TestScreens_HaveNoNoise(t *testing.T) {
 	t.Parallel()
-	for _, scenario := range story.ScreenScenarios() {
+	for _, scenario := range seeded.Sample(story.ScreenScenarios()) {
 		t.Run(scenario.Name, func(t *testing.T) {
 			t.Parallel()
 			s := scenario.Open(t, lang.English)

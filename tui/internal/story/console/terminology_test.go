@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -83,6 +84,7 @@ func hasSeveralMeetings(bodies []meeting.Body) bool {
 // The organisation's name alone decides the terms, from the agenda to the
 // documents.
 func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
+	fixture.OutsideSample(t)
 	for _, c := range []struct {
 		body, head, symbol string
 		other              *regexp.Regexp

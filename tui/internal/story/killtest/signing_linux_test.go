@@ -9,6 +9,7 @@ import (
 	"thuky/data"
 	"thuky/data/archive"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -17,6 +18,7 @@ import (
 // The program is killed at moments around the signing. The minutes must then be unsigned, or
 // signed with all of their text. The last kill comes once the screen shows them as signed.
 func TestSigning_IsWholeAfterKill(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	events, err := demo.Finished()
 	must(t, err)

@@ -408,7 +408,10 @@ func (w *twinSession) tryCommand(command string, variant int) {
 func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 	t.Parallel()
 	t.Run("block letters", func(t *testing.T) { checkMirroredPromises(t, storytest.NoImages) })
-	t.Run("real type", func(t *testing.T) { checkMirroredPromises(t, storytest.SixelImages) })
+	t.Run("real type", func(t *testing.T) {
+		fixture.OutsideSample(t)
+		checkMirroredPromises(t, storytest.SixelImages)
+	})
 }
 
 func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {

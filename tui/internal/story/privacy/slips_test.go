@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -14,11 +15,11 @@ import (
 
 func TestPrivateNote_LeavesInterruptedLineWhole(t *testing.T) {
 	t.Parallel()
-	for _, line := range []string{
+	for _, line := range seeded.Sample([]string{
 		"The roof leaks.^", "The roof ^leaks.", "Tiles and/or slates^ fell.", "Reed said:^ no.", "- Tiles^\nSlates",
 		"Agreed: to mend^ it.", "Action: Alma Reed^ to ring.", "# The ^drains", "Apologies: Dev^ Moss",
 		"Agreed:\n- to mend^ it\nto pay", "| a^ | b |", "The staff file:^ lost.", "Option B:^ no.", "See www.kite.test.^",
-	} {
+	}) {
 		minutes := func(note string) (printed, notes string) {
 			s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Roof",
 				strings.Replace(line, "^", note, 1), "Noted.").Press("esc")

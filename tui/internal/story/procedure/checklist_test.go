@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
@@ -42,6 +43,7 @@ func TestChecklist_LeadsThroughMissingRows(t *testing.T) {
 }
 
 func TestChecklist_ReturnsFromEveryRowOfEveryType(t *testing.T) {
+	fixture.OutsideSample(t)
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, kind := range seeded.Sample(meeting.TemplatesIn(l, nil, story.StartTime)) {
 			s := storytest.OpenOfType(t, l, kind.Key, "Ann Abbot", "Ben Brook")

@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -142,6 +143,7 @@ func markPaper(index int) (keys string, marks tally.Marks) {
 
 // The keys do not wait for any frame, and every third paper also redraws the whole slide.
 func TestRealType_DropsAndReordersNoKey(t *testing.T) {
+	fixture.OutsideSample(t)
 	const papers, f9 = 12, "\x1b[20~"
 	s := openCountOf13(t, papers+1)
 	term := onSixelTerminal(t, steadyTypist{s.App, s.Clock}, tea.Tick)

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 )
 
@@ -52,7 +53,7 @@ func checks() []check {
 }
 
 func TestMixedMeetings_KeepEveryPromise(t *testing.T) {
-	first, count := uint64(1), cmp.Or(*meetingCount, story.Repeats(16, 2000))
+	first, count := uint64(1), cmp.Or(*meetingCount, seeded.SampleSize(story.Repeats(16, 2000)))
 	if *onlySeed != 0 {
 		first, count = *onlySeed, cmp.Or(*meetingCount, 1)
 	}

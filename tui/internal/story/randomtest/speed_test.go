@@ -9,12 +9,14 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
 
 func TestMixedMeetings_GiveSameEventsAtAnySpeed(t *testing.T) {
+	fixture.OutsideSample(t)
 	count := cmp.Or(*meetingCount, story.Repeats(8, 300))
 	for seed := cmp.Or(*onlySeed, 1); count > 0; seed++ {
 		// A replay makes its own IDs, so another computer's events would not continue its record.

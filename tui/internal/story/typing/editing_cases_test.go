@@ -13,10 +13,12 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -265,6 +267,7 @@ func editCongressMinutes(t *testing.T) *reviser {
 }
 
 func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	k := editCongressMinutes(t)
 	t.Logf("%d command keys", k.commands)
@@ -285,9 +288,9 @@ func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
 
 func TestReplaceAll_IsReversedByOneUndo(t *testing.T) {
 	t.Parallel()
-	for _, pair := range [][2]string{
+	for _, pair := range seeded.Sample([][2]string{
 		{"Hội nghị", "Đại hội"}, {"Tổ trưởng", "Trưởng ban"}, {"Thử", "Thứ"}, {"Khoa", "Viện"}, {"VT", "VP"},
-	} {
+	}) {
 		k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
 		before := everyDocument(t, k.s.M())
 		k.replaceAll(pair[0], pair[1])

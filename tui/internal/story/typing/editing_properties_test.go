@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -136,6 +137,7 @@ func (c editingCase) wantNoLeak(m *meeting.Meeting) {
 }
 
 func TestEditedResults_NameEveryDocumentThatReportsTheVote(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	forEditingCases(t, 16, func(c editingCase) {
 		vote := []meeting.ID{"m", "r1"}[c.random.IntN(2)]

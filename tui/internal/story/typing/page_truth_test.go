@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story/storytest"
 )
@@ -27,7 +28,7 @@ func TestPage_PrivateNoteOnTitleLeavesIt(t *testing.T) {
 }
 
 func TestPage_FirstLinesGiveItsDate(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range seeded.Sample([]struct {
 		lang  lang.Lang
 		typed string
 		dates bool
@@ -43,7 +44,7 @@ func TestPage_FirstLinesGiveItsDate(t *testing.T) {
 		{lang.English, "Summer fair 4 March 2020", false},
 		{lang.English, "The roof fell in.\n4 March 2020", false},
 		{lang.English, "# Fair\n4 March 2020", false},
-	} {
+	}) {
 		t.Run(c.typed, func(t *testing.T) {
 			s := storytest.TypeOnEmptyPage(t, c.lang, c.typed, "Noted.", "").Press("f8")
 			printed := storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s))

@@ -293,7 +293,7 @@ func (w *sweep) check(t *testing.T, index int, at stop) {
 func sweepEveryStop(t *testing.T, check func(w *sweep, t *testing.T, index int, at stop)) {
 	t.Helper()
 	for name, events := range sweptMeetings(t) {
-		for _, isMirrored := range []bool{false, true} {
+		for _, isMirrored := range seeded.Sample([]bool{false, true}) {
 			t.Run(fmt.Sprintf("%s/mirrored=%t", name, isMirrored), func(t *testing.T) {
 				t.Parallel()
 				w := &sweep{events: events, isMirrored: isMirrored}

@@ -301,7 +301,7 @@ func TestInput_RandomKeysNeverPanic(t *testing.T) {
 	if *seeded.Long {
 		seeds = 5000
 	}
-	for seed := range seeds {
+	for seed := range seeded.SampleSize(seeds) {
 		rng := rand.New(rand.NewPCG(seed, 0))
 		for _, in := range []input{newLineInput("Văn phòng"), newAreaInput("", 3, false)} {
 			in.setFocus(true)

@@ -34,8 +34,12 @@ func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(3)).WithTimers(story.StartAtHome)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Đơn vị lạ", "", "", "", ""}))
 	s.Find("tu tep")
+	s.Pause(time.Second)
+	s.Press("enter")
+	s.Pause(time.Second)
+	s.Press("down") // It is a list of members.
 	s.HoldCommands()
-	s.Press("enter")          // Read the file.
+	s.Press("enter")          // Import into a new meeting.
 	s.Pause(11 * time.Second) // keys wait no longer
 	s.AllowNewCommands()
 	s.Press("home", "enter")
@@ -57,7 +61,7 @@ func TestImport_UsesCurrentMeetingState(t *testing.T) {
 	s.Press("enter")
 	s.Pause(10 * time.Second) // keys wait no longer
 	s.Press("+", "Thanh tra Bộ", "ctrl+s")
-	s.RunNextHeld()                    // Read the file.
+	s.RunNextHeld()                    // Import into a new meeting.
 	s.WantText(text.RosterCount, 1, 1) // The new member has not been saved yet.
 	s.ReleaseCommands()
 	s.Press("enter")

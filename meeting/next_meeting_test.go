@@ -45,6 +45,9 @@ func TestAdvanceYears(t *testing.T) {
 			t.Errorf("%q becomes %q, want %q", c.text, got, c.want)
 		}
 	}
+	if got := advanceYears("Season 2007/08", 2007); got != "Season 2008/09" {
+		t.Errorf("the next season is %q", got)
+	}
 	distinct := []string{"Cờ 2021", "Cờ 2022"}
 	if got := advanceYearsInNames(slices.Clone(distinct), 2020); !slices.Equal(got, distinct) {
 		t.Errorf("two names become one: %q", got)

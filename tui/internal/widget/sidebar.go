@@ -61,6 +61,10 @@ func (s Sidebar) folded(width, height int) Sidebar {
 
 // without returns s without the rows that fold at least as eagerly as folding.
 func (s Sidebar) without(folding Folding) Sidebar {
+	if !slices.ContainsFunc(s.Rows, func(r SidebarRow) bool { return r.Folding >= folding }) {
+		return s
+	}
+
 	rest, indices := s, make([]int, 0, len(s.Rows))
 	rest.Rows = make([]SidebarRow, 0, len(s.Rows))
 	for i, r := range s.Rows {

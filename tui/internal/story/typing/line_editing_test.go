@@ -38,6 +38,30 @@ func TestLine_EditingKeysEditSentence(t *testing.T) {
 	}
 }
 
+func TestLine_ModifiedEditingKeysWriteNothing(t *testing.T) {
+	t.Parallel()
+	const both = tea.ModCtrl | tea.ModShift
+	s := openFocus(t, "count")
+	events := len(s.M().Trail())
+
+	s.Type("The seal was broken")
+	for _, key := range []tea.KeyPressMsg{
+		{Code: tea.KeyLeft, Mod: tea.ModShift},
+		{Code: tea.KeyRight, Mod: both},
+		{Code: tea.KeyHome, Mod: tea.ModCtrl},
+		{Code: tea.KeyEnd, Mod: tea.ModShift},
+		{Code: tea.KeyBackspace, Mod: both},
+		{Code: 'f', Mod: tea.ModAlt},
+		{Code: 'b', Mod: tea.ModAlt},
+		{Code: 'd', Mod: tea.ModAlt},
+	} {
+		s.Send(key)
+	}
+	s.Type("intact.")
+
+	wantWrittenWhole(s, "The seal was intact.", events)
+}
+
 func TestLine_KeypadKeysEqualTheirTwins(t *testing.T) {
 	t.Parallel()
 	keypad, twin := openFocus(t, "poll"), openFocus(t, "poll")

@@ -189,10 +189,10 @@ func (c Choice) isOutdated(m *meeting.Meeting) bool {
 
 // isTemporary reports whether the chosen slide gives way as soon as there is
 // something new to show the audience. That applies to a message, a break, a guest,
-// the agenda, a result table, a text and winners being read out. It also applies to a
-// slide that the program chose on the secretary's behalf.
+// the agenda, earlier actions, a result table, a text and winners being read out. It also
+// applies to a slide that the program chose on the secretary's behalf.
 func (c Choice) isTemporary() bool {
-	brief := slices.Contains([]SceneKind{Message, Break, Guest, ResultTable, Programme}, c.Scene.Kind)
+	brief := slices.Contains([]SceneKind{Message, Break, Guest, ResultTable, Programme, Actions}, c.Scene.Kind)
 	return brief || c.Scene.IsChosenText() || c.WinnersRead != 0 || c.Implied
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
@@ -13,6 +14,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // This file has the rows that follow from an item's type, or from what the secretary has entered. Each
@@ -82,10 +84,16 @@ func actionsRow(c *Context, onward meeting.Due) []row {
 	wasTaken := slices.ContainsFunc(m.Items, func(it *meeting.Item) bool {
 		return it.Part == meeting.FollowUp && !m.IsWaiting(it)
 	})
-	if ui.OrZero(m.RunningItem()).Part != meeting.FollowUp && (wasTaken || onward.Duty == meeting.BeginItem) {
+	isAtReview := ui.OrZero(m.RunningItem()).Part == meeting.FollowUp
+	if !isAtReview && (wasTaken || onward.Duty == meeting.BeginItem) {
 		return nil
 	}
-	return []row{fixedRow("actions", text.DueOpenActions.With(len(open)), ReviewActions{})}
+
+	var review request.Request = ReviewActions{}
+	if !isAtReview && c.showsSlides() && !m.InClosedSession() { // only a review item has this slide by itself
+		review = ui.ShowScene{Scene: roomview.Scene{Kind: roomview.Actions}, Then: review}
+	}
+	return []row{fixedRow("actions", text.DueOpenActions.With(len(open)), review)}
 }
 
 // honorificsRow asks how to address people, if some have no honorific or the forms of address are mixed.

@@ -101,7 +101,7 @@ func (p *preview) sourcePicker(f widget.Frame, b meeting.Placement) dialog.Dialo
 		options = append(options, dialog.Option{Label: text.Capitalise(text.SourceName(f, source)), Result: choose})
 	}
 	options[len(options)-1].Note = note
-	return dialog.NewPick(f.T(text.SourceAsk, b.Offer), options, nil).Unselected()
+	return dialog.NewPick(f.T(text.SourceAsk, b.Offer), options, nil).Unselected().WithReport(note)
 }
 
 // nextQuestion returns the first row below the cursor that asks something, or nil if there is none.

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -152,6 +153,38 @@ func TestSourceOfAward_RefusedF4StaysSave(t *testing.T) {
 
 	s.WantNoEvents(func() { s.Press("f4", "f4").Want("[ F4 Ghi ]  [ F3 Bỏ qua ]") })
 	s.Press("down").Want("● đề cử riêng", "Nếu lấy từ một danh hiệu khác")
+}
+
+func TestSourceOfAward_SaysWhyEarlierAwardIsMissing(t *testing.T) {
+	s := story.Open(t, nil).Press("+", "enter")
+	s.Paste("1. Khai mạc\n2. Bỏ phiếu kín chọn 03 đơn vị đề nghị tặng Cờ thi đua Ngành\n" +
+		"3. Bỏ phiếu kín chọn 02 đơn vị đề nghị tặng Cờ thi đua Chính phủ")
+	s.Press("end", "enter").Want("danh sách lấy từ đâu?", "Muốn chọn trong số đạt")
+}
+
+func TestAttendance_IsOfferedAgainAfterUndoneSkip(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 4)).Show(ui.AttendanceScreen)
+	c := s.App.Controls()
+	step := c.NextStep()
+
+	s.WantNoEvents(func() {
+		s.Press("f4", "f4").Assert(c.NextStep() != step, "the step was not skipped")
+		s.Press("ctrl+z").Assert(c.NextStep() == step, "the next step is %q", c.NextStep())
+	})
+}
+
+func TestRoomView_ShowsOpenActionsWithoutReviewItem(t *testing.T) {
+	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Items, s.Titles, s.Info.Pledge = s.Items[:1], nil, ""
+	})
+	s := story.OpenMirrored(t, append(events, storytest.CarriedActions("book the hall")))
+
+	s.Press("f4").WantRoomOnTop("tasks", "1 book the hall Priya Nair")
+	s.Assert(s.Press("space").M().Directives[0].Done, "the action is still open")
+	s.WantRoomOnTop("tasks")
+
+	choice, _ := s.Press("f4", "f4").App.Controls().RoomState()
+	s.Assert(choice.VisibleScene(s.M()).Kind != roomview.Actions, "the actions stay after the close")
 }
 
 func TestButtons_WorkOnTellersDevice(t *testing.T) {

@@ -182,7 +182,7 @@ func (w *witness) takeAttendance() {
 		w.members = append(w.members, m)
 		w.selectAttendanceRow(i)
 		if w.random.IntN(4) == 0 && (len(w.members)-len(w.presentMembers())+1)*3 <= len(w.M().Units) {
-			w.Press("enter", "down", "enter")
+			w.Press("enter", "down", "down", "enter")
 			m.absent = "Vắng có lý do"
 			continue
 		}
@@ -309,7 +309,7 @@ func (w *witness) holdElection() {
 	w.performStep("Công bố kết quả: Cờ thi đua Ngành", "enter")
 	w.Press("enter")
 	won, tied := w.expectedResult()
-	if len(tied) == 0 {
+	if len(tied) == 0 || 2*w.votesFor(tied[0]) < len(w.papers) { // a lot needs at least an even split
 		w.Press("esc")
 		return
 	}
@@ -439,6 +439,8 @@ func (w *witness) checkDocuments() {
 			want = "Đạt"
 		case slices.Contains(w.lotWinners, name):
 			want = "Được chọn, bốc thăm"
+		case slices.Contains(tied, name) && w.lotWinners == nil:
+			want = "Bằng phiếu"
 		case slices.Contains(tied, name):
 			want = "Không được chọn"
 		case w.votesFor(name)*2 > len(w.members):

@@ -102,10 +102,12 @@ func (a Import) apply(e rowEdit, r *replacement) {
 func (a Import) answerOffers(m *meeting.Meeting, r *replacement) {
 	maps.Copy(r.seats, a.seats)
 	r.proposed, r.sources, r.unsourced = map[string]int{}, map[string]string{}, map[string]bool{}
+
 	for _, p := range r.rows {
 		if p.Part != meeting.Balloting || p.Offer == meeting.UnnamedElection {
 			continue
 		}
+
 		own := ownElection(m, p.Offer)
 		proposed, isProposed := proposeSeats(m, r.rows, p, a.titlesOf(a.itemOf(p)))
 		implied, isImplied := m.ImpliedSeats(p.Offer)
@@ -118,10 +120,12 @@ func (a Import) answerOffers(m *meeting.Meeting, r *replacement) {
 		case isProposed:
 			r.proposed[p.Offer] = proposed
 		}
+
 		earlier := awardsBefore(m, r.rows, p)
 		if source := m.Title(ui.OrZero(own).From); source != nil && earlier != nil {
 			r.sources[p.Offer] = source.Name
 		}
+
 		if own != nil || a.Unasked || earlier == nil {
 			continue
 		}

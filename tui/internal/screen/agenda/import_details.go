@@ -68,6 +68,7 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 		meeting.Info
 		chair string
 	}
+
 	m := c.Meeting
 	info := a.ProposeDetails(m.Info, c.Now)
 	isSame := info.Title == m.Info.Title && info.Place == m.Info.Place
@@ -75,6 +76,7 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 	if isSame && ChairPayloads(m, a.Details.Chair, c.NewID) == nil {
 		return nil
 	}
+
 	questions := ui.NestQuestions([]ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewTitleLabel, info.Title, "", func(i *meeting.Info) *string { return &i.Title }).
 			WithID(text.HeadingField),
@@ -85,6 +87,7 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 	chair := ui.TextQuestion(text.PrepareChair, a.Details.Chair, "", func(a *answers) *string { return &a.chair }).
 		WithID(text.OfficerField)
 	chair.Hidden = a.Details.Chair == ""
+
 	save := func(typed answers) (request.Request, error) {
 		bodies, changed := ChairPayloads(m, typed.chair, c.NewID), meeting.InfoChanged{Info: typed.Info}
 		if typed.Title != m.Info.Title || typed.Place != m.Info.Place || !typed.Start.Equal(m.Info.Start) {
@@ -92,6 +95,7 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 		}
 		return requestToSaveEventsIfValid(c, meeting.AsOneAction(bodies...), "", nil)
 	}
+
 	questions = setup.OfferLines(c, a.Parts, info.Locale, append(questions, chair))
 	form := ui.QuestionForm(c.Explain, c.T(text.ProgrammeDetails), questions, answers{Info: info}, save)
 	return ui.OpenDialog{Dialog: form}

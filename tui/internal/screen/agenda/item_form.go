@@ -37,6 +37,7 @@ func itemForm(
 			return nil
 		})
 	label.SkipInitialFocus = true
+
 	questions := []ui.Question[itemInput]{
 		ui.TextQuestion(text.ItemNameLabel, initial.Name, "", func(answers *itemInput) *string {
 			return &answers.Name
@@ -54,6 +55,7 @@ func itemForm(
 			}).WithID(text.ItemTypeField),
 	}
 	questions = append(questions, slotQuestions(c, initial.slot)...)
+
 	return ui.QuestionForm(c.Explain, c.T(title), questions, initial, func(answers itemInput) (request.Request, error) {
 		bodies := toPayloads(answers)
 		if !answers.slot.Equal(ui.OrZero(c.Meeting.Item(answers.ID)).Slot) {

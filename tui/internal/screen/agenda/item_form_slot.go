@@ -27,17 +27,20 @@ func slotQuestions(c *ui.Context, slot meeting.Slot) []ui.Question[itemInput] {
 		x.slot.At = meeting.ClockTimeAt(t.In(info.Locale.Zone()).Hour(), t.In(info.Locale.Zone()).Minute())
 		return err
 	})
+
 	lines := ui.ParsedQuestion(text.ItemLines, strings.Join(slot.Lines, "\n"), c.T(text.ItemLinesHint),
 		func(x *itemInput, s string) error {
 			x.slot.Lines = strings.FieldsFunc(s, func(r rune) bool { return r == '\n' })
 			return nil
 		}).WithLines(3)
+
 	role := ui.ChoiceQuestion(text.ItemInMinutes, "", []bool{false, true}, slot.ProgrammeOnly, func(only bool) string {
 		if only {
 			return c.T(text.ProgrammeOnly)
 		}
 		return c.T(text.ItemInBoth)
 	}, func(x *itemInput, only bool) { x.slot.ProgrammeOnly = only })
+
 	at.Hidden, lines.Hidden, lines.Private = !c.Meeting.HasClockTimes(), len(slot.Lines) == 0, true
 	role.Hidden = c.Meeting.HasOpenAgenda()
 	day := dayQuestion(c, slot)

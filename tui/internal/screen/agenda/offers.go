@@ -101,6 +101,7 @@ func offerForm(c *ui.Context, p meeting.Placement) *dialog.Form {
 		seats  int
 		source string
 	}
+
 	m, plan, it := c.Meeting, c.Meeting.Plan(), c.Meeting.Item(p.Item)
 	field := dialog.Field{Label: text.QuotaLabel, IsFigure: true}
 	titles := slices.Concat([]string{it.Name}, it.Slot.Lines, []string{ui.OrZero(m.Parent(it)).Name})
@@ -114,6 +115,7 @@ func offerForm(c *ui.Context, p meeting.Placement) *dialog.Form {
 		a.seats, err = ui.ParseInt(typed)
 		return err
 	})}
+
 	if earlier := awardsBefore(m, plan, p); earlier != nil {
 		sources, note := sourceChoices(c, m, earlier, func(b meeting.Placement) bool { return b.Title != "" })
 		label := func(source string) string { return text.SourceName(c, source) }
@@ -122,6 +124,7 @@ func offerForm(c *ui.Context, p meeting.Placement) *dialog.Form {
 		source.SkipInitialFocus = true
 		questions = append(questions, source)
 	}
+
 	return ui.QuestionForm(c.Explain, c.T(text.SeatsTitle, p.Offer), questions, answers{},
 		func(a answers) (request.Request, error) {
 			given := meeting.OfferAnswers{

@@ -137,6 +137,7 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 	if lacksEnd || c.FormatTime(c.Meeting.Info.Start) == "" {
 		return unscheduledSummary(c)
 	}
+
 	planned, expected := c.FormatTime(c.Meeting.PlannedEnd()), c.FormatTime(c.Meeting.ExpectedEnd(c.Now))
 	switch it := c.Meeting.RunningItem(); {
 	case c.Meeting.Phase() == meeting.Ended:
@@ -190,6 +191,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	if part := ownType(it.Part); part != meeting.Other {
 		facts = append(facts, c.T(text.ItemPart)+": "+c.T(part.Name()))
 	}
+
 	if it.Skipped {
 		remarks = append(remarks, paper.SkippedItemSentence(c.Meeting, it))
 	}
@@ -199,6 +201,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	if n := len(c.Meeting.Carried()); n > 0 && it.Part == meeting.FollowUp && it.State() == meeting.ItemRunning {
 		remarks = append(remarks, c.T(text.ItemActions, n))
 	}
+
 	var cue widget.Passage
 	if c.Meeting.IsWaiting(it) || it.State() == meeting.ItemRunning {
 		cue = c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
@@ -207,6 +210,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	if !widget.NewGrid(c.Frame).HasMinutes() || it.State() != meeting.ItemRunning || c.VisibleToRoom {
 		written = textPassage(c, it)
 	}
+
 	return []widget.Passage{
 		widget.NewPassage(widget.Faint.Span(ui.JoinParts(facts...))),
 		widget.NewPassage(widget.Plain.Span(ui.JoinParts(remarks...))),

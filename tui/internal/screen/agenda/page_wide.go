@@ -18,6 +18,7 @@ func pageBesideSidebar(c *ui.Context, p widget.Page, rows []row) widget.Page {
 	it := rows[list.Cursor].item
 	first := slices.IndexFunc(rows, func(r row) bool { return r.item == it })
 	end := first + 1 + countRowsUnder(rows, first)
+
 	cells := list.Row(first).Cells
 	p.Title, p.Note = rows[first].name(c), ui.JoinParts(cells[startCell], cells[durationCell])
 	if it != nil {
@@ -27,11 +28,13 @@ func pageBesideSidebar(c *ui.Context, p widget.Page, rows []row) widget.Page {
 	if widget.Width(p.Title+p.Note)+rules > widget.NewGrid(c.Frame).MainWidth {
 		p.Intro = slices.Insert(p.Intro, 0, widget.NewPassage(widget.Strong.Span(p.Title)))
 	}
+
 	if c.Meeting.Phase() == meeting.Running { // the header and the sidebar give the progress
 		p.Summary = widget.Summary{}
 	}
 	p.List, p.FocusesSidebar = widget.Table{}, true
 	p.AdaptSidebar = func(s *widget.Sidebar) { listInSidebar(c, s, rows, list.Cursor) }
+
 	p.DrawBody = func(f widget.Frame) []string {
 		lines := drawBusiness(f, c.Meeting, rows[first+1:end], list.Cursor-first-1)
 		if len(lines) == 0 && len(p.Intro) == 0 {

@@ -185,6 +185,7 @@ func (p *preview) press(f widget.Frame, key string) (done bool, _ request.Reques
 		p.IsSelecting = false
 		return false, edit
 	}
+
 	switch {
 	case key == "esc" && p.IsSelecting:
 		p.MoveTo(p.Cursor)

@@ -193,6 +193,7 @@ func (p *preview) editRows(f widget.Frame, key string) (_ request.Request, ok bo
 	if p.rowKeys() == nil {
 		return nil, false
 	}
+
 	e, b := p.editorOf(f, p.itemAt(p.Cursor)), p.selectedRow()
 	first, last := p.Selection()
 	edits := (key == "ctrl+e" && p.onRow > 0) || (key == "enter" && b.Offer == meeting.UnnamedElection)

@@ -179,6 +179,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 	case isHeld(c.Meeting, r.business):
 		hint = text.VoteStaysUnderItem
 	}
+
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
 	if t := c.Meeting.Title(r.business.Title); t != nil {
 		rule := text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))

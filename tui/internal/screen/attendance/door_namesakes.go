@@ -59,6 +59,7 @@ func (mv doorMove) namesakePicker(c *ui.Context, others []*meeting.Unit) dialog.
 		votes   meeting.Votes
 		options []dialog.Option
 	)
+
 	for _, u := range others {
 		o := memberArrivalOption(c, u, given[u.ID])
 		o.Result = mv.record(u.ID)
@@ -69,6 +70,7 @@ func (mv doorMove) namesakePicker(c *ui.Context, others []*meeting.Unit) dialog.
 		}
 		ids, votes, options = append(ids, u.ID), votes+c.Meeting.VotesOf(u), append(options, o)
 	}
+
 	if len(others) > 1 {
 		all.Detail, all.Result = voteCountLabelIfWeighted(c, votes), mv.record(ids...)
 		options = slices.Insert(options, 0, all)
@@ -77,6 +79,7 @@ func (mv doorMove) namesakePicker(c *ui.Context, others []*meeting.Unit) dialog.
 		Label: c.T(text.DoorNoNamesake), Result: ui.WithContext(mv.reopenDoor),
 		Note: strings.TrimSpace(mv.describe(c) + " " + c.T(text.DoorNamesakeHint)),
 	}
+
 	title := text.DoorNamesakesCame
 	if mv.status == meeting.Left {
 		title = text.DoorNamesakesLeft

@@ -74,6 +74,7 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 	id := func(i int) meeting.ID { return sorted[i].ID }
 	moves := append(a.officers.MoveActions(c, len(sorted)),
 		ui.FindRowAction(c, &a.officers, sorted, func(o meeting.Officer) string { return o.Person.String() }))
+
 	add := ui.DialogAction(
 		[]string{"+"}, text.OfficerAdd,
 		c.CheckFunc(meeting.OfficerAdded{
@@ -89,9 +90,11 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 				return NewOfficerForm(c, r)
 			}))
 	}
+
 	if len(sorted) == 0 {
 		return append(append([]ui.Action{add}, decisions.CurrentHeadsActions(c)...), moves...)
 	}
+
 	o := sorted[a.officers.Index]
 	row := o.Person.Called()
 	return slices.Concat([]ui.Action{

@@ -33,6 +33,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	if u != nil {
 		n, title, phone = u.NewUnit, text.UnitEdit, u.Phone
 	}
+
 	questions, joins := memberNameQuestions(c, n), u == nil && addsByJoining(c.Meeting)
 	if u == nil && !joins {
 		nameIndex := slices.IndexFunc(questions, func(q ui.Question[memberAnswers]) bool { return q.IsName })
@@ -40,6 +41,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 			return ui.OpenDialog{Dialog: MemberListFormWith(c, rows)}
 		}
 	}
+
 	stakeQuestion := ui.TextFieldQuestion(stakeField(c, u), func(a *memberAnswers) *string { return &a.stake })
 	phoneQuestion := ui.TextQuestion(text.Phone, phone, "", func(a *memberAnswers) *string { return &a.phone })
 	phoneQuestion.Private, phoneQuestion.NotPrinted = true, text.NotPrinted
@@ -50,6 +52,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		questions = append(questions, ui.TextQuestion(text.Formerly, n.Formerly, c.T(text.FormerlyTip),
 			func(a *memberAnswers) *string { return &a.formerly }).WithNotPrinted(text.NotPrinted))
 	}
+
 	submit := func(a memberAnswers) (request.Request, error) {
 		member := meeting.RosterUnit{
 			ID: n.ID, Name: a.organisation, Representative: a.person, Phone: phone, Formerly: a.formerly,
@@ -64,11 +67,13 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 				return nil, &meeting.Refusal{Why: text.ErrPhone, Details: []any{a.phone}}
 			}
 		}
+
 		uniqueName, renamed, err := disambiguateName(c, member)
 		if err != nil {
 			return nil, err
 		}
 		member.Name = uniqueName
+
 		entered := meeting.NewUnit{
 			ID: member.ID, Name: member.Name, Representative: member.Representative, Formerly: member.Formerly,
 		}
@@ -84,6 +89,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		case u == nil:
 			b = meeting.UnitAdded{NewUnit: entered}
 		}
+
 		stake, err := stakeChangePayload(c, member.ID, a.stake)
 		switch {
 		case err != nil:
@@ -95,6 +101,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		}
 		return saveMemberRequest(c, b, renamed, stake)
 	}
+
 	return ui.QuestionForm(c.Explain, c.T(title.Label), questions, memberAnswers{formerly: n.Formerly}, submit)
 }
 

@@ -65,6 +65,7 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		return !c.AtCursor().Ahead(it)
 	})
 	heading := func(it *meeting.Item) string { return text.ItemHeadingWithParents(c.Meeting, it) }
+
 	selected, hint := c.SelectedItem(), ""
 	betweenItems := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0 && c.CursorItem == nil
 	if betweenItems && selected == c.Meeting.CurrentItem() {
@@ -73,6 +74,7 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	if selected != nil && !slices.Contains(items, selected) {
 		hint = c.T(text.InterestItemOver, selected.Heading())
 	}
+
 	declared := ui.OrZero(c.Meeting.Interest(ui.OrZero(selected).ID, u.ID))
 	type interest = meeting.InterestDeclared
 	choices, current := []lang.Text{text.InterestStays, text.InterestLeaves}, text.InterestStays
@@ -90,11 +92,13 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	if slices.ContainsFunc(c.Meeting.OpenRounds(), func(r *meeting.Round) bool { return r.Issued != nil }) {
 		participation.Hint = c.T(text.InterestPaper)
 	}
+
 	item := ui.TargetQuestion(text.InterestItem, hint, items, selected, heading,
 		func(b *interest, it *meeting.Item) { b.Item = it.ID })
 	nature := ui.TextQuestion(text.InterestNature, declared.Nature, c.T(text.ForMinutes),
 		func(b *interest) *string { return &b.Nature })
 	nature.SkipInitialFocus, nature.Private = true, true
+
 	return ui.EventForm(c, text.Capitalise(c.T(text.InterestName.Label))+": "+u.Name,
 		[]ui.Question[interest]{participation, item, nature}, interest{Unit: u.ID}, ui.AsPayload)
 }

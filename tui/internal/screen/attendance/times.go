@@ -20,6 +20,7 @@ func StayForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	if c.Meeting.IsEnteredAfterMeeting() {
 		return giveTimePicker(c, u)
 	}
+
 	type stay = meeting.StayCorrected
 	timeQuestion := func(label lang.Text, old time.Time, set func(*stay, time.Time)) ui.Question[stay] {
 		return ui.ParsedQuestion(label, c.FormatTime(old), "", func(b *stay, s string) error {
@@ -31,12 +32,14 @@ func StayForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 			return err
 		})
 	}
+
 	came, left := u.Arrived(), time.Time{}
 	questions := []ui.Question[stay]{timeQuestion(text.CameLabel, came, func(b *stay, at time.Time) { b.Came = at })}
 	if u.Status == meeting.Left {
 		left = u.Moves[len(u.Moves)-1].At
 		questions = append(questions, timeQuestion(text.LeftLabel, left, func(b *stay, at time.Time) { b.Left = at }))
 	}
+
 	title, initial := text.Capitalise(c.T(text.StayEdit))+": "+u.Name, stay{Unit: u.ID, Came: came, Left: left}
 	return ui.QuestionForm(c.Explain, title, questions, initial, func(b stay) (request.Request, error) {
 		record, err := c.CheckedRecord(b)
@@ -44,6 +47,7 @@ func StayForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		if err != nil || c.IsPast || !passesVote {
 			return record, err
 		}
+
 		draft := c.NewCorrection()
 		draft.CorrectStay(b)
 		return ui.ReviewCorrection{Draft: draft}, nil

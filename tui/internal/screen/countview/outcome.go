@@ -82,6 +82,7 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 	case !r.HasTie(v) && len(v.Elected) == 0:
 		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}
+
 	tied := slices.DeleteFunc(slices.Clone(r.TiedIn(v)), func(name string) bool { return !r.IsStillTied(v, name) })
 	switch left := v.Unfilled(r.Rule.Quota); {
 	case r.PendingDraw(v) != nil: // the findings describe this
@@ -96,6 +97,7 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 	case left > 0:
 		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)))
 	}
+
 	if outcome := paper.Declines(f, r); len(outcome) > 0 {
 		out = append(out, widget.Warning.Span(strings.Join(outcome, " ")))
 	}

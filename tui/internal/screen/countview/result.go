@@ -41,11 +41,13 @@ func ResultTable(
 	for _, x := range names {
 		fullScale = max(fullScale, x.Base, x.Agree+x.Disagree+x.None+x.Uncounted)
 	}
+
 	bar := func(x tally.NameResult) widget.Bar {
 		passes := x.Passes && r.PlacingOf(v, x) != meeting.StillTied
 		return widget.Bar{Votes: x.Agree, Need: x.Needed, Total: fullScale, Good: passes}
 	}
 	votes := widget.Column{Width: max(2, len(r.FormatVotes(f.Lang, fullScale))+r.Weighting.Decimals), AlignRight: true}
+
 	if r.IsMotion() {
 		x := r.AsCounted(names[0])
 		inFavour := []string{text.Capitalise(f.T(text.MarkAgree)), r.FormatVotes(f.Lang, x.Agree)}
@@ -62,6 +64,7 @@ func ResultTable(
 		columns := []widget.Column{{Width: 14}, votes, {WidthDivisor: 2, Bar: true}}
 		return widget.NewTable(columns, rows, -1), arithmeticText(f, r, v, names[0], final)
 	}
+
 	var rows []widget.Row
 	for _, x := range names {
 		mark, share := widget.Span{}, x.ShareUnder(r.Rule).Format(f.Lang)
@@ -79,6 +82,7 @@ func ResultTable(
 			Bar: bar(x),
 		})
 	}
+
 	cursor = min(cursor, len(names)-1)
 	columns := []widget.Column{
 		{Width: 1}, {}, votes, {WidthDivisor: 5, Bar: true, Optional: true}, {Width: 7, AlignRight: true},

@@ -118,11 +118,13 @@ func DrawCandidateVoteCounts(f widget.Frame, table roomview.VoteResultTable, ent
 	for _, row := range table.Rows {
 		cells = append(cells, row.Figures)
 	}
+
 	right, prefixWidth, cursor := alignCells(cells), numberWidth, 0
 	if entry != nil {
 		prefixWidth, cursor = entry.PrefixWidth(), entry.Cursor
 	}
 	nameWidth := max(1, f.W-prefixWidth-widget.Width(right[0]))
+
 	var rows []string
 	for i, name := range widget.TruncateDistinct(table.Names(), nameWidth) {
 		prefix, style := f.Theme.Text.Render(widget.FitRight(strconv.Itoa(i+1)+". ", numberWidth)), f.Theme.Text
@@ -131,10 +133,12 @@ func DrawCandidateVoteCounts(f widget.Frame, table roomview.VoteResultTable, ent
 		}
 		rows = append(rows, prefix+style.Render(widget.Fit(name, nameWidth))+f.Theme.Strong.Render(right[i+1]))
 	}
+
 	var below []string
 	if legend != "" {
 		below = widget.Wrap(legend, f.W-cursorWidth)
 	}
+
 	height := max(1, f.H-1-len(below))
 	from := max(0, min(cursor-height/2, len(rows)-height))
 	lines := append([]string{f.Theme.Dim.Render(widget.FitRight(right[0], f.W))},

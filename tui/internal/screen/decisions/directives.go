@@ -25,6 +25,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	})
 	moves := append(d.directives.MoveActions(c, len(c.Meeting.Directives)), find)
 	moves = append(prepareDirectionsActions(c), moves...)
+
 	canAdd := func() error {
 		probe := meeting.NewDirective{ID: "probe", Text: "?"}
 		if c.Meeting.Check(carryOverPayload(probe, "?"), c.Now) == nil {
@@ -38,6 +39,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	if len(c.Meeting.Directives) == 0 {
 		return append([]ui.Action{add}, moves...)
 	}
+
 	x := c.Meeting.Directives[d.directives.Index]
 	changed := x.NewDirective
 	changed.Text += "."
@@ -47,11 +49,13 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 		canEdit = c.CheckFunc(assignmentProbe(c, decision))
 		form = func() dialog.Dialog { return assignDecisionForm(c, decision) }
 	}
+
 	done := c.RecordAction([]string{"space"}, text.DirectiveFinish,
 		meeting.DirectiveDone{Directive: x.ID, Done: !x.Done})
 	if x.Done {
 		done.Command = text.DirectiveReopen
 	}
+
 	moves = append(showDirectionsActions(c), moves...)
 	return append([]ui.Action{
 		add,
@@ -213,6 +217,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	default:
 		return c.EmptyPage(p, text.DirectivesNone)
 	}
+
 	var rows []widget.Row
 	open := 0
 	placeholder := c.RenderTone(widget.Warning, "?")
@@ -229,10 +234,12 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 			Cells: []string{mark, strconv.Itoa(i + 1), text.PlainTextOnOneLine(x.Text), owner, due}, Dim: x.Done,
 		})
 	}
+
 	p.Summary.Text = c.T(text.ActionsOpen, open, len(rows))
 	if gaps := describeGapsInDirectives(c); gaps != "" && !c.VisibleToRoom {
 		p.Summary.Outcome = widget.Warning.Span("! " + gaps)
 	}
+
 	columns := []widget.Column{
 		ui.MarkerColumn, ui.NumberColumn(len(rows)),
 		{},

@@ -112,6 +112,7 @@ func nextHeadsForm(c *ui.Context) *dialog.Form {
 func nextHeadsQuestions(c *ui.Context) ([]ui.Question[headsAnswers], func(headsAnswers) (meeting.Heads, error)) {
 	proposed := &meeting.Heads{Year: c.Meeting.Info.Year + 1, Agreed: choosesHeads(c.Meeting)}
 	h := cmp.Or(c.Meeting.Heads, c.Meeting.Ceremony.Heads, proposed)
+
 	year := ui.TextQuestion(text.HeadsYear, strconv.Itoa(h.Year), "",
 		func(a *headsAnswers) *string { return &a.typedYear })
 	number := ui.TextQuestion(text.LetterNumber, h.Number, c.T(text.LetterNumberHint),
@@ -125,13 +126,16 @@ func nextHeadsQuestions(c *ui.Context) ([]ui.Question[headsAnswers], func(headsA
 		return ""
 	}
 	signer := ui.TextQuestion(text.LetterSigner, h.Signer, "", func(a *headsAnswers) *string { return &a.signer })
+
 	agreed := ui.ChoiceQuestion(text.HeadsHow, "", ui.BoolChoices, h.Agreed,
 		ui.BoolLabelFunc(c, text.HeadsAnnounced, text.HeadsAgreed),
 		func(a *headsAnswers, agreed bool) { a.agreed = agreed })
 	isAnnounced := ui.FromAnswers(func(a headsAnswers) bool { return !a.agreed }, agreed)
 	number.ShowIf, date.ShowIf, signer.ShowIf = isAnnounced, isAnnounced, isAnnounced
+
 	names, details := headsQuestions(c, h.Head, h.Deputies)
 	questions := slices.Concat(append(names, agreed, number, date, signer), details, ui.UnderMore(year))
+
 	return questions, func(a headsAnswers) (next meeting.Heads, err error) {
 		next = meeting.Heads{Head: a.head, Deputies: a.deputies(h.Deputies), Agreed: a.agreed}
 		if next.Year, err = setup.ParseYear(a.typedYear); err != nil || a.agreed {

@@ -29,6 +29,7 @@ func newDecisionOrActionForm[T any](
 		item    *meeting.Item // nil for the last item
 	}
 	questions := ui.NestQuestions(passageQuestions, func(a *answers) *T { return &a.passage })
+
 	m := c.Meeting
 	mayBeSecret := !m.InClosedSession() &&
 		slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return m.WasDiscussedInPrivate(it.ID) })
@@ -39,11 +40,13 @@ func newDecisionOrActionForm[T any](
 		wording.Writing = wording.Writing && !mayBeSecret
 		questions = append(questions, itemQuestion(c, func(a *answers, it *meeting.Item) { a.item = it }))
 	}
+
 	return ui.QuestionForm(c.Explain, title, questions, answers{}, func(a answers) (request.Request, error) {
 		b, err := toPayload(a.passage)
 		if err != nil {
 			return nil, err
 		}
+
 		record, err := c.CheckedRecord(b)
 		if a.item != nil {
 			record, err = recordAtEndOfMinutesSection(c, b, key, meeting.ItemSection(a.item.ID), nil)

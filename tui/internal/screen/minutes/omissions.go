@@ -51,6 +51,7 @@ func MissingDetails(c *ui.Context) []Omission {
 			omissions = append(omissions, Omission{c.T(description, args...), ui.BuildDialog(fix)})
 		}
 	}
+
 	signed, pledging := c.Meeting.Signed(), false
 	for _, it := range c.Meeting.Items {
 		if c.Meeting.ItemHas(it, meeting.Pledging) && !it.Skipped {
@@ -64,9 +65,11 @@ func MissingDetails(c *ui.Context) []Omission {
 			addIf(!c.Meeting.HasTypedText(it) && !decided, approval, text.MissingApproval, it.Name)
 		}
 	}
+
 	pledgeForm := func() dialog.Dialog { return setup.PledgeForm(c) }
 	addIf(c.Meeting.Info.Pledge == "" && signed > 0, pledgeForm, text.MissingText, signed)
 	addIf(c.Meeting.Info.Pledge == "" && signed == 0 && pledging, pledgeForm, text.MissingPledge)
+
 	officer := func(r meeting.Role) func() dialog.Dialog {
 		return func() dialog.Dialog { return attendance.NewOfficerForm(c, r) }
 	}
@@ -75,14 +78,17 @@ func MissingDetails(c *ui.Context) []Omission {
 	lacking := c.LackingHonorific()
 	honorificsPicker := func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }
 	addIf(len(lacking) > 0, honorificsPicker, text.MissingHonorifics, len(lacking))
+
 	headsForm := func() dialog.Dialog { return decisions.AnnounceHeadsDialog(c) }
 	addIf(citesAppointmentWithBlanks(c), headsForm, text.MissingAppointment)
 	scores := c.Meeting.ItemAdoptingMissingScores()
 	addIf(scores != nil, func() dialog.Dialog { return setup.MissingScoresPicker(c, scores) }, text.MissingScores)
+
 	for _, o := range c.Meeting.With(meeting.Chair, meeting.Secretary) {
 		replace := func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, &o) }
 		addIf(c.Meeting.IsAway(o.Person.Name), replace, text.MissingPresence, o.Person.Name)
 	}
+
 	addIf(c.Meeting.Info.Place == "", func() dialog.Dialog { return setup.PlaceForm(c) }, text.MissingPlace)
 	organisationForm := func() dialog.Dialog { return setup.OrganisationForm(c) }
 	addIf(c.Meeting.Info.LacksOrganisation() && hasOfficialLetterhead(c), organisationForm, text.MissingOrganisation)

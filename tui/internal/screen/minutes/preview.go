@@ -23,6 +23,7 @@ func RenderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 			out = append(out, margin+l)
 		}
 	}
+
 	add(renderLetterhead(f, d, w)...)
 	if d.Draft {
 		add(widget.Center([]string{f.Theme.Warn.Render(paper.DraftMark.In(d.Lang))}, w)...)
@@ -39,10 +40,12 @@ func RenderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 		add("")
 		add(widget.Center(widget.StyleLines(f.Theme.Warn, widget.Wrap(d.Notice, w-4)), w)...)
 	}
+
 	for i := range d.Body {
 		add(body.spacedBlock(d.Body, i)...)
 		blockEnds = append(blockEnds, len(out))
 	}
+
 	add("")
 	for i, row := range paper.SignatureRows(d.Signatures) {
 		if i > 0 {
@@ -51,6 +54,7 @@ func RenderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 		add(renderSignatures(inner, row)...)
 	}
 	add(renderRecipients(f, d)...)
+
 	for _, annex := range d.Annexes {
 		add("", body.pageBreak(), "")
 		add(widget.Center(widget.StyleLines(f.Theme.Title, widget.Wrap(annex.Title, w-4)), w)...)
@@ -151,12 +155,14 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 	var out []string
 	text, head, ruleStyle := f.Theme.Text, f.Theme.Strong, f.Theme.Rule
 	separator := ruleStyle.Render(" │ ")
+
 	addRow := func(cells []string, style theme.Style, h int) {
 		wrapped := make([][]string, len(cells))
 		for i, cell := range cells {
 			wrapped[i] = widget.Wrap(cell, widths[i])
 			h = max(h, len(wrapped[i]))
 		}
+
 		for y := range h {
 			var parts []string
 			for i := range cells {
@@ -180,9 +186,11 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 			out = append(out, strings.Join(parts, separator))
 		}
 	}
+
 	if t.Caption != "" {
 		out = append(out, widget.Center([]string{f.Theme.Strong.Render(t.Caption)}, f.W)...)
 	}
+
 	var headers []string
 	for _, c := range t.Columns {
 		headers = append(headers, c.Title)
@@ -194,6 +202,7 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 		}
 		return ruleStyle.Render(strings.Join(parts, "─"+cross+"─"))
 	}
+
 	out = append(out, rule("┬"))
 	if !t.NoHeader {
 		addRow(headers, head, 1)

@@ -143,6 +143,7 @@ func (t typesetter) wrapRuns(indent string, runs []paper.Run, w int) []string {
 			}
 		}
 	}
+
 	lines := widget.Wrap(indent+words.String(), max(1, w))
 	for y, line := range lines {
 		var styled strings.Builder

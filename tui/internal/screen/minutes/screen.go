@@ -144,6 +144,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			Keys: []string{key}, Command: name, Do: func() request.Request { s.switchDocument(c, by); return nil },
 		}
 	}
+
 	return []ui.Action{
 		{
 			Keys: []string{"enter"}, Command: text.ExportName, Step: meeting.Due{Duty: meeting.PrintMinutes},
@@ -235,6 +236,7 @@ func (s *Screen) firstVisibleLine() int {
 func (s *Screen) Page(c *ui.Context) widget.Page {
 	s.updateCache(c)
 	d := &s.cache
+
 	label := c.T(paper.Title(paper.Kinds()[d.kind].Name))
 	switch doc := d.docs[d.doc]; {
 	case doc.Blank:
@@ -247,6 +249,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	if len(d.docs) > 1 {
 		label += c.T(text.DocumentPosition, d.doc+1, len(d.docs))
 	}
+
 	p := widget.Page{
 		Tabs:       []string{label, ""},
 		BodyHeight: c.H,
@@ -267,6 +270,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 			return c.T(text.LinesOf, from+1, min(len(d.lines), from+d.visibleLines), len(d.lines))
 		},
 	}
+
 	var omissions []string
 	if n := countWarnedPassages(c); n > 0 {
 		omissions = append(omissions, c.T(text.WarningCount, n))

@@ -97,16 +97,19 @@ func ParseHands(r *meeting.Round, i int, s string) (tally.Votes, error) {
 		v := tally.Votes{Agree: inFavour, Uncounted: total - inFavour, Recused: recused}
 		return v, checkTotalOfFraction(r, total, r.Voters()-recused)
 	}
+
 	if len(figures) == 1 && r.IsMotion() {
 		figures = append(figures, "0")
 	}
 	if r.IsShowOfHandsWithUnknownTurnout() {
 		return parseHandsIfAttendanceUnknown(r, recused, figures)
 	}
+
 	v, err := ballot.ParseVotes(strings.Join(figures, " "), r.Voters(), recused)
 	if counted := v.Agree + v.Disagree + max(0, v.None); counted+recused > r.Voters() {
 		return v, excessError{counted, r.Voters() - recused}
 	}
+
 	switch {
 	case err != nil:
 		return v, err
@@ -115,6 +118,7 @@ func ParseHands(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	case len(figures) == 2 && r.Proxies > 0 && r.AllowsNonVoters():
 		v.None = 0 // a holder often raises one hand, and it does not follow that the principals abstained
 	}
+
 	total := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted
 	if r.AllowsNonVoters() {
 		v.NotVoting = r.Voters() - total

@@ -22,6 +22,7 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 			return nil, err
 		}
 	}
+
 	bodies, err := x.events(c)
 	if missing := MissingVoters(err); missing > 0 {
 		retry := func(c *ui.Context) (request.Request, error) { return x.record(c, field) }
@@ -30,6 +31,7 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 	if err != nil {
 		return nil, field.Refuse(err)
 	}
+
 	show := x.showVote(bodies)
 	if x.result.method.Secret() {
 		show.Run = text.IssueEdit
@@ -38,6 +40,7 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 	if err != nil {
 		return nil, err
 	}
+
 	again, repeats := findStatedRepetition(c, bodies)
 	mayReconsider := repeats && (again.sharesItem() || again.earlier.Carried() != again.motion.Carried())
 	if mayReconsider || len(ignoredInstructions(c, bodies)) > 0 {

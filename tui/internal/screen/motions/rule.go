@@ -81,6 +81,7 @@ func shareQuestions(c *ui.Context, x motionInput) []motionQuestion {
 	if x.Special {
 		share.Value = meeting.SpecialResolution
 	}
+
 	parseShare, parseBase := share.Parse, base.Parse
 	share.Parse = func(typed string, x *motionInput) error {
 		x.Special = name.Equal(typed, meeting.SpecialResolution) || name.Equal(typed, "special")
@@ -96,6 +97,7 @@ func shareQuestions(c *ui.Context, x motionInput) []motionQuestion {
 		return lang.Errorf(nil, text.MajorityUnclear) // "most votes" would carry it on one vote
 	}
 	share.Accepts = func(typed string) bool { return share.Parse(typed, new(x)) == nil }
+
 	base.Parse = func(chosen string, answered *motionInput) (err error) {
 		if !answered.Special {
 			err = parseBase(chosen, answered)

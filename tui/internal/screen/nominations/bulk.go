@@ -20,8 +20,10 @@ func bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if !c.Meeting.About(meeting.Scores) {
 		return nil
 	}
+
 	probe := meeting.NominatedAll{Title: t.ID, Nominees: []meeting.NewNominee{{ID: "probe", Name: "?"}}}
 	canNominate := c.CheckFunc(probe)
+
 	top, _ := c.Meeting.TopByScore(t, len(c.Meeting.Units))
 	anyScoredLeft := func() error {
 		switch {
@@ -34,6 +36,7 @@ func bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	}
 	byScore := ui.DialogAction([]string{"ctrl+n"}, text.NominateTop, ui.FirstReason(canNominate, anyScoredLeft),
 		func() dialog.Dialog { return nominateTopScorersForm(c, t) })
+
 	registrations := c.Meeting.RegisteredFor(t)
 	registered := ui.Action{
 		Keys:           []string{"ctrl+d"},
@@ -50,6 +53,7 @@ func bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if len(registrations) == 0 {
 		registered.DisabledReason = ui.FirstReason(canNominate, ui.FixedReason(text.ErrAllOn))
 	}
+
 	return []ui.Action{byScore, registered}
 }
 

@@ -88,10 +88,12 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 	name, official := findQuestion(questions, text.ElectionNameField), findQuestion(questions, text.OfficialNameField)
 	office, grantor := findQuestion(questions, text.ElectionTypeField), findQuestion(questions, text.GrantorField)
 	quota, isAward := findQuestion(questions, text.SeatsField), isAwardFunc(*office)
+
 	proposeGrantor := func(v []string) meeting.Grantor {
 		return meeting.GrantorOf(cmp.Or(official.Text(v), name.Text(v)), verb.Text(v))
 	}
 	followGrantorProposal(c, &grantor.Field, t, proposeGrantor)
+
 	name.InterpretAll = func(v []string) string {
 		switch {
 		case name.Text(v) == "":
@@ -102,6 +104,7 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 		}
 		return ""
 	}
+
 	if name.Value != "" { // the type has been chosen
 		return
 	}

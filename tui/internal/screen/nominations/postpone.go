@@ -47,6 +47,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 		election *meeting.Title // nil for all pending elections
 		reason   string
 	}
+
 	choices := slices.Clone(pending)
 	if len(pending) > 1 {
 		choices = append(choices, nil)
@@ -57,6 +58,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 		}
 		return t.Name
 	}
+
 	hint := ""
 	if err := checkPostponable(c, selected); err != nil {
 		hint = c.Explain(err)
@@ -67,6 +69,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 		ui.TextFieldQuestion(dialog.Field{Label: text.Reason, Hint: c.T(text.PostponementHint), Private: true},
 			func(a *answers) *string { return &a.reason }),
 	}
+
 	id, title := c.NewID(), text.Capitalise(c.T(text.ElectionPostpone))
 	return ui.EventForm(c, title, questions, answers{}, func(a answers) (meeting.Body, error) {
 		chosen := pending

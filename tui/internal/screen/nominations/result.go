@@ -70,6 +70,7 @@ func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action 
 		action.Keys = []string{ResultWithoutCountKey}
 		return action
 	}
+
 	if len(t.Nominees) == 0 && t.From == "" {
 		probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 		isRunning := c.CheckFunc(meeting.ResultStated{
@@ -81,6 +82,7 @@ func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action 
 		action.TakesText = true
 		return action
 	}
+
 	disabledReason := func() error {
 		if t.GivesEveryCandidateAGrade() {
 			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
@@ -96,6 +98,7 @@ func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action 
 		probe := meeting.ResultStated{ID: "probe", Title: t.ID, Winners: []meeting.ID{next.Candidates[0].ID}}
 		return c.CheckFunc(probe)()
 	}
+
 	return ui.DialogAction([]string{ResultWithoutCountKey}, text.StateWinners, disabledReason,
 		func() dialog.Dialog {
 			result := meeting.ResultStated{ID: c.NewID(), Title: t.ID}

@@ -51,6 +51,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	method, office, ballotType := methodQuestion(c, r), officeQuestion(c, n), ballotTypeQuestion(c, r)
 	share, base := MajorityQuestions(c, r, tally.Bases(), func(n *meeting.NewTitle) *tally.Rule { return &n.Rule.Rule })
 	share.Examples = append(share.Examples, c.T(text.MostVotes))
+
 	isSecret := ui.FromAnswers(func(n meeting.NewTitle) bool { return n.Rule.Method.Secret() }, method)
 	// Questions about marking apply only to a vote with ballot papers.
 	ifSecret := func(q TitleQuestion) TitleQuestion { return onlyIf(isSecret, q) }
@@ -58,15 +59,18 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		n.Rule.Weighted = c.Meeting.IsWeighted()
 		return n.Rule.Method.Secret() || n.Rule.Method == meeting.RollCallVote || n.Rule.IsWeightedNonSecretVote()
 	}, method)
+
 	// A type of ballot paper may have no use for a question.
 	ifAsked := func(asked ballot.Question, q TitleQuestion) TitleQuestion {
 		return onlyIf(func(values []string) bool {
 			return !isSecret(values) || ballotTypeNamed(c, ballotType.Text(values)).ShowsQuestionInRuleForm(asked)
 		}, q)
 	}
+
 	// Only awards have a type of recipient and a ceiling.
 	ifAward := func(q TitleQuestion) TitleQuestion { return onlyIf(isAwardFunc(office), q) }
 	limit, limitSource := ceilingQuestions(c, n, isAwardFunc(office))
+
 	return []TitleQuestion{
 		name,
 		ifAsked(ballot.AskSeats, ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),

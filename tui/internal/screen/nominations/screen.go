@@ -76,6 +76,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		nominate.Keys, nominate.Command = nil, text.Nominate
 		return []ui.Action{newTitle, nominate, ui.FindRowAction(c, &n.cursor, nil, c.Meeting.NomineeName)}
 	}
+
 	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 	moves := append(n.cursor.MoveActions(c, len(t.Nominees)), n.tabs.MoveActions(titleNames(c.Meeting))...)
 	toggleList := c.RecordAction([]string{"space"}, text.NominationsClose, meeting.NominationsClosed{Title: t.ID})
@@ -83,6 +84,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	if t.Closed {
 		toggleList = c.RecordAction([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
 	}
+
 	nominate := ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), func() dialog.Dialog {
 		return NomineePicker(c, t)
 	}).AsStep(meeting.Due{Duty: meeting.Nominate, Title: t})
@@ -90,6 +92,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		func() *dialog.Pick {
 			return ui.RowPicker(c, &n.cursor, t.Nominees, c.Meeting.NomineeName)
 		})
+
 	actions := []ui.Action{nominate, letters, toggleList}
 	if len(t.Nominees) > 0 {
 		selected := t.Nominees[n.cursor.Index]
@@ -99,6 +102,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		actions = slices.Concat(actions, []ui.Action{remove}, eligibilityActions(c, t, selected))
 	}
 	actions = append(actions, RecordWinnersWithoutCountAction(c, t))
+
 	bulk := append(bulkNominationActions(c, t), nominateAllAction(c, t))
 	titleActions := []ui.Action{newTitle, n.editAction(c, t)}
 	if c.Meeting.Phase() == meeting.Planned { // before the meeting, defining elections comes first
@@ -106,6 +110,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	} else {
 		actions = slices.Concat(actions, bulk, titleActions)
 	}
+
 	removeTitle := RemoveTitleAction(c, t)
 	if len(t.Nominees) == 0 { // otherwise Del removes a nomination
 		removeTitle = RemoveTitleAction(c, t, "delete").OnRow(t.Name)
@@ -137,6 +142,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	if t == nil {
 		return c.EmptyPage(widget.Page{}, text.TitlesNone)
 	}
+
 	var counts []int
 	for _, x := range c.Meeting.Titles {
 		counts = append(counts, len(c.Meeting.Candidates(x)))
@@ -146,6 +152,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	if t.Rule.Quota > 0 && !t.GivesEveryCandidateAGrade() {
 		p.Summary.Text = c.T(text.StandingFor, candidates, t.Rule.Quota)
 	}
+
 	// During nominations, the chair's script takes priority over the voting
 	// rule.
 	rule := widget.NewPassage(widget.Faint.Span(text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))))
@@ -165,6 +172,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
 	}
+
 	if cue.ReadAloud != "" && candidates > 0 {
 		rule.Lines = nil
 	}
@@ -176,6 +184,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	}
 	rule.Optional = true
 	p.Detail = []widget.Passage{rule, cue}
+
 	switch source := c.Meeting.Title(t.From); {
 	case source != nil && len(t.Nominees) == 0:
 		return c.EmptyPage(p, text.NomineesWait, source.Name)
@@ -184,6 +193,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	case source != nil:
 		p.Intro = []widget.Passage{widget.NewPassage(widget.Faint.Span(c.T(text.DrawnFrom, source.Name)))}
 	}
+
 	nominee := t.Nominees[n.cursor.Index]
 	p.List, p.RowName = n.nomineeTable(c, t), c.Meeting.NomineeName(nominee)
 	p.Detail = append([]widget.Passage{widget.NewPassage(widget.Plain.Span(nomineeDetail(c, t, nominee)))}, p.Detail...)
@@ -210,11 +220,13 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 	for _, x := range t.Nominees {
 		decimals = decimals.Including(scored[x.Unit].Total)
 	}
+
 	var rows []widget.Row
 	numbers := map[meeting.ID]string{}
 	for i, x := range c.Meeting.Candidates(t) {
 		numbers[x.ID] = strconv.Itoa(i + 1)
 	}
+
 	for _, x := range t.Nominees {
 		var status, points, rank string
 		if x.TookOtherPost && c.Meeting.NomineeHoldsOtherOffice(t, x) {
@@ -228,6 +240,7 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 		} else if c.Meeting.HasDeclined(t, x.ID) {
 			status = "✗ " + c.T(text.Outcomes[meeting.Declined])
 		}
+
 		if r, ok := scored[x.Unit]; ok {
 			points, rank = decimals.Format(c.Lang, r.Total), c.RenderTone(widget.Faint, scores.FormatRank(c, r))
 		}
@@ -237,6 +250,7 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 			Dim:   x.Standing != meeting.Eligible,
 		})
 	}
+
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: statusWidth}}
 	if len(scored) > 0 {
 		columns = append(columns,

@@ -59,6 +59,7 @@ func filledTitleForm(
 	if c.Meeting.IsWeighted() || n.Rule.Weighted {
 		questions = append(questions, countByQuestion(c, n.Rule))
 	}
+
 	// The verb is recorded in an event of its own, so its question stores nothing.
 	verb := ui.FieldQuestion(newAwardVerbField(c, t), func(*meeting.NewTitle, string) error { return nil })
 	verb.Value, verb.UnderMore = awardVerb, true
@@ -66,21 +67,25 @@ func filledTitleForm(
 	questions = foldDetails(c, n, questions)
 	showProposals(c, t, questions, verb)
 	clearSourceOfChangedRule(questions)
+
 	// These fields hold a proposal even while they are hidden.
 	office := ui.FromAnswers(func(n meeting.NewTitle) meeting.Office { return n.Office },
 		*findQuestion(questions, text.ElectionTypeField))
 	grantor := ui.FromAnswers(func(n meeting.NewTitle) meeting.Grantor { return n.Grantor },
 		*findQuestion(questions, text.GrantorField))
+
 	parse := func(values []string) (meeting.NewTitle, error) {
 		answer, err := parseChangedAnswers(questions, values, n)
 		if err != nil {
 			return answer, err
 		}
+
 		hasMarkLimit := ballot.DefinitionOf(answer.Rule.Rule).ShowsQuestionInRuleForm(ballot.AskMarkLimit)
 		if hasMarkLimit && answer.Rule.Marks == n.Rule.Marks { // not edited, so let it follow the seats
 			answer.Rule.Marks = uneditedMarkLimit(n.Rule, answer.Rule)
 		}
 		answer.Rule = answer.Rule.Contested()
+
 		if t == nil {
 			answer.Office = office(values)
 		}
@@ -90,14 +95,17 @@ func filledTitleForm(
 		}
 		return withRecipientsAfterRenaming(n, answer.FittedToBallotType()), nil
 	}
+
 	verb.ShowIf = func(values []string) bool {
 		answer, _ := parse(values) // saving reports the error
 		return answer.Office == meeting.Award
 	}
+
 	fields, name, notice := ui.FormFields(append(questions, verb)), text.TitleEdit, ""
 	if t == nil {
 		name, notice = text.TitleAdd, c.CursorItemNotice()
 	}
+
 	chooseSavedRule := func(values []string) request.Request {
 		answer, _ := parse(values) // the saved rule replaces an invalid one
 		return ui.OpenDialog{Dialog: savedRulePicker(c, func(p meeting.Profile) (request.Request, string) {
@@ -106,6 +114,7 @@ func filledTitleForm(
 			return ui.BuildDialog(form), ""
 		})}
 	}
+
 	return dialog.NewForm(c.T(name.Label), fields, c.Explain, func(values []string) (request.Request, error) {
 		answer, err := parse(values)
 		if err != nil {

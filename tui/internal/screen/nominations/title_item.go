@@ -66,6 +66,7 @@ func newItemQuestion(c *ui.Context, vote meeting.Placement, isNew bool) itemQues
 	if m.HasOpenAgenda() && offersOwnItem {
 		q.vote.Item = q.after.ID
 	}
+
 	for _, it := range m.Items {
 		if !m.HasOpenAgenda() || it.ID == q.vote.Item {
 			q.items = append(q.items, it.ID)
@@ -77,6 +78,7 @@ func newItemQuestion(c *ui.Context, vote meeting.Placement, isNew bool) itemQues
 	if !m.HasOpenAgenda() || !offersOwnItem {
 		q.items = append(q.items, "")
 	}
+
 	label := func(item meeting.ID) string {
 		switch item {
 		case "":
@@ -86,6 +88,7 @@ func newItemQuestion(c *ui.Context, vote meeting.Placement, isNew bool) itemQues
 		}
 		return m.Item(item).Heading()
 	}
+
 	q.TitleQuestion = ui.ChoiceQuestion(text.UnderItem, "", q.items, q.vote.Item, label,
 		func(*meeting.NewTitle, meeting.ID) {}).WithID(text.ItemField)
 	q.Hidden = m.HasOpenAgenda() && !offersOwnItem

@@ -42,10 +42,12 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 			return nil
 		}).WithID(text.PostField),
 	}
+
 	if c.Form.Persons {
 		q.ExpectKnownPerson()
 	}
 	q.Honorific.SkipInitialFocus, q.Name.Offers = true, c.AgendaLines().People(c.Meeting)
+
 	q.Honorific.Check = func(v []string) error { // an honorific without a name would be dropped
 		if q.Honorific.Text(v) != "" && q.Name.Text(v) == "" && q.Office.Text(v) == "" {
 			return q.Name.Refuse(&meeting.Refusal{Why: meeting.ErrEmpty})
@@ -59,6 +61,7 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 		}
 		return nil
 	}
+
 	q.Honorific.DeriveValue = func(v []string) string { return resolvePerson(c, p, q.Name.Text(v)).Honorific }
 	q.Office.DeriveValue = func(v []string) string { return resolvePerson(c, p, q.Name.Text(v)).Office }
 	return q

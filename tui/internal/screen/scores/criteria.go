@@ -69,6 +69,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 	if adding {
 		lines, hint = 4, c.T(text.CriteriaHint)
 	}
+
 	type answers struct {
 		name, typedMax string
 		kind           meeting.CriterionKind
@@ -83,11 +84,13 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		ui.TextQuestion(text.CriterionMax, text.FormatPoints(c.Lang, old.Max), c.T(text.CriterionMaxTip),
 			func(a *answers) *string { return &a.typedMax }),
 	}
+
 	return ui.EventForm(c, c.T(title.Label), questions, answers{}, func(a answers) (meeting.Body, error) {
 		maxPoints, err := meeting.ParsePoints(a.typedMax)
 		if err != nil {
 			return nil, err
 		}
+
 		criteria := slices.Clone(c.Meeting.Criteria)
 		if !adding {
 			at := criterionIndex(c.Meeting, old.ID) // another machine may have moved the criterion
@@ -97,6 +100,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 			criteria[at].Name, criteria[at].Kind, criteria[at].Max = a.name, a.kind, maxPoints
 			return meeting.CriteriaSet{Criteria: criteria}, nil
 		}
+
 		names := ui.NonBlankLines(a.name)
 		if len(names) == 0 {
 			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}

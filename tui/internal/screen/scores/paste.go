@@ -57,11 +57,13 @@ func (g *scoreGrid) importNamedRows(pasted string) request.Request {
 		isListed[name.Fold(member)] = true
 	}
 	isMember := func(cell string) bool { return isListed[name.Fold(cell)] }
+
 	rows := splitPastedRows(pasted, isMember)
 	scored := slices.IndexFunc(rows, func(row []string) bool { return slices.ContainsFunc(row, isScore) })
 	first := slices.IndexFunc(rows, func(row []string) bool {
 		return slices.ContainsFunc(row, isScore) || slices.ContainsFunc(row, isMember)
 	})
+
 	switch {
 	case scored < 0:
 		return nil
@@ -76,6 +78,7 @@ func (g *scoreGrid) importNamedRows(pasted string) request.Request {
 	default:
 		return nil
 	}
+
 	// The import infers from a file's name whose scores it holds, unless the headings say.
 	table := roster.Sheet{File: g.c.T(gridTitles[g.stage].Label)}
 	for i, cells := range rows {

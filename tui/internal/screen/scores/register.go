@@ -32,6 +32,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 		ui.FindRowAction(c, &s.register, entries, func(r *meeting.Registration) string {
 			return ui.JoinParts(c.Meeting.RegisteredName(r), c.Meeting.Title(r.Title).Name)
 		}))
+
 	t := s.selectedAward(c, entries)
 	if t == nil {
 		add := ui.Action{
@@ -39,6 +40,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 		}
 		return append([]ui.Action{add}, moves...)
 	}
+
 	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Name: "?"}}}
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.RegisterAdd, c.CheckFunc(probe), func() dialog.Dialog {
@@ -49,6 +51,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	if len(entries) == 0 {
 		return append(actions, moves...)
 	}
+
 	r := entries[s.register.Index]
 	ruling := c.RecordAction([]string{"enter"}, text.NomineeRestore, meeting.RegistrationRuled{Registration: r.ID})
 	if !r.Struck {
@@ -61,6 +64,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 				})
 		})
 	}
+
 	remove := c.RecordAction([]string{"delete"}, text.RowRemove, meeting.RegistrationRemoved{Registration: r.ID}).
 		OnRowOf(text.EntrantRows, c.Meeting.RegisteredName(r))
 	return slices.Concat(actions, []ui.Action{ruling, remove}, moves)
@@ -128,6 +132,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		award         meeting.ID
 		member, names string
 	}
+
 	awards := slices.Clone(c.Meeting.Titles) // a copy, because another machine may reorder them
 	units := ui.Labels(c.Meeting.Units, func(u *meeting.Unit) string { return u.Name })
 	namesField := dialog.Field{
@@ -140,6 +145,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			func(a *answers) *string { return &a.member }),
 		ui.TextFieldQuestion(namesField, func(a *answers) *string { return &a.names }),
 	}
+
 	return ui.EventForm(c, c.T(text.RegisterAdd.Label), questions, answers{}, func(a answers) (meeting.Body, error) {
 		var unit meeting.ID
 		if a.member != "" {
@@ -149,6 +155,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			}
 			unit = c.Meeting.Units[at].ID
 		}
+
 		names := ui.NonBlankLines(a.names)
 		if len(names) == 0 {
 			names = []string{""}

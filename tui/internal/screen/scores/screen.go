@@ -149,11 +149,13 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(ranking) == 0 {
 		return c.EmptyPage(p, text.ScoresNone)
 	}
+
 	scored, units := RankingByMember(c.Meeting), membersByRank(c.Meeting, ranking)
 	p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units))
 	if gaps := describeGaps(c, ranking); gaps != "" {
 		p.Summary.Outcome = widget.Warning.Span("! " + gaps)
 	}
+
 	points := func(head lang.Text) widget.Column {
 		return widget.Column{Header: c.T(head), Width: 8, AlignRight: true}
 	}
@@ -165,6 +167,7 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 		self, _ := c.Meeting.SelfTotal(u.ID)
 		decimals = decimals.Including(self)
 	}
+
 	p.List = widget.Table{Columns: columns, Len: len(units), Cursor: s.ranking.Index, Row: func(i int) widget.Row {
 		u, rank := units[i], c.RenderTone(widget.Warning, "?")
 		if r, ok := scored[u.ID]; ok {
@@ -181,6 +184,7 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 			formatOptionalPoints(c, decimals, self, hasSelf), formatOptionalPoints(c, decimals, total, hasTotal),
 		}}
 	}}
+
 	u := units[s.ranking.Index]
 	p.RowName = u.Name
 	p.Detail = []widget.Passage{

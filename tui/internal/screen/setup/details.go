@@ -314,6 +314,7 @@ var personLabels = map[text.FieldID]lang.Text{
 // persons or organisations.
 func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Question[detailAnswers] {
 	questions := ui.NestQuestions(details, func(a *detailAnswers) *meeting.Info { return &a.info })
+
 	hasAwards, closed := c.Meeting.Awards(), c.Meeting.Phase() == meeting.Ended
 	hasNotice := closed && c.Meeting.Info.Form.Concludes() // the notice of conclusions
 	isDateFixed := closed && !c.Meeting.HasOpenAgenda()
@@ -338,6 +339,7 @@ func adaptToMeeting(c *ui.Context, details []ui.Question[meeting.Info]) []ui.Que
 		text.NoticeNumberField:    true,
 		text.NoticeDateField:      true,
 	}
+
 	for i := range questions {
 		q := &questions[i]
 		q.Hidden = hidden[q.ID]

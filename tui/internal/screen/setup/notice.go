@@ -44,6 +44,7 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 				}
 				return nil
 			}))
+
 		details := DetailQuestions(c.Frame, c.Meeting.Info, c.Now)
 		for _, id := range []text.FieldID{
 			text.CityField, text.AuthorityField, text.SignatoryField, text.SignerField,
@@ -55,10 +56,12 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 			}
 			questions = append(questions, q)
 		}
+
 		field := func(id text.FieldID) *dialog.Field { return &questions[ui.QuestionIndex(questions, id)].Field }
 		showSignature(c, paper.HeadSignature(c.Meeting), field(text.AuthorityField), field(text.SignatoryField),
 			field(text.SignerField))
 	}
+
 	return ui.EditForm(c.Explain, c.T(text.DueNotice), questions, func() meeting.Info { return c.Meeting.Info },
 		func(i meeting.Info) (request.Request, error) {
 			record, err := c.CheckedRecord(meeting.InfoChanged{Info: i}, ui.ExportDocuments{Notice: true})

@@ -29,6 +29,7 @@ func pageStartQuestion(c *ui.Context) ui.Question[detailAnswers] {
 	if m.IsTimeGiven(m.Began()) || (opening.TimeKnown && !m.PrintsAsTyped()) {
 		field.Value = text.FormatDateTime(held.Locale, opening.Time)
 	}
+
 	parse := func(s string) (time.Time, error) {
 		if day, err := dates.ParsePastDate(held.Locale, s, c.Now); err == nil {
 			s = day.Format(time.DateOnly) // a date without a year is not next year's
@@ -42,6 +43,7 @@ func pageStartQuestion(c *ui.Context) ui.Question[detailAnswers] {
 		}
 		return text.FormatDateWithWeekday(c.Lang, held.Locale, start)
 	}
+
 	clock := func(s string) string { return dates.FindStart(c.Locale, s, c.Now).Time }
 	return ui.FieldQuestion(field, func(a *detailAnswers, s string) error {
 		if s == field.Value {
@@ -89,6 +91,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 			ui.LabelFunc(c, text.Mastheads),
 			func(a *detailAnswers, chosen meeting.Masthead) { a.masthead = chosen }).WithID(text.MastheadField))
 	}
+
 	for i := range questions {
 		questions[i].SkipInitialFocus = true
 	}
@@ -97,6 +100,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 			a.info = a.info.WithOrganisation(s)
 			return nil
 		}).WithID(text.OrganisationField))
+
 	submit := func(a detailAnswers) (request.Request, error) {
 		change := changeDetails(c, a)
 		change.Info.Head, change.Info.Deputy = m.Info.Head, m.Info.Deputy // the close has fixed them
@@ -104,6 +108,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 		if a.masthead == m.HouseStyle.Masthead {
 			return c.CheckedRecord(change)
 		}
+
 		style := m.HouseStyle
 		style.Masthead = a.masthead
 		restyle := ui.RecordOf(meeting.HouseStyleSet{HouseStyle: style})
@@ -113,5 +118,6 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 		}
 		return record, err
 	}
+
 	return newDetailsForm(c, text.NewOrganisation, questions, submit).AcceptUnchanged(true)
 }

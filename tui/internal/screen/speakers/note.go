@@ -49,6 +49,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 		if _, private := editor.CutPrivateLines(typed, sp.Note); private != nil && (c.Station != "" || c.IsPast) {
 			return nil, dialog.ErrNoPrivateNotes
 		}
+
 		_, records := then.(ui.Record)
 		typed, then = MoveLabelledLines(c, sp, typed, then)
 		if typed == original && records { // that event deletes the draft
@@ -57,6 +58,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 		if typed == original {
 			return request.Batch{ui.SaveDraft{Key: ui.NoteDraftKey(id)}, then}, nil
 		}
+
 		payload := func(m *meeting.Meeting) (meeting.Body, error) {
 			at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id && x.Note != original })
 			if at < 0 {
@@ -64,12 +66,14 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 			}
 			return NotePayload(id, mergeNotes(original, m.Speeches[at].Note, typed)), nil
 		}
+
 		body, _ := payload(c.Meeting)
 		if _, err := c.CheckedRecord(body); err != nil {
 			return nil, err
 		}
 		return ui.Record{Bodies: []meeting.Body{body}, Rebuild: payload, Then: then}, nil
 	}
+
 	return editor.NewNoteDialog(editor.Note{
 		Title: sp.Speaker, Recorded: original, Submit: submit, VisibleToRoom: c.VisibleToRoom,
 		DraftKey: ui.NoteDraftKey(id), Draft: c.AutosavedNoteDraft(id, original), EndSpeech: endIfDue(c, sp),

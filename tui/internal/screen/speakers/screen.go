@@ -51,6 +51,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	if len(c.Meeting.Speeches) == 0 {
 		return append([]ui.Action{add, otherAdd}, moves...)
 	}
+
 	sp := c.Meeting.Speeches[s.cursor.Index]
 	canEdit := canEditFunc(c, sp)
 	actions := []ui.Action{
@@ -65,6 +66,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }).
 			AsForm(ui.RowForm).OnRowOf(text.SpeakerRows, sp.Speaker),
 	}
+
 	reorder := s.cursor.ReorderActions(c, text.SpeakerRows, sp.Speaker, len(c.Meeting.Speeches),
 		func(i int) meeting.ID { return speechID(c, i) },
 		func(before meeting.ID) meeting.Body { return meeting.SpeechMoved{Speech: sp.ID, Before: before} })
@@ -280,6 +282,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	default:
 		return c.EmptyPage(widget.Page{}, text.SpeechesNone)
 	}
+
 	var rows []widget.Row
 	var next *meeting.Speech
 	for i, sp := range c.Meeting.Speeches {
@@ -298,10 +301,12 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 			Dim:        state == meeting.SpeechOver || state == meeting.SpeechDropped,
 		})
 	}
+
 	sp := c.Meeting.Speeches[s.cursor.Index]
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true}}
 	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker}
 	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
+
 	if sp.Note == "" && sp == c.Meeting.Speaking() && c.Station == "" {
 		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(c.T(text.SpeechNoteHint))))
 	}
@@ -309,6 +314,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		under := c.T(text.About, c.T(text.UnderItem), text.ItemHeadingWithParents(c.Meeting, it))
 		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(under)))
 	}
+
 	if next != nil {
 		cue := c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Duty: meeting.InviteSpeaker, Speech: next}))
 		if cue.ReadAloud != "" && c.Meeting.Speaking() != nil {

@@ -27,12 +27,14 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 			return request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, finish.Do()}
 		}
 	}
+
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
 		duty = meeting.CountVotes
 	}
 	if due.Round.IsInDebate() { // its method is only planned
 		duty = meeting.CountVotes
 	}
+
 	label := map[meeting.Duty]lang.Text{
 		meeting.IssuePapers:   text.DueIssue,
 		meeting.CountVotes:    text.DueCount,
@@ -45,10 +47,12 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 	if duty == meeting.DeclareResult && awaitsDrawingOfLots(due.Round) {
 		label = text.LotDue
 	}
+
 	round := pile
 	if duty == meeting.DeclareResult { // each vote on a combined ballot paper is declared separately
 		round = due.Round
 	}
+
 	return c.Literal(label, roomview.VoteHeading(c.Frame, round)), func() request.Request {
 		var action ui.Action
 		switch {
@@ -61,6 +65,7 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 		case duty == meeting.DeclareResult:
 			action = v.declareAction(c, due.Round)
 		}
+
 		show := ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}
 		if err := action.Err(); err != nil {
 			return request.Batch{show, request.Error{Err: err}}

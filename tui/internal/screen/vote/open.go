@@ -66,6 +66,7 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	initial := startAnswers{NewTitle: t.NewTitle, round: c.NewID()}
 	initial.Rule = ProposedRule(c, t)
 	questions := startQuestions(c, t, initial.Rule)
+
 	answers := func(values []string) startAnswers {
 		a := initial
 		for _, q := range questions {
@@ -73,6 +74,7 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 		return a
 	}
+
 	submit := func(values []string) (request.Request, error) {
 		req, err := answers(values).start(c)
 		at := slices.IndexFunc(questions, func(q startQuestion) bool { return q.IsName })
@@ -81,6 +83,7 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 		return req, err
 	}
+
 	form := dialog.NewForm("", ui.FormFields(questions), c.Explain, submit).Required().WithSaveLabel(text.KeyStartVote)
 	export := func(values []string) request.Request { return answers(values).export(c, form) }
 	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
@@ -92,6 +95,7 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			AndThen(ui.GoTo{Screen: ui.VoteScreen, Round: initial.round})
 		form.WithAlternative(unopposedKey, declare).WithCommand(unopposedKey, text.UnopposedDeclare.Label)
 	}
+
 	return form.WithHandover(exportKey, export).WithCommand(exportKey, text.BallotsPrint).
 		WithTitleFunc(func(values []string) string { return answers(values).heading(c, t) }).
 		WithSubject(ui.JoinParts(c.CursorItemNotice(), weightingNotice(c, t.Rule)))
@@ -132,6 +136,7 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 		return q
 	}
 	questions := []startQuestion{method}
+
 	written := writtenVotesQuestion(c, rule)
 	asksWritten := absentVoters(c) == 0 && !c.Meeting.IsWeighted() // holdings count unasked, and weights need names
 	typedWritten := func(values []string) string {
@@ -143,6 +148,7 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 	for _, q := range issueQuestions(c, t, typedWritten) {
 		questions = append(questions, ifMethod(q, meeting.Method.Secret))
 	}
+
 	combined := c.Meeting.SheetOf(t)
 	if canChangeRule(c, t) && combined == nil && (t.Office != meeting.Award || rule.Nobody != "") {
 		nobody := ui.NestQuestions([]nominations.TitleQuestion{nominations.NoneOfTheseQuestion(c, rule)},
@@ -152,6 +158,7 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 	if combined != nil {
 		questions = append(questions, ifMethod(combinedPaperQuestion(c, t, combined), meeting.Method.Secret))
 	}
+
 	isSealed := func(t *meeting.Title) bool { return t.Rule.Sealed }
 	rule.Sealed = slices.ContainsFunc(append(combined, t), isSealed)
 	var more []startQuestion
@@ -164,6 +171,7 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 		questions = append(questions, ifMethod(q.Name, meeting.Method.Secret))
 		more = append(more, ifMethod(q.Honorific, meeting.Method.Secret), ifMethod(q.Office, meeting.Method.Secret))
 	}
+
 	if asksWritten {
 		more = append(more, ifMethod(written, holdsVote))
 	}

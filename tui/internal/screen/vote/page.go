@@ -43,6 +43,7 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 	case r.Counted() && (r.Method.Secret() || r.IsMotion()): // there are no input boxes to review
 		return v.resultPage(c, r)
 	}
+
 	typed := dialog.InlineState{Values: make([]string, len(r.Candidates)), Focus: -1}
 	for i, votes := range visibleTotals(r).Names {
 		typed.Values[i] = motions.FormatHands(r, votes)
@@ -126,6 +127,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	if r.State == meeting.Open {
 		verdict, err = r.Count()
 	}
+
 	p.Summary.Text = text.Capitalise(roundStateLabel(c, r))
 	final := !isProvisional(r, verdict) && r.State != meeting.Void
 	var remarks []widget.Span
@@ -151,6 +153,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 		}
 		remarks = append(remarks, motionRemarks(c, r)...)
 	}
+
 	if len(verdict.Names) == 0 { // the vote ended without a result
 		return p
 	}
@@ -159,6 +162,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 		p.List, arithmetic = countview.ResultTable(c.Frame, r, verdict, final, v.cursor.Index)
 		p.Detail = []widget.Passage{widget.NewPassage(widget.Plain.Span(arithmetic))}
 	}
+
 	if !verdict.Balanced {
 		remarks = slices.Insert(remarks, 0,
 			widget.Bad.Span("! "+c.T(text.Unbalanced, text.FormatImbalances(c.Lang, verdict.Problems))))
@@ -170,6 +174,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 			p.Remarks = append(p.Remarks, widget.Faint.Span("F2 › "+c.T(interested.Label())))
 		}
 	}
+
 	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict), widget.NewPassage(thresholdLines(c, r, verdict)...))
 	return p
 }

@@ -22,6 +22,7 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	if needsCardNumberOrVoteCount(r, p) && v.entry.earlier == nil {
 		return v.actionsForTypingCardNumber(c, r, p, enter)
 	}
+
 	entry := paperKeys(c, r)
 	common, rare := []ui.Action{v.confirmSubmitIfTenWasTyped(c, r, p, enter)}, []ui.Action{v.spoilAction(c, r, p)}
 	if entry.Amounts {
@@ -34,6 +35,7 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	if r.Rule.Weighted {
 		rare = append(rare, v.editCardNumberOrVotesAction(c, r, p))
 	}
+
 	for _, key := range entry.Keys {
 		if key.Rare {
 			rare = append(rare, v.markSelectedCandidateAction(c, r, p, key))
@@ -47,6 +49,7 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	if entry.InOrder {
 		rare[0].Keys, rare[0].OpensField = append(rare[0].Keys, "!"), true
 	}
+
 	actions := slices.Concat(common, rare, v.eraseActions(c, r, p), v.moveOnPaperActions(c, r, p))
 	for i, a := range actions {
 		actions[i].Do = func() request.Request {
@@ -54,6 +57,7 @@ func (v *Screen) actionsForEnteringBallotMarks(
 			return a.Do()
 		}
 	}
+
 	if v.entry.afterNumber || entry.Spaced || entry.InOrder {
 		actions = v.withSpaceAsNumberSeparator(actions)
 		if !entry.InOrder { // there, a comma is more likely a slip for the full stop that skips a row
@@ -147,6 +151,7 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 		p.Marks = untypedMarks(c, r)
 	}
 	alternatives := edit.apply(p.Marks, edit.line)
+
 	save := func() request.Request {
 		if !hasOrderedMarks(entry) {
 			v.entry.rememberMarks(before)
@@ -160,6 +165,7 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 	if len(alternatives) == 0 || v.entry.earlier == nil {
 		return save()
 	}
+
 	var options []dialog.Option
 	for _, a := range alternatives {
 		options = append(options, dialog.Option{
@@ -188,6 +194,7 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 	if v.entry.awaitsRetyping() {
 		p.Marks = make(tally.Marks, len(p.Marks))
 	}
+
 	mark := func(line int) request.Request {
 		v.entry.afterNumber, v.entry.isRetyping = true, !v.entry.editsMarks()
 		if entry.NoRepeats && p.Marks[line] != tally.None {
@@ -196,6 +203,7 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		}
 		return v.editBallotPaperLine(c, r, p, lineEdit{apply: withoutUnmarking(entry.ByNumber), line: line, next: line})
 	}
+
 	a := ui.Action{
 		Keys: digitKeys[:min(len(digitKeys), n)], Command: text.AdHoc(entry.Label), HideFromHelp: true, Marks: true,
 	}
@@ -211,6 +219,7 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 	if n < len(digitKeys) || tenthIsZero {
 		return a
 	}
+
 	a.DoKey = func(key string) request.Request {
 		number := (slices.Index(digitKeys, key) + 1) % len(digitKeys)
 		if prefix := v.entry.typedNumber; prefix > 0 && 10*prefix+number <= n {
@@ -219,6 +228,7 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		} else if prefix > 0 {
 			v.finishTypingCandidateNumber()
 		}
+
 		v.entry.typedNumber, v.entry.refusedNumber = number, number == 0
 		if number == 0 {
 			return nil

@@ -21,6 +21,7 @@ import (
 func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	p := v.currentPaper(c, r)
 	verdict, err := r.Count()
+
 	entry := &countview.PaperEntry{
 		Marks: p.Marks, Choices: r.Choices(), Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0,
 	}
@@ -33,17 +34,20 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	if remoteTellerName(c, r) != "" {
 		entry = nil
 	}
+
 	page := titledCountPage(c, r)
 	page.Detail = []widget.Passage{countStatusPassage(c, r, verdict), briefRulePassage(c, r, v.entry.Index)}
 	page.BodyHeight = progressHeight + len(r.Candidates)
 	position := ""
 	page.BodyPosition = func() string { return position }
+
 	page.DrawBody = func(f widget.Frame) []string {
 		top := v.paperPageHeader(c, f, r, p, verdict)
 		rest := f.WithSize(f.W, f.H-len(top))
 		if len(r.Candidates) > rest.H {
 			position = "↑↓ " + c.T(text.Standing, len(r.Candidates))
 		}
+
 		figures := func() roomview.VoteResultTable { return roomview.NewVoteResultTable(f, r, verdict) }
 		switch {
 		case err != nil:

@@ -199,6 +199,7 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil {
 		return v.voteListActions(c)
 	}
+
 	back := v.backAction(c, r)
 	switch {
 	case r.State == meeting.Open && len(r.Differences()) > 0:

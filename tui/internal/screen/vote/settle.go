@@ -103,6 +103,7 @@ func furtherRoundOptions(c *ui.Context, t *meeting.Title, r *meeting.Round, choi
 	if len(choices.Methods) == 0 {
 		return nil
 	}
+
 	start := ui.WithContext(func(c *ui.Context) request.Request {
 		return ui.OpenDialog{Dialog: StartForm(c, c.Meeting.Title(t.ID))}
 	})
@@ -113,6 +114,7 @@ func furtherRoundOptions(c *ui.Context, t *meeting.Title, r *meeting.Round, choi
 		}
 		return o
 	}
+
 	tied, next := r.TiedCandidates(), c.Meeting.NextRoundCandidatesAndSeats(t)
 	isUntied := func(x meeting.Candidate) bool { return !slices.Contains(tied, x) }
 	switch {
@@ -123,6 +125,7 @@ func furtherRoundOptions(c *ui.Context, t *meeting.Title, r *meeting.Round, choi
 	case r.ChosenForNext != nil || r.Renominates() || !r.Offers(meeting.RunOff):
 		return []dialog.Option{option(text.RoundAgain, start)}
 	}
+
 	narrow := meeting.NextRoundChosen{Round: r.ID}
 	for _, candidate := range tied {
 		narrow.Candidates = append(narrow.Candidates, candidate.ID)
@@ -159,6 +162,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 			names, reason = meeting.Names(best), scoreReason
 		}
 	}
+
 	type answers struct {
 		meeting.RoundSettled
 		names []string // of the chosen candidates
@@ -171,12 +175,14 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 		a.Chosen = append(a.Chosen, tied[ui.ChoiceIndex(meeting.Names(tied), chosen)].ID)
 		return nil
 	}
+
 	var questions []ui.Question[answers]
 	for i := range n {
 		seat := ui.ParsedQuestion(text.SettleSeat.With(i+1), names[i], "", choose)
 		seat.Choices = append([]string{""}, meeting.Names(tied)...)
 		questions = append(questions, seat)
 	}
+
 	if w == meeting.Lot {
 		witnesses := people.NameField(c, dialog.Field{Label: text.SettleWitness, MultipleNames: true})
 		questions = append(questions, ui.TextFieldQuestion(witnesses, func(a *answers) *string { return &a.Witnesses }))
@@ -184,6 +190,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 	reasonField := dialog.Field{Label: text.Reason, Hint: c.T(text.OptionalHint), Private: true}
 	reasonField.Value, reasonField.ValueIsDefault = reason, reason != ""
 	questions = append(questions, ui.TextFieldQuestion(reasonField, func(a *answers) *string { return &a.Reason }))
+
 	title := c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))
 	return ui.EventForm(c, title, questions, answers{RoundSettled: b}, func(a answers) (meeting.Body, error) {
 		b, names = a.RoundSettled, a.names // for the confirmation
@@ -195,6 +202,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 		if b.Reason != "" {
 			lines = append(lines, c.T(text.Reason)+": "+b.Reason, "")
 		}
+
 		warnings := append(lostQuorumWarning(c, r), c.T(text.SettleWarning))
 		lines = withOfficeHolderWarning(c, r, names, append(lines, warnings...)...)
 		confirm := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare.Label), decided).

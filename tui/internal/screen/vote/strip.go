@@ -23,6 +23,7 @@ func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	if r == nil {
 		return v.listPage(c).ToControlStrip(c.Frame, c.T(text.VoteName))
 	}
+
 	s := widget.ControlStrip{Title: ui.JoinParts(roundStateLabel(c, r), roomview.VoteHeading(c.Frame, r))}
 	switch {
 	case r.State == meeting.Declared && !r.IsMotion() && r.Number > 1:
@@ -110,11 +111,13 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 	// audience must see neither its number nor its votes.
 	anonymous := p
 	anonymous.Card, anonymous.Votes = 0, 0
+
 	s.Alert = v.invalidPaperAlert(c, r, p)
 	if remoteTellerName(c, r) != "" || v.isCountComplete(r, p) {
 		s.Line = widget.StyleNested(c.Theme.Text, v.paperHeading(c, r, p))
 		return
 	}
+
 	// Only these keys are available whatever the marks are.
 	s.Keys = []string{"enter", "ctrl+x", "pgup", "f2"}
 	if !isCountProgressHidden(c, r) {
@@ -123,6 +126,7 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 			s.Title = v.paperHeading(c, r, anonymous)
 		}
 	}
+
 	entry, marks := paperKeys(c, r), ""
 	s.Line = c.RenderTone(widget.Faint, c.T(entry.Hint))
 	switch {
@@ -146,9 +150,11 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 	case p.Number > 1 && !r.Recounting():
 		s.Line = c.RenderTone(widget.Faint, summarisePreviousBallotPaper(c, r, r.Papers[p.Number-2]))
 	}
+
 	if notice := v.paperNotice(c, r, p); notice != "" {
 		s.Message = append(s.Message, widget.Warning.Span(notice))
 	}
+
 	typed, _, _ := strings.Cut(marks, " · ") // the cursor keeps the typed numbers in view
 	s.Input = &widget.StripInput{
 		Label: text.Capitalise(c.T(entry.Label)), Text: marks, Col: utf8.RuneCountInString(typed),

@@ -101,6 +101,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 	case s.SecondCount, r.Recounting():
 		return nil
 	}
+
 	done := v.isCountComplete(r, v.currentPaper(c, r))
 	// A teller cannot see the result, and Esc only leaves an earlier ballot paper.
 	unavailable := func(a ui.Action) bool {
@@ -109,6 +110,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 		return showsResult || leavesCount
 	}
 	actions := slices.DeleteFunc(v.firstCountActions(c, r, ui.Action{Keys: []string{"esc"}}), unavailable)
+
 	if next := s.findOtherCount(c.Meeting, s.hasPapersToEnter); done && next != nil {
 		goToNext := ui.Action{
 			Keys:    []string{"enter"},

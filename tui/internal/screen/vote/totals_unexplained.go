@@ -73,12 +73,14 @@ func askAboutUnexplained(
 	if votes == 0 {
 		return nil
 	}
+
 	hasAgainst := func(v tally.Votes) bool { return v.Disagree > 0 }
 	mayBeAgainst := hasAgainstBox(c, r) || slices.ContainsFunc(t.Names, hasAgainst)
 	initial, sentence := remainder{papers: votes, votes: votes}, c.T(text.UnexplainedPapers, votes)
 	if r.Rule.Weighted {
 		initial.papers, sentence = 1, c.T(text.UnexplainedVotes, r.FormatVotes(c.Lang, votes))
 	}
+
 	possible := slices.DeleteFunc([]explanation{wereBlank, wereInvalid, wereAgainst}, func(e explanation) bool {
 		_, err := record(remainder{e, initial.papers, votes}.addedTo(r, t.Totals))
 		return err != nil || (e == wereAgainst && !mayBeAgainst)
@@ -86,6 +88,7 @@ func askAboutUnexplained(
 	if len(possible) == 0 {
 		return nil
 	}
+
 	were := ui.TargetQuestion(text.UnexplainedWere, c.T(text.UnexplainedHint), possible, 0,
 		ui.LabelFunc(c, explanationLabels), func(x *remainder, e explanation) { x.were = e })
 	questions := []ui.Question[remainder]{were}
@@ -99,6 +102,7 @@ func askAboutUnexplained(
 		papers.ShowIf = ui.FromAnswers(func(x remainder) bool { return x.were != wereAgainst }, were)
 		questions = append(questions, papers)
 	}
+
 	submit := func(x remainder) (request.Request, error) { return record(x.addedTo(r, t.Totals)) }
 	form := ui.QuestionForm(c.Explain, c.T(text.UnexplainedQuestion), questions, initial, submit).Required()
 	if roomview.TotalsHiddenFromRoom(r) && c.VisibleToRoom {
@@ -112,6 +116,7 @@ func (x remainder) addedTo(r *meeting.Round, t tally.Totals) tally.Totals {
 	if x.were == wereAgainst && !r.IsMotion() { // each name's votes against include them already
 		return t
 	}
+
 	t.Names, t.Reasons = slices.Clone(t.Names), maps.Clone(t.Reasons)
 	votes := ui.OrZero(t.Votes)
 	staysValid := x.were == wereBlank && r.Rule.Blank == tally.BlankValid
@@ -127,6 +132,7 @@ func (x remainder) addedTo(r *meeting.Round, t tally.Totals) tally.Totals {
 			v.None -= x.votes
 		}
 	}
+
 	switch {
 	case x.were == wereAgainst:
 	case staysValid:
@@ -140,6 +146,7 @@ func (x remainder) addedTo(r *meeting.Round, t tally.Totals) tally.Totals {
 		t.Valid, t.Invalid = t.Valid-x.papers, t.Invalid+x.papers
 		votes.Valid, votes.Invalid = votes.Valid-meeting.Votes(x.votes), votes.Invalid+meeting.Votes(x.votes)
 	}
+
 	if t.Votes != nil {
 		t.Votes = &votes
 	}

@@ -37,6 +37,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			old.Returned, old.Votes.Returned = other.Returned, other.Votes.Returned
 		}
 	}
+
 	questions := ballotPaperAndVoteTotalsQuestions(c, r, weightedTotals{Totals: old, votes: *old.Votes})
 	for _, field := range candidateVoteFields(c, r, old) {
 		field.Value = reformatNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
@@ -46,6 +47,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			return err
 		}))
 	}
+
 	title := c.T(text.TotalsEnter.Label) + ": " + text.PlainTextOnOneLine(r.Subject)
 	submit := func(t weightedTotals) (request.Request, error) {
 		t.Valid, t.votes.Valid = t.Returned-t.Invalid, t.votes.Returned-t.votes.Invalid
@@ -55,6 +57,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return tellersTotals{Totals: t.Totals, round: r.ID, lacksAgainst: t.lacksAgainst}.record(c)
 	}
+
 	form := ui.QuestionForm(c.Explain, title, questions, weightedTotals{}, submit)
 	if roomview.TotalsHiddenFromRoom(r) {
 		form.PrivateNumbers()
@@ -79,12 +82,14 @@ func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old weig
 				return err
 			}).AsFigure()
 	}
+
 	reasons := ui.ParsedQuestion(text.InvalidReasons, formatInvalidReasons(old.Reasons), c.T(text.InvalidReasonsHint),
 		func(t *weightedTotals, s string) (err error) {
 			t.Reasons, err = parseInvalidReasons(s)
 			return err
 		})
 	reasons.Private, reasons.SkipInitialFocus = true, true
+
 	blank := []totalsQuestion{
 		papers(text.BlankPapers, func(t *weightedTotals) *int { return &t.Blank }),
 		votes(text.BlankVotesLabel, func(t *weightedTotals) *meeting.Votes { return &t.votes.Blank }),
@@ -93,6 +98,7 @@ func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old weig
 		blank[i].Hidden = !r.BallotType().ParserForTypedTotals().Blank
 		blank[i].Private = roomview.TotalsHiddenFromRoom(r)
 	}
+
 	return append([]totalsQuestion{
 		papers(text.ReturnedLabel, func(t *weightedTotals) *int { return &t.Returned }),
 		votes(text.ReturnedVotesLabel, func(t *weightedTotals) *meeting.Votes { return &t.votes.Returned }),

@@ -32,6 +32,7 @@ func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, a
 			b = s.Body
 		}
 	}
+
 	if changed, ok := b.(meeting.MembershipChanged); ok && m.Unit(changed.Unit) != nil {
 		b = meeting.UnitsMarked{Units: []meeting.ID{changed.Unit}}
 	}
@@ -42,6 +43,7 @@ func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, a
 	if !ok {
 		return ""
 	}
+
 	var parts []string
 	for _, id := range marked.Units {
 		if o := people.AbsentOfficer(m, m.Unit(id)); o != nil {
@@ -64,6 +66,7 @@ func describeTurnoutInOpenVotes(
 	if len(rounds) == 0 {
 		return ""
 	}
+
 	u := m.Unit(marked.Units[0])
 	var parts []string
 	for _, r := range rounds {
@@ -77,6 +80,7 @@ func describeTurnoutInOpenVotes(
 	if alreadyNamed {
 		return description
 	}
+
 	members := u.Name
 	if n := len(marked.Units); n > 1 {
 		members = f.T(text.TurnoutUnits, n)

@@ -28,6 +28,7 @@ func AskWhichItemsTookPlace(
 	if !m.IsEnteredAfterMeeting() || m.HasOpenAgenda() || m.Phase() != meeting.Running || len(items) == 0 {
 		return onAnswer(nil)
 	}
+
 	group := dialog.Group{Name: text.WriteUpItemsHint, Optional: true, Checked: make([]bool, len(items))}
 	for _, it := range items {
 		group.Items = append(group.Items, it.Heading())
@@ -38,6 +39,7 @@ func AskWhichItemsTookPlace(
 			group.Checked[own] = true
 		}
 	}
+
 	submit := func(groups []dialog.Group) request.Request {
 		var confirmed, begun []meeting.Body
 		for i, it := range items {
@@ -52,6 +54,7 @@ func AskWhichItemsTookPlace(
 		}
 		return onAnswer(append(confirmed, begun...)) // the items must begin directly before the close
 	}
+
 	return ui.OpenDialog{Dialog: dialog.NewChecks(c.T(text.WriteUpItemsAsk), []dialog.Group{group}, submit)}
 }
 

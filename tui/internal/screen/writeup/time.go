@@ -58,6 +58,7 @@ func EventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	if c.Meeting.PrintsAsTyped() && e.Occurred.Equal(c.Meeting.Adjourned) {
 		field.Hint, field.NotPrinted = c.T(text.PageClosingHint), lang.Text{}
 	}
+
 	return c.FieldForm(title, field, func(typed string) (request.Request, error) {
 		isOnlyProposed := current != "" && !c.Meeting.IsTimeGiven(e.Occurred) // by the clock of a page
 		switch {
@@ -66,6 +67,7 @@ func EventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 		case typed == "":
 			return c.CheckedRecord(meeting.EventTimeEntered{Seq: e.Seq})
 		}
+
 		at, err := parseEventTime(c, e.Seq, typed)
 		if err != nil {
 			return nil, err

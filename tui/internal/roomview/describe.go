@@ -41,11 +41,13 @@ func Describe(l lang.Lang, s State) Picture {
 	if scene.IsChosenText() && scene.Kind != Directions && n.textPages(scene) == nil {
 		scene = AutoScene(s.M)
 	}
+
 	p := n.withCorrectionNote(n.scenePicture(scene), n.M.Round(scene.ID)).withCrowdAsList()
 	p.Heading, p.Sentence, p.Details = preventBadBreaks(p.Heading), preventBadBreaks(p.Sentence), nonBlank(p.Details...)
 	for i, line := range p.Details {
 		p.Details[i] = preventBadBreaks(line)
 	}
+
 	if r := n.M.Round(scene.ID); r != nil && !r.IsMotion() {
 		p.subject = r.Subject
 		if p.State == "winner" {
@@ -53,6 +55,7 @@ func Describe(l lang.Lang, s State) Picture {
 		}
 	}
 	p.Colours, p.personalNames = s.Theme, n.personalNamesIn(p)
+
 	p.Footer.Time = n.FormatTime(s.Now)
 	if !p.IsBackdrop {
 		p.Footer.Meeting = cmp.Or(strings.Join(nonBlank(n.superior(), s.M.Info.Organisation()), " · "), s.M.Info.Title)

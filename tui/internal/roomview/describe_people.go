@@ -47,6 +47,7 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 		}
 		return p
 	}
+
 	p := n.memberPicture(sp)
 	left := sp.Limit() - sp.Elapsed(n.Now)
 	switch {
@@ -57,6 +58,7 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	default:
 		p.Clock = n.T(text.RoomTimeLeft, strings.TrimPrefix(text.FormatDuration(left+time.Second-1), "0"))
 	}
+
 	if sp.State() == meeting.SpeechHeld {
 		p.Clock = strings.Join(nonBlank(n.T(text.ClockPaused), p.Clock), ", ")
 	}

@@ -96,6 +96,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	if r.IsMotion() {
 		heading = MultilineVoteHeading(n.Frame, r)
 	}
+
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {
@@ -122,6 +123,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 		p.Facts, p.Details = n.seatFacts(r.Rule.Quota, len(r.Standing())), []string{n.T(text.RoomHands)}
 		return p
 	}
+
 	p := Picture{State: "counting", Heading: heading, Details: []string{n.progressLine(r, v)}}
 	for _, part := range r.Parts() {
 		p.Rows = append(p.Rows, n.countRows(part, len(r.Parts()) > 1, len(p.Rows))...)
@@ -290,6 +292,7 @@ func (n pictureBuilder) candidateRows(r *meeting.Round, v tally.Verdict, names [
 	for _, x := range names {
 		fullScale = max(fullScale, x.Base, x.Agree)
 	}
+
 	for _, x := range names {
 		row := Row{Name: x.Name}
 		if !r.Uncounted() {
@@ -297,6 +300,7 @@ func (n pictureBuilder) candidateRows(r *meeting.Round, v tally.Verdict, names [
 				Votes: x.Agree, Need: x.Needed, Total: fullScale,
 			}
 		}
+
 		switch declared := r.State == meeting.Declared; {
 		case !declared && x.Passes:
 			row.Tone = Good
@@ -322,6 +326,7 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	winners, title := DeclaredWinners(r), n.M.Title(r.Title)
 	p := Picture{State: "winners", Tone: Honour, Heading: n.voteHeading(r), Names: winners}
 	p.Banner = n.greeting(text.RoomCongratulations)
+
 	switch openSeats := r.Vacant(); {
 	case r.IsMotion():
 		return n.motionResultPicture(r)
@@ -350,6 +355,7 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	case openSeats > 0:
 		p.Details = []string{n.T(text.RoomOpen, openSeats)}
 	}
+
 	if p.State == "winners" && n.M.LastRound(title) == r { // include the winners of earlier rounds
 		p.Names = meeting.Names(n.M.Winners(title))
 		if len(p.Names) > len(winners) {
@@ -401,6 +407,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	if r.Amends == "" {
 		p.Heading, _ = n.listInMotion(n.M.Matter(r.ID), p.Heading)
 	}
+
 	if x.Passes {
 		p.Tone, p.Names = Good, []string{n.T(text.RoomCarried)}
 	}
@@ -413,6 +420,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 			p.Details = []string{text.Capitalise(paper.DescribeUncountedOutcome(n.Lang, *s))}
 		}
 	}
+
 	if !r.Uncounted() {
 		p.Details = n.motionVoteLines(r, x)
 	}
@@ -425,6 +433,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	if r.Cast != nil && r.Casting() {
 		p.Details = append(p.Details, strings.TrimSuffix(n.T(text.CastingGiven), "."))
 	}
+
 	motion := n.M.Round(r.Amends)
 	if motion != nil && motion.State == meeting.Open && !n.M.AwaitsFinalWords(motion) {
 		p.Details = append(p.Details, n.T(text.RoomNext, text.PlainTextOnOneLine(motion.Subject)))

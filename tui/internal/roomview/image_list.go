@@ -207,6 +207,7 @@ func (t table) panel(height float64) (p panel) {
 	for i, r := range t.rows {
 		entries[i] = t.entry(r)
 	}
+
 	columns, gap := t.split(entries), max(rowHeight, min(height/usualRows, maxRowHeight))-t.line
 	if t.fills {
 		gap = height
@@ -214,11 +215,13 @@ func (t table) panel(height float64) (p panel) {
 	for _, column := range columns {
 		gap = spread(column, height, gap)
 	}
+
 	isStriped := len(t.rows) > 3 && (t.columns == 1 || t.values > 0) // a lone stripe would single out its row
 	stripe := t.width
 	if t.bars > 0 { // a stripe behind them would enlarge the tiles that each vote repaints
 		stripe -= t.bars + t.values
 	}
+
 	for i, column := range columns {
 		x, y := float64(i)*(t.width+gutter), 0.0
 		for j, e := range column {
@@ -229,6 +232,7 @@ func (t table) panel(height float64) (p panel) {
 			y += e.height + gap
 		}
 	}
+
 	if len(columns) > 1 && t.values > 0 { // keeps a total apart from the next column's number
 		p.fill(inkAccent, t.width+gutter/2-1, 0, 2, p.height)
 	}

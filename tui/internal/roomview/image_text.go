@@ -139,6 +139,7 @@ func (s textStyle) wrap(paragraph string, width float64) []string {
 			words = append(words, word)
 		}
 	}
+
 	if s.oneLine {
 		width = math.Inf(1)
 	}
@@ -146,12 +147,14 @@ func (s textStyle) wrap(paragraph string, width float64) []string {
 	if len(lines) < 2 {
 		return lines
 	}
+
 	if at := slices.IndexFunc(words, endsWithDash) + 1; at > 0 && s.weight == canvas.Bold {
 		parts := slices.Concat(s.fillLines(words[:at], width), s.fillLines(words[at:], width))
 		if len(parts) == len(lines) {
 			return parts
 		}
 	}
+
 	for narrower := width; narrower > width/2; {
 		narrower *= .95
 		next := s.fillLines(words, narrower)

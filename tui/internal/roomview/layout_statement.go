@@ -15,28 +15,33 @@ func (l layout) arrangeStatement() arrangedSlide {
 	if len(sizes) == 0 {
 		return l.composeEntries(l.statementEntries(plainSize, plainSize))
 	}
+
 	size, captionSize := sizes[0], plainSize
 	smallest := stack(0, l.statementEntries(size, captionSize)...)
 	if !smallest.fits(l.maxBodyHeight()) {
 		return l.composeEntries(l.statementEntries(plainSize, plainSize))
 	}
+
 	band := l.bandAbove(smallest.height)
 	height := l.heightBelow(band)
 	fits := func(size, captionSize letters.Size) bool {
 		return stack(1, l.statementEntries(size, captionSize)...).fits(height)
 	}
+
 	// A winner's votes must not outshine the award, nor a changing total move the motion.
 	hasSmallAward := l.subject != "" &&
 		!slices.ContainsFunc(band.pieces, func(p piece) bool { return p.letters != nil })
 	if !hasSmallAward && l.support.Total == 0 && fits(size, sizes[0]) {
 		captionSize = sizes[0]
 	}
+
 	for _, larger := range sizes[1:] {
 		if l.Lead != "" || !fits(larger, captionSize) { // a title must not outgrow its first words
 			break
 		}
 		size = larger
 	}
+
 	s := l.compose(band, spreadOver(height, 1, l.statementEntries(size, captionSize)), PageNumber{})
 	s.xHeight = size.XHeight
 	return s

@@ -85,6 +85,7 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	if !table.Detailed {
 		return p
 	}
+
 	for i, x := range names {
 		row := table.Row(x)
 		p.Rows[i].Value = strings.Join(row.Figures, figureSeparator)
@@ -102,6 +103,7 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 			p.Rows[i].Name += ": " + row.Outcome
 		}
 	}
+
 	var titles []string
 	for _, title := range table.Columns {
 		titles = append(titles, n.T(title))

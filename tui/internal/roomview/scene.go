@@ -220,6 +220,7 @@ func autoSceneSince(m *meeting.Meeting) (s Scene, since uint64) {
 	// speech, these describe that speech.
 	var speechEnd uint64 // number of the event that ended it
 	startsLeft := 0      // its starts still to be passed; each resumption is one
+
 	for _, step := range slices.Backward(m.InForce()) {
 		seq := step.Event.Seq
 		switch b := step.Body.(type) {
@@ -239,6 +240,7 @@ func autoSceneSince(m *meeting.Meeting) (s Scene, since uint64) {
 				startsLeft = speechStartCount(m, b.Speech)
 			}
 		}
+
 		if speaking != nil {
 			continue
 		}
@@ -453,12 +455,14 @@ func AvailableScenes(m *meeting.Meeting) []Scene {
 	if len(m.Carried()) > 0 {
 		out = append(out, Scene{Kind: Actions})
 	}
+
 	for _, t := range m.TitlesInUse() {
 		out = append(out, Scene{Candidates, t.ID})
 	}
 	if len(comingBallots(m)) > 0 {
 		out = append(out, Scene{Kind: Rules})
 	}
+
 	for _, r := range m.Rounds {
 		switch r.State {
 		case meeting.Open:
@@ -472,6 +476,7 @@ func AvailableScenes(m *meeting.Meeting) []Scene {
 			}
 		}
 	}
+
 	for _, d := range m.Decisions {
 		if d.Struck == "" && d.Round == "" {
 			out = append(out, Scene{Decision, d.ID})

@@ -95,6 +95,7 @@ func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := w.slides.Update(msg); handled {
 		return w, cmd
 	}
+
 	switch msg := msg.(type) {
 	case tickMsg:
 		w.hintTicks = max(0, w.hintTicks-1)

@@ -77,6 +77,7 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 	p.paint(d, palette, g.Bounds())
 	colours := maphash.String(tileSeed, fmt.Sprint(palette))
 	pictures := slices.DeleteFunc(append([]Box{d.Background}, d.Boxes...), func(b Box) bool { return b.Picture == nil })
+
 	images := make(map[string]image.Image, len(p.images))
 	for _, tile := range p.divide(g, d) {
 		var pictured image.Rectangle
@@ -87,6 +88,7 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 		if inked.Empty() {
 			continue
 		}
+
 		area := g.cellsAround(inked, tile)
 		part := p.cut(area)
 		key := tileKey(colours, area.Dx(), part.Pix)
@@ -98,6 +100,7 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 			part.Pix = slices.Clone(part.Pix)
 			img = new(part)
 		}
+
 		images[key] = img
 		tiles = append(tiles, tea.Image{
 			Image: img, Key: key, Fit: tea.FitStretch,
@@ -105,6 +108,7 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 			Width: area.Dx() / g.Cell.X, Height: area.Dy() / g.Cell.Y,
 		})
 	}
+
 	p.images = images
 	return tiles
 }

@@ -52,6 +52,7 @@ func (s Size) composeLetter(base rune, marks []rune) (letter []shape, g glyph, o
 		g, ok = s.glyphs[hornedLetters[base]]
 		marks = marks[1:]
 	}
+
 	form := min(1, s.XHeight/s.scale/9) // the large form, from an x-height of nine dots
 	letter = []shape{g.shape}
 	top, circumflexShape := g.y, (*shape)(nil)
@@ -60,6 +61,7 @@ func (s Size) composeLetter(base rune, marks []rune) (letter []shape, g glyph, o
 		if !known {
 			return nil, g, false
 		}
+
 		a := forms[form]
 		a.x, a.y = (baseWidth-a.width)/2, top-1-len(a.rows)
 		switch {
@@ -78,6 +80,7 @@ func (s Size) composeLetter(base rune, marks []rune) (letter []shape, g glyph, o
 		default:
 			top = a.y
 		}
+
 		letter = append(letter, a)
 		if mark == circumflex {
 			circumflexShape = &a

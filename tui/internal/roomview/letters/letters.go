@@ -93,6 +93,7 @@ func (s Size) Typeset(text string) (l Line, ok bool) {
 	end, reach := 0, 0 // right edge of the last letter, without and with accents
 	spacing, afterSpace := 0, false
 	l.shapes = make([]shape, 0, len(text))
+
 	for base, marks := range lettersWithMarks(text) {
 		if unicode.IsSpace(base) {
 			spacing, afterSpace = spacing+5*s.XHeight/s.scale, true // a little more than half the x-height
@@ -102,6 +103,7 @@ func (s Size) Typeset(text string) (l Line, ok bool) {
 		if !ok {
 			return Line{}, false
 		}
+
 		at := 0
 		if len(l.shapes) > 0 {
 			at = end + max(1, (spacing+g.before+4)/8)
@@ -112,6 +114,7 @@ func (s Size) Typeset(text string) (l Line, ok bool) {
 		for wouldTouch(l.shapes, letter, at) {
 			at++
 		}
+
 		for _, part := range letter {
 			part.x += at
 			l.shapes, reach = append(l.shapes, part), max(reach, part.x+part.width)
@@ -120,6 +123,7 @@ func (s Size) Typeset(text string) (l Line, ok bool) {
 		}
 		end, spacing, afterSpace = at+g.width, g.after, false
 	}
+
 	l.scale = s.scale
 	l.Width, l.Ascent, l.Descent = (reach-l.left)*s.scale, l.Ascent*s.scale, l.Descent*s.scale
 	return l, true

@@ -117,6 +117,7 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := c.slides.Update(msg); handled {
 		return c, cmd
 	}
+
 	switch msg := msg.(type) {
 	case uv.PrimaryDeviceAttributesEvent:
 		return c, c.recordProbeReply()
@@ -238,6 +239,7 @@ func (c *Card) terminalReport(f widget.Frame) []string {
 	case c.W < 80 || c.H < 24:
 		enough, style = f.T(text.CardSmall), t.Warn
 	}
+
 	latency, speed := f.T(text.CardWaiting), t.Dim
 	if len(c.roundTrips) == probeCount {
 		ms := float64(c.medianLatency().Microseconds()) / 1000
@@ -246,12 +248,14 @@ func (c *Card) terminalReport(f widget.Frame) []string {
 			latency, speed = latency+" "+f.T(text.CardSlow), t.Warn
 		}
 	}
+
 	colours := map[theme.Depth]lang.Text{
 		theme.TrueColour: text.CardFull,
 		theme.Colours256: text.CardIndexed,
 		theme.Colours16:  text.CardSixteen,
 		theme.NoColour:   text.CardNone,
 	}[c.Depth]
+
 	var out []string
 	for _, l := range []struct {
 		style theme.Style

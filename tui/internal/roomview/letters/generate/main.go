@@ -45,12 +45,14 @@ func main() {
 		log.Fatal(err)
 	}
 	xHeight, capital := loadOutline(font, 'x').top, loadOutline(font, 'H').top
+
 	var table []byte
 	put := func(numbers ...int) {
 		for _, n := range numbers {
 			table = binary.AppendVarint(table, int64(n))
 		}
 	}
+
 	for _, x := range []float64{5, 6, 7, 8, 9, 10, 12, 14, 18} { // an e needs five dots
 		put(int(x), len(letters))
 		capHeight := math.Round(capital * x / xHeight)
@@ -68,6 +70,7 @@ func main() {
 			})...)
 		}
 	}
+
 	if err := os.WriteFile("letters.bin", table, 0o644); err != nil { //nolint:gosec // a source file, not private data
 		log.Fatal(err)
 	}
@@ -123,10 +126,12 @@ func encodeGlyph(r rune, o outline, scale float64, capHeight int, height func(fl
 					rows[y] &= 0b11 << (bits.Len64(rows[y]) - 2)
 				}
 			}
+
 			blur += 0.05 * math.Abs(step)
 			if blur >= leastBlur {
 				continue
 			}
+
 			var all uint64
 			for _, row := range rows {
 				all |= row
@@ -136,6 +141,7 @@ func encodeGlyph(r rune, o outline, scale float64, capHeight int, height func(fl
 			for rows = rows[top:]; rows[len(rows)-1] == 0; {
 				rows = rows[:len(rows)-1]
 			}
+
 			before, after := float64(left-margin)-offset, o.advance*xScale-float64(right-margin)+offset
 			leastBlur, best = blur, []int{
 				int(r), int(math.Round(8 * before)), int(math.Round(8 * after)), top - up, right - left, len(rows),

@@ -41,6 +41,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	r := p.Roster
 	var facts []string
 	add := func(w lang.Text, args ...any) { facts = append(facts, l.T(w, args...)) }
+
 	if r.Sheet != "" {
 		add(RosterSource, name.Normalize(r.Sheet))
 	}
@@ -62,6 +63,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	if r.Computed > 0 {
 		add(RosterComputed, r.Computed)
 	}
+
 	var imported, sums []string
 	for i, c := range r.Columns {
 		switch {
@@ -74,6 +76,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 			imported = append(imported, c.Title)
 		}
 	}
+
 	if len(imported) > 0 {
 		add(RosterColumns, list(imported, ", "))
 	}
@@ -83,6 +86,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	if ignored := r.SkippedColumns(); len(ignored) > 0 {
 		add(RosterIgnored, list(ignored, ", "))
 	}
+
 	for _, alike := range r.Alike() {
 		var others []string
 		for _, c := range alike[1:] {
@@ -97,6 +101,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 		}
 		add(RosterMaxUnchanged, m.Title, maximum)
 	}
+
 	rounded := 0
 	for _, e := range p.Entries {
 		for _, s := range e.Scores {
@@ -108,6 +113,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	if rounded > 0 {
 		add(RosterRounded, rounded)
 	}
+
 	header := []string{Capitalise(strings.Join(facts, " · "))}
 	if added := p.Added(); len(added) > 0 {
 		var names []string
@@ -193,6 +199,7 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 			parts = append(parts, l.T(c.format, c.n))
 		}
 	}
+
 	var reasons []string
 	counts := map[string]int{}
 	skip := func(reason string, n int) {
@@ -205,6 +212,7 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 	for _, left := range p.Roster.Left {
 		skip(l.T(left.Why.Words()), 1)
 	}
+
 	n := 0
 	for i, reason := range reasons {
 		n += counts[reason]
@@ -212,12 +220,14 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 			reasons[i] = strconv.Itoa(counts[reason]) + " " + reason
 		}
 	}
+
 	if withoutVote := countWithoutVote(p); withoutVote > 0 {
 		parts = append(parts, l.T(RosterWithoutVote, withoutVote))
 	}
 	if n > 0 {
 		parts = append(parts, l.T(RosterOut, n, strings.Join(reasons, ", ")))
 	}
+
 	if p.ListedStake > 0 {
 		return strings.TrimSpace(strings.Join(parts, ", ") + ". " +
 			DescribeMembersTotalHoldings(l, p.Weighting, p.ListedStake) +
@@ -334,12 +344,14 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 		lines := fixedText(Capitalise(RosterSkippedLine(l, left)))
 		out = append(out, RosterRow{Line: left.Line, Text: lines, Skipped: true})
 	}
+
 	for i, e := range p.Entries {
 		lines := func() []string { return entryLines(l, &p, p.Entries[i], public) }
 		out = append(out, RosterRow{
 			Line: e.Line, Text: lines, HasProblem: len(e.Problems) > 0, Doubtful: e.Bare || e.Remark != "",
 		})
 	}
+
 	for _, left := range p.Roster.Left {
 		lines := []string{Capitalise(RosterSkippedLine(l, left))}
 		if left.Differs != nil {
@@ -354,6 +366,7 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b RosterRow) int { return a.Line - b.Line })
+
 	add := func(text string) { out = append(out, RosterRow{Text: fixedText(Capitalise(text))}) }
 	if p.Moved {
 		add(l.T(RosterMoved))
@@ -426,9 +439,11 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 	if representative := e.Representative.String(); representative != "" {
 		summary += " · " + representative
 	}
+
 	if e.State == roster.Refused {
 		return []string{number + "✗ " + summary}
 	}
+
 	if e.State == roster.Changed {
 		lines := []string{number + "~ " + label}
 		for _, c := range e.Changes {
@@ -444,6 +459,7 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 		}
 		return lines
 	}
+
 	if e.Phone != "" && !public {
 		summary += " · " + e.Phone
 	}
@@ -457,6 +473,7 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 		}
 	}
 	summary = strings.Join(parts, " · ")
+
 	if e.State == roster.Same {
 		return []string{number + "= " + summary}
 	}

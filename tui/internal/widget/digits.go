@@ -45,6 +45,7 @@ func enlarge(lines []string, scale int) []string {
 		}
 		pixels = append(pixels, upper, lower)
 	}
+
 	var out []string
 	for y := 0; y < len(pixels)*scale; y += 2 {
 		var b strings.Builder

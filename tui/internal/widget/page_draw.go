@@ -113,6 +113,7 @@ func (p Page) layOutWith(f Frame, detail []Passage) (main mainPane) {
 	if len(remarks) > f.H/2 {
 		remarks = append(remarks[:f.H/2-1], indent+"…")
 	}
+
 	spare := f.H - len(summary) - len(intro) - rows - len(remarks)
 	foot := p.drawFoot(f, detail, spare)
 	if len(summary) == 1 && len(foot) > spare {
@@ -120,9 +121,11 @@ func (p Page) layOutWith(f Frame, detail []Passage) (main mainPane) {
 			main.Note, summary = note, nil
 		}
 	}
+
 	space := f.H - len(summary) - len(remarks)
 	intro, foot, main.pageCount = p.fitTexts(f, intro, foot, space-min(rows, minListRows+p.List.extraLines()))
 	space -= len(intro) + len(foot)
+
 	blankLine := func(wanted bool) []string {
 		if !wanted || space <= rows {
 			return nil
@@ -130,10 +133,12 @@ func (p Page) layOutWith(f Frame, detail []Passage) (main mainPane) {
 		space--
 		return []string{""}
 	}
+
 	// The blank lines are allocated in order of importance.
 	overList := blankLine(rows+len(remarks) > 0 && len(summary)+len(intro) > 0 && !p.List.hasHeader())
 	overRemarks := blankLine(len(remarks) > 0 && rows > 0)
 	overIntro := blankLine(len(intro) > 0 && len(summary) > 0)
+
 	body := p.drawBody(f.WithSize(f.W, space), &main)
 	padding := make([]string, max(0, space-len(body)))
 	main.lines = slices.Concat(summary, overIntro, intro, overList, body, overRemarks, remarks, padding, foot)

@@ -193,6 +193,7 @@ func (p Panes) drawList(f Frame, index int) []string {
 	} else if l.Header != "" && inside.H >= min(minHeightForHeader, l.Len+1) {
 		lines = []string{" " + l.Header}
 	}
+
 	rows, first := l.visibleRows(inside.WithSize(inside.W, inside.H-len(lines)))
 	rowAt := map[int]int{} // by line of the pane
 	for i, row := range rows {
@@ -207,9 +208,11 @@ func (p Panes) drawList(f Frame, index int) []string {
 			rowAt[len(lines)] = first + i + 1
 		}
 	}
+
 	if l.Legend != "" && l.Len > 0 {
 		lines = append(lines, "", " "+l.Legend)
 	}
+
 	hidden := hiddenLabel(first, l.Len-first-len(rows))
 	drawn := Border{Title: l.Title, Note: l.Note, Foot: hidden, Focused: index == p.Focus}.Draw(f, lines)
 	for y := range drawn {

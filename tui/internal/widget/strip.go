@@ -171,10 +171,12 @@ func (in *StripInput) draw(f Frame, showPrivateText bool) (row string, cursor in
 	if in.Label != "" {
 		prompt = f.RenderTone(Plain, Truncate(oneLine(in.Label), f.W/2)) + " " + prompt
 	}
+
 	style, width := f.Theme.Strong, f.W-Width(prompt)
 	if in.Selected {
 		style = f.Theme.Selected
 	}
+
 	var shown string
 	switch {
 	case in.Private && in.Text == NoteMark:

@@ -37,16 +37,19 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 	if t.Len == 0 {
 		return l
 	}
+
 	height := max(1, f.H-t.headingLines())
 	if i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Bar }); i >= 0 && 2*t.Len <= height {
 		t.Columns = slices.Clone(t.Columns)
 		t.Columns[i].hidden, l.barsBelow, height = true, true, height-t.Len
 	}
+
 	secondLines := t.showsSecondLines(f.W, height)
 	expanded := t.ExpandCursorRow && !secondLines
 	if expanded {
 		height = max(1, height-1)
 	}
+
 	l.from = min(max(0, t.Cursor-height/2), max(0, t.Len-height))
 	visible := t.buildRows(l.from, height)
 	measured := visible
@@ -55,12 +58,14 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 	}
 	l.widths = t.columnWidths(f.W, t.contentWidths(measured, f.W))
 	t.widenForWords(l.widths, measured)
+
 	spare := height - len(visible)
 	if i := t.columnToGiveWay(measured, l.widths, spare); i >= 0 {
 		t.Columns = slices.Clone(t.Columns)
 		t.Columns[i].hidden = true
 		return t.layOut(f)
 	}
+
 	for i, r := range visible {
 		row := t.wrapRow(r, l.widths, 1+height-len(visible))
 		if secondLines && r.SecondLine != "" {
@@ -70,6 +75,7 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 		}
 		l.rows = append(l.rows, row)
 	}
+
 	l.secondLineWidth = f.W - t.nameOffset(l.widths)
 	spare = l.wrapSecondLines(l.secondLineWidth, l.growRows(spare))
 	l.spaced = secondLines && spare >= t.Len-1

@@ -115,17 +115,20 @@ func (fm *Form) guessErrorField(err error) int {
 	if refusal == nil {
 		return -1
 	}
+
 	for _, detail := range refusal.Details {
 		quoted, ok := detail.(string)
 		if at := slices.IndexFunc(values, func(v string) bool { return ok && name.Equal(v, quoted) }); at >= 0 {
 			return at
 		}
 	}
+
 	missingValue := errors.Is(err, meeting.ErrEmpty) || errors.Is(err, meeting.ErrReason) ||
 		errors.Is(err, meeting.ErrWitness)
 	if !missingValue {
 		return -1
 	}
+
 	const placeholder = "1" // valid as a name, a number or a text
 	message, fallback := fm.explain(err), -1
 	for i, v := range values {

@@ -115,6 +115,7 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	g.errText = ""
 	cancelPending := g.cancelPending
 	g.cancelPending = false
+
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if _, draft := g.InputToAutosave(); draft == "" && g.spec.Import != nil {
 			if result := g.spec.Import(paste.Content); result != nil {
@@ -126,6 +127,7 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 		return false, nil
 	}
+
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		return false, nil
@@ -135,6 +137,7 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 			return false, nil
 		}
 	}
+
 	_, draft := g.InputToAutosave()
 	switch k := key.String(); k {
 	case "esc":
@@ -191,6 +194,7 @@ func (g *Grid) moveOrStartEdit(f widget.Frame, key tea.KeyPressMsg) {
 		}
 		return
 	}
+
 	alongRow := key.String() == "tab"
 	switch {
 	case key.String() == "enter" && g.startCol < g.col:
@@ -200,6 +204,7 @@ func (g *Grid) moveOrStartEdit(f widget.Frame, key tea.KeyPressMsg) {
 	case alongRow && col == len(g.spec.Cols) && row+1 < len(g.spec.Rows):
 		row, col, alongRow = row+1, 0, false
 	}
+
 	g.row = min(max(0, row), len(g.spec.Rows)-1)
 	g.col = min(max(0, col), len(g.spec.Cols)-1)
 	if !alongRow {

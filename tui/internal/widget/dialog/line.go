@@ -87,12 +87,14 @@ func (fm *Form) line(isPrompted bool) (l Line, ok bool) {
 			l.Signs = append(l.Signs, k)
 		}
 	}
+
 	fd, in, matcher := fm.fields[fm.focus], fm.inputs[fm.focus], fm.matchers[fm.focus]
 	if in == nil {
 		l.Signs = append(l.Signs, Key{Name: "+", Description: text.KeyNextOption},
 			Key{Name: "-", Description: text.KeyPreviousOption})
 		return l, true
 	}
+
 	l.HasField, l.Accepts, l.TakesWords = true, fd.Accepts, fd.Accepts != nil
 	if in.value() != fm.valueAtFocus {
 		l.Text = in.value()
@@ -108,6 +110,7 @@ func (fm *Form) line(isPrompted bool) (l Line, ok bool) {
 			return slices.ContainsFunc(fd.KnownNames, func(known string) bool { return name.Equal(known, typed) })
 		}
 	}
+
 	if l.Accepts == nil {
 		return Line{}, false
 	}

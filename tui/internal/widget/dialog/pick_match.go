@@ -18,11 +18,13 @@ func (p *Pick) applyFilter() {
 		p.shown = append(p.shown, p.menu.rows()...)
 		return
 	}
+
 	scores := make([]float64, p.optionCount)
 	if p.menu != nil {
 		scores = p.wordScores(typed)
 	}
 	defer p.sortMatches(scores)
+
 	if p.freeText != nil && strings.ContainsAny(typed, `/\`) { // A path must not match the listed file names.
 		return
 	}
@@ -34,6 +36,7 @@ func (p *Pick) applyFilter() {
 		}
 		return
 	}
+
 	var byRank [scatteredRank + 1][]int
 	worst := scatteredRank
 	if p.freeText != nil { // Letters scattered through a label must not win over free text.
@@ -50,6 +53,7 @@ func (p *Pick) applyFilter() {
 		}
 	}
 	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
+
 	if p.freeText != nil && !p.offerOtherNames(typed) {
 		p.offerTypedText(typed, query)
 	}
@@ -137,6 +141,7 @@ func (p *Pick) sortMatches(scores []float64) {
 		hasDiacritics := matchesDiacritics(o.searchText() + " " + o.Translations)
 		isDemoted := o.Demoted && !o.isNamedBy(query)
 		isWeak := p.ranks[i] == scatteredRank || !hasDiacritics
+
 		switch {
 		case i >= p.optionCount, name.Equal(o.Label, typed), isMenu && p.ranks[i] == 0:
 			groups[i] = exactMatch
@@ -161,6 +166,7 @@ func (p *Pick) sortMatches(scores []float64) {
 			groups[i] = o.groupByScope(groups[i], typed)
 		}
 	}
+
 	p.shown = slices.DeleteFunc(p.shown, func(i int) bool { return groups[i] == noMatch })
 	slices.SortStableFunc(p.shown, func(a, b int) int {
 		if groups[a] == partialMatch && groups[b] == partialMatch {

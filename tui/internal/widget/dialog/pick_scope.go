@@ -24,17 +24,20 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 	if group == exactMatch || o.Verb != "" {
 		return group
 	}
+
 	command, query := strings.TrimSuffix(o.Label, ": "+o.Scope.Row), name.Search(typed)
 	ownWords := " " + name.Search(command+" "+o.Keywords) + " "
 	words := slices.DeleteFunc(strings.Fields(typed), isFiller)
 	isOwn := func(word string) bool { return strings.Contains(ownWords, " "+name.Search(word)) }
 	isForeign := func(word string) bool { return !isOwn(word) }
+
 	// A command of the screen must be named, because its keywords may describe others better.
 	isMeant := strings.HasPrefix(ownWords, " "+query+" ") ||
 		(o.Scope.Row != "" && strings.Contains(ownWords, " "+query+" "))
 	isSought := strings.HasPrefix(ownWords, " "+query) || strings.Contains(" "+name.Search(o.Keywords), " "+query)
 	hasEveryWord := group <= secondaryMatch
 	mayMeanOther := !hasEveryWord || (!o.Scope.IsInView && o.Scope.RemovesRow && slices.ContainsFunc(words, isForeign))
+
 	switch {
 	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
 		return noMatch

@@ -116,6 +116,7 @@ func (r *Roles) Footer(f widget.Frame, line RoleLine, s Summary) (footer []strin
 			footer = append(footer, widget.StyleLines(style, widget.FirstLines(words, f.W, maxLines))...)
 		}
 	}
+
 	about, prefix := f.T(text.AgendaLine, line.Number, line.Text), text.AgendaLineIs
 	if first, last := r.Selection(); last > first {
 		about, prefix = f.T(text.AgendaSelected, last-first+1), text.AgendaLinesAre
@@ -131,11 +132,13 @@ func (r *Roles) Footer(f widget.Frame, line RoleLine, s Summary) (footer []strin
 	}
 	const steadyHeight = 3 // so that the rows stay in place as the cursor moves
 	footer = append(footer, make([]string, max(0, steadyHeight-len(footer)))...)
+
 	add(f.Theme.Strong, s.Counts, 2)
 	add(f.Theme.Warn, s.Warning, 2)
 	if s.Err != nil {
 		add(f.Theme.Bad, "! "+text.Explain(f, s.Err), 3)
 	}
+
 	var hints []string
 	for _, hint := range s.Hints {
 		hints = append(hints, f.T(hint))

@@ -25,14 +25,17 @@ func group(records []*record) *Library {
 			meetings = append(meetings, m)
 		}
 	}
+
 	l.markForks(meetings)
 	slices.SortStableFunc(meetings, func(a, b *Meeting) int {
 		return cmp.Or(a.day.Compare(b.day), a.created.Compare(b.created))
 	})
+
 	kin, names := relate(meetings), map[*Meeting]string{}
 	for _, m := range meetings {
 		names[kin.root(m)] = cmp.Or(name.Normalize(m.Record.Info.Organisation()), names[kin.root(m)])
 	}
+
 	books := map[string]*Book{}
 	for _, m := range meetings {
 		organisation := names[kin.root(m)]

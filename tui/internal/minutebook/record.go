@@ -110,6 +110,7 @@ func (r *record) readActions() {
 		reader.readWordings(s.Body) // a correction may have inserted it
 		reader.readEdit(s)
 	}
+
 	for _, d := range m.Directives {
 		if by := m.AssignerOf(d); by != d.By {
 			d = new(*d)
@@ -119,12 +120,14 @@ func (r *record) readActions() {
 		c.now = d
 		c.edit(asCarried(d))
 	}
+
 	secrets := m.Secrets()
 	for _, s := range m.Trail() {
 		if task, ok := s.Body.(meeting.TaskGiven); ok { // its decision may have been reworded since
 			reader.addTask(task)
 		}
 	}
+
 	for id, c := range reader.byID {
 		c.isSecret = secrets.IsConfidential(id)
 	}

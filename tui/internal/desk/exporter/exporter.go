@@ -297,6 +297,7 @@ func (x *Exporter) reportResult(
 	if len(paths) == 0 {
 		return ui.Report{Line: f.T(text.ExportedNone), IsError: true}
 	}
+
 	folder := folderLabel(c, paths[0])
 	show := func(path string) request.Request { return request.Try(func() error { return x.files.Open(path) }) }
 	options := []dialog.Option{
@@ -305,6 +306,7 @@ func (x *Exporter) reportResult(
 	if c.Meeting != nil && NeedsAchievementReports(c.Meeting, paths) {
 		options[0].Note = f.T(text.AchievementReports) // the status line has the folder too
 	}
+
 	for _, p := range paths {
 		o := dialog.Option{Label: filepath.Base(p), Result: show(p)}
 		if n := copies[strings.TrimSuffix(o.Label, filepath.Ext(p))]; n > 1 {
@@ -312,6 +314,7 @@ func (x *Exporter) reportResult(
 		}
 		options = append(options, o)
 	}
+
 	files := dialog.NewPick(f.T(text.Exported), options, nil)
 	if err != nil {
 		warnings, next := strings.Split(text.ExplainAll(f, err), "\n"), ui.OpenDialog{Dialog: files}

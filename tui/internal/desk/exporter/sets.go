@@ -127,6 +127,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	if x.busy {
 		return nil
 	}
+
 	formats := x.documentFormats(c.Meeting)
 	options := x.leadingOptions(c, formats)
 	// After a meeting with conclusions, staff are waiting for the notice.
@@ -137,6 +138,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
+
 	options = append(options, dialog.Option{
 		Label: c.T(text.SetSingle), Keywords: x.formatKeywords(c), Result: ui.WithContext(x.openDocumentChecklist),
 	})
@@ -147,6 +149,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		options = append(options, x.documentOption(c, "reading", formats))
 	}
+
 	omissions := slices.Concat(minutes.MissingDetails(c), minutes.CheckForMissingDocumentNumber(c))
 	if !c.Meeting.Signing.IsZero() {
 		omissions = minutes.CheckForMissingDocumentNumber(c)
@@ -156,6 +159,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Result: ui.WithContext(x.attachSignedMinutes),
 		})
 	}
+
 	if n := editor.CountUnknownWords(c.Entries(), c.Spelling); n > 0 && c.CheckMinutesEditable() == nil {
 		options = append(options, dialog.Option{Label: c.T(text.SpellingOption, n), Result: ui.CheckSpelling{}})
 	}
@@ -171,6 +175,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	for _, l := range append(omissions, minutes.MissingAwardProposalDetails(c)...) {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Result: l.Fix})
 	}
+
 	title := c.T(text.ExportTitle, ui.JoinNames(formats, func(f string) string { return c.T(text.FormatNames[f]) }))
 	return ui.OpenDialog{Dialog: dialog.NewPick(title, options, nil).StartAtEnabled()}
 }

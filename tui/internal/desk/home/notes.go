@@ -88,6 +88,7 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 		typedDay string
 		sequel   int // an index into labels
 	}
+
 	hint := c.T(text.NotesDayHint, dates.DateExample(locale, c.Now.Year()))
 	questions := []ui.Question[answers]{
 		ui.ParsedQuestion(text.DateOnlyLabel, answer, hint, func(a *answers, s string) (err error) {
@@ -96,6 +97,7 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 			return err
 		}),
 	}
+
 	labels := ui.Labels(n.sequels, func(s newmeeting.Sequel) string { return s.Label(c) })
 	labels = dialog.NumberDuplicateLabels(append(labels, c.T(text.PageBlank)))
 	if n.sequels != nil {
@@ -105,6 +107,7 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 			return nil
 		}))
 	}
+
 	submit := func(a answers) (request.Request, error) {
 		n.chosen = a.sequel
 		return ui.WithContext(func(c *ui.Context) request.Request { return n.preview(c, a.day, a.typedDay) }), nil
@@ -145,15 +148,18 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 		}
 		then = append(then, n.sequels[n.chosen].Report())
 	}
+
 	for _, body := range create.Bodies {
 		if err := apply(m, body, c.Now); err != nil {
 			return notesPage{}, err
 		}
 	}
+
 	page, err := editor.ReadPage(c.Frame, m, n.draft.Page(m.Info.Locale.Lang()), c.NewID)
 	if err != nil {
 		return notesPage{}, err
 	}
+
 	ticks := editor.Ticks(m, page.Edit)
 	switch err := apply(m, page.Edit, c.Now); {
 	case err == nil:
@@ -162,6 +168,7 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 		return notesPage{}, err
 	}
 	create.Bodies = append(create.Bodies, carry...)
+
 	for _, note := range page.Private {
 		below := cmp.Or(note.After, meeting.HeadingKey(note.Section))
 		then = append(then, ui.KeepPrivateNotes{Below: below, Lines: []string{note.Text}})

@@ -66,6 +66,7 @@ func (l *List) Page(c *ui.Context) widget.Page {
 	if len(l.books) == 1 {
 		f = f.ForMeeting(l.books[0].Meetings[len(l.books[0].Meetings)-1].View)
 	}
+
 	lists := []widget.ListPane{
 		{Title: f.T(text.BookMeetings)},
 		{Title: f.T(text.BookActions), Empty: f.T(text.BookNoActions)},
@@ -76,6 +77,7 @@ func (l *List) Page(c *ui.Context) widget.Page {
 		lists[0] = l.startPane(f)
 		return widget.Page{Panes: &widget.Panes{Lists: lists, Preview: l.examples(previewArea(c)), Scroll: l.scroll}}
 	}
+
 	left, _ := widget.SplitColumns(f)
 	painter := l.newPainter(widget.Inside(left), c.Now)
 	for i, p := range l.panes {
@@ -90,6 +92,7 @@ func (l *List) Page(c *ui.Context) widget.Page {
 		}
 	}
 	lists[peoplePane].Header, lists[peoplePane].Legend = painter.attendanceKey()
+
 	return widget.Page{Panes: &widget.Panes{
 		Lists: lists, Focus: l.focus, Preview: l.preview(c), Scroll: l.scroll, Query: l.query,
 	}}

@@ -131,6 +131,7 @@ func (p painter) personLine(person *minutebook.Person) widget.Line {
 	if person.Latest().Resigned != nil {
 		line.Text = widget.Faint.Span(ui.JoinParts(person.Name, p.T(text.BookResigned)))
 	}
+
 	came, owes := "", ""
 	if attended, marked := person.Attendance(); marked > 0 {
 		came = p.Theme.Text.Render(fmt.Sprintf("%d/%d", attended, marked))
@@ -141,6 +142,7 @@ func (p painter) personLine(person *minutebook.Person) widget.Line {
 	if person.Proposals > 0 {
 		owes = p.Theme.Good.Render(p.T(text.BookProposals, person.Proposals)) + "  "
 	}
+
 	line.Tag = owes
 	for _, m := range p.recent {
 		mark := " "
@@ -152,6 +154,7 @@ func (p painter) personLine(person *minutebook.Person) widget.Line {
 		}
 		line.Tag += mark + " "
 	}
+
 	if p.isWide {
 		came = widget.FitRight(came, countWidth)
 	}

@@ -23,6 +23,7 @@ const pageKey = "ctrl+n"
 func (l *List) takeMinutesNow(c *ui.Context) request.Request {
 	blank := newmeeting.Page(c, l.pageLanguage(c))
 	blank.AllowsClick = true
+
 	var options []dialog.Option
 	for _, b := range l.booksToContinue() {
 		if l.InDemo && len(b.Held()) == 0 { // a sample that the user has not tried
@@ -45,6 +46,7 @@ func (l *List) takeMinutesNow(c *ui.Context) request.Request {
 			})
 		}
 	}
+
 	if options == nil {
 		return blank
 	}

@@ -25,6 +25,7 @@ func (l *List) TakeOver(path string) tea.Cmd {
 		if imported, err := records.TakeOverBook(path); imported != nil || err != nil {
 			return ui.WithContext(func(c *ui.Context) request.Request { return l.reportImportedBook(c, imported, err) })
 		}
+
 		id, err := records.TakeOver(path)
 		var m *meeting.Meeting
 		if id != "" {
@@ -34,16 +35,19 @@ func (l *List) TakeOver(path string) tea.Cmd {
 				m, err = nil, loadErr
 			}
 		}
+
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			if m == nil {
 				return reportFailure(c, err)
 			}
+
 			l.UpdateMeeting(id, m)
 			if c.MeetingID != "" { // The user has opened another meeting in the meantime.
 				return request.Batch{
 					ui.ReloadProfiles{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
 				}
 			}
+
 			var closePrevious request.Request
 			if errors.As(err, new(*meeting.ApartError)) { // The new prompt covers both records.
 				closePrevious = ui.CloseDialog{Dialog: l.takeOverPrompt}

@@ -99,6 +99,7 @@ func (f importFile) displayName() string {
 func (f importFile) readAndPreview(frame widget.Frame, encoding, sheet string) request.Request {
 	before, rereading := f.roster, sheet == f.sheet && len(f.roster.Lines()) > 0
 	f.encoding, f.sheet, f.encodingNote = encoding, sheet, lang.Text{}
+
 	return request.Batch{
 		ui.Notify{Text: frame.T(text.RosterReading, name.Normalize(f.path))},
 		request.Await(func() tea.Msg {
@@ -116,19 +117,23 @@ func (f importFile) readAndPreview(frame widget.Frame, encoding, sheet string) r
 				}
 				f.encoding = f.nextEncoding()
 			}
+
 			if rereading && len(f.roster.Lines()) > 0 {
 				f.roster, err = f.roster.Like(before)
 				f.newHeadings = f.newHeadings.Respelt(before.Columns, f.roster.Columns)
 			}
+
 			raw, _ := f.Setting(roster.SettingKey) // On failure, the user assigns the meanings again.
 			f.headings = roster.ParseNamed(raw).And(f.newHeadings)
 			if len(f.headings) > 0 && len(f.roster.Columns) > 0 {
 				f.roster, err = f.roster.Knowing(f.headings)
 			}
+
 			if f.meetingID == "" && (err == nil || f.isFixableInPreview(err)) {
 				templates, templateErr := f.Agendas()
 				f.templates, err = templates, errors.Join(err, templateErr)
 			}
+
 			return ui.Reply{MeetingID: f.meetingID, Do: func(c *ui.Context) request.Request {
 				return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: f.dialogAfterRead(c, err)}}
 			}}

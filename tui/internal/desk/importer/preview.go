@@ -53,6 +53,7 @@ func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 	if c.VisibleToRoom {
 		v.lines = maskPhoneNumbers(p.Roster)
 	}
+
 	for _, row := range text.RosterRows(c, p, c.VisibleToRoom) {
 		v.rows[row.Line] = row
 	}
@@ -62,6 +63,7 @@ func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 			v.members[e.Line] = &p.Entries[i]
 		}
 	}
+
 	switch {
 	case len(p.Entries)+len(p.Roster.Left) == 0:
 		v.disabledReason = c.T(text.RosterNoUnit)
@@ -72,6 +74,7 @@ func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 	default:
 		v.disabledReason = c.T(text.RosterNothing)
 	}
+
 	for _, column := range p.Roster.Columns {
 		w := lipgloss.Width(v.roleLabel(c.Frame, column))
 		for _, l := range v.lines {
@@ -85,6 +88,7 @@ func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 		}
 		v.columnWidths = append(v.columnWidths, w)
 	}
+
 	first := max(0, slices.IndexFunc(v.lines, func(l roster.Line) bool { return l.Number > p.Roster.Header }))
 	v.Cursor, v.column = first-1, v.nextUnresolvedColumn(0)
 	if v.column < 0 {
@@ -146,11 +150,13 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	if !ok {
 		return false, nil
 	}
+
 	k := key.String()
 	v.encodingNote = lang.Text{}
 	if k != "enter" && k != "ctrl+s" {
 		v.warned = false
 	}
+
 	switch k {
 	case "esc":
 		return true, v.onCancel
@@ -381,6 +387,7 @@ func (v *preview) visibleColumns(width int) (columns, widths []int) {
 	memberColumn := v.memberColumn()
 	widthOf := func(i int) int { return min(max(v.columnWidths[i], minWidth), maxWidth) }
 	notes := v.notesColumn()
+
 	for try := range 2 * len(v.columnWidths) {
 		from, pinsAll := try%len(v.columnWidths), try < len(v.columnWidths)
 		columns, widths = nil, nil
@@ -388,6 +395,7 @@ func (v *preview) visibleColumns(width int) (columns, widths []int) {
 		if pinsAll && notes >= 0 {
 			remaining -= widthOf(notes) + sheetview.Gap
 		}
+
 		for i, c := range v.plan.Roster.Columns {
 			pinned := i == memberColumn || (pinsAll && c.Field == roster.Unit)
 			switch {
@@ -402,6 +410,7 @@ func (v *preview) visibleColumns(width int) (columns, widths []int) {
 			}
 			columns, widths = append(columns, i), append(widths, widthOf(i))
 		}
+
 		if slices.Contains(columns, v.column) || len(columns) == 0 {
 			return columns, widths
 		}
@@ -478,6 +487,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 			footer = append(footer, widget.StyleLines(style, widget.Wrap(line, f.W))...)
 		}
 	}
+
 	if first, last := v.Selection(); last > first {
 		add(f.Theme.Text, f.T(text.AgendaSelected, last-first+1))
 	} else if v.Cursor < len(v.lines) {
@@ -486,6 +496,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 			footer = footer[:min(len(footer), maxRowLines)]
 		}
 	}
+
 	var counts []string
 	if len(v.plan.Entries)+len(v.plan.Roster.Left) > 0 {
 		counts = append(counts, text.RosterCounts(f, v.plan))
@@ -499,6 +510,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	if v.appointments != nil {
 		add(f.Theme.Strong, strings.Join(v.appointments, " "))
 	}
+
 	const maxNames, maxNotes = 3, 2
 	add(f.Theme.Warn, text.RosterUnreviewed(f, v.plan, maxNames)...)
 	if remarks := text.RosterRemarksLine(f, v.plan, maxNotes); remarks != "" {
@@ -510,6 +522,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	if offer := text.RosterAwardOffer(f, v.plan, text.RosterAwardsKey, maxNames); offer != "" {
 		add(f.Theme.Warn, offer)
 	}
+
 	at := slices.IndexFunc(v.plan.LeftOut, func(c roster.LeftColumn) bool {
 		return v.column < len(v.plan.Roster.Columns) && v.plan.Roster.Columns[v.column].At == c.At
 	})
@@ -525,6 +538,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	case leftOut != nil: // The data that is left out may be off screen.
 		add(f.Theme.Warn, text.Explain(f, leftOut))
 	}
+
 	footer = append(footer, v.memberLines(f)...)
 	columns := v.plan.Roster.Columns
 	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
@@ -550,6 +564,7 @@ func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
 	weighted, ofFlats := measure != meeting.OneVoteEach, measure == meeting.FloorArea
 	isScore := func(c roster.Column) bool { return c.Field == roster.Score }
 	hasScores := slices.ContainsFunc(v.plan.Roster.Columns, isScore)
+
 	for i, m := range roster.Meanings {
 		label, offered := m.Short, true
 		switch m.Meaning {
@@ -571,6 +586,7 @@ func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
 				label = text.Measures[measure]
 			}
 		}
+
 		if offered {
 			hints = append(hints, meaningKeys[i:i+1]+" "+f.T(label))
 		}

@@ -48,22 +48,26 @@ func FromLegacyDraft(c *ui.Context, saved []byte, own []meeting.Template) (plan 
 	if json.Unmarshal(saved, &draft) != nil || len(draft.Typed) != stepCount {
 		return plan, false
 	}
+
 	answers := draft.Typed.migrateLayout()
 	uiLang, _ := lang.Parse(draft.Lang)
 	templates := meeting.TemplatesIn(uiLang, own, c.Now)
 	if language := answers.answer(typeStep, 1); language != "" {
 		templates = meeting.TemplatesOf(meeting.Language(language), own)
 	}
+
 	now := c.Now
 	if zone, err := setup.ParseZone(answers.answer(typeStep, 3), now); err == nil && answers.answer(typeStep, 3) != "" {
 		now = now.In(zone)
 	}
+
 	plan = FromTemplate(meeting.TemplateOf(answers.answer(typeStep, 0), templates), nil, now, c.NewID)
 	proposed := plan.Setup
 	plan.agenda = &agenda.Import{} // the draft has its own
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		return answers.applyTo(c, proposed(organisation, year))
 	}
+
 	plan.Organisation = answers.answer(placeStep, 1)
 	plan.Year, _ = setup.ParseYear(answers.answer(typeStep, 2))
 	if typed := answers.answer(membersStep, 0); typed != "" {

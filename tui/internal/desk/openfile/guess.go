@@ -45,6 +45,7 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 	if kind := kindInTitle(lines); kind != ui.AnyFile {
 		return kind
 	}
+
 	var words, proseWords, sentences, business, marked, names, figures int
 	for _, line := range lines {
 		const shortestSentence, longestItem = 4, 25 // in words
@@ -54,6 +55,7 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 		if hasFigureInColumn(line) {
 			figures++
 		}
+
 		endsSentence := marker == "" && strings.TrimRight(rest, ".:") != rest
 		switch {
 		case !markup.IsTableRow(line) && (count > longestItem || endsSentence):
@@ -69,6 +71,7 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 			marked++
 		}
 	}
+
 	isHeaded := slices.ContainsFunc(list.Columns, func(c roster.Column) bool { return c.Title != "" && !c.Inferred })
 	// A list may have a sentence or two about itself.
 	const mostRemarks = 2
@@ -76,6 +79,7 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 		return c.Field == roster.Unit && !c.Inferred
 	})
 	explainsFigures := figures > 1 && (sentences > mostRemarks || (sentences > 0 && !isList))
+
 	switch {
 	case business >= 2 && 3*business >= len(lines):
 		return ui.AgendaFile

@@ -109,6 +109,7 @@ func offerFileTypes(
 			options = slices.Insert(options, at, dialog.Option{Label: c.T(label), Note: c.T(note), Result: preview})
 		}
 	}
+
 	if hasScores && likely == ui.MembersFile {
 		likely = ui.ScoresFile
 	}
@@ -123,6 +124,7 @@ func offerFileTypes(
 		options = append(options,
 			dialog.Option{Label: c.T(text.FileReturned), Note: c.T(text.FileReturnedNote), Result: review})
 	}
+
 	fileName := name.Normalize(filepath.Base(strings.Trim(path, `'" `)))
 	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.FileQuestion, fileName), options, nil)}
 }

@@ -54,6 +54,7 @@ func Conference(n int) meeting.Created {
 	rule.Quota, rule.Marks = 2, 2
 	second := rule
 	second.Quota, second.Marks = 1, 1
+
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title:   "Hội nghị tổng kết thi đua năm 2020",
@@ -93,6 +94,7 @@ func Conference(n int) meeting.Created {
 			{ID: GovernmentAward, Name: "Cờ thi đua Chính phủ", Rule: second, From: MinistryAward},
 		},
 	}
+
 	for i, name := range MemberNames[:n] {
 		s.Units = append(s.Units,
 			meeting.NewUnit{ID: MemberID(i + 1), Name: name, Representative: office("Đại diện " + name)})
@@ -256,10 +258,12 @@ func StaffMeeting(tb testing.TB) []meeting.Body {
 	tb.Helper()
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) }
+
 	for _, template := range meeting.Templates() {
 		if template.Key != "giao-ban-thang" {
 			continue
 		}
+
 		setup := template.For("Sở Ngoại vụ").Setup(2020, StartTime, id)
 		setup.Info.Title, setup.Info.Start, setup.Info.Place = "Họp giao ban tháng 12", StartTime, "Phòng họp tầng 2"
 		for _, p := range []meeting.Person{
@@ -272,6 +276,7 @@ func StaffMeeting(tb testing.TB) []meeting.Body {
 				ID: id(), Name: p.Name, Representative: meeting.Person{Honorific: p.Honorific, Office: p.Office},
 			})
 		}
+
 		setup.Officers = []meeting.Officer{
 			{
 				ID:     id(),
@@ -281,6 +286,7 @@ func StaffMeeting(tb testing.TB) []meeting.Body {
 		}
 		return []meeting.Body{meeting.Created{Setup: setup}}
 	}
+
 	tb.Fatal("the meeting type giao-ban-thang does not exist")
 	return nil
 }

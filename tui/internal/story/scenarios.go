@@ -91,6 +91,7 @@ func ScreenScenarios() []Scenario {
 	corrected := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
 		meeting.PaperMended{Round: "r1", Paper: 5, Marks: Marks("d--"), Reason: "đọc nhầm"})
 	tied := Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")
+
 	hands := append(Begun(13, 12),
 		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
 	castingVoteRule := meeting.MotionRules(lang.Vietnamese)[1].Rule
@@ -99,6 +100,7 @@ func ScreenScenarios() []Scenario {
 		meeting.TotalsEntered{
 			Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 6, Disagree: 6}}},
 		})
+
 	running := inProgress()
 	decided := append(Begun(13, 12),
 		meeting.DecisionMade{
@@ -124,6 +126,7 @@ func ScreenScenarios() []Scenario {
 				Due:   "2021-03-31",
 			},
 		})
+
 	scored := WithScores(Begun(13, 12))
 	nominatedByScore := append(slices.Clip(scored), meeting.NominatedAll{
 		Title: MinistryAward,
@@ -131,6 +134,7 @@ func ScreenScenarios() []Scenario {
 			{ID: "x1", Unit: MemberID(2)}, {ID: "x2", Unit: MemberID(1)}, {ID: "x3", Name: "Phòng Tổng hợp"},
 		},
 	})
+
 	return []Scenario{
 		{"scores", scored, []string{Show(ui.ScoresScreen)}},
 		{"scores-none", Begun(13, 12), []string{Show(ui.ScoresScreen)}},
@@ -262,11 +266,13 @@ func RoomScenarios(t testing.TB) []Scenario {
 	declareThen := func(keys ...string) []string {
 		return append([]string{Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"}, keys...)
 	}
+
 	hands := append(Begun(13, 12),
 		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
 	counted := append(hands, meeting.TotalsEntered{
 		Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 11, Disagree: 1}}},
 	})
+
 	heads := append(Begun(13, 12), meeting.HeadsAnnounced{
 		Heads: meeting.Heads{
 			ID:   "h1",
@@ -278,9 +284,11 @@ func RoomScenarios(t testing.TB) []Scenario {
 			Number: "05/QĐ-BTP",
 		},
 	})
+
 	sealed := append(WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
+
 	beginItem := func(part meeting.Part) []meeting.Body {
 		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
 		return []meeting.Body{meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}}
@@ -289,6 +297,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 		ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31",
 	}
 	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: action, Origin: "2019"}}}
+
 	crowded := append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(4)})
 	for i := range 30 {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: fmt.Sprint("Phòng số ", i+1)}
@@ -297,9 +306,11 @@ func RoomScenarios(t testing.TB) []Scenario {
 	crowded = append(crowded, meeting.NominationsClosed{Title: MinistryAward},
 		meeting.RoundOpened{ID: "r1", Title: MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 12},
 		meeting.PaperSealed{Round: "r1", Marks: Marks("a" + strings.Repeat("-", 28) + "a")})
+
 	consensus := HandsRule()
 	consensus.Method = meeting.Consensus
 	decision := "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm."
+
 	scenarios := []Scenario{
 		{"title", Created(13), nil},
 		{"roll", Begun(13, 11), nil},
@@ -342,6 +353,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"message", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "enter", "Mời họp", "ctrl+s"}},
 		{"closed", append(Begun(13, 12), meeting.Closed{}), nil},
 	}
+
 	for i := range scenarios {
 		scenarios[i].Keys = append(scenarios[i].Keys, "f9")
 	}

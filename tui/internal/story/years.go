@@ -45,6 +45,7 @@ func ThreeYears() []meeting.Body {
 		},
 		meeting.DirectiveDone{Directive: "k1", Done: true},
 	)
+
 	out = append(out, closedMeeting(2020, 11,
 		meeting.SubstituteNamed{
 			Unit:   MemberID(4),
@@ -59,6 +60,7 @@ func ThreeYears() []meeting.Body {
 		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		handTotals(11, 2, 9, 11, 4, 5), meeting.RoundDeclared{Round: "r1"},
 	)...)
+
 	return append(out, conferenceInYear(2021))
 }
 

@@ -137,6 +137,7 @@ func IsPublic(m *meeting.Meeting, word string) bool {
 	if word != Secret {
 		return false
 	}
+
 	var fields []string
 	for _, u := range m.Units {
 		fields = append(fields, u.Name)
@@ -168,6 +169,7 @@ func IsPublic(m *meeting.Meeting, word string) bool {
 			fields = append(fields, p.String())
 		}
 	}
+
 	fields = append(fields, m.Info.Title, m.Info.Cluster, m.Info.Place)
 	return strings.Contains(strings.ToLower(strings.Join(fields, "\n")), word)
 }

@@ -52,11 +52,13 @@ func Key(name string) tea.KeyPressMsg {
 			break
 		}
 	}
+
 	code, named := NamedKeys[rest]
 	if !named {
 		code, _ = utf8.DecodeRuneInString(rest)
 	}
 	key.Code = code
+
 	sendable := named || utf8.RuneCountInString(rest) == 1
 	switch {
 	case key.Mod == 0 && (!named || code == tea.KeySpace):
@@ -69,6 +71,7 @@ func Key(name string) tea.KeyPressMsg {
 		ctrlSpace := rest == "space" && key.Mod == tea.ModCtrl
 		sendable = shiftTab || ctrlSpace
 	}
+
 	if !sendable {
 		panic(fmt.Sprintf("a plain terminal cannot send %q", name))
 	}

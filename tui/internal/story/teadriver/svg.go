@@ -21,6 +21,7 @@ func (p *Program) WriteSVG(file string) {
 	lines := strings.Split(v.Content, "\n")
 	cells := uv.NewScreenBuffer(uv.NewStyledString(v.Content).Bounds().Dx(), len(lines))
 	uv.NewStyledString(v.Content).Draw(cells, cells.Bounds())
+
 	var b strings.Builder
 	fmt.Fprintf(&b,
 		`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" `+
@@ -30,6 +31,7 @@ func (p *Program) WriteSVG(file string) {
 		fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n", x*cellWidth, y*cellHeight,
 			width*cellWidth, cellHeight, hexColour(c))
 	}
+
 	background := cmp.Or(v.BackgroundColor, color.Color(color.Black))
 	for y := range lines {
 		rect(0, y, cells.Width(), background)
@@ -46,6 +48,7 @@ func (p *Program) WriteSVG(file string) {
 			if bg != nil {
 				rect(x, y, cell.Width, bg)
 			}
+
 			if strings.TrimSpace(cell.Content) == "" {
 				continue
 			}
@@ -59,6 +62,7 @@ func (p *Program) WriteSVG(file string) {
 				}
 				continue
 			}
+
 			weight := ""
 			if cell.Style.Attrs&uv.AttrBold != 0 {
 				weight = ` font-weight="bold"`
@@ -67,6 +71,7 @@ func (p *Program) WriteSVG(file string) {
 				x*cellWidth, y*cellHeight+15, hexColour(fg), weight, html.EscapeString(cell.Content))
 		}
 	}
+
 	b.WriteString("</svg>\n")
 	if err := os.WriteFile(file, []byte(b.String()), 0o600); err != nil {
 		p.t.Fatal(err)

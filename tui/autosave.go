@@ -23,10 +23,12 @@ func (a *App) autosave() tea.Cmd {
 	if a.saves.InProgress() || a.ledger.M == nil {
 		return nil
 	}
+
 	cmd := a.autosaveMinutes()
 	if a.saves.InProgress() {
 		return cmd
 	}
+
 	if key := a.dialogs.TakeCancelledDraftKey(); a.ledger.Drafts[key] != "" {
 		return a.saves.Autosave(key, "")
 	}
@@ -41,6 +43,7 @@ func (a *App) autosave() tea.Cmd {
 			return cmd
 		}
 	}
+
 	room := a.room.Saved()
 	current := map[string]string{
 		stored.RoomChoiceKey:     room.View,
@@ -51,6 +54,7 @@ func (a *App) autosave() tea.Cmd {
 		stored.PositionKey:       a.screens.Position(),
 	}
 	maps.Copy(current, a.opts.Devices.Drafts())
+
 	for _, key := range stored.ViewKeys() {
 		if value, known := current[key]; known && value != a.ledger.Drafts[key] {
 			return a.saves.Autosave(key, value)

@@ -33,17 +33,20 @@ func (a *App) currentMenu() *menu.Menu {
 		Frame:   c.Frame,
 		MayShow: func(row string) bool { return !c.VisibleToRoom || !a.secrets.QuotesSecret(row) },
 	})
+
 	if !a.screens.IsOpen() {
 		m.AddInView(menu.AnyScreen, menu.Meeting, a.home.Actions(c))
 		m.AddGlobal(a.groupedHomeActions())
 		m.AddUnavailable(nil)
 		return m
 	}
+
 	if s := a.screens.Correction; s != nil {
 		m.AddInView(menu.AnyScreen, menu.Meeting, s.Actions(c))
 		m.AddGlobal(a.groupedGlobalActions(c))
 		return m
 	}
+
 	group := menu.GroupOfScreen(a.screens.Index)
 	if a.screens.ShowsEditor() {
 		group = menu.Minutes
@@ -53,8 +56,10 @@ func (a *App) currentMenu() *menu.Menu {
 		inView = slices.Insert(inView, min(1, len(inView)), skip)
 	}
 	m.AddInView(a.screens.Index, group, inView)
+
 	m.AddScreen(a.screens.Index, ui.AllActions(a.screens.Current(), c))
 	m.AddGlobal(a.groupedGlobalActions(c))
+
 	for i, s := range a.screens.All {
 		switch {
 		case i != a.screens.Index && !ui.OffersScreen(a.ledger.M, i):
@@ -64,6 +69,7 @@ func (a *App) currentMenu() *menu.Menu {
 			m.AddScreen(i, ui.AllActions(s, c))
 		}
 	}
+
 	m.AddUnavailable(c.Meeting)
 	return m
 }

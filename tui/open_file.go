@@ -21,9 +21,11 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 			Projector: a.room, Dialog: a.dialogs.Top(), InMeeting: a.screens.IsOpen(),
 		}
 	}
+
 	onRun(t, func(r ui.OpenFile) tea.Cmd { return a.handle(openfile.Open(current(), r)) })
 	onRun(t, func(r ui.ReadTextFile) tea.Cmd { return a.handle(openfile.ChooseAgenda(current(), r)) })
 	onRun(t, func(r openfile.WithContext) tea.Cmd { return a.handle(r(current())) })
+
 	onRun(t, func(r scores.ImportTable) tea.Cmd {
 		c := current()
 		return a.handle(importer.PreviewPasted(c.Context, c.Files, r.Table))
@@ -32,9 +34,11 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 		c := current()
 		return a.handle(importer.PreviewTypedMembers(c.Context, c.Files, r))
 	})
+
 	onRun(t, func(r openfile.LeaveMeeting) tea.Cmd {
 		return a.wrapToLeaveMeeting(func() tea.Cmd { return tea.Batch(a.leaveMeeting(), a.handle(r.Then)) })()
 	})
+
 	onRun(t, func(ui.IncludeResolution) tea.Cmd {
 		return a.handle(openfile.ChooseResolution(current(), request.Call(a.screens.ShowEditor)))
 	})

@@ -166,6 +166,7 @@ func (a *answers) addEverything() {
 	for _, t := range a.Meeting.Titles {
 		a.addList(a.T(text.About, a.T(text.NominationsName), t.Name), func(list *answers) { list.addThing(t.ID) })
 	}
+
 	a.addAttendance()
 	a.addDateAndTimes()
 	a.addHeads()
@@ -175,6 +176,7 @@ func (a *answers) addEverything() {
 	if len(a.Meeting.Rounds) > 0 {
 		a.addProxies(a.Meeting.Rounds[0])
 	}
+
 	if a.Meeting.Phase() != meeting.Planned {
 		a.addList(a.T(text.WrongForgotten), func(list *answers) {
 			for _, it := range a.Meeting.Items {
@@ -185,6 +187,7 @@ func (a *answers) addEverything() {
 	a.addRequest(a.T(text.WrongEntry), ui.WithContext(func(c *ui.Context) request.Request {
 		return history.OpenAction(c).Do()
 	}))
+
 	a.addOfficersAndGuests()
 	a.addMembers()
 	a.addOutsideNominees()

@@ -127,6 +127,7 @@ func (a *answers) retype(i int) visit {
 	body := a.draft.Entries[i].Body
 	v := visit{when: func(d *revise.Draft) { d.Retype(i) }, screen: screenOf(body)}
 	reenter := func(past *ui.Context) dialog.Dialog { return motions.ReenterForm(past, body) }
+
 	switch b := body.(type) {
 	case meeting.TotalsEntered:
 		v.opens = ui.TotalsForm

@@ -168,6 +168,7 @@ func (a *answers) addNominee(t *meeting.Title, id meeting.ID) (name string) {
 	if source := a.Meeting.Title(t.From); source != nil {
 		return a.addNominee(source, id)
 	}
+
 	at := visit{when: detailsOf(id), screen: ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, row: id}
 	with := func(as meeting.ID, form func(*ui.Context, *meeting.Title, *meeting.Nominee) dialog.Dialog) step {
 		v := at
@@ -178,10 +179,12 @@ func (a *answers) addNominee(t *meeting.Title, id meeting.ID) (name string) {
 		}
 		return v.start
 	}
+
 	other := id
 	if slices.ContainsFunc(a.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == id && w.Unit == "" }) {
 		other = a.NewID() // otherwise a winner with a similar name would pass for a spelling
 	}
+
 	a.add(text.WrongNominee, with(other, otherNomineePicker))
 	a.add(text.WrongNomination, with(id, nominations.EditNomineeForm))
 	if n.Unit != "" {

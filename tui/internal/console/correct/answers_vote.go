@@ -29,6 +29,7 @@ func (a *answers) addVote(r *meeting.Round) {
 	if opening < 0 { // the correction has struck it
 		return
 	}
+
 	a.addCount(r)
 	t := a.Meeting.Title(r.Title)
 	if t != nil {
@@ -36,6 +37,7 @@ func (a *answers) addVote(r *meeting.Round) {
 	} else {
 		a.addMotion(r, opening)
 	}
+
 	if r.Issued != nil {
 		issue := countOf(r)
 		issue.when = afterLast(about[meeting.PapersIssued]("Round", cmp.Or(r.Sheet, r.ID)))
@@ -48,12 +50,14 @@ func (a *answers) addVote(r *meeting.Round) {
 	if i := a.draft.Last(about[meeting.RoundSettled]("Round", r.ID)); i >= 0 {
 		a.add(text.WrongSettlement, a.retype(i).start)
 	}
+
 	a.add(text.WrongVoters, attendanceAt(r, "").start)
 	a.addStakes()
 	a.addProxies(r)
 	a.addTime(text.WrongTime, opening)
 	a.add(text.WrongVote, strikeVote(r.ID))
 	a.addReasons(func(c meeting.ResultChange) bool { return c.Vote().ID == r.ID })
+
 	if t != nil {
 		a.addNominees(t)
 	}

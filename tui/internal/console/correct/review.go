@@ -143,16 +143,19 @@ func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 			changes = append(changes, meeting.ResultChange{After: r})
 		}
 	}
+
 	reworded := rewordedLines(c, before, after)
 	if changes == nil && reworded == nil {
 		return []widget.Span{widget.Good.Span(c.T(text.ReviewNoResult))}
 	}
+
 	outcome := func(m *meeting.Meeting, r *meeting.Round) string {
 		if r == nil || r.State != meeting.Declared {
 			return c.T(text.ReviewNone)
 		}
 		return text.PlainTextOnOneLine(countview.OutcomeText(c.Frame, m, r, r.Verdict))
 	}
+
 	var outcomes, figures []widget.Span
 	for _, change := range changes {
 		heading, now := widget.Strong.Span(roomview.VoteHeading(c.Frame, change.Vote())), outcome(after, change.After)

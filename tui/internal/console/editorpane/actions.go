@@ -66,6 +66,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	if e.find != nil {
 		return e.find.actions()
 	}
+
 	stop := e.stopAction(c)
 	join := ui.Action{Command: text.EditorJoin, Do: func() request.Request {
 		return e.editAskingToPublish(c, asActionFunc(e.buffer.JoinLines))
@@ -73,10 +74,12 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	if !e.buffer.CanJoinLines() {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
+
 	first, second := []ui.Action{motions.OpenAction(c), e.minutesEntryMenuAction(c)}, e.markActions(c)
 	if e.hasTextToMark(c.Meeting) {
 		first, second = second, first
 	}
+
 	return slices.Concat([]ui.Action{stop}, first, second, []ui.Action{
 		ui.FileShortcut(ui.ReportFile, text.IncludeFile, "ctrl+o"),
 	}, e.actionsThatNeedNoSave(c), []ui.Action{

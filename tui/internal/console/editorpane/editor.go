@@ -143,10 +143,12 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	if e.buffer.IsModified() || (seq == before.seq && !before.expired) {
 		return
 	}
+
 	e.loaded = loadedState{seq: seq, sections: c.Entries(), headings: writtenHeadings(c.Meeting)}
 	if c.Meeting.RunningItem() != nil || c.Meeting.InClosedSession() {
 		e.loaded.running = c.Meeting.CurrentItem().ID
 	}
+
 	steps := c.Meeting.Trail()[min(before.seq, seq):]
 	e.addFormEditToUndoHistory(steps)
 	hasOtherEvents := slices.ContainsFunc(steps, func(s meeting.Step) bool { return s.Event.Seq != e.ownSeq })
@@ -155,6 +157,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	if changedByForm || slices.ContainsFunc(steps, e.isEditMadeOutsideThisEditor) {
 		e.buffer.ClearUndoHistory()
 	}
+
 	e.buffer.SetClosed(c.Meeting.Phase() == meeting.Ended)
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
 	e.buffer.ReadDirections(c.Meeting)
@@ -163,6 +166,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	e.buffer.MarkOffered(offeredFirstItem(c.Meeting))
 	e.buffer.MarkConfidential(c.Meeting.Secrets().HasItem)
 	e.buffer.Load(editor.WithStationery(c.Meeting, e.withoutUnusedSections(c.Meeting, e.loaded.sections)), seq)
+
 	isOwnAction := func(s meeting.Step) bool {
 		_, isEdit := s.Body.(meeting.MinutesEdited)
 		_, machine := s.Event.EnteredBy()

@@ -139,10 +139,12 @@ func (p *pane) drawList(f widget.Frame, list paneList) (lines []widget.Span) {
 		anchor = p.cursor.Index
 	}
 	anchor = max(from, anchor)
+
 	rowFrame := f.WithSize(f.W, linesPerRow(p.rowHeights(f, list), f.H))
 	draw := func(i int) []widget.Span {
 		return p.rows[i].draw(rowFrame, p.focused && i == p.cursor.Index)
 	}
+
 	first, end, lines := anchor, anchor+1, draw(anchor)
 	fits := func(row []widget.Span) bool {
 		if end-first+1 < to-from { // the remark needs a line
@@ -150,6 +152,7 @@ func (p *pane) drawList(f widget.Frame, list paneList) (lines []widget.Span) {
 		}
 		return len(lines)+len(row) <= f.H
 	}
+
 	for shown := 0; shown < end-first; {
 		shown = end - first
 		if first > from {
@@ -163,6 +166,7 @@ func (p *pane) drawList(f widget.Frame, list paneList) (lines []widget.Span) {
 			}
 		}
 	}
+
 	if hidden := to - from - (end - first); hidden > 0 {
 		lines = append(lines, widget.Faint.Span("  "+f.T(text.PaneMoreRows, hidden)))
 	}

@@ -52,10 +52,12 @@ func newDialog(c *ui.Context) dialog.Dialog {
 		groups:     append([]lang.Text{text.HistoryAll}, text.EventGroups()...),
 		meetingDay: c.Meeting.Info.Start,
 	}
+
 	inForce := map[uint64]bool{}
 	for _, s := range c.Meeting.InForce() {
 		inForce[s.Event.Seq] = true
 	}
+
 	nextToUndo := map[uint64]bool{} // one user action may consist of several events
 	if last, err := c.Meeting.LastActionAt(c.Machine); err == nil {
 		if _, err := c.Meeting.TakeBack(last); err == nil {
@@ -64,6 +66,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 			}
 		}
 	}
+
 	revised := revisedStatuses(c.Meeting)
 	for _, event := range slices.Backward(describeAllEvents(c)) {
 		r := eventRow{describedEvent: event, entryLocale: entryLocale(c, event.Event)}
@@ -79,6 +82,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 		}
 		h.rows = append(h.rows, r)
 	}
+
 	h.applyFilter(c.Frame)
 	return h
 }
@@ -154,6 +158,7 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		h.applyFilter(f)
 		return false, nil
 	}
+
 	page := max(1, f.H-9)
 	moveTo := func(index int) { h.selected = min(max(0, index), max(0, len(h.matches)-1)) }
 	switch key.String() {

@@ -62,6 +62,7 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 			return own
 		}
 	}
+
 	step, err := c.Meeting.LastActionAt(c.Machine)
 	if err == nil && c.Station != "" && step.Event.Seat != c.Station {
 		err = meeting.ErrNothingHere
@@ -73,6 +74,7 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 		act.DisabledReason = ui.FixedReason(err)
 		return act
 	}
+
 	if head := c.Meeting.Head().Hash; u.head != head {
 		*u = Undo{head: head}
 		u.bodies, u.err = revise.Undo(c.Meeting, step)
@@ -84,6 +86,7 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 		}
 		return act
 	}
+
 	describe := func(c *ui.Context) string {
 		if revise.IsJoinedToCorrection(c.Meeting, step) {
 			return c.T(text.QuotedEvent, c.T(text.ReplaceAll.Label))
@@ -94,6 +97,7 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 		u.name = bilingualActionName(c, text.UndoOf.Label, describe)
 	}
 	act.Command = text.AdHoc(lang.Same(u.name[c.Lang])) // so that the user's own words in it are not reworded
+
 	bodies := u.bodies
 	act.Do = func() request.Request { return undoRequest(c, step, bodies, describe(c)) }
 	return voting.RequireCountInView(c, act, step, shown)

@@ -81,6 +81,7 @@ func (d describer) formatTotals(b meeting.TotalsEntered) string {
 	if r == nil || d.hidesVotes(b.Round) || len(b.Totals.Names) != len(r.Candidates) {
 		return ""
 	}
+
 	var parts []string
 	for i, v := range b.Totals.Names {
 		isMotion := r.IsMotion() // the summary already names the motion
@@ -197,6 +198,7 @@ func (d describer) pollEventDetails(body meeting.Body) eventDetails {
 			return candidateName(d.m, r.ID, candidate) + ": " + paper.DescribeVoteSplit(d, r.Weighting, s)
 		}
 	}
+
 	switch b := body.(type) {
 	case meeting.CardVoted:
 		details.subject = d.T(text.PollCardTyped, strconv.Itoa(int(b.Card)))

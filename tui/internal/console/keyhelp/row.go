@@ -27,6 +27,7 @@ func (c Context) FooterRow(hints []Hint) string {
 		}
 		return strings.Join(parts, hintGap)
 	}
+
 	var last []Hint
 	hints, commands := splitMenuHints(hints)
 	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == MenuKeys[0] }); i >= 0 {
@@ -34,11 +35,13 @@ func (c Context) FooterRow(hints []Hint) string {
 	} else if c.hasMenu() {
 		last = append(last, Hint{Key: MenuKeys[0], label: c.T(text.MenuName.Label)})
 	}
+
 	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == HelpKey }); i >= 0 { // a dialog's own help
 		last, hints = append(last, Hint{Key: HelpKey, label: c.T(hints[i].Name)}), slices.Delete(hints, i, i+1)
 	} else if _, helpKeys := OfDialog(c.Dialog); c.Dialog == nil || helpKeys != nil {
 		last = append(last, Hint{Key: HelpKey, label: c.T(text.HelpName.Label)})
 	}
+
 	free := c.W - widget.Width(render(last)) - 2 - len(hintGap)
 	left := render(c.labelAndFit(hints, free))
 	if commands != nil {

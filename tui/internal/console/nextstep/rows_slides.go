@@ -63,6 +63,7 @@ func (g *Guide) guestsRow(c *Context) []row {
 	if !c.showsSlides() || m.RunningItem() == nil || m.RunningItem() != itemForIntroducingGuests(m) {
 		return nil
 	}
+
 	var options []dialog.Option
 	next, guests := -1, m.GuestsAttending()
 	for i, guest := range guests {
@@ -81,6 +82,7 @@ func (g *Guide) guestsRow(c *Context) []row {
 	if next < 0 {
 		return nil
 	}
+
 	open := options[0].Result
 	if len(options) > 1 {
 		open = ui.BuildDialog(func() dialog.Dialog {

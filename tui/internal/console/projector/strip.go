@@ -129,6 +129,7 @@ func (st *Strip) Draw(f widget.Frame, s widget.ControlStrip, around Surround) Dr
 	case s.TitleIsQuestion:
 		s.Message = append(s.Message, widget.Strong.Span(text.Capitalise(s.Title)))
 	}
+
 	input, cursor := drawStripInput(f, s, st.IsRevealing())
 	rows, inputRow, space := []string{title, input, around.Keys}, f.H-2, widget.StripHeight
 	switch {
@@ -137,6 +138,7 @@ func (st *Strip) Draw(f widget.Frame, s widget.ControlStrip, around Surround) Dr
 	case cursor != nil:
 		space--
 	}
+
 	message, pages := s.MessageRows(f.WithSize(f.W, space), st.messagePage)
 	switch {
 	case around.Asks || len(message) == 0:
@@ -148,6 +150,7 @@ func (st *Strip) Draw(f widget.Frame, s widget.ControlStrip, around Surround) Dr
 	default:
 		copy(rows, message)
 	}
+
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+1, inputRow
 	}

@@ -59,6 +59,7 @@ func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 	case meeting.InfoChanged:
 		d.followDate(past.Info, b.Info)
 	}
+
 	previous := d.at - 1
 	for meeting.IsJoined(d.Entries[previous].Body) {
 		previous--

@@ -65,12 +65,14 @@ func NamesOf(m *meeting.Meeting) Names {
 			}
 		}
 	}
+
 	for _, g := range m.Guests {
 		names[rowKey{id: g.ID}] = row{name: g.Person.Name, office: g.Person.Office, attends: true}
 	}
 	for _, o := range m.Officers {
 		names[rowKey{id: o.ID}] = row{name: o.Person.Name, office: o.Person.Office}
 	}
+
 	for _, t := range slices.Backward(m.Titles) { // a nominee's first list has their position
 		for _, n := range t.Nominees {
 			names[rowKey{id: n.ID}] = row{name: n.Name, office: n.Position}
@@ -81,6 +83,7 @@ func NamesOf(m *meeting.Meeting) Names {
 			names[rowKey{"/heads", i}] = row{name: p.Name, office: p.Office}
 		}
 	}
+
 	maps.DeleteFunc(names, func(_ rowKey, r row) bool { return r.name == "" })
 	return names
 }

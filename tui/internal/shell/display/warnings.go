@@ -26,17 +26,20 @@ func (s *moment) meetingWarnings(c *ui.Context) string {
 			warnings = append(warnings, s.T(text.QuorumLacking))
 		}
 	}
+
 	if s.Storage.IsOffline {
 		warnings = append(warnings, s.T(text.StatusAlone))
 	}
 	if s.HasOutdatedPapers {
 		warnings = append(warnings, s.T(text.StatusReprint))
 	}
+
 	openVotes := len(c.Meeting.Piles())
 	offScreen := openVotes > 0 && !s.Screens.Shows(ui.VoteScreen)
 	if openVotes > 1 || offScreen {
 		warnings = append(warnings, s.T(text.StatusRounds, openVotes))
 	}
+
 	speech := c.Meeting.Speaking()
 	if speech != nil && !s.Screens.Shows(ui.SpeakersScreen) && speakers.ElapsedText(c, speech) != "" {
 		warnings = append(warnings, s.T(text.StatusSpeech, speakers.ElapsedText(c, speech)))
@@ -44,6 +47,7 @@ func (s *moment) meetingWarnings(c *ui.Context) string {
 	if late := agenda.DelayText(c); late != "" {
 		warnings = append(warnings, late)
 	}
+
 	if warnings == nil {
 		return ""
 	}

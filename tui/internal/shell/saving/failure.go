@@ -17,6 +17,7 @@ func (v *Saver) ReportRefusal(err error) tea.Cmd {
 	conflict, conflicts := errors.AsType[*ledger.ConflictError](err)
 	overwrite, overwrites := errors.AsType[*ledger.OverwriteError](err)
 	_, discloses := errors.AsType[*ledger.DisclosureError](err)
+
 	switch {
 	case errors.Is(err, ledger.ErrRepeated): // already reported
 		return nil
@@ -38,6 +39,7 @@ func (v *Saver) ReportRefusal(err error) tea.Cmd {
 	default:
 		v.Status.Explain(v.Frame(), err)
 	}
+
 	v.Dialogs.ReopenAnswered()
 	if v.Ledger.M.Head().Seq == 0 { // a new meeting with no saved events
 		v.Ledger.M = nil
@@ -56,6 +58,7 @@ func (v *Saver) ReportFailure(s *Save, o ledger.Outcome) tea.Cmd {
 		}
 		return cmd
 	}
+
 	message := v.Explain(o.Err)
 	if o.ReloadErr != nil {
 		if reloadMessage := v.Explain(o.ReloadErr); reloadMessage != message {
@@ -63,12 +66,14 @@ func (v *Saver) ReportFailure(s *Save, o ledger.Outcome) tea.Cmd {
 		}
 	}
 	v.failure = message
+
 	if v.Ledger.M.Head().Seq == 0 { // a new meeting with no saved events
 		v.Ledger.M = nil
 	}
 	if s.Source != nil {
 		v.Dialogs.Open(s.Source)
 	}
+
 	if len(s.Queued) > 0 {
 		message += "\n" + v.t(text.KeysDropped)
 	}
@@ -77,6 +82,7 @@ func (v *Saver) ReportFailure(s *Save, o ledger.Outcome) tea.Cmd {
 		s.failureDialog = v.goOfflineQuestion(s)
 	}
 	v.Dialogs.Open(s.failureDialog)
+
 	if len(s.Steps) > 0 {
 		for _, earlier := range v.uncertain {
 			if s.Repeats(earlier.Write) {

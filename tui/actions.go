@@ -191,7 +191,7 @@ func (a *App) confirmQuit() tea.Cmd {
 	question := dialog.NewConfirm(a.t(text.QuitQuestion), []string{a.quitWarning()},
 		a.t(text.QuitName.Label), request.Background(tea.Quit))
 	if _, inNote := a.dialogs.Top().(dialog.TextDialog); inNote || a.screens.IsEditingMinutes() {
-		question.ForwardOtherKeys() // Ctrl+C may have been meant to copy, and she types on
+		question.ForwardOtherKeys() // Ctrl+C may have been meant to copy, so typing dismisses it
 	}
 	a.quitDialog = question
 	a.dialogs.Open(question)

@@ -86,10 +86,10 @@ type actionCopy struct {
 	latest     meeting.CarriedFollowUp   // the last wording in force
 	now        *meeting.Directive        // nil if the record no longer has the action
 	edited     fieldSet                  // the fields that the secretary changed in this meeting
-	ticked     time.Time                 // when she last marked it as done or open; zero if she has not
+	ticked     time.Time                 // when the secretary last marked it as done or open; zero if she has not
 	tickedOff  bool                      // that mark was "done"
 	isSecret   bool                      // it is confidential in this meeting
-	isStruck   bool                      // she removed it
+	isStruck   bool                      // the secretary removed it
 	isDropped  bool                      // a revision removed or withheld it
 	isWithheld bool
 }

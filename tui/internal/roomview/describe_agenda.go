@@ -34,7 +34,8 @@ func AdoptsAgenda(m *meeting.Meeting, it *meeting.Item) bool {
 	return meeting.MatterOf(m.Proposed(it)) == meeting.OwnAgenda
 }
 
-// itemTitle returns the name of an item without a final colon or semicolon, which leads to her next line.
+// itemTitle returns the name of an item without a final colon or semicolon, which leads to the
+// secretary's next line.
 func itemTitle(it *meeting.Item) string { return strings.TrimRight(it.Name, ":; ") }
 
 // presenterLines returns the name and the office of the person who presents an item. Words that

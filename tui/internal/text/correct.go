@@ -47,7 +47,7 @@ var (
 
 // A Corrector is a [lang.Speaker] that knows how its user can correct the record.
 type Corrector interface {
-	// CorrectionAdvice returns the sentence that names the command. It is empty if she has none.
+	// CorrectionAdvice returns the sentence that names the command. It is empty if the secretary has none.
 	CorrectionAdvice() lang.Text
 }
 

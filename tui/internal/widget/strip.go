@@ -58,7 +58,7 @@ type StripInput struct {
 	// IsSecret is true if a private Text stays hidden even if the user chooses to reveal it.
 	IsSecret bool
 	// IsWriting is true if Text is private only because it is on its way to the minutes. Like an
-	// editor, it is public if the audience may read her writing.
+	// editor, it is public if the audience may read the secretary's writing.
 	IsWriting bool
 	// Part tells apart the inputs of one dialog or screen that have the same
 	// Label, such as the minutes of two agenda items. It is not drawn. Revealed
@@ -68,7 +68,7 @@ type StripInput struct {
 	// while the text is hidden, so that the user knows that she is in a list.
 	ListMarker string
 	// DrawEditor, if set, returns at most f.H lines of an editor, one of them with
-	// [CursorMark]. They replace the input if the audience may read her writing.
+	// [CursorMark]. They replace the input if the audience may read the secretary's writing.
 	DrawEditor func(f Frame) []string
 }
 

@@ -71,8 +71,8 @@ func (s *Session) adopt(d dialog.Dialog) dialog.Dialog {
 // Owns reports whether d is a dialog of the past. s may be nil.
 func (s *Session) Owns(d dialog.Dialog) bool { return s != nil && slices.Contains(s.dialogs, d) }
 
-// AfterDialog returns the request to handle for the answer of the dialog d. If she has cancelled
-// the last dialog of a correction that shows no screen, the correction ends.
+// AfterDialog returns the request to handle for the answer of the dialog d. If the secretary has
+// cancelled the last dialog of a correction that shows no screen, the correction ends.
 func (s *Session) AfterDialog(d dialog.Dialog, answer request.Request, cancelledLast bool) request.Request {
 	switch {
 	case cancelledLast && !s.showsScreen:
@@ -131,7 +131,7 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 }
 
 // runAction runs an action of the shown screen as if by key. If it was not found, or is disabled,
-// she is left on that screen.
+// the secretary is left on that screen.
 func (s *Session) runAction(act ui.Action, found bool, key string) request.Request {
 	if !found || act.Err() != nil {
 		s.showsScreen = true
@@ -146,11 +146,12 @@ type visit struct {
 	screen ui.GoTo
 	row    meeting.ID // selected on the screen, if set
 
-	// Either opens or form gives the dialog that made the entry. Without them, she uses the screen.
+	// Either opens or form gives the dialog that made the entry. Without them, the secretary uses
+	// the screen.
 	opens ui.EntryForm
 	form  func(past *ui.Context) dialog.Dialog
 
-	stays bool // she may need several entries, so the preview waits for F4
+	stays bool // the secretary may need several entries, so the preview waits for F4
 }
 
 // start is the step that makes the visit.

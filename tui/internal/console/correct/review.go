@@ -67,7 +67,7 @@ func review(c *ui.Context, s *Session) request.Request {
 }
 
 // save returns the step that records b, after asking for a reason if it needs one. If the meeting
-// has changed since the preview, she sees a new one.
+// has changed since the preview, the secretary sees a new one.
 func save(b meeting.Revised) step {
 	return func(c *ui.Context, s *Session) request.Request {
 		if b.Head != c.Meeting.Head().Seq {
@@ -96,7 +96,7 @@ func wrapSpans(f widget.Frame, spans []widget.Span) (lines []string) {
 	return lines
 }
 
-// previewLines returns the changed results, then what she must check herself, and then the
+// previewLines returns the changed results, then what the secretary must check herself, and then the
 // changed lines of the minutes.
 func (s *Session) previewLines(c *ui.Context, after *meeting.Meeting) []widget.Span {
 	lines := append(resultLines(c, c.Meeting, after), unweighedLines(c, after)...)
@@ -160,7 +160,7 @@ func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 	for _, change := range changes {
 		heading, now := widget.Strong.Span(roomview.VoteHeading(c.Frame, change.Vote())), outcome(after, change.After)
 		switch {
-		case change.OnlyRenames(): // rewordedLines has it
+		case change.OnlyRenames(): // rewordedLines reports the new name
 		case change.ChangesOutcome():
 			was := widget.Plain.Span(c.T(text.ReviewWas, outcome(before, change.Before)))
 			outcomes = append(outcomes, heading, was, widget.Warning.Span(c.T(text.ReviewNow, now)))
@@ -212,7 +212,7 @@ func printedLines(e paper.Entry) []string {
 }
 
 // minutesDiff returns the printed lines that only one version of the minutes has, passage by
-// passage. It also reports whether the facts have changed behind a passage that she reworded.
+// passage. It also reports whether the facts have changed behind a passage that the secretary reworded.
 func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRewording bool) {
 	var keys []meeting.EntryKey
 	index := func(sections []paper.Section) map[meeting.EntryKey]paper.Entry {

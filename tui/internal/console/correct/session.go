@@ -232,8 +232,8 @@ func (s *Session) screenActions(past *ui.Context) (actions []ui.Action) {
 	return append(actions, next, show(text.ScreenBack, used[(at-1)%len(used)], "shift+tab"))
 }
 
-// NextStep returns the action for F4. It leads to the preview, unless a vote that she is adding
-// still needs its count or its result.
+// NextStep returns the action for F4. It leads to the preview, unless a vote that the secretary
+// is adding still needs its count or its result.
 func (s *Session) NextStep(c *ui.Context, keys []string) ui.Action {
 	past, r := s.pastContext(c), s.past.Round(s.votes.CurrentRound())
 	next := ui.Action{Keys: keys, Command: text.CorrectingReview, Do: func() request.Request { return s.run(review) }}

@@ -40,7 +40,7 @@ type Editor struct {
 	ownSeq    uint64       // the last event that Save recorded, or that addFormEditToUndoHistory found
 	formSeq   uint64       // the event of the last edit that came from a dialog
 	formEdit  meeting.Body // the edit that a form is recording; see WithEditUndoableLikeTyping
-	ownerEdit meeting.Body // the edit that follows a name that she retyped; see followRenames
+	ownerEdit meeting.Body // the edit that follows a name that the secretary retyped; see followRenames
 	ticks     tickRun
 
 	correctedSeq uint64          // the last event of the last save that corrected a motion
@@ -173,7 +173,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 		switch s.Body.(type) {
 		case meeting.Revised:
 			return false
-		case meeting.Undone, meeting.Retracted: // on a page, moving the cursor would redirect her second attempt
+		case meeting.Undone, meeting.Retracted: // on a page, the second attempt must go to the same place
 			return !c.Meeting.HasOpenAgenda() && machine == c.Machine
 		}
 		return !isEdit && machine == c.Machine

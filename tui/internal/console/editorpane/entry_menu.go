@@ -75,7 +75,7 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.EntryInfo) (options 
 			options = append(options, e.editAndSaveOption(c.T(label), change))
 		}
 	}
-	// Her words are editable already. This comes first so that Enter cannot discard them.
+	// The secretary's words are editable already. This comes first so that Enter cannot discard them.
 	addIf(entry.Reworded && !entry.Omitted, text.EntryEditMine, func() {})
 	_, read := paper.FindEntry(c.Entries(), entry.Key)
 	nothingToKeep := []paper.Warning{paper.NoWarning, paper.VoteOmitted, paper.AttendanceRepeated}

@@ -29,7 +29,7 @@ type findBar struct {
 }
 
 // search returns what the bar looks for. Finding matches any part of a word, because the
-// text may be half typed. Replacing matches whole words unless she asks otherwise.
+// text may be half typed. Replacing matches whole words unless the secretary asks otherwise.
 func (bar *findBar) search() editor.Query {
 	return editor.Query{
 		Text: bar.query.Value(), WholeWords: bar.replacing && !bar.withinWords, WholeNumbers: bar.replacing,

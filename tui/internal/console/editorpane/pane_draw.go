@@ -80,7 +80,7 @@ func linesPerRow(heights []int, available int) int {
 			return limit
 		}
 	}
-	return min(crowdedRowLines, available-1) // the remark needs a line
+	return min(crowdedRowLines, available-1) // the count of hidden rows needs a line
 }
 
 // shareLines divides the available lines evenly among lists of the given lengths.
@@ -147,7 +147,7 @@ func (p *pane) drawList(f widget.Frame, list paneList) (lines []widget.Span) {
 
 	first, end, lines := anchor, anchor+1, draw(anchor)
 	fits := func(row []widget.Span) bool {
-		if end-first+1 < to-from { // the remark needs a line
+		if end-first+1 < to-from { // the count of hidden rows needs a line
 			return len(lines)+len(row) < f.H
 		}
 		return len(lines)+len(row) <= f.H

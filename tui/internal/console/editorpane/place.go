@@ -11,8 +11,8 @@ import (
 // A place is the agenda item in which the secretary is working. The text cursor and a search
 // result set it, as does the selection on the agenda of a page. The screens follow it.
 type place struct {
-	item meeting.ID // empty if she is in no item
-	seq  uint64     // the last event when she was there
+	item meeting.ID // empty if the secretary is in no item
+	seq  uint64     // the last event when the secretary was there
 }
 
 // CurrentItem returns the item in which the secretary is working, or the running item if the

@@ -16,7 +16,7 @@ import (
 // the secretary edits the minutes.
 type Suggestion struct {
 	Draw func(widget.Frame) []string // returns at most the frame's height in lines
-	Back request.Request             // handled when she stops editing
+	Back request.Request             // handled when the secretary stops editing
 }
 
 // ShowSuggestion returns a request that opens the editor at the place of o, with s

@@ -146,7 +146,7 @@ func (e *Editor) save(c *ui.Context, afterSave request.Request, isRest bool) req
 		e.buffer.MoveCursorToConflictCopy(conflicts)
 		e.markSaved(c, revision)
 		next := afterSave
-		// A question would get in the way of her command, and a further redo would answer it.
+		// A question would get in the way of the secretary's command, and a further redo would answer it.
 		if next == nil && revision != e.restored {
 			next = askIfClosedSessionEnded(c, added)
 		}

@@ -31,7 +31,7 @@ func (g *Guide) unansweredApprovalRow(c *Context) []row {
 	case it == nil || it.ID != g.approval.item:
 	case m.ItemText(it) != g.approval.textBefore:
 		return nil
-	case m.Head().Seq > g.approval.lastEvent: // she has undone it
+	case m.Head().Seq > g.approval.lastEvent: // the secretary has undone it
 		g.approval = approval{}
 	}
 	return approvalRow(c)

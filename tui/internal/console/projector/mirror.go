@@ -80,7 +80,7 @@ func (p *Projector) LiftNotice(open []dialog.Dialog) {
 }
 
 // mirroringNote returns the description of a mirrored projector, with the reasons to prefer
-// a second screen. She reads it before she chooses, because afterwards the room would.
+// a second screen. The secretary reads it before she chooses, because afterwards the room would.
 func (p *Projector) mirroringNote(c *ui.Context) lang.Text {
 	if p.slides.LacksRealType(c.Frame) {
 		return text.WithInputMethodWarning.With(text.ProjectorMirrorSmallNote)

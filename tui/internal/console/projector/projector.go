@@ -68,8 +68,8 @@ type openMeeting struct {
 	pages        roomview.PageCache
 	pageTimer    roomview.PageTimer
 	sent         roomview.ViewState // the last state sent to the room window
-	showsSecrets bool               // she chose to mirror her console despite confidential text
-	shownPreview dialog.Dialog      // the preview of a file that she chose to mirror
+	showsSecrets bool               // the secretary chose to mirror her console despite confidential text
+	shownPreview dialog.Dialog      // the preview of a file that the secretary chose to mirror
 }
 
 // Saved is what a meeting's drafts hold for a Projector.

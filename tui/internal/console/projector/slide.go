@@ -57,10 +57,10 @@ func (p *Projector) ShownSince() time.Time { return p.open.pageTimer.Since }
 
 // Work describes what the secretary is doing, as far as the slide follows it.
 type Work struct {
-	Vote            meeting.ID // the vote on her screen, if any
-	Nominating      meeting.ID // the election or award for which she is typing a name, if any
-	Putting         string     // the words of the planned motion whose result she is entering, if any
-	ShowsMembers    bool       // she has the list of members on her screen
+	Vote            meeting.ID // the vote on the secretary's screen, if any
+	Nominating      meeting.ID // the election or award for which the secretary is typing a name, if any
+	Putting         string     // the words of the planned motion whose result the secretary is entering, if any
+	ShowsMembers    bool       // the secretary has the list of members on her screen
 	RehearsalEvents string     // see [roomview.ViewState]
 }
 

@@ -66,7 +66,7 @@ func (st *Strip) FollowFocus(focused PrivateInput) {
 	case focused.Item != "" && focused.Item == st.shownItem:
 		st.revealed = focused
 	case focused.Item != "" && focused.IsLine && st.revealed.IsLine && st.revealed.Item == "":
-		st.revealed, st.shownItem = focused, focused.Item // she revealed its first word
+		st.revealed, st.shownItem = focused, focused.Item // the secretary revealed its first word
 	case st.revealed != focused:
 		st.revealed = PrivateInput{}
 	}

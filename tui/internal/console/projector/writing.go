@@ -25,7 +25,7 @@ func writingNote() lang.Text {
 }
 
 // mirrorAndShowWriting returns a request that sets up a mirrored projector whose audience may
-// read her writing.
+// read the secretary's writing.
 func (p *Projector) mirrorAndShowWriting() request.Request {
 	return request.Batch{p.choose(mirrored), ui.WithContext(func(c *ui.Context) request.Request {
 		p.privacy.ShowsWriting = true
@@ -33,7 +33,7 @@ func (p *Projector) mirrorAndShowWriting() request.Request {
 	})}
 }
 
-// ApplyWritingChoice makes the input in, which may be nil, public if it has her writing
+// ApplyWritingChoice makes the input in, which may be nil, public if it has the secretary's writing
 // and the audience may read that. Otherwise it removes any lines of an editor.
 func (p *Projector) ApplyWritingChoice(in *widget.StripInput) {
 	switch {

@@ -135,7 +135,7 @@ func (f *Follower) recordRevision(c Context, found comparison) request.Request {
 		return request.Batch{ui.Warn{Text: c.T(text.FollowFailed)}, found.next}
 	case !m.IsBehind():
 		return done
-	case m.Record.Head().Seq < c.Meeting.Head().Seq: // she may have edited an action meanwhile
+	case m.Record.Head().Seq < c.Meeting.Head().Seq: // the secretary may have edited an action meanwhile
 		return f.compare(c, found.next)
 	}
 	return ui.Record{Bodies: []meeting.Body{m.Revision}, Automatic: true, Then: done}

@@ -173,7 +173,7 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 		below := cmp.Or(note.After, meeting.HeadingKey(note.Section))
 		then = append(then, ui.KeepPrivateNotes{Below: below, Lines: []string{note.Text}})
 	}
-	create.Then = append(then, ui.EditMinutes{Section: meeting.HeadSection}) // she reads from the top
+	create.Then = append(then, ui.EditMinutes{Section: meeting.HeadSection}) // the secretary reads from the top
 	return notesPage{page, create, m}, nil
 }
 

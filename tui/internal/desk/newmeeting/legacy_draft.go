@@ -63,7 +63,7 @@ func FromLegacyDraft(c *ui.Context, saved []byte, own []meeting.Template) (plan 
 
 	plan = FromTemplate(meeting.TemplateOf(answers.answer(typeStep, 0), templates), nil, now, c.NewID)
 	proposed := plan.Setup
-	plan.agenda = &agenda.Import{} // the draft has its own
+	plan.agenda = &agenda.Import{} // the draft has its own agenda
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		return answers.applyTo(c, proposed(organisation, year))
 	}

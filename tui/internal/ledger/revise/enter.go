@@ -33,7 +33,7 @@ func (d *Draft) Enter(past *meeting.Meeting, bodies ...meeting.Body) (*meeting.M
 	return past, nil
 }
 
-// place puts b where it would have been if it had been entered rightly.
+// place puts b among the entries as if it had been entered correctly at the time.
 func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 	switch b := b.(type) {
 	case meeting.Undone: // Space undoes the last mark of attendance

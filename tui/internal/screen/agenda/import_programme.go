@@ -65,8 +65,9 @@ func motionOfLine(line string) string {
 	return text.Capitalise(stated)
 }
 
-// withMotionsOfLines returns rows with the motions that the lines under the items state. Her words
-// replace a motion that was only guessed from the item's name. items[i] is a.Items[i] as it will be in m.
+// withMotionsOfLines returns rows with the motions that the lines under the items state. The
+// secretary's words replace a motion that was only guessed from the item's name. items[i] is
+// a.Items[i] as it will be in m.
 func (a Import) withMotionsOfLines(
 	m *meeting.Meeting, items []meeting.NewItem, rows []meeting.Placement,
 ) []meeting.Placement {

@@ -118,7 +118,7 @@ func directionPayloads(c *ui.Context, lines []string) []meeting.Body {
 	bodies := []meeting.Body{used}
 
 	by := lastDirectiveSpeaker(c.Meeting, c.Meeting.RunningItem())
-	var details meeting.MinutesEdited // it also notes that her words give them, so that they print once
+	var details meeting.MinutesEdited // it also notes that the secretary's words give them, so that they print once
 	for _, line := range lines {
 		n := meeting.NewDirective{ID: c.NewID(), By: by, Text: line}
 		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: n})

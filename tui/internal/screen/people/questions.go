@@ -97,7 +97,7 @@ func HeadQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *meet
 func personNameField(c *ui.Context, p meeting.Person) dialog.Field {
 	field := withNames(c, dialog.Field{Label: text.PersonName, Value: p.Name}, nil, bareName)
 	attends := func(u *meeting.Unit) bool { return u.Name == p.Name || u.Attendee().Name == p.Name }
-	if !slices.ContainsFunc(c.Meeting.Units, attends) { // completion must not restore the spelling that she corrects
+	if !slices.ContainsFunc(c.Meeting.Units, attends) { // completion must not restore the old spelling
 		listed := field.KnownNames[:len(field.KnownNames)-field.SuggestedCount]
 		if i := slices.Index(listed, p.Name); i >= 0 {
 			field.KnownNames = slices.Delete(field.KnownNames, i, i+1)

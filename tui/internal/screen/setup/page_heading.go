@@ -67,7 +67,7 @@ func changeDetails(c *ui.Context, a detailAnswers) meeting.InfoChanged {
 	if !a.startEdited {
 		return b
 	}
-	// She may have typed the planned start, which the minutes did not have.
+	// The secretary may have typed the planned start, which the minutes did not have.
 	b.Given = cmp.Or(b.Given, meeting.DayGiven)
 	if a.timeEdited {
 		b.Given = meeting.TimeGiven
@@ -103,7 +103,7 @@ func OrganisationForm(c *ui.Context) dialog.Dialog {
 
 	submit := func(a detailAnswers) (request.Request, error) {
 		change := changeDetails(c, a)
-		change.Info.Head, change.Info.Deputy = m.Info.Head, m.Info.Deputy // the close has fixed them
+		change.Info.Head, change.Info.Deputy = m.Info.Head, m.Info.Deputy // they cannot change after the close
 		change.Items = nil
 		if a.masthead == m.HouseStyle.Masthead {
 			return c.CheckedRecord(change)

@@ -74,7 +74,7 @@ type Context struct {
 	Draft func(key string) string
 	// Line is what the secretary has typed on the screen and not yet ended; see [AnswerScreen].
 	Line string
-	// IsLineRestored is true if she began Line before a restart.
+	// IsLineRestored is true if the secretary began Line before a restart.
 	IsLineRestored bool
 	// Steps returns the rows of the running item.
 	Steps func() []Step

@@ -84,7 +84,7 @@ func totalsOnSamePaper(c *ui.Context, r *meeting.Round) *tally.Totals {
 }
 
 // checkSamePapersReturned returns an error if another vote on the ballot paper of r has a different
-// number of papers returned. Totals that are entered again are exempt, because she can only
+// number of papers returned. Totals that are entered again are exempt, because the secretary can only
 // correct one vote at a time.
 func checkSamePapersReturned(c *ui.Context, r *meeting.Round, returned int) error {
 	if other := totalsOnSamePaper(c, r); other != nil && other.Returned != returned && r.Totals == nil {

@@ -43,9 +43,10 @@ func possibleMethods(c *ui.Context, t *meeting.Title) []meeting.Method {
 }
 
 // ProposedRule returns the rule of t with the method and the "none of these" option of the last
-// election. Each carries over only if both elections were set up alike, and she has not changed
-// it for t. The method also replaces that of a mere sample. A rule that cites a source
-// only changes between ballot papers and their totals. A further round proposes the method of the last.
+// election. Each carries over only if both elections were set up alike, and the secretary has
+// not changed it for t. The method also replaces that of a mere sample. A rule that cites a
+// source only changes between ballot papers and their totals. A further round proposes the
+// method of the last.
 func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 	rule, last := t.Rule, lastCountedElection(c.Meeting)
 	if last == nil {

@@ -216,7 +216,7 @@ func (n *Watcher) absorbRemoteKey(key string) (instead request.Request, absorbed
 	inNote := s.HasPrivateNote() || startsInEditor || n.IsSlashPending()
 	_, isCount := n.Screens.Current().(ui.AnswerScreen)
 	inCount := isCount && n.Screens.Dialogs.Top() == nil && !n.Line(n.Screens.Context()).IsPrivate()
-	// F4 leaves her on a blank line, where F5 interrupts no text and must open a motion.
+	// F4 leaves the secretary on a blank line, where F5 interrupts no text and must open a motion.
 	opensMotion := key == ui.MotionKey && n.Screens.IsEditingMinutes() && n.Screens.Editor.IsOnBlankLine()
 	switch {
 	case !inNote && (key == "esc" || opensMotion || !n.Secrets.HidesTyping()), !inNote && inCount && key != "f5":

@@ -114,7 +114,8 @@ func (g *Guard) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.
 }
 
 // withoutConfidentialLine returns the strip's input in, which may be nil. If that is a confidential line
-// or ballot paper, the result is private. As in the editor, she can reveal text, but nothing else.
+// or ballot paper, the result is private. As in the editor, the secretary can reveal text, but
+// nothing else.
 func (g *Guard) withoutConfidentialLine(c *ui.Context, in *widget.StripInput) *widget.StripInput {
 	if in == nil || !g.IsLineConfidential(c) {
 		return in
@@ -158,7 +159,7 @@ func (g *Guard) hiddenStrip(c *ui.Context, s widget.ControlStrip, title, notice 
 		hidden.Line = c.RenderTone(widget.Plain, g.t(notice))
 		return hidden
 	}
-	if g.Screens.Dialogs.Top() == nil { // she is typing a ballot paper or the minutes
+	if g.Screens.Dialogs.Top() == nil { // the secretary is typing a ballot paper or the minutes
 		hidden.Keys = s.Keys
 	}
 	hidden.Input = new(*s.Input)

@@ -73,7 +73,7 @@ func (u *unopenedMeeting) record(bodies []meeting.Body, draftKey string, next re
 	next = editorpane.RereadDatesIfRedated(u.ledger.M, next)
 	w, err := u.ledger.Prepare(ledger.Request{
 		Bodies: bodies, At: u.now, Device: u.device, Drafts: []string{draftKey},
-		MayPublish: draftKey == ui.MinutesDraftKey, // the editor asked while she typed
+		MayPublish: draftKey == ui.MinutesDraftKey, // the editor asked while the secretary typed
 	})
 	if err != nil {
 		return err

@@ -99,7 +99,7 @@ func (w *Workspace) SelectedItem(c *ui.Context) *meeting.Item {
 	switch {
 	case w.ShowsEditor():
 		return w.Editor.AgendaItemAtCursor(c.Meeting)
-	case c.Meeting.InClosedSession() && w.Agenda.IsOnCurrent(c.Meeting): // she has not moved the cursor on
+	case c.Meeting.InClosedSession() && w.Agenda.IsOnCurrent(c.Meeting): // the secretary has not moved the cursor on
 	case w.Shows(ui.AgendaScreen):
 		return w.Agenda.SelectedItem(c.Meeting)
 	}

@@ -18,8 +18,8 @@ type Line struct {
 	line.Focus
 	// HasField is true if characters go to a field of the dialog, whose text is then the line.
 	HasField bool
-	// Text is what she has typed in that field. It is empty while the field keeps the value that it
-	// had when it got the focus.
+	// Text is what the secretary has typed in that field. It is empty while the field keeps the
+	// value that it had when it got the focus.
 	Text string
 	// Signs are the characters that answer the dialog if they are typed alone.
 	Signs []Key
@@ -35,7 +35,8 @@ func (l Line) Sign(typed string) (Key, bool) {
 }
 
 // LineOf returns how d takes a line. It reports false if d keeps whatever is typed, as a field for
-// prose does. A field for a name keeps it too, unless isPrompted says that she did not ask for d.
+// prose does. A field for a name keeps it too, unless isPrompted says that the secretary did not
+// ask for d.
 func LineOf(d Dialog, isPrompted bool) (_ Line, ok bool) {
 	switch d := focusedIn(d).(type) {
 	case *Confirm:
@@ -141,7 +142,7 @@ func StartsField(d Dialog, l Line, character string) bool {
 	return l.HasField || (form != nil && form.fieldAttracting(character) >= 0)
 }
 
-// ClearLine takes the text that she has typed out of the focused field of d.
+// ClearLine takes the text that the secretary has typed out of the focused field of d.
 func ClearLine(d Dialog) {
 	switch d := focusedIn(d).(type) {
 	case *Confirm:

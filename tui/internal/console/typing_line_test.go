@@ -139,6 +139,8 @@ func (d *desk) note(req request.Request) {
 		entry = fmt.Sprint("retype ", r.Input[0])
 	case ui.SaveDraft:
 		entry = "mark " + r.Value
+	case ui.Warn:
+		entry = "warn"
 	case ui.Report, request.Error, dialog.PasteRejected:
 		entry = "refuse"
 	}
@@ -172,7 +174,7 @@ func TestHandle_Keys(t *testing.T) {
 		{"Esc clears an answer", vote, "-|esc", "", ""},
 		{"Space and Enter act on an empty line", vote, " |enter", "", "pass space|pass enter"},
 		{"a sign may start text", vote, "- Cy left|enter", "", "write - Cy left"},
-		{"a blank line after text casts no vote", vote, "Cy left.|enter|enter| |enter", "", "write Cy left."},
+		{"a blank line after text casts no vote", vote, "Cy left.|enter|enter| |enter", "", "write Cy left.|warn|warn|warn"},
 		{"an arrow only ends that pause", vote, "Cy left.|enter|down|enter", "", "write Cy left.|pass enter"},
 		{"leaving writes text", vote, "Cy left.|f4", "", "retype f4|write Cy left."},
 		{"cursor keys edit text", vote, "Cy lft.|left|left|left|e|home|delete|Am", "Amy left.", ""},

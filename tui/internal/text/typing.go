@@ -47,5 +47,9 @@ var (
 		"Có phím không đúng với lá phiếu này. Hãy sửa, hoặc nhấn Esc rồi gõ lại.",
 		"A key does not fit this ballot paper. Correct it, or press Esc and retype.",
 	}
+	LinePaused = lang.Text{
+		"Một phím đã bị bỏ qua. Sau câu vừa ghi, nhấn ↓ rồi mới Space hay Enter.",
+		"A key was ignored. After a sentence, press ↓ before Space or Enter.",
+	}
 	LineWaits = lang.Text{"Nhấn Enter để làm, hoặc Esc để xóa dòng.", "Press Enter to do it, or Esc to clear the line."}
 )

@@ -146,3 +146,7 @@ func (f focus) gathersPaste(c Context) bool {
 	lacksField := f.dialog != nil && !f.HasField
 	return c.IsOpen && f.reads && (isVote || lacksField)
 }
+
+// takesVotes reports whether f is a screen whose next answer may be a vote. A poll, or a roll call
+// between rivals, waits for a name.
+func (f focus) takesVotes() bool { return f.screen != nil && f.screen.Waits != ForNothing }

@@ -26,6 +26,10 @@ func DocumentsOn(m *meeting.Meeting, key meeting.EntryKey) (quoting, generated [
 	return quoting, generated
 }
 
+// AllWordingNotes returns the lines in which the minutes of m say that a motion, or the name of an
+// election or a winner, was corrected after the vote.
+func AllWordingNotes(m *meeting.Meeting) []string { return minutes.AllWordingNotes(m) }
+
 // WordingNotes returns the lines in which the passage with the given key may say that its motion was
 // corrected after the vote. The secretary can delete them.
 func WordingNotes(m *meeting.Meeting, key meeting.EntryKey) []string {

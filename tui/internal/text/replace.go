@@ -13,6 +13,7 @@ var (
 		"Số chỗ khác vẫn giữ nguyên: %d. Bạn có thể thay từng chỗ.",
 		"Other matches that stay: %d. You can replace them one by one.",
 	}
+	ReplaceAddsNote = lang.Text{"Biên bản sẽ ghi thêm: %s", "The minutes will add: %s"}
 )
 
 // Texts about an edit that also changes the record.

@@ -97,6 +97,12 @@ func (w *writer) rewordingHidesCorrection(e Entry) bool {
 	return w.lacksCountCorrections(wording.Lines, e.round)
 }
 
+// AllWordingNotes is like [WordingNotes] for all votes of m, including elections.
+func AllWordingNotes(m *meeting.Meeting) []string {
+	w := newWriter(m)
+	return BlocksToMarkup(w.CaptureBlocks(w.votes.WriteAllWordingNotes))
+}
+
 // WordingNotes returns the lines of markup that say that the motion r was corrected after the vote.
 func WordingNotes(m *meeting.Meeting, r *meeting.Round) []string {
 	w := newWriter(m)

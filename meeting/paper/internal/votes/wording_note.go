@@ -12,3 +12,11 @@ func (w *Writer) WriteWordingNotes(r *meeting.Round) {
 		w.writeRewordings(x)
 	}
 }
+
+// WriteAllWordingNotes writes the paragraphs on every motion, election or winner whose words were
+// corrected after the vote.
+func (w *Writer) WriteAllWordingNotes() {
+	for _, r := range w.M.Rounds {
+		w.writeRewordings(r)
+	}
+}

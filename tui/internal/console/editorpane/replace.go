@@ -15,6 +15,9 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
+// reasonToCome stands for the reason that the secretary gives after the preview.
+const reasonToCome = "[…]"
+
 // replaceAllMatches closes the find bar, and returns a request that previews the replacement of its
 // text in the documents of the meeting.
 func (e *Editor) replaceAllMatches(c *ui.Context) request.Request {
@@ -40,6 +43,7 @@ func (e *Editor) previewReplacement(c *ui.Context, r replacement) request.Reques
 		left = c.Explain(refusal)
 	}
 
+	e.attachNotes(p)
 	groups, rows := p.checkboxes(left)
 	save := func(groups []dialog.Group) request.Request {
 		ticked := map[change]bool{}
@@ -56,7 +60,6 @@ func (e *Editor) previewReplacement(c *ui.Context, r replacement) request.Reques
 // planAllowedChanges returns the plan that makes and offers every change of r that the meeting
 // allows. refusal explains one of the others.
 func (e *Editor) planAllowedChanges(c *ui.Context, r replacement) (_ *plan, refusal error) {
-	const reasonToCome = "[…]"
 	refused := map[change]bool{}
 	isAllowed := func(x change) bool { return !refused[x] }
 	p := e.planReplacement(c, r, reasonToCome, isAllowed)
@@ -65,19 +68,26 @@ func (e *Editor) planAllowedChanges(c *ui.Context, r replacement) (_ *plan, refu
 	}
 
 	for _, o := range p.offers {
-		isOnly := func(x change) bool { return x == o.change }
-		refused[o.change] = o.group != text.ReplaceOwnText && e.planReplacement(c, r, reasonToCome, isOnly).err != nil
+		refused[o.change] = o.group != text.ReplaceOwnText && e.planOnly(p, o.change).err != nil
 	}
 	allowed := e.planReplacement(c, r, reasonToCome, isAllowed)
 	allowed.offers = slices.DeleteFunc(allowed.offers, func(o offer) bool { return refused[o.change] })
 	return allowed, p.err
 }
 
+// planOnly returns the plan that makes just one of the changes of p.
+func (e *Editor) planOnly(p *plan, only change) *plan {
+	return e.planReplacement(p.c, p.replacement, reasonToCome, func(x change) bool { return x == only })
+}
+
 // describeMatchesLeft returns a sentence with the number of matches that the editor has even after
-// p, outside the new words. It returns "" if there are none.
+// p, outside the new words and notes. It returns "" if there are none.
 func (e *Editor) describeMatchesLeft(p *plan) string {
-	count, findNew := 0, editor.Query{Text: p.with}.Finder()
+	count, findNew, notes := 0, editor.Query{Text: p.with}.Finder(), p.addedNotes()
 	for _, line := range e.buffer.LinesWith(editor.WithStationery(p.after, paper.MinutesSections(p.after))) {
+		if slices.Contains(notes, line) {
+			continue
+		}
 		for _, at := range p.find(line) {
 			if !slices.ContainsFunc(findNew(line), func(x []int) bool { return x[0] <= at[0] && at[1] <= x[1] }) {
 				count++

@@ -20,6 +20,7 @@ type change struct {
 type offer struct {
 	change
 	effects []effect
+	notes   []string // the notes on corrected words that the minutes would gain
 }
 
 // An effect is a text before and after a replacement.
@@ -117,7 +118,7 @@ func (ch *chooser) offer(c change, e effect) {
 	switch at := ch.indexOf(c); {
 	case e.was == e.now:
 	case at < 0:
-		ch.offers = append(ch.offers, offer{c, []effect{e}})
+		ch.offers = append(ch.offers, offer{change: c, effects: []effect{e}})
 	case !slices.Contains(ch.offers[at].effects, e):
 		ch.offers[at].effects = append(ch.offers[at].effects, e)
 	}

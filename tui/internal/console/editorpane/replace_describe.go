@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // describe returns a line for each place that o changes. There is at least one.
@@ -18,7 +19,32 @@ func (p *plan) describe(o offer) (lines []string) {
 	if o.change == termChange {
 		lines = append(lines, p.describeTerm()...)
 	}
+
+	const noteWidth = 60 // fits the preview on the smallest screen
+	for _, note := range o.notes {
+		lines = append(lines, widget.Wrap(p.c.T(text.ReplaceAddsNote, text.WithoutEmphasis(note)), noteWidth)...)
+	}
 	return lines
+}
+
+// addedNotes returns the notes on corrected words that p adds to the minutes.
+func (p *plan) addedNotes() []string {
+	known := paper.AllWordingNotes(p.c.Meeting)
+	isKnown := func(note string) bool { return note == "" || slices.Contains(known, note) }
+	return slices.DeleteFunc(paper.AllWordingNotes(p.after), isKnown)
+}
+
+// attachNotes gives each offer of p the notes that its tick alone adds to the minutes.
+func (e *Editor) attachNotes(p *plan) {
+	if len(p.addedNotes()) == 0 {
+		return
+	}
+
+	for i, o := range p.offers {
+		if o.group != text.ReplaceOwnText {
+			p.offers[i].notes = e.planOnly(p, o.change).addedNotes()
+		}
+	}
 }
 
 // excerpts returns each change in e between its neighbouring words, as in "for [500 → 550] pounds".

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
@@ -245,4 +246,32 @@ func TestRollCall_RoomWaitsForRecusedRival(t *testing.T) {
 	s.line("1")
 	p, _ := s.App.RoomPicture()
 	s.Assert(strings.Contains(p.String(), text.RollProgress.In(lang.English, 1, 7)), "the room sees %s", p)
+}
+
+func TestRollCall_WarnsThatSpaceAfterTextIsNoAbstention(t *testing.T) {
+	for _, isMirrored := range []bool{false, true} {
+		s := threeRivals(1, false).started(t, meeting.RollCallVote)
+		if isMirrored {
+			s.UseOneScreen()
+		}
+		s.Resize(80, 24)
+		s.Press("2 members asked about the term.", "enter")
+		s.WantNoEvents(func() { s.Press("space") })
+		s.Want("A key was ignored.")
+
+		s.Press("1", "enter").Want("A key was ignored.")
+		s.wantVotes(1, 0, 0)
+	}
+}
+
+func TestReplaceAll_PreviewsNoteOnRenamedElection(t *testing.T) {
+	s := threeRivals(1, false).started(t, meeting.RollCallVote)
+	s.lines("1", "1", "1", "1", "2", "2", "2")
+	s.declare(0)
+
+	s.Resize(80, 24)
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+f", "Committee", "tab", "Panel", "ctrl+a")
+	s.Want("The minutes will add: “Panel” was first recorded as", "“Committee”.")
+	s.WantNot("Other matches")
+	s.Press("f4").WantMinutes("“Panel” was first recorded as “Committee”.")
 }

@@ -29,10 +29,10 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 		"Phần họp kín, lưu riêng. Không gửi kèm biên bản công khai.",
 		"Confidential. Keep this document apart from the public minutes.",
 	}))
-	if chairs := w.OfficerNames(meeting.Chair); len(chairs) > 0 && !w.IsVietnamese() {
+	if chairs := w.officersThroughout(meeting.Chair); len(chairs) > 0 && !w.IsVietnamese() {
 		w.writeNameList(w.Phrase("minutes.chairs"), chairs)
 	}
-	if secretaries := w.OfficerNames(meeting.Secretary); len(secretaries) > 0 { // the chair may sign alone
+	if secretaries := w.officersThroughout(meeting.Secretary); len(secretaries) > 0 { // the chair may sign alone
 		w.writeNameList(w.Phrase("minutes.secretaries"), secretaries)
 	}
 	w.WriteBlocks(PrintedBlocks(sections[:last]...)...)
@@ -46,6 +46,23 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 	d.Signatures = w.minutesSignatures()
 	w.setAnnexes(&d, sections[last], "Biên bản họp kín")
 	return d
+}
+
+// officersThroughout returns the names of the officers with the given role. It returns nil if any of
+// them missed part of the meeting or handed over the chair, because the confidential minutes have no
+// attendance that would say so.
+func (w *writer) officersThroughout(role meeting.Role) []string {
+	missedPart := func(o meeting.Officer) bool {
+		return slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
+			return name.Equal(u.Attendee().Name, o.Person.Name) && len(w.attendance.StayRemarks(u)) > 0
+		})
+	}
+
+	handedOver := role == meeting.Chair && len(w.M.Handovers) > 0
+	if handedOver || slices.ContainsFunc(w.M.OfficersAttending(role), missedPart) {
+		return nil
+	}
+	return w.OfficerNames(role)
 }
 
 // confidentialEntries returns the passages of the section s that are left out

@@ -2,6 +2,7 @@ package minutes
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/paper/internal/prose"
@@ -28,18 +29,22 @@ func (w *writer) itemHeadingOr(it *meeting.Item, generated string) string {
 // writeItemHeadingsOf writes the headings under which the minutes print d, the
 // outermost first.
 func (w *writer) writeItemHeadingsOf(d *meeting.Decision) {
-	var headings []string
-	for it := w.M.Item(ToldUnder(w.M, d)); it != nil; it = w.M.Parent(it) {
-		if w.hasPrintedHeading(it) {
-			headings = slices.Insert(headings, 0, w.itemHeadingOr(it, w.numbered().Item(it.ID).Heading()))
-		}
-	}
-	for i, heading := range headings {
-		w.WriteHeading(min(i+2, 3), heading)
+	for i, it := range w.itemsAbove(d) {
+		w.WriteHeading(min(i+2, 3), w.itemHeadingOr(it, w.numbered().Item(it.ID).Heading()))
 	}
 }
 
-// itemLabels returns the name of the agenda item, with a dash, to print before
+// itemsAbove returns the items under whose headings the minutes print d, the outermost first.
+func (w *writer) itemsAbove(d *meeting.Decision) (items []*meeting.Item) {
+	for it := w.M.Item(ToldUnder(w.M, d)); it != nil; it = w.M.Parent(it) {
+		if w.hasPrintedHeading(it) {
+			items = slices.Insert(items, 0, it)
+		}
+	}
+	return items
+}
+
+// itemLabels returns the names of the item and its parents, with a dash, to print before
 // each decision that the secretary worded. A Vietnamese decision is by custom a
 // whole sentence, so it gets a label only if another has the same words.
 func (w *writer) itemLabels(decisions []*meeting.Decision) map[meeting.ID]string {
@@ -47,11 +52,16 @@ func (w *writer) itemLabels(decisions []*meeting.Decision) map[meeting.ID]string
 	for _, d := range decisions {
 		uses[w.votes.DecisionText(d)]++
 	}
+
 	for _, d := range decisions {
-		it := w.M.Item(ToldUnder(w.M, d))
+		var names []string
+		for _, it := range w.itemsAbove(d) {
+			names = append(names, w.NormaliseProse(prose.AsClause(w.itemHeadingOr(it, it.Name))))
+		}
+
 		needsLabel := w.hasTypedWording(d) && (!w.IsVietnamese() || uses[w.votes.DecisionText(d)] > 1)
-		if needsLabel && w.hasPrintedHeading(it) {
-			labels[d.ID] = w.NormaliseProse(prose.AsClause(w.itemHeadingOr(it, it.Name))) + " – "
+		if needsLabel && names != nil {
+			labels[d.ID] = strings.Join(names, ": ") + " – "
 		}
 	}
 	return labels

@@ -47,6 +47,7 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
+
 	names, labels := w.terms.CandidateNames(r), rollCallWords
 	motion := ""
 	if r.IsMotion() { // a motion has no heading, so name it here
@@ -57,6 +58,7 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 	} else {
 		w.WriteParagraph(w.Localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
 	}
+
 	if r.TakesOneAnswer() {
 		names = []string{w.Localise(lang.Text{"Chọn", "Voted for"})}
 	}
@@ -72,6 +74,7 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 				"R: no vote on own candidacy.",
 		}, silence))
 	}
+
 	s := prose.MarkGrid{Name: motion, Content: prose.SignsGrid, Names: names}
 	if r.TakesOneAnswer() {
 		s.Content = prose.NamesGrid
@@ -117,8 +120,8 @@ func (w *Writer) answerCells(r *meeting.Round, member meeting.ID, labels rollCal
 }
 
 // rollCallRemark returns the remark on a member who missed part of the roll
-// call r, gave no answer, or changed an answer before the result. It returns ""
-// for other members.
+// call r or gave no answer, and "" for other members. A replaced answer gets no
+// remark, because it may have been the secretary's slip.
 func (w *Writer) rollCallRemark(r *meeting.Round, member meeting.ID) string {
 	missed, silent := false, false
 	for i, c := range r.Candidates {
@@ -132,11 +135,6 @@ func (w *Writer) rollCallRemark(r *meeting.Round, member meeting.ID) string {
 		return w.Localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
 	case silent && r.SilenceAbstains:
 		return w.Localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
-	}
-	if v := r.Vote(member); v != nil && v.Changes > 0 {
-		return w.Localise(lang.Text{
-			"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts",
-		}, w.FormatCount(v.Changes))
 	}
 	return ""
 }

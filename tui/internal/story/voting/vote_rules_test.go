@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -170,7 +171,7 @@ func TestRollCall_MemberChangesVote(t *testing.T) {
 	v := s.M().Rounds[0]
 	s.Assert(len(v.Votes) == 4 && v.Votes[0].Changes == 1, "the votes are %+v", v.Votes)
 	s.Declare()
-	s.WantMinutes("Đổi ý kiến 01 lần")
+	storytest.WantNotInMinutes(s, "Đổi ý kiến")
 }
 
 // An extra Enter after the last member must not change that member's vote from

@@ -58,3 +58,16 @@ func TestForm_ArrowsLeaveTextAreaAtEdges(t *testing.T) {
 		}
 	}
 }
+
+func TestForm_CtrlUOnEmptyLineClearsFieldUntilUndone(t *testing.T) {
+	fm := NewForm("", []Field{{Value: "Chair\nTreasurer\n", Lines: 4}}, nil, acceptAnything)
+	fm.Update(frame, tea.KeyPressMsg{Code: 'u', Mod: tea.ModCtrl})
+	if got := fm.values()[0]; got != "" {
+		t.Errorf("Ctrl+U left %q", got)
+	}
+
+	fm.Update(frame, tea.KeyPressMsg{Code: 'z', Mod: tea.ModCtrl})
+	if got := fm.values()[0]; got != "Chair\nTreasurer" {
+		t.Errorf("undo restored %q", got)
+	}
+}

@@ -33,6 +33,10 @@ var (
 		"Mỗi dòng một đơn vị. Có thể thêm người đại diện, điện thoại sau dấu | hoặc dán thẳng các cột từ Excel. F2 để mở tệp.",
 		"One per line: name | representative | phone. You can also paste from a spreadsheet, or press F2 to open a file.",
 	}
+	ListHasHeading = lang.Text{
+		"Dòng %d: “%s:” không phải là tên. Hãy xóa đề mục và khách mời, rồi ghi mỗi dòng một tên.",
+		"Line %d: “%s:” is not a name. Delete headings and guests, and give each name its own line.",
+	}
 	MembersTip = lang.Text{
 		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. F2 để mở tệp.",
 		"One per line, such as “Ann Smith, Treasurer”. You can also paste from a spreadsheet, or press F2 to open a file.",
@@ -77,12 +81,8 @@ var (
 		},
 	}
 	AfterMade = lang.Text{
-		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d nhiệm vụ.",
-		"Copied from the last meeting: %d member(s), %d item(s), %d election(s), %d action(s).",
-	}
-	AfterPlain = lang.Text{ // for a meeting without elections or awards
-		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d nhiệm vụ.",
-		"Copied from the last meeting: %d member(s), %d item(s), %d action(s).",
+		"Đã lấy từ hội nghị trước: %d đơn vị, %d nhiệm vụ.",
+		"Copied from the last meeting: %d member(s), %d action(s).",
 	}
 	RosterTitle = lang.Text{"Lấy từ tệp %s", "Import from %s"}
 	RosterPick  = lang.Text{

@@ -172,14 +172,12 @@ func eventsToCarry(actions []meeting.CarriedFollowUp) []meeting.Body {
 	return []meeting.Body{meeting.CarriedRevised{Added: actions}}
 }
 
-// reportCopied returns a request that says how much the open meeting has copied from last.
+// reportCopied returns a request that says how much the open meeting has copied from last. It
+// leaves out the agenda, which the secretary may have replaced in its preview.
 func reportCopied(last *minutebook.Meeting) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		m := c.Meeting
-		summary := c.T(text.AfterPlain, len(m.Units), len(m.Items), len(m.Carried()))
-		if len(m.Titles) > 0 {
-			summary = c.T(text.AfterMade, len(m.Units), len(m.Items), len(m.Titles), len(m.Carried()))
-		}
+		summary := c.T(text.AfterMade, len(m.Units), len(m.Carried()))
 		return reportWithSecretsLeft(c, last, withDeferredItems(c, last, summary))
 	}
 }

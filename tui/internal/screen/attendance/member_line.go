@@ -3,6 +3,7 @@ package attendance
 import (
 	"strings"
 
+	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/ui"
@@ -39,6 +40,21 @@ func namesOnOneLine(typed string) (names []string) {
 		return nil
 	}
 	return names
+}
+
+func hasSeveralNames(line string) bool { return namesOnOneLine(line) != nil }
+
+// checkNoHeadings returns an error if a heading in the typed list, such as "Also present:", would become
+// a member of m. Skipping the heading would not do, because the people below it may be guests.
+func checkNoHeadings(m *meeting.Meeting, typed string) error {
+	r, _ := ParseTypedRoster(strings.Split(typed, "\n"), m) // adding the members reports the error
+	for _, row := range r.Rows {
+		heading, rest, hasColon := strings.Cut(row.Unit, ":")
+		if hasColon && (rest == "" || m.Info.Form.Persons) {
+			return capitalisedError(text.ListHasHeading.With(row.Line, heading))
+		}
+	}
+	return nil
 }
 
 // askOneOrSeveral returns the request that asks whether the typed line is one member, or has the

@@ -41,6 +41,9 @@ func MemberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 	}
 	return c.FieldForm(text.Capitalise(c.T(text.MembersList.Label)), field,
 		func(typed string) (request.Request, error) {
+			if err := checkNoHeadings(c.Meeting, typed); err != nil {
+				return nil, err
+			}
 			if names := namesOnOneLine(typed); names != nil {
 				return askOneOrSeveral(c, typed, names), nil
 			}
@@ -59,7 +62,8 @@ func addTypedMembers(c *ui.Context, typed string) (request.Request, error) {
 	}
 
 	plan := roster.NewPlan(c.Meeting, r.SplittingRemarks(), func() string { return string(c.NewID()) })
-	if needsPreview(plan) || MayListPeople(c.Meeting, r) {
+	mayHideNames := c.Form.Persons && !isTable && len(lines) > 1 && slices.ContainsFunc(lines, hasSeveralNames)
+	if needsPreview(plan) || mayHideNames || MayListPeople(c.Meeting, r) {
 		preview := PreviewTable{Table: typedSheet(lines)}
 		if !isTable {
 			preview = PreviewTable{Table: tableForPreview(c, r), IsHeaderAdded: true}

@@ -409,7 +409,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 			meeting.Closed{}),
 		english, story.StartAtHome)
 	s.Press("f4", "f4", "f4", "17/12/2021", "ctrl+s")
-	s.Want("1 member, 5 items, 2 elections, 1 action.")
+	s.Want("1 member, 1 action.")
 }
 
 func TestImport_Golden(t *testing.T) { story.CheckGoldens(t, story.ImportScenarios()) }

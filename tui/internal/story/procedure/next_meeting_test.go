@@ -33,7 +33,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	s.Press("f4", "space", "f4", "17/12/2021").WantText(text.AfterName.Label) // with the review of actions
 	s.Want("năm 2021", "14:00")
 	s.Press("ctrl+s")
-	s.WantText(text.AfterMade, 13, 6, 2, 1)
+	s.WantText(text.AfterMade, 13, 1)
 	t.Logf("from last year alone: %d keys, %d letters", s.Presses, s.Letters)
 	s.Assert(s.Presses+s.Letters < 30, "it took %d keys", s.Presses)
 

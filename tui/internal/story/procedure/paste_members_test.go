@@ -4,8 +4,11 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 func TestPastedMembers_UseHeaderRow(t *testing.T) {
@@ -100,5 +103,19 @@ func TestPastedMembers_RecognisePhoneInAnyColumn(t *testing.T) {
 		u := m.Units[i]
 		s.Assert(u.Representative == want.who && u.Phone == want.phone, "%s has %+v, telephone %q", u.Name,
 			u.Representative, u.Phone)
+	}
+}
+
+func TestPastedMembers_AttendanceListAddsNobodyUnseen(t *testing.T) {
+	for pasted, want := range map[string]string{
+		"Directors Present: Ada Q., Bo R., Cy S.\nAlso present: Di Thorn": "“Directors Present:” is not a name",
+		"Present: Ada Quill, Bo Reed, Cy Sedge":                           "“Present:” is not a name",
+		"Ada Quill\nAlso present:\nDi Thorn":                              "Line 2: “Also present:”",
+		"Ada Quill, Bo Reed, Cy Sedge\nDi Thorn":                          text.RosterPasted[lang.English],
+	} {
+		s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Show(ui.AttendanceScreen).Choose(text.MembersList)
+		s.Paste(pasted)
+		s.WantNoEvents(func() { s.Press("f4") })
+		s.Want(want)
 	}
 }

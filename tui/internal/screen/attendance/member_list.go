@@ -127,6 +127,7 @@ func tableForPreview(c *ui.Context, r roster.Roster) roster.Sheet {
 	if c.Meeting.IsWeighted() {
 		headings = append(headings, text.Measures[c.Meeting.Weighting.Measure])
 	}
+
 	lines := slices.Clone(r.Lines()[2:])
 	arePeople := (c.Meeting.Info.Form.Persons && !r.Sends()) || MayListPeople(c.Meeting, r)
 	if arePeople { // the words after a person's name are all their office
@@ -139,6 +140,7 @@ func tableForPreview(c *ui.Context, r roster.Roster) roster.Sheet {
 			cells[representative], lines[i].Cells = "", cells
 		}
 	}
+
 	table := roster.Sheet{Lines: make([]roster.Line, len(lines)+1)}
 	table.Lines[0].Number = 1
 	for at, heading := range headings {
@@ -190,6 +192,7 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (_ roster.Roster, tabl
 	if len(sheet.Lines) == 0 {
 		return roster.Roster{}, false, nil
 	}
+
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
 	r = r.RereadWithVotingWeights(m)
 	table = !errors.Is(err, roster.ErrNoHeader) && hasHeaderRow(r)
@@ -199,6 +202,7 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (_ roster.Roster, tabl
 		// Line 0 is the header that withStandardColumns added.
 		r.Left = slices.DeleteFunc(r.Left, func(l roster.Left) bool { return l.Line == 0 })
 	}
+
 	switch {
 	case !m.Info.Form.Persons, r.Sends():
 	case table:
@@ -206,6 +210,7 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (_ roster.Roster, tabl
 	default:
 		r = r.RowsOfPersons()
 	}
+
 	for _, row := range r.Rows {
 		for _, p := range row.Problems {
 			mayBeNamesake := table && p.Kind == roster.SameUnit && !m.IsWeighted()
@@ -221,6 +226,7 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (_ roster.Roster, tabl
 			return r, table, lineError(lines[row.Line-1], p)
 		}
 	}
+
 	if table || len(r.Rows) > 0 {
 		return r, table, err
 	}
@@ -319,6 +325,7 @@ func withStandardColumns(typed roster.Sheet, measure meeting.Measure) roster.She
 		number, _ := cutListNumber(l.Cells)
 		return strings.ContainsFunc(number, unicode.IsDigit)
 	})
+
 	table := roster.Sheet{Lines: []roster.Line{
 		{Cells: []string{"STT", "Đơn vị", "Danh xưng", "Họ và tên", "Chức vụ", "Điện thoại"}},
 		// A row of column numbers ends the header, so that no typed line is
@@ -328,12 +335,14 @@ func withStandardColumns(typed roster.Sheet, measure meeting.Measure) roster.She
 	if measure != meeting.OneVoteEach {
 		table.Lines[0].Cells = append(table.Lines[0].Cells, text.Measures[measure][lang.Vietnamese])
 	}
+
 	for _, l := range typed.Lines {
 		var stake []string
 		last := len(l.Cells) - 1
 		if measure != meeting.OneVoteEach && last > 0 && stakePattern().MatchString(l.Cells[last]) {
 			l.Cells, stake = l.Cells[:last], l.Cells[last:]
 		}
+
 		number, cells := cutListNumber(l.Cells)
 		switch {
 		case numbered:
@@ -342,6 +351,7 @@ func withStandardColumns(typed roster.Sheet, measure meeting.Measure) roster.She
 		default: // Roman numerals here number members, not group headings
 			number = ""
 		}
+
 		person, phone := parseRepresentative(cells[1:])
 		if person.Honorific != "" && !strings.Contains(cells[0], person.Name) {
 			// The person represents the member, so use the heading that says so.

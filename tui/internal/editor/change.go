@@ -222,13 +222,5 @@ type entryIndex func() map[meeting.EntryKey]*paper.Entry
 
 // indexEntries returns an index of sections, which is built on first use.
 func indexEntries(sections []paper.Section) entryIndex {
-	return sync.OnceValue(func() map[meeting.EntryKey]*paper.Entry {
-		index := make(map[meeting.EntryKey]*paper.Entry, 2*len(sections))
-		for _, s := range sections {
-			for i := range s.Entries {
-				index[s.Entries[i].Key] = &s.Entries[i]
-			}
-		}
-		return index
-	})
+	return sync.OnceValue(func() map[meeting.EntryKey]*paper.Entry { return entriesByKey(sections) })
 }

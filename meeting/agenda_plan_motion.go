@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -87,13 +88,11 @@ func (n NewItem) StatedMotion() string {
 
 // AsMotion returns the item's own words for a motion. "Approval of the budget" gives "That the
 // budget be approved", and a name that implies no motion is returned unchanged.
-func (n NewItem) AsMotion() string {
-	for _, words := range append([]string{n.Motion(), n.quotedMotion()}, motionsFromItemName(n.Name)...) {
-		if words != "" {
-			return words
-		}
-	}
-	return n.Name
+func (n NewItem) AsMotion() string { return cmp.Or(n.ImpliedMotion(), n.Name) }
+
+// ImpliedMotion is like [NewItem.AsMotion], but returns "" if the item's name implies no motion.
+func (n NewItem) ImpliedMotion() string {
+	return cmp.Or(n.Motion(), n.quotedMotion(), cmp.Or(motionsFromItemName(n.Name)...), n.StatedMotion())
 }
 
 // WaitingMotions returns the rows of the item's motions that have not been dealt with. A motion

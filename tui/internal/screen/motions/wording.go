@@ -19,7 +19,7 @@ func ownWords(c *ui.Context, item *meeting.Item) string {
 	}
 
 	hasType := item.Part != "" && item.Part != meeting.Other
-	if hasType && item.AsMotion() == item.Name && item.StatedMotion() == "" {
+	if hasType && item.ImpliedMotion() == "" {
 		return ""
 	}
 	return text.Capitalise(item.AsMotion())

@@ -85,6 +85,22 @@ func TestUnopposedElection_NamesNoBallot(t *testing.T) {
 	}
 }
 
+func TestMotionKey_ProposesTitleThatIsAMotion(t *testing.T) {
+	t.Parallel()
+	const heading = "Thông qua báo cáo quý"
+	var item meeting.ID
+	present := meeting.UnitsMarked{Status: meeting.Present}
+	planned := story.WithSetup(story.StaffMeeting(t), func(s *meeting.Setup) { // this type plans no motions
+		s.Items[0].Name, s.Items[0].Part, item = heading, meeting.Report, s.Items[0].ID
+		for _, u := range s.Units {
+			present.Units = append(present.Units, u.ID)
+		}
+	})
+
+	s := story.Open(t, append(planned, meeting.ItemBegun{Item: item}, present)).Press("f5")
+	s.Assert(strings.Contains(s.LineWith("▸ Nội dung"), heading), "the item's title is not proposed")
+}
+
 func TestMotionKey_ProposesNoTypeOfBusiness(t *testing.T) {
 	t.Parallel()
 	s := storytest.PlannedCommittee(t, "1. New roof\n2. Any other business\n3. Close")

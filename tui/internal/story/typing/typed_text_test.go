@@ -192,7 +192,10 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	}
 	m := s.M()
 	if len(m.Trail()) == before {
-		s.Assert(slices.Contains(unrecordedFields, path.label), "%s: %q was dropped in silence", path.label, want)
+		hasLeftMeeting := s.App.Controls().NextStep() == ""
+		isPreviewed := hasLeftMeeting && strings.Contains(s.Screen(), marker) // as the next meeting's agenda
+		s.Assert(isPreviewed || slices.Contains(unrecordedFields, path.label),
+			"%s: %q was dropped in silence", path.label, want)
 		return false
 	}
 	stored := storedText(m.Trail()[before:])

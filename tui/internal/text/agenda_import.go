@@ -172,8 +172,8 @@ var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 	},
 	agendatext.MayHeadDay: {"Sang ngày mới từ dòng này?", "Does a new day start here?"},
 	agendatext.NamesLastGuest: {
-		"Mục này có tên khách mời lần trước. Muốn sửa, hãy nhấn Ctrl+E.",
-		"This item names last time's guest. To change it, press Ctrl+E.",
+		"Mục này có tên khách mời lần trước. Muốn sửa, hãy nhấn F2.",
+		"This item names last time's guest. To change it, press F2.",
 	},
 	agendatext.IsOffered: {
 		"Có nhiệm vụ từ lần trước. Muốn thêm mục này, hãy nhấn Space.",

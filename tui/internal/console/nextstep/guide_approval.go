@@ -1,6 +1,10 @@
 package nextstep
 
-import "thuky/meeting"
+import (
+	"slices"
+
+	"thuky/meeting"
+)
 
 // An approval notes the state in which the secretary last answered the question about the last minutes.
 // She may word the approval herself, so the record cannot show whether she has answered.
@@ -26,13 +30,24 @@ func (g *Guide) followApproval(c *Context) {
 
 // unansweredApprovalRow is like [approvalRow], but returns nil while the secretary's answer is in the minutes.
 func (g *Guide) unansweredApprovalRow(c *Context) []row {
-	m, it := c.Meeting, c.Meeting.RunningItem()
-	switch {
-	case it == nil || it.ID != g.approval.item:
-	case m.ItemText(it) != g.approval.textBefore:
+	if g.approval.isInMinutes(c.Meeting) {
 		return nil
-	case m.Head().Seq > g.approval.lastEvent: // the secretary has undone it
-		g.approval = approval{}
 	}
 	return approvalRow(c)
+}
+
+// isInMinutes reports whether the running item still has the passage that the answer wrote, in any words.
+func (a approval) isInMinutes(m *meeting.Meeting) bool {
+	it := m.RunningItem()
+	if it == nil || it.ID != a.item || m.ItemText(it) == a.textBefore {
+		return false
+	}
+
+	hasWords := func(e meeting.EntryEdit) bool { return len(m.Wording(e.Key).Lines) > 0 }
+	for _, step := range m.Trail() {
+		if answer, ok := step.Body.(meeting.MinutesEdited); ok && step.Event.Seq > a.lastEvent {
+			return slices.ContainsFunc(answer.Entries, hasWords)
+		}
+	}
+	return false
 }

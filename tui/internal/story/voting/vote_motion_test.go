@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -221,7 +222,8 @@ func TestMotion_PostponedReturnsAtNextMeeting(t *testing.T) {
 		append(story.Committee(5), meeting.RoundOpened{ID: "m1", Question: moved, Rule: &rule},
 			meeting.MotionLeft{Round: "m1", State: meeting.PutOff}, meeting.Closed{}),
 		story.StartAtHome)
-	s.Press("f4", "ctrl+s").Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).
+	storytest.KeepAgenda(s.Press("f4"), "").Press("ctrl+s")
+	s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).
 		Press("enter", "enter", "down", "enter")
 	s.WantRow("▶  2", "Postponed motion")
 	s.Press("f5")

@@ -74,6 +74,13 @@ enter() {
   done
 }
 
+# insert LINE... pastes the lines, which may have any letters.
+insert() {
+  local IFS=$'\n'
+  printf %s "$*" | xclip 2>>xterm.log
+  press shift+Insert
+}
+
 # shot FILE saves a screenshot as a PPM file, once two in a row agree below the top row.
 shot() {
   local previous='' current=none

@@ -34,7 +34,8 @@ func TestCommandsPage_MatchesHelp(t *testing.T) {
 	}
 }
 
-// commandReference returns the English help of every command as Markdown.
+// commandReference returns the English help of every command as Markdown,
+// without its examples.
 func commandReference() string {
 	p := &program{lang: lang.English}
 	root := p.rootCommand()
@@ -65,9 +66,6 @@ func writeCommandSection(page *strings.Builder, command *cobra.Command, flags []
 		}
 	}
 	writeFlagTable(page, flags)
-	if command.Example != "thuky "+command.Use {
-		fmt.Fprintf(page, "\nExamples:\n\n```sh\n%s\n```\n", command.Example)
-	}
 }
 
 // writeFlagTable writes one row for each flag, or nothing if there are none.

@@ -190,7 +190,7 @@ func TestStick_ReplacesQuestionWhenStickReturns(t *testing.T) {
 }
 
 func TestStick_OffersBothRecordsIfTheyDiverged(t *testing.T) {
-	for key, want := range map[string][2]int{"ctrl+y": {2, 4}, "esc": {3, 3}} {
+	for key, want := range map[string][2]int{"ctrl+y": {2, 4}, "f6": {3, 3}} {
 		t.Run(key, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				l, stick := startCount(t)
@@ -203,6 +203,7 @@ func TestStick_OffersBothRecordsIfTheyDiverged(t *testing.T) {
 				l.FireTimers()
 				l.WantText(text.StickApartTitle)
 				l.Want("Máy này có thêm 1 bản ghi", "USB có thêm 2 bản ghi")
+				l.Want("[ Ctrl+Y Dùng bản trên USB ]", "[ F6 Dùng bản ở máy này ]", "[ Esc Để sau ]")
 				l.Press(key).FireTimers()
 				if key == "ctrl+y" {
 					l.Want("Đang nhập phiếu số 4")
@@ -213,4 +214,26 @@ func TestStick_OffersBothRecordsIfTheyDiverged(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestStick_EscChoosesNeitherRecord(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, stick := startCount(t)
+		l.must(os.Rename(stick, stick+"-out"))
+		carryOnFrom(t, stick+"-out", enterTwoPapers)
+		l.EnterPapers("1")
+		l.Press("ctrl+y") // carry on without the stick
+		l.must(os.Rename(stick+"-out", stick))
+		l.FireTimers()
+
+		l.Press("esc").FireTimers()
+		l.WantNot(text.StickApartTitle[lang.Vietnamese])
+		l.WantText(text.StickApartBadge)
+
+		l.EnterPapers("1")
+		l.WantText(text.StickApartTitle)
+		l.wantPapers(story.MeetingID, 2)
+		l.Press("f6")
+		l.wantPapers(story.MeetingID, 3)
+	})
 }

@@ -27,19 +27,24 @@ func (w *StickWatch) ask(c Context, status meeting.CopyStatus, refused Refusal) 
 		w.postponed = status
 		return refused.settle(c, false)
 	})
-	title, yes, no := text.StickDoubtTitle, text.StickCarryOn, text.StickNotNow
+
+	title, yes := text.StickDoubtTitle, text.StickCarryOn
 	switch status.State {
 	case meeting.CopyAhead:
 		title, yes = text.StickAheadTitle, text.StickCatchUp
 	case meeting.CopyApart:
-		title, yes, no, decline = text.StickApartTitle, text.StickUseTheirs, text.StickUseOurs, w.resolve(q, false)
+		title, yes = text.StickApartTitle, text.StickUseTheirs
 	}
 	lines := describeCopy(c, status)
 	if refused.Retry != nil {
 		lines = append(lines, "", c.T(text.StickNotRecorded))
 	}
+
 	q.Confirm = dialog.NewConfirm(c.T(title), lines, c.T(yes), w.resolve(q, true)).
-		Guarded().WithNoLabel(no).OnCancel(decline)
+		Guarded().WithNoLabel(text.StickNotNow).OnCancel(decline)
+	if status.State == meeting.CopyApart {
+		q.WithOption(dialog.Key{Name: "f6", Description: text.StickUseOurs}, w.resolve(q, false))
+	}
 	w.question = q
 	return ui.OpenDialog{Dialog: q}
 }

@@ -47,6 +47,7 @@ func (r result) name() lang.Text {
 }
 
 var (
+	errResultMissing = lang.Errorf(nil, text.ResultMissing)
 	errResultUnclear = lang.Errorf(nil, text.ResultUnclear)
 	errResultAsWords = lang.Errorf(nil, text.FinalWordsUnclear)
 )

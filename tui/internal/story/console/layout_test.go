@@ -92,7 +92,7 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 		Rule:     story.HandsRule(),
 	}
 	s := story.Open(t, append(story.Begun(13, 13), long)).Show(ui.VoteScreen).Press("end", "enter", "enter", "enter")
-	s.WantWrapped(text.ResultUnclear[lang.Vietnamese])
+	s.WantWrapped(text.ResultMissing[lang.Vietnamese])
 	s.Press("12 5", "ctrl+s").Want("! Cộng lại là 17")
 	s.Press("backspace", "1", "ctrl+s", "esc").WantRow("Không đồng ý", "1")
 	s.Press("space", "ctrl+u", "* 2", "ctrl+s") // start again, and enter only the minority

@@ -11,7 +11,7 @@ import (
 // DocumentsOn returns the names of the types of document that report the same vote or decision as
 // the passage of the minutes with the given key. Those in quoting follow the secretary's edit of the
 // passage, and those in generated keep the record's words. A meeting may lack some of them. Both are
-// nil if the passage reports neither a vote nor a decision.
+// nil if the passage reports no motion, vote or decision.
 func DocumentsOn(m *meeting.Meeting, key meeting.EntryKey) (quoting, generated []string) {
 	results := resultsIn(m, key)
 	for _, r := range table() {
@@ -50,7 +50,8 @@ func hasResolutionToSign(m *meeting.Meeting) bool {
 	return (m.IsWeighted() || OwnResolution(m) != nil) && minutes.Resolution(m) != nil
 }
 
-// A result is a vote, a decision or both. The table says which documents report it.
+// A result is a vote, a decision or both. A motion that was never put has neither.
+// The table says which documents report it.
 type result struct {
 	m        *meeting.Meeting
 	vote     *meeting.Round    // nil for a decision without a vote
@@ -60,7 +61,7 @@ type result struct {
 // resultsIn returns the results that the passage with the given key reports.
 func resultsIn(m *meeting.Meeting, key meeting.EntryKey) (results []result) {
 	r, own := minutes.SubjectOf(m, key)
-	if r != nil && own == nil {
+	if (r != nil && own == nil) || minutes.ReportsUnvotedMotion(key) {
 		results = []result{{m: m, vote: r}}
 	}
 	for _, d := range m.Decisions {

@@ -1,6 +1,18 @@
 package minutes
 
-import "thuky/meeting"
+import (
+	"strings"
+
+	"thuky/meeting"
+)
+
+// unvotedPrefix starts the key of the passage for a submitted motion that was never put.
+const unvotedPrefix = "unvoted/"
+
+// ReportsUnvotedMotion reports whether key is that of a submitted motion that was never put.
+func ReportsUnvotedMotion(key meeting.EntryKey) bool {
+	return strings.HasPrefix(string(key), unvotedPrefix)
+}
 
 // minutesEntriesForUnvotedMotions returns an entry for each motion that was
 // submitted for an agenda item but never put to the vote. There are none until
@@ -11,7 +23,7 @@ func (w *writer) minutesEntriesForUnvotedMotions(it *meeting.Item, place placeme
 	}
 	for _, s := range w.M.Waiting(it) {
 		entries = append(entries,
-			w.newMinutesEntry(meeting.EntryKey("unvoted/"+s.ID), entrySource{placement: place}, func() {
+			w.newMinutesEntry(meeting.EntryKey(unvotedPrefix+s.ID), entrySource{placement: place}, func() {
 				w.WriteAndFormatEmphasis(s.Question, func() { w.WriteParagraph(w.votes.NotPutSentence(s.Question)) })
 			}))
 	}

@@ -37,6 +37,7 @@ func (e *Editor) planReplacement(c *ui.Context, r replacement, reason string, is
 
 	p.replaceNames(reason)
 	p.replaceInMotions()
+	p.replaceInWaitingMotions()
 	p.replaceInDetails()
 	p.replaceInHouseStyle()
 
@@ -119,6 +120,27 @@ func (p *plan) replaceInMotions() {
 		}
 		if b.Texts != nil {
 			p.add(b)
+		}
+	}
+}
+
+// replaceInWaitingMotions changes the submitted motions that have not been put. A closed meeting
+// refuses that, so the preview then counts their matches among those that stay.
+func (p *plan) replaceInWaitingMotions() {
+	if p.c.Meeting.Phase() == meeting.Ended {
+		return
+	}
+
+	for _, it := range p.c.Meeting.Items {
+		for _, s := range p.c.Meeting.Waiting(it) {
+			now := p.rewriteSource(text.ReplaceMotions, s.Question)
+			current := ui.OrZero(p.after.Item(it.ID)).Submissions // their movers may have been respelt
+			at := slices.IndexFunc(current, func(x *meeting.Submission) bool { return x.ID == s.ID })
+			if now != s.Question && at >= 0 {
+				b := meeting.MotionSubmitted{Item: it.ID, Submission: *current[at]}
+				b.Question = now
+				p.add(b)
+			}
 		}
 	}
 }

@@ -3,6 +3,7 @@ package minutes
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -82,6 +83,40 @@ func (w *writer) minutesEntriesForUnreportedChanges() (entries []Entry) {
 		entries = append(entries, e)
 	}
 	return entries
+}
+
+// hideRepeatedChanges hides each note on a changed result that a present passage prints too. It
+// also hides the heading of the corrections, if that leaves none.
+func (w *writer) hideRepeatedChanges(sections []Section) {
+	printed := linesOfPresentPassages(sections)
+	if len(printed) == 0 || w.M.IsSignedWithoutText() {
+		return
+	}
+
+	isNews := func(line string) bool { return line != "" && !slices.Contains(printed, line) }
+	needsHeading := false
+	for _, c := range w.minutesEntriesForCorrections() {
+		if _, e := FindEntry(sections, c.Key); e != nil && c.Key != correctionsHeadingKey {
+			e.hidden = e.hidden || !slices.ContainsFunc(BlocksToMarkup(e.Generated), isNews)
+			needsHeading = needsHeading || !e.hidden
+		}
+	}
+
+	if _, heading := FindEntry(sections, correctionsHeadingKey); heading != nil && !needsHeading {
+		heading.hidden = !heading.isReworded()
+	}
+}
+
+// linesOfPresentPassages returns the lines of markup that the minutes print below outdated edits.
+func linesOfPresentPassages(sections []Section) (lines []string) {
+	for _, s := range sections {
+		for _, e := range s.Entries {
+			if strings.HasPrefix(string(e.Key), presentPrefix) && e.isPrinted() {
+				lines = append(lines, BlocksToMarkup(e.Generated)...)
+			}
+		}
+	}
+	return lines
 }
 
 // rewordingHidesCorrection reports whether e is the report of a vote that the

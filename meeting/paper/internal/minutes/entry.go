@@ -164,6 +164,10 @@ func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
 		if w.forReading {
 			w.shortenForReading(&sections[i])
 		}
+	}
+
+	w.hideRepeatedChanges(sections)
+	for i := range sections {
 		w.fillPrintedTextOfSection(&sections[i])
 	}
 	w.numberReferencesToAnnexes(sections)

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -115,6 +116,49 @@ func TestDeletedResult_ReturnsWithItsAnnex(t *testing.T) {
 	mustRecord(t, m, meeting.MinutesEdited{Entries: []meeting.EntryEdit{deletion}})
 	recount(t, m)
 	wantAnnexed(t, m, "annex/vote/r1/result")
+}
+
+func TestDeletedResult_HasNoteOnItsCorrectionOnce(t *testing.T) {
+	t.Parallel()
+	deletion := meeting.MinutesEdited{Entries: []meeting.EntryEdit{
+		{Key: "vote/r1", EntryWording: meeting.EntryWording{Omit: true}},
+	}}
+	forEditingCases(t, 8, func(c editingCase) {
+		for _, isDeletedFirst := range []bool{true, false} {
+			m := c.with()
+			if isDeletedFirst {
+				mustRecord(c.t, m, deletion)
+			}
+			mustRecord(c.t, m, correctionOfFirstPaper(c, m))
+			if !isDeletedFirst {
+				mustRecord(c.t, m, deletion)
+			}
+
+			for _, k := range paper.Kinds() {
+				if k.Name == "minutes" || k.Name == "reading" {
+					got := storytest.MarkdownText(c.t, k.Build(m)[0])
+					c.Assert(strings.Count(got, "Misread") == 1, "%s is\n%s", k.Name, got)
+				}
+			}
+			c.Assert((entryOf(m, "end/corrections").Printed == nil) == isDeletedFirst, "the heading is wrong")
+		}
+	})
+}
+
+// correctionOfFirstPaper returns a correction of earlier entries that moves one vote of "r1" in m.
+func correctionOfFirstPaper(c editingCase, m *meeting.Meeting) meeting.Revised {
+	c.t.Helper()
+	draft := revise.New(m, "")
+	draft.GoToCount(m.Round("r1"))
+	past, err := draft.Past()
+	c.Assert(err == nil, "%v", err)
+
+	_, err = draft.Enter(past, meeting.PaperMended{Round: "r1", Paper: 1, Marks: story.Marks("a-a")})
+	c.Assert(err == nil, "%v", err)
+	b, err := draft.Build()
+	c.Assert(err == nil, "%v", err)
+	b.Reason = "Misread"
+	return b
 }
 
 func TestEditedApologies_AreFollowedByArrivalOfGuest(t *testing.T) {

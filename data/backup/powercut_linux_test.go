@@ -37,6 +37,9 @@ type sessionStep struct {
 	after databaseState
 }
 
+// joinedStep is the step that adds several events to a meeting at once, as Replace all does.
+const joinedStep = 45
+
 // sessionSteps returns the operations of a meeting's first hour: events,
 // drafts, a second meeting, growth of the file, a deletion and automatic
 // backups. The result is deterministic.
@@ -72,7 +75,7 @@ func sessionSteps() []sessionStep {
 			importEvents("old", makeChain(meeting.Event{}, 40, "old")...)
 		case i == 21, i == 80:
 			draft("old", "long", 600_000) // over a megabyte, so the file grows
-		case i == 45:
+		case i == joinedStep:
 			importEvents("m", makeChain(last("m"), 3, "m")...)
 		case i == 60:
 			delete(state.events, "old")
@@ -189,7 +192,7 @@ func TestPowerCut_LeavesValidDatabase(t *testing.T) {
 		if n == 0 {
 			continue
 		}
-		if n <= 6 && done%iterations(61, 3) == 1 { // try every subset
+		if n <= 6 && (done == joinedStep || done%iterations(61, 3) == 1) { // try every subset
 			for bits := range uint64(1) << n {
 				check(powercut.KeepSubset(bits), false, fmt.Sprintf("call %d, writes %b of %d", i, bits, n))
 				subsets++

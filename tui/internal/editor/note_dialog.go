@@ -90,13 +90,10 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	d.buffer.ScrollToCursor(d.noteTextArea(f))
 	switch key.String() {
 	case "esc", "ctrl+s", "ctrl+b", "f2", "f4", "f5":
-		then := d.requestAfterSaving(key)
-		edited := name.NormalizeText(d.Text())
-		if edited == d.note.Recorded || (wasRefused && key.String() == "esc") {
-			return true, then
+		if wasRefused && key.String() == "esc" {
+			return true, nil
 		}
-		result, d.refusal = d.note.Submit(edited, then)
-		return d.refusal == nil, result
+		return d.Save(d.requestAfterSaving(key))
 	case "ctrl+z":
 		d.buffer.Undo()
 	case "ctrl+y":
@@ -106,6 +103,18 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	}
 	d.buffer.ScrollToCursor(d.noteTextArea(f))
 	return false, result
+}
+
+// Save returns the request that records the note, if it has changed, and goes on to then, which
+// may be nil. If the note is refused, ok is false and the dialog shows why.
+func (d *NoteDialog) Save(then request.Request) (ok bool, result request.Request) {
+	edited := name.NormalizeText(d.Text())
+	if edited == d.note.Recorded {
+		return true, then
+	}
+
+	result, d.refusal = d.note.Submit(edited, then)
+	return d.refusal == nil, result
 }
 
 // requestAfterSaving returns what key does besides saving the note, or nil.

@@ -176,7 +176,7 @@ func mergeNotes(original, theirs, mine string) string {
 func AppendToNote(c *ui.Context, sp *meeting.Speech, paragraph string) request.Request {
 	d := NoteDialog(c, sp).StartParagraph()
 	d.Update(c.Frame, tea.PasteMsg{Content: paragraph})
-	if saved, result := d.Update(c.Frame, dialog.CancelKey.Press()); saved {
+	if saved, result := d.Save(nil); saved {
 		return result
 	}
 	return ui.OpenDialog{Dialog: d} // it shows why the note was refused

@@ -117,11 +117,14 @@ func yieldingToNextEntry(req request.Request) request.Request {
 // decide the seats or levels that r left open. currentScreen is the number of the
 // screen that is shown.
 func (v *Screen) SettleSeats(c *ui.Context, currentScreen int, r *meeting.Round) request.Request {
-	settle, found := ui.FindAction(v.settleSeatsActions(c, r), "enter")
+	actions := v.settleSeatsActions(c, r)
+	at := slices.IndexFunc(actions, func(a ui.Action) bool { return a.Step.Duty == meeting.SettleSeats })
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
-	if !found {
+	if at < 0 {
 		return show
 	}
+
+	settle := actions[at]
 	if err := settle.Err(); err != nil {
 		return request.Error{Err: err}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -16,6 +17,7 @@ import (
 func (v *Saver) ReportRefusal(err error) tea.Cmd {
 	conflict, conflicts := errors.AsType[*ledger.ConflictError](err)
 	overwrite, overwrites := errors.AsType[*ledger.OverwriteError](err)
+	unconfirmed, asks := errors.AsType[*ui.UnconfirmedError](err)
 	_, discloses := errors.AsType[*ledger.DisclosureError](err)
 
 	switch {
@@ -28,8 +30,8 @@ func (v *Saver) ReportRefusal(err error) tea.Cmd {
 		v.Status.ShowError(v.t(text.OthersChanged, v.RemoteMessage))
 		v.Dialogs.Open(form)
 		return nil
-	case errors.Is(err, text.ErrExtraPaper): // press Enter again, to ask about the extra ballot paper
-		return v.PressEnter()
+	case asks:
+		return v.Handle(unconfirmed.Ask)
 	case errors.Is(err, meeting.ErrVerdict): // ballot papers changed during the confirmation
 		v.Status.Explain(v.Frame(), text.ErrPapersChanged)
 	case discloses: // only since another machine wrote first

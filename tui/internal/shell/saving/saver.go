@@ -52,8 +52,8 @@ type Host struct {
 	Finish func(*Save, ledger.Outcome) tea.Cmd
 	// HasUnsavedDraft reports whether any typed text is not on disk.
 	HasUnsavedDraft func() bool
-	// PressEnter runs the current screen's action for Enter.
-	PressEnter func() tea.Cmd
+	// Handle carries out a request.
+	Handle func(request.Request) tea.Cmd
 }
 
 // A Saver tracks the change that is being saved, and those that failed.

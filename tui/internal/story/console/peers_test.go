@@ -154,6 +154,21 @@ func TestPeers_ConfirmExtraPaperAfterConflict(t *testing.T) {
 	b.WantText(text.AskExtra, 5, 6)
 }
 
+func TestPeers_KeepExtraPaperInvalidAfterConflict(t *testing.T) {
+	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--"), "a", "b")
+	a, b := machines[0], machines[1]
+	for _, m := range machines {
+		m.Show(ui.VoteScreen).Press("enter", "2")
+	}
+	b.Backend.Paused = true
+	a.Press("enter")
+
+	b.Press("ctrl+x", "down", "enter")
+	b.WantText(text.AskExtra, 5, 6)
+	papers := b.Press("ctrl+y").M().Round("r1").Papers
+	b.Assert(len(papers) == 6 && papers[5].Spoiled != "", "the ballot papers are %+v", papers)
+}
+
 // Both tellers confirm an extra ballot paper at once, and both papers count.
 func TestPeers_CountConfirmedExtraPaperAfterConflict(t *testing.T) {
 	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")

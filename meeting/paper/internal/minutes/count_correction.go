@@ -96,13 +96,13 @@ func (w *writer) hideRepeatedChanges(sections []Section) {
 	isNews := func(line string) bool { return line != "" && !slices.Contains(printed, line) }
 	needsHeading := false
 	for _, c := range w.minutesEntriesForCorrections() {
-		if _, e := FindEntry(sections, c.Key); e != nil && c.Key != correctionsHeadingKey {
+		if _, e := FindEntry(sections, c.Key); e != nil && c.Key != correctionsKey {
 			e.hidden = e.hidden || !slices.ContainsFunc(BlocksToMarkup(e.Generated), isNews)
 			needsHeading = needsHeading || !e.hidden
 		}
 	}
 
-	if _, heading := FindEntry(sections, correctionsHeadingKey); heading != nil && !needsHeading {
+	if _, heading := FindEntry(sections, correctionsKey); heading != nil && !needsHeading {
 		heading.hidden = !heading.isReworded()
 	}
 }

@@ -49,7 +49,8 @@ func TestEditedResults_CompareUnvotedMotion(t *testing.T) {
 		c.record(waitingMotion(), meeting.Closed{Draft: true})
 		m := c.with(c.randomEdit("unvoted/w"))
 
-		for kind, want := range map[string]bool{"minutes": !c.isConfidential, paper.ConfidentialKind: c.isConfidential} {
+		compares := map[string]bool{"minutes": !c.isConfidential, paper.ConfidentialKind: c.isConfidential}
+		for kind, want := range compares {
 			got := fmt.Sprint(minutes.EditedResults(c.lang, m, []string{kind}))
 			c.Assert(strings.Contains(got, "kites 70") == want, "the export of %s says %s", kind, got)
 		}

@@ -222,6 +222,14 @@ var (
 	NewContinues  = lang.Text{
 		"Lấy danh sách và thể thức của %s.", "Takes the people and style of %s.",
 	}
+	Follows     = lang.Text{"Tiếp theo kỳ", "Follows"}
+	FollowsHint = lang.Text{
+		"Giữ quy định và việc chưa xong của kỳ đó. Nếu khác thành phần, hãy để trống.",
+		"Keeps its rules and unfinished business. Clear this if another group meets.",
+	}
+	FollowsNone = lang.Text{
+		"Không giữ quy định của kỳ nào. Nhấn ← → để chọn.", "Keeps no earlier rules. To choose a title, press ← or →.",
+	}
 	OtherActions      = lang.Text{"Nhiệm vụ khác", "Other actions"}
 	OtherActionsLeave = lang.Text{"không đưa vào", "leave them out"}
 	OtherActionsCarry = lang.Text{"đưa vào", "carry them over"}

@@ -70,10 +70,10 @@ func (p Plan) otherActionsQuestion(f widget.Frame, details detailQuestions) ui.Q
 	q := ui.ChoiceQuestion(text.OtherActions, f.T(text.OtherActionsHint), ui.BoolChoices, false,
 		func(carry bool) string { return labels[carry] },
 		func(a *planAnswers, carry bool) { a.carryOtherActions = carry })
-	q.ShowIf = ui.FromAnswers(func(i meeting.Info) bool {
-		e := p.Estate(i.Cluster, i.Title, time.Time{})
+	q.ShowIf = func(values []string) bool {
+		e := p.estateFor(details, values)
 		return e != nil && len(e.OtherActions) > 0
-	}, details.organisation, details.title)
+	}
 	return q
 }
 
@@ -85,7 +85,7 @@ type finishFunc func(ui.CreateMeeting) (request.Request, error)
 func (p Plan) complete(c *ui.Context, create ui.CreateMeeting, answers planAnswers, finish finishFunc,
 ) (request.Request, error) {
 	info := create.Bodies[0].(meeting.Created).Info
-	e := p.Estate(info.Organisation(), info.Title, info.Start)
+	e := p.Estate(info.Organisation(), cmp.Or(answers.follows, info.Title), info.Start)
 	bringsItsOwn := len(p.ExtraEvents) > 0 || p.hasOwnAgenda()
 	repeats := p.hasPrevious() || (e != nil && !bringsItsOwn && recurs(e, info))
 	if !repeats {

@@ -87,11 +87,6 @@ func withDerivedValues(questions []ui.Question[planAnswers]) []ui.Question[planA
 	return questions
 }
 
-// estateFor returns what the meeting with the form's values inherits, or nil if there is nothing.
-func (p Plan) estateFor(q detailQuestions, values []string) *minutebook.Estate {
-	return p.Estate(q.organisation.Text(values), q.title.Text(values), time.Time{})
-}
-
 // cachedByMeeting returns a function that calls read only once for each earlier meeting. Reading
 // replays that meeting, which is too slow for every key.
 func cachedByMeeting[T any](read func(*minutebook.Estate) T) func(*minutebook.Estate) T {

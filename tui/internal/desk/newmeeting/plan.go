@@ -98,6 +98,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	plan.proposeLastDetails(&details, i, now)
 
 	questions := ui.NestQuestions(details.all(), func(a *planAnswers) *meeting.Info { return &a.Info })
+	questions = slices.Insert(questions, 2, details.series) // below the title, and above the answers that it gives
 	questions = append(questions, plan.officerQuestions(f, details)...)
 	questions = setup.OfferLines(c, ui.OrZero(plan.agenda).Parts, i.Locale, questions)
 	for j := range questions { // use the terms of the new meeting's type
@@ -159,6 +160,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 type planAnswers struct {
 	meeting.Info
 	chair             string // as the agenda names the first chair
+	follows           string // the title of the series to continue; empty for that of Info
 	officers          []typedOfficers
 	carryOtherActions bool
 }
@@ -167,6 +169,7 @@ type planAnswers struct {
 type detailQuestions struct {
 	organisation, title, superior, year, start, place, city, quorum ui.Question[meeting.Info]
 
+	series          ui.Question[planAnswers]
 	isStartProposed bool // see Plan.startQuestion
 }
 
@@ -228,8 +231,15 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 	city := ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
 		func(i *meeting.Info) *string { return &i.City }).WithID(text.CityField)
 	city.Hidden, city.SkipInitialFocus = !vietnamese, hasPrevious
-	city.DeriveValue = func(v []string) string {
-		if e := p.Estate(organisation.Text(v), title.Text(v), time.Time{}); e != nil {
+
+	q := detailQuestions{
+		organisation: organisation, title: title, superior: superior, year: year, start: start, place: place,
+		city: city, isStartProposed: isStartProposed,
+	}
+	q.series = p.seriesQuestion(f, i, q)
+	q.quorum = p.quorumQuestion(f, i, q)
+	q.city.DeriveValue = func(v []string) string {
+		if e := p.estateFor(q, v); e != nil {
 			if last := e.Last.Info; last.City != "" && last.Place == place.Text(v) {
 				return last.City
 			}
@@ -239,8 +249,7 @@ func (p Plan) questions(f widget.Frame, i meeting.Info, now time.Time) detailQue
 		info.Cluster, info.Superior, info.Place = organisation.Text(v), superior.Text(v), place.Text(v)
 		return cmp.Or(info.Town(), i.City)
 	}
-	quorum := p.quorumQuestion(f, i, organisation, title)
-	return detailQuestions{organisation, title, superior, year, start, place, city, quorum, isStartProposed}
+	return q
 }
 
 // titleOn returns the title to propose if the meeting with the proposed details i has the typed start.

@@ -2,7 +2,6 @@ package newmeeting
 
 import (
 	"slices"
-	"time"
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/setup"
@@ -11,15 +10,13 @@ import (
 )
 
 // quorumQuestion returns the question about the quorum. It proposes the rule of the series that the
-// organisation and title continue, or else that of i. A staff meeting reports no quorum, and hides it.
-func (p Plan) quorumQuestion(
-	f widget.Frame, i meeting.Info, organisation, title ui.Question[meeting.Info],
-) ui.Question[meeting.Info] {
+// meeting continues, or else that of i. A staff meeting reports no quorum, and hides it.
+func (p Plan) quorumQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[meeting.Info] {
 	q := setup.QuorumQuestion(f, i)
 	q.Hidden, q.SkipInitialFocus, q.RarelyChanged = i.Form.Concludes(), true, true
 	q.DeriveValue = func(values []string) string {
-		e := p.Estate(organisation.Text(values), title.Text(values), time.Time{})
-		if e == nil || !e.InSeries || e.Last.HasOpenAgenda() {
+		e := p.estateFor(details, values)
+		if e == nil || !e.InSeries || e.Last.HasOpenAgenda() || e.From.Form.Every != i.Form.Every {
 			return q.Value
 		}
 		return e.Last.Info.QuorumRule().Words()[f.Lang]

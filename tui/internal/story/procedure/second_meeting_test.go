@@ -100,6 +100,11 @@ func TestSecondBoard_HasStandingAndUnfinishedFactsByEveryRoute(t *testing.T) {
 			k.Press("+", "board", "enter", "f4", "f4").Want("Field report")
 			k.Press("f4")
 		},
+		"with a new title": func(k kiteClub) {
+			k.Press("+", "board", "enter").Paste("Winter meeting of the Directors\n" + secondBoardAgenda)
+			k.Press("f4").Want("Winter meeting", "Follows", "Flyers' meeting", "3/4")
+			k.Press("f4", "f4")
+		},
 		"with a new agenda": func(k kiteClub) {
 			k.Press("+", "board", "enter").Paste(secondBoardAgenda)
 			k.Press("f4").Want("Flyers' meeting", "The shed", "3/4")
@@ -262,4 +267,26 @@ func TestSecondBoard_DoubtsATitleThatNamesLastTimesGuest(t *testing.T) {
 
 	k.Press("f4", "15 Jan 2021", "f4")
 	k.wantItems("Welcome", "Questions", "Fair")
+}
+
+func TestSecondBoard_StartsANewSeriesIfItFollowsNothing(t *testing.T) {
+	k := afterFirstBoard(t)
+	k.Press("+", "board", "enter").Paste("Meeting of the Fair Committee\n" + secondBoardAgenda)
+	k.Press("f4").Answer(lang.Same("Follows"), "").Want("Keeps no earlier rules")
+	k.Press("f4")
+
+	m := k.last()
+	k.Assert(m.Info.Quorum.Den != 4 && m.HasVote(m.Units[3]) && len(m.Carried()) == 0, "%+v", m.Info)
+}
+
+func TestFirstAGM_NeverHasTheBoardsQuorum(t *testing.T) {
+	for _, title := range []string{"Annual meeting", "Flyers' meeting"} {
+		k := afterFirstBoard(t)
+		k.Press("+", "annual", "enter").Paste(title + "\nDate: 10 March 2021, 7 pm\n" + secondBoardAgenda)
+		k.Press("f4").WantNot("Follows")
+		k.Press("f4")
+
+		m := k.last()
+		k.Assert(m.Info.Title == title && m.Info.Quorum.Den != 4 && m.HasVote(m.Units[3]), "%+v", m.Info)
+	}
 }

@@ -299,6 +299,8 @@ func TestNextTitle_MovesOnlyTheLastMeetingsOwnDate(t *testing.T) {
 		"Storm of the 15th of March 2026":         "Storm of the 15th of March 2026",
 		"Theo ngày 15 tháng 3, năm 2026":          "Theo ngày 15 tháng 3, năm 2026",
 		"Họp ngày 8 tháng 12/2026":                "Họp ngày 12 tháng 1/2027",
+		"Bão 15 tháng 3 năm 2026":                 "Bão 15 tháng 3 năm 2026",
+		"Họp 8 tháng 12 năm 2026":                 "Họp 12 tháng 1 năm 2027",
 		"Board 2026-12-08":                        "Board 2027-01-12",
 		"December 2026: storm of 3 December 2026": "January 2027: storm of 3 December 2026",
 	} {

@@ -16,7 +16,7 @@ const (
 var (
 	// fullDatePattern matches a date that names its day. Only a date in words may lack the year.
 	fullDatePattern = lazy.Regexp(`(?i)\b(?:\d{1,2}[/.-]\d{1,2}[/.-]\d{4}|\d{4}-\d\d-\d\d|` +
-		`ngày \d{1,2} tháng \d{1,2}(?:(?:,? năm |/)\d{4})?|` +
+		`ngày \d{1,2} tháng \d{1,2}(?:(?:,? năm |/)\d{4})?|\d{1,2} tháng \d{1,2},? năm \d{4}|` +
 		`(?:` + englishDay + ` (?:of )?` + englishMonth + `|` + englishMonth + ` ` + englishDay + `)(?:,? \d{4})?)\b`)
 	ordinalPattern = lazy.Regexp(`(?i)(\d)(?:st|nd|rd|th)\b`)
 )
@@ -38,8 +38,10 @@ func replaceAroundDates(s string, date, other func(string) string) string {
 func (l Locale) moveDate(date string, last, next time.Time) string {
 	layouts := []string{time.DateOnly}
 	for _, order := range [][2]string{{"2", "1"}, {"02", "01"}, {"02", "1"}, {"2", "01"}} {
-		words := "ngày " + order[0] + " tháng " + order[1]
-		layouts = append(layouts, words, words+" năm 2006", words+", năm 2006", words+"/2006")
+		words := order[0] + " tháng " + order[1]
+		for _, year := range []string{"", " năm 2006", ", năm 2006", "/2006"} {
+			layouts = append(layouts, "ngày "+words+year, words+year)
+		}
 		if l.American() {
 			order[0], order[1] = order[1], order[0]
 		}

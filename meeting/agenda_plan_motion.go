@@ -107,7 +107,8 @@ func (m *Meeting) WaitingMotions(it *Item) []Placement {
 		return nil
 	}
 	waiting := filter(rows, func(b Placement) bool { return !m.wasRowPut(it, b) })
-	if it.Part == Closing { // late business is often decided there, and its own motion remains
+	// Late business is often decided at the close, and no other vote replaces a consent motion.
+	if it.Part == Closing || m.decidesSubItems(it) {
 		return waiting
 	}
 	others := m.countDecidedMotions(it) - (len(rows) - len(waiting))
@@ -123,14 +124,16 @@ func (m *Meeting) wasRowPut(it *Item, b Placement) bool {
 	if b.MotionWords() == "" {
 		return b.Offer != anyMotions && m.hasMotion(it)
 	}
-	words := name.Search(b.Offer) + " "
-	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
-		if !r.IsMotion() || r.State == Void || !strings.HasPrefix(name.Search(r.AsMoved)+" ", words) {
-			return false
-		}
-		under := m.Item(m.VotedUnder(r))
-		return r.Item == it.ID || under == nil || under.ID == it.ID || len(m.motionsUnder(under)) == 0
-	})
+	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return m.putsMotion(r, it, b.Offer) })
+}
+
+// putsMotion reports whether r is a vote on the item's motion with the given words.
+func (m *Meeting) putsMotion(r *Round, it *Item, words string) bool {
+	if !r.IsMotion() || r.State == Void || !strings.HasPrefix(name.Search(r.AsMoved)+" ", name.Search(words)+" ") {
+		return false
+	}
+	under := m.Item(m.VotedUnder(r))
+	return r.Item == it.ID || under == nil || under.ID == it.ID || len(m.motionsUnder(under)) == 0
 }
 
 // Proposed returns the words of the first of [Meeting.WaitingMotions], or "" if there is none

@@ -92,9 +92,6 @@ func (p *preview) itemForm(f widget.Frame, it agendatext.Item) dialog.Dialog {
 			return err
 		}),
 	}
-	for i := range questions {
-		questions[i].Private = p.HasPrivateText()
-	}
 
 	save := func(a answers) (request.Request, error) {
 		return p.requestChange(func() {
@@ -131,9 +128,5 @@ func (p *preview) endingsList(f widget.Frame) dialog.Dialog {
 		})
 	}
 
-	list := dialog.NewChecks(text.Capitalise(f.T(text.AgendaMoveEndings)), []dialog.Group{group}, move)
-	if p.HasPrivateText() {
-		return list.Private()
-	}
-	return list
+	return dialog.NewChecks(text.Capitalise(f.T(text.AgendaMoveEndings)), []dialog.Group{group}, move)
 }

@@ -104,6 +104,9 @@ func (g *Guard) UnredactedStrip(c *ui.Context) widget.ControlStrip {
 func (g *Guard) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
 	s.Input = g.withoutConfidentialLine(c, s.Input)
 	hasFixedTexts := dialog.IsNeverRedacted(g.Screens.Dialogs.Top()) || g.Screens.Dialogs.BelowMenu() != nil
+	if !hasFixedTexts && g.isAbovePrivatePreview() {
+		return g.hiddenStrip(c, s, text.PreviewHiddenTitle, text.ConfidentialHidden)
+	}
 	if !g.hasConfidentialItem() || hasFixedTexts {
 		return s
 	}
@@ -111,6 +114,15 @@ func (g *Guard) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.
 		return s
 	}
 	return g.hiddenStrip(c, s, text.ClosedSessionName, text.ConfidentialHidden)
+}
+
+// isAbovePrivatePreview reports whether the top dialog was opened from the preview of a file with
+// private text, and so may quote it.
+func (g *Guard) isAbovePrivatePreview() bool {
+	return slices.ContainsFunc(g.Screens.Dialogs.All(), func(d dialog.Dialog) bool {
+		preview, ok := d.(ui.FilePreview)
+		return ok && d != g.Screens.Dialogs.Top() && preview.HasPrivateText()
+	})
 }
 
 // withoutConfidentialLine returns the strip's input in, which may be nil. If that is a confidential line

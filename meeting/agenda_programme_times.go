@@ -27,7 +27,7 @@ func (m *Meeting) Timetable() (planned []Span, end time.Time) {
 			continue
 		}
 		from := end
-		if byClock {
+		if byClock || it.Slot.Day > 0 { // durations say nothing about the start of a later day
 			from = it.Slot.Start(m.Info)
 		}
 		if !from.IsZero() && (byClock || !m.wasAddedWithoutDuration(it)) {

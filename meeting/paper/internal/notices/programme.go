@@ -97,8 +97,12 @@ func scheduleItems(m *meeting.Meeting) (slots []timeSlot, end time.Time) {
 }
 
 // formatTimeSlot formats planned times: "14 giờ 00 - 14 giờ 10". It adds the date
-// to a time that is not on the first day.
+// to a time that is not on the first day. Without clock times, a later day's item has only its date.
 func (w *writer) formatTimeSlot(s timeSlot) string {
+	if s.item != nil && s.item.Slot.Day > 0 && !w.M.HasClockTimes() {
+		return w.FormatDate(w.M.Info.Start.AddDate(0, 0, s.item.Slot.Day))
+	}
+
 	format := w.Formatter
 	if w.M.HasClockTimes() { // the secretary gave them, even for a meeting that is written up
 		format = w.WithTimesAlwaysPrinted()

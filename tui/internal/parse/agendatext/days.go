@@ -11,7 +11,7 @@ import (
 	"thuky/tui/internal/parse/dates"
 )
 
-// This file divides a timed programme into days.
+// This file divides a programme into days.
 
 // These patterns match text converted by name.Search.
 var (
@@ -95,20 +95,25 @@ func (d *Draft) withFirstDay(when string) string {
 	return when
 }
 
-// findDayHeadings finds the headings of days from the index first on. One above the first time
+// findDayHeadings finds the headings of days from the index first on. One above the first entry
 // counts only if another follows, because it may be the date of the document.
 func (d *Draft) findDayHeadings(first int) {
 	day := programmeDay{date: d.firstDate(d.roles())}
-	var opening, above *row // the heading of the first day, and the latest row with a start
+	var opening, above *row // the heading of the first day, and the latest entry
+	isTimed, isEntry := slices.ContainsFunc(d.rows, (*row).isTimedEntry), (*row).isTakenAsItem
+	if isTimed {
+		isEntry = (*row).isTimedEntry
+	}
+
 	for i, r := range d.rows {
-		if r.hasStart && r.role != LeftOut {
-			above = r
-		}
-		below := d.startBelow(i)
-		if below == nil && i >= first && r.role == AsText && numberedDay().MatchString(name.Search(r.source)) {
-			r.doubt = MayBeItem // without times, only an item can head a day
+		below, isNumbered := d.entryBelow(i, isEntry), numberedDay().MatchString(name.Search(r.source))
+		if (below == nil || !isTimed) && i >= first && r.role == AsText && isNumbered {
+			r.doubt = MayBeItem // unless it proves to be a heading
 		}
 		if below == nil || !d.readDayHeading(r, day.date) {
+			if isEntry(r) {
+				above = r
+			}
 			continue
 		}
 
@@ -119,7 +124,8 @@ func (d *Draft) findDayHeadings(first int) {
 		case above == nil:
 			opening, day.date = r, cmp.Or(r.date, day.date)
 		case !isNear && !restarts:
-		case below.start >= above.start && !d.namesOnlyDay(r): // it may be a note about that day
+		case below.start >= above.start && !d.namesOnlyDay(r), !isTimed && !isNumbered && opening == nil:
+			// It may be a note about that day.
 			if isSameDay := isDated && days == 0; i >= first && !isSameDay {
 				r.doubt = MayHeadDay
 			}
@@ -133,11 +139,13 @@ func (d *Draft) findDayHeadings(first int) {
 	}
 }
 
-// startBelow returns the row with a start that closely follows the given index, or nil.
-func (d *Draft) startBelow(index int) *row {
+func (r *row) isTimedEntry() bool { return r.hasStart && r.role != LeftOut }
+
+// entryBelow returns the entry of the programme that closely follows the given index, or nil.
+func (d *Draft) entryBelow(index int, isEntry func(*row) bool) *row {
 	const reach = 3 // a table's header and the name of a session may lie between
 	for _, r := range d.rows[index+1 : min(index+1+reach, len(d.rows))] {
-		if r.hasStart && r.role != LeftOut {
+		if isEntry(r) {
 			return r
 		}
 	}

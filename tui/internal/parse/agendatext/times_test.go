@@ -131,7 +131,7 @@ func TestDraft_AsksWhetherNoteHeadsDay(t *testing.T) {
 func TestDraft_DoubtsHeadingThatWouldNotPrintAsWritten(t *testing.T) {
 	for _, programme := range []string{
 		"Ngày 14/01/2027\n8h00 Sơn\n9h00 Lợp\nSáng 15/01/2027: Tại nhà B\n8h00 Tưới",
-		"Ngày thứ nhất: 14/01/2027\n1. Sơn\n2. Lợp\nNgày thứ hai: 15/01/2027\n3. Tưới",
+		"Chương trình\n1. Sơn\n2. Lợp\nNgày thứ hai: 15/01/2027\n3. Tưới",
 	} {
 		if line := read(t, programme).Lines()[3]; line.Doubt != agendatext.MayBeItem {
 			t.Errorf("got %+v", line)
@@ -143,4 +143,24 @@ func TestAgenda_ReadsDottedTimesInTabbedTable(t *testing.T) {
 	wantItems(t,
 		"Time\tItem\tLead\n9.00\tRoof\tAl\n9.30\tGate\t\n10.15\tPond\tBo", "|Roof|Al|30; |Gate||45; |Pond|Bo|0",
 		"Time\tItem\n9.00\tRoof\n9.30\tGate", "|Roof||30; |Gate||0")
+}
+
+func TestAgenda_HeadingDatesItsDayWithoutClockTimes(t *testing.T) {
+	for _, c := range []struct{ first, second, want string }{
+		{"Ngày thứ nhất: 14/01/2027", "Ngày thứ hai: 15/01", "1 15/01 [] 0"},
+		{"**Thursday 14 January 2027**", "**Saturday 16 January**", "2 16/01 [] 0"},
+		{"Date: 14 January 2027", "Day two", "1 15/01 [] 0"},
+		{"Date: 14 January 2027", "16 January", "0 14/01 [16 January] 1"},
+		{"Date: 14 January 2027", "16 January: kite fair", "0 14/01 [16 January: kite fair] 1"},
+		{"Date: 14 January 2027", "Thursday 11 February", "0 14/01 [Thursday 11 February] 1"},
+	} {
+		d := read(t, c.first+"\n1. Roof\n2. Gate\n"+c.second+"\n3. Wall\n4. Path")
+		a, _ := d.Agenda()
+
+		last, doubts := a.Items[len(a.Items)-1], agendatext.CountDoubts(d.Lines())
+		got := fmt.Sprint(last.Slot.Day, last.Date.Format(" 02/01 "), a.Items[1].Slot.Lines, doubts)
+		if got != c.want || len(a.Items) != 4 {
+			t.Errorf("%q gives %s, want %s: %+v", c.second, got, c.want, d.Lines())
+		}
+	}
 }

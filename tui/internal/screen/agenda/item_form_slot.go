@@ -43,9 +43,7 @@ func slotQuestions(c *ui.Context, slot meeting.Slot) []ui.Question[itemInput] {
 
 	at.Hidden, lines.Hidden, lines.Private = !c.Meeting.HasClockTimes(), len(slot.Lines) == 0, true
 	role.Hidden = c.Meeting.HasOpenAgenda()
-	day := dayQuestion(c, slot)
-	day.Hidden = day.Hidden || at.Hidden
-	return []ui.Question[itemInput]{at, day, lines, role}
+	return []ui.Question[itemInput]{at, dayQuestion(c, slot), lines, role}
 }
 
 // dayQuestion returns the question about the day of an item. It is hidden unless the programme has

@@ -43,6 +43,8 @@ func (s *secretary) prepareSecondConference() {
 
 	s.press("f4")
 	s.term.Paste(nextYear.Replace(strings.Join(lines, "\n")))
+	s.pressTimes(4, "down")
+	s.press("6") // the lines that start "Điều hành" name presenters
 	s.press("f4", "f4")
 	s.term.Want("[ ] đồng chí Lý Văn Khách")
 
@@ -81,7 +83,7 @@ func TestSecondConference_IsPreparedInThirtyFiveKeysAndSignedUnedited(t *testing
 	s.holdPreparedConference()
 	storytest.WantFinalDocuments(t, s.savedMeeting(),
 		[]string{"Dương Thị Ghi", "Cờ thi đua Chính phủ", "Hoàn thành tốt", "Mai Thị Mới", "được chọn: 03"},
-		"Lý Văn Khách", "hưa hoàn thành")
+		"Lý Văn Khách", "hưa hoàn thành", "4.1 Điều hành")
 }
 
 // An earlier version copied the guests, the presenters and the pledge without asking.

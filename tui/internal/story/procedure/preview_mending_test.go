@@ -114,3 +114,56 @@ func TestConsentCalendar_TakesLastMinutes(t *testing.T) {
 	s.Assert(m.NextItem() == m.Items[3], "the next item is %v", m.NextItem())
 	s.WantMinutes("Minutes of the last meeting")
 }
+
+func TestConsentCalendar_LostMotionTakesNothing(t *testing.T) {
+	s := planConsentCalendar(t).Press("home", "f5", "enter", "f4")
+	s.Press("home", "enter", "f4").Type("1 4")
+	s.Press("f4").Declare()
+
+	m := s.M()
+	s.Assert(m.Rounds[0].State == meeting.Declared && m.NextItem() == m.Items[1], "the next item is %v", m.NextItem())
+}
+
+func TestConsentCalendar_UnrelatedMotionTakesNothing(t *testing.T) {
+	s := planConsentCalendar(t).Press("home", "f5", "enter", "f4", "home", "enter")
+	m := s.M()
+	carry := func(id meeting.ID, words string) {
+		storytest.TryToRecord(m, meeting.RoundOpened{ID: id, Question: words, Rule: new(m.LikelyMotionRule())})
+		storytest.CountAndDeclare(m, m.Round(id))
+	}
+
+	carry("window", "That the window be opened")
+	s.Assert(m.Round("window").Carried() && m.IsWaiting(m.Items[1]), "the sub-item was taken")
+	carry("consent", m.Proposed(m.Items[0]))
+	s.Assert(m.WasTakenWithParent(m.Items[1]), "the sub-item still waits")
+}
+
+func TestProgramme_DatesLaterDayWithoutClockTimes(t *testing.T) {
+	s := story.Open(t, nil).Press("+", "enter")
+	s.Paste("Ngày 14/01/2021\n1. Khai mạc (10 phút)\n2. Thảo luận (20 phút)\nNgày 16/01/2021\n3. Bế mạc (5 phút)")
+	s.Want("Ngày 3 · 16/01/2021")
+
+	s.Press("f4", "Cụm Mây").Answer(lang.Same("Ngày giờ họp"), "14/01/2021 8:00")
+	m := storytest.LastMeeting(s.Press("f4"))
+	programme := export.Text(paper.Programme(m)[0])
+	s.Assert(strings.HasSuffix(strings.TrimSpace(programme), "3.\tngày 16 tháng 01 năm 2021\tBế mạc"), "%s", programme)
+}
+
+func TestAgendaPreview_DialogsHideConfidentialAgendaWhenMirrored(t *testing.T) {
+	for _, keys := range []string{"home", "ctrl+e up", "ctrl+t", "f5", "f6", "shift+f5", "down down ctrl+e"} {
+		t.Run(keys, func(t *testing.T) {
+			s := planOwnAgenda(t, "board")
+			s.Backend.Settings["one-screen"] = []byte("on")
+			s.Restart()
+			s.Show(ui.AgendaScreen)
+			s.Paste("I. Pelican (Alma Reed)\n1. Approval of Pelican pay\n2. Approval of rents\n" +
+				"II. Staff (confidential)")
+			s.Press(strings.Fields(keys)...).WantNot("Pelican")
+			s.Press("f9").WantText(text.PreviewHiddenTitle)
+			s.WantNot("Pelican")
+
+			s.Press("ctrl+r").Want("Pelican")
+			s.Press("f9").WantNot("Pelican")
+		})
+	}
+}

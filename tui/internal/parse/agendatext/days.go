@@ -107,7 +107,8 @@ func (d *Draft) findDayHeadings(first int) {
 
 	for i, r := range d.rows {
 		below, isNumbered := d.entryBelow(i, isEntry), numberedDay().MatchString(name.Search(r.source))
-		if (below == nil || !isTimed) && i >= first && r.role == AsText && isNumbered {
+		lacksTimes := below == nil || !isTimed
+		if lacksTimes && i >= first && r.role == AsText && isNumbered {
 			r.doubt = MayBeItem // unless it proves to be a heading
 		}
 		if below == nil || !d.readDayHeading(r, day.date) {

@@ -66,7 +66,8 @@ func preparePartyCell(s *minuteTaker) {
 		"Trúc Văn Dần, Chi ủy viên, Trưởng ca", "Trúc Thị Mão, Đảng viên, Trưởng ca",
 		"Trúc Thị Thìn, đảng viên, nhân viên thống kê", "Trúc Văn Ngọ, đảng viên, thợ vót nan",
 		"Trúc Thị Mùi, đảng viên, thủ kho", "Trúc Văn Thân", "Trúc Thị Dậu", "Trúc Văn Tuất")
-	s.keys("f4", "f4", "van ty", "f4", "f4", "thin", "f4", toPeople) // the chair and the secretary
+	s.keys("f4", "f4")                                         // job titles open the preview
+	s.keys("f4", "van ty", "f4", "f4", "thin", "f4", toPeople) // the chair and the secretary
 	s.pickFromList("f2", "dang vien du bi")
 	s.keys("dau", "enter", "tab", "right", "tab", "Đảng viên dự bị", "ctrl+s")
 	s.keys("right", plus, "Trúc Thị Hợi", "tab", "Đảng ủy viên, Trưởng phòng Nhân sự Công ty", "ctrl+s")

@@ -1,7 +1,6 @@
 package attendance
 
 import (
-	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -55,7 +54,7 @@ func memberPicker(
 			options[i].DisabledReason = c.Explain(err)
 		}
 	}
-	return dialog.NewPick(text.Capitalise(c.T(title)), options, nil).StartAtEnabled()
+	return dialog.NewPick(text.Capitalise(c.T(title)), options, nil).Unselected()
 }
 
 // interestForm returns a form that records, changes or ends the conflict of
@@ -67,10 +66,6 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	heading := func(it *meeting.Item) string { return text.ItemHeadingWithParents(c.Meeting, it) }
 
 	selected, hint := c.SelectedItem(), ""
-	betweenItems := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0 && c.CursorItem == nil
-	if betweenItems && selected == c.Meeting.CurrentItem() {
-		selected = cmp.Or(c.Meeting.NextItem(), selected)
-	}
 	if selected != nil && !slices.Contains(items, selected) {
 		hint = c.T(text.InterestItemOver, selected.Heading())
 	}

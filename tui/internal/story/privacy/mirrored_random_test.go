@@ -16,6 +16,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/story/teadriver"
@@ -446,6 +447,17 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 			})
 		}
 	}
+
+	t.Run("speaking", func(t *testing.T) { // only now does the command write the note of a speech
+		speaking := append(story.SpeakersQueued(), meeting.SpeechBegun{Speech: "s1"})
+		w := newTwinSession(t, rand.New(rand.NewPCG(0, 0)), speaking, images)
+		w.press(story.Show(ui.SpeakersScreen))
+		w.runCommand(text.ItemNote.Label[lang.Vietnamese])
+		w.answerDialog()
+		private["note"] += w.savedPrivately["note"]
+		w.assert(private["note"] > 0, "the speech has no note")
+	})
+
 	if finished < cases || !seeded.Exhaustive() {
 		return // only the whole sweep reaches every private field
 	}

@@ -52,6 +52,14 @@ func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 	})
 }
 
+func TestInterest_ProposesNoMember(t *testing.T) {
+	s := story.Open(t, story.Committee(5)).Choose(text.InterestName)
+	picker := s.App.Controls().Dialog()
+
+	s.Press("f4", "enter")
+	s.Assert(picker != nil && s.App.Controls().Dialog() == picker, "a member was chosen")
+}
+
 func TestInterest_CommandFoundBySynonyms(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {

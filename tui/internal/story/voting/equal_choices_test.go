@@ -33,6 +33,6 @@ func TestUnderItem_TellsEqualHeadingsApart(t *testing.T) {
 func TestInterest_TellsEqualHeadingsApart(t *testing.T) {
 	s := openWithEqualHeadings(t, meeting.ItemBegun{Item: story.ItemID(3)})
 	s.Show(ui.AttendanceScreen).Find("interest")
-	s.Press("enter", "ctrl+s")
+	s.Press("down", "enter", "ctrl+s")
 	s.Assert(s.M().Interest(story.ItemID(3), story.MemberID(1)) != nil, "the interest is not in the running item")
 }

@@ -138,7 +138,7 @@ func (s *moment) stripKeyHints(c *ui.Context, content widget.ControlStrip, hints
 	hints = slices.DeleteFunc(hints, func(h keyhelp.Hint) bool { return s.Secrets.QuotesSecret(s.T(h.Name)) })
 	hints = keyhelp.ForStrip(content, hints)
 	if s.Dialogs.Top() == nil {
-		hints = slices.Insert(hints, min(1, len(hints)), s.stripUndoHints(c)...)
+		hints = slices.Insert(hints, min(1, len(hints)), s.stripUndoHints()...)
 	}
 	if content.HasPrivateInput() && !content.HasPrivateNote() && !content.Input.IsSecret {
 		reveal := keyhelp.Hint{Key: projector.RevealKey, Name: text.StripReveal}

@@ -36,7 +36,7 @@ func (s *moment) isStripAtRest(content widget.ControlStrip) bool {
 func (s *moment) restingRow(c *ui.Context) string {
 	margin := c.W / 20
 	typing, step := strings.Repeat(" ", margin)+s.typingHint(c)+"  ", s.restingHint(c)
-	for _, undo := range s.stripUndoHints(c) {
+	for _, undo := range s.stripUndoHints() {
 		if both := keyhelp.Name(undo.Key) + " " + c.T(undo.Name) + "   " + step; widget.Width(both) <= c.W-margin {
 			step = both
 		}
@@ -50,7 +50,7 @@ func (s *moment) restingRow(c *ui.Context) string {
 
 // stripUndoHints returns the hint for Ctrl+Z, or nil if there is nothing to undo or the secretary has pressed
 // another key since the last step. The hint does not say what would be undone, because the room reads it.
-func (s *moment) stripUndoHints(c *ui.Context) []keyhelp.Hint {
+func (s *moment) stripUndoHints() []keyhelp.Hint {
 	if s.Undo == nil || s.Undo.Err() != nil {
 		return nil
 	}

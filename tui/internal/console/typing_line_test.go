@@ -197,6 +197,7 @@ func TestHandle_Keys(t *testing.T) {
 		{"a wrong key marks nothing", paper, "139|enter|down", "139", "refuse|refuse"},
 		{"marks may start text", paper, "2 left early|enter", "", "write 2 left early"},
 		{"a list passes text to the editor", list, "Cy", "", "edit Cy"},
+		{"but not from inside the line", list, "1|left|/", "/1", ""},
 		{"a list keeps one letter", list, "q|enter", "q", "refuse"},
 		{"text does not answer a question", asked, "Cy left.|enter|enter|f4", "", "write Cy left."},
 		{"nor does leaving it", asked, "Cy left.|f4", "", "write Cy left."},

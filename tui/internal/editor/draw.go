@@ -31,7 +31,11 @@ type view struct {
 func (b *Buffer) ScrollToCursor(f widget.Frame) {
 	b.width, b.height = f.W, f.H
 	if b.scrollInputs() != b.scrolledFor {
-		b.top = view{b.newLayout(f.W), f}.firstVisibleLine()
+		drawn := b
+		if f.HidesNotes { // the length of a note must not move the text
+			drawn = b.WithPrivateNotesMasked(f)
+		}
+		b.top = view{drawn.newLayout(f.W), f}.firstVisibleLine()
 		b.scrolledFor = b.scrollInputs()
 	}
 }

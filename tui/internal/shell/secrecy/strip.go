@@ -182,7 +182,9 @@ func (g *Guard) hiddenStrip(c *ui.Context, s widget.ControlStrip, title, notice 
 	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" && m.Tone == widget.Bad }) {
 		notice = g.HiddenError(c, notice)
 	}
-	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" }) {
+	// A mere hint may appear only for some figures, and would give them away.
+	isAlert := func(m widget.Span) bool { return m.Text != "" && (m.Tone == widget.Bad || m.Tone == widget.Warning) }
+	if slices.ContainsFunc(s.Message, isAlert) {
 		hidden.Message = []widget.Span{widget.Warning.Span(g.t(notice))}
 	}
 	return hidden

@@ -48,7 +48,12 @@ func forLookAlikes(t *testing.T, one, other []meeting.Body, check func(lookAlike
 
 func (l lookAlikes) compareFrames() {
 	l.one.T.Helper()
-	l.one.Assert(reflect.DeepEqual(l.one.View(), l.other.View()), "the other meeting shows\n%s", l.other.Screen())
+	frameOf := func(s *story.Story) tea.View {
+		v := s.View()
+		v.Content = fingerprintPattern.ReplaceAllString(v.Content, "")
+		return v
+	}
+	l.one.Assert(reflect.DeepEqual(frameOf(l.one), frameOf(l.other)), "the other meeting shows\n%s", l.other.Screen())
 }
 
 // fingerprintPattern matches a hash of the record, which depends on the secrets but does not reveal them.

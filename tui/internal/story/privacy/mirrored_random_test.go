@@ -269,6 +269,9 @@ func (w *twinSession) enterPrivateNote() {
 		if before, isPath := dialog.TextBeforeCursor(d, controls.Frame()); before != "" || isPath {
 			return
 		}
+		if controls.Gathered() != "" { // slashes after a digit are text
+			w.press("home")
+		}
 	} else if w.mirrored.View().Cursor != nil { // the editor's search
 		w.press("ctrl+u")
 	}
@@ -375,7 +378,10 @@ func (w *twinSession) randomStep() {
 		scrolls := w.plain.App.Controls().ShowsDocuments() && w.plain.App.Controls().Dialog() == nil &&
 			(key == "space" || key == "down")
 		isFromRemote := (key == "f5" || key == "pgup") && w.mirrored.View().Cursor != nil // hidden typing ignores it
-		if !scrolls && !isFromRemote {
+		// Below a slide, the arrows never lead to another section.
+		isOnList := w.mirrored.App.Controls().Dialog() == nil && w.mirrored.View().Cursor == nil
+		changesSection := isOnList && (key == "left" || key == "right")
+		if !scrolls && !isFromRemote && !changesSection {
 			w.press(key)
 		}
 	}

@@ -130,7 +130,7 @@ func TestOutline_SubItemsAreNamedEverywhere(t *testing.T) {
 	s.Press("f4", "esc")
 	s.Want("Item 2.1 / 3", "▶ 2.1 · Thảo luận")
 	s.Find("interest")
-	s.Press("enter")
+	s.Press("down", "enter")
 	s.Want("2. Báo cáo tổng kết › 2.1 Thảo luận")
 	s.Press("esc", "f8")
 	s.Want("2 items") // the heading is not waiting

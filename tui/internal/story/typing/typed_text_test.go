@@ -167,6 +167,9 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if path.prose { // the text is then a line of a list
 		markers := []string{"", "- ", "+ ", "• ", "7. ", "b) "}
 		listMarker := markers[len(e.text)%len(markers)]
+		if _, clauses := meeting.Clauses(listMarker + e.text); clauses != nil {
+			listMarker = "" // with a bullet in the text, a motion would rightly print as a list of two clauses
+		}
 		s.Paste("First line:\n" + listMarker)
 	}
 	if path.prose || field.Markup { // *a* means italics

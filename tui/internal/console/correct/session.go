@@ -241,9 +241,9 @@ func (s *Session) NextStep(c *ui.Context, keys []string) ui.Action {
 		return next
 	}
 	isUnfinished := c.Meeting.Round(r.ID) == nil || s.votes.CheckNoPartialPaper(past, r) != nil
-	if enter, found := ui.FindAction(s.Actions(c), "enter"); found && isUnfinished {
-		enter.Keys = keys
-		return enter
+	if proceed, found := s.votes.MainAction(past); found && isUnfinished {
+		proceed.Keys = keys
+		return s.captureActions([]ui.Action{proceed})[0]
 	}
 	return next
 }

@@ -135,7 +135,7 @@ func (v *Screen) SettleSeats(c *ui.Context, currentScreen int, r *meeting.Round)
 }
 
 // continueRound returns a request that shows the vote r. If r is already shown,
-// the request acts like the Enter key instead. But if the next step is to enter
+// the request runs [Screen.MainAction] instead. But if the next step is to enter
 // a ballot paper or a member's answer, it only explains how to do that.
 // currentScreen is the number of the screen that is shown.
 func (v *Screen) continueRound(currentScreen int, r *meeting.Round) request.Request {
@@ -143,15 +143,14 @@ func (v *Screen) continueRound(currentScreen int, r *meeting.Round) request.Requ
 	if currentScreen != ui.VoteScreen || !v.isShowing(r) {
 		return show
 	}
-	pressEnter := func(c *ui.Context) request.Request {
+	proceed := func(c *ui.Context) request.Request {
 		if hint := v.entryHint(c, r); hint != "" {
 			v.stalled, v.justOpened = stallOf(c, r), false
 			return ui.Notify{Text: hint}
 		}
-		actions := v.Actions(c)
-		act, found := ui.FindAction(actions, "enter")
+		act, found := v.MainAction(c)
 		if !found { // a roll call has nobody left to call
-			act = actions[0]
+			act = v.Actions(c)[0]
 		}
 		if err := act.Err(); err != nil {
 			return request.Error{Err: err}
@@ -159,9 +158,15 @@ func (v *Screen) continueRound(currentScreen int, r *meeting.Round) request.Requ
 		return act.Do()
 	}
 	if v.hasUnsavedCorrection(r) { // showing r afresh would discard the correction
-		return ui.WithContext(pressEnter)
+		return ui.WithContext(proceed)
 	}
-	return request.Batch{show, ui.WithContext(pressEnter)}
+	return request.Batch{show, ui.WithContext(proceed)}
+}
+
+// MainAction returns the action that takes the shown vote one stage further, and reports whether
+// there is one. On this screen, its key is Enter.
+func (v *Screen) MainAction(c *ui.Context) (ui.Action, bool) {
+	return ui.FindAction(v.Actions(c), "enter")
 }
 
 // entryHint returns a message that explains how to enter the next answer or

@@ -74,7 +74,7 @@ const retypedFeature feature = "retyped"
 // spokenFeature marks an amendment without a new text, or a result in the secretary's own words.
 const spokenFeature feature = "spoken"
 
-// percentFeature marks a unanimous result that the secretary gave as "100%".
+// percentFeature marks a result that the secretary gave as a percentage.
 const percentFeature feature = "percent"
 
 // isKnown reports whether this version of the program supports the feature f. A

@@ -118,4 +118,10 @@ func init() {
 			ID: "r1", Question: "Mua bàn", Statement: Statement{Word: WordCarried, Assent: Unanimous, InPercent: true},
 		})
 	}
+	goldenRecords["every-counted-percent"] = func(r *harness) {
+		r.beginWithFourPresent()
+		hands := votesForAndAgainst(4, 0)
+		hands.InPercent = true
+		r.do(openMotion("r1", ShowOfHands), TotalsEntered{Round: "r1", Totals: hands})
+	}
 }

@@ -99,6 +99,20 @@ var Methods = map[meeting.Method]lang.Text{
 	meeting.Consensus:    {"hỏi ý kiến, nhất trí chung", "general consent"},
 }
 
+// weightedBallots names the ballots whose papers show each voter's card, and so are not secret.
+var weightedBallots = map[meeting.Method]lang.Text{
+	meeting.SecretPapers: {"bỏ phiếu, nhập từng phiếu", "ballot, each ballot paper"},
+	meeting.SecretTotals: {"bỏ phiếu, nhập số tổng hợp", "ballot, totals only"},
+}
+
+// MethodName names the method of a vote. As in the documents, a weighted ballot is not called secret.
+func MethodName(method meeting.Method, weighted bool) lang.Text {
+	if weighted && method.Secret() {
+		return weightedBallots[method]
+	}
+	return Methods[method]
+}
+
 // Bases holds the label for each total of which a majority can be required,
 // such as "members present".
 var Bases = map[tally.Base]lang.Text{
@@ -135,7 +149,7 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 	if r.IsWeightedNonSecretVote() && r.Method == meeting.ShowOfHands {
 		r.Method = meeting.Poll
 	}
-	s := l.T(Methods[r.Method]) + ": " + FormatRuleShort(l, r.Method, r.Rule)
+	s := l.T(MethodName(r.Method, r.Weighted)) + ": " + FormatRuleShort(l, r.Method, r.Rule)
 	if r.Nobody != "" {
 		s += "; " + l.T(NobodyStands, r.Nobody.Name())
 	}

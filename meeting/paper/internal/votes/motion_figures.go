@@ -39,7 +39,7 @@ func (w *Writer) vietnameseSupport(r *meeting.Round) string {
 	if !r.Unknown.Present {
 		text += "/" + w.FormatCount(r.Voters()) + " " + w.Localise(voters)
 	}
-	text += " tán thành"
+	text += " tán thành" + w.announcedShareClause(r)
 	if n.Disagree > 0 {
 		text += ", " + w.FormatCount(n.Disagree) + " không tán thành"
 	}
@@ -47,6 +47,16 @@ func (w *Writer) vietnameseSupport(r *meeting.Round) string {
 		text += ", " + w.FormatCount(n.None) + " " + prose.LowerFirst(w.Localise(sideLabel(r, tally.None)))
 	}
 	return text + w.nonVotersClause(r, n, ", ")
+}
+
+// announcedShareClause returns the clause with the percentage in favour of the motion r, or ""
+// if the secretary typed none.
+func (w *Writer) announcedShareClause(r *meeting.Round) string {
+	share := r.AnnouncedShare()
+	if share == "" {
+		return ""
+	}
+	return w.Localise(lang.Text{", tỷ lệ %s", "; %s voted for it"}, share.Format(w.Lang()))
 }
 
 // englishSupport returns the words that follow the outcome of the counted motion r, such as

@@ -100,7 +100,8 @@ func (w *Writer) spelledOutResult(r *meeting.Round) string {
 	case r.Rule.Weighted:
 		figures = "Kết quả: " + formatWeightedVoteCounts(w, r, n) + "."
 	default:
-		figures = "Đồng ý: " + w.FormatCount(n.Agree) + "; " + w.votesNotInFavourClause(r, n) + "."
+		figures = "Đồng ý: " + w.FormatCount(n.Agree) + w.announcedShareClause(r) + "; " +
+			w.votesNotInFavourClause(r, n) + "."
 	}
 	return strings.Join([]string{lead, figures, w.explainMotionResult(r), w.outcomeUnlessVoid(r)}, " ")
 }
@@ -199,7 +200,7 @@ func (w *Writer) englishResult(r *meeting.Round) string {
 	case r.Consensus != nil:
 		return lead + outcome + amended + " without a count."
 	}
-	return lead + outcome + w.englishSupport(r, amended, subject != "") + "."
+	return lead + outcome + w.englishSupport(r, amended, subject != "") + w.announcedShareClause(r) + "."
 }
 
 // englishSubject returns the words that start the result of r, such as "The motion was". It

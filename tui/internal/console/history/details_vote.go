@@ -166,7 +166,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 	case meeting.ResultStated:
 		return new(d.uncountedResultDetails(b))
 	case meeting.MethodChosen:
-		return &eventDetails{qualifier: d.T(text.Methods[b.Method]), subject: d.roundName(b.Round)}
+		return &eventDetails{qualifier: d.T(text.MethodName(b.Method, b.Weighted)), subject: d.roundName(b.Round)}
 	case meeting.MajorityChanged:
 		rule := tally.Rule{Threshold: b.Threshold, Strict: b.Strict, Base: b.Base}
 		majority := paper.RequiredShare(d, meeting.ShowOfHands, rule)

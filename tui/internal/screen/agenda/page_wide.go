@@ -92,7 +92,7 @@ func describeElection(f widget.Frame, m *meeting.Meeting, t *meeting.Title) stri
 	if m.IsUnopposed(t) {
 		return ui.JoinParts(size, f.T(text.Unopposed))
 	}
-	return ui.JoinParts(size, f.T(text.Methods[t.Rule.Method]))
+	return ui.JoinParts(size, f.T(text.MethodName(t.Rule.Method, t.Rule.Weighted)))
 }
 
 // laterTable returns the start, title, lead and duration of each item in rows, from the given

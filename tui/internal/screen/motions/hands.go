@@ -59,9 +59,12 @@ func HandEvents(c *ui.Context, r *meeting.Round, typed ...string) (_ []meeting.B
 	if unstated >= 0 && hasAbstentions {
 		return nil, unstated, lang.Errorf(tally.ErrTotals, text.AbstentionsForAll)
 	}
+
+	totals := HandTotals(r, votes)
+	totals.InPercent = r.IsMotion() && strings.Contains(typed[0], "%")
 	marks := meeting.DefaultsMarked{Of: r.ID}
 	c.MarkDefault(&marks, meeting.DefaultAbstentions, unstated < 0)
-	return ui.WithMarks(meeting.TotalsEntered{Round: r.ID, Totals: HandTotals(r, votes)}, marks), 0, nil
+	return ui.WithMarks(meeting.TotalsEntered{Round: r.ID, Totals: totals}, marks), 0, nil
 }
 
 // leavesAbstentionsUnstated reports whether typed, which was parsed as v, has no figure for
@@ -71,9 +74,11 @@ func leavesAbstentionsUnstated(typed string, v tally.Votes) bool {
 }
 
 // FormatHands formats v, the hands on one candidate in r, as they were typed.
-func FormatHands(r *meeting.Round, v tally.Votes) string {
+func FormatHands(l lang.Lang, r *meeting.Round, v tally.Votes) string {
 	figures := strings.Fields(ballot.FormatVotes(v))
 	switch {
+	case r.AnnouncedShare() != "":
+		return fmt.Sprintf("%d/%d (%s)", v.Agree, v.Agree+v.Uncounted, r.AnnouncedShare().Format(l))
 	case r.IsMotion() && v.Uncounted > 0:
 		return fmt.Sprintf("%d/%d", v.Agree, v.Agree+v.Uncounted)
 	case r.HasRivals() && v.Disagree+v.None == 0:

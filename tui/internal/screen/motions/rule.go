@@ -156,7 +156,7 @@ func votingMethodLabelFunc(c *ui.Context) func(meeting.Method) string {
 		if m == meeting.ShowOfHands && c.Meeting.IsWeighted() {
 			return c.T(text.PollOrHands)
 		}
-		return c.T(text.Methods[m])
+		return c.T(text.MethodName(m, c.Meeting.IsWeighted()))
 	}
 }
 

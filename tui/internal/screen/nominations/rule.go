@@ -156,7 +156,8 @@ func Methods() []meeting.Method {
 
 // methodQuestion returns the question about the voting method.
 func methodQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
-	return ui.ChoiceQuestion(text.MethodLabel, "", Methods(), r.Method, ui.LabelFunc(c, text.Methods),
+	label := func(m meeting.Method) string { return c.T(text.MethodName(m, r.Weighted)) }
+	return ui.ChoiceQuestion(text.MethodLabel, "", Methods(), r.Method, label,
 		func(n *meeting.NewTitle, m meeting.Method) { n.Rule = WithMethod(n.Rule, m) }).WithID(text.MethodField)
 }
 

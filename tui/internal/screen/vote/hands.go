@@ -20,7 +20,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	for i := range fields {
 		fields[i].Interpret = func(s string) string { return motions.HandCountFeedback(c, r, i, s) }
 		if r.Totals != nil {
-			fields[i].Value = motions.FormatHands(r, r.Totals.Names[i])
+			fields[i].Value = motions.FormatHands(c.Lang, r, r.Totals.Names[i])
 		}
 		switch {
 		case r.HasRivals(), r.Rule.Threshold.Num == 0:

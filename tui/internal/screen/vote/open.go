@@ -198,7 +198,7 @@ func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) sta
 	}
 	labels := map[meeting.Method]lang.Text{unopposed: text.UnopposedDeclare.Label, winnersOnly: text.StateWinners.Label}
 	q := ui.ChoiceQuestion(text.MethodLabel, "", methods, rule.Method,
-		func(m meeting.Method) string { return c.T(cmp.Or(labels[m], text.Methods[m])) },
+		func(m meeting.Method) string { return c.T(cmp.Or(labels[m], text.MethodName(m, rule.Weighted))) },
 		func(a *startAnswers, m meeting.Method) { a.Rule.Method = m })
 	q.ChoiceNotes = ui.Labels(methods, func(m meeting.Method) string {
 		switch m {

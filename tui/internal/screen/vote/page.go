@@ -46,7 +46,7 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 
 	typed := dialog.InlineState{Values: make([]string, len(r.Candidates)), Focus: -1}
 	for i, votes := range visibleTotals(r).Names {
-		typed.Values[i] = motions.FormatHands(r, votes)
+		typed.Values[i] = motions.FormatHands(c.Lang, r, votes)
 	}
 	return voteInputPage(c, r, typed)
 }
@@ -82,7 +82,7 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 // of voters of r.
 func rulePassage(c *ui.Context, r *meeting.Round) widget.Passage {
 	r = motions.UnderCurrentWeighting(c.Meeting, r)
-	description := text.Capitalise(c.T(text.Methods[r.Method])) + ". "
+	description := text.Capitalise(c.T(text.MethodName(r.Method, r.Rule.Weighted))) + ". "
 	if r.Method != meeting.Consensus && len(r.Parts()) == 1 { // a combined ballot paper has one rule per vote
 		description += text.Capitalise(text.FormatRuleShort(c, r.Method, r.Rule)) + ". "
 	}

@@ -268,3 +268,8 @@ func (s secretary) nameWinners(v vote) {
 	s.press("enter", "down")
 	s.declare(len(m.Rounds))
 }
+
+// methodLabel returns the name under which the election's start form offers method.
+func (s secretary) methodLabel(method meeting.Method) string {
+	return s.label(text.MethodName(method, s.M().IsWeighted()))
+}

@@ -164,7 +164,7 @@ func TestElection_SameChoicesGiveSameWinnersByEveryMethod(t *testing.T) {
 
 func (c contest) start(s secretary, method meeting.Method) {
 	s.openStartForm()
-	s.Answer(text.MethodLabel, s.label(text.Methods[method]))
+	s.Answer(text.MethodLabel, s.methodLabel(method))
 	if method.Secret() {
 		s.Answer(text.IssuedLabel, strconv.Itoa(len(c.choices)))
 	}

@@ -141,6 +141,21 @@ func TestResult_PrintsTypedPercentage(t *testing.T) {
 	storytest.WantInBothMinutes(inClub(t, "f5 {That we adjourn} f5 {100%} f4 enter"), "unanimously (100%)")
 }
 
+func TestResult_PrintsPercentageTypedAfterFraction(t *testing.T) {
+	for script, want := range map[string]string{
+		"{5/5 (100%)}":                           "(05/05 đơn vị tán thành, tỷ lệ 100%)",
+		"{4/5 = 80%}":                            "(04/05 đơn vị tán thành, tỷ lệ 80%)",
+		"{5/5}":                                  "(05/05 đơn vị tán thành)",
+		"{5/5 (100%)} f4 esc space":              "(05/05 đơn vị tán thành, tỷ lệ 100%)",
+		"{5/5 (100%)} f4 esc space ctrl+u {4 1}": "(04/05 đơn vị tán thành, 01 không tán thành)",
+	} {
+		s := story.Open(t, append(story.Begun(5, 5), storytest.ConciseStyle))
+		perform(s, "f5 {Thông qua chương trình} f5 "+script+" f4 enter")
+		wantInMinutes(s, want)
+	}
+	wantInMinutes(inClub(t, "f5 {That we adjourn} f5 {18/20 (90%)} f4 enter"), "not counted; 90% voted for it.")
+}
+
 func TestAmericanMotion_ContinuesSentenceAfterTo(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.America)
 	perform(s, "f5 {to adopt the plan} enter {Ann} enter {Ben} enter {5 1} f4 enter")

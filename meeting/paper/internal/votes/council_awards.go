@@ -46,10 +46,11 @@ func (w *Writer) AwardVotesReportedInSameTable(r *meeting.Round) []*meeting.Roun
 
 // writeAwardsInOneTable writes the results of several votes on awards as one
 // table. If every candidate won with the same number of votes, one sentence
-// gives that number, and the table has only the names and awards.
+// gives that number, and the table has only the names, any offices and the awards.
 func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	t := w.NumberedTable(3,
 		document.Column{Title: w.NamesColumnTitle(prose.MixedNoun), Width: 14},
+		document.Column{Title: w.OfficeColumnTitle(), Width: 8},
 		document.Column{Title: "Danh hiệu, hình thức khen thưởng", Width: 11},
 		document.Column{Title: "Số phiếu", Width: 4, Align: document.Center},
 		w.CentredColumn(prose.ShareColumn, 4),
@@ -58,10 +59,11 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	first, allAlike := awardVotes[0].Verdict.Names[0], true
 	sharedBase := w.sharedBase(awardVotes)
 	if sharedBase != "" {
-		t.Columns[3].Title, t.Columns[3].Width = "Số phiếu (trên "+sharedBase+")", 6
+		t.Columns[4].Title, t.Columns[4].Width = "Số phiếu (trên "+sharedBase+")", 6
 	}
 
 	var rules []string
+	hasOffices := false
 	for _, r := range awardVotes {
 		w.Minutes.WriteCandidatesBeforeVote(r)
 		rules = append(rules, w.ruleIfItMatters(r))
@@ -71,7 +73,9 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 			if sharedBase == "" {
 				votes += "/" + w.formatBase(r, n)
 			}
-			prose.AddNumberedRow(&t, prose.UpperFirst(w.nameWithOffice(r, n.Name)), w.M.Title(r.Title).OnPaper(),
+			candidate, office := w.nameAndOffice(r, n.Name)
+			hasOffices = hasOffices || office != ""
+			prose.AddNumberedRow(&t, prose.UpperFirst(candidate), office, w.M.Title(r.Title).OnPaper(),
 				votes, n.ShareUnder(r.Rule).Format(w.Lang()), w.candidateResultLabel(r, n))
 		}
 	}
@@ -81,8 +85,8 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 		outcome = fmt.Sprintf("Cả %s trường hợp đều được %s (%s). Hội đồng đề nghị khen thưởng theo danh sách sau:",
 			w.FormatCount(len(t.Rows)), w.votesOutOfBase(awardVotes[0], first, lang.Same("phiếu đồng ý")),
 			first.ShareUnder(awardVotes[0].Rule).Format(w.Lang()))
-		t = prose.WithColumns(t, []bool{true, true, true, false, false, false})
 	}
+	t = prose.WithColumns(t, []bool{true, true, hasOffices, true, !allAlike, !allAlike, !allAlike})
 
 	w.WriteParagraph(strings.Join(rules, " "))
 	wholePaper := *awardVotes[0]
@@ -92,17 +96,14 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	w.WriteBlocks(t)
 }
 
-// nameWithOffice returns the name of a candidate in r, followed by any office.
-func (w *Writer) nameWithOffice(r *meeting.Round, candidate string) string {
-	if listed := w.NameForSentence(candidate); listed != candidate { // it has the office
-		return listed
-	}
+// nameAndOffice returns the cells for the name and the office of a candidate in r. The office may be empty.
+func (w *Writer) nameAndOffice(r *meeting.Round, candidate string) (string, string) {
 	for i, office := range w.officesInTable(r) {
 		if office != "" && r.Candidates[i].Name == candidate {
-			return candidate + ", " + office
+			return w.ShortNameForSentence(candidate), office
 		}
 	}
-	return candidate
+	return w.NameForSentence(candidate), ""
 }
 
 // formatBase formats the total of which the candidate n needed a share in the vote r. It says

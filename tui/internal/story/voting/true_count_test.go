@@ -206,7 +206,7 @@ func TestCouncil_TableOfAwardsGivesOfficeOfNominee(t *testing.T) {
 	}...))
 
 	perform(s, "f4 left {8} f4 {8} enter {8} enter {8} f4 enter f4 {8} f4 enter f4 {8} enter {8} enter {8} f4 enter")
-	wantPrinted(s, "Danh hiệu, hình thức khen thưởng", "Lê Thị Mẫu, Giáo viên Bằng khen")
+	wantInMinutes(s, "| Chức vụ | Danh hiệu, hình thức khen thưởng |", "| Lê Thị Mẫu | Giáo viên | Bằng khen |")
 }
 
 func TestVietnameseBallotOnMotion_AsksForTeller(t *testing.T) {

@@ -183,6 +183,10 @@ var (
 		"%d đồng ý; %d còn lại không cần đếm vì không làm thay đổi kết quả.",
 		"%d in favour. The other %d need not be counted: they cannot change the result.",
 	}
+	PercentDiffers = lang.Text{
+		"Tỷ lệ vừa gõ không khớp với %d/%d, nên sẽ không được in.",
+		"Your percentage does not match %d out of %d, so it will not print.",
+	}
 	HeardAsked = lang.Text{
 		"Kết quả còn tùy %d ý kiến nữa. Hãy gõ thêm số không đồng ý.",
 		"The result depends on the other %d. Add the number against.",

@@ -61,7 +61,7 @@ func HandEvents(c *ui.Context, r *meeting.Round, typed ...string) (_ []meeting.B
 	}
 
 	totals := HandTotals(r, votes)
-	totals.InPercent = r.IsMotion() && strings.Contains(typed[0], "%")
+	totals.InPercent = r.IsMotion() && hasMatchingPercentage(typed[0], votes[0])
 	marks := meeting.DefaultsMarked{Of: r.ID}
 	c.MarkDefault(&marks, meeting.DefaultAbstentions, unstated < 0)
 	return ui.WithMarks(meeting.TotalsEntered{Round: r.ID, Totals: totals}, marks), 0, nil
@@ -187,6 +187,8 @@ func HandCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 	v, err := ParseHands(r, i, s)
 	switch {
 	case err != nil, r.HasRivals() && IsVotesForOnly(s):
+	case r.IsMotion() && strings.Contains(s, "%") && !hasMatchingPercentage(s, v) && r.Certain(i, v):
+		return c.T(text.PercentDiffers, v.Agree, v.Agree+v.Uncounted)
 	case r.IsMotion() && len(ballot.SplitNumbers(s)) == 1 && v.Computed == tally.None:
 		return c.T(text.HeardNoneAgainst)
 	case r.IsShowOfHandsWithUnknownTurnout():

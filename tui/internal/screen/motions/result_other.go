@@ -16,7 +16,7 @@ func offerOtherResults(c *ui.Context, form *dialog.Form, field motionQuestion) {
 	form.WithHandover(otherResultKey, func(values []string) request.Request {
 		typed := field.Text(values)
 		if typed == "" || field.Accepts(typed) {
-			return ui.OpenDialog{Dialog: resultPicker(c, form)}
+			return ui.OpenDialog{Dialog: resultPicker(c, form, field.Examples)}
 		}
 
 		return ui.BuildDialog(func() dialog.Dialog {
@@ -26,11 +26,14 @@ func offerOtherResults(c *ui.Context, form *dialog.Form, field motionQuestion) {
 	})
 }
 
-// resultPicker returns the list of results and methods. Choosing one returns to form with that answer.
-func resultPicker(c *ui.Context, form *dialog.Form) dialog.Dialog {
+// resultPicker returns a list of the answers that name a result or a method. Choosing one returns to
+// form with that answer.
+func resultPicker(c *ui.Context, form *dialog.Form, answers []string) dialog.Dialog {
 	var options []dialog.Option
-	for _, r := range namedResults(c.Meeting) {
-		answer := c.T(r.name())
+	for _, answer := range answers {
+		if answer == "" {
+			continue
+		}
 		fill := func() dialog.Dialog { return form.Fill(text.ResultField, answer).StartAt(text.WhatHappenedField) }
 		options = append(options, dialog.Option{Label: text.Capitalise(answer), Result: ui.BuildDialog(fill)})
 	}

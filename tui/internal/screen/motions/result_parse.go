@@ -35,15 +35,15 @@ func (r result) mayBeWords() bool { return strings.ContainsFunc(r.figures, unico
 // isUncounted reports whether r ends the motion without any count.
 func (r result) isUncounted() bool { return r.word != "" || r.setAside != "" || r.isOther }
 
-// name returns the words for the outcome or method in r.
-func (r result) name() lang.Text {
+// name returns the words for the outcome or method in r, for a vote that may be weighted.
+func (r result) name(weighted bool) lang.Text {
 	if r.isOther {
 		return text.OtherWords
 	}
 	if r.inPercent {
 		return lang.Same("%s 100%%").With(r.word.Name())
 	}
-	return cmp.Or(r.word.Name(), text.MotionEnds[r.setAside], text.Methods[r.method])
+	return cmp.Or(r.word.Name(), text.MotionEnds[r.setAside], text.MethodName(r.method, weighted))
 }
 
 var (
@@ -138,7 +138,9 @@ func parseUnanimous(c *ui.Context, typed string) (result, error) {
 // that "no" never selects "noted".
 func (r result) isNamedBy(c *ui.Context, words string) bool {
 	const minLetters = 5
-	for _, label := range []string{c.T(r.name()), c.InMeetingLanguage(r.name())} {
+	plain, weighted := r.name(false), r.name(true)
+	labels := []string{c.T(plain), c.T(weighted), c.InMeetingLanguage(plain), c.InMeetingLanguage(weighted)}
+	for _, label := range labels {
 		label = name.Search(label)
 		isStart := label == words || (strings.HasPrefix(label, words) && len(words) >= minLetters)
 		if isStart || (r.method != "" && strings.Contains(" "+label+" ", " "+words+" ")) {

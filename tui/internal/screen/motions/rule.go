@@ -54,7 +54,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput) []motionQuestion {
 	methods := []meeting.Method{
 		meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus, meeting.SecretPapers, meeting.SecretTotals,
 	}
-	method := ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, votingMethodLabelFunc(c),
+	method := ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, votingMethodLabelFunc(c, x.rule),
 		func(x *motionInput, m meeting.Method) { x.rule = nominations.WithMethod(x.rule, m) })
 	return append([]motionQuestion{method}, majorityQuestions(c, x)...)
 }
@@ -151,12 +151,12 @@ func questionsOnWeightingVotes(c *ui.Context, motion motionInput) []motionQuesti
 // motion. If members have unequal votes, as with shares, a show of hands is
 // labelled "poll (by votes) or show of hands (by heads)", because it can be
 // counted either way.
-func votingMethodLabelFunc(c *ui.Context) func(meeting.Method) string {
+func votingMethodLabelFunc(c *ui.Context, rule meeting.Rule) func(meeting.Method) string {
 	return func(m meeting.Method) string {
 		if m == meeting.ShowOfHands && c.Meeting.IsWeighted() {
 			return c.T(text.PollOrHands)
 		}
-		return c.T(text.MethodName(m, c.Meeting.IsWeighted()))
+		return c.T(text.MethodName(m, rule.Weighted))
 	}
 }
 

@@ -156,6 +156,16 @@ func TestResult_PrintsPercentageTypedAfterFraction(t *testing.T) {
 	wantInMinutes(inClub(t, "f5 {That we adjourn} f5 {18/20 (90%)} f4 enter"), "not counted; 90% voted for it.")
 }
 
+func TestResult_LeavesOutPercentageThatDiffersFromCount(t *testing.T) {
+	for _, typed := range []string{"4/5 (100%)", "4/6 (66,7%)"} {
+		s := story.Open(t, append(story.Begun(6, 5), storytest.ConciseStyle))
+		perform(s, "f5 {Thông qua chương trình} f5 {"+typed+"}")
+		s.Want("không khớp với 4/5, nên sẽ không được in.")
+		perform(s, "f4 enter")
+		wantInMinutes(s, "(04/05 đơn vị tán thành)")
+	}
+}
+
 func TestAmericanMotion_ContinuesSentenceAfterTo(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.America)
 	perform(s, "f5 {to adopt the plan} enter {Ann} enter {Ben} enter {5 1} f4 enter")

@@ -120,6 +120,9 @@ func (v visit) checkNextStep(t *testing.T) {
 		if key != "esc" && !skips && !hasRecorded {
 			continue
 		}
+		if hasRecorded && v.step == c.Frame().T(text.CorrectingReview.Label) {
+			continue // undo takes back the whole correction, and returns to the meeting's own steps
+		}
 
 		for n := 0; isInDialog(s) && n < 3; n++ {
 			s.Press("esc")

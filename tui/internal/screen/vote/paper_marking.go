@@ -51,7 +51,9 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	}
 
 	actions := slices.Concat(common, rare, v.eraseActions(c, r, p), v.moveOnPaperActions(c, r, p))
+	takesNoMorePapers := r.Second != nil && v.isCountComplete(r, p)
 	for i, a := range actions {
+		actions[i].HideFromHelp = a.HideFromHelp || (a.Marks && takesNoMorePapers)
 		actions[i].Do = func() request.Request {
 			v.finishTypingCandidateNumber()
 			return a.Do()

@@ -172,7 +172,11 @@ func (w *Workspace) ResumeEditingActions() []ui.Action {
 	case !w.Editor.IsEditing():
 		return nil
 	}
-	return []ui.Action{{Keys: []string{key}, Command: name, Do: func() request.Request { return request.Call(resume) }}}
+
+	return []ui.Action{{
+		Keys: []string{key}, Command: name, Do: func() request.Request { return request.Call(resume) },
+		FooterOnly: !w.IsPageHome(), // the menu's own command also returns to this screen afterwards
+	}}
 }
 
 // ResumeTypingOnPage puts the cursor back in the minutes of a meeting that has no

@@ -53,7 +53,10 @@ func (s *session) takeNominations(args []string) {
 		e.closed = s.record.Title(e.id).Closed
 	}
 	s.closeDialogs()
-	if !e.closed {
+	if !e.closed && s.chance(50) && s.withdrawNominee() { // the list is open too briefly for a random move
+		s.cover("withdrawal")
+	}
+	if !e.closed && s.chance(40) {
 		s.showNominees(e)
 		s.pressToRecord("space", meeting.NominationsClosed{})
 		e.closed = true

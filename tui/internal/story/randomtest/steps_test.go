@@ -76,7 +76,9 @@ func (s *session) takeNextStep() {
 func (s *session) pressF4() {
 	label, before, events := s.controls().NextStep(), s.Screen(), s.Backend.EventCount()
 	s.press("f4")
-	s.expect(s.Backend.EventCount() > events || s.Screen() != before, honestF4, "F4 %q does nothing", label)
+	hasMovedOn := s.controls().NextStep() != label // its slide may have been shown already
+	s.expect(s.Backend.EventCount() > events || s.Screen() != before || hasMovedOn, honestF4,
+		"F4 %q does nothing", label)
 }
 
 // openWithF4 presses F4, which must open a dialog of the type D. The first press

@@ -27,6 +27,22 @@ func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 		"the counts read %v and %v", first, second)
 }
 
+func TestRecount_OffersNoMarksOnceItHasEnded(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 4, 3, "add", "add", "add", "add")).Show(ui.VoteScreen)
+	s.Press("enter", "ctrl+k", "Tess", "ctrl+s").Want("Space")
+	s.Press("1\n1\n1\n1\n", "enter").WantNot("Space")
+	s.Assert(s.M().Round("r1").Second != nil && !s.M().Round("r1").Recounting(), "the second count has not ended")
+}
+
+func TestPaperEntry_ResumesAfterWritingFromMenu(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "a--")).Show(ui.AgendaScreen)
+	s.Press("space", "Tổ kiểm phiếu làm việc.", "f4", "2") // the editor is left without Esc
+	s.Choose(text.ItemNote).Press("Có một phiếu rách.", "esc", "enter")
+
+	papers := s.M().Round("r1").Papers
+	s.Assert(len(papers) == 2 && papers[1].Marks[1] == tally.Agree, "the ballot papers are %v", papers)
+}
+
 func TestPaperEntry_SpaceSeparatesNumbers(t *testing.T) {
 	for keys, marks := range map[string]string{
 		"1 space 2 space 3":       "aaad",

@@ -23,6 +23,7 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -146,9 +147,9 @@ func samplePictures() map[string]Picture {
 func TestRenderer_DrawsEverySampleInRealTypeWithLogo(t *testing.T) {
 	r := realTypeRenderer()
 	for name, p := range samplePictures() {
-		for i, f := range []widget.Frame{
+		for i, f := range seeded.Sample([]widget.Frame{
 			testFrame(120, 27, false), testFrame(120, 23, false), testFrame(80, 21, false), testFrame(192, 54, false),
-		} {
+		}) {
 			p.Colours = theme.SlideNames()[i]
 			slide := r.DrawAbove(f, p, 0, f.H)
 			if f.W > 120 {

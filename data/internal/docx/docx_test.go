@@ -212,7 +212,7 @@ func TestFormatNumber(t *testing.T) {
 }
 
 func TestRead_RejectsBadFiles(t *testing.T) {
-	fixture.OutsideSample(t) // it has the largest inputs
+	fixture.OutsideSample(t) // builds files at the size limits
 	withBody := func(body string) []byte { return fixture.DOCX(t, body, "", "") }
 	whole := withBody(expand("<p>{text}</p>"))
 	for name, test := range map[string]struct {

@@ -128,7 +128,7 @@ func TestExport_CarriesNoConfidentialText(t *testing.T) {
 }
 
 func TestRead_Refusals(t *testing.T) {
-	fixture.OutsideSample(t) // it has the largest inputs
+	fixture.OutsideSample(t) // builds files at the size limits
 	t.Parallel()
 	m := newMeeting(t, "Trustees")
 	withBody := func(old, text string) []byte {

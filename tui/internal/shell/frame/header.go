@@ -20,7 +20,7 @@ type Header struct {
 	Heading, State   string // the running item and its clock, or the meeting and its state
 	Alerts           string // short warnings about the meeting
 	Saved            string // the badges, the state of saving and the time
-	Audience         string // what the audience sees; may be empty
+	Audience         string // describes the room view; may be empty
 	MinAudienceWidth int
 
 	Tabs   []Tab

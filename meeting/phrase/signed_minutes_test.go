@@ -1,14 +1,12 @@
-package signedtext_test
+package phrase_test
 
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"os"
 	"slices"
 	"strings"
 	"testing"
-	_ "unsafe" // for go:linkname
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -18,7 +16,7 @@ import (
 // closedMeeting returns the events of a stored record up to its close, with a confidential item.
 func closedMeeting(t *testing.T) (events []meeting.Event) {
 	t.Helper()
-	raw, err := os.ReadFile("../../testdata/every-rewording.jsonl")
+	raw, err := os.ReadFile("../testdata/every-rewording.jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,34 +65,12 @@ func printed(m *meeting.Meeting) string {
 	return fmt.Sprint(all)
 }
 
-// phrasesByKey is the index of standard phrases in package phrase. An export_test.go there
-// would make Go compile package meeting and all the document packages a second time.
-//
-//go:linkname phrasesByKey thuky/meeting/phrase.phrasesByKey
-var phrasesByKey func() map[string]phrase.Phrase
-
-// rewordAll starts every standard sentence with prefix until the test ends, as if the program had
-// been changed. The test must not be parallel.
-func rewordAll(t *testing.T, prefix string) {
-	t.Helper()
-	phrases := phrasesByKey()
-	original := maps.Clone(phrases)
-	t.Cleanup(func() { maps.Copy(phrases, original) })
-
-	for key, p := range original {
-		for language := range p.Text {
-			p.Text[language] = prefix + p.Text[language]
-		}
-		phrases[key] = p
-	}
-}
-
 func TestSignedMinutes_PrintTheSameAfterSentencesChange(t *testing.T) {
 	unsigned := closedMeeting(t)
 	signed := continued(t, unsigned, paper.Sign(fold(t, unsigned))...)
 	before := printed(fold(t, signed))
 
-	rewordAll(t, "ZZZ ")
+	phrase.RewordAll(t, "ZZZ ")
 	if !strings.Contains(fmt.Sprint(paper.Minutes(fold(t, unsigned)).Body), "ZZZ") {
 		t.Fatal("the change does not reach unsigned minutes")
 	}

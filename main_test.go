@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -30,9 +31,7 @@ import (
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/data/live"
-	"thuky/data/locale"
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/meeting/seeded"
 )
@@ -49,8 +48,13 @@ func TestMain(m *testing.M) {
 		debug.SetGCPercent(100) // as in the real program; package seeded raises it for tests
 		main()
 	}
-	testscript.Main(m, map[string]func(){"thuky": thuky, "hold": holdDatabase, "explorer": fakeExplorer})
+	testscript.Main(isolatedTests{m}, map[string]func(){"thuky": thuky, "hold": holdDatabase, "explorer": fakeExplorer})
 }
+
+// isolatedTests makes testscript run the tests through [fixture.RunIsolated].
+type isolatedTests struct{ m *testing.M }
+
+func (tests isolatedTests) Run() int { return fixture.RunIsolated(tests.m) }
 
 // holdDatabase implements "hold DATABASE FILE [served]". It opens DATABASE,
 // creates FILE to signal that, and waits to be killed. With "served", it also
@@ -92,8 +96,10 @@ func TestScripts(t *testing.T) {
 			for _, name := range []string{"HOME", "USERPROFILE", "LocalAppData"} {
 				env.Setenv(name, home)
 			}
-			env.Setenv("LANG", "C") // overrides the display language of Windows
-			env.Setenv("GORACE", os.Getenv("GORACE"))
+			// A script starts with an almost empty environment.
+			for _, name := range []string{fixture.SandboxVariable, "XDG_RUNTIME_DIR", "TZ", "GORACE"} {
+				env.Setenv(name, os.Getenv(name))
+			}
 			archives, err := filepath.Abs("data/archive/testdata")
 			if err != nil {
 				return err
@@ -108,8 +114,6 @@ func TestScripts(t *testing.T) {
 				return seeded.Exhaustive(), nil
 			case "superuser": // file permissions do not apply
 				return os.Geteuid() == 0, nil
-			case "vietnam": // this machine's keyboard or time zone suggests Vietnamese
-				return locale.Lang() == lang.Vietnamese, nil
 			case "sockets": // Unix sockets work, which they do not under Wine
 				err := live.Dial("thuky.db")
 				return !errors.Is(err, fault.ErrNoSockets), nil
@@ -131,6 +135,8 @@ var scriptCommands = map[string]scriptCommand{
 	"written": withArgCount(0, wantFilesWritten),
 	"await":   withArgCount(1, awaitFile),
 	"change":  withArgCount(3, replaceInFile),
+	"cut":     withArgCount(1, cutLastLine),
+	"show":    withArgCount(1, showFiles),
 	"forge":   withArgCount(3, forgeArchive),
 	"rename":  withArgCount(2, changeArchiveID),
 	"schema":  withArgCount(2, setSchemaVersion),
@@ -199,6 +205,23 @@ func replaceInFile(ts *testscript.TestScript, args []string) {
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(after), 0o600))
 }
 
+// cutLastLine implements "cut FILE", which removes the last line of FILE.
+func cutLastLine(ts *testscript.TestScript, args []string) {
+	lines := slices.Collect(strings.Lines(ts.ReadFile(args[0])))
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(strings.Join(lines[:len(lines)-1], "")), 0o600))
+}
+
+// showFiles implements "show PATTERN", which writes the files that match PATTERN
+// to standard output.
+func showFiles(ts *testscript.TestScript, args []string) {
+	paths, err := fs.Glob(os.DirFS(ts.MkAbs(".")), args[0])
+	ts.Check(err)
+	for _, path := range paths {
+		_, err := io.WriteString(ts.Stdout(), ts.ReadFile(path))
+		ts.Check(err)
+	}
+}
+
 // forgeArchive implements "forge FILE OLD NEW". It replaces the first OLD in
 // the archive's event payloads and recomputes the hash chain.
 func forgeArchive(ts *testscript.TestScript, args []string) {
@@ -242,7 +265,7 @@ func setSchemaVersion(ts *testscript.TestScript, args []string) {
 
 // awaitFile implements "await FILE", which waits until FILE exists.
 func awaitFile(ts *testscript.TestScript, args []string) {
-	for range 1000 {
+	for deadline := time.Now().Add(fixture.Timeout); time.Now().Before(deadline); {
 		if _, err := os.Stat(ts.MkAbs(args[0])); err == nil {
 			return
 		}

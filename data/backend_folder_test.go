@@ -12,10 +12,7 @@ import (
 )
 
 func TestChooseExportFolder_IsTestedAndRemembered(t *testing.T) {
-	home := t.TempDir()
-	for _, variable := range []string{"HOME", "USERPROFILE", "XDG_DATA_HOME", "LocalAppData"} {
-		t.Setenv(variable, home)
-	}
+	home := fixture.UseHome(t)
 	be, chosen, file := data.Backend{}, filepath.Join(home, "Minutes", "2026"), filepath.Join(home, "file")
 	usual := be.ExportFolder()
 	fixture.Write(t, file, nil)

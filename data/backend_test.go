@@ -115,10 +115,7 @@ func TestHandOver_RoundTrip(t *testing.T) {
 }
 
 func TestBackend_FindsAndReadsTextFiles(t *testing.T) {
-	home := t.TempDir()
-	for _, name := range []string{"HOME", "USERPROFILE"} {
-		t.Setenv(name, home)
-	}
+	home := fixture.UseHome(t)
 	t.Chdir(t.TempDir())
 	must(t, os.MkdirAll(filepath.Join(home, "Downloads"), 0o700))
 	report := filepath.Join(home, "Downloads", "báo cáo.MD")

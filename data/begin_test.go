@@ -13,6 +13,7 @@ import (
 	"thuky/data/backup"
 	"thuky/data/demo"
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/data/table"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -153,10 +154,7 @@ func TestBegin_CreatesFollowUpMeeting(t *testing.T) {
 // Member lists are found in the user's folders, newest first. A pasted path may
 // be quoted, escaped or a file URL.
 func TestRosterFiles_SearchesUserFolders(t *testing.T) {
-	home := t.TempDir()
-	for _, name := range []string{"HOME", "USERPROFILE"} {
-		t.Setenv(name, home)
-	}
+	home := fixture.UseHome(t)
 	t.Chdir(t.TempDir())
 	must(t, os.MkdirAll(filepath.Join(home, "Downloads"), 0o700))
 	old, fresh := filepath.Join(home, "Downloads", "danh sách cũ.CSV"), filepath.Join(home, "Downloads", "mới.xlsx")

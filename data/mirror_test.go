@@ -418,9 +418,7 @@ func TestChooseSecondPlace_KeepsWorkingLocationIfTestFails(t *testing.T) {
 }
 
 func TestChooseSecondPlace_AcceptsQuotesAndTilde(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	t.Setenv("USERPROFILE", home)
+	home := fixture.UseHome(t)
 	folder := filepath.Join(home, "my stick")
 	must(t, os.Mkdir(folder, 0o700))
 	synctest.Test(t, func(t *testing.T) {

@@ -55,9 +55,7 @@ func TestPermissions_EveryFileIsPrivate(t *testing.T) {
 	must(t, err)
 	_, _, err = export.Office{}.Meeting(m, filepath.Join(home, "papers", "of", "2020"), documents, nil, nil)
 	must(t, err)
-	for _, variable := range []string{"XDG_DATA_HOME", "HOME"} {
-		t.Setenv(variable, filepath.Join(home, "chosen"))
-	}
+	t.Setenv("HOME", filepath.Join(home, "chosen")) // inside the folder that is checked below
 	must(t, place.Preferences{Lang: "en"}.Save())
 	must(t, s.BackupFile(filepath.Join(home, "b.db")))
 	must(t, archive.WriteFile(filepath.Join(home, "m.jsonl"), demo.ID, events))

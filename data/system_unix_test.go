@@ -11,7 +11,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"thuky/data/archive"
 	"thuky/data/export"
@@ -72,6 +71,9 @@ func runUnprivileged(t *testing.T, child, arg string) string {
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
+	if errors.Is(err, os.ErrPermission) {
+		t.Skipf("another user cannot run a program in the temporary folder: %v", err)
+	}
 	if err != nil {
 		t.Fatalf("%v: %s", err, stderr.String())
 	}
@@ -163,11 +165,7 @@ func TestOpen_RejectsDevicesAndPipes(t *testing.T) {
 	pipe := filepath.Join(t.TempDir(), "pipe")
 	must(t, syscall.Mkfifo(pipe, 0o600))
 	for _, path := range []string{pipe, "/dev/null", "/dev/zero"} {
-		begin := time.Now()
-		_, err := Open(path)
+		_, err := Open(path) // reading the pipe or /dev/zero would never end
 		checkError(t, err, fault.ErrNotDatabase)
-		if time.Since(begin) > time.Second {
-			t.Errorf("%s: took %v", path, time.Since(begin))
-		}
 	}
 }

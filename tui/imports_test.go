@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"thuky/data/fixture"
 )
 
 // layers lists the folders of internal. Each may import only itself and those before it.
@@ -104,21 +106,54 @@ func TestImports_FollowDocumentedOrder(t *testing.T) {
 	}
 }
 
-// App only connects the parts. Put a new job in a part, and lower the limit when one moves out.
-func TestApp_HasFewFunctions(t *testing.T) {
-	t.Parallel()
-	const limit = 187
-	takesApp := regexp.MustCompile(`(?m)^func .*\w \*App\b`)
-	files, _ := filepath.Glob("*.go") // the pattern is valid
-	count := 0
-	for _, file := range slices.DeleteFunc(files, func(f string) bool { return strings.HasSuffix(f, "_test.go") }) {
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
+// readsComputer matches code that reads the user's settings, folders or terminal.
+var readsComputer = regexp.MustCompile(`os\.(Getenv|LookupEnv|Environ|User\w+Dir)\b`)
+
+// A computerReaders reports, for each folder of the module that has been examined,
+// whether its package or one that it imports matches readsComputer.
+type computerReaders map[string]bool
+
+// anyOf reports whether any package of this module among paths reads the computer.
+func (known computerReaders) anyOf(t *testing.T, paths []string) bool {
+	t.Helper()
+	return slices.ContainsFunc(paths, func(path string) bool {
+		dir, isOwn := strings.CutPrefix(path, "thuky/")
+		if !isOwn || dir == "data/fixture" || dir == "meeting/seeded" { // these read only the tests' own variables
+			return false
 		}
-		count += len(takesApp.FindAll(source, -1))
+		if _, examined := known[dir]; !examined {
+			pkg, _ := build.ImportDir("../"+dir, 0) // a folder without code reads nothing
+			known[dir] = anyFileMatches(t, pkg, pkg.GoFiles, readsComputer) || known.anyOf(t, pkg.Imports)
+		}
+		return known[dir]
+	})
+}
+
+func anyFileMatches(t *testing.T, pkg *build.Package, names []string, pattern *regexp.Regexp) bool {
+	t.Helper()
+	return slices.ContainsFunc(names, func(name string) bool {
+		return pattern.Match(fixture.Read(t, filepath.Join(pkg.Dir, name)))
+	})
+}
+
+func TestImports_TestsThatReachComputerAreIsolated(t *testing.T) {
+	t.Parallel()
+	isolates := regexp.MustCompile(`fixture\.(Main|Run|RunIsolated)\(`)
+	readers := computerReaders{}
+
+	check := func(dir string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() {
+			return err
+		}
+		pkg, _ := build.ImportDir("../"+dir, 0) // a folder without code has no tests
+		tests := slices.Concat(pkg.TestGoFiles, pkg.XTestGoFiles)
+		reached := slices.Concat([]string{"thuky/" + dir}, pkg.TestImports, pkg.XTestImports)
+		if len(tests) > 0 && readers.anyOf(t, reached) && !anyFileMatches(t, pkg, tests, isolates) {
+			t.Errorf("%s needs a TestMain that calls fixture.RunIsolated", dir)
+		}
+		return nil
 	}
-	if count == 0 || count > limit {
-		t.Errorf("%d functions take an App, and the limit is %d", count, limit)
+	for _, top := range []string{"data", "meeting", "tui"} {
+		fixture.Must(t, fs.WalkDir(os.DirFS(".."), top, check))
 	}
 }

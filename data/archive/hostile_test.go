@@ -112,7 +112,7 @@ func readHostile(args []string) error {
 // case runs in its own process, so that its memory can be measured.
 func TestRead_BoundsTimeAndMemoryOnHostileInput(t *testing.T) {
 	t.Parallel()
-	const maxTime, maxMegabytes = 30 * time.Second, 768
+	const maxMegabytes = 768
 	self, err := os.Executable()
 	must(t, err)
 	for name := range hostileArchives {
@@ -136,7 +136,7 @@ func TestRead_BoundsTimeAndMemoryOnHostileInput(t *testing.T) {
 		must(t, err)
 		t.Logf("%-28s %-8s %6v, %4d MB", name, strings.TrimSpace(string(out[strings.Index(string(out), " "):])),
 			took.Round(10*time.Millisecond), megabytes)
-		if took > maxTime || megabytes > maxMegabytes {
+		if took > fixture.Timeout || megabytes > maxMegabytes {
 			t.Errorf("%s: %v and %d MB", name, took, megabytes)
 		}
 	}

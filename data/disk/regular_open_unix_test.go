@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/data/regular"
 )
 
@@ -53,7 +54,7 @@ func TestOpen_AcceptsOnlyRegularFiles(t *testing.T) {
 			if !errors.Is(err, want) {
 				t.Errorf("%s: got %v, want %v", path, err, want)
 			}
-		case <-time.After(5 * time.Second):
+		case <-time.After(fixture.Timeout):
 			t.Errorf("%s: Open or the read blocked", path)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"testing"
-	"time"
 
 	"thuky/data/demo"
 	"thuky/data/etcd/etcdtest"
@@ -88,7 +87,7 @@ func TestRegisterMachine_AnswersImmediatePing(t *testing.T) {
 	cluster := etcdtest.Start(t, 1)
 	for i := range fixture.Times(40, 200) {
 		name := fmt.Sprint("m", i)
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), fixture.Timeout)
 		updates := cluster.Client().Watch(ctx, machinePrefix+name)
 		fixture.Must(t, openMachine(t, cluster.URL(), name).registerMachine())
 		_, err := cluster.Client().Put(ctx, pingKey, "anybody?")

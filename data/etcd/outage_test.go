@@ -74,7 +74,7 @@ func TestOutage_ExpiredToken(t *testing.T) {
 }
 
 // Each server in turn fails while a machine is using it. The machines see each
-// other's events within seconds, and none counts as gone.
+// other's events, and none counts as gone.
 func TestOutage_OneServer(t *testing.T) {
 	skipUnlessOutages(t)
 	type cluster = *etcdtest.Cluster
@@ -106,7 +106,7 @@ func TestOutage_OneServer(t *testing.T) {
 				other.lastPing = time.Time{}
 				other.checkDraft(t, "")
 				fixture.Must(t, errors.Join(other.recordNote(), <-heard, working.recordNote(ballotDraftKey)))
-				if took := time.Since(begun); took > 15*time.Second {
+				if took := time.Since(begun); took > fixture.Timeout {
 					t.Errorf("they went on after %v", took)
 				}
 				fails[1](c, failing)

@@ -63,10 +63,12 @@ func (f snapshot) Close() error {
 	return err
 }
 
-const (
-	responseTimeout = 10 * time.Second // for headers; the other program may be suspended
-	transferTimeout = time.Minute      // for a whole database
-)
+// responseTimeout limits the wait for headers, because the other program may be
+// suspended. A test lengthens it.
+var responseTimeout = 10 * time.Second
+
+// transferTimeout limits the download of a whole database.
+const transferTimeout = time.Minute
 
 // fetchSnapshot downloads the database at path from the program that has it
 // open.

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 )
 
@@ -116,45 +117,72 @@ func TestWatch_LeaksNoDescriptors(t *testing.T) {
 	}
 }
 
-// A watch does not flood a server that closes every connection. It also stops
-// waiting for a suspended server when its context ends.
-func TestWatch_ToleratesUnresponsiveServer(t *testing.T) {
-	t.Parallel()
-	for name, answer := range map[string]string{"ends at once": "HTTP/1.0 200 OK\r\n\r\n", "says nothing": ""} {
-		t.Run(name, func(t *testing.T) {
-			runParallelWithSockets(t)
-			path := filepath.Join(t.TempDir(), "thuky.db")
-			l, err := listen(path)
-			must(t, err)
-			defer func() { must(t, l.Close()) }()
-			asked := make(chan net.Conn, 10_000)
-			go func() {
-				for {
-					conn, err := l.Accept()
-					if err != nil {
-						return
-					}
-					asked <- conn
-					if answer != "" {
-						_, _ = conn.Write([]byte(answer))
-						_ = conn.Close() // the client sees EOF
-					}
-				}
-			}()
-			ctx, cancel := context.WithTimeout(t.Context(), 900*time.Millisecond)
-			defer cancel()
-			begin := time.Now()
-			if _, err := NewWatch("a", path).Next(ctx); !errors.Is(err, context.DeadlineExceeded) {
-				t.Errorf("Next returned %v, want DeadlineExceeded", err)
+// startFakeServer listens in place of the program, and sends answer to each
+// connection before it closes it. If answer is empty, it sends nothing and leaves
+// the connection open. The channel receives each connection.
+func startFakeServer(t *testing.T, answer string) (path string, accepted <-chan net.Conn) {
+	t.Helper()
+	path = filepath.Join(t.TempDir(), "thuky.db")
+	l, err := listen(path)
+	must(t, err)
+	t.Cleanup(func() { must(t, l.Close()) })
+
+	conns := make(chan net.Conn, 10_000)
+	go func() {
+		for {
+			conn, err := l.Accept()
+			if err != nil {
+				return
 			}
-			if took := time.Since(begin); took > responseTimeout/2 {
-				t.Errorf("it ended after %v", took)
+			conns <- conn
+			if answer != "" {
+				_, _ = conn.Write([]byte(answer))
+				_ = conn.Close() // the client sees EOF
 			}
-			if n := len(asked); n == 0 || n > 8 {
-				t.Errorf("it asked %d times in less than a second", n)
-			}
-		})
+		}
+	}()
+	return path, conns
+}
+
+// watchUntilAccepted runs a watch, and cancels it once the server has accepted n
+// connections. It requires the watch to end for that reason.
+func watchUntilAccepted(t *testing.T, path string, accepted <-chan net.Conn, n int) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), fixture.Timeout)
+	defer cancel()
+	go func() {
+		for range n {
+			conn := <-accepted
+			context.AfterFunc(t.Context(), func() { _ = conn.Close() })
+		}
+		cancel()
+	}()
+
+	if _, err := NewWatch("a", path).Next(ctx); !errors.Is(err, context.Canceled) {
+		t.Errorf("Next returned %v, want Canceled", err)
 	}
+}
+
+func TestWatch_PausesBetweenClosedConnections(t *testing.T) {
+	runParallelWithSockets(t)
+	path, accepted := startFakeServer(t, "HTTP/1.0 200 OK\r\n\r\n")
+	const connections = 3
+
+	begin := time.Now()
+	watchUntilAccepted(t, path, accepted, connections)
+	if took := time.Since(begin); took < (connections-1)*reconnectDelay { // a slow computer only takes longer
+		t.Errorf("it connected %d times in %v", connections, took)
+	}
+}
+
+func TestWatch_StopsWaitingForSuspendedServer(t *testing.T) {
+	useTempSocketDirs(t)
+	usual := responseTimeout
+	responseTimeout = 24 * time.Hour // only the context can end the wait
+	t.Cleanup(func() { responseTimeout = usual })
+
+	path, accepted := startFakeServer(t, "")
+	watchUntilAccepted(t, path, accepted, 1)
 }
 
 func TestWatch_IsBehindUntilBatchEnds(t *testing.T) {

@@ -1,6 +1,6 @@
 // Package locale detects the user's language from the operating system's
 // settings. See [Lang]. It does not read the language chosen in thuky, and
-// imports only meeting/lang and meeting/lazy from this module.
+// imports only meeting/lang, meeting/lazy and sandbox from this module.
 package locale
 
 import (

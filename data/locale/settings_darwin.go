@@ -5,12 +5,18 @@ import (
 	"os/exec"
 	"sync"
 	"time"
+
+	"thuky/data/internal/sandbox"
 )
 
 // systemSettings returns the languages, the region and the keyboards, as the
 // defaults command prints them. A setting is empty if it cannot be read within
 // a second.
 func systemSettings() []string {
+	if sandbox.Active() {
+		return nil
+	}
+
 	ctx, stop := context.WithTimeout(context.Background(), time.Second)
 	defer stop()
 	settings := [][2]string{

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 
+	"thuky/data/internal/sandbox"
 	"thuky/meeting/lazy"
 )
 
@@ -23,6 +24,10 @@ func systemSettings() []string {
 			settings = append(settings, value)
 		}
 	}
+	if sandbox.Active() {
+		return settings
+	}
+
 	zone, _ := os.Readlink("/etc/localtime") // an unreadable setting counts as empty
 	keyboard, _ := os.ReadFile("/etc/default/keyboard")
 	return append(settings, zone, keyboardLayoutLine().FindString(string(keyboard)))

@@ -5,6 +5,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/windows"
+
+	"thuky/data/internal/sandbox"
 )
 
 var (
@@ -19,6 +21,10 @@ var (
 // systemSettings returns the display languages, the regional format, the region
 // and the keyboard language. A setting is empty if it is unavailable.
 func systemSettings() []string {
+	if sandbox.Active() {
+		return nil
+	}
+
 	languages, _ := windows.GetUserPreferredUILanguages(windows.MUI_LANGUAGE_NAME)
 	return append(languages, callStringProc(procLocaleName), callStringProc(procGeoName), keyboardLanguage())
 }
@@ -26,6 +32,10 @@ func systemSettings() []string {
 // displayLanguage returns the first display language, such as en-GB, or "" if it
 // is unavailable.
 func displayLanguage() string {
+	if sandbox.Active() {
+		return ""
+	}
+
 	languages, _ := windows.GetUserPreferredUILanguages(windows.MUI_LANGUAGE_NAME)
 	return cmp.Or(languages...)
 }

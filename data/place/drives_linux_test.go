@@ -6,6 +6,8 @@ import (
 	"slices"
 	"syscall"
 	"testing"
+
+	"thuky/data/fixture"
 )
 
 func TestDeviceMounts_LeavesOutNetworkAndSystemMounts(t *testing.T) {
@@ -33,6 +35,11 @@ func TestWritableSticks_LeavesOutReadOnlyDrive(t *testing.T) {
 		}
 		t.Cleanup(func() { must(t, syscall.Unmount(drive, 0)) })
 	}
+	if got := slices.Concat(Sticks(), Drives()); len(got) > 0 {
+		t.Errorf("an isolated test sees the drives %q", got)
+	}
+
+	t.Setenv(fixture.SandboxVariable, "")
 	if got := Sticks(); len(got) != 2 { // files may still be read from both
 		t.Errorf("Sticks = %q, want both drives", got)
 	}

@@ -13,6 +13,8 @@ import (
 	"syscall"
 
 	"github.com/adrg/xdg"
+
+	"thuky/data/internal/sandbox"
 )
 
 // xdgMu guards the global variables of package xdg.
@@ -36,6 +38,10 @@ var mountPatterns = []string{"/media/*/*", "/run/media/*/*", "/Volumes/*"}
 // Sticks returns the path of the folder "thuky" on each removable drive that is
 // plugged in. The folder need not exist.
 func Sticks() (folders []string) {
+	if sandbox.Active() {
+		return nil
+	}
+
 	for _, pattern := range mountPatterns {
 		found, _ := filepath.Glob(pattern)
 		for _, drive := range found {
@@ -52,6 +58,10 @@ func Sticks() (folders []string) {
 // Drives returns the folders at which a drive may be mounted. It leaves out
 // network mounts, which can hang.
 func Drives() []string {
+	if sandbox.Active() {
+		return nil
+	}
+
 	mounts, _ := os.ReadFile("/proc/self/mounts") // only Linux has it
 	roots := deviceMounts(string(mounts))
 	for _, pattern := range mountPatterns {

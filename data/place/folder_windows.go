@@ -5,11 +5,17 @@ import (
 	"path/filepath"
 
 	"golang.org/x/sys/windows"
+
+	"thuky/data/internal/sandbox"
 )
 
 // systemFolder returns the path of the user's "Documents", "Downloads" or
 // "Desktop" folder, or "" if there is none.
 func systemFolder(name string) string {
+	if sandbox.Active() {
+		return ""
+	}
+
 	id := map[string]*windows.KNOWNFOLDERID{
 		"Documents": windows.FOLDERID_Documents,
 		"Downloads": windows.FOLDERID_Downloads,
@@ -25,6 +31,10 @@ func systemFolder(name string) string {
 // Sticks returns the path of the folder "thuky" on each removable drive that is
 // plugged in. The folder need not exist. Empty card readers are skipped.
 func Sticks() (folders []string) {
+	if sandbox.Active() {
+		return nil
+	}
+
 	for letter := 'A'; letter <= 'Z'; letter++ {
 		drive := string(letter) + `:\`
 		name, err := windows.UTF16PtrFromString(drive)
@@ -42,6 +52,10 @@ func Sticks() (folders []string) {
 // Windows reports USB disks and some sticks as fixed. It leaves out network
 // drives, which can hang.
 func Drives() (roots []string) {
+	if sandbox.Active() {
+		return nil
+	}
+
 	for letter := 'A'; letter <= 'Z'; letter++ {
 		root := string(letter) + `:\`
 		name, err := windows.UTF16PtrFromString(root)

@@ -2,7 +2,8 @@
 // ([DefaultPath]), the user's folders ([UserFolders]) and removable drives
 // ([Sticks]). It also saves the user's [Preferences].
 //
-// It opens no database. Under data it may import only disk, fault and regular.
+// It opens no database. Under data it may import only disk, fault, regular and
+// sandbox.
 package place
 
 import (

@@ -5,14 +5,12 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"thuky/data/fixture"
 )
 
 func TestUserFolders_FollowXDGUserDirs(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	for _, variable := range []string{"XDG_CONFIG_HOME", "XDG_DOCUMENTS_DIR", "XDG_DOWNLOAD_DIR", "XDG_DESKTOP_DIR"} {
-		t.Setenv(variable, "")
-	}
+	home := fixture.UseHome(t)
 	for _, dir := range []string{".config", "Documents", "Tệp của tôi"} {
 		must(t, os.Mkdir(filepath.Join(home, dir), 0o700))
 	}

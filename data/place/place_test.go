@@ -6,6 +6,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"thuky/data/fixture"
 )
 
 func TestDefaultPath_IsInUserDataFolder(t *testing.T) {
@@ -44,9 +46,7 @@ func TestDefaultPath_IsInUserDataFolder(t *testing.T) {
 
 // OneDrive moves the documents folder and may leave the old one behind.
 func TestExportFolder_FollowsMovedDocuments(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	t.Setenv("USERPROFILE", home)
+	home := fixture.UseHome(t)
 	moved := filepath.Join(home, "OneDrive", "Tài liệu")
 	lookup := func(name string) string { return map[string]string{"Documents": moved}[name] }
 	check := func(want string) {

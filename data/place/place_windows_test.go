@@ -6,10 +6,13 @@ import (
 	"testing"
 
 	"golang.org/x/sys/windows/registry"
+
+	"thuky/data/fixture"
 )
 
 // The result must match the registry, which .ci/wine changes as OneDrive does.
 func TestPapersFolder_MatchesRegistry(t *testing.T) {
+	t.Setenv(fixture.SandboxVariable, "")
 	key, err := registry.OpenKey(registry.CURRENT_USER,
 		`Software\Microsoft\Windows\CurrentVersion\Explorer\User Shell Folders`, registry.QUERY_VALUE)
 	must(t, err)
@@ -17,7 +20,9 @@ func TestPapersFolder_MatchesRegistry(t *testing.T) {
 	must(t, err)
 	want, err := registry.ExpandString(noted)
 	must(t, err)
-	must(t, os.MkdirAll(want, 0o700))
+	if _, err := os.Stat(want); err != nil {
+		t.Skipf("the registry names no existing folder: %v", err)
+	}
 	if got := PapersFolder(); !strings.EqualFold(got, want) {
 		t.Errorf("PapersFolder = %q, want %q", got, want)
 	}

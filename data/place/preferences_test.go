@@ -7,15 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 )
 
 // A missing or invalid file yields the zero Preferences.
 func TestPreferences_RoundTrip(t *testing.T) {
-	home := filepath.Join(t.TempDir(), "new", "home")
-	for _, variable := range []string{"XDG_DATA_HOME", "HOME", "LocalAppData"} {
-		t.Setenv(variable, home)
-	}
+	must(t, os.Remove(fixture.UseHome(t))) // saving must create it
 	if p := ReadPreferences(); p != (Preferences{}) {
 		t.Errorf("before anything was chosen: %+v", p)
 	}
@@ -36,10 +34,7 @@ func TestPreferences_RoundTrip(t *testing.T) {
 // A huge file or a folder at the path must not delay start-up. If saving fails,
 // the message names the path.
 func TestPreferences_TolerateUnusableFile(t *testing.T) {
-	home := t.TempDir()
-	for _, variable := range []string{"XDG_DATA_HOME", "HOME", "LocalAppData"} {
-		t.Setenv(variable, home)
-	}
+	fixture.UseHome(t)
 	must(t, Preferences{Lang: "en"}.Save())
 	path, err := preferencesPath()
 	must(t, err)

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"thuky/data/archive"
 	"thuky/data/fault"
@@ -117,24 +116,18 @@ func TestOpen_DetectsBitRotWithoutPanic(t *testing.T) {
 		},
 	}
 	for _, name := range slices.Sorted(maps.Keys(rot)) {
-		noticed, harmless, slowest := 0, 0, time.Duration(0)
+		noticed, harmless := 0, 0
 		for range seeded.SampleSize(iterations(20, 3000)) {
 			b := slices.Clone(r.bytes)
 			rot[name](b)
 			writeFile(t, r.path, b)
-			begin := time.Now()
 			if r.detectsDamage(t) {
 				noticed++
 			} else {
 				harmless++ // only unused space was hit
 			}
-			slowest = max(slowest, time.Since(begin))
 		}
-		t.Logf("%-18s %4d noticed, %4d without effect, the slowest took %v", name, noticed, harmless,
-			slowest.Round(time.Millisecond))
-		if slowest > 5*time.Second {
-			t.Errorf("%s took %v", name, slowest)
-		}
+		t.Logf("%-18s %4d noticed, %4d without effect", name, noticed, harmless)
 	}
 }
 

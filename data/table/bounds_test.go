@@ -97,7 +97,7 @@ func TestRead_BoundsTimeAndMemory(t *testing.T) {
 			if errors.Is(err, roster.ErrNoRows) || errors.Is(err, roster.ErrNoHeader) { // content is irrelevant
 				err = nil
 			}
-			if !errors.Is(err, c.want) || took > 20*time.Second {
+			if !errors.Is(err, c.want) || took > fixture.Timeout {
 				t.Errorf("%v after %v, want %v", err, took, c.want)
 			}
 			if peakHeap > before.HeapAlloc+(1<<30) {

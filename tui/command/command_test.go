@@ -14,17 +14,7 @@ import (
 
 var vietnameseLetter = regexp.MustCompile(`[à-ỹđĐ]`)
 
-// TestMain isolates the tests from the user's language setting and data folder.
-func TestMain(m *testing.M) {
-	home, err := os.MkdirTemp("", "thuky-data")
-	err = errors.Join(err, os.Unsetenv(langEnvVar), os.Setenv("LC_ALL", "C"), os.Setenv("XDG_DATA_HOME", home))
-	if err != nil {
-		panic(err)
-	}
-	status := fixture.Run(m)
-	_ = os.RemoveAll(home)
-	os.Exit(status)
-}
+func TestMain(m *testing.M) { fixture.Main(m, nil) }
 
 // runThuky runs a command line and returns its standard output and exit status.
 // It fails the test if the command fails with a message on standard error.

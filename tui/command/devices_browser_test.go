@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"thuky/data/fixture"
 )
 
 // A browser is a headless Chromium that is controlled through the DevTools
@@ -80,7 +82,7 @@ func (b *browser) call(method string, params map[string]any, result any) {
 	if err == nil {
 		_, err = b.requests.Write(append(line, 0))
 	}
-	if err := errors.Join(err, b.responses.SetReadDeadline(time.Now().Add(30*time.Second))); err != nil {
+	if err := errors.Join(err, b.responses.SetReadDeadline(time.Now().Add(fixture.Timeout))); err != nil {
 		b.t.Fatal(err)
 	}
 	var response struct {
@@ -173,7 +175,7 @@ func (b *browser) readPage(w viewport) pageState {
 // describes the state in the failure message.
 func (b *browser) await(w viewport, what string, done func(pageState) bool) pageState {
 	b.t.Helper()
-	for deadline := time.Now().Add(20 * time.Second); ; {
+	for deadline := time.Now().Add(fixture.Timeout); ; {
 		state := b.readPage(w)
 		if done(state) {
 			return state

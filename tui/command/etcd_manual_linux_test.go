@@ -292,7 +292,7 @@ func (s *testNetwork) readAdminFile(name string) string {
 // configureClient sets up this process as the manual describes for a machine
 // that runs thuky.
 func (s *testNetwork) configureClient(config string) {
-	s.t.Setenv("XDG_DATA_HOME", s.t.TempDir())
+	fixture.UseHome(s.t)
 	path, err := etcd.ConfigPath()
 	fixture.Must(s.t, err)
 	for file, text := range map[string]string{

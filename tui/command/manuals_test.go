@@ -65,7 +65,7 @@ func findCommands(pages map[string]string, programs string) (commands []string) 
 func TestManuals_ThukyCommandsWork(t *testing.T) {
 	fixture.OutsideSample(t)
 	pages, root := readManuals(t)
-	useTempHome(t)
+	fixture.UseHome(t)
 	t.Chdir(t.TempDir())
 	examples := regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
 	docs := filepath.Join(root, "tui", "docs")
@@ -120,7 +120,7 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 	run := func(dir, line string) string {
 		sh := exec.Command("bash", "-c", line)
 		sh.Dir = filepath.Join(work, dir)
-		sh.Env = append(os.Environ(), "GOBIN="+work+"/bin", "XDG_CACHE_HOME="+work+"/cache", "GOCACHE="+goCacheDir(t))
+		sh.Env = append(fixture.GoEnviron(t), "GOBIN="+work+"/bin", "XDG_CACHE_HOME="+work+"/cache")
 		out, err := sh.CombinedOutput()
 		// The TestReadme tests follow the commands that open the screen.
 		opensScreen := interactive.MatchString(line) && strings.Contains(string(out), "needs a terminal")
@@ -158,13 +158,6 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 	if changed := run("thuky", "git status --porcelain --untracked-files=no"); changed != "" {
 		t.Errorf("generated files differ from the committed ones:\n%s", changed)
 	}
-}
-
-func goCacheDir(t *testing.T) string {
-	t.Helper()
-	out, err := exec.Command("go", "env", "GOCACHE").Output()
-	fixture.Must(t, err)
-	return strings.TrimSpace(string(out))
 }
 
 func TestManuals_LinksResolve(t *testing.T) {

@@ -4,25 +4,17 @@ import (
 	"testing"
 
 	"thuky/data"
+	"thuky/data/fixture"
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/widget/theme"
 )
 
-// useTempHome gives the test an empty home folder and data folder.
-func useTempHome(t *testing.T) {
-	t.Helper()
-	home := t.TempDir()
-	for _, variable := range []string{"XDG_DATA_HOME", "HOME", "LocalAppData"} {
-		t.Setenv(variable, home)
-	}
-}
-
 // A change in the user interface is saved for the next start. A value from a
 // flag is not.
 func TestSavePreferences_SavesOnlyChangedValues(t *testing.T) {
-	useTempHome(t)
+	fixture.UseHome(t)
 	p := &program{lang: lang.English, theme: theme.Dark} // thuky --lang en --theme dark
 	for _, c := range []struct {
 		lang  lang.Lang
@@ -49,7 +41,7 @@ func TestSavePreferences_SavesOnlyChangedValues(t *testing.T) {
 // meetings override a guessed language, but not an explicit one. The result is
 // saved only for the default database, not for one that --db names.
 func TestWithUserDatabase_InfersVietnameseFromMeetings(t *testing.T) {
-	useTempHome(t)
+	fixture.UseHome(t)
 	db, err := place.DefaultPath()
 	if err != nil {
 		t.Fatal(err)

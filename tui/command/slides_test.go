@@ -11,10 +11,7 @@ import (
 
 // The main program and the room view's window save to the same file.
 func TestRendererOptions_ChoiceSurvivesOtherPreferences(t *testing.T) {
-	home := t.TempDir()
-	for _, variable := range []string{"XDG_DATA_HOME", "HOME", "LocalAppData"} {
-		t.Setenv(variable, home)
-	}
+	fixture.UseHome(t)
 	var main, window program
 	fixture.Must(t, main.savePreferences(lang.English, ""))
 	fixture.Must(t, window.rendererOptions("").SaveBlockLetters(true))

@@ -20,6 +20,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+
+	"thuky/data/fixture"
 )
 
 // A Cluster is a set of etcd servers, numbered from 0.
@@ -99,7 +101,7 @@ func (c *Cluster) Await(i int) {
 	c.t.Helper()
 	client := c.connect(c.endpoints()[i])
 	defer func() { _ = client.Close() }()
-	for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(fixture.Timeout); time.Now().Before(deadline); {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		_, err := client.Get(ctx, "ready")
 		cancel()

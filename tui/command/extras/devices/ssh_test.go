@@ -204,9 +204,13 @@ func (c *unpluggableConn) Read(p []byte) (int, error) {
 	}
 }
 
+// shortTimeout replaces a timeout of the server that a test waits out. A live
+// client on a busy computer must still be able to answer within it.
+const shortTimeout = 3 * time.Second
+
 func TestHelpers_DropsDisconnectedGuestAfterTimeout(t *testing.T) {
 	t.Parallel()
-	h := newTestServer(t, func(s *Server) { s.keepAliveTimeout = 400 * time.Millisecond })
+	h := newTestServer(t, func(s *Server) { s.keepAliveTimeout = shortTimeout })
 	line := &unpluggableConn{Conn: dial(t, localHost, h.sshAddr())}
 	_ = line.SetDeadline(time.Time{})
 	link, err := sshClientOver(line, h.mustInvite("Lan").Code)
@@ -234,7 +238,7 @@ func TestHelpers_DropsDisconnectedGuestAfterTimeout(t *testing.T) {
 // has completed its handshake stays open.
 func TestServer_ClosesSilentConnections(t *testing.T) {
 	t.Parallel()
-	h := newTestServer(t, func(s *Server) { s.greetingTimeout = 400 * time.Millisecond })
+	h := newTestServer(t, func(s *Server) { s.greetingTimeout = shortTimeout })
 	link, err := h.dialSSH(localHost, h.mustInvite("Lan").Code)
 	if err != nil {
 		t.Fatal(err)

@@ -27,6 +27,7 @@ func buildDoubleClickProgram(t *testing.T) string {
 	must(t, os.WriteFile(overlay, replace, 0o600))
 	program := filepath.Join(dir, "thuky")
 	build := exec.Command("go", "build", "-overlay", overlay, "-o", program, "thuky")
+	build.Env = fixture.GoEnviron(t)
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

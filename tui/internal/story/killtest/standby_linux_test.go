@@ -74,7 +74,7 @@ func TestStick_AnotherLaptopResumesCount(t *testing.T) {
 		x.press(strings.Join(pile[from:to], "\r") + "\r")
 		x.await("the next paper", func(screen string) bool { return c.readPosition(screen) == position{papers: to} })
 		for shown := time.Now(); len(c.checkStickCopy().OpenRounds()[0].Papers) < to; time.Sleep(time.Millisecond) {
-			if time.Since(shown) > 10*time.Second {
+			if time.Since(shown) > timeout {
 				t.Fatal("the stick does not have what is shown")
 			}
 		}

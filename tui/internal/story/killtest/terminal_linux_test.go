@@ -12,12 +12,14 @@ import (
 
 	"github.com/charmbracelet/x/vt"
 	"golang.org/x/sys/unix"
+
+	"thuky/data/fixture"
 )
 
 const width, height = 120, 36
 
 // timeout is how long a test waits for the program before it fails.
-const timeout = time.Minute
+const timeout = fixture.Timeout
 
 // A terminal is a process on a pseudo-terminal, with an emulator that renders
 // its output.
@@ -45,7 +47,7 @@ func startInSession(t *testing.T, session *syscall.SysProcAttr, name string, arg
 	t.Helper()
 	pty, tty := openPTY(t)
 	cmd := exec.Command(name, args...)
-	cmd.Env = append(os.Environ(), "TERM=xterm-256color")
+	cmd.Env = append(os.Environ(), "THUKY_LANG=vi")
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = tty, tty, tty
 	cmd.SysProcAttr = session
 	must(t, cmd.Start())

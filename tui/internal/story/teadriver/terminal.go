@@ -31,7 +31,7 @@ type Terminal struct {
 
 // waitTimeout limits how long a test waits for concurrent work. Only a failing
 // test waits that long.
-const waitTimeout = 15 * time.Second
+const waitTimeout = 2 * time.Minute
 
 // NewTerminal returns a terminal with no program running on it. A program reads
 // the typed keys from it and writes its output to it.

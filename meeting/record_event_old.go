@@ -78,7 +78,7 @@ func (b RoundOpenedSecond) apply(m *Meeting, e Event) {
 // ID. The function reproduces the logic of those versions and must never
 // change. New votes use NextRound and ruleForRound.
 func (m *Meeting) legacyRuleAndCandidates(t *Title) (*Rule, []Candidate) {
-	rule, candidates := t.Rule, m.Candidates(t)
+	rule, candidates := t.Rule, m.Candidates(t.listedByVotes())
 	if last := m.LastRound(t); last != nil {
 		v := last.Verdict
 		candidates = slices.DeleteFunc(slices.Clone(last.Candidates), func(c Candidate) bool {

@@ -26,9 +26,11 @@ func (b NomineesOrdered) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
+
+	keeps := func(list []*Nominee) bool { return slices.Equal(inBallotOrder(list, b.Nominees), list) }
 	return firstError(
 		refuseIf(m.openRoundOn(t) != nil, ErrRoundOpen, t.Name),
-		refuseIf(slices.Equal(inBallotOrder(t.Nominees, b.Nominees), t.Nominees), ErrNoChange),
+		refuseIf(keeps(t.Nominees) && keeps(t.nomineesByVotes()), ErrNoChange), // stored events changed the latter
 	)
 }
 
@@ -38,7 +40,11 @@ func (b NomineesOrdered) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b NomineesOrdered) apply(m *Meeting, _ Event) {
 	t := m.Title(b.Title)
+	if t.From != "" {
+		t.byVotes = nomineeIDs(inBallotOrder(t.nomineesByVotes(), b.Nominees))
+	}
 	t.Nominees, t.order = inBallotOrder(t.Nominees, b.Nominees), b.Nominees
+	m.sortDrawnNominees()
 }
 
 // inBallotOrder returns a copy of nominees in the given order; see [NomineesOrdered].

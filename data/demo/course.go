@@ -25,19 +25,27 @@ func (c Conference) Setup() meeting.Setup {
 func (c Conference) Course() []Step { return Record(c.ID()).steps()[1:] }
 
 // steps returns the payload and time of each event of the demo r, starting with
-// its creation. It omits the fields that the meeting fills in itself.
+// its creation. It omits the fields that the meeting fills in itself. An award
+// that draws on an earlier one keeps them, because its marks follow the stored
+// order of its candidates, which is by votes.
 func (r Record) steps() []Step {
 	events, err := r.Finished()
 	if err != nil {
 		panic(err) // the record is embedded, so this is a bug
 	}
-	steps := make([]Step, len(events))
+
+	steps, isDrawn := make([]Step, len(events)), map[meeting.ID]bool{}
 	for i, e := range events {
 		body, err := meeting.DecodeBody(e)
 		if err != nil {
 			panic(err)
 		}
-		if opened, ok := body.(meeting.RoundOpened); ok && opened.Title != "" {
+		if created, ok := body.(meeting.Created); ok {
+			for _, t := range created.Titles {
+				isDrawn[t.ID] = t.From != ""
+			}
+		}
+		if opened, ok := body.(meeting.RoundOpened); ok && opened.Title != "" && !isDrawn[opened.Title] {
 			opened.Rule, opened.Candidates = nil, nil // the meeting fills these in
 			body = opened
 		}

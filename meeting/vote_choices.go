@@ -82,9 +82,11 @@ func (m *Meeting) checkWay(r *Round, w Way) error {
 	}
 	tied := r.TiedCandidates()
 	allQualify := !slices.ContainsFunc(tied, func(c Candidate) bool { return !m.qualifiesFor(t, c) })
-	isTied := len(tied) >= r.Verdict.Open && r.tieCanBeBroken(r.Verdict) && allQualify && !m.hasNewListAfter(r)
+	isTied := len(tied) >= r.Verdict.Open && allQualify && !m.hasNewListAfter(r)
+	refersAward := w == Council && t.Office == Award // nobody wins by it, so no pass mark applies
 	return firstError(
 		refuseIf(!isTied, ErrNoTie),
+		refuseIf(!refersAward && !r.tieCanBeBroken(r.Verdict), ErrNoTie),
 		refuseIf(w == HeadsWay && r.Number < 2, ErrOneBallot),
 		m.checkTieWinnersHaveHigherScores(r, RoundSettled{Way: w, Chosen: m.bestScoresInTie(r)}),
 	)

@@ -165,7 +165,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 		h.pressF4(5) // reveal each winner, then show all
 	}
 	h.setClock(15, 49)
-	h.holdElection("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
+	h.holdElection("13", "13", "23", "13", "34", "13", "13", "24", "13", "1", "23", "13")
 	h.declareResult()
 	h.wantElected(quocTe, danSu)
 	if s.mirrored {

@@ -214,7 +214,7 @@ func (s *secretary) holdClusterBallots() {
 		"1236")
 	s.declareResult()
 	s.press("f4") // ask how to settle the tie
-	s.press("enter", "ctrl+s")
+	s.press("enter")
 	s.issuePapers("13")
 	s.enterPapers("1", "1", "1", "1", "1", "1", "1", "1", "2", "2", "2", "2", "2")
 	s.declareResult()

@@ -162,13 +162,13 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.setClock(15, 49)
 	s.press(toCandidates, "right", "space", toAgenda)
 	s.beginItem("Bỏ phiếu")
-	s.press(toVote, "home", "down", "enter", "ctrl+s")
+	s.press(toVote, "home", "down", "enter")
+	s.issuePapers("12")
 	got := candidateNames(s.savedMeeting().OpenRounds()[0].Candidates)
-	if !slices.Equal(got, []string{keHoach, quocTe, danSu, khenThuong}) {
+	if !slices.Equal(got, []string{danSu, keHoach, quocTe, khenThuong}) {
 		t.Fatalf("on the second paper: %q", got)
 	}
-	s.issuePapers("12")
-	s.enterPapers("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
+	s.enterPapers("13", "13", "23", "13", "34", "13", "13", "24", "13", "1", "23", "13")
 	s.declareResult()
 	s.wantElected(quocTe, danSu)
 

@@ -156,7 +156,7 @@ func (s *secretary) conductCouncil(papers []string) {
 	for range councilAwards {
 		s.press("space", "left") // close the list
 	}
-	s.press(toVote, "home", "enter", "ctrl+s")
+	s.press(toVote, "home", "enter")
 	s.issuePapers("5")
 	s.enterPapers(papers...)
 	s.press("ctrl+r", "enter", "enter")

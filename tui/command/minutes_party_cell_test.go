@@ -30,8 +30,8 @@ func TestMinutes_PartyCell(t *testing.T) {
 	s.keys("enter", "ly do", "enter")
 	s.takeItem("2.", "- Phát ra: 08 phiếu.", "Thu về: 08 phiếu, trong đó 07 phiếu hợp lệ, 01 phiếu không hợp lệ.")
 	s.takeItem("3.")
-	s.keys(toCandidates, "space")             // close the list
-	s.keys(toVote, "enter", "f4", "f4", "f4") // open the vote and issue the papers
+	s.keys(toCandidates, "space") // close the list
+	s.keys(toVote, "enter", "f4") // open the vote and issue the papers
 	for marks := range strings.FieldsSeq("1122 2122 2123 2123 2123 2233 22.3") {
 		s.keys(marks, "enter")
 	}

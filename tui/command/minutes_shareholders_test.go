@@ -116,7 +116,7 @@ func electDirector(s *minuteTaker) {
 	s.pickFromList("f2", "cach ghi phieu")
 	s.keys("left", "left", "ctrl+s", plus, "Bà Dạ Thị Quang", "enter", "ctrl+y", "enter", "esc")
 	s.pickFromList("f2", "chot danh sach")
-	s.keys(toVote, "home", "enter", "ctrl+s", "enter", "ctrl+s")
+	s.keys(toVote, "home", "enter", "ctrl+s")
 	s.keys("9", "enter", "-", "enter", "8", "enter", "ctrl+x", "rách", "enter", "ctrl+a", "7", "enter", "enter")
 	s.keys("ctrl+r", "enter", "ctrl+y")
 }

@@ -23,8 +23,6 @@ func TestNextStep_HoldsElectionUnderItsItem(t *testing.T) {
 	s.Want("F4  Open the vote on Chair")
 	s.Press("f4", "f4")
 	s.Assert(s.M().Rounds[0].Item == story.ItemID(3), "it was held under %s", s.M().Rounds[0].Item)
-	s.Press("f4")
-	s.Fill("5")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.Declare()
 	s.Press("esc", "esc")

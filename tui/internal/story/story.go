@@ -355,8 +355,7 @@ func (s *Story) EnterPapers(papers ...string) {
 // number of ballot papers issued.
 func (s *Story) IssuePapers(count string) {
 	s.T.Helper()
-	s.Show(ui.VoteScreen).Press("enter", "ctrl+s", "enter")
-	s.Fill(count)
+	s.Show(ui.VoteScreen).Press("enter").Answer(text.IssuedLabel, count).Press("ctrl+s")
 }
 
 // CountHands enters the votes of a show of hands, such as "4 1" for four in

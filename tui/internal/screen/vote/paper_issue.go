@@ -80,6 +80,29 @@ func papersExpected(r *meeting.Round) int {
 	return r.Voters()
 }
 
+// proposedPapers returns the number of ballot papers that a form proposes for r, with the further written
+// votes that were typed. It returns "" if r is nil or nobody counted its voters. A write-up has a proposal
+// only under a weighted rule.
+func proposedPapers(c *ui.Context, r *meeting.Round, typedWritten string) string {
+	if r == nil {
+		return ""
+	}
+	if !r.Rule.Weighted && (r.Unknown.Present || c.Meeting.IsEnteredAfterMeeting()) {
+		return ""
+	}
+
+	written, _ := ui.ParseInt(typedWritten) // saving reports the error
+	return strconv.Itoa(papersExpected(r) + max(0, written))
+}
+
+// proposedVotes returns the votes that a form proposes for the ballot papers of r. It returns "" if r is nil.
+func proposedVotes(c *ui.Context, r *meeting.Round) string {
+	if r == nil {
+		return ""
+	}
+	return formatVotes(c, r, cmp.Or(r.IssuedVotes, r.InVotes.Voters))
+}
+
 // issuedNumberQuestions returns the questions for the ballot papers issued in r and, under a
 // weighted rule, the votes on them.
 func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
@@ -89,14 +112,13 @@ func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
 	case r.Issued != nil && (*r.Issued > 0 || r.Unknown.Present):
 		number.Value = strconv.Itoa(*r.Issued)
 	case r.IsMotion() && mayOmitPapersIssued(r): // it starts empty, as in the start form
-	case r.Rule.Weighted, !r.Unknown.Present && !c.Meeting.IsEnteredAfterMeeting():
-		number.Value = strconv.Itoa(papersExpected(r))
+	default:
+		number.Value = proposedPapers(c, r, "")
 	}
 	if r.Rule.Weighted {
-		cards := c.T(text.IssuedCardsHint, r.CountCardsWithVotes(), formatVotes(c, r, r.InVotes.Voters))
-		number.Hint = strings.TrimSpace(cards + " " + identifiableVotersWarning(c, r))
-		votes := ui.TextQuestion(text.IssuedVotesLabel, formatVotes(c, r, cmp.Or(r.IssuedVotes, r.InVotes.Voters)),
-			number.Hint, func(a *startAnswers) *string { return &a.votes }).AsFigure()
+		number.Hint = cardsHint(c, r)
+		votes := ui.TextQuestion(text.IssuedVotesLabel, proposedVotes(c, r), number.Hint,
+			func(a *startAnswers) *string { return &a.votes }).AsFigure()
 		return []startQuestion{number, votes}
 	}
 	var hints []string
@@ -111,6 +133,13 @@ func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
 	}
 	number.Hint = strings.Join(hints, " ")
 	return []startQuestion{number}
+}
+
+// cardsHint returns a sentence with the voting cards in the weighted vote r and their votes. It adds
+// any [identifiableVotersWarning].
+func cardsHint(c *ui.Context, r *meeting.Round) string {
+	cards := c.T(text.IssuedCardsHint, r.CountCardsWithVotes(), formatVotes(c, r, r.InVotes.Voters))
+	return strings.TrimSpace(cards + " " + identifiableVotersWarning(c, r))
 }
 
 // asksSecrecy reports whether nothing shows that r, an election that is entered as totals, was secret.

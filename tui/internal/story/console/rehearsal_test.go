@@ -19,8 +19,6 @@ func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 		s.Show(ui.AttendanceScreen).Press("end").Sign("-") // the last member leaves
 		s.Show(ui.VoteScreen).Press("enter")
 		s.Press("ctrl+s")
-		s.Press("enter")
-		s.Fill("4")
 		s.Press("1", "2", "enter", "1", "3", "enter", "1", "enter").Declare()
 		s.WantText(text.ElectedAre, "Văn phòng Bộ")
 	})

@@ -185,14 +185,7 @@ func (s secretary) declare(round int) {
 func (s secretary) enter(r *meeting.Round, v vote) {
 	s.T.Helper()
 	candidates := meeting.Names(r.Candidates)
-	if r.Method.Secret() {
-		s.pressF4Until("the papers issued", func() bool { return s.App.Controls().Dialog() != nil })
-		s.Answer(text.IssuedLabel, strconv.Itoa(voters))
-		if r.Rule.Weighted {
-			s.Answer(text.IssuedVotesLabel, strconv.Itoa(voters))
-		}
-		s.press("ctrl+s")
-	}
+	s.Assert(!r.Method.Secret() || (r.Issued != nil && *r.Issued == voters), "not every voter has a ballot paper")
 	switch r.Method {
 	case meeting.SecretPapers:
 		for voter, paper := range v.papers(candidates) {

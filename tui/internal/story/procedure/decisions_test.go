@@ -242,8 +242,6 @@ func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
 	s.Show(ui.NominationsScreen).Sign("+").Press("Thanh tra Bộ", "tab", "ctrl+s", "esc", "space").Show(ui.VoteScreen).
 		Press("home", "enter")
 	s.Press("ctrl+s")
-	s.Press("enter")
-	s.Fill("5")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
 	conclusions := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")

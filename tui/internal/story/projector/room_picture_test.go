@@ -99,7 +99,7 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter", "shift+tab").
 			Press(slices.Repeat([]string{"right"}, presses)...)
 		chosen := strings.TrimSpace(strings.Trim(s.LineWith(text.CountVisibilityLabel[lang.Vietnamese]), " │"))
-		s.Press("ctrl+s", "enter", "enter", "1", "enter")
+		s.Press("ctrl+s", "1", "enter")
 		s.Restart()
 		s.WantRoom(want[0], want[1:]...)
 		p, _ := s.App.RoomPicture()
@@ -176,7 +176,7 @@ func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("enter", "enter").WantRoom("tie", "= "+story.MemberNames[1]+" 3")
-	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
+	s.Press("enter", "enter", "ctrl+s")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("counting", "Đang kiểm phiếu: Cờ thi đua Ngành · lần 2")
 	runOff, _ := s.App.RoomPicture()

@@ -43,7 +43,7 @@ func TestSlide_TellersTotalsWaitForDeclaration(t *testing.T) {
 
 func TestSlide_WinnerOfHiddenCountHasVotes(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).
-		Press("enter", "shift+tab", "left", "ctrl+s", "enter", "enter")
+		Press("enter", "shift+tab", "left", "ctrl+s")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("unseen")
 	s.Press("f4", "ctrl+y").WantRoom("winners", story.MemberNames[0], "03 phiếu · 60%")

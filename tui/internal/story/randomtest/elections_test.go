@@ -203,8 +203,7 @@ func (s *session) openElection(args []string) {
 		return
 	}
 	s.pressF4()
-	s.answerOpeningForm()
-	s.open(v)
+	s.answerOpeningForm(v)
 }
 
 func (s *session) openCombinedElections(args []string) {
@@ -216,23 +215,38 @@ func (s *session) openCombinedElections(args []string) {
 	}
 	s.wantNumber(args[0], len(pile))
 	s.pressF4()
-	s.answerOpeningForm()
-	s.open(pile...)
+	s.answerOpeningForm(pile...)
 	s.cover("combined elections")
 }
 
-// answerOpeningForm saves the form that opens a vote, if there is one. It chooses
-// at random how much of the count the room sees.
-func (s *session) answerOpeningForm() {
+// answerOpeningForm opens the votes in pile, and saves their form if there is one. It chooses
+// at random how much of the count the room sees, and whether the ballot papers are issued later.
+func (s *session) answerOpeningForm(pile ...*vote) {
 	s.confirmIfAsked()
 	if !isOpen[*dialog.Form](s) {
+		s.open(pile...)
 		return
+	}
+
+	var proposed []int
+	if s.focus(text.IssuedLabel) && s.chance(30) {
+		s.press("ctrl+u")
+	}
+	for _, label := range []lang.Text{text.IssuedLabel, text.IssuedVotesLabel} {
+		if s.focus(label) {
+			proposed = append(proposed, numbersIn(s.plan.lang, s.focusedValue())...)
+		}
 	}
 	if s.focus(text.CountVisibilityLabel) {
 		s.choose(text.CountVisibilityLabel, s.IntN(3))
 	}
 	s.press("ctrl+s")
 	s.confirmIfAsked()
+
+	s.open(pile...)
+	if proposed != nil {
+		s.handOutPapers(pile, proposed)
+	}
 }
 
 // stateWinners records who won v, without a count.
@@ -264,8 +278,7 @@ func (s *session) settleSeats(args []string) {
 	switch {
 	case len(e.rounds) < 3 && s.chance(60):
 		s.press("enter")
-		s.answerOpeningForm()
-		s.open(s.nextRound(e))
+		s.answerOpeningForm(s.nextRound(e))
 		return
 	case len(last.result.tied) > 0:
 		way = meeting.Lot

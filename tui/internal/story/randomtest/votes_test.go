@@ -62,6 +62,19 @@ func (s *session) pileNamed(heading string) []*vote {
 func (s *session) issuePapers(args []string) {
 	pile := s.pileNamed(args[0])
 	openWithF4[*dialog.Form](s)
+	v := pile[0]
+	if v.election == nil && len(numbersIn(s.plan.lang, s.form().AllText())) == 0 { // a motion may start empty
+		s.fixElectorate(v)
+		s.write("%d", len(v.cards))
+	}
+
+	proposed := numbersIn(s.plan.lang, s.form().AllText())
+	s.save()
+	s.handOutPapers(pile, proposed)
+}
+
+// handOutPapers gives the voters their ballot papers for pile. proposed has the figures that the form issued.
+func (s *session) handOutPapers(pile []*vote, proposed []int) {
 	for _, v := range pile {
 		s.fixElectorate(v)
 	}
@@ -70,12 +83,8 @@ func (s *session) issuePapers(args []string) {
 	if v.rule.weighted {
 		want = append(want, v.voterVotes())
 	}
-	if v.election == nil && len(numbersIn(s.plan.lang, s.form().AllText())) == 0 { // a motion may start empty
-		s.write("%d", len(v.cards))
-	}
-	got := numbersIn(s.plan.lang, s.form().AllText())
-	s.require(slices.Equal(got, want), rightResults, "the form proposes to issue %v, want %v", got, want)
-	s.save()
+	s.require(slices.Equal(proposed, want), rightResults, "the form proposes to issue %v, want %v", proposed, want)
+
 	if s.chance(15) {
 		v.missing = 1
 	}

@@ -27,8 +27,8 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	s.Press("esc")
 	s.Find("chot danh sach")
 	s.Show(ui.VoteScreen).Press("enter")
-	s.Press("ctrl+s", "enter")
-	s.Want("Có 13 thẻ, với 972.500 phiếu biểu quyết.", "11 trong 13")
+	s.Press("enter")
+	s.WantWrapped("Có 13 thẻ, với 972.500 phiếu biểu quyết. Không kín với người kiểm phiếu: 11 trong 13")
 	s.Press("ctrl+s")
 	storytest.WantDocument(t, paper.Ballots(s.M()), "Thẻ số 8: Mẫu Khánh",
 		"30.000 phiếu biểu quyết × 5 vị trí = 150.000")
@@ -45,7 +45,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	s.WantRow("✓ Ứng Viên C", "925.000", "95,12%")
 	s.Press("enter", "enter", "enter", "enter", "enter", "enter", "enter", "enter") // declare, and read out the names
 
-	s.Press("enter", "ctrl+s", "enter", "ctrl+s") // a run-off
+	s.Press("enter", "ctrl+s") // a run-off
 	giveVotes(s, "1 *", "3 *", "4 *", "13 *", "24 - *", "25 - *", "5 - *", "6 - *", "7 - *", "8 - *", "9 - *", "14 - *")
 	s.Press("11", "enter", "ctrl+s", "enter")
 	s.Want("không bầu cho ai")

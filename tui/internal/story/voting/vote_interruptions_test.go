@@ -40,7 +40,8 @@ func TestDeclare_RefusedWithHalfMarkedPaper(t *testing.T) {
 // not switch screens.
 func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3))
-	s.Show(ui.VoteScreen).Press("enter", "f4", "4", "enter") // no Enter to open the form for the number issued
+	s.Show(ui.VoteScreen).Press("enter", "enter", "backspace", "f4") // the papers are issued later
+	s.Press("4", "enter")                                            // no Enter to open the form for the number issued
 	s.Assert(*s.M().Rounds[0].Issued == 4, "%d papers were issued", *s.M().Rounds[0].Issued)
 	s.WantText(text.PaperNext, 1)
 

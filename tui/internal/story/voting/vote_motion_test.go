@@ -115,7 +115,6 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 	title.Rule.Threshold, title.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
 	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title})).Show(ui.VoteScreen).Press("enter")
 	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
-	s.Press("enter", "enter")
 	for range 12 {
 		s.EnterPapers("1")
 	}
@@ -130,7 +129,7 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 // are undone with the opening.
 func TestBallot_RecordsWrittenVotesAsHolding(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(13, 9, 2)).Show(ui.VoteScreen).Press("enter")
-	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
+	s.Answer(text.IssuedLabel, "").Answer(text.WrittenLabel, "3").Press("ctrl+s")
 	m := s.M()
 	s.Assert(len(m.Holdings) == 1 && m.Rounds[0].Written == 3, "the vote is %+v", m.Rounds)
 	s.Want("12 biểu quyết: 9 trực tiếp, 3 gửi phiếu bằng văn bản")
@@ -150,7 +149,6 @@ func TestElection_WinnerReportedAsElected(t *testing.T) {
 	}
 	s.Press("esc", "space").Show(ui.VoteScreen).Press("end", "enter")
 	s.Press("ctrl+s")
-	s.Press("enter", "enter")
 	s.EnterPapers("1", "1", "1", "1", "2")
 	s.Declare()
 	s.WantText(text.ElectedOffice, "Văn phòng Bộ")

@@ -42,7 +42,7 @@ func TestFurtherRound_PrintsHerReason(t *testing.T) {
 	s.Press("enter", "enter")
 	s.Answer(text.Reason, "Chủ trì kết luận bỏ phiếu lại").Press("ctrl+s")
 	s.WantMinutes("Lý do: Chủ trì kết luận bỏ phiếu lại.")
-	s.Show(ui.VoteScreen).Press("enter", "enter", "enter") // the declaration must name the second round
+	s.Show(ui.VoteScreen).Press("enter") // the declaration must name the second round
 	for range 5 {
 		s.Press("1", "enter")
 	}

@@ -278,10 +278,7 @@ func TestBallot_CountsAbsenteeVoters(t *testing.T) {
 	s.Press("backspace", "2", "ctrl+s")
 	r := s.M().Rounds[0]
 	s.Assert(r.Voters() == 6 && r.Present == 4, "the round is %+v", r)
-	s.Press("enter")
-	s.Want("6") // as many papers as there are voters
-	s.Press("ctrl+s")
-	s.Assert(*s.M().Rounds[0].Issued == 6, "%d papers were issued", *s.M().Rounds[0].Issued)
+	s.Assert(*r.Issued == 6, "%d papers were issued", *r.Issued) // as many as there are voters
 }
 
 // The text of a motion defaults to the decision in the running item's name. It

@@ -46,8 +46,6 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	s.Want("Bằng phiếu cho 1 chỉ tiêu còn lại: Văn phòng Bộ")
 	s.Press("enter", "enter")
 	s.Press("ctrl+s")
-	s.Press("enter")
-	s.Fill("6")
 	s.EnterPapers("1", "1", "1", "1", "1", "") // the last paper is blank, which needs confirmation
 	s.Press("enter")
 	s.Declare()
@@ -98,7 +96,7 @@ func TestTotals_EnteredForAward(t *testing.T) {
 	award.Rule.Method = meeting.SecretTotals
 	bodies = append(bodies, meeting.TitleChanged{NewTitle: award})
 	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
-	s.Press("ctrl+s")
+	s.Answer(text.IssuedLabel, "").Press("ctrl+s")
 	s.WantText(text.DueIssue, "")
 	s.Press("enter")
 	s.Fill("5")

@@ -196,7 +196,8 @@ func (r *Round) knownAndRemainingOnLine(candidate int) (known Split, rest Votes)
 // CountCardsYetToVote returns how many voting cards have not yet voted on a
 // candidate in r, an open vote counted card by card. candidate is the
 // candidate's index. It returns 0 once the vote counters' totals are entered,
-// or once all remaining votes are assigned to one side.
+// or once all remaining votes are assigned to one side. It leaves out a card
+// that has made its choice among rivals.
 func (r *Round) CountCardsYetToVote(candidate int) (n int) {
 	line := r.Poll[candidate]
 	if line.Totals != nil || line.Rest != tally.None {
@@ -208,7 +209,10 @@ func (r *Round) CountCardsYetToVote(candidate int) (n int) {
 
 	for i := range r.Cards {
 		c := &r.Cards[i]
-		if _, entered := line.Cards[c.Number]; !entered && c.UninstructedVotes() > 0 && !r.hasAnswered(c.Number) {
+		if _, entered := line.Cards[c.Number]; entered || c.UninstructedVotes() <= 0 {
+			continue
+		}
+		if !r.hasAnswered(c.Number) && !r.hasFinishedChoosing(c) {
 			n++
 		}
 	}

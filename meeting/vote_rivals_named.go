@@ -99,6 +99,31 @@ func (r *Round) hasAnswered(card CardNumber) bool {
 	})
 }
 
+// hasFinishedChoosing reports whether the card c needs no further entry in r, a poll in which each
+// voter supports several of the rivals. Voters there may show their cards only for the names that
+// they support. It returns false for a roll call, which asks every voter about every name.
+func (r *Round) hasFinishedChoosing(c *Card) bool {
+	if r.ByName || r.MostChoices < 2 || r.MostChoices >= len(r.Poll) {
+		return false
+	}
+
+	inFavour, entries, isEachNameTaken := Votes(0), 0, true
+	for i, line := range r.Poll {
+		s, entered := r.CardVotes(i, *c)
+		inFavour += s.For
+		if entered {
+			entries++
+		}
+		isEachNameTaken = isEachNameTaken && line.hasEnteredVotes()
+	}
+	if inFavour >= Votes(r.MostChoices)*c.Votes {
+		return true
+	}
+
+	// A voter may support fewer names. But a card that lacks only one entry is being asked about each.
+	return isEachNameTaken && entries > 0 && entries < len(r.Poll)-1
+}
+
 // unansweredVotes returns the votes that no card or total accounts for in r, a poll that takes one answer.
 func (r *Round) unansweredVotes() Votes {
 	rest, abstaining := r.InVotes.Voters, Votes(0)

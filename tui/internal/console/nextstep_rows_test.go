@@ -176,9 +176,9 @@ func TestRows_PreparedDirectionsNeedTheirSpeaker(t *testing.T) {
 	s.Assert(len(s.M().Directives) == 0, "F4 has recorded %v", s.M().Directives)
 }
 
-func TestRows_ArrowAfterSentenceChoosesNobody(t *testing.T) {
+func TestRows_F4AfterSentenceChoosesNobody(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, storytest.OpenNominations(0)).Press("f4", "The chair thanked the units.", "enter", "down", "f4")
+	s := story.Open(t, storytest.OpenNominations(0)).Press("f4", "The chair thanked the units.", "enter", "f4")
 	s.Assert(len(storytest.NomineeIDs(s)) == 0, "F4 has nominated somebody")
 }
 

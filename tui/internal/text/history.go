@@ -29,6 +29,8 @@ var (
 	RedoOf           = &Command{Label: lang.Text{"làm lại %s", "redo %s"}}
 	// QuotedEvent sets the name of an event apart from the verb before it.
 	QuotedEvent = lang.Text{"%s", "“%s”"}
+
+	HistoryAnswers = lang.Text{"%d câu trả lời", "%d answers"}
 )
 
 // Texts that describe the details of an event.

@@ -113,6 +113,10 @@ func (d describer) summariseAction(s *meeting.Step) string {
 			return d.summarise(together[1]) // the item was resumed only for this business
 		}
 	}
+	if n := countAnswers(d.m, s); n > 1 {
+		return d.T(text.HistoryAnswers, n)
+	}
+
 	details, trail := d.detailsOf(*s), d.m.Trail()
 	if details.targetSeq > 0 && details.targetSeq <= uint64(len(trail)) { // s undoes, redoes or retimes an event
 		target := trail[details.targetSeq-1]
@@ -133,9 +137,31 @@ func (d describer) summariseAction(s *meeting.Step) string {
 	return summary
 }
 
+// countAnswers returns the number of answers in a roll call or poll that were recorded as one user action,
+// starting with the event s. That action may have been undone.
+func countAnswers(m *meeting.Meeting, s *meeting.Step) (n int) {
+	trail := m.Trail()
+	for at := int(s.Event.Seq) - 1; at >= 0 && at < len(trail); at += 2 {
+		switch trail[at].Body.(type) {
+		case meeting.AnswerGiven, meeting.CardVoted:
+			n++
+		default:
+			return n
+		}
+		if at+1 == len(trail) || trail[at+1].Body != meeting.Body(meeting.EventsJoined{}) {
+			break
+		}
+	}
+	return n
+}
+
 // describeRedo returns a summary of the undone event s that can follow the
 // verb "redo".
 func describeRedo(c *ui.Context, s *meeting.Step) string {
+	if n := countAnswers(c.Meeting, s); n > 1 {
+		return c.T(text.HistoryAnswers, n)
+	}
+
 	d := describer{
 		Frame:   c.Frame,
 		m:       c.Meeting,

@@ -7,6 +7,8 @@
 // Only Enter gives an answer. Any key that leaves writes the line in the minutes if it is text, and
 // that does not move the focus. A line that is neither stays until she corrects it or presses Esc.
 //
+// A key that could belong to either a sentence or a vote is neither taken nor skipped; see [Stop].
+//
 // Outside an open meeting and on an assistant's device, characters act at once. Only three kinds still
 // gather there: the marks of a ballot paper, the first slash of a private note, and the first letter
 // of a paragraph.

@@ -118,8 +118,7 @@ func TestDialogMenu_GivesNoGuardedAnswer(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f2", "enter") })
 }
 
-func TestFooter_SaysThatF4OnlyReturnsAfterSentence(t *testing.T) {
+func TestFooter_NamesUsualF4AfterSentence(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Sign("+")
-	s.Press("Nine people applied.", "enter").Want("F4  " + text.Capitalise(text.MenuBack[lang.English]))
-	s.Press("f4").Want("F4  Choose")
+	s.Press("Nine people applied.", "enter").Want("Written in", "F4  Choose")
 }

@@ -248,18 +248,18 @@ func TestRollCall_RoomWaitsForRecusedRival(t *testing.T) {
 	s.Assert(strings.Contains(p.String(), text.RollProgress.In(lang.English, 1, 7)), "the room sees %s", p)
 }
 
-func TestRollCall_WarnsThatSpaceAfterTextIsNoAbstention(t *testing.T) {
+func TestRollCall_SpaceAfterTextStopsAnswers(t *testing.T) {
 	for _, isMirrored := range []bool{false, true} {
 		s := threeRivals(1, false).started(t, meeting.RollCallVote)
 		if isMirrored {
 			s.UseOneScreen()
 		}
 		s.Resize(80, 24)
-		s.Press("2 members asked about the term.", "enter")
-		s.WantNoEvents(func() { s.Press("space") })
-		s.Want("A key was ignored.")
+		s.Press("Two members asked about the term.", "enter")
+		s.WantNoEvents(func() { s.Press("space", "2", "enter") })
+		s.Want("Answers are stopped")
 
-		s.Press("1", "enter").Want("A key was ignored.")
+		s.Press("esc", "1", "enter")
 		s.wantVotes(1, 0, 0)
 	}
 }

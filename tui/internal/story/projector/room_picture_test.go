@@ -106,7 +106,8 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		sealed := s.M().Rounds[0].Sealed
 		s.Assert(sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the room sees\n%s", p)
 		// The same visibility is offered for the next vote.
-		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "shift+tab").Want(chosen)
+		s.Choose(text.VoteStop)
+		s.Press("in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "shift+tab").Want(chosen)
 	}
 	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true })).Show(ui.VoteScreen).
 		Press("enter", "shift+tab")

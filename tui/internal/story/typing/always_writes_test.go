@@ -39,8 +39,9 @@ func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
 func TestCount_GoesOnAfterSentence(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen) // the first digit resumes the count
-	s.Press("2 boats need repair.", "enter").EnterPapers("13")
-	s.Press("1 The count went on", "enter", "Agreed.", "enter").EnterPapers("2")
+	// A sentence that starts with a figure stops the answers until Esc.
+	s.Press("2 boats need repair.", "enter", "esc").EnterPapers("13")
+	s.Press("1 The count went on", "enter", "Agreed.", "enter", "esc").EnterPapers("2")
 	papers := s.M().Rounds[0].Papers
 	s.Assert(len(papers) == 3 && slices.Equal(papers[1].Marks, story.Marks("ada")) &&
 		slices.Equal(papers[2].Marks, story.Marks("dad")), "the papers are %v", papers)
@@ -72,6 +73,10 @@ func TestAnswers_KeepTheirPlaceAroundSentence(t *testing.T) {
 				Press(line, "enter")
 			s.Assert(countAnswers(s.M()) == 2, "%s: after %q, %d have answered", method, line, countAnswers(s.M()))
 			s.Assert(s.ItemText(0) == line, "%s: %q wrote %q", method, line, s.ItemText(0))
+			s.Assert(isStopped(s) != strings.HasPrefix(line, "- "), "%s: only a figure must stop the answers", method)
+			if isStopped(s) {
+				s.Press("esc")
+			}
 			r := s.Sign("+").M().Rounds[0]
 			resumed := r.Answered(story.MemberID(3), 0)
 			if method == meeting.Poll {

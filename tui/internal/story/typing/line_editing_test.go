@@ -96,7 +96,7 @@ func TestLine_RefusedWordNeverJoinsNextSentence(t *testing.T) {
 
 func TestLine_AnswerAfterRefusedWordCounts(t *testing.T) {
 	t.Parallel()
-	for focus, answer := range map[string]string{"count": "2", "roll-call": "+", "nominees": "cedar", "result": "5 1"} {
+	for focus, answer := range map[string]string{"count": "2", "nominees": "cedar", "result": "5 1"} {
 		t.Run(focus, func(t *testing.T) {
 			s, plain := openFocus(t, focus), openFocus(t, focus)
 			events := len(s.M().Trail())

@@ -203,7 +203,7 @@ func TestAmendment_CanBeFollowedByAnother(t *testing.T) {
 
 func TestAmendment_TakesMoreDebateAfterUndo(t *testing.T) {
 	t.Parallel()
-	s := withDebatedAmendment(t).Press("esc", "ctrl+z", "1", "space", "enter", "Barns too.", "f4", "enter")
+	s := withDebatedAmendment(t).Press("esc", "ctrl+z", "Barns too.", "f4", "enter")
 	_, after, found := strings.Cut(storytest.PrintedMinutes(s), "Barns too.")
 	s.Assert(found && strings.Contains(after, "The amendment was carried"), "the debate precedes %s", after)
 }

@@ -127,7 +127,7 @@ func TestHands_UnstatedRemainderStaysInTotals(t *testing.T) {
 // vote is voided with a reason, and the minutes give the count.
 func TestHands_CountedMotionIsVoidedNotWithdrawn(t *testing.T) {
 	s := typeHandCount(t, 6, tally.Present, "2 4")
-	s.Press("ctrl+s", "esc", "delete")
+	s.Press("ctrl+s", "esc").Choose(text.VoteStop)
 	s.WantText(text.VotedHint)
 	s.WantNot(text.MotionEnds[meeting.Dropped][lang.Vietnamese])
 	s.WantRefused("ctrl+s", meeting.ErrReason)

@@ -95,7 +95,7 @@ func TestVoid_SealedVoteRevealsNoTotals(t *testing.T) {
 	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true }))
 	s.IssuePapers("5")
 	s.EnterPapers("1", "1", "1")
-	s.Press("delete")
+	s.Choose(text.VoteStop)
 	s.Fill("Nhầm phiếu")
 	s.Assert(s.M().Rounds[0].State == meeting.Void, "the round is %+v", s.M().Rounds[0])
 	s.WantText(text.VoidBecause, "Nhầm phiếu")
@@ -104,7 +104,7 @@ func TestVoid_SealedVoteRevealsNoTotals(t *testing.T) {
 
 func TestVoid_BeforePapersIssuedShowsReason(t *testing.T) {
 	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})).
-		Show(ui.VoteScreen).Press("enter", "delete")
+		Show(ui.VoteScreen).Press("enter").Choose(text.VoteStop)
 	s.Fill("Nhầm danh sách")
 	s.WantText(text.VoidBecause, "Nhầm danh sách")
 	s.Want("Cờ thi đua Ngành")

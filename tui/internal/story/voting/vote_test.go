@@ -251,7 +251,7 @@ func TestTie_GoesToRunOff(t *testing.T) {
 }
 
 func TestVoid_ThenVoteAgain(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Show(ui.VoteScreen).Press("enter", "delete")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Show(ui.VoteScreen).Press("enter").Choose(text.VoteStop)
 	s.WantNoEvents(func() { s.Fill("") })
 	s.WantError(meeting.ErrReason)
 	s.Fill("phát nhầm mẫu phiếu")

@@ -254,7 +254,7 @@ func (g *Grid) handleEditKey(key tea.KeyPressMsg) (done bool) {
 
 // check validates the value of a cell. It refuses a private note without quoting it.
 func (g *Grid) check(row, col int, value string) error {
-	if label.IsPrivate(value) {
+	if label.HasNote(value) {
 		return ErrNoPrivateNotes
 	}
 	return g.spec.Check(row, col, value)

@@ -103,7 +103,7 @@ func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right, columnWi
 			style = f.Theme.Selected
 			if g.editor != nil {
 				typed := g.editor.value()
-				if f.HidesNotes && label.IsPrivate(typed) {
+				if f.HidesNotes && label.HasNote(typed) {
 					typed = hiddenNote
 				}
 				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-columnWidth+1), "") + " "

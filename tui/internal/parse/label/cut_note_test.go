@@ -1,0 +1,24 @@
+package label_test
+
+import (
+	"testing"
+
+	"thuky/tui/internal/parse/label"
+)
+
+func TestCutNote_FollowsRuleForTyping(t *testing.T) {
+	for line, want := range map[string][2]string{
+		"No note":                       {"No note", ""},
+		"- // all of it":                {"", "- // all of it"},
+		"Roof // dear // very":          {"Roof", "// dear // very"},
+		"Mái nhà//đắt":                  {"Mái nhà", "//đắt"},
+		"On 3//4":                       {"On 3//4", ""},
+		"See https://example.org/a//b":  {"See https://example.org/a//b", ""},
+		"See https://example.org // no": {"See https://example.org", "// no"},
+		"The staff file:// lost":        {"The staff file:", "// lost"},
+	} {
+		if public, note := label.CutNote(line); public != want[0] || note != want[1] {
+			t.Errorf("CutNote(%q) = %q, %q; want %q", line, public, note, want)
+		}
+	}
+}

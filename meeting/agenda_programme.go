@@ -122,6 +122,10 @@ func (b ProgrammeSet) apply(m *Meeting, _ Event) {
 		m.Item(s.Item).Slot = s.Slot
 	}
 	m.numberItems()
+
+	for _, r := range m.Rounds { // the secretary may have put the motion before she ticked anything
+		m.noteCoveredItems(r)
+	}
 }
 
 // precedesOpening reports whether it is in the programme only, like every item before it.

@@ -96,7 +96,7 @@ func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
 	}
 }
 
-func TestAfter_TakesTermsAndDropsQuotedMotion(t *testing.T) {
+func TestAfter_TakesFinalNamesAndDropsQuotedMotion(t *testing.T) {
 	r, s := newHarness(t), defaultSetup()
 	s.Items = []NewItem{
 		{ID: "i1", Name: "Secretary's report", Part: Other},
@@ -111,7 +111,7 @@ func TestAfter_TakesTermsAndDropsQuotedMotion(t *testing.T) {
 		t.Fatal(err)
 	}
 	items := bodies[0].(Created).Items
-	if len(items) != 2 || items[0].Name != "Clerk's report" || items[1].Name != "Roof" {
+	if len(items) != 2 || items[0].Name != "Clerk's report" || items[1].Name != "Roof: the leak in May" {
 		t.Errorf("the next agenda is %+v", items)
 	}
 }

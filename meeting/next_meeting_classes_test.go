@@ -30,7 +30,7 @@ var eventClasses = map[class]string{
 		mentions-carried carried-revised action-ticked pledge-given item-set-aside item-skipped item-noted
 		elections-postponed postponement-removed vacancy-noted motion-left motion-submitted`,
 	likely: `agenda-planned agenda-left-open item-inserted item-changed item-moved item-removed outline-set
-		programme-set business-placed title-added title-changed title-removed proposed-elections-removed
+		programme-set business-placed consent-planned title-added title-changed title-removed proposed-elections-removed
 		verb-chosen classified seats-changed guest-added guest-changed guest-moved guest-removed next-date-set`,
 	ofOneDay: `adjourned amended amendment-noted answer-given candidate-withdrew card-voted casting-vote-allowed
 		casting-vote-given ceremony-prepared chair-taken change-explained consensus-asked count-reopened

@@ -20,7 +20,7 @@ var (
 		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
 		"Template.organisationTerms", "Template.fillPlaceholders", "Template.organisationName",
 		"Info.WithOrganisation", "Meeting.renameItem", "Meeting.NameAsOrigin", "Info.itemToReviewActions",
-		"Meeting.Qualifications", "Locale.moveDate",
+		"Meeting.spokenQualifications", "Meeting.CoveredItemsClause", "Locale.moveDate",
 		// These select the standard files of a language.
 		"EnglishTemplates", "LanguageIn", "Majorities", "Profiles", "StandardAgendas", "Templates", "TemplatesOf",
 		"Meeting.LikelyMotionRule",

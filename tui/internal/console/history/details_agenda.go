@@ -35,6 +35,10 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 		return new(d.agendaStructureChangeDetails(b))
 	case meeting.ProgrammeSet:
 		return new(d.programmeDetails(b))
+	case meeting.ConsentPlanned:
+		return &eventDetails{
+			subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string { return d.formatNote(b.Motion) },
+		}
 	case meeting.AgendaPlanned:
 		return &eventDetails{
 			subject: strings.Join(ui.Labels(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),

@@ -61,12 +61,19 @@ func proseLines(m *meeting.Meeting, skip func(meeting.EntryKey) bool) (lines []s
 	for _, it := range m.Items {
 		add(it.Note)
 		lines = append(lines, it.Slot.Lines...)
+		for _, words := range m.ChosenMotions(it) {
+			add(words)
+		}
+		for _, s := range it.Submissions {
+			add(s.Question)
+		}
 	}
 	for _, s := range m.Speeches {
 		add(s.Note)
 	}
 	for _, r := range m.Rounds {
 		add(r.Subject)
+		add(r.OwnWords())
 	}
 	for _, d := range m.Decisions {
 		add(d.Text)

@@ -27,6 +27,10 @@ type Import struct {
 	edits   []rowEdit
 	seats   map[string]int    // by the name of the election
 	sources map[string]string // see meeting.OfferAnswers
+
+	// These are set only if a preview accepted the agenda for a new meeting.
+	draft     func() agendatext.Draft // returns its lines as they were accepted
+	shownRows []meeting.Placement
 }
 
 // A rowEdit replaces some rows with others. The meeting of an [Import] may not exist yet, so
@@ -35,6 +39,20 @@ type rowEdit struct {
 	old, rows  []meeting.Placement
 	submitted  *meeting.Submission // the only one of rows, if that is a motion with a majority of its own
 	withParent map[meeting.ID]bool // the new meeting.Slot.WithParent of some items
+	consent    meeting.Placement   // the item's new consent motion, if any
+
+	ownWords map[meeting.ID]string // the meeting.NewItem.AsMotion of each item at the time of the edit
+}
+
+// withEachRow returns a copy of e in which change has replaced each row.
+func (e rowEdit) withEachRow(change func(meeting.Placement) meeting.Placement) rowEdit {
+	e.old, e.rows, e.consent = slices.Clone(e.old), slices.Clone(e.rows), change(e.consent)
+	for _, rows := range [][]meeting.Placement{e.old, e.rows} {
+		for i := range rows {
+			rows[i] = change(rows[i])
+		}
+	}
+	return e
 }
 
 // lineID stands for the item on the line with the given index.
@@ -50,12 +68,16 @@ type replacement struct {
 	sources   map[string]string                         // of the awards that have asked for one, and got it
 	unsourced map[string]bool                           // the awards that still ask
 	submitted map[meeting.Placement]*meeting.Submission // the motions with a majority of their own
+	consent   map[meeting.ID]meeting.Placement          // the consent motions that the edits chose, by item
 	renamings []meeting.Body                            // see Meeting.EventsToNameAwards
 }
 
 // replacementIn matches the items to those of m, guesses their rows, and applies the edits.
 func (a Import) replacementIn(m *meeting.Meeting, newID func() meeting.ID) replacement {
-	r := replacement{seats: map[string]int{}, submitted: map[meeting.Placement]*meeting.Submission{}}
+	r := replacement{
+		seats: map[string]int{}, submitted: map[meeting.Placement]*meeting.Submission{},
+		consent: map[meeting.ID]meeting.Placement{},
+	}
 	for _, it := range a.Items {
 		joined := it.Name + " | " + it.Lead // the bar may be part of an existing name
 		if slices.ContainsFunc(m.Items, func(known *meeting.Item) bool { return known.Name == joined }) {
@@ -82,8 +104,22 @@ func (a Import) itemOf(p meeting.Placement) int {
 	return slices.IndexFunc(a.Items, func(it agendatext.Item) bool { return lineID(it.Line) == p.Item })
 }
 
-// apply makes the edit e in r. A type row changes the type of its item.
+// apply makes the edit e in r. A type row changes the type of its item. A motion in the words of
+// its item follows any later change of them.
 func (a Import) apply(e rowEdit, r *replacement) {
+	e = e.withEachRow(func(p meeting.Placement) meeting.Placement {
+		isInOwnWords := p.Part == meeting.Moving && p.Offer != "" && p.Offer == e.ownWords[p.Item]
+		if at := a.itemOf(p); at >= 0 && isInOwnWords && e.submitted == nil {
+			p.Offer = r.items[at].AsMotion()
+		}
+		return p
+	})
+	for _, p := range append(slices.Clip(e.rows), e.consent) {
+		if e.consentAfter(r.consent[p.Item]) == p {
+			r.consent[p.Item] = p
+		}
+	}
+
 	for i, p := range slices.Concat(e.old, e.rows) {
 		switch at := a.itemOf(p); {
 		case p.Part == meeting.Moving && len(e.rows) == 1: // a longer list only changes the order
@@ -220,7 +256,7 @@ func (a Import) Payloads(m *meeting.Meeting, newID func() meeting.ID) (bodies []
 // planPayloads returns the event payloads that give the new items of m their rows and elections.
 func (a Import) planPayloads(m *meeting.Meeting, r replacement, newID func() meeting.ID) []meeting.Body {
 	var rows []meeting.Placement
-	var submissions []meeting.Body
+	var submissions, consents []meeting.Body
 	answers := meeting.OfferAnswers{Seats: maps.Clone(r.seats), Sources: r.sources}
 	maps.DeleteFunc(answers.Seats, func(offer string, _ int) bool { return r.unsourced[offer] })
 	for _, p := range r.rows {
@@ -233,6 +269,9 @@ func (a Import) planPayloads(m *meeting.Meeting, r replacement, newID func() mee
 		default:
 			rows = append(rows, p.Under(item))
 		}
+		if r.consent[p.Item] == p {
+			consents = append(consents, meeting.ConsentPlanned{Item: r.items[a.itemOf(p)].ID, Motion: p.Offer})
+		}
 	}
 	bodies := append(a.inheritedElectionPayloads(m, r), m.EventsToSetAnsweredPlan(rows, answers, newID)...)
 	for i, b := range bodies {
@@ -241,5 +280,5 @@ func (a Import) planPayloads(m *meeting.Meeting, r replacement, newID func() mee
 			bodies[i] = placed
 		}
 	}
-	return append(bodies, submissions...)
+	return slices.Concat(bodies, submissions, consents)
 }

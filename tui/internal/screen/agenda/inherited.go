@@ -1,7 +1,10 @@
 package agenda
 
 import (
+	"cmp"
+	"maps"
 	"slices"
+	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -47,24 +50,131 @@ func (h *Inherited) PreviewOpener(accept AcceptFunc) ui.ReadTextFile {
 	}
 }
 
+// WasPreviewed reports whether [Inherited.Adopt] can take a.
+func (a Import) WasPreviewed() bool { return a.draft != nil }
+
+// Adopt is like [Inherited.PreviewOpener] for an agenda that the secretary accepted before its series
+// was known. It keeps her changes, and previews the agenda again only if h adds something to it.
+func (h *Inherited) Adopt(own Import, accept AcceptFunc) (request.Request, error) {
+	p := &preview{meeting: h.Meeting, accept: accept, isNew: true, draft: own.draft(), agenda: own}
+	p.agenda.Inherited = h
+	h.addUnfinished(&p.draft, p.agenda.shiftEdits)
+	p.refresh()
+
+	isAsShown := len(p.agenda.Items) == len(own.Items) && slices.Equal(p.plan.rows, own.shownRows)
+	if isAsShown && p.err == nil && !h.Meeting.HasClosedSession() {
+		return accept(p.acceptedAgenda())
+	}
+
+	at := firstLineOfBusiness(p.agenda.Agenda, len(p.lines))
+	h.offerReview(&p.draft)
+	p.agenda.shiftEdits(at, len(p.draft.Lines())-len(p.lines))
+	p.refresh()
+	p.moveToFirstDoubt(0)
+	return ui.OpenDialog{Dialog: p}, nil
+}
+
+// shiftEdits keeps the edits of a with their items, after count lines were inserted before the line at.
+func (a *Import) shiftEdits(at, count int) {
+	shift := func(id meeting.ID) meeting.ID {
+		if line, err := strconv.Atoi(string(id)); err == nil && line >= at {
+			return lineID(line + count)
+		}
+		return id
+	}
+
+	a.edits = slices.Clone(a.edits)
+	for i, e := range a.edits {
+		e = e.withEachRow(func(p meeting.Placement) meeting.Placement { return p.Under(shift(p.Item)) })
+		e.withParent, e.ownWords = withEachKey(e.withParent, shift), withEachKey(e.ownWords, shift)
+		a.edits[i] = e
+	}
+}
+
+// withEachKey returns a copy of values in which change has replaced each key.
+func withEachKey[T any](values map[meeting.ID]T, change func(meeting.ID) meeting.ID) map[meeting.ID]T {
+	changed := map[meeting.ID]T{}
+	for id, v := range values {
+		changed[change(id)] = v
+	}
+	return changed
+}
+
 // AddUnfinished adds the unfinished items of h that draft lacks, before its first item of business.
-func (h *Inherited) AddUnfinished(draft *agendatext.Draft) {
+// A sub-item goes under its parent, if draft has that.
+func (h *Inherited) AddUnfinished(draft *agendatext.Draft) { h.addUnfinished(draft, func(int, int) {}) }
+
+// addUnfinished implements [Inherited.AddUnfinished]. It calls inserted with the place and the number
+// of each run of new lines.
+func (h *Inherited) addUnfinished(draft *agendatext.Draft, inserted func(at, count int)) {
 	own, _ := draft.Agenda() // an agenda that cannot be used is reported when it is accepted
-	var missing []*meeting.Item
+	end := len(draft.Lines())
+
+	below := map[*meeting.Item]insertion{} // where the sub-items of each unfinished item go
+	missing := map[insertion][]*meeting.Item{}
 	levels := map[*meeting.Item]int{}
 	for _, it := range h.Meeting.Items {
-		resumes := func(line agendatext.Item) bool { return meeting.NewItem{Name: line.Name}.Resumes(it.NewItem) }
-		if !slices.Contains(h.Unfinished, it.ID) || slices.ContainsFunc(own.Items, resumes) {
+		if !slices.Contains(h.Unfinished, it.ID) {
 			continue
 		}
 
-		levels[it] = levels[h.Meeting.Parent(it)] + 1
-		missing = append(missing, &meeting.Item{
+		resumes := func(line agendatext.Item) bool { return meeting.NewItem{Name: line.Name}.Resumes(it.NewItem) }
+		if at := slices.IndexFunc(own.Items, resumes); at >= 0 {
+			levels[it] = own.Items[at].Level
+			below[it] = insertion{lineAfterSubItems(own, at, end), levels[it]}
+			continue
+		}
+
+		parent := h.Meeting.Parent(it)
+		to, hasParent := below[parent]
+		if !hasParent {
+			to = insertion{line: firstLineOfBusiness(own, end)}
+		}
+		below[it], levels[it] = to, min(levels[parent]+1, meeting.MaxItemLevel)
+		missing[to] = append(missing[to], &meeting.Item{
 			NewItem: meeting.NewItem{Name: it.Name, Who: it.Who},
 			Level:   levels[it], Slot: meeting.Slot{Lines: it.Slot.Lines},
 		})
 	}
-	draft.Insert(firstLineOfBusiness(own, len(draft.Lines())), missing)
+
+	// The last lines go in first, so that the places of the others stay valid.
+	lastFirst := func(a, b insertion) int { return cmp.Or(b.line-a.line, a.parentLevel-b.parentLevel) }
+	for _, to := range slices.SortedFunc(maps.Keys(missing), lastFirst) {
+		before := len(draft.Lines())
+		draft.Insert(to.line, missing[to])
+		inserted(to.line, len(draft.Lines())-before)
+	}
+}
+
+// An insertion is a place for new items in a draft.
+type insertion struct {
+	line        int // the index of the line that follows them
+	parentLevel int // that of the item under which they go; 0 for main items
+}
+
+// lineAfterSubItems returns the line of the first item of a that follows the one with the index
+// parent and its sub-items. It returns end if there is none.
+func lineAfterSubItems(a agendatext.Agenda, parent, end int) int {
+	for _, it := range a.Items[parent+1:] {
+		if it.Level <= a.Items[parent].Level {
+			return it.Line
+		}
+	}
+	return end
+}
+
+// confidentialWithoutSuccessor returns the names of last time's confidential items that no item of
+// the preview continues, or nil if there are none.
+func (p *preview) confidentialWithoutSuccessor() (names []string) {
+	if p.agenda.Inherited == nil || p.after == nil {
+		return nil
+	}
+	for _, it := range p.meeting.Items {
+		if _, isConfidential := p.meeting.ClosedSession(it.ID); isConfidential && p.after.Item(it.ID) == nil {
+			names = append(names, it.Name)
+		}
+	}
+	return names
 }
 
 // offerReview offers an item that reviews actions, unless draft has such an item.

@@ -308,6 +308,11 @@ func (p *preview) addMotionOfLines(first, last int) {
 
 // edit applies e. The cursor stays, unless e adds an election that needs seats.
 func (p *preview) edit(e rowEdit) {
+	e.ownWords = map[meeting.ID]string{}
+	for i, it := range p.agenda.Items {
+		e.ownWords[lineID(it.Line)] = p.plan.items[i].AsMotion()
+	}
+
 	p.change(func() { p.agenda.edits = append(p.agenda.edits, e) })
 	if at := slices.IndexFunc(e.rows, p.isQuestion); at >= 0 {
 		p.moveToRow(previewRow{p.agenda.Items[p.itemAt(p.Cursor)].Line, e.rows[at]})

@@ -74,6 +74,9 @@ func (p *preview) footer(f widget.Frame) (footer []string) {
 		add(f.Theme.Warn, f.T(text.AgendaEndingsHint, n))
 	}
 	add(f.Theme.Warn, p.warning(f))
+	if lost := p.confidentialWithoutSuccessor(); lost != nil {
+		add(f.Theme.Warn, "! "+f.T(text.ConfidentialNotContinued, strings.Join(lost, "; ")))
+	}
 	if p.err != nil {
 		add(f.Theme.Bad, "! "+text.Explain(f, p.err))
 	}

@@ -252,6 +252,10 @@ func TestSecondBoard_KeepsACarriedItemConfidentialUnderItsOwnName(t *testing.T) 
 			meeting.ConfidentialitySet{Item: "staff", Confidential: true})
 		k.Press(keys...).Paste("Date: 15 January 2021, 7 pm\n1. Welcome\n2. Staff\n3. Fair")
 		k.Press("f4", "f4")
+		if keys[0] == "+" { // its first preview could not know the series
+			k.Want("Staff [confidential]")
+			k.Press("f4")
+		}
 
 		k.wantItems("Welcome", "Staff", "Fair")
 		_, isConfidential := k.last().ClosedSession(k.last().Items[1].ID)

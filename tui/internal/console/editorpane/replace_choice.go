@@ -41,6 +41,7 @@ type chooser struct {
 	isTicked func(change) bool
 	offers   []offer
 	sources  []source
+	replaced int // the number of ticked matches so far
 }
 
 // A source is a name, or a line of a motion. Its copies in later texts follow its tick.
@@ -67,6 +68,7 @@ func (ch *chooser) rewrite(group lang.Text, s string) string {
 	for _, owner := range owners {
 		ch.offer(owner, effect{s, ch.query.ReplaceAt(s, byOwner[owner], ch.with)})
 	}
+	ch.replaced += len(ticked)
 	return ch.query.ReplaceAt(s, ticked, ch.with)
 }
 

@@ -56,6 +56,7 @@ func businessOf(m *meeting.Meeting) (details []detail) {
 			b := &meeting.ItemChanged{NewItem: it.NewItem}
 			details = append(details, detailIn(b, &b.Name, &b.Who))
 		}
+		details = append(details, programmeLinesOf(it))
 	}
 	for _, s := range m.Speeches {
 		b := &meeting.SpeechChanged{NewSpeech: s.NewSpeech}
@@ -77,4 +78,16 @@ func businessOf(m *meeting.Meeting) (details []detail) {
 		}
 	}
 	return details
+}
+
+// programmeLinesOf returns the lines that the programme has under an item.
+func programmeLinesOf(it *meeting.Item) detail {
+	slot := it.Slot
+	slot.Lines = slices.Clone(slot.Lines)
+
+	d := detailIn(&meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: it.ID, Slot: slot}}})
+	for i := range slot.Lines {
+		d.fields = append(d.fields, &slot.Lines[i])
+	}
+	return d
 }

@@ -10,11 +10,11 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// One action may consist of a correction, further events and an edit of the minutes, in that order.
+// One action may consist of a correction, events before and after it, and last an edit of the minutes.
 // [meeting.Undone] alone cannot reverse it, because it stops at the correction and ignores the edit.
 
 // Undo returns the event payloads that undo step, the last action of m, with any correction and edit
-// that [meeting.AsOneAction] joined to it. Save them in one write.
+// that [meeting.EventsJoined] joins to it. Save them in one write.
 func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
 	undo, err := m.TakeBack(step)
 	if err != nil {
@@ -24,11 +24,14 @@ func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
 	steps := joinedTo(m, step)
 	bodies, err := restoreText(m, steps, steps[len(steps)-1].Event.Seq, steps[0].Event.Seq-1)
 	bodies = append(bodies, undo) // after the text, because an edit of a heading would end the redo
-	if IsJoinedToCorrection(m, step) && steps[0].Event.Seq != step.Event.Seq {
+	for _, seq := range slices.Backward(startsOfParts(steps)) {
+		if seq >= step.Event.Seq {
+			continue
+		}
 		if _, isFollowed := undo.(meeting.UndoneAlone); isFollowed {
 			return nil, &meeting.Refusal{Why: meeting.ErrFollowed}
 		}
-		bodies = append(bodies, meeting.Undone{Seq: steps[0].Event.Seq})
+		bodies = append(bodies, meeting.Undone{Seq: seq})
 	}
 	return bodies, err
 }
@@ -36,19 +39,47 @@ func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
 // Redo returns the event payloads that reverse [Undo]. step is the next action of m.
 func Redo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
 	steps, bodies := joinedTo(m, step), []meeting.Body{meeting.Redone{Seq: step.Event.Seq}}
-	if IsJoinedToCorrection(m, step) && steps[0].Event.Seq == step.Event.Seq {
-		bodies = append(bodies, meeting.Redone{Seq: steps[1].Event.Seq})
+	for _, seq := range startsOfParts(steps) {
+		if seq > step.Event.Seq {
+			bodies = append(bodies, meeting.Redone{Seq: seq})
+		}
 	}
 
 	edit, err := restoreText(m, steps, steps[0].Event.Seq-1, steps[len(steps)-1].Event.Seq)
 	return append(bodies, edit...), err
 }
 
-// IsJoinedToCorrection reports whether step is one of several joined events that start with a correction.
+// StartOfAction returns the first event that [Undo] reverses with step. That is step itself, unless a
+// correction divides the action.
+func StartOfAction(m *meeting.Meeting, step *meeting.Step) *meeting.Step {
+	if steps := joinedTo(m, step); startsOfParts(steps) != nil && steps[0].Event.Seq != step.Event.Seq {
+		return &steps[0]
+	}
+	return step
+}
+
+// startsOfParts returns the number of the first event in each part of the joined steps that
+// [meeting.Undone] reverses by itself. It returns nil unless a correction divides them.
+func startsOfParts(steps []meeting.Step) (seqs []uint64) {
+	if !slices.ContainsFunc(steps, isCorrection) {
+		return nil
+	}
+
+	for i, s := range steps {
+		if i == 0 || isCorrection(s) || isCorrection(steps[i-1]) {
+			seqs = append(seqs, s.Event.Seq)
+		}
+	}
+	return seqs
+}
+
+func isCorrection(s meeting.Step) bool { _, ok := s.Body.(meeting.Revised); return ok }
+
+// IsJoinedToCorrection reports whether step is one of several events that were saved in one write,
+// which starts with a correction.
 func IsJoinedToCorrection(m *meeting.Meeting, step *meeting.Step) bool {
 	steps := joinedTo(m, step)
-	_, corrects := steps[0].Body.(meeting.Revised)
-	return corrects && len(steps) > 1
+	return isCorrection(steps[0]) && len(steps) > 1 && steps[1].Event.At.Equal(steps[0].Event.At)
 }
 
 // joinedTo returns step among the events that [meeting.EventsJoined] joins to it.
@@ -57,10 +88,10 @@ func joinedTo(m *meeting.Meeting, step *meeting.Step) []meeting.Step {
 	joins := func(i int) bool { _, ok := trail[i].Body.(meeting.EventsJoined); return ok }
 
 	from, to := int(step.Event.Seq)-1, int(step.Event.Seq)
-	for from > 0 && (joins(from) || joins(from-1)) {
+	for from > 0 && (meeting.IsJoined(trail[from].Body) || joins(from-1)) {
 		from--
 	}
-	for to < len(trail) && (joins(to) || joins(to-1)) {
+	for to < len(trail) && (meeting.IsJoined(trail[to].Body) || joins(to-1)) {
 		to++
 	}
 	return trail[from:to]

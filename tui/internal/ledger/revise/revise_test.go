@@ -160,9 +160,14 @@ func TestEnter_RenamesOnlyCopiesOfTheSamePerson(t *testing.T) {
 			meeting.GuestChanged{Guest: guest("Anna Ash", "Mayor")},
 			"Ann Ash; Anna Ash, Mayor; Ann Ash", true,
 		},
-		"another guest": {
+		"guest with a wholly new name": {
 			"Di Dock",
 			meeting.GuestChanged{Guest: guest("Di Elm", "Mayor")},
+			"Ann Ash; Di Elm, Mayor; Ann Ash", false,
+		},
+		"guest with another listed name": {
+			"Di Dock",
+			meeting.GuestChanged{Guest: guest("Bob Birch", "Mayor")},
 			"Ann Ash; Di Dock, Mayor; Ann Ash", true,
 		},
 	} {

@@ -202,9 +202,12 @@ func TestEditOutsideMotion_LeavesItUnchanged(t *testing.T) {
 	forEditingCases(t, 16, func(c editingCase) {
 		keys := [][]string{
 			{" 100%"},
-			{"ctrl+w", "Eta unanimously"},
+			{"ctrl+w", "Eta. All agreed"},
 			{"ctrl+a", "Agreed for 650."},
 			{"ctrl+w", "ctrl+delete", "ctrl+delete", "x y "},
+		}
+		if lines := entryOf(c.M(), "vote/m").GeneratedLines; strings.HasSuffix(lines[len(lines)-1], "Zeta.") {
+			keys = keys[:3] // nothing follows the motion, so the last keys would only replace its last word
 		}
 		c.edit("Zeta").Press(keys[c.random.IntN(len(keys))]...).Press("esc")
 

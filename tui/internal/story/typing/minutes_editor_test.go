@@ -234,7 +234,7 @@ func TestEditor_FindsAndReplaces(t *testing.T) {
 		Want("1 / 5") // the list of decisions repeats the motion
 	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
 	s.Press("ctrl+u", "quỹ", "ctrl+a", "enter")
-	s.WantText(text.Replaced, 3)
+	s.WantText(text.Replaced, 4)
 	storytest.WantEntries(s, storytest.ReportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")
 	s.Press("esc")
 	s.WantMinutes("quỹ mới")

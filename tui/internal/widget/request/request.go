@@ -43,7 +43,13 @@ type Call func()
 
 // ForwardKey is a request to handle a key again after the dialog that received
 // it has closed, because the key was meant for the screen or dialog beneath.
-type ForwardKey struct{ Key tea.KeyPressMsg }
+type ForwardKey struct {
+	Key tea.KeyPressMsg
+
+	// FollowsIgnoredEnter is true if the dialog ignored an earlier Enter, which may
+	// have been meant for the screen too.
+	FollowsIgnoredEnter bool
+}
 
 // Copy is a request to put Text in the clipboard.
 type Copy struct{ Text string }

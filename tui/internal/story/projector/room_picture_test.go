@@ -71,7 +71,7 @@ func TestSpeaker_GuestIntroducedAtTheirItem(t *testing.T) {
 	s.Press("down", "enter").WantRoom("guest", "Phát biểu chỉ đạo", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng")
 	s.Press("Trồng cây.", "enter").WantRoom("guest", "Trần Văn Mẫu") // the guest stays on screen
 
-	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).
+	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Directing}).
 		Press("f4", "le thi", "enter").WantRoom("guest", "Lê Thị Thử")
 	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
 }

@@ -106,12 +106,13 @@ func TestNextStep_StopsAtOpenActions(t *testing.T) {
 	}
 }
 
-func TestNextStep_OffersUnreviewedActionsBeforeClosing(t *testing.T) {
+func TestNextStep_OffersNoOldActionsWithoutReviewItem(t *testing.T) {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		s.Items, s.Titles, s.Info.Pledge = s.Items[:1], nil, ""
 	})
 	s := story.OpenIn(t, lang.English, append(events, storytest.CarriedActions("book the hall")))
-	s.Want("Review 1 open action")
+	s.WantNot("Review 1 open action")
+	s.Want("F4  Close the meeting")
 }
 
 func TestPane_WrapsLongRows(t *testing.T) {

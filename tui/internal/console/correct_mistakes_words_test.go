@@ -18,7 +18,7 @@ const wordingNote = "The wording of the motion was corrected after the vote."
 // rewordMotion corrects the words of the motion that query finds.
 func rewordMotion(s *story.Story, query, words string) {
 	s.Show(ui.AgendaScreen).Show(ui.VoteScreen).Press("ctrl+f", query, "enter").Choose(text.CorrectThis)
-	s.Press("wording", "enter", "ctrl+u", words, "ctrl+s")
+	s.Press("wording", "enter", words, "ctrl+s", "enter")
 }
 
 func TestMistakes_RewordedMotionIsNotedUnlessOnlyRespelt(t *testing.T) {

@@ -5,7 +5,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // editDecisionAction returns the action that changes the wording of the
@@ -31,12 +33,14 @@ var motionTextLabels = map[meeting.MotionTextRole]lang.Text{
 }
 
 // NewMotionCorrectionForm returns a form that corrects typing errors in the
-// motion r. It has a field for each of the motion's texts.
+// motion r. It has a field for each of the motion's texts. If r has a result, the form shows the old
+// and new words before it saves them, because concise minutes will not note the change.
 func NewMotionCorrectionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	var questions []ui.Question[meeting.MotionCorrected]
 	for _, t := range c.Meeting.CorrectableMotionTexts(r) {
 		field := dialog.Field{
 			Label: motionTextLabels[t.Role], Hint: c.T(text.MotionCorrectHint), Value: t.Text, Lines: 4, Markup: true,
+			ValueIsDefault: true,
 		}
 		questions = append(questions, ui.FieldQuestion(field, func(b *meeting.MotionCorrected, typed string) error {
 			if typed != t.Text {
@@ -45,6 +49,31 @@ func NewMotionCorrectionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			return nil
 		}))
 	}
+
+	submit := func(b meeting.MotionCorrected) (request.Request, error) {
+		save, err := c.CheckedRecord(b)
+		if err != nil || r.State != meeting.Declared {
+			return save, err
+		}
+		return ui.OpenDialog{Dialog: correctionPreview(c, b, save)}, nil
+	}
 	title := text.Capitalise(c.T(text.MotionCorrect))
-	return ui.EventForm(c, title, questions, meeting.MotionCorrected{Round: r.ID}, ui.AsPayload)
+	return ui.QuestionForm(c.Explain, title, questions, meeting.MotionCorrected{Round: r.ID}, submit)
+}
+
+// correctionPreview returns a dialog that shows the old and new words of b, and offers the request save.
+func correctionPreview(c *ui.Context, b meeting.MotionCorrected, save request.Request) dialog.Dialog {
+	reader := dialog.NewReader(c.T(text.ReviewTitle), func(f widget.Frame) (lines []string) {
+		add := func(tone widget.Tone, label lang.Text, words string) {
+			for _, line := range widget.Wrap(c.T(label, text.PlainTextOnOneLine(words)), f.W) {
+				lines = append(lines, f.RenderTone(tone, line))
+			}
+		}
+		for _, t := range b.Texts {
+			add(widget.Plain, text.ReviewWas, t.Was)
+			add(widget.Warning, text.ReviewNow, t.Now)
+		}
+		return lines
+	})
+	return dialog.NewPreview(reader, text.ReviewSave, save)
 }

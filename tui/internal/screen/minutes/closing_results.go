@@ -1,22 +1,27 @@
 package minutes
 
 import (
+	"cmp"
+	"slices"
+
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
 
-// resultsToCompare lists, for the question before signing, each result whose words differ from those
-// that were declared, or from those of the record.
+// resultsToCompare lists, for the question before signing, each result that was corrected after it was
+// declared, or whose words differ from those of the record.
 func resultsToCompare(c *ui.Context) (l bulletList) {
 	m := c.Meeting
 	if c.VisibleToRoom {
 		m = m.Public()
 	}
 
-	for _, r := range append(changesSinceDeclaration(c, m), EditedResults(c, m, AllDocuments())...) {
+	results := slices.Concat(changesSinceDeclaration(c, m), correctedResults(c, m), EditedResults(c, m, AllDocuments()))
+	for _, r := range results {
 		r.Hers.Words = c.PrivateNote(r.Hers.Words)
 		l.addIf(true, text.PlainTextOnOneLine(r.Section))
 		for _, line := range append(r.Hers.Lines(), r.Record.Lines()...) {
@@ -39,12 +44,24 @@ func changesSinceDeclaration(c *ui.Context, m *meeting.Meeting) (results []Edite
 		}
 
 		for _, change := range m.Rewordings(r) {
-			if !change.IsSpelling && change.Was != "" {
-				add(c.PrivateNote(change.Was), change.Now)
+			if !change.IsSpelling {
+				add(cmp.Or(c.PrivateNote(change.Was), c.T(text.SignOtherWords)), change.Now)
 			}
 		}
 		if session, _ := m.ClosedSession(r.Item); session.Outcome != "" && r.State == meeting.Declared {
 			add(countview.OutcomeText(c.Frame, m, r, r.Verdict), session.Outcome)
+		}
+	}
+	return results
+}
+
+// correctedResults returns the full record's note on each correction of a count, a rule or a base.
+// Concise minutes omit some of these notes.
+func correctedResults(c *ui.Context, m *meeting.Meeting) (results []EditedResult) {
+	for _, change := range m.NetResultChanges() {
+		if note := paper.ResultChangeNote(m, change); note != "" && !change.KeepsResult() {
+			heading := roomview.VoteHeading(c.Frame, change.Vote())
+			results = append(results, EditedResult{Section: heading, Hers: Side{Words: note}})
 		}
 	}
 	return results

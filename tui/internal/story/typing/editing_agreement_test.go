@@ -47,7 +47,8 @@ func TestEditedMotion_KeepsOtherChangesAsRewording(t *testing.T) {
 	e := entryOf(c.M(), "vote/m")
 	c.Assert(strings.Contains(c.M().Round("m").Subject, "505") && e.IsEditedResult(), "the passage is %q", e.Lines)
 	c.Assert(e.Warning == paper.NoWarning, "the passage has the warning %d", e.Warning)
-	wantPrinted(t, c.Story, 1, "505 pounds", "corrected after the vote")
+	wantPrinted(t, c.Story, 1, "505 pounds")
+	storytest.WantDocument(t, paper.UnabridgedMinutes(c.M()), "corrected after the vote")
 	c.Press("ctrl+z")
 	c.wantDocuments(before)
 }

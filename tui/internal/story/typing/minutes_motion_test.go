@@ -63,7 +63,7 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 		s.Assert(placesWith(s, gone) == nil, "%q is still in %q", gone, placesWith(s, gone))
 	}
 
-	s.Show(ui.DecisionsScreen).Press("ctrl+e", "backspace", "backspace", "ọc", "ctrl+s")
+	s.Show(ui.DecisionsScreen).Press("ctrl+e", "end", "backspace", "backspace", "ọc", "ctrl+s", "enter")
 	s.Want(corrected)
 	wantOnly(corrected, typo)
 	s.Press("ctrl+z")
@@ -71,7 +71,7 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 
 	s.Show(ui.MinutesScreen).Press("ctrl+n", "ctrl+f", typo, "esc")
 	chooseInEntryMenu(s, text.CorrectThis.Label)
-	s.Press("câu chữ", "enter", "backspace", "backspace", "ọc", "ctrl+s")
+	s.Press("câu chữ", "enter", "end", "backspace", "backspace", "ọc", "ctrl+s", "enter")
 	s.Want("học")
 	wantOnly(corrected, typo)
 	s.Press("esc", "f3", "enter", "enter")

@@ -75,13 +75,15 @@ func proposeChanges(m *meeting.Meeting, sections []Section, revise func(line, ti
 
 // withTidyPunctuation returns a Tidying for each entry of s that has words of
 // the secretary's, even if it changes nothing. The wording of a motion keeps
-// its punctuation.
+// its punctuation. An annexed report is a document of its own, and is left out.
 func (s Section) withTidyPunctuation(scope markup.TidyScope) (all []Tidying) {
 	var run []Tidying // adjacent entries, across which a list can continue
 	endRun := func() { all, run = append(all, tidyEntriesAsOneText(run, scope)...), nil }
 	for _, e := range s.Entries {
 		switch lines := e.linesIfPartlyTypedByUser(); {
 		case len(e.Printed) == 0:
+		case e.Key.IsAnnexedReport():
+			endRun()
 		case lines != nil:
 			run = append(run, Tidying{Key: e.Key, Before: lines})
 		case e.reportsMotion():

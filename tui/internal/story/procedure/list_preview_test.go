@@ -58,7 +58,7 @@ func TestListPreview_ProposesHeadsOfCluster(t *testing.T) {
 		"Vụ Một\tLê Thị Na (Cụm trưởng)\nVụ Hai\tVũ Văn Bo (Phó Trưởng Cụm)": "Lê Thị Na",
 	} {
 		s := submitFirstList(t, lang.Vietnamese, "", list)
-		s.Want("Trưởng Cụm: " + want)
+		s.Want("Cụm trưởng: " + want)
 
 		heads := ui.OrZero(s.Press("f4").M().ClusterHeads)
 		s.Assert(heads.Head.Name == want && len(heads.Deputies) == 1, "the heads are %+v", heads)

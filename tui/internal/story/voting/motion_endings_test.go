@@ -140,10 +140,10 @@ func TestResult_TakesOtherWords(t *testing.T) {
 	t.Parallel()
 	const debated, other = "f4 {Dev objects.} f4 ", "left enter "
 	for script, want := range map[string]string{
-		"enter " + other + "{not seconded} enter f4 f4":           "MOTION: That a shed be built. $. Not seconded.",
-		"enter " + other + "{won applause} enter right f4 f4":     "RESOLVED: That a shed be built. $. Won applause.",
-		debated + other + "{referred to a panel} f4 enter":        "Result of the motion: referred to a panel.",
-		debated + other + "{fell on the voices} enter left f4 f4": "Result of the motion: fell on the voices.",
+		"enter " + other + "{not seconded} enter left f4 f4":           "MOTION: That a shed be built. $. Not seconded.",
+		"enter " + other + "{won applause} enter right f4 f4":          "RESOLVED: That a shed be built. $. Won applause.",
+		debated + other + "{referred to a panel} enter left f4 enter":  "Result of the motion: referred to a panel.",
+		debated + other + "{fell on the voices} enter left left f4 f4": "Result of the motion: fell on the voices.",
 	} {
 		s := inClub(t, moveMotion+script)
 		wantInMinutes(s, strings.Replace(want, "$", "Proposed by Alma Reed, seconded by Boris Quill", 1))
@@ -332,8 +332,8 @@ func TestEndings_AreMinutedInVietnamese(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
 		"f5 {5/5} f4 enter": "05", "f5 {100%} f4 f4": "nhất trí 100% thông qua",
-		"f5 left enter {chuyển Ban Thường vụ} f4 enter":            "“Mua bàn”. Chuyển Ban Thường vụ.",
-		"f4 {Ông Na phản đối.} f4 left enter {để sau} f4 enter":    "Kết quả về nội dung này: để sau.",
+		"f5 left enter {chuyển Ban Thường vụ} enter left f4 enter":         "“Mua bàn”. Chuyển Ban Thường vụ.",
+		"f4 {Ông Na phản đối.} f4 left enter {để sau} enter left f4 enter": "Kết quả về nội dung này: để sau.",
 		"f4 f8 down enter enter":                                   "Không có kết quả nào được ghi cho nội dung này.",
 		"f4 esc ctrl+e {Thêm ghế} f5 - f4 f4 f4 {rut} f4 f4":       "Người đề xuất đã rút nội dung “Mua bàn”.",
 		"f4 esc ctrl+e up {Mua ghế} f5 - f4 f4":                    "sửa thành “Mua ghế”",

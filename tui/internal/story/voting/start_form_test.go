@@ -85,7 +85,7 @@ func TestHeadsForm_RecordsAgreement(t *testing.T) {
 	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right f4") })
 	s.Press("enter")
 	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())},
-		"thống nhất cử ông Lê Văn Na làm Trưởng Cụm")
+		"thống nhất ông Lê Văn Na làm Trưởng Cụm")
 	wantNotPrinted(s, "công bố")
 	s.Assert(s.Press("ctrl+z").M().Heads == nil, "one undo left the heads")
 }

@@ -76,6 +76,7 @@ func TestStoredMeetings_KeepFiguresWhileUnsigned(t *testing.T) {
 	t.Parallel()
 	figure := regexp.MustCompile(`\d+([.,/]\d+)*`)
 	figures := func(s string) []string {
+		s = strings.ReplaceAll(s, ", spoilt 0.", ".") // concise minutes omit it if every ballot paper is valid
 		return slices.Compact(slices.Sorted(slices.Values(figure.FindAllString(s, -1))))
 	}
 	forEachStoredMeeting(t, func(t *testing.T, s storedMeeting) {

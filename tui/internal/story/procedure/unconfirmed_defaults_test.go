@@ -209,7 +209,7 @@ func TestTotals_MayLeaveOutPapersAndMethod(t *testing.T) {
 		{[]string{"tab", "right"}, "", []string{"Secret ballot for 1 seat. Votes:", "!aper"}},
 		{[]string{"14"}, "", []string{"Secret ballot for 1 seat. Papers issued: 14. Votes:"}},
 		{nil, "13", []string{"Papers returned 13, valid 13", "!issued"}},
-		{[]string{"13"}, "13", []string{"Papers issued 13, returned 13, valid 13"}},
+		{[]string{"13"}, "13", []string{"Ballot papers: 13."}},
 	} {
 		s := story.OpenIn(t, lang.English, bodies).Show(ui.VoteScreen).Press("enter", "enter")
 		s.Press(c.issued...).Press("ctrl+s", "enter")

@@ -47,6 +47,7 @@ type conventions struct {
 	writesAwardProposal bool // winners of awards are submitted in a proposal (Tờ trình)
 	givesOwnAwards      bool // awards are given, not proposed, unless the meeting names an addressee
 	ballotIfUnopposed   bool // a vote is held even if candidates do not outnumber seats
+	gathersResults      bool // concise minutes report a later ballot under its election's own item
 
 	// Ties.
 	reportsToCouncil     bool // an awards council stands above the meeting, named or not
@@ -115,6 +116,7 @@ func conventionsOf(language Language, form Form) conventions {
 		writesAwardProposal: vietnamese,
 		givesOwnAwards:      club,
 		ballotIfUnopposed:   vietnamese,
+		gathersResults:      !vietnamese,
 
 		reportsToCouncil: vietnamese && defaultTerms,
 		// In Vietnam the higher body is the awards council, which does not fill

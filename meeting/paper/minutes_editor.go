@@ -117,6 +117,13 @@ func FindEntry(sections []Section, key meeting.EntryKey) (*Section, *Entry) {
 	return minutes.FindEntry(sections, key)
 }
 
+// PassagesOfElection returns the keys of the passages that move to another section together with the
+// subheading or result with the given key: those of its round and of any later rounds. The minutes may
+// lack some of them. It returns nil for any other passage.
+func PassagesOfElection(m *meeting.Meeting, key meeting.EntryKey) []meeting.EntryKey {
+	return minutes.PassagesOfElection(m, key)
+}
+
 // MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
 // of a motion or an amendment below the debate on it. It does the same for an election, and the
 // text that was typed during its count.
@@ -125,6 +132,8 @@ func FindEntry(sections []Section, key meeting.EntryKey) (*Section, *Entry) {
 // types the debate below them. The edit splits off whatever preceded her text, so that the
 // minutes read: motion, debate, amendment, debate, result. The returned bool is false if
 // no typed text follows the passage in its section.
+//
+// If an election is declared at its Result row, the edit instead moves the result to that row's item.
 func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	return minutes.MoveMotionResultBelowDebate(m, round)
 }

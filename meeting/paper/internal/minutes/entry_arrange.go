@@ -60,14 +60,15 @@ func (w *writer) applySecretaryOrderAndWording(generated []Section) []Section {
 // program. The remaining generated passages come last.
 func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]Entry) []meeting.EntryKey {
 	isHeading := func(key meeting.EntryKey) bool { return byKey[key].Kind == HeadingEntry }
-	order := meeting.SectionOrder{Keys: slices.DeleteFunc(slices.Clone(w.M.EntryOrderInSection(s.ID)), isHeading)}
+	isUnordered := func(key meeting.EntryKey) bool { return isHeading(key) || w.keepsOrderOfEvents(key) }
+	order := meeting.SectionOrder{Keys: slices.DeleteFunc(slices.Clone(w.M.EntryOrderInSection(s.ID)), isUnordered)}
 	var fixed, later []meeting.EntryKey
 	for _, e := range s.EntriesAfterHeading() {
 		placed := w.M.SectionOf(e.Key)
 		switch isFixed := e.placement == placeFixed || e.placement == placeWithHeading; {
 		case isFixed && (placed == "" || placed == s.ID):
 			fixed = append(fixed, e.Key)
-		case placed == "":
+		case placed == "", w.keepsOrderOfEvents(e.Key):
 			later = append(later, e.Key)
 		}
 	}
@@ -76,6 +77,20 @@ func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]E
 		return slices.Insert(keys, 0, heading)
 	}
 	return keys
+}
+
+// keepsOrderOfEvents reports whether the document ignores the stored place of the passage with the given
+// key. The full record does so for a ballot that only the meeting's concise minutes took to another item.
+func (w *writer) keepsOrderOfEvents(key meeting.EntryKey) bool {
+	if w.concise || w.M.MinutesStyle() != meeting.ConciseMinutes {
+		return false
+	}
+	r, _ := SubjectOf(w.M, key)
+	if r == nil || PassagesOfElection(w.M, key) == nil {
+		return false
+	}
+	item := w.M.ItemForResult(r)
+	return item != w.M.VotedUnder(r) && w.M.SectionOf(key) == meeting.ItemSection(item)
 }
 
 // entryWithSecretaryWording applies the secretary's edits to e, a passage that

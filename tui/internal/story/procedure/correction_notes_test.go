@@ -19,16 +19,6 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func forEachLanguage(t *testing.T, test func(*testing.T, lang.Lang)) {
-	t.Helper()
-	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
-		t.Run(l.String(), func(t *testing.T) {
-			t.Parallel()
-			test(t, l)
-		})
-	}
-}
-
 var nineToThree = tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 9, Disagree: 3}}}
 
 // withPaymentCarried returns a meeting whose first item has carried a motion by 9 votes to 3.
@@ -175,8 +165,7 @@ var voteCorrections = map[string]voteCorrection{
 }
 
 func TestCorrection_IsNotedInConciseMinutesOnlyIfResultChanges(t *testing.T) {
-	t.Parallel()
-	forEachLanguage(t, func(t *testing.T, l lang.Lang) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		held := withPaymentCarried(t, l).Begin(2).Nominate(1)
 		held.Elect(1)
 		for kind, correct := range voteCorrections {

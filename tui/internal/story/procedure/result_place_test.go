@@ -74,8 +74,7 @@ func TestLaterBallot_FullRecordKeepsOrderOfEventsAfterTyping(t *testing.T) {
 }
 
 func TestResultRow_HasResultWhileNominationsStay(t *testing.T) {
-	t.Parallel()
-	forEachLanguage(t, func(t *testing.T, l lang.Lang) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		for _, typesDuringCount := range []bool{false, true} {
 			h := storytest.ElectionAgenda(t, l).Begin(1, 2).Nominate(1)
 			h.Count(1, 9)
@@ -112,8 +111,7 @@ func moveToFirstItem(s *story.Story, words string) {
 }
 
 func TestMoveToItem_TakesSubheadingWithVoteAndRunOff(t *testing.T) {
-	t.Parallel()
-	forEachLanguage(t, func(t *testing.T, l lang.Lang) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		h := storytest.ElectionAgenda(t, l).Begin(1, 2, 3).Nominate(2, 3)
 		h.Declare(h.Count(2, 6))
 		h.Elect(3)
@@ -145,8 +143,7 @@ func TestMoveToItem_TakesOneTypedParagraph(t *testing.T) {
 }
 
 func TestResults_PrintOnceUnderTheirOfficeAfterAnyVotesAndMoves(t *testing.T) {
-	t.Parallel()
-	forEachLanguage(t, func(t *testing.T, l lang.Lang) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		nominated := storytest.ElectionAgenda(t, l).Begin(1, 2).Nominate(1).Begin(3).Nominate(2, 3)
 		for seed := range story.Repeats(33, 400) {
 			h, random := nominated.Copy(), rand.New(rand.NewPCG(seed, 155))

@@ -268,3 +268,16 @@ func TestDelete_AbandonsCountOnlyFromListOfVotes(t *testing.T) {
 	s.Press("esc", "delete", "Wrong box", "f4")
 	s.Assert(s.M().Round("r1").State == meeting.Void, "the vote was not abandoned")
 }
+
+func TestCount_OffersKeysForBlankPaperAfterSentence(t *testing.T) {
+	t.Parallel()
+	s := atCount(t).Press("12", "enter", "We lit.", "enter", "enter")
+	s.Want("↓ Enter record")
+	wantPapers(s.Press("down", "enter", "enter"), 2)
+}
+
+func TestLine_LeftGoesToStartOfSelection(t *testing.T) {
+	t.Parallel()
+	s := atCount(t).Press("lit it.", "ctrl+a", "left", "We ", "enter")
+	s.Assert(s.ItemText(3) == "We lit it.", "the item has %q", s.ItemText(3))
+}

@@ -146,6 +146,20 @@ func TestNextStep_ReturnsToPassedConsentMotion(t *testing.T) {
 	b.wantNextItem(4)
 }
 
+func TestNextStep_HidesWordsOfPassedConfidentialConsentMotion(t *testing.T) {
+	t.Parallel()
+	b := planConsentBoard(t, lang.English)
+	old := b.M().ConsentMotion(b.item(1))
+	secret := meeting.Placement{Part: meeting.Moving, Offer: "That Zed Quorn be paid", Item: old.Item}
+	b.record(b.M().EventsToReplaceRows([]meeting.Placement{old}, []meeting.Placement{secret}, nil, b.Backend.NewID)...)
+	b.makeConfidential(1)
+	b.begin(1)
+	b.begin(0)
+
+	step := b.App.Controls().NextStep()
+	b.Assert(strings.HasPrefix(step, "Return to") && !strings.Contains(step, "Quorn"), "F4 offers %q", step)
+}
+
 func TestAgendaPreview_KeepsRewordedConsentMotionAmongOthers(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "board", "1. Consent agenda", "1.1 To approve the rents", "2. Roof")

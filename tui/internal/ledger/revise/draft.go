@@ -23,6 +23,9 @@ var ErrOutdated = errors.New("the entries changed during the correction")
 type Draft struct {
 	meeting.Revision
 	Renames []Rename // the names that it corrects
+	// Follows is the number of the event that gave rise to the draft, or 0. If that event is still the
+	// last when the draft is saved, one undo reverses both.
+	Follows uint64
 
 	m     *meeting.Meeting
 	known []meeting.Step // the entries in force that the draft has seen

@@ -10,7 +10,8 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// One action may consist of a correction, events before and after it, and last an edit of the minutes.
+// One action may consist of a correction, events before and after it, and an edit of the minutes. Only a
+// correction may follow that edit.
 // [meeting.Undone] alone cannot reverse it, because it stops at the correction and ignores the edit.
 
 // Undo returns the event payloads that undo step, the last action of m, with any correction and edit
@@ -97,10 +98,14 @@ func joinedTo(m *meeting.Meeting, step *meeting.Step) []meeting.Step {
 	return trail[from:to]
 }
 
-// restoreText returns the payload, if any, that takes the text of the edit that ends steps from its
+// restoreText returns the payload, if any, that takes the text of the edit among steps from its
 // state after the event fromSeq to that after toSeq. It returns an error if that text has changed since.
 func restoreText(m *meeting.Meeting, steps []meeting.Step, fromSeq, toSeq uint64) ([]meeting.Body, error) {
-	edit, isEdit := steps[len(steps)-1].Body.(meeting.MinutesEdited)
+	last := len(steps) - 1
+	if last >= 2 && isCorrection(steps[last]) { // it follows the event that joins it
+		last -= 2
+	}
+	edit, isEdit := steps[last].Body.(meeting.MinutesEdited)
 	if !isEdit {
 		return nil, nil
 	}

@@ -1,0 +1,121 @@
+package procedure_test
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// holdConference returns a closed conference that has decided one award. The representative of its
+// first member has spoken.
+func holdConference(t *testing.T, l lang.Lang, award, representative string) board {
+	t.Helper()
+	person := meeting.Person{Name: representative, Office: "Giám đốc"}
+	bodies := story.Begun(3, 3)
+	if l == lang.English {
+		bodies = story.InEnglish(t, bodies)
+	}
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) {
+		s.Units[0].Representative = person
+		s.Titles[0].Name, s.Titles[0].Official = award, ""
+	})
+
+	speech := meeting.NewSpeech{ID: "speech", Speaker: person.String()}
+	nominee := meeting.NewNominee{ID: "nominee", Unit: story.MemberID(1)}
+	bodies = append(bodies, meeting.SpeechAdded{NewSpeech: speech, Item: story.ItemID(1)},
+		meeting.SpeechNoted{Speech: speech.ID, Note: "Well done."},
+		meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},
+		meeting.NominationsClosed{Title: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{nominee.ID}},
+		meeting.Closed{Draft: true})
+	return board{story.OpenIn(t, lang.English, bodies), l}
+}
+
+// saveCorrection accepts the preview of a correction, if it is open, and gives any reason that is required.
+func (b board) saveCorrection() {
+	b.T.Helper()
+	before := b.M().Head().Seq
+	if strings.Contains(b.Screen(), "What will change") {
+		b.Press("enter")
+	}
+	if b.M().Head().Seq == before && b.App.Controls().Dialog() != nil {
+		b.Press("Mistyped", "enter")
+	}
+}
+
+// noteOnName matches the line of a document that says how a name in a result was first recorded.
+var noteOnName = regexp.MustCompile(`.*(was first recorded as|lúc đầu được ghi là).*\n`)
+
+func TestRenamedAwardOrRepresentative_GivesDocumentsOfTwin(t *testing.T) {
+	const award, representative, wrong = "Golden Kite", "Mai Văn Diều", "Lý Quốc Tân"
+	mistakes := map[string]struct {
+		award, representative string
+		correct               func(board)
+	}{
+		"award/replace all": {wrong, representative, func(b board) { b.replaceAll(wrong, award) }},
+		"award/correct this": {wrong, representative, func(b board) {
+			b.Show(ui.NominationsScreen).Choose(text.CorrectThis).ChooseRow(text.WrongTitleName[lang.English])
+			b.Press("ctrl+a", award, "f4")
+		}},
+		"representative/replace all": {award, wrong, func(b board) { b.replaceAll(wrong, representative) }},
+		"representative/correct this": {award, wrong, func(b board) {
+			b.Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis).ChooseRow(text.WrongName[lang.English])
+			b.Answer(text.PersonName, representative).Press("f4")
+		}},
+	}
+
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		want := comparableText(holdConference(t, l, award, representative).M(), sentInAdvance...)
+		storytest.WantText(t, want, award, representative)
+
+		for name, x := range mistakes {
+			t.Run(name, func(t *testing.T) {
+				b := holdConference(t, l, x.award, x.representative)
+				x.correct(b)
+				b.saveCorrection()
+				wantSameText(t, noteOnName.ReplaceAllString(comparableText(b.M(), sentInAdvance...), ""), want)
+			})
+		}
+	})
+}
+
+func TestUndo_ReversesNameWithItsReviewedCopies(t *testing.T) {
+	for _, ownsAction := range []bool{false, true} {
+		t.Run(fmt.Sprint("owns an action: ", ownsAction), func(t *testing.T) {
+			t.Parallel()
+			const wrong, right = "Lê Văn Hùng", "Lê Văn Dũng"
+			bodies := append(story.Begun(3, 3),
+				meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: wrong}}},
+				meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: wrong}},
+				meeting.NominationsClosed{Title: story.MinistryAward},
+				meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{"w"}})
+			if ownsAction {
+				bodies = append(bodies, typedAction(story.ItemID(1), wrong))
+			}
+			b := board{story.OpenIn(t, lang.English, bodies), lang.Vietnamese}
+
+			wantName := func(name, gone string) {
+				t.Helper()
+				m := b.M()
+				names := fmt.Sprint(m.Guests, m.Round("r1").Winners(), m.Fact(meeting.ActionKey("typed")).Owner)
+				storytest.WantText(t, names, name, "!"+gone)
+			}
+			b.Show(ui.AttendanceScreen).Press("right", "end", "ctrl+e", right, "f4").Want("What will change")
+			b.saveCorrection()
+			wantName(right, wrong)
+
+			b.Press("ctrl+z")
+			wantName(wrong, right)
+			b.Press("ctrl+y")
+			wantName(right, wrong)
+		})
+	}
+}

@@ -50,6 +50,10 @@ func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 				t.Fatalf("the winners are %q, and the files %q:\n%s", winners, files, s.term.Screen())
 			}
 			wantPassages(t, docxText(t, files[0]), append(winners, tour.result, strings.Trim(rows[0], "`↵"))...)
+			s.wantQuotations(string(fixture.Read(t, tour.page)))
+			if correction == "" { // only the Vietnamese tour goes on to correct a paper
+				return
+			}
 
 			s.followTableRow(correction)
 			corrected := docxText(t, files[0])
@@ -61,12 +65,12 @@ func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 	}
 }
 
-func TestReadme_OwnMeetingLeadsFromAgendaToPDF(t *testing.T) {
+func TestHandbook_ExampleLeadsFromAgendaToPDF(t *testing.T) {
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2026, time.December, 8, 14, 0, 0, 0, meeting.Zone))
-	s.followTableRow(strings.Join(guideRows(t, "../../README.md", "## Start your own meeting"), " "))
-	wantPassages(t, s.finalMinutes("minutes"), "KITE CLUB", "The year went well.", "approve the accounts",
-		"Votes: Cleo Vane 2, Boris Quill 1.", "Cleo Vane was elected")
+	s.followTableRow(strings.Join(guideRows(t, handbooks["en"], "## An example"), " "))
+	wantPassages(t, s.finalMinutes("minutes"), "KITE CLUB")
+	s.wantQuotations(string(fixture.Read(t, handbooks["en"])))
 }
 
 // guideRows returns the keys in each table row that the page has under heading.
@@ -152,6 +156,9 @@ func keyCells(page string) (cells []string) {
 	return cells
 }
 
+// arrowKeys maps each arrow, as the guides print it, to the name of its key.
+var arrowKeys = map[string]string{"↑": "up", "↓": "down", "←": "left", "→": "right"}
+
 // followTableRow presses the keys in a row of a guide's table. If italic text
 // follows a key, it repeats the key until the footer offers that text. ↵ means
 // Enter. It follows a path in the menu with the arrows.
@@ -168,8 +175,8 @@ func (s *secretary) followTableRow(row string) {
 				}
 				s.press(strings.ToLower(key))
 			}
-		case key == "↓":
-			s.press("down")
+		case arrowKeys[key] != "":
+			s.press(arrowKeys[key])
 		case regexp.MustCompile(`^(F\d+|Space|Esc|Tab|Ctrl\+[A-Z])$`).MatchString(key):
 			s.press(strings.ToLower(key))
 		default:

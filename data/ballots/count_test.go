@@ -71,7 +71,7 @@ func TestCount_ErrorsNameTheCell(t *testing.T) {
 		{"one name twice", "paper,invalid,Uỷ ban,B,ủy  Ban\n", 1, 5},
 		{"a row too short", head + "1,,1\n", 2, 4},
 		{"a row too long", head + "1,,1,1\n2,,1,1,1\n", 3, 5},
-		{"nothing between papers", head + "1,,1,\n,,,\n2,,1,\n", 3, 1},
+		{"nothing between papers", head + "1,,1,\n,,,\n3,,1,\n", 3, 1},
 		{"a total between papers", head + "1,,1,\nTổng: 1,,,\n2,,1,\n", 3, 1},
 		{"one in the second column", head + "1,,1,\n,Tổng: 1,1,\n2,,1,\n", 3, 1},
 		{"no serial", head + "1,,1,1\n\n ,,1,1\n", 4, 1},

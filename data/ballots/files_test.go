@@ -69,7 +69,7 @@ func TestCountFiles_ErrorMessages(t *testing.T) {
 	const head = "paper,invalid,A,B\n"
 	for _, papers := range []string{
 		"", "số,invalid,A\n", "paper,invalid\n", "paper,invalid,A,,B\n", "paper,invalid,Ủy,Ủy\n",
-		head + "1,,1\n", head + " ,,1,1\n", head + "1,,1,y\n", head + "1,,1,\n,,,\n2,,1,\n", head + "Tổng,,,\n2,,1,\n",
+		head + "1,,1\n", head + " ,,1,1\n", head + "1,,1,y\n", head + "1,,1,\n,,,\n3,,1,\n", head + "Tổng,,,\n2,,1,\n",
 		head + "1,\"rach\"!,1,\n", head + "1,\"rach,1,\n", strings.Repeat("x", 17<<20),
 		"paper,invalid,\"" + strings.Repeat("x\n", 9<<20),
 	} {

@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"thuky/data/archive"
@@ -32,19 +31,33 @@ func (s *secretary) takeLine(query string) {
 	s.press("enter")
 }
 
-// takeLetterhead fills the form for a new meeting from the programme's letterhead, and saves it.
-func (s *secretary) takeLetterhead() {
-	s.takeLine("cum thi dua so")
-	s.press("down", "down")
-	s.takeLine("bo tu phap")
-	s.pressTimes(4, "down")
-	s.takeLine("ha noi")
+// acceptDetails saves the form for a new conference unchanged, and checks that it has the letterhead
+// and the place of the programme.
+func (s *secretary) acceptDetails(place string) {
+	s.t.Helper()
 	s.press("f4")
 	ids, err := s.store.IDs()
-	if err != nil || len(ids) != 1 {
+	if err != nil || len(ids) == 0 {
 		s.t.Fatalf("%q, %v\n%s", ids, err, s.term.Screen())
 	}
-	s.meetingID = ids[0]
+	s.meetingID = slices.Max(ids)
+
+	i := s.savedMeeting().Info
+	got := []string{i.Cluster, i.Superior, i.City, i.Place}
+	if want := []string{"Cụm thi đua số 1", "Bộ Tư pháp", "Hà Nội", place}; !slices.Equal(got, want) {
+		s.t.Errorf("the details are %q, want %q", got, want)
+	}
+}
+
+// addFromLines takes the next step of the checklist for each query, and fills its form from the
+// line that the query finds.
+func (s *secretary) addFromLines(queries ...string) {
+	s.t.Helper()
+	for _, query := range queries {
+		s.press("f4")
+		s.takeLine(query)
+		s.press("f4")
+	}
 }
 
 // prepareFromParagraphs prepares the conference from its programme, its list and its report. Only
@@ -57,16 +70,12 @@ func (s *secretary) prepareFromParagraphs() {
 	s.press("down", "6", "left")     // the lines that start "Điều hành"; this one is for all of item 5
 	s.press("f4")
 
-	s.takeLetterhead()
+	s.acceptDetails("Hội trường tầng 2, nhà N6, trụ sở Bộ Tư pháp")
 
 	s.press("f4", "ctrl+o")
 	s.openFile("danh-sach.xlsx")
 	s.press("f4", "f4") // one name is doubtful
-	for _, person := range []string{"thu ky", "du va chi dao"} {
-		s.press("f4")
-		s.takeLine(person)
-		s.press("f4")
-	}
+	s.addFromLines("thu ky", "du va chi dao")
 	s.finishPreparing()
 }
 
@@ -90,24 +99,15 @@ func (s *secretary) finishPreparing() {
 	s.openFile("bao-cao.docx")
 	s.press("esc")
 
-	s.t.Logf("%d command keys", s.effort.keys)
-	if s.effort.keys > 55 {
-		s.t.Errorf("the preparation took %d command keys", s.effort.keys)
-	}
+	s.wantKeysAtMost(44)
 }
 
 func TestConference_PreparesFromParagraphs(t *testing.T) {
 	t.Parallel()
-	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
-	s.setClock(13, 0)
-	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
-	s.startUI()
+	s := startWithoutMeeting(t)
 	s.prepareFromParagraphs()
 
 	m := s.savedMeeting()
-	if i := m.Info; i.Cluster != "Cụm thi đua số 1" || i.Superior != "Bộ Tư pháp" || i.City != "Hà Nội" {
-		t.Errorf("the details are %+v", i)
-	}
 	if len(m.Units) != 13 || len(m.Guests) != 1 || m.Guests[0].Person.Name != "Lý Văn Khách" ||
 		m.With(meeting.Secretary)[0].Person.Name != "Dương Thị Ghi" {
 		t.Errorf("%d members, guests %v, officers %v", len(m.Units), m.Guests, m.Officers)
@@ -117,6 +117,7 @@ func TestConference_PreparesFromParagraphs(t *testing.T) {
 		t.Errorf("the awards are %+v", m.Titles)
 	}
 	wantPlainTitles(t, m, 9)
+	wantStart(t, m, "2026-12-30 14:00")
 	for i, it := range m.Items {
 		if hasReport := i == 2; m.HasTypedText(it) != hasReport || it.Slot.Lines != nil {
 			t.Errorf("%q has the text %q and the lines %q", it.Name, m.ItemText(it), it.Slot.Lines)

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/letterhead"
 	"thuky/tui/internal/text"
 )
 
@@ -20,7 +21,7 @@ type report struct {
 // These patterns match text converted by name.Search.
 var (
 	letterheadLine = lazy.Regexp(`cong hoa xa hoi chu nghia|dang cong san viet nam$|doc lap tu do hanh phuc`)
-	referenceLine  = lazy.Regexp(`^so \d|^so$|ngay (?:\d+ )?thang (?:\d+ )?nam(?: \d+)?$|^$`)
+	referenceLine  = lazy.Regexp(`^so \d|^so$|ngay (?:\d+ )?thang (?:\d+ )?nam(?: \d+)?$`)
 	documentType   = lazy.Regexp(`^(?:bao cao|to trinh|ke hoach|tham luan|de an|quy che)`)
 )
 
@@ -50,20 +51,25 @@ func letterheadLength(lines []string) int {
 	for i, b := range blocks[:max(0, len(blocks)-1)] {
 		switch {
 		case documentType().MatchString(words(i)) && b.Table == nil:
-			isReference := func(line string) bool { return referenceLine().MatchString(name.Search(line)) }
 			above := strings.Join(slices.DeleteFunc(markup.PlainLines(lines[:b.Line]), isReference), " ")
 			if end > 0 || (documentType().FindString(words(i)) == words(i) && isIssuer(above)) {
 				end = b.Line
 			}
 			return end
 		case i == 0 && isLetterhead(b), letterheadLine().MatchString(words(i)),
-			end > 0 && end == b.Line && referenceLine().MatchString(words(i)):
+			end > 0 && end == b.Line && isReference(words(i)),
+			i == 0 && b.Kind == markup.Paragraph && letterhead.IsOrnament(words(i)):
 			end = blocks[i+1].Line
 		case b.IsNumbered() || strings.HasSuffix(markup.Text(b.Spans), "."):
 			return end
 		}
 	}
 	return end
+}
+
+// isReference reports whether a line of a letterhead is the document's number or date, or an ornament.
+func isReference(line string) bool {
+	return referenceLine().MatchString(name.Search(line)) || letterhead.IsOrnament(line)
 }
 
 // isIssuer reports whether the words above a report's title name who issued it. They do if they are
@@ -93,7 +99,7 @@ func subjectLength(title, rest []string) int {
 // joinTitle returns the lines of a title as one. A Vietnamese type of document in capitals and the
 // subject below it become one phrase: "Báo cáo tổng kết năm".
 func joinTitle(lines []string) string {
-	lines = slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return name.Search(line) == "" })
+	lines = slices.DeleteFunc(slices.Clone(lines), letterhead.IsOrnament)
 	if len(lines) < 2 || strings.ToUpper(lines[1]) == lines[1] {
 		return strings.Join(lines, " ")
 	}

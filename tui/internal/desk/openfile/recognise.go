@@ -95,6 +95,7 @@ func mayHaveScores(c Context, list roster.Roster) bool {
 func offerFileTypes(
 	c Context, path string, likely ui.FileKind, hasScores bool, review request.Request,
 ) request.Request {
+	lacksMembers := !c.InMeeting || len(c.Meeting.Units) == 0
 	var options []dialog.Option
 	offer := func(kind ui.FileKind, label, note lang.Text) {
 		if !isForOpenMeeting(c, kind) && kind != ui.ReportFile && kind != ui.NotesFile {
@@ -104,13 +105,16 @@ func offerFileTypes(
 		if kind == likely {
 			at = 0
 		}
+		if kind == ui.MembersFile && hasScores && lacksMembers { // one preview imports both
+			kind = ui.ScoresFile
+		}
 		if kind.Accepts(path) {
 			preview := previewLater(ui.OpenFile{As: kind, Path: path})
 			options = slices.Insert(options, at, dialog.Option{Label: c.T(label), Note: c.T(note), Result: preview})
 		}
 	}
 
-	if hasScores && likely == ui.MembersFile {
+	if hasScores && likely == ui.MembersFile && !lacksMembers {
 		likely = ui.ScoresFile
 	}
 	offer(ui.MembersFile, text.FileMembers, text.FileMembersNote)

@@ -67,6 +67,7 @@ type Line struct {
 // an empty draft.
 type Draft struct {
 	LastGuests []string // the names of the last meeting's guests, who may not come again
+	Members    []string // the names of the members, which keep their dashes; see [OfficeAfterComma]
 
 	// LeadsAreText makes a cell the item's text if no heading calls it the lead.
 	LeadsAreText bool
@@ -103,6 +104,9 @@ func (d *Draft) Append(text string) error {
 	rows := readRows(text, d.lines+1)
 	if len(rows) == 0 {
 		return errNoItems
+	}
+	for _, r := range rows {
+		r.lead = OfficeAfterComma(r.lead, d.Members)
 	}
 	proposeRoles(rows)
 	d.rows, d.characters = append(d.rows, rows...), characters

@@ -10,13 +10,16 @@ func TestAgenda_TitleLosesFinalStop(t *testing.T) {
 		"1.|Roof||0; 2.|Gate||5; 3.|A.O.B.||0; 4.|And so on...||0; 5.|Close||0")
 }
 
-func TestEndings_HaveShapeOfSelectedTitle(t *testing.T) {
+func TestEndings_HaveShapeOfSelectedTitleUnlessLikely(t *testing.T) {
 	a, _ := parse("1. Sơn (Vụ Mây - Gió).\n2. Cờ (04 đơn vị)\n3. Lợp (mái) (Bà Na (Tổ 1))\n" +
 		"4. Kinh tế - xã hội – Ông Bo - Tổ trưởng\n5. Thu - chi\n6. Bế mạc")
 	const bracketed = "Sơn|Vụ Mây - Gió|true; Cờ|04 đơn vị|false; Lợp (mái)|Bà Na (Tổ 1)|true; "
+	const dashed = "Kinh tế - xã hội|Ông Bo - Tổ trưởng|true; "
 
 	for line, want := range map[int]string{
-		0: bracketed, 3: "Kinh tế - xã hội|Ông Bo - Tổ trưởng|true; Thu|chi|false; ", 5: bracketed,
+		0: bracketed + dashed,
+		3: "Sơn|Vụ Mây - Gió|true; Lợp (mái)|Bà Na (Tổ 1)|true; " + dashed + "Thu|chi|false; ",
+		5: bracketed + dashed,
 	} {
 		got := ""
 		for _, e := range a.Endings(line) {

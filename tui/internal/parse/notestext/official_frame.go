@@ -7,17 +7,15 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/letterhead"
 )
 
 // maxFrameLines is the most lines that a masthead or a block of signatures has.
 const maxFrameLines = 12
 
-// These patterns match text converted by name.Search.
-var (
-	motto   = lazy.Regexp(`cong hoa xa hoi chu nghia viet nam|dang cong san viet nam|doc lap tu do hanh phuc`)
-	signers = lazy.Regexp(`^(?:(?:thu k[yi]|chu toa|chu tri|nguoi (?:ghi|lap|chu tri))` +
-		`(?: bien ban| cuoc hop| hoi nghi| dai hoi)? ?)+$|^tm `)
-)
+// signers matches text converted by name.Search.
+var signers = lazy.Regexp(`^(?:(?:thu k[yi]|chu toa|chu tri|nguoi (?:ghi|lap|chu tri))` +
+	`(?: bien ban| cuoc hop| hoi nghi| dai hoi)? ?)+$|^tm `)
 
 var issueDate = lazy.Regexp(`(?i)ngày \d+ tháng \d+ năm \d{4}|ngày \d+/\d+/\d{4}`)
 
@@ -45,7 +43,7 @@ func (d *Draft) leaveOutOfficialFrame() (issued Line) {
 // national motto, and is everything above the title, or else a first table.
 func (d *Draft) endOfMasthead() int {
 	top := d.Lines[:min(len(d.Lines), maxFrameLines)]
-	at := slices.IndexFunc(top, func(l Line) bool { return motto().MatchString(name.Search(l.Source)) })
+	at := slices.IndexFunc(top, func(l Line) bool { return letterhead.HasMotto(l.Source) })
 	title := slices.IndexFunc(top, Line.namesDocument)
 	switch {
 	case at >= 0 && title > at && !slices.ContainsFunc(top[:title], Line.isBusiness):

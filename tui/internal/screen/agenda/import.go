@@ -41,7 +41,7 @@ type rowEdit struct {
 	withParent map[meeting.ID]bool // the new meeting.Slot.WithParent of some items
 	consent    meeting.Placement   // the item's new consent motion, if any
 
-	ownWords map[meeting.ID]string // the meeting.NewItem.AsMotion of each item at the time of the edit
+	ownWords map[meeting.ID]string // the meeting.NewItem.OwnMotion of each item at the time of the edit
 }
 
 // withEachRow returns a copy of e in which change has replaced each row.
@@ -110,7 +110,7 @@ func (a Import) apply(e rowEdit, r *replacement) {
 	e = e.withEachRow(func(p meeting.Placement) meeting.Placement {
 		isInOwnWords := p.Part == meeting.Moving && p.Offer != "" && p.Offer == e.ownWords[p.Item]
 		if at := a.itemOf(p); at >= 0 && isInOwnWords && e.submitted == nil {
-			p.Offer = r.items[at].AsMotion()
+			p.Offer = r.items[at].OwnMotion()
 		}
 		return p
 	})

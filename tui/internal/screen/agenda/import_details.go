@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/setup"
@@ -30,6 +31,41 @@ func (a Import) ProposeDetails(info meeting.Info, now time.Time) meeting.Info {
 		return info
 	}
 	return setup.WithStart(info, wall, now.Location())
+}
+
+// ProposeLetterhead returns the organisation, its superior and the town of the agenda's letterhead,
+// as sentences would spell them. They are empty unless the meeting is in Vietnamese.
+func (a Import) ProposeLetterhead(locale meeting.Locale) agendatext.Letterhead {
+	if locale.Lang() != lang.Vietnamese {
+		return agendatext.Letterhead{}
+	}
+
+	h, spell := a.Letterhead, ui.AgendaLines(a.Parts).AsOrganisation()
+	h.Organisation, h.Superior = spell(h.Organisation), spell(h.Superior)
+	return h
+}
+
+// letterheadQuestions returns a question for each detail that info lacks, and the agenda's letterhead gives.
+func (a Import) letterheadQuestions(info meeting.Info) (questions []ui.Question[meeting.Info]) {
+	h := a.ProposeLetterhead(info.Locale)
+	if info.LacksOrganisation() && h.Organisation != "" {
+		rename := func(i *meeting.Info, typed string) error {
+			*i = i.WithOrganisation(typed)
+			return nil
+		}
+		questions = append(questions,
+			ui.ParsedQuestion(text.NewOrganisation, h.Organisation, "", rename).WithID(text.OrganisationField))
+	}
+	if info.Superior == "" && h.Superior != "" {
+		superior := func(i *meeting.Info) *string { return &i.Superior }
+		questions = append(questions,
+			ui.TextQuestion(text.NewSuperior, h.Superior, "", superior).WithID(text.SuperiorField))
+	}
+	if info.City == "" && h.Town != "" {
+		town := func(i *meeting.Info) *string { return &i.City }
+		questions = append(questions, ui.TextQuestion(text.NewCity, h.Town, "", town).WithID(text.CityField))
+	}
+	return questions
 }
 
 // ReadStart returns the date and the time that the agenda gives for its meeting. Either is empty
@@ -61,8 +97,8 @@ func ChairPayloads(m *meeting.Meeting, typed string, newID func() meeting.ID) []
 	return []meeting.Body{meeting.OfficerChanged{Officer: chair}}
 }
 
-// offerDetails returns a request that proposes the agenda's title, start, place and chair for the
-// open meeting. It returns nil if the lines above the agenda say nothing new.
+// offerDetails returns a request that proposes the agenda's title, start, place, letterhead and chair
+// for the open meeting. It returns nil if the lines above the agenda say nothing new.
 func (a Import) offerDetails(c *ui.Context) request.Request {
 	type answers struct {
 		meeting.Info
@@ -73,24 +109,26 @@ func (a Import) offerDetails(c *ui.Context) request.Request {
 	info := a.ProposeDetails(m.Info, c.Now)
 	isSame := info.Title == m.Info.Title && info.Place == m.Info.Place
 	isSame = isSame && (a.Details.When == "" || info.Start.Equal(m.Info.Start))
-	if isSame && ChairPayloads(m, a.Details.Chair, c.NewID) == nil {
+	letterhead := a.letterheadQuestions(info)
+	if isSame && letterhead == nil && ChairPayloads(m, a.Details.Chair, c.NewID) == nil {
 		return nil
 	}
 
-	questions := ui.NestQuestions([]ui.Question[meeting.Info]{
+	questions := ui.NestQuestions(append([]ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewTitleLabel, info.Title, "", func(i *meeting.Info) *string { return &i.Title }).
 			WithID(text.HeadingField),
 		setup.StartQuestion(c.Frame, info),
 		ui.TextQuestion(text.NewPlace, info.Place, "", func(i *meeting.Info) *string { return &i.Place }).
 			WithID(text.PlaceField),
-	}, func(a *answers) *meeting.Info { return &a.Info })
+	}, letterhead...), func(a *answers) *meeting.Info { return &a.Info })
 	chair := ui.TextQuestion(text.PrepareChair, a.Details.Chair, "", func(a *answers) *string { return &a.chair }).
 		WithID(text.OfficerField)
 	chair.Hidden = a.Details.Chair == ""
 
 	save := func(typed answers) (request.Request, error) {
 		bodies, changed := ChairPayloads(m, typed.chair, c.NewID), meeting.InfoChanged{Info: typed.Info}
-		if typed.Title != m.Info.Title || typed.Place != m.Info.Place || !typed.Start.Equal(m.Info.Start) {
+		words := func(i meeting.Info) [5]string { return [5]string{i.Title, i.Place, i.Cluster, i.Superior, i.City} }
+		if words(typed.Info) != words(m.Info) || !typed.Start.Equal(m.Info.Start) {
 			bodies = append([]meeting.Body{changed}, bodies...)
 		}
 		return requestToSaveEventsIfValid(c, meeting.AsOneAction(bodies...), "", nil)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -62,6 +63,9 @@ func motionOfLine(line string) string {
 	words := wordsOfLine(line)
 	_, afterCaption, _ := strings.Cut(words, ": ")
 	stated := cmp.Or(meeting.NewItem{Name: words}.StatedMotion(), meeting.NewItem{Name: afterCaption}.StatedMotion())
+	if !strings.ContainsFunc(stated, unicode.IsLetter) { // as in "Motion: 27/4"
+		return ""
+	}
 	return text.Capitalise(stated)
 }
 
@@ -83,7 +87,7 @@ func (a Import) withMotionsOfLines(
 			continue
 		}
 		if n := items[i]; n.StatedMotion() == "" {
-			guessed = append(guessed, meeting.Placement{Part: meeting.Moving, Offer: n.AsMotion(), Item: n.ID})
+			guessed = append(guessed, meeting.Placement{Part: meeting.Moving, Offer: n.OwnMotion(), Item: n.ID})
 		}
 		rows = meeting.WithRowsReplaced(rows, guessed, stated)
 	}

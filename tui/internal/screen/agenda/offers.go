@@ -26,8 +26,8 @@ func electionName(m *meeting.Meeting, p meeting.Placement) string {
 }
 
 // proposeSeats returns the seats that the first of titles to give any has for the offer p. Failing
-// that, it proposes 0 if the meeting type has that election without a limit. plan holds the rows of
-// the whole agenda.
+// that, it proposes 1 for a presiding officer, and 0 if the meeting type has that election without a
+// limit. plan holds the rows of the whole agenda.
 func proposeSeats(m *meeting.Meeting, plan []meeting.Placement, p meeting.Placement, titles []string) (_ int, ok bool) {
 	var others []string
 	for _, other := range plan {
@@ -38,6 +38,10 @@ func proposeSeats(m *meeting.Meeting, plan []meeting.Placement, p meeting.Placem
 	if seats := meeting.ProposeSeats(strings.Join(titles, ";"), p.Offer, others); seats > 0 {
 		return seats, true
 	}
+	if name.Equal(p.Offer, "President") || name.Equal(p.Offer, "Chairman") {
+		return 1, true
+	}
+
 	usual, _ := m.ImpliedSeats(p.Offer)
 	isTypical := slices.ContainsFunc(m.TypicalElections(), func(n string) bool { return name.Equal(n, p.Offer) })
 	return 0, isTypical && usual == 0

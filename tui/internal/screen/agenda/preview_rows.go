@@ -310,7 +310,7 @@ func (p *preview) addMotionOfLines(first, last int) {
 func (p *preview) edit(e rowEdit) {
 	e.ownWords = map[meeting.ID]string{}
 	for i, it := range p.agenda.Items {
-		e.ownWords[lineID(it.Line)] = p.plan.items[i].AsMotion()
+		e.ownWords[lineID(it.Line)] = p.plan.items[i].OwnMotion()
 	}
 
 	p.change(func() { p.agenda.edits = append(p.agenda.edits, e) })

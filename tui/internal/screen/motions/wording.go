@@ -22,7 +22,7 @@ func ownWords(c *ui.Context, item *meeting.Item) string {
 	if hasType && item.ImpliedMotion() == "" {
 		return ""
 	}
-	return text.Capitalise(item.AsMotion())
+	return text.Capitalise(item.OwnMotion())
 }
 
 // FormatMovers returns a line that names the mover and seconder of m, or "" if

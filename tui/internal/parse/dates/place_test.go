@@ -1,0 +1,42 @@
+package dates_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
+)
+
+func TestFindPlace_TakesWordsAfterDateAndTime(t *testing.T) {
+	for line, want := range map[string]string{
+		"(Từ 14 giờ 30, ngày 31 tháng 12 năm 2026, tại Hội trường A, trụ sở Bộ)": "Hội trường A, trụ sở Bộ",
+		"Ngày 05/3/2027 (thứ Sáu) tại Quảng trường 2/9.":                         "Quảng trường 2/9",
+		"Từ 8h00 đến 11h30, ngày 5/3/2027 - Phòng 2 (nhà B)":                     "Phòng 2 (nhà B)",
+		"(8h, ngày 5/3/2027, Phòng 2 (nhà B))":                                   "Phòng 2 (nhà B)",
+		"5/3/2027 (Hội trường Mây – Gió)":                                        "Hội trường Mây – Gió",
+		"We meet at 11:00 on Saturday March 8 2031, in the Boat House.":          "The Boat House",
+		"6 April 2027, 7-9 pm BST, Sunday School Hall":                           "Sunday School Hall",
+		"6 April 2027 at 7.30 at 12 May Street, next to the mill":                "12 May Street, next to the mill",
+		"6 April 2027 in Elm Hall at 7 pm":                                       "Elm Hall",
+		"6 April 2027, 7 pm, online":                                             "Online",
+	} {
+		if got := dates.FindPlace(meeting.Locale{}, line); got != want {
+			t.Errorf("%q gives %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestFindPlace_IgnoresWeekdayEndTimeAndZone(t *testing.T) {
+	for _, line := range []string{
+		"", "Elm Hall", "Hà Nội, ngày 22 tháng 12 năm 2026", "14h00, thứ Tư, ngày 30/12/2026",
+		"01 buổi, bắt đầu từ 14h00 ngày 30/12/2026 (thứ Tư)", "Ngày 30/12/2026, từ 14h00 đến 17h00",
+		"8h00 ngày 5/3/2027 đến 17h00 ngày 6/3/2027", "14h00 ngày 5/3/2027 (giờ Hà Nội)",
+		"6 April 2027, 7 pm to 9 pm", "6 April 2027, 7 pm - 9 pm (EST)", "6 April 2027, 7 pm Eastern Time",
+		"6 April 2027, 7 pm (UTC+1)", "6 April 2027, Tuesday", "6 April 2027 at 12 noon", "6 April 2027 at 7",
+		"6 April 2027, 7 for 7.30 pm", "6 April 2027 at 7 pm to transact the following business",
+	} {
+		if got := dates.FindPlace(meeting.Locale{}, line); got != "" {
+			t.Errorf("%q gives %q", line, got)
+		}
+	}
+}

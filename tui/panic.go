@@ -39,10 +39,11 @@ func (a *App) guard(do func() tea.Cmd) (cmd tea.Cmd, crash *terminal.Crash) {
 // guardCommand runs a step that the user is waiting for. If do panics, it restores the dialogs that
 // were open, with their text, and shows message on top of them. It reports whether do returned.
 func (a *App) guardCommand(message lang.Text, do func() tea.Cmd) (cmd tea.Cmd, ok bool) {
-	dialogs := a.dialogs.Clone()
+	dialogs, detourCount := a.dialogs.Clone(), len(a.detours)
 	cmd, crash := a.guard(do)
 	if crash != nil {
 		a.dialogs = dialogs
+		a.dropDetoursAfter(detourCount)
 		a.dialogs.Open(dialog.NewMessage(a.t(text.Failed), a.t(message, crash.Cause)))
 	}
 	return cmd, crash == nil

@@ -54,7 +54,7 @@ func TestNextStep_HandlesVoteWithoutVoters(t *testing.T) {
 func TestNextStep_FinishesExtraPaperBeforeResult(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Show(ui.VoteScreen).
 		Press("enter", "1", "ctrl+y")
-	s.Want("F4  Kiểm phiếu")
+	s.Want("F4  Ghi phiếu này")
 	s.Press("f4", "ctrl+y")
 	s.Assert(len(s.M().Rounds[0].Papers) == 6, "%d papers are entered", len(s.M().Rounds[0].Papers))
 }
@@ -66,7 +66,7 @@ func TestNextStep_KeepsPaperCorrection(t *testing.T) {
 	s.WantText(s.M().Round("r1").BallotType().KeysForTypingPaper().Prompt, 4)
 	s.EnterPapers("1", "1")
 	s.Press("pgup", "2")
-	s.Want("F4  Kiểm phiếu")
+	s.Want("F4  Ghi phiếu này")
 	s.Press("ctrl+r")
 	s.WantRefused("enter", text.ErrHalfMarked, 5)
 	s.Press("esc", "f4")

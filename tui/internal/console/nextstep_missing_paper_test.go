@@ -62,8 +62,8 @@ func TestNextStep_KeepsCountingWhilePapersCome(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2)).Press("f4", "f4", "f4")
 	storytest.WantStep(s, lang.Vietnamese, text.DueCount, "") // nothing has been entered
 	s.EnterPapers("1")
-	s.Press("f4", "f4", "2")                                  // the mark dismisses the question
-	storytest.WantStep(s, lang.Vietnamese, text.DueCount, "") // a paper is half entered
+	s.Press("f4", "f4", "2")                              // the mark dismisses the question
+	storytest.WantStep(s, lang.Vietnamese, text.DuePaper) // a paper is half entered
 	s.Press("enter")
 	storytest.WantStep(s, lang.Vietnamese, text.DueCount, "")
 }

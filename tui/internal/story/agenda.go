@@ -44,5 +44,5 @@ func (s *Story) SelectItem(item int) *Story {
 func (s *Story) PostponeElection() {
 	s.T.Helper()
 	s.Choose(text.SkipOrPostpone)
-	s.ChooseRow(text.Capitalise(s.App.Controls().Frame().T(text.ElectionPostpone)))
+	s.Press(s.App.Controls().Frame().T(text.ElectionPostpone), "enter")
 }

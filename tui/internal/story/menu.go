@@ -123,6 +123,18 @@ func (s *Story) WantForSelection(part string) {
 	s.Press("esc")
 }
 
+// WantMenuAsksAbout checks that the first page of the menu has command, and that its question starts
+// at a row that contains row. It cancels the command.
+func (s *Story) WantMenuAsksAbout(command *text.Command, row string) {
+	s.T.Helper()
+	s.WantForSelection(text.Capitalise(s.App.Controls().Frame().T(command.Label)))
+
+	rows := s.Choose(command).Listed()
+	at := s.App.Controls().Dialog().(*dialog.Pick).SelectedRow()
+	s.Assert(at >= 0 && strings.Contains(rows[at], row), "the question starts at row %d of %q, not at %q", at, rows, row)
+	s.Press("esc")
+}
+
 // AllowOnlyTaughtKeys returns a function for [teadriver.Program.OnKey]. It fails the test
 // on a search of the menu, and on any key that is not taught, typed text or part of a count.
 func AllowOnlyTaughtKeys(t testing.TB, app *tui.App) func(tea.KeyPressMsg) {

@@ -21,7 +21,7 @@ var errBusy = lang.Errorf(nil, text.CorrectingBlocks)
 func (s *Session) capture(req request.Request) request.Request {
 	later := func(do func(*ui.Context) request.Request) request.Request { return ui.WithContext(do) }
 	switch r := req.(type) {
-	case nil, ui.Notify, ui.Warn, ui.ClearNotification, ui.CloseDialog, ui.OpenMenu, ui.Correct, request.Error,
+	case nil, ui.Notify, ui.Warn, ui.ClearNotification, ui.CloseDialog, ui.Correct, request.Error,
 		request.Call, request.Copy, request.ForwardKey, dialog.PasteRejected:
 		return req
 	case ui.SetRoomChoice, ui.SetCountVisibility, ui.FollowAgenda, ui.FollowNominations, ui.ReloadProfiles:

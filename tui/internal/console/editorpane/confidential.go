@@ -139,12 +139,12 @@ func (e *Editor) updateBuffer(c *ui.Context, msg tea.Msg) (result request.Reques
 	}
 	switch {
 	case cutsPart && isCopy:
-		result = request.Batch{result, ui.Warn{Text: c.T(text.CutLeftRecordedText)}}
+		result = request.Batch{result, ui.Remark(c.T(text.CutLeftRecordedText))}
 	case result != nil:
 	case key.String() == "ctrl+u" && e.buffer.Revision() != revision: // in Word, it underlines
-		result = ui.Warn{Text: c.T(text.DeletedNotUnderlined)}
+		result = ui.Remark(c.T(text.DeletedNotUnderlined))
 	case e.buffer.HasPrematureLabel():
-		result = ui.Warn{Text: c.T(text.LineTooEarly)}
+		result = ui.Remark(c.T(text.LineTooEarly))
 	}
 	e.finishLines(false)
 	roomAwaitsLine := key.Code == tea.KeyEnter && c.RoomChoice.Scene.Kind == roomview.Directions

@@ -51,10 +51,10 @@ func (e *Editor) insertListing(c *ui.Context, listing paper.Listing, ifEmpty lan
 	entry := paper.ListingEntry(c.Meeting, listing)
 	switch {
 	case entry == nil:
-		return ui.Warn{Text: c.T(ifEmpty)}
+		return ui.Remark(c.T(ifEmpty))
 	case e.buffer.SectionOf(entry.Key) != "":
 		e.buffer.GoBelowEntry(entry.Key)
-		return ui.Warn{Text: c.T(text.ListingExists)}
+		return ui.Remark(c.T(text.ListingExists))
 	case listing == paper.DecisionsListing: // this list has its own section
 		return e.Save(c, ui.Record{
 			Bodies: []meeting.Body{meeting.EditToListDecisions()}, TypedIn: meeting.DecisionsSection,

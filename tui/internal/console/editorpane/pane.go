@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -149,15 +150,8 @@ func (s *Screen) rowActions(c *ui.Context, r paneRow) []ui.Action {
 		goThere.Command = text.PaneComment
 		return []ui.Action{tickAction(c, "space", r.action), goThere}
 	case peopleList:
-		mark := func(key string, name *text.Command, status meeting.Status) ui.Action {
-			return c.RecordAction([]string{key}, name, meeting.UnitsMarked{Units: []meeting.ID{r.id}, Status: status})
-		}
-		tick := mark("space", text.MarkPresent, meeting.Present)
-		if r.member.Status == meeting.Present {
-			tick = mark("space", text.MarkUnmarked, meeting.Unmarked)
-		}
-		excuse := mark("-", text.AdHoc(text.Statuses[meeting.Excused]), meeting.Excused).OnRow(r.member.Name)
-		return []ui.Action{tick, excuse, goThere}
+		excuse := attendance.MarkAction(c, r.member, text.AdHoc(text.Statuses[meeting.Excused]), meeting.Excused, "-")
+		return []ui.Action{attendance.TickAction(c, r.member), excuse, goThere}
 	}
 	return []ui.Action{goThere}
 }

@@ -119,7 +119,7 @@ func (e *Editor) correct(c *ui.Context, w editor.UnknownWord, correction string,
 	return e.editAskingToPublish(c, func() request.Request {
 		reworded, ok := e.buffer.Correct(w, correction)
 		if !ok {
-			return ui.Warn{Text: c.T(text.SpellingLocked)}
+			return ui.Remark(c.T(text.SpellingLocked))
 		}
 		outcome := c.T(text.SpellingCorrected)
 		if reworded {

@@ -18,4 +18,6 @@ type Context struct {
 	IsFinding  bool // keys go to the editor's search
 	IsCounting bool // digits enter the count of a vote
 	HasMouse   bool
+
+	SignsNeedEnter bool // a character acts only once Enter follows it
 }

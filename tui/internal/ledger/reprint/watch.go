@@ -23,6 +23,8 @@ type Watch struct {
 	seen     map[voteKey]uncountedVote // each final ballot paper as Check last saw it
 	checked  meeting.Hash              // the last event at that time
 	outdated bool
+	reported []voteKey // the votes that Check last reported, until their counts begin
+	expired  bool      // see HasAdviceExpired
 }
 
 // Restore returns a Watch that continues from a result of [Watch.Encode]. If
@@ -65,17 +67,32 @@ func (w *Watch) MarkPrinted(m *meeting.Meeting, only ...string) {
 // changes. If the paper then differs from the printed one, it reports the vote once
 // more when it opens, and after a restart.
 func (w *Watch) Check(m *meeting.Meeting) (subjects []string) {
+	w.expired = false
 	if m.Head().Hash == w.checked {
 		return nil
 	}
+
+	var changed, waiting []voteKey
 	w.checked, w.outdated = m.Head().Hash, false
 	for _, v := range uncountedVotes(m) {
 		if v.final && w.observe(v) {
-			subjects = append(subjects, v.subject)
+			subjects, changed = append(subjects, v.subject), append(changed, v.key)
 		}
+		if slices.Contains(w.reported, v.key) {
+			waiting = append(waiting, v.key)
+		}
+	}
+
+	w.expired, w.reported = w.reported != nil && waiting == nil, waiting
+	if changed != nil {
+		w.expired, w.reported = false, changed
 	}
 	return subjects
 }
+
+// HasAdviceExpired reports whether the last check found it too late to print any of the ballot papers
+// that were last reported, because their counts have begun.
+func (w *Watch) HasAdviceExpired() bool { return w.expired }
 
 // observe notes the final ballot paper of v, and reports whether the secretary
 // should be told to print it again.

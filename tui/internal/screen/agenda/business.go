@@ -20,7 +20,7 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	m, t, canChange := c.Meeting, c.Meeting.Title(p.Title), checkRowChanges(c, p)
 	actions := append(editRowActions(c, p), ui.DialogAction(nil, text.BusinessMove, canChange, func() dialog.Dialog {
 		return ItemPicker(c, p, func(it *meeting.Item) request.Request { return place(p, p.Under(it.ID)) })
-	}))
+	}).OnSelection())
 	if actions[0].Keys == nil {
 		actions[0].Keys = []string{"enter", "ctrl+e"}
 	}
@@ -33,7 +33,7 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	move := func(direction string, name *text.Command, by int) ui.Action {
 		rows := movedBy(m, p, by)
 		action := arrowAction(c, direction, name, meeting.BusinessPlaced{}).
-			OnRowOf(text.ItemRows, text.BusinessName(c, m, p))
+			OnRowOf(text.BusinessRows, text.BusinessName(c, m, p))
 		action.Do = func() request.Request { return place(p, rows...) }
 		if rows == nil {
 			action.DisabledReason = ui.FixedReason(text.ErrEdge)

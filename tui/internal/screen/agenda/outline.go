@@ -29,8 +29,8 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	return []ui.Action{
 		move("up", text.MoveUp, m.EventToMoveItemUp(it), siblings[0]),
 		move("down", text.MoveDown, m.EventToMoveItemDown(it), siblings[len(siblings)-1]),
-		arrowAction(c, "right", text.ItemIndent, m.IndentItem(it)),
-		arrowAction(c, "left", text.ItemOutdent, m.OutdentItem(it)),
+		arrowAction(c, "right", text.ItemIndent, m.IndentItem(it)).OnSelection(),
+		arrowAction(c, "left", text.ItemOutdent, m.OutdentItem(it)).OnSelection(),
 		addSubItemAction(c, it),
 		numberingAction(c),
 	}
@@ -87,7 +87,7 @@ func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	edit := meeting.MinutesEdited{Entries: []meeting.EntryEdit{toggled}}
 	switch {
 	case c.Meeting.IsOmittedFromMinutes(it):
-		return c.RecordAction(keys, text.ItemPutBack, edit)
+		return c.RecordAction(keys, text.ItemPutBack, edit).OnSelection()
 	case c.Meeting.Phase() != meeting.Planned: // ask, because Ctrl+Z does not undo an edit of the minutes
 		action := ui.DialogAction(keys, text.RowRemove, c.CheckFunc(edit), func() dialog.Dialog {
 			lines := []string{c.T(text.ItemLeaveOutEffect, it.Heading()), "", c.T(text.ItemLeaveOutAdvice)}

@@ -30,7 +30,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	entries := allRegistrations(c.Meeting)
 	moves := append(s.register.MoveActions(c, len(entries)),
 		ui.FindRowAction(c, &s.register, entries, func(r *meeting.Registration) string {
-			return ui.JoinParts(c.Meeting.RegisteredName(r), c.Meeting.Title(r.Title).Name)
+			return registrationLabel(c.Meeting, r)
 		}))
 
 	t := s.selectedAward(c, entries)
@@ -52,7 +52,16 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 		return append(actions, moves...)
 	}
 
-	r := entries[s.register.Index]
+	return slices.Concat(actions, registrationActions(c, entries[s.register.Index]), moves)
+}
+
+// registrationLabel returns the names of the entrant and the award of r.
+func registrationLabel(m *meeting.Meeting, r *meeting.Registration) string {
+	return ui.JoinParts(m.RegisteredName(r), m.Title(r.Title).Name)
+}
+
+// registrationActions returns the actions that strike off or restore r, and remove it.
+func registrationActions(c *ui.Context, r *meeting.Registration) []ui.Action {
 	ruling := c.RecordAction([]string{"enter"}, text.NomineeRestore, meeting.RegistrationRuled{Registration: r.ID})
 	if !r.Struck {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
@@ -67,7 +76,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 
 	remove := c.RecordAction([]string{"delete"}, text.RowRemove, meeting.RegistrationRemoved{Registration: r.ID}).
 		OnRowOf(text.EntrantRows, c.Meeting.RegisteredName(r))
-	return slices.Concat(actions, []ui.Action{ruling, remove}, moves)
+	return []ui.Action{ruling.OnSelection(), remove}
 }
 
 // selectedAward returns the award of the selected registration. If there are no

@@ -18,14 +18,13 @@ type Action struct {
 	Command *text.Command // nil for a key that is listed nowhere
 	// Row is the name of the selected row, for an action that changes or
 	// removes it. Every action for the Del or - key on a list sets it, so that
-	// the menu can show which row is affected.
+	// the menu does not start there, and can report which row was affected.
 	Row string
 	// RowKind is the type of that row, if the action is one of those that all lists share.
 	RowKind *text.RowKind
-	// NeedsRow is true if the action concerns the selected row of a list.
+	// NeedsRow is true if the action concerns the selected row of a list. The menu asks for
+	// the row instead; see [RowList].
 	NeedsRow bool
-	// Tab is the index of the tab to which the action belongs. [Tabs.MergeActions] sets it.
-	Tab int
 	// Step is the suggested step that the action performs, if any. A nil field
 	// matches any value. The footer omits the action while F4 offers that step.
 	Step meeting.Due

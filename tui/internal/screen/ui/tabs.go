@@ -55,7 +55,6 @@ func (s *Tabs) MergeActions(tabs ...[]Action) []Action {
 	for i, actions := range tabs {
 		for _, act := range actions {
 			do := act.Do
-			act.Tab = i
 			act.Do = func() request.Request { s.Index = i; return do() }
 			out = append(out, act)
 		}

@@ -17,16 +17,32 @@ const noticeDuration = 15 * time.Second
 type Status struct {
 	Text    string // the message, or "" if there is none
 	IsError bool
+	// isFailure is true if the message reports lost work, such as a failed save or backup.
+	isFailure bool
 
 	Notice      ui.Warn
 	noticeUntil time.Time
 }
 
 // Show replaces the message.
-func (s *Status) Show(message string) { s.Text, s.IsError = message, false }
+func (s *Status) Show(message string) { s.Text, s.IsError, s.isFailure = message, false, false }
 
-// ShowError replaces the message with one that reports a failure or a refusal.
-func (s *Status) ShowError(message string) { s.Text, s.IsError = message, true }
+// ShowError replaces the message with one that reports a refusal.
+func (s *Status) ShowError(message string) { s.Text, s.IsError, s.isFailure = message, true, false }
+
+// ShowFailure is like [Status.ShowError] for a failure, which outlasts [Status.EndWithItem].
+func (s *Status) ShowFailure(message string) { s.Text, s.IsError, s.isFailure = message, true, true }
+
+// EndWithItem removes a confirmation or a refusal, because another agenda item has begun.
+// Failures and warnings stay.
+func (s *Status) EndWithItem() {
+	if !s.isFailure {
+		s.Clear()
+	}
+	if s.Notice.EndsWithItem {
+		s.RetractNotice(s.Notice.Text)
+	}
+}
 
 // Clear removes the message, but not the notice.
 func (s *Status) Clear() { s.Show("") }

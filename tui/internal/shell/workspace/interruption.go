@@ -59,9 +59,11 @@ func (w *Workspace) ReturnToScreenBeforeEditor() {
 // Cancelling the form for counting a show of hands also switches back, so that
 // the user can type up the discussion. nextDue returns the step that F4 has reached.
 func (w *Workspace) ReturnToEditorAfterInterruption(nextDue func(*ui.Context) meeting.Due) {
-	if _, inNote := w.Dialogs.Top().(*dialog.PrivateNote); inNote || !w.IsOpen() {
+	_, inNote := w.Dialogs.Top().(*dialog.PrivateNote)
+	if inNote || dialog.IsMenu(w.Dialogs.Top()) || !w.IsOpen() { // neither is part of the task
 		return
 	}
+
 	hadDialog, isInterrupted := w.editing.hadDialog, w.editing.interruption != notInterrupted
 	w.editing.hadDialog = isInterrupted && w.Dialogs.Top() != nil
 	switch {

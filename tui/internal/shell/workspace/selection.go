@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/console/menu"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/ui"
@@ -156,4 +157,26 @@ func (w *Workspace) ConfidentialActions(c *ui.Context) []ui.Action {
 		return agenda.ConfidentialActions(c, screen.ItemOfSelection(c))
 	}
 	return agenda.ConfidentialActions(c, w.SelectedAgendaItemID(c))
+}
+
+// RowLists returns the lists for whose rows the menu asks, starting with those of the current screen.
+// hasFocus is false if a dialog has the keys.
+func (w *Workspace) RowLists(c *ui.Context, hasFocus bool) (lists []menu.List) {
+	add := func(s ui.Screen, number int, hasFocus bool) {
+		for _, list := range ui.RowListsOf(s, c) {
+			lists = append(lists, menu.List{RowList: list, Screen: number, HasFocus: hasFocus})
+		}
+	}
+	if w.Correction != nil {
+		add(w.Correction, ui.AttendanceScreen, false)
+		return lists
+	}
+
+	add(w.Current(), w.Index, hasFocus && !w.ShowsEditor())
+	for i, s := range w.All {
+		if i != w.Index && ui.OffersScreen(c.Meeting, i) {
+			add(s, i, false)
+		}
+	}
+	return lists
 }

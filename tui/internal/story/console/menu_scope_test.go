@@ -57,7 +57,7 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 	}
 }
 
-func TestMenu_ListsEachRowCommandOnceWithItsRow(t *testing.T) {
+func TestMenu_ListsEachRowCommandOnceWithItsType(t *testing.T) {
 	inEveryState(t, func(s *story.Story, l lang.Lang) {
 		for _, command := range []lang.Text{
 			text.RowEdit.Label, text.RowRemove.Label, text.MoveUp.Label,
@@ -67,18 +67,18 @@ func TestMenu_ListsEachRowCommandOnceWithItsRow(t *testing.T) {
 			for _, e := range s.App.Controls().Menu() {
 				if e.Name == text.Capitalise(command[l]) {
 					count++
-					s.Assert(count == 1 && e.Label != e.Name, "%q is repeated, or names no row", e.Label)
+					s.Assert(count == 1 && e.Label != e.Name, "%q is repeated, or names no type of row", e.Label)
 				}
 			}
 		}
 	})
 }
 
-func TestMenu_FormerLabelLeadsToItsList(t *testing.T) {
+func TestMenu_FormerLabelAsksForRow(t *testing.T) {
 	s := story.OpenIn(t, lang.English, withTwoOfEverything())
 	guests := len(s.M().Guests)
 	s.WantNoEvents(func() { s.Find("remove guest") })
-	s.Choose(text.RowRemove)
+	s.Press("down", "enter")
 	s.Assert(len(s.M().Guests) == guests-1, "%d of %d guests remain", len(s.M().Guests), guests)
 }
 

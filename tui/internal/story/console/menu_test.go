@@ -93,7 +93,7 @@ func TestMenu_FindsEverydayWordsInEveryState(t *testing.T) {
 			{"gửi chương trình", "send agenda"}: {text.ExportName.Label},
 			{"gộp", "merge"}:                    {text.InfoName.Label},
 			{"tìm kiếm", "search"}:              {text.SearchName.Label},
-			{"bàn giao", "hand over"}:           {text.HandOverName.Label},
+			{"bàn giao", "hand over"}:           {text.HandOverName.Label, text.ChairHand.Label},
 		} {
 			found := append(s.Press("ctrl+u", typed[l]).Listed(), "nothing")[0]
 			isFound := func(name lang.Text) bool { return strings.EqualFold(found, s.App.Controls().Frame().T(name)) }
@@ -137,10 +137,10 @@ func TestHelp_StartsWithTaughtKeysAndThoseOfCount(t *testing.T) {
 	s.WantNot("Ctrl+O", "F5")
 }
 
-func TestMenu_ShowsListInsteadOfActingOnHiddenRow(t *testing.T) {
+func TestMenu_AsksInsteadOfActingOnHiddenRow(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Action: Ann to paint", "Action: Bob to sweep", "")
-	s.Choose(text.DirectiveFinish).Want("select a row and press Space")
-	s.Press("end").Choose(text.DirectiveFinish)
+	s.Choose(text.DirectiveFinish).Want("Which one?")
+	s.Press("sweep", "enter")
 	actions := storytest.LastMeeting(s).Directives
 	s.Assert(!actions[0].Done && actions[1].Done, "the wrong action is done")
 }

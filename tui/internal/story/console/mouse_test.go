@@ -29,7 +29,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 	s.WantRow("▸  4 ", "✓ có mặt")
 	s.Send(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
 	s.WantRow("▸  1 ", "✓ có mặt")
-	storytest.ClickText(s, "+ thêm")
+	storytest.ClickText(s, "+ Enter thêm")
 	s.WantText(text.JoinsHow)
 	s.Press("esc")
 	storytest.ClickText(s, "Chương trình")

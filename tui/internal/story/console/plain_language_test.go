@@ -9,6 +9,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 func TestNextStep_NamesFormatsAfterClosing(t *testing.T) {
@@ -37,7 +38,7 @@ func TestPeople_OffersEditButNotResignation(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(story.Committee(4),
 		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4)}, Status: meeting.Excused}))
-	s.Show(ui.AttendanceScreen).Press("end").WantForSelection("Edit: Joan Whitby")
+	s.Show(ui.AttendanceScreen).Press("end").WantMenuAsksAbout(text.RowEdit, "Joan Whitby")
 	s.WantNot("resign")
 	s.Press("delete").Want("Was Joan Whitby listed by mistake?")
 }
@@ -46,7 +47,7 @@ func TestPeople_OffersEditBeforeMeeting(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(4)[:1])
 	s.Resize(80, 24)
-	s.Show(ui.AttendanceScreen).WantForSelection("Edit: Ruth Pemberton")
+	s.Show(ui.AttendanceScreen).WantMenuAsksAbout(text.RowEdit, "Ruth Pemberton")
 }
 
 func TestMeetingTypes_CharityHasTrustees(t *testing.T) {

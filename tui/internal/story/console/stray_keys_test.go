@@ -80,7 +80,7 @@ func TestSearch_SelectsRow(t *testing.T) {
 	for reach, row := range map[string]string{"6": "Mua bàn", "6 left": "Gửi thư"} {
 		s := story.Open(t, withTwoOfEverything()).Press(story.Keys(reach)...).Press("end")
 		s.WantNoEvents(func() { s.Press("ctrl+f", row, "enter") })
-		s.WantForSelection(": " + row)
+		s.WantMenuAsksAbout(text.RowEdit, row)
 	}
 }
 
@@ -164,7 +164,7 @@ func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
 	}
 }
 
-func TestRemovalKeys_ActOnRowThatMenuNames(t *testing.T) {
+func TestRemovalKeys_ActOnRowThatMenuSelects(t *testing.T) {
 	full := withTwoOfEverything()
 	for name, list := range map[string]struct {
 		bodies     []meeting.Body
@@ -193,7 +193,7 @@ func TestRemovalKeys_ActOnRowThatMenuNames(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := story.Open(t, list.bodies).Press(story.Keys(list.reach)...).Press("home", "down")
 			before := list.rows(s.M())
-			s.WantForSelection(": " + before[1])
+			s.WantMenuAsksAbout(text.RowRemove, before[1])
 			s.Press(story.Keys(list.key)...)
 			after := list.rows(s.M())
 			s.Assert(slices.Equal(after, slices.Delete(before, 1, 2)), "the remaining rows are %q", after)

@@ -130,7 +130,11 @@ func TestSelectedElection_IsSharedByScreens(t *testing.T) {
 	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc", "down")
 	s.Want("still the default")
 	for _, screen := range []string{"4", "5"} {
-		s.Choose(text.TitleRemove).Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
+		s.Choose(text.TitleRemove)
+		if screen == "4" { // the checklist asks which row
+			s.Press("enter")
+		}
+		s.Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
 		s.Press("esc", screen)
 	}
 	s.Press("down").Show(ui.NominationsScreen).Choose(text.TitleRemove).

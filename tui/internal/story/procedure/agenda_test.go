@@ -145,7 +145,7 @@ func atPreviousMinutes() []meeting.Body {
 func TestPreviousMinutes_Approved(t *testing.T) {
 	s := story.Open(t, atPreviousMinutes()).Show(ui.AgendaScreen).Press("space")
 	s.Want("Biên bản ngày 05/11/2020 được thông qua.")
-	s.Press("ctrl+s")
+	s.Press("enter")
 	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua.")
 }
 

@@ -122,7 +122,7 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 		s.Press("f5", "That a van be bought", "ctrl+s").CountHands("4 3")
 		s.WaitMinutes(10)
 		s.Find("resign")
-		s.Press("ben", "enter", "moving away", "ctrl+s").WantText(text.QuorumLine, 6, 6)
+		s.Press("ben", "enter", "moving away", "ctrl+s").Show(ui.AttendanceScreen).WantText(text.QuorumLine, 6, 6)
 		s.WantRow("Ben Brook", text.Passages[meeting.Resigned][lang.Vietnamese])
 		s.Press("f5", "That the van be sold", "ctrl+s").CountHands("4 2")
 		for i, members := range []int{6, 7, 6} {

@@ -256,10 +256,10 @@ func TestNonMember_HintNamesKeyThatAccepts(t *testing.T) {
 	storytest.InCommittee(t).Show(ui.NominationsScreen).Press("zed quux").Want(text.PickStranger[lang.English])
 }
 
-func TestLatecomer_MenuNamesKeyThatMarks(t *testing.T) {
+func TestLatecomer_MenuAsksWho(t *testing.T) {
 	s := story.OpenMirrored(t, append(story.Begun(5, 4), meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Show(ui.AttendanceScreen).Press("end").Show(ui.AgendaScreen).Press("f2", "den muon", "enter", "enter").
-		Want("Để ghi có mặt, hãy chọn một dòng rồi nhấn")
-	s.Press("space")
+	s.Show(ui.AttendanceScreen).Press("end").Show(ui.AgendaScreen).Press("f2", "den muon", "enter")
+	s.WantNoEvents(func() { s.Press("enter").WantText(text.AskWho) })
+	s.Press("down", "enter")
 	s.Assert(s.M().Units[4].Status == meeting.Present, "the member is %+v", s.M().Units[4])
 }

@@ -30,7 +30,7 @@ func TestDecision_ProposedProcedureIsShownStoredAndChangeable(t *testing.T) {
 	stored, _ := trail[len(trail)-1].Body.(meeting.Classified)
 	s.Assert(stored.Matter == meeting.OwnAgenda && len(paper.Extracts(s.M())) == 0, "stored %+v", stored)
 
-	s.Press("f2", "thủ tục hay công việc", "enter", "left", "enter")
+	s.Press("f2", "thủ tục hay công việc", "enter", "enter", "left", "enter")
 	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
 	s.Press("ctrl+e", "end", ".", "ctrl+s")
 	s.Assert(len(paper.Extracts(s.M())) == 1, "rewording discarded the choice")

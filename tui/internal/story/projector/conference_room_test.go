@@ -69,7 +69,7 @@ func TestStrip_OffersWithdrawalUntilVotingOpens(t *testing.T) {
 	closed := append(slices.Clip(bodies), meeting.NominationsClosed{Title: award})
 	for _, bodies := range [][]meeting.Body{bodies, closed} {
 		s := story.OpenMirrored(t, bodies).Show(ui.NominationsScreen).Press("home")
-		s.Want("- xin rút")
+		s.Want("- Enter xin rút")
 		s.Sign("-").Press("enter")
 		s.Assert(len(s.M().Candidates(s.M().Title(award))) == 2, "nobody withdrew:\n%s", s.Screen())
 		s.Press("end", "enter").WantNot("không đủ điều kiện")

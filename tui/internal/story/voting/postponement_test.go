@@ -63,7 +63,8 @@ func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
 		s.Press("1", "esc")
 		under := s.M().PostponedUnder(s.M().Titles[0].Postponement)
 		s.Assert(under == story.ItemID(3), "the postponement is reported under %q", under)
-		s.Assert(s.ItemText(2) == want, "after %v, the item reads %q", keys, s.ItemText(2))
+		s.Assert(s.ItemText(2) == "", "after %v, her text has followed the postponement", keys)
+		s.Assert(s.ItemText(3) == want, "after %v, the running item reads %q", keys, s.ItemText(3))
 	}
 }
 

@@ -138,7 +138,7 @@ func TestPaperEntry_ResumesAfterOtherCommands(t *testing.T) {
 	s.Find("xuat") // a finished export does not interrupt the paper being marked
 	s.Press("enter")
 	s.WantText(text.Exported)
-	s.Press("enter")
+	s.Press("f4") // Enter would be in doubt after the command
 	s.Assert(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("dad")),
 		"the papers are %+v", s.M().Rounds[0].Papers)
 }

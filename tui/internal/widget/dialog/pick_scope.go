@@ -9,11 +9,11 @@ import (
 
 // A CommandScope describes the target of a menu option, so that a search can rank it.
 type CommandScope struct {
-	Row        string // the name of the selected row, if the label ends with it
-	IsInView   bool   // it acts on the selected row or the present screen
-	HasChoices bool   // its keywords also describe the choices that it offers
-	RemovesRow bool   // it deletes one row
-	IsSweeping bool   // it deletes more than a row
+	IsForList  bool // it changes a row of the list in view, or of the agenda
+	IsInView   bool // it acts on the selected row or the present screen
+	HasChoices bool // its keywords also describe the choices that it offers
+	RemovesRow bool // it deletes one row
+	IsSweeping bool // it deletes more than a row
 	// Subject has the words for which it is the plain command, ahead of rarer ones with the same words.
 	Subject string
 }
@@ -25,29 +25,27 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 		return group
 	}
 
-	command, query := strings.TrimSuffix(o.Label, ": "+o.Scope.Row), name.Search(typed)
-	ownWords := " " + name.Search(command+" "+o.Keywords) + " "
+	query := name.Search(typed)
+	ownWords := " " + name.Search(o.Label+" "+o.Keywords) + " "
 	words := slices.DeleteFunc(strings.Fields(typed), isFiller)
 	isOwn := func(word string) bool { return strings.Contains(ownWords, " "+name.Search(word)) }
 	isForeign := func(word string) bool { return !isOwn(word) }
 
 	// A command of the screen must be named, because its keywords may describe others better.
 	isMeant := strings.HasPrefix(ownWords, " "+query+" ") ||
-		(o.Scope.Row != "" && strings.Contains(ownWords, " "+query+" "))
+		(o.Scope.IsForList && strings.Contains(ownWords, " "+query+" "))
 	isSought := strings.HasPrefix(ownWords, " "+query) || strings.Contains(" "+name.Search(o.Keywords), " "+query)
-	hasEveryWord := group <= secondaryMatch
+	hasEveryWord, asksToRemove := group <= secondaryMatch, slices.ContainsFunc(words, isRemovalWord)
 	mayMeanOther := !hasEveryWord || (!o.Scope.IsInView && o.Scope.RemovesRow && slices.ContainsFunc(words, isForeign))
 
 	switch {
 	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
 		return noMatch
-	case o.Scope.Row != "" && !slices.ContainsFunc(words, isOwn):
+	case o.Scope.RemovesRow && o.Scope.IsForList && mayMeanOther:
 		return quotationMatch
-	case o.Scope.RemovesRow && o.Scope.Row != "" && mayMeanOther:
-		return quotationMatch
-	case o.Scope.RemovesRow && !slices.ContainsFunc(words, isRemovalWord):
+	case o.Scope.RemovesRow && !asksToRemove:
 		return max(group, sweepingMatch)
-	case o.Scope.IsSweeping && !o.isNamedBy(query) && (o.Scope.Row == "" || !slices.ContainsFunc(words, isRemovalWord)):
+	case o.Scope.IsSweeping && !o.isNamedBy(query) && (!o.Scope.IsForList || !asksToRemove):
 		return max(group, sweepingMatch)
 	case o.Scope.IsInView && hasEveryWord && isMeant:
 		return inViewMatch

@@ -1,0 +1,59 @@
+package decisions
+
+import (
+	"fmt"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// RowLists implements [ui.RowLister].
+func (d *Screen) RowLists(c *ui.Context) []ui.RowList {
+	lists := []ui.RowList{d.decisionList(c), d.directiveList(c)}
+	if c.Meeting.About(meeting.Pledging) {
+		lists = append(lists, d.pledgeList(c))
+	}
+	return lists
+}
+
+func (d *Screen) decisionList(c *ui.Context) ui.RowList {
+	decisions := c.Meeting.Decisions
+	return ui.RowList{
+		Question: text.AskWhichOne, Len: len(decisions), Selected: d.decisions.Index,
+		Option: func(i int) dialog.Option { return dialog.Option{Label: paper.DecisionText(c.Meeting, decisions[i])} },
+		Actions: func(i int) []ui.Action {
+			return ui.RowActions((&Screen{decisions: ui.Cursor{Index: i}}).decisionActions(c))
+		},
+		State:    func(i int) string { return fmt.Sprint(decisions[i].Round == "", decisions[i].Struck == "") },
+		IsSecret: func(s meeting.Secrets, i int) bool { return s.IsConfidential(decisions[i].ID) },
+	}
+}
+
+func (d *Screen) directiveList(c *ui.Context) ui.RowList {
+	directives := c.Meeting.Directives
+	return ui.RowList{
+		Question: text.AskWhichOne, Len: len(directives), Selected: d.directives.Index,
+		Option: func(i int) dialog.Option {
+			return dialog.Option{Label: directives[i].Text, Keywords: directives[i].Owner, PrivateDetail: directives[i].Owner}
+		},
+		Actions: func(i int) []ui.Action {
+			return ui.RowActions((&Screen{directives: ui.Cursor{Index: i}}).directiveActions(c))
+		},
+		State:    func(i int) string { return fmt.Sprint(directives[i].Done, directives[i].Origin == "") },
+		IsSecret: func(s meeting.Secrets, i int) bool { return s.IsConfidential(directives[i].ID) },
+	}
+}
+
+func (d *Screen) pledgeList(c *ui.Context) ui.RowList {
+	units := c.Meeting.Units
+	return ui.RowList{
+		Question: text.AskWho, Len: len(units), Selected: d.pledge.Index,
+		Option:  func(i int) dialog.Option { return dialog.Option{Label: units[i].Label()} },
+		Actions: func(i int) []ui.Action { return []ui.Action{signatureAction(c, units[i])} },
+		State:   func(i int) string { return strconv.FormatBool(units[i].Signed) + string(units[i].Status) },
+	}
+}

@@ -1,0 +1,65 @@
+package nominations
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// A nomination is a place in the list of an election or award.
+type nomination struct {
+	title *meeting.Title
+	index int
+}
+
+func (n nomination) nominee() *meeting.Nominee { return n.title.Nominees[n.index] }
+
+// RowLists implements [ui.RowLister]. Its list has the nominees of every election, starting with
+// the selected one.
+func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
+	m, selected := c.Meeting, n.SelectedTitle(c.Meeting)
+	if selected == nil {
+		return nil
+	}
+
+	var rows []nomination
+	others := slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool { return t == selected })
+	for _, t := range slices.Insert(others, 0, selected) {
+		for i := range t.Nominees {
+			rows = append(rows, nomination{t, i})
+		}
+	}
+
+	list := ui.RowList{
+		Question: text.AskWho, Len: len(rows), Selected: -1,
+		Option: func(i int) dialog.Option {
+			label := m.NomineeName(rows[i].nominee())
+			if len(m.Titles) > 1 {
+				label = ui.JoinParts(label, rows[i].title.Name)
+			}
+			return dialog.Option{Label: label}
+		},
+		Actions: func(i int) []ui.Action { return nominationActions(c, rows[i]) },
+		State:   func(i int) string { return string(rows[i].title.ID) + string(rows[i].nominee().Standing) },
+		IsSecret: func(s meeting.Secrets, i int) bool {
+			return s.IsConfidential(rows[i].title.ID) || s.IsConfidential(rows[i].nominee().ID)
+		},
+	}
+	if len(selected.Nominees) > 0 {
+		list.Selected = n.cursor.Index
+	}
+	return []ui.RowList{list}
+}
+
+// nominationActions returns the actions that concern only the nomination n.
+func nominationActions(c *ui.Context, n nomination) []ui.Action {
+	t, nominee := n.title, n.nominee()
+	return slices.Concat(
+		[]ui.Action{editNominationAction(c, t, nominee), removeNominationAction(c, t, nominee)},
+		eligibilityActions(c, t, nominee),
+		ui.RowActions((&Screen{cursor: ui.Cursor{Index: n.index}}).orderActions(c, t)),
+	)
+}

@@ -51,6 +51,41 @@ func TestLaterBallot_FiveOfficesPrintUnderTheirItems(t *testing.T) {
 	storytest.WantText(t, minutesUnder(h.M, 7), "The ballots were held.", "!elected", "!Election of")
 }
 
+func TestNominationsFirst_EachItemTakesItsOwnOffice(t *testing.T) {
+	t.Parallel()
+	offices := []string{"President", "Vice-President", "Secretary", "Treasurer", "Membership Officer"}
+	agenda := []string{"1. Welcome"}
+	for i, office := range offices {
+		agenda = append(agenda, fmt.Sprintf("%d. Nominations for %s", i+2, office))
+	}
+	agenda = append(agenda, "7. Guest talk", "8. Ballots for all offices", "9. Close")
+	h := storytest.PasteAgenda(t, lang.English, "annual", agenda...).Begin(1)
+
+	var elections []int // in the order of offices
+	for i, office := range offices {
+		storytest.WantText(t, h.Begin(i+2).Open().App.Controls().NextStep(), "Nominate for "+office)
+		for n := 1; n <= len(offices); n++ {
+			if h.Election(n).Name == office {
+				elections = append(elections, n)
+			}
+		}
+		h.Nominate(elections[i])
+	}
+	h.Begin(7, 8)
+	for _, n := range elections {
+		h.Elect(n)
+	}
+
+	for i, n := range elections {
+		winner := h.M.Units[2*n-2].Name
+		storytest.WantText(t, minutesUnder(h.M, i+2), winner, "!elected")
+		storytest.WantText(t, minutesUnder(h.M, 8), "Election of "+offices[i], winner+" was elected")
+	}
+	if len(h.M.TitlesInUse()) != len(offices) {
+		t.Errorf("the agenda has other elections: %+v", h.M.Plan())
+	}
+}
+
 func TestLaterBallot_StaysBelowHerSentenceInVietnamese(t *testing.T) {
 	t.Parallel()
 	h := storytest.ElectionAgenda(t, lang.Vietnamese).Begin(1, 2).Nominate(1).Begin(3, 4)

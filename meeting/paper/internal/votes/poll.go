@@ -20,9 +20,11 @@ func (w *Writer) describeDemandForPoll(r *meeting.Round) string {
 	if r.Demand == nil {
 		return ""
 	}
-	demand := w.Localise(lang.Text{"Có yêu cầu biểu quyết bằng thẻ.", "A poll was demanded."})
+
+	poll := w.terms.PollName()
+	demand := w.Localise(lang.Text{"Có yêu cầu %s.", "A %s was demanded."}, poll)
 	if by := w.ShortNameForSentence(prose.AsName(r.Demand.By)); by != "" {
-		demand = w.Localise(lang.Text{"%s yêu cầu biểu quyết bằng thẻ.", "%s demanded a poll."}, prose.UpperFirst(by))
+		demand = w.Localise(lang.Text{"%s yêu cầu %s.", "%s demanded a %s."}, prose.UpperFirst(by), poll)
 	}
 	return strings.TrimSpace(ReplacedShowOfHandsSentence(w, *r.Demand, w.FormatCount) + " " + demand)
 }

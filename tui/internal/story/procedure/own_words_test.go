@@ -114,3 +114,15 @@ func TestTidying_LeavesAnnexedReportAlone(t *testing.T) {
 	proposals := paper.ProposeTidying(s.M(), paper.MinutesSections(s.M()))
 	s.Assert(len(proposals) == 1 && proposals[0].After[0] == "Đã nghe báo cáo.", "tidying proposes %q", proposals)
 }
+
+func TestDemandedPoll_NamesNoCards(t *testing.T) {
+	t.Parallel()
+	m := storytest.BuildMeeting(t, storytest.FiveOwners(meeting.Vietnam, tally.None))
+	h := (&storytest.Sitting{T: t, M: m}).Record(storytest.RoofMotion(meeting.ShowOfHands, false),
+		storytest.ForAndAgainst(3, 1), meeting.PollDemanded{Round: "r1"},
+		meeting.InterestDeclared{Unit: story.MemberID(3), Item: story.ItemID(2)})
+
+	s := h.Open().Show(ui.VoteScreen).Press("enter").Sign("*").Declare()
+	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(s.M())[0]),
+		"yêu cầu biểu quyết theo số phiếu", "không tham gia biểu quyết theo số phiếu", "!bằng thẻ")
+}

@@ -75,8 +75,13 @@ func TestStoredMeetings_PrintSameBytesOnceSigned(t *testing.T) {
 func TestStoredMeetings_KeepFiguresWhileUnsigned(t *testing.T) {
 	t.Parallel()
 	figure := regexp.MustCompile(`\d+([.,/]\d+)*`)
+	papers := regexp.MustCompile(`Papers issued (\d+), returned \d+, valid (\d+), spoilt 0\.`)
 	figures := func(s string) []string {
-		s = strings.ReplaceAll(s, ", spoilt 0.", ".") // concise minutes omit it if every ballot paper is valid
+		for _, found := range papers.FindAllStringSubmatch(s, -1) {
+			if issued, valid := found[1], found[2]; issued == valid { // concise minutes give only that number
+				s = strings.Replace(s, found[0], issued, 1)
+			}
+		}
 		return slices.Compact(slices.Sorted(slices.Values(figure.FindAllString(s, -1))))
 	}
 	forEachStoredMeeting(t, func(t *testing.T, s storedMeeting) {

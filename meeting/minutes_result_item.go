@@ -55,23 +55,32 @@ func (m *Meeting) itemWithResultRow(r *Round) *Item {
 	return nil
 }
 
-// mayBePlacedUnasked reports whether the election r stands in the minutes under an item that
-// [Meeting.ItemForResult] may have chosen for it, by the present plan or by an earlier one. Typing
-// beside a passage stores its place, so the record cannot tell whether the secretary moved it there.
+// noteUnaskedPlaces updates [Meeting.ElectionsPlacedUnasked] for the results that orders are about to put
+// in another section.
+func (m *Meeting) noteUnaskedPlaces(orders []SectionOrder) {
+	for _, r := range m.Rounds {
+		key := VoteKey(r.ID)
+		order := findFunc(orders, func(o SectionOrder) bool { return slices.Contains(o.Keys, key) })
+		if r.IsMotion() || order.Section == "" || order.Section == m.history.edits.sections[key] {
+			continue
+		}
+
+		unasked := filter(m.history.placedUnasked, func(id ID) bool { return id != r.ID })
+		if item := m.ItemForResult(r); item != m.VotedUnder(r) && order.Section == ItemSection(item) {
+			unasked = append(slices.Clip(unasked), r.ID)
+		}
+		m.history.placedUnasked = unasked
+	}
+}
+
+// ElectionsPlacedUnasked returns the votes whose stored place in the minutes is the one to which
+// [Meeting.ItemForResult] had taken them. Typing beside a passage stores its place, so the secretary
+// need not have chosen it. The caller must not modify the slice.
+func (m *Meeting) ElectionsPlacedUnasked() []ID { return m.history.placedUnasked }
+
+// mayBePlacedUnasked reports whether r is among the [Meeting.ElectionsPlacedUnasked]. A release that signed
+// minutes without storing their text placed none.
 func (m *Meeting) mayBePlacedUnasked(r *Round) bool {
 	wasSignedByEarlierRelease := m.IsSignedWithoutText() && m.signed.parts == 0
-	placed := m.SectionOf(VoteKey(r.ID)).AgendaItemID()
-	if r.IsMotion() || placed == "" || !m.storesPlan || wasSignedByEarlierRelease {
-		return false
-	}
-
-	drawsResult := func(b Placement) bool {
-		isVoteRow := b.Part == Balloting && b.Title == r.Title
-		isResultRow := b.Part == Announcing && (b.Title == r.Title || b.Title == "")
-		return b.Item == placed && (isVoteRow || isResultRow)
-	}
-	return slices.ContainsFunc(m.storedPlan, drawsResult) || slices.ContainsFunc(m.history.trail, func(s Step) bool {
-		b, _ := s.Body.(BusinessPlaced)
-		return slices.ContainsFunc(b.Rows, drawsResult)
-	})
+	return !wasSignedByEarlierRelease && slices.Contains(m.history.placedUnasked, r.ID)
 }

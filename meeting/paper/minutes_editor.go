@@ -124,6 +124,16 @@ func PassagesOfElection(m *meeting.Meeting, key meeting.EntryKey) []meeting.Entr
 	return minutes.PassagesOfElection(m, key)
 }
 
+// MoveResultsIntoConfidentialItem returns the edit to record just before the item it becomes confidential.
+// The edit has no orders if none is needed.
+//
+// Concise minutes may print an election under another item than its ballot. If they print it under it,
+// the edit keeps it there. If the ballot was held under it, the edit brings the result back, with the text
+// that the secretary typed below the result.
+func MoveResultsIntoConfidentialItem(m *meeting.Meeting, it *meeting.Item) meeting.MinutesEdited {
+	return minutes.MoveResultsIntoConfidentialItem(m, it)
+}
+
 // MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
 // of a motion or an amendment below the debate on it. It does the same for an election, and the
 // text that was typed during its count.

@@ -53,6 +53,10 @@ var (
 		"Phần họp kín chỉ in trong “Biên bản họp kín” (F7).",
 		"Its text is printed only in “Confidential minutes” (F7).",
 	}
+	ConfidentialTakesResult = lang.Text{
+		"Kết quả bầu và lời bạn gõ bên dưới nay nằm trong mục kín này.",
+		"The election's result, with your text below it, is now in this confidential item.",
+	}
 	ConfidentialMark = lang.Text{"[họp kín]", "[confidential]"}
 	MadePublic       = lang.Text{"công khai", "public"}
 )

@@ -2,6 +2,7 @@ package agenda
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -43,7 +44,23 @@ func confidentialItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 			func(s *meeting.ClosedSession) *string { return &s.Outcome }),
 	}
 	title := text.Capitalise(c.T(text.ClosedSessionName)) + ": " + it.Name
-	return ui.EventForm(c, title, questions, session, func(typed meeting.ClosedSession) (meeting.Body, error) {
-		return meeting.ConfidentialitySet{Item: it.ID, Confidential: true, ClosedSession: typed}, nil
-	}, ui.Notify{Text: c.T(text.ConfidentialSaved)})
+	return ui.QuestionForm(c.Explain, title, questions, session, func(s meeting.ClosedSession) (request.Request, error) {
+		return recordConfidentiality(c, it, s)
+	})
+}
+
+// recordConfidentiality returns the request that makes an item confidential. It first gathers there the
+// results that the minutes print apart from their ballots, so that none of their text stays public.
+func recordConfidentiality(c *ui.Context, it *meeting.Item, session meeting.ClosedSession) (request.Request, error) {
+	set := meeting.ConfidentialitySet{Item: it.ID, Confidential: true, ClosedSession: session}
+	record, err := c.CheckedRecord(set, ui.Notify{Text: c.T(text.ConfidentialSaved)})
+	if err != nil {
+		return nil, err
+	}
+
+	move := paper.MoveResultsIntoConfidentialItem(c.Meeting, it)
+	if c.CheckFunc(move)() != nil { // nothing needs to move, or the minutes are signed
+		return record, nil
+	}
+	return ui.Record{Bodies: []meeting.Body{move, set}, Then: ui.Notify{Text: c.T(text.ConfidentialTakesResult)}}, nil
 }

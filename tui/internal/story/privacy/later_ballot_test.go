@@ -44,16 +44,49 @@ func wantHiddenResult(t *testing.T, m *meeting.Meeting) {
 
 func TestLaterBallot_IsHiddenAfterTypingBesideIt(t *testing.T) {
 	t.Parallel()
-	h := laterBallot(t, lang.English).Write(4, "The ballot was held last.")
+	h := laterBallot(t, lang.English).Write(2, "The candidates spoke.").Write(4, "The ballot was held last.")
 	h.Elect(1)
 
 	s := h.Open().Show(ui.AgendaScreen)
 	s.Press("space", "ctrl+f", "was elected", "esc", "end", "enter", "There was applause.")
 	s.Press("ctrl+f", "held last", "esc")
 	s.Find("make this item confidential")
-	s.Press("f4")
-	s.Assert(s.M().SectionOf(meeting.VoteKey("e1r1")) == h.Section(2), "the result has no place under its item")
+	s.Press("f4").Want("is now in this confidential item")
+
 	wantHiddenResult(t, s.M())
+	for name, output := range publicOutputs(t, s.M()) {
+		storytest.WantText(t, name+": "+output, "!applause")
+	}
+	storytest.WantText(t, storytest.PlainText(paper.Minutes(s.M())), "The candidates spoke.")
+	storytest.WantText(t, storytest.TextUnder(s.M(), paper.ConfidentialDocuments(s.M())[0], 4),
+		"held last.\nElection of Treasurer", "was elected.\nThere was applause.")
+}
+
+func TestLaterBallot_IsHiddenWithItemThatShowsIt(t *testing.T) {
+	t.Parallel()
+	for _, typesBeside := range []bool{false, true} {
+		h := laterBallot(t, lang.English)
+		h.Elect(1)
+		if typesBeside {
+			h.Write(2, "There was applause.")
+		}
+
+		s := h.Open().Show(ui.AgendaScreen).Press("space", "ctrl+f", "was elected", "esc")
+		s.Find("make this item confidential")
+		wantHiddenResult(t, s.Press("f4").M())
+	}
+}
+
+func TestLaterBallot_IsHiddenAfterUnlistedVoteRowGoes(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome", "2. Reports", "3. Other business").Begin(1, 2)
+	election := h.M.ProposedElection("Warden", 1)
+	election.ID = "warden"
+	h.Record(meeting.TitleAdded{NewTitle: election}).Nominate(1).Begin(3).Elect(1) // no event lists its row
+
+	h.Write(2, "Abc.").Record(h.M.EventsToSetPlan(nil, nil, nil)...)
+	closeToPublic(h, 3)
+	wantHiddenResult(t, h.M)
 }
 
 func TestLaterBallot_IsHiddenWithItsItemWhateverWasTyped(t *testing.T) {
@@ -88,15 +121,23 @@ func TestLaterBallot_IsHiddenWithItsItemWhateverWasTyped(t *testing.T) {
 	}
 }
 
-func TestConfidentialBallot_IsPublishedOnlyByMoveToUnrelatedItem(t *testing.T) {
+func TestConfidentialBallot_IsPublishedByMoveToAnyPublicItem(t *testing.T) {
 	t.Parallel()
 	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
-		h := laterBallot(t, l)
-		closeToPublic(h, 4)
-		key := meeting.VoteKey(h.Elect(1))
-		wantHiddenResult(t, h.M)
-		wantHiddenResult(t, h.Move(key, 2).M)
-		storytest.WantText(t, storytest.PlainText(paper.Minutes(h.Move(key, 1).M)), wasElected[l])
+		held := laterBallot(t, l)
+		closeToPublic(held, 4)
+		key := meeting.VoteKey(held.Elect(1))
+		wantHiddenResult(t, held.Write(4, "Abc.").M) // the subheading now has a place there
+
+		for _, item := range []int{1, 2} {
+			m := held.Copy().Move(key, item).Write(item, "Def.").M
+			storytest.WantText(t, storytest.TextUnder(m, paper.Minutes(m), item), wasElected[l])
+			storytest.WantText(t, storytest.PlainText(paper.ConfidentialDocuments(m)[0]), "!"+m.Items[item-1].Name+"\n"+
+				lang.Text{"Bầu", "Election"}[l])
+			if len(m.Public().Rounds) == 0 {
+				t.Errorf("the vote under item %d is confidential", item)
+			}
+		}
 	}
 }
 
@@ -117,6 +158,7 @@ func TestLaterBallot_StaysOutOfConfidentialOwnItem(t *testing.T) {
 	closeToPublic(h, 2)
 	h.Elect(1)
 	storytest.WantText(t, storytest.TextUnder(h.M, paper.Minutes(h.M), 4), "Election of Treasurer", "was elected")
+	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(h.M)[0]), "Nominations for Treasurer")
 }
 
 func TestLaterBallot_NoteOnStruckResultIsHiddenToo(t *testing.T) {

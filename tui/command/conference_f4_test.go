@@ -145,6 +145,9 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.nominate("van de chung", "Vụ Tổ chức cán bộ")
 	h.press("esc")
 	h.run(minus, text.NomineeWithdraw)
+	if h.taughtOnly { // the menu asks who, and starts at the selected nominee
+		h.press("enter")
+	}
 	h.typeText("để tập trung suy tôn các đơn vị khác")
 	h.press("enter")
 	h.pressF4(2) // nobody else is nominated

@@ -82,7 +82,7 @@ func TestReport_IsOfferedAtItsItemAndShowsTable(t *testing.T) {
 	s.Send(tea.PasteMsg{Content: table})
 	s.Press("esc").SelectItem(1).Press("enter").WantText(text.ShowReport)
 	s.Show(ui.AttendanceScreen).Press("end", "space").WantText(text.ShowReport) // a member arrives late
-	s.Press("f2", "trinh bay", "enter", "tab", "Trần Thị Bình", "f4").WantText(text.ShowReport)
+	s.Press("f2", "trinh bay", "enter", "bao cao", "enter", "tab", "Trần Thị Bình", "f4").WantText(text.ShowReport)
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("text", "Chỉ tiêu Năm trước", "Hồ sơ 412", "Sáng kiến 57")
 	s.WantNot(text.ShowReport[lang.Vietnamese])

@@ -27,7 +27,7 @@ func TestSlide_OpenMotionReplacesResultOfAmendment(t *testing.T) {
 	s := storytest.InCommittee(t).UseSecondScreen(func(o *tui.Options) { o.Lang = lang.English })
 	s.Press("f5", "That we buy a kettle", "f4", "esc")
 	s.Find("propose an amendment")
-	s.Press("up", "end", " in May", "f4", "3 0 2", "f4", "enter").WantRoom("decided", "Carried")
+	s.Press("enter", "up", "end", " in May", "f4", "3 0 2", "f4", "enter").WantRoom("decided", "Carried")
 	s.Press("f4").WantRoom("motion", "Motion", "That we buy a kettle in May")
 }
 

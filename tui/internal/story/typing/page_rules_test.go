@@ -136,7 +136,7 @@ func TestCorrectedName_InFormReachesMotionAndAction(t *testing.T) {
 	s.Press("f5", "That we buy a mower", "tab", "Boris Quill", "ctrl+s").CountHands("3 1")
 	s.Press("esc").Show(ui.AttendanceScreen).Press("home", "down")
 	s.Find(text.UnitEdit.Label[lang.English])
-	s.Press("ctrl+u", "Boris Quince", "ctrl+s").Want("still has “Boris Quill”")
+	s.Press("enter", "ctrl+u", "Boris Quince", "ctrl+s").Want("still has “Boris Quill”")
 	wantOwners(s, "Boris Quince")
 	s.Assert(savedPage(s).Rounds[0].Mover == "Boris Quince", "the mover keeps the old name")
 }

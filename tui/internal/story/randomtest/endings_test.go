@@ -36,7 +36,7 @@ func (s *session) endInOtherWords() bool {
 	v.ending = s.newMotionText(s.item)
 	s.set(text.StatedWord, s.say(text.OtherWords))
 	s.set(text.WhatHappened, v.ending)
-	s.choose(text.MotionEnd, outcome)
+	s.choose(text.MotionEnd, []int{3, 1, 2}[outcome]) // not chosen, carried, lost, no decision
 	s.save()
 	if outcome == 0 {
 		s.concludeUndecided(v)

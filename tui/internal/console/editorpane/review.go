@@ -91,6 +91,6 @@ func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Req
 // such as the new name of an item, and nothing has been recorded since.
 func (e *Editor) wasSavedFirst(c *ui.Context, step *meeting.Step) bool {
 	head := c.Meeting.Head().Seq
-	isSameType := reflect.TypeOf(step.Body) == reflect.TypeOf(e.savedFirst)
-	return e.correctedSeq == head || (step.Event.Seq == head && isSameType)
+	isLatest := int(head-step.Event.Seq) == len(e.savedFirst)-1
+	return e.correctedSeq == head || (isLatest && reflect.TypeOf(step.Body) == reflect.TypeOf(e.savedFirst[0]))
 }

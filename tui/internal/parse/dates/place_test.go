@@ -19,6 +19,8 @@ func TestFindPlace_TakesWordsAfterDateAndTime(t *testing.T) {
 		"6 April 2027 at 7.30 at 12 May Street, next to the mill":                "12 May Street, next to the mill",
 		"6 April 2027 in Elm Hall at 7 pm":                                       "Elm Hall",
 		"6 April 2027, 7 pm, online":                                             "Online",
+		"8h00 ngày 5/3/2027, phòng họp số 2":                                     "Phòng họp số 2",
+		"8h00 ngày 5/3/2027 (tại hội trường)":                                    "Hội trường",
 	} {
 		if got := dates.FindPlace(meeting.Locale{}, line); got != want {
 			t.Errorf("%q gives %q, want %q", line, got, want)
@@ -34,6 +36,8 @@ func TestFindPlace_IgnoresWeekdayEndTimeAndZone(t *testing.T) {
 		"6 April 2027, 7 pm to 9 pm", "6 April 2027, 7 pm - 9 pm (EST)", "6 April 2027, 7 pm Eastern Time",
 		"6 April 2027, 7 pm (UTC+1)", "6 April 2027, Tuesday", "6 April 2027 at 12 noon", "6 April 2027 at 7",
 		"6 April 2027, 7 for 7.30 pm", "6 April 2027 at 7 pm to transact the following business",
+		"14h00 ngày 30/12/2026 (dự kiến)", "8h00, ngày 30/12/2026 (01 buổi)", "Ngày 30/12/2026 (Sáng thứ Tư)",
+		"6 April 2027, 7 pm (doors open 6.30)", "6 April 2027, 7 pm - finish by 9 pm",
 	} {
 		if got := dates.FindPlace(meeting.Locale{}, line); got != "" {
 			t.Errorf("%q gives %q", line, got)

@@ -69,7 +69,7 @@ func (p *preview) footer(f widget.Frame) (footer []string) {
 		add(f.Theme.Warn, "? "+f.T(text.AgendaDoubt[doubt]))
 	}
 
-	add(f.Theme.Strong, text.AgendaTally(f, p.lines, p.agenda.DetailLines))
+	add(f.Theme.Strong, text.AgendaTally(f, p.lines, p.detailLines()))
 	if n := agendatext.CountLikely(p.agenda.Endings(-1)); n > 1 {
 		add(f.Theme.Warn, f.T(text.AgendaEndingsHint, n))
 	}
@@ -83,6 +83,17 @@ func (p *preview) footer(f widget.Frame) (footer []string) {
 	return footer
 }
 
+// detailLines returns the indexes of the lines that the next form proposes. It takes a letterhead only
+// for a Vietnamese meeting, and only into empty fields.
+func (p *preview) detailLines() []int {
+	info := p.meeting.Info
+	hasEmptyField := info.LacksOrganisation() || info.Superior == "" || info.City == ""
+	if info.Locale.Lang() != lang.Vietnamese || !hasEmptyField {
+		return p.agenda.DetailLines
+	}
+	return slices.Concat(p.agenda.DetailLines, p.agenda.LetterheadLines)
+}
+
 // remark returns a sentence about the selected line or row, or "".
 func (p *preview) remark(f widget.Frame) string {
 	b, line, item := p.selectedRow(), p.lines[p.Cursor], p.itemToEdit()
@@ -94,7 +105,7 @@ func (p *preview) remark(f widget.Frame) string {
 	case p.asksForSeats(b):
 		return f.T(text.SeatsRowHint)
 	case p.onRow > 0:
-	case slices.Contains(p.agenda.DetailLines, p.Cursor):
+	case slices.Contains(p.detailLines(), p.Cursor):
 		return f.T(text.AgendaDetailHint)
 	case line.Role == agendatext.LeftOut:
 		return f.T(text.AgendaLeftOutHint)

@@ -32,7 +32,7 @@ var handlesAnyPaper = []string{
 	"meeting/paper/internal/votes/ballot_log.go", "meeting/paper/internal/votes/combined_paper.go",
 	"meeting/paper/internal/votes/recount.go", "meeting/paper/internal/votes/parts.go",
 	"meeting/paper/internal/votes/tellers_report.go", "meeting/paper/internal/votes/weighted_papers.go",
-	"tui/internal/screen/countview/*", "tui/internal/roomview/*",
+	"tui/internal/screen/countview/*", "tui/internal/roomview/*", "tui/internal/roomview/render/*",
 	"tui/internal/screen/vote/paper_*.go", "tui/internal/screen/vote/recount.go", "tui/internal/screen/vote/strip.go",
 	"tui/internal/screen/vote/teller.go", "tui/internal/screen/vote/totals.go",
 }

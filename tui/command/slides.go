@@ -7,13 +7,13 @@ import (
 	"thuky/data/place"
 	"thuky/data/table"
 	"thuky/data/templates"
-	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 )
 
 // rendererOptions returns the options for drawing slides on this terminal. The
 // logo and the background are next to the database at the given path.
-func (p *program) rendererOptions(database string) roomview.RendererOptions {
-	return roomview.RendererOptions{
+func (p *program) rendererOptions(database string) render.RendererOptions {
+	return render.RendererOptions{
 		BlockLetters: place.ReadPreferences().BlockLetters,
 		SaveBlockLetters: func(on bool) error {
 			saved := place.ReadPreferences() // another window may have changed the others

@@ -75,7 +75,7 @@ func (n pictureBuilder) agendaPicture(state string) Picture {
 func (n pictureBuilder) agendaRows() (rows []Row) {
 	for _, it := range n.M.Items {
 		if it.Level <= 1 && !it.Skipped && !it.Untitled && !n.M.IsOmittedFromMinutes(it) {
-			row := Row{Mark: strings.TrimSuffix(it.ShownNumber(), "."), Name: preventBadBreaks(itemTitle(it))}
+			row := Row{Mark: strings.TrimSuffix(it.ShownNumber(), "."), Name: PreventBadBreaks(itemTitle(it))}
 			if it.State() == meeting.ItemRunning {
 				row.Tone = Honour
 			}

@@ -6,6 +6,9 @@ import (
 	"thuky/meeting"
 )
 
+// PageTime is how long each page of a long list is shown.
+const PageTime = 8 * time.Second
+
 // A PageTimer records when the current picture appeared. A picture with several
 // pages cycles through them from that time.
 type PageTimer struct {
@@ -30,4 +33,4 @@ func (t *PageTimer) Update(m *meeting.Meeting, choice Choice, now time.Time) {
 }
 
 // Turn returns how many times a list would have turned its page by now.
-func (t *PageTimer) Turn(now time.Time) int { return int(now.Sub(t.Since) / pageTime) }
+func (t *PageTimer) Turn(now time.Time) int { return int(now.Sub(t.Since) / PageTime) }

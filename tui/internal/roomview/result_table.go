@@ -55,7 +55,7 @@ func (t VoteResultTable) NameWithGroupNumber(candidate tally.NameResult) string 
 	if i < 0 || i >= len(t.groups) {
 		return candidate.Name
 	}
-	return t.groups[i].Numeral + figureSeparator + candidate.Name
+	return t.groups[i].Numeral + FigureSeparator + candidate.Name
 }
 
 // GroupLegend returns a line that lists the numeral and name of each group of
@@ -67,11 +67,11 @@ func (t VoteResultTable) GroupLegend() string {
 			groups = append(groups, g.Numeral+": "+g.Name)
 		}
 	}
-	return strings.Join(groups, figureSeparator)
+	return strings.Join(groups, FigureSeparator)
 }
 
-// figureSeparator separates the figures of one row on a slide, and their titles.
-const figureSeparator = " · "
+// FigureSeparator separates the figures of one row on a slide, and their titles.
+const FigureSeparator = " · "
 
 // addDetailedVoteCountsToSlide adds several numbers for each candidate, such as
 // a count for each grade, to the result slide p. It also adds a legend, and
@@ -88,10 +88,10 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 
 	for i, x := range names {
 		row := table.Row(x)
-		p.Rows[i].Value = strings.Join(row.Figures, figureSeparator)
+		p.Rows[i].Value = strings.Join(row.Figures, FigureSeparator)
 		if r.State == meeting.Open {
 			widest := slices.Repeat([]string{strconv.Itoa(p.Rows[i].Bar.Total)}, len(row.Figures))
-			p.Rows[i].Widest = strings.Join(widest, figureSeparator)
+			p.Rows[i].Widest = strings.Join(widest, FigureSeparator)
 		}
 		if r.RatesEveryCandidate() { // a bar would show only the top level
 			p.Rows[i].Bar = widget.Bar{}
@@ -108,7 +108,7 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	for _, title := range table.Columns {
 		titles = append(titles, n.T(title))
 	}
-	legends := []string{strings.Join(titles, figureSeparator)}
+	legends := []string{strings.Join(titles, FigureSeparator)}
 	if r.Groups != nil {
 		legends = append(legends, table.GroupLegend())
 	}

@@ -29,23 +29,3 @@ func TestSlide(l lang.Lang, colours theme.Name) Picture {
 	}
 	return p
 }
-
-// SwitchLabel returns the description of [SwitchKey] on the terminal of f.
-func (r *Renderer) SwitchLabel(f widget.Frame) lang.Text {
-	if r.UsesRealType(f) {
-		return text.UseBlockLetters
-	}
-	return text.UseRealType
-}
-
-// Advice returns a sentence that says which letters the terminal of f uses for
-// slides, and the remedy if they are hard to read.
-func (r *Renderer) Advice(f widget.Frame) lang.Text {
-	switch {
-	case r.UsesRealType(f):
-		return text.InRealType
-	case r.CanUseRealType(f):
-		return text.InBlockLetters
-	}
-	return text.NoRealType
-}

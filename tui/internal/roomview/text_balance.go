@@ -12,7 +12,7 @@ const fullPageLines = 5
 // A pageUnit is a part of a page that moves as a whole: a point, or the rows of a table. It has
 // no points if its section is only a heading.
 type pageUnit struct {
-	source textPage // the page that it came from, for its headings
+	source TextPage // the page that it came from, for its headings
 	points []Point
 	// startsPage is true if it continues a point or a table from the previous page.
 	startsPage bool
@@ -20,7 +20,7 @@ type pageUnit struct {
 
 // balancePages redistributes the points of pages, so that no page is much emptier than the
 // others. Short sections under one heading may then share a page. The order stays.
-func balancePages(pages []textPage) (balanced []textPage) {
+func balancePages(pages []TextPage) (balanced []TextPage) {
 	for len(pages) > 0 {
 		count := 1
 		for count < len(pages) && mayShareRun(pages[:count+1]) {
@@ -33,7 +33,7 @@ func balancePages(pages []textPage) (balanced []textPage) {
 
 // mayShareRun reports whether the last of pages may exchange points with those before it. It may
 // if it belongs to the same section as the first, to a sibling of it, or to a part of it.
-func mayShareRun(pages []textPage) bool {
+func mayShareRun(pages []TextPage) bool {
 	first, previous, last := pages[0], pages[len(pages)-2], pages[len(pages)-1]
 	switch {
 	case last.isInSectionOf(previous):
@@ -46,7 +46,7 @@ func mayShareRun(pages []textPage) bool {
 	return last.overline == first.overline && previous.overline == first.overline
 }
 
-func (p textPage) isInSectionOf(other textPage) bool {
+func (p TextPage) isInSectionOf(other TextPage) bool {
 	return p.heading == other.heading && p.overline == other.overline
 }
 
@@ -57,7 +57,7 @@ func (u pageUnit) isBelow(previous pageUnit) bool {
 }
 
 // unitsOf returns the units of pages, in order.
-func unitsOf(pages []textPage) (units []pageUnit) {
+func unitsOf(pages []TextPage) (units []pageUnit) {
 	for i, page := range pages {
 		if len(page.points) == 0 {
 			units = append(units, pageUnit{source: page})
@@ -79,7 +79,7 @@ func unitsOf(pages []textPage) (units []pageUnit) {
 func lastOf[T any](list []T) T { return list[len(list)-1] }
 
 // divideEvenly returns the pages for units that have the least total of [pageCost].
-func divideEvenly(units []pageUnit) (pages []textPage) {
+func divideEvenly(units []pageUnit) (pages []TextPage) {
 	costs, ends := make([]int, len(units)+1), make([]int, len(units)) // of the best pages from each unit on
 	for from := len(units) - 1; from >= 0; from-- {
 		costs[from] = math.MaxInt
@@ -101,11 +101,11 @@ func divideEvenly(units []pageUnit) (pages []textPage) {
 
 // pageOf returns the page that has the units. If they come from several sections, it has their
 // common heading, and their own headings stay above their points.
-func pageOf(units []pageUnit) textPage {
+func pageOf(units []pageUnit) TextPage {
 	page := units[0].source
 	page.points = nil
 	if last := lastOf(units).source; !last.isInSectionOf(page) && last.overline != page.heading {
-		page = textPage{heading: page.overline}
+		page = TextPage{heading: page.overline}
 	}
 	section := page
 	for _, u := range units {
@@ -117,11 +117,11 @@ func pageOf(units []pageUnit) textPage {
 	return page
 }
 
-func (p textPage) fits() bool { return totalLines(p.points) <= linesBelow(Point{Text: p.heading}) }
+func (p TextPage) fits() bool { return totalLines(p.points) <= linesBelow(Point{Text: p.heading}) }
 
 // pageCost returns how much a page would spoil a text. rest holds the page's last unit, and the
 // units after it.
-func pageCost(page textPage, rest []pageUnit) int {
+func pageCost(page TextPage, rest []pageUnit) int {
 	const perPage, mixesSections, dividesSection, strandsHeading, strandsIntroduction = 1, 3, 2, 8, 100
 	empty := max(0, fullPageLines-totalLines(page.points))
 	cost := perPage + empty*empty

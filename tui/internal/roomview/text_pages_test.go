@@ -8,19 +8,17 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 )
 
 // randomOutline returns headings and points of random lengths, in which no word repeats.
-func randomOutline(random *rand.Rand) (lines []outlineLine) {
+func randomOutline(random *rand.Rand) (lines []OutlineLine) {
 	count := 0
 	for range 1 + random.IntN(12) {
-		line, length := outlineLine{Point: Point{Level: random.IntN(3), Mark: bullet}}, 1+random.IntN(150)
+		line, length := OutlineLine{Point: Point{Level: random.IntN(3), Mark: Bullet}}, 1+random.IntN(150)
 		if random.IntN(3) == 0 {
-			line, length = outlineLine{headingLevel: 1 + random.IntN(4)}, 1+random.IntN(10)
+			line, length = OutlineLine{HeadingLevel: 1 + random.IntN(4)}, 1+random.IntN(10)
 		}
 		var words []string
 		for range length {
@@ -41,7 +39,7 @@ func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
 			want = append(want, line.Text)
 		}
 		seen := map[string]bool{"": true}
-		for _, page := range paginateText("", lines) {
+		for _, page := range PaginateText("", lines) {
 			for _, heading := range []string{page.overline, page.heading} {
 				if !seen[heading] {
 					got, seen[heading] = append(got, heading), true
@@ -50,7 +48,7 @@ func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
 			for _, point := range page.points {
 				got = append(got, point.Text)
 			}
-			if used := totalLines(page.points); used > pageLines {
+			if used := totalLines(page.points); used > PageLines {
 				t.Fatalf("seed %d: a page has %d lines", seed, used)
 			}
 		}
@@ -62,7 +60,7 @@ func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
 
 func TestPaginateText_DividesTextWithoutSpaces(t *testing.T) {
 	long, got := strings.Repeat("会议", 400), ""
-	pages := paginateText("", []outlineLine{{Point: Point{Text: long}}})
+	pages := PaginateText("", []OutlineLine{{Point: Point{Text: long}}})
 	for _, page := range pages {
 		got += page.points[0].Text
 	}
@@ -82,7 +80,7 @@ func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
 		for range random.IntN(80) {
 			long += parts[random.IntN(len(parts))]
 		}
-		for _, page := range paginateText("", []outlineLine{{Point: Point{Text: long}}}) {
+		for _, page := range PaginateText("", []OutlineLine{{Point: Point{Text: long}}}) {
 			got += page.points[0].Text
 		}
 		if letters(got) != letters(long) {
@@ -92,7 +90,7 @@ func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
 }
 
 // sampleTable returns the outline of a table with the given number of rows, and a blank one.
-func sampleTable(rows int) []outlineLine {
+func sampleTable(rows int) []OutlineLine {
 	return outlineOf([]paper.Block{paper.Table{
 		Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}},
 		Rows:    append(slices.Repeat([][]string{{"North", "9"}}, rows), []string{"", ""}),
@@ -100,68 +98,24 @@ func sampleTable(rows int) []outlineLine {
 }
 
 func TestPaginateText_RepeatsTitlesOfTable(t *testing.T) {
-	pages := paginateText("", sampleTable(pageLines))
-	last := pages[len(pages)-1].picture(textState)
+	pages := PaginateText("", sampleTable(PageLines))
+	last := pages[len(pages)-1].Picture(TextState)
 	if last.String() != "Unit Votes\nNorth 9" || !last.Points[0].IsHeading || !last.Points[1].Cells[1].IsNumber {
 		t.Errorf("the last page is %+v", last)
 	}
 }
 
-func TestPaginateText_KeepsEveryWordOfWideAndTallTables(t *testing.T) {
-	for seed := range uint64(40) {
-		random, missing := rand.New(rand.NewPCG(seed, 0)), map[string]bool{}
-		rows := make([][]string, 1+random.IntN(6))
-		for i := range rows {
-			rows[i] = make([]string, random.IntN(12))
-			for j := range rows[i] {
-				for range random.IntN(1 + int(seed)) {
-					word := "ệ" + strconv.Itoa(len(missing))
-					rows[i][j], missing[word] = rows[i][j]+word+" ", true
-				}
-			}
-		}
-		for _, page := range paginateText("", tableLines(rows[0], rows[1:])) {
-			drawn := DrawPreview(testFrame(80, 17, false), page.picture(textState), 0)
-			for word := range strings.FieldsSeq(ansi.Strip(strings.Join(drawn, " "))) {
-				delete(missing, word)
-			}
-			if used := totalLines(page.points); used == 0 || used > pageLines {
-				t.Fatalf("seed %d: a page has %d lines", seed, used)
-			}
-		}
-		if len(missing) > 0 {
-			t.Fatalf("seed %d: the pages lack %v", seed, missing)
-		}
-	}
-}
-
-func TestDraw_ShowsWholePageOfTextInSmallestWindow(t *testing.T) {
-	f := testFrame(80, 17, false)
-	for seed := range uint64(20) {
-		for _, page := range paginateText("", randomOutline(rand.New(rand.NewPCG(seed, 0)))) {
-			p := Picture{Overline: page.overline, Heading: page.heading, Points: page.points}
-			if len(p.Points) == 0 {
-				continue
-			}
-			drawn := strings.Fields(ansi.Strip(strings.Join(DrawPreview(f, p, 0), " ")))
-			if want := strings.Fields(p.String()); strings.Join(drawn, " ") != strings.Join(want, " ") {
-				t.Fatalf("seed %d: drew %q, want %q", seed, drawn, want)
-			}
-		}
-	}
-}
-
 func TestPaginateText_KeepsIntroductionWithNextPoint(t *testing.T) {
-	for before := range 2 * pageLines {
+	for before := range 2 * PageLines {
 		for _, words := range []int{1, 40, 110, 400} {
-			lines := slices.Repeat([]outlineLine{{Point: Point{Text: "Một dòng."}}}, before)
+			lines := slices.Repeat([]OutlineLine{{Point: Point{Text: "Một dòng."}}}, before)
 			for _, s := range []string{"3. Thành phần:", "Khách mời:", strings.Repeat("tên ", words)} {
-				lines = append(lines, outlineLine{Point: Point{Text: s}})
+				lines = append(lines, OutlineLine{Point: Point{Text: s}})
 			}
 			count := 0
-			for _, page := range paginateText("Biên bản", lines) {
+			for _, page := range PaginateText("Biên bản", lines) {
 				last := page.points[len(page.points)-1]
-				if strings.HasSuffix(last.Text, ":") || totalLines(page.points) > pageLines {
+				if strings.HasSuffix(last.Text, ":") || totalLines(page.points) > PageLines {
 					t.Fatalf("%d lines before %d words: a page has %v", before, words, page.points)
 				}
 				count += strings.Count(Picture{Points: page.points}.String(), ":")
@@ -175,29 +129,29 @@ func TestPaginateText_KeepsIntroductionWithNextPoint(t *testing.T) {
 
 func TestPaginateText_FourSentencesFitOnePage(t *testing.T) {
 	term := Point{Mark: "1.", Text: "Đẩy mạnh cải cách hành chính, chuyển đổi số; mỗi đơn vị có ít nhất hai sáng kiến."}
-	if pages := paginateText("Ký giao ước", slices.Repeat([]outlineLine{{Point: term}}, 4)); len(pages) != 1 {
+	if pages := PaginateText("Ký giao ước", slices.Repeat([]OutlineLine{{Point: term}}, 4)); len(pages) != 1 {
 		t.Errorf("the pledge has %d pages", len(pages))
 	}
 }
 
 func TestBalancePages_KeepsEachPointBelowItsHeading(t *testing.T) {
-	one, full := []Point{{Text: "x"}}, slices.Repeat([]Point{{Text: "y"}}, pageLines)
-	got := balancePages([]textPage{{"II", "A", one}, {"II", "B", one}, {"II", "C", full}, {"III", "D", one}})
+	one, full := []Point{{Text: "x"}}, slices.Repeat([]Point{{Text: "y"}}, PageLines)
+	got := balancePages([]TextPage{{"II", "A", one}, {"II", "B", one}, {"II", "C", full}, {"III", "D", one}})
 	joined := []Point{{Text: "A", IsHeading: true}, one[0], {Text: "B", IsHeading: true}, one[0]}
-	if want := []textPage{{"", "II", joined}, {"II", "C", full}, {"III", "D", one}}; !reflect.DeepEqual(got, want) {
+	if want := []TextPage{{"", "II", joined}, {"II", "C", full}, {"III", "D", one}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("the pages are %v, want %v", got, want)
 	}
 }
 
 func TestBalancePages_LeavesNoPageHalfEmpty(t *testing.T) {
-	points := func(n int) []outlineLine { return slices.Repeat([]outlineLine{{Point: Point{Text: "Đã xong."}}}, n) }
-	section := func(title string, n int) []outlineLine {
-		return append([]outlineLine{headingLine(title, 2)}, points(n)...)
+	points := func(n int) []OutlineLine { return slices.Repeat([]OutlineLine{{Point: Point{Text: "Đã xong."}}}, n) }
+	section := func(title string, n int) []OutlineLine {
+		return append([]OutlineLine{headingLine(title, 2)}, points(n)...)
 	}
 	lines := slices.Concat(section("I", 9), section("II", 1), section("III", 7), section("IV", 2), section("V", 2))
 	kept := 0
-	for _, page := range balancePages(paginateText("Báo cáo", lines)) {
-		if used := totalLines(page.points); used < pageLines/2 || used > pageLines {
+	for _, page := range balancePages(PaginateText("Báo cáo", lines)) {
+		if used := totalLines(page.points); used < PageLines/2 || used > PageLines {
 			t.Errorf("a page has %d lines: %v", used, page)
 		}
 		kept += len(slices.DeleteFunc(page.points, func(p Point) bool { return p.IsHeading }))
@@ -212,7 +166,7 @@ func TestPaginateText_KeepsShortTableWholeWithItsIntroduction(t *testing.T) {
 		"# Results", "One.", "Two.", "Three.", "Four.", "The figures are:",
 		"| Award | 2025 |", "|---|---|", "| Flag | 1 |", "| Medal | 2 |", "| Letter | 3 |",
 	}
-	pages := paginateText("", outlineOfTypedText(typed))
+	pages := PaginateText("", outlineOfTypedText(typed))
 	if last := lastOf(pages).points; len(pages) != 2 || len(last) != 5 || last[0].Text != "The figures are:" {
 		t.Errorf("the pages are %+v", pages)
 	}
@@ -222,9 +176,30 @@ func TestBalancePages_LeavesNoHeadingAtFoot(t *testing.T) {
 	typed := []string{
 		"The year went as follows:", "# I. Results", "## 1. Kites", strings.Repeat("They flew high. ", 22),
 	}
-	for _, page := range balancePages(paginateText("Report", outlineOfTypedText(typed))) {
+	for _, page := range balancePages(PaginateText("Report", outlineOfTypedText(typed))) {
 		if len(page.points) > 0 && lastOf(page.points).IsHeading {
 			t.Errorf("a page ends with a heading: %+v", page)
+		}
+	}
+}
+
+func TestTable_FiveShortRowsFitOneSlide(t *testing.T) {
+	rows := slices.Repeat([][]string{{"5", "Văn bản được thẩm định đúng hạn", "1.200", "1.290", "7,5"}}, 5)
+	pages := PaginateText("Chỉ tiêu", TableLines([]string{"TT", "Chỉ tiêu", "Năm 2025", "Năm 2026", "Tăng (%)"}, rows))
+	if len(pages) != 1 || totalLines(pages[0].points) != 6 {
+		t.Errorf("the pages are %+v", pages)
+	}
+}
+
+func TestTable_EveryPartHasNames(t *testing.T) {
+	titles := append([]string{"No.", "Branch"}, slices.Repeat([]string{"Month"}, 12)...)
+	amounts := slices.Repeat([]string{"106,000"}, 12)
+	lines := TableLines(titles,
+		[][]string{append([]string{"1", "Northgate"}, amounts...), append([]string{"Total", ""}, amounts...)})
+	for part := range slices.Chunk(lines, 3) {
+		isNamed := strings.HasPrefix(part[0].Text, "No. Branch") && strings.Contains(part[1].Text, "Northgate")
+		if len(lines) == 3 || !isNamed {
+			t.Errorf("a part of %d lines is %+v", len(lines), part)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -43,7 +44,7 @@ func OpenWithRoom(t *testing.T, bodies []meeting.Body) (s *Story, roomPicture fu
 	return s, func() roomview.Picture {
 		t.Helper()
 		s.Screen() // wait for pending commands
-		window := roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})
+		window := render.NewWindow(nil, render.WindowOptions{Theme: "dark", Now: s.Now})
 		events, _ := s.Backend.Events(MeetingID)
 		for _, e := range events {
 			window.Update(roomview.FeedItem{Event: e})

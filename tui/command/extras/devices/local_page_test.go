@@ -12,10 +12,11 @@ import (
 	"time"
 
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 )
 
 // newIdleLocalPage returns a LocalPage whose feed never has an update.
-func newIdleLocalPage(t *testing.T, artwork roomview.ArtworkSource) *LocalPage {
+func newIdleLocalPage(t *testing.T, artwork render.ArtworkSource) *LocalPage {
 	t.Helper()
 	page := NewLocalPage(func(ctx context.Context) roomview.Feed {
 		return func(bool) (roomview.FeedItem, error) {

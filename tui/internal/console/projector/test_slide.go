@@ -3,7 +3,7 @@ package projector
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -15,7 +15,7 @@ import (
 // the console while the dialog is on top. The dialog is ordinary text in the
 // control strip, so it is legible even if the terminal fails to show images.
 type testSlideDialog struct {
-	slides *roomview.Renderer
+	slides *render.Renderer
 	frame  widget.Frame
 }
 
@@ -23,7 +23,7 @@ type testSlideDialog struct {
 // letters, to show the result.
 func (d *testSlideDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request) {
 	key, _ := msg.(tea.KeyPressMsg)
-	if key.String() == roomview.SwitchKey && d.slides.CanUseRealType(f) {
+	if key.String() == render.SwitchKey && d.slides.CanUseRealType(f) {
 		return false, request.Run(d.slides.SwitchLetters)
 	}
 	return key.Code == tea.KeyEnter || key.Code == tea.KeyEscape, nil
@@ -39,7 +39,7 @@ func (d *testSlideDialog) Keys() (next dialog.Key, all []dialog.Key) {
 		return dialog.CloseKey, []dialog.Key{dialog.CloseKey}
 	}
 	next = dialog.Key{Name: "enter", Description: text.TestSlideKeep}
-	return next, []dialog.Key{next, {Name: roomview.SwitchKey, Description: d.slides.SwitchLabel(d.frame)}}
+	return next, []dialog.Key{next, {Name: render.SwitchKey, Description: d.slides.SwitchLabel(d.frame)}}
 }
 
 // ToControlStrip implements [dialog.StripDialog].

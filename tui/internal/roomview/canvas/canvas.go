@@ -1,6 +1,7 @@
 // Package canvas paints text and rectangles as images for a terminal.
 //
 // A [Drawing] holds shapes at pixel positions, and [Width] measures their text.
+// [Setting.Wrap] breaks a paragraph into lines.
 // A [Painter] paints a Drawing and cuts it into tiles. Bubble Tea sends only the
 // tiles that change, so the cost of a frame follows the size of the change.
 // [Drawing.SVG] gives the same shapes to a browser.

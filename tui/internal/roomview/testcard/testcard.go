@@ -2,7 +2,7 @@
 // before a meeting that a projector is legible from the back of the room.
 //
 // [Run] shows a [Card] on the terminal. Of the UI packages it may import
-// roomview, terminal, text, theme and widget.
+// roomview, render, terminal, text, theme and widget.
 package testcard
 
 import (
@@ -19,6 +19,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/terminal"
@@ -33,7 +34,7 @@ type Card struct {
 	themeIndex int // index of the current theme
 	now        func() time.Time
 
-	slides         *roomview.Renderer
+	slides         *render.Renderer
 	showsSlide     bool // the test slide replaces the card
 	askedForImages bool
 	slidesErr      error // from saving the choice of letters
@@ -50,9 +51,9 @@ const probeCount = 5
 
 // New returns a Card that starts with the given theme. out must write to the
 // terminal that shows the card.
-func New(lang lang.Lang, first theme.Name, slides roomview.RendererOptions, now func() time.Time, out io.Writer) *Card {
+func New(lang lang.Lang, first theme.Name, slides render.RendererOptions, now func() time.Time, out io.Writer) *Card {
 	c := &Card{lang: lang, now: now, Terminal: terminal.New(first), themes: []theme.Name{first}, out: out}
-	c.slides = roomview.NewRenderer(slides)
+	c.slides = render.NewRenderer(slides)
 	for _, n := range append(theme.Names(), theme.Ceremony) {
 		if n != first {
 			c.themes = append(c.themes, n)
@@ -62,7 +63,7 @@ func New(lang lang.Lang, first theme.Name, slides roomview.RendererOptions, now 
 }
 
 // Run shows the test card on this terminal until it is closed.
-func Run(lang lang.Lang, first theme.Name, slides roomview.RendererOptions) error {
+func Run(lang lang.Lang, first theme.Name, slides render.RendererOptions) error {
 	return terminal.Run(New(lang, first, slides, time.Now, os.Stdout))
 }
 
@@ -111,7 +112,7 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := c.HandleTerminalMsg(msg); handled {
 		return c, cmd
 	}
-	if err := roomview.ErrorIn(msg); err != nil {
+	if err := render.ErrorIn(msg); err != nil {
 		c.slidesErr = err
 	}
 	if cmd, handled := c.slides.Update(msg); handled {
@@ -131,7 +132,7 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			return c, c.cycleTheme(-1)
 		case "pgdown", "pgup":
 			c.showsSlide = !c.showsSlide
-		case roomview.SwitchKey:
+		case render.SwitchKey:
 			if c.showsSlide && c.slides.CanUseRealType(c.NewFrame(c.lang)) {
 				c.slidesErr = nil
 				return c, c.slides.SwitchLetters()
@@ -208,7 +209,7 @@ func (c *Card) draw(f widget.Frame) []string {
 	}
 	lines = append(append(lines, gap...), widget.Divider(f, f.T(text.CardRoom)))
 	sample := roomview.Picture{Names: []string{f.T(text.CardSample)}}
-	return append(lines, roomview.Draw(f.WithSize(f.W, max(0, f.H-len(lines))+1), sample, 0)...)
+	return append(lines, render.Draw(f.WithSize(f.W, max(0, f.H-len(lines))+1), sample, 0)...)
 }
 
 // sampleBars draws bars of several lengths, each height lines high, without

@@ -13,7 +13,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/theme"
@@ -26,7 +26,7 @@ func TestCard_Golden(t *testing.T) {
 	for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(lang.String(), func(t *testing.T) {
 			now := func() time.Time { return start }
-			card := teadriver.Start(t, New(lang, theme.Auto, roomview.RendererOptions{}, now, io.Discard), 80, 24)
+			card := teadriver.Start(t, New(lang, theme.Auto, render.RendererOptions{}, now, io.Discard), 80, 24)
 			for range 5 {
 				card.Send(uv.PrimaryDeviceAttributesEvent{})
 			}
@@ -52,7 +52,7 @@ func TestCard_Golden(t *testing.T) {
 // chance.
 func TestCard_ReportsMedianLatency(t *testing.T) {
 	now := start
-	c := New(lang.Vietnamese, theme.Dark, roomview.RendererOptions{}, func() time.Time { return now }, io.Discard)
+	c := New(lang.Vietnamese, theme.Dark, render.RendererOptions{}, func() time.Time { return now }, io.Discard)
 	c.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	c.Init()
 	for _, ms := range []time.Duration{90, 3, 5, 4, 6} {
@@ -75,7 +75,7 @@ func TestCard_ReportsDisplayedContrast(t *testing.T) {
 			text.FormatDecimal(lang.Vietnamese, theme.LowestContrast(theme.Light, false, theme.Colours256))),
 		colorprofile.ANSI: text.CardOwnColours[lang.Vietnamese],
 	} {
-		c := New(lang.Vietnamese, theme.Auto, roomview.RendererOptions{}, time.Now, io.Discard)
+		c := New(lang.Vietnamese, theme.Auto, render.RendererOptions{}, time.Now, io.Discard)
 		for _, m := range []tea.Msg{
 			tea.WindowSizeMsg{Width: 120, Height: 36},
 			tea.BackgroundColorMsg{Color: color.White},
@@ -95,7 +95,7 @@ func TestCard_ReportsDisplayedContrast(t *testing.T) {
 // The card is well formed at every size, and shows every Vietnamese letter at
 // 80×24.
 func TestCard_FitsEverySize(t *testing.T) {
-	c := New(lang.Vietnamese, theme.Contrast, roomview.RendererOptions{}, time.Now, io.Discard)
+	c := New(lang.Vietnamese, theme.Contrast, render.RendererOptions{}, time.Now, io.Discard)
 	for _, w := range []int{20, 59, 60, 61, 80, 99, 119, 120, 160, 240} {
 		for _, h := range []int{8, 17, 18, 24, 36, 70} {
 			c.Update(tea.WindowSizeMsg{Width: w, Height: h})
@@ -115,7 +115,7 @@ func TestCard_FitsEverySize(t *testing.T) {
 
 func TestCard_ShowsTestSlideAndSavesLetters(t *testing.T) {
 	blockLetters := false
-	slides := roomview.RendererOptions{SaveBlockLetters: func(on bool) error { blockLetters = on; return nil }}
+	slides := render.RendererOptions{SaveBlockLetters: func(on bool) error { blockLetters = on; return nil }}
 	card := teadriver.Start(t, New(lang.English, theme.Dark, slides, time.Now, io.Discard), 120, 30)
 	card.Press("pgdown")
 	card.Want("This terminal cannot show images")

@@ -12,6 +12,7 @@ import (
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/frame"
 	"thuky/tui/internal/shell/secrecy"
@@ -139,7 +140,7 @@ func (d *Display) KeyContext() keyhelp.Context {
 }
 
 // Slide returns the part of the open meeting's slide that the control strip does not cover.
-func (d *Display) Slide() roomview.DrawnSlide {
+func (d *Display) Slide() render.DrawnSlide {
 	s, c := d.now()
 	slide, _ := s.drawSlideAndStrip(c)
 	return slide

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
@@ -88,7 +88,7 @@ func (s *moment) drawSmallSlide(c *ui.Context, width int) []string {
 	}
 
 	inside := s.roomFrame().WithSize(width-2, frame.SlidePaneHeight-2)
-	return roomview.DrawPreview(inside, s.picture(), c.Now.Sub(s.Room.ShownSince()))
+	return render.DrawPreview(inside, s.picture(), c.Now.Sub(s.Room.ShownSince()))
 }
 
 // drawLiveMinutes fills f with the pane that has the latest lines of the minutes. The caller

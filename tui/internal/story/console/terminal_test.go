@@ -8,6 +8,7 @@ import (
 
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
 )
@@ -26,8 +27,8 @@ func onTerminal(t *testing.T, app tea.Model, last string) *teadriver.Terminal {
 // the screen changes.
 func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 	s := story.Open(t, story.Created(5))
-	window := roomview.NewWindow(func(bool) (roomview.FeedItem, error) { select {} },
-		roomview.WindowOptions{Now: s.Now})
+	window := render.NewWindow(func(bool) (roomview.FeedItem, error) { select {} },
+		render.WindowOptions{Now: s.Now})
 	for _, x := range []struct {
 		app                 tea.Model
 		last, open, repaint string

@@ -16,6 +16,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -30,13 +31,13 @@ import (
 type twinSession struct {
 	mirrored, plain *story.Story
 	rand            *rand.Rand
-	slides          *roomview.Renderer // draws the images to expect
-	showsWriting    bool               // the audience may read the editors
-	trail           []string           // the steps so far
-	markers         int                // how many markers have been typed
-	privateNotes    []string           // the words typed after "//"
-	seen            map[string]string  // the markers that any frame has shown, each with the last such strip
-	savedPrivately  map[string]int     // how many markers were saved under each private key
+	slides          *render.Renderer  // draws the images to expect
+	showsWriting    bool              // the audience may read the editors
+	trail           []string          // the steps so far
+	markers         int               // how many markers have been typed
+	privateNotes    []string          // the words typed after "//"
+	seen            map[string]string // the markers that any frame has shown, each with the last such strip
+	savedPrivately  map[string]int    // how many markers were saved under each private key
 }
 
 var (
@@ -61,7 +62,7 @@ func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body, imag
 	t.Helper()
 	w := &twinSession{
 		mirrored: story.OpenMirrored(t, bodies), plain: story.Open(t, bodies), rand: random, seen: map[string]string{},
-		slides: roomview.NewRenderer(roomview.RendererOptions{}),
+		slides: render.NewRenderer(render.RendererOptions{}),
 	}
 	w.slides.Update(images)
 	width, height, windows := 80+random.IntN(2)*random.IntN(121), 24+random.IntN(2)*random.IntN(27), random.IntN(2) == 0
@@ -225,7 +226,7 @@ func (w *twinSession) checkRecord() {
 func (w *twinSession) press(keys ...string) {
 	w.mirrored.T.Helper()
 	for _, key := range keys {
-		if key == roomview.SwitchKey && w.asksAboutLetters() {
+		if key == render.SwitchKey && w.asksAboutLetters() {
 			w.slides.SwitchLetters()
 		}
 		w.step(key, func(s *story.Story) { s.Press(key) })
@@ -478,7 +479,7 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 // imagesShowPicture reports whether the view's images are those that r, a renderer
 // which knows nothing else of the program, draws for the audience's picture. The
 // slide may be drawn for the given number of rows, or for more and then be cut.
-func imagesShowPicture(s *story.Story, r *roomview.Renderer, rows int) bool {
+func imagesShowPicture(s *story.Story, r *render.Renderer, rows int) bool {
 	p, _ := s.App.RoomPicture()
 	same := func(a, b tea.Image) bool { return a.Key == b.Key && a.X == b.X && a.Y == b.Y }
 	return slices.ContainsFunc([]int{s.App.Controls().SlideHeight(), rows}, func(height int) bool {

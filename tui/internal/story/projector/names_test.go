@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -48,9 +49,9 @@ func TestSlides_KeepNameOnOneLine(t *testing.T) {
 	f := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 	for _, p := range addressSlides(t) {
 		for _, drawn := range []string{
-			widget.Strip(strings.Join(roomview.Draw(f, p, 0), "\n")),
-			roomview.DrawForWeb(p, 56, roomview.WebOptions{}).SVG,
-			roomview.DrawForWeb(p, 75, roomview.WebOptions{}).SVG,
+			widget.Strip(strings.Join(render.Draw(f, p, 0), "\n")),
+			render.DrawForWeb(p, 56, render.WebOptions{}).SVG,
+			render.DrawForWeb(p, 75, render.WebOptions{}).SVG,
 		} {
 			if !strings.Contains(strings.ReplaceAll(drawn, "\u00a0", " "), longName) {
 				t.Errorf("the name is broken in\n%s", drawn)

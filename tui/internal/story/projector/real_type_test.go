@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -40,10 +41,10 @@ func TestRealType_ShownWithF9AndF12(t *testing.T) {
 
 func TestRealType_ShownInRoomWindow(t *testing.T) {
 	var saved []bool
-	opts := roomview.WindowOptions{Lang: lang.English, Theme: "dark", Now: (&story.Clock{}).Now}
+	opts := render.WindowOptions{Lang: lang.English, Theme: "dark", Now: (&story.Clock{}).Now}
 	opts.Slides.SaveBlockLetters = func(on bool) error { saved = append(saved, on); return nil }
 	feed := func(bool) (roomview.FeedItem, error) { panic(teadriver.ErrWouldBlock) }
-	window := teadriver.Start(t, roomview.NewWindow(feed, opts), 120, 30)
+	window := teadriver.Start(t, render.NewWindow(feed, opts), 120, 30)
 	window.Send(storytest.SixelImages)
 	window.Want("Tab: use block letters")
 	before := window.View().Images

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/widget"
@@ -69,7 +70,7 @@ func BenchmarkRoomView(b *testing.B) {
 			f := widget.Frame{W: size[0], H: size[1], Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 			n, bytes := 0, 0
 			for ; b.Loop(); n++ {
-				bytes += len(strings.Join(roomview.Draw(f, pictures[n%len(pictures)], 0), "\n"))
+				bytes += len(strings.Join(render.Draw(f, pictures[n%len(pictures)], 0), "\n"))
 			}
 			b.ReportMetric(float64(bytes)/float64(n), "bytes/op")
 		})

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -22,11 +23,11 @@ func TestRoomWindow_ReloadsAfterMissingEvent(t *testing.T) {
 	d.Record(t, story.MeetingID, now, story.Begun(5, 5)...)
 	events, _ := d.Events(story.MeetingID)
 	asked := make(chan bool, 10)
-	x := roomview.NewWindow(func(again bool) (roomview.FeedItem, error) {
+	x := render.NewWindow(func(again bool) (roomview.FeedItem, error) {
 		asked <- again
 		return roomview.FeedItem{}, nil
 	},
-		roomview.WindowOptions{Theme: "dark", Now: now.Now})
+		render.WindowOptions{Theme: "dark", Now: now.Now})
 	run := func(n roomview.FeedItem) bool {
 		_, cmd := x.Update(n)
 		for _, c := range batchedCommands(cmd) {
@@ -92,8 +93,8 @@ func TestRoomWindow_ShowsItsFeed(t *testing.T) {
 	d.Record(t, story.MeetingID, now, story.Begun(13, 12)...)
 	events, _ := d.Events(story.MeetingID)
 	feed := make(chan roomview.FeedItem)
-	x := roomview.NewWindow(func(bool) (roomview.FeedItem, error) { return <-feed, nil },
-		roomview.WindowOptions{Theme: "dark", Now: now.Now})
+	x := render.NewWindow(func(bool) (roomview.FeedItem, error) { return <-feed, nil },
+		render.WindowOptions{Theme: "dark", Now: now.Now})
 	send := func(n roomview.FeedItem) { x.Update(n) }
 	x.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	shows := func(want string) {
@@ -119,7 +120,7 @@ func TestRoomWindow_ShowsItsFeed(t *testing.T) {
 	shows("12 of 13")
 	send(roomview.FeedItem{Reset: true})
 	shows(text.RoomDisconnected[lang.English])
-	named := roomview.NewWindow(nil, roomview.WindowOptions{
+	named := render.NewWindow(nil, render.WindowOptions{
 		Theme: "dark", Now: now.Now, Lang: lang.Vietnamese, KeepLang: true, AwaitedFile: "khac.db",
 	})
 	named.Update(tea.WindowSizeMsg{Width: 80, Height: 24})

@@ -96,8 +96,8 @@ func withoutTags(markup []byte) string {
 func RenderedText(t *testing.T, d paper.Document) map[string]string {
 	t.Helper()
 	return map[string]string{
-		"docx": docxtest.Text(t, render(t, export.DOCX, d)),
-		"html": withoutTags(render(t, export.HTML, d)),
+		"docx": docxtest.Text(t, fileBytes(t, export.DOCX, d)),
+		"html": withoutTags(fileBytes(t, export.HTML, d)),
 		"md":   MarkdownText(t, d),
 	}
 }
@@ -105,12 +105,12 @@ func RenderedText(t *testing.T, d paper.Document) map[string]string {
 // MarkdownText returns d as Markdown, without emphasis or escapes.
 func MarkdownText(t *testing.T, d paper.Document) string {
 	t.Helper()
-	markdown := strings.ReplaceAll(string(render(t, export.Markdown, d)), "\\\n", " ")
+	markdown := strings.ReplaceAll(string(fileBytes(t, export.Markdown, d)), "\\\n", " ")
 	markdown = strings.NewReplacer(`\*`, `\*`, `\\`, `\\`, "*", "", "<br>", " ").Replace(markdown)
 	return markdownEscape.ReplaceAllString(markdown, "$1")
 }
 
-func render(t *testing.T, write func(io.Writer, paper.Document) error, d paper.Document) []byte {
+func fileBytes(t *testing.T, write func(io.Writer, paper.Document) error, d paper.Document) []byte {
 	t.Helper()
 	var file bytes.Buffer
 	if err := write(&file, d); err != nil {

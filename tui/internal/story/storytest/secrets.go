@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/story"
 )
 
@@ -82,7 +83,7 @@ const Secret = "zqx"
 // after every key.
 type WatchedSession struct {
 	*story.Story
-	window     *roomview.Window
+	window     *render.Window
 	publisher  *story.RoomRecorder
 	eventsSent int // the number of events sent to window
 }
@@ -99,7 +100,7 @@ func NewWatchedSession(t testing.TB) *WatchedSession {
 		func(o *tui.Options) { o.RoomPublisher = window })
 	s.Resize(120, 40)
 	g := &WatchedSession{
-		Story: s, publisher: window, window: roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now}),
+		Story: s, publisher: window, window: render.NewWindow(nil, render.WindowOptions{Theme: "dark", Now: s.Now}),
 	}
 	g.window.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	return g

@@ -1,4 +1,4 @@
-package roomview_test
+package render_test
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
@@ -90,7 +91,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 		}
 		check := func(choice roomview.Choice, want []string) {
 			p := roomview.Describe(l, roomview.State{M: m, Choice: choice, Theme: theme.Ceremony})
-			readable, paged := roomview.ReadSlide(f, p)
+			readable, paged := render.ReadSlide(f, p)
 			roomy := f.W >= 80 && f.H >= 21
 			if paged && roomy && count <= 30 && maxWords == 1 {
 				t.Fatalf("%s turns pages for %d short names", p.State, count)
@@ -98,7 +99,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 			for _, phrase := range append(slices.Clone(want), strings.ReplaceAll(p.Heading, "\u00a0", " ")) {
 				for _, word := range strings.Fields(phrase) {
 					if !paged && !strings.Contains(readable, word) {
-						t.Fatalf("%s lacks %q:\n%s", p.State, phrase, strings.Join(roomview.Draw(f, p, 0), "\n"))
+						t.Fatalf("%s lacks %q:\n%s", p.State, phrase, strings.Join(render.Draw(f, p, 0), "\n"))
 					}
 				}
 			}
@@ -137,7 +138,7 @@ func TestDraw_MotionHasBarOnceVotesAreCounted(t *testing.T) {
 	record(t, m, meeting.RoundOpened{ID: "r1", Question: "To mend the roof", Rule: &rule},
 		meeting.PapersIssued{Round: "r1", Issued: 5},
 		meeting.PaperSealed{Round: "r1", Marks: tally.Marks{tally.Agree}})
-	shown := strings.Join(roomview.Draw(f, roomview.Describe(lang.English, roomview.State{M: m}), 0), "\n")
+	shown := strings.Join(render.Draw(f, roomview.Describe(lang.English, roomview.State{M: m}), 0), "\n")
 	if !strings.Contains(shown, "│") || !strings.Contains(shown, "·····") {
 		t.Errorf("there is no bar with a pass mark:\n%s", shown)
 	}

@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/terminal"
@@ -31,17 +32,17 @@ type WindowOptions struct {
 // [SwitchKey] and the keys that close it.
 type Window struct {
 	terminal.Terminal
-	feed      Feed
+	feed      roomview.Feed
 	opts      WindowOptions
-	follower  Follower
-	pageTimer PageTimer
+	follower  roomview.Follower
+	pageTimer roomview.PageTimer
 	slides    *Renderer
 	err       error // from the renderer; shown for as long as the hint
 	hintTicks int   // for how many more seconds the window names SwitchKey
 }
 
 // NewWindow returns a Window that shows the updates from feed.
-func NewWindow(feed Feed, opts WindowOptions) *Window {
+func NewWindow(feed roomview.Feed, opts WindowOptions) *Window {
 	return &Window{
 		feed: feed, opts: opts, Terminal: terminal.New(opts.Theme),
 		slides: NewRenderer(opts.Slides), hintTicks: hintTime,
@@ -53,7 +54,7 @@ func NewWindow(feed Feed, opts WindowOptions) *Window {
 const hintTime = 10
 
 // RunWindow runs a Window on this terminal until it is closed.
-func RunWindow(feed Feed, opts WindowOptions) error {
+func RunWindow(feed roomview.Feed, opts WindowOptions) error {
 	opts.Now, opts.After = time.Now, tea.Tick
 	return terminal.Run(NewWindow(feed, opts))
 }
@@ -101,7 +102,7 @@ func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		w.hintTicks = max(0, w.hintTicks-1)
 		terminal.StayAwake()
 		return w, w.scheduleTick()
-	case FeedItem:
+	case roomview.FeedItem:
 		artwork := w.follower.ViewState.ArtworkChosen
 		resend := w.follower.Apply(msg)
 		w.follower.UpdateTimer(&w.pageTimer, w.opts.Now())
@@ -130,10 +131,10 @@ func (w *Window) lang() lang.Lang {
 }
 
 // Picture returns the picture that the window currently shows.
-func (w *Window) Picture() Picture {
+func (w *Window) Picture() roomview.Picture {
 	p := w.follower.Picture(w.lang(), w.opts.Now())
 	if p.State == "waiting" {
-		p.Details = nonBlank(append(p.Details, name.Normalize(w.opts.AwaitedFile))...)
+		p.Details = roomview.NonBlank(append(p.Details, name.Normalize(w.opts.AwaitedFile))...)
 	}
 	if !w.opts.KeepTheme {
 		p.Colours = w.follower.ViewState.Theme

@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/letters"
 	"thuky/tui/internal/widget"
 )
@@ -13,7 +14,7 @@ import (
 // ReadSlide returns the text that an audience can read on the first page of p,
 // and whether there are more pages. It counts a piece of the layout only if the
 // result of Draw contains all its characters, or all its dots.
-func ReadSlide(f widget.Frame, p Picture) (readable string, paged bool) {
+func ReadSlide(f widget.Frame, p roomview.Picture) (readable string, paged bool) {
 	var cells [][]rune
 	lines := Draw(f, p, 0)
 	for _, s := range lines {

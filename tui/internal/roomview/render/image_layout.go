@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"image"
@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -30,8 +31,8 @@ const (
 	displaySize = 144
 	titleSize   = 104 // only for a name or title that stands alone, and is too long for displaySize
 	headingSize = 72
-	bodySize    = 56
-	captionSize = 44
+	bodySize    = roomview.PageTypeSize
+	captionSize = roomview.TableTypeSize
 	footerSize  = 32
 )
 
@@ -49,7 +50,7 @@ func smaller(size float64) float64 {
 // An imageLayout places one Picture on the grid, in the ceremonial or the working layout.
 // The terminal and the browser both paint its result.
 type imageLayout struct {
-	Picture
+	roomview.Picture
 	frame widget.Frame
 	art   Artwork
 	shown time.Duration // how long the picture has been shown
@@ -64,7 +65,7 @@ type imageLayout struct {
 // layOutImage returns the shapes of p for an image of the given size, and the page number
 // if p is a list that turns its pages. A slide that can neither wrap nor turn pages, such as
 // a very long motion, is reduced as a whole. ok is false if p still does not fit.
-func layOutImage(f widget.Frame, p Picture, art Artwork, size image.Point, shown time.Duration) (
+func layOutImage(f widget.Frame, p roomview.Picture, art Artwork, size image.Point, shown time.Duration) (
 	d canvas.Drawing, pageLabel string, ok bool,
 ) {
 	const reduction, maxReductions = .9, 12
@@ -80,7 +81,7 @@ func layOutImage(f widget.Frame, p Picture, art Artwork, size image.Point, shown
 			left = math.Floor(side/cell) * cell
 		}
 		l := &imageLayout{
-			Picture: p.withNamesJoined(), frame: f, art: art, shown: shown, cell: cell,
+			Picture: withNamesJoined(p), frame: f, art: art, shown: shown, cell: cell,
 			area:  canvas.Box{X: inset - left, Y: inset, W: w/scale - 2*inset, H: h/scale - 2*inset},
 			width: w/scale - 2*left, bottom: h/scale - footerHeight,
 		}
@@ -94,7 +95,7 @@ func layOutImage(f widget.Frame, p Picture, art Artwork, size image.Point, shown
 // drawing returns the whole slide with the given left margin, and reports whether it fits.
 func (l *imageLayout) drawing(left float64) (d canvas.Drawing, ok bool) {
 	layOut := l.working
-	if l.isCeremonial() {
+	if isCeremonial(l.Picture) {
 		layOut = l.ceremonial
 	}
 	slide := layOut()
@@ -159,5 +160,5 @@ func (l *imageLayout) pageAndTime() string {
 	if l.Page.Of > 0 {
 		page = l.frame.T(text.RoomPage, l.Page.Number, l.Page.Of)
 	}
-	return strings.Join(nonBlank(page, l.Footer.Time), strings.Repeat(noBreak, 4))
+	return strings.Join(roomview.NonBlank(page, l.Footer.Time), strings.Repeat(roomview.NoBreak, 4))
 }

@@ -1,4 +1,4 @@
-package roomview_test
+package render_test
 
 import (
 	"fmt"

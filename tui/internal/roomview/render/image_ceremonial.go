@@ -1,25 +1,26 @@
-package roomview
+package render
 
 import (
 	"cmp"
 	"slices"
 	"strings"
 
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/widget/theme"
 )
 
 // isCeremonial reports whether p honours someone or marks a moment, and so is centred below
 // the emblem. Any other picture has the working layout.
-func (p Picture) isCeremonial() bool {
+func isCeremonial(p roomview.Picture) bool {
 	const maxWinners = 6
 	switch {
 	case len(p.Points) > 0:
 		return false
-	case p.isList() && len(p.Rows) > 0:
+	case p.IsList() && len(p.Rows) > 0:
 		return p.Banner != "" && len(p.Rows) <= maxWinners
 	}
-	marksMoment := p.Heading == "" || slices.Contains([]string{"item", "break", textState}, p.State)
-	return marksMoment || p.Banner != "" || p.Tone == Honour
+	marksMoment := p.Heading == "" || slices.Contains([]string{"item", "break", roomview.TextState}, p.State)
+	return marksMoment || p.Banner != "" || p.Tone == roomview.Honour
 }
 
 // ceremonial lays out a slide with rays, the emblem and a banner above its centred content.
@@ -35,7 +36,7 @@ func (l *imageLayout) ceremonial() (slide panel) {
 	switch {
 	case len(l.People) > 0:
 		body = l.peopleCards(height - contentGap)
-	case l.isList() && len(l.Rows) > 0:
+	case l.IsList() && len(l.Rows) > 0:
 		body = l.winners(caption, height)
 	default:
 		body = l.statement(caption, height)
@@ -65,13 +66,13 @@ func (l *imageLayout) crown() (p panel, caption string) {
 	p.skip(26)
 	p.add(0, l.Overline, regular(captionSize, inkFaint).inCentre())
 	if l.Banner == "" {
-		p.write(l.title(), bold(bodySize, inkText).inCentre())
+		p.write(l.Title(), bold(bodySize, inkText).inCentre())
 	} else {
 		p.add(0, strings.ToUpper(l.Banner), bold(headingSize, inkText).inCentre())
-		caption = l.title()
+		caption = l.Title()
 	}
 	p.skip(18)
-	if len(p.Texts) > 0 && !l.isList() {
+	if len(p.Texts) > 0 && !l.IsList() {
 		l.addRule(&p)
 	}
 	return p, caption
@@ -89,7 +90,7 @@ func (l *imageLayout) addRule(p *panel) {
 // slides of the series.
 func (l *imageLayout) statement(caption string, height float64) panel {
 	size := float64(displaySize)
-	for _, p := range l.series() {
+	for _, p := range l.Series() {
 		other := *l
 		other.Picture = p
 		_, size = other.statementUpTo(size, caption, height)
@@ -100,15 +101,15 @@ func (l *imageLayout) statement(caption string, height float64) panel {
 
 // statementUpTo lays out a statement in at most the given size, and returns the size used.
 func (l *imageLayout) statementUpTo(size float64, caption string, height float64) (panel, float64) {
-	lines := nonBlank(append(slices.Clone(l.Names), l.Sentence)...)
-	main := bold(displaySize, l.Tone.ink()).inCentre().steppedDown(l.width, lines...)
-	if l.isCeremonial() {
+	lines := roomview.NonBlank(append(slices.Clone(l.Names), l.Sentence)...)
+	main := bold(displaySize, inkOf(l.Tone)).inCentre().steppedDown(l.width, lines...)
+	if isCeremonial(l.Picture) {
 		main.ink = inkAccent
 	}
-	isProse := l.Sentence != "" && !l.isCeremonial()
+	isProse := l.Sentence != "" && !isCeremonial(l.Picture)
 	if isProse || l.Lead != "" || len(l.Names) > 1 {
 		main.size = headingSize
-	} else if l.isCeremonial() && main.size == headingSize && l.suitsTitleSize(lines) {
+	} else if isCeremonial(l.Picture) && main.size == headingSize && l.suitsTitleSize(lines) {
 		main.size = titleSize
 	}
 	main = l.fittingNames(main, l.width, lines...)
@@ -142,7 +143,7 @@ func (l *imageLayout) suitsTitleSize(lines []string) bool {
 func (l *imageLayout) addDetails(p *panel) {
 	for i, line := range l.Details {
 		switch {
-		case i == 0 && l.Tone == Urgent:
+		case i == 0 && l.Tone == roomview.Urgent:
 			style := bold(headingSize, inkOnAccent).inCentre()
 			width := min(p.width, style.widthOf(line)+2*gutter)
 			p.fill(inkAccent, (p.width-width)/2, p.height+12, width, headingSize*lineHeight+16)
@@ -160,7 +161,7 @@ func (l *imageLayout) addDetails(p *panel) {
 	}
 	var earlier []string
 	for _, r := range l.Rows {
-		earlier = append(earlier, withNoBreakSpaces(" "+r.Mark+" "+r.Name+" "))
+		earlier = append(earlier, roomview.WithNoBreakSpaces(" "+r.Mark+" "+r.Name+" "))
 	}
 	p.add(28, strings.Join(earlier, " "), regular(captionSize, inkFaint).inCentre())
 	p.add(16, l.Clock, bold(bodySize, inkAccent).inCentre())
@@ -195,8 +196,8 @@ func (l *imageLayout) winnerRows(size, height float64) panel {
 	votes, small := bold(smaller(size), inkTextOnPanel), regular(captionSize, inkFaintOnPanel)
 	name := bold(size, inkAccentOnPanel)
 	name.oneLine = size == headingSize
-	sharesLeft := l.width - padding - widest(l.Rows, small, 2*padding, func(r Row) string { return r.Share })
-	votesLeft := sharesLeft - widest(l.Rows, votes, padding, func(r Row) string { return r.Value })
+	sharesLeft := l.width - padding - widest(l.Rows, small, 2*padding, func(r roomview.Row) string { return r.Share })
+	votesLeft := sharesLeft - widest(l.Rows, votes, padding, func(r roomview.Row) string { return r.Value })
 	rows := make([]panel, len(l.Rows))
 	for i, r := range l.Rows {
 		row, words := &rows[i], panel{width: votesLeft - small.widthOf(r.Round+" ") - padding}
@@ -258,7 +259,7 @@ func (l *imageLayout) cardTexts(width float64) (heads, bodies []panel) {
 		body.write(person.Honorific, plain)
 		body.skip(20)
 		body.write(names[i], large)
-		body.add(24, preventBadBreaks(person.Note), plain)
+		body.add(24, roomview.PreventBadBreaks(person.Note), plain)
 		heads, bodies = append(heads, head), append(bodies, body)
 	}
 	return heads, bodies

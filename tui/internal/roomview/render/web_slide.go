@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/widget"
 )
 
@@ -20,16 +21,16 @@ type WebOptions struct {
 	Lang                   lang.Lang
 	Artwork                Artwork
 	LogoURL, BackgroundURL string
-	Turn                   int // see [PageTimer.Turn]
+	Turn                   int // see [roomview.PageTimer.Turn]
 }
 
 // DrawForWeb lays out p as a terminal with real type would, for a window whose height is the
 // given percentage of its width.
-func DrawForWeb(p Picture, heightPercent int, opts WebOptions) WebSlide {
+func DrawForWeb(p roomview.Picture, heightPercent int, opts WebOptions) WebSlide {
 	p.Colours = opts.Artwork.coloursFor(p)
 	size := image.Pt(gridWidth, gridWidth*heightPercent/100)
 	f, palette := widget.Frame{Lang: opts.Lang}.WithSize(size.X, size.Y), slidePalette(p.Colours)
-	drawing, _, _ := layOutImage(f, p, opts.Artwork, size, time.Duration(opts.Turn)*pageTime)
+	drawing, _, _ := layOutImage(f, p, opts.Artwork, size, time.Duration(opts.Turn)*roomview.PageTime)
 	address := func(picture image.Image) string {
 		if picture == opts.Artwork.Logo {
 			return opts.LogoURL

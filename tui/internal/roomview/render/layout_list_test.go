@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"image"
@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/widget"
 )
 
@@ -14,7 +15,7 @@ const longName = "Trường Cán bộ Quản lý Nông nghiệp và Phát triể
 func TestLayout_NamesGetBlockLettersBeforeHeading(t *testing.T) {
 	long, pictures := unitCount(9), samplePictures()
 	long.Heading, long.Rows = "Cờ thi đua", long.Rows[:5]
-	for want, p := range map[string]Picture{
+	for want, p := range map[string]roomview.Picture{
 		"Cờ thi đua Phòng 01 0 Phòng 02 4 ":    countOf(2, 4),
 		"Cờ thi đua ":                          long,
 		"Bà Lê Thị Thử Ông Trần Văn Mẫu ":      pictures["heads"],
@@ -30,7 +31,7 @@ func TestLayout_NamesGetBlockLettersBeforeHeading(t *testing.T) {
 }
 
 func TestLayout_CountHasBarsAndMovesNothing(t *testing.T) {
-	places := func(f widget.Frame, p Picture) (found []image.Point) {
+	places := func(f widget.Frame, p roomview.Picture) (found []image.Point) {
 		for _, piece := range newLayout(f, p, 0).arrange().pieces {
 			if strings.HasPrefix(piece.text, "Phòng") || piece.text == "│" {
 				found = append(found, image.Pt(piece.x, piece.y))
@@ -55,7 +56,7 @@ func TestLayout_CountHasBarsAndMovesNothing(t *testing.T) {
 func TestLayout_WinnersShareOneSize(t *testing.T) {
 	winners := []string{"Thanh tra", unitNames[4]}
 	sizes := func(name string, all []string) [2]float64 {
-		f, p := testFrame(120, 27, false), Picture{Tone: Honour, Names: []string{name}, allWinners: all}
+		f, p := testFrame(120, 27, false), roomview.Picture{Tone: roomview.Honour, Names: []string{name}, AllWinners: all}
 		d, _, _ := layOutImage(f, p, Artwork{}, image.Pt(gridWidth, gridHeight), 0)
 		return [2]float64{sizeOf(d, name[:4]), float64(newLayout(f, p, 0).arrange().xHeight)}
 	}
@@ -66,10 +67,10 @@ func TestLayout_WinnersShareOneSize(t *testing.T) {
 }
 
 func TestLayout_ShortPageHasSizeOfFullOne(t *testing.T) {
-	pages := paginateText("", sampleTable(pageLines))
-	f, last := testFrame(120, 27, false), pages[1].picture(textState)
+	pages := roomview.PaginateText("", tableText(roomview.PageLines))
+	f, last := testFrame(120, 27, false), pages[1].Picture(roomview.TextState)
 	alone, _ := typesetText(f, last)
-	last.allPages = pages
+	last.AllPages = pages
 	if large, _ := typesetText(f, last); alone == "" || large != "" {
 		t.Errorf("the page has %q in large letters alone, and %q after a full page", alone, large)
 	}

@@ -1,10 +1,11 @@
-package roomview
+package render
 
 import (
 	"image"
 	"image/color"
 	"math"
 
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/widget/theme"
 )
@@ -30,14 +31,14 @@ func (read ArtworkSource) Load() (art Artwork, err error) {
 
 // isBehind reports whether the slide p has the background picture. A speaker's slide does
 // not, because its clock would repaint the picture every second.
-func (a Artwork) isBehind(p Picture) bool {
+func (a Artwork) isBehind(p roomview.Picture) bool {
 	isTimed := p.State == "member" || p.State == "time-up"
-	isFestive := p.IsBackdrop || (p.Banner != "" && p.isCeremonial())
+	isFestive := p.IsBackdrop || (p.Banner != "" && isCeremonial(p))
 	return a.Background != nil && isFestive && !isTimed
 }
 
 // coloursFor returns the theme in which p is painted. A background picture needs light inks.
-func (a Artwork) coloursFor(p Picture) theme.Name {
+func (a Artwork) coloursFor(p roomview.Picture) theme.Name {
 	if a.isBehind(p) && p.Colours == theme.Light {
 		return theme.Dark
 	}

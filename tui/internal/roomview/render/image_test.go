@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"bytes"
@@ -24,6 +24,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -57,7 +58,7 @@ func rendererWith(art Artwork) *Renderer {
 }
 
 // photograph returns the pixels of a slide on a sixelTerminal.
-func photograph(f widget.Frame, p Picture, slide DrawnSlide) *image.RGBA {
+func photograph(f widget.Frame, p roomview.Picture, slide DrawnSlide) *image.RGBA {
 	cell := image.Pt(sixelTerminal.CellWidth, sixelTerminal.CellHeight)
 	screen := image.NewRGBA(image.Rect(0, 0, f.W*cell.X, f.H*cell.Y))
 	paper := slidePalette(f.Theme.SlideName(p.Colours)).Paper
@@ -77,17 +78,17 @@ var unitNames = []string{
 }
 
 // unitCount returns the count of an award after the given number of ballot papers.
-func unitCount(papers int) Picture {
-	p := Picture{
+func unitCount(papers int) roomview.Picture {
+	p := roomview.Picture{
 		State: "counting", Heading: "Đề nghị tặng Cờ thi đua Ngành Tư pháp",
 		Details: []string{fmt.Sprintf("Đã kiểm %d/13 phiếu, ngưỡng đạt 7 phiếu", papers)},
 	}
 	for i, name := range unitNames {
 		votes := []int{papers, 0, 8, 1, 3}[i%5]
-		row := Row{Mark: fmt.Sprint(i + 1), Name: name, Value: fmt.Sprint(votes), Widest: "13"}
+		row := roomview.Row{Mark: fmt.Sprint(i + 1), Name: name, Value: fmt.Sprint(votes), Widest: "13"}
 		row.Bar = widget.Bar{Votes: votes, Need: 7, Total: 13, Good: votes >= 7}
 		if row.Bar.Good {
-			row.Tone = Good
+			row.Tone = roomview.Good
 		}
 		p.Rows = append(p.Rows, row)
 	}
@@ -95,46 +96,46 @@ func unitCount(papers int) Picture {
 }
 
 // samplePictures returns a picture for each way in which slides use their fields.
-func samplePictures() map[string]Picture {
+func samplePictures() map[string]roomview.Picture {
 	const award = "Đề nghị tặng Cờ thi đua Ngành Tư pháp"
-	var nominees []Row
+	var nominees []roomview.Row
 	for i, name := range unitNames {
-		nominees = append(nominees, Row{Mark: fmt.Sprint(i + 1), Name: name})
+		nominees = append(nominees, roomview.Row{Mark: fmt.Sprint(i + 1), Name: name})
 	}
-	action := Row{Mark: "1", Name: "Hoàn thiện hồ sơ đề nghị khen thưởng và gửi Vụ Thi đua – Khen thưởng"}
+	action := roomview.Row{Mark: "1", Name: "Hoàn thiện hồ sơ đề nghị khen thưởng và gửi Vụ Thi đua – Khen thưởng"}
 	action.Note = "Vụ Pháp luật dân sự - kinh tế, 31/12/2020"
-	return map[string]Picture{
+	return map[string]roomview.Picture{
 		"title": {
-			State: "title", Tone: Honour, Overline: "Bộ Tư pháp", Heading: "Cụm thi đua số 1",
+			State: "title", Tone: roomview.Honour, Overline: "Bộ Tư pháp", Heading: "Cụm thi đua số 1",
 			IsBackdrop: true, Lead: "HỘI NGHỊ",
-			Sentence: preventBadBreaks("Tổng kết công tác thi đua, khen thưởng năm 2020"),
+			Sentence: roomview.PreventBadBreaks("Tổng kết công tác thi đua, khen thưởng năm 2020"),
 			Details:  []string{"Hà Nội, ngày 18 tháng 12 năm 2020"},
 		},
 		"item":    {State: "item", Sentence: "Báo cáo tổng kết năm 2020", Details: []string{"Bà Lê An", "Trưởng Cụm"}},
 		"speaker": {Names: []string{"Nguyễn Thị Tố Nga"}, Details: unitNames[1:3], Clock: "Còn 4:32"},
-		"time-up": {Names: []string{"Nguyễn Thị Tố Nga"}, Tone: Urgent, Details: []string{"Hết giờ", unitNames[1]}},
+		"time-up": {Names: []string{"Nguyễn Thị Tố Nga"}, Tone: roomview.Urgent, Details: []string{"Hết giờ", unitNames[1]}},
 		"message": {Sentence: strings.Repeat("Mời các đại biểu về chỗ ngồi. ", 20)},
 		"count":   unitCount(9),
-		"test":    TestSlide(lang.Vietnamese, ""),
+		"test":    roomview.TestSlide(lang.Vietnamese, ""),
 		"few":     {Heading: award, Rows: nominees[:4], Details: []string{"Mời bỏ phiếu", "Chọn 2 trong 4"}},
 		"many":    {Heading: award, Rows: nominees, Details: []string{"Chọn 2 trong 13"}},
-		"actions": {Heading: "Ý kiến chỉ đạo", Rows: []Row{action, action, action}},
-		"winners": {Heading: award, Tone: Honour, Names: unitNames[:3]},
-		"votes": {Banner: "Nhiệt liệt chúc mừng", Heading: award, Tone: Honour, Rows: slices.Repeat(
-			[]Row{{Name: unitNames[2], Value: "08 phiếu", Share: "61,54%", Tone: Honour}}, 4)},
-		"facts": {Label: "Danh sách đề cử", Heading: award, Rows: nominees[5:11], Facts: []Fact{
+		"actions": {Heading: "Ý kiến chỉ đạo", Rows: []roomview.Row{action, action, action}},
+		"winners": {Heading: award, Tone: roomview.Honour, Names: unitNames[:3]},
+		"votes": {Banner: "Nhiệt liệt chúc mừng", Heading: award, Tone: roomview.Honour, Rows: slices.Repeat(
+			[]roomview.Row{{Name: unitNames[2], Value: "08 phiếu", Share: "61,54%", Tone: roomview.Honour}}, 4)},
+		"facts": {Label: "Danh sách đề cử", Heading: award, Rows: nominees[5:11], Facts: []roomview.Fact{
 			{"Chọn tối đa", "04", []string{"trong 06 đề cử"}}, {"Xin rút", "", unitNames[:1]},
 		}},
-		"all":    Picture{Heading: award, Tone: Honour, Names: unitNames}.withCrowdAsList(),
-		"winner": {Heading: award, Tone: Honour, Names: unitNames[4:5], Rows: []Row{{Mark: "✓", Name: "Thanh tra"}}},
-		"heads": {Tone: Honour, People: []Row{
+		"all":    roomview.Picture{Heading: award, Tone: roomview.Honour, Names: unitNames}.WithCrowdAsList(),
+		"winner": {Heading: award, Tone: roomview.Honour, Names: unitNames[4:5], Rows: []roomview.Row{{Mark: "✓", Name: "Thanh tra"}}},
+		"heads": {Tone: roomview.Honour, People: []roomview.Row{
 			{Mark: "Trưởng Cụm", Name: "Bà Lê Thị Thử", Note: "Vụ trưởng"},
 			{Mark: "Phó Trưởng Cụm", Name: "Ông Trần Văn Mẫu", Note: "Cục trưởng"},
 		}},
-		"table": paginateText("Chỉ tiêu", sampleTable(4))[0].picture(textState),
+		"table": roomview.PaginateText("Chỉ tiêu", tableText(4))[0].Picture(roomview.TextState),
 		"page": {
-			Overline: "Báo cáo tổng kết năm 2020", Heading: "II. Kết quả đạt được", Page: PageNumber{2, 5},
-			Points: []Point{
+			Overline: "Báo cáo tổng kết năm 2020", Heading: "II. Kết quả đạt được", Page: roomview.PageNumber{2, 5},
+			Points: []roomview.Point{
 				{Mark: "1.", Text: "Các đơn vị đã hoàn thành 100% nhiệm vụ trọng tâm đăng ký từ đầu năm."},
 				{Mark: "•", Text: "Thẩm định 312 dự thảo văn bản", Level: 1},
 				{Mark: "2.", Text: "Phong trào thi đua được phát động sâu rộng."},
@@ -153,7 +154,7 @@ func TestRenderer_DrawsEverySampleInRealTypeWithLogo(t *testing.T) {
 			p.Colours = theme.SlideNames()[i]
 			slide := r.DrawAbove(f, p, 0, f.H)
 			if f.W > 120 {
-				p.Footer = Footer{Meeting: "Hội nghị tổng kết năm 2020", Notice: "SỐ LIỆU MINH HỌA", Time: "14:00"}
+				p.Footer = roomview.Footer{Meeting: "Hội nghị tổng kết năm 2020", Notice: "SỐ LIỆU MINH HỌA", Time: "14:00"}
 				slide = r.Draw(f, p, 0)
 			}
 			photo := photograph(f, p, slide)
@@ -203,7 +204,7 @@ func TestLayOutImage_KeepsAllTextInsideAndApart(t *testing.T) {
 			tags = append(tags, fmt.Sprintf("Q%dz", len(tags)))
 			return strings.Join(append(rapid.SliceOfN(words, 0, maxWords).Draw(t, "words"), tags[len(tags)-1]), " ")
 		}
-		p := Picture{Overline: phrase(5), Heading: phrase(12), Details: []string{phrase(12), phrase(8)}}
+		p := roomview.Picture{Overline: phrase(5), Heading: phrase(12), Details: []string{phrase(12), phrase(8)}}
 		kind := rapid.IntRange(0, 3).Draw(t, "kind")
 		for i := range rapid.IntRange(1, []int{20, 1, 5, 80}[kind]).Draw(t, "count") {
 			switch kind {
@@ -212,16 +213,16 @@ func TestLayOutImage_KeepsAllTextInsideAndApart(t *testing.T) {
 			case 1:
 				p.Sentence = phrase(60)
 			case 2:
-				p.Points = append(p.Points, Point{Mark: "•", Text: phrase(8), Level: i % 3})
+				p.Points = append(p.Points, roomview.Point{Mark: "•", Text: phrase(8), Level: i % 3})
 			default:
-				p.Rows = append(p.Rows, Row{Mark: "1", Name: phrase(9), Value: "0", Bar: widget.Bar{Total: 9}})
+				p.Rows = append(p.Rows, roomview.Row{Mark: "1", Name: phrase(9), Value: "0", Bar: widget.Bar{Total: 9}})
 			}
 		}
 		size := image.Pt(rapid.IntRange(600, 2000).Draw(t, "width"), rapid.IntRange(280, 1100).Draw(t, "height"))
-		p = p.withCrowdAsList()
+		p = p.WithCrowdAsList()
 		shown := ""
 		for page := 0; ; page++ {
-			d, label, ok := layOutImage(testFrame(1, 1, false), p, Artwork{}, size, time.Duration(page)*pageTime)
+			d, label, ok := layOutImage(testFrame(1, 1, false), p, Artwork{}, size, time.Duration(page)*roomview.PageTime)
 			if !ok {
 				t.Fatal("the picture does not fit")
 			}
@@ -275,7 +276,7 @@ func TestLayOutImage_ThirteenUnitsAreLarge(t *testing.T) {
 func TestRenderer_MessageCoversWholeLineOrNone(t *testing.T) {
 	realType := NewRenderer(RendererOptions{})
 	realType.Update(sixelTerminal)
-	f, p := testFrame(120, 27, false), Picture{Sentence: "Mời họp"}
+	f, p := testFrame(120, 27, false), roomview.Picture{Sentence: "Mời họp"}
 	for name, r := range map[string]*Renderer{"real type": realType, "block letters": NewRenderer(RendererOptions{})} {
 		whole := r.DrawAbove(f, p, 0, f.H)
 		for row := range f.H + 1 {
@@ -307,11 +308,11 @@ func TestDraw_AwardIsOrdinaryTextOnlyIfDetailsAre(t *testing.T) {
 	large := 0
 	for _, state := range []string{"nominees", "ballot", "counting", "sealed", "winner", "winners", "result"} {
 		for _, size := range []image.Point{{80, 21}, {120, 27}, {160, 45}, {200, 50}} {
-			p := Picture{State: state, Heading: "Cờ thi đua", Details: []string{"Chọn 2"}}
+			p := roomview.Picture{State: state, Heading: "Cờ thi đua", Details: []string{"Chọn 2"}}
 			if strings.HasPrefix(state, "winner") || state == "sealed" {
 				p.Names = []string{"Thanh tra Bộ"}
 			} else {
-				p.Rows = []Row{{Mark: "1", Name: "Thanh tra Bộ"}, {Mark: "2", Name: "Văn phòng Bộ"}}
+				p.Rows = []roomview.Row{{Mark: "1", Name: "Thanh tra Bộ"}, {Mark: "2", Name: "Văn phòng Bộ"}}
 			}
 			plain := ansi.Strip(strings.Join(Draw(testFrame(size.X, size.Y, false), p, 0), "\n"))
 			if !strings.Contains(plain, p.Heading) {
@@ -339,7 +340,7 @@ func TestRenderer_ReportsBrokenPictureAndDrawsSlide(t *testing.T) {
 }
 
 func TestRenderer_TransparentLogoHasNoPlate(t *testing.T) {
-	f, p := testFrame(80, 24, false), Picture{Heading: "Mục 1", Sentence: "Mời họp", Colours: theme.Ceremony}
+	f, p := testFrame(80, 24, false), roomview.Picture{Heading: "Mục 1", Sentence: "Mời họp", Colours: theme.Ceremony}
 	with := photograph(f, p, rendererWith(Artwork{Logo: square(color.Transparent)}).Draw(f, p, 0))
 	if without := photograph(f, p, rendererWith(Artwork{}).Draw(f, p, 0)); !bytes.Equal(with.Pix, without.Pix) {
 		t.Error("a wholly transparent logo shows")
@@ -402,30 +403,9 @@ func TestLayOutImage_UsesOneScaleAndClearsFooter(t *testing.T) {
 }
 
 func TestDrawForWeb_EscapesText(t *testing.T) {
-	svg := DrawForWeb(Picture{Sentence: "<b>R&D"}, 56, WebOptions{}).SVG
+	svg := DrawForWeb(roomview.Picture{Sentence: "<b>R&D"}, 56, WebOptions{}).SVG
 	if !strings.Contains(svg, "&lt;b&gt;R&amp;D") {
 		t.Errorf("the slide is %s", svg)
-	}
-}
-
-func TestTable_FiveShortRowsFitOneSlide(t *testing.T) {
-	rows := slices.Repeat([][]string{{"5", "Văn bản được thẩm định đúng hạn", "1.200", "1.290", "7,5"}}, 5)
-	pages := paginateText("Chỉ tiêu", tableLines([]string{"TT", "Chỉ tiêu", "Năm 2025", "Năm 2026", "Tăng (%)"}, rows))
-	if len(pages) != 1 || totalLines(pages[0].points) != 6 {
-		t.Errorf("the pages are %+v", pages)
-	}
-}
-
-func TestTable_EveryPartHasNames(t *testing.T) {
-	titles := append([]string{"No.", "Branch"}, slices.Repeat([]string{"Month"}, 12)...)
-	amounts := slices.Repeat([]string{"106,000"}, 12)
-	lines := tableLines(titles,
-		[][]string{append([]string{"1", "Northgate"}, amounts...), append([]string{"Total", ""}, amounts...)})
-	for part := range slices.Chunk(lines, 3) {
-		isNamed := strings.HasPrefix(part[0].Text, "No. Branch") && strings.Contains(part[1].Text, "Northgate")
-		if len(lines) == 3 || !isNamed {
-			t.Errorf("a part of %d lines is %+v", len(lines), part)
-		}
 	}
 }
 
@@ -464,13 +444,13 @@ func TestLayOutImage_CountKeepsOneColumnInPlace(t *testing.T) {
 }
 
 func TestLayOutImage_PagesOfOneTextShareOneSize(t *testing.T) {
-	capitals := outlineLine{Point: Point{Text: strings.Repeat("HOÀN THÀNH NHIỆM VỤ ", 40)}}
+	capitals := roomview.OutlineLine{Point: roomview.Point{Text: strings.Repeat("HOÀN THÀNH NHIỆM VỤ ", 40)}}
 	for seed := range uint64(10) {
-		lines := slices.Concat(randomOutline(rand.New(rand.NewPCG(seed, 0))), sampleTable(12), []outlineLine{capitals})
+		lines := slices.Concat(randomText(rand.New(rand.NewPCG(seed, 0))), tableText(12), []roomview.OutlineLine{capitals})
 		for _, area := range []image.Point{{1200, 540}, {1024, 740}} {
 			sizes := map[float64]bool{}
-			for _, page := range paginateText("Báo cáo", lines) {
-				if p := page.picture(textState); len(p.Points) > 0 {
+			for _, page := range roomview.PaginateText("Báo cáo", lines) {
+				if p := page.Picture(roomview.TextState); len(p.Points) > 0 {
 					d, _, _ := layOutImage(testFrame(1, 1, false), p, Artwork{}, area, 0)
 					sizes[d.Texts[len(d.Texts)-1].Size] = true
 				}
@@ -504,7 +484,7 @@ func TestRenderer_BallotPaperChangesFewPixels(t *testing.T) {
 }
 
 func TestRenderer_FallsBackToBlockLetters(t *testing.T) {
-	f, latin := testFrame(120, 27, false), Picture{Names: []string{"Zoë"}}
+	f, latin := testFrame(120, 27, false), roomview.Picture{Names: []string{"Zoë"}}
 	sixteenColours := f
 	sixteenColours.Theme = theme.New(theme.Dark, true, theme.Colours16)
 	halfBlocks, switched := NewRenderer(RendererOptions{}), realTypeRenderer()
@@ -516,15 +496,15 @@ func TestRenderer_FallsBackToBlockLetters(t *testing.T) {
 	for name, c := range map[string]struct {
 		*Renderer
 		f widget.Frame
-		p Picture
+		p roomview.Picture
 	}{
 		"no answer":     {NewRenderer(RendererOptions{}), f, latin},
 		"no images":     {halfBlocks, f, latin},
 		"switched off":  {switched, f, latin},
 		"huge cells":    {huge, f, latin},
 		"16 colours":    {realTypeRenderer(), sixteenColours, latin},
-		"Chinese":       {realTypeRenderer(), f, Picture{Names: []string{"王小明"}}},
-		"Arabic":        {realTypeRenderer(), f, Picture{Names: []string{"محمد"}}},
+		"Chinese":       {realTypeRenderer(), f, roomview.Picture{Names: []string{"王小明"}}},
+		"Arabic":        {realTypeRenderer(), f, roomview.Picture{Names: []string{"محمد"}}},
 		"a single line": {realTypeRenderer(), f.WithSize(120, 1), latin},
 	} {
 		if slide := c.Draw(c.f, c.p, 0); slide.Images != nil || !slices.Equal(slide.Lines, Draw(c.f, c.p, 0)) {
@@ -535,7 +515,7 @@ func TestRenderer_FallsBackToBlockLetters(t *testing.T) {
 
 func TestRenderer_TurnsPagesOfLongList(t *testing.T) {
 	r, f, p := realTypeRenderer(), testFrame(120, 27, false), countOf(60, 9)
-	first, second := r.DrawAbove(f, p, 0, f.H), r.DrawAbove(f, p, pageTime, f.H)
+	first, second := r.DrawAbove(f, p, 0, f.H), r.DrawAbove(f, p, roomview.PageTime, f.H)
 	if first.Images == nil || !strings.Contains(first.PageLabel, "1/") || !strings.Contains(second.PageLabel, "2/") {
 		t.Errorf("the pages are %q and %q", first.PageLabel, second.PageLabel)
 	}
@@ -576,16 +556,5 @@ func TestWrap_LeavesNoWordAlone(t *testing.T) {
 	got := style.wrap("thi đua khen thưởng", style.widthOf("thi đua khen th"))
 	if !slices.Equal(got, []string{"thi đua", "khen thưởng"}) {
 		t.Errorf("the lines are %q", got)
-	}
-}
-
-func TestPreventBadBreaks_JoinsAmountsAndCompounds(t *testing.T) {
-	for _, want := range []string{
-		"thưởng~2~triệu~đồng cho mỗi đơn~vị", "chi~500.000~đồng, đồng ý", "“Cờ~thi~đua” năm~2020, 2021~– hết", "",
-	} {
-		got := preventBadBreaks(strings.ReplaceAll(want, "~", " "))
-		if got != strings.ReplaceAll(want, "~", noBreak) {
-			t.Errorf("got %q, want %q", got, want)
-		}
 	}
 }

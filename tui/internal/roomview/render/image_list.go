@@ -1,10 +1,10 @@
-package roomview
+package render
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -79,7 +79,7 @@ func (l *imageLayout) list(height float64) panel {
 		if len(pages) < count {
 			continue
 		}
-		index := (l.FirstRow/each + int(max(0, l.shown)/pageTime)) % count
+		index := (l.FirstRow/each + int(max(0, l.shown)/roomview.PageTime)) % count
 		if count > 1 {
 			l.pageLabel = l.frame.T(text.RoomPage, index+1, count)
 		}
@@ -96,7 +96,7 @@ func (l *imageLayout) isFewNames() bool {
 }
 
 // arrange lays out rows in the first of the styles that fits the given width and height.
-func (l *imageLayout) arrange(rows []Row, width, height float64, styles []tableStyle) (p panel, ok bool) {
+func (l *imageLayout) arrange(rows []roomview.Row, width, height float64, styles []tableStyle) (p panel, ok bool) {
 	for _, style := range styles {
 		if float64(len(rows))*style.lineHeight() > float64(style.columns)*(height+slack) {
 			continue
@@ -105,7 +105,7 @@ func (l *imageLayout) arrange(rows []Row, width, height float64, styles []tableS
 		if style.columns > 1 && (t.bars > 0 || width < uprightWidth) { // bars are compared in one column
 			continue
 		}
-		isTooLarge := func(r Row) bool {
+		isTooLarge := func(r roomview.Row) bool {
 			return l.fittingNames(t.name, t.width-t.marks-t.bars-t.values, r.Name) != t.name
 		}
 		if slices.ContainsFunc(rows, isTooLarge) {
@@ -123,7 +123,7 @@ func (l *imageLayout) arrange(rows []Row, width, height float64, styles []tableS
 // A table holds the measurements of a list in one style.
 type table struct {
 	tableStyle
-	rows                []Row
+	rows                []roomview.Row
 	lang                lang.Lang
 	name                textStyle
 	width               float64 // of a column
@@ -137,16 +137,16 @@ type table struct {
 const markGap = 20
 
 // newTable measures rows for a table of the given width.
-func (l *imageLayout) newTable(rows []Row, style tableStyle, width float64) table {
+func (l *imageLayout) newTable(rows []roomview.Row, style tableStyle, width float64) table {
 	const minBarShare = .2
 	t := table{tableStyle: style, rows: rows, lang: l.frame.Lang, cell: l.cell, line: style.lineHeight()}
 	t.width = (width+gutter)/float64(style.columns) - gutter
 	t.name = textStyle{size: style.size, weight: canvas.Bold, oneLine: !style.wraps}
-	if marks := widest(rows, bold(captionSize, 0), 14, func(r Row) string { return r.Mark }); marks > 0 {
+	if marks := widest(rows, bold(captionSize, 0), 14, func(r roomview.Row) string { return r.Mark }); marks > 0 {
 		t.marks = max(marks, squareSize) + markGap
 	}
 	t.values = max(widest(rows, t.name, t.size, t.value),
-		widest(rows, t.name, t.size, func(r Row) string { return r.Widest }))
+		widest(rows, t.name, t.size, func(r roomview.Row) string { return r.Widest }))
 	if t.wraps && t.values > t.width/2 {
 		t.values, t.valuesBelow = 0, true
 	}
@@ -154,33 +154,22 @@ func (l *imageLayout) newTable(rows []Row, style tableStyle, width float64) tabl
 		t.name.weight = canvas.Regular
 	}
 	if len(rows) > 0 && rows[0].Bar.Total > 0 && !style.dropBars {
-		free := t.width - t.marks - t.values - widest(rows, t.name, 1, func(r Row) string { return r.Name })
+		free := t.width - t.marks - t.values - widest(rows, t.name, 1, func(r roomview.Row) string { return r.Name })
 		t.bars = min(barWidth+gutter, max(free, t.width*minBarShare))
 	}
 	return t
 }
 
 // value returns the figures after the name in r.
-func (t table) value(r Row) string {
+func (t table) value(r roomview.Row) string {
 	if r.Bar.Total > 0 {
-		return withLeadingZero(t.lang, r.Value)
+		return roomview.WithLeadingZero(t.lang, r.Value)
 	}
-	return r.figures()
-}
-
-// withLeadingZero returns s with a zero before a first word of one digit, as Vietnamese
-// documents write counts. It returns s unchanged in any other language.
-func withLeadingZero(l lang.Lang, s string) string {
-	first, rest, _ := strings.Cut(s, " ")
-	isDigit := len(first) == 1 && first >= "0" && first <= "9"
-	if l == lang.Vietnamese && isDigit && !strings.ContainsAny(rest, "0123456789") {
-		return "0" + s
-	}
-	return s
+	return r.Figures()
 }
 
 // widest returns the width of the widest field of rows plus gap, or 0 if all are empty.
-func widest(rows []Row, s textStyle, gap float64, field func(Row) string) (width float64) {
+func widest(rows []roomview.Row, s textStyle, gap float64, field func(roomview.Row) string) (width float64) {
 	for _, r := range rows {
 		if words := field(r); words != "" {
 			width = max(width, s.widthOf(words)+gap)
@@ -263,12 +252,12 @@ func totalHeight(panels []panel) (height float64) {
 }
 
 // entry lays out one row: its mark, name, bar and value.
-func (t table) entry(r Row) (p panel) {
-	style, figures, middle := t.name, bold(t.size, r.Tone.ink()), t.line/2
+func (t table) entry(r roomview.Row) (p panel) {
+	style, figures, middle := t.name, bold(t.size, inkOf(r.Tone)), t.line/2
 	switch r.Tone {
-	case Faint:
+	case roomview.Faint:
 		style.weight, style.ink = canvas.Regular, inkFaint
-	case Honour:
+	case roomview.Honour:
 		style.weight, style.ink = canvas.Bold, inkAccent
 	}
 	t.drawMark(&p, r)
@@ -294,12 +283,12 @@ func (t table) entry(r Row) (p panel) {
 }
 
 // drawMark draws the mark of r in its square, which is gold for an honoured row.
-func (t table) drawMark(p *panel, r Row) {
+func (t table) drawMark(p *panel, r roomview.Row) {
 	if r.Mark == "" {
 		return
 	}
 	square, style := inkPanel, bold(captionSize, inkAccentOnPanel)
-	if r.Tone == Honour {
+	if r.Tone == roomview.Honour {
 		square, style.ink = inkAccent, inkOnAccent
 	}
 	w, h := t.marks-markGap, min(squareSize, t.line-4)

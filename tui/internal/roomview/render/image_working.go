@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lazy"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 )
 
@@ -14,8 +15,8 @@ func (l *imageLayout) working() panel {
 	slide := l.band()
 	top, status := slide.height, ""
 	height := l.bottom - top - 2*contentGap
-	if len(l.Points) == 0 && !l.isList() {
-		l.Picture = l.withFactsAsDetails()
+	if len(l.Points) == 0 && !l.IsList() {
+		l.Picture = l.WithFactsAsDetails()
 		body := l.statement("", height)
 		slide.place(body, 0, top+contentGap+(height-body.height)/2)
 		slide.overflows = slide.overflows || !body.fits(height)
@@ -41,7 +42,7 @@ func (l *imageLayout) band() (p panel) {
 	const usualHeight, emblemSize, above, below = 208, 120, 41, 19
 	emblem := l.emblem(emblemSize)
 	words := panel{width: l.width - emblem.width - min(emblem.width, gutter)}
-	words.write(strings.Join(nonBlank(l.Banner, l.Overline, l.Label), " · "), regular(captionSize, inkFaintOnPanel))
+	words.write(strings.Join(roomview.NonBlank(l.Banner, l.Overline, l.Label), " · "), regular(captionSize, inkFaintOnPanel))
 	words.add(8, l.Heading, bold(headingSize, inkAccentOnPanel))
 	p.height = max(usualHeight, above+words.height+below)
 	middle := (above + p.height - below) / 2
@@ -58,7 +59,7 @@ func (l *imageLayout) rowsAndDetails(height float64) (p panel, status string) {
 	details, status := l.splitDetails()
 	body, hasFacts := l.listBesideFacts(height - details.height)
 	if !hasFacts {
-		l.Picture = l.withFactsAsDetails()
+		l.Picture = l.WithFactsAsDetails()
 		details, status = l.splitDetails()
 		layOut := l.list
 		if len(l.Points) > 0 {

@@ -1,4 +1,4 @@
-package roomview
+package render
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	_ "thuky/meeting/seeded"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
@@ -21,9 +22,9 @@ func testFrame(w, h int, coarse bool) widget.Frame {
 
 // typesetText returns the text that the layout of p contains, over all its
 // pages: first the part in large letters, then all of it.
-func typesetText(f widget.Frame, p Picture) (large, all string) {
+func typesetText(f widget.Frame, p roomview.Picture) (large, all string) {
 	for page := 0; ; page++ {
-		slide := newLayout(f, p, time.Duration(page)*pageTime).arrange()
+		slide := newLayout(f, p, time.Duration(page)*roomview.PageTime).arrange()
 		for _, piece := range slide.pieces {
 			all += piece.text + " "
 			if piece.letters != nil {
@@ -31,7 +32,7 @@ func typesetText(f widget.Frame, p Picture) (large, all string) {
 			}
 		}
 		if slide.pageLabel == "" || strings.HasSuffix(slide.pageLabel, fmt.Sprintf("/%d", page+1)) {
-			return withPlainSpaces(large), withPlainSpaces(all)
+			return roomview.WithPlainSpaces(large), roomview.WithPlainSpaces(all)
 		}
 	}
 }
@@ -50,8 +51,8 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := testFrame(rapid.IntRange(20, 220).Draw(t, "w"), rapid.IntRange(8, 60).Draw(t, "h"),
 			rapid.Bool().Draw(t, "coarse"))
-		p := Picture{Heading: phrase(8).Draw(t, "about"), Details: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then")}
-		p.Footer = Footer{
+		p := roomview.Picture{Heading: phrase(8).Draw(t, "about"), Details: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then")}
+		p.Footer = roomview.Footer{
 			Meeting: phrase(20).Draw(t, "meeting"), Notice: "SỐ LIỆU MINH HỌA", ShortNotice: "MINH HỌA", Time: "14:00",
 		}
 		content := rapid.SliceOfN(phrase(14), 1, 15).Draw(t, "largest")
@@ -62,7 +63,7 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 			p.Sentence = strings.Join(content, " ")
 		default:
 			for i, name := range content {
-				p.Rows = append(p.Rows, Row{
+				p.Rows = append(p.Rows, roomview.Row{
 					Mark: fmt.Sprint(i), Name: name, Value: fmt.Sprint(i),
 					Bar: widget.Bar{Votes: i, Need: 7, Total: 15},
 				})
@@ -88,21 +89,21 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 
 func TestLayout_UnknownLetterMakesAllNamesPlain(t *testing.T) {
 	names := []string{"Zoë François", "Ông 中村", "Jürgen Müller"}
-	drawn, all := typesetText(testFrame(120, 33, false), Picture{Names: names})
+	drawn, all := typesetText(testFrame(120, 33, false), roomview.Picture{Names: names})
 	if drawn != "" || !strings.Contains(all, "Ông 中村") {
 		t.Errorf("large text is %q; all text is %q", drawn, all)
 	}
 }
 
 // countOf returns a count of n candidates, of whom the last has the given votes.
-func countOf(n, votes int) Picture {
-	p := Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12/13 phiếu"}}
+func countOf(n, votes int) roomview.Picture {
+	p := roomview.Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12/13 phiếu"}}
 	for i := range n {
 		bar := widget.Bar{Votes: i % 9, Need: 7, Total: 13}
 		if i == n-1 {
 			bar.Votes = votes
 		}
-		p.Rows = append(p.Rows, Row{
+		p.Rows = append(p.Rows, roomview.Row{
 			Mark: fmt.Sprint(i + 1), Name: fmt.Sprintf("Phòng %02d", i+1), Value: fmt.Sprint(bar.Votes), Bar: bar,
 			Widest: "13",
 		})
@@ -140,9 +141,9 @@ func TestLayout_CountKeepsNamesInPlace(t *testing.T) {
 }
 
 func TestDraw_ShowsBarOfMotionWithList(t *testing.T) {
-	p := Picture{
-		State: "motion", Heading: "Tellers", Rows: []Row{{Name: "Ada Acorn"}, {Name: "Gus Gorse"}},
-		support: widget.Bar{Votes: 3, Need: 3, Total: 5},
+	p := roomview.Picture{
+		State: "motion", Heading: "Tellers", Rows: []roomview.Row{{Name: "Ada Acorn"}, {Name: "Gus Gorse"}},
+		Support: widget.Bar{Votes: 3, Need: 3, Total: 5},
 	}
 	lines := Draw(testFrame(80, 24, false), p, 0)
 	if bar := ansi.Strip(lines[len(lines)-2]); strings.Count(bar, "█") < 30 {

@@ -1,8 +1,9 @@
-package roomview
+package render
 
 import (
 	"image/color"
 
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/widget/theme"
 )
@@ -52,14 +53,14 @@ func slidePalette(n theme.Name) canvas.Palette {
 	return p
 }
 
-// ink returns the ink for text in the tone t.
-func (t Tone) ink() canvas.Ink {
+// inkOf returns the ink for text in the tone t.
+func inkOf(t roomview.Tone) canvas.Ink {
 	switch t {
-	case Honour:
+	case roomview.Honour:
 		return inkAccent
-	case Good:
+	case roomview.Good:
 		return inkGood
-	case Faint:
+	case roomview.Faint:
 		return inkFaint
 	}
 	return inkText

@@ -16,6 +16,8 @@
 //   - motions: the forms that put, amend and submit motions
 //   - vote: counting and results
 //   - decisions: resolutions, the pledge and actions
+//   - agendaedit: the forms for the rows under an agenda item
+//   - agendaimport: the preview of a pasted, imported or inherited agenda
 //   - agenda: agenda items
 //   - speakers: the queue of speakers
 //   - attendance: members, guests and officers

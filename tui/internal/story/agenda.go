@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -14,7 +14,7 @@ func agendaRow(m *meeting.Meeting, item int) int {
 	row := item
 	for _, it := range m.Items[:item] {
 		row += len(m.BusinessUnder(it)) + len(it.Submissions)
-		if agenda.HasTypeRow(m, it) {
+		if agendaedit.HasTypeRow(m, it) {
 			row++
 		}
 	}

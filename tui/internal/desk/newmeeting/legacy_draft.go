@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/agendaimport"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
@@ -63,7 +63,7 @@ func FromLegacyDraft(c *ui.Context, saved []byte, own []meeting.Template) (plan 
 
 	plan = FromTemplate(meeting.TemplateOf(answers.answer(typeStep, 0), templates), nil, now, c.NewID)
 	proposed := plan.Setup
-	plan.agenda = &agenda.Import{} // the draft has its own agenda
+	plan.agenda = &agendaimport.Import{} // the draft has its own agenda
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		return answers.applyTo(c, proposed(organisation, year))
 	}
@@ -170,7 +170,7 @@ func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
 	for i, item := range s.Items {
 		known[i] = &meeting.Item{NewItem: item}
 	}
-	items, err := agenda.ParseLegacyDraft(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
+	items, err := agendaimport.ParseLegacyDraft(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
 	if err == nil && len(items) > 0 {
 		s.Items = items
 	}

@@ -9,7 +9,7 @@ import (
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/importer"
 	"thuky/tui/internal/desk/wordreview"
-	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/agendaimport"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -104,7 +104,7 @@ func previewInMeeting(c Context, r ui.OpenFile) request.Request {
 	case ui.ScoresFile:
 		return importer.PreviewScores(c.Context, c.Files, r.Path)
 	case ui.AgendaFile:
-		return agendaReader(c, agenda.ReplacementOpener(c.Context)).Read(r.Path)
+		return agendaReader(c, agendaimport.ReplacementOpener(c.Context)).Read(r.Path)
 	case ui.ReturnedFile:
 		return wordreview.Review(c.Context, c.Files, c.Editor, r.Path)
 	}

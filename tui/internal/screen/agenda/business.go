@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
@@ -51,13 +52,13 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.Item == "", p.Part == meeting.Announcing:
 		return nil
 	case p.Part == meeting.Moving:
-		form := func() dialog.Dialog { return editorOf(c, m.Item(p.Item)).motionForm(c, p) }
+		form := func() dialog.Dialog { return agendaedit.EditorOf(c, m.Item(p.Item)).MotionForm(c, p) }
 		edit := ui.DialogAction(nil, text.RowEdit, canChange, form)
 		return []ui.Action{edit.OnRowOf(text.BusinessRows, text.BusinessName(c, m, p))}
 	case p.OffersElection():
-		list := func() dialog.Dialog { return editorOfOffer(c, p).electionsForm() }
+		list := func() dialog.Dialog { return agendaedit.EditorOfOffer(c, p).ElectionsForm() }
 		return []ui.Action{
-			ui.DialogAction([]string{"enter"}, text.TitleEdit, canChange, CompleteOffer(c, p)),
+			ui.DialogAction([]string{"enter"}, text.TitleEdit, canChange, agendaedit.CompleteOffer(c, p)),
 			ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canChange, list).
 				OnRowOf(text.BusinessRows, text.BusinessName(c, m, p)),
 		}
@@ -89,7 +90,7 @@ func place(p meeting.Placement, rows ...meeting.Placement) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		if p.IsBoundToItem() {
 			bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{p}, rows, nil, c.NewID)
-			return orError(c.RecordTogether(bodies, nil))
+			return agendaedit.OrError(c.RecordTogether(bodies, nil))
 		}
 		return ui.RecordOf(c.Meeting.EventToPlace(rows...))
 	}
@@ -158,7 +159,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		Label:  text.Capitalise(c.T(text.TitleAdd.Label)),
 		Result: nominations.AddTitle(c, it.ID),
 	}}
-	for _, p := range possibleBusiness(m) {
+	for _, p := range agendaedit.PossibleBusiness(m) {
 		if isHeld(m, p) || slices.Contains(plan, p.Under(it.ID)) || !slices.Contains(itemsOpenTo(m, p), it) {
 			continue
 		}
@@ -168,7 +169,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		}
 		options = append(options, option)
 	}
-	for _, p := range typeRowsToAdd(m, it.NewItem, m.BusinessUnder(it)) {
+	for _, p := range agendaedit.TypeRowsToAdd(m, it.NewItem, m.BusinessUnder(it)) {
 		options = append(options, dialog.Option{Label: text.BusinessLabel(c, m, p), Result: retype(it, p.Part)})
 	}
 	if submit := motions.SubmitAction(c, it); submit.Err() == nil {
@@ -176,26 +177,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 			ID: text.LaterMotionOption, Label: text.Capitalise(c.T(text.MotionSubmit.Label)), Result: submit.Do(),
 		})
 	}
-	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return editorOf(c, it).addMotion() })
+	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return agendaedit.EditorOf(c, it).AddMotion() })
 	options = append(options, dialog.Option{Label: text.Capitalise(c.T(text.RowMotion.Label)), Result: addMotion})
 	return dialog.NewPick(c.T(text.BusinessAddAsk, it.Name), options, nil)
-}
-
-// possibleBusiness returns all the business that m could have, without items. It omits rare
-// types that m does not use, but not the scores: a meeting starts to use them by adding a row.
-func possibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
-	for _, part := range []meeting.Part{meeting.Balloting, meeting.Nomination} {
-		for _, t := range m.Titles {
-			if part == meeting.Balloting || t.From == "" {
-				all = append(all, meeting.Placement{Part: part, Title: t.ID})
-			}
-		}
-	}
-	all = append(all, meeting.Placement{Part: meeting.Tellers}, meeting.Placement{Part: meeting.Scores})
-	for _, part := range []meeting.Part{meeting.NewHeads, meeting.Pledging} {
-		if m.About(part) {
-			all = append(all, meeting.Placement{Part: part})
-		}
-	}
-	return all
 }

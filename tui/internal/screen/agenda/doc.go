@@ -1,5 +1,6 @@
-// Package agenda implements the [Screen] that plans and runs the agenda, and the
-// preview of an agenda that is pasted or imported.
+// Package agenda implements the [Screen] that plans and runs the agenda.
+// Package agendaimport previews an agenda that is pasted or imported, and package
+// agendaedit has the forms that both use.
 //
 // The outline is the order of the items, with their nesting levels and labels. A
 // label is a number that the user typed, such as "2a.", in place of the automatic

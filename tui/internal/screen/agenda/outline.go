@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -99,6 +100,8 @@ func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	}
 	removed := meeting.ItemRemoved{Item: it.ID}
 	action := c.RecordAction(keys, text.RowRemove, removed).OnRowOf(text.ItemRows, it.Name)
-	action.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.RecordOf(removed)) }
+	action.Do = func() request.Request {
+		return agendaedit.ConfirmItemRemoval(c, []*meeting.Item{it}, ui.RecordOf(removed))
+	}
 	return action
 }

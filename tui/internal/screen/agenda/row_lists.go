@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -52,7 +53,7 @@ func (a *Screen) businessList(c *ui.Context) ui.RowList {
 		Selected: slices.IndexFunc(rows, func(r row) bool { return r.id() == selected }),
 		Option: func(i int) dialog.Option {
 			option := dialog.Option{Label: text.BusinessLabel(c, c.Meeting, rows[i].business)}
-			if isTypeRow(rows[i].business) {
+			if agendaedit.IsTypeRow(rows[i].business) {
 				option.Label = rows[i].name(c)
 			}
 			if it := rows[i].item; it != nil {

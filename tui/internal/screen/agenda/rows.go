@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/motions"
 	panes "thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
@@ -59,7 +60,7 @@ func rowsOf(m *meeting.Meeting) (rows []row) {
 	}
 	for _, it := range m.Items {
 		rows = append(rows, row{item: it})
-		if HasTypeRow(m, it) {
+		if agendaedit.HasTypeRow(m, it) {
 			add(it, meeting.Placement{Part: it.Part, Item: it.ID}, nil)
 		}
 		for _, s := range it.Submissions {
@@ -166,7 +167,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 		hint = text.UnplacedListHint
 	case r.item == nil:
 		hint = text.UnplacedHint
-	case isTypeRow(r.business):
+	case agendaedit.IsTypeRow(r.business):
 		hint = text.TypeRowHints[r.business.Part]
 	case r.business.OffersElection():
 		hint = text.OfferHint

@@ -2,12 +2,9 @@ package agenda
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -17,12 +14,6 @@ type ShowUnplaced struct{}
 
 // IsRequest implements [request.Request].
 func (ShowUnplaced) IsRequest() {}
-
-// UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
-func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {
-	nameOf := func(p meeting.Placement) string { return text.BusinessName(s, m, p) }
-	return strings.Join(ui.Labels(m.Unplaced(), nameOf), ", ")
-}
 
 // HoldingItemPicker returns a dialog that asks under which item to hold the election t now.
 // It begins that item if necessary, and then handles next, which may be nil.

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/agendaimport"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
@@ -30,7 +30,7 @@ func (w *Workspace) Paste(paste tea.PasteMsg) request.Request {
 	if w.Meeting().Info.Locale.Lang() == lang.Vietnamese {
 		content = name.RepairVietnamese(content)
 	}
-	preview, err := agenda.PreviewPastedAgenda(w.Context(), content)
+	preview, err := agendaimport.PreviewPastedAgenda(w.Context(), content)
 	if err != nil {
 		return dialog.PasteRejected{Reason: err}
 	}

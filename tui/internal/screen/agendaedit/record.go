@@ -1,4 +1,4 @@
-package agenda
+package agendaedit
 
 import (
 	"slices"
@@ -11,14 +11,14 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// requestToSaveEventsIfValid returns a request that saves the payloads together
+// RequestToSaveEventsIfValid returns a request that saves the payloads together
 // as events, and deletes any draft saved under draftKey. The request next, if
 // not nil, is handled afterwards.
 //
 // The function returns an error if there are no payloads or the first one is
 // invalid. The other payloads depend on the first, so they are checked only
 // when they are saved.
-func requestToSaveEventsIfValid(
+func RequestToSaveEventsIfValid(
 	c *ui.Context, payloads []meeting.Body, draftKey string, next request.Request,
 ) (request.Request, error) {
 	if len(payloads) == 0 {
@@ -33,11 +33,11 @@ func requestToSaveEventsIfValid(
 	return ui.Record{Bodies: payloads, DraftKey: draftKey, Then: next}, nil
 }
 
-// confirmItemRemoval returns a request that asks the user to confirm the
+// ConfirmItemRemoval returns a request that asks the user to confirm the
 // removal of the given agenda items. The dialog says what will happen to their
 // text and motions. If they have neither, it returns removal unchanged, without
 // asking.
-func confirmItemRemoval(c *ui.Context, items []*meeting.Item, removal request.Request) request.Request {
+func ConfirmItemRemoval(c *ui.Context, items []*meeting.Item, removal request.Request) request.Request {
 	effects := RemovalEffects(c, c.Meeting, items)
 	if effects == nil {
 		return removal

@@ -1,0 +1,82 @@
+package agendaedit
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// A type row shows the step that F4 takes because of an item's type. It is written as a
+// [meeting.Placement] with that type as its Part, but no plan stores it.
+
+// typesWithStep lists the types of item that can have a type row.
+var typesWithStep = []meeting.Part{meeting.LastTime, meeting.Directing}
+
+// IsTypeRow reports whether p is a type row.
+func IsTypeRow(p meeting.Placement) bool { return slices.Contains(typesWithStep, p.Part) }
+
+// HasStepForType reports whether the item n of m has a step for its type. business holds its other rows.
+func HasStepForType(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placement) bool {
+	if n.Part == meeting.LastTime {
+		return !slices.ContainsFunc(business, func(p meeting.Placement) bool { return p.Part == meeting.Moving })
+	}
+	begun := &meeting.Item{NewItem: n, Spans: []meeting.Span{{}}}
+	return n.Part == meeting.Directing && (m.TakesDirections(begun) || len(m.GuestsFor(begun)) > 0)
+}
+
+// HasTypeRow reports whether the agenda screen has a row for the type of the item. Once the item
+// has begun, its steps take the place of that row.
+func HasTypeRow(m *meeting.Meeting, it *meeting.Item) bool {
+	isAhead := it.State() == meeting.ItemPending && m.Phase() != meeting.Ended && !m.HasOpenAgenda()
+	hasOwnStep := slices.Contains(typesWithStep, it.Part) && len(it.Submissions) == 0 && !m.SharesParentsVote(it)
+	return isAhead && hasOwnStep && HasStepForType(m, it.NewItem, m.BusinessUnder(it))
+}
+
+// TypeRowsToAdd returns the type rows that the item n of m would have with another type.
+func TypeRowsToAdd(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placement) (rows []meeting.Placement) {
+	for _, part := range typesWithStep {
+		retyped := n
+		retyped.Part = part
+		if part != n.Part && HasStepForType(m, retyped, business) {
+			rows = append(rows, meeting.Placement{Part: part, Item: n.ID})
+		}
+	}
+	return rows
+}
+
+// OwnType returns the type to show for an item. The rows under the item show its business.
+func OwnType(p meeting.Part) meeting.Part {
+	if p.IsBusiness() {
+		return meeting.Other
+	}
+	return p
+}
+
+// PossibleBusiness returns all the business that m could have, without items. It omits rare
+// types that m does not use, but not the scores: a meeting starts to use them by adding a row.
+func PossibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
+	for _, part := range []meeting.Part{meeting.Balloting, meeting.Nomination} {
+		for _, t := range m.Titles {
+			if part == meeting.Balloting || t.From == "" {
+				all = append(all, meeting.Placement{Part: part, Title: t.ID})
+			}
+		}
+	}
+	all = append(all, meeting.Placement{Part: meeting.Tellers}, meeting.Placement{Part: meeting.Scores})
+	for _, part := range []meeting.Part{meeting.NewHeads, meeting.Pledging} {
+		if m.About(part) {
+			all = append(all, meeting.Placement{Part: part})
+		}
+	}
+	return all
+}
+
+// UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
+func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {
+	nameOf := func(p meeting.Placement) string { return text.BusinessName(s, m, p) }
+	return strings.Join(ui.Labels(m.Unplaced(), nameOf), ", ")
+}

@@ -1,5 +1,7 @@
 // Command universal combines single-processor macOS programs into one universal
 // binary. Usage: universal OUT PROGRAM...
+//
+// It has no tests of its own. .ci/package runs it.
 package main
 
 import (

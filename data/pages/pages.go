@@ -12,6 +12,8 @@
 //
 // The package does not interpret keys or values. Within the module it may
 // import only data/fault.
+//
+// Its tests are in data/store/corruption_test.go and data/verify_test.go.
 package pages
 
 import (

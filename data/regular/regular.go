@@ -3,6 +3,8 @@
 // block and a device could be endless.
 //
 // The package imports only the standard library.
+//
+// Its tests are in data/disk/regular*_test.go.
 package regular
 
 import (

@@ -1,6 +1,8 @@
 // Package lazy provides [Regexp], which compiles a regular expression on first
 // use so that unused patterns do not slow down start-up. It imports only the
 // standard library.
+//
+// It has no tests of its own. Those of the packages that declare patterns cover it.
 package lazy
 
 import (

@@ -62,4 +62,7 @@
 // entry. Format a percentage only through tally.ShareOf, which knows its threshold. A
 // sentence that mentions a time also needs a wording without one, for a write-up. One
 // writer generates concise minutes and the full record, with the same key for each fact.
+//
+// Signed minutes print the text that [Sign] stored. Only later formal corrections, changes
+// to the letterhead and the certification of an extract are written afresh.
 package paper

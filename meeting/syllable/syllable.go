@@ -1,5 +1,7 @@
 // Package syllable recognises Vietnamese syllables without a dictionary. The
 // detection of encodings and the spelling check both use it.
+//
+// Its tests are in meeting/name/syllable_test.go.
 package syllable
 
 import (

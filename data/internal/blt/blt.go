@@ -12,6 +12,8 @@
 //
 // The format has no standard, so [Read] also accepts the variants that occur in
 // published files.
+//
+// Its tests are in data/ballots/blt_test.go.
 package blt
 
 import (

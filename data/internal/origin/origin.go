@@ -4,6 +4,8 @@
 // An [Origin] is stored in the file as a custom property. It consists of hashes
 // and an event number. The hashes cover only the file's own text and the meeting's
 // title, so nobody can use them to test a guess at confidential text.
+//
+// Its tests are in data/internal/wordcopy/wordcopy_test.go.
 package origin
 
 import (

@@ -4,6 +4,8 @@
 // The text is a JSON array of documents, whose form the types in form.go define. They repeat
 // those of package document on purpose: that package may change, but stored text must read the
 // same for ever. Never change their keys or values. A new form needs a new version of the event.
+//
+// Its tests are in meeting/paper/signed_test.go.
 package signedtext
 
 import (

@@ -5,4 +5,6 @@
 // A [Document] has a [Letterhead], a body of [Block] values, signatures and
 // annexes. A block is a [Heading], [Paragraph], [Item], [Table], [Sheet], [Plate]
 // or [Break].
+//
+// Its tests are in data/export/formats_test.go.
 package document

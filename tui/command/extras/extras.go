@@ -9,6 +9,8 @@
 // Only main.go may import a feature, and features may not import each other.
 // This package may import data and tui, but not tui/command. Event types always
 // belong in package meeting, so that every build can read every record.
+//
+// Its tests are in tui/command/devices*_test.go.
 package extras
 
 import (

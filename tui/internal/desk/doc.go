@@ -14,4 +14,7 @@
 //   - backups: automatic backups and the USB stick
 //
 // None of them may import the application (tui) or its ledger.
+//
+// The sub-packages are tested by the stories in tui/internal/story, and each names its
+// own.
 package desk

@@ -16,7 +16,7 @@
 // votes, decisions, minutes and scores. Straight after F4 they are text, so
 // press Esc first, or call [Story.GoTo].
 //
-// The stories are in six folders, by subject: typing, voting, procedure,
+// The stories are in folders by subject: typing, voting, procedure, interruptions,
 // projector, privacy and console. Package storytest has the helpers that they share.
 //
 // The package is for tests only. It imports tui, its internal packages and

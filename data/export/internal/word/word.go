@@ -1,4 +1,6 @@
 // Package word writes a document as a DOCX file with named styles.
+//
+// Its tests are in data/export/internal/word*_test.go.
 package word
 
 import (

@@ -7,4 +7,7 @@
 //   - at_vote.go: who was present at a vote, missed it or stood aside
 //   - proxies.go: votes by proxy or by post
 //   - weighted.go: attendance if members have different numbers of votes
+//
+// Its tests are in meeting/paper/internal/papertest/attendance_*_test.go and
+// meeting/paper/internal/papertest/minutes_stay_test.go.
 package attendance

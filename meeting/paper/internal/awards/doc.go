@@ -6,4 +6,7 @@
 //   - scores.go: the table of scores
 //   - pledge.go: next year's pledge
 //   - summary.go: the proposed awards of many meetings
+//
+// Its tests are in meeting/paper/awards_*_test.go and
+// meeting/paper/internal/papertest/awards_*_test.go.
 package awards

@@ -14,4 +14,8 @@
 //   - letterhead.go, file_name.go: the top of a document, and its file
 //   - signature.go, signers.go: one signature, and who signs
 //   - presenter.go, agenda_item.go: sentences about an agenda item
+//
+// [Formatter.Localise] applies an organisation's terms to templates, never to their
+// arguments. In the report of a vote, it applies only those that name the meeting or a
+// person's role, so that no term can change an outcome.
 package prose

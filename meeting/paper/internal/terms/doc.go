@@ -7,4 +7,6 @@
 //   - motion_parts.go: the parts of a motion, and its mover
 //   - method.go, rule.go: how votes are cast, and how many are needed
 //   - figures.go: counts, fractions and percentages
+//
+// Its tests are in meeting/paper/internal/papertest/terms_*_test.go.
 package terms

@@ -2,4 +2,6 @@
 // Each row is derived from the record, and opens a form or screen of another package.
 //
 // [thuky/tui/internal/console] says which packages it may import.
+//
+// Its tests are in tui/internal/story/procedure/checklist_test.go.
 package checklist

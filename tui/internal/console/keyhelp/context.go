@@ -1,5 +1,8 @@
 // Package keyhelp tells the user which keys to press. It decides which keys are taught, and
 // lays them out for the footer, the control strip and the help. It handles no input.
+//
+// Its tests are in tui/internal/story/console/footer_test.go and
+// tui/internal/story/console/hints_test.go.
 package keyhelp
 
 import (

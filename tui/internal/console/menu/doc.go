@@ -2,4 +2,6 @@
 // searchable menu that F2 opens.
 //
 // [thuky/tui/internal/console] says which packages it may import.
+//
+// Its tests are in tui/internal/story/console/menu*_test.go.
 package menu

@@ -7,4 +7,6 @@
 // The secretary can pass a row. The [Guide] remembers that, but the meeting record does not.
 //
 // [thuky/tui/internal/console] says which packages it may import.
+//
+// Its tests are in tui/internal/console/nextstep*_test.go.
 package nextstep

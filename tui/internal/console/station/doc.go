@@ -2,4 +2,6 @@
 // another device. See [Screen].
 //
 // [thuky/tui/internal/console] says which packages it may import.
+//
+// Its tests are in tui/internal/story/console/station_test.go.
 package station

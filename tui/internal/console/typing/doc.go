@@ -12,4 +12,7 @@
 // Outside an open meeting and on an assistant's device, characters act at once. Only three kinds still
 // gather there: the marks of a ballot paper, the first slash of a private note, and the first letter
 // of a paragraph.
+//
+// Its tests are in tui/internal/console/typing_*_test.go and
+// tui/internal/story/typing/line*_test.go.
 package typing

@@ -1,6 +1,9 @@
 // Package backups is the secretary's side of the backups. A [Manager] starts them and
 // sets their second location, which is usually a USB stick. A [StickWatch] asks what to do if
 // the meeting differs from its copy there. Package data writes the files.
+//
+// Its tests are in tui/internal/story/console/backup_test.go and
+// tui/internal/story/console/usb_stick_test.go.
 package backups
 
 import (

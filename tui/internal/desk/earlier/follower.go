@@ -1,5 +1,8 @@
 // Package earlier keeps the open meeting up to date with the earlier ones in its book.
 // Package minutebook works out what the meeting lacks, and a [Follower] decides when to record it.
+//
+// Its tests are in tui/internal/story/console/home_book_test.go and
+// tui/internal/story/console/home_series_test.go.
 package earlier
 
 import (

@@ -1,6 +1,8 @@
 // Package openfile opens a file in three steps: the user chooses it, the program
 // recognises it or asks what it is, and the preview for that type opens. A screen's own
 // shortcut answers the question in advance.
+//
+// Its tests are in tui/internal/story/typing/open_file_test.go.
 package openfile
 
 import (

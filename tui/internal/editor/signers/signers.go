@@ -1,4 +1,6 @@
 // Package signers reads and writes signature blocks as lines of the form "title | name".
+//
+// Its tests are in tui/internal/story/procedure/signers_test.go.
 package signers
 
 import (

@@ -3,6 +3,8 @@
 //
 // Names cause most false alarms, so only words in lower case are checked. The
 // package does no I/O, and imports no other package of the UI.
+//
+// Its tests are in tui/internal/editor/spelling_test.go.
 package spelling
 
 import (

@@ -7,6 +7,9 @@
 // compares as soon as an edit is more than plain typing.
 //
 // The package may import meeting and text, but no UI or storage package.
+//
+// Its tests are in tui/internal/story/privacy/publishing_test.go and
+// tui/internal/story/procedure/text_fields_test.go.
 package disclosure
 
 import (

@@ -7,6 +7,8 @@
 // events, and so covers every way in which a list can change.
 //
 // The package may import meeting, but no UI or storage package.
+//
+// Its tests are in tui/internal/story/voting/*reprint_test.go.
 package reprint
 
 import (

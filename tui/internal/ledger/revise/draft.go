@@ -5,6 +5,9 @@
 // no later lock applies, and [Draft.Enter] takes whatever an ordinary form records there.
 // [Draft.Build] then carries the later entries forward. Nothing in this package runs when a
 // record is loaded, so its rules can change freely.
+//
+// One table, in events.go, says what a correction may do with each event. Replay works
+// out each [meeting.ResultChange] itself, so no event can hide a changed result.
 package revise
 
 import (

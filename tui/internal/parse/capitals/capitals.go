@@ -1,4 +1,6 @@
 // Package capitals rewrites a Vietnamese heading that is in capitals as an ordinary sentence.
+//
+// Its tests are in tui/internal/story/typing/included_report_test.go.
 package capitals
 
 import (

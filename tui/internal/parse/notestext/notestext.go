@@ -3,6 +3,8 @@
 //
 // Roles are proposed from structure only: the title, a date in the head, headings, short
 // numbered lines, labels, and tables with an owner's column. The secretary corrects them.
+//
+// Its tests are in tui/internal/parse/notestext_test.go.
 package notestext
 
 import (

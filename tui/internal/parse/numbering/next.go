@@ -1,5 +1,7 @@
 // Package numbering works out the numbers and letters of list items in lines of
 // markup, in the alphabet of the meeting's language.
+//
+// Its tests are in tui/internal/parse/numbering_*_test.go.
 package numbering
 
 import (

@@ -7,6 +7,9 @@
 // [Drawing.SVG] gives the same shapes to a browser.
 //
 // The package imports no other package of this module.
+//
+// Its tests are in tui/internal/roomview/render/canvas_*_test.go and
+// tui/internal/roomview/render/image_test.go.
 package canvas
 
 import (

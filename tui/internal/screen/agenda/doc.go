@@ -8,4 +8,6 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/story/procedure/agenda*_test.go.
 package agenda

@@ -8,4 +8,7 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/story/procedure/agenda_rows_test.go and
+// tui/internal/story/procedure/rewording*_test.go.
 package agendaedit

@@ -11,4 +11,8 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/story/procedure/agenda_import_test.go,
+// tui/internal/story/procedure/programme_*_test.go and
+// tui/internal/story/procedure/preview_*_test.go.
 package agendaimport

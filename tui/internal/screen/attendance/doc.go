@@ -12,4 +12,8 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/screen/attendance_*_test.go,
+// tui/internal/story/procedure/attendance*_test.go and
+// tui/internal/story/procedure/people_test.go.
 package attendance

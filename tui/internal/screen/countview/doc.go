@@ -5,4 +5,7 @@
 // states the outcome.
 //
 // Of the UI packages it may import dialog, roomview, text, theme and widget.
+//
+// Its tests are in tui/internal/story/voting/vote_paper_test.go and
+// tui/internal/story/voting/results_test.go.
 package countview

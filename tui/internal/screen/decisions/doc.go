@@ -4,4 +4,6 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/story/procedure/decisions_test.go.
 package decisions

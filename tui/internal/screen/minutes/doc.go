@@ -4,4 +4,7 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/screen/minutes_*_test.go and
+// tui/internal/story/procedure/closing_test.go.
 package minutes

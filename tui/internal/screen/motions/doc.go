@@ -10,4 +10,6 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/story/voting/*motion*_test.go.
 package motions

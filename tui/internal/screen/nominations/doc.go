@@ -7,4 +7,7 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/screen/nominations_*_test.go and
+// tui/internal/story/voting/nominations_test.go.
 package nominations

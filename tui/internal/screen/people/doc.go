@@ -3,4 +3,6 @@
 // [PersonQuestions] asks for a whole person.
 //
 // It may import [thuky/tui/internal/screen/ui], but no other screen package.
+//
+// Its tests are in tui/internal/story/procedure/name_*_test.go.
 package people

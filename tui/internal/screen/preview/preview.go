@@ -1,6 +1,9 @@
 // Package preview describes a meeting, an agenda item, a decision, an action or a person
 // for the pane beside a list. It shows whatever it is given, so pass it a public view if
 // the room may see the screen.
+//
+// Its tests are in tui/internal/screen/preview_*_test.go and
+// tui/internal/story/procedure/list_preview_test.go.
 package preview
 
 import (

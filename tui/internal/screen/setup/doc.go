@@ -7,4 +7,7 @@
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
+//
+// Its tests are in tui/internal/story/procedure/setup_test.go and
+// tui/internal/story/procedure/house_style_test.go.
 package setup

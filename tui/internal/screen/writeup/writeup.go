@@ -1,6 +1,8 @@
 // Package writeup lets the secretary enter a meeting after it has taken place,
 // and give the times that she knows. Such a meeting is written up, and entering
 // it is a write-up.
+//
+// Its tests are in tui/internal/story/procedure/writeup*_test.go.
 package writeup
 
 import (

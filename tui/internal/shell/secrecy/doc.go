@@ -6,4 +6,6 @@
 // The control strip is hidden if its subject is confidential. The subject is the running item, the
 // selected row or the next step. Dialogs and messages may quote other rows, so they are also searched
 // for confidential text.
+//
+// Its tests are in tui/internal/shell/secrecy_test.go and tui/internal/story/privacy.
 package secrecy

@@ -4,6 +4,8 @@
 // It also declares the general requests, such as [Batch] and [Background].
 // Those that concern a meeting or a screen are in package ui. This package
 // imports only Bubble Tea, so that every part of the UI can use it.
+//
+// Its tests are in tui/handle_test.go.
 package request
 
 import tea "charm.land/bubbletea/v2"

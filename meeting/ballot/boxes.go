@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/internal/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -110,7 +111,7 @@ func (t tickBoxPaper) twoBoxInstruction(p PrintedPaperWording) string {
 		format := lang.Text{
 			" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked.",
 		}
-		text += p.T(format, capitalise(p.T(lang.Text{p.Noun, "a name"})))
+		text += p.T(format, capital.First(p.T(lang.Text{p.Noun, "a name"})))
 	}
 	return text
 }

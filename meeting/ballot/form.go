@@ -2,8 +2,6 @@ package ballot
 
 import (
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"thuky/meeting/lang"
 )
@@ -50,11 +48,4 @@ type Form struct {
 	// TallyInstruction explains the tally sheet. It takes the words for making
 	// one stroke.
 	TallyInstruction lang.Text
-}
-
-// capitalise returns s, which must not be empty, with its first letter in upper
-// case.
-func capitalise(s string) string {
-	first, size := utf8.DecodeRuneInString(s)
-	return string(unicode.ToUpper(first)) + s[size:]
 }

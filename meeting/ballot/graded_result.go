@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/internal/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
@@ -113,7 +114,7 @@ func (g gradedResult) resultRow(i int) Row {
 	}
 	row.Outcome, row.Tone = g.outcomeLabel(i)
 	if alert := g.options.LowestGradeConsequence(line); alert != "" {
-		row.Outcome, row.Tone = capitalise(strings.TrimPrefix(row.Outcome+"; "+alert, "; ")), Doubtful
+		row.Outcome, row.Tone = capital.First(strings.TrimPrefix(row.Outcome+"; "+alert, "; ")), Doubtful
 	}
 	return row
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"thuky/internal/roman"
 )
 
 // MaxLevel is the deepest level of a list.
@@ -226,8 +228,7 @@ func (open nestedLists) firstMarkerInSameStyle(marker Marker, followingLines []s
 	return letters
 }
 
-var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx " +
-	"xxi xxii xxiii xxiv xxv xxvi xxvii xxviii xxix xxx")
+var romanNumerals = roman.Series(30)
 
 // RomanValue returns the value of a Roman numeral in capitals, from I to XXX. It returns 0 for
 // any other text.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/internal/capital"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
@@ -222,7 +223,7 @@ func (c Column) labelApartmentNumber(cell string) string {
 	if strings.Contains(key, "can") {
 		return "Căn " + cell
 	}
-	return capitalize(strings.Fields(key)[0]) + " " + cell
+	return capital.First(strings.Fields(key)[0]) + " " + cell
 }
 
 // headingSuggestsApartments reports whether the heading of c could name a

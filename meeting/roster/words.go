@@ -103,7 +103,8 @@ func (p phrase) hasCommonPersonalName() bool {
 
 // isCapitalised reports whether p has words and each has a capital, like the
 // words of a name. It also accepts particles such as "van", and scripts that
-// have no capitals.
+// have no capitals. Unlike capital.StartsEach, it must pass every name in a
+// list of members.
 func (p phrase) isCapitalised() bool {
 	for _, word := range p {
 		first, _ := utf8.DecodeRuneInString(word)

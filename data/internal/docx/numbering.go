@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"thuky/internal/roman"
 )
 
 const (
@@ -198,20 +200,10 @@ func formatNumber(n int, format string) string {
 	case strings.HasSuffix(format, "Letter") && n <= mostLetters: // z is followed by aa and bb
 		text = strings.Repeat(string(rune('a'+(n-1)%alphabet)), (n-1)/alphabet+1)
 	case strings.HasSuffix(format, "Roman") && n <= mostRoman:
-		text = romanNumeral(n)
+		text = roman.Format(n)
 	}
 	if strings.HasPrefix(format, "upper") {
 		return strings.ToUpper(text)
 	}
 	return text
-}
-
-func romanNumeral(n int) string {
-	var numeral strings.Builder
-	values := []int{1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1}
-	for i, digits := range strings.Fields("m cm d cd c xc l xl x ix v iv i") {
-		numeral.WriteString(strings.Repeat(digits, n/values[i]))
-		n %= values[i]
-	}
-	return numeral.String()
 }

@@ -5,9 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
+	"thuky/internal/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 )
@@ -35,13 +34,7 @@ func FormatDecimal(l lang.Lang, v float64) string {
 
 // Capitalise returns s with its first letter in upper case. Most texts are
 // stored as they would appear in the middle of a line.
-func Capitalise(s string) string {
-	r, n := utf8.DecodeRuneInString(s)
-	if n == 0 {
-		return s
-	}
-	return string(unicode.ToUpper(r)) + s[n:]
-}
+func Capitalise(s string) string { return capital.First(s) }
 
 // WithoutMarkup converts the formatted text of a motion, decision or action to
 // plain text. Each paragraph, list item and table row stays on its own line,

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/data/export/internal/layout"
+	"thuky/internal/roman"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 )
@@ -233,7 +234,7 @@ func labelNumbers(label string) (numbers []wordNumber) {
 	if len(letters) == 1 && letters >= "a" && letters <= "z" {
 		numbers = append(numbers, wordNumber{letterCase + "Letter", int(letters[0]-'a') + 1})
 	}
-	if value := romanValue(letters); value > 0 {
+	if value := 1 + slices.Index(romanNumerals, letters); value > 0 {
 		numbers = append(numbers, wordNumber{letterCase + "Roman", value})
 	}
 	if letters == "i" {
@@ -242,14 +243,5 @@ func labelNumbers(label string) (numbers []wordNumber) {
 	return numbers
 }
 
-// romanValue returns the value of a lower-case Roman numeral below 40, or 0 if s
-// is not such a numeral.
-func romanValue(s string) int {
-	rest := strings.TrimLeft(s, "x")
-	tens := len(s) - len(rest)
-	ones := slices.Index([]string{"", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix"}, rest)
-	if ones < 0 || tens > 3 {
-		return 0
-	}
-	return 10*tens + ones
-}
+// romanNumerals has the numerals that need no letter above x.
+var romanNumerals = roman.Series(39)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"thuky/internal/roman"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
@@ -89,8 +90,9 @@ func (w *BlockWriter) WriteMarkedListItem(marker, s string, isLast bool) {
 // on the second level.
 var BulletPattern = lazy.Regexp(`^(?:[•·▪◦\x{f020}-\x{f0ff}]+ ?|[-–—+]+(?: |$)|o )`)
 
-// RomanNumeral formats n, which must be positive, as a Roman numeral. It uses no
-// letter above X, since a document has few groups or annexes.
+// RomanNumeral formats n, which must be positive, as a Roman numeral. Unlike
+// [roman.Format], it uses no letter above X. List markers have no other letters,
+// and a document has few groups or annexes.
 func RomanNumeral(n int) string {
-	return strings.Repeat("X", n/10) + [...]string{"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"}[n%10]
+	return strings.Repeat("X", n/10) + strings.ToUpper(roman.Format(n%10))
 }

@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"thuky/internal/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -124,8 +125,7 @@ func UpperFirst(s string) string {
 	if !lowerCaseWordPattern().MatchString(s) || ListLetterPattern().MatchString(s) {
 		return s
 	}
-	r, n := utf8.DecodeRuneInString(s)
-	return string(unicode.ToUpper(r)) + s[n:]
+	return capital.First(s)
 }
 
 // LowerFirst converts the first letter of s to lower case.

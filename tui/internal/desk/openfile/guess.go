@@ -3,8 +3,8 @@ package openfile
 import (
 	"slices"
 	"strings"
-	"unicode"
 
+	"thuky/internal/capital"
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
@@ -35,6 +35,8 @@ func matcher(pattern string) func(string) bool {
 var hasFigureInColumn = matcher(
 	`\S.*(?:\||\t|  ) *[-(]?\p{Sc}?(?:[1-9][\d.,]*|0[.,]\d+)\)? ?(?:\S{1,4} *)?(?:\||\t|  |$)`)
 
+// hasClockTime reports whether a line has a time such as "9:30" or "7 pm". Unlike the readers of agendas
+// and minutes, it leaves out "7.30", which in an unknown file may as well be an amount.
 var hasClockTime = matcher(`\b\d{1,2}(?::\d\d|h\d\d| giờ| ?[ap]m\b)`)
 
 // guessKind returns the most likely type of a file, from its title or else from the shape of its
@@ -123,7 +125,5 @@ func isItemOfBareList(lines []string, kind ui.FileKind) bool {
 func isPersonName(s string) bool {
 	s, _, _ = strings.Cut(s, ",")
 	words := strings.Fields(s)
-	return len(words) > 1 && !slices.ContainsFunc(words, func(word string) bool {
-		return !unicode.IsUpper([]rune(word)[0])
-	})
+	return len(words) > 1 && capital.StartsEach(words)
 }

@@ -3,8 +3,8 @@ package agendatext
 import (
 	"slices"
 	"strings"
-	"unicode"
 
+	"thuky/internal/capital"
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -76,6 +76,5 @@ func (r *row) namesPerson() bool {
 // isFullName reports whether s has two to six words, which all start with a capital.
 func isFullName(s string) bool {
 	words := strings.Fields(s)
-	isOther := func(word string) bool { return !startsWith(word, unicode.IsUpper) }
-	return len(words) >= 2 && len(words) <= 6 && !slices.ContainsFunc(words, isOther)
+	return len(words) >= 2 && len(words) <= 6 && capital.StartsEach(words)
 }

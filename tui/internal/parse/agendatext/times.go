@@ -9,7 +9,8 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// The patterns of times, for use without regard to case.
+// The patterns of times, for use without regard to case. They are stricter than package dates, which
+// reads a field that must hold a time. In an agenda, "7" or "7.10" alone may be an item's number.
 const (
 	meridiem   = `\s*[ap]\.?m\b\.?`
 	clock      = `\d{1,2}(?:(?::\d\d){1,2}|\s?(?:h|g|giờ)\s?[0-5]\d['’′]?|h|\s?giờ)`

@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"thuky/internal/capital"
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
@@ -225,7 +226,7 @@ func withoutNickname(s string) string {
 	before, rest, _ := strings.Cut(s, "(")
 	_, after, _ := strings.Cut(rest, ") ")
 	_, given := anyHonorific.Cut(before)
-	if len(strings.Fields(given)) > 2 || !isCapitalised(after) || roster.IsOffice(after) {
+	if len(strings.Fields(given)) > 2 || !capital.Starts(after) || roster.IsOffice(after) {
 		return s
 	}
 	return before + after
@@ -253,7 +254,8 @@ var notNames = strings.Fields("all everyone everybody none nil nobody others var
 	"members public staff guests residents present absent apologies received the of for from by via không đủ vắng")
 
 // isName reports whether s is written like one person's name: a few words of letters,
-// which have capitals apart from short ones in the middle, as in "Ann de Wit".
+// which have capitals apart from short ones in the middle, as in "Ann de Wit". Unlike
+// [capital.StartsEach], it also refuses capitalised words that minutes use beside names.
 func isName(s string) bool {
 	const mostCapitals, longestParticle = 5, 5
 	words, capitals := strings.Fields(s), 0

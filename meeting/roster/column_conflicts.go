@@ -172,72 +172,110 @@ func (c Column) latestYear() string {
 // if the table has no individual scores for it, or only those that members gave
 // themselves.
 func resolveTotals(columns []Column) {
-	has := func(match func(Column) bool) bool { return slices.ContainsFunc(columns, match) }
-	isTotal := func(c Column) bool { return c.Field == Sum || c.Field == finalScore }
-	for i := range columns {
-		before := func(match func(Column) bool) bool { return slices.ContainsFunc(columns[:i], match) }
-		c := &columns[i]
-		isPlainScore := c.isOverallScore() && c.Stage == "" && !c.explicit
-		switch {
-		case c.Field == averageScore && has(isTotal):
-			c.Field = Ignored
-		case c.Field == averageScore:
-			c.Field = Score
-		case isPlainScore && before(Column.isOverallScore) && before(Column.isBonusOrPenalty):
-			// The net result, as in "Thẩm định", "Điểm trừ", "Điểm đạt".
-			c.Field = Sum
-		}
-	}
+	resolveAveragesAndNetScores(columns)
 
-	hasExplicitScore := has(func(c Column) bool {
-		return c.explicit && c.isOverallScore() && c.Stage == meeting.CrossChecked
-	})
-	hasCriteria := has(Column.isCriterionScore) && !hasExplicitScore
-	hasAdjustments, hasOverall := has(Column.isBonusOrPenalty), has(Column.isOverallScore)
-	hasCrossChecked := has(func(c Column) bool { return c.isOverallScore() && c.Stage != meeting.SelfScored })
-	hasSelfScored := has(func(c Column) bool { return c.Field == Score && c.Stage == meeting.SelfScored })
-	isAdjustedScore := hasOverall && hasAdjustments
-	importTotal := has(isTotal) && !hasCriteria && !hasCrossChecked && !isAdjustedScore
-	noComponents := !hasCriteria && !hasAdjustments
-	importFinal := importTotal || noComponents
-
+	table := describeScoreTable(columns)
 	for i := range columns {
 		switch c := &columns[i]; {
-		case c.Field == Sum && importTotal, c.Field == finalScore && importFinal:
+		case table.importsTotalAsScore(*c):
 			c.explicit = c.explicit || c.Field == finalScore
 			c.Field = Score
-		case c.Field == finalScore, hasCriteria && c.isOverallScore(): // "Điểm" (score) beside criteria
+		case table.checksOtherScores(*c):
 			c.Field = Sum
-		case importTotal && c.isBonusOrPenalty(),
-			hasExplicitScore && c.isCriterionScore(),
-			c.Field == Sum && c.Stage == meeting.SelfScored && !hasSelfScored:
+		case table.repeatsImportedScore(*c):
 			c.skip(Twice)
 		}
 	}
+}
+
+// resolveAveragesAndNetScores decides the columns that are calculated from others, although their
+// headings do not call them totals.
+func resolveAveragesAndNetScores(columns []Column) {
+	for i := range columns {
+		switch c := &columns[i]; {
+		case c.Field == averageScore && slices.ContainsFunc(columns, Column.isSumOrFinalScore): // "Total | Average"
+			c.Field = Ignored
+		case c.Field == averageScore:
+			c.Field = Score
+		case c.isNetResultOf(columns[:i]):
+			c.Field = Sum
+		}
+	}
+}
+
+func (c Column) isSumOrFinalScore() bool { return c.Field == Sum || c.Field == finalScore }
+
+// isNetResultOf reports whether c is what remains of an earlier score after a bonus or penalty, like
+// the last column of "Thẩm định | Điểm trừ | Điểm đạt".
+func (c Column) isNetResultOf(earlier []Column) bool {
+	isPlainScore := c.isOverallScore() && c.Stage == "" && !c.explicit
+	return isPlainScore &&
+		slices.ContainsFunc(earlier, Column.isOverallScore) && slices.ContainsFunc(earlier, Column.isBonusOrPenalty)
+}
+
+// A scoreTable says which types of score an imported table has.
+type scoreTable struct {
+	hasExplicitScore bool // a cross-checked overall score overrides the criteria
+	hasCriteria      bool // scores for single criteria are imported
+	hasAdjustments   bool // there is a bonus or a penalty
+	hasSelfScored    bool // members gave themselves scores
+	importsTotal     bool // no other column can supply the score
+}
+
+func describeScoreTable(columns []Column) scoreTable {
+	has := func(match func(Column) bool) bool { return slices.ContainsFunc(columns, match) }
+
+	var t scoreTable
+	t.hasExplicitScore = has(func(c Column) bool {
+		return c.explicit && c.isOverallScore() && c.Stage == meeting.CrossChecked
+	})
+	t.hasCriteria = has(Column.isCriterionScore) && !t.hasExplicitScore
+	t.hasAdjustments = has(Column.isBonusOrPenalty)
+	t.hasSelfScored = has(func(c Column) bool { return c.Field == Score && c.Stage == meeting.SelfScored })
+
+	hasCrossChecked := has(func(c Column) bool { return c.isOverallScore() && c.Stage != meeting.SelfScored })
+	isAdjustedScore := has(Column.isOverallScore) && t.hasAdjustments // "Score | Bonus | Total"
+	t.importsTotal = has(Column.isSumOrFinalScore) && !t.hasCriteria && !hasCrossChecked && !isAdjustedScore
+	return t
+}
+
+// importsTotalAsScore reports whether c is a total that is itself the score to import.
+func (t scoreTable) importsTotalAsScore(c Column) bool {
+	// In "Score | Final score", no criterion or bonus explains the final score.
+	if c.Field == finalScore && !t.hasCriteria && !t.hasAdjustments {
+		return true
+	}
+	// In "Name | Total", there is nothing else to import.
+	return t.importsTotal && c.isSumOrFinalScore()
+}
+
+// checksOtherScores reports whether c, if it is not imported, is a total to check the imported scores
+// against. An example is "Điểm" (score) beside criteria.
+func (t scoreTable) checksOtherScores(c Column) bool {
+	return c.Field == finalScore || (t.hasCriteria && c.isOverallScore())
+}
+
+// repeatsImportedScore reports whether importing c would count some points twice.
+func (t scoreTable) repeatsImportedScore(c Column) bool {
+	// In "Bonus | Total", the imported total already has the bonus.
+	if t.importsTotal && c.isBonusOrPenalty() {
+		return true
+	}
+	// A score that the user chose, or that is headed as final, already has the criteria.
+	if t.hasExplicitScore && c.isCriterionScore() {
+		return true
+	}
+	// The total of a self-assessment checks nothing if its scores are not in the table.
+	return c.Field == Sum && c.Stage == meeting.SelfScored && !t.hasSelfScored
 }
 
 // resolveRepeatedDetails decides which columns supply each detail of a member.
 // If several columns hold the same detail, only the first is kept, although a
 // name may span several columns.
 func resolveRepeatedDetails(columns []Column) {
-	title := slices.IndexFunc(columns, func(c Column) bool {
-		return c.Field == Office && !c.explicit && name.Equal(c.Title, "title")
-	})
-	other := func(c Column) bool { return c.Field == Office && c.part == 0 && c.At != columns[title].At }
-	if title >= 0 && slices.ContainsFunc(columns, other) {
-		columns[title].Field = Honorific // beside "Job title", "Title" means "Sir" or "Mrs"
-	}
+	readTitleAsHonorific(columns)
 
-	first := map[Field]int{}
-	for i, c := range columns {
-		at, seen := first[c.Field]
-		fillsGap := seen && c.Inferred && columns[at].cells.filled == 0
-		overrides := seen && (c.explicit || fillsGap) && !columns[at].explicit
-		if !seen || overrides {
-			first[c.Field] = i
-		}
-	}
-
+	first := primaryColumns(columns)
 	for i := range columns {
 		c, primary := &columns[i], columns[first[columns[i].Field]]
 		switch {
@@ -251,4 +289,35 @@ func resolveRepeatedDetails(columns []Column) {
 			c.Field = Ignored
 		}
 	}
+}
+
+// readTitleAsHonorific makes the column "Title" mean "Sir" or "Mrs" if another, such as "Job title",
+// holds the office.
+func readTitleAsHonorific(columns []Column) {
+	title := slices.IndexFunc(columns, func(c Column) bool {
+		return c.Field == Office && !c.explicit && name.Equal(c.Title, "title")
+	})
+	other := func(c Column) bool { return c.Field == Office && c.part == 0 && c.At != columns[title].At }
+	if title >= 0 && slices.ContainsFunc(columns, other) {
+		columns[title].Field = Honorific
+	}
+}
+
+// primaryColumns returns the index of the column that supplies each field. It is the leftmost, unless
+// the user chose another, or it is empty and the cells of another fit the field.
+func primaryColumns(columns []Column) map[Field]int {
+	first := map[Field]int{}
+	for i, c := range columns {
+		at, seen := first[c.Field]
+		if !seen {
+			first[c.Field] = i
+			continue
+		}
+
+		fillsGap := c.Inferred && columns[at].cells.filled == 0
+		if (c.explicit || fillsGap) && !columns[at].explicit {
+			first[c.Field] = i
+		}
+	}
+	return first
 }

@@ -204,33 +204,48 @@ var unmistakablePhonePattern = lazy.Regexp(
 // whose heading is unknown or misleading. It never overrides the user's choice.
 // The column of members' names is found separately, by chooseMemberColumn.
 func inferFieldsFromCells(columns []Column) {
-	has := func(f Field) bool {
-		return slices.ContainsFunc(columns, func(c Column) bool { return c.Field == f && c.cells.filled > 0 })
-	}
-	wordsSeen := false
+	followsWords := false
 	for i := range columns {
 		c := &columns[i]
-		switch open := c.isStillUnidentified(); {
+		switch missing := c.missingFieldThatCellsFit(columns, followsWords); {
 		case c.explicit:
-		case c.cells.content == networkAddress && (open || c.Field == Phone): // "Contact"
+		case c.cells.content == networkAddress && (c.isStillUnidentified() || c.Field == Phone): // "Contact"
 			c.Field, c.recognised = Ignored, true
 		case c.isPersonName && c.part != wholeName && c.cells.holdsNumbersOrAddresses(): // years under "Last"
 			c.Field, c.isPersonName = Ignored, false
-		case c.cells.content == phoneNumber && (open || c.Field == Number) && !has(Phone):
-			c.setInferredField(Phone)
-		case c.cells.content == honorificText && open && !has(Honorific):
-			c.setInferredField(Honorific)
-		case c.cells.content == honorificText && c.Field == Office && name.Equal(c.Title, "title"):
+		case c.cells.content == honorificText && c.Field == Office && name.Equal(c.Title, "title"): // "Mrs"
 			c.Field = Honorific
-		case c.cells.content == officeText && open && c.Title == "" && !has(Office):
-			c.setInferredField(Office)
-		case c.cells.counting && open && !wordsSeen && !has(Number):
-			c.setInferredField(Number)
+		case missing != Ignored:
+			c.setInferredField(missing)
 		}
+
 		if c.cells.filled > 0 && !c.cells.holdsNumbersOrAddresses() {
-			wordsSeen = true
+			followsWords = true
 		}
 	}
+}
+
+// missingFieldThatCellsFit returns the field that the cells of c fit and that none of columns supplies
+// yet, or Ignored if there is none. followsWords is true if a column to the left of c holds words.
+func (c Column) missingFieldThatCellsFit(columns []Column, followsWords bool) Field {
+	lacks := func(f Field) bool {
+		return !slices.ContainsFunc(columns, func(x Column) bool { return x.Field == f && x.cells.filled > 0 })
+	}
+
+	isOpen := c.isStillUnidentified()
+	switch {
+	case c.cells.content == phoneNumber && (isOpen || c.Field == Number) && lacks(Phone): // "07700 900123" under "No."
+		return Phone
+	case !isOpen:
+		return Ignored
+	case c.cells.content == honorificText && lacks(Honorific): // "Mrs"
+		return Honorific
+	case c.cells.content == officeText && c.Title == "" && lacks(Office): // "Vice Chair"
+		return Office
+	case c.cells.counting && !followsWords && lacks(Number): // 1, 2, 3 before the names
+		return Number
+	}
+	return Ignored
 }
 
 // isStillUnidentified reports whether the import has not yet decided what the

@@ -113,28 +113,42 @@ func hasCodeLikeRowsBelow(lines []Line) bool {
 // the first line of a table, is the header or a member's row. For example, the
 // heading "Plot Holder" looks like the name "Kofi Ward".
 func (h header) couldBeEitherHeaderOrMemberRow(l Line) bool {
-	member := h.memberColumn()
-	isHeader := h.end > h.at
-	decides := func(c Column) bool {
-		own, _ := classifyCell(l.cell(c.At))
-		fitsRows := own == noContent || (c.cells.cellsLookLikeData() && own == c.cells.content)
-		isEvidence := c.recognised || c.cells.cellsLookLikeData()
-		return c.At != member.At && isEvidence && (!isHeader || !fitsRows)
-	}
+	member, isHeader := h.memberColumn(), h.end > h.at
+	decides := func(c Column) bool { return c.At != member.At && c.confirmsRoleOfFirstLine(l, isHeader) }
 	if !member.Inferred || slices.ContainsFunc(h.columns, decides) {
 		return false
 	}
+
 	cell := withoutRemark(l.cell(member.At))
 	_, hasCommonName := classifyCell(cell)
-	words := splitIntoWords(cell)
-	if len(words) == 1 { // "Holder" or "Kofi"
+	switch words := splitIntoWords(cell); {
+	case len(words) == 0:
+		return false
+	case len(words) == 1: // "Holder" or "Kofi"
 		isHeading := headingSuggestsNames(cell) || words.hasWordOfClass(headingWord) || parseHeading(cell).recognised
 		return isHeader && member.part == wholeName && words.isCapitalised() && !isHeading
+	case isHeader: // "Kofi Ward" may have been taken for a heading
+		return hasCommonName || !namesList(cell)
+	default: // "Plot Holder" may have been taken for a member
+		return words.isCapitalised() && !hasCommonName && !headingSuggestsNames(cell)
 	}
-	if isHeader {
-		return len(words) > 1 && (hasCommonName || !namesList(cell))
+}
+
+// confirmsRoleOfFirstLine reports whether the column c shows that l, the first line of the table, was
+// rightly read as the header, or as a member's row if isHeader is false.
+func (c Column) confirmsRoleOfFirstLine(l Line, isHeader bool) bool {
+	holdsData := c.cells.cellsLookLikeData()
+	if !c.recognised && !holdsData {
+		return false
 	}
-	return len(words) > 1 && words.isCapitalised() && !hasCommonName && !headingSuggestsNames(cell)
+	if !isHeader {
+		return true
+	}
+
+	// "Phone" above telephone numbers is a heading. A blank or another number could be a member's.
+	own, _ := classifyCell(l.cell(c.At))
+	fitsRows := own == noContent || (holdsData && own == c.cells.content)
+	return !fitsRows
 }
 
 var (

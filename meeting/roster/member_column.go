@@ -167,23 +167,24 @@ const (
 // judging by its heading and cells. membersArePeople is true if the members are
 // known to be individuals.
 func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLikelihood {
-	isHeaded := c.Field == Unit || c.isGroup || c.isPersonName
-	mayBeNames := c.isPersonName || c.cells.hasFullNames()
-	namesMembers := membersArePeople && c.isPersonName
-	switch {
-	case c.explicit && c.Field == Unit && (!membersArePeople || mayBeNames):
+	if c.explicit && c.Field == Unit {
+		if membersArePeople && !c.isPersonName && !c.cells.hasFullNames() {
+			return secondaryHeading // the choice was perhaps saved from a list of organisations
+		}
 		return usersChoice
-	case c.explicit && c.Field == Unit: // perhaps saved from a list of organisations
-		return secondaryHeading
+	}
+
+	// An organisation may be called "A05", but a person may not.
+	expectsPeople := membersArePeople || c.isPersonName
+	namesMembers := membersArePeople && c.isPersonName
+	switch isHeaded := c.isHeadedAsNames(); {
 	case c.explicit && !namesMembers:
 		return notMembers
-	case isHeaded && c.cells.holdsNumbersOrAddresses() &&
-		(membersArePeople || c.isPersonName): // an organisation may be called "A05"
+	case isHeaded && expectsPeople && c.cells.holdsNumbersOrAddresses():
 		return contradictedHeading
 	case namesMembers, !membersArePeople && c.Field == Unit:
 		return primaryHeading
-	case membersArePeople && c.isMember && c.cells.filled > 0, !membersArePeople && c.isPersonName,
-		!membersArePeople && c.isGroup && (c.cells.distinct || c.cells.filled == 0):
+	case c.hasSecondaryHeading(membersArePeople):
 		return secondaryHeading
 	case isHeaded && c.cells.hasCommonPersonalNames():
 		return misplacedNames
@@ -191,6 +192,21 @@ func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLi
 		return contradictedHeading
 	}
 	return c.memberLikelihoodFromCells()
+}
+
+// isHeadedAsNames reports whether the heading of c names members, groups or people.
+func (c Column) isHeadedAsNames() bool { return c.Field == Unit || c.isGroup || c.isPersonName }
+
+// hasSecondaryHeading reports whether the heading of c would make it list the members if no column
+// had a better one.
+func (c Column) hasSecondaryHeading(membersArePeople bool) bool {
+	if membersArePeople {
+		return c.isMember && c.cells.filled > 0 // "Member"
+	}
+
+	// Groups can be the members only if few rows repeat one.
+	listsGroups := c.isGroup && (c.cells.distinct || c.cells.filled == 0)
+	return c.isPersonName || listsGroups
 }
 
 // memberLikelihoodFromCells rates how likely the column c is to hold the
@@ -236,32 +252,38 @@ func chooseMemberColumn(columns []Column, membersArePeople bool) {
 	}
 
 	member := &columns[at]
-	isHeaded := member.Field == Unit || member.isGroup || member.isPersonName
-	if !isHeaded {
+	if !member.isHeadedAsNames() {
 		member.isPersonName, member.part, member.Inferred = true, wholeName, true
 	}
 	member.Field = Unit
 
-	ofPeople := member.isPersonName || member.isMember || best == usersChoice
 	for i := range columns {
-		switch c := &columns[i]; {
-		case i == at:
-		case c.isAssignedUntitledName() && member.isAssignedUntitledName(): // the parts of one name
-			c.part, member.part = firstPart, firstPart
-		case c.mightAlsoListMembers(*member, best, membersArePeople):
-			c.skip(Ambiguous)
-		case c.isPersonName && member.isPersonName && (membersArePeople || !c.explicit):
-			c.Field = Unit
-			if c.part == wholeName || member.part == wholeName {
-				c.skip(Twice)
-			}
-		case c.isMember && c.cells.holdsNumbersOrAddresses() && !c.explicit: // membership numbers
-			c.Field = Ignored
-		case membersArePeople && ofPeople && (c.Field == Unit || c.isGroup):
-			c.Field, c.part = Office, 1
-		case c.Field == Unit:
+		if i != at {
+			columns[i].resolveAgainstMemberColumn(member, best, membersArePeople)
+		}
+	}
+}
+
+// resolveAgainstMemberColumn decides the field of c now that another column, member, lists the members.
+// confidence is how likely that pick is to be right.
+func (c *Column) resolveAgainstMemberColumn(member *Column, confidence memberColumnLikelihood, membersArePeople bool) {
+	listsPeople := member.isPersonName || member.isMember || confidence == usersChoice
+	switch {
+	case c.isAssignedUntitledName() && member.isAssignedUntitledName(): // the parts of one name
+		c.part, member.part = firstPart, firstPart
+	case c.mightAlsoListMembers(*member, confidence, membersArePeople):
+		c.skip(Ambiguous)
+	case c.isPersonName && member.isPersonName && (membersArePeople || !c.explicit): // "First name | Surname"
+		c.Field = Unit
+		if c.part == wholeName || member.part == wholeName { // "Full name | Surname"
 			c.skip(Twice)
 		}
+	case c.isMember && c.cells.holdsNumbersOrAddresses() && !c.explicit: // membership numbers
+		c.Field = Ignored
+	case membersArePeople && listsPeople && (c.Field == Unit || c.isGroup): // the workplace in "Họ và tên | Đơn vị"
+		c.Field, c.part = Office, 1
+	case c.Field == Unit:
+		c.skip(Twice)
 	}
 }
 
@@ -276,17 +298,27 @@ func (c Column) mightAlsoListMembers(chosen Column, confidence memberColumnLikel
 	if !c.isStillUnidentified() || confidence == usersChoice || !c.cells.distinct {
 		return false
 	}
-	isGuess := confidence < secondaryHeading
+
+	isGuess, comesFirst := confidence < secondaryHeading, c.At < chosen.At
 	switch {
-	case !membersArePeople && (chosen.isPersonName || chosen.isGroup) && c.At < chosen.At:
+	case !membersArePeople && (chosen.isPersonName || chosen.isGroup) && comesFirst:
 		return hasLetter(c.Title) // it may list the organisations that these people represent
-	case isGuess && c.At < chosen.At && c.cells.organisations && !splitIntoWords(chosen.Title).mentionsJobTitle():
+	case isGuess && comesFirst && c.cells.organisations && !splitIntoWords(chosen.Title).mentionsJobTitle():
 		return true // the names may be those of their proxies
 	case c.cells.holdsNumbersOrAddresses(), !membersArePeople && !chosen.isPersonName:
 		return false
 	case !membersArePeople && isGuess:
 		return true
-	case c.cells.hasCommonPersonalNames():
+	}
+	return c.hasNamesAsLikelyAs(chosen, confidence, membersArePeople)
+}
+
+// hasNamesAsLikelyAs reports whether the cells of c look as much like people's names as those of
+// chosen, the column that was picked with the given confidence.
+func (c Column) hasNamesAsLikelyAs(chosen Column, confidence memberColumnLikelihood, membersArePeople bool) bool {
+	isGuess := confidence < secondaryHeading
+	switch {
+	case c.cells.hasCommonPersonalNames(): // "Ann Hill"
 		return isGuess || !chosen.cells.mayHoldNamesOrNameParts()
 	case confidence <= misplacedNames:
 		return c.cells.mayHoldNamesOrNameParts()

@@ -27,21 +27,38 @@ func (w *Writer) AwardVotesReportedInSameTable(r *meeting.Round) []*meeting.Roun
 	if !usesTable || r.Sheet == "" || r.IsMotionOnCombinedPaper() || r.Rule.Weighted {
 		return nil
 	}
+
 	parts := w.M.OnSheet(r)
 	needsOwnPassage := func(x *meeting.Round) bool {
-		v, first := x.Verdict, parts[0].Verdict
-		isRoutine := x.State == meeting.Declared && v.Status == tally.Decided && v.Balanced && x.Second == nil
-		samePapers := v.Valid == first.Valid && v.Invalid == first.Invalid && !lacksPapersReturned(w.M, x)
-		rule := x.Rule
-		rule.Quota, rule.Marks = parts[0].Rule.Quota, parts[0].Rule.Marks
-		sameRule := rule == parts[0].Rule && w.ruleSourceClause(x) == w.ruleSourceClause(parts[0])
-		isSingleAwardVote := !w.terms.IsElection(x) && len(w.M.RoundsOn(w.M.Title(x.Title))) == 1
-		return !isRoutine || !samePapers || !sameRule || !isSingleAwardVote
+		return !w.isRoutineAwardVote(x) || !w.sharesPapersAndRule(x, parts[0])
 	}
 	if slices.ContainsFunc(parts, needsOwnPassage) {
 		return nil
 	}
 	return parts
+}
+
+// isRoutineAwardVote reports whether r decided an award in one round, with nothing to explain, such as
+// a tie or figures that do not add up.
+func (w *Writer) isRoutineAwardVote(r *meeting.Round) bool {
+	isDecided := r.State == meeting.Declared && r.Verdict.Status == tally.Decided
+	if !isDecided || !r.Verdict.Balanced || r.Second != nil {
+		return false
+	}
+	return !w.terms.IsElection(r) && len(w.M.RoundsOn(w.M.Title(r.Title))) == 1
+}
+
+// sharesPapersAndRule reports whether one statement of the ballot papers and the rule is true of both
+// r and first. Their quotas may differ, as with five certificates and two flags.
+func (w *Writer) sharesPapersAndRule(r, first *meeting.Round) bool {
+	samePapers := r.Verdict.Valid == first.Verdict.Valid && r.Verdict.Invalid == first.Verdict.Invalid
+	if !samePapers || lacksPapersReturned(w.M, r) {
+		return false
+	}
+
+	rule := r.Rule
+	rule.Quota, rule.Marks = first.Rule.Quota, first.Rule.Marks
+	return rule == first.Rule && w.ruleSourceClause(r) == w.ruleSourceClause(first)
 }
 
 // writeAwardsInOneTable writes the results of several votes on awards as one

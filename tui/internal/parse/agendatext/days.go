@@ -118,16 +118,13 @@ func (d *Draft) findDayHeadings(first int) {
 			continue
 		}
 
-		days, isDated := day.until(r.date)
-		restarts := above != nil && below.start < above.start && (isDated || day.date.IsZero())
-		isNear := r.date.IsZero() || (isDated && days <= longestPause)
 		switch {
 		case above == nil:
 			opening, day.date = r, cmp.Or(r.date, day.date)
-		case !isNear && !restarts:
+		case !day.mayBeFollowedBy(r.date, below.start < above.start):
 		case below.start >= above.start && !d.namesOnlyDay(r), !isTimed && !isNumbered && opening == nil:
 			// It may be a note about that day.
-			if isSameDay := isDated && days == 0; i >= first && !isSameDay {
+			if i >= first && !day.isOn(r.date) {
 				r.doubt = MayHeadDay
 			}
 		default:
@@ -138,6 +135,27 @@ func (d *Draft) findDayHeadings(first int) {
 			}
 		}
 	}
+}
+
+// mayBeFollowedBy reports whether a heading with the given date, which may be zero, could start the day
+// after d. timesRestart is true if the entry below the heading starts earlier than the one above.
+func (d programmeDay) mayBeFollowedBy(date time.Time, timesRestart bool) bool {
+	days, isDated := d.until(date)
+	switch {
+	case date.IsZero(): // "Day 2"
+		return true
+	case isDated && days <= longestPause:
+		return true
+	}
+
+	// A distant date may be that of the next meeting, unless "9:00" follows "16:00".
+	return timesRestart && (isDated || d.date.IsZero())
+}
+
+// isOn reports whether d is known to have the given date.
+func (d programmeDay) isOn(date time.Time) bool {
+	days, isDated := d.until(date)
+	return isDated && days == 0
 }
 
 func (r *row) isTimedEntry() bool { return r.hasStart && r.role != LeftOut }

@@ -169,16 +169,22 @@ func (d *Draft) roles() []Line {
 			isItemOmitted = true
 		}
 
-		if line.Role == AsItem && d.namesLastGuest(r.title) {
-			line.Doubt = NamesLastGuest
-		}
-		if line.Doubt == GuessedLead && d.LeadsAreText {
-			line.Doubt = NoDoubt
-		}
+		line.Doubt = d.doubtToShow(line, r)
 		line.InMinutes = line.Role == AsText && r.isInMinutes
 		lines[i] = line
 	}
 	return lines
+}
+
+// doubtToShow returns the doubt of line, which describes r, given the draft's guests and settings.
+func (d *Draft) doubtToShow(line Line, r *row) Doubt {
+	switch {
+	case line.Role == AsItem && d.namesLastGuest(r.title): // "Talk by Ada Quill", who may not come again
+		return NamesLastGuest
+	case line.Doubt == GuessedLead && d.LeadsAreText: // no lead is guessed any more
+		return NoDoubt
+	}
+	return line.Doubt
 }
 
 // StartsDoubt reports whether the line with the given index has a doubt that

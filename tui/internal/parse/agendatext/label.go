@@ -51,26 +51,39 @@ func findLabel(s string) label {
 			return label{}
 		}
 	}
-	if marker, rest := markup.CutMarker(s + " "); marker != "" && !marker.IsBullet() {
-		l := newLabel(string(marker), strings.TrimSpace(rest))
-		isQuantity := len(l.numbers) > 1 && !hasSuffixIn(l.text, ".") && startsWith(l.rest, unicode.IsLower)
-		isInitial := l.style == "A" && hasSuffixIn(l.text, ".")
-		l.isCertain = !isQuantity && !isInitial
-		return l
+
+	marker, rest := markup.CutMarker(s + " ")
+	if marker == "" || marker.IsBullet() {
+		return findIrregularLabel(s)
 	}
+
+	l := newLabel(string(marker), strings.TrimSpace(rest))
+	isQuantity := len(l.numbers) > 1 && !hasSuffixIn(l.text, ".") && startsWith(l.rest, unicode.IsLower) // "2.5 acres"
+	isInitial := l.style == "A" && hasSuffixIn(l.text, ".")                                              // "J. Reed"
+	l.isCertain = !isQuantity && !isInitial
+	return l
+}
+
+// findIrregularLabel is like findLabel, for a label that is no list marker, as in "Item 3: Budget" or
+// "3.Budget".
+func findIrregularLabel(s string) label {
 	match := labelShape().FindStringSubmatch(s)
 	if match == nil || utf8.RuneCountInString(match[1]) > meeting.MaxLabel {
 		return label{}
 	}
+
 	l := newLabel(match[1], strings.TrimLeft(match[3], " -–—:"))
 	isPunctuated, isJoined := hasSuffixIn(l.text, ".):"), l.rest != "" && l.rest == match[3]
 	isSetOff := isPunctuated || len(match[3])-len(l.rest) > 1
-	isPartOfWord := isJoined && (!isPunctuated || startsWith(l.rest, unicode.IsDigit))
-	isQuantity := !isSetOff && startsWith(l.rest, unicode.IsLower)
-	isDate := strings.Contains(l.text, "/") && whenLabel().MatchString(name.Search(match[2])) // it heads a day
-	if isPartOfWord || isQuantity || isDate {
+	switch {
+	case isJoined && (!isPunctuated || startsWith(l.rest, unicode.IsDigit)): // "3rd quarter"
+		return label{}
+	case !isSetOff && startsWith(l.rest, unicode.IsLower): // "3 new members"
+		return label{}
+	case strings.Contains(l.text, "/") && whenLabel().MatchString(name.Search(match[2])): // "Ngày 12/5" heads a day
 		return label{}
 	}
+
 	l.isCertain = isJoined && !l.hasWords && hasSuffixIn(l.text, ".)") && startsWith(l.rest, unicode.IsLetter)
 	return l
 }

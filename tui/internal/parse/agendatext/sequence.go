@@ -46,10 +46,7 @@ func (r *row) findCandidate() candidate {
 	}
 
 	for i, cell := range r.cells {
-		kind := r.column(i)
-		isOtherColumn := kind == timeColumn || kind == lengthColumn || kind == leadColumn
-		isTime := r.hasMistypedTime && mistypedTime().MatchString(cell)
-		if i < start || isBlank(cell) || isOtherColumn || isTime {
+		if i < start || !r.mayHoldLabelIn(i) {
 			continue
 		}
 
@@ -62,24 +59,44 @@ func (r *row) findCandidate() candidate {
 			time = leadingTime().FindString(cell)
 		}
 
-		l := findLabel(cell[len(time):])
+		l, kind := findLabel(cell[len(time):]), r.column(i)
 		isOwnCell := l.text != "" && l.rest == "" && len(r.cells) > 1
-		hasTime := slices.ContainsFunc(r.cells[i+1:], wholeTime().MatchString)
-		isNumberCell := isOwnCell && l.isBare()
-		mayBeMinutes := isNumberCell && i+1 < len(r.cells) && hasOtherLabel(r.cells[i+1], l)
 		switch {
-		case kind == numberColumn && isOwnCell, isNumberCell && hasTime:
+		case isOwnCell && r.isCertainlyNumberCell(i, l):
 			l.isCertain = true
-		case mayBeMinutes || wholeTime().MatchString(cell):
+		case isOwnCell && r.mayBeMinutesCell(i, l), wholeTime().MatchString(cell):
 			isFirst = false
 			continue
-		case l.rest == "" && (!isOwnCell || (l.hasWords && kind == titleColumn)):
+		case l.rest == "" && (!isOwnCell || (l.hasWords && kind == titleColumn)): // "Phase 2" is the title
 			return candidate{}
 		}
 		r.label = l
 		return candidate{r, i, time}
 	}
 	return candidate{}
+}
+
+// mayHoldLabelIn reports whether the cell with index i is filled, and not known to be a time or a lead.
+func (r *row) mayHoldLabelIn(i int) bool {
+	switch r.column(i) {
+	case timeColumn, lengthColumn, leadColumn:
+		return false
+	}
+
+	isTime := r.hasMistypedTime && mistypedTime().MatchString(r.cells[i])
+	return !isTime && !isBlank(r.cells[i])
+}
+
+// isCertainlyNumberCell reports whether l, which fills the cell with index i, is the item's number.
+// Either the heading says so, or another cell has the time, as in "3 | Budget | 15 min".
+func (r *row) isCertainlyNumberCell(i int, l label) bool {
+	return r.column(i) == numberColumn || (l.isBare() && slices.ContainsFunc(r.cells[i+1:], wholeTime().MatchString))
+}
+
+// mayBeMinutesCell reports whether l, which fills the cell with index i, may be a duration before the
+// item's number, as in "15 | 3. Budget".
+func (r *row) mayBeMinutesCell(i int, l label) bool {
+	return l.isBare() && i+1 < len(r.cells) && hasOtherLabel(r.cells[i+1], l)
 }
 
 // hasOtherLabel reports whether s starts with a label that does not repeat l.

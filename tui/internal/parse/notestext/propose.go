@@ -183,26 +183,44 @@ func (d *Draft) proposeTitle(findDate func(Line) dates.Start) {
 	if first < 0 {
 		return
 	}
+
 	last := -1
 	for i := first; i < min(first+mostLines, len(d.Lines)) && d.Lines[i].canBeInHead(); i++ {
 		l, below := d.Lines[i], d.Lines[i+1:]
-		hasPeer := slices.ContainsFunc(below, func(b Line) bool { return b.depth > 0 && b.depth <= l.depth })
-		hasParts := slices.ContainsFunc(below, func(b Line) bool { return b.depth > 0 })
-		standsOut := i == first && (l.depth > 0 || l.isBold())
-		isDated := findDate(l).Date != ""
-		hasPeople := len(below) > 0 && (below[0].Role == Present || below[0].Role == Label)
-		isAboveAll := hasParts && !hasPeer
-		isOutsideItems := last == i-1 || d.Lines[first].depth == 0 || i == first
+		followsTitle := i > first && last == i-1
+		isOutsideItems := i == first || followsTitle || d.Lines[first].depth == 0
 		switch {
-		case l.namesDocument() && !hasPeer && isOutsideItems,
-			standsOut && (isDated || hasPeople || isAboveAll),
-			last == i-1 && i > first && d.Lines[last].leavesTitleOpen():
+		case l.namesDocument() && !l.hasPeerIn(below) && isOutsideItems, // "Minutes", perhaps below the club's name
+			i == first && l.standsOutAsTitle(below, findDate),
+			followsTitle && d.Lines[last].leavesTitleOpen():
 			last = i
 			d.SetRole(first, last, Title)
 		case !isShort(l.Source), strings.HasSuffix(l.Source, "."):
 			return
 		}
 	}
+}
+
+// standsOutAsTitle reports whether l, the first line, is a heading or a bold line that heads the whole
+// document and not its first item.
+func (l Line) standsOutAsTitle(below []Line, findDate func(Line) dates.Start) bool {
+	switch {
+	case l.depth == 0 && !l.isBold():
+		return false
+	case findDate(l).Date != "": // "# Committee, 3 May 2026"
+		return true
+	case len(below) > 0 && (below[0].Role == Present || below[0].Role == Label): // above "Present: Ann, Ben"
+		return true
+	}
+
+	// "# Committee" outranks "## Budget".
+	hasHeadings := slices.ContainsFunc(below, func(b Line) bool { return b.depth > 0 })
+	return hasHeadings && !l.hasPeerIn(below)
+}
+
+// hasPeerIn reports whether lines has a heading that ranks at least as high as l.
+func (l Line) hasPeerIn(lines []Line) bool {
+	return slices.ContainsFunc(lines, func(b Line) bool { return b.depth > 0 && b.depth <= l.depth })
 }
 
 // leavesTitleOpen reports whether the title must continue below l.

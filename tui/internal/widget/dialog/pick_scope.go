@@ -35,18 +35,12 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 	isMeant := strings.HasPrefix(ownWords, " "+query+" ") ||
 		(o.Scope.IsForList && strings.Contains(ownWords, " "+query+" "))
 	isSought := strings.HasPrefix(ownWords, " "+query) || strings.Contains(" "+name.Search(o.Keywords), " "+query)
-	hasEveryWord, asksToRemove := group <= secondaryMatch, slices.ContainsFunc(words, isRemovalWord)
-	mayMeanOther := !hasEveryWord || (!o.Scope.IsInView && o.Scope.RemovesRow && slices.ContainsFunc(words, isForeign))
 
-	switch {
-	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
-		return noMatch
-	case o.Scope.RemovesRow && o.Scope.IsForList && mayMeanOther:
-		return quotationMatch
-	case o.Scope.RemovesRow && !asksToRemove:
-		return max(group, sweepingMatch)
-	case o.Scope.IsSweeping && !o.isNamedBy(query) && (!o.Scope.IsForList || !asksToRemove):
-		return max(group, sweepingMatch)
+	if lowered, ok := o.groupOfRemoval(group, query, words, isForeign); ok {
+		return lowered
+	}
+
+	switch hasEveryWord := group <= secondaryMatch; {
 	case o.Scope.IsInView && hasEveryWord && isMeant:
 		return inViewMatch
 	case isAbout(o.Scope.Subject, strings.Fields(typed)):
@@ -55,6 +49,28 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 		return max(group, secondaryMatch)
 	}
 	return group
+}
+
+// groupOfRemoval returns a lower group for a command that deletes something, if the search may not ask
+// for that. ok is false if group needs no lowering. words has the significant words of query, and
+// isForeign reports whether the command lacks one.
+func (o Option) groupOfRemoval(
+	group matchGroup, query string, words []string, isForeign func(string) bool,
+) (_ matchGroup, ok bool) {
+	hasEveryWord, asksToRemove := group <= secondaryMatch, slices.ContainsFunc(words, isRemovalWord)
+	mayMeanOther := !hasEveryWord || (!o.Scope.IsInView && o.Scope.RemovesRow && slices.ContainsFunc(words, isForeign))
+
+	switch {
+	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
+		return noMatch, true // "delete guest" must not offer to delete the meeting
+	case o.Scope.RemovesRow && o.Scope.IsForList && mayMeanOther:
+		return quotationMatch, true // nor to delete the selected item first
+	case o.Scope.RemovesRow && !asksToRemove:
+		return max(group, sweepingMatch), true // "guest" alone does not ask to remove one
+	case o.Scope.IsSweeping && !o.isNamedBy(query) && (!o.Scope.IsForList || !asksToRemove):
+		return max(group, sweepingMatch), true
+	}
+	return group, false
 }
 
 // isAbout reports whether subject has each of the typed words, or its English singular. It

@@ -23,6 +23,9 @@ type Note struct {
 	VisibleToRoom bool
 	// EndSpeech, if not nil, is the request that follows a save with F4.
 	EndSpeech request.Request
+	// Reopen, if not nil, returns the request that opens the note again after a command of
+	// the menu has interrupted old. See [NoteDialog.Continue].
+	Reopen func(old *NoteDialog) request.Request
 	// Submit returns the request that records the edited text, or the reason why
 	// it cannot be recorded. The request then, which may be nil, follows the save.
 	Submit func(edited string, then request.Request) (request.Request, error)
@@ -37,7 +40,7 @@ type NoteDialog struct {
 }
 
 var _ interface {
-	dialog.TextDialog
+	dialog.ResumableText
 	dialog.StripDialog
 	dialog.Drafter
 } = (*NoteDialog)(nil)
@@ -67,6 +70,26 @@ func (d *NoteDialog) StartParagraph() *NoteDialog {
 	return d
 }
 
+// Continue takes over the cursor and the undo history of old, which has been saved. If the
+// record has other words than old, it starts a paragraph instead. It returns d.
+func (d *NoteDialog) Continue(old *NoteDialog) *NoteDialog {
+	if name.NormalizeText(old.Text()) != d.note.Recorded {
+		return d.StartParagraph()
+	}
+	d.buffer = old.buffer
+	return d
+}
+
+// Reopener implements [dialog.ResumableText].
+func (d *NoteDialog) Reopener() request.Request {
+	if d.note.Reopen == nil || d.hasChanged() {
+		return nil
+	}
+	return d.note.Reopen(d)
+}
+
+func (d *NoteDialog) hasChanged() bool { return name.NormalizeText(d.Text()) != d.note.Recorded }
+
 // Text returns the text as it is being typed.
 func (d *NoteDialog) Text() string { return strings.Join(linesToSave(d.buffer.rows), "\n") }
 
@@ -89,7 +112,7 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	d.refusal = nil
 	d.buffer.ScrollToCursor(d.noteTextArea(f))
 	switch key.String() {
-	case "esc", "ctrl+s", "ctrl+b", "f2", "f4", "f5":
+	case "esc", "ctrl+s", "ctrl+b", "f2", "ctrl+p", "f4", "f5":
 		if wasRefused && key.String() == "esc" {
 			return true, nil
 		}
@@ -120,7 +143,12 @@ func (d *NoteDialog) Save(then request.Request) (ok bool, result request.Request
 // requestAfterSaving returns what key does besides saving the note, or nil.
 func (d *NoteDialog) requestAfterSaving(key tea.KeyPressMsg) request.Request {
 	switch key.String() {
-	case "f2", "f5":
+	case "f2", "ctrl+p":
+		if d.note.Reopen != nil && d.hasChanged() { // the menu opens above the saved note
+			return request.Batch{d.note.Reopen(d), request.ForwardKey{Key: key}}
+		}
+		return request.ForwardKey{Key: key}
+	case "f5":
 		return request.ForwardKey{Key: key}
 	case "f4": // not Ctrl+B, which may be meant as bold
 		return d.note.EndSpeech

@@ -44,6 +44,13 @@ func canEditFunc(c *ui.Context, sp *meeting.Speech) func() error {
 // NoteDialog returns a dialog that edits the note of the speech sp. If someone else
 // edits the note meanwhile, both texts are kept.
 func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
+	note := noteOf(c, sp)
+	note.Draft = c.AutosavedNoteDraft(sp.ID, sp.Note)
+	return editor.NewNoteDialog(note)
+}
+
+// noteOf describes the recorded note of the speech sp, without any draft.
+func noteOf(c *ui.Context, sp *meeting.Speech) editor.Note {
 	id, original := sp.ID, sp.Note
 	submit := func(typed string, then request.Request) (request.Request, error) {
 		if _, private := editor.CutPrivateLines(typed, sp.Note); private != nil && (c.Station != "" || c.IsPast) {
@@ -74,10 +81,31 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 		return ui.Record{Bodies: []meeting.Body{body}, Rebuild: payload, Then: then}, nil
 	}
 
-	return editor.NewNoteDialog(editor.Note{
+	return editor.Note{
 		Title: sp.Speaker, Recorded: original, Submit: submit, VisibleToRoom: c.VisibleToRoom,
-		DraftKey: ui.NoteDraftKey(id), Draft: c.AutosavedNoteDraft(id, original), EndSpeech: endIfDue(c, sp),
-	})
+		DraftKey: ui.NoteDraftKey(id), EndSpeech: endIfDue(c, sp), Reopen: reopenNoteFunc(c, sp),
+	}
+}
+
+// reopenNoteFunc returns the [editor.Note.Reopen] of the speech sp. The note stays closed once the floor
+// has passed to someone else, whose words would go to the wrong speaker. It returns nil on an
+// assistant's device, in a correction, and for directions, which move to the minutes when they are saved.
+func reopenNoteFunc(c *ui.Context, sp *meeting.Speech) func(*editor.NoteDialog) request.Request {
+	if c.Station != "" || c.IsPast || isTypedInMinutes(c, sp) {
+		return nil
+	}
+
+	id, speaking := sp.ID, ui.OrZero(c.Meeting.Speaking()).ID
+	return func(old *editor.NoteDialog) request.Request {
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			m := c.Meeting
+			at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id })
+			if at < 0 || ui.OrZero(m.Speaking()).ID != speaking {
+				return nil
+			}
+			return ui.BuildDialog(func() dialog.Dialog { return editor.NewNoteDialog(noteOf(c, m.Speeches[at])).Continue(old) })
+		})
+	}
 }
 
 // typeToNoteAction returns the action with which a typed letter starts a paragraph in the note

@@ -183,7 +183,7 @@ func TestSentence_FooterOffersKeysThatWorkAtOnce(t *testing.T) {
 func TestSentence_IsNotTakenForEmptyMotion(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Created(3))
-	s.Paste("1. Khai mạc\n2. Biểu quyết thông qua Quy chế hoạt động\n3. Bế mạc")
+	s.Paste("1. Khai mạc\n2. Biểu quyết về Quy chế hoạt động\n3. Bế mạc")
 	s.Press("ctrl+s")
 	for presses := 0; !isAtMotionField(s); presses++ {
 		s.Assert(presses < 25, "F4 never opens the motion")

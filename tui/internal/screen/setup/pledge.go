@@ -42,5 +42,6 @@ func PledgeForm(c *ui.Context) dialog.Dialog {
 		}
 		return c.RecordTogether(bodies, nil)
 	}
-	return ui.QuestionForm(c.Explain, c.T(text.NewPledge), questions, answers{}, submit)
+	return ui.QuestionForm(c.Explain, c.T(text.NewPledge), questions, answers{}, submit).
+		WithDraft(ui.PledgeDraftKey, c.Draft(ui.PledgeDraftKey))
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/internal/capital"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )

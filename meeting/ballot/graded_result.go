@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/internal/capital"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"

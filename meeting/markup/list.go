@@ -7,7 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/internal/roman"
+	"thuky/meeting/roman"
 )
 
 // MaxLevel is the deepest level of a list.

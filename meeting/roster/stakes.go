@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/internal/capital"
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"thuky/internal/roman"
+	"thuky/meeting/roman"
 )
 
 const (

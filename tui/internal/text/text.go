@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"thuky/internal/capital"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 )

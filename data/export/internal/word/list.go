@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"thuky/data/export/internal/layout"
-	"thuky/internal/roman"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/roman"
 )
 
 // Word numbers the items of a list itself, but every marker must print as it was

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
-	"thuky/internal/roman"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/roman"
 )
 
 // FormatWithNamesOrCount inserts the members' names into a format string, or

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/internal/capital"
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )

@@ -6,8 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/internal/capital"
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-func plannedMotion(item ID, words string) Placement {
-	return Placement{Part: Moving, Offer: words, Item: item}
+func plannedMotion(words string) Placement {
+	return Placement{Part: Moving, Offer: words, Item: "consent"}
 }
 
 // planConsent makes the items "a" and "b" ticked sub-items of "consent", whose consent motion is the
@@ -19,7 +19,7 @@ func (r *harness) planConsent() {
 		{ID: "b", Name: "Cắt cỏ", Part: Other},
 	}
 	r.do(Created{setup}, OutlineSet{Items: []OutlineItem{{"consent", 1, ""}, {"a", 2, ""}, {"b", 2, ""}}})
-	r.do(BusinessPlaced{Rows: []Placement{plannedMotion("consent", "Mở cửa sổ"), plannedMotion("consent", "Duyệt cả")}},
+	r.do(BusinessPlaced{Rows: []Placement{plannedMotion("Mở cửa sổ"), plannedMotion("Duyệt cả")}},
 		ConsentPlanned{"consent", "Duyệt cả"},
 		ProgrammeSet{Items: []ItemSlot{{"a", Slot{WithParent: true}}, {"b", Slot{WithParent: true}}}})
 	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"consent"})
@@ -50,8 +50,8 @@ func TestConsentPlanned_NamesOneOfSeveralMotions(t *testing.T) {
 	r := newHarness(t)
 	r.planConsent()
 	r.wantRefusal(ConsentPlanned{"consent", ""}, ErrEmpty)
-	r.do(r.m.EventsToReplaceRows([]Placement{plannedMotion("consent", "Duyệt cả")},
-		[]Placement{plannedMotion("consent", "Duyệt hết")}, nil, r.newID)...)
+	r.do(r.m.EventsToReplaceRows([]Placement{plannedMotion("Duyệt cả")},
+		[]Placement{plannedMotion("Duyệt hết")}, nil, r.newID)...)
 
 	r.do(statedOnRow("m1", 0, "Duyệt hết"))
 	if !r.m.IsWaiting(r.m.Item("a")) {

@@ -131,7 +131,8 @@ func (s *Story) WantMenuAsksAbout(command *text.Command, row string) {
 
 	rows := s.Choose(command).Listed()
 	at := s.App.Controls().Dialog().(*dialog.Pick).SelectedRow()
-	s.Assert(at >= 0 && strings.Contains(rows[at], row), "the question starts at row %d of %q, not at %q", at, rows, row)
+	s.Assert(at >= 0 && strings.Contains(rows[at], row),
+		"the question starts at row %d of %q, not at %q", at, rows, row)
 	s.Press("esc")
 }
 

@@ -124,7 +124,8 @@ func samplePictures() map[string]roomview.Picture {
 		"votes": {Banner: "Nhiệt liệt chúc mừng", Heading: award, Tone: roomview.Honour, Rows: slices.Repeat(
 			[]roomview.Row{{Name: unitNames[2], Value: "08 phiếu", Share: "61,54%", Tone: roomview.Honour}}, 4)},
 		"facts": {Label: "Danh sách đề cử", Heading: award, Rows: nominees[5:11], Facts: []roomview.Fact{
-			{"Chọn tối đa", "04", []string{"trong 06 đề cử"}}, {"Xin rút", "", unitNames[:1]},
+			{Label: "Chọn tối đa", Figure: "04", Lines: []string{"trong 06 đề cử"}},
+			{Label: "Xin rút", Lines: unitNames[:1]},
 		}},
 		"all":    roomview.Picture{Heading: award, Tone: roomview.Honour, Names: unitNames}.WithCrowdAsList(),
 		"winner": {Heading: award, Tone: roomview.Honour, Names: unitNames[4:5], Rows: []roomview.Row{{Mark: "✓", Name: "Thanh tra"}}},
@@ -134,7 +135,8 @@ func samplePictures() map[string]roomview.Picture {
 		}},
 		"table": roomview.PaginateText("Chỉ tiêu", tableText(4))[0].Picture(roomview.TextState),
 		"page": {
-			Overline: "Báo cáo tổng kết năm 2020", Heading: "II. Kết quả đạt được", Page: roomview.PageNumber{2, 5},
+			Overline: "Báo cáo tổng kết năm 2020", Heading: "II. Kết quả đạt được",
+			Page: roomview.PageNumber{Number: 2, Of: 5},
 			Points: []roomview.Point{
 				{Mark: "1.", Text: "Các đơn vị đã hoàn thành 100% nhiệm vụ trọng tâm đăng ký từ đầu năm."},
 				{Mark: "•", Text: "Thẩm định 312 dự thảo văn bản", Level: 1},
@@ -154,7 +156,9 @@ func TestRenderer_DrawsEverySampleInRealTypeWithLogo(t *testing.T) {
 			p.Colours = theme.SlideNames()[i]
 			slide := r.DrawAbove(f, p, 0, f.H)
 			if f.W > 120 {
-				p.Footer = roomview.Footer{Meeting: "Hội nghị tổng kết năm 2020", Notice: "SỐ LIỆU MINH HỌA", Time: "14:00"}
+				p.Footer = roomview.Footer{
+					Meeting: "Hội nghị tổng kết năm 2020", Notice: "SỐ LIỆU MINH HỌA", Time: "14:00",
+				}
 				slide = r.Draw(f, p, 0)
 			}
 			photo := photograph(f, p, slide)
@@ -222,7 +226,8 @@ func TestLayOutImage_KeepsAllTextInsideAndApart(t *testing.T) {
 		p = p.WithCrowdAsList()
 		shown := ""
 		for page := 0; ; page++ {
-			d, label, ok := layOutImage(testFrame(1, 1, false), p, Artwork{}, size, time.Duration(page)*roomview.PageTime)
+			elapsed := time.Duration(page) * roomview.PageTime
+			d, label, ok := layOutImage(testFrame(1, 1, false), p, Artwork{}, size, elapsed)
 			if !ok {
 				t.Fatal("the picture does not fit")
 			}
@@ -446,7 +451,8 @@ func TestLayOutImage_CountKeepsOneColumnInPlace(t *testing.T) {
 func TestLayOutImage_PagesOfOneTextShareOneSize(t *testing.T) {
 	capitals := roomview.OutlineLine{Point: roomview.Point{Text: strings.Repeat("HOÀN THÀNH NHIỆM VỤ ", 40)}}
 	for seed := range uint64(10) {
-		lines := slices.Concat(randomText(rand.New(rand.NewPCG(seed, 0))), tableText(12), []roomview.OutlineLine{capitals})
+		prose := randomText(rand.New(rand.NewPCG(seed, 0)))
+		lines := slices.Concat(prose, tableText(12), []roomview.OutlineLine{capitals})
 		for _, area := range []image.Point{{1200, 540}, {1024, 740}} {
 			sizes := map[float64]bool{}
 			for _, page := range roomview.PaginateText("Báo cáo", lines) {

@@ -42,7 +42,8 @@ func (l *imageLayout) band() (p panel) {
 	const usualHeight, emblemSize, above, below = 208, 120, 41, 19
 	emblem := l.emblem(emblemSize)
 	words := panel{width: l.width - emblem.width - min(emblem.width, gutter)}
-	words.write(strings.Join(roomview.NonBlank(l.Banner, l.Overline, l.Label), " · "), regular(captionSize, inkFaintOnPanel))
+	topLine := strings.Join(roomview.NonBlank(l.Banner, l.Overline, l.Label), " · ")
+	words.write(topLine, regular(captionSize, inkFaintOnPanel))
 	words.add(8, l.Heading, bold(headingSize, inkAccentOnPanel))
 	p.height = max(usualHeight, above+words.height+below)
 	middle := (above + p.height - below) / 2

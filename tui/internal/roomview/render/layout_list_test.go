@@ -56,7 +56,8 @@ func TestLayout_CountHasBarsAndMovesNothing(t *testing.T) {
 func TestLayout_WinnersShareOneSize(t *testing.T) {
 	winners := []string{"Thanh tra", unitNames[4]}
 	sizes := func(name string, all []string) [2]float64 {
-		f, p := testFrame(120, 27, false), roomview.Picture{Tone: roomview.Honour, Names: []string{name}, AllWinners: all}
+		f := testFrame(120, 27, false)
+		p := roomview.Picture{Tone: roomview.Honour, Names: []string{name}, AllWinners: all}
 		d, _, _ := layOutImage(f, p, Artwork{}, image.Pt(gridWidth, gridHeight), 0)
 		return [2]float64{sizeOf(d, name[:4]), float64(newLayout(f, p, 0).arrange().xHeight)}
 	}

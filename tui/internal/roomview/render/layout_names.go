@@ -21,7 +21,8 @@ func breaksName(lines, names []string) bool {
 		return false
 	}
 
-	joined, broken := roomview.WithPlainSpaces(strings.Join(lines, " ")), roomview.WithPlainSpaces(strings.Join(lines, "\n"))
+	joined := roomview.WithPlainSpaces(strings.Join(lines, " "))
+	broken := roomview.WithPlainSpaces(strings.Join(lines, "\n"))
 	return slices.ContainsFunc(names, func(name string) bool {
 		return strings.Count(broken, name) < strings.Count(joined, name)
 	})

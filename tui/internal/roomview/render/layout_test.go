@@ -51,7 +51,9 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := testFrame(rapid.IntRange(20, 220).Draw(t, "w"), rapid.IntRange(8, 60).Draw(t, "h"),
 			rapid.Bool().Draw(t, "coarse"))
-		p := roomview.Picture{Heading: phrase(8).Draw(t, "about"), Details: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then")}
+		p := roomview.Picture{
+			Heading: phrase(8).Draw(t, "about"), Details: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then"),
+		}
 		p.Footer = roomview.Footer{
 			Meeting: phrase(20).Draw(t, "meeting"), Notice: "SỐ LIỆU MINH HỌA", ShortNotice: "MINH HỌA", Time: "14:00",
 		}

@@ -44,9 +44,10 @@ func confidentialItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 			func(s *meeting.ClosedSession) *string { return &s.Outcome }),
 	}
 	title := text.Capitalise(c.T(text.ClosedSessionName)) + ": " + it.Name
-	return ui.QuestionForm(c.Explain, title, questions, session, func(s meeting.ClosedSession) (request.Request, error) {
+	submit := func(s meeting.ClosedSession) (request.Request, error) {
 		return recordConfidentiality(c, it, s)
-	})
+	}
+	return ui.QuestionForm(c.Explain, title, questions, session, submit)
 }
 
 // recordConfidentiality returns the request that makes an item confidential. It first gathers there the

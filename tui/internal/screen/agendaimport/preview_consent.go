@@ -26,7 +26,9 @@ func (p *preview) consentCandidates(parent int) (items []agendaedit.ConsentItem)
 func (p *preview) dropSharedTypeRows() {
 	for i, it := range p.agenda.Items {
 		if p.after != nil && p.after.SharesParentsVote(p.after.Items[i]) {
-			isItsTypeRow := func(b meeting.Placement) bool { return agendaedit.IsTypeRow(b) && b.Item == lineID(it.Line) }
+			isItsTypeRow := func(b meeting.Placement) bool {
+				return agendaedit.IsTypeRow(b) && b.Item == lineID(it.Line)
+			}
 			p.plan.rows = slices.DeleteFunc(p.plan.rows, isItsTypeRow)
 		}
 	}

@@ -38,7 +38,8 @@ func (d *Screen) directiveList(c *ui.Context) ui.RowList {
 	return ui.RowList{
 		Question: text.AskWhichOne, Len: len(directives), Selected: d.directives.Index,
 		Option: func(i int) dialog.Option {
-			return dialog.Option{Label: directives[i].Text, Keywords: directives[i].Owner, PrivateDetail: directives[i].Owner}
+			d := directives[i]
+			return dialog.Option{Label: d.Text, Keywords: d.Owner, PrivateDetail: d.Owner}
 		},
 		Actions: func(i int) []ui.Action {
 			return ui.RowActions((&Screen{directives: ui.Cursor{Index: i}}).directiveActions(c))

@@ -103,7 +103,9 @@ func reopenNoteFunc(c *ui.Context, sp *meeting.Speech) func(*editor.NoteDialog) 
 			if at < 0 || ui.OrZero(m.Speaking()).ID != speaking {
 				return nil
 			}
-			return ui.BuildDialog(func() dialog.Dialog { return editor.NewNoteDialog(noteOf(c, m.Speeches[at])).Continue(old) })
+			return ui.BuildDialog(func() dialog.Dialog {
+				return editor.NewNoteDialog(noteOf(c, m.Speeches[at])).Continue(old)
+			})
 		})
 	}
 }

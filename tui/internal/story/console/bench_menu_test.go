@@ -15,7 +15,8 @@ func BenchmarkOpenMenu(b *testing.B) {
 	created, everyone := story.Conference(5), meeting.UnitsMarked{Status: meeting.Present}
 	created.Units = nil
 	for i := 1; i <= 5000; i++ {
-		created.Units = append(created.Units, meeting.NewUnit{ID: story.MemberID(i), Name: "Đại biểu số " + strconv.Itoa(i)})
+		member := meeting.NewUnit{ID: story.MemberID(i), Name: "Đại biểu số " + strconv.Itoa(i)}
+		created.Units = append(created.Units, member)
 		everyone.Units = append(everyone.Units, story.MemberID(i))
 	}
 	events := []meeting.Body{

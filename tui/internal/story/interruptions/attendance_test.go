@@ -47,7 +47,8 @@ func TestMinutes_KeepOpeningCountAfterRecount(t *testing.T) {
 
 	minutes := storytest.MinutesAsMarkdown(t, story.Open(t, events).M())
 	opening, business, _ := strings.Cut(minutes, "Field")
-	if !strings.Contains(opening, "65 of 66") || strings.Contains(opening, "71") || !strings.Contains(business, "70 of 71") {
+	keepsOpening := strings.Contains(opening, "65 of 66") && !strings.Contains(opening, "71")
+	if !keepsOpening || !strings.Contains(business, "70 of 71") {
 		t.Errorf("the minutes are\n%s", minutes)
 	}
 

@@ -41,7 +41,8 @@ func TestFooter_NamesEnterExactlyIfSignWaits(t *testing.T) {
 			namesEnter := strings.Contains(s.KeyHints(), " "+key+" Enter ")
 			s.Press(key)
 			waits := s.App.Controls().Gathered() == key && strings.Contains(s.KeyHints(), "Esc clear the line")
-			s.Assert(!isShown || waits == namesEnter, "%s: %q waits: %v, but names Enter: %v", sc.Name, key, waits, namesEnter)
+			s.Assert(!isShown || waits == namesEnter,
+				"%s: %q waits: %v, but names Enter: %v", sc.Name, key, waits, namesEnter)
 		}
 	}
 }

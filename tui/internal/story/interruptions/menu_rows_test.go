@@ -42,7 +42,8 @@ func TestMenu_PreselectsOnlyRowOfFocusedList(t *testing.T) {
 }
 
 func TestMenu_RefusesNameThatFitsSeveralRows(t *testing.T) {
-	s := openClub(t, fieldItem, meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: memberID("Ben Holt"), Name: "Ada Holt"}})
+	renamed := meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: memberID("Ben Holt"), Name: "Ada Holt"}}
+	s := openClub(t, fieldItem, renamed)
 	s.WantNoEvents(func() { s.Choose(text.MarkLeft).Press("ada", "enter", "enter") })
 	s.Press("ctrl+u", "holt", "enter")
 	wantStatus(s, "Ben Holt", meeting.Left)
@@ -129,7 +130,8 @@ func TestMenu_MirroredPickersDoNotDependOnSecrets(t *testing.T) {
 	for _, search := range seeded.Sample(rowSearches) {
 		pressInBoth("f2", search, "enter")
 		stories[0].Assert(asksForRow(stories[0]), "%q asks for no row", search)
-		stories[0].Assert(!strings.Contains(strings.Join(stories[0].Listed(), " "), "plum"), "%q lists a secret", search)
+		stories[0].Assert(!strings.Contains(strings.Join(stories[0].Listed(), " "), "plum"),
+			"%q lists a secret", search)
 		pressInBoth("down", "down", "pl", "ctrl+u", "esc")
 	}
 }

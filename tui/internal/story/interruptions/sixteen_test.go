@@ -75,7 +75,8 @@ func (s *secretary) interruptWriting() {
 
 	s.Press(" in")
 	s.handle(lang.Text{"thêm mục", "new item"}, "enter", "Car park", "f4")
-	s.Assert(slices.ContainsFunc(s.M().Items, func(it *meeting.Item) bool { return it.Name == "Car park" }), "no new item")
+	s.Assert(slices.ContainsFunc(s.M().Items, func(it *meeting.Item) bool { return it.Name == "Car park" }),
+		"no new item")
 
 	s.Press(" May.")
 	s.handle(lang.Text{"làm trước", "take now"}, "enter", "insur", "enter")

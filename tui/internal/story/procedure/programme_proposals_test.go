@@ -15,7 +15,8 @@ import (
 	"thuky/tui/internal/text"
 )
 
-const officialHead = "| SỞ MÂY<br>CỤM THI ĐUA SỐ 9 | CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM<br>Độc lập - Tự do - Hạnh phúc" +
+const officialHead = "| SỞ MÂY<br>CỤM THI ĐUA SỐ 9 | " +
+	"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM<br>Độc lập - Tự do - Hạnh phúc" +
 	"<br>Huế, ngày 14 tháng 12 năm 2020 |\nCHƯƠNG TRÌNH\nHội nghị tổng kết của Sở Mây\n" +
 	"(Từ 14 giờ 30, ngày 30/12/2020, tại Hội trường A)\n"
 
@@ -189,7 +190,8 @@ func TestPreview_MarksLetterheadAsUsed(t *testing.T) {
 
 func TestPreview_ProposesOneSeatForPresidingOfficer(t *testing.T) {
 	t.Parallel()
-	s := planOwnAgenda(t, "annual", "1. Election of the President", "2. Election of the Chairman", "3. Election of Trustees")
+	s := planOwnAgenda(t, "annual",
+		"1. Election of the President", "2. Election of the Chairman", "3. Election of Trustees")
 
 	s.Want("Vote: President · 1 seat", "Vote: Chairman · 1 seat")
 	s.WantRow("Vote: Trustees", text.HowManySeats[lang.English])

@@ -127,10 +127,11 @@ func TestIncludedReport_IsAnnexUnderItsOwnTitle(t *testing.T) {
 		motto + "\nĐộc lập - Tự do - Hạnh phúc\nViệc sơn cổng\nĐã sơn cổng.":                         "Việc sơn cổng",
 		"SỞ MÂY\nPHÒNG GIÓ\n# BÁO CÁO\nViệc sơn cổng\nĐã sơn cổng.":                                  "Báo cáo việc sơn cổng",
 		"SỞ MÂY\nSố: 5/BC\nHà Nội, ngày 5 tháng 12 năm 2026\n# BÁO CÁO\nViệc sơn cổng\nĐã sơn cổng.": "Báo cáo việc sơn cổng",
-		motto + "\n\n---o0o---\n\nBIÊN BẢN CHẤM ĐIỂM\n\nĐã sơn cổng.":                                "BIÊN BẢN CHẤM ĐIỂM",
-		"SỞ MÂY\n~~oOo~~\n# BÁO CÁO\nViệc sơn cổng\nĐã sơn cổng.":                                    "Báo cáo việc sơn cổng",
-		"---o0o---\nĐã sơn cổng.": "",
-		"Đã sơn cổng.":            "",
+
+		motto + "\n\n---o0o---\n\nBIÊN BẢN CHẤM ĐIỂM\n\nĐã sơn cổng.": "BIÊN BẢN CHẤM ĐIỂM",
+		"SỞ MÂY\n~~oOo~~\n# BÁO CÁO\nViệc sơn cổng\nĐã sơn cổng.":     "Báo cáo việc sơn cổng",
+		"---o0o---\nĐã sơn cổng.":                                     "",
+		"Đã sơn cổng.":                                                "",
 	} {
 		s := chooseReport(story.Open(t, storytest.AtReport()), content).Press("esc")
 		d := paper.Minutes(s.M())

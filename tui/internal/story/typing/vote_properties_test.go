@@ -26,7 +26,7 @@ var sentenceStyles = []sentenceStyle{
 	{name: "plain", keys: []string{"We lit.", "enter"}, isHarmless: true},
 	{name: "blank line", keys: []string{"We lit.", "enter", "enter"}, isHarmless: true},
 	{name: "indent", keys: []string{"So.", "enter", "space", "space", "We lit.", "enter"}},
-	{name: "retyped", keys: []string{"Teh", "ctrl+a", "delete", "delete", "We lit.", "enter"}, isHarmless: true},
+	{name: "retyped", keys: []string{"Thw", "ctrl+a", "delete", "delete", "We lit.", "enter"}, isHarmless: true},
 	{
 		name: "edited", isHarmless: true,
 		keys: []string{"We lt", "left", "i", "home", "right", "end", " xx", "ctrl+w", "backspace", ".", "enter"},

@@ -160,7 +160,7 @@ func TestSentence_EditingKeysLeaveCountAlone(t *testing.T) {
 	s.Want("The seal is brokn")
 	s.WantNot("3 against")
 	s.Press("delete", "The seal was broken.", "enter")
-	s.Press("Teh", "home", "delete", "delete", "delete", "delete", "The box was empty.", "enter")
+	s.Press("Thw", "home", "delete", "delete", "delete", "delete", "The box was empty.", "enter")
 	s.Press("delete", "13", "enter")
 	wantPapers(s, 2)
 	s.Assert(s.ItemText(3) == "The seal was broken.\nThe box was empty.", "the item has %q", s.ItemText(3))
@@ -224,7 +224,7 @@ func TestLine_NomineeMayHaveUnit(t *testing.T) {
 
 func TestPicker_CtrlASelectsText(t *testing.T) {
 	t.Parallel()
-	s := openFocus(t, "nominees").Press("Teh box", "ctrl+a", "cedar", "enter", "xx", "ctrl+a", "delete")
+	s := openFocus(t, "nominees").Press("Thw box", "ctrl+a", "cedar", "enter", "xx", "ctrl+a", "delete")
 	typed, _ := s.App.Controls().Line()
 	nominees := s.M().Titles[0].Nominees
 	s.Assert(len(nominees) == 1 && nominees[0].Unit == story.MemberID(1), "the nominees are %+v", nominees)

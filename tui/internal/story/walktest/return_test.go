@@ -39,7 +39,9 @@ type position struct {
 }
 
 func (w *walker) position() position {
-	p := position{screen: w.controls().Screen(), inEditor: w.controls().IsInEditor(), dialogs: len(w.controls().Dialogs())}
+	p := position{
+		screen: w.controls().Screen(), inEditor: w.controls().IsInEditor(), dialogs: len(w.controls().Dialogs()),
+	}
 	if picker, ok := w.dialog().(*dialog.Pick); ok {
 		p.input = picker.FilterText()
 	} else if form := dialog.FormIn(w.dialog()); form != nil {
@@ -83,7 +85,8 @@ func (w *walker) checkCancelling(name string) {
 	now := w.View().Cursor
 	isSameCursor := (now == nil) == (cursor == nil) && (now == nil || now.Position == cursor.Position)
 	if w.position() != before || w.dialog() != own || w.MainPane() != pane || !isSameCursor {
-		w.report("cancelling "+general(name)+" loses her place in "+w.route.name, pane+"\n"+w.Framed())
+		w.report("cancelling "+general(name)+" loses the place in "+w.route.name,
+			pane+"\n"+w.Framed())
 	}
 }
 
@@ -124,7 +127,8 @@ func TestCommands_ReturnToInterruptedWork(t *testing.T) {
 		walk(t, route{scenario: sc}, func(w *walker) { names = story.CommandNames(w.EnabledCommands()) })
 		slices.Sort(names)
 		names = slices.Compact(names)
-		rand.New(rand.NewPCG(uint64(i), 5)).Shuffle(len(names), func(a, b int) { names[a], names[b] = names[b], names[a] })
+		random := rand.New(rand.NewPCG(uint64(i), 5))
+		random.Shuffle(len(names), func(a, b int) { names[a], names[b] = names[b], names[a] })
 
 		for _, name := range names[:min(len(names), int(story.Repeats(20, uint64(len(names)))))] {
 			s.walk(route{scenario: sc}, func(w *walker) { w.doing = name; w.checkCancelling(name) })

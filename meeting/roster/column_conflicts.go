@@ -234,7 +234,7 @@ func describeScoreTable(columns []Column) scoreTable {
 	t.hasSelfScored = has(func(c Column) bool { return c.Field == Score && c.Stage == meeting.SelfScored })
 
 	hasCrossChecked := has(func(c Column) bool { return c.isOverallScore() && c.Stage != meeting.SelfScored })
-	isAdjustedScore := has(Column.isOverallScore) && t.hasAdjustments // "Score | Bonus | Total"
+	isAdjustedScore := has(Column.isOverallScore) && t.hasAdjustments // "Tự chấm | Điểm thưởng | Tổng"
 	t.importsTotal = has(Column.isSumOrFinalScore) && !t.hasCriteria && !hasCrossChecked && !isAdjustedScore
 	return t
 }

@@ -32,8 +32,8 @@ func FormatDecimal(l lang.Lang, v float64) string {
 	return s
 }
 
-// Capitalise returns s with its first letter in upper case. Most texts are
-// stored as they would appear in the middle of a line.
+// Capitalise is [capital.First] for the screens, which already import this package.
+// Most texts are stored as they would appear in the middle of a line.
 func Capitalise(s string) string { return capital.First(s) }
 
 // WithoutMarkup converts the formatted text of a motion, decision or action to

@@ -103,6 +103,8 @@ func (d generator) eventForDue(due Due) Body {
 		switch err := m.Check(open, d.r.now); {
 		case errors.Is(err, ErrBaseUnknown): // follow the remedy in the refusal
 			return AttendanceCounted{HeadCount{Members: 12, Present: 12}}
+		case errors.Is(err, ErrNoTellers): // in a write-up, the form that opens the vote asks for one
+			return OfficerAdded{Officer{ID: d.r.newID(), Role: HeadTeller, Person: ann}}
 		case errors.Is(err, ErrNoNamesToCall):
 			return nil
 		}

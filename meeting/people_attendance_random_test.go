@@ -303,11 +303,9 @@ func (a *randomAttendance) checkMinutes() {
 	m := a.r.m
 	minutes, q := DumpMinutes(m), m.QuorumAt(a.r.now, "")
 	head, _, _ := strings.Cut(minutes, "theo diễn biến")
-	recounts := "" // they stand under their items, unless they change the number of members
-	for i := len(m.HeadCounts) - 1; i > 0 && m.HeadCounts[i].Members == m.HeadCounts[i-1].Members; i-- {
-		recounts = DumpEntry(m, EntryKey(fmt.Sprint("head-count/", i))) + recounts
+	for i := 1; i < len(m.HeadCounts); i++ { // recounts appear under their items
+		head += DumpEntry(m, EntryKey(fmt.Sprint("head-count/", i)))
 	}
-	head += recounts
 	if found := quorumStatement.FindAllStringSubmatch(head, -1); len(found) > 0 && !q.Undecided {
 		if last := found[len(found)-1]; (last[1] == "") != q.Met {
 			a.t.Fatalf("the quorum is %+v, but the minutes end with %q:\n%s", q, last[0], head)

@@ -302,7 +302,7 @@ func (w *witness) holdElection() {
 		if len(marks) == 0 {
 			w.Press("enter", "enter") // confirm that the ballot paper is blank
 		} else {
-			w.performStep("Kiểm phiếu: Cờ thi đua Ngành", "enter")
+			w.performStep("Ghi phiếu này", "enter")
 		}
 		w.papers = append(w.papers, marked)
 	}

@@ -17,6 +17,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
@@ -127,12 +128,19 @@ func TestRows_TypingNeverChangesF4(t *testing.T) {
 	t.Parallel()
 	atEveryF4(t, func(p *storytest.Fuzzer) {
 		label, events := p.App.Controls().NextStep(), p.Backend.EventCount()
+		p.Press("esc", "esc") // leaves the editor or the count
+
+		// F4 records a marked ballot paper only on the Vote screen. Elsewhere it leads there.
+		recordPaper := p.App.Controls().Frame().T(text.DuePaper)
+		if label == recordPaper {
+			label = p.GoTo(ui.AgendaScreen).App.Controls().NextStep()
+		}
 		wantSame := func(after string) {
 			p.CloseDialogs()
 			got := p.App.Controls().NextStep()
-			p.Assert(got == label, "after %s, F4 is %q instead of %q", after, got, label)
+			recordsPaper := got == recordPaper && p.App.Controls().Screen() == ui.VoteScreen
+			p.Assert(got == label || recordsPaper, "after %s, F4 is %q instead of %q", after, got, label)
 		}
-		p.Press("esc", "esc") // leaves the editor or the count
 		for range len(ui.ScreenNames) {
 			p.Press("tab")
 			wantSame("a change of screen")

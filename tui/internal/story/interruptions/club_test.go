@@ -103,9 +103,10 @@ func picker(s *story.Story) *dialog.Pick {
 	return p
 }
 
-// wantHalfTypedName fails unless the picker of nominees is open with the given text.
-func wantHalfTypedName(s *story.Story, typed string) {
+// wantHalfTypedName fails unless the picker of nominees is open with "hu" in it.
+func wantHalfTypedName(s *story.Story) {
 	s.T.Helper()
+	const typed = "hu"
 	p := picker(s)
 	s.Assert(dialog.Reopener(p) != nil && p.FilterText() == typed, "the nominee %q is gone", typed)
 }

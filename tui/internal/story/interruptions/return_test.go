@@ -21,7 +21,7 @@ func nominating(t *testing.T) *story.Story {
 func TestMenu_OpensInHalfTypedName(t *testing.T) {
 	s := nominating(t).Press("hu", "f2")
 	s.Assert(picker(s).IsMenu(), "F2 did nothing")
-	wantHalfTypedName(s.Press("esc"), "hu")
+	wantHalfTypedName(s.Press("esc"))
 }
 
 func TestMenu_LendsNoButtonToCommand(t *testing.T) {
@@ -32,7 +32,7 @@ func TestMenu_LendsNoButtonToCommand(t *testing.T) {
 
 func TestMenu_RebuildsPickerFromRecord(t *testing.T) {
 	s := nominating(t).Press("hu").Choose(text.UnitAdd).Press("Hui Tan", "f4")
-	wantHalfTypedName(s, "hu")
+	wantHalfTypedName(s)
 	s.Assert(slices.Contains(s.Listed(), "Hui Tan") && s.App.Controls().CanSkip(), "it lists %q", s.Listed())
 }
 
@@ -56,7 +56,7 @@ func TestMenu_OpensWithinItsOwnCommand(t *testing.T) {
 	s.Press("f2", "leaves", "enter", "dev", "enter", " Ash", "f4")
 	wantStatus(s, "Dev Shah", meeting.Left)
 	s.Assert(s.M().Guests[0].Person.Name == "Kim Ash", "the guests are %v", s.M().Guests)
-	wantHalfTypedName(s, "hu")
+	wantHalfTypedName(s)
 }
 
 func TestMenu_StaysOutOfGuardedQuestion(t *testing.T) {

@@ -108,22 +108,22 @@ func (s *secretary) interruptNominations() {
 
 	s.handle(lang.Text{"ra về", "leaves"}, "enter", "dev", "enter")
 	wantStatus(s.Story, "Dev Shah", meeting.Left)
-	wantHalfTypedName(s.Story, "hu")
+	wantHalfTypedName(s.Story)
 
 	s.handle(lang.Text{"vào lại", "comes back"}, "enter", "dev", "enter")
 	wantStatus(s.Story, "Dev Shah", meeting.Present)
-	wantHalfTypedName(s.Story, "hu")
+	wantHalfTypedName(s.Story)
 
 	s.handle(lang.Text{"đi thay", "substitute"}, "enter", "iris", "enter", "enter", "Lena Fox", "f4")
 	s.Assert(s.M().Unit(memberID("Iris Bell")).Substitute.Name == "Lena Fox", "there is no substitute")
-	wantHalfTypedName(s.Story, "hu")
+	wantHalfTypedName(s.Story)
 
 	s.handle(lang.Text{"chuyển quyền", "hand over"}, "enter", "greta", "enter")
 	s.Assert(strings.Contains(s.M().Presiding(), "Greta Lind"), "%s presides", s.M().Presiding())
-	wantHalfTypedName(s.Story, "hu")
+	wantHalfTypedName(s.Story)
 
 	s.handle(lang.Text{"rút tên", "withdraw"}, "enter", "edith", "enter", "enter")
-	wantHalfTypedName(s.Story, "hu")
+	wantHalfTypedName(s.Story)
 	s.Press("go", "enter", "f4")
 	s.wantCandidates("Cleo Vane", "Hugo Lund")
 

@@ -110,7 +110,8 @@ func (w *walker) checkFinishing(name string) {
 		return
 	}
 	if now := w.position(); now != before {
-		w.report(general(name)+" loses her place in "+w.route.name, fmt.Sprintf("%+v, not %+v\n%s", now, before, w.Framed()))
+		w.report(general(name)+" loses the place in "+w.route.name,
+			fmt.Sprintf("%+v, not %+v\n%s", now, before, w.Framed()))
 	}
 
 	answers := w.answersGiven()

@@ -14,9 +14,15 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// holdConference returns a closed conference that has decided one award. The representative of its
+// A conferenceCase says whether a conference fills an office or gives an award, and whether it has closed.
+type conferenceCase struct {
+	office    meeting.Office
+	isRunning bool
+}
+
+// holdConference returns a conference that has decided one election or award. The representative of its
 // first member has spoken.
-func holdConference(t *testing.T, l lang.Lang, award, representative string) board {
+func holdConference(t *testing.T, l lang.Lang, c conferenceCase, award, representative string) board {
 	t.Helper()
 	person := meeting.Person{Name: representative, Office: "Giám đốc"}
 	bodies := story.Begun(3, 3)
@@ -25,7 +31,7 @@ func holdConference(t *testing.T, l lang.Lang, award, representative string) boa
 	}
 	bodies = story.WithSetup(bodies, func(s *meeting.Setup) {
 		s.Units[0].Representative = person
-		s.Titles[0].Name, s.Titles[0].Official = award, ""
+		s.Titles[0].Name, s.Titles[0].Official, s.Titles[0].Office = award, "", c.office
 	})
 
 	speech := meeting.NewSpeech{ID: "speech", Speaker: person.String()}
@@ -34,8 +40,10 @@ func holdConference(t *testing.T, l lang.Lang, award, representative string) boa
 		meeting.SpeechNoted{Speech: speech.ID, Note: "Well done."},
 		meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},
 		meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{nominee.ID}},
-		meeting.Closed{Draft: true})
+		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{nominee.ID}})
+	if !c.isRunning {
+		bodies = append(bodies, meeting.Closed{Draft: true})
+	}
 	return board{story.OpenIn(t, lang.English, bodies), l}
 }
 
@@ -73,16 +81,21 @@ func TestRenamedAwardOrRepresentative_GivesDocumentsOfTwin(t *testing.T) {
 	}
 
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
-		want := comparableText(holdConference(t, l, award, representative).M(), sentInAdvance...)
-		storytest.WantText(t, want, award, representative)
+		for _, c := range []conferenceCase{
+			{meeting.Award, false}, {meeting.Award, true}, {meeting.OtherOffice, false}, {meeting.OtherOffice, true},
+		} {
+			want := comparableText(holdConference(t, l, c, award, representative).M(), sentInAdvance...)
+			storytest.WantText(t, want, award, representative)
 
-		for name, x := range mistakes {
-			t.Run(name, func(t *testing.T) {
-				b := holdConference(t, l, x.award, x.representative)
-				x.correct(b)
-				b.saveCorrection()
-				wantSameText(t, noteOnName.ReplaceAllString(comparableText(b.M(), sentInAdvance...), ""), want)
-			})
+			for name, x := range mistakes {
+				t.Run(fmt.Sprintf("%s/%+v", name, c), func(t *testing.T) {
+					b := holdConference(t, l, c, x.award, x.representative)
+					x.correct(b)
+					b.saveCorrection()
+					got := comparableText(b.M(), sentInAdvance...)
+					wantSameText(t, noteOnName.ReplaceAllString(got, ""), want)
+				})
+			}
 		}
 	})
 }

@@ -13,5 +13,6 @@ var (
 		"Các tệp đã xuất vẫn ở chỗ cũ. Để trống nếu muốn dùng thư mục Documents.",
 		"Files that you exported earlier stay where they are. Leave empty to use Documents.",
 	}
+	LastExportedTo     = lang.Text{"Lần xuất gần nhất: %s", "Last exported to %s"}
 	ExportFolderChosen = lang.Text{"Đã đổi thư mục lưu văn bản.", "The folder for documents has changed."}
 )

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"strings"
 
+	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -16,6 +17,11 @@ import (
 func (x *Exporter) FolderAction() ui.Action {
 	ask := func(c *ui.Context) request.Request { return x.askFolder(c, x.files.ExportFolder(), nil) }
 	return ui.Action{Command: text.ExportFolderName, Do: func() request.Request { return ui.WithContext(ask) }}
+}
+
+// LastFolder returns the folder in which x last wrote documents of m, or "" if it has written none.
+func (x *Exporter) LastFolder(m *meeting.Meeting) string {
+	return x.lastFolder[m.Trail()[0].Event.Hash]
 }
 
 // askFolder returns a request that opens the form for the export folder, with a proposal.

@@ -282,5 +282,6 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		lines := widget.FirstLines("! "+strings.Join(omissions, ", "), min(c.W-2, widget.MaxTextWidth), max(1, c.H/8))
 		p.Detail = []widget.Passage{widget.NewPassage(widget.Warning.Span(strings.Join(lines, "\n")))}
 	}
+	p.Detail = append(p.Detail, c.LastExport()...)
 	return p
 }

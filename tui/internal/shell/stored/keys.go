@@ -20,6 +20,6 @@ const (
 func ViewKeys() []string {
 	return []string{
 		RoomChoiceKey, IntrosKey, HostKey, GuestsKey, PositionKey, PrintedBallotsKey, home.ProjectorDraftKey,
-		ui.CorrectionDraftKey,
+		ui.CorrectionDraftKey, ui.LastExportDraftKey,
 	}
 }

@@ -129,3 +129,27 @@ func TestOpenMenu_NextStepPrintsTheMinutesToSign(t *testing.T) {
 	got := strings.Join(s.Press("f4", "enter").Backend.ExportArgs, " ")
 	s.Assert(got == "minutes docx pdf", "requested %s", got)
 }
+
+func TestExport_ClosedMeetingNamesLastFolderInPrivate(t *testing.T) {
+	const note = "Lần xuất gần nhất: giấy"
+	s := story.Open(t, story.Begun(5, 5)).Press("f8", "enter").Show(ui.MinutesScreen)
+	s.WantNot("Lần xuất")
+
+	s.Press("f7", "enter")
+	s.Restart()
+	s.Show(ui.AgendaScreen).Want(note)
+	s.Show(ui.MinutesScreen).Want(note)
+
+	s.UseOneScreen()
+	s.WantNot(note)
+	s.Press("f9").WantNot(note)
+}
+
+func TestExport_HidesPathOnceRoomSeesScreen(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	s.Backend.ExportRoot = "personal/"
+	s.Press("f7", "enter").Want("personal")
+
+	s.Press("f9").Want("giấy")
+	s.WantNot("personal")
+}

@@ -148,3 +148,9 @@ func TestCounts_Content(t *testing.T) {
 		t.Errorf("got %q for a show of hands, want none", papertest.FileNames(got))
 	}
 }
+
+func TestCounts_EndBeforeLaterAnnouncement(t *testing.T) {
+	h := papertest.MeetingReadyToVote(t).EnterBallots(9, "r", "1100", "1100", "1100", "1010", "0101")
+	h.At(9, 20, meeting.ItemBegun{Item: "rest"}).Declare(9, 45, "r", "")
+	papertest.WantInOrder(t, paper.Counts(h.M)[0], "công bố lúc 09 giờ 45", "Việc kiểm phiếu kết thúc vào 09 giờ 10")
+}

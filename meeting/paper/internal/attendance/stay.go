@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"slices"
 	"time"
 
 	"thuky/meeting"
@@ -42,15 +43,27 @@ func (w *Writer) StayRemarks(u *meeting.Unit) (remarks []string) {
 	return remarks
 }
 
+// isMistakenAbsence reports whether a member who left and returned at the given times was marked
+// as gone by mistake. That is so if they returned within a minute of a live meeting, and no vote
+// was decided without them.
+func isMistakenAbsence(m *meeting.Meeting, left, returned time.Time) bool {
+	if m.IsEnteredAfterMeeting() || returned.Sub(left) >= time.Minute {
+		return false
+	}
+	return !slices.ContainsFunc(m.Rounds, func(r *meeting.Round) bool {
+		at := VoteTime(r)
+		return r.State == meeting.Declared && at.After(left) && at.Before(returned)
+	})
+}
+
 // ArrivalsAndDepartures returns the times at which the member u came and left,
-// for documents. It drops a departure that is followed by a return within a
-// minute, which is taken as a mistaken entry unless the meeting m is written up.
+// for documents. It drops any absence that was a mistaken entry.
 func ArrivalsAndDepartures(m *meeting.Meeting, u *meeting.Unit) []meeting.Move {
 	var out []meeting.Move
 	for _, mv := range u.Stay() {
 		last := len(out) - 1
 		returned := last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left
-		if returned && !m.IsEnteredAfterMeeting() && mv.At.Sub(out[last].At) < time.Minute {
+		if returned && isMistakenAbsence(m, out[last].At, mv.At) {
 			out = out[:last]
 			continue
 		}

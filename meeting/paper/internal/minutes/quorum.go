@@ -55,10 +55,12 @@ func (w *writer) describeQuorumInFull() string {
 
 // briefQuorumSentence returns the sentence on the quorum at the roll call, or "" if there
 // was a quorum and the attendance line of British minutes already shows it. It also returns "" until
-// a member is marked, because nobody has counted.
+// a member is marked, because nobody has counted. While the meeting runs, apologies are no count either.
 func (w *writer) briefQuorumSentence() string {
 	switch {
 	case w.M.Counted(meeting.Unmarked) == len(w.M.Units):
+		return ""
+	case w.M.Phase() == meeting.Running && w.M.Came() == 0 && w.M.Counted(meeting.Unmarked) > 0:
 		return ""
 	case w.IsVietnamese():
 		return w.rollCallSentence()

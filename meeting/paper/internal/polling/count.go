@@ -88,11 +88,11 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 
 	last := counted[0]
 	for _, r := range counted {
-		if r.Title == last.Title || !countEndedAt(r).Before(countEndedAt(last)) {
+		if r.Title == last.Title || !w.countEndedAt(r).Before(w.countEndedAt(last)) {
 			last = r
 		}
 	}
-	ended := cmp.Or(countEndedAt(last), last.Voided)
+	ended := cmp.Or(w.countEndedAt(last), last.Voided)
 	end := w.FormatDateTime(ended)
 	if last.Settlement != nil { // the settlement appears above with a later time
 		end += w.terms.UseAwardTermsUnlessElection(w.terms.IsElection(last),
@@ -105,14 +105,39 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 
 // countEndedAt returns when the tellers finished with r at the meeting, including any
 // correction to the count. It is zero if r has not ended.
-func countEndedAt(r *meeting.Round) time.Time {
+func (w *writer) countEndedAt(r *meeting.Round) time.Time {
 	at := r.Ended
+	if counted, ok := countedBeforeAnnouncement(w.M, r); ok {
+		at = counted
+	}
+
 	for _, c := range r.CountCorrections {
 		if !c.AfterClose && !at.IsZero() && c.At.After(at) {
 			at = c.At
 		}
 	}
 	return at
+}
+
+// countedBeforeAnnouncement returns the time of the last entry in the count of r. ok is false
+// unless another agenda item began between that entry and the declaration of the result.
+func countedBeforeAnnouncement(m *meeting.Meeting, r *meeting.Round) (at time.Time, ok bool) {
+	hasMovedOn := false
+	for _, s := range m.Actions() {
+		switch b := s.Body.(type) {
+		case meeting.ItemBegun:
+			hasMovedOn = true
+		case meeting.RoundDeclared:
+			if b.Round == r.ID {
+				return at, hasMovedOn && !at.IsZero() && at.Before(r.Ended)
+			}
+		default:
+			if id := meeting.FieldID(b, "Round"); id == r.ID || (id != "" && id == r.Sheet) {
+				at, hasMovedOn = s.Event.Occurred, false
+			}
+		}
+	}
+	return at, false
 }
 
 // newTellersDocument returns a document that the tellers sign. In Vietnamese it
@@ -140,12 +165,12 @@ func MotionsDecidedBySecretBallot(m *meeting.Meeting) []*meeting.Round {
 // a motion.
 func (w *writer) buildMotionTellersReport(motion *meeting.Round, usedFileNames prose.FileNamer) document.Document {
 	w.writeTellersReportHead(motion)
-	purpose, ended := w.terms.MotionLabelForSecretBallot(motion), countEndedAt(motion)
+	purpose, ended := w.terms.MotionLabelForSecretBallot(motion), w.countEndedAt(motion)
 	if motion.IsMotionOnCombinedPaper() {
 		w.votes.WriteSharedPaperMotionsInTellersReport(motion)
 		questions := votes.DecidedMotionsOnSamePaper(w.M, motion)
-		byEnd := func(a, b *meeting.Round) int { return countEndedAt(a).Compare(countEndedAt(b)) }
-		ended = countEndedAt(slices.MaxFunc(questions, byEnd))
+		byEnd := func(a, b *meeting.Round) int { return w.countEndedAt(a).Compare(w.countEndedAt(b)) }
+		ended = w.countEndedAt(slices.MaxFunc(questions, byEnd))
 		purpose = w.Localise(lang.Text{"các nội dung biểu quyết số %d đến %d", "motions %d to %d"},
 			motion.Number, questions[len(questions)-1].Number)
 	} else {

@@ -367,3 +367,12 @@ func TestParseNextDate_KeepsDayAndBareHourApart(t *testing.T) {
 		}
 	}
 }
+
+func TestParseNextDate_StartsAtNightOnlyIfTold(t *testing.T) {
+	for typed, want := range map[string]string{"5:30": "17:30", "5:30 am": "05:30", "05:30": "05:30"} {
+		got, err := dates.ParseNextDate(meeting.Locale{Language: meeting.Britain}, "November 16th at "+typed, today)
+		if err != nil || got.Time != want {
+			t.Errorf("%q is read as %+v, %v", typed, got, err)
+		}
+	}
+}

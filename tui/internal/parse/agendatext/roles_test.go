@@ -359,3 +359,11 @@ func TestCountDoubts_CountsEveryMarkedLine(t *testing.T) {
 		t.Errorf("counted %d doubts for %d marks, want 3", got, marks)
 	}
 }
+
+func TestLines_DoubtsTitleThatLooksLikeItems(t *testing.T) {
+	for title, want := range map[string]string{"Agenda changes": "-?", "Agenda": "-", "Agenda items:": "-"} {
+		if got := roleCodes(read(t, title+"\nRents\nBarn\nClose"))[0]; got != want {
+			t.Errorf("%q is marked %s, want %s", title, got, want)
+		}
+	}
+}

@@ -23,6 +23,7 @@ func (n pictureBuilder) itemPicture(it *meeting.Item) Picture {
 		p = Picture{State: p.State, Heading: p.Sentence, Rows: n.tellerRows()}
 	case AdoptsAgenda(n.M, it):
 		p = n.agendaPicture(p.State)
+	case n.M.ItemHas(it, meeting.NewHeads): // its presenter would be taken for the new head
 	default:
 		p.Details = n.presenterLines(it)
 	}

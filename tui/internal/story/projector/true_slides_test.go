@@ -99,3 +99,13 @@ func TestStrip_HidesHeadsThatAreTypedInTheMeeting(t *testing.T) {
 	s.Press("f4", "Lê Thị Thử").WantNot("Thử")
 	s.Press("f4").WantRoomOnTop("heads", "Lê Thị Thử")
 }
+
+func TestSlide_OfNewHeadsNamesNoPresenter(t *testing.T) {
+	for part, want := range map[meeting.Part]bool{meeting.NewHeads: false, meeting.Report: true} {
+		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+			s.Items[1].Part, s.Items[1].Who = part, "Ông Lê Văn Mẫu"
+		})
+		s, picture := story.OpenWithRoom(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
+		s.Assert(strings.Contains(picture().String(), "Lê Văn Mẫu") == want, "the slide of %s is %q", part, picture())
+	}
+}

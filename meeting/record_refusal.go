@@ -28,8 +28,8 @@ var (
 		"The meeting is not closed yet, so you can edit this directly.",
 	})
 	ErrTimeOrder = newUserError("the time is before something it must follow", lang.Text{
-		"Giờ này không khớp với thứ tự các việc đã ghi trước và sau đó.",
-		"That time conflicts with an earlier or later event.",
+		"Giờ này không khớp với một việc đã ghi trước hoặc sau. Hãy sửa giờ việc ấy, hoặc sửa câu trong biên bản.",
+		"That time conflicts with an earlier or later event. Correct its time first, or edit the minutes.",
 	})
 	ErrFuture = newUserError("the time has not come yet",
 		lang.Text{"Giờ này chưa đến.", "That time is in the future."})

@@ -36,8 +36,9 @@ var commonCommands = []struct {
 	{text.MenuNeedsClosing, atAnyStage, commands{text.SignName}},
 	{
 		text.MenuNeedsElection, untilClosed,
-		commands{text.Nominate, text.NominationsClose, text.NominationsReopen, text.RoundOpen, text.TitleEdit},
+		commands{text.Nominate, text.NominationsClose, text.NominationsReopen, text.RoundOpen},
 	},
+	{text.MenuNeedsUnvotedElection, untilClosed, commands{text.TitleEdit}},
 	{text.MenuNeedsCandidate, untilClosed, commands{text.NomineeWithdraw}},
 	{text.MenuNeedsMotion, untilClosed, commands{text.AmendmentOpen, text.MotionLeave, text.PollDemand}},
 	{text.MenuNeedsCount, untilClosed, commands{text.PaperSpoil, text.PaperBack, text.RecountBegin, text.Declare}},

@@ -256,7 +256,7 @@ var (
 			"Show the results|projector\nClose and sign|minutes",
 	}
 	StartSaves = lang.Text{
-		"Gõ đến đâu, thuky lưu đến đó và tự điền các ô bên trái. Biên bản xuất ra Word hoặc PDF.",
-		"thuky saves as you go, and fills the lists on the left. Send the minutes as a Word file or a PDF.",
+		"Gõ đến đâu, thuky lưu đến đó. Biên bản xuất ra Word hoặc PDF.",
+		"thuky saves as you go. Send the minutes as a Word file or a PDF.",
 	}
 )

@@ -60,9 +60,15 @@ func (l *List) Header(f widget.Frame, hint string) string {
 	return widget.JoinLeftRight(title, hint+" ", f.W)
 }
 
-// Page returns the four panes of the book, and the preview of the selected row.
+// Page returns the four panes of the book, and the preview of the selected row. If there are no
+// meetings, it returns only the ways to start.
 func (l *List) Page(c *ui.Context) widget.Page {
 	f := c.Frame
+	if len(l.Meetings) == 0 {
+		lists := []widget.ListPane{l.startPane(f)}
+		return widget.Page{Panes: &widget.Panes{Lists: lists, Preview: l.examples(previewArea(c)), Scroll: l.scroll}}
+	}
+
 	if len(l.books) == 1 {
 		f = f.ForMeeting(l.books[0].Meetings[len(l.books[0].Meetings)-1].View)
 	}
@@ -72,10 +78,6 @@ func (l *List) Page(c *ui.Context) widget.Page {
 		{Title: f.T(text.BookActions), Empty: f.T(text.BookNoActions)},
 		{Title: f.T(text.BookDecisions), Empty: f.T(text.BookNoDecisions)},
 		{Title: f.T(text.BookPeople), Empty: f.T(text.BookNoPeople)},
-	}
-	if len(l.Meetings) == 0 {
-		lists[0] = l.startPane(f)
-		return widget.Page{Panes: &widget.Panes{Lists: lists, Preview: l.examples(previewArea(c)), Scroll: l.scroll}}
 	}
 
 	left, _ := widget.SplitColumns(f)
@@ -211,7 +213,7 @@ func (l *List) examples(f widget.Frame) widget.Preview {
 		words, tag, _ := strings.Cut(line, "|")
 		drawn := widget.Line{Text: widget.Plain.Span(words)}
 		if widget.Width(line) <= f.W {
-			drawn.Tag = f.Theme.Key.Bold(false).Render(tag)
+			drawn.Tag = f.Theme.Dim.Render(tag)
 		}
 		p.Lines = append(p.Lines, drawn.Draw(f, 2)...)
 	}

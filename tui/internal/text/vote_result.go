@@ -64,6 +64,7 @@ var (
 	Unopposed        = lang.Text{"không bỏ phiếu", "unopposed"}
 	ElectedUnopposed = lang.Text{"Được bầu: %s.", "Elected unopposed: %s."}
 	ElectedNone      = lang.Text{"Không đơn vị nào đạt.", "Nobody has enough votes."}
+	ElectedCount     = lang.Text{"%d được bầu", "%d elected"}
 	ElectedShort     = lang.Text{"%d đạt", "%d chosen"}
 	SettledShort     = lang.Text{"%d đạt, đã xử lý chỉ tiêu còn lại", "%d chosen, other seats settled"}
 	TiedShort        = lang.Text{"%d đạt, bằng phiếu cho %d chỉ tiêu", "%d chosen, tie for %d seat(s)"}

@@ -86,20 +86,40 @@ func withSteps(rows []row, item meeting.ID, steps []ui.Step) []row {
 		return rows
 	}
 	end := first + countRowsUnder(rows, first-1)
-	merged, planned := slices.Clone(rows[:first]), rows[first:end]
+	merged, planned := slices.Clone(rows[:first]), slices.Clone(rows[first:end])
 	var others []row // those before the next planned row
-	for _, s := range steps {
+	for _, s := range placeOpenVotes(planned, steps) {
 		at := slices.IndexFunc(planned, func(r row) bool { return r.business == s.Business })
 		if at < 0 {
 			others = append(others, row{item: rows[first-1].item, step: s})
 			continue
 		}
 		r := planned[at]
-		r.step = s
+		if !r.step.IsOpenVote {
+			r.step = s
+		}
 		merged = append(slices.Concat(merged, planned[:at], others), r)
 		planned, others = planned[at+1:], nil
 	}
 	return slices.Concat(merged, planned, others, rows[end:])
+}
+
+// placeOpenVotes gives the step of each open vote to its row in planned, so that the vote has
+// only one row. It returns the other steps.
+func placeOpenVotes(planned []row, steps []ui.Step) (others []ui.Step) {
+	for _, s := range steps {
+		at := slices.IndexFunc(planned, func(r row) bool { return r.business == s.Business && !r.step.IsOpenVote })
+		if s.IsOpenVote && at >= 0 {
+			planned[at].step = s
+			continue
+		}
+
+		if s.IsOpenVote { // another vote has the row
+			s.Business = meeting.Placement{}
+		}
+		others = append(others, s)
+	}
+	return others
 }
 
 // countRowsUnder returns the number of rows below the item or heading at the given index.
@@ -161,7 +181,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 	switch {
 	case r.step.State == ui.StepPassed:
 		hint = text.PassedStepHint
-	case r.isOtherStep():
+	case r.isOtherStep(), r.step.IsOpenVote:
 		hint = text.StepHint
 	case !r.isBusiness():
 		hint = text.UnplacedListHint

@@ -55,31 +55,37 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 	if r.RatesEveryCandidate() {
 		return own
 	}
-	return append(winnerSentences(f, m, r, v), own...)
+	return slices.Concat(winnerSentence(f, m, r, v), openSeatSentences(f, r, v), own)
 }
 
-// winnerSentences names the winners of the election or award r, and describes the
-// seats that its result v leaves open.
-func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Span) {
+// winnerSentence names the winners of the election or award r, whose result is v. It returns
+// nil if there are none.
+func winnerSentence(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
 	elected := v.Elected
 	if len(r.Declined) > 0 {
 		elected = r.Winners()
 	}
-	switch {
-	case len(elected) > 0:
-		format := text.ElectedAre
-		if t := m.Title(r.Title); t != nil && t.Office != meeting.Award {
-			format = text.ElectedOffice
-			if r.Method == meeting.Consensus {
-				format = text.ElectedUnopposed
-			}
+	if len(elected) == 0 {
+		return nil
+	}
+
+	format := text.ElectedAre
+	if t := m.Title(r.Title); t != nil && t.Office != meeting.Award {
+		format = text.ElectedOffice
+		if r.Method == meeting.Consensus {
+			format = text.ElectedUnopposed
 		}
-		sentence := f.T(format, strings.Join(elected, "; "))
-		if verb := m.Title(r.Title).VerbForAwardResult(); verb != "" {
-			sentence = f.T(lang.Same("%s: %s."), text.Capitalise(verb), strings.Join(elected, "; "))
-		}
-		out = append(out, widget.Good.Span("✓ "+sentence))
-	case !r.HasTie(v) && len(v.Elected) == 0:
+	}
+	sentence := f.T(format, strings.Join(elected, "; "))
+	if verb := m.Title(r.Title).VerbForAwardResult(); verb != "" {
+		sentence = f.T(lang.Same("%s: %s."), text.Capitalise(verb), strings.Join(elected, "; "))
+	}
+	return []widget.Span{widget.Good.Span("✓ " + sentence)}
+}
+
+// openSeatSentences describes the seats that the result v of the election or award r leaves open.
+func openSeatSentences(f widget.Frame, r *meeting.Round, v tally.Verdict) (out []widget.Span) {
+	if !r.HasTie(v) && len(v.Elected) == 0 {
 		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}
 
@@ -192,13 +198,4 @@ func SettlementDetails(f widget.Frame, r *meeting.Round, s *meeting.Settlement) 
 		details += " (" + f.T(text.SettleWitness) + ": " + s.Witnesses + ")"
 	}
 	return details
-}
-
-// resultPrefix returns the candidate or motion n of the vote r, followed by a colon.
-// A motion loses its final full stop, but a name keeps it.
-func resultPrefix(r *meeting.Round, n tally.NameResult) string {
-	if r.IsMotion() {
-		return strings.TrimSuffix(n.Name, ".") + ": "
-	}
-	return n.Name + ": "
 }

@@ -90,8 +90,7 @@ func ResultTable(
 	if table := roomview.NewVoteResultTable(f, r, v); table.Detailed {
 		columns, rows = detailedResultTable(f, table, names, final, rows)
 	}
-	arithmetic = resultPrefix(r, names[cursor]) + arithmeticText(f, r, v, names[cursor], final)
-	return widget.NewTable(columns, rows, cursor), arithmetic
+	return widget.NewTable(columns, rows, cursor), arithmeticText(f, r, v, names[cursor], final)
 }
 
 func abstentionLabel(r *meeting.Round) lang.Text {

@@ -167,12 +167,17 @@ func alignCells(rows [][]string) []string {
 }
 
 // RemarksBelowResultTable returns the sentences that explain the result v of
-// the vote r, to be shown below its table. If voters graded the candidates, it
+// the vote r, to be shown below its table. They do not name the winners, whom
+// the table marks. If voters graded the candidates, it also
 // omits sentences that only repeat the table or report a success.
 func RemarksBelowResultTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
-	if !r.RatesEveryCandidate() {
+	if r.IsMotion() || r.Uncounted() {
 		return OutcomeSentences(f, m, r, v)
 	}
+	if !r.RatesEveryCandidate() {
+		return append(openSeatSentences(f, r, v), styleResultRemarks(remarksForBallotType(f, r, v))...)
+	}
+
 	repeatsTable := func(x ballot.ResultSentence) bool { return x.InTable || x.Tone == ballot.Favourable }
 	return styleResultRemarks(slices.DeleteFunc(remarksForBallotType(f, r, v), repeatsTable))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -15,6 +16,20 @@ import (
 func CanAnnounceLater(m *meeting.Meeting, r *meeting.Round) bool {
 	isBallot := !r.IsMotion() && r.Method.Secret()
 	return isBallot && r.Reopened == nil && m.NextItem() != nil && !m.HasOpenAgenda()
+}
+
+// plansLaterResult reports whether an item that has yet to begin has a row for the result of t.
+func plansLaterResult(m *meeting.Meeting, t *meeting.Title) bool {
+	return slices.ContainsFunc(m.Plan(), func(p meeting.Placement) bool {
+		announces := p.Part == meeting.Announcing && (p.Title == t.ID || p.Title == "")
+		return announces && m.Item(p.Item) != nil && m.IsWaiting(m.Item(p.Item))
+	})
+}
+
+// proposesHiddenCount reports whether to hide the count of t, although the secretary usually shows
+// every ballot paper. The room would otherwise know the winners before they are announced.
+func proposesHiddenCount(c *ui.Context, t *meeting.Title) bool {
+	return c.HasProjector && c.CountVisibility == roomview.EveryPaper && plansLaterResult(c.Meeting, t)
 }
 
 // offeringLater returns the question whether to declare r, with the answer that leaves it for later.

@@ -44,7 +44,8 @@ func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Req
 		return nil, err
 	}
 	next := request.Batch{show, notice, request.Batch(then)}
-	if a.Rule.Method.Secret() {
+	isForThisVoteOnly := a.visibility == roomview.PaperCountOnly && proposesHiddenCount(c, t)
+	if a.Rule.Method.Secret() && !isForThisVoteOnly {
 		next = append(next, ui.SetCountVisibility{Visibility: a.visibility})
 	}
 	if !a.Rule.Method.Secret() || a.issued+a.votes == "" {

@@ -49,7 +49,7 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		questions = append(append(questions, q.Name), ui.UnderMore(q.Honorific, q.Office)...)
 	}
 	if canSeal(r) {
-		visibility := countVisibilityQuestion(c, meeting.Rule{Rule: r.Rule, Sealed: r.Sealed})
+		visibility := countVisibilityQuestion(c, meeting.Rule{Rule: r.Rule, Sealed: r.Sealed}, c.CountVisibility)
 		questions = append(questions, ui.UnderMore(visibility)...)
 	}
 	submit := func(a startAnswers) (request.Request, error) { return a.issue(c, r) }

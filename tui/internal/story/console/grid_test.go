@@ -89,7 +89,7 @@ func TestSidebar_ListsRunningBusinessAndTakesKeysOnAgenda(t *testing.T) {
 	s.Resize(120, 30)
 	m := s.M()
 	s.Press("esc").Show(ui.AttendanceScreen)
-	s.Assert(strings.Contains(s.Sidebar(), "▶ Vote: "+m.Titles[0].Name), "the vote is missing")
+	s.Assert(strings.Contains(s.Sidebar(), "▶ Count: "+m.Titles[0].Name), "the vote is missing")
 	s.Show(ui.AgendaScreen).Want("1/5 counted", "3 candidates, 2 seats", "Later")
 	storytest.ClickText(s, m.Items[1].Name)
 	s.WantRow("▸", m.Items[1].Name)

@@ -20,7 +20,7 @@ func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 		s.Show(ui.VoteScreen).Press("enter")
 		s.Press("ctrl+s")
 		s.Press("1", "2", "enter", "1", "3", "enter", "1", "enter").Declare()
-		s.WantText(text.ElectedAre, "Văn phòng Bộ")
+		s.Want("✓ Văn phòng Bộ")
 	})
 	s.Assert(len(s.Backend.Drafts) == before, "the drafts are %v", s.Backend.Drafts)
 

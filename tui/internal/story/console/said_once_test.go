@@ -110,3 +110,73 @@ func TestMotionKey_ProposesNoTypeOfBusiness(t *testing.T) {
 	s.Press("f5").Want("· Any other business")
 	s.Assert(!strings.Contains(s.LineWith("▸ Nội dung"), "business"), "the item's title is proposed")
 }
+
+// wantSidebarRows fails the test unless the sidebar has each phrase n times.
+func wantSidebarRows(s *story.Story, n int, phrases ...string) {
+	s.T.Helper()
+	s.Resize(160, 60)
+	for _, phrase := range phrases {
+		got := strings.Count(s.Sidebar(), phrase)
+		s.Assert(got == n, "the sidebar has %q %d times, want %d", phrase, got, n)
+	}
+}
+
+func TestSidebar_GivesElectionOneRow(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Counting(5, 5, 3, "a--"))
+	s.Press("esc")
+	for _, screen := range []int{ui.AttendanceScreen, ui.AgendaScreen} {
+		wantSidebarRows(s.Show(screen), 1, "▶ Kiểm phiếu:")
+		wantSidebarRows(s, 0, "▶ Bỏ phiếu:")
+	}
+
+	s.SelectItem(3).Press("down", "enter").Want("Đang nhập phiếu số 2")
+}
+
+func TestSidebar_KeepsRowOfLaterResult(t *testing.T) {
+	t.Parallel()
+	bodies := storytest.ThreeWinners()
+	later := meeting.Placement{Part: meeting.Announcing, Title: story.MinistryAward, Item: story.ItemID(5)}
+	bodies = append(bodies, storytest.BuildMeeting(t, bodies).EventToPlace(later))
+	wantSidebarRows(story.Open(t, bodies), 1, "▶ Bỏ phiếu:", "Công bố kết quả:")
+
+	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: later.Item}))
+	wantSidebarRows(s, 1, "Công bố kết quả:")
+}
+
+func TestSidebar_GivesMotionOneRow(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		plan := meeting.NewItem{ID: story.ItemID(2), Name: "Approval of the plan", Part: meeting.Other}
+		s.Items, s.Titles = append(s.Items[:1], plan), nil
+	})
+	s := story.OpenIn(t, lang.English, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
+
+	s.Press("f4", "f4")
+	s.Assert(len(s.M().OpenRounds()) == 1, "the motion is not open")
+	wantSidebarRows(s, 0, "Motion:")
+	wantSidebarRows(s, 2, "▶") // the item and its vote
+
+	s.Press("f4", "3 1 1", "f4", "enter", "f5", "That a shed be built", "f4")
+	wantSidebarRows(s, 1, "✓ Motion:", "○ Enter the votes")
+}
+
+func TestResult_NamesWinnersOnce(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.ThreeWinners()).Press("f4", "enter")
+	s.Want("✓ 3 ĐẠT")
+	for _, winner := range s.M().Rounds[0].Winners() {
+		wantTimes(s, 1, winner, "✓ "+winner)
+	}
+}
+
+func TestStartScreen_WithoutMeetingsHasTwoPanesAndColoursOnlyKeys(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, nil, story.StartAtHome)
+	faint := s.App.Controls().Frame().Theme.Dim
+	for _, tag := range []string{"quorum", "decision"} {
+		s.WantNot("Actions", "Decisions", "People")
+		s.Assert(strings.Contains(s.App.View().Content, faint.Render(tag)), "%q is not faint", tag)
+		s.Press("up")
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -51,4 +52,26 @@ func TestStrip_NamesNoWinnerAfterRestartOrAnotherItem(t *testing.T) {
 	s.Show(ui.AgendaScreen).Press("end", "enter", "esc").Show(ui.DecisionsScreen).WantNot(winners...)
 	s.Assert(s.M().RunningItem().ID == story.ItemID(5), "the next item has not begun")
 	s.Press("f9").WantNot(winners...)
+}
+
+func TestMirroredConsole_MarksNoWinnerBeforeDeclaration(t *testing.T) {
+	s := story.OpenMirrored(t, storytest.ThreeWinners())
+	s.Press("f9", "f4").Want("Công bố kết quả?")
+	s.WantNot("Đề nghị tặng", "✓ "+s.M().Rounds[0].Candidates[0].Name)
+
+	s.Press("enter").WantNot(s.M().Rounds[0].Winners()...)
+}
+
+func TestStartForm_ProposesHiddenCountForLaterResult(t *testing.T) {
+	for _, isLater := range []bool{true, false} {
+		bodies := story.Nominated(5, 5, 3)
+		if isLater {
+			row := meeting.Placement{Part: meeting.Announcing, Item: story.ItemID(5)}
+			bodies = append(bodies, storytest.BuildMeeting(t, bodies).EventToPlace(row))
+		}
+		s := story.OpenMirrored(t, bodies).Press("f4", "enter", "5", "f4", "12", "enter")
+
+		r := s.M().Rounds[0]
+		s.Assert(r.Sealed == isLater && len(r.Papers) == 1, "sealed: %v; ballot papers: %d", r.Sealed, len(r.Papers))
+	}
 }

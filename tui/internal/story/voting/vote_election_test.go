@@ -201,7 +201,7 @@ func TestDecline_NoLongerShownAsElected(t *testing.T) {
 	countNextBallot(s, "1", "1", "1", "1", "2", "2")
 	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("home").Sign("-").
 		Press("right", "right", "ctrl+s")
-	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
+	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"), "✓ Ada Brook")
 	storytest.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")
 	s.Want(text.VotesNotHeld.In(lang.English, "Committee"))

@@ -94,5 +94,5 @@ func TestHandsForm_TakesClicks(t *testing.T) {
 	storytest.ClickText(s, "Boris Quill")
 	storytest.ClickText(s.Press("12"), "[ F4 Save")
 	storytest.ClickText(s, "[ F4 Declare")
-	s.Want("Elected: Boris Quill")
+	s.Want("1 ELECTED", "✓ Boris Quill")
 }

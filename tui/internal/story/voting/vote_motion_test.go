@@ -151,7 +151,7 @@ func TestElection_WinnerReportedAsElected(t *testing.T) {
 	s.Press("ctrl+s")
 	s.EnterPapers("1", "1", "1", "1", "2")
 	s.Declare()
-	s.WantText(text.ElectedOffice, "Văn phòng Bộ")
+	s.Want("1 ĐƯỢC BẦU", "✓ Văn phòng Bộ")
 	s.WantMinutes("Hội nghị bầu Ban Chấp hành: Văn phòng Bộ")
 	s.Assert(s.M().NextHeads() == nil, "the committee was recorded as next year's heads: %+v", s.M().NextHeads())
 	s.Show(ui.VoteScreen)

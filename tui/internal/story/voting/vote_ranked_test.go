@@ -77,7 +77,7 @@ func TestRanked_ScottishSTVExample(t *testing.T) {
 	wantInDocuments(t, paper.Ballots(s.M())[:1], "Write 1 beside your first choice", "{Order ")
 
 	countExample(s)
-	s.Want("Under Scottish STV, the quota is 12 votes", "Elected: Eve; Cara; Ann.")
+	s.Want("Under Scottish STV, the quota is 12 votes", "3 ELECTED", "✓ Eve", "✓ Cara", "✓ Ann")
 	s.WantRow("Dan", "7", "Excluded at stage 5")
 	s.Press("right", "right", "right").Want("Stage 3 of 5: surplus of Cara")
 	s.WantRow("Dan", "+0.69228", "7.69228")
@@ -94,7 +94,7 @@ func TestRanked_ScottishSTVExample(t *testing.T) {
 func TestRanked_InstantRunOffExample(t *testing.T) {
 	s := story.OpenIn(t, lang.English, election(t, 46, 1, exampleNames))
 	countExample(s)
-	s.Want("Elected: Cara.", "The count by instant run-off ended at stage 4")
+	s.Want("1 ELECTED", "✓ Cara", "The count by instant run-off ended at stage 4")
 	wantInDocuments(t, paper.Counts(s.M()), "[Exhausted 0 5 (+5) 5 11 (+6)]",
 		"The tie with Cara was settled by the votes at stage 2. Cara had 20 of the 35 continuing votes and was elected.")
 	storytest.WantInBothMinutes(s, "Under instant run-off")
@@ -115,7 +115,7 @@ func TestRanked_StopsForLotAndRecordsIt(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("enter", "enter", "enter", "enter", "esc") }) // Enter alone draws nobody
 	s.Press("enter")
 	recordLot(s)
-	s.Want("Elected: Ann.")
+	s.Want("1 ELECTED", "✓ Ann")
 	s.Press("ctrl+z").Want("A lot is needed")
 	s.Press("ctrl+y")
 
@@ -166,7 +166,7 @@ func TestRanked_ReopensNominations(t *testing.T) {
 	s.IssuePapers("7")
 	typeRankings(s, "1", "1", "1", "3", "3", "3", "3")
 	s.Declare()
-	s.Want("Elected: Ann.", "1 seat unfilled")
+	s.Want("1 ELECTED", "✓ Ann", "1 seat unfilled")
 	s.Assert(!s.M().Titles[0].Closed, "nominations are still closed")
 	wantInDocuments(t, paper.Counts(s.M()), "“Re-open nominations” won a seat, which stays vacant.")
 }
@@ -191,7 +191,7 @@ func TestRanked_NeedsNoLotAmongLosersWithoutVotes(t *testing.T) {
 	s.IssuePapers("5")
 	typeRankings(s, "1", "1", "1", "1", "2")
 	s.Declare()
-	s.Want("Elected: Ann; Ben.")
+	s.Want("2 ELECTED", "✓ Ann", "✓ Ben")
 	wantInDocuments(t, paper.Counts(s.M()),
 		"Cara had no votes and was excluded. The tie with Dan and Eve needed no lot")
 }

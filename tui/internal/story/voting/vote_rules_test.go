@@ -24,11 +24,11 @@ func TestSealedCount_HiddenUntilDeclared(t *testing.T) {
 	s.WantNot("····", "hợp lệ 5")
 	s.Press("ctrl+r")
 	s.WantText(text.SealedNote)
-	s.WantNot("80%", "Đề nghị tặng")
+	s.WantNot("80%", "✓ Văn phòng Bộ")
 	s.Press("enter") // the confirmation does not reveal the result either
-	s.WantNot("Đề nghị tặng")
+	s.WantNot("Đề nghị tặng", "✓ Văn phòng Bộ")
 	s.Press("enter")
-	s.Want("Đề nghị tặng: Văn phòng Bộ", "80%")
+	s.Want("✓ Văn phòng Bộ", "80%")
 }
 
 func TestTie_SettledByEachMethod(t *testing.T) {
@@ -251,7 +251,7 @@ func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
 	s.IssuePapers("5")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
-	s.Want("Đề nghị tặng: Văn phòng Bộ", "1/5", "quy định thử", "không chặn")
+	s.Want("✓ Văn phòng Bộ", "1/5", "quy định thử", "không chặn")
 	s.WantMinutes("Đề nghị tặng Cờ thi đua")
 	s.Assert(!strings.Contains(s.MinutesText(), "quy định thử"), "the warning appears in the minutes")
 }
@@ -264,7 +264,7 @@ func TestElection_WinnerBecomesNextYearsHead(t *testing.T) {
 	s.IssuePapers("5")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
-	s.WantText(text.ElectedOffice, "Văn phòng Bộ")
+	s.Want("1 ĐƯỢC BẦU", "✓ Văn phòng Bộ")
 	h := s.M().NextHeads()
 	s.Assert(h != nil && h.Head.Name == "Văn phòng Bộ" && h.Year == 2021, "the heads are %+v", h)
 	s.WantMinutes("bầu")

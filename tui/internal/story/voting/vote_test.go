@@ -52,7 +52,7 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	second := s.M().Rounds[1]
 	s.Assert(second.State == meeting.Declared && second.Verdict.Blank == 1 && len(second.Candidates) == 2,
 		"the run-off is %+v", second)
-	s.WantText(text.ElectedAre, "Văn phòng Bộ")
+	s.Want("✓ Văn phòng Bộ")
 
 	// In the roll call the candidate may not vote, so four votes of five are
 	// enough.

@@ -19,6 +19,7 @@ func CanAnnounceLater(m *meeting.Meeting, r *meeting.Round) bool {
 }
 
 // plansLaterResult reports whether an item that has yet to begin has a row for the result of t.
+// A row that names no election is only a guess. It is enough to hide a count, but not to delay a result.
 func plansLaterResult(m *meeting.Meeting, t *meeting.Title) bool {
 	return slices.ContainsFunc(m.Plan(), func(p meeting.Placement) bool {
 		announces := p.Part == meeting.Announcing && (p.Title == t.ID || p.Title == "")

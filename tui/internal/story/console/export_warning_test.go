@@ -18,8 +18,8 @@ func (placeholderWarning) Sentence() lang.Text { return lang.Same("PDF: U+672C."
 
 func TestExport_ShowsWarningThenFiles(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	s.Backend.ExportErr = placeholderWarning{}
-	s.Press("f7", "enter")
+	s.Backend.ExportErr, s.Backend.ExportRoot = placeholderWarning{}, "personal/"
+	s.Press("f7", "enter").WantNot("personal") // F9 would show the warning to the room
 	s.WantText(text.ExportedWithWarning)
 	s.Want("PDF: U+672C.")
 	s.Press("enter")

@@ -75,3 +75,15 @@ func TestStartForm_ProposesHiddenCountForLaterResult(t *testing.T) {
 		s.Assert(r.Sealed == isLater && len(r.Papers) == 1, "sealed: %v; ballot papers: %d", r.Sealed, len(r.Papers))
 	}
 }
+
+func TestMirroredConsole_HidesTellersTotalsBeforeDeclaration(t *testing.T) {
+	s := story.OpenMirrored(t, story.Nominated(5, 5, 3))
+	s.Press("f4", "up", "f4", "4", "enter", "3", "enter", "1", "enter", "f9")
+	s.Assert(s.M().Rounds[0].Counted(), "the totals were not recorded")
+
+	for _, key := range []string{"esc", "f4"} {
+		s.WantText(text.SealedNote)
+		s.WantNot("80%")
+		s.Press(key)
+	}
+}

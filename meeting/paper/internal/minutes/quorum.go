@@ -55,7 +55,8 @@ func (w *writer) describeQuorumInFull() string {
 
 // briefQuorumSentence returns the sentence on the quorum at the roll call, or "" if there
 // was a quorum and the attendance line of British minutes already shows it. It also returns "" until
-// a member is marked, because nobody has counted. While the meeting runs, apologies are no count either.
+// a member is marked, because nobody has counted. In a running meeting, it waits until a member has
+// come or all are marked, because apologies are entered before the roll call.
 func (w *writer) briefQuorumSentence() string {
 	switch {
 	case w.M.Counted(meeting.Unmarked) == len(w.M.Units):

@@ -131,6 +131,7 @@ func countedBeforeAnnouncement(m *meeting.Meeting, r *meeting.Round) (at time.Ti
 			if b.Round == r.ID {
 				return at, hasMovedOn && !at.IsZero() && at.Before(r.Ended)
 			}
+		case meeting.RoundSettled, meeting.SeatDeclined: // of another vote on the same ballot paper
 		default:
 			if id := meeting.FieldID(b, "Round"); id == r.ID || (id != "" && id == r.Sheet) {
 				at, hasMovedOn = s.Event.Occurred, false

@@ -8,7 +8,7 @@ import "thuky/tui/internal/roomview"
 func (l layout) showsWinners() bool { return l.State == "winner" || l.State == "winners" }
 
 // withShrinkingFigures returns l, followed by layouts that leave ever more width for the names
-// of winners: one with small votes and percentages, and one with none. The room has already
+// of winners: one with small votes and percentages, and one with none. The room has usually
 // seen those figures, when each winner was revealed. Any other list keeps its figures.
 func (l layout) withShrinkingFigures() []layout {
 	if !l.showsWinners() {

@@ -101,7 +101,17 @@ func withSteps(rows []row, item meeting.ID, steps []ui.Step) []row {
 		merged = append(slices.Concat(merged, planned[:at], others), r)
 		planned, others = planned[at+1:], nil
 	}
-	return slices.Concat(merged, planned, others, rows[end:])
+	return slices.DeleteFunc(slices.Concat(merged, planned, others, rows[end:]), func(r row) bool {
+		return r.business.Item == item && r.isCountedInOtherRow(steps)
+	})
+}
+
+// isCountedInOtherRow reports whether r plans a vote whose combined ballot paper has a row among steps.
+func (r row) isCountedInOtherRow(steps []ui.Step) bool {
+	if r.business.Part != meeting.Balloting || r.step.State != ui.StepIdle {
+		return false
+	}
+	return slices.ContainsFunc(steps, func(s ui.Step) bool { return slices.Contains(s.Elections, r.business.Title) })
 }
 
 // placeOpenVotes gives the step of each open vote to its row in planned, so that the vote has
@@ -114,7 +124,7 @@ func placeOpenVotes(planned []row, steps []ui.Step) (others []ui.Step) {
 			continue
 		}
 
-		if s.IsOpenVote { // another vote has the row
+		if s.IsOpenVote { // it has no row, or another vote has taken that
 			s.Business = meeting.Placement{}
 		}
 		others = append(others, s)

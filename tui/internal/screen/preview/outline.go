@@ -83,8 +83,8 @@ func ProgressOf(f widget.Frame, m *meeting.Meeting, s ui.Step) Progress {
 		return Progress{"–", widget.Faint, f.T(text.StepWasPassed)}
 	case s.State == ui.StepDone:
 		progress.Mark = "✓"
-	case s.IsOpenVote && s.Business.Part == meeting.Moving:
-		progress = Progress{widget.RunningMark, widget.Current, ""}
+	case s.IsOpenVote && s.Business.Title == "":
+		progress.Mark = widget.RunningMark
 	case s.Business.Part != "":
 		progress = progressOfBusiness(f, m, s.Business)
 	}

@@ -14,9 +14,10 @@ type Step struct {
 	Business meeting.Placement // zero unless the agenda lists the row
 	State    StepState
 	IsNext   bool // the next-step key performs this row
-	// IsOpenVote is true if the step continues the vote on Business. The next-step key takes such
-	// a step before its turn, but it is drawn in the row of Business.
+	// IsOpenVote is true if the step continues an open vote. The next-step key takes such
+	// a step before its turn, but it is drawn in the row of its Business, if it has any.
 	IsOpenVote bool
+	Elections  []meeting.ID // those that the open vote decides; they need no other row
 	// Action performs the row's next stage, and is named after it. It is zero if the row is idle.
 	Action Action
 	// Pass moves past the row. It is nil if the later rows need this one.

@@ -141,7 +141,7 @@ func TestPanes_ShowOpenMotion(t *testing.T) {
 	motion := meeting.RoundOpened{ID: "m1", Question: "Mua ghế đá", Rule: story.HandsRule()}
 	s := story.Open(t, append(story.Begun(5, 5), motion)).Press("shift+tab")
 	s.Resize(120, 30)
-	s.Assert(strings.Contains(s.Sidebar(), "○ Ghi biểu quyết: Mua ghế đá"), "the sidebar lacks the motion")
+	s.Assert(strings.Contains(s.Sidebar(), "▶ Ghi biểu quyết: Mua ghế đá"), "the sidebar lacks the motion")
 	page, _, _ := strings.Cut(s.Framed(), " F4 ")
 	_, minutes, _ := strings.Cut(page, "╭─ Biên bản")
 	s.Assert(strings.Contains(minutes, "ghế"), "the live minutes lack the motion")

@@ -133,6 +133,13 @@ func TestSidebar_GivesElectionOneRow(t *testing.T) {
 	s.SelectItem(3).Press("down", "enter").Want("Đang nhập phiếu số 2")
 }
 
+func TestSidebar_GivesCombinedPaperOneRow(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.CouncilOfNine()).Press("f4", "f4")
+	wantSidebarRows(s, 1, "Phiếu chung")
+	wantSidebarRows(s, 0, "Bỏ phiếu:")
+}
+
 func TestSidebar_KeepsRowOfLaterResult(t *testing.T) {
 	t.Parallel()
 	bodies := storytest.ThreeWinners()
@@ -158,7 +165,7 @@ func TestSidebar_GivesMotionOneRow(t *testing.T) {
 	wantSidebarRows(s, 2, "▶") // the item and its vote
 
 	s.Press("f4", "3 1 1", "f4", "enter", "f5", "That a shed be built", "f4")
-	wantSidebarRows(s, 1, "✓ Motion:", "○ Enter the votes")
+	wantSidebarRows(s, 1, "✓ Motion:", "▶ Enter the votes")
 }
 
 func TestResult_NamesWinnersOnce(t *testing.T) {

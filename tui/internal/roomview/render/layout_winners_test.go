@@ -55,7 +55,7 @@ func TestLayout_WinnersAreLargeIfHeadingOrBallotIs(t *testing.T) {
 				large, _ := typesetText(f, p)
 				wantLarge := large != "" || strings.Contains(onBallot, "Cục")
 				if wantLarge && !strings.Contains(large, "Cục") {
-					t.Errorf("at %d×%d, the result has %q in block letters, the ballot %q", width, height, large, onBallot)
+					t.Errorf("at %d×%d, %q is large, but %q on the ballot", width, height, large, onBallot)
 				}
 			}
 		}

@@ -114,7 +114,7 @@ func (r row) isCountedInOtherRow(steps []ui.Step) bool {
 	return slices.ContainsFunc(steps, func(s ui.Step) bool { return slices.Contains(s.Elections, r.business.Title) })
 }
 
-// placeOpenVotes gives the step of each open vote to its row in planned, so that the vote has
+// placeOpenVotes assigns the step of each open vote to its row in planned, so that the vote has
 // only one row. It returns the other steps.
 func placeOpenVotes(planned []row, steps []ui.Step) (others []ui.Step) {
 	for _, s := range steps {
@@ -124,7 +124,7 @@ func placeOpenVotes(planned []row, steps []ui.Step) (others []ui.Step) {
 			continue
 		}
 
-		if s.IsOpenVote { // it has no row, or another vote has taken that
+		if s.IsOpenVote { // the vote is unplanned, or its row is taken
 			s.Business = meeting.Placement{}
 		}
 		others = append(others, s)

@@ -281,3 +281,19 @@ func TestLine_LeftGoesToStartOfSelection(t *testing.T) {
 	s := atCount(t).Press("lit it.", "ctrl+a", "left", "We ", "enter")
 	s.Assert(s.ItemText(3) == "We lit it.", "the item has %q", s.ItemText(3))
 }
+
+func TestStop_UndoAfterSentenceKeepsMarks(t *testing.T) {
+	t.Parallel()
+	s := atCount(t).Press("down", "space", "The lights failed.", "enter", "ctrl+z")
+	s.Want("Answers are stopped")
+
+	s.Press("esc").WantRow("Priya Nair", "[✓]")
+	wantPapers(s.Press("enter"), 1)
+}
+
+func TestStop_DoesNotFollowBulletInResult(t *testing.T) {
+	t.Parallel()
+	s := atVote(t, motionOfFive(meeting.ShowOfHands, false)).Press("- The lights failed.", "enter")
+	s.Assert(!isStopped(s), "the stop is needless")
+	s.WantMinutes("The lights failed.")
+}

@@ -158,6 +158,17 @@ func TestSkipOrPostpone_PrintsWhatItsChoiceSays(t *testing.T) {
 	storytest.WantStep(s, lang.English, text.DueItem, "4", m.Items[3].Name)
 }
 
+// The meeting cannot close while somebody has the floor.
+func TestSkipOrPostpone_NeverPassesEndOfSpeech(t *testing.T) {
+	speech := meeting.NewSpeech{ID: "s1", Speaker: "Cy Cedar"}
+	s := story.Open(t, append(story.Nominated(5, 5, 3),
+		meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: speech.ID}))
+	storytest.WantStep(s, lang.Vietnamese, text.DueSpeechEnd, speech.Speaker)
+
+	s.Choose(text.SkipOrPostpone).Want("5. Bế mạc")
+	s.WantNot("Bỏ qua bước này")
+}
+
 func TestAgendaPreview_LeavesOutTimePlaceAndPeople(t *testing.T) {
 	for _, agenda := range []string{
 		"I. Thời gian, địa điểm|1. Thời gian: 9h00 ngày 2/3/2031|2. Địa điểm: Nhà Mây|II. Thành phần|1. Lãnh đạo Sở|" +

@@ -87,3 +87,9 @@ func TestMirroredConsole_HidesTellersTotalsBeforeDeclaration(t *testing.T) {
 		s.Press(key)
 	}
 }
+
+func TestMirroredConsole_WarnsOfTieBeforeDeclaration(t *testing.T) {
+	s := story.OpenMirrored(t, story.Tied(t))
+	s.Resize(120, 32)
+	s.Press("f9", "f4").WantText(text.DeclareTied)
+}

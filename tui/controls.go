@@ -63,7 +63,8 @@ func (c Controls) Selected() []meeting.ID {
 	inView := c.app.screens.VoteInView(ctx)
 	ids := []meeting.ID{ui.OrZero(inView.Vote).ID, ui.OrZero(inView.Election).ID}
 	if c.app.screens.Shows(ui.AgendaScreen) {
-		ids = append(ids, ui.OrZero(c.app.screens.SelectedItem(ctx)).ID)
+		// These differ after a confidential item, which takes new business until the next item starts.
+		ids = append(ids, ui.OrZero(c.app.screens.SelectedItem(ctx)).ID, c.app.screens.SelectedAgendaItemID(ctx))
 	}
 	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return id == "" })
 }

@@ -43,6 +43,9 @@ func inRandomStates(t *testing.T, test func(p *storytest.Fuzzer)) {
 					// The slide ignores other keys.
 					p.SendAndCheck(teadriver.Key("f12"))
 				}
+				if p.App.Controls().Gathered() != "" { // F4 refuses a line that is neither an answer nor text
+					p.SendAndCheck(teadriver.Key("esc"))
+				}
 				test(p)
 			})
 		}

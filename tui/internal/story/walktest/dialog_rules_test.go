@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/meeting"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -42,6 +44,9 @@ func (v visit) checkButtons(t *testing.T) {
 	isRedacted := isInStrip && s.M().HasClosedSession()
 	s.Assert(!offersF4 || isRedacted || strings.HasPrefix(offered, label), "the footer does not name %q", label)
 
+	if !isInStrip && s.App.View().MouseMode == tea.MouseModeNone { // the walk has turned the mouse off
+		return
+	}
 	for _, b := range c.Buttons() {
 		start := "[ " + c.KeyName(b.Name) + " "
 		if isInStrip && !strings.Contains(s.Strip(), start) { // below a slide, only a question has space for buttons
@@ -147,7 +152,8 @@ func (v visit) checkDown(t *testing.T) {
 	s.Assert(form.AllText() == before, "Down changed %q to %q", before, form.AllText())
 }
 
-// checkSentence checks that F4 on a sentence records only that sentence.
+// checkSentence checks that F4 on a sentence records only that sentence. In the field for a motion,
+// where F4 takes it as the motion, it checks Enter instead.
 func (v visit) checkSentence(t *testing.T) {
 	const sentence = "The kettle has boiled over."
 	s := v.again(t)
@@ -156,12 +162,16 @@ func (v visit) checkSentence(t *testing.T) {
 		return // the dialog keeps what she types, or has given way
 	}
 
-	want := []dialog.Key{{Name: dialog.DefaultKey, Description: text.LineWriteAnyway}}
-	s.Assert(slices.Equal(c.Buttons(), want), "the buttons are %v", c.Buttons())
+	key := "enter"
+	if l, _ := dialog.LineOf(c.Dialog(), true); !l.IsProse {
+		key = dialog.DefaultKey
+		want := []dialog.Key{{Name: key, Description: text.LineWriteAnyway}}
+		s.Assert(slices.Equal(c.Buttons(), want), "the buttons are %v", c.Buttons())
+	}
 
-	added := s.Press("f4").M().Trail()[len(before.Trail()):]
+	added := s.Press(key).M().Trail()[len(before.Trail()):]
 	s.Assert(len(added) > 0 || c.Refusal() != "", "the sentence is neither written nor refused")
 	for _, step := range added {
-		s.Assert(strings.Contains(fmt.Sprint(step.Body), "boiled over"), "F4 also records %s", step.Event.Kind)
+		s.Assert(strings.Contains(fmt.Sprint(step.Body), "boiled over"), "%s also records %s", key, step.Event.Kind)
 	}
 }

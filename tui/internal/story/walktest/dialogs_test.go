@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -51,7 +52,9 @@ func (w *walker) watchForDialog(key string) func() {
 		if w.Ended() || w.dialog() == nil || w.controls().NextStep() == "" || w.showsCurtain() {
 			return
 		}
-		if len(w.events()) != recorded {
+		review := w.controls().Frame().T(text.CorrectingReview.Label)
+		hasCorrected := step != review && w.controls().NextStep() == review // a correction is recorded later
+		if len(w.events()) != recorded || hasCorrected {
 			step = ""
 		}
 		name := fmt.Sprintf("%s step=%t mirrored=%t", w.nameOfDialog(), step != "", w.route.mirrored)

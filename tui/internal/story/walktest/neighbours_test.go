@@ -10,7 +10,7 @@ import (
 
 // watchNeighbours notes what is selected before a command that gets the default answers. The
 // returned function reports an event that the command recorded about another vote, election or item.
-// A command may have any target that its label, or a row that she chose, names.
+// A command may have any target that its label, its question, or a row that she chose, names.
 func (w *walker) watchNeighbours() (check func()) {
 	before, count := w.meeting(), len(w.events())
 	selected := w.controls().Selected()

@@ -293,7 +293,9 @@ func TestStop_UndoAfterSentenceKeepsMarks(t *testing.T) {
 
 func TestStop_DoesNotFollowBulletInResult(t *testing.T) {
 	t.Parallel()
-	s := atVote(t, motionOfFive(meeting.ShowOfHands, false)).Press("- The lights failed.", "enter")
-	s.Assert(!isStopped(s), "the stop is needless")
-	s.WantMinutes("The lights failed.")
+	for _, bullet := range []string{"- ", "+ ", "* "} {
+		s := atVote(t, motionOfFive(meeting.ShowOfHands, false)).Press(bullet+"The lights failed.", "enter")
+		s.Assert(!isStopped(s), "%q stopped the answers", bullet)
+		s.WantMinutes("The lights failed.")
+	}
 }

@@ -67,10 +67,12 @@ func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 
 func TestHandbook_ExampleLeadsFromAgendaToPDF(t *testing.T) {
 	t.Parallel()
-	s := newMinuteTaker(t, lang.English, time.Date(2026, time.December, 8, 14, 0, 0, 0, meeting.Zone))
-	s.followTableRow(strings.Join(guideRows(t, handbooks["en"], "## An example"), " "))
-	wantPassages(t, s.finalMinutes("minutes"), "KITE CLUB")
-	s.wantQuotations(string(fixture.Read(t, handbooks["en"])))
+	inExampleMonths(t, func(t *testing.T, now time.Time) {
+		s := newMinuteTaker(t, lang.English, now)
+		s.followTableRow(strings.Join(guideRows(t, handbooks["en"], "## An example"), " "))
+		wantPassages(t, s.finalMinutes("minutes"), "KITE CLUB")
+		s.wantQuotations(string(fixture.Read(t, handbooks["en"])))
+	})
 }
 
 // guideRows returns the keys in each table row that the page has under heading.

@@ -3,6 +3,7 @@ package command
 import (
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -37,6 +38,29 @@ var (
 	quotationPattern = regexp.MustCompile(`(?m)(?:^> .*\n)+`)
 )
 
+// inExampleMonths runs replay as a parallel subtest in January, June and December, because a
+// year-end meeting changes its year between them. By default it tries only January, and with
+// -long every month.
+func inExampleMonths(t *testing.T, replay func(t *testing.T, now time.Time)) {
+	t.Helper()
+	for month := time.January; month <= time.December; month++ {
+		isUsual := month == time.January || month == time.June || month == time.December
+		if !isUsual && !*fixture.Long {
+			continue
+		}
+
+		t.Run(month.String(), func(t *testing.T) {
+			if month != time.January {
+				fixture.OutsideSample(t)
+			}
+			t.Parallel()
+
+			// Each month has another year, so that no example can rely on one.
+			replay(t, time.Date(2026+int(month), month, 22, 14, 0, 0, 0, meeting.Zone))
+		})
+	}
+}
+
 // The test presses the keys in each page's tables, and looks for the page's
 // quotations in the documents that the program then exports.
 func TestManuals_ExamplesGiveQuotedMinutes(t *testing.T) {
@@ -47,25 +71,55 @@ func TestManuals_ExamplesGiveQuotedMinutes(t *testing.T) {
 				fixture.OutsideSample(t)
 			}
 			t.Parallel()
-
-			page := string(fixture.Read(t, filepath.Join("../docs", example.page)))
-			rows := keyCells(strings.Join(keyTablePattern.FindAllString(page, -1), ""))
-			if len(rows) == 0 {
-				t.Fatal("the page has no table of keys")
-			}
-			l := lang.English
-			if strings.HasPrefix(example.page, "vi/") {
-				l = lang.Vietnamese
-			}
-
-			s := newMinuteTaker(t, l, time.Date(2026, time.December, 8, 14, 0, 0, 0, meeting.Zone))
-			s.followTableRow(example.before)
-			for _, row := range rows {
-				s.followTableRow(row)
-			}
-			s.followTableRow(example.after)
-			s.wantQuotations(page)
+			inExampleMonths(t, example.replay)
 		})
+	}
+}
+
+// replay follows the example from an empty database at the time now, and checks its quotations.
+func (e manualExample) replay(t *testing.T, now time.Time) {
+	page := string(fixture.Read(t, filepath.Join("../docs", e.page)))
+	keys := strings.Join(exampleKeys(page), " ")
+	if keys == "" {
+		t.Fatal("the page has no table of keys")
+	}
+	l := lang.English
+	if strings.HasPrefix(e.page, "vi/") {
+		l = lang.Vietnamese
+	}
+
+	s := newMinuteTaker(t, l, now)
+	s.followTableRow(e.before)
+	s.followTableRow(keys)
+	s.followTableRow(e.after)
+	s.wantQuotations(withPledgeYear(page, now))
+}
+
+// exampleKeys returns the keys in each row of the examples in page.
+func exampleKeys(page string) []string {
+	return keyCells(strings.Join(keyTablePattern.FindAllString(page, -1), ""))
+}
+
+// withPledgeYear replaces "N+1" in page with the year that follows the year under review, for a
+// year-end conference that meets at the time now.
+func withPledgeYear(page string, now time.Time) string {
+	year := now.Year()
+	if now.Month() > time.April {
+		year++
+	}
+	return strings.ReplaceAll(page, "N+1", strconv.Itoa(year))
+}
+
+func TestManuals_ExamplesTypeNoYear(t *testing.T) {
+	t.Parallel()
+	pages, _ := readManuals(t)
+	year := regexp.MustCompile(`\b20\d\d\b`)
+	for path, page := range pages {
+		for _, keys := range exampleKeys(page) {
+			if year.MatchString(keys) {
+				t.Errorf("%s: this step will expire: %s", path, keys)
+			}
+		}
 	}
 }
 
@@ -90,7 +144,7 @@ func TestManuals_EveryQuotationIsReplayed(t *testing.T) {
 }
 
 // wantQuotations checks that page has quotations, and that each is in an exported
-// Word file. It ignores line breaks and bold type.
+// Word file. It ignores line breaks and bold type. A "…" stands for up to three words of a date.
 func (s *secretary) wantQuotations(page string) {
 	s.t.Helper()
 	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
@@ -104,9 +158,14 @@ func (s *secretary) wantQuotations(page string) {
 	for _, file := range files {
 		exported = append(exported, strings.Fields(docxText(s.t, file))...)
 	}
+	documents := strings.Join(exported, " ")
+
 	markup := strings.NewReplacer("\n> ", " ", "**", "")
 	for _, quotation := range quotations {
-		words := strings.Fields(markup.Replace("\n" + quotation))
-		wantPassages(s.t, strings.Join(exported, " "), strings.Join(words, " "))
+		words := strings.Join(strings.Fields(markup.Replace("\n"+quotation)), " ")
+		pattern := strings.ReplaceAll(regexp.QuoteMeta(words), "…", `\w+(?: \w+){0,2}`)
+		if !regexp.MustCompile(pattern).MatchString(documents) {
+			s.t.Errorf("the documents lack %q:\n%s", words, documents)
+		}
 	}
 }

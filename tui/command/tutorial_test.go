@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"thuky/data/fixture"
-	"thuky/meeting"
 	"thuky/meeting/lang"
 )
 
@@ -22,7 +21,7 @@ func TestTutorial_LeadsToMinutesAndNextMeeting(t *testing.T) {
 		{
 			lang.English, "../docs/getting-started/tutorial.md",
 			[]string{"RIVERSIDE CHESS CLUB", "Agreed: to buy two chess clocks.", "Cleo to order the clocks"},
-			[]string{"20 January (done)", "The new clocks have arrived."},
+			[]string{"by Friday (done)", "The new clocks have arrived."},
 		},
 		{
 			lang.Vietnamese, "../docs/vi/bat-dau/ghi-bien-ban.md",
@@ -32,17 +31,19 @@ func TestTutorial_LeadsToMinutesAndNextMeeting(t *testing.T) {
 	} {
 		t.Run(c.l.String(), func(t *testing.T) {
 			t.Parallel()
-			s := newMinuteTaker(t, c.l, time.Date(2026, time.December, 8, 19, 0, 0, 0, meeting.Zone))
-			for _, row := range keyCells(string(fixture.Read(t, c.page))) {
-				s.followTableRow(row)
-			}
-			s.term.Want(c.nextPage...)
+			inExampleMonths(t, func(t *testing.T, now time.Time) {
+				s := newMinuteTaker(t, c.l, now)
+				for _, row := range keyCells(string(fixture.Read(t, c.page))) {
+					s.followTableRow(row)
+				}
+				s.term.Want(c.nextPage...)
 
-			files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
-			if err != nil || len(files) != 1 {
-				t.Fatalf("the minutes are %q, %v", files, err)
-			}
-			wantPassages(t, docxText(t, files[0]), c.minutes...)
+				files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
+				if err != nil || len(files) != 1 {
+					t.Fatalf("the minutes are %q, %v", files, err)
+				}
+				wantPassages(t, docxText(t, files[0]), c.minutes...)
+			})
 		})
 	}
 }

@@ -18,6 +18,7 @@ import (
 // describes only in words.
 type manualExample struct {
 	page          string // relative to the folder of the manual
+	heading       string // the section with the example; empty for the whole page
 	before, after string // keys, written as in a table of the manual
 }
 
@@ -26,11 +27,25 @@ func readManualExamples(t *testing.T) (examples []manualExample) {
 	t.Helper()
 	sections := strings.Split(string(fixture.Read(t, "testdata/manual-examples.md")), "\n## ")
 	for _, section := range sections[1:] {
-		page, keys, _ := strings.Cut(section, "\n")
+		place, keys, _ := strings.Cut(section, "\n")
+		page, heading, _ := strings.Cut(place, " › ")
 		before, after, _ := strings.Cut(keys, "\nAfterwards:")
-		examples = append(examples, manualExample{page, before, after})
+		examples = append(examples, manualExample{page, heading, before, after})
 	}
 	return examples
+}
+
+// text returns the example's page, or only its section if it has a heading.
+func (e manualExample) text(t *testing.T) string {
+	t.Helper()
+	page := string(fixture.Read(t, filepath.Join("../docs", e.page)))
+	if e.heading == "" {
+		return page
+	}
+
+	_, section, _ := strings.Cut(page, "\n## "+e.heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	return section
 }
 
 var (
@@ -78,7 +93,7 @@ func TestManuals_ExamplesGiveQuotedMinutes(t *testing.T) {
 
 // replay follows the example from an empty database at the time now, and checks its quotations.
 func (e manualExample) replay(t *testing.T, now time.Time) {
-	page := string(fixture.Read(t, filepath.Join("../docs", e.page)))
+	page := e.text(t)
 	keys := strings.Join(exampleKeys(page), " ")
 	if keys == "" {
 		t.Fatal("the page has no table of keys")
@@ -128,7 +143,8 @@ func TestManuals_EveryQuotationIsReplayed(t *testing.T) {
 	pages, root := readManuals(t)
 	docs := filepath.Join(root, "tui", "docs")
 	for _, example := range readManualExamples(t) {
-		delete(pages, filepath.Join(docs, example.page))
+		path := filepath.Join(docs, example.page)
+		pages[path] = strings.Replace(pages[path], example.text(t), "", 1)
 	}
 
 	// The tests in demo_test.go replay these tours.

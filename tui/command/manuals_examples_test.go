@@ -1,6 +1,7 @@
 package command
 
 import (
+	"os"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -51,6 +52,7 @@ func (e manualExample) text(t *testing.T) string {
 var (
 	keyTablePattern  = regexp.MustCompile(`(?m)^\| (?:Press \| What happens|Nhấn \| Việc) \|\n(?:\|.*\n)+`)
 	quotationPattern = regexp.MustCompile(`(?m)(?:^> .*\n)+`)
+	wordEditPattern  = regexp.MustCompile(`(?m)^In (\S+\.docx): (.+) → (.+)$`)
 )
 
 // inExampleMonths runs replay as a parallel subtest in January, June and December, because a
@@ -105,9 +107,35 @@ func (e manualExample) replay(t *testing.T, now time.Time) {
 
 	s := newMinuteTaker(t, l, now)
 	s.followTableRow(e.before)
+	if edit := wordEditPattern.FindStringSubmatch(e.before); edit != nil {
+		name, old, corrected := edit[1], edit[2], edit[3]
+		keys = strings.ReplaceAll(keys, name, s.saveCorrectedWordFile(name, old, corrected))
+	}
+
 	s.followTableRow(keys)
 	s.followTableRow(e.after)
 	s.wantQuotations(withPledgeYear(page, now))
+}
+
+// saveCorrectedWordFile copies the first exported Word file that has the words old, and replaces
+// them with corrected, as a reviewer would. It returns the path of the copy, which ends in name.
+func (s *secretary) saveCorrectedWordFile(name, old, corrected string) string {
+	s.t.Helper()
+	const body = "word/document.xml"
+	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
+	fixture.Must(s.t, err)
+
+	for _, file := range files {
+		parts := fixture.Unzip(s.t, readFile(s.t, file))
+		if strings.Contains(parts[body], old) {
+			parts[body] = strings.Replace(parts[body], old, corrected, 1)
+			path := filepath.Join(s.t.TempDir(), name)
+			fixture.Must(s.t, os.WriteFile(path, fixture.Zip(s.t, parts), 0o600))
+			return path
+		}
+	}
+	s.t.Fatalf("none of %q has %q", files, old)
+	return ""
 }
 
 // exampleKeys returns the keys in each row of the examples in page.

@@ -146,6 +146,9 @@ func (m *Meeting) mayChangeDecisionsAfter(seq uint64) bool {
 // PassagesOn returns the keys of the passages in which the minutes may report the vote r.
 func (m *Meeting) PassagesOn(r *Round) []EntryKey {
 	keys := []EntryKey{MotionKey(r.ID), VoteKey(r.ID)}
+	if m.SectionOf(BallotKey(r.ID)) != "" {
+		keys = append(keys, BallotKey(r.ID))
+	}
 	for _, d := range m.Decisions {
 		if d.Round == r.ID {
 			keys = append(keys, DecisionListEntryKey(d.ID))

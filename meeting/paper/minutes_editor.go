@@ -141,7 +141,8 @@ func MoveResultsIntoConfidentialItem(m *meeting.Meeting, it *meeting.Item) meeti
 // At first, one passage holds the motion, its amendments and its result, and the secretary
 // types the debate below them. The edit splits off whatever preceded her text, so that the
 // minutes read: motion, debate, amendment, debate, result. The returned bool is false if
-// no typed text follows the passage in its section.
+// no text, speech, handover of the chair or interest follows the passage in its section.
+// An election leaves its candidates and the passage of [meeting.BallotKey] where it opened.
 //
 // If an election is declared at its Result row, the edit instead moves the result to that row's item.
 func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {

@@ -16,7 +16,7 @@ func SubjectOf(m *meeting.Meeting, key meeting.EntryKey) (*meeting.Round, *meeti
 	}
 
 	parts := strings.Split(string(key), "/")
-	if len(parts) < 2 || !slices.Contains([]string{"vote", "motion", "subheading", "corrected"}, parts[0]) {
+	if len(parts) < 2 || !slices.Contains([]string{"vote", "motion", "ballot", "subheading", "corrected"}, parts[0]) {
 		return nil, nil
 	}
 	return m.Round(meeting.ID(parts[1])), m.Decision(meeting.ID(parts[1]))

@@ -26,7 +26,7 @@ var passageTypes = map[prose.Passage][]string{
 	prose.ElectionHeading: {"subheading"},
 	prose.Tellers:         {"head/tellers", "tellers/names"},
 	prose.Nominations:     {"nominations", "register", "annex/nominations"},
-	prose.Ballot:          {"annex/vote"},
+	prose.Ballot:          {"ballot", "annex/vote"},
 	prose.Result:          {"vote"}, // package votes gives each of its parts a type
 	prose.Scores:          {"scores"},
 	prose.Pledge:          {"pledge"},

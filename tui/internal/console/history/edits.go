@@ -99,7 +99,7 @@ func (d describer) describeLocationInMinutes(key meeting.EntryKey, editedSection
 	switch id := meeting.ID(rest); key {
 	case meeting.HeadingKey(meeting.SectionID(rest)):
 		return d.sectionName(meeting.SectionID(rest))
-	case meeting.VoteKey(id), meeting.MotionKey(id):
+	case meeting.VoteKey(id), meeting.MotionKey(id), meeting.BallotKey(id):
 		return text.PlainTextOnOneLine(d.roundName(id))
 	case meeting.SpeechKey(id):
 		return speechByID(d.m, id).Speaker

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 )
 
 // AddSampleContentToDemo returns a copy of a demo meeting's events, with
@@ -14,13 +15,14 @@ import (
 //
 // The first event must be the meeting's creation. Sample minutes dated after
 // the last event are left out, so they cannot start a meeting that has not
-// begun.
+// begun. If the events end with the close, the minutes are signed with their text.
 func (r Record) AddSampleContentToDemo(events []meeting.Event) ([]meeting.Event, error) {
 	created := events[0]
 	m, err := meeting.Fold(events[:1])
 	if err != nil {
 		return nil, fmt.Errorf("demo: %w", err)
 	}
+
 	report := r.sampleReportAgendaItem(m)
 	// As in meeting.NewMeetingEvents, the choice of style ends the set-up, so Ctrl+Z cannot undo any of it.
 	endOfSetup := meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}
@@ -29,6 +31,7 @@ func (r Record) AddSampleContentToDemo(events []meeting.Event) ([]meeting.Event,
 	if err != nil {
 		return nil, fmt.Errorf("demo: %w", err)
 	}
+
 	record, steps := slices.Concat(events[:1], prepared), report.steps
 	for _, e := range events[1:] {
 		for ; len(steps) > 0 && steps[0].At.Before(e.At); steps = steps[1:] {
@@ -40,5 +43,36 @@ func (r Record) AddSampleContentToDemo(events []meeting.Event) ([]meeting.Event,
 		}
 		record = append(record, e.Seal(record[len(record)-1]))
 	}
+
+	record, err = withSignedText(record)
+	if err != nil {
+		return nil, fmt.Errorf("demo: %w", err)
+	}
 	return record, nil
+}
+
+// withSignedText replaces a final close that counts as the signing with a close and a signing that
+// stores the text. The minutes would otherwise print the words of earlier releases. It returns any
+// other record unchanged.
+func withSignedText(record []meeting.Event) ([]meeting.Event, error) {
+	open, last := record[:len(record)-1], record[len(record)-1]
+	if last.Kind != (meeting.Closed{}).Kind() {
+		return record, nil
+	}
+
+	closing, err := meeting.Continue(open, []meeting.Body{meeting.Closed{Draft: true}}, last.At, last.Seat)
+	if err != nil {
+		return nil, err
+	}
+	closed := slices.Concat(open, closing)
+	m, err := meeting.Fold(closed)
+	if err != nil {
+		return nil, err
+	}
+
+	signing, err := meeting.Continue(closed, paper.Sign(m), last.At, last.Seat)
+	if err != nil {
+		return nil, err
+	}
+	return append(closed, signing...), nil
 }

@@ -2,11 +2,14 @@ package demo
 
 import (
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 )
 
 func TestPlannedDemo_HasNothingToUndo(t *testing.T) {
@@ -33,6 +36,24 @@ func TestFinishedDemo_HasTheScoresThatItAttaches(t *testing.T) {
 		fixture.Must(t, err)
 		if ranked := len(m.Ranking()); ranked != len(m.Units) || m.Info.Attached != "" {
 			t.Errorf("%s: %d members have scores, and the typed attachments are %q", r, ranked, m.Info.Attached)
+		}
+	}
+}
+
+func TestFinishedDemo_IsSignedWithPresentWords(t *testing.T) {
+	for _, r := range []Record{Club, ID, Record(Conference(lang.English).ID())} {
+		events, err := r.Finished()
+		fixture.Must(t, err)
+		events, err = r.AddSampleContentToDemo(events)
+		fixture.Must(t, err)
+		m, err := meeting.Fold(events)
+		fixture.Must(t, err)
+
+		if _, isStored := m.SignedText(); !isStored || !m.Signing.Equal(m.Adjourned) {
+			t.Errorf("%s: signed at %v, with stored text: %t", r, m.Signing, isStored)
+		}
+		if minutes := fmt.Sprint(paper.Minutes(m).Body); strings.Contains(minutes, "(chủ tọa)") {
+			t.Errorf("%s has earlier words: %s", r, minutes)
 		}
 	}
 }

@@ -40,6 +40,7 @@ func barCSS(t *layout.Typography) (css string) {
 .%[1]s::before { content: ""; position: absolute; z-index: -1; inset: -1.5pt 0 -1.5pt -%[2]dpt;
   border-left: %[3]dpt solid #%[4]s; background: #%[5]s; print-color-adjust: exact; }
 .%[1]s + .%[1]s::before, .%[1]s + ul > .%[1]s:first-child::before { top: -%[6]dpt; }
+ul:has(> .%[1]s:last-child) + .%[1]s::before { top: -%[6]dpt; }
 `
 	const white = 255
 	for _, s := range t.CustomStyles {

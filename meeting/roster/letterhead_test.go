@@ -12,7 +12,7 @@ func TestLetterhead_ReadsLinesAboveList(t *testing.T) {
 			";;Hà Nội, ngày 5 tháng 1 năm 2027\nDANH SÁCH ĐƠN VỊ NĂM 2026\nĐịa điểm: Hội trường A": {
 			Organisation: "CỤM THI ĐUA SỐ 9", Superior: "BỘ MẪU", Place: "Hội trường A", City: "Hà Nội", Year: 2026,
 		},
-		"Đơn vị: Trường Mẫu\n……, ngày … tháng … năm 2025": {Organisation: "Trường Mẫu", Year: 2025},
+		"Đơn vị: Trường Mẫu\n……, ngày … tháng … năm 2025": {Organisation: "Trường Mẫu"},
 		"Elm Rowing Club – members 2026\nVenue:;Old Hall": {Organisation: "Elm Rowing Club", Place: "Old Hall", Year: 2026},
 		"List of council members\nPrinted: 2019":          {},
 		"Please check your details":                       {},

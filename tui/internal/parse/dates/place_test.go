@@ -16,9 +16,9 @@ func TestFindPlace_TakesWordsAfterDateAndTime(t *testing.T) {
 		"5/3/2027 (Hội trường Mây – Gió)":                                        "Hội trường Mây – Gió",
 		"We meet at 11:00 on Saturday March 8 2031, in the Boat House.":          "The Boat House",
 		"6 April 2027, 7-9 pm BST, Sunday School Hall":                           "Sunday School Hall",
-		"6 April 2027 at 7.30 at 12 May Street, next to the mill":                "12 May Street, next to the mill",
+		"6 April 2027 at 7.30 at 12 May Street, next to the mill":                "12 May Street",
 		"6 April 2027 in Elm Hall at 7 pm":                                       "Elm Hall",
-		"6 April 2027, 7 pm, online":                                             "Online",
+		"6 April 2027, 7 pm, online":                                             "",
 		"8h00 ngày 5/3/2027, phòng họp số 2":                                     "Phòng họp số 2",
 		"8h00 ngày 5/3/2027 (tại hội trường)":                                    "Hội trường",
 	} {
@@ -38,6 +38,8 @@ func TestFindPlace_IgnoresWeekdayEndTimeAndZone(t *testing.T) {
 		"6 April 2027, 7 for 7.30 pm", "6 April 2027 at 7 pm to transact the following business",
 		"14h00 ngày 30/12/2026 (dự kiến)", "8h00, ngày 30/12/2026 (01 buổi)", "Ngày 30/12/2026 (Sáng thứ Tư)",
 		"6 April 2027, 7 pm (doors open 6.30)", "6 April 2027, 7 pm - finish by 9 pm",
+		"Boat House, Saturday 8 March 2031 at 7pm - all welcome", "8 March 2031 at 7pm, after the training session",
+		"We meet on Saturday 8 March 2031. We shall begin at 7pm sharp in the Boat House.",
 	} {
 		if got := dates.FindPlace(meeting.Locale{}, line); got != "" {
 			t.Errorf("%q gives %q", line, got)

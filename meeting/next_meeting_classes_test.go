@@ -57,7 +57,7 @@ var fieldClasses = map[class]string{
 	standing: `Cluster City Superior Agency Symbol Receiver Addressee Proposal Authority Signatory Quorum Head Deputy
 		Locale Form Council Submitter Address Masthead DatedMinutes MastheadText Signers SignerLists LegalBasis
 		Decider Company PageHeader PageFooter Terms`,
-	likely:   `Title Year Place Start Pledge`,
+	likely:   `Title Year SchoolYear Place Start Pledge`,
 	ofOneDay: `Number ProposalNumber ProposalDate Signer Notice Attached Conclusions`,
 }
 

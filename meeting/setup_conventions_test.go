@@ -20,12 +20,12 @@ var (
 		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
 		"Template.organisationTerms", "Template.fillPlaceholders", "Template.organisationName",
 		"Info.WithOrganisation", "Meeting.renameItem", "Meeting.NameAsOrigin", "Info.itemToReviewActions",
-		"Meeting.spokenQualifications", "Meeting.CoveredItemsClause", "Locale.moveDate",
+		"Meeting.spokenQualifications", "Meeting.CoveredItemsClause", "Locale.moveDate", "Info.YearName",
 		// These select the standard files of a language.
 		"EnglishTemplates", "LanguageIn", "Majorities", "Profiles", "StandardAgendas", "Templates", "TemplatesOf",
 		"Meeting.LikelyMotionRule",
 		// These set the locale, time zone and letterhead of a new meeting.
-		"Template.defaultStart", "Template.localise",
+		"Template.defaultStart", "Template.localise", "Info.WithStart",
 	}
 )
 

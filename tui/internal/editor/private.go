@@ -91,8 +91,10 @@ func (b *Buffer) EncodePrivateNotes() string {
 			notes = append(notes, PrivateNote{n.section, n.after, n.text})
 		}
 	}
-	if label.Read(b.unfinishedNote.Text).Words != "" {
-		notes = append(notes, b.unfinishedNote)
+	for _, n := range b.unfinishedNotes {
+		if label.Read(n.Text).Words != "" {
+			notes = append(notes, *n)
+		}
 	}
 	if notes == nil {
 		return ""
@@ -101,9 +103,17 @@ func (b *Buffer) EncodePrivateNotes() string {
 	return string(encoded)
 }
 
-// SetUnfinishedNote sets the note that is being typed outside the minutes, so that it is
-// autosaved with the others. The zero value means that there is none.
-func (b *Buffer) SetUnfinishedNote(n PrivateNote) { b.unfinishedNote = n }
+// BeginPrivateNote autosaves n with the other notes while the caller changes its text. Several notes may
+// be unfinished, because a command can interrupt one.
+func (b *Buffer) BeginPrivateNote(n *PrivateNote) { b.unfinishedNotes = append(b.unfinishedNotes, n) }
+
+// FinishPrivateNote adds a note from [Buffer.BeginPrivateNote] to the minutes, unless it is empty.
+func (b *Buffer) FinishPrivateNote(n *PrivateNote) {
+	b.unfinishedNotes = slices.DeleteFunc(b.unfinishedNotes, func(other *PrivateNote) bool { return other == n })
+	if label.Read(n.Text).Words != "" {
+		b.AddPrivateNotes([]PrivateNote{*n})
+	}
+}
 
 // DecodePrivateNotes returns the notes that [Buffer.EncodePrivateNotes] encoded.
 // It returns nil if encoded is empty or damaged.

@@ -5,7 +5,6 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -56,15 +55,13 @@ func (e *Editor) PrivateNoteDialogAtCursor() *dialog.PrivateNote {
 }
 
 func (e *Editor) privateNoteDialog(section meeting.SectionID, after meeting.EntryKey) *dialog.PrivateNote {
+	note := &editor.PrivateNote{Section: section, After: after}
+	e.buffer.BeginPrivateNote(note)
+
 	return dialog.NewPrivateNote(func(line string, isFinished bool) {
-		note := editor.PrivateNote{Section: section, After: after, Text: line}
-		if !isFinished {
-			e.buffer.SetUnfinishedNote(note)
-			return
-		}
-		e.buffer.SetUnfinishedNote(editor.PrivateNote{})
-		if label.Read(line).Words != "" {
-			e.buffer.AddPrivateNotes([]editor.PrivateNote{note})
+		note.Text = line
+		if isFinished {
+			e.buffer.FinishPrivateNote(note)
 		}
 	})
 }

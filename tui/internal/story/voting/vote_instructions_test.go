@@ -148,7 +148,7 @@ func TestInstructions_AreCheckedHoweverTheVoteIsCounted(t *testing.T) {
 			s.Press("f4")
 			wantInDialog(s, c.want)
 			wantInDialog(s, c.private)
-			s.Press("enter")
+			s.Declare()
 			storytest.WantInBothMinutes(s, c.want)
 			for _, d := range append(paper.Counts(s.M()), paper.UnabridgedMinutes(s.M())...) {
 				storytest.WantInDocument(t, d, c.want)
@@ -193,7 +193,7 @@ func TestInstructions_SayThatMotionWasAmended(t *testing.T) {
 			meeting.RemainingVotesAssigned{Round: "r1", Candidate: "r1", Side: tally.Agree}))
 	s.Press("f4")
 	wantInDialog(s, want)
-	s.Press("enter")
+	s.Declare()
 	storytest.WantInBothMinutes(s, want)
 }
 

@@ -29,3 +29,11 @@ func TestConfidentialTexts_HaveSubItemNameButNotItsPosition(t *testing.T) {
 		t.Errorf("the secret texts are %q, want %q without %q", secrets, sub.Name, sub.Number)
 	}
 }
+
+func TestMirroring_NamesKeyBackInTerminalWithoutImages(t *testing.T) {
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		s := storytest.OpenUnasked(t, "", inLanguage(l))
+		s.Send(storytest.NoImages)
+		s.Press("ctrl+r", "down", "down").Want("; F9 ")
+	}
+}

@@ -393,7 +393,7 @@ func TestPrivateNote_CanBeginOutsideEditor(t *testing.T) {
 		s := story.Open(t, bodies).Sign(screen)
 		s.Type("// ask his cousin")
 		s.Want("// ask his cousin")
-		s.Press("ctrl+s")
+		s.Press("enter", "ctrl+s")
 		s.Assert(!strings.Contains(s.MinutesText(), "cousin"), "on screen %s, the note is in the minutes", screen)
 	}
 }

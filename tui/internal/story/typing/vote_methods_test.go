@@ -137,6 +137,35 @@ func votingMethods() []votingMethod {
 	}
 }
 
+// remainingAnswers has, by the name of a method, the keys for those who have yet to vote after its answers.
+var remainingAnswers = map[string]string{
+	"papers":                           "1 enter",
+	"papers on a motion":               "1 enter, - enter",
+	"ranked papers":                    "1 enter, 1 2 enter",
+	"graded papers":                    "1 2 2 enter, 1 2 2 enter",
+	"combined papers":                  "1 3 enter, 2 3 enter",
+	"weighted papers":                  "3 enter 1 enter, 4 enter - enter, 5 enter 1 enter",
+	"cumulative papers":                "3 enter 4 f4 enter, 4 enter 3 f4 enter, 5 enter 2 f4 enter",
+	"roll call on rivals":              "1 enter",
+	"roll call for two seats":          "enter, enter enter, - enter, - enter, space, - enter, - enter",
+	"weighted roll call on rivals":     "1 enter",
+	"weighted roll call for two seats": "enter, enter enter, - enter, - enter, space, - enter, - enter",
+	"poll on rivals":                   "4 enter, 5 enter",
+}
+
+// completeVotes returns the [votingMethods] other than attendance, with an answer for every voter.
+func completeVotes() (methods []votingMethod) {
+	for _, m := range votingMethods() {
+		if rest, found := remainingAnswers[m.name]; found {
+			m.answers = append(m.answers, strings.Split(rest, ", ")...)
+		}
+		if m.name != "attendance" {
+			methods = append(methods, m)
+		}
+	}
+	return methods
+}
+
 // open starts the program at the first answer of m.
 func (m votingMethod) open(t *testing.T) *story.Story {
 	t.Helper()

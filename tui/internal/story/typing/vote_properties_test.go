@@ -39,6 +39,7 @@ var sentenceStyles = []sentenceStyle{
 	{name: "figure", keys: []string{"2 we lit.", "enter"}},
 	{name: "Ctrl+X", keys: []string{"We lit.", "ctrl+x", "enter"}},
 	{name: "undone", keys: []string{"So.", "enter", "ctrl+z", "We lit.", "enter"}},
+	{name: "note and Enter", keys: []string{"We lit. // ask why", "enter", "enter"}},
 }
 
 // An interruption is a sentence in front of one key of a vote.
@@ -113,6 +114,88 @@ func TestSentence_BeforeAnyKeyNeverChangesVote(t *testing.T) {
 				undisturbed[i.method.name] = enterAnswers(i.method.open(t), i.method.answers)
 			}
 			i.check(t, undisturbed[i.method.name])
+		})
+	}
+}
+
+// A lapse is a sentence in front of one answer of a vote, after which the secretary does not look up.
+type lapse struct {
+	method votingMethod
+	keys   []string
+	at     int // the index of the answer
+	unseen int // the number of answers that she types into a stop before she presses Esc
+}
+
+// lapses returns sentences, with and without a private note, before every answer of every method.
+// The number of unseen answers rotates, except with -long.
+func lapses() (all []lapse) {
+	sentences := [][]string{
+		{"We lit. // ask why", "enter"}, {"We lit // ask why", "enter"}, {"We lit.", "enter", "enter"},
+	}
+	for _, method := range completeVotes() {
+		for at := range method.answers {
+			for i, keys := range sentences {
+				for _, unseen := range story.Cases([]int{(at + i) % 2}, []int{0, 1, 2}) {
+					all = append(all, lapse{method, keys, at, unseen})
+				}
+			}
+		}
+	}
+	return all
+}
+
+// typeOn presses the keys of the whole vote, and Esc at any stop. It repeats no answer.
+func (l lapse) typeOn(s *story.Story) {
+	s.T.Helper()
+	unseen := l.unseen
+	for i, answer := range l.method.answers {
+		if i == l.at {
+			s.Press(l.keys...)
+		}
+		if isStopped(s) && unseen == 0 {
+			s.Press("esc")
+		} else if isStopped(s) {
+			unseen--
+		}
+		s.Press(strings.Fields(answer)...)
+	}
+}
+
+// declareByEnter puts any remaining voters on a motion in favour, and tries to declare the vote without
+// Ctrl+Y. It reports whether that worked.
+func declareByEnter(s *story.Story) bool {
+	s.T.Helper()
+	r := closeAnyDialog(s).M().Round("r1")
+	hasRest := r.MaxCardsYetToVote() > 0 || (r.Method == meeting.RollCallVote && r.Unanswered() > 0)
+	if r.IsMotion() && hasRest {
+		closeAnyDialog(s.Press("*", "enter"))
+	}
+
+	if s.M().Round("r1").Counted() {
+		s.Press("ctrl+r", "enter", "enter")
+	}
+	return s.M().Round("r1").State == meeting.Declared
+}
+
+func TestSentence_TypingPastStopNeverDeclaresOtherResultByEnter(t *testing.T) {
+	t.Parallel()
+	undisturbed := map[string]string{}
+	for _, l := range seeded.Sample(seeded.Sample(lapses())) {
+		t.Run(fmt.Sprint(l.method.name, "/", l.at, l.keys, l.unseen), func(t *testing.T) {
+			if undisturbed[l.method.name] == "" {
+				plain := l.method.open(t)
+				enterAnswers(plain, l.method.answers)
+				plain.Assert(declareByEnter(plain), "Enter does not declare the undisturbed vote")
+				undisturbed[l.method.name] = describeVotes(plain.M())
+			}
+
+			s := l.method.open(t)
+			l.typeOn(s)
+			isDeclared := declareByEnter(s)
+
+			got, want := describeVotes(s.M()), undisturbed[l.method.name]
+			s.Assert(!isDeclared || got == want, "Enter declared %s, want %s", got, want)
+			s.Assert(!strings.Contains(currentText(s.M()), "ask why"), "the private note is in the minutes")
 		})
 	}
 }

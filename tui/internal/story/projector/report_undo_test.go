@@ -37,7 +37,8 @@ func TestReport_IsOfferedAgainIfLeavingItEarlyIsUndone(t *testing.T) {
 			s := showLongReport(t, more...).Press("pgdown", "f4")
 			s.Assert(s.M().RunningItem().ID == story.ItemID(3), "F4 did not start the next item")
 
-			slide, _ := s.Press("ctrl+z").App.RoomPicture()
+			s.Press("ctrl+z", "esc") // Esc accepts any warning that typing is public again
+			slide, _ := s.App.RoomPicture()
 			s.Assert(slide.State != "text", "the report returned unasked")
 
 			slide, _ = s.Press("f4").App.RoomPicture()

@@ -19,6 +19,8 @@ import (
 func (a *App) addCorrectionHandlers(t handlerTable) {
 	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.Correction, r)) })
 	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r)) })
+	onRun(t, func(r ui.ReviewChanges) tea.Cmd { return a.handle(correct.ReviewChanges(r)) })
+
 	wasCovered := false
 	onCall(t, func(r correct.Begin) {
 		info := a.ledger.M.Info

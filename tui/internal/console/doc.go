@@ -5,9 +5,10 @@
 // list, which a test enforces:
 //
 //   - history: event descriptions, undo and redo
-//   - correct: correcting earlier entries
 //   - station: restrictions for helpers on other devices
 //   - nextstep: the F4 key
+//   - cascade: carrying a correction to the copies of its fact
+//   - correct: correcting earlier entries
 //   - keyhelp: the keys that the footer, the control strip and the help offer
 //   - typing: the line in which characters gather
 //   - menu: the F2 key

@@ -1,6 +1,8 @@
 package correct
 
 import (
+	"cmp"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/revise"
@@ -65,4 +67,9 @@ func (a *answers) addProxies(r *meeting.Round) {
 		v.form = attendance.ProxiesDialog
 		a.add(text.WrongProxies, v.start)
 	}
+}
+
+// addAllProxies is like addProxies from the first vote on, or from the close if there was none.
+func (a *answers) addAllProxies() {
+	a.addProxies(cmp.Or(cmp.Or(a.Meeting.Rounds...), &meeting.Round{}))
 }

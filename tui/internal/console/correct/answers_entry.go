@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
@@ -63,7 +64,18 @@ func (a *answers) addReasons(match func(meeting.ResultChange) bool) {
 		if len(changes) > 1 {
 			label = a.Literal(text.About, a.T(label), detail)
 		}
-		a.addOrdinary(label, func() dialog.Dialog { return a.ExplainChangeForm(c, nil) })
+		form := func() dialog.Dialog { return a.ExplainChangeForm(c, nil) }
+		a.holding(func() { a.addOrdinary(label, form) }, c.Reason)
+	}
+}
+
+// addEntries adds an answer that leads to each matching entry.
+func (a *answers) addEntries(match revise.Match) {
+	for i, e := range a.draft.Entries {
+		if match(e) {
+			label := ui.JoinParts(a.FormatTime(a.draft.TimeOf(i)), history.NameEntry(a.Context, e.Body))
+			a.addList(label, func(list *answers) { list.addEntry(i) })
+		}
 	}
 }
 
@@ -136,6 +148,8 @@ func (a *answers) retype(i int) visit {
 		}
 	case meeting.PapersIssued:
 		v.opens = ui.IssuedPapersForm
+	case meeting.HoldingGiven:
+		v.form = attendance.ProxiesDialog
 	case meeting.RoundSettled:
 		v.opens = ui.SettlementForm
 	case meeting.MotionLeft, meeting.MotionEnded:

@@ -146,8 +146,8 @@ type visit struct {
 	screen ui.GoTo
 	row    meeting.ID // selected on the screen, if set
 
-	// Either opens or form gives the dialog that made the entry. Without them, the secretary uses
-	// the screen.
+	// Either opens, form or the command in screen gives the dialog that made the entry. Without them,
+	// the secretary uses the screen.
 	opens ui.EntryForm
 	form  func(past *ui.Context) dialog.Dialog
 
@@ -159,12 +159,12 @@ func (v visit) start(c *ui.Context, s *Session) request.Request {
 	if err := s.move(v.when); err != nil {
 		return s.fail(c, err)
 	}
-	s.goTo(c, v.screen)
+	opened := s.goTo(c, v.screen)
 	if v.row != "" {
 		ui.Seek(s.screens[s.index], s.past, meeting.Finding{ID: v.row, Title: v.screen.Title})
 		s.Refresh(c)
 	}
-	hasDialog := v.opens != 0 || v.form != nil
+	hasDialog := v.opens != 0 || v.form != nil || v.screen.Run != nil
 	s.endsWithEntry, s.showsScreen = !v.stays, v.stays || !hasDialog || len(s.earlier) > 0
 	switch {
 	case v.form != nil:
@@ -173,5 +173,5 @@ func (v visit) start(c *ui.Context, s *Session) request.Request {
 		act, found := ui.FindForm(s.screens[s.index].Actions(s.pastContext(c)), v.opens)
 		return s.runAction(act, found, "")
 	}
-	return nil
+	return opened
 }

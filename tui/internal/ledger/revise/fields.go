@@ -95,3 +95,16 @@ func (d *Draft) ReplaceID(old, replacement meeting.ID) {
 		})
 	}
 }
+
+// editAll applies edit to each value of the type T in the matching entries.
+func editAll[T any](entries []meeting.Entry, match Match, edit func(*T)) {
+	for i, e := range entries {
+		if match(e) {
+			entries[i].Body = edited(e.Body, func(_ string, v reflect.Value) {
+				if v.Type() == reflect.TypeFor[T]() {
+					edit(v.Addr().Interface().(*T))
+				}
+			})
+		}
+	}
+}

@@ -76,13 +76,6 @@ func startsOfParts(steps []meeting.Step) (seqs []uint64) {
 
 func isCorrection(s meeting.Step) bool { _, ok := s.Body.(meeting.Revised); return ok }
 
-// IsJoinedToCorrection reports whether step is one of several events that were saved in one write,
-// which starts with a correction.
-func IsJoinedToCorrection(m *meeting.Meeting, step *meeting.Step) bool {
-	steps := joinedTo(m, step)
-	return isCorrection(steps[0]) && len(steps) > 1 && steps[1].Event.At.Equal(steps[0].Event.At)
-}
-
 // joinedTo returns step among the events that [meeting.EventsJoined] joins to it.
 func joinedTo(m *meeting.Meeting, step *meeting.Step) []meeting.Step {
 	trail := m.Trail()

@@ -1,0 +1,94 @@
+package cascade
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// Renames holds the corrections of one change, sorted by the old names.
+type Renames []revise.Rename
+
+// In returns list, which is a name or several separated by commas, with the names corrected.
+func (r Renames) In(list string) string {
+	const comma = ", "
+	list = comma + list + comma
+	for _, x := range r {
+		if x.ReachesAll() {
+			list = strings.ReplaceAll(list, comma+x.Old+comma, comma+x.New+comma)
+		}
+	}
+	return list[len(comma) : len(list)-len(comma)]
+}
+
+// reaching returns the corrections that apply to the action d, which may come from an earlier meeting.
+func (r Renames) reaching(d *meeting.Directive) Renames {
+	return slices.DeleteFunc(slices.Clone(r), func(x revise.Rename) bool { return x.IsRetyped && d.Origin != "" })
+}
+
+// OwnerEdit returns the edit that corrects the owners of the actions that are typed lines.
+// Unlike the event of a form, it remembers whether each line names its owner.
+func (r Renames) OwnerEdit(m *meeting.Meeting) (edit meeting.MinutesEdited) {
+	for _, d := range m.Directives {
+		key := meeting.ActionKey(d.ID)
+		if w := m.Wording(key); r.In(w.Fact.Owner) != w.Fact.Owner {
+			w.Fact.Owner = r.In(w.Fact.Owner)
+			edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: w})
+		}
+	}
+	return edit
+}
+
+// OtherPayloads returns the event payloads that correct the other names in actions. Those
+// that were typed or carried over have no entry that a correction could replace.
+func (r Renames) OtherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
+	for _, d := range m.Directives {
+		r := r.reaching(d)
+		addIf := func(body meeting.Body, names ...string) {
+			if slices.ContainsFunc(names, func(s string) bool { return r.In(s) != s }) {
+				bodies = append(bodies, body)
+			}
+		}
+
+		n, with := d.NewDirective, r.In(d.With)
+		n.Owner, n.By = r.In(d.Owner), r.In(d.By)
+		switch {
+		case d.Decision != "":
+			task := meeting.TaskGiven{ID: d.ID, Decision: d.Decision, Owner: n.Owner, With: with, Due: d.Due}
+			addIf(task, d.Owner, d.With)
+		case m.Wording(meeting.ActionKey(d.ID)).Fact.Text != "":
+			addIf(meeting.DirectiveChanged{NewDirective: n, With: with}, d.With, d.By)
+		default:
+			addIf(meeting.DirectiveChanged{NewDirective: n, With: with}, d.Owner, d.With, d.By)
+		}
+	}
+	return bodies
+}
+
+// AffectsOtherCandidate reports whether a candidate who is not a member has one of the old names.
+// They may be a namesake.
+func (r Renames) AffectsOtherCandidate(m *meeting.Meeting) bool {
+	hasOldName := func(n *meeting.Nominee) bool { return r.In(n.Name) != n.Name }
+	return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool {
+		return slices.ContainsFunc(t.Nominees, hasOldName)
+	})
+}
+
+// Announce returns the request that says that the first name of r was corrected in other places too.
+func (r Renames) Announce(c *ui.Context) request.Request {
+	return ui.Notify{Text: c.T(text.NameCorrectedElsewhere, r[0].New)}
+}
+
+// EditsPerson reports whether b comes from the form for a member, substitute, guest or officer.
+func EditsPerson(b meeting.Body) bool {
+	switch b.(type) {
+	case meeting.UnitChanged, meeting.SubstituteNamed, meeting.GuestChanged, meeting.OfficerChanged:
+		return true
+	}
+	return false
+}

@@ -1,0 +1,111 @@
+package correct
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// addItems adds an answer that leads to each agenda item.
+func (a *answers) addItems() {
+	for _, it := range a.Meeting.Items {
+		a.holding(func() { a.addList(it.Heading(), func(list *answers) { list.addItem(it) }) }, it.Name)
+	}
+}
+
+// addItem adds the answers for an agenda item: its votes, and its entries.
+func (a *answers) addItem(it *meeting.Item) {
+	a.holding(func() {
+		a.addOrdinary(text.WrongItem, func() dialog.Dialog { return agenda.EditItemForm(a.Context, it) })
+	}, it.Name, it.Who)
+	for _, r := range a.Meeting.Rounds {
+		if r.Item == it.ID {
+			a.addList(roomview.VoteHeading(a.Frame, r), func(list *answers) { list.addVote(r) })
+		}
+	}
+	a.addForgotten(text.WrongForgotten, it)
+	a.addTime(text.WrongTime, a.draft.First(begins(it)))
+}
+
+func begins(it *meeting.Item) revise.Match {
+	return func(e meeting.Entry) bool { b, ok := e.Body.(meeting.ItemBegun); return ok && b.Item == it.ID }
+}
+
+// addForgotten adds the answer that goes back to the end of an item, if it has begun.
+func (a *answers) addForgotten(label lang.Text, it *meeting.Item) {
+	if len(it.Spans) == 0 {
+		return
+	}
+	when := func(d *revise.Draft) { d.GoToEndOf(it.ID) }
+	a.add(label, visit{when: when, screen: ui.GoTo{Screen: ui.VoteScreen}, stays: true}.start)
+}
+
+// addActions adds an answer that leads to each action. It leaves out those that are typed lines, which
+// are corrected by typing.
+func (a *answers) addActions() {
+	for _, d := range a.Meeting.Directives {
+		add := func() { a.addList(d.Text, func(list *answers) { list.addThing(d.ID) }) }
+		switch {
+		case !a.isInDraft(d.ID):
+		case a.cursor.lineHas(d.Text): // the rest of the line is its owner and deadline
+			a.holding(add, a.cursor.line)
+		default:
+			add()
+		}
+	}
+}
+
+// addCarriedAction adds the answer for an action from an earlier meeting. One entry has all of those,
+// so the correction follows that entry instead of replacing it.
+func (a *answers) addCarriedAction(id meeting.ID) {
+	row := visit{when: (*revise.Draft).GoToEnd, screen: decisionsScreen, row: id, opens: ui.RowForm}
+	a.add(text.WrongWording, row.start)
+}
+
+var decisionsScreen = ui.GoTo{Screen: ui.DecisionsScreen}
+
+// addHeads adds the answer for next year's heads, if they have been announced.
+func (a *answers) addHeads() {
+	h := a.Meeting.Heads
+	if h == nil {
+		return
+	}
+
+	values := []string{h.Number, h.Date, h.Signer}
+	for _, p := range append([]meeting.Person{h.Head}, h.Deputies...) {
+		values = append(values, a.wordsFor(p)...)
+	}
+	form := visit{when: afterLast(revise.Is[meeting.HeadsAnnounced]), screen: decisionsScreen, opens: ui.HeadsForm}
+	a.holding(func() { a.add(text.WrongHeads, form.start) }, values...)
+}
+
+// addCurrentHeads adds the answer for this year's head and deputy, if the meeting has them.
+func (a *answers) addCurrentHeads() {
+	if a.Meeting.ClusterHeads == nil {
+		return
+	}
+
+	form := visit{when: beforeOpening, screen: attendance.GoToOfficers}
+	form.screen.Run = text.HeadsNow
+	if named := revise.Is[meeting.ClusterHeadsNamed]; a.draft.Last(named) >= 0 {
+		form.when = afterLast(named)
+	}
+	a.holding(func() { a.add(text.WrongCurrentHeads, form.start) }, a.Meeting.Info.Head, a.Meeting.Info.Deputy)
+}
+
+// addSigners adds the answer for those who signed the pledge, if any did.
+func (a *answers) addSigners() {
+	if a.draft.First(revise.Is[meeting.PledgeSigned]) >= 0 {
+		when := afterLast(revise.Is[meeting.PledgeSigned])
+		list := visit{when: when, screen: decisions.GoToPledge, stays: true}
+		members := ui.Labels(a.Meeting.Units, func(u *meeting.Unit) string { return u.Name })
+		a.holding(func() { a.add(text.WrongSigners, list.start) }, members...)
+	}
+}

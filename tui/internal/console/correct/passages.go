@@ -1,0 +1,168 @@
+package correct
+
+import (
+	"strings"
+	"sync"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// A fact adds the answers that correct something which a passage of the minutes reports.
+type fact func(*answers)
+
+// factsByKind returns the facts of each kind of generated passage, the likeliest first. A kind is the
+// start of a [meeting.EntryKey], and the longest one applies. Any other passage reports no fact.
+//
+// Names, details and reasons can occur in any passage; see [answers.addPassage].
+func factsByKind() map[meeting.EntryKey][]fact {
+	var (
+		subject = (*answers).addSubjectOfKey // the vote, election, item or person whose ID the key has
+		times   = (*answers).addDateAndTimes
+		quorum  = (*answers).addQuorum
+		marks   = (*answers).addAttendance
+
+		members = []fact{
+			marks, (*answers).addStaysAtCursor, (*answers).addMissingMember, quorum, (*answers).addCurrentHeads,
+			(*answers).addMembers,
+		}
+		officers = []fact{(*answers).addOfficersInLine, (*answers).addOfficerList, (*answers).addCurrentHeads}
+		guests   = []fact{(*answers).addGuests, ordinary(text.GroupsName, attendance.AttendeeGroupsForm)}
+		joining  = []fact{entriesOf[meeting.MembershipChanged], subject}
+	)
+
+	return map[meeting.EntryKey][]fact{
+		// The letterhead and the head.
+		"letterhead/superior": {detail(text.NewSuperior, text.SuperiorField)},
+		"letterhead/number":   {(*answers).addNumber, detail(text.NewSymbol, text.SymbolField)},
+		meeting.LetterheadKey: {detail(text.NewOrganisation, text.OrganisationField)},
+		meeting.PlaceDateKey:  {times},
+		"heading/head":        {(*answers).addTitle, times},
+		"head/company":        {(*answers).addCompany},
+		"head/held":           {times},
+		"head/opening":        {times},
+		"head/time":           {times},
+		"head/place":          {detail(text.NewPlace, text.PlaceField)},
+
+		// People.
+		"head/attendance":   members,
+		"head/participants": members,
+		"head/remarks":      members,
+		"head-count":        members,
+		"listing/present":   members,
+		"roll-call":         members,
+		"head/quorum":       {quorum, marks},
+		"quorum":            {quorum, (*answers).addQuorumChanges, marks},
+		"head/proxies":      {entriesOf[meeting.HoldingGiven], (*answers).addAllProxies},
+		"head/guests":       guests,
+		"head/groups":       guests,
+		"head/chairs":       officers,
+		"head/credentials":  officers,
+		"head/secretaries":  officers,
+		"head/tellers":      officers,
+		"tellers":           officers,
+		"head/handovers":    {entriesOf[meeting.ChairTaken]},
+		"chair":             {entriesOf[meeting.ChairTaken]},
+		"interest":          {entriesOf[meeting.InterestDeclared]},
+
+		meeting.EntryKey(meeting.Admitted): joining,
+		meeting.EntryKey(meeting.CoOpted):  joining,
+		meeting.EntryKey(meeting.Joined):   joining,
+		meeting.EntryKey(meeting.Resigned): joining,
+
+		// The agenda.
+		"heading/item":      {subject},
+		"presenter":         {wholeLine(subject)},
+		"closed":            {subject},
+		"order":             {subject},
+		"times":             {subject},
+		"skipped":           {entriesOf[meeting.ItemSkipped], entriesOf[meeting.ItemSetAside], subject},
+		"listing/agenda":    {(*answers).addItems},
+		"other/not-reached": {(*answers).addItems},
+		"speech":            {subject},
+
+		// Votes and elections.
+		"motion":          {subject},
+		"vote":            {subject},
+		"unvoted":         {subject},
+		"changed":         {(*answers).addReasonsInLine, subject},
+		"corrected":       {(*answers).addReasonsInLine, subject},
+		"subheading":      {subject},
+		"nominations":     {subject},
+		"postponed":       {subject},
+		"vacancy":         {entriesOf[meeting.VacancyNoted], subject},
+		"offices":         {(*answers).addElections},
+		"register":        {(*answers).addElections},
+		"listing/elected": {(*answers).addVotes},
+		"scores":          {(*answers).addScores},
+
+		// Decisions and actions.
+		"decision":                  {subject},
+		"listed":                    {subject},
+		meeting.DecisionsListingKey: {(*answers).addVotes, entriesOf[meeting.DecisionMade]},
+		"action":                    {subject},
+		"carried":                   {wholeLine(subject)},
+		"actions":                   {(*answers).addActions},
+		"listing/actions":           {(*answers).addActions},
+		"pledge/commitments":        {(*answers).addActions},
+		"pledge":                    {(*answers).addSigners, (*answers).addPledge},
+
+		// The end.
+		"end/next-date":        {wholeLine((*answers).addNextDate)},
+		"end/attachments":      {ordinary(text.AttachedName, minutes.AttachmentsForm)},
+		meeting.ClosingTimeKey: {(*answers).addClosingTime, times},
+		meeting.SignaturesKey:  {(*answers).addOfficersInLine, ordinary(text.SignersName, setup.SignersForm)},
+		meeting.RecipientsKey:  {detail(text.NewReceivers, text.RecipientsField)},
+	}
+}
+
+// passageFacts caches [factsByKind], because the footer asks after every key.
+var passageFacts = sync.OnceValue(factsByKind)
+
+// HasFacts reports whether the passage of the minutes with the given key prints something that can be
+// corrected in the record.
+func HasFacts(key meeting.EntryKey) bool { return factsOf(key) != nil }
+
+// factsOf returns the facts of the passage with the given key, or nil if it has none. An annex, and the
+// present text below an outdated edit, have the facts of the passage to which they belong.
+func factsOf(key meeting.EntryKey) []fact {
+	kind := strings.TrimPrefix(strings.TrimPrefix(string(key), meeting.PresentPassagePrefix), "annex/")
+	for end := len(kind); end > 0; end = strings.LastIndex(kind[:end], "/") {
+		if facts, ok := passageFacts()[meeting.EntryKey(kind[:end])]; ok {
+			return facts
+		}
+	}
+	return nil
+}
+
+// detail returns the fact for one field of the meeting's details.
+func detail(label lang.Text, field text.FieldID) fact {
+	return func(a *answers) { a.addDetail(label, field) }
+}
+
+// wholeLine returns f as the fact that leads wherever the cursor is in its line.
+func wholeLine(f fact) fact {
+	return func(a *answers) { a.holding(func() { f(a) }, a.cursor.line) }
+}
+
+// ordinary returns the fact that the form of a command edits until the minutes are signed.
+func ordinary(command *text.Command, form func(*ui.Context) dialog.Dialog) fact {
+	return func(a *answers) { a.addOrdinary(command.Label, func() dialog.Dialog { return form(a.Context) }) }
+}
+
+// entriesOf is the fact for the entries of type B. If the passage's key has the ID that some of them
+// mention, it is the fact for only those.
+func entriesOf[B meeting.Body](a *answers) {
+	isOwn := func(e meeting.Entry) bool { return revise.Is[B](e) && a.isAboutKey(e) }
+	if a.draft.First(isOwn) < 0 {
+		isOwn = revise.Is[B]
+	}
+	a.addEntries(isOwn)
+}

@@ -1,0 +1,50 @@
+package factedit
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor/worddiff"
+)
+
+// DropCaughtUp returns the edit that removes each rewording in the closed meeting m whose changes its
+// record now has too. A rewording with anything else of the secretary's stays.
+func DropCaughtUp(m *meeting.Meeting) (drop meeting.MinutesEdited) {
+	if !m.Finishing() || !HasRewording(m) {
+		return drop
+	}
+
+	for _, s := range paper.MinutesSections(m) {
+		for _, e := range s.Entries {
+			if r, ok := RewordingOf(m, e.Key); ok && e.Kind != paper.TextEntry && r.isCaughtUpBy(e.GeneratedLines) {
+				drop.Entries = append(drop.Entries, meeting.EntryEdit{Key: e.Key})
+			}
+		}
+	}
+	return drop
+}
+
+// isCaughtUpBy reports whether the lines that the record now generates have every change that r made.
+func (r Rewording) isCaughtUpBy(present []string) bool {
+	// The correction may have added a note below the secretary's words.
+	startsSo := strings.HasPrefix(joined(present)+"\n", r.typedAsPrinted()+"\n")
+	if startsSo && len(r.Typed) >= len(r.Generated) {
+		return true
+	}
+
+	// The record may have changed more, such as the total above a list that she shortened.
+	was := worddiff.Tokens(r.Generated...)
+	typed, recorded := differences(was, worddiff.Tokens(r.Typed...)), differences(was, worddiff.Tokens(present...))
+	isMissing := func(hers worddiff.Piece) bool {
+		return !slices.ContainsFunc(recorded, func(p worddiff.Piece) bool {
+			return hasPhrase(p.Removed, hers.Removed) && hasPhrase(p.Added, hers.Added)
+		})
+	}
+	addsEmphasis := strings.Count(joined(r.Typed), "*") > strings.Count(joined(present), "*")
+	return len(typed) > 0 && !addsEmphasis && !slices.ContainsFunc(typed, isMissing)
+}
+
+// hasPhrase reports whether s has the whole words of phrase. Only an empty s has an empty phrase.
+func hasPhrase(s, phrase string) bool { return strings.Contains(" "+s+" ", " "+phrase+" ") }

@@ -41,7 +41,7 @@ func TestMistakes_PageKeepsItsTextAndTheBookFollows(t *testing.T) {
 		"It leaks.")
 	s.Choose(text.MotionOpen).Press("That the roof be mended", "f5", "=", "enter").Declare()
 	s.Press("Action: Boris to ring the builder.", "enter")
-	s.Press("ctrl+f", "be mended", "esc").Choose(text.CorrectThis)
+	s.Press("ctrl+f", "Agreed", "esc").Choose(text.CorrectThis)
 	s.Press("enter", "-", "f4", "enter", "Misheard", "enter")
 	m := storytest.LastMeeting(s)
 	s.Assert(!m.Rounds[0].Carried() && len(m.Directives) == 1 && len(m.Units) == 3, "the vote is %+v", m.Rounds[0])

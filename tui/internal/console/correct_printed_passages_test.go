@@ -1,0 +1,200 @@
+package console_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/data/fixture"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/console/correct"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// withoutFacts lists the kinds of generated passage that print nothing which the record could correct.
+var withoutFacts = []meeting.EntryKey{
+	"heading",         // of a part of the minutes; the title and the items' headings have longer keys
+	"head/course",     // a heading
+	"end/corrections", // a heading
+	"correction",      // a formal correction, which is final
+	"annex/text",      // the secretary's own report
+	"carried-from",    // the name of another meeting
+	"listing", "now",  // these only start longer keys
+}
+
+// partsOfVotes lists the types of passage that have no key of their own, because a vote prints them.
+var partsOfVotes = []string{"NamedVotes", "Rule", "Tie", "TellersReport"}
+
+// kindsOfPassages returns the starts of the keys for each prose.Passage. It reads them from the source,
+// because their packages are internal to the documents.
+func kindsOfPassages(t *testing.T) map[string][]meeting.EntryKey {
+	t.Helper()
+	inspect := func(file string, visit func(ast.Node)) {
+		source, err := parser.ParseFile(token.NewFileSet(), "../../../meeting/paper/internal/"+file, nil, 0)
+		fixture.Must(t, err)
+		for node := range ast.Preorder(source) {
+			visit(node)
+		}
+	}
+
+	kinds, passage := map[string][]meeting.EntryKey{}, ""
+	inspect("prose/passage.go", func(node ast.Node) {
+		if constant, ok := node.(*ast.ValueSpec); ok {
+			kinds[constant.Names[0].Name] = nil
+		}
+	})
+	inspect("papertest/passage.go", func(node ast.Node) {
+		switch n := node.(type) {
+		case *ast.KeyValueExpr:
+			passage = n.Key.(*ast.SelectorExpr).Sel.Name
+		case *ast.FuncDecl:
+			passage = ""
+		case *ast.BasicLit:
+			if passage != "" {
+				kinds[passage] = append(kinds[passage], meeting.EntryKey(strings.Trim(n.Value, `"`)))
+			}
+		}
+	})
+	return kinds
+}
+
+func TestPassages_HaveFactsOrAreListedWithout(t *testing.T) {
+	t.Parallel()
+	kinds := kindsOfPassages(t)
+	if !slices.Contains(kinds["Attendance"], "head/proxies") {
+		t.Fatalf("the source was misread: %v", kinds)
+	}
+
+	for passage, keys := range kinds {
+		if keys == nil && !slices.Contains(partsOfVotes, passage) {
+			t.Errorf("prose.%s has no key, so nothing leads to its facts", passage)
+		}
+		for _, key := range keys {
+			if correct.HasFacts(key) == slices.Contains(withoutFacts, key) {
+				t.Errorf("%s (prose.%s) must be in either factsByKind or withoutFacts", key, passage)
+			}
+		}
+	}
+}
+
+// passagesWithFacts returns the generated passages of m that the editor shows, and that have facts.
+func passagesWithFacts(m *meeting.Meeting) (passages []paper.Entry) {
+	for _, section := range editor.WithStationery(m, paper.MinutesSections(m)) {
+		for _, e := range section.Entries {
+			if e.Printed != nil && len(e.GeneratedLines) > 0 && correct.HasFacts(e.Key) {
+				passages = append(passages, e)
+			}
+		}
+	}
+	return passages
+}
+
+// askAbout opens the list for the end of the first line of a passage.
+func (s closedMeeting) askAbout(e paper.Entry) closedMeeting {
+	s.T.Helper()
+	s.find(strings.Trim(strings.ReplaceAll(e.GeneratedLines[0], "**", ""), "#- ")).Press("ctrl+e")
+	return s
+}
+
+func TestPassages_EveryAnswerLeadsToFormOrScreen(t *testing.T) {
+	inBothMeetings(t, func(t *testing.T, l lang.Lang) {
+		passages, tried := passagesWithFacts(openClosed(t, l).M()), map[string]bool{}
+		for _, key := range []meeting.EntryKey{"head/proxies", meeting.VacancyKey(story.GovernmentAward), "vote/m2"} {
+			if !slices.ContainsFunc(passages, func(e paper.Entry) bool { return e.Key == key }) {
+				t.Errorf("the minutes lack %s", key)
+			}
+		}
+
+		for _, e := range seeded.Sample(passages) {
+			t.Run(string(e.Key), func(t *testing.T) {
+				s := openClosed(t, l).askAbout(e)
+				s.Want("What is wrong?")
+				general := []string{text.WrongForgotten[lang.English], text.WrongElse[lang.English]}
+				isGeneral := func(o dialog.Option) bool { return slices.Contains(general, o.Label) }
+				s.Assert(slices.IndexFunc(s.answers(), isGeneral) > 0, "the passage has no answer of its own")
+				if !seeded.Exhaustive() {
+					return
+				}
+				tryAnswers(func() closedMeeting { return openClosed(t, l).askAbout(e) }, s.answers(), tried)
+			})
+		}
+	})
+}
+
+// tryAnswers chooses each of the answers that has not been tried, and those to which it leads. open
+// returns a new story that shows them.
+func tryAnswers(open func() closedMeeting, answers []dialog.Option, tried map[string]bool) {
+	for i, o := range answers {
+		if tried[o.Label] {
+			continue
+		}
+		tried[o.Label] = true
+
+		choose := func() closedMeeting {
+			s := open()
+			s.App.Controls().Dialog().(*dialog.Pick).StartAt(i)
+			s.Press("enter")
+			return s
+		}
+		s := choose()
+		controls, isCorrecting := s.App.Controls(), strings.Contains(s.Screen(), "Not saved yet")
+		_, shows := o.Result.(ui.ShowText)
+		leadsOn := controls.Dialog() != nil || isCorrecting || (shows && controls.Message() != text.ShowTextNone[1])
+		isDone := s.M().Head().At.Equal(s.Now())
+		if (!leadsOn && !isDone) || o.DisabledReason+controls.Refusal() != "" {
+			s.T.Errorf("%q is refused\n%s", o.Label, s.Screen())
+		}
+
+		if _, isList := o.Result.(ui.WithContext); isList && !isCorrecting && o.Label != text.WrongEntry[1] {
+			tryAnswers(choose, s.answers(), tried)
+		}
+	}
+}
+
+func TestPassages_MirroredListsShowNoSecret(t *testing.T) {
+	inBothMeetings(t, func(t *testing.T, l lang.Lang) {
+		for _, e := range seeded.Sample(passagesWithFacts(openClosed(t, l).M())) {
+			for _, views := range [][]string{{"f9"}, {"f9", "f9"}} {
+				s := openClosed(t, l)
+				s.UseOneScreen()
+				s.Restart(withEnglishScreens)
+				s.Press(views...).GoTo(ui.MinutesScreen).Press("ctrl+n", "ctrl+f")
+				s.Paste(story.Truncate(markup.PlainLines(e.GeneratedLines)[0], 12))
+				for _, key := range []string{"ctrl+e", "something else", "enter", "pay", "enter", "enter"} {
+					s.Assert(!storytest.HasMarker(s.Press(key).Screen()), "%s: the room reads a secret after %s", e.Key, key)
+				}
+			}
+		}
+	})
+}
+
+func TestClosedMinutes_SayHowToEdit(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.English)
+	s.GoTo(ui.MinutesScreen).Want("Ctrl+E edit the minutes")
+	s.Assert(s.Press("ctrl+e").App.Controls().IsInEditor(), "Ctrl+E did not start editing")
+	s.find("Red Barn").Want("Ctrl+E correct this")
+	s.find("nine holes").WantNot("Ctrl+E correct this")
+}
+
+func TestSignedMinutes_OfferNoCorrection(t *testing.T) {
+	inBothMeetings(t, func(t *testing.T, l lang.Lang) {
+		s := openClosed(t, l, paper.Sign(openClosed(t, l).M())...)
+		s.WantNoEvents(func() {
+			s.GoTo(ui.MinutesScreen).WantNot("Ctrl+E edit")
+			s.Press("ctrl+e", "ctrl+n", "ctrl+e").WantNot("What is wrong?")
+		})
+	})
+}

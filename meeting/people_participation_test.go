@@ -126,7 +126,7 @@ func TestHeadCount_MinutesKeepThoseWhoLeft(t *testing.T) {
 	r := newHarnessWithoutList(t, HeadCount{Members: 48, Present: 41})
 	r.do(ItemBegun{"i2"}, AttendanceCounted{HeadCount{Members: 48, Present: 23}})
 	minutes := DumpPapers(r.m)["minutes"]
-	if !strings.Contains(minutes, "41 trên 48") || !strings.Contains(minutes, "23 trên 48") {
+	if !strings.Contains(minutes, "41/48") || !strings.Contains(minutes, "23/48") {
 		t.Errorf("the minutes lack a count: %s", minutes)
 	}
 }

@@ -204,7 +204,7 @@ func TestMinutes_RestateQuorumWithNewNumberOfMembers(t *testing.T) {
 	}
 	h := papertest.NewMeeting(t).At(7, 50, count(45, 40)).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	h.At(8, 20, count(45, 10)).At(8, 30, count(46, 10)).
-		WantMinutes("40 trên 45", "2. Thảo luận", "08 giờ 30", "10 trên 46", "chưa đủ điều kiện")
+		WantMinutes("40/45", "2. Thảo luận", "08 giờ 30", "10/46", "chưa đủ điều kiện")
 }
 
 func TestPledge_BreaksUnitNameOnlyBetweenWords(t *testing.T) {

@@ -94,7 +94,7 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 				w.Press(strconv.Itoa(present), "ctrl+s")
 			case 3:
 				present, members = 60+w.random.IntN(20), 90
-				want = fmt.Sprintf("Có mặt: %d trên 90 đơn vị.", present)
+				want = fmt.Sprintf("Có mặt: %d/90 đơn vị.", present)
 				w.Press(strconv.Itoa(present), "tab", "tab", "90", "ctrl+s")
 			}
 			w.Press("f4", "f5", "Mua máy tính", "ctrl+s")

@@ -68,12 +68,16 @@ func PossibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
 	}
 	all = append(all, meeting.Placement{Part: meeting.Tellers}, meeting.Placement{Part: meeting.Scores})
 	for _, part := range []meeting.Part{meeting.NewHeads, meeting.Pledging} {
-		if m.About(part) {
+		if m.About(part) || (part == meeting.Pledging && slices.ContainsFunc(m.Items, namesPledge)) {
 			all = append(all, meeting.Placement{Part: part})
 		}
 	}
 	return all
 }
+
+// namesPledge reports whether the item is about a pledge. In a meeting of persons it gets no row
+// unasked, but the secretary may add one if every member signs.
+func namesPledge(it *meeting.Item) bool { return meeting.PartOf(it.Name) == meeting.Pledging }
 
 // UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
 func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {

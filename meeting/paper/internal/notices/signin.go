@@ -20,7 +20,7 @@ func SignIn(m *meeting.Meeting) []document.Document {
 	// rows. They come first, so that the secretary never signs a page that has
 	// no rows.
 	w.WriteCentred(w.FormatDateTime(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
-	w.WriteCentred(w.Phrase("signin.sums", "tổng số", w.FormatCount(len(m.Units)), "gạch", prose.BlankField))
+	w.WriteCentred(w.Phrase("signin.sums", "tổng số", w.numberToSignIn(), "gạch", prose.BlankField))
 	members, guests := w.memberSignInTable(), w.guestSignInTable()
 	members.Name = w.Localise(lang.Text{"Đơn vị thành viên", "Members"})
 	if len(m.Guests) > 0 && !w.Settings.Persons { // the guests of a conference take precedence
@@ -35,6 +35,16 @@ func SignIn(m *meeting.Meeting) []document.Document {
 	d.Subject = w.SubjectLines()
 	d.Signatures = []document.Signature{w.SecretarySignature()}
 	return []document.Document{d}
+}
+
+// numberToSignIn returns the number of listed people or organisations. The English sheet calls them
+// members, so it counts those without a vote apart: a council's clerk is no member.
+func (w *writer) numberToSignIn() string {
+	listed, voters := len(w.M.Units), len(w.M.WithVotersOnly().Units)
+	if voters == listed || w.IsVietnamese() {
+		return w.FormatCount(listed)
+	}
+	return w.FormatCount(voters) + ", and " + w.FormatCount(listed-voters) + " without a vote"
 }
 
 // signInTable returns a numbered table with the given columns, and one for signatures.

@@ -145,6 +145,7 @@ func FuzzReadAll(f *testing.F) {
 	for line := range lineCases {
 		f.Add(line + "\n- Dev and (Sue) by 1/2")
 	}
+	f.Add("The gate is to be mended. Action: Clerk")
 	f.Fuzz(func(t *testing.T, page string) {
 		lines := strings.Split(page, "\n")
 		for i, line := range label.ReadAll(lines) {
@@ -153,7 +154,9 @@ func FuzzReadAll(f *testing.F) {
 				t.Errorf("%q is read as %+v", lines[i], line)
 			}
 			for _, owner := range label.Owners(english, line.Words) {
-				if !slices.ContainsFunc(english.Units, func(u *meeting.Unit) bool { return u.Name == owner }) {
+				_, afterLabel, _ := strings.Cut(line.Words, ":")
+				isMember := slices.ContainsFunc(english.Units, func(u *meeting.Unit) bool { return u.Name == owner })
+				if !isMember && !strings.Contains(afterLabel, owner) {
 					t.Errorf("%q has the unknown owner %q", lines[i], owner)
 				}
 			}

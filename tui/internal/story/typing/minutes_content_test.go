@@ -15,8 +15,8 @@ func TestMinutes_RecordChangeOfChair(t *testing.T) {
 		s.Press("Ben Brook", "ctrl+s")
 		s.Assert(s.M().Presiding() == "Ben Brook", "%q presides", s.M().Presiding())
 	}, map[meeting.Language][]string{
-		meeting.Vietnam: {"Ben Brook, nội dung 2.", "Ben Brook điều hành từ"},
-		meeting.Britain: {"for items 1 and 2; Ben Brook for item 2.", "Ben Brook took the chair at"},
+		meeting.Vietnam: {"; sau đó là Ben Brook.", "Ben Brook điều hành từ"},
+		meeting.Britain: {"; then Ben Brook.", "Ben Brook took the chair at"},
 	})
 }
 

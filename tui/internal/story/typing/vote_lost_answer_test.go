@@ -182,7 +182,8 @@ func TestRivals_NameWithHonorificAnswersOrIsRefused(t *testing.T) {
 		s.Units[0].Name, s.Units[1].Name, s.Units[2].Name = "Đỗ Anh Dũng", "Mai Văn Dũng", "Hà Thị Cúc"
 	})
 	for typed, want := range map[string]int{
-		"đồng chí Cúc": 2, "Mrs Cúc": 2, "Anh Dũng": 0, "ông Dũng": refused, "đồng chí Mít": refused, "for Cúc": refused,
+		"đồng chí Cúc": 2, "Mrs Cúc": 2, "Anh Dũng": 0,
+		"ông Dũng": refused, "đồng chí Mít": refused, "for Cúc": refused,
 	} {
 		s := atVote(t, events).Press(typed, "enter")
 		got, r := refused, s.M().Round("r1")

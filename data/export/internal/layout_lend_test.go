@@ -105,7 +105,7 @@ func tableWithWrappedNames(rows int) paper.Table {
 
 func TestFitTablesToPage_LendsWidthExceptFromEmptyColumn(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{Body: []paper.Block{tableWithWrappedNames(3)}}
+	d := paper.Document{Body: []paper.Block{tableWithWrappedNames(40)}}
 	fitted := layout.FitTablesToPage(d)
 
 	if was, now := printedCellLines(d)[0], printedCellLines(fitted)[0]; was != 2 || now != 1 {

@@ -74,15 +74,11 @@ func (p Page) measureNeed(t paper.Table, column, width int) columnNeed {
 
 // leastTitleWidth returns the width, in points, to which the title of a column of t may shrink.
 func (p Page) leastTitleWidth(t paper.Table, column int) float64 {
-	const rowsOnOnePage = 20
 	_, cell := p.TableStyles(t)
 	title, size := typeface.CleanText(t.Columns[column].Title), float64(cell.Size)
 	oneLine := unwrappedWidth(typeface.TimesBold, title, size)
 
-	switch {
-	case len(strings.Fields(title)) <= 2: // "Tỷ lệ" is one word
-		return oneLine
-	case len(t.Rows) > rowsOnOnePage: // every page would repeat the second line
+	if len(strings.Fields(title)) <= 2 { // "Tỷ lệ" is one word
 		return oneLine
 	}
 	return typeface.TimesBold.NarrowestWidthForSameLineCount(title, size, oneLine-1)
@@ -119,12 +115,17 @@ func shareUnusedWidth(columns []paper.Column, needs []columnNeed, unused int) []
 // shortensTable reports whether t would be shorter with the given columns. It measures only the
 // titles and wrappedRows, which it sorts, because no other row can change.
 func (p Page) shortensTable(columns []paper.Column, t paper.Table, wrappedRows []int) bool {
-	const halfALine = minFontSize / 2 // sums of equal heights may differ by rounding
+	const (
+		rowsPerPage = 15              // a low estimate; every page repeats the titles
+		halfALine   = minFontSize / 2 // sums of equal heights may differ by rounding
+	)
 	slices.Sort(wrappedRows)
-	before := t
-	before.Rows = MapSlice(slices.Compact(wrappedRows), func(i int) []string { return t.Rows[i] })
+	rows := MapSlice(slices.Compact(wrappedRows), func(i int) []string { return t.Rows[i] })
+	pages := 1 + len(t.Rows)/rowsPerPage
 
-	after := before
-	after.Columns = columns
-	return estimateTableHeight(after, p) < estimateTableHeight(before, p)-halfALine
+	height := func(columns []paper.Column) float64 {
+		titles := estimateTableHeight(paper.Table{Columns: columns, NoHeader: t.NoHeader}, p)
+		return float64(pages)*titles + estimateTableHeight(paper.Table{Columns: columns, Rows: rows, NoHeader: true}, p)
+	}
+	return height(columns) < height(t.Columns)-halfALine
 }

@@ -29,7 +29,7 @@ func TestSoleCandidate_HasSentenceOnlyInConciseMinutes(t *testing.T) {
 	h.WantMinutes("Lê Thị Na được 04 phiếu (80% trên 05 đơn vị).", "Lê Thị Na trúng cử Bí thư").WantNotInMinutes("STT")
 
 	papertest.WantInDocument(t, paper.Counts(h.M)[0], "1 | Lê Thị Na | 04")
-	h.UseStyle(meeting.FullRecord).WantMinutes("1 | Lê Thị Na | 04")
+	h.UseStyle(meeting.FullRecord).WantMinutes("1 | Lê Thị Na | 4")
 }
 
 func TestSoleCandidate_LosingVotesAreNotReadAloud(t *testing.T) {

@@ -1,0 +1,144 @@
+package export_test
+
+import (
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/data/archive"
+	"thuky/data/export"
+	"thuky/data/fixture"
+	"thuky/data/internal/wordcopy"
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// In testdata/pages/edited.jsonl, commit 14f32c23 reworded each passage that now has other words, and then
+// signed the minutes. It gave no warning, and printed edited.md. Never regenerate them.
+
+func readPagesRecord(t *testing.T, name string) []meeting.Event {
+	t.Helper()
+	stored, err := archive.ReadFile(filepath.Join("testdata", "pages", name+".jsonl"))
+	fixture.Must(t, err)
+	return stored.Events
+}
+
+// editedRecordBefore returns the events of edited.jsonl that precede the first of the given type.
+func editedRecordBefore(t *testing.T, eventKind string) []meeting.Event {
+	t.Helper()
+	events := readPagesRecord(t, "edited")
+	return events[:slices.IndexFunc(events, func(e meeting.Event) bool { return strings.HasPrefix(e.Kind, eventKind) })]
+}
+
+func TestEarlierWords_StayInSignedMinutes(t *testing.T) {
+	t.Parallel()
+	want := string(fixture.Read(t, filepath.Join("testdata", "pages", "edited.md")))
+	if _, got := replayToMarkdown(t, readPagesRecord(t, "edited")); got != want {
+		t.Errorf("the signed minutes are now:\n%s", got)
+	}
+}
+
+// wantEditsMatchRecord checks that m has count reworded passages, that each is still generated as the
+// secretary saw it, and that none has a warning.
+func wantEditsMatchRecord(t *testing.T, m *meeting.Meeting, count int) {
+	t.Helper()
+	sections, keys := paper.MinutesSections(m), m.EditedEntryKeys()
+	if len(keys) != count {
+		t.Errorf("the edited passages are %q, want %d", keys, count)
+	}
+
+	for _, key := range keys {
+		_, e := paper.FindEntry(sections, key)
+		if was := m.Wording(key).Was; !slices.Equal(e.GeneratedLines, was) || e.Warning != paper.NoWarning {
+			t.Errorf("%s has warning %d, and is generated as\n%q\nwant\n%q", key, e.Warning, e.GeneratedLines, was)
+		}
+	}
+}
+
+func TestEarlierWords_StayInEditedPassages(t *testing.T) {
+	t.Parallel()
+	signed, _ := replayToMarkdown(t, readPagesRecord(t, "edited"))
+	m, _ := replayToMarkdown(t, editedRecordBefore(t, "minutes-signed"))
+	wantEditsMatchRecord(t, m, 7)
+
+	got, want := paper.Minutes(m), paper.Minutes(signed)
+	got.Draft, got.Signatures = want.Draft, want.Signatures
+	if export.Text(got) != export.Text(want) {
+		t.Errorf("the edited minutes are now:\n%s", export.Text(got))
+	}
+}
+
+func TestEarlierWords_LeaveUneditedMinutes(t *testing.T) {
+	t.Parallel()
+	unedited := editedRecordBefore(t, "minutes-edited")
+	m, minutes := replayToMarkdown(t, unedited)
+	signing, err := meeting.Continue(unedited, []meeting.Body{m.Sign()}, m.Head().At, meeting.SecretarySeat)
+	fixture.Must(t, err)
+	_, reprint := replayToMarkdown(t, slices.Concat(unedited, signing))
+
+	for earlier, now := range map[string]string{
+		"Chủ trì (chủ tọa):":              "Chủ trì:",
+		"Trúng cử Thủ quỹ: Hà Văn Mẫu.":   "Hà Văn Mẫu trúng cử Thủ quỹ.",
+		"| Được bầu |":                    "| Trúng cử |",
+		"| Không được bầu |":              "| Không trúng cử |",
+		"**CHỦ TỌA** |":                   "**CHỦ TỌA**<br>*Chủ tịch* | **CHỦ TỌA**<br>*Phó Chủ tịch* |",
+		"30 trên 40":                      "30/40",
+		"32 trên 40":                      "32/40",
+		"| Số tán thành | Không đồng ý |": "| Đồng ý | Không đồng ý |",
+		"| 1 | Lê Thị Mẫu":                "Lê Thị Mẫu, Phó Chủ tịch, được 30 phiếu (93,75% trên 32 hội viên).",
+	} {
+		if strings.Contains(minutes, earlier) || !strings.Contains(minutes, now) {
+			t.Errorf("want %q instead of %q in:\n%s", now, earlier, minutes)
+		}
+		if !strings.Contains(reprint, earlier) {
+			t.Errorf("minutes that were signed without their text lack %q:\n%s", earlier, reprint)
+		}
+	}
+}
+
+func TestEarlierWords_DoNotReturnAfterNewEdit(t *testing.T) {
+	t.Parallel()
+	unedited := editedRecordBefore(t, "minutes-edited")
+	m, _ := replayToMarkdown(t, unedited)
+	edited, _ := replayToMarkdown(t, readPagesRecord(t, "edited"))
+
+	var edit meeting.MinutesEdited
+	for _, key := range edited.EditedEntryKeys() {
+		_, e := paper.FindEntry(paper.MinutesSections(m), key)
+		wording := meeting.EntryWording{Lines: []string{"Lời của thư ký."}, Was: e.GeneratedLines}
+		edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: wording})
+	}
+	added, err := meeting.Continue(unedited, []meeting.Body{edit}, m.Head().At, meeting.SecretarySeat)
+	fixture.Must(t, err)
+
+	m, _ = replayToMarkdown(t, slices.Concat(unedited, added))
+	wantEditsMatchRecord(t, m, len(edit.Entries))
+}
+
+func TestEarlierWords_StayOutOfTellersReports(t *testing.T) {
+	t.Parallel()
+	m, _ := replayToMarkdown(t, editedRecordBefore(t, "minutes-signed"))
+	got := export.Text(paper.Counts(m)[0])
+	for _, want := range []string{"Đồng ý\tKhông đồng ý", "1\tLê Thị Mẫu", "Lê Thị Mẫu trúng cử Chủ tịch"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the report on a sole candidate lacks %q:\n%s", want, got)
+		}
+	}
+}
+
+func TestMinutesInWord_ComeBackUntouchedWithoutChanges(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"board", "conference", "edited"} {
+		m, _ := replayToMarkdown(t, readPagesRecord(t, name))
+		paths, _, err := export.Office{}.Meeting(m, t.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
+		fixture.Must(t, err)
+
+		back, err := wordcopy.Read(m, paths[0], t.TempDir())
+		fixture.Must(t, err)
+		if back.Guessed || len(back.Sent) == 0 || !reflect.DeepEqual(back.Sent, back.Returned) {
+			t.Errorf("%s comes back as %+v", name, back)
+		}
+	}
+}

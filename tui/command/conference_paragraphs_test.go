@@ -43,8 +43,12 @@ func (s *secretary) acceptDetails(place string) {
 	s.meetingID = slices.Max(ids)
 
 	i := s.savedMeeting().Info
+	superior := "Bộ Tư pháp"
+	if !strings.Contains(place, superior) { // nothing in the programme spells it
+		superior = "BỘ TƯ PHÁP"
+	}
 	got := []string{i.Cluster, i.Superior, i.City, i.Place}
-	if want := []string{"Cụm thi đua số 1", "Bộ Tư pháp", "Hà Nội", place}; !slices.Equal(got, want) {
+	if want := []string{"Cụm thi đua số 1", superior, "Hà Nội", place}; !slices.Equal(got, want) {
 		s.t.Errorf("the details are %q, want %q", got, want)
 	}
 }

@@ -164,8 +164,12 @@ func wantYearsInDocuments(t *testing.T, m *meeting.Meeting, reviewed, coming str
 	checked := map[string]bool{}
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(m) {
-			printed := strings.ToLower(storytest.Normalise(storytest.PlainText(d)))
-			for _, match := range printedYear.FindAllStringSubmatch(printed, -1) {
+			printed := storytest.Normalise(storytest.PlainText(d))
+			for _, action := range m.Carried() { // its origin is the title of an earlier meeting
+				printed = strings.ReplaceAll(printed, action.Origin, "")
+			}
+
+			for _, match := range printedYear.FindAllStringSubmatch(strings.ToLower(printed), -1) {
 				want := reviewed
 				if beforeYearOfDate.MatchString(match[1]) {
 					continue
@@ -204,9 +208,10 @@ func TestYear_FollowsTitleInEveryMonthByEveryRoute(t *testing.T) {
 }
 
 func TestYear_RoutesAgreeOnEveryHead(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	rows := slices.DeleteFunc(programmeHeads(t), func(row map[string]string) bool { return row["year"] == "-" })
-	for i, row := range seeded.Sample(rows) {
+	for i, row := range rows {
 		now := time.Date(2030, time.Month(1+i%12), 10, 9, 0, 0, 0, meeting.Zone)
 		for route, m := range createdByEachRoute(t, now, row["head"]+yearEndItems) {
 			if got := m.Info.YearInFigures(m.Info.Year); got != row["year"] {

@@ -112,6 +112,15 @@ func TestYear_IsCorrectedWhereItPrints(t *testing.T) {
 	s.Assert(s.M().Heads.Year == 2020, "the heads are for %d", s.M().Heads.Year)
 }
 
+func TestYear_FollowsCorrectedTitle(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.Vietnamese)
+	s.find("thi đua năm 2020").Press("ctrl+e", "enter")
+	s.fill("năm 2020", "năm 2019")
+	s.save()
+	s.wantNowhere("năm 2021")
+}
+
 func TestQuorum_IsCorrectedAfterClose(t *testing.T) {
 	t.Parallel()
 	s := openClosed(t, lang.English)

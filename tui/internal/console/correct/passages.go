@@ -90,6 +90,7 @@ func factsByKind() map[meeting.EntryKey][]fact {
 
 		// Votes and elections.
 		"motion":          {subject},
+		"ballot":          {subject},
 		"vote":            {subject},
 		"unvoted":         {subject},
 		"changed":         {(*answers).addReasonsInLine, subject},

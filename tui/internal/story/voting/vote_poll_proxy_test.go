@@ -79,8 +79,8 @@ func TestPoll_MinutesSayThatInterestedMemberWasProxy(t *testing.T) {
 func TestProxy_ForPartOfVotes(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)
-	storytest.WantInBothMinutes(s, "Present (3 of 5 members", "Not marked: Owner 5.",
-		"Owner 4 (Owner 1; 12 of 20 votes)")
+	storytest.WantInBothMinutes(s, "Present (3 of 5 members", "Owner 4 (Owner 1; 12 of 20 votes)")
+	storytest.WantDocument(t, paper.UnabridgedMinutes(s.M()), "**Not marked:** Owner 5.")
 	s.Show(ui.AttendanceScreen).Press("ctrl+d").Want("12 of 20 votes by proxy")
 	storytest.WantInBothMinutes(openOwners(t, meeting.Vietnam, tally.Disagree), "Owner 1; 12 trong 20 phiếu)")
 }

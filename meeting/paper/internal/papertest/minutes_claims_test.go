@@ -21,6 +21,8 @@ func partlyMarkedClub(t *testing.T) *papertest.Meeting {
 
 func TestDocuments_OmitQuorumWithoutMembersOrCount(t *testing.T) {
 	h := papertest.NewClub(t, func(s *meeting.Setup) { s.Units = nil }).Concise().
+		Now(meeting.DefaultsMarked{Proposed: []meeting.Default{meeting.DefaultQuorum}}).
+		Now(meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultQuorum}}).
 		At(19, 30, meeting.ItemBegun{Item: "accounts"})
 	vote := meeting.RoundOpened{ID: "r", Question: "That we adjourn", Rule: new(meeting.MotionRule())}
 	if h.M.Check(vote, h.M.Head().At) == nil {

@@ -15,7 +15,7 @@ import (
 	"thuky/tui/internal/story/storytest"
 )
 
-var wasElected = lang.Text{"Trúng cử", "was elected"}
+var wasElected = lang.Text{"trúng cử", "was elected"}
 
 // laterBallot returns a meeting whose first election has its nominations under the second item, and
 // whose fourth item is running.

@@ -104,7 +104,7 @@ func TestCorrectedAwardName_LeavesNoNoteToDelete(t *testing.T) {
 	s := h.Open().Press("space", "ctrl+f", "Thủ quỹ", "tab", "Thủ quỹ của Hội", "ctrl+a")
 	s.WantNot("lúc đầu")
 	m := s.Press("f4").M()
-	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "Trúng cử Thủ quỹ của Hội", "!lúc đầu được ghi")
+	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "trúng cử Thủ quỹ của Hội", "!lúc đầu được ghi")
 	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(m)[0]), "lúc đầu được ghi")
 }
 

@@ -22,7 +22,7 @@ func minutesUnder(m *meeting.Meeting, item int) string {
 }
 
 var (
-	firstWins     = lang.Text{"Trúng cử", "Alma Reed was elected"}
+	firstWins     = lang.Text{"trúng cử", "Alma Reed was elected"}
 	secondNominee = lang.Text{"Tạ Thị Mít", "Boris Quill"}
 )
 
@@ -92,8 +92,8 @@ func TestLaterBallot_StaysBelowHerSentenceInVietnamese(t *testing.T) {
 	h.Write(4, "Hội nghị tiến hành bỏ phiếu.").Elect(1)
 
 	_, below, _ := strings.Cut(minutesUnder(h.M, 4), "Hội nghị tiến hành bỏ phiếu.")
-	storytest.WantText(t, below, "Bầu Thủ quỹ", "Trúng cử")
-	storytest.WantText(t, minutesUnder(h.M, 2), "Lê Văn Ổi", "Tạ Thị Mít", "!Trúng cử")
+	storytest.WantText(t, below, "Bầu Thủ quỹ", "trúng cử")
+	storytest.WantText(t, minutesUnder(h.M, 2), "Lê Văn Ổi", "Tạ Thị Mít", "!trúng cử")
 }
 
 func TestLaterBallot_FullRecordKeepsOrderOfEventsAfterTyping(t *testing.T) {

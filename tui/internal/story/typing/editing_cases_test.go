@@ -240,7 +240,9 @@ func TestTerm_CannotChangeOutcomeOfLaterVote(t *testing.T) {
 	t.Parallel()
 	m := openClosedMeeting(t, "party-congress", lang.Vietnamese).M()
 	before := everyDocument(t, m)
-	m.HouseStyle.Terms = []meeting.Term{{Old: "Trúng cử", New: "Trượt"}, {Old: "nhất trí", New: "phản đối"}}
+	m.HouseStyle.Terms = []meeting.Term{
+		{Old: "Trúng cử", New: "Trượt"}, {Old: "trúng cử", New: "trượt"}, {Old: "nhất trí", New: "phản đối"},
+	}
 	for file, content := range everyDocument(t, m) {
 		if content != before[file] && !strings.Contains(file, "dieu-hanh") { // the chair's script reports nothing
 			t.Errorf("%s has changed:\n%s", file, content)
@@ -274,7 +276,7 @@ func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
 	k.s.Assert(k.commands <= 22, "the edits took %d command keys", k.commands)
 	m := k.s.M()
 	wantInNoDocument(t, m, "Hội nghị", "Mẫu - Bí thư", "- Chi ủy viên", "Tổ trưởng", "đính chính", "lúc đầu được ghi")
-	wantPrinted(t, k.s, 3, "Trúng cử")
+	wantPrinted(t, k.s, 1, "Trúng cử Chi ủy", "trúng cử Bí thư", "trúng cử Phó Bí thư")
 	wantPrinted(t, k.s, 1, "| THƯ KÝ | T/M ĐOÀN CHỦ TỊCH |", "\nĐoàn chủ tịch tiếp thu",
 		"b) Bầu Phó Bí thư chi bộ\n\nĐoàn chủ tịch giới thiệu đ/c Lê Văn Thử",
 		"2. Bầu Đoàn chủ tịch, Thư ký đại hội\n\nChi ủy giới thiệu")

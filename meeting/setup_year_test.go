@@ -27,6 +27,23 @@ func TestYearName_NamesSchoolYearByItsEnd(t *testing.T) {
 	}
 }
 
+func TestWithTitle_JanuaryConferenceReviewsLastYear(t *testing.T) {
+	january := defaultSetup().Info.WithStart(time.Date(2021, 1, 14, 14, 0, 0, 0, Zone), Zone)
+	for title, want := range map[string]int{
+		"Hội nghị triển khai nhiệm vụ năm 2021": 2020,
+		"Họp xếp loại tháng 1":                  2021,
+		"Họp xét thi đua đợt 9/1":               2021,
+		"Sơ kết năm học 2020-21":                2021,
+		"AGM 2020/21":                           2021,
+		"Hội nghị Cụm thi đua số 2":             2020,
+		"Hội nghị triển khai nhiệm vụ quý I":    2021,
+	} {
+		if got := january.WithTitle(title).Year; got != want {
+			t.Errorf("%q reviews %d, want %d", title, got, want)
+		}
+	}
+}
+
 // heldWithDetails returns a meeting that has begun, after change has been applied to its details.
 func heldWithDetails(t *testing.T, change func(*Info)) *Meeting {
 	t.Helper()

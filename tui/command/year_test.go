@@ -306,6 +306,18 @@ func TestDetails_KeepStoredYearThatDiffersFromTitle(t *testing.T) {
 	s.Assert(info.Year == 2020 && info.Place == "Phòng Mây", "the details are %+v", info)
 }
 
+func TestDetails_KeepYearOfConferencePostponedIntoMay(t *testing.T) {
+	t.Parallel()
+	title := meeting.TemplatesOf(meeting.Vietnam, nil)[0].TitleIn(2020)
+	s := story.Open(t, story.WithSetup(story.Created(3), func(s *meeting.Setup) {
+		s.Info.Title, s.Info.Start = title, time.Date(2021, 4, 25, 8, 0, 0, 0, meeting.Zone)
+	}))
+	storytest.FocusField(s.Choose(text.InfoName), text.NewStart[lang.Vietnamese])
+
+	info := s.Press("ctrl+u").Type("5/5/2021 8:00").Press("f4").M().Info
+	s.Assert(info.Start.Month() == time.May && info.Year == 2020 && info.Title == title, "the details are %+v", info)
+}
+
 func TestAgendaImport_ShowsYearBeforeChangingIt(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Created(3)).Show(ui.AgendaScreen)

@@ -17,6 +17,7 @@ func TestFindPlace_TakesWordsAfterDateAndTime(t *testing.T) {
 		"We meet at 11:00 on Saturday March 8 2031, in the Boat House.":          "The Boat House",
 		"6 April 2027, 7-9 pm BST, Sunday School Hall":                           "Sunday School Hall",
 		"6 April 2027 at 7.30 at 12 May Street, next to the mill":                "12 May Street",
+		"6 April 2027 at 7 pm at the Rose and Crown":                             "The Rose and Crown",
 		"6 April 2027 in Elm Hall at 7 pm":                                       "Elm Hall",
 		"6 April 2027, 7 pm, online":                                             "",
 		"8h00 ngày 5/3/2027, phòng họp số 2":                                     "Phòng họp số 2",

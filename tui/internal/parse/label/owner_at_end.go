@@ -23,8 +23,8 @@ import (
 //	Resolved: to mend the gate. Action: Clerk     another label comes first
 //	Action: Clerk                                 no sentence precedes the label
 
-// endsWithOwner reports whether the plain words of a paragraph give a task, and then only its owner.
-func endsWithOwner(words string) bool { return ownerAtEnd(words) != "" }
+// EndsWithOwner reports whether the plain words of a paragraph give a task, and then only its owner.
+func EndsWithOwner(words string) bool { return ownerAtEnd(words) != "" }
 
 // ownerAtEnd returns "Clerk" for "The gate is to be mended. Action: Clerk". It returns "" if the plain
 // words of the paragraph are not of that form.

@@ -52,3 +52,10 @@ func TestReadAll_KeepsListedDecisionThatEndsWithOwner(t *testing.T) {
 		t.Errorf("the item is read as %+v", got)
 	}
 }
+
+func TestDue_ReadsDeadlineAfterOwner(t *testing.T) {
+	const line = "The road shuts by 15 January. Action: Ann Reed (by 15 February 2031)"
+	if due := label.Due(english.Info.Locale, line, meetingDay); due != "2031-02-15" {
+		t.Errorf("the deadline is %q", due)
+	}
+}

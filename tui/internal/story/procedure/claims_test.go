@@ -171,7 +171,7 @@ func TestMemberList_PreviewsClerkWithoutVote(t *testing.T) {
 
 func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
 	t.Parallel()
-	const task = "There is one more repair: the loose handrail is to be reported to the county."
+	const task = "Repairs: the loose handrail is to be reported to the county."
 	s := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Matters arising", "3. Footbridge").
 		Begin(1, 3).Open()
 	s.Press(task+" Action: Clerk", "enter", "esc")
@@ -183,6 +183,17 @@ func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
 	actions := storytest.BuildMeeting(t, bodies).Directives
 	s.Assert(len(actions) == 1, "%d actions are carried", len(actions))
 	s.Assert(strings.HasPrefix(actions[0].Text, task) && actions[0].Owner == "Kit Moss", "got %+v", actions[0])
+}
+
+func TestListedDecision_WithOwnerAtEndIsRecorded(t *testing.T) {
+	t.Parallel()
+	for marker, actions := range map[string]int{"- ": 1, "a) ": 0} {
+		s := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Fees").Begin(1, 2).Open()
+		s.Press("Agreed:", "enter", marker+"To raise the fee. Action: Clerk", "enter", "To paint it.", "enter", "esc")
+		m := s.M()
+		s.Assert(len(m.Decisions) == 2 && len(m.Directives) == actions, "%q gives %d decisions and %d actions",
+			marker, len(m.Decisions), len(m.Directives))
+	}
 }
 
 func TestApologies_InSentenceMarkNobodyAbsent(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -20,8 +21,11 @@ func (r *Roster) isTeamBesidePost(c Column) bool {
 
 // needsTeam reports whether office is empty, or is a post within a team, such as "Tổ trưởng".
 func needsTeam(office string) bool {
-	return office == "" || strings.HasPrefix(name.Fold(office), "tổ ")
+	return office == "" || teamPostPattern().MatchString(name.Fold(office))
 }
+
+// teamPostPattern matches a post within a team. "TTCM" and "TPCM" are short for its leader and deputy.
+var teamPostPattern = lazy.Regexp(`^tổ |tổ (?:trưởng|phó|viên)|\bt[tp]cm\b`)
 
 // addTeamToOffice moves the row's team, if it has one, to the end of its office.
 func (r *Row) addTeamToOffice() {

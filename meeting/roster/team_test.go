@@ -10,7 +10,7 @@ func TestNewPlan_JoinsTeamOnlyToPostThatNeedsIt(t *testing.T) {
 Lê Thị An;Chủ tịch Công đoàn;Tự nhiên
 Vũ Thị Cúc;Giáo viên;Tự nhiên
 Vũ Thị Cúc;Giáo viên;Xã hội
-Đỗ Văn Dũng;Tổ trưởng;Xã hội
+Đỗ Văn Dũng;Phó tổ trưởng;Xã hội
 Hà Văn Én;;Văn phòng`
 
 	for heading, first := range map[string]string{
@@ -22,7 +22,7 @@ Hà Văn Én;;Văn phòng`
 			got = append(got, e.Representative.Office)
 		}
 
-		want := []string{first, "Giáo viên, Tự nhiên", "Giáo viên, Xã hội", "Tổ trưởng, Xã hội", "Văn phòng"}
+		want := []string{first, "Giáo viên, Tự nhiên", "Giáo viên, Xã hội", "Phó tổ trưởng, Xã hội", "Văn phòng"}
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: the offices are %q, want %q", heading, got, want)
 		}

@@ -112,6 +112,10 @@ func (m *Meeting) everyVersionOfItems() (versions []NewItem) {
 	return versions
 }
 
+// joiningWords say nothing about a hidden name that has them. "The" is not one, because it is also the
+// given name Thế without its accents.
+const joiningWords wordRun = " and for of with va "
+
 // areRevealedBy reports whether the reworded lines have a whole hidden name, or keep a word that the
 // generated lines had only in one. "The Quillon matter" keeps such a word of "Quillon severance".
 func (h hiddenNames) areRevealedBy(reworded, generated []string) bool {
@@ -124,7 +128,7 @@ func (h hiddenNames) areRevealedBy(reworded, generated []string) bool {
 	for _, hidden := range quoted {
 		harmless, kept = harmless.without(newWordRun(hidden)), h.withoutPublicUses(kept, hidden)
 	}
-	harmless += h.groups
+	harmless += h.groups + joiningWords
 
 	return slices.ContainsFunc(newWordRun(quoted...).words(), func(word wordRun) bool {
 		return kept.has(word) && !harmless.has(word)

@@ -53,10 +53,42 @@ func TestDocuments_DoNotCountClerkAsMember(t *testing.T) {
 	papertest.WantInDocument(t, paper.SignIn(h.M)[0], "Members 11, and 1 without a vote;")
 }
 
+func TestMinutes_NameClerkWithoutVoteOnceInHead(t *testing.T) {
+	noVote := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{NoVote: true}}
+	h := papertest.NewClub(t, func(s *meeting.Setup) {
+		s.Info.Form.Persons = true
+		clerk := meeting.Person{Name: "Di", Office: "Clerk"}
+		s.Units = append(s.Units, meeting.NewUnit{ID: "di", Name: "Di", Representative: clerk})
+		s.Officers = []meeting.Officer{{ID: "o", Role: meeting.Secretary, Person: clerk}}
+	})
+	h.Concise().At(19, 30, fiveOfClubPresent, meeting.ParticipationSet{People: []meeting.PersonParticipation{noVote}},
+		meeting.UnitsMarked{Units: []meeting.ID{"di"}, Status: meeting.Present}, meeting.ItemBegun{Item: "accounts"})
+	h.WantMinutes("Also present, without a vote: Di (Clerk).").WantNotInMinutes("Clerk: Di")
+}
+
 func TestMinutes_NameChairsInTurnDespiteClosedItem(t *testing.T) {
 	partlyMarkedClub(t).Now(hidingOf("accounts"), meeting.ChairTaken{Who: "Member A"}).
 		Now(meeting.ItemBegun{Item: "other"}).
 		WantMinutes("In the chair: Member K; then Member A.").WantNotInMinutes("for item", "took the chair")
+}
+
+func TestMinutes_KeepEarlierWordsOfRewordedHead(t *testing.T) {
+	clerk := meeting.PersonParticipation{ID: "j", Participation: meeting.Participation{NoVote: true}}
+	for words, key := range map[string]meeting.EntryKey{
+		"for item": "head/handovers", "Not marked": "head/attendance", "Members without a vote": "head/attendance",
+	} {
+		edit := meeting.EntryEdit{Key: key}
+		edit.Was, edit.Lines = []string{words}, []string{"Her own words."}
+		h := partlyMarkedClub(t).Now(meeting.ChairTaken{Who: "Member A"},
+			meeting.ParticipationSet{People: []meeting.PersonParticipation{clerk}},
+			meeting.UnitsMarked{Units: []meeting.ID{"j"}, Status: meeting.Excused},
+			meeting.MinutesEdited{Entries: []meeting.EntryEdit{edit}})
+
+		_, passage := paper.FindEntry(paper.MinutesSections(h.M), key)
+		if generated := strings.Join(passage.GeneratedLines, " "); !strings.Contains(generated, words) {
+			t.Errorf("%s has lost %q: %s", key, words, generated)
+		}
+	}
 }
 
 func TestMinutes_GiveStartOfClosedSessionOnlyIfKnown(t *testing.T) {

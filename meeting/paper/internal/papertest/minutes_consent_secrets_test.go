@@ -108,6 +108,7 @@ func TestConsentSentence_GivesWayIfItQuotesHiddenSubItem(t *testing.T) {
 func TestConsentSentence_KeepsHarmlessRewording(t *testing.T) {
 	const own = "Agreed to approve the hall lease and Personnel."
 	h := carryConsent(t, meeting.Britain, consentLeaves...).Now(renamingOf("zorbel", "Lease"))
+	h.Now(renamingOf("quillon", "Quillon and son"))
 	h.Reword(consentVoteKey, own).Now(hidingOf("personnel")).WantMinutes(own)
 }
 

@@ -78,7 +78,8 @@ func TestOffice_FollowsToMemberAndPresenter(t *testing.T) {
 			s.find("Red Barn").Press("ctrl+e", "something else", "enter", row, "enter", "position", "enter")
 			s.fill(old, now)
 			s.Resize(120, 50)
-			s.Press("f4").Want("What will change", "In the list of members", "Báo cáo tổng kết: "+attendees[0][l]+", "+now)
+			s.Press("f4").Want("What will change", "In the list of members",
+				"Báo cáo tổng kết: "+attendees[0][l]+", "+now)
 			s.save()
 
 			m, full := s.M(), now+lang.Text{" Vụ Mây", ""}[l]
@@ -128,7 +129,8 @@ func TestQuorum_IsCorrectedAfterClose(t *testing.T) {
 	s.fill("2/3", "1/2")
 	s.save()
 	m := s.M()
-	s.Assert(m.Info.Quorum == tally.Fraction{Num: 1, Den: 2} && m.QuorumChanges == nil, "the quorum is %v", m.Info.Quorum)
+	s.Assert(m.Info.Quorum == tally.Fraction{Num: 1, Den: 2} && m.QuorumChanges == nil,
+		"the quorum is %v", m.Info.Quorum)
 }
 
 func TestLeadingUnit_IsCorrectedAfterClose(t *testing.T) {

@@ -83,12 +83,11 @@ func printedSetup(l lang.Lang) meeting.Created {
 // printedBusiness returns the events of each agenda item in turn.
 func printedBusiness(l lang.Lang) [][]meeting.Body {
 	member := func(n int) string { return printedSetup(l).Units[n-1].Name }
-	excuse := meeting.PersonParticipation{ID: story.MemberID(7), Participation: meeting.Participation{Excuse: "flooding"}}
 	rollCall := []meeting.Body{
 		meeting.ItemBegun{Item: story.ItemID(1)},
 		storytest.MarkPresent(6),
-		meeting.UnitsMarked{Units: []meeting.ID{excuse.ID}, Status: meeting.Excused},
-		meeting.ParticipationSet{People: []meeting.PersonParticipation{excuse}},
+		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(7)}, Status: meeting.Excused},
+		participationOf(7, meeting.Participation{Excuse: "flooding"}),
 		meeting.SubstituteNamed{Unit: story.MemberID(5), Person: meeting.Person{Name: "Sam Standin"}},
 	}
 	report := []meeting.Body{
@@ -126,7 +125,8 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 			meeting.ItemBegun{Item: "staff"},
 			meeting.ConfidentialitySet{Item: "staff", Confidential: true},
 			meeting.ResultStated{
-				ID: "m2", Question: "Pay " + storytest.SecretMarker, Statement: meeting.Statement{Word: meeting.WordAgreed},
+				ID: "m2", Question: "Pay " + storytest.SecretMarker,
+				Statement: meeting.Statement{Word: meeting.WordAgreed},
 			},
 		},
 		{
@@ -145,6 +145,7 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 }
 
 // openClosed starts the program on the closed meeting in the language l, after any further events.
+// If those end with a closing, it replaces the usual one.
 func openClosed(t *testing.T, l lang.Lang, more ...meeting.Body) closedMeeting {
 	t.Helper()
 	r := recorder{t, &meeting.Meeting{}, story.StartTime.Add(-time.Hour)}
@@ -153,7 +154,11 @@ func openClosed(t *testing.T, l lang.Lang, more ...meeting.Body) closedMeeting {
 	if l == lang.Vietnamese {
 		r.add(meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: r.m.Officers[0].Person}})
 	}
-	for i, business := range append(printedBusiness(l), more) {
+	items := printedBusiness(l)
+	if last := len(items) - 1; len(more) > 0 && more[len(more)-1].Kind() == (meeting.Closed{Draft: true}).Kind() {
+		items[last] = items[last][:len(items[last])-1]
+	}
+	for i, business := range append(items, more) {
 		r.at = story.StartTime.Add(time.Duration(i) * 5 * time.Minute)
 		r.add(business...)
 	}

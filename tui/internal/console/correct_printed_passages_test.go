@@ -124,9 +124,6 @@ func TestPassages_EveryAnswerLeadsToFormOrScreen(t *testing.T) {
 				general := []string{text.WrongForgotten[lang.English], text.WrongElse[lang.English]}
 				isGeneral := func(o dialog.Option) bool { return slices.Contains(general, o.Label) }
 				s.Assert(slices.IndexFunc(s.answers(), isGeneral) > 0, "the passage has no answer of its own")
-				if !seeded.Exhaustive() {
-					return
-				}
 				tryAnswers(func() closedMeeting { return openClosed(t, l).askAbout(e) }, s.answers(), tried)
 			})
 		}
@@ -134,10 +131,10 @@ func TestPassages_EveryAnswerLeadsToFormOrScreen(t *testing.T) {
 }
 
 // tryAnswers chooses each of the answers that has not been tried, and those to which it leads. open
-// returns a new story that shows them.
+// returns a new story that shows them. A quick run tries only the first of each list.
 func tryAnswers(open func() closedMeeting, answers []dialog.Option, tried map[string]bool) {
 	for i, o := range answers {
-		if tried[o.Label] {
+		if tried[o.Label] || (i > 0 && !seeded.Exhaustive()) {
 			continue
 		}
 		tried[o.Label] = true
@@ -152,7 +149,8 @@ func tryAnswers(open func() closedMeeting, answers []dialog.Option, tried map[st
 		controls, isCorrecting := s.App.Controls(), strings.Contains(s.Screen(), "Not saved yet")
 		_, shows := o.Result.(ui.ShowText)
 		leadsOn := controls.Dialog() != nil || isCorrecting || (shows && controls.Message() != text.ShowTextNone[1])
-		isDone := s.M().Head().At.Equal(s.Now())
+		_, goes := o.Result.(ui.GoTo)
+		isDone := s.M().Head().At.Equal(s.Now()) || (goes && !controls.IsInEditor())
 		if (!leadsOn && !isDone) || o.DisabledReason+controls.Refusal() != "" {
 			s.T.Errorf("%q is refused\n%s", o.Label, s.Screen())
 		}
@@ -173,7 +171,8 @@ func TestPassages_MirroredListsShowNoSecret(t *testing.T) {
 				s.Press(views...).GoTo(ui.MinutesScreen).Press("ctrl+n", "ctrl+f")
 				s.Paste(story.Truncate(markup.PlainLines(e.GeneratedLines)[0], 12))
 				for _, key := range []string{"ctrl+e", "something else", "enter", "pay", "enter", "enter"} {
-					s.Assert(!storytest.HasMarker(s.Press(key).Screen()), "%s: the room reads a secret after %s", e.Key, key)
+					s.Assert(!storytest.HasMarker(s.Press(key).Screen()),
+						"%s: the room reads a secret after %s", e.Key, key)
 				}
 			}
 		}

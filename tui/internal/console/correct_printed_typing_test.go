@@ -18,7 +18,10 @@ import (
 // typedFacts returns the facts for which Ctrl+E offers the value that was typed over them.
 func typedFacts(l lang.Lang) []printedFact {
 	facts := []printedFact{
-		{"", "Red Barn", "Old Hall"}, {"", "Ivy Guest", "Ivy Gest"}, {"", "Surveyor", "Engineer"}, {"", "77/QĐ", "78/QĐ"},
+		{"", "Red Barn", "Old Hall"},
+		{"", "Ivy Guest", "Ivy Gest"},
+		{"", "Surveyor", "Engineer"},
+		{"", "77/QĐ", "78/QĐ"},
 	}
 	if l == lang.English {
 		return append(facts, printedFact{"", "Flo Wren", "Flo Wran"})
@@ -30,7 +33,9 @@ func TestTypingOverFact_ChangesOnlyMinutesAndIsCompared(t *testing.T) {
 	inBothMeetings(t, func(t *testing.T, l lang.Lang) {
 		// Typing in these has always changed the record: a motion, decision, action, heading or the letterhead.
 		editsRecord := []string{"desks", "fence", "the band", "Staffing", "TƯ PHÁP"}
-		facts := slices.DeleteFunc(printedFacts(l), func(f printedFact) bool { return slices.Contains(editsRecord, f.old) })
+		facts := slices.DeleteFunc(printedFacts(l), func(f printedFact) bool {
+			return slices.Contains(editsRecord, f.old)
+		})
 		for _, f := range seeded.Sample(facts) {
 			t.Run(f.old, func(t *testing.T) {
 				s := openClosed(t, l)
@@ -61,7 +66,7 @@ func TestTypingOverFact_ThenCorrectingEqualsCorrectingAlone(t *testing.T) {
 				s.save()
 				wantSameDocuments(t, s.M(), alone.M())
 				s.Assert(!factedit.HasRewording(s.M()), "the rewording stays")
-				s.WantNot("The record says")
+				s.Press("left").WantNot("The record says", "Only the minutes changed")
 
 				wantSameDocuments(t, s.Press("ctrl+z").M(), typed)
 			})
@@ -101,6 +106,8 @@ func TestTypingOverFigures_ResultPrintsOnceWithItsNote(t *testing.T) {
 	s.find(note).Press(slices.Repeat([]string{"backspace"}, utf8.RuneCountInString(note)+1)...).Press("esc")
 	s.Assert(factedit.HasRewording(s.M()), "the note was not deleted")
 	s.wantOnce(reasonGiven)
+	full := plainText(paper.UnabridgedMinutes(s.M())[0])
+	s.Assert(strings.Count(full, reasonGiven) == 1, "the full record should have one note:\n%s", full)
 	s.Assert(s.documents("minutes") == before, "the minutes are now\n%s", s.documents("minutes"))
 	s.Assert(paper.EntriesWithWarnings(paper.MinutesSections(s.M())) == nil, "a warning stays")
 }
@@ -118,6 +125,14 @@ func TestTypingOverMotion_EndsComparison(t *testing.T) {
 	s := openClosed(t, lang.English)
 	s.typeOver("Buy ", "desks", "disks").Want("The record says")
 	s.Press("f2", "esc").WantNot("The record says")
+}
+
+func TestTypingOverMotionAndMover_SaysThatMoverIsNotCorrected(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.English)
+	s.typeOver("by ", "Ben Holt", "Flo Wren").Press(slices.Repeat([]string{"left"}, len(". Proposed by Flo Wren"))...)
+	s.Press("backspace", "esc").Want("Only the minutes changed")
+	s.Assert(s.M().Round("m1").Subject == "Buy desk", "the motion is %q", s.M().Round("m1").Subject)
 }
 
 func TestTypingOverFact_KeepsRewordingWithOwnWords(t *testing.T) {

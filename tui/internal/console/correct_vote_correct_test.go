@@ -24,7 +24,7 @@ func fourOwners(events ...meeting.Body) []meeting.Body {
 
 // declareAndCorrect declares the open vote, and starts to correct its count.
 func declareAndCorrect(s *story.Story, keys ...string) {
-	s.Press("f4", "enter", "ctrl+k", "enter").Press(keys...)
+	s.Press("f4").Declare().Press("ctrl+k", "enter").Press(keys...)
 }
 
 func TestCorrection_OfEveryMethodIsDisclosed(t *testing.T) {

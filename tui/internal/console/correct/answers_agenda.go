@@ -1,6 +1,8 @@
 package correct
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/revise"
@@ -8,6 +10,7 @@ import (
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -62,11 +65,37 @@ func (a *answers) addActions() {
 	}
 }
 
-// addCarriedAction adds the answer for an action from an earlier meeting. One entry has all of those,
-// so the correction follows that entry instead of replacing it.
-func (a *answers) addCarriedAction(id meeting.ID) {
-	row := visit{when: (*revise.Draft).GoToEnd, screen: decisionsScreen, row: id, opens: ui.RowForm}
-	a.add(text.WrongWording, row.start)
+// addRow adds the answers for a speech, a decision or an action. If possible its form works on the
+// present meeting, because a later edit would override a correction of the entry that made the row.
+func (a *answers) addRow(id meeting.ID) {
+	i := a.draft.First(revise.Mentions(id))
+	isCarried := slices.ContainsFunc(a.Meeting.Carried(), func(d *meeting.Directive) bool { return d.ID == id })
+	hasOwnEntry := i > 0 && !isCarried
+
+	if form, ok := rowForm(a.Context, id); ok && a.session == nil {
+		a.addRequest(a.T(text.CorrectThis.Label), form.Do())
+	} else if hasOwnEntry {
+		a.addCorrection(i)
+	}
+
+	if hasOwnEntry {
+		a.addTime(text.WrongTime, i)
+		a.addStrike(i)
+	}
+}
+
+// rowForm returns the action that edits the person, speech, decision or action with the given ID, and reports
+// whether it is available.
+func rowForm(c *ui.Context, id meeting.ID) (_ ui.Action, ok bool) {
+	for _, screen := range []ui.Screen{&speakers.Screen{}, &decisions.Screen{}, &attendance.Screen{}} {
+		screen.Refresh(c)
+		ui.Seek(screen, c.Meeting, meeting.Finding{ID: id})
+		if ui.SubjectOf(c, screen).ID == id {
+			act, found := ui.FindForm(screen.Actions(c), ui.RowForm)
+			return act, found && act.Err() == nil
+		}
+	}
+	return ui.Action{}, false
 }
 
 var decisionsScreen = ui.GoTo{Screen: ui.DecisionsScreen}
@@ -82,7 +111,15 @@ func (a *answers) addHeads() {
 	for _, p := range append([]meeting.Person{h.Head}, h.Deputies...) {
 		values = append(values, a.wordsFor(p)...)
 	}
-	form := visit{when: afterLast(revise.Is[meeting.HeadsAnnounced]), screen: decisionsScreen, opens: ui.HeadsForm}
+
+	announces := revise.Is[meeting.HeadsAnnounced]
+	if a.session == nil && a.draft.HasAfterClose(announces) { // the past lacks what was added then
+		present := func() dialog.Dialog { return decisions.AnnounceHeadsDialog(a.Context) }
+		a.holding(func() { a.addOrdinary(text.WrongHeads, present) }, values...)
+		return
+	}
+
+	form := visit{when: afterLast(announces), screen: decisionsScreen, opens: ui.HeadsForm}
 	a.holding(func() { a.add(text.WrongHeads, form.start) }, values...)
 }
 

@@ -69,7 +69,7 @@ func (a *answers) addNominee(t *meeting.Title, id meeting.ID) (name string) {
 	a.add(text.WrongNominee, with(other, otherNomineePicker))
 	a.add(text.WrongNomination, with(id, nominations.EditNomineeForm))
 	if n.Unit != "" {
-		a.add(text.WrongListedName, editPerson(n.Unit).start)
+		a.addListedName(n.Unit)
 	}
 	a.putNameFirst(from)
 	a.add(text.WrongNotNominated, enterAt(at.when, func(*meeting.Meeting) meeting.Body {

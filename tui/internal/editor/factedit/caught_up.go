@@ -42,8 +42,20 @@ func (r Rewording) isCaughtUpBy(present []string) bool {
 			return hasPhrase(p.Removed, hers.Removed) && hasPhrase(p.Added, hers.Added)
 		})
 	}
-	addsEmphasis := strings.Count(joined(r.Typed), "*") > strings.Count(joined(present), "*")
-	return len(typed) > 0 && !addsEmphasis && !slices.ContainsFunc(typed, isMissing)
+	return len(typed) > 0 && !r.restyles(present) && !slices.ContainsFunc(typed, isMissing)
+}
+
+// restyles reports whether r has lines, emphasis, capitals or punctuation that the present lines lack.
+func (r Rewording) restyles(present []string) bool {
+	typed, recorded := joined(r.Typed), joined(present)
+	if len(r.Typed) > len(present) || strings.Count(typed, "*") > strings.Count(recorded, "*") {
+		return true
+	}
+
+	return slices.ContainsFunc(worddiff.Diff(joined(r.Generated), typed), func(p worddiff.Piece) bool {
+		keepsWords := slices.Equal(worddiff.Tokens(p.Removed), worddiff.Tokens(p.Added))
+		return keepsWords && !strings.Contains(recorded, p.Added)
+	})
 }
 
 // hasPhrase reports whether s has the whole words of phrase. Only an empty s has an empty phrase.

@@ -91,6 +91,11 @@ func (d *Draft) Last(match Match) int {
 	return -1
 }
 
+// HasAfterClose reports whether an entry after the closing matches.
+func (d *Draft) HasAfterClose(match Match) bool {
+	return slices.ContainsFunc(d.Entries[d.end():], match)
+}
+
 // end returns the index of the closing, or the number of entries if there is none.
 func (d *Draft) end() int {
 	if i := d.First(Is[meeting.Closed]); i >= 0 {

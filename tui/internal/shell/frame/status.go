@@ -47,11 +47,12 @@ func (s *Status) EndWithItem() {
 // Clear removes the message, but not the notice.
 func (s *Status) Clear() { s.Show("") }
 
-// Retract removes the message if it is still the given one.
+// Retract removes the message or the notice if it is still the given one.
 func (s *Status) Retract(message string) {
 	if s.Text == message {
 		s.Clear()
 	}
+	s.RetractNotice(message)
 }
 
 // Warn shows notice in place of any message, from now on.

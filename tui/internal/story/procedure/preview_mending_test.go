@@ -38,12 +38,12 @@ func TestAgendaPreview_EditsTimeTitleAndPresenter(t *testing.T) {
 
 func TestAgendaPreview_MovesOnlyTickedEndings(t *testing.T) {
 	s := planOwnAgenda(t, "board",
-		"1. Roof (Alma Reed).", "2. Gate (Old Mill)", "3. Kites (4 sets)", "4. Pond (Dev Marsh)")
+		"1. Roof (Mary Reed).", "2. Gate (John Mill)", "3. Kites (4 sets)", "4. Pond (John Marsh)")
 	s.Want("3 titles may end in a presenter")
 	s.Press("f2", "enter", "down", "space", "enter", "f4")
 
 	got := ui.Labels(s.M().Items, func(it *meeting.Item) string { return it.Name + "|" + it.Who })
-	s.Assert(slices.Equal(got, []string{"Roof|Alma Reed", "Gate (Old Mill)|", "Kites (4 sets)|", "Pond|Dev Marsh"}),
+	s.Assert(slices.Equal(got, []string{"Roof|Mary Reed", "Gate (John Mill)|", "Kites (4 sets)|", "Pond|John Marsh"}),
 		"%q", got)
 }
 

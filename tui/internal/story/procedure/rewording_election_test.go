@@ -75,7 +75,8 @@ func TestRenamedAwardOrRepresentative_GivesDocumentsOfTwin(t *testing.T) {
 		}},
 		"representative/replace all": {award, wrong, func(b board) { b.replaceAll(wrong, representative) }},
 		"representative/correct this": {award, wrong, func(b board) {
-			b.Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis).ChooseRow(text.WrongName[lang.English])
+			b.Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis).
+				ChooseRow(text.WrongListedName[lang.English])
 			b.Answer(text.PersonName, representative).Press("f4")
 		}},
 	}

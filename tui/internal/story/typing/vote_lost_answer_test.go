@@ -160,6 +160,7 @@ func TestSentence_StopsAnswersIfItEndsLikeOne(t *testing.T) {
 		"Peter spoke. // again\n":          true,
 		"Peter spoke. // again\nSo did I.": false,
 		"Peter cited rule no. 2":           false,
+		"Peter asked about para.4":         false,
 		"Peter cited rule no.12":           false,
 		"Mr Holt against":                  false,
 		"question from Ben":                false,

@@ -314,7 +314,7 @@ func TestDetails_KeepYearOfConferencePostponedIntoMay(t *testing.T) {
 	}))
 	storytest.FocusField(s.Choose(text.InfoName), text.NewStart[lang.Vietnamese])
 
-	info := s.Press("ctrl+u").Type("5/5/2021 8:00").Press("f4").M().Info
+	info := s.Press("ctrl+u", "5/5/2021 8:00", "f4").M().Info
 	s.Assert(info.Start.Month() == time.May && info.Year == 2020 && info.Title == title, "the details are %+v", info)
 }
 

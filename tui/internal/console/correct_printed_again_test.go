@@ -102,3 +102,12 @@ func TestRewording_KeepsOwnCapitalsAfterCorrection(t *testing.T) {
 	s.save()
 	s.wantOnce("MEETING closed at 2.45")
 }
+
+func TestInterest_IsCorrectedInItsOwnForm(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.English)
+	s.find("did not vote").Press("ctrl+e", "down", "enter", "enter").Want("Di Frost", "Báo cáo tổng kết", "landlord")
+	s.Press("right")
+	s.save()
+	s.wantOnce("(landlord), left the room")
+}

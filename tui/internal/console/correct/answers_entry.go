@@ -150,6 +150,9 @@ func (a *answers) retype(i int) visit {
 		v.opens = ui.IssuedPapersForm
 	case meeting.HoldingGiven:
 		v.form = attendance.ProxiesDialog
+	case meeting.InterestDeclared:
+		v.row = b.Unit
+		v.form = func(past *ui.Context) dialog.Dialog { return attendance.ReenterInterestForm(past, b) }
 	case meeting.RoundSettled:
 		v.opens = ui.SettlementForm
 	case meeting.MotionLeft, meeting.MotionEnded:

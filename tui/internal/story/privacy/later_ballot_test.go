@@ -62,6 +62,16 @@ func TestLaterBallot_IsHiddenAfterTypingBesideIt(t *testing.T) {
 		"held last.\nElection of Treasurer", "was elected.\nThere was applause.")
 }
 
+func TestLaterBallot_IsHiddenWithItsElectionAfterColon(t *testing.T) {
+	t.Parallel()
+	h := laterBallot(t, lang.English).Write(4, "The ballot was then held, with this result:")
+	h.Elect(1)
+
+	s := h.Write(4, "The tellers were thanked.").Open().Show(ui.AgendaScreen)
+	s.Press("space", "ctrl+home", "ctrl+f", h.M.Items[1].Name, "esc").Find("make this item confidential")
+	wantHiddenResult(t, s.Press("f4").M())
+}
+
 func TestLaterBallot_IsHiddenWithItemThatShowsIt(t *testing.T) {
 	t.Parallel()
 	for _, typesBeside := range []bool{false, true} {

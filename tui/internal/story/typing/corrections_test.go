@@ -199,6 +199,19 @@ func TestDialog_KeepsPrivateNoteBelowDeletedLine(t *testing.T) {
 	r.WantNot("Insurance is due.")
 }
 
+func TestDialog_AcceptedPlaceChangesOnlyMinutes(t *testing.T) {
+	t.Parallel()
+	r := newRoundTrip(t, lang.English)
+	place, files := r.M().Info.Place, fixture.Unzip(t, fixture.Read(t, r.backend.path))
+	r.Assert(place != "", "the meeting has no place")
+	files["word/document.xml"] = strings.Replace(files["word/document.xml"], place, "Old Barn", 1)
+	fixture.Write(t, r.backend.path, fixture.Zip(t, files))
+
+	r.open().Want("The record stays as it is")
+	r.Press("+").WantMinutes("Old Barn")
+	r.Assert(r.M().Info.Place == place, "the place is now %q", r.M().Info.Place)
+}
+
 func TestDialog_HeldKeyAcceptsOnlyOne(t *testing.T) {
 	t.Parallel()
 	r := newRoundTrip(t, lang.English)

@@ -84,6 +84,21 @@ func (r Renames) Announce(c *ui.Context) request.Request {
 	return ui.Notify{Text: c.T(text.NameCorrectedElsewhere, r[0].New)}
 }
 
+// WarnOfOldName returns a request that warns if the meeting still has one of the old
+// names. Otherwise it returns nil.
+func (r Renames) WarnOfOldName(c *ui.Context) request.Request {
+	m := c.Meeting
+	if c.VisibleToRoom {
+		m = m.Public()
+	}
+	for _, x := range r {
+		if warnings := x.Warnings(c, m); warnings != nil {
+			return ui.Warn{Text: strings.Join(warnings, " ")}
+		}
+	}
+	return nil
+}
+
 // EditsPerson reports whether b comes from the form for a member, substitute, guest or officer.
 func EditsPerson(b meeting.Body) bool {
 	switch b.(type) {

@@ -176,7 +176,7 @@ func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
 		Begin(1, 3).Open()
 	s.Press(task+" Action: Clerk", "enter", "esc")
 	boldLabel := fmt.Sprint(paper.Run{Text: "Action:", Bold: true})
-	storytest.WantText(t, storytest.PrintedMinutes(s), task, boldLabel)
+	storytest.WantText(t, storytest.PrintedMinutes(s), strings.TrimPrefix(task, "Repairs:"), boldLabel)
 
 	bodies, err := meeting.After(s.M(), s.Backend.NewID)
 	s.Assert(err == nil, "there is no next meeting: %v", err)

@@ -124,6 +124,9 @@ func TestSignedMinutes_KeepTextOfEarlierRelease(t *testing.T) {
 func TestSelectAll_TakesParagraphOrTableBeforeEntry(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, vietnameseCase)
+	excused := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(6)}, Status: meeting.Excused}
+	c.Backend.Record(t, story.MeetingID, c.Clock, excused)
+	c.Restart()
 	c.edit("Có mặt").Press("ctrl+a", "delete", "esc")
 	wantPrinted(t, c.Story, 0, "Có mặt")
 	wantPrinted(t, c.Story, 1, story.MemberNames[5])

@@ -12,7 +12,6 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
-	"thuky/tui/internal/text"
 )
 
 // placesWith returns the names of the documents and other outputs of the open
@@ -70,8 +69,7 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 	wantOnly(typo, corrected)
 
 	s.Show(ui.MinutesScreen).Press("ctrl+n", "ctrl+f", typo, "esc")
-	chooseInEntryMenu(s, text.CorrectThis.Label)
-	s.Press("câu chữ", "enter", "end", "backspace", "backspace", "ọc", "ctrl+s", "enter")
+	s.Press("ctrl+e", "câu chữ", "enter", "end", "backspace", "backspace", "ọc", "ctrl+s", "enter")
 	s.Want("học")
 	wantOnly(corrected, typo)
 	s.Press("esc", "f3", "enter", "enter")

@@ -15,6 +15,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -195,8 +196,9 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	}
 	m := s.M()
 	if len(m.Trail()) == before {
-		hasLeftMeeting := s.App.Controls().NextStep() == ""
-		isPreviewed := hasLeftMeeting && strings.Contains(s.Screen(), marker) // as the next meeting's agenda
+		hasLeftMeeting := s.App.Controls().NextStep() == "" // for the next meeting's agenda
+		isCorrection := strings.Contains(s.Screen(), s.App.Controls().Frame().T(text.ReviewTitle))
+		isPreviewed := (hasLeftMeeting || isCorrection) && strings.Contains(s.Screen(), marker)
 		s.Assert(isPreviewed || slices.Contains(unrecordedFields, path.label),
 			"%s: %q was dropped in silence", path.label, want)
 		return false

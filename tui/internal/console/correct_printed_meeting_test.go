@@ -155,7 +155,8 @@ func openClosed(t *testing.T, l lang.Lang, more ...meeting.Body) closedMeeting {
 		r.add(meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: r.m.Officers[0].Person}})
 	}
 	items := printedBusiness(l)
-	if last := len(items) - 1; len(more) > 0 && more[len(more)-1].Kind() == (meeting.Closed{Draft: true}).Kind() {
+	last := len(items) - 1
+	if len(more) > 0 && more[len(more)-1].Kind() == (meeting.Closed{Draft: true}).Kind() {
 		items[last] = items[last][:len(items[last])-1]
 	}
 	for i, business := range append(items, more) {

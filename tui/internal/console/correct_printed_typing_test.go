@@ -127,7 +127,7 @@ func TestTypingOverMotion_EndsComparison(t *testing.T) {
 	s.Press("f2", "esc").WantNot("The record says")
 }
 
-func TestTypingOverMotionAndMover_SaysThatMoverIsNotCorrected(t *testing.T) {
+func TestTypingOverMotion_SaysThatMoverIsNotCorrected(t *testing.T) {
 	t.Parallel()
 	s := openClosed(t, lang.English)
 	s.typeOver("by ", "Ben Holt", "Flo Wren").Press(slices.Repeat([]string{"left"}, len(". Proposed by Flo Wren"))...)

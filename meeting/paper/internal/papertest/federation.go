@@ -119,6 +119,9 @@ func (h *Meeting) ReplayAsAmerican() {
 
 // proofreadSample calls proofreadEnglish if the last event is in the sample.
 func proofreadSample(h *Meeting) {
+	if h.M.Info.Locale.Lang() != lang.English {
+		return
+	}
 	h.T.Helper()
 	if seeded.InSample(int(h.M.Head().Seq)) {
 		proofreadEnglish(h)

@@ -48,7 +48,6 @@ func carryConsent(t *testing.T, language meeting.Language, ticked ...meeting.ID)
 			outline.Items = append(outline.Items, meeting.OutlineItem{Item: it.id, Level: it.level})
 		}
 	})
-	h.AfterEvent = nil // it proofreads only English
 
 	var ticks meeting.ProgrammeSet
 	for _, id := range ticked {

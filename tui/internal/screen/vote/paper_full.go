@@ -28,7 +28,7 @@ func (v *Screen) IsPaperFull(c *ui.Context) bool {
 
 // impliesMarks reports whether an unmarked line is a vote, as it is if names are struck out.
 func impliesMarks(paperType ballot.Type) bool {
-	return !hasOnlyMark(paperType.FillImpliedMarks(tally.Paper{Marks: tally.Marks{tally.None}}), tally.None)
+	return !hasNoMark(paperType.FillImpliedMarks(tally.Paper{Marks: tally.Marks{tally.None}}))
 }
 
 // canMark reports whether p would be valid with a further mark on the given line.

@@ -80,10 +80,10 @@ func nominate(member string) meeting.Body {
 	return meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee}
 }
 
-// motionBy returns the event that opens a vote on a motion.
-func motionBy(method meeting.Method) meeting.Body {
+// rollCallMotion returns the event that opens a roll call on a motion.
+func rollCallMotion() meeting.Body {
 	rule := story.HandsRule()
-	rule.Method = method
+	rule.Method = meeting.RollCallVote
 	return meeting.RoundOpened{ID: "m1", Question: "That the field be hired", Rule: rule}
 }
 

@@ -59,7 +59,7 @@ func TestOrder_SentencesStayWholeAroundAnyEvent(t *testing.T) {
 			events := story.WithSetup(clubAt(fieldItem), func(s *meeting.Setup) { s.Info.Locale.Language = c.language })
 			var opening []string
 			if c.isInLine {
-				events, opening = append(events, motionBy(meeting.RollCallVote)), []string{"f4", "f4"}
+				events, opening = append(events, rollCallMotion()), []string{"f4", "f4"}
 			}
 
 			s := story.OpenIn(t, lang.English, events).Press(opening...).Press("One came first.", "enter")

@@ -71,7 +71,7 @@ func TestMenu_PostponingKeepsSentenceWhole(t *testing.T) {
 }
 
 func TestMenu_EnterAfterCommandStopsRollCall(t *testing.T) {
-	s := openClub(t, fieldItem, motionBy(meeting.RollCallVote)).Press("f4", "f4")
+	s := openClub(t, fieldItem, rollCallMotion()).Press("f4", "f4")
 	s.Choose(text.MarkLeft).Press("hugo", "enter")
 	s.Assert(strings.Contains(s.KeyHints(), "+ Enter in favour"), "the footer offers no key that works")
 
@@ -82,14 +82,14 @@ func TestMenu_EnterAfterCommandStopsRollCall(t *testing.T) {
 }
 
 func TestMenu_ReturnsToVoteThatInterruptedEditor(t *testing.T) {
-	s := openClub(t, fieldItem, motionBy(meeting.RollCallVote)).Press("1", "enter", "It was dry.", "f4")
+	s := openClub(t, fieldItem, rollCallMotion()).Press("1", "enter", "It was dry.", "f4")
 	s.Assert(s.App.Controls().Screen() == ui.VoteScreen, "F4 does not lead to the vote")
 	s.Choose(text.GuestAdd).Press("Kim Ash", "f4")
 	s.Assert(s.App.Controls().Screen() == ui.VoteScreen, "the vote is gone")
 }
 
 func TestPrivateNote_BlankLineAfterItStopsRollCall(t *testing.T) {
-	s := openClub(t, fieldItem, motionBy(meeting.RollCallVote)).Press("f4", "f4", "enter")
+	s := openClub(t, fieldItem, rollCallMotion()).Press("f4", "f4", "enter")
 	s.WantNoEvents(func() { s.Press("// ask about the fee", "enter", "enter", "enter") })
 	s.Want("Answers are stopped (Ben Holt is next)")
 

@@ -20,7 +20,7 @@ import (
 // callingRoll returns the club at the first answer of a roll call, which follows the given events.
 func callingRoll(t *testing.T, before ...meeting.Body) *story.Story {
 	t.Helper()
-	return openClub(t, fieldItem, append(before, motionBy(meeting.RollCallVote))...).Press("f4", "f4")
+	return openClub(t, fieldItem, append(before, rollCallMotion())...).Press("f4", "f4")
 }
 
 // wantOnlyInPrivateNotes fails unless the saved private notes have words, and the record does not.
@@ -99,7 +99,7 @@ func TestPrivateNote_CommandTakesNoConfidentialLineToPublicItem(t *testing.T) {
 }
 
 func TestPrivateNote_IsNotProjectedDuringCommand(t *testing.T) {
-	s := story.OpenMirrored(t, clubAt(fieldItem, motionBy(meeting.RollCallVote)), inLanguage(lang.English))
+	s := story.OpenMirrored(t, clubAt(fieldItem, rollCallMotion()), inLanguage(lang.English))
 	storytest.PressWatched(s, "f4 f4 // zqx f2 f9 f9 leaves enter hugo enter zqx enter")
 	wantStatus(s, "Hugo Lund", meeting.Left)
 	wantOnlyInPrivateNotes(s, "zqxzqx")

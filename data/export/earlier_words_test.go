@@ -2,7 +2,6 @@ package export_test
 
 import (
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -10,7 +9,6 @@ import (
 	"thuky/data/archive"
 	"thuky/data/export"
 	"thuky/data/fixture"
-	"thuky/data/internal/wordcopy"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -124,21 +122,6 @@ func TestEarlierWords_StayOutOfTellersReports(t *testing.T) {
 	for _, want := range []string{"Đồng ý\tKhông đồng ý", "1\tLê Thị Mẫu", "Lê Thị Mẫu trúng cử Chủ tịch"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the report on a sole candidate lacks %q:\n%s", want, got)
-		}
-	}
-}
-
-func TestMinutesInWord_ComeBackUntouchedWithoutChanges(t *testing.T) {
-	t.Parallel()
-	for _, name := range []string{"board", "conference", "edited"} {
-		m, _ := replayToMarkdown(t, readPagesRecord(t, name))
-		paths, _, err := export.Office{}.Meeting(m, t.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
-		fixture.Must(t, err)
-
-		back, err := wordcopy.Read(m, paths[0], t.TempDir())
-		fixture.Must(t, err)
-		if back.Guessed || len(back.Sent) == 0 || !reflect.DeepEqual(back.Sent, back.Returned) {
-			t.Errorf("%s comes back as %+v", name, back)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/archive"
 	"thuky/data/export"
 	"thuky/data/fault"
 	"thuky/data/fixture"
@@ -249,6 +250,24 @@ func TestRead_ComparesEarlierWordingWithUneditedExport(t *testing.T) {
 		fixture.Must(t, err)
 		if c.Guessed == isUnedited || reflect.DeepEqual(c.Sent, c.Returned) != isUnedited {
 			t.Errorf("unedited %t: got %+v", isUnedited, c)
+		}
+	}
+}
+
+func TestMinutesInWord_ComeBackUntouchedWithoutChanges(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"board", "conference", "edited"} {
+		stored, err := archive.ReadFile(filepath.Join("..", "..", "export", "testdata", "pages", name+".jsonl"))
+		fixture.Must(t, err)
+		m, err := meeting.Fold(stored.Events)
+		fixture.Must(t, err)
+		paths, _, err := export.Office{}.Meeting(m, t.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
+		fixture.Must(t, err)
+
+		back, err := Read(m, paths[0], t.TempDir())
+		fixture.Must(t, err)
+		if back.Guessed || len(back.Sent) == 0 || !reflect.DeepEqual(back.Sent, back.Returned) {
+			t.Errorf("%s comes back as %+v", name, back)
 		}
 	}
 }

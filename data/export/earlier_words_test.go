@@ -16,9 +16,9 @@ import (
 // In testdata/pages/edited.jsonl, commit 14f32c23 reworded each passage that now has other words, and then
 // signed the minutes. It gave no warning, and printed edited.md. Never regenerate them.
 
-func readPagesRecord(t *testing.T, name string) []meeting.Event {
+func readEditedRecord(t *testing.T) []meeting.Event {
 	t.Helper()
-	stored, err := archive.ReadFile(filepath.Join("testdata", "pages", name+".jsonl"))
+	stored, err := archive.ReadFile(filepath.Join("testdata", "pages", "edited.jsonl"))
 	fixture.Must(t, err)
 	return stored.Events
 }
@@ -26,14 +26,14 @@ func readPagesRecord(t *testing.T, name string) []meeting.Event {
 // editedRecordBefore returns the events of edited.jsonl that precede the first of the given type.
 func editedRecordBefore(t *testing.T, eventKind string) []meeting.Event {
 	t.Helper()
-	events := readPagesRecord(t, "edited")
+	events := readEditedRecord(t)
 	return events[:slices.IndexFunc(events, func(e meeting.Event) bool { return strings.HasPrefix(e.Kind, eventKind) })]
 }
 
 func TestEarlierWords_StayInSignedMinutes(t *testing.T) {
 	t.Parallel()
 	want := string(fixture.Read(t, filepath.Join("testdata", "pages", "edited.md")))
-	if _, got := replayToMarkdown(t, readPagesRecord(t, "edited")); got != want {
+	if _, got := replayToMarkdown(t, readEditedRecord(t)); got != want {
 		t.Errorf("the signed minutes are now:\n%s", got)
 	}
 }
@@ -57,7 +57,7 @@ func wantEditsMatchRecord(t *testing.T, m *meeting.Meeting, count int) {
 
 func TestEarlierWords_StayInEditedPassages(t *testing.T) {
 	t.Parallel()
-	signed, _ := replayToMarkdown(t, readPagesRecord(t, "edited"))
+	signed, _ := replayToMarkdown(t, readEditedRecord(t))
 	m, _ := replayToMarkdown(t, editedRecordBefore(t, "minutes-signed"))
 	wantEditsMatchRecord(t, m, 7)
 
@@ -100,7 +100,7 @@ func TestEarlierWords_DoNotReturnAfterNewEdit(t *testing.T) {
 	t.Parallel()
 	unedited := editedRecordBefore(t, "minutes-edited")
 	m, _ := replayToMarkdown(t, unedited)
-	edited, _ := replayToMarkdown(t, readPagesRecord(t, "edited"))
+	edited, _ := replayToMarkdown(t, readEditedRecord(t))
 
 	var edit meeting.MinutesEdited
 	for _, key := range edited.EditedEntryKeys() {

@@ -13,20 +13,20 @@ import (
 // Council minutes often give the task first, and only its owner after the label. The whole paragraph
 // is then the action:
 //
-//	The gate is to be mended. Action: Clerk
+//	The gate is to be fixed. Action: Clerk
 //	Who has the key? Action: Ann Reed and Dev Shah (if he is back)
 //
 // These are not of that form:
 //
 //	The gate is broken. Action: ring the smith    a task follows the label
-//	The gate is mended. Action: None              there is no owner
-//	Resolved: to mend the gate. Action: Clerk     another label comes first
+//	The gate is fixed. Action: None               there is no owner
+//	Resolved: to fix the gate. Action: Clerk      another label comes first
 //	Action: Clerk                                 no sentence precedes the label
 
 // EndsWithOwner reports whether the plain words of a paragraph give a task, and then only its owner.
 func EndsWithOwner(words string) bool { return ownerAtEnd(words) != "" }
 
-// ownerAtEnd returns "Clerk" for "The gate is to be mended. Action: Clerk". It returns "" if the plain
+// ownerAtEnd returns "Clerk" for "The gate is to be fixed. Action: Clerk". It returns "" if the plain
 // words of the paragraph are not of that form.
 func ownerAtEnd(words string) string {
 	colon := strings.LastIndexByte(words, ':')

@@ -194,18 +194,6 @@ func TestDevices_BusyPortIsReported(t *testing.T) {
 	s.term.Want("đang bị phần mềm khác dùng", server.PageURL())
 }
 
-// A fakeOpener is a backend that sends each path to opened instead of starting
-// a program.
-type fakeOpener struct {
-	data.Backend
-	opened chan string
-}
-
-func (b fakeOpener) Open(path string) error {
-	b.opened <- path
-	return nil
-}
-
 // One command puts the meeting, in red and gold and with the logo, in a browser.
 func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 	fixture.OutsideSample(t)

@@ -103,7 +103,7 @@ func (s *secretary) openDatabase(path string) {
 
 func (s *secretary) startUI() {
 	s.t.Helper()
-	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir},
+	app, err := tui.New(fakeOpener{Backend: data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir}},
 		tui.Options{
 			OnUnhandled: teadriver.FailOnMessage(s.t), OnPanic: teadriver.FailOnPanic(s.t),
 			MeetingID: s.meetingID, Now: s.now,
@@ -316,4 +316,17 @@ func (s *secretary) savedMeeting() *meeting.Meeting {
 		s.t.Fatal(err)
 	}
 	return m
+}
+
+// A fakeOpener is a backend that starts no browser or file manager.
+type fakeOpener struct {
+	data.Backend
+	opened chan string // receives each path to open; may be nil
+}
+
+func (b fakeOpener) Open(path string) error {
+	if b.opened != nil {
+		b.opened <- path
+	}
+	return nil
 }

@@ -144,6 +144,17 @@ func TestHelp_ReturnsRestOfSentenceToItsField(t *testing.T) {
 	s.Want("That kites be bought.")
 }
 
+func TestHelp_SlashesStartNoteAlthoughDigitWaits(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("1", "f1", "// Ask Cy")
+	s.Want("Ghi riêng, không in")
+	s.Press("enter", " member left.", "enter", "esc")
+	minutes := storytest.PrintedMinutes(s)
+	s.Assert(strings.Contains(minutes, "1 member left.") && !strings.Contains(minutes, "Cy"), "got %s", minutes)
+
+	s = story.Open(t, story.Begun(5, 5)).Press("1", "f1", "/3 agreed.", "enter", "esc")
+	s.Assert(s.ItemText(0) == "1/3 agreed.", "the minutes have %q", s.ItemText(0))
+}
+
 func TestHelp_DoesNotOpenInPrivateNote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("// Ask Cy", "f1")
 	s.WantText(text.PrivateNoteStrip)

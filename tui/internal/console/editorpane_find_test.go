@@ -44,6 +44,15 @@ func TestReplace_SaysThatListStillHasName(t *testing.T) {
 	s.wantNowhere("Phỏng")
 }
 
+func TestReplaceAll_UndoNamesBothSpellings(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.English)
+	s.Press("ctrl+f", "Holt", "tab", "Hult", "ctrl+a", "f4")
+	s.wantNowhere("Holt")
+	s.Press("ctrl+z").Want("Ben Holt → Ben Hult")
+	s.wantNowhere("Hult")
+}
+
 func TestReplaceAll_KeepsBarIfNothingMatches(t *testing.T) {
 	t.Parallel()
 	s := openClosed(t, lang.English).find("roof")

@@ -128,6 +128,9 @@ func (d describer) summariseAction(s *meeting.Step) string {
 		}
 		return d.formatSummary(s.Body, details)
 	}
+	if _, isCorrection := s.Body.(meeting.Revised); isCorrection && d.quoted {
+		details.subject = cmp.Or(d.correctedNames(), details.subject)
+	}
 	summary := d.formatSummary(s.Body, details)
 	for _, companion := range d.m.Together(s)[1:] { // these are undone with s
 		if !isPartOfOther(companion.Body) {

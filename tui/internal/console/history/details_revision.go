@@ -3,9 +3,11 @@ package history
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -22,6 +24,20 @@ func (d describer) revisionDetails(b meeting.Revised) *eventDetails {
 		}
 		return ui.JoinParts(parts...)
 	}}
+}
+
+// correctedNames returns each name that the described correction changed, with its new spelling. It
+// returns "" if there is none, or if the audience may read the text.
+func (d describer) correctedNames() string {
+	if d.inStrip {
+		return ""
+	}
+
+	var changes []string
+	for _, r := range revise.FindRenames(revise.NamesOf(d.before()), d.m) {
+		changes = append(changes, d.formatOldAndNew(r.Old, r.New))
+	}
+	return strings.Join(slices.Compact(changes), ", ")
 }
 
 // describeSplices returns a phrase for each entry that b struck, corrected or added.

@@ -89,6 +89,14 @@ func storedText(steps []meeting.Step) string {
 	var stored strings.Builder
 	for _, step := range steps {
 		fmt.Fprintf(&stored, "%#v\n", step.Body)
+
+		correction, _ := step.Body.(meeting.Revised)
+		for _, splice := range correction.Splices {
+			for _, e := range splice.Insert {
+				body, _ := meeting.DecodeBody(meeting.Event{Kind: e.Kind, Body: e.Body}) // the record has accepted it
+				fmt.Fprintf(&stored, "%#v\n", body)
+			}
+		}
 	}
 	return strings.NewReplacer(`\\`, `\`, `\u200c`, "\u200c", `\u200d`, "\u200d").Replace(stored.String())
 }
@@ -194,11 +202,13 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if strings.Contains(s.Screen(), "“b”") { // the preview asks whether a final "(b)" belongs to the name
 		s.Press("end", ",", "enter")
 	}
+	if strings.Contains(s.Screen(), s.App.Controls().Frame().T(text.ReviewTitle)) { // a correction after the close
+		s.Press("f4")
+	}
 	m := s.M()
 	if len(m.Trail()) == before {
-		hasLeftMeeting := s.App.Controls().NextStep() == "" // for the next meeting's agenda
-		isCorrection := strings.Contains(s.Screen(), s.App.Controls().Frame().T(text.ReviewTitle))
-		isPreviewed := (hasLeftMeeting || isCorrection) && strings.Contains(s.Screen(), marker)
+		hasLeftMeeting := s.App.Controls().NextStep() == ""
+		isPreviewed := hasLeftMeeting && strings.Contains(s.Screen(), marker) // as the next meeting's agenda
 		s.Assert(isPreviewed || slices.Contains(unrecordedFields, path.label),
 			"%s: %q was dropped in silence", path.label, want)
 		return false

@@ -23,4 +23,5 @@ type Context struct {
 	HasMouse   bool
 
 	SignsNeedEnter bool // a character acts only once Enter follows it
+	IsAskingForRow bool // a command waits at a question such as "Who?", which no other may interrupt
 }

@@ -49,6 +49,7 @@ type Facts struct {
 	IsDemo            bool
 	IsRehearsal       bool
 	IsPrompted        bool // F4 opened the top dialog
+	IsAskingForRow    bool // see [keyhelp.Context]
 
 	// These are needed only in an open meeting.
 	Line        typing.View

@@ -39,8 +39,8 @@ func TestWho_AnswerStaysOutOfLine(t *testing.T) {
 
 func TestWho_StaysOpenAtMenuKey(t *testing.T) {
 	for _, s := range []*story.Story{callingRoll(t), openClub(t, fieldItem)} {
-		s.Press("Cleo asked the cost of").Choose(text.MarkLeft).Press("hu", "f2")
-		s.Want("Answer this question first, or press Esc.")
+		s.Press("Cleo asked the cost of").Choose(text.MarkLeft).WantNot("F2")
+		s.Press("hu", "f2").Want("Answer this question first, or press Esc.")
 
 		s.Press("go", "enter", " paint.", "enter", "esc")
 		wantStatus(s, "Hugo Lund", meeting.Left)

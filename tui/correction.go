@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/console/menu"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // addCorrectionHandlers adds the requests that correct earlier entries. While a correction is
@@ -20,6 +21,11 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.Correction, r)) })
 	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r)) })
 	onRun(t, func(r ui.ReviewChanges) tea.Cmd { return a.handle(correct.ReviewChanges(r)) })
+	onCall(t, func(r correct.FocusField) {
+		if form := dialog.FormIn(a.dialogs.Top()); form != nil {
+			form.StartAtValue(r.Matches)
+		}
+	})
 
 	wasCovered := false
 	onCall(t, func(r correct.Begin) {

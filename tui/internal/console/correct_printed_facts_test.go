@@ -14,6 +14,7 @@ import (
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // A printedFact is a stored value, the words before it in the minutes, and its correction.
@@ -48,6 +49,15 @@ func printedFacts(l lang.Lang) []printedFact {
 	return append(facts, printedFact{"", "Lê Văn Mẫu", "Lê Văn Mậu"}, printedFact{"", "TƯ PHÁP", "MÂY GIÓ"})
 }
 
+// wantFocusOn fails the test unless the focused field of a form has words.
+func (s closedMeeting) wantFocusOn(words string) {
+	s.T.Helper()
+	form := dialog.FormIn(s.App.Controls().Dialog())
+	s.Assert(form != nil, "no form is open")
+	_, field := form.Focused()
+	s.Assert(strings.Contains(field.Value, words), "the focus is not on %q", words)
+}
+
 func TestPrintedFact_IsCorrectedInEveryDocument(t *testing.T) {
 	inBothMeetings(t, func(t *testing.T, l lang.Lang) {
 		for _, f := range seeded.Sample(printedFacts(l)) {
@@ -55,6 +65,7 @@ func TestPrintedFact_IsCorrectedInEveryDocument(t *testing.T) {
 				s := openClosed(t, l)
 				before := s.documents()
 				s.find(f.before+f.old).Press("ctrl+e", "enter")
+				s.wantFocusOn(f.old)
 				s.fill(f.old, f.now)
 				s.save()
 				s.wantNowhere(f.old)

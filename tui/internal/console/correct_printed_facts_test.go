@@ -91,6 +91,7 @@ func TestOffice_FollowsToMemberAndPresenter(t *testing.T) {
 			s.Resize(120, 50)
 			s.Press("f4").Want("What will change", "In the list of members",
 				"Báo cáo tổng kết: "+attendees[0][l]+", "+now)
+			s.WantNot("Ada Reed: Ada Reed")
 			s.save()
 
 			m, full := s.M(), now+lang.Text{" Vụ Mây", ""}[l]

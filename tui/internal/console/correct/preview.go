@@ -92,7 +92,7 @@ func listsDiff(before, after *meeting.Meeting) (lines []widget.Span) {
 	}
 	for _, u := range after.Units {
 		if was := before.Unit(u.ID); was != nil && was.Attendee().Office != u.Attendee().Office {
-			add(u.Name, was.Attendee().String(), u.Attendee().String())
+			add(u.Name, describeAttendee(was), describeAttendee(u))
 		}
 	}
 	for _, it := range after.Items {
@@ -101,6 +101,14 @@ func listsDiff(before, after *meeting.Meeting) (lines []widget.Span) {
 		}
 	}
 	return lines
+}
+
+// describeAttendee returns the name and office of the attendee of u, or only the office if u is that person.
+func describeAttendee(u *meeting.Unit) string {
+	if u.Attendee().Name == u.Name {
+		return u.Attendee().Office
+	}
+	return u.Attendee().String()
 }
 
 // wasMarkedPresent reports whether u, which may be nil, was marked present at any time.

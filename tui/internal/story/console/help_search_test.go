@@ -84,6 +84,27 @@ func TestHelp_NeverMinutesSearch(t *testing.T) {
 	})
 }
 
+func TestHelp_NextLineReplacesFailedSearch(t *testing.T) {
+	for _, place := range helpPlaces() {
+		t.Run(place.name, func(t *testing.T) {
+			s := place.open(t).Press("f1", "How do I zqx?", "enter", "Cy left.", "enter", "esc", "esc")
+			minutes := storytest.PrintedMinutes(s)
+			s.Assert(strings.Contains(minutes, "Cy left.") && !strings.Contains(minutes, "zqx"), "got %s", minutes)
+		})
+	}
+
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	s.Press("f1", "zqx", "enter", "letterhead", "enter").Want("Handbook ·")
+}
+
+func TestHelp_FailedSearchCanBeCorrected(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	s.Press("f1", "letterheazq", "enter", "backspace", "backspace", "d", "enter").Want("Handbook ·")
+
+	s.Press("Mr Zqx left", "enter", ".", "enter", "esc")
+	s.Assert(s.ItemText(0) == "Mr Zqx left.", "the minutes have %q", s.ItemText(0))
+}
+
 func TestHelp_SearchesInMiddleOfSentence(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
 	s.Press("The vote was", "f1", "Casting vote", "enter").Want("Handbook ·")

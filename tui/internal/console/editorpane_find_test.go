@@ -53,6 +53,15 @@ func TestReplaceAll_UndoNamesBothSpellings(t *testing.T) {
 	s.wantNowhere("Hult")
 }
 
+func TestReplaceAll_UndoNamesNobodyToRoom(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.English)
+	s.Press("ctrl+f", "Holt", "tab", "Hult", "ctrl+a", "f4", "esc")
+	s.Press("f2", "undo").Want("Ben Holt")
+	s.Press("esc", "f9", "f2", "undo").Want("Undo")
+	s.WantNot("Ben Holt")
+}
+
 func TestReplaceAll_KeepsBarIfNothingMatches(t *testing.T) {
 	t.Parallel()
 	s := openClosed(t, lang.English).find("roof")

@@ -102,6 +102,29 @@ func TestOffice_FollowsToMemberAndPresenter(t *testing.T) {
 	})
 }
 
+func TestOffice_IsCorrectedAlthoughItHasMembersName(t *testing.T) {
+	t.Parallel()
+	unit := meeting.UnitChanged{NewUnit: printedSetup(lang.Vietnamese).Units[1]}
+	unit.Name, unit.Representative.Office = "Thanh tra", "Chánh Thanh tra"
+	withOffices := meeting.MinutesStyleSet{Style: meeting.FullRecord}
+	s := openClosed(t, lang.Vietnamese, unit, withOffices, meeting.Closed{Draft: true})
+	s.find("Chánh Thanh tra").Press("ctrl+e", "enter", "Phó Chánh Thanh tra")
+	s.save()
+
+	u := s.M().Units[1]
+	s.Assert(u.Name == "Thanh tra" && u.Attendee().Office == "Phó Chánh Thanh tra", "got %s, %s", u.Name, u.Attendee())
+}
+
+func TestOffice_PreviewShowsOldNameWithOldOffice(t *testing.T) {
+	t.Parallel()
+	s := openClosed(t, lang.English)
+	s.find("Red Barn").Press("ctrl+e", "something else", "enter", "Ada Reed", "enter", "position", "enter")
+	s.fill("Warden", "Reeve")
+	s.fill("Ada Reed", "Ada Read")
+	s.Resize(120, 70)
+	s.Press("f4").Want("- Ada Reed: Warden", "+ Ada Read: Reeve")
+}
+
 func TestOffice_LeavesAnotherOfficeAndOtherPeople(t *testing.T) {
 	t.Parallel()
 	item := meeting.ItemChanged{NewItem: printedSetup(lang.English).Items[1]}

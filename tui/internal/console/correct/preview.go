@@ -87,28 +87,28 @@ func minutesBefore(c *ui.Context, plan *cascade.Plan) []paper.Section {
 // listsDiff returns the old and new line of each member whose attendee has another office, and of each
 // agenda item that has another presenter. The minutes need not print those.
 func listsDiff(before, after *meeting.Meeting) (lines []widget.Span) {
-	add := func(row, was, now string) {
-		lines = append(lines, widget.Faint.Span("- "+row+": "+was), widget.Plain.Span("+ "+row+": "+now))
+	add := func(was, now string) {
+		lines = append(lines, widget.Faint.Span("- "+was), widget.Plain.Span("+ "+now))
 	}
 	for _, u := range after.Units {
 		if was := before.Unit(u.ID); was != nil && was.Attendee().Office != u.Attendee().Office {
-			add(u.Name, describeAttendee(was), describeAttendee(u))
+			add(describeAttendee(was), describeAttendee(u))
 		}
 	}
 	for _, it := range after.Items {
 		if was := before.Item(it.ID); was != nil && was.Who != it.Who {
-			add(it.Heading(), was.Who, it.Who)
+			add(was.Heading()+": "+was.Who, it.Heading()+": "+it.Who)
 		}
 	}
 	return lines
 }
 
-// describeAttendee returns the name and office of the attendee of u, or only the office if u is that person.
+// describeAttendee returns the name of u, and that of its attendee if it differs, followed by the office.
 func describeAttendee(u *meeting.Unit) string {
 	if u.Attendee().Name == u.Name {
-		return u.Attendee().Office
+		return u.Name + ": " + u.Attendee().Office
 	}
-	return u.Attendee().String()
+	return u.Name + ": " + u.Attendee().String()
 }
 
 // wasMarkedPresent reports whether u, which may be nil, was marked present at any time.

@@ -66,7 +66,7 @@ func continuesSentence(previous, rest string) bool {
 // continueBehindHelp returns the request that closes the help, and adds msg to the line that waits behind it.
 func (l *Line) continueBehindHelp(c Context, f focus, msg tea.Msg, typed string) request.Request {
 	closeHelp := ui.CloseDialog{Dialog: f.dialog}
-	if typed == ui.PrivateNoteKey { // if typed again behind a digit, it could not start a note
+	if typed == ui.PrivateNoteKey { // after a Retype, the watcher of notes would take "1/" for a fraction
 		return request.Batch{closeHelp, l.add(c, msg)}
 	}
 	return request.Batch{closeHelp, Retype{[]tea.Msg{msg}}}

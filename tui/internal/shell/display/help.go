@@ -14,9 +14,10 @@ import (
 
 // HelpFacts are the further values that the help needs from the application.
 type HelpFacts struct {
-	Path        string // of the database
-	ClockOffset string // how the clock was corrected; may be empty
-	HasOwnClock bool   // the meeting runs on another clock than the system's
+	Path           string // of the database
+	ClockOffset    string // how the clock was corrected; may be empty
+	HasOwnClock    bool   // the meeting runs on another clock than the system's
+	HasWaitingLine bool   // typing would continue the secretary's line, and not search
 
 	// Actions are those of the start screen, or those that work on every screen of the open meeting.
 	Actions  []ui.Action
@@ -60,7 +61,12 @@ func (d *Display) OpenHelpPages(h HelpFacts, name string, keys func(widget.Frame
 		}
 		return slices.Concat(lines, s.nextStepHelp(f, h), keys(f), s.storageHelpLines(f, h))
 	})
-	s.Dialogs.Open(help.AddPages(more...).AddPages(HandbookPages(s.Lang)...))
+
+	hint := text.HelpSearch
+	if h.HasWaitingLine {
+		hint = text.HelpLineWaits
+	}
+	s.Dialogs.Open(help.WithHint(s.T(hint)).AddPages(more...).AddPages(HandbookPages(s.Lang)...))
 }
 
 // storageHelpLines returns the lines that say where the database is, and how the clock is set.

@@ -176,6 +176,25 @@ func TestHelp_SlashesStartNoteAlthoughDigitWaits(t *testing.T) {
 	s.Assert(s.ItemText(0) == "1/3 agreed.", "the minutes have %q", s.ItemText(0))
 }
 
+func TestHelp_KeyBetweenSlashesKeepsNotePrivate(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("3", "f1", "/", "f1", "/Ask Cy.", "enter", " left.", "enter", "esc")
+	minutes := storytest.PrintedMinutes(s)
+	s.Assert(strings.Contains(minutes, "3 left.") && !strings.Contains(minutes, "Cy"), "got %s", minutes)
+}
+
+func TestHelp_OffersNoSearchWhileLineWaits(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 3)).Press("f4")
+	s.Press("f1").Want("type to search")
+	s.Press("esc", "The tellers", "f1").Want("typing continues your line")
+	s.WantNot("type to search")
+}
+
+func TestHelp_FindsTieInVietnamese(t *testing.T) {
+	for _, search := range []string{"hòa phiếu", "hoa phieu"} {
+		story.Open(t, story.Begun(5, 5)).Press("f1", search, "enter").Want("Máy không bao giờ tự chọn")
+	}
+}
+
 func TestHelp_DoesNotOpenInPrivateNote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("// Ask Cy", "f1")
 	s.WantText(text.PrivateNoteStrip)

@@ -74,15 +74,35 @@ func keyHelpLines(f widget.Frame, actions []ui.Action) (lines []string) {
 }
 
 // OfDialog returns the title and the list of keys that F1 shows for the
-// dialog d. The list is nil if the footer already shows all of the keys.
+// dialog d. The list is nil if F1 does not open the help over d.
 func OfDialog(d dialog.Dialog) (lang.Text, []ui.Action) {
-	switch d.(type) {
+	switch d := d.(type) {
 	case *dialog.Form:
 		return text.HelpForm, slices.Concat(fieldKeys, formKeys)
 	case *dialog.Pick:
 		return text.HelpPick, pickKeys
+	case *dialog.Confirm:
+		if d.AllowsTyping() { // the help takes sentences too
+			return text.HelpQuestion, answerKeys(d)
+		}
 	}
 	return lang.Text{}, nil
+}
+
+// answerKeys returns the keys that confirm and cancel question.
+func answerKeys(question *dialog.Confirm) (keys []ui.Action) {
+	_, answers := question.Keys()
+	for _, k := range answers {
+		keys = append(keys, ui.Action{Keys: []string{k.Name}, Command: text.AdHoc(k.Description)})
+	}
+	return keys
+}
+
+// namesHelp reports whether the footer ends with F1. That of a question keeps the space for its answers.
+func (c Context) namesHelp() bool {
+	_, isQuestion := c.Dialog.(*dialog.Confirm)
+	_, keys := OfDialog(c.Dialog)
+	return c.Dialog == nil || (keys != nil && !isQuestion)
 }
 
 var fieldKeys = []ui.Action{

@@ -31,6 +31,7 @@ func helpPlaces() []helpPlace {
 		{"roll call", storytest.OpenMotionBy(meeting.RollCallVote), "5 end enter"},
 		{"result", storytest.OpenMotionBy(meeting.ShowOfHands), "5 end enter enter"},
 		{"picker", storytest.OpenNominations(1), "4 +"},
+		{"question", story.Begun(5, 5), "f8"},
 	}
 }
 
@@ -50,6 +51,18 @@ func TestHelp_OpensHandbookAtTypedHeading(t *testing.T) {
 
 	s.Press("tie", "esc")
 	s.Assert(s.App.Controls().Dialog() == nil, "Esc did not leave the help")
+}
+
+func TestHelp_OpensOverQuestionAndReturnsToIt(t *testing.T) {
+	s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(meeting.ShowOfHands))
+	s.Press(story.Keys("5 end enter enter")...).Press("3 2 0", "enter").Want("Declare the result?")
+	s.WantNoEvents(func() {
+		s.Press("f1", "casting vote", "enter").Want("Handbook ·")
+		s.Press("esc").Want("Declare the result?")
+	})
+
+	s.Press("enter")
+	s.Assert(!s.M().Rounds[0].Ended.IsZero(), "the result is not declared")
 }
 
 func TestHelp_MinutesSentencesUnseenByRoom(t *testing.T) {

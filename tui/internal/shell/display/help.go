@@ -54,12 +54,15 @@ func (d *Display) OpenHelp(h HelpFacts) {
 // and the lines from keys. The given pages follow, and then the handbook.
 func (d *Display) OpenHelpPages(h HelpFacts, name string, keys func(widget.Frame) []string, more ...dialog.Page) {
 	s, _ := d.now()
-	message := s.statusMessage()
+	message, coversDialog := s.statusMessage(), s.Dialogs.Top() != nil
 	help := dialog.NewReader(s.T(text.HelpTitle)+" · "+name, func(f widget.Frame) (lines []string) {
 		if message.Text != "" {
 			lines = append(widget.StyleLines(message.Style, widget.Wrap(message.Text, f.W)), "")
 		}
-		return slices.Concat(lines, s.nextStepHelp(f, h), keys(f), s.storageHelpLines(f, h))
+		if !coversDialog { // in a dialog, F4 answers it instead
+			lines = append(lines, s.nextStepHelp(f, h)...)
+		}
+		return slices.Concat(lines, keys(f), s.storageHelpLines(f, h))
 	})
 
 	hint := text.HelpSearch

@@ -65,6 +65,13 @@ func TestHelp_OpensOverQuestionAndReturnsToIt(t *testing.T) {
 	s.Assert(!s.M().Rounds[0].Ended.IsZero(), "the result is not declared")
 }
 
+func TestHelp_NamesNoNextStepOverDialog(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	s.Press("f1").Want("│ F4 ")
+	s.Press("esc", "f8", "f1").Want("Help · Question")
+	s.WantNot("│ F4 ")
+}
+
 func TestHelp_MinutesSentencesUnseenByRoom(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f1")
 	sentences := []string{"The chair thanked the caterers.", "Cy said “More caterers.”"}

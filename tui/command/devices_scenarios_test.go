@@ -3,6 +3,7 @@ package command
 import (
 	"bytes"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +19,20 @@ import (
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/text"
 )
+
+// awaitDraft waits until the database has the draft with the given key. A device draws
+// typed text first, and saves it in the background.
+func (s *secretary) awaitDraft(key string) {
+	s.t.Helper()
+	for deadline := time.Now().Add(fixture.Timeout); time.Now().Before(deadline); runtime.Gosched() {
+		value, err := s.store.Draft(s.meetingID, key)
+		fixture.Must(s.t, err)
+		if len(value) > 0 {
+			return
+		}
+	}
+	s.t.Fatalf("timed out waiting for the draft %q", key)
+}
 
 // appendEvents writes events straight to the database, as if the device seat
 // had recorded them.
@@ -322,6 +337,7 @@ func TestDevices_ReconnectAfterRestart(t *testing.T) {
 	teller.Want("phiếu số 1")
 	teller.typeKeys("1")
 	teller.Want("đã chọn 1")
+	s.awaitDraft("seat/teller/lan/line")
 	code, page := teller.reconnectCode(), server.PageURL()
 	s.press("1")
 	var copied bytes.Buffer

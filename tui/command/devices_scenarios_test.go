@@ -20,14 +20,14 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// awaitDraft waits until the database has the draft with the given key. A device draws
-// typed text first, and saves it in the background.
-func (s *secretary) awaitDraft(key string) {
+// awaitDraft waits until the stored draft with the given key starts with typed. A device
+// draws text first, and saves it in the background.
+func (s *secretary) awaitDraft(key, typed string) {
 	s.t.Helper()
 	for deadline := time.Now().Add(fixture.Timeout); time.Now().Before(deadline); runtime.Gosched() {
 		value, err := s.store.Draft(s.meetingID, key)
 		fixture.Must(s.t, err)
-		if len(value) > 0 {
+		if strings.HasPrefix(string(value), typed) {
 			return
 		}
 	}
@@ -337,7 +337,7 @@ func TestDevices_ReconnectAfterRestart(t *testing.T) {
 	teller.Want("phiếu số 1")
 	teller.typeKeys("1")
 	teller.Want("đã chọn 1")
-	s.awaitDraft("seat/teller/lan/line")
+	s.awaitDraft("seat/teller/lan/line", "1")
 	code, page := teller.reconnectCode(), server.PageURL()
 	s.press("1")
 	var copied bytes.Buffer

@@ -189,6 +189,7 @@ func TestDevices_TwoTellersCountAndRecount(t *testing.T) {
 	second.Want("phiếu số 3")
 	second.typeKeys("12") // the first count has only candidate 2
 	second.Want("đã chọn 2")
+	s.awaitDraft("seat/second-teller/minh/line", "12")
 
 	// The connection drops in the middle of a ballot paper, and the teller
 	// resumes at the same paper.

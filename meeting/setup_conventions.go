@@ -60,6 +60,7 @@ type conventions struct {
 	defaultQuorum      tally.Fraction
 	quorumExceedsShare bool // in the standard meeting types, reaching the share is not enough
 	namedMajorities    bool // default rules are the named Majorities of by-laws in English
+	singleOffices      bool // an office such as Treasurer has one seat in any meeting type
 	winnerNeedsHalf    bool // with namedMajorities, having the most votes is not enough
 }
 
@@ -129,6 +130,7 @@ func conventionsOf(language Language, form Form) conventions {
 		defaultQuorum:      quorum,
 		quorumExceedsShare: language == America,
 		namedMajorities:    !vietnamese,
+		singleOffices:      !vietnamese,
 		winnerNeedsHalf:    language == America,
 	}
 }

@@ -39,6 +39,17 @@ var openVoteBaseNouns = map[tally.Base]lang.Text{
 	tally.Cast:     {"ý kiến đồng ý và không đồng ý", "vote(s) cast"},
 }
 
+// ForOrAgainstRule describes the votes that a name needs if [meeting.Round.IsForOrAgainst] is true.
+var ForOrAgainstRule = lang.Text{"số đồng ý nhiều hơn số không đồng ý", "more votes for than against"}
+
+// RoundRuleWords is like [RuleWords] for the vote r.
+func (w *Writer) RoundRuleWords(r *meeting.Round, format Figures) string {
+	if r.IsForOrAgainst() {
+		return w.T(ForOrAgainstRule)
+	}
+	return RuleWords(w, r.Method, PrintedRule(r), format)
+}
+
 // RuleWords describes the rule r for a vote by method m, as one sentence
 // without a full stop.
 func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) string {
@@ -137,6 +148,9 @@ func (w *Writer) NeededSentence(r *meeting.Round, n tally.NameResult) string {
 
 // RequiredShare is like [DescribeRequiredShare] for the rule of the vote r.
 func (w *Writer) RequiredShare(r *meeting.Round, format Figures) string {
+	if r.IsForOrAgainst() {
+		return w.T(ForOrAgainstRule)
+	}
 	return DescribeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, BaseNoun(r), format)
 }
 

@@ -1,6 +1,7 @@
 package electiontest
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -23,6 +24,8 @@ type contest struct {
 	weights []int      // of the members; the last is absent
 	choices [][]string // of those present; empty for an abstainer
 	moves   int        // how far the secretary moves the first rival down the ballot paper
+
+	language meeting.Language // British English by default
 }
 
 // drawContest returns a contest of three or four rivals for one or two seats.
@@ -90,7 +93,8 @@ func (c contest) winners() []string {
 
 // open returns a secretary who has closed the nominations for c, and put them in her own order.
 func (c contest) open(t *testing.T) secretary {
-	created := storytest.NumberedPeople(voters, "%d", meeting.Britain, tally.Fraction{Num: 1, Den: 2})
+	language := cmp.Or(c.language, meeting.Britain)
+	created := storytest.NumberedPeople(voters, "%d", language, tally.Fraction{Num: 1, Den: 2})
 	stakes := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
 	for i, name := range members {
 		created.Units[i].Name = name

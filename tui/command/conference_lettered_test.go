@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"thuky/data/fixture"
 	"thuky/meeting"
@@ -87,6 +88,7 @@ func TestSecondConference_TakesItsOwnRoomFromLetteredParts(t *testing.T) {
 	head := s.savedMeeting().Units[6].Sent()
 	s.holdPreparedConference(meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2027, Head: head}})
 
+	s.advanceClock(30 * 24 * time.Hour) // F4 no longer opens the unsigned minutes
 	s.meetingID, s.effort.keys = "", 0
 	s.startUI()
 	s.press("f4")

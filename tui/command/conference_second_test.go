@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"thuky/data"
 	"thuky/data/archive"
@@ -69,6 +70,7 @@ func TestSecondConference_IsPreparedInThirtyFiveKeysAndSignedUnedited(t *testing
 	s.holdPreparedConference(meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2027, Head: head}},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "task", Text: "Gửi hồ sơ"}})
 
+	s.advanceClock(30 * 24 * time.Hour) // F4 no longer opens the unsigned minutes
 	s.meetingID, s.effort.keys = "", 0
 	s.startUI()
 	s.prepareSecondConference()

@@ -59,7 +59,7 @@ func TestPastedProgramme_ReplacesPlaceButFillsOnlyEmptyLetterhead(t *testing.T) 
 
 func TestNextMeeting_TakesRoomFromLineOfDate(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}), story.StartAtHome).Press("f4")
+	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{}), story.StartAtHome).Press("f4")
 	s.Paste("Hội nghị tổng kết năm sau\n(Từ 14 giờ 30, ngày 29 tháng 12 năm 2021, tại Phòng họp Mới)\n" +
 		"1. Khai mạc\n2. Bế mạc")
 

@@ -98,6 +98,7 @@ func TestTypingOverFigures_ResultPrintsOnceWithItsNote(t *testing.T) {
 	s := openClosed(t, lang.English)
 	s.typeOver("", "4 for, 2", "5 for, 1").Press("ctrl+e", "the figures", "enter", "5 1 0")
 	s.save()
+	s.find("5 for").Press("ctrl+e", "reason", "enter", reasonGiven, "enter")
 	s.wantOnce("5 for, 1")
 	before := s.documents("minutes")
 
@@ -158,25 +159,32 @@ func TestTypingOverName_CrashRenamesNobody(t *testing.T) {
 
 func TestContradicted_TellsFactFromStyle(t *testing.T) {
 	t.Parallel()
-	const was = "Present: Ada Reed (Chair), Ben Holt, Cy Marsh.\nApologies: Gus Pike.\nMet in Red Barn at 7.30 pm."
+	const opening = "Met in Red Barn at 7.30 pm."
+	const was = "Present: Ada Reed (Chair), Ben Holt, Cy Marsh.\nApologies: Gus Pike.\n" + opening
 	m := openClosed(t, lang.English).M()
 	for _, c := range []struct{ old, now, want string }{
-		{"Ben Holt", "Ben Holt OBE (via Zoom)", ""},
-		{"Ben Holt", "Cllr Holt", ""},
-		{"Ben Holt, Cy Marsh", "Cy Marsh and Ben Holt", ""},
+		{"Ben Holt", "Ben Holt OBE (via Zoom)", "Ben Holt"},
+		{"Ben Holt", "Cllr Holt", "Ben Holt"},
+		{"Ben Holt", "Cllr Ben Holt", ""},
+		{"Ben Holt,", "Dr. BEN HOLT;", ""},
+		{"Apologies", "Apologies for absence", ""},
+		{"Ben Holt, Cy Marsh", "Cy Marsh and Ben Holt", "Ben Holt"},
 		{"Present", "In the room", ""},
 		{"7.30 pm", "19:30", ""},
 		{"7.30 pm", "7.30 am", "7.30 pm"},
 		{"7.30", "7.45", "7.30 pm"},
 		{"Red Barn", "Old Barn", "Red Barn"},
 		{"Ben Holt, ", "", "Ben Holt"},
-		{"Ben Holt", "Ben Holt, Di Frost", "Di Frost"},
-		{"Apologies", "Absent", "Gus Pike"},
-		{", Cy Marsh.\nApologies:", ".\nApologies: Cy Marsh,", "Cy Marsh"},
-		{" (Chair), Ben Holt", ", Ben Holt (Chair)", "Reed"},
+		{"Ben Holt", "Ben Holt, Di Frost", "Cy Marsh"},
+		{"Apologies", "Absent", "Cy Marsh"},
+		{", Cy Marsh.\nApologies:", ".\nApologies: Cy Marsh,", "Ben Holt"},
+		{" (Chair), Ben Holt", ", Ben Holt (Chair)", "Ada Reed"},
 	} {
 		typed := strings.Split(strings.Replace(was, c.old, c.now, 1), "\n")
 		r := factedit.Rewording{M: m, Key: "head/attendance", Generated: strings.Split(was, "\n"), Typed: typed}
+		if strings.Contains(opening, c.old) {
+			r.Key = "head/time"
+		}
 		if got := r.Contradicted(); got != c.want {
 			t.Errorf("%q for %q contradicts %q, want %q", c.now, c.old, got, c.want)
 		}

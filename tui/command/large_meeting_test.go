@@ -88,7 +88,7 @@ func correctTenthMotion(b *testing.B, record []meeting.Event) {
 	s.Resize(120, 40)
 	s.GoTo(ui.VoteScreen).Press("ctrl+f", madeUpWord(10), "enter")
 	b.StartTimer()
-	s.Choose(text.CorrectThis).Press("the figures", "enter", "29 10 0", "enter", "enter", "Mistyped", "enter")
+	s.Choose(text.CorrectThis).Press("the figures", "enter", "29 10 0", "enter", "enter")
 	s.Assert(len(s.Backend.Records[story.MeetingID]) == len(record)+1, "the correction was not saved")
 }
 

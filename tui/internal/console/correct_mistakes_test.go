@@ -113,7 +113,7 @@ func (x mistake) correct(s *story.Story) {
 	s.T.Helper()
 	keys := x.preview(s) + 1
 	s.Press("enter")
-	if x.note {
+	if x.note && s.App.Controls().Dialog() != nil { // a slip needs no reason
 		s.Press(reasonGiven, "enter")
 		keys++
 	}
@@ -121,9 +121,14 @@ func (x mistake) correct(s *story.Story) {
 	s.Assert(keys <= 10, "the correction took %d command keys", keys)
 }
 
+// slipNote matches the note on a correction that kept the outcome.
+var slipNote = regexp.MustCompile(`.*(The outcome did not change|Kết quả chung không thay đổi).*`)
+
 // The documents of a corrected meeting may differ from the right ones in only these ways.
 var allowedDifference = regexp.MustCompile(strings.Join([]string{
 	`.*` + reasonGiven + `.*`, // the note on a changed result
+	slipNote.String(),
+	`.*(the result for .* was corrected|kết quả về .* đã được đính chính)\.\n`, // on a renamed winner
 	`.*(was first recorded as|lúc đầu được ghi là|was corrected after the vote|đã được sửa sau khi công bố).*`,
 	`(?m:^(Corrections|Đính chính:?)$)`,                   // its heading, if the vote is gone
 	` \((declared at|công bố lúc) .*?\)`,                  // nobody declared the corrected figures
@@ -199,7 +204,7 @@ func TestMistakes_CorrectedMeetingHasTheRightDocuments(t *testing.T) {
 	}
 }
 
-// wantNote checks whether the reason is printed, and that it is as secret as its vote.
+// wantNote checks whether a change is noted with any reason that it needs, which is as secret as its vote.
 func wantNote(s *story.Story, want bool) {
 	s.T.Helper()
 	m, printedIn := s.M(), []string{}
@@ -208,6 +213,13 @@ func wantNote(s *story.Story, want bool) {
 		if slices.ContainsFunc(kind.Build(m), hasReason) {
 			printedIn = append(printedIn, kind.Name)
 		}
+	}
+
+	needsReason := func(c meeting.ResultChange) bool { return c.ChangesOutcome() || m.Secrets().HasItem(c.Vote().Item) }
+	if want && !slices.ContainsFunc(m.ResultChanges(), needsReason) {
+		full := plainText(paper.UnabridgedMinutes(m)[0])
+		s.Assert(slipNote.MatchString(full), "the full record hides the slip")
+		want = false
 	}
 	s.Assert(want == (len(printedIn) > 0), "the reason is printed in %q", printedIn)
 	if want && m.Secrets().HasItem(m.ResultChanges()[0].Vote().Item) {

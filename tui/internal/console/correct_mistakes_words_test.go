@@ -41,7 +41,7 @@ func TestMistakes_FullerNameAnnulsNoElection(t *testing.T) {
 	t.Parallel()
 	s := closedConference(t).Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis)
 	s.Press("name", "enter", "Phòng Mây Trắng", "f4").Want("Was: Phòng Mây", "Now: Phòng Mây Trắng")
-	s.Press("enter", reasonGiven, "enter").WantMinutes("“Phòng Mây Trắng” was first recorded as “Phòng Mây”.")
+	s.Press("enter").WantMinutes("“Phòng Mây Trắng” was first recorded as “Phòng Mây”.")
 	storytest.WantNotInMinutes(s, "no longer applies")
 }
 
@@ -79,7 +79,7 @@ func TestMistakes_NoteGivesEarlierNumberPresent(t *testing.T) {
 	e := plainEntries()
 	e.inFavour = 6
 	s := e.open(t).Show(ui.AttendanceScreen).Press("end").Choose(text.CorrectThis)
-	s.Press("from the start", "enter", "present", "enter", "f4", "enter", reasonGiven, "enter")
+	s.Press("from the start", "enter", "present", "enter", "f4", "enter")
 	s.WantMinutes("The majority had been calculated on 6 members present.")
 	storytest.WantNotInMinutes(s, "The earlier figures")
 }

@@ -121,12 +121,12 @@ func TestCorrection_WithSameOutcomeNeedsNoDeclaration(t *testing.T) {
 	before := room()
 	s.Press("ctrl+k", "enter", "5", "enter", "12", "enter").WantText(text.ReviewSame)
 	s.Assert(reflect.DeepEqual(room().Details, before.Details), "the room sees %+v", room())
-	s.Press("enter", "đọc nhầm", "enter")
+	s.Press("enter")
 	wantInRoom(text.RoomCorrected)
 	report := export.Text(paper.Counts(s.M())[0])
 	s.Assert(!strings.Contains(report, "Khi nhập phiếu"), "the report says it was corrected during entry:\n%s", report)
-	const want = "đã được đính chính. Lý do: đọc nhầm. Số liệu trước khi sửa:"
-	storytest.WantInBothMinutes(s, want, "Kết quả chung không thay đổi.")
+	const want = "đã được đính chính. Số liệu trước khi sửa:"
+	storytest.WantInDocument(t, paper.UnabridgedMinutes(s.M())[0], want, "Kết quả chung không thay đổi.")
 	storytest.WantInDocument(t, paper.Counts(s.M())[0], want)
 
 	var data bytes.Buffer
@@ -178,8 +178,8 @@ func TestCorrection_LeavesResultAboveLaterText(t *testing.T) {
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.MinutesEdited{Entries: []meeting.EntryEdit{typed}, Orders: []meeting.SectionOrder{order}})
 	s.Restart()
-	s.Show(ui.VoteScreen).Press("ctrl+k", "enter", "4 0", "ctrl+s", "enter", "misread", "enter")
-	_, after, _ := strings.Cut(export.Text(paper.Minutes(s.M())), "The outcome did not change.")
+	s.Show(ui.VoteScreen).Press("ctrl+k", "enter", "4 0", "ctrl+s", "enter")
+	_, after, _ := strings.Cut(plainText(paper.Minutes(s.M())), "unanimously")
 	s.Assert(strings.Contains(after, "Thanks to all."), "after the correction come only %q", after)
 }
 
@@ -196,11 +196,11 @@ func TestCorrection_OfCombinedPaperDoesNotNameTraceablePaper(t *testing.T) {
 	s := story.OpenIn(t, lang.English,
 		fourOwners(combined, meeting.PapersIssued{Round: "r1", Issued: 4, Votes: 80}, pile))
 	s.Press("f4", "enter")
-	declareAndCorrect(s, "3", "enter", "down", "-", "enter", "enter", "misread", "enter")
+	declareAndCorrect(s, "3", "enter", "down", "-", "enter", "enter")
 	m := s.M()
 	lift := m.Round("r2")
 	s.Assert(len(m.ResultChanges()) == 1 && lift.Verdict.Names[0].Disagree == 20, "%+v", lift)
-	const want = "was corrected. Reason: misread. The earlier figures were: for 80"
-	storytest.WantInBothMinutes(s, want)
+	const want = "was corrected. The earlier figures were: for 80"
+	storytest.WantInDocument(t, paper.UnabridgedMinutes(m)[0], want)
 	storytest.WantInDocument(t, paper.Counts(m)[0], want)
 }

@@ -278,6 +278,6 @@ func TestSignedMinutes_CtrlEOpensFormalCorrection(t *testing.T) {
 
 func TestChairsScript_AsksNoGuestToVote(t *testing.T) {
 	t.Parallel()
-	h := storytest.PasteAgenda(t, lang.Vietnamese, "chi-bo", "1. Khai mạc", "2. Bầu Tổ kiểm phiếu")
-	storytest.WantText(t, textOf(h.M), "Ai tán thành xin giơ tay", "!Khách mời tán thành")
+	s := storytest.OpenOfType(t, lang.Vietnamese, "chi-bo", "Âu Thị Liễu", "Kha Văn Tùng", "Lã Thị Sim")
+	storytest.WantText(t, textOf(s.M()), "Ai tán thành xin giơ tay", "!Khách mời tán thành")
 }

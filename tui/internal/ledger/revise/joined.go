@@ -14,6 +14,16 @@ import (
 // correction may follow that edit.
 // [meeting.Undone] alone cannot reverse it, because it stops at the correction and ignores the edit.
 
+// Payloads returns the event payloads that record b, which was built from d, and following. If an event
+// gave rise to d, they join b to it instead; its own action has dealt with the rest.
+func (d *Draft) Payloads(b meeting.Revised, following ...meeting.Body) []meeting.Body {
+	if b.Head != d.Follows {
+		return append([]meeting.Body{b}, following...)
+	}
+	b.Head++
+	return []meeting.Body{meeting.EventsJoined{}, b}
+}
+
 // Undo returns the event payloads that undo step, the last action of m, with any correction and edit
 // that [meeting.EventsJoined] joins to it. Save them in one write.
 func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
@@ -32,9 +42,22 @@ func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
 		if _, isFollowed := undo.(meeting.UndoneAlone); isFollowed {
 			return nil, &meeting.Refusal{Why: meeting.ErrFollowed}
 		}
-		bodies = append(bodies, meeting.Undone{Seq: seq})
+		bodies = append(bodies, undoPart(steps, seq))
 	}
 	return bodies, err
+}
+
+// undoPart returns the payload that undoes the part of the joined steps that starts with the event seq.
+func undoPart(steps []meeting.Step, seq uint64) meeting.Body {
+	for _, s := range steps[seq-steps[0].Event.Seq:] {
+		switch s.Body.(type) {
+		case meeting.Closed:
+			return meeting.Retracted{Seq: seq}
+		case meeting.Revised: // the part ends here
+			return meeting.Undone{Seq: seq}
+		}
+	}
+	return meeting.Undone{Seq: seq}
 }
 
 // Redo returns the event payloads that reverse [Undo]. step is the next action of m.

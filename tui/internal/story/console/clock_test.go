@@ -19,8 +19,8 @@ func TestClock_ContinuesFromRecordWhenSetBack(t *testing.T) {
 	begun := s.M().Head().At
 	s.WaitMinutes(-40)
 	s.Press("down")
-	s.WantText(text.ClockBehind, text.FormatTime(meeting.Locale{}, begun.Add(-40*time.Minute)),
-		text.FormatTime(meeting.Locale{}, begun))
+	s.Want("Đồng hồ máy chỉ "+text.FormatTime(meeting.Locale{}, begun.Add(-40*time.Minute)),
+		"hồ sơ đã ghi đến "+text.FormatTime(meeting.Locale{}, begun))
 	s.Wait(20)
 	s.Press("up", "enter") // the speech has ended
 	took := s.M().Speeches[0].Elapsed(s.M().Head().At)

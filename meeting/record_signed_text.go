@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"thuky/meeting/lang"
@@ -13,13 +14,14 @@ import (
 // undone with it. Function Sign of package paper builds them.
 //
 // The Text of all public parts, joined in order, is one JSON value, and so is that of the
-// confidential parts. This package does not read it. Version 1 has the form that package
+// confidential parts. This package does not decode it. Version 1 has the form that package
 // meeting/internal/signedtext defines.
 type SignedTextStored struct {
 	AsOf         uint64   `json:"as_of"` // the last event before the signing
 	Confidential bool     `json:"confidential,omitempty"`
 	Text         []string `json:"text"`
-	More         bool     `json:"more,omitempty"` // another part follows
+	More         bool     `json:"more,omitempty"`   // another part follows
+	Merged       bool     `json:"merged,omitempty"` // some part has a table with merged cells
 }
 
 var _ = registerEvent[SignedTextStored]()
@@ -73,16 +75,21 @@ func (m *Meeting) SignWithText(public, confidential []string) []Body {
 	for text := range slices.Chunk(confidential, stringsPerEvent) {
 		parts = append(parts, SignedTextStored{Text: text, Confidential: true})
 	}
+
+	// The key may lie across two parts. Within a JSON string, its quotes would be escaped.
+	hasMerges := strings.Contains(strings.Join(slices.Concat(public, confidential), ""), `"merges":`)
 	bodies := []Body{m.Sign()}
 	for i, part := range parts {
-		part.AsOf, part.More = m.Head().Seq, i < len(parts)-1
+		part.AsOf, part.More, part.Merged = m.Head().Seq, i < len(parts)-1, hasMerges
 		bodies = append(bodies, part)
 	}
 	return bodies
 }
 
 // Kind returns the name and version of the event in the record.
-func (SignedTextStored) Kind() string { return "signed-text-stored/1" }
+func (b SignedTextStored) Kind() string {
+	return eventKindWithFeatures("signed-text-stored/1", mergedFeature.asSliceIf(b.Merged))
+}
 
 func (SignedTextStored) isUndoneWithPreviousEvent() bool { return true }
 

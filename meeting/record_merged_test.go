@@ -1,0 +1,92 @@
+package meeting
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const (
+	mergedRows       = "| Flag | North |\n|^^ Flag | South |\n| Total |<< |"
+	mergedSignedText = `[{"type":"minutes","file":"minutes","language":"en","body":[{"type":"table","table":{` +
+		`"columns":[{"title":"Award"},{"title":"Unit"}],"rows":[["Flag","North"],["","South"]],` +
+		`"merges":[{"row":1,"column":0,"rows":2,"columns":1}]}}]}]`
+)
+
+func init() {
+	goldenRecords["merged-cells"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, writeMergedRows(), Closed{Draft: true})
+		r.do(r.m.SignWithText([]string{mergedSignedText}, nil)...)
+	}
+}
+
+func writeMergedRows() MinutesEdited {
+	return writeText("t1", ItemSection("i1"), strings.Split(mergedRows, "\n")...)
+}
+
+func TestNextStep_MarksAnyEventWithMergedCells(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	for want, b := range map[string]Body{
+		"minutes-edited/1/merged": writeMergedRows(),
+		"decision-made/1/merged":  DecisionMade{"d1", "Awards:\n| Total |<< |"},
+		"minutes-edited/1":        writeText("t2", ItemSection("i1"), "| ^^ | << 5 |"),
+	} {
+		r.do(b)
+		if got := r.m.Head().Kind; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+
+	r.revise(insertingBefore[DecisionMade](DecisionMade{"d2", mergedRows}))
+	if got := r.m.Head().Kind; got != "revised/1/merged" {
+		t.Errorf("a correction is stored as %s", got)
+	}
+}
+
+func TestApply_AcceptsEarlierTextThatResemblesMergedCells(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	e := r.forge(writeMergedRows(), r.now)
+	if err := r.m.Apply(e); err != nil || e.Kind != "minutes-edited/1" {
+		t.Errorf("%s: %v", e.Kind, err)
+	}
+}
+
+func TestDecodeBody_RejectsMergedSuffixWithoutMarks(t *testing.T) {
+	r := newHarness(t)
+	e := r.forge(DecisionMade{"d1", "Tea"}, r.now)
+	e.Kind += "/merged"
+	if _, err := DecodeBody(e); !errors.Is(err, ErrBody) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestSignWithText_MarksEveryPartIfAnyHasMerges(t *testing.T) {
+	at := strings.Index(mergedSignedText, "rges")
+	for want, confidential := range map[string][]string{
+		"signed-text-stored/1/merged": {mergedSignedText[:at], mergedSignedText[at:]},
+		"signed-text-stored/1":        {`[{"heading":"\"merges\": |^^ a"}]`},
+	} {
+		r := newHarness(t).closeWithClosedSession()
+		r.do(r.m.SignWithText([]string{publicSignedText}, confidential)...)
+		for _, e := range r.events[len(r.events)-2:] {
+			if e.Kind != want {
+				t.Errorf("got %s, want %s", e.Kind, want)
+			}
+		}
+	}
+}
+
+func TestFind_MatchesRowByItsMergedCell(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	r.do(writeMergedRows(), DecisionMade{"d1", mergedRows})
+
+	var got []string
+	for _, f := range r.m.Find("flag south") {
+		got = append(got, f.Name)
+	}
+	slices.Sort(got)
+	if !slices.Equal(got, []string{"Flag | South", "| Flag | North |\n| Flag | South |\n| Total | |"}) {
+		t.Errorf("found %q", got)
+	}
+}

@@ -139,7 +139,7 @@ func TestPDF_ConformsToPDFA(t *testing.T) {
 		paths = append(paths, exportPDFs(t, office, exporttest.EnglishMeeting(meeting.America), export.Papers()...)...)
 	}
 	dir, fonts := t.TempDir(), typeface.NewFontSet(office.FontDirs...)
-	for i, d := range slices.Concat(exporttest.AllSamples(), awkwardPDFDocuments(t)) {
+	for i, d := range slices.Concat(exporttest.AllSamples(), exporttest.AwkwardTables(), awkwardPDFDocuments(t)) {
 		var file bytes.Buffer
 		path := filepath.Join(dir, fmt.Sprintf("sample-%d.pdf", i))
 		if err := errors.Join(pdf.Write(&file, d, fonts), os.WriteFile(path, file.Bytes(), 0o600)); err != nil {

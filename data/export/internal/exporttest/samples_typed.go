@@ -34,6 +34,7 @@ func TypedBlocks(level int, text string) []paper.Block {
 
 func typedTable(typed *markup.Table) paper.Table {
 	t := paper.Table{Columns: make([]paper.Column, len(typed.Numeric)), Rows: typed.Rows, NoHeader: typed.Header == nil}
+	t.Merges = typed.Merges
 	for i, numeric := range typed.Numeric {
 		if numeric {
 			t.Columns[i].Align = paper.Right
@@ -164,6 +165,7 @@ func NumberedWords(prefix string, n int, sep string) string {
 // word that ends in x is unique.
 func AwkwardTables() (documents []paper.Document) {
 	row := func(prefix string, n int) string { return "|" + NumberedWords(prefix, n, "|") + "\n" }
+	tall := NumberedWords("a", 1500, " ")
 	for name, text := range map[string]string{
 		"wide":        row("Month", 14) + "|---|\n" + row("£1,500.", 14) + row("b", 14),
 		"wider":       row("a", 70) + row("b", 70),
@@ -172,6 +174,10 @@ func AwkwardTables() (documents []paper.Document) {
 		"long-word":   "| a1x | " + strings.Repeat("W", 400) + " | b1x |",
 		"tall-row":    "| a1x | b1x |\n|---|\n| c1x | " + NumberedWords("d", 1500, " ") + "\n| e1x | f1x |",
 		"tall-header": "| a1x | " + NumberedWords("b", 1500, " ") + "\n|---|\n| c1x | d1x |",
+		"merged-wide": "| a1x | b1x " + strings.Repeat("|<< ", 13) + "\n|---|\n|^^ a1x " + row("Month", 14) +
+			row("£1,500.", 15),
+		"merged-long": "| a1x | " + NumberedWords("b", 90, "\n|^^ a1x | "),
+		"merged-tall": "| " + tall + " | b1x\n|^^ " + tall + " | c1x",
 		"tall-after":  row("a", 2) + NumberedWords("b", 1500, " "),
 	} {
 		d := TypedDocument(text)

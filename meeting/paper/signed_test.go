@@ -14,6 +14,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/internal/signedtext"
 	"thuky/meeting/lang"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
@@ -216,6 +217,11 @@ func TestSignedMinutes_ReadVersion1(t *testing.T) {
 	documents, err := signedtext.Decode(text.Public)
 	if again := signedtext.Encode(documents); err != nil || !slices.Equal(again, text.Public) {
 		t.Errorf("the text is now written as %s (%v)", again, err)
+	}
+
+	table.Merges = paper.Minutes(storedMeeting(t, "merged-cells.jsonl")).Body[0].(paper.Table).Merges
+	if !slices.Equal(table.Merges, []markup.Merge{{Row: 1, Rows: 2, Columns: 1}}) {
+		t.Errorf("the merges are %v", table.Merges)
 	}
 
 	// A field that the sample lacks would be lost in signing. These are not printed text, except

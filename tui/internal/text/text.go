@@ -59,8 +59,10 @@ func WithoutMarkup(s string) string {
 	return strings.Join(lines, "\n")
 }
 
-// WithoutEmphasis returns s without the asterisks that mark bold and italic words.
+// WithoutEmphasis returns s without the asterisks that mark bold and italic words, and
+// without the marks of merged cells.
 func WithoutEmphasis(s string) string {
+	s = markup.WithoutMergeMarks(s)
 	if !strings.Contains(s, "*") {
 		return s
 	}

@@ -48,11 +48,22 @@ func ReadActionTable(lines []string) (t ActionTable, ok bool) {
 	if len(blocks) != 1 || blocks[0].Table == nil {
 		return t, false
 	}
+
 	table := blocks[0].Table
+	cells := table.Cells()
 	t = ActionTable{Rows: table.Rows, HasHeader: table.Header != nil, Task: NoColumn, Owner: NoColumn, Due: NoColumn}
 	if t.HasHeader {
 		t.Rows = slices.Insert(t.Rows, 0, table.Header)
 	}
+
+	// A merged cell may be the owner or the due date of several actions.
+	titles := table.HeaderRows()
+	for y, row := range cells[titles:] {
+		for _, c := range row {
+			t.Rows[titles+y][c.Column] = c.Text
+		}
+	}
+
 	t.Due = t.columnHeaded(dueHeadings)
 	t.Owner = t.columnHeaded(ownerHeadings)
 	t.Task = t.columnHeaded(taskHeadings)

@@ -27,10 +27,14 @@ func typesetDots(t *testing.T, size letters.Size, text string) (all [][2]int) {
 // in the font too.
 func TestTypeset_LettersLookDifferent(t *testing.T) {
 	const vietnamese = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
-	const european = "fjwzäëïöüÿçñåæøœłšžčćřőűąężșțğāēþ"
-	all := vietnamese + european
-	all += strings.ReplaceAll(strings.ToUpper(all), "I", "") + "ß0123456789.,:;-()/?!£€%✓="
-	for _, size := range letters.Sizes() {
+	const common, european = "fjwzäëïöüÿçñ", "åæøœłšžčćřőűąężșțğāēþ"
+	inBothCases := func(s string) string { return s + strings.ReplaceAll(strings.ToUpper(s), "I", "") }
+	for _, size := range append([]letters.Size{letters.Compact()}, letters.Sizes()...) {
+		all := inBothCases(vietnamese+common) + "0123456789.,:;-()/%"
+		if !size.IsCompact() {
+			all += inBothCases(european) + "ß?!£€✓="
+		}
+
 		seen := map[string]rune{}
 		for _, r := range all {
 			look := fmt.Sprint(typesetDots(t, size, string(r)))
@@ -43,7 +47,7 @@ func TestTypeset_LettersLookDifferent(t *testing.T) {
 }
 
 func TestTypeset_LettersDoNotOverlap(t *testing.T) {
-	for _, size := range letters.Sizes() {
+	for _, size := range append([]letters.Size{letters.Compact()}, letters.Sizes()...) {
 		for _, word := range []string{
 			"Hiếu", "đổi", "Thứ trưởng", "Nguyễn Mỹ Lệ", "Zoë François Müller", "Đẩy", "ỉìị",
 		} {

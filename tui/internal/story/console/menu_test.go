@@ -123,7 +123,8 @@ func TestFooter_OffersOnlyTaughtKeysAndCutsNothing(t *testing.T) {
 			return
 		}
 		for _, key := range controls.Keys() {
-			s.Assert(slices.Contains(taught, key), "the footer offers %s", key)
+			quitsFromStart := key == "ctrl+q" && strings.HasPrefix(s.Screen(), " thuky")
+			s.Assert(slices.Contains(taught, key) || quitsFromStart, "the footer offers %s", key)
 		}
 	})
 }

@@ -107,7 +107,7 @@ func TestPublishing_StripShowsQuestionWithoutSecret(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, storytest.AfterClosedSession())
 	storytest.PressWatched(s, "1 end up ctrl+left")
-	s.WantStrip(text.PublishAsk[lang.Vietnamese], text.ConfidentialEndYes[lang.Vietnamese])
+	s.WantStrip(text.PublishAsk[lang.Vietnamese], "Ctrl+Y "+text.Capitalise(text.ConfidentialEndYes[lang.Vietnamese]))
 }
 
 func TestMenu_UndoAndRedoFollowCommandThatTheyQuote(t *testing.T) {

@@ -34,7 +34,9 @@ func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 	without := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("Trước", "enter", "Sau")
 	s.Want("Sau")
 	s.Assert(s.Screen() == without.Screen(), "without the note, the screen is\n%s", without.Screen())
-	s.Press("esc", "f8").WantText(text.FactCounts, 0, 0)
+	s.Press("esc", "f8").WantText(text.UnfinishedNeedsF9)
+	s.WantNot(text.TagPrivate[lang.Vietnamese])
+	s.Press("f9").WantText(text.FactCounts, 0, 0)
 	s.WantNot(text.TagPrivate[lang.Vietnamese])
 }
 

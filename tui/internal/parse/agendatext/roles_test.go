@@ -296,8 +296,12 @@ p |- Led by: The Chair`,
 1 |2. Close`,
 }
 
-func TestDraft_ProposesRoles(t *testing.T) {
-	for name, example := range roleCases {
+func TestDraft_ProposesRoles(t *testing.T) { wantRoles(t, roleCases) }
+
+// wantRoles checks the proposed roles of agendas that are written as in roleCases.
+func wantRoles(t *testing.T, examples map[string]string) {
+	t.Helper()
+	for name, example := range examples {
 		var want, lines []string
 		for line := range strings.Lines(strings.TrimPrefix(example, "\n")) {
 			code, source, _ := strings.Cut(line, "|")

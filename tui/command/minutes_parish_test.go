@@ -96,10 +96,6 @@ func prepareParishCouncil(s *minuteTaker) {
 		"12. Councillors' points and items for next time", "Points from the public")
 	s.keys("end", "1") // the unnumbered line is an item too
 	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s", toCandidates)
-	for _, office := range []string{"Chair", "Vice-Chair"} {
-		s.keys("f2", "add a ballot", "enter")
-		s.fillForm(office, "1")
-	}
 }
 
 // takeItem begins the agenda item whose heading starts with the given text, and

@@ -128,7 +128,7 @@ func electSocietyCommittee(s *minuteTaker) {
 			s.keys("space")
 			row = winner
 		}
-		s.keys("enter", "down", "enter", "enter")
+		s.keys("enter", "enter", "enter")
 		if post < 2 { // the later winners stand for nothing else
 			s.keys("ctrl+d")
 		}

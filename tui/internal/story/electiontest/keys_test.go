@@ -258,7 +258,7 @@ func (s secretary) nameWinners(v vote) {
 		}
 		s.press("down")
 	}
-	s.press("enter", "down")
+	s.press("enter")
 	s.declare(len(m.Rounds))
 }
 

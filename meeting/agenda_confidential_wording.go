@@ -4,15 +4,13 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting/entrykey"
 	"thuky/meeting/name"
 )
 
 // Some generated passages list agenda items, as the report of a consent vote does. Rewording such a
 // passage copies their names into the secretary's own text, where they would stay if the items became
 // confidential. This file keeps those copies out of the public view.
-
-// notReachedKey identifies the passage that lists the items which the meeting did not reach.
-const notReachedKey = "other/not-reached"
 
 // redactRewordedItemLists removes the names of hidden sub-items from the wordings of the public view v.
 // A rewording that reveals one is dropped, so that the generated passage is printed instead.
@@ -43,7 +41,7 @@ func (m *Meeting) listsAgendaItems(key EntryKey) bool {
 	isItsConsentVote := func(r *Round) bool {
 		return r.covered != nil && (key == DecisionsListingKey || slices.Contains(m.PassagesOn(r), key))
 	}
-	if key == notReachedKey || slices.ContainsFunc(m.Rounds, isItsConsentVote) {
+	if key == entrykey.NotReached || slices.ContainsFunc(m.Rounds, isItsConsentVote) {
 		return true
 	}
 

@@ -1,6 +1,10 @@
 package meeting
 
-import "strings"
+import (
+	"strings"
+
+	"thuky/meeting/entrykey"
+)
 
 // ReportKey returns the key of a typed text that was included from a file. Minutes that
 // are read aloud only name such a report.
@@ -36,7 +40,7 @@ func (k EntryKey) IsResolution() bool { return strings.HasPrefix(string(k), stri
 // ReportOfAnnex returns the key of the report that the generated annex k prints, or "" if k
 // identifies any other entry.
 func (k EntryKey) ReportOfAnnex() EntryKey {
-	report := EntryKey(strings.TrimSuffix(string(idAfterPrefix(string(k), "annex/")), "/report"))
+	report := EntryKey(strings.TrimSuffix(string(idAfterPrefix(string(k), entrykey.Annex+"/")), "/report"))
 	if !report.IsAnnexedReport() {
 		return ""
 	}

@@ -1,15 +1,12 @@
 package console_test
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"slices"
 	"strings"
 	"testing"
 
-	"thuky/data/fixture"
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
@@ -24,67 +21,27 @@ import (
 )
 
 // withoutFacts lists the kinds of generated passage that print nothing which the record could correct.
-var withoutFacts = []meeting.EntryKey{
-	"heading",         // of a part of the minutes; the title and the items' headings have longer keys
-	"head/course",     // a heading
-	"end/corrections", // a heading
-	"correction",      // a formal correction, which is final
-	"annex/text",      // the secretary's own report
-	"carried-from",    // the name of another meeting
-	"listing", "now",  // these only start longer keys
-}
-
-// partsOfVotes lists the types of passage that have no key of their own, because a vote prints them.
-var partsOfVotes = []string{"NamedVotes", "Rule", "Tie", "TellersReport"}
-
-// kindsOfPassages returns the starts of the keys for each prose.Passage. It reads them from the source,
-// because their packages are internal to the documents.
-func kindsOfPassages(t *testing.T) map[string][]meeting.EntryKey {
-	t.Helper()
-	inspect := func(file string, visit func(ast.Node)) {
-		source, err := parser.ParseFile(token.NewFileSet(), "../../../meeting/paper/internal/"+file, nil, 0)
-		fixture.Must(t, err)
-		for node := range ast.Preorder(source) {
-			visit(node)
-		}
-	}
-
-	kinds, passage := map[string][]meeting.EntryKey{}, ""
-	inspect("prose/passage.go", func(node ast.Node) {
-		if constant, ok := node.(*ast.ValueSpec); ok {
-			kinds[constant.Names[0].Name] = nil
-		}
-	})
-	inspect("papertest/passage.go", func(node ast.Node) {
-		switch n := node.(type) {
-		case *ast.KeyValueExpr:
-			passage = n.Key.(*ast.SelectorExpr).Sel.Name
-		case *ast.FuncDecl:
-			passage = ""
-		case *ast.BasicLit:
-			if passage != "" {
-				kinds[passage] = append(kinds[passage], meeting.EntryKey(strings.Trim(n.Value, `"`)))
-			}
-		}
-	})
-	return kinds
+var withoutFacts = []string{
+	entrykey.Masthead,    // the national motto
+	entrykey.Heading,     // of a part of the minutes; the title and the items' headings have longer keys
+	entrykey.Proceedings, // a heading
+	entrykey.Corrections, // a heading
+	entrykey.Correction,  // a formal correction, which is final
+	entrykey.CarriedFrom, // the name of another meeting
+	entrykey.Annex,       // it has the facts of the passage that refers to it
 }
 
 func TestPassages_HaveFactsOrAreListedWithout(t *testing.T) {
 	t.Parallel()
-	kinds := kindsOfPassages(t)
-	if !slices.Contains(kinds["Attendance"], "head/proxies") {
-		t.Fatalf("the source was misread: %v", kinds)
+	for _, key := range entrykey.All() {
+		if correct.HasFacts(meeting.EntryKey(key)) == slices.Contains(withoutFacts, key) {
+			t.Errorf("%s must be in either factsByKind or withoutFacts", key)
+		}
 	}
 
-	for passage, keys := range kinds {
-		if keys == nil && !slices.Contains(partsOfVotes, passage) {
-			t.Errorf("prose.%s has no key, so nothing leads to its facts", passage)
-		}
-		for _, key := range keys {
-			if correct.HasFacts(key) == slices.Contains(withoutFacts, key) {
-				t.Errorf("%s (prose.%s) must be in either factsByKind or withoutFacts", key, passage)
-			}
+	for _, change := range []meeting.Passage{meeting.Joined, meeting.CoOpted, meeting.Admitted, meeting.Resigned} {
+		if !correct.HasFacts(meeting.EntryKey(change)) {
+			t.Errorf("%s must be in factsByKind", change)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
@@ -19,13 +20,6 @@ const (
 	letterheadSection meeting.SectionID = "letterhead"
 	signatureSection  meeting.SectionID = "signatures"
 	recipientsSection meeting.SectionID = "recipients"
-)
-
-// The keys of two rows of the letterhead. The row of the organisation has [meeting.LetterheadKey],
-// and deleting it leaves out the whole letterhead.
-const (
-	superiorKey = "letterhead/superior"
-	numberKey   = "letterhead/number"
 )
 
 // blankField is the place for a detail that is to be written by hand.
@@ -78,9 +72,9 @@ func WithStationery(m *meeting.Meeting, sections []paper.Section) []paper.Sectio
 		}
 		return name.Normalize(typed)
 	}
-	add(&head, superiorKey, asTyped(d.Letterhead.Superior, m.Info.Superior))
+	add(&head, entrykey.Superior, asTyped(d.Letterhead.Superior, m.Info.Superior))
 	add(&head, meeting.LetterheadKey, asTyped(d.Letterhead.Agency, cmp.Or(m.Info.Agency, m.Info.Cluster)))
-	add(&head, numberKey, d.Letterhead.Number)
+	add(&head, entrykey.Number, d.Letterhead.Number)
 	add(&head, meeting.MastheadKey, d.Masthead()...)
 	add(&head, meeting.PlaceDateKey, d.Letterhead.PlaceDate)
 	var blocks []string

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
@@ -93,7 +94,7 @@ func (c MinutesChange) stationeryWordings(m *meeting.Meeting) (edits []meeting.E
 		if e.isRewording(m) {
 			wording.Lines, wording.Was = e.Lines, e.loaded.GeneratedLines
 		}
-		isDetail := e.Key == superiorKey || e.Key == numberKey // deleting it empties the detail
+		isDetail := e.Key == entrykey.Superior || e.Key == entrykey.Number // deleting it empties the detail
 		if !isDetail && !wording.Equal(m.Wording(e.Key)) {
 			edits = append(edits, meeting.EntryEdit{Key: e.Key, EntryWording: wording})
 		}
@@ -108,9 +109,9 @@ func (c MinutesChange) StationeryPayloads(m *meeting.Meeting) (bodies []meeting.
 	for _, e := range c.stationeryEdits() {
 		switch {
 		case !e.hasOwnWords() && !e.Omit:
-		case e.Key == superiorKey:
+		case e.Key == entrykey.Superior:
 			info.Superior = e.text()
-		case e.Key == numberKey:
+		case e.Key == entrykey.Number:
 			info.Number, info.Symbol = readReference(e.text(), info.Symbol)
 		case e.Omit, e.isRewording(m):
 		case e.Key == meeting.LetterheadKey:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/text"
@@ -127,7 +128,7 @@ func (m *Meeting) setView(shown scope) []Passage {
 func (m *Meeting) collectCorrections() {
 	for i, a := range m.View.Amendments {
 		if a.Text != "" {
-			key := meeting.EntryKey("correction/" + strconv.Itoa(i))
+			key := meeting.EntryKey(entrykey.Correction + "/" + strconv.Itoa(i))
 			m.Corrections = append(m.Corrections, &Passage{
 				Finding: meeting.Finding{Kind: meeting.FoundText, Name: a.Text, Entry: key},
 				Text:    name.Normalize(a.Text), In: m, Corrects: m, searchKey: name.Search(a.Text),

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/prose"
@@ -13,7 +14,7 @@ import (
 
 // earlierActionsKey identifies the review of the actions of earlier meetings, if it
 // is a single passage.
-const earlierActionsKey = "actions/earlier"
+const earlierActionsKey = entrykey.Actions + "/earlier"
 
 // minutesEntriesForEarlierActions returns the passages that list the actions of
 // earlier meetings, grouped by meeting. It returns nil unless the given agenda item is
@@ -27,7 +28,7 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 
 	if item == "" && begun == "" && w.unbegunItemListingActions() == "" {
 		done := slices.DeleteFunc(w.M.Carried(), func(d *meeting.Directive) bool { return !d.Done })
-		add("actions/earlier-done", func() { w.writeFinishedActions(prose.GroupBy(done, origin)) })
+		add(entrykey.Actions+"/earlier-done", func() { w.writeFinishedActions(prose.GroupBy(done, origin)) })
 		return withoutEmptyEntries(entries)
 	}
 	if it := w.M.Item(item); it == nil || it.Part != meeting.FollowUp {
@@ -42,7 +43,7 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 		return nil
 	}
 	for _, group := range groups {
-		add("carried-from/"+meeting.EntryKey(group[0].ID), func() { w.writeEarlierActionsIntro(group) })
+		add(entrykey.CarriedFrom+"/"+meeting.EntryKey(group[0].ID), func() { w.writeEarlierActionsIntro(group) })
 		for i, line := range w.earlierActionLines(group) {
 			add(meeting.CarriedActionKey(group[i].ID), func() { w.WriteMarkedListItem("", line, i == len(group)-1) })
 		}

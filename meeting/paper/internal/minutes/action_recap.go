@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
@@ -16,8 +17,8 @@ type RecapLayout meeting.EntryKey
 
 // The layouts of a recap.
 const (
-	RecapList  RecapLayout = "actions/list"
-	RecapTable RecapLayout = "actions/table" // with columns for the owner and deadline
+	RecapList  RecapLayout = entrykey.Actions + "/list"
+	RecapTable RecapLayout = entrykey.Actions + "/table" // with columns for the owner and deadline
 )
 
 // actionsToList returns the actions that the meeting m assigned, apart from those

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
@@ -26,7 +27,7 @@ func (w *writer) ListNeedsAnnex(rows int) bool { return w.concise && rows > MaxR
 // that passage is left out, so is the annex. keySuffix distinguishes several
 // annexes of the same passage.
 func (w *writer) AddAnnex(referringEntry meeting.EntryKey, keySuffix, title string, write func()) (reference string) {
-	key := "annex/" + referringEntry + "/" + meeting.EntryKey(keySuffix)
+	key := entrykey.Annex + "/" + referringEntry + "/" + meeting.EntryKey(keySuffix)
 	w.annexes = append(w.annexes,
 		w.newMinutesEntry(key, entrySource{placement: placeFixed, annexOf: referringEntry}, func() {
 			w.WriteHeading(1, w.annexHeading(title))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
@@ -66,10 +67,12 @@ func (w *writer) lostItsElections(it *meeting.Item) bool {
 }
 
 func skippedItemEntryKey(it *meeting.Item) meeting.EntryKey {
-	return meeting.EntryKey("skipped/" + it.ID)
+	return meeting.EntryKey(entrykey.Skipped + "/" + it.ID)
 }
 
-func itemTimesEntryKey(it *meeting.Item) meeting.EntryKey { return meeting.EntryKey("times/" + it.ID) }
+func itemTimesEntryKey(it *meeting.Item) meeting.EntryKey {
+	return meeting.EntryKey(entrykey.ItemTimes + "/" + it.ID)
+}
 
 // minutesEntriesForItemTiming returns the entries that say whether, when and in
 // which order an agenda item was taken. highestTaken is the highest agenda
@@ -94,16 +97,13 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 			add(itemTimesEntryKey(it), func() { w.WriteItalic(s) })
 		}
 	}
-	key := meeting.EntryKey("order/" + it.ID)
+	key := meeting.EntryKey(entrykey.ItemOrder + "/" + it.ID)
 	isNoted := it.Inserted || !w.concise || w.isTypedOver(key)
 	if !w.M.ItemFirstStartTime(it).IsZero() && !it.Written && isNoted {
 		add(key, func() { w.writeAgendaOrderChange(it, highestTaken) })
 	}
 	return entries
 }
-
-// notReachedKey identifies the list of the items that were not reached.
-const notReachedKey = "other/not-reached"
 
 // otherBusinessSection returns the section of the minutes for business outside
 // any agenda item, followed by the business that was left undone.
@@ -113,7 +113,8 @@ func (w *writer) otherBusinessSection() Section {
 	if w.M.Phase() != meeting.Planned {
 		entries = append(entries, w.minutesEntriesInTimeOrder("")...)
 	}
-	entries = append(entries, w.newMinutesEntry(notReachedKey, entrySource{placement: placeAsPostscript}, func() {}))
+	entries = append(entries,
+		w.newMinutesEntry(entrykey.NotReached, entrySource{placement: placeAsPostscript}, func() {}))
 	for _, it := range w.M.Items {
 		if len(it.Spans) == 0 {
 			entries = append(entries, w.minutesEntriesForUnvotedMotions(it, placeAsPostscript)...)
@@ -149,7 +150,7 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 	}
 	// In a write-up, an item that was not entered may still have taken place.
 	if len(notReached) > 0 && w.M.Phase() == meeting.Ended && !w.M.IsEnteredAfterMeeting() && !w.printsAsTyped() {
-		_, e := FindEntry(sections, notReachedKey)
+		_, e := FindEntry(sections, entrykey.NotReached)
 		e.Generated = w.CaptureBlocks(func() {
 			w.WritePhrase("minutes.left", "nội dung", prose.JoinSemicolons(notReached))
 		})

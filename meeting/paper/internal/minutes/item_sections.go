@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 )
 
 // ItemSections returns the sections of the agenda items, without the fields that only the
@@ -21,6 +22,6 @@ func (w *writer) skipsEntry(key meeting.EntryKey) bool {
 	if !w.onlyItems || !strings.HasPrefix(string(key), "head/") {
 		return false
 	}
-	affectsItems := key == remarksKey || key == proceedingsHeadingKey || w.M.SectionOf(key).AgendaItemID() != ""
+	affectsItems := key == entrykey.Remarks || key == entrykey.Proceedings || w.M.SectionOf(key).AgendaItemID() != ""
 	return !affectsItems
 }

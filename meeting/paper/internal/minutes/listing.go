@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
@@ -18,10 +19,10 @@ type Listing meeting.EntryKey
 
 // The listings.
 const (
-	AgendaListing  Listing = "listing/agenda"
-	PresentListing Listing = "listing/present" // with spaces to sign
-	ElectedListing Listing = "listing/elected"
-	ActionsListing Listing = "listing/actions" // a table that replaces the actions' own passages
+	AgendaListing  Listing = entrykey.AgendaListing
+	PresentListing Listing = entrykey.PresentListing // with spaces to sign
+	ElectedListing Listing = entrykey.ElectedListing
+	ActionsListing Listing = entrykey.ActionsListing // a table that replaces the actions' own passages
 
 	DecisionsListing = Listing(meeting.DecisionsListingKey) // the closing list of decisions
 )

@@ -5,23 +5,17 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 )
 
 // A vote prints where it opened, and its result where it was declared. The secretary's text and the
 // interruptions between the two are its debate. An edit stores these places at the declaration, so
 // that a change of the rules never reorders stored minutes.
 
-// The prefixes that [entryKeyWithIndex] takes for a handover of the chair and for a declared interest.
-const (
-	handoverPrefix meeting.EntryKey = "chair"
-	interestPrefix meeting.EntryKey = "interest"
-)
-
 // isInterruption reports whether key is that of a speech, a handover of the chair or an interest.
 func isInterruption(key meeting.EntryKey) bool {
-	first, rest, _ := strings.Cut(string(key), "/")
-	prefix := meeting.EntryKey(first)
-	return prefix == handoverPrefix || prefix == interestPrefix || key == meeting.SpeechKey(meeting.ID(rest))
+	prefix, rest, _ := strings.Cut(string(key), "/")
+	return prefix == entrykey.Handover || prefix == entrykey.Interest || key == meeting.SpeechKey(meeting.ID(rest))
 }
 
 // endOfDebate returns the index after the last interruption or undeleted text in keys, or 0 if there is none.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 )
@@ -12,7 +13,7 @@ import (
 // minutesEntriesForPresenter returns the line that says who presented a report or a Vietnamese
 // opening. There is none unless the agenda names one person, and the secretary's text does not.
 func (w *writer) minutesEntriesForPresenter(it *meeting.Item) []Entry {
-	key, who := meeting.EntryKey("presenter/"+it.ID), w.PresenterOf(it)
+	key, who := meeting.EntryKey(entrykey.Presenter+"/"+it.ID), w.PresenterOf(it)
 	isPresented := it.Part == meeting.Report || (it.Part == meeting.Opening && w.IsVietnamese())
 	isReported := len(it.Spans) > 0 && !w.omitsConfidentialItem(it)
 	if !w.concise || !isPresented || !isReported || who.Name == "" {

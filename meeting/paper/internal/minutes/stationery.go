@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
@@ -36,8 +37,8 @@ func (w *writer) setLetterhead(d *document.Document) {
 	d.Letterhead.Number = w.ReferenceLine(w.M.Info.Number, w.M.Info.Symbol)
 	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
 	isIssuer := func(line string) bool { return name.Equal(line, prose.IssuerName(w.M.Info)) }
-	isInTitle := w.isTypedOver(titleKey) &&
-		slices.ContainsFunc(markup.PlainLines(w.M.Wording(titleKey).Lines), isIssuer)
+	isInTitle := w.isTypedOver(entrykey.Title) &&
+		slices.ContainsFunc(markup.PlainLines(w.M.Wording(entrykey.Title).Lines), isIssuer)
 	switch {
 	case w.M.Wording(meeting.LetterheadKey).Omit:
 		d.Letterhead = document.Letterhead{}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 )
@@ -116,7 +117,7 @@ func (w *writer) unfilledOffices() []*meeting.Title {
 // unfilledOfficesKey returns the key of an item's list of unfilled offices. The first list has
 // the key that stored edits use.
 func (w *writer) unfilledOfficesKey(item meeting.ID) meeting.EntryKey {
-	const first = "offices/unfilled"
+	const first = entrykey.Offices + "/unfilled"
 	if offices := w.unfilledOffices(); len(offices) > 0 && w.itemAboutElection(meeting.Balloting, offices[0]) != item {
 		return meeting.EntryKey(first + "/" + item)
 	}

@@ -68,6 +68,9 @@ func (h *Meeting) checkConciseMinutes() {
 				if len(e.Printed) > 0 && passageOf(e.Key) == prose.Detail {
 					h.T.Errorf("the concise minutes generate %s, which is not in the closed list", e.Key)
 				}
+				if len(e.Printed) > 0 && !isDeclared(e.Key) {
+					h.T.Errorf("entrykey.All lacks %s", e.Key)
+				}
 			}
 		}
 	}

@@ -1,41 +1,51 @@
 package papertest
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/paper/internal/prose"
 )
 
 // passageTypes lists the key prefixes of the generated entries of each type.
 var passageTypes = map[prose.Passage][]string{
-	prose.Detail: {"times"},
+	prose.Detail: {entrykey.ItemTimes},
 	prose.Head: {
-		"heading/head", "head/letterhead", "head/company", "head/opening", "head/held", "head/time", "head/place",
-		"head/participants", "head/chairs", "head/handovers", "head/secretaries", "head/credentials", "head/course",
-		"chair",
+		entrykey.Title, entrykey.Letterhead, entrykey.Company, entrykey.Opening, entrykey.Held,
+		entrykey.StartTime, entrykey.Place, entrykey.Participants, entrykey.Chairs, entrykey.Handovers,
+		entrykey.Secretaries, entrykey.Credentials, entrykey.Proceedings, entrykey.Handover,
 	},
 	prose.Attendance: {
-		"head/attendance", "head/guests", "head/groups", "head/proxies", "head/quorum", "head/remarks", "roll-call",
-		"head-count", "annex/head/attendance",
+		entrykey.Attendance, entrykey.Guests, entrykey.Groups, entrykey.Proxies, entrykey.Quorum,
+		entrykey.Remarks, entrykey.RollCall, entrykey.HeadCount, entrykey.Annex + "/" + entrykey.Attendance,
 	},
-	prose.Item:            {"heading", "presenter", "annex/text"},
-	prose.Speech:          {"speech"},
-	prose.Action:          {"action", "actions", "carried", "carried-from", "pledge/commitments", "annex/actions"},
-	prose.Motion:          {"motion", "unvoted"},
-	prose.ElectionHeading: {"subheading"},
-	prose.Tellers:         {"head/tellers", "tellers/names"},
-	prose.Nominations:     {"nominations", "register", "annex/nominations"},
-	prose.Ballot:          {"ballot", "annex/vote"},
-	prose.Result:          {"vote"}, // package votes gives each of its parts a type
-	prose.Scores:          {"scores"},
-	prose.Pledge:          {"pledge"},
-	prose.Conclusion:      {"decision", "listed", "listing"},
-	prose.Close:           {"end/next-date", "end/attachments", "end/time", "end/signatures"},
+	prose.Item:   {entrykey.Heading, entrykey.Presenter, entrykey.Annex + "/text"},
+	prose.Speech: {entrykey.Speech},
+	prose.Action: {
+		entrykey.Action, entrykey.Actions, entrykey.CarriedAction, entrykey.CarriedFrom,
+		entrykey.PledgeCommitments, entrykey.Annex + "/" + entrykey.Actions,
+	},
+	prose.Motion:          {entrykey.Motion, entrykey.Unvoted},
+	prose.ElectionHeading: {entrykey.ElectionHeading},
+	prose.Tellers:         {entrykey.Tellers, entrykey.TellerNames},
+	prose.Nominations: {
+		entrykey.Nominations, entrykey.Register, entrykey.Annex + "/" + entrykey.Nominations,
+	},
+	prose.Ballot:     {entrykey.Ballot, entrykey.Annex + "/" + entrykey.Vote},
+	prose.Result:     {entrykey.Vote}, // package votes gives each of its parts a type
+	prose.Scores:     {entrykey.Scores},
+	prose.Pledge:     {entrykey.PledgeSigners},
+	prose.Conclusion: {entrykey.Decision, entrykey.ListedDecision, "listing"},
+	prose.Close: {
+		entrykey.NextDate, entrykey.Attachments, entrykey.ClosingTime, entrykey.Signatures,
+	},
 	prose.Note: {
-		"skipped", "order", "other/not-reached", "postponed", "vacancy", "offices", "closed", "interest", "quorum",
+		entrykey.Skipped, entrykey.ItemOrder, entrykey.NotReached, entrykey.Postponed, entrykey.Vacancy,
+		entrykey.Offices, entrykey.ClosedSession, entrykey.Interest, entrykey.QuorumChange,
 		string(meeting.Joined), string(meeting.CoOpted), string(meeting.Admitted), string(meeting.Resigned),
-		"now", "corrected", "changed", "correction", "end/corrections",
+		"now", entrykey.CorrectedCount, entrykey.ChangedResult, entrykey.Correction, entrykey.Corrections,
 	},
 }
 
@@ -51,4 +61,12 @@ func passageOf(key meeting.EntryKey) (passage prose.Passage) {
 		}
 	}
 	return passage
+}
+
+// isDeclared reports whether [entrykey.All] lists key or its prefix, or key belongs to a change of membership.
+func isDeclared(key meeting.EntryKey) bool {
+	path := strings.TrimPrefix(string(key), meeting.PresentPassagePrefix) + "/"
+	prefixes := append(entrykey.All(),
+		string(meeting.Joined), string(meeting.CoOpted), string(meeting.Admitted), string(meeting.Resigned))
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(path, prefix+"/") })
 }

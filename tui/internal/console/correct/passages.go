@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/attendance"
@@ -40,37 +41,37 @@ func factsByKind() map[meeting.EntryKey][]fact {
 
 	return map[meeting.EntryKey][]fact{
 		// The letterhead and the head.
-		"letterhead/superior": {detail(text.NewSuperior, text.SuperiorField)},
-		"letterhead/number":   {(*answers).addNumber, detail(text.NewSymbol, text.SymbolField)},
+		entrykey.Superior:     {detail(text.NewSuperior, text.SuperiorField)},
+		entrykey.Number:       {(*answers).addNumber, detail(text.NewSymbol, text.SymbolField)},
 		meeting.LetterheadKey: {detail(text.NewOrganisation, text.OrganisationField)},
 		meeting.PlaceDateKey:  {times},
-		"heading/head":        {(*answers).addTitle, times},
-		"head/company":        {(*answers).addCompany},
-		"head/held":           {times},
-		"head/opening":        {times},
-		"head/time":           {times},
-		"head/place":          {detail(text.NewPlace, text.PlaceField)},
+		entrykey.Title:        {(*answers).addTitle, times},
+		entrykey.Company:      {(*answers).addCompany},
+		entrykey.Held:         {times},
+		entrykey.Opening:      {times},
+		entrykey.StartTime:    {times},
+		entrykey.Place:        {detail(text.NewPlace, text.PlaceField)},
 
 		// People.
-		"head/attendance":   members,
-		"head/participants": members,
-		"head/remarks":      members,
-		"head-count":        members,
-		"listing/present":   members,
-		"roll-call":         members,
-		"head/quorum":       {quorum, marks},
-		"quorum":            {quorum, (*answers).addQuorumChanges, marks},
-		"head/proxies":      {entriesOf[meeting.HoldingGiven], (*answers).addAllProxies},
-		"head/guests":       guests,
-		"head/groups":       guests,
-		"head/chairs":       officers,
-		"head/credentials":  officers,
-		"head/secretaries":  officers,
-		"head/tellers":      officers,
-		"tellers":           officers,
-		"head/handovers":    {entriesOf[meeting.ChairTaken]},
-		"chair":             {entriesOf[meeting.ChairTaken]},
-		"interest":          {entriesOf[meeting.InterestDeclared]},
+		entrykey.Attendance:     members,
+		entrykey.Participants:   members,
+		entrykey.Remarks:        members,
+		entrykey.HeadCount:      members,
+		entrykey.PresentListing: members,
+		entrykey.RollCall:       members,
+		entrykey.Quorum:         {quorum, marks},
+		entrykey.QuorumChange:   {quorum, (*answers).addQuorumChanges, marks},
+		entrykey.Proxies:        {entriesOf[meeting.HoldingGiven], (*answers).addAllProxies},
+		entrykey.Guests:         guests,
+		entrykey.Groups:         guests,
+		entrykey.Chairs:         officers,
+		entrykey.Credentials:    officers,
+		entrykey.Secretaries:    officers,
+		entrykey.Tellers:        officers,
+		entrykey.TellerNames:    officers,
+		entrykey.Handovers:      {entriesOf[meeting.ChairTaken]},
+		entrykey.Handover:       {entriesOf[meeting.ChairTaken]},
+		entrykey.Interest:       {entriesOf[meeting.InterestDeclared]},
 
 		meeting.EntryKey(meeting.Admitted): joining,
 		meeting.EntryKey(meeting.CoOpted):  joining,
@@ -78,46 +79,46 @@ func factsByKind() map[meeting.EntryKey][]fact {
 		meeting.EntryKey(meeting.Resigned): joining,
 
 		// The agenda.
-		"heading/item":      {subject},
-		"presenter":         {wholeLine(subject)},
-		"closed":            {subject},
-		"order":             {subject},
-		"times":             {subject},
-		"skipped":           {entriesOf[meeting.ItemSkipped], entriesOf[meeting.ItemSetAside], subject},
-		"listing/agenda":    {(*answers).addItems},
-		"other/not-reached": {(*answers).addItems},
-		"speech":            {subject},
+		entrykey.Heading + "/item": {subject},
+		entrykey.Presenter:         {wholeLine(subject)},
+		entrykey.ClosedSession:     {subject},
+		entrykey.ItemOrder:         {subject},
+		entrykey.ItemTimes:         {subject},
+		entrykey.Skipped:           {entriesOf[meeting.ItemSkipped], entriesOf[meeting.ItemSetAside], subject},
+		entrykey.AgendaListing:     {(*answers).addItems},
+		entrykey.NotReached:        {(*answers).addItems},
+		entrykey.Speech:            {subject},
 
 		// Votes and elections.
-		"motion":          {subject},
-		"ballot":          {subject},
-		"vote":            {subject},
-		"unvoted":         {subject},
-		"changed":         {(*answers).addReasonsInLine, subject},
-		"corrected":       {(*answers).addReasonsInLine, subject},
-		"subheading":      {subject},
-		"nominations":     {subject},
-		"postponed":       {subject},
-		"vacancy":         {entriesOf[meeting.VacancyNoted], subject},
-		"offices":         {(*answers).addElections},
-		"register":        {(*answers).addElections},
-		"listing/elected": {(*answers).addVotes},
-		"scores":          {(*answers).addScores},
+		entrykey.Motion:          {subject},
+		entrykey.Ballot:          {subject},
+		entrykey.Vote:            {subject},
+		entrykey.Unvoted:         {subject},
+		entrykey.ChangedResult:   {(*answers).addReasonsInLine, subject},
+		entrykey.CorrectedCount:  {(*answers).addReasonsInLine, subject},
+		entrykey.ElectionHeading: {subject},
+		entrykey.Nominations:     {subject},
+		entrykey.Postponed:       {subject},
+		entrykey.Vacancy:         {entriesOf[meeting.VacancyNoted], subject},
+		entrykey.Offices:         {(*answers).addElections},
+		entrykey.Register:        {(*answers).addElections},
+		entrykey.ElectedListing:  {(*answers).addVotes},
+		entrykey.Scores:          {(*answers).addScores},
 
 		// Decisions and actions.
-		"decision":                  {subject},
-		"listed":                    {subject},
+		entrykey.Decision:           {subject},
+		entrykey.ListedDecision:     {subject},
 		meeting.DecisionsListingKey: {(*answers).addVotes, entriesOf[meeting.DecisionMade]},
-		"action":                    {subject},
-		"carried":                   {wholeLine(subject)},
-		"actions":                   {(*answers).addActions},
-		"listing/actions":           {(*answers).addActions},
-		"pledge/commitments":        {(*answers).addActions},
-		"pledge":                    {(*answers).addSigners, (*answers).addPledge},
+		entrykey.Action:             {subject},
+		entrykey.CarriedAction:      {wholeLine(subject)},
+		entrykey.Actions:            {(*answers).addActions},
+		entrykey.ActionsListing:     {(*answers).addActions},
+		entrykey.PledgeCommitments:  {(*answers).addActions},
+		entrykey.PledgeSigners:      {(*answers).addSigners, (*answers).addPledge},
 
 		// The end.
-		"end/next-date":        {wholeLine((*answers).addNextDate)},
-		"end/attachments":      {ordinary(text.AttachedName, minutes.AttachmentsForm)},
+		entrykey.NextDate:      {wholeLine((*answers).addNextDate)},
+		entrykey.Attachments:   {ordinary(text.AttachedName, minutes.AttachmentsForm)},
 		meeting.ClosingTimeKey: {(*answers).addClosingTime, times},
 		meeting.SignaturesKey:  {(*answers).addOfficersInLine, ordinary(text.SignersName, setup.SignersForm)},
 		meeting.RecipientsKey:  {detail(text.NewReceivers, text.RecipientsField)},
@@ -134,7 +135,7 @@ func HasFacts(key meeting.EntryKey) bool { return factsOf(key) != nil }
 // factsOf returns the facts of the passage with the given key, or nil if it has none. An annex, and the
 // present text below an outdated edit, have the facts of the passage to which they belong.
 func factsOf(key meeting.EntryKey) []fact {
-	kind := strings.TrimPrefix(strings.TrimPrefix(string(key), meeting.PresentPassagePrefix), "annex/")
+	kind := strings.TrimPrefix(strings.TrimPrefix(string(key), meeting.PresentPassagePrefix), entrykey.Annex+"/")
 	for end := len(kind); end > 0; end = strings.LastIndex(kind[:end], "/") {
 		if facts, ok := passageFacts()[meeting.EntryKey(kind[:end])]; ok {
 			return facts

@@ -219,11 +219,11 @@ func TestAgenda_SelectsElectionOfStartedItem(t *testing.T) {
 
 func TestAgendaRows_ElectionTakesOverOfferWithItsName(t *testing.T) {
 	s := planOwnAgenda(t, "annual", "1. Election of Chair and Treasurer", "2. To elect an auditor",
-		"3. Election of President")
-	s.Press("home", "f4").Show(ui.NominationsScreen).Press("right", "ctrl+e", "ctrl+u", "President", "ctrl+s")
+		"3. Election of Commodore")
+	s.Press("home", "f4").Show(ui.NominationsScreen).Press("right", "ctrl+e", "ctrl+u", "Commodore", "ctrl+s")
 	s.Choose(text.TitleAdd)
 	s.Press("Auditor", "ctrl+s")
-	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: President")
+	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: Commodore")
 	s.Assert(!slices.ContainsFunc(s.M().Plan(), func(p meeting.Placement) bool { return p.Offer != "" }),
 		"an offer remains in %v", s.M().Plan())
 }

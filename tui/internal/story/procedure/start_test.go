@@ -258,6 +258,7 @@ func TestDelete_OnlyDeletesTextInDialog(t *testing.T) {
 
 func TestMotionKey_ProposesWordsOfItem(t *testing.T) {
 	s := holdOwnAgenda(t, "board", "1. New roof", "2. Gate", "3. Close")
+	s.Resize(120, 32)
 	s.Want("F5 motion", "Shift+F5 election")
 	s.Press("f5", "f5", "+", "enter").Declare().Show(ui.AgendaScreen).SelectItem(1).
 		Press("enter", "f5", "That it be oiled", "f5", "+", "enter").Declare()

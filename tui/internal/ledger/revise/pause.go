@@ -26,13 +26,22 @@ func (d *Draft) PauseBefore(at time.Time) (last meeting.Event, length time.Durat
 			return last, 0
 		case resumed.Sub(t) > time.Hour:
 			return s.Event, resumed.Sub(t)
-		case at.Sub(t) > time.Hour, meeting.VotesOpenedBy(s.Body) != nil:
+		case at.Sub(t) > time.Hour, opensOrDecidesVote(s.Body):
 			return last, 0
 		default:
 			resumed = t
 		}
 	}
 	return last, 0
+}
+
+// opensOrDecidesVote reports whether b opens a vote, or gives one its result.
+func opensOrDecidesVote(b meeting.Body) bool {
+	switch b.(type) {
+	case meeting.RoundDeclared, meeting.ResultStated:
+		return true
+	}
+	return meeting.VotesOpenedBy(b) != nil
 }
 
 // stepsAndEditsByTime returns the entries in force and the edits of the minutes, the earliest first.

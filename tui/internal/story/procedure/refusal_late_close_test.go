@@ -107,6 +107,16 @@ func TestLateClose_LeavesSecondSittingOnItsDay(t *testing.T) {
 	}
 }
 
+func TestLateClose_LeavesResultAfterGapOnItsDay(t *testing.T) {
+	for _, result := range []string{"9 3", "+"} {
+		s, _ := leftOpen(t)
+		s.Press("f5", "That a kite be bought", "f4")
+		s.Advance(overnight)
+		s.Press("f4", result, "f4").Declare()
+		wantClosedAt(s.Press("f8", "enter"), s.Now())
+	}
+}
+
 func TestLateClose_IsNotOfferedInWriteUp(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.AsWriteUp(story.Committee(5)))
 	s.Advance(overnight)

@@ -177,6 +177,28 @@ func TestNextAgenda_HasExactlyTheUndecidedMotions(t *testing.T) {
 	})
 }
 
+func TestNextAgenda_GoesByQuorumOfEachItem(t *testing.T) {
+	const motion = "To approve the budget"
+	planned := storytest.PasteAgenda(t, lang.English, "trustees", "1. Welcome", "2. "+motion, "3. Roof")
+
+	late := planned.Copy().Record(allButTwo(meeting.Absent)).Begin(1, 2).Write(2, "It was discussed.").Begin(3)
+	late.Record(allButTwo(meeting.Present), meeting.Closed{Draft: true})
+	storytest.WantText(t, nextAgendaText(t, late.M), motion)
+
+	early := planned.Copy().Begin(1, 2).Record(meeting.DecisionMade{ID: "d1", Text: "That it be approved."})
+	early.Record(allButTwo(meeting.Left), meeting.Closed{Draft: true})
+	storytest.WantText(t, nextAgendaText(t, early.M), "!"+motion)
+}
+
+func TestNextAgenda_HasUndecidedMotionAboveSubItems(t *testing.T) {
+	const motion = "To approve the budget"
+	h := storytest.PasteAgenda(t, lang.English, "trustees", "1. Welcome", "2. "+motion, "a. Income", "b. Spending")
+	decided := h.Copy().Begin(1, 3).Write(3, "It was agreed.")
+	for want, sitting := range map[string]*storytest.Sitting{motion: h.Begin(1), "!" + motion: decided} {
+		storytest.WantText(t, nextAgendaText(t, sitting.Record(meeting.Closed{Draft: true}).M), want)
+	}
+}
+
 // changeQuorum sometimes lets most members leave, or come back.
 func changeQuorum(r *rapid.T, h *storytest.Sitting) {
 	switch {

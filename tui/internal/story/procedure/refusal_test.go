@@ -270,6 +270,17 @@ func TestResolution_IsDraftIfLostWithMinutes(t *testing.T) {
 	}
 }
 
+func TestResolution_IsNotReadIntoOtherMotions(t *testing.T) {
+	for _, motion := range []string{
+		"Thông qua biên bản, nghị quyết Đại hội và giao Ban Chấp hành hoàn thiện văn kiện",
+		"Thông qua biên bản và nghị quyết Đại hội nhiệm kỳ trước",
+	} {
+		if got := meeting.MatterOf(motion); got != meeting.Business {
+			t.Errorf("MatterOf(%q) = %s", motion, got)
+		}
+	}
+}
+
 func TestResolution_IsDraftIfQuorumWasLostBeforeIt(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Kế hoạch", "2. Thông qua nghị quyết").Begin(1)
 	stateResult(h.Record(confirmQuorum), "Thông qua kế hoạch trồng cây", meeting.WordCarried)

@@ -38,6 +38,13 @@ func TestSeats_OfficesBesideAnElectionHaveOneEach(t *testing.T) {
 	s.WantNot("Vote: Thanks")
 }
 
+func TestSeats_ReportsOfOfficersAreNoElections(t *testing.T) {
+	s := previewAgenda(t, lang.English, "annual",
+		"1. Welcome\n2. Officers reports and election of auditor\na. President\nb. Election of Auditor")
+	s.Want("Vote: Auditor")
+	s.WantNot("Vote: President")
+}
+
 func TestChecklist_MarksInheritedMajorityAsDefault(t *testing.T) {
 	s := previewAgenda(t, lang.Vietnamese, "hoi dong thi dua",
 		"1. Khai mạc\n2. Bỏ phiếu đề nghị danh hiệu Chiến sĩ thi đua cơ sở")
@@ -84,6 +91,18 @@ func TestNomineePicker_SeparatesPositionOnlyInVietnamese(t *testing.T) {
 		s.Assert(len(nominees) == 1 && nominees[0].Name == want, "%s is not the nominee", want)
 		s.Assert(strings.Contains(storytest.RecordText(s), "Kế toán"), "the position is lost")
 	}
+}
+
+func TestNomineePicker_KeepsSecondNameAndRefusesRepeatedPerson(t *testing.T) {
+	s := story.Open(t, story.AsCouncil(t, story.Begun(5, 5))).Show(ui.NominationsScreen).Sign("+")
+	for _, typed := range []string{"Đinh Văn Na, Hà Thị Khế", "Tạ Văn Quýt, Kế toán", "Tạ Văn Quýt, Kế toán"} {
+		s.Type(typed)
+		s.Press("enter")
+	}
+
+	m := s.M()
+	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Titles[0]))))
+	s.Assert(slices.Equal(got, []string{"Tạ Văn Quýt", "Đinh Văn Na, Hà Thị Khế"}), "the nominees are %q", got)
 }
 
 func TestNomineePicker_UndoesSentenceBeforeFirstNominee(t *testing.T) {

@@ -93,7 +93,7 @@ func TestResult_CorrectsOutcomeToFiguresAndBack(t *testing.T) {
 		for _, step := range [][2]string{
 			{"4 1", "Carried, 4 for, 1 against."}, {"4 1 15", "1 against, 15 abstaining."}, {"+", "Quill. Carried"},
 		} {
-			perform(s, "ctrl+k enter {"+step[0]+"} f4 enter {Misheard} enter")
+			perform(s, "ctrl+k enter {"+step[0]+"} f4 enter")
 			wantPrinted(s, step[1])
 		}
 	}

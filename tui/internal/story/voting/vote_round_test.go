@@ -56,7 +56,7 @@ func TestTotals_NeedCountedReasonsForInvalidPapers(t *testing.T) {
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Show(ui.VoteScreen).Press("enter", "enter")
-	s.Fill("5", "2", "rách", "0", "3", "0", "0")
+	s.Fill("5", "2", "rách; gạch xóa", "0", "3", "0", "0")
 	s.WantError(text.ErrReasons, "rách")
 	s.Press("esc", "esc", "enter")
 	s.Fill("5", "2", "rách 1; gạch xóa 1", "0", "3", "0", "0")

@@ -38,7 +38,7 @@ func TestCouncil_MinutesHaveOneTableOfAwards(t *testing.T) {
 	s := holdCouncilMeeting(t, "1234", "1234", "1234", "1234", "1234")
 	s.completeCouncilMinutes()
 
-	s.press("f7", "enter")
+	s.press("f7", "enter", "enter") // the export first compares her attendance with the record
 	minutes, err := filepath.Glob(filepath.Join(s.exportDir, "*", "bien-ban-phien-hop.docx"))
 	if err != nil || len(minutes) != 1 {
 		t.Fatalf("exported %q, %v\n%s", minutes, err, s.term.Screen())

@@ -49,7 +49,8 @@ func slideFrame(w, h int) widget.Frame { return testFrame(w, h-widget.StripHeigh
 // hasLargeNames reports whether the names of the list p are in block letters of any size.
 func hasLargeNames(f widget.Frame, p roomview.Picture) bool {
 	large, _ := typesetText(f, p)
-	return strings.Contains(large, strings.Fields(p.Rows[0].Name)[0])
+	names := strings.Replace(large, p.Heading, "", 1) // "Directors" starts like "Di Frost"
+	return strings.Contains(names, strings.Fields(p.Rows[0].Name)[0])
 }
 
 func drawCandidates(t *rapid.T) []string {

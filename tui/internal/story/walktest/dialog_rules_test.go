@@ -39,6 +39,9 @@ func (v visit) checkButtons(t *testing.T) {
 
 	first := c.Buttons()[0]
 	_, offered, offersF4 := strings.Cut(s.Footer(), "F4  ")
+	if isInStrip && !offersF4 { // the strip does not repeat a button's key
+		_, offered, offersF4 = strings.Cut(s.Strip(), "[ F4 ")
+	}
 	s.Assert(offersF4 == (first.Name == dialog.DefaultKey), "the footer disagrees with the buttons %v", c.Buttons())
 	label := story.Truncate(text.Capitalise(c.Frame().T(first.Description)), 12)
 	isRedacted := isInStrip && s.M().HasClosedSession()

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"thuky/data/backup"
-	"thuky/data/demo"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -32,22 +31,6 @@ func (s *secretary) awaitDraft(key, typed string) {
 		}
 	}
 	s.t.Fatalf("timed out waiting for the draft %q", key)
-}
-
-// appendEvents writes events straight to the database, as if the device seat
-// had recorded them.
-func (s *secretary) appendEvents(seat string, payloads ...meeting.Body) {
-	s.t.Helper()
-	for _, b := range payloads {
-		s.clock.Add(1)
-		e, err := s.savedMeeting().Decide(b, s.now(), s.now(), seat)
-		if err == nil {
-			err = s.store.Append(demo.ID, e)
-		}
-		if err != nil {
-			s.t.Fatalf("%s: %v", b.Kind(), err)
-		}
-	}
 }
 
 // openElection opens a secret ballot with two candidates and issues the given

@@ -330,3 +330,19 @@ func (b fakeOpener) Open(path string) error {
 	}
 	return nil
 }
+
+// appendEvents writes events straight to the database, as if the device seat
+// had recorded them.
+func (s *secretary) appendEvents(seat string, payloads ...meeting.Body) {
+	s.t.Helper()
+	for _, b := range payloads {
+		s.clock.Add(1)
+		e, err := s.savedMeeting().Decide(b, s.now(), s.now(), seat)
+		if err == nil {
+			err = s.store.Append(demo.ID, e)
+		}
+		if err != nil {
+			s.t.Fatalf("%s: %v", b.Kind(), err)
+		}
+	}
+}

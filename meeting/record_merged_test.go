@@ -52,6 +52,22 @@ func TestApply_AcceptsEarlierTextThatResemblesMergedCells(t *testing.T) {
 	}
 }
 
+func TestWording_KeepsEarlierCellsThatResembleMarks(t *testing.T) {
+	const prose = "Press |<< to rewind."
+	want := []string{`| Lead | << 5 | ^^ | a \|<< b |`, prose}
+
+	// The second edit adds the spaces by hand, which changed the text when it was stored.
+	r := newHarness(t).beginWithFourPresent()
+	for _, row := range []string{`| Lead |<< 5 |^^ | a \|<< b |`, want[0]} {
+		if err := r.m.Apply(r.forge(writeText("t1", ItemSection("i1"), row, prose), r.now)); err != nil {
+			t.Fatalf("%s: %v", row, err)
+		}
+		if got := r.m.Wording(TypedTextKey("t1")).Lines; !slices.Equal(got, want) {
+			t.Errorf("%s is read as %q", row, got)
+		}
+	}
+}
+
 func TestDecodeBody_RejectsMergedSuffixWithoutMarks(t *testing.T) {
 	r := newHarness(t)
 	e := r.forge(DecisionMade{"d1", "Tea"}, r.now)

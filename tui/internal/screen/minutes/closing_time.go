@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -15,11 +16,9 @@ import (
 // closingQuestion returns the question whose answer records closing. If the meeting was reopened, it
 // offers to keep the time at which it first closed.
 func closingQuestion(c *ui.Context, lines []string, closing ui.Record) *dialog.Confirm {
-	name := c.T(text.CloseMeetingName.Label)
-	title := text.Capitalise(name) + "?"
 	first, wasClosed := c.NewCorrection().FirstClose()
 	if !wasClosed {
-		return firstClosingQuestion(c, title, lines, closing)
+		return firstClosingQuestion(c, lines, closing)
 	}
 
 	keep := ui.WithContext(func(c *ui.Context) request.Request {
@@ -28,29 +27,36 @@ func closingQuestion(c *ui.Context, lines []string, closing ui.Record) *dialog.C
 		return ui.ReviewCorrection{Draft: d}
 	})
 	at := c.FormatTime(first.Occurred)
-	return dialog.NewConfirm(title, slices.Insert(lines, 0, c.T(text.FirstClosedAt, at)), name, closing).
+	return newClosingDialog(c, lines, text.CloseMeetingName.Label, closing, c.T(text.FirstClosedAt, at)).
 		WithOption(dialog.Key{Name: "ctrl+e", Description: text.KeepFirstClose.With(at)}, closing.AndThen(keep))
 }
 
 // firstClosingQuestion is like [closingQuestion] for a meeting that has never closed. After a long pause,
 // it offers the time of the last entry before that pause. After a night, that time is the default.
-func firstClosingQuestion(c *ui.Context, title string, lines []string, closing ui.Record) *dialog.Confirm {
+func firstClosingQuestion(c *ui.Context, lines []string, closing ui.Record) *dialog.Confirm {
 	const night = 6 * time.Hour
-	name := c.T(text.CloseMeetingName.Label)
 	last, pause := c.NewCorrection().PauseBefore(c.Clock())
 	if pause == 0 {
-		return dialog.NewConfirm(title, lines, name, closing)
+		return newClosingDialog(c, lines, text.CloseMeetingName.Label, closing)
 	}
 
 	backdated := closing.AndThen(backdateClose(last))
-	lines = slices.Insert(lines, 0, c.T(text.PausedAt, c.FormatDateTime(last.Occurred)))
+	note := c.T(text.PausedAt, c.FormatDateTime(last.Occurred))
 	then, now := text.CloseAt.With(c.FormatTime(last.Occurred)), text.CloseNow
 	if pause < night {
-		return dialog.NewConfirm(title, lines, c.T(now), closing).
+		return newClosingDialog(c, lines, now, closing, note).
 			WithOption(dialog.Key{Name: "ctrl+e", Description: then}, backdated)
 	}
-	return dialog.NewConfirm(title, lines, c.T(then), backdated).
+	return newClosingDialog(c, lines, then, backdated, note).
 		WithOption(dialog.Key{Name: "ctrl+e", Description: now}, closing)
+}
+
+// newClosingDialog returns the dialog of [closingQuestion], whose button sends yes. Any notes
+// explain the choice of time. They come first, both on the console and below a slide.
+func newClosingDialog(c *ui.Context, lines []string, button lang.Text, yes ui.Record, notes ...string) *dialog.Confirm {
+	title := text.Capitalise(c.T(text.CloseMeetingName.Label)) + "?"
+	return dialog.NewConfirm(title, slices.Concat(notes, lines), c.T(button), yes).
+		WithPublicLines(slices.Concat(notes, projectedClosingLines(c))...)
 }
 
 // backdateClose returns a request that moves the close, which has just been saved, to the time of last. One

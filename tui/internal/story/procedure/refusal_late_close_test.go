@@ -55,6 +55,15 @@ func TestLateClose_OffersTimeOfLastStep(t *testing.T) {
 	}
 }
 
+func TestLateClose_ExplainsOfferedTimeBelowSlide(t *testing.T) {
+	s, evening := leftOpen(t)
+	s.Resize(80, 24)
+	s.Advance(overnight)
+	s.Press("f9", "f8").Want("The last step before a long gap was on", "Ctrl+E")
+	s.WantNot("Until the minutes are signed")
+	wantClosedAt(s.Press("enter"), evening)
+}
+
 func TestLateClose_IsUndoneAndRedoneByOneKey(t *testing.T) {
 	for name, morning := range map[string]func(*story.Story){
 		"at once":           func(*story.Story) {},

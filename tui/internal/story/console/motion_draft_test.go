@@ -32,6 +32,14 @@ func TestMotionDraft_ReturnsSelectedUntilRecorded(t *testing.T) {
 	}
 }
 
+// The key and its plain text are in users' databases, and must not change.
+func TestMotionDraft_LoadsStoredDraft(t *testing.T) {
+	s := storytest.InCommittee(t)
+	s.Backend.Drafts[story.MeetingID+"/motion/"+string(story.ItemID(1))] = []byte("To buy a ladder")
+	s.Restart()
+	s.Press("f5").Want("To buy a ladder")
+}
+
 func TestMotionDraft_StaysWithItsItem(t *testing.T) {
 	s := crashInMotion(t, meeting.ItemBegun{Item: story.ItemID(2)}).Press("f5")
 	s.Want("▸ Motion")

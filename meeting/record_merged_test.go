@@ -66,6 +66,10 @@ func TestWording_KeepsEarlierCellsThatResembleMarks(t *testing.T) {
 			t.Errorf("%s is read as %q", row, got)
 		}
 	}
+
+	if got := r.m.WordingHistory(TypedTextKey("t1"))[0].Lines; !slices.Equal(got, want) {
+		t.Errorf("restoring the first version gives %q", got)
+	}
 }
 
 func TestDecodeBody_RejectsMergedSuffixWithoutMarks(t *testing.T) {

@@ -190,6 +190,22 @@ func TestNextAgenda_GoesByQuorumOfEachItem(t *testing.T) {
 	storytest.WantText(t, nextAgendaText(t, early.M), "!"+motion)
 }
 
+func TestNextAgenda_OmitsItemMinutedBeforeLapseOfQuorum(t *testing.T) {
+	for item, returning := range map[string]string{
+		"To approve the budget": "To approve the budget", "Minutes of 3 March 2020": "carried over",
+	} {
+		h := storytest.PasteAgenda(t, lang.English, "trustees", "1. Welcome", "2. "+item, "3. Roof")
+		h.Record(confirmQuorum).Begin(1, 2)
+		for want, sitting := range map[string]*storytest.Sitting{
+			"!" + returning: h.Copy().Write(2, "Approved.").Record(allButTwo(meeting.Left)),
+			returning:       h.Copy().Write(2, "Read.").Record(allButTwo(meeting.Left)).Write(2, "Deferred."),
+		} {
+			sitting.Begin(3).Record(allButTwo(meeting.Present), meeting.Closed{Draft: true})
+			storytest.WantText(t, nextAgendaText(t, sitting.M), want)
+		}
+	}
+}
+
 func TestNextAgenda_HasUndecidedMotionAboveSubItems(t *testing.T) {
 	const motion = "To approve the budget"
 	h := storytest.PasteAgenda(t, lang.English, "trustees", "1. Welcome", "2. "+motion, "a. Income", "b. Spending")
@@ -270,14 +286,30 @@ func TestResolution_IsDraftIfLostWithMinutes(t *testing.T) {
 	}
 }
 
-func TestResolution_IsNotReadIntoOtherMotions(t *testing.T) {
-	for _, motion := range []string{
-		"Thông qua biên bản, nghị quyết Đại hội và giao Ban Chấp hành hoàn thiện văn kiện",
-		"Thông qua biên bản và nghị quyết Đại hội nhiệm kỳ trước",
+func TestResolution_FollowsLongerMotionAndListsIt(t *testing.T) {
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Kế hoạch", "2. Thảo luận").Begin(1)
+	stateResult(h, "Thông qua kế hoạch trồng cây", meeting.WordCarried).Begin(2)
+	for ending, clause := range map[string]string{
+		"":                 "!biên bản",
+		" Hội Diều và Sáo": "Hội Diều và Sáo",
+		" và giao Ban Chấp hành hoàn thiện văn kiện": "hoàn thiện văn kiện",
+		" với mức hội phí 50.000 đồng":               "50.000 đồng",
 	} {
-		if got := meeting.MatterOf(motion); got != meeting.Business {
-			t.Errorf("MatterOf(%q) = %s", motion, got)
+		for figures, isDraft := range map[string]bool{"1 11": true, "11 1": false} {
+			s := h.Open()
+			moveAndCount(s, "Thông qua biên bản, nghị quyết Đại hội"+ending, figures)
+			resolution := paper.Resolution(s.Press("f8", "enter").M())[0]
+			s.Assert(resolution.Draft == isDraft, "%s: after %s, draft is not %t", ending, figures, isDraft)
+			if !isDraft {
+				storytest.WantText(t, storytest.PlainText(resolution), clause)
+			}
 		}
+	}
+}
+
+func TestResolution_IsNotThatOfLastTerm(t *testing.T) {
+	if got := meeting.MatterOf("Thông qua biên bản và nghị quyết Đại hội nhiệm kỳ trước"); got != meeting.Business {
+		t.Errorf("got %s", got)
 	}
 }
 

@@ -38,6 +38,14 @@ func TestSeats_OfficesBesideAnElectionHaveOneEach(t *testing.T) {
 	s.WantNot("Vote: Thanks")
 }
 
+func TestSeats_OfficesAreElectedBelowAnyElection(t *testing.T) {
+	for _, heading := range []string{"Election of Committee", "Election of the Club’s Officers"} {
+		s := previewAgenda(t, lang.English, "annual",
+			"1. Welcome\n2. "+heading+"\na. Election of Secretary\nb. Treasurer")
+		s.Want("Vote: Secretary", "Vote: Treasurer")
+	}
+}
+
 func TestSeats_ReportsOfOfficersAreNoElections(t *testing.T) {
 	s := previewAgenda(t, lang.English, "annual",
 		"1. Welcome\n2. Officers reports and election of auditor\na. President\nb. Election of Auditor")
@@ -91,6 +99,31 @@ func TestNomineePicker_SeparatesPositionOnlyInVietnamese(t *testing.T) {
 		s.Assert(len(nominees) == 1 && nominees[0].Name == want, "%s is not the nominee", want)
 		s.Assert(strings.Contains(storytest.RecordText(s), "Kế toán"), "the position is lost")
 	}
+}
+
+func TestNomineePicker_SeparatesPositionThatResemblesName(t *testing.T) {
+	for _, position := range []string{"GV Toán", "Tổ Toán", "Văn thư, thủ quỹ"} {
+		s := story.Open(t, story.AsCouncil(t, story.Begun(5, 5))).Show(ui.NominationsScreen).Sign("+")
+		s.Type("Tạ Văn Quýt, " + position)
+		s.Press("ctrl+y")
+		s.Assert(len(s.M().Titles[0].Nominees) == 1, "%s: nobody is nominated", position)
+
+		n := s.M().Titles[0].Nominees[0]
+		s.Assert(n.Name == "Tạ Văn Quýt" && n.Position == position, "%q has the position %q", n.Name, n.Position)
+	}
+}
+
+func TestNomineePicker_GivesEachNamesakeItsPosition(t *testing.T) {
+	s := story.Open(t, story.AsCouncil(t, story.Begun(5, 5))).Show(ui.NominationsScreen).Sign("+")
+	for _, position := range []string{"Kế toán", "Văn thư", "Thủ quỹ", "Kế toán"} {
+		s.Type("Vũ Thị Mơ, " + position)
+		s.Press("enter")
+	}
+
+	m := s.M()
+	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Titles[0]))))
+	want := []string{"Vũ Thị Mơ (Kế toán)", "Vũ Thị Mơ (Thủ quỹ)", "Vũ Thị Mơ (Văn thư)"}
+	s.Assert(slices.Equal(got, want), "the nominees are %q", got)
 }
 
 func TestNomineePicker_KeepsSecondNameAndRefusesRepeatedPerson(t *testing.T) {

@@ -43,6 +43,8 @@ type ControlStrip struct {
 	// Message is an error or a question. It is drawn above the strip, over the
 	// slide, and is never truncated.
 	Message []Span
+	// FurtherButtons holds the drawn rows of buttons that do not fit in Line. They follow Message.
+	FurtherButtons []string
 }
 
 // A StripInput is the text being edited in a [ControlStrip]. The strip shows
@@ -222,7 +224,7 @@ func (s ControlStrip) MessageRows(f Frame, page int) (rows []string, pageCount i
 			rows = append(rows, StyleLines(f.Style(span.Tone), Wrap(span.Text, f.W))...)
 		}
 	}
-	return Paginate(f, rows, f.H, page)
+	return Paginate(f, append(rows, s.FurtherButtons...), f.H, page)
 }
 
 // ToControlStrip returns the compact form of the page p for the control strip, the

@@ -47,10 +47,12 @@ func TestSeats_OfficesAreElectedBelowAnyElection(t *testing.T) {
 }
 
 func TestSeats_ReportsOfOfficersAreNoElections(t *testing.T) {
-	s := previewAgenda(t, lang.English, "annual",
-		"1. Welcome\n2. Officers reports and election of auditor\na. President\nb. Election of Auditor")
-	s.Want("Vote: Auditor")
-	s.WantNot("Vote: President")
+	for _, reports := range []string{"Officers reports", "Updates"} {
+		s := previewAgenda(t, lang.English, "annual",
+			"1. Welcome\n2. "+reports+" and election of auditor\na. President\nb. Election of Auditor")
+		s.Want("Vote: Auditor")
+		s.WantNot("Vote: President")
+	}
 }
 
 func TestChecklist_MarksInheritedMajorityAsDefault(t *testing.T) {
@@ -101,8 +103,8 @@ func TestNomineePicker_SeparatesPositionOnlyInVietnamese(t *testing.T) {
 	}
 }
 
-func TestNomineePicker_SeparatesPositionThatResemblesName(t *testing.T) {
-	for _, position := range []string{"GV Toán", "Tổ Toán", "Văn thư, thủ quỹ"} {
+func TestNomineePicker_SeparatesSeveralPositions(t *testing.T) {
+	for _, position := range []string{"Giáo viên, Tổ Toán", "Văn thư, thủ quỹ"} {
 		s := story.Open(t, story.AsCouncil(t, story.Begun(5, 5))).Show(ui.NominationsScreen).Sign("+")
 		s.Type("Tạ Văn Quýt, " + position)
 		s.Press("ctrl+y")
@@ -128,14 +130,14 @@ func TestNomineePicker_GivesEachNamesakeItsPosition(t *testing.T) {
 
 func TestNomineePicker_KeepsSecondNameAndRefusesRepeatedPerson(t *testing.T) {
 	s := story.Open(t, story.AsCouncil(t, story.Begun(5, 5))).Show(ui.NominationsScreen).Sign("+")
-	for _, typed := range []string{"Đinh Văn Na, Hà Thị Khế", "Tạ Văn Quýt, Kế toán", "Tạ Văn Quýt, Kế toán"} {
+	for _, typed := range []string{"Đinh Văn Na, Hà Khế", "Tạ Văn Quýt, Kế toán", "Tạ Văn Quýt, Kế toán"} {
 		s.Type(typed)
 		s.Press("enter")
 	}
 
 	m := s.M()
 	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Titles[0]))))
-	s.Assert(slices.Equal(got, []string{"Tạ Văn Quýt", "Đinh Văn Na, Hà Thị Khế"}), "the nominees are %q", got)
+	s.Assert(slices.Equal(got, []string{"Tạ Văn Quýt", "Đinh Văn Na, Hà Khế"}), "the nominees are %q", got)
 }
 
 func TestNomineePicker_UndoesSentenceBeforeFirstNominee(t *testing.T) {

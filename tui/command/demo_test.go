@@ -179,7 +179,7 @@ func (s *secretary) followTableRow(row string) {
 			}
 		case arrowKeys[key] != "":
 			s.press(arrowKeys[key])
-		case regexp.MustCompile(`^(F\d+|Space|Esc|Tab|Ctrl\+[A-Z])$`).MatchString(key):
+		case regexp.MustCompile(`^((Shift\+)?F\d+|Space|Esc|Tab|Ctrl\+[A-Z])$`).MatchString(key):
 			s.press(strings.ToLower(key))
 		default:
 			for i, typed := range strings.Split(key, "↵") {

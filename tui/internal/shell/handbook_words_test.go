@@ -18,6 +18,16 @@ func TestHandbook_SelectsSectionForEverydayWords(t *testing.T) {
 			"next year":           "Create the next meeting",
 			"out of order":        "Take an item out of order",
 			"no quorum":           "There is no quorum",
+
+			"recess":                    "Take a break or recess",
+			"break":                     "Take a break or recess",
+			"the battery died":          "The battery died",
+			"text under the wrong item": "Text is under the wrong item",
+			"bigger text":               "Bigger text",
+			"not on the list":           "Nominate somebody who is not on the list",
+			"unopposed":                 "The candidates are unopposed",
+			"newer list":                "Import a newer list",
+			"merged cells":              "Merged cells",
 		},
 		lang.Vietnamese: {
 			"in phiếu bầu": "In phiếu bầu",
@@ -27,6 +37,16 @@ func TestHandbook_SelectsSectionForEverydayWords(t *testing.T) {
 			"Unikey":       "Gõ tiếng Việt",
 			"ngôn ngữ":     "Đổi ngôn ngữ",
 			"không đủ số":  "Không đủ số người dự họp",
+
+			"giải lao":        "Nghỉ giải lao",
+			"hết pin":         "Mất điện, hết pin",
+			"nhầm mục":        "Ghi nhầm mục",
+			"chữ to hơn":      "Máy chiếu khó đọc",
+			"bằng phiếu nhau": "Bằng phiếu nhau",
+			"số văn bản":      "Số văn bản, nơi nhận",
+			"nơi nhận":        "Số văn bản, nơi nhận",
+			"ngoài danh sách": "Đề cử người, đơn vị ngoài danh sách",
+			"sáp nhập":        "Danh sách mới",
 		},
 	} {
 		pages := display.HandbookPages(l)

@@ -93,6 +93,11 @@ func (d *NoteDialog) hasChanged() bool { return name.NormalizeText(d.Text()) != 
 // Text returns the text as it is being typed.
 func (d *NoteDialog) Text() string { return strings.Join(linesToSave(d.buffer.rows), "\n") }
 
+// IsOnPrivateNote reports whether the cursor's line is a private note.
+func (d *NoteDialog) IsOnPrivateNote() bool {
+	return privateLineFunc(d.note.Recorded)(d.buffer.cursorRow().text)
+}
+
 // InputToAutosave implements [dialog.Drafter]. It returns the text to autosave,
 // which is empty if the note has no unsaved changes.
 func (d *NoteDialog) InputToAutosave() (key, text string) {

@@ -107,6 +107,12 @@ func (b *Buffer) EncodePrivateNotes() string {
 // be unfinished, because a command can interrupt one.
 func (b *Buffer) BeginPrivateNote(n *PrivateNote) { b.unfinishedNotes = append(b.unfinishedNotes, n) }
 
+// HasUnfinishedNote reports whether a note from [Buffer.BeginPrivateNote] has yet to be finished.
+func (b *Buffer) HasUnfinishedNote() bool { return len(b.unfinishedNotes) > 0 }
+
+// IsOnPrivateNote reports whether the cursor is in a private note.
+func (b *Buffer) IsOnPrivateNote() bool { return b.cursorRow().private }
+
 // FinishPrivateNote adds a note from [Buffer.BeginPrivateNote] to the minutes, unless it is empty.
 func (b *Buffer) FinishPrivateNote(n *PrivateNote) {
 	b.unfinishedNotes = slices.DeleteFunc(b.unfinishedNotes, func(other *PrivateNote) bool { return other == n })

@@ -66,6 +66,15 @@ func (e *Editor) privateNoteDialog(section meeting.SectionID, after meeting.Entr
 	})
 }
 
+// HasOpenNote reports whether a private note of the minutes has yet to be ended, in its own dialog or
+// at the cursor.
+func (e *Editor) HasOpenNote() bool {
+	if e.buffer == nil {
+		return false
+	}
+	return e.buffer.HasUnfinishedNote() || (e.editing && e.buffer.IsOnPrivateNote())
+}
+
 // EncodePrivateNotes returns the private notes, encoded for autosaving under
 // [ui.PrivateNotesDraftKey]. ok is false if the editor has not loaded them.
 func (e *Editor) EncodePrivateNotes() (encoded string, ok bool) {

@@ -1,0 +1,71 @@
+package privacy_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// placesForCutNote opens a meeting at each type of place in which a private note can be typed.
+var placesForCutNote = map[string]func(*testing.T) *story.Story{
+	"agenda":   func(t *testing.T) *story.Story { return story.Open(t, storytest.AtReport()) },
+	"mirrored": func(t *testing.T) *story.Story { return story.OpenMirrored(t, storytest.AtReport()) },
+	"count": func(t *testing.T) *story.Story {
+		return story.Open(t, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
+	},
+	"own line": func(t *testing.T) *story.Story {
+		return storytest.OpenEditorIn(t, lang.Vietnamese).Press("Mái dột.", "enter")
+	},
+	"within a sentence": func(t *testing.T) *story.Story {
+		return storytest.OpenEditorIn(t, lang.Vietnamese).Press("Mái dột ")
+	},
+	"speech": func(t *testing.T) *story.Story {
+		s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen)
+		return s.Press("enter", "ctrl+n", "Tán thành", "enter")
+	},
+}
+
+func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
+	t.Parallel()
+	notice := text.PrivateNoteCutShort[lang.Vietnamese]
+	for place, open := range placesForCutNote {
+		t.Run(place, func(t *testing.T) {
+			t.Parallel()
+			s := open(t).Press("// quokka ")
+			s.Restart()
+			s.WantMessage(notice)
+			s.Assert(!strings.Contains(s.Footer(), "quokka"), "the footer quotes the note")
+			kept := string(s.Backend.Drafts[story.MeetingID+"/"+ui.PrivateNotesDraftKey])
+			s.Assert(strings.Contains(kept, "quokka"), "the notes are %q", kept)
+
+			s.Press("Cửa hỏng.", "enter").Restart()
+			s.WantNot(story.Truncate(notice, 20))
+			storytest.WantText(t, storytest.RecordText(s), "Cửa hỏng.", "!quokka")
+		})
+	}
+}
+
+func TestRestart_SaysNothingOfPrivateNoteThatEnterEnded(t *testing.T) {
+	t.Parallel()
+	for place, open := range placesForCutNote {
+		t.Run(place, func(t *testing.T) {
+			t.Parallel()
+			s := open(t).Press("// quokka", "enter")
+			s.Restart()
+			s.WantNot(story.Truncate(text.PrivateNoteCutShort[lang.Vietnamese], 20))
+			s.Assert(!strings.Contains(s.Footer(), "quokka"), "the footer quotes the note")
+		})
+	}
+}
+
+func TestRestart_ReportsPrivateNoteBehindMenu(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.AtReport()).Press("// quokka", "f2")
+	s.Restart()
+	s.WantMessage(text.PrivateNoteCutShort[lang.Vietnamese])
+}

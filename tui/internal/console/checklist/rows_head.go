@@ -3,6 +3,7 @@ package checklist
 import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -21,7 +22,7 @@ func headRows(c *ui.Context) []row {
 	if head == "" && hasSigner {
 		return nil
 	}
-	r := row{label: text.PrepareHead, step: text.DueHead, value: c.T(text.PrepareNoHead)}
+	r := row{kind: nextstep.HeadRow, label: text.PrepareHead, step: text.DueHead, value: c.T(text.PrepareNoHead)}
 	if itemsOfType(m, meeting.NewHeads) != nil { // so the group is known to have a head for each year
 		r.status = missing
 	}

@@ -25,7 +25,8 @@ func timeAndPlaceRow(c *ui.Context) row {
 	info := c.Meeting.Info
 	place := cmp.Or(info.Place, c.T(text.PrepareNoPlace))
 	r := row{
-		label: text.PrepareWhen, lacks: text.LacksPlace, status: missing, step: text.DueDetails, asksForPlace: true,
+		kind: nextstep.TimeAndPlaceRow, label: text.PrepareWhen,
+		lacks: text.LacksPlace, status: missing, step: text.DueDetails, asksForPlace: true,
 	}
 	r.open = form(c, setup.TimeAndPlaceForm)
 	r.value = ui.JoinParts(c.FormatTime(info.Start), c.FormatDate(info.Start), place)
@@ -43,7 +44,8 @@ func quorumRows(c *ui.Context) []row {
 	}
 
 	open := form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, text.QuorumField) })
-	r := row{label: text.PrepareQuorum, open: open}.doneWith(m.Info.QuorumRule().Words()[c.Lang])
+	r := row{kind: nextstep.QuorumRow, label: text.PrepareQuorum, open: open}.
+		doneWith(m.Info.QuorumRule().Words()[c.Lang])
 	if r.status == done && m.Footing(meeting.DefaultQuorum, "") == meeting.OnlyProposed {
 		r.status = proposed
 	}
@@ -53,7 +55,10 @@ func quorumRows(c *ui.Context) []row {
 // letterheadRow returns the row for the letterhead.
 func letterheadRow(c *ui.Context) row {
 	m := c.Meeting
-	r := row{label: text.PrepareLetterhead, status: done, value: cmp.Or(m.Info.Symbol, m.Info.Organisation())}
+	r := row{
+		kind: nextstep.LetterheadRow, label: text.PrepareLetterhead,
+		status: done, value: cmp.Or(m.Info.Symbol, m.Info.Organisation()),
+	}
 	r.open = form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) })
 
 	isFromType := m.Footing(meeting.DefaultAgenda, "") != meeting.TakenAsGiven && !c.FollowsAnother()
@@ -75,7 +80,10 @@ func projectorRows(c *ui.Context) []row {
 	case c.HasProjector:
 		value = text.PrepareSecondScreen
 	}
-	return []row{{label: text.MenuProjector, status: done, value: c.T(value), open: ChooseProjector{}}}
+	return []row{{
+		kind: nextstep.ProjectorRow, label: text.MenuProjector,
+		status: done, value: c.T(value), open: ChooseProjector{},
+	}}
 }
 
 // openingRows returns the row that opens the meeting, unless there is no item to begin.
@@ -85,5 +93,5 @@ func openingRows(c *ui.Context) []row {
 		return nil
 	}
 	open := func(c *ui.Context) request.Request { return nextstep.Action(c, first).Do() }
-	return []row{{label: text.PrepareOpen, open: ui.WithContext(open)}}
+	return []row{{kind: nextstep.OpeningRow, label: text.PrepareOpen, open: ui.WithContext(open)}}
 }

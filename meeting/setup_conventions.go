@@ -26,6 +26,7 @@ type conventions struct {
 	identifiesCompany bool // shareholders' minutes give the company's address and code
 
 	// The agenda.
+	callsToOrder        bool // the minutes report the call to order under the opening item
 	expectsGuests       bool // the set-up asks for guests and officers
 	listsSpeakers       bool // a discussion is minuted speaker by speaker
 	expectsAllParts     bool // every type of business, such as scores, is relevant even without an item
@@ -98,6 +99,7 @@ func conventionsOf(language Language, form Form) conventions {
 		mayBeCouncil:      vietnamese && persons,
 		identifiesCompany: vietnamese,
 
+		callsToOrder:        language == America,
 		expectsGuests:       !persons, // meetings of persons rarely have any
 		listsSpeakers:       vietnamese,
 		expectsAllParts:     !persons,

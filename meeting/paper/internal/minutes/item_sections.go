@@ -17,11 +17,14 @@ func ItemSections(m *meeting.Meeting) []Section {
 }
 
 // skipsEntry reports whether w has no use for the entry with the given key. The remarks on
-// attendance may move from the head to an item, and the last heading sets the items' level.
+// attendance and the American call to order may move from the head to an item, and the last
+// heading sets the items' level.
 func (w *writer) skipsEntry(key meeting.EntryKey) bool {
 	if !w.onlyItems || !strings.HasPrefix(string(key), "head/") {
 		return false
 	}
-	affectsItems := key == entrykey.Remarks || key == entrykey.Proceedings || w.M.SectionOf(key).AgendaItemID() != ""
+
+	mayMove := key == entrykey.Remarks || (key == entrykey.StartTime && w.American())
+	affectsItems := mayMove || key == entrykey.Proceedings || w.M.SectionOf(key).AgendaItemID() != ""
 	return !affectsItems
 }

@@ -236,7 +236,7 @@ func TestBallots_BlankLinesBeforeNominations(t *testing.T) {
 		t.Errorf("%q, blank %v, draft %v", d.Name, d.Blank, d.Draft)
 	}
 	papertest.WantInOrder(t, d,
-		"Số lượng được chọn: 07. Ghi tên các đơn vị theo danh sách Hội nghị đã chốt. Đánh dấu X",
+		"Số lượng được chọn: 07. Ghi tên từng đơn vị theo danh sách Hội nghị đã chốt. Đánh dấu X",
 		"1 |  |  | ",
 		"7 |  |  | ")
 	_, table := ballotTables(d)

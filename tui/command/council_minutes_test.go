@@ -105,7 +105,7 @@ func (s *secretary) prepareCouncil() {
 	s.pickFromList("f2", "the thuc")
 	s.press("right", "right", "tab", "tab", "right", "ctrl+s") // đồng chí, with the place and date
 	s.pickFromList("f2", "thong tin")
-	s.pressTimes(12, "tab")
+	s.pressTimes(14, "tab")
 	s.fillForm("Cục Phao tiêu", "9")
 	s.press(toAgenda)
 	s.term.Paste("Bình xét")

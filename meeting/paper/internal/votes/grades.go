@@ -56,7 +56,7 @@ func (w *Writer) countedGradesSentence(r *meeting.Round) string {
 	if replaced == nil {
 		return ""
 	}
-	return w.Localise(lang.Text{
+	return w.localiseDecision(lang.Text{
 		" Trước khi Hội nghị quyết định, kết quả kiểm phiếu là %s.",
 		" Before the meeting's decision, the count gave %s.",
 	}, prose.JoinSemicolons(replaced))
@@ -67,7 +67,8 @@ func (w *Writer) countedGradesSentence(r *meeting.Round) string {
 // Each report starts with a space.
 func (w *Writer) DescribeGradeDecisions(r *meeting.Round) (text string) {
 	for _, d := range r.LevelDecisions {
-		decision := w.Localise(lang.Text{"Hội nghị quyết định mức của %s", "The meeting decided the level of %s"},
+		decision := w.localiseDecision(
+			lang.Text{"Hội nghị quyết định mức của %s", "The meeting decided the level of %s"},
 			DescribeDecidedGrades(r, d.LevelsDecided))
 		text += " " + w.withPersonalReason(decision, d.Reason)
 	}

@@ -21,7 +21,7 @@ func (w *Writer) writeChangesOfSeats(r *meeting.Round) {
 				"After the count, the meeting decided to limit the number to be chosen to %[2]s.",
 			}
 		}
-		w.WriteParagraph(w.Localise(format, w.FormatCount(was), w.FormatCount(seats[i+1])))
+		w.WriteParagraph(w.localiseDecision(format, w.FormatCount(was), w.FormatCount(seats[i+1])))
 	}
 }
 
@@ -70,7 +70,7 @@ func (w *Writer) writeChangesOfCandidates(r *meeting.Round) {
 	w.writeWithdrawals(r, others)
 
 	if r.ChosenForNext != nil {
-		w.WriteParagraph(w.Localise(lang.Text{
+		w.WriteParagraph(w.localiseDecision(lang.Text{
 			"Hội nghị quyết định danh sách lần tiếp theo gồm: %s.", "The meeting chose %s to stand in the next round.",
 		}, w.nomineeNames(r, r.ChosenForNext...)))
 	}

@@ -56,7 +56,10 @@ var textFields = []fieldGroup{
 	},
 	{"search replace", isOwnText + "Its row is guarded by ID.", `HeadingEdit.Name NewSpeech.Topic`},
 	{"replace rename", isPublicName, `DirectiveChanged.With DirectiveGiven.With NewItem.Who`},
-	{"search rename", isPublicName, `Candidate.Name NewNominee.By TaskGiven.Owner Verdict.Elected`},
+	{
+		"search rename", isPublicName,
+		`Candidate.Name NewNominee.By NomineeSeconderSet.Seconder TaskGiven.Owner Verdict.Elected`,
+	},
 	{
 		"rename", isPublicName,
 		`ChairTaken.Who Heads.Signer Letterhead.Signer LotDrawn.By LotDrawn.Witnesses Motion.Mover Motion.Seconder
@@ -76,7 +79,8 @@ var textFields = []fieldGroup{
 	{
 		"", "It is a setting or a detail of the whole meeting, with a form of its own. " + isPublicText + isNoBusiness,
 		`Ceiling.Source ClosedSession.Ground ClosedSession.Outcome Company.Code Company.HeadOffice Criterion.Name
-		Dated.Date Dated.Number Form.Called Form.Member Group.Name Group.Words HeadCount.Group Heads.Date Heads.Number
+		Dated.Date Dated.Number Form.Called Form.DecidingBody Form.MeetingNoun Form.Member
+		Group.Name Group.Words HeadCount.Group Heads.Date Heads.Number
 		HouseStyle.Decider HouseStyle.LegalBasis HouseStyle.PageFooter HouseStyle.PageHeader Info.Attached Info.Deputy
 		Info.Head Info.Notice Info.Submitter Letterhead.Addressee Letterhead.Authority Letterhead.Number
 		Letterhead.Proposal Letterhead.ProposalDate Letterhead.ProposalNumber Letterhead.Symbol MajorityChanged.Source

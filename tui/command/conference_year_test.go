@@ -151,13 +151,14 @@ func (y clusterYear) prepareReview() {
 	y.press("f4")
 	y.pick("ctrl+o", "chuong-trinh-so-ket.docx")
 	y.press("f4")
-	for _, field := range [][2]string{{"Địa danh", "Sông Lam"}, {"Tỷ lệ", "3/4"}, {"Thư ký", "Đỗ Thị Xuyến"}} {
+	for _, field := range [][2]string{{"Địa danh", "Sông Lam"}, {"Tỷ lệ", "3/4"}} {
 		y.moveTo("tab", field[0])
 		y.typeText(field[1])
 	}
 	y.press("f4")
 
-	y.press("f4", "f4") // the representatives
+	y.press("f4", "f4")                         // the representatives
+	y.answer(text.DueSecretary, "Đỗ Thị Xuyến") // a new head inherits none
 	y.answer(text.DueGuests)
 }
 

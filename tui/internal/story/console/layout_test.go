@@ -31,7 +31,7 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 // console.
 func TestStartScreen_OffersDemoAndNewMeeting(t *testing.T) {
 	s := story.Open(t, nil)
-	s.Assert(strings.Contains(s.Framed(), "╭─ Bắt đầu"), "the list has no frame")
+	s.Assert(strings.Contains(s.Framed(), "╭──"), "the list has no frame")
 	s.Want("F4  Lập hội nghị mới", "Xem bản minh họa")
 	s.App.WindowsConsole = true
 	s.Assert(strings.Contains(s.Screen(), "┌") && !strings.ContainsAny(s.Screen(), "╭╯▸"),

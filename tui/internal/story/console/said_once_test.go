@@ -10,6 +10,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 // wantTimes fails the test unless the body of a small window has each phrase n times, in any case.
@@ -177,13 +178,14 @@ func TestResult_NamesWinnersOnce(t *testing.T) {
 	}
 }
 
-func TestStartScreen_WithoutMeetingsHasTwoPanesAndColoursOnlyKeys(t *testing.T) {
+func TestStartScreen_WithoutMeetingsHasNoEmptyPanesAndFaintNotes(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, nil, story.StartAtHome)
-	faint := s.App.Controls().Frame().Theme.Dim
-	for _, tag := range []string{"quorum", "decision"} {
+	f := s.App.Controls().Frame()
+	for _, row := range []*text.Command{text.HomeAdd, text.HomePage} {
+		note := f.T(row.StartNote)
 		s.WantNot("Actions", "Decisions", "People")
-		s.Assert(strings.Contains(s.App.View().Content, faint.Render(tag)), "%q is not faint", tag)
+		s.Assert(strings.Contains(s.App.View().Content, f.Theme.Dim.Render(note)), "%q is not faint", note)
 		s.Press("up")
 	}
 }

@@ -30,7 +30,7 @@ func holdByNextStep(s *story.Story) {
 			s.Press("f4")
 		case strings.HasPrefix(step, "Put the motion"):
 			s.Press("f4", "+", "enter").Declare()
-		case strings.HasPrefix(step, "Give the seats"):
+		case strings.HasPrefix(step, "Set the number of seats"):
 			s.Press("f4", "1")
 			if strings.Contains(s.Screen(), text.FromLabel[lang.English]) {
 				s.Press("down", "right")

@@ -205,7 +205,8 @@ func TestWriteUp_MovesResultToItsRow(t *testing.T) {
 }
 
 func TestNextStep_ReturnsToPassedRowsBeforeClosing(t *testing.T) {
-	for item, step := range map[string]string{"Chair": "Nominate for Chair", "Bosun": "Give the seats: Bosun"} {
+	steps := map[string]string{"Chair": "Nominate for Chair", "Bosun": "Set the number of seats: Bosun"}
+	for item, step := range steps {
 		s := planOwnAgenda(t, "annual", "1. Election of "+item, "2. Roof", "3. Close").Press("enter", "home", "enter")
 		s.SelectItem(1).Press("enter").Want("Return to “1. Election of " + item)
 		s.Press("f4").Want("F4  "+step, "▶ 1")

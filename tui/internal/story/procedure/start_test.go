@@ -34,9 +34,9 @@ func holdOwnAgenda(t *testing.T, key string, agenda ...string) *story.Story {
 
 func TestStartScreen_SuggestsItsSelectedRow(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil)
-	s.Want("F4  New meeting", "Run a formal meeting")
-	s.WantNot("Present: Ada")
-	s.Press("up").Want("F4  Take minutes now", "Present: Ada")
+	s.Want("F4  New meeting", "Paste your agenda")
+	s.WantNot("blank page")
+	s.Press("up").Want("F4  Take minutes now", "blank page")
 }
 
 func TestAgendaBox_TakesTypedAgendaOrSample(t *testing.T) {
@@ -142,9 +142,9 @@ func TestStoredMeeting_RunsWithOffersAndUnusedSamples(t *testing.T) {
 	s.Press("f4", "+", "enter")
 	storytest.PressNextUntil(s, "Nominate for Treasurer")
 	s.Press("f4", "cleo", "enter", "f4", "f4", "enter")
-	storytest.PressNextUntil(s, "Give the seats: Trustees")
+	storytest.PressNextUntil(s, "Set the number of seats: Trustees")
 	s.Press("f4", "1", "f4", "f4", "dev", "enter", "f4", "f4", "enter")
-	storytest.PressNextUntil(s, "Give the seats: Bosun")
+	storytest.PressNextUntil(s, "Set the number of seats: Bosun")
 	storytest.PressNextUntil(s, "Close the meeting")
 	s.Press("f4", "enter")
 	m = storytest.LastMeeting(s)

@@ -38,7 +38,7 @@ var eventClasses = map[class]string{
 		holding-given holding-withdrawn interest-declared interested-counted item-begun item-finished
 		levels-decided lot-drawn majority-changed minutes-signed motion-corrected motion-divided motion-ended
 		motion-reworded movers-corrected next-round-chosen nominated nominated-all nominations-closed
-		nominations-reopened nominee-changed nominee-position-set nominee-removed nominee-ruled
+		nominations-reopened nominee-changed nominee-position-set nominee-removed nominee-ruled nominee-seconder-set
 		nominees-grouped nominees-ordered
 		paper-handed paper-mended paper-recounted paper-sealed papers-issued pledge-signed
 		pledge-struck poll-cards-updated poll-demanded poll-totalled recount-begun recount-ended redone

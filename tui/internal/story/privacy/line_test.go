@@ -65,7 +65,7 @@ func TestLine_IsHiddenUntilCtrlR(t *testing.T) {
 		typeUnseen(s, "zqx left, at 3")
 		s.WantStrip(text.StripHidden.In(lang.Vietnamese, 4))
 		s.Press("ctrl+r").WantStrip("zqx left, at 3")
-		s.Press("enter").WantNot("zq")
+		s.Press(".", "enter").WantNot("zq")
 		s.Press("So did zqx.").WantStrip("So did zqx.") // as in the editor, it lasts for the item
 		s.Press("ctrl+r").WantNot("zq")
 		s.Press("enter")

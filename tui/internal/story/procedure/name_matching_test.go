@@ -79,7 +79,7 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 		s.Sign(screen).Sign("+").Press("thai nguyem", "enter")
 		s.WantText(text.PickNearly, "Thái Nguyên")
 		s.Press("esc").Sign("+").Press("intl law", "enter")
-		s.WantText(text.LineNoName)
+		s.WantText(map[string]lang.Text{"4": text.NomineeOrRemark, "3": text.LineNoName}[screen])
 		s.Press("esc")
 		s.Assert(none(), "an unknown name was accepted")
 	}

@@ -253,7 +253,7 @@ func TestOfficer_CorrectionStartsAtName(t *testing.T) {
 }
 
 func TestNonMember_HintNamesKeyThatAccepts(t *testing.T) {
-	storytest.InCommittee(t).Show(ui.NominationsScreen).Press("zed quux").Want(text.PickStranger[lang.English])
+	storytest.InCommittee(t).Show(ui.NominationsScreen).Press("zed quux").Want(text.NewNameOrText[lang.English])
 }
 
 func TestLatecomer_MenuAsksWho(t *testing.T) {

@@ -31,9 +31,18 @@ func rivalHands(voted int, hands ...int) TotalsEntered {
 	return b
 }
 
+func withAbstentions(b TotalsEntered, n int) TotalsEntered {
+	b.Totals.Abstained = n
+	return b
+}
+
 func init() {
 	goldenRecords["every-rival"] = func(r *harness) {
 		r.openHandsOnRivals(1).do(rivalHands(3, 2, 1, 0))
+		r.declare("e1")
+	}
+	goldenRecords["every-rival-abstained"] = func(r *harness) {
+		r.openHandsOnRivals(1).do(withAbstentions(rivalHands(3, 2, 1, 0), 1))
 		r.declare("e1")
 	}
 	goldenRecords["every-rival-called"] = func(r *harness) {
@@ -63,6 +72,13 @@ func TestRivalHands_VotesCastAreTheirSum(t *testing.T) {
 	if n := v.Names[0]; !slices.Equal(v.Elected, []string{n.Name}) || n.Base != 3 || n.Needed != 2 {
 		t.Errorf("the verdict is %+v", v)
 	}
+}
+
+func TestRivalHands_AbstentionsMustFitVoters(t *testing.T) {
+	r := newHarness(t).openHandsOnRivals(1)
+	r.wantRefusal(withAbstentions(rivalHands(3, 2, 1, 0), 2), ErrRange)
+	r.wantRefusal(withAbstentions(rivalHands(3, 2, 1, 0), -1), ErrRange)
+	r.do(withAbstentions(rivalHands(3, 2, 1, 0), 1))
 }
 
 func TestRivalHands_NeedNumberVotingOnlyIfItMatters(t *testing.T) {

@@ -19,6 +19,10 @@ func init() {
 			MotionEnded{"r3", NoDecision, "chuyển Ban Thường vụ"},
 			motionOn("r4", "Bán xe"), MotionEnded{Round: "r4", State: NotPut}, Closed{Draft: true})
 	}
+	goldenRecords["every-motion-deferred"] = func(r *harness) {
+		r.beginWithOffices()
+		r.do(motionOn("r1", "Mua máy"), MotionEnded{"r1", PutOff, "để lại, chờ báo giá"}, Closed{Draft: true})
+	}
 	sampleBodies = append(sampleBodies,
 		func(*harness) Body { return MotionEnded{Round: "r1", State: NotPut} },
 		func(*harness) Body { return MotionReworded{"r1", "Mua máy"} },
@@ -60,6 +64,16 @@ func motionOn(id ID, words string) RoundOpened {
 
 func outcomeOf(id ID, words string, word ResultWord) ResultStated {
 	return ResultStated{ID: id, Question: words, Statement: Statement{Word: word}}
+}
+
+func TestMotionEnded_PostponesOnlyWithWords(t *testing.T) {
+	r := newHarnessAt(t, "hands")
+	r.wantRefusal(MotionEnded{Round: "r1", State: PutOff}, ErrEmpty)
+
+	r.do(MotionEnded{"r1", PutOff, "chờ báo giá"})
+	if got := r.m.Round("r1"); got.State != PutOff || got.EndedWith != "chờ báo giá" {
+		t.Errorf("the motion is %s, with the words %q", got.State, got.EndedWith)
+	}
 }
 
 func TestMotionReworded_LatestTextApplies(t *testing.T) {

@@ -71,6 +71,12 @@ func DateExample(locale meeting.Locale, year int) string {
 	return day.Format(localDateLayout(locale, "2/1")) + ", " + day.Format(localDateLayout(locale, "2/1/2006"))
 }
 
+// FullDateExample is like [DateExample], but returns only the date with its year.
+func FullDateExample(locale meeting.Locale, year int) string {
+	_, day, _ := strings.Cut(DateExample(locale, year), ", ")
+	return day
+}
+
 var exampleTime = time.Date(2020, time.December, 18, 14, 0, 0, 0, time.UTC)
 
 // DateTimeExample returns a sample time and date in the locale's format.
@@ -79,7 +85,7 @@ func DateTimeExample(locale meeting.Locale) string { return exampleTime.Format(D
 // parseErrorWithExample returns an error for the input s that includes an
 // example of the locale's format.
 func parseErrorWithExample(locale meeting.Locale, cause error, s string) error {
-	_, day, _ := strings.Cut(DateExample(locale, 2021), ", ")
+	day := FullDateExample(locale, 2021)
 	hour := exampleTime.Format(TimeLayout(locale))
 	examples := map[error]string{ErrDay: day, ErrHour: hour, ErrStart: DateTimeExample(locale)}
 	return &meeting.Refusal{Why: cause, Details: []any{s, examples[cause]}}

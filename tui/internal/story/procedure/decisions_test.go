@@ -166,7 +166,7 @@ func TestActions_DueDateShownInFull(t *testing.T) {
 	s.Press("enter")
 	s.Fill("Văn phòng Bộ", "", "31 tháng 2 năm 2021")
 	s.WantError(dates.ErrNoDay, "31 tháng 2 năm 2021")
-	s.Press("ctrl+u", "15/12")
+	s.Press("ctrl+u", "15/12/2020")
 	s.Want("Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)")
 	s.Press("ctrl+s")
 	s.Assert(s.M().Directives[0].Due == "2020-12-15", "the action is %+v", s.M().Directives[0])

@@ -140,10 +140,10 @@ func TestResult_TakesOtherWords(t *testing.T) {
 	t.Parallel()
 	const debated, other = "f4 {Dev objects.} f4 ", "left enter "
 	for script, want := range map[string]string{
-		"enter " + other + "{not seconded} enter left f4 f4":           "MOTION: That a shed be built. $. Not seconded.",
-		"enter " + other + "{won applause} enter right f4 f4":          "RESOLVED: That a shed be built. $. Won applause.",
-		debated + other + "{referred to a panel} enter left f4 enter":  "Result of the motion: referred to a panel.",
-		debated + other + "{fell on the voices} enter left left f4 f4": "Result of the motion: fell on the voices.",
+		"enter " + other + "{not seconded} enter left left f4 f4":        "MOTION: That a shed be built. $. Not seconded.",
+		"enter " + other + "{won applause} enter right f4 f4":            "RESOLVED: That a shed be built. $. Won applause.",
+		debated + other + "{sent to a panel} enter left left f4 enter":   "Result of the motion: sent to a panel.",
+		debated + other + "{fell on the voices} enter right right f4 f4": "Result of the motion: fell on the voices.",
 	} {
 		s := inClub(t, moveMotion+script)
 		wantInMinutes(s, strings.Replace(want, "$", "Proposed by Alma Reed, seconded by Boris Quill", 1))

@@ -84,11 +84,11 @@ func describe(m *meeting.Meeting, f meeting.Finding) Passage {
 
 // indexMeetings completes the revision of each meeting, and collects its passages.
 func (b *Book) indexMeetings(shown scope) {
-	secrets, decisions := map[string]*Meeting{}, map[*Meeting][]*Passage{}
+	secrets, decisions := map[matterKey]*Meeting{}, map[*Meeting][]*Passage{}
 	for _, m := range b.Meetings {
 		m.withholdMatters(secrets)
-		for wording := range m.secretMatters {
-			secrets[wording] = m
+		for key := range m.secretMatters {
+			secrets[key] = m
 		}
 		passages := m.setView(shown)
 		for i := range passages {

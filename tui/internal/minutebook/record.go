@@ -30,7 +30,7 @@ type record struct {
 	namesakes         map[string]int // the number of members with each name
 	assigned, carried []*actionCopy
 	inherited         []matter
-	secretMatters     map[string]bool  // by text
+	secretMatters     map[matterKey]bool
 	whole             *meeting.Meeting // Record, after shareConfidentiality
 	public            *meeting.Meeting
 	passages          []Passage // of public

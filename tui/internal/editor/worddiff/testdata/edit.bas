@@ -92,3 +92,24 @@ Sub Remark(words, content)
 	note.Content = content
 	c.getText().insertTextContent(c, note, True)
 End Sub
+
+' Runs a command of the Table menu in the cell that has words.
+Sub InCell(words, action)
+	Dim view
+	view = doc.getCurrentController()
+	view.select(Locate(words))
+	createUnoService("com.sun.star.frame.DispatchHelper").executeDispatch(view.getFrame(), action, "", 0, Array())
+End Sub
+
+Sub RemoveRow(words)
+	InCell words, ".uno:DeleteRows"
+End Sub
+
+' Adds a row below the one that has words, and types content in the same column.
+Sub AddRow(words, content)
+	Dim c, above
+	InCell words, ".uno:InsertRowsAfter"
+	c = Locate(words)
+	above = c.Cell.CellName
+	c.TextTable.getCellByName(Left(above, 1) & (CInt(Mid(above, 2)) + 1)).setString(content)
+End Sub

@@ -180,7 +180,7 @@ func (s *session) randomCommand(random *rand.Rand) {
 		},
 		func() { s.AddAnnex([]string{"Phụ lục", "nội dung"}) },
 		func() { s.MoveEntryTo(s.read[random.IntN(len(s.read)-1)].ID) },
-		func() { s.Find(Query{Text: "m"}, 1); s.Replace(Query{Text: "m"}, "n") },
+		func() { s.Find(Query{Text: "m"}, 1); _ = s.Replace(Query{Text: "m"}, "n") },
 		func() { s.RewriteOwnLines(replacing("đèn", "nến")) },
 	}
 	if entry.Recorded != nil {

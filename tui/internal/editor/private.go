@@ -69,8 +69,14 @@ func (b *Buffer) insertNotes(notes []placedNote) {
 		at := b.firstRowOfSection(n.section)
 		if above := b.firstRowOfEntry(n.after); b.isInSection(above, n.section) {
 			_, at = b.rowRangeOfEntry(above)
+			if b.rows[above].annexedReport() != "" { // a long report has several entries
+				_, at = b.rowRangeOfWhole(above)
+			}
 		} else if n.after != "" || b.rows[at].isHeading() {
 			_, at = b.sectionBodyRange(at)
+		}
+		for b.mergedUp(at) != 0 { // a table can go on in the next entry
+			_, at = b.rowRangeOfEntry(at)
 		}
 		for b.isInSection(at, n.section) && b.rows[at].private {
 			at++

@@ -18,6 +18,7 @@ func (b *Buffer) ApplyTidying(proposals []paper.Tidying) {
 		return
 	}
 	b.editWithUndo(separate, func() {
+		b.forgetCells()
 		start, _ := b.rowRangeOfEntry(b.cursor.row)
 		key, offset := b.cursorRow().key, b.cursor.row-start
 		for _, t := range proposals {

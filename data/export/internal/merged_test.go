@@ -56,7 +56,7 @@ func TestPDF_SplitTableBreaksNoSpanningTitle(t *testing.T) {
 	}
 }
 
-func TestMergedCell_CountsOnceInMarkdownAndSpreadsheet(t *testing.T) {
+func TestMergedCell_PrintsOnceInMarkdown(t *testing.T) {
 	t.Parallel()
 	d := pdf.FitToPages(schoolList(3, 3))
 	var markdown strings.Builder
@@ -64,8 +64,14 @@ func TestMergedCell_CountsOnceInMarkdownAndSpreadsheet(t *testing.T) {
 	if got := markdown.String(); strings.Count(got, "Green") != 1 || strings.Count(got, "↑") != 2 {
 		t.Errorf("the Markdown is\n%s", got)
 	}
-	if got := fmt.Sprint(sheet.Tables(d)[0].Rows); strings.Count(got, "Green") != 1 {
-		t.Errorf("the worksheet is %s", got)
+}
+
+func TestMergedCell_SpreadsheetRepeatsTextButNoNumber(t *testing.T) {
+	t.Parallel()
+	d := exporttest.TypedDocument("| Award | Team | Sum | Grant | Note |\n|---|\n" +
+		"| Flag 2 | North | 15,000 | £40 | |\n|^^ Flag 2 | South |^^ 15,000 |^^ £40 |^^ |")
+	if got := strings.Join(sheet.Tables(d)[0].Rows[1], "|"); got != "Flag 2|South|||" {
+		t.Errorf("the second row is %s", got)
 	}
 }
 

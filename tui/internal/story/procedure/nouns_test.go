@@ -116,6 +116,22 @@ func TestNouns_CanBeGivenAfterClosingAndPassToNextMeeting(t *testing.T) {
 	s.Assert(form.MeetingNoun == "cuộc họp" && form.DecidingBody == "Ban Chấp hành", "it has %+v", form)
 }
 
+func TestNouns_PassOnlyWithinSeries(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "chi-bo", committeeBusiness[:2]...)
+	heldToEnd(h.Record(withNouns(h.M, "kỳ họp", "Chi ủy")))
+
+	for search, want := range map[string]string{"chi bo": "Chi ủy", "dai hoi cua hoi": ""} {
+		s := h.Open()
+		s.Restart(story.StartAtHome)
+		s.Press("+", search, "enter", "f4").Fill("Hội Diều")
+
+		form := storytest.LastMeeting(s).Info.Form
+		s.Assert(len(s.MeetingIDs()) == 2, "%q creates no meeting", search)
+		s.Assert(form.DecidingBody == want && (form.MeetingNoun == "") == (want == ""), "%q gives %+v", search, form)
+	}
+}
+
 func TestNouns_ReachEveryDocument(t *testing.T) {
 	t.Parallel()
 	for _, key := range seeded.Sample([]string{"dai-hoi", "general", "chi-bo", "hoi-dong", "cong-doan"}) {

@@ -294,7 +294,7 @@ func TestMemberOf(t *testing.T) {
 		{Person{Office: "Vụ trưởng Vụ Hợp tác"}, ""},
 	} {
 		got := ID("")
-		if u := r.m.memberOf(c.person); u != nil {
+		if u := r.m.MemberOf(c.person); u != nil {
 			got = u.ID
 		}
 		if got != c.unit {

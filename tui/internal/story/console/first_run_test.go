@@ -72,6 +72,8 @@ func TestMemberList_AppointsChairOnlyByThatOffice(t *testing.T) {
 
 func TestMemberList_AsksIfOfficeIsInDoubt(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Chair\nTom Fletcher, Chair\nRuth Pemberton, Membership Secretary")
+	s.Want("3 of 3 can vote")
+	s.Press("f4")
 	s.Press("f4").Want("Add Chair")
 	s.Press("f4", "f4").Want("Add Secretary")
 	officers := storytest.LastMeeting(s.Press("f4")).Officers

@@ -196,6 +196,9 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 		s.Find(s.M().Info.Form.Say(lang.Vietnamese, text.MembersList.Label))
 		s.Paste(list)
 		s.Press("ctrl+s")
+		if len(s.M().Units) == 5 { // a ward is no usual position, so newcomers are previewed
+			s.Press("f4")
+		}
 		var names []string
 		for _, u := range s.M().Units[5:] {
 			names = append(names, u.Name)

@@ -34,7 +34,8 @@ func wantWithoutVote(s *story.Story, m *meeting.Meeting, n int, member string) {
 func TestPastedList_ShowsNotesAndMarksWhoHasNoVote(t *testing.T) {
 	s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "chi-bo"), partyCell)
 	s.Want("Đỗ Thị Xuyến (Đảng viên dự bị)")
-	s.Press("x").Want("× Đỗ Thị Xuyến", "1 không biểu quyết")
+	s.Press("x").Want("1 không biểu quyết")
+	s.WantRow("Đỗ Thị Xuyến", "× không")
 	wantWithoutVote(s, s.Press("enter").M(), 3, "Đỗ Thị Xuyến")
 	draft, _ := s.Backend.Draft(story.MeetingID, "members")
 	s.Assert(len(draft) == 0, "the draft remains: %s", draft)
@@ -92,7 +93,7 @@ func TestPastedList_PreviewKeepsOtherCells(t *testing.T) {
 			"Sở Gió@ | ông Lê Văn Thử, Giám đốc | 0912 345 678\nSở Mây\nCục Kế hoạch - Tài chính",
 		},
 		{lang.Vietnamese, "year-end", "Sở Gió@"},
-		{lang.Vietnamese, "chi-bo", "1. Bà Lê Thị Na@ | Bí thư | 0912 345 678\n2. Vũ Văn Bo | Tổ Toán | Giáo viên"},
+		{lang.Vietnamese, "chi-bo", "1. Bà Lê Thị Na@ | Bí thư | 0912 345 678\n2. Vũ Văn Bo | Phó Bí thư | Đảng viên"},
 		{lang.English, "owners", "Ada Reed@ | Flat 2 | 70\nBen Holt | 30"},
 		{lang.English, "board", "Mrs Ada Reed@ | 07700 900123\nName Smith | Treasurer"},
 	} {

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
 func TestImport_Registrations(t *testing.T) {
@@ -20,10 +21,12 @@ func TestImport_Registrations(t *testing.T) {
 			[]string{"3", "Viện Mẫu", "Không"}))
 		s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 		s.Want("“" + first.Name + " hạng nhất”")
+		s.Press("enter", "down", "down", "down", "down", "enter") // keep both members that the list lacks
 		s.Press("enter", "enter")
 		s.Assert(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d members, registered: %+v", len(s.M().Units),
 			s.M().Register)
-		s.Press("ctrl+o", "enter", "enter", "enter", "esc")
+		s.Press("ctrl+o", "enter", "enter", "down", "down", "down", "down", "enter", "enter", "enter")
+		s.Want(text.RosterNothing[l])
 		s.Assert(len(s.M().Register) == 3, "after a second import there are %d registrations", len(s.M().Register))
 		s.Press("ctrl+z")
 		s.Assert(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d members and %d registrations remain after undo",

@@ -66,7 +66,7 @@ func TestListPreview_ProposesHeadsOfCluster(t *testing.T) {
 }
 
 func TestMemberList_AsksAboutNamesOnOneLine(t *testing.T) {
-	for keys, want := range map[string]int{"enter": 3, "down enter": 1, "esc f4 enter": 3} {
+	for keys, want := range map[string]int{"enter": 3, "down enter f4": 1, "esc f4 enter": 3} {
 		s := submitFirstList(t, lang.English, "board", "Ada Reed, Treasurer, Ben Holt, Cy Marsh")
 		s.Want("or several?")
 

@@ -110,7 +110,8 @@ func TestPastedMembers_AttendanceListAddsNobodyUnseen(t *testing.T) {
 	for pasted, want := range map[string]string{
 		"Directors Present: Ada Q., Bo R., Cy S.\nAlso present: Di Thorn": "“Directors Present:” is not a name",
 		"Present: Ada Quill, Bo Reed, Cy Sedge":                           "“Present:” is not a name",
-		"Ada Quill\nAlso present:\nDi Thorn":                              "Line 2: “Also present:”",
+		"Ada Quill\nAlso present:\nDi Thorn":                              text.VotersDoubtful[lang.English],
+		"Ada Quill\nAlso present:\nDi Thorn, Bo Reed, Cy Sedge":           "Line 2: “Also present:”",
 		"Ada Quill, Bo Reed, Cy Sedge\nDi Thorn":                          text.RosterPasted[lang.English],
 	} {
 		s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Show(ui.AttendanceScreen).Choose(text.MembersList)

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/data"
 	"thuky/data/fixture"
+	data "thuky/data/table"
 	"thuky/meeting/roster"
 )
 

@@ -96,7 +96,8 @@ func (s *secretary) prepareCouncil() {
 	s.meetingID = ids[0]
 	s.press("f4")
 	s.term.Paste(councilMembers)
-	s.press("ctrl+s", "f4")                           // the job titles open the preview
+	s.press("ctrl+s", "f4") // the job titles open the preview
+
 	for _, officer := range []string{"giap", "mau"} { // the chair and the secretary
 		s.press("f4")
 		s.typeText(officer)

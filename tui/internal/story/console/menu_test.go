@@ -124,7 +124,8 @@ func TestFooter_OffersOnlyTaughtKeysAndCutsNothing(t *testing.T) {
 		}
 		for _, key := range controls.Keys() {
 			quitsFromStart := key == "ctrl+q" && strings.HasPrefix(s.Screen(), " thuky")
-			s.Assert(slices.Contains(taught, key) || quitsFromStart, "the footer offers %s", key)
+			switchesVote := key == "ctrl+x" && controls.Screen() == ui.AttendanceScreen // the menu does not offer it
+			s.Assert(slices.Contains(taught, key) || quitsFromStart || switchesVote, "the footer offers %s", key)
 		}
 	})
 }

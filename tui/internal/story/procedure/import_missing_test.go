@@ -60,6 +60,19 @@ func TestNewerList_RenamesAndRemovesMissingMembers(t *testing.T) {
 	year := s.M().UnitYear("Vụ Thời tiết")
 	s.Assert(year.Unit.Formerly == "Vụ Gió" && len(year.Directives) == 1, "the renamed member has %+v", year)
 	s.Assert(len(s.M().With(meeting.Chair)) == 1, "the chair, who has no name, left with a member")
+
+	wantVoters(s.Press("ctrl+z"), "Vụ Gió", "Vụ Mưa", "Cục Nắng", "Cục Sương")
+	s.Assert(s.M().Directives[0].Owner == "Vụ Gió", "after undo, the action is %+v", s.M().Directives[0])
+}
+
+// A new name reaches its copies, but a new representative is another person.
+func TestNewerList_GivesNewRepresentativeNoPost(t *testing.T) {
+	secretary := meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Na"}}
+	s := previewListFile(openWeatherCluster(t, meeting.OfficerAdded{Officer: secretary}),
+		"Đơn vị|Người đại diện", "Vụ Gió|Vũ Văn Bo", "Vụ Bão|Đỗ Văn Dũng",
+		"Cục Nắng|Hà Thị Cúc", "Cục Sương|Tạ Văn Quý")
+	wantVoters(answerAndWait(s, "bao").Press("f4"), "Vụ Gió", "Vụ Bão", "Cục Nắng", "Cục Sương")
+	s.Assert(s.M().With(meeting.Secretary)[0] == secretary, "the officers are %v", s.M().Officers)
 }
 
 func TestNewerList_ReplacesRemovedChair(t *testing.T) {
@@ -108,6 +121,10 @@ func TestNewerList_RenamesHeadAndRemovesDeputy(t *testing.T) {
 
 	got := s.Press("f4").M().ClusterHeads
 	s.Assert(got.Head.Name == "Vụ Thời tiết" && len(got.Deputies) == 0, "the heads are %+v", got)
+
+	wantVoters(s.Press("ctrl+z"), "Vụ Gió", "Vụ Mưa", "Cục Nắng", "Cục Sương")
+	got = s.M().ClusterHeads
+	s.Assert(got.Head == heads.Head && len(got.Deputies) == 1, "after undo, the heads are %+v", got)
 }
 
 func TestNewerList_CannotRemoveRegisteredMember(t *testing.T) {

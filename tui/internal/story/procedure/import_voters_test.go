@@ -30,6 +30,8 @@ func TestMemberList_SavesUsualOfficesWithoutPreview(t *testing.T) {
 		meetingType, list string
 	}{
 		{lang.English, "board", "Ada Reed\nBen de Holt\nCy O'Marsh\nDr Di Frost\nEd Lake MBE\nF. Wren"},
+		{lang.English, "board", "Ada Reed\nBen Holt\nDi Head\nJo Warden"},
+		{lang.Vietnamese, "hoi-dong", "Lê Thị Na\nVũ Văn Bo\nLê Văn Chánh\nHà Văn Trưởng"},
 		{lang.English, "board", "Ada\nBen\nCy Marsh"},
 		{lang.English, "annual", "Ada Reed, Vice-Chair\nBen Holt, Hon. Secretary\nCy Marsh, Treasurer"},
 		{lang.Vietnamese, "hoi-dong", "Lê Thị Na, Chủ tịch Hội đồng\nVũ Văn Bo, Thư ký Hội đồng\nHà Thị Cúc, Ủy viên"},
@@ -66,6 +68,13 @@ func TestListPreview_LeavesStaffOutOfQuorum(t *testing.T) {
 	wantVoters(s.Press("x", "n", "x", "f4"), "Ada Reed", "Cy Marsh", "Di Frost")
 	s.Find("checklist")
 	s.Want("3 of 5 can vote")
+}
+
+func TestListPreview_KeepsSpaceForRowsInSmallWindow(t *testing.T) {
+	s := submitFirstList(t, lang.English, "annual",
+		"Ada Reed\tChair", "Ben Holt", "Cy Marsh", "Ed Lake (observer)", "Flo Wren", "Gus Pike", "Hal Moor")
+	s.Want("yes  Ada Reed", "yes  Gus Pike")
+	s.Press("right").Want("this column is")
 }
 
 const listWithGuests = "Present:\nAda Reed, Chair\nBen Holt\nGuests:\nHal Moor\nIvy Stone"

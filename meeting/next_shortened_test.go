@@ -35,7 +35,7 @@ func TestCarriedRevised_StoredRecordShortensOneItem(t *testing.T) {
 
 func TestWithoutDates_IgnoresOnlyDates(t *testing.T) {
 	last := time.Date(2026, time.December, 1, 0, 0, 0, 0, time.UTC)
-	for _, s := range []string{"Pay for December 2026", "Lương Tháng 12/2026", "Season 2026/27", "Năm học 2025 - 2026"} {
+	for _, s := range []string{"In December 2026", "Lương Tháng 12/2026", "Season 2026/27", "Năm học 2025 - 2026"} {
 		next := advanceYears(advanceMonth(s, last, last.AddDate(0, 1, 0)), last.Year())
 		if next == s || WithoutDates(next) != WithoutDates(s) {
 			t.Errorf("%q gives %q, and %q gives %q", s, WithoutDates(s), next, WithoutDates(next))

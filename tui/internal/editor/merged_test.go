@@ -206,7 +206,8 @@ func randomTable(random *rand.Rand, merges int) string {
 	}
 	for range merges {
 		table.Merges = append(table.Merges, markup.Merge{
-			Row: random.IntN(rows), Column: random.IntN(columns), Rows: 1 + random.IntN(4), Columns: 1 + random.IntN(3)/2,
+			Row: random.IntN(rows), Column: random.IntN(columns),
+			Rows: 1 + random.IntN(4), Columns: 1 + random.IntN(3)/2,
 		})
 	}
 	if random.IntN(2) == 0 {

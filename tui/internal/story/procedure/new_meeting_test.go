@@ -111,7 +111,8 @@ func TestOfficers_AreFoundByPartOfName(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	storytest.CreateMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
 		"Ann Lee, Treasurer", "Joan Whitby", "John Whitby")
-	s.Press("f4")
+	s.Want("5 of 5 can vote") // the unusual offices open the preview
+	s.Press("f4", "f4")
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
 	s.Press("Tom", "f4", "f4")
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Ruth"), "a Club Secretary is suggested")

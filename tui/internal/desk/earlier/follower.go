@@ -6,6 +6,7 @@
 package earlier
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -150,9 +151,26 @@ func (f *Follower) recordRevision(c Context, found comparison) request.Request {
 func (f *Follower) Report(m *minutebook.Meeting) request.Request {
 	return WithContext(func(c Context) request.Request {
 		f.isStarted, f.isDone = true, true
+		requests := request.Batch{dropConfidentialProposals(m)}
 		if sentences := m.DescribeRevision(c.Frame); len(sentences) > 0 {
-			return ui.Warn{Text: strings.Join(sentences, " ")}
+			requests = append(requests, ui.Warn{Text: strings.Join(sentences, " ")})
 		}
-		return nil
+		return requests
 	})
+}
+
+// dropConfidentialProposals returns a request that stops the open meeting m from offering to bring back
+// the motions that have become confidential since it was created.
+func dropConfidentialProposals(m *minutebook.Meeting) ui.WithContext {
+	return func(c *ui.Context) request.Request {
+		p := c.Proposals()
+		if !slices.ContainsFunc(p.Motions, m.IsConfidentialMotion) {
+			return nil
+		}
+		p.Motions = slices.DeleteFunc(p.Motions, m.IsConfidentialMotion)
+
+		save := ui.SaveProposals(p)
+		save.IsDeferred = true // it must apply before the first frame
+		return save
+	}
 }

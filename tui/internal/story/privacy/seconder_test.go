@@ -32,6 +32,7 @@ func TestSeconder_OfConfidentialNominationIsNowherePublic(t *testing.T) {
 			wantNoMarkerOnSlides(h.Open())
 
 			s := h.Record(meeting.Closed{Draft: true}).Open()
+			s.Assert(storytest.HasMarker(storytest.RecordText(s)), "the record lacks the seconder")
 			wantMarkerOnlyInConfidentialDocuments(t, s.M())
 			storytest.CreateNext(s, lang.English, "")
 			next := storytest.LastMeeting(s)
@@ -51,14 +52,10 @@ func wantNoMarkerOnSlides(s *story.Story) {
 
 func wantMarkerOnlyInConfidentialDocuments(t *testing.T, m *meeting.Meeting) {
 	t.Helper()
-	var printedIn []string
 	for _, kind := range paper.Kinds() {
-		if storytest.HasMarker(fmt.Sprint(kind.Build(m))) {
-			printedIn = append(printedIn, kind.Name)
+		if !strings.Contains(kind.Name, "confidential") && storytest.HasMarker(fmt.Sprint(kind.Build(m))) {
+			t.Errorf("the seconder is printed in %q", kind.Name)
 		}
-	}
-	if len(printedIn) != 1 || !strings.Contains(printedIn[0], "confidential") {
-		t.Errorf("the seconder is printed in %q", printedIn)
 	}
 
 	var data strings.Builder

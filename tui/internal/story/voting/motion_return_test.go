@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -89,4 +90,34 @@ func TestBringBack_ListsNothingConfidential(t *testing.T) {
 	s := h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true}).Open()
 	storytest.CreateNext(s, lang.English, "")
 	s.WantNot("Bring back?", storytest.SecretMarker)
+}
+
+func TestBringBack_WithholdsMotionThatBecomesConfidential(t *testing.T) {
+	t.Parallel()
+	planned := storytest.PasteAgenda(t, lang.English, "board",
+		"1. Welcome", "2. To approve the zqx (again)", "3. Garden")
+	planned.Begin(1, 2).Write(2, "Deferred.").Begin(3).Record(meeting.Closed{Draft: true})
+
+	for _, h := range []*storytest.Sitting{afterUnfinishedMotion(t, "That the zqx be dismissed"), planned} {
+		for _, isBroughtBack := range []bool{false, true} {
+			s := h.Open()
+			storytest.CreateNext(s, lang.English, "")
+			s.WantRow("Bring back?", storytest.SecretMarker)
+			if isBroughtBack {
+				wantInNextNotice(t, storytest.OpenChecklistRow(s, text.PrepareLastMotion), storytest.SecretMarker)
+			}
+
+			hidden := meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true}
+			s.Backend.Record(t, story.MeetingID, s.Clock, hidden)
+			if storytest.HasMarker(documentText(s.M(), "minutes")) { // the secretary must reword a heading herself
+				s.Backend.Record(t, story.MeetingID, s.Clock,
+					meeting.MinutesEdited{Headings: []meeting.HeadingEdit{{Item: hidden.Item, Name: "Staff"}}})
+			}
+
+			s.Restart(func(o *tui.Options) { o.Lang, o.MeetingID = lang.English, s.MeetingIDs()[1] })
+			s.Resize(120, 50)
+			s.WantNot("Bring back?", storytest.SecretMarker)
+			wantInNextNotice(t, s, "!"+storytest.SecretMarker)
+		}
+	}
 }

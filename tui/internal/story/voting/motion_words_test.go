@@ -105,6 +105,8 @@ func TestResult_BlindSentenceIsMinutedWholeAndUnseen(t *testing.T) {
 		{"Carried 5-2, Ben against"},
 		{"Approved £500."},
 		{"Agreed."},
+		{"7/12 đại biểu."},
+		{"7 for, 5 against?"},
 		{"- 5 for, 1 against"},
 	}) {
 		s := openSitting(t, h)

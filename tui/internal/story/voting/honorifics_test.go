@@ -69,3 +69,15 @@ func TestOwner_IsNotWhoeverGivesTask(t *testing.T) {
 		}
 	}
 }
+
+func TestOwner_SurnameInSentenceIsOnlyOffered(t *testing.T) {
+	m := debateSitting(t, lang.English).M
+	const words = "Mrs Marsh to bake the cake."
+	owners, offered := label.Owners(m, words), label.PossibleOwner(m, words)
+	if owners != nil || offered != "Dev Marsh" {
+		t.Errorf("the owners are %q, and %q is offered", owners, offered)
+	}
+	if owners := label.Owners(m, "Cllr Marsh to bake the cake."); !slices.Contains(owners, "Dev Marsh") {
+		t.Errorf("the councillor's action belongs to %q", owners)
+	}
+}

@@ -104,6 +104,11 @@ func TestResult_BlindSentenceIsMinutedWholeAndUnseen(t *testing.T) {
 		{"3 chưa đồng ý, 2 đồng ý."},
 		{"Carried 5-2, Ben against"},
 		{"Approved £500."},
+		{"Approved £5 and £2."},
+		{"Agreed £900, £200"},
+		{"Agreed, 6:00."},
+		{"Agreed, 6-8."},
+		{"Noted 5/12."},
 		{"Agreed."},
 		{"7/12 đại biểu."},
 		{"7 for, 5 against?"},
@@ -206,9 +211,10 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 }
 
 func TestMajority_SentenceIsMinuted(t *testing.T) {
-	const remark = "Ben owes half of his 2 fees."
-	s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
-	wantTyped(s, remark)
+	for _, remark := range []string{"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds"} {
+		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
+		wantTyped(s, remark)
+	}
 }
 
 func TestMajority_RefusedShareOutlastsBlindSentence(t *testing.T) {

@@ -75,7 +75,7 @@ func wantWinners(s *story.Story, names ...string) {
 
 func TestCandidateHands_StatedResultPrintsNoCount(t *testing.T) {
 	t.Parallel()
-	words := lang.Text{"nhất trí,100%,+,=,thông qua", "unanimous,100%,+,=,carried,all in favour"}
+	words := lang.Text{"nhất trí,100%,+,=,thông qua", "unanimous,100%,+,=,Carried.,all in favour"}
 	for _, l := range bothLanguages {
 		h := withOpenVote(electionSitting(t, l), meeting.ShowOfHands, 1, 1)
 		for _, typed := range seeded.Sample(strings.Split(words[l], ",")) {
@@ -91,7 +91,7 @@ func TestCandidateHands_StatedResultPrintsNoCount(t *testing.T) {
 }
 
 func TestCandidateHands_RefuseWordsThatDecideNothing(t *testing.T) {
-	for _, typed := range seeded.Sample([]string{"-3", "noted", "lost"}) {
+	for _, typed := range seeded.Sample([]string{"-3", "noted", "lost", "Carried 5-2"}) {
 		s := atHands(t, 1, 1)
 		s.WantNoEvents(func() { typeLines(s, typed) })
 		wantFormRefused(s)
@@ -99,7 +99,7 @@ func TestCandidateHands_RefuseWordsThatDecideNothing(t *testing.T) {
 }
 
 func TestCandidateHands_UnanimousBesideFiguresMeansEveryone(t *testing.T) {
-	s := typeLines(atHands(t, 2, 2), "unanimous", "3 for, 9 against").Declare()
+	s := typeLines(atHands(t, 2, 2), "unanimous", "3 for, 9 against.").Declare()
 	votes := lastRound(s).Totals.Names
 	s.Assert(votes[0].Agree == 12 && votes[1].Agree == 3 && votes[1].Disagree == 9, "the hands are %+v", votes)
 }
@@ -194,6 +194,13 @@ func TestWinners_MinuteOnlySentences(t *testing.T) {
 	typeLines(s, names[2:]...).Press("Kites Ahoy!", "ctrl+y", "gus", "f4").Declare()
 	wantWinners(s, append(names, "Kites Ahoy!", "Gus Pike")...)
 	wantTyped(s, remarks...)
+}
+
+func TestWinners_TakePunctuatedList(t *testing.T) {
+	s := atWinners(openSitting(t, debateSitting(t, lang.English)))
+	typeLines(s, "- Alma Reed;", "+ Sloe valley school;", "- Gus Pike.", "Kate L.").Press("f4").WantWrapped("Seats: 4.")
+	wantWinners(s.Declare(), "Alma Reed", "Sloe valley school", "Gus Pike", "Kate L.")
+	wantTyped(s)
 }
 
 // afterLostElection holds an election to office, in which only its holder, Alma Reed, stands and loses.

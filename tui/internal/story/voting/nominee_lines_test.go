@@ -188,6 +188,25 @@ func TestNomineePicker_WaitingLineSurvivesRestart(t *testing.T) {
 	s := typeLines(openSitting(t, electionSitting(t, lang.Vietnamese)).Press("f4"), "Sở Tài chính")
 	s.Restart()
 	s.Want("Sở Tài chính")
+	wantTyped(typeLines(s, "Hết."), "Sở Tài chính", "Hết.")
+}
+
+func TestNomineePicker_AsksIfWholeNameAlsoStartsAnother(t *testing.T) {
+	bodies := storytest.MeetingOfPeople("Hoàng Văn Quất", "Tạ Thị Hoa")
+	s := typeLines(story.Open(t, bodies).Show(ui.NominationsScreen).Sign("+"), "hoa")
+	s.WantText(text.PickAmbiguous)
+	wantNominees(s.Press("down", "enter"), "@Tạ Thị Hoa")
+}
+
+func TestNomineePicker_NextNameReplacesRepeatedOne(t *testing.T) {
+	s := typeLines(openSitting(t, electionSitting(t, lang.English)).Press("f4"), "Gus Pike", "Gus Pike", "Ivo Lake")
+	wantNominees(s, "@Gus Pike + @Ivo Lake")
+	wantTyped(s)
+}
+
+func TestNomineePicker_ProposerDoesNotSwallowNextNominee(t *testing.T) {
+	s := openSitting(t, electionSitting(t, lang.English)).Press("f4", "Cleo Vane (proposed by Gus) and Ivo Lake")
+	s.WantNot("Nominated by")
 }
 
 func TestNomineePicker_SaysThatOutsiderResemblesMember(t *testing.T) {

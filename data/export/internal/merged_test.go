@@ -75,6 +75,20 @@ func TestMergedCell_SpreadsheetRepeatsTextButNoNumber(t *testing.T) {
 	}
 }
 
+func TestMergedCell_SpreadsheetCountsMoneyOnce(t *testing.T) {
+	t.Parallel()
+	for cell, repeats := range map[string]bool{
+		"5.000.000 VNĐ": false, "12 triệu đồng": false, "Khoảng 500.000đ/năm": false,
+		"USD 500": false, "£5 each": false,
+		"1 March": true, "Hội đồng 2": true, "10A1": true,
+	} {
+		d := exporttest.TypedDocument("| Team | Sum |\n|---|\n| North | " + cell + " |\n| South |^^ " + cell + " |")
+		if got := sheet.Tables(d)[0].Rows[1][1]; (got == cell) != repeats {
+			t.Errorf("%q is followed by %q", cell, got)
+		}
+	}
+}
+
 // Word files that were already sent carry a hash of this encoding.
 func TestTable_EncodesNoEmptyMerges(t *testing.T) {
 	t.Parallel()

@@ -94,6 +94,7 @@ func TestRevision_KeepsNewSubItemAboutAnotherMonth(t *testing.T) {
 	c.do("a", conceal("staff"))
 
 	c.do("b", ownAgenda...)
+	c.do("a", meeting.ItemNoted{Item: "staff", Note: "A later correction."})
 	if got := c.get("b").Revision; !got.IsZero() {
 		t.Errorf("the revision is %+v", got)
 	}

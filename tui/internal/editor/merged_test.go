@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 )
@@ -121,6 +122,11 @@ func TestMergedCell_IsEditedAsOne(t *testing.T) {
 		"row cut and put back": {"@Toys home shift+down ctrl+x paste", "", "", false},
 		"row pasted far away":  {"@Oars home shift+down ctrl+x @Depot home paste", " ^|Oars|^", "", true},
 		"new row with a cost":  {"@Trees end enter Kites tab 500", "Trees|^", "Trees|^ ^|Kites|^", true},
+		"new row in full":      {"@Nets end enter Quay tab Keys tab 50", "^|Oars", "^|Keys|^ ^|Oars", true},
+		"new row after a tab":  {"@Nets end enter tab Keys tab 50", "^|Oars", "^|Keys|^ ^|Oars", true},
+		"two new rows":         {"@Nets end enter Keys tab tab 50", "^|Oars", "^|Keys|^ ^|50|^ ^|Oars", false},
+		"two new plain rows":   {"@Sports end enter A tab B tab 1 tab 2", " Harbour", " A|B|1 2|| Harbour", false},
+		"row pasted outside":   {"@Oars home shift+down ctrl+x @fee. paste", " ^|Oars|^", "", true},
 		"cost typed blind":     {"@Books tab 777 tab side", "Quay", "Quayside", true},
 		"backspace on a copy":  {"@Oars home ctrl+right backspace", "", "", true},
 		"cleared copy":         {"@Books end left left backspace backspace", "", "", true},
@@ -264,7 +270,7 @@ func (s *session) checkTableKey(key string, mayRefuse bool) {
 	prose := slices.DeleteFunc(s.typedLines(), markup.IsTableRow)
 	printed := s.printedTables() + strings.Join(prose, " ")
 	isRepeated := func(r rune) bool { return r >= firstToken && strings.Count(printed, string(r)) > 1 }
-	if strings.ContainsFunc(printed, isRepeated) || strings.Contains(printed, copyMark) {
+	if strings.ContainsFunc(printed, isRepeated) || strings.Contains(printed, worddiff.CopyMark) {
 		s.t.Fatalf("%s turned\n%s\ninto\n%s", key, before, state())
 	}
 }
@@ -357,5 +363,36 @@ func TestAnnexedReport_RandomMarkingChangesNothing(t *testing.T) {
 				s.wantAnnexed(t, report...)
 			}
 		})
+	}
+}
+
+func TestMergedCell_LeavesNoMarkOutsideItsTable(t *testing.T) {
+	for keys, want := range map[string]string{
+		"@Oar shift+end ctrl+x @fee. paste":                                     "We propose a higher fee.s | ↑ |",
+		"@Oars home shift+down ctrl+x @Nets home shift+down delete @fee. paste": "| Quay | Oars | 4,000 |",
+	} {
+		s := sessionWithAnnex(t, budgetTable)
+		s.run(keys)
+		if !slices.Contains(s.typedLines(), want) {
+			t.Errorf("%s gives %q", keys, s.typedLines())
+		}
+	}
+}
+
+func TestAnnexedReport_TakesNoSentenceMeantForAnItem(t *testing.T) {
+	long := strings.Repeat(strings.Repeat("Many words. ", 40)+"End.\n", 60) + "End."
+	for _, body := range []string{budgetTable, long} {
+		for keys, above := range map[string]string{"": "higher fee.", "@well. enter # space Costs enter": "Costs"} {
+			s := sessionWithAnnex(t, body)
+			report := s.annexedLines()
+			s.run(keys)
+			s.FinishLines(false)
+			s.save()
+			s.press("Ed objected.")
+			s.wantAnnexed(t, report...)
+			if !strings.Contains(strings.Join(rowTexts(s.rows), "\n"), above+"\nEd objected.") {
+				t.Errorf("the sentence does not follow %q", above)
+			}
+		}
 	}
 }

@@ -7,18 +7,26 @@ import (
 	"thuky/meeting/markup"
 )
 
-// The bars that start the further parts of a merged cell in markup, and the arrows that show those parts.
+// The marks that follow a bar in a merged cell.
 const (
-	upBar, upArrow     = "|^^", "↑"
-	leftBar, leftArrow = "|<<", "←"
+	CopyMark = "^^" // the cell continues the one above, and has a copy of its text
+	WideMark = "<<" // the cell continues the one before it, and is empty
 )
+
+// The arrows that show the further parts of a merged cell.
+const (
+	UpArrow   = "↑"
+	leftArrow = "←"
+)
+
+const upBar, leftBar = "|" + CopyMark, "|" + WideMark
 
 // Readable returns a line of an [Outcome] without merge marks. An arrow stands for a merged cell above.
 func Readable(source string) string {
 	cells := strings.Split(source, "|")
 	for i, cell := range cells {
 		if i > 0 && strings.HasPrefix("|"+cell, upBar+" ") {
-			cells[i] = " " + upArrow + " "
+			cells[i] = " " + UpArrow + " "
 		}
 	}
 	return markup.WithoutMergeMarks(strings.Join(cells, "|"))

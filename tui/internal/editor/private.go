@@ -74,6 +74,9 @@ func (b *Buffer) insertNotes(notes []placedNote) {
 			}
 		} else if n.after != "" || b.rows[at].isHeading() {
 			_, at = b.sectionBodyRange(at)
+			if at > 0 { // the last text may end with a blank line, which has the cursor
+				_, at = b.rowRangeOfEntry(at - 1)
+			}
 		}
 		for b.mergedUp(at) != 0 { // a table can go on in the next entry
 			_, at = b.rowRangeOfEntry(at)

@@ -88,3 +88,9 @@ func (e *Editor) EncodePrivateNotes() (encoded string, ok bool) {
 func (e *Editor) restorePrivateNotes(c *ui.Context) {
 	e.buffer.RestorePrivateNotes(editor.DecodePrivateNotes(c.Draft(ui.PrivateNotesDraftKey)))
 }
+
+// IsInTableRow is [editor.Buffer.IsInTableRow]. The editor must be in edit mode.
+func (e *Editor) IsInTableRow() bool { return e.buffer.IsInTableRow() }
+
+// SlashDividesTable is [editor.Buffer.SlashDividesTable]. The editor must be in edit mode.
+func (e *Editor) SlashDividesTable() bool { return e.buffer.SlashDividesTable() }

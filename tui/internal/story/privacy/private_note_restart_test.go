@@ -24,6 +24,9 @@ var placesForCutNote = map[string]func(*testing.T) *story.Story{
 	"within a sentence": func(t *testing.T) *story.Story {
 		return storytest.OpenEditorIn(t, lang.Vietnamese).Press("Mái dột ")
 	},
+	"motion": func(t *testing.T) *story.Story {
+		return storytest.OpenEditorIn(t, lang.Vietnamese).Press("Mái dột.", "enter", "f5", "Mua ngói ")
+	},
 	"speech": func(t *testing.T) *story.Story {
 		s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen)
 		return s.Press("enter", "ctrl+n", "Tán thành", "enter")
@@ -32,13 +35,13 @@ var placesForCutNote = map[string]func(*testing.T) *story.Story{
 
 func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
 	t.Parallel()
-	notice := text.PrivateNoteCutShort[lang.Vietnamese]
+	notice, _, _ := strings.Cut(text.PrivateNoteCutShort[lang.Vietnamese], ".")
 	for place, open := range placesForCutNote {
 		t.Run(place, func(t *testing.T) {
 			t.Parallel()
 			s := open(t).Press("// quokka ")
 			s.Restart()
-			s.WantMessage(notice)
+			s.Want(notice, "F4")
 			s.Assert(!strings.Contains(s.Footer(), "quokka"), "the footer quotes the note")
 			kept := string(s.Backend.Drafts[story.MeetingID+"/"+ui.PrivateNotesDraftKey])
 			s.Assert(strings.Contains(kept, "quokka"), "the notes are %q", kept)
@@ -68,4 +71,13 @@ func TestRestart_ReportsPrivateNoteBehindMenu(t *testing.T) {
 	s := story.Open(t, storytest.AtReport()).Press("// quokka", "f2")
 	s.Restart()
 	s.WantMessage(text.PrivateNoteCutShort[lang.Vietnamese])
+}
+
+func TestRestart_NewPrivateNoteEndsTheNotice(t *testing.T) {
+	t.Parallel()
+	for _, keys := range []string{"// more", "Cửa hỏng // more"} {
+		s := story.Open(t, storytest.AtReport()).Press("// quokka")
+		s.Restart()
+		s.Press(keys).WantNot("đang gõ dở")
+	}
 }

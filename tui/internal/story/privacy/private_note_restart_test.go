@@ -35,7 +35,7 @@ var placesForCutNote = map[string]func(*testing.T) *story.Story{
 
 func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
 	t.Parallel()
-	notice, _, _ := strings.Cut(text.PrivateNoteCutShort[lang.Vietnamese], ".")
+	notice := text.PrivateNoteCutShort[lang.Vietnamese]
 	for place, open := range placesForCutNote {
 		t.Run(place, func(t *testing.T) {
 			t.Parallel()
@@ -78,6 +78,6 @@ func TestRestart_NewPrivateNoteEndsTheNotice(t *testing.T) {
 	for _, keys := range []string{"// more", "Cửa hỏng // more"} {
 		s := story.Open(t, storytest.AtReport()).Press("// quokka")
 		s.Restart()
-		s.Press(keys).WantNot("đang gõ dở")
+		s.Press(keys).WantNot(story.Truncate(text.PrivateNoteCutShort[lang.Vietnamese], 20))
 	}
 }

@@ -49,7 +49,9 @@ func (s *secretary) prepareSecondConference() {
 	s.press("f4", "f4")
 	s.term.Want("[ ] đồng chí Lý Văn Khách")
 
-	s.press("f4", "f4", "f4") // the representatives, and then the guest
+	s.press("f4", "f4", "f4") // the representatives, and then the new head's secretary
+	s.term.Type("Đỗ Thị Chép")
+	s.press("f4", "f4") // the guest
 	s.takeLine("du va chi dao")
 	s.press("f4", "f4", "ctrl+o") // this year's scores
 	s.openFile("danh-sach.xlsx")
@@ -84,8 +86,8 @@ func TestSecondConference_IsPreparedInThirtyFiveKeysAndSignedUnedited(t *testing
 	s.meetingID = slices.Max(ids)
 	s.holdPreparedConference()
 	storytest.WantFinalDocuments(t, s.savedMeeting(),
-		[]string{"Dương Thị Ghi", "Cờ thi đua Chính phủ", "Hoàn thành tốt", "Mai Thị Mới", "được chọn: 03"},
-		"Lý Văn Khách", "hưa hoàn thành", "4.1 Điều hành")
+		[]string{"Đỗ Thị Chép", "Cờ thi đua Chính phủ", "Hoàn thành tốt", "Mai Thị Mới", "được chọn: 03"},
+		"Dương Thị Ghi", "Lý Văn Khách", "hưa hoàn thành", "4.1 Điều hành")
 }
 
 // An earlier version copied the guests, the presenters and the pledge without asking.

@@ -247,7 +247,7 @@ func (w *twinSession) asksAboutLetters() bool {
 func (w *twinSession) enterMarker() {
 	w.mirrored.T.Helper()
 	w.markers++
-	marker := fmt.Sprintf("zq%dx", w.markers)
+	marker := fmt.Sprintf("zq%[1]d%[1]d%[1]dx", w.markers) // so that none passes for a misspelling of another
 	if form, ok := w.mirrored.App.Controls().Dialog().(*dialog.Form); ok {
 		if _, field := form.Focused(); field.Label == text.Phone {
 			marker = fmt.Sprintf("0987%06d", w.markers)

@@ -98,6 +98,15 @@ func TestCandidateHands_RefuseWordsThatDecideNothing(t *testing.T) {
 	}
 }
 
+func TestCandidateHands_RefusedWordStaysHiddenOnReturn(t *testing.T) {
+	s := openSitting(t, withOpenVote(electionSitting(t, lang.English), meeting.ShowOfHands, 2, 1))
+	s.UseOneScreen()
+	storytest.PressWatched(askForVotes(s), storytest.SecretMarker+" tab 3 f4 tab shift+tab")
+
+	typeLines(s, "7", "3").Declare()
+	wantWinners(s, "Alma Reed")
+}
+
 func TestCandidateHands_UnanimousBesideFiguresMeansEveryone(t *testing.T) {
 	s := typeLines(atHands(t, 2, 2), "unanimous", "3 for, 9 against.").Declare()
 	votes := lastRound(s).Totals.Names

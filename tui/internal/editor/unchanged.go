@@ -35,8 +35,13 @@ func (b *Buffer) changedRowRange() (from, to int) {
 // hasLoadedHeadings reports whether the sections and their headings are certainly those that were loaded.
 func (b *Buffer) hasLoadedHeadings() bool {
 	from, to := b.changedRowRange()
-	outline := func(rows []row) []row {
-		return slices.CompactFunc(slices.Clone(rows), func(x, y row) bool { return x.section == y.section })
+	outline := func(rows []row) (firstRows []row) {
+		for i := range rows {
+			if i == 0 || rows[i].section != rows[i-1].section {
+				firstRows = append(firstRows, rows[i])
+			}
+		}
+		return firstRows
 	}
 	built := b.builtRows[from : to-len(b.rows)+len(b.builtRows)]
 	return slices.EqualFunc(outline(b.rows[from:to]), outline(built), func(r, old row) bool {

@@ -78,7 +78,7 @@ func (b *Buffer) insertNotes(notes []placedNote) {
 				_, at = b.rowRangeOfEntry(at - 1)
 			}
 		}
-		for b.mergedUp(at) != 0 { // a table can go on in the next entry
+		for b.mergedUp(at) != 0 { // a table can continue in the next entry
 			_, at = b.rowRangeOfEntry(at)
 		}
 		for b.isInSection(at, n.section) && b.rows[at].private {

@@ -41,7 +41,7 @@ func openWeatherCluster(t *testing.T, more ...meeting.Body) *story.Story {
 // mergedCluster is a newer list for openWeatherCluster, whose first two members have merged.
 var mergedCluster = []string{"Đơn vị", "Cục Nắng", "Cục Sương", "Vụ Thời tiết"}
 
-// answerAndWait gives the answers about missing members, which must save nothing yet.
+// answerAndWait chooses the answers about missing members, which must save nothing yet.
 func answerAndWait(s *story.Story, answers ...string) *story.Story {
 	s.T.Helper()
 	s.WantNoEvents(func() { storytest.PickEach(s.Press("f4"), answers...) })

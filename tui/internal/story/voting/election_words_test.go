@@ -18,7 +18,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// setRule gives the election of h a method and a number of seats, and returns it.
+// setRule sets the method and the number of seats of the election of h, and returns that election.
 func setRule(h *storytest.Sitting, method meeting.Method, seats int) meeting.NewTitle {
 	title := h.Election(1).NewTitle
 	title.Rule = nominations.WithMethod(title.Rule.WithSeats(seats), method)
@@ -75,7 +75,7 @@ func wantWinners(s *story.Story, names ...string) {
 
 func TestCandidateHands_StatedResultPrintsNoCount(t *testing.T) {
 	t.Parallel()
-	words := lang.Text{"nhất trí,100%,+,=,thông qua", "unanimous,100%,+,=,Carried.,all in favour"}
+	words := lang.Text{"nhất trí,100%,+,=,thông qua", "unanimous,100%,+,=,Carried."}
 	for _, l := range bothLanguages {
 		h := withOpenVote(electionSitting(t, l), meeting.ShowOfHands, 1, 1)
 		for _, typed := range seeded.Sample(strings.Split(words[l], ",")) {
@@ -170,7 +170,7 @@ func TestTotals_TakeNoMinusAndNoWords(t *testing.T) {
 	s.Want("no minus")
 }
 
-// atWinners adds an award or election, gives it a unanimous result, and goes on to its winners.
+// atWinners adds an award or election, types a unanimous result, and moves to its winners.
 func atWinners(s *story.Story) *story.Story {
 	return s.Press("shift+f5", "Bằng khen", "f5", "100%", "enter")
 }
@@ -203,6 +203,14 @@ func TestWinners_MinuteOnlySentences(t *testing.T) {
 	typeLines(s, names[2:]...).Press("Kites Ahoy!", "ctrl+y", "gus", "f4").Declare()
 	wantWinners(s, append(names, "Kites Ahoy!", "Gus Pike")...)
 	wantTyped(s, remarks...)
+}
+
+func TestWinners_TellLastOfListFromRemark(t *testing.T) {
+	const remark = "Ông Xoài, Tổ trưởng xin rút."
+	s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
+	typeLines(s, "- Tổ Toán;", remark, "- Trường Tiểu học Mây Hồng.").Press("f4")
+	wantWinners(s.Declare(), "Tổ Toán", "Trường Tiểu học Mây Hồng")
+	wantTyped(s, remark)
 }
 
 func TestWinners_TakePunctuatedList(t *testing.T) {

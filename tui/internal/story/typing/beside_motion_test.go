@@ -1,13 +1,13 @@
 package typing_test
 
 import (
+	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -23,8 +23,9 @@ func afterWordsOfMotion(t *testing.T, words string) *story.Story {
 
 func TestParagraphBeforeResult_LeavesNoRewording(t *testing.T) {
 	t.Parallel()
-	remarks := []string{"Sal Umber asked about the price.", "3 spoke", "That was all", "Ý kiến khác"}
-	for _, remark := range seeded.Sample(remarks) {
+	for seed := range story.Repeats(6, 100) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		remark := randomRemark(random) + strings.Repeat(".", random.IntN(2))
 		s := afterWordsOfMotion(t, "wicks be").Press("home", remark, "enter", "esc")
 
 		m := s.M()

@@ -70,14 +70,17 @@ func TestOwner_IsNotWhoeverGivesTask(t *testing.T) {
 	}
 }
 
-func TestOwner_SurnameInSentenceIsOnlyOffered(t *testing.T) {
+func TestOwner_PossibleRelativeStaysAsTyped(t *testing.T) {
 	m := debateSitting(t, lang.English).M
-	const words = "Mrs Marsh to bake the cake."
-	owners, offered := label.Owners(m, words), label.PossibleOwner(m, words)
-	if owners != nil || offered != "Dev Marsh" {
-		t.Errorf("the owners are %q, and %q is offered", owners, offered)
-	}
-	if owners := label.Owners(m, "Cllr Marsh to bake the cake."); !slices.Contains(owners, "Dev Marsh") {
-		t.Errorf("the councillor's action belongs to %q", owners)
+	for words, want := range map[string][]string{
+		"Mrs Marsh to bake the cake.":               {"Mrs Marsh"},
+		"Cllr Marsh to bake the cake.":              {"Dev Marsh"},
+		"Mr Pike and Mrs Marsh to count the stock.": {"Gus Pike", "Mrs Marsh"},
+		"Buy stamps (Miss Marsh)":                   {"Miss Marsh"},
+		"Gus Pike asked Mrs Marsh to pay the bill.": nil,
+	} {
+		if got := label.Owners(m, words); !slices.Equal(got, want) {
+			t.Errorf("%q belongs to %q, want %q", words, got, want)
+		}
 	}
 }

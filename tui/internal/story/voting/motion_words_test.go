@@ -200,6 +200,7 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 	for _, typed := range seeded.Sample([]string{
 		"Needs 2/3 under the bylaws", "The bylaws ask for 75% of us", "The bylaws ask for two-thirds of us",
 		"At least 8 votes under the bylaws", "2 out of 3", "50%",
+		"minimum of 8", "từ 8 người trở lên", "ít nhất 8 ý kiến đồng ý",
 	}) {
 		s := openSitting(t, h)
 		s.UseOneScreen()

@@ -35,3 +35,15 @@ func TestPrivateNote_OpensAnywhereInTable(t *testing.T) {
 		}
 	}
 }
+
+func TestSlash_AtStartOfTableRowIsKept(t *testing.T) {
+	s := storytest.OpenEditorIn(t, lang.English)
+	s.Paste("| North | 9 |\n| South | 72 |")
+	storytest.WantText(t, storytest.RecordText(s.Press("home", "/quokka", "esc")), "/quokka")
+}
+
+func TestSlash_AtStartOfTableRowIsErasedAlone(t *testing.T) {
+	s := storytest.OpenEditorIn(t, lang.English)
+	s.Paste("| North | 9 |\n| South | 72 |")
+	storytest.WantText(t, storytest.RecordText(s.Press("home", "/", "backspace", "esc")), `9 |","| South`)
+}

@@ -38,7 +38,7 @@ func votesField(bodies ...meeting.Body) func(*testing.T, lang.Lang) *story.Story
 }
 
 // electionField is like votesField for an election among thirteen voters. It types the given votes for the
-// first candidates, and goes on to the last.
+// first candidates, and moves to the last.
 func electionField(method meeting.Method, earlier ...string) func(*testing.T, lang.Lang) *story.Story {
 	bodies := story.WithSetup(story.Nominated(13, 13, len(earlier)+1), func(s *meeting.Setup) {
 		s.Titles[0].Rule = meeting.MotionRule()
@@ -68,6 +68,23 @@ func weightedResult(t *testing.T, l lang.Lang) *story.Story {
 		shares.Stakes = append(shares.Stakes, stake)
 	}
 	return inLanguage(t, l, slices.Insert(story.Begun(5, 5), 1, meeting.Body(shares))).Press("f5", "Roof", "f5")
+}
+
+// cardVotes opens the field that divides the votes of the first card in a poll.
+func cardVotes(t *testing.T, l lang.Lang) *story.Story {
+	return typeLines(weightedResult(t, l), text.MethodName(meeting.Poll, true)[l]).Choose(text.PollSplit)
+}
+
+// proposalDate opens the date of a cluster's proposal for awards, which is always in Vietnamese.
+func proposalDate(t *testing.T, l lang.Lang) *story.Story {
+	return story.OpenIn(t, l, story.Created(13)).Choose(text.InfoName).Answer(text.ProposalDate, "")
+}
+
+// noticeDate opens the date of a staff meeting's notice of conclusions, which is always in Vietnamese.
+func noticeDate(t *testing.T, l lang.Lang) *story.Story {
+	s := storytest.PasteAgenda(t, lang.Vietnamese, "giao-ban", "1. Báo cáo", "2. Kết luận").Open()
+	s.Restart(func(o *tui.Options) { o.Lang = l })
+	return s.Choose(text.InfoName).Answer(text.NoticeDate, "")
 }
 
 // deadlineInApril opens the deadline of a new action, a few days after 31 March.
@@ -111,6 +128,9 @@ func hintedFields() []hintedField {
 		{"quorum", commandField(text.InfoName, text.NewQuorum), lang.Text{"1/5, ít nhất 10|> 1/2|5", "1/5, at least 10|> 1/2|5"}},
 		{"start", commandField(text.InfoName, text.NewStart), lang.Text{"14:00 ngày 18/12/2020", "18 Dec 2020, 14:00"}},
 		{"next date", commandField(text.NextDateName, text.NextDateLabel), lang.Text{"17/12/2021", "17 Dec 2021"}},
+		{"notice's date", noticeDate, lang.Same("31/3/2020|31/3")},
+		{"proposal's date", proposalDate, lang.Same("31/3/2020|31/3")},
+		{"card's votes", cardVotes, lang.Same("70 30|0")},
 		{"deadline", deadlineInApril, lang.Text{"31/3/2022|Quý I năm 2021", "31/3/2022"}},
 	}
 }

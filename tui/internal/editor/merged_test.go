@@ -20,7 +20,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// budgetTable gives two units equal sums. printedBudget is the result of [session.printedTables] for it.
+// In budgetTable, two units have equal sums. printedBudget is the result of [session.printedTables] for it.
 const (
 	budgetTable = `| Unit | Activity | Budget |
 |---|---|---|

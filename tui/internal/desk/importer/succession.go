@@ -28,14 +28,18 @@ func (f importFile) changesToHolders(
 
 	var appointments []meeting.Body
 	for _, s := range attendance.Successions(target, plan, staying...) {
-		sentences = append(sentences, c.T(text.MissingOfficer, s.From.Name, s.From.Representative.Office))
-		if member := importedMember(plan, s.From); name.Equal(member.Representative.Office, s.To.Office) {
+		office := s.From.Representative.Office
+		sentences = append(sentences, c.T(text.MissingOfficer, s.From.Name, office))
+		if member := importedMember(plan, s.From); name.Equal(member.Representative.Office, office) {
 			member.Representative.Office = ""
 			changes = append(changes, meeting.RosterTaken{Units: []meeting.RosterUnit{member}})
 		}
-		if old, successor, found := replacedOfficer(c, target, s); found {
-			changes = append(changes, meeting.OfficerRemoved{Officer: old})
-			appointments = append(appointments, successor)
+
+		role := attendance.RoleOfOffice(s.To.Office, target.Info.Head)
+		if old := target.With(role); len(old) == 1 && name.Equal(old[0].Person.Name, s.From.Name) {
+			successor := meeting.Officer{ID: c.NewID(), Role: role, Person: s.To}
+			changes = append(changes, meeting.OfficerRemoved{Officer: old[0].ID})
+			appointments = append(appointments, meeting.OfficerAdded{Officer: successor})
 		}
 	}
 
@@ -54,20 +58,4 @@ func importedMember(plan roster.Plan, u *meeting.Unit) meeting.RosterUnit {
 	return meeting.RosterUnit{
 		ID: u.ID, Name: u.Name, Representative: u.Representative, Phone: u.Phone, Formerly: u.Formerly,
 	}
-}
-
-// replacedOfficer returns the chair or secretary of m whose role comes with the office of s, and the
-// appointment of the successor. It reports false unless the old holder alone has that role.
-func replacedOfficer(
-	c *ui.Context, m *meeting.Meeting, s attendance.Succession,
-) (old meeting.ID, successor meeting.OfficerAdded, found bool) {
-	vacant := &meeting.Meeting{Info: m.Info}
-	listed := meeting.RosterTaken{Units: []meeting.RosterUnit{{Name: s.To.Name, Representative: s.To}}}
-	for _, body := range roster.OfficerAppointmentsFromImport(vacant, []meeting.Body{listed}, c.NewID) {
-		successor, _ = body.(meeting.OfficerAdded)
-		if officers := m.With(successor.Role); len(officers) == 1 && name.Equal(officers[0].Person.Name, s.From.Name) {
-			return officers[0].ID, successor, true
-		}
-	}
-	return "", meeting.OfficerAdded{}, false
 }

@@ -9,32 +9,33 @@ import (
 	"thuky/meeting/roster"
 )
 
-// A Succession is an office, such as "Chair", that a newer list moves from its only holder to another person.
+// A Succession is the office of chair or secretary, which a newer list moves from its only holder to
+// another person. Any other office, such as "Trustee", may simply gain a holder.
 type Succession struct {
 	From *meeting.Unit  // as before the import
 	To   meeting.Person // with the office
 }
 
 // Successions returns the offices that plan moves among the people of m, before the meeting opens. The old
-// holder must be in the list or be named in staying, because a partial list may add a second vice-chair.
+// holder must be in the list or be named in staying, because a partial list may add a joint secretary.
 func Successions(m *meeting.Meeting, plan roster.Plan, staying ...string) (found []Succession) {
 	if !m.Info.Form.Persons || m.Phase() != meeting.Planned || len(m.Units) == 0 {
 		return nil
 	}
 
-	holders, listed := map[string][]*meeting.Unit{}, map[string]int{}
+	keys, holders, listed := officeKeys{}, map[string][]*meeting.Unit{}, map[string]int{}
 	for _, u := range m.Units {
-		office := name.Fold(u.Representative.Office)
+		office := keys.of(u.Representative.Office)
 		holders[office] = append(holders[office], u)
 	}
 	for _, e := range plan.Entries {
-		listed[name.Fold(e.Representative.Office)]++
+		listed[keys.of(e.Representative.Office)]++
 	}
 
 	for _, e := range plan.Entries {
-		office := name.Fold(e.Representative.Office)
+		office := keys.of(e.Representative.Office)
 		hasOneHolder := len(holders[office]) == 1 && listed[office] == 1
-		if !hasOneHolder || e.State == roster.Refused || !roster.IsOffice(e.Representative.Office) {
+		if !hasOneHolder || e.State == roster.Refused || RoleOfOffice(e.Representative.Office, m.Info.Head) == "" {
 			continue
 		}
 
@@ -46,4 +47,31 @@ func Successions(m *meeting.Meeting, plan roster.Plan, staying ...string) (found
 		}
 	}
 	return found
+}
+
+// officeKeys remembers the results of [officeKeys.of], because a long list repeats a few offices.
+type officeKeys map[string]string
+
+// of returns a key that all spellings of office share, such as "Chair" and "Chairman".
+func (keys officeKeys) of(office string) string {
+	key, found := keys[office]
+	if !found {
+		key = cmp.Or(string(RoleOfOffice(office, "")), name.Fold(office))
+		keys[office] = key
+	}
+	return key
+}
+
+// RoleOfOffice returns the role that an import gives to the holder of office, or "" if it gives none.
+// head is the title of the organisation's head, who chairs. It may be empty.
+func RoleOfOffice(office, head string) meeting.Role {
+	vacant := &meeting.Meeting{Info: meeting.Info{Head: head, Form: meeting.Form{Persons: true}}}
+	list := meeting.RosterTaken{Units: []meeting.RosterUnit{{Representative: meeting.Person{Office: office}}}}
+	bodies := roster.OfficerAppointmentsFromImport(vacant, []meeting.Body{list}, func() meeting.ID { return "" })
+	if len(bodies) == 0 {
+		return ""
+	}
+
+	added, _ := bodies[0].(meeting.OfficerAdded)
+	return added.Role
 }

@@ -52,11 +52,6 @@ func TestNewerList_MovesOfficeToSuccessor(t *testing.T) {
 			"Ben Holt will chair.",
 			"Ada Reed: Secretary, Ben Holt: Chair, Cy Marsh: Treasurer; Ben Holt, Ada Reed",
 		},
-		{
-			"Cy Marsh|Gus Pike, Treasurer",
-			"Cy Marsh is no longer the Treasurer.",
-			"Ada Reed: Chair, Ben Holt: Secretary, Gus Pike: Treasurer; Ada Reed, Ben Holt",
-		},
 	}) {
 		s := submitNewerList(t, c.rows)
 		s.WantWrapped(c.preview)
@@ -67,12 +62,16 @@ func TestNewerList_MovesOfficeToSuccessor(t *testing.T) {
 }
 
 func TestNewerList_MovesOfficeOfMissingMemberWhoIsKept(t *testing.T) {
-	s := answerAndWait(submitNewerList(t, "Gus Pike, Chair|Ben Holt|Cy Marsh"), "keep")
-	wantOffices(s.Press("f4"), "Ben Holt: Secretary, Cy Marsh: Treasurer, Gus Pike: Chair; Gus Pike, Ben Holt")
+	s := answerAndWait(submitNewerList(t, "Gus Pike, Chairman|Ben Holt|Cy Marsh"), "keep")
+	wantOffices(s.Press("f4"), "Ben Holt: Secretary, Cy Marsh: Treasurer, Gus Pike: Chairman; Gus Pike, Ben Holt")
 }
 
 func TestNewerList_MayAddSecondHolder(t *testing.T) {
-	for _, rows := range []string{"Ivy Stone, Treasurer", "Cy Marsh, Treasurer|Ivy Stone, Treasurer"} {
-		wantOffices(submitNewerList(t, rows), strings.Replace(firstOffices, ";", ", Ivy Stone: Treasurer;", 1))
+	for rows, office := range map[string]string{
+		"Ivy Stone, Secretary":                     "Secretary",
+		"Ben Holt, Secretary|Ivy Stone, Secretary": "Secretary",
+		"Cy Marsh|Ivy Stone, Treasurer":            "Treasurer",
+	} {
+		wantOffices(submitNewerList(t, rows), strings.Replace(firstOffices, ";", ", Ivy Stone: "+office+";", 1))
 	}
 }

@@ -206,11 +206,16 @@ func TestWinners_MinuteOnlySentences(t *testing.T) {
 }
 
 func TestWinners_TellLastOfListFromRemark(t *testing.T) {
-	const remark = "Ông Xoài, Tổ trưởng xin rút."
-	s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
-	typeLines(s, "- Tổ Toán;", remark, "- Trường Tiểu học Mây Hồng.").Press("f4")
-	wantWinners(s.Declare(), "Tổ Toán", "Trường Tiểu học Mây Hồng")
-	wantTyped(s, remark)
+	for _, c := range []struct{ remark, last, want string }{
+		{"Ông Xoài, Tổ trưởng xin rút.", "- Trường Tiểu học Mây Hồng.", "Trường Tiểu học Mây Hồng"},
+		{"Ông Xoài, Hiệu trưởng trao thưởng.", "- Lý Thị Sim, Kế toán.", "Lý Thị Sim, Kế toán"},
+		{"- The chair thanked them all.", "Tom Vale, Head Teacher.", "Tom Vale, Head Teacher."},
+	} {
+		s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
+		typeLines(s, "- Tổ Toán;", c.remark, c.last).Press("f4")
+		wantWinners(s.Declare(), "Tổ Toán", c.want)
+		wantTyped(s, c.remark)
+	}
 }
 
 func TestWinners_TakePunctuatedList(t *testing.T) {

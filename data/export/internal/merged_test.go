@@ -78,9 +78,9 @@ func TestMergedCell_SpreadsheetRepeatsTextButNoNumber(t *testing.T) {
 func TestMergedCell_SpreadsheetCountsAmountOnce(t *testing.T) {
 	t.Parallel()
 	for cell, repeats := range map[string]bool{
-		"5.000.000 VNĐ": false, "12 triệu đồng": false, "Khoảng 500.000đ/năm": false,
-		"USD 500": false, "£5 each": false, "CHF 500": false, "50p": false, "40 kg": false,
-		"1 March": true, "Hội đồng 2": true, "10A1": true, "Tổ 2 Đồng Mây": true,
+		"5.000.000 VNĐ": false, "12 Triệu đồng": false, "Khoảng 500.000đ/năm": false,
+		"USD 500": false, "£5 each": false, "CHF 500": false, "50p": false, "40 Kg": false,
+		"1 March": true, "Hội đồng 2": true, "10A1": true, "9A": true, "1st March": true, "Quý 1 năm 2027": true,
 	} {
 		d := exporttest.TypedDocument("| Team | Sum |\n|---|\n| North | " + cell + " |\n| South |^^ " + cell + " |")
 		if got := sheet.Tables(d)[0].Rows[1][1]; (got == cell) != repeats {

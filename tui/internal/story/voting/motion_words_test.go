@@ -212,7 +212,9 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 }
 
 func TestMajority_SentenceIsMinuted(t *testing.T) {
-	for _, remark := range []string{"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds"} {
+	for _, remark := range []string{
+		"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds", "Ben wanted at least 3 quotes",
+	} {
 		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
 		wantTyped(s, remark)
 	}

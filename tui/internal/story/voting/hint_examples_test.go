@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -82,9 +83,12 @@ func proposalDate(t *testing.T, l lang.Lang) *story.Story {
 
 // noticeDate opens the date of a staff meeting's notice of conclusions, which is always in Vietnamese.
 func noticeDate(t *testing.T, l lang.Lang) *story.Story {
-	s := storytest.PasteAgenda(t, lang.Vietnamese, "giao-ban", "1. Báo cáo", "2. Kết luận").Open()
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "giao-ban", "1. Báo cáo", "2. Kết luận").Begin(1, 2)
+	s := h.Open().Press("Giao Tổ Toán nộp báo cáo.", "ctrl+k", "esc")
+	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.Closed{Draft: true})
+	s.Backend.ExtraDocuments = []string{"conclusions"}
 	s.Restart(func(o *tui.Options) { o.Lang = l })
-	return s.Choose(text.InfoName).Answer(text.NoticeDate, "")
+	return s.Press("f7", paper.Title("conclusions")[l], "enter").Answer(text.NoticeDate, "")
 }
 
 // deadlineInApril opens the deadline of a new action, a few days after 31 March.
@@ -162,10 +166,11 @@ func TestHints_FieldsAcceptTheirExamples(t *testing.T) {
 					wantExamples(s, examples)
 					form := openForm(s)
 
+					before := len(storytest.RecordText(s))
 					s.Type(example)
 					s.Press(dialog.DefaultKey)
 					s.Assert(openForm(s) != form && !form.Failed(), "the example is refused")
-					s.Assert(!strings.Contains(storytest.RecordText(s), "minutes-edited"), "the example was minuted")
+					storytest.WantText(t, storytest.RecordText(s)[before:], "!minutes-edited")
 				})
 			}
 		}

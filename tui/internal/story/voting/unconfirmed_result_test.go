@@ -20,10 +20,12 @@ func TestAllInFavour_IsMinutedIfFiguresFollow(t *testing.T) {
 }
 
 func TestAllInFavour_IsMinutedIfSentencesFollow(t *testing.T) {
-	lines := []string{"All in favour", "Against", "The motion was lost."}
-	s := typeLines(atVotes(t, motionSitting(t, lang.English)), lines...)
-	wantNoResult(s.Press("f4", "f4"))
-	wantTyped(s, lines...)
+	for _, call := range []string{"All in favour", "In favour"} {
+		lines := []string{call, "Against", "The motion was lost."}
+		s := typeLines(atVotes(t, motionSitting(t, lang.English)), lines...)
+		wantNoResult(s.Press("f4", "f4"))
+		wantTyped(s, lines...)
+	}
 }
 
 func TestAllInFavour_ElectsNobody(t *testing.T) {
@@ -37,6 +39,8 @@ func TestUnconfirmedResult_SurvivesRestart(t *testing.T) {
 	h := motionSitting(t, lang.English)
 	for want, keys := range map[string][]string{
 		"Carried.":           {"Carried.", "enter"},
+		"Lost.":              {"Lost.", "enter", "// ask Ben"},
+		"Ben left.":          {"Ben left. // he was ill"},
 		"All in favour":      {"All in favour", "enter"},
 		"Carried. Ben left.": {"Carried.", "enter", "Ben left."},
 	} {

@@ -13,7 +13,7 @@ import (
 
 const firstOffices = "Ada Reed: Chair, Ben Holt: Secretary, Cy Marsh: Treasurer; Ada Reed, Ben Holt"
 
-// submitNewerList gives a meeting the [firstOffices], and then submits rows, which are separated by "|".
+// submitNewerList creates a meeting with [firstOffices], and then submits rows, which are separated by "|".
 func submitNewerList(t *testing.T, rows string) *story.Story {
 	t.Helper()
 	s := submitFirstList(t, lang.English, "annual",

@@ -209,7 +209,7 @@ func TestWinners_TellLastOfListFromRemark(t *testing.T) {
 	for _, c := range []struct{ remark, last, want string }{
 		{"Ông Xoài, Tổ trưởng xin rút.", "- Trường Tiểu học Mây Hồng.", "Trường Tiểu học Mây Hồng"},
 		{"Ông Xoài, Hiệu trưởng trao thưởng.", "- Lý Thị Sim, Kế toán.", "Lý Thị Sim, Kế toán"},
-		{"- The chair thanked them all.", "Tom Vale, Head Teacher.", "Tom Vale, Head Teacher."},
+		{"- The chair thanked them all.", "Tom Vale, Head Teacher.", "Tom Vale, Head Teacher"},
 	} {
 		s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
 		typeLines(s, "- Tổ Toán;", c.remark, c.last).Press("f4")

@@ -35,8 +35,10 @@ type Keeper struct {
 	online    context.Context // cancelled by GoOffline
 	endOnline context.CancelFunc
 
-	mu      sync.Mutex // held while the copy and the cluster are reconciled
-	notices []error    // not yet returned by Notices
+	reconcileMu sync.Mutex // held while the copy and the cluster are reconciled
+
+	noticesMu sync.Mutex // never held during a request to the cluster
+	notices   []error    // not yet returned by Notices
 }
 
 // localCopyPath returns the path of the local copy of the cluster at url. It is
@@ -92,7 +94,7 @@ func openKeeperAt(url, path string) (*Keeper, error) {
 		return nil, errors.Join(err, k.Close())
 	}
 	if err := k.registerMachine(); err != nil { // a full or read-only cluster can still be viewed
-		k.notices = append(k.notices, err)
+		k.addNotice(err)
 	}
 	return k, nil
 }
@@ -125,13 +127,21 @@ func (k *Keeper) File() *store.Store { return k.local.Store }
 func (k *Keeper) Warnings() []error { return append(k.local.Warnings(), k.Notices()...) }
 
 // Notices returns the changes to records that the user must be told about, such
-// as restored events. It returns each notice only once.
+// as restored events. It returns each notice only once, and never waits for the
+// cluster.
 func (k *Keeper) Notices() []error {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+	k.noticesMu.Lock()
+	defer k.noticesMu.Unlock()
 	notices := k.notices
 	k.notices = nil
 	return notices
+}
+
+// addNotice queues a notice for [Keeper.Notices].
+func (k *Keeper) addNotice(notice error) {
+	k.noticesMu.Lock()
+	defer k.noticesMu.Unlock()
+	k.notices = append(k.notices, notice)
 }
 
 // Close disconnects from the cluster and closes the local copy.

@@ -23,9 +23,13 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 		return k.local.Events(id)
 	}
 
-	k.mu.Lock()
-	defer k.mu.Unlock()
+	k.reconcileMu.Lock()
+	defer k.reconcileMu.Unlock()
 
+	// Read the copy first. Append and Follow may extend it at any time, with
+	// events that the cluster already has. If the cluster were read first, those
+	// events would seem to be missing from it.
+	local, _ := k.local.Store.Events(id) // an unreadable copy counts as empty
 	head, err := k.readHead(id)
 	if err != nil {
 		return nil, err
@@ -35,7 +39,6 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 		return nil, err
 	}
 
-	local, _ := k.local.Store.Events(id) // an unreadable copy counts as empty
 	created := strconv.FormatInt(head.created, 10)
 	copyCreated, _ := k.local.Setting(creationRevisionKey(id))
 	sameMeeting := string(copyCreated) == created || copyCreated == nil // nil: the copy got the meeting while offline
@@ -62,7 +65,7 @@ func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) e
 	if err := k.clusterStore.Import(id, events); err != nil {
 		return err
 	}
-	k.notices = append(k.notices, lang.Errorf(fault.ErrPartial, lang.Text{
+	k.addNotice(lang.Errorf(fault.ErrPartial, lang.Text{
 		"Cụm máy chủ bị thiếu %d bản ghi cuối của hội nghị %s. Phần mềm đã bổ sung đủ từ bản trên máy này.",
 		"The cluster was missing the last %d event(s) of meeting %s. " +
 			"The record has been restored from this computer's copy.",
@@ -82,7 +85,7 @@ func (k *Keeper) replaceLocalRecord(id string, events []meeting.Event, sameMeeti
 		return false // the next backup reports the problem
 	}
 	if sameMeeting {
-		k.notices = append(k.notices, lang.Errorf(fault.ErrConflict, lang.Text{
+		k.addNotice(lang.Errorf(fault.ErrConflict, lang.Text{
 			"Hội nghị %s đã được ghi tiếp ở hai nơi. Phần mềm đang dùng bản trên cụm máy chủ. " +
 				`Để đối chiếu với bản trên máy này, hãy chạy thuky --db "%s".`,
 			"Meeting %s was continued in two places. The cluster's record is in use. " +

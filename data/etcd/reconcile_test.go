@@ -1,10 +1,15 @@
 package etcd
 
 import (
+	"context"
 	"encoding/json"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"thuky/data/backup"
 	"thuky/data/etcd/etcdtest"
@@ -61,6 +66,69 @@ func TestKeeper_RestoresEventsThatClusterLost(t *testing.T) {
 		t.Errorf("Warnings = %v", w)
 	}
 	checkRecord(t, d.clusterStore, "m", events)
+}
+
+// A logReadHook is an etcd key-value client that calls a function after each
+// read of a record's events.
+type logReadHook struct {
+	clientv3.KV
+	afterRead func()
+}
+
+func (h logReadHook) Get(ctx context.Context, key string, opts ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	found, err := h.KV.Get(ctx, key, opts...)
+	if strings.HasPrefix(key, keyPrefix+"log/") {
+		h.afterRead()
+	}
+	return found, err
+}
+
+// Another teller records a ballot paper while this machine reloads the meeting,
+// and Follow adds it to the local copy at once. The cluster has lost nothing,
+// and a warning would stop this machine's count.
+func TestKeeper_ReportsNoLossIfEventArrivesDuringRead(t *testing.T) {
+	t.Parallel()
+	c, events := etcdtest.Start(t, 1), fixture.Chain(meeting.Event{}, 6, "")
+	here, there := openTestKeeper(t, c, t.TempDir()), openMachine(t, c.URL(), "there")
+	fixture.Must(t, here.Import("m", events[:5]))
+	here.client.KV = logReadHook{here.client.KV, sync.OnceFunc(func() {
+		fixture.Must(t, there.Append("m", events[5]))
+		fixture.Must(t, here.local.Append("m", events[5]))
+	})}
+
+	_, err := here.Events("m")
+	fixture.Must(t, err)
+
+	if notices := here.Notices(); len(notices) > 0 {
+		t.Errorf("Notices = %v, want none", notices)
+	}
+	checkRecord(t, here.File(), "m", events)
+	checkRecord(t, there, "m", events)
+}
+
+// The user interface asks for notices after every key, so it would freeze if it
+// had to wait for a slow cluster.
+func TestKeeper_ReturnsNoticesDuringRead(t *testing.T) {
+	t.Parallel()
+	d := openTestKeeper(t, etcdtest.Start(t, 1), t.TempDir())
+	fixture.Must(t, d.Import("m", fixture.Chain(meeting.Event{}, 5, "")))
+	returned := false
+	d.client.KV = logReadHook{d.client.KV, sync.OnceFunc(func() {
+		notices := make(chan []error, 1)
+		go func() { notices <- d.Notices() }()
+		select {
+		case <-notices:
+			returned = true
+		case <-time.After(fixture.Timeout):
+		}
+	})}
+
+	_, err := d.Events("m")
+	fixture.Must(t, err)
+
+	if !returned {
+		t.Error("Notices waited for the cluster")
+	}
 }
 
 func TestKeeper_BacksUpDivergedRecord(t *testing.T) {

@@ -111,6 +111,15 @@ func (x *terminal) screen() string {
 	return x.emulator.String()
 }
 
+// logScreenOnFailure logs the last screen when the test ends, if it has failed.
+func (x *terminal) logScreenOnFailure() {
+	x.t.Cleanup(func() {
+		if x.t.Failed() {
+			x.t.Logf("the last screen of process %d:\n%s", x.cmd.Process.Pid, x.screen())
+		}
+	})
+}
+
 // press sends keys to the program as raw bytes.
 func (x *terminal) press(keys string) {
 	x.t.Helper()

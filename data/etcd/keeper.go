@@ -155,11 +155,26 @@ func (k *Keeper) Append(id string, e meeting.Event, drafts ...string) error {
 	if k.Offline() {
 		return k.local.Append(id, e, drafts...)
 	}
-	err := k.clusterStore.Append(id, e, drafts...)
-	if err == nil && k.local.Append(id, e, drafts...) != nil { // the copy may lack earlier events
+	if err := k.clusterStore.Append(id, e, drafts...); err != nil {
+		return err
+	}
+
+	if k.local.Append(id, e, drafts...) != nil { // the copy may lack earlier events
 		_, _ = k.Events(id)
 	}
-	return err
+	k.deleteLocalDrafts(id, drafts)
+	return nil
+}
+
+// deleteLocalDrafts deletes any of the given drafts that the local copy still
+// has. They remain if their event reached the copy through [Keeper.Follow] or
+// [Keeper.Events], and would then offer the recorded input again.
+func (k *Keeper) deleteLocalDrafts(id string, keys []string) {
+	for _, key := range keys {
+		if value, _ := k.local.Draft(id, key); value != nil {
+			_ = k.local.SaveDraft(id, key, nil) // the next backup reports any problem
+		}
+	}
 }
 
 // SaveDraft saves a draft on the cluster and in the local copy, so that the

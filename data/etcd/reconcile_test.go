@@ -106,6 +106,22 @@ func TestKeeper_ReportsNoLossIfEventArrivesDuringRead(t *testing.T) {
 	checkRecord(t, there, "m", events)
 }
 
+// Follow may add this machine's own event to the local copy before Append does.
+// A draft that stayed there would offer the recorded text again when offline.
+func TestKeeper_DeletesDraftIfCopyAlreadyHasEvent(t *testing.T) {
+	t.Parallel()
+	d, events := openTestKeeper(t, etcdtest.Start(t, 1), t.TempDir()), fixture.Chain(meeting.Event{}, 6, "")
+	fixture.Must(t, d.Import("m", events[:5]))
+	fixture.Must(t, d.SaveDraft("m", "line", []byte("The chair thanked the tellers.")))
+	fixture.Must(t, d.local.Append("m", events[5]))
+
+	fixture.Must(t, d.Append("m", events[5], "line"))
+
+	if draft, err := d.local.Draft("m", "line"); err != nil || draft != nil {
+		t.Errorf("the copy's draft is %q, %v; want none", draft, err)
+	}
+}
+
 // The user interface asks for notices after every key, so it would freeze if it
 // had to wait for a slow cluster.
 func TestKeeper_ReturnsNoticesDuringRead(t *testing.T) {

@@ -201,6 +201,8 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 		"Needs 2/3 under the bylaws", "The bylaws ask for 75% of us", "The bylaws ask for two-thirds of us",
 		"At least 8 votes under the bylaws", "2 out of 3", "50%",
 		"minimum of 8", "từ 8 người trở lên", "ít nhất 8 ý kiến đồng ý",
+		"Needs a minimum of 8", "We need at least 8 in favour", "Phải có ít nhất 8 người đồng ý",
+		"từ 8 thành viên trở lên", "8 đại biểu chính thức trở lên",
 	}) {
 		s := openSitting(t, h)
 		s.UseOneScreen()
@@ -213,7 +215,7 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 
 func TestMajority_SentenceIsMinuted(t *testing.T) {
 	for _, remark := range []string{
-		"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds", "Ben wanted at least 3 quotes",
+		"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds", "Ben wanted at least 3 quotes.",
 	} {
 		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
 		wantTyped(s, remark)

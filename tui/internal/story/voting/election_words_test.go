@@ -209,7 +209,11 @@ func TestWinners_TellLastOfListFromRemark(t *testing.T) {
 	for _, c := range []struct{ remark, last, want string }{
 		{"Ông Xoài, Tổ trưởng xin rút.", "- Trường Tiểu học Mây Hồng.", "Trường Tiểu học Mây Hồng"},
 		{"Ông Xoài, Hiệu trưởng trao thưởng.", "- Lý Thị Sim, Kế toán.", "Lý Thị Sim, Kế toán"},
-		{"- The chair thanked them all.", "Tom Vale, Head Teacher.", "Tom Vale, Head Teacher"},
+		{"Ông Xoài, Hiệu trưởng khen cô Sim.", "- Lý Thị Sim, Phó hiệu trưởng.", "Lý Thị Sim, Phó hiệu trưởng"},
+		{"Cả hội trường vỗ tay.", "- Trường Mầm non số 2.", "Trường Mầm non số 2"},
+		{"The chair thanked them all.", "Tom Vale, Head Teacher.", "Tom Vale, Head Teacher"},
+		{"Carried Unanimously.", "Tom Vale, Head of Science.", "Tom Vale, Head of Science"},
+		{"Motion Carried.", "Tom Vale, B.Sc.", "Tom Vale, B.Sc."},
 	} {
 		s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
 		typeLines(s, "- Tổ Toán;", c.remark, c.last).Press("f4")

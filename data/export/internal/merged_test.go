@@ -80,6 +80,9 @@ func TestMergedCell_SpreadsheetCountsAmountOnce(t *testing.T) {
 	for cell, repeats := range map[string]bool{
 		"5.000.000 VNĐ": false, "12 Triệu đồng": false, "Khoảng 500.000đ/năm": false,
 		"USD 500": false, "£5 each": false, "CHF 500": false, "50p": false, "40 Kg": false,
+		"15 học sinh": false, "40 kg gạo": false, "1 200 kg": false, "500 per year": false, "500k/người": false,
+		"NZD 500": false, "500 JPY": false, "500.000 vnd": false,
+		"10 Toán": true, "9K": true, "2 Sept": true, "1 tháng 3": true, "Top 10": true, "CLB 2": true,
 		"1 March": true, "Hội đồng 2": true, "10A1": true, "9A": true, "1st March": true, "Quý 1 năm 2027": true,
 	} {
 		d := exporttest.TypedDocument("| Team | Sum |\n|---|\n| North | " + cell + " |\n| South |^^ " + cell + " |")

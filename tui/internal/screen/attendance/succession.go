@@ -3,14 +3,15 @@ package attendance
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
 
-// A Succession is the office of chair or secretary, which a newer list moves from its only holder to
-// another person. Any other office, such as "Trustee", may simply gain a holder.
+// A Succession is an office for one person, such as "Chair" or "Treasurer", which a newer list moves from
+// its holder to another person. Any other office, such as "Trustee", may simply gain a holder.
 type Succession struct {
 	From *meeting.Unit  // as before the import
 	To   meeting.Person // with the office
@@ -35,7 +36,7 @@ func Successions(m *meeting.Meeting, plan roster.Plan, staying ...string) (found
 	for _, e := range plan.Entries {
 		office := keys.of(e.Representative.Office)
 		hasOneHolder := len(holders[office]) == 1 && listed[office] == 1
-		if !hasOneHolder || e.State == roster.Refused || RoleOfOffice(e.Representative.Office, m.Info.Head) == "" {
+		if !hasOneHolder || e.State == roster.Refused || !isForOnePerson(m, e.Representative.Office) {
 			continue
 		}
 
@@ -49,14 +50,24 @@ func Successions(m *meeting.Meeting, plan roster.Plan, staying ...string) (found
 	return found
 }
 
+// isForOnePerson reports whether office usually has a single holder in m.
+func isForOnePerson(m *meeting.Meeting, office string) bool {
+	seats, isImplied := m.ImpliedSeats(office)
+	return RoleOfOffice(office, m.Info.Head) != "" || (isImplied && seats == 1)
+}
+
 // officeKeys remembers the results of [officeKeys.of], because a long list repeats a few offices.
 type officeKeys map[string]string
 
-// of returns a key that all spellings of office share, such as "Chair" and "Chairman".
+// of returns a key that all spellings of office share, such as "Chair" and "Chairman". A committee
+// may have both a "Chair" and a "Board Chair", so their keys differ.
 func (keys officeKeys) of(office string) string {
 	key, found := keys[office]
 	if !found {
 		key = cmp.Or(string(RoleOfOffice(office, "")), name.Fold(office))
+		if strings.HasPrefix(name.Fold(office), "board ") {
+			key = "board " + key
+		}
 		keys[office] = key
 	}
 	return key

@@ -52,6 +52,11 @@ func TestNewerList_MovesOfficeToSuccessor(t *testing.T) {
 			"Ben Holt will chair.",
 			"Ada Reed: Secretary, Ben Holt: Chair, Cy Marsh: Treasurer; Ben Holt, Ada Reed",
 		},
+		{
+			"Cy Marsh|Gus Pike, Treasurer",
+			"Cy Marsh is no longer the Treasurer.",
+			"Ada Reed: Chair, Ben Holt: Secretary, Gus Pike: Treasurer; Ada Reed, Ben Holt",
+		},
 	}) {
 		s := submitNewerList(t, c.rows)
 		s.WantWrapped(c.preview)
@@ -66,11 +71,20 @@ func TestNewerList_MovesOfficeOfMissingMemberWhoIsKept(t *testing.T) {
 	wantOffices(s.Press("f4"), "Ben Holt: Secretary, Cy Marsh: Treasurer, Gus Pike: Chairman; Gus Pike, Ben Holt")
 }
 
+func TestNewerList_MovesChairButNotBoardChairOrJob(t *testing.T) {
+	s := submitFirstList(t, lang.English, "annual",
+		"Ada Reed, Chair", "Ben Holt, Teacher", "Cy Marsh, Board Chair", "Gus Pike").Press("f4")
+	pasteMembers(s.Choose(text.MembersList), "Ada Reed\nBen Holt\nCy Marsh\nGus Pike, Chair\nIvy Stone, Teacher")
+	wantOffices(s.Press("f4"),
+		"Ben Holt: Teacher, Cy Marsh: Board Chair, Gus Pike: Chair, Ivy Stone: Teacher; Gus Pike")
+}
+
 func TestNewerList_MayAddSecondHolder(t *testing.T) {
 	for rows, office := range map[string]string{
 		"Ivy Stone, Secretary":                     "Secretary",
 		"Ben Holt, Secretary|Ivy Stone, Secretary": "Secretary",
-		"Cy Marsh|Ivy Stone, Treasurer":            "Treasurer",
+		"Ivy Stone, Treasurer":                     "Treasurer",
+		"Ada Reed|Ivy Stone, Board Chair":          "Board Chair",
 	} {
 		wantOffices(submitNewerList(t, rows), strings.Replace(firstOffices, ";", ", Ivy Stone: "+office+";", 1))
 	}

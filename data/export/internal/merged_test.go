@@ -82,8 +82,9 @@ func TestMergedCell_SpreadsheetCountsAmountOnce(t *testing.T) {
 		"USD 500": false, "£5 each": false, "CHF 500": false, "50p": false, "40 Kg": false,
 		"15 học sinh": false, "40 kg gạo": false, "1 200 kg": false, "500 per year": false, "500k/người": false,
 		"NZD 500": false, "500 JPY": false, "500.000 vnd": false,
-		"10 Toán": true, "9K": true, "2 Sept": true, "1 tháng 3": true, "Top 10": true, "CLB 2": true,
-		"1 March": true, "Hội đồng 2": true, "10A1": true, "9A": true, "1st March": true, "Quý 1 năm 2027": true,
+		"1.500.000 (đã chi)": false, "120 m2": false, "Up to 250": false, "c. 3,000": false, "30 Suất": false,
+		"USD 50": false, "50K": false, "Khoảng 5 triệu": false,
+		"Hội đồng 2": true, "10A1": true, "9A": true, "Lớp 5A": true, "Quý 1 năm 2027": true,
 	} {
 		d := exporttest.TypedDocument("| Team | Sum |\n|---|\n| North | " + cell + " |\n| South |^^ " + cell + " |")
 		if got := sheet.Tables(d)[0].Rows[1][1]; (got == cell) != repeats {

@@ -202,7 +202,7 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 		"At least 8 votes under the bylaws", "2 out of 3", "50%",
 		"minimum of 8", "từ 8 người trở lên", "ít nhất 8 ý kiến đồng ý",
 		"Needs a minimum of 8", "We need at least 8 in favour", "Phải có ít nhất 8 người đồng ý",
-		"từ 8 thành viên trở lên", "8 đại biểu chính thức trở lên",
+		"từ 8 thành viên trở lên", "8 đại biểu chính thức trở lên", "Phải được 8 đồng chí trở lên đồng ý",
 	}) {
 		s := openSitting(t, h)
 		s.UseOneScreen()
@@ -215,7 +215,8 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 
 func TestMajority_SentenceIsMinuted(t *testing.T) {
 	for _, remark := range []string{
-		"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds", "Ben wanted at least 3 quotes.",
+		"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds", "Ben wanted at least 3 quotes",
+		"Groups of 10 or more get a discount", "Mỗi tổ cử ít nhất 2 người", "Hội viên từ 70 tuổi trở lên được miễn phí",
 	} {
 		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
 		wantTyped(s, remark)

@@ -222,6 +222,18 @@ func TestWinners_TellLastOfListFromRemark(t *testing.T) {
 	}
 }
 
+func TestWinners_KeepFullNameWithPostAndFullStop(t *testing.T) {
+	for _, last := range []string{
+		"Ngô Văn Bé, Nhân viên bảo vệ", "Đ/c Nhữ Thị Mơ - Hiệu trưởng", "2. Trần Văn Ổi, Giáo viên",
+		"Mr D O Larch (Chair)", "Cllr Mrs A Quince",
+	} {
+		s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
+		typeLines(s, "Tổ Toán", last+".").Press("f4")
+		wantWinners(s.Declare(), "Tổ Toán", last)
+		wantTyped(s)
+	}
+}
+
 func TestWinners_TakePunctuatedList(t *testing.T) {
 	s := atWinners(openSitting(t, debateSitting(t, lang.English)))
 	typeLines(s, "- Alma Reed;", "+ Sloe valley school;", "- Gus Pike.", "Kate L.").Press("f4").WantWrapped("Seats: 4.")

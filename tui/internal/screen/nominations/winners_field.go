@@ -1,0 +1,88 @@
+package nominations
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/capital"
+	"thuky/meeting/lang"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// This file reads the names of winners who were not nominated first. A line with a full stop may be
+// the last name of a list, or a remark for the minutes.
+
+// WinnersField returns the field for the name of one winner, or for several with a line each.
+func WinnersField(c *ui.Context, several bool) dialog.Field {
+	field := people.NameField(c, dialog.Field{Label: text.StatedWinners, TakesRemarks: true})
+	field.IsSurelyAnswer = func(typed string) bool {
+		return len(WinnerNames(c.Meeting, typed)) > 1 || isWinnerWithFullStop(typed, field.KnownNames)
+	}
+	if several {
+		field.Lines, field.Hint = 5, c.T(text.StatedWinnersHint)
+	}
+	return field
+}
+
+// isWinnerWithFullStop reports whether typed ends with a full stop, but only names somebody. That is
+// one of known, or a full name with any short post, such as "1. Ngô Văn Bé - Nhân viên bảo vệ."
+// The remark "Ông Xoài, Tổ trưởng xin rút." has no full name.
+func isWinnerWithFullStop(typed string, known []string) bool {
+	_, entry := markup.CutMarker(typed)
+	entry, hasFullStop := strings.CutSuffix(entry, ".")
+	if !hasFullStop || statesOutcome(entry) {
+		return false
+	}
+	if slices.ContainsFunc(known, func(s string) bool { return name.Equal(s, entry) }) {
+		return true
+	}
+
+	if person, post := cutAtSeparator(entry); post != "" {
+		entry = line.WithoutHonorific(person) + ", " + strings.TrimSpace(post)
+	}
+	return line.Read(entry, line.Focus{TakesNewName: true}) == line.NewName
+}
+
+// statesOutcome reports whether s has an English word for a result, as "Motion Carried" does. Vietnamese
+// remarks do not have a capital in every word, and so never look like names.
+func statesOutcome(s string) bool {
+	words := strings.Fields(name.Search(s))
+	isStated := func(w meeting.ResultWord) bool { return slices.Contains(words, w.Name()[lang.English]) }
+	return slices.ContainsFunc(meeting.OutcomesWithoutVoteCounts(), isStated)
+}
+
+// WinnerNames returns the names in a [WinnersField]. A line has one name, unless it lists only members.
+// A list's bullets and punctuation are left out.
+func WinnerNames(m *meeting.Meeting, typed string) (names []string) {
+	isUnlisted := func(s string) bool { member, _ := memberOrName(m, s); return member == "" }
+	for _, entry := range ui.NonBlankLines(typed) {
+		entry = withoutListPunctuation(entry)
+		parts := dialog.SplitNames(strings.TrimSuffix(entry, "."))
+		if !isUnlisted(entry) || slices.ContainsFunc(parts, isUnlisted) {
+			parts = []string{entry}
+		}
+		names = append(names, parts...)
+	}
+	return names
+}
+
+// withoutListPunctuation returns entry without its bullet, and without a final semicolon or full stop.
+// It keeps the full stop of an abbreviation, such as "Jr.", "B.Sc." or "L."
+func withoutListPunctuation(entry string) string {
+	entry = strings.TrimLeft(strings.TrimRight(entry, ";"), "-–+• ")
+	short := strings.TrimSuffix(entry, ".")
+
+	lastWord := short[strings.LastIndex(short, " ")+1:]
+	isInitials := capital.Starts(lastWord) && (!line.HasWord(lastWord) || strings.Contains(lastWord, "."))
+	if isInitials || line.IsNameWithFullStop(entry) {
+		return entry
+	}
+	return short
+}

@@ -27,6 +27,16 @@ func submitFirstList(t *testing.T, l lang.Lang, key string, lines ...string) *st
 	return s.Press("f4")
 }
 
+func TestFirstList_ProposesPeopleIfRareNamesHavePosts(t *testing.T) {
+	s := submitFirstList(t, lang.Vietnamese, "general", "Hà Thị Sen, Chủ tịch", "Mạc Văn Trúc, Thư ký", "Âu Thị Cúc")
+	m := s.Press("f4").M()
+	s.Assert(m.Info.Form.Persons && m.Units[1].Name == "Mạc Văn Trúc", "the second member is %q", m.Units[1].Name)
+
+	s = submitFirstList(t, lang.Vietnamese, "general", "Mây Hồng, Chủ tịch", "Tân Mây, Chủ tịch")
+	m = s.M()
+	s.Assert(!m.Info.Form.Persons && len(m.Units) == 2, "%d organisations are saved at once, want 2", len(m.Units))
+}
+
 func TestListPreview_TakesVotesOfSelectedRows(t *testing.T) {
 	s := submitFirstList(t, lang.English, "board",
 		"Ada Reed", "Ben Holt (staff)", "Cy Marsh (staff)", "Di Frost (staff)")

@@ -37,6 +37,17 @@ func TestWho_AnswerStaysOutOfLine(t *testing.T) {
 	storytest.WantPassagesInOrder(s, "Cleo asked the cost of paint.")
 }
 
+func TestRollCall_KeepsNumbersIfMemberLeaves(t *testing.T) {
+	s := callingRoll(t)
+	leaver, fifth := s.M().Units[2], s.M().Units[4]
+
+	s.Choose(text.MarkLeft).Press(leaver.Name, "enter", "5-", "enter")
+
+	wantStatus(s, leaver.Name, meeting.Left)
+	s.Want("5 " + fifth.Name)
+	s.Assert(s.M().OpenRounds()[0].Answered(fifth.ID, 0), "“5-” was not the answer of %s", fifth.Name)
+}
+
 func TestWho_StaysOpenAtMenuKey(t *testing.T) {
 	for _, s := range []*story.Story{callingRoll(t), openClub(t, fieldItem)} {
 		s.Press("Cleo asked the cost of").Choose(text.MarkLeft).WantNot("F2")

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -31,6 +32,16 @@ func TestSpeaker_HonorificFindsMemberOnlyIfSure(t *testing.T) {
 			got = member.Name
 		}
 		s.Assert(got == c.want, "%q added %q", c.typed, got)
+	}
+}
+
+func TestSeconder_KnownNameWithParticleStaysInField(t *testing.T) {
+	h := newSitting(t, lang.English, "To approve the accounts")
+	h.Record(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: h.M.Units[0].ID, Name: "Anouk de Sloe"}})
+	for _, typed := range []string{"Dr de Sloe", "Dr Anouk de Sloe"} {
+		s := atVotes(t, h).Answer(text.SecondedBy, typed).Press("tab")
+		wantTyped(s)
+		storytest.WantText(t, storytest.RecordText(s.Press("f4")), "de Sloe")
 	}
 }
 

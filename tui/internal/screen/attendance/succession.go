@@ -52,8 +52,17 @@ func Successions(m *meeting.Meeting, plan roster.Plan, staying ...string) (found
 
 // isForOnePerson reports whether office usually has a single holder in m.
 func isForOnePerson(m *meeting.Meeting, office string) bool {
-	seats, isImplied := m.ImpliedSeats(office)
+	seats, isImplied := m.ImpliedSeats(withoutHonorary(office))
 	return RoleOfOffice(office, m.Info.Head) != "" || (isImplied && seats == 1)
+}
+
+// withoutHonorary returns "Treasurer" for "Hon. Treasurer" or "Honorary Treasurer".
+func withoutHonorary(office string) string {
+	first, rest, _ := strings.Cut(office, " ")
+	if word := name.Search(first); word == "hon" || word == "honorary" {
+		return rest
+	}
+	return office
 }
 
 // officeKeys remembers the results of [officeKeys.of], because a long list repeats a few offices.
@@ -64,7 +73,7 @@ type officeKeys map[string]string
 func (keys officeKeys) of(office string) string {
 	key, found := keys[office]
 	if !found {
-		key = cmp.Or(string(RoleOfOffice(office, "")), name.Fold(office))
+		key = cmp.Or(string(RoleOfOffice(office, "")), name.Fold(withoutHonorary(office)))
 		if strings.HasPrefix(name.Fold(office), "board ") {
 			key = "board " + key
 		}

@@ -53,6 +53,11 @@ func TestNewerList_MovesOfficeToSuccessor(t *testing.T) {
 			"Ada Reed: Secretary, Ben Holt: Chair, Cy Marsh: Treasurer; Ben Holt, Ada Reed",
 		},
 		{
+			"Cy Marsh|Gus Pike, Hon. Treasurer",
+			"Cy Marsh is no longer the Treasurer.",
+			"Ada Reed: Chair, Ben Holt: Secretary, Gus Pike: Hon. Treasurer; Ada Reed, Ben Holt",
+		},
+		{
 			"Cy Marsh|Gus Pike, Treasurer",
 			"Cy Marsh is no longer the Treasurer.",
 			"Ada Reed: Chair, Ben Holt: Secretary, Gus Pike: Treasurer; Ada Reed, Ben Holt",

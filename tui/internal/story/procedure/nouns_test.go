@@ -240,6 +240,25 @@ func TestByElection_SaysSoAndUnseatsNobody(t *testing.T) {
 	}
 }
 
+func TestByElection_GivesWinnerNoInventedOffice(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]string{
+		"Bầu bổ sung 01 Phó Chủ tịch":               "Phó Chủ tịch",
+		"Bầu bổ sung 01 đồng chí vào Ban Thường vụ": "Kế toán",
+	} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Khai mạc", "2. "+heading)
+		for i := range h.M.Units {
+			givePost(h, i, "Kế toán")
+		}
+		m := heldToEnd(h)
+
+		winner := m.Winners(m.Titles[0])[0].Name
+		if got := postsNextTime(t, m)[winner]; got != want {
+			t.Errorf("after %q, the winner is %q, want %q", heading, got, want)
+		}
+	}
+}
+
 func TestElection_UnseatsDefeatedOneOfTwoViceChairs(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome", "2. Election of Vice-Chair")

@@ -1,0 +1,170 @@
+package who
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+)
+
+// postSeparator matches the comma, colon, dash or bracket between a name and a post, with any label of the post.
+var postSeparator = lazy.Regexp(`(?i)(?:, ?|: | [-–—] | \()(?:chức vụ:? )?`)
+
+// CutPost divides text into a person's name, with any title, and the post after its first comma, colon, dash
+// or bracket. It returns text and "" if no person precedes that mark, as in "Vụ Thi đua - Khen thưởng", or if
+// the rest is a name too, as in "Ann Lee, Jr" and "Ann Lee - Bo Day".
+func CutPost(text string) (called, post string) {
+	text = strings.TrimSpace(text)
+	at := postSeparator().FindStringIndex(text)
+	if at == nil {
+		return text, ""
+	}
+
+	called, post = strings.TrimSpace(text[:at[0]]), strings.TrimSpace(text[at[1]:])
+	if strings.Contains(text[at[0]:at[1]], "(") {
+		inner, after, _ := strings.Cut(post, ")")
+		if after != "" && !strings.HasPrefix(after, ",") { // "Martin (Marty) Sorel"
+			return text, ""
+		}
+		post = inner + after
+	}
+
+	next, _, _ := strings.Cut(post, ",")
+	if !isPersonName(called) || !mayBePost(next) {
+		return text, ""
+	}
+	return called, post
+}
+
+// mayBePost reports whether the text after a name is neither another name nor the rest of that one.
+func mayBePost(text string) bool {
+	if slices.Contains([]string{"", "jr", "sr", "ii", "iii", "ltd", "inc"}, name.Search(text)) {
+		return false
+	}
+	return roster.IsOffice(text) || !isPersonName(text)
+}
+
+// isPersonName reports whether text is the name of a person, perhaps after a title or a rank, as in "ông Bo"
+// and "Đại tá Lê Văn Ổi".
+func isPersonName(text string) bool {
+	if honorific, rest := anyHonorific.Cut(text); honorific != "" && rest != "" {
+		if !slices.ContainsFunc(split(rest), lacksCapital) {
+			return true
+		}
+		text = rest
+	}
+	if roster.IsPersonName(text) {
+		return true
+	}
+
+	words := split(text)
+	rank := militaryRanks().lengthAtStart(words)
+	return rank > 0 && rank < len(words) && roster.IsPersonName(text[words[rank].start:])
+}
+
+// militaryRanks returns the ranks that precede a name in Vietnamese documents, and are signed with it.
+var militaryRanks = sync.OnceValue(func() phrases {
+	var ranks []string
+	for _, grade := range []string{"thiếu", "trung", "thượng", "đại"} {
+		ranks = append(ranks, grade+" úy", grade+" tá", grade+" tướng")
+	}
+	return newPhrases(strings.Join(ranks, ","))
+})
+
+// CutName divides text that starts with a person's name and goes on without any mark, as "Imogen Sallow
+// volunteered" and "Hồ Thị Mơ tổ Toán" do. It returns text and "" for any other.
+func CutName(text string) (called, rest string) {
+	words := split(text)
+	start := 0
+	if words != nil {
+		start = titleAtStart(words, false).length
+	}
+
+	end := start + slices.IndexFunc(words[start:], lacksCapital)
+	if end-start < 2 || slices.ContainsFunc(words[:end+1], word.isApart) || slices.Contains(particles, words[end].key) {
+		return text, ""
+	}
+	called = text[:words[end-1].end]
+	if !isPersonName(called) {
+		return text, ""
+	}
+	return called, text[words[end].start:]
+}
+
+// particles are the words in lower case within a name, as in "Mary Ann de Wit" and "Tansy Brothers of Hull".
+var particles = strings.Fields("de da di du del della van von der den la le bin al of and the va")
+
+// IsPupil reports whether a post describes a pupil or a parent, who may have the name of a listed teacher.
+func IsPupil(post string) bool {
+	words := " " + name.Search(post) + " "
+	return slices.ContainsFunc([]string{"hoc sinh", "hs", "sinh vien", "phu huynh", "lop", "pupil", "student"},
+		func(s string) bool { return strings.Contains(words, " "+s+" ") })
+}
+
+// Person divides line into an honorific, a name and an office, as [roster.Person] does. A dash may also
+// precede the office. A name that m lists stays whole, because its first word may be a surname that
+// looks like an honorific, as in Ông Văn Bốn.
+func Person(m *meeting.Meeting, line string) meeting.Person {
+	line = name.Normalize(line)
+	listed := func(called string) bool {
+		return slices.ContainsFunc(peopleOf(m), func(p meeting.Person) bool { return name.Equal(p.Name, called) })
+	}
+	if divided := WithCommaBeforePost(line); divided != line && !listed(line) {
+		line = divided
+	}
+
+	parsed := roster.Person(line)
+	if called, office, _ := strings.Cut(line, ","); parsed.Honorific != "" && listed(called) {
+		return meeting.Person{Name: called, Office: name.Normalize(office)}
+	}
+	return parsed
+}
+
+// WithCommaBeforePost returns "Ann Lee, Treasurer" for "Ann Lee - Treasurer". It returns any other text
+// unchanged, such as "Ann Lee - to follow".
+func WithCommaBeforePost(text string) string {
+	called, post := CutPost(text)
+	mark := strings.TrimLeft(strings.TrimPrefix(strings.TrimSpace(text), called), " ")
+	if post == "" || strings.ContainsAny(mark[:1], ",:(") || !IsPost(post) {
+		return text
+	}
+	return text[:strings.Index(text, called)] + called + ", " + post
+}
+
+// IsPost reports whether text is an office or an organisation, and not a remark.
+func IsPost(text string) bool {
+	first, _, _ := strings.Cut(text, ",")
+	if words := split(first); words == nil || !words[0].hasCapital() {
+		return false
+	}
+	return roster.IsOffice(first) || (roster.Person(first).Name == "" && roster.NamesParty(first))
+}
+
+// peopleOf returns the people whom m lists, and its heads.
+func peopleOf(m *meeting.Meeting) (people []meeting.Person) {
+	for _, u := range m.Units {
+		people = append(people, u.Sent(), u.Substitute)
+	}
+	for _, g := range m.Guests {
+		people = append(people, g.Person)
+	}
+	for _, o := range m.Officers {
+		people = append(people, o.Person)
+	}
+	return append(people, Heads(m)...)
+}
+
+// Heads returns this year's head and deputies, and then next year's, as far as m knows them.
+func Heads(m *meeting.Meeting) (heads []meeting.Person) {
+	if h := m.ClusterHeads; h != nil {
+		heads = append(append(heads, h.Head), h.Deputies...)
+	}
+	if h := m.Heads; h != nil {
+		heads = append(append(heads, h.Head), h.Deputies...)
+	}
+	return heads
+}

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/text"
 )
 
@@ -44,7 +44,7 @@ func itemTitle(it *meeting.Item) string { return strings.TrimRight(it.Name, ":; 
 func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 	lead := n.M.LeadOf(it)
 	person, isKnown := n.M.ExpectedPresenter(it)
-	switch typed := label.Person(n.M, lead); {
+	switch typed := who.Person(n.M, lead); {
 	case typed.Name != "" && typed.Honorific != "":
 		person = n.inFull(typed)
 	case isKnown && person.Name != "":

@@ -6,7 +6,7 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/who"
 )
 
 // mentions reports whether s contains the whole words of phrase, in any case.
@@ -43,10 +43,10 @@ func (n pictureBuilder) personalNames() (names []string) {
 	}
 
 	if it := n.M.RunningItem(); it != nil {
-		names = append(names, label.Person(n.M, n.M.LeadOf(it)).Name)
+		names = append(names, who.Person(n.M, n.M.LeadOf(it)).Name)
 	}
 	if sp := n.M.Speaking(); sp != nil && sp.Unit == "" {
-		names = append(names, label.Person(n.M, sp.Speaker).Name)
+		names = append(names, who.Person(n.M, sp.Speaker).Name)
 	}
 	return names
 }

@@ -100,5 +100,5 @@ func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) 
 		return ui.Record{Bodies: bodies}
 	}
 	title := past.T(text.NomineeInstead, past.Meeting.NomineeName(n))
-	return dialog.NewPick(title, options, typed).ForNames(people.BareNameField(past, dialog.Field{})).StartAtEnabled()
+	return dialog.NewPick(title, options, typed).ForNames(people.Candidates(past)).StartAtEnabled()
 }

@@ -35,7 +35,7 @@ func ReadOfficers(
 // brackets or their position have the label of the office.
 func officerIn(m *meeting.Meeting, part listPart, office Kind) (_ meeting.Person, holds bool) {
 	p, remark := readPerson(part.text)
-	if u := memberCalled(m, p.Name); u != nil {
+	if u := newMemberFinder(m).find(p.Name, p); u != nil {
 		p.Name = cmp.Or(u.Attendee().Name, p.Name)
 	}
 	// A "committee chair" may chair some other body.

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting"
 	"thuky/meeting/capital"
 	"thuky/meeting/markup"
 	"thuky/meeting/roster"
@@ -72,21 +71,21 @@ func cutLabelAfterSentence(words string) (Kind, string) {
 
 // knownPeopleOrOffices returns the owners in a result of ownerAtEnd, such as "Cllr Reed and Clerk".
 // Capitals alone make no owner, as in "Action: Ring Bob".
-func (d directory) knownPeopleOrOffices(m *meeting.Meeting, list string) (owners []string) {
+func (r ownerReader) knownPeopleOrOffices(list string) (owners []string) {
 	isOwner := func(part string) bool {
-		known := d.cutNames(tokenize(part))
-		return (len(known.names) > 0 && len(known.rest) == 0) || roster.IsOffice(part)
+		known := r.cutNames(part)
+		return (len(known.names) > 0 && known.rest == "") || roster.IsOffice(part)
 	}
 
 	parts := splitList(strings.ReplaceAll(list, "/", ","), true)
 	switch {
 	case !slices.ContainsFunc(parts, func(part string) bool { return !isOwner(part) }):
 		for _, part := range parts {
-			owners = append(owners, d.fullNames(m, part)...)
+			owners = append(owners, r.fullNames(part)...)
 		}
 		return owners
 	case isOwner(list): // "Chair of Parks and Gardens"
-		return d.fullNames(m, list)
+		return r.fullNames(list)
 	}
-	return d.cutNames(tokenize(list)).names
+	return r.cutNames(list).names
 }

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -57,12 +57,12 @@ func NameListForm(c *ui.Context, title string, rows []string, add func(lines []s
 
 // MemberListWarning returns a function for [dialog.Form.WithWarningFunc] that names the lines of
 // a [NameListForm] in which memberOf finds no member, or a person who has another position.
-func MemberListWarning(c *ui.Context, memberOf func(*meeting.Meeting, string) *meeting.Unit) func([]string) string {
+func MemberListWarning(c *ui.Context, memberOf func(line string) *meeting.Unit) func([]string) string {
 	return ui.FromField(func(list string) string {
 		var strangers, warnings []string
 		for _, line := range ui.NonBlankLines(list) {
 			_, position, _ := strings.Cut(line, ",")
-			switch u := memberOf(c.Meeting, line); {
+			switch u := memberOf(line); {
 			case u == nil:
 				strangers = append(strangers, line)
 			case c.Form.Persons && !name.Match(u.Name+" "+u.Attendee().Office, position) && warnings == nil:
@@ -76,17 +76,28 @@ func MemberListWarning(c *ui.Context, memberOf func(*meeting.Meeting, string) *m
 	})
 }
 
-// MemberOfLine returns the member whom a line of a [NameListForm] names, as a whole
-// or before its first comma. It returns nil if there is none.
-func MemberOfLine(m *meeting.Meeting, line string) *meeting.Unit {
-	first, _, _ := strings.Cut(line, ",")
-	return cmp.Or(MemberByName(m, line), MemberByName(m, first))
+// MemberOfLineFunc returns a function that finds the member of m whom a line of a [NameListForm] names, as
+// a whole or before its post. That returns nil if there is none. A part of a name is not enough.
+func MemberOfLineFunc(m *meeting.Meeting) func(line string) *meeting.Unit {
+	list := who.Members(m)
+	list.ByAttendee, list.WithoutOffices = true, true
+	directory := who.New(list)
+
+	return func(line string) *meeting.Unit {
+		first, _, _ := strings.Cut(who.WithCommaBeforePost(line), ",")
+		for _, called := range []string{line, first} {
+			if match := directory.Find(called); match.Only(who.Sure) != nil && !match.MayBeNewName() {
+				return m.Units[match.Entries[0].Index]
+			}
+		}
+		return nil
+	}
 }
 
 // PersonOfLine returns the person whom a line of a [NameListForm] names. The
 // honorific and office of a known person are filled in unless the line gives them.
 func PersonOfLine(c *ui.Context, line string) meeting.Person {
-	p := label.Person(c.Meeting, line)
+	p := who.Person(c.Meeting, line)
 	if p.Name == "" {
 		p = meeting.Person{Name: line}
 	}

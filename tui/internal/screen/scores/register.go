@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -66,7 +67,8 @@ func registrationActions(c *ui.Context, r *meeting.Registration) []ui.Action {
 	if !r.Struck {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = ui.DialogAction([]string{"enter"}, text.RegisterStrike, c.CheckFunc(strike), func() dialog.Dialog {
-			field := dialog.Field{Label: text.Reason, Private: true, KnownNames: previousStrikeOffReasons(c.Meeting)}
+			earlier := who.List{Others: previousStrikeOffReasons(c.Meeting)}
+			field := dialog.Field{Label: text.Reason, Private: true, Known: earlier}
 			return c.FieldEventForm(c.T(text.RegisterStrike.Label)+": "+c.Meeting.RegisteredName(r), field,
 				func(reason string) (meeting.Body, error) {
 					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: reason}, nil
@@ -143,14 +145,13 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	}
 
 	awards := slices.Clone(c.Meeting.Titles) // a copy, because another machine may reorder them
-	units := ui.Labels(c.Meeting.Units, func(u *meeting.Unit) string { return u.Name })
 	namesField := dialog.Field{
 		Label: text.RegisterNames, Lines: 4, Tabular: true, Private: true, Hint: c.T(text.RegisterHint),
 	}
 	questions := []ui.Question[answers]{
 		ui.ChoiceQuestion(text.TitleNameLabel, "", awards, t, func(t *meeting.Title) string { return t.Name },
 			func(a *answers, t *meeting.Title) { a.award = t.ID }),
-		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, KnownNames: units, MemberCount: len(units)},
+		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, Known: who.Members(c.Meeting)},
 			func(a *answers) *string { return &a.member }),
 		ui.TextFieldQuestion(namesField, func(a *answers) *string { return &a.names }),
 	}

@@ -93,7 +93,7 @@ func RowPicker[T any](c *Context, cursor *Cursor, rows []T, label func(T) string
 // options. It is hidden from the audience if the meeting has a confidential
 // agenda item, because any row may belong to that item.
 func RowSearchDialog(c *Context, options []dialog.Option) *dialog.Pick {
-	picker := dialog.NewPick(c.T(text.FindRow.Label), options, nil)
+	picker := dialog.NewPick(c.T(text.FindRow.Label), options, nil).OfPeople(c.Meeting)
 	if c.Meeting.HasClosedSession() {
 		return picker.Private()
 	}

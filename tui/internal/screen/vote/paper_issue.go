@@ -45,6 +45,7 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	questions = append(questions, secrecy)
 	if canSeal(r) && c.Meeting.AwaitsTellers() { // a motion has no step for them
 		q := people.PersonQuestions(c, meeting.Person{}, func(a *startAnswers) *meeting.Person { return &a.teller })
+		q.ExpectKnownPerson()
 		q.Name.Label, q.Name.SkipInitialFocus = text.Roles[meeting.HeadTeller], true
 		questions = append(append(questions, q.Name), ui.UnderMore(q.Honorific, q.Office)...)
 	}

@@ -33,7 +33,7 @@ func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 	})
 	for _, met := range [][]meeting.Body{persons, units} {
 		s := story.Open(t, met).Show(ui.AttendanceScreen).Press("left").Sign("+").Press("nguyen thi hoa", "ctrl+s").
-			Sign("+").Press("Hoàng Minh Lon", "ctrl+s").Sign("+").Press("ha")
+			Sign("+").Press("hoang minh lon", "ctrl+s").Sign("+").Press("ha")
 		s.WantRefused("ctrl+s", text.ErrSeveral, "ha", 2)
 		s.Press("ctrl+u", "Hoàng Minh Lpng")
 		s.WantRefused("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")

@@ -101,7 +101,7 @@ func TestItemLine_WarnsOnceRecordDiffers(t *testing.T) {
 func TestItemLine_UnlistedNameAddsNoMember(t *testing.T) {
 	board := preparedBoard(t, "1. Welcome", "2. Kites")
 	for _, line := range []string{
-		"Apologies: Cllr Frost", "Present: Cllr Frost", "Absent: H. Frost", "Apologies: Ivy Stone, Jo Ash",
+		"Apologies: Mrs Frost", "Present: Mrs Frost", "Absent: J. Frost", "Apologies: Ivy Stone, Jo Ash",
 	} {
 		s := typeUnderItem(board, 2)
 		s.Resize(80, 24)

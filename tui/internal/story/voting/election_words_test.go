@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
@@ -217,7 +218,7 @@ func TestWinners_TellLastOfListFromRemark(t *testing.T) {
 	} {
 		s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
 		typeLines(s, "- Tổ Toán;", c.remark, c.last).Press("f4")
-		wantWinners(s.Declare(), "Tổ Toán", c.want)
+		wantWinnersWithPosts(s.Declare(), "Tổ Toán", c.want)
 		wantTyped(s, c.remark)
 	}
 }
@@ -229,7 +230,7 @@ func TestWinners_KeepFullNameWithPostAndFullStop(t *testing.T) {
 	} {
 		s := atWinners(openSitting(t, debateSitting(t, lang.Vietnamese)))
 		typeLines(s, "Tổ Toán", last+".").Press("f4")
-		wantWinners(s.Declare(), "Tổ Toán", last)
+		wantWinnersWithPosts(s.Declare(), "Tổ Toán", last)
 		wantTyped(s)
 	}
 }
@@ -292,4 +293,17 @@ func TestPostponedItem_EndsStepsOfItsTie(t *testing.T) {
 
 	s.Assert(strings.Contains(s.NextStepLine(), "item 3"), "F4 does not go on")
 	s.Choose(text.CloseMeetingName).WantNot("unfilled")
+}
+
+// wantWinnersWithPosts fails the test unless the nominees have the words of want, in their names or
+// their positions, and no name has an office after a comma or a dash.
+func wantWinnersWithPosts(s *story.Story, want ...string) {
+	s.T.Helper()
+	m := s.M()
+	got := ui.Labels(nominees(m), func(n *meeting.Nominee) string {
+		s.Assert(!strings.Contains(n.Name, " - ") && !strings.Contains(n.Name, ", Kế"), "%q has a post", n.Name)
+		return name.Search(m.NomineeName(n) + " " + n.Position)
+	})
+	s.Assert(slices.Equal(got, ui.Labels(want, name.Search)), "the nominees are %q, want %q", got, want)
+	s.Assert(len(m.Rounds[0].Verdict.Elected) == len(want), "not every nominee has won")
 }

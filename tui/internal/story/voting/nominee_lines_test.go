@@ -195,7 +195,7 @@ func TestNomineePicker_AsksIfWholeNameAlsoStartsAnother(t *testing.T) {
 	bodies := storytest.MeetingOfPeople("Hoàng Văn Quất", "Tạ Thị Hoa")
 	s := typeLines(story.Open(t, bodies).Show(ui.NominationsScreen).Sign("+"), "hoa")
 	s.WantText(text.PickAmbiguous)
-	wantNominees(s.Press("down", "enter"), "@Tạ Thị Hoa")
+	wantNominees(s.Press("up", "enter"), "@Tạ Thị Hoa")
 }
 
 func TestNomineePicker_NextNameReplacesRepeatedOne(t *testing.T) {

@@ -87,12 +87,9 @@ func TestStatedWinners_F4AtSupportKeepsWinnerAndClaimsNothing(t *testing.T) {
 	storytest.WantNotInMinutes(s, "unanimous", "agreed")
 }
 
-func TestNomineePicker_SeparatesPositionOnlyInVietnamese(t *testing.T) {
-	const typed = "Tạ Văn Quýt, Kế toán"
-	for want, bodies := range map[string][]meeting.Body{
-		"Tạ Văn Quýt": story.AsCouncil(t, story.Begun(5, 5)),
-		typed:         story.Committee(5),
-	} {
+func TestNomineePicker_SeparatesPosition(t *testing.T) {
+	const typed, want = "Tạ Văn Quýt, Kế toán", "Tạ Văn Quýt"
+	for _, bodies := range [][]meeting.Body{story.AsCouncil(t, story.Begun(5, 5)), story.Committee(5)} {
 		s := story.Open(t, bodies).Show(ui.NominationsScreen).Sign("+")
 		s.Type(typed)
 		s.Press("enter")

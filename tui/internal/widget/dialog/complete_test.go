@@ -6,13 +6,15 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
+
+	"thuky/tui/internal/parse/who"
 )
 
 // A few letters without diacritics suggest a known name, but only Right accepts
 // it.
 func TestForm_CompletesKnownNames(t *testing.T) {
 	known := []string{"Văn phòng Bộ", "Vụ Pháp luật quốc tế", "Văn phòng Đảng - Đoàn thể"}
-	fm := NewForm("", []Field{{KnownNames: known}, {}}, nil, acceptAnything)
+	fm := NewForm("", []Field{{Known: who.List{Others: known}}, {}}, nil, acceptAnything)
 	right := tea.KeyPressMsg{Code: tea.KeyRight}
 	press := func(msgs ...tea.Msg) {
 		for _, m := range msgs {
@@ -53,14 +55,14 @@ func TestForm_CompletesKnownNames(t *testing.T) {
 // part of it is typed.
 func TestNameMatcher_NameContainingSeparator(t *testing.T) {
 	known := []string{"Sở Văn hóa, Thể thao và Du lịch", "Sở Lao động - Thương binh và Xã hội", "Sở Y tế"}
-	matcher := newNameMatcher(Field{KnownNames: known, MemberCount: len(known), MultipleNames: true})
+	matcher := newNameMatcher(Field{Known: who.List{Expected: known}, MultipleNames: true})
 	for query, want := range map[string]string{
 		"sở văn hóa, thể thao":                        known[0],
 		"lao động - thương binh và xã hội và sở y tế": known[1] + " và " + known[2],
 		"y tế, văn hóa":                               known[2] + ", " + known[0],
 	} {
-		if got := matcher.match(query); got.completed != want || !got.certain {
-			t.Errorf("%q matches %q, certain = %t", query, got.completed, got.certain)
+		if got := matcher.match(query); got.completed != want {
+			t.Errorf("%q matches %q", query, got.completed)
 		}
 	}
 }

@@ -77,6 +77,22 @@ func (fm *Form) pressSaveKey() (bool, request.Request) {
 	return true, fm.saveKey.extend(result)
 }
 
+// WithResultOfEnter passes the form's result through extend if Enter, and no other key, submits it.
+// It returns fm.
+func (fm *Form) WithResultOfEnter(extend func(result request.Request) request.Request) *Form {
+	fm.afterEnter = extend
+	return fm
+}
+
+// submitByEnter is like trySubmit, but applies the function of [Form.WithResultOfEnter].
+func (fm *Form) submitByEnter() (bool, request.Request) {
+	saved, result := fm.trySubmit()
+	if saved && fm.afterEnter != nil {
+		result = fm.afterEnter(result)
+	}
+	return saved, result
+}
+
 // WithSaveLabel sets the hint for the keys that submit the form.
 func (fm *Form) WithSaveLabel(label lang.Text) *Form {
 	return fm.WithSaveLabelFunc(func([]string) lang.Text { return label })

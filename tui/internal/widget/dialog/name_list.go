@@ -33,10 +33,10 @@ func (p *Pick) OnList(result func(rows []string) request.Request) *Pick {
 func TakesNames(d Dialog) bool {
 	switch d := focusedIn(d).(type) {
 	case *Pick:
-		return d.listsMembers
+		return d.names.takesNew
 	case *Form:
 		field := d.fields[d.focus]
-		return field.Lines <= 1 && (field.IsName || field.MemberCount > 0)
+		return field.Lines <= 1 && (field.IsName || len(field.Known.Expected) > 0)
 	}
 	return false
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/who"
 )
 
 // promoteCommandsForPerson handles a search such as "Gus arrives", which no command matches in full.
@@ -16,20 +17,28 @@ func (p *Pick) promoteCommandsForPerson(typed string) {
 		return
 	}
 
+	words := strings.Join(slices.DeleteFunc(strings.Fields(typed), isFiller), " ")
+	type division struct{ named, rest string }
+	divisions := map[*who.Directory]division{} // many commands ask about the same people
+
 	var found []int
 	distances := map[int]closeness{}
 	for i, o := range p.options {
 		if o.People == nil {
 			continue
 		}
-		who, rest := cutPerson(typed, o.People())
-		query := name.Search(rest)
+		d, isDivided := divisions[o.People()]
+		if !isDivided {
+			d.named, d.rest = o.People().Cut(words)
+			divisions[o.People()] = d
+		}
+		query := name.Search(d.rest)
 		if query == "" {
 			continue
 		}
 		if rank := p.matchRank(i, query); rank >= 0 && rank < scatteredRank {
 			found = append(found, i)
-			p.people[i], p.ranks[i], distances[i] = who, rank, o.closenessTo(query)
+			p.people[i], p.ranks[i], distances[i] = d.named, rank, o.closenessTo(query)
 		}
 	}
 
@@ -45,29 +54,4 @@ func (p *Pick) PersonInSearch() string {
 		return ""
 	}
 	return p.people[p.shown[p.cursor]]
-}
-
-// cutPerson divides typed into the most words that one of the people has, and the other significant
-// words. people holds results of [name.Search]. Both results are "" if nobody is named.
-func cutPerson(typed string, people []string) (who, rest string) {
-	words := slices.DeleteFunc(strings.Fields(typed), isFiller)
-	keys := make([]string, len(words))
-	for i, word := range words {
-		keys[i] = " " + name.Search(word) + " "
-	}
-
-	for _, person := range people {
-		var own, others []string
-		for i, word := range words {
-			if strings.Contains(" "+person+" ", keys[i]) {
-				own = append(own, word)
-			} else {
-				others = append(others, word)
-			}
-		}
-		if named := strings.Join(own, " "); len(named) > len(who) {
-			who, rest = named, strings.Join(others, " ")
-		}
-	}
-	return who, rest
 }

@@ -33,7 +33,7 @@ var eventClasses = map[class]string{
 		programme-set business-placed consent-planned title-added title-changed title-removed proposed-elections-removed
 		verb-chosen classified seats-changed guest-added guest-changed guest-moved guest-removed next-date-set`,
 	ofOneDay: `adjourned amended amendment-noted answer-given candidate-withdrew card-voted casting-vote-allowed
-		casting-vote-given ceremony-prepared chair-taken change-explained consensus-asked count-reopened
+		casting-vote-given ceremony-prepared chair-passed chair-taken change-explained consensus-asked count-reopened
 		decision-changed decision-made decision-struck difference-settled events-joined holder-marked
 		holding-given holding-withdrawn interest-declared interested-counted item-begun item-finished
 		levels-decided lot-drawn majority-changed minutes-signed motion-corrected motion-divided motion-ended

@@ -234,6 +234,7 @@ func (b UnitsMarked) apply(m *Meeting, e Event) {
 		u := m.Unit(id)
 		u.Status = b.Status
 		u.Moves = append(u.Moves, Move{At: e.Occurred, Status: b.Status})
+		m.resumeChair(u, e)
 	}
 	m.updateVoters()
 }

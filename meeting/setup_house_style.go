@@ -106,7 +106,11 @@ func (m *Meeting) NewSigner(title, person string) Signer {
 
 // SignerName returns the name in the signature block s, or "" if there is none.
 func (m *Meeting) SignerName(s Signer) string {
-	if officers := m.OfficersAttending(s.Role); s.Role != "" && len(officers) > 0 {
+	officers := m.OfficersAttending(s.Role)
+	if s.Role == Chair {
+		officers = m.SigningChairs()
+	}
+	if len(officers) > 0 {
 		return officers[0].Person.Name
 	}
 	if m.IsAway(s.Name) {

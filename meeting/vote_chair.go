@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
 )
 
 // CheckChairCanDecide returns an error if nobody in the chair can break a tie in r, because each is
@@ -29,10 +28,7 @@ func (m *Meeting) CheckChairCanDecide(r *Round) error {
 // hasSteppedOut reports whether the named person attended as a member or for one, and has left or
 // declared an interest in the item. It returns false if a namesake is taking part.
 func (m *Meeting) hasSteppedOut(person string, item ID) bool {
-	named := filter(m.Units, func(u *Unit) bool {
-		p := u.Attendee()
-		return name.Equal(p.nameOrOffice(), person) || name.Equal(p.Called(), person)
-	})
+	named := m.membersCalled(person)
 	takesPart := func(u *Unit) bool { return u.Status != Left && m.Interest(item, u.ID) == nil }
 	return len(named) > 0 && !slices.ContainsFunc(named, takesPart)
 }

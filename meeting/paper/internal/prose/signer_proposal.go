@@ -18,7 +18,7 @@ import (
 // signs under their own office. It reports false if that office is unknown too.
 func (w *Writer) proposeSigner() (info meeting.Info, ok bool) {
 	info = w.M.Info
-	chairs := w.M.OfficersAttending(meeting.Chair)
+	chairs := w.M.SigningChairs()
 	noHeadTerm := w.Settings.Persons && name.Equal(info.Head, meeting.WordsOf("", w.Lang()).Head)
 	if head := w.inferHeadOffice(); noHeadTerm && head != "" {
 		info.Head, info.Deputy = head, "Phó "+head

@@ -69,8 +69,8 @@ func factsByKind() map[meeting.EntryKey][]fact {
 		entrykey.Secretaries:    officers,
 		entrykey.Tellers:        officers,
 		entrykey.TellerNames:    officers,
-		entrykey.Handovers:      {entriesOf[meeting.ChairTaken]},
-		entrykey.Handover:       {entriesOf[meeting.ChairTaken]},
+		entrykey.Handovers:      {entriesOf[meeting.ChairTaken], entriesOf[meeting.ChairPassed]},
+		entrykey.Handover:       {entriesOf[meeting.ChairTaken], entriesOf[meeting.ChairPassed]},
 		entrykey.Interest:       {entriesOf[meeting.InterestDeclared]},
 
 		meeting.EntryKey(meeting.Admitted): joining,

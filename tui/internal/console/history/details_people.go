@@ -83,6 +83,8 @@ func (d describer) peopleEventDetails(s meeting.Step) *eventDetails {
 			subject: guestByID(d.m, b.Guest).Person.String(),
 			extra:   func() string { return d.formatPosition(guestByID(d.before(), b.Before).Person.String()) },
 		}
+	case meeting.ChairPassed:
+		return &eventDetails{subject: b.Who}
 	case meeting.ChairTaken:
 		return &eventDetails{subject: b.Who}
 	case meeting.OfficerAdded:

@@ -47,7 +47,7 @@ func isRemark(e meeting.Entry, field string, v reflect.Value) bool {
 	case "Reason", "Excuse", "Nature", "Witnesses":
 		return true
 	case "Who": // an item's presenter has the item's form
-		return Is[meeting.ChairTaken](e) || Is[meeting.PledgeWitnessNamed](e)
+		return Is[meeting.ChairTaken](e) || Is[meeting.ChairPassed](e) || Is[meeting.PledgeWitnessNamed](e)
 	case "Name": // the holder of a proxy need not be on any list
 		return Is[meeting.HoldingGiven](e)
 	}

@@ -53,6 +53,7 @@ func TestReprint_WarnsUntilCountBegins(t *testing.T) {
 	s := dropChairFromOtherList(t)
 	s.Want(reprintNotice, reprintWarning)
 	s.WaitMinutes(1)
+	s.Skip()                                                // who presides
 	s.Press("f4", "f4", "f3", "f4").WantNot(reprintNotice)  // past the motion on the tellers
 	s.Press("f4", "f4").Want(reprintNotice, reprintWarning) // the vote has opened
 	s.Press("f4", "f4")

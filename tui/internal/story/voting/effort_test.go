@@ -122,7 +122,8 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 		},
 		{
 			"three posts", clubOfTwenty("Chair", "Clerk", "Treasurer"), "",
-			nominateTwo + "f4 right tab tab right " + withReopen + "f4 {boris} enter {cleo} enter f4 f4 " + withReopen +
+			nominateTwo + "f4 right tab tab right " + withReopen + "f4 f4 " + // the chair stays
+				"f4 {boris} enter {cleo} enter f4 f4 " + withReopen +
 				"f4 {cleo} enter {dev} enter f4 f4 " + withReopen,
 			elected(meeting.ShowOfHands, "Alma Reed", "Boris Quill", "Cleo Vane"),
 		},

@@ -15,7 +15,7 @@ import (
 
 func TestStartForm_RemembersChoicesButNotPapersIssued(t *testing.T) {
 	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 left enter {19} tab tab right f4 "+
-		"{12} enter {6} enter {1} f4 enter f4 {cleo} enter f4 f4 f4", "Chair", "Clerk")
+		"{12} enter {6} enter {1} f4 enter f4 f4 f4 {cleo} enter f4 f4 f4", "Chair", "Clerk")
 	r := s.M().Rounds[1]
 	s.Assert(r.Method == meeting.SecretTotals && r.Nobody == meeting.Reopen && *r.Issued == 20, "the vote is %+v", r)
 }

@@ -76,7 +76,7 @@ func TestTie_ChairWhoHasLeftDoesNotRule(t *testing.T) {
 	s := story.Open(t, story.WithSetup(append(oneFlag(5, 5, meeting.ShowOfHands), left), func(s *meeting.Setup) {
 		s.Officers[0].Person = s.Units[4].Representative
 	}))
-	perform(s, "f4 f4 {2} enter {2} enter {0} f4 enter f4")
+	perform(s.Skip(), "f4 f4 {2} enter {2} enter {0} f4 enter f4")
 	s.ChooseRow(text.Capitalise(text.Ways[meeting.ChairWay][lang.Vietnamese]))
 	s.WantText(text.ChairWho)
 	perform(s, "{Lê Thị Mẫu} enter")

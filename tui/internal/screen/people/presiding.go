@@ -1,0 +1,149 @@
+package people
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+)
+
+// A ChairQuestion is a reason to ask who presides now. At least one of Left and Elected is set.
+type ChairQuestion struct {
+	Left    *meeting.Unit // the member who presided or was to sign, and has left or resigned
+	Elected *meeting.Win  // the winner of an election for the chair, who has not taken it
+	Since   time.Time     // when the later of those happened
+}
+
+// OpenChairQuestion returns the reason to ask who presides in m. It returns nil if there is none, or if
+// the chair has changed hands since.
+func OpenChairQuestion(m *meeting.Meeting) *ChairQuestion {
+	if m.Phase() != meeting.Running {
+		return nil
+	}
+
+	var q ChairQuestion
+	if u := departedChair(m); u != nil && !hasChangedHandsSince(m, leftAt(u)) {
+		q.Left, q.Since = u, leftAt(u)
+	}
+	if win := electedChair(m); win != nil && !hasChangedHandsSince(m, wonAt(win)) {
+		q.Elected = win
+		if wonAt(win).After(q.Since) {
+			q.Since = wonAt(win)
+		}
+	}
+
+	if q == (ChairQuestion{}) {
+		return nil
+	}
+	return &q
+}
+
+// hasChangedHandsSince reports whether the secretary has said who presides at or after the given time.
+func hasChangedHandsSince(m *meeting.Meeting, since time.Time) bool {
+	for _, s := range slices.Backward(m.InForce()) {
+		switch s.Body.(type) {
+		case meeting.ChairTaken, meeting.ChairPassed:
+			return !s.Event.Occurred.Before(since)
+		}
+	}
+	return false
+}
+
+// signingChair returns the name of the first person who signs as the chair, or "" if there is none.
+func signingChair(m *meeting.Meeting) string { return cmp.Or(m.SigningChairs()...).Person.Called() }
+
+// departedChair returns the member who is to sign as the chair, or else who presides, if they have left.
+func departedChair(m *meeting.Meeting) *meeting.Unit {
+	if m.Counted(meeting.Left) == 0 {
+		return nil
+	}
+
+	departed := m.LeavingOut(func(u *meeting.Unit) bool { return u.Status != meeting.Left })
+	signer := cmp.Or(m.SigningChairs()...).Person
+	for _, who := range []string{cmp.Or(signer.Name, signer.Office), m.Presiding()} {
+		if u := MemberByName(departed, who); u != nil && who != "" {
+			return u
+		}
+	}
+	return nil
+}
+
+// leftAt returns when u, who has left, did so.
+func leftAt(u *meeting.Unit) time.Time { return u.Moves[len(u.Moves)-1].At }
+
+// electedChair returns the winner of the last election for the chair. It returns nil if there is
+// none, or if the winner is not in the room, or presides and signs already.
+func electedChair(m *meeting.Meeting) *meeting.Win {
+	for _, t := range slices.Backward(m.Titles) {
+		wins := m.Wins(t)
+		if len(wins) != 1 || !electsChair(m, t) || isForNextYear(m, t) {
+			continue
+		}
+
+		u, winner := m.Unit(wins[0].Unit), winnerName(m, &wins[0])
+		isWinner := func(who string) bool { return hasPhrase(who, name.Search(winner)) }
+		isInChair := isWinner(signingChair(m)) && (m.Presiding() == "" || isWinner(m.Presiding()))
+		if isInChair || m.IsAway(winner) || (u != nil && u.Status == meeting.Left) {
+			return nil
+		}
+		return &wins[0]
+	}
+	return nil
+}
+
+// winnerName returns the present name of the person who won, or who attends for the member that won.
+func winnerName(m *meeting.Meeting, win *meeting.Win) string {
+	if u := m.Unit(win.Unit); u != nil {
+		return cmp.Or(u.Attendee().Name, u.Name)
+	}
+	return win.Name
+}
+
+// wonAt returns when win was declared, or when the tie that preceded it was settled.
+func wonAt(win *meeting.Win) time.Time {
+	if win.Settled {
+		return win.Round.Settlement.At
+	}
+	return win.Round.Ended
+}
+
+// electsChair reports whether the winner of t may be expected to preside.
+func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
+	// "Chair of the Finance Committee" is another body's chair, unless that committee is meeting.
+	isOfCommittee := hasPhrase(t.Name, "committee", "group") &&
+		!hasPhrase(m.Info.Cluster+" "+m.Info.Title, "committee", "group")
+	isLesser := hasPhrase(t.Name, "vice", "deputy", "pho", "chair elect", "president elect")
+
+	switch {
+	case t.Office == meeting.Award, t.Rule.Quota > 1, isOfCommittee, isLesser:
+		return false
+	case hasPhrase(t.Name, "chu toa", "chu tri"):
+		return true
+	case !m.Info.Form.Persons: // a cluster elects the head of the following year
+		return false
+	}
+	return t.Office == meeting.HeadOffice ||
+		hasPhrase(t.Name, "chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chu tich")
+}
+
+// isForNextYear reports whether t or its item says so, as "Chair for 2031" does in 2030. A term
+// such as "2030-2031" has begun.
+func isForNextYear(m *meeting.Meeting, t *meeting.Title) bool {
+	words, year := t.Name, m.Info.Start.In(m.Info.Locale.Zone()).Year()
+	if it := m.Item(m.ItemForElection(t.ID)); it != nil {
+		words += " " + it.Name
+	}
+
+	namesYear := func(year int) bool { return strings.Contains(words, strconv.Itoa(year)) }
+	return (namesYear(year+1) && !namesYear(year)) || hasPhrase(words, "next year", "next years", "nam sau", "nam toi")
+}
+
+// hasPhrase reports whether s has one of phrases as whole words. They are in the form of [name.Search].
+func hasPhrase(s string, phrases ...string) bool {
+	words := " " + name.Search(s) + " "
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(words, " "+phrase+" ") })
+}

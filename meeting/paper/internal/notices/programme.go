@@ -63,7 +63,7 @@ func (w *writer) agendaTable(brief bool) (t document.Table, end time.Time) {
 			s.to = s.from
 		}
 		cell := strings.Join(append([]string{itemNameForAgendaTable(s.item)}, s.item.Slot.Lines...), "\n")
-		row := []string{s.item.ShownNumber(), w.formatTimeSlot(s), cell, name.Normalize(w.M.LeadOf(s.item))}
+		row := []string{s.item.ShownNumber(), w.formatTimeSlot(s), cell, w.LeadOf(s.item)}
 		t.Rows = append(t.Rows, row[:len(t.Columns)])
 	}
 	return t, end

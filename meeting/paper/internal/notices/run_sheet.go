@@ -10,7 +10,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
-	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 )
@@ -68,7 +67,7 @@ func (w *writer) writePassageHeading(s timeSlot) {
 	if start := w.formatTimeSlot(timeSlot{from: s.from, to: s.from}); start != "" {
 		heading = start + " – " + heading
 	}
-	if who := name.Normalize(w.M.LeadOf(s.item)); who != "" {
+	if who := w.LeadOf(s.item); who != "" {
 		heading += " (" + who + ")"
 	}
 	w.WriteHeading(2, heading)
@@ -87,7 +86,7 @@ func (w *writer) runSheetData(slots []timeSlot, types []meeting.Template) docume
 	m := w.M
 	for _, s := range slots {
 		row := []string{
-			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(m.LeadOf(s.item)),
+			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), w.LeadOf(s.item),
 			"", w.cueForItem(w.byChosenType(s.item, types)[0], standardMotion(m, s.item, types)), "",
 		}
 		if m.IsOnlyHeadingForSubItems(s.item) || m.SharesParentsVote(s.item) {

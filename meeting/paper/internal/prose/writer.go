@@ -21,7 +21,9 @@ type Writer struct {
 
 // NewWriter returns a Writer for a document of m, with an empty body.
 func NewWriter(m *meeting.Meeting) *Writer {
-	return &Writer{BlockWriter: BlockWriter{Formatter: NewFormatter(m)}, M: m}
+	w := &Writer{BlockWriter: BlockWriter{Formatter: NewFormatter(m)}, M: m}
+	w.clerk = w.clerkTitle()
+	return w
 }
 
 // Fork returns a Writer with the same wording as w and an empty body. It reads

@@ -59,7 +59,7 @@ func TestSigners_OwnListHasAnyTitlesOrNobody(t *testing.T) {
 func TestSigners_ClosedMeetingHasNoBlankChair(t *testing.T) {
 	t.Parallel()
 	wantSignatures(story.Open(t, withClerk()), "Chair: ")
-	wantSignatures(story.Open(t, append(withClerk(), meeting.Closed{Draft: true})), "Secretary: Eve Eggcup")
+	wantSignatures(story.Open(t, append(withClerk(), meeting.Closed{Draft: true})), "Clerk: Eve Eggcup")
 }
 
 func TestSigners_OfferNoTellerWithoutTellers(t *testing.T) {

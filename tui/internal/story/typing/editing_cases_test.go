@@ -109,7 +109,7 @@ func editTownshipMinutes(t *testing.T) *reviser {
 	k.at("The next meeting will be held", "ctrl+a", "delete")
 	k.at("The meeting was adjourned at 6:32", "ctrl+a", "delete")
 	k.at("To accept the clerk", "ctrl+a", "ctrl+a", "The clerk's report was accepted unanimously (3 votes).")
-	k.replaceAll("Secretary", "Clerk")
+	k.replaceAll("Place", "Venue")
 	k.at("She asked", "ctrl+delete", "The clerk ")
 	k.s.Press("esc")
 	return k
@@ -136,7 +136,7 @@ func TestTownshipBoard_NextMeetingNeedsNoStandardEdit(t *testing.T) {
 	s.Backend.Record(t, s.MeetingIDs()[1], s.Clock, meeting.ItemBegun{Item: m.Items[0].ID},
 		meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2027-02-15"}}, meeting.Closed{Draft: true})
 	wantPrinted(t, s, 0, "called to order", "will be held on", "was adjourned", "Secretary", "clerk's report")
-	wantPrinted(t, s, 1, "Clerk: Lena Brook.", "| Clerk<br>")
+	wantPrinted(t, s, 1, "Clerk: Lena Brook.", "| Clerk<br>", "Venue:")
 	s.Restart(func(o *tui.Options) { o.MeetingID, o.Lang = s.MeetingIDs()[1], lang.English })
 	s.Press("ctrl+f", "called to order", "esc").WantRow("called to order", "-│")
 }
@@ -318,9 +318,9 @@ func TestHouseStyleForm_RemovesTerm(t *testing.T) {
 	t.Parallel()
 	s := editTownshipMinutes(t).s.Choose(text.HouseStyleName)
 	storytest.FocusField(s, text.Terms[lang.English])
-	s.Want("Secretary | Clerk")
+	s.Want("Place | Venue")
 	s.Press("ctrl+a", "delete", "ctrl+s")
-	wantPrinted(t, s, 1, "| Secretary<br>")
+	wantPrinted(t, s, 1, "Place:")
 }
 
 func TestMemberForm_SendsNewNameToCorrectionAfterClose(t *testing.T) {

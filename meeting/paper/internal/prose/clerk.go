@@ -1,0 +1,74 @@
+package prose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/entrykey"
+	"thuky/meeting/name"
+)
+
+// secretaryTitle is the standard English title of the officer who takes the minutes.
+const secretaryTitle = "Secretary"
+
+// clerkTitle returns the office, such as "Town Clerk", that replaces [secretaryTitle] in the program's
+// own words. It returns "" unless a clerk takes the minutes of a meeting in English.
+func (w *Writer) clerkTitle() string {
+	at := slices.IndexFunc(w.M.Officers, func(o meeting.Officer) bool { return o.Role == meeting.Secretary })
+	if at < 0 || w.IsVietnamese() || w.KeepsEarlierWords(secretaryTitle, entrykey.Secretaries, entrykey.Signatures) {
+		return ""
+	}
+
+	offices := w.M.Officers[at].Person.Office
+	if offices == "" {
+		offices = cmp.Or(w.M.LookUpParticipant(w.M.Officers[at].Person).Office, w.typedSecretaryLabel())
+	}
+	for office := range strings.SplitSeq(offices, ",") {
+		words := strings.Fields(name.Search(office))
+		isPlain := !strings.ContainsAny(office, "%{") // it becomes part of templates
+		if slices.Contains(words, "clerk") && !slices.Contains(words, "secretary") && isPlain {
+			return UpperFirst(strings.TrimSpace(office))
+		}
+	}
+	return ""
+}
+
+// typedSecretaryLabel returns the label of a typed line such as "Clerk: Ann Lee", or "" if there is none.
+func (w *Writer) typedSecretaryLabel() string {
+	if !w.M.HasOpenAgenda() {
+		return ""
+	}
+
+	for _, key := range w.M.EditedEntryKeys() {
+		if lines := w.M.Wording(key).Lines; key.Detail() == meeting.SecretaryDetail && len(lines) > 0 {
+			label, _, _ := strings.Cut(lines[0], ":")
+			return strings.Trim(label, "*_-+ ")
+		}
+	}
+	return ""
+}
+
+// withClerk returns a standard template with the clerk's office, if any, in place of [secretaryTitle].
+func (s Formatter) withClerk(template string) string {
+	if s.clerk == "" {
+		return template
+	}
+	return replaceTerm(template, meeting.Term{Old: secretaryTitle, New: s.clerk})
+}
+
+// LeadOf returns who is responsible for an item. If the meeting type proposed the secretary for that,
+// and a clerk takes the minutes, it returns the clerk's office.
+func (w *Writer) LeadOf(it *meeting.Item) string {
+	lead := name.Normalize(w.M.LeadOf(it))
+	if lead != secretaryTitle || w.clerk == "" {
+		return lead
+	}
+
+	footing := w.M.Footing(meeting.DefaultAgenda, it.ID)
+	if footing == meeting.OnlyProposed || footing == meeting.ReliedOn {
+		return w.clerk
+	}
+	return lead
+}

@@ -55,18 +55,16 @@ var textFields = []fieldGroup{
 		NewTitle.Name NewUnit.Name Person.Name Person.Office RosterUnit.Name`,
 	},
 	{"search replace", isOwnText + "Its row is guarded by ID.", `HeadingEdit.Name NewSpeech.Topic`},
-	{"replace rename", isPublicName, `DirectiveChanged.With DirectiveGiven.With NewItem.Who`},
 	{
-		"search rename", isPublicName,
-		`Candidate.Name NewNominee.By NomineeSeconderSet.Seconder TaskGiven.Owner Verdict.Elected`,
+		"replace rename", isPublicName,
+		`ChairPassed.Who ChairTaken.Who DirectiveChanged.With DirectiveGiven.With Heads.Signer Letterhead.Signer
+		LotDrawn.By LotDrawn.Witnesses Motion.Mover Motion.Seconder MotionDivided.By MoversCorrected.Mover
+		MoversCorrected.Seconder NewItem.Who NewRegistration.Name Party.Name PledgeSigned.By PledgeWitnessNamed.Who
+		PollDemanded.By ProxyHolderPresenceMarked.Name RecountBegun.Teller RoundSettled.Witnesses TaskGiven.With`,
 	},
-	{
-		"rename", isPublicName,
-		`ChairTaken.Who Heads.Signer Letterhead.Signer LotDrawn.By LotDrawn.Witnesses Motion.Mover Motion.Seconder
-		MotionDivided.By MoversCorrected.Mover MoversCorrected.Seconder NameResult.Name PledgeSigned.By
-		PledgeWitnessNamed.Who PollDemanded.By ProxyHolderPresenceMarked.Name RecountBegun.Teller
-		RoundSettled.Witnesses TaskGiven.With Verdict.Tied NewRegistration.Name Party.Name`,
-	},
+	{"search replace rename", isPublicName, `NewNominee.By NomineeSeconderSet.Seconder TaskGiven.Owner`},
+	{"search rename", isPublicName, `Candidate.Name Verdict.Elected`},
+	{"rename", isPublicName, `NameResult.Name Verdict.Tied`},
 	{"search", isPublicName + "A further edit of the minutes carries a corrected name to it.", `Fact.Owner`},
 	{"search", isOwnText + isCorrectable + "Its row is guarded by ID.", `ElectionsPostponed.Reason`},
 	{"search", isPublicText + "It is no name, and has a form of its own.", `Person.Honorific`},
@@ -74,16 +72,17 @@ var textFields = []fieldGroup{
 		"replace", isOwnText + isPublicText + isNoBusiness,
 		`DetailLine.Value HeadingEdit.Label HouseStyle.MastheadText Info.City Info.Cluster Info.Place Info.Pledge
 		Info.Title Letterhead.Agency Letterhead.Receiver Letterhead.Signatory Letterhead.Superior NewTitle.Official
-		Signer.Name Signer.Title`,
+		Signer.Name Signer.Title Info.Attached Info.Notice Info.Submitter Letterhead.Addressee Letterhead.Proposal
+		NomineePositionSet.Position`,
 	},
 	{
 		"", "It is a setting or a detail of the whole meeting, with a form of its own. " + isPublicText + isNoBusiness,
 		`Ceiling.Source ClosedSession.Ground ClosedSession.Outcome Company.Code Company.HeadOffice Criterion.Name
 		Dated.Date Dated.Number Form.Called Form.DecidingBody Form.MeetingNoun Form.Member
 		Group.Name Group.Words HeadCount.Group Heads.Date Heads.Number
-		HouseStyle.Decider HouseStyle.LegalBasis HouseStyle.PageFooter HouseStyle.PageHeader Info.Attached Info.Deputy
-		Info.Head Info.Notice Info.Submitter Letterhead.Addressee Letterhead.Authority Letterhead.Number
-		Letterhead.Proposal Letterhead.ProposalDate Letterhead.ProposalNumber Letterhead.Symbol MajorityChanged.Source
+		HouseStyle.Decider HouseStyle.LegalBasis HouseStyle.PageFooter HouseStyle.PageHeader Info.Deputy
+		Info.Head Letterhead.Authority Letterhead.Number
+		Letterhead.ProposalDate Letterhead.ProposalNumber Letterhead.Symbol MajorityChanged.Source
 		NamedPerson.Excuse NewUnit.Formerly NextDate.Date NextDate.Time NextDate.Words NomineeGroup.Name
 		OutlineItem.Label Participation.Excuse Participation.Group PhrasesSet.Phrases RosterUnit.Formerly Rule.Source
 		ScoreHeadings.Given ScoreHeadings.Own ScoreHeadings.Total Term.New Term.Old VerbChosen.Verb`,
@@ -93,7 +92,7 @@ var textFields = []fieldGroup{
 		`CandidateWithdrew.Reason ChangeExplained.Reason CountReopened.Reason DecisionStruck.Reason
 		DifferenceSettled.Reason DifferenceSettled.Spoiled Draw.Purpose Holding.Instructions InfoChanged.Reason
 		InterestDeclared.Nature ItemSetAside.Reason ItemSkipped.Reason LevelsDecided.Reason MembershipChanged.Reason
-		NomineeChanged.Reason NomineePositionSet.Position NomineeRuled.Reason PaperMended.Reason PaperMended.Spoiled
+		NomineeChanged.Reason NomineeRuled.Reason PaperMended.Reason PaperMended.Spoiled
 		PaperRecounted.Spoiled PaperSealed.Spoiled PledgeStruck.Reason RegistrationRuled.Reason Revised.Reason
 		RoundDeclared.Reason RoundOpened.Reason RoundOpenedSecond.Reason RoundSettled.Reason RoundVoided.Reason
 		SubstituteNamed.Authority`,

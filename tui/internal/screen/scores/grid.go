@@ -72,7 +72,7 @@ type scoreGrid struct {
 
 // newScoreGrid returns the grid in which the scores of one stage are entered. It checks each
 // score as it is typed, and records all changes as one step.
-func newScoreGrid(c *ui.Context, stage meeting.Stage) dialog.Dialog {
+func newScoreGrid(c *ui.Context, stage meeting.Stage) *dialog.Grid {
 	g := &scoreGrid{c: c, stage: stage, members: slices.Clone(c.Meeting.Units), criteria: criteriaToScore(c.Meeting)}
 	g.decimals = g.storedDecimals()
 	spec := dialog.GridSpec{Explain: c.Explain, Check: g.check, Submit: g.submit, Import: g.importNamedRows}

@@ -80,7 +80,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 	canEnter := func() error { return checkCanEnterScores(c) }
 	enter := func(key string, stage meeting.Stage) ui.Action {
-		open := func() dialog.Dialog { return newScoreGrid(c, stage) }
+		open := func() dialog.Dialog { return newScoreGrid(c, stage).StartAt(string(s.selectedMember(c.Meeting))) }
 		return ui.DialogAction([]string{key}, gridTitles[stage], canEnter, open)
 	}
 	actions := []ui.Action{
@@ -95,6 +95,14 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 		actions = append(actions, typeFirstScoreAction(c))
 	}
 	return append(actions, s.ranking.MoveActions(c, len(c.Meeting.Units))...)
+}
+
+// selectedMember returns the member under the cursor of the ranking, or "" if nobody is ranked.
+func (s *Screen) selectedMember(m *meeting.Meeting) meeting.ID {
+	if members := membersByRank(m, m.Ranking()); s.ranking.Index < len(members) {
+		return members[s.ranking.Index].ID
+	}
+	return ""
 }
 
 // membersByRank returns the members of m in order of rank, followed by those

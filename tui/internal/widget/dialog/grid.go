@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -69,6 +70,12 @@ func NewGrid(title string, spec GridSpec, draftKey, saved string) *Grid {
 			}
 		}
 	}
+	return g
+}
+
+// StartAt puts the cursor in the row with the given key, if there is one. It returns g.
+func (g *Grid) StartAt(key string) *Grid {
+	g.row = max(0, slices.IndexFunc(g.spec.Rows, func(r GridHeader) bool { return r.Key == key }))
 	return g
 }
 

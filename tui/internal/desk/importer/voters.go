@@ -5,7 +5,6 @@ import (
 
 	"charm.land/lipgloss/v2"
 
-	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/attendance"
@@ -28,12 +27,7 @@ type electorate struct {
 
 // findElectorate returns the electorate that the planned import leaves.
 func (v *preview) findElectorate() electorate {
-	doubts := attendance.DoubtfulVoters(v.target, v.plan)
-	if 3*len(doubts) > 2*len(v.plan.Entries) { // if nearly everyone has a job title, it singles out nobody
-		hasNoNote := func(line int) bool { return v.members[line] != nil && v.members[line].Note == "" }
-		doubts = slices.DeleteFunc(doubts, hasNoNote)
-	}
-
+	doubts := attendance.VotersToCheck(v.target, v.plan)
 	e := electorate{isDoubtful: map[int]bool{}}
 	for i, l := range v.lines {
 		_, isUnusual := slices.BinarySearch(doubts, l.Number)
@@ -43,35 +37,9 @@ func (v *preview) findElectorate() electorate {
 		}
 	}
 
-	e.members = v.target.Members() + v.plan.Count(roster.New)
-	e.voters = e.members - countWithoutVote(v.target, v.plan)
+	e.voters, e.members = attendance.CountVoters(v.target, v.plan)
 	e.hasColumn = v.target.Info.Form.Persons || len(doubts) > 0 || e.voters < e.members
 	return e
-}
-
-// countWithoutVote returns how many members of m will have no vote once plan is carried out.
-// It leaves out those who have resigned.
-func countWithoutVote(m *meeting.Meeting, plan roster.Plan) int {
-	lacksVote, hasResigned := map[string]bool{}, map[string]bool{}
-	for _, u := range m.Units {
-		if u.Resigned != nil {
-			hasResigned[u.Name] = true
-		} else if !m.HasVote(u) {
-			lacksVote[u.Name] = true
-		}
-	}
-
-	n := len(lacksVote)
-	for _, e := range plan.Entries {
-		switch {
-		case e.State == roster.Refused, hasResigned[e.Held], e.NoVote == lacksVote[e.Held]:
-		case e.NoVote:
-			n++
-		default:
-			n--
-		}
-	}
-	return n
 }
 
 // isDoubtfulVoter reports whether l gives a vote that the user should check.

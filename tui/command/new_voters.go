@@ -1,0 +1,81 @@
+package command
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"thuky/data"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/text"
+)
+
+// reportPostsAndVoters prints which offices the import in b moves, and who can vote after it. It uses
+// standard error, because scripts read the preview on standard output.
+func (p *program) reportPostsAndVoters(b data.Beginning) {
+	posts := b.Posts
+	if b.Appointments != nil { // the preview names them
+		posts.Appointments = nil
+	}
+	for _, sentence := range append(text.DescribePosts(p.lang, b.Info(), posts), p.describeVoters(b)...) {
+		fmt.Fprintln(p.errOut, name.Normalize(sentence))
+	}
+}
+
+// describeVoters returns the sentences that count the voters after the import in b, and name any member
+// whose vote is missing or doubtful. Organisations and staff need none if they all evidently vote.
+func (p *program) describeVoters(b data.Beginning) []string {
+	m := b.Meeting()
+	var withoutVote []string
+	for _, e := range b.Plan.Entries {
+		if e.NoVote && e.State != roster.Refused {
+			withoutVote = append(withoutVote, describeRow(e.Row))
+		}
+	}
+
+	voters, members := attendance.CountVoters(m, b.Plan)
+	sentences := []string{p.translate(text.VoterCount, voters, members) + "."}
+	if withoutVote != nil {
+		sentences = append(sentences, p.translate(text.VotersWithout, strings.Join(withoutVote, "; ")))
+	}
+	if rows := doubtfulRows(b.Plan, attendance.VotersToCheck(m, b.Plan)); rows != nil {
+		sentences = append(sentences, p.translate(text.VotersToCheck, strings.Join(rows, "; ")))
+	}
+
+	isEvident := len(sentences) == 1 && voters == members
+	if isEvident && (!m.Info.Form.Persons || m.Info.Form.Concludes()) {
+		return nil
+	}
+	return sentences
+}
+
+// doubtfulRows describes the headings and the voters on the given lines of plan, which are in order.
+func doubtfulRows(plan roster.Plan, lines []int) (rows []string) {
+	isDoubtful := func(line int) bool {
+		_, found := slices.BinarySearch(lines, line)
+		return found
+	}
+
+	for _, e := range plan.Entries {
+		if isDoubtful(e.Line) && !e.NoVote {
+			rows = append(rows, describeRow(e.Row))
+		}
+	}
+	for _, heading := range plan.Roster.Left {
+		if isDoubtful(heading.Line) {
+			rows = append(rows, heading.Text+" …")
+		}
+	}
+	return rows
+}
+
+// describeRow returns the name in r with any note or office, as in "Ed Lake (Observer)".
+func describeRow(r roster.Row) string {
+	if detail := cmp.Or(r.Note, r.Representative.Office); detail != "" {
+		return r.Unit + " (" + detail + ")"
+	}
+	return r.Unit
+}

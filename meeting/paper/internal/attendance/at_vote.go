@@ -148,6 +148,42 @@ func (w *Writer) LackedQuorumAt(r *meeting.Round) bool {
 		!w.M.IsEnteredLaterWithoutAttendance()
 }
 
+// LackedQuorumFor reports whether the documents must say that the vote r had no quorum. Unlike
+// [Writer.LackedQuorumAt], it covers every kind of quorum.
+func (w *Writer) LackedQuorumFor(r *meeting.Round) bool {
+	if r.Stated == nil && w.QuorumAt(VoteTime(r), r.Item).IsSimpleCountOfMembers() {
+		return w.LackedQuorumAt(r) // its voters were counted, and some may have left since
+	}
+	return w.lackedQuorumDuring(VoteTime(r), r.Item)
+}
+
+// LackedQuorumForTyped reports whether there was no quorum for d, a decision without a vote. If it was
+// typed after its item had ended, the quorum must have been lacking throughout that item.
+func (w *Writer) LackedQuorumForTyped(d *meeting.Decision) bool {
+	it := w.M.Item(d.Item)
+	if it == nil || len(it.Spans) == 0 {
+		return false
+	}
+
+	lackedThroughout := true
+	for _, s := range it.Spans {
+		if !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) {
+			return w.lackedQuorumDuring(d.At, it.ID)
+		}
+		lackedThroughout = lackedThroughout && w.lackedQuorumDuring(s.From, it.ID) && w.lackedQuorumDuring(s.To, it.ID)
+	}
+	return lackedThroughout
+}
+
+// lackedQuorumDuring reports whether too few were counted for an item at the given time. Until the
+// roll call ends, its result applies.
+func (w *Writer) lackedQuorumDuring(at time.Time, item meeting.ID) bool {
+	if rollCall := w.RollCallTime(); at.Before(rollCall) && !rollCall.Equal(DistantFuture) {
+		at = rollCall
+	}
+	return w.QuorumAt(at, item).WasFoundLacking() && !w.M.IsEnteredLaterWithoutAttendance()
+}
+
 // VotesOnlyAsProxy reports whether member has an interest in the vote r, and still
 // holds the votes of others in it.
 func VotesOnlyAsProxy(r *meeting.Round, member meeting.ID) bool {

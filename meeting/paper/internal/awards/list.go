@@ -57,7 +57,7 @@ func (w *Writer) awardTable(titles []*meeting.Title) document.Table {
 			share := votes.KnownResult(w.M, x.Round, x.Result).ShareUnder(x.Round.Rule)
 			prose.AddNumberedRow(&t, x.Name, w.CandidateWithOffice(x.Candidate).Office, title.OnPaper(),
 				w.formatWinnerVotes(x), share.Format(w.Lang()), w.FormatPoints(w.M.Total(x.Unit)),
-				w.howWonRemark(x))
+				strings.TrimSpace(w.howWonRemark(x)+" "+w.votes.QuorumRemark(x)))
 		}
 	}
 	if w.MeetingType.IsCouncil {

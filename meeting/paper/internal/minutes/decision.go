@@ -16,23 +16,28 @@ import (
 func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 	listsVoid := w.IsVietnamese() && !w.listsOnlyMajorDecisions()
 	if d.Struck == "" || (!listsVoid && !w.concise) {
-		w.writeDecision("", d)
+		w.writeDecisionAs("", w.votes.DecisionText(d), d)
 	}
 }
 
-// decisionWithReasons returns the text of the decision d, with any levels that the
+// decisionWithReasons returns the text of the decision d for a list, with any levels that the
 // meeting changed and why. The room is not shown those reasons.
 func (w *writer) decisionWithReasons(d *meeting.Decision) string {
 	if r := w.M.Round(d.Round); r != nil && !w.forReading {
-		return w.votes.DecisionText(d) + w.votes.DescribeGradeDecisions(r)
+		return w.votes.ListedDecisionText(d) + w.votes.DescribeGradeDecisions(r)
 	}
-	return w.votes.DecisionText(d)
+	return w.votes.ListedDecisionText(d)
 }
 
-// writeDecision writes the decision d after its number. It adds the reason if
-// the decision is void, and any task that the decision assigns.
+// writeDecision writes the decision d after its number in a list.
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
-	text, void, action := w.decisionWithReasons(d), w.voidDecisionNote(d), w.decisionActionSentence(d)
+	w.writeDecisionAs(number, w.decisionWithReasons(d), d)
+}
+
+// writeDecisionAs writes text, the wording of d, after its number. It adds the reason if
+// the decision is void, and any task that the decision assigns.
+func (w *writer) writeDecisionAs(number, text string, d *meeting.Decision) {
+	void, action := w.voidDecisionNote(d), w.decisionActionSentence(d)
 	switch {
 	case w.isTypedOnSeveralLines(d):
 		w.writeNumberedDecisionText(number, text, true)

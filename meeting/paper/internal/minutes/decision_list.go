@@ -86,8 +86,11 @@ func (w *writer) writeListedDecision(d *meeting.Decision) {
 		w.writeDecision(number, d)
 		return
 	}
-	result := w.votes.WinnersResultPhrase(r, meeting.Names(w.M.Winners(w.M.Title(r.Title))))
-	w.WriteParagraphf("%s%s (theo bảng kết quả ở trên).", number, prose.UpperFirst(result))
+
+	t := w.M.Title(r.Title)
+	result := prose.UpperFirst(w.votes.WinnersResultPhrase(r, meeting.Names(w.M.Winners(t))))
+	decision := number + result + " (theo bảng kết quả ở trên)."
+	w.WriteParagraph(prose.JoinSentences(decision, w.votes.QuorumRemark(w.M.Wins(t)...)))
 }
 
 // writeNumberedVote writes the vote r as a numbered item in the list of

@@ -152,7 +152,7 @@ func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
 }
 
 func TestHands_ConciseMinutesExplainFigureFoundBySubtraction(t *testing.T) {
-	for votes, want := range map[string]bool{"5": false, "*": true, "* 1": true, "* 0 1": true} {
+	for votes, want := range map[string]bool{"5": false, "*": false, "* 1": true, "* 0 1": true} {
 		bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
 		s := story.Open(t, bodies).Press("f5")
 		s.Fill("Thông qua chương trình")

@@ -15,6 +15,12 @@ func init() {
 		r.enterPapers("r2", "0001 0001 0001 1000")
 		r.declare("r2")
 	}
+	goldenRecords["rejected-name"] = func(r *harness) {
+		r.rejectSoleCandidate()
+		r.do(NominationsReopened{Title: "office", DropsRejected: true},
+			Nominated{"office", NewNominee{ID: "k2", Unit: "u2"}}, NominationsClosed{"office"},
+			UnopposedDeclared{ID: "e2", Title: "office"})
+	}
 	sampleBodies = append(sampleBodies, func(*harness) Body {
 		return NominationsReopened{Title: "flag", BetweenRounds: true}
 	})
@@ -36,6 +42,46 @@ func TestNominationsReopened_BetweenRoundsHasOwnVersion(t *testing.T) {
 	r.do(NominationsClosed{"head"}, RoundVoided{"r1", "Đếm sót"})
 	if e := r.doBackdated(NominationsReopened{Title: "head"}, r.now); e.Kind != "nominations-reopened/1" {
 		t.Errorf("before any round, the event is %s", e.Kind)
+	}
+}
+
+// rejectSoleCandidate votes down "k1", the only candidate for one seat, by three hands to one.
+func (r *harness) rejectSoleCandidate() *Title {
+	rule := Rule{Method: ShowOfHands, Rule: tally.Default(tally.Cast)}
+	rule.Quota = 1
+	hands := handsOfFour("e1")
+	hands.Totals.Names = []tally.Votes{{Agree: 1, Disagree: 3}}
+
+	r.beginWithFourPresent()
+	r.do(TitleAdded{NewTitle{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}},
+		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"},
+		RoundOpened{ID: "e1", Title: "office"}, hands)
+	r.declare("e1")
+	return r.m.Title("office")
+}
+
+func TestNominationsReopened_DropsRejectedName(t *testing.T) {
+	reopen, closeList := NominationsReopened{Title: "office", DropsRejected: true}, NominationsClosed{"office"}
+	other := Nominated{"office", NewNominee{ID: "k2", Unit: "u2"}}
+	again := Nominated{"office", NewNominee{ID: "k3", Unit: "u1"}}
+	for name, c := range map[string]struct {
+		bodies []Body
+		want   []ID
+	}{
+		"new name":        {[]Body{reopen, other, closeList}, []ID{"k2"}},
+		"nominated again": {[]Body{reopen, other, again, closeList}, []ID{"k2", "k3"}},
+		"nobody added":    {[]Body{reopen, closeList}, []ID{"k1"}},
+		"vote cancelled":  {[]Body{reopen, other, closeList, RoundVoided{"e1", "Đếm sót"}}, []ID{"k1", "k2"}},
+		"earlier release": {[]Body{NominationsReopened{Title: "office"}, other, closeList}, []ID{"k1", "k2"}},
+	} {
+		r := newHarness(t)
+		office := r.rejectSoleCandidate()
+		r.do(c.bodies...)
+		next, err := r.m.NextRound(r.m.Title(office.ID))
+		if !slices.EqualFunc(next.Candidates, c.want, func(x Candidate, id ID) bool { return x.ID == id }) {
+			t.Errorf("%s: the candidates are %v, %v; want %v", name, next.Candidates, err, c.want)
+		}
+		r.checkConsistent()
 	}
 }
 

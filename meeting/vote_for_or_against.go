@@ -72,7 +72,42 @@ func (b RoundOpened) withVotesAgainst(m *Meeting) RoundOpened {
 // hasRejectedCandidate reports whether a candidate for the next round of t has lost a round without rivals.
 func (m *Meeting) hasRejectedCandidate(t *Title) bool {
 	return slices.ContainsFunc(m.DeclaredOn(t), func(r *Round) bool {
-		stoodIn := func(c Candidate) bool { return indexByID(r.Candidates, c.ID) >= 0 }
+		stoodIn := func(c Candidate) bool { // a name that is nominated again has a new ID
+			return indexByID(r.Candidates, c.ID) >= 0 || slices.Contains(Names(r.Candidates), c.Name)
+		}
 		return !r.HasRivals() && slices.ContainsFunc(m.NextRoundCandidatesAndSeats(t).Candidates, stoodIn)
 	})
+}
+
+// rejectedCandidates returns the candidates whom the meeting voted down in r. They had no rivals, and
+// failed with no more votes for than against.
+func (r *Round) rejectedCandidates() (rejected []ID) {
+	if r.State != Declared || r.HasRivals() || r.RatesEveryCandidate() {
+		return nil
+	}
+
+	for i, n := range r.Verdict.Names {
+		if !n.Passes && n.Agree <= n.Disagree && !slices.Contains(r.Winners(), n.Name) {
+			rejected = append(rejected, r.Candidates[i].ID)
+		}
+	}
+	return rejected
+}
+
+// endedNominations returns the nominees for t who were voted down before its nominations were
+// reopened. It returns nil if there are none.
+func (m *Meeting) endedNominations(t *Title) (ended map[ID]bool) {
+	for _, r := range m.Rounds {
+		if r.Title != t.ID || !r.dropsRejected {
+			continue
+		}
+
+		if ended == nil {
+			ended = map[ID]bool{}
+		}
+		for _, id := range r.rejectedCandidates() {
+			ended[id] = true
+		}
+	}
+	return ended
 }

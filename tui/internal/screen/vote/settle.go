@@ -69,7 +69,7 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 	if choices.Reopen {
 		options = append(options, dialog.Option{
 			Label:  text.Capitalise(c.T(text.NominationsReopen.Label)),
-			Result: ui.RecordOf(meeting.NominationsReopened{Title: t.ID}).AndThen(nominate(t.ID)),
+			Result: ui.RecordOf(nominations.Reopening(t)).AndThen(nominate(t.ID)),
 		})
 	}
 	if len(choices.Methods) > 0 {

@@ -16,6 +16,9 @@ const (
 	smallNumber = `(?:\d\d?|` + numberWords + `)`
 )
 
+// shareWords holds the words that make a share of the number before them.
+var shareWords = []string{"thirds", "quarters", "fourths", "fifths", "per", "percent", "%"}
+
 // ProposeSeats returns the seats that title gives for an election, or 0 if it gives none. That is
 // the first separate number below 100 in the clause that names the election. If the clause also
 // names any of others, only the words that lead up to the election count. An election that title
@@ -57,9 +60,14 @@ func findWords(words []string, phrase string) (start, end int) {
 	return -1, -1
 }
 
-// firstSmallNumber returns the first of words that is a number from 1 to 99, or 0 if there is none.
+// firstSmallNumber returns the first of words that is a number from 1 to 99, or 0 if there is none. It
+// passes over a share, such as "two thirds".
 func firstSmallNumber(words []string) int {
-	for _, word := range words {
+	for i, word := range words {
+		if i+1 < len(words) && slices.Contains(shareWords, strings.ToLower(strings.Trim(words[i+1], "),."))) {
+			continue
+		}
+
 		word = strings.ToLower(strings.Trim(word, "(),.:"))
 		if n, err := strconv.ParseUint(word, 10, 0); err == nil && n > 0 && len(word) <= 2 {
 			return int(n)

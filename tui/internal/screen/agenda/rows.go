@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/nominations"
 	panes "thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -179,7 +180,8 @@ func (r row) line(c *ui.Context) string {
 		line = ui.JoinParts(line, progress.Words)
 	}
 	if r.business.Part == meeting.Moving && r.item.State() == meeting.ItemPending {
-		line = ui.JoinParts(line, motions.PlannedMajority(c.Frame, c.Meeting, r.submission))
+		stated := nominations.MajorityUnder(c.Meeting, r.item.ID)
+		line = ui.JoinParts(line, motions.PlannedMajority(c.Frame, c.Meeting, stated, r.submission))
 	}
 	line = ui.RenderMark(c.Frame, progress.Mark) + " " + c.RenderTone(progress.Tone, line)
 	return strings.Repeat("  ", ui.OrZero(r.item).Level) + line

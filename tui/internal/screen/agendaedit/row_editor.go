@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -20,6 +21,7 @@ type RowEditor struct {
 	Meeting *meeting.Meeting
 	Plan    []meeting.Placement
 	Item    meeting.NewItem
+	Stated  nominations.Majority // what the heading of the item asks for
 
 	// Apply returns the request that makes an edit. It has no side effects.
 	Apply func(RowEdit) (request.Request, error)
@@ -41,11 +43,17 @@ func EditorOf(c *ui.Context, it *meeting.Item) RowEditor {
 			submitted, e.Rows = []meeting.Body{meeting.MotionSubmitted{Item: it.ID, Submission: *e.Submitted}}, nil
 		}
 
-		rows := m.EventsToReplaceRows(e.Old, e.Rows, nil, c.NewID)
+		rows := withStatedMajorities(m, m.EventsToReplaceRows(e.Old, e.Rows, nil, c.NewID))
 		return c.RecordTogether(slices.Concat(submitted, rows, planned, consentPayloads(m, e.WithParent)), nil)
 	}
 	subItems := func() []ConsentItem { return ConsentItems(m, it) }
-	return RowEditor{c.Frame, m, m.Plan(), it.NewItem, apply, subItems, nil}
+	return RowEditor{c.Frame, m, m.Plan(), it.NewItem, nominations.MajorityUnder(m, it.ID), apply, subItems, nil}
+}
+
+// withStatedMajorities is like [nominations.WithStatedMajorities] for the present items of m.
+func withStatedMajorities(m *meeting.Meeting, bodies []meeting.Body) []meeting.Body {
+	stated := func(item meeting.ID) nominations.Majority { return nominations.MajorityUnder(m, item) }
+	return nominations.WithStatedMajorities(m, bodies, stated)
 }
 
 // Replace returns the request that puts rows in the place of old.
@@ -100,7 +108,8 @@ func (e RowEditor) EditMotion(old meeting.Placement) ui.WithContext {
 func (e RowEditor) MotionForm(c *ui.Context, old meeting.Placement) *dialog.Form {
 	own := *c // the meeting of a preview may not exist yet
 	own.Frame, own.Meeting = c.ForMeeting(e.Meeting), e.Meeting
-	return motions.PlannedMotionForm(&own, e.T(text.MotionRowTitle, e.Item.Name), old.Offer, e.Submitted[old],
+	title := e.T(text.MotionRowTitle, e.Item.Name)
+	return motions.PlannedMotionForm(&own, title, old.Offer, e.Stated, e.Submitted[old],
 		func(words string, s *meeting.Submission) (request.Request, error) {
 			if s != nil {
 				words = s.Question

@@ -157,6 +157,7 @@ func (g programmePage) itemEntry(index int) programmeEntry {
 	case after != nil && after.SharesParentsVote(after.Items[index]):
 		heading = ui.JoinParts(heading, g.T(text.WithParentsVote))
 	}
+	heading = ui.JoinParts(heading, g.p.plan.majorities[index].Format(g))
 
 	e := programmeEntry{period: formatPeriod(g, it), style: g.Theme.Text}
 	e.title = wrapIndented(heading, it.Level-1, g.titleWidth-1)

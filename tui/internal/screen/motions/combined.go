@@ -38,7 +38,7 @@ func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 				}
 			}))
 	}
-	usual := defaultMotion(c).rule
+	usual := defaultMotion(c).under(c, itemOfMotion(c)).rule
 	hint := c.T(text.QuestionsHint, text.FormatRuleShort(c, meeting.SecretPapers, usual.Rule))
 	further := ui.ParsedQuestion(text.QuestionsTyped, "", hint, func(motions *motionList, lines string) error {
 		*motions = append(*motions, motionsFromLines(lines, usual)...)

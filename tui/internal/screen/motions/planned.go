@@ -12,26 +12,28 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// PlannedMajority returns the majority that a motion on the agenda of m needs, such as "2/3". own
-// is nil unless the secretary has given the motion a rule of its own.
-func PlannedMajority(f widget.Frame, m *meeting.Meeting, own *meeting.Submission) string {
-	switch {
-	case own == nil:
-		c := &ui.Context{Frame: f.ForMeeting(m), Meeting: m, NewID: func() meeting.ID { return "" }}
-		return nominations.FormatMajority(f, defaultMotion(c).rule.Rule)
-	case own.Special:
+// PlannedMajority returns the majority that a motion on the agenda of m needs, such as "2/3". stated is
+// that of its heading. own is nil unless the secretary has given the motion a rule of its own.
+func PlannedMajority(f widget.Frame, m *meeting.Meeting, stated nominations.Majority, own *meeting.Submission) string {
+	c := &ui.Context{Frame: f.ForMeeting(m), Meeting: m, NewID: func() meeting.ID { return "" }}
+	x := defaultMotion(c).withMajority(c, stated)
+	if own != nil {
+		x.rule, x.Special = own.Rule, own.Special
+	}
+
+	if x.Special {
 		return meeting.SpecialResolution
 	}
-	return nominations.FormatMajority(f, own.Rule.Rule)
+	return nominations.FormatMajority(f, x.rule.Rule)
 }
 
-// PlannedMotionForm returns the form for the words and the majority of a motion on the agenda. own is
-// as for [PlannedMajority]. submit receives nil in its place if the motion has the usual majority.
+// PlannedMotionForm returns the form for the words and the majority of a motion on the agenda. stated and own
+// are as for [PlannedMajority]. submit receives nil for own if the motion has the majority that was proposed.
 func PlannedMotionForm(
-	c *ui.Context, title, words string, own *meeting.Submission,
+	c *ui.Context, title, words string, stated nominations.Majority, own *meeting.Submission,
 	submit func(words string, own *meeting.Submission) (request.Request, error),
 ) *dialog.Form {
-	usual := defaultMotion(c)
+	usual := defaultMotion(c).withMajority(c, stated)
 	x := usual
 	if own != nil {
 		x = motionFromEvent(meeting.Put(own.ID, own))
@@ -45,11 +47,11 @@ func PlannedMotionForm(
 		switch isUsual := x.rule.Rule == usual.rule.Rule && slices.Equal(x.rule.Ties, usual.rule.Ties); {
 		case x.Question == "":
 			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
-		case isUsual && !x.Special:
+		case isUsual && x.Special == usual.Special:
 			return submit(x.Question, nil)
 		}
 		return submit(x.Question, new(x.submittedEvent(&meeting.Item{}).Submission))
 	})
-	majority := c.T(text.MajorityLabel) + ": " + PlannedMajority(c.Frame, c.Meeting, own)
+	majority := c.T(text.MajorityLabel) + ": " + PlannedMajority(c.Frame, c.Meeting, stated, own)
 	return form.WithMoreNote(majority).InLocale(c.Locale)
 }

@@ -92,7 +92,7 @@ func lastMainMotion(m *meeting.Meeting) *meeting.Round {
 
 // rescindForm returns the form for a motion that rescinds the resolution r.
 func rescindForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	x := defaultMotion(c).withLastMotionRule(c)
+	x := defaultMotion(c).withLastMotionRule(c).under(c, itemOfMotion(c))
 	x.Question = c.InMeetingLanguage(text.RescindMotion, strings.TrimRight(text.PlainTextOnOneLine(r.Subject), "."))
 	x.reverses = meeting.ReversalMoved{Of: r.ID, How: meeting.Rescinded}
 	return motionForm(c, c.T(text.MotionOpen.Label), wordingQuestion(c, x), x)

@@ -47,6 +47,7 @@ func SubmissionActions(c *ui.Context, item *meeting.Item) []ui.Action {
 // agenda item. If the item already has motions waiting, it returns a list that
 // also offers to edit them.
 func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.Dialog {
+	x = x.under(c, item)
 	x.Question = ""
 	waiting := c.Meeting.Waiting(item)
 	if len(waiting) == 0 {

@@ -2,8 +2,10 @@ package nominations
 
 import (
 	"cmp"
+	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -108,6 +110,12 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 	if name.Value != "" { // the type has been chosen
 		return
 	}
+	quota.DeriveValue = func(v []string) string {
+		if HasNoUsualQuota(c.Meeting, name.Text(v)) {
+			return "0"
+		}
+		return quota.Value
+	}
 	proposeOffice := func(v []string) meeting.Office {
 		if verb.Text(v) != "" { // only an award has a verb
 			return meeting.Award
@@ -122,6 +130,14 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 		return c.Meeting.Info.OfficeOf(name.Text(v), seats)
 	}
 	office.DeriveValue = func(v []string) string { return c.T(text.Offices[proposeOffice(v)]) }
+}
+
+// HasNoUsualQuota reports whether title names an award that goes to all who pass, unless the secretary
+// gives it a quota. A flag goes only to the best, and so does a certificate of merit among organisations.
+func HasNoUsualQuota(m *meeting.Meeting, title string) bool {
+	n, words := m.ProposedElection(title, 1), strings.ToLower(title)+" "
+	isContested := strings.HasPrefix(words, "cờ ") || (strings.HasPrefix(words, "bằng khen ") && !m.Info.Form.Persons)
+	return title != "" && n.Office == meeting.Award && ballot.UsesMajority(n.Rule.Rule) && !isContested
 }
 
 // withGrantor returns n with the grantor that its form holds. It stores none for an

@@ -1,6 +1,7 @@
 package nominations
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -74,8 +75,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	return []TitleQuestion{
 		name,
 		ifAsked(ballot.AskSeats, ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
-			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) }).
-			WithID(text.SeatsField)),
+			parseSeats).WithID(text.SeatsField)),
 		ifAsked(ballot.AskMajority, share),
 		ifAsked(ballot.AskMajority, base),
 		method,
@@ -248,6 +248,11 @@ func parseFraction(s string, into *tally.Fraction) error {
 	}
 	*into = f
 	return nil
+}
+
+// parseSeats stores the typed number of seats in n. No number means no limit.
+func parseSeats(n *meeting.NewTitle, typed string) error {
+	return parseIntInto(cmp.Or(typed, "0"), &n.Rule.Quota)
 }
 
 // parseIntInto parses a whole number and stores it through the pointer. On

@@ -26,7 +26,9 @@ func titleForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) *dialog.Form {
 	item := newItemQuestion(c, vote, t == nil)
 	if t == nil {
-		return filledTitleForm(c, nil, proposedTitle(c), "", item)
+		n := proposedTitle(c)
+		n.Rule = MajorityUnder(c.Meeting, vote.Item).On(n.Rule)
+		return filledTitleForm(c, nil, n, "", item)
 	}
 	return filledTitleForm(c, t, t.NewTitle, t.VerbForAwardResult(), item)
 }
@@ -88,6 +90,10 @@ func filledTitleForm(
 
 		if t == nil {
 			answer.Office = office(values)
+		}
+		seats := findQuestion(questions, text.SeatsField)
+		if seats.Text(values) == "" && answer.Office != meeting.Award {
+			return answer, seats.Refuse(&meeting.Refusal{Why: meeting.ErrEmpty}) // only an award may have none
 		}
 		answer = withGrantor(t, answer, grantor(values), verb.Text(values))
 		if t == nil {

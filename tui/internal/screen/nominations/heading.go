@@ -1,0 +1,170 @@
+package nominations
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// This file finds the majority in a heading of the agenda, such as "Bylaws (two-thirds vote required)".
+// A share counts only among words about voting, so "ngày 2/3" and "a half share of the field" are none.
+
+// A wordSet holds words in the form that [name.Search] gives, separated by spaces.
+type wordSet string
+
+func (s wordSet) has(word string) bool { return strings.Contains(" "+string(s)+" ", " "+word+" ") }
+
+// The words from which the statement of a majority is made.
+const (
+	voteWords wordSet = "vote votes voting majority supermajority favour favor pass passage carry threshold " +
+		"approval approve adopt adoption ballots phieu"
+	needWords    wordSet = "required requires requiring needed needs needing necessary must can phai"
+	presentWords wordSet = "present attending attendance"
+	memberWords  wordSet = "members membership directors trustees owners delegates councillors board"
+	shareWords   wordSet = "half third thirds quarter quarters fourth fourths fifth fifths tenths " +
+		"one two three four nine mot hai ba bon tu nam phan nua ban"
+	otherWords wordSet = "a an the of all those and in at least more than over or not less is be have simple " +
+		"super absolute minimum cast valid entire full total affirmative yes shares " +
+		"it nhat toi thieu tren qua hon tro len khong duoi dat duoc co tong so ty ti le hop cac cua"
+
+	// These words may lead to a statement within a clause, as in "by a 2/3 vote", or follow one.
+	leadWords wordSet = "by with theo voi"
+	tailWords wordSet = "to for under per as theo de moi thi"
+)
+
+// headingSpelling gives each phrase about voting one word, and each share a form that [parseMajority] reads.
+var headingSpelling = strings.NewReplacer(
+	"to pass", "pass", "to carry", "pass", "to approve", "pass", "to adopt", "pass",
+	"present and voting", "votes cast", "unanimous", "100%", "thông qua", "pass", "yêu cầu", "required",
+	"tán thành", "favour", "đồng ý", "favour", "nhất trí", "favour", "biểu quyết", "vote", "đa số", "majority",
+	"có mặt", "present", "dự họp", "present", "tham dự", "present",
+	"thành viên", "members", "hội viên", "members", "ủy viên", "members", "uỷ viên", "members",
+	"đoàn viên", "members", "đảng viên", "members", "đại biểu", "members", "cổ đông", "members",
+	"túc số", "quorum", "đơn vị", "members", "chính thức", "full", "triệu tập", "full",
+	" per cent", "%", " percent", "%", " phần trăm", "%", "⅔", "2/3", "¾", "3/4", "/3rds", "/3", "/3rd", "/3",
+	"/4ths", "/4", "66.7%", "2/3", "66.67%", "2/3", "66,7%", "2/3", "66,67%", "2/3",
+)
+
+// clauseBreaks marks the ends of the clauses of a heading.
+var clauseBreaks = strings.NewReplacer(
+	"(", "|", ")", "|", "[", "|", "]", "|", ":", "|", ";", "|", ", ", "|", ". ", "|", " - ", "|", "–", "|", "—", "|",
+)
+
+// ReadMajority returns the majority that an item states, or the zero Majority. heading is its name
+// and its presenter, who may be the end of the name. Of the lines below it, only one that is about
+// the majority from its start counts, because the others may quote the rule that is being proposed.
+func ReadMajority(l meeting.Language, heading string, lines []string) Majority {
+	for clause := range strings.SplitSeq(clauseBreaks.Replace(respell(heading)), "|") {
+		if strings.HasSuffix(strings.TrimSpace(clause), "quorum") { // "Quorum (two-thirds of members)"
+			break
+		}
+		if x := majorityInClause(strings.Fields(clause), true); x.IsStated() {
+			return x
+		}
+	}
+	for _, line := range lines {
+		words := strings.Fields(strings.ReplaceAll(clauseBreaks.Replace(respell(line)), "|", " "))
+		if x := majorityInClause(words, false); x.IsStated() {
+			return x
+		}
+	}
+
+	if l == meeting.Britain && strings.Contains(name.Search(heading), "special resolution") {
+		return specialResolution()
+	}
+	return Majority{}
+}
+
+func respell(s string) string {
+	return headingSpelling.Replace(strings.ToLower(strings.TrimRight(name.Normalize(s), ". ")))
+}
+
+// majorityInClause returns the majority that the words of one clause state. If mayFollowWords is false,
+// the statement must start the clause.
+func majorityInClause(words []string, mayFollowWords bool) Majority {
+	for start := 0; start < len(words); start++ {
+		end := start
+		for end < len(words) && isAboutVoting(words[end]) {
+			end++
+		}
+
+		s := statement{words: words[start:end]}
+		if start > 0 {
+			s.before = name.Search(words[start-1])
+		}
+		endsWell := end == len(words) || (tailWords.has(name.Search(words[end])) && s.has(voteWords))
+		if endsWell && s.isAboutMajority() && s.majority().IsStated() {
+			return s.majority()
+		}
+		if !mayFollowWords {
+			break
+		}
+		start = end
+	}
+	return Majority{}
+}
+
+// isAboutVoting reports whether word is a figure, a sign, or one of the words that state a majority.
+func isAboutVoting(word string) bool {
+	sets := []wordSet{voteWords, needWords, presentWords, memberWords, shareWords, otherWords}
+	return !slices.ContainsFunc(strings.Fields(name.Search(word)), func(part string) bool {
+		isKnown := slices.ContainsFunc(sets, func(s wordSet) bool { return s.has(part) })
+		return !isKnown && strings.ContainsFunc(part, unicode.IsLetter)
+	})
+}
+
+// A statement is a run of words about voting within a clause.
+type statement struct {
+	words  []string
+	before string // the word that precedes them, as [name.Search] gives it; empty if they start the clause
+}
+
+func (s statement) String() string { return strings.Join(s.words, " ") }
+
+func (s statement) has(set wordSet) bool {
+	return slices.ContainsFunc(strings.Fields(name.Search(s.String())), set.has)
+}
+
+// isAboutMajority reports whether the share in s is one of votes, and not a date or an amount.
+func (s statement) isAboutMajority() bool {
+	isPercentage := strings.Contains(s.String(), "%")
+	isOfMembers := !isPercentage && (s.has(memberWords) || s.has(presentWords)) // not "95% of members present"
+	switch {
+	case s.before == "": // "(2/3 vote)", "(75% needed)", "(two-thirds)", but not "(2/3)"
+		isInWords := !isPercentage && s.has(shareWords)
+		return s.has(voteWords) || s.has(needWords) || isOfMembers || isInWords
+	case s.has(needWords): // "Sale requires two-thirds", but not "Roof needs 60%"
+		return s.has(voteWords) || !isPercentage
+	}
+	return leadWords.has(s.before) && (s.has(voteWords) || isOfMembers) // not "Cut dues by two-thirds"
+}
+
+// majority returns the highest share in s with its total, because "majority" alone means over half.
+// It returns the zero Majority if there is no share that by-laws would ask for.
+func (s statement) majority() (x Majority) {
+	const voters = 3000 // enough to tell "two-thirds" from "more than two-thirds"
+	for i := range s.words {
+		var r tally.Rule
+		_, err := parseMajority(strings.Join(s.words[i:], " "), &r)
+		isUsual := 2*r.Threshold.Num >= r.Threshold.Den && (r.Threshold.Den <= 10 || r.Threshold.Den == 100)
+		isPossible := err == nil && isUsual && r.Needed(voters) <= voters
+		if isPossible && (!x.IsStated() || r.Needed(voters) > x.share.Needed(voters)) {
+			x.share = r
+		}
+	}
+
+	switch {
+	case !x.IsStated():
+	case s.has("cast voting"):
+		x.share.Base = tally.Cast
+	case s.has(presentWords):
+		x.share.Base = tally.Present
+	case s.has(memberWords):
+		x.share.Base = tally.Members
+	}
+	return x
+}

@@ -1,0 +1,144 @@
+package nominations
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/text"
+)
+
+// A Majority is the share of the votes that a heading of the agenda asks for. It is only proposed: each
+// vote stores the rule under which it is held. The zero Majority asks for nothing.
+type Majority struct {
+	share     tally.Rule // only the threshold, and the base if the heading names one
+	IsSpecial bool       // the heading calls it a special resolution
+}
+
+func specialResolution() Majority {
+	special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
+	return Majority{special.Rule.Rule, true}
+}
+
+// MajorityUnder returns the majority that the item of m with the given ID states, or else the nearest
+// item above it that states one. The item need not exist.
+func MajorityUnder(m *meeting.Meeting, item meeting.ID) Majority {
+	for it := m.Item(item); it != nil; it = m.Parent(it) {
+		if x := ReadMajority(m.Info.Locale.Language, it.Name+"; "+it.Who, it.Slot.Lines); x.IsStated() {
+			return x
+		}
+	}
+	return Majority{}
+}
+
+// IsStated reports whether x asks for a share.
+func (x Majority) IsStated() bool { return x.share.Threshold.Num > 0 }
+
+// IsMetBy reports whether r has the share of x, and its total if x names one.
+func (x Majority) IsMetBy(r tally.Rule) bool {
+	own, other := x.share.Threshold, r.Threshold
+	isSameShare := own.Num*other.Den == other.Num*own.Den && x.share.Strict == r.Strict
+
+	// On ballot papers, the votes cast are counted as valid papers; see [meeting.Rule.Contested].
+	isSameTotal := cmp.Or(x.share.Base, r.Base) == r.Base || (x.share.Base == tally.Cast && r.Base == tally.Valid)
+	return !x.IsStated() || (isSameShare && isSameTotal)
+}
+
+// On returns r with the majority x. It returns r unchanged if r has that already, or if its type of
+// ballot paper uses no majority.
+func (x Majority) On(r meeting.Rule) meeting.Rule {
+	if x.IsMetBy(r.Rule) || !ballot.UsesMajority(r.Rule) {
+		return r
+	}
+
+	if r.Threshold.Num == 0 && r.Base == tally.Valid { // "most votes" had no total of its own
+		r.Base = tally.Cast
+	}
+	r.Threshold, r.Strict, r.Base, r.Source = x.share.Threshold, x.share.Strict, cmp.Or(x.share.Base, r.Base), ""
+	return r.Contested()
+}
+
+// Format returns x as in "To pass: 2/3", or "" if x asks for nothing.
+func (x Majority) Format(l lang.Speaker) string {
+	if !x.IsStated() {
+		return ""
+	}
+	return l.T(text.MajorityIs, x.words(l))
+}
+
+func (x Majority) words(l lang.Speaker) string {
+	if x.share.Base == "" {
+		return FormatMajority(l, x.share)
+	}
+	return paper.RequiredShare(l, meeting.ShowOfHands, x.share)
+}
+
+// OtherMajorityWarning returns a warning if the vote r is judged by another majority than its heading
+// states, or else "".
+func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) string {
+	stated := MajorityUnder(m, m.VotedUnder(r))
+	if stated.IsMetBy(r.RuleAsOpened()) || r.Method == meeting.Consensus || r.RatesEveryCandidate() {
+		return ""
+	}
+
+	held := l.T(text.MostVotes)
+	if r.Rule.Threshold.Num > 0 {
+		held = paper.RequiredShare(l, r.Method, r.Rule)
+	}
+	return "! " + l.T(text.MajorityNotAsAgenda, stated.words(l), held)
+}
+
+// WithStatedMajorities returns bodies, which put elections on the agenda of m, changed so that each has
+// the majority of its new item. An election keeps its rule if it already was under such a heading, because
+// the secretary may have changed it since.
+func WithStatedMajorities(
+	m *meeting.Meeting, bodies []meeting.Body, majorityUnder func(item meeting.ID) Majority,
+) []meeting.Body {
+	var votes []meeting.Placement
+	for _, b := range bodies {
+		placed, _ := b.(meeting.BusinessPlaced)
+		votes = append(votes, placed.Rows...)
+	}
+
+	bodies = slices.Clone(bodies)
+	for _, vote := range votes {
+		if vote.Part != meeting.Balloting || vote.Title == "" {
+			continue
+		}
+
+		x, t := majorityUnder(vote.Item), m.Title(vote.Title)
+		isSettled := t != nil && (m.LastRound(t) != nil || x == MajorityUnder(m, m.ItemForElection(t.ID)))
+		if x.IsStated() && !isSettled {
+			bodies = x.onElection(bodies, vote.Title, t)
+		}
+	}
+	return bodies
+}
+
+// onElection gives x to the election with the given ID in the last of bodies that adds or changes it. If
+// none does, it appends a change of t, the election as it is recorded.
+func (x Majority) onElection(bodies []meeting.Body, id meeting.ID, t *meeting.Title) []meeting.Body {
+	for i, body := range slices.Backward(bodies) {
+		if b, ok := body.(meeting.TitleAdded); ok && b.ID == id {
+			b.Rule = x.On(b.Rule)
+			bodies[i] = b
+			return bodies
+		}
+		if b, ok := body.(meeting.TitleChanged); ok && b.ID == id {
+			b.Rule = x.On(b.Rule)
+			bodies[i] = b
+			return bodies
+		}
+	}
+
+	if t == nil || x.On(t.Rule).Rule == t.Rule.Rule {
+		return bodies
+	}
+	changed := meeting.TitleChanged{NewTitle: t.NewTitle}
+	changed.Rule = x.On(t.Rule)
+	return append(bodies, changed)
+}

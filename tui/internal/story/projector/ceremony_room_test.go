@@ -81,15 +81,12 @@ func TestDirections_AreShownWithOneKey(t *testing.T) {
 	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 }
 
-func TestCeremony_HidesHeadsWhileTheyAreCorrected(t *testing.T) {
+func TestCeremony_HidesPreparedHeadsUntilTheyAreChanged(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(withPreparedCeremony(), meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.WantNot("Quốc An", "Thu Vân")
-	s.Press("f4", "down")
-	for _, key := range strings.Fields("enter tab tab tab tab tab tab tab tab tab tab") {
-		s.Press(key).WantNot("Quốc An", "Thu Vân")
-	}
-	s.Press("f4").Want("Quốc An")
+	s.Press("f4", "down").WantNot("Quốc An", "Thu Vân")
+	s.Press("enter", "shift+tab", "shift+tab").WantStrip("Lý Thu Vân")
 }
 
 func TestCeremony_IsListedAsPreparedUnlessRoomSeesIt(t *testing.T) {

@@ -30,6 +30,26 @@ func TestLayout_NamesGetBlockLettersBeforeHeading(t *testing.T) {
 	}
 }
 
+func TestLayout_CandidatesGetBlockLettersBeforeSecondLineOfStatus(t *testing.T) {
+	const invitation, rule = "Mời các đơn vị bỏ phiếu", "Điều kiện: đạt trên 1/2 tổng số đơn vị thành viên"
+	for names, isInvited := range map[int]bool{2: true, 4: false} {
+		p := roomview.Picture{
+			State: "ballot", Label: "Bỏ phiếu", Heading: "Cờ của Bộ", Invitation: invitation,
+			Details: []string{invitation, rule}, Footer: roomview.Footer{Notice: "SỐ LIỆU MINH HỌA", Time: "14:01"},
+			Facts: []roomview.Fact{{Label: "Chọn tối đa", Figure: "02", Lines: []string{"trong 04 đề cử"}}},
+		}
+		for _, name := range fourWinners[:names] {
+			p.Rows = append(p.Rows, roomview.Row{Mark: "1", Name: name})
+		}
+
+		large, all := typesetText(testFrame(120, 27, false), p)
+		hasRules := strings.Contains(all, rule) && strings.Contains(all, "Chọn tối đa")
+		if !strings.Contains(large, fourWinners[1]) || !hasRules || strings.Contains(all, invitation) != isInvited {
+			t.Errorf("with %d names, %q of %q is in block letters", names, large, all)
+		}
+	}
+}
+
 func TestLayout_CountHasBarsAndMovesNothing(t *testing.T) {
 	places := func(f widget.Frame, p roomview.Picture) (found []image.Point) {
 		for _, piece := range newLayout(f, p, 0).arrange().pieces {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/text"
 )
@@ -72,9 +73,10 @@ func (n pictureBuilder) agendaPicture(state string) Picture {
 	}
 }
 
-// agendaRows returns a row for each main item of the agenda that is not left out.
+// agendaRows returns a row for each main item of the agenda that is not left out, with its number
+// in the minutes.
 func (n pictureBuilder) agendaRows() (rows []Row) {
-	for _, it := range n.M.Items {
+	for _, it := range paper.NumberedAsInMinutes(n.M).Items {
 		if it.Level <= 1 && !it.Skipped && !it.Untitled && !n.M.IsOmittedFromMinutes(it) {
 			row := Row{Mark: strings.TrimSuffix(it.ShownNumber(), "."), Name: PreventBadBreaks(itemTitle(it))}
 			if it.State() == meeting.ItemRunning {

@@ -7,6 +7,11 @@ import (
 	"thuky/meeting"
 )
 
+// Numbered returns a view of m whose agenda items are numbered as in its minutes.
+func Numbered(m *meeting.Meeting) *meeting.Meeting {
+	return newMinutesWriter(m, m.MinutesStyle()).numbered()
+}
+
 // numbered returns a view of the meeting whose agenda items are numbered as in the minutes.
 func (w *writer) numbered() *meeting.Meeting {
 	if w.numberedView == nil {

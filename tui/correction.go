@@ -15,8 +15,7 @@ import (
 )
 
 // addCorrectionHandlers adds the requests that correct earlier entries. While a correction is
-// under way, it is the current screen, and the console is not covered by a slide unless it would
-// show the room winners that are yet to be revealed.
+// under way, it is the current screen.
 func (a *App) addCorrectionHandlers(t handlerTable) {
 	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.Correction, r)) })
 	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r)) })
@@ -27,25 +26,15 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 		}
 	})
 
-	wasCovered := false
 	onCall(t, func(r correct.Begin) {
 		info := a.ledger.M.Info
 		r.Session.HasLaterMeeting = slices.ContainsFunc(a.home.Meetings, func(s meeting.Summary) bool {
 			return s.ID != a.ledger.ID && s.Cluster == info.Cluster && s.Start.After(info.Start)
 		})
-		a.screens.Correction, wasCovered = r.Session, a.screens.IsConsoleCovered()
+		a.screens.Correction = r.Session
 		a.dialogs.Clear()
-		isAnnouncing := a.room.Choice().VisibleScene(a.ledger.M) == a.room.Choice().Scene
-		if wasCovered && (!isAnnouncing || !a.room.WithholdsWinners(a.ledger.M)) {
-			a.room.ToggleCover()
-		}
 	})
-	onCall(t, func(correct.End) {
-		a.screens.Correction = nil
-		if wasCovered && !a.screens.IsConsoleCovered() {
-			a.room.ToggleCover()
-		}
-	})
+	onCall(t, func(correct.End) { a.screens.Correction = nil })
 }
 
 // actionsDuringCorrection returns the global actions that cannot change the real meeting.

@@ -3,6 +3,7 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting"
 	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/roomview"
@@ -66,7 +67,8 @@ func (a *App) updateRoomView() {
 	}
 	m := a.ledger.M
 	work := projector.Work{Vote: ui.OrZero(a.screens.ShownVote(m)).ID, RehearsalEvents: a.rehearsal.encodeEvents(m)}
-	work.Putting = a.nextStep.MotionBeingPut(a.dialogs.Top())
+	work.Putting, work.IsCorrecting = a.nextStep.MotionBeingPut(a.dialogs.Top()), a.screens.Correction != nil
+	work.Nominating = meeting.ID(dialog.TopicOf(a.dialogs.Top()))
 	if list, ok := a.screens.Current().(*attendance.Screen); ok {
 		work.ShowsMembers = list.ShowsMembers()
 	}

@@ -68,13 +68,6 @@ func TestMistakes_SignedMinutesStayLocked(t *testing.T) {
 	s.Show(ui.VoteScreen).WantRefused("ctrl+k", text.ErrMinutesSigned)
 }
 
-func TestMistakes_MirroredProjectorWarnsFirst(t *testing.T) {
-	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5))
-	s.Show(ui.AttendanceScreen).Choose(text.CorrectThis).Press("enter").Want("Máy chiếu đang chiếu màn hình này")
-	s.Press("ctrl+y").WantText(text.Correcting)
-}
-
 func TestMistakes_LaterVoteThatNoLongerFitsIsNamed(t *testing.T) {
 	t.Parallel()
 	e := plainEntries()

@@ -60,12 +60,12 @@ func (p *Privacy) RefuseInput(hasWindow bool) bool {
 // no window of its own.
 func (p *Privacy) audienceSeesTerminal(hasWindow bool) bool { return p.Mirrored || !hasWindow }
 
-// ToggleCover handles F9, which switches between the room view and the
-// secretary's interface. If a projector mirrors this terminal, it also turns
+// SetCovered shows the room view on this terminal, or else the secretary's
+// interface. If a projector mirrors this terminal, it also turns
 // off the title slide forced by F12, which would otherwise hide every later
 // scene.
-func (p *Privacy) ToggleCover(hasWindow bool) {
-	p.covered, p.slide = !p.CoversConsole(hasWindow), false
+func (p *Privacy) SetCovered(covered bool) {
+	p.covered, p.slide = covered, false
 	if p.Mirrored {
 		p.Choice.ForceSlide = false
 	}

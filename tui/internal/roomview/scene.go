@@ -78,18 +78,28 @@ func PinScene(m *meeting.Meeting, scene Scene) Choice {
 	return Choice{Scene: scene, ChosenAfter: m.Head().Seq, Replaced: AutoScene(m)}
 }
 
-// WhileNominating returns what the audience should see while the secretary
-// enters a nominee for the election or award with the given ID. If c shows the
-// candidates of a different election or award, the result switches to this
-// one's candidates. It does not switch if the secretary has pinned the current
-// list.
-func (c Choice) WhileNominating(m *meeting.Meeting, title meeting.ID) Choice {
-	visible := c.VisibleScene(m)
-	pinned := visible == c.Scene && !c.Implied
-	if visible.Kind != Candidates || visible.ID == title || pinned {
+// WhileNominating returns what the audience should see while the secretary enters a nominee for
+// the election or award with the given ID, or opens its ballot. title is "" at other times. The
+// candidates replace any slide but a speaker, one that she has chosen, or the unfinished reveal.
+func (c Choice) WhileNominating(m *meeting.Meeting, title meeting.ID, reveal Reveal) Choice {
+	if c.Implied && c.Scene.Kind == Candidates && AutoScene(m) != c.Replaced { // as after an undo
+		c = Choice{ForceSlide: c.ForceSlide}
+	}
+	t := m.Title(title)
+	if t == nil || c.ForceSlide || m.Phase() != meeting.Running || m.InClosedSession() {
 		return c
 	}
-	next := PinScene(m, Scene{Candidates, title})
+
+	visible, candidates := c.VisibleScene(m), Scene{Candidates, title}
+	isAnnouncement := c.WinnersRead != 0 || c.Scene.Kind == ResultTable
+	isPinned := visible == c.Scene && !c.Implied && !isAnnouncement
+	// The candidates for one award may be the unread winners of another.
+	spoilsReveal := reveal.IsUnfinished(m) && (visible.ID == reveal.Vote || t.From == m.Round(reveal.Vote).Title)
+	if visible == candidates || visible.Kind == Speaker || isPinned || spoilsReveal {
+		return c
+	}
+
+	next := PinScene(m, candidates)
 	next.Implied = true
 	return next
 }

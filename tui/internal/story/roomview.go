@@ -12,6 +12,7 @@ import (
 	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // RoomRecorder is a fake [tui.RoomPublisher] that records the updates which the
@@ -87,13 +88,24 @@ func (s *Story) WantRoomOnTop(state string, lines ...string) {
 }
 
 // OpenMirrored is like [Open], but starts as if a projector mirrored the
-// secretary's terminal.
+// secretary's terminal. If the meeting has closed, it answers that the projector is still on.
 func OpenMirrored(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
 	s := &Story{T: t, Backend: NewBackend(), Clock: &Clock{}}
 	s.Backend.AddMeetings(t, s.Clock, bodies...)
 	s.Backend.Settings["one-screen"] = []byte("on")
 	s.Restart(options...)
+	return s.KeepProjectorOn()
+}
+
+// KeepProjectorOn answers that the projector is still on, if the program asks. It returns s.
+func (s *Story) KeepProjectorOn() *Story {
+	s.T.Helper()
+	controls := s.App.Controls()
+	question, asks := controls.Dialog().(*dialog.Confirm)
+	if f := controls.Frame(); asks && question.ToControlStrip(f).Title == f.T(text.ProjectorOffAsk) {
+		s.Program.Press("esc")
+	}
 	return s
 }
 

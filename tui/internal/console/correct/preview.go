@@ -17,16 +17,17 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// preview returns a request that shows what plan would change, and offers to save it.
+// preview returns a request that shows what plan would change, and offers to save it. The room
+// may read only the public results.
 func (s *Session) preview(c *ui.Context, plan *cascade.Plan, onSave request.Request) request.Request {
-	private, public := s.previewLines(c, plan), publicPreviewLines(c, plan.After)
+	private, public := s.previewLines(c, plan), resultLines(c, c.Meeting.Public(), plan.After.Public())
 	reader := dialog.NewReader(c.T(text.ReviewTitle), func(f widget.Frame) []string {
 		if f.HidesNotes {
-			return wrapSpans(f, public)
+			return wrapSpans(f, append(slices.Clip(public), widget.Faint.Span(c.T(text.ReviewHidden))))
 		}
 		return wrapSpans(f, private)
 	})
-	return open(dialog.NewPreview(reader, text.ReviewSave, onSave))
+	return open(dialog.NewPreview(reader, text.ReviewSave, onSave).WithPublicLines(public...))
 }
 
 func wrapSpans(f widget.Frame, spans []widget.Span) (lines []string) {
@@ -116,9 +117,29 @@ func wasMarkedPresent(u *meeting.Unit) bool {
 	return u != nil && slices.ContainsFunc(u.Moves, func(m meeting.Move) bool { return m.Status == meeting.Present })
 }
 
-// publicPreviewLines returns the preview for a screen that the room can see: only the public results.
-func publicPreviewLines(c *ui.Context, after *meeting.Meeting) []widget.Span {
-	return append(resultLines(c, c.Meeting.Public(), after.Public()), widget.Faint.Span(c.T(text.ReviewHidden)))
+// changeHeading returns the name of the vote that has changed. The room does not see the changed lines
+// of the minutes, so for its screen the name has any public totals, as in "Treasurer: Ada 3, Ben 2".
+func changeHeading(c *ui.Context, change meeting.ResultChange) string {
+	heading, r := roomview.VoteHeading(c.Frame, change.Vote()), change.After
+	if !c.VisibleToRoom || r == nil || !hasPublicTotals(r) {
+		return heading
+	}
+	if r.IsMotion() {
+		return heading + ": " + countview.MotionVotesLine(c.Frame, r, r.Verdict)
+	}
+
+	var totals []string
+	for _, n := range r.Verdict.Names {
+		totals = append(totals, n.Name+" "+r.FormatVotes(c.Lang, n.Agree))
+	}
+	return heading + ": " + strings.Join(totals, ", ")
+}
+
+// hasPublicTotals reports whether the room may see the corrected totals of r. If it did not watch the
+// count, their change would give away a ballot paper.
+func hasPublicTotals(r *meeting.Round) bool {
+	wasCountedUnseen := r.Sealed || (r.Rule.Weighted && r.Method.Secret())
+	return r.State == meeting.Declared && !r.Uncounted() && len(r.Verdict.Names) > 0 && !wasCountedUnseen
 }
 
 // resultLines describes the declared results that differ between two states of the meeting.
@@ -145,7 +166,7 @@ func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 
 	var outcomes, figures []widget.Span
 	for _, change := range changes {
-		heading, now := widget.Strong.Span(roomview.VoteHeading(c.Frame, change.Vote())), outcome(after, change.After)
+		heading, now := widget.Strong.Span(changeHeading(c, change)), outcome(after, change.After)
 		switch {
 		case change.OnlyRenames(): // rewordedLines reports the new name
 		case change.ChangesOutcome():

@@ -1,6 +1,7 @@
 package projector
 
 import (
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -23,10 +24,10 @@ func (p *Projector) FillsTerminal() bool { return p.privacy.ShowsSlide(p.IsShown
 // HasRefusedInput reports whether the last input was ignored because of that slide.
 func (p *Projector) HasRefusedInput() bool { return p.privacy.InputRefused && p.FillsTerminal() }
 
-// ToggleCover switches this terminal between the slide and the console.
-func (p *Projector) ToggleCover() {
+// setCovered makes this terminal show the slide above the strip, or else the console.
+func (p *Projector) setCovered(covered bool) {
 	p.strip.Wake(p.opts.Now())
-	p.privacy.ToggleCover(p.IsShownElsewhere())
+	p.privacy.SetCovered(covered)
 }
 
 // TakesKey reports whether key is for [Projector.HandleKey]. While the title slide fills this
@@ -35,23 +36,57 @@ func (p *Projector) TakesKey(key string) bool {
 	return key == "f9" || key == "ctrl+g" || key == "f12" || p.FillsTerminal()
 }
 
-// HandleKey handles F9 and F12, which switch the audience's view, and refuses any other key.
-// F9 also ends the test slide.
-func (p *Projector) HandleKey(key string, top dialog.Dialog) (r request.Request) {
+// HandleKey handles F9 and F12, which switch the audience's view of m, and refuses any other key.
+func (p *Projector) HandleKey(m *meeting.Meeting, key string, top dialog.Dialog) request.Request {
 	switch key {
 	case "f9", "ctrl+g":
-		if isTestSlide(top) {
-			r = ui.CloseDialog{Dialog: top}
-		}
-		if p.CoversConsole(top) == p.CoversConsole(nil) {
-			p.ToggleCover()
-		}
+		return p.switchView(m, top)
 	case "f12":
 		p.privacy.ToggleSlide(p.IsShownElsewhere())
 	default:
 		p.privacy.RefuseInput(p.IsShownElsewhere())
 	}
-	return r
+	return nil
+}
+
+// switchView switches this terminal between the slide and the console, and ends any test slide. Once a
+// mirrored meeting has closed, it leaves the slide only after [Projector.AskIfOff].
+func (p *Projector) switchView(m *meeting.Meeting, top dialog.Dialog) request.Request {
+	isCovered := p.CoversConsole(top)
+	if isCovered && (isTestSlide(top) || (top != nil && top == p.open.offQuestion)) {
+		p.setCovered(false)
+		return ui.CloseDialog{Dialog: top}
+	}
+	if isCovered && p.outlastsMeeting(m) {
+		return p.AskIfOff(m, request.Call(func() { p.setCovered(false) }))
+	}
+
+	p.setCovered(!isCovered)
+	return nil
+}
+
+// outlastsMeeting reports whether m has closed, and a projector is still assumed to mirror this terminal.
+func (p *Projector) outlastsMeeting(m *meeting.Meeting) bool {
+	return p.IsMirrored() && m.Phase() == meeting.Ended
+}
+
+// AskIfOff returns a request that asks below the slide whether the mirrored projector is off, or nil
+// unless m has closed. Mirroring never ends unasked, because the audience may still be seated.
+// ifStillOn may be nil.
+func (p *Projector) AskIfOff(m *meeting.Meeting, ifStillOn request.Request) request.Request {
+	if !p.outlastsMeeting(m) {
+		return nil
+	}
+
+	// The next meeting inherits the answer, and would not ask after one without a projector.
+	keepAnswer := request.Call(func() { p.open.Answer = string(mirrored) })
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		p.setCovered(true)
+		p.open.offQuestion = dialog.NewConfirm(c.T(text.ProjectorOffAsk), []string{c.T(text.ProjectorOffNote)},
+			c.T(text.ProjectorIsOff), request.Batch{p.choose(noProjector), keepAnswer}).
+			WithNoLabel(text.ProjectorIsOn).OnCancel(ifStillOn).Guarded().NeverRedacted()
+		return openDialog(p.open.offQuestion)
+	})
 }
 
 // HidesSecrets reports whether a notice must hide a console that has confidential text.

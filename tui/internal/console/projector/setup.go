@@ -67,11 +67,13 @@ func (p *Projector) Inherit(answer string) { p.open.Answer = answer }
 
 // IsQuestionPending reports whether m has yet to begin, and the secretary has yet to say whether
 // it has a projector. It is false in a rehearsal, a demo or a write-up. It is also false if the
-// slides are already on a second screen, unless the saved setup is a mirrored projector.
+// slides are already on a second screen, unless the saved setup is a mirrored projector. It is
+// true again if m was to be mirrored, and another meeting has since ended the mirroring.
 func (p *Projector) IsQuestionPending(m *meeting.Meeting) bool {
 	practice := p.open.isRehearsal || p.opts.Demo
 	upcoming := m.Phase() == meeting.Planned && !m.IsEnteredAfterMeeting()
-	if practice || !upcoming || p.open.WasAsked {
+	lostMirror := setup(p.open.Answer) == mirrored && !p.IsMirrored()
+	if practice || !upcoming || (p.open.WasAsked && !lostMirror) {
 		return false
 	}
 	return p.IsMirrored() || !p.IsShownElsewhere()

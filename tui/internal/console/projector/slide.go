@@ -58,21 +58,19 @@ func (p *Projector) ShownSince() time.Time { return p.open.pageTimer.Since }
 // Work describes what the secretary is doing, as far as the slide follows it.
 type Work struct {
 	Vote            meeting.ID // the vote on the secretary's screen, if any
-	Nominating      meeting.ID // the election or award for which the secretary is typing a name, if any
+	Nominating      meeting.ID // the election or award whose nominees or ballot the top dialog asks for, if any
 	Putting         string     // the words of the planned motion whose result the secretary is entering, if any
 	ShowsMembers    bool       // the secretary has the list of members on her screen
+	IsCorrecting    bool       // the secretary's screen shows the past, which the slide must not follow
 	RehearsalEvents string     // see [roomview.ViewState]
 }
 
 // Follow brings the slide up to date on every display. Call it after each update.
 func (p *Projector) Follow(c Context, work Work) error {
 	m, choice := c.Meeting, &p.privacy.Choice
-	p.followReading(m, work.Vote)
-	if work.Nominating != "" {
-		*choice = choice.WhileNominating(m, work.Nominating)
+	if !work.IsCorrecting {
+		p.followWork(m, work)
 	}
-	*choice = choice.WhileTakingAttendance(m, work.ShowsMembers).WhilePutting(m, work.Putting).
-		WhileVoting(m, work.Vote)
 	if p.lacksChosenText(m) || p.isChosenTextOver(m) { // it must not return unasked, as after an undo or a redo
 		*choice = roomview.Choice{}
 	}
@@ -86,6 +84,13 @@ func (p *Projector) Follow(c Context, work Work) error {
 		Choice: p.privacy.PublicChoice(), Visibility: p.CountVisibility(),
 		Rehearsal: p.open.isRehearsal, RehearsalEvents: work.RehearsalEvents,
 	})
+}
+
+// followWork chooses the slide that the secretary's work implies, if there is one.
+func (p *Projector) followWork(m *meeting.Meeting, work Work) {
+	p.followReading(m, work.Vote)
+	p.privacy.Choice = p.Choice().WhileNominating(m, work.Nominating, p.Reveal(m)).
+		WhileTakingAttendance(m, work.ShowsMembers).WhilePutting(m, work.Putting).WhileVoting(m, work.Vote)
 }
 
 // Label returns the header text that says which scene the audience

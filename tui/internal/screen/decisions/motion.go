@@ -63,17 +63,21 @@ func NewMotionCorrectionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 
 // correctionPreview returns a dialog that shows the old and new words of b, and offers the request save.
 func correctionPreview(c *ui.Context, b meeting.MotionCorrected, save request.Request) dialog.Dialog {
+	var changes []widget.Span
+	for _, t := range b.Texts {
+		changes = append(changes, widget.Plain.Span(c.T(text.ReviewWas, text.PlainTextOnOneLine(t.Was))),
+			widget.Warning.Span(c.T(text.ReviewNow, text.PlainTextOnOneLine(t.Now))))
+	}
+
 	reader := dialog.NewReader(c.T(text.ReviewTitle), func(f widget.Frame) (lines []string) {
-		add := func(tone widget.Tone, label lang.Text, words string) {
-			for _, line := range widget.Wrap(c.T(label, text.PlainTextOnOneLine(words)), f.W) {
-				lines = append(lines, f.RenderTone(tone, line))
-			}
-		}
-		for _, t := range b.Texts {
-			add(widget.Plain, text.ReviewWas, t.Was)
-			add(widget.Warning, text.ReviewNow, t.Now)
+		for _, change := range changes {
+			lines = append(lines, widget.StyleLines(f.Style(change.Tone), widget.Wrap(change.Text, f.W))...)
 		}
 		return lines
 	})
-	return dialog.NewPreview(reader, text.ReviewSave, save)
+	preview := dialog.NewPreview(reader, text.ReviewSave, save)
+	if c.Meeting.Secrets().IsConfidential(b.Round) {
+		return preview
+	}
+	return preview.WithPublicLines(changes...)
 }

@@ -52,6 +52,8 @@ func wordingOfDeclaration(r *meeting.Round) declarationWording {
 // of r with the result v. They say what will follow from it.
 func finalWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
 	switch {
+	case r.Reopened == nil && c.VisibleToRoom: // the warning would cast doubt on the result
+		return nil
 	case r.Reopened == nil:
 		return []string{c.T(text.DeclareWarning)}
 	case !r.ChangesOutcome(v):

@@ -44,7 +44,8 @@ func (g *Guard) selectsUnreadResult(c *ui.Context) bool {
 	return election != "" && (inView.ID == election || inView.From == election)
 }
 
-// withoutUnreadWinners returns s, or a neutral strip if s would give away a winner.
+// withoutUnreadWinners returns s, or a neutral strip if s would give away a winner. It hides every
+// correction, which may make a winner of someone else.
 func (g *Guard) withoutUnreadWinners(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
 	if !g.hasUnreadWinners() {
 		return s
@@ -54,7 +55,7 @@ func (g *Guard) withoutUnreadWinners(c *ui.Context, s widget.ControlStrip) widge
 	if g.Screens.Dialogs.Top() != nil { // its title may name another election, while a field has any member's name
 		namesWinner = slices.ContainsFunc(texts, g.namesUnreadWinner) || g.namesUnreadElection(s.Title)
 	}
-	if !namesWinner && !g.selectsUnreadResult(c) {
+	if !namesWinner && g.Screens.Correction == nil && !g.selectsUnreadResult(c) {
 		return s
 	}
 	return g.hiddenStrip(c, s, text.WinnersUnreadTitle, text.WinnersUnreadHidden)

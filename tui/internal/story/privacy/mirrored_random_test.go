@@ -84,9 +84,6 @@ func (w *twinSession) showWriting() {
 // step applies do to both programs and checks them.
 func (w *twinSession) step(name string, do func(*story.Story)) {
 	w.mirrored.T.Helper()
-	if w.asksToLeaveSlides() {
-		return // the other program has begun the correction without asking
-	}
 	if name == "ctrl+n" && w.plain.App.Controls().IsInEditor() {
 		return // it makes a heading only without a projector, which would show her hidden text
 	}
@@ -139,17 +136,6 @@ func (w *twinSession) forgetMovedText() {
 	for _, marker := range markerPattern.FindAllString(strip.Input.Text, -1) {
 		delete(w.seen, marker)
 	}
-}
-
-// asksToLeaveSlides reports whether the mirrored program warns that the room would see a correction.
-func (w *twinSession) asksToLeaveSlides() bool {
-	controls := w.mirrored.App.Controls()
-	question, asks := controls.Dialog().(*dialog.Confirm)
-	if !asks {
-		return false
-	}
-	_, answers := question.Keys()
-	return answers[0].Description == lang.Same(controls.Frame().T(text.CorrectingAnyway))
 }
 
 // assert stops the test with the steps so far if ok is false.

@@ -87,6 +87,7 @@ func TestSingleScreen_StaysAfterClosing(t *testing.T) {
 	s.WantRoomOnTop("closed")
 	s.WaitMinutes(20)
 	s.Show(ui.AgendaScreen).Show(ui.MinutesScreen).WantNot("BIÊN BẢN")
+	s.Press("f9").WantNot("BIÊN BẢN")
 	s.Press("f9").Want("F1", "BIÊN BẢN")
 }
 

@@ -67,14 +67,14 @@ func TestStrip_RestsWithOneHintThatNamesNobody(t *testing.T) {
 		s.Assert(slices.Equal(strings.Fields(s.Strip()), strings.Fields(hint)),
 			"the strip is not at rest with %q", hint)
 	}
-	wantOnly("Gõ để ghi vào mục 3  F4  Mời phát biểu")
+	wantOnly("Gõ để ghi vào mục 3  F9 màn hình làm việc  F4  Mời phát biểu")
 	s.Press("f4", "enter")
-	wantOnly("Gõ để ghi vào lời phát biểu  Ctrl+Z hoàn tác  F4  Tiếp")
+	wantOnly("Gõ để ghi vào lời phát biểu  Ctrl+Z hoàn tác  F4  Tiếp  F9 màn hình làm việc")
 	s.GoTo(ui.AgendaScreen).SelectItem(3).WantStrip("Bỏ phiếu", "F2")
 	s.WantNot("Kết thúc phát biểu")
 	s.WaitMinutes(1)
 	s.Resize(100, 30)
-	wantOnly("Gõ để ghi vào lời phát biểu  F4  Tiếp")
+	wantOnly("Gõ để ghi vào lời phát biểu  F9 màn hình làm việc  F4  Tiếp")
 }
 
 func TestOpenFile_TakesPictureForSlides(t *testing.T) {
@@ -94,10 +94,17 @@ func TestOpenFile_TakesPictureForSlides(t *testing.T) {
 	s.Assert(window.Views[len(window.Views)-1].ArtworkChosen != 0, "the other displays are not told")
 }
 
-func TestStrip_HidesHeadsThatAreTypedInTheMeeting(t *testing.T) {
+func TestStrip_ShowsHeadsThatAreTypedInTheMeeting(t *testing.T) {
 	s := story.OpenMirrored(t, during(story.Begun(5, 5), meeting.NewHeads, "Công bố Trưởng Cụm"))
-	s.Press("f4", "Lê Thị Thử").WantNot("Thử")
+	s.Press("f4", "Lê Thị Thử").WantStrip("Lê Thị Thử")
 	s.Press("f4").WantRoomOnTop("heads", "Lê Thị Thử")
+
+	for _, typed := range []string{"Vu HTQT", "vụ mưa rào", "Cục Nắng sớm và Sương mai"} {
+		s = story.OpenMirrored(t, during(story.Begun(5, 5), meeting.NewHeads, "Công bố Trưởng Cụm")).Press("f4")
+		for i, letter := range typed {
+			s.Press(string(letter)).WantStrip(strings.TrimSpace(typed[:i] + string(letter)))
+		}
+	}
 }
 
 func TestSlide_OfNewHeadsNamesNoPresenter(t *testing.T) {

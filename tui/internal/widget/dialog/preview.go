@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -14,12 +16,31 @@ type Preview struct {
 	reader *Reader
 	verb   lang.Text
 	accept request.Request
+	public []widget.Span // see WithPublicLines
 }
 
 // NewPreview returns a dialog that shows the text of reader. Enter, whose label is verb, closes it
 // with the request accept.
 func NewPreview(reader *Reader, verb lang.Text, accept request.Request) *Preview {
-	return &Preview{reader, verb, accept}
+	return &Preview{reader: reader, verb: verb, accept: accept}
+}
+
+// WithPublicLines sets the text that the audience may read in the control strip, and returns d.
+func (d *Preview) WithPublicLines(lines ...widget.Span) *Preview {
+	d.public = lines
+	return d
+}
+
+// ToControlStrip implements [StripDialog]. It returns a placeholder if d has no public lines.
+func (d *Preview) ToControlStrip(f widget.Frame) widget.ControlStrip {
+	if len(d.public) == 0 {
+		return controlStripForHiddenDialog(f)
+	}
+
+	last := len(d.public) - 1
+	s := widget.ControlStrip{Title: d.reader.pages[0].Title, Message: slices.Clone(d.public[:last])}
+	addRemarkToControlStrip(f, &s, d.public[last])
+	return s
 }
 
 // Update implements [Dialog].

@@ -96,7 +96,7 @@ func (s *secretary) checkStrip() {
 	p, covers := s.app.RoomPicture()
 	rows := s.strip()
 	needsF9 := slices.Contains(text.StripNeedsF9[:], strings.TrimSpace(rows[1])) && p.State != "closed"
-	rests := rows[0]+rows[2] == "" && rows[1] != ""
+	rests := rows[0] == "" && strings.Contains(rows[1], "F4") && strings.Contains(rows[1]+rows[2], "F9")
 	if !covers || needsF9 || (slices.Contains(rows, "") && !rests) {
 		s.t.Fatalf("the strip is not enough to go on:\n%s", s.term.Screen())
 	}

@@ -66,7 +66,7 @@ func TestNextMeeting_KeepsAnswerOfNoProjector(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.Restart()
-		storytest.CreateNext(s, lang.Vietnamese, "")
+		storytest.CreateNext(s.KeepProjectorOn(), lang.Vietnamese, "")
 		s.Press("end", "enter", "enter") // a year early
 		asks := strings.Contains(s.Screen(), text.ProjectorAsk[lang.Vietnamese])
 		s.Assert(asks == c.asks && asks == (storytest.LastMeeting(s).Phase() == meeting.Planned), "%+v: asked: %v", c,
@@ -81,7 +81,7 @@ func TestNextMeeting_AfterPageAsksOnlyIfProjectorIsInUse(t *testing.T) {
 	}
 	s.Restart()
 	s.Advance(28 * 24 * time.Hour)
-	storytest.CreateNext(s, lang.Vietnamese, s.Now().UTC().Format("15:04 2/1/2006"))
+	storytest.CreateNext(s.KeepProjectorOn(), lang.Vietnamese, s.Now().UTC().Format("15:04 2/1/2006"))
 	s.Press("enter").WantText(text.ProjectorAsk)
 }
 

@@ -118,7 +118,7 @@ func looksBlack(colour string) bool {
 // on the paragraph, and otherwise text that follows the paragraph.
 func (p *paragraphReader) readTextBox() {
 	if p.review == nil {
-		blocks, _ := p.readBlocks()
+		blocks := p.readBlocks()
 		p.boxes = append(p.boxes, blocks...)
 		return
 	}

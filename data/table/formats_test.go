@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
+	"thuky/data/fixture"
 	data "thuky/data/table"
 	"thuky/meeting/roster"
 )
@@ -138,10 +139,20 @@ func TestRead_TakesStoredValuesOfOpenDocument(t *testing.T) {
 func TestRead_FillsWordCellsMergedDown(t *testing.T) {
 	body := strings.Replace(wordTable("Name|Office", "Ann|Legal", "Ben|", "Cara|"),
 		"<w:tc>"+wordParagraphs(""), "<w:tc><w:tcPr><w:vMerge/></w:tcPr>", 1)
+	body = strings.Replace(body, wordParagraphs("Legal"),
+		`<w:tcPr><w:vMerge w:val="restart"/></w:tcPr>`+wordParagraphs("Legal"), 1)
 	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
 	must(t, err)
 	if got := describeLines(sheets[0]); got != "1:Name|Office 2:Ann|Legal 3:Ben|Legal 4:Cara" {
 		t.Error(got)
+	}
+}
+
+func TestRead_RefusesLongWordCellMergedDownManyRows(t *testing.T) {
+	rows := strings.Repeat("Legal ", 2000) + "|Ann" + strings.Repeat("\n^|Ben", 300)
+	file := fixture.DOCX(t, fixture.WordTable(strings.Split(rows, "\n")...), "", "")
+	if _, err := data.Parse(file, data.Auto); !errors.Is(err, data.ErrBomb) {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -3,6 +3,7 @@ package textfile
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"thuky/data/fault"
 )
@@ -15,6 +16,17 @@ const (
 	MaxWords        = 50_000
 	MaxCharacters   = 500_000
 )
+
+// A length measures text against the limits of a report.
+type length struct{ words, characters int64 }
+
+// add counts text the given number of times.
+func (l *length) add(text string, times int) {
+	l.words += int64(times) * int64(countWords(text))
+	l.characters += int64(times) * int64(utf8.RuneCountInString(text))
+}
+
+func (l *length) isTooLong() bool { return l.words > MaxWords || l.characters > MaxCharacters }
 
 // maxCells limits the number of table cells in a report. Short rows are filled
 // up with empty cells, which can make a table far larger than its text.

@@ -82,6 +82,24 @@ func (x *comparison) joinMergedRows(blocks []block) (joined []block) {
 	return joined
 }
 
+// groupDeletedRows divides the indexes of deleted units into corrections. A row joins the one above if it
+// continues a cell that starts in that correction, because it could not stay behind alone.
+func (x *comparison) groupDeletedRows(deleted []int) (groups [][]int) {
+	var outer []int // the columns whose merged cells start above the last group
+	for n, i := range deleted {
+		continued := x.sent[i].MergedUp
+		startsInGroup := func(column int) bool { return !slices.Contains(outer, column) }
+		if n == 0 || deleted[n-1] != i-1 || !slices.ContainsFunc(continued, startsInGroup) {
+			groups, outer = append(groups, []int{i}), continued
+			continue
+		}
+
+		groups[len(groups)-1] = append(groups[len(groups)-1], i)
+		outer = slices.DeleteFunc(slices.Clone(continued), startsInGroup)
+	}
+	return groups
+}
+
 // continuingRow returns the unit at index i if it exists and shares a cell with the row above.
 // Otherwise it returns the zero unit.
 func continuingRow(units []unit, i int) unit {

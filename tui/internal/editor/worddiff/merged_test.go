@@ -55,6 +55,7 @@ func TestMergedCell_IsOneCorrection(t *testing.T) {
 		"sum of 49 rows":        {long, strings.ReplaceAll(long, "12,000", "12,500")},
 		"new row":               {budget, budgetWith(treesRow, ropesRow+"\n"+treesRow)},
 		"deleted first row":     {budget, budgetWith(treesRow+"\n", "", "Toys", "Trees")},
+		"deleted unit":          {budget, budgetWith(toysRow+"\n"+treesRow+"\n"+booksRow+"\n", "")},
 		"row below a wide cell": {budget, budget + "\n| Reserve | | 900 |"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -75,6 +76,22 @@ func TestMergedCell_OtherCellsAreDecidedApart(t *testing.T) {
 	x := newMinutes(t, lang.English, budget)
 	x.accept(worddiff.Compare(x.m, x.returnedWith(budgetWith("Trees", "Fruit trees", "Books", "Wine"))), 0)
 	x.wantText(budgetWith("Trees", "Fruit trees"))
+}
+
+func TestMergedCell_DeletedRowsAreOneCorrectionForEachCell(t *testing.T) {
+	t.Parallel()
+	const gifts = "|^^ Harbour | Kites | 300 |\n|^^ Harbour | Drums |^^ 300 |\n"
+	x := newMinutes(t, lang.English, budgetWith(booksRow+"\n", booksRow+"\n"+gifts))
+	back := budgetWith(treesRow+"\n"+booksRow+"\n", "")
+
+	r := worddiff.Compare(x.m, x.returnedWith(back))
+	if len(r.Changes) != 3 {
+		t.Fatalf("the changes are %q, want the trees, the books and the gifts", x.states(r))
+	}
+	for i := range r.Changes {
+		x.accept(r, i)
+	}
+	x.wantText(back)
 }
 
 func TestMergedCell_NewRowConflictsWithCorrectedSum(t *testing.T) {
@@ -119,13 +136,15 @@ func randomBudgets(random *rand.Rand, maxRows int) (sent, back string) {
 	for range 1 + random.IntN(4) {
 		i := random.IntN(len(units))
 		u := &units[i]
-		switch at, edit := random.IntN(len(u.activities)+1), random.IntN(6); {
+		switch at, edit := random.IntN(len(u.activities)+1), random.IntN(7); {
 		case edit == 0:
 			u.sum += "0"
 		case edit == 1:
 			u.name = word()
 		case edit == 2:
 			units = slices.Insert(units, i, budgetUnit{word(), u.sum, []string{word()}})
+		case edit == 6:
+			u.activities = nil
 		case edit == 3, at == len(u.activities):
 			u.activities = slices.Insert(u.activities, at, word())
 		case edit == 4:

@@ -32,7 +32,7 @@ func (h *keyCounter) run(shortcut string, command *text.Command) {
 		h.press(shortcut)
 		return
 	}
-	story.ChooseFromMenu(h.t, h.app, h.press, command)
+	story.ChooseFromMenu(h.t, h.app, h.press, h.term.Paste, command)
 }
 
 // pressF4 presses the next-step key the given number of times.

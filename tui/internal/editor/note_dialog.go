@@ -101,9 +101,8 @@ func (d *NoteDialog) IsOnPrivateNote() bool {
 // InputToAutosave implements [dialog.Drafter]. It returns the text to autosave,
 // which is empty if the note has no unsaved changes.
 func (d *NoteDialog) InputToAutosave() (key, text string) {
-	text = name.NormalizeText(d.Text())
-	if text == d.note.Recorded {
-		text = ""
+	if d.hasChanged() {
+		text = d.Text() // with any final space, after which typing goes on
 	}
 	return d.note.DraftKey, text
 }

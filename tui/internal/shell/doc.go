@@ -4,6 +4,7 @@
 // list, which a test enforces:
 //
 //   - frame: laying out the console from values, and the footer's message
+//   - retrace: the way to the open dialog, which a restart follows again
 //   - stored: reading meetings, drafts and voting rules, and packing meetings for a handover
 //   - saving: writing one change at a time, the clock that times it, and what follows a failure
 //   - workspace: the screens of the open meeting, who can see them, and where text goes

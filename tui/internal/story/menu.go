@@ -18,11 +18,12 @@ type menuUser struct {
 	t     testing.TB
 	app   *tui.App
 	press func(keys ...string)
+	paste func(text string)
 }
 
 // ChooseFromMenu runs the named command from the menu of app. It searches only if no group lists
-// the command. It sends its keys to press.
-func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), command *text.Command) {
+// the command. It sends its keys to press, and its search to paste.
+func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), paste func(string), command *text.Command) {
 	t.Helper()
 	press("f2")
 	name, menu := text.Capitalise(app.Controls().Frame().T(command.Label)), app.Controls().Menu()
@@ -30,14 +31,14 @@ func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), comm
 	if i < 0 {
 		t.Fatalf("the menu has no %q", name)
 	}
-	menuUser{t, app, press}.chooseEntry(menu[i])
+	menuUser{t, app, press, paste}.chooseEntry(menu[i])
 }
 
 func (u menuUser) chooseEntry(e tui.MenuEntry) {
 	u.t.Helper()
 	switch {
 	case e.Parent != "" || !e.Enabled:
-		u.app.Update(tea.PasteMsg{Content: e.Label})
+		u.paste(e.Label)
 	case !slices.Contains(u.listed(), e.Label):
 		u.chooseRow(e.Group + " ›")
 	}
@@ -69,13 +70,13 @@ func (u menuUser) listed() (labels []string) {
 }
 
 func (s *Story) menuUser() menuUser {
-	return menuUser{s.T, s.App, func(keys ...string) { s.Press(keys...) }}
+	return menuUser{s.T, s.App, func(keys ...string) { s.Press(keys...) }, s.Paste}
 }
 
 // Choose runs the named command from the menu; see [ChooseFromMenu].
 func (s *Story) Choose(command *text.Command) *Story {
 	s.T.Helper()
-	ChooseFromMenu(s.T, s.App, s.menuUser().press, command)
+	ChooseFromMenu(s.T, s.App, s.menuUser().press, s.Paste, command)
 	return s
 }
 

@@ -9,6 +9,7 @@ import (
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/shell/retrace"
 )
 
 // Store holds the records of meetings and their drafts.
@@ -36,7 +37,7 @@ func Load(store Store, id string) Meeting {
 	if loaded.Err != nil {
 		return loaded
 	}
-	keys := append(ViewKeys(), typing.DraftKey)
+	keys := append(ViewKeys(), typing.DraftKey, retrace.DraftKey)
 	keys = append(append(keys, ui.DraftKeys(loaded.Record)...), scores.DraftKeys()...)
 	for _, r := range loaded.Record.OpenRounds() {
 		keys = append(keys, vote.DraftKeys(r)...)

@@ -180,10 +180,10 @@ func (w *Workspace) ResumeEditingActions() []ui.Action {
 }
 
 // ResumeTypingOnPage puts the cursor back in the minutes of a meeting that has no
-// agenda, unless it has closed or was left on a screen without them.
+// agenda, unless it is there already, has closed or was left on a screen without them.
 func (w *Workspace) ResumeTypingOnPage() {
 	m := w.Meeting()
-	if !m.HasOpenAgenda() || m.Phase() == meeting.Ended || w.EditorScreen() == nil {
+	if !m.HasOpenAgenda() || m.Phase() == meeting.Ended || w.EditorScreen() == nil || w.Editor.IsEditing() {
 		return
 	}
 	w.Editor.StartEditing(w.Context(), ui.EditMinutes{Section: w.SectionToResumeIn()})

@@ -80,19 +80,6 @@ func (w *Workspace) Enter(pane *editorpane.Editor, intros string) {
 	w.selectCurrent(w.Meeting())
 }
 
-// Position returns the current screen and the place within the voting screen, for [Workspace.Restore].
-func (w *Workspace) Position() string { return strconv.Itoa(w.Index) + " " + w.Vote.Position() }
-
-// Restore returns to a saved position, if this device has that screen, and reloads intros.
-func (w *Workspace) Restore(position, intros string) {
-	screen, inVote, _ := strings.Cut(position, " ")
-	if n, err := strconv.Atoi(screen); err == nil && n >= 0 && n < len(w.All) && w.hasScreen(n) {
-		w.Index = n
-		w.Vote.RestorePosition(inVote)
-	}
-	w.intros = strings.Fields(intros)
-}
-
 // GoTo selects what to names, and shows its screen. It presses none of its keys.
 func (w *Workspace) GoTo(to ui.GoTo) {
 	if to.StopEditing {

@@ -34,7 +34,7 @@ func BenchmarkOpenMenu(b *testing.B) {
 			}
 
 			for b.Loop() {
-				s.App.Update(teadriver.Key("f2"))
+				s.Send(teadriver.Key("f2"))
 				s.App.View()
 
 				b.StopTimer()

@@ -12,10 +12,11 @@ import (
 )
 
 // crashInMotion types the start of a motion, and restarts the program while its form is open.
+// The form does not open by itself, so that its own draft applies.
 func crashInMotion(t *testing.T, meanwhile ...meeting.Body) *story.Story {
 	s := storytest.InCommittee(t).Press("f5", "To buy a ladder")
 	s.Backend.Record(t, story.MeetingID, s.Clock, meanwhile...)
-	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
+	storytest.ForgetDialogs(s).Restart(func(o *tui.Options) { o.Lang = lang.English })
 	return s
 }
 

@@ -93,7 +93,6 @@ func TestFailedSave_KeepsNoteAsDraft(t *testing.T) {
 		s.Backend.Drafts[saved])
 	s.Backend.Fail()
 	s.Restart()
-	s.Show(ui.AgendaScreen).Press("space")
 	s.Want("Đại biểu đến muộn")
 	s.Press("ctrl+s")
 	s.Assert(s.ItemText(0) == "Đại biểu đến muộn" && len(s.Backend.Drafts[saved]) == 0,
@@ -171,7 +170,6 @@ func TestRestart_DuringSaveLosesOnlyUnsavedKeys(t *testing.T) {
 func TestAgenda_NoteDraftSurvivesRestart(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("space", "Trưởng Cụm báo cáo kết quả")
 	s.Restart()
-	s.Press("space")
 	s.Want("Trưởng Cụm báo cáo kết quả")
 	s.Press(", nêu ba hạn chế", "ctrl+s")
 	s.Assert(s.ItemText(0) == "Trưởng Cụm báo cáo kết quả, nêu ba hạn chế", "the note is %q", s.ItemText(0))

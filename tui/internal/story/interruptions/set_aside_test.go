@@ -59,12 +59,13 @@ func TestWho_StaysOpenAtMenuKey(t *testing.T) {
 	}
 }
 
-func TestWho_CrashKeepsInterruptedNameAndDropsAnswer(t *testing.T) {
+func TestWho_CrashKeepsInterruptedNameAndAnswerApart(t *testing.T) {
 	for _, typed := range []string{"Zed Winterbo", ""} {
 		s := nominating(t)
 		s.Type(typed)
 		s.Choose(text.MarkLeft).Press("hugo").Restart(inLanguage(lang.English))
-		s.Want(typed)
+		s.Want("Who?", "hugo")
+		s.Press("esc").Want("Nominate", typed)
 		s.WantNot("hugo")
 	}
 }

@@ -40,7 +40,7 @@ func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
 		t.Run(place, func(t *testing.T) {
 			t.Parallel()
 			s := open(t).Press("// quokka ")
-			s.Restart()
+			storytest.ForgetDialogs(s).Restart()
 			s.Want(notice, "F4")
 			s.Assert(!strings.Contains(s.Footer(), "quokka"), "the footer quotes the note")
 			kept := string(s.Backend.Drafts[story.MeetingID+"/"+ui.PrivateNotesDraftKey])

@@ -94,7 +94,7 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 					s.WantNot(winner)
 				}
 			}
-			s.Restart()
+			storytest.ForgetDialogs(s).Restart()
 			s.Press("esc").WantRoom("announcing")
 			s.Press("f4").WantRoom("winner")
 		}

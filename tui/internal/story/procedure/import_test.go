@@ -59,8 +59,10 @@ func TestImport_UsesCurrentMeetingState(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Press("ctrl+o")
 	s.HoldCommands()
 	s.Press("enter")
+	s.AllowNewCommands()
 	s.Pause(10 * time.Second) // keys wait no longer
-	s.Press("+", "Thanh tra Bộ", "ctrl+s")
+	s.Press("+", "Thanh tra Bộ").HoldCommands()
+	s.Press("ctrl+s")
 	s.RunNextHeld()                    // Import into a new meeting.
 	s.WantText(text.RosterCount, 1, 1) // The new member has not been saved yet.
 	s.ReleaseCommands()

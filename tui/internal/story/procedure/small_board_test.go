@@ -81,7 +81,7 @@ func TestEditor_RecoveryNoticeLeavesKeyHints(t *testing.T) {
 	s.Restart()
 	s.Resize(80, 24)
 	s.Want("khôi phục", "for the year")
-	s.Assert(strings.Contains(s.KeyHints(), "Enter mở"), "the hints are %q", s.KeyHints())
+	s.Assert(strings.Contains(s.KeyHints(), "Esc thôi"), "the hints are %q", s.KeyHints())
 }
 
 func TestAttendance_PointsToTotalMembership(t *testing.T) {

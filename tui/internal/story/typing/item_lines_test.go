@@ -236,7 +236,7 @@ func TestRestart_NextLineDoesNotJoinPrivateNote(t *testing.T) {
 
 func TestRestart_RetypedMotionHasItsWordsOnce(t *testing.T) {
 	s := typeUnderHeading(t, "Kites").Press("f5", "To buy a long")
-	restartInEnglish(s)
+	restartInEnglish(storytest.ForgetDialogs(s))
 	moveWithResult(s, "To buy a long rope", "+")
 
 	s.Assert(s.M().Rounds[0].Subject == "To buy a long rope", "the motion is %q", s.M().Rounds[0].Subject)

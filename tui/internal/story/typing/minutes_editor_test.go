@@ -455,7 +455,7 @@ func TestEditor_ContinuesRunningItemAfterKill(t *testing.T) {
 	for _, screen := range []string{"1", "7"} {
 		s := story.Open(t, storytest.AtReport()).Sign(screen).Press("Đang g")
 		s.Restart()
-		s.Press("ctrl+n", "õ dở", "esc")
+		s.Press("õ dở", "esc")
 		storytest.WantEntries(s, storytest.ReportItem, "Đang gõ dở")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -103,10 +104,10 @@ func TestPaperDraft_KeepsTypedAmounts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := story.Open(t, c.bodies).Show(ui.VoteScreen).Press("enter").Press(c.keys...)
-			s.Restart()
+			storytest.ForgetDialogs(s).Restart()
 			s.WantText(text.AmountsUnfinished)
 			s.Press("enter", "1", "tab", "1 x", "tab", "*")
-			s.Restart()
+			storytest.ForgetDialogs(s).Restart()
 			s.WantText(text.AmountsUnfinished)
 			s.WantNot("✓ hợp lệ")
 			s.WantRow(story.MemberNames[1], "1 x]")

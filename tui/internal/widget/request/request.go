@@ -36,6 +36,10 @@ type Background tea.Cmd
 // goes, such as a read that opens a dialog. Later input waits for that result.
 type Await tea.Cmd
 
+// Read is like [Await] for a command that changes nothing. A restart may run it again,
+// to return to the dialog that it opened.
+type Read tea.Cmd
+
 // Run is a request to call the function in the event loop, where it may change
 // the application's state, and then to start the command that it returns.
 type Run func() tea.Cmd
@@ -78,6 +82,9 @@ func (Background) IsRequest() {}
 
 // IsRequest implements [Request].
 func (Await) IsRequest() {}
+
+// IsRequest implements [Request].
+func (Read) IsRequest() {}
 
 // IsRequest implements [Request].
 func (Run) IsRequest() {}

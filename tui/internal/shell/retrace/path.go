@@ -1,0 +1,112 @@
+package retrace
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/console/typing"
+)
+
+// DraftKey is the key of the draft that holds the [Path] to the open dialog.
+const DraftKey = "dialog"
+
+// A Path leads from a screen to a dialog, and includes what was typed there. Its JSON is stored.
+type Path struct {
+	Start
+	// Seq is the result of ui.LastEventButText for the meeting in which the path is valid.
+	Seq uint64 `json:"seq"`
+	// Legs has the screen, and then each dialog that had the focus. It is empty if the way is not known.
+	Legs []Leg `json:"legs,omitempty"`
+
+	// Title and Typed are the results of dialog.Describe for the last dialog.
+	Title string `json:"title"`
+	Typed string `json:"typed,omitempty"`
+	// IsOnlyCopy is true if Typed is worth keeping, and no other draft has it.
+	IsOnlyCopy bool `json:"onlyCopy,omitempty"`
+}
+
+// A Start is the state in which a [Path] begins.
+type Start struct {
+	// Drafts holds the earlier value of each draft that the path depends on, and may have changed.
+	Drafts map[string]string `json:"drafts,omitempty"`
+	Width  int               `json:"width"`
+	Height int               `json:"height"`
+}
+
+// A Leg is the input that one dialog received. The last input leads to the next leg.
+type Leg struct {
+	Title  string  `json:"title,omitempty"` // empty for the screen
+	Inputs []Input `json:"inputs,omitempty"`
+}
+
+// An Input is something that the secretary did. Exactly one of its fields is set.
+type Input struct {
+	Text  string `json:"text,omitempty"` // typed, one key for each character
+	Paste string `json:"paste,omitempty"`
+	Key   Key    `json:"key,omitzero"`
+	Click string `json:"click,omitempty"` // the target of the mouse
+	// OpensStep stands for whatever opened the dialog of the next step straight after an event.
+	OpensStep bool `json:"step,omitempty"`
+}
+
+// A Key is a key that types no text.
+type Key struct {
+	Code rune       `json:"code"`
+	Mod  tea.KeyMod `json:"mod,omitempty"`
+}
+
+// InputOf returns the Input for a key press or a paste. It returns the zero Input for any other message.
+func InputOf(msg tea.Msg) Input {
+	key, _ := msg.(tea.KeyPressMsg)
+	paste, _ := msg.(tea.PasteMsg)
+	if key.Text != "" {
+		return Input{Text: key.Text}
+	}
+	return Input{Paste: paste.Content, Key: Key{key.Code, key.Mod}}
+}
+
+// Messages returns the key presses or the paste of in. It returns nil for any other input.
+func (in Input) Messages() []tea.Msg {
+	switch {
+	case in.Paste != "":
+		return []tea.Msg{tea.PasteMsg{Content: in.Paste}}
+	case in.Key != Key{}:
+		return []tea.Msg{tea.KeyPressMsg{Code: in.Key.Code, Mod: in.Key.Mod}}
+	}
+	return typing.KeysThatType(in.Text)
+}
+
+// Decode returns the path in a draft, or nil if the draft is empty or damaged.
+func Decode(draft string) (p *Path) {
+	if json.Unmarshal([]byte(draft), &p) != nil {
+		return nil
+	}
+	return p
+}
+
+// add appends in to the last leg, if there is one.
+func (p *Path) add(in Input) {
+	if len(p.Legs) == 0 {
+		return
+	}
+
+	leg := &p.Legs[len(p.Legs)-1]
+	if last := len(leg.Inputs) - 1; last >= 0 && leg.Inputs[last].Text != "" && in.Text != "" {
+		leg.Inputs[last].Text += in.Text
+	} else {
+		leg.Inputs = append(leg.Inputs, in)
+	}
+}
+
+// clone returns a copy of p that shares nothing with it.
+func (p *Path) clone() Path {
+	c := *p
+	c.Drafts, c.Legs = maps.Clone(p.Drafts), slices.Clone(p.Legs)
+	for i := range c.Legs {
+		c.Legs[i].Inputs = slices.Clone(c.Legs[i].Inputs)
+	}
+	return c
+}

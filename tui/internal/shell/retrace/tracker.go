@@ -1,0 +1,135 @@
+package retrace
+
+import (
+	"encoding/json"
+	"slices"
+
+	"thuky/tui/internal/widget/dialog"
+)
+
+// A Tracker keeps the [Path] to the open dialog. The zero value is on a screen, and knows no way from there.
+type Tracker struct {
+	path    Path
+	end     dialog.Dialog // where path leads; nil for a screen
+	pending Input         // the latest input, until Follow has seen its effect
+	isSaved bool          // pending has started a save
+}
+
+// A Scene is the state of the application once the latest input has taken effect.
+type Scene struct {
+	Top     dialog.Dialog   // nil if no dialog is open
+	Dialogs []dialog.Dialog // all that may return, even if a command has set them aside
+	Seq     uint64          // see Path.Seq
+
+	IsAside    bool // Top is not to be opened again; see dialog.IsRepeatable
+	IsNextStep bool // Top performs the next step
+
+	Start func() Start            // returns the state for a path that begins now
+	Draft func(key string) string // returns a saved draft
+}
+
+// IsAt reports whether the path ends at d, which is nil for a screen.
+func (t *Tracker) IsAt(d dialog.Dialog) bool { return t.end == d }
+
+// Begin starts a path on the screen.
+func (t *Tracker) Begin(start Start) {
+	*t = Tracker{path: Path{Start: start, Seq: t.path.Seq, Legs: []Leg{{}}}}
+}
+
+// Note notes input that has just been handled where the path ends. isSaved is true if it has started a save.
+func (t *Tracker) Note(in Input, isSaved bool) { t.pending, t.isSaved = in, isSaved }
+
+// Lose forgets the way, because it cannot be repeated.
+func (t *Tracker) Lose() { t.path.Legs, t.pending = nil, Input{} }
+
+// HasPendingInput reports whether [Tracker.Follow] has yet to see the effect of the input from [Tracker.Note].
+func (t *Tracker) HasPendingInput() bool { return t.pending != Input{} }
+
+// Follow extends the path to the scene.
+func (t *Tracker) Follow(now Scene) {
+	in, hasInput := t.pending, t.HasPendingInput()
+	hasRecorded := hasInput && t.isSaved && now.Seq != t.path.Seq
+	t.pending, t.path.Seq = Input{}, now.Seq
+
+	switch {
+	case now.Top == t.end:
+		if hasInput && !hasRecorded {
+			t.path.add(in)
+		}
+	case now.IsAside && slices.Contains(now.Dialogs, t.end): // such as a private note above a form
+	case now.Top == nil, now.IsAside:
+		t.path.Legs, t.end = nil, nil
+	case hasRecorded && now.IsNextStep: // such as the question that follows a count
+		t.Begin(now.Start())
+		t.path.add(Input{OpensStep: true})
+		t.enter(now)
+	case hasRecorded: // such as a picker that opens again for the next name
+		t.path.Legs = t.path.Legs[:max(0, len(t.path.Legs)-1)]
+		t.enter(now)
+	case hasInput:
+		t.path.add(in)
+		t.enter(now)
+	default: // such as a preview that appears once its file has been read
+		t.path.Legs, t.end = nil, now.Top
+	}
+}
+
+// enter starts the leg of the top dialog, unless the way is lost.
+func (t *Tracker) enter(now Scene) {
+	t.end = now.Top
+	if len(t.path.Legs) == 0 {
+		return
+	}
+
+	title, _ := dialog.Describe(now.Top)
+	t.path.Legs = append(t.path.Legs, Leg{Title: title})
+
+	key := draftKeyOf(now.Top)
+	if _, isKnown := t.path.Drafts[key]; key != "" && !isKnown {
+		t.path.Drafts[key] = now.Draft(key)
+	}
+}
+
+// draftKeyOf returns the key of the draft that d keeps for itself, or "" if it has none.
+func draftKeyOf(d dialog.Dialog) (key string) {
+	if drafter, ok := d.(dialog.Drafter); ok {
+		key, _ = drafter.InputToAutosave()
+	}
+	return key
+}
+
+// BeforeMenu returns the path as it was before the open menu, for [Tracker.Return].
+func (t *Tracker) BeforeMenu() Path {
+	p := t.path.clone()
+	if len(p.Legs) < 2 {
+		return Path{}
+	}
+
+	p.Legs = p.Legs[:len(p.Legs)-1]
+	leg := &p.Legs[len(p.Legs)-1]
+	leg.Inputs = leg.Inputs[:len(leg.Inputs)-1] // the key that opened the menu
+	return p
+}
+
+// Return continues the path p, which leads to d or to an earlier copy of d. d is nil for a screen.
+func (t *Tracker) Return(p Path, d dialog.Dialog) {
+	*t = Tracker{path: p, end: d}
+	if d == nil || len(p.Legs) == 0 {
+		t.Lose()
+		return
+	}
+	t.path.Legs[len(p.Legs)-1].Title, _ = dialog.Describe(d)
+}
+
+// Draft returns the path, encoded for [Decode]. It returns "" if no dialog is open.
+func (t *Tracker) Draft() string {
+	if t.end == nil {
+		return ""
+	}
+
+	p := t.path
+	p.Title, p.Typed = dialog.Describe(t.end)
+	p.IsOnlyCopy = p.Typed != "" && draftKeyOf(t.end) == "" && !dialog.IsMenu(t.end)
+	encoded, _ := json.Marshal(p) // strings and numbers cannot fail
+	return string(encoded)
+}

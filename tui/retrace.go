@@ -1,0 +1,277 @@
+package tui
+
+import (
+	"maps"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/retrace"
+	"thuky/tui/internal/shell/stored"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file saves the way to the open dialog, and follows it again after a restart; see package retrace.
+
+// pathState connects a [retrace.Tracker] to saving.
+type pathState struct {
+	retrace.Tracker
+	found       *retrace.Path // the draft that the last run left, until it has been followed
+	isRetracing bool          // the input is being given for the second time
+	read        request.Read  // the latest, until the input that started it has been dealt with
+
+	savedIn *meeting.Meeting // the meeting for which a path was last saved
+	discard *ledger.Write    // deletes that path
+}
+
+// track calls do, which handles in, and adds in to the path if a restart could repeat it.
+func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
+	if !a.screens.IsOpen() {
+		return do()
+	}
+
+	a.followPath()
+	top, hadText := a.dialogs.Top(), a.hasUnsavedMinutes()
+	switch {
+	case !a.path.IsAt(top):
+		return do()
+	case a.screens.IsEditingMinutes() && isTypedInput(in):
+		a.path.Lose()
+		return do()
+	case top == nil:
+		a.path.Begin(a.pathStart())
+	}
+
+	a.path.read = nil
+	cmd := do()
+	switch {
+	case !hadText && a.hasUnsavedMinutes() && a.dialogs.Top() != top: // a command has changed the minutes
+		a.path.Lose()
+	case cmd == nil, a.saves.InProgress(), a.path.read != nil: // other work, such as an export, must not be repeated
+		a.path.Note(in, a.saves.InProgress())
+	}
+
+	if cmd == nil && a.dialogs.Top() == top { // a private note may open before the next input
+		a.followPath()
+	}
+	return cmd
+}
+
+// read starts r. While a path is being followed, it leaves r to [App.withoutSaving].
+func (a *App) read(r request.Read) tea.Cmd {
+	a.path.read = r
+	if a.path.isRetracing {
+		return nil
+	}
+	return a.await(request.Await(r))
+}
+
+// isTypedInput reports whether in would change the text of an editor, or move within it.
+func isTypedInput(in retrace.Input) bool {
+	msgs := in.Messages()
+	return len(msgs) > 0 && dialog.IsTyping(msgs[0])
+}
+
+// pathStart returns the state for a path that begins now.
+func (a *App) pathStart() retrace.Start {
+	drafts := map[string]string{stored.PositionKey: a.screens.Position(), stored.SkippedKey: a.nextStep.EncodeAll()}
+	drafts[typing.DraftKey] = ""
+	if a.line.Gathered() != "" {
+		drafts[typing.DraftKey] = a.lineDraft()
+	}
+	return retrace.Start{Drafts: drafts, Width: a.W, Height: a.H}
+}
+
+// followPath extends the path to the dialog that has the focus now.
+func (a *App) followPath() {
+	switch {
+	case !a.screens.IsOpen():
+		return
+	case !a.keyboard.IsAwaiting():
+	case a.path.read != nil: // its dialog has yet to open
+		return
+	case a.path.HasPendingInput(): // the work began after a save
+		a.path.Lose()
+	}
+
+	top := a.dialogs.Top()
+	isAside := top != nil && (!dialog.IsRepeatable(top) || top == a.quitDialog || a.screens.Correction != nil)
+	a.path.Follow(retrace.Scene{
+		Top: top, Dialogs: a.dialogsWithInterrupted(), Seq: ui.LastEventButText(a.ledger.M),
+		IsAside: isAside, IsNextStep: a.nextStep.HasOpened(top),
+		Start: a.pathStart, Draft: func(key string) string { return a.ledger.Drafts[key] },
+	})
+}
+
+// autosavePath saves the path if it has changed, and otherwise returns nil.
+func (a *App) autosavePath() tea.Cmd {
+	isReturning := a.dialogs.Top() == nil && len(a.detours) > 0 && a.screens.Correction == nil
+	if isReturning || !a.screens.IsOpen() {
+		return nil
+	}
+
+	a.followPath()
+	draft := a.path.Draft()
+	if draft == a.ledger.Drafts[retrace.DraftKey] || a.keyboard.IsAwaiting() {
+		return nil
+	}
+
+	if a.rehearsal == nil {
+		a.path.savedIn, a.path.discard = a.ledger.M, a.ledger.PrepareDraft(retrace.DraftKey, "")
+	}
+	return a.saves.Autosave(retrace.DraftKey, draft)
+}
+
+// discardPathOnLeaving deletes the path of a meeting that the secretary has left. It would lead to the
+// command by which she left.
+func (a *App) discardPathOnLeaving() tea.Cmd {
+	discard := a.path.discard
+	if discard == nil || a.path.savedIn == a.ledger.M {
+		return nil
+	}
+
+	a.path.discard = nil
+	return func() tea.Msg {
+		discard.Run() // after a failure, that command's dialog is merely offered again
+		return nil
+	}
+}
+
+// reopenDialogs opens the dialogs that were open when the program last stopped, below any message. If
+// that fails, it reports what was typed in them.
+func (a *App) reopenDialogs() tea.Cmd {
+	p := a.path.found
+	if p == nil {
+		return nil
+	}
+	a.path.found = nil
+
+	messages, status, line := a.dialogs.SetAside(), a.status, a.line
+	cmd, isBack := a.retrace(p)
+	a.status = status
+
+	if isBack {
+		a.path.Return(*p, a.dialogs.Top())
+	} else {
+		a.goBackTo(a.ledger.Drafts)
+		a.line = line
+	}
+	for _, message := range messages.All() {
+		a.dialogs.Open(message)
+	}
+
+	if !isBack && p.IsOnlyCopy && line.Gathered() == "" {
+		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
+	}
+	return cmd
+}
+
+// goBackTo closes all dialogs, and returns to the state that drafts describe. It reports false if
+// their position is no longer there.
+func (a *App) goBackTo(drafts map[string]string) bool {
+	a.dialogs.Clear()
+	a.dropDetoursAfter(0)
+	a.line, a.nextStep = typing.Restore(drafts), nextstep.Restore(drafts[stored.SkippedKey])
+	return a.screens.Restore(drafts[stored.PositionKey], drafts[stored.IntrosKey])
+}
+
+// retrace gives the input of p again, and reports whether that has led to the same dialog with the same
+// text. It saves nothing.
+func (a *App) retrace(p *retrace.Path) (cmd tea.Cmd, isBack bool) {
+	if len(p.Legs) == 0 || len(p.Drafts) == 0 || p.Seq != ui.LastEventButText(a.ledger.M) {
+		return nil, false
+	}
+
+	saved, width, height, queued := a.ledger.Drafts, a.W, a.H, a.keyboard.SetAside()
+	a.ledger.Drafts, a.W, a.H, a.path.isRetracing = maps.Clone(saved), p.Width, p.Height, true
+	maps.Copy(a.ledger.Drafts, p.Drafts)
+	defer func() {
+		a.ledger.Drafts, a.W, a.H, a.path.isRetracing = saved, width, height, false
+		a.keyboard.PutBack(queued)
+	}()
+
+	cmd, _ = a.guard(func() (background tea.Cmd) {
+		if a.goBackTo(a.ledger.Drafts) {
+			background, isBack = a.repeatLegs(p)
+		}
+		return background
+	})
+	return cmd, isBack
+}
+
+// repeatLegs gives each input of p to its dialog. It stops if another dialog has the focus, or if an input
+// starts work in the background, whose command it then returns.
+func (a *App) repeatLegs(p *retrace.Path) (background tea.Cmd, isBack bool) {
+	for _, leg := range p.Legs {
+		for _, in := range leg.Inputs {
+			if title, _ := a.describeTop(); title != leg.Title {
+				return nil, false
+			}
+			if cmd := a.repeat(in); cmd != nil {
+				return cmd, false
+			}
+		}
+	}
+
+	title, typed := a.describeTop()
+	return nil, a.dialogs.Top() != nil && title == p.Title && typed == p.Typed
+}
+
+// describeTop is [dialog.Describe] for the top dialog. It returns empty strings if none is open.
+func (a *App) describeTop() (title, typed string) {
+	if a.dialogs.Top() == nil {
+		return "", ""
+	}
+	return dialog.Describe(a.dialogs.Top())
+}
+
+// repeat gives in again. It returns nil, unless in starts other work than a save.
+func (a *App) repeat(in retrace.Input) tea.Cmd {
+	switch {
+	case in.OpensStep:
+		return a.withoutSaving(a.reopenStep)
+	case in.Click != "":
+		return a.withoutSaving(func() tea.Cmd { return a.activateTarget(in.Click) })
+	}
+
+	for _, msg := range in.Messages() {
+		if cmd := a.withoutSaving(func() tea.Cmd { return a.routeInput(msg) }); cmd != nil {
+			return cmd
+		}
+	}
+	return nil
+}
+
+// reopenStep opens the dialog of the next step.
+func (a *App) reopenStep() tea.Cmd {
+	if again := a.nextStep.ReopenTellerForm(); again != nil {
+		return a.handle(again)
+	}
+	return a.runAction("", a.nextStepAction(a.screenContext()))
+}
+
+// withoutSaving calls do, completes any read that it starts, and drops any save. It also drops the keys
+// that do types again, because the path has those too.
+func (a *App) withoutSaving(do func() tea.Cmd) tea.Cmd {
+	a.path.read = nil
+	cmd := do()
+	if a.path.read != nil {
+		result, _ := a.path.read().(request.Request)
+		cmd = tea.Batch(cmd, a.handle(result))
+	}
+
+	if a.saves.InProgress() { // a save runs only when Bubble Tea receives its command
+		a.saves.Abandon()
+		cmd = nil
+	}
+
+	a.keyboard.SetAside()
+	a.prepareForInput()
+	return cmd
+}

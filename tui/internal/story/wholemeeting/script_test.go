@@ -117,12 +117,16 @@ type sitting struct {
 	sample sample
 }
 
-// start starts the program on backend at the time now, in a window of 100 by 30 cells.
+// start starts the program on backend at the time now, in a window of 100 by 30 cells. It opens
+// the meeting, if there is one.
 func (m sample) start(t testing.TB, backend *story.Backend, now time.Time) sitting {
 	t.Helper()
 	s := &story.Story{T: t, Backend: backend, Clock: &story.Clock{Elapsed: now.Sub(story.StartTime)}}
 	s.Restart(func(o *tui.Options) {
 		o.Lang, o.Now = m.lang, func() time.Time { return s.Now().In(m.arrive.Location()) }
+		if len(backend.Order) > 0 {
+			o.MeetingID = backend.Order[0]
+		}
 	})
 	s.Resize(100, 30)
 	return sitting{s, m}

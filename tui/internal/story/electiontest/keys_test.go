@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -88,9 +89,10 @@ func electionOfType(m *meeting.Meeting, own []meeting.NewTitle, seats int) meeti
 
 func (s secretary) restart() { s.Restart(func(o *tui.Options) { o.Lang = s.lang }) }
 
-// fork returns a secretary who has a copy of the meeting.
+// fork returns a secretary who has a copy of the meeting, with no dialog open.
 func (s secretary) fork(t *testing.T) secretary {
 	s.Story = &story.Story{T: t, Backend: s.Backend.Clone(), Clock: &story.Clock{Elapsed: s.Elapsed}}
+	storytest.ForgetDialogs(s.Story)
 	s.restart()
 	return s
 }

@@ -143,7 +143,7 @@ func TestMarkAll_AsksAboutMinutedApologies(t *testing.T) {
 		s.Assert(s.M().Present() == 0, "after %q, members were marked without a question", c.sentence)
 
 		m := s.Press(c.keys...).M()
-		s.Assert(m.Units[3].Status == c.want && m.Units[0].Status == meeting.Present, "wrong marks after %q", c.sentence)
+		s.Assert(m.Units[3].Status == c.want && m.Units[0].Status == meeting.Present, "marks after %q", c.sentence)
 	}
 }
 

@@ -84,7 +84,7 @@ func TestReprint_ComparesReopenedListAcrossRestart(t *testing.T) {
 	s.WantNot(reprintWarning) // the list closed unchanged
 	s.Press("space", "home", "delete").WantNot(reprintWarning)
 	restartInEnglish(s)
-	s.Show(ui.NominationsScreen).Press("right", "space").Want(reprintNotice)
+	s.Show(ui.NominationsScreen).Press("space").Want(reprintNotice)
 }
 
 func TestReprint_WarnsIfPrintedDraftChanges(t *testing.T) {

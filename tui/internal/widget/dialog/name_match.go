@@ -123,7 +123,8 @@ func (nm *nameMatcher) sureEntry(m who.Match) *who.Entry {
 // suggestedEntry returns the entry that Right puts in place of the words of m, or nil.
 func (nm *nameMatcher) suggestedEntry(m who.Match) *who.Entry {
 	isTitleOfNewName := nm.dividesName && m.HasTitle && (m.IsWhole || nm.expectsNew)
-	if m.Fit <= who.Similar || m.By == who.ByTypo || isTitleOfNewName || (nm.expectsNew && m.By == who.ByOffice) {
+	isOfficeOfNewName := nm.expectsNew && m.By == who.ByOffice
+	if m.Fit <= who.Similar || m.By == who.ByTypo || isTitleOfNewName || isOfficeOfNewName {
 		return nil
 	}
 	return m.Entries[0]

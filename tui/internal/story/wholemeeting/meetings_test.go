@@ -1,7 +1,6 @@
 package wholemeeting_test
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,16 +14,6 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story/storytest"
 )
-
-// knownGaps gives the reason for each fact that the minutes still get wrong. The key is the
-// meeting and the number of the fact. Remove a row when its fact becomes right.
-var knownGaps = map[string]string{
-	"agm 13":     "the chair whom the meeting elects does not sign",
-	"bloc 7":     "the family name Ông is taken for an honorific, and dropped",
-	"bloc 25":    "the chair's post is printed as part of his name",
-	"council 14": "hands for everybody are printed as a remainder that nobody counted",
-	"council 22": "the award needs a quota, and the minutes report an unfilled place",
-}
 
 const factsPerMeeting = 25
 
@@ -65,14 +54,10 @@ func checkFacts(t *testing.T, m sample, minutes string) {
 		t.Errorf("facts.txt has %d facts, want %d", len(facts), factsPerMeeting)
 	}
 
-	for i, f := range facts {
-		key := fmt.Sprint(m.name, " ", i+1)
+	for _, f := range facts {
 		failed := slices.DeleteFunc(f.patterns, func(p pattern) bool { return p.holdsIn(minutes) })
-		switch _, isKnown := knownGaps[key]; {
-		case len(failed) > 0 && !isKnown:
+		if len(failed) > 0 {
 			t.Errorf("fact %s is wrong: %q", f.name, failed)
-		case len(failed) == 0 && isKnown:
-			t.Errorf("fact %s is now right: remove %q from knownGaps", f.name, key)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func TestRestore_ReturnsNothingTwice(t *testing.T) {
 	for name, got := range map[string]string{
 		"an answer":                      atScreen(typing.ForVote).press("-", "enter").restored(),
 		"written text":                   atScreen(typing.ForVote).press("Cy left.", "enter").restored(),
-		"prose":                          inDialog(formWith(dialog.Field{Lines: 3})).press("Cy left").restored(),
+		"prose":                          inDialog(formWith(dialog.Field{TextBox: dialog.TextBox{Lines: 3}})).press("Cy left").restored(),
 		"marks that reached their paper": marked.restored(func() { marked.drafts["paper"] = "13" }),
 		"marks of an earlier paper":      earlier.restored(),
 	} {

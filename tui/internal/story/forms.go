@@ -21,13 +21,14 @@ func (s *Story) Answer(label lang.Text, value string) *Story {
 		s.Press("tab")
 		_, field = form.Focused()
 	}
-	if field.Choices == nil {
+	if field.Choice.Options == nil {
 		s.Press("ctrl+u").Type(value)
 		return s
 	}
-	want := slices.IndexFunc(field.Choices, func(choice string) bool { return strings.Contains(choice, value) })
-	s.Assert(want >= 0, "%q is not among %q", value, field.Choices)
-	for at := max(0, slices.Index(field.Choices, field.Value)); at != want; at = (at + 1) % len(field.Choices) {
+	want := slices.IndexFunc(field.Choice.Options, func(choice string) bool { return strings.Contains(choice, value) })
+	s.Assert(want >= 0, "%q is not among %q", value, field.Choice.Options)
+	options := field.Choice.Options
+	for at := max(0, slices.Index(options, field.Value)); at != want; at = (at + 1) % len(options) {
 		s.Press("right")
 	}
 	return s

@@ -50,7 +50,7 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 
 // roomMessageForm returns a form for a message to show in the room view.
 func roomMessageForm(c *ui.Context) dialog.Dialog {
-	field := dialog.Field{Label: text.RoomTextAsk, Lines: 4, Hint: c.T(text.RoomTextHint)}
+	field := dialog.Field{Label: text.RoomTextAsk, TextBox: dialog.TextBox{Lines: 4}, Hint: c.T(text.RoomTextHint)}
 	return c.FieldForm(text.Capitalise(c.T(text.SceneMessage)), field, func(message string) (request.Request, error) {
 		if message == "" {
 			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}

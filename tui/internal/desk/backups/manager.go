@@ -77,7 +77,9 @@ func (b *Manager) askSecondLocation(c Context) request.Request {
 		}
 		return ui.OpenDialog{Dialog: form}
 	})
-	folder := dialog.Field{Label: text.BackupFolder, Value: string(dir), Hint: c.T(text.BackupHint), IsPath: true}
+	folder := dialog.Field{
+		Label: text.BackupFolder, Value: string(dir), Hint: c.T(text.BackupHint), TextBox: dialog.TextBox{IsPath: true},
+	}
 	submit := func(path string) (request.Request, error) { return b.setSecondLocation(c, path, reopen), nil }
 	form = c.FieldForm(text.Capitalise(c.T(text.SecondBackupName.Label)), folder, submit)
 	return ui.OpenDialog{Dialog: form}

@@ -28,7 +28,8 @@ func (x *Exporter) LastFolder(m *meeting.Meeting) string {
 // retry repeats a failed export in the chosen folder, and may be nil.
 func (x *Exporter) askFolder(c *ui.Context, proposal string, retry request.Request) request.Request {
 	field := dialog.Field{
-		Label: text.BackupFolder, Value: proposal, Hint: c.T(text.ExportFolderHint), IsPath: true, Private: true,
+		Label: text.BackupFolder, Value: proposal, Hint: c.T(text.ExportFolderHint),
+		TextBox: dialog.TextBox{IsPath: true}, Private: true,
 	}
 	submit := func(path string) (request.Request, error) {
 		if err := x.files.ChooseExportFolder(path); err != nil {

@@ -101,7 +101,9 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 	labels := ui.Labels(n.sequels, func(s newmeeting.Sequel) string { return s.Label(c) })
 	labels = dialog.NumberDuplicateLabels(append(labels, c.T(text.PageBlank)))
 	if n.sequels != nil {
-		field := dialog.Field{Label: text.NotesContinue, Choices: labels, Value: labels[n.chosen]}
+		field := dialog.Field{
+			Label: text.NotesContinue, Choice: dialog.Choice{Options: labels}, Value: labels[n.chosen],
+		}
 		questions = append(questions, ui.FieldQuestion(field, func(a *answers, label string) error {
 			a.sequel = ui.ChoiceIndex(labels, label)
 			return nil

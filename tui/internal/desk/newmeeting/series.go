@@ -16,7 +16,7 @@ import (
 // also mean another committee. The question is hidden if the title already names a series.
 func (p Plan) seriesQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[planAnswers] {
 	q := ui.TextQuestion(text.Follows, "", "", func(a *planAnswers) *string { return &a.follows })
-	q.SkipInitialFocus, q.RarelyChanged, q.Examples = true, true, p.seriesTitles(i.Form)
+	q.SkipInitialFocus, q.RarelyChanged, q.TextBox.Examples = true, true, p.seriesTitles(i.Form)
 	details.series = q
 
 	sample := p.Setup(p.Organisation, i.Year).Items
@@ -31,12 +31,12 @@ func (p Plan) seriesQuestion(f widget.Frame, i meeting.Info, details detailQuest
 		return ""
 	}
 	q.ShowIf = func(values []string) bool { return q.Text(values) != "" || q.DeriveValue(values) != "" }
-	q.InterpretAll = func(values []string) string {
+	q.Read = q.Read.WithMeaningOfForm(func(values []string) string {
 		if e := p.estateFor(details, values); e != nil && e.InSeries {
 			return f.T(text.FollowsHint)
 		}
 		return f.T(text.FollowsNone)
-	}
+	})
 	return q
 }
 

@@ -129,7 +129,7 @@ func (e RowEditor) votes() []meeting.Placement {
 // ElectionsForm returns the form that lists the elections of the item, one per line. For an item
 // that does not say which it holds, it proposes those of the meeting type that have no row.
 func (e RowEditor) ElectionsForm() *dialog.Form {
-	field := dialog.Field{Label: text.ElectionsLabel, Hint: e.T(text.ElectionsHint), Lines: 6}
+	field := dialog.Field{Label: text.ElectionsLabel, Hint: e.T(text.ElectionsHint), TextBox: dialog.TextBox{Lines: 6}}
 	var names []string
 	for _, p := range e.votes() {
 		if p.Offer != meeting.UnnamedElection {
@@ -137,7 +137,8 @@ func (e RowEditor) ElectionsForm() *dialog.Form {
 			continue
 		}
 		hasRow := func(election string) bool { return e.voteNamed(election).Item != "" }
-		names, field.ValueIsDefault = append(names, slices.DeleteFunc(e.Meeting.TypicalElections(), hasRow)...), true
+		names = append(names, slices.DeleteFunc(e.Meeting.TypicalElections(), hasRow)...)
+		field.TextBox.ValueIsDefault = true
 	}
 	field.Value = strings.Join(names, "\n")
 	form := e.form(e.T(text.ElectionsTitle, e.Item.Name), field, func(typed string) (request.Request, error) {
@@ -146,7 +147,7 @@ func (e RowEditor) ElectionsForm() *dialog.Form {
 		}
 		return e.Replace(e.electionRows(ui.NonBlankLines(typed)))
 	})
-	if names != nil && !field.ValueIsDefault { // start on a new line
+	if names != nil && !field.TextBox.ValueIsDefault { // start on a new line
 		form.WithDraft("", field.Value+"\n")
 	}
 	return form

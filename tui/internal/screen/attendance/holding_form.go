@@ -166,8 +166,8 @@ func absentVoterNamesQuestion(c *ui.Context, initialAnswer meeting.Party) holdin
 			return nil
 		})
 	q.Field = people.NameField(c, q.Field)
-	q.MultipleNames = !c.Meeting.HasPartialMemberList()
-	q.OnlyKnownNames = q.MultipleNames && len(c.Meeting.Units) > 0
+	q.Names.IsList = !c.Meeting.HasPartialMemberList()
+	q.Names.OnlyKnown = q.Names.IsList && len(c.Meeting.Units) > 0
 	return q
 }
 

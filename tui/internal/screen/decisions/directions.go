@@ -91,7 +91,7 @@ func PrepareDirectionsForm(c *ui.Context) dialog.Dialog {
 // empty line, so that typing starts a further direction.
 func directionsField(c *ui.Context) dialog.Field {
 	field := dialog.Field{
-		Label: text.DirectionsLabel, Lines: 8, Private: true,
+		Label: text.DirectionsLabel, TextBox: dialog.TextBox{Lines: 8}, Private: true,
 		Hint: c.T(text.DirectionsHint), ShortHint: c.T(text.DirectionsHint),
 	}
 	if lines := c.Meeting.Ceremony.Directions; len(lines) > 0 {

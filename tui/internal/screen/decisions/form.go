@@ -49,7 +49,9 @@ type decisionForm struct {
 // questions returns the questions about the decision's text, which starts as words,
 // and its category. An assistant's device does not show the category.
 func (f decisionForm) questions(words string) []ui.Question[decisionAnswers] {
-	wording := ui.TextFieldQuestion(dialog.Field{Label: text.DecisionText, Value: words, Lines: 5, Markup: true},
+	wording := ui.TextFieldQuestion(dialog.Field{
+		Label: text.DecisionText, Value: words, TextBox: dialog.TextBox{Lines: 5, Markup: true},
+	},
 		func(a *decisionAnswers) *string { return &a.wording })
 	matter := ui.MatterQuestion(f.c, wording, f.oldMatter, func(a *decisionAnswers, m meeting.Matter) { a.matter = m })
 	if f.c.Station != "" {

@@ -39,8 +39,8 @@ func NewMotionCorrectionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	var questions []ui.Question[meeting.MotionCorrected]
 	for _, t := range c.Meeting.CorrectableMotionTexts(r) {
 		field := dialog.Field{
-			Label: motionTextLabels[t.Role], Hint: c.T(text.MotionCorrectHint), Value: t.Text, Lines: 4, Markup: true,
-			ValueIsDefault: true,
+			Label: motionTextLabels[t.Role], Hint: c.T(text.MotionCorrectHint), Value: t.Text,
+			TextBox: dialog.TextBox{Lines: 4, Markup: true, ValueIsDefault: true},
 		}
 		questions = append(questions, ui.FieldQuestion(field, func(b *meeting.MotionCorrected, typed string) error {
 			if typed != t.Text {

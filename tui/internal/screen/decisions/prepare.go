@@ -54,7 +54,7 @@ func prepareDirectionsActions(c *ui.Context) []ui.Action {
 func PrepareHeadsForm(c *ui.Context) dialog.Dialog {
 	questions, toHeads := nextHeadsQuestions(c)
 	for i := range questions {
-		questions[i].Private, questions[i].NotPrinted = questions[i].Choices == nil, text.PrintedOnceRecorded
+		questions[i].Private, questions[i].NotPrinted = questions[i].Choice.Options == nil, text.PrintedOnceRecorded
 	}
 	payload := func(a headsAnswers) (meeting.Body, error) {
 		heads, err := toHeads(a)

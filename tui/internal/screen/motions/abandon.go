@@ -24,12 +24,12 @@ func AbandonForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	until := ui.TextQuestion(text.MotionUntil, "", c.T(text.MotionUntilHint),
 		func(a *answers) *string { return &a.until })
 	until.ShowIf = ui.FromAnswers(func(a answers) bool { return a.state == meeting.PutOff }, state)
-	until.Interpret = func(typed string) string {
+	until.Read = until.Read.WithMeaning(func(typed string) string {
 		if isIndefinite(typed) {
 			return c.T(text.OtherOutcomeHint)
 		}
 		return ""
-	}
+	})
 	reason := ui.TextQuestion(text.Reason, "", c.T(text.AdaptToVotingMethod(r.Method, text.VoidHint)),
 		func(a *answers) *string { return &a.reason })
 	reason.Private = true

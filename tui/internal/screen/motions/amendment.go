@@ -35,7 +35,7 @@ func amendmentForm(c *ui.Context, r *meeting.Round, x motionInput) dialog.Dialog
 			x.Question = cmp.Or(typed, x.Reads)
 			return nil
 		})
-	newText.Markup, newText.SkipInitialFocus, words.Markup = true, true, true
+	newText.TextBox.Markup, newText.SkipInitialFocus, words.TextBox.Markup = true, true, true
 	return motionForm(c, c.T(text.AmendmentOpen.Label), words, x, newText)
 }
 
@@ -67,6 +67,6 @@ func finalWordsQuestion(c *ui.Context, x motionInput) motionQuestion {
 			answered.finalWords = typed
 			return nil
 		})
-	q.Markup, q.ValueIsDefault = true, true
+	q.TextBox.Markup, q.TextBox.ValueIsDefault = true, true
 	return q
 }

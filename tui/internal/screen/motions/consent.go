@@ -41,7 +41,7 @@ func tickQuestions(c *ui.Context, x motionInput) (questions []motionQuestion) {
 		number := c.Literal(text.ConsentSubItem, m.ItemNumberOrQuotedName(it))
 		q := ui.ChoiceQuestion(number, "", []bool{true, false}, m.SharesParentsVote(it), label, tick)
 		q.RarelyChanged, q.SkipInitialFocus, q.Private = true, true, m.Secrets().IsConfidential(it.ID)
-		q.IsTick = true
+		q.Choice.IsTick = true
 		questions = append(questions, q)
 	}
 	return questions

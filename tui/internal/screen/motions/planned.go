@@ -39,8 +39,10 @@ func PlannedMotionForm(
 		x = motionFromEvent(meeting.Put(own.ID, own))
 	}
 	field := dialog.Field{
-		ID: text.MotionField, Label: text.Question, Value: words, Markup: true, NotPrinted: text.MotionRowNotPrinted,
+		ID: text.MotionField, Label: text.Question, Value: words, TextBox: dialog.TextBox{Markup: true},
+		NotPrinted: text.MotionRowNotPrinted,
 	}
+	field.Read = func(string, []string) dialog.Reading { return dialog.Reading{Kind: dialog.Prose} }
 	wording := ui.TextFieldQuestion(field, func(x *motionInput) *string { return &x.Question })
 	questions := append([]motionQuestion{wording}, ui.UnderMore(shareQuestions(c, x)...)...)
 	form := ui.QuestionForm(c.Explain, title, questions, x, func(x motionInput) (request.Request, error) {

@@ -61,7 +61,7 @@ func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) Tit
 	}
 	names := ui.Labels(option.Values, func(v ballot.OptionValue) string { return c.T(v.Name) })
 	current := slices.IndexFunc(option.Values, func(v ballot.OptionValue) bool { return v.Value == option.Get(r) })
-	q.Choices, q.Value = names, names[max(0, current)]
+	q.Choice.Options, q.Value = names, names[max(0, current)]
 	q.Parse = func(answer string, n *meeting.NewTitle) error {
 		return set(n, option.Values[ui.ChoiceIndex(names, answer)].Value)
 	}

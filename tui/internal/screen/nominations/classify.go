@@ -96,16 +96,16 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 	}
 	followGrantorProposal(c, &grantor.Field, t, proposeGrantor)
 
-	name.InterpretAll = func(v []string) string {
+	name.Read = name.Read.WithMeaningOfForm(func(v []string) string {
 		switch {
 		case name.Text(v) == "":
-		case isAward(v) && grantor.Text(v) != grantor.Choices[0]:
+		case isAward(v) && grantor.Text(v) != grantor.Choice.Options[0]:
 			return c.T(text.About, c.T(text.GrantorLabel), grantor.Text(v))
 		case t == nil && office.UnderMore && c.Locale.Lang() == lang.Vietnamese:
 			return c.T(text.OfficeHint, office.Text(v))
 		}
 		return ""
-	}
+	})
 
 	if name.Value != "" { // the type has been chosen
 		return

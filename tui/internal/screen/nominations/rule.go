@@ -51,7 +51,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		WithID(text.ElectionNameField)
 	method, office, ballotType := methodQuestion(c, r), officeQuestion(c, n), ballotTypeQuestion(c, r)
 	share, base := MajorityQuestions(c, r, tally.Bases(), func(n *meeting.NewTitle) *tally.Rule { return &n.Rule.Rule })
-	share.Examples = append(share.Examples, c.T(text.MostVotes))
+	share.TextBox.Examples = append(share.TextBox.Examples, c.T(text.MostVotes))
 
 	isSecret := ui.FromAnswers(func(n meeting.NewTitle) bool { return n.Rule.Method.Secret() }, method)
 	// Questions about marking apply only to a vote with ballot papers.

@@ -53,7 +53,7 @@ func chairForm(c *ui.Context, save func([]meeting.Body) (request.Request, error)
 	m, q := c.Meeting, ui.OrZero(OpenChairQuestion(c.Meeting))
 	field := dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)}
 	if likely := q.likelyChair(m); likely != "" {
-		field.Hint, field.Examples = c.T(text.ChairLikely, likely), []string{likely}
+		field.Hint, field.TextBox.Examples = c.T(text.ChairLikely, likely), []string{likely}
 	}
 	who := ui.TextFieldQuestion(PresentMemberField(c, field), func(a *newChair) *string { return &a.who })
 

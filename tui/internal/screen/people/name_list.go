@@ -41,7 +41,7 @@ func NameListPicker(c *ui.Context, list dialog.ListPasted) dialog.Dialog {
 func NameListForm(c *ui.Context, title string, rows []string, add func(lines []string) []meeting.Body) *dialog.Form {
 	field := dialog.Field{
 		Label: text.NameListLabel, Value: strings.Join(linesOfList(rows), "\n"), Hint: c.T(text.NameListHint),
-		Lines: 10, Private: true,
+		TextBox: dialog.TextBox{Lines: 10}, Private: true,
 	}
 	countedTitle := func(list string) string { return c.T(text.NameListTitle, title, len(ui.NonBlankLines(list))) }
 	return c.FieldForm(title, field, func(list string) (request.Request, error) {

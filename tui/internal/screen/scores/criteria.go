@@ -75,7 +75,8 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		kind           meeting.CriterionKind
 	}
 	nameField := dialog.Field{
-		Label: text.CriterionName, Value: old.Name, Hint: hint, Lines: lines, Tabular: true, Private: adding,
+		Label: text.CriterionName, Value: old.Name, Hint: hint,
+		TextBox: dialog.TextBox{Lines: lines, Tabular: true}, Private: adding,
 	}
 	questions := []ui.Question[answers]{
 		ui.TextFieldQuestion(nameField, func(a *answers) *string { return &a.name }),

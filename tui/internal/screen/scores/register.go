@@ -68,7 +68,7 @@ func registrationActions(c *ui.Context, r *meeting.Registration) []ui.Action {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = ui.DialogAction([]string{"enter"}, text.RegisterStrike, c.CheckFunc(strike), func() dialog.Dialog {
 			earlier := who.List{Others: previousStrikeOffReasons(c.Meeting)}
-			field := dialog.Field{Label: text.Reason, Private: true, Known: earlier}
+			field := dialog.Field{Label: text.Reason, Private: true, Names: dialog.Names{Known: earlier}}
 			return c.FieldEventForm(c.T(text.RegisterStrike.Label)+": "+c.Meeting.RegisteredName(r), field,
 				func(reason string) (meeting.Body, error) {
 					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: reason}, nil
@@ -146,12 +146,13 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 
 	awards := slices.Clone(c.Meeting.Titles) // a copy, because another machine may reorder them
 	namesField := dialog.Field{
-		Label: text.RegisterNames, Lines: 4, Tabular: true, Private: true, Hint: c.T(text.RegisterHint),
+		Label: text.RegisterNames, TextBox: dialog.TextBox{Lines: 4, Tabular: true}, Private: true,
+		Hint: c.T(text.RegisterHint),
 	}
 	questions := []ui.Question[answers]{
 		ui.ChoiceQuestion(text.TitleNameLabel, "", awards, t, func(t *meeting.Title) string { return t.Name },
 			func(a *answers, t *meeting.Title) { a.award = t.ID }),
-		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, Known: who.Members(c.Meeting)},
+		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, Names: dialog.Names{Known: who.Members(c.Meeting)}},
 			func(a *answers) *string { return &a.member }),
 		ui.TextFieldQuestion(namesField, func(a *answers) *string { return &a.names }),
 	}

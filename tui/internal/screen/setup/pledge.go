@@ -21,7 +21,9 @@ func PledgeAction(c *ui.Context) ui.Action {
 // PledgeForm returns a form that edits the text of the pledge, and names its witness.
 func PledgeForm(c *ui.Context) dialog.Dialog {
 	type answers struct{ pledge, witness string }
-	pledge := dialog.Field{ID: text.PledgeField, Label: text.NewPledge, Value: c.Meeting.Info.Pledge, Lines: 8}
+	pledge := dialog.Field{
+		ID: text.PledgeField, Label: text.NewPledge, Value: c.Meeting.Info.Pledge, TextBox: dialog.TextBox{Lines: 8},
+	}
 	if last := c.Proposals().Pledge; pledge.Value == "" && last != "" {
 		pledge.Value, pledge.Hint = last, c.T(text.AsLastTime)
 	}

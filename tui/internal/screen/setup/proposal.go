@@ -36,7 +36,7 @@ func AwardProposalFormAt(c *ui.Context, id text.FieldID) dialog.Dialog {
 	showSignature(c, paper.ProposalSignature(c.Meeting), &authority.Field, &signatory.Field, &signer.Field)
 	for _, p := range people.KnownPersons(c) {
 		if p.Name != "" {
-			signer.Known.Others = append(signer.Known.Others, p.Name)
+			signer.Names.Known.Others = append(signer.Names.Known.Others, p.Name)
 		}
 	}
 	addressee := detail(text.AddresseeField, signed)

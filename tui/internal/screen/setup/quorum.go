@@ -23,7 +23,9 @@ func QuorumQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 
 	q := ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint), set).
 		WithID(text.QuorumField)
-	q.Interpret = func(typed string) string { return strings.TrimSpace(describeQuorumShare(f, typed) + " " + q.Hint) }
+	q.Read = q.Read.WithMeaning(func(typed string) string {
+		return strings.TrimSpace(describeQuorumShare(f, typed) + " " + q.Hint)
+	})
 	return q
 }
 

@@ -96,8 +96,8 @@ func (c *Context) RequestToSaveMinutesEdit(
 // The answer replaces the first passage that the secretary typed for the item.
 // Unfinished input is autosaved as a draft.
 func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
-	field.Label, field.Lines, field.Private, field.Writing = text.Note, 8, true, true
-	field.Hint, field.KeepsNotes = cmp.Or(field.Hint, c.T(text.NoteHint)), true
+	field.Label, field.TextBox.Lines, field.Private, field.Writing = text.Note, 8, true, true
+	field.Hint, field.TextBox.KeepsNotes = cmp.Or(field.Hint, c.T(text.NoteHint)), true
 	form := c.FieldForm(it.Name, field, func(typed string) (request.Request, error) {
 		if check != nil {
 			if err := check(typed); err != nil {

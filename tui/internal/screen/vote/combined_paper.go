@@ -27,7 +27,7 @@ func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Ti
 	}
 	q := ui.ChoiceQuestion(text.CombinedPaperLabel, "", []bool{true, false}, true, label,
 		func(a *startAnswers, combined bool) { a.combined = combined })
-	q.ChoiceNotes, q.RarelyChanged = []string{strings.Join(names, "; "), ""}, true
+	q.Choice.Notes, q.RarelyChanged = []string{strings.Join(names, "; "), ""}, true
 	return q
 }
 

@@ -33,11 +33,13 @@ func recordDrawnLotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.A
 func drawnLotForm(c *ui.Context, r *meeting.Round, draw ballot.Draw, hint string) dialog.Dialog {
 	drawn := ui.TextQuestion(text.LotName, "", hint, func(b *meeting.LotDrawn) *string { return &b.Drawn })
 	// No name is preselected, so that Enter alone cannot decide the tie.
-	drawn.Choices = append([]string{""}, draw.Among...)
+	drawn.Choice.Options = append([]string{""}, draw.Among...)
 	drawn.Private = roomview.TotalsHidden(r) // the names reveal who has equal votes
 	by := ui.TextFieldQuestion(people.NameField(c, dialog.Field{Label: text.LotBy}),
 		func(b *meeting.LotDrawn) *string { return &b.By })
-	witnesses := ui.TextFieldQuestion(people.NameField(c, dialog.Field{Label: text.SettleWitness, MultipleNames: true}),
+	witnesses := ui.TextFieldQuestion(people.NameField(c, dialog.Field{
+		Label: text.SettleWitness, Names: dialog.Names{IsList: true},
+	}),
 		func(b *meeting.LotDrawn) *string { return &b.Witnesses })
 	payload := func(b meeting.LotDrawn) (meeting.Body, error) {
 		switch {

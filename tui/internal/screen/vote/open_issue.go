@@ -55,14 +55,14 @@ func issueQuestions(
 
 	issued := ui.TextQuestion(text.IssuedLabel, proposed, hint+" "+c.T(text.ShuffleHint),
 		func(a *startAnswers) *string { return &a.issued }).AsFigure()
-	issued.ShortHint, issued.AttractsDigits = hint, true
+	issued.ShortHint, issued.TextBox.AttractsDigits = hint, true
 	issued.DeriveValue = func(values []string) string { return proposedPapers(c, expected, typedWritten(values)) }
-	issued.InterpretAll = func(values []string) string {
+	issued.Read = issued.Read.WithMeaningOfForm(func(values []string) string {
 		if withWritten := votersHint(c, typedWritten(values)); withWritten != voters {
 			return withWritten + " " + c.T(text.IssuedWithWritten)
 		}
 		return ""
-	}
+	})
 	if !t.Rule.Weighted {
 		return []startQuestion{issued}
 	}

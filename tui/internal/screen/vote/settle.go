@@ -179,16 +179,16 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 	var questions []ui.Question[answers]
 	for i := range n {
 		seat := ui.ParsedQuestion(text.SettleSeat.With(i+1), names[i], "", choose)
-		seat.Choices = append([]string{""}, meeting.Names(tied)...)
+		seat.Choice.Options = append([]string{""}, meeting.Names(tied)...)
 		questions = append(questions, seat)
 	}
 
 	if w == meeting.Lot {
-		witnesses := people.NameField(c, dialog.Field{Label: text.SettleWitness, MultipleNames: true})
+		witnesses := people.NameField(c, dialog.Field{Label: text.SettleWitness, Names: dialog.Names{IsList: true}})
 		questions = append(questions, ui.TextFieldQuestion(witnesses, func(a *answers) *string { return &a.Witnesses }))
 	}
 	reasonField := dialog.Field{Label: text.Reason, Hint: c.T(text.OptionalHint), Private: true}
-	reasonField.Value, reasonField.ValueIsDefault = reason, reason != ""
+	reasonField.Value, reasonField.TextBox.ValueIsDefault = reason, reason != ""
 	questions = append(questions, ui.TextFieldQuestion(reasonField, func(a *answers) *string { return &a.Reason }))
 
 	title := c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))

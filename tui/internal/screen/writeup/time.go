@@ -47,13 +47,13 @@ func EventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	current := c.FormatTime(e.Occurred)
 	field := dialog.Field{
 		Label: text.GiveTimeLabel, Value: current, Hint: c.T(text.GiveTimeHint), NotPrinted: text.PrintedIfShown,
-		Interpret: func(s string) string {
+		Read: dialog.Explained(func(s string) string {
 			at, err := parseEventTime(c, e.Seq, s)
 			if err != nil || s == current {
 				return ""
 			}
 			return text.FormatDateTime(c.Locale, at)
-		},
+		}),
 	}
 	if c.Meeting.PrintsAsTyped() && e.Occurred.Equal(c.Meeting.Adjourned) {
 		field.Hint, field.NotPrinted = c.T(text.PageClosingHint), lang.Text{}

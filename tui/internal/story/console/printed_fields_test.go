@@ -143,7 +143,7 @@ func (f fieldTrial) tryFields(fields, known []dialog.Field) {
 		} else if recorded, differs := f.compareValues(tabs, field); recorded {
 			f.printed[id] = differs
 		}
-		for choice := 1; known == nil && !tried && choice < len(field.Choices); choice++ {
+		for choice := 1; known == nil && !tried && choice < len(field.Choice.Options); choice++ {
 			deeper := f
 			deeper.reveal = slices.Concat(slices.Repeat([]string{"tab"}, tabs),
 				slices.Repeat([]string{"right"}, choice))
@@ -183,11 +183,11 @@ func (f fieldTrial) compareValues(tabs int, field dialog.Field) (recorded, diffe
 		}
 		return true
 	}
-	for choice := 1; choice < len(field.Choices); choice++ {
+	for choice := 1; choice < len(field.Choice.Options); choice++ {
 		compare(nil, slices.Repeat([]string{"right"}, choice))
 	}
 	for _, pair := range valuePairs {
-		if field.Choices != nil || compare([]string{"ctrl+u", pair[0]}, []string{"ctrl+u", pair[1]}) {
+		if field.Choice.Options != nil || compare([]string{"ctrl+u", pair[0]}, []string{"ctrl+u", pair[1]}) {
 			break
 		}
 	}

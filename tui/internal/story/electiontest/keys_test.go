@@ -149,7 +149,7 @@ func (s secretary) openStartForm() []string {
 	}
 	s.FirstField()
 	s.Assert(s.focusedField().Label == text.MethodLabel, "the form does not ask for the method")
-	return s.focusedField().Choices
+	return s.focusedField().Choice.Options
 }
 
 // hold chooses a method in the start form, enters v and declares the result.

@@ -165,7 +165,7 @@ func (w *twinSession) checkFrame() {
 	if form, ok := s.App.Controls().Dialog().(*dialog.Form); ok {
 		_, field := form.Focused()
 		isPaused := strings.Contains(s.Strip(), s.App.Controls().Frame().T(text.LineWritten, ""))
-		w.assert(field.Choices != nil || view.Cursor != nil || isPaused, "the field has no cursor")
+		w.assert(field.Choice.Options != nil || view.Cursor != nil || isPaused, "the field has no cursor")
 		w.assert(field.Private || !slices.Contains(privateLabels, field.Label), "the field is not private")
 	}
 	if c := view.Cursor; c != nil {
@@ -294,7 +294,7 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 	visited := map[int]bool{}
 	for at, field := form.Focused(); !visited[at]; at, field = form.Focused() {
 		visited[at] = true
-		if field.Choices == nil && (field.Value == "" || field.Lines > 1) {
+		if field.Choice.Options == nil && (field.Value == "" || field.TextBox.Lines > 1) {
 			w.enterMarker()
 		}
 		w.press("tab")

@@ -113,8 +113,9 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		Press("enter", "shift+tab")
 	_, field := dialog.FormIn(s.App.Controls().Dialog()).Focused()
 	isLive := func(choice string) bool { return choice == text.CountVisibilities[""][lang.Vietnamese] }
-	s.Assert(len(field.Choices) == len(text.CountVisibilities)-1 && !slices.ContainsFunc(field.Choices, isLive),
-		"a rule that seals the count offers %q", field.Choices)
+	s.Assert(len(field.Choice.Options) == len(text.CountVisibilities)-1 &&
+		!slices.ContainsFunc(field.Choice.Options, isLive),
+		"a rule that seals the count offers %q", field.Choice.Options)
 }
 
 func TestStayAwakeAdvice_ShownOnce(t *testing.T) {

@@ -307,8 +307,8 @@ func (s *session) drawLot([]string) {
 		openWithF4[*dialog.Form](s)
 	}
 	_, field := s.form().Focused()
-	s.require(slices.Equal(field.Choices[1:], among), rightResults,
-		"the lot is among %q, want %q", field.Choices, among)
+	s.require(slices.Equal(field.Choice.Options[1:], among), rightResults,
+		"the lot is among %q, want %q", field.Choice.Options, among)
 	drawn := oneOf(s.dice, among...)
 	s.set(text.LotName, drawn)
 	s.set(text.LotBy, officerNames[s.plan.lang][0])

@@ -279,12 +279,13 @@ func (s *session) focusedValue() string {
 func (s *session) set(label lang.Text, value string) {
 	s.require(s.focus(label), workingKeys, "the form has no field %q", label[lang.English])
 	_, field := s.form().Focused()
-	if field.Choices == nil {
+	if field.Choice.Options == nil {
 		s.press("ctrl+u")
 		s.write("%s", value)
 		return
 	}
-	s.require(slices.Contains(field.Choices, value), workingKeys, "%q is not among %q", value, field.Choices)
+	s.require(slices.Contains(field.Choice.Options, value), workingKeys, "%q is not among %q", value,
+		field.Choice.Options)
 	for s.focusedValue() != value {
 		s.press("right")
 	}
@@ -295,7 +296,7 @@ func (s *session) set(label lang.Text, value string) {
 func (s *session) choose(label lang.Text, index int) {
 	s.require(s.focus(label), workingKeys, "the form has no field %q", label[lang.English])
 	_, field := s.form().Focused()
-	s.set(label, field.Choices[(index+len(field.Choices))%len(field.Choices)])
+	s.set(label, field.Choice.Options[(index+len(field.Choice.Options))%len(field.Choice.Options)])
 }
 
 // save saves the open form with either key.

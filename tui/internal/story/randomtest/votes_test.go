@@ -358,7 +358,7 @@ func (s *session) enterTotals(pile []*vote) {
 func (s *session) explainOtherPapers() {
 	_, field := s.form().Focused()
 	answer := s.say(text.UnexplainedAgainst)
-	if !slices.Contains(field.Choices, answer) {
+	if !slices.Contains(field.Choice.Options, answer) {
 		answer = s.say(text.UnexplainedBlank)
 	}
 	s.set(text.UnexplainedWere, answer)

@@ -77,7 +77,7 @@ func FocusField(s *story.Story, label string) string {
 		s.Press("tab")
 	}
 	line := s.LineWith(focused)
-	if _, field := dialog.FormIn(s.App.Controls().Dialog()).Focused(); field.Choices != nil {
+	if _, field := dialog.FormIn(s.App.Controls().Dialog()).Focused(); field.Choice.Options != nil {
 		_, fromLabel, _ := strings.Cut(s.Screen(), focused)
 		_, chosen, _ := strings.Cut(fromLabel, dialog.ChosenMark)
 		line, _, _ = strings.Cut(chosen, "\n")

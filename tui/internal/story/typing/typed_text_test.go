@@ -70,10 +70,11 @@ func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldP
 			fields := storytest.VisibleFields(s, form)
 			for tabs, field := range fields {
 				label := fmt.Sprintf("%s (%d of %d)", field.Label[lang.English], tabs+1, len(fields))
-				if id := label + field.Hint + fields[0].Label[lang.English]; field.Choices == nil && !seen[id] {
+				if id := label + field.Hint + fields[0].Label[lang.English]; field.Choice.Options == nil && !seen[id] {
 					seen[id] = true
-					paths = append(paths, fieldPath{path, tabs, label, field.Lines > 1 && !field.Tabular, 0})
-					for column := 1; field.Tabular && column < columns; column++ {
+					paths = append(paths, fieldPath{path, tabs, label, field.TextBox.Lines > 1 &&
+						!field.TextBox.Tabular, 0})
+					for column := 1; field.TextBox.Tabular && column < columns; column++ {
 						paths = append(paths,
 							fieldPath{path, tabs, fmt.Sprint(label, " cell ", column+1), false, column})
 					}
@@ -169,7 +170,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if dialog.TakesNames(form) {
 		pasteTwoNames(s, form, path.label)
 		e.paste = e.paste && !strings.Contains(e.text, ";") // that would be a list too
-	} else if field.Lines <= 1 && !field.Markup {
+	} else if field.TextBox.Lines <= 1 && !field.TextBox.Markup {
 		pasteTwoLines(s, form, path.label)
 	}
 	s.Press("ctrl+u")
@@ -181,7 +182,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 		}
 		s.Paste("First line:\n" + listMarker)
 	}
-	if path.prose || field.Markup { // *a* means italics
+	if path.prose || field.TextBox.Markup { // *a* means italics
 		e.text = strings.Replace(e.text, "*a* ", "*a ", 1)
 	}
 	if path.column > 0 {
@@ -217,7 +218,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if strings.Contains(stored, `Label:"(x)"`) { // in the agenda, this is the item's number, which has its own column
 		want = strings.TrimPrefix(want, "(x) ")
 	}
-	if field.Tabular && strings.Contains(stored, "meeting.Person{") { // a comma separates a name from an office
+	if field.TextBox.Tabular && strings.Contains(stored, "meeting.Person{") { // a comma separates a name from an office
 		want = strings.TrimSuffix(want, ",")
 	}
 	if strings.Contains(stored, "meeting.GroupsSet{") { // a colon separates a group from its number

@@ -46,7 +46,7 @@ func minutesWithAttachments(t *testing.T, m *meeting.Meeting) string {
 	return strings.NewReplacer("*", "", `\`, "", "<br>", " ", "\u00a0", " ").Replace(markdown(t, documents...))
 }
 
-// checkFacts checks that each fact of m is in minutes, unless it is one of the knownGaps.
+// checkFacts checks that each fact of m is in minutes.
 func checkFacts(t *testing.T, m sample, minutes string) {
 	t.Helper()
 	facts := m.facts(t)

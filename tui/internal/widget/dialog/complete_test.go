@@ -14,7 +14,7 @@ import (
 // it.
 func TestForm_CompletesKnownNames(t *testing.T) {
 	known := []string{"Văn phòng Bộ", "Vụ Pháp luật quốc tế", "Văn phòng Đảng - Đoàn thể"}
-	fm := NewForm("", []Field{{Known: who.List{Others: known}}, {}}, nil, acceptAnything)
+	fm := NewForm("", []Field{{Names: Names{Known: who.List{Others: known}}}, {}}, nil, acceptAnything)
 	right := tea.KeyPressMsg{Code: tea.KeyRight}
 	press := func(msgs ...tea.Msg) {
 		for _, m := range msgs {
@@ -55,7 +55,7 @@ func TestForm_CompletesKnownNames(t *testing.T) {
 // part of it is typed.
 func TestNameMatcher_NameContainingSeparator(t *testing.T) {
 	known := []string{"Sở Văn hóa, Thể thao và Du lịch", "Sở Lao động - Thương binh và Xã hội", "Sở Y tế"}
-	matcher := newNameMatcher(Field{Known: who.List{Expected: known}, MultipleNames: true})
+	matcher := newNameMatcher(Field{Names: Names{Known: who.List{Expected: known}, IsList: true}})
 	for query, want := range map[string]string{
 		"sở văn hóa, thể thao":                        known[0],
 		"lao động - thương binh và xã hội và sở y tế": known[1] + " và " + known[2],

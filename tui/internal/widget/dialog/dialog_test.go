@@ -61,8 +61,8 @@ var errName = errors.New("no name")
 func newPersonForm() *Form {
 	fields := []Field{
 		{Label: text.PersonName, Value: "Thư ký"},
-		{Label: text.Role, Value: "hai", Choices: []string{"một", "hai", "ba"}, Hint: "một trong ba"},
-		{Label: text.Note, Lines: 3},
+		{Label: text.Role, Value: "hai", Choice: Choice{Options: []string{"một", "hai", "ba"}}, Hint: "một trong ba"},
+		{Label: text.Note, TextBox: TextBox{Lines: 3}},
 		{Label: text.Office},
 	}
 	fm := NewForm("Cán bộ", fields, error.Error, func(v []string) (request.Request, error) {
@@ -230,7 +230,8 @@ func TestForm_TruncatedLabelsStayDistinct(t *testing.T) {
 }
 
 func TestForm_CtrlASelectsWholeValue(t *testing.T) {
-	for _, field := range []Field{{Value: "Chair"}, {Value: "Chair | An\nClerk", Lines: 4, Tabular: true}} {
+	table := Field{Value: "Chair | An\nClerk", TextBox: TextBox{Lines: 4, Tabular: true}}
+	for _, field := range []Field{{Value: "Chair"}, table} {
 		form := NewForm("Signers", []Field{field}, error.Error, acceptAnything)
 		sendAll(form, keyPress(tea.KeyLeft), ctrlKey('a'), tea.KeyPressMsg{Code: 'x', Text: "x"})
 		if got := form.AllText(); got != "x" {
@@ -246,7 +247,7 @@ func TestForm_CtrlASelectsWholeValue(t *testing.T) {
 // tmux sends each "\r\n" of a paste as "\r\r".
 func TestForm_KeepsTablePastedThroughTmux(t *testing.T) {
 	paste := func(lineBreak string) string {
-		form := NewForm("Motion", []Field{{Markup: true}}, error.Error, acceptAnything)
+		form := NewForm("Motion", []Field{{TextBox: TextBox{Markup: true}}}, error.Error, acceptAnything)
 		sendAll(form, tea.PasteMsg{Content: "Item\tCost" + lineBreak + "Shed\t400" + lineBreak + "Gate\t90"})
 		return form.AllText()
 	}

@@ -18,7 +18,7 @@ const (
 
 // canBecomeTextArea reports whether fd starts as a one-line field but becomes a
 // text area if the user adds a line.
-func (fd Field) canBecomeTextArea() bool { return fd.Markup && fd.Lines <= 1 }
+func (fd Field) canBecomeTextArea() bool { return fd.TextBox.Markup && fd.TextBox.Lines <= 1 }
 
 // adaptKeyOrPasteForFormattedField returns the message to pass to the focused
 // form field in place of msg, a key press or paste. It is for fields that
@@ -60,5 +60,5 @@ func (fm *Form) convertFieldToTextArea() {
 	area := newAreaInput("", grownHeight, false)
 	area.restore(fm.inputs[fm.focus].state())
 	area.setFocus(true)
-	fm.inputs[fm.focus], fm.fields[fm.focus].Lines = area, grownHeight
+	fm.inputs[fm.focus], fm.fields[fm.focus].TextBox.Lines = area, grownHeight
 }

@@ -36,7 +36,7 @@ func TakesNames(d Dialog) bool {
 		return d.names.takesNew
 	case *Form:
 		field := d.fields[d.focus]
-		return field.Lines <= 1 && (field.IsName || len(field.Known.Expected) > 0)
+		return field.TextBox.Lines <= 1 && (field.Names.IsName || len(field.Names.Known.Expected) > 0)
 	}
 	return false
 }
@@ -103,9 +103,9 @@ func (fm *Form) offerList(rows []string) (done bool, _ request.Request) {
 		fm.applyInputToFocusedField(tea.PasteMsg{Content: text})
 	}
 	switch field := fm.fields[fm.focus]; {
-	case field.OnList != nil:
-		return true, field.OnList(fm.values(), rows)
-	case field.MultipleNames:
+	case field.Names.OnList != nil:
+		return true, field.Names.OnList(fm.values(), rows)
+	case field.Names.IsList:
 		insert(strings.Join(rows, ", "))
 		return false, nil
 	}

@@ -42,8 +42,8 @@ type nameMatch struct {
 
 func newNameMatcher(f Field) *nameMatcher {
 	return &nameMatcher{
-		directory: who.New(f.Known), expectsNew: len(f.Known.Expected) == 0,
-		multipleNames: f.MultipleNames, dividesName: f.ExtractName != nil,
+		directory: who.New(f.Names.Known), expectsNew: len(f.Names.Known.Expected) == 0,
+		multipleNames: f.Names.IsList, dividesName: f.Names.Extract != nil,
 	}
 }
 

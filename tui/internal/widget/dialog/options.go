@@ -22,7 +22,7 @@ const (
 // option wraps, so that it is shown in full. If the options need more lines than layout allows, it
 // draws those around the chosen one, and isPartial is true.
 func (fm *Form) drawOptions(f widget.Frame, layout fieldLayout) (lines []string, isPartial bool) {
-	options, chosen := fm.fields[fm.focus].Choices, fm.chosen[fm.focus]
+	options, chosen := fm.fields[fm.focus].Choice.Options, fm.chosen[fm.focus]
 	label := func(i int) string { return cmp.Or(options[i], f.T(text.FormNotChosen)) }
 	chosenLines := wrapWithPrefix(ChosenMark, label(chosen), f.W)
 	count := min(len(options), max(1, layout.optionLines-len(chosenLines)+1))

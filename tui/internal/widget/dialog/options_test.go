@@ -28,7 +28,10 @@ func TestForm_LongChoiceShowsPositionAndKeepsOtherFields(t *testing.T) {
 	for i := range 40 {
 		options = append(options, fmt.Sprintf("Tổ %d.", i+1))
 	}
-	fields := []Field{{Label: text.Role, Choices: options, Value: options[0]}, {Label: text.Office, Value: "Thủ quỹ"}}
+	fields := []Field{
+		{Label: text.Role, Choice: Choice{Options: options}, Value: options[0]},
+		{Label: text.Office, Value: "Thủ quỹ"},
+	}
 	fm := NewForm("Cán bộ", fields, error.Error, acceptAnything)
 	for i, option := range options {
 		view := plainView(fm)

@@ -121,7 +121,7 @@ func (fm *Form) checkPaste(content string) error {
 		return text.ErrPasteChoice
 	}
 	limit := meeting.MaxText
-	if field.Tabular {
+	if field.TextBox.Tabular {
 		limit = maxListChars
 	}
 	kept := in.state().value
@@ -131,7 +131,7 @@ func (fm *Form) checkPaste(content string) error {
 	if err := checkSize(kept+content, limit); err != nil {
 		return err
 	}
-	if field.Lines <= 1 && !field.Markup && fm.selected && exceedsLine(content) {
+	if field.TextBox.Lines <= 1 && !field.TextBox.Markup && fm.selected && exceedsLine(content) {
 		return text.ErrPaste
 	}
 	return nil

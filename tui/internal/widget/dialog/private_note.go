@@ -72,7 +72,7 @@ func TextBeforeCursor(d Dialog, f widget.Frame) (before string, isPath bool) {
 	case *Pick:
 		return newControlStripInput("", d.filter).BeforeCursor(), d.takesPath
 	case *Form:
-		isPath = d.fields[d.focus].IsPath
+		isPath = d.fields[d.focus].TextBox.IsPath
 	case Searcher:
 		return d.Query(), false
 	}

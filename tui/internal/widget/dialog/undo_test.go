@@ -9,7 +9,7 @@ import (
 // Undo removes one word, run of deletions or paste at a time.
 func TestForm_UndoWithinField(t *testing.T) {
 	for _, lines := range []int{1, 4} {
-		fm := NewForm("", []Field{{Value: "Vụ", Lines: lines}, {Value: "khác"}}, nil, acceptAnything)
+		fm := NewForm("", []Field{{Value: "Vụ", TextBox: TextBox{Lines: lines}}, {Value: "khác"}}, nil, acceptAnything)
 		press := func(msgs ...tea.Msg) {
 			for _, m := range msgs {
 				fm.Update(frame, m)
@@ -47,7 +47,7 @@ func TestForm_UndoWithinField(t *testing.T) {
 // Up and Down move between the lines of a text area and leave it only from its
 // first or last line.
 func TestForm_ArrowsLeaveTextAreaAtEdges(t *testing.T) {
-	fm := NewForm("", []Field{{Value: "một\nhai", Lines: 4}, {Value: "ba"}}, nil, acceptAnything)
+	fm := NewForm("", []Field{{Value: "một\nhai", TextBox: TextBox{Lines: 4}}, {Value: "ba"}}, nil, acceptAnything)
 	for i, step := range []struct {
 		key   rune
 		focus int
@@ -60,7 +60,7 @@ func TestForm_ArrowsLeaveTextAreaAtEdges(t *testing.T) {
 }
 
 func TestForm_CtrlUOnEmptyLineClearsFieldUntilUndone(t *testing.T) {
-	fm := NewForm("", []Field{{Value: "Chair\nTreasurer\n", Lines: 4}}, nil, acceptAnything)
+	fm := NewForm("", []Field{{Value: "Chair\nTreasurer\n", TextBox: TextBox{Lines: 4}}}, nil, acceptAnything)
 	fm.Update(frame, tea.KeyPressMsg{Code: 'u', Mod: tea.ModCtrl})
 	if got := fm.values()[0]; got != "" {
 		t.Errorf("Ctrl+U left %q", got)

@@ -75,6 +75,16 @@ func TestHandbook_ExampleLeadsFromAgendaToPDF(t *testing.T) {
 	})
 }
 
+// An American meeting elects by a majority, so the example's papers must give one to each winner.
+func TestHandbook_ExampleElectsSamePeopleInAmericanEnglish(t *testing.T) {
+	t.Parallel()
+	eastern := time.FixedZone("EST", -5*60*60) // the time zone selects American English
+	s := newMinuteTaker(t, lang.English, time.Date(2027, time.January, 22, 14, 0, 0, 0, eastern))
+	s.followTableRow(strings.Join(guideRows(t, handbooks["en"], "## An example"), " "))
+
+	wantPassages(t, s.finalMinutes("minutes"), "was adopted", "Cleo Vane and Dev Shah were elected.")
+}
+
 // guideRows returns the keys in each table row that the page has under heading.
 func guideRows(t *testing.T, page, heading string) []string {
 	t.Helper()

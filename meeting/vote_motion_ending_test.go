@@ -23,6 +23,10 @@ func init() {
 		r.beginWithOffices()
 		r.do(motionOn("r1", "Mua máy"), MotionEnded{"r1", PutOff, "để lại, chờ báo giá"}, Closed{Draft: true})
 	}
+	goldenRecords["every-motion-withdrawn"] = func(r *harness) {
+		r.beginWithOffices()
+		r.do(motionOn("r1", "Mua máy"), MotionEnded{"r1", Dropped, "xin rút vì thiếu báo giá"}, Closed{Draft: true})
+	}
 	sampleBodies = append(sampleBodies,
 		func(*harness) Body { return MotionEnded{Round: "r1", State: NotPut} },
 		func(*harness) Body { return MotionReworded{"r1", "Mua máy"} },

@@ -20,10 +20,7 @@ func MentionedInApologies(m *meeting.Meeting) (members []meeting.ID) {
 	list.ByAttendee = true
 	directory := who.New(list)
 
-	for _, line := range typedLines(m) {
-		if !hasPhrase(phrasesOfAttendees.Replace(name.Fold(line)), apologyPhrases) {
-			continue
-		}
+	for _, line := range linesAboutApologies(m) {
 		for _, mention := range directory.Mentions(line) {
 			for _, e := range mention.Entries {
 				if mention.Fit >= who.Possible && !slices.Contains(members, e.Member) {
@@ -33,6 +30,21 @@ func MentionedInApologies(m *meeting.Meeting) (members []meeting.ID) {
 		}
 	}
 	return members
+}
+
+// linesAboutApologies returns the typed lines of m that mention apologies, or are under an item that does.
+func linesAboutApologies(m *meeting.Meeting) []string {
+	lines := slices.DeleteFunc(typedLines(m), func(line string) bool { return !mentionsApologies(line) })
+	for _, it := range m.Items {
+		if strings.HasPrefix(name.Fold(it.Name), "apologies") && !strings.Contains(name.Fold(it.Name), " and ") {
+			lines = append(lines, strings.Split(m.ItemText(it), "\n")...)
+		}
+	}
+	return lines
+}
+
+func mentionsApologies(s string) bool {
+	return hasPhrase(phrasesOfAttendees.Replace(name.Fold(s)), apologyPhrases)
 }
 
 // typedLines returns the lines that the secretary has typed in the minutes of m.

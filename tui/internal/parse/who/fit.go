@@ -1,6 +1,9 @@
 package who
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // A Fit says how far a [Match] can be trusted.
 type Fit int
@@ -196,7 +199,10 @@ func (d *Directory) mayBeAnotherVietnameseName(q *query, h hit) bool {
 	// "Nguyễn Thị Hương" is not Nguyễn Thị Thanh Hương, and "Lê Văn An" is not Lê Văn Anh.
 	isNameShaped := len(typed) >= usualLength && !slices.ContainsFunc(typed, lacksCapital)
 	isEndOfName := h.to == len(h.words) && h.isContiguous()
-	return isNameShaped && !isEndOfName
+	return isNameShaped && !isEndOfName && !slices.ContainsFunc(typed, lacksVowel)
 }
+
+// lacksVowel reports whether w is short for a word, as "Ng" is for Nguyễn.
+func lacksVowel(w word) bool { return !strings.ContainsAny(w.key, "aeiouy") }
 
 func lacksCapital(w word) bool { return !w.hasCapital() }

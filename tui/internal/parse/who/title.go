@@ -40,7 +40,9 @@ var titleGroups = sync.OnceValue(func() []titleGroup {
 		{newPhrases("chị, bà"), Likely, female},
 		{newPhrases("anh, ông, chú"), Likely, male},
 		{newPhrases("bác"), Likely, 0},
-		{newPhrases("Mrs, Miss"), Related, 0},
+		{newPhrases("Mr"), Possible, male},
+		{newPhrases("Ms"), Possible, female},
+		{newPhrases("Mrs, Miss"), Related, female},
 	}
 })
 
@@ -91,6 +93,10 @@ func sexOf(honorific string, words []word) sex {
 	}
 
 	switch {
+	case slices.Contains([]string{"mrs", "miss", "ms"}, name.Search(honorific)):
+		return female
+	case name.Search(honorific) == "mr":
+		return male
 	case honorific == "bà", honorific == "cô", middle == "thị":
 		return female
 	case honorific == "ông", honorific == "thầy", middle == "văn":

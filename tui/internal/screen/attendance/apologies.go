@@ -26,12 +26,20 @@ func AskAboutApologies(
 			others.Units = append(others.Units, id)
 		}
 	}
-	if mark.Status != meeting.Present || away.Units == nil || others.Units == nil { // she has chosen just these
+	if mark.Status != meeting.Present || away.Units == nil {
 		return record(mark)
 	}
 
-	// The first row is selected, and so must claim nothing about those who are mentioned.
 	names := ui.JoinNames(away.Units, func(id meeting.ID) string { return people.MemberName(c.Meeting, id) })
+	if others.Units == nil {
+		return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.ApologiesQuestion, names), []dialog.Option{
+			{Label: c.T(text.MarkRestLater), Result: ui.SkipStep{}},
+			{Label: c.T(text.ApologiesExcused), Result: ui.RecordOf(away)},
+			{Label: c.T(text.ApologiesIgnored), Result: record(mark)},
+		}, nil)}
+	}
+
+	// The first row is selected, and so must claim nothing about those who are mentioned.
 	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.ApologiesQuestion, names), []dialog.Option{
 		{Label: c.T(text.ApologiesOthers), Result: record(others)},
 		{Label: c.T(text.ApologiesExcused), Result: ui.RecordOf(away).AndThen(record(others))},

@@ -227,6 +227,9 @@ func (r lineReader) mayNameAnother(names string, mentions []who.Match) bool {
 	if before != "" && !isLabel && (roster.NamesParty(capital.First(before)) || name.Search(before) == "dai dien") {
 		return true
 	}
+	if _, rest := who.CutName(before); rest != "" && !isLabel { // "Zoe Tansy to succeed Ben Holt"
+		return true
+	}
 	if who.IsPupil(after) && !last.Entries[0].IsOrganisation {
 		return true
 	}

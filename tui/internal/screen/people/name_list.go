@@ -77,7 +77,7 @@ func MemberListWarning(c *ui.Context, memberOf func(line string) *meeting.Unit) 
 }
 
 // MemberOfLineFunc returns a function that finds the member of m whom a line of a [NameListForm] names, as
-// a whole or before its post. That returns nil if there is none. A part of a name is not enough.
+// a whole or before its post. That returns nil if there is none. A part of a name needs a title.
 func MemberOfLineFunc(m *meeting.Meeting) func(line string) *meeting.Unit {
 	list := who.Members(m)
 	list.ByAttendee, list.WithoutOffices = true, true

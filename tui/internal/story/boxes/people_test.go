@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/people"
@@ -145,6 +146,16 @@ func TestMarkAll_AsksAboutMinutedApologies(t *testing.T) {
 		m := s.Press(c.keys...).M()
 		s.Assert(m.Units[3].Status == c.want && m.Units[0].Status == meeting.Present, "marks after %q", c.sentence)
 	}
+}
+
+func TestMarkAll_AsksIfOnlyAbsenteesRemain(t *testing.T) {
+	t.Parallel()
+	h := newSitting(t, "club", lang.Same("Apologies"))
+	h.Record(meeting.UnitsMarked{Units: people.MemberIDs(h.M.Units[3:4]), Status: meeting.Unmarked})
+	s := typeLines(h.open(), "Diana Frost is away.").Press("esc").Show(ui.AttendanceScreen).Press("ctrl+a")
+
+	m := s.Press("down", "enter").M()
+	s.Assert(m.Units[3].Status == meeting.Excused, "her status is %q", m.Units[3].Status)
 }
 
 func TestAttendanceLine_FindsAliasAndAbbreviation(t *testing.T) {

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"maps"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -24,6 +25,7 @@ type pathState struct {
 	retrace.Tracker
 	found       *retrace.Path // the draft that the last run left, until it has been followed
 	isRetracing bool          // the input is being given for the second time
+	isForRoom   bool          // the latest input has only changed what the room sees, which a restart must not repeat
 	read        request.Read  // the latest, until the input that started it has been dealt with
 
 	savedIn *meeting.Meeting // the meeting for which a path was last saved
@@ -48,9 +50,10 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 		a.path.Begin(a.pathStart())
 	}
 
-	a.path.read = nil
+	a.path.read, a.path.isForRoom = nil, false
 	cmd := do()
 	switch {
+	case a.path.isForRoom:
 	case !hadText && a.hasUnsavedMinutes() && a.dialogs.Top() != top: // a command has changed the minutes
 		a.path.Lose()
 	case cmd == nil, a.saves.InProgress(), a.path.read != nil: // other work, such as an export, must not be repeated
@@ -61,6 +64,15 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 		a.followPath()
 	}
 	return cmd
+}
+
+// discardLineForNote empties the line, which has become a private note. If the path has the words of that
+// note, it is lost, because they would return as text for the minutes.
+func (a *App) discardLineForNote(c *ui.Context) request.Request {
+	if typed, _ := a.lineView(c).Typed(); strings.Trim(typed, ui.PrivateNoteKey+" ") != "" {
+		a.path.Lose()
+	}
+	return a.line.Discard(a.lineContext(c))
 }
 
 // read starts r. While a path is being followed, it leaves r to [App.withoutSaving].
@@ -166,10 +178,16 @@ func (a *App) reopenDialogs() tea.Cmd {
 		a.dialogs.Open(message)
 	}
 
-	if !isBack && p.IsOnlyCopy && line.Gathered() == "" {
+	if !isBack && p.IsOnlyCopy && (line.Gathered() == "" || isBesideOthers(line.Gathered(), p.Typed)) {
 		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
 	}
 	return cmd
+}
+
+// isBesideOthers reports whether typed, which describes the answers in a dialog, has more than line.
+func isBesideOthers(line, typed string) bool {
+	before, after, found := strings.Cut(typed, strings.TrimSpace(line))
+	return found && strings.TrimSpace(before+after) != ""
 }
 
 // goBackTo closes all dialogs, and returns to the state that drafts describe. It reports false if

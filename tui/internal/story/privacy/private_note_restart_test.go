@@ -53,6 +53,14 @@ func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
 	}
 }
 
+func TestRestart_DoesNotRetypeLineThatBecameNote(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.SpeakersQueued()).Press("f8", "quokka is wrong", "home", "//", "enter")
+	s.Restart()
+	s.Press("space", "enter")
+	storytest.WantText(t, storytest.RecordText(s), "!quokka")
+}
+
 func TestRestart_SaysNothingOfPrivateNoteThatEnterEnded(t *testing.T) {
 	t.Parallel()
 	for place, open := range placesForCutNote {

@@ -25,7 +25,7 @@ func IsNextMeetingHeading(heading string) bool {
 // a time may come first, as in "7.30pm on Wednesday 10 March".
 func StartsWithDate(line string) bool {
 	read := Read(line)
-	if read.Kind != Text || !dates.HasDate(read.Words) {
+	if read.Kind != Text || !hasSettledDate(read.Words) {
 		return false
 	}
 
@@ -38,6 +38,12 @@ func StartsWithDate(line string) bool {
 		return dates.HasDate(date)
 	}
 	return starts(meeting.Britain) || starts(meeting.America)
+}
+
+// hasSettledDate reports whether line has a date, and no words that put it in doubt.
+func hasSettledDate(line string) bool {
+	return dates.HasDate(line) && !hasAnyWord(line, "or", "to be agreed", "to be confirmed", "to be decided",
+		"tbc", "tba", "cancelled", "canceled", "hoặc", "hủy", "huỷ", "chưa")
 }
 
 // longAgo precedes the date of any meeting.
@@ -58,7 +64,7 @@ func HasTypedNextDate(m *meeting.Meeting) bool {
 				lines = append(lines, d.Text)
 			}
 		}
-		return IsNextMeetingHeading(it.Name) && slices.ContainsFunc(lines, dates.HasDate)
+		return IsNextMeetingHeading(it.Name) && slices.ContainsFunc(lines, hasSettledDate)
 	}
 	return slices.ContainsFunc(m.EditedEntryKeys(), isSentence) || slices.ContainsFunc(m.Items, hasDate)
 }

@@ -21,15 +21,19 @@ func (s wordSet) has(word string) bool { return strings.Contains(" "+string(s)+"
 // The words from which the statement of a majority is made.
 const (
 	voteWords wordSet = "vote votes voting majority supermajority favour favor pass passage carry threshold " +
-		"approval approve adopt adoption ballots phieu"
+		"approval approve adopt adoption agree ballots phieu"
 	needWords    wordSet = "required requires requiring needed needs needing necessary must can phai"
 	presentWords wordSet = "present attending attendance"
 	memberWords  wordSet = "members membership directors trustees owners delegates councillors board"
 	shareWords   wordSet = "half third thirds quarter quarters fourth fourths fifth fifths tenths " +
 		"one two three four nine mot hai ba bon tu nam phan nua ban"
-	otherWords wordSet = "a an the of all those and in at least more than over or not less is be have simple " +
+	otherWords wordSet = "a an the of all those and in at least more than over or not less is are be have simple " +
 		"super absolute minimum cast valid entire full total affirmative yes shares " +
 		"it nhat toi thieu tren qua hon tro len khong duoi dat duoc co tong so ty ti le hop cac cua"
+
+	// A percentage without any of these words may be the result of a survey, as in "80% in favour".
+	ruleWords wordSet = "vote votes voting majority supermajority pass passage carry threshold ballots phieu " +
+		"least more over minimum nhat thieu tren hon len"
 
 	// These words may lead to a statement within a clause, as in "by a 2/3 vote", or follow one.
 	leadWords wordSet = "by with theo voi"
@@ -44,7 +48,9 @@ var headingSpelling = strings.NewReplacer(
 	"có mặt", "present", "dự họp", "present", "tham dự", "present",
 	"thành viên", "members", "hội viên", "members", "ủy viên", "members", "uỷ viên", "members",
 	"đoàn viên", "members", "đảng viên", "members", "đại biểu", "members", "cổ đông", "members",
-	"túc số", "quorum", "đơn vị", "members", "chính thức", "full", "triệu tập", "full",
+	"túc số", "quorum", "tư cách đại biểu", "quorum", "điểm danh", "quorum", "credentials", "quorum",
+	"not required", "waived", "not needed", "waived", "không cần", "waived",
+	"đơn vị", "members", "chính thức", "full", "triệu tập", "full",
 	" per cent", "%", " percent", "%", " phần trăm", "%", "⅔", "2/3", "¾", "3/4", "/3rds", "/3", "/3rd", "/3",
 	"/4ths", "/4", "66.7%", "2/3", "66.67%", "2/3", "66,7%", "2/3", "66,67%", "2/3",
 )
@@ -96,11 +102,15 @@ func majorityInClause(words []string, mayFollowWords bool) Majority {
 		if start > 0 {
 			s.before = name.Search(words[start-1])
 		}
-		endsWell := end == len(words) || (tailWords.has(name.Search(words[end])) && s.has(voteWords))
-		if endsWell && s.isAboutMajority() && s.majority().IsStated() {
+		if end < len(words) {
+			s.after = name.Search(words[end])
+		}
+
+		isStated := s.majority().IsStated()
+		if isStated && s.endsWell() && s.isAboutMajority() {
 			return s.majority()
 		}
-		if !mayFollowWords {
+		if !mayFollowWords || (isStated && s.has(voteWords)) { // "Replace the 2/3 vote with a simple majority"
 			break
 		}
 		start = end
@@ -121,6 +131,15 @@ func isAboutVoting(word string) bool {
 type statement struct {
 	words  []string
 	before string // the word that precedes them, as [name.Search] gives it; empty if they start the clause
+	after  string // likewise, the word that follows them
+}
+
+// endsWell reports whether the words after s leave its meaning as it is.
+func (s statement) endsWell() bool {
+	if s.after == "" || s.after == "waived" {
+		return s.after == ""
+	}
+	return s.has(voteWords) && (tailWords.has(s.after) || (s.after == "by" && s.has(needWords)))
 }
 
 func (s statement) String() string { return strings.Join(s.words, " ") }
@@ -134,6 +153,10 @@ func (s statement) isAboutMajority() bool {
 	isPercentage := strings.Contains(s.String(), "%")
 	isOfMembers := !isPercentage && (s.has(memberWords) || s.has(presentWords)) // not "95% of members present"
 	switch {
+	case s.before == "waived", s.before == "rule" && s.words[0] == "requiring":
+		return false
+	case isPercentage && !s.has(needWords) && !s.has(ruleWords):
+		return false
 	case s.before == "": // "(2/3 vote)", "(75% needed)", "(two-thirds)", but not "(2/3)"
 		isInWords := !isPercentage && s.has(shareWords)
 		return s.has(voteWords) || s.has(needWords) || isOfMembers || isInWords

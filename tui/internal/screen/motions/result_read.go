@@ -1,21 +1,141 @@
 package motions
 
 import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/name"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
-// This file tells the answers in a Result field from the remarks that the secretary types there.
+// This file tells the answers in a Result field from the remarks that the secretary types there, and
+// asks her about a line that may be either.
+
+// An interpretation is what the answers in a form say about a result.
+type interpretation struct {
+	meaning   string // what saving the form would record
+	uncounted int    // see [motionInput.uncountedBesideLoneFigure]
+}
+
+// interpretResultFunc returns a function that interprets the answers to questions, which are those about
+// the result and the rule of initial. It remembers its last answer, because figures need a trial of the meeting.
+func interpretResultFunc(c *ui.Context, initial motionInput, questions []motionQuestion) func([]string) interpretation {
+	var lastValues []string
+	var last interpretation
+	return func(values []string) interpretation {
+		if slices.Equal(values, lastValues) {
+			return last
+		}
+		x := initial
+		x.Question = "?"
+		for _, q := range questions {
+			if q.Parse(q.Text(values), &x) != nil {
+				return interpretation{}
+			}
+		}
+		lastValues, last = values, interpretation{x.describeResult(c), x.uncountedBesideLoneFigure(c)}
+		return last
+	}
+}
+
+// uncountedBesideLoneFigure returns the number of voters whom the result of x leaves out, if it is one
+// figure and they are at least as many. The votes against may then decide. Otherwise it returns 0.
+func (x motionInput) uncountedBesideLoneFigure(c *ui.Context) int {
+	if strings.Trim(x.result.figures, "0123456789") != "" || len(ballot.SplitNumbers(x.result.figures)) != 1 {
+		return 0
+	}
+	_, r, err := x.beginCount(c)
+	if err != nil || r.Method == meeting.Poll || r.IsShowOfHandsWithUnknownTurnout() {
+		return 0
+	}
+	votes, err := ParseHands(r, 0, x.result.figures)
+	if rest := r.Voters() - votes.Recused - votes.Agree; err == nil && rest >= votes.Agree {
+		return rest
+	}
+	return 0
+}
 
 // readResultFunc returns the function that reads the Result field of a motion.
-func readResultFunc(c *ui.Context) dialog.ReadFunc {
-	return func(typed string, _ []string) dialog.Reading {
+func readResultFunc(c *ui.Context, interpret func(values []string) interpretation) dialog.ReadFunc {
+	return func(typed string, values []string) dialog.Reading {
 		parsed, _ := parseResult(c, typed) // empty after an error
-		r := readingOfResult(c, typed, isResult(c, typed))
-		r.IsTentative, r.TakenBy = parsed.mayBeCall, otherResultKey
+		r, meant := readingOfResult(c, typed, isResult(c, typed)), interpret(values)
+
+		switch {
+		case r.Kind != dialog.SureAnswer && mayDescribeResult(c, typed, r.Kind == dialog.Answer):
+			r = questionAboutResult(c, typed)
+		case meant.uncounted > 0 && strings.Trim(typed, "0123456789") == "":
+			r.Question, r.Yes = c.T(text.LoneFigure, meant.uncounted), text.NoneAgainst
+			r.Choices = []dialog.Option{{Fills: dialog.Offer{Value: typed + " 0"}}}
+		}
+		r.Meaning, r.TakenBy = meant.meaning, otherResultKey
+		r.IsTentative = parsed.mayBeCall && r.Kind != dialog.Doubtful
 		return r
 	}
+}
+
+// mayDescribeResult reports whether typed may be a result in the secretary's own words. isRead is true
+// if the field could read it but for its punctuation.
+func mayDescribeResult(c *ui.Context, typed string, isRead bool) bool {
+	const mostWords = 12
+	switch {
+	case !line.HasWord(typed), strings.HasPrefix(typed, "//"), label.Detail(typed).IsAttendance():
+		return false
+	case !line.IsSentence(typed), !takesRemarks(c):
+		return !isRead
+	}
+	isStatement := strings.HasSuffix(typed, ".") && !line.IsSentence(strings.TrimRight(typed, "."))
+	return isStatement && len(strings.Fields(typed)) <= mostWords && namesOutcome(typed)
+}
+
+// takesRemarks reports whether a line in a form can go to the minutes.
+func takesRemarks(c *ui.Context) bool { return !c.IsPast && c.Meeting.Phase() == meeting.Running }
+
+// namesOutcome reports whether s has the words for a way in which a motion ends.
+func namesOutcome(s string) bool {
+	var phrases []string
+	for _, e := range decidedEndings {
+		names := e.shortName()
+		phrases = append(phrases, names[:]...)
+	}
+	for phrase, r := range resultBySynonym {
+		if r.word != "" && !r.mayBeCall {
+			phrases = append(phrases, phrase)
+		}
+	}
+
+	words := " " + name.Search(s) + " "
+	return slices.ContainsFunc(phrases, func(p string) bool { return strings.Contains(words, " "+name.Search(p)+" ") })
+}
+
+// decidedEndings holds the answers to the question what was decided.
+var decidedEndings = []ending{
+	{word: meeting.WordCarried},
+	{word: meeting.WordLost},
+	{state: meeting.PutOff},
+	{state: meeting.Dropped},
+	{state: meeting.NoDecision},
+}
+
+// questionAboutResult returns the reading that asks what was decided. Each answer keeps typed as the
+// words of the result. None is selected, and no count is made of any figures in it.
+func questionAboutResult(c *ui.Context, typed string) dialog.Reading {
+	r := dialog.Reading{Kind: dialog.Doubtful, Question: c.T(text.WhatWasDecided), MustChoose: true}
+	for _, e := range decidedEndings {
+		others := map[text.FieldID]string{text.WhatHappenedField: typed, text.OutcomeField: c.T(e.name())}
+		fills := dialog.Offer{Value: c.T(text.OtherWords), Others: others}
+		r.Choices = append(r.Choices, dialog.Option{Label: text.Capitalise(c.T(e.shortName())), Fills: fills})
+	}
+	if takesRemarks(c) {
+		r.Choices = append(r.Choices, dialog.Option{Label: c.T(text.OnlyRemark)})
+	}
+	return r
 }
 
 // isResult reports whether typed is figures, an outcome or a method.

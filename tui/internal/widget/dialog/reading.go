@@ -20,7 +20,8 @@ type Reading struct {
 
 	// Choices are the ways to store the line, likeliest first.
 	Choices []Option
-	// Question is what Enter asks if Kind is [Doubtful], and Yes labels the [YesKey] that answers it.
+	// Question is what Enter asks, and Yes labels the [YesKey] that answers it. A [Doubtful] line has one.
+	// In a form, so may an answer that seems incomplete.
 	Question string
 	Yes      lang.Text
 	// MustChoose is true if no key takes the first of Choices until the secretary has selected it.

@@ -215,8 +215,8 @@ var (
 	})
 	ErrUnbalanced = newUserError("the papers do not balance",
 		lang.Text{
-			"Số phiếu không khớp: cần kết luận của chủ trì.",
-			"The ballot papers do not add up. The chair must give a ruling.",
+			"Số liệu không khớp: cần kết luận của chủ trì.",
+			"The figures do not add up. The chair must give a ruling.",
 		})
 	ErrExtraPapers = newUserError("more papers came back than were issued", lang.Text{
 		"Thu về %v phiếu, nhiều hơn %v phiếu phát ra: đếm lại phiếu giấy, rồi sửa số phát ra hoặc phiếu nhập thừa.",

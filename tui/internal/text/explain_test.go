@@ -159,3 +159,20 @@ func TestFormatImbalances_TranslatesProblemsAndReasons(t *testing.T) {
 		t.Error("a reason typed by the tellers was changed")
 	}
 }
+
+func TestUnbalanced_ShowOfHandsHasNoBallotPapers(t *testing.T) {
+	t.Parallel()
+	banned := []string{"phiếu", "thu về", "paper", "returned"}
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		details := text.FormatImbalancesFor(l, meeting.ShowOfHands, []string{"returned>voters"})
+		for _, got := range []string{
+			text.AdaptToVotingMethod(meeting.ShowOfHands, text.Unbalanced).In(l, details),
+			text.AdaptToVotingMethod(meeting.ShowOfHands, text.UnbalancedHint).In(l, details),
+			text.Explain(l, meeting.ErrUnbalanced),
+		} {
+			if slices.ContainsFunc(banned, func(word string) bool { return strings.Contains(got, word) }) {
+				t.Errorf("%q speaks of ballot papers", got)
+			}
+		}
+	}
+}

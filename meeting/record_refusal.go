@@ -152,7 +152,9 @@ var (
 	ErrNoCandidates = newUserError("there is no candidate", lang.Text{"Chưa có ứng viên.", "There are no candidates."})
 	ErrNoSeats      = newUserError("no seat is left", lang.Text{"Đã đủ chỉ tiêu.", "All seats are filled."})
 	ErrNoQuorum     = newUserError("no quorum",
-		lang.Text{"Chưa đủ số đơn vị để họp: cần %v/%v, có %v.", "No quorum: %v of %v needed, %v present."})
+		lang.Text{
+			"Chưa đủ số đơn vị để họp: cần %v; tổng số %v, có %v.", "No quorum: %v needed; %v member(s), %v present.",
+		})
 	ErrRoundOpen = newUserError("a round of this title is open",
 		lang.Text{"Đang có cuộc bỏ phiếu mở cho danh hiệu này.", "A vote on this is already open."})
 	ErrRoundClosed = newUserError("the round is not open",

@@ -111,7 +111,7 @@ func TestNextStep_OffersRecountOrClosingWithoutQuorum(t *testing.T) {
 		}))
 	s.WantText(text.DueQuorum)
 	s.Press("f4")
-	s.Want("Chưa đủ số đơn vị để họp: cần 4/5, có 2.", text.CountAgain[0],
+	s.Want("Chưa đủ số đơn vị để họp: cần 4; tổng số 5, có 2.", text.CountAgain[0],
 		text.Capitalise(text.CloseMeetingName.Label[0]))
 	s.Press("enter")
 	s.WantTab("Đơn vị")

@@ -176,3 +176,11 @@ func TestUnbalanced_ShowOfHandsHasNoBallotPapers(t *testing.T) {
 		}
 	}
 }
+
+func TestExplain_QuorumThatExceedsMembers(t *testing.T) {
+	t.Parallel()
+	err := meeting.Quorum{Basis: meeting.InPerson, Members: 2, Present: 2, Needed: 3}.Err()
+	if got, want := text.Explain(lang.English, err), "No quorum: 3 needed; 2 members, 2 present."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

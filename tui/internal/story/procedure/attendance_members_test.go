@@ -109,7 +109,7 @@ func TestInterest_CanLoseQuorumForItem(t *testing.T) {
 	declareInterest(s, "priya", "tab", "right")
 	s.Assert(s.M().Quorum().Met, "the quorum is lost before that item")
 	s.Show(ui.AgendaScreen).FinishItem().Press("enter", "f5", "That it be sold", "ctrl+s").
-		WantText(lang.Same("cần 3/3, có 2"))
+		WantText(lang.Same("cần 3; tổng số 3, có 2"))
 	s.Press("esc", "esc")
 	s.WantMinutes("No quorum remained: 2 of the other 3 members.")
 }

@@ -88,8 +88,11 @@ func countingStep(s situation) (lang.Text, handler) {
 // declared vote left open.
 func settleSeatsStep(s situation) (lang.Text, handler) {
 	label := text.DueSeats
-	if s.due.Round.RatesEveryCandidate() {
+	switch r := s.due.Round; {
+	case r.RatesEveryCandidate():
 		label = text.DueLevels
+	case len(r.TiedCandidates()) > 1:
+		label = text.DueTie
 	}
 	return s.c.Literal(label, s.due.Title.Name), func() request.Request {
 		return s.voting.SettleSeats(s.c, s.screen, s.due.Round)

@@ -77,8 +77,12 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 			options = append(options, dialog.Option{Label: text.Capitalise(c.T(choose.Label())), Result: choose.Do()})
 		}
 	}
-	return dialog.NewPick(c.T(text.SettleName.Label)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).
-		StartAtEnabled()
+
+	heading := text.SettleName.Label
+	if len(r.TiedCandidates()) > 1 {
+		heading = text.SettleTie
+	}
+	return dialog.NewPick(c.T(heading)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).StartAtEnabled()
 }
 
 // openSettlementForm returns the request that opens the [settlementForm]. If the chair is to decide but

@@ -77,7 +77,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare.Label},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
 		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
-		"open seats":            {story.Tied(t), "5 enter ctrl+r enter enter f8", text.MissingSeats, "esc", "5 enter", lang.Text{}, text.SettleSeat},
+		"open seats":            {story.Tied(t), "5 enter ctrl+r enter enter f8", text.MissingTie, "esc", "5 enter", lang.Text{}, text.SettleSeat},
 		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},

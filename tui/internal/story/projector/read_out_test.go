@@ -96,7 +96,7 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 	s.WantRoom("winner", winner2)
 	s.Press("enter", "enter").WantRoom("tie",
 		"Bằng phiếu: "+awardName, "= "+winner3+" 3", "= Thanh tra Bộ 3", "Còn 1 chỉ tiêu")
-	s.Press("enter").Want(text.Capitalise(text.SettleName.Label[lang.Vietnamese]))
+	s.Press("enter").Want(text.Capitalise(text.SettleTie[lang.Vietnamese]))
 	s.Press("ket luan", "enter", "right")
 	s.Fill(story.Keep, "có sáng kiến được nhân rộng")
 	s.Press("enter").WantRoom("winner", winner3) // the winner of the tie is read out too

@@ -48,6 +48,7 @@ func steps() []step {
 		{text.DueResultShort, (*session).declareResult},
 		{text.DueNewResult, (*session).declareResult},
 		{text.DueSeats, (*session).settleSeats},
+		{text.DueTie, (*session).settleSeats},
 		{text.DueLevels, (*session).decideLevels},
 		{text.DueClose, (*session).closeMeeting},
 	}

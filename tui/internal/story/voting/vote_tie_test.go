@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -20,14 +21,14 @@ func TestNextStep_SettlesTieOutsideAgendaOrder(t *testing.T) {
 	}
 	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
-	s.Assert(strings.Contains(s.NextStepLine(), "Xử lý chỉ tiêu còn lại"), "the next step is %q", s.NextStepLine())
+	s.Assert(strings.Contains(s.NextStepLine(), "Xử lý kết quả bằng nhau"), "the next step is %q", s.NextStepLine())
 }
 
 func TestNextStep_AsksHowToSettleTieFromAnotherScreen(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
-	s.Press("tab").Show(ui.AgendaScreen).Press("Chủ trì hội ý").Want("Xử lý chỉ tiêu còn lại")
+	s.Press("tab").Show(ui.AgendaScreen).Press("Chủ trì hội ý").Want("Xử lý kết quả bằng nhau")
 	s.Press("f4", "boc tham", "enter").WantText(text.SettleWitness)
 }
 
@@ -43,4 +44,12 @@ func TestLot_LeavesOutTiedCandidateWhoWithdrew(t *testing.T) {
 	s.Press("enter")
 	winners := s.M().Winners(s.M().Title(story.MinistryAward))
 	s.Assert(len(winners) == 1 && winners[0] == candidates[1], "the winners are %+v", winners)
+}
+
+func TestTie_IsCalledTieInNextStepAndPicker(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
+	s.Declare()
+	s.Show(ui.AgendaScreen).Want("F4  Settle the tie for")
+	s.Press("f4").Want("Settle the tie: ")
 }

@@ -2,11 +2,13 @@ package command
 
 import (
 	"maps"
+	"math"
 	"slices"
 
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 )
 
@@ -43,7 +45,7 @@ func (p *program) parseDocumentNames(
 		} else if kind, ok := findDocumentKindByFileName(m, value); ok {
 			files[kind] = append(files[kind], value)
 		} else {
-			return nil, nil, unknownValueError("--paper", value, allDocumentFileNames(p.lang))
+			return nil, nil, unknownDocumentError(value, p.lang)
 		}
 	}
 	for _, kind := range kinds {
@@ -52,12 +54,47 @@ func (p *program) parseDocumentNames(
 	return append(kinds, slices.Sorted(maps.Keys(files))...), files, nil
 }
 
+// unknownDocumentError returns the usage error for a value of --paper that names no
+// document. It suggests the nearest name, or lists every name if none is near.
+func unknownDocumentError(value string, l lang.Lang) error {
+	nearest := nearestDocumentName(value, l)
+	if nearest == "" {
+		return unknownValueError("--paper", value, allDocumentFileNames(l))
+	}
+	return usageError(lang.Text{
+		"Giá trị “%s” của --paper không hợp lệ. Có phải là “%s” không?",
+		"Invalid value “%s” for --paper. Did you mean “%s”?",
+	}, value, nearest)
+}
+
+// nearestDocumentName returns the name of a document that value most likely misspells,
+// or "" if none is near. Of equally near names, it prefers those in the language l.
+func nearestDocumentName(value string, l lang.Lang) (nearest string) {
+	typed := export.Slug(value)
+	if len(typed) < 5 { // a few letters are near a part of many names
+		return ""
+	}
+	allowed := (len(typed) - 1) / 3 // two for "mintues", where a swap counts twice
+	names := slices.Concat(
+		allDocumentFileNames(l), allDocumentFileNames(lang.English), allDocumentFileNames(lang.Vietnamese))
+
+	least := math.MaxInt
+	for _, known := range names {
+		slips := name.Slips(known, typed)
+		// Slips matches any part of a name, so the reverse prefers "minutes" to "full-minutes".
+		if distance := slips + name.Slips(typed, known); slips <= allowed && distance < least {
+			nearest, least = known, distance
+		}
+	}
+	return nearest
+}
+
 // findDocumentKind looks up a type of document by its own name, its file name
 // or its name on screen, in either language. It ignores case, diacritics and
 // punctuation.
 func findDocumentKind(value string) (kind string, ok bool) {
 	slug := export.Slug(value)
-	matches := func(name string) bool { return slug != "" && export.Slug(name) == slug }
+	matches := func(known string) bool { return slug != "" && export.Slug(known) == slug }
 	if i := slices.IndexFunc(export.Papers(), matches); i >= 0 {
 		return export.Papers()[i], true
 	}

@@ -158,7 +158,8 @@ var vietnameseLetter = regexp.MustCompile(`[à-ỹđĐ]`)
 
 // wantFailure implements "fails STATUS PROGRAM ARGS...". The program must exit
 // with STATUS, where "any" means any status but 0. Its only output must be one
-// line on standard error, in the requested language.
+// line on standard error, in the requested language. The hint that names
+// --lang en may follow it.
 func wantFailure(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: fails STATUS PROGRAM ARGS...")
@@ -171,6 +172,7 @@ func wantFailure(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("exit status %s, not %s", got, args[0])
 	}
 	stderr, stdout := ts.ReadFile("stderr"), ts.ReadFile("stdout")
+	stderr = strings.TrimSuffix(stderr, "For messages in English, add --lang en.\n")
 	line, terminated := strings.CutSuffix(stderr, "\n")
 	onePlainLine := terminated && strings.TrimSpace(line) != "" && !strings.ContainsAny(line, "\n\x1b")
 	if !onePlainLine || stdout != "" {

@@ -19,6 +19,7 @@ import (
 type program struct {
 	lang          lang.Lang // the language of messages
 	langGuessed   bool      // lang comes from the system, not from the user
+	langUnasked   bool      // lang is Vietnamese only because scripts may rely on that
 	scripted      bool      // a script may read the output, and no language was requested; see dataLang
 	theme         theme.Name
 	prefs         place.Preferences
@@ -30,7 +31,8 @@ type program struct {
 }
 
 // Run runs the command line args, which excludes the program name, and returns
-// the exit status. It prints an error as one line on errOut.
+// the exit status. It prints an error as one line on errOut. If that line is
+// Vietnamese only by default, a second line says how to get English.
 func Run(args []string, out, errOut io.Writer) int {
 	p := &program{prefs: place.ReadPreferences(), out: newOutput(out), errOut: errOut}
 	p.errIsTerminal = isTerminal(errOut)
@@ -52,6 +54,10 @@ func (p *program) run(args []string) int {
 	case err != nil && !errors.Is(err, errReported):
 		fmt.Fprintln(p.errOut, p.errorMessage(err))
 	}
+	if err != nil && !errors.Is(err, errReported) && p.langUnasked {
+		fmt.Fprintln(p.errOut, englishHint)
+	}
+
 	status := exitStatus(err)
 	if status != exitOK && startedByDoubleClick() {
 		p.waitForEnter()

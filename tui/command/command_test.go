@@ -59,7 +59,7 @@ func TestRun_DamagedDatabaseNamesBackupAndRescueFile(t *testing.T) {
 	} {
 		var out, errOut strings.Builder
 		status := Run(append([]string{"--db", db}, c.args...), &out, &errOut)
-		message := errOut.String()
+		message := strings.TrimSuffix(errOut.String(), englishHint+"\n")
 		oneLine := strings.Count(message, "\n") == 1 && out.Len() == 0
 		if status != c.status || !strings.Contains(message, c.want) || !oneLine {
 			t.Errorf("%q: exit status %d, %s", c.args, status, message)

@@ -16,6 +16,9 @@ import (
 // langEnvVar is the environment variable that selects the language.
 const langEnvVar = "THUKY_LANG"
 
+// englishHint follows an error that is in Vietnamese although nobody asked for that.
+const englishHint = "For messages in English, add --lang en."
+
 // chooseLanguage sets the language of messages. It uses the first valid value
 // among --lang, THUKY_LANG and the saved preference, or else the system's
 // language.
@@ -34,7 +37,7 @@ func (p *program) chooseLanguage(args []string, englishLocale func() bool, syste
 	saved, hasSaved := lang.Parse(p.prefs.Lang)
 	switch {
 	case p.scripted && !p.errIsTerminal && !englishLocale():
-		p.lang = lang.Vietnamese
+		p.lang, p.langUnasked = lang.Vietnamese, true
 	case hasSaved:
 		p.lang = saved
 	default:

@@ -103,3 +103,14 @@ func TestPipedRows_HintNamesLangFlagOnTerminalOnly(t *testing.T) {
 		}
 	}
 }
+
+func TestRun_ErrorNamesLangFlagIfVietnameseByDefault(t *testing.T) {
+	for flag, wantHint := range map[string]bool{"--no-motion": true, "--lang=vi": false, "--lang=en": false} {
+		var out, errOut strings.Builder
+		status := Run([]string{"list", "--db", filepath.Join(t.TempDir(), "missing.db"), flag}, &out, &errOut)
+		hasHint := strings.HasSuffix(errOut.String(), ".\n"+englishHint+"\n")
+		if status != exitBadInput || out.Len() > 0 || hasHint != wantHint {
+			t.Errorf("%s: exit status %d, %s", flag, status, &errOut)
+		}
+	}
+}

@@ -40,7 +40,9 @@ func KeysForElectionPaper(l lang.Lang, rules ...tally.Rule) Entry {
 		{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: toggleBothAndAgainst, Rare: true},
 	}
 
-	entry.Hint = lang.Text{"gõ số tên đồng ý; tên khác là không đồng ý", "type the numbers for; the rest are against"}
+	entry.Hint = lang.Text{
+		"gõ số tên đồng ý; tên khác là không đồng ý", "type the numbers marked For; others are Against",
+	}
 	entry.Prompt = lang.Text{
 		"Phiếu số %d: gõ số các tên đồng ý, rồi Enter. Tên khác là không đồng ý.",
 		"Ballot paper %d: type the numbers marked for, then Enter. The rest are against.",

@@ -94,7 +94,7 @@ func TestImports_FollowRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Contains(files, "meeting/record_state.go") {
+	if !slices.Contains(files, "meeting/record.go") {
 		t.Fatalf("the module was not found: %v", files)
 	}
 	for _, file := range files {

@@ -295,3 +295,211 @@ func (b OfficerMoved) check(m *Meeting, _ time.Time) error {
 func (b OfficerMoved) apply(m *Meeting, _ Event) {
 	m.Officers = moveBefore(m.Officers, b.Officer, b.Before)
 }
+
+// ChairTaken records that another person chairs the meeting from now on, such
+// as a deputy while the chair stands for election. The same person still signs
+// the minutes; see [ChairPassed]. To correct an officer's name, use [OfficerChanged].
+type ChairTaken struct {
+	Who string `json:"who"`
+}
+
+// ChairPassed is like [ChairTaken], but Who also signs the minutes. The list of
+// officers does not change, so it still says who opened the meeting.
+type ChairPassed struct {
+	Who string `json:"who"`
+	// Unit is the member who has left the chair, and presides and signs again on
+	// being marked present. It is empty if the chair has passed for good.
+	Unit ID `json:"unit,omitempty"`
+}
+
+// Handover records that another person took the chair.
+type Handover struct {
+	At   time.Time `json:"at,omitzero"`
+	Item ID        `json:"item"` // the item during or after which it happened
+	Who  string    `json:"who"`
+}
+
+// chairSuccession holds the effects of [ChairPassed].
+type chairSuccession struct {
+	signer  string         // empty while the officers sign
+	awaited []awaitedChair // in the order in which they left; never modified in place
+}
+
+// An awaitedChair is a member who takes the chair back on returning.
+type awaitedChair struct {
+	member ID
+	signer string // as it was before they left
+}
+
+var (
+	_ = registerEvent[ChairTaken]()
+	_ = registerEvent[ChairPassed]()
+)
+
+// Kind returns the name and version of the event in the record.
+func (ChairTaken) Kind() string { return "chair-taken/1" }
+
+func (b ChairTaken) check(m *Meeting, at time.Time) error {
+	return firstError(m.checkRunning(at), checkNotBlank(b.Who), refuseIf(name.Equal(b.Who, m.Presiding()), ErrNoChange))
+}
+
+func (b ChairTaken) apply(m *Meeting, e Event) { m.handOver(b.Who, e) }
+
+// Kind returns the name and version of the event in the record.
+func (ChairPassed) Kind() string { return "chair-passed/1" }
+
+func (b ChairPassed) check(m *Meeting, at time.Time) error {
+	isRepeated := name.Equal(b.Who, m.Presiding()) && name.Equal(b.Who, m.chair.signer)
+	return firstError(
+		m.checkRunning(at),
+		checkNotBlank(b.Who),
+		refuseIf(b.Unit != "" && m.Unit(b.Unit) == nil, ErrUnknown, b.Unit),
+		refuseIf(isRepeated, ErrNoChange),
+	)
+}
+
+func (b ChairPassed) apply(m *Meeting, e Event) {
+	next := chairSuccession{signer: b.Who}
+	if b.Unit != "" {
+		next.awaited = append(slices.Clip(m.chair.awaited), awaitedChair{b.Unit, m.chair.signer})
+	}
+	m.chair = next
+	m.handOver(b.Who, e)
+}
+
+// handOver puts who in the chair, unless they are in it already.
+func (m *Meeting) handOver(who string, e Event) {
+	if !name.Equal(who, m.Presiding()) {
+		m.Handovers = append(m.Handovers, Handover{e.Occurred, m.currentItemID(), who})
+	}
+}
+
+// resumeChair gives the chair back to u, if u is present and somebody presides only until then.
+func (m *Meeting) resumeChair(u *Unit, e Event) {
+	awaited := m.chair.awaited
+	at := slices.IndexFunc(awaited, func(c awaitedChair) bool { return c.member == u.ID })
+	if at < 0 || u.Status != Present {
+		return
+	}
+
+	m.chair = chairSuccession{awaited[at].signer, awaited[:at]}
+	m.handOver(u.Attendee().Called(), e)
+}
+
+// Presiding returns the name of the person who last took the chair, or "" if
+// the chair has not been handed over.
+func (m *Meeting) Presiding() string {
+	if len(m.Handovers) == 0 {
+		return ""
+	}
+	return m.Handovers[len(m.Handovers)-1].Who
+}
+
+// SigningChairs returns the people who sign as the chair: the chairs who attend or,
+// after [ChairPassed], their successor. A successor has no ID.
+func (m *Meeting) SigningChairs() []Officer {
+	if m.chair.signer == "" {
+		return m.OfficersAttending(Chair)
+	}
+	return []Officer{{Role: Chair, Person: m.personCalled(m.chair.signer)}}
+}
+
+// personCalled returns the person whom who names, with the office that the meeting's lists give.
+func (m *Meeting) personCalled(who string) Person {
+	if members := m.membersCalled(who); len(members) == 1 && !members[0].Attendee().IsZero() {
+		return m.WithOrganisationInJobTitle(members[0].Participant())
+	}
+	if p, ok := m.FindParticipantByName(who); ok {
+		return p.Person
+	}
+
+	called, office, _ := strings.Cut(who, ", ")
+	honorific := typedHonorific(called)
+	return Person{strings.TrimSpace(honorific), called[len(honorific):], office}
+}
+
+// membersCalled returns the members who have the name who, or whose attendee has it.
+func (m *Meeting) membersCalled(who string) []*Unit {
+	return filter(m.Units, func(u *Unit) bool {
+		p := u.Attendee()
+		return name.Equal(p.nameOrOffice(), who) || name.Equal(p.Called(), who) || name.Equal(u.Name, who)
+	})
+}
+
+// IsAway reports whether the person with the given name is known not to have come. That is so for
+// a member or representative who is marked absent or has sent a substitute, and for a guest
+// who sent apologies. It returns false if a member with that name may be attending.
+func (m *Meeting) IsAway(personName string) bool {
+	isNamed := func(p Person) bool { return personName != "" && name.Equal(p.nameOrOffice(), personName) }
+	staysAway := func(u *Unit) bool { return (u.isMarkedAway() || !u.Substitute.IsZero()) && isNamed(u.Sent()) }
+	mayAttend := func(u *Unit) bool { return !u.isMarkedAway() && isNamed(u.Attendee()) }
+	apologised := func(g Guest) bool { return m.participation[g.ID].Channel == ByApology && isNamed(g.Person) }
+	isListedAway := slices.ContainsFunc(m.Units, staysAway) || slices.ContainsFunc(m.Guests, apologised)
+	return isListedAway && !slices.ContainsFunc(m.Units, mayAttend)
+}
+
+// nameOrOffice returns the name of p, or the office by which p is known instead.
+func (p Person) nameOrOffice() string { return cmp.Or(p.Name, p.Office) }
+
+// isMarkedAway reports whether u is marked absent, with or without apologies.
+func (u *Unit) isMarkedAway() bool { return u.Status == Excused || u.Status == Absent }
+
+// OfficersAttending is like [Meeting.With], but omits the officers for whom [Meeting.IsAway] is true.
+func (m *Meeting) OfficersAttending(roles ...Role) []Officer {
+	return slices.DeleteFunc(m.With(roles...), func(o Officer) bool { return m.IsAway(o.Person.nameOrOffice()) })
+}
+
+// absentOfficerDues returns the steps that name somebody in place of a chair or a secretary
+// who is away.
+func (m *Meeting) absentOfficerDues() (dues dueList) {
+	if m.Phase() != Running && !m.Finishing() {
+		return nil
+	}
+	for _, o := range m.With(Chair, Secretary) {
+		dues.addIf(m.IsAway(o.Person.nameOrOffice()), Due{Duty: ReplaceOfficer, Officer: &o})
+	}
+	return dues
+}
+
+// MemberUnlisted removes a member who was listed by mistake, during the meeting. It is allowed
+// until the first vote opens, unless the member is an officer or has taken part in the business.
+type MemberUnlisted struct {
+	Unit ID `json:"unit"`
+}
+
+var _ = registerEvent[MemberUnlisted]()
+
+// Kind returns the name and version of the event in the record.
+func (MemberUnlisted) Kind() string { return "member-unlisted/1" }
+
+func (b MemberUnlisted) check(m *Meeting, _ time.Time) error {
+	u, err := m.requireMember(b.Unit)
+	if err != nil {
+		return err
+	}
+	isOfficer := slices.ContainsFunc(m.Officers, func(o Officer) bool { return m.belongsTo(o.Person, u) })
+	joinedOrResigned := u.Joined != nil || u.Resigned != nil
+	tookPart := isOfficer || m.hasBusinessOf(u.ID) || u.Signed || joinedOrResigned
+	return firstError(
+		refuseIf(m.Phase() != Running, ErrNotRunning),
+		m.checkMemberRemoval(u.ID, len(m.Rounds) > 0 || tookPart),
+	)
+}
+
+func (b MemberUnlisted) apply(m *Meeting, e Event) { UnitRemoved(b).apply(m, e) }
+
+// PledgeWitnessNamed names the person who signs the pledge as its witness.
+type PledgeWitnessNamed struct {
+	Who string `json:"who"` // empty to remove the witness
+}
+
+var _ = registerEvent[PledgeWitnessNamed]()
+
+// Kind returns the name and version of the event in the record.
+func (PledgeWitnessNamed) Kind() string { return "pledge-witness-named/1" }
+
+func (b PledgeWitnessNamed) check(m *Meeting, _ time.Time) error {
+	return refuseIf(b.Who == m.PledgeWitness, ErrNoChange)
+}
+
+func (b PledgeWitnessNamed) apply(m *Meeting, _ Event) { m.PledgeWitness = b.Who }

@@ -5,7 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/tally"
 )
 
 // Status is a member's attendance status, such as present or absent.
@@ -403,3 +405,357 @@ func (b GroupsSet) check(m *Meeting, _ time.Time) error {
 }
 
 func (b GroupsSet) apply(m *Meeting, _ Event) { m.Groups = b.Groups }
+
+// QuorumFinding is the chair's statement on whether there is a quorum.
+type QuorumFinding string
+
+// The findings on a quorum. Without one, the quorum rule decides.
+const (
+	NoFinding     QuorumFinding = ""
+	FoundQuorum   QuorumFinding = "quorum"
+	FoundNoQuorum QuorumFinding = "no-quorum"
+)
+
+// HeadCount gives the attendance as totals, such as "40 of 55 members present",
+// for a meeting whose member list is partial or empty. The totals cover all
+// members with a vote, including those on the list. A total is 0 if nobody gave
+// it.
+type HeadCount struct {
+	Members int  `json:"members,omitempty"`
+	Present int  `json:"present,omitempty"`
+	Sheet   bool `json:"sheet,omitempty"` // those present are as on a sign-in sheet
+
+	// Group names the members whom the quorum counts, such as the committee. It
+	// is empty if the quorum counts all members.
+	Group        string `json:"group,omitempty"`
+	GroupSize    int    `json:"group_size,omitempty"`
+	GroupPresent int    `json:"group_present,omitempty"`
+
+	Finding QuorumFinding `json:"finding,omitempty"` // overrides the quorum rule
+}
+
+// ReplacesRollCall reports whether h gives the attendance as a total or by
+// reference to a sign-in sheet. Members then need not be marked present one by
+// one.
+func (h HeadCount) ReplacesRollCall() bool { return h.Present > 0 || h.Sheet }
+
+// UnknownTotals returns which of two numbers the head count leaves unknown: the
+// total membership, and the number present.
+func (h HeadCount) UnknownTotals() UnknownFigures {
+	return UnknownFigures{Members: h.ReplacesRollCall() && h.Members == 0, Present: h.Sheet && h.Present == 0}
+}
+
+// UnknownFigures says whether the total membership, the number present, or both
+// were never entered. The program then knows only a lower bound, which must not
+// be shown or used to calculate a majority.
+type UnknownFigures struct {
+	Members bool `json:"members,omitempty"`
+	Present bool `json:"present,omitempty"`
+}
+
+// Any reports whether the total membership or the number present is unknown.
+func (u UnknownFigures) Any() bool { return u.Members || u.Present }
+
+// HasUnknownTotal reports whether the number of people that total refers to was
+// never entered. For example, HasUnknownTotal(tally.Present) is true if the
+// number of members present is unknown. A majority of an unknown number cannot
+// be calculated.
+func (u UnknownFigures) HasUnknownTotal(total tally.Base) bool {
+	if total == tally.Members {
+		return u.Members
+	}
+	return u.Present && (total == tally.Present || total == tally.Voters)
+}
+
+// TimedHeadCount is a head count and the time from which it applies.
+type TimedHeadCount struct {
+	At time.Time
+	HeadCount
+}
+
+// HeadCount returns the latest head count, or the zero value if there is none.
+func (m *Meeting) HeadCount() HeadCount { return m.lastHeadCount().HeadCount }
+
+func (m *Meeting) lastHeadCount() TimedHeadCount {
+	if len(m.HeadCounts) == 0 {
+		return TimedHeadCount{}
+	}
+	return m.HeadCounts[len(m.HeadCounts)-1]
+}
+
+// headCountAt returns the head count that applied at the given time. The first
+// count also applies to any earlier time.
+func (m *Meeting) headCountAt(at time.Time) (count TimedHeadCount) {
+	for i, c := range m.HeadCounts {
+		if i == 0 || !c.At.After(at) {
+			count = c
+		}
+	}
+	return count
+}
+
+// AttendanceCounted is the event that records attendance as totals, such as "40
+// of 55 members present". The totals apply until the next AttendanceCounted. An
+// empty event clears them, so that attendance again comes from the member list
+// alone.
+type AttendanceCounted struct {
+	HeadCount
+}
+
+var _ = registerEvent[AttendanceCounted]()
+
+// Kind returns the name and version of the event in the record.
+func (AttendanceCounted) Kind() string { return "attendance-counted/1" }
+
+func (b AttendanceCounted) check(m *Meeting, at time.Time) error {
+	listed, marked := m.countListedVoters(currentAttendanceOf, matchEveryMember)
+	was, now := m.HeadCount().UnknownTotals(), b.UnknownTotals()
+	forgetsMembers, forgetsPresent := now.Members && !was.Members, now.Present && !was.Present
+	forgets := forgetsMembers || forgetsPresent
+	exceeds := func(part, whole int) error { return refuseIf(whole > 0 && part > whole, ErrCountTooLow, whole, part) }
+	return firstError(
+		b.checkCanApplyOnLoad(m),
+		refuseIf(b.HeadCount == m.HeadCount(), ErrNoChange),
+		checkNotBefore(at, m.lastHeadCount().At),
+		exceeds(max(listed, b.Present), b.Members),
+		exceeds(marked, b.Present),
+		exceeds(b.GroupPresent, b.GroupSize),
+		refuseIf(b.Group == "" && b.GroupSize+b.GroupPresent > 0, ErrEmpty),
+		refuseIf(forgets && len(m.OpenRounds()) > 0, ErrVoteUnderWay),
+	)
+}
+
+func (b AttendanceCounted) checkCanApplyOnLoad(*Meeting) error {
+	return firstError(
+		checkOneOf(b.Finding, NoFinding, FoundQuorum, FoundNoQuorum),
+		checkPeopleCount(b.Members, b.Present, b.GroupSize, b.GroupPresent),
+	)
+}
+
+// apply records the new attendance totals. It normally keeps the earlier totals
+// too, because they describe the time before this event.
+//
+// Earlier totals that were only preparation are discarded. All totals entered
+// before the meeting begins count as preparation. So do totals that say nothing
+// about who is present or about the quorum, with two exceptions. Those are kept
+// if any vote has been opened, or if b reports "no quorum" after the roll call.
+func (b AttendanceCounted) apply(m *Meeting, e Event) {
+	foundLate := b.Finding == FoundNoQuorum && m.Came() > 0 && !m.RollCalled().IsZero()
+	last := m.HeadCount()
+	wasPreparation := !last.ReplacesRollCall() && last.GroupPresent == 0 && last.Finding == NoFinding
+	switch isLater := len(m.Rounds) > 0 || foundLate; {
+	case m.Phase() == Planned, wasPreparation && !isLater:
+		m.HeadCounts = nil
+	case len(m.HeadCounts) == 0: // the member list applied until now
+		m.HeadCounts = []TimedHeadCount{{At: m.Began()}}
+	}
+	m.HeadCounts = append(m.HeadCounts, TimedHeadCount{e.Occurred, b.HeadCount})
+	m.updateVoters()
+}
+
+// checkPeopleCount returns ErrRange if a number of people is negative or
+// absurdly large.
+func checkPeopleCount(numbers ...int) error {
+	const most = 1_000_000
+	for _, n := range numbers {
+		if n < 0 || n > most {
+			return refuse(ErrRange, n)
+		}
+	}
+	return nil
+}
+
+// HasPartialMemberList reports whether some members are missing from the member
+// list, as when 55 members were counted but only 10 are listed by name. Adding
+// a missing member to the list during the meeting does not increase the total
+// number of members.
+func (m *Meeting) HasPartialMemberList() bool {
+	listed, _ := m.countListedVoters(currentAttendanceOf, matchEveryMember)
+	return m.HeadCount().UnknownTotals().Members || m.Turnout().Members > listed
+}
+
+// MemberListMayOmitAbsentees reports whether absent members may be missing from
+// the member list. If so, the length of the list cannot be trusted as the total
+// membership.
+//
+// This happens when a meeting is entered afterwards from notes. Notes usually
+// name only the people who came or sent apologies.
+//
+// The result is false if the list includes someone who neither came nor sent
+// apologies. It is also false if the members are organisations, or if the total
+// membership or the list of members was entered.
+func (m *Meeting) MemberListMayOmitAbsentees() bool {
+	inNotes := m.Came() + m.Counted(Excused)
+	onlyAttendeesAndApologies := m.Info.conventions().membersArePersons && inNotes == len(m.Units)
+	return m.IsEnteredAfterMeeting() && onlyAttendeesAndApologies && m.HeadCount().Members == 0 && !m.listsMembership()
+}
+
+// needsHeadCount reports whether a running meeting has neither a member list
+// nor a count or description of those present. One without an agenda needs none.
+func (m *Meeting) needsHeadCount() bool {
+	h := m.HeadCount()
+	hasNone := len(m.Units) == 0 && !h.ReplacesRollCall() && !m.HasFreeTextAttendance()
+	return m.Phase() == Running && hasNone && !m.hasOpenAgenda
+}
+
+// IsEnteredLaterWithoutAttendance reports whether the meeting is being entered
+// after it took place, and nobody has been entered as present, by name or as a
+// total. Nothing is then known about the quorum, even if some sent apologies.
+func (m *Meeting) IsEnteredLaterWithoutAttendance() bool {
+	return m.IsEnteredAfterMeeting() && m.lacksAttendance()
+}
+
+// lacksAttendance reports whether the record says nothing of who was present. If
+// a whole membership is marked as away, it says that nobody was.
+func (m *Meeting) lacksAttendance() bool {
+	if m.Came() > 0 || m.typedCount.Present > 0 || m.HeadCount() != (HeadCount{}) {
+		return false
+	}
+	isProposed := m.Footing(DefaultMembership, "") == OnlyProposed
+	mayBePartial := isProposed || m.hasOpenAgenda || m.MemberListMayOmitAbsentees()
+	return len(m.Units) == 0 || m.Counted(Unmarked) > 0 || mayBePartial
+}
+
+// These errors reject a change to the way in which people are counted.
+var (
+	ErrVoteUnderWay = newUserError("a vote is open", lang.Text{
+		"Đang có cuộc biểu quyết. Hãy kết thúc hoặc hủy trước.", "A vote is open. Finish or abandon it first.",
+	})
+	ErrCountTooLow = newUserError("a total is less than its part", lang.Text{
+		"Số %v nhỏ hơn %v người đã có tên hoặc đã đếm. Hãy kiểm tra lại.",
+		"%v is fewer than the %v already named or counted. Check the numbers.",
+	})
+)
+
+// Turnout holds how many members have a vote and how many of them are present.
+// It includes members who were counted but are not on the member list.
+type Turnout struct {
+	Members, Present int
+	Unknown          UnknownFigures
+}
+
+// Turnout returns how many members have a vote now, and how many of them are
+// present.
+func (m *Meeting) Turnout() Turnout {
+	return m.turnoutWithHeadCount(m.lastHeadCount(), currentAttendanceOf)
+}
+
+// TurnoutIfVoteOpenedNow returns how many members could take part in a vote
+// opened now, and how many of them are present. It leaves out members who have
+// declared a conflict of interest in the current agenda item. It includes every
+// other voting member, even if the quorum counts only one group of members.
+func (m *Meeting) TurnoutIfVoteOpenedNow() Turnout {
+	h := m.lastHeadCount()
+	h.Group = ""
+	q := m.calculateQuorumOfMembers(m.Info.QuorumRule(), h, currentAttendanceOf,
+		m.membersWithDeclaredInterest(m.currentItemID()))
+	return Turnout{q.Members, q.Present, q.Unknown}
+}
+
+// TurnoutAt returns how many members had a vote at the given time, and how many
+// of them were present.
+func (m *Meeting) TurnoutAt(at time.Time) Turnout {
+	return m.turnoutWithHeadCount(m.headCountAt(at), attendanceLookupAt(at))
+}
+
+// endOfTime is later than any event. The state at that time is the current one.
+var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
+
+// An attendanceFunc reports whether u is a member, and is present, at some
+// moment.
+type attendanceFunc func(u *Unit) (isMember, isPresent bool)
+
+func currentAttendanceOf(u *Unit) (isMember, isPresent bool) {
+	return u.Resigned == nil, u.Status == Present
+}
+
+// attendanceLookupAt returns a function that reports whether someone was a
+// member, and was present, at the given time.
+func attendanceLookupAt(at time.Time) attendanceFunc {
+	return func(u *Unit) (isMember, isPresent bool) {
+		for _, mv := range u.Stay() {
+			if !mv.At.After(at) {
+				isPresent = mv.Status == Present
+			}
+		}
+		return u.wasMemberAt(at), isPresent
+	}
+}
+
+// countListedVoters returns how many of the listed members with a vote match a
+// filter, and how many of those are present.
+func (m *Meeting) countListedVoters(attendanceOf attendanceFunc, match func(*Unit) bool) (members, present int) {
+	for _, u := range m.Units {
+		isMember, isPresent := attendanceOf(u)
+		if !isMember || !m.HasVote(u) || !match(u) {
+			continue
+		}
+		members++
+		if isPresent {
+			present++
+		}
+	}
+	return members, present
+}
+
+func matchEveryMember(*Unit) bool { return true }
+
+// turnoutWithHeadCount returns how many members have a vote, and how many of
+// them are present. It combines the member list with h, a head count such as
+// "40 of 55 present".
+//
+// The totals are adjusted for members who joined, resigned or left after the
+// count. Someone who is only listed or marked present afterwards is assumed to
+// have been counted already.
+func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendanceFunc) Turnout {
+	members, present := m.countListedVoters(attendanceOf, matchEveryMember)
+	if h.Members > 0 {
+		listedThen, _ := m.countListedVoters(attendanceLookupAt(h.At), matchEveryMember)
+		members += max(0, h.Members-listedThen)
+	}
+	if h.Present > 0 {
+		left := countFunc(m.Units, func(u *Unit) bool {
+			_, wasPresent := attendanceLookupAt(h.At)(u)
+			_, isPresent := attendanceOf(u)
+			return wasPresent && !isPresent && m.HasVote(u)
+		})
+		present = max(present, h.Present-left)
+	}
+	t := Turnout{max(members, present), present, h.UnknownTotals()}
+	if m.printsAsTyped && !h.ReplacesRollCall() {
+		return m.turnoutOfPage(t, h.Members > 0)
+	}
+	return t
+}
+
+// turnoutOfPage completes t, the turnout by the member list, from the lines of a page.
+// The number present is unknown unless they count or name everyone who may vote.
+func (m *Meeting) turnoutOfPage(t Turnout, knowsMembers bool) Turnout {
+	typed := m.typedCount
+	isInformal := m.Info.QuorumRule().IsNone() || m.listsOnlyTypedPeople()
+	switch {
+	case typed.Present > 0 && typed.Present >= t.Present && !typed.Partial:
+		t.Present = max(t.Present, typed.Present-m.Counted(Left))
+	case m.Came() == 0, typed.Partial, isInformal && m.hasUnlistedOfficer():
+		t.Unknown.Present = true
+	default:
+		return t
+	}
+	t.Members, t.Unknown.Members = max(t.Members, t.Present, typed.Members), !knowsMembers && typed.Members == 0
+	return t
+}
+
+// hasUnlistedOfficer reports whether a chair or a secretary is not on the member list.
+// Nobody has then said whether they vote.
+func (m *Meeting) hasUnlistedOfficer() bool {
+	return slices.ContainsFunc(m.With(Chair, Secretary), func(o Officer) bool {
+		return m.nameCounts[name.Recorded(o.Person.Name)] == 0
+	})
+}
+
+// listsOnlyTypedPeople reports whether the members of a page are only those whom its
+// lines happen to name, so that the size of the membership is unknown.
+func (m *Meeting) listsOnlyTypedPeople() bool {
+	isFromForm := func(u *Unit) bool { return u.Joined == nil && (u.written == nil || !u.written.added) }
+	return m.printsAsTyped && m.typedCount.Members == 0 && !slices.ContainsFunc(m.Units, isFromForm)
+}

@@ -14,7 +14,7 @@ import (
 // wordingFiles and wordingDeclarations may depend on the language, because they
 // write or select text and decide nothing about procedure.
 var (
-	wordingFiles        = []string{"setup_language.go", "setup_locale.go", "setup_organisation.go"}
+	wordingFiles        = []string{"setup_language.go", "setup_organisation.go"}
 	wordingDeclarations = []string{
 		// These write text in the meeting's language.
 		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"thuky/meeting/phrase"
 )
 
 func TestHouseStyleSet_CannotChangeSignedMinutes(t *testing.T) {
@@ -110,4 +112,12 @@ func TestHouseStyleSet_LimitsPageHeaderAndFooter(t *testing.T) {
 	r.do(HouseStyleSet{style}, ItemBegun{"i1"}, Closed{Draft: true}, MinutesSigned{})
 	r.wantRefusal(HouseStyleSet{HouseStyle{PageHeader: style.PageHeader}}, ErrAdjourned)
 	r.wantRefusal(HouseStyleSet{HouseStyle{PageFooter: style.PageFooter}}, ErrAdjourned)
+}
+
+func init() {
+	goldenRecords["pledge-phrases"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, PhrasesSet{phrase.Set{"pledge.opening": "Chúng tôi cam kết:"}})
+		r.do(ItemBegun{"i1"}, Closed{})
+		r.do(PhrasesAmended{phrase.Set{"pledge.closing": "Các bên cùng ký./."}, "Theo mẫu", "Thư ký"})
+	}
 }

@@ -114,8 +114,8 @@ func TestSeam_CheckFindsLeaks(t *testing.T) {
 	}{
 		{"tui/app.go", "func f() bool { return r.Rule.Strike }", 1},
 		{"tui/app.go", "var r = tally.Rule{Strike: true}", 1},
-		{"meeting/vote_open.go", "func check() bool { return r.Strike }", 1},
-		{"meeting/vote_open.go", "func Kind() bool { return r.Strike }", 0},
+		{"meeting/vote.go", "func check() bool { return r.Strike }", 1},
+		{"meeting/vote.go", "func Kind() bool { return r.Strike }", 0},
 		{"meeting/paper/internal/polling/count_log.go", "var m = tally.Agree", 1},
 		{"meeting/paper/internal/polling/count_log.go", "var m, n = tally.None, result.Agree", 0},
 		{"meeting/vote_rollcall.go", "var m = tally.Agree", 0},

@@ -1,0 +1,93 @@
+package meeting
+
+import (
+	"slices"
+	"testing"
+)
+
+func init() {
+	goldenRecords["every-nominee-position"] = func(r *harness) { r.nominateTeacher(); r.do(Closed{}) }
+	sampleBodies = append(sampleBodies, func(r *harness) Body {
+		b := NomineePositionSet{Position: "Giáo viên"}
+		if t := findFunc(r.m.Titles, func(t *Title) bool { return len(t.Nominees) > 0 }); t != nil {
+			b.Title, b.Nominee = t.ID, t.Nominees[0].ID
+		}
+		return b
+	})
+	outcomeTable = append(outcomeTable, "nominee-position-set/1 +")
+	randomBodies["nominee-position-set/1"] = func(d generator) Body {
+		b := NomineePositionSet{Title: d.title(), Position: d.text()}
+		if t := d.r.m.Title(b.Title); t != nil && len(t.Nominees) > 0 {
+			b.Nominee = t.Nominees[0].ID
+		}
+		return b
+	}
+}
+
+func (r *harness) nominateTeacher() {
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Nominated{"flag", NewNominee{ID: "n1", Name: "Lê Thị Mẫu"}},
+		NomineePositionSet{"flag", "n1", "Giáo viên", true})
+}
+
+func TestNomineePositionSet_IsUndoneWithNomination(t *testing.T) {
+	r := newHarness(t)
+	r.nominateTeacher()
+	r.wantRefusal(NomineePositionSet{"flag", "n1", "Giáo viên", false}, ErrNoChange)
+	r.undo()
+	if nominees := r.m.Title("flag").Nominees; len(nominees) > 0 {
+		t.Errorf("the nominees are %+v", nominees)
+	}
+}
+
+func init() {
+	goldenRecords["every-nominee-seconder"] = func(r *harness) { r.nominateWithSeconder(); r.do(Closed{}) }
+	sampleBodies = append(sampleBodies, func(r *harness) Body {
+		b := NomineeSeconderSet{Seconder: "Tạ Thị Mít"}
+		if t := findFunc(r.m.Titles, func(t *Title) bool { return len(t.Nominees) > 0 }); t != nil {
+			b.Title, b.Nominee = t.ID, t.Nominees[0].ID
+		}
+		return b
+	})
+	outcomeTable = append(outcomeTable, "nominee-seconder-set/1 +")
+	randomBodies["nominee-seconder-set/1"] = func(d generator) Body {
+		b := NomineeSeconderSet{Title: d.title(), Seconder: d.text()}
+		if t := d.r.m.Title(b.Title); t != nil && len(t.Nominees) > 0 {
+			b.Nominee = t.Nominees[0].ID
+		}
+		return b
+	}
+}
+
+func (r *harness) nominateWithSeconder() {
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
+		Nominated{"flag", NewNominee{ID: "n1", Name: "Lê Thị Mẫu", By: "Vũ Văn Na"}},
+		NomineeSeconderSet{"flag", "n1", "Tạ Thị Mít", true})
+}
+
+func TestNomineeSeconderSet_IsUndoneWithNomination(t *testing.T) {
+	r := newHarness(t)
+	r.nominateWithSeconder()
+	r.wantRefusal(NomineeSeconderSet{"flag", "n1", "Tạ Thị Mít", false}, ErrNoChange)
+
+	r.undo()
+	if nominees := r.m.Title("flag").Nominees; len(nominees) > 0 {
+		t.Errorf("the nominees are %+v", nominees)
+	}
+}
+
+func init() {
+	sampleBodies = append(sampleBodies, func(r *harness) Body { return reversedNominees(r.m, "flag") })
+	outcomeTable = append(outcomeTable,
+		"nominees-ordered/1 +   RoundOpen opened issued entered unbalanced recounting differing")
+	randomBodies["nominees-ordered/1"] = func(d generator) Body { return reversedNominees(d.r.m, d.title()) }
+}
+
+func reversedNominees(m *Meeting, election ID) NomineesOrdered {
+	b := NomineesOrdered{Title: election}
+	if t := m.Title(election); t != nil {
+		for _, n := range slices.Backward(t.Nominees) {
+			b.Nominees = append(b.Nominees, n.ID)
+		}
+	}
+	return b
+}

@@ -511,7 +511,7 @@ func (m *Meeting) forEachLineOfMeetingText(visit func(string)) {
 	}
 }
 
-// This file keeps a motion that reconsiders or rescinds a decision from giving away a closed
+// The code below keeps a motion that reconsiders or rescinds a decision from giving away a closed
 // session, whichever of the two was taken in it.
 
 // goesBackOnSecret reports whether the motion r reconsiders or rescinds a confidential decision, or

@@ -302,9 +302,8 @@ func lastNumberComponent(number string, fallback int) int {
 	return count
 }
 
-// The methods in this file build the events that reorder, nest and label agenda
-// items. They do not validate: Check reports why a change is impossible. Their
-// items must be those of m.
+// The methods below build the events that reorder, nest and label agenda items. They do not
+// validate: Check reports why a change is impossible. Their items must be those of m.
 
 // IndentItem returns the event payload that nests an agenda item under the item
 // above it. Its own sub-items move with it.

@@ -419,8 +419,8 @@ func (s Secrets) redactCorrections(publicView *Meeting) {
 }
 
 // Some generated passages list agenda items, as the report of a consent vote does. Rewording such a
-// passage copies their names into the secretary's own text, where they would stay if the items became
-// confidential. This file keeps those copies out of the public view.
+// passage copies their names into the secretary's own text, where they would stay if the items
+// became confidential. The code below keeps those copies out of the public view.
 
 // redactRewordedItemLists removes the names of hidden sub-items from the wordings of the public view v.
 // A rewording that reveals one is dropped, so that the generated passage is printed instead.

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-// This file decides which proxies and votes by post count in one vote.
+// The code below decides which proxies and votes by post count in one vote.
 
 // acceptsProxyOrPostalVote reports whether the proxy or postal vote h applies
 // to the vote r. A postal vote on a motion does not apply to amendments,

@@ -338,7 +338,7 @@ var (
 	})
 )
 
-// This file decides whether there is a quorum. The rule itself is in people_quorum.go.
+// The code below decides whether there is a quorum. The rule itself comes earlier in the file.
 
 // Quorum holds the number of members present, the number needed to take
 // decisions, and whether that number is reached. The usual requirement is two

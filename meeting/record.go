@@ -467,7 +467,7 @@ func Continue(record []Event, bodies []Body, at time.Time, seat string) ([]Event
 	return events, nil
 }
 
-// This file builds and checks states of a meeting by replaying its events.
+// The code below builds and checks states of a meeting by replaying its events.
 
 // rebuild recomputes the state of the meeting from the given events, which must
 // be valid in that order. It keeps the rest of the history. Starting from

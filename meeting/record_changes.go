@@ -635,7 +635,7 @@ func (m *Meeting) undoesSigning(s Step) bool {
 	return false
 }
 
-// This file compares the words of a result with those of its first declaration. Replay derives
+// The code below compares the words of a result with those of its first declaration. Replay derives
 // them, so it does not matter which event changed them.
 
 // A Rewording is a difference between the words of a result and those that were first declared.

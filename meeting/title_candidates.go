@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// This file orders a drawn list: the nominees of an election or award whose candidates are the
+// The code below orders a drawn list: the nominees of an election or award whose candidates are the
 // winners of another vote, its source.
 //
 // A drawn list keeps the order of its source. Earlier releases listed it by votes, and marks are

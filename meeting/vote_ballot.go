@@ -246,8 +246,8 @@ func renumbered[T any](list []T, numbers map[int]int, numberOf func(*T) *int) []
 	return list
 }
 
-// This file has the rules for a secret vote whose ballot papers carry votes. Each
-// paper is entered by the number of its voting card, or by its votes alone.
+// The code below has the rules for a secret vote whose ballot papers carry votes. Each paper is
+// entered by the number of its voting card, or by its votes alone.
 
 // PaperVotes holds how many votes one ballot paper is worth. It is used if
 // voters have unequal votes, as with shares, or can spread several votes among

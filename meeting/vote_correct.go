@@ -370,7 +370,7 @@ var (
 	})
 )
 
-// This file has the changes that a meeting makes to a vote that is under way.
+// The code below has the changes that a meeting makes to a vote that is under way.
 
 // TotalsChosen switches an open secret vote from entering each ballot paper to entering
 // the tellers' totals. No paper may have been entered. On a combined ballot paper, it

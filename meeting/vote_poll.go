@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-// This file counts a poll. Its events are in vote_poll_entry.go and vote_poll_demand.go.
+// The code below counts a poll, and has its events.
 
 // Poll is the method of an open vote that counts the votes on each voting card
 // instead of one per hand (biểu quyết bằng thẻ). Only a [Round] has this

@@ -8,8 +8,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// This file has the rules about voters that apply to every method of voting. The
-// rules for each method are in vote_voter_list.go.
+// The code below has the rules about voters that apply to every method of voting. The rules for
+// each method follow them.
 
 // updateVoters updates the voters of every open vote from the attendance.
 func (m *Meeting) updateVoters() {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -103,7 +104,8 @@ func BenchmarkAutosaves(b *testing.B) {
 // revalidates every later event.
 func BenchmarkRetime(b *testing.B) {
 	r := longRecord(b, 10_000)
-	retime := sampleBodies[len(sampleBodies)-1](r)
+	last := r.events[len(r.events)-1]
+	retime := Retimed{last.Seq, last.Occurred.Add(-time.Second)}
 	for b.Loop() {
 		if err := r.m.Check(retime, r.now); err != nil {
 			b.Fatal(err)

@@ -156,6 +156,8 @@ func (d *Directory) judgePerson(q *query, h hit) hit {
 			return h.as(asInitials, Partial)
 		}
 		return h.as(scattered, None)
+	case h.isLiteral && h.cut > 0 && titleAtStart(q.words, d.isVietnamese).length > 0: // "Mr" does not start "Mrs"
+		return h.as(scattered, None)
 	case !h.isLiteral && d.isHowPersonIsCalled(q, h):
 		if !d.isVietnamese && !hasTitle && h.typed == 1 && h.from > 0 {
 			h.way = BySurname

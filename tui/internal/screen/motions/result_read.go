@@ -3,6 +3,7 @@ package motions
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
@@ -111,7 +112,14 @@ func namesOutcome(s string) bool {
 	}
 
 	words := " " + name.Search(s) + " "
-	return slices.ContainsFunc(phrases, func(p string) bool { return strings.Contains(words, " "+name.Search(p)+" ") })
+	return slices.ContainsFunc(phrases, func(p string) bool {
+		accentsDiffer := hasAccents(p) && hasAccents(s) && !strings.Contains(name.Fold(s), name.Fold(p)) // "đã hoàn"
+		return strings.Contains(words, " "+name.Search(p)+" ") && !accentsDiffer
+	})
+}
+
+func hasAccents(s string) bool {
+	return strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsLetter(r) })
 }
 
 // decidedEndings holds the answers to the question what was decided.

@@ -158,7 +158,7 @@ func TestMajority_LineIsReadOrStays(t *testing.T) {
 		[]string{"club", "Needs 8 to pass.", "eight-votes"}, []string{"club", "Two thirds are needed today.", ">=2/3"})
 	for _, row := range rows {
 		typed, meant := row[1], strings.Fields(row[2])
-		s := atResult(t, row[0]).Press("12 0").Answer(text.ThresholdLabel, typed).Press("f4")
+		s := atResult(t, row[0]).Press("12 0").Answer(text.MajorityLabel, typed).Press("f4")
 		s.Assert(len(typedLines(s)) == 0, "%q has become a paragraph", typed)
 
 		r := s.M().Rounds[0]

@@ -174,7 +174,10 @@ func (fm *Form) addQuestionToControlStrip(f widget.Frame, s *widget.ControlStrip
 	}
 	choice, _ := fm.selectedChoice()
 	s.Line = f.RenderTone(widget.Strong, choice.Label)
-	s.Message = []widget.Span{
-		widget.Warning.Span(r.Question + " " + f.T(text.ChooseAnswer)), widget.Plain.Span(strings.Join(labels, " · ")),
+	s.Message = []widget.Span{widget.Warning.Span(r.Question + " " + f.T(text.ChooseAnswer))}
+
+	const inEachRow = 3
+	for row := range slices.Chunk(labels, inEachRow) {
+		s.Message = append(s.Message, widget.Plain.Span(strings.Join(row, " · ")))
 	}
 }

@@ -192,7 +192,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	want := storytest.Normalise(e.text)
 	typed, reading := s.App.Controls().Line()
 	if typed != "" && reading == line.Text && s.M().Phase() == meeting.Running {
-		s.Press("enter") // the field takes only an answer, so a sentence goes to the minutes
+		endLine(s) // the field takes only an answer, so a sentence goes to the minutes
 		stored := storytest.Normalise(storedText(s.M().Trail()[before:]))
 		s.Assert(strings.Contains(stored, want), "%s: %q was written as %s", path.label, want, stored)
 		return false

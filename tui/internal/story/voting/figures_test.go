@@ -237,7 +237,7 @@ func TestMotion_EmptyFigureAgainstIsNone(t *testing.T) {
 	sheet := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}}
 	for _, more := range [][]meeting.Body{nil, {sheet}} {
 		g := gathering{language: meeting.Britain, more: more}
-		wantPrinted(g.move(t).Press("4", "enter", "enter", "enter", "enter"), "4 for, none against.")
+		wantPrinted(g.move(t).Press("6", "enter", "enter", "enter", "enter"), "6 for, none against.")
 		wantPrinted(g.move(t).Press("8/10", "enter", "enter", "enter"), "8 for, the others not counted.")
 	}
 }

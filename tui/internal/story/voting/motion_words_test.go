@@ -213,12 +213,16 @@ func TestMajority_UnreadShareIsRefusedAndUnseen(t *testing.T) {
 	}
 }
 
-func TestMajority_SentenceIsMinuted(t *testing.T) {
-	for _, remark := range []string{
-		"Ben owes half of his fees.", "Ben said that the roof will cost 500 pounds", "Ben wanted at least 3 quotes",
-		"Groups of 10 or more get a discount", "Mỗi tổ cử ít nhất 2 người", "Hội viên từ 70 tuổi trở lên được miễn phí",
+func TestMajority_OnlySentenceWithoutFigureIsMinuted(t *testing.T) {
+	for remark, stays := range map[string]bool{
+		"Ben owes his fees.": false, "Mái nhà bị dột.": false,
+		"Ben wanted at least 3 quotes": true, "Half of us must agree.": true, "what the rules say": true,
 	} {
 		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
+		if stays {
+			wantTyped(s)
+			s.Press("ctrl+n")
+		}
 		wantTyped(s, remark)
 	}
 }

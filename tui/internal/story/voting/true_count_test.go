@@ -120,7 +120,7 @@ func TestInterest_CanBeDeclaredByProxy(t *testing.T) {
 func TestResult_KeepsRefusedWords(t *testing.T) {
 	for _, moved := range []string{"f5", "f4 f4"} {
 		s := inClub(t, "f5 {That the field be mown} "+moved+" {passed by acclamation} f4")
-		s.Want("press F6")
+		s.Want("What was decided?")
 		perform(s, "f6 right f4 enter")
 		s.Assert(s.M().Rounds[0].Carried(), "the motion is not carried")
 		wantPrinted(s, "Passed by acclamation")

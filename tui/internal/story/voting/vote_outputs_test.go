@@ -52,6 +52,9 @@ func (o *outputTour) record(bodies ...meeting.Body) {
 // look collects the room view and the screens with the given keys.
 func (o *outputTour) look(when string, keys ...string) {
 	o.Restart(func(options *tui.Options) { options.Lang = o.lang })
+	if o.App.Controls().IsInEditor() {
+		o.Press("esc")
+	}
 	o.Resize(120, 36)
 	picture, _ := o.App.RoomPicture()
 	o.outputs[when+": room view"] = picture.String()

@@ -85,6 +85,18 @@ func (read ReadFunc) WithMeaningOfForm(explain func(values []string) string) Rea
 	}
 }
 
+// ForFigures returns a function that is like read, for a field whose usual answer is a figure. Words that
+// it cannot read are then no misspelt answer.
+func (read ReadFunc) ForFigures() ReadFunc {
+	return func(typed string, values []string) Reading {
+		r := read(typed, values)
+		if r.Kind == Unread {
+			r.Kind = NoFigure
+		}
+		return r
+	}
+}
+
 // Of returns the reading of typed. If read is nil, that is the zero Reading.
 func (read ReadFunc) Of(typed string, values []string) Reading {
 	if read == nil {

@@ -140,9 +140,9 @@ func TestResult_TakesOtherWords(t *testing.T) {
 	t.Parallel()
 	const debated, other = "f4 {Dev objects.} f4 ", "left enter "
 	for script, want := range map[string]string{
-		"enter " + other + "{not seconded} enter left left f4 f4":        "MOTION: That a shed be built. $. Not seconded.",
+		"enter " + other + "{not seconded} enter left left left f4 f4":   "MOTION: That a shed be built. $. Not seconded.",
 		"enter " + other + "{won applause} enter right f4 f4":            "RESOLVED: That a shed be built. $. Won applause.",
-		debated + other + "{sent to a panel} enter left left f4 enter":   "Result of the motion: sent to a panel.",
+		debated + other + "{sent to a panel} enter left left left f4 f4": "Result of the motion: sent to a panel.",
 		debated + other + "{fell on the voices} enter right right f4 f4": "Result of the motion: fell on the voices.",
 	} {
 		s := inClub(t, moveMotion+script)

@@ -32,7 +32,7 @@ func TestBoard_DeferredAndInterruptedMotionsReachNextNotice(t *testing.T) {
 	s := boardWithMotions(t).Begin(1, 2).Open()
 	s.Press("f5", "f5", "9 for, 3 against", "enter").Declare()
 	storytest.PressNextUntil(s, "item 3")
-	s.Press("f4", "f5", "f5", "deferred for two quotes", "f6", "left", "enter").Want("Outcome: postponed")
+	s.Press("f4", "f5", "f5", "deferred for two quotes", "f6", "left", "left", "enter").Want("Outcome: postponed")
 	storytest.PressNextUntil(s.Declare(), "item 4")
 	s.Press("f4", "f5", "f4", "f8").ChooseRow("Postpone it and close")
 	wantInMinutes(s.Press("enter"), "Deferred for two quotes")

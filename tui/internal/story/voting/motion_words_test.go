@@ -221,7 +221,7 @@ func TestMajority_OnlySentenceWithoutFigureIsMinuted(t *testing.T) {
 		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
 		if stays {
 			wantTyped(s)
-			s.Press("ctrl+n")
+			s.Press("shift+tab", "ctrl+n")
 		}
 		wantTyped(s, remark)
 	}

@@ -172,12 +172,14 @@ func (fm *Form) addQuestionToControlStrip(f widget.Frame, s *widget.ControlStrip
 			labels[i] = "[" + choice.Label + "]"
 		}
 	}
-	choice, _ := fm.selectedChoice()
-	s.Line = f.RenderTone(widget.Strong, choice.Label)
-	s.Message = []widget.Span{widget.Warning.Span(r.Question + " " + f.T(text.ChooseAnswer))}
 
-	const inEachRow = 3
-	for row := range slices.Chunk(labels, inEachRow) {
-		s.Message = append(s.Message, widget.Plain.Span(strings.Join(row, " · ")))
+	// A message would cover the end of the motion on the slide, so the question takes the rows of the form.
+	s.Title, s.TitleIsQuestion, s.Position, s.HasRowOfOptions = r.Question+" (↓, Enter)", true, "", true
+	s.Input.Label = ""
+
+	row := strings.Join(labels, " · ")
+	if widget.Width(row) > s.AvailableLineWidth(f) {
+		row = strings.Join(labels, ", ")
 	}
+	s.Line = f.RenderTone(widget.Plain, row)
 }

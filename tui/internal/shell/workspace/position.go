@@ -118,6 +118,7 @@ func (w *Workspace) showsList() bool {
 }
 
 func (w *Workspace) selectedRow(c *ui.Context) listRow {
+	w.Current().Refresh(c) // a key may just have selected a shorter list
 	page := w.Current().Page(c)
 	return listRow{Tab: page.Tab, Index: page.List.Cursor, ID: ui.SubjectOf(c, w.Current()).ID}
 }

@@ -152,6 +152,13 @@ func TestResult_LoneFigureWaitsForVotesAgainst(t *testing.T) {
 	}
 }
 
+func TestResult_LoneFigureOutlastsRemarkAndTab(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atResult(t, "club"), "5", "Somebody coughed.").Press("tab", "f4")
+	s.Want("Votes not counted: 7")
+	s.Assert(strings.Join(typedLines(s), "|") == "Somebody coughed.", "the text is %q", typedLines(s))
+}
+
 func TestMajority_LineIsReadOrStays(t *testing.T) {
 	t.Parallel()
 	rows := append(seeded.Sample(tableRows(t, "majorities.txt")),

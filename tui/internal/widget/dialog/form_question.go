@@ -97,9 +97,7 @@ func (fm *Form) pressQuestionKey(key string) (done bool, _ request.Request) {
 
 	switch {
 	case !isAsked:
-		typed, _ := fm.focusedLine()
-		fm.question = formQuestion{field: fm.focus, typed: typed, row: noRow}
-		fm.selected, fm.isRefused = false, true // a further figure must not join the last one
+		fm.ask()
 		return false, nil
 	case key == "down":
 		fm.question.row = min(fm.question.row+1, len(r.Choices)-1)
@@ -120,6 +118,27 @@ func (fm *Form) pressQuestionKey(key string) (done bool, _ request.Request) {
 	fm.question = formQuestion{}
 	fm.take(fm.focus, choice.Fills)
 	return fm.trySubmit()
+}
+
+// ask starts the question about the line of the focused field.
+func (fm *Form) ask() {
+	typed, _ := fm.focusedLine()
+	fm.question = formQuestion{field: fm.focus, typed: typed, row: noRow}
+	fm.selected, fm.isRefused = false, true // a further figure must not join the last one
+}
+
+// askAboutAnyLine returns to a field that the secretary has left with a line in question, and asks. It
+// reports whether there is one.
+func (fm *Form) askAboutAnyLine() bool {
+	for i, value := range fm.values() {
+		fd := fm.fields[i]
+		if fm.shows(fd) && !fd.Names.IsName && value != fd.Value && fm.read(i, value).Question != "" {
+			fm.focusField(i)
+			fm.ask()
+			return true
+		}
+	}
+	return false
 }
 
 // forgetQuestion ends the question if msg does not belong to it.
@@ -174,8 +193,7 @@ func (fm *Form) addQuestionToControlStrip(f widget.Frame, s *widget.ControlStrip
 	}
 
 	// A message would cover the end of the motion on the slide, so the question takes the rows of the form.
-	s.Title, s.TitleIsQuestion, s.Position, s.HasRowOfOptions = r.Question+" (↓, Enter)", true, "", true
-	s.Input.Label = ""
+	s.Title, s.TitleIsQuestion, s.Position, s.Input = r.Question+" "+f.T(text.ChooseAnswer), true, "", nil
 
 	row := strings.Join(labels, " · ")
 	if widget.Width(row) > s.AvailableLineWidth(f) {

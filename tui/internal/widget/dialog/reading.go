@@ -149,5 +149,8 @@ func (fm *Form) lineRules(at int) line.Focus {
 func (fm *Form) isFaultyLine(at int) bool {
 	value := fm.values()[at]
 	kind := fm.read(at, value).Kind
+	if kind == Doubtful {
+		return !fm.fields[at].Names.IsName
+	}
 	return kind == Faulty || (kind == NoFigure && line.Read(value, line.Focus{}) == line.Refused)
 }

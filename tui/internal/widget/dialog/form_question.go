@@ -154,6 +154,9 @@ func (fm *Form) questionKeys(r Reading) []Key {
 		return []Key{{Name: YesKey, Description: r.Yes}, CancelKey}
 	}
 	keys := []Key{{Name: "↑↓", Description: text.KeyChoose}, CancelKey}
+	if slices.ContainsFunc(r.Choices, func(o Option) bool { return o.Fills.Value == "" }) {
+		keys = append(keys, Key{Name: WriteKey, Description: text.LineWriteAnyway})
+	}
 	if choice, ok := fm.selectedChoice(); ok {
 		keys = slices.Insert(keys, 1, Key{Name: "enter", Description: lang.Same(choice.Label)})
 	}

@@ -65,6 +65,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 
 	s.waitUntil(19, 0)
 	electClubCommittee(s)
+	s.keys("f4", "f4") // the new chair does not take over today
 	s.nextItem("Other business", "Nothing was raised.")
 	s.nextItem("Close")
 	s.waitUntil(19, 12)

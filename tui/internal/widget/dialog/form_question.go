@@ -195,12 +195,12 @@ func (fm *Form) addQuestionToControlStrip(f widget.Frame, s *widget.ControlStrip
 		}
 	}
 
-	// A message would cover the end of the motion on the slide, so the question takes the rows of the form.
-	s.Title, s.TitleIsQuestion, s.Position, s.Input = r.Question+" "+f.T(text.ChooseAnswer), true, "", nil
+	// The message covers the foot of the slide. A second row would cover the end of the motion.
+	s.Title, s.TitleIsQuestion, s.Position = r.Question+" "+f.T(text.ChooseAnswer), true, ""
 
 	row := strings.Join(labels, " · ")
-	if widget.Width(row) > s.AvailableLineWidth(f) {
+	if widget.Width(row) > f.W-2 {
 		row = strings.Join(labels, ", ")
 	}
-	s.Line = f.RenderTone(widget.Plain, row)
+	s.Line, s.Message = "", []widget.Span{widget.Strong.Span(row)}
 }

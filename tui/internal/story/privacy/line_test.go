@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // A lineFocus is a place in which the line waits for Enter, with an answer that it takes.
@@ -206,7 +207,12 @@ func TestLine_StripSaysThatItWasRefused(t *testing.T) {
 				return strings.Contains(s.Screen(), sign) && !strings.Contains(before, sign)
 			}
 			saysRefused := isNew(story.Truncate(text.LineRefused[lang.Vietnamese], 20))
-			s.Assert(saysRefused || (!isConfidential && isNew("! ")), "the strip does not say that the line is refused")
+			asks := isNew(text.WhatWasDecided[lang.Vietnamese])
+			if form := dialog.FormIn(s.App.Controls().Dialog()); isConfidential && form != nil {
+				asks = form.UsesForQuestion("down") && isNew(text.ConfidentialHidden[lang.Vietnamese])
+			}
+			s.Assert(saysRefused || asks || (!isConfidential && isNew("! ")),
+				"the strip does not say that the line waits")
 		})
 	}
 }

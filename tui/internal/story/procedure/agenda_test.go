@@ -114,7 +114,7 @@ func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
 	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("f8")
-	s.Want("chỉ tiêu còn lại", "0/5 đơn vị")
+	s.Want("Kết quả bằng nhau", "0/5 đơn vị")
 }
 
 func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {

@@ -38,8 +38,8 @@ func TestMeetingTypes_ClaimNoDecisionThatWasNotTaken(t *testing.T) {
 // The limits leave out the keys for attendance, candidates and counts.
 func TestMeetingTypes_TakeFewKeysIfEverythingPasses(t *testing.T) {
 	most := map[string]int{
-		"en-GB annual": 29, "en-GB board": 11, "en-GB owners": 17, "en-GB trustees": 11,
-		"en-US annual": 26, "en-US board": 11, "en-US owners": 15, "en-US trustees": 11,
+		"en-GB annual": 31, "en-GB board": 11, "en-GB owners": 17, "en-GB trustees": 11,
+		"en-US annual": 28, "en-US board": 11, "en-US owners": 15, "en-US trustees": 11,
 		"vi can-bo": 21, "vi chi-bo": 14, "vi chung-cu": 21, "vi co-dong": 21,
 		"vi cong-doan": 35, "vi dai-hoi": 21, "vi general": 20, "vi giao-ban": 8,
 		"vi giao-ban-thang": 8, "vi hoi-dong": 15, "vi hop-chung": 7, "vi mid-year": 18,

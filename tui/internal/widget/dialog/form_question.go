@@ -154,9 +154,6 @@ func (fm *Form) questionKeys(r Reading) []Key {
 		return []Key{{Name: YesKey, Description: r.Yes}, CancelKey}
 	}
 	keys := []Key{{Name: "↑↓", Description: text.KeyChoose}, CancelKey}
-	if slices.ContainsFunc(r.Choices, func(o Option) bool { return o.Fills.Value == "" }) {
-		keys = append(keys, Key{Name: WriteKey, Description: text.LineWriteAnyway})
-	}
 	if choice, ok := fm.selectedChoice(); ok {
 		keys = slices.Insert(keys, 1, Key{Name: "enter", Description: lang.Same(choice.Label)})
 	}
@@ -171,11 +168,14 @@ func (fm *Form) questionLines(f widget.Frame, r Reading) []string {
 
 	lines := []string{f.Theme.Warn.Render(r.Question) + " " + f.Theme.Text.Render(f.T(text.ChooseAnswer))}
 	for i, choice := range r.Choices {
+		row := "  " + f.Theme.Text.Render(choice.Label)
 		if i == fm.question.row {
-			lines = append(lines, f.Theme.Key.Render("▸ ")+f.Theme.Strong.Render(choice.Label))
-		} else {
-			lines = append(lines, "  "+f.Theme.Text.Render(choice.Label))
+			row = f.Theme.Key.Render("▸ ") + f.Theme.Strong.Render(choice.Label)
 		}
+		if choice.Fills.Value == "" {
+			row += f.Theme.Dim.Render(" (Ctrl+N)")
+		}
+		lines = append(lines, row)
 	}
 	return lines
 }
@@ -202,5 +202,5 @@ func (fm *Form) addQuestionToControlStrip(f widget.Frame, s *widget.ControlStrip
 	if widget.Width(row) > f.W-2 {
 		row = strings.Join(labels, ", ")
 	}
-	s.Line, s.Message = "", []widget.Span{widget.Strong.Span(row)}
+	s.Line, s.Message = "", []widget.Span{widget.Warning.Span(row)}
 }

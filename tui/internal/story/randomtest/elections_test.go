@@ -86,11 +86,11 @@ func (s *session) nominate(e *election) bool {
 		n.by = oneOf(s.dice, s.presentMembers()...).name
 		s.press("tab")
 		s.write("%s", n.by)
-		if s.M().Info.Locale.Lang() == lang.English { // the field for the seconder follows
-			s.press("enter")
-		}
 	}
 	s.pressToRecord("enter", meeting.Nominated{})
+	if n.by != "" && s.plan.lang == lang.English { // the field for the seconder follows
+		s.press("enter")
+	}
 	e.nominees = append(e.nominees, n)
 	s.note(nominated, n.by, n.name)
 	return true

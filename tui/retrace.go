@@ -84,6 +84,17 @@ func (a *App) read(r request.Read) tea.Cmd {
 	return a.await(request.Await(r))
 }
 
+// unlessRetracing returns a handler that is like start, but does nothing while path is being followed. A key
+// that has gone astray must not start work such as an export.
+func unlessRetracing[R request.Request](path *pathState, start func(R) tea.Cmd) func(R) tea.Cmd {
+	return func(r R) tea.Cmd {
+		if path.isRetracing {
+			return nil
+		}
+		return start(r)
+	}
+}
+
 // isTypedInput reports whether in would change the text of an editor, or move within it.
 func isTypedInput(in retrace.Input) bool {
 	msgs := in.Messages()
@@ -206,12 +217,14 @@ func (a *App) retrace(p *retrace.Path) (cmd tea.Cmd, isBack bool) {
 		return nil, false
 	}
 
+	view := a.room.Saved().View
 	saved, width, height, queued := a.ledger.Drafts, a.W, a.H, a.keyboard.SetAside()
 	a.ledger.Drafts, a.W, a.H, a.path.isRetracing = maps.Clone(saved), p.Width, p.Height, true
 	maps.Copy(a.ledger.Drafts, p.Drafts)
 	defer func() {
 		a.ledger.Drafts, a.W, a.H, a.path.isRetracing = saved, width, height, false
 		a.keyboard.PutBack(queued)
+		a.room.RestoreView(view) // a key that went astray may have revealed a winner
 	}()
 
 	cmd, _ = a.guard(func() (background tea.Cmd) {
@@ -253,7 +266,9 @@ func (a *App) describeTop() (title, typed string) {
 func (a *App) repeat(in retrace.Input) tea.Cmd {
 	switch {
 	case in.OpensStep:
-		return a.withoutSaving(a.reopenStep)
+		if cmd := a.withoutSaving(a.reopenStep); cmd != nil {
+			return cmd
+		}
 	case in.Click != "":
 		return a.withoutSaving(func() tea.Cmd { return a.activateTarget(in.Click) })
 	}

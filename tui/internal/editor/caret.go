@@ -99,6 +99,9 @@ func (b *Buffer) savedLineFromEnd(section meeting.SectionID, below int) (index i
 // goToNewLine moves the cursor to a blank line below its own, and starts that with marker, if it is not empty.
 func (b *Buffer) goToNewLine(marker markup.Marker) {
 	next := b.cursor.row + 1
+	for ; b.isInSection(next, b.cursorRow().section) && b.rows[next].private; next++ { // the notes came first
+		b.placeCursor(b.endOfRow(next))
+	}
 	if b.isInSection(next, b.cursorRow().section) && b.rows[next].isBlankText() && !b.rows[next].private {
 		b.placeCursor(position{row: next})
 	}

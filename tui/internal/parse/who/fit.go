@@ -152,10 +152,7 @@ func (d *Directory) judgePerson(q *query, h hit) hit {
 		return h.as(inFull, Sure)
 	case h.typed == 1 && h.initials == 1 && !q.words[0].isLetter(): // "HR" need not be Helen Ross
 		h.way = ByInitials
-		if h.to == len(h.words) && !hasTitle {
-			return h.as(asInitials, Partial)
-		}
-		return h.as(scattered, None)
+		return judgeInitialsOfPerson(q, h)
 	case h.isLiteral && h.cut > 0 && titleAtStart(q.words, d.isVietnamese).length > 0: // "Mr" does not start "Mrs"
 		return h.as(scattered, None)
 	case !h.isLiteral && d.isHowPersonIsCalled(q, h):
@@ -167,6 +164,17 @@ func (d *Directory) judgePerson(q *query, h hit) hit {
 		return h.as(scattered, None)
 	}
 	return h.asSearch()
+}
+
+// judgeInitialsOfPerson judges the single typed word, which h takes for initials.
+func judgeInitialsOfPerson(q *query, h hit) hit {
+	switch {
+	case h.to < len(h.words), q.title.length > 0:
+		return h.as(scattered, None)
+	case lacksVowel(q.words[0]):
+		return h.as(asInitials, Partial)
+	}
+	return h.as(asInitials, Likely) // "OK" may be a word, and not Owen King
 }
 
 // isHowPersonIsCalled reports whether h has the given name or the surname by which its person is called.

@@ -56,7 +56,7 @@ func firstClosingQuestion(c *ui.Context, lines []string, closing ui.Record) *dia
 func newClosingDialog(c *ui.Context, lines []string, button lang.Text, yes ui.Record, notes ...string) *dialog.Confirm {
 	title := text.Capitalise(c.T(text.CloseMeetingName.Label)) + "?"
 	return dialog.NewConfirm(title, slices.Concat(notes, lines), c.T(button), yes).
-		WithPublicLines(slices.Concat(notes, projectedClosingLines(c))...)
+		WithPublicLines(slices.Concat(notes, projectedClosingLines(c))...).LapsingOnRestart()
 }
 
 // backdateClose returns a request that moves the close, which has just been saved, to the time of last. One

@@ -143,6 +143,8 @@ func (q ChairQuestion) likelyChair(m *meeting.Meeting) string {
 	switch {
 	case q.Elected != nil && m.OutermostConfidentialItem(q.Elected.Round.Item) == nil:
 		return winnerName(m, q.Elected)
+	case q.Returned != nil:
+		return signingChair(m)
 	case q.Left == nil:
 		return ""
 	case q.departedSigner(m) == nil:

@@ -11,11 +11,12 @@ import (
 	"thuky/meeting/name"
 )
 
-// A ChairQuestion is a reason to ask who presides now. At least one of Left and Elected is set.
+// A ChairQuestion is a reason to ask who presides now. At least one of Left, Returned and Elected is set.
 type ChairQuestion struct {
-	Left    *meeting.Unit // the member who presided or was to sign, and has left or resigned
-	Elected *meeting.Win  // the winner of an election for the chair, who has not taken it
-	Since   time.Time     // when the later of those happened
+	Left     *meeting.Unit // the member who presided or was to sign, and has left or resigned
+	Returned *meeting.Unit // the member who is to sign, and has come back while another presides
+	Elected  *meeting.Win  // the winner of an election for the chair, who has not taken it
+	Since    time.Time     // when the last of those happened
 }
 
 // OpenChairQuestion returns the reason to ask who presides in m. It returns nil if there is none, or if
@@ -26,8 +27,11 @@ func OpenChairQuestion(m *meeting.Meeting) *ChairQuestion {
 	}
 
 	var q ChairQuestion
-	if u := departedChair(m); u != nil && !hasChangedHandsSince(m, leftAt(u)) {
-		q.Left, q.Since = u, leftAt(u)
+	if u := departedChair(m); u != nil && !hasChangedHandsSince(m, movedAt(u)) {
+		q.Left, q.Since = u, movedAt(u)
+	}
+	if u := returnedChair(m); u != nil && q.Left == nil && !hasChangedHandsSince(m, movedAt(u)) {
+		q.Returned, q.Since = u, movedAt(u)
 	}
 	if win := electedChair(m); win != nil && !hasChangedHandsSince(m, wonAt(win)) {
 		q.Elected = win
@@ -72,8 +76,19 @@ func departedChair(m *meeting.Meeting) *meeting.Unit {
 	return nil
 }
 
-// leftAt returns when u, who has left, did so.
-func leftAt(u *meeting.Unit) time.Time { return u.Moves[len(u.Moves)-1].At }
+// returnedChair returns the member who is to sign as the chair, if they have come back while another presides.
+func returnedChair(m *meeting.Meeting) *meeting.Unit {
+	if m.Presiding() == "" || isSamePerson(m, m.Presiding(), signingChair(m)) {
+		return nil
+	}
+	if u := MemberByName(m, signingChair(m)); u != nil && u.Status == meeting.Present && len(u.Moves) > 0 {
+		return u
+	}
+	return nil
+}
+
+// movedAt returns when u last left or arrived. u must have done so.
+func movedAt(u *meeting.Unit) time.Time { return u.Moves[len(u.Moves)-1].At }
 
 // electedChair returns the winner of the last election for the chair. It returns nil if there is
 // none, or if the winner is not in the room, or presides and signs already.

@@ -1,6 +1,7 @@
 package retrace
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -42,7 +43,7 @@ type Leg struct {
 	Inputs []Input `json:"inputs,omitempty"`
 }
 
-// An Input is something that the secretary did. Exactly one of its fields is set.
+// An Input is something that the secretary did. Only one of its fields is set, besides ThenKey.
 type Input struct {
 	Text  string `json:"text,omitempty"` // typed, one key for each character
 	Paste string `json:"paste,omitempty"`
@@ -50,6 +51,8 @@ type Input struct {
 	Click string `json:"click,omitempty"` // the target of the mouse
 	// OpensStep stands for whatever opened the dialog of the next step straight after an event.
 	OpensStep bool `json:"step,omitempty"`
+	// ThenKey goes with OpensStep. If it is set, it leads on from that dialog; see dialog.KeyFromStep.
+	ThenKey Key `json:"then,omitzero"`
 }
 
 // A Key is a key that types no text.
@@ -73,8 +76,9 @@ func (in Input) Messages() []tea.Msg {
 	switch {
 	case in.Paste != "":
 		return []tea.Msg{tea.PasteMsg{Content: in.Paste}}
-	case in.Key != Key{}:
-		return []tea.Msg{tea.KeyPressMsg{Code: in.Key.Code, Mod: in.Key.Mod}}
+	case in.Key != Key{}, in.ThenKey != Key{}:
+		key := cmp.Or(in.Key, in.ThenKey)
+		return []tea.Msg{tea.KeyPressMsg{Code: key.Code, Mod: key.Mod}}
 	}
 	return typing.KeysThatType(in.Text)
 }

@@ -61,7 +61,7 @@ func (t *Tracker) Follow(now Scene) {
 		t.path.Legs, t.end = nil, nil
 	case hasRecorded && now.IsNextStep: // such as the question that follows a count
 		t.Begin(now.Start())
-		t.path.add(Input{OpensStep: true})
+		t.path.add(Input{OpensStep: true, ThenKey: InputOf(dialog.KeyFromStep(now.Top)).Key})
 		t.enter(now)
 	case hasRecorded: // such as a picker that opens again for the next name
 		t.path.Legs = t.path.Legs[:max(0, len(t.path.Legs)-1)]
@@ -121,7 +121,7 @@ func (t *Tracker) Return(p Path, d dialog.Dialog) {
 	t.path.Legs[len(p.Legs)-1].Title, _ = dialog.Describe(d)
 }
 
-// Draft returns the path, encoded for [Decode]. It returns "" if no dialog is open.
+// Draft returns the path, encoded for [Decode]. It returns "" if no dialog is to return.
 func (t *Tracker) Draft() string {
 	if t.end == nil {
 		return ""
@@ -129,6 +129,10 @@ func (t *Tracker) Draft() string {
 
 	p := t.path
 	p.Title, p.Typed = dialog.Describe(t.end)
+	if p.Typed == "" && dialog.LapsesOnRestart(t.end) {
+		return ""
+	}
+
 	p.IsOnlyCopy = p.Typed != "" && draftKeyOf(t.end) == "" && !dialog.IsMenu(t.end)
 	encoded, _ := json.Marshal(p) // strings and numbers cannot fail
 	return string(encoded)

@@ -8,7 +8,9 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -267,4 +269,22 @@ func meetingOf(names []string) []meeting.Body {
 			s.Units = append(s.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: called})
 		}
 	})
+}
+
+func TestNomineePicker_AsksAboutInitialsThatMayBeWord(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "GP", "AB")
+	s.Assert(len(s.M().Titles[0].Nominees) == 1, "Enter has not nominated just Gus Pike")
+
+	nominees := s.Press("ctrl+y").M().Titles[0].Nominees
+	s.Assert(len(nominees) == 2 && s.M().NomineeName(nominees[1]) == "Allen Birch", "the nominees are %v", nominees)
+}
+
+func TestSeconder_FieldReturnsAfterRestart(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club").Press("cyril", "tab"), "diana").Press("edw")
+	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
+
+	nominees := typeLines(s, "in").M().Titles[0].Nominees
+	s.Assert(len(nominees) == 1 && nominees[0].Seconder == "Edwin Lake", "the nominees are %+v", nominees)
 }

@@ -229,3 +229,25 @@ func TestRestart_OpensStoredDraftsOfADialog(t *testing.T) {
 	s.WantRow("That we mow", "Motion")
 	s.WantRow("Proposed by", "▸", "cleo")
 }
+
+func TestRestart_DoesNotAskAgainWhetherToClose(t *testing.T) {
+	t.Parallel()
+	s := restart(openClub(t, fieldItem).Press("f8")).Press("enter")
+	s.Assert(s.M().Phase() == meeting.Running, "Enter has closed the meeting")
+}
+
+func TestRestart_NextWordsFollowPrivateNote(t *testing.T) {
+	t.Parallel()
+	s := openClub(t, fieldItem).Press("First point.", "enter", "//check this", "enter")
+	screen := restart(s).Press("Second point.", "enter").Screen()
+	s.Assert(strings.Index(screen, "check this") < strings.Index(screen, "Second point."), "the note has moved")
+	s.Want("check this")
+	wantFieldText(s.Press("esc"), "First point.", "Second point.")
+}
+
+func TestClosing_FromEditorLeavesNextWordsInLastItem(t *testing.T) {
+	t.Parallel()
+	s := restart(openClub(t, fieldItem).Press("It was mown.", "enter"))
+	s.Press("f8", "enter", "Thanks to all.", "enter", "esc")
+	wantFieldText(s, "It was mown.", "Thanks to all.")
+}

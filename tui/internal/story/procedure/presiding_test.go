@@ -157,6 +157,15 @@ func TestPresiding_StandInSignsUntilChairReturns(t *testing.T) {
 	})
 }
 
+func TestPresiding_AsksWhenSignerReturns(t *testing.T) {
+	s := annualMeeting(t, lang.English, plainHeading).Record(marked(chairMember, meeting.Left),
+		meeting.ChairTaken{Who: "Cleo Vane"}, marked(chairMember, meeting.Present)).Open()
+	storytest.WantStep(s, lang.English, text.DueReturnedChair, "Lou Fern")
+
+	s.Press("f4", "right", "f4")
+	s.Assert(s.M().Presiding() == "Lou Fern", "%s presides", s.M().Presiding())
+}
+
 func TestPresiding_ChairWhoResignsIsReplaced(t *testing.T) {
 	resigned := meeting.MembershipChanged{Unit: chairMember, How: meeting.Resigned}
 	s := annualMeeting(t, lang.English, plainHeading).Record(resigned).Open()

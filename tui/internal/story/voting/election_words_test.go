@@ -307,3 +307,10 @@ func wantWinnersWithPosts(s *story.Story, want ...string) {
 	s.Assert(slices.Equal(got, ui.Labels(want, name.Search)), "the nominees are %q, want %q", got, want)
 	s.Assert(len(m.Rounds[0].Verdict.Elected) == len(want), "not every nominee has won")
 }
+
+func TestWinners_EnglishPostIsPrintedApartFromName(t *testing.T) {
+	s := atWinners(openSitting(t, debateSitting(t, lang.English)))
+	m := typeLines(s, "Zed Quill, Treasurer").Press("f4").Declare().M()
+	wantWinners(s, "Zed Quill")
+	storytest.WantText(t, documentText(m, "minutes"), "Zed Quill (Treasurer)")
+}

@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/widget/dialog"
 )
 
 var kills = flag.Int("kills", 20, "number of keys at which to kill each meeting, unless -long takes all")
@@ -24,10 +25,11 @@ const finishesEvery = 20
 
 // A point is the moment after a key, at which the program may be killed.
 type point struct {
-	next     int            // the index of the step that follows
-	backend  *story.Backend // as the kill leaves it
-	now      time.Time
-	nextStep string // the label of F4
+	next      int            // the index of the step that follows
+	backend   *story.Backend // as the kill leaves it
+	now       time.Time
+	nextStep  string // the label of F4
+	isClosing bool   // the question whether to close the meeting is open
 }
 
 // A baseline is the course of a meeting that is never interrupted.
@@ -72,7 +74,9 @@ func (m sample) baseline(t *testing.T) baseline {
 		case next.kind == seeText:
 			b.outcomes[i] = s.outcome()
 		case next.kind != waitUntil && len(s.Backend.Order) > 0:
-			b.points = append(b.points, point{i + 1, s.Backend.Clone(), s.Now(), s.App.Controls().NextStep()})
+			c := s.App.Controls()
+			isClosing := dialog.LapsesOnRestart(c.Dialog())
+			b.points = append(b.points, point{i + 1, s.Backend.Clone(), s.Now(), c.NextStep(), isClosing})
 		}
 	}
 
@@ -100,6 +104,9 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 		}
 
 		s.skipOfficersAgain(p)
+		if p.isClosing && s.App.Controls().Dialog() == nil { // a restart does not ask this again
+			s.Program.Press("f8")
+		}
 		for _, next := range b.steps[p.next:end] {
 			s.take(next)
 		}

@@ -213,7 +213,7 @@ const (
 	smallNumber = `(?:\d\d?|` + numberWords + `)`
 )
 
-// shareWords holds the words that make a share of the number before them.
+// shareWords lists the words that turn the preceding number into a share, as in "two thirds".
 var shareWords = []string{"thirds", "quarters", "fourths", "fifths", "per", "percent", "%"}
 
 // ProposeSeats returns the seats that title gives for an election, or 0 if it gives none. That is

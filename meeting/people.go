@@ -367,14 +367,15 @@ func (b ChairPassed) apply(m *Meeting, e Event) {
 	m.handOver(b.Who, e)
 }
 
-// handOver puts who in the chair, unless they are in it already.
+// handOver records that the person named who takes the chair, unless that person already presides.
 func (m *Meeting) handOver(who string, e Event) {
 	if !name.Equal(who, m.Presiding()) {
 		m.Handovers = append(m.Handovers, Handover{e.Occurred, m.currentItemID(), who})
 	}
 }
 
-// resumeChair gives the chair back to u, if u is present and somebody presides only until then.
+// resumeChair restores u as the presiding chair, and restores the signer from before u left. It
+// does nothing unless u is present and is an [awaitedChair].
 func (m *Meeting) resumeChair(u *Unit, e Event) {
 	awaited := m.chair.awaited
 	at := slices.IndexFunc(awaited, func(c awaitedChair) bool { return c.member == u.ID })
@@ -404,7 +405,8 @@ func (m *Meeting) SigningChairs() []Officer {
 	return []Officer{{Role: Chair, Person: m.personCalled(m.chair.signer)}}
 }
 
-// personCalled returns the person whom who names, with the office that the meeting's lists give.
+// personCalled returns the person with the name who, including their office from the meeting's
+// lists. If no such person is listed, it parses who as an honorific, a name and an office.
 func (m *Meeting) personCalled(who string) Person {
 	if members := m.membersCalled(who); len(members) == 1 && !members[0].Attendee().IsZero() {
 		return m.WithOrganisationInJobTitle(members[0].Participant())
@@ -418,7 +420,7 @@ func (m *Meeting) personCalled(who string) Person {
 	return Person{strings.TrimSpace(honorific), called[len(honorific):], office}
 }
 
-// membersCalled returns the members who have the name who, or whose attendee has it.
+// membersCalled returns the members whose own name, or whose attendee's name, equals who.
 func (m *Meeting) membersCalled(who string) []*Unit {
 	return filter(m.Units, func(u *Unit) bool {
 		p := u.Attendee()

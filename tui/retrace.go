@@ -210,8 +210,8 @@ func (a *App) goBackTo(drafts map[string]string) bool {
 	return a.screens.Restore(drafts[stored.PositionKey], drafts[stored.IntrosKey])
 }
 
-// retrace gives the input of p again, and reports whether that has led to the same dialog with the same
-// text. It saves nothing.
+// retrace replays the input of p, and reports whether that has led to the same dialog with the
+// same text. It saves nothing.
 func (a *App) retrace(p *retrace.Path) (cmd tea.Cmd, isBack bool) {
 	if len(p.Legs) == 0 || len(p.Drafts) == 0 || p.Seq != ui.LastEventButText(a.ledger.M) {
 		return nil, false
@@ -236,8 +236,9 @@ func (a *App) retrace(p *retrace.Path) (cmd tea.Cmd, isBack bool) {
 	return cmd, isBack
 }
 
-// repeatLegs gives each input of p to its dialog. It stops if another dialog has the focus, or if an input
-// starts work in the background, whose command it then returns.
+// repeatLegs replays each input of p in its dialog. It stops if another dialog has the focus. It
+// also stops if an input starts work in the background, and then returns the command for that
+// work.
 func (a *App) repeatLegs(p *retrace.Path) (background tea.Cmd, isBack bool) {
 	for _, leg := range p.Legs {
 		for _, in := range leg.Inputs {
@@ -262,7 +263,8 @@ func (a *App) describeTop() (title, typed string) {
 	return dialog.Describe(a.dialogs.Top())
 }
 
-// repeat gives in again. It returns nil, unless in starts other work than a save.
+// repeat replays the input in. It returns the command for any work that in starts, other than a
+// save, or else nil.
 func (a *App) repeat(in retrace.Input) tea.Cmd {
 	switch {
 	case in.OpensStep:

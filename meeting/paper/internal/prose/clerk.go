@@ -58,8 +58,8 @@ func (s Formatter) withClerk(template string) string {
 	return replaceTerm(template, meeting.Term{Old: secretaryTitle, New: s.clerk})
 }
 
-// LeadOf returns who is responsible for an item. If the meeting type proposed the secretary for that,
-// and a clerk takes the minutes, it returns the clerk's office.
+// LeadOf returns the name or office of the person responsible for an item. If the meeting type
+// proposed the secretary, and a clerk takes the minutes, it returns the clerk's office.
 func (w *Writer) LeadOf(it *meeting.Item) string {
 	lead := name.Normalize(w.M.LeadOf(it))
 	if lead != secretaryTitle || w.clerk == "" {

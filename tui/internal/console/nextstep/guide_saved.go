@@ -11,7 +11,7 @@ import (
 // A Guide is saved as lines. One with a tab has the name of a keySet and one of its keys. Any other has the
 // ID of a skipped row of the checklist.
 
-// anotherTellerLine says that the dialog that F4 opened last asks for a further teller.
+// anotherTellerLine is saved if the last dialog that F4 opened asks for a further teller.
 const anotherTellerLine = "opened\tanother teller"
 
 // savedSets returns the sets of g that outlast a restart, by their stored names.
@@ -19,8 +19,8 @@ func (g *Guide) savedSets() map[string]*keySet {
 	return map[string]*keySet{"passed": &g.isPassed, "done": &g.isDone, "resumed": &g.hasResumed}
 }
 
-// Encode returns what [Restore] needs when m is next opened. While m is running, that is everything.
-// Otherwise it is only the skipped rows of the checklist.
+// Encode returns the state of g that [Restore] needs when m is next opened. While m is running,
+// that is the whole state. Otherwise it is only the skipped rows of the checklist.
 func (g *Guide) Encode(m *meeting.Meeting) string {
 	if m.Phase() == meeting.Running {
 		return g.EncodeAll()
@@ -38,7 +38,7 @@ func (g *Guide) Encode(m *meeting.Meeting) string {
 	return strings.Join(rows, "\n")
 }
 
-// EncodeAll returns what [Restore] needs to make F4 offer the same step again.
+// EncodeAll returns the whole state of g for [Restore], so that F4 offers the same step again.
 func (g *Guide) EncodeAll() string {
 	var lines []string
 	for name, set := range g.savedSets() {

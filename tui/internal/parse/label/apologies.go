@@ -9,7 +9,7 @@ import (
 	"thuky/tui/internal/parse/who"
 )
 
-// apologyPhrases say that somebody has not come. They are as name.Fold returns them.
+// apologyPhrases lists the phrases that report an absence, in the form that name.Fold returns.
 var apologyPhrases = strings.Split("apology,apologies,excused,regrets,absent,absence,unable to attend,"+
 	"vắng,xin phép,nghỉ ốm,nghỉ phép,đi công tác,không dự", ",")
 

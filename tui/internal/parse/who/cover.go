@@ -6,28 +6,28 @@ import (
 	"unicode/utf8"
 )
 
-// A cover says how the first typed words stand for the words of a spelling, in order.
+// A cover describes how the first typed words match the words of a spelling, in order.
 type cover struct {
 	typed    int // the number of typed words
 	from, to int // the range of listed words
 
-	skipped  int // listed words in that range that nothing stands for, apart from small ones
+	skipped  int // listed words in that range that no typed word matches, apart from small ones
 	cut      int // typed words that are only the start of a word
 	initials int // typed words that are one or more initials
 
 	startsWhole, endsWhole bool // the first or the last typed word is a whole word
 }
 
-// isContiguous reports whether c stands for a run of whole words or their initials.
+// isContiguous reports whether c matches consecutive listed words, each in full or by its initial.
 func (c cover) isContiguous() bool { return c.skipped == 0 && c.cut == 0 }
 
-// spans reports whether c stands for every word of s.
+// spans reports whether c matches every word of s, in full or by its initial.
 func (c cover) spans(s *spelling) bool {
 	return c.from == 0 && c.to == len(s.words) && c.isContiguous()
 }
 
-// A step is the way in which the next typed words stand for the next listed ones. The zero value means
-// that they do not.
+// A step describes how the next typed words match the next listed words. The zero value means that
+// they do not match.
 type step struct {
 	typed, listed int // numbers of words
 	isInitials    bool
@@ -49,7 +49,7 @@ type query struct {
 	hasAccents bool
 }
 
-// covers calls yield for each way in which the first words of q stand for words of s.
+// covers calls yield for each way in which the first words of q match words of s.
 func (q *query) covers(s *spelling, yield func(cover)) {
 	for from := range s.words {
 		first := q.stepAt(s, 0, from)
@@ -81,8 +81,8 @@ func (c cover) after(next step, s *spelling, at int) cover {
 	return c
 }
 
-// extend returns c with the next typed word, and reports whether that stands for a later word of s. It
-// prefers a whole word or initials to the start of an earlier word.
+// extend returns c extended by the next typed word, and reports whether that word matches a later
+// word of s. It prefers a whole word or initials to the start of an earlier word.
 func (q *query) extend(s *spelling, c cover) (cover, bool) {
 	if c.typed == len(q.words) {
 		return c, false
@@ -112,7 +112,8 @@ func (q *query) extend(s *spelling, c cover) (cover, bool) {
 	return c, false
 }
 
-// stepAt returns how the typed word with the index i stands for the listed one with the index at.
+// stepAt returns the step that matches q.words[i] to s.words[at], or the zero step if they do not
+// match.
 func (q *query) stepAt(s *spelling, i, at int) step {
 	typed, listed := q.words[i], s.words[at]
 	if typed.key[0] != listed.key[0] {
@@ -144,8 +145,8 @@ func (q *query) stepAt(s *spelling, i, at int) step {
 	return step{typed: 1, listed: 1, isCut: true}
 }
 
-// mayBeInitials reports whether typed may stand for several words of s. A short word with a vowel, such
-// as "ha", is more often a word.
+// mayBeInitials reports whether typed may abbreviate several words of s. A short word with a
+// vowel, such as "ha", is more often an ordinary word.
 func (q *query) mayBeInitials(typed word, s *spelling) bool {
 	const longEnough = 4 // "tand"
 	switch {
@@ -157,7 +158,8 @@ func (q *query) mayBeInitials(typed word, s *spelling) bool {
 	return len(typed.key) >= longEnough || (len(q.words) > 1 && !typed.hasCapital()) // "ca tinh"
 }
 
-// lengthOfInitials returns the number of words at the start of words for which short stands, or 0.
+// lengthOfInitials returns the number of leading words that short abbreviates, or 0 if it
+// abbreviates none.
 func lengthOfInitials(short *term, words []word) int {
 	first, size := utf8.DecodeRuneInString(short.key)
 	second, _ := utf8.DecodeRuneInString(short.key[size:])
@@ -165,9 +167,9 @@ func lengthOfInitials(short *term, words []word) int {
 	return spellOut(strings.ReplaceAll(short.folded, "đ", "Đ"), words, mayHaveSyllable)
 }
 
-// spellOut returns the number of words at the start of words whose initials are letters, or 0. A small word
-// may be left out. If mayHaveSyllable is true, the last word may give more than its initial. A capital Đ in
-// letters stands only for đ.
+// spellOut returns the number of leading words whose initials spell letters, or 0 if they do not.
+// A small word may be left out. If mayHaveSyllable is true, letters may include more of the last
+// word than its initial. A capital Đ in letters matches only đ.
 func spellOut(letters string, words []word, mayHaveSyllable bool) int {
 	if len(words) == 0 {
 		return 0
@@ -210,7 +212,7 @@ func (q *query) isScatteredIn(s *spelling) bool {
 	})
 }
 
-// letters returns the letters with which a spelling's words must start if q is to stand for them.
+// letters returns the initial letters that the words of a spelling must include for q to match it.
 func (q *query) letters() (set letterSet) {
 	if q.inProse {
 		return letterOf(q.words[0].key)

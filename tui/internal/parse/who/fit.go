@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A Fit says how far a [Match] can be trusted.
+// A Fit rates how far a [Match] can be trusted.
 type Fit int
 
 // The fits, worst first.
@@ -19,7 +19,7 @@ const (
 	Sure         // a whole name, an abbreviation, or a given name or surname
 )
 
-// A Way tells by what the typed words find an entry.
+// A Way is the means by which typed words match an entry, such as its name or its office.
 type Way int
 
 // The ways of finding an entry.
@@ -44,7 +44,7 @@ const (
 	asInitials             // initials that may be the start of a word instead
 )
 
-// A hit is a spelling for which the first words of a line stand.
+// A hit is a spelling that matches the first words of a line.
 type hit struct {
 	*spelling
 	cover

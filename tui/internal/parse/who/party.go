@@ -21,10 +21,11 @@ type party struct {
 // parties holds everybody whom a meeting lists. The zero value is empty.
 type parties struct {
 	byName map[string]party
-	roles  map[string][]string // what an officer is called, by the officer's name
+	roles  map[string][]string // the roleNames of each officer, by the officer's name
 }
 
-// roleNames has what the officers of a meeting are called, whatever their posts.
+// roleNames lists the words that refer to the chair and the secretary of a meeting, regardless of
+// their listed posts.
 var roleNames = map[meeting.Role][]string{
 	meeting.Chair:     {"chair", "chairman", "chairwoman", "chairperson", "chủ tọa", "chủ trì"},
 	meeting.Secretary: {"secretary", "clerk", "thư ký", "thư kí"},
@@ -93,7 +94,8 @@ func rolesOf(m *meeting.Meeting, listed map[string]party) map[string][]string {
 	return roles
 }
 
-// find returns the party whom a name of a [List] stands for, and reports whether there is one.
+// find returns the party that listed, a name from a [List], refers to. It reports whether there is
+// one.
 func (all parties) find(listed string) (party, bool) {
 	if p, ok := all.byName[listed]; ok {
 		return p, true

@@ -22,7 +22,7 @@ const (
 	male
 )
 
-// A titleGroup holds titles that say the same about the person.
+// A titleGroup holds titles that imply the same fit and the same sex.
 type titleGroup struct {
 	phrases
 	fit Fit

@@ -21,7 +21,7 @@ type RowEditor struct {
 	Meeting *meeting.Meeting
 	Plan    []meeting.Placement
 	Item    meeting.NewItem
-	Stated  nominations.Majority // what the heading of the item asks for
+	Stated  nominations.Majority // the majority that the item's heading requires
 
 	// Apply returns the request that makes an edit. It has no side effects.
 	Apply func(RowEdit) (request.Request, error)

@@ -12,8 +12,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// AskAboutApologies returns the request that record makes of mark. If mark would make somebody present whose
-// apologies are in the minutes, the request first asks about them.
+// AskAboutApologies returns record(mark). If mark would mark a member present whose apologies are
+// in the minutes, it instead returns a request that first asks about that member.
 func AskAboutApologies(
 	c *ui.Context, mark meeting.UnitsMarked, record func(meeting.UnitsMarked) request.Request,
 ) request.Request {

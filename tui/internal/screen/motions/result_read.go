@@ -15,12 +15,12 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// This file tells the answers in a Result field from the remarks that the secretary types there, and
-// asks her about a line that may be either.
+// This file distinguishes the answers in a Result field from the remarks that the secretary types
+// there. It asks her about a line that may be either.
 
-// An interpretation is what the answers in a form say about a result.
+// An interpretation describes the result that the answers in a form imply.
 type interpretation struct {
-	meaning   string // what saving the form would record
+	meaning   string // the result that saving the form would record
 	uncounted int    // see [motionInput.uncountedBesideLoneFigure]
 }
 
@@ -122,7 +122,7 @@ func hasAccents(s string) bool {
 	return strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsLetter(r) })
 }
 
-// decidedEndings holds the answers to the question what was decided.
+// decidedEndings lists the answers to the question "What was decided?".
 var decidedEndings = []ending{
 	{word: meeting.WordCarried},
 	{word: meeting.WordLost},
@@ -131,8 +131,9 @@ var decidedEndings = []ending{
 	{state: meeting.NoDecision},
 }
 
-// questionAboutResult returns the reading that asks what was decided. Each answer keeps typed as the
-// words of the result. None is selected, and no count is made of any figures in it.
+// questionAboutResult returns the reading that asks "What was decided?". Each answer keeps typed
+// as the words of the result. No answer is selected, and figures in typed are not counted as
+// votes.
 func questionAboutResult(c *ui.Context, typed string) dialog.Reading {
 	r := dialog.Reading{Kind: dialog.Doubtful, Question: c.T(text.WhatWasDecided), MustChoose: true}
 	for _, e := range decidedEndings {

@@ -13,7 +13,7 @@ import (
 // This file finds the majority in a heading of the agenda, such as "Bylaws (two-thirds vote required)".
 // A share counts only among words about voting, so "ngày 2/3" and "a half share of the field" are none.
 
-// A wordSet holds words in the form that [name.Search] gives, separated by spaces.
+// A wordSet holds words in the form that [name.Search] returns, separated by spaces.
 type wordSet string
 
 func (s wordSet) has(word string) bool { return strings.Contains(" "+string(s)+" ", " "+word+" ") }
@@ -40,7 +40,8 @@ const (
 	tailWords wordSet = "to for under per as theo de moi thi"
 )
 
-// headingSpelling gives each phrase about voting one word, and each share a form that [parseMajority] reads.
+// headingSpelling replaces each phrase about voting with a standard keyword, and rewrites each
+// share in a form that [parseMajority] accepts.
 var headingSpelling = strings.NewReplacer(
 	"to pass", "pass", "to carry", "pass", "to approve", "pass", "to adopt", "pass",
 	"present and voting", "votes cast", "unanimous", "100%", "thông qua", "pass", "yêu cầu", "required",
@@ -60,9 +61,10 @@ var clauseBreaks = strings.NewReplacer(
 	"(", "|", ")", "|", "[", "|", "]", "|", ":", "|", ";", "|", ", ", "|", ". ", "|", " - ", "|", "–", "|", "—", "|",
 )
 
-// ReadMajority returns the majority that an item states, or the zero Majority. heading is its name
-// and its presenter, who may be the end of the name. Of the lines below it, only one that is about
-// the majority from its start counts, because the others may quote the rule that is being proposed.
+// ReadMajority returns the majority that an agenda item states, or the zero Majority. heading
+// includes the item's name and its presenter, because the presenter may really be the end of the
+// name. lines are the lines below the heading. A line counts only if it starts with the majority,
+// because other lines may quote the rule that is being proposed.
 func ReadMajority(l meeting.Language, heading string, lines []string) Majority {
 	for clause := range strings.SplitSeq(clauseBreaks.Replace(respell(heading)), "|") {
 		if strings.HasSuffix(strings.TrimSpace(clause), "quorum") { // "Quorum (two-thirds of members)"
@@ -130,7 +132,7 @@ func isAboutVoting(word string) bool {
 // A statement is a run of words about voting within a clause.
 type statement struct {
 	words  []string
-	before string // the word that precedes them, as [name.Search] gives it; empty if they start the clause
+	before string // the word that precedes them, as [name.Search] returns it; empty if they start the clause
 	after  string // likewise, the word that follows them
 }
 

@@ -119,8 +119,9 @@ func WithStatedMajorities(
 	return bodies
 }
 
-// onElection gives x to the election with the given ID in the last of bodies that adds or changes it. If
-// none does, it appends a change of t, the election as it is recorded.
+// onElection returns bodies with x applied to the rule of the election with the given ID. It
+// modifies the last payload that adds or changes that election. If there is no such payload, it
+// appends a change to t, the recorded election, unless t is nil or its rule would stay the same.
 func (x Majority) onElection(bodies []meeting.Body, id meeting.ID, t *meeting.Title) []meeting.Body {
 	for i, body := range slices.Backward(bodies) {
 		if b, ok := body.(meeting.TitleAdded); ok && b.ID == id {

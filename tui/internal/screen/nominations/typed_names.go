@@ -19,11 +19,12 @@ import (
 type nameReadings struct {
 	readings    []reading
 	isList      bool // the first reading has a nominee for each part of a list
-	isSure      bool // it has only listed names, of which each is sure
+	isSure      bool // every name in the first reading is a sure match for a listed name
 	isAmbiguous bool // the first readings are equally likely
 }
 
-// readNames returns the readings of names. If mayDropWords is true, some have only the names among its words.
+// readNames returns the readings of names, a typed line without its sponsors. If mayDropWords is
+// true, it includes readings that keep only the names and drop the other words.
 func (r lineReader) readNames(names string, mayDropWords bool) (n nameReadings) {
 	parts := slices.DeleteFunc(r.candidates.Split(names), func(m who.Match) bool {
 		return strings.TrimSpace(names[m.Start:m.End]) == ""
@@ -129,7 +130,8 @@ func (r lineReader) outsiders(names string, parts []who.Match) (list reading) {
 	return list
 }
 
-// outsider returns the nominee who keeps the words of typed, with any post apart from the name.
+// outsider returns a nominee who is not a member, named as typed. Any post is stored apart from
+// the name.
 func (r lineReader) outsider(typed string) meeting.Nominee {
 	return outsiderWithPost(r.Context, typed, func(called string) bool {
 		m := r.candidates.Find(called)
@@ -137,9 +139,9 @@ func (r lineReader) outsider(typed string) meeting.Nominee {
 	})
 }
 
-// outsiderWithPost returns the nominee who keeps the words of typed, with any post apart from the name. In
-// English, only an office is a post, and "Ian Rook, North Ward" is one name. If isMember accepts the name,
-// the post also follows it in brackets, to tell the two people apart.
+// outsiderWithPost returns a nominee who is not a member, named as typed. Any post is stored apart
+// from the name. In English, only an office is a post, and "Ian Rook, North Ward" is one name. If
+// isMember accepts the name, the post also follows it in brackets, to tell the two people apart.
 func outsiderWithPost(c *ui.Context, typed string, isMember func(called string) bool) meeting.Nominee {
 	n := newNominee(c, "", strings.TrimSpace(typed))
 	called, post := who.CutPost(typed)

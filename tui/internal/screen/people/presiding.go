@@ -60,7 +60,8 @@ func hasChangedHandsSince(m *meeting.Meeting, since time.Time) bool {
 // signingChair returns the name of the first person who signs as the chair, or "" if there is none.
 func signingChair(m *meeting.Meeting) string { return cmp.Or(m.SigningChairs()...).Person.Called() }
 
-// departedChair returns the member who is to sign as the chair, or else who presides, if they have left.
+// departedChair returns the signing chair if that member has left, or else the presiding chair if
+// that member has left. Otherwise it returns nil.
 func departedChair(m *meeting.Meeting) *meeting.Unit {
 	if m.Counted(meeting.Left) == 0 {
 		return nil
@@ -145,8 +146,9 @@ func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
 		hasPhrase(t.Name, "chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chu tich")
 }
 
-// isForNextYear reports whether t or its item says so, as "Chair for 2031" does in 2030. A term
-// such as "2030-2031" has begun.
+// isForNextYear reports whether the name of t or of its item refers to next year, as
+// "Chair for 2031" does in 2030. A term such as "2030-2031" has already begun, and so does not
+// count.
 func isForNextYear(m *meeting.Meeting, t *meeting.Title) bool {
 	words, year := t.Name, m.Info.Start.In(m.Info.Locale.Zone()).Year()
 	if it := m.Item(m.ItemForElection(t.ID)); it != nil {

@@ -26,7 +26,8 @@ func (v *Screen) RestorePosition(position string) {
 	}
 }
 
-// A RollCallPlace says who is being called, as far as the record does not show it. Its JSON is stored.
+// A RollCallPlace is the part of the position in a roll call that the record does not show. Its
+// JSON is stored.
 type RollCallPlace struct {
 	Round          meeting.ID `json:"round"`
 	IsAlphabetical bool       `json:"alphabetical,omitempty"`
@@ -51,8 +52,8 @@ func (v *Screen) RollCallPlace(m *meeting.Meeting) RollCallPlace {
 	return t
 }
 
-// RestoreRollCallPlace returns to a result of [Screen.RollCallPlace]. It selects no member who has
-// answered, because Enter would change that answer.
+// RestoreRollCallPlace moves the cursor to t, a result of [Screen.RollCallPlace]. It never selects
+// a member who has answered, because Enter would change that answer.
 func (v *Screen) RestoreRollCallPlace(c *ui.Context, t RollCallPlace) {
 	r := c.Meeting.Round(t.Round)
 	if r == nil || t.Candidate < 0 || t.Candidate >= len(r.Candidates) {

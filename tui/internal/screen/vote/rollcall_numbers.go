@@ -14,7 +14,8 @@ type rollCallNumbers struct {
 	seq uint64 // the last event that has been read
 }
 
-// numberMembers numbers those who could answer when the roll call r began, and then each who has arrived since.
+// numberMembers numbers the members who could answer when the roll call r began, and then each
+// later arrival.
 func (ro *rollCallCursor) numberMembers(m *meeting.Meeting, r *meeting.Round) {
 	if ro.numbers.of == nil {
 		ro.numbers.of = map[meeting.ID]int{}

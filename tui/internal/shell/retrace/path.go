@@ -14,12 +14,14 @@ import (
 // DraftKey is the key of the draft that holds the [Path] to the open dialog.
 const DraftKey = "dialog"
 
-// A Path leads from a screen to a dialog, and includes what was typed there. Its JSON is stored.
+// A Path is the input that leads from a screen to a dialog, including the text typed in that
+// dialog. Its JSON is stored.
 type Path struct {
 	Start
 	// Seq is the result of ui.LastEventButText for the meeting in which the path is valid.
 	Seq uint64 `json:"seq"`
-	// Legs has the screen, and then each dialog that had the focus. It is empty if the way is not known.
+	// Legs lists the input to the screen, and then the input to each dialog that had the focus. It is
+	// empty if the way to the dialog is unknown.
 	Legs []Leg `json:"legs,omitempty"`
 
 	// Title and Typed are the results of dialog.Describe for the last dialog.
@@ -49,7 +51,8 @@ type Input struct {
 	Paste string `json:"paste,omitempty"`
 	Key   Key    `json:"key,omitzero"`
 	Click string `json:"click,omitempty"` // the target of the mouse
-	// OpensStep stands for whatever opened the dialog of the next step straight after an event.
+	// OpensStep is true if the dialog of the next step opened straight after an event. It replaces the
+	// input that caused this.
 	OpensStep bool `json:"step,omitempty"`
 	// ThenKey goes with OpensStep. If it is set, it leads on from that dialog; see dialog.KeyFromStep.
 	ThenKey Key `json:"then,omitzero"`

@@ -36,7 +36,8 @@ func (t *Tracker) Begin(start Start) {
 	*t = Tracker{path: Path{Start: start, Seq: t.path.Seq, Legs: []Leg{{}}}}
 }
 
-// Note notes input that has just been handled where the path ends. isSaved is true if it has started a save.
+// Note remembers in, which the screen or dialog at the end of the path has just handled. isSaved
+// is true if in has started a save.
 func (t *Tracker) Note(in Input, isSaved bool) { t.pending, t.isSaved = in, isSaved }
 
 // Lose forgets the way, because it cannot be repeated.

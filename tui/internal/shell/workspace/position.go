@@ -14,7 +14,7 @@ import (
 // A position is stored as two lines. The first has the number of the screen and the vote that is shown. The
 // second, which earlier versions did not write, has the cursors as JSON.
 
-// cursors says where the next key would act.
+// cursors holds the cursor positions that determine the target of the next key.
 type cursors struct {
 	Election meeting.ID         `json:"election,omitempty"`
 	Row      *listRow           `json:"row,omitempty"` // nil unless a list has the focus

@@ -26,7 +26,7 @@ func shows(s *story.Story, words lang.Text) bool {
 	return strings.Contains(s.Screen(), words[s.M().Info.Locale.Lang()])
 }
 
-// chooseRow selects the given answer to the question what was decided, counting from 0.
+// chooseRow selects the given answer to the question "What was decided?", counting from 0.
 func chooseRow(s *story.Story, row int) *story.Story {
 	for range row + 1 {
 		s.Press("down")
@@ -34,7 +34,7 @@ func chooseRow(s *story.Story, row int) *story.Story {
 	return s
 }
 
-// answerNames holds the values of outcomeOf in the order of the answers to the question what was decided.
+// answerNames lists the values of outcomeOf in the order of the answers to "What was decided?".
 var answerNames = []string{"carried", "lost", string(meeting.PutOff), "withdrawn", string(meeting.NoDecision)}
 
 func outcomeOf(r *meeting.Round) string {

@@ -11,8 +11,9 @@ import (
 // is nil for a picker. The function must have no effects.
 type ReadFunc func(typed string, values []string) Reading
 
-// A Reading is what a box makes of its line: an answer, a fault with advice, or a question with choices. The
-// zero value means that the box keeps whatever is typed.
+// A Reading is the interpretation of the line in a field or picker: an answer, an error with
+// advice, or a question with choices. The zero value means that the field or picker keeps any
+// typed text.
 type Reading struct {
 	Kind ReadingKind
 	// Meaning, if not empty, says how the line is understood. It replaces the hint of a field.
@@ -20,8 +21,8 @@ type Reading struct {
 
 	// Choices are the ways to store the line, likeliest first.
 	Choices []Option
-	// Question is what Enter asks, and Yes labels the [YesKey] that answers it. A [Doubtful] line has one.
-	// In a form, so may an answer that seems incomplete.
+	// Question is the question that Enter asks, and Yes labels the [YesKey] that answers it. A
+	// [Doubtful] line has a question. In a form, an answer that seems incomplete may have one too.
 	Question string
 	Yes      lang.Text
 	// MustChoose is true if no key takes the first of Choices until the secretary has selected it.
@@ -33,7 +34,8 @@ type Reading struct {
 	TakenBy string
 }
 
-// A ReadingKind says whether a line is an answer. Package line reads any other line by its shape.
+// A ReadingKind classifies a line as an answer or not. Package line classifies any other line by
+// its shape.
 type ReadingKind int
 
 // The kinds of reading. A box that returns Kept for one line must do so for all.
@@ -64,7 +66,7 @@ func AnswerIf(isAnswer bool) Reading {
 	return Reading{Kind: Unread}
 }
 
-// Explained returns a function that keeps any line, and says what explain makes of it.
+// Explained returns a ReadFunc that keeps any line, and sets its Meaning to the result of explain.
 func Explained(explain func(typed string) string) ReadFunc { return ReadFunc(nil).WithMeaning(explain) }
 
 // WithMeaning returns a function that is like read, which may be nil, but takes the meaning from explain.

@@ -143,28 +143,3 @@ func IsPost(text string) bool {
 	}
 	return roster.IsOffice(first) || (roster.Person(first).Name == "" && roster.NamesParty(first))
 }
-
-// peopleOf returns the people whom m lists, and its heads.
-func peopleOf(m *meeting.Meeting) (people []meeting.Person) {
-	for _, u := range m.Units {
-		people = append(people, u.Sent(), u.Substitute)
-	}
-	for _, g := range m.Guests {
-		people = append(people, g.Person)
-	}
-	for _, o := range m.Officers {
-		people = append(people, o.Person)
-	}
-	return append(people, Heads(m)...)
-}
-
-// Heads returns this year's head and deputies, and then next year's, as far as m knows them.
-func Heads(m *meeting.Meeting) (heads []meeting.Person) {
-	if h := m.ClusterHeads; h != nil {
-		heads = append(append(heads, h.Head), h.Deputies...)
-	}
-	if h := m.Heads; h != nil {
-		heads = append(append(heads, h.Head), h.Deputies...)
-	}
-	return heads
-}

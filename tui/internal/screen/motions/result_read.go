@@ -111,10 +111,9 @@ func namesOutcome(s string) bool {
 		}
 	}
 
-	words := " " + name.Search(s) + " "
 	return slices.ContainsFunc(phrases, func(p string) bool {
 		accentsDiffer := hasAccents(p) && hasAccents(s) && !strings.Contains(name.Fold(s), name.Fold(p)) // "đã hoàn"
-		return strings.Contains(words, " "+name.Search(p)+" ") && !accentsDiffer
+		return line.HasPhrase(s, p) && !accentsDiffer
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
 )
 
 // A ChairQuestion is a reason to ask who presides now. At least one of Left, Returned and Elected is set.
@@ -101,7 +102,7 @@ func electedChair(m *meeting.Meeting) *meeting.Win {
 		}
 
 		u, winner := m.Unit(wins[0].Unit), winnerName(m, &wins[0])
-		isWinner := func(who string) bool { return hasPhrase(who, name.Search(winner)) }
+		isWinner := func(who string) bool { return line.HasPhrase(who, name.Search(winner)) }
 		isInChair := isWinner(signingChair(m)) && (m.Presiding() == "" || isWinner(m.Presiding()))
 		if isInChair || m.IsAway(winner) || (u != nil && u.Status == meeting.Left) {
 			return nil
@@ -130,20 +131,20 @@ func wonAt(win *meeting.Win) time.Time {
 // electsChair reports whether the winner of t may be expected to preside.
 func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
 	// "Chair of the Finance Committee" is another body's chair, unless that committee is meeting.
-	isOfCommittee := hasPhrase(t.Name, "committee", "group") &&
-		!hasPhrase(m.Info.Cluster+" "+m.Info.Title, "committee", "group")
-	isLesser := hasPhrase(t.Name, "vice", "deputy", "pho", "chair elect", "president elect")
+	isOfCommittee := line.HasPhrase(t.Name, "committee", "group") &&
+		!line.HasPhrase(m.Info.Cluster+" "+m.Info.Title, "committee", "group")
+	isLesser := line.HasPhrase(t.Name, "vice", "deputy", "pho", "chair elect", "president elect")
 
 	switch {
 	case t.Office == meeting.Award, t.Rule.Quota > 1, isOfCommittee, isLesser:
 		return false
-	case hasPhrase(t.Name, "chu toa", "chu tri"):
+	case line.HasPhrase(t.Name, "chu toa", "chu tri"):
 		return true
 	case !m.Info.Form.Persons: // a cluster elects the head of the following year
 		return false
 	}
 	return t.Office == meeting.HeadOffice ||
-		hasPhrase(t.Name, "chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chu tich")
+		line.HasPhrase(t.Name, "chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chu tich")
 }
 
 // isForNextYear reports whether the name of t or of its item refers to next year, as
@@ -156,11 +157,5 @@ func isForNextYear(m *meeting.Meeting, t *meeting.Title) bool {
 	}
 
 	namesYear := func(year int) bool { return strings.Contains(words, strconv.Itoa(year)) }
-	return (namesYear(year+1) && !namesYear(year)) || hasPhrase(words, "next year", "next years", "nam sau", "nam toi")
-}
-
-// hasPhrase reports whether s has one of phrases as whole words. They are in the form of [name.Search].
-func hasPhrase(s string, phrases ...string) bool {
-	words := " " + name.Search(s) + " "
-	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(words, " "+phrase+" ") })
+	return (namesYear(year+1) && !namesYear(year)) || line.HasPhrase(words, "next year", "next years", "nam sau", "nam toi")
 }

@@ -1,8 +1,6 @@
 package dialog
 
 import (
-	"slices"
-
 	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/line"
 )
@@ -109,50 +107,3 @@ func (read ReadFunc) Of(typed string, values []string) Reading {
 
 // MeaningOf returns the meaning of typed, which must not depend on other fields.
 func (read ReadFunc) MeaningOf(typed string) string { return read.Of(typed, nil).Meaning }
-
-// A fieldReading is the last reading that a form has asked for. Each frame needs it several times.
-type fieldReading struct {
-	Reading
-	field  int
-	typed  string
-	values []string
-}
-
-// read returns the reading of typed in the field with the given index.
-func (fm *Form) read(at int, typed string) Reading {
-	read := fm.fields[at].Read
-	if read == nil {
-		return Reading{}
-	}
-
-	last, values := fm.lastReading, fm.values()
-	if last.field != at || last.typed != typed || !slices.Equal(last.values, values) {
-		fm.lastReading = fieldReading{read(typed, values), at, typed, values}
-	}
-	return fm.lastReading.Reading
-}
-
-// reading returns the reading of the focused field's value.
-func (fm *Form) reading() Reading { return fm.read(fm.focus, fm.values()[fm.focus]) }
-
-// lineRules returns the rules by which package line reads a line of the field with the given index.
-func (fm *Form) lineRules(at int) line.Focus {
-	is := func(kinds ...ReadingKind) func(string) bool {
-		return func(typed string) bool { return slices.Contains(kinds, fm.read(at, typed).Kind) }
-	}
-	return line.Focus{
-		Accepts: is(Answer, SureAnswer), IsSurelyAnswer: is(SureAnswer), Refuses: is(Faulty),
-		TakesWords: fm.read(at, fm.values()[at]).Kind != NoFigure,
-	}
-}
-
-// isFaultyLine reports whether the field with the given index refuses the words of its value, and does not
-// pass them to the minutes either.
-func (fm *Form) isFaultyLine(at int) bool {
-	value := fm.values()[at]
-	kind := fm.read(at, value).Kind
-	if kind == Doubtful {
-		return !fm.fields[at].Names.IsName
-	}
-	return kind == Faulty || (kind == NoFigure && line.Read(value, line.Focus{}) == line.Refused)
-}

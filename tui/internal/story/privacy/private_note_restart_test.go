@@ -53,6 +53,27 @@ func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
 	}
 }
 
+func TestRestart_ReopenedDialogLacksPrivateNote(t *testing.T) {
+	t.Parallel()
+	for place, open := range placesForCutNote {
+		t.Run(place, func(t *testing.T) {
+			t.Parallel()
+			s := open(t).Press("// quokka ")
+			s.Restart()
+			s.Press("Cửa hỏng.", "enter", "f4", "esc", "esc").Restart()
+			storytest.WantText(t, storytest.RecordText(s), "!quokka")
+		})
+	}
+}
+
+func TestRestart_HidesTypingThatWasRevealed(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, storytest.AtReport()).Press("f5", "Mua bàn", "f4", "f4", "quokka xin để lại", "ctrl+r")
+	s.Want("quokka")
+	s.Restart()
+	s.WantNot("quokka")
+}
+
 func TestRestart_DoesNotRetypeLineThatBecameNote(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.SpeakersQueued()).Press("f8", "quokka is wrong", "home", "//", "enter")

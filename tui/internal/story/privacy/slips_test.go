@@ -94,6 +94,10 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 					s.WantNot(winner)
 				}
 			}
+			s.Restart()
+			picture, _ := s.App.RoomPicture()
+			s.Assert(!strings.Contains(picture.String(), winner), "after %q, a restart reveals a winner", keys)
+
 			storytest.ForgetDialogs(s).Restart()
 			s.Press("esc").WantRoom("announcing")
 			s.Press("f4").WantRoom("winner")

@@ -110,6 +110,11 @@ func TestAgenda_ShowsDateIfNotToday(t *testing.T) {
 	s.WantNot("giờ 0", "chậm")
 }
 
+func TestClosing_WarnsOfUnfilledSeatWithoutTie(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "add", "add", "add", "add", "add")).Show(ui.VoteScreen).Press("enter")
+	s.Declare().Press("f8").Want("1 chỉ tiêu còn lại")
+}
+
 func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
 	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()

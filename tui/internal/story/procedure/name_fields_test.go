@@ -49,6 +49,13 @@ func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 	}
 }
 
+func TestOfficerForm_QueriesNameThatIsCutShort(t *testing.T) {
+	s := story.Open(t, storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long"))
+	s.Show(ui.AttendanceScreen).Press("left").Sign("+").Press("Hoàng Minh Lon")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.Want("→ Hoàng Minh Long")
+}
+
 // An owner is often a department, so only a near miss of a known name is
 // queried.
 func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {

@@ -217,6 +217,7 @@ func TestMajority_OnlySentenceWithoutFigureIsMinuted(t *testing.T) {
 	for remark, stays := range map[string]bool{
 		"Ben owes his fees.": false, "Mái nhà bị dột.": false,
 		"Ben wanted at least 3 quotes": true, "Half of us must agree.": true, "what the rules say": true,
+		"Mỗi tổ cử ít nhất 2 người": true, "Groups of 10 or more get a discount": true,
 	} {
 		s := atVotes(t, motionSitting(t, lang.English)).Answer(text.MajorityLabel, remark).Press("enter")
 		if stays {

@@ -107,6 +107,8 @@ func TestPaperDraft_KeepsTypedAmounts(t *testing.T) {
 			storytest.ForgetDialogs(s).Restart()
 			s.WantText(text.AmountsUnfinished)
 			s.Press("enter", "1", "tab", "1 x", "tab", "*")
+			s.Restart()
+			s.Want("1 x")
 			storytest.ForgetDialogs(s).Restart()
 			s.WantText(text.AmountsUnfinished)
 			s.WantNot("✓ hợp lệ")

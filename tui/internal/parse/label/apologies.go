@@ -20,27 +20,60 @@ func MentionedInApologies(m *meeting.Meeting) (members []meeting.ID) {
 	list.ByAttendee = true
 	directory := who.New(list)
 
-	for _, line := range linesAboutApologies(m) {
-		for _, mention := range directory.Mentions(line) {
-			for _, e := range mention.Entries {
-				if mention.Fit >= who.Possible && !slices.Contains(members, e.Member) {
-					members = append(members, e.Member)
-				}
+	var mentions []who.Match
+	for _, line := range typedLines(m) {
+		mentions = append(mentions, absenteesIn(line, directory)...)
+	}
+	for _, it := range m.Items {
+		heading := name.Fold(it.Name)
+		if strings.HasPrefix(heading, "apologies") && !strings.Contains(heading, " and ") {
+			for line := range strings.Lines(m.ItemText(it)) {
+				mentions = append(mentions, absenteesIn("Apologies: "+line, directory)...)
+			}
+		}
+	}
+
+	for _, mention := range mentions {
+		for _, e := range mention.Entries {
+			if mention.Fit >= who.Possible && !slices.Contains(members, e.Member) {
+				members = append(members, e.Member)
 			}
 		}
 	}
 	return members
 }
 
-// linesAboutApologies returns the typed lines of m that mention apologies, or are under an item that does.
-func linesAboutApologies(m *meeting.Meeting) []string {
-	lines := slices.DeleteFunc(typedLines(m), func(line string) bool { return !mentionsApologies(line) })
-	for _, it := range m.Items {
-		if strings.HasPrefix(name.Fold(it.Name), "apologies") && !strings.Contains(name.Fold(it.Name), " and ") {
-			lines = append(lines, strings.Split(m.ItemText(it), "\n")...)
-		}
+// denialPhrases say that nobody is absent.
+var denialPhrases = strings.Split("no apologies,apologies none,none absent,nobody absent,vắng không,vắng mặt không,"+
+	"không vắng,không ai vắng,không có ai vắng", ",")
+
+// absenteesIn returns the mentions in line that may be of absent people. They follow the words about
+// absence, or come shortly before them. In "Di took the chair in the absence of Ada", that is only Ada.
+func absenteesIn(line string, directory *who.Directory) []who.Match {
+	if !mentionsApologies(line) || hasPhrase(line, denialPhrases) {
+		return nil
 	}
-	return lines
+
+	mentions := slices.DeleteFunc(directory.Mentions(line), func(m who.Match) bool {
+		return m.By == who.ByOffice && line[m.Start:m.End] == strings.ToLower(line[m.Start:m.End]) // "took the chair"
+	})
+	firstAfter := slices.IndexFunc(mentions, func(m who.Match) bool { return mentionsApologies(line[:m.Start]) })
+	if firstAfter < 0 {
+		firstAfter = len(mentions)
+	}
+	if firstAfter > 0 && !leadsToApologies(line[mentions[firstAfter-1].End:]) {
+		return mentions[firstAfter:]
+	}
+	return mentions
+}
+
+// leadsToApologies reports whether words about absence come early in s, as in "have sent their apologies".
+func leadsToApologies(s string) bool {
+	const mostWordsBefore = 3
+	words := strings.Fields(s)
+	rest := strings.Join(words[min(mostWordsBefore+1, len(words)):], " ")
+	early := strings.Join(words[:min(mostWordsBefore+1, len(words))], " ")
+	return mentionsApologies(early) || (mentionsApologies(s) && !mentionsApologies(rest))
 }
 
 func mentionsApologies(s string) bool {

@@ -50,7 +50,7 @@ func hasSettledDate(line string) bool {
 var longAgo = time.Date(1999, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // HasTypedNextDate reports whether the public minutes of m give a date for the next meeting in the
-// secretary's words: in a sentence about that meeting, or anywhere under its item.
+// secretary's words: in a sentence about that meeting, or in a line about meeting under its item.
 func HasTypedNextDate(m *meeting.Meeting) bool {
 	m = m.Public()
 	isSentence := func(key meeting.EntryKey) bool {
@@ -58,7 +58,9 @@ func HasTypedNextDate(m *meeting.Meeting) bool {
 		return exists && key.Detail() == meeting.NextMeetingDetail
 	}
 	hasDate := func(it *meeting.Item) bool {
-		lines := strings.Split(m.ItemText(it), "\n")
+		lines := slices.DeleteFunc(strings.Split(m.ItemText(it), "\n"), func(line string) bool {
+			return !StartsWithDate(line) && !hasAnyWord(line, "meet", "meeting", "họp") // "Ada is away until 22 March"
+		})
 		for _, d := range m.Decisions {
 			if d.Item == it.ID && d.Struck == "" {
 				lines = append(lines, d.Text)

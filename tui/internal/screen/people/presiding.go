@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/ui"
 )
 
 // A ChairQuestion is a reason to ask who presides now. At least one of Left, Returned and Elected is set.
@@ -130,21 +131,34 @@ func wonAt(win *meeting.Win) time.Time {
 
 // electsChair reports whether the winner of t may be expected to preside.
 func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
-	// "Chair of the Finance Committee" is another body's chair, unless that committee is meeting.
-	isOfCommittee := line.HasPhrase(t.Name, "committee", "group") &&
-		!line.HasPhrase(m.Info.Cluster+" "+m.Info.Title, "committee", "group")
-	isLesser := line.HasPhrase(t.Name, "vice", "deputy", "pho", "chair elect", "president elect")
+	heading := ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
+	isLater := line.HasPhrase(t.Name+" "+heading, "chair elect", "president elect")
 
 	switch {
-	case t.Office == meeting.Award, t.Rule.Quota > 1, isOfCommittee, isLesser:
+	case t.Office == meeting.Award, t.Rule.Quota > 1, isLater:
 		return false
-	case line.HasPhrase(t.Name, "chu toa", "chu tri"):
-		return true
+	case line.HasPhrase(t.Name, "chủ tọa", "chủ trì"):
+		return !line.HasPhrase(t.Name, "phó")
 	case !m.Info.Form.Persons: // a cluster elects the head of the following year
 		return false
 	}
-	return t.Office == meeting.HeadOffice ||
-		line.HasPhrase(t.Name, "chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chu tich")
+
+	isChair := line.HasPhrase(t.Name, chairTitles...) || t.Office == meeting.HeadOffice
+	return isChair && !namesOtherBody(m, t.Name)
+}
+
+var chairTitles = []string{"chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chủ tịch"}
+
+// namesOtherBody reports whether the name of an election has a word that belongs neither to the chair nor
+// to the organisation of m, as "Vice-Chair", "Planning Chair" and "Chủ tịch Hội đồng kiểm tra" do.
+func namesOtherBody(m *meeting.Meeting, election string) bool {
+	const general = "of the a new for year term board council town association club society meeting " +
+		"hội đồng quản trị năm nhiệm kỳ mới"
+	own := strings.Join([]string{general, m.Info.Cluster, m.Info.Title, m.Info.Head}, " ") + " " +
+		strings.Join(chairTitles, " ")
+	return slices.ContainsFunc(strings.Fields(name.Search(election)), func(word string) bool {
+		return line.HasWord(word) && !line.HasPhrase(own, word)
+	})
 }
 
 // isForNextYear reports whether the name of t or of its item refers to next year, as
@@ -157,5 +171,6 @@ func isForNextYear(m *meeting.Meeting, t *meeting.Title) bool {
 	}
 
 	namesYear := func(year int) bool { return strings.Contains(words, strconv.Itoa(year)) }
-	return (namesYear(year+1) && !namesYear(year)) || line.HasPhrase(words, "next year", "next years", "nam sau", "nam toi")
+	return (namesYear(year+1) && !namesYear(year)) ||
+		line.HasPhrase(words, "next year", "next years", "nam sau", "nam toi")
 }

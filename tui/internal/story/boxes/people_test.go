@@ -148,6 +148,25 @@ func TestMarkAll_AsksAboutMinutedApologies(t *testing.T) {
 	}
 }
 
+func TestMarkAll_IgnoresMembersWhoAreNotSaidToBeAbsent(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		list, typed string
+		absent      int
+	}{
+		{"club", "No apologies, Ada welcomed everyone", 0},
+		{"club", "Diana took the chair in the absence of Ada", 1},
+		{"club", "Gus and Flora have sent their apologies", 2},
+		{"school", "Vắng: không. Đ/c Trực khai mạc", 0},
+		{"school", "anh Bảo báo cáo số học sinh vắng", 0},
+	} {
+		m := typeLines(newSitting(t, c.list, debateItem).open(), c.typed).Press("esc").M()
+		if got := label.MentionedInApologies(m); len(got) != c.absent {
+			t.Errorf("%q mentions %v as absent, want %d members", c.typed, got, c.absent)
+		}
+	}
+}
+
 func TestMarkAll_AsksIfOnlyAbsenteesRemain(t *testing.T) {
 	t.Parallel()
 	h := newSitting(t, "club", lang.Same("Apologies"))

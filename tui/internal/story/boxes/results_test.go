@@ -192,10 +192,28 @@ func TestWinners_AskAboutBareNameWithFullStop(t *testing.T) {
 	}
 }
 
-func TestNominatedBy_KeepsAnyWords(t *testing.T) {
+func TestNominatedBy_AsksAboutWordsThatMayBeRemark(t *testing.T) {
 	t.Parallel()
-	const proposer = "the staff of the boat house"
-	s := newSitting(t, "club", electionItem).open().Press("f4", "cyril", "tab", proposer, "enter")
-	s.Assert(len(typedLines(s)) == 0, "the proposer has become a paragraph")
-	s.Want(proposer)
+	const typed = "the staff of the boat house"
+	for key, isName := range map[string]bool{dialog.YesKey: true, "f4": false, "It": false} {
+		s := newSitting(t, "club", electionItem).open().Press("f4", "cyril", "tab", typed, "enter")
+		s.Want("If this is a name, press Ctrl+Y.")
+
+		s.Press(key)
+		s.Assert((len(typedLines(s)) == 0) == isName, "after %s, the text is %q", key, typedLines(s))
+		if isName {
+			nominees := s.M().Titles[0].Nominees
+			s.Assert(len(nominees) == 1 && nominees[0].By == typed, "the nominees are %+v", nominees)
+		}
+	}
+}
+
+func TestMajority_RemarkWithoutFullStopArrivesWhole(t *testing.T) {
+	t.Parallel()
+	const remark = "Chair reminded members of the rule"
+	s := atResult(t, "club").Answer(text.MajorityLabel, remark).Press("enter")
+	s.Want("This is no majority")
+
+	s.Press("shift+tab")
+	s.Assert(strings.Join(typedLines(s), "|") == remark, "the text is %q", typedLines(s))
 }

@@ -110,8 +110,11 @@ func TestPresiding_MeetingWithoutChairGetsTheElectedOne(t *testing.T) {
 
 func TestPresiding_OtherElectionsAskNothing(t *testing.T) {
 	for l, headings := range map[lang.Lang][]string{
-		lang.English:    {"Election of Vice-Chair", "Election of the Chair for next year", "Election of Treasurer"},
-		lang.Vietnamese: {"Bầu Phó Chủ tịch", "Bầu Chủ tịch năm sau"},
+		lang.English: {
+			"Election of Vice-Chair", "Election of the Chair for next year", "Election of Treasurer",
+			"Election of Planning Chair", "Election of Chair-elect",
+		},
+		lang.Vietnamese: {"Bầu Phó Chủ tịch", "Bầu Chủ tịch năm sau", "Bầu Chủ tịch Hội đồng kiểm tra"},
 	} {
 		for _, heading := range headings {
 			h := annualMeeting(t, l, lang.Same(heading)).Nominate(1)

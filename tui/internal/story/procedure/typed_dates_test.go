@@ -29,6 +29,7 @@ func TestClosing_DoesNotAskForDateTypedUnderItsItem(t *testing.T) {
 		{lang.English, "Date of next meeting", "Wednesday does not suit the Treasurer.", meeting.NextDate{}, true},
 		{lang.English, "Next meeting", "To be agreed. Reports are due by 20 February.", meeting.NextDate{}, true},
 		{lang.English, "Next meeting", "9 February or 16 February, to be confirmed.", meeting.NextDate{}, true},
+		{lang.English, "Next meeting", "Not fixed. Ada is away until 22 March.", meeting.NextDate{}, true},
 		{lang.English, "Summer fair", "10 March at 2pm.", meeting.NextDate{}, true},
 		{lang.Vietnamese, "Thời gian họp lần sau", "14 giờ ngày 10/3/2021 tại nhà văn hóa.", nextOn("14:00"), false},
 		{lang.Vietnamese, "Cuộc họp tiếp theo", "Dự kiến họp ngày 10/3/2021.", meeting.NextDate{}, false},

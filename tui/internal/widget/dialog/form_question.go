@@ -150,6 +150,9 @@ func (fm *Form) forgetQuestion(msg tea.Msg) {
 
 // questionKeys returns the keys that answer the question of r.
 func (fm *Form) questionKeys(r Reading) []Key {
+	if !r.MustChoose && r.Yes == (lang.Text{}) {
+		return []Key{CancelKey}
+	}
 	if !r.MustChoose {
 		return []Key{{Name: YesKey, Description: r.Yes}, CancelKey}
 	}

@@ -212,7 +212,7 @@ func TestMajority_RemarkWithoutFullStopArrivesWhole(t *testing.T) {
 	t.Parallel()
 	const remark = "Chair reminded members of the rule"
 	s := atResult(t, "club").Answer(text.MajorityLabel, remark).Press("enter")
-	s.Want("This is no majority")
+	s.Want("That is not a majority")
 
 	s.Press("shift+tab")
 	s.Assert(strings.Join(typedLines(s), "|") == remark, "the text is %q", typedLines(s))

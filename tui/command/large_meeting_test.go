@@ -110,7 +110,9 @@ func pasteAgenda(b *testing.B, elections int) {
 	s := story.OpenIn(b, lang.English, story.Committee(5)[:1])
 	b.StartTimer()
 	s.Paste(string(agendaOfElections(elections)))
-	s.Press("f4")
+	for presses := 0; presses <= elections && len(s.M().Items) < 3*elections; presses++ {
+		s.Press("f4") // the preview stops at each question about seats
+	}
 	s.Assert(len(s.M().Items) >= 3*elections, "the agenda was not imported")
 }
 

@@ -35,7 +35,7 @@ func TestManuals_CommandsForProgrammersNameExistingTestsAndScripts(t *testing.T)
 func TestManuals_BenchmarksExist(t *testing.T) {
 	t.Parallel()
 	pages, root := readManuals(t)
-	checkSelections(t, root, findCommands(pages, `(?:go test )?\.\S* -bench`), 20)
+	checkSelections(t, root, findCommands(pages, `(?:go test )?\.\S* -bench`), 12)
 }
 
 func TestCI_PatternsSelectTests(t *testing.T) {

@@ -143,8 +143,10 @@ func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
 		return false
 	}
 
-	isChair := line.HasPhrase(t.Name, chairTitles...) || t.Office == meeting.HeadOffice
-	return isChair && !namesOtherBody(m, t.Name)
+	if !line.HasPhrase(t.Name, chairTitles...) {
+		return t.Office == meeting.HeadOffice // a club's "Captain"
+	}
+	return !namesOtherBody(m, t.Name)
 }
 
 var chairTitles = []string{"chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chủ tịch"}

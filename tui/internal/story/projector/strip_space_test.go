@@ -57,6 +57,22 @@ func TestProjectedQuestion_KeepsTitleAndKeysInLastThreeRows(t *testing.T) {
 	}
 }
 
+func TestStrip_NamesWayOutBesideLongError(t *testing.T) {
+	t.Parallel()
+	frame := story.OpenIn(t, lang.English, nil).App.Controls().Frame().WithSize(78, 24)
+	for _, input := range []*widget.StripInput{nil, {Label: "Ballot paper"}} {
+		for words := 15; words < 60; words++ {
+			message := widget.Bad.Span(strings.Repeat("wrong ", words))
+			content := widget.ControlStrip{Title: "Counting", Input: input, Message: []widget.Span{message}}
+
+			rows := new(projector.Strip).Draw(frame, content, projector.Surround{Exit: "F9"}).Rows
+			if len(rows) != widget.StripHeight || !strings.HasSuffix(ansi.Strip(rows[0]), "  F9") {
+				t.Errorf("an error of %d words gives %q", words, rows)
+			}
+		}
+	}
+}
+
 func TestAgendaStrip_HasNoEditingKeysOrRowNumber(t *testing.T) {
 	t.Parallel()
 	s := storytest.InCommittee(t).Show(ui.AgendaScreen)

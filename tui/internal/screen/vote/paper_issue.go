@@ -43,7 +43,7 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		ui.BoolLabelFunc(c, text.NotStated, text.SecretBallot), func(a *startAnswers, yes bool) { a.secret = yes })
 	secrecy.ShowIf = ui.FromAnswers(func(a startAnswers) bool { return a.asksSecrecy(r) }, questions[0])
 	questions = append(questions, secrecy)
-	if canSeal(r) && c.Meeting.AwaitsTellers() { // a motion has no step for them
+	if canSeal(r) && offersTeller(c.Meeting, r) { // a motion has no step for them
 		q := people.PersonQuestions(c, meeting.Person{}, func(a *startAnswers) *meeting.Person { return &a.teller })
 		q.ExpectKnownPerson()
 		q.Name.Label, q.Name.SkipInitialFocus = text.Roles[meeting.HeadTeller], true

@@ -44,6 +44,25 @@ func TestTellers_AreAskedForAtFirstSecretBallot(t *testing.T) {
 	s.Assert(!strings.Contains(s.Footer(), text.DueTellers[lang.English]), "she is asked again after the first ballot")
 }
 
+func TestTellers_EnglishStartFormAsksAtFirstSecretBallotOnly(t *testing.T) {
+	t.Parallel()
+	label := text.Roles[meeting.HeadTeller]
+	for _, teller := range []string{"", "Zed Quillon"} {
+		s := threeElections(t, lang.English).Open()
+		electByHands(s)
+		s.Press("f4", "f4").Answer(text.MethodLabel, "secret ballot, enter").Want(label[lang.English])
+		if teller != "" {
+			s.Answer(label, teller)
+		}
+		s.Press("f4").EnterPapers(strings.Split("111111111222", "")...)
+		s.Press("f4").Declare().Press("f4", "f4").Want("● secret ballot")
+
+		s.WantNot(label[lang.English])
+		isMinuted := strings.Contains(minutesUnder(s.M(), 2), "Zed Quillon")
+		s.Assert(isMinuted == (teller != ""), "the minutes are %s", minutesUnder(s.M(), 2))
+	}
+}
+
 func TestTellers_AreMinutedAtFirstSecretBallot(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		teller := meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Zed Quillon"}}

@@ -88,13 +88,18 @@ func listOf(row string) string {
 	return row
 }
 
-// pathsToRows returns the keys that lead to each row of every list, by its screen and name.
-func pathsToRows(t *testing.T) map[string][]string {
+// pathsToRows returns the keys that lead to each row of every list in a meeting, by its screen and name.
+func pathsToRows(t *testing.T, bodies []meeting.Body, screens ...int) map[string][]string {
 	t.Helper()
-	const mostTabs, mostRows = 4, 7
+	const mostTabs, mostRows = 4, 20
 	paths := map[string][]string{}
-	for screen := range ui.ChecklistScreen {
-		s, path := story.Open(t, withRowsInEveryList()).Show(screen), []string{story.Show(screen)}
+	for _, screen := range screens {
+		path := []string{story.Show(screen)}
+		if screen == ui.ChecklistScreen { // it has no number
+			path = []string{"f2", "checklist", "enter"}
+		}
+
+		s := story.Open(t, bodies).Press(path...)
 		for tab := 0; tab < mostTabs && s.App.Controls().Screen() == screen; tab++ {
 			for down, key := range append([]string{"home"}, slices.Repeat([]string{"down"}, mostRows)...) {
 				row := fmt.Sprint(screen, " ", nameAtCursor(s.Press(key).Screen()))
@@ -109,8 +114,11 @@ func pathsToRows(t *testing.T) map[string][]string {
 	return paths
 }
 
-func TestRowKeys_OpenFormsAtThatRow(t *testing.T) {
-	paths, lists := pathsToRows(t), map[string]bool{}
+// checkRowKeys presses each key that may open a form on the rows of the given screens. It returns the
+// number of lists that it found.
+func checkRowKeys(t *testing.T, bodies []meeting.Body, screens ...int) int {
+	t.Helper()
+	paths, lists := pathsToRows(t, bodies, screens...), map[string]bool{}
 	for _, place := range slices.Sorted(maps.Keys(paths)) {
 		row := rowNamesIn(place)[0]
 		lists[listOf(place)] = true
@@ -119,13 +127,51 @@ func TestRowKeys_OpenFormsAtThatRow(t *testing.T) {
 		}
 
 		for _, key := range []string{"enter", "ctrl+e", "ctrl+d", "delete", "space", story.Sign("-")} {
-			s := story.Open(t, withRowsInEveryList()).Press(paths[place]...).Press(key)
-			wantDialogAt(s, row)
+			wantDialogAt(story.Open(t, bodies).Press(paths[place]...).Press(key), row)
 		}
 	}
+	return len(lists)
+}
 
-	if len(lists) < 14 {
-		t.Errorf("only these lists were found: %v", lists)
+func TestRowKeys_OpenFormsAtThatRow(t *testing.T) {
+	var screens []int
+	for screen := range ui.ChecklistScreen {
+		screens = append(screens, screen)
+	}
+	if lists := checkRowKeys(t, withRowsInEveryList(), screens...); lists < 14 {
+		t.Errorf("only %d lists were found", lists)
+	}
+}
+
+func TestRowKeys_OpenFormsAtThatRowOfPrepareScreen(t *testing.T) {
+	planned := story.WithSetup(withRowsInEveryList()[:1], func(s *meeting.Setup) {
+		award := s.Titles[0]
+		s.Titles = nil
+		for i, word := range rowWords {
+			award.ID, award.Name = rowID("t", i), "Award"+word
+			s.Titles = append(s.Titles, award)
+		}
+	})
+	if checkRowKeys(t, planned, ui.ChecklistScreen) == 0 {
+		t.Errorf("no list was found in\n%s", story.Open(t, planned).Screen())
+	}
+}
+
+func TestRowKeys_OpenFormsAtThatRowOfCount(t *testing.T) {
+	for _, method := range []meeting.Method{
+		meeting.SecretPapers, meeting.SecretTotals, meeting.ShowOfHands, meeting.RollCallVote,
+	} {
+		award := story.Conference(3).Titles[0]
+		award.Rule.Method, award.Rule.Marks = method, 0
+		bodies := append(withRowsInEveryList(), meeting.TitleChanged{NewTitle: award},
+			meeting.NominationsClosed{Title: award.ID}, meeting.RoundOpened{ID: "r1", Title: award.ID})
+		if method.Secret() {
+			bodies = append(bodies, meeting.PapersIssued{Round: "r1", Issued: 3})
+		}
+
+		if checkRowKeys(t, bodies, ui.VoteScreen) == 0 {
+			t.Errorf("no list was found in a count by %s", method)
+		}
 	}
 }
 

@@ -288,3 +288,11 @@ func TestSeconder_FieldReturnsAfterRestart(t *testing.T) {
 	nominees := typeLines(s, "in").M().Titles[0].Nominees
 	s.Assert(len(nominees) == 1 && nominees[0].Seconder == "Edwin Lake", "the nominees are %+v", nominees)
 }
+
+func TestSeconder_OpensStoredDraft(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club").Press("cyril", "tab"), "diana")
+	storytest.LoadDrafts(s, "drafts-of-a-seconder.json")
+	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
+	s.WantRow("Seconded by", "edw")
+}

@@ -1,7 +1,6 @@
 package interruptions_test
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -9,7 +8,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -202,17 +200,11 @@ func TestRestart_OpensNoDialogThatWasLeft(t *testing.T) {
 	}
 }
 
-// restartWithDrafts starts the club on the drafts in a file of testdata. Such drafts are in users'
-// databases, so never regenerate the file.
+// restartWithDrafts starts the club on the drafts in a file of testdata.
 func restartWithDrafts(t *testing.T, file string) *story.Story {
 	t.Helper()
-	var drafts map[string]string
-	fixture.Must(t, json.Unmarshal(fixture.Read(t, "testdata/"+file), &drafts))
-
 	s := openClub(t, fieldItem)
-	for key, value := range drafts {
-		s.Backend.Drafts[story.MeetingID+"/"+key] = []byte(value)
-	}
+	storytest.LoadDrafts(s, file)
 	return restart(s)
 }
 

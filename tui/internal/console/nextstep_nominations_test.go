@@ -144,6 +144,7 @@ func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {
 	s.Press("f4")
 	storytest.WantStep(s, lang.Vietnamese, text.DueSeats, "Cờ thi đua Ngành")
 	s.Press("f4").Want(text.Capitalise(text.RoundAgain[lang.Vietnamese]))
+	s.Want(text.Capitalise(text.SettleUnfilled[lang.Vietnamese]) + ": ")
 }
 
 func TestUndo_TakesBackEventRecordedWhileWinnersAreRevealed(t *testing.T) {

@@ -78,7 +78,7 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 		}
 	}
 
-	heading := text.SettleName.Label
+	heading := text.SettleUnfilled
 	if len(r.TiedCandidates()) > 1 {
 		heading = text.SettleTie
 	}

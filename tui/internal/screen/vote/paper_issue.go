@@ -47,6 +47,7 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		q := people.PersonQuestions(c, meeting.Person{}, func(a *startAnswers) *meeting.Person { return &a.teller })
 		q.ExpectKnownPerson()
 		q.Name.Label, q.Name.SkipInitialFocus = text.Roles[meeting.HeadTeller], true
+		q.Name.RarelyChanged = !c.Meeting.AwaitsTellers()
 		questions = append(append(questions, q.Name), ui.UnderMore(q.Honorific, q.Office)...)
 	}
 	if canSeal(r) {

@@ -63,6 +63,15 @@ func TestTellers_EnglishStartFormAsksAtFirstSecretBallotOnly(t *testing.T) {
 	}
 }
 
+func TestTellers_OptionalFieldCostsMotionNoKey(t *testing.T) {
+	t.Parallel()
+	s := storytest.PasteAgenda(t, lang.English, "annual", "1. Boats").Begin(1).Open()
+	s.Press("f5", "To sell the boat", "f4", "f4", "ballot", "enter").Want(text.Roles[meeting.HeadTeller][lang.English])
+
+	m := s.Press("12", "enter").M()
+	s.Assert(m.Rounds[0].Issued != nil, "Enter has not started the count")
+}
+
 func TestTellers_AreMinutedAtFirstSecretBallot(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		teller := meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Zed Quillon"}}

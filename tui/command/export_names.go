@@ -2,8 +2,9 @@ package command
 
 import (
 	"maps"
-	"math"
+	"path"
 	"slices"
+	"strings"
 
 	"thuky/data/export"
 	"thuky/meeting"
@@ -55,35 +56,33 @@ func (p *program) parseDocumentNames(
 }
 
 // unknownDocumentError returns the usage error for a value of --paper that names no
-// document. It suggests the nearest name, or lists every name if none is near.
+// document. It suggests the nearest name, if one is near, and then lists them all.
 func unknownDocumentError(value string, l lang.Lang) error {
-	nearest := nearestDocumentName(value, l)
+	nearest, names := nearestDocumentName(value, l), allDocumentFileNames(l)
 	if nearest == "" {
-		return unknownValueError("--paper", value, allDocumentFileNames(l))
+		return unknownValueError("--paper", value, names)
 	}
 	return usageError(lang.Text{
-		"Giá trị “%s” của --paper không hợp lệ. Có phải là “%s” không?",
-		"Invalid value “%s” for --paper. Did you mean “%s”?",
-	}, value, nearest)
+		"Giá trị “%s” của --paper không hợp lệ. Có phải là “%s” không? Các tên hợp lệ: %s.",
+		"Invalid value “%s” for --paper. Did you mean “%s”? The valid names are: %s.",
+	}, value, nearest, strings.Join(names, ", "))
 }
 
 // nearestDocumentName returns the name of a document that value most likely misspells,
-// or "" if none is near. Of equally near names, it prefers those in the language l.
+// or "" if none is near. Of equally near names, it prefers those in the language l, and
+// then the more important document, so that "bien-ban" means the minutes.
 func nearestDocumentName(value string, l lang.Lang) (nearest string) {
-	typed := export.Slug(value)
+	typed := export.Slug(strings.TrimSuffix(value, path.Ext(value)))
 	if len(typed) < 5 { // a few letters are near a part of many names
 		return ""
 	}
+
 	allowed := (len(typed) - 1) / 3 // two for "mintues", where a swap counts twice
 	names := slices.Concat(
 		allDocumentFileNames(l), allDocumentFileNames(lang.English), allDocumentFileNames(lang.Vietnamese))
-
-	least := math.MaxInt
 	for _, known := range names {
-		slips := name.Slips(known, typed)
-		// Slips matches any part of a name, so the reverse prefers "minutes" to "full-minutes".
-		if distance := slips + name.Slips(typed, known); slips <= allowed && distance < least {
-			nearest, least = known, distance
+		if slips := name.Slips(known, typed); slips <= allowed {
+			nearest, allowed = known, slips-1
 		}
 	}
 	return nearest

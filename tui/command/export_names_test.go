@@ -102,11 +102,23 @@ func TestExport_SaysThatDraftIsNotInDocuments(t *testing.T) {
 func TestUnknownDocumentError_SuggestsNearestName(t *testing.T) {
 	t.Parallel()
 	for value, want := range map[string]string{
-		"mintues": "Did you mean “minutes”?", "agendas": "Did you mean “agenda”?",
+		"mintues": "Did you mean “minutes”? The valid names are: minutes, ", "agendas": "Did you mean “agenda”?",
 		"chuong-trin": "Did you mean “chuong-trinh”?", "poem": "Use one of: ", "zzzzzzzz": "Use one of: ",
 	} {
 		got := (&program{lang: lang.English}).errorMessage(unknownDocumentError(value, lang.English))
 		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", value, got, want)
+		}
+	}
+}
+
+func TestNearestDocumentName_PrefersMinutes(t *testing.T) {
+	t.Parallel()
+	for value, want := range map[string]string{
+		"bien-ban": "bien-ban-hoi-nghi", "bienban": "bien-ban-hoi-nghi", "bien-bam": "bien-ban-hoi-nghi",
+		"minutes.docx": "minutes",
+	} {
+		if got := nearestDocumentName(value, lang.Vietnamese); got != want {
 			t.Errorf("%s: got %q, want %q", value, got, want)
 		}
 	}

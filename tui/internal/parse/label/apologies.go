@@ -47,10 +47,23 @@ func MentionedInApologies(m *meeting.Meeting) (members []meeting.ID) {
 var denialPhrases = strings.Split("no apologies,apologies none,none absent,nobody absent,vắng không,vắng mặt không,"+
 	"không vắng,không ai vắng,không có ai vắng", ",")
 
+// deniesAbsence reports whether line says that nobody is absent, and mentions no other absence.
+func deniesAbsence(line string) bool {
+	if hasPhrase(line, []string{"không lý do", "không có lý do", "không phép"}) { // "vắng không phép"
+		return false
+	}
+
+	rest := spacedWords(line)
+	for _, phrase := range denialPhrases {
+		rest = strings.ReplaceAll(rest, " "+phrase+" ", " ")
+	}
+	return !mentionsApologies(rest)
+}
+
 // absenteesIn returns the mentions in line that may be of absent people. They follow the words about
 // absence, or come shortly before them. In "Di took the chair in the absence of Ada", that is only Ada.
 func absenteesIn(line string, directory *who.Directory) []who.Match {
-	if !mentionsApologies(line) || hasPhrase(line, denialPhrases) {
+	if !mentionsApologies(line) || deniesAbsence(line) {
 		return nil
 	}
 

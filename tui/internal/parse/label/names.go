@@ -180,9 +180,14 @@ var (
 
 // hasPhrase reports whether s has one of phrases as whole words.
 func hasPhrase(s string, phrases []string) bool {
-	words := strings.FieldsFunc(name.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) })
-	s = " " + strings.Join(words, " ") + " "
+	s = spacedWords(s)
 	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(s, " "+phrase+" ") })
+}
+
+// spacedWords returns the folded words of s, with one space before and after each.
+func spacedWords(s string) string {
+	words := strings.FieldsFunc(name.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) })
+	return " " + strings.Join(words, " ") + " "
 }
 
 // phrasesOfAttendees removes the phrases that have one of awayPhrases and still describe

@@ -157,6 +157,9 @@ func TestMarkAll_IgnoresMembersWhoAreNotSaidToBeAbsent(t *testing.T) {
 		{"club", "No apologies, Ada welcomed everyone", 0},
 		{"club", "Diana took the chair in the absence of Ada", 1},
 		{"club", "Gus and Flora have sent their apologies", 2},
+		{"club", "Apologies from Diana, but no apologies from the vicar", 1},
+		{"school", "Đ/c Hà vắng có lý do, vắng không lý do 0 người", 1},
+		{"school", "Đ/c Hà vắng không phép", 1},
 		{"school", "Vắng: không. Đ/c Trực khai mạc", 0},
 		{"school", "anh Bảo báo cáo số học sinh vắng", 0},
 	} {

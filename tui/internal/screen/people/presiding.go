@@ -138,7 +138,7 @@ func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
 	case t.Office == meeting.Award, t.Rule.Quota > 1, isLater:
 		return false
 	case line.HasPhrase(t.Name, "chủ tọa", "chủ trì"):
-		return !line.HasPhrase(t.Name, "phó")
+		return !line.HasPhrase(t.Name, "phó chủ tọa", "phó chủ trì")
 	case !m.Info.Form.Persons: // a cluster elects the head of the following year
 		return false
 	}
@@ -155,7 +155,7 @@ var chairTitles = []string{"chair", "chairman", "chairwoman", "chairperson", "pr
 // to the organisation of m, as "Vice-Chair", "Planning Chair" and "Chủ tịch Hội đồng kiểm tra" do.
 func namesOtherBody(m *meeting.Meeting, election string) bool {
 	const general = "of the a new for year term board council town association club society meeting " +
-		"hội đồng quản trị năm nhiệm kỳ mới"
+		"trustees governors directors parish honorary hon hội đồng quản trị hđqt năm nhiệm kỳ mới"
 	own := strings.Join([]string{general, m.Info.Cluster, m.Info.Title, m.Info.Head}, " ") + " " +
 		strings.Join(chairTitles, " ")
 	return slices.ContainsFunc(strings.Fields(name.Search(election)), func(word string) bool {

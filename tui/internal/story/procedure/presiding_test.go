@@ -108,6 +108,14 @@ func TestPresiding_MeetingWithoutChairGetsTheElectedOne(t *testing.T) {
 	}
 }
 
+func TestPresiding_AsksAboutChairOfGoverningBody(t *testing.T) {
+	for l, heading := range (lang.Text{"Bầu Chủ tịch HĐQT", "Election of Chair of Trustees"}) {
+		h := annualMeeting(t, lang.Lang(l), lang.Same(heading)).Nominate(1)
+		h.Elect(1)
+		wantChairQuestion(h.Open(), true)
+	}
+}
+
 func TestPresiding_OtherElectionsAskNothing(t *testing.T) {
 	for l, headings := range map[lang.Lang][]string{
 		lang.English: {

@@ -50,7 +50,8 @@ func hasSettledDate(line string) bool {
 var longAgo = time.Date(1999, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // HasTypedNextDate reports whether the public minutes of m give a date for the next meeting in the
-// secretary's words: in a sentence about that meeting, or in a line about meeting under its item.
+// secretary's words: in a sentence about that meeting, or under its item, in a line that starts with a
+// date or mentions a meeting.
 func HasTypedNextDate(m *meeting.Meeting) bool {
 	m = m.Public()
 	isSentence := func(key meeting.EntryKey) bool {

@@ -48,6 +48,8 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		q.ExpectKnownPerson()
 		q.Name.Label, q.Name.SkipInitialFocus = text.Roles[meeting.HeadTeller], true
 		q.Name.RarelyChanged = !c.Meeting.AwaitsTellers()
+		// Enter may lead here unseen, so a finished sentence goes to the minutes and names no teller.
+		q.Name.Read = func(string, []string) dialog.Reading { return dialog.Reading{Kind: dialog.Answer} }
 		questions = append(append(questions, q.Name), ui.UnderMore(q.Honorific, q.Office)...)
 	}
 	if canSeal(r) {

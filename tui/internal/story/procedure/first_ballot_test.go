@@ -72,6 +72,17 @@ func TestTellers_OptionalFieldCostsMotionNoKey(t *testing.T) {
 	s.Assert(m.Rounds[0].Issued != nil, "Enter has not started the count")
 }
 
+func TestTellers_SentenceInMotionsFormIsMinuted(t *testing.T) {
+	t.Parallel()
+	const sentence = "Tổ kiểm phiếu đã thu phiếu."
+	s := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Mua sắm").Begin(1).Open()
+	s.Press("f5", "Mua máy in", "f4", "f4", "phiếu kín", "enter", "12", "enter", sentence, "enter")
+
+	tellers := s.Press("Lê Văn Ổi", "enter").M().With(meeting.HeadTeller)
+	s.Assert(len(tellers) == 1 && tellers[0].Person.Name == "Lê Văn Ổi", "the tellers are %v", tellers)
+	storytest.WantText(t, s.ItemText(0), sentence)
+}
+
 func TestTellers_AreMinutedAtFirstSecretBallot(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		teller := meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Zed Quillon"}}

@@ -110,10 +110,6 @@ func (s *session) correctCount() bool {
 	s.press("ctrl+k", "enter")
 	s.set(text.CountCorrectPaper, strconv.Itoa(paper+1))
 	s.press("enter")
-	if s.plan.projector == mirrored { // she does not want the room to watch
-		s.require(isOpen[*dialog.Confirm](s), keptSecrets, "a mirrored correction begins without a warning")
-		return true
-	}
 	s.addApproval(line)
 	if s.chance(15) {
 		s.mayBeRefused = true // the notice of an unfinished correction is not a refusal

@@ -221,6 +221,9 @@ func (s *session) goTo(screen int) {
 // selectItem shows the agenda, with the item at the given index selected.
 func (s *session) selectItem(item int) {
 	s.goTo(ui.AgendaScreen)
+	if s.controls().TakesDigitsAsText() { // the editor resumes if a vote interrupted it
+		s.press("esc")
+	}
 	s.press(story.KeysToItem(s.record, item)...)
 }
 

@@ -56,7 +56,10 @@ func chairForm(c *ui.Context, save func([]meeting.Body) (request.Request, error)
 	if likely := q.likelyChair(m); likely != "" {
 		field.Hint, field.TextBox.Examples = c.T(text.ChairLikely, likely), []string{likely}
 	}
-	who := ui.TextFieldQuestion(PresentMemberField(c, field), func(a *newChair) *string { return &a.who })
+	field = PresentMemberField(c, field)
+	// F4 may have opened the form unseen, so an unlisted name takes the chair only if it is confirmed.
+	field.Names.OnlyKnown = q != ChairQuestion{}
+	who := ui.TextFieldQuestion(field, func(a *newChair) *string { return &a.who })
 
 	signer := signingChair(m)
 	label := func(signs bool) string {

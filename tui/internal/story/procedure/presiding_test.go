@@ -89,6 +89,16 @@ func TestPresiding_F4AloneChangesNobody(t *testing.T) {
 	})
 }
 
+func TestPresiding_UnlistedNameNeedsConfirming(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		h := annualMeeting(t, l, chairElectionHeading).Nominate(1)
+		h.Elect(1)
+		s := h.Open().Press("f4")
+		s.WantNoEvents(func() { s.Press("thanks", "enter") })
+		wantOnlySigningChair(s.Press("ctrl+u", "Zed Quillon", "enter", "ctrl+y"), "Zed Quillon")
+	})
+}
+
 func TestPresiding_MeetingWithoutChairGetsTheElectedOne(t *testing.T) {
 	for _, vacancy := range []meeting.Body{
 		meeting.OfficerRemoved{Officer: meeting.ID(meeting.Chair)}, marked(chairMember, meeting.Excused),

@@ -34,6 +34,7 @@ func (s *session) moveMotion() bool {
 	case !s.mayPutMotion():
 		return false
 	case s.spareAttendance() < 0:
+		s.stopEditing()
 		s.wantRefused(meeting.ErrNoQuorum, func() { s.press("f5") })
 		return true
 	case s.chance(15):
@@ -99,6 +100,7 @@ func (s *session) amendMotion() bool {
 // typeMotion opens the form for a motion, and types its text and perhaps its
 // mover and seconder.
 func (s *session) typeMotion() *vote {
+	s.stopEditing() // F5 is refused while the text is hidden
 	s.press("f5")
 	v := &vote{subject: s.newMotionText(s.item)}
 	s.set(text.Question, v.subject)

@@ -206,11 +206,16 @@ func (s *session) closeDialogs() {
 	}
 }
 
-// goTo shows the screen with the given index.
-func (s *session) goTo(screen int) {
+// stopEditing leaves the editor if it has the focus, as it still does after a restart.
+func (s *session) stopEditing() {
 	if s.controls().TakesDigitsAsText() {
 		s.press("esc")
 	}
+}
+
+// goTo shows the screen with the given index.
+func (s *session) goTo(screen int) {
+	s.stopEditing()
 	if s.controls().Screen() == ui.VoteScreen { // a count takes the digits
 		s.press("tab")
 	}
@@ -221,9 +226,7 @@ func (s *session) goTo(screen int) {
 // selectItem shows the agenda, with the item at the given index selected.
 func (s *session) selectItem(item int) {
 	s.goTo(ui.AgendaScreen)
-	if s.controls().TakesDigitsAsText() { // the editor resumes if a vote interrupted it
-		s.press("esc")
-	}
+	s.stopEditing() // the editor resumes if a vote interrupted it
 	s.press(story.KeysToItem(s.record, item)...)
 }
 

@@ -37,7 +37,7 @@ func (p *program) chooseLanguage(args []string, englishLocale func() bool, syste
 	saved, hasSaved := lang.Parse(p.prefs.Lang)
 	switch {
 	case p.scripted && !p.errIsTerminal && !englishLocale():
-		p.lang, p.langUnasked = lang.Vietnamese, systemLang() != lang.Vietnamese
+		p.lang, p.langUnasked = lang.Vietnamese, true
 	case hasSaved:
 		p.lang = saved
 	default:

@@ -73,6 +73,17 @@ func TestStrip_NamesWayOutBesideLongError(t *testing.T) {
 	}
 }
 
+func TestStrip_NamesWayOutOnceIfErrorLeavesKeysVisible(t *testing.T) {
+	t.Parallel()
+	frame := story.OpenIn(t, lang.English, nil).App.Controls().Frame().WithSize(78, 24)
+	content := widget.ControlStrip{Message: []widget.Span{widget.Bad.Span(strings.Repeat("wrong ", 15))}}
+
+	rows := new(projector.Strip).Draw(frame, content, projector.Surround{Keys: "F9 working view", Exit: "F9"}).Rows
+	if strings.Count(strings.Join(rows, "\n"), "F9") != 1 {
+		t.Errorf("the rows are %q, want F9 once", rows)
+	}
+}
+
 func TestAgendaStrip_HasNoEditingKeysOrRowNumber(t *testing.T) {
 	t.Parallel()
 	s := storytest.InCommittee(t).Show(ui.AgendaScreen)

@@ -22,7 +22,7 @@ type newChair struct {
 // ChangeChairForm returns the form that records who takes over the chair, together with any rulings
 // of the new chair. then is handled afterwards, and may be nil.
 func ChangeChairForm(c *ui.Context, then request.Request, rulings ...meeting.Body) *dialog.Form {
-	return chairForm(c, func(bodies []meeting.Body) (request.Request, error) {
+	return chairForm(c, newChairField(c), func(bodies []meeting.Body) (request.Request, error) {
 		if bodies == nil {
 			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 		}
@@ -33,7 +33,11 @@ func ChangeChairForm(c *ui.Context, then request.Request, rulings ...meeting.Bod
 // ChairQuestionForm is like [ChangeChairForm] for the step that asks the [OpenChairQuestion]. Naming
 // the present chair skips that step.
 func ChairQuestionForm(c *ui.Context) *dialog.Form {
-	return chairForm(c, func(bodies []meeting.Body) (request.Request, error) {
+	// F4 may have opened the form unseen, so an unlisted name takes the chair only if it is confirmed.
+	field := newChairField(c)
+	field.Names.OnlyKnown = true
+
+	return chairForm(c, field, func(bodies []meeting.Body) (request.Request, error) {
 		if bodies == nil {
 			return ui.SkipStep{}, nil
 		}
@@ -48,17 +52,20 @@ func AskWhoPresides(c *ui.Context, r *meeting.Round, then request.Request, rulin
 	return ui.OpenDialog{Dialog: ChangeChairForm(c, then, rulings...).Required().WithSubject(reason)}
 }
 
-// chairForm returns a form that asks who presides and who signs. save receives the event payloads,
-// or nil if nothing changes. The name starts empty, so that F4 alone appoints nobody.
-func chairForm(c *ui.Context, save func([]meeting.Body) (request.Request, error)) *dialog.Form {
-	m, q := c.Meeting, ui.OrZero(OpenChairQuestion(c.Meeting))
+// newChairField returns the field for the person who presides. It starts empty, so that F4 alone
+// appoints nobody.
+func newChairField(c *ui.Context) dialog.Field {
 	field := dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)}
-	if likely := q.likelyChair(m); likely != "" {
+	if likely := ui.OrZero(OpenChairQuestion(c.Meeting)).likelyChair(c.Meeting); likely != "" {
 		field.Hint, field.TextBox.Examples = c.T(text.ChairLikely, likely), []string{likely}
 	}
-	field = PresentMemberField(c, field)
-	// F4 may have opened the form unseen, so an unlisted name takes the chair only if it is confirmed.
-	field.Names.OnlyKnown = q != ChairQuestion{}
+	return PresentMemberField(c, field)
+}
+
+// chairForm returns a form that asks who presides, in field, and who signs. save receives the event
+// payloads, or nil if nothing changes.
+func chairForm(c *ui.Context, field dialog.Field, save func([]meeting.Body) (request.Request, error)) *dialog.Form {
+	m, q := c.Meeting, ui.OrZero(OpenChairQuestion(c.Meeting))
 	who := ui.TextFieldQuestion(field, func(a *newChair) *string { return &a.who })
 
 	signer := signingChair(m)

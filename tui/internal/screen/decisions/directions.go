@@ -42,8 +42,8 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 	if hasAudience(c) {
 		form.WithSaveKey(dialog.Key{Name: showKey, Description: text.DirectionsRecordAndShow}, thenShowDirections)
 	}
-	return form.WithHandover("tab", ui.FromField(addDetails)).
-		WithDraft(ui.DirectionsDraftKey, c.Draft(ui.DirectionsDraftKey)).Required()
+	draftKey := c.DraftKey(ui.DirectionsDraft)
+	return form.WithHandover("tab", ui.FromField(addDetails)).WithDraft(draftKey, c.Draft(draftKey)).Required()
 }
 
 // showKey is the key that shows the recorded directions to the audience.
@@ -83,8 +83,9 @@ func PrepareDirectionsForm(c *ui.Context) dialog.Dialog {
 		b.Directions = splitDirections(typed)
 		return b, nil
 	}
+	draftKey := c.DraftKey(ui.DirectionsDraft)
 	return c.FieldEventForm(c.T(text.DirectionsPrepare.Label), field, payload, notifyPrepared(c)).
-		WithDraft(ui.DirectionsDraftKey, c.Draft(ui.DirectionsDraftKey)).AcceptUnchanged(true)
+		WithDraft(draftKey, c.Draft(draftKey)).AcceptUnchanged(true)
 }
 
 // directionsField returns a field with one prepared direction on each line. It ends with an

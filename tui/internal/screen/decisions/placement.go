@@ -30,10 +30,8 @@ func newDecisionOrActionForm[T any](
 	}
 	questions := ui.NestQuestions(passageQuestions, func(a *answers) *T { return &a.passage })
 
-	m := c.Meeting
-	mayBeSecret := !m.InClosedSession() &&
-		slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return m.WasDiscussedInPrivate(it.ID) })
-	asksForItem := (m.Finishing() || mayBeSecret) && c.Station == ""
+	mayBeSecret := mayBelongToClosedSession(c)
+	asksForItem := mayBeSecret || (c.Meeting.Finishing() && c.Station == "")
 	if asksForItem {
 		wording := &questions[0]
 		wording.Private = wording.Private || mayBeSecret
@@ -56,6 +54,24 @@ func newDecisionOrActionForm[T any](
 		}
 		return record, err
 	})
+}
+
+// mayBelongToClosedSession reports whether the secretary, outside a closed session, may be adding a
+// passage to an earlier one.
+func mayBelongToClosedSession(c *ui.Context) bool {
+	return c.Station == "" && !c.Meeting.InClosedSession() && c.HasHeldClosedSession()
+}
+
+// actionDraftKey returns the key of the draft for a new action in the section, which may be empty. It
+// returns "" if the form may place the action in a closed session, because a draft has only the words.
+func actionDraftKey(c *ui.Context, section meeting.SectionID) string {
+	switch {
+	case section != "":
+		return c.DraftKeyUnder(ui.ActionDraft, c.Meeting.Item(section.AgendaItemID()))
+	case mayBelongToClosedSession(c):
+		return ""
+	}
+	return c.DraftKey(ui.ActionDraft)
 }
 
 // itemQuestion returns the question about which agenda item a passage belongs to.

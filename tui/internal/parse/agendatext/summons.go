@@ -5,7 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/letterhead"
 )
 
 // A summons has two dates: that of the meeting, and the earlier day on which it was signed.
@@ -39,20 +41,109 @@ func isDayOfSigning(above []string, i int) bool {
 	return !isLabelled || name.Search(label) == "signed"
 }
 
-// laterAnnouncement returns the index of the first line that calls the meeting for a later day than
-// the one in dated, or -1 if there is none. A date that comes with a time is the meeting's own.
-func (d *Draft) laterAnnouncement(above []string, dated string) int {
-	day, _ := d.findDate(dated, time.Time{})
-	if day.IsZero() || anyTimeOfDay().MatchString(dated) {
-		return -1
+// A head holds the lines above the first item, and the range of those that make the title.
+type head struct {
+	lines                []string
+	titleStart, titleEnd int
+}
+
+// A statedDate is the first date of a head. It may be that of the meeting, or of the letter that calls it.
+type statedDate struct {
+	text                 string
+	isLabelled, isSigned bool
+}
+
+// These patterns match text converted by name.Search.
+var (
+	letterOpening = lazy.Regexp(`^(?:dear|notice|kinh gui|thong bao|giay moi)\b|\b(?:you are|kinh moi)\b`)
+	formalSummons = lazy.Regexp(`\b(?:hereby|summoned)\b`)
+)
+
+// laterAnnouncement returns the index of the line that calls this meeting for a later day than stated, or -1
+// if there is none. isInDoubt is true if a line has a later day, and may be about this meeting or another event.
+func (d *Draft) laterAnnouncement(h head, stated statedDate) (at int, isInDoubt bool) {
+	later := d.linesWithLaterDay(h.lines, stated.text)
+	if later == nil {
+		return -1, false
 	}
 
-	return slices.IndexFunc(above, func(line string) bool {
-		isAnother := strings.HasPrefix(strings.TrimPrefix(name.Search(line), "date of "), "next meeting")
-		if !announcesMeeting(line) || isAnother || citesDocument().MatchString(line) {
-			return false
+	title := h.wordsOfTitle(later)
+	for _, i := range later {
+		if d.onlyGivesStart(h.lines[i]) || eventIn(h.lines[i]).isNamedIn(title) {
+			return i, false
 		}
-		announced, _ := d.findDate(line, time.Time{})
-		return announced.After(day)
-	})
+	}
+
+	first := h.lines[later[0]]
+	event, isSummons := eventIn(first), formalSummons().MatchString(name.Search(first))
+	isUntitled := h.isUntitled(later)
+	isLetter := stated.isSigned || isSummons || h.opensLikeLetter() || (isUntitled && h.precedes(later[0], stated.text))
+
+	switch {
+	case !isLetter && stated.isLabelled:
+		return -1, false
+	case !isLetter: // "The AGM is on 5 May" leaves the date alone, but "Huế, ngày 1 tháng 5" may date the document
+		isAnother := event.isOtherKindThan(title) || slices.Contains(event.words, "next")
+		return -1, !isAnother || letterhead.Town(stated.text) != ""
+	case event.kind == "":
+		return -1, true
+	case isUntitled, isSummons:
+		return later[0], false
+	case stated.isLabelled, event.isOtherKindThan(title):
+		return -1, true
+	}
+	return later[0], false // "Dear all, our spring meeting is on 5 May"
+}
+
+// isUntitled reports whether h does not say which meeting it is for, as "Notice of meeting" does not. The
+// lines with the given indexes are no title.
+func (h head) isUntitled(except []int) bool {
+	hasTitle := h.titleStart < h.titleEnd && !slices.Contains(except, h.titleStart)
+	return !hasTitle || eventIn(documentName().ReplaceAllString(h.lines[h.titleStart], "")).isUnnamed()
+}
+
+func (h head) opensLikeLetter() bool {
+	return slices.ContainsFunc(h.lines, func(line string) bool { return letterOpening().MatchString(name.Search(line)) })
+}
+
+// precedes reports whether the line with the index at is above the first line that has the given words.
+func (h head) precedes(at int, words string) bool {
+	return at < slices.IndexFunc(h.lines, func(line string) bool { return strings.Contains(line, words) })
+}
+
+// linesWithLaterDay returns the indexes of the lines that announce something for a later day than the
+// one in dated. It returns nil if dated has a time too, because that date is the meeting's own.
+func (d *Draft) linesWithLaterDay(lines []string, dated string) (later []int) {
+	day, _ := d.findDate(dated, time.Time{})
+	if day.IsZero() || anyTimeOfDay().MatchString(dated) {
+		return nil
+	}
+
+	for i, line := range lines {
+		isNext := strings.HasPrefix(strings.TrimPrefix(name.Search(line), "date of "), "next meeting")
+		if !announcesMeeting(line) || isNext || citesDocument().MatchString(line) {
+			continue
+		}
+		if announced, _ := d.findDate(line, time.Time{}); announced.After(day) {
+			later = append(later, i)
+		}
+	}
+	return later
+}
+
+// wordsOfTitle returns the words of the title and of the lines above it, which name the organisation.
+// It leaves out the lines with the given indexes.
+func (h head) wordsOfTitle(except []int) (words []string) {
+	for i, line := range h.lines[:h.titleEnd] {
+		if !slices.Contains(except, i) {
+			words = append(words, strings.Fields(name.Search(line))...)
+		}
+	}
+	if slices.Contains(words, "annual") {
+		return append(words, "agm")
+	}
+	if slices.Contains(words, "agm") {
+		return append(words, "annual", "general")
+	}
+	return words
 }

@@ -34,7 +34,7 @@ func tableRows(t testing.TB, file string) (rows [][]string) {
 	return rows
 }
 
-// A memberList is one list of testdata/lists.txt.
+// A memberList is one list of testdata/lists.txt, or a CSV file of testdata/guesses.
 type memberList struct {
 	lang    lang.Lang
 	key     string // of the meeting type
@@ -43,6 +43,10 @@ type memberList struct {
 
 func listNamed(t testing.TB, wanted string) (list memberList) {
 	t.Helper()
+	if strings.HasSuffix(wanted, ".csv") {
+		return guessList(t, wanted)
+	}
+
 	current := ""
 	for _, row := range tableRows(t, "lists.txt") {
 		words := strings.Fields(row[0])

@@ -41,7 +41,8 @@ var eventClasses = map[class]string{
 		casting-vote-given ceremony-prepared chair-passed chair-taken change-explained consensus-asked count-reopened
 		decision-changed decision-made decision-struck difference-settled events-joined holder-marked
 		holding-given holding-withdrawn interest-declared interested-counted item-begun item-finished
-		levels-decided lot-drawn majority-changed minutes-signed motion-corrected motion-divided motion-ended
+		levels-decided lot-drawn majority-changed majority-chosen
+		minutes-signed motion-corrected motion-divided motion-ended
 		motion-reworded movers-corrected next-round-chosen nominated nominated-all nominations-closed
 		nominations-reopened nominee-changed nominee-position-set nominee-removed nominee-ruled nominee-seconder-set
 		nominees-grouped nominees-ordered

@@ -139,7 +139,7 @@ func correctsCount(b Body) bool {
 	switch b.(type) {
 	case CountReopened, PapersIssued, PaperSealed, PaperMended, TotalsEntered, VoteCast, AnswerGiven, ConsensusAsked,
 		CardVoted, RemainingVotesAssigned, PollTotalled, ConflictedVotesCounted, CastingVoteGiven, LotDrawn,
-		CastingVoteAllowed, RoundDeclared:
+		CastingVoteAllowed, MajorityChosen, RoundDeclared:
 		return true
 	}
 	return false

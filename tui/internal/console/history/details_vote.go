@@ -168,9 +168,9 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 	case meeting.MethodChosen:
 		return &eventDetails{qualifier: d.T(text.MethodName(b.Method, b.Weighted)), subject: d.roundName(b.Round)}
 	case meeting.MajorityChanged:
-		rule := tally.Rule{Threshold: b.Threshold, Strict: b.Strict, Base: b.Base}
-		majority := paper.RequiredShare(d, meeting.ShowOfHands, rule)
-		return &eventDetails{qualifier: majority, subject: d.roundName(b.Round)}
+		return d.majorityDetails(b.Round, tally.Rule{Threshold: b.Threshold, Strict: b.Strict, Base: b.Base})
+	case meeting.MajorityChosen:
+		return d.majorityDetails(b.Round, tally.Rule{Threshold: b.Threshold, Strict: b.Strict, Base: b.Base})
 	case meeting.AmendmentNoted:
 		return new(d.noteDetails(d.roundName(b.Round), b.Amended))
 	case meeting.SecondingNoted:
@@ -219,4 +219,13 @@ func (d describer) ineligibility(isIneligible bool) string {
 		return ""
 	}
 	return d.T(text.Standings[meeting.Ineligible])
+}
+
+// majorityDetails describes an event that gives a vote the majority of rule.
+func (d describer) majorityDetails(round meeting.ID, rule tally.Rule) *eventDetails {
+	majority := d.T(text.MostVotes)
+	if rule.Threshold.Num > 0 {
+		majority = paper.RequiredShare(d, meeting.ShowOfHands, rule)
+	}
+	return &eventDetails{qualifier: majority, subject: d.roundName(round)}
 }

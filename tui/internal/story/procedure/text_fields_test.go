@@ -82,7 +82,7 @@ var textFields = []fieldGroup{
 		Group.Name Group.Words HeadCount.Group Heads.Date Heads.Number
 		HouseStyle.Decider HouseStyle.LegalBasis HouseStyle.PageFooter HouseStyle.PageHeader Info.Deputy
 		Info.Head Letterhead.Authority Letterhead.Number
-		Letterhead.ProposalDate Letterhead.ProposalNumber Letterhead.Symbol MajorityChanged.Source
+		Letterhead.ProposalDate Letterhead.ProposalNumber Letterhead.Symbol MajorityChanged.Source MajorityChosen.Source
 		NamedPerson.Excuse NewUnit.Formerly NextDate.Date NextDate.Time NextDate.Words NomineeGroup.Name
 		OutlineItem.Label Participation.Excuse Participation.Group PhrasesSet.Phrases RosterUnit.Formerly Rule.Source
 		ScoreHeadings.Given ScoreHeadings.Own ScoreHeadings.Total Term.New Term.Old VerbChosen.Verb`,

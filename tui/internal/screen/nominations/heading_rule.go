@@ -9,42 +9,47 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/parse/heading"
 	"thuky/tui/internal/text"
 )
 
-// A Majority is the share of the votes that a heading of the agenda asks for. It is only proposed: each
-// vote stores the rule under which it is held. The zero Majority asks for nothing.
-type Majority struct {
-	share     tally.Rule // only the threshold, and the base if the heading names one
-	IsSpecial bool       // the heading calls it a special resolution
-}
+// A Majority is a share in the agenda, which may be the one that the votes beneath it need. It is
+// at most proposed: each vote stores the rule under which it is held. The zero Majority asks for nothing.
+type Majority struct{ heading.Share }
 
-func specialResolution() Majority {
-	special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
-	return Majority{special.Rule.Rule, true}
-}
-
-// MajorityUnder returns the majority that the item of m with the given ID states, or else the nearest
-// item above it that states one. The item need not exist.
-func MajorityUnder(m *meeting.Meeting, item meeting.ID) Majority {
+// MajorityUnder returns the likeliest share in the item of m with the given ID, or in those above it.
+// The item need not exist.
+func MajorityUnder(m *meeting.Meeting, item meeting.ID) (x Majority) {
 	for it := m.Item(item); it != nil; it = m.Parent(it) {
-		if x := ReadMajority(m.Info.Locale.Language, it.Name+"; "+it.Who, it.Slot.Lines); x.IsStated() {
-			return x
-		}
+		x.Share = x.Under(heading.ShareOf(m.Info.Locale.Language, it.Name+"; "+it.Who, it.Slot.Lines))
 	}
-	return Majority{}
+	return x
 }
 
-// IsStated reports whether x asks for a share.
-func (x Majority) IsStated() bool { return x.share.Threshold.Num > 0 }
+// IsStated reports whether x has a share.
+func (x Majority) IsStated() bool { return x.Evidence > heading.NoShare }
+
+// ForMotion returns x if it is clear enough to propose for a motion, and otherwise the zero Majority.
+// The heading of a motion often gives a target or an amount.
+func (x Majority) ForMotion() Majority { return x.withAtLeast(heading.OfVotes) }
+
+// ForElection is like [Majority.ForMotion], for an election or award.
+func (x Majority) ForElection() Majority { return x.withAtLeast(heading.Required) }
+
+func (x Majority) withAtLeast(e heading.Evidence) Majority {
+	if x.Evidence < e {
+		return Majority{}
+	}
+	return x
+}
 
 // IsMetBy reports whether r has the share of x, and its total if x names one.
 func (x Majority) IsMetBy(r tally.Rule) bool {
-	own, other := x.share.Threshold, r.Threshold
-	isSameShare := own.Num*other.Den == other.Num*own.Den && x.share.Strict == r.Strict
+	own, other := x.Rule.Threshold, r.Threshold
+	isSameShare := own.Num*other.Den == other.Num*own.Den && x.Rule.Strict == r.Strict
 
 	// On ballot papers, the votes cast are counted as valid papers; see [meeting.Rule.Contested].
-	isSameTotal := cmp.Or(x.share.Base, r.Base) == r.Base || (x.share.Base == tally.Cast && r.Base == tally.Valid)
+	isSameTotal := cmp.Or(x.Rule.Base, r.Base) == r.Base || (x.Rule.Base == tally.Cast && r.Base == tally.Valid)
 	return !x.IsStated() || (isSameShare && isSameTotal)
 }
 
@@ -58,7 +63,7 @@ func (x Majority) On(r meeting.Rule) meeting.Rule {
 	if r.Threshold.Num == 0 && r.Base == tally.Valid { // "most votes" had no total of its own
 		r.Base = tally.Cast
 	}
-	r.Threshold, r.Strict, r.Base, r.Source = x.share.Threshold, x.share.Strict, cmp.Or(x.share.Base, r.Base), ""
+	r.Threshold, r.Strict, r.Base, r.Source = x.Rule.Threshold, x.Rule.Strict, cmp.Or(x.Rule.Base, r.Base), ""
 	return r.Contested()
 }
 
@@ -71,17 +76,21 @@ func (x Majority) Format(l lang.Speaker) string {
 }
 
 func (x Majority) words(l lang.Speaker) string {
-	if x.share.Base == "" {
-		return FormatMajority(l, x.share)
+	if x.Rule.Base == "" {
+		return FormatMajority(l, x.Rule)
 	}
-	return paper.RequiredShare(l, meeting.ShowOfHands, x.share)
+	return paper.RequiredShare(l, meeting.ShowOfHands, x.Rule)
 }
 
 // OtherMajorityWarning returns a warning if the vote r is judged by another majority than its heading
 // states, or else "".
 func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) string {
-	stated := MajorityUnder(m, m.VotedUnder(r))
-	if stated.IsMetBy(r.RuleAsOpened()) || r.Method == meeting.Consensus || r.RatesEveryCandidate() {
+	stated := MajorityUnder(m, m.VotedUnder(r)).ForElection()
+	if r.IsMotion() {
+		stated = stated.ForMotion()
+	}
+	usesMajority := r.Method != meeting.Consensus && !r.RatesEveryCandidate()
+	if stated.IsMetBy(r.RuleAsOpened()) || !usesMajority || isAnswered(m, r) {
 		return ""
 	}
 
@@ -90,6 +99,14 @@ func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) 
 		held = paper.RequiredShare(l, r.Method, r.Rule)
 	}
 	return "! " + l.T(text.MajorityNotAsAgenda, stated.words(l), held)
+}
+
+// isAnswered reports whether the secretary has been asked which majority applies to r.
+func isAnswered(m *meeting.Meeting, r *meeting.Round) bool {
+	return slices.ContainsFunc(m.InForce(), func(s meeting.Step) bool {
+		b, ok := s.Body.(meeting.MajorityChosen)
+		return ok && b.Round == r.ID
+	})
 }
 
 // WithStatedMajorities returns bodies, which put elections on the agenda of m, changed so that each has
@@ -110,7 +127,7 @@ func WithStatedMajorities(
 			continue
 		}
 
-		x, t := majorityUnder(vote.Item), m.Title(vote.Title)
+		x, t := majorityUnder(vote.Item).ForElection(), m.Title(vote.Title)
 		isSettled := t != nil && (m.LastRound(t) != nil || x == MajorityUnder(m, m.ItemForElection(t.ID)))
 		if x.IsStated() && !isSettled {
 			bodies = x.onElection(bodies, vote.Title, t)

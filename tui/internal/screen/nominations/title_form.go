@@ -27,7 +27,7 @@ func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) *dialo
 	item := newItemQuestion(c, vote, t == nil)
 	if t == nil {
 		n := proposedTitle(c)
-		n.Rule = MajorityUnder(c.Meeting, vote.Item).On(n.Rule)
+		n.Rule = MajorityUnder(c.Meeting, vote.Item).ForElection().On(n.Rule)
 		return filledTitleForm(c, nil, n, "", item)
 	}
 	return filledTitleForm(c, t, t.NewTitle, t.VerbForAwardResult(), item)

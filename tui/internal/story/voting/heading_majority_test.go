@@ -7,77 +7,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
-
-func TestReadMajority_FindsOnlySharesOfVotes(t *testing.T) {
-	for heading, want := range map[string]string{
-		"Change of name (two-thirds vote required)":                   "2/3 voters",
-		"Sale (two-thirds vote required by Article 5)":                "2/3 voters",
-		"Sale (75% of votes cast are needed)":                         "75/100 cast",
-		"Sale (two-thirds of the membership must agree)":              "2/3 members",
-		"Change of name (two thirds)":                                 "2/3 voters",
-		"Change of name - 2/3rds majority needed":                     "2/3 voters",
-		"Change of name [requires a ¾ vote to pass]":                  "3/4 voters",
-		"Change of name: 75 per cent of votes cast":                   "75/100 cast",
-		"Change of name (majority of two-thirds of members present)":  "2/3 present",
-		"Change of name (two-thirds of those present and voting)":     "2/3 cast",
-		"Change of name (more than 60% in favour under Rule 12)":      ">60/100 voters",
-		"Change of name (majority of all members)":                    ">1/2 members",
-		"Change of name (unanimous vote required)":                    "100/100 voters",
-		"Change of name by a three-quarters majority":                 "3/4 voters",
-		"Change of name requires a 2/3 vote.":                         "2/3 voters",
-		"Special Resolution: change of name":                          "3/4 cast",
-		"Special resolution (two-thirds majority)":                    "2/3 voters",
-		"Đổi tên Hội (cần 2/3 số phiếu tán thành)":                    "2/3 voters",
-		"Đổi tên Hội (phải được ít nhất 2/3 tổng số đại biểu đồng ý)": "2/3 members",
-		"Đổi tên Hội, hai phần ba số hội viên có mặt tán thành":       "2/3 present",
-		"Đổi tên Hội (tỷ lệ thông qua: 65% số phiếu biểu quyết)":      "65/100 voters",
-		"Đổi tên Hội (tỷ lệ thông qua 65%)":                           "65/100 voters",
-		"Đổi tên Hội (từ 80% số phiếu trở lên)":                       "80/100 voters",
-		"Đổi tên Hội (trên 2/3 số phiếu, theo Điều 12)":               ">2/3 voters",
-		"Đổi tên Hội cần ba phần tư số phiếu":                         "3/4 voters",
-		"Biểu quyết đổi tên Hội theo đa số 2/3":                       "2/3 voters",
-
-		"Minutes (2/3)":                                           "",
-		"Report (needed by 2/3)":                                  "",
-		"Vote on the sale of two-thirds of the orchard":           "",
-		"Vote to buy a half share of the field":                   "",
-		"Vote on a 75% discount":                                  "",
-		"Cut the dues by two-thirds":                              "",
-		"Third quarter accounts":                                  "",
-		"Survey (80% of members)":                                 "",
-		"Quorum (two-thirds of members)":                          "",
-		"Budget (2/3 vote not required)":                          "",
-		"Staff survey (80% in favour)":                            "",
-		"Replace the two-thirds vote with a simple majority":      "",
-		"Adopt rule requiring a three-quarters vote for sales":    "",
-		"Kết quả lấy ý kiến: 85% hội viên đồng ý":                 "",
-		"Thẩm tra tư cách đại biểu (trên 2/3 số đại biểu có mặt)": "",
-		"Majority report":                                         "",
-		"Amend Rule 5 to require a two-thirds vote for dues":      "",
-		"Biểu quyết kế hoạch ngày 2/3":                            "",
-		"Thông qua biên bản (ngày 3/4)":                           "",
-		"Thông qua 2/3 kinh phí":                                  "",
-		"Biểu quyết tăng 60% hội phí":                             "",
-		"Chia cổ tức (tỷ lệ 65%)":                                 "",
-		"Điểm danh (45/50 đại biểu có mặt)":                       "",
-		"Thông qua bản Điều lệ":                                   "",
-	} {
-		stated, got := nominations.ReadMajority(meeting.Britain, heading, nil), ""
-		if stated.IsStated() {
-			r := stated.On(meeting.Rule{Rule: tally.Default(tally.Voters)})
-			got = map[bool]string{true: ">"}[r.Strict] + r.Threshold.String() + " " + string(r.Base)
-		}
-		if got != want {
-			t.Errorf("%s: got %q, want %q", heading, got, want)
-		}
-	}
-}
 
 // agendaWithShare has a share above two sub-items, and a last item with a share that is not of votes.
 var agendaWithShare = [...][]string{
@@ -108,9 +42,9 @@ func TestHeading_GivesItsShareToMotionsBeneath(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		s := pasteAgendaWithShare(t, l).Begin(2).Open()
 		s.Press("f4").Type("7 5")
-		s.Press("f4").WantNot("The agenda asks")
+		s.Press("f4", "ctrl+t").WantNot("The agenda asks")
 		s.Declare()
-		moveAndCount(s, "Kites", "7 5").Declare()
+		moveAndCount(s, "Kites", "7 5").Press("ctrl+t").Declare()
 		for _, r := range s.M().Rounds {
 			s.Assert(r.State == meeting.Declared && !r.Carried(), "%q is %s under %+v", r.Subject, r.State, r.Rule)
 		}

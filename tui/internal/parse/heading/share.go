@@ -1,0 +1,143 @@
+package heading
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/parse/share"
+)
+
+// Evidence says how clearly a heading gives a share as one of the votes.
+type Evidence int
+
+// The degrees of evidence, weakest first.
+const (
+	NoShare   Evidence = iota
+	Mentioned          // "Vote on a 75% discount"
+	Required           // "(75% needed)", which may be of money as well
+	OfVotes            // "(two-thirds vote required)"
+)
+
+// A Share is a fraction or percentage in a heading that could be the majority for its votes.
+type Share struct {
+	Rule      tally.Rule // only the threshold, and the base if the heading names one
+	Evidence  Evidence
+	IsSpecial bool // the heading calls it a special resolution
+}
+
+// ShareOf returns the likeliest share in an agenda item, or the zero Share. heading includes the item's
+// name and its presenter, because the presenter may really be the end of the name. lines are the
+// lines below the heading.
+func ShareOf(l meeting.Language, heading string, lines []string) (best Share) {
+	for _, clause := range clausesOf(heading) {
+		best = best.orClearer(shareInClause(clause, true))
+	}
+	for _, line := range lines { // only its start is clear, because a line may quote the rule that is being proposed
+		best = best.orClearer(shareInClause(strings.Join(clausesOf(line), " "), false))
+	}
+
+	if l == meeting.Britain && strings.Contains(name.Search(heading), "special resolution") {
+		special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
+		if best.Evidence < Required {
+			return Share{special.Rule.Rule, OfVotes, true}
+		}
+		best.Evidence = OfVotes
+	}
+	return best
+}
+
+// Under returns the share that applies in an item that has x, below one that has parent.
+func (x Share) Under(parent Share) Share {
+	if x.Evidence >= Required {
+		return x
+	}
+	return x.orClearer(parent)
+}
+
+// orClearer returns other if it has more evidence than x, and otherwise x.
+func (x Share) orClearer(other Share) Share {
+	if other.Evidence > x.Evidence {
+		return other
+	}
+	return x
+}
+
+// shareInClause returns the likeliest share in one clause. If mayFollowWords is false, a share
+// is only mentioned unless its statement starts the clause.
+func shareInClause(clause string, mayFollowWords bool) (best Share) {
+	for _, s := range statementsIn(clause) {
+		x := Share{Rule: s.highestShare(), Evidence: Mentioned}
+		if x.Rule.Threshold.Num == 0 || s.isDate() {
+			continue
+		}
+
+		if s.before == "" || mayFollowWords {
+			x.Evidence = s.evidence()
+		}
+		mayFollowWords = mayFollowWords && !s.has(voteWords) // "Replace the 2/3 vote with a simple majority"
+
+		// A mere "at least 50%" asks for no more than any ordinary rule.
+		if x.Evidence > Mentioned || x.Rule.Strict || !share.IsHalf(x.Rule.Threshold) {
+			best = best.orClearer(x)
+		}
+	}
+	return best
+}
+
+// evidence returns the evidence that the share in s is one of votes.
+func (s statement) evidence() Evidence {
+	// "80% in favour" may be the result of a survey.
+	isDemand := s.has(needWords) || s.has(floorWords) || !s.isPercentage()
+	isOfVotes := s.has(voteWords) || (s.has(assentWords) && isDemand)
+
+	switch {
+	case isOfVotes && s.startsRule() && s.endsRule():
+		return OfVotes
+	case isDemand && len(s.words) > 1 && s.before == "" && s.after == "":
+		return Required
+	}
+	return Mentioned
+}
+
+// startsRule reports whether the words before s let it state the item's own rule.
+func (s statement) startsRule() bool {
+	// "That a two-thirds vote be required" and "a rule requiring a 3/4 vote" are being proposed.
+	isProposal := s.before == "that" || (s.before == "rule" && s.words[0] == "requiring")
+	if isProposal || s.before == "waived" {
+		return false
+	}
+	return s.before == "" || s.has(needWords) || leadWords.has(s.before)
+}
+
+// endsRule reports whether the words after s leave its meaning as it is.
+func (s statement) endsRule() bool {
+	return s.after == "" || tailWords.has(s.after) || (s.after == "by" && s.has(needWords))
+}
+
+// highestShare returns the highest share in s with its total, because "majority" alone means over half.
+// It returns the zero Rule if there is no share that by-laws would ask for.
+func (s statement) highestShare() (highest tally.Rule) {
+	const voters = 3000 // enough to tell "two-thirds" from "more than two-thirds"
+	for i := range s.words {
+		var r tally.Rule
+		_, err := share.Parse(strings.Join(s.words[i:], " "), &r)
+		isUsual := 2*r.Threshold.Num >= r.Threshold.Den && (r.Threshold.Den <= 10 || r.Threshold.Den == 100)
+		isPossible := err == nil && isUsual && r.Needed(voters) <= voters
+		if isPossible && (highest.Threshold.Num == 0 || r.Needed(voters) > highest.Needed(voters)) {
+			highest = r
+		}
+	}
+
+	switch {
+	case highest.Threshold.Num == 0:
+	case s.has("cast voting"):
+		highest.Base = tally.Cast
+	case s.has(presentWords):
+		highest.Base = tally.Present
+	case s.has(memberWords):
+		highest.Base = tally.Members
+	}
+	return highest
+}

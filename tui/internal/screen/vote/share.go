@@ -1,0 +1,175 @@
+package vote
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/countview"
+	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// This file asks which majority applies, if a share in the agenda would change the outcome of a vote.
+
+// The answers have keys that nobody presses blind. A figure would be a ballot paper, and
+// Ctrl+Y would look like the default.
+var (
+	agendaShareKey = dialog.Key{Name: "ctrl+t", Description: text.ShareOfAgenda, InFooter: true}
+	usualShareKey  = dialog.Key{Name: "ctrl+u", Description: text.ShareUsual, InFooter: true}
+)
+
+// A judgement is the outcome that a count would have under one majority.
+type judgement struct {
+	choice  meeting.MajorityChosen
+	round   *meeting.Round // with that majority
+	verdict tally.Verdict
+	err     error // the reason why the count cannot be judged by it
+}
+
+// judge returns the outcome of r after choice.
+func judge(c *ui.Context, r *meeting.Round, choice meeting.MajorityChosen) judgement {
+	m, err := c.Preview(choice)
+	if err != nil {
+		refused := *r
+		refused.Rule.Threshold, refused.Rule.Strict, refused.Rule.Base = choice.Threshold, choice.Strict, choice.Base
+		return judgement{choice: choice, round: &refused, err: err}
+	}
+
+	j := judgement{choice: choice, round: m.Round(r.ID)}
+	j.verdict, j.err = j.round.Count()
+	return j
+}
+
+// agreesWith reports whether j and other have the same winners, ties and grades.
+func (j judgement) agreesWith(other judgement) bool {
+	if j.err != nil || other.err != nil {
+		return j.err != nil && other.err != nil
+	}
+
+	a, b := j.verdict, other.verdict
+	if grader, ok := ballot.GradedBallotTypeOf(j.round.Rule); ok && grader.Levels() != nil {
+		return slices.Equal(grader.Grades(a), grader.Grades(b))
+	}
+	hasSameWinners := slices.Equal(slices.Sorted(slices.Values(a.Elected)), slices.Sorted(slices.Values(b.Elected)))
+	return hasSameWinners && slices.Equal(a.Tied, b.Tied) && j.awaitsCastingVote() == other.awaitsCastingVote()
+}
+
+func (j judgement) awaitsCastingVote() bool { return j.round.Casting() && j.round.Cast == nil }
+
+// majorityChoice returns the two majorities that could apply to r. ok is false if its agenda has no share,
+// or if the secretary has settled its majority.
+func majorityChoice(c *ui.Context, r *meeting.Round) (_ nominations.MajorityChoice, ok bool) {
+	x := nominations.MajorityUnder(c.Meeting, c.Meeting.VotedUnder(r))
+	switch {
+	case !x.IsStated(), r.Uncounted(), !r.Counted(), nominations.HasChosenMajority(c.Meeting, r):
+		return nominations.MajorityChoice{}, false
+	case r.IsMotion():
+		return motions.ChoiceForMotion(c, r, x)
+	}
+	return nominations.ChoiceForElection(c.Meeting, r, x)
+}
+
+// ShareQuestion returns the question whether the open vote r is judged by a share in its agenda, or by
+// the usual majority. It has no default. ShareQuestion returns nil if the answer does not matter.
+func ShareQuestion(c *ui.Context, r *meeting.Round) *dialog.Confirm {
+	choice, ok := majorityChoice(c, r)
+	if !ok {
+		return nil
+	}
+	agenda, usual := judge(c, r, choice.Agenda), judge(c, r, choice.Usual)
+	if agenda.agreesWith(usual) {
+		return nil
+	}
+
+	lines := []string{agenda.line(c, text.UnderAgenda, false), usual.line(c, text.UnderUsual, false)}
+	public := []string{agenda.publicLine(c, text.UnderAgenda), usual.publicLine(c, text.UnderUsual)}
+	if withholdsTotals(c, r) || withholdsWinners(c, r) {
+		lines = public
+	}
+
+	question := dialog.NewChoice(c.T(text.WhichMajority), lines).WithPublicLines(public...)
+	if agenda.err == nil {
+		question.WithOption(agendaShareKey, ui.RecordOf(agenda.choice))
+	}
+	if usual.err == nil {
+		question.WithOption(usualShareKey, ui.RecordOf(usual.choice))
+	}
+	return offeringLater(c, r, question.Below(pageWithoutOutcome(c, r)))
+}
+
+// afterShareQuestion returns the [ShareQuestion] about r, or declare if there is none.
+func afterShareQuestion(c *ui.Context, r *meeting.Round, declare dialog.Dialog) dialog.Dialog {
+	if question := ShareQuestion(c, r); question != nil {
+		return question
+	}
+	return declare
+}
+
+// line returns the majority of j and its outcome, in the sentence of format. If hidesWinners is true,
+// it only counts the winners of an election.
+func (j judgement) line(c *ui.Context, format lang.Text, hidesWinners bool) string {
+	return c.T(format, j.majority(c)) + ": " + j.outcome(c, hidesWinners)
+}
+
+// publicLine is like line for the audience, who learn no winner, and nothing of a hidden count.
+func (j judgement) publicLine(c *ui.Context, format lang.Text) string {
+	if roomview.TotalsHiddenFromRoom(j.round) && j.err == nil {
+		return c.T(format, j.majority(c)) + "."
+	}
+	return j.line(c, format, true)
+}
+
+func (j judgement) majority(c *ui.Context) string {
+	if j.round.Rule.Threshold.Num == 0 {
+		return c.T(text.MostVotes)
+	}
+	return paper.RequiredShare(c, j.round.Method, j.round.Rule)
+}
+
+func (j judgement) outcome(c *ui.Context, hidesWinners bool) string {
+	r, v := j.round, j.verdict
+	switch {
+	case j.err != nil:
+		return c.Explain(j.err)
+	case j.awaitsCastingVote():
+		return c.T(text.DeclareTied)
+	case r.IsMotion() && v.Names[0].Passes:
+		return c.T(text.Carried) + "."
+	case r.IsMotion():
+		return c.T(text.Lost) + "."
+	case r.RatesEveryCandidate() && hidesWinners:
+		return c.T(text.GradesDiffer)
+	case hidesWinners && r.HasTie(v):
+		return c.T(text.WinnerCount, len(v.Elected)) + " " + c.T(text.DeclareTied)
+	case hidesWinners:
+		return c.T(text.WinnerCount, len(v.Elected))
+	}
+	return strings.TrimSpace(countview.OutcomeText(c.Frame, c.Meeting, r, v))
+}
+
+// pageWithoutOutcome returns the [declarationPage] of r without anything that depends on its majority.
+func pageWithoutOutcome(c *ui.Context, r *meeting.Round) widget.Page {
+	v, _ := r.Count() // the caller has judged it
+	p := declarationPage(c, r, v)
+	if withholdsTotals(c, r) {
+		return p
+	}
+
+	heading := ui.OrZero(c.Meeting.Item(c.Meeting.VotedUnder(r))).Name
+	p.Intro, p.Remarks = p.Intro[:1], []widget.Span{widget.Plain.Span(c.T(text.AgendaSays, heading))}
+	for i := range v.Names {
+		v.Names[i].Needed, v.Names[i].Passes, v.Names[i].Elected = 0, false, false // the bars would show them
+	}
+	p.List, _ = countview.ResultTable(c.Frame, r, v, false, 0)
+	return p
+}

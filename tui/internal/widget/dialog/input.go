@@ -33,7 +33,10 @@ type input interface {
 var tabsToBars = strings.NewReplacer("\t", " | ")
 
 // lineInput is an input of one line.
-type lineInput struct{ m textinput.Model }
+type lineInput struct {
+	m      textinput.Model
+	origin origin
+}
 
 func newLineInput(value string) *lineInput {
 	m := textinput.New()
@@ -41,7 +44,7 @@ func newLineInput(value string) *lineInput {
 	m.SetVirtualCursor(false)
 	m.SetValue(value)
 	m.CursorEnd()
-	return &lineInput{m}
+	return &lineInput{m, newOrigin()}
 }
 
 // restoreOnPanic resets an input to its earlier state if an edit panics, and

@@ -189,10 +189,20 @@ func (a *App) reopenDialogs() tea.Cmd {
 		a.dialogs.Open(message)
 	}
 
-	if !isBack && p.IsOnlyCopy && (line.Gathered() == "" || isBesideOthers(line.Gathered(), p.Typed)) {
-		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
+	if !isBack {
+		a.reportLostDialog(p)
 	}
 	return cmd
+}
+
+// reportLostDialog says what has become of the text in the last dialog of p, unless the line has all of it.
+func (a *App) reportLostDialog(p *retrace.Path) {
+	switch line := a.line.Gathered(); {
+	case p.IsKept:
+		a.handle(ui.Warn{Text: a.t(text.DraftKept), PrivateText: a.t(text.DraftKeptIn, p.Title)})
+	case p.IsOnlyCopy && (line == "" || isBesideOthers(line, p.Typed)):
+		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
+	}
 }
 
 // isBesideOthers reports whether typed, which describes the answers in a dialog, has more than line.

@@ -8,6 +8,14 @@ var (
 		"Câu trả lời đang gõ dở lần trước chưa được ghi. Hãy nhập lại.",
 		"Your unfinished answer was not recorded. Enter it again.",
 	}
+	DraftKept = lang.Text{
+		"Nội dung đang gõ dở lần trước vẫn còn. Muốn gõ tiếp, hãy mở lại chỗ nhập ấy.",
+		"Your unfinished text was kept. To continue, open its form again.",
+	}
+	DraftKeptIn = lang.Text{
+		"Nội dung đang gõ dở lần trước vẫn còn. Muốn gõ tiếp, hãy mở lại “%s”.",
+		"Your unfinished text was kept. To continue, open “%s” again.",
+	}
 	AnswerNotRestoredQuoting = lang.Text{
 		"Câu trả lời đang gõ dở lần trước chưa được ghi. Hãy nhập lại: “%s”",
 		"Your unfinished answer was not recorded. Enter it again: “%s”",

@@ -26,7 +26,7 @@ func timeAndPlaceRow(c *ui.Context) row {
 	place := cmp.Or(info.Place, c.T(text.PrepareNoPlace))
 	r := row{
 		kind: nextstep.TimeAndPlaceRow, label: text.PrepareWhen,
-		lacks: text.LacksPlace, status: missing, step: text.DueDetails, asksForPlace: true,
+		lacks: text.LacksPlace, status: missing, step: text.DueDetails,
 	}
 	r.open = form(c, setup.TimeAndPlaceForm)
 	r.value = ui.JoinParts(c.FormatTime(info.Start), c.FormatDate(info.Start), place)

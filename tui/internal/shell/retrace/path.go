@@ -29,6 +29,8 @@ type Path struct {
 	Typed string `json:"typed,omitempty"`
 	// IsOnlyCopy is true if Typed is worth keeping, and no other draft has it.
 	IsOnlyCopy bool `json:"onlyCopy,omitempty"`
+	// IsKept is true if the dialog has saved a draft of its own, which returns when it is opened again.
+	IsKept bool `json:"kept,omitempty"`
 }
 
 // A Start is the state in which a [Path] begins.

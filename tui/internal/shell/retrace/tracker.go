@@ -85,18 +85,18 @@ func (t *Tracker) enter(now Scene) {
 	title, _ := dialog.Describe(now.Top)
 	t.path.Legs = append(t.path.Legs, Leg{Title: title})
 
-	key := draftKeyOf(now.Top)
+	key, _ := draftOf(now.Top)
 	if _, isKnown := t.path.Drafts[key]; key != "" && !isKnown {
 		t.path.Drafts[key] = now.Draft(key)
 	}
 }
 
-// draftKeyOf returns the key of the draft that d keeps for itself, or "" if it has none.
-func draftKeyOf(d dialog.Dialog) (key string) {
+// draftOf returns the key and the text of the draft that d keeps for itself. The key is "" if it has none.
+func draftOf(d dialog.Dialog) (key, text string) {
 	if drafter, ok := d.(dialog.Drafter); ok {
-		key, _ = drafter.InputToAutosave()
+		return drafter.InputToAutosave()
 	}
-	return key
+	return "", ""
 }
 
 // BeforeMenu returns the path as it was before the open menu, for [Tracker.Return].
@@ -134,7 +134,9 @@ func (t *Tracker) Draft() string {
 		return ""
 	}
 
-	p.IsOnlyCopy = p.Typed != "" && draftKeyOf(t.end) == "" && !dialog.IsMenu(t.end)
+	key, drafted := draftOf(t.end)
+	p.IsKept = p.Typed != "" && key != "" && drafted != ""
+	p.IsOnlyCopy = p.Typed != "" && !p.IsKept && !dialog.IsMenu(t.end)
 	encoded, _ := json.Marshal(p) // strings and numbers cannot fail
 	return string(encoded)
 }

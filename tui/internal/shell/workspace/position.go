@@ -67,6 +67,7 @@ func (w *Workspace) Restore(position, intros string) (isExact bool) {
 	}
 
 	w.Index = n
+	w.Checklist.ForgetShown()
 	w.Vote.RestorePosition(inVote)
 
 	var saved cursors

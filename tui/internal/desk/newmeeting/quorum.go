@@ -13,7 +13,7 @@ import (
 // meeting continues, or else that of i. A staff meeting reports no quorum, and hides it.
 func (p Plan) quorumQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[meeting.Info] {
 	q := setup.QuorumQuestion(f, i)
-	q.Hidden, q.SkipInitialFocus, q.RarelyChanged = i.Form.Concludes(), true, true
+	q.Hidden, q.SkipInitialFocus = i.Form.Concludes(), true
 	q.DeriveValue = func(values []string) string {
 		e := p.estateFor(details, values)
 		if e == nil || !e.InSeries || e.Last.HasOpenAgenda() || e.From.Form.Every != i.Form.Every {

@@ -16,7 +16,7 @@ import (
 // also mean another committee. The question is hidden if the title already names a series.
 func (p Plan) seriesQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[planAnswers] {
 	q := ui.TextQuestion(text.Follows, "", "", func(a *planAnswers) *string { return &a.follows })
-	q.SkipInitialFocus, q.RarelyChanged, q.TextBox.Examples = true, true, p.seriesTitles(i.Form)
+	q.SkipInitialFocus, q.TextBox.Examples = true, p.seriesTitles(i.Form)
 	details.series = q
 
 	sample := p.Setup(p.Organisation, i.Year).Items

@@ -77,7 +77,7 @@ func chairForm(c *ui.Context, field dialog.Field, save func([]meeting.Body) (req
 	}
 	signs := ui.ChoiceQuestion(text.ChairSigner, "", ui.BoolChoices, q.Elected != nil || q.departedSigner(m) != nil,
 		label, func(a *newChair, yes bool) { a.signs = yes })
-	signs.RarelyChanged, signs.Hidden = true, signer == ""
+	signs.Hidden = signer == ""
 
 	submit := func(a newChair) (request.Request, error) {
 		if a.who == "" {

@@ -21,7 +21,7 @@ type minutedEvent struct {
 }
 
 var (
-	handoverToCleo  = minutedEvent{"chair/", "hand over", []string{"cleo", "enter"}}
+	handoverToCleo  = minutedEvent{"chair/", "hand over", []string{"cleo", "enter", "enter"}}
 	interestOfFarid = minutedEvent{"interest/", "interest", []string{"farid", "enter", "f4"}}
 )
 

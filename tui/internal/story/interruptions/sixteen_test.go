@@ -118,7 +118,7 @@ func (s *secretary) interruptNominations() {
 	s.Assert(s.M().Unit(memberID("Iris Bell")).Substitute.Name == "Lena Fox", "there is no substitute")
 	wantHalfTypedName(s.Story)
 
-	s.handle(lang.Text{"chuyển quyền", "hand over"}, "enter", "greta", "enter")
+	s.handle(lang.Text{"chuyển quyền", "hand over"}, "enter", "greta", "f4")
 	s.Assert(strings.Contains(s.M().Presiding(), "Greta Lind"), "%s presides", s.M().Presiding())
 	wantHalfTypedName(s.Story)
 

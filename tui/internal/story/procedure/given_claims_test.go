@@ -43,10 +43,10 @@ func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
 	}
 }
 
-func TestNewMeeting_EnterSavesWithoutStoppingAtQuorum(t *testing.T) {
+func TestNewMeeting_EnterConfirmsProposedQuorum(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, nil).Press("enter", "board", "enter", "f4")
-	m := storytest.LastMeeting(s.Press("Kite Club", "enter", "enter", "enter", "Elm Hall", "enter"))
+	m := storytest.LastMeeting(s.Press("Kite Club", "enter", "enter", "enter", "Elm Hall", "enter", "enter"))
 	s.Assert(m.Info.Place == "Elm Hall" && m.Footing(meeting.DefaultQuorum, "") == meeting.Confirmed, "%+v", m.Info)
 }
 

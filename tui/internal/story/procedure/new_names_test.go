@@ -26,8 +26,8 @@ func TestNameField_NewNameIsTypedOnce(t *testing.T) {
 	s.Assert(nomineesOf(s) == "Zed Quillon; Zed Quill", "the nominees are %s", nomineesOf(s))
 
 	s.Press("esc").Choose(text.ChairHand).Press("Yan Ode").Want("New name")
-	s.Press("enter").Choose(text.ChairHand).Press("Zed Quilon", "enter").Want("Zed Quillon")
-	s.Press("right", "enter")
+	s.Press("enter", "enter").Choose(text.ChairHand).Press("Zed Quilon", "enter").Want("Zed Quillon")
+	s.Press("right", "enter", "enter")
 	chairs := s.M().Handovers
 	s.Assert(len(chairs) == 2 && chairs[0].Who == "Yan Ode" && chairs[1].Who == "Zed Quillon", "%+v", chairs)
 }

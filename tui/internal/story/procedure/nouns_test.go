@@ -71,15 +71,13 @@ func TestNouns_AreTypedInFormForNewMeeting(t *testing.T) {
 	}
 }
 
-func TestNouns_EnterPassesBothFields(t *testing.T) {
+func TestNouns_EnterStopsAtBothFields(t *testing.T) {
 	t.Parallel()
 	s := formForNewMeeting(t, lang.Vietnamese, "chi bo").Press("Chi bộ Mây")
-	for presses := 0; len(s.MeetingIDs()) == 0; presses++ {
-		s.Assert(presses < 10, "Enter never saves the form")
-		s.Want("Văn bản gọi tắt")
-		s.WantNot("▸ Văn bản gọi tắt", "▸ Tập thể biểu quyết")
-		s.Press("enter")
-	}
+	storytest.FocusField(s, "Tỷ lệ đủ điều kiện họp")
+	s.Press("enter").Want("▸ Văn bản gọi tắt")
+	s.Press("enter").Want("▸ Tập thể biểu quyết")
+	s.Assert(len(s.Press("enter").MeetingIDs()) == 1, "Enter does not save the form")
 }
 
 func TestNouns_AreHiddenIfWordsAreFixed(t *testing.T) {

@@ -95,7 +95,7 @@ func TestPresiding_UnlistedNameNeedsConfirming(t *testing.T) {
 		h.Elect(1)
 		s := h.Open().Press("f4")
 		s.WantNoEvents(func() { s.Press("thanks", "enter") })
-		wantOnlySigningChair(s.Press("ctrl+u", "Zed Quillon", "enter", "ctrl+y"), "Zed Quillon")
+		wantOnlySigningChair(s.Press("ctrl+u", "Zed Quillon", "enter", "ctrl+y", "enter"), "Zed Quillon")
 	})
 }
 
@@ -191,12 +191,12 @@ func TestPresiding_ChairWhoResignsIsReplaced(t *testing.T) {
 	resigned := meeting.MembershipChanged{Unit: chairMember, How: meeting.Resigned}
 	s := annualMeeting(t, lang.English, plainHeading).Record(resigned).Open()
 	storytest.WantStep(s, lang.English, text.DueDepartedChair, "Lou Fern")
-	wantOnlySigningChair(s.Press("f4", "cleo", "enter"), "Cleo Vane")
+	wantOnlySigningChair(s.Press("f4", "cleo", "enter", "enter"), "Cleo Vane")
 }
 
 func TestPresiding_MenuKeepsSignerUnlessTold(t *testing.T) {
 	h := annualMeeting(t, lang.English, plainHeading)
-	s := h.Open().Choose(text.ChairHand).Press("cleo", "enter")
+	s := h.Open().Choose(text.ChairHand).Press("cleo", "enter", "enter")
 	wantOnlySigningChair(s, "Lou Fern")
 
 	s.Choose(text.MarkLeft).Press("lou", "enter")

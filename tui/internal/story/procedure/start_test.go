@@ -322,7 +322,7 @@ func TestCorrection_TakesNameOfRemovedElection(t *testing.T) {
 func TestSmallestMeeting_TakesFewKeys(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil).Press("f4", "annual", "enter")
 	s.Press("Report", "enter", "To approve the accounts", "enter", "Election of the Treasurer", "f4", "f4")
-	s.Press("Kite Club", "shift+tab", "Elm Hall", "f4")
+	s.Press("Kite Club", "shift+tab", "shift+tab", "Elm Hall", "f4")
 	s.Press("f4", "Alma Reed, Chair", "enter", "Boris Quill, Secretary")
 	s.Press("enter", "Cleo Vane", "enter", "Dev Marsh", "enter", "Eva Thorn", "f4")
 	s.Press("f4", "f4", "enter") // no projector
@@ -333,7 +333,7 @@ func TestSmallestMeeting_TakesFewKeys(t *testing.T) {
 	s.Press("f4", "3", "enter", "2", "f4", "enter", "f4", "enter", "f4", "enter")
 	s.Assert(len(s.Backend.Exported) == 1, "there were %d exports", len(s.Backend.Exported))
 	t.Logf("%d keys", s.Presses)
-	s.Assert(s.Presses <= 40, "it took %d keys", s.Presses)
+	s.Assert(s.Presses <= 41, "it took %d keys", s.Presses)
 	printed := storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s))
 	s.Assert(strings.Contains(printed, "Cleo Vane was elected") && !strings.Contains(printed, "Committee"),
 		"%s", printed)

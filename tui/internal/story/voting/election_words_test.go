@@ -149,7 +149,7 @@ func TestRivalHands_AbstentionsChangeNoVerdict(t *testing.T) {
 }
 
 func TestRivalHands_WarnOfOpposedWinner(t *testing.T) {
-	typeLines(atHands(t, 2, 1), "0", "2 3").WantWrapped("A winner has no more votes for than against.")
+	typeLines(atHands(t, 2, 1), "0", "2 3").Press("enter").WantWrapped("A winner has no more votes for than against.")
 }
 
 func TestUnopposed_DoubledKeyForVoteElectsNobody(t *testing.T) {

@@ -114,7 +114,7 @@ func TestRivalHands_TakeOneFigureEach(t *testing.T) {
 			for _, figure := range hands {
 				s.Press(figure, "enter")
 			}
-			wantElected(s, winners...)
+			wantElected(s.Press("enter"), winners...) // nobody abstains
 		}
 	})
 }
@@ -131,16 +131,16 @@ func TestRivalHands_NeedNoNumberPresent(t *testing.T) {
 	sheet := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}}
 	g := gathering{language: meeting.Britain, more: []meeting.Body{sheet}}
 	s := g.elect(t, meeting.ShowOfHands, tally.Cast, 1, 3)
-	s.Press("20", "enter", "15", "enter", "10", "enter")
+	s.Press("20", "enter", "15", "enter", "10", "f4")
 	wantElected(s)
 	s.Assert(verdictSoFar(s).Names[0].Needed == 23, "the verdict is %+v", verdictSoFar(s))
 }
 
 func TestRivalHands_AskHowManyVotedIfThatDecidesSeat(t *testing.T) {
 	g := gathering{language: meeting.Britain}
-	s := g.elect(t, meeting.ShowOfHands, tally.Cast, 2, 3).Press("9", "enter", "7", "enter", "2", "enter")
+	s := g.elect(t, meeting.ShowOfHands, tally.Cast, 2, 3).Press("9", "enter", "7", "enter", "2", "f4")
 	wantElected(s, "Cy Marsh", "Di Frost")
-	s = g.elect(t, meeting.ShowOfHands, tally.Cast, 2, 3).Press("9", "enter", "5", "enter", "3", "enter")
+	s = g.elect(t, meeting.ShowOfHands, tally.Cast, 2, 3).Press("9", "enter", "5", "enter", "3", "f4")
 	s.Want("How many voted?")
 	s.WantNoEvents(func() { s.Press("8", "enter") })
 	s.Press("ctrl+u", "9", "enter")
@@ -150,12 +150,12 @@ func TestRivalHands_AskHowManyVotedIfThatDecidesSeat(t *testing.T) {
 func TestRivalHands_TooManyAreQueried(t *testing.T) {
 	inEveryLanguage(t, func(t *testing.T, g gathering, l lang.Lang) {
 		s := g.elect(t, meeting.ShowOfHands, tally.Present, 1, 2)
-		s.WantNoEvents(func() { s.Press("7", "enter", "6", "enter", "enter") })
+		s.WantNoEvents(func() { s.Press("7", "enter", "6", "enter", "enter", "enter") })
 		s.Want(text.ExcessQuestion[l])
 		s.Press("ctrl+y") // the meeting voted on each name
 		wantElected(s, "Cy Marsh")
 
-		s = g.elect(t, meeting.ShowOfHands, tally.Cast, 1, 2).Press("6", "enter", "5", "enter")
+		s = g.elect(t, meeting.ShowOfHands, tally.Cast, 1, 2).Press("6", "enter", "5", "f4")
 		s.WantWrapped(text.HandsAddAgainst[l])
 		s.Press("kit", "enter")
 		wantElected(s, "Cy Marsh")

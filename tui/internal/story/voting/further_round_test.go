@@ -25,7 +25,7 @@ func TestRivalHands_MajorityOfMarkedPapersLeavesOutAbstainers(t *testing.T) {
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.RoundOpened{ID: "r1", Title: "post"}.By(s.M(), meeting.ShowOfHands))
 	s.Restart()
-	s.Press("5", "enter", "enter").Press("5", "enter", "5", "enter", "3", "enter").Press("7", "enter")
+	s.Press("5", "enter", "enter").Press("5", "enter", "5", "enter", "3", "f4").Press("7", "enter")
 	wantElected(s, "Cy Marsh", "Di Frost")
 }
 

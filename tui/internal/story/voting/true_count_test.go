@@ -64,9 +64,9 @@ func TestCastingVote_AsksWhoPresidesIfChairTakesNoPart(t *testing.T) {
 			s.Officers[0].Person = meeting.Person{Name: "Ruth Pemberton"}
 		}))
 		perform(s, "f5 {That the lease be signed} f5 {2 2} f4")
-		s.WantNoEvents(func() { perform(s, "+ {Ruth Pemberton} enter") })
+		s.WantNoEvents(func() { perform(s, "+ {Ruth Pemberton} f4") })
 
-		perform(s, "ctrl+u {Priya Nair} enter f4 enter")
+		perform(s, "ctrl+u {Priya Nair} enter enter f4 enter")
 		wantPrinted(s, "Priya Nair took the chair", "casting vote")
 	}
 }
@@ -79,7 +79,7 @@ func TestTie_ChairWhoHasLeftDoesNotRule(t *testing.T) {
 	perform(s.Skip(), "f4 f4 {2} enter {2} enter {0} f4 enter f4")
 	s.ChooseRow(text.Capitalise(text.Ways[meeting.ChairWay][lang.Vietnamese]))
 	s.WantText(text.ChairWho)
-	perform(s, "{Lê Thị Mẫu} enter")
+	perform(s, "{Lê Thị Mẫu} enter enter")
 	s.WantText(text.SettleSeat, 1)
 }
 

@@ -37,8 +37,8 @@ func (fm *Form) lineRules(at int) line.Focus {
 		return func(typed string) bool { return slices.Contains(kinds, fm.read(at, typed).Kind) }
 	}
 	return line.Focus{
-		Accepts: is(Answer, SureAnswer), IsSurelyAnswer: is(SureAnswer), Refuses: is(Faulty),
-		TakesWords: fm.read(at, fm.values()[at]).Kind != NoFigure,
+		Accepts: is(Answer, SureAnswer), IsSurelyAnswer: is(SureAnswer), Refuses: is(Faulty, WordyFigure),
+		TakesWords: !is(NoFigure, WordyFigure)(fm.values()[at]),
 	}
 }
 
@@ -46,9 +46,12 @@ func (fm *Form) lineRules(at int) line.Focus {
 // pass them to the minutes either.
 func (fm *Form) isFaultyLine(at int) bool {
 	value := fm.values()[at]
-	kind := fm.read(at, value).Kind
-	if kind == Doubtful {
+	switch kind := fm.read(at, value).Kind; kind {
+	case Doubtful:
 		return !fm.fields[at].Names.IsName
+	case NoFigure:
+		return line.Read(value, line.Focus{}) == line.Refused
+	default:
+		return kind == Faulty || kind == WordyFigure
 	}
-	return kind == Faulty || (kind == NoFigure && line.Read(value, line.Focus{}) == line.Refused)
 }

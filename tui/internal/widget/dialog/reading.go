@@ -1,6 +1,9 @@
 package dialog
 
 import (
+	"strings"
+	"unicode"
+
 	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/line"
 )
@@ -38,22 +41,33 @@ type ReadingKind int
 
 // The kinds of reading. A box that returns Kept for one line must do so for all.
 const (
-	Kept       ReadingKind = iota // the box has no line, so nothing that is typed in it goes to the minutes
-	Prose                         // like Kept, but if F4 opened the box empty, Enter minutes a sentence
-	Answer                        // unless it is a sentence
-	SureAnswer                    // even if it ends with a full stop
-	Unread                        // no answer; a few words may be a misspelt one, and stay
-	NoFigure                      // no answer; words cannot be one, so even a few are a remark
-	Faulty                        // a wrong answer, which stays however long it is
-	Doubtful                      // an answer or a remark, so that Enter only asks which
+	Kept        ReadingKind = iota // the box has no line, so nothing that is typed in it goes to the minutes
+	Prose                          // like Kept, but if F4 opened the box empty, Enter minutes a sentence
+	Answer                         // unless it is a sentence
+	SureAnswer                     // even if it ends with a full stop
+	Unread                         // no answer; a few words may be a misspelt one, and stay
+	NoFigure                       // no answer; words cannot be one, so even a few are a remark
+	WordyFigure                    // no answer, but meant as one, as "21 in person" is; it stays, like a Faulty line
+	Faulty                         // a wrong answer, which stays however long it is
+	Doubtful                       // an answer or a remark, so that Enter only asks which
 )
 
 // ReadFigure is the [ReadFunc] of a field for a number or a time.
 func ReadFigure(typed string, _ []string) Reading {
 	if line.HasWord(typed) {
-		return Reading{Kind: NoFigure}
+		return Reading{Kind: kindOfWords(typed)}
 	}
 	return Reading{Kind: Answer}
+}
+
+// kindOfWords classifies a line that a field for figures cannot read. Words that follow a figure are
+// meant as the answer, unless they finish a sentence.
+func kindOfWords(typed string) ReadingKind {
+	startsWithFigure := strings.IndexFunc(typed, unicode.IsDigit) == 0
+	if startsWithFigure && strings.Contains(typed, " ") && line.HasWord(typed) && !line.IsSentence(typed) {
+		return WordyFigure
+	}
+	return NoFigure
 }
 
 // AnswerIf returns the reading of a line that is an answer if isAnswer is true, and otherwise unread.
@@ -91,7 +105,7 @@ func (read ReadFunc) ForFigures() ReadFunc {
 	return func(typed string, values []string) Reading {
 		r := read(typed, values)
 		if r.Kind == Unread {
-			r.Kind = NoFigure
+			r.Kind = kindOfWords(typed)
 		}
 		return r
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/tui/internal/parse/dates"
 )
 
@@ -38,6 +39,56 @@ func StartsWithDate(line string) bool {
 		return dates.HasDate(date)
 	}
 	return starts(meeting.Britain) || starts(meeting.America)
+}
+
+// MayGiveNextDate reports whether line has no label, and either starts with a date or has one in a sentence
+// about meeting again. That is only a guess, which the secretary must accept.
+func MayGiveNextDate(line string) bool {
+	read := Read(line)
+	if read.Kind != Text || markup.IsTableRow(line) || !hasSettledDate(withoutFractions(read.Words)) {
+		return false
+	}
+
+	isAboutMeeting := hasAnyWord(read.Words, "meet", "meeting", "agm", "reconvene", "adjourned", "see you",
+		"họp", "hội nghị", "đại hội")
+	looksBack := hasAnyWord(read.Words, "last", "previous", "before", "minutes", "was held", "met",
+		"trước", "vừa qua", "biên bản")
+	_, deadline := dateAfterDeadlinePhrase(meeting.Locale{}, read.Words, longAgo)
+	return StartsWithDate(line) || (isAboutMeeting && !looksBack && deadline == "")
+}
+
+// withoutFractions returns words without any figures such as "9/12", unless a word such as "on" makes them a date.
+func withoutFractions(words string) string {
+	kept, last := "", ""
+	for word := range strings.FieldsSeq(words) {
+		isFraction := strings.Trim(word, "0123456789(),.;") == "/"
+		if !isFraction || hasAnyWord(last, "on", "ngày", "vào") {
+			kept += word + " "
+		}
+		last = word
+	}
+	return kept
+}
+
+// nextDateWithin returns the first date in words, with any time. It returns the zero NextDate unless that
+// date is after the meeting m.
+func nextDateWithin(m *meeting.Meeting, words string) meeting.NextDate {
+	first, err := time.Parse(time.DateOnly, dates.FindStart(m.Info.Locale, words, m.Info.Start).Date)
+	if err != nil {
+		return meeting.NextDate{}
+	}
+
+	day := first.Format("-01-02")
+	if strings.Contains(words, first.Format("2006")) { // otherwise "5 May 2019" would give the next 5 May
+		day = first.Format(time.DateOnly)
+	}
+	for rest := words; rest != ""; _, rest, _ = strings.Cut(rest, " ") {
+		// A weekday alone may be another day, as in "Monday does not suit, so we meet on 10 March".
+		if next, _ := readNextDate(m, rest); strings.HasSuffix(next.Date, day) {
+			return next
+		}
+	}
+	return meeting.NextDate{}
 }
 
 // hasSettledDate reports whether line has a date, and no words that put it in doubt.

@@ -11,23 +11,48 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // HeadCountForm returns a form for entering attendance as numbers, for use when
 // the member list is partial or empty. If only one group of members counts
-// towards the quorum, the form also takes that group's numbers.
+// towards the quorum, the form also takes that group's numbers. It takes the number
+// of proxies if the meeting allows them.
 func HeadCountForm(c *ui.Context) dialog.Dialog {
-	questions := HeadCountQuestions(c.Frame, c.Meeting.HeadCount(), c.Meeting.Info.QuorumRule())
+	counts := HeadCountQuestions(c.Frame, c.Meeting.HeadCount(), c.Meeting.Info.QuorumRule())
 	if c.Meeting.HeadCount().Present > 0 && c.Meeting.Phase() != meeting.Planned && !c.IsPast {
-		questions[0].Hint = c.T(text.CountAgainHint)
+		counts[0].Hint = c.T(text.CountAgainHint)
 	}
-	return ui.EventForm(c, text.Capitalise(c.T(text.HeadCountName.Label)), questions, meeting.HeadCount{},
-		func(h meeting.HeadCount) (meeting.Body, error) {
-			if h.Group == "" {
-				h.GroupPresent, h.GroupSize = 0, 0
-			}
-			return meeting.AttendanceCounted{HeadCount: h}, nil
-		})
+
+	questions := ui.NestQuestions(counts, func(a *headCountAnswers) *meeting.HeadCount { return &a.HeadCount })
+	if !c.Meeting.IsWeighted() && !c.IsPast { // weights need names, and a correction has its own step for proxies
+		questions = withProxiesQuestion(c, questions)
+	}
+
+	title := text.Capitalise(c.T(text.HeadCountName.Label))
+	initial := headCountAnswers{proxies: countedProxies(c.Meeting)}
+	return ui.QuestionForm(c.Explain, title, questions, initial, func(a headCountAnswers) (request.Request, error) {
+		return c.RecordTogether(a.events(c), nil)
+	})
+}
+
+// headCountAnswers holds the answers of the [HeadCountForm].
+type headCountAnswers struct {
+	meeting.HeadCount
+	proxies int // see countedProxies
+}
+
+// events returns the event payloads that record whatever a changes.
+func (a headCountAnswers) events(c *ui.Context) []meeting.Body {
+	if a.Group == "" {
+		a.GroupPresent, a.GroupSize = 0, 0
+	}
+
+	withdrawn, given := eventsToCountProxies(c, a.proxies)
+	if a.HeadCount == c.Meeting.HeadCount() {
+		return append(withdrawn, given...)
+	}
+	return slices.Concat(withdrawn, []meeting.Body{meeting.AttendanceCounted{HeadCount: a.HeadCount}}, given)
 }
 
 // HeadCountQuestions returns the form questions for attendance that is given as

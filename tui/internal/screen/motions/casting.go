@@ -22,11 +22,7 @@ func CastingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // castingVoteAction returns the action for one casting vote on r. If the chair takes no part, it first
 // asks who presides.
 func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name *text.Command, agreed bool) ui.Action {
-	bodies := []meeting.Body{meeting.CastingVoteGiven{Round: r.ID, Agreed: agreed}}
-	if !r.Casting() {
-		bodies = append([]meeting.Body{meeting.CastingVoteAllowed{Round: r.ID}}, bodies...)
-	}
-
+	bodies := castingVoteEvents(r, agreed)
 	if c.Meeting.CheckChairCanDecide(r) != nil {
 		ask := func() request.Request { return people.AskWhoPresides(c, r, nil, bodies...) }
 		return ui.Action{Keys: []string{key}, Command: name, Do: ask}
@@ -34,6 +30,15 @@ func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name *text.C
 	action := c.RecordAction([]string{key}, name, bodies[0])
 	action.Do = func() request.Request { return recordOrReport(c, nil, bodies...) }
 	return action
+}
+
+// castingVoteEvents returns the event payloads that record the chair's casting vote on the tied motion r.
+func castingVoteEvents(r *meeting.Round, agreed bool) []meeting.Body {
+	given := meeting.CastingVoteGiven{Round: r.ID, Agreed: agreed}
+	if r.Casting() {
+		return []meeting.Body{given}
+	}
+	return []meeting.Body{meeting.CastingVoteAllowed{Round: r.ID}, given}
 }
 
 // recordOrReport returns the request that records bodies as one action and then handles then, which

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/line"
@@ -63,14 +64,16 @@ func (x motionInput) uncountedBesideLoneFigure(c *ui.Context) int {
 }
 
 // readResultFunc returns the function that reads the Result field of a motion.
-func readResultFunc(c *ui.Context, interpret func(values []string) interpretation) dialog.ReadFunc {
+func readResultFunc(
+	c *ui.Context, interpret func(values []string) interpretation, mayLackSeconder func(values []string) bool,
+) dialog.ReadFunc {
 	return func(typed string, values []string) dialog.Reading {
 		parsed, _ := parseResult(c, typed) // empty after an error
 		r, meant := readingOfResult(c, typed, isResult(c, typed)), interpret(values)
 
 		switch {
 		case r.Kind != dialog.SureAnswer && mayDescribeResult(c, typed, r.Kind == dialog.Answer):
-			r = questionAboutResult(c, typed)
+			r = questionAboutResult(c, typed, mayLackSeconder(values))
 		case meant.uncounted > 0 && strings.Trim(typed, "0123456789") == "":
 			r.Question, r.Yes = c.T(text.LoneFigure, meant.uncounted), text.NoneAgainst
 			r.Choices = []dialog.Option{{Fills: dialog.Offer{Value: typed + " 0"}}}
@@ -133,17 +136,33 @@ var decidedEndings = []ending{
 // questionAboutResult returns the reading that asks "What was decided?". Each answer keeps typed
 // as the words of the result. No answer is selected, and figures in typed are not counted as
 // votes.
-func questionAboutResult(c *ui.Context, typed string) dialog.Reading {
+func questionAboutResult(c *ui.Context, typed string, mayLackSeconder bool) dialog.Reading {
+	answer := func(label lang.Text, words string, e ending) dialog.Option {
+		others := map[text.FieldID]string{text.WhatHappenedField: words, text.OutcomeField: c.T(e.name())}
+		fills := dialog.Offer{Value: c.T(text.OtherWords), Others: others}
+		return dialog.Option{Label: text.Capitalise(c.T(label)), Fills: fills}
+	}
+
 	r := dialog.Reading{Kind: dialog.Doubtful, Question: c.T(text.WhatWasDecided), MustChoose: true}
 	for _, e := range decidedEndings {
-		others := map[text.FieldID]string{text.WhatHappenedField: typed, text.OutcomeField: c.T(e.name())}
-		fills := dialog.Offer{Value: c.T(text.OtherWords), Others: others}
-		r.Choices = append(r.Choices, dialog.Option{Label: text.Capitalise(c.T(e.shortName())), Fills: fills})
+		r.Choices = append(r.Choices, answer(e.shortName(), typed, e))
+	}
+	if mayLackSeconder {
+		fallen := ending{state: meeting.NoDecision}
+		r.Choices = append(r.Choices, answer(text.NoSeconder, withNoSeconder(c, typed), fallen))
 	}
 	if takesRemarks(c) {
 		r.Choices = append(r.Choices, dialog.Option{Label: c.T(text.OnlyRemark)})
 	}
 	return r
+}
+
+// withNoSeconder returns typed, followed by the words for a missing seconder unless it mentions one.
+func withNoSeconder(c *ui.Context, typed string) string {
+	if line.HasPhrase(typed, "second", "seconder", "seconded", "unseconded", "tán thành") {
+		return typed
+	}
+	return strings.TrimRight(typed, ".") + " (" + c.InMeetingLanguage(text.NoSeconder) + ")"
 }
 
 // isResult reports whether typed is figures, an outcome or a method.

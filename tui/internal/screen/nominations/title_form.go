@@ -26,15 +26,15 @@ func titleForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) *dialog.Form {
 	item := newItemQuestion(c, vote, t == nil)
 	if t == nil {
-		n := proposedTitle(c)
+		n := proposedTitle(c, vote.Item)
 		n.Rule = MajorityUnder(c.Meeting, vote.Item).ForElection().On(n.Rule)
 		return filledTitleForm(c, nil, n, "", item)
 	}
 	return filledTitleForm(c, t, t.NewTitle, t.VerbForAwardResult(), item)
 }
 
-// proposedTitle returns the initial answers for a new election or award.
-func proposedTitle(c *ui.Context) meeting.NewTitle {
+// proposedTitle returns the initial answers for a new election or award under the item.
+func proposedTitle(c *ui.Context, item meeting.ID) meeting.NewTitle {
 	n := meeting.NewTitle{ID: c.NewID(), Rule: c.Meeting.ElectionRule().Rule}
 	n.Rule.Quota, n.Rule.Marks, n.Office = 1, 1, c.Meeting.Info.OfficeOf("", 0)
 	n.Rule.Weighted = c.Meeting.IsWeighted()
@@ -44,7 +44,7 @@ func proposedTitle(c *ui.Context) meeting.NewTitle {
 	if model := modelElection(c); model != nil {
 		n.Rule, n.Office = model.Rule.WithSeats(1), meeting.DeputyOffice
 	}
-	if last := latestTitle(c.Meeting); last != nil {
+	if last := latestTitle(c.Meeting); last != nil && !OverrulesLastMethod(c.Meeting, item, last.Rule.Method) {
 		n.Rule = WithMethod(n.Rule, last.Rule.Method)
 	}
 	// Join the combined ballot paper if all other elections are on it.

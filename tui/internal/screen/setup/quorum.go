@@ -1,9 +1,13 @@
 package setup
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -13,7 +17,7 @@ import (
 // QuorumQuestion returns the question about the quorum rule. An empty answer means that there is none.
 func QuorumQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 	set := func(i *meeting.Info, typed string) error {
-		r, ok := parseQuorum(typed)
+		r, ok := parseQuorum(i.Form, typed)
 		if !ok {
 			return &meeting.Refusal{Why: text.ErrQuorum, Details: []any{typed}}
 		}
@@ -24,24 +28,41 @@ func QuorumQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 	q := ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint), set).
 		WithID(text.QuorumField)
 	q.Read = q.Read.WithMeaning(func(typed string) string {
-		return strings.TrimSpace(describeQuorumShare(f, typed) + " " + q.Hint)
+		return strings.TrimSpace(describeQuorumShare(f, i.Form, typed) + " " + q.Hint)
 	})
 	return q
 }
 
-// parseQuorum is like [meeting.ParseQuorum], but takes empty input to mean that
-// there is no quorum rule.
-func parseQuorum(s string) (meeting.QuorumRule, bool) {
-	if s == "" {
+// parseQuorum is like [meeting.ParseQuorum], but also reads a rule as the minutes of a meeting with the given
+// settings print it. Empty input means that there is no quorum rule.
+func parseQuorum(form meeting.Form, s string) (meeting.QuorumRule, bool) {
+	if s == "" || slices.Contains([]string{"none", "khong quy dinh"}, name.Search(s)) {
 		return meeting.QuorumRule{Share: tally.Fraction{Den: 1}}, true
 	}
-	return meeting.ParseQuorum(s)
+	if r, ok := meeting.ParseQuorum(s); ok {
+		return r, true
+	}
+
+	s = " " + name.Fold(s) + " "
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		for _, members := range []lang.Text{{"đơn vị thành viên", "members"}, {"đơn vị", "member"}} {
+			s = strings.ReplaceAll(s, " "+name.Fold(form.Say(l, members))+" ", " ")
+		}
+	}
+	return meeting.ParseQuorum(leadingZeroPattern().ReplaceAllString(printedQuorumWords.Replace(s), " $1"))
 }
+
+var (
+	// printedQuorumWords replaces words of the minutes with those that [meeting.ParseQuorum] knows.
+	printedQuorumWords = strings.NewReplacer(
+		" all of ", " 100% ", " từ ", " ", "trở lên", "", "no fewer than", "at least", "không dưới", "at least")
+	leadingZeroPattern = lazy.Regexp(` 0([1-9])`)
+)
 
 // describeQuorumShare returns a sentence on whether the share in the typed quorum
 // rule must be reached or exceeded. It returns "" if the rule has no share.
-func describeQuorumShare(f widget.Frame, typed string) string {
-	switch r, ok := meeting.ParseQuorum(typed); {
+func describeQuorumShare(f widget.Frame, form meeting.Form, typed string) string {
+	switch r, ok := parseQuorum(form, typed); {
 	case !ok || r.Share.Num == 0:
 		return ""
 	case r.Over:

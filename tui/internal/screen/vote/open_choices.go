@@ -46,7 +46,7 @@ func possibleMethods(c *ui.Context, t *meeting.Title) []meeting.Method {
 // election. Each carries over only if both elections were set up alike, and the secretary has
 // not changed it for t. The method also replaces that of a mere sample. A rule that cites a
 // source only changes between ballot papers and their totals. A further round proposes the
-// method of the last.
+// method of the last. An item that is headed as a ballot takes over no open method.
 func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 	rule, last := t.Rule, lastCountedElection(c.Meeting)
 	if last == nil {
@@ -57,7 +57,9 @@ func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 	isAlike := (rule.Method == own.Method && own.Method == theirs.Method) || c.Meeting.IsSample(t)
 	isFree := rule.Source == "" && c.Meeting.SheetOf(t) == nil
 	keepsRule := isFree || (method.Secret() && rule.Method.Secret())
-	if (last.Title == t.ID || (isAlike && keepsRule)) && slices.Contains(possibleMethods(c, t), method) {
+	isOverruled := nominations.OverrulesLastMethod(c.Meeting, c.Meeting.ItemForElection(t.ID), method)
+	carriesOver := isAlike && keepsRule && !isOverruled
+	if (last.Title == t.ID || carriesOver) && slices.Contains(possibleMethods(c, t), method) {
 		rule.Method = method
 	}
 	isAlike = rule.Nobody == own.Nobody && own.Nobody == theirs.Nobody && t.Office != meeting.Award

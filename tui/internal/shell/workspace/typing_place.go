@@ -19,30 +19,26 @@ import (
 // editor. The text is confidential if that place is.
 //
 // While a meeting follows its agenda, the place is the end of the current item, or the debate on
-// the motion that is shown. The place is never public during a confidential item. It is also
-// confidential if the secretary has selected a confidential item, or a confidential vote is shown.
+// the motion that is shown. If the editor is behind a dialog, it may also be the item that the secretary has
+// just typed under; see [ui.Context.ItemTypedAhead]. The place is never public during a confidential item. It
+// is also confidential if the secretary has selected a confidential item, or a confidential vote is shown.
 func (w *Workspace) PlaceForTyping(c *ui.Context) ui.EditMinutes {
-	return w.placeForTypingFrom(c, w.placeOnScreen(c))
+	place := w.decidePlace(c)
+	if motion := w.debatedMotion(c.Meeting); motion != nil && place.Entry == meeting.VoteKey(motion.ID) {
+		place.Entry = endOfDebate(c, motion, place.Section)
+	}
+	return place
 }
 
 // SectionForTyping returns the section of [Workspace.PlaceForTyping]. It does not build the minutes to
 // find the end of a debate, which is too slow for every frame of a large poll.
 func (w *Workspace) SectionForTyping(c *ui.Context) meeting.SectionID {
-	m, r := c.Meeting, w.ShownVote(c.Meeting)
-	if r == nil || w.EditorScreen() != nil {
-		return w.PlaceForTyping(c).Section
-	}
-	motion := cmp.Or(m.Round(r.Amends), r)
-	if !motion.IsMotion() || motion.State != meeting.Open || m.VotedUnder(motion) == "" {
-		return w.PlaceForTyping(c).Section
-	}
-	key := meeting.VoteKey(motion.ID)
-	section := cmp.Or(m.SectionOf(key), meeting.ItemSection(m.VotedUnder(motion)))
-	return w.placeForTypingFrom(c, ui.EditMinutes{Section: section, Entry: key}).Section
+	return w.decidePlace(c).Section
 }
 
-// placeForTypingFrom is like [Workspace.PlaceForTyping], given the place that the screen shows.
-func (w *Workspace) placeForTypingFrom(c *ui.Context, shown ui.EditMinutes) ui.EditMinutes {
+// decidePlace is like [Workspace.PlaceForTyping], but its entry for a debate is the motion itself.
+func (w *Workspace) decidePlace(c *ui.Context) ui.EditMinutes {
+	shown := w.placeOnScreen(c)
 	m, current := c.Meeting, c.Meeting.CurrentItem()
 	if m.Phase() != meeting.Running || m.HasOpenAgenda() || current == nil {
 		return shown
@@ -56,6 +52,8 @@ func (w *Workspace) placeForTypingFrom(c *ui.Context, shown ui.EditMinutes) ui.E
 		return business
 	case isChosen, isSecret && !inConfidentialItem && !isProgramsChoice:
 		return shown
+	case w.ShowsEditor() && c.ItemTypedAhead() != nil:
+		return ui.EditMinutes{Section: w.Editor.SectionAtCursor()}
 	}
 	return business
 }
@@ -71,8 +69,8 @@ func (w *Workspace) placeOnScreen(c *ui.Context) ui.EditMinutes {
 	if r == nil {
 		return ui.EditMinutes{Section: w.Editor.CurrentSection(m)}
 	}
-	if debate, ok := endOfDebate(c, r); ok {
-		return debate
+	if motion := w.debatedMotion(m); motion != nil {
+		return ui.EditMinutes{Section: sectionOfMotion(c, motion), Entry: meeting.VoteKey(motion.ID)}
 	}
 	item := m.VotedUnder(r)
 	if m.HasOpenAgenda() {
@@ -84,19 +82,38 @@ func (w *Workspace) placeOnScreen(c *ui.Context) ui.EditMinutes {
 	return ui.EditMinutes{Section: meeting.ItemSection(item)}
 }
 
-// endOfDebate returns the last passage between the motion r and the next motion of its section.
-// An amendment counts as its motion. It reports false if r is an election, or has been decided.
-func endOfDebate(c *ui.Context, r *meeting.Round) (_ ui.EditMinutes, ok bool) {
-	motion := cmp.Or(c.Meeting.Round(r.Amends), r)
-	if !motion.IsMotion() || motion.State != meeting.Open {
-		return ui.EditMinutes{}, false
+// debatedMotion returns the open motion that the Vote screen shows, or nil if there is none. An amendment
+// counts as its motion.
+func (w *Workspace) debatedMotion(m *meeting.Meeting) *meeting.Round {
+	r := w.ShownVote(m)
+	if r == nil || w.EditorScreen() != nil {
+		return nil
 	}
+	if motion := cmp.Or(m.Round(r.Amends), r); motion.IsMotion() && motion.State == meeting.Open {
+		return motion
+	}
+	return nil
+}
+
+// sectionOfMotion returns the section of the minutes that has the debate on motion.
+func sectionOfMotion(c *ui.Context, motion *meeting.Round) meeting.SectionID {
+	key := meeting.VoteKey(motion.ID)
+	if item := c.Meeting.VotedUnder(motion); item != "" {
+		return cmp.Or(c.Meeting.SectionOf(key), meeting.ItemSection(item))
+	}
+	section, _ := paper.FindEntry(c.Entries(), key)
+	return cmp.Or(ui.OrZero(section).ID, meeting.OtherSection)
+}
+
+// endOfDebate returns the last passage between motion and the next motion of the section with the given ID.
+// It returns "" if that section does not report motion.
+func endOfDebate(c *ui.Context, motion *meeting.Round, id meeting.SectionID) (end meeting.EntryKey) {
 	section, last := paper.FindEntry(c.Entries(), meeting.VoteKey(motion.ID))
-	if section == nil {
-		return ui.EditMinutes{}, false
+	if section == nil || section.ID != id {
+		return ""
 	}
+
 	at := slices.IndexFunc(section.Entries, func(e paper.Entry) bool { return e.Key == last.Key })
-	place := ui.EditMinutes{Section: section.ID}
 	for _, e := range section.Entries[at:] {
 		reportsOtherVote := func(other *meeting.Round) bool {
 			isOwn := other == motion || other.Amends == motion.ID
@@ -105,9 +122,9 @@ func endOfDebate(c *ui.Context, r *meeting.Round) (_ ui.EditMinutes, ok bool) {
 		if slices.ContainsFunc(c.Meeting.Rounds, reportsOtherVote) {
 			break
 		}
-		place.Entry = e.Key
+		end = e.Key
 	}
-	return place, true
+	return end
 }
 
 // isConfidentialPlace reports whether text at place is kept out of the public minutes.
@@ -118,6 +135,10 @@ func isConfidentialPlace(m *meeting.Meeting, place ui.EditMinutes) bool {
 // SpeechForTyping returns the speech whose note takes typed text instead of the minutes, or nil.
 // A public speech takes no text that [Workspace.PlaceForTyping] would keep confidential.
 func (w *Workspace) SpeechForTyping(c *ui.Context) *meeting.Speech {
+	if w.ShowsEditor() {
+		return nil
+	}
+
 	speech := speakers.SpeechToNote(c)
 	if speech == nil || !isConfidentialPlace(c.Meeting, w.PlaceForTyping(c)) {
 		return speech
@@ -144,17 +165,20 @@ func (w *Workspace) showEditorAtPlaceForTyping() {
 	}
 }
 
-// NameOfPlaceForTyping returns the name of the place that takes the next paragraph, such as "item 3".
+// NameOfPlaceForTyping returns the name of the place that takes a line from outside the editor, such as
+// "item 3".
 func (w *Workspace) NameOfPlaceForTyping(c *ui.Context) string {
-	place := ui.EditMinutes{Section: w.SectionForTyping(c)}
-	if w.ShowsEditor() {
-		place = ui.EditMinutes{Section: w.Editor.SectionAtCursor()}
-	}
+	return w.NameOfSection(c, w.SectionForTyping(c))
+}
+
+// NameOfSection is like [Workspace.NameOfPlaceForTyping] for text in the given section.
+func (w *Workspace) NameOfSection(c *ui.Context, section meeting.SectionID) string {
+	place := ui.EditMinutes{Section: section}
 	it := c.Meeting.Item(place.Section.AgendaItemID())
 	switch {
 	case isConfidentialPlace(c.Meeting, place):
 		return c.T(text.TypingConfidential)
-	case !w.ShowsEditor() && w.SpeechForTyping(c) != nil:
+	case w.SpeechForTyping(c) != nil:
 		return c.T(text.TypingSpeech)
 	case it != nil && c.Meeting.AwaitsDirections(it):
 		return c.T(text.TypingDirections)

@@ -79,7 +79,8 @@ func atEveryPosition(t *testing.T, ways map[string]func(*story.Story), check fun
 	n := 0
 	for _, name := range slices.Sorted(maps.Keys(ways)) {
 		for _, p := range positions {
-			if n++; !seeded.InSample(n) {
+			n++
+			if !seeded.InSample(n) {
 				continue
 			}
 			t.Run(name+" "+p.name, func(t *testing.T) {
@@ -118,7 +119,8 @@ func TestRemark_GoesUnderItemThatScreenNames(t *testing.T) {
 
 // openMotion opens the debate on a new motion. If the screen asks for its item, it chooses the first.
 func openMotion(s *story.Story) *story.Story {
-	if s.Press("f5", "Xyz", "f4"); shows(s, text.AskWhichItem) {
+	s.Press("f5", "Xyz", "f4")
+	if shows(s, text.AskWhichItem) {
 		s.Press("down", "enter")
 	}
 	return s

@@ -83,7 +83,8 @@ func inEveryEdition[T any](t *testing.T, values []T, check func(*testing.T, edit
 	}
 
 	const mostByDefault = 5
-	if cases = seeded.Sample(cases); len(cases) > mostByDefault {
+	cases = seeded.Sample(cases)
+	if len(cases) > mostByDefault {
 		cases = seeded.Sample(cases)
 	}
 	for _, c := range cases {

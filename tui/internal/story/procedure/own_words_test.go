@@ -18,7 +18,7 @@ func TestResultInOwnWords_WaitsForItsOutcome(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.English, "board", "1. To approve a grant to the school", "2. Close")
 	s := h.Begin(1).Open()
-	s.WantNoEvents(func() { s.Press("f4", "carried as amended", "f6", "f4") })
+	s.WantNoEvents(func() { s.Press("f4", "carried with a rider", "f6", "f4") })
 	s.WantWrapped(text.OutcomeMissing[lang.English])
 
 	s.Press("down", "f4").Declare()

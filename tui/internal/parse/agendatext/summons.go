@@ -77,7 +77,8 @@ func (d *Draft) laterAnnouncement(h head, stated statedDate) (at int, isInDoubt 
 	first := h.lines[later[0]]
 	event, isSummons := eventIn(first), formalSummons().MatchString(name.Search(first))
 	isUntitled := h.isUntitled(later)
-	isLetter := stated.isSigned || isSummons || h.opensLikeLetter() || (isUntitled && h.precedes(later[0], stated.text))
+	isDatedBelow := isUntitled && h.precedes(later[0], stated.text)
+	isLetter := stated.isSigned || isSummons || isDatedBelow || h.opensLikeLetter()
 
 	switch {
 	case !isLetter && stated.isLabelled:

@@ -87,5 +87,5 @@ func (r ownerReader) knownPeopleOrOffices(list string) (owners []string) {
 	case isOwner(list): // "Chair of Parks and Gardens"
 		return r.fullNames(list)
 	}
-	return r.cutNames(list).names
+	return r.cutNames(list).all()
 }

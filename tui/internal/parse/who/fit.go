@@ -53,6 +53,8 @@ type hit struct {
 	rank rank
 	fit  Fit
 	way  Way
+
+	mayGoOn bool // see [Match.MayGoOn]
 }
 
 func (h hit) length() int { return h.titleLength + h.typed }
@@ -99,15 +101,28 @@ func judgeOrganisation(q *query, h hit) hit {
 		return judgeInitialsOfOrganisation(q.words[0], h)
 	}
 
+	startsInsideWord := !h.startsWhole && h.from > 0 && !h.words[h.from].hasCapital() // "TH" for "Đào tạo huyện"
 	switch {
 	case h.spans(h.spelling):
 		return h.as(inFull, Sure)
+	case h.cut > 0 && cutsAbbreviation(q.words[:h.typed], h.words):
+		return h.as(scattered, Similar)
 	case h.cut > 0 || h.isLiteral:
 		return h.asSearch()
-	case h.skipped > 0:
+	case h.skipped > 0, startsInsideWord:
 		return h.as(loosely, Sure)
 	}
 	return h.as(asCalled, Sure)
+}
+
+// cutsAbbreviation reports whether a finished word of typed is an abbreviation that only starts a listed
+// one. "TH Lê Lợi" is not THCS Lê Lợi.
+func cutsAbbreviation(typed, listed []word) bool {
+	return slices.ContainsFunc(typed[:len(typed)-1], func(short word) bool {
+		return short.isCapitals && slices.ContainsFunc(listed, func(w word) bool {
+			return w.isCapitals && short.starts(w.term) && !short.is(w.term)
+		})
+	})
 }
 
 // judgeInitialsOfOrganisation judges the single typed word, which h takes for initials.
@@ -208,8 +223,14 @@ func (d *Directory) mayBeAnotherVietnameseName(q *query, h hit) bool {
 
 	// "Nguyễn Thị Hương" is not Nguyễn Thị Thanh Hương, and "Lê Văn An" is not Lê Văn Anh.
 	isNameShaped := len(typed) >= usualLength && !slices.ContainsFunc(typed, lacksCapital)
-	isEndOfName := h.to == len(h.words) && h.isContiguous()
+	isEndOfName := h.to == len(h.words) && (h.isContiguous() || h.lacksOnlyThi(typed))
 	return isNameShaped && !isEndOfName && !slices.ContainsFunc(typed, lacksVowel)
+}
+
+// lacksOnlyThi reports whether typed leaves out the middle name Thị of h, and no other word. Women often do so.
+func (h hit) lacksOnlyThi(typed []word) bool {
+	lacksOneWord := h.from == 0 && h.skipped == 1 && h.cut == 0
+	return lacksOneWord && h.words[1].key == "thi" && typed[1].key != "thi"
 }
 
 // lacksVowel reports whether w is short for a word, as "Ng" is for Nguyễn.

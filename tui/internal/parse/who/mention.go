@@ -3,7 +3,6 @@ package who
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"thuky/meeting/lazy"
 )
@@ -29,7 +28,7 @@ func (d *Directory) Split(list string) (parts []Match) {
 		}
 
 		m.Start, m.End = start, gaps[last][0]
-		if list[m.Start:m.End] == "All" { // everybody, and not Allen
+		if part := list[m.Start:m.End]; part == "All" || part == "Co" { // not Allen, nor Collins in "Reed & Co"
 			m = Match{Start: m.Start, End: m.End}
 		}
 		parts, start, gaps = append(parts, m), gaps[last][1], gaps[last+1:]
@@ -72,71 +71,6 @@ func (d *Directory) leading(line string, words []word, hasAccents bool) Match {
 		length = max(length, h.length())
 	}
 	return bestMatch(line, words[:length], slices.DeleteFunc(hits, func(h hit) bool { return h.length() < length }))
-}
-
-// placeWords returns the words with which the name of a branch goes on.
-var placeWords = sync.OnceValue(func() phrases {
-	return newPhrases("khu vực, huyện, xã, phường, quận, thành phố, tp, thị xã, thị trấn, tỉnh, số, cơ sở, " +
-		"chi nhánh, phân hiệu, cấp")
-})
-
-// fitInProse returns the fit of h, which has been judged as if no other words followed it.
-func (d *Directory) fitInProse(q *query, h hit) Fit {
-	typed, rest := q.words[:h.typed], q.words[h.typed:]
-	isWhole := h.rank == inFull && h.initials == 0
-	switch {
-	case h.fit <= Similar, h.entry.IsOutsider && !isWhole:
-		return None
-	case len(rest) > 0 && (rest[0].key == "jr" || rest[0].key == "sr"):
-		return None
-	case isWhole:
-		return h.fit
-	case len(rest) > 0 && continuesName(rest, h.isPerson):
-		return None
-	case h.way == ByInitials:
-		return sureIf(h.isPerson && typed[0].isCapitals && h.from == 0)
-	case h.fit == Partial:
-		return None
-	case h.isPerson && (h.skipped > 0 || h.initials > 0): // not "A hall" for Ann Hall
-		return min(h.fit, sureIf(typed[len(typed)-1].hasCapital()))
-	case h.isPerson, h.by == ByOffice:
-		return h.fit
-	}
-	return fitOfOrganisationInProse(typed, h)
-}
-
-// fitOfOrganisationInProse returns the fit of a part of the name of an organisation. "Tổ chức hội nghị" starts
-// with a verb, and not with Vụ Tổ chức cán bộ.
-func fitOfOrganisationInProse(typed []word, h hit) Fit {
-	const clearLength = 3 // "Sở Giáo dục"
-	switch {
-	case typed[len(typed)-1].isSmall, typed[len(typed)-1].isLetter():
-		return None
-	case h.from == 0 && (h.initials > 0 || len(typed) >= clearLength):
-		return Sure
-	case len(typed) > 1 || typed[0].isCapitals:
-		return Likely
-	}
-	return None
-}
-
-func sureIf(isTrue bool) Fit {
-	if isTrue {
-		return Sure
-	}
-	return None
-}
-
-// continuesName reports whether rest, which follows a part of a name, makes it another name.
-func continuesName(rest []word, isPerson bool) bool {
-	next := rest[0]
-	switch {
-	case next.isAfterMark() && next.gap != "-":
-		return false
-	case next.hasCapital(), next.gap == "-":
-		return true
-	}
-	return !isPerson && (placeWords().lengthAtStart(rest) > 0 || strings.Trim(next.key, "0123456789") == "")
 }
 
 // Mentions returns the names in line, in order. It leaves out a part of a person's name that may be an

@@ -75,29 +75,6 @@ var militaryRanks = sync.OnceValue(func() phrases {
 	return newPhrases(strings.Join(ranks, ","))
 })
 
-// CutName divides text that starts with a person's name and goes on without any mark, as "Imogen Sallow
-// volunteered" and "Hồ Thị Mơ tổ Toán" do. It returns text and "" for any other.
-func CutName(text string) (called, rest string) {
-	words := split(text)
-	start := 0
-	if words != nil {
-		start = titleAtStart(words, false).length
-	}
-
-	end := start + slices.IndexFunc(words[start:], lacksCapital)
-	if end-start < 2 || slices.ContainsFunc(words[:end+1], word.isApart) || slices.Contains(particles, words[end].key) {
-		return text, ""
-	}
-	called = text[:words[end-1].end]
-	if !isPersonName(called) {
-		return text, ""
-	}
-	return called, text[words[end].start:]
-}
-
-// particles are the words in lower case within a name, as in "Mary Ann de Wit" and "Tansy Brothers of Hull".
-var particles = strings.Fields("de da di du del della van von der den la le bin al of and the va")
-
 // IsPupil reports whether a post describes a pupil or a parent, who may have the name of a listed teacher.
 func IsPupil(post string) bool {
 	words := " " + name.Search(post) + " "

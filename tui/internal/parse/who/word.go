@@ -96,6 +96,8 @@ func (t *term) isLetter() bool {
 	return size == len(t.key) && unicode.IsLetter(first)
 }
 
+func (t *term) isNumber() bool { return strings.Trim(t.key, "0123456789") == "" }
+
 func (t *term) hasVowel() bool { return strings.ContainsAny(t.key, "aeiouy") }
 
 // isAfterMark reports whether any punctuation precedes w.

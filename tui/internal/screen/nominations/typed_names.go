@@ -21,6 +21,7 @@ type nameReadings struct {
 	isList      bool // the first reading has a nominee for each part of a list
 	isSure      bool // every name in the first reading is a sure match for a listed name
 	isAmbiguous bool // the first readings are equally likely
+	mayRunOn    bool // the first reading has the secretary's words, of which the last may be no part of the name
 }
 
 // readNames returns the readings of names, a typed line without its sponsors. If mayDropWords is
@@ -38,6 +39,9 @@ func (r lineReader) readNames(names string, mayDropWords bool) (n nameReadings) 
 
 	asList, hasChoice := r.alternatives(names, parts)
 	isListed := every(parts, func(m who.Match) bool { return m.Fit >= who.Likely })
+	if mayBeOneOrganisation(names, parts) {
+		return nameReadings{readings: append([]reading{{r.outsider(names)}}, asList...)}
+	}
 	if isListed || (len(parts) > 1 && r.isList(names, parts)) {
 		n.isList, n.isAmbiguous = len(parts) > 1, hasChoice
 		n.isSure = every(parts, func(m who.Match) bool { return m.Only(who.Sure) != nil })
@@ -45,18 +49,28 @@ func (r lineReader) readNames(names string, mayDropWords bool) (n nameReadings) 
 		return n
 	}
 
-	own := []reading{{r.outsider(names)}}
-	if mayDropWords {
-		own = append(r.withoutOtherWords(names), own...)
-		mentioned, areFirst, hasChoice := r.mentioned(names)
-		if areFirst {
-			n.isAmbiguous, own = hasChoice, append(mentioned, own...)
-		} else {
-			asList = append(asList, mentioned...)
-		}
+	if !mayDropWords {
+		n.readings = append([]reading{{r.outsider(names)}}, asList...)
+		return n
 	}
-	n.readings = append(own, asList...)
-	return n
+
+	own := r.readNewName(names)
+	mentioned, areFirst, hasChoice := r.mentioned(names)
+	if areFirst {
+		return nameReadings{readings: slices.Concat(mentioned, own.readings, asList), isAmbiguous: hasChoice}
+	}
+	own.readings = slices.Concat(own.readings, asList, mentioned)
+	return own
+}
+
+// mayBeOneOrganisation reports whether parts, which are matches in names, are the start of one name and the end
+// of another. "Sở Kế hoạch và Tài chính" need not be Sở Kế hoạch và Đầu tư with Sở Tài chính.
+func mayBeOneOrganisation(names string, parts []who.Match) bool {
+	if len(parts) != 2 || parts[0].Fit == who.None || name.Search(names[parts[0].End:parts[1].Start]) == "" {
+		return false
+	}
+	isStart := parts[0].Entries[0].IsOrganisation && !parts[0].IsWhole && !parts[0].LacksStart
+	return isStart && parts[1].LacksStart && strings.Contains(parts[0].Entries[0].Name, " và ")
 }
 
 // splitAtSemicolons returns a match for each part of names that is not blank.
@@ -156,19 +170,42 @@ func outsiderWithPost(c *ui.Context, typed string, isMember func(called string) 
 	return n
 }
 
-// withoutOtherWords returns the reading of a line that starts with a new name and runs on, as "Imogen Sallow
-// volunteered" and "Hồ Thị Mơ tổ Toán" do. It returns nil for any other line.
-func (r lineReader) withoutOtherWords(names string) []reading {
-	called, rest := who.CutName(names)
-	if rest == "" {
-		return nil
+// readNewName returns the readings of names as one person who is not surely listed. Other words may follow
+// the name, as in "Imogen Sallow volunteered" and "Hồ Thị Mơ tổ Toán".
+func (r lineReader) readNewName(names string) (n nameReadings) {
+	divisions := r.candidates.CutName(names)
+	for _, d := range divisions {
+		nominee := newNominee(r.Context, "", d.Name)
+		isPost := roster.NamesParty(capital.First(d.Rest)) || capital.Starts(d.Rest)
+		if isPost && (r.Locale.Lang() == lang.Vietnamese || roster.IsOffice(d.Rest)) {
+			nominee = r.outsider(d.Name + ", " + d.Rest)
+		}
+		n.readings = append(n.readings, reading{nominee})
 	}
 
-	n := newNominee(r.Context, "", called)
-	if r.Locale.Lang() == lang.Vietnamese && roster.NamesParty(capital.First(rest)) {
-		n = r.outsider(called + ", " + rest)
+	// One word after the last capital is probably its second syllable, as in "Lê Văn Sơn Bảo vệ".
+	whole, isUnclear := reading{r.outsider(names)}, len(divisions) > 1
+	if isUnclear && !strings.Contains(divisions[1].Rest, " ") {
+		return nameReadings{readings: append([]reading{whole}, n.readings...), mayRunOn: true}
 	}
-	return []reading{{n}}
+	return nameReadings{readings: append(n.readings, whole), isAmbiguous: isUnclear}
+}
+
+// withPossibleMembers returns n with a choice of the members whom its first reading may mean, as "Mr Pike" may.
+func (r lineReader) withPossibleMembers(n nameReadings) nameReadings {
+	if len(n.readings) == 0 || len(n.readings[0]) != 1 {
+		return n
+	}
+
+	m := r.candidates.Find(n.readings[0][0].Name)
+	if m.Fit < who.Possible || m.Entries[0].Member == "" || n.readings[0][0].Position != "" {
+		return n
+	}
+	for i, e := range m.Entries {
+		n.readings = slices.Insert(n.readings, i, reading{r.listed(e)})
+	}
+	n.isAmbiguous = true
+	return n
 }
 
 // mentioned returns the readings that have only the listed names among the words of names. areFirst is true
@@ -194,8 +231,13 @@ func (r lineReader) mentioned(names string) (all []reading, areFirst, hasChoice 
 		all, start = append(all, run...), i
 	}
 
+	// One word before a name may be a verb or a relative, as in "khen cô Mai" and "chồng cô Mai".
+	before := strings.Fields(names[:mentions[0].Start])
+	mayBeRelative := r.Locale.Lang() == lang.Vietnamese && len(before) == 1 && !strings.HasSuffix(before[0], ":") &&
+		!mentions[0].Entries[0].IsOrganisation
+
 	isOther := func(list reading) bool { return r.row(list).Label != r.row(all[0]).Label }
-	return all, areFirst, slices.ContainsFunc(all[1:], isOther)
+	return all, areFirst, mayBeRelative || slices.ContainsFunc(all[1:], isOther)
 }
 
 // joinsNames reports whether gap, the text between two names, only makes a list of them.
@@ -226,10 +268,7 @@ func (r lineReader) mayNameAnother(names string, mentions []who.Match) bool {
 	before, after := strings.TrimSpace(names[:first.Start]), names[last.End:]
 
 	isLabel := strings.HasSuffix(before, ":") && !roster.IsOffice(strings.TrimSuffix(before, ":"))
-	if before != "" && !isLabel && (roster.NamesParty(capital.First(before)) || name.Search(before) == "dai dien") {
-		return true
-	}
-	if _, rest := who.CutName(before); rest != "" && !isLabel { // "Zoe Tansy to succeed Ben Holt"
+	if last.MayGoOn || (before != "" && !isLabel && r.mayStartName(before, first)) {
 		return true
 	}
 	if who.IsPupil(after) && !last.Entries[0].IsOrganisation {
@@ -242,6 +281,19 @@ func (r lineReader) mayNameAnother(names string, mentions []who.Match) bool {
 		}
 	}
 	return last.Entries[0].IsOrganisation && capital.Starts(strings.TrimLeft(after, " -–"))
+}
+
+// mayStartName reports whether the words before the mention m may be another name, or its start.
+func (r lineReader) mayStartName(before string, m who.Match) bool {
+	switch {
+	case m.LacksStart, m.By == who.BySurname: // "THCS Nguyễn Trãi", "Sam from the Hall"
+		return true
+	case name.Search(before) == "dai dien", strings.HasSuffix(before, " of"): // "wife of Ben Holt"
+		return true
+	case strings.Contains(before, "'s "), strings.Contains(before, "’s "): // "Ada's son Ben"
+		return true
+	}
+	return roster.NamesParty(capital.First(before)) || r.candidates.CutName(before) != nil // "Zoe Tansy to succeed Ben"
 }
 
 // isList reports whether parts, which are matches in names, clearly name several nominees.

@@ -11,9 +11,9 @@ import (
 )
 
 // LineStatus returns the text for the status line. It describes a private note or an
-// action at the cursor, or an action that was just finished without an owner or a due
-// date. Otherwise it says if the meeting has not opened, offers to mark a table, or
-// returns "". The audience must not see the result.
+// action at the cursor, or an action that was just finished. Otherwise it says if the
+// meeting has not opened, offers to mark a table, or returns "".
+// The audience must not see the result.
 func (e *Editor) LineStatus(c *ui.Context) string {
 	if owner, _ := e.offeredOwner(c.Meeting); owner != "" {
 		return c.T(text.OwnerOffer, owner)
@@ -27,7 +27,9 @@ func (e *Editor) LineStatus(c *ui.Context) string {
 		}
 		return describeAssignment(c, fact)
 	}
-	if fact, found := e.buffer.ActionAboveBlankLine(c.Meeting); found && (fact.Owner == "" || fact.Due == "") {
+	fact, isBelowAction := e.buffer.ActionAboveBlankLine(c.Meeting)
+	isIncomplete := fact.Owner == "" || fact.Due == ""
+	if isBelowAction && (isIncomplete || !awaitsOpening(c.Meeting)) {
 		return c.T(text.LineAbove, describeAssignment(c, fact))
 	}
 	if awaitsOpening(c.Meeting) {

@@ -125,7 +125,7 @@ func TestNomineePicker_NoKeyTakesFirstOfSeveral(t *testing.T) {
 		s.Want("Several names match")
 		wantNominees(s, "")
 
-		s.Press("down", "ctrl+y")
+		s.Press("down", "down", "ctrl+y")
 		s.Assert(strings.HasPrefix(storedNominees(s), "@June Tandy"), "%q gave %q", typed, storedNominees(s))
 	}
 }

@@ -120,5 +120,6 @@ func TestDialogMenu_GivesNoGuardedAnswer(t *testing.T) {
 
 func TestFooter_NamesUsualF4AfterSentence(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Sign("+")
-	s.Press("Nine people applied.", "enter").Want("Written in", "F4  Choose")
+	s.Press("thanh tra", "enter", "Nine people applied.", "enter")
+	s.Want("Written in", "F4  Close nominations")
 }

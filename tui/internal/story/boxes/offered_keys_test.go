@@ -1,0 +1,101 @@
+package boxes_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// offersKey reports whether the dialog of s offers the named key.
+func offersKey(s *story.Story, key string) bool {
+	_, all := s.App.Controls().Dialog().Keys()
+	return slices.ContainsFunc(all, func(k dialog.Key) bool { return k.Name == key })
+}
+
+func TestPicker_OffersEnterOnlyIfItChooses(t *testing.T) {
+	t.Parallel()
+	for _, typed := range seeded.Sample([]string{
+		"Tandy", "", "cyril", "Zoe Quill", "Dianna Frost", "Jane Tandy", "zoe quill", "Flora Wren", "77", "AB",
+		"Gus volunteered", "Tandy volunteered", "Cllr Tandy", "Gus and Cyril",
+	}) {
+		for _, moves := range [][]string{nil, {"down"}} {
+			t.Run(typed+" "+strings.Join(moves, ""), func(t *testing.T) {
+				s := typeLines(atNomineePicker(t, "club"), "flora")
+				s.Type(typed)
+				isOffered := offersKey(s.Press(moves...), "enter")
+				isInDoubt := offersKey(s, dialog.WriteKey) // Enter still takes a reading that she has moved to
+				s.Assert(isOffered || !strings.Contains(s.Screen(), "(Enter)"), "the footer names Enter")
+
+				hasChosen := len(nominees(s.Press("enter").M())) > 1
+				s.Assert(isOffered == hasChosen || (isInDoubt && !isOffered), "Enter is offered: %t", isOffered)
+			})
+		}
+	}
+}
+
+func TestPicker_MarksNoNamesakeUntilOneIsChosen(t *testing.T) {
+	t.Parallel()
+	s := atNomineePicker(t, "club").Press("Tandy")
+	s.Want("Several names match")
+	s.WantNot("▸ Peter", "▸ June")
+	s.WantNoEvents(func() { s.Press("enter", "enter", "f4", "ctrl+y") })
+
+	s.Press("down").Want("▸ Peter Tandy", "(Enter)")
+	wantNominees(s.Press("enter"), "@Peter Tandy")
+}
+
+func TestPicker_OffersYesKeyOnlyWithItsQuestion(t *testing.T) {
+	t.Parallel()
+	s := atNomineePicker(t, "club").Press("Dianna Frost")
+	s.Assert(!offersKey(s, dialog.YesKey), "Ctrl+Y is offered before the question")
+
+	s.Press("enter").Want("Do you mean Diana Frost?")
+	s.Assert(offersKey(s, dialog.YesKey), "Ctrl+Y is not offered")
+	wantNominees(s.Press("ctrl+y"), "@Diana Frost")
+}
+
+func TestNomineePicker_QuestionNamesNominee(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{
+		"Diana Frost standing again": "Ctrl+Y would nominate: Diana Frost.",
+		"Imogen Sallow volunteered":  "Ctrl+Y would nominate: “Imogen Sallow”.",
+	} {
+		typeLines(atNomineePicker(t, "club"), typed).WantWrapped(want)
+	}
+}
+
+func TestAction_ConfirmationNamesOwner(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{
+		"Action: Diana to pay the bill.":         "Owner: Diana Frost",
+		"Action: Diana and Zoe to pay the bill.": "no owner",
+	} {
+		typeLines(atNomineePicker(t, "club"), typed).Want(want)
+	}
+
+	typeLines(newSitting(t, "club", debateItem).open(), "Action: Diana to pay by Friday.").Want("Diana Frost · due")
+}
+
+func TestAction_MirroredConfirmationNamesOnlyMembers(t *testing.T) {
+	t.Parallel()
+	s := newSitting(t, "club", electionItem).open()
+	s.UseOneScreen()
+	typeLines(s.Press("f4"), "Action: Diana and Mrs Holt to pay the bill.").Want("Owner: Diana Frost, …")
+	s.WantNot("Mrs Holt")
+}
+
+func TestAction_MirroredConfirmationNamesNobodyDuringConfidentialItem(t *testing.T) {
+	t.Parallel()
+	h := newSitting(t, "club", electionItem)
+	h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true})
+	s := h.open()
+	s.UseOneScreen()
+
+	typeLines(s.Press("f4"), "Action: Diana to pay the bill.").WantNot("Frost", "Owner")
+	s.Assert(len(s.M().Directives) == 1, "the action was not recorded")
+}

@@ -174,7 +174,7 @@ func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 		s.Press("ctrl+z").Assert(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis",
 			"a single undo did not restore the members")
 		s.Press("ctrl+y").Show(ui.NominationsScreen).Sign("+").Press("dan").WantRow("Dan Ellis (North Ward)", "345 678")
-		s.Press("down", "enter", "ctrl+s", "esc")
+		s.Press("down", "down", "enter", "ctrl+s", "esc")
 		s.Assert(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)",
 			"the wrong namesake was nominated")
 		minutes := s.MinutesText()

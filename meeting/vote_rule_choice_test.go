@@ -7,7 +7,8 @@ import (
 )
 
 func twoThirdsChosen(round ID) MajorityChosen {
-	return MajorityChosen{Round: round, Majority: Majority{Threshold: tally.Fraction{Num: 2, Den: 3}, Base: tally.Members}}
+	twoThirds := Majority{Threshold: tally.Fraction{Num: 2, Den: 3}, Base: tally.Members}
+	return MajorityChosen{Round: round, Majority: twoThirds}
 }
 
 func init() {

@@ -21,7 +21,8 @@ var harmlessPhrases = strings.NewReplacer("ít nhất", "≥", "nhất trí", ""
 	"hạng nhì", "", "hạng ba", "", "đột xuất", "", "năng suất", "", "at least", "≥")
 
 // numberWords keep their accents, because "Hải Phòng" and "bà" have no number.
-var numberWords = strings.Fields("một hai ba bốn sáu bảy tám chín mười one two three four five six seven eight nine ten")
+var numberWords = strings.Fields("một hai ba bốn sáu bảy tám chín mười " +
+	"one two three four five six seven eight nine ten")
 
 // SuggestsLimit reports whether an award may have a limit on its winners, because of anything in
 // its heading or in the texts around that heading. A number counts only in the heading itself.
@@ -36,7 +37,9 @@ func withoutHarmlessPhrases(s string) string { return harmlessPhrases.Replace(na
 func hasLimitPhrase(s string) bool {
 	words := strings.FieldsFunc(withoutHarmlessPhrases(s), func(r rune) bool { return !unicode.IsLetter(r) })
 	spaced := " " + strings.Join(words, " ") + " "
-	return slices.ContainsFunc(limitPhrases, func(p string) bool { return strings.Contains(spaced, " "+name.Fold(p)+" ") })
+	return slices.ContainsFunc(limitPhrases, func(p string) bool {
+		return strings.Contains(spaced, " "+name.Fold(p)+" ")
+	})
 }
 
 // hasSmallNumber reports whether s has a number that may be a quota, as in "(chọn 2 trong 5)".
@@ -68,5 +71,6 @@ func isPartOfWhole(word string) bool {
 	above, below, _ := strings.Cut(word, "/")
 	part, partErr := strconv.Atoi(above)
 	whole, wholeErr := strconv.Atoi(below)
-	return strings.Contains(word, "%") || (partErr == nil && wholeErr == nil && part < whole && len(below) <= 3)
+	isFraction := partErr == nil && wholeErr == nil && part < whole
+	return strings.Contains(word, "%") || (isFraction && len(below) <= 3) // "01/2024" numbers a document
 }

@@ -42,7 +42,8 @@ func ChoiceForElection(m *meeting.Meeting, r *meeting.Round, x Majority) (_ Majo
 	wasProposed := x.ForElection().IsStated() && everHadMajority(m, t, x)
 	for _, model := range []meeting.Rule{m.ProposedElection(t.Name, t.Rule.Quota).Rule, m.ElectionRule().Rule} {
 		usual := t.Rule
-		usual.Threshold, usual.Strict, usual.Base, usual.Source = model.Threshold, model.Strict, model.Base, model.Source
+		usual.Threshold, usual.Strict, usual.Base = model.Threshold, model.Strict, model.Base
+		usual.Source = model.Source
 		usual = usual.Contested()
 
 		proposed := usual

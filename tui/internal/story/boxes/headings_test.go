@@ -68,7 +68,8 @@ func TestHeadings_NoLimitIsLost(t *testing.T) {
 	asked := 0
 	for _, row := range seeded.Sample(headingRows(t, "quota")) {
 		m := row.paste(t).M // it answers a question for the quota with 1
-		at := slices.IndexFunc(m.Titles, func(e *meeting.Title) bool { return m.ItemForElection(e.ID) == m.Items[0].ID })
+		isUnderHeading := func(e *meeting.Title) bool { return m.ItemForElection(e.ID) == m.Items[0].ID }
+		at := slices.IndexFunc(m.Titles, isUnderHeading)
 		if at < 0 {
 			t.Fatalf("%s: there is no award", row.heading)
 		}

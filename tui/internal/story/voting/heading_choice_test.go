@@ -50,8 +50,8 @@ func (v voteUnderShare) count(t *testing.T, share string, inFavour int) *story.S
 		meeting.NominationsClosed{Title: election})
 	h.Record(meeting.RoundOpened{ID: "r1", Title: election}.By(h.M, meeting.ShowOfHands))
 	votes := []tally.Votes{{Agree: inFavour, Disagree: 12 - inFavour}}
-	s := h.Record(meeting.TotalsEntered{Round: "r1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: votes}}).Open()
-	return s.GoTo(ui.VoteScreen).Press("f4")
+	h.Record(meeting.TotalsEntered{Round: "r1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: votes}})
+	return h.Open().GoTo(ui.VoteScreen).Press("f4")
 }
 
 func TestShare_IsAskedExactlyIfTheRulesDisagree(t *testing.T) {
@@ -114,7 +114,8 @@ func countSealedBallot(t *testing.T, isSealed bool) *storytest.Sitting {
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer (two-thirds majority)", "2. Kites")
 	election := h.Begin(1).M.Titles[0].ID
 	for i, id := range []meeting.ID{"n1", "n2"} {
-		h.Record(meeting.Nominated{Title: election, NewNominee: meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}})
+		nominee := meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}
+		h.Record(meeting.Nominated{Title: election, NewNominee: nominee})
 	}
 
 	opened := meeting.RoundOpened{ID: "r1", Title: election}.By(h.Record(meeting.NominationsClosed{Title: election}).M,

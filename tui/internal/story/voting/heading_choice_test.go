@@ -108,6 +108,15 @@ func TestShare_IsNotAskedIfSecretaryGaveTheRule(t *testing.T) {
 	s.Assert(s.Press("f4", "enter").M().Rounds[0].Carried(), "her own majority did not carry the motion")
 }
 
+func TestShare_ResultAcceptsOutcomeOfEitherRule(t *testing.T) {
+	for heading, typed := range map[string]string{
+		"Grant (75% required)": "lost 7-5", "Rule 4 (two-thirds vote required)": "carried 7-5",
+	} {
+		s := storytest.PasteAgenda(t, lang.English, "annual", "1. "+heading, "2. Kites").Begin(1).Open()
+		moveAndCount(s, "Strings", typed).Want("Which majority applies?")
+	}
+}
+
 // countSealedBallot returns a meeting whose secret ballot for Treasurer has 7 votes against 5.
 func countSealedBallot(t *testing.T, isSealed bool) *storytest.Sitting {
 	t.Helper()

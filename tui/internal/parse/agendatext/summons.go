@@ -104,7 +104,9 @@ func (h head) isUntitled(except []int) bool {
 }
 
 func (h head) opensLikeLetter() bool {
-	return slices.ContainsFunc(h.lines, func(line string) bool { return letterOpening().MatchString(name.Search(line)) })
+	return slices.ContainsFunc(h.lines, func(line string) bool {
+		return letterOpening().MatchString(name.Search(line))
+	})
 }
 
 // precedes reports whether the line with the index at is above the first line that has the given words.

@@ -136,7 +136,11 @@ func ItemPicker(c *ui.Context, p meeting.Placement, choose func(*meeting.Item) r
 	m, start := c.Meeting, 0
 	var options []dialog.Option
 	for i, it := range itemsOpenTo(m, p) {
-		options = append(options, dialog.Option{Label: text.ItemHeadingWithParents(m, it), Result: choose(it)})
+		option := dialog.Option{Label: text.ItemHeadingWithParents(m, it), Result: choose(it)}
+		if p.Item != "" && !p.IsBoundToItem() { // an award cannot move behind one that depends on its result
+			option.DisabledReason = c.RefusalText(m.EventToPlace(p.Under(it.ID)))
+		}
+		options = append(options, option)
 		if it.ID == p.Item || (p.Item == "" && it == m.RunningItem()) {
 			start = i
 		}

@@ -14,6 +14,11 @@ import (
 
 func itemBegun(n int) meeting.Body { return meeting.ItemBegun{Item: story.ItemID(n)} }
 
+// withDirections returns a committee whose fourth item is for a leader's directions.
+func withDirections() []meeting.Body {
+	return story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[3].Part = meeting.Directing })
+}
+
 // restartAfter records the events as another device would, and restarts the program without its dialog.
 func restartAfter(s *story.Story, events ...meeting.Body) *story.Story {
 	s.T.Helper()
@@ -41,8 +46,7 @@ func TestDraft_ReturnsOnlyToItsItem(t *testing.T) {
 		"directions":     func(s *story.Story) *story.Story { return s.Choose(text.DirectionsPrepare) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[3].Part = meeting.Directing })
-			s := story.OpenIn(t, lang.English, append(events, itemBegun(2), storytest.SecondItemHidden))
+			s := story.OpenIn(t, lang.English, append(withDirections(), itemBegun(2), storytest.SecondItemHidden))
 			open(s).Type("zqx")
 
 			open(restartAfter(s, itemBegun(3)).Press("esc").Show(ui.AgendaScreen).SelectItem(2)).WantNot("zqx")
@@ -69,8 +73,7 @@ func TestActionDraft_OfEarlierVersionOpensWhereItCannotLeak(t *testing.T) {
 }
 
 func TestDraft_UnderItemOpensAsStored(t *testing.T) {
-	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[3].Part = meeting.Directing })
-	s := story.OpenIn(t, lang.English, append(events, itemBegun(2)))
+	s := story.OpenIn(t, lang.English, append(withDirections(), itemBegun(2)))
 	storytest.LoadDrafts(s, "drafts-under-an-item.json")
 
 	restartAfter(s).Choose(text.DirectiveAdd).Want("zqx dismiss the boatman")

@@ -142,19 +142,6 @@ func (v visit) checkNextStep(t *testing.T) {
 	}
 }
 
-// checkDown checks that walking down a form from a text field changes no value.
-func (v visit) checkDown(t *testing.T) {
-	s := v.again(t)
-	form := dialog.FormIn(s.App.Controls().Dialog())
-	if typed, _ := s.App.Controls().Line(); form == nil || form.ListsOptions() || typed != "" {
-		return
-	}
-
-	before := form.AllText()
-	s.Press(slices.Repeat([]string{"down"}, 20)...)
-	s.Assert(form.AllText() == before, "Down changed %q to %q", before, form.AllText())
-}
-
 // checkSentence checks that F4 on a sentence records only that sentence. In the field for a motion,
 // where F4 takes it as the motion, it checks Enter instead.
 func (v visit) checkSentence(t *testing.T) {

@@ -18,7 +18,12 @@ type visit struct {
 	scenario
 	name   string               // distinguishes dialogs by their titles and buttons
 	inputs []func(*story.Story) // everything that led to the moment
+	origin []uintptr            // see [dialog.Origin]
 	step   string               // the label of F4, if that key has just opened the dialog and recorded nothing
+
+	exits       [][]string // see exitsOf
+	isForm      bool
+	isInMeeting bool // false on the start screen
 }
 
 // again returns a new story that has reached v.
@@ -49,7 +54,7 @@ func (w *walker) watchForDialog(key string) func() {
 	}
 
 	return func() {
-		if w.Ended() || w.dialog() == nil || w.controls().NextStep() == "" || w.showsCurtain() {
+		if w.Ended() || w.dialog() == nil || w.showsCurtain() {
 			return
 		}
 		review := w.controls().Frame().T(text.CorrectingReview.Label)
@@ -58,7 +63,11 @@ func (w *walker) watchForDialog(key string) func() {
 			step = ""
 		}
 		name := fmt.Sprintf("%s step=%t mirrored=%t", w.nameOfDialog(), step != "", w.route.mirrored)
-		w.visits = append(w.visits, visit{w.route.scenario, name, slices.Clip(w.inputs), step})
+		w.visits = append(w.visits, visit{
+			scenario: w.route.scenario, name: name, inputs: slices.Clip(w.inputs), origin: dialog.Origin(w.dialog()),
+			exits: exitsOf(w.dialog()), step: step, isForm: dialog.FormIn(w.dialog()) != nil,
+			isInMeeting: w.controls().NextStep() != "",
+		})
 	}
 }
 
@@ -94,7 +103,7 @@ func TestDialogs_AnswerKeysAlike(t *testing.T) {
 	const stride = 7 // spreads a few walks over the meetings and both views
 	for seed := range story.Repeats(8, 4*uint64(len(all))) {
 		for _, v := range visitsFrom(t, all[seed*stride%uint64(len(all))], seed) {
-			if !isKnown[v.name] {
+			if !isKnown[v.name] && v.isInMeeting {
 				isKnown[v.name], visits = true, append(visits, v)
 			}
 		}
@@ -110,7 +119,6 @@ func TestDialogs_AnswerKeysAlike(t *testing.T) {
 			v.checkEnter(t)
 			v.checkAcceptingKeys(t)
 			v.checkNextStep(t)
-			v.checkDown(t)
 			v.checkSentence(t)
 		})
 	}

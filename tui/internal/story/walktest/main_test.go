@@ -5,6 +5,10 @@ import (
 	"testing"
 
 	"thuky/data/fixture"
+	"thuky/tui/internal/widget/dialog"
 )
 
-func TestMain(m *testing.M) { os.Exit(fixture.RunIsolated(m)) }
+func TestMain(m *testing.M) {
+	dialog.TracesOrigins = true
+	os.Exit(fixture.RunIsolated(m))
+}

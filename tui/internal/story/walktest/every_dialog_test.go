@@ -1,0 +1,185 @@
+package walktest_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/data/fixture"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// A tour collects the shortest way to each dialog that it reaches.
+type tour struct {
+	t       *testing.T
+	sites   []site
+	visits  []visit
+	isTried map[string]bool // by the label of a command
+	reached map[site]bool
+}
+
+// explore takes the next steps of sc, and gives each command that no earlier scenario had. It then
+// takes each way out of every new dialog.
+func (to *tour) explore(sc scenario) {
+	known := len(to.visits)
+	var moves []move
+	to.walk(sc, func(w *walker) {
+		w.watchForDialog("")()
+		w.answerDialogs()
+		for range seeded.SampleSize(sc.steps) {
+			w.give(move{command: nextStepKey})
+		}
+	})
+	walk(to.t, route{scenario: sc}, func(w *walker) { moves = to.newMoves(w) })
+
+	for _, m := range seeded.Sample(moves) {
+		to.walk(sc, func(w *walker) {
+			w.aim(m)
+			w.chooseFromMenu(m.command)
+			if picker, ok := w.dialog().(*dialog.Pick); ok && w.asksForRow(picker) {
+				w.pick(picker)
+			}
+		})
+	}
+	for i := known; i < len(to.visits) && seeded.Exhaustive(); i++ {
+		to.branch(to.visits[i])
+	}
+}
+
+// newMoves returns the commands of w that have not been tried, and marks them as tried. If the keys of
+// its scenario lead somewhere, it looks only there.
+func (to *tour) newMoves(w *walker) (moves []move) {
+	for tab := range seeded.SampleSize(ui.ChecklistScreen + 1) {
+		if tab > 0 && len(w.route.keys) > 0 {
+			break
+		}
+		w.aim(move{tab: tab})
+		for _, e := range w.EnabledCommands() {
+			if !to.isTried[e.Label] {
+				to.isTried[e.Label], moves = true, append(moves, move{tab: tab, command: e.Label})
+			}
+		}
+	}
+	return moves
+}
+
+// branch answers the dialog of v, and returns to it for each of its exits. It gives up once several
+// have led to nothing new, as the rows of a list of people do.
+func (to *tour) branch(v visit) {
+	const mostInVain = 4
+	leave := func(do func(*walker)) (isNew bool) {
+		known := len(to.visits)
+		to.walk(v.scenario, func(w *walker) {
+			for _, input := range v.inputs {
+				w.input(input)
+			}
+			do(w)
+		})
+		return len(to.visits) > known
+	}
+
+	leave(func(w *walker) { w.answerOnce(w.dialog(), true) })
+	inVain := 0
+	for _, keys := range v.exits {
+		inVain++
+		if leave(func(w *walker) { w.press(keys...) }) {
+			inVain = 0
+		}
+		if inVain == mostInVain {
+			return
+		}
+	}
+}
+
+// exitsOf returns the keys for each command of d, and for each of its rows but the first.
+func exitsOf(d dialog.Dialog) (exits [][]string) {
+	picker, isPicker := d.(*dialog.Pick)
+	if isPicker && picker.IsMenu() {
+		return nil
+	}
+
+	_, keys := d.Keys()
+	for _, k := range keys {
+		switch {
+		case isPicker && k.Name == "tab":
+			exits = append(exits, []string{"down", "tab"})
+		case len(k.Name) == 1:
+			exits = append(exits, []string{k.Name, "enter"})
+		case k.Press().Code != 0 && !slices.Contains([]string{"enter", "esc", "ctrl+s", dialog.YesKey}, k.Name):
+			exits = append(exits, []string{k.Name})
+		}
+	}
+
+	for row := 1; isPicker && row < len(picker.Listed()); row++ {
+		exits = append(exits, append(slices.Repeat([]string{"down"}, max(0, row-picker.SelectedRow())), "enter"))
+	}
+	return exits
+}
+
+// walk keeps the dialogs of a walk. Other tests report its faults.
+func (to *tour) walk(sc scenario, then func(*walker)) {
+	w := walk(to.t, route{scenario: sc}, func(w *walker) {
+		w.notesVisits = true
+		then(w)
+	})
+
+	for _, v := range w.visits {
+		for _, s := range sitesOf(v.origin, to.sites) {
+			to.reached[s] = true
+			v.name = fmt.Sprintf("%s:%d step=%t", s.function, s.first, v.step != "")
+		}
+		if !v.isInMeeting && v.isForm { // each type of meeting has its own fields
+			v.name += " " + sc.name
+		}
+
+		switch at := slices.IndexFunc(to.visits, func(known visit) bool { return known.name == v.name }); {
+		case at < 0:
+			to.visits = append(to.visits, v)
+		case len(v.inputs) < len(to.visits[at].inputs):
+			to.visits[at] = v
+		}
+	}
+}
+
+// checkReach fails for each form or picker that the tour has missed, unless testdata excuses it.
+func (to *tour) checkReach(t *testing.T) {
+	excused := strings.Split(string(fixture.Read(t, "testdata/unreached.txt")), "\n")
+	t.Logf("%d dialogs; %d of %d forms and pickers reached", len(to.visits), len(to.reached), len(to.sites))
+
+	for _, s := range to.sites {
+		at := slices.Index(excused, s.function)
+		switch {
+		case to.reached[s]:
+		case at >= 0:
+			excused = slices.Delete(excused, at, at+1)
+		default:
+			t.Errorf("no walk reaches the dialog of %s (%s:%d); add a scenario to tourScenarios",
+				s.function, s.file, s.first)
+		}
+	}
+}
+
+func TestEveryDialog_DoesWhatItShows(t *testing.T) {
+	to := &tour{t: t, isTried: map[string]bool{}, reached: map[site]bool{}}
+	scenarios := tourScenarios(t)[:1]
+	if seeded.Exhaustive() {
+		scenarios, to.sites = chosenAmong(tourScenarios(t)), findSites(t)
+	}
+
+	for _, sc := range scenarios {
+		to.explore(sc)
+	}
+	if len(to.visits) == 0 {
+		t.Fatal("the walks reach no dialog")
+	}
+	if seeded.Exhaustive() && *only == "" {
+		t.Run("reach", to.checkReach)
+	}
+
+	for _, v := range seeded.Sample(to.visits) {
+		t.Run(v.name, v.checkPromises)
+	}
+}

@@ -69,9 +69,16 @@ func (d *Draft) laterAnnouncement(h head, stated statedDate) (at int, isInDoubt 
 
 	title := h.wordsOfTitle(later)
 	for _, i := range later {
-		if d.onlyGivesStart(h.lines[i]) || eventIn(h.lines[i]).isNamedIn(title) {
-			return i, false
+		if !d.onlyGivesStart(h.lines[i]) && !eventIn(h.lines[i]).isNamedIn(title) {
+			continue
 		}
+
+		// Below "Date: 5 May", "The meeting on 20 May" is this one only in a letter.
+		isCalled := stated.isSigned || h.opensLikeLetter() || formalSummons().MatchString(name.Search(h.lines[i]))
+		if stated.isLabelled && !isCalled && eventIn(h.lines[i]).isUnnamed() {
+			return -1, true
+		}
+		return i, false
 	}
 
 	first := h.lines[later[0]]
@@ -142,7 +149,8 @@ func (h head) wordsOfTitle(except []int) (words []string) {
 			words = append(words, strings.Fields(name.Search(line))...)
 		}
 	}
-	if slices.Contains(words, "annual") {
+	spaced := strings.Join(words, " ")
+	if strings.Contains(spaced, "annual general") || strings.Contains(spaced, "annual meeting") {
 		return append(words, "agm")
 	}
 	if slices.Contains(words, "agm") {

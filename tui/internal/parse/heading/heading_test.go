@@ -88,8 +88,10 @@ func TestShareOf_TakesNoOtherShareForOneOfVotes(t *testing.T) {
 
 func TestShareOf_MissesNoShareAmongUnknownWords(t *testing.T) {
 	for title, want := range map[string]string{
-		"Change of name (two thirds)": "2/3 voters",
-		"Change of name (needs 2/3)":  "2/3 voters",
+		"Change of name (two thirds)":      "2/3 voters",
+		"Sale, to be agreed unanimously":   "100/100 voters",
+		"Sửa đổi Quy chế (cần 8/12 phiếu)": "8/12 voters",
+		"Change of name (needs 2/3)":       "2/3 voters",
 		"Rule 4 (requires a two-thirds majority of members present and entitled to vote)": "2/3 present",
 		"Merger, for which the constitution demands “75%”":                                "75/100 voters",
 		"Sửa đổi Quy chế (cần 2/3)":                                                       "2/3 voters",
@@ -136,6 +138,7 @@ func TestSuggestsLimit_FindsLimitsWithoutQuota(t *testing.T) {
 	for _, words := range []string{
 		"(20%)", "(không quá 15%)", "(tỷ lệ 1/3)", "(03/12 đơn vị)", "cho cá nhân xuất sắc nhất", "cho đơn vị dẫn đầu",
 		"(tối đa sáu người)", "(mỗi tổ một người)", "(3-5 cá nhân)", "theo chỉ tiêu được giao", "(70%)",
+		"(không nhiều hơn 20%)", "(không được trên 15%)", "(not more than 20%)",
 		"(không quá 2/3 số đơn vị)", "(15% tổng số lao động tiên tiến, trên 2/3 số phiếu)",
 	} {
 		if !heading.SuggestsLimit("Bình xét Giấy khen " + words) {

@@ -24,6 +24,9 @@ var harmlessPhrases = strings.NewReplacer("ít nhất", "≥", "nhất trí", ""
 var numberWords = strings.Fields("một hai ba bốn sáu bảy tám chín mười " +
 	"one two three four five six seven eight nine ten")
 
+// negations holds the words that turn a following "more than" into a ceiling.
+const negations wordSet = "no never nhieu cao"
+
 // SuggestsLimit reports whether an award may have a limit on its winners, because of anything in
 // its heading or in the texts around that heading. A number counts only in the heading itself.
 func SuggestsLimit(heading string, around ...string) bool {
@@ -56,7 +59,8 @@ func hasSmallNumber(s string) bool {
 func hasCeiling(s string) bool {
 	for _, clause := range clausesOf(s) {
 		for _, st := range statementsIn(clause) {
-			isMinimum := st.has(floorWords) || st.has(needWords)
+			isNegated := st.has("not khong") || negations.has(st.before) // "not more than", "không nhiều hơn"
+			isMinimum := (st.has(floorWords) || st.has(needWords)) && !isNegated
 			isOfVotes := st.highestShare().Threshold.Num > 0 && st.evidence() == OfVotes
 			if slices.ContainsFunc(st.words, isPartOfWhole) && !isMinimum && !isOfVotes && !st.isDate() {
 				return true

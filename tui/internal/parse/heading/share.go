@@ -1,6 +1,7 @@
 package heading
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -24,28 +25,53 @@ const (
 type Share struct {
 	Rule      tally.Rule // only the threshold, and the base if the heading names one
 	Evidence  Evidence
-	IsSpecial bool // the heading calls it a special resolution
+	IsSpecial bool   // the heading calls it a special resolution
+	Text      string // the heading or line that has the share
 }
 
-// ShareOf returns the likeliest share in an agenda item, or the zero Share. heading includes the item's
-// name and its presenter, because the presenter may really be the end of the name. lines are the
-// lines below the heading.
-func ShareOf(l meeting.Language, heading string, lines []string) (best Share) {
+// SharesOf returns every share in an agenda item. heading includes the item's name and its presenter,
+// because the presenter may really be the end of the name. lines are the lines below the heading.
+func SharesOf(l meeting.Language, heading string, lines []string) (shares []Share) {
 	for _, clause := range clausesOf(heading) {
-		best = best.orClearer(shareInClause(clause, true))
+		shares = append(shares, sharesInClause(clause, true)...)
 	}
-	for _, line := range lines { // only its start is clear, because a line may quote the rule that is being proposed
-		best = best.orClearer(shareInClause(strings.Join(clausesOf(line), " "), false))
-	}
+	shares = withText(withSpecialResolution(l, heading, shares, OfVotes), strings.TrimRight(heading, "; "))
 
-	if l == meeting.Britain && strings.Contains(name.Search(heading), "special resolution") {
-		special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
-		if best.Evidence < Required {
-			return Share{special.Rule.Rule, OfVotes, true}
-		}
-		best.Evidence = OfVotes
+	for _, line := range lines { // only its start is clear, because a line may quote the rule that is being proposed
+		inLine := sharesInClause(strings.Join(clausesOf(line), " "), false)
+		shares = append(shares, withText(withSpecialResolution(l, line, inLine, Mentioned), line)...)
+	}
+	return shares
+}
+
+// ShareOf returns the likeliest of the [SharesOf] an agenda item, or the zero Share if it has none.
+func ShareOf(l meeting.Language, heading string, lines []string) (best Share) {
+	for _, x := range SharesOf(l, heading, lines) {
+		best = best.orClearer(x)
 	}
 	return best
+}
+
+func withText(shares []Share, text string) []Share {
+	for i := range shares {
+		shares[i].Text = text
+	}
+	return shares
+}
+
+// withSpecialResolution returns the shares of text, and that of a special resolution if text names one.
+// A share that text requires takes its place. Either gets at least the given evidence.
+func withSpecialResolution(l meeting.Language, text string, shares []Share, e Evidence) []Share {
+	if l != meeting.Britain || !strings.Contains(name.Search(text), "special resolution") {
+		return shares
+	}
+	if at := slices.IndexFunc(shares, func(x Share) bool { return x.Evidence >= Required }); at >= 0 {
+		shares[at].Evidence = max(shares[at].Evidence, e)
+		return shares
+	}
+
+	special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
+	return append(shares, Share{Rule: special.Rule.Rule, Evidence: e, IsSpecial: true})
 }
 
 // Under returns the share that applies in an item that has x, below one that has parent.
@@ -64,26 +90,26 @@ func (x Share) orClearer(other Share) Share {
 	return x
 }
 
-// shareInClause returns the likeliest share in one clause. If mayFollowWords is false, a share
+// sharesInClause returns the shares in one clause. If mayFollowWords is false, a share
 // is only mentioned unless its statement starts the clause.
-func shareInClause(clause string, mayFollowWords bool) (best Share) {
+func sharesInClause(clause string, mayFollowWords bool) (shares []Share) {
 	for _, s := range statementsIn(clause) {
 		x := Share{Rule: s.highestShare(), Evidence: Mentioned}
 		if x.Rule.Threshold.Num == 0 || s.isDate() {
 			continue
 		}
 
-		if s.before == "" || mayFollowWords {
+		if (s.before == "" || mayFollowWords) && isUsual(x.Rule.Threshold) {
 			x.Evidence = s.evidence()
 		}
 		mayFollowWords = mayFollowWords && !s.has(voteWords) // "Replace the 2/3 vote with a simple majority"
 
 		// A mere "at least 50%" asks for no more than any ordinary rule.
 		if x.Evidence > Mentioned || x.Rule.Strict || !share.IsHalf(x.Rule.Threshold) {
-			best = best.orClearer(x)
+			shares = append(shares, x)
 		}
 	}
-	return best
+	return shares
 }
 
 // evidence returns the evidence that the share in s is one of votes.
@@ -123,8 +149,8 @@ func (s statement) highestShare() (highest tally.Rule) {
 	for i := range s.words {
 		var r tally.Rule
 		_, err := share.Parse(strings.Join(s.words[i:], " "), &r)
-		isUsual := 2*r.Threshold.Num >= r.Threshold.Den && (r.Threshold.Den <= 10 || r.Threshold.Den == 100)
-		isPossible := err == nil && isUsual && r.Needed(voters) <= voters
+		isMajority := 2*r.Threshold.Num >= r.Threshold.Den && (isUsual(r.Threshold) || s.has(voteWords))
+		isPossible := err == nil && isMajority && r.Needed(voters) <= voters
 		if isPossible && (highest.Threshold.Num == 0 || r.Needed(voters) > highest.Needed(voters)) {
 			highest = r
 		}
@@ -141,3 +167,6 @@ func (s statement) highestShare() (highest tally.Rule) {
 	}
 	return highest
 }
+
+// isUsual reports whether by-laws would word a share as f. "8/12" is more often a date.
+func isUsual(f tally.Fraction) bool { return f.Den <= 10 || f.Den == 100 }

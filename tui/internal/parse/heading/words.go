@@ -44,7 +44,8 @@ const (
 // share in a form that package share accepts.
 var headingSpelling = strings.NewReplacer(
 	"to pass", "pass", "to carry", "pass", "to approve", "pass", "to adopt", "pass",
-	"present and voting", "votes cast", "unanimous", "100%", "thông qua", "pass", "yêu cầu", "required",
+	"present and voting", "votes cast", "unanimously", "100%", "unanimous", "100%",
+	"thông qua", "pass", "yêu cầu", "required",
 	"tán thành", "favour", "đồng ý", "favour", "nhất trí", "favour", "biểu quyết", "vote", "đa số", "majority",
 	"có mặt", "present", "dự họp", "present", "tham dự", "present",
 	"thành viên", "members", "hội viên", "members", "ủy viên", "members", "uỷ viên", "members",

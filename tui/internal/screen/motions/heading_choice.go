@@ -8,24 +8,30 @@ import (
 	"thuky/tui/internal/screen/ui"
 )
 
-// ChoiceForMotion returns the majority x of the agenda and the usual one, for the motion r. ok is false
-// if the secretary gave its rule herself, or if r is an amendment, to which no heading applies.
-func ChoiceForMotion(c *ui.Context, r *meeting.Round, x nominations.Majority) (_ nominations.MajorityChoice, ok bool) {
-	if r.Amends != "" {
-		return nominations.MajorityChoice{}, false
+// ChoicesForMotion returns a choice for each of the [nominations.OpenShares] of the motion r. It returns
+// nil if the secretary gave its rule herself, or if r is an amendment, to which no heading applies.
+func ChoicesForMotion(c *ui.Context, r *meeting.Round) (choices []nominations.MajorityChoice) {
+	shares := nominations.OpenShares(c.Meeting, r)
+	if shares == nil || r.Amends != "" {
+		return nil
 	}
 
 	// A motion that was submitted in advance does not follow the last one.
-	for _, usual := range []motionInput{defaultMotion(c).withLastMotionRule(c), defaultMotion(c)} {
-		if !nominations.SameMajority(r.RuleAsOpened(), usual.withMajority(c, x).rule.Rule) {
-			continue
-		}
-
-		agenda := c.Meeting.ChooseMajority(r, usual.withShare(c, x).rule)
-		agenda.Special = x.IsSpecial
-		return nominations.MajorityChoice{Agenda: agenda, Usual: c.Meeting.ChooseMajority(r, usual.rule)}, true
+	models := []motionInput{defaultMotion(c).withLastMotionRule(c), defaultMotion(c)}
+	at := slices.IndexFunc(models, func(usual motionInput) bool {
+		return nominations.SameMajority(r.RuleAsOpened(), usual.withMajority(c, shares[0]).rule.Rule)
+	})
+	if at < 0 {
+		return nil
 	}
-	return nominations.MajorityChoice{}, false
+
+	usual := c.Meeting.ChooseMajority(r, models[at].rule)
+	for _, x := range shares {
+		agenda := c.Meeting.ChooseMajority(r, models[at].withShare(c, x).rule)
+		agenda.Special = x.IsSpecial
+		choices = append(choices, nominations.MajorityChoice{Agenda: agenda, Usual: usual, Text: x.Text})
+	}
+	return choices
 }
 
 // mayHaveOutcome reports whether the motion r of m has the given outcome under one of the
@@ -33,12 +39,12 @@ func ChoiceForMotion(c *ui.Context, r *meeting.Round, x nominations.Majority) (_
 func mayHaveOutcome(c *ui.Context, m *meeting.Meeting, r *meeting.Round, isCarried bool) bool {
 	counted := *c
 	counted.Meeting = m
-	choice, ok := ChoiceForMotion(&counted, r, nominations.MajorityUnder(m, m.VotedUnder(r)))
-	if !ok || nominations.HasChosenMajority(m, r) {
-		return false
+	var bodies []meeting.Body
+	for _, choice := range ChoicesForMotion(&counted, r) {
+		bodies = append(bodies, choice.Agenda, choice.Usual)
 	}
 
-	return slices.ContainsFunc([]meeting.Body{choice.Agenda, choice.Usual}, func(b meeting.Body) bool {
+	return slices.ContainsFunc(bodies, func(b meeting.Body) bool {
 		judged, err := counted.Preview(b)
 		if err != nil {
 			return false

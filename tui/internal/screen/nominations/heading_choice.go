@@ -6,11 +6,16 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/parse/heading"
+	"thuky/tui/internal/screen/ui"
 )
 
 // A MajorityChoice holds the two majorities by which a vote could be judged, each as the event payload
 // that chooses it.
-type MajorityChoice struct{ Agenda, Usual meeting.MajorityChosen }
+type MajorityChoice struct {
+	Agenda, Usual meeting.MajorityChosen
+	Text          string // the heading or line that has the agenda's share
+}
 
 // SameMajority reports whether a and b need the same share of the same total.
 func SameMajority(a, b tally.Rule) bool {
@@ -18,43 +23,72 @@ func SameMajority(a, b tally.Rule) bool {
 	return isSameShare && (a.Threshold.Num == 0 || (a.Strict == b.Strict && a.Base == b.Base))
 }
 
-// HasChosenMajority reports whether the secretary has chosen or changed the majority of r since it
-// opened, or that of another round of its election.
-func HasChosenMajority(m *meeting.Meeting, r *meeting.Round) bool {
-	return slices.ContainsFunc(m.InForce(), func(s meeting.Step) bool {
-		switch s.Body.(type) {
-		case meeting.MajorityChosen, meeting.MajorityChanged:
-			other := m.RoundOf(s.Body)
-			return other != nil && (other.ID == r.ID || (!r.IsMotion() && other.Title == r.Title))
+// OpenShares returns every share in the agenda that could apply to r, the likeliest first. It returns nil
+// once the secretary has chosen a majority.
+func OpenShares(m *meeting.Meeting, r *meeting.Round) []Majority {
+	likeliest := MajorityUnder(m, m.VotedUnder(r))
+	if !likeliest.IsStated() || hasChosenMajority(m, r) {
+		return nil
+	}
+
+	shares := []Majority{likeliest}
+	for it := m.Item(m.VotedUnder(r)); it != nil; it = m.Parent(it) {
+		for _, x := range heading.SharesOf(m.Info.Locale.Language, it.Name+"; "+it.Who, it.Slot.Lines) {
+			if x != likeliest.Share {
+				shares = append(shares, Majority{x})
+			}
 		}
-		return false
+	}
+	return shares
+}
+
+// hasChosenMajority reports whether the secretary has chosen the majority of r, or that of another round
+// of its election.
+func hasChosenMajority(m *meeting.Meeting, r *meeting.Round) bool {
+	return slices.ContainsFunc(m.InForce(), func(s meeting.Step) bool {
+		b, ok := s.Body.(meeting.MajorityChosen)
+		if !ok || r.IsMotion() {
+			return ok && b.Round == r.ID
+		}
+		return ui.OrZero(m.Round(b.Round)).Title == r.Title
 	})
 }
 
-// ChoiceForElection returns the majority x of the agenda and the usual one, for the round r of an election
-// or award. ok is false if the secretary gave its rule herself, or if its ballot paper uses no majority.
-func ChoiceForElection(m *meeting.Meeting, r *meeting.Round, x Majority) (_ MajorityChoice, ok bool) {
-	t := m.Title(r.Title)
-	if !ballot.UsesMajority(r.Rule) {
-		return MajorityChoice{}, false
+// ChoicesForElection returns a choice for each of the [OpenShares] of r, a round of an election or award.
+// It returns nil if the secretary gave its rule herself, or if its ballot paper uses no majority.
+func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []MajorityChoice) {
+	shares := OpenShares(m, r)
+	if shares == nil || !ballot.UsesMajority(r.Rule) {
+		return nil
+	}
+	usual, ok := usualRule(m, m.Title(r.Title), shares[0].ForElection())
+	if !ok {
+		return nil
 	}
 
-	wasProposed := x.ForElection().IsStated() && everHadMajority(m, t, x)
+	for _, x := range shares {
+		choices = append(choices, MajorityChoice{m.ChooseMajority(r, x.On(usual)), m.ChooseMajority(r, usual), x.Text})
+	}
+	return choices
+}
+
+// usualRule returns the rule that t would have without the share that its heading proposes. ok is false
+// if t has neither that rule nor that share, because the secretary gave it another.
+func usualRule(m *meeting.Meeting, t *meeting.Title, proposed Majority) (_ meeting.Rule, ok bool) {
+	if proposed.IsStated() && !everHadMajority(m, t, proposed) { // the heading came later
+		proposed = Majority{}
+	}
+
 	for _, model := range []meeting.Rule{m.ProposedElection(t.Name, t.Rule.Quota).Rule, m.ElectionRule().Rule} {
 		usual := t.Rule
 		usual.Threshold, usual.Strict, usual.Base = model.Threshold, model.Strict, model.Base
 		usual.Source = model.Source
 		usual = usual.Contested()
-
-		proposed := usual
-		if wasProposed {
-			proposed = x.On(usual)
-		}
-		if SameMajority(t.Rule.Rule, proposed.Rule) {
-			return MajorityChoice{m.ChooseMajority(r, x.On(usual)), m.ChooseMajority(r, usual)}, true
+		if SameMajority(t.Rule.Rule, proposed.On(usual).Rule) {
+			return usual, true
 		}
 	}
-	return MajorityChoice{}, false
+	return meeting.Rule{}, false
 }
 
 // everHadMajority reports whether the election t was given the majority x at any time.

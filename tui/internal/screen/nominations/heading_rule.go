@@ -90,7 +90,7 @@ func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) 
 		stated = stated.ForMotion()
 	}
 	usesMajority := r.Method != meeting.Consensus && !r.RatesEveryCandidate()
-	if stated.IsMetBy(r.RuleAsOpened()) || !usesMajority || isAnswered(m, r) {
+	if stated.IsMetBy(r.RuleAsOpened()) || !usesMajority || hasChosenMajority(m, r) {
 		return ""
 	}
 
@@ -99,14 +99,6 @@ func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) 
 		held = paper.RequiredShare(l, r.Method, r.Rule)
 	}
 	return "! " + l.T(text.MajorityNotAsAgenda, stated.words(l), held)
-}
-
-// isAnswered reports whether the secretary has been asked which majority applies to r.
-func isAnswered(m *meeting.Meeting, r *meeting.Round) bool {
-	return slices.ContainsFunc(m.InForce(), func(s meeting.Step) bool {
-		b, ok := s.Body.(meeting.MajorityChosen)
-		return ok && b.Round == r.ID
-	})
 }
 
 // WithStatedMajorities returns bodies, which put elections on the agenda of m, changed so that each has
@@ -128,7 +120,7 @@ func WithStatedMajorities(
 		}
 
 		x, t := majorityUnder(vote.Item).ForElection(), m.Title(vote.Title)
-		isSettled := t != nil && (m.LastRound(t) != nil || x == MajorityUnder(m, m.ItemForElection(t.ID)))
+		isSettled := t != nil && (m.LastRound(t) != nil || x.Rule == MajorityUnder(m, m.ItemForElection(t.ID)).Rule)
 		if x.IsStated() && !isSettled {
 			bodies = x.onElection(bodies, vote.Title, t)
 		}

@@ -66,31 +66,31 @@ func (j judgement) agreesWith(other judgement) bool {
 
 func (j judgement) awaitsCastingVote() bool { return j.round.Casting() && j.round.Cast == nil }
 
-// majorityChoice returns the two majorities that could apply to r. ok is false if its agenda has no share,
-// or if the secretary has settled its majority.
-func majorityChoice(c *ui.Context, r *meeting.Round) (_ nominations.MajorityChoice, ok bool) {
-	x := nominations.MajorityUnder(c.Meeting, c.Meeting.VotedUnder(r))
+// majorityChoices returns the pairs of majorities that could apply to the count of r.
+func majorityChoices(c *ui.Context, r *meeting.Round) []nominations.MajorityChoice {
 	switch {
-	case !x.IsStated(), r.Uncounted(), !r.Counted(), nominations.HasChosenMajority(c.Meeting, r):
-		return nominations.MajorityChoice{}, false
+	case r.Uncounted(), !r.Counted():
+		return nil
 	case r.IsMotion():
-		return motions.ChoiceForMotion(c, r, x)
+		return motions.ChoicesForMotion(c, r)
 	}
-	return nominations.ChoiceForElection(c.Meeting, r, x)
+	return nominations.ChoicesForElection(c.Meeting, r)
 }
 
 // ShareQuestion returns the question whether the open vote r is judged by a share in its agenda, or by
-// the usual majority. It has no default. ShareQuestion returns nil if the answer does not matter.
+// the usual majority. It has no default. ShareQuestion returns nil if no share would change the outcome.
 func ShareQuestion(c *ui.Context, r *meeting.Round) *dialog.Confirm {
-	choice, ok := majorityChoice(c, r)
-	if !ok {
-		return nil
+	for _, choice := range majorityChoices(c, r) {
+		if agenda, usual := judge(c, r, choice.Agenda), judge(c, r, choice.Usual); !agenda.agreesWith(usual) {
+			question := questionBetween(c, r, agenda, usual).Below(pageWithoutOutcome(c, r, choice.Text))
+			return offeringLater(c, r, question)
+		}
 	}
-	agenda, usual := judge(c, r, choice.Agenda), judge(c, r, choice.Usual)
-	if agenda.agreesWith(usual) {
-		return nil
-	}
+	return nil
+}
 
+// questionBetween returns the question that shows two judgements of r, and offers each that is possible.
+func questionBetween(c *ui.Context, r *meeting.Round, agenda, usual judgement) *dialog.Confirm {
 	lines := []string{agenda.line(c, text.UnderAgenda, false), usual.line(c, text.UnderUsual, false)}
 	public := []string{agenda.publicLine(c, text.UnderAgenda), usual.publicLine(c, text.UnderUsual)}
 	if withholdsTotals(c, r) || withholdsWinners(c, r) {
@@ -104,7 +104,7 @@ func ShareQuestion(c *ui.Context, r *meeting.Round) *dialog.Confirm {
 	if usual.err == nil {
 		question.WithOption(usualShareKey, ui.RecordOf(usual.choice))
 	}
-	return offeringLater(c, r, question.Below(pageWithoutOutcome(c, r)))
+	return question
 }
 
 // afterShareQuestion returns the [ShareQuestion] about r, or declare if there is none.
@@ -158,14 +158,14 @@ func (j judgement) outcome(c *ui.Context, hidesWinners bool) string {
 }
 
 // pageWithoutOutcome returns the [declarationPage] of r without anything that depends on its majority.
-func pageWithoutOutcome(c *ui.Context, r *meeting.Round) widget.Page {
+// It quotes the heading that has the share.
+func pageWithoutOutcome(c *ui.Context, r *meeting.Round, heading string) widget.Page {
 	v, _ := r.Count() // the caller has judged it
 	p := declarationPage(c, r, v)
 	if withholdsTotals(c, r) {
 		return p
 	}
 
-	heading := ui.OrZero(c.Meeting.Item(c.Meeting.VotedUnder(r))).Name
 	p.Intro, p.Remarks = p.Intro[:1], []widget.Span{widget.Plain.Span(c.T(text.AgendaSays, heading))}
 	for i := range v.Names {
 		v.Names[i].Needed, v.Names[i].Passes, v.Names[i].Elected = 0, false, false // the bars would show them

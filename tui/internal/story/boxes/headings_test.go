@@ -1,8 +1,7 @@
 package boxes_test
 
 import (
-	"os"
-	"path/filepath"
+	"math/big"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
@@ -27,16 +25,10 @@ type headingRow struct {
 // headingRows returns the rows about one fact, which is "share" or "quota".
 func headingRows(t *testing.T, fact string) (rows []headingRow) {
 	t.Helper()
-	table, err := os.ReadFile(filepath.Join("testdata", "guesses", "headings.tsv"))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	keys := map[string]string{"club": "board", "school": "hoi-dong", "province": "year-end"}
-	for _, line := range ui.NonBlankLines(string(table)) {
-		if cells := strings.Split(line, "\t"); cells[4] == fact {
-			l := map[string]lang.Lang{"en": lang.English, "vi": lang.Vietnamese}[cells[0]]
-			rows = append(rows, headingRow{l, keys[cells[1]], cells[2], strings.Split(cells[3], " | ")})
+	for _, row := range guessRows(t, "headings.tsv") {
+		if row["fact"] == fact {
+			list := guessList(t, row["list"]+".csv")
+			rows = append(rows, headingRow{list.lang, list.key, row["typed"], strings.Split(row["right"], " | ")})
 		}
 	}
 	return rows
@@ -55,6 +47,9 @@ func TestHeadings_NoShareDecidesUnasked(t *testing.T) {
 			r := s.Press("f4", "enter").M().Rounds[0]
 			if r.State != meeting.Declared {
 				s.Want(text.WhichMajority[lang.English])
+				chosen := s.Press("ctrl+t", "enter").M().Rounds[0].Rule.Threshold
+				isRight := slices.Contains(row.right, big.NewRat(chosen.Num, chosen.Den).String())
+				s.Assert(isRight || row.right[0] == "nothing", "the question offered %v, want %q", chosen, row.right)
 				return
 			}
 

@@ -117,6 +117,12 @@ func TestShare_ResultAcceptsOutcomeOfEitherRule(t *testing.T) {
 	}
 }
 
+func TestShare_OneThatDoesNotMatterHidesNoOther(t *testing.T) {
+	agenda := []string{"1. Rule changes (three-quarters vote required)", "   a. Grant (60% required)", "2. Kites"}
+	s := moveAndCount(storytest.PasteAgenda(t, lang.English, "annual", agenda...).Begin(2).Open(), "Strings", "8 4")
+	s.Want("Which majority applies?", "The agenda says “Rule changes (three-quarters vote required)”")
+}
+
 // countSealedBallot returns a meeting whose secret ballot for Treasurer has 7 votes against 5.
 func countSealedBallot(t *testing.T, isSealed bool) *storytest.Sitting {
 	t.Helper()

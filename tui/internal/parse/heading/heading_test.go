@@ -121,6 +121,7 @@ var everydayHeadings = []string{
 	"Bình xét Tập thể lao động xuất sắc", "Bình xét Giấy khen của UBND thành phố Hải Phòng",
 	"Bình xét Huân chương Lao động hạng Ba", "Bình xét Giấy khen công tác thiếu nhi", "Bình xét Giấy khen ngày 8/3",
 	"Bình xét Lao động tiên tiến (bỏ phiếu kín)", "Khen thưởng theo Thông tư 01/2024",
+	"Minutes of the meeting of 3/4", "Xét kỷ luật học sinh lớp 6/7", "Bình xét Giấy khen nhân dịp Quốc khánh 2/9",
 }
 
 func TestHeadings_EverydayOnesSayNothing(t *testing.T) {
@@ -144,6 +145,9 @@ func TestSuggestsLimit_FindsLimitsWithoutQuota(t *testing.T) {
 		if !heading.SuggestsLimit("Bình xét Giấy khen " + words) {
 			t.Errorf("%s: found no limit", words)
 		}
+	}
+	if heading.SuggestsLimit("Bình xét Giấy khen (tỷ lệ tán thành 70%)") {
+		t.Error("took a share of the votes for a limit")
 	}
 	if !heading.SuggestsLimit("Bình xét Giấy khen", "Không quá 20% tổng số cá nhân") {
 		t.Error("found no limit in a line beneath the heading")

@@ -61,7 +61,7 @@ func hasCeiling(s string) bool {
 		for _, st := range statementsIn(clause) {
 			isNegated := st.has("not khong") || negations.has(st.before) // "not more than", "không nhiều hơn"
 			isMinimum := (st.has(floorWords) || st.has(needWords)) && !isNegated
-			isOfVotes := st.highestShare().Threshold.Num > 0 && st.evidence() == OfVotes
+			isOfVotes := st.has(assentWords) || (st.highestShare().Threshold.Num > 0 && st.evidence() == OfVotes)
 			if slices.ContainsFunc(st.words, isPartOfWhole) && !isMinimum && !isOfVotes && !st.isDate() {
 				return true
 			}

@@ -36,8 +36,8 @@ const (
 	leadWords wordSet = "by with theo voi"
 	tailWords wordSet = "to for under per as theo de moi thi"
 
-	// A fraction after one of these words is a day and a month.
-	dateWords wordSet = "ngay hom dip on dated"
+	// A lone fraction after one of these words is a day and a month, or the name of a class.
+	dateWords wordSet = "ngay hom dip lop meeting dated"
 )
 
 // headingSpelling replaces each phrase about voting with a standard keyword, and rewrites each
@@ -73,6 +73,8 @@ type statement struct {
 	words  []string
 	before string // the word that precedes them, as [name.Search] returns it; empty if they start the clause
 	after  string // likewise, the word that follows them
+
+	followsDateWord bool // one of the dateWords comes earlier in the clause
 }
 
 // statementsIn returns the statements of one clause.
@@ -88,6 +90,7 @@ func statementsIn(clause string) (found []statement) {
 		}
 
 		s := statement{words: words[start:end]}
+		s.followsDateWord = statement{words: words[:start]}.has(dateWords)
 		if start > 0 {
 			s.before = name.Search(words[start-1])
 		}
@@ -116,7 +119,13 @@ func (s statement) has(set wordSet) bool {
 
 func (s statement) isPercentage() bool { return strings.Contains(s.String(), "%") }
 
-// isDate reports whether s is a day and a month, as in "ngày 2/3".
+// isDate reports whether s is a day and a month, as in "nhân dịp Quốc khánh 2/9" and "the meeting of 3/4".
 func (s statement) isDate() bool {
-	return dateWords.has(s.before) && strings.Contains(s.words[0], "/") && !s.has(voteWords)
+	words := s.words
+	if words[0] == "of" && len(words) > 1 {
+		words = words[1:]
+	}
+
+	isFraction := strings.Contains(words[0], "/") && !s.has(voteWords+" "+memberWords+" "+needWords)
+	return isFraction && (s.followsDateWord || s.before == "on")
 }

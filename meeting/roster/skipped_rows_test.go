@@ -357,3 +357,28 @@ func TestFind_DistinguishesSecondTableFromNextPage(t *testing.T) {
 		t.Errorf("after accepting the second table's first row: rows %+v, error %v", r.Rows, err)
 	}
 }
+
+func TestFind_PointsOutMemberWithoutName(t *testing.T) {
+	for list, want := range map[string][]int{
+		"Member ID;Email;Name\n101;ada@example.org;Ada Reed\n102;ben@example.org;\n103;cy@example.org;Cy Marsh": {3},
+		"Email;Name\nada@example.org;Ada Reed\ncy@example.org;Cy Marsh\nben@example.org;":                       {4},
+		"Name;Address;Joined\nAda Reed;1 Elm Lane;2019\n;2 Elm Lane;2020\nCy Marsh;3 Elm Lane;2021":             {3},
+		"Name;Email\nAda Reed;ada@example.org\n?;ben@example.org\nCy Marsh;cy@example.org":                      {3},
+		"STT;Họ tên;Căn hộ\n1;Lê Thị Na;A-101\n2;;A-102\n3;Đỗ Văn Ổi;A-103":                                     {3},
+
+		"STT;Họ tên;Căn hộ\n1;Lê Thị Na;A-101\n2;Đỗ Văn Ổi;A-103\n3;;\n4;-;-\n5;;0":            nil,
+		"STT;Họ tên;Căn hộ\n1;Lê Thị Na;A-101\n2;Đỗ Văn Ổi;A-103\nThư ký;;Chủ tọa":             nil,
+		"Email;Name\nada@example.org;Ada Reed\ncy@example.org;Cy Marsh\nAsk al@example.org;":   nil,
+		"Name;Address;Joined\nAda Reed;1 Elm Lane;2019\nCy Marsh;3 Elm Lane;2021\n;Note:;paid": nil,
+	} {
+		var got []int
+		for _, row := range mustFind(t, splitRows(list)...).Rows {
+			if slices.ContainsFunc(row.Problems, func(p roster.Problem) bool { return p.Kind == roster.NoUnit }) {
+				got = append(got, row.Line)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("rows %v lack a name, want %v, in:\n%s", got, want, list)
+		}
+	}
+}

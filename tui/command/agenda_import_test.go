@@ -63,7 +63,7 @@ func readAgendaContent(t *testing.T, name string, content []byte) *agendaFile {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
 	fixture.Write(t, path, content)
-	file, err := readAgendaFile(path, lang.English)
+	file, err := readAgendaFile(path, lang.English, "")
 	fixture.Must(t, err)
 	return file
 }

@@ -174,6 +174,7 @@ func FuzzAgenda(f *testing.F) {
 		if err == nil && len(a.Items) == 0 {
 			t.Fatal("no items and no error")
 		}
+		checkGuessLines(t, a.Head)
 		level := 0
 		for _, it := range a.Items {
 			badLevel := it.Level < 1 || it.Level > min(level+1, meeting.MaxItemLevel)

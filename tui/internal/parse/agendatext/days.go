@@ -59,10 +59,12 @@ func (a Agenda) DayFrom(start time.Time, it Item) int {
 
 func (r *row) headsDay() bool { return r.role == AsDay || (r.role == AsItem && r.startsDay) }
 
+// monthsAhead is how far ahead a date without a year may be.
+const monthsAhead = 10
+
 // findDate returns the first date in s, or zero, and the other words. A date without a year is
 // near the given one, which may be zero.
 func (d *Draft) findDate(s string, near time.Time) (date time.Time, rest string) {
-	const monthsAhead = 10
 	s = name.Normalize(strings.NewReplacer("(", " ", ")", " ", ": ", " ").Replace(s + " "))
 	found := dates.FindStart(d.Locale, s, cmp.Or(near, d.Now).AddDate(0, monthsAhead, 0))
 	date, _ = time.Parse(time.DateOnly, found.Date)

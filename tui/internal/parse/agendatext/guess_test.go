@@ -1,0 +1,105 @@
+package agendatext_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/tui/internal/parse/agendatext"
+)
+
+// headOf returns the head of an agenda that starts with the given lines.
+func headOf(t *testing.T, lines string) agendatext.Head {
+	t.Helper()
+	a, err := parse(lines + "\n1. Roof\n2. Gate\n3. Shed")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a.Head
+}
+
+// joinGuesses returns the values of guesses, separated by semicolons.
+func joinGuesses[T comparable](guesses []agendatext.Guess[T]) string {
+	var values []string
+	for _, g := range guesses {
+		values = append(values, fmt.Sprint(g.Value))
+	}
+	return strings.Join(values, "; ")
+}
+
+var (
+	britain  = meeting.Locale{Language: meeting.Britain}
+	guessDay = time.Date(2027, time.January, 3, 0, 0, 0, 0, time.UTC)
+)
+
+func TestHead_GuessesOrganisation(t *testing.T) {
+	for lines, want := range map[string]string{
+		"Kite Flyers\nCommittee meeting":                           "Kite Flyers",
+		"ELM HILL\nHOMEOWNERS ASSOCIATION\nAnnual meeting":         "ELM HILL HOMEOWNERS ASSOCIATION",
+		"Elm Water District Board of Directors Meeting":            "Elm Water District",
+		"Ash County Council\nCome to a meeting of Elm Town Trust.": "Elm Town Trust; Ash County Council",
+		"ELM CLUB\nThe Elm Club welcomes all who want to come.":    "Elm Club",
+		"SỞ MÂY\nHội nghị tổng kết Khối thi đua số 2 năm 2026":     "Khối thi đua số 2; SỞ MÂY",
+	} {
+		if got := joinGuesses(headOf(t, lines).Organisations()); got != want {
+			t.Errorf("%q gives %q, want %q", lines, got, want)
+		}
+	}
+}
+
+func TestHead_GuessesOfficers(t *testing.T) {
+	for lines, want := range map[string]string{
+		"Chair: Ada Reed   Secretary: Ben Holt":                  "Ada Reed / Ben Holt",
+		"Ada Reed, Vice Chair\nBen Holt\nClerk to the Council":   " / Ben Holt",
+		"Mayor Ada Reed\nMayor Pro Tem Cy Marsh":                 "Ada Reed / ",
+		"| Presiding | Ada Reed |\n| Minute taker | Ben |":       "Ada Reed / Ben",
+		"Clerk: Ben Holt, 4 Mill Lane\nChair: TBC":               " / Ben Holt",
+		"Thư ký: Bùi Thu Cam và Lý Thị Bưởi (thay bà Vũ Thị Lê)": " / Bùi Thu Cam; Lý Thị Bưởi",
+		"Thư ký: Thiếu tá Ninh Thị Sen - Trưởng ban":             " / Thiếu tá Ninh Thị Sen, Trưởng ban",
+	} {
+		h := headOf(t, lines)
+		got := joinGuesses(h.Officers(meeting.Chair)) + " / " + joinGuesses(h.Officers(meeting.Secretary))
+		if got != want {
+			t.Errorf("%q gives %q, want %q", lines, got, want)
+		}
+	}
+}
+
+func TestHead_GuessesNothingFromEverydayLines(t *testing.T) {
+	for _, line := range []string{
+		"Agenda", "AGENDA", "Draft agenda", "Meeting agenda", "Notice of meeting", "Annual General Meeting",
+		"Regular Meeting", "Dear Councillor,", "Dear all", "All welcome", "Please bring a mug.",
+		"Tea will be served in the interval.", "Please switch off your telephones.", "Apologies to the Secretary, please.",
+		"The Chair will open the meeting.", "Questions go to the Clerk in writing.", "Members may speak in turn.",
+		"The meeting is open to the public.", "The meeting is held in accordance with the rules.",
+		"The meeting will be held in person.", "Papers are on the website.", "Secretary:", "Chair: TBD",
+		"Date: to be confirmed", "Printed on 2 March 2027", "Minutes of 5 May 2026 are attached.",
+		"Deadline for motions: 5 May 2027 at 5 pm", "Tel: 01234 567890", "Page 1 of 2", "Quorum: 5", "Dues are $20.",
+		"CHƯƠNG TRÌNH", "DỰ THẢO", "Hội nghị tổng kết năm 2026", "Họp giao ban tháng 3", "Kính gửi các đồng chí",
+		"Mây, ngày 2 tháng 12 năm 2026", "(Kèm theo Giấy mời số 7/GM ngày 02/12/2026)", "Trang phục: công sở",
+		"Thành phần: toàn thể cán bộ", "Đề nghị đại biểu đến đúng giờ.", "Thư ký chuẩn bị tài liệu.",
+	} {
+		h := headOf(t, line)
+		got := joinGuesses(h.Organisations()) + joinGuesses(h.Places(britain)) +
+			joinGuesses(h.Dates(britain, guessDay)) + joinGuesses(h.Times(britain, "", guessDay)) +
+			joinGuesses(h.Officers(meeting.Chair)) + joinGuesses(h.Officers(meeting.Secretary))
+		if got != "" {
+			t.Errorf("%q gives %q", line, got)
+		}
+	}
+}
+
+// checkGuessLines checks that each guess from h has a value, and names lines that h has.
+func checkGuessLines(t *testing.T, h agendatext.Head) {
+	t.Helper()
+	h.Officers(meeting.Chair) // it must not panic
+	dates, times := h.Dates(britain, guessDay), h.Times(britain, "", guessDay)
+	for _, g := range slices.Concat(h.Organisations(), h.Places(britain), dates, times) {
+		if g.Value == "" || len(g.Lines) == 0 || slices.Max(g.Lines) >= len(h) {
+			t.Errorf("%q gives %+v", h, g)
+		}
+	}
+}

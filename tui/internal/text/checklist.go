@@ -38,11 +38,12 @@ var (
 
 // Names of the missing details that [NotEntered] lists.
 var (
-	LacksPlace     = lang.Text{"địa điểm", "place"}
-	LacksTimes     = lang.Text{"giờ đúng thứ tự", "times in the right order"}
-	LacksSeats     = lang.Text{"chỉ tiêu của %s", "seats for %s"}
-	LacksElections = lang.Text{"tên các nội dung bầu", "names of the elections"}
-	LacksItem      = lang.Text{"mục chương trình cho %s", "an agenda item for %s"}
+	LacksOrganisation = lang.Text{"tên cơ quan, tổ chức", "organisation"}
+	LacksPlace        = lang.Text{"địa điểm", "place"}
+	LacksTimes        = lang.Text{"giờ đúng thứ tự", "times in the right order"}
+	LacksSeats        = lang.Text{"chỉ tiêu của %s", "seats for %s"}
+	LacksElections    = lang.Text{"tên các nội dung bầu", "names of the elections"}
+	LacksItem         = lang.Text{"mục chương trình cho %s", "an agenda item for %s"}
 )
 
 // The values of the checklist's rows.

@@ -32,6 +32,9 @@ var (
 	OffersTitle = lang.Text{"%s: lấy từ dòng nào?", "%s: from which line?"}
 	OfferToday  = lang.Text{"Hôm nay", "Today"}
 
+	GuessHint     = lang.Text{"Nhấn → để lấy “%s” từ chương trình.", "Press → to take “%s” from your agenda."}
+	NextGuessHint = lang.Text{"Nhấn → lần nữa để đổi thành “%s”.", "Press → again for “%s” instead."}
+
 	StartIsProposed = lang.Text{
 		"Chương trình không ghi ngày, nên hôm nay chỉ là gợi ý.",
 		"Your agenda has no date, so today is only a proposal.",

@@ -5,6 +5,7 @@ import (
 	"reflect"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
@@ -30,8 +31,17 @@ func timeAndPlaceRow(c *ui.Context) row {
 	}
 	r.open = form(c, setup.TimeAndPlaceForm)
 	r.value = ui.JoinParts(c.FormatTime(info.Start), c.FormatDate(info.Start), place)
-	if info.Place != "" {
+
+	switch {
+	case info.LacksOrganisation() && info.Place == "":
+		r.lacks = lang.Same("%s, %s").With(text.LacksOrganisation, text.LacksPlace)
+	case info.LacksOrganisation():
+		r.lacks = text.LacksOrganisation
+	case info.Place != "":
 		r.status = done
+	}
+	if info.LacksOrganisation() {
+		r.value = ui.JoinParts(c.T(text.MissingOrganisation), r.value)
 	}
 	return r
 }

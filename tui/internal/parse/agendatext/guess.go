@@ -193,7 +193,8 @@ var summonsVerb = lazy.Regexp(`\b(?:be held|being held|will hold|t(?:ake|akes|ak
 func labelledValues(cells []passage, label func() *regexp.Regexp) (values []passage) {
 	for i, cell := range cells {
 		caption, value, _ := strings.Cut(cell.text, ":")
-		switch value = strings.TrimSpace(value); {
+		value = strings.TrimSpace(value)
+		switch {
 		case !label().MatchString(name.Search(caption)):
 		case value != "":
 			values = append(values, passage{value, cell.lines})

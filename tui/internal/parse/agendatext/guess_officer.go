@@ -131,8 +131,8 @@ func officersBeside(cells []passage, i int) (officers []officer) {
 func fullNamesIn(text string) []meeting.Person {
 	return slices.DeleteFunc(peopleIn(text), func(p meeting.Person) bool {
 		called := passage{text: p.Name}
-		return !roster.IsPersonName(p.Name) || !isFullName(p.Called()) || called.matches(meetingWord) ||
-			called.matches(building) || documentName().MatchString(p.Name)
+		isHeading := called.matches(meetingWord) || called.matches(building) || documentName().MatchString(p.Name)
+		return isHeading || !roster.IsPersonName(p.Name) || !isFullName(p.Called())
 	})
 }
 

@@ -51,24 +51,25 @@ func (h Head) Organisations() []Guess[string] {
 // The words of English names, in the form of name.Search.
 var (
 	// wholeBodies end the name of an organisation, and organs that of a part of one.
-	wholeBodies = strings.Fields(`academy alliance association authority charity church club coalition college company
-		cooperative corporation council district federation foundation guild inc institute league library limited llc
-		ltd network organisation organization partnership plc pta pto school society trust union university`)
-	organs = strings.Fields(`agency board borough branch cabinet chapter city commission commissioners committee county
-		department directors forum friends government group panel parish senate subcommittee supervisors team town
-		township trustees village wg`)
+	wholeBodies = strings.Fields(`academy alliance association authority charity church club coalition college
+		company cooperative corporation council district federation foundation guild inc institute league library
+		limited llc ltd network organisation organization partnership plc pta pto school society trust union
+		university`)
+	organs = strings.Fields(`agency board borough branch cabinet chapter city commission commissioners committee
+		county department directors forum friends government group panel parish senate subcommittee supervisors
+		team town township trustees village wg`)
 	// commonWords do not tell one organisation from another.
 	commonWords = strings.Fields(`advisory community education executive finance full governing governors
-		homeowners joint management neighborhood neighbourhood owners parent planning residents
-		steering student teacher working zoning`)
+		homeowners joint management neighborhood neighbourhood owners parent planning residents steering student
+		teacher working zoning`)
 	// breakWords are no part of a name, even in a heading.
-	breakWords = strings.Fields(`a agenda agendas agm an annual are at be by call chair chairman chairperson clerk closed
-		councillor councillors councilmember date dear details draft egm emergency every extraordinary final for from general
-		given hearing held hereby in is its location mayor meeting meetings member members membership minutes monthly
-		next notice officer on ordinary our page papers please president proposed
-		quarterly regular revised secretary session special standing tentative that
-		this time to treasurer video we weekly welcome will workshop you
-		monday tuesday wednesday thursday friday saturday sunday`)
+	breakWords = strings.Fields(`a agenda agendas agm an annual are at be by call chair chairman chairperson
+		clerk closed councillor councillors councilmember date dear details draft egm emergency every
+		extraordinary final for from general given hearing held hereby in is its location mayor meeting meetings
+		member members membership minutes monthly next notice officer on ordinary our page papers please president
+		proposed quarterly regular revised secretary session special standing tentative that this time to
+		treasurer video we weekly welcome will workshop you monday tuesday wednesday thursday friday saturday
+		sunday`)
 )
 
 var (
@@ -191,10 +192,14 @@ func properNames(text string) (names []string) {
 // any other name unchanged, such as "Borough Council of Elm".
 func withoutOrgan(called string) string {
 	words := strings.Fields(called)
+	if slices.Contains(wholeBodies, name.Search(words[len(words)-1])) {
+		return called
+	}
+
 	for i := len(words) - 2; i > 0; i-- {
 		last, next := name.Search(words[i]), name.Search(words[i+1])
 		isOrgan := slices.Contains([]string{"board", "committee", "office"}, next) || slices.Contains(commonWords, next)
-		if slices.Contains(wholeBodies, last) && isOrgan && !slices.Contains(wholeBodies, name.Search(words[len(words)-1])) {
+		if slices.Contains(wholeBodies, last) && isOrgan {
 			return strings.Join(words[:i+1], " ")
 		}
 	}
@@ -203,9 +208,9 @@ func withoutOrgan(called string) string {
 
 var (
 	// vietnameseBody matches the start of an organisation's name within a title or a sentence.
-	vietnameseBody = lazy.Regexp(`(?i)(?:^| )((?:cụm|khối) thi đua|hội đồng|đảng (?:bộ|ủy|uỷ)|chi (?:bộ|đoàn|hội|đội)|` +
-		`(?:công|liên) đoàn|(?:tổng )?công ty|hợp tác xã|câu lạc bộ|(?:ủy|uỷ) ban|ubnd|hđnd|bệnh viện|` +
-		`(?-i:Trường|TRƯỜNG|Hội|HỘI|Ban|Sở|Cụm|Khối)) `)
+	vietnameseBody = lazy.Regexp(`(?i)(?:^| )((?:cụm|khối) thi đua|hội đồng|đảng (?:bộ|ủy|uỷ)|` +
+		`chi (?:bộ|đoàn|hội|đội)|(?:công|liên) đoàn|(?:tổng )?công ty|hợp tác xã|câu lạc bộ|` +
+		`(?:ủy|uỷ) ban|ubnd|hđnd|bệnh viện|(?-i:Trường|TRƯỜNG|Hội|HỘI|Ban|Sở|Cụm|Khối)) `)
 	// falseBody matches the words that only look like the start of such a name.
 	falseBody = lazy.Regexp(`(?i)đại hội(?: đồng)?|hội (?:nghị|thảo|trường)|giao ban|(?:cụm|khối) (?:trưởng|phó)`)
 	// vietnameseNameEnd matches the words after such a name.
@@ -275,7 +280,7 @@ func bodyNamedIn(line string) string {
 	if caption, _ := cutCaption(line); caption != "" || dates.NamesVenue(line) {
 		return ""
 	}
-	line, _, _ = strings.Cut(line, " tại ")
+	line, _, _ = strings.Cut(letterhead.BeforeMotto(line), " tại ")
 
 	line = falseBody().ReplaceAllString(line, ",")
 	at := vietnameseBody().FindStringSubmatchIndex(line)

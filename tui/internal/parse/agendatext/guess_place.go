@@ -40,8 +40,9 @@ var (
 		`boulevard|blvd|highway|hwy|parkway|pkwy|place|plaza|square|court|circle)\b`)
 	placeWord = lazy.Regexp(`(?i)(?:^| )(?:at|in|via|on|tại) (?:the )?`)
 	// placeEnd matches the words after a place in a sentence.
-	placeEnd = lazy.Regexp(`(?i)[;!]| (?:on|from|commencing|starting|beginning|to|for|when|where|with|which|vào|lúc|để) |` +
-		` (?:at|ngày) \d+(?:[:./]\d| ?[ap]\.?m)|,? (?:mon|tues|wednes|thurs|fri|satur|sun)day,? (?:the |\d|\pL+ \d)`)
+	placeEnd = lazy.Regexp(`(?i)[;!]| (?:on|from|commencing|starting|beginning|to|for the|when|where|with|which) |` +
+		` for (?-i:\p{Ll})| (?:vào|lúc|để) | (?:at|ngày) \d+(?:[:./]\d| ?[ap]\.?m)|` +
+		`,? (?:mon|tues|wednes|thurs|fri|satur|sun)day,? (?:the |\d|\pL+ \d)`)
 	// fullStop matches a stop that follows no abbreviation, unlike that in "St. Elm" or "40 N. Elm Ave.".
 	fullStop = lazy.Regexp(`(?:\pL{4}|\d|\))(\.) `)
 )
@@ -86,8 +87,10 @@ func hasStart(line string) bool { return anyTimeOfDay().MatchString(line) || dat
 func afterStart(line string) string {
 	parts := partBreak().Split(line, -1)
 	last := strings.Trim(parts[len(parts)-1], " .()")
-	isPlace := capital.Starts(last) && !hasStart(last) && len(strings.Fields(last)) > 1 && !meetingWord().MatchString(name.Search(last))
-	if !isPlace || !hasStart(line) {
+	words := strings.Fields(last)
+	isRemark := meetingWord().MatchString(name.Search(last)) || strings.HasPrefix(last, "All ") // "All Welcome"
+	isName := len(words) > 1 && capital.StartsEach(words) && !isRemark
+	if !isName || hasStart(last) || !hasStart(line) {
 		return ""
 	}
 	return last

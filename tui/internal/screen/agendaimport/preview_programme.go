@@ -136,7 +136,7 @@ func (g programmePage) entry(r previewRow) programmeEntry {
 	}
 
 	sign := "→ " // its words are used elsewhere
-	isUnused := line.Role == agendatext.LeftOut && !slices.Contains(g.p.detailLines(), r.line)
+	isUnused := line.Role == agendatext.LeftOut && !slices.Contains(g.p.usedLines(), r.line)
 	if isUnused || line.Role == agendatext.AsColumns {
 		sign = "× "
 	}

@@ -1,0 +1,54 @@
+package newmeeting
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// offerGuesses makes the questions show what the secretary's own agenda probably says about the
+// details that i lacks. See [Plan.startQuestion] for isStartProposed.
+func (p Plan) offerGuesses(questions []ui.Question[planAnswers], i meeting.Info, isStartProposed bool, now time.Time) {
+	if !p.hasOwnAgenda() {
+		return
+	}
+	setup.OfferGuesses(p.agenda.Head, i.Locale, questions)
+
+	isFromType := p.Organisation == p.typeBody && !slices.Contains(p.Organisations, p.Organisation)
+	if isFromType && p.typeBody != "" && i.TypeOfCouncil() != meeting.NoCouncil {
+		box := &questions[ui.QuestionIndex(questions, text.OrganisationField)].TextBox
+		box.Incomplete, box.Guesses = p.typeBody, dialog.FixedGuesses(p.councilNames())
+	}
+
+	start, usualDay := &questions[ui.QuestionIndex(questions, text.StartField)], ""
+	if isStartProposed {
+		usualDay = i.Start.In(i.Locale.Zone()).Format(time.DateOnly)
+	}
+	start.TextBox.Guesses = dialog.FixedGuesses(ui.GuessedValues(p.agenda.GuessStarts(i.Locale, usualDay, now)))
+	if !p.hasPrevious() {
+		start.TextBox.Incomplete = start.Value
+	}
+}
+
+// councilNames guesses the full name of the council that the meeting type proposes. The letterhead's
+// name only completes it, because the meeting would otherwise stop being a council's.
+func (p Plan) councilNames() (names []string) {
+	council := name.Search(p.typeBody)
+	for _, g := range p.agenda.Head.Organisations() {
+		switch called := name.Search(g.Value); {
+		case strings.Contains(council, called):
+		case strings.HasPrefix(called, council):
+			names = append(names, g.Value)
+		case !strings.HasPrefix(called, "hoi dong"):
+			names = append(names, p.typeBody+" "+g.Value)
+		}
+	}
+	return names
+}

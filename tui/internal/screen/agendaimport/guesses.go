@@ -31,8 +31,10 @@ func (a Import) GuessStarts(locale meeting.Locale, usualDay string, now time.Tim
 		}
 		for _, clock := range times {
 			if clock.Value != "" || day.Lines != nil { // otherwise it adds nothing
-				value := ui.FormatStart(locale, dates.Start{Date: day.Value, Time: clock.Value})
-				starts = append(starts, agendatext.Guess[string]{Value: value, Lines: slices.Concat(day.Lines, clock.Lines)})
+				starts = append(starts, agendatext.Guess[string]{
+					Value: ui.FormatStart(locale, dates.Start{Date: day.Value, Time: clock.Value}),
+					Lines: slices.Concat(day.Lines, clock.Lines),
+				})
 			}
 		}
 	}

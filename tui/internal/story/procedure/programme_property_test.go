@@ -121,7 +121,7 @@ func TestProgramme_UnreadDetailsStayEmpty(t *testing.T) {
 		var starts []string
 		for _, later := range []time.Duration{0, 29*time.Hour + 20*time.Minute} {
 			s := startNewMeeting(t, later, agenda...)
-			start := storytest.FocusField(s, text.NewStart[lang.English])
+			start, _, _ := strings.Cut(storytest.FocusField(s, text.NewStart[lang.English]), "→") // a guess follows
 			starts = append(starts, start[strings.Index(start, "▸"):])
 			isRead := strings.HasPrefix(head[1], "Date:")
 			s.Assert(strings.Contains(start, "2021") == isRead && !strings.Contains(start, "2020"),

@@ -231,6 +231,10 @@ func TestGuess_RightStepsThroughGuessesOnly(t *testing.T) {
 	} {
 		got := focusedText(s.Press(strings.Fields(step.keys)...))
 		s.Assert(got == step.want, "%s gives %q, want %q", step.keys, got, step.want)
+		if step.keys == "right" {
+			s.Want("Press → again for")
+			s.WantNot(text.FormSelected[lang.English])
+		}
 	}
 
 	storytest.FocusField(s, text.NewPlace[lang.English])

@@ -256,23 +256,27 @@ func cutIssuers(passages []passage) (issuers, rest []passage) {
 		title = len(passages)
 	}
 
-	rows := make([]*row, title)
-	for i, p := range passages[:title] {
-		rows[i] = &row{parts: []string{p.text}}
-	}
-	names, used := readIssuers(rows)
-
-	var lines []int
-	for _, i := range used {
-		lines = append(lines, passages[i].lines...)
-	}
-	for _, called := range names {
-		isName := capitalsOnly(called) || (roster.NamesParty(called) && !looksLikeParagraph(called))
-		if isName && !dates.HasDate(called) {
-			issuers = append(issuers, passage{called, lines})
+	for _, p := range passages[:title] {
+		p.text = issuerLine(p.text)
+		last := len(issuers) - 1
+		switch {
+		case p.text == "":
+		case letterhead.EndsNames(p.text), dates.HasDate(p.text):
+			return issuers, passages[title:]
+		case last >= 0 && continuesIssuer(issuers[last].text, p.text):
+			issuers[last] = issuers[last].joinedTo(p)
+		case capitalsOnly(p.text), roster.NamesParty(p.text) && !looksLikeParagraph(p.text):
+			issuers = append(issuers, p)
 		}
 	}
 	return issuers, passages[title:]
+}
+
+// continuesIssuer reports whether line is the rest of the name above it in a letterhead. "CĐCS TRƯỜNG
+// GIÓ" is not, because it has the word for another organisation.
+func continuesIssuer(above, line string) bool {
+	isAlike := capitalsOnly(above) == capitalsOnly(line)
+	return isAlike && !letterhead.StartsName(above, line) && !vietnameseBody().MatchString(line)
 }
 
 // bodyNamedIn returns the organisation in a Vietnamese title or invitation, or "" if there is none.

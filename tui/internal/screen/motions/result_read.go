@@ -159,7 +159,7 @@ func questionAboutResult(c *ui.Context, typed string, mayLackSeconder bool) dial
 
 // withNoSeconder returns typed, followed by the words for a missing seconder unless it mentions one.
 func withNoSeconder(c *ui.Context, typed string) string {
-	if line.HasPhrase(typed, "second", "seconder", "seconded", "unseconded", "tán thành") {
+	if line.HasPhrase(typed, "a second", "no second", "seconder", "seconded", "unseconded", "ai tán thành") {
 		return typed
 	}
 	return strings.TrimRight(typed, ".") + " (" + c.InMeetingLanguage(text.NoSeconder) + ")"

@@ -208,6 +208,8 @@ func TestResult_ReadsWhatMinutesPrint(t *testing.T) {
 		got := s.M().Rounds[0]
 		s.Assert(outcomeOf(got) == outcomeOf(want), "%q is %s", typed, outcomeOf(got))
 		s.Assert(votesOf(got) == votesOf(want), "%q has the votes %s", typed, votesOf(got))
+		saysBlank := strings.Contains(typed, "blank") || strings.Contains(typed, "không đánh dấu")
+		s.Assert(got.Method.Secret() == saysBlank, "%q was taken by %q", typed, got.Method)
 		s.Assert((got.Cast == nil) == (want.Cast == nil), "%q has the casting vote %v", typed, got.Cast)
 		saysAmended := strings.Contains(typed, "amended") || strings.Contains(typed, "sửa đổi")
 		s.Assert(got.Amended == saysAmended, "whether %q is amended is %t", typed, got.Amended)

@@ -59,9 +59,11 @@ func (w *Writer) ProxyGiversWithStatus(status meeting.Status) map[meeting.ID]boo
 var RepresentedLabel = lang.Text{"Vắng mặt, có ủy quyền", "Represented by proxy"}
 
 // WriteProxyList writes a line with the members whose proxies are in force or were counted. The
-// holder and any limits follow each name in brackets. A proxy that names nobody is left out.
+// holder and any limits follow each name in brackets. Proxies that name nobody are only counted, unless
+// the sentence on the quorum has done that.
 func (w *Writer) WriteProxyList() {
 	var lines []string
+	unnamed := 0
 	for _, h := range w.proxiesInForceOrCounted() {
 		giver, holder := w.M.ProxyGiverOrHolderName(h.Principal), w.M.ProxyGiverOrHolderName(h.Holder)
 		remarks := w.DescribeProxyLimits(h.Holding) + w.proxyEndRemark(h)
@@ -71,7 +73,13 @@ func (w *Writer) WriteProxyList() {
 		}
 		if giver != "" {
 			lines = append(lines, giver+strings.ReplaceAll(remarks, ") (", "; "))
+		} else if remarks == "" {
+			unnamed += int(h.People)
 		}
+	}
+
+	if unnamed > 0 && w.M.QuorumBasis == meeting.InPerson && !w.M.IsSignedWithoutText() {
+		lines = append(lines, w.FormatMemberCount(unnamed))
 	}
 	if len(lines) > 0 {
 		label := lang.Text{"Ủy quyền biểu quyết", RepresentedLabel[lang.English]}

@@ -17,11 +17,14 @@ import (
 var withProxiesPattern = lazy.Regexp(`^(\d+)(?: in person| present| co mat)?(?: and| va)? ` +
 	`(?:(\d+) (?:more )?(?:by proxy|proxy|proxies|(?:qua )?uy quyen)|uy quyen (\d+))$`)
 
+// groupedDigits matches a part of a number such as "1,200", which [name.Search] would split in two.
+var groupedDigits = lazy.Regexp(`\d[.,]\d{3}\b`)
+
 // cutProxies splits typed into the numbers present and by proxy. If it is no such count, present is typed
 // and proxies is empty.
 func cutProxies(typed string) (present, proxies string) {
 	match := withProxiesPattern().FindStringSubmatch(name.Search(typed))
-	if match == nil {
+	if match == nil || groupedDigits().MatchString(typed) {
 		return typed, ""
 	}
 	return match[1], match[2] + match[3]
@@ -47,7 +50,9 @@ func withProxiesQuestion(c *ui.Context, questions []ui.Question[headCountAnswers
 
 	q := ui.ParsedQuestion(text.CountProxiesLabel, "", c.T(text.CountProxiesHint),
 		func(a *headCountAnswers, typed string) (err error) {
-			a.proxies, err = ui.ParseInt(cmp.Or(typed, "0"))
+			if a.proxies, err = ui.ParseInt(cmp.Or(typed, "0")); err == nil && a.proxies < 0 {
+				return &meeting.Refusal{Why: meeting.ErrRange, Details: []any{a.proxies}}
+			}
 			return err
 		}).AsFigure()
 	if n := countedProxies(c.Meeting); n > 0 {

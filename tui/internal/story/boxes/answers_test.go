@@ -34,6 +34,7 @@ func TestHeadCount_TakesProxiesWhereTheyCount(t *testing.T) {
 	wantHeadCount(s.Choose(text.HeadCountName).Answer(text.CountProxiesLabel, "11").Press("f4"), 21, 11)
 	wantHeadCount(s.Choose(text.HeadCountName).Answer(text.CountProxiesLabel, "4").Press("f4"), 21, 4)
 	wantHeadCount(s.Press("ctrl+z"), 21, 11)
+	wantHeadCount(s.Choose(text.HeadCountName).Answer(text.CountProxiesLabel, "-3").Press("f4"), 21, 11)
 }
 
 func TestHeadCount_ReadsBothNumbersInOneLine(t *testing.T) {
@@ -42,6 +43,8 @@ func TestHeadCount_ReadsBothNumbersInOneLine(t *testing.T) {
 		s := typeLines(newSitting(t, list, debateItem).open().Choose(text.HeadCountName), typed)
 		s.Assert(shows(s, text.CountProxiesLabel) && len(typedLines(s)) == 0, "%q is not read", typed)
 		wantHeadCount(s.Press("f4"), 21, 9)
+		printed := map[string]string{"club": "by proxy: 9", "school": "quyền biểu quyết: 09"}
+		storytest.WantText(t, minutesOf(s), printed[list])
 		wantHeadCount(s.Press("ctrl+z"), 0, 0)
 	}
 }
@@ -50,6 +53,7 @@ func TestWhatWasDecided_OffersNoSeconder(t *testing.T) {
 	t.Parallel()
 	for typed, printed := range map[string]string{
 		"died for lack of a second": "Died for lack of a second.", "it fell": "It fell (no seconder).",
+		"fell at second reading": "Fell at second reading (no seconder).",
 	} {
 		s := typeLines(atResult(t, "club"), typed)
 		s.Want("No seconder")
@@ -125,22 +129,28 @@ func atClosing(t *testing.T, list string, lines ...string) *story.Story {
 
 func TestClosing_AcceptsTypedDateAndPrintsItOnce(t *testing.T) {
 	t.Parallel()
-	for _, c := range seeded.Sample([]struct{ list, sentence, day, time, answer string }{
-		{"club", "The next annual meeting will be 10 March 2021.", "10 March", "", "f6"},
-		{"school", "Dự kiến họp lại lúc 14 giờ ngày 10/3/2021.", "2021.", "14:00", "f6"},
-		{"club", "Monday does not suit, so we meet on 10 March at 7.30pm.", "10 March", "19:30", "f6"},
-		{"club", "The next meeting is on 10 March.", "10 March", "", "f6"},
-		{"club", "The next annual meeting will be 10 March 2021.", "10 March", "", "10 March\n"},
+	for _, c := range seeded.Sample([]struct{ list, sentence, day, time string }{
+		{"club", "The next annual meeting will be 10 March 2021.", "10 March", ""},
+		{"school", "Dự kiến họp lại lúc 14 giờ ngày 10/3/2021.", "2021.", "14:00"},
+		{"club", "Monday does not suit, so we meet on 10 March at 7.30pm.", "10 March", "19:30"},
+		{"club", "The next meeting is on 10 March.", "10 March", ""},
 	}) {
 		s := atClosing(t, c.list, "Alpha.", c.sentence, "Omega.")
 		s.WantWrapped(c.sentence)
 		s.Assert(s.M().NextDate == meeting.NextDate{}, "%q is recorded unasked", c.sentence)
 
-		s.Press(c.answer, "f4")
+		s.Press("f6", "f4")
 		m := s.M()
 		s.Assert(m.Finishing() && m.NextDate == meeting.NextDate{Date: "2021-03-10", Time: c.time}, "%+v", m.NextDate)
 		storytest.WantText(t, minutesOf(s), "Alpha.\n"+c.sentence+"\nOmega.", "!will be held", "!Lần họp tiếp theo")
 	}
+}
+
+func TestClosing_TypedDateTakesNothingFromOfferedSentence(t *testing.T) {
+	t.Parallel()
+	s := atClosing(t, "club", "The fete committee will meet on 10 March at 10am.").Press("10 March\n", "f4")
+	s.Assert(s.M().NextDate == meeting.NextDate{Date: "2021-03-10"}, "the date is %+v", s.M().NextDate)
+	storytest.WantText(t, minutesOf(s), "will be held")
 }
 
 func TestClosing_AcceptedDateFollowsItsSentence(t *testing.T) {

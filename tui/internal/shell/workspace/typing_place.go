@@ -19,9 +19,8 @@ import (
 // editor. The text is confidential if that place is.
 //
 // While a meeting follows its agenda, the place is the end of the current item, or the debate on
-// the motion that is shown. If the editor is behind a dialog, it may also be the item that the secretary has
-// just typed under; see [ui.Context.ItemTypedAhead]. The place is never public during a confidential item. It
-// is also confidential if the secretary has selected a confidential item, or a confidential vote is shown.
+// the motion that is shown. The place is never public during a confidential item. It is also
+// confidential if the secretary has selected a confidential item, or a confidential vote is shown.
 func (w *Workspace) PlaceForTyping(c *ui.Context) ui.EditMinutes {
 	place := w.decidePlace(c)
 	if motion := w.debatedMotion(c.Meeting); motion != nil && place.Entry == meeting.VoteKey(motion.ID) {
@@ -52,8 +51,6 @@ func (w *Workspace) decidePlace(c *ui.Context) ui.EditMinutes {
 		return business
 	case isChosen, isSecret && !inConfidentialItem && !isProgramsChoice:
 		return shown
-	case w.ShowsEditor() && c.ItemTypedAhead() != nil:
-		return ui.EditMinutes{Section: w.Editor.SectionAtCursor()}
 	}
 	return business
 }

@@ -185,8 +185,8 @@ var typingAhead = position{cursor: laterItem, types: true}
 func TestItemQuestion_KeepsFormAndBlindRemark(t *testing.T) {
 	t.Parallel()
 	s := typingAhead.open(t).Press("f5", "Xyz", "f5", "9 3", "f4")
-	typeLines(s, "Quokka offered his brushes.").Want("Written in item 3", "Which item?")
-	s.Assert(strings.HasSuffix(s.ItemText(2), "\nQuokka offered his brushes."), "the text is %q", s.ItemText(2))
+	typeLines(s, "Quokka offered his brushes.").Want("Written in item 2", "Which item?")
+	s.Assert(s.ItemText(1) == "Quokka offered his brushes.", "the text is %q", s.ItemText(1))
 
 	s.Press("esc").Want("Xyz", "9 3")
 	s.Press("f4", "down", "down", "enter")

@@ -199,7 +199,7 @@ func (a *App) reopenDialogs() tea.Cmd {
 func (a *App) reportLostDialog(p *retrace.Path) {
 	switch line := a.line.Gathered(); {
 	case p.IsKept:
-		a.handle(ui.Warn{Text: a.t(text.DraftKept), PrivateText: a.t(text.DraftKeptIn, p.Title)})
+		a.handle(ui.Warn{Text: a.t(text.DraftKept), PrivateText: a.t(text.DraftKeptIn, p.Title, p.Typed)})
 	case p.IsOnlyCopy && (line == "" || isBesideOthers(line, p.Typed)):
 		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
 	}

@@ -13,8 +13,8 @@ var (
 		"Your unfinished text was kept. To continue, open its form again.",
 	}
 	DraftKeptIn = lang.Text{
-		"Nội dung đang gõ dở lần trước vẫn còn. Muốn gõ tiếp, hãy mở lại “%s”.",
-		"Your unfinished text was kept. To continue, open “%s” again.",
+		"Nội dung đang gõ dở lần trước vẫn còn. Muốn gõ tiếp, hãy mở lại “%s” ở mục ấy. Bạn đã gõ: “%s”",
+		"Your unfinished text was kept. To continue, open “%s” again under its item. You had typed: “%s”",
 	}
 	AnswerNotRestoredQuoting = lang.Text{
 		"Câu trả lời đang gõ dở lần trước chưa được ghi. Hãy nhập lại: “%s”",

@@ -47,13 +47,13 @@ func TestRestart_SaysThatDraftWasKeptIfItsFormCannotReturn(t *testing.T) {
 	})
 
 	wantNoDialog(restart(s))
-	s.WantMessage(text.DraftKeptIn.In(lang.English, text.MotionOpen.Label[lang.English]))
+	s.Want("Your unfinished text was kept", text.MotionOpen.Label[lang.English])
 	s.Press("f5").Want("That we mow")
 }
 
 func TestRestart_ReportsStoredDraftThatWasKept(t *testing.T) {
 	t.Parallel()
 	s := restartWithDrafts(t, "drafts-of-a-kept-form.json")
-	s.WantMessage(text.DraftKeptIn.In(lang.English, "put a motion to the vote"))
+	s.Want("Your unfinished text was kept", "put a motion to the vote")
 	s.Press("f5").Want("That we mow")
 }

@@ -79,3 +79,11 @@ func TestDraft_UnderItemOpensAsStored(t *testing.T) {
 	restartAfter(s).Choose(text.DirectiveAdd).Want("zqx dismiss the boatman")
 	restartAfter(s).Choose(text.DirectionsPrepare).Want("zqx change the locks")
 }
+
+func TestDirectionsDraft_FromBeforeMeetingReturnsDuringIt(t *testing.T) {
+	planned := story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) { s.Items[3].Part = meeting.Directing })
+	s := story.OpenIn(t, lang.English, planned)
+	s.Choose(text.DirectionsPrepare).Type("zqx")
+
+	restartAfter(s, itemBegun(1)).Choose(text.DirectionsPrepare).Want("zqx")
+}

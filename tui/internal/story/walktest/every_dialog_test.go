@@ -127,20 +127,25 @@ func (to *tour) walk(sc scenario, then func(*walker)) {
 	})
 
 	for _, v := range w.visits {
-		for _, s := range sitesOf(v.origin, to.sites) {
-			to.reached[s] = true
-			v.name = fmt.Sprintf("%s:%d step=%t", s.function, s.first, v.step != "")
-		}
-		if !v.isInMeeting && v.isForm { // each type of meeting has its own fields
-			v.name += " " + sc.name
-		}
+		to.keep(v)
+	}
+}
 
-		switch at := slices.IndexFunc(to.visits, func(known visit) bool { return known.name == v.name }); {
-		case at < 0:
-			to.visits = append(to.visits, v)
-		case len(v.inputs) < len(to.visits[at].inputs):
-			to.visits[at] = v
-		}
+// keep adds v to the tour, unless its dialog is known by a way that is no longer.
+func (to *tour) keep(v visit) {
+	for _, s := range sitesOf(v.origin, to.sites) {
+		to.reached[s] = true
+		v.name = fmt.Sprintf("%s:%d step=%t", s.function, s.first, v.step != "")
+	}
+	if !v.isInMeeting && v.isForm { // each type of meeting has its own fields
+		v.name += " " + v.scenario.name
+	}
+
+	switch at := slices.IndexFunc(to.visits, func(known visit) bool { return known.name == v.name }); {
+	case at < 0:
+		to.visits = append(to.visits, v)
+	case len(v.inputs) < len(to.visits[at].inputs):
+		to.visits[at] = v
 	}
 }
 
@@ -156,7 +161,7 @@ func (to *tour) checkReach(t *testing.T) {
 		case at >= 0:
 			excused = slices.Delete(excused, at, at+1)
 		default:
-			t.Errorf("no walk reaches the dialog of %s (%s:%d); add a scenario to tourScenarios",
+			t.Errorf("no walk reaches the dialog of %s (%s:%d); add it to errands",
 				s.function, s.file, s.first)
 		}
 	}
@@ -171,6 +176,11 @@ func TestEveryDialog_DoesWhatItShows(t *testing.T) {
 
 	for _, sc := range scenarios {
 		to.explore(sc)
+	}
+	if seeded.Exhaustive() {
+		for _, sc := range chosenAmong(errands(t)) {
+			t.Run("to "+sc.name, func(t *testing.T) { to.runErrand(t, sc) })
+		}
 	}
 	if len(to.visits) == 0 {
 		t.Fatal("the walks reach no dialog")

@@ -251,7 +251,8 @@ func (v visit) checkProposal(t *testing.T, f field, example string) {
 	}
 
 	at, refused := form.Focused()
-	isProposed := at == target || (refused.Value != "" && refused.Choice.Options == nil)
+	isLeadIn := strings.HasSuffix(strings.TrimSpace(refused.Value), ":") // as in "approved with this correction:"
+	isProposed := at == target || (refused.Value != "" && refused.Choice.Options == nil && !isLeadIn)
 	isUnchanged := shows(s.Screen(), lang.Same(text.Explain(s.App.Controls().Frame(), meeting.ErrNoChange)))
 	s.Assert(!isProposed || isUnchanged, "%q refuses its own proposal", refused.Label[lang.English])
 }

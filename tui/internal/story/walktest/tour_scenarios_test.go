@@ -87,9 +87,7 @@ func voteScenarios(t *testing.T) []scenario {
 		return append(storytest.FiveOwners(meeting.Britain, tally.Agree), storytest.RoofMotion(method, true))
 	}
 	issued := meeting.PapersIssued{Round: "r1", Issued: 5}
-	counted := story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a-a")
-	motion := append(storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.ShowOfHands, false)),
-		storytest.ForAndAgainst(2, 1))
+	counted, motion := countedElection(), countedMotion()
 
 	all := []scenario{
 		{name: "hands", events: election(meeting.ShowOfHands, 2)},

@@ -1,0 +1,96 @@
+package walktest_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// An action is something that the secretary does on her way to a dialog.
+type action func(*story.Story)
+
+// errand returns a scenario that ends in a dialog which the tour would not find by itself. function names
+// the function that builds the dialog, with its package, such as "correct.seatsForm".
+func errand(function string, events []meeting.Body, actions ...action) scenario {
+	return scenario{name: function, events: events, actions: actions}
+}
+
+// in returns sc with its screens in the language l.
+func (sc scenario) in(l lang.Lang) scenario {
+	sc.lang = l
+	return sc
+}
+
+// with returns sc with an option for starting the program.
+func (sc scenario) with(option func(*tui.Options)) scenario {
+	sc.option = option
+	return sc
+}
+
+// runErrand keeps the dialog in which sc ends. It fails if that is not the dialog that sc names.
+func (to *tour) runErrand(t *testing.T, sc scenario) {
+	w := &walker{Story: sc.open(t), route: route{scenario: sc}, notesVisits: true}
+	w.watchForDialog("")()
+
+	isNamed := func(s site) bool { return strings.HasSuffix(s.function, "/"+sc.name) }
+	w.Assert(len(w.visits) > 0 && slices.ContainsFunc(sitesOf(w.visits[0].origin, to.sites), isNamed),
+		"the errand ends elsewhere")
+	to.keep(w.visits[0])
+}
+
+// pressing returns an action that presses keys, as [story.Story.Press] does.
+func pressing(keys ...string) action { return func(s *story.Story) { s.Press(keys...) } }
+
+// pasting returns an action that pastes the lines.
+func pasting(lines ...string) action {
+	return func(s *story.Story) { s.Paste(strings.Join(lines, "\n")) }
+}
+
+// showing returns an action that shows a screen, and then presses keys.
+func showing(screen int, keys ...string) action {
+	return func(s *story.Story) { s.GoTo(screen).Press(keys...) }
+}
+
+// giving returns an action that chooses command from the menu.
+func giving(command *text.Command) action { return func(s *story.Story) { s.Choose(command) } }
+
+// choosing returns an action that chooses the first row of the open picker that contains label.
+func choosing(label lang.Text) action {
+	return func(s *story.Story) {
+		want, rows := strings.ToLower(s.App.Controls().Frame().T(label)), s.Listed()
+		row := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(strings.ToLower(row), want) })
+		s.Assert(row >= 0, "%q is not among %q", want, rows)
+
+		distance := row - s.App.Controls().Dialog().(*dialog.Pick).SelectedRow()
+		s.Press(slices.Repeat([]string{"down"}, max(0, distance))...)
+		s.Press(slices.Repeat([]string{"up"}, max(0, -distance))...).Press("enter")
+	}
+}
+
+// inTurn returns an action that performs each of actions.
+func inTurn(actions ...action) action {
+	return func(s *story.Story) {
+		for _, do := range actions {
+			do(s)
+		}
+	}
+}
+
+// extended returns a copy of events, followed by more.
+func extended(events []meeting.Body, more ...meeting.Body) []meeting.Body {
+	return slices.Concat(events, more)
+}
+
+// errands returns the way to each dialog that needs a rare state or a particular answer.
+func errands(t *testing.T) []scenario {
+	return slices.Concat(startScreenErrands(), fileErrands(), planningErrands(), peopleErrands(), searchErrands(),
+		consoleErrands(t), minutesErrands(t), correctionErrands(t), motionErrands(), nominationErrands(),
+		countErrands())
+}

@@ -18,12 +18,18 @@ func IsTerm(m *meeting.Meeting, t meeting.Term) bool {
 	if t.Check() != nil || isNegative(t.Old) != isNegative(t.New) {
 		return false
 	}
-	if !prose.NewFormatter(m).NamesParty(t.Old) && statesFact(m, t.Old) {
+	if !NamesParty(m, t.Old) && statesFact(m, t.Old) {
 		return false
 	}
 	with := *m
 	with.HouseStyle.Terms = append(slices.Clip(m.HouseStyle.Terms), t)
 	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return !reflect.DeepEqual(k.Build(m), k.Build(&with)) })
+}
+
+// NamesParty reports whether the documents of m use words for the meeting, a member or an officer.
+// A term for such words reaches every document, including the reports of votes.
+func NamesParty(m *meeting.Meeting, words string) bool {
+	return prose.NewFormatter(m).NamesParty(words)
 }
 
 // isNegative reports whether words deny something.

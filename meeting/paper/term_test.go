@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/seeded"
 )
 
@@ -29,7 +30,8 @@ func enteredTexts(m *meeting.Meeting, words string) (texts []string) {
 
 func TestTerm_ReachesGeneratedSentencesOfEveryDocument(t *testing.T) {
 	t.Parallel()
-	vietnamese, english := []string{"hội nghị", "tổ trưởng", "chủ tọa"}, []string{"meeting", "teller", "quorum"}
+	vietnamese := []string{"đơn vị", "hội nghị", "tổ trưởng", "chủ tọa"}
+	english := []string{"members", "meeting", "teller", "quorum"}
 	for _, c := range seeded.Sample([]struct {
 		m     *meeting.Meeting
 		words []string
@@ -61,6 +63,35 @@ func TestTerm_ReachesGeneratedSentencesOfEveryDocument(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+func TestTerms_ApplyInOnePass(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		terms          []string // old and new words, in turn
+		template, want string
+	}{
+		{[]string{"đơn vị", "cơ quan, đơn vị"}, "Đơn vị và cơ quan, đơn vị", "Cơ quan, đơn vị và cơ quan, đơn vị"},
+		{[]string{"đơn vị", "thành viên"}, "08 đơn vị thành viên", "08 thành viên"},
+		{[]string{"chủ trì", "chủ tọa"}, "Chủ trì (chủ tọa)", "Chủ tọa"},
+		{[]string{"teller", "head teller"}, "HEAD TELLER and teller", "HEAD TELLER and head teller"},
+		{[]string{"members", "voting members", "member", "voting member"}, "%d member(s)", "%d voting member(s)"},
+		{[]string{"members", "societies"}, "%d member(s)", "%d societies"},
+		{[]string{"members", "clubs", "clubs", "teams"}, "Members: %d member(s)", "Teams: %d team(s)"},
+		{[]string{"meeting", "sitting", "sitting", "meeting"}, "The meeting", "The meeting"},
+		{[]string{"hội nghị", "đại hội", "chủ trì đại hội", "chủ tịch"}, "CHỦ TRÌ HỘI NGHỊ", "CHỦ TỊCH"},
+		{[]string{"meeting", "club"}, "{meeting} “meeting” meetings", "{meeting} “meeting” meetings"},
+	} {
+		var m meeting.Meeting
+		for pair := range slices.Chunk(c.terms, 2) {
+			m.HouseStyle.Terms = append(m.HouseStyle.Terms, meeting.Term{Old: pair[0], New: pair[1]})
+		}
+		f := prose.NewFormatter(&m)
+
+		if once := f.WithTerms(c.template); once != c.want || f.WithTerms(once) != once {
+			t.Errorf("%q turn %q into %q and then %q, want %q", c.terms, c.template, once, f.WithTerms(once), c.want)
 		}
 	}
 }

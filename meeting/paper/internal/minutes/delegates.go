@@ -18,7 +18,7 @@ func Delegates(m *meeting.Meeting) []document.Document {
 
 	w := newWriter(m)
 	t := w.NumberedTable(4,
-		document.Column{Title: "Đơn vị", Width: 11},
+		document.Column{Title: w.WithTerms("Đơn vị"), Width: 11},
 		w.Column(prose.NameColumn, 11),
 		w.Column(prose.OfficeColumn, 12),
 		w.Column(prose.RemarkColumn, 10),
@@ -55,7 +55,7 @@ func Delegates(m *meeting.Meeting) []document.Document {
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
 
-	heading := "Danh sách đại biểu"
+	heading := w.WithTerms("Danh sách đại biểu")
 	if w.MeetingType.IsCongress {
 		heading = w.Localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})
 	}
@@ -71,7 +71,7 @@ func (w *writer) withGuestsFirst(t document.Table) document.Table {
 	if len(guests) == 0 {
 		return t
 	}
-	rows := [][]string{{"I", "Đại biểu, khách mời", "", "", ""}}
+	rows := [][]string{{"I", w.WithTerms("Đại biểu, khách mời"), "", "", ""}}
 	for i, g := range guests {
 		rows = append(rows, []string{strconv.Itoa(i + 1), "", g.Person.Name, g.Person.Office, ""})
 	}

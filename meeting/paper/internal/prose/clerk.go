@@ -55,20 +55,24 @@ func (s Formatter) withClerk(template string) string {
 	if s.clerk == "" {
 		return template
 	}
-	return replaceTerm(template, meeting.Term{Old: secretaryTitle, New: s.clerk})
+	return termReplacer{{Old: secretaryTitle, New: s.clerk}}.apply(template)
 }
 
-// LeadOf returns the name or office of the person responsible for an item. If the meeting type
-// proposed the secretary, and a clerk takes the minutes, it returns the clerk's office.
+// LeadOf returns the name or office of the person responsible for an item. An officer whom the
+// meeting type proposed has the organisation's term, or the office of a clerk who takes the minutes.
 func (w *Writer) LeadOf(it *meeting.Item) string {
 	lead := name.Normalize(w.M.LeadOf(it))
-	if lead != secretaryTitle || w.clerk == "" {
+	own := w.ForResults().WithTerms(lead)
+	if own == secretaryTitle {
+		own = w.withClerk(own)
+	}
+	if own == lead {
 		return lead
 	}
 
 	footing := w.M.Footing(meeting.DefaultAgenda, it.ID)
 	if footing == meeting.OnlyProposed || footing == meeting.ReliedOn {
-		return w.clerk
+		return own
 	}
 	return lead
 }

@@ -163,7 +163,8 @@ func (s Formatter) MeetingName(title string) string {
 	const noun = "cuộc họp"
 	title = AsClause(name.Normalize(title))
 	if s.MeetingType.IsStaffMeeting && !name.Equal(title, noun) {
-		return noun + " " + WithoutRepeat(noun, title)
+		own := s.WithTerms(noun)
+		return own + " " + WithoutRepeat(own, WithoutRepeat(noun, title))
 	}
 	return title
 }

@@ -99,7 +99,9 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 
 	outcome := "Kết quả như sau:"
 	if allAlike {
-		outcome = fmt.Sprintf("Cả %s trường hợp đều được %s (%s). Hội đồng đề nghị khen thưởng theo danh sách sau:",
+		format := w.ForResults().WithTerms(
+			"Cả %s trường hợp đều được %s (%s). Hội đồng đề nghị khen thưởng theo danh sách sau:")
+		outcome = fmt.Sprintf(format,
 			w.FormatCount(len(t.Rows)), w.votesOutOfBase(awardVotes[0], first, lang.Same("phiếu đồng ý")),
 			first.ShareUnder(awardVotes[0].Rule).Format(w.Lang()))
 	}

@@ -76,7 +76,7 @@ func (w *Writer) englishSupport(r *meeting.Round, amended string, inSentence boo
 	case r.Rule.Weighted:
 		return amended + ": " + formatWeightedVoteCounts(w, r, r.Verdict.Names[0])
 	case isDecidedByCastingVote(r):
-		amended += " on the Chair's casting vote"
+		amended += w.ForResults().WithTerms(" on the Chair's casting vote")
 	case r.Unknown.Present, n.NotVoting > 0, r.AbstentionsUnstated: // others may have abstained
 	case isUnopposed && n.None+n.Recused == 0 && (n.Computed == tally.None || w.Concise):
 		return w.Localise(lang.Same(" unanimously%s (%d vote(s))"), amended, n.Agree)
@@ -179,7 +179,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	switch {
 	case isDecidedByCastingVote(r) && w.IsVietnamese():
 		side := map[bool]tally.Mark{true: tally.Agree, false: tally.Disagree}[*r.Cast]
-		return text + "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " +
+		return text + w.ForResults().WithTerms("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: ") +
 			prose.LowerFirst(w.Localise(answerLabels[side])) + "."
 	case isDecidedByCastingVote(r):
 		return text

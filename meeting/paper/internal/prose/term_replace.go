@@ -1,0 +1,124 @@
+package prose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+)
+
+// A termReplacer replaces words in one pass. The first of its terms that matches at a place wins.
+type termReplacer []meeting.Term
+
+// newTermReplacer returns a replacer for every form of the given terms, longest first.
+func newTermReplacer(terms ...meeting.Term) (r termReplacer) {
+	for _, t := range terms {
+		r = append(r, formsOf(t)...)
+	}
+	slices.SortStableFunc(r, func(a, b meeting.Term) int { return cmp.Compare(len(b.Old), len(a.Old)) })
+	return r
+}
+
+// formsOf returns t, and the further terms that keep its new words from being doubled.
+func formsOf(t meeting.Term) []meeting.Term {
+	forms := []meeting.Term{t}
+
+	// With "đơn vị" → "cơ quan, đơn vị", a place that has the new words stays as it is.
+	if len(t.New) > len(t.Old) && strings.Contains(strings.ToLower(t.New), strings.ToLower(t.Old)) {
+		forms = append(forms, meeting.Term{Old: t.New, New: t.New})
+	}
+
+	// With "đơn vị" → "thành viên", "đơn vị thành viên" needs the new words only once.
+	for _, pair := range [][2]string{{t.Old, t.New}, {t.New, t.Old}} {
+		for _, both := range []string{" " + pair[1], ", " + pair[1], " (" + pair[1] + ")"} {
+			forms = append(forms, meeting.Term{Old: pair[0] + both, New: t.New})
+		}
+	}
+	return forms
+}
+
+// irregularPluralPattern matches a plural that is more than its singular and an s, such as "societies".
+var irregularPluralPattern = lazy.Regexp(`(?:[^s]|ies|[cs]hes|[sx]es|ss)$`)
+
+// formsAfterNumbers returns a term such as "member(s)" → "club(s)" for each of terms that
+// replaces a plural. An irregular new plural serves for every number.
+func formsAfterNumbers(terms []meeting.Term) (forms []meeting.Term) {
+	for _, t := range terms {
+		singular, isPlural := strings.CutSuffix(t.Old, "s")
+		if !isPlural {
+			continue
+		}
+
+		if !irregularPluralPattern().MatchString(t.New) {
+			t.New = strings.TrimSuffix(t.New, "s") + "(s)"
+		}
+		forms = append(forms, meeting.Term{Old: singular + "(s)", New: t.New})
+	}
+	return forms
+}
+
+// literalPattern matches the parts of a template that no term changes: placeholders, and
+// quotations, which may hold the secretary's words.
+var literalPattern = lazy.Regexp(`\{[^}]*\}|“[^”]*”`)
+
+// apply replaces the old words of each term wherever template has them as whole words, in any case.
+func (r termReplacer) apply(template string) string {
+	if len(r) == 0 {
+		return template
+	}
+
+	var out strings.Builder
+	literals, copied := literalPattern().FindAllStringIndex(template, -1), 0
+	for at := range template {
+		isInLiteral := func(l []int) bool { return l[0] <= at && at < l[1] }
+		if at < copied || slices.ContainsFunc(literals, isInLiteral) {
+			continue
+		}
+
+		i := slices.IndexFunc(r, func(t meeting.Term) bool { return hasWordsAt(template, at, t.Old) })
+		if i >= 0 {
+			end := at + len(r[i].Old)
+			out.WriteString(template[copied:at] + inCaseOf(template[at:end], r[i]))
+			copied = end
+		}
+	}
+	return out.String() + template[copied:]
+}
+
+// hasWordsAt reports whether template has words, whole and in any case, at the given byte.
+func hasWordsAt(template string, at int, words string) bool {
+	end := at + len(words)
+	if end > len(template) || !strings.EqualFold(template[at:end], words) {
+		return false
+	}
+
+	before, _ := utf8.DecodeLastRuneInString(template[:at])
+	after, _ := utf8.DecodeRuneInString(template[end:])
+	return !unicode.IsLetter(before) && !unicode.IsLetter(after) && before != '%'
+}
+
+// inCaseOf returns t.New with the capitals of matched, which is t.Old in any case.
+func inCaseOf(matched string, t meeting.Term) string {
+	isUpper := func(s string) bool { return s == strings.ToUpper(s) }
+	words := t.New
+	if isUpper(t.Old) && isUpper(words) { // the secretary copied a heading
+		words = strings.ToLower(words)
+	}
+	switch {
+	case t.Old == t.New:
+		return matched
+	case matched == t.Old:
+		return t.New
+	case isUpper(matched):
+		return strings.ToUpper(words)
+	case matched == UpperFirst(matched):
+		return UpperFirst(words)
+	case t.Old == UpperFirst(t.Old):
+		return LowerFirst(words)
+	}
+	return words
+}

@@ -47,7 +47,7 @@ func (w *Writer) awardTable(titles []*meeting.Title) document.Table {
 		w.Column(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}, 15),
 		document.Column{Title: w.votesColumnTitle(titles), Width: 5, Align: document.Center},
 		w.CentredColumn(prose.ShareColumn, 5),
-		w.CentredColumn(lang.Text{"Điểm", "Score"}, 5),
+		document.Column{Title: w.rankedScoreHeading(), Width: 5, Align: document.Center},
 		w.Column(prose.RemarkColumn, 9),
 	)
 	var nouns []lang.Text

@@ -64,8 +64,7 @@ func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 	}
 
 	maxPoints := w.formatMaxPoints()
-	hasOnlyOwn := !w.hasScoresIn(meeting.CrossChecked) && w.totalsRepeat(meeting.SelfScored, ranking)
-	omitsTotals := hasOnlyOwn || w.totalsRepeat(meeting.CrossChecked, ranking)
+	omitsTotals := w.hasOnlyOwnScores(ranking) || w.totalsRepeat(meeting.CrossChecked, ranking)
 	for _, u := range w.M.Units {
 		sum := func(kind meeting.CriterionKind, stages ...meeting.Stage) string {
 			return w.FormatPoints(w.M.Subtotal(u.ID, kind, stages...))
@@ -102,7 +101,7 @@ func (w *Writer) scoreHeadings(ranking []meeting.Ranked) []string {
 
 	own := imported.Own
 	if own == "" || name.Equal(own, given) || name.Equal(own, total) {
-		own = w.Localise(lang.Text{"Điểm tự chấm", "Own score"})
+		own = w.Localise(ownScoreHeading)
 	}
 
 	return []string{
@@ -110,6 +109,28 @@ func (w *Writer) scoreHeadings(ranking []meeting.Ranked) []string {
 		w.adjustmentHeading(meeting.Bonus, lang.Text{"Điểm thưởng", "Bonus"}),
 		w.adjustmentHeading(meeting.Penalty, lang.Text{"Điểm trừ", "Penalty"}), total,
 	}
+}
+
+// rankedScoreHeading returns the heading for the figure that ranks each member, in a table
+// without the other scores. It is the secretary's own heading for that figure, if she has one.
+func (w *Writer) rankedScoreHeading() string {
+	imported, ranking := w.M.ScoreHeadings, w.M.Ranking()
+	standard := cmp.Or(imported.Total, w.Localise(lang.Text{"Điểm", "Score"}))
+	switch {
+	case w.hasOnlyOwnScores(ranking):
+		return cmp.Or(imported.Own, w.Localise(ownScoreHeading))
+	case w.totalsRepeat(meeting.CrossChecked, ranking):
+		return cmp.Or(imported.Given, standard)
+	}
+	return standard
+}
+
+// ownScoreHeading is the standard heading of the scores that members gave themselves.
+var ownScoreHeading = lang.Text{"Điểm tự chấm", "Own score"}
+
+// hasOnlyOwnScores reports whether every total in ranking is just the score that the member gave itself.
+func (w *Writer) hasOnlyOwnScores(ranking []meeting.Ranked) bool {
+	return !w.hasScoresIn(meeting.CrossChecked) && w.totalsRepeat(meeting.SelfScored, ranking)
 }
 
 // adjustmentHeading returns the heading of the column of bonuses or penalties. That is standard,

@@ -54,9 +54,21 @@ func (w *Writer) attendanceAfterResult(r *meeting.Round) string {
 	return "Vote at " + w.FormatTime(at) + ". " + text
 }
 
-// electorateSentence returns the phrase that counts the members at the vote r.
+// electorateSentence returns the phrase that counts the members at the vote r. If some members have
+// no vote, it says that it counts the others.
 func (w *Writer) electorateSentence(r *meeting.Round) string {
-	members, present := w.FormatCount(attendance.TotalMembers(r)), w.FormatCount(r.Present)
+	members, remark := w.FormatCount(attendance.TotalMembers(r)), w.attendance.VotersRemark()
+	plain := w.electoratePhrase(r, members)
+	isCustom := w.HasCustomPhrase("votes.electorate", "votes.electorate-written")
+	if remark == "" || isCustom || w.KeepsEarlierWords(plain, meeting.VoteKey(r.ID)) {
+		return plain
+	}
+	return w.electoratePhrase(r, members+remark)
+}
+
+// electoratePhrase returns the phrase for the attendance at the vote r, with the given total of members.
+func (w *Writer) electoratePhrase(r *meeting.Round, members string) string {
+	present := w.FormatCount(r.Present)
 	method, submitted := w.Localise(terms.NounForVotingMethod(r.Method)), lang.Text{"ý kiến", "votes"}
 	if r.Written == 0 || r.Proxies > 0 { // see DescribeProxyTurnoutAndQuorum
 		return w.Phrase("votes.electorate", "thành viên", members, "cách biểu quyết", method, "có mặt", present)

@@ -256,7 +256,7 @@ func TestRenamedWinner_OfConfidentialVoteKeepsNote(t *testing.T) {
 
 func TestOfficer_ReplacedAfterCloseRenamesNobody(t *testing.T) {
 	t.Parallel()
-	for chair, isUnlisted := range map[string]bool{"Lou Finch": true, "Gus Pike": false} {
+	for chair, isUnlisted := range map[string]bool{"Tom Fern": true, "Zed Other": true, "Gus Pike": false} {
 		b := openDraft(withTreasurer(t, lang.English))
 		b.reach("Chair | Lou").Press("ctrl+e", "enter", chair, "f4")
 		if strings.Contains(b.Screen(), "Ctrl+Y to keep") {

@@ -75,7 +75,8 @@ func chairForm(c *ui.Context, field dialog.Field, save func([]meeting.Body) (req
 		}
 		return signer
 	}
-	signs := ui.ChoiceQuestion(text.ChairSigner, "", ui.BoolChoices, q.Elected != nil || q.departedSigner(m) != nil,
+	newChairSigns := q.Elected != nil || q.Late != nil || q.departedSigner(m) != nil
+	signs := ui.ChoiceQuestion(text.ChairSigner, "", ui.BoolChoices, newChairSigns,
 		label, func(a *newChair, yes bool) { a.signs = yes })
 	signs.Hidden = signer == ""
 
@@ -149,11 +150,14 @@ func (q ChairQuestion) departedSigner(m *meeting.Meeting) *meeting.Unit {
 }
 
 // likelyChair returns the name of the person who probably presides now, or "" if there is none. That is
-// the winner of a public election, or else the other of the presiding and the signing chair, or a deputy.
+// the winner of a public election, or else a chair who came late, the other of the presiding and the
+// signing chair, or a deputy.
 func (q ChairQuestion) likelyChair(m *meeting.Meeting) string {
 	switch {
 	case q.Elected != nil && m.OutermostConfidentialItem(q.Elected.Round.Item) == nil:
 		return winnerName(m, q.Elected)
+	case q.Late != nil:
+		return cmp.Or(q.Late.Attendee().Name, q.Late.Name)
 	case q.Returned != nil:
 		return signingChair(m)
 	case q.Left == nil:

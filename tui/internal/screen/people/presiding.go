@@ -13,10 +13,12 @@ import (
 	"thuky/tui/internal/screen/ui"
 )
 
-// A ChairQuestion is a reason to ask who presides now. At least one of Left, Returned and Elected is set.
+// A ChairQuestion is a reason to ask who presides now. At least one of Left, Returned, Late and
+// Elected is set.
 type ChairQuestion struct {
 	Left     *meeting.Unit // the member who presided or was to sign, and has left or resigned
 	Returned *meeting.Unit // the member who is to sign, and has come back while another presides
+	Late     *meeting.Unit // the chair for whom another stood in, and who has arrived since
 	Elected  *meeting.Win  // the winner of an election for the chair, who has not taken it
 	Since    time.Time     // when the last of those happened
 }
@@ -34,6 +36,9 @@ func OpenChairQuestion(m *meeting.Meeting) *ChairQuestion {
 	}
 	if u := returnedChair(m); u != nil && q.Left == nil && !hasChangedHandsSince(m, movedAt(u)) {
 		q.Returned, q.Since = u, movedAt(u)
+	}
+	if u := lateChair(m); u != nil && q == (ChairQuestion{}) && !hasChangedHandsSince(m, movedAt(u)) {
+		q.Late, q.Since = u, movedAt(u)
 	}
 	if win := electedChair(m); win != nil && !hasChangedHandsSince(m, wonAt(win)) {
 		q.Elected = win
@@ -88,6 +93,70 @@ func returnedChair(m *meeting.Meeting) *meeting.Unit {
 		return u
 	}
 	return nil
+}
+
+// lateChair returns the member who was replaced as the only chair while absent, and is now present.
+// It returns nil if the stand-in no longer signs, or if a chair has been elected.
+func lateChair(m *meeting.Meeting) *meeting.Unit {
+	chairs := m.SigningChairs()
+	if len(chairs) != 1 || chairs[0].ID == "" {
+		return nil
+	}
+
+	u := absenteeReplacedIn(m, chairs[0].ID)
+	if u == nil || u.Status != meeting.Present || len(u.Moves) == 0 || u == MemberByName(m, signingChair(m)) {
+		return nil
+	}
+
+	hasElectedChair := func(t *meeting.Title) bool {
+		return len(m.Wins(t)) == 1 && electsChair(m, t) && !isForNextYear(m, t)
+	}
+	if slices.ContainsFunc(m.Titles, hasElectedChair) {
+		return nil
+	}
+	return u
+}
+
+// absenteeReplacedIn returns the first member who was marked absent when another person took their
+// place as the given officer. It returns nil if there is none.
+func absenteeReplacedIn(m *meeting.Meeting, officer meeting.ID) *meeting.Unit {
+	var holder string
+	appoint := func(officers ...meeting.Officer) {
+		if i := slices.IndexFunc(officers, func(o meeting.Officer) bool { return o.ID == officer }); i >= 0 {
+			holder = cmp.Or(officers[i].Person.Name, officers[i].Person.Office)
+		}
+	}
+
+	var marks []meeting.UnitsMarked
+	for _, s := range m.InForce() {
+		switch b := s.Body.(type) {
+		case meeting.Created:
+			appoint(b.Officers...)
+		case meeting.OfficerAdded:
+			appoint(b.Officer)
+		case meeting.UnitsMarked:
+			marks = append(marks, b)
+		case meeting.OfficerChanged:
+			if b.ID != officer {
+				continue
+			}
+			if u := MemberByName(m, holder); holder != "" && u != nil && endsAbsent(marks, u.ID) {
+				return u
+			}
+			appoint(b.Officer)
+		}
+	}
+	return nil
+}
+
+// endsAbsent reports whether the last of marks that concerns the member marks them absent.
+func endsAbsent(marks []meeting.UnitsMarked, member meeting.ID) bool {
+	for _, mark := range slices.Backward(marks) {
+		if slices.Contains(mark.Units, member) {
+			return mark.Status == meeting.Absent || mark.Status == meeting.Excused
+		}
+	}
+	return false
 }
 
 // movedAt returns when u last left or arrived. u must have done so.

@@ -50,7 +50,6 @@ func (e *Editor) attachNotes(p *plan) {
 // excerpts returns each change in e between its neighbouring words, as in "for [500 → 550] pounds".
 // If no word changes, it returns the new text.
 func (e effect) excerpts() (lines []string) {
-	const neighbours = 4
 	pieces := joinCloseChanges(worddiff.Diff(text.WithoutEmphasis(e.was), text.WithoutEmphasis(e.now)))
 	pieces = slices.Concat([]worddiff.Piece{{}}, pieces, []worddiff.Piece{{}})
 	for i, piece := range pieces {
@@ -58,21 +57,27 @@ func (e effect) excerpts() (lines []string) {
 			continue
 		}
 
-		before, after := strings.Fields(pieces[i-1].Same), strings.Fields(pieces[i+1].Same)
-		if len(before) > neighbours {
-			before = append([]string{"…"}, before[len(before)-neighbours:]...)
-		}
-		if len(after) > neighbours {
-			after = append(after[:neighbours], "…")
-		}
-		changed := "[" + strings.TrimSpace(piece.Removed+" → "+piece.Added) + "]"
-		lines = append(lines, strings.Join(slices.Concat(before, []string{changed}, after), " "))
+		changed := strings.TrimSpace(piece.Removed + " → " + piece.Added)
+		lines = append(lines, inContext(pieces[i-1].Same, changed, pieces[i+1].Same))
 	}
 
 	if lines == nil {
 		return []string{collapseSpace(e.now)}
 	}
 	return lines
+}
+
+// inContext returns words in brackets, between the nearest words of the texts on either side.
+func inContext(textBefore, words, textAfter string) string {
+	const neighbours = 4
+	before, after := strings.Fields(textBefore), strings.Fields(textAfter)
+	if len(before) > neighbours {
+		before = append([]string{"…"}, before[len(before)-neighbours:]...)
+	}
+	if len(after) > neighbours {
+		after = append(after[:neighbours], "…")
+	}
+	return strings.Join(slices.Concat(before, []string{"[" + words + "]"}, after), " ")
 }
 
 // joinCloseChanges joins the changes that only one word separates, as in "HỘI NGHỊ → ĐẠI HỘI".

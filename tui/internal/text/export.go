@@ -211,3 +211,14 @@ var DocumentPurposes = map[string]lang.Text{
 	"draft":   {"gửi đi xin góp ý", "to be checked"},
 	"minutes": {"bản chính thức", "final"},
 }
+
+// Texts about carried motions that the proposal for awards leaves out.
+var (
+	ProposalOmits       = lang.Text{"Tờ trình không nêu các nội dung sau", "The proposal leaves out these motions"}
+	ProposalOmitsRow    = lang.Text{"Tờ trình không nêu: %s", "Not in the proposal: %s"}
+	ProposalOmitsAdvice = lang.Text{
+		"Nếu trong đó có đề nghị khen thưởng, hãy thêm vào Tờ trình và Danh sách sau khi xuất.",
+		"If one of them proposes an award, add it to the proposal and its list after you export them.",
+	}
+	ProposalExport = lang.Text{"xuất văn bản", "export"}
+)

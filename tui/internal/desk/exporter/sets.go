@@ -172,6 +172,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	for _, w := range minutes.EditedPassageWarnings(c) {
 		options = append(options, dialog.Option{Label: c.T(text.WarningCheck, w.Description), Result: w.Show})
 	}
+	options = append(options, x.leftOutMotionOptions(c, formats)...)
 	for _, l := range append(omissions, minutes.MissingAwardProposalDetails(c)...) {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Result: l.Fix})
 	}

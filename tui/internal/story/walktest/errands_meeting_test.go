@@ -108,6 +108,7 @@ func consoleErrands(t *testing.T) []scenario {
 			choosing(text.StayEdit)),
 		errand("setup.singleDetailForm", extended(unplaced, meeting.Closed{Draft: true}),
 			giving(text.ExportName), choosing(text.MissingPlace)),
+		errand("minutes.nextMeetingDateForm", story.Committee(5), giving(text.NextDateName)),
 		errand("setup.MissingScoresPicker", unscored, checking(text.PrepareScores)),
 		errand("setup.NoticeForm", staff, offersNotice, giving(text.ExportName), choosing(lang.Same("Thông báo"))),
 		errand("setup.importPhrases", extended(written, meeting.Closed{}), ownPhrases,

@@ -53,6 +53,7 @@ func motionErrands() []scenario {
 		errand("motions.submitMotionForm", business, submit),
 		errand("motions.submissionDialog", waiting, submit),
 		errand("motions.PutSubmission", waiting, pressing("f4")),
+		errand("motions.resultForm", open(business, "Mua bàn"), showing(ui.VoteScreen, "end", "enter", "enter")),
 		errand("motions.resultPicker", business, pressing("f5", "Mua bàn", "f6")),
 		errand("motions.DivideActions", open(business, "Thống nhất:\n1. Mua bàn\n2. Mua ghế"),
 			giving(text.MotionDivide)),
@@ -111,6 +112,7 @@ func countErrands() []scenario {
 		r.Method, r.Quota, r.Marks, r.Base = meeting.ShowOfHands, 2, 2, tally.Cast
 	}), opened)
 	cards := storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.SecretPapers, true))
+	cardTotals := storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.SecretTotals, true))
 	issueCards := inVote("enter", "f4")
 	recounted := inVote("ctrl+k", "Tess", "f4", "3\n1 2\n1 2\n1 2\n1 3\n", "enter", "enter")
 	atTellersDevice := func(s *story.Story) {
@@ -128,6 +130,8 @@ func countErrands() []scenario {
 		errand("vote.drawnLotForm", ranks, inVote("3\n3\n1 2\n2 1\n", "enter", "enter", "ctrl+r", "enter")),
 		errand("vote.assignGradesForm", issued(useGrades),
 			inVote("111\n111\n111\n111\n111\n", "enter", "enter", "space")),
+		errand("vote.totalsForm", issued(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }), inVote("enter")),
+		errand("vote.weightedTotalsForm", cardTotals, issueCards, pressing("enter")),
 		errand("vote.votesPerCandidateForm", amounts, inVote("space")),
 		errand("vote.recordRivalHands", rivals, inVote("enter", "3", "tab", "2", "tab", "1", "f4")),
 		errand("vote.editCardNumberOrVotesAction", cards, issueCards, pressing("=")),

@@ -135,7 +135,7 @@ func (to *tour) walk(sc scenario, then func(*walker)) {
 func (to *tour) keep(v visit) {
 	for _, s := range sitesOf(v.origin, to.sites) {
 		to.reached[s] = true
-		v.name = fmt.Sprintf("%s:%d step=%t", s.function, s.first, v.step != "")
+		v.name = fmt.Sprintf("%s:%d step=%t form=%t", s.function, s.first, v.step != "", v.isForm)
 	}
 	if !v.isInMeeting && v.isForm { // each type of meeting has its own fields
 		v.name += " " + v.scenario.name

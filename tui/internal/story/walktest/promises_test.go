@@ -35,10 +35,11 @@ func (v visit) checkPromises(t *testing.T) {
 		t.Run("offered Enter", func(t *testing.T) { v.checkEnterInPicker(t, picker.Listed()) })
 	}
 
-	fields := fieldsOf(s, form)
-	if len(fields) == 0 {
+	if form == nil {
 		return
 	}
+
+	fields := fieldsOf(s, form)
 
 	t.Run("Enter", func(t *testing.T) { v.checkEnterInForm(t, fields) })
 	t.Run("arrows", func(t *testing.T) { v.checkArrows(t, fields) })
@@ -53,15 +54,10 @@ func (v visit) checkPromises(t *testing.T) {
 	}
 }
 
-// fieldsOf returns the fields of form, which is open in s. It returns nil if form is nil, or the
-// walk has typed a line in it.
+// fieldsOf returns the fields of form, which is open in s. It fails if the walk has typed a line in it.
 func fieldsOf(s *story.Story, form *dialog.Form) (fields []field) {
-	if form == nil {
-		return nil
-	}
-	if typed, _ := s.App.Controls().Line(); typed != "" {
-		return nil
-	}
+	typed, _ := s.App.Controls().Line()
+	s.Assert(typed == "", "the form is reached only with %q typed; add it to errands", typed)
 
 	values := slices.Repeat([]string{""}, mostFields)
 	for start, _ := form.Focused(); len(fields) < mostFields; {

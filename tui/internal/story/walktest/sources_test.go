@@ -81,7 +81,13 @@ func calledName(call *ast.CallExpr) string {
 	return ""
 }
 
-// sitesOf returns those of all that are among the calls of origin, innermost first.
+// isInBuilder reports whether s is in one of the builders, and so serves many dialogs.
+func (s site) isInBuilder() bool {
+	return slices.Contains(builders, strings.TrimPrefix(path.Ext(s.function), "."))
+}
+
+// sitesOf returns those of all that are among the calls of origin, innermost first. It stops at the first
+// that is not in a builder: any further site is another dialog, whose answer opened this one.
 func sitesOf(origin []uintptr, all []site) (sites []site) {
 	frames := runtime.CallersFrames(origin)
 	for more := len(origin) > 0; more; {
@@ -92,6 +98,7 @@ func sitesOf(origin []uintptr, all []site) (sites []site) {
 				sites = append(sites, s)
 			}
 		}
+		more = more && (sites == nil || sites[len(sites)-1].isInBuilder())
 	}
 	return sites
 }

@@ -135,6 +135,18 @@ func TestHeadings_EverydayOnesSayNothing(t *testing.T) {
 	}
 }
 
+func TestShareOf_TakesNoNumberOfSeatsForShare(t *testing.T) {
+	for _, title := range []string{
+		"Bầu 2 ủy viên Ban liên lạc", "Bầu 01 thành viên Ban kiểm soát", "Bầu hai đại biểu dự đại hội", "Phần 2: Bầu cử",
+		"Bầu ba ủy viên Ban Chấp hành năm 2027", "Hơn 3 năm hoạt động của Ban", "Election of two members of the board",
+		"Booking 2 half days", "Fees from 1/1", "Election of three trustees for the fourth quarter",
+	} {
+		if got, evidence := describe(title); evidence != heading.NoShare {
+			t.Errorf("%s: found the share %q", title, got)
+		}
+	}
+}
+
 func TestSuggestsLimit_FindsLimitsWithoutQuota(t *testing.T) {
 	for _, words := range []string{
 		"(20%)", "(không quá 15%)", "(tỷ lệ 1/3)", "(03/12 đơn vị)", "cho cá nhân xuất sắc nhất", "cho đơn vị dẫn đầu",

@@ -150,7 +150,8 @@ func (s statement) highestShare() (highest tally.Rule) {
 		var r tally.Rule
 		_, err := share.Parse(strings.Join(s.words[i:], " "), &r)
 		isMajority := 2*r.Threshold.Num >= r.Threshold.Den && (isUsual(r.Threshold) || s.has(voteWords))
-		isPossible := err == nil && isMajority && r.Needed(voters) <= voters
+		isWhole := r.Threshold.Num == r.Threshold.Den && !s.isPercentage() // "1/1" and "2 half days"
+		isPossible := err == nil && isMajority && !isWhole && r.Needed(voters) <= voters
 		if isPossible && (highest.Threshold.Num == 0 || r.Needed(voters) > highest.Needed(voters)) {
 			highest = r
 		}

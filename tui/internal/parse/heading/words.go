@@ -27,7 +27,7 @@ const (
 	presentWords wordSet = "present attending attendance"
 	memberWords  wordSet = "members membership directors trustees owners delegates councillors board"
 	otherWords   wordSet = "half third thirds quarter quarters fourth fourths fifth fifths tenths " +
-		"one two three four nine mot hai ba bon tu nam phan nua ban " +
+		"one two three four nine mot hai ba bon tu nam phan nua " +
 		"a an the of all those and in at than or not less is are be have simple " +
 		"super absolute cast valid entire full total affirmative yes shares " +
 		"it toi qua tro khong duoi dat duoc co tong so ty ti le hop cac cua"
@@ -54,7 +54,7 @@ var headingSpelling = strings.NewReplacer(
 	"đơn vị", "members", "chính thức", "full", "triệu tập", "full",
 	" per cent", "%", " percent", "%", " phần trăm", "%", " %", "%", "⅔", "2/3", "¾", "3/4", "/3rds", "/3", "/3rd", "/3",
 	"/4ths", "/4", "66.7%", "2/3", "66.67%", "2/3", "66,7%", "2/3", "66,67%", "2/3", "66.6%", "2/3", "66.66%", "2/3",
-	"“", "", "”", "", `"`, "",
+	"quá bán", "quá nửa", "“", "", "”", "", `"`, "",
 )
 
 // clauseBreaks marks the ends of the clauses of a heading.

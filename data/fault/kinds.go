@@ -357,8 +357,8 @@ var (
 	})
 	// ErrReportLong means that a report has too much text.
 	ErrReportLong = newUsageSentinel("the report is too long", lang.Text{
-		"%s dài hơn 50.000 từ hoặc 500.000 ký tự. Hãy chia thành nhiều tệp.",
-		"%s has more than 50,000 words or 500,000 characters. Split it into several files.",
+		"%s dài hơn 50.000 từ hoặc 500.000 ký tự (ô gộp được tính ở từng hàng). Hãy chia thành nhiều tệp.",
+		"%s has more than 50,000 words or 500,000 characters, counting a merged cell in each row. Split it into several files.",
 	})
 )
 

@@ -25,6 +25,16 @@ func (rv Reveal) IsUnfinished(m *meeting.Meeting) bool {
 	return r.State == meeting.Open || (winners > 0 && rv.WinnersRead <= winners)
 }
 
+// IsOvertakenBy reports whether the scene s shows that the meeting has passed the unread winners. That is
+// so if s is the result of a later election, or of a later motion under another item.
+func (rv Reveal) IsOvertakenBy(m *meeting.Meeting, s Scene) bool {
+	r, later := m.Round(rv.Vote), m.Round(s.ID)
+	if s.Kind != Result || r == nil || later == nil || r.State != meeting.Declared {
+		return false
+	}
+	return later.Opened.After(r.Ended) && (!later.IsMotion() || later.Item != r.Item)
+}
+
 // Unread returns the declared winners whose names the room has yet to see, or nil if there are none.
 func (rv Reveal) Unread(m *meeting.Meeting) []string {
 	if !rv.IsUnfinished(m) {

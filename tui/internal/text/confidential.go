@@ -77,6 +77,7 @@ var (
 	WinnersUnreadHidden = lang.Text{
 		"Được ẩn cho đến khi đọc xong kết quả.", "This is hidden until you have revealed the winners.",
 	}
+	WithWayBack    = lang.Text{"%s Esc để quay lại.", "%s Esc goes back."}
 	WinnersCurtain = lang.Text{
 		"Màn hình này hiện những tên chưa đọc, và cả phòng đang nhìn thấy.\n\n" +
 			"Nhấn F9 để về màn hình phòng họp. Nếu vẫn muốn xem, nhấn Ctrl+R.",

@@ -28,15 +28,19 @@ func (p *Projector) Reveal(m *meeting.Meeting) roomview.Reveal {
 	return p.privacy.Reveal
 }
 
-// followReading remembers an unfinished reading of winners. It ends a finished one once its
-// vote is no longer the one on the secretary's screen.
+// followReading remembers an unfinished reading of winners, until the meeting has passed them. It
+// ends a finished one once its vote is no longer the one on the secretary's screen.
 func (p *Projector) followReading(m *meeting.Meeting, onScreen meeting.ID) {
 	choice := p.Choice()
 	p.privacy.Reveal = p.Reveal(m)
-	if !p.privacy.Reveal.IsUnfinished(m) {
+	isUnfinished := p.privacy.Reveal.IsUnfinished(m)
+	isPassed := isUnfinished && p.privacy.Reveal.IsOvertakenBy(m, choice.VisibleScene(m))
+	if isPassed || !isUnfinished {
 		p.privacy.Reveal = roomview.Reveal{}
 	}
-	if choice.WinnersRead != 0 && !p.WithholdsWinners(m) && onScreen != choice.Scene.ID {
+
+	isOver := isPassed || (!p.WithholdsWinners(m) && onScreen != choice.Scene.ID)
+	if choice.WinnersRead != 0 && isOver {
 		p.ShowScene(m, ui.ShowScene{})
 	}
 }

@@ -55,8 +55,12 @@ func (g *Guard) withoutUnreadWinners(c *ui.Context, s widget.ControlStrip) widge
 	if g.Screens.Dialogs.Top() != nil { // its title may name another election, while a field has any member's name
 		namesWinner = slices.ContainsFunc(texts, g.namesUnreadWinner) || g.namesUnreadElection(s.Title)
 	}
-	if !namesWinner && g.Screens.Correction == nil && !g.selectsUnreadResult(c) {
-		return s
+
+	switch {
+	case g.Screens.Correction != nil: // the notice may cover the row of keys
+		return g.hiddenStrip(c, s, text.WinnersUnreadTitle, text.WithWayBack.With(text.WinnersUnreadHidden))
+	case namesWinner, g.selectsUnreadResult(c):
+		return g.hiddenStrip(c, s, text.WinnersUnreadTitle, text.WinnersUnreadHidden)
 	}
-	return g.hiddenStrip(c, s, text.WinnersUnreadTitle, text.WinnersUnreadHidden)
+	return s
 }

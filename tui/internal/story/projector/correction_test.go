@@ -41,6 +41,20 @@ func TestCorrection_LeavesSlideUp(t *testing.T) {
 	s.Assert(slices.Equal(marks, story.Marks("aad")), "the ballot paper has %v", marks)
 }
 
+func TestCorrection_IsHiddenOnlyUntilMeetingPassesUnreadWinners(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("f4", "enter")
+	storytest.OpenPaperToCorrect(s, "5").WantStrip(text.WinnersUnreadTitle[lang.Vietnamese], "Esc")
+
+	s = story.OpenMirrored(t, storytest.ThreeWinners()).Press("f4", "enter")
+	s.Show(ui.AgendaScreen).Press("end", "enter")
+	s.Assert(s.M().RunningItem().ID != story.ItemID(4), "the meeting is still at the election")
+	s.Press("f5", "Sửa mái kho", "tab", "5", "f4", "enter").WantRoomOnTop("decided")
+
+	s.Choose(text.CorrectThis).Press("enter").WantStrip(text.Correcting[lang.Vietnamese])
+	s.WantNot(text.WinnersUnreadTitle[lang.Vietnamese])
+}
+
 func TestCorrection_KeepsListOfMembersOnSlide(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(story.Begun(5, 4), meeting.ItemBegun{Item: story.ItemID(2)}))

@@ -167,8 +167,21 @@ func TestPledge_ShowsItsTermsPageByPage(t *testing.T) {
 	s.Press("pgdown").WantRoomOnTop("pledge", "2. Tiết kiệm")
 	s.Press("pgdown").WantRoomOnTop("pledge", "LỄ KÝ KẾT", "Giao ước thi đua năm 2021")
 	s.Press("pgdown").WantRoomOnTop("pledge", "1. Đoàn kết")
-	s.Press("pgdown", "f4").WantRoomOnTop("pledge", "LỄ KÝ KẾT", "5/5 đơn vị đã ký")
+	s.Press("pgdown", "pgdown", "f4").WantRoomOnTop("pledge", "LỄ KÝ KẾT", "5/5 đơn vị đã ký")
 	s.Press("pgup").WantRoomOnTop("pledge", "2. Tiết kiệm")
+}
+
+func TestPledge_ShowsBackdropBeforeSignatures(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(storytest.AtItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
+		s.Info.Pledge = "1. Đoàn kết\n2. Tiết kiệm"
+	})
+	s := story.OpenMirrored(t, bodies).Press("f4")
+	s.WantRoomOnTop("pledge", "1. Đoàn kết")
+
+	s.WantNoEvents(func() { s.Press("f4") })
+	s.WantRoomOnTop("pledge", "LỄ KÝ KẾT")
+	s.Press("f4").WantRoomOnTop("pledge", "LỄ KÝ KẾT", "5/5 đơn vị đã ký")
 }
 
 func TestReading_JoinsShortItemsAndOmitsBlankClosingTime(t *testing.T) {

@@ -22,20 +22,36 @@ const (
 
 // A tableStyle is one way to arrange the rows of a list in real type.
 type tableStyle struct {
-	size     float64
-	columns  int
-	wraps    bool // a name may take several lines
-	isTight  bool // the rows are as close as their accents allow
-	dropBars bool
-	fills    bool // the rows share the whole height
+	size      float64
+	columns   int
+	wraps     bool // a name may take several lines
+	isTight   bool // the rows are as close as their accents allow
+	dropBars  bool
+	barsBelow bool // each bar is beneath its name, across the table
+	fills     bool // the rows share the whole height
 }
 
 // lineHeight returns the least height of a row of one line.
 func (s tableStyle) lineHeight() float64 {
-	if s.isTight {
+	switch {
+	case s.isTight:
 		return s.size * 1.12
+	case s.barsBelow:
+		return s.size * 1.25
 	}
 	return s.size + 20
+}
+
+// withBarsBelowFirst returns the styles, after a version of each roomy one that has its bars beneath the names.
+// It returns styles unchanged if the rows have no bars.
+func withBarsBelowFirst(rows []roomview.Row, styles []tableStyle) (all []tableStyle) {
+	for _, s := range styles {
+		if len(rows) > 0 && rows[0].Bar.Total > 0 && s.columns == 1 && !s.isTight {
+			s.barsBelow = true
+			all = append(all, s)
+		}
+	}
+	return append(all, styles...)
 }
 
 // The arrangements of a list, from the easiest to read.
@@ -97,7 +113,7 @@ func (l *imageLayout) isFewNames() bool {
 
 // arrange lays out rows in the first of the styles that fits the given width and height.
 func (l *imageLayout) arrange(rows []roomview.Row, width, height float64, styles []tableStyle) (p panel, ok bool) {
-	for _, style := range styles {
+	for _, style := range withBarsBelowFirst(rows, styles) {
 		if float64(len(rows))*style.lineHeight() > float64(style.columns)*(height+slack) {
 			continue
 		}
@@ -153,7 +169,7 @@ func (l *imageLayout) newTable(rows []roomview.Row, style tableStyle, width floa
 	if style.isTight || style.columns > 1 {
 		t.name.weight = canvas.Regular
 	}
-	if len(rows) > 0 && rows[0].Bar.Total > 0 && !style.dropBars {
+	if len(rows) > 0 && rows[0].Bar.Total > 0 && !style.dropBars && !style.barsBelow {
 		free := t.width - t.marks - t.values - widest(rows, t.name, 1, func(r roomview.Row) string { return r.Name })
 		t.bars = min(barWidth+gutter, max(free, t.width*minBarShare))
 	}
@@ -205,7 +221,8 @@ func (t table) panel(height float64) (p panel) {
 		gap = spread(column, height, gap)
 	}
 
-	isStriped := len(t.rows) > 3 && (t.columns == 1 || t.values > 0) // a lone stripe would single out its row
+	needsGuides := !t.barsBelow && (t.columns == 1 || t.values > 0)
+	isStriped := needsGuides && len(t.rows) > 3 // a lone stripe would single out its row
 	stripe := t.width
 	if t.bars > 0 { // a stripe behind them would enlarge the tiles that each vote repaints
 		stripe -= t.bars + t.values
@@ -278,6 +295,11 @@ func (t table) entry(r roomview.Row) (p panel) {
 	if t.bars > 0 && r.Bar.Total > 0 {
 		h := min(barHeight, t.line*.6)
 		t.drawBar(&p, r.Bar, t.width-t.values-t.bars+gutter, middle-h/2, t.bars-gutter, h, h/5)
+	}
+	if t.barsBelow && r.Bar.Total > 0 {
+		h := t.size * .32
+		t.drawBar(&p, r.Bar, t.marks, p.height+h/5, t.width-t.marks, h, h/8)
+		p.height += h * 1.5
 	}
 	return p
 }

@@ -95,6 +95,13 @@ func unitCount(papers int) roomview.Picture {
 	return p
 }
 
+// sixUnits is like unitCount, for only six candidates.
+func sixUnits(papers int) roomview.Picture {
+	p := unitCount(papers)
+	p.Rows = p.Rows[:6]
+	return p
+}
+
 // samplePictures returns a picture for each way in which slides use their fields.
 func samplePictures() map[string]roomview.Picture {
 	const award = "Đề nghị tặng Cờ thi đua Ngành Tư pháp"
@@ -116,6 +123,7 @@ func samplePictures() map[string]roomview.Picture {
 		"time-up": {Names: []string{"Nguyễn Thị Tố Nga"}, Tone: roomview.Urgent, Details: []string{"Hết giờ", unitNames[1]}},
 		"message": {Sentence: strings.Repeat("Mời các đại biểu về chỗ ngồi. ", 20)},
 		"count":   unitCount(9),
+		"six":     sixUnits(9),
 		"test":    roomview.TestSlide(lang.Vietnamese, ""),
 		"few":     {Heading: award, Rows: nominees[:4], Details: []string{"Mời bỏ phiếu", "Chọn 2 trong 4"}},
 		"many":    {Heading: award, Rows: nominees, Details: []string{"Chọn 2 trong 13"}},
@@ -477,15 +485,17 @@ func TestLayOutImage_HeadAndDeputyHaveOneSize(t *testing.T) {
 
 func TestRenderer_BallotPaperChangesFewPixels(t *testing.T) {
 	r, f := realTypeRenderer(), testFrame(120, 27, false)
-	before := r.DrawAbove(f, unitCount(8), 0, f.H).Images
-	cells := 0
-	for _, tile := range r.DrawAbove(f, unitCount(9), 0, f.H).Images {
-		if !slices.ContainsFunc(before, func(old tea.Image) bool { return old.Key == tile.Key }) {
-			cells += tile.Width * tile.Height
+	for name, count := range map[string]func(int) roomview.Picture{"thirteen": unitCount, "six": sixUnits} {
+		before := r.DrawAbove(f, count(8), 0, f.H).Images
+		cells := 0
+		for _, tile := range r.DrawAbove(f, count(9), 0, f.H).Images {
+			if !slices.ContainsFunc(before, func(old tea.Image) bool { return old.Key == tile.Key }) {
+				cells += tile.Width * tile.Height
+			}
 		}
-	}
-	if cells == 0 || cells > f.W*f.H/10 {
-		t.Errorf("three marks changed %d of %d cells", cells, f.W*f.H)
+		if cells == 0 || cells > f.W*f.H/10 {
+			t.Errorf("with %s names, a ballot paper changed %d of %d cells", name, cells, f.W*f.H)
+		}
 	}
 }
 
@@ -554,6 +564,22 @@ func TestLayOutImage_BarsStayClearOfLongNames(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestLayOutImage_SixBarsAreAsWideAsSlide(t *testing.T) {
+	p := sixUnits(9)
+	d, _, _ := layOutImage(testFrame(120, 27, false), p, Artwork{}, image.Pt(1200, 540), 0)
+
+	wide := 0
+	for _, b := range d.Boxes {
+		if b.Ink == inkTrack && b.W > 1000 {
+			wide++
+		}
+	}
+	hasStripes := slices.ContainsFunc(d.Boxes, func(b canvas.Box) bool { return b.Ink == inkTint })
+	if wide != len(p.Rows) || hasStripes {
+		t.Errorf("%d bars are wide; stripes: %t", wide, hasStripes)
 	}
 }
 

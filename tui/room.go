@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"image"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -35,7 +37,7 @@ func savedProjector(drafts map[string]string) projector.Saved {
 func (a *App) roomContext() projector.Context {
 	return projector.Context{
 		Meeting: a.screens.PublicMeeting(), Now: a.clock.Now(), Dialog: a.dialogs.Top(),
-		Theme: a.ThemeName, DarkBackground: a.DarkBackground,
+		Theme: a.ThemeName, DarkBackground: a.DarkBackground, Window: image.Pt(a.W, a.H),
 	}
 }
 

@@ -1,6 +1,7 @@
 package roomview
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -65,12 +66,14 @@ func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 	return lines
 }
 
-// agendaPicture returns the slide with the whole agenda.
+// agendaPicture returns the slide with the whole agenda, which opens at the running item.
 func (n pictureBuilder) agendaPicture(state string) Picture {
-	return Picture{
+	p := Picture{
 		State: state, Overline: text.Capitalise(text.FormatLongDate(n.Lang, n.Locale, n.M.Info.Start)),
 		Heading: n.T(text.RoomAgenda), Rows: n.agendaRows(),
 	}
+	p.FirstRow = max(0, slices.IndexFunc(p.Rows, func(r Row) bool { return r.Tone == Honour }))
+	return p
 }
 
 // agendaRows returns a row for each main item of the agenda that is not left out, with its number

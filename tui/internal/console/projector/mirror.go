@@ -116,9 +116,4 @@ func (p *Projector) LiftNotice(open []dialog.Dialog) {
 
 // mirroringNote returns the description of a mirrored projector, with the reasons to prefer
 // a second screen. The secretary reads it before she chooses, because afterwards the room would.
-func (p *Projector) mirroringNote(c *ui.Context) lang.Text {
-	if p.slides.LacksRealType(c.Frame) {
-		return text.WithInputMethodWarning.With(text.ProjectorMirrorSmallNote)
-	}
-	return text.WithInputMethodWarning.With(text.ProjectorMirrorNote)
-}
+func mirroringNote() lang.Text { return text.WithInputMethodWarning.With(text.ProjectorMirrorNote) }

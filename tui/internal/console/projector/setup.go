@@ -105,7 +105,7 @@ func (p *Projector) Ask(then request.Request) request.Request {
 		return openDialog(dialog.NewPick(c.T(text.ProjectorAsk), []dialog.Option{
 			option(text.NoProjectorOption, text.ProjectorNone, text.ProjectorNoneNote, p.choose(noProjector)),
 			option(text.SecondScreenOption, text.ProjectorSecond, text.ProjectorSecondNote, p.choose(secondScreen)),
-			option(text.MirrorOption, text.ProjectorMirror, p.mirroringNote(c), p.choose(mirrored)),
+			option(text.MirrorOption, text.ProjectorMirror, mirroringNote(), p.choose(mirrored)),
 			option(text.MirrorWritingOption, text.ProjectorMirrorWriting, writingNote(), p.mirrorAndShowWriting()),
 		}, nil).StartAt(slices.Index([]setup{noProjector, secondScreen, mirrored}, p.setup)))
 	})
@@ -125,7 +125,7 @@ func (p *Projector) setupActions(c *ui.Context, isPlanning bool) []ui.Action {
 }
 
 // choose returns a request that switches to the setup s and saves it. It opens the browser for
-// a second screen, and tests a mirrored projector if the terminal claims to show images.
+// a second screen, and tests a mirrored projector once it is known whether the terminal shows images.
 func (p *Projector) choose(s setup) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		p.use(s)
@@ -139,7 +139,7 @@ func (p *Projector) choose(s setup) ui.WithContext {
 			return request.Batch{save, ui.Notify{Text: c.T(text.ProjectorNowNone)}}
 		case s == secondScreen:
 			return request.Batch{save, p.openBrowser(c)}
-		case p.slides.CanUseRealType(c.Frame):
+		case p.slides.CanUseRealType(c.Frame), p.slides.LacksRealType(c.Frame):
 			return request.Batch{save, p.showTestSlide(c)}
 		}
 		return request.Batch{save, ui.Notify{Text: c.T(text.ProjectorNowMirror)}}

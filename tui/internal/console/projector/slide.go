@@ -67,6 +67,8 @@ type Work struct {
 
 // Follow brings the slide up to date on every display. Call it after each update.
 func (p *Projector) Follow(c Context, work Work) error {
+	p.window = c.Window
+
 	m, choice := c.Meeting, &p.privacy.Choice
 	if !work.IsCorrecting {
 		p.followWork(m, work)

@@ -1,6 +1,8 @@
 package projector
 
 import (
+	"image"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/roomview/render"
@@ -17,6 +19,7 @@ import (
 type testSlideDialog struct {
 	slides *render.Renderer
 	frame  widget.Frame
+	window *image.Point // the present size of the terminal
 }
 
 // Update implements [dialog.Dialog]. The dialog stays open after a switch of
@@ -45,7 +48,7 @@ func (d *testSlideDialog) Keys() (next dialog.Key, all []dialog.Key) {
 // ToControlStrip implements [dialog.StripDialog].
 func (d *testSlideDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	s := widget.ControlStrip{Title: f.T(text.TestSlideHeading)}
-	if advice := f.T(d.slides.Advice(f)); widget.Width(advice) > f.W {
+	if advice := d.slides.Advice(f.WithSize(d.window.X, d.window.Y)); widget.Width(advice) > f.W {
 		s.Message = []widget.Span{widget.Plain.Span(advice)}
 	} else {
 		s.Line = f.RenderTone(widget.Plain, advice)
@@ -56,7 +59,8 @@ func (d *testSlideDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
 // showTestSlide covers the console with the test slide. It reads the logo and the
 // background again, which the secretary may just have added.
 func (p *Projector) showTestSlide(c *ui.Context) request.Request {
-	return request.Batch{openDialog(&testSlideDialog{p.slides, c.Frame}), request.Run(p.slides.LoadArtwork)}
+	d := &testSlideDialog{slides: p.slides, frame: c.Frame, window: &p.window}
+	return request.Batch{openDialog(d), request.Run(p.slides.LoadArtwork)}
 }
 
 func isTestSlide(d dialog.Dialog) bool {

@@ -38,7 +38,7 @@ type Window struct {
 	pageTimer roomview.PageTimer
 	slides    *Renderer
 	err       error // from the renderer; shown for as long as the hint
-	hintTicks int   // for how many more seconds the window names SwitchKey
+	hintTicks int   // for how many more seconds the window names SwitchKey, or advises on the font
 }
 
 // NewWindow returns a Window that shows the updates from feed.
@@ -49,8 +49,8 @@ func NewWindow(feed roomview.Feed, opts WindowOptions) *Window {
 	}
 }
 
-// hintTime is the number of seconds for which a Window names [SwitchKey], after
-// it opens and after each key.
+// hintTime is the number of seconds for which a Window names [SwitchKey] or advises on the
+// font, after it opens and after each key or change of size.
 const hintTime = 10
 
 // RunWindow runs a Window on this terminal until it is closed.
@@ -87,6 +87,9 @@ func (w *Window) scheduleTick() tea.Cmd {
 
 // Update handles feed items, clock ticks and keys.
 func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if size, ok := msg.(tea.WindowSizeMsg); ok && (size.Width != w.W || size.Height != w.H) {
+		w.hintTicks = hintTime
+	}
 	if cmd, handled := w.HandleTerminalMsg(msg); handled {
 		return w, cmd
 	}
@@ -153,13 +156,28 @@ func (w *Window) View() (view tea.View) {
 	if w.hintTicks > 0 && w.slides.CanUseRealType(f) {
 		p.Footer.CoveredHint = "Tab: " + f.T(w.slides.SwitchLabel(f))
 	}
-	slide := w.slides.Draw(f, p, w.opts.Now().Sub(w.pageTimer.Since))
+
+	advice := w.adviceLines(f)
+	slide := w.slides.Draw(f.WithSize(f.W, max(0, f.H-len(advice))), p, w.opts.Now().Sub(w.pageTimer.Since))
+	slide.Lines = slices.Concat(slide.Lines, advice)
 	if w.err != nil && w.hintTicks > 0 {
 		message := append(widget.Wrap(text.Explain(f, w.err), max(1, f.W)), p.Footer.CoveredHint)
 		slide = slide.above(max(0, f.H-len(message)))
 		slide.Lines = slices.Concat(slide.Lines, message)
 	}
+
 	view = w.slides.WithImages(w.NewView(widget.FitBlock(slide.Lines, w.W, w.H), nil), slide.Images)
 	view.BackgroundColor = w.Theme.ForSlides(p.Colours).Background // also colours the window's margins
 	return view
+}
+
+// adviceLines returns the advice on the font, which appears below a slide without images. It returns nil
+// once its time is up.
+func (w *Window) adviceLines(f widget.Frame) []string {
+	hasChosenBlockLetters := w.slides.CanUseRealType(f) && !w.slides.UsesRealType(f)
+	isPlain := w.slides.LacksRealType(f) || hasChosenBlockLetters
+	if w.hintTicks == 0 || !isPlain {
+		return nil
+	}
+	return widget.Indent(widget.Wrap(fontAdvice(f), max(1, f.W-2)), 1)
 }

@@ -171,7 +171,7 @@ func (c *Card) View() tea.View {
 // slideView draws the test slide above a few lines of advice. They are ordinary
 // text, so they are legible even if the terminal fails to show images.
 func (c *Card) slideView(f widget.Frame) tea.View {
-	advice := f.T(c.slides.Advice(f))
+	advice := c.slides.Advice(f)
 	if c.slidesErr != nil {
 		advice = text.Explain(f, c.slidesErr)
 	}
@@ -234,11 +234,8 @@ func sampleBars(f widget.Frame, height int) []string {
 func (c *Card) terminalReport(f widget.Frame) []string {
 	t := f.Theme
 	enough, style := f.T(text.CardGood), t.Good
-	switch {
-	case c.W < terminal.MinWidth || c.H < terminal.MinHeight:
+	if c.W < terminal.MinWidth || c.H < terminal.MinHeight {
 		enough, style = f.T(text.CardTooSmall, terminal.MinWidth, terminal.MinHeight), t.Bad
-	case c.W < 80 || c.H < 24:
-		enough, style = f.T(text.CardSmall), t.Warn
 	}
 
 	latency, speed := f.T(text.CardWaiting), t.Dim

@@ -118,7 +118,10 @@ func TestCard_ShowsTestSlideAndSavesLetters(t *testing.T) {
 	slides := render.RendererOptions{SaveBlockLetters: func(on bool) error { blockLetters = on; return nil }}
 	card := teadriver.Start(t, New(lang.English, theme.Dark, slides, time.Now, io.Discard), 120, 30)
 	card.Press("pgdown")
-	card.Want("This terminal cannot show images")
+	card.Want("enlarge the letters")
+	card.Resize(68, 18)
+	card.Want(text.FontIsRight[lang.English])
+	card.Resize(120, 30)
 	card.Send(tea.ImageSupportMsg{Protocol: tea.ImageProtocolSixel, CellWidth: 10, CellHeight: 20})
 	card.Want(text.InRealType[lang.English])
 	before := card.View().Images

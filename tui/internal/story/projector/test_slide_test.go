@@ -2,7 +2,6 @@ package projector_test
 
 import (
 	"errors"
-	"strings"
 	"testing"
 
 	"thuky/meeting/lang"
@@ -21,10 +20,10 @@ func TestTestSlide_TabSwitchesToBlockLettersForGood(t *testing.T) {
 	s := storytest.OpenUnasked(t, "", remember)
 	s.Send(storytest.SixelImages)
 	s.Press("ctrl+r", "down", "down")
-	s.WantNot("chữ nhỏ")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.WantRoom("test")
 	s.WantStrip(text.InRealType[lang.Vietnamese], "Tab "+text.UseBlockLetters[lang.Vietnamese])
+	s.WantNot("phóng to")
 	s.Assert(s.View().Images != nil, "the test slide is not in real type")
 	s.Press("tab")
 	s.WantRoom("test")
@@ -59,15 +58,17 @@ func TestTestSlide_ReportsFailedSave(t *testing.T) {
 	s.Press("tab").Want("read-only folder")
 }
 
-func TestProjectorSetup_RecommendsSecondScreenWithoutImages(t *testing.T) {
+func TestProjectorSetup_LeadsToLargeFontWithoutImages(t *testing.T) {
 	s := storytest.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
 	s.Send(storytest.NoImages)
-	hasAdvice := func() bool {
-		words := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", "")), " ")
-		return strings.Contains(words, text.ProjectorMirrorSmallNote[lang.English])
-	}
-	s.Press("ctrl+r", "down", "down")
-	s.Assert(hasAdvice(), "the advice is missing")
-	s.Press("enter").Want(text.ProjectorNowMirror[lang.English])
-	s.WantNot("are small")
+	s.Press("ctrl+r", "down", "down", "enter").WantRoomOnTop("test")
+	s.Want("enlarge the letters")
+
+	s.Resize(68, 17)
+	s.Want("too little space")
+	s.Resize(68, 18)
+	s.WantStrip(text.FontIsRight[lang.English])
+
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantRoom("title")
 }

@@ -1,7 +1,8 @@
 # Functions with which .ci/film drives thuky in a real xterm, which shows slides in real type.
 # They keep their files in the current folder, which is also thuky's home.
 
-# start ARGUMENT... runs thuky on a display of its own, until the calling shell exits.
+# start ARGUMENT... runs thuky on a display of its own, until the calling shell exits. To get another terminal,
+# set the variables model, geometry and points.
 start() {
   rm -f display printer
   mkfifo display
@@ -13,8 +14,9 @@ start() {
   # The Print key writes the text of the screen to a pipe.
   mkfifo printer
   env -u TMUX -u STY HOME="$PWD" XDG_CACHE_HOME= XDG_DATA_HOME= COLORTERM=truecolor \
-    xterm -u8 -ti vt340 -tn xterm-256color -geometry 102x30+0+0 -b 0 -bw 0 -bg black -fg gray80 \
-    -fa 'JetBrains Mono' -fs 14.4 -xrm '*numColorRegisters: 256' -xrm '*maxGraphicSize: 1920x1080' \
+    xterm -u8 -ti "${model-vt340}" -tn xterm-256color -geometry "${geometry-102x30}+0+0" -b 0 -bw 0 \
+    -bg black -fg gray80 -fa 'JetBrains Mono' -fs "${points-14.4}" \
+    -xrm '*numColorRegisters: 256' -xrm '*maxGraphicSize: 1920x1080' \
     -xrm '*disallowedWindowOps: 20,21' -xrm '*printerCommand: cat >printer' -xrm '*printerAutoClose: true' \
     -xrm '*printAttributes: 0' -xrm '*VT100.translations: #override <Key>Print: print()' -e thuky "$@" 2>>xterm.log &
   window=$(timeout 60 xdotool search --sync --onlyvisible --class xterm)

@@ -180,6 +180,9 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.fillForm("Bạch Quốc An", "Phan Anh Tuấn")
 	h.setClock(16, 16)
 	h.pressF4(2)
+	if s.mirrored { // F4 first showed the backdrop for the signing
+		h.pressF4(1)
+	}
 	h.setClock(16, 24)
 	h.pressF4(2)
 	h.press("down", "enter")           // the Deputy Minister speaks

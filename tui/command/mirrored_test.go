@@ -75,6 +75,9 @@ func (s *secretary) mirror(l lang.Lang) {
 	s.pickFromList("f2", text.ProjectorChoose.Label[l])
 	s.term.Type(text.ProjectorMirror[l])
 	s.press("enter") // the audience may not read her writing
+	if strings.Contains(s.term.Screen(), text.TestSlideHeading[l]) {
+		s.press("enter")
+	}
 	s.mirrored = true
 	s.checkStrip()
 }

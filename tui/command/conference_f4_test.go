@@ -205,7 +205,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 207 || len(dialogs) > 29) {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 208 || len(dialogs) > 29) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/tui/internal/editor/factedit"
 	"thuky/tui/internal/ledger/revise"
@@ -32,36 +33,61 @@ func (p *Plan) respeltOfficers(before revise.Names) (renames Renames) {
 // namesSamePerson reports whether r, typed over an officer's name, corrects that name instead of
 // choosing somebody else.
 func namesSamePerson(m *meeting.Meeting, names revise.Names, r revise.Rename) bool {
-	if (factedit.Change{Was: r.Old, Now: r.New}).IsRespelling(m) {
+	others := slices.DeleteFunc(names.All(), func(s string) bool { return s == r.Old || !names.IsListed(s) })
+	switch {
+	case slices.ContainsFunc(others, func(other string) bool { return mayBeSameName(other, r.New) }):
+		return false
+	case (factedit.Change{Was: r.Old, Now: r.New}).IsRespelling(m):
 		return true
-	}
-
-	hasNewName := func(other string) bool { return name.Search(other) == name.Search(r.New) }
-	getsStandIn := m.IsAway(r.Old)
-	if slices.ContainsFunc(names.All(), hasNewName) || names.HasNamesakes(r.Old) || getsStandIn {
+	case slices.Contains(names.All(), r.New), names.HasNamesakes(r.Old), m.IsAway(r.Old): // it may be a stand-in
 		return false
 	}
-	return keepsGivenName(m.Info.Locale.Lang(), r)
+	return completesName(r) || (m.Info.Locale.Lang() == lang.English && changesOnlySurname(r, others))
 }
 
-// keepsGivenName reports whether r keeps a person's given name, and either completes the name or
-// changes one other word of it. Ora Quill may be Ora Finch, but not Tom Quill.
-func keepsGivenName(l lang.Lang, r revise.Rename) bool {
-	was, now := strings.Fields(name.Search(r.Old)), strings.Fields(name.Search(r.New))
-	if len(was) != len(now) || len(was) < 2 {
-		addsSomebody := strings.ContainsAny(r.New, ",;&") || len(now) > len(was)+2
-		return name.IsShortFor(r.Old, r.New) && !addsSomebody
+// honorifics holds the titles that are never a given name.
+const honorifics = name.VietnameseHonorifics | name.EnglishHonorifics | name.OfficeHonorifics
+
+// mayBeSameName reports whether one name is short for the other, apart from titles and accents.
+func mayBeSameName(a, b string) bool {
+	_, a = honorifics.Cut(a)
+	_, b = honorifics.Cut(b)
+	a, b = name.Search(a), name.Search(b)
+	return name.IsShortFor(a, b) || name.IsShortFor(b, a)
+}
+
+// completesName reports whether r completes a name of one word, or adds middle names to a longer
+// one. A word before or after a whole name may make it another's, as in Lou Fern Junior.
+func completesName(r revise.Rename) bool {
+	_, old := honorifics.Cut(r.Old)
+	_, updated := honorifics.Cut(r.New)
+	was, now := strings.Fields(old), strings.Fields(updated)
+	if !name.IsCompletion(r.Old, r.New) || len(was) == 0 || len(now) == 0 {
+		return false
+	}
+	return len(was) == 1 || (name.Equal(was[0], now[0]) && name.Equal(was[len(was)-1], now[len(now)-1]))
+}
+
+// plainNamePattern matches a name of two words, without an initial. Its groups are the words.
+var plainNamePattern = lazy.Regexp(`^([A-Z][a-z]{2,}) (\p{Lu}[\pL'’-]+)$`)
+
+// ranks lists further words that precede a surname, and are no given name.
+var ranks = strings.Fields("Sir Dame Lord Lady Madam Father Sister Brother Pastor Canon Bishop Rabbi Imam Elder " +
+	"Revd Hon Judge Justice Mayor Chair Chairman President Trustee Director Commissioner Captain Capt Major " +
+	"Colonel Col General Sergeant Sgt Coach Deputy Acting Clr Coun Councilman Councilwoman The")
+
+// changesOnlySurname reports whether r keeps a given name and changes the surname, and none of others
+// has either word. Ora Quill may be Ora Finch, but Cllr Frost is not Cllr Green.
+func changesOnlySurname(r revise.Rename, others []string) bool {
+	was, now := plainNamePattern().FindStringSubmatch(r.Old), plainNamePattern().FindStringSubmatch(r.New)
+	if was == nil || now == nil || was[1] != now[1] {
+		return false
 	}
 
-	if l == lang.Vietnamese { // the given name comes last
-		slices.Reverse(was)
-		slices.Reverse(now)
+	title, _ := honorifics.Cut(r.New)
+	sharesWord := func(other string) bool {
+		words := strings.Fields(other)
+		return slices.Contains(words, now[1]) || slices.Contains(words, now[2])
 	}
-	changed := 0
-	for i := range was {
-		if was[i] != now[i] {
-			changed++
-		}
-	}
-	return changed == 1 && was[0] == now[0]
+	return title == "" && !slices.Contains(ranks, now[1]) && !slices.ContainsFunc(others, sharesWord)
 }

@@ -86,7 +86,7 @@ func (c Change) mayAddSomebody() bool {
 	switch {
 	case strings.HasPrefix(c.Now, c.Was+" "): // "Treasurer elect"
 		return true
-	case strings.Count(c.Now, ",") > strings.Count(c.Was, ","): // "Treasurer, Ben"
+	case name.MayAddSomebody(c.Was, c.Now): // "Treasurer, Ben"
 		return true
 	case capital.Starts(c.Was) != capital.Starts(c.Now): // "the Treasurer"
 		return true

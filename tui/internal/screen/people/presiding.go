@@ -117,8 +117,8 @@ func lateChair(m *meeting.Meeting) *meeting.Unit {
 	return u
 }
 
-// absenteeReplacedIn returns the first member who was marked absent when another person took their
-// place as the given officer. It returns nil if there is none.
+// absenteeReplacedIn returns the first member whose place as the given officer another person took,
+// and who was marked absent then or afterwards. It returns nil if there is none.
 func absenteeReplacedIn(m *meeting.Meeting, officer meeting.ID) *meeting.Unit {
 	var holder string
 	appoint := func(officers ...meeting.Officer) {
@@ -128,6 +128,7 @@ func absenteeReplacedIn(m *meeting.Meeting, officer meeting.ID) *meeting.Unit {
 	}
 
 	var marks []meeting.UnitsMarked
+	var replaced []*meeting.Unit
 	for _, s := range m.InForce() {
 		switch b := s.Body.(type) {
 		case meeting.Created:
@@ -140,10 +141,14 @@ func absenteeReplacedIn(m *meeting.Meeting, officer meeting.ID) *meeting.Unit {
 			if b.ID != officer {
 				continue
 			}
-			if u := MemberByName(m, holder); holder != "" && u != nil && endsAbsent(marks, u.ID) {
-				return u
+			if u := MemberByName(m, holder); holder != "" && u != nil {
+				replaced = append(replaced, u)
 			}
 			appoint(b.Officer)
+		}
+
+		if i := slices.IndexFunc(replaced, func(u *meeting.Unit) bool { return endsAbsent(marks, u.ID) }); i >= 0 {
+			return replaced[i]
 		}
 	}
 	return nil

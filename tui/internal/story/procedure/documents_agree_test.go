@@ -77,7 +77,8 @@ func TestReplaceAll_WordForMembersReachesResultsAndNextMeeting(t *testing.T) {
 func TestOfficer_CorrectedUnderSignatureReachesEveryDocument(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		b := openDraft(withTreasurer(t, l))
-		old, now := b.M().Unit(chairMember).Name, lang.Text{"Kiều Thị Táo", "Lou Finch"}[l]
+		old := b.M().Unit(chairMember).Name
+		now := lang.Text{strings.Replace(old, " ", " Kiều ", 1), "Lou Finch"}[l]
 		before := wordsOf(b.M())
 		b.reach("| "+old).Press("ctrl+e", "enter", now, "f4")
 		if strings.Contains(b.Screen(), "Ctrl+Y to keep") {
@@ -106,6 +107,14 @@ func TestRenamedWinner_CompletedNameLeavesNoNote(t *testing.T) {
 	})
 }
 
+func TestRenamedWinner_LongerGivenNameKeepsNote(t *testing.T) {
+	t.Parallel()
+	b := openDraft(withTreasurer(t, lang.English))
+	b.renameFirstMember("Almarinda Reed")
+	b.Press("enter")
+	b.wantIn(t, "minutes", "“Almarinda Reed” was first recorded as “Alma Reed”.")
+}
+
 // withLateChair returns a meeting whose first member stood in for the chair, who has just arrived.
 func withLateChair(t *testing.T, l lang.Lang) (s *story.Story, chair, standIn string) {
 	t.Helper()
@@ -131,6 +140,20 @@ func TestPresiding_LateChairIsOfferedTheChair(t *testing.T) {
 		wantOnlySigningChair(s, chair)
 		s.Assert(s.M().Presiding() == chair, "%q presides", s.M().Presiding())
 		storytest.WantText(t, textOf(s.M(), "minutes"), tookChair(l, chair), standIn+lang.Text{"; sau đó", "; then"}[l])
+	})
+}
+
+func TestPresiding_LateChairIsOfferedTheChairIfStandInWasNamedFirst(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		h := storytest.PasteAgenda(t, l, lang.Text{"dai-hoi", "annual"}[l], "1. "+plainHeading[l], "2. Zed", "3. Yew")
+		chair, standIn := h.M.Unit(chairMember).Name, h.M.With(meeting.Chair)[0]
+		standIn.Person = meeting.Person{Name: h.M.Units[0].Name}
+		s := h.Record(meeting.OfficerChanged{Officer: standIn}, marked(chairMember, meeting.Absent)).Begin(1).Open()
+		wantChairQuestion(s, false)
+
+		s.WaitMinutes(5)
+		s.Choose(text.MarkPresent).Press(chair, "enter")
+		s.Want("Say who presides now that " + chair + " has arrived")
 	})
 }
 

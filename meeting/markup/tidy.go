@@ -17,8 +17,8 @@ const maxFragmentLength = 30
 var (
 	// plainFirstWordPattern matches the start of a text whose first word has only
 	// small letters, unlike "iPhone", "x86" or an address. The word may be an
-	// abbreviation such as "đ/c". Its group is the first letter.
-	plainFirstWordPattern = lazy.Regexp(`^\**(\p{Ll})(?:/\p{Ll}|[\p{Ll}\p{M}'’-]*)[*,;:.!?]*(?: |$)`)
+	// abbreviation such as "đ/c" or "v/v", but not "c/o". Its group is the first letter.
+	plainFirstWordPattern = lazy.Regexp(`^\**(\p{Ll})(?:/[cv]|[\p{Ll}\p{M}'’-]*)[*,;:.!?]*(?: |$)`)
 	// spaceBeforePunctuationPattern matches a word, the stray spaces after it, and
 	// a punctuation mark or a row of dots. Its groups are the word and the punctuation.
 	spaceBeforePunctuationPattern = lazy.Regexp(`(\S*[\pL\pM]) +([,;.](?: \.)*(?: |$))`)

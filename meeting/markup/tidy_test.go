@@ -15,6 +15,8 @@ var tidyCases = []struct{ name, text, want string }{
 	{"stray spaces", "It ran late , so we use .NET ; or 3 , 4 .", "It ran late, so we use .NET; or 3 , 4 ."},
 	{"space after address", "See www.example.org/a , or write to clerk@example.org .", ""},
 	{"dotted blank", "The pledge was signed by . . . . .", ""},
+	{"care of", "c/o Lantern Guild, Mill Loft.", ""},
+	{"comrade", "đ/c Mận báo cáo.", "Đ/c Mận báo cáo."},
 	{"short sentence", "noted.", "Noted."},
 	{
 		"mixed list", "a) The hedges were cut back in the spring⏎b) gates (two)⏎c) Was it 50%?",

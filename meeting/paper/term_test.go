@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/internal/prose"
@@ -45,11 +47,13 @@ func TestTerm_ReachesGeneratedSentencesOfEveryDocument(t *testing.T) {
 	}) {
 		for _, old := range c.words {
 			with, entered := *c.m, enteredTexts(c.m, old)
+			with.Signing = time.Time{} // signed documents keep their words
+			unsigned := with
 			with.HouseStyle.Terms = []meeting.Term{{Old: old, New: "xyz"}}
 			whole := regexp.MustCompile(`.{0,40}(^|\PL)` + old + `(\PL|$).{0,40}`)
 			for _, kind := range paper.Kinds() {
 				documents := kind.Build(&with)
-				if !slices.Equal(papertest.FileNames(documents), papertest.FileNames(kind.Build(c.m))) {
+				if !slices.Equal(papertest.FileNames(documents), papertest.FileNames(kind.Build(&unsigned))) {
 					t.Errorf("the term for %q renames %q", old, papertest.FileNames(documents))
 				}
 				for _, d := range documents {
@@ -78,7 +82,7 @@ func TestTerms_ApplyInOnePass(t *testing.T) {
 		{[]string{"chủ trì", "chủ tọa"}, "Chủ trì (chủ tọa)", "Chủ tọa"},
 		{[]string{"teller", "head teller"}, "HEAD TELLER and teller", "HEAD TELLER and head teller"},
 		{[]string{"members", "voting members", "member", "voting member"}, "%d member(s)", "%d voting member(s)"},
-		{[]string{"members", "societies"}, "%d member(s)", "%d societies"},
+		{[]string{"members", "societies"}, "%d member(s)", "%d society(s)"},
 		{[]string{"members", "clubs", "clubs", "teams"}, "Members: %d member(s)", "Teams: %d team(s)"},
 		{[]string{"meeting", "sitting", "sitting", "meeting"}, "The meeting", "The meeting"},
 		{[]string{"hội nghị", "đại hội", "chủ trì đại hội", "chủ tịch"}, "CHỦ TRÌ HỘI NGHỊ", "CHỦ TỊCH"},
@@ -93,5 +97,51 @@ func TestTerms_ApplyInOnePass(t *testing.T) {
 		if once := f.WithTerms(c.template); once != c.want || f.WithTerms(once) != once {
 			t.Errorf("%q turn %q into %q and then %q, want %q", c.terms, c.template, once, f.WithTerms(once), c.want)
 		}
+	}
+}
+
+func TestTerm_AgreesWithNumber(t *testing.T) {
+	t.Parallel()
+	for plural, singular := range map[string]string{
+		"societies": "society", "parishes": "parish", "clubs": "club", "houses": "house", "staff": "staff",
+	} {
+		m := *papertest.NewFederation(t).M
+		m.HouseStyle.Terms = []meeting.Term{{Old: "members", New: plural}}
+		w := prose.NewWriter(&m)
+
+		for n, want := range map[int]string{1: "1 " + singular, 21: "21 " + plural} {
+			filled := w.FillTemplate(w.WithTerms("{số} member(s)"), "số", w.FormatCount(n))
+			if got := w.FormatMemberCount(n); got != want || filled != want {
+				t.Errorf("got %q and %q, want %q", got, filled, want)
+			}
+		}
+	}
+}
+
+func TestTerm_LeavesAmendmentInNoteOnCorrection(t *testing.T) {
+	t.Parallel()
+	const words = "Thêm “kịp thời” cho các đơn vị"
+	h := papertest.MeetingReadyToVote(t).
+		MoveMotion(9, 10, "m", "Mua ấm", meeting.Motion{}).
+		MoveMotion(9, 11, "n", words, meeting.Motion{Amends: "m"}).CountHands(9, 12, "n", 3, 1, 0).
+		Now(meeting.CountReopened{Round: "n", Reason: "đếm nhầm"}).CountHands(9, 14, "n", 4, 0, 0).
+		CountHands(9, 15, "m", 4, 0, 0)
+
+	m := *h.M
+	m.HouseStyle.Terms = []meeting.Term{{Old: "đơn vị", New: "cơ quan"}}
+	papertest.WantInDocument(t, paper.Minutes(&m), "về đề nghị sửa đổi “"+words+"” đã được sửa")
+}
+
+func TestTerms_ApplyAsAtSigningWithoutText(t *testing.T) {
+	t.Parallel()
+	m := *papertest.ClosedFederation(t).M
+	m.Signing = m.Head().At
+	m.HouseStyle.Terms = []meeting.Term{{Old: "members", New: "clubs"}, {Old: "teller", New: "head teller"}}
+	f := prose.NewFormatter(&m)
+
+	argument := lang.Text{"đơn vị", "members"}
+	got := f.Localise(lang.Text{"", "Members, head teller, %d member(s), %s, "}, 2, argument) + f.WithTerms("members")
+	if want := "Clubs, head head teller, 2 members, members, members"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -41,24 +41,47 @@ func formsOf(t meeting.Term) []meeting.Term {
 	return forms
 }
 
-// irregularPluralPattern matches a plural that is more than its singular and an s, such as "societies".
-var irregularPluralPattern = lazy.Regexp(`(?:[^s]|ies|[cs]hes|[sx]es|ss)$`)
-
 // formsAfterNumbers returns a term such as "member(s)" → "club(s)" for each of terms that
-// replaces a plural. An irregular new plural serves for every number.
-func formsAfterNumbers(terms []meeting.Term) (forms []meeting.Term) {
+// replaces a plural. A new plural without a singular, such as "staff", serves for every number.
+//
+// Formatting can only add an s, so plurals then turns a word such as "societys" into "societies".
+func formsAfterNumbers(terms []meeting.Term) (forms []meeting.Term, plurals termReplacer) {
 	for _, t := range terms {
-		singular, isPlural := strings.CutSuffix(t.Old, "s")
+		old, isPlural := strings.CutSuffix(t.Old, "s")
 		if !isPlural {
 			continue
 		}
 
-		if !irregularPluralPattern().MatchString(t.New) {
-			t.New = strings.TrimSuffix(t.New, "s") + "(s)"
+		form := meeting.Term{Old: old + "(s)", New: t.New}
+		if singular := singularOf(t.New, terms); singular != t.New {
+			form.New = singular + "(s)"
+			if singular+"s" != t.New {
+				plurals = append(plurals, meeting.Term{Old: singular + "s", New: t.New})
+			}
 		}
-		forms = append(forms, meeting.Term{Old: singular + "(s)", New: t.New})
+		forms = append(forms, form)
 	}
-	return forms
+	return forms, plurals
+}
+
+// pluralEndings pairs the endings of English plurals with those of their singulars. The first match counts.
+var pluralEndings = [][2]string{
+	{"ies", "y"}, {"ches", "ch"}, {"shes", "sh"}, {"sses", "ss"}, {"xes", "x"}, {"ss", "ss"}, {"s", ""},
+}
+
+// singularOf returns the singular of an English plural, or plural itself if it has no usual ending.
+// It prefers a singular that one of terms has, such as "Brownie".
+func singularOf(plural string, terms []meeting.Term) string {
+	if i := slices.IndexFunc(terms, func(t meeting.Term) bool { return t.New+"s" == plural }); i >= 0 {
+		return terms[i].New
+	}
+
+	for _, ending := range pluralEndings {
+		if stem, found := strings.CutSuffix(plural, ending[0]); found {
+			return stem + ending[1]
+		}
+	}
+	return plural
 }
 
 // literalPattern matches the parts of a template that no term changes: placeholders, and

@@ -65,11 +65,12 @@ func wantNominees(s *story.Story, want string) {
 
 // isStored reports whether m has the nominees whom l means. An outsider may have an honorific.
 func (l nomineeLine) isStored(m *meeting.Meeting) bool {
-	meant, hasProposer := strings.CutSuffix(l.meant, " <")
+	meant, sponsors, _ := strings.Cut(l.meant, " < ")
+	proposer, seconder, _ := strings.Cut(sponsors, " ^ ")
 	return slices.EqualFunc(nominees(m), strings.Split(meant, " + "), func(n *meeting.Nominee, want string) bool {
 		want, post, _ := strings.Cut(strings.TrimSuffix(want, "]"), " [")
 		isMember := slices.ContainsFunc(m.Units, func(u *meeting.Unit) bool { return u.Name == want })
-		hasSponsors := (n.By != "") == hasProposer && (n.Seconder != "" || !strings.Contains(l.typed, "sec"))
+		hasSponsors := n.By == proposer && n.Seconder == seconder
 		isNamed := strings.HasSuffix(m.NomineeName(n), want) && (n.Unit != "") == isMember
 		return isNamed && n.Position == post && hasSponsors
 	})
@@ -83,7 +84,8 @@ func TestNomineePicker_FindsWhoeverIsNamed(t *testing.T) {
 			s := typeLines(atNomineePicker(t, l.list), l.typed)
 			m := s.M()
 			for _, n := range nominees(m) {
-				s.Assert(n.Unit == "" || strings.Contains(l.meant, m.NomineeName(n)), "Enter took the wrong member")
+				meant, _, _ := strings.Cut(l.meant, " < ")
+				s.Assert(n.Unit == "" || strings.Contains(meant, m.NomineeName(n)), "Enter took the wrong member")
 			}
 			if nominees(m) == nil || offersYesKey(s) {
 				s.Assert(l.list != "ministry", "Enter did not take an abbreviation")

@@ -162,13 +162,17 @@ func TestResult_LoneFigureOutlastsRemarkAndTab(t *testing.T) {
 func TestMajority_LineIsReadOrStays(t *testing.T) {
 	t.Parallel()
 	rows := append(seeded.Sample(tableRows(t, "majorities.txt")),
-		[]string{"club", "Needs 8 to pass.", "eight-votes"}, []string{"club", "Two thirds are needed today.", ">=2/3"})
+		[]string{"club", "Needs 8 to pass.", "eight-votes", "stays"},
+		[]string{"club", "Two thirds are needed today.", ">=2/3", "stays"})
 	for _, row := range rows {
 		typed, meant := row[1], strings.Fields(row[2])
 		s := atResult(t, row[0]).Press("12 0").Answer(text.MajorityLabel, typed).Press("f4")
 		s.Assert(len(typedLines(s)) == 0, "%q has become a paragraph", typed)
 
 		r := s.M().Rounds[0]
+		if r.Counted() == (row[3] == "stays") {
+			t.Errorf("whether %q is read is %t", typed, r.Counted())
+		}
 		if !r.Counted() {
 			s.Want(typed, "! ")
 			continue

@@ -84,7 +84,7 @@ func roleOfMatch(at []int) meeting.Role {
 // label has the greater weight.
 func peopleBesideOffice(lead, office, rest string) (people []meeting.Person, weight int) {
 	if value, isLabel := strings.CutPrefix(rest, ":"); isLabel { // "Chair: Ann Lee"
-		return peopleIn(before(value, afterPeople)), 1
+		return peopleIn(before(beforeNextOffice(value), afterPeople)), 1
 	}
 
 	isSetOff := strings.HasPrefix(office, "(") || strings.TrimRight(lead, ",-–— ") != strings.TrimSpace(lead)
@@ -97,6 +97,16 @@ func peopleBesideOffice(lead, office, rest string) (people []meeting.Person, wei
 		return fullNamesIn(strings.TrimLeft(rest, ",-–— ")), 0
 	}
 	return nil, 0
+}
+
+// beforeNextOffice returns value without the label of a further office, as in "Ann Lee Vice Chair: Bo Day".
+func beforeNextOffice(value string) string {
+	for _, at := range officePattern().FindAllStringIndex(value, -1) {
+		if strings.HasPrefix(strings.TrimSpace(value[at[1]:]), ":") {
+			return lesserOffice().ReplaceAllString(value[:at[0]], "")
+		}
+	}
+	return value
 }
 
 // officersBeside returns the holders of the office that is all of cells[i]. They follow a label, and

@@ -53,6 +53,8 @@ func TestHead_GuessesOrganisation(t *testing.T) {
 func TestHead_GuessesOfficers(t *testing.T) {
 	for lines, want := range map[string]string{
 		"Chair: Ada Reed   Secretary: Ben Holt":                  "Ada Reed / Ben Holt",
+		"Chair: Ada Reed Vice Chair: Bo Day":                     "Ada Reed / ",
+		"Chair: Ada Reed Minute Taker: Ben Holt":                 "Ada Reed / Ben Holt",
 		"Ada Reed, Vice Chair\nBen Holt\nClerk to the Council":   " / Ben Holt",
 		"Mayor Ada Reed\nMayor Pro Tem Cy Marsh":                 "Ada Reed / ",
 		"| Presiding | Ada Reed |\n| Minute taker | Ben |":       "Ada Reed / Ben",

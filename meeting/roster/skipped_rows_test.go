@@ -370,6 +370,9 @@ func TestFind_PointsOutMemberWithoutName(t *testing.T) {
 		"STT;Họ tên;Căn hộ\n1;Lê Thị Na;A-101\n2;Đỗ Văn Ổi;A-103\nThư ký;;Chủ tọa":             nil,
 		"Email;Name\nada@example.org;Ada Reed\ncy@example.org;Cy Marsh\nAsk al@example.org;":   nil,
 		"Name;Address;Joined\nAda Reed;1 Elm Lane;2019\nCy Marsh;3 Elm Lane;2021\n;Note:;paid": nil,
+		"ID;Name;Email\n1;Ada Reed;a@x.org\n2;Ben Holt;b@x.org\nUpdated 3 January 2027;;":      nil,
+		"Member ID;Name;Email\n1;Ada Reed;a@x.org\n2;Ben Holt;b@x.org\n2 members;;":            nil,
+		"No;Name;Paid\n1;Ada Reed;TRUE\n2;Ben Holt;TRUE\n3;;FALSE\n4;;FALSE":                   nil,
 	} {
 		var got []int
 		for _, row := range mustFind(t, splitRows(list)...).Rows {

@@ -79,6 +79,7 @@ func TestTerms_ApplyInOnePass(t *testing.T) {
 	}{
 		{[]string{"đơn vị", "cơ quan, đơn vị"}, "Đơn vị và cơ quan, đơn vị", "Cơ quan, đơn vị và cơ quan, đơn vị"},
 		{[]string{"đơn vị", "thành viên"}, "08 đơn vị thành viên", "08 thành viên"},
+		{[]string{"đơn vị", "thành viên", "thành viên", "ủy viên"}, "08 đơn vị thành viên", "08 ủy viên"},
 		{[]string{"chủ trì", "chủ tọa"}, "Chủ trì (chủ tọa)", "Chủ tọa"},
 		{[]string{"teller", "head teller"}, "HEAD TELLER and teller", "HEAD TELLER and head teller"},
 		{[]string{"members", "voting members", "member", "voting member"}, "%d member(s)", "%d voting member(s)"},

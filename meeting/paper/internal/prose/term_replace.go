@@ -18,6 +18,13 @@ type termReplacer []meeting.Term
 func newTermReplacer(terms ...meeting.Term) (r termReplacer) {
 	for _, t := range terms {
 		r = append(r, formsOf(t)...)
+
+		// If "đơn vị" and "thành viên" both become "ủy viên", so does "đơn vị thành viên".
+		for _, other := range terms {
+			if other.New == t.New && other.Old != t.Old {
+				r = append(r, meeting.Term{Old: t.Old + " " + other.Old, New: t.New})
+			}
+		}
 	}
 	slices.SortStableFunc(r, func(a, b meeting.Term) int { return cmp.Compare(len(b.Old), len(a.Old)) })
 	return r

@@ -118,6 +118,32 @@ func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
 	s.Assert(s.ItemText(0) == "quý I", "the text is %q", s.ItemText(0))
 }
 
+func TestLoneQ_StaysOutOfOpenMinutes(t *testing.T) {
+	for place, s := range map[string]*story.Story{
+		"list":   story.Open(t, story.Begun(5, 5)),
+		"editor": story.Open(t, story.Begun(5, 5)).Press("space"),
+	} {
+		s.Press("q", "enter").WantText(text.HowToQuit)
+		s.Press("It rained.", "enter", "q", "ctrl+q", "esc").Restart()
+		s.Assert(s.ItemText(0) == "It rained.", "after q in the %s, the text is %q", place, s.ItemText(0))
+	}
+
+	s := story.Open(t, story.Begun(5, 5)).Press("q", "ctrl+q", "esc")
+	s.Restart()
+	s.Press("It rained.", "esc")
+	s.Assert(s.ItemText(0) == "It rained.", "after a restart, the text is %q", s.ItemText(0))
+}
+
+func TestLoneQ_LeavesOtherLinesInEditor(t *testing.T) {
+	lines := []string{"Q", "qq", "q.", "q1", "q and a", "Iraq", "Plan q", "quý I", "a"}
+	s := story.Open(t, story.Begun(5, 5)).Press("space")
+	for _, line := range lines {
+		s.Press(line, "enter")
+	}
+	s.Press("esc")
+	s.Assert(s.ItemText(0) == strings.Join(lines, "\n"), "the text is %q", s.ItemText(0))
+}
+
 func TestQuit_IsOfferedInEditorsAndHelp(t *testing.T) {
 	for _, keys := range [][]string{story.Keys("1 Ghi"), story.Keys("1 Ghi ctrl+f"), story.Keys("3 enter Ghi")} {
 		s := story.Open(t, story.SpeakersQueued()).Press(keys...)

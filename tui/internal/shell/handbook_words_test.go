@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/shell/display"
 )
 
 func TestHandbook_SelectsSectionForEverydayWords(t *testing.T) {
@@ -49,9 +48,8 @@ func TestHandbook_SelectsSectionForEverydayWords(t *testing.T) {
 			"sáp nhập":        "Danh sách mới",
 		},
 	} {
-		pages := display.HandbookPages(l)
 		for words, want := range headings {
-			if got := readerLines(searchHandbook(words, pages...), 120)[1]; !strings.HasPrefix(got, "▸ "+want) {
+			if got := firstRows(l, words)[0]; !strings.HasPrefix(got, want) {
 				t.Errorf("%q selects %q, want %q", words, got, want)
 			}
 		}

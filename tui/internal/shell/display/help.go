@@ -69,7 +69,7 @@ func (d *Display) OpenHelpPages(h HelpFacts, name string, keys func(widget.Frame
 	if h.HasWaitingLine {
 		hint = text.HelpLineWaits
 	}
-	s.Dialogs.Open(help.WithHint(s.T(hint)).AddPages(more...).AddPages(HandbookPages(s.Lang)...))
+	s.Dialogs.Open(AddHandbook(help.WithHint(s.T(hint)).AddPages(more...), s.Lang))
 }
 
 // storageHelpLines returns the lines that say where the database is, and how the clock is set.

@@ -1,0 +1,130 @@
+package shell_test
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/shell/display"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// firstRows returns the first three rows that the help in language l lists for query, with single spaces.
+func firstRows(l lang.Lang, query string) (rows []string) {
+	r := display.AddHandbook(dialog.NewReader("Help", func(widget.Frame) []string { return nil }), l)
+	r.Update(handbookFrame(160), tea.PasteMsg{Content: query})
+	for _, row := range readerLines(r, 160)[1:4] {
+		rows = append(rows, strings.Join(strings.Fields(strings.TrimPrefix(row, "▸")), " "))
+	}
+	return rows
+}
+
+// A helpQuestion is a line of testdata/questions.tsv.
+type helpQuestion struct {
+	set   string // such as "fresh en"
+	lang  lang.Lang
+	words string
+	rows  []string // the sections that answer it, as firstRows gives them
+}
+
+func readHelpQuestions(t *testing.T) (questions []helpQuestion) {
+	t.Helper()
+	table, err := os.ReadFile("testdata/questions.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	languages := map[string]lang.Lang{"en": lang.English, "vi": lang.Vietnamese}
+	for line := range strings.Lines(string(table)) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		cells := strings.Split(strings.TrimSpace(line), "\t")
+		q := helpQuestion{set: cells[0] + " " + cells[1], lang: languages[cells[1]], words: cells[2]}
+		for section := range strings.SplitSeq(cells[3], " | ") {
+			page, heading, _ := strings.Cut(section, " › ")
+			q.rows = append(q.rows, strings.TrimSpace(heading+" "+page))
+		}
+		questions = append(questions, q)
+	}
+	return questions
+}
+
+func TestHandbook_AnswersEverydayQuestionsInThreeRows(t *testing.T) {
+	allowedMisses := map[string]int{"first en": 2, "first vi": 2, "fresh en": 10, "fresh vi": 4, "second en": 9}
+	misses := map[string][]string{}
+	for _, q := range seeded.Sample(readHelpQuestions(t)) {
+		rows := firstRows(q.lang, q.words)
+		if !slices.ContainsFunc(rows, func(row string) bool { return slices.Contains(q.rows, row) }) {
+			misses[q.set] = append(misses[q.set], q.words)
+			t.Logf("%s: %q lists %q", q.set, q.words, rows)
+		}
+	}
+
+	for set, missed := range misses {
+		if len(missed) > allowedMisses[set] {
+			t.Errorf("%s misses %d questions, want at most %d: %q", set, len(missed), allowedMisses[set], missed)
+		}
+	}
+}
+
+func TestHandbook_RanksAlikeWithoutDiacritics(t *testing.T) {
+	for _, q := range seeded.Sample(readHelpQuestions(t)) {
+		got, want := firstRows(q.lang, name.Search(q.words)), firstRows(q.lang, q.words)
+		if !slices.Equal(got, want) {
+			t.Errorf("without diacritics, %q lists %q, want %q", q.words, got, want)
+		}
+	}
+}
+
+// topicsIn returns every topic of the handbook in language l.
+func topicsIn(l lang.Lang) (topics []dialog.Topic) {
+	for _, page := range display.HandbookPages(l) {
+		topics = append(topics, page.Topics...)
+	}
+	return topics
+}
+
+func TestHandbook_ListsEveryHeadingFirst(t *testing.T) {
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		for _, topic := range seeded.Sample(topicsIn(l)) {
+			if got := firstRows(l, topic.Heading)[0]; !strings.HasPrefix(got, topic.Heading) {
+				t.Errorf("%q lists %q first", topic.Heading, got)
+			}
+		}
+	}
+}
+
+func TestHandbook_HasPhrasesForEveryInstruction(t *testing.T) {
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		for _, topic := range topicsIn(l) {
+			namesKeyOrCommand := strings.Contains(topic.Text, "`")
+			if namesKeyOrCommand && len(topic.Phrases) == 0 {
+				t.Errorf("%q in %q has no <!-- ask: … --> line", topic.Heading, topic.Chapter)
+			}
+		}
+	}
+}
+
+func TestHandbook_DrawsNoPhrases(t *testing.T) {
+	const plain = "## Kites\n\nFly one."
+	const withPhrases = "## Kites\n\n<!-- ask: wind; string -->\n<!-- ask: tail -->\nFly one."
+	if got := widget.MarkdownSections(withPhrases)[1].Phrases; !slices.Equal(got, []string{"wind", "string", "tail"}) {
+		t.Errorf("the phrases are %q", got)
+	}
+
+	for width := 20; width <= 160; width++ {
+		f := handbookFrame(width)
+		got, want := widget.RenderMarkdown(f, withPhrases), widget.RenderMarkdown(f, plain)
+		if !slices.Equal(got, want) {
+			t.Errorf("at %d columns, the page is %q, want %q", width, got, want)
+		}
+	}
+}

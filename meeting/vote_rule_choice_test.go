@@ -14,7 +14,7 @@ func twoThirdsChosen(round ID) MajorityChosen {
 func init() {
 	goldenRecords["every-chosen-majority"] = func(r *harness) {
 		r.beginWithFourPresent()
-		r.do(motionOfCast("r1"), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}), twoThirdsChosen("r1"))
+		r.do(motionOfCast(), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}), twoThirdsChosen("r1"))
 		r.declare("r1")
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return twoThirdsChosen("r1") })
@@ -26,7 +26,7 @@ func init() {
 
 func TestMajorityChosen_JudgesCountedHandsAgain(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.do(motionOfCast("r1"), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}))
+	r.do(motionOfCast(), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}))
 	r.do(twoThirdsChosen("r1"), twoThirdsChosen("r1")) // the vote may have the majority already
 	r.declare("r1")
 	if motion := r.m.Round("r1"); motion.Carried() {
@@ -37,7 +37,7 @@ func TestMajorityChosen_JudgesCountedHandsAgain(t *testing.T) {
 
 func TestMajorityChosen_RefusesIfUncountedHandsThenMatter(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.do(motionOfCast("r1"), handsOfFour("r1", tally.Votes{Agree: 3, Uncounted: 1}))
+	r.do(motionOfCast(), handsOfFour("r1", tally.Votes{Agree: 3, Uncounted: 1}))
 	everyVoteCast := Majority{Threshold: tally.Fraction{Num: 1, Den: 1}, Base: tally.Cast}
 	r.wantRefusal(MajorityChosen{Round: "r1", Majority: everyVoteCast}, ErrUncounted)
 }

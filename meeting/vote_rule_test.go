@@ -278,8 +278,9 @@ func threeQuartersCast(round ID) MajorityChanged {
 	return MajorityChanged{Round: round, Threshold: tally.Fraction{Num: 3, Den: 4}, Base: tally.Cast, Special: true}
 }
 
-func motionOfCast(id ID) RoundOpened {
-	return RoundOpened{ID: id, Question: "Mua bàn", Rule: &Rule{Method: ShowOfHands, Rule: tally.Default(tally.Cast)}}
+func motionOfCast() RoundOpened {
+	rule := Rule{Method: ShowOfHands, Rule: tally.Default(tally.Cast)}
+	return RoundOpened{ID: "r1", Question: "Mua bàn", Rule: &rule}
 }
 
 func handsOfFour(round ID, names ...tally.Votes) TotalsEntered {
@@ -289,7 +290,7 @@ func handsOfFour(round ID, names ...tally.Votes) TotalsEntered {
 func init() {
 	goldenRecords["every-majority"] = func(r *harness) {
 		r.beginWithFourPresent()
-		r.do(motionOfCast("r1"), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}))
+		r.do(motionOfCast(), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}))
 		r.do(threeQuartersCast("r1"))
 		r.declare("r1")
 	}
@@ -302,7 +303,7 @@ func init() {
 
 func TestMajorityChanged_JudgesCountedHandsAgain(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.do(motionOfCast("r1"), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}), threeQuartersCast("r1"))
+	r.do(motionOfCast(), handsOfFour("r1", tally.Votes{Agree: 2, Disagree: 1, None: 1}), threeQuartersCast("r1"))
 	r.wantRefusal(threeQuartersCast("r1"), ErrNoChange)
 	r.declare("r1")
 	if motion := r.m.Round("r1"); motion.Carried() || motion.Verdict.Names[0].Needed != 3 {
@@ -313,7 +314,7 @@ func TestMajorityChanged_JudgesCountedHandsAgain(t *testing.T) {
 
 func TestMajorityChanged_RefusesIfUncountedHandsThenMatter(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.do(motionOfCast("r1"), handsOfFour("r1", tally.Votes{Agree: 3, Uncounted: 1}))
+	r.do(motionOfCast(), handsOfFour("r1", tally.Votes{Agree: 3, Uncounted: 1}))
 	more := threeQuartersCast("r1")
 	more.Strict = true
 	r.wantRefusal(more, ErrUncounted)

@@ -23,8 +23,8 @@ func namesOf45Letters(n int) (names []string) {
 	return names
 }
 
-func plainLines(w, h int, p roomview.Picture) []string {
-	return strings.Split(ansi.Strip(strings.Join(Draw(slideFrame(w, h), p, 0), "\n")), "\n")
+func plainLines(h int, p roomview.Picture) []string {
+	return strings.Split(ansi.Strip(strings.Join(Draw(slideFrame(68, h), p, 0), "\n")), "\n")
 }
 
 func lineWith(lines []string, s string) int {
@@ -42,7 +42,7 @@ func TestLargeFont_NamesFitOneSlideWithoutWrapping(t *testing.T) {
 
 			for _, p := range []roomview.Picture{countAfter(names, 12, 12), ballot} {
 				p.Footer = roomview.Footer{Meeting: longName, ShortNotice: "SAMPLE DATA", Time: "15:10"}
-				lines := plainLines(68, height, p)
+				lines := plainLines(height, p)
 				isMissing := func(s string) bool { return lineWith(lines, s) < 0 }
 				if slices.ContainsFunc(names, isMissing) || isMissing(p.Heading) || isMissing(p.Details[0]) {
 					t.Errorf("at 68×%d, the slide is\n%s", height, strings.Join(lines, "\n"))
@@ -58,7 +58,7 @@ func TestLargeFont_SixBarsAreBeneathTheirNames(t *testing.T) {
 		p := countAfter(names, 12, 12)
 		p.Heading = strings.ToValidUTF8(heading, "")
 
-		lines := plainLines(68, 18, p)
+		lines := plainLines(18, p)
 		for i, name := range names {
 			at := lineWith(lines, name)
 			hasTotal := strings.HasSuffix(strings.TrimSpace(lines[at]), " "+p.Rows[i].Value)
@@ -72,7 +72,7 @@ func TestLargeFont_SixBarsAreBeneathTheirNames(t *testing.T) {
 func TestLargeFont_CountMovesNothing(t *testing.T) {
 	for count := 1; count <= 13; count++ {
 		names := namesOf45Letters(count)
-		first, last := plainLines(68, 18, countAfter(names, 1, 120)), plainLines(68, 18, countAfter(names, 120, 120))
+		first, last := plainLines(18, countAfter(names, 1, 120)), plainLines(18, countAfter(names, 120, 120))
 		if slices.ContainsFunc(names, func(name string) bool { return lineWith(first, name) != lineWith(last, name) }) {
 			t.Errorf("the names move:\n%s\n%s", strings.Join(first, "\n"), strings.Join(last, "\n"))
 		}
@@ -96,7 +96,7 @@ func TestLayout_ListOpensAtPageOfFirstRow(t *testing.T) {
 	p := numberedList("agenda", namesOf45Letters(30))
 	p.Rows[1].Name = strings.Repeat(longName, 4)
 	for p.FirstRow = 2; p.FirstRow < len(p.Rows); p.FirstRow++ {
-		if lineWith(plainLines(68, 18, p), p.Rows[p.FirstRow].Name) < 0 {
+		if lineWith(plainLines(18, p), p.Rows[p.FirstRow].Name) < 0 {
 			t.Errorf("the first page lacks row %d", p.FirstRow+1)
 		}
 	}

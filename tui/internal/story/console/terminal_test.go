@@ -35,7 +35,7 @@ func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 	}{
 		{s.App, "F2 bảng lệnh", "", "\x1b[21~"},                                        // a screen, and F10
 		{story.Open(t, story.Begun(5, 5)).App, "F2 bảng lệnh", "\x1b[15~", "\x1b[21~"}, // a dialog
-		{window, "vừa.", "", " "},                                                      // the end of its advice on the font
+		{window, "vừa.", "", " "},                                                      // the end of its advice
 	} {
 		const broadcast = "The system will reboot at 14:00"
 		term := onTerminal(t, x.app, x.last)

@@ -22,9 +22,9 @@ func errand(function string, events []meeting.Body, actions ...action) scenario 
 	return scenario{name: function, events: events, actions: actions}
 }
 
-// in returns sc with its screens in the language l.
-func (sc scenario) in(l lang.Lang) scenario {
-	sc.lang = l
+// inEnglish returns sc with its screens in English.
+func (sc scenario) inEnglish() scenario {
+	sc.lang = lang.English
 	return sc
 }
 

@@ -19,7 +19,7 @@ import (
 func startScreenErrands() []scenario {
 	notes := openingText("Minutes", "Present: Ada, Ben", "The show will be in May.")
 	return []scenario{
-		errand("home.askForDate", nil, notes).in(lang.English),
+		errand("home.askForDate", nil, notes).inEnglish(),
 		errand("home.takeMinutesNow", storytest.ClosedPage(), goingHome, giving(text.HomePage)),
 		errand("openfile.askWhichMeeting", story.Created(5), goingHome, openingText("Báo cáo tổng kết", report)),
 		errand("importer.meetingTypePicker", nil,
@@ -100,12 +100,12 @@ func planningErrands() []scenario {
 			pressing("Ada Reed, Ben Moss, Cy Marsh", "f4")),
 		errand("workspace.agendaOrMembersPicker", noMembers, openingChecklist, pasting("Ada Reed", "Ben Moss")),
 		errand("agendaimport.offerDetails", board, agenda,
-			pasting("Place: The old mill", "1. Welcome", "2. Drains", "3. Close"), pressing("f4")).in(lang.English),
+			pasting("Place: The old mill", "1. Welcome", "2. Drains", "3. Close"), pressing("f4")).inEnglish(),
 		errand("agendaimport.sourcePicker", noAwards, agenda,
 			pasting("1. Khai mạc", "2. Bình xét 2 Cờ thi đua của Bộ", "3. Bình xét 1 Cờ thi đua của Chính phủ"),
 			pressing("f4", "f4")),
 		errand("agendaedit.offerForm", board, agenda, pasting("1. Welcome", "2. Election of trustees", "3. Close"),
-			pressing("f4"), checking(text.PrepareElection)).in(lang.English),
+			pressing("f4"), checking(text.PrepareElection)).inEnglish(),
 		errand("motions.PlannedMotionForm", noAwards, agenda,
 			pasting("1. Khai mạc", "2. Mua bàn", "3. Bế mạc"), pressing("down", "f5", "down", "ctrl+e")),
 		errand("writeup.alreadyTookPlaceDialog", story.Created(5), aWeekLater, showing(ui.AgendaScreen, "enter")),

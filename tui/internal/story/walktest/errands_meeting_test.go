@@ -113,9 +113,9 @@ func consoleErrands(t *testing.T) []scenario {
 		errand("setup.NoticeForm", staff, offersNotice, giving(text.ExportName), choosing(lang.Same("Thông báo"))),
 		errand("setup.importPhrases", extended(written, meeting.Closed{}), ownPhrases,
 			giving(text.PhrasesName)),
-		errand("stored.choose", storytest.ClosedPage(), nextMeeting, giving(text.HandOverName)).in(lang.English),
+		errand("stored.choose", storytest.ClosedPage(), nextMeeting, giving(text.HandOverName)).inEnglish(),
 		errand("ui.NewMinutesSentenceForm", storytest.ClosedPage(), nextMeeting,
-			pressing("f4", "ctrl+a", "enter", "f4", "f6")).in(lang.English),
+			pressing("f4", "ctrl+a", "enter", "f4", "f6")).inEnglish(),
 	}
 }
 

@@ -25,14 +25,18 @@ func (rv Reveal) IsUnfinished(m *meeting.Meeting) bool {
 	return r.State == meeting.Open || (winners > 0 && rv.WinnersRead <= winners)
 }
 
-// IsOvertakenBy reports whether the scene s shows that the meeting has passed the unread winners. That is
-// so if s is the result of a later election, or of a later motion under another item.
-func (rv Reveal) IsOvertakenBy(m *meeting.Meeting, s Scene) bool {
-	r, later := m.Round(rv.Vote), m.Round(s.ID)
-	if s.Kind != Result || r == nil || later == nil || r.State != meeting.Declared {
+// IsOvertaken reports whether the meeting has passed the unread winners. That is so while a later
+// election, or a later motion under another item, has a result.
+func (rv Reveal) IsOvertaken(m *meeting.Meeting) bool {
+	r := m.Round(rv.Vote)
+	if r == nil || r.State != meeting.Declared {
 		return false
 	}
-	return later.Opened.After(r.Ended) && (!later.IsMotion() || later.Item != r.Item)
+
+	return slices.ContainsFunc(m.Rounds, func(later *meeting.Round) bool {
+		isOtherBusiness := !later.IsMotion() || later.Item != r.Item
+		return later.State == meeting.Declared && later.Opened.After(r.Ended) && isOtherBusiness
+	})
 }
 
 // Unread returns the declared winners whose names the room has yet to see, or nil if there are none.

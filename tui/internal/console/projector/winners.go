@@ -19,26 +19,33 @@ func (p *Projector) chosenReveal() roomview.Reveal {
 	return roomview.Reveal{Vote: p.Choice().Scene.ID, WinnersRead: p.Choice().WinnersRead}
 }
 
-// Reveal returns the reading of winners that the secretary began last. It outlasts other slides.
-// Every display and the control strip must hide what [roomview.Reveal.Unread] returns.
+// Reveal returns the reading of winners that the secretary began last. It outlasts other slides, until the
+// meeting has passed them. Every display and the control strip must hide what [roomview.Reveal.Unread] returns.
 func (p *Projector) Reveal(m *meeting.Meeting) roomview.Reveal {
+	if reading := p.lastReading(m); p.WithholdsWinners(m) || !reading.IsOvertaken(m) {
+		return reading
+	}
+	return roomview.Reveal{}
+}
+
+// lastReading is like [Projector.Reveal], but also returns a reading that the meeting has passed.
+func (p *Projector) lastReading(m *meeting.Meeting) roomview.Reveal {
 	if p.WithholdsWinners(m) || p.Choice().Scene.ID == p.privacy.Reveal.Vote {
 		return p.chosenReveal()
 	}
 	return p.privacy.Reveal
 }
 
-// followReading remembers an unfinished reading of winners, until the meeting has passed them. It
-// ends a finished one once its vote is no longer the one on the secretary's screen.
+// followReading remembers an unfinished reading of winners, because an undo may return to it. It ends
+// a finished one once its vote is no longer the one on the secretary's screen.
 func (p *Projector) followReading(m *meeting.Meeting, onScreen meeting.ID) {
 	choice := p.Choice()
-	p.privacy.Reveal = p.Reveal(m)
-	isUnfinished := p.privacy.Reveal.IsUnfinished(m)
-	isPassed := isUnfinished && p.privacy.Reveal.IsOvertakenBy(m, choice.VisibleScene(m))
-	if isPassed || !isUnfinished {
+	p.privacy.Reveal = p.lastReading(m)
+	if !p.privacy.Reveal.IsUnfinished(m) {
 		p.privacy.Reveal = roomview.Reveal{}
 	}
 
+	isPassed := p.privacy.Reveal.IsOvertaken(m) && choice.VisibleScene(m).ID != p.privacy.Reveal.Vote
 	isOver := isPassed || (!p.WithholdsWinners(m) && onScreen != choice.Scene.ID)
 	if choice.WinnersRead != 0 && isOver {
 		p.ShowScene(m, ui.ShowScene{})

@@ -55,6 +55,22 @@ func TestCorrection_IsHiddenOnlyUntilMeetingPassesUnreadWinners(t *testing.T) {
 	s.WantNot(text.WinnersUnreadTitle[lang.Vietnamese])
 }
 
+func TestWinners_StayUnreadIfLaterMotionIsUndone(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("f4", "enter")
+	s.Show(ui.AgendaScreen).Press("end", "enter")
+	s.Press("f5", "Sửa mái kho", "tab", "5", "f4", "enter").WantRoomOnTop("decided")
+
+	for range 4 {
+		if s.M().RunningItem().ID != story.ItemID(4) {
+			s.Press("ctrl+z")
+		}
+	}
+	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the meeting is not back at the election")
+	picture, _ := s.App.RoomPicture()
+	s.Assert(!strings.Contains(picture.String(), story.MemberNames[0]), "the slide names a winner:\n%s", picture)
+}
+
 func TestCorrection_KeepsListOfMembersOnSlide(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(story.Begun(5, 4), meeting.ItemBegun{Item: story.ItemID(2)}))

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -43,8 +44,8 @@ func findTypedDate(c *ui.Context) (found *typedDate) {
 			if e.Key.Detail() != meeting.NextMeetingDetail && (!isLikely || !isPlainText(e)) {
 				continue
 			}
-			for j, line := range e.Lines {
-				if next := dateIn(m, line); next.Date != "" {
+			for j, words := range e.Lines {
+				if next := dateIn(m, words); next.Date != "" {
 					found = &typedDate{next, section, i, j}
 				}
 			}
@@ -59,15 +60,22 @@ func isPlainText(e paper.EntryState) bool {
 	return isPlain && !e.Omit && !e.Key.IsReport() && !e.Key.IsAnnexedReport()
 }
 
-// dateIn returns the date that line may give for the meeting after m, or the zero NextDate.
-func dateIn(m *meeting.Meeting, line string) meeting.NextDate {
-	if !label.MayGiveNextDate(line) {
+// dateIn returns the date that words may give for the meeting after m, or the zero NextDate.
+func dateIn(m *meeting.Meeting, words string) meeting.NextDate {
+	if !label.MayGiveNextDate(words) {
 		return meeting.NextDate{}
 	}
-	return label.ReadDetail(m, meeting.NextDateDetail.Key("probe"), line, nil).Next
+	return label.ReadDetail(m, meeting.NextDateDetail.Key("probe"), words, nil).Next
 }
 
 func (d *typedDate) words() string { return d.section.Entries[d.entry].Lines[d.line] }
+
+// isRepeatedBy reports whether answer only repeats d, so that the minutes need no second sentence. d must
+// speak of a next meeting, because "The fete committee will meet on 10 March" may share its day.
+func (d *typedDate) isRepeatedBy(answer meeting.NextDate) bool {
+	isSameDate := answer == d.next || answer == meeting.NextDate{Date: d.next.Date}
+	return isSameDate && line.HasPhrase(d.words(), "next", "again", "họp lại", "tiếp theo", "lần sau", "lần tới")
+}
 
 // offer returns the line of the closing question that quotes d.
 func (d *typedDate) offer(c *ui.Context) string {

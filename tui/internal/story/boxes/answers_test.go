@@ -146,6 +146,13 @@ func TestClosing_AcceptsTypedDateAndPrintsItOnce(t *testing.T) {
 	}
 }
 
+func TestClosing_RepeatedDateOfNextMeetingPrintsOnce(t *testing.T) {
+	t.Parallel()
+	s := atClosing(t, "club", "The next annual meeting will be 10 March 2021.").Press("10 March\n", "f4")
+	s.Assert(s.M().NextDate == meeting.NextDate{Date: "2021-03-10"}, "the date is %+v", s.M().NextDate)
+	storytest.WantText(t, minutesOf(s), "!will be held")
+}
+
 func TestClosing_TypedDateTakesNothingFromOfferedSentence(t *testing.T) {
 	t.Parallel()
 	s := atClosing(t, "club", "The fete committee will meet on 10 March at 10am.").Press("10 March\n", "f4")

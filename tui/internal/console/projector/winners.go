@@ -19,17 +19,9 @@ func (p *Projector) chosenReveal() roomview.Reveal {
 	return roomview.Reveal{Vote: p.Choice().Scene.ID, WinnersRead: p.Choice().WinnersRead}
 }
 
-// Reveal returns the reading of winners that the secretary began last. It outlasts other slides, until the
-// meeting has passed them. Every display and the control strip must hide what [roomview.Reveal.Unread] returns.
+// Reveal returns the reading of winners that the secretary began last. It outlasts other slides.
+// Every display and the control strip must hide what [roomview.Reveal.Unread] returns.
 func (p *Projector) Reveal(m *meeting.Meeting) roomview.Reveal {
-	if reading := p.lastReading(m); p.WithholdsWinners(m) || !reading.IsOvertaken(m) {
-		return reading
-	}
-	return roomview.Reveal{}
-}
-
-// lastReading is like [Projector.Reveal], but also returns a reading that the meeting has passed.
-func (p *Projector) lastReading(m *meeting.Meeting) roomview.Reveal {
 	if p.WithholdsWinners(m) || p.Choice().Scene.ID == p.privacy.Reveal.Vote {
 		return p.chosenReveal()
 	}
@@ -40,7 +32,7 @@ func (p *Projector) lastReading(m *meeting.Meeting) roomview.Reveal {
 // a finished one once its vote is no longer the one on the secretary's screen.
 func (p *Projector) followReading(m *meeting.Meeting, onScreen meeting.ID) {
 	choice := p.Choice()
-	p.privacy.Reveal = p.lastReading(m)
+	p.privacy.Reveal = p.Reveal(m)
 	if !p.privacy.Reveal.IsUnfinished(m) {
 		p.privacy.Reveal = roomview.Reveal{}
 	}

@@ -44,8 +44,8 @@ func (g *Guard) selectsUnreadResult(c *ui.Context) bool {
 	return election != "" && (inView.ID == election || inView.From == election)
 }
 
-// withoutUnreadWinners returns s, or a neutral strip if s would give away a winner. It hides every
-// correction, which may make a winner of someone else.
+// withoutUnreadWinners returns s, or a neutral strip if s would give away a winner. Until the meeting
+// has passed those winners, it hides every correction, which may make a winner of someone else.
 func (g *Guard) withoutUnreadWinners(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
 	if !g.hasUnreadWinners() {
 		return s
@@ -56,10 +56,13 @@ func (g *Guard) withoutUnreadWinners(c *ui.Context, s widget.ControlStrip) widge
 		namesWinner = slices.ContainsFunc(texts, g.namesUnreadWinner) || g.namesUnreadElection(s.Title)
 	}
 
+	m := g.Screens.Meeting()
+	isHidden := namesWinner || g.selectsUnreadResult(c)
+	hidesCorrection := isHidden || !g.Room.Reveal(m).IsOvertaken(m)
 	switch {
-	case g.Screens.Correction != nil: // the notice may cover the row of keys
+	case g.Screens.Correction != nil && hidesCorrection: // the notice may cover the row of keys
 		return g.hiddenStrip(c, s, text.WinnersUnreadTitle, text.WithWayBack.With(text.WinnersUnreadHidden))
-	case namesWinner, g.selectsUnreadResult(c):
+	case isHidden:
 		return g.hiddenStrip(c, s, text.WinnersUnreadTitle, text.WinnersUnreadHidden)
 	}
 	return s

@@ -26,7 +26,7 @@ func (a Import) GuessStarts(locale meeting.Locale, usualDay string, now time.Tim
 
 	for _, day := range days {
 		times := a.Head.Times(locale, day.Value, now)
-		if times == nil || read.Time != "" { // a guess never replaces a time that was read
+		if times == nil { // read.Time may be that of a dinner, so a guess comes first
 			times = []agendatext.Guess[string]{{Value: a.likelyOpeningTime(read)}}
 		}
 		for _, clock := range times {

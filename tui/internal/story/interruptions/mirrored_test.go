@@ -34,6 +34,6 @@ func TestMirroring_NamesKeyBackInTerminalWithoutImages(t *testing.T) {
 	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
 		s := storytest.OpenUnasked(t, "", inLanguage(l))
 		s.Send(storytest.NoImages)
-		s.Press("ctrl+r", "down", "down").Want("; F9 ")
+		s.Press("ctrl+r", "down", "down").Want(" F9 ")
 	}
 }

@@ -205,6 +205,11 @@ func (s *session) typeFigures(figures ...any) {
 func (s *session) saveFigures(want meeting.Body) {
 	key, events := oneOf(s.dice, "ctrl+s", "f4", "enter"), s.Backend.EventCount()
 	s.press(key)
+	if key == "enter" && isOpen[*dialog.Form](s) {
+		if _, field := s.form().Focused(); field.Label == text.RivalAbstentions { // it is optional
+			s.press(key)
+		}
+	}
 	s.require(s.hasRecorded(events, want), workingKeys, "%s does not record %T", key, want)
 }
 

@@ -21,6 +21,9 @@ import (
 func carryMotion(s *story.Story, question string) {
 	s.T.Helper()
 	s.Press("f5", question, "ctrl+s")
+	if strings.Contains(s.Screen(), text.AskWhichItem[lang.Vietnamese]) { // the running item comes second
+		s.Press("down", "down", "enter")
+	}
 	s.Press("4 1", "f4", "enter")
 }
 

@@ -11,7 +11,8 @@ import (
 
 func TestElection_ProposesLastMethod(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, withElections()).Show(ui.NominationsScreen).Press("ctrl+o", "Auditor", "ctrl+s")
+	events := story.WithSetup(withElections(), func(s *meeting.Setup) { s.Items[3].Name = "Bầu cử" }) // not a ballot
+	s := story.Open(t, events).Show(ui.NominationsScreen).Press("ctrl+o", "Auditor", "ctrl+s")
 	method := s.M().Titles[2].Rule.Method
 	s.Assert(method == meeting.ShowOfHands, "the new election is by %s", method)
 }

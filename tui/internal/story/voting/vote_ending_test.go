@@ -38,7 +38,7 @@ func fullCounts() []fullCount {
 		{"roll call", story.Committee(5), move + "{roll call} f4 + + + + -"},
 		{"poll", storytest.MeetingOfFlatOwners(meeting.RoundDown), move + "{poll} f4 *"},
 		{"weighted totals", storytest.MeetingOfFlatOwners(meeting.RoundDown), move + "{* 90}"},
-		{"election by hands", clubOfTwenty("Chair"), contest + "right f4 {12} enter {8}"},
+		{"election by hands", clubOfTwenty("Chair"), contest + "right f4 {12} enter {8} enter"},
 		{"totals", clubOfTwenty("Chair"), contest + "left enter {20} f4 {12} enter {8}"},
 		{"ballot papers", story.Counting(5, 5, 3, "a--", "a--", "a--", "a--"), "f4 {1} enter"},
 		{"combined", append(story.Committee(5), combined), "f4 {5} f4 " + strings.Repeat("{12} enter ", 5)},

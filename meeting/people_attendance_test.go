@@ -509,10 +509,12 @@ func (a *randomAttendance) checkMinutes() {
 			a.t.Fatalf("the quorum is %+v, but the minutes end with %q:\n%s", q, last[0], head)
 		}
 	}
+
+	figures := strings.NewReplacer("bỏ phiếu", "biểu quyết", " có quyền biểu quyết;", ";").Replace(minutes)
 	for _, r := range m.Rounds {
 		want := fmt.Sprintf("thành viên: %02d; có mặt khi biểu quyết: %02d", r.Members+len(r.Interested), r.Present)
 		hasHeads := r.State == Declared && !r.Unknown.Any() && !r.Rule.Weighted && r.Present > 0
-		if hasHeads && !strings.Contains(strings.ReplaceAll(minutes, "bỏ phiếu", "biểu quyết"), want) {
+		if hasHeads && !strings.Contains(figures, want) {
 			a.t.Fatalf("the minutes of %s lack %q:\n%s", r.ID, want, minutes)
 		}
 	}

@@ -72,7 +72,7 @@ func formsAfterNumbers(terms []meeting.Term) (forms []meeting.Term, plurals term
 }
 
 // pluralEndings pairs the endings of English plurals with those of their singulars. The first match counts.
-var pluralEndings = [][2]string{
+var pluralEndings = []struct{ plural, singular string }{
 	{"ies", "y"}, {"ches", "ch"}, {"shes", "sh"}, {"sses", "ss"}, {"xes", "x"}, {"ss", "ss"}, {"s", ""},
 }
 
@@ -84,8 +84,8 @@ func singularOf(plural string, terms []meeting.Term) string {
 	}
 
 	for _, ending := range pluralEndings {
-		if stem, found := strings.CutSuffix(plural, ending[0]); found {
-			return stem + ending[1]
+		if stem, found := strings.CutSuffix(plural, ending.plural); found {
+			return stem + ending.singular
 		}
 	}
 	return plural

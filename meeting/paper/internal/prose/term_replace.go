@@ -73,7 +73,7 @@ func formsAfterNumbers(terms []meeting.Term) (forms []meeting.Term, plurals term
 
 // pluralEndings pairs the endings of English plurals with those of their singulars. The first match counts.
 var pluralEndings = []struct{ plural, singular string }{
-	{"ies", "y"}, {"ches", "ch"}, {"shes", "sh"}, {"sses", "ss"}, {"xes", "x"}, {"ss", "ss"}, {"s", ""},
+	{"ies", "y"}, {"ches", "ch"}, {"shes", "sh"}, {"sses", "ss"}, {"xes", "x"}, {"ss", "ss"}, {plural: "s"},
 }
 
 // singularOf returns the singular of an English plural, or plural itself if it has no usual ending.

@@ -101,14 +101,29 @@ func (d *Directory) mayGoOn(q *query, h hit) bool {
 	case h.isPerson: // "Bảo vệ" starts like "Bảo viết", and "Ben from the shop" need not be Ben Holt
 		isOneWord := h.length() == 1 && h.initials == 0
 		return isOneWord && (d.isVietnamese || rest[0].key == "from" || rest[0].key == "of")
+	case formsAnotherBody(typed, rest[0]):
+		return true
 	case h.rank == inFull:
 		return startsWithBranch(rest)
-	case rest[0].isSmall: // "Kho bạc các huyện"
+	case rest[0].isSmall, rest[0].key == "nao": // "Kho bạc các huyện", "Phòng Giáo dục nào chưa nộp"
 		return true
 	case h.lacksStart(): // "Khoa học tự nhiên" and "UBND tỉnh", but not "Lê Lợi" or "TCCB"
 		return h.initials == 0 && (len(typed) == 1 || slices.ContainsFunc(typed, lacksCapital))
 	}
-	return isOnlyKind(typed)
+	return isOnlyKind(typed) || h.isOnlyKindOfSchool()
+}
+
+// formsAnotherBody reports whether typed ends in a word for a place, which next turns into the party
+// committee or the youth union of that place, as in "Tỉnh ủy" and "Huyện đoàn".
+func formsAnotherBody(typed []word, next word) bool {
+	return placeWords().lengthAtStart(typed[len(typed)-1:]) > 0 && (next.key == "uy" || next.key == "doan")
+}
+
+// isOnlyKindOfSchool reports whether h stops before the proper name of a school. "Trường THPT" may go on as
+// "Trường THPT chuyên".
+func (h hit) isOnlyKindOfSchool() bool {
+	const longest = 3 // "Trường Mầm non"
+	return h.words[0].key == "truong" && h.to <= longest && h.to < len(h.words) && h.words[h.to].hasCapital()
 }
 
 // isOnlyKind reports whether typed says only which kind of organisation is meant, and perhaps where.

@@ -174,10 +174,18 @@ func (b *Buffer) ActionAboveBlankLine(m *meeting.Meeting) (_ meeting.Fact, found
 	if r := b.cursorRow(); b.cursor.row == 0 || strings.TrimSpace(r.text) != string(r.marker) {
 		return meeting.Fact{}, false
 	}
-	above := *b
-	above.cursor = position{row: b.cursor.row - 1}
-	kind, fact := above.FactAtCursor(m)
+	kind, fact := b.atRowAbove().FactAtCursor(m)
 	return fact, kind == label.Action
+}
+
+// EntryAboveCursor is like [Buffer.MinutesEntryAtCursor], for the row above the cursor if there is one.
+func (b *Buffer) EntryAboveCursor() EntryInfo { return b.atRowAbove().MinutesEntryAtCursor() }
+
+// atRowAbove returns a copy of b whose cursor is one row higher. The caller must not edit it.
+func (b *Buffer) atRowAbove() *Buffer {
+	above := *b
+	above.cursor = position{row: max(0, b.cursor.row-1)}
+	return &above
 }
 
 // AssignAction sets the owner and due date of the action of m that is at the cursor, or

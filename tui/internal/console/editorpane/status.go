@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -42,6 +43,16 @@ func (e *Editor) LineStatus(c *ui.Context) string {
 		return c.T(text.TableOffer)
 	}
 	return ""
+}
+
+// publicOwnersAbove returns the owners of an action that was just finished, as the audience may read
+// them. It returns "" if the cursor is not below an action, or if that action is confidential.
+func (e *Editor) publicOwnersAbove(c *ui.Context) string {
+	fact, isBelowAction := e.buffer.ActionAboveBlankLine(c.Meeting)
+	if !isBelowAction || hasConfidentialEntry(c.Meeting, []editor.EntryInfo{e.buffer.EntryAboveCursor()}) {
+		return ""
+	}
+	return ui.DescribeOwnersInPublic(c, fact.Owner)
 }
 
 // awaitsDirection reports whether the cursor is on a blank line whose paragraph will become a direction.

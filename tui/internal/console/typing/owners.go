@@ -1,13 +1,10 @@
 package typing
 
 import (
-	"slices"
 	"strings"
 
-	"thuky/meeting"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/text"
 )
 
 // An ownerReport says who owns an action that the line has written. It is empty for any other text.
@@ -21,23 +18,10 @@ func reportOwners(c Context, typed string) (r ownerReport) {
 		return r
 	}
 
-	owners := label.Owners(c.Meeting, read.Words)
-	describe := func(names []string) string {
-		if len(names) == 0 {
-			return c.T(text.LineNoOwner)
-		}
-		return c.T(text.DirectiveOwner) + ": " + strings.Join(names, ", ")
-	}
-	memberOrGap := func(owner string) string {
-		if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return u.Name == owner }) {
-			return owner
-		}
-		return "…"
-	}
-
-	r.private = describe(owners)
+	owners := strings.Join(label.Owners(c.Meeting, read.Words), ui.OwnerSeparator)
+	r.private = ui.DescribeOwners(c.Context, owners)
 	if !c.IsConfidential() {
-		r.public = describe(ui.Labels(owners, memberOrGap))
+		r.public = ui.DescribeOwnersInPublic(c.Context, owners)
 	}
 	return r
 }

@@ -99,3 +99,25 @@ func TestAction_MirroredConfirmationNamesNobodyDuringConfidentialItem(t *testing
 	typeLines(s.Press("f4"), "Action: Diana to pay the bill.").WantNot("Frost", "Owner")
 	s.Assert(len(s.M().Directives) == 1, "the action was not recorded")
 }
+
+func TestAction_MirroredEditorNamesOnlyMembers(t *testing.T) {
+	t.Parallel()
+	s := newSitting(t, "club", debateItem).open()
+	s.UseOneScreen()
+
+	typeLines(s, "Action: Diana and Mrs Holt to pay the bill.").WantStrip("Owner: Diana Frost, …")
+	s.WantNot("Mrs Holt")
+	typeLines(s, "Action: Zoe to ring the bank.").WantStrip("No owner")
+	typeLines(s, "The roof leaks.").WantNot("owner", "Owner")
+}
+
+func TestAction_MirroredEditorNamesNobodyDuringConfidentialItem(t *testing.T) {
+	t.Parallel()
+	h := newSitting(t, "club", debateItem)
+	h.Record(meeting.ConfidentialitySet{Item: h.M.RunningItem().ID, Confidential: true})
+	s := h.open()
+	s.UseOneScreen()
+
+	typeLines(s, "Action: Diana to pay the bill.").WantNot("Frost", "Owner")
+	s.Assert(len(s.Press("esc").M().Directives) == 1, "the action was not recorded")
+}

@@ -15,6 +15,7 @@ import (
 type MajorityChoice struct {
 	Agenda, Usual meeting.MajorityChosen
 	Text          string // the heading or line that has the agenda's share
+	IsFormer      bool   // the election no longer has that heading
 }
 
 // SameMajority reports whether a and b need the same share of the same total.
@@ -54,20 +55,30 @@ func hasChosenMajority(m *meeting.Meeting, r *meeting.Round) bool {
 	})
 }
 
-// ChoicesForElection returns a choice for each of the [OpenShares] of r, a round of an election or award.
-// It returns nil if the secretary gave its rule herself, or if its ballot paper uses no majority.
+// ChoicesForElection returns a choice for each of the [OpenShares] of r, a round of an election or award,
+// and for a share that it has kept from a former heading. It returns nil if the secretary gave its rule
+// herself, or if its ballot paper uses no majority.
 func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []MajorityChoice) {
-	shares := OpenShares(m, r)
-	if shares == nil || !ballot.UsesMajority(r.Rule) {
+	if !ballot.UsesMajority(r.Rule) || hasChosenMajority(m, r) {
 		return nil
 	}
-	usual, ok := usualRule(m, m.Title(r.Title), shares[0].ForElection())
+
+	t, shares, former := m.Title(r.Title), OpenShares(m, r), Majority{}
+	usual, ok := usualRule(m, t, MajorityUnder(m, m.VotedUnder(r)).ForElection())
+	if !ok {
+		former = formerMajority(m, t)
+		shares = append(shares, former)
+		usual, ok = usualRule(m, t, former)
+	}
 	if !ok {
 		return nil
 	}
 
 	for _, x := range shares {
-		choices = append(choices, MajorityChoice{m.ChooseMajority(r, x.On(usual)), m.ChooseMajority(r, usual), x.Text})
+		choices = append(choices, MajorityChoice{
+			Agenda: m.ChooseMajority(r, x.On(usual)), Usual: m.ChooseMajority(r, usual),
+			Text: x.Text, IsFormer: x == former,
+		})
 	}
 	return choices
 }

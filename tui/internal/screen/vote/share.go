@@ -82,7 +82,7 @@ func majorityChoices(c *ui.Context, r *meeting.Round) []nominations.MajorityChoi
 func ShareQuestion(c *ui.Context, r *meeting.Round) *dialog.Confirm {
 	for _, choice := range majorityChoices(c, r) {
 		if agenda, usual := judge(c, r, choice.Agenda), judge(c, r, choice.Usual); !agenda.agreesWith(usual) {
-			question := questionBetween(c, r, agenda, usual).Below(pageWithoutOutcome(c, r, choice.Text))
+			question := questionBetween(c, r, agenda, usual).Below(pageWithoutOutcome(c, r, choice))
 			return offeringLater(c, r, question)
 		}
 	}
@@ -158,15 +158,20 @@ func (j judgement) outcome(c *ui.Context, hidesWinners bool) string {
 }
 
 // pageWithoutOutcome returns the [declarationPage] of r without anything that depends on its majority.
-// It quotes the heading that has the share.
-func pageWithoutOutcome(c *ui.Context, r *meeting.Round, heading string) widget.Page {
+// It quotes the heading that has the share of choice.
+func pageWithoutOutcome(c *ui.Context, r *meeting.Round, choice nominations.MajorityChoice) widget.Page {
 	v, _ := r.Count() // the caller has judged it
 	p := declarationPage(c, r, v)
 	if withholdsTotals(c, r) {
 		return p
 	}
 
-	p.Intro, p.Remarks = p.Intro[:1], []widget.Span{widget.Plain.Span(c.T(text.AgendaSays, heading))}
+	source := text.AgendaSays
+	if choice.IsFormer {
+		source = text.AgendaSaid
+	}
+	p.Intro, p.Remarks = p.Intro[:1], []widget.Span{widget.Plain.Span(c.T(source, choice.Text))}
+
 	for i := range v.Names {
 		v.Names[i].Needed, v.Names[i].Passes, v.Names[i].Elected = 0, false, false // the bars would show them
 	}

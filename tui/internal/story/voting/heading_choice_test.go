@@ -175,3 +175,19 @@ func TestShare_IsAskedWhenFiguresAreCorrected(t *testing.T) {
 	r := s.Press("ctrl+u", "enter").M().Rounds[0]
 	s.Assert(r.Carried() && r.Verdict.Names[0].Agree == 7, "the verdict is %+v", r.Verdict)
 }
+
+func TestShare_IsAskedAfterHeadingIsReworded(t *testing.T) {
+	for heading, want := range map[string]string{
+		"Election of Treasurer":                           "the agenda said “Election of Treasurer (two-thirds",
+		"Election of Treasurer (three-quarters majority)": "The agenda says “Election of Treasurer (three-quarters",
+	} {
+		h := countSealedBallot(t, false)
+		item := h.M.Items[0].NewItem
+		item.Name = heading
+		s := h.Record(meeting.ItemChanged{NewItem: item}).Open().GoTo(ui.VoteScreen)
+
+		s.Press("f4").Want("Which majority applies?", want)
+		m := s.Press("ctrl+u", "enter").M()
+		s.Assert(len(m.Winners(m.Titles[0])) == 1, "the usual majority elected nobody")
+	}
+}

@@ -69,6 +69,31 @@ func TestLargeFont_SixBarsAreBeneathTheirNames(t *testing.T) {
 	}
 }
 
+func TestLargeFont_LongTotalsWrapNoName(t *testing.T) {
+	names := namesOf45Letters(6)
+	for _, total := range []string{"10 for, 2 against", "10 đồng ý, 2 không đồng ý"} {
+		p := countAfter(names, 12, 12)
+		for i := range p.Rows {
+			p.Rows[i].Value = total
+		}
+
+		for _, height := range []int{18, 25} {
+			slide := strings.Join(plainLines(height, p), "\n")
+			isMissing := func(name string) bool { return !strings.Contains(slide, name) }
+			if slices.ContainsFunc(names, isMissing) || strings.Count(slide, total) != len(names) {
+				t.Errorf("at 68×%d, the slide is\n%s", height, slide)
+			}
+		}
+	}
+}
+
+func TestLargeFont_TwoColumnsBreakNoWord(t *testing.T) {
+	names := append([]string{"Telecommunications Office"}, slices.Repeat([]string{"Ann Lee"}, 15)...)
+	if lines := plainLines(18, countAfter(names, 5, 5)); lineWith(lines, "Telecommunications") < 0 {
+		t.Errorf("the slide is\n%s", strings.Join(lines, "\n"))
+	}
+}
+
 func TestLargeFont_CountMovesNothing(t *testing.T) {
 	for count := 1; count <= 13; count++ {
 		names := namesOf45Letters(count)

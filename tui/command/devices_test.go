@@ -73,6 +73,36 @@ func TestMenu_FindsInviteInEnglish(t *testing.T) {
 	s.term.Want("Which network are the other devices on?")
 }
 
+// TestEveryDialog_DoesWhatItShows cannot reach these dialogs, because they need a listening server.
+func TestDeviceDialogs_EnterDoesWhatTheyOffer(t *testing.T) {
+	t.Parallel()
+	s := newSecretary(t, 14, 0)
+	server := s.startSharing() // by Enter among the networks
+	takeOffer := func(want ...string) {
+		t.Helper()
+		s.term.Want("Enter")
+		s.press("enter")
+		s.term.Want(want...)
+	}
+
+	s.pickFromList("f2", "moi may khac")
+	s.press("down", "down", "down")
+	takeOffer("Họ và tên")
+	s.term.Type("Bùi Văn Mẫu")
+	s.press("up", "down")
+	takeOffer("Bùi Văn Mẫu", "ssh -p")
+
+	s.press("esc")
+	s.pickFromList("f2", "moi may khac")
+	s.term.Type("bui van mau")
+	takeOffer("Xem lại cách vào và mã")
+	takeOffer("Bùi Văn Mẫu", "ssh -p")
+
+	if guests := server.Guests(); len(guests) != 1 || guests[0].Name != "Bùi Văn Mẫu" {
+		t.Errorf("the guests are %+v", guests)
+	}
+}
+
 // A device is another computer that connects with a plain SSH client.
 type device struct {
 	*teadriver.Terminal

@@ -165,6 +165,12 @@ func (to *tour) checkReach(t *testing.T) {
 				s.function, s.file, s.first)
 		}
 	}
+
+	for _, line := range excused {
+		if line != "" && !strings.HasPrefix(line, "#") {
+			t.Errorf("unreached.txt excuses %s, which has no unreached dialog", line)
+		}
+	}
 }
 
 func TestEveryDialog_DoesWhatItShows(t *testing.T) {

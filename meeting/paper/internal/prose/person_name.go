@@ -104,7 +104,8 @@ func joinPeople(names []string) string {
 	return JoinSemicolons(names)
 }
 
-// pluralTitles holds the titles that a list of people can share.
+// pluralTitles holds the titles that a list of people can share. It is frozen, because
+// minutes that were signed without their text are printed again with it.
 var pluralTitles = map[string]string{
 	comrade: "các " + comrade, "đ/c": "các đ/c", "ông": "các ông", "bà": "các bà",
 	"councillor": "Councillors", "cllr": "Cllrs",

@@ -71,11 +71,6 @@ func completesName(r revise.Rename) bool {
 // plainNamePattern matches a name of two words, without an initial. Its groups are the words.
 var plainNamePattern = lazy.Regexp(`^([A-Z][a-z]{2,}) (\p{Lu}[\pL'’-]+)$`)
 
-// ranks lists further words that precede a surname, and are no given name.
-var ranks = strings.Fields("Sir Dame Lord Lady Madam Father Sister Brother Pastor Canon Bishop Rabbi Imam Elder " +
-	"Revd Hon Judge Justice Mayor Chair Chairman President Trustee Director Commissioner Captain Capt Major " +
-	"Colonel Col General Sergeant Sgt Coach Deputy Acting Clr Coun Councilman Councilwoman The")
-
 // changesOnlySurname reports whether r keeps a given name and changes the surname, and none of others
 // has either word. Ora Quill may be Ora Finch, but Cllr Frost is not Cllr Green.
 func changesOnlySurname(r revise.Rename, others []string) bool {
@@ -84,10 +79,10 @@ func changesOnlySurname(r revise.Rename, others []string) bool {
 		return false
 	}
 
-	title, _ := honorifics.Cut(r.New)
+	isTitle := now[1] == "The" || slices.Contains(name.HonorificsWith(0), now[1])
 	sharesWord := func(other string) bool {
 		words := strings.Fields(other)
 		return slices.Contains(words, now[1]) || slices.Contains(words, now[2])
 	}
-	return title == "" && !slices.Contains(ranks, now[1]) && !slices.ContainsFunc(others, sharesWord)
+	return !isTitle && !slices.ContainsFunc(others, sharesWord)
 }

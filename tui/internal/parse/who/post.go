@@ -3,7 +3,6 @@ package who
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
@@ -65,15 +64,6 @@ func isPersonName(text string) bool {
 	rank := militaryRanks().lengthAtStart(words)
 	return rank > 0 && rank < len(words) && roster.IsPersonName(text[words[rank].start:])
 }
-
-// militaryRanks returns the ranks that precede a name in Vietnamese documents, and are signed with it.
-var militaryRanks = sync.OnceValue(func() phrases {
-	var ranks []string
-	for _, grade := range []string{"thiếu", "trung", "thượng", "đại"} {
-		ranks = append(ranks, grade+" úy", grade+" tá", grade+" tướng")
-	}
-	return newPhrases(strings.Join(ranks, ","))
-})
 
 // IsPupil reports whether a post describes a pupil or a parent, who may have the name of a listed teacher.
 func IsPupil(post string) bool {

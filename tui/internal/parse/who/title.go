@@ -2,6 +2,7 @@ package who
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"thuky/meeting/name"
@@ -22,47 +23,56 @@ const (
 	male
 )
 
-// A titleGroup holds titles that imply the same fit and the same sex.
-type titleGroup struct {
-	phrases
-	fit Fit
-	sex sex
+// The titles that imply something about their bearer.
+var (
+	colleagueTitles = titlesWith(name.ForColleague)
+	relativeTitles  = titlesWith(name.ForRelative)
+	juniorTitles    = titlesWith(name.ForChild) // a child may have the whole name of a listed adult
+	femaleTitles    = titlesWith(name.ForWoman)
+	maleTitles      = titlesWith(name.ForMan)
+	militaryRanks   = titlesWith(name.ForSoldier) // Vietnamese documents are signed with the rank and the name
+)
+
+// titlesWith returns a function that returns the titles with the given traits. It reads them on first use.
+func titlesWith(traits name.HonorificTraits) func() phrases {
+	return sync.OnceValue(func() phrases { return newPhrases(strings.Join(name.HonorificsWith(traits), ",")) })
 }
 
-// titleGroups returns the titles that are not merely [Possible]. A colleague's title makes a part of a
-// name sure, because the list has the colleagues. A parent is "ông" too, and a pupil is "em".
-var titleGroups = sync.OnceValue(func() []titleGroup {
-	return []titleGroup{
-		{newPhrases("đ/c, đc, đồng chí, Cllr, Clr, Coun, Councillor, Councilor, Councilmember, Alderman"), Sure, 0},
-		{newPhrases("Cllrs, Councillors, các đ/c, các đồng chí"), Sure, 0},
-		{newPhrases("cô, cô giáo"), Sure, female},
-		{newPhrases("thầy, thầy giáo"), Sure, male},
-		{newPhrases("chị, bà"), Likely, female},
-		{newPhrases("anh, ông, chú"), Likely, male},
-		{newPhrases("bác"), Likely, 0},
-		{newPhrases("Mr"), Possible, male},
-		{newPhrases("Ms"), Possible, female},
-		{newPhrases("Mrs, Miss"), Related, female},
+// vietnameseTitles returns the everyday Vietnamese titles, such as "ông" and "chị".
+var vietnameseTitles = sync.OnceValue(func() (titles phrases) {
+	for _, text := range name.HonorificsWith(0) {
+		if _, rest := (name.VietnameseHonorifics | name.KinshipHonorifics).Cut(text); rest == "" {
+			titles = append(titles, split(text))
+		}
 	}
+	return titles
 })
 
-// juniorTitles returns the titles of a child, who may have the whole name of a listed adult.
-var juniorTitles = sync.OnceValue(func() phrases { return newPhrases("em, bạn, cháu") })
+// titleFits lists the titles that are not merely [Possible]. The first row that has a title applies.
+// A colleague's title makes a part of a name sure, because the list has the colleagues. A parent is
+// "ông" too, and a pupil is "em".
+var titleFits = []struct {
+	titles func() phrases
+	fit    Fit
+}{
+	{colleagueTitles, Sure},
+	{relativeTitles, Related},
+	{juniorTitles, Related},
+	{vietnameseTitles, Likely},
+}
 
 // titleAtStart returns the title that starts words. Its length is 0 if there is none.
 func titleAtStart(words []word, isVietnamese bool) title {
-	for _, group := range titleGroups() {
-		if length := group.lengthAtStart(words); length > 0 {
-			return title{length, group.fit, group.sex}
+	for _, row := range titleFits {
+		if length := row.titles().lengthAtStart(words); length > 0 {
+			return title{length, row.fit, sexOfTitle(words)}
 		}
 	}
 
 	first := words[0].text
 	switch english, _ := (name.EnglishHonorifics | name.OfficeHonorifics).Cut(first); {
 	case english != "":
-		return title{1, Possible, unknownSex}
-	case juniorTitles().lengthAtStart(words) > 0:
-		return title{1, Related, unknownSex}
+		return title{1, Possible, sexOfTitle(words)}
 	case words[0].isCapitals && name.LeadingAcademicTitles(first+" ") != "":
 		return title{1, Likely, unknownSex}
 	case isVietnamese && (first == "a" || first == "A"): // anh
@@ -85,21 +95,26 @@ func (t title) fitOf(p *spelling, last word) Fit {
 	return t.fit
 }
 
+// sexOfTitle returns the sex that the title at the start of words implies.
+func sexOfTitle(words []word) sex {
+	switch {
+	case femaleTitles().lengthAtStart(words) > 0:
+		return female
+	case maleTitles().lengthAtStart(words) > 0:
+		return male
+	}
+	return unknownSex
+}
+
 // sexOf returns the sex that the listed honorific or the Vietnamese middle name in words implies.
 func sexOf(honorific string, words []word) sex {
-	middle := ""
-	if len(words) > 2 {
-		middle = words[1].folded
-	}
-
-	switch {
-	case slices.Contains([]string{"mrs", "miss", "ms"}, name.Search(honorific)):
+	known, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(honorific)
+	switch hasMiddleName := len(words) > 2; {
+	case known != "" && rest == "":
+		return sexOfTitle(split(known))
+	case hasMiddleName && words[1].folded == "thị":
 		return female
-	case name.Search(honorific) == "mr":
-		return male
-	case honorific == "bà", honorific == "cô", middle == "thị":
-		return female
-	case honorific == "ông", honorific == "thầy", middle == "văn":
+	case hasMiddleName && words[1].folded == "văn":
 		return male
 	}
 	return unknownSex

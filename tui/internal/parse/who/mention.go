@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lazy"
+	"thuky/meeting/name"
 )
 
 // separator matches the punctuation or conjunction between the names of a list.
@@ -46,6 +47,24 @@ func endsInName(text string) bool {
 // isOneName reports whether m, whose words have a separator, is surely not a list.
 func isOneName(m Match) bool {
 	return m.Only(Sure) != nil || (m.Only(Partial) != nil && separator().MatchString(m.Entries[0].Name))
+}
+
+// HasOnlyNames reports whether each word of line starts a word of some entry, or line is one name with a
+// typo. Unlike [Directory.Split], it needs no separators, and does not read a word as several initials.
+func (d *Directory) HasOnlyNames(line string) bool {
+	q := query{words: split(line)}
+	if q.words == nil {
+		return false
+	}
+	if q.isScatteredIn(&spelling{words: split(strings.Join(d.list.Names(), " "))}) {
+		return true
+	}
+
+	d.build()
+	hasTypedAccents := name.Marked(line) // "trắng" is a word, and no typo for Trang
+	return slices.ContainsFunc(d.similarHits(q.words), func(h hit) bool {
+		return h.initials == 0 && hasTypedAccents(h.entry.Name)
+	})
 }
 
 // Leading returns the match for the longest name that starts line. The start of a word does not count, nor

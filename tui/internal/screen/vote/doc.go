@@ -18,5 +18,5 @@
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 //
-// Its tests are in tui/internal/story/voting/vote*_test.go.
+// Most of its tests are in tui/internal/story/voting/vote*_test.go.
 package vote

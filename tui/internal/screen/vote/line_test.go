@@ -1,0 +1,52 @@
+package vote
+
+import (
+	"testing"
+
+	"thuky/meeting"
+)
+
+// mixedElection returns a vote among people and organisations, with names in both languages.
+func mixedElection() *meeting.Round {
+	r := &meeting.Round{}
+	r.Title = "committee"
+	for _, called := range []string{
+		"Carla Diaz", "Owen King", "Cllr Mark O'Neill", "Ann Pell-Hartley, Treasurer", "Martin (Marty) Sorel",
+		"Department of Planning", "Civil Registry", "Lê Thị Trang", "ông Đỗ Anh Dũng", "TS. Phạm Thu Hà",
+		"Vụ Pháp luật quốc tế", "Sở Tư pháp Bà Rịa",
+	} {
+		r.Candidates = append(r.Candidates, meeting.Candidate{Name: called})
+	}
+	return r
+}
+
+func TestOnlyNamesCandidates_CatchesNames(t *testing.T) {
+	r := mixedElection()
+	for _, typed := range []string{
+		"carla", "CARLA", "Carla Diaz", "Diaz, Carla", "C Diaz", "car", "Ms Diaz", "Ms Carla", "Mrs King", "calra",
+		"Ms Daiz", "Carla Daiz", "carla owen", "carla/owen", "civil, planning", "Department of Planning",
+		"planing", "O'Neill", "oneill", "O’Neill", "Cllr O'Neill", "hartley", "treasurer", "marty", "trang",
+		"le thi trang", "Lê Thị Trnag", "đ/c Trang", "chị Hà", "TS. Hà", "Anh Dũng", "dung", "Trang, Dũng, Hà",
+		"pháp luật", "Bà Rịa",
+	} {
+		if !onlyNamesCandidates(r, typed) {
+			t.Errorf("%q is not taken for names", typed)
+		}
+	}
+}
+
+func TestOnlyNamesCandidates_LeavesOtherLines(t *testing.T) {
+	r := mixedElection()
+	for _, typed := range []string{
+		"", "1 2 3", "13", "x", "xx", "yn", "cd", "OK", "ok", "no", "none", "all", "blank", "spoilt", "abstain",
+		"recount", "Carla Diaz.", "- Carla Diaz", "Carla left", "Owen asked for a recount", "2 papers are torn",
+		"Mark is unclear", "Planning objected", "Miss two", "Lord Mayor arrived", "Mr Holt", "Chair King",
+		"short break", "the tellers agree", "trắng", "phiếu trắng", "ba trắng", "thay trang", "co dung", "đúng",
+		"dừng", "không hợp lệ", "Chú ý", "Bác bỏ", "Anh em nhất trí", "Bà Rịa vắng", "Ban kiểm phiếu", "đồng ý",
+		"Trang xin rút", "đ/c Hà phát biểu", "nghỉ giải lao", "hạ", "PLQT",
+	} {
+		if onlyNamesCandidates(r, typed) {
+			t.Errorf("%q is taken for names", typed)
+		}
+	}
+}

@@ -12,7 +12,7 @@ import (
 // quorumQuestion returns the question about the quorum. It proposes the rule of the series that the
 // meeting continues, or else that of i. A staff meeting reports no quorum, and hides it.
 func (p Plan) quorumQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[meeting.Info] {
-	q := setup.QuorumQuestion(f, i)
+	q := setup.QuorumQuestion(f, i, meeting.Weighting{})
 	q.Hidden, q.SkipInitialFocus = i.Form.Concludes(), true
 	q.DeriveValue = func(values []string) string {
 		e := p.estateFor(details, values)

@@ -6,6 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -76,4 +78,20 @@ func TestQuorum_ReadsWhatMinutesPrint(t *testing.T) {
 		isSameShare := got.Share.Num*want.Share.Den == want.Share.Num*got.Share.Den
 		s.Assert(isSameShare && got.Over == want.Over && got.Least == want.Least, "%q gives %+v", typed, got)
 	})
+}
+
+func TestQuorum_ReadsShareOfVotesOnlyIfVotesCount(t *testing.T) {
+	t.Parallel()
+	for _, typed := range []string{"more than half of the votes", "trên 1/2 tổng số phiếu biểu quyết"} {
+		for _, inVotes := range []bool{true, false} {
+			planned := storytest.FiveOwners(meeting.Britain, tally.Agree)[:3]
+			weights := planned[2].(meeting.VotesWeighted)
+			weights.QuorumInVotes = inVotes
+			planned[2] = weights
+
+			s := story.Open(t, planned).Choose(text.InfoName).Answer(text.NewQuorum, typed).Press("f4")
+			isRead := s.M().Info.QuorumRule() == meeting.QuorumRule{Share: tally.Fraction{Num: 1, Den: 2}, Over: true}
+			s.Assert(isRead == inVotes, "whether %q is read is %t", typed, isRead)
+		}
+	}
 }

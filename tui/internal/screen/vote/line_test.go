@@ -27,7 +27,7 @@ func TestOnlyNamesCandidates_CatchesNames(t *testing.T) {
 		"Ms Daiz", "Carla Daiz", "carla owen", "carla/owen", "civil, planning", "Department of Planning",
 		"planing", "O'Neill", "oneill", "O’Neill", "Cllr O'Neill", "hartley", "treasurer", "marty", "trang",
 		"le thi trang", "Lê Thị Trnag", "đ/c Trang", "chị Hà", "TS. Hà", "Anh Dũng", "dung", "Trang, Dũng, Hà",
-		"pháp luật", "Bà Rịa",
+		"pháp luật", "Bà Rịa", "carla and owen", "Trang và Hà",
 	} {
 		if !onlyNamesCandidates(r, typed) {
 			t.Errorf("%q is not taken for names", typed)

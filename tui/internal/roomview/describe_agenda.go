@@ -79,10 +79,15 @@ func (n pictureBuilder) agendaPicture(state string) Picture {
 // agendaRows returns a row for each main item of the agenda that is not left out, with its number
 // in the minutes.
 func (n pictureBuilder) agendaRows() (rows []Row) {
+	var running meeting.ID // a main item also runs during its sub-items
+	for it := n.M.RunningItem(); it != nil; it = n.M.Parent(it) {
+		running = it.ID
+	}
+
 	for _, it := range paper.NumberedAsInMinutes(n.M).Items {
 		if it.Level <= 1 && !it.Skipped && !it.Untitled && !n.M.IsOmittedFromMinutes(it) {
 			row := Row{Mark: strings.TrimSuffix(it.ShownNumber(), "."), Name: PreventBadBreaks(itemTitle(it))}
-			if it.State() == meeting.ItemRunning {
+			if it.ID == running {
 				row.Tone = Honour
 			}
 			rows = append(rows, row)

@@ -15,11 +15,30 @@ import (
 	"thuky/tui/internal/text"
 )
 
+// proceduralSlides returns scenarios for the slides of the rules, the tellers and the reading of the minutes.
+func proceduralSlides() []story.Scenario {
+	after := func(more ...meeting.Body) []meeting.Body { return append(story.Nominated(5, 5, 3), more...) }
+	return []story.Scenario{
+		{
+			Name: "rules", Keys: []string{"f9"},
+			Events: after(meeting.ItemBegun{Item: story.ItemID(3)}, meeting.ItemBegun{Item: story.ItemID(4)}),
+		},
+		{
+			Name: "tellers", Keys: []string{"f9", "f4", "Bùi Văn Mẫu", "f4"},
+			Events: after(meeting.OfficerRemoved{Officer: "o2"}),
+		},
+		{
+			Name: "reading", Events: after(),
+			Keys: []string{"f9", "f2", "phong xem gi", "enter", "dua bao cao", "enter", "du thao", "enter"},
+		},
+	}
+}
+
 // The golden files have every type of slide on a wide and on a square projector.
 func TestLargeFont_Golden(t *testing.T) {
 	t.Parallel()
 	screens := map[int]string{}
-	for _, sc := range story.RoomScenarios(t) {
+	for _, sc := range append(story.RoomScenarios(t), proceduralSlides()...) {
 		s := sc.Open(t, lang.Vietnamese)
 		for _, height := range []int{18, 25} {
 			s.Resize(68, height)
@@ -53,4 +72,18 @@ func TestNominees_StripHasNoScores(t *testing.T) {
 	s.Sign("+")
 	s.Press(story.MemberNames[3]).WantStrip("[" + story.MemberNames[3] + "]")
 	s.WantNot("hạng")
+}
+
+func TestLargeFont_AgendaOpensAtRunningSubItem(t *testing.T) {
+	t.Parallel()
+	var agenda []string
+	for i := range 20 {
+		agenda = append(agenda, fmt.Sprintf("%d. Report on the upkeep of the flying field at site %[1]d", i+1))
+	}
+	s := storytest.PasteAgenda(t, lang.English, "annual", append(agenda, "   a. Fences")...).Begin(21).Open()
+	s.UseOneScreen()
+	s.Resize(68, 18)
+
+	s.Choose(text.RoomShow).ChooseRow(text.Capitalise(text.SceneProgramme[lang.English]))
+	s.Assert(strings.Contains(s.Screen(), "site 19"), "the agenda opens at another page")
 }

@@ -1,6 +1,7 @@
 package shell_test
 
 import (
+	"flag"
 	"os"
 	"slices"
 	"strings"
@@ -34,9 +35,11 @@ type helpQuestion struct {
 	rows  []string // the sections that answer it, as firstRows gives them
 }
 
+var questionsFile = flag.String("questions", "testdata/questions.tsv", "the `file` of questions to ask the help")
+
 func readHelpQuestions(t *testing.T) (questions []helpQuestion) {
 	t.Helper()
-	table, err := os.ReadFile("testdata/questions.tsv")
+	table, err := os.ReadFile(*questionsFile)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,9 +61,12 @@ func readHelpQuestions(t *testing.T) (questions []helpQuestion) {
 }
 
 func TestHandbook_AnswersEverydayQuestionsInThreeRows(t *testing.T) {
-	allowedMisses := map[string]int{"first en": 2, "first vi": 2, "fresh en": 10, "fresh vi": 4, "second en": 9}
-	misses := map[string][]string{}
+	allowedMisses := map[string]int{
+		"first en": 2, "first vi": 2, "fresh en": 4, "fresh vi": 2, "second en": 2, "third en": 5, "third vi": 3,
+	}
+	asked, misses := map[string]int{}, map[string][]string{}
 	for _, q := range seeded.Sample(readHelpQuestions(t)) {
+		asked[q.set]++
 		rows := firstRows(q.lang, q.words)
 		if !slices.ContainsFunc(rows, func(row string) bool { return slices.Contains(q.rows, row) }) {
 			misses[q.set] = append(misses[q.set], q.words)
@@ -68,7 +74,9 @@ func TestHandbook_AnswersEverydayQuestionsInThreeRows(t *testing.T) {
 		}
 	}
 
-	for set, missed := range misses {
+	for set, total := range asked {
+		missed := misses[set]
+		t.Logf("%s: %d of %d answered", set, total-len(missed), total)
 		if len(missed) > allowedMisses[set] {
 			t.Errorf("%s misses %d questions, want at most %d: %q", set, len(missed), allowedMisses[set], missed)
 		}
@@ -90,6 +98,23 @@ func topicsIn(l lang.Lang) (topics []dialog.Topic) {
 		topics = append(topics, page.Topics...)
 	}
 	return topics
+}
+
+// With -v, this test lists the label of every section.
+func TestHandbook_HasEverySectionThatQuestionsName(t *testing.T) {
+	rows := map[string]bool{}
+	for _, topic := range slices.Concat(topicsIn(lang.English), topicsIn(lang.Vietnamese)) {
+		rows[strings.TrimSpace(topic.Heading+" "+topic.Chapter)] = true
+		t.Log(strings.TrimPrefix(topic.Chapter+" › "+topic.Heading, " › "))
+	}
+
+	for _, q := range readHelpQuestions(t) {
+		for _, row := range q.rows {
+			if !rows[row] {
+				t.Errorf("%q names the unknown section %q", q.words, row)
+			}
+		}
+	}
 }
 
 func TestHandbook_ListsEveryHeadingFirst(t *testing.T) {

@@ -63,6 +63,7 @@ func readHelpQuestions(t *testing.T) (questions []helpQuestion) {
 func TestHandbook_AnswersEverydayQuestionsInThreeRows(t *testing.T) {
 	allowedMisses := map[string]int{
 		"first en": 2, "first vi": 2, "fresh en": 4, "fresh vi": 2, "second en": 2, "third en": 5, "third vi": 3,
+		"fourth en": 4, "fourth vi": 4,
 	}
 	asked, misses := map[string]int{}, map[string][]string{}
 	for _, q := range seeded.Sample(readHelpQuestions(t)) {

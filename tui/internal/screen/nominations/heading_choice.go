@@ -34,7 +34,7 @@ func OpenShares(m *meeting.Meeting, r *meeting.Round) []Majority {
 
 	shares := []Majority{likeliest}
 	for it := m.Item(m.VotedUnder(r)); it != nil; it = m.Parent(it) {
-		for _, x := range heading.SharesOf(m.Info.Locale.Language, it.Name+"; "+it.Who, it.Slot.Lines) {
+		for _, x := range heading.SharesOf(m.Info.Locale.Language, headingOf(it.NewItem), it.Slot.Lines) {
 			if x != likeliest.Share {
 				shares = append(shares, Majority{x})
 			}
@@ -67,6 +67,8 @@ func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []Majorit
 	usual, ok := usualRule(m, t, MajorityUnder(m, m.VotedUnder(r)).ForElection())
 	if !ok {
 		former = formerMajority(m, t)
+	}
+	if former.IsStated() {
 		shares = append(shares, former)
 		usual, ok = usualRule(m, t, former)
 	}

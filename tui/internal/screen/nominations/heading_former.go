@@ -76,7 +76,7 @@ func wordingsIn(body meeting.Body) (all []wording) {
 	}
 
 	for _, it := range items {
-		all = append(all, wording{item: it.ID, heading: it.Name + "; " + it.Who})
+		all = append(all, wording{item: it.ID, heading: headingOf(it)})
 	}
 	return all
 }

@@ -21,10 +21,13 @@ type Majority struct{ heading.Share }
 // The item need not exist.
 func MajorityUnder(m *meeting.Meeting, item meeting.ID) (x Majority) {
 	for it := m.Item(item); it != nil; it = m.Parent(it) {
-		x.Share = x.Under(heading.ShareOf(m.Info.Locale.Language, it.Name+"; "+it.Who, it.Slot.Lines))
+		x.Share = x.Under(heading.ShareOf(m.Info.Locale.Language, headingOf(it.NewItem), it.Slot.Lines))
 	}
 	return x
 }
+
+// headingOf returns the name of an item with its presenter, who may really be the end of that name.
+func headingOf(it meeting.NewItem) string { return it.Name + "; " + it.Who }
 
 // IsStated reports whether x has a share.
 func (x Majority) IsStated() bool { return x.Evidence > heading.NoShare }

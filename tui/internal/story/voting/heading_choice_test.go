@@ -108,6 +108,16 @@ func TestShare_IsNotAskedIfSecretaryGaveTheRule(t *testing.T) {
 	s.Assert(s.Press("f4", "enter").M().Rounds[0].Carried(), "her own majority did not carry the motion")
 }
 
+func TestShare_IsNotAskedIfSecretaryGaveRuleOfElection(t *testing.T) {
+	usual := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer", "2. Kites").M.Titles[0].Rule
+	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer (two-thirds majority)", "2. Kites")
+	changed := meeting.TitleChanged{NewTitle: h.M.Titles[0].NewTitle}
+	changed.Rule = usual
+
+	s := countSevenToFive(h.Record(changed), false).Open().GoTo(ui.VoteScreen).Press("f4", "enter")
+	s.Assert(s.M().Rounds[0].State == meeting.Declared, "Enter did not declare the result")
+}
+
 func TestShare_ResultAcceptsOutcomeOfEitherRule(t *testing.T) {
 	for heading, typed := range map[string]string{
 		"Grant (75% required)": "lost 7-5", "Rule 4 (two-thirds vote required)": "carried 7-5",
@@ -127,6 +137,11 @@ func TestShare_OneThatDoesNotMatterHidesNoOther(t *testing.T) {
 func countSealedBallot(t *testing.T, isSealed bool) *storytest.Sitting {
 	t.Helper()
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer (two-thirds majority)", "2. Kites")
+	return countSevenToFive(h, isSealed)
+}
+
+// countSevenToFive counts a secret ballot between two candidates for the first election of h.
+func countSevenToFive(h *storytest.Sitting, isSealed bool) *storytest.Sitting {
 	election := h.Begin(1).M.Titles[0].ID
 	for i, id := range []meeting.ID{"n1", "n2"} {
 		nominee := meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}

@@ -134,6 +134,13 @@ func TestLoneQ_StaysOutOfOpenMinutes(t *testing.T) {
 	s.Assert(s.ItemText(0) == "It rained.", "after a restart, the text is %q", s.ItemText(0))
 }
 
+func TestLoneQ_IsDroppedByCommandKeys(t *testing.T) {
+	for _, key := range []string{"f1", "f2", "ctrl+p", "f8"} {
+		s := story.Open(t, story.Begun(5, 5)).Press("space", "It rained.", "enter", "q", key, "esc", "esc")
+		s.Assert(s.ItemText(0) == "It rained.", "after q and %s, the text is %q", key, s.ItemText(0))
+	}
+}
+
 func TestLoneQ_LeavesOtherLinesInEditor(t *testing.T) {
 	lines := []string{"Q", "qq", "q.", "q1", "q and a", "Iraq", "Plan q", "quý I", "a"}
 	s := story.Open(t, story.Begun(5, 5)).Press("space")

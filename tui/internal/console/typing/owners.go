@@ -18,7 +18,7 @@ func reportOwners(c Context, typed string) (r ownerReport) {
 		return r
 	}
 
-	owners := strings.Join(label.Owners(c.Meeting, read.Words), ui.OwnerSeparator)
+	owners := strings.Join(label.Owners(c.Meeting, read.Words), label.OwnerSeparator)
 	r.private = ui.DescribeOwners(c.Context, owners)
 	if !c.IsConfidential() {
 		r.public = ui.DescribeOwnersInPublic(c.Context, owners)

@@ -101,11 +101,11 @@ func (d *Directory) mayGoOn(q *query, h hit) bool {
 	case h.isPerson: // "Bảo vệ" starts like "Bảo viết", and "Ben from the shop" need not be Ben Holt
 		isOneWord := h.length() == 1 && h.initials == 0
 		return isOneWord && (d.isVietnamese || rest[0].key == "from" || rest[0].key == "of")
-	case formsAnotherBody(typed, rest[0]):
+	case formsAnotherBody(typed, rest[0]), meansAnyOfKind(rest):
 		return true
 	case h.rank == inFull:
 		return startsWithBranch(rest)
-	case rest[0].isSmall, rest[0].key == "nao": // "Kho bạc các huyện", "Phòng Giáo dục nào chưa nộp"
+	case rest[0].isSmall: // "Thanh tra các sở"
 		return true
 	case h.lacksStart(): // "Khoa học tự nhiên" and "UBND tỉnh", but not "Lê Lợi" or "TCCB"
 		return h.initials == 0 && (len(typed) == 1 || slices.ContainsFunc(typed, lacksCapital))
@@ -117,6 +117,12 @@ func (d *Directory) mayGoOn(q *query, h hit) bool {
 // committee or the youth union of that place, as in "Tỉnh ủy" and "Huyện đoàn".
 func formsAnotherBody(typed []word, next word) bool {
 	return placeWords().lengthAtStart(typed[len(typed)-1:]) > 0 && (next.key == "uy" || next.key == "doan")
+}
+
+// meansAnyOfKind reports whether rest makes a class of the name before it, as in "Sở Tư pháp nào chưa nộp"
+// and "Sở Tư pháp các tỉnh".
+func meansAnyOfKind(rest []word) bool {
+	return rest[0].key == "nao" || (rest[0].key == "cac" && placeWords().lengthAtStart(rest[1:]) > 0)
 }
 
 // isOnlyKindOfSchool reports whether h stops before the proper name of a school. "Trường THPT" may go on as

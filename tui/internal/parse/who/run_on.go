@@ -73,7 +73,7 @@ func endsVietnameseName(words []word, start, end int) bool {
 	const usualLength = 3
 	called, rest := words[start:end], words[end:]
 	switch {
-	case len(called) == usualLength && sexOf("", called) != unknownSex: // a given name must follow Thị or Văn
+	case len(called) == usualLength && sexOfMiddleName(called) != unknownSex: // a given name must follow Thị or Văn
 		return true
 	case startsWithTerm(rest): // "Hồ Thị Mỹ Linh tổ Toán", but not "Hồ Thị Mơ Tổ văn phòng"
 		return !startsWithTerm(words[end-1 : end])

@@ -106,12 +106,18 @@ func sexOfTitle(words []word) sex {
 	return unknownSex
 }
 
-// sexOf returns the sex that the listed honorific or the Vietnamese middle name in words implies.
-func sexOf(honorific string, words []word) sex {
+// sexOfHonorific returns the sex that a listed honorific implies.
+func sexOfHonorific(honorific string) sex {
 	known, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(honorific)
+	if rest != "" {
+		return unknownSex
+	}
+	return sexOfTitle(split(known))
+}
+
+// sexOfMiddleName returns the sex that the Vietnamese middle name in words implies.
+func sexOfMiddleName(words []word) sex {
 	switch hasMiddleName := len(words) > 2; {
-	case known != "" && rest == "":
-		return sexOfTitle(split(known))
 	case hasMiddleName && words[1].folded == "thị":
 		return female
 	case hasMiddleName && words[1].folded == "văn":

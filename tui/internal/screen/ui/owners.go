@@ -5,11 +5,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 )
-
-// OwnerSeparator joins the names of the owners of one action.
-const OwnerSeparator = ", "
 
 // DescribeOwners returns the owners of an action after their label, or says that there are none.
 func DescribeOwners(c *Context, owners string) string {
@@ -24,10 +22,10 @@ func DescribeOwnersInPublic(c *Context, owners string) string {
 	var names []string
 	for owners != "" {
 		member := leadingMember(c.Meeting, owners)
-		_, owners, _ = strings.Cut(owners[len(member):], OwnerSeparator)
+		_, owners, _ = strings.Cut(owners[len(member):], label.OwnerSeparator)
 		names = append(names, cmp.Or(member, "…"))
 	}
-	return DescribeOwners(c, strings.Join(names, OwnerSeparator))
+	return DescribeOwners(c, strings.Join(names, label.OwnerSeparator))
 }
 
 // leadingMember returns the name of the member who is the first of owners, or "" if that is no member.
@@ -35,7 +33,7 @@ func DescribeOwnersInPublic(c *Context, owners string) string {
 func leadingMember(m *meeting.Meeting, owners string) (longest string) {
 	for _, u := range m.Units {
 		rest, isAtStart := strings.CutPrefix(owners, u.Name)
-		isWhole := rest == "" || strings.HasPrefix(rest, OwnerSeparator)
+		isWhole := rest == "" || strings.HasPrefix(rest, label.OwnerSeparator)
 		if isAtStart && isWhole && len(u.Name) > len(longest) {
 			longest = u.Name
 		}

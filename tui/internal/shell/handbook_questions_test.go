@@ -66,7 +66,11 @@ func TestHandbook_AnswersEverydayQuestionsInThreeRows(t *testing.T) {
 		"fourth en": 4, "fourth vi": 4,
 	}
 	asked, misses := map[string]int{}, map[string][]string{}
-	for _, q := range seeded.Sample(readHelpQuestions(t)) {
+	for _, q := range readHelpQuestions(t) {
+		if !seeded.Exhaustive() && !strings.HasPrefix(q.set, "first") { // the allowances are for whole sets
+			continue
+		}
+
 		asked[q.set]++
 		rows := firstRows(q.lang, q.words)
 		if !slices.ContainsFunc(rows, func(row string) bool { return slices.Contains(q.rows, row) }) {

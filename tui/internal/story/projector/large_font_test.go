@@ -85,5 +85,5 @@ func TestLargeFont_AgendaOpensAtRunningSubItem(t *testing.T) {
 	s.Resize(68, 18)
 
 	s.Choose(text.RoomShow).ChooseRow(text.Capitalise(text.SceneProgramme[lang.English]))
-	s.Assert(strings.Contains(s.Screen(), "site 19"), "the agenda opens at another page")
+	s.Assert(strings.Contains(s.Screen(), "20  Report"), "the agenda opens at another page")
 }

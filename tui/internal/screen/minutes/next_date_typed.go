@@ -71,10 +71,10 @@ func dateIn(m *meeting.Meeting, words string) meeting.NextDate {
 func (d *typedDate) words() string { return d.section.Entries[d.entry].Lines[d.line] }
 
 // isRepeatedBy reports whether answer only repeats d, so that the minutes need no second sentence. d must
-// speak of a next meeting, because "The fete committee will meet on 10 March" may share its day.
+// name the next meeting, because "The fete committee will meet again on 10 March" may share its day.
 func (d *typedDate) isRepeatedBy(answer meeting.NextDate) bool {
-	isSameDate := answer == d.next || answer == meeting.NextDate{Date: d.next.Date}
-	return isSameDate && line.HasPhrase(d.words(), "next", "again", "họp lại", "tiếp theo", "lần sau", "lần tới")
+	namesNextMeeting := label.IsNextMeetingHeading(d.words()) || line.HasPhrase(d.words(), "next annual", "next agm")
+	return answer == d.next && namesNextMeeting
 }
 
 // offer returns the line of the closing question that quotes d.

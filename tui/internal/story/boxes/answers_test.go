@@ -153,6 +153,15 @@ func TestClosing_RepeatedDateOfNextMeetingPrintsOnce(t *testing.T) {
 	storytest.WantText(t, minutesOf(s), "!will be held")
 }
 
+func TestClosing_TypedDateKeepsItsSentenceIfAnotherGroupMeetsAgain(t *testing.T) {
+	t.Parallel()
+	for _, when := range []string{"10 March", "10 March at 6pm"} {
+		s := atClosing(t, "club", "The subcommittee will meet again on "+when+".").Press("10 March\n", "f4")
+		s.Assert(s.M().NextDate == meeting.NextDate{Date: "2021-03-10"}, "the date is %+v", s.M().NextDate)
+		storytest.WantText(t, minutesOf(s), "will be held")
+	}
+}
+
 func TestClosing_TypedDateTakesNothingFromOfferedSentence(t *testing.T) {
 	t.Parallel()
 	s := atClosing(t, "club", "The fete committee will meet on 10 March at 10am.").Press("10 March\n", "f4")

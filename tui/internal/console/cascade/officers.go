@@ -53,6 +53,11 @@ func mayBeSameName(a, b string) bool {
 	_, a = honorifics.Cut(a)
 	_, b = honorifics.Cut(b)
 	a, b = name.Search(a), name.Search(b)
+
+	const fullLength = 3 // in words; Nguyễn Thị Hà is not short for Nguyễn Thị Thu Hà
+	if min(len(strings.Fields(a)), len(strings.Fields(b))) >= fullLength {
+		return a == b
+	}
 	return name.IsShortFor(a, b) || name.IsShortFor(b, a)
 }
 

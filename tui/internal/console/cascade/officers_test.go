@@ -49,6 +49,7 @@ func TestNamesSamePerson_AcceptsCorrections(t *testing.T) {
 	for _, names := range []string{
 		"Ora Quill|Ora Finch|Pip Vance", "Ora Quil|Ora Quill", "Thorpe|Ivo Thorpe", "Cllr Frost|Cllr Ann Frost",
 		"Lou Fern|Dr Lou Fern", "Lê Nam|Lê Văn Nam", "Hùng|Trần Văn Hùng", "Le Van Nam|Lê Văn Nam",
+		"Nguyễn Thị Thu Hàa|Nguyễn Thị Thu Hà|Nguyễn Thị Hà", "Nguyễn Thị Hàa|Nguyễn Thị Hà|Nguyễn Thị Thu Hà",
 	} {
 		if !renamesMember(meeting.Britain, names) {
 			t.Errorf("%s renames nobody", names)

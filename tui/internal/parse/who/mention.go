@@ -49,20 +49,14 @@ func isOneName(m Match) bool {
 	return m.Only(Sure) != nil || (m.Only(Partial) != nil && separator().MatchString(m.Entries[0].Name))
 }
 
-// HasOnlyNames reports whether each word of line, apart from conjunctions, starts a word of some entry, or
-// line is one name with a typo. Unlike [Directory.Split], it needs no separators, and does not read a word
-// as several initials.
+// HasOnlyNames reports whether each word of line starts a word of some entry, or line is one name with a
+// typo. Unlike [Directory.Split], it needs no separators, and does not read a word as several initials.
 func (d *Directory) HasOnlyNames(line string) bool {
 	q := query{words: split(line)}
 	if q.words == nil {
 		return false
 	}
-
-	names := query{words: slices.DeleteFunc(slices.Clone(q.words), word.isConjunction)}
-	if len(names.words) < 2 { // "and" may also start Andrew
-		names = q
-	}
-	if names.isScatteredIn(&spelling{words: split(strings.Join(d.list.Names(), " "))}) {
+	if q.isScatteredIn(&spelling{words: split(strings.Join(d.list.Names(), " "))}) {
 		return true
 	}
 

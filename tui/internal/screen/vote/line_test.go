@@ -27,7 +27,7 @@ func TestOnlyNamesCandidates_CatchesNames(t *testing.T) {
 		"Ms Daiz", "Carla Daiz", "carla owen", "carla/owen", "civil, planning", "Department of Planning",
 		"planing", "O'Neill", "oneill", "O’Neill", "Cllr O'Neill", "hartley", "treasurer", "marty", "trang",
 		"le thi trang", "Lê Thị Trnag", "đ/c Trang", "chị Hà", "TS. Hà", "Anh Dũng", "dung", "Trang, Dũng, Hà",
-		"pháp luật", "Bà Rịa", "carla and owen", "Trang và Hà",
+		"pháp luật", "Bà Rịa", "carla and owen", "Trang và Hà", "Ms Diaz, Mr King", "Owen, Calra",
 	} {
 		if !onlyNamesCandidates(r, typed) {
 			t.Errorf("%q is not taken for names", typed)
@@ -43,7 +43,7 @@ func TestOnlyNamesCandidates_LeavesOtherLines(t *testing.T) {
 		"Mark is unclear", "Planning objected", "Miss two", "Lord Mayor arrived", "Mr Holt", "Chair King",
 		"short break", "the tellers agree", "trắng", "phiếu trắng", "ba trắng", "thay trang", "co dung", "đúng",
 		"dừng", "không hợp lệ", "Chú ý", "Bác bỏ", "Anh em nhất trí", "Bà Rịa vắng", "Ban kiểm phiếu", "đồng ý",
-		"Trang xin rút", "đ/c Hà phát biểu", "nghỉ giải lao", "hạ", "PLQT",
+		"Trang xin rút", "đ/c Hà phát biểu", "nghỉ giải lao", "hạ", "PLQT", "Carla and Owen left", "Owen, please",
 	} {
 		if onlyNamesCandidates(r, typed) {
 			t.Errorf("%q is taken for names", typed)

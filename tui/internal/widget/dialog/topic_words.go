@@ -45,7 +45,7 @@ func englishStem(word string) string {
 	word = cmp.Or(usualForms[word], word)
 	for _, ending := range []string{"s", "ing", "ed", "ion", "ly", "ment", "al", "e"} {
 		stem := strings.TrimSuffix(word, ending)
-		if len(stem) >= shortest && stem != "not" { // "note" must not match "not"
+		if len(stem) >= shortest && stem != "not" && word != "comment" { // "note" is not "not", nor "comment" "come"
 			word = stem
 		}
 	}

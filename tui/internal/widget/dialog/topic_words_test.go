@@ -20,6 +20,7 @@ func TestTopicWords_JoinsOnlyFormsOfOneWord(t *testing.T) {
 		{"won't print", "does not print", true},
 		{"can’t see", "cannot see", true},
 		{"won't", "won", false},
+		{"comments", "come", false},
 		{"notes", "not", false},
 	} {
 		a, b := topicWords(lang.English, c.a), topicWords(lang.English, c.b)

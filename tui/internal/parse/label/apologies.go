@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/who"
 )
@@ -35,7 +36,7 @@ func MentionedInApologies(m *meeting.Meeting) (members []meeting.ID) {
 
 	for _, mention := range mentions {
 		for _, e := range mention.Entries {
-			if mention.Fit >= who.Possible && !slices.Contains(members, e.Member) {
+			if !slices.Contains(members, e.Member) {
 				members = append(members, e.Member)
 			}
 		}
@@ -70,14 +71,37 @@ func absenteesIn(line string, directory *who.Directory) []who.Match {
 	mentions := slices.DeleteFunc(directory.Mentions(line), func(m who.Match) bool {
 		return m.By == who.ByOffice && line[m.Start:m.End] == strings.ToLower(line[m.Start:m.End]) // "took the chair"
 	})
+	if first := directory.Leading(line); first.End > 0 && startsWithAbsence(line[first.End:]) {
+		mentions = slices.Insert(mentions, 0, first) // Mentions leaves out the bare name in "Cường vắng"
+	}
+
 	firstAfter := slices.IndexFunc(mentions, func(m who.Match) bool { return mentionsApologies(line[:m.Start]) })
 	if firstAfter < 0 {
 		firstAfter = len(mentions)
 	}
 	if firstAfter > 0 && !leadsToApologies(line[mentions[firstAfter-1].End:]) {
-		return mentions[firstAfter:]
+		mentions = mentions[firstAfter:]
 	}
-	return mentions
+	return slices.DeleteFunc(mentions, func(m who.Match) bool { return !mayBeMember(m, line) })
+}
+
+// startsWithAbsence reports whether s starts like "vắng" or "xin phép vắng", unlike "xin phép phát biểu".
+func startsWithAbsence(s string) bool {
+	s, _ = cutPhrase(s, []string{"xin phép"})
+	return startsWithPhrase(s, apologyPhrases...)
+}
+
+// mayBeMember reports whether the mention m in line is worth a question. "Mrs Green" may be the listed
+// Green, but not in "Mrs Green, a resident".
+func mayBeMember(m who.Match, line string) bool {
+	if m.Fit != who.Related {
+		return m.Fit >= who.Possible
+	}
+
+	title, _ := name.EnglishHonorifics.Cut(line[m.Start:])
+	description, hasComma := strings.CutPrefix(line[m.End:], ", ")
+	isDescribed := hasComma && !capital.Starts(description) && !startsWithPhrase(description, conjunctions...)
+	return title != "" && !isDescribed
 }
 
 // leadsToApologies reports whether words about absence come early in s, as in "have sent their apologies".

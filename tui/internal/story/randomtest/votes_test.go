@@ -32,8 +32,13 @@ func methods() []method {
 	}
 }
 
-// open adds the votes that the last keys opened to the model.
+// open adds the votes that the last keys opened to the model. If the program asks for their item, because
+// of text under a later one, it first chooses the running item.
 func (s *session) open(pile ...*vote) {
+	if isOpen[*dialog.Pick](s) && strings.Contains(s.Screen(), s.say(text.AskWhichItem)) {
+		s.press("down", "down", "enter")
+	}
+
 	s.require(len(s.record.Rounds) == len(s.votes)+len(pile), honestF4,
 		"the vote on %q has not opened", pile[0].subject)
 	for _, v := range pile {

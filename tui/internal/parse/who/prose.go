@@ -101,7 +101,7 @@ func (d *Directory) mayGoOn(q *query, h hit) bool {
 	case h.isPerson: // "Bảo vệ" starts like "Bảo viết", and "Ben from the shop" need not be Ben Holt
 		isOneWord := h.length() == 1 && h.initials == 0
 		return isOneWord && (d.isVietnamese || rest[0].key == "from" || rest[0].key == "of")
-	case formsAnotherBody(typed, rest[0]), meansAnyOfKind(rest):
+	case formsAnotherOrganisation(typed, rest[0]), generalisesName(rest):
 		return true
 	case h.rank == inFull:
 		return startsWithBranch(rest)
@@ -110,24 +110,25 @@ func (d *Directory) mayGoOn(q *query, h hit) bool {
 	case h.lacksStart(): // "Khoa học tự nhiên" and "UBND tỉnh", but not "Lê Lợi" or "TCCB"
 		return h.initials == 0 && (len(typed) == 1 || slices.ContainsFunc(typed, lacksCapital))
 	}
-	return isOnlyKind(typed) || h.isOnlyKindOfSchool()
+	return isOnlyKind(typed) || h.lacksNameOfSchool()
 }
 
-// formsAnotherBody reports whether typed ends in a word for a place, which next turns into the party
-// committee or the youth union of that place, as in "Tỉnh ủy" and "Huyện đoàn".
-func formsAnotherBody(typed []word, next word) bool {
-	return placeWords().lengthAtStart(typed[len(typed)-1:]) > 0 && (next.key == "uy" || next.key == "doan")
+// formsAnotherOrganisation reports whether typed ends in a word for a place, whose meaning next changes.
+// "Tỉnh ủy" is the province's party committee, and "tỉnh bạn" is another province.
+func formsAnotherOrganisation(typed []word, next word) bool {
+	endsInPlace := placeWords().lengthAtStart(typed[len(typed)-1:]) > 0
+	return endsInPlace && slices.Contains([]string{"ủy", "uỷ", "uy", "đoàn", "doan", "đội", "bạn"}, next.folded)
 }
 
-// meansAnyOfKind reports whether rest makes a class of the name before it, as in "Sở Tư pháp nào chưa nộp"
-// and "Sở Tư pháp các tỉnh".
-func meansAnyOfKind(rest []word) bool {
+// generalisesName reports whether rest extends the name before it to all such organisations, as in
+// "Sở Tư pháp nào chưa nộp" and "Sở Tư pháp các tỉnh".
+func generalisesName(rest []word) bool {
 	return rest[0].key == "nao" || (rest[0].key == "cac" && placeWords().lengthAtStart(rest[1:]) > 0)
 }
 
-// isOnlyKindOfSchool reports whether h stops before the proper name of a school. "Trường THPT" may go on as
+// lacksNameOfSchool reports whether h stops before the proper name of a school. "Trường THPT" may go on as
 // "Trường THPT chuyên".
-func (h hit) isOnlyKindOfSchool() bool {
+func (h hit) lacksNameOfSchool() bool {
 	const longest = 3 // "Trường Mầm non"
 	return h.words[0].key == "truong" && h.to <= longest && h.to < len(h.words) && h.words[h.to].hasCapital()
 }

@@ -64,6 +64,10 @@ func checkTerm(t *testing.T, m *meeting.Meeting, before map[string]string, old s
 			}
 		}
 
+		if old == "chủ trì" && strings.Contains(file, "ket-luan") {
+			text = withoutPresiding(t, text, mark)
+		}
+
 		generated := strings.ReplaceAll(text, mark+old, "")
 		for _, own := range typed {
 			generated = strings.ReplaceAll(generated, own, "")
@@ -78,6 +82,17 @@ func checkTerm(t *testing.T, m *meeting.Meeting, before map[string]string, old s
 	if !reflect.DeepEqual(roomview.Describe(l, roomview.State{M: &with}), roomview.Describe(l, roomview.State{M: m})) {
 		t.Errorf("the term for %q changes the slide", old)
 	}
+}
+
+// withoutPresiding returns a notice of conclusions without its first "chủ trì", which is a verb. It fails if
+// a term has put mark before that verb.
+func withoutPresiding(t *testing.T, notice, mark string) string {
+	t.Helper()
+	before, after, _ := strings.Cut(notice, "chủ trì")
+	if strings.HasSuffix(before, mark) {
+		t.Errorf("a term replaces the verb after %q", before)
+	}
+	return before + after
 }
 
 // leadColumn starts the headings of a table of actions. There, "chủ trì" is an action's owner and not the chair.

@@ -156,6 +156,23 @@ func TestFontAdvice_ReducesFontOnlyBelowMinimum(t *testing.T) {
 	}
 }
 
+func TestWindow_ShowsTestSlideUntilNextKey(t *testing.T) {
+	w := NewWindow(nil, WindowOptions{Lang: lang.English, Now: func() time.Time { return time.Time{} }})
+	w.Update(tea.WindowSizeMsg{Width: 68, Height: 18})
+	w.Update(tea.ImageSupportMsg{Protocol: tea.ImageProtocolHalfBlocks})
+
+	w.Update(tea.KeyPressMsg{Code: 't', Mod: tea.ModCtrl})
+	w.hintTicks = 0
+	if shown := ansi.Strip(w.View().Content); w.Picture().State != "test" || !strings.Contains(shown, "Ctrl+T") {
+		t.Errorf("the window shows\n%s", shown)
+	}
+
+	w.Update(tea.KeyPressMsg{Code: tea.KeyEscape})
+	if w.Picture().State == "test" {
+		t.Error("the test slide stays")
+	}
+}
+
 func TestWindow_AdvisesOnFontAfterResize(t *testing.T) {
 	w := NewWindow(nil, WindowOptions{Lang: lang.English, Now: func() time.Time { return time.Time{} }})
 	shows := func(s string) bool { return strings.Contains(ansi.Strip(w.View().Content), s) }

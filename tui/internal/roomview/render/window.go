@@ -29,7 +29,7 @@ type WindowOptions struct {
 
 // A Window is the Bubble Tea model of "thuky room". It shows the room view of
 // the meeting that is open in the main program. Its only commands are
-// [SwitchKey] and the keys that close it.
+// [SwitchKey], the key for the test slide, and the keys that close it.
 type Window struct {
 	terminal.Terminal
 	feed      roomview.Feed
@@ -39,7 +39,11 @@ type Window struct {
 	slides    *Renderer
 	err       error // from the renderer; shown for as long as the hint
 	hintTicks int   // for how many more seconds the window names SwitchKey, or advises on the font
+	isTesting bool  // the test slide is shown, until the next key
 }
+
+// testSlideKey shows the test slide in a Window. Nobody presses it while typing in the wrong window.
+const testSlideKey = "ctrl+t"
 
 // NewWindow returns a Window that shows the updates from feed.
 func NewWindow(feed roomview.Feed, opts WindowOptions) *Window {
@@ -121,6 +125,7 @@ func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		if msg.String() == SwitchKey && w.slides.CanUseRealType(w.NewFrame(w.lang())) {
 			return w, w.slides.SwitchLetters()
 		}
+		w.isTesting = !w.isTesting && msg.String() == testSlideKey
 		return w, terminal.Repaint // another program may have written to the terminal
 	}
 	return w, nil
@@ -136,6 +141,9 @@ func (w *Window) lang() lang.Lang {
 // Picture returns the picture that the window currently shows.
 func (w *Window) Picture() roomview.Picture {
 	p := w.follower.Picture(w.lang(), w.opts.Now())
+	if w.isTesting {
+		p = roomview.TestSlide(w.lang(), p.Colours)
+	}
 	if p.State == "waiting" {
 		p.Details = roomview.NonBlank(append(p.Details, name.Normalize(w.opts.AwaitedFile))...)
 	}
@@ -172,12 +180,12 @@ func (w *Window) View() (view tea.View) {
 }
 
 // adviceLines returns the advice on the font, which appears below a slide without images. It returns nil
-// once its time is up.
+// once its time is up, except below the test slide.
 func (w *Window) adviceLines(f widget.Frame) []string {
 	hasChosenBlockLetters := w.slides.CanUseRealType(f) && !w.slides.UsesRealType(f)
 	isPlain := w.slides.LacksRealType(f) || hasChosenBlockLetters
-	if w.hintTicks == 0 || !isPlain {
+	if (w.hintTicks == 0 && !w.isTesting) || !isPlain {
 		return nil
 	}
-	return widget.Indent(widget.Wrap(fontAdvice(f), max(1, f.W-2)), 1)
+	return widget.Indent(widget.Wrap(fontAdvice(f)+" "+f.T(text.TestSlideKey), max(1, f.W-2)), 1)
 }

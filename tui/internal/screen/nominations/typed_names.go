@@ -233,8 +233,9 @@ func (r lineReader) mentioned(names string) (all []reading, areFirst, hasChoice 
 
 	// One word before a name may be a verb or a relative, as in "khen cô Mai" and "chồng cô Mai".
 	before := strings.Fields(names[:mentions[0].Start])
-	mayBeRelative := r.Locale.Lang() == lang.Vietnamese && len(before) == 1 && !strings.HasSuffix(before[0], ":") &&
-		!mentions[0].Entries[0].IsOrganisation && !slices.Contains(choosingVerbs, name.Fold(before[0]))
+	followsOneWord := len(before) == 1 && !strings.HasSuffix(before[0], ":")
+	isVietnamesePerson := r.Locale.Lang() == lang.Vietnamese && !mentions[0].Entries[0].IsOrganisation
+	mayBeRelative := isVietnamesePerson && followsOneWord && !slices.Contains(choosingVerbs, name.Fold(before[0]))
 
 	isOther := func(list reading) bool { return r.row(list).Label != r.row(all[0]).Label }
 	return all, areFirst, mayBeRelative || slices.ContainsFunc(all[1:], isOther)

@@ -213,3 +213,33 @@ func TestClosing_OffersNoOtherDate(t *testing.T) {
 		}
 	}
 }
+
+func TestClosing_KeepsWordsAfterDateInItsField(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atClosing(t, "club"), "10 March if the hall is free")
+	s.Want("Close the meeting?", "10 March if the hall is free", "! ")
+
+	storytest.WantText(t, minutesOf(typeLines(s, "Ben thanked the chair.")), "\nBen thanked the chair.", "!10 March")
+	storytest.WantText(t, minutesOf(s.Press("ctrl+n")), "\n10 March if the hall is free")
+}
+
+func TestClosing_LeavesEverydayRemarksToTheMinutes(t *testing.T) {
+	t.Parallel()
+	const remarks = `Cllr Ashe left at 8.15|Ann asked for 2 more minutes|Item 4 was deferred to June|
+		Mr Holt thanked Ann|Flat 7 objected to the date|£500 was pledged on the night|Two members left early|
+		About 30 members stayed on|
+		Action: Clerk to write by 3 March|Agreed to wait 5 minutes|Q3 figures were tabled|- 3 members came late|
+		3 members left the room.|2 papers were torn!|10 minutes' break?|4 points were raised:|1. The roof leaks.|
+		7.30pm was agreed.|2027 will be harder.|50% of the hall is booked.|21 were present, and 9 sent proxies.|
+		There was no other business|The chair thanked everybody for coming|Tea was served in the hall|
+		Ben will book the hall for 10 March|No date could be agreed|Chủ trì cảm ơn các đơn vị|
+		Đ/c Lan ra ngoài lúc 15 giờ|Có 2 đại biểu về sớm|Hội nghị nghỉ 10 phút|Giao Văn phòng báo cáo trước 15/3|
+		Vụ 1 xin phát biểu thêm|- 2 đơn vị xin rút|2 đơn vị được chúc mừng.|03 đại biểu ra ngoài.|
+		100% đại biểu nhất trí.|15 giờ, hội nghị tiếp tục.|Không còn ý kiến khác|Thư ký đọc lại biên bản|
+		Các đại biểu chụp ảnh lưu niệm`
+	for _, remark := range seeded.Sample(strings.Split(remarks, "|")) {
+		remark = strings.TrimSpace(remark)
+		s := typeLines(atClosing(t, "club"), remark)
+		s.Assert(strings.Contains(storytest.RecordText(s), remark[len(remark)-12:]), "%q is not written", remark)
+	}
+}

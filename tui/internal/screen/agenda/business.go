@@ -137,8 +137,8 @@ func ItemPicker(c *ui.Context, p meeting.Placement, choose func(*meeting.Item) r
 	var options []dialog.Option
 	for i, it := range itemsOpenTo(m, p) {
 		option := dialog.Option{Label: text.ItemHeadingWithParents(m, it), Result: choose(it)}
-		if p.Item != "" && !p.IsBoundToItem() { // an award cannot move behind one that depends on its result
-			option.DisabledReason = c.RefusalText(m.EventToPlace(p.Under(it.ID)))
+		if p.Item != "" {
+			option.DisabledReason = refusalToPlace(c, p, it)
 		}
 		options = append(options, option)
 		if it.ID == p.Item || (p.Item == "" && it == m.RunningItem()) {
@@ -146,6 +146,15 @@ func ItemPicker(c *ui.Context, p meeting.Placement, choose func(*meeting.Item) r
 		}
 	}
 	return dialog.NewPick(c.T(text.BusinessMoveAsk, text.BusinessLabel(c, m, p)), options, nil).StartAt(start)
+}
+
+// refusalToPlace returns the reason why p cannot move to the item it, or "" if it can. For example, an
+// award cannot follow one that depends on its result.
+func refusalToPlace(c *ui.Context, p meeting.Placement, it *meeting.Item) string {
+	if p.IsBoundToItem() {
+		return ""
+	}
+	return c.RefusalText(c.Meeting.EventToPlace(p.Under(it.ID)))
 }
 
 // addBusinessAction returns the action that adds a row under the item.
@@ -168,6 +177,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 			continue
 		}
 		option := dialog.Option{Label: text.BusinessLabel(c, m, p), Result: place(p, p.Under(it.ID))}
+		option.DisabledReason = refusalToPlace(c, p, it)
 		if at := slices.IndexFunc(plan, func(x meeting.Placement) bool { return x.Under("") == p }); at >= 0 {
 			option.Detail = c.T(text.BusinessMovedFrom, m.ItemNumberOrQuotedName(m.Item(plan[at].Item)))
 		}

@@ -166,6 +166,35 @@ func (a *App) discardPathOnLeaving() tea.Cmd {
 	}
 }
 
+// reportUnfinished opens the message about any answers that were unfinished on the start screen when the
+// program last stopped.
+func (a *App) reportUnfinished() {
+	if a.opts.Station != nil { // an assistant has no start screen
+		return
+	}
+
+	unfinished, message := retrace.LoadUnfinished(a.backend, a.t(text.Attention))
+	a.unfinished = unfinished
+	if message != nil {
+		a.dialogs.Open(message)
+	}
+}
+
+// saveUnfinished saves the answers in the dialogs of the start screen, if they have changed.
+func (a *App) saveUnfinished() tea.Cmd {
+	if a.unfinished == nil {
+		return nil
+	}
+
+	switch {
+	case a.screens.IsOpen():
+		a.unfinished.Follow(nil)
+	case a.ledger.M == nil && !a.keyboard.IsAwaiting(): // otherwise a meeting or the next dialog is about to open
+		a.unfinished.Follow(a.dialogs.AllWithSuspended())
+	}
+	return a.unfinished.Save()
+}
+
 // reopenDialogs opens the dialogs that were open when the program last stopped, below any message. If
 // that fails, it reports what was typed in them.
 func (a *App) reopenDialogs() tea.Cmd {
@@ -200,6 +229,8 @@ func (a *App) reportLostDialog(p *retrace.Path) {
 	switch line := a.line.Gathered(); {
 	case p.IsKept:
 		a.handle(ui.Warn{Text: a.t(text.DraftKept), PrivateText: a.t(text.DraftKeptIn, p.Title, p.Typed)})
+	case p.IsOnlyCopy && p.Typed == "":
+		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored)})
 	case p.IsOnlyCopy && (line == "" || isBesideOthers(line, p.Typed)):
 		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
 	}

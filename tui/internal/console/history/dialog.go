@@ -241,16 +241,16 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 
 // Keys returns the keys to show in the footer.
 func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
-	enter := dialog.Key{Name: "enter", Description: text.EntryOpen}
-	if len(h.matches) > 0 && isMinutesEdit(h.rows[h.matches[h.selected]].Body) {
-		enter.Description = text.KeyRestore
+	all = []dialog.Key{dialog.CloseKey, {Name: "←→", Description: text.KeyKind}, dialog.MoveKey}
+	if len(h.matches) == 0 {
+		return dialog.Key{}, all
 	}
-	return enter, []dialog.Key{
-		enter,
-		dialog.CloseKey,
-		{Name: "←→", Description: text.KeyKind},
-		dialog.MoveKey,
+
+	next = dialog.Key{Name: "enter", Description: text.EntryOpen}
+	if isMinutesEdit(h.rows[h.matches[h.selected]].Body) {
+		next.Description = text.KeyRestore
 	}
+	return next, slices.Insert(all, 0, next)
 }
 
 // tableRow returns the cells for r: its sequence number, time and description.

@@ -90,15 +90,22 @@ func (p *notesPreview) reread() {
 	p.err = err
 }
 
-// Keys implements [dialog.Dialog].
-func (*notesPreview) Keys() (next dialog.Key, all []dialog.Key) {
-	accept := dialog.Key{Name: "enter", Description: text.NotesOpen}
-	return accept, []dialog.Key{
-		accept,
+// HasUnsavedChanges implements [dialog.Changer]. Nothing is saved until the notes are opened as a page.
+func (*notesPreview) HasUnsavedChanges() bool { return true }
+
+// Keys implements [dialog.Dialog]. It offers Enter only if the roles can be read.
+func (p *notesPreview) Keys() (next dialog.Key, all []dialog.Key) {
+	all = []dialog.Key{
 		{Name: "esc", Description: text.NotesRedate},
 		{Name: sheetview.SelectKey, Description: text.KeyAgendaSelect, InFooter: true},
 		{Name: "n", Description: text.KeyCheck},
 	}
+	if p.err != nil {
+		return dialog.Key{}, all
+	}
+
+	next = dialog.Key{Name: "enter", Description: text.NotesOpen}
+	return next, append([]dialog.Key{next}, all...)
 }
 
 // View implements [dialog.Dialog].

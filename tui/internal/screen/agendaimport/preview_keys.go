@@ -16,8 +16,11 @@ const endingsKey = "ctrl+t"
 
 // Keys implements [dialog.Dialog].
 func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "enter", Description: p.enterLabel()}
-	all = []dialog.Key{next, dialog.CancelKey}
+	all = []dialog.Key{dialog.CancelKey}
+	if len(p.agenda.Items) > 0 {
+		next = dialog.Key{Name: "enter", Description: p.enterLabel()}
+		all = slices.Insert(all, 0, next)
+	}
 	offer := func(applies bool, key string, description lang.Text) {
 		if applies {
 			all = append(all, dialog.Key{Name: key, Description: description})

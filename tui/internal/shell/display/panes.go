@@ -58,15 +58,15 @@ func (s *moment) snapshot(c *ui.Context) frame.Snapshot {
 	return shot
 }
 
-// buttons returns the buttons of the top dialog, or nil if none is open. While the secretary writes a
-// sentence, there is only one.
+// buttons returns the buttons of the top dialog, or nil if none is open. While the secretary's line
+// waits in front of that dialog, there is only one.
 func (s *moment) buttons() []dialog.Key {
 	if s.Dialogs.Top() == nil {
 		return nil
 	}
 
-	if label, ok := s.Line.Button(); ok {
-		return []dialog.Key{{Name: dialog.DefaultKey, Description: label}}
+	if button, ok := s.Line.Button(); ok {
+		return []dialog.Key{button}
 	}
 	return s.Dialogs.Buttons()
 }

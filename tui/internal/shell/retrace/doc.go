@@ -7,5 +7,7 @@
 // A path never includes input that recorded anything but text, started work other than a read, or
 // belongs to a private note.
 //
+// The start screen has no path. [Unfinished] keeps its answers, so that the next start can quote them.
+//
 // Its tests are in tui/internal/story/wholemeeting and tui/internal/story/interruptions/restart_test.go.
 package retrace

@@ -27,7 +27,8 @@ type Path struct {
 	// Title and Typed are the results of dialog.Describe for the last dialog.
 	Title string `json:"title"`
 	Typed string `json:"typed,omitempty"`
-	// IsOnlyCopy is true if Typed is worth keeping, and no other draft has it.
+	// IsOnlyCopy is true if the dialog's input is worth keeping, and no other draft has it. Typed is empty
+	// if that input cannot be quoted.
 	IsOnlyCopy bool `json:"onlyCopy,omitempty"`
 	// IsKept is true if the dialog has saved a draft of its own, which returns when it is opened again.
 	IsKept bool `json:"kept,omitempty"`

@@ -136,7 +136,7 @@ func (t *Tracker) Draft() string {
 
 	key, drafted := draftOf(t.end)
 	p.IsKept = p.Typed != "" && key != "" && drafted != ""
-	p.IsOnlyCopy = p.Typed != "" && !p.IsKept && !dialog.IsMenu(t.end)
+	p.IsOnlyCopy = (p.Typed != "" && !p.IsKept && !dialog.IsMenu(t.end)) || dialog.HasUnquotedInput(t.end)
 	encoded, _ := json.Marshal(p) // strings and numbers cannot fail
 	return string(encoded)
 }

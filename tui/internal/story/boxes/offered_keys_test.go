@@ -6,8 +6,12 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -120,4 +124,51 @@ func TestAction_MirroredEditorNamesNobodyDuringConfidentialItem(t *testing.T) {
 
 	typeLines(s, "Action: Diana to pay the bill.").WantNot("Frost", "Owner")
 	s.Assert(len(s.Press("esc").M().Directives) == 1, "the action was not recorded")
+}
+
+// wantNoOfferOfEnter fails if the screen names Enter or highlights a button, or if Enter or F4 records anything.
+func wantNoOfferOfEnter(s *story.Story) {
+	s.T.Helper()
+	s.WantNot("Enter", "F4")
+	s.WantNoEvents(func() { s.Press("enter", "f4") })
+}
+
+func TestTickList_OffersEnterOnlyIfItIsAccepted(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, storytest.OpenNominations(3)).Show(ui.NominationsScreen)
+	s.Find("name the winners")
+	wantNoOfferOfEnter(s.Press("space", "space"))
+	s.Want("! Tick at least one")
+
+	s.Press("ctrl+a").Want("You can tick at most 2")
+	wantNoOfferOfEnter(s)
+	s.Press("space").Want("F4  Continue (Enter)")
+}
+
+func TestQuestion_OffersNoAnswerBehindStrayLine(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atResult(t, "club"), "9 3").Press("12")
+	s.Want("Declare the result?", "[ Esc Clear the line ]")
+	wantNoOfferOfEnter(s)
+
+	s.Press("esc").Want("F4  Declare the result (Enter)")
+	s.Assert(s.Press("enter").M().Rounds[0].State == meeting.Declared, "Enter does not declare")
+}
+
+func TestHistory_OffersEnterOnlyWithRow(t *testing.T) {
+	t.Parallel()
+	wantNoOfferOfEnter(storytest.InCommittee(t).Press("f3", "quokka"))
+}
+
+func TestPreview_OffersEnterOnlyWithSomethingToSave(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Created(2)).Show(ui.AgendaScreen)
+	s.Paste("1. Roof\n2. Gate")
+	wantNoOfferOfEnter(s.Press("home", "-", "down", "-"))
+	s.Press("+").Want("(Enter)")
+
+	s = story.OpenIn(t, lang.English, story.Created(1)).Show(ui.AttendanceScreen)
+	s.SetRosterFile("/list.xlsx", story.Roster([]string{"Đơn vị"}, story.MemberNames[:1]))
+	s.Press("ctrl+o", "enter").Want(story.Truncate(text.RosterNothing[lang.English], 20))
+	wantNoOfferOfEnter(s)
 }

@@ -243,3 +243,16 @@ func TestClosing_FromEditorLeavesNextWordsInLastItem(t *testing.T) {
 	s.Press("f8", "enter", "Thanks to all.", "enter", "esc")
 	wantFieldText(s, "It was mown.", "Thanks to all.")
 }
+
+func TestRestart_SaysThatTicksAreLostIfTheirListCannotReturn(t *testing.T) {
+	t.Parallel()
+	for _, keys := range [][]string{nil, {"space"}} {
+		s := story.OpenIn(t, lang.English, storytest.OpenNominations(3)).Show(ui.NominationsScreen)
+		s.Find("name the winners")
+		s.Press(keys...).Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: story.ItemID(5)})
+
+		wantNoDialog(restart(s))
+		isTold := strings.Contains(s.Screen(), "Your unfinished answer was not recorded")
+		s.Assert(isTold == (keys != nil), "after %q, whether the secretary is told is %t", keys, isTold)
+	}
+}

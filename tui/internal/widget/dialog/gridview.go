@@ -144,12 +144,20 @@ func (g *Grid) footerLines(f widget.Frame) []string {
 // Keys implements [Dialog].
 func (g *Grid) Keys() (next Key, all []Key) {
 	next = Key{Name: "ctrl+s", Description: text.KeySave}
-	return next, []Key{
-		{Name: "enter", Description: text.Down.Label},
+	if g.enterHasEffect() {
+		all = []Key{{Name: "enter", Description: text.Down.Label}}
+	}
+	return next, append(all, []Key{
 		CancelKey,
 		next,
 		{Name: "tab", Description: text.KeyRight},
 		{Name: "ctrl+v", Description: text.KeyPaste},
 		{Name: "delete", Description: text.KeyEmpty},
-	}
+	}...)
+}
+
+// enterHasEffect reports whether Enter would end a value or move to another cell.
+func (g *Grid) enterHasEffect() bool {
+	isLastCell := g.row == len(g.spec.Rows)-1 && g.col == len(g.spec.Cols)-1
+	return g.editor != nil || !isLastCell || g.startCol < g.col
 }

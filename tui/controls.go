@@ -40,6 +40,11 @@ func (c Controls) TakesDigitsAsText() bool {
 	return c.app.screens.IsEditingMinutes()
 }
 
+// TakesMinutes reports whether a line that is no answer would be written in the minutes.
+func (c Controls) TakesMinutes() bool {
+	return c.app.screens.IsOpen() && c.app.screens.IsTakingMinutes()
+}
+
 // Gathered returns the characters that have gathered outside any field, and wait for Enter.
 func (c Controls) Gathered() string { return c.app.line.Gathered() }
 

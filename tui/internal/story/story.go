@@ -32,6 +32,10 @@ type Story struct {
 
 	Presses, Letters int // keys pressed and characters typed so far
 
+	// Outside names the functions whose commands wait for something external; see [teadriver.Start].
+	// It applies from the next start of the program.
+	Outside []string
+
 	timers []tea.Msg // messages of the timers that have not fired; see ManualTimers
 	alarms []alarm   // in the order in which they fall due; see ClockTimers
 }
@@ -82,7 +86,7 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 	if err != nil {
 		s.T.Fatal(err)
 	}
-	s.App, s.Program = app, teadriver.Start(s.T, app, 80, 24)
+	s.App, s.Program = app, teadriver.Start(s.T, app, 80, 24, s.Outside...)
 	s.LargeText = func() string {
 		if p, covers := app.RoomPicture(); covers {
 			return "\n" + p.String()

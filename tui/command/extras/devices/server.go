@@ -43,6 +43,10 @@ type Options struct {
 // A Server serves one meeting to other devices between calls to Open and Close.
 // It listens only at the address given to Open.
 type Server struct {
+	// Addresses returns the addresses at which the secretary may start the server. It is
+	// [LocalAddresses], unless a test must keep off the network.
+	Addresses func() []LocalAddress
+
 	opts             Options
 	greetingTimeout  time.Duration // for a new connection to send its request
 	keepAliveTimeout time.Duration // for a device to answer a ping
@@ -78,7 +82,7 @@ func New(opts Options) *Server {
 	stopped := make(chan struct{})
 	close(stopped)
 	return &Server{
-		opts: opts, greetingTimeout: 5 * time.Second, keepAliveTimeout: time.Minute,
+		Addresses: LocalAddresses, opts: opts, greetingTimeout: 5 * time.Second, keepAliveTimeout: time.Minute,
 		changed: make(chan struct{}), stopped: stopped,
 	}
 }

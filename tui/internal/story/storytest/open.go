@@ -77,7 +77,7 @@ func HoldNextPage(t *testing.T) *story.Story {
 }
 
 // TypeOnEmptyPage starts a meeting with an empty page, and types lines on it.
-func TypeOnEmptyPage(t *testing.T, l lang.Lang, lines ...string) *story.Story {
+func TypeOnEmptyPage(t testing.TB, l lang.Lang, lines ...string) *story.Story {
 	t.Helper()
 	s := story.OpenIn(t, l, nil).Press("ctrl+n")
 	s.Type(strings.Join(lines, "\n"))

@@ -52,7 +52,7 @@ func StartMachines(t *testing.T, bodies []meeting.Body, names ...string) []*Mach
 }
 
 // StartMachine starts the program on backend.
-func StartMachine(t *testing.T, clock *story.Clock, backend *PeerBackend, options ...func(*tui.Options)) *Machine {
+func StartMachine(t testing.TB, clock *story.Clock, backend *PeerBackend, options ...func(*tui.Options)) *Machine {
 	t.Helper()
 	backend.settings = map[string][]byte{}
 	opts := tui.Options{Now: clock.Now, Theme: "dark", MeetingID: story.MeetingID, Peers: backend}

@@ -18,9 +18,12 @@ var insertedTimePattern = regexp.MustCompile(`"occurred":"[^"]*",`)
 
 // RecordText returns the type and payload of each saved event, but not when it occurred.
 // It renumbers new IDs, because drawing the working view uses up more of them.
-func RecordText(s *story.Story) string {
+func RecordText(s *story.Story) string { return RecordTextOf(s, story.MeetingID) }
+
+// RecordTextOf is like [RecordText] for the meeting with the given ID.
+func RecordTextOf(s *story.Story, id string) string {
 	var all strings.Builder
-	for _, e := range s.Backend.Records[story.MeetingID] {
+	for _, e := range s.Backend.Records[id] {
 		fmt.Fprintf(&all, "%s %s\n", e.Kind, insertedTimePattern.ReplaceAll(e.Body, nil))
 	}
 	var ids []string

@@ -18,8 +18,8 @@ type visit struct {
 	scenario
 	name   string               // distinguishes dialogs by their titles and buttons
 	inputs []func(*story.Story) // everything that led to the moment
-	origin []uintptr            // see [dialog.Origin]
-	step   string               // the label of F4, if that key has just opened the dialog and recorded nothing
+	source source
+	step   string // the label of F4, if that key has just opened the dialog and recorded nothing
 
 	exits       [][]string // see exitsOf
 	isForm      bool
@@ -34,6 +34,13 @@ func (v visit) again(t *testing.T) *story.Story {
 	}
 	s.Pause(keyInterval)
 	return s
+}
+
+// follow gives w, which has just started from the scenario of v, the inputs that lead to v.
+func (v visit) follow(w *walker) {
+	for _, input := range v.inputs {
+		w.input(input)
+	}
 }
 
 // input gives the story an input, and keeps it for [visit.again].
@@ -64,7 +71,7 @@ func (w *walker) watchForDialog(key string) func() {
 		}
 		name := fmt.Sprintf("%s step=%t mirrored=%t", w.nameOfDialog(), step != "", w.route.mirrored)
 		w.visits = append(w.visits, visit{
-			scenario: w.route.scenario, name: name, inputs: slices.Clip(w.inputs), origin: dialog.Origin(w.dialog()),
+			scenario: w.route.scenario, name: name, inputs: slices.Clip(w.inputs), source: sourceOf(w.dialog()),
 			exits: exitsOf(w.dialog()), step: step, isForm: dialog.FormIn(w.dialog()) != nil,
 			isInMeeting: w.controls().NextStep() != "",
 		})

@@ -17,7 +17,7 @@ import (
 type action func(*story.Story)
 
 // errand returns a scenario that ends in a dialog which the tour would not find by itself. function names
-// the function that builds the dialog, with its package, such as "correct.seatsForm".
+// the function or the type that makes the dialog, with its package, such as "correct.seatsForm".
 func errand(function string, events []meeting.Body, actions ...action) scenario {
 	return scenario{name: function, events: events, actions: actions}
 }
@@ -39,8 +39,8 @@ func (to *tour) runErrand(t *testing.T, sc scenario) {
 	w := &walker{Story: sc.open(t), route: route{scenario: sc}, notesVisits: true}
 	w.watchForDialog("")()
 
-	isNamed := func(s site) bool { return strings.HasSuffix(s.function, "/"+sc.name) }
-	w.Assert(len(w.visits) > 0 && slices.ContainsFunc(sitesOf(w.visits[0].origin, to.sites), isNamed),
+	isNamed := func(s site) bool { return strings.HasSuffix("/"+s.name, "/"+sc.name) }
+	w.Assert(len(w.visits) > 0 && slices.ContainsFunc(w.visits[0].source.sitesAmong(to.sites), isNamed),
 		"the errand ends elsewhere")
 	to.keep(w.visits[0])
 }
@@ -60,6 +60,11 @@ func showing(screen int, keys ...string) action {
 
 // giving returns an action that chooses command from the menu.
 func giving(command *text.Command) action { return func(s *story.Story) { s.Choose(command) } }
+
+// searchingMenu returns an action that searches the menu for name, and runs the first match.
+func searchingMenu(name lang.Text) action {
+	return func(s *story.Story) { s.Find(s.App.Controls().Frame().T(name)) }
+}
 
 // choosing returns an action that chooses the first row of the open picker that contains label.
 func choosing(label lang.Text) action {
@@ -92,5 +97,9 @@ func extended(events []meeting.Body, more ...meeting.Body) []meeting.Body {
 func errands(t *testing.T) []scenario {
 	return slices.Concat(startScreenErrands(), fileErrands(), planningErrands(), peopleErrands(), searchErrands(),
 		consoleErrands(t), minutesErrands(t), correctionErrands(t), motionErrands(), nominationErrands(),
-		countErrands())
+		countErrands(), editorErrands(t), agendaErrands(t), attendanceErrands(), paperErrands(t), exportErrands(t),
+		bookErrands(t), failureErrands(t), extraErrands)
 }
+
+// extraErrands holds the errands of the optional features, whose files may be deleted; see package extras.
+var extraErrands []scenario

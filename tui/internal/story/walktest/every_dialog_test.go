@@ -3,10 +3,8 @@ package walktest_test
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
-	"thuky/data/fixture"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
@@ -73,9 +71,7 @@ func (to *tour) branch(v visit) {
 	leave := func(do func(*walker)) (isNew bool) {
 		known := len(to.visits)
 		to.walk(v.scenario, func(w *walker) {
-			for _, input := range v.inputs {
-				w.input(input)
-			}
+			v.follow(w)
 			do(w)
 		})
 		return len(to.visits) > known
@@ -133,9 +129,9 @@ func (to *tour) walk(sc scenario, then func(*walker)) {
 
 // keep adds v to the tour, unless its dialog is known by a way that is no longer.
 func (to *tour) keep(v visit) {
-	for _, s := range sitesOf(v.origin, to.sites) {
+	for _, s := range v.source.sitesAmong(to.sites) {
 		to.reached[s] = true
-		v.name = fmt.Sprintf("%s:%d step=%t form=%t", s.function, s.first, v.step != "", v.isForm)
+		v.name = fmt.Sprintf("%s:%d step=%t form=%t", s.name, s.first, v.step != "", v.isForm)
 	}
 	if !v.isInMeeting && v.isForm { // each type of meeting has its own fields
 		v.name += " " + v.scenario.name
@@ -149,31 +145,18 @@ func (to *tour) keep(v visit) {
 	}
 }
 
-// checkReach fails for each form or picker that the tour has missed, unless testdata excuses it.
+// checkReach fails for each dialog that the tour has missed.
 func (to *tour) checkReach(t *testing.T) {
-	excused := strings.Split(string(fixture.Read(t, "testdata/unreached.txt")), "\n")
-	t.Logf("%d dialogs; %d of %d forms and pickers reached", len(to.visits), len(to.reached), len(to.sites))
-
+	t.Logf("%d dialogs, from %d of %d places in the source", len(to.visits), len(to.reached), len(to.sites))
 	for _, s := range to.sites {
-		at := slices.Index(excused, s.function)
-		switch {
-		case to.reached[s]:
-		case at >= 0:
-			excused = slices.Delete(excused, at, at+1)
-		default:
-			t.Errorf("no walk reaches the dialog of %s (%s:%d); add it to errands",
-				s.function, s.file, s.first)
-		}
-	}
-
-	for _, line := range excused {
-		if line != "" && !strings.HasPrefix(line, "#") {
-			t.Errorf("unreached.txt excuses %s, which has no unreached dialog", line)
+		if !to.reached[s] {
+			t.Errorf("no walk reaches the dialog of %s (%s:%d); add it to errands", s.name, s.file, s.first)
 		}
 	}
 }
 
 func TestEveryDialog_DoesWhatItShows(t *testing.T) {
+	useIdleEditor(t)
 	to := &tour{t: t, isTried: map[string]bool{}, reached: map[site]bool{}}
 	scenarios := tourScenarios(t)[:1]
 	if seeded.Exhaustive() {

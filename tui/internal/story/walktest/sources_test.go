@@ -4,34 +4,44 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"path"
 	"path/filepath"
+	"reflect"
 	"runtime"
 	"slices"
 	"strings"
 	"testing"
 
 	"thuky/data/fixture"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // tuiFolder is the folder whose source is searched for dialogs.
 const tuiFolder = "../../.."
 
-// A site is a call in the source that builds a form or a picker.
+// A site is a place in the source that makes a dialog: a call of a builder, or a type that implements
+// [dialog.Dialog].
 type site struct {
-	function    string // such as "screen/decisions.editDecisionForm"
+	name        string // of the function or the type, such as "screen/decisions.editDecisionForm"
 	file        string // relative to tuiFolder
-	first, last int    // its lines
+	first, last int    // the lines of the call; zero for a type
 }
 
-// builders names the functions and methods that build a form or a picker for any screen.
-var builders = []string{
-	"NewForm", "NewPick", "NewMenu", "QuestionForm", "EditForm", "EventForm", "FieldForm", "FieldEventForm",
-	"ReasonForm", "RowPicker", "RowSearchDialog",
-}
+// The names of the functions and methods that build a dialog for any screen.
+var (
+	constructors = []string{ // of package dialog
+		"NewBusyNotice", "NewChecks", "NewChoice", "NewConfirm", "NewForm", "NewGrid", "NewMenu", "NewMessage",
+		"NewPick", "NewPreview", "NewReader", "NewStop",
+	}
+	helpers = []string{
+		"QuestionForm", "EditForm", "EventForm", "FieldForm", "FieldEventForm", "ReasonForm", "RowPicker",
+		"RowSearchDialog",
+	}
+)
 
-// findSites returns every call of one of the builders, outside the tests.
+// findSites returns every site outside the tests.
 func findSites(t *testing.T) (sites []site) {
 	fixture.Must(t, filepath.WalkDir(tuiFolder, func(name string, entry fs.DirEntry, err error) error {
 		switch {
@@ -54,14 +64,17 @@ func sitesIn(t *testing.T, name string) (sites []site) {
 	fixture.Must(t, err)
 
 	file := strings.TrimPrefix(filepath.ToSlash(name), tuiFolder+"/")
-	folder := strings.TrimPrefix(path.Dir(file), "internal/")
+	folder := strings.TrimPrefix(path.Dir("tui/"+file), "tui/internal/")
 	for _, declaration := range source.Decls {
 		function := folder
 		if f, ok := declaration.(*ast.FuncDecl); ok {
 			function += "." + f.Name.Name
+			if receiver := dialogTypeOf(f); receiver != "" {
+				sites = append(sites, site{name: folder + "." + receiver, file: file})
+			}
 		}
 		for node := range ast.Preorder(declaration) {
-			if call, ok := node.(*ast.CallExpr); ok && slices.Contains(builders, calledName(call)) {
+			if call, ok := node.(*ast.CallExpr); ok && callsBuilder(source, call) {
 				first, last := files.Position(call.Pos()).Line, files.Position(call.End()).Line
 				sites = append(sites, site{function, file, first, last})
 			}
@@ -70,27 +83,59 @@ func sitesIn(t *testing.T, name string) (sites []site) {
 	return sites
 }
 
-// calledName returns the name of the function that call calls, without its package or receiver.
-func calledName(call *ast.CallExpr) string {
+// dialogTypeOf returns the type of the receiver of f, if f is the method Keys of [dialog.Dialog].
+// Otherwise it returns "".
+func dialogTypeOf(f *ast.FuncDecl) string {
+	if f.Recv == nil || f.Name.Name != "Keys" || f.Type.Results.NumFields() != 2 {
+		return ""
+	}
+	return strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*")
+}
+
+// callsBuilder reports whether call, which is in source, calls one of the constructors or helpers.
+func callsBuilder(source *ast.File, call *ast.CallExpr) bool {
+	qualifier, name := source.Name.Name, ""
 	switch f := call.Fun.(type) {
 	case *ast.SelectorExpr:
-		return f.Sel.Name
+		qualifier, name = types.ExprString(f.X), f.Sel.Name
 	case *ast.Ident:
-		return f.Name
+		name = f.Name
 	}
-	return ""
+	return slices.Contains(helpers, name) || (qualifier == "dialog" && slices.Contains(constructors, name))
 }
 
-// isInBuilder reports whether s is in one of the builders, and so serves many dialogs.
+// isInBuilder reports whether s is in one of the constructors or helpers, and so serves many dialogs.
 func (s site) isInBuilder() bool {
-	return slices.Contains(builders, strings.TrimPrefix(path.Ext(s.function), "."))
+	function := strings.TrimPrefix(path.Ext(s.name), ".")
+	return slices.Contains(constructors, function) || slices.Contains(helpers, function)
 }
 
-// sitesOf returns those of all that are among the calls of origin, innermost first. It stops at the first
-// that is not in a builder: any further site is another dialog, whose answer opened this one.
-func sitesOf(origin []uintptr, all []site) (sites []site) {
-	frames := runtime.CallersFrames(origin)
-	for more := len(origin) > 0; more; {
+// A source says which code has built a dialog.
+type source struct {
+	of     reflect.Type
+	stacks [][]uintptr
+}
+
+func sourceOf(d dialog.Dialog) source { return source{reflect.TypeOf(d).Elem(), dialog.Origins(d)} }
+
+// sitesAmong returns those of all that have built the dialog. The last one tells it from other dialogs.
+func (from source) sitesAmong(all []site) (sites []site) {
+	for _, s := range all {
+		if s.first == 0 && strings.HasSuffix(from.of.PkgPath()+"."+from.of.Name(), "/"+s.name) {
+			sites = append(sites, s)
+		}
+	}
+	for _, stack := range from.stacks {
+		sites = append(sites, callsAmong(stack, all)...)
+	}
+	return sites
+}
+
+// callsAmong returns those of all that are in stack, innermost first. It stops at the first that is not
+// in a builder: any further site is another dialog, whose answer opened this one.
+func callsAmong(stack []uintptr, all []site) (sites []site) {
+	frames := runtime.CallersFrames(stack)
+	for more := len(stack) > 0; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		for _, s := range all {

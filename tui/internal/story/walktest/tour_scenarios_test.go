@@ -20,8 +20,7 @@ func tourScenarios(t *testing.T) []scenario {
 		{name: "conference-full", events: fullConference(), steps: 8},
 		{name: "conference-planned", events: story.WithScores(story.Created(5)), steps: 6},
 		{name: "no-members", events: story.Created(0), steps: 2},
-		inEnglish("typed-ahead", story.Committee(5),
-			"Noted.", "enter", "down", "down", "It leaks.", "enter", "f5", "That it be mended", "f4"),
+		typedAhead("f5", "That it be mended", "f4"),
 	}
 	for _, sc := range scenarios() {
 		if !sc.mirrored {

@@ -41,6 +41,7 @@ type GridHeader struct {
 // which the row was started. A block copied from a spreadsheet is pasted at the
 // cursor. All cells are submitted together.
 type Grid struct {
+	origin
 	title         string
 	spec          GridSpec
 	cells         [][]string
@@ -58,7 +59,7 @@ type Grid struct {
 // draftKey. saved is the draft of an earlier, unfinished grid, which is
 // restored if it is valid.
 func NewGrid(title string, spec GridSpec, draftKey, saved string) *Grid {
-	g := &Grid{title: title, spec: spec, cells: cloneCells(spec.Cells), draftKey: draftKey}
+	g := &Grid{origin: newOrigin(), title: title, spec: spec, cells: cloneCells(spec.Cells), draftKey: draftKey}
 	var changes map[string]map[string]string
 	if saved == "" || json.Unmarshal([]byte(saved), &changes) != nil {
 		return g

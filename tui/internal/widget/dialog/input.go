@@ -33,10 +33,7 @@ type input interface {
 var tabsToBars = strings.NewReplacer("\t", " | ")
 
 // lineInput is an input of one line.
-type lineInput struct {
-	m      textinput.Model
-	origin origin
-}
+type lineInput struct{ m textinput.Model }
 
 func newLineInput(value string) *lineInput {
 	m := textinput.New()
@@ -44,7 +41,7 @@ func newLineInput(value string) *lineInput {
 	m.SetVirtualCursor(false)
 	m.SetValue(value)
 	m.CursorEnd()
-	return &lineInput{m, newOrigin()}
+	return &lineInput{m}
 }
 
 // restoreOnPanic resets an input to its earlier state if an edit panics, and

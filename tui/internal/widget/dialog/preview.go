@@ -13,6 +13,7 @@ import (
 
 // A Preview is a scrolling text that Enter accepts.
 type Preview struct {
+	origin
 	reader *Reader
 	verb   lang.Text
 	accept request.Request
@@ -22,7 +23,7 @@ type Preview struct {
 // NewPreview returns a dialog that shows the text of reader. Enter, whose label is verb, closes it
 // with the request accept.
 func NewPreview(reader *Reader, verb lang.Text, accept request.Request) *Preview {
-	return &Preview{reader: reader, verb: verb, accept: accept}
+	return &Preview{origin: newOrigin(), reader: reader, verb: verb, accept: accept}
 }
 
 // WithPublicLines sets the text that the audience may read in the control strip, and returns d.

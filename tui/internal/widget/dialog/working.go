@@ -10,10 +10,15 @@ import (
 
 // BusyNotice is a notice that blocks all input while an operation runs. The user
 // cannot dismiss it; the code that opened it must close it.
-type BusyNotice struct{ title, message string }
+type BusyNotice struct {
+	origin
+	title, message string
+}
 
 // NewBusyNotice returns a blocking notice with a one-line message.
-func NewBusyNotice(title, message string) *BusyNotice { return &BusyNotice{title, message} }
+func NewBusyNotice(title, message string) *BusyNotice {
+	return &BusyNotice{newOrigin(), title, message}
+}
 
 // Update implements [Dialog]. It ignores all input.
 func (*BusyNotice) Update(widget.Frame, tea.Msg) (bool, request.Request) { return false, nil }

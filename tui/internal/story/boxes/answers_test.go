@@ -236,7 +236,9 @@ func TestClosing_LeavesEverydayRemarksToTheMinutes(t *testing.T) {
 		Đ/c Lan ra ngoài lúc 15 giờ|Có 2 đại biểu về sớm|Hội nghị nghỉ 10 phút|Giao Văn phòng báo cáo trước 15/3|
 		Vụ 1 xin phát biểu thêm|- 2 đơn vị xin rút|2 đơn vị được chúc mừng.|03 đại biểu ra ngoài.|
 		100% đại biểu nhất trí.|15 giờ, hội nghị tiếp tục.|Không còn ý kiến khác|Thư ký đọc lại biên bản|
-		Các đại biểu chụp ảnh lưu niệm`
+		Các đại biểu chụp ảnh lưu niệm|3 members offered to wash up|2 ý kiến đề nghị họp sớm hơn|
+		2/3 số lớp đã nộp báo cáo|10/12 đại biểu dự liên hoan|10 March was agreed.|2 may stay on to tidy the hall.|
+		1,500 pounds were raised|7.30pm suits most members|12 tháng qua có nhiều tiến bộ`
 	for _, remark := range seeded.Sample(strings.Split(remarks, "|")) {
 		remark = strings.TrimSpace(remark)
 		s := typeLines(atClosing(t, "club"), remark)

@@ -24,8 +24,8 @@ func (fm *Form) read(at int, typed string) Reading {
 	last, values := fm.lastReading, fm.values()
 	if last.field != at || last.typed != typed || !slices.Equal(last.values, values) {
 		r := read(typed, values)
-		if r.Kind == Unread && !fm.fields[at].Names.IsName && kindOfWords(typed) == WordyFigure {
-			r.Kind = WordyFigure // as "10 March in the hall" is, in a field for a date
+		if r.Kind == NoFigure && isWordyFigure(typed) {
+			r.Kind = WordyFigure
 		}
 		fm.lastReading = fieldReading{r, at, typed, values}
 	}

@@ -47,7 +47,7 @@ const (
 	SureAnswer                     // even if it ends with a full stop
 	Unread                         // no answer; a few words may be a misspelt one, and stay
 	NoFigure                       // no answer; words cannot be one, so even a few are a remark
-	WordyFigure                    // no answer, but meant as one, as "21 in person" is; it stays, like a Faulty line
+	WordyFigure                    // a form's reading of a NoFigure line such as "21 in person", which stays
 	Faulty                         // a wrong answer, which stays however long it is
 	Doubtful                       // an answer or a remark, so that Enter only asks which
 )
@@ -55,19 +55,16 @@ const (
 // ReadFigure is the [ReadFunc] of a field for a number or a time.
 func ReadFigure(typed string, _ []string) Reading {
 	if line.HasWord(typed) {
-		return Reading{Kind: kindOfWords(typed)}
+		return Reading{Kind: NoFigure}
 	}
 	return Reading{Kind: Answer}
 }
 
-// kindOfWords classifies a line that a field for figures cannot read. Words that follow a figure are
-// meant as the answer, unless they finish a sentence.
-func kindOfWords(typed string) ReadingKind {
+// isWordyFigure reports whether typed, which a field for figures cannot read, is meant as its answer. Words that
+// follow a figure are, unless they finish a sentence.
+func isWordyFigure(typed string) bool {
 	startsWithFigure := strings.IndexFunc(typed, unicode.IsDigit) == 0
-	if startsWithFigure && strings.Contains(typed, " ") && line.HasWord(typed) && !line.IsSentence(typed) {
-		return WordyFigure
-	}
-	return NoFigure
+	return startsWithFigure && strings.Contains(typed, " ") && line.HasWord(typed) && !line.IsSentence(typed)
 }
 
 // AnswerIf returns the reading of a line that is an answer if isAnswer is true, and otherwise unread.
@@ -105,7 +102,7 @@ func (read ReadFunc) ForFigures() ReadFunc {
 	return func(typed string, values []string) Reading {
 		r := read(typed, values)
 		if r.Kind == Unread {
-			r.Kind = kindOfWords(typed)
+			r.Kind = NoFigure
 		}
 		return r
 	}

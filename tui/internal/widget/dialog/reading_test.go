@@ -3,6 +3,8 @@ package dialog
 import (
 	"strings"
 	"testing"
+
+	"thuky/tui/internal/widget/request"
 )
 
 // everydayRemarks holds lines that a secretary may type blind while a field waits for a figure.
@@ -47,9 +49,15 @@ Vụ 1 xin phát biểu
 100% đại biểu nhất trí.
 15 giờ, hội nghị tiếp tục.`
 
+// kindInForm returns the reading of typed in a form's field for a figure.
+func kindInForm(typed string) ReadingKind {
+	submit := func([]string) (request.Request, error) { return nil, nil }
+	return NewForm("", []Field{{Read: ReadFigure}}, error.Error, submit).read(0, typed).Kind
+}
+
 func TestReadFigure_LeavesEverydayRemarksToTheMinutes(t *testing.T) {
 	for remark := range strings.SplitSeq(everydayRemarks, "\n") {
-		if kind := ReadFigure(remark, nil).Kind; kind != NoFigure {
+		if kind := kindInForm(remark); kind != NoFigure {
 			t.Errorf("%q has the reading %d", remark, kind)
 		}
 	}
@@ -57,7 +65,7 @@ func TestReadFigure_LeavesEverydayRemarksToTheMinutes(t *testing.T) {
 
 func TestReadFigure_KeepsWordsAfterFigure(t *testing.T) {
 	for _, typed := range []string{"21 in person, 9 by proxy", "35 papers", "12 phiếu", "3 of 5"} {
-		if kind := ReadFigure(typed, nil).Kind; kind != WordyFigure {
+		if kind := kindInForm(typed); kind != WordyFigure {
 			t.Errorf("%q has the reading %d", typed, kind)
 		}
 	}

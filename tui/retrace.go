@@ -166,33 +166,31 @@ func (a *App) discardPathOnLeaving() tea.Cmd {
 	}
 }
 
-// reportUnfinished opens the message about any answers that were unfinished on the start screen when the
-// program last stopped.
-func (a *App) reportUnfinished() {
-	if a.opts.Station != nil { // an assistant has no start screen
-		return
-	}
-
-	unfinished, message := retrace.LoadUnfinished(a.backend, a.t(text.Attention))
-	a.unfinished = unfinished
-	if message != nil {
-		a.dialogs.Open(message)
-	}
-}
-
-// saveUnfinished saves the answers in the dialogs of the start screen, if they have changed.
-func (a *App) saveUnfinished() tea.Cmd {
-	if a.unfinished == nil {
-		return nil
-	}
-
+// followUnfinished saves the answers in the dialogs of the start screen, if they have changed. Once
+// that screen is free, it reports any that the last run left.
+func (a *App) followUnfinished() tea.Cmd {
 	switch {
+	case a.opts.Station != nil: // an assistant has no start screen
+		return nil
 	case a.screens.IsOpen():
-		a.unfinished.Follow(nil)
+		a.unfinished.Follow(&dialog.Stack{})
 	case a.ledger.M == nil && !a.keyboard.IsAwaiting(): // otherwise a meeting or the next dialog is about to open
-		a.unfinished.Follow(a.dialogs.AllWithSuspended())
+		a.reportUnfinished()
+		a.unfinished.Follow(&a.dialogs)
 	}
 	return a.unfinished.Save()
+}
+
+// reportUnfinished opens the message about the unfinished answers of the last run. It leaves that for
+// later if the audience could read it, or if it would come between a dialog or a file and its meeting.
+func (a *App) reportUnfinished() {
+	isFree := (a.dialogs.Top() == nil || a.opts.NewMeeting) && len(a.opts.ImportFiles) == 0
+	if !isFree || a.screens.IsVisibleToRoom() {
+		return
+	}
+	if message := a.unfinished.TakeMessage(a.consoleFrame()); message != nil {
+		a.dialogs.Open(message)
+	}
 }
 
 // reopenDialogs opens the dialogs that were open when the program last stopped, below any message. If
@@ -230,7 +228,7 @@ func (a *App) reportLostDialog(p *retrace.Path) {
 	case p.IsKept:
 		a.handle(ui.Warn{Text: a.t(text.DraftKept), PrivateText: a.t(text.DraftKeptIn, p.Title, p.Typed)})
 	case p.IsOnlyCopy && p.Typed == "":
-		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored)})
+		a.handle(ui.Warn{Text: a.t(text.ListNotRestored)})
 	case p.IsOnlyCopy && (line == "" || isBesideOthers(line, p.Typed)):
 		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
 	}

@@ -8,6 +8,14 @@ var (
 		"Câu trả lời đang gõ dở lần trước chưa được ghi. Hãy nhập lại.",
 		"Your unfinished answer was not recorded. Enter it again.",
 	}
+	ListNotRestored = lang.Text{
+		"Danh sách hay bản xem trước đang mở lúc phần mềm dừng đã không được ghi.",
+		"The list or preview that was open when thuky stopped was not saved.",
+	}
+	StartScreenUnfinished = lang.Text{
+		"Lần trước, phần mềm dừng khi một ô nhập hay bản xem trước ở màn hình đầu chưa được ghi. Hãy nhập lại.",
+		"When thuky last stopped, a form or preview on the start screen had not been saved. Enter it again.",
+	}
 	DraftKept = lang.Text{
 		"Nội dung đang gõ dở lần trước vẫn còn. Muốn gõ tiếp, hãy mở lại chỗ nhập ấy.",
 		"Your unfinished text was kept. To continue, open its form again.",

@@ -17,8 +17,8 @@ const endingsKey = "ctrl+t"
 // Keys implements [dialog.Dialog].
 func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	all = []dialog.Key{dialog.CancelKey}
-	if len(p.agenda.Items) > 0 {
-		next = dialog.Key{Name: "enter", Description: p.enterLabel()}
+	if label := p.enterLabel(); label != (lang.Text{}) {
+		next = dialog.Key{Name: "enter", Description: label}
 		all = slices.Insert(all, 0, next)
 	}
 	offer := func(applies bool, key string, description lang.Text) {
@@ -42,6 +42,7 @@ func (p *preview) Keys() (next dialog.Key, all []dialog.Key) {
 }
 
 // enterLabel says what Enter does: it answers the selected election, or else accepts the agenda.
+// It returns the zero Text if that agenda would be refused.
 func (p *preview) enterLabel() lang.Text {
 	b := p.selectedRow()
 	_, isProposed := p.plan.proposed[b.Offer]
@@ -56,7 +57,10 @@ func (p *preview) enterLabel() lang.Text {
 		return text.AgendaNextQuestion
 	}
 
-	if p.isNew {
+	switch {
+	case p.err != nil:
+		return lang.Text{}
+	case p.isNew:
 		return text.AgendaAccept
 	}
 	return text.AgendaPasteAccept

@@ -136,7 +136,8 @@ func (t *Tracker) Draft() string {
 
 	key, drafted := draftOf(t.end)
 	p.IsKept = p.Typed != "" && key != "" && drafted != ""
-	p.IsOnlyCopy = (p.Typed != "" && !p.IsKept && !dialog.IsMenu(t.end)) || dialog.HasUnquotedInput(t.end)
+	hasInput := p.Typed != "" || dialog.HasUndraftedInput(t.end)
+	p.IsOnlyCopy = hasInput && !p.IsKept && !dialog.IsMenu(t.end)
 	encoded, _ := json.Marshal(p) // strings and numbers cannot fail
 	return string(encoded)
 }

@@ -32,58 +32,80 @@ type answer struct {
 }
 
 // Unfinished keeps the answers that the secretary has given since a dialog opened on the start screen.
+// It also keeps those that an earlier run left, until she has closed the message about them.
 type Unfinished struct {
 	settings Settings
 
-	answers  []answer
+	answers []answer // in the order in which their dialogs opened
+	lost    []answer
+	message dialog.Dialog // about lost; nil until it is shown
+
 	saved    []answer // as they were last sent to the settings
 	isSaving bool
 }
 
-// LoadUnfinished returns an Unfinished that saves to settings. It also returns a message with the given
-// title about the answers that the last run left, or nil if it left none. On the start screen, they stay
-// in the settings until that message has been closed.
-func LoadUnfinished(settings Settings, title string) (*Unfinished, dialog.Dialog) {
+// LoadUnfinished returns an Unfinished with the answers that the last run left in settings.
+func LoadUnfinished(settings Settings) *Unfinished {
 	u := &Unfinished{settings: settings}
-	stored, _ := settings.Setting(UnfinishedKey) // a damaged setting holds no answers
-	if json.Unmarshal(stored, &u.saved) != nil || len(u.saved) == 0 {
-		return u, nil
+	stored, _ := settings.Setting(UnfinishedKey)
+	if json.Unmarshal(stored, &u.lost) != nil { // it is missing or damaged
+		u.lost = nil
 	}
-
-	lost := u.saved
-	u.answers = slices.Clone(lost)
-	return u, dialog.NewReader(title, func(f widget.Frame) []string { return describe(f, lost) })
+	u.saved = u.lost
+	return u
 }
 
-// describe returns the lines that report the lost answers. They quote none if the audience can see them.
-func describe(f widget.Frame, lost []answer) []string {
-	paragraphs := []string{f.T(text.AnswerNotRestored)}
-	for _, a := range lost {
-		if a.Typed != "" && !f.HidesNotes {
+// TakeMessage returns a dialog that reports the answers of the last run, and quotes those that it can.
+// It returns nil if there are none, or if it has returned that dialog before.
+func (u *Unfinished) TakeMessage(f widget.Frame) dialog.Dialog {
+	if len(u.lost) == 0 || u.message != nil {
+		return nil
+	}
+
+	paragraphs := []string{f.T(text.StartScreenUnfinished)}
+	for _, a := range u.lost {
+		if a.Typed != "" {
 			paragraphs = append(paragraphs, a.Typed)
 		}
 	}
-	return widget.StyleLines(f.Theme.Text, widget.Wrap(strings.Join(paragraphs, "\n\n"), f.W))
+	u.message = dialog.NewMessage(f.T(text.Attention), strings.Join(paragraphs, "\n\n"))
+	return u.message
 }
 
-// Follow notes the input of the dialogs that are open on the start screen. It keeps that of a dialog
-// which has led to another, as the agenda of a new meeting leads to its details. It forgets all answers
-// if no dialog is open.
-func (u *Unfinished) Follow(open []dialog.Dialog) {
-	if len(open) == 0 {
-		u.answers = nil
+// Follow notes the input of the forms and previews that are open on the start screen. It keeps that of a
+// closed one while another is open, because the details of a new meeting follow its agenda.
+func (u *Unfinished) Follow(dialogs *dialog.Stack) {
+	open := dialogs.AllWithSuspended()
+	if u.message != nil && !slices.Contains(open, u.message) {
+		u.lost = nil
 	}
 
-	for _, d := range open {
+	forms := slices.DeleteFunc(open, func(d dialog.Dialog) bool { return !isFormOrPreview(d) })
+	if len(forms) == 0 {
+		u.answers = nil
+	}
+	for _, d := range forms {
 		u.note(d)
 	}
+	if at := u.indexOf(dialogs.Top()); at >= 0 { // the secretary has gone back from any later dialogs
+		u.answers = u.answers[:at+1]
+	}
+}
+
+// isFormOrPreview reports whether d is a form or a preview. A picker holds no more than the name of a file,
+// and like a message it may follow an answer that has been saved.
+func isFormOrPreview(d dialog.Dialog) bool {
+	switch d.(type) {
+	case *dialog.Form, dialog.Changer:
+		return true
+	}
+	return false
 }
 
 // note replaces the answer of d with its present input, or removes that answer if d has none.
 func (u *Unfinished) note(d dialog.Dialog) {
 	title, typed := dialog.Describe(d)
-	at := slices.IndexFunc(u.answers, func(a answer) bool { return a.title == title })
-	switch hasInput := dialog.HasUndraftedInput(d) || dialog.HasUnquotedInput(d); {
+	switch at, hasInput := u.indexOf(d), dialog.HasUndraftedInput(d); {
 	case hasInput && at >= 0:
 		u.answers[at].Typed = typed
 	case hasInput:
@@ -93,17 +115,24 @@ func (u *Unfinished) note(d dialog.Dialog) {
 	}
 }
 
+// indexOf returns the index of the answer of d, or -1 if there is none. d may be nil.
+func (u *Unfinished) indexOf(d dialog.Dialog) int {
+	title, _ := dialog.Describe(d)
+	return slices.IndexFunc(u.answers, func(a answer) bool { return a.title == title })
+}
+
 // Save returns the command that saves the answers, or nil if they are unchanged or a save is under way.
 func (u *Unfinished) Save() tea.Cmd {
-	if u.isSaving || slices.Equal(u.answers, u.saved) {
+	all := slices.Concat(u.lost, u.answers)
+	if u.isSaving || slices.Equal(all, u.saved) {
 		return nil
 	}
 
 	var value []byte
-	if len(u.answers) > 0 {
-		value, _ = json.Marshal(u.answers) // strings cannot fail
+	if len(all) > 0 {
+		value, _ = json.Marshal(all) // strings cannot fail
 	}
-	u.saved, u.isSaving = slices.Clone(u.answers), true
+	u.saved, u.isSaving = all, true
 	return func() tea.Msg {
 		_ = u.settings.SaveSetting(UnfinishedKey, value) // if the disk fails, saving the dialog reports that
 		return request.Call(func() { u.isSaving = false })

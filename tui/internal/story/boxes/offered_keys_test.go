@@ -166,6 +166,8 @@ func TestPreview_OffersEnterOnlyWithSomethingToSave(t *testing.T) {
 	s.Paste("1. Roof\n2. Gate")
 	wantNoOfferOfEnter(s.Press("home", "-", "down", "-"))
 	s.Press("+").Want("(Enter)")
+	s.Paste(strings.Repeat("1. Gate\n", 600))
+	wantNoOfferOfEnter(s)
 
 	s = story.OpenIn(t, lang.English, story.Created(1)).Show(ui.AttendanceScreen)
 	s.SetRosterFile("/list.xlsx", story.Roster([]string{"Đơn vị"}, story.MemberNames[:1]))

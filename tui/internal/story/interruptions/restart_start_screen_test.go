@@ -4,13 +4,15 @@ import (
 	"testing"
 
 	"thuky/data/fixture"
-	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/retrace"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
-const notRecorded = "Your unfinished answer was not recorded"
+const notRecorded = "on the start screen had not been"
 
 // describingMeeting returns a story at the details of a new meeting, whose agenda was typed.
 func describingMeeting(t *testing.T) *story.Story {
@@ -40,23 +42,50 @@ func TestRestart_QuotesAgendaAndDetailsOfNewMeetingUntilRead(t *testing.T) {
 func TestRestart_QuotesNothingThatWasSavedOrDiscarded(t *testing.T) {
 	t.Parallel()
 	for name, s := range map[string]*story.Story{
-		"saved":     describingMeeting(t).Press("f4"),
-		"discarded": describingMeeting(t).Press("esc", "esc", "esc", "esc", "esc"),
-		"searched":  story.OpenIn(t, lang.English, nil).Press("+", "annual"),
-		"erased":    story.OpenIn(t, lang.English, nil).Press("+", "annual", "enter", "x", "backspace"),
+		"saved":         describingMeeting(t).Press("f4"),
+		"discarded":     describingMeeting(t).Press("esc", "esc", "esc", "esc", "esc"),
+		"a file's name": story.OpenIn(t, lang.English, nil).Press("ctrl+o", "minutes.docx"),
+		"searched":      story.OpenIn(t, lang.English, nil).Press("+", "annual"),
+		"erased":        story.OpenIn(t, lang.English, nil).Press("+", "annual", "enter", "x", "backspace"),
 	} {
 		s.Assert(restartAtHome(s).App.Controls().Dialog() == nil, "a dialog opens after the answer was %s", name)
 	}
 }
 
+func TestRestart_QuotesNoAnswerThatWasLeftOrSaved(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, nil).Press("+", "annual", "enter", "1. Kite field", "f4", "f4")
+	restartAtHome(s.Press("Moth Society", "esc", "esc")).Want("Kite field")
+	s.WantNot("Moth Society")
+
+	s = story.OpenIn(t, lang.English, nil)
+	s.Backend.Handovers = story.Open(t, story.Created(3)).Backend.Records
+	s.Choose(text.OpenFileName).Press(story.BookFile, "enter").Want("Minute book imported")
+	wantNoDialog(restartAtHome(s))
+}
+
+func TestRestart_KeepsAnswersOfStartScreenWhileMeetingResumes(t *testing.T) {
+	t.Parallel()
+	s := storytest.InCommittee(t).Choose(text.HomeName).Press("+", "annual", "enter", "1. Kite field")
+	wantNoDialog(restart(restart(s)))
+
+	s.Press("Ben thanked all.", "enter").Choose(text.HomeName).Want(notRecorded, "Kite field")
+	storytest.WantText(t, storytest.MinutesAsMarkdown(t, s.M()), "Ben thanked all.")
+}
+
 func TestRestart_QuotesNoAnswerOfStartScreenToAudience(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, append(story.Committee(5), meeting.ItemBegun{Item: story.ItemID(2)}))
+	s := story.OpenMirrored(t, story.Committee(5))
 	s.Backend.Settings[retrace.UnfinishedKey] = fixture.Read(t, "testdata/unfinished-answers.json")
+	restart(s).Choose(text.HomeName).WantNot("Kite field")
+	s.Assert(s.Backend.Settings[retrace.UnfinishedKey] != nil, "the answers are lost unread")
+}
 
-	restart(s).WantNot("Kite field")
-	s.Press("f9").Want(notRecorded)
-	s.WantNot("Kite field")
+func TestQuit_WarnsOfUnsavedPreview(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Created(3)).Show(ui.AgendaScreen)
+	s.Paste("1. Roof\n2. Gate")
+	s.Press("ctrl+q").WantWrapped(text.QuitForm[lang.English])
 }
 
 // The file is in users' databases, so never regenerate it.

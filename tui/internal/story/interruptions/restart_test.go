@@ -252,7 +252,7 @@ func TestRestart_SaysThatTicksAreLostIfTheirListCannotReturn(t *testing.T) {
 		s.Press(keys...).Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: story.ItemID(5)})
 
 		wantNoDialog(restart(s))
-		isTold := strings.Contains(s.Screen(), "Your unfinished answer was not recorded")
+		isTold := strings.Contains(s.Screen(), "The list or preview that was open")
 		s.Assert(isTold == (keys != nil), "after %q, whether the secretary is told is %t", keys, isTold)
 	}
 }

@@ -76,7 +76,7 @@ func bookErrands(t *testing.T) []scenario {
 	return []scenario{
 		errand("home.notesPreview", nil, notes, pressing("f4")).inEnglish(),
 		errand("home.refuseNotes", nil, pasting(strings.Repeat("a\n", editor.MaxPaste))),
-		errand("retrace.LoadUnfinished", nil, pressing("+", "enter", "1. Khai mạc"), restarting),
+		errand("retrace.TakeMessage", nil, pressing("+", "enter", "1. Khai mạc"), restarting),
 		errand("home.NewMeetingForm", nil, createTwice),
 		errand("home.searchActions", nil, searchSecrets),
 		errand("home.loadAndConfirmDeletion", years, damage, pressing("delete")),

@@ -20,8 +20,8 @@ import (
 // marker is the text that the secretary leaves unfinished. A cell takes only its figures.
 const marker, markerFigures = "quokka", "7,25"
 
-// checkDrafts enters something at every spot. It checks that any draft of that has its subject in its
-// key, and that a restart brings it back, or says that it could not. The second restart is in the other
+// checkDrafts enters something at every spot. It checks that each draft names its item, and that a
+// restart brings the input back, or says that it could not. The second restart is in the other
 // language, so that the same keys do not lead back to the dialog.
 func (v visit) checkDrafts(t *testing.T, spots []spot) {
 	for _, changesLanguage := range []bool{false, true} {
@@ -33,10 +33,15 @@ func (v visit) checkDrafts(t *testing.T, spots []spot) {
 
 		box, typed := drawing(s), entered(s)
 		v.restart(s, changesLanguage)
-		isBack := top(s) != nil && (drawing(s) == box || (typed != "" && entered(s) == typed))
+		isBack := top(s) != nil && entered(s) == typed && (typed != "" || dialog.HasUndraftedInput(top(s)))
+		if typed == "" && !changesLanguage { // ticks and previews can be compared only as they are drawn
+			isBack = top(s) != nil && drawing(s) == box
+		}
 		isSaved := strings.Contains(recorded(s)+s.App.Controls().Gathered()+privateNotes(s), marker)
-		isTold := slices.ContainsFunc([]lang.Text{text.AnswerNotRestored, text.DraftKept, text.CorrectionLeft},
-			func(notice lang.Text) bool { return shows(s.Screen(), notice) })
+		notices := []lang.Text{text.AnswerNotRestored, text.DraftKept, text.ListNotRestored, text.StartScreenUnfinished}
+		isQuoted := !strings.Contains(typed, marker) || strings.Contains(s.Screen()+s.App.Controls().Message(), marker)
+		isTold := shows(s.Screen(), text.CorrectionLeft) ||
+			(isQuoted && slices.ContainsFunc(notices, func(notice lang.Text) bool { return shows(s.Screen(), notice) }))
 		s.Assert(isBack || isTold || (isSaved && strings.Count(typed, marker) <= 1), "a restart loses\n%s", box)
 	}
 }

@@ -73,8 +73,7 @@ func TestMenu_FindsInviteInEnglish(t *testing.T) {
 	s.term.Want("Which network are the other devices on?")
 }
 
-// TestEveryDialog_DoesWhatItShows cannot reach these dialogs, because they need a listening server.
-func TestDeviceDialogs_EnterDoesWhatTheyOffer(t *testing.T) {
+func TestDeviceDialogs_InviteGuestByEnter(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	server := s.startSharing() // by Enter among the networks

@@ -11,6 +11,8 @@ type LocalAddress struct {
 	Host    netip.Addr
 }
 
+var loopback = LocalAddress{Host: netip.AddrFrom4([4]byte{127, 0, 0, 1})}
+
 // LocalAddresses returns the IPv4 addresses of the active network interfaces,
 // except link-local ones. The last element is always the loopback address.
 func LocalAddresses() []LocalAddress {
@@ -28,5 +30,5 @@ func LocalAddresses() []LocalAddress {
 			}
 		}
 	}
-	return append(out, LocalAddress{Host: netip.AddrFrom4([4]byte{127, 0, 0, 1})})
+	return append(out, loopback)
 }

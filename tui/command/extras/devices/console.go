@@ -89,7 +89,7 @@ func (d *console) Follow(c *ui.Context) request.Request {
 	if err != nil || ended {
 		return nil
 	}
-	if !slices.ContainsFunc(d.server.Addresses(), func(local LocalAddress) bool { return local.Host == at.Addr() }) {
+	if !slices.ContainsFunc(d.server.addresses(), func(local LocalAddress) bool { return local.Host == at.Addr() }) {
 		return nil
 	}
 	return request.Background(d.startServer(c, at, false))

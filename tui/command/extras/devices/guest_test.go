@@ -27,7 +27,7 @@ func TestEncodeGuests_KeepsLegacyDeviceName(t *testing.T) {
 	h := newTestServer(t)
 	kept := `[{"Seat":"count","Name":"Nguyễn Thị Hoa","Code":"12345678","Known":"127.0.0.1"}]`
 	for range 2 {
-		if err := h.Open(DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", kept); err != nil {
+		if err := h.Open(h.DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", kept); err != nil {
 			t.Fatal(err)
 		}
 		h.mustInvite("Nguyễn Thị Hoa")
@@ -45,7 +45,7 @@ func TestEncodeGuests_StoresNoUsableCode(t *testing.T) {
 	h, other := newTestServer(t), newTestServer(t)
 	const code = "12345678"
 	reopen := func(h *testServer, guests string) {
-		if err := h.Open(DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", guests); err != nil {
+		if err := h.Open(h.DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", guests); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -43,13 +43,11 @@ type Options struct {
 // A Server serves one meeting to other devices between calls to Open and Close.
 // It listens only at the address given to Open.
 type Server struct {
-	// Addresses returns the addresses at which the secretary may start the server. It is
-	// [LocalAddresses], unless a test must keep off the network.
-	Addresses func() []LocalAddress
-
-	opts             Options
-	greetingTimeout  time.Duration // for a new connection to send its request
-	keepAliveTimeout time.Duration // for a device to answer a ping
+	opts              Options
+	addresses         func() []LocalAddress // those at which the secretary may start the server
+	pagePort, sshPort int
+	greetingTimeout   time.Duration // for a new connection to send its request
+	keepAliveTimeout  time.Duration // for a device to answer a ping
 
 	mu             sync.Mutex
 	changed        chan struct{}  // see Changes
@@ -82,13 +80,23 @@ func New(opts Options) *Server {
 	stopped := make(chan struct{})
 	close(stopped)
 	return &Server{
-		Addresses: LocalAddresses, opts: opts, greetingTimeout: 5 * time.Second, keepAliveTimeout: time.Minute,
+		opts: opts, addresses: LocalAddresses, pagePort: pagePort, sshPort: sshPort,
+		greetingTimeout: 5 * time.Second, keepAliveTimeout: time.Minute,
 		changed: make(chan struct{}), stopped: stopped,
 	}
 }
 
+// StayOnLoopback makes s offer only the loopback address, and take any free ports. Tests call it
+// before s is used, so that they keep off the network and out of each other's way.
+func (s *Server) StayOnLoopback() {
+	s.addresses = func() []LocalAddress { return []LocalAddress{loopback} }
+	s.pagePort, s.sshPort = 0, 0
+}
+
 // DefaultPageAddr returns host with the default port of the web page.
-func DefaultPageAddr(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom(host, pagePort) }
+func (s *Server) DefaultPageAddr(host netip.Addr) netip.AddrPort {
+	return netip.AddrPortFrom(host, uint16(s.pagePort))
+}
 
 // Open starts serving the meeting with the given ID, and stops serving any
 // earlier meeting. The web page uses the port in the given address if that port
@@ -107,7 +115,7 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	if err != nil {
 		return err
 	}
-	if run.sshListener, err = listen(host, sshPort, 4*maxGuests, maxGuests); err == nil {
+	if run.sshListener, err = listen(host, s.sshPort, 4*maxGuests, maxGuests); err == nil {
 		run.ssh, run.fingerprint, err = s.newSSHServer()
 	}
 	if err != nil {

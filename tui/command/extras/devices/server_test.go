@@ -77,7 +77,7 @@ func newTestServer(t *testing.T, options ...func(*Server)) *testServer {
 
 func (h *testServer) mustOpen() {
 	h.t.Helper()
-	if err := h.Open(DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", ""); err != nil {
+	if err := h.Open(h.DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", ""); err != nil {
 		h.t.Fatal(err)
 	}
 }

@@ -70,8 +70,7 @@ func restartWithServer(s *story.Story) *devices.Server {
 
 	opts := tui.Options{Now: s.Now, Peers: &storytest.PeerBackend{Backend: s.Backend}}
 	server := devices.Serve(data.Backend{Keeper: backup.NewKeeper(db)}, &opts, filepath.Join(folder, "key"))
-	all := devices.LocalAddresses()
-	server.Addresses = func() []devices.LocalAddress { return all[len(all)-1:] }
+	server.StayOnLoopback()
 	s.T.Cleanup(func() {
 		<-server.Close()
 		fixture.Must(s.T, db.Close())

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -21,8 +22,10 @@ type visit struct {
 	source source
 	step   string // the label of F4, if that key has just opened the dialog and recorded nothing
 
-	exits       [][]string // see exitsOf
+	labels      []lang.Text // see [dialog.Labels]
+	exits       [][]string  // see exitsOf
 	isForm      bool
+	isFilled    bool // the walk has given generic answers in the dialog
 	isInMeeting bool // false on the start screen
 }
 
@@ -36,7 +39,7 @@ func (v visit) again(t *testing.T) *story.Story {
 	return s
 }
 
-// follow gives w, which has just started from the scenario of v, the inputs that lead to v.
+// follow replays the inputs of v in w, which has just started from the scenario of v.
 func (v visit) follow(w *walker) {
 	for _, input := range v.inputs {
 		w.input(input)
@@ -69,13 +72,19 @@ func (w *walker) watchForDialog(key string) func() {
 		if len(w.events()) != recorded || hasCorrected {
 			step = ""
 		}
+		_, typed := dialog.Describe(w.dialog())
 		name := fmt.Sprintf("%s step=%t mirrored=%t", w.nameOfDialog(), step != "", w.route.mirrored)
 		w.visits = append(w.visits, visit{
 			scenario: w.route.scenario, name: name, inputs: slices.Clip(w.inputs), source: sourceOf(w.dialog()),
 			exits: exitsOf(w.dialog()), step: step, isForm: dialog.FormIn(w.dialog()) != nil,
-			isInMeeting: w.controls().NextStep() != "",
+			labels: dialog.Labels(w.dialog()), isFilled: typed != "", isInMeeting: w.controls().NextStep() != "",
 		})
 	}
+}
+
+// hasField reports whether the dialog of v has a field with the given English label.
+func (v visit) hasField(english string) bool {
+	return slices.ContainsFunc(v.labels, func(label lang.Text) bool { return label[lang.English] == english })
 }
 
 // nameOfDialog returns the title of the open dialog, without names and numbers, and its buttons.

@@ -22,6 +22,12 @@ func errand(function string, events []meeting.Body, actions ...action) scenario 
 	return scenario{name: function, events: events, actions: actions}
 }
 
+// fieldErrand is like [errand], for a form in which a rare field appears. Its name is "field" and the
+// English label.
+func fieldErrand(label lang.Text, events []meeting.Body, actions ...action) scenario {
+	return errand("field "+label[lang.English], events, actions...)
+}
+
 // inEnglish returns sc with its screens in English.
 func (sc scenario) inEnglish() scenario {
 	sc.lang = lang.English
@@ -40,9 +46,13 @@ func (to *tour) runErrand(t *testing.T, sc scenario) {
 	w.watchForDialog("")()
 
 	isNamed := func(s site) bool { return strings.HasSuffix("/"+s.name, "/"+sc.name) }
-	w.Assert(len(w.visits) > 0 && slices.ContainsFunc(w.visits[0].source.sitesAmong(to.sites), isNamed),
-		"the errand ends elsewhere")
-	to.keep(w.visits[0])
+	w.Assert(len(w.visits) > 0, "the errand ends in no dialog")
+
+	v := w.visits[0]
+	hasField := v.hasField(strings.TrimPrefix(sc.name, "field "))
+	w.Assert(hasField || slices.ContainsFunc(v.source.sitesAmong(to.sites), isNamed), "the errand ends elsewhere")
+	v.isFilled = false // its answers are meant
+	to.keep(v)
 }
 
 // pressing returns an action that presses keys, as [story.Story.Press] does.
@@ -79,6 +89,11 @@ func choosing(label lang.Text) action {
 	}
 }
 
+// answering returns an action that gives value to the field with the given label, and then leaves that field.
+func answering(label lang.Text, value string) action {
+	return func(s *story.Story) { s.Answer(label, value).Press("tab") }
+}
+
 // inTurn returns an action that performs each of actions.
 func inTurn(actions ...action) action {
 	return func(s *story.Story) {
@@ -98,7 +113,7 @@ func errands(t *testing.T) []scenario {
 	return slices.Concat(startScreenErrands(), fileErrands(), planningErrands(), peopleErrands(), searchErrands(),
 		consoleErrands(t), minutesErrands(t), correctionErrands(t), motionErrands(), nominationErrands(),
 		countErrands(), editorErrands(t), agendaErrands(t), attendanceErrands(), paperErrands(t), exportErrands(t),
-		bookErrands(t), failureErrands(t), extraErrands)
+		bookErrands(t), failureErrands(t), setupFieldErrands(t), meetingFieldErrands(), extraErrands)
 }
 
 // extraErrands holds the errands of the optional features, whose files may be deleted; see package extras.

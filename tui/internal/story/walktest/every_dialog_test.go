@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
@@ -14,6 +15,7 @@ import (
 type tour struct {
 	t       *testing.T
 	sites   []site
+	labels  map[string]string // see findLabels
 	visits  []visit
 	isTried map[string]bool // by the label of a command
 	reached map[site]bool
@@ -127,7 +129,7 @@ func (to *tour) walk(sc scenario, then func(*walker)) {
 	}
 }
 
-// keep adds v to the tour, unless its dialog is known by a way that is no longer.
+// keep adds v to the tour if it has a new dialog or a new field. It also keeps a shorter way to a known one.
 func (to *tour) keep(v visit) {
 	for _, s := range v.source.sitesAmong(to.sites) {
 		to.reached[s] = true
@@ -137,20 +139,39 @@ func (to *tour) keep(v visit) {
 		v.name += " " + v.scenario.name
 	}
 
-	switch at := slices.IndexFunc(to.visits, func(known visit) bool { return known.name == v.name }); {
-	case at < 0:
+	isNamed := func(known visit) bool { return known.name == v.name }
+	isSame := func(known visit) bool { return isNamed(known) && slices.Equal(known.labels, v.labels) }
+	switch at := slices.IndexFunc(to.visits, isSame); {
+	case !slices.ContainsFunc(to.visits, isNamed), !v.isFilled && to.hasNewField(v):
 		to.visits = append(to.visits, v)
-	case len(v.inputs) < len(to.visits[at].inputs):
+	case at >= 0 && !v.isFilled && len(v.inputs) < len(to.visits[at].inputs):
 		to.visits[at] = v
 	}
 }
 
-// checkReach fails for each dialog that the tour has missed.
+// hasNewField reports whether v has a field that no earlier visit to its dialog had. A field that is
+// named after a candidate or a member does not count.
+func (to *tour) hasNewField(v visit) bool {
+	return slices.ContainsFunc(v.labels, func(label lang.Text) bool {
+		english := label[lang.English]
+		isName := english == label[lang.Vietnamese] && to.labels[english] == ""
+		isKnown := func(known visit) bool { return known.name == v.name && known.hasField(english) }
+		return !isName && !slices.ContainsFunc(to.visits, isKnown)
+	})
+}
+
+// checkReach fails for each dialog or field that the tour has missed.
 func (to *tour) checkReach(t *testing.T) {
 	t.Logf("%d dialogs, from %d of %d places in the source", len(to.visits), len(to.reached), len(to.sites))
 	for _, s := range to.sites {
 		if !to.reached[s] {
 			t.Errorf("no walk reaches the dialog of %s (%s:%d); add it to errands", s.name, s.file, s.first)
+		}
+	}
+
+	for english, place := range to.labels {
+		if !slices.ContainsFunc(to.visits, func(v visit) bool { return v.hasField(english) }) {
+			t.Errorf("no walk reaches the field %q (%s); add it to errands", english, place)
 		}
 	}
 }
@@ -160,7 +181,8 @@ func TestEveryDialog_DoesWhatItShows(t *testing.T) {
 	to := &tour{t: t, isTried: map[string]bool{}, reached: map[site]bool{}}
 	scenarios := tourScenarios(t)[:1]
 	if seeded.Exhaustive() {
-		scenarios, to.sites = chosenAmong(tourScenarios(t)), findSites(t)
+		files := readSource(t)
+		scenarios, to.sites, to.labels = chosenAmong(tourScenarios(t)), findSites(files), findLabels(files)
 	}
 
 	for _, sc := range scenarios {

@@ -12,8 +12,14 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// checkOfferedEnter checks that Enter does what the dialog says, wherever it offers that key.
+// checkOfferedEnter checks that Enter does what the dialog says, wherever it offers that key. Without
+// -long, it tries only the first rows of a list.
 func (v visit) checkOfferedEnter(t *testing.T, spots []spot) {
+	const firstRows = 8
+	if !v.isForm {
+		spots = story.Cases(spots[:min(firstRows, len(spots))], spots)
+	}
+
 	for _, p := range spots {
 		checkEffectOfEnter(v.at(t, p), p.String())
 	}
@@ -83,11 +89,19 @@ func checkEffectOfEnter(s *story.Story, where string) {
 		isDone = isOpen && focusIn(form) != focus && !hasRecorded
 	case offer == text.KeyClose.Label:
 		isDone = !isOpen && !hasRecorded
-	case form != nil && isOpen && !isBlocked: // saving a form points at any answer that is missing
+	case form != nil && isOpen && !isBlocked && lacksAnswer(form):
 	case !findsNoChange(s):
 		isDone = isDone && !isRefused
 	}
 	s.Assert(isDone, "at %s, Enter does not do what it offers: %s", where, offer[lang.English])
+}
+
+// lacksAnswer reports whether form has refused to be saved, and points at an answer that is still to be
+// given. That may be a choice, or the rest of a text such as "approved with this correction:".
+func lacksAnswer(form *dialog.Form) bool {
+	_, field := form.Focused()
+	isLeadIn := strings.HasSuffix(strings.TrimSpace(field.Value), ":")
+	return form.Failed() && (field.Value == "" || field.Choice.Options != nil || isLeadIn)
 }
 
 // focusIn returns the index of the focused field of form, or -1 if form is nil.

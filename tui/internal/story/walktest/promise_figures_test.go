@@ -12,8 +12,8 @@ import (
 // checkFiguresStay checks that each field for figures keeps and refuses words that follow a figure, and
 // that a sentence which is typed blind behind them reaches the minutes whole.
 func (v visit) checkFiguresStay(t *testing.T, spots []spot) {
-	const answer, sentence = "21 in the hall and some outside", "3 members left the room."
-	if !v.isForm && !takesFigures(v.again(t)) {
+	const sentence = "3 members left the room."
+	if !v.isForm && figureFor(v.again(t)) == "" {
 		return
 	}
 
@@ -22,10 +22,12 @@ func (v visit) checkFiguresStay(t *testing.T, spots []spot) {
 			continue
 		}
 		s := v.at(t, p)
-		if !takesFigures(s) {
+		figure := figureFor(s)
+		if figure == "" || v.takesOnlyWords(t, p, figure) {
 			continue
 		}
 
+		answer := figure + " in the hall and some outside"
 		d, form, record := top(s), dialog.FormIn(top(s)), recorded(s)
 		s.Press(answer, "enter")
 		isKept := top(s) == d && dialog.FormIn(d) == form && strings.Contains(entered(s)+drawing(s), answer)
@@ -48,18 +50,35 @@ func (v visit) checkFiguresStay(t *testing.T, spots []spot) {
 	}
 }
 
-// takesFigures reports whether the focus is on a cell, or on a field that accepts some figures but not any words.
-func takesFigures(s *story.Story) bool {
+// figureFor returns a figure that the focused cell or field reads as an answer. It returns "" if there
+// is none, or if the field also reads any words as one.
+func figureFor(s *story.Story) string {
 	switch top(s).(type) {
 	case *dialog.Grid:
-		return true
+		return "21"
 	case *dialog.Pick:
 		if dialog.FormIn(top(s)) == nil {
-			return false
+			return ""
 		}
 	}
 
 	l, _ := dialog.LineOf(top(s), true)
-	figures := []string{"3", "3 1", "2/3", "19:30", "2021-03-10"}
-	return l.HasField && l.Accepts != nil && slices.ContainsFunc(figures, l.Accepts) && !l.Accepts("who can tell")
+	if !l.HasField || l.Accepts == nil || l.Accepts("who can tell") {
+		return ""
+	}
+	figures := []string{"21", "3 1", "2021-03-10", "2/3", "19:30"}
+	if at := slices.IndexFunc(figures, l.Accepts); at >= 0 {
+		return figures[at]
+	}
+	return ""
+}
+
+// takesOnlyWords reports whether the answer in p is a word, and figure is read only to be refused with
+// advice. Such a field leaves "3 members spoke" to the minutes.
+func (v visit) takesOnlyWords(t *testing.T, p spot, figure string) bool {
+	if !v.isForm || p.Read("who can tell", slices.Repeat([]string{""}, mostFields)).Kind != dialog.Unread {
+		return false
+	}
+	_, isSaved := v.saveWith(t, p, figure)
+	return !isSaved
 }

@@ -58,7 +58,11 @@ func checkRemark(s *story.Story) {
 	switch {
 	case isSecret || names(text.TypingConfidential):
 		s.Assert(isSecret && names(text.TypingConfidential), "the screen is wrong about whether the remark is public")
-	case names(text.TypingSpeech), names(text.TypingDirections):
+	case names(text.TypingSpeech):
+		s.Assert(strings.Contains(m.Speaking().Note, remark), "the speech's note lacks the remark")
+	case names(text.TypingDirections):
+		hasRemark := func(d *meeting.Directive) bool { return strings.Contains(d.Text, remark) }
+		s.Assert(slices.ContainsFunc(m.Directives, hasRemark), "no action has the remark")
 	case len(under) == 1 && text.ItemNumber(m, under[0]) != "":
 		number := text.ItemNumber(m, under[0])
 		s.Assert(names(text.TypingItem, number), "the screen does not name item %s", number)
@@ -107,8 +111,12 @@ func (w *walker) answerUnderNamedItem(t *testing.T) (boxes string, added map[str
 	header, _, _ := strings.Cut(w.Screen(), "\n")
 	selected := w.controls().Selected()
 	for n := 0; n < mostAnswers && top(w.Story) != nil && recorded(w.Story) == record; n++ {
-		boxes += ansi.Strip(drawing(w.Story))
+		if _, listsItems := w.dialog().(*dialog.Pick); !listsItems { // of a picker, only the chosen row counts
+			boxes += ansi.Strip(drawing(w.Story))
+		}
+		w.chosen = ""
 		w.answerOnce(w.dialog(), true)
+		boxes += w.chosen
 	}
 	if !slices.Equal(w.MeetingIDs(), meetings) {
 		return boxes, nil

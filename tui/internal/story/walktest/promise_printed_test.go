@@ -47,7 +47,7 @@ func (value printedValue) in(l meeting.Locale) string {
 }
 
 // checkPrintedValues checks that each field or cell which accepts a plain value also accepts it as the
-// documents print it, and records the same.
+// documents print it, and records the same. With -long, it tries dates and times in every language.
 func (v visit) checkPrintedValues(t *testing.T, spots []spot) {
 	s := v.again(t)
 	locale := s.App.Controls().Frame().Locale
@@ -69,10 +69,34 @@ func (v visit) checkPrintedValues(t *testing.T, spots []spot) {
 			continue
 		}
 		for _, value := range printedValues {
-			if printed := value.in(locale); printed != "" && (p.Label != value.except || !v.isForm) {
-				v.checkPrintedValue(t, p, value.plain, printed)
+			if v.isForm && p.Label == value.except {
+				continue
+			}
+			isCompared := v.checkPrintedValue(t, p, value.plain, value.in(locale))
+			for _, other := range story.Cases(nil, meeting.Languages()) {
+				if isCompared && other != locale.Language && value.british != "" {
+					v.checkInOtherLanguage(t, p, value, other)
+				}
 			}
 		}
+	}
+}
+
+// checkInOtherLanguage checks value in a meeting of the given language, if the same keys lead to p there.
+func (v visit) checkInOtherLanguage(t *testing.T, p spot, value printedValue, language meeting.Language) {
+	if len(v.events) == 0 || !v.isInMeeting {
+		return
+	}
+
+	v.events = story.WithSetup(v.events, func(s *meeting.Setup) { s.Info.Locale.Language = language })
+	isReached := false
+	walk(t, route{scenario: v.scenario}, func(w *walker) {
+		v.follow(w)
+		isReached = slices.Equal(dialog.Labels(top(w.Story)), v.labels) &&
+			w.controls().Frame().Locale.Language == language
+	})
+	if isReached {
+		v.checkPrintedValue(t, p, value.plain, value.in(meeting.Locale{Language: language}))
 	}
 }
 
@@ -90,16 +114,23 @@ func (v visit) keepsAnyWords(t *testing.T, p spot) bool {
 	})
 }
 
-func (v visit) checkPrintedValue(t *testing.T, p spot, plain, printed string) {
+// checkPrintedValue checks that printed records the same as plain, and reports whether it has compared
+// them. It does not if printed is empty, or if p refuses plain.
+func (v visit) checkPrintedValue(t *testing.T, p spot, plain, printed string) bool {
+	if printed == "" {
+		return false
+	}
 	first, isAccepted := v.saveWith(t, p, plain)
 	if !isAccepted {
-		return
+		return false
 	}
 
 	s, isAccepted := v.saveWith(t, p, printed)
 	s.Assert(isAccepted, "%s accepts %q, but not %q", p, plain, printed)
 	isSame := recorded(s) == recorded(first) || strings.Contains(recorded(s), printed)
 	s.Assert(isSame, "%s reads %q differently from %q", p, printed, plain)
+	t.Logf("%s reads %q", p, printed)
+	return true
 }
 
 // saveWith enters typed at p, and saves the dialog. It reports whether that has closed it.

@@ -67,8 +67,7 @@ func (v visit) checkProposal(t *testing.T, f spot, proposal string) {
 	}
 
 	at, refused := form.Focused()
-	isLeadIn := strings.HasSuffix(strings.TrimSpace(refused.Value), ":") // as in "approved with this correction:"
-	isProposed := at == target || (refused.Value != "" && refused.Choice.Options == nil && !isLeadIn)
+	isProposed := at == target || !lacksAnswer(form)
 	s.Assert(!isProposed || findsNoChange(s), "%q refuses its own proposal %q", refused.Label[lang.English], proposal)
 }
 

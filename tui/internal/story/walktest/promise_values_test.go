@@ -77,8 +77,8 @@ func (v visit) checkArrowsInForm(t *testing.T, fields []spot) {
 	}
 }
 
-// checkArrows checks that Up and Down enter and record nothing at any spot, and that F4 then accepts
-// what it would have accepted without them.
+// checkArrows checks that Up and Down enter and record nothing at any spot. Except in a picker, F4 must
+// then record the same events as without them.
 func (v visit) checkArrows(t *testing.T, spots []spot) {
 	s := v.again(t)
 	d, values, record := top(s), entered(s), recorded(s)

@@ -29,54 +29,67 @@ type site struct {
 	first, last int    // the lines of the call; zero for a type
 }
 
-// The names of the functions and methods that build a dialog for any screen.
-var (
-	constructors = []string{ // of package dialog
-		"NewBusyNotice", "NewChecks", "NewChoice", "NewConfirm", "NewForm", "NewGrid", "NewMenu", "NewMessage",
-		"NewPick", "NewPreview", "NewReader", "NewStop",
-	}
-	helpers = []string{
-		"QuestionForm", "EditForm", "EventForm", "FieldForm", "FieldEventForm", "ReasonForm", "RowPicker",
-		"RowSearchDialog",
-	}
-)
+// helpers names the functions and methods that build a dialog for any screen.
+var helpers = []string{
+	"QuestionForm", "EditForm", "EventForm", "FieldForm", "FieldEventForm", "FilePicker", "ReasonForm", "RowPicker",
+	"RowSearchDialog",
+}
 
-// findSites returns every site outside the tests.
-func findSites(t *testing.T) (sites []site) {
+// isConstructor reports whether the named function of package dialog returns a dialog that has an origin.
+func isConstructor(name string) bool {
+	return strings.HasPrefix(name, "New") &&
+		!slices.Contains([]string{"NewPrivateNote", "NewSearchInput", "NewTopicIndex"}, name)
+}
+
+// A file is a parsed file of the source.
+type file struct {
+	*ast.File
+	name  string // relative to tuiFolder
+	lines *token.FileSet
+}
+
+// readSource returns the files below tuiFolder, without those of the tests.
+func readSource(t *testing.T) (files []file) {
+	lines := token.NewFileSet()
 	fixture.Must(t, filepath.WalkDir(tuiFolder, func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
 		case entry.IsDir() && slices.Contains([]string{"story", "testdata"}, entry.Name()):
 			return filepath.SkipDir
-		case strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go"):
-			sites = append(sites, sitesIn(t, name)...)
+		case !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go"):
+			return nil
 		}
-		return nil
+
+		parsed, err := parser.ParseFile(lines, name, nil, parser.SkipObjectResolution)
+		files = append(files, file{parsed, strings.TrimPrefix(filepath.ToSlash(name), tuiFolder+"/"), lines})
+		return err
 	}))
+	return files
+}
+
+// findSites returns the sites in files.
+func findSites(files []file) (sites []site) {
+	for _, f := range files {
+		sites = append(sites, sitesIn(f)...)
+	}
 	return sites
 }
 
-// sitesIn returns the sites in the named file.
-func sitesIn(t *testing.T, name string) (sites []site) {
-	files := token.NewFileSet()
-	source, err := parser.ParseFile(files, name, nil, parser.SkipObjectResolution)
-	fixture.Must(t, err)
-
-	file := strings.TrimPrefix(filepath.ToSlash(name), tuiFolder+"/")
-	folder := strings.TrimPrefix(path.Dir("tui/"+file), "tui/internal/")
+func sitesIn(source file) (sites []site) {
+	folder := strings.TrimPrefix(path.Dir("tui/"+source.name), "tui/internal/")
 	for _, declaration := range source.Decls {
 		function := folder
 		if f, ok := declaration.(*ast.FuncDecl); ok {
 			function += "." + f.Name.Name
 			if receiver := dialogTypeOf(f); receiver != "" {
-				sites = append(sites, site{name: folder + "." + receiver, file: file})
+				sites = append(sites, site{name: folder + "." + receiver, file: source.name})
 			}
 		}
 		for node := range ast.Preorder(declaration) {
-			if call, ok := node.(*ast.CallExpr); ok && callsBuilder(source, call) {
-				first, last := files.Position(call.Pos()).Line, files.Position(call.End()).Line
-				sites = append(sites, site{function, file, first, last})
+			if call, ok := node.(*ast.CallExpr); ok && callsBuilder(source.File, call) {
+				first, last := source.lines.Position(call.Pos()).Line, source.lines.Position(call.End()).Line
+				sites = append(sites, site{function, source.name, first, last})
 			}
 		}
 	}
@@ -101,13 +114,14 @@ func callsBuilder(source *ast.File, call *ast.CallExpr) bool {
 	case *ast.Ident:
 		name = f.Name
 	}
-	return slices.Contains(helpers, name) || (qualifier == "dialog" && slices.Contains(constructors, name))
+	return slices.Contains(helpers, name) || (qualifier == "dialog" && isConstructor(name))
 }
 
 // isInBuilder reports whether s is in one of the constructors or helpers, and so serves many dialogs.
 func (s site) isInBuilder() bool {
 	function := strings.TrimPrefix(path.Ext(s.name), ".")
-	return slices.Contains(constructors, function) || slices.Contains(helpers, function)
+	isInConstructor := strings.HasPrefix(s.name, "widget/dialog.") && isConstructor(function)
+	return isInConstructor || slices.Contains(helpers, function)
 }
 
 // A source says which code has built a dialog.

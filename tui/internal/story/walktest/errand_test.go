@@ -112,7 +112,7 @@ func extended(events []meeting.Body, more ...meeting.Body) []meeting.Body {
 func errands(t *testing.T) []scenario {
 	return slices.Concat(startScreenErrands(), fileErrands(), planningErrands(), peopleErrands(), searchErrands(),
 		consoleErrands(t), minutesErrands(t), correctionErrands(t), motionErrands(), nominationErrands(),
-		countErrands(), editorErrands(t), agendaErrands(t), attendanceErrands(), paperErrands(t), exportErrands(t),
+		countErrands(), editorErrands(t), agendaErrands(), attendanceErrands(), paperErrands(t), exportErrands(t),
 		bookErrands(t), failureErrands(t), setupFieldErrands(t), meetingFieldErrands(), extraErrands)
 }
 

@@ -31,7 +31,7 @@ func usingUpIDs(s *story.Story) {
 }
 
 // agendaErrands returns the errands to the questions and lists about items.
-func agendaErrands(t *testing.T) []scenario {
+func agendaErrands() []scenario {
 	board, agenda := standardMeeting("board", 0), showing(ui.AgendaScreen)
 	calendar := pasting("I. Consent calendar", "1. Approval of invoices", "2. Approval of claims", "II. Roof")
 	noted := extended(story.Created(5), storytest.TypedText(story.ItemID(2), report))

@@ -218,6 +218,7 @@ func TestClosing_KeepsWordsAfterDateInItsField(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atClosing(t, "club"), "10 March if the hall is free")
 	s.Want("Close the meeting?", "10 March if the hall is free", "! ")
+	s.WantNot("Enter", "F4")
 
 	storytest.WantText(t, minutesOf(typeLines(s, "Ben thanked the chair.")), "\nBen thanked the chair.", "!10 March")
 	storytest.WantText(t, minutesOf(s.Press("ctrl+n")), "\n10 March if the hall is free")

@@ -41,8 +41,8 @@ func (v visit) checkFiguresStay(t *testing.T, spots []spot) {
 		}
 
 		_, offersEnter := offerOfEnter(s)
-		isAsked := !offersEnter // as by "What was decided?"
-		s.Assert(showsError(s) || s.App.Controls().Refusal() != "" || isAsked, "Enter ignores %q in %s", answer, p)
+		s.Assert(!offersEnter, "Enter is still offered for %q in %s", answer, p)
+		isAsked := !showsError(s) // as by "What was decided?"
 
 		record = recorded(s.Press(sentence, "enter"))
 		s.Assert(strings.Contains(record, sentence), "the remark after %q in %s is not written whole", answer, p)

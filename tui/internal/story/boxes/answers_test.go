@@ -239,7 +239,8 @@ func TestClosing_LeavesEverydayRemarksToTheMinutes(t *testing.T) {
 		100% đại biểu nhất trí.|15 giờ, hội nghị tiếp tục.|Không còn ý kiến khác|Thư ký đọc lại biên bản|
 		Các đại biểu chụp ảnh lưu niệm|3 members offered to wash up|2 ý kiến đề nghị họp sớm hơn|
 		2/3 số lớp đã nộp báo cáo|10/12 đại biểu dự liên hoan|10 March was agreed.|2 may stay on to tidy the hall.|
-		1,500 pounds were raised|7.30pm suits most members|12 tháng qua có nhiều tiến bộ`
+		1,500 pounds were raised|7.30pm suits most members|12 tháng qua có nhiều tiến bộ|
+		2/3 of the boats are out|3/4 of the roof is done|9-2 on the last vote|2.5 of the budget is left`
 	for _, remark := range seeded.Sample(strings.Split(remarks, "|")) {
 		remark = strings.TrimSpace(remark)
 		s := typeLines(atClosing(t, "club"), remark)

@@ -2,6 +2,7 @@ package heading_test
 
 import (
 	"cmp"
+	"slices"
 	"testing"
 
 	"thuky/meeting"
@@ -104,6 +105,38 @@ func TestShareOf_MissesNoShareAmongUnknownWords(t *testing.T) {
 	}
 	if got, _ := describe("Rule 4", "Note that this takes two-thirds."); got != "2/3 voters" {
 		t.Errorf("got %q from a line beneath the heading", got)
+	}
+}
+
+func TestSharesOf_MissesNoShareOfAllMembers(t *testing.T) {
+	for words, want := range map[string]bool{
+		"two-thirds of all voting members":              true,
+		"two-thirds of the voting membership":           true,
+		"two-thirds of the eligible (paid-up) members":  true,
+		"two-thirds of the (paid-up) members":           true,
+		"75% of members with voting rights":             true,
+		"75% of those entitled to vote":                 true,
+		"a majority of the sitting directors":           true,
+		"two-thirds of the committee":                   true,
+		"a two-thirds vote, all members":                true,
+		"two-thirds of the Council) - Clerk to present": true,
+		"2/3 tổng số giáo viên":                         true,
+		"75% số hội viên có quyền biểu quyết":           true,
+		"a two-thirds vote":                             false,
+		"a two-thirds vote under Rule 9":                false,
+		"two-thirds of the members voting":              false,
+		"two-thirds of those voting":                    false,
+		"two-thirds of the voting members present":      false,
+		"two-thirds of the paid-up members present":     false,
+		"two-thirds of the votes properly cast":         false,
+		"2/3 số giáo viên có mặt":                       false,
+		"funds), a 75% discount":                        false,
+	} {
+		shares := heading.SharesOf(meeting.Britain, "Bylaws (requires "+words+")", nil)
+		isOfMembers := func(x heading.Share) bool { return x.Rule.Base == tally.Members }
+		if got := slices.ContainsFunc(shares, isOfMembers); got != want || shares == nil {
+			t.Errorf("%s: got %+v", words, shares)
+		}
 	}
 }
 

@@ -32,8 +32,18 @@ type Share struct {
 // SharesOf returns every share in an agenda item. heading includes the item's name and its presenter,
 // because the presenter may really be the end of the name. lines are the lines below the heading.
 func SharesOf(l meeting.Language, heading string, lines []string) (shares []Share) {
-	for _, clause := range clausesOf(heading) {
-		shares = append(shares, sharesInClause(clause, true)...)
+	clauses := clausesOf(heading)
+	for i, clause := range clauses {
+		later := statement{words: clauses[i+1:]}
+		for _, x := range sharesInClause(clause, true) {
+			shares = append(shares, x)
+
+			// "Two-thirds of the (paid-up) members" has its total in another clause.
+			if x.Rule.Base == "" && x.Evidence >= Required && later.has("members membership") {
+				x.Rule.Base, x.Evidence = tally.Members, Mentioned
+				shares = append(shares, x)
+			}
+		}
 	}
 	shares = withText(withSpecialResolution(l, heading, shares, OfVotes), strings.TrimRight(heading, "; "))
 
@@ -93,12 +103,14 @@ func (x Share) orClearer(other Share) Share {
 // sharesInClause returns the shares in one clause. If mayFollowWords is false, a share
 // is only mentioned unless its statement starts the clause.
 func sharesInClause(clause string, mayFollowWords bool) (shares []Share) {
-	for _, s := range statementsIn(clause) {
+	statements := statementsIn(clause)
+	for i, s := range statements {
 		x := Share{Rule: s.highestShare(), Evidence: Mentioned}
 		if x.Rule.Threshold.Num == 0 || s.isDate() {
 			continue
 		}
 
+		x.Rule.Base = s.total(x.Rule.Threshold, statements[i+1:])
 		if (s.before == "" || mayFollowWords) && isUsual(x.Rule.Threshold) {
 			x.Evidence = s.evidence()
 		}
@@ -142,7 +154,7 @@ func (s statement) endsRule() bool {
 	return s.after == "" || tailWords.has(s.after) || (s.after == "by" && s.has(needWords))
 }
 
-// highestShare returns the highest share in s with its total, because "majority" alone means over half.
+// highestShare returns the highest share in s, because "majority" alone means over half.
 // It returns the zero Rule if there is no share that by-laws would ask for.
 func (s statement) highestShare() (highest tally.Rule) {
 	const voters = 3000 // enough to tell "two-thirds" from "more than two-thirds"
@@ -156,17 +168,42 @@ func (s statement) highestShare() (highest tally.Rule) {
 			highest = r
 		}
 	}
-
-	switch {
-	case highest.Threshold.Num == 0:
-	case s.has("cast voting"):
-		highest.Base = tally.Cast
-	case s.has(presentWords):
-		highest.Base = tally.Present
-	case s.has(memberWords):
-		highest.Base = tally.Members
-	}
 	return highest
+}
+
+// total returns the total of f, the share in s, or "" if there is none. later holds the statements that
+// follow s in its clause. A total in unknown words counts as all the members, which needs the most votes.
+func (s statement) total(f tally.Fraction, later []statement) tally.Base {
+	if total := s.namedTotal(); total != "" || s.endsRule() {
+		return total
+	}
+	for _, next := range later { // "two-thirds of the paid-up members present"
+		if total := next.namedTotal(); total != "" {
+			return total
+		}
+	}
+
+	// "Two-thirds of the committee" and "75% of those eligible", but not "a 75% discount" or "Majority report".
+	isFraction := !s.isPercentage() && !share.IsHalf(f)
+	if isFraction || (s.startsRule() && s.has("of so "+needWords)) {
+		return tally.Members
+	}
+	return ""
+}
+
+// namedTotal returns the total that the words of s name, or "".
+func (s statement) namedTotal() tally.Base {
+	words := strings.Fields(name.Search(s.String()))
+	voting := slices.Index(words, "voting")
+	switch {
+	case s.has("cast"), voting > 0 && ("those " + memberWords).has(words[voting-1]): // "members voting"
+		return tally.Cast
+	case s.has(presentWords):
+		return tally.Present
+	case s.has(memberWords), voting > 0 && s.has("of"): // "voting members", "of all voting shares"
+		return tally.Members
+	}
+	return ""
 }
 
 // isUsual reports whether by-laws would word a share as f. "8/12" is more often a date.

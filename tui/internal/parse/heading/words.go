@@ -45,6 +45,7 @@ const (
 var headingSpelling = strings.NewReplacer(
 	"to pass", "pass", "to carry", "pass", "to approve", "pass", "to adopt", "pass",
 	"present and voting", "votes cast", "unanimously", "100%", "unanimous", "100%",
+	"voting rights", "rights", "voting power", "power",
 	"thông qua", "pass", "yêu cầu", "required",
 	"tán thành", "favour", "đồng ý", "favour", "nhất trí", "favour", "biểu quyết", "vote", "đa số", "majority",
 	"có mặt", "present", "dự họp", "present", "tham dự", "present",

@@ -29,7 +29,9 @@ func ChoicesForMotion(c *ui.Context, r *meeting.Round) (choices []nominations.Ma
 	for _, x := range shares {
 		agenda := c.Meeting.ChooseMajority(r, models[at].withShare(c, x).rule)
 		agenda.Special = x.IsSpecial
-		choices = append(choices, nominations.MajorityChoice{Agenda: agenda, Usual: usual, Text: x.Text})
+		choices = append(choices, nominations.MajorityChoice{
+			Agenda: agenda, Usual: usual, Text: x.Text, Origin: nominations.OriginOf(x, r),
+		})
 	}
 	return choices
 }

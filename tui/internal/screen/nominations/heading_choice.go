@@ -15,7 +15,25 @@ import (
 type MajorityChoice struct {
 	Agenda, Usual meeting.MajorityChosen
 	Text          string // the heading or line that has the agenda's share
-	IsFormer      bool   // the election no longer has that heading
+	Origin        Origin // of the share in Agenda
+}
+
+// An Origin says where a share that may decide a vote comes from.
+type Origin int
+
+// The origins of a share.
+const (
+	Stated    Origin = iota // a heading gives it as the majority
+	Mentioned               // the agenda has it, perhaps as a target or an amount
+	Former                  // a heading gave it, and has changed since
+)
+
+// OriginOf returns the origin of x, which the agenda has for the vote r.
+func OriginOf(x Majority, r *meeting.Round) Origin {
+	if x.ForMotion().IsStated() || (!r.IsMotion() && x.ForElection().IsStated()) {
+		return Stated
+	}
+	return Mentioned
 }
 
 // SameMajority reports whether a and b need the same share of the same total.
@@ -77,9 +95,12 @@ func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []Majorit
 	}
 
 	for _, x := range shares {
+		origin := OriginOf(x, r)
+		if x == former {
+			origin = Former
+		}
 		choices = append(choices, MajorityChoice{
-			Agenda: m.ChooseMajority(r, x.On(usual)), Usual: m.ChooseMajority(r, usual),
-			Text: x.Text, IsFormer: x == former,
+			Agenda: m.ChooseMajority(r, x.On(usual)), Usual: m.ChooseMajority(r, usual), Text: x.Text, Origin: origin,
 		})
 	}
 	return choices

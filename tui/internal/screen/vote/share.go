@@ -23,10 +23,17 @@ import (
 
 // The answers have keys that nobody presses blind. A figure would be a ballot paper, and
 // Ctrl+Y would look like the default.
-var (
-	agendaShareKey = dialog.Key{Name: "ctrl+t", Description: text.ShareOfAgenda, InFooter: true}
-	usualShareKey  = dialog.Key{Name: "ctrl+u", Description: text.ShareUsual, InFooter: true}
+const (
+	agendaShareKey = "ctrl+t"
+	usualShareKey  = "ctrl+u"
 )
+
+// shareWordings holds the texts of the question for each origin of a share.
+var shareWordings = map[nominations.Origin]struct{ source, line, publicLine, answer lang.Text }{
+	nominations.Stated:    {text.AgendaSays, text.UnderAgenda, text.UnderAgenda, text.ShareOfAgenda},
+	nominations.Former:    {text.AgendaSaid, text.UnderAgenda, text.UnderAgenda, text.ShareOfAgenda},
+	nominations.Mentioned: {text.AgendaSays, text.IfThatIsRule, text.IfAgendaIsRule, text.ShareIsRule},
+}
 
 // A judgement is the outcome that a count would have under one majority.
 type judgement struct {
@@ -82,7 +89,7 @@ func majorityChoices(c *ui.Context, r *meeting.Round) []nominations.MajorityChoi
 func ShareQuestion(c *ui.Context, r *meeting.Round) *dialog.Confirm {
 	for _, choice := range majorityChoices(c, r) {
 		if agenda, usual := judge(c, r, choice.Agenda), judge(c, r, choice.Usual); !agenda.agreesWith(usual) {
-			question := questionBetween(c, r, agenda, usual).Below(pageWithoutOutcome(c, r, choice))
+			question := questionBetween(c, r, choice.Origin, agenda, usual).Below(pageWithoutOutcome(c, r, choice))
 			return offeringLater(c, r, question)
 		}
 	}
@@ -90,19 +97,24 @@ func ShareQuestion(c *ui.Context, r *meeting.Round) *dialog.Confirm {
 }
 
 // questionBetween returns the question that shows two judgements of r, and offers each that is possible.
-func questionBetween(c *ui.Context, r *meeting.Round, agenda, usual judgement) *dialog.Confirm {
-	lines := []string{agenda.line(c, text.UnderAgenda, false), usual.line(c, text.UnderUsual, false)}
-	public := []string{agenda.publicLine(c, text.UnderAgenda), usual.publicLine(c, text.UnderUsual)}
+func questionBetween(
+	c *ui.Context, r *meeting.Round, origin nominations.Origin, agenda, usual judgement,
+) *dialog.Confirm {
+	wording := shareWordings[origin]
+	lines := []string{agenda.line(c, wording.line, false), usual.line(c, text.UnderUsual, false)}
+	public := []string{agenda.publicLine(c, wording.publicLine), usual.publicLine(c, text.UnderUsual)}
 	if withholdsTotals(c, r) || withholdsWinners(c, r) {
 		lines = public
 	}
 
 	question := dialog.NewChoice(c.T(text.WhichMajority), lines).WithPublicLines(public...)
 	if agenda.err == nil {
-		question.WithOption(agendaShareKey, ui.RecordOf(agenda.choice))
+		key := dialog.Key{Name: agendaShareKey, Description: wording.answer, InFooter: true}
+		question.WithOption(key, ui.RecordOf(agenda.choice))
 	}
 	if usual.err == nil {
-		question.WithOption(usualShareKey, ui.RecordOf(usual.choice))
+		key := dialog.Key{Name: usualShareKey, Description: text.ShareUsual, InFooter: true}
+		question.WithOption(key, ui.RecordOf(usual.choice))
 	}
 	return question
 }
@@ -166,11 +178,8 @@ func pageWithoutOutcome(c *ui.Context, r *meeting.Round, choice nominations.Majo
 		return p
 	}
 
-	source := text.AgendaSays
-	if choice.IsFormer {
-		source = text.AgendaSaid
-	}
-	p.Intro, p.Remarks = p.Intro[:1], []widget.Span{widget.Plain.Span(c.T(source, choice.Text))}
+	source := c.T(shareWordings[choice.Origin].source, choice.Text)
+	p.Intro, p.Remarks = p.Intro[:1], []widget.Span{widget.Plain.Span(source)}
 
 	for i := range v.Names {
 		v.Names[i].Needed, v.Names[i].Passes, v.Names[i].Elected = 0, false, false // the bars would show them

@@ -89,7 +89,8 @@ func TestShare_IsAskedExactlyIfTheRulesDisagree(t *testing.T) {
 func TestShare_QuestionShowsBothOutcomes(t *testing.T) {
 	s := votesUnderShares[1].count(t, "75%", 7)
 	s.Want("Which majority applies?", "Playground grant (75% required)", "Ctrl+T", "Ctrl+U")
-	s.Assert(strings.Contains(s.LineWith("By the agenda"), "lost"), "the agenda's outcome is missing")
+	s.WantNot("By the agenda", "by the agenda") // the share may be one of money
+	s.Assert(strings.Contains(s.LineWith("If that is the rule"), "lost"), "the agenda's outcome is missing")
 	s.Assert(strings.Contains(s.LineWith("As usual"), "carried"), "the usual outcome is missing")
 
 	s.Press("ctrl+u", "esc", "ctrl+z", "f4").Want("Which majority applies?")

@@ -26,6 +26,7 @@ const (
 	Stated    Origin = iota // a heading gives it as the majority
 	Mentioned               // the agenda has it, perhaps as a target or an amount
 	Former                  // a heading gave it, and has changed since
+	Sample                  // a standard meeting type proposed it
 )
 
 // OriginOf returns the origin of x, which the agenda has for the vote r.
@@ -74,8 +75,8 @@ func hasChosenMajority(m *meeting.Meeting, r *meeting.Round) bool {
 }
 
 // ChoicesForElection returns a choice for each of the [OpenShares] of r, a round of an election or award,
-// and for a share that it has kept from a former heading. It returns nil if the secretary gave its rule
-// herself, or if its ballot paper uses no majority.
+// and for a share that it has kept from a former heading or a sample. It returns nil if the secretary gave
+// its rule herself, or if its ballot paper uses no majority.
 func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []MajorityChoice) {
 	if !ballot.UsesMajority(r.Rule) || hasChosenMajority(m, r) {
 		return nil
@@ -94,6 +95,11 @@ func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []Majorit
 		return nil
 	}
 
+	sample, isSample := usual, isSampleShare(m, t, usual)
+	if isSample {
+		usual.Threshold, usual.Strict, usual.Source = half, true, ""
+	}
+
 	for _, x := range shares {
 		origin := OriginOf(x, r)
 		if x == former {
@@ -103,7 +109,20 @@ func ChoicesForElection(m *meeting.Meeting, r *meeting.Round) (choices []Majorit
 			Agenda: m.ChooseMajority(r, x.On(usual)), Usual: m.ChooseMajority(r, usual), Text: x.Text, Origin: origin,
 		})
 	}
+	if isSample && SameMajority(t.Rule.Rule, sample.Rule) {
+		choices = append(choices, MajorityChoice{
+			Agenda: m.ChooseMajority(r, sample), Usual: m.ChooseMajority(r, usual), Text: t.Name, Origin: Sample,
+		})
+	}
 	return choices
+}
+
+// isSampleShare reports whether rule needs more than a simple majority, and would be only the proposal of
+// a standard meeting type if the election t had it.
+func isSampleShare(m *meeting.Meeting, t *meeting.Title, rule meeting.Rule) bool {
+	proposed := *t
+	proposed.Rule.Rule = rule.Rule
+	return 2*rule.Threshold.Num > rule.Threshold.Den && !m.HasOwnRule(&proposed)
 }
 
 // usualRule returns the rule that t would have without the share that its heading proposes. ok is false
@@ -113,7 +132,11 @@ func usualRule(m *meeting.Meeting, t *meeting.Title, proposed Majority) (_ meeti
 		proposed = Majority{}
 	}
 
-	for _, model := range []meeting.Rule{m.ProposedElection(t.Name, t.Rule.Quota).Rule, m.ElectionRule().Rule} {
+	models := []meeting.Rule{m.ProposedElection(t.Name, t.Rule.Quota).Rule, m.ElectionRule().Rule}
+	if isSampleShare(m, t, t.Rule) { // a sample may have been renamed
+		models = append(models, t.Rule)
+	}
+	for _, model := range models {
 		usual := t.Rule
 		usual.Threshold, usual.Strict, usual.Base = model.Threshold, model.Strict, model.Base
 		usual.Source = model.Source

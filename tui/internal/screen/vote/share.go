@@ -19,7 +19,7 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// This file asks which majority applies, if a share in the agenda would change the outcome of a vote.
+// This file asks which majority applies, if a share in the agenda or a sample would change the outcome of a vote.
 
 // The answers have keys that nobody presses blind. A figure would be a ballot paper, and
 // Ctrl+Y would look like the default.
@@ -33,6 +33,7 @@ var shareWordings = map[nominations.Origin]struct{ source, line, publicLine, ans
 	nominations.Stated:    {text.AgendaSays, text.UnderAgenda, text.UnderAgenda, text.ShareOfAgenda},
 	nominations.Former:    {text.AgendaSaid, text.UnderAgenda, text.UnderAgenda, text.ShareOfAgenda},
 	nominations.Mentioned: {text.AgendaSays, text.IfThatIsRule, text.IfAgendaIsRule, text.ShareIsRule},
+	nominations.Sample:    {text.SampleSays, text.UnderSample, text.UnderSample, text.ShareOfSample},
 }
 
 // A judgement is the outcome that a count would have under one majority.

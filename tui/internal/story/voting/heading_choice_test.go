@@ -31,8 +31,8 @@ var votesUnderShares = []voteUnderShare{
 	{lang.Vietnamese, "hop-chung", "Kế hoạch giải ngân (phải đạt %s)", true, 7},
 	{lang.English, "annual", "Election of Treasurer (%s majority needed)", false, 7},
 	{lang.English, "annual", "Election of Treasurer (the rules speak of %s)", false, 7},
-	{lang.Vietnamese, "hoi-dong", "Bình xét Giấy khen (từ %s số phiếu trở lên)", false, 10},
-	{lang.Vietnamese, "hoi-dong", "Bình xét Giấy khen (hoàn thành từ %s nhiệm vụ)", false, 10},
+	{lang.Vietnamese, "hoi-dong", "Bình xét Giấy khen (từ %s số phiếu trở lên)", false, 7},
+	{lang.Vietnamese, "year-end", "Bình xét 01 Giấy khen (hoàn thành từ %s nhiệm vụ)", false, 7},
 }
 
 // count holds the vote under the given share, and stops at the key that leads to its declaration.
@@ -45,6 +45,11 @@ func (v voteUnderShare) count(t *testing.T, share string, inFavour int) *story.S
 		return moveAndCount(s, "Strings", fmt.Sprint(inFavour, 12-inFavour))
 	}
 
+	return countOnlyCandidate(h, inFavour)
+}
+
+// countOnlyCandidate is like [voteUnderShare.count] for the first election of h.
+func countOnlyCandidate(h *storytest.Sitting, inFavour int) *story.Story {
 	election := h.M.Titles[0].ID
 	h.Record(meeting.Nominated{Title: election, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
 		meeting.NominationsClosed{Title: election})
@@ -94,6 +99,21 @@ func TestShare_QuestionShowsBothOutcomes(t *testing.T) {
 	s.Assert(strings.Contains(s.LineWith("As usual"), "carried"), "the usual outcome is missing")
 
 	s.Press("ctrl+u", "esc", "ctrl+z", "f4").Want("Which majority applies?")
+}
+
+func TestShare_OfSampleIsAskedIfItDecides(t *testing.T) {
+	council := storytest.PasteAgenda(t, lang.Vietnamese, "hoi-dong", "1. Bình xét Giấy khen", "2. Kites").Begin(1)
+	for key, passes := range map[string]bool{"ctrl+t": false, "ctrl+u": true} {
+		s := countOnlyCandidate(council.Copy(), 8).Press("enter", "f4")
+		s.Want("Which majority applies?", "By the sample", "only a sample")
+		r := s.Press(key, "enter").M().Rounds[0]
+		s.Assert(r.State == meeting.Declared && r.Verdict.Names[0].Passes == passes, "%s gives %+v", key, r.Verdict)
+	}
+	countOnlyCandidate(council.Copy(), 10).Want("Declare the result?")
+
+	sourced := meeting.TitleChanged{NewTitle: council.M.Titles[0].NewTitle}
+	sourced.Rule.Source = "Quy chế số 9"
+	countOnlyCandidate(council.Record(sourced), 8).Want("Declare the result?")
 }
 
 func TestShare_IsPrintedOnlyIfChosen(t *testing.T) {

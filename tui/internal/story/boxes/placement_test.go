@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -191,6 +192,30 @@ func TestItemQuestion_KeepsFormAndBlindRemark(t *testing.T) {
 	s.Press("esc").Want("Xyz", "9 3")
 	s.Press("f4", "down", "down", "enter")
 	s.Assert(itemOfBusiness(s.M()) == runningItem, "the second answer is not the running item")
+}
+
+func TestItemQuestion_KeepsDebateWithItsMotion(t *testing.T) {
+	t.Parallel()
+	const debate = "Quokka doubted the cost."
+	for item, answer := range map[int][]string{laterItem: {"down", "enter"}, runningItem: {"down", "down", "enter"}} {
+		s := typeLines(newSitting(t, "club", debateItem).open(), "The roof leaks.").Press("esc").GoTo(ui.AgendaScreen)
+		typeLines(s.SelectItem(laterItem-1).Press("space"), "The planks are rotten.").Press("f5", "Xyz", "f4")
+		typeLines(s, debate, "Action: Cyril to get a quote.").Press(answer...)
+
+		m := s.M()
+		s.Assert(itemOfBusiness(m) == item, "the motion is under item %d", itemOfBusiness(m))
+		s.Assert(strings.Contains(s.ItemText(item-1), debate), "item %d has %q", item, s.ItemText(item-1))
+		s.Assert(strings.Contains(storytest.TextUnder(m, paper.Minutes(m), item), "a quote"), "the action is elsewhere")
+		s.Assert(strings.HasPrefix(s.ItemText(runningItem-1), "The roof leaks."), "earlier text has moved")
+		s.Assert(strings.Count(s.MinutesText(), debate) == 1, "the debate is printed twice")
+	}
+}
+
+func TestRemark_FollowsMotionThatF7Moves(t *testing.T) {
+	t.Parallel()
+	s := position{cursor: laterItem}.open(t).Press("f5", "Xyz", "f7", "f5")
+	typeLines(s, "Quokka doubted the cost.").Press("f4")
+	s.Assert(s.ItemText(itemOfBusiness(s.M())-1) == "Quokka doubted the cost.", "the debate is parted from its motion")
 }
 
 func TestItemQuestion_IsUndoneWithItsAnswer(t *testing.T) {

@@ -28,6 +28,9 @@ const (
 	usualShareKey  = "ctrl+u"
 )
 
+// mostWinnersCompared is the number of winners above which the question names only those that differ.
+const mostWinnersCompared = 6
+
 // shareWordings holds the texts of the question for each origin of a share.
 var shareWordings = map[nominations.Origin]struct{ source, line, publicLine, answer lang.Text }{
 	nominations.Stated:    {text.AgendaSays, text.UnderAgenda, text.UnderAgenda, text.ShareOfAgenda},
@@ -72,6 +75,12 @@ func (j judgement) agreesWith(other judgement) bool {
 	return hasSameWinners && slices.Equal(a.Tied, b.Tied) && j.awaitsCastingVote() == other.awaitsCastingVote()
 }
 
+// winnersBeyond returns the names that win under j, but not under other.
+func (j judgement) winnersBeyond(other judgement) []string {
+	winsBoth := func(name string) bool { return slices.Contains(other.verdict.Elected, name) }
+	return slices.DeleteFunc(slices.Clone(j.verdict.Elected), winsBoth)
+}
+
 func (j judgement) awaitsCastingVote() bool { return j.round.Casting() && j.round.Cast == nil }
 
 // majorityChoices returns the pairs of majorities that could apply to the count of r.
@@ -102,7 +111,12 @@ func questionBetween(
 	c *ui.Context, r *meeting.Round, origin nominations.Origin, agenda, usual judgement,
 ) *dialog.Confirm {
 	wording := shareWordings[origin]
-	lines := []string{agenda.line(c, wording.line, false), usual.line(c, text.UnderUsual, false)}
+	isLong := len(usual.verdict.Elected) > mostWinnersCompared && !r.RatesEveryCandidate()
+	lines := []string{agenda.line(c, wording.line, isLong), usual.line(c, text.UnderUsual, isLong)}
+	if names := usual.winnersBeyond(agenda); isLong && agenda.err == nil && len(names) > 0 {
+		lines = append(lines, c.T(text.WinnersDiffer, abridgedList(c, names, mostVotersNamed)))
+	}
+
 	public := []string{agenda.publicLine(c, wording.publicLine), usual.publicLine(c, text.UnderUsual)}
 	if withholdsTotals(c, r) || withholdsWinners(c, r) {
 		lines = public

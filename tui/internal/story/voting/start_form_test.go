@@ -38,7 +38,7 @@ func TestStartForm_SavesChoicesForExportAndReturns(t *testing.T) {
 }
 
 func TestStartForm_TakesTotalsForEachPartOfCombinedPaper(t *testing.T) {
-	const totals = "{8} enter {7} enter {3} f4 enter f4 {8} f4 enter f4 {5} enter {4} f4 enter"
+	const totals = "{8} enter {7} enter {3} f4 ctrl+t enter f4 {8} f4 enter f4 {5} enter {4} f4 enter"
 	for _, start := range []string{"f4 left enter {8} f4 ", "f4 enter {8} f4 f2 {nhap so tong} enter "} {
 		s := story.Open(t, storytest.CouncilOfNine())
 		perform(s, start+totals)

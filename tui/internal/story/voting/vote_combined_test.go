@@ -23,6 +23,9 @@ func declareOpenVotes(s *story.Story) {
 	s.T.Helper()
 	for len(s.M().OpenRounds()) > 0 && s.Presses < 200 {
 		s.Press("f4")
+		if strings.Contains(s.Screen(), text.WhichMajority[0]) {
+			s.Press("ctrl+t")
+		}
 		if strings.Contains(s.Screen(), "╭") {
 			s.Press("enter")
 		}

@@ -149,7 +149,9 @@ func TestAllForKey_CouncilDecides57Awards(t *testing.T) {
 		s.Assert(presses < 12, "F4 does not reach the count")
 		s.Press("f4")
 	}
-	typeLines(s, "=", "=", "=", "= 12- 57-", "=", "=", "=", "=", "=", "=").Press("f4").Declare()
+	typeLines(s, "=", "=", "=", "= 12- 57-", "=", "=", "=", "=", "=", "=").Press("f4")
+	s.Want("55 tên đạt", "57 tên đạt", "Tùy theo tỷ lệ: Tổ số 12")
+	s.Press("ctrl+t").Declare()
 
 	against := map[string]int{}
 	for _, n := range lastRound(s).Verdict.Names {

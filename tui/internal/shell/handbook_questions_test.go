@@ -137,24 +137,24 @@ func TestHandbook_HasPhrasesForEveryInstruction(t *testing.T) {
 		for _, topic := range topicsIn(l) {
 			namesKeyOrCommand := strings.Contains(topic.Text, "`")
 			if namesKeyOrCommand && len(topic.Phrases) == 0 {
-				t.Errorf("%q in %q has no <!-- ask: … --> line", topic.Heading, topic.Chapter)
+				t.Errorf("%q in %q has no phrases in tui/docs/phrases", topic.Heading, topic.Chapter)
 			}
 		}
 	}
 }
 
-func TestHandbook_DrawsNoPhrases(t *testing.T) {
-	const plain = "## Kites\n\nFly one."
-	const withPhrases = "## Kites\n\n<!-- ask: wind; string -->\n<!-- ask: tail -->\nFly one."
-	if got := widget.MarkdownSections(withPhrases)[1].Phrases; !slices.Equal(got, []string{"wind", "string", "tail"}) {
-		t.Errorf("the phrases are %q", got)
-	}
+func TestHandbookPhrases_EveryKeyNamesSection(t *testing.T) {
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		phrases, err := display.HandbookPhrases(l)
+		if err != nil || len(phrases) == 0 {
+			t.Fatalf("the phrases in %v have %d keys: %v", l, len(phrases), err)
+		}
 
-	for width := 20; width <= 160; width++ {
-		f := handbookFrame(width)
-		got, want := widget.RenderMarkdown(f, withPhrases), widget.RenderMarkdown(f, plain)
-		if !slices.Equal(got, want) {
-			t.Errorf("at %d columns, the page is %q, want %q", width, got, want)
+		for _, topic := range topicsIn(l) {
+			delete(phrases, strings.TrimPrefix(topic.Chapter+" › "+topic.Heading, " › "))
+		}
+		for key := range phrases {
+			t.Errorf("%q names no section in %v", key, l)
 		}
 	}
 }

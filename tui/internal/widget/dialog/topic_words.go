@@ -45,7 +45,8 @@ func englishStem(word string) string {
 	word = cmp.Or(usualForms[word], word)
 	for _, ending := range []string{"s", "ing", "ed", "ion", "ly", "ment", "al", "e"} {
 		stem := strings.TrimSuffix(word, ending)
-		if len(stem) >= shortest && stem != "not" && word != "comment" { // "note" is not "not", nor "comment" "come"
+		// No stem is shorter than its ending, so "comment" and "moment" stay whole. "Note" is not "not".
+		if len(stem) >= max(shortest, len(ending)) && stem != "not" {
 			word = stem
 		}
 	}

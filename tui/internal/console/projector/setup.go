@@ -39,6 +39,9 @@ func (p *Projector) IsInUse(m *meeting.Meeting) bool {
 	return p.setupOf(m) != noProjector || p.IsShownElsewhere() || hasViewers
 }
 
+// IsDeclined reports whether the secretary has answered that m has no projector, and nothing shows its slides.
+func (p *Projector) IsDeclined(m *meeting.Meeting) bool { return p.open.WasAsked && !p.IsInUse(m) }
+
 // setupOf returns the setup of m. A second screen does not apply to a meeting that never asks
 // about it, unless the secretary chose it there.
 func (p *Projector) setupOf(m *meeting.Meeting) setup {

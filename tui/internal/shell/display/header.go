@@ -60,8 +60,8 @@ func (s *moment) heading(c *ui.Context) (heading, state string) {
 
 // audienceLabel returns the header text that says what the audience sees, and
 // the minimum width to which it may be shortened. On an assistant's device, the
-// text gives the code for reconnecting instead. It returns "" if there is no projector
-// and no slide is chosen.
+// text gives the code for reconnecting instead. It returns "" if there is no projector,
+// unless the secretary has asked for a slide.
 func (s *moment) audienceLabel() (label string, least int) {
 	choice := s.Room.Choice()
 	chosen := choice.ForceSlide || (choice.Scene.Kind != "" && !choice.Implied)
@@ -69,6 +69,8 @@ func (s *moment) audienceLabel() (label string, least int) {
 	case s.Screens.IsStation():
 		label = s.T(text.StationReturn, s.Screens.Station.ReconnectCode)
 		return s.Theme.Text.Render(label), widget.Width(label)
+	case s.Room.IsDeclined(s.Screens.Meeting()) && !choice.ForceSlide:
+		return "", 0
 	case s.Room.IsInUse(s.Screens.Meeting()), chosen:
 		label = s.Room.Label(s.Frame, s.Screens.PublicMeeting())
 		return s.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)

@@ -163,8 +163,8 @@ func officerNames(s *story.Story, role meeting.Role) string {
 func TestHead_GivesEveryDetailWithoutTyping(t *testing.T) {
 	t.Parallel()
 	s := previewHead(t, "gb", "annual", allotmentHead)
-	s.Want("→ Marsh End Allotment Society", "→ Secretary: Ben Holt")
-	s.WantNot("×")
+	s.Want("Meeting details: Marsh End Allotment Society", "Meeting details: Secretary: Ben Holt")
+	s.WantNot("Left out")
 
 	detailsForm(s)
 	s.WantRow("Organisation", "→ Marsh End Allotment Society")

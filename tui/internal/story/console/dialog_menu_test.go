@@ -28,7 +28,7 @@ func TestFooter_ShowsOnlyTaughtKeysOfDialog(t *testing.T) {
 				commands++
 				s.Assert(!strings.Contains(s.KeyHints(), " "+controls.KeyName(key)+" "), "%s shows %s", sc.Name, key)
 				s.Assert(dialog.Key{Name: key}.Press().String() == key, "%s: the menu cannot press %s", sc.Name, key)
-				s.Want("F2 menu: ")
+				s.Want("F2 menu")
 			}
 		}
 	}

@@ -26,12 +26,12 @@ func TestExport_DocumentSets(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Backend.ExtraDocuments = []string{"invitation", "draft", "news"}
 	s.Press("f7", "down")
-	s.Want("▸ In trước hội nghị", "gồm 1 văn bản  │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
+	s.Want("▸ In trước hội nghị", "gồm 1 văn bản  │", "Giấy mời", "Bổ sung: chưa có thư ký")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "invitation ballot docx pdf", "requested %v",
 		s.Backend.ExportArgs)
 	s.Press("esc").Show(ui.AgendaScreen).Press("enter", "f8", "enter", "f7")
-	s.Want("▸ Để ký")
+	s.Want("▸ Bản chính thức, để ký")
 	s.Press("down", "enter")
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "draft docx pdf", "requested %v", s.Backend.ExportArgs)
 	s.Press("esc", "f7", "thư ký", "enter")
@@ -97,7 +97,7 @@ func TestExport_EmptyDocumentOffersFix(t *testing.T) {
 
 func TestExport_OffersShortMinutes(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f7")
-	s.Want("Để ký", "Biên bản rút gọn để đọc")
+	s.Want("Bản chính thức, để ký", "Biên bản rút gọn để đọc")
 	s.Press("rut gon", "enter")
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "reading docx pdf", "requested %v", s.Backend.ExportArgs)
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // On every screen and dialog, F4 has a label and the only violet badge. The keys
-// follow in their fixed order, and no key or label appears twice.
+// follow in their fixed order, no key or label appears twice, and each hint is a plain phrase.
 func TestFooter_OffersEachActionOnce(t *testing.T) {
 	t.Parallel()
 	order := []string{"Enter", "Space", "+", "-", "Del"}
@@ -28,11 +28,8 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 			s.Assert(strings.Count(s.App.View().Content, violet) <= 1, "%s: the step is %q", v.Name, step)
 			step, _, _ = strings.Cut(strings.ToLower(step), " (")
 			seen, last := map[string]bool{step: true}, -1
-			for hint := range strings.SplitSeq(s.KeyHints(), "  ") {
-				key, label, found := strings.Cut(strings.TrimSpace(hint), " ")
-				if !found {
-					continue
-				}
+			for _, hint := range footerHints(s) {
+				key, label, _ := strings.Cut(hint, " ")
 				position := slices.Index(order, key)
 				if position < 0 {
 					position = len(order)
@@ -48,6 +45,61 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 			} else {
 				s.Assert(len(s.App.Controls().Buttons()) > 0, "%s: the dialog has no buttons", v.Name)
 			}
+
+			for _, width := range []int{80, 160} {
+				s.Resize(width, 24)
+				for _, problem := range crypticHints(s) {
+					t.Errorf("%s in %s at %d columns: %s", v.Name, l, width, problem)
+				}
+			}
+		}
+	}
+}
+
+// footerHints returns the key hints of the footer, each with its label.
+func footerHints(s *story.Story) (hints []string) {
+	for hint := range strings.SplitSeq(s.KeyHints(), "  ") {
+		if hint = strings.TrimSpace(hint); strings.Contains(hint, " ") {
+			hints = append(hints, hint)
+		}
+	}
+	return hints
+}
+
+// crypticHints describes each way in which the footer is not a few keys with plain phrases.
+func crypticHints(s *story.Story) (problems []string) {
+	controls := s.App.Controls()
+	isCounting := controls.Screen() == ui.VoteScreen && len(s.M().OpenRounds()) > 0
+	others := 0
+	for _, hint := range footerHints(s) {
+		key, label, _ := strings.Cut(hint, " ")
+		isBare := slices.Contains([]string{"add", "stop", "thêm", "thôi"}, strings.TrimPrefix(
+			strings.TrimPrefix(label, "then Enter "), "rồi Enter "))
+		switch {
+		case strings.Contains(hint, "…"), isBare, key == "↑↓" && (label == "move" || label == "di chuyển"):
+			problems = append(problems, hint+" is cryptic")
+		case strings.HasPrefix(label, "Enter ") && !isCounting:
+			problems = append(problems, hint+" lacks “then”")
+		case key == "F2" && strings.Contains(label, ":"):
+			problems = append(problems, hint+" lists commands")
+		case key != "F2" && key != "F1":
+			others++
+		}
+	}
+	if isFinding := strings.Contains(s.KeyHints(), "Ctrl+R"); others > 4 && !isCounting && !isFinding {
+		problems = append(problems, "more than four hints: "+s.KeyHints())
+	}
+	return problems
+}
+
+func TestFooter_OffersInvalidAndPreviousBeforeMarks(t *testing.T) {
+	for l, want := range map[lang.Lang][]string{
+		lang.English: {"Ctrl+X invalid", "PgUp previous"}, lang.Vietnamese: {"Ctrl+X ", "PgUp "},
+	} {
+		s := story.OpenIn(t, l, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen).Press("enter")
+		s.Resize(80, 24)
+		for _, hint := range want {
+			s.Assert(strings.Contains(s.KeyHints(), hint), "the footer lacks %q", hint)
 		}
 	}
 }
@@ -56,8 +108,8 @@ func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 	listed := story.Nominated(5, 5, 3)
 	s := story.Open(t, listed[:len(listed)-1]).Show(ui.NominationsScreen)
 	s.Want("F4  Đề cử thêm")
-	s.WantNot("+ Enter đề cử")
-	s.Choose(text.SkipOrPostpone).Press("enter").Want("F4  Chốt danh sách", "+ Enter đề cử")
+	s.WantNot("+ rồi Enter đề cử")
+	s.Choose(text.SkipOrPostpone).Press("enter").Want("F4  Chốt danh sách", "+ rồi Enter đề cử")
 	s.WantNot("Space")
 	s.Press("space")
 	s.Assert(s.M().Titles[0].Closed, "the key that the footer omits does not work")
@@ -122,4 +174,24 @@ func TestFooter_NamesUsualF4AfterSentence(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Sign("+")
 	s.Press("thanh tra", "enter", "Nine people applied.", "enter")
 	s.Want("Written in", "F4  Close nominations")
+}
+
+func TestHeader_NamesNoSlideWithoutProjector(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-")).Show(ui.VoteScreen)
+	s.Resize(140, 30)
+	s.Press("enter", "f4", "enter")
+	s.Assert(len(s.M().OpenRounds()) == 0, "the result is not declared")
+	s.WantNot("F9:")
+	s.UseSecondScreen()
+	s.Want("F9:")
+}
+
+func TestDecisions_MarkOutcomeOfEachVote(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	for _, motion := range [][2]string{{"Buy a kite", "4 1 0"}, {"Sell the kite", "1 4 0"}} {
+		s.Choose(text.MotionOpen).Press(motion[0], "tab", motion[1], "enter", "enter")
+	}
+	s.Show(ui.DecisionsScreen).WantRow("Buy a kite", "✓")
+	s.WantRow("Sell the kite", "✗")
+	s.Want("4 for, 1 against", "1 for, 4 against")
 }

@@ -101,7 +101,7 @@ func TestGrid_SurvivesDialogsInLowWindows(t *testing.T) {
 	for _, scenario := range seeded.Sample(story.ScreenScenarios()) {
 		s := scenario.Open(t, lang.English).Press("f2")
 		for height := 18; height <= 24; height += 2 {
-			s.Resize(110, height)
+			s.Resize(120, height)
 			s.Assert(len(paneCorners(s)) >= 2, "%s lacks its panes", scenario.Name)
 		}
 	}

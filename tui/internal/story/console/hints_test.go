@@ -82,7 +82,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
 		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.SkipOrPostpone.Label, text.AskWhichItem},
-		"a missing detail":      {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
+		"a missing detail":      {begun, "", nil, "", "f7", lang.Text{}, text.MissingSecretary},
 		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed.Label},
 		"first scores":          {begun, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresTotal},
 		"entries":               {begun, "8 left", text.RegisterNone, "", "+", lang.Text{}, text.RegisterNames},
@@ -100,7 +100,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 					message = text.Explain(l, says)
 				}
 				if s.M().Phase() == meeting.Running {
-					message = strings.ReplaceAll(message, " + ", " + Enter ")
+					message = strings.ReplaceAll(message, " + ", " + "+text.KeyThen[l]+" Enter ")
 				}
 				s.Assert(showsText(s, message), "it does not say %q", message)
 				for _, key := range strings.Fields(h.press) {

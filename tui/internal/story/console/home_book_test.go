@@ -141,7 +141,7 @@ func TestBook_NeedsOnlyTaughtKeys(t *testing.T) {
 	c := newClub(t)
 	c.OnKey = story.AllowOnlyTaughtKeys(t, c.App)
 	c.Press("f2").WantNot("Ctrl+N")
-	c.Press("esc").WantNot("Ctrl+N")
+	c.Press("esc").Want("Ctrl+N take minutes now") // a shortcut for the menu's first row
 	c.Press("tab", "space").Want("▸[✓]", "Recorded for the next meeting")
 	c.Press("f2", "enter").Want("Take minutes for which meeting?")
 }

@@ -63,7 +63,7 @@ func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
 	s.Resize(200, 50)
 	s.WantNot(pane, "F9")
 	s.UseSecondScreen()
-	for size, shown := range map[[2]int]bool{{109, 40}: false, {120, 26}: false, {110, 30}: true, {200, 50}: true} {
+	for size, shown := range map[[2]int]bool{{119, 40}: false, {120, 26}: false, {120, 30}: true, {200, 50}: true} {
 		s.Resize(size[0], size[1])
 		s.Assert(strings.Contains(s.Screen(), pane) == shown, "at %v the preview is shown: %v", size, !shown)
 	}

@@ -14,7 +14,7 @@ func TestMenu_RanksWholeWordsFirst(t *testing.T) {
 		"tie":              "Settle", // not "Tiếng Việt"
 		"returned":         "Mark present",
 		"returned minutes": "Open a file",
-		"dự thay":          "Absent, substitute",
+		"dự thay":          "Mark absent",
 	} {
 		listed := s.Press("ctrl+u", typed).Listed()
 		s.Assert(strings.HasPrefix(listed[0], want), "%q lists %q", typed, listed)

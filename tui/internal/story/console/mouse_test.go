@@ -29,7 +29,8 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 	s.WantRow("▸  4 ", "✓ có mặt")
 	s.Send(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
 	s.WantRow("▸  1 ", "✓ có mặt")
-	storytest.ClickText(s, "+ Enter thêm")
+	s.Resize(110, 24)
+	storytest.ClickText(s, "+ rồi Enter thêm")
 	s.WantText(text.JoinsHow)
 	s.Press("esc")
 	storytest.ClickText(s, "Chương trình")
@@ -55,7 +56,7 @@ func TestMouse_CannotRecordDecisions(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-"))
 	s.Show(ui.VoteScreen).Press("enter", "1")
 	s.WantNoEvents(func() {
-		for _, key := range []string{"Enter ghi phiếu", ". để trống", " F4  "} {
+		for _, key := range []string{"Enter ghi", "Ctrl+X hỏng", " F4  "} {
 			storytest.ClickText(s, key)
 		}
 	})

@@ -18,7 +18,7 @@ func TestScreens_AreFramedAtEverySize(t *testing.T) {
 	t.Parallel()
 	for _, scenario := range seeded.Sample(story.ScreenScenarios()) {
 		s := scenario.Open(t, lang.Vietnamese)
-		for _, size := range [][2]int{{60, 18}, {80, 24}, {110, 18}, {140, 40}} {
+		for _, size := range [][2]int{{60, 18}, {80, 24}, {120, 18}, {140, 40}} {
 			s.Resize(size[0], size[1])
 			screen := s.Framed()
 			from, to := strings.Index(screen, "\n╭"), strings.LastIndex(screen, "╯\n")

@@ -107,7 +107,7 @@ func TestSidebar_ShowsAssistantNoConfidentialMotion(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
 		meeting.MotionSubmitted{Item: story.ItemID(3), Submission: motion}))
 	s.Resize(120, 40)
-	s.Want("Zqx")
+	s.Show(ui.AgendaScreen).SelectItem(2).Want("Zqx")
 	views := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
 	s.Assert(strings.Contains(views, "Thảo luận") && !strings.Contains(views, "Zqx"), "the teller sees\n%s", views)
 }

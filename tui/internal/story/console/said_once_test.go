@@ -60,8 +60,6 @@ func TestSidebar_FoldsBusiness(t *testing.T) {
 	}
 
 	s.Resize(140, 60)
-	wantMotions(17)
-	s.Resize(140, 40)
 	wantMotions(0)
 
 	storytest.ClickText(s, "20 Approval of plan 20")

@@ -16,14 +16,15 @@ import (
 func TestFooter_NamesEnterAfterPlus(t *testing.T) {
 	s := openClub(t, fieldItem)
 	s.Resize(120, 30)
-	s.Want("+ Enter insert item")
+	s.Show(ui.DecisionsScreen).Want("+ then Enter add decision")
+	s.Show(ui.AgendaScreen)
 	s.Press("+", "enter", "Clubhouse roof", "f4")
 	isAdded := func(it *meeting.Item) bool { return it.Name == "Clubhouse roof" }
 	s.Assert(slices.ContainsFunc(s.M().Items, isAdded), "the item is missing")
 
 	s.Press("f2", "screen: people").WantRow("▸", "2 Enter")
-	s.Press("enter", "right").Want("Press + Enter to add")
-	story.OpenIn(t, lang.English, plannedClub()).Show(ui.AgendaScreen).WantNot("+ Enter")
+	s.Press("enter", "right").Want("Press + then Enter to add")
+	story.OpenIn(t, lang.English, plannedClub()).Show(ui.AgendaScreen).WantNot("+ then Enter")
 }
 
 // A sign that waits in the line must be shown with its Enter, and any other without.
@@ -50,10 +51,10 @@ func TestFooter_NamesEnterExactlyIfSignWaits(t *testing.T) {
 func TestFooter_SaysThatLettersStartName(t *testing.T) {
 	s := openClub(t, electionItem, nominate("Cleo Vane"))
 	s.Resize(200, 30)
-	s.Show(ui.NominationsScreen).Want("a…z type a name")
-	s.Show(ui.SpeakersScreen).Want("a…z type a name")
-	s.Show(ui.AttendanceScreen).Press("right").Want("a…z type a name")
-	s.Show(ui.DecisionsScreen).Want("a…z write in item 5")
+	s.Show(ui.NominationsScreen).Want("Type a name")
+	s.Show(ui.SpeakersScreen).Want("Type a name")
+	s.Show(ui.AttendanceScreen).Press("right").Want("Type a name")
+	s.Show(ui.DecisionsScreen).Want("Type the minutes")
 }
 
 func TestFooter_SaysThatNextStepRecordsPaper(t *testing.T) {

@@ -86,5 +86,5 @@ func TestItemForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
 func TestWindowsConsole_AgendaIsPastedOnTheScreen(t *testing.T) {
 	s := storytest.OnWindowsConsole(t, story.Created(5))
 	storytest.SendBurst(s, "Welcome and apologies\rAny other business\r")
-	s.Want("Welcome and apologies", "Any other business", "Số mục: 2")
+	s.Want("Welcome and apologies", "Any other business", "2 mục")
 }

@@ -33,7 +33,7 @@ func TestAgendaImport_FromFileAfterPreview(t *testing.T) {
 		s.Backend.Reports["agenda.md"] = agendaFile
 		s.Find("import an agenda")
 		s.Press("enter").ChooseRow(text.FileAgenda[lang.English])
-		s.Want("× Agenda", "¶ They rose")
+		s.Want("Left out: Agenda", "¶ They rose")
 	})
 	s.Press("enter")
 	wantImportedAgenda(s, s.M())
@@ -81,11 +81,11 @@ func TestAgendaImport_PreviewShowsEveryLineWithItsRole(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)[:1])
 	s.Paste(agendaLetter)
 	s.Resize(80, 30)
-	s.Want("× Oak Club", "¶ Hear the surveyor", "× Any other business")
+	s.Want("Left out: Oak Club", "¶ Hear the surveyor", "Left out: Any other business")
 	s.WantRow("2. Roof", "Alma Reed")
 	indent := func(words string) int { return strings.Index(s.LineWith(words), words) }
 	s.Assert(indent("a) Slates") > indent("2. Roof"), "the sub-item is not indented")
-	s.Want("This number does not follow", "Items: 5 · text: 1 · left out: 4 · to check (?): 2")
+	s.Want("This number does not follow", "5 items · 4 lines left out · 2 lines to check")
 	s.Press("n")
 	s.Want("may be part of the agenda")
 	s.Press("+")

@@ -238,7 +238,7 @@ func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 	storytest.CreateMeeting(s, "Cụm 2")
 	s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
 	s.Paste("5\tBế mạc\tChủ trì")
-	s.Want("1. Khai mạc", "Số mục: 3")
+	s.Want("1. Khai mạc", "3 mục")
 	s.WantRow("Bế mạc", "Chủ trì", "5 phút")
 	s.Press("ctrl+s")
 	items := storytest.LastMeeting(s).Items

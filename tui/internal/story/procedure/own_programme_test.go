@@ -179,10 +179,10 @@ func TestAgendaPreview_MarksLinesThatGiveDetails(t *testing.T) {
 	s.Resize(120, 40)
 	s.Paste(ownProgramme)
 	for _, line := range []string{"Hội nghị tổng kết năm", "của Cụm Mây", "Thời gian: 14h00", "Địa điểm:", "Chủ trì:"} {
-		s.Assert(strings.Contains(s.LineWith(line), "→"), "%q is not marked", line)
+		s.Assert(strings.Contains(s.LineWith(line), "Thông tin cuộc họp:"), "%q is not marked", line)
 	}
-	s.Assert(strings.Contains(s.LineWith("SỞ MÂY"), "→"), "the line with the town is not marked")
-	s.Assert(strings.Contains(s.LineWith("CHƯƠNG TRÌNH"), "×"), "the name of the document is not left out")
+	s.Assert(strings.Contains(s.LineWith("SỞ MÂY"), "Thông tin cuộc họp:"), "the line with the town is not marked")
+	s.Assert(strings.Contains(s.LineWith("CHƯƠNG TRÌNH"), "Bỏ qua:"), "the name of the document is not left out")
 }
 
 func TestHeadsForm_KeepsLongNameWhenNextIsTyped(t *testing.T) {

@@ -17,13 +17,13 @@ import (
 
 func TestAgendaPreview_LooksLikeProgramme(t *testing.T) {
 	s := planOwnAgenda(t, "board", "Kite Club", "Agenda", "19:00\tRoof.\tAlma Reed", "19:20\tClose\tDev Marsh")
-	s.Want("× Kite Club", "19:00–19:20  Roof  ")
+	s.Want("Left out: Kite Club", "19:00–19:20  Roof  ")
 	s.WantRow("19:00–19:20", "Alma Reed")
 	s.WantNot("read as", "level 1", "Line 3", "0 left out")
 
 	s.Press("end", "f2").ChooseRow(text.Capitalise(text.AgendaLeaveOut[lang.English]))
-	s.Want("× 19:20")
-	s.Press("ctrl+z").WantNot("× 19:20")
+	s.Want("Left out: 19:20")
+	s.Press("ctrl+z").WantNot("Left out: 19:20")
 }
 
 func TestAgendaPreview_EditsTimeTitleAndPresenter(t *testing.T) {

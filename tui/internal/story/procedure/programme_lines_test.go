@@ -70,8 +70,8 @@ func TestPreview_ProposesSeatsThatCountOnlyAfterEnter(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "annual",
 		"1. Election of three committee members and two auditors", "2. Election of two Treasurer", "3. Close")
-	s.WantRow("Committee members", "3 seats? Enter confirms")
-	s.WantRow("Vote: Treasurer", "2 seats? Enter confirms")
+	s.WantRow("Committee members", "3 seats, to be confirmed")
+	s.WantRow("Vote: Treasurer", "2 seats, to be confirmed")
 	m := s.Press("enter", "4", "home", "f4").M()
 	got := ui.JoinNames(m.Titles, func(t *meeting.Title) string { return fmt.Sprint(t.Name, " ", t.Rule.Quota) })
 	s.Assert(got == "Committee members 3, Auditors 4", "the elections are %s", got)
@@ -124,8 +124,8 @@ func TestMotionRow_BecomesSubmissionWithMajorityOfItsOwn(t *testing.T) {
 		if !inPreview {
 			s.Press("f4")
 		}
-		s.WantRow("Motion: That the fee rise", "more than half")
-		s.Press("home", "down", "ctrl+e", "tab", "2/3", "f4").WantRow("Motion: That the fee rise", "2/3")
+		s.WantRow("· Motion", "more than half")
+		s.Press("home", "down", "ctrl+e", "tab", "2/3", "f4").WantRow("· Motion", "2/3")
 		if inPreview {
 			s.Press("f4")
 		}

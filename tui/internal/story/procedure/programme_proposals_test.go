@@ -185,7 +185,7 @@ func TestPreview_MarksLetterheadAsUsed(t *testing.T) {
 	s := story.Open(t, nil).Press("+", "enter")
 	s.Paste(officialHead + "1. Khai mạc\n2. Bế mạc")
 
-	s.Want("→ SỞ MÂY")
+	s.Want("Thông tin cuộc họp: SỞ MÂY")
 }
 
 func TestPreview_ProposesOneSeatForPresidingOfficer(t *testing.T) {

@@ -30,7 +30,7 @@ func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}))
 	s.Resize(100, 24)
-	s.Show(ui.DecisionsScreen).Want("a…z ghi vào mục 1")
+	s.Show(ui.DecisionsScreen).Want("Gõ biên bản")
 	s.Press("Bàn đã cũ", "esc")
 	s.Assert(s.ItemText(0) == "Bàn đã cũ", "the item has %q", s.ItemText(0))
 	s.Press("ctrl+f").Want(text.Capitalise(text.FindRow.Label[lang.Vietnamese]))

@@ -102,7 +102,7 @@ func TestPage_ReportsMissingWordListOnce(t *testing.T) {
 
 func TestPage_SecondEscStaysOutOfText(t *testing.T) {
 	s := startRoofPage(t).Press("esc")
-	s.Want("a…z " + text.PaneLeave.Label[lang.English])
+	s.Want("Type the minutes")
 	s.WantNoEvents(func() { s.Press("esc").Show(ui.AttendanceScreen).WantTab("Members") })
 }
 

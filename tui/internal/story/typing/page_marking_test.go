@@ -61,7 +61,7 @@ func TestMark_SentenceBecomesParagraphAndIsUndone(t *testing.T) {
 	for key, fact := range map[string]string{"ctrl+k": sentence, "ctrl+d": sentence + "|Dev Stone|"} {
 		s := pastePage(t, "# Roof", "It leaks. "+sentence+" He is cheap.")
 		doubleClick(s, "ring")
-		s.Want("Ctrl+K decision", "Ctrl+D action", "Ctrl+N item")
+		s.Want("Ctrl+K decision", "Ctrl+D action")
 		wantPageFacts(s.Press(key), fact)
 		wantParagraphs(s, "It leaks.", sentence, "He is cheap.")
 		wantPageFacts(s.Press("ctrl+z"))

@@ -31,7 +31,7 @@ func TestPane_ListsAgendaActionsAndPeopleInWideWindow(t *testing.T) {
 }
 
 func TestPane_TicksAndJumpsAtAnyWidth(t *testing.T) {
-	for _, size := range [][2]int{{160, 45}, {110, 24}, {80, 24}} {
+	for _, size := range [][2]int{{160, 45}, {120, 24}, {80, 24}} {
 		s := openPane(t, size[0], size[1])
 		s.Press("ctrl+r", "tab", "down", "space")
 		s.Want("▸ [✓] Priya Nair: renew", "Actions · 1 open")

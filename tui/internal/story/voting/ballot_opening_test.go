@@ -44,8 +44,7 @@ func TestStartForm_AsksOnceForPapersIssued(t *testing.T) {
 
 func TestStartForm_KeysOfDemoOpenClubBallot(t *testing.T) {
 	s := story.OpenIn(t, lang.English, clubBallot(5)).Press("f4")
-	s.Want("Absent members voting in writing")
-	s.Assert(!strings.Contains(s.Screen(), "Voters may also pick"), "the further line is not under More")
+	s.WantNot("Absent members voting in writing", "Voters may also pick") // they are under More
 
 	perform(s, "enter {4} enter {1} enter {1} enter {2} enter")
 	wantIssued(s, 4)

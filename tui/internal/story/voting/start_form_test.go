@@ -14,7 +14,7 @@ import (
 )
 
 func TestStartForm_RemembersChoicesButNotPapersIssued(t *testing.T) {
-	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 left enter {19} tab tab right f4 "+
+	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 left enter {19} tab right f4 "+
 		"{12} enter {6} enter {1} f4 enter f4 f4 f4 {cleo} enter f4 f4 f4", "Chair", "Clerk")
 	r := s.M().Rounds[1]
 	s.Assert(r.Method == meeting.SecretTotals && r.Nobody == meeting.Reopen && *r.Issued == 20, "the vote is %+v", r)
@@ -31,7 +31,7 @@ func TestStartForm_IsOneUndo(t *testing.T) {
 }
 
 func TestStartForm_SavesChoicesForExportAndReturns(t *testing.T) {
-	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 enter {19} tab tab right f7", "Chair")
+	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 enter {19} tab right f7", "Chair")
 	storytest.WantOnceInDocument(t, paper.Ballots(s.M())[:1], "Re-open nominations")
 	s.Assert(len(s.M().Rounds) == 0, "the export opened the vote")
 	s.Assert(*s.Press("f4").M().Rounds[0].Issued == 19, "the form lost its input")

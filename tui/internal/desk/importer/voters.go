@@ -2,11 +2,13 @@ package importer
 
 import (
 	"slices"
+	"strings"
 
 	"charm.land/lipgloss/v2"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -16,7 +18,7 @@ import (
 	"thuky/tui/internal/widget/sheetview"
 )
 
-// This file shows who will have a vote, and asks about the groups of a typed list.
+// This file shows who will have a vote, and asks about the groups that may have none.
 
 // An electorate describes who will have a vote after an import.
 type electorate struct {
@@ -31,8 +33,7 @@ func (v *preview) findElectorate() electorate {
 	e := electorate{isDoubtful: map[int]bool{}}
 	for i, l := range v.lines {
 		_, isUnusual := slices.BinarySearch(doubts, l.Number)
-		isAnswered := v.isHeading(i) && l.Number <= v.lastGroupAsked
-		if isUnusual && !isAnswered && slices.ContainsFunc(v.membersOn(i, i), hasVote) {
+		if isUnusual && !v.settledVotes[l.Number] && slices.ContainsFunc(v.membersOn(i, i), hasVote) {
 			e.isDoubtful[l.Number] = true
 		}
 	}
@@ -100,33 +101,46 @@ func (v *preview) votersLine(f widget.Frame) string {
 	return ui.JoinParts(parts...)
 }
 
-// askAboutGroup returns the request that asks whether those below the next heading of a typed list
-// have a vote. It returns nil if no such heading remains.
+// askAboutGroup returns the request that asks whether the next doubtful group has a vote, or nil if none
+// remains. A group is those below a heading, or those who share words such as "Đảng viên dự bị".
 func (v *preview) askAboutGroup(f widget.Frame) request.Request {
-	if !v.isTyped {
-		return nil
-	}
-
 	for i, l := range v.lines {
 		heading := v.groupHeadings[l.Number]
-		if l.Number <= v.lastGroupAsked || !attendance.IsGroupHeading(heading) {
+		isDoubtful := (v.isTyped && attendance.IsGroupHeading(heading)) || label.NonVoterPhrase(heading.Text) != ""
+		if !isDoubtful || v.settledVotes[l.Number] {
 			continue
 		}
 		if group := v.membersOn(i, i); slices.ContainsFunc(group, hasVote) {
 			return ui.OpenDialog{Dialog: v.groupPicker(f, heading, group)}
 		}
 	}
-	return nil
+
+	phrases, shared := attendance.LikelyNonVoters(v.target, v.plan), ""
+	var group []*roster.Entry
+	for i, e := range v.plan.Entries {
+		phrase := phrases[e.Line]
+		if phrase != "" && !e.NoVote && !v.settledVotes[e.Line] && (group == nil || phrase == shared) {
+			group, shared = append(group, &v.plan.Entries[i]), phrase
+		}
+	}
+	if group == nil {
+		return nil
+	}
+	return ui.OpenDialog{Dialog: v.groupPicker(f, roster.Left{Text: text.Capitalise(shared)}, group)}
 }
 
-// groupPicker returns the dialog that asks whether the group below heading has a vote.
+// groupPicker returns the dialog that asks whether the group with the given heading has a vote.
 func (v *preview) groupPicker(f widget.Frame, heading roster.Left, group []*roster.Entry) dialog.Dialog {
 	askNext := ui.WithContext(func(c *ui.Context) request.Request { return v.askAboutGroup(c.Frame) })
-	option := func(label lang.Text, updated importFile) dialog.Option {
-		updated.lastGroupAsked = heading.Line
-		return dialog.Option{Label: text.Capitalise(f.T(label)), Result: request.Batch{v.refresh(updated), askNext}}
+	names := ui.JoinNames(group, func(e *roster.Entry) string { return e.Unit })
+	option := func(answer lang.Text, updated importFile) dialog.Option {
+		updated.settledVotes[heading.Line] = true
+		return dialog.Option{Label: text.Capitalise(f.T(answer)), Result: request.Batch{v.refresh(updated), askNext}}
 	}
 
-	options := []dialog.Option{option(text.VoterYes, v.importFile), option(text.VoterNo, v.withVotesSwitched(group))}
-	return dialog.NewPick(f.T(text.VotersQuestion, heading.Text), options, nil).Unselected()
+	options := []dialog.Option{
+		option(text.VoterYes, v.withVotesSettled(group)), option(text.VoterNo, v.withVotesSwitched(group)),
+	}
+	title := f.T(text.VotersQuestion, strings.TrimSuffix(heading.Text, ":")+":")
+	return dialog.NewPick(title, options, nil).WithReport(names).Unselected()
 }

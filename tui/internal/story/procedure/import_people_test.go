@@ -1,0 +1,30 @@
+package procedure_test
+
+import (
+	"testing"
+
+	"thuky/meeting/lang"
+)
+
+func TestListPreview_AsksAboutProbationers(t *testing.T) {
+	const voters = "\nLê Thị Na\tBí thư\t\nVũ Văn Bo\tGiáo viên\t\n"
+	for _, list := range []string{
+		"Họ và tên\tChức vụ\tGhi chú" + voters + "Tạ Văn Quý\tĐảng viên dự bị\t\nĐỗ Thị Xuyến\tKế toán\tDự bị",
+		"Họ và tên\tChức vụ\tDự bị" + voters + "Tạ Văn Quý\tGiáo viên\tX\nĐỗ Thị Xuyến\tKế toán\tx",
+		"Lê Thị Na\nVũ Văn Bo\nTạ Văn Quý (dự bị)\nĐỗ Thị Xuyến, Giáo viên, đảng viên dự bị",
+	} {
+		s := submitFirstList(t, lang.Vietnamese, "chi-bo", list)
+		s.WantNoEvents(func() { s.Press("f4", "f4", "f4").Want("Dự bị: Nhóm này") })
+		s.ChooseRow("Không")
+		wantVoters(s.Press("f4"), "Lê Thị Na", "Vũ Văn Bo")
+	}
+}
+
+func TestListPreview_AsksOnceAboutEachKindOfNonVoter(t *testing.T) {
+	s := submitFirstList(t, lang.English, "board", "Ada Reed", "Ben Holt (probationary)", "Cy Marsh, Observer")
+	s.Press("f4").Want("Probationary: Are these members with a vote?")
+	s.ChooseRow("Yes")
+	s.Want("Observer: Are these members with a vote?")
+	s.ChooseRow("No")
+	wantVoters(s.Press("f4"), "Ada Reed", "Ben Holt")
+}

@@ -21,7 +21,7 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 
 	s.waitUntil(17, 15)
 	s.keys(toAgenda, "home", "enter", "enter", "f4") // no projector
-	s.keys("tab", "right")                           // the sign-in sheet
+	s.keys("tab", "tab", "right")                    // the sign-in sheet
 	s.goToField(text.CountGroupLabel)
 	s.keys("Committee", "tab", "4", "tab", "5", "ctrl+s")
 

@@ -85,9 +85,9 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 			want := "Có mặt: theo danh sách ký tên."
 			switch seed % 4 {
 			case 0:
-				w.Press("tab", "right", "ctrl+s")
+				w.Press("tab", "tab", "right", "ctrl+s")
 			case 1:
-				w.Press("tab", "right", "tab", "tab", "tab", "right", "ctrl+s")
+				w.Press("tab", "tab", "right", "tab", "tab", "tab", "right", "ctrl+s")
 			case 2:
 				present = 60 + w.random.IntN(20)
 				want = fmt.Sprintf("Có mặt: %d đơn vị.", present)
@@ -95,7 +95,7 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 			case 3:
 				present, members = 60+w.random.IntN(20), 90
 				want = fmt.Sprintf("Có mặt: %d/90 đơn vị.", present)
-				w.Press(strconv.Itoa(present), "tab", "tab", "90", "ctrl+s")
+				w.Press(strconv.Itoa(present), "tab", "tab", "tab", "90", "ctrl+s")
 			}
 			w.Press("f4", "f5", "Mua máy tính", "ctrl+s")
 			w.CountHands(fmt.Sprintf("%d %d", agree, against))

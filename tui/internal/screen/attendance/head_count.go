@@ -17,7 +17,7 @@ import (
 // HeadCountForm returns a form for entering attendance as numbers, for use when
 // the member list is partial or empty. If only one group of members counts
 // towards the quorum, the form also takes that group's numbers. It takes the number
-// of proxies if the meeting allows them.
+// of proxies too.
 func HeadCountForm(c *ui.Context) dialog.Dialog {
 	counts := HeadCountQuestions(c.Frame, c.Meeting.HeadCount(), c.Meeting.Info.QuorumRule())
 	if c.Meeting.HeadCount().Present > 0 && c.Meeting.Phase() != meeting.Planned && !c.IsPast {
@@ -32,7 +32,7 @@ func HeadCountForm(c *ui.Context) dialog.Dialog {
 	title := text.Capitalise(c.T(text.HeadCountName.Label))
 	initial := headCountAnswers{proxies: countedProxies(c.Meeting)}
 	return ui.QuestionForm(c.Explain, title, questions, initial, func(a headCountAnswers) (request.Request, error) {
-		return c.RecordTogether(a.events(c), nil)
+		return c.RecordTogether(a.events(c), ui.WithContext(askIfProxiesCount))
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // withProxiesPattern matches [name.Search] of a count such as "21 in person, 9 by proxy" or "21; ủy quyền 09".
@@ -31,8 +32,7 @@ func cutProxies(typed string) (present, proxies string) {
 }
 
 // withProxiesQuestion returns the questions of a head count with one for the number of proxies, after the
-// first. That first question, for the number present, then takes both numbers too. If nothing says that the
-// meeting allows proxies, the new question appears only after such an answer.
+// first. That first question, for the number present, then takes both numbers too.
 func withProxiesQuestion(c *ui.Context, questions []ui.Question[headCountAnswers]) []ui.Question[headCountAnswers] {
 	present := questions[0]
 	questions[0].Parse = func(typed string, a *headCountAnswers) error {
@@ -59,17 +59,37 @@ func withProxiesQuestion(c *ui.Context, questions []ui.Question[headCountAnswers
 		q.Value = strconv.Itoa(n)
 	}
 	q.DeriveValue = func(values []string) string { return cmp.Or(typedWithPresent(values), q.Value) }
-	q.ShowIf = func(values []string) bool {
-		return allowsProxies(c.Meeting) || typedWithPresent(values)+q.Text(values) != ""
-	}
 	return slices.Insert(questions, 1, q)
 }
 
-// allowsProxies reports whether proxies count towards the quorum of m, or somebody has given one.
-func allowsProxies(m *meeting.Meeting) bool {
-	isProxy := func(h *meeting.TimedHolding) bool { return h.Route == meeting.ByProxy }
-	counts := m.QuorumBasis == meeting.WithProxies || m.QuorumBasis == meeting.WithPost
-	return counts || slices.ContainsFunc(m.Holdings, isProxy)
+// CountAbsentOptions returns the option that makes a quorum by counting the proxies, and the postal votes too if
+// necessary. It returns nil if that is not needed or not enough. Only the organisation's rules can say
+// whether they count, so the option must not be the selected one.
+func CountAbsentOptions(c *ui.Context) []dialog.Option {
+	if len(c.Meeting.Holdings) == 0 || !c.Meeting.Quorum().IsKnownNotMet() {
+		return nil
+	}
+
+	for _, basis := range []meeting.QuorumBasis{meeting.WithProxies, meeting.WithPost} {
+		set := meeting.QuorumBasisSet{Basis: basis}
+		if m, err := c.Preview(set); err == nil && m.Quorum().Met {
+			label := c.T(text.CountTowardsQuorum[basis], int(m.Quorum().Represented))
+			return []dialog.Option{{Label: label, Result: ui.RecordOf(set)}}
+		}
+	}
+	return nil
+}
+
+// askIfProxiesCount returns the request that offers the [CountAbsentOptions] after a head count, or nil
+// if there are none.
+func askIfProxiesCount(c *ui.Context) request.Request {
+	offers := CountAbsentOptions(c)
+	if offers == nil || c.IsPast {
+		return nil
+	}
+
+	options := append([]dialog.Option{{Label: c.T(text.QuorumBases[c.Meeting.QuorumBasis])}}, offers...)
+	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.QuorumBasisTitle), options, nil)}
 }
 
 // isOnlyCounted reports whether h is a number of proxies for the whole meeting, which names nobody.

@@ -23,12 +23,9 @@ func wantHeadCount(s *story.Story, present int, proxies meeting.People) {
 	s.Assert(m.HeadCount().Present == present && got == proxies, "%+v, with %d proxies", m.HeadCount(), got)
 }
 
-func TestHeadCount_TakesProxiesWhereTheyCount(t *testing.T) {
+func TestHeadCount_TakesProxies(t *testing.T) {
 	t.Parallel()
 	h := newSitting(t, "club", debateItem)
-	h.open().Choose(text.HeadCountName).WantNot("By proxy")
-
-	h.Record(meeting.QuorumBasisSet{Basis: meeting.WithProxies})
 	s := typeLines(h.open().Choose(text.HeadCountName), "21").Press("9", "f4")
 	wantHeadCount(s, 21, 9)
 	wantHeadCount(s.Choose(text.HeadCountName).Answer(text.CountProxiesLabel, "11").Press("f4"), 21, 11)

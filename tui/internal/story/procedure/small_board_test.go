@@ -87,7 +87,7 @@ func TestEditor_RecoveryNoticeLeavesKeyHints(t *testing.T) {
 func TestAttendance_PointsToTotalMembership(t *testing.T) {
 	s := openBritish(t, "board").Show(ui.AttendanceScreen)
 	s.Want("Give a head count")
-	s.Press("ctrl+k", "tab", "tab", "3", "ctrl+s")
+	s.Press("ctrl+k", "tab", "tab", "tab", "3", "ctrl+s")
 	s.Assert(s.M().HeadCount().Members == 3, "the head count is %+v", s.M().HeadCount())
 	s.WantNot("Give a head count")
 }

@@ -37,6 +37,8 @@ func peopleErrands() []scenario {
 		errand("attendance.guestPicker", begun, guests, pressing("ctrl+f")),
 		errand("attendance.ProxiesDialog", owners, giving(text.HoldingsName)),
 		errand("attendance.excuseForm", begun, member, choosing(text.ExcuseGive)),
+		errand("attendance.askIfProxiesCount", story.Committee(2), giving(text.HeadCountName),
+			answering(text.CountProxiesLabel, "2"), pressing("f4")),
 		errand("attendance.SubstituteForm", begun, member, choosing(text.SubstituteName)),
 		errand("attendance.StayForm", begun, member, choosing(text.StayEdit)),
 		errand("people.NameListForm", begun, guests, pressing(story.Sign("+")), pasting("Lê Thị Na", "Đỗ Văn Tí")),

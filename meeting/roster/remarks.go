@@ -78,31 +78,50 @@ func isOnlyPersonName(text string) bool {
 }
 
 // rowsWithoutRemarks returns the rows of r with the remarks cut from their names. A remark stays
-// if it tells namesakes apart, or if a member of m already has it in their name.
+// if it tells namesakes apart, or if a member of m already has it in their name. So does one that
+// qualifies a name, unless the list updates the members of m.
 func (r Roster) rowsWithoutRemarks(m *meeting.Meeting) []Row {
 	rows, uses := slices.Clone(r.Rows), map[string]int{}
 	for i, row := range rows {
 		rows[i] = r.withoutRemarks(row, 0)
 		uses[rows[i].key]++
 	}
-	isListed := map[string]bool{}
+
+	listed := map[string]*meeting.Unit{}
 	for _, u := range m.Units {
-		for _, listed := range u.Names() {
-			isListed[name.Fold(listed)] = true
+		for _, known := range u.Names() {
+			listed[name.Fold(known)] = u
 		}
 	}
+	repeats := len(slices.DeleteFunc(slices.Clone(rows), func(row Row) bool { return listed[row.key] == nil }))
+
 	for i, row := range r.Rows {
-		toggles := r.hints.nameToggles[row.Line]
-		isRenamed := rows[i].key != row.key
+		toggles, namesake := r.hints.nameToggles[row.Line], listed[rows[i].key]
+		isRenamed, isUpdate := rows[i].key != row.key, namesake != nil && repeats > 1
 		switch {
 		case rows[i].Remark == "":
-		case uses[rows[i].key] > 1, isRenamed && isListed[row.key]:
+		case uses[rows[i].key] > 1, isRenamed && listed[row.key] != nil:
 			rows[i] = row
+		case r.membersArePeople && !isUpdate && qualifiesName(row.Unit, rows[i].Remark, namesake):
+			rows[i] = r.withoutRemarks(row, asPartOfName+toggles)
 		case toggles > 0:
 			rows[i] = r.withoutRemarks(row, toggles)
 		}
 	}
 	return rows
+}
+
+// qualifiesName reports whether remark, in the closing brackets of a person's name, says who is meant, as in
+// "Nguyễn Văn Hùng (Hòa Tây)". namesake is the member who has the name without it, or nil.
+func qualifiesName(whole, remark string, namesake *meeting.Unit) bool {
+	words := splitIntoWords(strings.ReplaceAll(remark, "-", " "))
+	if !name.Tells(whole, remark) || words.mentionsJobTitle() || words.hasWordOfClass(statusWord) {
+		return false
+	}
+	if words.mentionsOrganisationOrPlace() { // "North Ward" is otherwise a position
+		return namesake != nil && !strings.Contains(namesake.Representative.Office, remark)
+	}
+	return words.isCapitalised()
 }
 
 // The readings of a remark, in the order in which [Roster.TogglingWholeName] offers them.

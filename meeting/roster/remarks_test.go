@@ -88,7 +88,7 @@ func TestNewPlan_TellsUnitsApartByParent(t *testing.T) {
 		"Đơn vị;Trực thuộc\nKhoa Dược;Bệnh viện Mây\nKhoa Dược;":              "Khoa Dược",
 		"Đơn vị;Người đại diện\nKhoa Dược;Lê Thị Na\nKhoa Dược;Vũ Văn Bo":     "Khoa Dược",
 		"Member;Region\nYouth Club;North\nChess Club;North\nYouth Club;South": "Youth Club (North), Chess Club, Youth Club (South)",
-		"Name;Diet\nAda Reed;vegan\nBen Holt;none at all\nAda Reed;kosher":    "Ada Reed, Ben Holt",
+		"Name;Diet\nAda Reed;vegan\nBen Holt;none at all\nAda Reed;kosher":    "Ada Reed (1), Ben Holt, Ada Reed (2)",
 	} {
 		h := newTestMeeting(t)
 		h.mustRecord(h.planImport(splitRows(list)...).Bodies()...)

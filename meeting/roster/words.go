@@ -21,6 +21,7 @@ const (
 	particleWord      wordClass = "particle"
 	suffixWord        wordClass = "suffix"
 	honorificWord     wordClass = "honorific"
+	statusWord        wordClass = "status"
 	headingWord       wordClass = "heading"
 	totalStart        wordClass = "total start"
 	officeWord        wordClass = "office"

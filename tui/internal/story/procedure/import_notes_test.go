@@ -74,7 +74,7 @@ func TestPastedList_ProposesRolesAfterNames(t *testing.T) {
 	const list = "1. Flo Fern, Clerk (non-voting)\n2. Ada Reed - Chair\n3. Ben Holt (Senior)\n4. Cy Marsh | Treasurer"
 	s := storytest.OpenOfType(t, lang.English, "board")
 	s.WantNoEvents(func() { pasteMembers(s, list).Want("Text after a name: “non-voting”, “Chair”") })
-	m := s.Press("x", "n", "n", ",", "enter").M()
+	m := s.Press("x", "enter").M()
 	wantWithoutVote(s, m, 4, "Flo Fern")
 	for i, want := range []string{"Flo Fern, Clerk", "Ada Reed, Chair", "Ben Holt (Senior)", "Cy Marsh, Treasurer"} {
 		s.Assert(m.Units[i].Label() == want, "member %d is %q, want %q", i, m.Units[i].Label(), want)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestListPreview_AsksAboutProbationers(t *testing.T) {
@@ -27,4 +28,11 @@ func TestListPreview_AsksOnceAboutEachKindOfNonVoter(t *testing.T) {
 	s.Want("Observer: Are these members with a vote?")
 	s.ChooseRow("No")
 	wantVoters(s.Press("f4"), "Ada Reed", "Ben Holt")
+}
+
+func TestPastedList_KeepsNamesakesWithoutPrintingAddresses(t *testing.T) {
+	s := submitFirstList(t, lang.Vietnamese, "hoi-dong", "Họ và tên\tĐịa chỉ",
+		"Lê Văn Mít\t12 Cầu Tre", "Võ Thị Na\t8 Bến Đò", "Lê Văn Mít\t40 Gò Me")
+	wantVoters(s.Press("f4", "f4"), "Lê Văn Mít (1)", "Võ Thị Na", "Lê Văn Mít (2)")
+	storytest.WantNotInMinutes(s, "Cầu Tre", "Gò Me")
 }

@@ -114,16 +114,15 @@ func headCountAction(c *ui.Context, keys ...string) ui.Action {
 }
 
 // enterTotalMembersHint returns a hint on how to enter the total number of
-// members. The hint appears if the members are individuals and all are marked
-// present, because the list may then name only those who came.
+// members. The hint appears if the members are individuals and all came or
+// sent apologies, because the list may then be a sign-in list.
 //
 // The result is empty in other cases, and once attendance has been entered as
 // numbers. It is also empty for a staff meeting, which has no quorum, or if
 // attendance cannot be changed.
 func enterTotalMembersHint(c *ui.Context) widget.Passage {
 	m := c.Meeting
-	isAway := func(u *meeting.Unit) bool { return u.Status != meeting.Present }
-	mayBePartial := c.Form.Persons && len(m.HeadCounts) == 0 && !slices.ContainsFunc(m.Units, isAway)
+	mayBePartial := c.Form.Persons && len(m.HeadCounts) == 0 && m.Came()+m.Counted(meeting.Excused) == len(m.Units)
 	if !mayBePartial || c.Form.Concludes() || headCountAction(c).Err() != nil {
 		return widget.Passage{}
 	}

@@ -1,11 +1,13 @@
 package procedure_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -35,4 +37,12 @@ func TestNoQuorum_OffersToCountProxiesThatWouldMakeIt(t *testing.T) {
 
 	countHeads(t, "24 in person, 15 proxies").WantNot("makes a quorum")
 	countHeads(t, "40 in person, 15 proxies").WantNot("makes a quorum")
+}
+
+func TestPeople_SaysHowToGiveTotalBesideApologies(t *testing.T) {
+	for status, want := range map[meeting.Status]bool{meeting.Excused: true, meeting.Absent: false} {
+		away := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(5)}, Status: status}
+		s := story.OpenIn(t, lang.English, append(story.Committee(4), away)).Show(ui.AttendanceScreen)
+		s.Assert(strings.Contains(s.Screen(), "Not all listed?") == want, "with a member who is %s", status)
+	}
 }

@@ -55,6 +55,9 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 		people.PhoneLabel(c, u))))
 	p.RowName, p.Subject = row(a.members.Index).Cells[1], u.ID
 	p.Detail = []widget.Passage{contact, quorumScript(c), enterTotalMembersHint(c)}
+	if awaitsExcuse(c, u) {
+		p.Detail = slices.Insert(p.Detail, 0, widget.NewPassage(widget.Strong.Span(c.T(text.ExcuseTip))))
+	}
 	return p
 }
 

@@ -46,3 +46,46 @@ func TestPeople_SaysHowToGiveTotalBesideApologies(t *testing.T) {
 		s.Assert(strings.Contains(s.Screen(), "Not all listed?") == want, "with a member who is %s", status)
 	}
 }
+
+// afterApologies opens a committee's meeting, and marks the apologies of Helen Carter, its fourth member.
+func afterApologies(t *testing.T) *story.Story {
+	t.Helper()
+	s := story.OpenIn(t, lang.English, story.Committee(3)).Show(ui.AttendanceScreen)
+	return s.Press("end", "up", "enter", "apol", "enter")
+}
+
+func wantExcuse(s *story.Story, want string) {
+	s.T.Helper()
+	got := s.M().Participation(story.MemberID(4)).Excuse
+	s.Assert(got == want, "the reason is %q, want %q", got, want)
+}
+
+func TestApologies_TakeReasonThatIsTypedNext(t *testing.T) {
+	for reason, keys := range map[string][]string{
+		"on holiday": {"enter"}, "Đi công tác": {"enter"}, "ill": {"enter"}, "her son is unwell": {"enter", "ctrl+y"},
+	} {
+		s := afterApologies(t)
+		s.Want(text.ExcuseTip[lang.English])
+		s.Type(reason)
+		wantExcuse(s.Press(keys...), reason)
+		s.Assert(s.ItemText(0) == "", "the minutes have %q", s.ItemText(0))
+	}
+}
+
+func TestApologies_NeedNoKeyForMissingReason(t *testing.T) {
+	for _, toNext := range [][]string{{"down"}, {"joan", "enter"}} {
+		s := afterApologies(t).Press(toNext...).Press("enter", "apol", "enter")
+		s.Assert(s.M().Counted(meeting.Excused) == 2, "%q does not lead to the next member", toNext)
+		wantExcuse(s, "")
+	}
+}
+
+func TestApologies_LeaveSentencesToMinutes(t *testing.T) {
+	s := afterApologies(t)
+	s.Type("On the roof, nothing was reported.")
+	wantExcuse(s.Press("enter"), "")
+	s.WantMinutes("On the roof, nothing was reported.")
+
+	s = afterApologies(t).Press("Joan Witby", "enter")
+	wantExcuse(s, "")
+}

@@ -40,6 +40,8 @@ func peopleErrands() []scenario {
 		errand("attendance.askIfProxiesCount", story.Committee(2), giving(text.HeadCountName),
 			answering(text.CountProxiesLabel, "2"), pressing("f4")),
 		errand("attendance.SubstituteForm", begun, member, choosing(text.SubstituteName)),
+		errand("attendance.excusePicker", story.Committee(4), showing(ui.AttendanceScreen, "end", "enter"),
+			choosing(text.Statuses[meeting.Excused]), pressing("đi họp")),
 		errand("attendance.StayForm", begun, member, choosing(text.StayEdit)),
 		errand("people.NameListForm", begun, guests, pressing(story.Sign("+")), pasting("Lê Thị Na", "Đỗ Văn Tí")),
 		errand("people.NameListPicker", begun, nominating("tab"), pasting("- Lê Văn An", "- Văn phòng Bộ")),

@@ -110,9 +110,9 @@ func TestLiveMinutes_CatchUpAfterMarks(t *testing.T) {
 	events := append(story.Committee(1), meeting.ItemFinished{Item: story.ItemID(1)})
 	s := story.OpenIn(t, lang.English, events).Show(ui.AttendanceScreen)
 	s.Resize(120, 30)
-	s.WantNot("A quorum was present")
+	s.Want("There was no quorum")
 	s.Press("ctrl+a").Wait(2)
-	s.Want("A quorum was present")
+	s.WantNot("There was no quorum")
 }
 
 func TestLiveMinutes_PrintAsTheMinutesDo(t *testing.T) {

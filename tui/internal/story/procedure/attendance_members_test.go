@@ -141,7 +141,7 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 			"the next meeting has %v", names)
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
-			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.",
+			"(6 of 6 members; quorum 3)",
 			"Joined during the meeting: Gwen Hall (a member from 2.10 pm).",
 			"Gwen Hall became a member at 2.10 pm. With 7 members, the quorum was then 4.",
 			"Ben Brook resigned at 2.20 pm. Reason: moving away.",
@@ -251,7 +251,7 @@ func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 		s.Press("tab", "rule 12", "ctrl+s")
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
-			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.", "There was no quorum from 2.1",
+			"(6 of 6 members; quorum 3)", "There was no quorum from 2.1",
 			"the quorum was changed from “at least half of the members” to “at least 1/5 of the members and no fewer than 10”. Reason: rule 12.",
 		},
 		meeting.Vietnam: {"thành “từ 1/5 tổng số thành viên trở lên và không dưới 10 thành viên”. Lý do: rule 12."},
@@ -271,7 +271,7 @@ func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 	s := story.Open(t, append(bodies, away, resignation(5)))
 	s.WaitMinutes(5)
 	s.Show(ui.AgendaScreen).FinishItem().Press("enter").Assert(s.M().Quorum().Met, "there is no quorum")
-	s.WantMinutes("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
+	s.WantMinutes("(3 of 4 members; quorum 3)", "Joan Whitby resigned at")
 }
 
 func TestNews_CountsMembersAtRollCall(t *testing.T) {

@@ -35,6 +35,45 @@ func (w *Writer) clerkTitle() string {
 	return ""
 }
 
+// secretaryLabel returns the phrase with the given key, which calls whoever takes the minutes the Secretary.
+// If another member holds that office, it returns otherwise instead.
+func (w *Writer) secretaryLabel(key, otherwise string) string {
+	label, takers := w.Phrase(key), w.M.With(meeting.Secretary)
+	isChosen := w.HasCustomPhrase(key) || w.typedSecretaryLabel() == secretaryTitle ||
+		w.KeepsEarlierWords(secretaryTitle, entrykey.Secretaries, entrykey.Signatures)
+	if label != secretaryTitle || len(takers) == 0 || isChosen {
+		return label
+	}
+
+	var holders []string
+	for _, u := range w.M.Units {
+		if w.Settings.Persons && holdsSecretaryOffice(u.Representative.Office) {
+			holders = append(holders, name.Fold(u.Name))
+		}
+	}
+	isHolder := func(o meeting.Officer) bool { return slices.Contains(holders, name.Fold(o.Person.Name)) }
+	if holders == nil || slices.ContainsFunc(takers, isHolder) {
+		return label
+	}
+	return otherwise
+}
+
+// holdsSecretaryOffice reports whether offices make a person the Secretary, as "Hon. Secretary" and
+// "Secretary/Treasurer" do, but "Social Secretary" does not.
+func holdsSecretaryOffice(offices string) bool {
+	qualifiers := strings.Fields("hon honorary company corporate general board club treasurer and")
+	return slices.ContainsFunc(strings.Split(offices, ","), func(office string) bool {
+		words := strings.Fields(name.Search(office))
+		at := slices.Index(words, "secretary")
+		return at == 0 || (at > 0 && slices.Contains(qualifiers, words[at-1]))
+	})
+}
+
+// MinuteTakerLabel returns the label of the line that names whoever takes the minutes.
+func (w *Writer) MinuteTakerLabel() string {
+	return w.secretaryLabel("minutes.secretaries", "Minutes taken by")
+}
+
 // typedSecretaryLabel returns the label of a typed line such as "Clerk: Ann Lee", or "" if there is none.
 func (w *Writer) typedSecretaryLabel() string {
 	if !w.M.HasOpenAgenda() {

@@ -1,6 +1,7 @@
 package procedure_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,4 +36,21 @@ func TestEnglishMinutes_StateQuorumOnceUnlessLacking(t *testing.T) {
 
 	storytest.WantText(t, heldBoard(t, 4, func(*meeting.Setup) {}), "; quorum 3)", "!attended")
 	storytest.WantText(t, heldBoard(t, 4, func(s *meeting.Setup) { s.Items[0].Name = "Quorum" }), "A quorum was present")
+}
+
+func TestEnglishMinutes_CallOnlyOfficeHolderSecretary(t *testing.T) {
+	others := []string{"Secretary", "Hon. Secretary", "Secretary/Treasurer", "Trustee, Company Secretary"}
+	for _, office := range append(others, "", "Social Secretary", "Treasurer") {
+		minutes := heldBoard(t, 5, func(s *meeting.Setup) {
+			s.Info.Locale.Language, s.Units[1].Representative.Office = meeting.America, office
+			taker := meeting.Person{Name: "Di Frost", Office: "Administrator"}
+			s.Officers = []meeting.Officer{{ID: "taker", Role: meeting.Secretary, Person: taker}}
+		})
+
+		if slices.Contains(others, office) {
+			storytest.WantText(t, minutes, "Minutes taken by: Di Frost, Administrator", "Minute taker")
+		} else {
+			storytest.WantText(t, minutes, "Secretary: Di Frost, Administrator")
+		}
+	}
 }

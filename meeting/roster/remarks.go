@@ -47,7 +47,7 @@ func cutRemarks(cell string, isPerson bool) (bare string, remarks []remark) {
 		if match == nil {
 			break
 		}
-		words := splitIntoWords(match[2])
+		words := splitIntoWords(strings.ReplaceAll(match[2], "-", " ")) // "Vice-Chair"
 		isPosition := words.mentionsJobTitle() || words.mentionsOrganisationOrPlace()
 		cell, remarks = match[1], slices.Insert(remarks, 0, remark{strings.TrimSpace(match[2]), isPosition})
 	}

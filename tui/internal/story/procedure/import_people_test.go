@@ -1,8 +1,11 @@
 package procedure_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story/storytest"
 )
@@ -35,4 +38,28 @@ func TestPastedList_KeepsNamesakesWithoutPrintingAddresses(t *testing.T) {
 		"Lê Văn Mít\t12 Cầu Tre", "Võ Thị Na\t8 Bến Đò", "Lê Văn Mít\t40 Gò Me")
 	wantVoters(s.Press("f4", "f4"), "Lê Văn Mít (1)", "Võ Thị Na", "Lê Văn Mít (2)")
 	storytest.WantNotInMinutes(s, "Cầu Tre", "Gò Me")
+}
+
+func TestPastedList_ReadsOfficeInBracketsLikeOneAfterComma(t *testing.T) {
+	for l, list := range map[lang.Lang]string{
+		lang.English:    "Ada Reed (chair)\nBen Holt (Hon. Secretary)\nCy Marsh (Vice-Chair)\nDi Frost",
+		lang.Vietnamese: "Lê Thị Na (Chủ tịch)\nVũ Văn Bo (Phó Chủ tịch)\nHà Thị Cúc (thư ký)\nTạ Văn Quý",
+	} {
+		describe := func(list string) []string {
+			m := submitFirstList(t, l, lang.Text{"dai-hoi", "board"}[l], list).M()
+			var labels []string
+			for _, u := range m.Units {
+				labels = append(labels, u.Name+"|"+u.Representative.Office)
+			}
+			for _, o := range m.With(meeting.Chair, meeting.Secretary) {
+				labels = append(labels, o.Person.Name)
+			}
+			return labels
+		}
+
+		got, want := describe(list), describe(strings.NewReplacer(" (", ", ", ")", "").Replace(list))
+		if len(want) != 6 || !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
 }

@@ -19,7 +19,7 @@ func PreviewTypedMembers(c *ui.Context, files Files, typed attendance.PreviewTab
 	reopen := func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: attendance.MemberListForm(c)} }
 	return importFile{
 		Files:     pastedTable{files, typed.Table, typed.IsHeaderAdded},
-		meetingID: c.MeetingID, path: c.T(text.RosterPasted), isTyped: true,
+		meetingID: c.MeetingID, path: c.T(text.RosterPasted), isTyped: true, isHeaderAdded: typed.IsHeaderAdded,
 		onCancel: ui.WithContext(reopen), onImport: ui.SaveDraft{Key: ui.MembersDraftKey},
 	}.readAndPreview(c.Frame, "", "")
 }

@@ -63,3 +63,10 @@ func TestPastedList_ReadsOfficeInBracketsLikeOneAfterComma(t *testing.T) {
 		}
 	}
 }
+
+func TestListPreview_ShowsOnlyPastedRowsAndDoubts(t *testing.T) {
+	s := submitFirstList(t, lang.English, "board", "Ada Reed", "Ben Holt", "Ed Lake, General Manager")
+	s.WantRow("Ada Reed", " 1 ")
+	s.Want("3 of 3 can vote")
+	s.WantNot("Columns:", "Name ", "self-score", "Shift+")
+}

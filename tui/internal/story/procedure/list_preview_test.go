@@ -51,9 +51,9 @@ func TestListPreview_TakesVotesOfSelectedRows(t *testing.T) {
 
 func TestListPreview_ProposesChairAfterName(t *testing.T) {
 	for _, line := range []string{"Ada Reed (chair)", "Ada Reed (chair)\tHead gardener"} {
-		s := submitFirstList(t, lang.English, "board", line, "Ben Holt (vice chair)", "Cy Marsh")
+		s := submitFirstList(t, lang.English, "board", line, "Ben Holt (vice chair)", "Cy Marsh (staff)")
 		s.Want("Ada Reed will chair.")
-		s.Press("home", "down", ",").WantNot("will chair")
+		s.Press("home", ",").WantNot("will chair")
 
 		chairs := s.Press(",", ",", "f4").M().With(meeting.Chair)
 		s.Assert(len(chairs) == 1 && chairs[0].Person.Name == "Ada Reed", "the chairs are %v", chairs)

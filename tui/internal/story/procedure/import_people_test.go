@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/story/storytest"
 )
 
@@ -69,4 +70,12 @@ func TestListPreview_ShowsOnlyPastedRowsAndDoubts(t *testing.T) {
 	s.WantRow("Ada Reed", " 1 ")
 	s.Want("3 of 3 can vote")
 	s.WantNot("Columns:", "Name ", "self-score", "Shift+")
+}
+
+func TestPastedList_ReadsLeadersAsRepresentatives(t *testing.T) {
+	for _, heading := range []string{"Lãnh đạo dự họp", "LÃNH ĐẠO THAM DỰ", "Người được cử đi họp"} {
+		s := submitFirstList(t, lang.Vietnamese, "year-end",
+			"Đơn vị\t"+heading+"\tChức vụ", "Sở Mây\tLê Văn Mít\tGiám đốc", "Sở Gió\tVũ Thị Na\tPhó Giám đốc")
+		storytest.WantText(t, storytest.PlainText(paper.SignIn(s.M())[0]), "Vũ Thị Na")
+	}
 }

@@ -22,6 +22,7 @@ type conventions struct {
 	staffMeeting      bool // the chair draws conclusions instead of putting motions
 	congress          bool // the congress of an association or a trade union
 	tradeUnion        bool // a trade union congress
+	partyCongress     bool // the congress of a Party cell
 	mayBeCouncil      bool // see Info.TypeOfCouncil
 	identifiesCompany bool // shareholders' minutes give the company's address and code
 
@@ -96,6 +97,7 @@ func conventionsOf(language Language, form Form) conventions {
 		staffMeeting:      persons && form.Called == staffMeetingName,
 		congress:          congress,
 		tradeUnion:        tradeUnion,
+		partyCongress:     congress && form.Member == "đảng viên",
 		mayBeCouncil:      vietnamese && persons,
 		identifiesCompany: vietnamese,
 
@@ -169,6 +171,8 @@ func (c conventions) suitsStandardRule(rule string) bool {
 		return c.tradeUnion && issuer == unionRuleName
 	case issuer == "Quy chế của Hội đồng", issuer == "Hội nghị cán bộ":
 		return c.membersArePersons
+	case issuer == "Đại hội chi bộ":
+		return c.partyCongress
 	case issuer == "Đại hội của hội":
 		return true
 	}

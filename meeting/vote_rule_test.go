@@ -27,6 +27,7 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		"Hội nghị nhà chung cư":                                 "voters > 1/2, 2024",
 		"Đại hội đồng cổ đông, trên 50%":                        "returned > 1/2, 2020",
 		"Đại hội đồng cổ đông, từ 65%":                          "returned ≥ 65/100, 2020",
+		"Đại hội chi bộ":                                        "members > 1/2, 0",
 		"Đại hội công đoàn":                                     "returned > 1/2, 2020",
 		"Hội đồng Thi đua - Khen thưởng, cờ và cấp cơ sở":       "members ≥ 4/5, 2023",
 		"Hội đồng Thi đua - Khen thưởng, cấp tỉnh và toàn quốc": "members ≥ 9/10, 2023",
@@ -39,7 +40,7 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		}
 		delete(want, p.Name)
 		yearOK := p.Year == 0 || strings.Contains(p.Rule.Source, fmt.Sprint(p.Year))
-		isOwnRule := strings.HasPrefix(p.Name, "Quy chế")
+		isOwnRule := strings.HasPrefix(p.Name, "Quy chế") || p.Name == "Đại hội chi bộ"
 		if !yearOK || (p.Rule.Source == "") != isOwnRule {
 			t.Errorf("%s of %d is from %q", p.Name, p.Year, p.Rule.Source)
 		}

@@ -14,7 +14,12 @@ func soleOfficersOf(m *meeting.Meeting) soleOfficers {
 	if !m.Info.Form.Congress() {
 		return soleOfficers{}
 	}
-	return soleOfficers{chair: len(m.With(meeting.Chair)) <= 1, secretary: len(m.With(meeting.Secretary)) <= 1}
+
+	// The documents of the Party's congresses are signed for the presidium, however small.
+	isParty := m.HouseStyle.Masthead == meeting.PartyMasthead && !m.IsSignedWithoutText()
+	return soleOfficers{
+		chair: len(m.With(meeting.Chair)) <= 1 && !isParty, secretary: len(m.With(meeting.Secretary)) <= 1,
+	}
 }
 
 var (

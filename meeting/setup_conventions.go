@@ -169,7 +169,7 @@ func (c conventions) suitsStandardRule(rule string) bool {
 	switch issuer, _, _ := strings.Cut(rule, ","); {
 	case c.tradeUnion || issuer == unionRuleName:
 		return c.tradeUnion && issuer == unionRuleName
-	case issuer == "Quy chế của Hội đồng", issuer == "Hội nghị cán bộ":
+	case strings.HasPrefix(issuer, "Quy chế"), issuer == "Hội nghị cán bộ":
 		return c.membersArePersons
 	case issuer == "Đại hội chi bộ":
 		return c.partyCongress

@@ -41,7 +41,7 @@ func TestTemplates_AreValid(t *testing.T) {
 		}
 	}
 	const wantKeys = "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban" +
-		" xep-loai chi-bo dai-hoi-chi-bo chung-cu co-dong hop-chung"
+		" xep-loai binh-xet chi-bo dai-hoi-chi-bo chung-cu co-dong hop-chung"
 	if strings.Join(keys, " ") != wantKeys {
 		t.Errorf("%v", keys)
 	}

@@ -24,6 +24,7 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		"Đại hội của hội":                                       "members > 1/2, 2024",
 		"Quy chế của Hội đồng, từ 80%":                          "members ≥ 4/5, 0",
 		"Quy chế của Hội đồng, từ 90%":                          "members ≥ 9/10, 0",
+		"Quy chế của cơ quan, trên 50%":                         "members > 1/2, 0",
 		"Hội nghị nhà chung cư":                                 "voters > 1/2, 2024",
 		"Đại hội đồng cổ đông, trên 50%":                        "returned > 1/2, 2020",
 		"Đại hội đồng cổ đông, từ 65%":                          "returned ≥ 65/100, 2020",

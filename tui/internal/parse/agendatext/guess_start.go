@@ -59,7 +59,7 @@ func (p passage) weighDate(found dates.Start) (weight int) {
 	if found.Time != "" {
 		weight++
 	}
-	if p.matches(summonsVerb) || p.matches(startLabel) {
+	if p.matches(summonsVerb) || p.matches(meetingVerb) || p.matches(startLabel) {
 		weight += 2
 	} else if !p.isProse() {
 		weight++

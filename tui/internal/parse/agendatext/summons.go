@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -89,7 +90,7 @@ func (d *Draft) laterAnnouncement(h head, stated statedDate) (at int, isInDoubt 
 
 	switch {
 	case !isLetter && stated.isLabelled:
-		return -1, false
+		return -1, slices.ContainsFunc(later, func(i int) bool { return h.mayCallThisMeeting(i, later, title) })
 	case !isLetter: // "The AGM is on 5 May" leaves the date alone, but "Huế, ngày 1 tháng 5" may date the document
 		isAnother := event.isOtherKindThan(title) || slices.Contains(event.words, "next")
 		return -1, !isAnother || letterhead.Town(stated.text) != ""
@@ -101,6 +102,30 @@ func (d *Draft) laterAnnouncement(h head, stated statedDate) (at int, isInDoubt 
 		return -1, true
 	}
 	return later[0], false // "Dear all, our spring meeting is on 5 May"
+}
+
+// mayCallThisMeeting reports whether the line with the index at may be about the meeting that h is for, although
+// it lacks that meeting's exact name. See [head.wordsOfTitle] for except and title.
+func (h head) mayCallThisMeeting(at int, except []int, title []string) bool {
+	line := h.lines[at]
+	if at > 0 && startsWith(line, unicode.IsLower) { // "The AGM will be" above "held on 5 May at 7 pm"
+		line = h.lines[at-1] + " " + line
+	}
+
+	e := eventIn(line)
+	switch {
+	case e.kind == "": // "Spring fair on 5 May at 2 pm", unlike "It will be held on 5 May at 7 pm"
+		return strings.HasPrefix(line, "It ")
+	case h.isUntitled(except):
+		return true
+	case e.isOtherKindThan(title), slices.Contains(e.words, "next"):
+		return false
+	}
+
+	// "The 45th AGM" is below "Kite Club AGM", or "The 45th Annual Meeting" below "Annual Meeting".
+	own := eventIn(h.lines[h.titleStart]).words
+	isShared := func(word string) bool { return slices.Contains(own, word) }
+	return !anyMeeting().MatchString(e.kind) || slices.ContainsFunc(e.words, isShared)
 }
 
 // isUntitled reports whether h does not say which meeting it is for, as "Notice of meeting" does not. The

@@ -18,7 +18,7 @@ import (
 var (
 	// otherDay matches a line whose date is not the meeting's.
 	otherDay = lazy.Regexp(`^(?:date of )?(?:last|previous) meeting|\b(?:deadline|no later than|rsvp|printed|` +
-		`posted|updated|minutes (?:of|from)|submit\w*|received|adopted|executive order|an order|chot|han chot|truoc ngay)\b`)
+		`posted|updated|minutes (?:of|from)|submit\w*|received|adopted|executive order|chot|han chot|truoc ngay)\b`)
 	// otherTime matches a line whose time is not the meeting's start.
 	otherTime = lazy.Regexp(`\b(?:doors|dinner|lunch|refreshments|registration|social|stops|ends?|adjourn\w*|` +
 		`office hours|don tiep|be mac|ket thuc)\b`)

@@ -28,7 +28,7 @@ var (
 
 // eventIn returns the first event that line names.
 func eventIn(line string) event {
-	words := strings.Fields(name.Search(line))
+	words := strings.Fields(search(line))
 	for i, word := range words {
 		rest := strings.Join(words[i:], " ")
 		kind := anyMeeting().FindString(word)

@@ -106,9 +106,9 @@ func (p passage) joinedTo(next passage) passage {
 	return passage{p.text + " " + next.text, slices.Concat(p.lines, next.lines)}
 }
 
-// matches reports whether pattern matches the text of p, as converted by name.Search.
+// matches reports whether pattern matches the text of p, as converted by [search].
 func (p passage) matches(pattern func() *regexp.Regexp) bool {
-	return pattern().MatchString(name.Search(p.text))
+	return pattern().MatchString(search(p.text))
 }
 
 // styleMarks matches the marks of Markdown headings, emphasis and links.

@@ -88,7 +88,7 @@ func afterStart(line string) string {
 	parts := partBreak().Split(line, -1)
 	last := strings.Trim(parts[len(parts)-1], " .()")
 	words := strings.Fields(last)
-	isRemark := meetingWord().MatchString(name.Search(last)) || strings.HasPrefix(last, "All ") // "All Welcome"
+	isRemark := namesMeeting(last) || strings.HasPrefix(last, "All ") // "All Welcome"
 	isName := len(words) > 1 && capital.StartsEach(words) && !isRemark
 	if !isName || hasStart(last) || !hasStart(line) {
 		return ""

@@ -25,7 +25,7 @@ func isSignature(line string) bool {
 
 // announcesMeeting reports whether line has a time of day, or a word for a meeting.
 func announcesMeeting(line string) bool {
-	return anyTimeOfDay().MatchString(line) || meetingWord().MatchString(name.Search(line))
+	return anyTimeOfDay().MatchString(line) || namesMeeting(line)
 }
 
 // isDayOfSigning reports whether above[i] belongs to a signature. So does
@@ -171,7 +171,7 @@ func (d *Draft) linesWithLaterDay(lines []string, dated string) (later []int) {
 func (h head) wordsOfTitle(except []int) (words []string) {
 	for i, line := range h.lines[:h.titleEnd] {
 		if !slices.Contains(except, i) {
-			words = append(words, strings.Fields(name.Search(line))...)
+			words = append(words, strings.Fields(search(line))...)
 		}
 	}
 	spaced := strings.Join(words, " ")

@@ -319,3 +319,12 @@ func TestMemberList_PointsOutRowWithoutName(t *testing.T) {
 		"103\tcy@example.org\tCy Marsh")
 	s.Press("f4").Want("Row 3", "name is missing")
 }
+
+func TestHead_GivesSchoolYearBelowTitle(t *testing.T) {
+	t.Parallel()
+	s := previewHead(t, "vi", "hoi dong thi dua", "Họp Hội đồng thi đua\nNăm học 2020-2021\n8h00 ngày 28/5/2021")
+	detailsForm(s)
+
+	info := storytest.LastMeeting(s.Press("f4")).Info
+	s.Assert(info.YearName(info.Year) == "học 2020-2021", "the details are %+v", info)
+}

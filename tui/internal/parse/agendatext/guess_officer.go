@@ -163,12 +163,12 @@ func peopleIn(text string) (people []meeting.Person) {
 	return people
 }
 
-// PersonIn returns the person whom text names, with any honorific, rank or office before the name. The
-// result has only an office if text has no name.
+// PersonIn returns the person whom text names, with any honorific or office before the name. A rank stays
+// in the name. The result has only an office if text has no name.
 func PersonIn(text string) meeting.Person {
 	honorific, rest := (name.VietnameseHonorifics | name.EnglishHonorifics).Cut(text)
-	if rank, called := who.CutRank(rest); rank != "" {
-		return meeting.Person{Honorific: rank, Name: called}
+	if rank, _ := who.CutRank(rest); rank != "" { // the form of address would replace an honorific
+		return meeting.Person{Honorific: honorific, Name: rest}
 	}
 	if office, called := roster.CutOffice(rest); called != "" {
 		return meeting.Person{Honorific: honorific, Name: called, Office: office}

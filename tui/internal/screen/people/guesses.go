@@ -34,9 +34,10 @@ func GuessOfficers(c *ui.Context, role meeting.Role) (guesses []dialog.Offer) {
 // guessesFor returns the listed people whom p may be. Unless one of them has all of its name, p follows
 // as somebody new.
 func guessesFor(directory *who.Directory, p meeting.Person) (guesses []dialog.Offer) {
+	_, called := who.CutRank(p.Name)
 	match := directory.FindWords(p.Called())
 	if match.Fit < who.Possible { // a rank is no title
-		match = directory.FindWords(p.Name)
+		match = directory.FindWords(called)
 	}
 
 	if match.Fit >= who.Possible {

@@ -34,6 +34,10 @@ var (
 
 	GuessHint     = lang.Text{"Nhấn → để lấy “%s” từ chương trình.", "Press → to take “%s” from your agenda."}
 	NextGuessHint = lang.Text{"Nhấn → lần nữa để đổi thành “%s”.", "Press → again for “%s” instead."}
+	CapitalsPrint = lang.Text{
+		"Tên này sẽ in chữ hoa cả trong câu văn. Muốn khác, hãy gõ lại.",
+		"These capitals will print in sentences too. To avoid that, retype the name.",
+	}
 
 	StartIsProposed = lang.Text{
 		"Chương trình không ghi ngày, nên hôm nay chỉ là gợi ý.",

@@ -7,19 +7,23 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 )
 
 // offerGuesses makes the questions show what the secretary's own agenda probably says about the
 // details that i lacks. See [Plan.startQuestion] for isStartProposed.
-func (p Plan) offerGuesses(questions []ui.Question[planAnswers], i meeting.Info, isStartProposed bool, now time.Time) {
+func (p Plan) offerGuesses(
+	f widget.Frame, questions []ui.Question[planAnswers], i meeting.Info, isStartProposed bool, now time.Time,
+) {
 	if !p.hasOwnAgenda() {
 		return
 	}
-	setup.OfferGuesses(p.agenda.Head, i.Locale, questions)
+	setup.OfferGuesses(f, p.agenda.Head, p.agenda.Parts, questions)
 
 	isFromType := p.Organisation == p.typeBody && !slices.Contains(p.Organisations, p.Organisation)
 	if isFromType && p.typeBody != "" && i.TypeOfCouncil() != meeting.NoCouncil {
@@ -41,7 +45,7 @@ func (p Plan) offerGuesses(questions []ui.Question[planAnswers], i meeting.Info,
 // name only completes it, because the meeting would otherwise stop being a council's.
 func (p Plan) councilNames() (names []string) {
 	council := name.Search(p.typeBody)
-	for _, g := range p.agenda.Head.Organisations() {
+	for _, g := range agendatext.Respell(p.agenda.Head.Organisations(), p.agenda.Parts) {
 		switch called := name.Search(g.Value); {
 		case strings.Contains(council, called):
 		case strings.HasPrefix(called, council):

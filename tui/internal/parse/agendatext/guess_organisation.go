@@ -39,13 +39,25 @@ func (h Head) Organisations() []Guess[string] {
 		guesses = append(guesses, h.englishOrganisations()...)
 	}
 
-	guesses = likeliestNames(guesses, firstHeading)
-	for i, g := range guesses {
+	return Respell(likeliestNames(guesses, firstHeading), h)
+}
+
+// Respell gives each name in capitals the spelling that one of lines has for it, if any. It returns names.
+func Respell(names []Guess[string], lines []string) []Guess[string] {
+	for i, g := range names {
 		if capitalsOnly(g.Value) {
-			guesses[i].Value = cmp.Or(letterhead.Spelling(g.Value, h), g.Value)
+			names[i].Value = cmp.Or(letterhead.Spelling(g.Value, lines), g.Value)
 		}
 	}
-	return guesses
+	return names
+}
+
+// EndsInCapitals reports whether the last two words of called are in capitals, as those of a letterhead are. One
+// such word may be an abbreviation.
+func EndsInCapitals(called string) bool {
+	words := strings.Fields(called)
+	return len(words) > 1 && capitalsOnly(strings.Join(words[len(words)-2:], " ")) &&
+		strings.ContainsFunc(words[len(words)-2], unicode.IsLetter)
 }
 
 // The words of English names, in the form of name.Search.

@@ -328,3 +328,19 @@ func TestHead_GivesSchoolYearBelowTitle(t *testing.T) {
 	info := storytest.LastMeeting(s.Press("f4")).Info
 	s.Assert(info.YearName(info.Year) == "học 2020-2021", "the details are %+v", info)
 }
+
+func TestGuess_SpellsCapitalsAsItemsDoOrSaysThatTheyPrint(t *testing.T) {
+	t.Parallel()
+	const head, spelt = "KHỐI THI ĐUA TỈNH GIÓ\nCHƯƠNG TRÌNH\nHội nghị tổng kết", "Khối thi đua tỉnh Gió"
+	warning := text.CapitalsPrint[lang.Vietnamese]
+
+	s := previewHead(t, "vi", "tong ket cum", head)
+	detailsForm(s)
+	s.Press("right").WantWrapped(warning)
+
+	s = previewHead(t, "vi", "tong ket cum", head)
+	s.Paste("4. Báo cáo của " + spelt)
+	detailsForm(s)
+	s.Assert(focusedText(s.Press("right")) == spelt, "the organisation is %q", focusedText(s))
+	s.WantNot("chữ hoa")
+}

@@ -25,9 +25,14 @@ func (p Plan) offerGuesses(
 	}
 	setup.OfferGuesses(f, p.agenda.Head, p.agenda.Parts, questions)
 
-	isFromType := p.Organisation == p.typeBody && !slices.Contains(p.Organisations, p.Organisation)
-	if isFromType && p.typeBody != "" && i.TypeOfCouncil() != meeting.NoCouncil {
-		box := &questions[ui.QuestionIndex(questions, text.OrganisationField)].TextBox
+	box := &questions[ui.QuestionIndex(questions, text.OrganisationField)].TextBox
+	isFromBook := slices.Contains(p.Organisations, p.Organisation)
+	isFromType := p.Organisation == p.typeBody && !isFromBook
+	isProposed := func(g agendatext.Guess[string]) bool { return name.Equal(g.Value, p.Organisation) }
+	switch {
+	case isFromBook && p.typeBody == "" && !slices.ContainsFunc(p.agenda.Head.Organisations(), isProposed):
+		box.Incomplete = p.Organisation // the agenda may be another organisation's
+	case isFromType && p.typeBody != "" && i.TypeOfCouncil() != meeting.NoCouncil:
 		box.Incomplete, box.Guesses = p.typeBody, dialog.FixedGuesses(p.councilNames())
 	}
 

@@ -42,6 +42,26 @@ func (h Head) Organisations() []Guess[string] {
 	return Respell(likeliestNames(guesses, firstHeading), h)
 }
 
+// Superiors guesses the parent body of organisation from the names in a Vietnamese letterhead. Those above
+// organisation count, the nearest first. If organisation is empty, the likeliest is assumed.
+func (h Head) Superiors(organisation string) (guesses []Guess[string]) {
+	if !isVietnamese(strings.Join(h, " ")) {
+		return nil
+	}
+	if likely := h.Organisations(); organisation == "" && likely != nil {
+		organisation = likely[0].Value
+	}
+
+	issuers, _ := cutIssuers(h.passages())
+	for _, p := range issuers {
+		if name.Search(p.text) == name.Search(organisation) {
+			break
+		}
+		guesses = slices.Insert(guesses, 0, p.guess(p.text, namedBody))
+	}
+	return guesses
+}
+
 // Respell gives each name in capitals the spelling that one of lines has for it, if any. It returns names.
 func Respell(names []Guess[string], lines []string) []Guess[string] {
 	for i, g := range names {

@@ -344,3 +344,14 @@ func TestGuess_SpellsCapitalsAsItemsDoOrSaysThatTheyPrint(t *testing.T) {
 	s.Assert(focusedText(s.Press("right")) == spelt, "the organisation is %q", focusedText(s))
 	s.WantNot("chữ hoa")
 }
+
+func TestGuess_OffersParentBodyAboveOrganisation(t *testing.T) {
+	t.Parallel()
+	s := previewHead(t, "vi", "tong ket cum", "BỘ MÂY\nCỤM THI ĐUA SỐ 1\nCHƯƠNG TRÌNH\nHội nghị tổng kết")
+	detailsForm(s)
+
+	storytest.FocusField(s.Press("right"), text.NewSuperior[lang.Vietnamese])
+	s.Assert(focusedText(s) == "", "the parent body is filled with %q", focusedText(s))
+	info := storytest.LastMeeting(s.Press("right", "f4")).Info
+	s.Assert(info.Cluster == "Cụm thi đua số 1" && info.Superior == "BỘ MÂY", "the details are %+v", info)
+}

@@ -1,6 +1,7 @@
 package agendatext
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -51,8 +52,8 @@ var (
 func (h Head) Places(locale meeting.Locale) []Guess[string] {
 	var guesses []Guess[string]
 	cells := h.cells()
-	for _, p := range labelledValues(cells, anyPlaceLabel) {
-		guesses = append(guesses, p.guess(strings.TrimRight(p.text, ".;"), labelledPlace))
+	for _, p := range labelledValues(splitAtLabels(cells), anyPlaceLabel) {
+		guesses = append(guesses, p.guess(strings.TrimRight(p.text, ".;,|-– "), labelledPlace))
 	}
 
 	for _, p := range h.passages() {
@@ -75,9 +76,56 @@ func (h Head) Places(locale meeting.Locale) []Guess[string] {
 			guesses = append(guesses, p.guess(strings.TrimRight(p.text, ",.;"), weight))
 		} else if place := afterStart(p.text); place != "" && !p.isProse() {
 			guesses = append(guesses, p.guess(place, besideStart))
+		} else if place := p.afterTime(locale); place != "" {
+			guesses = append(guesses, p.guess(place, besideStart))
 		}
 	}
 	return likeliestNames(guesses, besideStart)
+}
+
+// splitAtLabels divides each cell such as "Date: 5 May Time: 7 pm Location: Library" into its details.
+func splitAtLabels(cells []passage) (details []passage) {
+	for _, cell := range cells {
+		words, start := strings.Fields(cell.text), 0
+		for i := range words {
+			detail, rest := strings.Join(words[start:i], " "), strings.Join(words[i:], " ")
+			if strings.ContainsAny(detail, ":0123456789") && strings.Contains(rest, ":") && isLabelledDetail(rest) {
+				details, start = append(details, passage{detail, cell.lines}), i
+			}
+		}
+		details = append(details, passage{strings.Join(words[start:], " "), cell.lines})
+	}
+	return details
+}
+
+// remarkWords start the words after a time that name no place, in the form of name.Search.
+var remarkWords = strings.Fields(`after all approx before bring du everyone finish followed following for members
+	please prompt promptly sharp start tba tbc tbd tea to until with`)
+
+// afterTime returns the words that follow the time in a line such as "5 May, 3 pm, the workshop". It returns ""
+// if they are a remark, or are not set off from the time.
+func (p passage) afterTime(locale meeting.Locale) string {
+	const longest = 8 // words
+
+	start, rest := dates.CutAfterStart(locale, p.text)
+	place := strings.Trim(rest, ",;.-–—|•·@ ")
+	first, afterFirst, _ := strings.Cut(place, " ")
+	isIntroduced := first == "at" || first == "in"
+	if isIntroduced {
+		place = afterFirst
+	}
+
+	words, called := strings.Fields(name.Search(place)), passage{text: place}
+	isSetOff := isIntroduced || first == "the" || strings.HasSuffix(start, ",") || !strings.HasPrefix(rest, first)
+	switch {
+	case !isSetOff, len(words) == 0, len(words) > longest, !anyTimeOfDay().MatchString(start), p.isAboutOtherDay():
+		return ""
+	case slices.Contains(remarkWords, words[0]), notPlace().MatchString(strings.TrimPrefix(name.Search(place), "the ")):
+		return ""
+	case p.matches(otherTime), called.matches(meetingWord), isCaptioned(place), hasStart(place), place[0] == '(':
+		return ""
+	}
+	return capital.First(place)
 }
 
 // hasStart reports whether line has a date or a time of day.
@@ -89,7 +137,7 @@ func afterStart(line string) string {
 	last := strings.Trim(parts[len(parts)-1], " .()")
 	words := strings.Fields(last)
 	isRemark := namesMeeting(last) || strings.HasPrefix(last, "All ") // "All Welcome"
-	isName := len(words) > 1 && capital.StartsEach(words) && !isRemark
+	isName := len(words) > 1 && capital.StartsEach(words) && !isRemark && !isCaptioned(last)
 	if !isName || hasStart(last) || !hasStart(line) {
 		return ""
 	}
@@ -142,7 +190,8 @@ func mayFollow(preposition, place string) bool {
 }
 
 // notPlace matches the words after "in" or "at" that name no place, as converted by name.Search.
-var notPlace = lazy.Regexp(`^(?:person|accordance|compliance|attendance|order|public|least|noon|writing|advance)\b`)
+var notPlace = lazy.Regexp(
+	`^(?:person|accordance|compliance|attendance|order|public|least|latest|noon|writing|advance)\b`)
 
 // weighAsPlace returns the weight of all of p as the place of the meeting, or 0 if it is something else.
 // followsStart is true if the line above has a date or a time.

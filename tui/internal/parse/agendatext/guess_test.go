@@ -50,6 +50,36 @@ func TestHead_GuessesOrganisation(t *testing.T) {
 	}
 }
 
+func TestHead_GuessesPlaceOnLineOfStart(t *testing.T) {
+	for line, want := range map[string]string{
+		"5 May 2027, 3pm, the workshop":                    "The workshop",
+		"5 May 2027 at 3pm in the old boat shed":           "The old boat shed",
+		"3pm, Wednesday 5 May 2027 - Ada's kitchen":        "Ada's kitchen",
+		"14h00 ngày 5/5/2027, nhà ông Tám":                 "Nhà ông Tám",
+		"Date: 5 May 2027 Time: 7pm Location: Library":     "Library",
+		"5 May 2027, 7pm. Venue: the loft, Chair: Ada Day": "the loft",
+	} {
+		if got := headOf(t, "Board meeting\n"+line).Places(britain); got == nil || got[0].Value != want {
+			t.Errorf("%q gives %q, want %q", line, joinGuesses(got), want)
+		}
+	}
+}
+
+func TestHead_GuessesNoPlaceFromRemarkOnTime(t *testing.T) {
+	for _, start := range []string{"5 May 2027, 7pm", "Wednesday 5 May at 19:30"} {
+		for _, remark := range []string{
+			" sharp", ", sharp", " prompt", " - all welcome", ", All Welcome", " (doors open 6.30)", " (dự kiến)",
+			", dự kiến", " - 9pm", " to 9pm", " BST", ", followed by supper", ", refreshments provided", " in person",
+			" at the latest", ", to be confirmed", " - TBC", ", after the training", ", please be early", " Agenda",
+			" - Agenda", ", regular meeting", " closed session", ", Chair: Ada Reed",
+		} {
+			if got := joinGuesses(headOf(t, "Board meeting\n"+start+remark).Places(britain)); got != "" {
+				t.Errorf("%q gives %q", start+remark, got)
+			}
+		}
+	}
+}
+
 func TestHead_GuessesOfficers(t *testing.T) {
 	for lines, want := range map[string]string{
 		"Chair: Ada Reed   Secretary: Ben Holt":                  "Ada Reed / Ben Holt",

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"thuky/meeting/capital"
@@ -84,7 +85,7 @@ func EndsInCapitals(called string) bool {
 var (
 	// wholeBodies end the name of an organisation, and organs that of a part of one.
 	wholeBodies = strings.Fields(`academy alliance association authority charity church club coalition college
-		company cooperative corporation council district federation foundation guild inc institute league library
+		company coop cooperative corporation council district federation foundation guild inc institute league library
 		limited llc ltd network organisation organization partnership plc pta pto school society trust union
 		university`)
 	organs = strings.Fields(`agency board borough branch cabinet chapter city commission commissioners committee
@@ -101,7 +102,10 @@ var (
 		member members membership minutes monthly next notice officer on ordinary our page papers please president
 		proposed quarterly regular revised secretary session special standing tentative that this time to
 		treasurer video we weekly welcome will workshop you monday tuesday wednesday thursday friday saturday
-		sunday`)
+		sunday today tonight tomorrow`)
+	// legalForms may follow a comma within a name.
+	legalForms = strings.Fields("cic corp inc incorporated limited llc llp ltd plc")
+	shortDays  = strings.Fields("mon tue tues wed weds thu thur thurs fri sat")
 )
 
 var (
@@ -197,7 +201,7 @@ func (p passage) isBareName() bool {
 // properNames returns the runs of words with capitals in an English text.
 func properNames(text string) (names []string) {
 	isLink := func(word string) bool { return slices.Contains(linkWords, strings.ToLower(word)) }
-	for _, phrase := range nameBreaks().Split(text, -1) {
+	for _, phrase := range splitAtNameBreaks(text) {
 		var run []string
 		for _, word := range append(strings.Fields(phrase), "") {
 			isInName := strings.ContainsFunc(word, unicode.IsUpper) || startsWith(word, unicode.IsDigit) || isLink(word)
@@ -208,7 +212,7 @@ func properNames(text string) (names []string) {
 				continue
 			}
 
-			for len(run) > 0 && isLink(run[len(run)-1]) {
+			for len(run) > 0 && (isLink(run[len(run)-1]) || endsWithDayOrMonth(run)) {
 				run = run[:len(run)-1]
 			}
 			if len(run) > 0 {
@@ -220,6 +224,39 @@ func properNames(text string) (names []string) {
 	return names
 }
 
+// splitAtNameBreaks splits text at its nameBreaks, except for the comma and the stop in "Elm Club, Inc.".
+func splitAtNameBreaks(text string) (phrases []string) {
+	start := 0
+	for _, at := range nameBreaks().FindAllStringIndex(text, -1) {
+		mark := text[at[0]:at[1]]
+		next, _, _ := strings.Cut(name.Search(text[at[1]:]), " ")
+		last := name.Search(text[strings.LastIndex(text[:at[0]], " ")+1 : at[0]])
+		isAbbreviated := slices.Contains([]string{"co", "corp", "inc", "ltd"}, last)
+		isInName := (mark == "," && slices.Contains(legalForms, next)) || (mark == "." && isAbbreviated)
+		if !isInName {
+			phrases, start = append(phrases, text[start:at[0]]), at[1]
+		}
+	}
+	return append(phrases, text[start:])
+}
+
+// endsWithDayOrMonth reports whether the last of words is part of a date, as in "Thu." and "Elm Club May". In
+// "Cape May" and "Rising Sun", it is part of a name.
+func endsWithDayOrMonth(words []string) bool {
+	last := name.Search(words[len(words)-1])
+	_, longErr := time.Parse("January", last)
+	_, shortErr := time.Parse("Jan", last)
+	mayBeDate := longErr == nil || shortErr == nil || last == "sept" || last == "sun"
+	endsName := len(words) == 1 || isBodyWord(name.Search(words[len(words)-2]))
+	return slices.Contains(shortDays, last) || (mayBeDate && endsName)
+}
+
+// governingOrgans are no part of any name, in the form of name.Search.
+var governingOrgans = []string{
+	"board of directors", "board of governors", "board of management", "board of trustees", "executive board",
+	"executive committee", "management committee",
+}
+
 // withoutOrgan returns "Elm Water District" for "Elm Water District Board of Directors". It returns
 // any other name unchanged, such as "Borough Council of Elm".
 func withoutOrgan(called string) string {
@@ -228,10 +265,12 @@ func withoutOrgan(called string) string {
 		return called
 	}
 
-	for i := len(words) - 2; i > 0; i-- {
-		last, next := name.Search(words[i]), name.Search(words[i+1])
+	for i := len(words) - 2; i >= 0; i-- {
+		last, next := strings.ReplaceAll(name.Search(words[i]), " ", ""), name.Search(words[i+1]) // "Co-op"
 		isOrgan := slices.Contains([]string{"board", "committee", "office"}, next) || slices.Contains(commonWords, next)
-		if slices.Contains(wholeBodies, last) && isOrgan {
+		governs := slices.Contains(governingOrgans, name.Search(strings.Join(words[i+1:], " ")))
+		endsBody := i > 0 && slices.Contains(wholeBodies, last) && isOrgan
+		if endsBody || (governs && !slices.Contains(commonWords, last)) {
 			return strings.Join(words[:i+1], " ")
 		}
 	}

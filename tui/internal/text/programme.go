@@ -32,7 +32,7 @@ var (
 	OffersTitle = lang.Text{"%s: lấy từ dòng nào?", "%s: from which line?"}
 	OfferToday  = lang.Text{"Hôm nay", "Today"}
 
-	GuessHint     = lang.Text{"Nhấn → để lấy “%s” từ chương trình.", "Press → to take “%s” from your agenda."}
+	GuessHint     = lang.Text{"Nhấn → để lấy “%s”.", "Press → to take “%s”."}
 	NextGuessHint = lang.Text{"Nhấn → lần nữa để đổi thành “%s”.", "Press → again for “%s” instead."}
 	CapitalsPrint = lang.Text{
 		"Tên này sẽ in chữ hoa cả trong câu văn. Muốn khác, hãy gõ lại.",

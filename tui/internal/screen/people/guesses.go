@@ -1,26 +1,33 @@
 package people
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
 
-// GuessOfficers returns the people whom the head of the agenda names for a role and who do not have it
-// yet, as guesses for the name in [PersonQuestions]. A listed person has their listed name.
+// GuessOfficers returns the people whom the head of the agenda or the list of members names for a role, as guesses
+// for the name in [PersonQuestions]. It leaves out those who have the role. A listed person has their listed name.
 func GuessOfficers(c *ui.Context, role meeting.Role) (guesses []dialog.Offer) {
-	named := c.AgendaHead().Officers(role)
+	var named []meeting.Person
+	for _, g := range c.AgendaHead().Officers(role) {
+		named = append(named, g.Value)
+	}
+	named = append(named, listedOfficers(c.Meeting, role)...)
 	if named == nil {
 		return nil
 	}
 
 	directory := who.New(personNameField(c, meeting.Person{}).Names.Known)
-	for _, g := range named {
-		for _, guess := range guessesFor(directory, g.Value) {
+	for _, p := range named {
+		for _, guess := range guessesFor(directory, p) {
 			isGuessed := func(o dialog.Offer) bool { return name.Equal(o.Value, guess.Value) }
 			hasRole := func(o meeting.Officer) bool { return name.Equal(o.Person.Name, guess.Value) }
 			if !slices.ContainsFunc(guesses, isGuessed) && !slices.ContainsFunc(c.Meeting.With(role), hasRole) {
@@ -29,6 +36,34 @@ func GuessOfficers(c *ui.Context, role meeting.Role) (guesses []dialog.Offer) {
 		}
 	}
 	return guesses
+}
+
+// listedOfficers returns the names of the members whose office suits the role of the chair or the secretary, and
+// then those of their deputies. It leaves out anybody who is away.
+func listedOfficers(m *meeting.Meeting, role meeting.Role) []meeting.Person {
+	const qualifiers = "vice deputy phó acting co first second 1st 2nd senior thường trực chủ trì tọa"
+
+	titles := append([]string{"chủ trì", "chủ tọa", cmp.Or(m.Info.Head, "chair")}, chairTitles...)
+	if role == meeting.Secretary {
+		titles = []string{"secretary", "clerk", "thư ký", "thư kí"}
+	}
+
+	var holders, deputies []meeting.Person
+	for _, u := range m.Units {
+		p := meeting.Person{Name: u.Attendee().Name}
+		for office := range strings.SplitSeq(strings.ReplaceAll(u.Attendee().Office, "/", ","), ",") {
+			switch {
+			case !m.Info.Form.Persons, !line.HasPhrase(office, titles...), m.IsAway(p.Name):
+			case line.HasPhrase(office, "past", "former", "nguyên", "honorary president", "hon president"):
+			case role == meeting.Chair && namesOtherBody(m, office, qualifiers): // "Chair of Finance" and "Chủ tịch danh dự"
+			case line.HasPhrase(office, "vice", "deputy", "assistant", "phó", "membership", "social"):
+				deputies = append(deputies, p)
+			default:
+				holders = append(holders, p)
+			}
+		}
+	}
+	return append(holders, deputies...)
 }
 
 // guessesFor returns the listed people whom p may be. Unless one of them has all of its name, p follows

@@ -226,12 +226,13 @@ func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
 var chairTitles = []string{"chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chủ tịch"}
 
 // namesOtherBody reports whether the name of an election has a word that belongs neither to the chair nor
-// to the organisation of m, as "Vice-Chair", "Planning Chair" and "Chủ tịch Hội đồng kiểm tra" do.
-func namesOtherBody(m *meeting.Meeting, election string) bool {
+// to the organisation of m, as "Vice-Chair", "Planning Chair" and "Chủ tịch Hội đồng kiểm tra" do. It ignores
+// the words in allowed.
+func namesOtherBody(m *meeting.Meeting, election string, allowed ...string) bool {
 	const general = "of the a new for year term board council town association club society meeting " +
 		"trustees governors directors parish honorary hon hội đồng quản trị hđqt năm nhiệm kỳ mới"
 	own := strings.Join([]string{general, m.Info.Cluster, m.Info.Title, m.Info.Head}, " ") + " " +
-		strings.Join(chairTitles, " ")
+		strings.Join(slices.Concat(chairTitles, allowed), " ")
 	return slices.ContainsFunc(strings.Fields(name.Search(election)), func(word string) bool {
 		return line.HasWord(word) && !line.HasPhrase(own, word)
 	})

@@ -169,7 +169,7 @@ func TestHead_GivesEveryDetailWithoutTyping(t *testing.T) {
 	detailsForm(s)
 	s.WantRow("Organisation", "→ Marsh End Allotment Society")
 	s.WantRow("Place", "→ The Scout Hut")
-	s.Want("Press → to take “Marsh End Allotment Society” from your agenda.")
+	s.Want("Press → to take “Marsh End Allotment Society”.")
 	s.Press("right")
 	storytest.FocusField(s, text.NewPlace[lang.English])
 	s.Press("right", "f4", "f4").Paste("Ada Reed\nBenjamin Lake\nBen Holt")
@@ -354,4 +354,29 @@ func TestGuess_OffersParentBodyAboveOrganisation(t *testing.T) {
 	s.Assert(focusedText(s) == "", "the parent body is filled with %q", focusedText(s))
 	info := storytest.LastMeeting(s.Press("right", "f4")).Info
 	s.Assert(info.Cluster == "Cụm thi đua số 1" && info.Superior == "BỘ MÂY", "the details are %+v", info)
+}
+
+func TestGuess_OffersListedOfficerFirst(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		role    lang.Text
+		offices []string // the last is to be offered
+	}{
+		{text.PrepareChair, []string{"Past President", "Honorary President", "Vice President", "President"}},
+		{text.PrepareChair, []string{"President-elect", "Chair of Finance", "Vice-Chair"}},
+		{text.PrepareChair, []string{"Chủ tịch danh dự", "Phó Chủ tịch", "Chủ tịch Hội đồng"}},
+		{text.PrepareSecretary, []string{"Membership Secretary", "Secretary/Treasurer"}},
+		{text.PrepareSecretary, []string{"Ủy viên", "Thư ký Hội đồng"}},
+	} {
+		s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(len(c.offices)), func(s *meeting.Setup) {
+			s.Officers, s.Info.Form.Persons = nil, true
+			for i, office := range c.offices {
+				s.Units[i].Name = "Ada " + []string{"Reed", "Holt", "Marsh", "Frost"}[i]
+				s.Units[i].Representative = meeting.Person{Office: office}
+			}
+		}))
+		storytest.OpenChecklistRow(s, c.role)
+		s.Assert(focusedText(s) == "", "the name is filled in")
+		s.Assert(focusedText(s.Press("right")) == s.M().Units[len(c.offices)-1].Name, "%q is misread", c.offices)
+	}
 }

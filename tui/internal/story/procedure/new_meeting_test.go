@@ -115,7 +115,7 @@ func TestOfficers_AreFoundByPartOfName(t *testing.T) {
 	s.Press("f4", "f4")
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
 	s.Press("Tom", "f4", "f4")
-	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Ruth"), "a Club Secretary is suggested")
+	s.WantRow("▸ Name", "→ Ruth Pemberton") // she is offered, but not filled in
 	s.Press("Ruth")
 	s.Press("ctrl+s").Show(ui.AttendanceScreen).Press("left", "+", "whitby", "ctrl+s") // two members have this surname
 	s.Want("“whitby” matches 2 names")

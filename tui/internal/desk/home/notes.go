@@ -95,7 +95,7 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 			a.typedDay = s
 			a.day, err = dates.ParsePastDate(locale, s, c.Now)
 			return err
-		}),
+		}).WithNamedDays(locale, c.Now),
 	}
 
 	labels := ui.Labels(n.sequels, func(s newmeeting.Sequel) string { return s.Label(c) })

@@ -3,6 +3,7 @@ package setup
 import (
 	"errors"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -16,7 +17,7 @@ import (
 
 // noticeQuestions returns the questions about the number and date of the notice
 // of conclusions (Thông báo kết luận).
-func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
+func noticeQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Question[meeting.Info] {
 	date := text.FormatISODate(i.Locale, i.Conclusions.Date)
 	hint := f.T(text.NoticeDateHint, dates.DateExample(i.Locale, i.Start.Year()))
 	return []ui.Question[meeting.Info]{
@@ -25,7 +26,7 @@ func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info]
 		ui.ParsedQuestion(text.NoticeDate, date, hint, func(i *meeting.Info, s string) (err error) {
 			i.Conclusions.Date, err = dates.ParseDate(i.Locale, s, i.Start)
 			return err
-		}).WithID(text.NoticeDateField),
+		}).WithID(text.NoticeDateField).WithNamedDays(i.Locale, now),
 	}
 }
 
@@ -34,7 +35,7 @@ func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info]
 // exports the notice. Until the minutes are signed, the form also asks for
 // details that later meetings reuse, such as the signer and the recipients.
 func NoticeForm(c *ui.Context) dialog.Dialog {
-	questions := noticeQuestions(c.Frame, c.Meeting.Info)
+	questions := noticeQuestions(c.Frame, c.Meeting.Info, c.Now)
 	if c.Meeting.Signing.IsZero() {
 		_, initials, _ := strings.Cut(c.Meeting.Info.Symbol, "-")
 		questions = append(questions,

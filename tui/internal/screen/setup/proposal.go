@@ -47,7 +47,7 @@ func AwardProposalFormAt(c *ui.Context, id text.FieldID) dialog.Dialog {
 		[]documentQuestion{
 			authority, signatory, signer,
 			detail(text.ProposalNumberField, signed && info.ProposalNumber != ""),
-			detail(text.ProposalDateField, signed && info.ProposalDate != ""),
+			detail(text.ProposalDateField, signed && info.ProposalDate != "").WithNamedDays(c.Locale, c.Now),
 		})
 	return documentSettingsForm(c, text.ProposalDetailsName.Label, startingAt(id, questions))
 }

@@ -380,3 +380,15 @@ func TestGuess_OffersListedOfficerFirst(t *testing.T) {
 		s.Assert(focusedText(s.Press("right")) == s.M().Units[len(c.offices)-1].Name, "%q is misread", c.offices)
 	}
 }
+
+func TestStart_TakesTomorrowOnlyFromItsField(t *testing.T) {
+	t.Parallel()
+	s := previewHead(t, "gb", "board", "Board meeting\nDate: tomorrow\nTime: 6pm")
+	detailsForm(s)
+	storytest.FocusField(s.Press("Kite Club"), text.NewStart[lang.English])
+	s.Assert(strings.HasPrefix(focusedText(s), "18 Dec 2020"), "the agenda gives %q", focusedText(s))
+
+	s.Press("ctrl+a", "tomorrow 7.30pm").Want("Saturday, 19 December 2020")
+	info := storytest.LastMeeting(s.Press("f4")).Info
+	s.Assert(text.FormatDateTime(info.Locale, info.Start) == "19 Dec 2020, 19:30", "it starts at %s", info.Start)
+}

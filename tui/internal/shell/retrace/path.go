@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -73,6 +74,11 @@ func InputOf(msg tea.Msg) Input {
 	paste, _ := msg.(tea.PasteMsg)
 	if key.Text != "" {
 		return Input{Text: key.Text}
+	}
+
+	// Bubble Tea names a key outside ASCII by its BaseCode, so that Ctrl+Z works on a Russian keyboard.
+	if key.Code > unicode.MaxASCII {
+		key.Code = cmp.Or(key.BaseCode, key.Code)
 	}
 	return Input{Paste: paste.Content, Key: Key{key.Code, key.Mod}}
 }

@@ -3,6 +3,8 @@ package interruptions_test
 import (
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
@@ -94,4 +96,14 @@ func TestRestart_QuotesStoredAnswersOfStartScreen(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil)
 	s.Backend.Settings[retrace.UnfinishedKey] = fixture.Read(t, "testdata/unfinished-answers.json")
 	restartAtHome(s).Want(notRecorded, "2. Boat shed", "Moth Society")
+}
+
+func TestInputOf_KeepsNameOfKeyOnAnotherLayout(t *testing.T) {
+	t.Parallel()
+	for _, key := range []tea.KeyPressMsg{{Code: 'я', BaseCode: 'z'}, {Code: 'z', BaseCode: '/'}} {
+		key.Mod = tea.ModCtrl
+		if again, _ := retrace.InputOf(key).Messages()[0].(tea.KeyPressMsg); again.String() != "ctrl+z" {
+			t.Errorf("%#v repeats as %s", key, again)
+		}
+	}
 }

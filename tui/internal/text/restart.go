@@ -16,6 +16,11 @@ var (
 		"Lần trước, phần mềm dừng khi một ô nhập hay bản xem trước ở màn hình đầu chưa được ghi. Hãy nhập lại.",
 		"When thuky last stopped, a form or preview on the start screen had not been saved. Enter it again.",
 	}
+	AgendaKept = lang.Text{
+		"Lần trước, phần mềm dừng khi đang lập hội nghị mới. Chương trình vẫn còn, và sẽ hiện lại khi bạn lập hội nghị.",
+		"When thuky last stopped, a new meeting on the start screen had not been saved. " +
+			"Its agenda was kept, and returns when you start a new meeting.",
+	}
 	DraftKept = lang.Text{
 		"Nội dung đang gõ dở lần trước vẫn còn. Muốn gõ tiếp, hãy mở lại chỗ nhập ấy.",
 		"Your unfinished text was kept. To continue, open its form again.",

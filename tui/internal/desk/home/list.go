@@ -71,6 +71,7 @@ type List struct {
 	Shelf       *minutebook.Shelf
 	Clerk       func() minutebook.Clerk
 	Export      func(d paper.Document, formats []string) request.Request
+	TakeAgenda  func() string // returns the agenda that a crash interrupted, once
 	HandOver    func(*minutebook.Library, *minutebook.Book) request.Request
 
 	records        Records

@@ -1,12 +1,14 @@
 package retrace
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
@@ -14,7 +16,8 @@ import (
 )
 
 // The dialogs of the start screen have no meeting that could hold their path, and a restart does not
-// open them again. This file saves their answers instead, so that the next start can quote them.
+// open them again. This file saves their answers instead, so that the next start can quote them,
+// and can give an agenda back to its box.
 
 // UnfinishedKey is the key of the setting that holds those answers.
 const UnfinishedKey = "unfinished"
@@ -29,6 +32,10 @@ type Settings interface {
 type answer struct {
 	title string // tells the dialog from the others; empty if an earlier run left the answer
 	Typed string `json:"typed,omitempty"` // empty if the input cannot be quoted
+
+	Agenda string `json:"agenda,omitempty"` // the text of a new meeting's agenda, if the dialog has it
+	// IsReported is true if the answer only keeps an Agenda from an earlier run, and needs no message.
+	IsReported bool `json:"reported,omitempty"`
 }
 
 // Unfinished keeps the answers that the secretary has given since a dialog opened on the start screen.
@@ -39,6 +46,7 @@ type Unfinished struct {
 	answers []answer // in the order in which their dialogs opened
 	lost    []answer
 	message dialog.Dialog // about lost; nil until it is shown
+	agenda  string        // of an earlier run, until a box takes it
 
 	saved    []answer // as they were last sent to the settings
 	isSaving bool
@@ -48,11 +56,24 @@ type Unfinished struct {
 func LoadUnfinished(settings Settings) *Unfinished {
 	u := &Unfinished{settings: settings}
 	stored, _ := settings.Setting(UnfinishedKey)
-	if json.Unmarshal(stored, &u.lost) != nil { // it is missing or damaged
-		u.lost = nil
+	if json.Unmarshal(stored, &u.saved) != nil { // it is missing or damaged
+		u.saved = nil
 	}
-	u.saved = u.lost
+
+	for _, a := range u.saved {
+		u.agenda = cmp.Or(a.Agenda, u.agenda) // a preview follows its box, and has all of its text
+		if !a.IsReported {
+			u.lost = append(u.lost, answer{Typed: a.Typed})
+		}
+	}
 	return u
+}
+
+// TakeAgenda returns the agenda of a new meeting that an earlier run left, and forgets it. It returns "" if
+// there is none.
+func (u *Unfinished) TakeAgenda() (agenda string) {
+	agenda, u.agenda = u.agenda, ""
+	return agenda
 }
 
 // TakeMessage returns a dialog that reports the answers of the last run, and quotes those that it can.
@@ -63,6 +84,9 @@ func (u *Unfinished) TakeMessage(f widget.Frame) dialog.Dialog {
 	}
 
 	paragraphs := []string{f.T(text.StartScreenUnfinished)}
+	if u.agenda != "" {
+		paragraphs[0] = f.T(text.AgendaKept)
+	}
 	for _, a := range u.lost {
 		if a.Typed != "" {
 			paragraphs = append(paragraphs, a.Typed)
@@ -105,11 +129,12 @@ func isFormOrPreview(d dialog.Dialog) bool {
 // note replaces the answer of d with its present input, or removes that answer if d has none.
 func (u *Unfinished) note(d dialog.Dialog) {
 	title, typed := dialog.Describe(d)
+	present := answer{title: title, Typed: typed, Agenda: newmeeting.AgendaIn(d)}
 	switch at, hasInput := u.indexOf(d), dialog.HasUndraftedInput(d); {
 	case hasInput && at >= 0:
-		u.answers[at].Typed = typed
+		u.answers[at] = present
 	case hasInput:
-		u.answers = append(u.answers, answer{title, typed})
+		u.answers = append(u.answers, present)
 	case at >= 0:
 		u.answers = slices.Delete(u.answers, at, at+1)
 	}
@@ -124,6 +149,9 @@ func (u *Unfinished) indexOf(d dialog.Dialog) int {
 // Save returns the command that saves the answers, or nil if they are unchanged or a save is under way.
 func (u *Unfinished) Save() tea.Cmd {
 	all := slices.Concat(u.lost, u.answers)
+	if u.agenda != "" {
+		all = slices.Insert(all, 0, answer{Agenda: u.agenda, IsReported: true})
+	}
 	if u.isSaving || slices.Equal(all, u.saved) {
 		return nil
 	}

@@ -107,3 +107,28 @@ func TestInputOf_KeepsNameOfKeyOnAnotherLayout(t *testing.T) {
 		}
 	}
 }
+
+func TestRestart_GivesAgendaBackToItsBox(t *testing.T) {
+	t.Parallel()
+	pasted := story.OpenIn(t, lang.English, nil).Press("+", "annual", "enter")
+	pasted.Paste("- Kite field\n\t- Gate\n- Boat shed")
+
+	for s, levels := range map[*story.Story]int{describingMeeting(t): 1, pasted: 2} {
+		restartAtHome(s).Want("agenda was kept")
+		s.Press("enter")
+		wantNoDialog(restartAtHome(s))
+
+		s.Press("+", "annual", "enter").Want("Kite field", "Boat shed")
+		items := storytest.LastMeeting(s.Press("f4", "f4", "Moth Society", "f4")).Items
+		s.Assert(len(items) == 1+levels && items[1].Level == levels, "there are %d items", len(items))
+		s.Assert(s.Backend.Settings[retrace.UnfinishedKey] == nil, "the agenda is still kept")
+	}
+}
+
+// The file is in users' databases, so never regenerate it.
+func TestRestart_GivesStoredAgendaBack(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, nil)
+	s.Backend.Settings[retrace.UnfinishedKey] = fixture.Read(t, "testdata/unfinished-agenda.json")
+	restartAtHome(s).Press("+", "annual", "enter").Want("2. Boat shed")
+}

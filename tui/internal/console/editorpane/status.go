@@ -64,16 +64,20 @@ func (e *Editor) awaitsDirection(m *meeting.Meeting) bool {
 // offeredOwner returns the possible owner, and the due date, of an action without an owner
 // that is at the cursor or above its blank line. owner is empty if there is nobody to offer.
 func (e *Editor) offeredOwner(m *meeting.Meeting) (owner, due string) {
-	kind, fact := e.buffer.FactAtCursor(m)
-	found := kind == label.Action
-	if !found {
-		fact, found = e.buffer.ActionAboveBlankLine(m)
-	}
+	fact, found := e.actionAtOrAboveCursor(m)
 	if !found || fact.Owner != "" {
 		return "", ""
 	}
 	first, _, _ := strings.Cut(fact.Text, "\n")
 	return label.PossibleOwner(m, label.Read(first).Words), fact.Due
+}
+
+// actionAtOrAboveCursor returns the action that is at the cursor, or above its blank line.
+func (e *Editor) actionAtOrAboveCursor(m *meeting.Meeting) (_ meeting.Fact, found bool) {
+	if kind, fact := e.buffer.FactAtCursor(m); kind == label.Action {
+		return fact, true
+	}
+	return e.buffer.ActionAboveBlankLine(m)
 }
 
 // describeAssignment returns the owner and due date of an action, or says which it lacks.

@@ -14,6 +14,11 @@ type ownerReport struct{ private, public string }
 // confidential minutes.
 func reportOwners(c Context, typed string) (r ownerReport) {
 	read := label.Read(typed)
+	for _, at := range label.InnerLabels(typed) { // "It leaks. Action: Dev to ring"
+		if read.Kind != label.Action {
+			read = label.Read(typed[at:])
+		}
+	}
 	if read.Kind != label.Action {
 		return r
 	}

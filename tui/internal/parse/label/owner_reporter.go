@@ -1,0 +1,66 @@
+package label
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/capital"
+)
+
+var (
+	// reportingVerbs follow the name of somebody who only spoke. So does any English verb in "-ed".
+	reportingVerbs = strings.Split("said,says,told,thought,thinks,felt,spoke,gave,had,has not,reports that,notes,"+
+		"cho biết,cho hay,cho rằng,có ý kiến,đã,kiến nghị,nêu,nhận xét,nói,phản ánh,phát biểu,thắc mắc", ",")
+	// acceptingVerbs are in the past tense too, but give the task to their subject.
+	acceptingVerbs = strings.Split("agreed to,appointed to,asked to,authorised,authorized,delegated,instructed to,"+
+		"need,offered to,promised to,requested to,tasked,volunteered,had agreed to,đã nhận,đã được giao", ",")
+)
+
+// mayOnlyReport reports whether the people in l may only have reported a matter on which somebody
+// else is to act.
+func (r ownerReader) mayOnlyReport(l nameList) bool {
+	hasSeveralSentences := slices.ContainsFunc(wordStarts(l.rest), func(at int) bool {
+		return startsSentence(l.rest, at) && capital.Starts(l.rest[at:]) // not "invoice no. 5"
+	})
+
+	switch {
+	case l.isAssigned(): // "Ada to step down. Cy to find a successor"
+		return hasSeveralSentences && !l.isGiven && r.namedInLaterClause(l.rest).count > 0
+	case hasSeveralSentences:
+		return true
+	case startsWithPhrase(l.rest, assigningWords...), startsWithPhrase(l.rest, "chủ trì"): // "…, đ/c Hà phối hợp"
+		return false
+	}
+	return startsWithReport(withoutAside(l.rest)) || r.namedInLaterClause(l.rest).count > 0
+}
+
+// isAssigned reports whether the words give the task to l outright, as "Giao Hà" and "Ada to" do.
+func (l nameList) isAssigned() bool {
+	return l.isGiven || (startsWithPhrase(l.rest, "to") && !startsWithPhrase(l.rest, "to be"))
+}
+
+// startsWithReport reports whether rest, which follows a name, says what that person said or did.
+func startsWithReport(rest string) bool {
+	verb, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
+	isPast := strings.HasSuffix(verb, "ed") && !capital.Starts(verb)
+	return (isPast || startsWithPhrase(rest, reportingVerbs...)) && !startsWithPhrase(rest, acceptingVerbs...)
+}
+
+// namedInLaterClause returns the first people who are given a task by a later sentence or clause of
+// text, as in "… sticks and Ed is to oil it" and "… bị hỏng, giao đ/c Hà sửa".
+func (r ownerReader) namedInLaterClause(text string) nameList {
+	for _, at := range wordStarts(text) {
+		followsMark := endsWithAny(text[:at], ",;") || startsSentence(text, at)
+		if !followsMark && !strings.HasSuffix(text[:at], " and ") && !strings.HasSuffix(text[:at], " so ") {
+			continue
+		}
+
+		clause, isAsked := cutPhrase(text[at:], []string{"đề nghị", "yêu cầu", "phân công"})
+		l := r.cutNames(clause)
+		hasTask := startsWithPhrase(l.rest, "to", "is to", "will", "sẽ") || startsWithTaskVerb(l.rest)
+		if l.count > 0 && (l.isGiven || isAsked || hasTask) {
+			return l
+		}
+	}
+	return nameList{}
+}

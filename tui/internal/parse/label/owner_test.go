@@ -1,0 +1,77 @@
+package label_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/parse/label"
+)
+
+var (
+	kiteClub = committee(meeting.Britain, "Ada Reed", "Cy Marsh", "Lena Frost", "Ed Lake")
+	school   = committee(meeting.Vietnam, "Lâm Văn Trực", "Phạm Thu Hà", "Tạ Minh Khôi")
+	ministry = cluster("Văn phòng Bộ", "Vụ Kế hoạch - Tài chính", "Thanh tra Bộ", "Ủy ban nhân dân xã Tân Mây",
+		"Hội đồng Khoa học")
+)
+
+// cluster returns a Vietnamese meeting whose members are the named organisations.
+func cluster(names ...string) *meeting.Meeting {
+	m := committee(meeting.Vietnam, names...)
+	m.Info.Form.Persons = false
+	return m
+}
+
+// wantOwners fails the test unless the action with each of the given words has those owners in m.
+func wantOwners(t *testing.T, m *meeting.Meeting, owners string, actions ...string) {
+	t.Helper()
+	for _, words := range actions {
+		if got := strings.Join(label.Owners(m, words), ", "); got != owners {
+			t.Errorf("%q belongs to %q, want %q", words, got, owners)
+		}
+	}
+}
+
+func TestOwners_OfEverydayTasks(t *testing.T) {
+	wantOwners(t, kiteClub, "Ada Reed",
+		"Ada to ring the farmer", "Ada will ring the farmer.", "Ada Reed rings the farmer", "AR to ring",
+		"Ada Reed agreed to ring", "Ada Reed offered to ring", "Ada Reed volunteered to ring",
+		"Ada Reed was asked to ring", "Ada Reed undertook to ring", "Ada Reed is to ring", "Ada Reed has to ring",
+		"Ada Reed needs to ring", "Ada to send the accounts. They are late.", "Ada will pay invoice no. 5",
+		"Ada will ring Mr. Quill", "Ada to ask Cy and Ed to help", "Ada will ask Cy, Ed and Lena to help",
+		"Ada to draft it, Cy to check", "Ada: ring the farmer", "Ada to report what Cy said",
+		"Ada Reed (Chair) to sign", "Ada will buy paint, e.g. green", "The gate sticks. Oil it (Ada)",
+		"Cy Marsh said that it sticks. Action: Ada Reed")
+	wantOwners(t, school, "Phạm Thu Hà",
+		"Giao đ/c Hà lập dự toán.", "Đ/c Hà lập dự toán.", "Đ/c Hà báo cáo đ/c Trực về kinh phí.",
+		"Đ/c Hà phối hợp đ/c Khôi lập dự toán.", "Đ/c Hà lập dự toán, báo cáo đ/c Trực.",
+		"Giao đ/c Hà lập dự toán. Hoàn thành trước 20/1.", "Giao đ/c Hà phát biểu tại lễ khai giảng.",
+		"Đ/c Hà sẽ nêu việc này với xã.", "Đ/c Hà chủ trì, đ/c Khôi phối hợp.", "Giao Hà kiểm tra sổ sách.",
+		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.")
+	wantOwners(t, ministry, "Văn phòng Bộ",
+		"Giao Văn phòng Bộ kiểm tra sổ sách.", "Giao Văn phòng Bộ tổng hợp.", "Giao Văn phòng lập dự toán.",
+		"Giao Văn phòng tổ chức hội nghị sơ kết.", "Văn phòng Bộ tham mưu kế hoạch.",
+		"Giao Văn phòng Bộ chủ trì, phối hợp với các đơn vị liên quan soạn quy chế.")
+}
+
+func TestOwners_LeaveOutReporter(t *testing.T) {
+	for _, c := range []struct {
+		m               *meeting.Meeting
+		words, possible string
+	}{
+		{kiteClub, "Ada Reed said the hedge was still uncut. Cy to chase the farmer", "Cy Marsh"},
+		{kiteClub, "Ada Reed reported that the gate sticks and Ed is to oil it", "Ed Lake"},
+		{kiteClub, "Ada will be away in March. Cy to take the chair.", "Cy Marsh"},
+		{kiteClub, "Ada Reed (Chair) raised the roof; the builder is to be rung", "Ada Reed"},
+		{kiteClub, "Ada Reed has the key, so Lena will fetch it", "Lena Frost"},
+		{kiteClub, "Ada to step down. Cy to find a successor", "Ada Reed"},
+		{school, "Đ/c Hà báo cáo máy chiếu bị hỏng, giao đ/c Khôi sửa.", "Tạ Minh Khôi"},
+		{school, "Đ/c Hà báo cáo việc thu quỹ. Đ/c Khôi nhắc các lớp.", "Tạ Minh Khôi"},
+		{school, "Đ/c Hà phản ánh mái dột, cần sửa ngay.", "Phạm Thu Hà"},
+	} {
+		wantOwners(t, c.m, "", c.words)
+		if got := label.PossibleOwner(c.m, c.words); got != c.possible {
+			t.Errorf("%q offers %q, want %q", c.words, got, c.possible)
+		}
+	}
+}

@@ -75,3 +75,9 @@ func TestOwners_LeaveOutReporter(t *testing.T) {
 		}
 	}
 }
+
+func TestOwners_TakeNoPartOfNameForVerb(t *testing.T) {
+	wantOwners(t, ministry, "", "Giao Ủy ban kiểm tra Đảng ủy xem xét đơn.", "Giao Ủy ban kiểm tra báo cáo.",
+		"Giao Hội đồng xử lý kỷ luật họp.", "Giao Ủy ban chỉ đạo phòng chống lụt bão báo cáo.",
+		"Giao Văn phòng tổng hợp Tỉnh ủy gửi số liệu.")
+}

@@ -81,3 +81,18 @@ func TestOwners_TakeNoPartOfNameForVerb(t *testing.T) {
 		"Giao Hội đồng xử lý kỷ luật họp.", "Giao Ủy ban chỉ đạo phòng chống lụt bão báo cáo.",
 		"Giao Văn phòng tổng hợp Tỉnh ủy gửi số liệu.")
 }
+
+func TestOwners_IgnoreUnnamedHelpers(t *testing.T) {
+	wantOwners(t, ministry, "Văn phòng Bộ", "Giao Văn phòng Bộ và các đơn vị liên quan lập dự toán.",
+		"Giao Văn phòng Bộ cùng các đơn vị trong Cụm chuẩn bị.", "Văn phòng Bộ, các cơ quan có liên quan xây dựng đề án.",
+		"Giao Văn phòng Bộ và các sở, ban, ngành liên quan tổ chức hội thi.", "Giao Văn phòng Bộ và các trường báo cáo.")
+	wantOwners(t, ministry, "Văn phòng Bộ, Thanh tra Bộ", "Giao Văn phòng Bộ, Thanh tra Bộ và các đơn vị khác rà soát.")
+	wantOwners(t, school, "Phạm Thu Hà", "Giao đ/c Hà và các đồng chí khác sắp xếp hội trường.")
+	wantOwners(t, kiteClub, "Lena Frost", "Lena and others to clear the shed")
+
+	wantOwners(t, ministry, "", "Giao Văn phòng Bộ và các Vụ Pháp chế, Tổ chức lập dự toán.",
+		"Giao Văn phòng Bộ và các đơn vị liên quan và Cục Con nuôi soạn.", "Giao Văn phòng Bộ và các vụ pháp chế soạn.",
+		"Giao Văn phòng Bộ và các đơn vị: Vụ Pháp chế, Cục Con nuôi soạn.", "Giao Văn phòng Bộ và Cục Con nuôi soạn.",
+		"Giao Văn phòng Đảng ủy và các đơn vị liên quan chuẩn bị.", "Giao các đơn vị gửi báo cáo về Văn phòng Bộ.")
+	wantOwners(t, school, "", "Giao đ/c Hà và các đ/c Mận, Khế trực.")
+}

@@ -34,3 +34,39 @@ func TestDue_TakesOnlyComingPeriodInWhichToFinish(t *testing.T) {
 		}
 	}
 }
+
+func TestDue_KeepsWordsOfPlainDeadline(t *testing.T) {
+	day := time.Date(2028, time.December, 14, 8, 30, 0, 0, meeting.Zone)
+	for words, want := range map[string]string{
+		"Xây dựng phần mềm chấm điểm trong quý II/2029.": "quý II/2029",
+		"Tổ chức hội nghị sơ kết trong tháng 7 năm 2029": "tháng 7 năm 2029",
+		"Rà soát hồ sơ đã nộp, báo cáo Bộ trong quý I.":  "quý I",
+		"Nộp sổ trước cuối tháng này.":                   "cuối tháng này",
+		"Nộp sổ, hạn: thứ 6 tuần sau":                    "thứ 6 tuần sau",
+		"Lena to send the accounts by next Friday":       "next Friday",
+		"Ring by the end of March, and report.":          "the end of March",
+		"Ring before the next meeting and report":        "the next meeting",
+	} {
+		if got := label.Due(meeting.Locale{}, words, day); got != want {
+			t.Errorf("%q gives %q, want %q", words, got, want)
+		}
+	}
+
+	for _, words := range []string{
+		"Gửi báo cáo quý II.", "Gửi báo cáo quý II/2029.", "Lập kế hoạch tháng 3.", "Sơ kết công tác quý I/2029",
+		"Rà soát chi tiêu trong quý I/2028.", "Rà soát chi tiêu trong tháng 11.", "Rà soát chi tiêu trong quý III.",
+		"Chuẩn bị hội thi diễn ra trong tháng 3/2029.", "Lập danh sách người nghỉ hưu trong quý II/2029.",
+		"Gia hạn các hợp đồng hết hạn trong quý I/2029.", "Tổng hợp số liệu trong tháng 12.", "Phổ biến trong Cụm.",
+		"Tuần sau gửi lịch trực trong tháng 1.", "Họp trong hội trường.", "Dọn sân trước nhà.", "Xem lại tuần trước.",
+		"Hạn chế họp cuối tuần.", "Trồng cây trước cổng sau.", "Báo trước 2 tuần.", "Tháng 12",
+		"Sort the receipts by month", "Let the hall by the week", "Sort them by year end date", "Stand by the door",
+		"Repair the damage done by this week's storm", "Ask for a talk by May", "Read the report by April Quill",
+		"Raise the fee by 2", "Park by the end of the lane", "Discuss it next week", "Book the next meeting",
+		"Sign before the meeting", "Reply by next post", "Go by this route", "Pay what is due", "Side by side",
+		"Widen it by 5 metres", "Sweep before the end", "Replace it by the next size", "Plan next year's fair",
+	} {
+		if got := label.Due(meeting.Locale{}, words, day); got != "" {
+			t.Errorf("%q gives %q", words, got)
+		}
+	}
+}

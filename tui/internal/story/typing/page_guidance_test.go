@@ -70,7 +70,7 @@ func TestPage_ReadsOfficersInBrackets(t *testing.T) {
 
 func TestPage_SaysThatFinishedActionHasNoDate(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Dev Shah",
-		"Action: Dev to book the plumber by next Friday", "")
+		"Action: Dev to book the plumber by Easter", "")
 	s.Want("Dev Shah · no due date")
 	s.Press("The tap").WantNot("no due date")
 }

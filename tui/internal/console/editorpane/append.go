@@ -11,8 +11,10 @@ func (e *Editor) Append(c *ui.Context, r ui.AppendToMinutes) request.Request {
 	e.loadBufferWith(c, r.Section)
 	e.buffer.GoToSection(r.Section)
 	e.buffer.GoToEntry(r.Entry)
-	e.buffer.StartParagraph()
-	e.buffer.InsertPastedText(r.Text + "\n")
-	e.finishLines(true)
+	e.buffer.AsOneUndoStep(func() {
+		e.buffer.StartParagraph()
+		e.buffer.InsertPastedText(r.Text + "\n")
+		e.finishLines(true)
+	})
 	return e.saveAnswer(c, r.Then)
 }

@@ -13,9 +13,9 @@ import (
 
 // UndoSavedTypingAction returns the action that reopens the minutes editor and
 // undoes the last typing, which has already been saved. ok is false if the user
-// is still editing, or if that typing is not the latest change to the meeting.
+// is still editing, or has given a command since that typing.
 func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
-	if !e.isLatestChangeSavedTyping(c) || !e.WouldUndoTyping(c) {
+	if e.editing || !e.wouldUndoSavedTyping(c) {
 		return ui.Action{}, false
 	}
 	act := e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo)
@@ -30,9 +30,9 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
 }
 
 // UndoInBackgroundAction is like [Editor.UndoSavedTypingAction], but leaves the focus where it is, and
-// saves the result.
+// saves the result. It is for any screen without the editor, even if the user will return to editing.
 func (e *Editor) UndoInBackgroundAction(c *ui.Context) (_ ui.Action, ok bool) {
-	if !e.isLatestChangeSavedTyping(c) || !e.WouldUndoTyping(c) {
+	if !e.wouldUndoSavedTyping(c) {
 		return ui.Action{}, false
 	}
 	return e.backgroundAction(c, "ctrl+z", text.UndoTyping, text.TypingUndone, e.buffer.Undo), true
@@ -41,18 +41,23 @@ func (e *Editor) UndoInBackgroundAction(c *ui.Context) (_ ui.Action, ok bool) {
 // RedoInBackgroundAction returns the action that reverses [Editor.UndoInBackgroundAction]. ok is false if
 // the meeting has changed since.
 func (e *Editor) RedoInBackgroundAction(c *ui.Context) (_ ui.Action, ok bool) {
-	if !e.isLatestChangeSavedTyping(c) || !e.WouldRedoTyping(c) {
+	if e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.WouldRedoTyping(c) {
 		return ui.Action{}, false
 	}
 	return e.backgroundAction(c, "ctrl+y", text.RedoTyping, text.TypingRedone, e.buffer.Redo), true
 }
 
-// isLatestChangeSavedTyping reports whether the editor is closed, and made the meeting's last event.
-func (e *Editor) isLatestChangeSavedTyping(c *ui.Context) bool {
-	return !e.editing && e.buffer != nil && e.ownSeq == c.Meeting.Head().Seq
+// wouldUndoSavedTyping is like [Editor.WouldUndoTyping] while the editor is out of sight. It first loads
+// any later events, such as those of another device, because they may end the history of typing.
+func (e *Editor) wouldUndoSavedTyping(c *ui.Context) bool {
+	if e.buffer == nil || !e.WouldUndoTyping(c) || c.CheckMinutesEditable() != nil {
+		return false
+	}
+	e.reloadMinutes(c)
+	return e.WouldUndoTyping(c)
 }
 
-// backgroundAction is like [Editor.undoOrRedoTypingAction] while the editor is closed. The action
+// backgroundAction is like [Editor.undoOrRedoTypingAction] while the editor is out of sight. The action
 // always saves the minutes, and then reports done.
 func (e *Editor) backgroundAction(
 	c *ui.Context, key string, name *text.Command, done lang.Text, undoOrRedo func(),

@@ -34,7 +34,7 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 			earlier, last = earlier[:n-1], earlier[n-1]
 		}
 		open := ui.WithContext(func(c *ui.Context) request.Request {
-			return ui.OpenDialog{Dialog: directiveForm(c, last, "", nil)}
+			return ui.OpenDialog{Dialog: directiveForm(c, last, Place{})}
 		})
 		return ui.Record{Bodies: directionPayloads(c, earlier), Then: open}
 	}

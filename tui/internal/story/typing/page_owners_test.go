@@ -1,7 +1,11 @@
 package typing_test
 
 import (
+	"strings"
 	"testing"
+
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestMark_NamesOrOffersOwnerOfSeveralSentences(t *testing.T) {
@@ -10,4 +14,30 @@ func TestMark_NamesOrOffersOwnerOfSeveralSentences(t *testing.T) {
 	s.Press("Alma Reed said it was uncut. Cleo to chase the farmer", "ctrl+d").Want("To accept Cleo Marsh")
 	s.Press("Dev to send the accounts. They are late.", "ctrl+d").Want("Owner: Dev Stone · Paragraph marked")
 	wantOwners(s, "", "Dev Stone")
+}
+
+func TestActionForm_OffersParagraphAbove(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "# Money")
+	s.Press("Cleo to send the accounts by 31 Jan", "enter", "ctrl+d").Want("→ Cleo to send")
+	s.Press("right", "f4")
+	wantOwners(s, "Cleo Marsh")
+	s.Assert(strings.HasSuffix(savedPage(s).Directives[0].Due, "01-31"), "the due date is lost")
+	s.Assert(strings.Count(printedPage(s), "send the accounts") == 1, "%s", printedPage(s))
+
+	wantOwners(s.Press("ctrl+z"))
+	s.Press("ctrl+d", "Buy stamps", "f4")
+	printed := printedPage(s)
+	s.Assert(strings.Contains(printed, "send the accounts") && strings.Contains(printed, "Buy stamps"), "%s", printed)
+}
+
+func TestActionForm_OffersNoHiddenParagraph(t *testing.T) {
+	t.Parallel()
+	for _, s := range []*story.Story{
+		story.OpenMirrored(t, storytest.AtReport()),
+		story.Open(t, append(storytest.AtReport(), storytest.SecondItemHidden)),
+	} {
+		s.Press("Gửi báo cáo về Cụm", "enter", "ctrl+d").WantNot("→ Gửi")
+		s.Assert(len(s.Press("right", "f4").M().Directives) == 0, "the paragraph was offered")
+	}
 }

@@ -195,6 +195,47 @@ func (b *Buffer) AssignAction(m *meeting.Meeting, owner, due string) {
 	if _, found := b.ActionAboveBlankLine(m); found && b.cursorRow().kind() != label.Action {
 		at--
 	}
+	b.assignActionAt(m, at, owner, due)
+}
+
+// SetOwner makes owner the owner of the action of m with the given key, if the minutes have it.
+func (b *Buffer) SetOwner(m *meeting.Meeting, key meeting.EntryKey, owner string) {
+	if at := b.firstRowOfEntry(key); at >= 0 {
+		b.assignActionAt(m, at, owner, m.Fact(key).Due)
+	}
+}
+
+// UnmarkAction makes ordinary text of the action with the given key, if the minutes have it.
+func (b *Buffer) UnmarkAction(key meeting.EntryKey) {
+	from := b.firstRowOfEntry(key)
+	if from < 0 {
+		return
+	}
+
+	b.editWithUndo(separate, func() {
+		e := *b.rows[from].entry
+		if e.origin == typed {
+			b.makeText(from)
+			return
+		}
+
+		// An action from a form is removed only if its passage is left empty.
+		_, to := b.rowRangeOfEntry(from)
+		lines := rowTexts(b.rows[from:to])
+		if e.origin == generated {
+			lines = strings.Split(e.fact.Text, "\n")
+		}
+		e.origin = reworded
+		rows := append([]row{{entry: &e}}, rowsFromLines(b.newEntryForTypedText(e.section), lines)...)
+		b.rows = slices.Replace(b.rows, from, to, rows...)
+		if b.cursor.row >= from {
+			b.placeCursor(b.endOfRow(max(b.cursor.row, to-1) + len(rows) - (to - from)))
+		}
+	})
+}
+
+// assignActionAt is like [Buffer.AssignAction] for the entry that has the row at the index at.
+func (b *Buffer) assignActionAt(m *meeting.Meeting, at int, owner, due string) {
 	e := *b.rows[at].entry
 	if e.kind() != label.Action {
 		return

@@ -24,6 +24,15 @@ var (
 	}
 	OwnerAccept = &Command{Label: lang.Text{"nhận người làm", "accept owner"}}
 
+	OwnersDue   = lang.Text{"Xem %d nhiệm vụ chưa rõ ai làm", "Check %d action(s) without an owner"}
+	OwnersTitle = lang.Text{"Nhiệm vụ chưa rõ ai làm", "Actions without an owner"}
+	OwnersGroup = lang.Text{
+		"Đánh dấu để nhận người làm. Nếu không phải nhiệm vụ, nhấn -.",
+		"Tick to accept an owner. If a row is not an action, press -.",
+	}
+	OwnersNoAction = lang.Text{"không phải nhiệm vụ", "not an action"}
+	OwnersDone     = lang.Text{"Đã sửa các nhiệm vụ. Ctrl+Z để hoàn tác.", "Actions changed. Press Ctrl+Z to undo."}
+
 	MarkSentenceHint = lang.Text{
 		"Đã ghi cả đoạn. Muốn ghi một câu: Ctrl+Z, rồi chọn một từ trong câu đó.",
 		"Paragraph marked. For one sentence, press Ctrl+Z and select a word in it.",

@@ -55,7 +55,7 @@ func (r ownerReader) namedInLaterClause(text string) nameList {
 			continue
 		}
 
-		clause, isAsked := cutPhrase(text[at:], []string{"đề nghị", "yêu cầu", "phân công"})
+		clause, isAsked := cutPhrase(text[at:], requestingWords)
 		l := r.cutNames(clause)
 		hasTask := startsWithPhrase(l.rest, "to", "is to", "will", "sẽ") || startsWithTaskVerb(l.rest)
 		if l.count > 0 && (l.isGiven || isAsked || hasTask) {

@@ -41,3 +41,19 @@ func TestActionForm_OffersNoHiddenParagraph(t *testing.T) {
 		s.Assert(len(s.Press("right", "f4").M().Directives) == 0, "the paragraph was offered")
 	}
 }
+
+func TestOwnersList_ChangesTypedLinesAsOneStep(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "# Roof", "Action: Dev rings the roofer.", "Action: Well done, all.")
+	s.Press("f8", "enter")
+	for range 4 {
+		if !strings.Contains(s.Footer(), "without an owner") {
+			s.Press("f4").Skip()
+		}
+	}
+
+	s.Press("f4", "space", "down", "-", "enter")
+	wantOwners(s, "Dev Stone")
+	s.Assert(strings.Contains(printedPage(s), "Well done, all."), "%s", printedPage(s))
+	wantOwners(s.Press("ctrl+z"), "", "")
+}

@@ -1,6 +1,7 @@
 package walktest_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -25,6 +26,17 @@ func editorErrands(t *testing.T) []scenario {
 	speaking := extended(story.SpeakersQueued(), meeting.SpeechBegun{Speech: "s1"})
 	abbreviated := extended(story.Begun(13, 13), storytest.TypedText(item, "Cần hỏi Vụ PLQT."),
 		meeting.Closed{Draft: true})
+	unowned := extended(committee,
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d", Text: "Joan mends the roof."}},
+		meeting.Closed{Draft: true})
+	reachOwners := func(s *story.Story) {
+		for range 6 {
+			if !strings.Contains(s.Footer(), "without an owner") && !strings.Contains(s.Footer(), "chưa rõ ai làm") {
+				s.Press("f4").Skip()
+			}
+		}
+		s.Press("f4")
+	}
 	ownPhrase := meeting.PhrasesSet{Phrases: phrase.Set{"minutes.came": "Đầu giờ có {số} đơn vị."}}
 
 	page := storytest.ClosedPage()
@@ -53,6 +65,7 @@ func editorErrands(t *testing.T) []scenario {
 		errand("editorpane.previewReplacement", written, searchingMinutes("boiler"), pressing("tab", "roof", "ctrl+a")),
 		errand("editorpane.OfferToTidyPunctuation", storytest.AtReport(), pressing("đ/c Mận đề nghị rà soát"),
 			giving(text.TidyName)),
+		errand("editorpane.OfferOwners", unowned, reachOwners),
 		errand("editorpane.offerToWriteOutNames", abbreviated, giving(text.TidyName)),
 		errand("spellcheck.CheckOnceLoaded", committee, pressing("It leaks.", "shift+f7")).with(lacksWords),
 		errand("minutes.notifyMinutesStyleChosen", extended(storytest.AtReport(), ownPhrase),

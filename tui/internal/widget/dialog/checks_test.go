@@ -17,14 +17,8 @@ func TestChecks_TicksAndSubmits(t *testing.T) {
 	newChecks := func() *Checks {
 		return NewChecks("Xuất", []Group{
 			{
-				lang.Text{"Văn bản", "Papers"},
-				[]string{"biên bản", "phiếu bầu"},
-				[]bool{true, false},
-				[]string{"", "chưa có đề cử"},
-				nil,
-				nil,
-				0,
-				false,
+				Name: lang.Text{"Văn bản", "Papers"}, Items: []string{"biên bản", "phiếu bầu"},
+				Checked: []bool{true, false}, Notes: []string{"", "chưa có đề cử"},
 			},
 			{
 				Name: lang.Text{"Định dạng", "Formats"}, Items: []string{"Word", "PDF", "Excel"},

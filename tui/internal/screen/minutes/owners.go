@@ -1,0 +1,29 @@
+package minutes
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+)
+
+// ActionsWithoutOwner returns the open actions that have a passage in the minutes but no owner, in the
+// order of the minutes. It returns nil once the minutes are signed.
+func ActionsWithoutOwner(c *ui.Context) (actions []*meeting.Directive) {
+	byKey := map[meeting.EntryKey]*meeting.Directive{}
+	for _, d := range c.Meeting.Directives {
+		if d.Own() && d.Owner == "" && !d.Done {
+			byKey[meeting.ActionKey(d.ID)] = d
+		}
+	}
+	if len(byKey) == 0 || c.CheckMinutesEditable() != nil {
+		return nil
+	}
+
+	for _, s := range c.Entries() {
+		for i := range s.Entries {
+			if e := &s.Entries[i]; byKey[e.Key] != nil && !e.Omit {
+				actions = append(actions, byKey[e.Key])
+			}
+		}
+	}
+	return actions
+}

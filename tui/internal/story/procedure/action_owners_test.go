@@ -1,0 +1,55 @@
+package procedure_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// stepTo takes the next step, and skips its dialog, until F4 offers the step with the given label.
+func stepTo(s *story.Story, label string) *story.Story {
+	s.T.Helper()
+	for range 8 {
+		if strings.Contains(s.Footer(), label) {
+			return s
+		}
+		s.Press("f4").Skip()
+	}
+	s.Want(label)
+	return s
+}
+
+// ownersOf returns the owner of each action of m.
+func ownersOf(m *meeting.Meeting) (owners string) {
+	for _, d := range m.Directives {
+		owners += "[" + d.Owner + "]"
+	}
+	return owners
+}
+
+func TestNextStep_ListsActionsWithoutOwner(t *testing.T) {
+	t.Parallel()
+	h := awardsConference(t, lang.Vietnamese)
+	for i, words := range []string{"Đề nghị Cục Thủy lợi xây dựng đề án.", "Hoan nghênh các đơn vị.", "Mua máy in."} {
+		action := meeting.NewDirective{ID: meeting.ID(fmt.Sprint("d", i)), Text: words}
+		h.Record(meeting.DirectiveGiven{NewDirective: action})
+	}
+	s := stepTo(openDraft(h).Story, "3 actions without an owner")
+	s.Press("f4").Want("[ ] Đề nghị Cục Thủy lợi", "Owner: Cục Thủy lợi", "·  Mua máy in", "press -")
+
+	s.Press("ctrl+a", "down", "-", "down", "space", "enter").WantNot("without an owner")
+	s.Assert(ownersOf(s.M()) == "[Cục Thủy lợi][]", "the owners are %s", ownersOf(s.M()))
+	storytest.WantText(t, textOf(s.M(), "minutes"), "Hoan nghênh các đơn vị.")
+	storytest.WantText(t, textOf(s.M(), "follow-ups"), "!Hoan nghênh")
+
+	s.Press("ctrl+z")
+	s.Assert(ownersOf(s.M()) == "[][][]", "after one undo, the owners are %s", ownersOf(s.M()))
+	s.WantNoEvents(func() { s.Press("f4").Want(text.OwnersTitle[lang.English]); s.Press("space").Skip() })
+	s.WantNot("without an owner")
+}

@@ -41,6 +41,20 @@ func StartsWithDate(line string) bool {
 	return starts(meeting.Britain) || starts(meeting.America)
 }
 
+// leadIns may precede the date of the next meeting without changing the subject, as in "Next mtg is on".
+var leadIns = strings.Split("next,nxt,mtg,meeting,one,donm,date,of,the,it,is,was,will be,to be,held,on,agreed,"+
+	"confirmed,fixed,set,as,for,provisionally,dự kiến,thống nhất,ấn định,kỳ,lần,tới,sau,vào,:,-,–", ",")
+
+// leadsToDate is like [StartsWithDate], but allows any of leadIns before the date.
+func leadsToDate(line string) bool {
+	for rest, found := Read(line).Words, Read(line).Kind == Text; found; rest, found = cutPhrase(rest, leadIns) {
+		if StartsWithDate(rest) {
+			return true
+		}
+	}
+	return false
+}
+
 // MayGiveNextDate reports whether line has no label, and either starts with a date or has one in a sentence
 // about meeting again. That is only a guess, which the secretary must accept.
 func MayGiveNextDate(line string) bool {
@@ -49,12 +63,12 @@ func MayGiveNextDate(line string) bool {
 		return false
 	}
 
-	isAboutMeeting := hasAnyWord(read.Words, "meet", "meeting", "agm", "reconvene", "adjourned", "see you",
-		"họp", "hội nghị", "đại hội")
+	isAboutMeeting := hasAnyWord(read.Words, "meet", "meeting", "mtg", "donm", "agm", "reconvene", "adjourned",
+		"see you", "họp", "hội nghị", "đại hội")
 	looksBack := hasAnyWord(read.Words, "last", "previous", "before", "minutes", "was held", "met",
 		"trước", "vừa qua", "biên bản")
 	_, deadline := dateAfterDeadlinePhrase(meeting.Locale{}, read.Words, longAgo)
-	return StartsWithDate(line) || (isAboutMeeting && !looksBack && deadline == "")
+	return leadsToDate(line) || (isAboutMeeting && !looksBack && deadline == "")
 }
 
 // withoutFractions returns words without any figures such as "9/12", unless a word such as "on" makes them a date.
@@ -111,7 +125,8 @@ func HasTypedNextDate(m *meeting.Meeting) bool {
 	}
 	hasDate := func(it *meeting.Item) bool {
 		lines := slices.DeleteFunc(strings.Split(m.ItemText(it), "\n"), func(line string) bool {
-			return !StartsWithDate(line) && !hasAnyWord(line, "meet", "meeting", "họp") // "Ada is away until 22 March"
+			// Leave out "Ada is away until 22 March".
+			return !leadsToDate(line) && !hasAnyWord(line, "meet", "meeting", "mtg", "họp")
 		})
 		for _, d := range m.Decisions {
 			if d.Item == it.ID && d.Struck == "" {

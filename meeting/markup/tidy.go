@@ -36,9 +36,9 @@ var (
 type TidyScope int
 
 const (
-	// SentencesOnly leaves short fragments alone, and lists made only of them. It
-	// also leaves lists that use semicolons throughout, or start every item in
-	// lower case. English minutes often have such lists.
+	// SentencesOnly leaves three or more short paragraphs in a row alone, and lists
+	// made only of short items. It also leaves lists that use semicolons throughout,
+	// or start every item in lower case. English minutes often have such lists.
 	SentencesOnly TidyScope = iota
 	// EveryLine makes no such exceptions. In Vietnamese official documents, every
 	// paragraph and list item starts with a capital and ends with punctuation.
@@ -117,16 +117,17 @@ func groupIndexesByList(blocks []Block) (groups [][]int) {
 // in blocks.
 //
 // Three styles count. In the first, all are short labels without final
-// punctuation. In the second, none starts with a capital and at least two start
-// in lower case. In the third, there are several, and all but the last end like
-// a clause, as with "," or "; and".
+// punctuation; a paragraph must be one of several such. In the second, none starts
+// with a capital and at least two start in lower case. In the third, there are
+// several, and all but the last end like a clause, as with "," or "; and".
 func isNotWrittenAsSentences(blocks []Block, group []int) bool {
-	fragments, clauses := true, len(group) > 1
+	fragments := blocks[group[0]].Kind == ListItem || isInRunOfFragments(blocks, group[0])
+	clauses := len(group) > 1
 	hasCapital, lowerCaseStarts := false, 0
 	for n, i := range group {
 		text := Text(blocks[i].Spans)
 		first, _ := utf8.DecodeRuneInString(text)
-		fragments = fragments && utf8.RuneCountInString(text) <= maxFragmentLength && openEndPattern().MatchString(text)
+		fragments = fragments && isFragment(text)
 		hasCapital = hasCapital || unicode.IsUpper(first)
 		if plainFirstWordPattern().MatchString(text) {
 			lowerCaseStarts++
@@ -134,6 +135,28 @@ func isNotWrittenAsSentences(blocks []Block, group []int) bool {
 		clauses = clauses && (n == len(group)-1 || clauseEndPattern().MatchString(text))
 	}
 	return fragments || clauses || (!hasCapital && lowerCaseStarts > 1)
+}
+
+// isFragment reports whether text is short, and has no final punctuation.
+func isFragment(text string) bool {
+	return utf8.RuneCountInString(text) <= maxFragmentLength && openEndPattern().MatchString(text)
+}
+
+// isInRunOfFragments reports whether blocks[i] is one of three or more consecutive
+// paragraphs that are fragments, as the lines of an address are.
+func isInRunOfFragments(blocks []Block, i int) bool {
+	const shortestRun = 3
+	run := 0
+	for _, b := range blocks[max(0, i-shortestRun+1):min(len(blocks), i+shortestRun)] {
+		run++
+		if b.Kind != Paragraph || !isFragment(Text(b.Spans)) {
+			run = 0
+		}
+		if run == shortestRun {
+			return true
+		}
+	}
+	return false
 }
 
 // lacksFullStop reports whether b ends without punctuation, and can take a full

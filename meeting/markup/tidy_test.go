@@ -18,6 +18,8 @@ var tidyCases = []struct{ name, text, want string }{
 	{"care of", "c/o Lantern Guild, Mill Loft.", ""},
 	{"comrade", "đ/c Mận báo cáo.", "Đ/c Mận báo cáo."},
 	{"short sentence", "noted.", "Noted."},
+	{"two short paragraphs", "The plan had been circulated⏎noted", "The plan had been circulated.⏎Noted."},
+	{"three short paragraphs", "Mill Loft⏎4 Kite Lane⏎Eastwick⏎It is let.⏎Noted", "Mill Loft⏎4 Kite Lane⏎Eastwick⏎It is let.⏎Noted."},
 	{
 		"mixed list", "a) The hedges were cut back in the spring⏎b) gates (two)⏎c) Was it 50%?",
 		"a) The hedges were cut back in the spring.⏎b) Gates (two).⏎c) Was it 50%?",

@@ -99,10 +99,12 @@ func (s Section) withTidyPunctuation(scope markup.TidyScope) (all []Tidying) {
 
 // linesIfPartlyTypedByUser returns the lines of e, a passage of the minutes, if
 // they contain text that the secretary typed. It returns nil otherwise, and
-// also for a heading, a locked passage or an unedited note.
+// also for a heading, a locked passage, an unedited note or a line such as "Place: Hall".
 func (e *Entry) linesIfPartlyTypedByUser() []string {
 	switch {
 	case e.Kind == HeadingEntry || e.Locked || e.isUneditedNote(): // a note is punctuated when it is printed
+		return nil
+	case e.InTitle || e.Key.Detail().HasValue():
 		return nil
 	case len(e.Lines) > 0:
 		return e.Lines

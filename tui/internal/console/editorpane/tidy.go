@@ -2,6 +2,7 @@ package editorpane
 
 import (
 	"reflect"
+	"slices"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -12,44 +13,65 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// OfferToTidyPunctuation returns a request that proposes the corrections of
-// [nextTidying] for the minutes. The corrections are saved if
-// the secretary accepts them. The audience sees only the number of corrections.
+// OfferToTidyPunctuation returns a request that lists the corrections of [Editor.nextTidying] for the
+// minutes, and saves those that the secretary leaves ticked. The audience does not see them.
 // Once none is left, it offers to write out abbreviated names.
 //
-// showEditor runs just before the corrections are applied. It must open a
-// screen that contains the editor, because only such a screen lets Ctrl+Z undo
-// the corrections.
-func (e *Editor) OfferToTidyPunctuation(c *ui.Context, showEditor request.Request) request.Request {
+// showEditor runs just before the corrections are applied, and may be nil.
+func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEditor request.Request) request.Request {
 	if err := c.CheckMinutesEditable(); err != nil {
 		return request.Error{Err: err}
 	}
 
-	proposals, name, isLast := nextTidying(c)
+	proposals, name, isLast := e.nextTidying(c)
 	changes := minutes.LinesChangedByTidying(proposals)
 	if len(changes) == 0 {
-		if offer := e.offerToWriteOutNames(c, showEditor); offer != nil {
-			return offer
-		}
-		return ui.Notify{Text: c.T(text.TidyNothing)}
+		return e.offerToWriteOutNames(c, r, showEditor, ui.Notify{Text: c.T(text.TidyNothing)})
 	}
 
-	summary := c.T(text.TidyCount, len(changes))
-	lines := []string{summary}
+	g := dialog.Group{Name: text.TidyCount.With(len(changes)), Optional: true}
 	for _, change := range changes {
-		lines = append(lines, "", c.T(text.TidyBefore, change.Before), c.T(text.TidyAfter, change.After))
+		g.Items = append(g.Items, c.T(text.TidyBefore, change.Before))
+		g.Details = append(g.Details, []string{c.T(text.TidyAfter, change.After)})
+		g.Checked = append(g.Checked, !e.untickedLines[change.Before])
 	}
 
-	var then request.Request = ui.Notify{Text: c.T(text.TidyRestLeft)}
+	report, next := text.TidyRestLeft, request.Request(nil)
 	if isLast {
-		offer := func(c *ui.Context) request.Request { return e.offerToWriteOutNames(c, nil) }
-		then = request.Batch{ui.Notify{Text: c.T(text.TidyDone)}, ui.WithContext(offer)}
+		report = text.TidyDone
+		next = ui.WithContext(func(c *ui.Context) request.Request {
+			return e.offerToWriteOutNames(c, r, nil, r.Answered)
+		})
 	}
-	apply := request.Batch{showEditor, e.applyTidying(proposals, then)}
+	submit := func(groups []dialog.Group) request.Request {
+		ticked := e.keepTicked(proposals, groups[0].Checked)
+		if ticked == nil {
+			return next
+		}
+		return request.Batch{showEditor, e.applyTidying(ticked, request.Batch{ui.Notify{Text: c.T(report)}, next})}
+	}
+	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(name))+"?", []dialog.Group{g}, submit).Private()}
+}
 
-	title := text.Capitalise(c.T(name)) + "?"
-	confirm := dialog.NewConfirm(title, lines, c.T(text.TidyAccept), apply)
-	return ui.OpenDialog{Dialog: confirm.WithPublicLines(summary + " " + c.T(text.TidyNeedsF9))}
+// keepTicked returns proposals with only the ticked changes, and remembers the lines of the others.
+// ticks has a value for each line that proposals change.
+func (e *Editor) keepTicked(proposals []paper.Tidying, ticks []bool) (ticked []paper.Tidying) {
+	for _, t := range proposals {
+		t.After = slices.Clone(t.After)
+		for i, before := range t.Before {
+			if before == t.After[i] {
+				continue
+			}
+			if !ticks[0] {
+				t.After[i] = before
+			}
+			e.untickedLines[before], ticks = !ticks[0], ticks[1:]
+		}
+		if !slices.Equal(t.Before, t.After) {
+			ticked = append(ticked, t)
+		}
+	}
+	return ticked
 }
 
 // applyTidying returns a request that saves proposals as one edit, and then handles the request then.
@@ -64,10 +86,12 @@ func (e *Editor) applyTidying(proposals []paper.Tidying, then request.Request) u
 
 // nextTidying returns the changes to propose and their name, and reports whether they leave nothing
 // to tidy. Capitals and full stops come first and alone, so that accepting them changes nothing else.
-func nextTidying(c *ui.Context) (proposals []paper.Tidying, name lang.Text, isLast bool) {
+func (e *Editor) nextTidying(c *ui.Context) (proposals []paper.Tidying, name lang.Text, isLast bool) {
 	capitals, all := paper.ProposeCapitals(c.Meeting, c.Entries()), paper.ProposeTidying(c.Meeting, c.Entries())
-	if capitals == nil {
+	isNew := func(l minutes.TidiedLine) bool { return !e.untickedLines[l.Before] }
+	isLast = reflect.DeepEqual(capitals, all)
+	if !isLast && !slices.ContainsFunc(minutes.LinesChangedByTidying(capitals), isNew) {
 		return all, text.TidyRestName, true
 	}
-	return capitals, text.TidyName.Label, reflect.DeepEqual(capitals, all)
+	return capitals, text.TidyName.Label, isLast
 }

@@ -32,15 +32,17 @@ func (n shortName) excerpt() string {
 }
 
 // offerToWriteOutNames returns a request that lists the abbreviated organisations in the minutes, and
-// writes out those that the secretary ticks. It returns nil if there are none, or if the meeting has not
-// closed. showEditor is as for [Editor.OfferToTidyPunctuation].
-func (e *Editor) offerToWriteOutNames(c *ui.Context, showEditor request.Request) request.Request {
+// writes out those that the secretary ticks. It returns otherwise if there are none, or if the meeting has
+// not closed. showEditor is as for [Editor.OfferToTidyPunctuation].
+func (e *Editor) offerToWriteOutNames(
+	c *ui.Context, r ui.TidyMinutes, showEditor, otherwise request.Request,
+) request.Request {
 	if !c.Meeting.Finishing() {
-		return nil
+		return otherwise
 	}
 	names := shortNamesIn(c)
 	if names == nil {
-		return nil
+		return otherwise
 	}
 
 	submit := func(groups []dialog.Group) request.Request {
@@ -48,9 +50,10 @@ func (e *Editor) offerToWriteOutNames(c *ui.Context, showEditor request.Request)
 		isUnticked := func(n shortName) bool { return !g.Checked[slices.Index(g.Items, n.label())] }
 		ticked := slices.DeleteFunc(slices.Clone(names), isUnticked)
 		if len(ticked) == 0 {
-			return ui.Notify{Text: c.T(text.TidyNamesKept)}
+			return request.Batch{ui.Notify{Text: c.T(text.TidyNamesKept)}, r.Answered}
 		}
-		return request.Batch{showEditor, e.applyTidying(writeOut(ticked), ui.Notify{Text: c.T(text.TidyDone)})}
+		then := request.Batch{ui.Notify{Text: c.T(text.TidyDone)}, r.Answered}
+		return request.Batch{showEditor, e.applyTidying(writeOut(ticked), then)}
 	}
 	checks := dialog.NewChecks(c.T(text.TidyNames), []dialog.Group{nameCheckboxes(names)}, submit)
 	return ui.OpenDialog{Dialog: checks.Private()}

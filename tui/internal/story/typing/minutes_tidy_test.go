@@ -98,6 +98,25 @@ func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
 	}
 }
 
+func TestTidy_EndsShortSentencesThatStayTicked(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "Place: Mill Loft", "# Roof", "Two slates are loose", "Total 340", "# Garden", "Noted")
+	s.Press("f8", "enter")
+	for range 4 {
+		if !strings.Contains(s.Footer(), "Tidy") {
+			s.Press("f4").Skip()
+		}
+	}
+
+	s.Press("f4").Want("[✓] Before: Total 340", "After: Total 340.")
+	s.WantNot("Mill Loft.")
+	s.Press("end", "up", "space", "enter")
+	s.Want("Two slates are loose.", "Noted.")
+	s.WantNot("Total 340.")
+	s.Assert(!strings.Contains(s.Footer(), "Tidy"), "F4 offers the unticked line again")
+	s.Choose(text.TidyName).Want("[ ] Before: Total 340")
+}
+
 func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, untidyConference())
@@ -128,9 +147,8 @@ func TestTidy_MirroredShowsMarkerButNoWords(t *testing.T) {
 	s.Type("A. Bình")
 	s.Assert(!strings.Contains(s.Strip(), "› -") && !strings.Contains(s.Strip(), "A."), "a marker in %s", s.Strip())
 	s.Press("f2", "soat chu hoa", "enter")
-	s.Want("dòng sẽ được sửa")
 	s.WantNot("sáng kiến")
-	s.Press("f9").Want("Sau: - Có 24 sáng kiến.")
+	s.Press("f9", "right").Want("Sau: - Có 24 sáng kiến.")
 }
 
 func TestPresenter_PrintsWithoutBeingAskedFor(t *testing.T) {

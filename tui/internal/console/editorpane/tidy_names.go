@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -31,15 +32,12 @@ func (n shortName) excerpt() string {
 	return inContext(plain(line[:n.Start]), line[n.Start:n.End], plain(line[n.End:]))
 }
 
-// offerToWriteOutNames returns a request that lists the abbreviated organisations in the minutes, and
+// offerToWriteOutNames returns a request that lists the abbreviated names in the minutes, and
 // writes out those that the secretary ticks. It returns otherwise if there are none, or if the meeting has
 // not closed. showEditor is as for [Editor.OfferToTidyPunctuation].
 func (e *Editor) offerToWriteOutNames(
 	c *ui.Context, r ui.TidyMinutes, showEditor, otherwise request.Request,
 ) request.Request {
-	if !c.Meeting.Finishing() {
-		return otherwise
-	}
 	names := shortNamesIn(c)
 	if names == nil {
 		return otherwise
@@ -59,9 +57,17 @@ func (e *Editor) offerToWriteOutNames(
 	return ui.OpenDialog{Dialog: checks.Private()}
 }
 
-// shortNamesIn returns the abbreviated organisations in the secretary's paragraphs and list items, in order.
+// CountShortNames returns the number of places in which tidying would offer to write out a name.
+func CountShortNames(c *ui.Context) int { return len(shortNamesIn(c)) }
+
+// shortNamesIn returns the abbreviated names in the secretary's paragraphs and list items, in order. It
+// returns nil before the meeting has closed, and once the minutes are signed.
 func shortNamesIn(c *ui.Context) (names []shortName) {
-	members := who.New(who.Members(c.Meeting))
+	if !c.Meeting.Finishing() || c.CheckMinutesEditable() != nil {
+		return nil
+	}
+
+	members := label.People(c.Meeting)
 	for _, s := range c.Entries() {
 		if s.ID == meeting.AnnexSection {
 			continue

@@ -7,35 +7,78 @@ import (
 	"thuky/meeting/name"
 )
 
-// An Abbreviation is a part of a line that abbreviates the name of a listed organisation.
+// An Abbreviation is a part of a line that abbreviates a listed name.
 type Abbreviation struct {
 	Start, End int // in bytes
 	InFull     string
 }
 
-// Abbreviations returns the places in line where the name of an organisation can be written out, in order.
-// Each has the first word of that name with its capital, and every other word or its initial. So "Vụ PLQT"
-// counts, but "TTB" and "nhiệm vụ PLQT" do not. Nothing counts in a quotation or a document's number.
+// Abbreviations returns the places in line where a name can be written out, in order. Nothing counts in a
+// quotation or a document's number.
 func (d *Directory) Abbreviations(line string) (found []Abbreviation) {
-	for _, m := range d.Mentions(line) {
-		e := m.Only(Sure)
-		if e == nil || !e.IsOrganisation || !m.IsWhole {
-			continue
-		}
+	if !slices.ContainsFunc(split(line), func(w word) bool { return w.isCapitals }) && !mentionsComrade(line) {
+		return nil // searching for names is slow
+	}
 
-		a := Abbreviation{End: m.End, InFull: name.Bare(e.Name)}
-		listed, typed := split(a.InFull), split(line[m.Start:m.End])
-		kind := slices.IndexFunc(typed, func(w word) bool { return listed != nil && w.text == listed[0].text })
-		if kind < 0 || !hasOwnInitials(typed[kind+1:], listed) {
-			continue
+	mentions := d.Mentions(line)
+	for i, m := range mentions {
+		a, ok := organisationInFull(line, m)
+		if !ok {
+			a, ok = comradeInFull(line, m, mentions[i+1:])
 		}
-
-		a.Start = m.Start + typed[kind].start // after any word such as "tập thể"
-		if a.isPlainTextIn(line) {
+		if ok && a.isPlainTextIn(line) {
 			found = append(found, a)
 		}
 	}
 	return found
+}
+
+// organisationInFull returns the place of m in line, if it abbreviates an organisation. It must have every word
+// of that name or its initial, and start with the first word or end in "tỉnh". So "Vụ PLQT" and "CA tỉnh"
+// count, but "TTB", "nhiệm vụ PLQT" and "TT tỉnh ủy" do not.
+func organisationInFull(line string, m Match) (_ Abbreviation, ok bool) {
+	e := m.Only(Sure)
+	if e == nil || !e.IsOrganisation || !m.IsWhole {
+		return Abbreviation{}, false
+	}
+
+	inFull := name.Bare(e.Name)
+	listed, typed := split(inFull), split(line[m.Start:m.End])
+	first := slices.IndexFunc(typed, func(w word) bool { return listed != nil && w.text == listed[0].text })
+	if last := len(typed) - 1; first < 0 && last > 0 && typed[last].folded == "tỉnh" && !m.MayGoOn {
+		first = slices.IndexFunc(typed, func(w word) bool { return w.isCapitals })
+	}
+	if first < 0 || !hasOwnInitials(typed[first:], listed) {
+		return Abbreviation{}, false
+	}
+	return Abbreviation{m.Start + typed[first].start, m.End, inFull}, true // after any word such as "tập thể"
+}
+
+// comradeInFull returns the place of m in line, if it is "đ/c" or "đồng chí" and a part of the name of one
+// listed person. Brackets after it must name that person's organisation, which is then the first of later.
+func comradeInFull(line string, m Match, later []Match) (_ Abbreviation, ok bool) {
+	e, typed := m.Only(Sure), strings.ToLower(line[m.Start:m.End])
+	isComrade := strings.HasPrefix(typed, "đ/c ") || strings.HasPrefix(typed, "đồng chí ")
+	if e == nil || e.IsOrganisation || !e.IsInMeeting || m.IsWhole || m.By != ByName || !isComrade {
+		return Abbreviation{}, false
+	}
+
+	if strings.HasPrefix(line[m.End:], " (") {
+		hasName := len(later) > 0 && later[0].Start == m.End+len(" (")
+		if !hasName || e.attendsFor == "" || later[0].Entries[0].Member != e.attendsFor {
+			return Abbreviation{}, false
+		}
+	}
+
+	initial := line[m.Start : m.Start+len("đ")] // in its own case
+	_, called := name.VietnameseHonorifics.Cut(name.Bare(e.Name))
+	return Abbreviation{m.Start, m.End, initial + "ồng chí " + called}, true
+}
+
+// mentionsComrade reports whether line has "đ/c" or "đồng chí".
+func mentionsComrade(line string) bool {
+	line = strings.ToLower(line)
+	return strings.Contains(line, "đ/c ") || strings.Contains(line, "đồng chí ")
 }
 
 // hasOwnInitials reports whether typed has a word in capitals, such as "GDĐT", that listed lacks.

@@ -3,6 +3,7 @@ package workspace
 import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
@@ -12,6 +13,7 @@ import (
 type minutesCache struct {
 	sections         ui.Memo[[]paper.Section]
 	untidyLines      ui.Memo[int]
+	shortNames       ui.Memo[int]
 	lackingHonorific ui.Memo[[]meeting.Person]
 }
 
@@ -29,6 +31,11 @@ func (w *Workspace) MinutesSections() []paper.Section {
 // would change. The result is cached until the meeting record changes.
 func (w *Workspace) UntidyLineCount(c *ui.Context) int {
 	return w.cache.untidyLines.Of(w.Meeting(), func(*meeting.Meeting) int { return minutes.CountUntidyLines(c) })
+}
+
+// ShortNameCount is like [Workspace.UntidyLineCount] for the names that tidying would offer to write out.
+func (w *Workspace) ShortNameCount(c *ui.Context) int {
+	return w.cache.shortNames.Of(w.Meeting(), func(*meeting.Meeting) int { return editorpane.CountShortNames(c) })
 }
 
 // PeopleLackingHonorific returns the people whom the minutes would name

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
-	"thuky/tui/internal/parse/who"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -39,12 +39,50 @@ var linesWithoutUnits = []string{
 
 func TestAbbreviations_LeaveEverydayLinesAlone(t *testing.T) {
 	t.Parallel()
-	members := who.New(who.Members(awardsConference(t, lang.Vietnamese).M))
+	members := label.People(awardsConference(t, lang.Vietnamese).M)
 	for _, line := range linesWithoutUnits {
 		if found := members.Abbreviations(line); found != nil {
 			t.Errorf("%q has %v", line, found)
 		}
 	}
+}
+
+func TestAbbreviations_IncludeComradesAndProvincialInitials(t *testing.T) {
+	t.Parallel()
+	addUnits := func(s *meeting.Setup) {
+		s.Info.Form.Persons, s.Units = false, []meeting.NewUnit{
+			{ID: story.MemberID(1), Name: "Công an tỉnh", Representative: meeting.Person{Name: "Lê Văn Bưởi"}},
+			{ID: story.MemberID(2), Name: "Thanh tra tỉnh", Representative: meeting.Person{Name: "Tạ Minh Khoai"}},
+			{ID: story.MemberID(3), Name: "Viện kiểm sát nhân dân tỉnh", Representative: meeting.Person{Name: "Vũ Thị Bưởi"}},
+		}
+	}
+
+	people := label.People(storytest.PasteAgendaFor(t, lang.Vietnamese, "year-end", addUnits, "1. Sân diều", "2. Bế mạc").M)
+	for line, want := range map[string]string{
+		"Đ/c Khoai đề nghị CA tỉnh phối hợp.": "Đồng chí Tạ Minh Khoai;Công an tỉnh;",
+		"Gửi VKSND tỉnh và đ/c Minh Khoai.":   "Viện kiểm sát nhân dân tỉnh;đồng chí Tạ Minh Khoai;",
+		"Đ/c Khoai (Thanh tra tỉnh) hỏi.":     "Đồng chí Tạ Minh Khoai;",
+
+		"Đ/c Khoai (Công an tỉnh) hỏi.": "", "Đ/c Khoai (khách mời) hỏi.": "", "Đ/c Bưởi hỏi.": "",
+		"Đ/c Tạ Minh Khoai hỏi.": "", "Đ/c Lê Khoai hỏi.": "", "Ông Khoai hỏi.": "", "Báo cáo TT tỉnh ủy.": "",
+		"Báo cáo TT Tỉnh ủy.": "", "Mời CA tỉnh Sơn Hải.": "", "Mời CA tỉnh bạn.": "", "Mời CA xã.": "", "Mời CA.": "",
+	} {
+		got := ""
+		for _, a := range people.Abbreviations(line) {
+			got += a.InFull + ";"
+		}
+		if got != want {
+			t.Errorf("%q has %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestNextStep_OffersNamesOnceAlthoughPunctuationIsRight(t *testing.T) {
+	t.Parallel()
+	step := text.TidyNamesDue[lang.English]
+	s := stepTo(openDraft(awardsConference(t, lang.Vietnamese).Write(1, "Cần hỏi Vụ PLQT.")).Story, step)
+	s.Press("f4").Want("Vụ PLQT → Vụ Pháp luật quốc tế")
+	s.Press("enter").WantNot(step)
 }
 
 // tidy chooses the command that tidies the minutes.

@@ -106,10 +106,18 @@ func TestMinutes_RanksScoresUnderTheirItem(t *testing.T) {
 		At(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}}, points).CallRoll().
 		WantNotInMinutes("chấm điểm")
 	h.At(8, 10, meeting.ItemBegun{Item: "talk"}).
-		WantMinutes("## 2. Thông qua bảng điểm", "Kết quả chấm điểm của 03 đơn vị, từ cao xuống thấp:",
+		WantMinutes("## 2. Thông qua bảng điểm", "Điểm tự chấm của 03 đơn vị, từ cao xuống thấp:",
 			"- Hạng 1: Sở B, 97 điểm", "- Hạng 2 (đồng hạng): Sở A, 95,25 điểm",
 			"- Hạng 2 (đồng hạng): Sở C, 95,25 điểm",
 			"Chưa có điểm: Sở D")
+
+	own := meeting.Score{Unit: "d", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(90_00)}
+	headings := meeting.ScoreHeadings{Own: "Điểm tự xét"}
+	h.At(8, 11, meeting.ScoresEntered{Scores: []meeting.Score{own}, Headings: headings}).
+		WantMinutes("Điểm tự xét của 04 đơn vị")
+
+	own.Stage = meeting.CrossChecked
+	h.At(8, 12, meeting.ScoresEntered{Scores: []meeting.Score{own}}).WantMinutes("Kết quả chấm điểm của 04 đơn vị")
 }
 
 // meetingWithEarlierActions returns a meeting with actions carried over from

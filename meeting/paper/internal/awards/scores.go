@@ -114,15 +114,11 @@ func (w *Writer) scoreHeadings(ranking []meeting.Ranked) []string {
 // rankedScoreHeading returns the heading for the figure that ranks each member, in a table
 // without the other scores. It is the secretary's own heading for that figure, if she has one.
 func (w *Writer) rankedScoreHeading() string {
-	imported, ranking := w.M.ScoreHeadings, w.M.Ranking()
-	standard := cmp.Or(imported.Total, w.Localise(lang.Text{"Điểm", "Score"}))
-	switch {
-	case w.hasOnlyOwnScores(ranking):
-		return cmp.Or(imported.Own, w.Localise(ownScoreHeading))
-	case w.totalsRepeat(meeting.CrossChecked, ranking):
-		return cmp.Or(imported.Given, standard)
+	heading, isOwn := w.M.RankingHeading()
+	if isOwn {
+		return cmp.Or(heading, w.Localise(ownScoreHeading))
 	}
-	return standard
+	return cmp.Or(heading, w.Localise(lang.Text{"Điểm", "Score"}))
 }
 
 // ownScoreHeading is the standard heading of the scores that members gave themselves.

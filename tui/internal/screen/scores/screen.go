@@ -160,7 +160,8 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 
 	scored, units := RankingByMember(c.Meeting), membersByRank(c.Meeting, ranking)
 	p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units))
-	if gaps := describeGaps(c, ranking); gaps != "" {
+	awaitsReview := awaitsReviewFunc(c.Meeting)
+	if gaps := describeGaps(c, ranking, awaitsReview); gaps != "" {
 		p.Summary.Outcome = widget.Warning.Span("! " + gaps)
 	}
 
@@ -182,7 +183,7 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 			rank = FormatRank(c, r)
 		}
 		label := u.Name
-		if ranksOnOwnScore(c.Meeting, u) {
+		if awaitsReview(u) {
 			label += " " + c.RenderTone(widget.Warning, "("+c.T(text.ScoresOwn)+")")
 		}
 		self, hasSelf := c.Meeting.SelfTotal(u.ID)
@@ -202,27 +203,37 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
-// describeGaps counts the members who have no score, and those who rank on their own. It
+// describeGaps counts the members who have no score, and those who await a review of their own. It
 // returns "" if there are none.
-func describeGaps(c *ui.Context, ranking []meeting.Ranked) string {
+func describeGaps(c *ui.Context, ranking []meeting.Ranked, awaitsReview func(*meeting.Unit) bool) string {
 	var gaps []string
 	if missing := len(c.Meeting.Units) - len(ranking); missing > 0 {
 		gaps = append(gaps, c.T(text.ScoresLack, missing))
 	}
-	isReviewed := func(r meeting.Ranked) bool { return !ranksOnOwnScore(c.Meeting, r.Unit) }
+	isReviewed := func(r meeting.Ranked) bool { return !awaitsReview(r.Unit) }
 	if own := slices.DeleteFunc(slices.Clone(ranking), isReviewed); len(own) > 0 {
 		gaps = append(gaps, c.T(text.ScoresUnreviewed, len(own)))
 	}
 	return ui.JoinParts(gaps...)
 }
 
-// ranksOnOwnScore reports whether the total of u includes a score that nobody has reviewed.
-func ranksOnOwnScore(m *meeting.Meeting, u *meeting.Unit) bool {
-	return slices.ContainsFunc(m.Criteria, func(x meeting.Criterion) bool {
-		_, hasOwn := u.Score(x.ID, meeting.SelfScored)
-		_, isReviewed := u.Score(x.ID, meeting.CrossChecked)
-		return hasOwn && !isReviewed
+// awaitsReviewFunc returns a function that reports whether a member's total includes a score that nobody has
+// reviewed. That is never so until a review has begun, which gives some criterion scores of both stages.
+func awaitsReviewFunc(m *meeting.Meeting) func(*meeting.Unit) bool {
+	has := func(u *meeting.Unit, x meeting.Criterion, stage meeting.Stage) bool {
+		_, ok := u.Score(x.ID, stage)
+		return ok
+	}
+	hasBegun := slices.ContainsFunc(m.Criteria, func(x meeting.Criterion) bool {
+		return slices.ContainsFunc(m.Units, func(u *meeting.Unit) bool { return has(u, x, meeting.CrossChecked) }) &&
+			slices.ContainsFunc(m.Units, func(u *meeting.Unit) bool { return has(u, x, meeting.SelfScored) })
 	})
+
+	return func(u *meeting.Unit) bool {
+		return hasBegun && slices.ContainsFunc(m.Criteria, func(x meeting.Criterion) bool {
+			return has(u, x, meeting.SelfScored) && !has(u, x, meeting.CrossChecked)
+		})
+	}
 }
 
 // formatPointsByCriterion lists the points of the member u for each scored

@@ -1,6 +1,13 @@
 package render
 
 import (
+	"cmp"
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/terminal"
@@ -13,17 +20,23 @@ func (r *Renderer) Advice(f widget.Frame) string {
 	case r.UsesRealType(f):
 		return f.T(text.InRealType)
 	case r.CanUseRealType(f):
-		return f.T(text.InBlockLetters) + " " + fontAdvice(f)
+		return f.T(text.InBlockLetters) + " " + r.fontAdvice(f)
 	}
-	return fontAdvice(f)
+	return r.fontAdvice(f)
 }
 
 // fontAdvice returns the sentences that lead to a font in which the window f has about 68 columns,
 // and at least 18 rows.
-func fontAdvice(f widget.Frame) string {
+func (r *Renderer) fontAdvice(f widget.Frame) string {
 	const maxWidth = 72
-	enlarge, reduce := text.FontEnlargeKeys, text.FontReduceKeys
-	if f.NoQuadrants { // the Windows 10 console has no such keys
+	name := cmp.Or(r.name, os.Getenv("TERM_PROGRAM"))
+	if name == "" && os.Getenv("WT_SESSION") != "" {
+		name = "WindowsTerminal"
+	}
+
+	keys := fontKeys(name, runtime.GOOS)
+	enlarge, reduce := keys.With("+"), keys.With("−")
+	if f.NoQuadrants && os.Getenv("TERM") != "linux" { // the Windows 10 console has no such keys
 		enlarge, reduce = text.FontSetting, text.FontSetting
 	}
 
@@ -34,4 +47,25 @@ func fontAdvice(f widget.Frame) string {
 		return f.T(text.FontIsRight)
 	}
 	return f.T(text.FontEnlarge, enlarge)
+}
+
+// fontKeys returns the keys that resize the font of the terminal with the given name, such as "XTerm(379)",
+// on the system goos. The result takes the plus or minus sign. For an unknown terminal it is only a guess.
+func fontKeys(terminalName, goos string) lang.Text {
+	isAnyOf := func(names ...string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(terminalName, name) })
+	}
+	switch {
+	case isAnyOf("XTerm"):
+		return text.FontKeysShift
+	case isAnyOf("Apple_Terminal", "iTerm"), goos == "darwin" && isAnyOf("kitty", "WezTerm", "ghostty"):
+		return text.FontKeysCmd
+	case isAnyOf("kitty"):
+		return text.FontKeysCtrlShift
+	case isAnyOf("WindowsTerminal", "Konsole", "foot", "WezTerm", "ghostty"):
+		return text.FontKeysCtrl
+	case goos == "darwin":
+		return text.FontKeysLikelyCmd
+	}
+	return text.FontKeysLikelyCtrl
 }

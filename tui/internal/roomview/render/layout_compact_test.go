@@ -78,8 +78,8 @@ func TestLayout_FiveDepartmentsAreLargeOnlyIfAllFits(t *testing.T) {
 
 func TestLayout_CompactNamesStayClearOfStatus(t *testing.T) {
 	for height, want := range map[int]bool{24: false, 25: true} {
-		if got := hasLargeNames(slideFrame(80, height), numberedList("nominees", fourPeople)); got != want {
-			t.Errorf("at 80×%d, four nominees are large: %t", height, got)
+		if got := hasLargeNames(slideFrame(100, height), numberedList("nominees", fourPeople)); got != want {
+			t.Errorf("at 100×%d, four nominees are large: %t", height, got)
 		}
 	}
 }

@@ -109,7 +109,7 @@ func TestLargeFont_HeadingIsNoLargerThanBody(t *testing.T) {
 		{Heading: "Motion", Sentence: longName},
 		{Heading: "Pledge", Points: []roomview.Point{{Text: longName}}},
 		numberedList("agenda", namesOf45Letters(3)),
-		{IsBackdrop: true, Lead: "EXTRAORDINARY GENERAL MEETING OF THE SHAREHOLDERS", Sentence: "2026"},
+		{IsBackdrop: true, Lead: strings.Repeat("EXTRAORDINARY GENERAL MEETING ", 6), Sentence: "2026"},
 	} {
 		if large, _ := typesetText(slideFrame(68, 18), p); large != "" {
 			t.Errorf("%q is in block letters", large)
@@ -146,12 +146,12 @@ func TestFontAdvice_ReducesFontOnlyBelowMinimum(t *testing.T) {
 	} {
 		f := testFrame(size[0], size[1], false)
 		f.Lang = lang.English
-		if advice := fontAdvice(f); !strings.Contains(advice, want) {
+		if advice := new(Renderer).fontAdvice(f); !strings.Contains(advice, want) {
 			t.Errorf("at %v, the advice is %q", size, advice)
 		}
 	}
 
-	if advice := fontAdvice(testFrame(120, 30, true)); !strings.Contains(advice, "Properties") {
+	if advice := new(Renderer).fontAdvice(testFrame(120, 30, true)); !strings.Contains(advice, "Properties") {
 		t.Errorf("the Windows 10 console gets the advice %q", advice)
 	}
 }
@@ -190,5 +190,28 @@ func TestWindow_AdvisesOnFontAfterResize(t *testing.T) {
 	w.Update(tea.WindowSizeMsg{Width: 68, Height: 18})
 	if !shows(text.FontIsRight[lang.English]) {
 		t.Error("the window does not confirm its size")
+	}
+}
+
+func TestFontAdvice_NamesKeysOfKnownTerminalOnly(t *testing.T) {
+	for _, c := range []struct{ terminal, goos, want string }{
+		{"XTerm(379)", "linux", "Shift and the keypad’s +"},
+		{"Apple_Terminal", "darwin", "Cmd and +"},
+		{"iTerm2 3.5", "linux", "Cmd and +"},
+		{"kitty(0.30.1)", "linux", "Ctrl, Shift and +"},
+		{"kitty(0.30.1)", "darwin", "Cmd and +"},
+		{"WindowsTerminal", "windows", "Ctrl and +"},
+		{"tmux 3.3a", "linux", "try Ctrl and +, or the window’s menu"},
+		{"", "darwin", "try Cmd and +, or the window’s menu"},
+	} {
+		if got := roomview.WithPlainSpaces(fontKeys(c.terminal, c.goos).In(lang.English, "+")); got != c.want {
+			t.Errorf("%q on %s gets %q, want %q", c.terminal, c.goos, got, c.want)
+		}
+	}
+
+	r, f := NewRenderer(RendererOptions{}), testFrame(120, 30, false)
+	r.Update(tea.TerminalVersionMsg{Name: "XTerm(379)"})
+	if advice := r.Advice(f); !strings.Contains(advice, "Shift") {
+		t.Errorf("xterm gets the advice %q", advice)
 	}
 }

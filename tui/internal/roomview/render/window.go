@@ -187,5 +187,5 @@ func (w *Window) adviceLines(f widget.Frame) []string {
 	if (w.hintTicks == 0 && !w.isTesting) || !isPlain {
 		return nil
 	}
-	return widget.Indent(widget.Wrap(fontAdvice(f)+" "+f.T(text.TestSlideKey), max(1, f.W-2)), 1)
+	return widget.Indent(widget.Wrap(w.slides.fontAdvice(f)+" "+f.T(text.TestSlideKey), max(1, f.W-2)), 1)
 }

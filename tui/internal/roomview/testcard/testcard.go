@@ -208,7 +208,7 @@ func (c *Card) draw(f widget.Frame) []string {
 		lines = append(append(append(lines, gap...), widget.Divider(f, f.T(p.label))), p.lines...)
 	}
 	lines = append(append(lines, gap...), widget.Divider(f, f.T(text.CardRoom)))
-	sample := roomview.Picture{Names: []string{f.T(text.CardSample)}}
+	sample := roomview.Picture{State: "decided", Names: []string{f.T(text.CardSample)}}
 	return append(lines, render.Draw(f.WithSize(f.W, max(0, f.H-len(lines))+1), sample, 0)...)
 }
 

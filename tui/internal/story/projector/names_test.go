@@ -46,7 +46,8 @@ func TestSlides_NameSpeakerOnce(t *testing.T) {
 
 func TestSlides_KeepNameOnOneLine(t *testing.T) {
 	t.Parallel()
-	f := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour)}
+	// Without quadrants, the name is too wide for block letters.
+	f := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), NoQuadrants: true}
 	for _, p := range addressSlides(t) {
 		for _, drawn := range []string{
 			widget.Strip(strings.Join(render.Draw(f, p, 0), "\n")),

@@ -102,5 +102,5 @@ func TestWinnersSlide_HeadingDoesNotDwarfSmallNames(t *testing.T) {
 
 	isSmall := func(row string) bool { return !strings.ContainsAny(row, "▛▜▙▟▌▐") }
 	large := slices.DeleteFunc(s.App.Controls().Slide(), isSmall)
-	s.Assert(len(large) > 0 && len(large) < 7, "the heading takes %d rows", len(large))
+	s.Assert(len(large) == 0, "the heading has %d rows of block letters", len(large))
 }

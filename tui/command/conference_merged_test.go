@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 // openMerged chooses one of the files of the conference whose programme has merged cells.
@@ -33,11 +34,35 @@ func (s *secretary) restartAtHomeOn(year int, month time.Month, day int) {
 // goOnUntilStripHas presses F4 until the control strip has words.
 func (s *secretary) goOnUntilStripHas(words string) {
 	s.t.Helper()
+	s.goOnUntil(words, func() bool { return strings.Contains(strings.Join(s.strip(), "\n"), words) })
+}
+
+// goOnUntilItem presses F4 until the item with the given number is running.
+func (s *secretary) goOnUntilItem(number string) {
+	s.t.Helper()
+	s.goOnUntil("item "+number, func() bool {
+		it := s.savedMeeting().RunningItem()
+		return it != nil && text.ItemNumber(s.savedMeeting(), it) == number
+	})
+}
+
+// goOnUntilDirections presses F4 until typed text would become a direction.
+func (s *secretary) goOnUntilDirections() {
+	s.t.Helper()
+	s.goOnUntil("the directions", func() bool {
+		m := s.savedMeeting()
+		return s.app.Controls().Dialog() == nil && m.RunningItem() != nil && m.AwaitsDirections(m.RunningItem())
+	})
+}
+
+// goOnUntil presses F4 until isThere reports true. goal names that place in a failure.
+func (s *secretary) goOnUntil(goal string, isThere func() bool) {
+	s.t.Helper()
 	var seen []string
-	for !strings.Contains(strings.Join(s.strip(), "\n"), words) {
+	for !isThere() {
 		seen = append(seen, s.strip()...)
 		if len(seen) > 60 {
-			s.t.Fatalf("the strip never has %q:\n%s", words, strings.Join(seen, "\n"))
+			s.t.Fatalf("F4 never leads to %q:\n%s", goal, strings.Join(seen, "\n"))
 		}
 		s.advanceClock(2 * time.Minute)
 		s.press("f4")
@@ -86,7 +111,7 @@ func (s *secretary) prepareSecondFromMerged() {
 // head and deputy are announced for the next year.
 func (s *secretary) holdMergedConference(report, head, deputy string) {
 	h := &keyCounter{secretary: s}
-	s.goOnUntilStripHas("Gõ để ghi vào mục 4")
+	s.goOnUntilItem("4")
 	s.typeText("Hội nghị đã nghe báo cáo.")
 	s.press("enter")
 	s.openMerged(report)
@@ -113,7 +138,7 @@ func (s *secretary) holdMergedConference(report, head, deputy string) {
 
 	s.goOnUntilStripHas("Công bố Trưởng, Phó năm sau")
 	h.fillForm(head, deputy)
-	s.goOnUntilStripHas("Gõ để ghi vào các ý kiến chỉ đạo")
+	s.goOnUntilDirections()
 	s.typeText("Nhân rộng các điển hình tiên tiến.")
 	s.goOnUntilStripHas("Xác nhận biên bản đã ký?")
 	s.press("ctrl+y")

@@ -141,7 +141,6 @@ func (y clusterYear) prepareFirstConference() {
 	y.answer(text.DueGuests, "Kiều Minh Đạo", "Thứ trưởng")
 	y.press("f4", "enter") // the form of address
 
-	y.placeScores()
 	y.answer(text.DuePledgeText, "Hoàn thành tốt nhiệm vụ năm 2028.")
 	y.attachReport("bao-cao-2027.docx")
 }
@@ -177,14 +176,13 @@ func (y clusterYear) prepareSecondConference() {
 	y.press("enter")
 	y.pick("ctrl+o", "danh-sach-2028.xlsx")
 	y.press("f4", "f4")
-	y.placeScores()
 	y.attachReport("bao-cao-2028.docx")
 }
 
 // holdConference announces the given head and deputy, notes a direction that is due in the given period,
 // and signs the minutes.
 func (y clusterYear) holdConference(head, deputy, period string) {
-	y.goOnUntilStripHas("Gõ để ghi vào mục 3")
+	y.goOnUntilItem("3")
 	y.typeText("Cụm phó trình bày báo cáo.")
 	y.goOnUntilStripHas("Biểu quyết")
 	y.voteOnMotion("13")
@@ -206,7 +204,7 @@ func (y clusterYear) holdConference(head, deputy, period string) {
 }
 
 func (y clusterYear) holdReview() {
-	y.goOnUntilStripHas("Gõ để ghi vào mục 4")
+	y.goOnUntilItem("4")
 	y.typeText("Các đơn vị đề nghị tổ chức hội thao.")
 
 	y.goOnUntilStripHas("Ai phát biểu?")
@@ -216,7 +214,7 @@ func (y clusterYear) holdReview() {
 
 // directAndSign types a direction, signs the minutes, and checks that the direction is due in period.
 func (y clusterYear) directAndSign(task, period string) {
-	y.goOnUntilStripHas("Gõ để ghi vào các ý kiến chỉ đạo")
+	y.goOnUntilDirections()
 	y.typeText(task + ", hoàn thành trong " + period + ".")
 	y.goOnUntilStripHas("Xác nhận biên bản đã ký?")
 	y.press("ctrl+y")
@@ -250,7 +248,7 @@ func (y clusterYear) wantConference(year int, start string) {
 		fmt.Sprintf("(Có phụ lục kèm theo: Báo cáo tổng kết công tác thi đua, khen thưởng năm %d.)", year),
 		"Cụm phó trình bày báo cáo.",
 		"3. Thảo luận, thông qua Báo cáo Hội nghị nhất trí thông qua Báo cáo",
-		"4. Bình xét, suy tôn 04 đơn vị đề nghị tặng Cờ thi đua ngành Tư pháp Kết quả chấm điểm",
+		"4. Bình xét, suy tôn 04 đơn vị đề nghị tặng Cờ thi đua ngành Tư pháp", "!Kết quả chấm điểm",
 		"Vụ Thi đua - Khen thưởng. 5. Bình xét 02 đơn vị đề nghị tặng Cờ thi đua của Chính phủ Hội nghị bỏ phiếu kín",
 		fmt.Sprintf("7. Ký kết giao ước thi đua năm %d Đại diện 13/13 đơn vị đã ký", year+1),
 		"Đồng chí Kiều Minh Đạo phát biểu chỉ đạo:")

@@ -2,6 +2,7 @@ package command
 
 import (
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,8 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -22,6 +25,76 @@ func TestConference_RunsInMirroredMode(t *testing.T) {
 	s := newSecretary(t, 13, 50)
 	s.mirror(lang.Vietnamese)
 	holdConferenceByF4(t, &keyCounter{secretary: s})
+}
+
+// holdDemoConference holds the demo's conference by F4, on a mirrored screen of 68×18. It calls
+// look before each step.
+func holdDemoConference(t *testing.T, l lang.Lang, look func(s *secretary)) {
+	s := startDemo(t, l, demoOptions{kind: "year-end"})
+	s.mirror(l)
+	s.term.Resize(68, 18)
+	nominees := map[lang.Lang][]string{
+		lang.Vietnamese: {"dan su", "ke hoach", "luat quoc te", "van de chung", "khen thuong"},
+		lang.English:    {"civil", "planning", "international law", "general affairs", "emulation"},
+	}[l]
+	papers := []string{"1234", "12"}
+
+	for steps := 0; s.savedMeeting().Phase() != meeting.Ended; steps++ {
+		if steps == 100 {
+			t.Fatalf("the conference does not end:\n%s", s.term.Screen())
+		}
+		look(s)
+
+		p, _ := s.app.RoomPicture()
+		hasDialog, input := s.app.Controls().Dialog() != nil, s.strip()[1]
+		switch {
+		case p.State == "nominees" && hasDialog && nominees != nil:
+			for _, words := range nominees {
+				s.followTableRow("`" + words + "↵`")
+				look(s)
+			}
+			nominees = nil
+		case p.State == "ballot" && !hasDialog && strings.Contains(input, "›"):
+			for range 13 {
+				s.followTableRow("`" + papers[0] + "↵`")
+				look(s)
+			}
+			papers = papers[1:]
+		case strings.HasPrefix(input, " Kết quả ›"), strings.HasPrefix(input, " Result ›"):
+			s.term.Type("11 2")
+		}
+		s.press("f4")
+	}
+	look(s)
+}
+
+var namedStepPattern = regexp.MustCompile(`F4 +[\pL\d]`)
+
+func TestMirroredDemo_NamesEachStepAndEnlargesEachWinner(t *testing.T) {
+	t.Parallel()
+	for _, l := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
+		winners := 0
+		holdDemoConference(t, l, func(s *secretary) {
+			if !slices.ContainsFunc(s.strip(), namedStepPattern.MatchString) {
+				t.Errorf("the strip names no step:\n%s", s.term.Screen())
+			}
+
+			p, _ := s.app.RoomPicture()
+			if p.State != "winner" && p.State != "announcing" {
+				return
+			}
+			screen := roomview.WithPlainSpaces(s.term.Screen())
+			isAwardSmall, hasBlockLetters := strings.Contains(screen, p.Subject), strings.ContainsAny(screen, "▌▐")
+			if !isAwardSmall || hasBlockLetters != (p.State == "winner") {
+				t.Errorf("%q and its award have the wrong sizes:\n%s", p.Names, screen)
+			}
+			winners += len(p.Names)
+		})
+
+		if winners != 6 {
+			t.Errorf("%d winners appeared, want 6", winners)
+		}
+	}
 }
 
 // annualMeetingKeys holds the keys of the club's whole annual meeting, in the
@@ -82,9 +155,13 @@ func (s *secretary) mirror(l lang.Lang) {
 	s.checkStrip()
 }
 
-// strip returns the three rows of the control strip.
+// strip returns the three rows of the control strip. The only row of a strip at rest
+// is the second.
 func (s *secretary) strip() []string {
 	rows := strings.Split(s.term.Screen(), "\n")
+	if _, covers := s.app.RoomPicture(); covers && len(s.app.Controls().Slide()) == len(rows)-1 {
+		return []string{"", rows[len(rows)-1], ""}
+	}
 	return rows[len(rows)-widget.StripHeight:]
 }
 
@@ -99,8 +176,9 @@ func (s *secretary) checkStrip() {
 	p, covers := s.app.RoomPicture()
 	rows := s.strip()
 	needsF9 := slices.Contains(text.StripNeedsF9[:], strings.TrimSpace(rows[1])) && p.State != "closed"
-	rests := rows[0] == "" && strings.Contains(rows[1], "F4") && strings.Contains(rows[1]+rows[2], "F9")
-	if !covers || needsF9 || (slices.Contains(rows, "") && !rests) {
+	rests := rows[0] == "" && strings.Contains(rows[1], "F4") && strings.Contains(rows[1], "F9")
+	reports := rows[0] != "" && rows[1] == "" && strings.Contains(rows[2], "F4") // nothing is being typed
+	if !covers || needsF9 || (slices.Contains(rows, "") && !rests && !reports) {
 		s.t.Fatalf("the strip is not enough to go on:\n%s", s.term.Screen())
 	}
 }
@@ -114,7 +192,7 @@ func (s *secretary) checkTyped(words string) {
 	}
 	row, runes := s.strip()[1], []rune(words)
 	end := string(runes[max(0, len(runes)-12):])
-	hidden := strings.Contains(row, "đang ẩn") || strings.Contains(row, "hidden")
+	hidden := strings.Contains(row, "đang ẩn") || strings.Contains(row, "hidden") || strings.Contains(row, "•")
 	isNote := strings.HasPrefix(row, " "+text.Note[lang.Vietnamese]) || strings.HasPrefix(row, " Note")
 	shown := strings.Contains(strings.ReplaceAll(row, " ", ""), strings.ReplaceAll(end, " ", ""))
 	if shown == hidden || (isNote && shown) || s.term.View().Cursor == nil {

@@ -128,5 +128,19 @@ func (s *Story) WantStrip(texts ...string) {
 }
 
 // Strip returns the last three rows of the screen, which are the control strip
-// of the room view.
-func (s *Story) Strip() string { return strings.Join(s.lastLines(widget.StripHeight), "\n") }
+// of the room view. It returns only one row if the strip is at rest.
+func (s *Story) Strip() string {
+	rows := widget.StripHeight
+	if _, covers := s.App.RoomPicture(); covers && len(s.App.Controls().Slide()) == s.App.H-1 {
+		rows = 1
+	}
+	return strings.Join(s.lastLines(rows), "\n")
+}
+
+// WantHiddenWords fails the test unless the strip stands in for a line of n hidden words, with
+// their number or a dot for each. n must be from 1 to 8.
+func (s *Story) WantHiddenWords(n int) {
+	s.T.Helper()
+	hasCount := strings.Contains(s.Strip(), s.App.Controls().Frame().T(text.StripHidden, n))
+	s.Assert(hasCount || strings.Count(s.Strip(), "•") == n, "the strip does not show %d hidden words", n)
+}

@@ -439,7 +439,12 @@ func (s *Story) WantTab(name string) {
 func (s *Story) KeyHints() string { return s.lastLines(1)[0] }
 
 // NextStepLine returns the line of the screen that names the next step, F4.
-func (s *Story) NextStepLine() string { return s.lastLines(2)[0] }
+func (s *Story) NextStepLine() string {
+	if strip := s.Strip(); !strings.Contains(strip, "\n") { // it is at rest
+		return strip
+	}
+	return s.lastLines(2)[0]
+}
 
 // Footer returns both rows of the footer.
 func (s *Story) Footer() string { return strings.Join(s.lastLines(2), "\n") }

@@ -111,7 +111,7 @@ func TestAction_MirroredEditorNamesOnlyMembers(t *testing.T) {
 
 	typeLines(s, "Action: Diana and Mrs Holt to pay the bill.").WantStrip("Owner: Diana Frost, …")
 	s.WantNot("Mrs Holt")
-	typeLines(s, "Action: Zoe to ring the bank.").WantStrip("2. Garden · no owner")
+	typeLines(s, "Action: Zoe to ring the bank.").WantStrip("✓ written · no owner")
 	typeLines(s, "The roof leaks.").WantNot("owner", "Owner")
 }
 

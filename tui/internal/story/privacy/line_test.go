@@ -64,7 +64,7 @@ func TestLine_IsHiddenUntilCtrlR(t *testing.T) {
 	t.Parallel()
 	inEveryFocus(t, mirrored, false, func(s *story.Story, _ lineFocus) {
 		typeUnseen(s, "zqx left, at 3")
-		s.WantStrip(text.StripHidden.In(lang.Vietnamese, 4))
+		s.WantHiddenWords(4)
 		s.Press("ctrl+r").WantStrip("zqx left, at 3")
 		s.Press(".", "enter").WantNot("zq")
 		s.Press("So did zqx.").WantStrip("So did zqx.") // as in the editor, it lasts for the item

@@ -159,7 +159,7 @@ func (w *twinSession) checkFrame() {
 	const maxMessageRows = 8
 	w.assert(len(slide) >= s.App.H-widget.StripHeight-maxMessageRows,
 		"only %d rows of the slide are left", len(slide))
-	w.assert(len(slide) == s.App.H-widget.StripHeight || s.App.Controls().Dialog() != nil, "a report covers the slide")
+	w.assert(len(slide) >= s.App.H-widget.StripHeight || s.App.Controls().Dialog() != nil, "a report covers the slide")
 	w.assert(slices.Equal(rows[:len(slide)], slide), "the slide differs from\n%s", strings.Join(slide, "\n"))
 	w.assert(imagesShowPicture(s, w.slides, len(slide)), "the images differ from the picture")
 	if form, ok := s.App.Controls().Dialog().(*dialog.Form); ok {

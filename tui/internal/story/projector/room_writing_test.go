@@ -17,7 +17,7 @@ func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenUnasked(t, "on").Press("enter", "enter", "Lời khai mạc")
 	s.WantNot("Lời khai mạc")
-	s.WantStrip("đang ẩn")
+	s.WantHiddenWords(3)
 
 	s = storytest.OpenUnasked(t, "on").Press("enter", "down", "enter", "Lời khai mạc")
 	s.Want("Lời khai mạc")

@@ -67,14 +67,14 @@ func TestStrip_RestsWithOneHintThatNamesNobody(t *testing.T) {
 		s.Assert(slices.Equal(strings.Fields(s.Strip()), strings.Fields(hint)),
 			"the strip is not at rest with %q", hint)
 	}
-	wantOnly("Gõ để ghi vào mục 3  F9 màn hình làm việc  F4  Mời phát biểu")
+	wantOnly("F9 làm việc  F4  Mời phát biểu")
 	s.Press("f4", "enter")
-	wantOnly("Gõ để ghi vào lời phát biểu  Ctrl+Z hoàn tác  F4  Tiếp  F9 màn hình làm việc")
+	wantOnly("Ctrl+Z hoàn tác  F9 làm việc  F4  Tiếp")
 	s.GoTo(ui.AgendaScreen).SelectItem(3).WantStrip("Bỏ phiếu", "F2")
 	s.WantNot("Kết thúc phát biểu")
 	s.WaitMinutes(1)
 	s.Resize(100, 30)
-	wantOnly("Gõ để ghi vào lời phát biểu  F9 màn hình làm việc  F4  Tiếp")
+	wantOnly("F9 làm việc  F4  Tiếp")
 }
 
 func TestOpenFile_TakesPictureForSlides(t *testing.T) {

@@ -192,8 +192,8 @@ func TestMotionForm_OffersProcedureThatF4HasPassed(t *testing.T) {
 
 func TestStrip_RestsAndSaysWhereTypingGoes(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4")
-	s.WantStrip(text.TypingWrites.In(lang.Vietnamese, "mục 2"))
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4", "Tổ báo cáo")
+	s.WantStrip("Mục 2 › •••")
 }
 
 func TestUndo_ClearsMarksBeforeEarlierSentence(t *testing.T) {

@@ -142,7 +142,7 @@ func TestTidy_MirroredShowsMarkerButNoWords(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, untidyConference())
 	typeUntidyReport(s)
-	s.WantStrip("› - …")
+	s.WantStrip("› - ••")
 	s.Press("enter", "enter")
 	s.Type("A. Bình")
 	s.Assert(!strings.Contains(s.Strip(), "› -") && !strings.Contains(s.Strip(), "A."), "a marker in %s", s.Strip())

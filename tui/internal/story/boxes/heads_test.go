@@ -293,12 +293,13 @@ func TestGuess_TwoSecretariesAreTwoPeople(t *testing.T) {
 func TestGuess_RankStaysInNameAsIfTyped(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{"right", "f6 ninh enter"} {
-		s := askForSecretary(t, "Thư ký: Thiếu tá Ninh Thị Sen", "Vũ Thị Ổi", "Lê Văn Mít")
+		s := askForSecretary(t, "Chủ trì: Đại tá Khúc Văn Đàn\nThư ký: Thiếu tá Ninh Thị Sen", "Vũ Thị Ổi", "Lê Văn Mít")
 		s.Press(strings.Fields(keys)...).Press("f4")
 
 		got := storytest.LastMeeting(s).With(meeting.Secretary)
 		want := meeting.Person{Name: "Thiếu tá Ninh Thị Sen"}
 		s.Assert(len(got) == 1 && got[0].Person == want, "%s gives %v", keys, got)
+		s.Assert(officerNames(s, meeting.Chair) == "Đại tá Khúc Văn Đàn", "the chair's rank and name are no name")
 	}
 }
 

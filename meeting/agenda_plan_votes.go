@@ -213,11 +213,23 @@ const (
 	smallNumber = `(?:\d\d?|` + numberWords + `)`
 )
 
-// shareWords lists the words that turn the preceding number into a share, as in "two thirds".
-var shareWords = []string{"thirds", "quarters", "fourths", "fifths", "per", "percent", "%"}
+// The words around a number that decide whether it gives the seats, in the form of [name.Search].
+var (
+	// seatLabels name the number after them, as in "(chỉ tiêu: 02)" and "chọn 2 trong 5".
+	seatLabels = strings.Split("chon,tieu,luong,seats,places,vacancies", ",")
+	// seatLeads may precede the seats. "Item 3", "đợt 2" and "trong số 12" give none.
+	seatLeads = strings.Split(",of,for,elect,re elect,fill,the,and,to,bau,cu,ra,sung,xet,ton,tang,nghi,nhan,"+
+		"gom,cho,lay,da,va", ",")
+	// seatNouns count winners, as in "(4 seats)" and "03 đơn vị đề nghị tặng…".
+	seatNouns = strings.Split("seat,seats,place,places,post,posts,position,positions,vacancy,vacancies,unit,units,"+
+		"award,awards,don vi,tap the,ca nhan,nguoi,dong chi,uy vien,thanh vien,dai bieu,suat,chi tieu", ",")
+	// measureWords make the number before them a term or a share, as in "3 years" and "two thirds".
+	measureWords = strings.Split("year,years,month,months,minute,minutes,nam,thang,phut,"+
+		"third,thirds,quarters,fourths,fifths,per,percent,", ",")
+)
 
 // ProposeSeats returns the seats that title gives for an election, or 0 if it gives none. That is
-// the first separate number below 100 in the clause that names the election. If the clause also
+// the first number below 100 that counts winners, in the clause that names the election. If the clause also
 // names any of others, only the words that lead up to the election count. An election that title
 // does not name has no number there.
 func ProposeSeats(title, election string, others []string) int {
@@ -237,7 +249,12 @@ func ProposeSeats(title, election string, others []string) int {
 				to = start
 			}
 		}
-		return firstSmallNumber(words[from:to])
+		for i := from; i < to; i++ {
+			if n := parseSmallNumber(words[i]); n > 0 && countsSeats(words, i, start) {
+				return n
+			}
+		}
+		return 0
 	}
 	return 0
 }
@@ -257,23 +274,44 @@ func findWords(words []string, phrase string) (start, end int) {
 	return -1, -1
 }
 
-// firstSmallNumber returns the first of words that is a number from 1 to 99, or 0 if there is none. It
-// passes over a share, such as "two thirds".
-func firstSmallNumber(words []string) int {
-	for i, word := range words {
-		if i+1 < len(words) && slices.Contains(shareWords, strings.ToLower(strings.Trim(words[i+1], "),."))) {
-			continue
-		}
-
-		word = strings.ToLower(strings.Trim(word, "(),.:"))
-		if n, err := strconv.ParseUint(word, 10, 0); err == nil && n > 0 && len(word) <= 2 {
-			return int(n)
-		}
-		if at := slices.Index(strings.Split(numberWords, "|"), word); at >= 0 {
-			return at + 1
-		}
+// countsSeats reports whether the number words[at] counts the winners of the election whose name
+// starts at words[office].
+func countsSeats(words []string, at, office int) bool {
+	number, previous, next := words[at], "", words[at+1:]
+	if at > 0 {
+		previous = words[at-1]
 	}
-	return 0
+	isBracketed := strings.HasPrefix(number, "(")
+	startsPhrase := isBracketed || strings.TrimRight(previous, ",:") != previous
+	rest, _, _ := strings.Cut(strings.Join(next, " "), ")")
+	rest = name.Search(rest)
+
+	switch {
+	case len(next) > 0 && slices.Contains(measureWords, name.Search(next[0])): // "%" has no letters
+		return false
+	case !isBracketed && slices.Contains(seatLabels, name.Search(previous)):
+		return true
+	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"
+		return false
+	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
+		return false
+	case at > office: // "(12 đơn vị tham gia)" counts the voters
+		return slices.Contains(seatNouns, rest)
+	}
+
+	between := name.Search(strings.Join(words[at+1:max(at+1, office)], " "))
+	return slices.Contains([]string{"", "new", "of", "of the"}, between) ||
+		slices.ContainsFunc(seatNouns, func(noun string) bool { return strings.HasPrefix(rest+" ", noun+" ") })
+}
+
+// parseSmallNumber returns the number from 1 to 99 that word spells, in figures or in English. It
+// returns 0 for any other word.
+func parseSmallNumber(word string) int {
+	word = strings.ToLower(strings.Trim(word, "(),.:"))
+	if n, err := strconv.ParseUint(word, 10, 0); err == nil && len(word) <= 2 {
+		return int(n)
+	}
+	return 1 + slices.Index(strings.Split(numberWords, "|"), word)
 }
 
 // anyMotions is the Offer of a row that takes as many motions as are moved.

@@ -1,6 +1,7 @@
 package meeting_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -21,9 +22,69 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 		{"Chọn 04 đơn vị tặng “Cờ thi đua”, 02 đơn vị tặng “Bằng khen”", "Bằng khen", 2},
 		{"Chọn 02 trong số 04 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ.", "Cờ thi đua Chính phủ", 2},
 		{"Election of three trustees", "Purser", 0},
+		{"Election of 2 directors for 3 years", "Directors", 2},
+		{"To elect up to 4 new trustees", "Trustees", 4},
+		{"Election of trustees for 3 years (2 vacancies)", "Trustees", 2},
+		{"Bầu Ban Chấp hành gồm 7 đồng chí", "Ban Chấp hành", 7},
+		{"Bình xét Giấy khen (03 đ/c)", "Giấy khen", 3},
+		{"Bình xét Giấy khen (chỉ tiêu: 05)", "Giấy khen", 5},
+		{"Trong số 12 đơn vị, chọn 2 Giấy khen", "Giấy khen", 2},
 	} {
 		if got := meeting.ProposeSeats(c.title, c.election, others); got != c.want {
 			t.Errorf("%q gives %d seats for %q, want %d", c.title, got, c.election, c.want)
+		}
+	}
+}
+
+func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
+	for election, titles := range map[string]string{
+		"Treasurer": `Election of Treasurer for 3 years
+			Election of Treasurer for three years
+			Election of Treasurer for a 2 year term
+			Election of Treasurer (3 years)
+			Election of Treasurer (10 minutes)
+			Election of Treasurer (10 mins)
+			Election of Treasurer (5)
+			Election of Treasurer (2 candidates)
+			Election of Treasurer, 2 nominations received
+			Election of Treasurer under rule 12
+			Election of Treasurer (see paper 4)
+			Election of Treasurer from 1 April
+			Election of Treasurer until 31 March
+			Election of Treasurer at 8 pm
+			Election of Treasurer by two thirds
+			Election of Treasurer by 60 % of the votes
+			Election of Treasurer by the 12 members
+			Election of Treasurer, round 2
+			Item 6 Treasurer election
+			Motion 3: election of Treasurer
+			Part two: election of Treasurer
+			3. Treasurer`,
+		"Trustees": `Election of at least 2 trustees
+			Election of trustees for Ward 4
+			Election of trustees for Year 7
+			Election of trustees, one of whom retires`,
+		"Year trustees": "Election of 3 year trustees",
+		"Ban Chấp hành": `Bầu Ban Chấp hành nhiệm kỳ 5 năm
+			Bầu Ban Chấp hành khóa 12
+			Bầu Ban Chấp hành lần thứ 3
+			Bầu Ban Chấp hành (30 phút)
+			Bầu Ban Chấp hành Chi đoàn 10
+			Bầu Ban Chấp hành Tổ dân phố 7
+			Bầu Ban Chấp hành theo Điều 15
+			Bầu Ban Chấp hành (45 đại biểu dự)
+			Phần 2: Bầu Ban Chấp hành`,
+		"Giấy khen": `Bình xét Giấy khen 6 tháng đầu năm
+			Bình xét Giấy khen quý 4
+			Bình xét đợt 2 Giấy khen
+			Bình xét Giấy khen trong số 12 đơn vị
+			Bình xét Giấy khen (12 đơn vị tham gia)
+			Bình xét Giấy khen của Cụm 3`,
+	} {
+		for title := range strings.Lines(titles) {
+			if got := meeting.ProposeSeats(title, election, nil); got != 0 {
+				t.Errorf("%q gives %d seats", strings.TrimSpace(title), got)
+			}
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
@@ -33,13 +34,15 @@ func putMotionStep(s situation) (lang.Text, handler) {
 // election or award.
 func nominateStep(s situation) (lang.Text, handler) {
 	c, t := s.c, s.due.Title
-	label := text.DueNominate
+	label, election := text.DueNominate, t.Name
 	if len(t.Nominees) > 0 {
 		label = text.DueMore
+	} else if t.Rule.Quota > 1 && agendaedit.HasStatedSeats(c.Meeting, t) { // no question has shown them
+		election = ui.JoinParts(election, text.FormatSeats(c, t.Rule.Quota))
 	}
 	show := ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}
 	pick := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t) })
-	return c.Literal(label, t.Name), requestHandler(request.Batch{show, pick})
+	return c.Literal(label, election), requestHandler(request.Batch{show, pick})
 }
 
 // closeNominationsStep returns the label and handler that close the nominations

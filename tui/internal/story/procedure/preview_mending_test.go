@@ -48,7 +48,7 @@ func TestAgendaPreview_MovesOnlyTickedEndings(t *testing.T) {
 }
 
 func TestAgendaPreview_ButtonSaysThatItConfirmsSeats(t *testing.T) {
-	s := planOwnAgenda(t, "annual", "1. Election of two auditors", "2. Close")
+	s := planOwnAgenda(t, "annual", "1. Election of auditors (two seats)", "2. Close")
 	s.Want("Confirm the seats")
 
 	m := s.Press("f4", "f4").M()

@@ -69,7 +69,8 @@ func TestAgendaLines_AreDroppedOnceMeetingRuns(t *testing.T) {
 func TestPreview_ProposesSeatsThatCountOnlyAfterEnter(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "annual",
-		"1. Election of three committee members and two auditors", "2. Election of two Treasurer", "3. Close")
+		"1. Election of committee members (3 seats); election of auditors (2 seats)",
+		"2. Election of two Treasurer", "3. Close")
 	s.WantRow("Committee members", "3 seats, to be confirmed")
 	s.WantRow("Vote: Treasurer", "2 seats, to be confirmed")
 	m := s.Press("enter", "4", "home", "f4").M()

@@ -159,7 +159,7 @@ func TestPrepare_TicksAndRemovesLastTimesGuest(t *testing.T) {
 func TestSecondAGM_TakesItsElectionsFromItsAgenda(t *testing.T) {
 	k := newKiteClub(t, "annual", "AGM 2020",
 		"1. Welcome\n2. Election of three trustees\n3. Election of the Treasurer\n4. That the hut be sold",
-		"enter", "f4")
+		"f4")
 	k.hold()
 	k.Press("f4").Paste("Date: 10 December 2021, 7 pm\n1. Welcome\n2. Election of two trustees\n3. That fees rise")
 	k.Want("2 seats")

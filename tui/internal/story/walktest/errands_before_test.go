@@ -103,7 +103,7 @@ func planningErrands() []scenario {
 			pasting("Place: The old mill", "1. Welcome", "2. Drains", "3. Close"), pressing("f4")).inEnglish(),
 		errand("agendaimport.sourcePicker", noAwards, agenda,
 			pasting("1. Khai mạc", "2. Bình xét 2 Cờ thi đua của Bộ", "3. Bình xét 1 Cờ thi đua của Chính phủ"),
-			pressing("f4", "f4")),
+			pressing("f4")),
 		errand("agendaedit.offerForm", board, agenda, pasting("1. Welcome", "2. Election of trustees", "3. Close"),
 			pressing("f4"), checking(text.PrepareElection)).inEnglish(),
 		errand("motions.PlannedMotionForm", noAwards, agenda,

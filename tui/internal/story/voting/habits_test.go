@@ -121,7 +121,7 @@ func TestNomineePicker_DoesNotCountWithdrawal(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").
 		Press("thanh tra", "enter", "hop tac", "enter")
-	s.Sign("-").Press("nhường đơn vị khác", "enter").Sign("+").WantText(text.NominatedSoFar, 1)
+	s.Sign("-").Press("hop tac", "enter", "nhường đơn vị khác", "enter").Sign("+").WantText(text.NominatedSoFar, 1)
 }
 
 func TestNomineePicker_HintedKeysApplyToItsElection(t *testing.T) {

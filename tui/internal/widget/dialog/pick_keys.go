@@ -37,10 +37,24 @@ func (p *Pick) Keys() (next Key, all []Key) {
 	}
 
 	all = append(all, cancel)
+	for _, sign := range p.signs {
+		if sign.InFooter && p.filter.value() == "" {
+			all = append(all, sign)
+		}
+	}
 	if p.details.build != nil {
 		all = append(all, Key{Name: "tab", Description: p.details.label})
 	}
 	return next, append(all, MoveKey)
+}
+
+// SelectedIndex returns the index of the selected option among those given to [NewPick], or -1 if none
+// of them is selected.
+func (p *Pick) SelectedIndex() int {
+	if row := p.SelectedRow(); row >= 0 && row < len(p.shown) && p.shown[row] < p.optionCount {
+		return p.shown[row]
+	}
+	return -1
 }
 
 // enterChooses reports whether Enter would take the selected row or the typed text. It counts for a command

@@ -76,7 +76,7 @@ func decideElectionStep(s situation) (lang.Text, handler) {
 // a vote. It opens the start form instead in a write-up, or if the voters may reject them.
 func declareUnopposedStep(s situation) (lang.Text, handler) {
 	c, t := s.c, s.due.Title
-	if c.Meeting.IsEnteredAfterMeeting() || vote.ProposedRule(c, t).Nobody != "" {
+	if !vote.AsksIfUnopposed(c, t) {
 		return decideElectionStep(s)
 	}
 	return c.Literal(text.DueElected, t.Name), func() request.Request { return vote.UnopposedActions(c, t)[0].Do() }

@@ -104,8 +104,8 @@ func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
 	s := planOwnAgenda(t, "board", "1. Casual vacancy", "2. Close").Press("enter", "home", "enter")
 	s.Choose(text.TitleAdd).Press("Steward")
 	s.WantRow("Under item", "1. Casual vacancy")
-	s.Press("ctrl+s")
-	storytest.WantStep(s, lang.English, text.DueNominate, "Steward")
+	s.Press("ctrl+s").Want("Nominate: Steward")
+	storytest.WantStep(s.Press("esc"), lang.English, text.DueNominate, "Steward")
 }
 
 func TestUnplacedElection_AsksForItemWhenHeld(t *testing.T) {

@@ -1,0 +1,72 @@
+package nominations
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// A post that the secretary adds under the running item is the one that the meeting is filling now.
+
+// collectiveNames holds the names of elections that may stand for several posts, in the form of [name.Search].
+var collectiveNames = []string{
+	"committee", "management committee", "executive committee", "club committee", "executive", "board",
+}
+
+// recordPost returns save, which adds the post with the given ID, with placed and the request for the first
+// nominee. The post precedes the planned elections of the running item that have no nominees. It replaces a
+// sole one such as "Committee", which only named the posts together.
+func recordPost(c *ui.Context, id meeting.ID, save ui.Record, placed meeting.BusinessPlaced) ui.Record {
+	m := c.Meeting
+	votes := slices.DeleteFunc(m.BusinessUnder(m.RunningItem()), func(p meeting.Placement) bool {
+		return p.Part != meeting.Balloting
+	})
+	later := slices.DeleteFunc(slices.Clone(votes), func(p meeting.Placement) bool {
+		t := m.Title(p.Title)
+		return t != nil && (len(t.Nominees) > 0 || m.IsPostponedOrSkipped(t) || wasAddedDuringItem(m, t))
+	})
+
+	bodies, then := slices.Clone(save.Bodies), request.Batch{askForFirstNominee(id)}
+	if len(votes) == 1 && len(later) == 1 {
+		sole, called := later[0], text.BusinessName(c, m, later[0])
+		removed := meeting.ProposedElectionsRemoved{Titles: []meeting.ID{sole.Title}, With: true}
+		notice := ui.Notify{Text: c.T(text.PostsReplace, called)}
+		switch isCollective := slices.Contains(collectiveNames, name.Search(called)); {
+		case sole.Offer == meeting.UnnamedElection: // the post answers which elections the item holds
+			later = m.EventToPlace(sole.Under("")).Rows
+		case isCollective && sole.OffersElection():
+			later, then = m.EventToPlace(sole.Under("")).Rows, append(then, notice)
+		case isCollective && c.CheckFunc(removed)() == nil:
+			bodies, then = append(bodies, removed), append(then, notice)
+		}
+	}
+
+	placed.Rows = append(placed.Rows, later...)
+	return ui.Record{Bodies: slices.Insert(bodies, 1, meeting.Body(placed)), Then: then}
+}
+
+// wasAddedDuringItem reports whether t was added after the running item began.
+func wasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) bool {
+	for _, s := range slices.Backward(m.InForce()) {
+		if _, begins := s.Body.(meeting.ItemBegun); begins {
+			break
+		}
+		if added, ok := s.Body.(meeting.TitleAdded); ok && added.ID == t.ID {
+			return true
+		}
+	}
+	return false
+}
+
+// askForFirstNominee returns the request that opens the [NomineePicker] of the new post with the given ID.
+func askForFirstNominee(id meeting.ID) ui.WithContext {
+	return func(c *ui.Context) request.Request {
+		addAnother := ui.WithContext(func(c *ui.Context) request.Request { return AddAction(c).Do() })
+		picker := NomineePicker(c, c.Meeting.Title(id)).WithAlternative(ui.ElectionKey, addAnother)
+		return request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: id}, ui.OpenDialog{Dialog: picker}}
+	}
+}

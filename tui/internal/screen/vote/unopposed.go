@@ -1,0 +1,44 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// OfferUnopposed gives picker, which takes the nominees for t, a key that closes the nominations and asks
+// whether to declare the nominees elected. It does nothing unless that question would be the next step of t.
+//
+// The key is neither Enter nor F4. They answer the question, so a doubled press would declare the result.
+func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) {
+	isContested := len(c.Meeting.Candidates(t)) > t.Rule.Quota
+	if t.Office == meeting.Award || isContested || !AsksIfUnopposed(c, t) {
+		return
+	}
+
+	closed := meeting.NominationsClosed{Title: t.ID}
+	after, err := c.Preview(closed)
+	declares := func(d meeting.Due) bool { return d.Duty == meeting.DeclareElected && d.Title.ID == t.ID }
+	if err != nil || !slices.ContainsFunc(after.Dues(), declares) {
+		return
+	}
+
+	ask := ui.WithContext(func(c *ui.Context) request.Request {
+		if declare := UnopposedActions(c, c.Meeting.Title(t.ID)); declare != nil {
+			return declare[0].Do()
+		}
+		return nil
+	})
+	key := dialog.Key{Name: unopposedKey, Description: text.UnopposedElect, InFooter: true}
+	picker.WithSign(key, ui.RecordOf(closed).AndThen(ask))
+}
+
+// AsksIfUnopposed reports whether unopposed candidates for t are declared elected after one question. That
+// is not so in a write-up, or if the voters may reject them.
+func AsksIfUnopposed(c *ui.Context, t *meeting.Title) bool {
+	return !c.Meeting.IsEnteredAfterMeeting() && ProposedRule(c, t).Nobody == ""
+}

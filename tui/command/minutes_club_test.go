@@ -146,7 +146,7 @@ func electClubCommittee(s *minuteTaker) {
 		s.pressTimes((post-selected+clubPosts)%clubPosts, "right")
 		selected = post
 		s.keys("space", toVote, "home") // close the list
-		s.pressTimes(post, "down")
+		s.pressTimes((post+1)%clubPosts, "down")
 		s.keys("space", "enter")
 		if post != committee {
 			s.keys("ctrl+d") // the winner leaves the other lists

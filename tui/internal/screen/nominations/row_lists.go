@@ -26,7 +26,7 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 	}
 
 	var rows []nomination
-	others := slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool { return t == selected })
+	others := slices.DeleteFunc(slices.Clone(n.titles(m)), func(t *meeting.Title) bool { return t == selected })
 	for _, t := range slices.Insert(others, 0, selected) {
 		for i := range t.Nominees {
 			rows = append(rows, nomination{t, i})

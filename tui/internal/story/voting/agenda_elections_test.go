@@ -105,3 +105,14 @@ func TestNewPost_ReplacesOnlyCollectiveElection(t *testing.T) {
 		s.Assert(slices.Equal(s.Press("ctrl+z").M().Plan(), before), "undoing does not restore the plan")
 	}
 }
+
+func TestElections_FollowAgenda(t *testing.T) {
+	s := storytest.PasteAgenda(t, lang.English, "annual",
+		"1. Election of President", "2. Election of Secretary", "3. Election of Treasurer").Begin(1).Open()
+	pane := s.GoTo(ui.VoteScreen).MainPane()
+	s.Assert(strings.Index(pane, "President") < strings.Index(pane, "Secretary"), "the votes are out of order")
+
+	tabs := strings.Join(strings.Fields(s.GoTo(ui.NominationsScreen).Screen()), " ")
+	s.Assert(strings.Contains(tabs, "President Secretary Treasurer"), "the tabs are out of order")
+	s.Press("right").Sign("+").Want("Nominate: Secretary")
+}

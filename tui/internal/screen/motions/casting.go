@@ -9,26 +9,30 @@ import (
 )
 
 // CastingVoteActions returns the actions that record the chair's casting vote on the open motion r,
-// whether or not its rule mentions one. It returns nil unless r is tied.
-func CastingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// whether or not its rule mentions one. then follows the vote, and may be nil. CastingVoteActions
+// returns nil unless r is tied.
+func CastingVoteActions(c *ui.Context, r *meeting.Round, then request.Request) []ui.Action {
 	if r.State != meeting.Open || !r.IsTiedMotion() {
 		return nil
 	}
 	return []ui.Action{
-		castingVoteAction(c, r, "+", text.CastingFor, true), castingVoteAction(c, r, "-", text.CastingAgainst, false),
+		castingVoteAction(c, r, "+", text.CastingFor, true, then),
+		castingVoteAction(c, r, "-", text.CastingAgainst, false, then),
 	}
 }
 
 // castingVoteAction returns the action for one casting vote on r. If the chair takes no part, it first
 // asks who presides.
-func castingVoteAction(c *ui.Context, r *meeting.Round, key string, name *text.Command, agreed bool) ui.Action {
+func castingVoteAction(
+	c *ui.Context, r *meeting.Round, key string, name *text.Command, agreed bool, then request.Request,
+) ui.Action {
 	bodies := castingVoteEvents(r, agreed)
 	if c.Meeting.CheckChairCanDecide(r) != nil {
-		ask := func() request.Request { return people.AskWhoPresides(c, r, nil, bodies...) }
+		ask := func() request.Request { return people.AskWhoPresides(c, r, then, bodies...) }
 		return ui.Action{Keys: []string{key}, Command: name, Do: ask}
 	}
 	action := c.RecordAction([]string{key}, name, bodies[0])
-	action.Do = func() request.Request { return recordOrReport(c, nil, bodies...) }
+	action.Do = func() request.Request { return recordOrReport(c, then, bodies...) }
 	return action
 }
 

@@ -61,10 +61,14 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 	choices := c.Meeting.NextChoices(t)
 	options := furtherRoundOptions(c, t, r, choices)
 	for _, w := range choices.Ways {
-		options = append(options, dialog.Option{
+		option := dialog.Option{
 			Label:  text.Capitalise(c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))),
 			Result: openSettlementForm(c, r, w),
-		})
+		}
+		if w == meeting.ChairWay {
+			option.Keywords = c.T(text.CastingKeywords)
+		}
+		options = append(options, option)
 	}
 	if choices.Reopen {
 		options = append(options, dialog.Option{

@@ -116,3 +116,19 @@ func TestElections_FollowAgenda(t *testing.T) {
 	s.Assert(strings.Contains(tabs, "President Secretary Treasurer"), "the tabs are out of order")
 	s.Press("right").Sign("+").Want("Nominate: Secretary")
 }
+
+func TestCastingVote_ReturnsToDeclaration(t *testing.T) {
+	for _, keys := range []string{"", "esc"} { // from the question, and from the page below it
+		s := story.OpenIn(t, lang.English, clubOfTwenty())
+		perform(s, moveMotion+"enter {10 10} f4 "+keys+" +")
+		s.Want(text.DeclareQuestion[lang.English])
+		s.WantNoEvents(func() { s.Press("enter", "f4") })
+		wantPrinted(s.Press("ctrl+y"), "casting vote")
+	}
+}
+
+func TestTie_CastingFindsChairsDecision(t *testing.T) {
+	s := story.OpenIn(t, lang.English, clubOfTwenty("Clerk"))
+	perform(s, "f4 {cleo} enter {dev} enter f4 f4 right f4 {10} enter {10} f4 enter f4 {casting}")
+	s.Want("▸ The Chair decides")
+}

@@ -226,11 +226,11 @@ func TestTie_OffersCastingVote(t *testing.T) {
 	s.WantWrapped("Casting vote: the Chair votes in favour")
 	perform(s, "enter")
 	wantInMinutes(s, "Lost, 10 for, 10 against.")
-	for _, script := range []string{"f4 + f4 enter", "ctrl+s - + enter enter"} {
+	for _, script := range []string{"f4 + ctrl+y", "ctrl+s - + ctrl+y"} {
 		wantInMinutes(inClub(t, moveMotion+"enter {10 10} "+script),
 			"Carried on the Chair", "casting vote, 10 for, 10 against.")
 	}
-	r := inClub(t, moveMotion+"enter {10 10} f4 + ctrl+z").M().Rounds[0]
+	r := inClub(t, moveMotion+"enter {10 10} f4 + esc ctrl+z").M().Rounds[0]
 	s.Assert(r.Cast == nil && r.Ties == nil, "one undo left the casting vote %v, %v", r.Cast, r.Ties)
 }
 

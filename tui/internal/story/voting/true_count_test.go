@@ -66,7 +66,7 @@ func TestCastingVote_AsksWhoPresidesIfChairTakesNoPart(t *testing.T) {
 		perform(s, "f5 {That the lease be signed} f5 {2 2} f4")
 		s.WantNoEvents(func() { perform(s, "+ {Ruth Pemberton} f4") })
 
-		perform(s, "ctrl+u {Priya Nair} enter enter f4 enter")
+		perform(s, "ctrl+u {Priya Nair} enter enter ctrl+y")
 		wantPrinted(s, "Priya Nair took the chair", "casting vote")
 	}
 }

@@ -90,7 +90,7 @@ func TestMotion_ChairHasCastingVote(t *testing.T) {
 	s.WantText(text.DeclareTied)
 	s.Sign("-").Sign("+")
 	s.WantText(text.CastingGiven)
-	s.Press("enter", "enter")
+	s.Press("ctrl+y")
 	r := s.M().Rounds[0]
 	s.Assert(r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 2, "the motion is %+v", r.Verdict)
 	s.WantMinutes("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: đồng ý. Hội nghị thông qua.")

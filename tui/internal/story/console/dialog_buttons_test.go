@@ -141,7 +141,7 @@ func TestRoomView_ArrowsLeadToNothingHidden(t *testing.T) {
 	}
 }
 
-func TestSourceOfAward_RefusedF4StaysSave(t *testing.T) {
+func TestSourceOfAward_FormProposesLikelyAnswer(t *testing.T) {
 	s := story.Open(t, nil).Press("+", "enter")
 	s.Paste("1. Khai mạc\n2. Bỏ phiếu kín chọn 03 đơn vị đề nghị tặng Cờ thi đua Ngành\n" +
 		"3. Bỏ phiếu kín chọn 02 trong số 03 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ")
@@ -151,8 +151,8 @@ func TestSourceOfAward_RefusedF4StaysSave(t *testing.T) {
 		s.Press("f4")
 	}
 
-	s.WantNoEvents(func() { s.Press("f4", "f4").Want("[ F4 Ghi ]  [ F3 Bỏ qua ]") })
-	s.Press("down").Want("● đề cử riêng", "Nếu lấy từ một danh hiệu khác")
+	s.Want("trong số đạt Cờ thi đua Ngành", "[ F4 Ghi ]  [ F3 Bỏ qua ]")
+	s.Press("down", "left").Want("đề cử riêng", "Nếu lấy từ một danh hiệu khác")
 }
 
 func TestSourceOfAward_SaysWhyEarlierAwardIsMissing(t *testing.T) {

@@ -88,15 +88,14 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 		"1. Khai mạc", "2. Bỏ phiếu chọn 03 đơn vị đề nghị tặng Cờ thi đua Ngành",
 		"3. Bỏ phiếu chọn 02 trong số 03 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ", "4. Bế mạc",
 	}
-	m := planOwnAgenda(t, "year-end", agenda...).Press("enter", "enter", "down", "enter", "f4").M()
+	m := planOwnAgenda(t, "year-end", agenda...).Press("enter", "enter", "up", "enter", "f4").M()
 	if len(m.Titles) != 2 || m.Titles[1].From != "" {
 		t.Errorf("with nominees of its own, the awards are %+v", m.Titles)
 	}
 	s := planOwnAgenda(t, "year-end", agenda...).Press("enter", "2", "home", "f4")
 	s.Assert(len(s.M().Titles) == 1, "the second award did not wait for its answer")
 	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc").Want("○ Election")
-	s.Press("enter", "f4").Want(text.ChooseTarget[lang.English])
-	m = s.Press("right", "right", "f4").M()
+	m = s.Press("enter", "f4").M()
 	s.Assert(len(m.Titles) == 2 && m.Titles[1].From == m.Titles[0].ID && m.Titles[1].Rule.Quota == 2, "%+v", m.Titles)
 }
 

@@ -132,3 +132,21 @@ func TestTie_CastingFindsChairsDecision(t *testing.T) {
 	perform(s, "f4 {cleo} enter {dev} enter f4 f4 right f4 {10} enter {10} f4 enter f4 {casting}")
 	s.Want("▸ The Chair decides")
 }
+
+func TestSourceOfAward_F4TakesLikelyAnswer(t *testing.T) {
+	const winners, own = "trong số đạt Cờ thi đua của Bộ", "đề cử riêng"
+	for heading, want := range map[string]string{
+		"Bầu 01 Cờ thi đua của Chính phủ":                                          winners,
+		"Bình xét 01 Bằng khen (trong số các đơn vị được Cờ thi đua của Bộ)":       winners,
+		"Bình xét 01 Bằng khen (trong số các đơn vị nêu trên)":                     winners,
+		"Bình xét 01 Bằng khen":                                                    own,
+		"Bình xét 01 Bằng khen (trong số các đơn vị còn lại)":                      own,
+		"Bình xét 01 Bằng khen (trong số các đơn vị không được Cờ thi đua của Bộ)": own,
+		"Bình xét 01 Bằng khen của Thủ tướng Chính phủ":                            own,
+	} {
+		s := story.Open(t, nil).Press("+", "enter")
+		s.Resize(160, 40)
+		s.Paste("1. Bình xét 02 Cờ thi đua của Bộ\n2. " + heading)
+		s.Press("f4", "f4", "f4").Want("chọn 1 · " + want)
+	}
+}

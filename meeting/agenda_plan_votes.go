@@ -50,7 +50,7 @@ func (m *Meeting) isUnusedSample(t *Title) bool {
 // that has winners. An office such as Treasurer has one seat in a type that does not name it.
 func (m *Meeting) ImpliedSeats(election string) (seats int, ok bool) {
 	n := m.typicalElection(election)
-	if n.ID == "" && m.isSingleOffice(election) {
+	if n.ID == "" && (m.isSingleOffice(election) || isSingleVietnameseOffice(election)) {
 		return 1, true
 	}
 	return n.Rule.Quota, n.ID != "" && n.Rule.Quota <= 1 && (n.Office != Award || n.GivesEveryCandidateAGrade())
@@ -61,6 +61,19 @@ func (m *Meeting) isSingleOffice(election string) bool {
 	office := strings.TrimPrefix(name.Search(election), "vice ")
 	isKnown := rolesOfOffices[office] != "" || office == "president" || office == "treasurer"
 	return isKnown && m.Info.conventions().singleOffices
+}
+
+// singleOfficePrefixes start the Vietnamese names of offices that one person holds.
+var singleOfficePrefixes = []string{
+	"bí thư ", "chủ tịch ", "chủ nhiệm ", "giám đốc ", "tổng giám đốc ", "tổng thư ký ", "thủ quỹ ", "kế toán trưởng ",
+	"trưởng ban ", "trưởng thôn ", "tổ trưởng ", "chi hội trưởng ", "hội trưởng ", "lớp trưởng ",
+}
+
+// isSingleVietnameseOffice reports whether election is for an office such as "Bí thư Chi bộ". "Bí thư các chi
+// đoàn" and "Chủ tịch đoàn" have several holders.
+func isSingleVietnameseOffice(election string) bool {
+	return hasTitlePrefix(election, singleOfficePrefixes) &&
+		!hasPhrase(election, []string{"các", "những", "phó", "chủ tịch đoàn"})
 }
 
 // ProposedElection returns a new election or award, without an ID. It has the voting rule of the

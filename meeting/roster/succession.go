@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
@@ -87,7 +88,11 @@ func (p Plan) memberAfterImport(u *meeting.Unit) meeting.RosterUnit {
 func isForOnePerson(m *meeting.Meeting, office string) bool {
 	seats, isImplied := m.ImpliedSeats(withoutHonorary(office))
 	role, _ := roleOfOffice(office, m.Info.Head)
-	return role != "" || (isImplied && seats == 1)
+
+	// A Vietnamese list may have a "Giám đốc" or a "Tổ trưởng" from each of several units.
+	isTypical := slices.ContainsFunc(m.TypicalElections(), func(e string) bool { return name.Equal(e, office) })
+	isUnique := isTypical || m.Info.Locale.Lang() != lang.Vietnamese
+	return role != "" || (isImplied && seats == 1 && isUnique)
 }
 
 // withoutHonorary returns "Treasurer" for "Hon. Treasurer" or "Honorary Treasurer".

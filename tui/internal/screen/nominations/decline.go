@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -93,12 +94,29 @@ func OfficeHolderWarning(c *ui.Context, t *meeting.Title, candidates ...meeting.
 	return strings.Join(warnings, " ")
 }
 
-// formatOfficesHeld returns a phrase that names the offices other than t to
-// which x has been elected. It returns "" if there are none or t is nil.
+// formatOfficesHeld returns a phrase that names the offices other than t to which x has been elected.
+// It leaves out a committee that t heads. It returns "" if there are none or t is nil.
 func formatOfficesHeld(c *ui.Context, t *meeting.Title, x meeting.Candidate) string {
-	if t == nil || len(c.Meeting.Holds(t, x)) == 0 {
+	if t == nil {
 		return ""
 	}
-	return c.T(text.AlreadyElected,
-		strings.Join(ui.Labels(c.Meeting.Holds(t, x), func(o *meeting.Title) string { return o.Name }), ", "))
+	held := slices.DeleteFunc(c.Meeting.Holds(t, x), func(other *meeting.Title) bool { return mayHead(t, other) })
+	if len(held) == 0 {
+		return ""
+	}
+	names := ui.Labels(held, func(o *meeting.Title) string { return o.Name })
+	return c.T(text.AlreadyElected, strings.Join(names, ", "))
+}
+
+// mayHead reports whether office may be the head of committee, or a deputy, as "Bí thư" is of "Chi ủy".
+// Those who audit the others have a head of their own.
+func mayHead(office, committee *meeting.Title) bool {
+	leads := func(t *meeting.Title) bool {
+		return line.HasPhrase(t.Name, "bí thư", "chủ tịch", "chủ nhiệm", "trưởng", "phó ban",
+			"chair", "chairs", "chairman", "chairwoman", "chairperson", "president", "presidents")
+	}
+	audits := func(t *meeting.Title) bool {
+		return line.HasPhrase(t.Name, "kiểm soát", "kiểm tra", "thanh tra", "audit", "auditors", "supervisory")
+	}
+	return committee.Rule.Quota != 1 && leads(office) && !leads(committee) && audits(office) == audits(committee)
 }

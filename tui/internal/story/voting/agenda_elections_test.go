@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -148,5 +149,36 @@ func TestSourceOfAward_F4TakesLikelyAnswer(t *testing.T) {
 		s.Resize(160, 40)
 		s.Paste("1. Bình xét 02 Cờ thi đua của Bộ\n2. " + heading)
 		s.Press("f4", "f4", "f4").Want("chọn 1 · " + want)
+	}
+}
+
+func TestSeats_OnlyOfficeOfOnePersonNeedsNoNumber(t *testing.T) {
+	m := storytest.PasteAgenda(t, lang.Vietnamese, "chi-bo", "1. Khai mạc").M
+	for office, want := range map[string]bool{
+		"Bí thư": true, "Bí thư Chi bộ": true, "Chủ tịch Hội đồng quản trị": true, "Trưởng Ban kiểm soát": true,
+		"Giám đốc": true, "Thủ quỹ": true,
+		"Phó Bí thư": false, "Phó Chủ tịch": false, "Phó Giám đốc": false, "Chi ủy": false, "Chủ tịch đoàn": false,
+		"Bí thư các chi đoàn": false, "Tổ trưởng và Tổ phó": false, "Ban kiểm soát": false, "Đại biểu": false,
+	} {
+		if seats, ok := m.ImpliedSeats(office); (ok && seats == 1) != want {
+			t.Errorf("%s implies %d seats: %t", office, seats, ok)
+		}
+	}
+}
+
+func TestOfficeHolderWarning_SparesHeadOfCommittee(t *testing.T) {
+	for offices, warns := range map[[2]string]bool{
+		{"Chi ủy", "Bí thư"}: false, {"Ban Chấp hành", "Phó Chủ tịch"}: false,
+		{"Ban kiểm soát", "Trưởng Ban kiểm soát"}: false,
+		{"Ban kiểm soát", "Chủ tịch"}:             true, {"Phó Chủ tịch", "Chủ tịch"}: true,
+		{"Ban Chấp hành", "Thủ quỹ"}: true,
+	} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "chi-bo", "1. Bầu 02 "+offices[0], "2. Bầu 01 "+offices[1])
+		h.Begin(1).Nominate(1).Elect(1)
+		winner := h.M.Winners(h.Election(1))[0]
+		c := &ui.Context{Frame: h.Open().App.Controls().Frame(), Meeting: h.M}
+		if got := nominations.OfficeHolderWarning(c, h.Election(2), winner); (got != "") != warns {
+			t.Errorf("for %q, the warning is %q", offices, got)
+		}
 	}
 }

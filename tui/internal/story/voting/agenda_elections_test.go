@@ -182,3 +182,14 @@ func TestOfficeHolderWarning_SparesHeadOfCommittee(t *testing.T) {
 		}
 	}
 }
+
+func TestPledge_CanBeSignedWithoutWords(t *testing.T) {
+	s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. Ký kết giao ước thi đua", "2. Bế mạc").
+		Begin(1).Open()
+	storytest.WantStep(s, lang.English, text.DuePledgeText)
+	storytest.WantStep(s.Press("f4", "f3"), lang.English, text.DuePledge, 12)
+
+	m := s.Press("f4").M()
+	s.Assert(m.Signed() == 12 && m.Info.Pledge == "", "%d have signed", m.Signed())
+	storytest.WantStep(s, lang.English, text.DueItem, "2", "Bế mạc")
+}

@@ -57,9 +57,15 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 // nominationActions returns the actions that concern only the nomination n.
 func nominationActions(c *ui.Context, n nomination) []ui.Action {
 	t, nominee := n.title, n.nominee()
+	eligibility := eligibilityActions(c, t, nominee)
+	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nominee.ID }) {
+		// A winner can only decline, for which each election has a command.
+		withdraws := func(a ui.Action) bool { return a.Command == text.NomineeWithdraw }
+		eligibility = slices.DeleteFunc(eligibility, withdraws)
+	}
 	return slices.Concat(
 		[]ui.Action{editNominationAction(c, t, nominee), removeNominationAction(c, t, nominee)},
-		eligibilityActions(c, t, nominee),
+		eligibility,
 		ui.RowActions((&Screen{cursor: ui.Cursor{Index: n.index}}).orderActions(c, t)),
 	)
 }

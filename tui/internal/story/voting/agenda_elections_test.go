@@ -193,3 +193,14 @@ func TestPledge_CanBeSignedWithoutWords(t *testing.T) {
 	s.Assert(m.Signed() == 12 && m.Info.Pledge == "", "%d have signed", m.Signed())
 	storytest.WantStep(s, lang.English, text.DueItem, "2", "Bế mạc")
 }
+
+func TestWithdraw_ListsNobodyFromDecidedAward(t *testing.T) {
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Bình xét 01 Giấy khen", "2. Bình xét 01 Bằng khen")
+	h.Begin(1).Nominate(1).Elect(1)
+	open := meeting.Nominated{Title: h.Election(2).ID, NewNominee: meeting.NewNominee{ID: "x", Unit: story.MemberID(9)}}
+	s := h.Begin(2).Record(open).Open()
+
+	s.Find("withdraw")
+	s.Want(h.M.Units[8].Name + " · Bằng khen")
+	s.WantNot(" · Giấy khen")
+}

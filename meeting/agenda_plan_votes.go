@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"thuky/meeting/ballot"
+	"thuky/meeting/internal/byelection"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
@@ -84,6 +85,7 @@ func (m *Meeting) ProposedElection(election string, seats int) NewTitle {
 		n = m.modelFor(m.Info.OfficeOf(election, seats))
 	}
 	n.ID, n.Name, n.From = "", election, ""
+	n.Official = cmp.Or(n.Official, byelection.DocumentName(election))
 	n.Rule = n.Rule.WithSeats(seats).Contested()
 	n.Rule.Ties = slices.Clone(n.Rule.Ties)
 	if n.Office == HeadOffice && seats != 1 {
@@ -235,7 +237,8 @@ var (
 		"gom,cho,lay,da,va", ",")
 	// seatNouns count winners, as in "(4 seats)" and "03 đơn vị đề nghị tặng…".
 	seatNouns = strings.Split("seat,seats,place,places,post,posts,position,positions,vacancy,vacancies,unit,units,"+
-		"award,awards,don vi,tap the,ca nhan,nguoi,dong chi,uy vien,thanh vien,dai bieu,suat,chi tieu", ",")
+		"award,awards,member,members,people,winners,don vi,tap the,ca nhan,nguoi,dong chi,d c,dc,uy vien,thanh vien,"+
+		"dai bieu,doan vien,hoi vien,giao vien,hoc sinh,suat,chi tieu", ",")
 	// measureWords make the number before them a term or a share, as in "3 years" and "two thirds".
 	measureWords = strings.Split("year,years,month,months,minute,minutes,nam,thang,phut,"+
 		"third,thirds,quarters,fourths,fifths,per,percent,", ",")
@@ -308,8 +311,8 @@ func countsSeats(words []string, at, office int) bool {
 		return false
 	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
 		return false
-	case at > office: // "(12 đơn vị tham gia)" counts the voters
-		return slices.Contains(seatNouns, rest)
+	case at > office: // "(12 đơn vị tham gia)" and "by the 12 members" count the voters
+		return slices.Contains(seatNouns, rest) && previous != "the"
 	}
 
 	between := name.Search(strings.Join(words[at+1:max(at+1, office)], " "))

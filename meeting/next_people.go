@@ -237,6 +237,7 @@ func (m *Meeting) electedOffices() []electedOffice {
 		}
 
 		o := electedOffice{name: capital.First(strings.TrimPrefix(t.Name, "Bầu ")), holders: m.Winners(t)}
+		o.name = cmp.Or(byelection.DocumentName(o.name), o.name)
 		if o.isVacant() {
 			o.rejected = m.candidatesForVacantSeat(t)
 		}

@@ -23,3 +23,18 @@ func Is(election string) bool {
 	_, found := Cut(election)
 	return found
 }
+
+// suffix ends the name that a by-election has on screen.
+const suffix = " (bổ sung)"
+
+// ScreenName returns the name to show for the by-election to post, such as "Phó Chủ tịch (bổ sung)".
+func ScreenName(post string) string { return capital.First(post) + suffix }
+
+// DocumentName returns the name that documents give the election with the [ScreenName] election. It
+// returns "" for any other name.
+func DocumentName(election string) string {
+	if post, found := strings.CutSuffix(election, suffix); found {
+		return "Bổ sung " + post
+	}
+	return ""
+}

@@ -227,7 +227,7 @@ func TestByElection_SaysSoAndUnseatsNobody(t *testing.T) {
 	for _, d := range []paper.Document{paper.Ballots(m)[0], paper.Resolution(m)[0]} {
 		storytest.WantText(t, strings.ToLower(storytest.PlainText(d)), "bổ sung")
 	}
-	storytest.WantText(t, storytest.PlainText(paper.Resolution(m)[0]), "Bầu bổ sung 01 Phó Chủ tịch:")
+	storytest.WantText(t, storytest.PlainText(paper.Resolution(m)[0]), "Bầu bổ sung Phó Chủ tịch:")
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(m) {
 			storytest.WantText(t, storytest.PlainText(d), "!làm Bổ sung", "!nhiệm vụ Bổ sung")

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -203,4 +204,16 @@ func TestWithdraw_ListsNobodyFromDecidedAward(t *testing.T) {
 	s.Find("withdraw")
 	s.Want(h.M.Units[8].Name + " · Bằng khen")
 	s.WantNot(" · Giấy khen")
+}
+
+func TestByElection_IsNamedForItsOffice(t *testing.T) {
+	const heading = "1. Bầu bổ sung 01 ủy viên Ban Chấp hành"
+	previewAgenda(t, lang.Vietnamese, "dai hoi cua hoi", heading+"\n2. Bầu bổ sung 02 đồng chí vào Ban Thường vụ").
+		Press("f4").Want("Bỏ phiếu: Ủy viên Ban Chấp hành (bổ sung) · chọn 1",
+		"Bỏ phiếu: Ban Thường vụ (bổ sung) · chọn 2 (cần")
+
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", heading)
+	h.Begin(1).Nominate(1).Elect(1)
+	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.M)),
+		"trúng cử bổ sung Ủy viên Ban Chấp hành.", "!(bổ sung)")
 }

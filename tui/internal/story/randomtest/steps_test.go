@@ -46,7 +46,6 @@ func steps() []step {
 		{text.LotDue, (*session).drawLot},
 		{text.DueResult, (*session).declareResult},
 		{text.DueResultShort, (*session).declareResult},
-		{text.DueNewResult, (*session).declareResult},
 		{text.DueSeats, (*session).settleSeats},
 		{text.DueTie, (*session).settleSeats},
 		{text.DueLevels, (*session).decideLevels},

@@ -53,11 +53,15 @@ func TestAbbreviations_IncludeComradesAndProvincialInitials(t *testing.T) {
 		s.Info.Form.Persons, s.Units = false, []meeting.NewUnit{
 			{ID: story.MemberID(1), Name: "Công an tỉnh", Representative: meeting.Person{Name: "Lê Văn Bưởi"}},
 			{ID: story.MemberID(2), Name: "Thanh tra tỉnh", Representative: meeting.Person{Name: "Tạ Minh Khoai"}},
-			{ID: story.MemberID(3), Name: "Viện kiểm sát nhân dân tỉnh", Representative: meeting.Person{Name: "Vũ Thị Bưởi"}},
+			{
+				ID: story.MemberID(3), Name: "Viện kiểm sát nhân dân tỉnh",
+				Representative: meeting.Person{Name: "Vũ Thị Bưởi"},
+			},
 		}
 	}
 
-	people := label.People(storytest.PasteAgendaFor(t, lang.Vietnamese, "year-end", addUnits, "1. Sân diều", "2. Bế mạc").M)
+	h := storytest.PasteAgendaFor(t, lang.Vietnamese, "year-end", addUnits, "1. Sân diều", "2. Bế mạc")
+	people := label.People(h.M)
 	for line, want := range map[string]string{
 		"Đ/c Khoai đề nghị CA tỉnh phối hợp.": "Đồng chí Tạ Minh Khoai;Công an tỉnh;",
 		"Gửi VKSND tỉnh và đ/c Minh Khoai.":   "Viện kiểm sát nhân dân tỉnh;đồng chí Tạ Minh Khoai;",

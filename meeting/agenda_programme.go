@@ -183,7 +183,8 @@ func (m *Meeting) PlannedMotions(it *Item) (motions []string) {
 // ChosenMotions returns the words of the motions that the secretary has planned under an item.
 // It omits those that are only guessed from the item's name.
 func (m *Meeting) ChosenMotions(it *Item) (motions []string) {
-	guessed := m.proposeMotions(it, rowsUnder(m.plan(), it))
+	business := rowsUnder(m.plan(), it)
+	guessed := append(m.proposeMotions(it, business), m.guessMotions(it, business)...)
 	for _, row := range m.storedMotions(it) {
 		if words := row.MotionWords(); words != "" && !slices.Contains(guessed, row) {
 			motions = append(motions, words)

@@ -371,7 +371,8 @@ func (b nextMeetingBuilder) nextMotions(agenda []NewItem, items map[ID]ID, plan 
 		}
 		var offers []string
 		for _, row := range b.last.storedMotions(old) {
-			if n.Part == LastTime && row.Offer == old.AsMotion() { // the item has a new name
+			isFromName := row.Offer == old.AsMotion() || row.Offer == old.asSentence(old.AsMotion(), b.last.Units)
+			if n.Part == LastTime && isFromName { // the item has a new name
 				continue
 			}
 			offers = append(offers, b.advanceDatesUnder(old, row.Offer))

@@ -8,11 +8,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"thuky/meeting/internal/givenname"
 	"thuky/meeting/name"
 )
 
 // A wordClass is a category of words, such as job titles or common given names.
-// The file words.txt lists the words in each category.
+// The file words.txt lists the words in each category, except those of package givenname.
 type wordClass string
 
 const (
@@ -67,7 +68,9 @@ func splitIntoWords(text string) phrase {
 }
 
 // includes reports whether word belongs to the class.
-func (class wordClass) includes(word string) bool { return wordSets()[class][strings.ToLower(word)] }
+func (class wordClass) includes(word string) bool {
+	return wordSets()[class][strings.ToLower(word)] || (class == givenWord && givenname.IsCommon(word))
+}
 
 // hasWordOfClass reports whether any word of p belongs to the class.
 func (p phrase) hasWordOfClass(class wordClass) bool { return slices.ContainsFunc(p, class.includes) }

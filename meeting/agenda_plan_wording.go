@@ -1,0 +1,91 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting/capital"
+	"thuky/meeting/internal/givenname"
+	"thuky/meeting/name"
+)
+
+// This file words a motion that is proposed from a heading such as "Approval of Minutes - December 7".
+// The record stores the result, so replay does not depend on these rules.
+
+// endingMarks replaces each sign that starts an ending of a heading with a line break.
+var endingMarks = strings.NewReplacer(" - ", "\n", " – ", "\n", " — ", "\n", "—", "\n", ": ", "\n", " (", "\n")
+
+// asSentence returns motion, which was proposed from the item's name, without a presenter, and with any
+// date as a part of the sentence. It returns motion unchanged if the name has it word for word.
+func (n NewItem) asSentence(motion string, members []*Unit) string {
+	at := strings.LastIndex(motion, " be ")
+	if at < len("That ") || !strings.HasPrefix(motion, "That ") || strings.Contains(n.Name, motion[1:]) {
+		return motion
+	}
+
+	subject, verb := motion[len("That "):at], motion[at:]
+	parts := strings.Split(endingMarks.Replace(subject), "\n")
+	last := parts[len(parts)-1]
+	isAboutPerson := verb == " be appointed" || hasAnyWord(parts[0], personalMatters)
+	if len(parts) > 1 && !isAboutPerson && isPresenter(strings.TrimSuffix(last, ")"), members) {
+		subject, parts = strings.TrimRight(strings.TrimSuffix(subject, last), " -–—:("), parts[:len(parts)-1]
+	}
+
+	// "January - March accounts" is a period, and has no ending.
+	if len(parts) == 2 && hasDate(parts[1]) && !hasDate(parts[0]) && !strings.Contains(subject, ") ") {
+		subject = withDate(parts[0], strings.TrimSuffix(parts[1], ")"))
+	}
+	return "That " + subject + verb
+}
+
+// personalMatters lists the subjects after which a name is the person concerned, as in "Resignation - Ann Reed".
+const personalMatters = "resignation retirement appointment nomination option member members membership " +
+	"application candidate hire hiring employment promotion salary pay leave expenses reimbursement award " +
+	"scholarship contract agreement payment request waiver signatory"
+
+// presenterTitles lists the words that mark a presenter, as in "Town Clerk" and "presented by Ann Reed".
+const presenterTitles = "mr mrs ms dr cllr councillor chair chairman president secretary treasurer clerk " +
+	"manager director presenter presented"
+
+// hasAnyWord reports whether s has any word of list, whose words are in lower case.
+func hasAnyWord(s, list string) bool {
+	words := strings.Fields(name.Search(s))
+	return slices.ContainsFunc(strings.Fields(list), func(word string) bool { return slices.Contains(words, word) })
+}
+
+// isPresenter reports whether ending, the end of a heading, is one of members, an office or a likely name.
+func isPresenter(ending string, members []*Unit) bool {
+	words := strings.Fields(ending)
+	if len(words) == 0 || len(words) > 4 {
+		return false
+	}
+
+	isMember := slices.ContainsFunc(members, func(u *Unit) bool { return name.Equal(u.Name, ending) })
+	isName := len(words) == 2 && givenname.IsCommon(words[0])
+	hasTitle := hasAnyWord(words[0]+" "+words[len(words)-1], presenterTitles) && !strings.ContainsAny(ending, "'’")
+	return isMember || words[0] == "presented" || (capital.StartsEach(words) && (isName || hasTitle))
+}
+
+// hasDate reports whether s has an English month, or a date in figures such as 7/12/2026.
+func hasDate(s string) bool {
+	var months string
+	for m := time.January; m <= time.December; m++ {
+		months += " " + m.String() + " " + m.String()[:3]
+	}
+	return hasAnyWord(s, strings.ToLower(months)+" sept") || strings.Count(s, "/") == 2
+}
+
+// withDate returns subject with its date, as in "the minutes of December 7" and "Accounts (March 2026)".
+func withDate(subject, date string) string {
+	words := strings.Fields(subject)
+	if len(words) == 0 || !strings.EqualFold(words[len(words)-1], "minutes") {
+		return subject + " (" + date + ")"
+	}
+
+	words = words[:len(words)-1]
+	if len(words) > 0 && strings.EqualFold(words[0], "the") {
+		words = words[1:]
+	}
+	return strings.Join(slices.Concat([]string{"the"}, words, []string{"minutes of", date}), " ")
+}

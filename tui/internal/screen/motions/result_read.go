@@ -3,6 +3,7 @@ package motions
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"thuky/meeting"
@@ -11,6 +12,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -81,6 +83,27 @@ func readResultFunc(
 		r.Meaning, r.TakenBy = meant.meaning, otherResultKey
 		r.IsTentative = parsed.mayBeCall && r.Kind != dialog.Doubtful
 		return r
+	}
+}
+
+// passingNamesOn returns a function that is like read, but gives a listed name to the first of movers that
+// is empty. The secretary hears who proposes and seconds a motion before she hears its result.
+func passingNamesOn(c *ui.Context, read dialog.ReadFunc, movers []motionQuestion) dialog.ReadFunc {
+	people := sync.OnceValue(func() *who.Directory { return who.New(movers[0].Names.Known) })
+	return func(typed string, values []string) dialog.Reading {
+		at := slices.IndexFunc(movers, func(q motionQuestion) bool { return q.Text(values) == "" })
+		if at < 0 || typed == "" || line.IsSentence(typed) || isResult(c, typed) {
+			return read(typed, values)
+		}
+
+		m := people().Find(typed)
+		isName := m.Fit == who.Sure || m.Fit == who.Likely // not the start of a name, which "no" may be
+		if !isName || m.Start > 0 || m.End < len(typed) {
+			return read(typed, values)
+		}
+
+		label := movers[at].Label
+		return dialog.Reading{Kind: dialog.Answer, BelongsTo: label, Meaning: c.T(text.NameGoesTo, c.T(label))}
 	}
 }
 

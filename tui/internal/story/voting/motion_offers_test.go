@@ -22,3 +22,16 @@ func TestPlannedMotion_IsSentenceWithoutPresenter(t *testing.T) {
 	r := s.Declare().M().Rounds[0]
 	s.Assert(r.Subject == "That Contracts be approved" && r.State == meeting.Declared, "the motion is %+v", r)
 }
+
+func TestPlannedMotion_TakesMoversBeforeResult(t *testing.T) {
+	s := underHeading(t, "To approve the new fee")
+	perform(s, "f4 {cleo} enter {Dev Marsh} enter {7 5} enter")
+	r := s.Declare().M().Rounds[0]
+	s.Assert(r.Mover == "Cleo Vane" && r.Seconder == "Dev Marsh" && r.Carried(), "the motion is %+v", r)
+
+	s = underHeading(t, "To approve the new fee")
+	perform(s, "f4 {Cleo doubts the cost.} enter {Gus} f4 f4")
+	r = s.M().Rounds[0]
+	s.Assert(r.Mover == "Gus Pike" && r.State == meeting.Open, "the motion is %+v", r)
+	s.Assert(s.ItemText(0) == "Cleo doubts the cost.", "the text is %q", s.ItemText(0))
+}

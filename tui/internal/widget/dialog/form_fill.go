@@ -3,6 +3,7 @@ package dialog
 import (
 	"slices"
 
+	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 )
 
@@ -11,4 +12,20 @@ import (
 func (fm *Form) Fill(id text.FieldID, value string) *Form {
 	fm.take(slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.ID == id }), Offer{Value: value})
 	return fm
+}
+
+// fieldOfLine returns the index of the field that the focused line [Reading.BelongsTo], or -1.
+func (fm *Form) fieldOfLine() int {
+	label := fm.reading().BelongsTo
+	return slices.IndexFunc(fm.fields, func(fd Field) bool { return label != lang.Text{} && fd.Label == label })
+}
+
+// passLineOn moves the focused line and the focus to any [Form.fieldOfLine], as if it had been typed there.
+func (fm *Form) passLineOn() {
+	if at := fm.fieldOfLine(); at >= 0 {
+		typed := fm.values()[fm.focus]
+		fm.inputs[fm.focus].setValue(fm.fields[fm.focus].Value)
+		fm.take(at, Offer{Value: typed})
+		fm.selected = false
+	}
 }

@@ -33,6 +33,8 @@ type Reading struct {
 	IsTentative bool
 	// TakenBy, if not empty, names a key that takes the line as an answer, even if it is a sentence.
 	TakenBy string
+	// BelongsTo, if set, is the label of another field of the form. Ending the line moves it there.
+	BelongsTo lang.Text
 }
 
 // A ReadingKind classifies a line as an answer or not. Package line classifies any other line by

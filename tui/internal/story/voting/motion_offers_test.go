@@ -35,3 +35,14 @@ func TestPlannedMotion_TakesMoversBeforeResult(t *testing.T) {
 	s.Assert(r.Mover == "Gus Pike" && r.State == meeting.Open, "the motion is %+v", r)
 	s.Assert(s.ItemText(0) == "Cleo doubts the cost.", "the text is %q", s.ItemText(0))
 }
+
+func TestMotionForm_OffersWordsOfAgenda(t *testing.T) {
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "hop-chung", "1. Biểu quyết miễn nhiệm Phó Chủ tịch", "2. Kites")
+	s := h.Begin(1).Open().Press("f5").Press("right", "f4")
+	s.Assert(s.M().Rounds[0].Subject == "Miễn nhiệm Phó Chủ tịch", "the motion is %q", s.M().Rounds[0].Subject)
+
+	h = storytest.PasteAgenda(t, lang.English, "annual", "1. Subscriptions", "2. Kites")
+	s = h.Write(1, "It is proposed that it be £12.").Begin(1).Open().Press("f5")
+	s.Want("→ That it be £12.")
+	s.Press("right", "f4", "f5").WantNot("→ That it be")
+}

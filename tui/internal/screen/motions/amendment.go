@@ -2,19 +2,61 @@ package motions
 
 import (
 	"cmp"
+	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
+
+// amendKey proposes an amendment.
+const amendKey = "ctrl+e"
+
+// amendmentTo returns a new amendment to the motion r, with placeholder text.
+func amendmentTo(c *ui.Context, r *meeting.Round) motionInput {
+	x, isWeighted := defaultMotion(c), UnderCurrentWeighting(c.Meeting, r).Rule.Weighted
+	x.rule.Method, x.rule.Weighted, x.Amends = r.MethodForRepeatVote(), isWeighted, r.ID
+	return x
+}
+
+// motionToAmend returns the latest motion that can be amended now, or nil if there is none.
+func motionToAmend(c *ui.Context) *meeting.Round {
+	for _, r := range slices.Backward(c.Meeting.Rounds) {
+		if IsAmendable(r) && len(r.Together) == 0 && amendAction(c, r).Err() == nil {
+			return r
+		}
+	}
+	return nil
+}
+
+// offerAmendment lets the amendKey turn form, which is for the new motion x, into that for any
+// [motionToAmend]. The answers to wording and movers go with it.
+func offerAmendment(c *ui.Context, form *dialog.Form, x motionInput, wording motionQuestion, movers []motionQuestion) {
+	r := motionToAmend(c)
+	if r == nil {
+		return
+	}
+
+	form.WithFooterKey(amendKey, text.AmendmentOpen.Label).WithHandover(amendKey, func(values []string) request.Request {
+		return request.Batch{ui.SaveDraft{Key: x.draftKey}, ui.WithContext(func(c *ui.Context) request.Request {
+			amendment := amendmentTo(c, r)
+			amendment.Mover, amendment.Seconder = movers[0].Text(values), movers[1].Text(values)
+			next := amendmentForm(c, r, amendment)
+			if words := wording.Text(values); words != wording.Value {
+				next.Fill(text.MotionField, words)
+			}
+			return ui.OpenDialog{Dialog: next}
+		})}
+	})
+}
 
 // amendAction returns the action that proposes an amendment to the motion r.
 func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
-	x, isWeighted := defaultMotion(c), UnderCurrentWeighting(c.Meeting, r).Rule.Weighted
-	x.rule.Method, x.rule.Weighted, x.Amends = r.MethodForRepeatVote(), isWeighted, r.ID
-	action := ui.DialogAction([]string{"ctrl+e"}, text.AmendmentOpen, c.CheckFunc(x.openedEvent()),
+	x := amendmentTo(c, r)
+	action := ui.DialogAction([]string{amendKey}, text.AmendmentOpen, c.CheckFunc(x.openedEvent()),
 		func() dialog.Dialog { return amendmentForm(c, r, x) })
 	action.TakesText = true
 	return action
@@ -22,7 +64,7 @@ func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 
 // amendmentForm returns the form that moves the amendment x to the motion r. It takes the words of
 // the amendment, the motion's new text, or both.
-func amendmentForm(c *ui.Context, r *meeting.Round, x motionInput) dialog.Dialog {
+func amendmentForm(c *ui.Context, r *meeting.Round, x motionInput) *dialog.Form {
 	newText := ui.ParsedQuestion(text.AmendedText, r.Subject, c.T(text.AmendedHint),
 		func(x *motionInput, typed string) error {
 			if name.Normalize(typed) != name.Normalize(r.Subject) {
@@ -34,7 +76,7 @@ func amendmentForm(c *ui.Context, r *meeting.Round, x motionInput) dialog.Dialog
 		func(x *motionInput, typed string) error {
 			x.Question = cmp.Or(typed, x.Reads)
 			return nil
-		})
+		}).WithID(text.MotionField)
 	newText.TextBox.Markup, newText.SkipInitialFocus, words.TextBox.Markup = true, true, true
 	return motionForm(c, c.T(text.AmendmentOpen.Label), words, x, newText)
 }

@@ -46,3 +46,13 @@ func TestMotionForm_OffersWordsOfAgenda(t *testing.T) {
 	s.Want("→ That it be £12.")
 	s.Press("right", "f4", "f5").WantNot("→ That it be")
 }
+
+func TestMotionForm_BecomesAmendmentDuringDebate(t *testing.T) {
+	s := inClub(t, moveMotion+"f4 {Eva asks about the roof.} enter f5")
+	s.Want("amendment to the open motion")
+	perform(s, "{Add a porch} enter {cleo} enter ctrl+e f4")
+	m := s.M()
+	r := m.Rounds[1]
+	s.Assert(r.Amends == m.Rounds[0].ID && r.Subject == "Add a porch" && r.Mover == "Cleo Vane", "it is %+v", r)
+	s.Press("f5").WantNot("amendment to the open motion")
+}

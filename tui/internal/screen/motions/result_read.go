@@ -157,22 +157,25 @@ var decidedEndings = []ending{
 }
 
 // questionAboutResult returns the reading that asks "What was decided?". Each answer keeps typed
-// as the words of the result. No answer is selected, and figures in typed are not counted as
-// votes.
+// as the words of the result, except that those of [commonAnswers] which typed names come first.
+// No answer is selected, and figures in typed are not counted as votes.
 func questionAboutResult(c *ui.Context, typed string, mayLackSeconder bool) dialog.Reading {
-	answer := func(label lang.Text, words string, e ending) dialog.Option {
-		others := map[text.FieldID]string{text.WhatHappenedField: words, text.OutcomeField: c.T(e.name())}
-		fills := dialog.Offer{Value: c.T(text.OtherWords), Others: others}
-		return dialog.Option{Label: text.Capitalise(c.T(label)), Fills: fills}
-	}
-
 	r := dialog.Reading{Kind: dialog.Doubtful, Question: c.T(text.WhatWasDecided), MustChoose: true}
+	r.Choices = slices.DeleteFunc(commonAnswers(c, mayLackSeconder), func(o dialog.Option) bool {
+		return !line.HasPhrase(o.Label, typed)
+	})
+	mayLackSeconder = mayLackSeconder && !line.HasPhrase(c.T(text.NoSeconder), typed) // it is not listed twice
+
 	for _, e := range decidedEndings {
-		r.Choices = append(r.Choices, answer(e.shortName(), typed, e))
+		r.Choices = append(r.Choices, answerInWords(c, e.shortName(), typed, e))
 	}
 	if mayLackSeconder {
-		fallen := ending{state: meeting.NoDecision}
-		r.Choices = append(r.Choices, answer(text.NoSeconder, withNoSeconder(c, typed), fallen))
+		words, at := typed, 0
+		if !line.HasPhrase(typed, "a second", "no second", "seconder", "seconded", "unseconded", "ai tán thành") {
+			words, at = strings.TrimRight(typed, ".")+" ("+c.InMeetingLanguage(text.NoSeconder)+")", len(r.Choices)
+		}
+		fallen := answerInWords(c, text.NoSeconder, words, ending{state: meeting.NoDecision})
+		r.Choices = slices.Insert(r.Choices, at, fallen)
 	}
 	if takesRemarks(c) {
 		r.Choices = append(r.Choices, dialog.Option{Label: c.T(text.OnlyRemark)})
@@ -180,12 +183,25 @@ func questionAboutResult(c *ui.Context, typed string, mayLackSeconder bool) dial
 	return r
 }
 
-// withNoSeconder returns typed, followed by the words for a missing seconder unless it mentions one.
-func withNoSeconder(c *ui.Context, typed string) string {
-	if line.HasPhrase(typed, "a second", "no second", "seconder", "seconded", "unseconded", "ai tán thành") {
-		return typed
+// answerInWords returns the answer that gives a result in other words, which mean e.
+func answerInWords(c *ui.Context, label lang.Text, words string, e ending) dialog.Option {
+	others := map[text.FieldID]string{text.WhatHappenedField: words, text.OutcomeField: c.T(e.name())}
+	fills := dialog.Offer{Value: c.T(text.OtherWords), Others: others}
+	return dialog.Option{Label: text.Capitalise(c.T(label)), Fills: fills}
+}
+
+// commonAnswers returns the results in other words that the secretary need not type.
+func commonAnswers(c *ui.Context, mayLackSeconder bool) (answers []dialog.Option) {
+	add := func(words lang.Text, e ending) {
+		answers = append(answers, answerInWords(c, words, c.InMeetingLanguage(words), e))
 	}
-	return strings.TrimRight(typed, ".") + " (" + c.InMeetingLanguage(text.NoSeconder) + ")"
+	if mayLackSeconder {
+		add(text.NoSeconder, ending{state: meeting.NoDecision})
+	}
+	for _, word := range []meeting.ResultWord{meeting.WordCarried, meeting.WordLost} {
+		add(text.OnVoiceVote.With(word.Name()), ending{word: word})
+	}
+	return answers
 }
 
 // isResult reports whether typed is figures, an outcome or a method.

@@ -54,7 +54,11 @@ func TestWhatWasDecided_OffersNoSeconder(t *testing.T) {
 	} {
 		s := typeLines(atResult(t, "club"), typed)
 		s.Want("No seconder")
-		chooseRow(s, len(answerNames)).Press("enter").Declare()
+		row := len(answerNames)
+		if strings.HasSuffix(typed, "a second") { // it then comes first
+			row = 0
+		}
+		chooseRow(s, row).Press("enter").Declare()
 		s.Assert(s.M().Rounds[0].State == meeting.NoDecision, "%q is %s", typed, s.M().Rounds[0].State)
 		storytest.WantText(t, minutesOf(s), printed)
 	}

@@ -56,3 +56,20 @@ func TestMotionForm_BecomesAmendmentDuringDebate(t *testing.T) {
 	s.Assert(r.Amends == m.Rounds[0].ID && r.Subject == "Add a porch" && r.Mover == "Cleo Vane", "it is %+v", r)
 	s.Press("f5").WantNot("amendment to the open motion")
 }
+
+func TestResult_FindsCommonAnswers(t *testing.T) {
+	for script, want := range map[string]string{
+		"f6 {no} enter enter":             "No seconder.",
+		"{no} enter down enter":           "No seconder.",
+		"{not seconded} enter down enter": "Not seconded.",
+		"f6 {voice} enter enter":          "Carried on a voice vote.",
+		"{voice} enter down down enter":   "Lost on a voice vote.",
+	} {
+		wantInMinutes(inClub(t, "f5 {That a shed be built} f5 "+script).Declare(), want)
+	}
+}
+
+func TestCount_MinutesAbstentionByName(t *testing.T) {
+	s := inClub(t, moveMotion+"f4 f4 {12 7 1} f2 {abstention} enter {eva} f4 f4").Declare()
+	wantInMinutes(s, "Eva Thorn asked that their abstention be recorded.", "12 for")
+}

@@ -57,6 +57,7 @@ func motionErrands() []scenario {
 		errand("motions.resultPicker", business, pressing("f5", "Mua bàn", "f6")),
 		errand("motions.DivideActions", open(business, "Thống nhất:\n1. Mua bàn\n2. Mua ghế"),
 			giving(text.MotionDivide)),
+		errand("motions.namedVoteForm", open(business, "Mua bàn"), giving(text.NamedVote)),
 		errand("motions.AskBeforeClosing", open(business, "Mua bàn"), pressing("f8")),
 		errand("motions.withMajorityAnswer", countedMotion(), inVote("enter", "f7")),
 		errand("motions.winnersAndResultForm", business, pressing(ui.ElectionKey, "Tổ trưởng", ui.MotionKey)),

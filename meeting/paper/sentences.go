@@ -172,6 +172,12 @@ func RequiredShare(l lang.Speaker, m meeting.Method, r tally.Rule) string {
 	return terms.DescribeRequiredShare(l, r.Threshold, r.Strict, terms.MajorityBaseNoun(m, r), strconv.Itoa)
 }
 
+// MajorityOf is like [RequiredShare] for the vote r. It names the total as the minutes do, such as
+// "members present in person or by proxy".
+func MajorityOf(l lang.Speaker, r *meeting.Round) string {
+	return RequiredShare(l, r.Method, terms.PrintedRule(r))
+}
+
 // NameOfTotalForMajority returns a label for base, such as "votes present". The
 // base is the total against which a majority is measured.
 func NameOfTotalForMajority(l lang.Speaker, base tally.Base) string {

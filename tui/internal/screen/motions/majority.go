@@ -1,10 +1,12 @@
 package motions
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -23,7 +25,7 @@ func majorityInWords(c *ui.Context, rule meeting.Rule) string {
 
 // MajoritySentence returns a sentence that states the majority which the motion r needs.
 func MajoritySentence(c *ui.Context, r *meeting.Round) string {
-	return c.T(text.MajorityIs, majorityInWords(c, meeting.Rule{Method: r.Method, Rule: r.Rule})) + "."
+	return c.T(text.MajorityIs, paper.MajorityOf(c, r)) + "."
 }
 
 // majorityChange returns the event payload that gives the open motion x the majority in its answers.
@@ -47,6 +49,25 @@ func (x motionInput) majorityEvents(c *ui.Context) []meeting.Body {
 		return nil
 	}
 	return []meeting.Body{now}
+}
+
+// confirmationEvents returns the event payload that settles the majority of x, if the secretary has typed the
+// one that was proposed, and its item has a share. Any other majority is known to be her own.
+func (x motionInput) confirmationEvents(c *ui.Context) []meeting.Body {
+	if !x.isMajorityTyped || x.Amends != "" {
+		return nil
+	}
+
+	item := cmp.Or(x.round(c).Item, ui.OrZero(itemOfMotion(c)).ID)
+	stated := nominations.MajorityUnder(c.Meeting, item)
+	proposed := defaultMotion(c).withLastMotionRule(c).withMajority(c, stated)
+	if !stated.IsStated() || !nominations.SameMajority(x.rule.Rule, proposed.rule.Rule) {
+		return nil
+	}
+
+	chosen := c.Meeting.ChooseMajority(&meeting.Round{ID: x.ID}, x.rule)
+	chosen.Special = x.Special
+	return []meeting.Body{chosen}
 }
 
 // withMajorityAnswer adds the answer that changes the majority to question, which asks whether to

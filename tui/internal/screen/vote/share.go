@@ -160,7 +160,7 @@ func (j judgement) majority(c *ui.Context) string {
 	if j.round.Rule.Threshold.Num == 0 {
 		return c.T(text.MostVotes)
 	}
-	return paper.RequiredShare(c, j.round.Method, j.round.Rule)
+	return paper.MajorityOf(c, j.round)
 }
 
 func (j judgement) outcome(c *ui.Context, hidesWinners bool) string {

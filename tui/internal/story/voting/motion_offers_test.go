@@ -73,3 +73,24 @@ func TestCount_MinutesAbstentionByName(t *testing.T) {
 	s := inClub(t, moveMotion+"f4 f4 {12 7 1} f2 {abstention} enter {eva} f4 f4").Declare()
 	wantInMinutes(s, "Eva Thorn asked that their abstention be recorded.", "12 for")
 }
+
+func TestShare_IsNotAskedAfterItWasRetyped(t *testing.T) {
+	const heading = "Bylaws (two-thirds vote required)"
+	for _, opening := range []string{"f5 {Strings} f5", "f5 {Strings} f4 f4"} {
+		s := underHeading(t, heading)
+		perform(s, opening+" {7 5}")
+		r := s.Answer(text.MajorityLabel, "2/3").Press("f4", "enter").M().Rounds[0]
+		s.Assert(r.State == meeting.Declared && !r.Carried(), "the motion is %+v", r)
+
+		s = underHeading(t, heading)
+		perform(s, opening+" {7 5} tab enter enter f4")
+		s.Want("Which majority applies?")
+	}
+}
+
+func TestShare_QuestionNamesTotalAsMinutesDo(t *testing.T) {
+	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Bylaws (two-thirds of members present)", "2. Kites")
+	s := h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Absent}).Begin(1).Open()
+	perform(s, "f2 {proxy} enter {alma} enter {boris} f4")
+	moveAndCount(s, "Strings", "7 5").Want("Which majority applies?", "present in person or by proxy")
+}

@@ -29,3 +29,13 @@ func (fm *Form) passLineOn() {
 		fm.selected = false
 	}
 }
+
+// WasAnswered reports whether the user has changed or retyped the field with the given ID. Passing it with
+// Enter does not count. It reports false for a nil form; see [Form.HasVisited].
+func (fm *Form) WasAnswered(id text.FieldID) bool {
+	if fm == nil {
+		return false
+	}
+	at := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.ID == id })
+	return at >= 0 && (fm.values()[at] != fm.fields[at].Value || fm.histories[at].isRetyped)
+}

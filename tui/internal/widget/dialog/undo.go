@@ -11,6 +11,7 @@ import (
 type undoHistory struct {
 	undo, redo []inputState
 	lastEdit   editType
+	isRetyped  bool // the last edit completed the initial value anew
 }
 
 // An inputState is the text of an input and the position of its cursor.

@@ -94,3 +94,14 @@ func TestShare_QuestionNamesTotalAsMinutesDo(t *testing.T) {
 	perform(s, "f2 {proxy} enter {alma} enter {boris} f4")
 	moveAndCount(s, "Strings", "7 5").Want("Which majority applies?", "present in person or by proxy")
 }
+
+func TestResult_ProposesUsualMethodAfterRecordedVote(t *testing.T) {
+	for _, first := range []string{"{7 5} f4", "{+} enter"} {
+		s := underHeading(t, "Hall")
+		perform(s, "f5 {Paint it} f5 "+first)
+		perform(s.Declare(), "f5 {Sell it} f5 {recorded vote} enter {*} enter")
+		perform(s.Declare(), "f5 {Buy a tent} f5")
+		s.Assert(s.M().Rounds[1].MethodForRepeatVote() == meeting.RollCallVote, "there was no roll call")
+		s.WantNot("F4 starts the vote")
+	}
+}

@@ -29,3 +29,9 @@ var (
 		"On the amendment, %s asked that their %s be recorded.",
 	}
 )
+
+// BaseForAllHint explains the total in the form that starts a meeting's first ballot.
+var BaseForAllHint = lang.Text{
+	"Có mặt %d trong số %d. Chọn một lần cho các lần bầu còn lại.",
+	"%d of %d are present. Your choice also applies to the other elections.",
+}

@@ -57,3 +57,40 @@ func NameOfTotal(s string) string {
 	}
 	return strings.TrimSpace(s)
 }
+
+// totalEndings lists the words that end the name of each total, as [NameOfTotal] gives them.
+var totalEndings = map[tally.Base][]string{
+	tally.Members:  {"voting members", "membership", "chinh thuc", "trieu tap"},
+	tally.Present:  {"present", "attending", "in attendance", "co mat", "du hop", "tham du"},
+	tally.Voters:   {"voting", "bieu quyet", "bo phieu", "tham gia bieu quyet", "tham gia bo phieu"},
+	tally.Cast:     {"cast", "present and voting"},
+	tally.Valid:    {"valid votes", "valid papers", "hop le"},
+	tally.Returned: {"returned", "thu ve"},
+	tally.Issued:   {"issued", "phat ra"},
+}
+
+// totalNouns removes the words before an ending that a quorum does not know.
+var totalNouns = strings.NewReplacer(" those ", " ", " all ", " ", " votes ", " ", " papers ", " ", " phieu ", " ",
+	" delegates ", " ", " directors ", " ", " doan vien ", " ", " dang vien ", " ", " xa vien ", " ")
+
+// BaseNamed returns the base that total, a result of [NameOfTotal], names. It reads "co mat" and "those
+// present" alike. It returns "" if any word is unknown.
+func BaseNamed(total string) tally.Base {
+	for base, endings := range totalEndings {
+		for _, ending := range endings {
+			if noun, found := strings.CutSuffix(" "+total, " "+ending); found && isMembers(totalNouns.Replace(noun+" ")) {
+				return base
+			}
+		}
+	}
+	if isMembers(total) {
+		return tally.Members
+	}
+	return ""
+}
+
+// isMembers reports whether words say no more than "of the members".
+func isMembers(words string) bool {
+	q, ok := meeting.ParseQuorum("1/2 " + words)
+	return ok && q.Least == 0
+}

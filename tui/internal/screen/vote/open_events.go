@@ -76,11 +76,18 @@ func (a startAnswers) titles(c *ui.Context, t *meeting.Title) []*meeting.Title {
 // base than the rule's. notice reports a change by
 // [meeting.Rule.Contested], and is otherwise nil.
 func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meeting.Body, notice request.Request) {
+	for _, t := range c.Meeting.Titles {
+		if n := a.withChosenBase(c, t); n.Rule.Base != t.Rule.Base {
+			bodies = append(bodies, meeting.TitleChanged{NewTitle: n})
+		}
+	}
+
 	for _, t := range a.titles(c, t) {
 		if !t.Closed && t.From != "" {
 			bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
 		}
-		changed := t.NewTitle
+		changed := a.withChosenBase(c, t)
+		before := changed.Rule
 		if !a.usesCombinedPaper() {
 			changed.Rule.Nobody = ""
 			if allowsNobody(t.Rule, a.Rule.Method) {
@@ -91,11 +98,11 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meet
 			}
 		}
 		changed.Rule = changed.Rule.Contested()
-		if reflect.DeepEqual(changed.Rule, t.Rule) || !canChangeRule(c, t) {
+		if reflect.DeepEqual(changed.Rule, before) || !canChangeRule(c, t) {
 			continue
 		}
 		bodies = append(bodies, meeting.TitleChanged{NewTitle: changed})
-		if changed.Rule.Base != t.Rule.Base {
+		if changed.Rule.Base != before.Base {
 			notice = ui.Notify{Text: c.T(text.RuleContested, t.Name)}
 		}
 	}

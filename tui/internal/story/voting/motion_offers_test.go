@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -103,5 +104,18 @@ func TestResult_ProposesUsualMethodAfterRecordedVote(t *testing.T) {
 		perform(s.Declare(), "f5 {Buy a tent} f5")
 		s.Assert(s.M().Rounds[1].MethodForRepeatVote() == meeting.RollCallVote, "there was no roll call")
 		s.WantNot("F4 starts the vote")
+	}
+}
+
+func TestStartForm_TakesTotalOnceForAllElections(t *testing.T) {
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Bầu Ban Chấp hành", "2. Bầu Ban Kiểm tra")
+	h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(12)}, Status: meeting.Absent})
+	h.Record(meeting.OfficerAdded{Officer: meeting.Officer{
+		ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Cao Thị Vải"},
+	}})
+	s := h.Begin(1).Nominate(1).Open().Press("f4")
+	m := s.Answer(text.BaseLabel, "present").Press("f4").M()
+	for _, rule := range []tally.Rule{m.Rounds[0].Rule, m.Titles[1].Rule.Rule, m.LikelyMotionRule().Rule} {
+		s.Assert(rule.Base == tally.Present, "the rule is %+v", rule)
 	}
 }

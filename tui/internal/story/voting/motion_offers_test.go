@@ -63,6 +63,7 @@ func TestResult_FindsCommonAnswers(t *testing.T) {
 		"f6 {no} enter enter":             "No seconder.",
 		"{no} enter down enter":           "No seconder.",
 		"{not seconded} enter down enter": "Not seconded.",
+		"f6 {los} enter enter":            "Lost.",
 		"f6 {voice} enter enter":          "Carried on a voice vote.",
 		"{voice} enter down down enter":   "Lost on a voice vote.",
 	} {
@@ -93,7 +94,7 @@ func TestShare_QuestionNamesTotalAsMinutesDo(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Bylaws (two-thirds of members present)", "2. Kites")
 	s := h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Absent}).Begin(1).Open()
 	perform(s, "f2 {proxy} enter {alma} enter {boris} f4")
-	moveAndCount(s, "Strings", "7 5").Want("Which majority applies?", "present in person or by proxy")
+	moveAndCount(s, "Strings", "7 5").Want("Which majority applies?", "members present in person")
 }
 
 func TestResult_ProposesUsualMethodAfterRecordedVote(t *testing.T) {
@@ -109,7 +110,7 @@ func TestResult_ProposesUsualMethodAfterRecordedVote(t *testing.T) {
 
 func TestStartForm_TakesTotalOnceForAllElections(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Bầu Ban Chấp hành", "2. Bầu Ban Kiểm tra")
-	h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(12)}, Status: meeting.Absent})
+	h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(10)}, Status: meeting.Absent})
 	h.Record(meeting.OfficerAdded{Officer: meeting.Officer{
 		ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Cao Thị Vải"},
 	}})

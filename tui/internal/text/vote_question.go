@@ -11,22 +11,21 @@ var (
 // OnVoiceVote is a motion's result in other words. Its argument is the outcome.
 var OnVoiceVote = lang.Text{"%s bằng biểu quyết miệng", "%s on a voice vote"}
 
-// Texts for a member who asks that an abstention or a vote against be recorded by name.
+// Texts for a member who asks that an abstention be recorded by name.
 var (
 	NamedVote = &Command{
-		Label:    lang.Text{"ghi tên người bảo lưu ý kiến", "minute an abstention or dissent"},
-		Synonyms: lang.Text{"không có ý kiến, không tán thành", "abstain, abstained, against, objection, record by name"},
+		Label:    lang.Text{"ghi tên người không có ý kiến", "record an abstention by name"},
+		Synonyms: lang.Text{"không biểu quyết", "abstain, abstained"},
 	}
-	NamedVoteSide   = lang.Text{"Ghi là", "To record"}
-	NamedVoteHint   = lang.Text{"Thêm một câu vào biên bản. Số phiếu không đổi.", "This adds a sentence. The count stays."}
-	NamedAbstention = lang.Text{"không có ý kiến", "abstention"}
-	NamedAgainst    = lang.Text{"không tán thành", "vote against"}
+	NamedVoteHint = lang.Text{"Thêm một câu vào biên bản. Số phiếu không đổi.", "This adds a sentence. The count stays."}
 
-	// These are in the meeting's language.
-	NamedVoteSentence    = lang.Text{"%s đề nghị ghi vào biên bản là mình %s.", "%s asked that their %s be recorded."}
-	NamedVoteOnAmendment = lang.Text{
-		"Về đề nghị sửa đổi, %s đề nghị ghi vào biên bản là mình %s.",
-		"On the amendment, %s asked that their %s be recorded.",
+	// NamedVoteSentences holds the sentence for a motion and, under true, for an amendment.
+	NamedVoteSentences = map[bool]lang.Text{
+		false: {"%s đề nghị ghi biên bản là mình không có ý kiến.", "%s asked that their abstention be recorded."},
+		true: {
+			"%s đề nghị ghi biên bản là mình không có ý kiến về sửa đổi.",
+			"%s asked that their abstention on the amendment be recorded.",
+		},
 	}
 )
 

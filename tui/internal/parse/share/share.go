@@ -78,7 +78,8 @@ var totalNouns = strings.NewReplacer(" those ", " ", " all ", " ", " votes ", " 
 func BaseNamed(total string) tally.Base {
 	for base, endings := range totalEndings {
 		for _, ending := range endings {
-			if noun, found := strings.CutSuffix(" "+total, " "+ending); found && isMembers(totalNouns.Replace(noun+" ")) {
+			noun, found := strings.CutSuffix(" "+total, " "+ending)
+			if found && isMembers(totalNouns.Replace(noun+" ")) {
 				return base
 			}
 		}

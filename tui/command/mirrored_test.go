@@ -31,6 +31,7 @@ func TestConference_RunsInMirroredMode(t *testing.T) {
 // look before each step.
 func holdDemoConference(t *testing.T, l lang.Lang, look func(s *secretary)) {
 	s := startDemo(t, l, demoOptions{kind: "year-end"})
+	s.meetingID = string(demo.Of("year-end", l))
 	s.mirror(l)
 	s.term.Resize(68, 18)
 	nominees := map[lang.Lang][]string{

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
 )
 
@@ -38,6 +39,12 @@ func TestLargeFont_KindOfSlideDecidesOnBlockLetters(t *testing.T) {
 func TestLargeFont_ShortCountKeepsBlockLetters(t *testing.T) {
 	if !hasLargeNames(slideFrame(68, 18), countAfter([]string{"Ada Acorn", "Ben Bramble"}, 7, 9)) {
 		t.Error("two short names are ordinary text")
+	}
+}
+
+func TestLargeFont_TestSlideHasBlockFiguresToCheck(t *testing.T) {
+	if lineWith(plainLines(18, roomview.TestSlide(lang.English, "")), "█") < 0 {
+		t.Error("the test slide has only ordinary text")
 	}
 }
 

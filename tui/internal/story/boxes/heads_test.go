@@ -228,6 +228,7 @@ func TestGuess_RightStepsThroughGuessesOnly(t *testing.T) {
 		{"ctrl+a Kite ctrl+a right", "Kite"},
 		{"ctrl+a delete right", "Elm Town Trust"},
 		{"ctrl+z", ""},
+		{"right , space Inc.", "Elm Town Trust, Inc."},
 	} {
 		got := focusedText(s.Press(strings.Fields(step.keys)...))
 		s.Assert(got == step.want, "%s gives %q, want %q", step.keys, got, step.want)

@@ -34,7 +34,7 @@ func (fm *Form) nextGuess(at int) Offer {
 
 	values := fm.values()
 	value, guesses := values[at], box.Guesses(values)
-	isBeingEdited := at == fm.focus && value != "" && !fm.selected
+	isBeingEdited := at == fm.focus && value != "" && !fm.selected && !fm.hasTakenGuess()
 	switch {
 	case len(guesses) == 0, isBeingEdited:
 		return Offer{}

@@ -49,7 +49,14 @@ func withoutSubject(c *ui.Context, words string) string {
 
 // outcomeByWords returns the meaning of each whole outcome, in the form that [name.Search] gives.
 var outcomeByWords = sync.OnceValue(func() map[string]result {
-	all := map[string]result{"postponed": {setAside: meeting.PutOff}, "withdrawn": {setAside: meeting.Dropped}}
+	all := map[string]result{
+		"postponed": {setAside: meeting.PutOff}, "withdrawn": {setAside: meeting.Dropped},
+		"no second": {setAside: meeting.NoDecision}, "no seconder": {setAside: meeting.NoDecision},
+
+		"all agreed":            {word: meeting.WordAgreed, assent: meeting.Unanimous},
+		"carried by voice":      {word: meeting.WordCarried},
+		"carried by voice vote": {word: meeting.WordCarried},
+	}
 	for words, r := range resultBySynonym {
 		if r.isUncounted() {
 			all[words] = r

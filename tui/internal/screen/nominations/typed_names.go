@@ -49,15 +49,17 @@ func (r lineReader) readNames(names string, mayDropWords bool) (n nameReadings) 
 		return n
 	}
 
+	mentions := slices.DeleteFunc(r.candidates.Mentions(names), func(m who.Match) bool { return m.Fit < who.Likely })
+	isSentence := r.isSentenceAround(names, mentions)
 	if !mayDropWords {
-		n.readings = append([]reading{{r.outsider(names)}}, asList...)
-		return n
+		return nameReadings{readings: append([]reading{{r.outsider(names)}}, asList...), isAmbiguous: isSentence}
 	}
 
 	own := r.readNewName(names)
-	mentioned, areFirst, hasChoice := r.mentioned(names)
-	if areFirst {
-		return nameReadings{readings: slices.Concat(mentioned, own.readings, asList), isAmbiguous: hasChoice}
+	mentioned, areFirst, hasChoice := r.mentioned(names, mentions)
+	if areFirst || (isSentence && own.readings[0][0].Name == names) {
+		isAmbiguous := hasChoice || !areFirst || !r.onlyNominate(wordsAround(names, mentions))
+		return nameReadings{readings: slices.Concat(mentioned, own.readings, asList), isAmbiguous: isAmbiguous}
 	}
 	own.readings = slices.Concat(own.readings, asList, mentioned)
 	return own
@@ -210,8 +212,7 @@ func (r lineReader) withPossibleMembers(n nameReadings) nameReadings {
 
 // mentioned returns the readings that have only the listed names among the words of names. areFirst is true
 // if the other words cannot belong to another name, and hasChoice if no reading is the likeliest.
-func (r lineReader) mentioned(names string) (all []reading, areFirst, hasChoice bool) {
-	mentions := slices.DeleteFunc(r.candidates.Mentions(names), func(m who.Match) bool { return m.Fit < who.Likely })
+func (r lineReader) mentioned(names string, mentions []who.Match) (all []reading, areFirst, hasChoice bool) {
 	if len(mentions) == 0 {
 		return nil, false, false
 	}
@@ -231,18 +232,9 @@ func (r lineReader) mentioned(names string) (all []reading, areFirst, hasChoice 
 		all, start = append(all, run...), i
 	}
 
-	// One word before a name may be a verb or a relative, as in "khen cô Mai" and "chồng cô Mai".
-	before := strings.Fields(names[:mentions[0].Start])
-	followsOneWord := len(before) == 1 && !strings.HasSuffix(before[0], ":")
-	isVietnamesePerson := r.Locale.Lang() == lang.Vietnamese && !mentions[0].Entries[0].IsOrganisation
-	mayBeRelative := isVietnamesePerson && followsOneWord && !slices.Contains(choosingVerbs, name.Fold(before[0]))
-
 	isOther := func(list reading) bool { return r.row(list).Label != r.row(all[0]).Label }
-	return all, areFirst, mayBeRelative || slices.ContainsFunc(all[1:], isOther)
+	return all, areFirst, slices.ContainsFunc(all[1:], isOther)
 }
-
-// choosingVerbs put forward the person whose name follows them.
-var choosingVerbs = []string{"bầu", "chọn", "cử", "thêm"}
 
 // joinsNames reports whether gap, the text between two names, only makes a list of them.
 func joinsNames(gap string) bool {

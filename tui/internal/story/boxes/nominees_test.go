@@ -171,7 +171,7 @@ func TestNomineePicker_OneKeyReplacesOutsiderByMember(t *testing.T) {
 func TestNomineePicker_MirroredStripSaysWhatKeyWouldDo(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
-		"Diana Frost grudgingly standing": "Ctrl+Y would nominate: Diana Frost.",
+		"Diana Frost willing to stand":    "Ctrl+Y would nominate: Diana Frost.",
 		"Imogen Sallow grudgingly agreed": "Ctrl+Y would nominate: a new name.",
 	} {
 		s := newSitting(t, "club", electionItem).open()
@@ -180,7 +180,7 @@ func TestNomineePicker_MirroredStripSaysWhatKeyWouldDo(t *testing.T) {
 		s.WantNot("would nominate")
 
 		s.Press("enter").Want(want)
-		s.WantNot("grudgingly", "Sallow")
+		s.WantNot("grudgingly", "willing", "Sallow")
 	}
 }
 

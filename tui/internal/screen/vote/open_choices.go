@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 )
@@ -49,6 +50,10 @@ func possibleMethods(c *ui.Context, t *meeting.Title) []meeting.Method {
 // method of the last. An item that is headed as a ballot takes over no open method.
 func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 	rule, last := t.Rule, lastCountedElection(c.Meeting)
+	if isHeadedAsShowOfHands(c, t) {
+		rule.Method = meeting.ShowOfHands
+		return rule
+	}
 	if last == nil {
 		return rule
 	}
@@ -67,6 +72,18 @@ func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 		rule.Nobody = last.Nobody
 	}
 	return rule
+}
+
+// isHeadedAsShowOfHands reports whether the item of t calls for a show of hands, and nothing has chosen another method.
+func isHeadedAsShowOfHands(c *ui.Context, t *meeting.Title) bool {
+	m := c.Meeting
+	heading := ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
+	if !line.HasPhrase(heading, "giơ tay", "show of hands") || line.HasPhrase(heading, "phiếu", "ballot") {
+		return false
+	}
+	isUnchosen := m.LastRound(t) == nil && m.SheetOf(t) == nil && t.Rule.Method == initialRule(m, t).Method
+	isFree := t.Rule.Source == "" || m.IsSample(t)
+	return isUnchosen && isFree && slices.Contains(possibleMethods(c, t), meeting.ShowOfHands)
 }
 
 // lastCountedElection returns the latest vote on an election or award that had a count and was not

@@ -25,7 +25,7 @@ type pathState struct {
 	retrace.Tracker
 	found       *retrace.Path // the draft that the last run left, until it has been followed
 	isRetracing bool          // the input is being given for the second time
-	isForRoom   bool          // the latest input has only changed what the room sees, which a restart must not repeat
+	isOneOff    bool          // a restart must not repeat the latest input, such as one that changed what the room sees
 	read        request.Read  // the latest, until the input that started it has been dealt with
 
 	savedIn *meeting.Meeting // the meeting for which a path was last saved
@@ -50,10 +50,10 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 		a.path.Begin(a.pathStart())
 	}
 
-	a.path.read, a.path.isForRoom = nil, false
+	a.path.read, a.path.isOneOff = nil, false
 	cmd := do()
 	switch {
-	case a.path.isForRoom:
+	case a.path.isOneOff:
 	case !hadText && a.hasUnsavedMinutes() && a.dialogs.Top() != top: // a command has changed the minutes
 		a.path.Lose()
 	case cmd == nil, a.saves.InProgress(), a.path.read != nil: // other work, such as an export, must not be repeated
@@ -208,6 +208,7 @@ func (a *App) reopenDialogs() tea.Cmd {
 
 	if isBack {
 		a.path.Return(*p, a.dialogs.Top())
+		a.line.KeepWaitingOf(line)
 	} else {
 		a.goBackTo(a.ledger.Drafts)
 		a.line = line

@@ -18,6 +18,9 @@ type Deliver struct{ Key tea.KeyPressMsg }
 // Retype is a request to handle Input as if it were typed next, once any save has finished.
 type Retype struct{ Input []tea.Msg }
 
+// Recall is like [Retype] for a line that has waited. The key that caused it has no other effect.
+type Recall struct{ Input []tea.Msg }
+
 // Perform is a request to run the action that a line has chosen.
 type Perform struct{ Action ui.Action }
 
@@ -32,6 +35,9 @@ func (Deliver) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (Retype) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Recall) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (Perform) IsRequest() {}

@@ -74,13 +74,14 @@ func readResultFunc(
 		r, meant := readingOfResult(c, typed, isResult(c, typed)), interpret(values)
 
 		switch {
-		case r.Kind != dialog.SureAnswer && mayDescribeResult(c, typed, r.Kind == dialog.Answer):
+		case r.Kind != dialog.SureAnswer && mayDescribeResult(c, typed, r.Kind == dialog.Answer),
+			parsed.setAside == meeting.NoDecision && !mayLackSeconder(values):
 			r = questionAboutResult(c, typed, mayLackSeconder(values))
 		case meant.uncounted > 0 && strings.Trim(typed, "0123456789") == "":
 			r.Question, r.Yes = c.T(text.LoneFigure, meant.uncounted), text.NoneAgainst
 			r.Choices = []dialog.Option{{Fills: dialog.Offer{Value: typed + " 0"}}}
 		}
-		r.Meaning, r.TakenBy = meant.meaning, otherResultKey
+		r.Meaning, r.TakenBy, r.IsAttempt = meant.meaning, otherResultKey, isAttemptAtResult(typed)
 		r.IsTentative = parsed.mayBeCall && r.Kind != dialog.Doubtful
 		return r
 	}
@@ -213,7 +214,9 @@ func isResult(c *ui.Context, typed string) bool {
 // ReadOutcomeFunc returns the function that reads a field for the figures or the outcome of an election.
 func ReadOutcomeFunc(c *ui.Context) dialog.ReadFunc {
 	return func(typed string, _ []string) dialog.Reading {
-		return readingOfResult(c, typed, IsFiguresOrOutcome(c, typed))
+		r := readingOfResult(c, typed, IsFiguresOrOutcome(c, typed))
+		r.IsAttempt = isAttemptAtResult(typed)
+		return r
 	}
 }
 

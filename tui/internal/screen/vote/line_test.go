@@ -20,7 +20,7 @@ func mixedElection() *meeting.Round {
 	return r
 }
 
-func TestOnlyNamesCandidates_CatchesNames(t *testing.T) {
+func TestCheckNoNames_CatchesNames(t *testing.T) {
 	r := mixedElection()
 	for _, typed := range []string{
 		"carla", "CARLA", "Carla Diaz", "Diaz, Carla", "C Diaz", "car", "Ms Diaz", "Ms Carla", "Mrs King", "calra",
@@ -28,14 +28,15 @@ func TestOnlyNamesCandidates_CatchesNames(t *testing.T) {
 		"planing", "O'Neill", "oneill", "O’Neill", "Cllr O'Neill", "hartley", "treasurer", "marty", "trang",
 		"le thi trang", "Lê Thị Trnag", "đ/c Trang", "chị Hà", "TS. Hà", "Anh Dũng", "dung", "Trang, Dũng, Hà",
 		"pháp luật", "Bà Rịa", "carla and owen", "Trang và Hà", "Ms Diaz, Mr King", "Owen, Calra",
+		"PLQT", "Vụ PLQT, Sở TP", "plqt và Trang", "Trang, PLQT Sở TP, Hà", "CD",
 	} {
-		if !onlyNamesCandidates(r, typed) {
+		if checkNoNames(nil, r, typed) == nil {
 			t.Errorf("%q is not taken for names", typed)
 		}
 	}
 }
 
-func TestOnlyNamesCandidates_LeavesOtherLines(t *testing.T) {
+func TestCheckNoNames_LeavesOtherLines(t *testing.T) {
 	r := mixedElection()
 	for _, typed := range []string{
 		"", "1 2 3", "13", "x", "xx", "yn", "cd", "OK", "ok", "no", "none", "all", "blank", "spoilt", "abstain",
@@ -43,9 +44,10 @@ func TestOnlyNamesCandidates_LeavesOtherLines(t *testing.T) {
 		"Mark is unclear", "Planning objected", "Miss two", "Lord Mayor arrived", "Mr Holt", "Chair King",
 		"short break", "the tellers agree", "trắng", "phiếu trắng", "ba trắng", "thay trang", "co dung", "đúng",
 		"dừng", "không hợp lệ", "Chú ý", "Bác bỏ", "Anh em nhất trí", "Bà Rịa vắng", "Ban kiểm phiếu", "đồng ý",
-		"Trang xin rút", "đ/c Hà phát biểu", "nghỉ giải lao", "hạ", "PLQT", "Carla and Owen left", "Owen, please",
+		"Trang xin rút", "đ/c Hà phát biểu", "nghỉ giải lao", "hạ", "PLQT xin rút", "Carla and Owen left",
+		"Owen, please",
 	} {
-		if onlyNamesCandidates(r, typed) {
+		if checkNoNames(nil, r, typed) != nil {
 			t.Errorf("%q is taken for names", typed)
 		}
 	}

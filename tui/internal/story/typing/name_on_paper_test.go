@@ -70,7 +70,12 @@ func TestNameOnPaper_ThenSentenceLosesNeither(t *testing.T) {
 		}
 
 		s.Press(sentence, "enter")
-		s.Assert(strings.EqualFold(s.ItemText(3), name+"\n"+sentence), "the minutes have %q", s.ItemText(3))
+		want := name + "\n" + sentence
+		if strings.Contains(name, ",") { // several names are a secret vote, and no speaker
+			want = sentence
+			s.Want(name)
+		}
+		s.Assert(strings.EqualFold(s.ItemText(3), want), "the minutes have %q", s.ItemText(3))
 		s.Assert(len(s.M().Round("r1").Papers) == 0, "%q is counted", sentence)
 	}
 }

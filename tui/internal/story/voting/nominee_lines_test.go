@@ -15,6 +15,7 @@ import (
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // A nomineeLine is a row of testdata/nominee-lines.txt.
@@ -116,8 +117,10 @@ func TestNomineePicker_WaitingLinesArriveWholeAndUnseen(t *testing.T) {
 			random, s := rand.New(rand.NewPCG(seed, 0)), atMirroredPicker(t, h)
 			var typed []string
 			for _, i := range random.Perm(len(lines))[:4] {
-				typed = append(typed, lines[i].typed)
 				s.Type(lines[i].typed)
+				if box, _ := dialog.LineOf(s.App.Controls().Dialog(), true); !box.IsAttempt || lines[i].isRemark() {
+					typed = append(typed, lines[i].typed)
+				}
 				for range 1 + random.IntN(3) {
 					s.WantNot(lines[i].typed, "[“"+story.Truncate(lines[i].typed, 1))
 					s.Press("enter")
@@ -128,6 +131,9 @@ func TestNomineePicker_WaitingLinesArriveWholeAndUnseen(t *testing.T) {
 			typeLines(s, "Ok.")
 			wantNominees(s, "")
 			wantTyped(s, append(typed, "Ok.")...)
+			if len(typed) < 4 {
+				s.Want(text.LinesWaiting.In(l, 4-len(typed)))
+			}
 		}
 	}
 }

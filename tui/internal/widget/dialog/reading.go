@@ -29,6 +29,8 @@ type Reading struct {
 	// MustChoose is true if no key takes the first of Choices until the secretary has selected it.
 	MustChoose bool
 
+	// IsAttempt is true if the line is meant as an answer, even if the box cannot take it as it is.
+	IsAttempt bool
 	// IsTentative is true if the line is an answer only if the secretary confirms it before typing on.
 	IsTentative bool
 	// TakenBy, if not empty, names a key that takes the line as an answer, even if it is a sentence.

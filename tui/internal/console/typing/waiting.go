@@ -1,0 +1,96 @@
+package typing
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// An attempt is a line that has the form of an answer, but that Enter has not taken, such as "ông Tám" among the
+// nominees or "3 for 1 agianst" as a result. It reaches the minutes only by the WriteKey. If the secretary types on,
+// it waits in her sight. A result that she types again replaces it. Otherwise it returns when she tries to leave.
+
+// handleWaiting handles msg, whose text is typed, if it makes an attempt wait, return or give way.
+func (l *Line) handleWaiting(c Context, f focus, msg tea.Msg, typed string) (_ request.Request, used bool) {
+	key, _ := msg.(tea.KeyPressMsg)
+	name, isEnded := key.String(), f.IsAttempt && strings.TrimRight(f.RawText, " ") == l.ended
+
+	switch {
+	case l.isRecalling && name == "enter":
+		l.waiting, l.isRecalling = l.waiting[1:], false
+		return nil, !f.IsAttempt // another box must not record the line
+	case isEnded && c.IsOpen && f.RawText == l.ended && startsNextLine(typed) && !dialog.Narrows(f.dialog, typed):
+		l.waiting = append(slices.Clip(l.waiting), f.Text)
+		l.become(Line{opened: l.opened})
+		dialog.ClearLine(f.dialog)
+		return Retype{[]tea.Msg{msg}}, true
+	case isEnded && c.IsOpen && name == dialog.SkipKey:
+		return waitsReport(c), true
+	case len(l.waiting) == 0:
+		return nil, false
+	case l.isLeftBy(f, name):
+		return l.recall(f), true
+	}
+
+	switch reading := line.Read(f.Text, f.Focus); {
+	case f.Text == "" || reading == line.Text:
+	case name == "esc": // the box must stay open for the other lines
+		dialog.ClearLine(f.dialog)
+		return nil, true
+	case name == dialog.SkipKey:
+		return waitsReport(c), true
+	case reading == line.Answer && f.isAnsweredBy(name) && f.Replaces != nil:
+		l.waiting = slices.DeleteFunc(slices.Clone(l.waiting), f.Replaces)
+	}
+	return nil, false
+}
+
+// isLeftBy reports whether the named key would leave the box of f, or take the next step from its screen.
+func (l *Line) isLeftBy(f focus, key string) bool {
+	_, isSign := f.Sign(l.Gathered())
+	switch {
+	case f.Text != "" || (f.screen == nil && !f.KeepsAttempts):
+		return false
+	case l.Gathered() != "":
+		return isSign && f.isAnsweredBy(key)
+	case f.screen != nil:
+		return slices.Contains(nextstep.Keys, key)
+	case dialog.FormIn(f.dialog) == nil && (key == "enter" || key == "tab"): // they act on a row of the picker
+		return false
+	}
+	return leavesField(f, key)
+}
+
+// recall returns the request that types the oldest waiting line again. If f has no box for it, it becomes a
+// refused line instead.
+func (l *Line) recall(f focus) request.Request {
+	oldest := l.waiting[0]
+	if f.screen != nil && (f.screen.Waits != ForName || !f.startsField(oldest)) {
+		*l = Line{text: dialog.LineText{Before: oldest}, ended: oldest, isRefused: true, waiting: l.waiting[1:]}
+		return nil
+	}
+
+	l.become(Line{opened: l.opened, isRecalling: true})
+	return Recall{KeysThatType(oldest + "\n")}
+}
+
+// become replaces l with next, but keeps the lines that wait.
+func (l *Line) become(next Line) {
+	next.waiting = l.waiting
+	*l = next
+}
+
+// KeepWaitingOf gives l the waiting lines of saved, in place of its own.
+func (l *Line) KeepWaitingOf(saved Line) { l.waiting, l.isRecalling = saved.waiting, false }
+
+func waitsReport(c Context) request.Request {
+	return ui.Report{Line: c.T(text.LineUnsettled), IsError: true}
+}

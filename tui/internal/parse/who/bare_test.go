@@ -1,0 +1,35 @@
+package who_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/tui/internal/parse/who"
+)
+
+func TestHasNoRemark(t *testing.T) {
+	d := who.New(who.List{Expected: []string{"Gus Pike", "Ada Reed", "Lê Văn Dũng", "Phạm Thu Hà", "Huỳnh Văn Tám"}})
+	const names = "ông Tám|bà Sương|anh Đức|chị Lý Thị Sen|ông Tám, bà Hà|Mrs Quill|Gus and Mrs Quill|Guss Pike|" +
+		"Mrs Quill, Head Teacher|Đinh Thị Mến - Giáo viên|Bà Lê Thị Na, cán bộ nông nghiệp|" +
+		"Ông Trần Văn Ổi, Phó Chủ tịch UBND xã Mây Trắng|Đ/c Vũ Thị Mít (Chi đoàn 11B)|" +
+		"Zoe Quill, Deputy Mayor of the Borough of Slate|Ian Rook, county councillor"
+	const remarks = "|Gus declined|Ada left the room|No other candidates|Vote of thanks to Gus|" +
+		"Chair thanked Cllr Pike|Teller: Zed|" +
+		"Nominations closed|chair asked for volunteers|Gus Pike, who was late|Ada Reed, Chair, opened nominations|" +
+		"Gus Pike: Not this year|Mrs Quill, Head Teacher, welcomed everyone|Gus and Ada left|Gus (left early)|" +
+		"Mr Quill asked about the roof|Ada Reed - not standing|Any other nominations|Gus Pike (sent apologies)|" +
+		"Zoe Quill, our guest, gave a talk|thanks to Mrs Quill|Vote by show of hands|Lê Văn Dũng, giáo viên yếu|" +
+		"ông Tám xin rút|bà Hà vắng mặt|Không có ai ứng cử|Chốt danh sách|Đại hội giải lao|Bầu bằng phiếu kín|" +
+		"Ông Tám: Cần thêm người trẻ|Ông Trần Văn Ổi, Chủ tịch xã phát biểu chào mừng|cần có cơ cấu nữ|" +
+		"Bà Lê Thị Na, xin phép về sớm|Hội đồng thảo luận, phân tích thành tích|Chủ tọa nêu tiêu chuẩn|" +
+		"anh em nhất trí|cô Hà nghỉ thai sản 6 tháng|Nhất trí 100%|Có ý kiến đề xuất khác|chú ý giữ trật tự|" +
+		"Bà Lê Thị Na, Hiệu trưởng đến muộn|ko co y kien khac"
+
+	for lines, want := range map[string]bool{names: true, remarks: false} {
+		for line := range strings.SplitSeq(lines, "|") {
+			if d.HasNoRemark(line) != want {
+				t.Errorf("HasNoRemark(%q) = %t", line, !want)
+			}
+		}
+	}
+}

@@ -1,0 +1,52 @@
+package motions
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"thuky/meeting/capital"
+	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
+)
+
+// countWords returns the words that may stand beside the figures of a count, in the form that [name.Search] gives.
+var countWords = sync.OnceValue(func() []string {
+	const informal = "aye nay noes thuan chong trang ko phieu nguoi vote votes to and with va"
+	return strings.Fields(strings.Join(slices.Concat(sideLabels[:]...), " ") + " " + informal)
+})
+
+// outcomeWords are phrases that give a result. fillerWords may go with them, and add no fact.
+var (
+	outcomeWords = strings.Split("carried,passed,lost,defeated,agreed,approved,adopted,unanimous,unanimously,"+
+		"unopposed,elected,thong qua,nhat tri,nhat chi,tan thanh,dong y,trung cu", ",")
+	fillerWords = strings.Fields("the motion it was all not by a majority easily da so tat ca deu duoc khong ko")
+)
+
+// isAttemptAtResult reports whether typed is meant as a result and says nothing else, so that another result may
+// replace it. "3 for 1 agianst" and "nhất chí" are. "Carried, Ben against" and "subject to a survey" are not.
+func isAttemptAtResult(typed string) bool {
+	figures := len(figurePattern().FindAllString(typed, -1))
+	words := strings.Fields(name.Search(figurePattern().ReplaceAllString(typed, " ")))
+	known := slices.Concat(countWords(), fillerWords, strings.Fields(strings.Join(outcomeWords, " ")))
+	unknown := slices.DeleteFunc(slices.Clone(words), func(w string) bool {
+		isLong := len(w) > len("thong") // a short word is one letter away from many others
+		return slices.ContainsFunc(known, func(k string) bool { return k == w || (isLong && name.Slipped(k, w)) })
+	})
+
+	switch phrase := strings.Join(words, " "); {
+	case line.IsSentence(typed), figures == 1:
+		return false
+	case figures > 1: // one label may be unknown, as in "3 for 1 against 1 out", unless it is a name
+		isLabel := len(unknown) == 1 && len(words) > 1 && len(words) <= figures && typed == strings.ToLower(typed)
+		return len(unknown) == 0 || isLabel
+	case len(words) == 1 && !capital.Starts(typed): // "ok"
+		return line.HasWord(typed)
+	default:
+		isStated := func(outcome string) bool { return len(unknown) == 0 && line.HasPhrase(phrase, outcome) }
+		return slices.ContainsFunc(outcomeWords, func(outcome string) bool {
+			isMisspelt := name.Slipped(outcome, phrase) && len(strings.Fields(outcome)) == len(words)
+			return isStated(outcome) || isMisspelt
+		})
+	}
+}

@@ -98,7 +98,7 @@ func TestSecondConference_TakesItsOwnRoomFromLetteredParts(t *testing.T) {
 
 	s.press("f4", "f4", "f4") // the representatives, and then a teller
 	s.typeText("Hồ Văn Đếm")
-	s.press("f4")
+	s.press("enter", "f4")
 	s.addFromLines("nguyet")
 	s.press("f4", "f4", "f4") // last year's pledge
 	s.term.Want("Chuẩn bị · đã đủ")

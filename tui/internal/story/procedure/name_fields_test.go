@@ -39,7 +39,7 @@ func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 		s.WantRefused("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")
 		s.Want("→ Hoàng Minh Long")
 		s.Press("ctrl+u", "Phan Chí Hiếu")
-		s.Press("enter", "ctrl+s").Sign("+").Press("bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
+		s.Press("enter", "bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
 		var names []string
 		for _, o := range s.M().Officers {
 			names = append(names, o.Person.Name)

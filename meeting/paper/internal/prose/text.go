@@ -192,6 +192,20 @@ func WithoutRepeat(lead, text string) string {
 	return text
 }
 
+// CutOpeningWords returns the first of the lower-case phrases with which text starts, in any case, and the
+// text that follows it. It matches only whole words, and returns "" and text if none matches.
+func CutOpeningWords(text string, phrases ...string) (phrase, rest string) {
+	for _, phrase := range phrases {
+		if len(text) < len(phrase) || !strings.EqualFold(text[:len(phrase)], phrase) {
+			continue
+		}
+		if rest := text[len(phrase):]; rest == "" || strings.ContainsAny(rest[:1], " ,;:") {
+			return phrase, rest
+		}
+	}
+	return "", text
+}
+
 // JoinClauses joins those of the clauses that are not empty, with semicolons.
 func JoinClauses(clauses ...string) string {
 	return JoinSemicolons(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }))

@@ -160,7 +160,7 @@ const parishFacts = `
 **Members of the public:** 6.
 **Apologies from others:** L. Fogglesby, District Councillor.
 # 1. Election of the Chair
-Nominations for Chair: H. Thistlewaite (proposed and seconded).
+Nominations for Chair: Cllr H. Thistlewaite (proposed and seconded).
 **Cllr H. Thistlewaite was elected unopposed.**
 # 2. Acceptance of office
 The Chair signed the declaration.
@@ -169,7 +169,7 @@ None from parish councillors.
 # 4. Interests
 None was declared.
 # 5. Election of the Vice-Chair
-Nominations for Vice-Chair: R. Dunnockby (proposed and seconded).
+Nominations for Vice-Chair: Cllr R. Dunnockby (proposed and seconded).
 **Cllr R. Dunnockby was elected unopposed.**
 # 6. Minutes
 …the minutes of 10 March 2031 be approved…

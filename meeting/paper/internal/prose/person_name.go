@@ -91,6 +91,26 @@ func (w *Writer) ShortNameForSentence(typed string) string {
 	return w.NameForSentence(typed)
 }
 
+// NameWithTitle returns a listed name as English minutes give it in a motion, such as "Cllr Ada Reed".
+// It returns the name unchanged in Vietnamese, or if one of the passages keeps it without its title; see
+// [Writer.KeepsEarlierWords].
+func (w *Writer) NameWithTitle(listed string, passages ...meeting.EntryKey) string {
+	if w.IsVietnamese() || w.M.IsSignedWithoutText() {
+		return listed
+	}
+
+	titled := w.ShortNameForSentence(listed)
+	for _, key := range passages {
+		for _, line := range w.M.Wording(key).Was {
+			// The result is in bold, and its winners may share a title, as in "Cllrs Ada Reed and Cy Marsh".
+			if !strings.HasPrefix(line, "**") && strings.Contains(strings.ReplaceAll(line, titled, ""), listed) {
+				return listed
+			}
+		}
+	}
+	return titled
+}
+
 // joinPeople joins names with semicolons. The honorific "Đồng chí" (comrade)
 // loses its capital in all names but the first. Other honorifics keep theirs,
 // because they can also start the name of a place, such as Bà Rịa.

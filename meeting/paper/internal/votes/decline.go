@@ -57,4 +57,11 @@ func successionSentence(l lang.Speaker, d meeting.Decline) string {
 }
 
 // declinedSeatsText returns the [Declines] of r as one text.
-func (w *Writer) declinedSeatsText(r *meeting.Round) string { return strings.Join(Declines(w, r), " ") }
+func (w *Writer) declinedSeatsText(r *meeting.Round) string {
+	titled := meeting.Round{Rule: r.Rule}
+	for _, d := range r.Declined {
+		d.By.Name, d.Next.Name = w.called(r, d.By.Name), w.called(r, d.Next.Name)
+		titled.Declined = append(titled.Declined, d)
+	}
+	return strings.Join(Declines(w, &titled), " ")
+}

@@ -17,7 +17,7 @@ func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 		terms.TiedAdjective(r.Method),
 		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes),
 			terms.NounAfterVoteCount(r.Method)),
-		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.JoinNames(names))
+		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.joinCalled(r, names))
 }
 
 // writeTie writes who tied in r, and how that was settled unless another round followed.
@@ -66,7 +66,7 @@ func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Set
 	facts := []any{
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "mục đích", purpose, "kết quả", w.WinnersResultPhrase(r, s.Names),
 		"loại", w.terms.CandidateNounForVote(r), "bằng phiếu", w.Localise(terms.TiedAdjective(r.Method)),
-		"tên", w.JoinNames(names), "trưởng", w.HeadTitle(), "phó", w.DeputyTitle(),
+		"tên", w.joinCalled(r, names), "trưởng", w.HeadTitle(), "phó", w.DeputyTitle(),
 		"người chứng kiến", prose.AsName(s.Witnesses), "lý do", prose.ReasonClause(s.Reason),
 	}
 	if key, ok := settlementPhrases[s.Way]; ok {

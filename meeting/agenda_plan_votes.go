@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting/ballot"
 	"thuky/meeting/internal/byelection"
+	"thuky/meeting/internal/cooption"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
@@ -305,6 +306,8 @@ func countsSeats(words []string, at, office int) bool {
 	switch {
 	case len(next) > 0 && slices.Contains(measureWords, name.Search(next[0])): // "%" has no letters
 		return false
+	case at == office+2 && previous == "of" && cooption.Is(words[office]): // "Co-option of two councillors"
+		return true
 	case !isBracketed && slices.Contains(seatLabels, name.Search(previous)):
 		return true
 	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"

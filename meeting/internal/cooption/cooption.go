@@ -1,0 +1,39 @@
+// Package cooption recognises an English co-option, in which a body chooses further members of its own.
+package cooption
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/capital"
+	"thuky/meeting/name"
+)
+
+// Is reports whether the English name of an election calls it a co-option. The election of a
+// "Co-option Panel" is none.
+func Is(election string) bool {
+	words := strings.Fields(strings.ReplaceAll(" "+name.Search(election), " co opt", " coopt"))
+	at := slices.IndexFunc(words, func(word string) bool { return strings.HasPrefix(word, "coopt") })
+	if at < 0 || at == len(words)-1 {
+		return at >= 0
+	}
+	return !slices.Contains([]string{"panel", "committee", "officer", "working"}, words[at+1])
+}
+
+// InHeading returns the word "Co-option", as a heading such as "Co-option of two councillors" spells it.
+// It returns "" if the heading only mentions one, as "Applications for co-option" does.
+func InHeading(heading string) string {
+	words := strings.Fields(heading)
+	at := slices.IndexFunc(words, Is)
+	if at < 0 || at == len(words)-1 || !strings.EqualFold(words[at+1], "of") {
+		return ""
+	}
+
+	// "To consider the co-option of…" and "Casual vacancy: co-option of…" hold one too.
+	lead := strings.TrimSuffix(strings.ToLower(strings.Join(words[:at], " ")), "the")
+	endsWith := func(end string) bool { return strings.HasSuffix(strings.TrimSpace(lead), end) }
+	if lead != "" && !slices.ContainsFunc([]string{"consider", ":", "-", "–"}, endsWith) {
+		return ""
+	}
+	return capital.First(words[at])
+}

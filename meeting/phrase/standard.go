@@ -262,7 +262,7 @@ var minutesPhrases = []Phrase{
 	},
 	{
 		Key:  "votes.settled-chair",
-		Text: lang.Text{"{kết quả}, theo kết luận của chủ tọa giữa những {loại} {bằng phiếu}: {tên}. Lý do: {lý do}.", "{names} {result} by decision of the Chair. Reason: {reason}."},
+		Text: lang.Text{"{kết quả}, theo kết luận của chủ tọa giữa những {loại} {bằng phiếu}: {tên}. Lý do: {lý do}.", "{names} {result} on the casting vote of the Chair. Reason: {reason}."},
 	},
 	{
 		Key:  "votes.settled-heads",

@@ -1,6 +1,8 @@
 package votes
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
@@ -70,7 +72,11 @@ func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Set
 		"người chứng kiến", prose.AsName(s.Witnesses), "lý do", prose.ReasonClause(s.Reason),
 	}
 	if key, ok := settlementPhrases[s.Way]; ok {
-		return prose.UpperFirst(w.Phrase(key, facts...))
+		sentence := w.Phrase(key, facts...)
+		if s.Way == meeting.ChairWay && !w.HasCustomPhrase(key) && w.keepsEarlierWords(r, "by decision of") {
+			sentence = strings.Replace(sentence, "on the casting vote of", "by decision of", 1)
+		}
+		return prose.UpperFirst(sentence)
 	}
 	return prose.UpperFirst(w.terms.PhraseForElectionOrAward(w.terms.IsElection(r), "votes.settled-open", facts...))
 }

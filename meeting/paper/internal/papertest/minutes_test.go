@@ -384,7 +384,7 @@ func TestMinutes_PrintsFormatVerbsAndLineBreaksSafely(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.DecisionMade{ID: "free", Text: "dòng một\ndòng hai"},
 		meeting.ItemNoted{Item: "talk", Note: "-\n\n100%\n- %s"})
-	h.WantMinutes("100%.", "- %s.", "1. dòng một\ndòng hai")
+	h.WantMinutes("100%.", "- %s.", "1. Dòng một\ndòng hai")
 	r := tally.Default(tally.Present)
 	h.At(8, 20, meeting.RoundOpened{
 		ID: "m", Question: "100% %d", Rule: &meeting.Rule{Method: meeting.ShowOfHands, Rule: r},

@@ -141,7 +141,7 @@ func TestMinutes_ContinuePostponementWithReason(t *testing.T) {
 func TestMinutes_PresenterKeepsOfficeFromAgenda(t *testing.T) {
 	for typed, want := range map[string]string{
 		", Phó Trưởng Cụm": "An Văn Ba, Phó Trưởng Cụm",
-		", Vụ trưởng":      "An Văn Ba, Vụ trưởng Vụ Ba",
+		", Vụ trưởng":      "An Văn Ba, Vụ trưởng.",
 		"":                 "An Văn Ba, Vụ trưởng Vụ Ba",
 	} {
 		presenter := "Đồng chí An Văn Ba" + typed

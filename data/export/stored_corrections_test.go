@@ -18,7 +18,8 @@ func TestStoredCorrections_KeepTheirNotesAndGainNone(t *testing.T) {
 	t.Parallel()
 	// The corrected majority printed no note. The corrected attendance printed one only for the show of hands.
 	reasons := regexp.MustCompile(`Wrong (attendance|majority|figures|outcome|name|vote)`)
-	notes := regexp.MustCompile(`.*(Wrong (attendance|figures|outcome|name)|first recorded|lúc đầu được ghi).*`)
+	// The note on a name keeps its reason, in other words.
+	notes := regexp.MustCompile(`.*(Wrong (attendance|figures|outcome)|first recorded|lúc đầu được ghi).*`)
 
 	for _, language := range []string{"en", "vi"} {
 		path := filepath.Join("testdata", "corrected", language)

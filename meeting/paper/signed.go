@@ -37,6 +37,9 @@ func Sign(m *meeting.Meeting) []meeting.Body {
 			public = append(public, stored)
 		}
 	}
+	if minutes.HasConcludingRemarks(m) {
+		public = append(public, signedtext.Document{Type: minutes.RemarksMark})
+	}
 	return m.SignWithText(signedtext.Encode(public), signedtext.Encode(confidential))
 }
 

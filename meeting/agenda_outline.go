@@ -200,13 +200,21 @@ func (m *Meeting) levelForInsertionBefore(before ID) int {
 // ShownNumber returns the number to print before an agenda item: the label that
 // the secretary typed, or else an automatic number such as "3", "3.1" or "4a".
 // It is empty if the item has neither.
-func (it *Item) ShownNumber() string { return cmp.Or(it.Label, it.outlineNumber) }
+func (it *Item) ShownNumber() string {
+	if it.renumbered != nil {
+		return *it.renumbered
+	}
+	return it.ownNumber()
+}
+
+// ownNumber is like [Item.ShownNumber], but counts every item of the agenda.
+func (it *Item) ownNumber() string { return cmp.Or(it.Label, it.outlineNumber) }
 
 // Heading returns the item's name after its label or number: "3. Reports",
 // "3.1 Treasurer", "a) Hedges".
 func (it *Item) Heading() string {
-	if it.outlineNumber != "" && it.Level == 1 {
-		return it.outlineNumber + ". " + it.Name
+	if it.Label == "" && it.ShownNumber() != "" && it.Level == 1 {
+		return it.ShownNumber() + ". " + it.Name
 	}
 	return strings.TrimSpace(it.ShownNumber() + " " + it.Name)
 }
@@ -252,8 +260,8 @@ func (m *Meeting) assignAgendaItemNumbers() {
 // and "5" becomes "4a".
 func (m *Meeting) numberSubItems(parent *Item) {
 	prefix := ""
-	if parent != nil && parent.ShownNumber() != "" {
-		prefix = trimLabelPunctuation(parent.ShownNumber()) + "."
+	if parent != nil && parent.ownNumber() != "" {
+		prefix = trimLabelPunctuation(parent.ownNumber()) + "."
 	}
 	siblings, countable := m.SubItems(parent), parent == nil || prefix != ""
 	hasLabel := func(it *Item) bool { return it.Label != "" }
@@ -266,7 +274,7 @@ func (m *Meeting) numberSubItems(parent *Item) {
 			it.outlineNumber = ""
 		}
 		kept[it.outlineNumber] = true
-		taken[trimLabelPunctuation(it.ShownNumber())] = true
+		taken[trimLabelPunctuation(it.ownNumber())] = true
 	}
 
 	count := 0
@@ -274,7 +282,7 @@ func (m *Meeting) numberSubItems(parent *Item) {
 		next := prefix + strconv.Itoa(count+1)
 		addedLate := it.Inserted && parent == nil && !m.hasNotBegun()
 		switch {
-		case it.ShownNumber() != "" || !countable || it.Untitled:
+		case it.ownNumber() != "" || !countable || it.Untitled:
 		case it.Slot.ProgrammeOnly && slices.ContainsFunc(siblings, hasLabel): // the secretary gave it no number
 		case !taken[next] && !addedLate:
 			it.outlineNumber = next
@@ -284,7 +292,7 @@ func (m *Meeting) numberSubItems(parent *Item) {
 			})
 		}
 
-		if number := trimLabelPunctuation(it.ShownNumber()); number != "" {
+		if number := trimLabelPunctuation(it.ownNumber()); number != "" {
 			taken[number], count = true, lastNumberComponent(number, count+1)
 		}
 		m.numberSubItems(it)

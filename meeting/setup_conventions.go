@@ -33,6 +33,7 @@ type conventions struct {
 	expectsAllParts     bool // every type of business, such as scores, is relevant even without an item
 	expectsPledge       bool // the members normally sign a pledge
 	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
+	breaksLackNumbers   bool // a welcome or a break passes its number on to the next item
 
 	// Officers.
 	usesHonorifics         bool // documents put an honorific, such as "đồng chí", before a name
@@ -107,6 +108,7 @@ func conventionsOf(language Language, form Form) conventions {
 		expectsAllParts:     !persons,
 		expectsPledge:       vietnamese && !persons,
 		reportBeforeActions: defaultTerms && form.Every == Yearly,
+		breaksLackNumbers:   vietnamese,
 
 		usesHonorifics:         vietnamese,
 		unitContinuesPosition:  vietnamese,

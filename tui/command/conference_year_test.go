@@ -184,7 +184,7 @@ func (y clusterYear) prepareSecondConference() {
 // holdConference announces the given head and deputy, notes a direction that is due in the given period,
 // and signs the minutes.
 func (y clusterYear) holdConference(head, deputy, period string) {
-	y.goOnUntilItem("3")
+	y.goOnUntilItem("2")
 	y.typeText("Cụm phó trình bày báo cáo.")
 	y.goOnUntilStripHas("Biểu quyết")
 	y.voteOnMotion("13")

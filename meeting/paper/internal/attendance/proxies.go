@@ -93,7 +93,12 @@ func (w *Writer) WriteProxyList() {
 func (w *Writer) DescribeProxyLimits(h meeting.Holding) string {
 	text := w.votesGivenToProxyRemark(h)
 	if it := w.M.Item(h.Item); it != nil {
-		return text + w.Localise(lang.Text{" (chỉ cho mục %s)", " (for item %s only)"}, w.M.ItemNumberOrQuotedName(it))
+		m := w.M
+		if m.IsSignedWithoutText() { // as it was signed
+			m = m.WithoutNumbersOf(nil)
+		}
+		number := m.ItemNumberOrQuotedName(m.Item(it.ID))
+		return text + w.Localise(lang.Text{" (chỉ cho mục %s)", " (for item %s only)"}, number)
 	}
 	if h.Round != "" {
 		return text + w.Localise(lang.Text{" (chỉ cho một lần biểu quyết)", " (for one vote only)"})

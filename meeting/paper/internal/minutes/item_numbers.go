@@ -29,7 +29,9 @@ func (w *writer) itemsWithoutNumbers() (omitted []meeting.ID) {
 	}
 	m, mayHaveGap := w.M.Public(), w.M.IsEnteredAfterMeeting()
 	for _, it := range m.Items {
-		if w.M.IsOnlyInProgramme(it) {
+		heading := meeting.HeadingKey(meeting.ItemSection(it.ID))
+		isUnnumbered := it.Slot.ProgrammeOnly && it.ShownNumber() == "" && !w.KeepsEarlierWords(". "+it.Name, heading)
+		if isUnnumbered || w.M.IsOnlyInProgramme(it) {
 			omitted = append(omitted, it.ID)
 		}
 		mayHaveGap = mayHaveGap || (len(it.Spans) == 0 && !it.Slot.ProgrammeOnly)

@@ -11,11 +11,7 @@ import (
 
 // NotesChange reports whether the document has a note on the change c to a vote that still has a result.
 // Concise minutes omit it for a slip, and if only the rule or the base of a percentage changed.
-// The correction of a name alone is no change of the result; see [Writer.writeRewordings].
 func (w *Writer) NotesChange(c meeting.ResultChange) bool {
-	if c.KeepsResult() && !c.Redeclared && !replacesRecount(c) {
-		return w.keepsEarlierWords(c.Vote(), w.changeStatement(c)) && !w.IsUnnotedSlip(c)
-	}
 	if keepsCountAndOutcome(c) {
 		return w.notesEveryCorrection() || w.hasUnaskedReason(c)
 	}

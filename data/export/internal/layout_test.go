@@ -73,10 +73,10 @@ func TestKeepWithNextFlags_ClosingAndHandwritingLines(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{Signatures: make([]paper.Signature, 1), Body: []paper.Block{
 		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"),
-		paper.Dash("hai"), paper.Dash("ba"),
+		paper.Dash("hai"), paper.Dash("ba"), paper.Dash("bốn"),
 		paper.Text("Hết."),
 	}}
-	if got := layout.KeepWithNextFlags(d); !slices.Equal(got, []bool{false, true, true, false, true, true, true}) {
+	if got := layout.KeepWithNextFlags(d); !slices.Equal(got, []bool{false, true, true, false, true, true, true, true}) {
 		t.Errorf("%v", got)
 	}
 }
@@ -172,8 +172,10 @@ func TestFitTables_RepeatsNamesAndWholeHeading(t *testing.T) {
 func TestKeepWithNextFlags_KeepsBusinessWithSignatures(t *testing.T) {
 	t.Parallel()
 	business := paper.Text(exporttest.NumberedWords("word", 40, " ") + ".")
-	body := []paper.Block{business, business, paper.Text("The meeting closed."), paper.Text("Attached: a list.")}
-	if got := layout.KeepWithNextFlagsForBlocks(body, true); !slices.Equal(got, []bool{false, true, true, true}) {
+	next, closed := paper.Text("Next meeting: soon."), paper.Text("The meeting closed.")
+	body := []paper.Block{business, business, next, closed, paper.Text("Attached: a list.")}
+	got := layout.KeepWithNextFlagsForBlocks(body, true)
+	if !slices.Equal(got, []bool{false, true, true, true, true}) {
 		t.Errorf("got %v", got)
 	}
 }

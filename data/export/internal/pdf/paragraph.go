@@ -73,8 +73,9 @@ func (t paragraph) inColumn(left, width float64) paragraph {
 }
 
 // addParagraph lays out t. It never leaves the first or last line alone on a
-// page.
+// page, and never splits a short paragraph that stays with the next.
 func (p *renderer) addParagraph(t paragraph) {
+	const fewLines = 6
 	if t.maxWidth == 0 {
 		t.left, t.maxWidth = layout.MMToPoints(p.page.Left), layout.MMToPoints(p.page.TextWidth())
 	}
@@ -83,7 +84,7 @@ func (p *renderer) addParagraph(t paragraph) {
 		if i == len(lines)-1 {
 			lines[i].keepNext = t.keepNext
 		} else {
-			lines[i].keepNext = i == 0 || i == len(lines)-2
+			lines[i].keepNext = i == 0 || i == len(lines)-2 || (t.keepNext && len(lines) <= fewLines)
 		}
 	}
 	p.add(lines...)

@@ -8,8 +8,10 @@ import (
 	"testing"
 
 	"thuky/data/archive"
+	"thuky/data/export"
 	"thuky/data/fixture"
 	"thuky/meeting"
+	"thuky/meeting/paper"
 )
 
 // testdata/signed-with-text has meetings that commit 9b876cab held and signed, and the minutes that it
@@ -48,5 +50,32 @@ func TestSignedMinutes_KeepWordsThatUnsignedOnesLose(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// For each meeting in testdata/signed-twice, commit 158bf56dc signed the record with its text, and printed
+// NAME.md. After its signing without that text, it printed NAME-reprint.md. Never regenerate them.
+func TestSignedMinutes_ExportAsWhenSigned(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"parish", "board", "cluster"} {
+		path := filepath.Join("testdata", "signed-twice", name)
+		stored, err := archive.ReadFile(path + ".jsonl")
+		fixture.Must(t, err)
+		signing := slices.IndexFunc(stored.Events, func(e meeting.Event) bool {
+			return e.Kind == meeting.SignedTextStored{}.Kind()
+		})
+
+		records := map[string][]meeting.Event{".md": stored.Events, "-reprint.md": stored.Events[:signing]}
+		for file, events := range records {
+			m, got := replayToMarkdown(t, events)
+			if got != string(fixture.Read(t, path+file)) {
+				t.Errorf("%s%s is now:\n%s", name, file, got)
+			}
+			for _, notice := range paper.Conclusions(m) {
+				if strings.Contains(export.Text(notice), "nộp hồ sơ") {
+					t.Errorf("the notice of %s has gained the head's conclusions", name)
+				}
+			}
+		}
 	}
 }

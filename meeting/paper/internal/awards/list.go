@@ -25,6 +25,11 @@ func AwardList(m *meeting.Meeting) []document.Document {
 		"ngày", w.FormatISODate(m.Info.ProposalDate, w.BlankDate()),
 		"cơ quan", prose.IssuerName(w.M.Info)))
 	w.WriteBlocks(w.awardTable(titles))
+	winners := 0
+	for _, t := range titles {
+		winners += len(m.Wins(t))
+	}
+	w.writeAwardMotions(winners)
 	w.writePercentageDenominators(titles)
 	d := w.NewDocument(w.Phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended

@@ -134,6 +134,8 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
 			return d.formatFieldChange(text.Question, ui.OrZero(d.before().Round(b.Round)).Subject, b.Text)
 		}}
+	case meeting.AwardMotionMarked:
+		return &eventDetails{subject: d.roundName(b.Round)}
 	case meeting.CastingVoteAllowed:
 		return &eventDetails{subject: d.roundName(b.Round)}
 	case meeting.ReversalMoved:

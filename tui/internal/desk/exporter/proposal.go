@@ -2,6 +2,7 @@ package exporter
 
 import (
 	"slices"
+	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -14,9 +15,15 @@ import (
 // proposalKind is the type of the proposal for awards.
 const proposalKind = "proposal"
 
-// motionsLeftOutOfProposal returns the words of the public motions that were carried under the items
-// for awards. One of them may propose an award, but the proposal names only the winners of votes on awards.
-func motionsLeftOutOfProposal(m *meeting.Meeting) (motions []string) {
+// A leftOutMotion is a motion that the proposal for awards lacks, with its words on one line.
+type leftOutMotion struct {
+	id    meeting.ID
+	words string
+}
+
+// motionsLeftOutOfProposal returns the public motions that were carried under the items for awards, and
+// that the secretary has not added to the proposal. One of them may propose an award.
+func motionsLeftOutOfProposal(m *meeting.Meeting) (motions []leftOutMotion) {
 	m = m.Public()
 	items := itemsForAwards(m)
 	for _, d := range m.Decisions {
@@ -24,8 +31,8 @@ func motionsLeftOutOfProposal(m *meeting.Meeting) (motions []string) {
 		if r == nil || !r.IsMotion() || !slices.Contains(items, r.Item) {
 			continue
 		}
-		if r.Carried() && d.Struck == "" && !m.Procedural(d) {
-			motions = append(motions, text.PlainTextOnOneLine(paper.DecisionText(m, d)))
+		if r.Carried() && d.Struck == "" && !m.Procedural(d) && !r.ProposesAward {
+			motions = append(motions, leftOutMotion{r.ID, text.PlainTextOnOneLine(paper.DecisionText(m, d))})
 		}
 	}
 
@@ -59,9 +66,9 @@ func itemsForAwards(m *meeting.Meeting) (items []meeting.ID) {
 }
 
 // warnOfMotionsLeftOut returns export, after a dialog that lists the [motionsLeftOutOfProposal] if
-// there are any and documents include the proposal.
-func warnOfMotionsLeftOut(c *ui.Context, documents []string, export request.Request) request.Request {
-	if !slices.Contains(documents, proposalKind) {
+// there are any and sel includes the proposal. A motion's number adds it, and starts the export again.
+func (x *Exporter) warnOfMotionsLeftOut(c *ui.Context, sel selection, export request.Request) request.Request {
+	if !slices.Contains(sel.Documents, proposalKind) {
 		return export
 	}
 	motions := motionsLeftOutOfProposal(c.Meeting)
@@ -69,8 +76,20 @@ func warnOfMotionsLeftOut(c *ui.Context, documents []string, export request.Requ
 		return export
 	}
 
-	lines := slices.Concat(motions, []string{"", c.T(text.ProposalOmitsAdvice)})
-	return ui.OpenDialog{Dialog: dialog.NewConfirm(c.T(text.ProposalOmits), lines, c.T(text.ProposalExport), export)}
+	var lines []string
+	for i, motion := range motions {
+		lines = append(lines, strconv.Itoa(i+1)+". "+motion.words)
+	}
+	lines = append(lines, "", c.T(text.ProposalOmitsAdvice))
+	question := dialog.NewConfirm(c.T(text.ProposalOmits), lines, c.T(text.ProposalExport), export)
+
+	again := ui.WithContext(func(c *ui.Context) request.Request { return x.writeDocuments(c.Meeting, sel) })
+	for i, motion := range motions {
+		if add, err := c.CheckedRecord(meeting.AwardMotionMarked{Round: motion.id}, again); err == nil && i < 9 {
+			question.WithOption(dialog.Key{Name: strconv.Itoa(i + 1), Description: text.ProposalAdd}, add)
+		}
+	}
+	return ui.OpenDialog{Dialog: question}
 }
 
 // leftOutMotionOptions returns a row of the export menu for each of the [motionsLeftOutOfProposal].
@@ -78,7 +97,7 @@ func warnOfMotionsLeftOut(c *ui.Context, documents []string, export request.Requ
 func (x *Exporter) leftOutMotionOptions(c *ui.Context, formats []string) (options []dialog.Option) {
 	for _, motion := range motionsLeftOutOfProposal(c.Meeting) {
 		export := x.documentOption(c, proposalKind, formats).Result
-		options = append(options, dialog.Option{Label: c.T(text.ProposalOmitsRow, motion), Result: export})
+		options = append(options, dialog.Option{Label: c.T(text.ProposalOmitsRow, motion.words), Result: export})
 	}
 	return options
 }

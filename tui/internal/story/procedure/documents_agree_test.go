@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -292,5 +293,14 @@ func TestProposal_ExportNamesCarriedMotionsThatItLeavesOut(t *testing.T) {
 
 		s = openDraft(h.Copy()).Press("f7", "not in the proposal")
 		s.Assert(strings.Count(s.Screen(), "Not in the proposal: ") == 1, "the lost or other motion is listed")
+
+		h.Record(meeting.Closed{Draft: true})
+		s = h.Record(paper.Sign(h.M)...).Open()
+		s.Backend.ExtraDocuments = []string{"proposal"}
+		s.Press("f7", "not in the proposal", "enter", "1")
+		s.Assert(slices.Contains(s.Backend.ExportArgs, "proposal"), "exported %q", s.Backend.ExportArgs)
+		storytest.WantDocument(t, paper.Proposal(s.M()), flag)
+		storytest.WantDocument(t, paper.AwardList(s.M()), flag)
+		s.Assert(len(paper.Proposal(h.M)[0].Body) < len(paper.Proposal(s.M())[0].Body), "it was proposed unasked")
 	})
 }

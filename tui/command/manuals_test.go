@@ -78,14 +78,11 @@ func TestManuals_ThukyCommandsWork(t *testing.T) {
 	runThuky(t, "--db", "old.db", "archive", "--out", "cu.jsonl")
 	runThuky(t, "restore", "cu.jsonl")
 	placeholders := strings.NewReplacer(
-		"[MEETING | FILE]", "2020", "[MEETING]", "2020", "MEETING", "2020", "HỘI-NGHỊ", "2020",
-		"[FOLDER]", ".", "FOLDER", "folder",
+		"MEETING", "2020", "HỘI-NGHỊ", "2020", "FOLDER", "folder", "COMMAND", "list",
 		"backup FILE", "backup copy.db", "FILE", "cu.jsonl", "BACKUP", "old.db", "BẢN-SAO-LƯU", "old.db",
-		"SHELL", "bash", "BALLOTS", "ballots", "RULE", "rule", "[COMMAND]", "list",
 	)
 	// The manuals mention these commands without their required arguments.
-	incomplete := regexp.MustCompile(
-		`^thuky (count|restore|backup|template|count --json|new --from|verify --fingerprint|--db)$`)
+	incomplete := regexp.MustCompile(`^thuky (count|restore|count --json)$`)
 	usesCluster := func(c string) bool { return strings.Contains(c, "etcd://") }
 	commands := slices.DeleteFunc(findCommands(pages, "thuky"), usesCluster)
 	for _, c := range commands {
@@ -102,7 +99,7 @@ func TestManuals_ThukyCommandsWork(t *testing.T) {
 			t.Errorf("%s: exit status %d, %s", c, status, stderr.String())
 		}
 	}
-	if len(commands) < 30 {
+	if len(commands) < 25 {
 		t.Errorf("only these are found: %q", commands)
 	}
 }

@@ -140,6 +140,22 @@ func TestSharesOf_MissesNoShareOfAllMembers(t *testing.T) {
 	}
 }
 
+func TestSharesOf_GivesMentionNoTotal(t *testing.T) {
+	for words, want := range map[string]tally.Base{
+		"Replant two-thirds of the orchard":              "",
+		"Sale of three-quarters of the field":            "",
+		"Approval of a 75% discount":                     "",
+		"Vote on a 75% discount for members":             "",
+		"Kế hoạch bê tông hóa 2/3 tuyến đường":           "",
+		"Merger if two-thirds of the committee agree":    tally.Members,
+		"Sửa quy chế khi 2/3 tổng số giáo viên nhất trí": tally.Members,
+	} {
+		if got := heading.ShareOf(meeting.Britain, words, nil); got.Rule.Base != want || got.Text == "" {
+			t.Errorf("%s: got %+v", words, got)
+		}
+	}
+}
+
 // everydayHeadings have neither a share nor a limit.
 var everydayHeadings = []string{
 	"Apologies for absence", "Minutes of the meeting on 3/4/2026", "Matters arising", "Accounts for 2025/26",

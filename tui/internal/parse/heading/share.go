@@ -172,20 +172,24 @@ func (s statement) highestShare() (highest tally.Rule) {
 }
 
 // total returns the total of f, the share in s, or "" if there is none. later holds the statements that
-// follow s in its clause. A total in unknown words counts as all the members, which needs the most votes.
+// follow s in its clause. A rule's total in unknown words counts as all the members, which needs the most votes.
 func (s statement) total(f tally.Fraction, later []statement) tally.Base {
 	if total := s.namedTotal(); total != "" || s.endsRule() {
 		return total
 	}
-	for _, next := range later { // "two-thirds of the paid-up members present"
-		if total := next.namedTotal(); total != "" {
+
+	// "75% of those eligible" goes on to a total. "A 75% discount" and "Majority report" do not.
+	isFraction := !s.isPercentage() && !share.IsHalf(f)
+	goesOn := isFraction || s.has(needWords) || totalLeadWords.has(name.Search(s.words[len(s.words)-1]))
+	isRule := s.startsRule()
+	for _, next := range later {
+		if total := next.namedTotal(); total != "" && (goesOn || isRule) { // "of the paid-up members present"
 			return total
 		}
+		isRule = isRule || next.has(assentWords+" "+needWords) // "if two-thirds of the committee agree"
 	}
 
-	// "Two-thirds of the committee" and "75% of those eligible", but not "a 75% discount" or "Majority report".
-	isFraction := !s.isPercentage() && !share.IsHalf(f)
-	if isFraction || (s.startsRule() && s.has("of so "+needWords)) {
+	if goesOn && isRule { // unlike "Replant two-thirds of the orchard"
 		return tally.Members
 	}
 	return ""

@@ -36,6 +36,9 @@ const (
 	leadWords wordSet = "by with theo voi"
 	tailWords wordSet = "to for under per as theo de moi thi"
 
+	// A statement that ends with one of these words breaks off before its total, as "75% of the" does.
+	totalLeadWords wordSet = "of the all those entire full total so cac"
+
 	// A lone fraction after one of these words is a day and a month, or the name of a class.
 	dateWords wordSet = "ngay hom dip lop meeting dated"
 )

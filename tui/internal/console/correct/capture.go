@@ -113,6 +113,7 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	s.index = to.Screen
 	if list, ok := screen.(*nominations.Screen); ok && to.Title != "" {
 		list.SelectTitle(s.past, to.Title)
+		list.Seek(s.past, meeting.Finding{Title: to.Title, ID: to.Nominee})
 	}
 	if to.Tab > 0 {
 		ui.SelectTab(screen, to.Tab-1)

@@ -88,6 +88,7 @@ func (w *Workspace) GoTo(to ui.GoTo) {
 	}
 	if to.Title != "" {
 		w.Nominations.SelectTitle(w.Meeting(), to.Title)
+		w.Nominations.Seek(w.Meeting(), meeting.Finding{Title: to.Title, ID: to.Nominee})
 	}
 	if to.Tab > 0 {
 		ui.SelectTab(w.All[to.Screen], to.Tab-1)

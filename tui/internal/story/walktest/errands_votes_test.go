@@ -84,7 +84,7 @@ func nominationErrands() []scenario {
 	return []scenario{
 		errand("nominations.editAction", open, showing(ui.NominationsScreen, "ctrl+e")),
 		errand("nominations.editSponsors", open, nominating("enter", "tab")),
-		errand("nominations.withdrawSelected", open, nominating("enter", story.Sign("-"))),
+		errand("nominations.addScreenShortcuts", open, nominating("enter", story.Sign("-"))),
 		errand("nominations.postponeForm", storytest.CommitteeElection(2), (*story.Story).PostponeElection),
 		errand("nominations.nomineeGroupForm", grading, showing(ui.NominationsScreen), giving(text.NomineeGroupSet)),
 	}

@@ -72,10 +72,10 @@ var singleOfficePrefixes = []string{
 }
 
 // isSingleVietnameseOffice reports whether election is for an office such as "Bí thư Chi bộ". "Bí thư các chi
-// đoàn" and "Chủ tịch đoàn" have several holders.
+// đoàn" and "Chủ tịch đoàn" have several holders, and "Tổ trưởng giỏi" is an award.
 func isSingleVietnameseOffice(election string) bool {
 	return hasTitlePrefix(election, singleOfficePrefixes) &&
-		!hasPhrase(election, []string{"các", "những", "phó", "chủ tịch đoàn"})
+		!hasPhrase(election, []string{"các", "những", "phó", "chủ tịch đoàn", "giỏi", "tiêu biểu", "xuất sắc"})
 }
 
 // ProposedElection returns a new election or award, without an ID. It has the voting rule of the

@@ -3,7 +3,6 @@ package meeting
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"thuky/meeting/capital"
 	"thuky/meeting/internal/givenname"
@@ -27,7 +26,7 @@ func (n NewItem) asSentence(motion string, members []*Unit) string {
 	subject, verb := motion[len("That "):at], motion[at:]
 	parts := strings.Split(endingMarks.Replace(subject), "\n")
 	last := parts[len(parts)-1]
-	isAboutPerson := verb == " be appointed" || hasAnyWord(parts[0], personalMatters)
+	isAboutPerson := verb == " be appointed" || hasPhrase(parts[0], strings.Fields(personalMatters))
 	if len(parts) > 1 && !isAboutPerson && isPresenter(strings.TrimSuffix(last, ")"), members) {
 		subject, parts = strings.TrimRight(strings.TrimSuffix(subject, last), " -–—:("), parts[:len(parts)-1]
 	}
@@ -42,17 +41,12 @@ func (n NewItem) asSentence(motion string, members []*Unit) string {
 // personalMatters lists the subjects after which a name is the person concerned, as in "Resignation - Ann Reed".
 const personalMatters = "resignation retirement appointment nomination option member members membership " +
 	"application candidate hire hiring employment promotion salary pay leave expenses reimbursement award " +
-	"scholarship contract agreement payment request waiver signatory"
+	"scholarship contract agreement payment request waiver signatory grant donation loan lease refund claim " +
+	"permit licence license variance appeal"
 
 // presenterTitles lists the words that mark a presenter, as in "Town Clerk" and "presented by Ann Reed".
 const presenterTitles = "mr mrs ms dr cllr councillor chair chairman president secretary treasurer clerk " +
 	"manager director presenter presented"
-
-// hasAnyWord reports whether s has any word of list, whose words are in lower case.
-func hasAnyWord(s, list string) bool {
-	words := strings.Fields(name.Search(s))
-	return slices.ContainsFunc(strings.Fields(list), func(word string) bool { return slices.Contains(words, word) })
-}
 
 // isPresenter reports whether ending, the end of a heading, is one of members, an office or a likely name.
 func isPresenter(ending string, members []*Unit) bool {
@@ -63,17 +57,16 @@ func isPresenter(ending string, members []*Unit) bool {
 
 	isMember := slices.ContainsFunc(members, func(u *Unit) bool { return name.Equal(u.Name, ending) })
 	isName := len(words) == 2 && givenname.IsCommon(words[0])
-	hasTitle := hasAnyWord(words[0]+" "+words[len(words)-1], presenterTitles) && !strings.ContainsAny(ending, "'’")
+	outerWords := words[0] + " " + words[len(words)-1]
+	hasTitle := hasPhrase(outerWords, strings.Fields(presenterTitles)) && !strings.ContainsAny(ending, "'’")
 	return isMember || words[0] == "presented" || (capital.StartsEach(words) && (isName || hasTitle))
 }
 
 // hasDate reports whether s has an English month, or a date in figures such as 7/12/2026.
 func hasDate(s string) bool {
-	var months string
-	for m := time.January; m <= time.December; m++ {
-		months += " " + m.String() + " " + m.String()[:3]
-	}
-	return hasAnyWord(s, strings.ToLower(months)+" sept") || strings.Count(s, "/") == 2
+	const months = "january february march april may june july august september october november december " +
+		"jan feb mar apr jun jul aug sep sept oct nov dec"
+	return hasPhrase(s, strings.Fields(months)) || strings.Count(s, "/") == 2
 }
 
 // withDate returns subject with its date, as in "the minutes of December 7" and "Accounts (March 2026)".

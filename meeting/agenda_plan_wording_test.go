@@ -37,7 +37,8 @@ func TestOwnMotion_KeepsEverydaySubjects(t *testing.T) {
 		"Reports - Treasurer's Report", "Lease - Mill Lane", "Plans - Village Hall", "Grant (Scouts)", "By-law 12",
 		"Fees - 10% rise", "Ordinance 5 - Second Reading", "Bid - Phase 2", "the Clerk's report", "Hall hire - weekends",
 		"Accounts (March) and budget", "Leave of absence - Cllr Vane", "Works - Victoria Park", "Calendar - 2027",
-		"Consent Agenda", "Site plan - 14 Kite Road", "Audit (unqualified)",
+		"Consent Agenda", "Site plan - 14 Kite Road", "Audit (unqualified)", "Grant - Mary Vane",
+		"Loan - John Quill",
 	} {
 		names = append(names, "Approval of "+subject)
 	}

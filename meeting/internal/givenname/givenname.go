@@ -5,6 +5,7 @@ package givenname
 
 import (
 	_ "embed"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -12,13 +13,7 @@ import (
 //go:embed names.txt
 var list string
 
-var names = sync.OnceValue(func() map[string]bool {
-	set := map[string]bool{}
-	for word := range strings.FieldsSeq(list) {
-		set[word] = true
-	}
-	return set
-})
+var names = sync.OnceValue(func() []string { return strings.Fields(list) })
 
 // IsCommon reports whether word is a common given name. It ignores case, but not accents.
-func IsCommon(word string) bool { return names()[strings.ToLower(word)] }
+func IsCommon(word string) bool { return slices.Contains(names(), strings.ToLower(word)) }

@@ -27,7 +27,7 @@ func recordPost(c *ui.Context, id meeting.ID, save ui.Record, placed meeting.Bus
 	})
 	later := slices.DeleteFunc(slices.Clone(votes), func(p meeting.Placement) bool {
 		t := m.Title(p.Title)
-		return t != nil && (len(t.Nominees) > 0 || m.IsPostponedOrSkipped(t) || wasAddedDuringItem(m, t))
+		return t != nil && (len(t.Nominees) > 0 || m.IsPostponedOrSkipped(t) || WasAddedDuringItem(m, t))
 	})
 
 	bodies, then := slices.Clone(save.Bodies), request.Batch{askForFirstNominee(id)}
@@ -49,17 +49,18 @@ func recordPost(c *ui.Context, id meeting.ID, save ui.Record, placed meeting.Bus
 	return ui.Record{Bodies: slices.Insert(bodies, 1, meeting.Body(placed)), Then: then}
 }
 
-// wasAddedDuringItem reports whether t was added after the running item began.
-func wasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) bool {
-	for _, s := range slices.Backward(m.InForce()) {
-		if _, begins := s.Body.(meeting.ItemBegun); begins {
-			break
-		}
-		if added, ok := s.Body.(meeting.TitleAdded); ok && added.ID == t.ID {
-			return true
+// WasAddedDuringItem reports whether an item is running, and t was added after it began.
+func WasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) bool {
+	isAdded := false
+	for _, s := range m.InForce() {
+		switch b := s.Body.(type) {
+		case meeting.ItemBegun:
+			isAdded = false
+		case meeting.TitleAdded:
+			isAdded = isAdded || b.ID == t.ID
 		}
 	}
-	return false
+	return isAdded && m.RunningItem() != nil
 }
 
 // askForFirstNominee returns the request that opens the [NomineePicker] of the new post with the given ID.

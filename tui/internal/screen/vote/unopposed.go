@@ -11,30 +11,29 @@ import (
 )
 
 // OfferUnopposed gives picker, which takes the nominees for t, a key that closes the nominations and asks
-// whether to declare the nominees elected. It does nothing unless that question would be the next step of t.
-//
-// The key is neither Enter nor F4. They answer the question, so a doubled press would declare the result.
-func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) {
+// whether to declare the nominees elected. It returns that key's request. It does nothing, and returns nil,
+// unless that question would be the next step of t.
+func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) request.Request {
 	isContested := len(c.Meeting.Candidates(t)) > t.Rule.Quota
 	if t.Office == meeting.Award || isContested || !AsksIfUnopposed(c, t) {
-		return
+		return nil
 	}
 
 	closed := meeting.NominationsClosed{Title: t.ID}
 	after, err := c.Preview(closed)
 	declares := func(d meeting.Due) bool { return d.Duty == meeting.DeclareElected && d.Title.ID == t.ID }
 	if err != nil || !slices.ContainsFunc(after.Dues(), declares) {
-		return
+		return nil
 	}
 
-	ask := ui.WithContext(func(c *ui.Context) request.Request {
+	elect := ui.RecordOf(closed).AndThen(ui.WithContext(func(c *ui.Context) request.Request {
 		if declare := UnopposedActions(c, c.Meeting.Title(t.ID)); declare != nil {
 			return declare[0].Do()
 		}
 		return nil
-	})
-	key := dialog.Key{Name: unopposedKey, Description: text.UnopposedElect, InFooter: true}
-	picker.WithSign(key, ui.RecordOf(closed).AndThen(ask))
+	}))
+	picker.WithSign(dialog.Key{Name: unopposedKey, Description: text.UnopposedElect, InFooter: true}, elect)
+	return elect
 }
 
 // AsksIfUnopposed reports whether unopposed candidates for t are declared elected after one question. That

@@ -50,6 +50,14 @@ func TestNomineePicker_MinusWithdrawsSelectedNominee(t *testing.T) {
 	s.Assert(slices.Equal(got, []string{"Cleo Vane", "Dev Marsh"}), "the candidates are %q", got)
 }
 
+func TestNomineePicker_MovesSelectedNominee(t *testing.T) {
+	m := nominatingTreasurer(t, "boris", "cleo", "dev").Press("down", "down", "ctrl+down", "ctrl+down").M()
+	got := meeting.Names(m.Candidates(m.Titles[0]))
+	if !slices.Equal(got, []string{"Cleo Vane", "Dev Marsh", "Boris Quill"}) {
+		t.Errorf("the candidates are %q", got)
+	}
+}
+
 func TestNomineePicker_MinusAsksWhoUnlessNomineeIsSelected(t *testing.T) {
 	for _, keys := range [][]string{nil, {"down"}} { // Alma is no nominee
 		s := nominatingTreasurer(t, "boris", "cleo").Press(keys...).Sign("-")
@@ -68,7 +76,8 @@ func TestUnopposedPosts_TakeFourKeysEach(t *testing.T) {
 
 	for i, post := range []string{"Treasurer", "Webmaster", "Kit Officer", "Bosun", "Archivist"} {
 		nominee := s.M().Units[i].Name
-		keys, _ := perform(s.Press(ui.ElectionKey), "{"+post+"} f4 {"+nominee+"} enter f6 enter")
+		closing := []string{"f6", "f4"}[i%2]
+		keys, _ := perform(s.Press(ui.ElectionKey), "{"+post+"} f4 {"+nominee+"} enter "+closing+" enter")
 		s.Assert(keys <= 4, "%s took %d keys", post, keys)
 		wantPrinted(s, nominee+" was elected unopposed")
 		storytest.WantStep(s, lang.English, text.DueItem, "2", "Kites")
@@ -124,8 +133,8 @@ func TestCastingVote_ReturnsToDeclaration(t *testing.T) {
 		s := story.OpenIn(t, lang.English, clubOfTwenty())
 		perform(s, moveMotion+"enter {10 10} f4 "+keys+" +")
 		s.Want(text.DeclareQuestion[lang.English])
-		s.WantNoEvents(func() { s.Press("enter", "f4") })
-		wantPrinted(s.Press("ctrl+y"), "casting vote")
+		s.Assert(s.M().Rounds[0].State == meeting.Open, "the casting vote declares the result")
+		wantPrinted(s.Press("enter"), "casting vote")
 	}
 }
 
@@ -160,6 +169,7 @@ func TestSeats_OnlyOfficeOfOnePersonNeedsNoNumber(t *testing.T) {
 		"Giám đốc": true, "Thủ quỹ": true,
 		"Phó Bí thư": false, "Phó Chủ tịch": false, "Phó Giám đốc": false, "Chi ủy": false, "Chủ tịch đoàn": false,
 		"Bí thư các chi đoàn": false, "Tổ trưởng và Tổ phó": false, "Ban kiểm soát": false, "Đại biểu": false,
+		"Bí thư chi đoàn tiêu biểu": false, "Tổ trưởng giỏi": false,
 	} {
 		if seats, ok := m.ImpliedSeats(office); (ok && seats == 1) != want {
 			t.Errorf("%s implies %d seats: %t", office, seats, ok)

@@ -68,7 +68,8 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 	s.Want("Cần trên 1/2 tổng số 2.056 phiếu biểu quyết dự họp: 1.029 phiếu")
 	s.Press("enter")
 	s.Press("enter")
-	s.WantRoom("decided", "1.028 phiếu tán thành (50%)", "970 không tán thành (47,18%), 58 không có ý kiến (2,82%)")
+	s.WantRoom("decided", "1.028 phiếu tán thành (50%)",
+		"970 không tán thành (47,18%), 58 không có ý kiến (2,82%), ngưỡng đạt 1.029")
 	s.Assert(!s.M().Rounds[0].Carried(), "exactly half of the votes carried the motion")
 
 	// The same votes, as the tellers' totals and as a majority of the votes for and against.

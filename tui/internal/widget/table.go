@@ -9,7 +9,6 @@ import (
 // A Table is a scrolling list of rows in columns, with a cursor. Only the
 // visible rows are built.
 type Table struct {
-	Title           string
 	Columns         []Column
 	Len             int           // number of rows
 	Row             func(int) Row // builds the row with the given index
@@ -77,9 +76,6 @@ func (t Table) draw(f Frame, l tableLayout) (lines []string) {
 	if t.Len == 0 {
 		return nil
 	}
-	if t.Title != "" {
-		lines = append(lines, "  "+f.Theme.Title.Render(t.Title))
-	}
 	if t.hasHeader() {
 		var header Row
 		for _, c := range t.Columns {
@@ -129,14 +125,12 @@ func (t Table) hasHeader() bool {
 	return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Header != "" })
 }
 
-// headingLines returns the number of lines for the title and the column headers.
-func (t Table) headingLines() (n int) {
-	for _, has := range []bool{t.Title != "", t.hasHeader()} {
-		if has && t.Len > 0 {
-			n++
-		}
+// headingLines returns the number of lines for the column headers.
+func (t Table) headingLines() int {
+	if t.Len > 0 && t.hasHeader() {
+		return 1
 	}
-	return n
+	return 0
 }
 
 // extraLines returns the number of lines that the table needs in addition to

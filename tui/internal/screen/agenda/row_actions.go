@@ -12,23 +12,23 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// RemoveRow returns the request that takes p off the agenda. An election that has no
-// candidates goes with the row of its vote. then may be nil.
-func RemoveRow(c *ui.Context, p meeting.Placement, then request.Request) request.Request {
+// removeRow returns the request that takes p off the agenda. An election that has no
+// candidates goes with the row of its vote.
+func removeRow(c *ui.Context, p meeting.Placement) request.Request {
 	m, t := c.Meeting, c.Meeting.Title(p.Title)
 	bodies := m.EventsToReplaceRows([]meeting.Placement{p}, nil, nil, c.NewID)
 	isBare := p.Part == meeting.Balloting && t != nil && len(t.Nominees) == 0
 	if removed := (meeting.TitleRemoved{Title: p.Title}); isBare && !m.IsSample(t) && c.CheckFunc(removed)() == nil {
 		bodies = slices.Insert(bodies, 0, meeting.Body(removed))
 	}
-	return agendaedit.OrError(c.RecordTogether(bodies, then))
+	return agendaedit.OrError(c.RecordTogether(bodies, nil))
 }
 
-// RemoveRowAction returns the action of Del for the row p; see [RemoveRow].
+// RemoveRowAction returns the action of Del for the row p; see [removeRow].
 func RemoveRowAction(c *ui.Context, p meeting.Placement) ui.Action {
 	return ui.Action{
 		Keys: []string{"delete"}, Command: text.RowRemove, RecordsAtOnce: true, DisabledReason: checkRowChanges(c, p),
-		Do: func() request.Request { return RemoveRow(c, p, nil) },
+		Do: func() request.Request { return removeRow(c, p) },
 	}.OnRowOf(text.BusinessRows, text.BusinessName(c, c.Meeting, p))
 }
 

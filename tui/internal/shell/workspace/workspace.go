@@ -82,10 +82,6 @@ func (w *Workspace) Enter(pane *editorpane.Editor, intros string) {
 
 // GoTo selects what to names, and shows its screen. It presses none of its keys.
 func (w *Workspace) GoTo(to ui.GoTo) {
-	if to.StopEditing {
-		w.Editor.StopEditing()
-		w.editing.opener = nil
-	}
 	if to.Title != "" {
 		w.Nominations.SelectTitle(w.Meeting(), to.Title)
 		w.Nominations.Seek(w.Meeting(), meeting.Finding{Title: to.Title, ID: to.Nominee})

@@ -8,8 +8,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
 )
 
 func TestKinds_EnglishGolden(t *testing.T) {
@@ -36,7 +36,7 @@ func TestMinutes_ActionOwnersKeepAsterisks(t *testing.T) {
 	var got string
 	for _, b := range paper.Minutes(m).Body {
 		if item, ok := b.(paper.Item); ok {
-			got += prose.RunsText(item.Runs)
+			got += document.RunsText(item.Runs)
 		}
 	}
 	if want := "*a*: Send all of (with *b*; due: *c*)"; !strings.Contains(got, want) {

@@ -91,6 +91,18 @@ func Wrap(s string, w int) []string {
 	return out
 }
 
+// WrapHanging wraps s to w cells, with prefix before the first line and a
+// matching indent before the others.
+func WrapHanging(prefix, s string, w int) []string {
+	prefixWidth := Width(prefix)
+	lines := Wrap(s, max(1, w-prefixWidth))
+	for i, l := range lines {
+		lines[i] = prefix + l
+		prefix = strings.Repeat(" ", prefixWidth)
+	}
+	return lines
+}
+
 // appendWrapped appends the lines of the paragraph s to lines.
 func appendWrapped(lines []string, s string, w int) []string {
 	used := len(s) - len(strings.TrimLeft(s, " "))

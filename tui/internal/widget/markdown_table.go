@@ -55,10 +55,10 @@ func drawMarkdownPairs(cells [][]string, width int) (rows [][]string) {
 		var lines []string
 		left := row[0]
 		if Width(left) > leftWidth {
-			lines, left = wrapHanging(markdownColumnGap, withBreakableSpaces(left), width), ""
+			lines, left = wrapMarkdown(markdownColumnGap, withBreakableSpaces(left), width), ""
 		}
 		prefix := markdownColumnGap + Fit(left, leftWidth) + markdownColumnGap
-		rows = append(rows, append(lines, wrapHanging(prefix, row[1], width)...))
+		rows = append(rows, append(lines, wrapMarkdown(prefix, row[1], width)...))
 	}
 	return rows
 }

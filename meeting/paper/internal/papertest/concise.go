@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/minutes"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/votes"
@@ -80,7 +81,7 @@ func (h *Meeting) checkConciseMinutes() {
 			h.T.Errorf("the concise minutes have an empty column in %v", t)
 		}
 		for _, flaw := range []string{"%!", "{", ": .", ": ;", "()", " ,", " ."} {
-			if text := prose.RunsText(prose.RunsOfBlock(b)); strings.Contains(text, flaw) {
+			if text := document.RunsText(prose.RunsOfBlock(b)); strings.Contains(text, flaw) {
 				h.T.Errorf("the concise minutes have %q in %q", flaw, text)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 )
 
@@ -24,7 +25,7 @@ func (h *Meeting) FirstBallotDocument() paper.Document {
 // PlainText returns the text of the paragraph b without its formatting, or "" for another block.
 func PlainText(b paper.Block) string {
 	p, _ := b.(paper.Paragraph)
-	return prose.RunsText(p.Runs)
+	return document.RunsText(p.Runs)
 }
 
 // WantInDocument checks that d, including its headings and signatures, contains
@@ -70,9 +71,10 @@ func BodyLines(d paper.Document) []string {
 		case paper.Heading:
 			out = append(out, strings.Repeat("#", b.Level)+" "+b.Text)
 		case paper.Paragraph:
-			out = append(out, map[bool]string{true: "> "}[b.Quote]+prose.RunsText(b.Runs))
+			out = append(out, map[bool]string{true: "> "}[b.Quote]+document.RunsText(b.Runs))
 		case paper.Item:
-			out = append(out, strings.Repeat("  ", max(0, b.Level-1))+cmp.Or(b.Marker, "-")+" "+prose.RunsText(b.Runs))
+			indent := strings.Repeat("  ", max(0, b.Level-1))
+			out = append(out, indent+cmp.Or(b.Marker, "-")+" "+document.RunsText(b.Runs))
 		case paper.Table:
 			for _, row := range b.Rows {
 				out = append(out, strings.Join(row, " | "))

@@ -18,7 +18,7 @@ import (
 // sceneActions returns the actions that choose what the room view shows.
 func sceneActions(c *ui.Context) []ui.Action {
 	show := ui.DialogAction(nil, text.RoomShow, nil, func() dialog.Dialog { return scenePicker(c) })
-	show.Variants = []ui.Action{action(text.ShowDirections, showDirections)}
+	show.Variants = []ui.Action{ui.RequestAction(text.ShowDirections, showDirections)}
 	return []ui.Action{show, ui.DialogAction(nil, text.SceneBreak, nil, func() dialog.Dialog { return breakForm(c) })}
 }
 

@@ -116,11 +116,11 @@ func (p *Projector) Ask(then request.Request) request.Request {
 
 // setupActions returns the commands that choose and test the setup.
 func (p *Projector) setupActions(c *ui.Context, isPlanning bool) []ui.Action {
-	choose := action(text.ProjectorChoose, p.Ask(nil))
+	choose := ui.RequestAction(text.ProjectorChoose, p.Ask(nil))
 	if isPlanning && p.offersSetup(c.Meeting) {
 		choose.Keys = []string{"ctrl+r"}
 	}
-	actions := []ui.Action{choose, action(text.TestSlideName, ui.WithContext(p.showTestSlide))}
+	actions := []ui.Action{choose, ui.RequestAction(text.TestSlideName, ui.WithContext(p.showTestSlide))}
 	if p.IsMirrored() {
 		actions = append(actions, p.writingAction())
 	}

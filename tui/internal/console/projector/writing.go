@@ -14,7 +14,7 @@ func (p *Projector) writingAction() ui.Action {
 	if p.privacy.ShowsWriting {
 		name, report = text.WritingHide, text.WritingHidden
 	}
-	return action(name, ui.WithContext(func(c *ui.Context) request.Request {
+	return ui.RequestAction(name, ui.WithContext(func(c *ui.Context) request.Request {
 		p.privacy.ShowsWriting = !p.privacy.ShowsWriting
 		return ui.Notify{Text: c.T(report)}
 	}))

@@ -12,7 +12,7 @@ func (l *List) ExportActions() []ui.Action {
 	if len(l.Meetings) == 0 {
 		return nil
 	}
-	return []ui.Action{requestAction(text.BookExport, l.OnceRead(l.openExportMenu), "f7")}
+	return []ui.Action{ui.RequestAction(text.BookExport, l.OnceRead(l.openExportMenu), "f7")}
 }
 
 func (l *List) openExportMenu(c *ui.Context) request.Request {
@@ -37,7 +37,7 @@ func (l *List) handOverAction() ui.Action {
 	if len(l.Meetings) == 0 {
 		return ui.Action{Command: text.HandOverName, DisabledReason: ui.FixedReason(text.ErrNoMeetings)}
 	}
-	return requestAction(text.HandOverName, l.OnceRead(func(*ui.Context) request.Request {
+	return ui.RequestAction(text.HandOverName, l.OnceRead(func(*ui.Context) request.Request {
 		if b := l.currentBook(); b != nil && l.isRead {
 			return l.HandOver(l.library, b)
 		}

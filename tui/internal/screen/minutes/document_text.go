@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // hasText reports whether any part of the documents, from the letterhead to the annexes, contains s.
@@ -35,9 +36,9 @@ func blockTexts(blocks []paper.Block) (texts []string) {
 		case paper.Heading:
 			texts = append(texts, b.Text)
 		case paper.Paragraph:
-			texts = append(texts, runsText(b.Runs))
+			texts = append(texts, document.RunsText(b.Runs))
 		case paper.Item:
-			texts = append(texts, runsText(b.Runs))
+			texts = append(texts, document.RunsText(b.Runs))
 		case paper.Table:
 			texts = append(texts, tableTexts(b)...)
 		case paper.Sheet:
@@ -57,11 +58,4 @@ func tableTexts(t paper.Table) []string {
 		}
 	}
 	return texts
-}
-
-func runsText(runs []paper.Run) (joined string) {
-	for _, r := range runs {
-		joined += r.Text
-	}
-	return joined
 }

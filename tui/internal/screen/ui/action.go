@@ -219,6 +219,11 @@ func (c *Context) BulkRecordAction(n int, keys []string, name *text.Command, b m
 	return a
 }
 
+// RequestAction returns an action that makes the fixed request r.
+func RequestAction(name *text.Command, r request.Request, keys ...string) Action {
+	return Action{Keys: keys, Command: name, Do: func() request.Request { return r }}
+}
+
 // DialogAction returns an action that builds a dialog and opens it.
 // disabledReason may be nil.
 func DialogAction(keys []string, name *text.Command, disabledReason func() error, build func() dialog.Dialog) Action {

@@ -63,16 +63,13 @@ func readOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	names := roomview.Scene{Kind: roomview.Result, ID: r.ID}
 	table := roomview.Scene{Kind: roomview.ResultTable, ID: r.ID}
-	show := func(name *text.Command, s ui.ShowScene, keys ...string) ui.Action {
-		return ui.Action{Keys: keys, Command: name, Do: func() request.Request { return s }}
-	}
-	toggle := show(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: revealed}, "space")
+	toggle := ui.RequestAction(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: revealed}, "space")
 	if c.RoomChoice.VisibleScene(c.Meeting) == table {
 		back := ui.ShowScene{} // let the room view follow the meeting
 		if revealed != 0 {
 			back = ui.ShowScene{Scene: names, WinnersShown: revealed}
 		}
-		toggle = show(text.ReadNames, back, "space")
+		toggle = ui.RequestAction(text.ReadNames, back, "space")
 	}
 
 	soleWinner := winners == 1 && !roomview.HasUnsettledTie(r) && !hasEarlierWinners(c.Meeting, r)
@@ -80,10 +77,11 @@ func readOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case soleWinner && revealed != roomview.BeforeWinners:
 		return []ui.Action{toggle}
 	case revealed == 0 || revealed > winners:
-		return []ui.Action{toggle, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}
+		return []ui.Action{toggle, ui.RequestAction(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}
 	}
 	step := max(0, revealed) + 1
-	next := show(text.AdHoc(revealStepLabel(r, step)), ui.ShowScene{Scene: names, WinnersShown: step}, "enter")
+	reveal := ui.ShowScene{Scene: names, WinnersShown: step}
+	next := ui.RequestAction(text.AdHoc(revealStepLabel(r, step)), reveal, "enter")
 	next.RecordsAtOnce = true
 	return []ui.Action{next, toggle}
 }

@@ -177,16 +177,7 @@ func WantOnceInDocument(t *testing.T, documents []paper.Document, texts ...strin
 // run of spaces counts as one.
 func WantDocument(t *testing.T, documents []paper.Document, texts ...string) {
 	t.Helper()
-	var out strings.Builder
-	if err := export.Markdown(&out, documents[0]); err != nil {
-		t.Fatal(err)
-	}
-	got := strings.Join(strings.Fields(out.String()), " ")
-	for _, want := range texts {
-		if !strings.Contains(got, want) {
-			t.Errorf("no %q in\n%s", want, got)
-		}
-	}
+	WantInDocument(t, documents[0], texts...)
 }
 
 // WantInBothMinutes fails unless the concise minutes and the full record both contain each

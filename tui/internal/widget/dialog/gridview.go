@@ -133,7 +133,7 @@ func (g *Grid) footerLines(f widget.Frame) []string {
 	position := g.spec.Rows[g.row].Name + " · " + g.spec.Cols[g.col].Name
 	footer := append([]string{""}, widget.StyleLines(f.Theme.Title, widget.Wrap(position, f.W-4))...)
 	if g.errText != "" {
-		footer = append(footer, widget.StyleLines(f.Theme.Bad, wrapWithPrefix("! ", g.errText, f.W-4))...)
+		footer = append(footer, widget.StyleLines(f.Theme.Bad, widget.WrapHanging("! ", g.errText, f.W-4))...)
 	}
 	if g.cancelPending {
 		footer = append(footer, f.Theme.Warn.Render(f.T(text.FormLeave)))

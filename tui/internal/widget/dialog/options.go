@@ -24,7 +24,7 @@ const (
 func (fm *Form) drawOptions(f widget.Frame, layout fieldLayout) (lines []string, isPartial bool) {
 	options, chosen := fm.fields[fm.focus].Choice.Options, fm.chosen[fm.focus]
 	label := func(i int) string { return cmp.Or(options[i], f.T(text.FormNotChosen)) }
-	chosenLines := wrapWithPrefix(ChosenMark, label(chosen), f.W)
+	chosenLines := widget.WrapHanging(ChosenMark, label(chosen), f.W)
 	count := min(len(options), max(1, layout.optionLines-len(chosenLines)+1))
 	first := min(max(0, chosen-count/2), len(options)-count)
 	for i := first; i < first+count; i++ {

@@ -1,6 +1,7 @@
 package ballots
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"slices"
@@ -135,9 +136,7 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 	if v == nil {
 		v = &vote{rule: tally.Rule{Paper: ranked.Paper, Quota: file.Seats}}
 	}
-	if v.title == "" {
-		v.title = file.Title
-	}
+	v.title = cmp.Or(v.title, file.Title)
 
 	recount := func(lots []ranked.Lot) (tally.Verdict, error) {
 		return ranked.CountBallotPapers(toRankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)

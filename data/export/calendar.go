@@ -38,10 +38,7 @@ func Calendar(w io.Writer, m *meeting.Meeting) (err error) {
 	}
 	e.SetSummary(info.Title)
 	e.SetLocation(cmp.Or(info.Place, info.City))
-	var agenda []string
-	for _, it := range m.Items {
-		agenda = append(agenda, it.Heading())
-	}
+	agenda := mapSlice(m.Items, func(it *meeting.Item) string { return it.Heading() })
 	e.SetDescription(strings.Join(agenda, "\n"))
 	return c.SerializeTo(w, ics.WithNewLineWindows)
 }

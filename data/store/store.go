@@ -137,9 +137,7 @@ func OpenWith(path string, o Options) (*Store, error) {
 	if err != nil {
 		return nil, fault.Opening(path, err)
 	}
-	if o.Wait == 0 {
-		o.Wait = lockTimeout
-	}
+	o.Wait = cmp.Or(o.Wait, lockTimeout)
 	s := &Store{path: abs, readOnly: o.ReadOnly, findBackup: o.Newest, faultHook: o.Fault, changed: make(chan struct{})}
 	if err := s.open(o.Create, o.Wait); err != nil {
 		return nil, err

@@ -71,9 +71,7 @@ func (b workbook) uniqueWorksheetName(s string) string {
 		}
 		return r
 	}, strings.ReplaceAll(s, ": ", " - ")), "' ")
-	if plain == "" {
-		plain = b.typography.TableLabel
-	}
+	plain = cmp.Or(plain, b.typography.TableLabel)
 	name := truncateWorksheetName(plain, excelize.MaxSheetNameLength)
 	for n := 2; b.names[strings.ToLower(name)]; n++ {
 		mark := fmt.Sprintf(" (%d)", n)

@@ -1,6 +1,8 @@
 package word
 
 import (
+	"cmp"
+
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/paper"
 )
@@ -55,9 +57,7 @@ const customStyleAttr = ` w:customStyle="1"`
 // writeStyle writes a paragraph style in schema order (CT_Style, CT_PPrBase,
 // CT_RPr).
 func (x *writer) writeStyle(s layout.Style, custom string) {
-	if s.Base == "" {
-		s.Base = layout.StyleNormal
-	}
+	s.Base = cmp.Or(s.Base, layout.StyleNormal)
 	x.writeRawf(`<w:style w:type="paragraph"%s w:styleId="%s">`, custom, s.ID)
 	x.writeRawf(`<w:name w:val="%s"/><w:basedOn w:val="%s"/>`, s.Name, s.Base)
 	if s.Next != "" {

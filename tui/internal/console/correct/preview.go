@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/console/cascade"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
@@ -128,11 +129,8 @@ func changeHeading(c *ui.Context, change meeting.ResultChange) string {
 		return heading + ": " + countview.MotionVotesLine(c.Frame, r, r.Verdict)
 	}
 
-	var totals []string
-	for _, n := range r.Verdict.Names {
-		totals = append(totals, n.Name+" "+r.FormatVotes(c.Lang, n.Agree))
-	}
-	return heading + ": " + strings.Join(totals, ", ")
+	total := func(n tally.NameResult) string { return n.Name + " " + r.FormatVotes(c.Lang, n.Agree) }
+	return heading + ": " + ui.JoinNames(r.Verdict.Names, total)
 }
 
 // hasPublicTotals reports whether the room may see the corrected totals of r. If it did not watch the

@@ -96,11 +96,7 @@ func (s *Screen) selectedAward(c *ui.Context, entries []*meeting.Registration) *
 // previousStrikeOffReasons returns the reasons for which entries have been
 // struck off. They are offered for completion because they tend to recur.
 func previousStrikeOffReasons(m *meeting.Meeting) []string {
-	var out []string
-	for _, r := range m.WholeFunnel().Reasons {
-		out = append(out, r.Reason)
-	}
-	return out
+	return ui.Labels(m.WholeFunnel().Reasons, func(r meeting.StruckFor) string { return r.Reason })
 }
 
 // registerAllMembersAction returns the action that registers every member that

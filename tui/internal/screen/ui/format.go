@@ -20,11 +20,7 @@ func FormatDuration(f widget.Frame, d time.Duration) string {
 
 // JoinNames formats each element of list and joins the results with commas.
 func JoinNames[T any](list []T, format func(T) string) string {
-	names := make([]string, len(list))
-	for i, x := range list {
-		names[i] = format(x)
-	}
-	return strings.Join(names, ", ")
+	return strings.Join(Labels(list, format), ", ")
 }
 
 // JoinParts joins the non-empty strings with " · ".

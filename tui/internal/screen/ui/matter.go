@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"cmp"
+
 	"thuky/meeting"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -15,9 +17,7 @@ func MatterQuestion[T any](
 	c *Context, wording Question[T], current meeting.Matter, set func(*T, meeting.Matter),
 ) Question[T] {
 	label, proposed := LabelFunc(c, text.Matters), meeting.MatterOf(wording.Value)
-	if current == "" {
-		current = proposed
-	}
+	current = cmp.Or(current, proposed)
 	q := ChoiceQuestion(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), current, label, set)
 	q.NotPrinted = text.ChoiceNotPrinted
 	if current == proposed {

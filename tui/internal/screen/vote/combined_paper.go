@@ -15,10 +15,7 @@ import (
 // all the given elections on one combined ballot paper. The other opens a vote
 // on the election t alone.
 func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Title) ui.Question[startAnswers] {
-	var names []string
-	for _, o := range titles {
-		names = append(names, o.Name)
-	}
+	names := ui.Labels(titles, func(o *meeting.Title) string { return o.Name })
 	label := func(combined bool) string {
 		if combined {
 			return c.T(text.CombinedPaperHeading, len(titles))

@@ -51,9 +51,9 @@ var (
 // Places guesses where the meeting is held.
 func (h Head) Places(locale meeting.Locale) []Guess[string] {
 	var guesses []Guess[string]
-	cells := h.cells()
-	for _, p := range labelledValues(splitAtLabels(cells), anyPlaceLabel) {
-		guesses = append(guesses, p.guess(strings.TrimRight(p.text, ".;,|-– "), labelledPlace))
+	cells := splitAtLabels(h.cells())
+	for _, p := range labelledValues(cells, anyPlaceLabel) {
+		guesses = append(guesses, p.guess(strings.TrimRight(p.text, ".;"), labelledPlace))
 	}
 
 	for _, p := range h.passages() {
@@ -74,37 +74,41 @@ func (h Head) Places(locale meeting.Locale) []Guess[string] {
 			guesses = append(guesses, p.guess(place, placeOfStart))
 		} else if weight := p.weighAsPlace(i > 0 && hasStart(cells[i-1].text)); weight > 0 && i > 0 {
 			guesses = append(guesses, p.guess(strings.TrimRight(p.text, ",.;"), weight))
-		} else if place := afterStart(p.text); place != "" && !p.isProse() {
-			guesses = append(guesses, p.guess(place, besideStart))
-		} else if place := p.afterTime(locale); place != "" {
+		} else if place := p.afterStart(locale); place != "" {
 			guesses = append(guesses, p.guess(place, besideStart))
 		}
 	}
 	return likeliestNames(guesses, besideStart)
 }
 
-// splitAtLabels divides each cell such as "Date: 5 May Time: 7 pm Location: Library" into its details.
+// splitAtLabels divides each of cells into its details, as [cutDetail] does.
 func splitAtLabels(cells []passage) (details []passage) {
 	for _, cell := range cells {
-		words, start := strings.Fields(cell.text), 0
-		for i := range words {
-			detail, rest := strings.Join(words[start:i], " "), strings.Join(words[i:], " ")
-			if strings.ContainsAny(detail, ":0123456789") && strings.Contains(rest, ":") && isLabelledDetail(rest) {
-				details, start = append(details, passage{detail, cell.lines}), i
-			}
+		for detail, rest := cutDetail(cell.text); detail != ""; detail, rest = cutDetail(rest) {
+			details = append(details, passage{detail, cell.lines})
 		}
-		details = append(details, passage{strings.Join(words[start:], " "), cell.lines})
 	}
 	return details
 }
 
-// remarkWords start the words after a time that name no place, in the form of name.Search.
-var remarkWords = strings.Fields(`after all approx before bring du everyone finish followed following for members
-	please prompt promptly sharp start tba tbc tbd tea to until with`)
+// cutDetail divides a line such as "Place: Library, Date: 5 May" before its next label. rest is empty if it has none.
+func cutDetail(line string) (detail, rest string) {
+	for i, r := range line {
+		detail, rest = line[:i], line[i:]
+		if r == ' ' && strings.ContainsAny(detail, ":0123456789") && strings.Contains(rest, ":") && isLabelledDetail(rest) {
+			return strings.TrimRight(detail, ",;|-– "), strings.TrimLeft(rest, ",;|-– ")
+		}
+	}
+	return line, ""
+}
 
-// afterTime returns the words that follow the time in a line such as "5 May, 3 pm, the workshop". It returns ""
-// if they are a remark, or are not set off from the time.
-func (p passage) afterTime(locale meeting.Locale) string {
+// remarkWords start the words after a time that name no place, in the form of name.Search.
+var remarkWords = strings.Fields(`after all apologies approx before bring du everyone finish followed following for
+	members please prompt promptly sharp start tba tbc tbd tea to until with`)
+
+// afterStart returns the words that follow the date and the time in a line such as "5 May | The Swan" or
+// "5 May, 3 pm, the workshop". It returns "" if they are a remark, or are not set off.
+func (p passage) afterStart(locale meeting.Locale) string {
 	const longest = 8 // words
 
 	start, rest := dates.CutAfterStart(locale, p.text)
@@ -115,14 +119,16 @@ func (p passage) afterTime(locale meeting.Locale) string {
 		place = afterFirst
 	}
 
-	words, called := strings.Fields(name.Search(place)), passage{text: place}
+	words, searched := strings.Fields(place), name.Search(place)
 	isSetOff := isIntroduced || first == "the" || strings.HasSuffix(start, ",") || !strings.HasPrefix(rest, first)
-	switch {
-	case !isSetOff, len(words) == 0, len(words) > longest, !anyTimeOfDay().MatchString(start), p.isAboutOtherDay():
+	switch opening, _, _ := strings.Cut(searched, " "); {
+	case !isSetOff, searched == "", len(words) > longest, namesMeeting(place), isCaptioned(place), hasStart(place):
 		return ""
-	case slices.Contains(remarkWords, words[0]), notPlace().MatchString(strings.TrimPrefix(name.Search(place), "the ")):
+	case len(words) > 1 && capital.StartsEach(words) && first != "All" && !p.isProse(): // not "All Welcome"
+		return place
+	case !anyTimeOfDay().MatchString(start), p.isAboutOtherDay(), p.matches(otherTime), place[0] == '(':
 		return ""
-	case p.matches(otherTime), called.matches(meetingWord), isCaptioned(place), hasStart(place), place[0] == '(':
+	case slices.Contains(remarkWords, opening), notPlace().MatchString(strings.TrimPrefix(searched, "the ")):
 		return ""
 	}
 	return capital.First(place)
@@ -130,19 +136,6 @@ func (p passage) afterTime(locale meeting.Locale) string {
 
 // hasStart reports whether line has a date or a time of day.
 func hasStart(line string) bool { return anyTimeOfDay().MatchString(line) || dates.HasDate(line) }
-
-// afterStart returns the last part of a line such as "7 pm | The Swan", or "" if line has no start before it.
-func afterStart(line string) string {
-	parts := partBreak().Split(line, -1)
-	last := strings.Trim(parts[len(parts)-1], " .()")
-	words := strings.Fields(last)
-	isRemark := namesMeeting(last) || strings.HasPrefix(last, "All ") // "All Welcome"
-	isName := len(words) > 1 && capital.StartsEach(words) && !isRemark && !isCaptioned(last)
-	if !isName || hasStart(last) || !hasStart(line) {
-		return ""
-	}
-	return last
-}
 
 var partBreak = lazy.Regexp(`, | [-–—|•·@] `)
 

@@ -62,6 +62,7 @@ func TestHead_GuessesOrganisation(t *testing.T) {
 func TestHead_GuessesPlaceOnLineOfStart(t *testing.T) {
 	for line, want := range map[string]string{
 		"5 May 2027, 3pm, the workshop":                    "The workshop",
+		"5 May, 3pm, the workshop, Mill Lane":              "The workshop, Mill Lane",
 		"5 May 2027 at 3pm in the old boat shed":           "The old boat shed",
 		"3pm, Wednesday 5 May 2027 - Ada's kitchen":        "Ada's kitchen",
 		"14h00 ngày 5/5/2027, nhà ông Tám":                 "Nhà ông Tám",

@@ -46,6 +46,9 @@ func TestDue_KeepsWordsOfPlainDeadline(t *testing.T) {
 		"Lena to send the accounts by next Friday":       "next Friday",
 		"Ring by the end of March, and report.":          "the end of March",
 		"Ring before the next meeting and report":        "the next meeting",
+		"Nộp sổ trước cuối tháng 8/2029.":                "cuối tháng 8/2029",
+		"Nộp sổ chậm nhất cuối quý II.":                  "cuối quý II",
+		"Ring by next Fri at noon":                       "next Fri",
 	} {
 		if got := label.Due(meeting.Locale{}, words, day); got != want {
 			t.Errorf("%q gives %q, want %q", words, got, want)
@@ -64,6 +67,8 @@ func TestDue_KeepsWordsOfPlainDeadline(t *testing.T) {
 		"Raise the fee by 2", "Park by the end of the lane", "Discuss it next week", "Book the next meeting",
 		"Sign before the meeting", "Reply by next post", "Go by this route", "Pay what is due", "Side by side",
 		"Widen it by 5 metres", "Sweep before the end", "Replace it by the next size", "Plan next year's fair",
+		"Raise the fee by 5 next year", "Rà soát các hợp đồng hết hạn cuối năm nay.",
+		"Báo cáo kết quả đạt được trong quý I.",
 	} {
 		if got := label.Due(meeting.Locale{}, words, day); got != "" {
 			t.Errorf("%q gives %q", words, got)

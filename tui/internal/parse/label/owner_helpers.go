@@ -9,12 +9,12 @@ import (
 var (
 	// groupKinds may precede a name, as in "các sở Tư pháp, Nội vụ".
 	groupKinds = strings.Split("các,một số,có,sở,ban,phòng,vụ,cục,tổ,trường,xã,phường,huyện,đồng chí,đ/c,thầy cô,"+
-		"giáo viên,cá nhân", ",")
+		"giáo viên,cá nhân,bên", ",")
 	// groupEnds close the description of a group whose members have no names.
 	groupEnds = strings.Split("liên quan,có liên quan,khác,còn lại,chức năng,chuyên môn,trực thuộc,thành viên,đơn vị,"+
 		"cơ quan,ngành,bộ phận,địa phương,trong cụm,trong khối,thuộc bộ,thuộc sở", ",")
 	// englishHelpers are such groups in English.
-	englishHelpers = []string{"others", "other members", "helpers", "volunteers", "team", "her team", "his team"}
+	englishHelpers = strings.Split("others,other members,helpers,volunteers,team,the team,her team,his team", ",")
 )
 
 // cutUnnamedHelpers returns the task that follows words such as "và các đơn vị liên quan" or "and others".
@@ -24,7 +24,7 @@ func cutUnnamedHelpers(rest string) (task string, found bool) {
 	if after, isEnglish := cutPhrase(task, englishHelpers); isEnglish {
 		return after, isJoined && startsWithPhrase(after, assigningWords...)
 	}
-	if !isJoined || !startsWithPhrase(task, "các", "một số") {
+	if !isJoined || !startsWithPhrase(task, "các", "một số", "đơn vị liên quan", "đơn vị có liên quan") {
 		return "", false
 	}
 

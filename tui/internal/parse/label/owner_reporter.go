@@ -10,7 +10,8 @@ import (
 var (
 	// reportingVerbs follow the name of somebody who only spoke. So does any English verb in "-ed".
 	reportingVerbs = strings.Split("said,says,told,thought,thinks,felt,spoke,gave,had,has not,reports that,notes,"+
-		"cho biết,cho hay,cho rằng,có ý kiến,đã,kiến nghị,nêu,nhận xét,nói,phản ánh,phát biểu,thắc mắc", ",")
+		"brought,found,heard,saw,wrote,cho biết,cho hay,cho rằng,có ý kiến,đã,kiến nghị,nêu,nhận xét,nói,phản ánh,"+
+		"phát biểu,thắc mắc", ",")
 	// acceptingVerbs are in the past tense too, but give the task to their subject.
 	acceptingVerbs = strings.Split("agreed to,appointed to,asked to,authorised,authorized,delegated,instructed to,"+
 		"need,offered to,promised to,requested to,tasked,volunteered,had agreed to,đã nhận,đã được giao", ",")
@@ -28,7 +29,7 @@ func (r ownerReader) mayOnlyReport(l nameList) bool {
 		return hasSeveralSentences && !l.isGiven && r.namedInLaterClause(l.rest).count > 0
 	case hasSeveralSentences:
 		return true
-	case startsWithPhrase(l.rest, assigningWords...), startsWithPhrase(l.rest, "chủ trì"): // "…, đ/c Hà phối hợp"
+	case startsWithPhrase(l.rest, "will", "shall", "sẽ", "chủ trì"): // whoever follows only helps
 		return false
 	}
 	return startsWithReport(withoutAside(l.rest)) || r.namedInLaterClause(l.rest).count > 0
@@ -50,7 +51,7 @@ func startsWithReport(rest string) bool {
 // text, as in "… sticks and Ed is to oil it" and "… bị hỏng, giao đ/c Hà sửa".
 func (r ownerReader) namedInLaterClause(text string) nameList {
 	for _, at := range wordStarts(text) {
-		followsMark := endsWithAny(text[:at], ",;") || startsSentence(text, at)
+		followsMark := endsWithAny(text[:at], ",;:-–—") || startsSentence(text, at)
 		if !followsMark && !strings.HasSuffix(text[:at], " and ") && !strings.HasSuffix(text[:at], " so ") {
 			continue
 		}

@@ -50,7 +50,7 @@ func TestOwners_OfEverydayTasks(t *testing.T) {
 		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.")
 	wantOwners(t, ministry, "Văn phòng Bộ",
 		"Giao Văn phòng Bộ kiểm tra sổ sách.", "Giao Văn phòng Bộ tổng hợp.", "Giao Văn phòng lập dự toán.",
-		"Giao Văn phòng tổ chức hội nghị sơ kết.", "Văn phòng Bộ tham mưu kế hoạch.",
+		"Giao Văn phòng tổ chức hội nghị sơ kết.", "Văn phòng Bộ tham mưu kế hoạch.", "Giao Văn phòng tổng hợp, báo cáo.",
 		"Giao Văn phòng Bộ chủ trì, phối hợp với các đơn vị liên quan soạn quy chế.")
 }
 
@@ -65,6 +65,8 @@ func TestOwners_LeaveOutReporter(t *testing.T) {
 		{kiteClub, "Ada Reed (Chair) raised the roof; the builder is to be rung", "Ada Reed"},
 		{kiteClub, "Ada Reed has the key, so Lena will fetch it", "Lena Frost"},
 		{kiteClub, "Ada to step down. Cy to find a successor", "Ada Reed"},
+		{kiteClub, "Ada Reed wrote about the hedge - Cy to chase", "Cy Marsh"},
+		{kiteClub, "Ada: hedge uncut, Cy to chase", "Cy Marsh"},
 		{school, "Đ/c Hà báo cáo máy chiếu bị hỏng, giao đ/c Khôi sửa.", "Tạ Minh Khôi"},
 		{school, "Đ/c Hà báo cáo việc thu quỹ. Đ/c Khôi nhắc các lớp.", "Tạ Minh Khôi"},
 		{school, "Đ/c Hà phản ánh mái dột, cần sửa ngay.", "Phạm Thu Hà"},
@@ -88,7 +90,9 @@ func TestOwners_IgnoreUnnamedHelpers(t *testing.T) {
 		"Giao Văn phòng Bộ và các sở, ban, ngành liên quan tổ chức hội thi.", "Giao Văn phòng Bộ và các trường báo cáo.")
 	wantOwners(t, ministry, "Văn phòng Bộ, Thanh tra Bộ", "Giao Văn phòng Bộ, Thanh tra Bộ và các đơn vị khác rà soát.")
 	wantOwners(t, school, "Phạm Thu Hà", "Giao đ/c Hà và các đồng chí khác sắp xếp hội trường.")
-	wantOwners(t, kiteClub, "Lena Frost", "Lena and others to clear the shed")
+	wantOwners(t, kiteClub, "Lena Frost", "Lena and others to clear the shed", "Lena and the team to paint it")
+	wantOwners(t, ministry, "Thanh tra Bộ", "Giao Thanh tra Bộ và đơn vị liên quan xây dựng dự toán.",
+		"Giao Thanh tra Bộ và các bên liên quan lập dự toán.")
 
 	wantOwners(t, ministry, "", "Giao Văn phòng Bộ và các Vụ Pháp chế, Tổ chức lập dự toán.",
 		"Giao Văn phòng Bộ và các đơn vị liên quan và Cục Con nuôi soạn.", "Giao Văn phòng Bộ và các vụ pháp chế soạn.",

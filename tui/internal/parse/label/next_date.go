@@ -65,10 +65,10 @@ func MayGiveNextDate(line string) bool {
 
 	isAboutMeeting := hasAnyWord(read.Words, "meet", "meeting", "mtg", "donm", "agm", "reconvene", "adjourned",
 		"see you", "họp", "hội nghị", "đại hội")
-	looksBack := hasAnyWord(read.Words, "last", "previous", "before", "minutes", "was held", "met",
+	looksBack := hasAnyWord(read.Words, "last", "previous", "before", "minutes", "was held", "met", "as of",
 		"trước", "vừa qua", "biên bản")
 	_, deadline := dateAfterDeadlinePhrase(meeting.Locale{}, read.Words, longAgo)
-	return leadsToDate(line) || (isAboutMeeting && !looksBack && deadline == "")
+	return StartsWithDate(line) || ((isAboutMeeting || leadsToDate(line)) && !looksBack && deadline == "")
 }
 
 // withoutFractions returns words without any figures such as "9/12", unless a word such as "on" makes them a date.

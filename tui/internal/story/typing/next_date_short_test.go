@@ -6,6 +6,15 @@ import (
 	"thuky/tui/internal/parse/label"
 )
 
+func TestMayGiveNextDate_IgnoresPastDate(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{"The meeting was held on 3 December.", "As of 31 December, we had £500."} {
+		if label.MayGiveNextDate(line) {
+			t.Errorf("%q may give the next date", line)
+		}
+	}
+}
+
 func TestNextDate_InShorthandIsNotAskedAgain(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

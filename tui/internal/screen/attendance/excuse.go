@@ -45,12 +45,18 @@ func excusePicker(c *ui.Context, u *meeting.Unit, members []dialog.Option) *dial
 		ForNames(who.List{Meeting: c.Meeting, ByAttendee: true}).ReadBy(read).PrivateText()
 }
 
-// excuseStarts are the first words of the usual reasons for an absence.
-var excuseStarts = strings.Fields("đi bận nghỉ bị ốm do vì đang nằm dự away on at ill off sick unwell working family")
+var (
+	// excuseStarts are the first words of the usual reasons for an absence.
+	excuseStarts = strings.Fields("đi bận nghỉ bị ốm nằm away ill sick unwell")
+	// sentenceStarts may start a reason too, or a sentence such as "At 7pm the Chair opened the meeting".
+	sentenceStarts = strings.Fields("do vì đang dự on at off working family")
+)
 
 // isShapedLikeExcuse reports whether typed is a few words that start as a reason does, such as "đi công tác".
 func isShapedLikeExcuse(typed string) bool {
-	const mostWords = 8
 	words := strings.Fields(name.Fold(typed))
-	return len(words) > 0 && len(words) <= mostWords && slices.Contains(excuseStarts, words[0])
+	startsAs := func(starts []string, mostWords int) bool {
+		return len(words) > 0 && len(words) <= mostWords && slices.Contains(starts, words[0])
+	}
+	return startsAs(excuseStarts, 8) || startsAs(sentenceStarts, 4)
 }

@@ -86,6 +86,7 @@ func TestApologies_LeaveSentencesToMinutes(t *testing.T) {
 	wantExcuse(s.Press("enter"), "")
 	s.WantMinutes("On the roof, nothing was reported.")
 
-	s = afterApologies(t).Press("Joan Witby", "enter")
-	wantExcuse(s, "")
+	for _, line := range []string{"Joan Witby", "At 7pm the Chair opened the meeting", "Dự họp có 12 đồng chí"} {
+		wantExcuse(afterApologies(t).Press(line, "enter"), "")
+	}
 }

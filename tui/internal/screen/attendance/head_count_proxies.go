@@ -62,28 +62,26 @@ func withProxiesQuestion(c *ui.Context, questions []ui.Question[headCountAnswers
 	return slices.Insert(questions, 1, q)
 }
 
-// CountAbsentOptions returns the option that makes a quorum by counting the proxies, and the postal votes too if
-// necessary. It returns nil if that is not needed or not enough. Only the organisation's rules can say
-// whether they count, so the option must not be the selected one.
-func CountAbsentOptions(c *ui.Context) []dialog.Option {
+// CountProxiesOptions returns the option that makes a quorum by counting the proxies. It returns nil if that is
+// not needed or not enough. Only the organisation's rules can say whether they count, so the option must not be
+// the selected one.
+func CountProxiesOptions(c *ui.Context) []dialog.Option {
 	if len(c.Meeting.Holdings) == 0 || !c.Meeting.Quorum().IsKnownNotMet() {
 		return nil
 	}
 
-	for _, basis := range []meeting.QuorumBasis{meeting.WithProxies, meeting.WithPost} {
-		set := meeting.QuorumBasisSet{Basis: basis}
-		if m, err := c.Preview(set); err == nil && m.Quorum().Met {
-			label := c.T(text.CountTowardsQuorum[basis], int(m.Quorum().Represented))
-			return []dialog.Option{{Label: label, Result: ui.RecordOf(set)}}
-		}
+	set := meeting.QuorumBasisSet{Basis: meeting.WithProxies}
+	m, err := c.Preview(set)
+	if err != nil || !m.Quorum().Met {
+		return nil
 	}
-	return nil
+	return []dialog.Option{{Label: c.T(text.CountProxies, int(m.Quorum().Represented)), Result: ui.RecordOf(set)}}
 }
 
-// askIfProxiesCount returns the request that offers the [CountAbsentOptions] after a head count, or nil
+// askIfProxiesCount returns the request that offers the [CountProxiesOptions] after a head count, or nil
 // if there are none.
 func askIfProxiesCount(c *ui.Context) request.Request {
-	offers := CountAbsentOptions(c)
+	offers := CountProxiesOptions(c)
 	if offers == nil || c.IsPast {
 		return nil
 	}

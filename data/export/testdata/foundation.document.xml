@@ -44,9 +44,9 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t xml:space="preserve">6. Resolutions</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Quote"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">WHEREAS Quentin Pippinstall has asked to lay down the office of convener; and</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="Quote"/></w:pPr><w:r><w:t xml:space="preserve">WHEREAS the committee has put forward Sabine Medlarby in his place;</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="Quote"/></w:pPr><w:r><w:t xml:space="preserve">IT IS RESOLVED that Sabine Medlarby convene the Orchards Committee from 1 May 2031 for three years.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Adopted unanimously.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="Quote"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">WHEREAS the committee has put forward Sabine Medlarby in his place;</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="Quote"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">IT IS RESOLVED that Sabine Medlarby convene the Orchards Committee from 1 May 2031 for three years.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="BodyText"/><w:keepNext/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Adopted unanimously.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t xml:space="preserve">7. Business carried over</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t xml:space="preserve">10. Close</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="BodyText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">The meeting was due to end at 16:00 UTC and ended at 16:21.</w:t></w:r></w:p>

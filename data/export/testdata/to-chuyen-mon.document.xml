@@ -110,7 +110,7 @@
 </w:tbl>
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Hai nhóm môn đã dự giờ của nhau 06 tiết.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thi đua:</w:t></w:r><w:r><w:t xml:space="preserve"> 04/04 thành viên xếp loại Tốt.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:keepNext/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thi đua:</w:t></w:r><w:r><w:t xml:space="preserve"> 04/04 thành viên xếp loại Tốt.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">IV. THẢO LUẬN</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t xml:space="preserve">1. Buổi học ngoài lớp</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading3"/></w:pPr><w:r><w:t xml:space="preserve">a) Địa điểm</w:t></w:r></w:p>

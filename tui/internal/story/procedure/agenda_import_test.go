@@ -87,7 +87,7 @@ func TestAgendaImport_PreviewShowsEveryLineWithItsRole(t *testing.T) {
 	s.Assert(indent("a) Slates") > indent("2. Roof"), "the sub-item is not indented")
 	s.Want("This number does not follow", "5 items · 4 lines left out · 2 lines to check")
 	s.Press("n")
-	s.Want("may be part of the agenda")
+	s.Want("If this line is an agenda item")
 	s.Press("+")
 	s.Want("Items: 6 · text: 1 · left out: 3 · to check (?): 1")
 }

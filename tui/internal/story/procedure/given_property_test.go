@@ -52,7 +52,7 @@ func planWithOwnLists(t *testing.T, created []meeting.Body, isReversed bool) *st
 		"1. Khai mạc\n2. Bầu 01 Trưởng ban\n3. Ký kết giao ước thi đua\n4. Phát biểu chỉ đạo\n5. Bế mạc",
 		"1. Welcome\n2. Election of one Steward\n3. Directives\n4. Close",
 	}[m.Info.Locale.Lang()])
-	s.Press("enter", "f4")
+	s.Press("f4")
 
 	heading := "Họ tên\tChức vụ"
 	if !m.Info.Form.Persons {

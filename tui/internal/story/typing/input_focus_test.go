@@ -86,7 +86,7 @@ func TestOfficerForm_DoesNotProposeClerk(t *testing.T) {
 	s.WantNot("Ruth Pemberton")
 	s.Press("esc")
 	s.Find("add secretary")
-	s.WantNot("Ruth Pemberton")
+	s.WantRow("Name", "→ Ruth Pemberton") // offered, and not filled in
 }
 
 func TestStatedWinners_NeedNoNominees(t *testing.T) {

@@ -43,9 +43,6 @@ func (s *secretary) prepareFromFiles(c conferenceFiles) {
 			s.press("f4")
 		}
 	}
-	if strings.Contains(s.term.Screen(), "Không còn ai") {
-		s.press("f4")
-	}
 	s.addFromLines(name.Search(c.guest))
 	s.finishPreparing()
 }

@@ -60,7 +60,6 @@ func (c mergingCluster) prepareBeforeMerger() {
 	c.press("f4")
 	c.answer(text.DueSecretary, "Dương Thị Ghi")
 	c.answer(text.DueTellers, "Hồ Văn Đếm")
-	c.press("f4") // no further teller
 	c.answer(text.DueGuests, "Đinh Trọng Nhân", "Thứ trưởng")
 	c.press("f4", "enter") // the form of address
 
@@ -106,7 +105,6 @@ func (c mergingCluster) prepareAfterMerger() {
 
 	c.answer(text.DueSecretary, "Đỗ Thị Xuyến")
 	c.answer(text.DueTellers, "Hồ Văn Đếm")
-	c.press("f4") // no further teller
 	c.answer(text.DueGuests, "Đinh Trọng Nhân", "Thứ trưởng")
 	c.answer(text.DuePledgeText, "Hoàn thành tốt nhiệm vụ năm 2029.")
 	c.attachReport(filepath.Join("..", "merger", "bao-cao-2028.docx"))

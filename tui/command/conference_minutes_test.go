@@ -119,7 +119,7 @@ func (s *secretary) prepareClusterConference() {
 		s.press(plus)
 		s.fillForm(teller)
 	}
-	s.press("esc", toCandidates)
+	s.press(toCandidates)
 	s.press("ctrl+e")
 	s.fillForm("Cờ thi đua ngành Tư pháp", "4")
 	s.press("ctrl+o")

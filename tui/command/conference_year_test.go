@@ -138,7 +138,6 @@ func (y clusterYear) prepareFirstConference() {
 	y.press("f4")
 	y.answer(text.DueSecretary, "Dương Thị Ghi")
 	y.answer(text.DueTellers, "Hồ Văn Đếm")
-	y.press("f4") // no further teller
 	y.answer(text.DueGuests, "Kiều Minh Đạo", "Thứ trưởng")
 	y.press("f4", "enter") // the form of address
 
@@ -170,7 +169,6 @@ func (y clusterYear) prepareSecondConference() {
 
 	y.press("f4", "f4") // the representatives
 	y.answer(text.DueTellers, "Hồ Văn Đếm")
-	y.press("f4") // no further teller
 	y.answer(text.DueGuests, "Kiều Minh Đạo", "Thứ trưởng")
 	y.answer(text.DuePledgeText, "Hoàn thành tốt nhiệm vụ năm 2029.")
 

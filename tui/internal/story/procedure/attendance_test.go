@@ -107,7 +107,6 @@ func TestOfficers_AddAndRemove(t *testing.T) {
 	s.Press("right", "right") // teller
 	s.Fill(story.Keep, "", "", "Đại diện Vụ Hợp tác quốc tế")
 	s.Assert(len(s.M().With(meeting.Teller)) == 1, "no teller was added: %+v", s.M().Officers)
-	s.Press("esc") // no further teller
 	s.WantRow("Đại diện Vụ Hợp tác", text.Roles[meeting.Teller][lang.Vietnamese])
 	s.Press("end", "-")
 	s.Assert(len(s.M().With(meeting.Teller)) == 0, "the teller is still there")

@@ -10,7 +10,7 @@ import (
 
 // remarkWords turn a name or a post into a remark, as in "Ông Bo, Chủ tịch xã phát biểu".
 var remarkWords = strings.Split("phát biểu,đề nghị,báo cáo,cho biết,trình bày,ý kiến,xin,đã,đến,sẽ,không,vắng,"+
-	"said,gave,spoke,left,is,was,will,not", ",")
+	"khai mạc,tặng,chúc,dự và,nêu,đọc,rút,said,gave,spoke,took,thanks,left,is,was,will,not", ",")
 
 // HasNoRemark reports whether line has only names, listed or not, with any titles or a post. "ông Tám" and
 // "Mrs Quill, Head Teacher" do, but "Gus declined" does not.
@@ -21,9 +21,14 @@ func (d *Directory) HasNoRemark(line string) bool {
 		return false
 	}
 	if called, post := CutPost(line); post != "" {
-		isListed := d.Find(called).Fit == Sure // "Lê Văn Dũng, giáo viên yếu" judges him
 		isOffice := roster.IsOffice(post) || roster.NamesParty(capital.First(post))
-		return capital.Starts(post) || (isOffice && !isListed)
+		if d.Find(called).Fit < Likely {
+			return isOffice || capital.Starts(post)
+		}
+
+		// A listed person needs no introduction, so "Ông Bo, Chủ tịch điều hành bầu cử" says what he did.
+		const longestPost = 4 // words
+		return isOffice && capital.Starts(post) && len(strings.Fields(post)) <= longestPost
 	}
 
 	return !slices.ContainsFunc(d.Split(line), func(m Match) bool {

@@ -23,7 +23,9 @@ func TestHasNoRemark(t *testing.T) {
 		"Ông Tám: Cần thêm người trẻ|Ông Trần Văn Ổi, Chủ tịch xã phát biểu chào mừng|cần có cơ cấu nữ|" +
 		"Bà Lê Thị Na, xin phép về sớm|Hội đồng thảo luận, phân tích thành tích|Chủ tọa nêu tiêu chuẩn|" +
 		"anh em nhất trí|cô Hà nghỉ thai sản 6 tháng|Nhất trí 100%|Có ý kiến đề xuất khác|chú ý giữ trật tự|" +
-		"Bà Lê Thị Na, Hiệu trưởng đến muộn|ko co y kien khac"
+		"Bà Lê Thị Na, Hiệu trưởng đến muộn|ko co y kien khac|Gus Pike (Not standing)|Ada Reed - No thanks|" +
+		"Ada Reed, Secretary, took the chair|Ông Tám, Chủ tịch HĐQT điều hành bầu cử|Bà Hà, Tổ trưởng rút tên|" +
+		"Bà Hà, Thư ký thông qua chương trình|Ông Ổi, Phó Chủ tịch xã tặng hoa"
 
 	for lines, want := range map[string]bool{names: true, remarks: false} {
 		for line := range strings.SplitSeq(lines, "|") {

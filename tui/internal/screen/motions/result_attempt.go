@@ -5,7 +5,6 @@ import (
 	"strings"
 	"sync"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/line"
 )
@@ -18,7 +17,7 @@ var countWords = sync.OnceValue(func() []string {
 
 // outcomeWords are phrases that give a result. fillerWords may go with them, and add no fact.
 var (
-	outcomeWords = strings.Split("carried,passed,lost,defeated,agreed,approved,adopted,unanimous,unanimously,"+
+	outcomeWords = strings.Split("ok,carried,passed,lost,defeated,agreed,approved,adopted,unanimous,unanimously,"+
 		"unopposed,elected,thong qua,nhat tri,nhat chi,tan thanh,dong y,trung cu", ",")
 	fillerWords = strings.Fields("the motion it was all not by a majority easily da so tat ca deu duoc khong ko")
 )
@@ -35,17 +34,17 @@ func isAttemptAtResult(typed string) bool {
 	})
 
 	switch phrase := strings.Join(words, " "); {
-	case line.IsSentence(typed), figures == 1:
+	case line.IsSentence(typed), figures == 1, strings.ContainsAny(typed, "£$€"):
 		return false
-	case figures > 1: // one label may be unknown, as in "3 for 1 against 1 out", unless it is a name
-		isLabel := len(unknown) == 1 && len(words) > 1 && len(words) <= figures && typed == strings.ToLower(typed)
-		return len(unknown) == 0 || isLabel
-	case len(words) == 1 && !capital.Starts(typed): // "ok"
-		return line.HasWord(typed)
+	case figures > 1 && len(unknown) == 1: // "3 for 1 agst", but neither "2 tents for 300" nor "2 to 3 years"
+		startsAsCount := words[0] != unknown[0] && words[0] != "to"
+		return startsAsCount && len(words) <= figures && typed == strings.ToLower(typed)
+	case figures > 1:
+		return len(unknown) == 0
 	default:
 		isStated := func(outcome string) bool { return len(unknown) == 0 && line.HasPhrase(phrase, outcome) }
 		return slices.ContainsFunc(outcomeWords, func(outcome string) bool {
-			isMisspelt := name.Slipped(outcome, phrase) && len(strings.Fields(outcome)) == len(words)
+			isMisspelt := outcome != "ok" && name.Slipped(outcome, phrase) && len(strings.Fields(outcome)) == len(words)
 			return isStated(outcome) || isMisspelt
 		})
 	}

@@ -54,8 +54,8 @@ var outcomeByWords = sync.OnceValue(func() map[string]result {
 		"no second": {setAside: meeting.NoDecision}, "no seconder": {setAside: meeting.NoDecision},
 
 		"all agreed":            {word: meeting.WordAgreed, assent: meeting.Unanimous},
-		"carried by voice":      {word: meeting.WordCarried},
-		"carried by voice vote": {word: meeting.WordCarried},
+		"carried by voice":      {word: meeting.WordCarried, ownWords: "Carried by voice"},
+		"carried by voice vote": {word: meeting.WordCarried, ownWords: "Carried by voice vote"},
 	}
 	for words, r := range resultBySynonym {
 		if r.isUncounted() {

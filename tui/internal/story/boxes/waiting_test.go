@@ -108,6 +108,14 @@ func TestTellers_FormTakesOneNameAfterAnother(t *testing.T) {
 	wantTypedLines(s)
 }
 
+func TestTellers_SaveKeyClosesFormFromMenu(t *testing.T) {
+	t.Parallel()
+	s := newSitting(t, "school", debateItem).open()
+	s.Find(text.Roles[meeting.HeadTeller][lang.Vietnamese])
+	typeLines(s.Press("Đinh Văn Na", "f4"), "Trần Quốc Bảo")
+	s.Assert(!strings.Contains(tellers(s), "Bảo"), "the tellers are %q", tellers(s))
+}
+
 func TestTellers_FullNameKeepsTypedHonorific(t *testing.T) {
 	t.Parallel()
 	s := atTellers(t, "school").Press("ông Bảo", "right", "enter")
@@ -158,6 +166,12 @@ func TestResult_ReadsEverydayWords(t *testing.T) {
 		}
 	}
 	typeLines(atResult(t, "club"), "not all agreed").Want(text.WhatWasDecided[lang.English])
+	typeLines(atResult(t, "club"), "carried by voice").Declare().Want("Carried by voice")
+}
+
+func TestResult_QuestionNamesItsKeys(t *testing.T) {
+	t.Parallel()
+	typeLines(atResult(t, "club"), "subject to a survey").Want("↑↓ choose")
 }
 
 func TestElection_UnopposedNeedsEnoughSeats(t *testing.T) {

@@ -71,6 +71,8 @@ func (w *writer) concluderOf(it *meeting.Item) string {
 		who = strings.TrimSpace(rest)
 	case opening == "của", opening == "" && after != "":
 		return ""
+	case who+it.Who == "" && strings.Contains(after, "bế mạc"): // its text may only close the meeting
+		return ""
 	case who == "":
 		return prose.AsClause(cmp.Or(w.PresenterOf(it).String(), it.Who, w.appendWhoConcluded("")))
 	}

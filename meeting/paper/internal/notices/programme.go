@@ -73,7 +73,7 @@ func (w *writer) agendaTable(brief bool) (t document.Table, end time.Time) {
 // a number gets a bullet, because nothing else would show its level.
 func itemNameForAgendaTable(it *meeting.Item) string {
 	if it.ShownNumber() == "" {
-		return name.Normalize(it.AgendaLine().String())
+		return name.Normalize(meeting.AgendaLine{Level: it.Level, Name: it.Name}.String())
 	}
 	return name.Normalize(it.Name)
 }

@@ -132,6 +132,11 @@ func TestItemNumbers_AgreeAfterWelcome(t *testing.T) {
 		}
 		h.Write(meeting.ItemSection("tea"), "Chụp ảnh chung.")
 	}
+
+	h.M.Item("tea").Label = "1."
+	if programme := dumpAll(paper.Programme(h.M)); strings.Contains(programme, "1. Đón tiếp") {
+		t.Errorf("the welcome keeps its typed number:\n%s", programme)
+	}
 }
 
 func TestTellersReport_CallsNoRenamingACorrectedResult(t *testing.T) {
@@ -166,7 +171,8 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 		"Kết luận kiểm tra|Kết luận giám sát|Đọc kết luận|Thư ký đọc kết luận|Hiệu trưởng triển khai kết luận|"+
 		"Giám đốc công bố kết luận|Chủ tọa thông qua kết luận|Đ/c Hà quán triệt kết luận của Tỉnh ủy|"+
 		"Phát biểu chỉ đạo|Hiệu trưởng phát biểu|Kết quả thi đua|Kết nạp hội viên|Thảo luận|Tham luận|Bế mạc|"+
-		"Sơ kết thực hiện kết luận|Phổ biến kết luận|Rà soát các kết luận|Kết luận của đoàn kiểm tra", "|") {
+		"Sơ kết thực hiện kết luận|Phổ biến kết luận|Rà soát các kết luận|Kết luận của đoàn kiểm tra|"+
+		"Kết luận, bế mạc", "|") {
 		item := meeting.NewItem{ID: "rest", Name: heading, Part: meeting.PartOfNewItem(heading)}
 		if notice := dumpAll(paper.Conclusions(h.Now(meeting.ItemChanged{NewItem: item}).M)); notice != "" {
 			t.Errorf("%q gives the notice\n%s", heading, notice)

@@ -36,5 +36,5 @@ func formatVotes(c *ui.Context, r *meeting.Round) string {
 	if r.Stated != nil || r.Consensus != nil || x.Uncounted > 0 {
 		return ""
 	}
-	return c.T(text.DecisionVotes, x.Agree, x.Disagree)
+	return c.T(text.DecisionVotes, r.FormatVotes(c.Lang, x.Agree), r.FormatVotes(c.Lang, x.Disagree))
 }

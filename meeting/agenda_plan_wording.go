@@ -42,7 +42,7 @@ func (n NewItem) asSentence(motion string, members []*Unit) string {
 const personalMatters = "resignation retirement appointment nomination option member members membership " +
 	"application candidate hire hiring employment promotion salary pay leave expenses reimbursement award " +
 	"scholarship contract agreement payment request waiver signatory grant donation loan lease refund claim " +
-	"permit licence license variance appeal"
+	"permit licence license variance appeal honorarium allowance stipend bonus job appraisal training travel"
 
 // presenterTitles lists the words that mark a presenter, as in "Town Clerk" and "presented by Ann Reed".
 const presenterTitles = "mr mrs ms dr cllr councillor chair chairman president secretary treasurer clerk " +

@@ -38,7 +38,7 @@ func TestOwnMotion_KeepsEverydaySubjects(t *testing.T) {
 		"Fees - 10% rise", "Ordinance 5 - Second Reading", "Bid - Phase 2", "the Clerk's report", "Hall hire - weekends",
 		"Accounts (March) and budget", "Leave of absence - Cllr Vane", "Works - Victoria Park", "Calendar - 2027",
 		"Consent Agenda", "Site plan - 14 Kite Road", "Audit (unqualified)", "Grant - Mary Vane",
-		"Loan - John Quill",
+		"Loan - John Quill", "Honorarium - Treasurer", "Job Description - Town Clerk",
 	} {
 		names = append(names, "Approval of "+subject)
 	}

@@ -312,14 +312,19 @@ func countsSeats(words []string, at, office int) bool {
 		return true
 	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"
 		return false
+	case at > office && (rest == "nguoi" || rest == "dong chi"): // "Ban Chấp hành 7 người"
+		return !slices.Contains([]string{"trong", "so", "cua"}, name.Search(previous))
 	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
 		return false
 	case at > office: // "(12 đơn vị tham gia)" and "by the 12 members" count the voters
 		return slices.Contains(seatNouns, rest) && previous != "the"
 	}
 
-	between := name.Search(strings.Join(words[at+1:max(at+1, office)], " "))
-	return slices.Contains([]string{"", "new", "of", "of the"}, between) ||
+	// In "2 of the 5 directors", the first number gives the seats.
+	endsCount := func(word string) bool {
+		return parseSmallNumber(word) == 0 && !hasPhrase(word, []string{"new", "out", "of", "the", "trong", "số"})
+	}
+	return !slices.ContainsFunc(words[at+1:max(at+1, office)], endsCount) ||
 		slices.ContainsFunc(seatNouns, func(noun string) bool { return strings.HasPrefix(rest+" ", noun+" ") })
 }
 

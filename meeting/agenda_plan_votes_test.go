@@ -24,6 +24,9 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 		{"Election of three trustees", "Purser", 0},
 		{"Election of 2 directors for 3 years", "Directors", 2},
 		{"To elect up to 4 new trustees", "Trustees", 4},
+		{"Election of 2 of the 5 directors", "Directors", 2},
+		{"Bầu 02 trong số 05 ủy viên", "Ủy viên", 2},
+		{"Bầu Ban Chấp hành 7 người", "Ban Chấp hành 7 người", 7},
 		{"Election of trustees for 3 years (2 vacancies)", "Trustees", 2},
 		{"Bầu Ban Chấp hành gồm 7 đồng chí", "Ban Chấp hành", 7},
 		{"Bình xét Giấy khen (03 đ/c)", "Giấy khen", 3},
@@ -67,6 +70,7 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 		"Year trustees": "Election of 3 year trustees",
 		"Ban Chấp hành": `Bầu Ban Chấp hành nhiệm kỳ 5 năm
 			Bầu Ban Chấp hành khóa 12
+			Bầu Ban Chấp hành trong số 9 đồng chí
 			Bầu Ban Chấp hành lần thứ 3
 			Bầu Ban Chấp hành (30 phút)
 			Bầu Ban Chấp hành Chi đoàn 10

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -20,6 +21,12 @@ func TestSeats_StatedNumberIsShownAndNotAsked(t *testing.T) {
 	s.Paste("1. Election of 2 directors\n2. Election of Treasurer for 3 years\n3. Election of Bosun for 3 years")
 	s.Want("Vote: Directors · 2 seats", "Vote: Treasurer · 1 seat", "Vote: Bosun · How many seats?")
 	s.WantNot("to be confirmed")
+
+	for election, heading := range map[string]string{
+		"Directors": "Election of 2 of the 5 directors", "Số lượng 5": "Bầu Hội đồng, số lượng 5",
+	} {
+		s.Assert(agendaedit.StatedSeats(s.M(), election, heading) == 0, "%q needs no confirmation", heading)
+	}
 
 	s = storytest.PasteAgenda(t, lang.English, "annual", "1. Election of 2 directors").Begin(1).Open()
 	storytest.WantStep(s, lang.English, text.DueNominate, "Directors · 2 seats")
@@ -61,6 +68,7 @@ func TestNomineePicker_MovesSelectedNominee(t *testing.T) {
 func TestNomineePicker_MinusAsksWhoUnlessNomineeIsSelected(t *testing.T) {
 	for _, keys := range [][]string{nil, {"down"}} { // Alma is no nominee
 		s := nominatingTreasurer(t, "boris", "cleo").Press(keys...).Sign("-")
+		s.WantNoEvents(func() { s.Press("f4") })
 		m := s.Press("boris", "enter", "f4").M()
 		got := meeting.Names(m.Candidates(m.Titles[0]))
 		s.Assert(slices.Equal(got, []string{"Cleo Vane"}), "the candidates are %q", got)

@@ -49,18 +49,21 @@ func recordPost(c *ui.Context, id meeting.ID, save ui.Record, placed meeting.Bus
 	return ui.Record{Bodies: slices.Insert(bodies, 1, meeting.Body(placed)), Then: then}
 }
 
-// WasAddedDuringItem reports whether an item is running, and t was added after it began.
-func WasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) bool {
-	isAdded := false
+// WasAddedDuringItem reports whether the secretary added t in its own form after the running item began.
+// That form places t alone, whereas an answer to an offer of the agenda replaces the whole plan.
+func WasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) (isNew bool) {
+	var previous meeting.Body
 	for _, s := range m.InForce() {
 		switch b := s.Body.(type) {
 		case meeting.ItemBegun:
-			isAdded = false
-		case meeting.TitleAdded:
-			isAdded = isAdded || b.ID == t.ID
+			isNew = false
+		case meeting.BusinessPlaced:
+			added, _ := previous.(meeting.TitleAdded)
+			isNew = isNew || (added.ID == t.ID && !b.Replace)
 		}
+		previous = s.Body
 	}
-	return isAdded && m.RunningItem() != nil
+	return isNew && m.RunningItem() != nil
 }
 
 // askForFirstNominee returns the request that opens the [NomineePicker] of the new post with the given ID.

@@ -42,16 +42,23 @@ func (w *writer) agendaItemSections() (sections []Section) {
 // itemsInOrderBegun returns the agenda items below the given parent, or all
 // items if the parent is nil. Each item precedes its sub-items, and siblings
 // are sorted by when they began. An item that never began, or whose turn is
-// unknown, stays after its predecessor on the agenda.
+// unknown, stays after its predecessor on the agenda. While the meeting runs, an
+// item that is still to come follows every item that is above it on the agenda.
 func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
 	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
-	var last time.Time
+	var last, latest time.Time
 	for _, it := range siblings {
 		if began := m.ItemFirstStartTime(it); !began.IsZero() {
 			last = began
+		} else if m.Phase() == meeting.Running && it.State() == meeting.ItemPending && !it.Written {
+			last = latest
+		}
+		if last.After(latest) {
+			latest = last
 		}
 		begun[it] = last
 	}
+
 	slices.SortStableFunc(siblings, func(a, b *meeting.Item) int { return begun[a].Compare(begun[b]) })
 	for _, it := range siblings {
 		items = append(append(items, it), itemsInOrderBegun(m, it)...)

@@ -97,6 +97,17 @@ func TestEntries_SiblingsPrintInOrderBegun(t *testing.T) {
 			"Taken before item 1.1.\n### 1.1 Minutes of the previous meeting\n## 4. Any other business")
 }
 
+func TestEntries_ItemsToComeFollowItemTakenLate(t *testing.T) {
+	h := clubAtAccounts(t).Now(meeting.ItemBegun{Item: "arising"})
+	position := func(item meeting.ID) int {
+		isItem := func(s paper.Section) bool { return s.ID == meeting.ItemSection(item) }
+		return slices.IndexFunc(paper.MinutesSections(h.M), isItem)
+	}
+	if position("other") < position("arising") {
+		t.Error("the last item, which has not begun, is above the running item")
+	}
+}
+
 func TestEntries_ActionsFormOneList(t *testing.T) {
 	h := clubAtAccounts(t).Assign("v1", "Pay", "Member L").Assign("v2", "Post", "Member L").
 		Assign("v3", "File\n- letters\n+ old ones", "Member L").

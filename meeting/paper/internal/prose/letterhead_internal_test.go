@@ -41,6 +41,20 @@ func TestLetterheadName_BreaksOnlyBetweenParts(t *testing.T) {
 	}
 }
 
+func TestLetterheadIssuer_BreaksAfterNumber(t *testing.T) {
+	for in, want := range map[string]string{
+		"KHỐI THI ĐUA SỐ 3 TỈNH AN BÌNH": "KHỐI~THI~ĐUA~SỐ~3 TỈNH~AN~BÌNH",
+		"Cụm thi đua số 12 tỉnh An Bình": "CỤM~THI~ĐUA~SỐ~12 TỈNH~AN~BÌNH",
+		"Cụm thi đua số 1":               "CỤM THI ĐUA SỐ 1",
+		"Chi cục Dân số tỉnh An Bình":    "CHI~CỤC DÂN~SỐ TỈNH~AN~BÌNH",
+	} {
+		w := Writer{M: &meeting.Meeting{}}
+		if got := strings.ReplaceAll(w.letterheadIssuer(in), NoBreakSpace, "~"); got != want {
+			t.Errorf("%q is %q", in, got)
+		}
+	}
+}
+
 func TestKeepDashedWordsTogether(t *testing.T) {
 	for in, want := range map[string]string{
 		"HỘI ĐỒNG THI ĐUA - KHEN THƯỞNG":                 "HỘI ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",

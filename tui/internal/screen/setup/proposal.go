@@ -79,7 +79,9 @@ func submitterQuestions(c *ui.Context) []documentQuestion {
 	}
 	return []documentQuestion{ui.ParsedQuestion(text.Submitter, info.AwardSubmitter(), c.T(text.SubmitterHint),
 		func(s *documentSettings, submitter string) error {
-			s.Info.Submitter = cmp.Or(submitter, meeting.NoneChosen)
+			if submitter != "" || info.AwardSubmitter() != "" { // an empty field declines only a name that it had
+				s.Info.Submitter = cmp.Or(submitter, meeting.NoneChosen)
+			}
 			return nil
 		})}
 }

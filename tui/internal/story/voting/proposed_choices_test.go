@@ -35,6 +35,16 @@ func TestAwardProposalForm_ShowsAndStoresProposedDecider(t *testing.T) {
 	s.Assert(s.M().AwardDecider() == "", "clearing the field left %q", s.M().AwardDecider())
 }
 
+func TestAwardProposalForm_DeclinesNoSubmitterThatWasNotProposed(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Info.Cluster, s.Info.Agency, s.Info.Form.Persons = "Hội đồng Thi đua - Khen thưởng", "", true
+	}))
+	s.Find(text.ProposalDetailsName.Label[0])
+	s.Want(text.Submitter[0])
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+}
+
 func TestAwardProposalForm_ShowsProposedSubmitterAndSigner(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {

@@ -89,6 +89,9 @@ func (w *Workspace) GoTo(to ui.GoTo) {
 	if to.Tab > 0 {
 		ui.SelectTab(w.All[to.Screen], to.Tab-1)
 	}
+	if to.Screen == ui.MinutesScreen { // it stays, even if editing began on another screen and now ends
+		w.editing.opener = nil
+	}
 	w.leaveEditorTemporarily(interruptedByStep, func() { w.Switch(to.Screen, to.Round) })
 }
 

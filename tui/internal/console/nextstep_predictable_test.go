@@ -47,6 +47,21 @@ func TestNextStep_OmitsMinutesThatWereExported(t *testing.T) {
 	storytest.WantStep(s, lang.Vietnamese, text.DueSign)
 }
 
+func TestNextStep_KeepsMinutesAfterOtherExport(t *testing.T) {
+	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}))
+	s.Press("f7", "chuong trinh", "enter", "esc").Skip()
+	s.Assert(len(s.Backend.Exported) > 0, "nothing was exported")
+	storytest.WantStep(s, lang.Vietnamese, text.DueMinutes)
+}
+
+func TestSigning_ShowsMinutesWhereverTypingBegan(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.VoteScreen)
+	s.Type("Đã rõ.")
+	s.Press("enter", "f8", "enter", "f8", "ctrl+y")
+	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
+	s.Want("CHÍNH THỨC")
+}
+
 func TestNextStep_LeadsToBookAfterSigning(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{}))
 	storytest.WantStep(s, lang.Vietnamese, text.DueBook)

@@ -316,6 +316,8 @@ func countsSeats(words []string, at, office int) bool {
 		return !slices.Contains([]string{"trong", "so", "cua"}, name.Search(previous))
 	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
 		return false
+	case isDrawnFromMore(rest):
+		return true
 	case at > office: // "(12 đơn vị tham gia)" and "by the 12 members" count the voters
 		return slices.Contains(seatNouns, rest) && previous != "the"
 	}
@@ -326,6 +328,15 @@ func countsSeats(words []string, at, office int) bool {
 	}
 	return !slices.ContainsFunc(words[at+1:max(at+1, office)], endsCount) ||
 		slices.ContainsFunc(seatNouns, func(noun string) bool { return strings.HasPrefix(rest+" ", noun+" ") })
+}
+
+// isDrawnFromMore reports whether rest, the words after a number, make it a choice from a larger group, as
+// in "02 trong 04 đơn vị" and "02 đơn vị trong số đó". rest has the form of [name.Search].
+func isDrawnFromMore(rest string) bool {
+	noun, group, _ := strings.Cut(" "+rest, " trong ")
+	first, _, _ := strings.Cut(group, " ")
+	countsWinners := noun == "" || slices.Contains(seatNouns, noun[1:])
+	return countsWinners && (first == "so" || parseSmallNumber(first) > 0)
 }
 
 // parseSmallNumber returns the number from 1 to 99 that word spells, in figures or in English. It

@@ -32,6 +32,9 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 		{"Bình xét Giấy khen (03 đ/c)", "Giấy khen", 3},
 		{"Bình xét Giấy khen (chỉ tiêu: 05)", "Giấy khen", 5},
 		{"Trong số 12 đơn vị, chọn 2 Giấy khen", "Giấy khen", 2},
+		{"Bình xét Giấy khen (02 trong số 04 đơn vị trên).", "Giấy khen", 2},
+		{"Bình xét Giấy khen (02 đơn vị trong số đó)", "Giấy khen", 2},
+		{"Bầu 02 trong 04 đơn vị đề nghị tặng Giấy khen", "Giấy khen", 2},
 	} {
 		if got := meeting.ProposeSeats(c.title, c.election, others); got != c.want {
 			t.Errorf("%q gives %d seats for %q, want %d", c.title, got, c.election, c.want)
@@ -83,6 +86,8 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Bình xét đợt 2 Giấy khen
 			Bình xét Giấy khen trong số 12 đơn vị
 			Bình xét Giấy khen (12 đơn vị tham gia)
+			Bình xét Giấy khen (12 đơn vị trong Cụm)
+			Bình xét Giấy khen đợt 2 trong 3 đợt
 			Bình xét Giấy khen của Cụm 3`,
 	} {
 		for title := range strings.Lines(titles) {

@@ -110,8 +110,8 @@ func (s *secretary) prepareCouncil() {
 	s.fillForm("Cục Phao tiêu", "9")
 	s.press(toAgenda)
 	s.term.Paste("Bình xét")
-	s.press("enter", "f4")                               // keep the proposed awards
-	s.press("enter", "enter", "down", "enter", "ctrl+s") // they have no limit, and each has its own nominees
+	s.press("enter", "f4")                       // keep the proposed awards
+	s.press("enter", "enter", "enter", "ctrl+s") // they have no limit, and each has its own nominees
 	s.pickFromList("f2", "tat danh so")
 	s.press("right", "ctrl+s")
 }

@@ -102,6 +102,15 @@ func TestUnopposedPost_DoubledKeyDeclaresNothing(t *testing.T) {
 	nominatingTreasurer(t, "boris", "cleo").WantNot(text.UnopposedElect[lang.English])
 }
 
+func TestNewPost_PlusStartsNoName(t *testing.T) {
+	s := storytest.PasteAgenda(t, lang.English, "annual", "1. Kites").Begin(1).Open()
+	s.Press(ui.ElectionKey, "Bosun", "f4").Want("Nominate: Bosun")
+	s.Sign("+")
+	s.Press("Wren Quill", "enter", "ctrl+y")
+	nominees := s.M().Titles[0].Nominees
+	s.Assert(len(nominees) == 1 && nominees[0].Name == "Wren Quill", "the nominees are %+v", nominees)
+}
+
 func TestNewPost_ReplacesOnlyCollectiveElection(t *testing.T) {
 	for heading, want := range map[string]string{
 		"Election of the committee": "Bosun", "Election of officers": "Bosun",

@@ -125,7 +125,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 	}
 	s.Press("ctrl+e", "tab", "5", "ctrl+s")
 	storytest.OpenChecklistRow(s, text.PrepareQuorum).Press("1/3", "f4")
-	s.Show(ui.AttendanceScreen).Press("left", "+", "secretary", "f4", "+", "treasurer", "f4", "esc", "right")
+	s.Show(ui.AttendanceScreen).Press("left", "+", "secretary", "f4", "+", "treasurer", "f4", "right")
 	t.Logf("prepared: %d keys, %d letters typed", s.Presses, s.Letters)
 
 	s.Press("2", "home")

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 )
 
 // calendarFileName is the name of the calendar file that is exported with the
@@ -38,7 +39,7 @@ func Calendar(w io.Writer, m *meeting.Meeting) (err error) {
 	}
 	e.SetSummary(info.Title)
 	e.SetLocation(cmp.Or(info.Place, info.City))
-	agenda := mapSlice(m.Items, func(it *meeting.Item) string { return it.Heading() })
+	agenda := slice.Map(m.Items, func(it *meeting.Item) string { return it.Heading() })
 	e.SetDescription(strings.Join(agenda, "\n"))
 	return c.SerializeTo(w, ics.WithNewLineWindows)
 }

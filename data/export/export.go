@@ -13,6 +13,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // documentKinds lists every type of document that can be exported.
@@ -37,7 +38,7 @@ func (e *UnknownError) Sentence() lang.Text {
 
 // Papers returns the names of the document types that can be exported.
 func Papers() []string {
-	return layout.MapSlice(documentKinds, func(k paper.Kind) string { return k.Name })
+	return slice.Map(documentKinds, func(k paper.Kind) string { return k.Name })
 }
 
 // Office holds the local settings for an export. The zero value adds no logo

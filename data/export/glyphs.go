@@ -12,6 +12,7 @@ import (
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // Placeholder is printed in a PDF for each character that no font can print.
@@ -93,7 +94,7 @@ func (e *GlyphError) Sentence() lang.Text {
 		"The PDF cannot print some characters. Use the Word version instead: %[5]s (export it if necessary). " +
 			"In %[3]s, %[1]s replaces %[2]s. The first is %[4]s.",
 	}.With(
-		Placeholder, joinWithLimit(layout.MapSlice(e.Chars(), charWithCodePoint), maxChars),
+		Placeholder, joinWithLimit(slice.Map(e.Chars(), charWithCodePoint), maxChars),
 		joinWithLimit(pdfs, maxFiles), e.Missing[0].Place.describe(), joinWithLimit(docxs, maxFiles),
 	)
 }
@@ -242,7 +243,7 @@ func (c *missingGlyphFinder) findInTexts(place Place, texts ...string) {
 // findInRuns records the unprintable characters in runs. It examines each run
 // separately, as layout does, but quotes the surrounding text from all of them.
 func (c *missingGlyphFinder) findInRuns(place Place, runs []paper.Run) {
-	texts := layout.MapSlice(runs, func(r paper.Run) string { return typeface.CleanText(r.Text) })
+	texts := slice.Map(runs, func(r paper.Run) string { return typeface.CleanText(r.Text) })
 	whole, start := strings.Join(texts, ""), 0
 	for _, s := range texts {
 		c.findInSubstring(place, whole, start, start+len(s))

@@ -11,11 +11,11 @@ import (
 
 	"thuky/data/export"
 	"thuky/data/export/internal/exporttest"
-	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 func missingChars(fonts *typeface.FontSet, s string) string {
@@ -209,7 +209,7 @@ func TestCheckGlyphs_CoversAnnexesAndMarkers(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{Annexes: []paper.Annex{{Title: "ב", Body: exporttest.TypedBlocks(2, "| a | ג |\nא) text")}}}
 	glyphs, _ := errors.AsType[*export.GlyphError](export.CheckGlyphs(d))
-	got := layout.MapSlice(glyphs.Missing, func(m export.MissingGlyph) string {
+	got := slice.Map(glyphs.Missing, func(m export.MissingGlyph) string {
 		return export.DescribePlace(m.Place)[lang.English]
 	})
 	want := []string{

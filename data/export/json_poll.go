@@ -2,6 +2,7 @@ package export
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 )
 
@@ -58,7 +59,7 @@ func toPollData(r *meeting.Round) *PollData {
 	for i, line := range r.Poll {
 		data := PollLineData{Cards: []PollCardData{}, Totals: line.Totals, Rest: line.Rest}
 		if line.Totals == nil {
-			data.Cards = mapSlice(r.Cards, func(c meeting.Card) PollCardData {
+			data.Cards = slice.Map(r.Cards, func(c meeting.Card) PollCardData {
 				s, entered := r.CardVotes(i, c)
 				return PollCardData{c.Number, c.Votes, s, entered}
 			})

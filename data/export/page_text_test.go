@@ -12,11 +12,11 @@ import (
 
 	"thuky/data/export"
 	"thuky/data/export/internal/exporttest"
-	"thuky/data/export/internal/layout"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // withPageText returns d with a header and a footer that both wrap. Each of their
@@ -28,7 +28,7 @@ func withPageText(d paper.Document) paper.Document {
 }
 
 func pageTextSamples() []paper.Document {
-	return layout.MapSlice([]paper.Document{
+	return slice.Map([]paper.Document{
 		exporttest.LongMinutes(3),
 		paper.Minutes(exporttest.EnglishMeeting(meeting.Britain)),
 	},

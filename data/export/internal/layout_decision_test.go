@@ -13,11 +13,12 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 )
 
 // decisionBlocks returns the blocks of text, which is markup, in the role of a decision.
 func decisionBlocks(text string) []paper.Block {
-	return layout.MapSlice(exporttest.TypedBlocks(2, text), func(b paper.Block) paper.Block {
+	return slice.Map(exporttest.TypedBlocks(2, text), func(b paper.Block) paper.Block {
 		if item, isItem := b.(paper.Item); isItem {
 			item.Role = document.DecisionRole
 			return item

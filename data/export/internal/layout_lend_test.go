@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 )
 
 // lastTableWidths returns the widths, in twips, of the columns of the table that ends d.
@@ -63,7 +64,7 @@ func randomTableDocument(r *rand.Rand) paper.Document {
 		maxWords = append(maxWords, []int{0, 1, 1, 3, 9}[r.IntN(5)])
 	}
 	for range 1 + r.IntN([]int{6, 25, 90}[r.IntN(3)]) {
-		table.Rows = append(table.Rows, layout.MapSlice(maxWords, phrase))
+		table.Rows = append(table.Rows, slice.Map(maxWords, phrase))
 	}
 
 	text := slices.Repeat([]paper.Block{paper.Paragraph{Runs: []paper.Run{{Text: "Text."}}}}, r.IntN(35))

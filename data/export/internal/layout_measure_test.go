@@ -11,13 +11,14 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 func TestFormatRecipients_PunctuatesPerDecree30(t *testing.T) {
 	t.Parallel()
 	recipients := func(in []string) []string {
 		lines := layout.RecipientLines(paper.Document{Receivers: in})
-		return layout.MapSlice(lines[min(1, len(lines)):], func(l layout.StyledLine) string { return l.Text })
+		return slice.Map(lines[min(1, len(lines)):], func(l layout.StyledLine) string { return l.Text })
 	}
 	for _, c := range []struct{ in, want []string }{
 		{[]string{"Như trên", "Các đơn vị;", "Lưu: VT"}, []string{"- Như trên;", "- Các đơn vị;", "- Lưu: VT."}},

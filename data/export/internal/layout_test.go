@@ -76,7 +76,8 @@ func TestKeepWithNextFlags_ClosingAndHandwritingLines(t *testing.T) {
 		paper.Dash("hai"), paper.Dash("ba"), paper.Dash("bốn"),
 		paper.Text("Hết."),
 	}}
-	if got := layout.KeepWithNextFlags(d); !slices.Equal(got, []bool{false, true, true, false, true, true, true, true}) {
+	got := layout.KeepWithNextFlags(d)
+	if !slices.Equal(got, []bool{false, true, true, false, true, true, true, true}) {
 		t.Errorf("%v", got)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 )
 
 func TestFitToPages_ShortDocuments(t *testing.T) {
@@ -39,7 +40,7 @@ func TestFitToPages_ShortDocuments(t *testing.T) {
 			t.Errorf("%s is compact, although that saves no page", d.File)
 		}
 	}
-	short = layout.MapSlice(short, pdf.FitToPages)
+	short = slice.Map(short, pdf.FitToPages)
 	dir := exporttest.PrintWithLibreOffice(t, short)
 	for _, d := range short {
 		if n := len(exporttest.PageBodies(t, d, filepath.Join(dir, d.File+".pdf"))); n != 1 {
@@ -65,12 +66,12 @@ func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 			}
 		}
 	}
-	for _, d := range layout.MapSlice(slices.DeleteFunc(documents, layout.IsBallotSheetOrNamePlate), pdf.FitToPages) {
+	for _, d := range slice.Map(slices.DeleteFunc(documents, layout.IsBallotSheetOrNamePlate), pdf.FitToPages) {
 		pages := exporttest.PageBodies(t, d, exporttest.PDFFile(t, d))
-		printed, caption := layout.MapSlice(export.Pages(d), exporttest.WithoutSpaces),
+		printed, caption := slice.Map(export.Pages(d), exporttest.WithoutSpaces),
 			exporttest.WithoutSpaces(d.SignatureCaption)
 		withoutCaption := func(page string) string { return strings.Replace(page, caption, "", 1) }
-		if words := layout.MapSlice(printed, withoutCaption); !slices.Equal(words, pages) {
+		if words := slice.Map(printed, withoutCaption); !slices.Equal(words, pages) {
 			t.Errorf("the pages of %s are\n%q\nnot\n%q", d.File, words, pages)
 		}
 		bare := d

@@ -83,15 +83,15 @@ func storeDocument(d Document) storedDocument {
 		PageHeader: d.PageHeader, PageFooter: d.PageFooter,
 		Superior: head.Superior, Agency: head.Agency, Number: head.Number, PlaceDate: head.PlaceDate,
 		Heading: d.Heading, Name: d.Name, Subject: d.Subject, Notice: d.Notice,
-		Body:             convertEach(d.Body, storeBlock),
-		Passages:         convertEach(d.Passages, func(p Passage) storedPassage { return storedPassage(p) }),
+		Body:             mapOrNil(d.Body, storeBlock),
+		Passages:         mapOrNil(d.Passages, func(p Passage) storedPassage { return storedPassage(p) }),
 		SignatureCaption: d.SignatureCaption,
-		Signatures: convertEach(d.Signatures, func(s document.Signature) storedSignature {
+		Signatures: mapOrNil(d.Signatures, func(s document.Signature) storedSignature {
 			return storedSignature(s)
 		}),
 		Recipients: d.Receivers,
-		Annexes: convertEach(d.Annexes, func(a document.Annex) storedAnnex {
-			return storedAnnex{a.Title, convertEach(a.Body, storeBlock)}
+		Annexes: mapOrNil(d.Annexes, func(a document.Annex) storedAnnex {
+			return storedAnnex{a.Title, mapOrNil(a.Body, storeBlock)}
 		}),
 	}
 }
@@ -105,17 +105,17 @@ func (d storedDocument) load() Document {
 			Superior: d.Superior, Agency: d.Agency, Number: d.Number, PlaceDate: d.PlaceDate,
 		},
 		Heading: d.Heading, Name: d.Name, Subject: d.Subject, Notice: d.Notice,
-		Body:             convertEach(d.Body, storedBlock.load),
+		Body:             mapOrNil(d.Body, storedBlock.load),
 		SignatureCaption: d.SignatureCaption,
-		Signatures: convertEach(d.Signatures, func(s storedSignature) document.Signature {
+		Signatures: mapOrNil(d.Signatures, func(s storedSignature) document.Signature {
 			return document.Signature(s)
 		}),
 		Receivers: d.Recipients,
-		Annexes: convertEach(d.Annexes, func(a storedAnnex) document.Annex {
-			return document.Annex{Title: a.Title, Body: convertEach(a.Body, storedBlock.load)}
+		Annexes: mapOrNil(d.Annexes, func(a storedAnnex) document.Annex {
+			return document.Annex{Title: a.Title, Body: mapOrNil(a.Body, storedBlock.load)}
 		}),
 	}
-	return Document{loaded, d.Type, convertEach(d.Passages, func(p storedPassage) Passage { return Passage(p) })}
+	return Document{loaded, d.Type, mapOrNil(d.Passages, func(p storedPassage) Passage { return Passage(p) })}
 }
 
 // isValid reports whether every block of d can be printed, and its passages lie within its body.

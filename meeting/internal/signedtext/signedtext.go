@@ -21,6 +21,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/slice"
 )
 
 // A Document is a document as it was signed. It has only what is printed: the draft mark, the
@@ -50,8 +51,8 @@ func Encode(documents []Document) (pieces []string) {
 	var text strings.Builder
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
-	_ = encoder.Encode(convertEach(documents, storeDocument)) // these types always encode
-	const maxBytes = meeting.MaxText / len(`\u0000`)          // even if every byte is escaped
+	_ = encoder.Encode(mapOrNil(documents, storeDocument)) // these types always encode
+	const maxBytes = meeting.MaxText / len(`\u0000`)       // even if every byte is escaped
 	for rest := strings.TrimSpace(text.String()); rest != ""; {
 		end := min(len(rest), maxBytes)
 		for end < len(rest) && !utf8.RuneStart(rest[end]) {
@@ -108,7 +109,7 @@ func Decode(pieces []string) ([]Document, error) {
 			return nil, errForm
 		}
 	}
-	return convertEach(stored, storedDocument.load), nil
+	return mapOrNil(stored, storedDocument.load), nil
 }
 
 // checkCharacters returns an error if a string in the JSON text has a control character other
@@ -126,10 +127,11 @@ func checkCharacters(text string) error {
 	}
 }
 
-// convertEach returns the result of convert for each element of list, or nil if list is empty.
-func convertEach[From, To any](list []From, convert func(From) To) (converted []To) {
-	for _, x := range list {
-		converted = append(converted, convert(x))
+// mapOrNil is like [slice.Map], but returns nil for an empty list, as the builders of documents do. A loaded
+// document then equals the one that was stored.
+func mapOrNil[From, To any](list []From, convert func(From) To) []To {
+	if len(list) == 0 {
+		return nil
 	}
-	return converted
+	return slice.Map(list, convert)
 }

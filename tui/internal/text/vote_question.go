@@ -17,7 +17,9 @@ var (
 		Label:    lang.Text{"ghi tên người không có ý kiến", "record an abstention by name"},
 		Synonyms: lang.Text{"không biểu quyết", "abstain, abstained"},
 	}
-	NamedVoteHint = lang.Text{"Thêm một câu vào biên bản. Số phiếu không đổi.", "This adds a sentence. The count stays."}
+	NamedVoteHint = lang.Text{
+		"Thêm một câu vào biên bản. Số phiếu không đổi.", "This adds a sentence. The count stays.",
+	}
 
 	// NamedVoteSentences holds the sentence for a motion and, under true, for an amendment.
 	NamedVoteSentences = map[bool]lang.Text{

@@ -11,13 +11,14 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // TypedBlocks returns the blocks for text in the grammar of package markup. Its
 // sub-headings get the given level.
 func TypedBlocks(level int, text string) []paper.Block {
-	return layout.MapSlice(markup.Parse(strings.Split(text, "\n")), func(b markup.Block) paper.Block {
-		runs := layout.MapSlice(b.Spans, func(s markup.Span) paper.Run {
+	return slice.Map(markup.Parse(strings.Split(text, "\n")), func(b markup.Block) paper.Block {
+		runs := slice.Map(b.Spans, func(s markup.Span) paper.Run {
 			return paper.Run{Text: s.Text, Bold: s.Bold, Italic: s.Italic, Link: s.Link}
 		})
 		switch b.Kind {

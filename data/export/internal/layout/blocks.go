@@ -78,13 +78,3 @@ func EmphasisTags(r paper.Run) (open, closing string) {
 	}
 	return open, closing
 }
-
-// MapSlice returns the result of applying convert to each element of list. The
-// result is never nil.
-func MapSlice[A, B any](list []A, convert func(A) B) []B {
-	out := make([]B, len(list))
-	for i, a := range list {
-		out[i] = convert(a)
-	}
-	return out
-}

@@ -5,6 +5,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // RecipientsBesideSignature reports whether the recipients of d appear to the
@@ -30,8 +31,8 @@ func ArrangeSignatureCells[P any](d paper.Document, signatureCell func(paper.Sig
 	if RecipientsBesideSignature(d) {
 		return [][]P{{recipients, signatureCell(d.Signatures[0])}}
 	}
-	return MapSlice(paper.SignatureRows(d.Signatures), func(row []paper.Signature) []P {
-		cells := MapSlice(row, signatureCell)
+	return slice.Map(paper.SignatureRows(d.Signatures), func(row []paper.Signature) []P {
+		cells := slice.Map(row, signatureCell)
 		switch {
 		case len(cells) > 1:
 			return cells
@@ -113,7 +114,7 @@ func RecipientLines(d paper.Document) []StyledLine {
 		return nil
 	}
 	typography := TypographyOf(d)
-	receivers := MapSlice(typography.formatRecipients(d.Receivers), func(s string) StyledLine {
+	receivers := slice.Map(typography.formatRecipients(d.Receivers), func(s string) StyledLine {
 		return StyledLine{Style: StyleRecipients, Text: s}
 	})
 	return append([]StyledLine{{Style: StyleRecipientsHeading, Text: typography.recipientsHeading}}, receivers...)

@@ -7,6 +7,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // This file gives the width that a column does not use to the columns whose cells wrap.
@@ -120,7 +121,7 @@ func (p Page) shortensTable(columns []paper.Column, t paper.Table, wrappedRows [
 		halfALine   = minFontSize / 2 // sums of equal heights may differ by rounding
 	)
 	slices.Sort(wrappedRows)
-	rows := MapSlice(slices.Compact(wrappedRows), func(i int) []string { return t.Rows[i] })
+	rows := slice.Map(slices.Compact(wrappedRows), func(i int) []string { return t.Rows[i] })
 	pages := 1 + len(t.Rows)/rowsPerPage
 
 	height := func(columns []paper.Column) float64 {

@@ -6,6 +6,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // Text returns the text of d in reading order, with one line per paragraph or
@@ -45,7 +46,7 @@ type textCollector struct {
 }
 
 func (t *textCollector) addLine(cells ...string) {
-	if line := strings.Join(MapSlice(cells, typeface.CleanText), "\t"); strings.TrimSpace(line) != "" {
+	if line := strings.Join(slice.Map(cells, typeface.CleanText), "\t"); strings.TrimSpace(line) != "" {
 		t.lines = append(t.lines, line)
 	}
 }

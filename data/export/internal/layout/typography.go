@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // A Typography defines how one country's documents look: the page, the styles
@@ -133,7 +134,7 @@ func MMToTwips(mm float64) int { return int(math.Round(MMToPoints(mm) * TwipsPer
 // text stays within the sizes that the law prescribes (NĐ 30/2020/NĐ-CP).
 func compactTypography(t Typography) Typography {
 	t.BodySize--
-	t.BuiltInStyles, t.CustomStyles = MapSlice(t.BuiltInStyles, compactStyle), MapSlice(t.CustomStyles, compactStyle)
+	t.BuiltInStyles, t.CustomStyles = slice.Map(t.BuiltInStyles, compactStyle), slice.Map(t.CustomStyles, compactStyle)
 	return t
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // Page measurements in millimetres. Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I)
@@ -241,7 +242,7 @@ var party = communistPartyTypography(vietnamese)
 // Communist Party of Vietnam use.
 func communistPartyTypography(t Typography) Typography {
 	t.isParty = true
-	t.CustomStyles = slices.Concat(MapSlice(t.CustomStyles, communistPartyStyle), []Style{
+	t.CustomStyles = slices.Concat(slice.Map(t.CustomStyles, communistPartyStyle), []Style{
 		{ID: StyleMark, Name: "Dấu phân cách", Align: "center", KeepNext: true},
 		{
 			ID: StylePlainOffice, Name: "Chức vụ người ký (Đảng)", Size: sizeOffice, Align: "center", Before: 6,

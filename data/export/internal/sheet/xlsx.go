@@ -17,6 +17,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // WriteXLSX writes the tables of d to w as a workbook, or returns [ErrNoTable].
@@ -172,7 +173,7 @@ func (b workbook) writeHeader(s *excelize.StreamWriter, t paper.Table) error {
 	if err != nil {
 		return err
 	}
-	return s.SetRow("A1", layout.MapSlice(layout.ColumnTitles(t), func(title string) any {
+	return s.SetRow("A1", slice.Map(layout.ColumnTitles(t), func(title string) any {
 		return excelize.Cell{StyleID: head, Value: truncateToCellLimit(typeface.CleanText(title))}
 	}))
 }

@@ -3,6 +3,7 @@ package word
 import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
+	"thuky/meeting/slice"
 )
 
 // writeDraftMark writes the draft mark in a box that fits its text.
@@ -28,7 +29,7 @@ func (x *writer) writeLetterhead() {
 		x.writeTextColumn(rows[0][0])
 		return
 	}
-	x.openTable(layout.StyleFrame, layout.MapSlice(rows[0], func(c layout.TextColumn) int {
+	x.openTable(layout.StyleFrame, slice.Map(rows[0], func(c layout.TextColumn) int {
 		return layout.MMToTwips(c.Width)
 	}))
 	for i, row := range rows {

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/agenda"
@@ -142,7 +143,7 @@ func (a *answers) addSigners() {
 	if a.draft.First(revise.Is[meeting.PledgeSigned]) >= 0 {
 		when := afterLast(revise.Is[meeting.PledgeSigned])
 		list := visit{when: when, screen: decisions.GoToPledge, stays: true}
-		members := ui.Labels(a.Meeting.Units, func(u *meeting.Unit) string { return u.Name })
+		members := slice.Map(a.Meeting.Units, func(u *meeting.Unit) string { return u.Name })
 		a.holding(func() { a.add(text.WrongSigners, list.start) }, members...)
 	}
 }

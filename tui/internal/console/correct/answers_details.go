@@ -4,6 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/setup"
@@ -24,13 +25,13 @@ var (
 func (a *answers) addDateAndTimes() {
 	began := a.Meeting.Began().In(a.Locale.Zone())
 	opening := func() { a.addTime(text.WrongOpening, a.draft.First(revise.Is[meeting.ItemBegun])) }
-	a.holding(opening, ui.Labels(timeLayouts, began.Format)...)
+	a.holding(opening, slice.Map(timeLayouts, began.Format)...)
 	a.addClosingTime()
 	if clock := clockAction(a.Context); clock.Err() == nil {
 		a.addOrdinary(clock.Label(), func() dialog.Dialog { return clockForm(a.Context) })
 	}
 
-	if days := ui.Labels(dateLayouts, began.Format); a.cursor.isOn(days...) {
+	if days := slice.Map(dateLayouts, began.Format); a.cursor.isOn(days...) {
 		a.holding(func() { a.addDetailsWithDate(text.StartField) }, days...)
 	} else {
 		a.addDetailsWithDate()
@@ -39,7 +40,7 @@ func (a *answers) addDateAndTimes() {
 
 func (a *answers) addClosingTime() {
 	closing := func() { a.addTime(text.WrongClosing, a.draft.First(revise.Is[meeting.Closed])) }
-	a.holding(closing, ui.Labels(timeLayouts, a.Meeting.Adjourned.In(a.Locale.Zone()).Format)...)
+	a.holding(closing, slice.Map(timeLayouts, a.Meeting.Adjourned.In(a.Locale.Zone()).Format)...)
 }
 
 // addDetailsWithDate adds the answer for the given details of the meeting, or for all of them, at a

@@ -4,6 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
@@ -30,7 +31,7 @@ const atEnd meeting.EntryKey = "end"
 // AppendPrivateNotes adds each of the pasted lines as a private note at the end of a section.
 func (e *Editor) AppendPrivateNotes(c *ui.Context, section meeting.SectionID, lines []string) {
 	e.loadBuffer(c)
-	e.addPrivateNotes(section, atEnd, ui.Labels(lines, name.Normalize))
+	e.addPrivateNotes(section, atEnd, slice.Map(lines, name.Normalize))
 }
 
 func (e *Editor) addPrivateNotes(section meeting.SectionID, after meeting.EntryKey, lines []string) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -41,7 +42,7 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 		}
 	case meeting.AgendaPlanned:
 		return &eventDetails{
-			subject: strings.Join(ui.Labels(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),
+			subject: strings.Join(slice.Map(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),
 		}
 	case meeting.ItemSetAside:
 		return &eventDetails{subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string {
@@ -79,9 +80,9 @@ func (d describer) placementDetails(b meeting.BusinessPlaced) eventDetails {
 	}
 	rows := d.changedRows(b)
 	return eventDetails{
-		subject: strings.Join(ui.Labels(rows, label), "; "),
+		subject: strings.Join(slice.Map(rows, label), "; "),
 		extra: func() string {
-			return d.formatLabelled(text.UnderItem, strings.Join(ui.Labels(rows, itemOf), "; "))
+			return d.formatLabelled(text.UnderItem, strings.Join(slice.Map(rows, itemOf), "; "))
 		},
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -69,7 +70,7 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 		return d.tickDetails(b.Action, b.Done)
 	case meeting.CarriedRevised:
 		actionText := func(f meeting.CarriedFollowUp) string { return f.Text }
-		return &eventDetails{subject: strings.Join(ui.Labels(slices.Concat(b.Added, b.Changed), actionText), "; ")}
+		return &eventDetails{subject: strings.Join(slice.Map(slices.Concat(b.Added, b.Changed), actionText), "; ")}
 	case meeting.FollowUpsCarried:
 		return &eventDetails{
 			subject: formatNameList(d, text.DetailActions, b.FollowUps, func(f meeting.CarriedFollowUp) string {

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -44,7 +45,7 @@ func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 	return eventDetails{
 		qualifier: strings.Join(effects, ", "),
 		subject:   strings.Join(places, "; "),
-		extra:     func() string { return ui.JoinParts(ui.Labels(b.Entries, d.formatChangedLines)...) },
+		extra:     func() string { return ui.JoinParts(slice.Map(b.Entries, d.formatChangedLines)...) },
 	}
 }
 

@@ -3,6 +3,7 @@ package nextstep
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -24,7 +25,7 @@ func expectedPeopleChecklist(c *ui.Context) dialog.Dialog {
 	expected := c.Meeting.ExpectedMembers()
 	group := dialog.Group{
 		Name:    text.WhoIsHere,
-		Items:   ui.Labels(expected, func(u *meeting.Unit) string { return u.Name }),
+		Items:   slice.Map(expected, func(u *meeting.Unit) string { return u.Name }),
 		Checked: make([]bool, len(expected)),
 	}
 	return dialog.NewChecks(c.T(text.DueAttendance), []dialog.Group{group}, func(g []dialog.Group) request.Request {

@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/dates"
@@ -98,7 +99,7 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 		}).WithNamedDays(locale, c.Now),
 	}
 
-	labels := ui.Labels(n.sequels, func(s newmeeting.Sequel) string { return s.Label(c) })
+	labels := slice.Map(n.sequels, func(s newmeeting.Sequel) string { return s.Label(c) })
 	labels = dialog.NumberDuplicateLabels(append(labels, c.T(text.PageBlank)))
 	if n.sequels != nil {
 		field := dialog.Field{

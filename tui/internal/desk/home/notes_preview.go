@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/roster"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/notestext"
 	"thuky/tui/internal/screen/ui"
@@ -187,7 +188,7 @@ func recordedAs(f widget.Frame, m *meeting.Meeting, key meeting.EntryKey) string
 		}
 	}
 	stated := m.DetailLine(key)
-	names := ui.Labels(stated.People, func(p meeting.NamedPerson) string { return p.Person.Name })
+	names := slice.Map(stated.People, func(p meeting.NamedPerson) string { return p.Person.Name })
 	if stated.Count.Present > 0 && len(names) == 0 {
 		return f.T(text.NotesNumberPresent, stated.Count.Present)
 	}

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -24,7 +25,7 @@ import (
 // wanted as a report, so the review is then only offered.
 func recogniseMinutes(c Context, r ui.OpenFile) request.Request {
 	open := c.MeetingID
-	ids := ui.Labels(c.Home.Meetings, func(s meeting.Summary) string { return s.ID })
+	ids := slice.Map(c.Home.Meetings, func(s meeting.Summary) string { return s.ID })
 	if open != "" {
 		ids = slices.Insert(ids, 0, open)
 	}

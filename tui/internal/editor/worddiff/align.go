@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"thuky/meeting/slice"
 )
 
 // The least percentage of shared words for each relation between two passages.
@@ -44,7 +46,7 @@ type block struct {
 // unpaired passages that are in both, but in different places.
 func align(a, b []passage) (blocks []block, moves []pair) {
 	keyOf := func(p passage) string { return p.key }
-	equal := matchEqual(mapSlice(a, keyOf), mapSlice(b, keyOf))
+	equal := matchEqual(slice.Map(a, keyOf), slice.Map(b, keyOf))
 	gaps := gapsBetween(equal, len(a), len(b))
 	moves = markExactMoves(a, b, gaps)
 	for _, p := range equal {
@@ -223,13 +225,4 @@ func (x bag) without(y bag) (rest bag) {
 		}
 	}
 	return rest
-}
-
-// mapSlice returns the result of f for each element of s.
-func mapSlice[T, U any](s []T, f func(T) U) []U {
-	out := make([]U, len(s))
-	for i, x := range s {
-		out[i] = f(x)
-	}
-	return out
 }

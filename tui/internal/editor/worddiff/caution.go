@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/numbering"
 )
@@ -30,7 +31,7 @@ const (
 func (r *Review) caution(i int, outcomes []Outcome) Caution {
 	c := r.Changes[i]
 	old := r.lines[c.old.from:c.old.to]
-	sources := append(mapSlice(old, line.shown), c.sources...)
+	sources := append(slice.Map(old, line.shown), c.sources...)
 	isReworded := func(l line) bool { return l.entry.Kind != paper.TextEntry }
 	switch {
 	case slices.ContainsFunc(old, line.isFact), slices.ContainsFunc(sources, hasFactLabel), r.changesListOfFacts(c):

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"thuky/meeting/slice"
 )
 
 // A Piece is a stretch of a text that is compared word by word. Either Same is set,
@@ -36,7 +38,7 @@ type wordEdit struct {
 
 // wordEdits returns the edits that turn a into b, in order.
 func wordEdits(a, b []string) []wordEdit {
-	return mapSlice(gapsBetween(matchEqual(a, b), len(a), len(b)), func(g gap) wordEdit {
+	return slice.Map(gapsBetween(matchEqual(a, b), len(a), len(b)), func(g gap) wordEdit {
 		return wordEdit{g.a, strings.Join(b[g.b.from:g.b.to], " ")}
 	})
 }
@@ -110,7 +112,7 @@ func mergeWords(base, mine, theirs string) (merged string, ok bool) {
 func mergeLines(base, mine, theirs []string) (merged []string, ok bool) {
 	join := func(lines []string) string { return strings.Join(lines, " "+lineBreak+" ") }
 	text, ok := mergeWords(join(base), join(mine), join(theirs))
-	merged = mapSlice(strings.Split(text, lineBreak), strings.TrimSpace)
+	merged = slice.Map(strings.Split(text, lineBreak), strings.TrimSpace)
 	return merged, ok && !slices.Contains(merged, "")
 }
 

@@ -95,7 +95,8 @@ func splitAtLabels(cells []passage) (details []passage) {
 func cutDetail(line string) (detail, rest string) {
 	for i, r := range line {
 		detail, rest = line[:i], line[i:]
-		if r == ' ' && strings.ContainsAny(detail, ":0123456789") && strings.Contains(rest, ":") && isLabelledDetail(rest) {
+		endsDetail := r == ' ' && strings.ContainsAny(detail, ":0123456789")
+		if endsDetail && strings.Contains(rest, ":") && isLabelledDetail(rest) {
 			return strings.TrimRight(detail, ",;|-– "), strings.TrimLeft(rest, ",;|-– ")
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/screen/ui"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/text"
 )
 
@@ -82,5 +82,5 @@ func namesPledge(it *meeting.Item) bool { return meeting.PartOf(it.Name) == meet
 // UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
 func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {
 	nameOf := func(p meeting.Placement) string { return text.BusinessName(s, m, p) }
-	return strings.Join(ui.Labels(m.Unplaced(), nameOf), ", ")
+	return strings.Join(slice.Map(m.Unplaced(), nameOf), ", ")
 }

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/markup"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -85,7 +86,7 @@ func ParseLegacyDraft(
 		}
 	}
 	items := make([]meeting.NewItem, len(lines))
-	outline := meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
+	outline := meeting.ParseAgenda(slice.Map(lines, func(l itemLine) string { return l.entry }))
 	for i, l := range lines {
 		if it := repeated[i]; it != nil {
 			outline[i].Label, outline[i].Name = it.Label, it.Name

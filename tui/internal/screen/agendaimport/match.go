@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/screen/ui"
+	"thuky/meeting/slice"
 )
 
 // assignItemIDsAndTypes sets the ID and type of each item of an edited agenda.
@@ -18,7 +18,7 @@ import (
 func assignItemIDsAndTypes(
 	items []meeting.NewItem, outline []meeting.AgendaLine, known []*meeting.Item, newID func() meeting.ID,
 ) {
-	matches := matchToExistingItems(ui.Labels(items, func(it meeting.NewItem) string { return it.Name }), known)
+	matches := matchToExistingItems(slice.Map(items, func(it meeting.NewItem) string { return it.Name }), known)
 	for i, old := range matches {
 		outline[i] = withOldLabel(outline[i], old)
 		items[i].Name = outline[i].Name
@@ -46,7 +46,7 @@ func hasLostLevel(line meeting.AgendaLine, old *meeting.Item, oldAgenda []*meeti
 	if line.Level == old.Level || withOldLabel(line, old).Label != old.Label {
 		return false
 	}
-	asWritten := meeting.ParseAgenda(ui.Labels(oldAgenda, func(it *meeting.Item) string {
+	asWritten := meeting.ParseAgenda(slice.Map(oldAgenda, func(it *meeting.Item) string {
 		return it.AgendaLine().String()
 	}))
 	return line.Level == asWritten[slices.Index(oldAgenda, old)].Level

@@ -18,7 +18,8 @@ func outcomeMark(m *meeting.Meeting, d *meeting.Decision) string {
 
 	succeeded := r.Carried()
 	if !r.IsMotion() {
-		succeeded = r.RatesEveryCandidate() || slices.ContainsFunc(r.Winners(), func(n string) bool { return !r.IsNobody(n) })
+		isSomebody := func(winner string) bool { return !r.IsNobody(winner) }
+		succeeded = r.RatesEveryCandidate() || slices.ContainsFunc(r.Winners(), isSomebody)
 	}
 	if succeeded {
 		return "✓"

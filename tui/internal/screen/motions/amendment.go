@@ -40,7 +40,8 @@ func offerAmendment(c *ui.Context, form *dialog.Form, x motionInput, wording mot
 		return
 	}
 
-	form.WithFooterKey(amendKey, text.AmendmentOpen.Label).WithHandover(amendKey, func(values []string) request.Request {
+	form.WithFooterKey(amendKey, text.AmendmentOpen.Label)
+	form.WithHandover(amendKey, func(values []string) request.Request {
 		return request.Batch{ui.SaveDraft{Key: x.draftKey}, ui.WithContext(func(c *ui.Context) request.Request {
 			amendment := amendmentTo(c, r)
 			amendment.Mover, amendment.Seconder = movers[0].Text(values), movers[1].Text(values)

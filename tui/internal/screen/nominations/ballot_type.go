@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -25,7 +26,7 @@ func ballotTypeQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 // user chose in a form.
 func ballotTypeNamed(c *ui.Context, answer string) *ballot.Definition {
 	definitions := ballot.Definitions()
-	names := ui.Labels(definitions, func(d *ballot.Definition) string { return c.T(d.Name) })
+	names := slice.Map(definitions, func(d *ballot.Definition) string { return c.T(d.Name) })
 	return definitions[ui.ChoiceIndex(names, answer)]
 }
 
@@ -59,7 +60,7 @@ func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) Tit
 	if option.Values == nil {
 		return q
 	}
-	names := ui.Labels(option.Values, func(v ballot.OptionValue) string { return c.T(v.Name) })
+	names := slice.Map(option.Values, func(v ballot.OptionValue) string { return c.T(v.Name) })
 	current := slices.IndexFunc(option.Values, func(v ballot.OptionValue) bool { return v.Value == option.Get(r) })
 	q.Choice.Options, q.Value = names, names[max(0, current)]
 	q.Parse = func(answer string, n *meeting.NewTitle) error {
@@ -73,7 +74,7 @@ func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) Tit
 // if its option does not apply to r.
 func ballotOptionFields(c *ui.Context, r tally.Rule) []dialog.Field {
 	fields := ui.FormFields(ballotTypeAndOptionQuestions(c, meeting.Rule{Rule: r}))
-	values := ui.Labels(fields, func(f dialog.Field) string { return f.Value })
+	values := slice.Map(fields, func(f dialog.Field) string { return f.Value })
 	for i, f := range fields {
 		if f.ShowIf != nil && !f.ShowIf(values) {
 			fields[i].Value = ""

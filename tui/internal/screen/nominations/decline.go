@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -104,7 +105,7 @@ func formatOfficesHeld(c *ui.Context, t *meeting.Title, x meeting.Candidate) str
 	if len(held) == 0 {
 		return ""
 	}
-	names := ui.Labels(held, func(o *meeting.Title) string { return o.Name })
+	names := slice.Map(held, func(o *meeting.Title) string { return o.Name })
 	return c.T(text.AlreadyElected, strings.Join(names, ", "))
 }
 

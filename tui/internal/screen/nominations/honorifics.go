@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/request"
@@ -18,7 +19,7 @@ func keepHonorificsFunc(c *ui.Context) func(typed string, chosen request.Request
 		if one, ok := ui.FirstRecordedBy[meeting.Nominated](chosen); ok {
 			all.Nominees = []meeting.NewNominee{one.NewNominee}
 		}
-		names := ui.Labels(all.Nominees, func(n meeting.NewNominee) string {
+		names := slice.Map(all.Nominees, func(n meeting.NewNominee) string {
 			return c.Meeting.NomineeName(&meeting.Nominee{NewNominee: n})
 		})
 

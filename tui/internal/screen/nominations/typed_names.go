@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 )
@@ -298,7 +299,7 @@ func (r lineReader) isList(names string, parts []who.Match) bool {
 		return true
 	}
 
-	typed := ui.Labels(parts, func(m who.Match) string { return name.Bare(strings.TrimSpace(names[m.Start:m.End])) })
+	typed := slice.Map(parts, func(m who.Match) string { return name.Bare(strings.TrimSpace(names[m.Start:m.End])) })
 	hasListed := slices.ContainsFunc(parts, func(m who.Match) bool { return m.Fit >= who.Likely })
 	arePeople := every(parts, func(m who.Match) bool {
 		if m.Fit >= who.Likely {

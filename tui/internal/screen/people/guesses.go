@@ -55,7 +55,8 @@ func listedOfficers(m *meeting.Meeting, role meeting.Role) []meeting.Person {
 			switch {
 			case !m.Info.Form.Persons, !line.HasPhrase(office, titles...), m.IsAway(p.Name):
 			case line.HasPhrase(office, "past", "former", "nguyên", "honorary president", "hon president"):
-			case role == meeting.Chair && namesOtherBody(m, office, qualifiers): // "Chair of Finance" and "Chủ tịch danh dự"
+			case role == meeting.Chair && namesOtherBody(m, office, qualifiers):
+				// "Chair of Finance" and "Chủ tịch danh dự" do not chair this meeting.
 			case line.HasPhrase(office, "vice", "deputy", "assistant", "phó", "membership", "social"):
 				deputies = append(deputies, p)
 			default:

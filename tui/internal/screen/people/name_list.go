@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -17,7 +18,7 @@ import (
 // linesOfList converts the rows of a pasted list to lines such as "Amy Ash,
 // Treasurer", without their numbers or bullets.
 func linesOfList(rows []string) []string {
-	return ui.Labels(rows, func(row string) string {
+	return slice.Map(rows, func(row string) string {
 		row = ui.TrimListMarker(strings.TrimLeft(row, " |"))
 		return strings.Join(ui.NonBlankLines(strings.ReplaceAll(row, "|", "\n")), ", ")
 	})

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -70,7 +71,7 @@ func Decision(f widget.Frame, p *minutebook.Passage) widget.Preview {
 
 // Corrections returns a sentence for each correction of the minutes of m.
 func Corrections(f widget.Frame, m *minutebook.Meeting) []string {
-	return ui.Labels(m.Corrections, func(p *minutebook.Passage) string {
+	return slice.Map(m.Corrections, func(p *minutebook.Passage) string {
 		if p.In == m {
 			return f.T(text.BookCorrected, p.Text)
 		}
@@ -80,7 +81,7 @@ func Corrections(f widget.Frame, m *minutebook.Meeting) []string {
 
 func (s *sheet) addOfficers(m *meeting.Meeting) {
 	officers := func(role meeting.Role) string {
-		return strings.Join(ui.Labels(m.With(role), func(o meeting.Officer) string { return o.Person.Called() }), ", ")
+		return strings.Join(slice.Map(m.With(role), func(o meeting.Officer) string { return o.Person.Called() }), ", ")
 	}
 	s.fact(text.NotesChair, officers(meeting.Chair))
 	s.fact(text.Roles[meeting.Secretary], officers(meeting.Secretary))
@@ -157,7 +158,7 @@ func (s *sheet) tagOf(key meeting.EntryKey) string {
 
 func (s *sheet) addBlock(block paper.Block, tag string) {
 	plain := func(runs []paper.Run) widget.Span {
-		return widget.Plain.Span(strings.Join(ui.Labels(runs, func(r paper.Run) string { return r.Text }), ""))
+		return widget.Plain.Span(strings.Join(slice.Map(runs, func(r paper.Run) string { return r.Text }), ""))
 	}
 	switch b := block.(type) {
 	case paper.Heading:
@@ -168,7 +169,7 @@ func (s *sheet) addBlock(block paper.Block, tag string) {
 		marker := strings.Repeat("  ", max(0, b.Level-1)) + cmp.Or(b.Marker, "•") + " "
 		s.add(widget.Line{Label: s.Theme.Dim.Render(marker), Text: plain(b.Runs), Tag: tag})
 	case paper.Table:
-		s.say(widget.Faint, ui.JoinParts(ui.Labels(b.Columns, func(c paper.Column) string { return c.Title })...))
+		s.say(widget.Faint, ui.JoinParts(slice.Map(b.Columns, func(c paper.Column) string { return c.Title })...))
 		for _, row := range b.Rows {
 			s.say(widget.Plain, strings.Join(row, " · "))
 		}

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -51,7 +52,7 @@ func typeFirstScoreAction(c *ui.Context) ui.Action {
 // importNamedRows returns a request that previews a pasted table with names or headings. It
 // returns nil for bare figures, and for a text without scores or members.
 func (g *scoreGrid) importNamedRows(pasted string) request.Request {
-	members := ui.Labels(g.members, func(u *meeting.Unit) string { return u.Name })
+	members := slice.Map(g.members, func(u *meeting.Unit) string { return u.Name })
 	isListed := map[string]bool{}
 	for _, member := range members {
 		isListed[name.Fold(member)] = true
@@ -92,7 +93,7 @@ func (g *scoreGrid) importNamedRows(pasted string) request.Request {
 func (g *scoreGrid) headingsFor(row []string) []string {
 	headings := append(make([]string, slices.IndexFunc(row, isName)), text.ScoresMember[g.c.Lang])
 	if len(row) == len(headings)+len(g.criteria) {
-		headings = append(headings, ui.Labels(g.criteria, func(x meeting.Criterion) string { return x.Name })...)
+		headings = append(headings, slice.Map(g.criteria, func(x meeting.Criterion) string { return x.Name })...)
 	}
 	return headings
 }
@@ -111,7 +112,7 @@ func splitPastedRows(pasted string, isMember func(string) bool) (rows [][]string
 		}
 		cells := []string{name.Normalize(line)}
 		if separator != "" {
-			cells = ui.Labels(strings.Split(strings.Trim(line, "| "), separator), name.Normalize)
+			cells = slice.Map(strings.Split(strings.Trim(line, "| "), separator), name.Normalize)
 		} else if match := nameAndScorePattern().FindStringSubmatch(cells[0]); match != nil {
 			if isName(cells[0]) && !isMember(cells[0]) {
 				cells = match[1:]

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -96,7 +97,7 @@ func (s *Screen) selectedAward(c *ui.Context, entries []*meeting.Registration) *
 // previousStrikeOffReasons returns the reasons for which entries have been
 // struck off. They are offered for completion because they tend to recur.
 func previousStrikeOffReasons(m *meeting.Meeting) []string {
-	return ui.Labels(m.WholeFunnel().Reasons, func(r meeting.StruckFor) string { return r.Reason })
+	return slice.Map(m.WholeFunnel().Reasons, func(r meeting.StruckFor) string { return r.Reason })
 }
 
 // registerAllMembersAction returns the action that registers every member that

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"thuky/meeting/slice"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -20,7 +21,7 @@ func FormatDuration(f widget.Frame, d time.Duration) string {
 
 // JoinNames formats each element of list and joins the results with commas.
 func JoinNames[T any](list []T, format func(T) string) string {
-	return strings.Join(Labels(list, format), ", ")
+	return strings.Join(slice.Map(list, format), ", ")
 }
 
 // JoinParts joins the non-empty strings with " · ".

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -15,7 +16,7 @@ import (
 // all the given elections on one combined ballot paper. The other opens a vote
 // on the election t alone.
 func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Title) ui.Question[startAnswers] {
-	names := ui.Labels(titles, func(o *meeting.Title) string { return o.Name })
+	names := slice.Map(titles, func(o *meeting.Title) string { return o.Name })
 	label := func(combined bool) string {
 		if combined {
 			return c.T(text.CombinedPaperHeading, len(titles))

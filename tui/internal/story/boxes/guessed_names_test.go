@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 )
@@ -26,7 +27,7 @@ func TestGuesses_NominateNobodyFalsely(t *testing.T) {
 		}
 
 		m := s.M()
-		got := strings.Join(ui.Labels(nominees(m), func(n *meeting.Nominee) string {
+		got := strings.Join(slice.Map(nominees(m), func(n *meeting.Nominee) string {
 			if n.Unit != "" {
 				return "@" + m.NomineeName(n)
 			}

@@ -294,7 +294,8 @@ func TestGuess_TwoSecretariesAreTwoPeople(t *testing.T) {
 func TestGuess_RankStaysInNameAsIfTyped(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{"right", "f6 ninh enter"} {
-		s := askForSecretary(t, "Chủ trì: Đại tá Khúc Văn Đàn\nThư ký: Thiếu tá Ninh Thị Sen", "Vũ Thị Ổi", "Lê Văn Mít")
+		s := askForSecretary(t, "Chủ trì: Đại tá Khúc Văn Đàn\nThư ký: Thiếu tá Ninh Thị Sen",
+			"Vũ Thị Ổi", "Lê Văn Mít")
 		s.Press(strings.Fields(keys)...).Press("f4")
 
 		got := storytest.LastMeeting(s).With(meeting.Secretary)

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -44,7 +45,7 @@ func nominees(m *meeting.Meeting) (all []*meeting.Nominee) {
 // storedNominees formats the nominees of s. "@" marks a member, "<" the proposer and "^" the seconder.
 func storedNominees(s *story.Story) string {
 	m := s.M()
-	return strings.Join(ui.Labels(nominees(m), func(n *meeting.Nominee) string {
+	return strings.Join(slice.Map(nominees(m), func(n *meeting.Nominee) string {
 		out := m.NomineeName(n)
 		if n.Unit != "" {
 			out = "@" + out

@@ -10,6 +10,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -28,7 +29,7 @@ func tableRows(t testing.TB, file string) (rows [][]string) {
 
 	for _, row := range ui.NonBlankLines(string(table)) {
 		if !strings.HasPrefix(row, "#") {
-			rows = append(rows, ui.Labels(strings.Split(row+"|||", "|"), strings.TrimSpace))
+			rows = append(rows, slice.Map(strings.Split(row+"|||", "|"), strings.TrimSpace))
 		}
 	}
 	return rows

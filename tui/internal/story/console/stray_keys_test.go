@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -172,22 +173,22 @@ func TestRemovalKeys_ActOnRowThatMenuSelects(t *testing.T) {
 		rows       func(*meeting.Meeting) []string // the rows that have not been removed
 	}{
 		"agenda": {story.Created(5), "1", "delete", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Items, func(it *meeting.Item) string { return it.Name })
+			return slice.Map(m.Items, func(it *meeting.Item) string { return it.Name })
 		}},
 		"members": {story.Created(5), "2", "delete", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Units, func(u *meeting.Unit) string { return u.Name })
+			return slice.Map(m.Units, func(u *meeting.Unit) string { return u.Name })
 		}},
 		"officers": {story.Created(5), "2 left", "-", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.With(m.Roles()...), func(o meeting.Officer) string { return o.Person.Called() })
+			return slice.Map(m.With(m.Roles()...), func(o meeting.Officer) string { return o.Person.Called() })
 		}},
 		"nominees": {storytest.OpenNominations(3), "4", "delete", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Titles[0].Nominees, m.NomineeName)
+			return slice.Map(m.Titles[0].Nominees, m.NomineeName)
 		}},
 		"actions": {full, "6 left", "-", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Directives, func(d *meeting.Directive) string { return d.Text })
+			return slice.Map(m.Directives, func(d *meeting.Directive) string { return d.Text })
 		}},
 		"criteria": {story.WithScores(story.Begun(5, 5))[:4], "8 right", "-", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Criteria, func(c meeting.Criterion) string { return c.Name })
+			return slice.Map(m.Criteria, func(c meeting.Criterion) string { return c.Name })
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

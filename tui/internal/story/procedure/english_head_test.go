@@ -35,7 +35,8 @@ func TestEnglishMinutes_StateQuorumOnceUnlessLacking(t *testing.T) {
 	}
 
 	storytest.WantText(t, heldBoard(t, 4, func(*meeting.Setup) {}), "; quorum 3)", "!attended")
-	storytest.WantText(t, heldBoard(t, 4, func(s *meeting.Setup) { s.Items[0].Name = "Quorum" }), "A quorum was present")
+	withItem := heldBoard(t, 4, func(s *meeting.Setup) { s.Items[0].Name = "Quorum" })
+	storytest.WantText(t, withItem, "A quorum was present")
 }
 
 func TestEnglishMinutes_CallOnlyOfficeHolderSecretary(t *testing.T) {

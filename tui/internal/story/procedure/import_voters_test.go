@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -14,7 +15,7 @@ import (
 
 // namesOfMembers returns the names of the members of m, in order.
 func namesOfMembers(m *meeting.Meeting) []string {
-	return ui.Labels(m.Units, func(u *meeting.Unit) string { return u.Name })
+	return slice.Map(m.Units, func(u *meeting.Unit) string { return u.Name })
 }
 
 // wantVoters checks the names of the saved members who have a vote.

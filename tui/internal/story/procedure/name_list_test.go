@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -22,19 +23,19 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 		names  func(*meeting.Meeting) []string
 	}{
 		"member": {story.Created(5), "2 +", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Units, func(u *meeting.Unit) string { return u.Name })
+			return slice.Map(m.Units, func(u *meeting.Unit) string { return u.Name })
 		}},
 		"guest": {story.Created(5), "2 right +", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Guests, func(g meeting.Guest) string { return g.Person.Name })
+			return slice.Map(m.Guests, func(g meeting.Guest) string { return g.Person.Name })
 		}},
 		"officer": {story.Created(5), "2 left +", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Officers, func(o meeting.Officer) string { return o.Person.Name })
+			return slice.Map(m.Officers, func(o meeting.Officer) string { return o.Person.Name })
 		}},
 		"speaker": {story.Begun(5, 5), "3 +", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Speeches, func(s *meeting.Speech) string { return s.Speaker })
+			return slice.Map(m.Speeches, func(s *meeting.Speech) string { return s.Speaker })
 		}},
 		"nominee": {story.Begun(5, 5), "4 +", func(m *meeting.Meeting) []string {
-			return ui.Labels(m.Titles[0].Nominees, m.NomineeName)
+			return slice.Map(m.Titles[0].Nominees, m.NomineeName)
 		}},
 	} {
 		for way, paste := range map[string]func(*story.Story){

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -42,7 +43,7 @@ func TestAgendaPreview_MovesOnlyTickedEndings(t *testing.T) {
 	s.Want("3 titles may end in a presenter")
 	s.Press("f2", "enter", "down", "space", "enter", "f4")
 
-	got := ui.Labels(s.M().Items, func(it *meeting.Item) string { return it.Name + "|" + it.Who })
+	got := slice.Map(s.M().Items, func(it *meeting.Item) string { return it.Name + "|" + it.Who })
 	s.Assert(slices.Equal(got, []string{"Roof|Mary Reed", "Gate (John Mill)|", "Kites (4 sets)|", "Pond|John Marsh"}),
 		"%q", got)
 }

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/screen/ui"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -190,7 +190,7 @@ func TestPostponedConsent_ReturnsTickedUnderOneHeading(t *testing.T) {
 				b.WantMinutes("Items covered: Hall lease; To approve the mowing contract.")
 
 				next := b.finishNext(schedule, agenda)
-				got := ui.Labels(next.Items, (*meeting.Item).Heading)
+				got := slice.Map(next.Items, (*meeting.Item).Heading)
 				want := []string{"Welcome", "Consent agenda", "Hall lease", mowing[lang.English], "Gate", "Fair"}
 				b.Assert(slices.EqualFunc(got, want, strings.HasSuffix), "the items are %q", got)
 				b.Assert(next.SharesParentsVote(next.Items[2]) && next.SharesParentsVote(next.Items[3]), "no ticks")

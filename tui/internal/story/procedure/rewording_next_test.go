@@ -8,8 +8,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui"
-	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/dialog"
@@ -72,7 +72,7 @@ func (b board) makeConfidential(index int) {
 func agendaOf(m *meeting.Meeting) (lines string) {
 	for _, it := range m.Items {
 		_, isConfidential := m.ClosedSession(it.ID)
-		submitted := ui.Labels(it.Submissions, func(s *meeting.Submission) string { return s.Question })
+		submitted := slice.Map(it.Submissions, func(s *meeting.Submission) string { return s.Question })
 		lines += fmt.Sprintln(it.Level, it.Name, it.Slot.Lines, m.PlannedMotions(it), submitted,
 			m.SharesParentsVote(it), isConfidential)
 	}

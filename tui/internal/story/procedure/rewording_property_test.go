@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -222,7 +223,7 @@ func (b board) actAtRandom(random *rand.Rand, n int) {
 func progressOf(m *meeting.Meeting) (lines string) {
 	for _, it := range m.Items {
 		_, isConfidential := m.ClosedSession(it.ID)
-		waiting := ui.Labels(m.WaitingMotions(it), func(p meeting.Placement) string { return fmt.Sprint(m.RowOf(p)) })
+		waiting := slice.Map(m.WaitingMotions(it), func(p meeting.Placement) string { return fmt.Sprint(m.RowOf(p)) })
 		lines += fmt.Sprintln(it.State(), m.IsWaiting(it), m.WasTakenWithParent(it), m.SharesParentsVote(it),
 			m.RowOf(m.ConsentMotion(it)), waiting, isConfidential)
 	}

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -57,7 +58,7 @@ func (k kiteClub) hold(more ...meeting.Body) {
 
 func (k kiteClub) wantItems(names ...string) {
 	k.T.Helper()
-	got := ui.Labels(k.last().Items, func(it *meeting.Item) string { return it.Name })
+	got := slice.Map(k.last().Items, func(it *meeting.Item) string { return it.Name })
 	k.Assert(slices.Equal(got, names), "the items are %q", got)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -27,7 +28,7 @@ var namesTypedOnPaper = []string{"planning", "Department of Planning", "carla", 
 
 // randomMarks returns the numbers of one to three candidates in any order, with or without spaces.
 func randomMarks(random *rand.Rand) string {
-	numbers := ui.Labels(random.Perm(3)[random.IntN(3):], func(i int) string { return strconv.Itoa(i + 1) })
+	numbers := slice.Map(random.Perm(3)[random.IntN(3):], func(i int) string { return strconv.Itoa(i + 1) })
 	return strings.Join(numbers, strings.Repeat(" ", random.IntN(2)))
 }
 

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -300,11 +301,11 @@ func TestPostponedItem_EndsStepsOfItsTie(t *testing.T) {
 func wantWinnersWithPosts(s *story.Story, want ...string) {
 	s.T.Helper()
 	m := s.M()
-	got := ui.Labels(nominees(m), func(n *meeting.Nominee) string {
+	got := slice.Map(nominees(m), func(n *meeting.Nominee) string {
 		s.Assert(!strings.Contains(n.Name, " - ") && !strings.Contains(n.Name, ", Kế"), "%q has a post", n.Name)
 		return name.Search(m.NomineeName(n) + " " + n.Position)
 	})
-	s.Assert(slices.Equal(got, ui.Labels(want, name.Search)), "the nominees are %q, want %q", got, want)
+	s.Assert(slices.Equal(got, slice.Map(want, name.Search)), "the nominees are %q, want %q", got, want)
 	s.Assert(len(m.Rounds[0].Verdict.Elected) == len(want), "not every nominee has won")
 }
 

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -33,7 +34,7 @@ func nomineeLines(t *testing.T, l lang.Lang, keep func(nomineeLine) bool) (lines
 	fixture.Must(t, err)
 
 	for row := range strings.Lines(string(table)) {
-		cells := ui.Labels(strings.Split(row, "|"), strings.TrimSpace)
+		cells := slice.Map(strings.Split(row, "|"), strings.TrimSpace)
 		if cells[0] != l.String() {
 			continue
 		}
@@ -60,7 +61,7 @@ func nominees(m *meeting.Meeting) (all []*meeting.Nominee) {
 func wantNominees(s *story.Story, want string) {
 	s.T.Helper()
 	m := s.M()
-	got := strings.Join(ui.Labels(nominees(m), func(n *meeting.Nominee) string {
+	got := strings.Join(slice.Map(nominees(m), func(n *meeting.Nominee) string {
 		out := m.NomineeName(n)
 		if n.Unit != "" {
 			out = "@" + out

@@ -59,7 +59,8 @@ func isPresenter(ending string, members []*Unit) bool {
 	isName := len(words) == 2 && givenname.IsCommon(words[0])
 	outerWords := words[0] + " " + words[len(words)-1]
 	hasTitle := hasPhrase(outerWords, strings.Fields(presenterTitles)) && !strings.ContainsAny(ending, "'’")
-	return isMember || words[0] == "presented" || (capital.StartsEach(words) && (isName || hasTitle))
+	isPerson := capital.StartsEach(words) && (isName || hasTitle)
+	return isMember || words[0] == "presented" || isPerson
 }
 
 // hasDate reports whether s has an English month, or a date in figures such as 7/12/2026.

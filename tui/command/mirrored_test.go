@@ -179,7 +179,8 @@ func (s *secretary) checkStrip() {
 	needsF9 := slices.Contains(text.StripNeedsF9[:], strings.TrimSpace(rows[1])) && p.State != "closed"
 	rests := rows[0] == "" && strings.Contains(rows[1], "F4") && strings.Contains(rows[1], "F9")
 	reports := rows[0] != "" && rows[1] == "" && strings.Contains(rows[2], "F4") // nothing is being typed
-	if !covers || needsF9 || (slices.Contains(rows, "") && !rests && !reports) {
+	hasGap := slices.Contains(rows, "") && !rests && !reports
+	if !covers || needsF9 || hasGap {
 		s.t.Fatalf("the strip is not enough to go on:\n%s", s.term.Screen())
 	}
 }

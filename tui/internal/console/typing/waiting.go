@@ -23,11 +23,12 @@ func (l *Line) handleWaiting(c Context, f focus, msg tea.Msg, typed string) (_ r
 	key, _ := msg.(tea.KeyPressMsg)
 	name, isEnded := key.String(), f.IsAttempt && strings.TrimRight(f.RawText, " ") == l.ended
 
+	isUnchanged := isEnded && f.RawText == l.ended
 	switch {
 	case l.isRecalling && name == "enter":
 		l.waiting, l.isRecalling = l.waiting[1:], false
 		return nil, !f.IsAttempt // another box must not record the line
-	case isEnded && c.IsOpen && f.RawText == l.ended && startsNextLine(typed) && !dialog.Narrows(f.dialog, typed):
+	case isUnchanged && c.IsOpen && startsNextLine(typed) && !dialog.Narrows(f.dialog, typed):
 		l.waiting = append(slices.Clip(l.waiting), f.Text)
 		l.become(Line{opened: l.opened})
 		dialog.ClearLine(f.dialog)

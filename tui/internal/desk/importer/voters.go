@@ -119,7 +119,8 @@ func (v *preview) askAboutGroup(f widget.Frame) request.Request {
 	var group []*roster.Entry
 	for i, e := range v.plan.Entries {
 		phrase := phrases[e.Line]
-		if phrase != "" && !e.NoVote && !v.settledVotes[e.Line] && (group == nil || phrase == shared) {
+		isUnsettled := phrase != "" && !e.NoVote && !v.settledVotes[e.Line]
+		if isUnsettled && (group == nil || phrase == shared) {
 			group, shared = append(group, &v.plan.Entries[i]), phrase
 		}
 	}

@@ -68,7 +68,8 @@ func MayGiveNextDate(line string) bool {
 	looksBack := hasAnyWord(read.Words, "last", "previous", "before", "minutes", "was held", "met", "as of",
 		"trước", "vừa qua", "biên bản")
 	_, deadline := dateAfterDeadlinePhrase(meeting.Locale{}, read.Words, longAgo)
-	return StartsWithDate(line) || ((isAboutMeeting || leadsToDate(line)) && !looksBack && deadline == "")
+	isOtherDate := looksBack || deadline != ""
+	return StartsWithDate(line) || ((isAboutMeeting || leadsToDate(line)) && !isOtherDate)
 }
 
 // withoutFractions returns words without any figures such as "9/12", unless a word such as "on" makes them a date.

@@ -59,7 +59,9 @@ func organisationInFull(line string, m Match) (_ Abbreviation, ok bool) {
 func comradeInFull(line string, m Match, later []Match) (_ Abbreviation, ok bool) {
 	e, typed := m.Only(Sure), strings.ToLower(line[m.Start:m.End])
 	isComrade := strings.HasPrefix(typed, "đ/c ") || strings.HasPrefix(typed, "đồng chí ")
-	if e == nil || e.IsOrganisation || !e.IsInMeeting || m.IsWhole || m.By != ByName || !isComrade {
+	isListedPerson := e != nil && !e.IsOrganisation && e.IsInMeeting
+	isPartOfName := !m.IsWhole && m.By == ByName
+	if !isComrade || !isListedPerson || !isPartOfName {
 		return Abbreviation{}, false
 	}
 

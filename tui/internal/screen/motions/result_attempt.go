@@ -33,7 +33,8 @@ func isAttemptAtResult(typed string) bool {
 		return slices.ContainsFunc(known, func(k string) bool { return k == w || (isLong && name.Slipped(k, w)) })
 	})
 
-	switch phrase := strings.Join(words, " "); {
+	phrase := strings.Join(words, " ")
+	switch {
 	case line.IsSentence(typed), figures == 1, strings.ContainsAny(typed, "£$€"):
 		return false
 	case figures > 1 && len(unknown) == 1: // "3 for 1 agst", but neither "2 tents for 300" nor "2 to 3 years"

@@ -313,8 +313,9 @@ func (b box) wantInOnePlace(s *story.Story, l boxLine, isLast bool) {
 	isRecorded := strings.Contains(b.recorded(s), l.recorded)
 	isShown := strings.Contains(s.ScreenAsProse(), l.typed)
 
+	isLost := minuted == 0 && (!isLast || !isShown)
 	switch {
-	case l.isText && (isRecorded || minuted > 1 || (minuted == 0 && (!isLast || !isShown))):
+	case l.isText && (isRecorded || minuted > 1 || isLost):
 		s.T.Fatalf("the remark %q is minuted %d times; is recorded: %t\n%s", l.typed, minuted, isRecorded, s.Screen())
 	case !l.isText && (minuted > 0 || (!isRecorded && !isShown)):
 		s.T.Fatalf("the answer %q is lost, or is a paragraph\n%s", l.typed, s.Screen())

@@ -59,7 +59,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 // footerHints returns the key hints of the footer, each with its label.
 func footerHints(s *story.Story) (hints []string) {
 	for hint := range strings.SplitSeq(s.KeyHints(), "  ") {
-		if hint = strings.TrimSpace(hint); strings.Contains(hint, " ") {
+		if hint := strings.TrimSpace(hint); strings.Contains(hint, " ") {
 			hints = append(hints, hint)
 		}
 	}

@@ -41,5 +41,5 @@ func cutUnnamedHelpers(rest string) (task string, found bool) {
 			return task, hasEnded && unicode.IsLower(first) && !startsWithPhrase(task, "gồm", "như", "là")
 		}
 	}
-	return task, true
+	return task, hasEnded || !startsWithPhrase(rest, ",") // "Sở Tư pháp, các huyện" lists equal owners
 }

@@ -81,7 +81,7 @@ type Context struct {
 	// Entries returns the entries of the minutes. The caller must not modify them.
 	Entries func() []paper.Section
 	// LackingHonorific returns the cached result of
-	// [meeting.Meeting.PeopleLackingHonorific]. The caller must not modify it.
+	// who.LackingHonorific. The caller must not modify it.
 	LackingHonorific func() []meeting.Person
 	// Profiles returns the voting rules on offer, the user's own first.
 	Profiles func() []meeting.Profile

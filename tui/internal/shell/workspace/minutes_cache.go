@@ -5,6 +5,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 )
@@ -42,5 +43,5 @@ func (w *Workspace) ShortNameCount(c *ui.Context) int {
 // without an honorific. The result is cached until the meeting record changes,
 // because every frame needs it and a meeting may have thousands of members.
 func (w *Workspace) PeopleLackingHonorific() []meeting.Person {
-	return w.cache.lackingHonorific.Of(w.VisibleMeeting(), (*meeting.Meeting).PeopleLackingHonorific)
+	return w.cache.lackingHonorific.Of(w.VisibleMeeting(), who.LackingHonorific)
 }

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -302,6 +303,9 @@ func TestGuess_RankStaysInNameAsIfTyped(t *testing.T) {
 		want := meeting.Person{Name: "Thiếu tá Ninh Thị Sen"}
 		s.Assert(len(got) == 1 && got[0].Person == want, "%s gives %v", keys, got)
 		s.Assert(officerNames(s, meeting.Chair) == "Đại tá Khúc Văn Đàn", "the chair's rank and name are no name")
+		for _, p := range who.LackingHonorific(storytest.LastMeeting(s)) {
+			s.Assert(!strings.Contains(p.Name, " tá "), "%s is asked for an honorific", p.Name)
+		}
 	}
 }
 

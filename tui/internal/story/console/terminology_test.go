@@ -98,7 +98,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 			m := storytest.CreateMeeting(s, c.body, "Sở Nội vụ | ông Nguyễn Văn An, Giám đốc",
 				"Sở Tài chính | bà Lê Thị Bình, Giám đốc", "Sở Xây dựng")
 			s.Press("f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4").Show(ui.AttendanceScreen)
-			s.Press("left").Sign("+").Press("Đỗ Thị Dung", "enter", "enter", "right")
+			s.Press("left").Sign("+").Press("Đỗ Thị Dung", "f4", "right")
 			s.Assert(m.Info.Head == c.head && m.Info.Deputy == "Phó "+c.head && m.Info.Symbol == c.symbol,
 				"the meeting is %+v", m.Info)
 			s.Assert(m.Items[1].Who == "Đơn vị "+c.head && m.Items[3].Who == c.head && m.Items[5].Who == "Phó "+c.head,

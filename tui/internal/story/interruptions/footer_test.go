@@ -39,7 +39,7 @@ func TestFooter_NamesEnterExactlyIfSignWaits(t *testing.T) {
 			s := sc.Open(t, lang.English)
 			s.Resize(240, 40)
 			isShown := strings.Contains(s.KeyHints(), " "+key+" ")
-			namesEnter := strings.Contains(s.KeyHints(), " "+key+" Enter ")
+			namesEnter := strings.Contains(strings.ReplaceAll(s.KeyHints(), " then ", " "), " "+key+" Enter ")
 			s.Press(key)
 			waits := s.App.Controls().Gathered() == key && strings.Contains(s.KeyHints(), "Esc clear the line")
 			s.Assert(!isShown || waits == namesEnter,

@@ -89,7 +89,7 @@ func TestAgendaImport_PreviewShowsEveryLineWithItsRole(t *testing.T) {
 	s.Press("n")
 	s.Want("If this line is an agenda item")
 	s.Press("+")
-	s.Want("Items: 6 · text: 1 · left out: 3 · to check (?): 1")
+	s.Want("6 items · 3 lines left out · 1 line to check")
 }
 
 func TestAgendaImport_OneKeyChangesALineOrASelection(t *testing.T) {

@@ -71,11 +71,14 @@ func TestMembership_ComesFromListAndNotFromThosePresent(t *testing.T) {
 
 func TestDocuments_MakeNoClaimOfTheirOwn(t *testing.T) {
 	t.Parallel()
-	const everywhere = `thống nhất|đoàn chủ tịch|đoàn thư ký|Căn cứ: (Điều lệ|Luật|Thông tư|Nghị định)|` +
+	const everywhere = `thống nhất|đoàn thư ký|Căn cứ: (Điều lệ|Luật|Thông tư|Nghị định)|` +
 		`làm tròn|rounded|ủy quyền lại|lapses|đủ điều kiện tiến hành|quorum was`
 	forEachStandardType(t, func(t *testing.T, kind meeting.Template) {
 		m := holdWithVotes(t, planWithOwnLists(t, meetingOfType(kind, meeting.FullRecord), false).M())
 		claims := "(?i)" + everywhere
+		if kind.Key != "dai-hoi-chi-bo" { // choosing that type says that a presidium chairs
+			claims += "|đoàn chủ tịch"
+		}
 		if m.HouseStyle.Address != meeting.Comrades {
 			claims += "|đồng chí"
 		}

@@ -44,6 +44,7 @@ func TestMeetingTypes_TakeFewKeysIfEverythingPasses(t *testing.T) {
 		"vi cong-doan": 35, "vi dai-hoi": 21, "vi general": 20, "vi giao-ban": 8,
 		"vi giao-ban-thang": 8, "vi hoi-dong": 15, "vi hop-chung": 7, "vi mid-year": 18,
 		"vi pledge": 19, "vi xep-loai": 14, "vi year-end": 34,
+		"vi binh-xet": 14, "vi dai-hoi-chi-bo": 29,
 	}
 	forSampleTypes(t, func(t *testing.T, name string, kind meeting.Template) {
 		s := holdSample(t, kind, course{})

@@ -38,7 +38,9 @@ func (v visit) checkDrafts(t *testing.T, spots []spot) {
 			isBack = top(s) != nil && drawing(s) == box
 		}
 		isSaved := strings.Contains(recorded(s)+s.App.Controls().Gathered()+privateNotes(s), marker)
-		notices := []lang.Text{text.AnswerNotRestored, text.DraftKept, text.ListNotRestored, text.StartScreenUnfinished}
+		notices := []lang.Text{
+			text.AnswerNotRestored, text.DraftKept, text.ListNotRestored, text.StartScreenUnfinished, text.AgendaKept,
+		}
 		isQuoted := !strings.Contains(typed, marker) || strings.Contains(s.Screen()+s.App.Controls().Message(), marker)
 		isTold := shows(s.Screen(), text.CorrectionLeft) ||
 			(isQuoted && slices.ContainsFunc(notices, func(notice lang.Text) bool { return shows(s.Screen(), notice) }))

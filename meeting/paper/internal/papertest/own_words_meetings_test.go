@@ -13,7 +13,7 @@ import (
 
 // openParish returns a council of five, all of whom are "Cllr", at its elections. It has one seat, which
 // is named election.
-func openParish(t *testing.T, l meeting.Language, election string, change ...func(*meeting.Setup)) *papertest.Meeting {
+func openParish(t *testing.T, l meeting.Language, election string) *papertest.Meeting {
 	t.Helper()
 	asCouncil := func(s *meeting.Setup) {
 		s.Info.Locale.Language, s.Info.Form = l, meeting.Form{Persons: true}
@@ -23,7 +23,7 @@ func openParish(t *testing.T, l meeting.Language, election string, change ...fun
 		s.Titles = s.Titles[1:]
 		s.Titles[0].Name, s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = election, 1, 1
 	}
-	h := papertest.NewClub(t, append([]func(*meeting.Setup){asCouncil}, change...)...).Concise()
+	h := papertest.NewClub(t, asCouncil).Concise()
 	return h.At(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3", "p4"}, Status: meeting.Present}).
 		At(19, 30, meeting.ItemBegun{Item: "roll"}).Now(meeting.ItemBegun{Item: "elections"})
 }

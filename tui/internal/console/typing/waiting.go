@@ -15,7 +15,7 @@ import (
 )
 
 // An attempt is a line that has the form of an answer, but that Enter has not taken, such as "ông Tám" among the
-// nominees or "3 for 1 agianst" as a result. It reaches the minutes only by the WriteKey. If the secretary types on,
+// nominees or "3 for 1 agnst" as a result. It reaches the minutes only by the WriteKey. If the secretary types on,
 // it waits in her sight. A result that she types again replaces it. Otherwise it returns when she tries to leave.
 
 // handleWaiting handles msg, whose text is typed, if it makes an attempt wait, return or give way.

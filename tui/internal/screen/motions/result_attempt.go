@@ -23,7 +23,7 @@ var (
 )
 
 // isAttemptAtResult reports whether typed is meant as a result and says nothing else, so that another result may
-// replace it. "3 for 1 agianst" and "nhất chí" are. "Carried, Ben against" and "subject to a survey" are not.
+// replace it. "3 for 1 agnst" and "nhất chí" are. "Carried, Ben against" and "subject to a survey" are not.
 func isAttemptAtResult(typed string) bool {
 	figures := len(figurePattern().FindAllString(typed, -1))
 	words := strings.Fields(name.Search(figurePattern().ReplaceAllString(typed, " ")))

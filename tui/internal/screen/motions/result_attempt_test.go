@@ -6,7 +6,7 @@ import (
 )
 
 func TestIsAttemptAtResult(t *testing.T) {
-	const attempts = "3 for 1 agianst 1 abstention|3 for 1 against 1 out|carreid|Carreid|ok|unopposed|Lost 7-5|90 9|" +
+	const attempts = "3 for 1 aggainst 1 abstention|3 for 1 against 1 out|carreid|Carreid|ok|unopposed|Lost 7-5|90 9|" +
 		"passed easily|nhất chí|3 thuận 1 chống 1 trắng|đa số đồng ý|5 ayes 2 noes|ko thông qua|5 to 2|3 for 1 agst"
 	const remarks = "subject to a survey|Carried, Ben against|Break|5 for, 2 against, Ben|2 abstained|For: 3|" +
 		"Motion withdrawn.|Was it carried?|deferred to 6 April|The rope was passed round the table|no vote|" +

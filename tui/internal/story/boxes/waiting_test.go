@@ -94,7 +94,8 @@ func TestWaiting_GuestsWithPosts(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atGuests(t, "school"),
 		"Ông Trần Văn Ổi, Phó Chủ tịch UBND xã Mây Trắng", "Bà Lê Thị Na, cán bộ nông nghiệp")
-	guests := s.Press("ctrl+y", "f4", "ctrl+y").M().Guests
+	s.Press("ctrl+y").Want("F4  Xem lại dòng đang chờ")
+	guests := s.Press("f4", "ctrl+y").M().Guests
 	s.Assert(len(guests) == 2 && guests[0].Person.Office == "cán bộ nông nghiệp", "the guests are %v", guests)
 	wantTypedLines(s)
 }

@@ -90,6 +90,19 @@ func TestWaiting_OpensStoredDraft(t *testing.T) {
 	s.Want("“Dianna Frost”, “Tandy”", "The rope")
 }
 
+func TestPaper_RefusedNamesStayOutOfSentenceAfterKill(t *testing.T) {
+	t.Parallel()
+	typed, stored := typeLines(atPaper(t), "Vụ PLQT, Văn phòng Bộ"), atPaper(t)
+	typed.Type("The rope ")
+	storytest.LoadDrafts(stored, "drafts-of-a-refused-paper.json")
+
+	for _, s := range []*story.Story{typed, stored} {
+		kill(s)
+		minuted := typeLines(s, "broke.").ItemText(3)
+		s.Assert(strings.TrimSpace(minuted) == "The rope broke.", "the minutes have %q", minuted)
+	}
+}
+
 func TestWaiting_GuestsWithPosts(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atGuests(t, "school"),
@@ -147,7 +160,7 @@ func TestNominee_KeepsTypedHonorific(t *testing.T) {
 
 func TestResult_TypedAgainReplacesRefusedOne(t *testing.T) {
 	t.Parallel()
-	for _, refused := range []string{"3 for 1 agianst 1 abstention", "carreid", "Lost 7-5", "90 9"} {
+	for _, refused := range []string{"3 for 1 aggainst 1 abstention", "carreid", "Lost 7-5", "90 9"} {
 		s := typeLines(atResult(t, "club"), refused, "The rope is short.", "3 1 1").Declare()
 		s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 3, "the count does not replace %q", refused)
 		s.WantNot("waiting")
@@ -262,7 +275,7 @@ func answerBoxes() []box {
 			"result", func(t *testing.T) *story.Story { return atResult(t, "club") },
 			func(s *story.Story) string { return outcomeOf(s.M().Rounds[0]) },
 			[]boxLine{
-				{"3 for 1 agianst", "carried", false},
+				{"3 for 1 aggainst", "carried", false},
 				{"carreid", "carried", false},
 				{"passed easily", "carried", false},
 				{"subject to a survey", "carried", true},

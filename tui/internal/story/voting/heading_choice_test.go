@@ -82,6 +82,8 @@ func TestShare_IsAskedExactlyIfTheRulesDisagree(t *testing.T) {
 					key, passes = "ctrl+t", byAgenda
 				}
 				s.Press(key)
+			} else if strings.Contains(s.Screen(), "is only a sample") { // that has its own test
+				s.Press("ctrl+u")
 			}
 
 			r := s.Press("enter").M().Rounds[0]

@@ -107,6 +107,9 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 		if p.isClosing && s.App.Controls().Dialog() == nil { // a restart does not ask this again
 			s.Program.Press("f8")
 		}
+		if b.choosesMajorityAt(p) && s.App.Controls().Dialog() == nil { // nor does it repeat a guarded question
+			s.Program.Press("f4")
+		}
 		for _, next := range b.steps[p.next:end] {
 			s.take(next)
 		}
@@ -116,6 +119,12 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 			t.Errorf("killed after %q of %s\n%s", story.Truncate(last.text, 20), last.where, firstDifference(got, want))
 		}
 	})
+}
+
+// choosesMajorityAt reports whether the key before or after p answers "Which majority applies?".
+func (b baseline) choosesMajorityAt(p point) bool {
+	around := b.steps[p.next-1 : min(p.next+1, len(b.steps))]
+	return slices.ContainsFunc(around, func(s step) bool { return s.text == "ctrl+t" })
 }
 
 // skipOfficersAgain skips any officer that the secretary had skipped before p. Until a meeting begins,

@@ -27,7 +27,7 @@ func recordPost(c *ui.Context, id meeting.ID, save ui.Record, placed meeting.Bus
 	})
 	later := slices.DeleteFunc(slices.Clone(votes), func(p meeting.Placement) bool {
 		t := m.Title(p.Title)
-		return t != nil && (len(t.Nominees) > 0 || m.IsPostponedOrSkipped(t) || WasAddedDuringItem(m, t))
+		return t != nil && (len(t.Nominees) > 0 || m.IsPostponedOrSkipped(t) || wasAddedDuringItem(m, t))
 	})
 
 	bodies, then := slices.Clone(save.Bodies), request.Batch{askForFirstNominee(id)}
@@ -49,9 +49,9 @@ func recordPost(c *ui.Context, id meeting.ID, save ui.Record, placed meeting.Bus
 	return ui.Record{Bodies: slices.Insert(bodies, 1, meeting.Body(placed)), Then: then}
 }
 
-// WasAddedDuringItem reports whether the secretary added t in its own form after the running item began.
+// wasAddedDuringItem reports whether the secretary added t in its own form after the running item began.
 // That form places t alone, whereas an answer to an offer of the agenda replaces the whole plan.
-func WasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) (isNew bool) {
+func wasAddedDuringItem(m *meeting.Meeting, t *meeting.Title) (isNew bool) {
 	var previous meeting.Body
 	for _, s := range m.InForce() {
 		switch b := s.Body.(type) {

@@ -11,19 +11,19 @@ import (
 )
 
 // OfferUnopposed gives picker, which takes the nominees for t, a key that closes the nominations and asks
-// whether to declare the nominees elected. It returns that key's request. It does nothing, and returns nil,
-// unless that question would be the next step of t.
-func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) request.Request {
+// whether to declare the nominees elected. It does nothing unless that question would be the next step of t.
+// F4 does not lead there, because a doubled F4 would then declare the result.
+func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) {
 	isContested := len(c.Meeting.Candidates(t)) > t.Rule.Quota
 	if t.Office == meeting.Award || isContested || !AsksIfUnopposed(c, t) {
-		return nil
+		return
 	}
 
 	closed := meeting.NominationsClosed{Title: t.ID}
 	after, err := c.Preview(closed)
 	declares := func(d meeting.Due) bool { return d.Duty == meeting.DeclareElected && d.Title.ID == t.ID }
 	if err != nil || !slices.ContainsFunc(after.Dues(), declares) {
-		return nil
+		return
 	}
 
 	elect := ui.RecordOf(closed).AndThen(ui.WithContext(func(c *ui.Context) request.Request {
@@ -33,7 +33,6 @@ func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) reques
 		return nil
 	}))
 	picker.WithSign(dialog.Key{Name: unopposedKey, Description: text.UnopposedElect, InFooter: true}, elect)
-	return elect
 }
 
 // AsksIfUnopposed reports whether unopposed candidates for t are declared elected after one question. That

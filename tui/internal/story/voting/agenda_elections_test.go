@@ -84,8 +84,7 @@ func TestUnopposedPosts_TakeFourKeysEach(t *testing.T) {
 
 	for i, post := range []string{"Treasurer", "Webmaster", "Kit Officer", "Bosun", "Archivist"} {
 		nominee := s.M().Units[i].Name
-		closing := []string{"f6", "f4"}[i%2]
-		keys, _ := perform(s.Press(ui.ElectionKey), "{"+post+"} f4 {"+nominee+"} enter "+closing+" enter")
+		keys, _ := perform(s.Press(ui.ElectionKey), "{"+post+"} f4 {"+nominee+"} enter f6 enter")
 		s.Assert(keys <= 4, "%s took %d keys", post, keys)
 		wantPrinted(s, nominee+" was elected unopposed")
 		storytest.WantStep(s, lang.English, text.DueItem, "2", "Kites")
@@ -97,6 +96,10 @@ func TestUnopposedPost_DoubledKeyDeclaresNothing(t *testing.T) {
 	for _, keys := range []string{"enter enter", "f4 f4", "enter f4 f4", "enter f6 f6"} {
 		s := nominatingTreasurer(t).Press("boris").Press(strings.Fields(keys)...)
 		s.Assert(len(s.M().Titles[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s declares a result", keys)
+
+		s = storytest.PasteAgenda(t, lang.English, "annual", "1. Kites").Begin(1).Open()
+		s.Press(ui.ElectionKey, "Bosun", "f4", "Wren Quill", "ctrl+y").Press(strings.Fields(keys)...)
+		s.Assert(len(s.M().Titles[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s fills an added post", keys)
 	}
 	nominatingTreasurer(t, "boris").Want(text.UnopposedElect[lang.English])
 	nominatingTreasurer(t, "boris", "cleo").WantNot(text.UnopposedElect[lang.English])
@@ -150,8 +153,9 @@ func TestCastingVote_ReturnsToDeclaration(t *testing.T) {
 		s := story.OpenIn(t, lang.English, clubOfTwenty())
 		perform(s, moveMotion+"enter {10 10} f4 "+keys+" +")
 		s.Want(text.DeclareQuestion[lang.English])
-		s.Assert(s.M().Rounds[0].State == meeting.Open, "the casting vote declares the result")
-		wantPrinted(s.Press("enter"), "casting vote")
+		s.Press("enter", "f4")
+		s.Assert(s.M().Rounds[0].State == meeting.Open, "a doubled key declares the result")
+		wantPrinted(s.Press("ctrl+y"), "casting vote")
 	}
 }
 

@@ -20,12 +20,21 @@ func Is(election string) bool {
 	return !slices.Contains([]string{"panel", "committee", "officer", "working"}, words[at+1])
 }
 
+// topics holds the words that make a co-option only the subject of an item.
+var topics = strings.Fields("policy procedure procedures process protocol guidance rules update report")
+
 // InHeading returns the word "Co-option", as a heading such as "Co-option of two councillors" spells it.
-// It returns "" if the heading only mentions one, as "Applications for co-option" does.
+// It returns "" if the heading only mentions one, as "Applications for co-option" and "Co-option of members
+// policy" do.
 func InHeading(heading string) string {
 	words := strings.Fields(heading)
 	at := slices.IndexFunc(words, Is)
 	if at < 0 || at == len(words)-1 || !strings.EqualFold(words[at+1], "of") {
+		return ""
+	}
+
+	isTopic := func(word string) bool { return slices.Contains(topics, name.Search(word)) }
+	if slices.ContainsFunc(words[at+2:], isTopic) {
 		return ""
 	}
 

@@ -83,6 +83,7 @@ func TestCoOption_IsOfferedOnlyIfHeadingHoldsOne(t *testing.T) {
 	for heading := range strings.SplitSeq("To consider two applications for co-option|Co-option policy|"+
 		"Policy on co-option of councillors|Report on the co-option of trustees|Welcome to co-opted members|"+
 		"Review of the co-option of governors|Co-op bank account|Adoption of the accounts|Options for the hall|"+
+		"Co-option of Members Policy|Co-option of councillors - update|Co-option of trustees (procedure)|"+
 		"Co-operation of the clubs|Advertising the co-option of a councillor|Co-opted members' declarations", "|") {
 		if isOffered(heading) {
 			t.Errorf("%q offers an election", heading)

@@ -2,6 +2,7 @@ package motions
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -37,6 +38,8 @@ func isAttemptAtResult(typed string) bool {
 	switch {
 	case line.IsSentence(typed), figures == 1, strings.ContainsAny(typed, "£$€"):
 		return false
+	case isRange(typed), line.HasPhrase(phrase, "not all"):
+		return false
 	case figures > 1 && len(unknown) == 1: // "3 for 1 agst", but neither "2 tents for 300" nor "2 to 3 years"
 		startsAsCount := words[0] != unknown[0] && words[0] != "to"
 		return startsAsCount && len(words) <= figures && typed == strings.ToLower(typed)
@@ -49,4 +52,12 @@ func isAttemptAtResult(typed string) bool {
 			return isStated(outcome) || isMisspelt
 		})
 	}
+}
+
+// isRange reports whether typed is two rising figures, such as the hours "10 to 12".
+func isRange(typed string) bool {
+	first, second, _ := strings.Cut(typed, " to ")
+	from, fromErr := strconv.Atoi(first)
+	to, toErr := strconv.Atoi(second)
+	return fromErr == nil && toErr == nil && from < to
 }

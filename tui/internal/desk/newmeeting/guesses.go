@@ -25,7 +25,8 @@ func (p Plan) offerGuesses(
 	}
 	setup.OfferGuesses(f, p.agenda.Head, p.agenda.Parts, questions)
 
-	box := &questions[ui.QuestionIndex(questions, text.OrganisationField)].TextBox
+	at := ui.QuestionIndex(questions, text.OrganisationField)
+	box := &questions[at].TextBox
 	isFromBook := slices.Contains(p.Organisations, p.Organisation)
 	isFromType := p.Organisation == p.typeBody && !isFromBook
 	isProposed := func(g agendatext.Guess[string]) bool { return name.Equal(g.Value, p.Organisation) }
@@ -33,7 +34,11 @@ func (p Plan) offerGuesses(
 	case isFromBook && p.typeBody == "" && !slices.ContainsFunc(p.agenda.Head.Organisations(), isProposed):
 		box.Incomplete = p.Organisation // the agenda may be another organisation's
 	case isFromType && p.typeBody != "" && i.TypeOfCouncil() != meeting.NoCouncil:
-		box.Incomplete, box.Guesses = p.typeBody, dialog.FixedGuesses(p.councilNames())
+		names := p.councilNames()
+		box.Incomplete, box.Guesses = p.typeBody, dialog.FixedGuesses(names)
+		for j := range questions { // the form starts at the name, on which the offer of a parent body depends
+			questions[j].SkipInitialFocus = questions[j].SkipInitialFocus || (names != nil && j != at)
+		}
 	}
 
 	start, usualDay := &questions[ui.QuestionIndex(questions, text.StartField)], ""

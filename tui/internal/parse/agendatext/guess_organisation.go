@@ -54,11 +54,17 @@ func (h Head) Superiors(organisation string) (guesses []Guess[string]) {
 	}
 
 	issuers, _ := cutIssuers(h.passages())
-	for _, p := range issuers {
-		if name.Search(p.text) == name.Search(organisation) {
+	for i, p := range slices.Backward(issuers) {
+		// "Hội đồng Trường Mây" stands for "TRƯỜNG MÂY", but "Cụm 1 Bộ Mây" is still under "BỘ MÂY".
+		own, listed := name.Search(organisation), name.Search(p.text)
+		if own == listed || (i > 0 && strings.Contains(" "+own+" ", " "+listed+" ")) {
+			issuers = issuers[:i]
 			break
 		}
-		guesses = slices.Insert(guesses, 0, p.guess(p.text, namedBody))
+	}
+
+	for _, p := range slices.Backward(issuers) {
+		guesses = append(guesses, p.guess(p.text, namedBody))
 	}
 	return guesses
 }

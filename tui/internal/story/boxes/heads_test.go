@@ -363,6 +363,29 @@ func TestGuess_OffersParentBodyAboveOrganisation(t *testing.T) {
 	s.Assert(info.Cluster == "Cụm thi đua số 1" && info.Superior == "BỘ MÂY", "the details are %+v", info)
 }
 
+func TestGuess_CouncilKeepsBothNamesOfLetterhead(t *testing.T) {
+	t.Parallel()
+	s := previewHead(t, "vi", "hoi dong thi dua", "UBND XÃ GIÓ\nTRƯỜNG MẦM NON MÂY\nCHƯƠNG TRÌNH\nHọp bình xét")
+	detailsForm(s)
+
+	storytest.FocusField(s.Press("right"), text.NewSuperior[lang.Vietnamese])
+	info := storytest.LastMeeting(s.Press("right", "f4")).Info
+	s.Assert(strings.HasSuffix(info.Cluster, "Khen thưởng TRƯỜNG MẦM NON MÂY") && info.Superior == "UBND XÃ GIÓ",
+		"the details are %+v", info)
+}
+
+func TestGuess_OffersParentBodyThatNameIncludes(t *testing.T) {
+	t.Parallel()
+	for _, head := range []string{"BỘ MÂY\nCỤM THI ĐUA SỐ 1", "BỘ MÂY"} {
+		s := previewHead(t, "vi", "tong ket cum", head+"\nCHƯƠNG TRÌNH\nHội nghị tổng kết")
+		detailsForm(s)
+
+		s.Type("Cụm thi đua số 1 Bộ Mây")
+		storytest.FocusField(s, text.NewSuperior[lang.Vietnamese])
+		s.Assert(focusedText(s.Press("right")) == "BỘ MÂY", "below %q, the parent body is %q", head, focusedText(s))
+	}
+}
+
 func TestGuess_OffersListedOfficerFirst(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

@@ -182,6 +182,7 @@ func TestNomineePicker_MirroredStripSaysWhatKeyWouldDo(t *testing.T) {
 
 		s.Press("enter").Want(want)
 		s.WantNot("grudgingly", "willing", "Sallow")
+		s.Press("right", "f4").WantNot("grudgingly", "willing", "Sallow")
 	}
 }
 

@@ -178,14 +178,17 @@ func (w *twinSession) checkFrame() {
 	}), "the audience reads a private note")
 	typed, _ := s.App.Controls().Line()
 	isWriting := s.App.Controls().IsInEditor() || typed != ""
+	var writing string // the list of a picker may repeat it
 	if w.showsWriting && isWriting && view.Cursor != nil {
-		shown = slices.Delete(shown, view.Cursor.Y, view.Cursor.Y+1)
+		writing = shown[view.Cursor.Y]
 	}
 	if picture.IsText() {
 		shown, picture = shown[len(slide):], roomview.Picture{}
 	}
 	for _, marker := range markerPattern.FindAllString(strings.Join(shown, "\n")+picture.String(), -1) {
-		w.seen[marker] = s.Strip()
+		if !strings.Contains(writing, marker) {
+			w.seen[marker] = s.Strip()
+		}
 	}
 }
 

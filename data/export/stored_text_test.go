@@ -79,3 +79,16 @@ func TestSignedMinutes_ExportAsWhenSigned(t *testing.T) {
 		}
 	}
 }
+
+// The file has the mark which says that the notice copies the head's conclusions. Never regenerate it.
+func TestSignedNotice_KeepsConcludingRemarks(t *testing.T) {
+	t.Parallel()
+	stored, err := archive.ReadFile(filepath.Join("testdata", "signed-with-remarks.jsonl"))
+	fixture.Must(t, err)
+	m, _ := replayToMarkdown(t, stored.Events)
+
+	hasRemarks := func(notice paper.Document) bool { return strings.Contains(export.Text(notice), "nộp hồ sơ") }
+	if !slices.ContainsFunc(paper.Conclusions(m), hasRemarks) {
+		t.Error("the notice has lost the head's conclusions")
+	}
+}

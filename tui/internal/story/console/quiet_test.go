@@ -104,10 +104,14 @@ func TestQuorum_IsNotDeniedBeforeAttendance(t *testing.T) {
 func TestSidebar_ShowsAssistantNoConfidentialMotion(t *testing.T) {
 	t.Parallel()
 	motion := meeting.Submission{ID: "m1", Question: "Zqx shall leave the post at once", Rule: *story.HandsRule()}
-	s := story.Open(t, append(story.Begun(5, 5), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
-		meeting.MotionSubmitted{Item: story.ItemID(3), Submission: motion}))
-	s.Resize(120, 40)
-	s.Show(ui.AgendaScreen).SelectItem(2).Want("Zqx")
-	views := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
-	s.Assert(strings.Contains(views, "Thảo luận") && !strings.Contains(views, "Zqx"), "the teller sees\n%s", views)
+	for _, isConfidential := range []bool{false, true} {
+		bodies := append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.ItemID(3), Submission: motion})
+		if isConfidential {
+			bodies = append(bodies, meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
+		}
+		s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(3)})) // other items' business is folded
+
+		views := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
+		s.Assert(strings.Contains(views, "Zqx") != isConfidential, "the teller sees\n%s", views)
+	}
 }

@@ -137,7 +137,7 @@ func (s *Story) Strip() string {
 	return strings.Join(s.lastLines(rows), "\n")
 }
 
-// WantHiddenWords fails the test unless the strip stands in for a line of n hidden words, with
+// WantHiddenWords fails the test unless the strip replaces a line of n hidden words with
 // their number or a dot for each. n must be from 1 to 8.
 func (s *Story) WantHiddenWords(n int) {
 	s.T.Helper()

@@ -54,7 +54,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 }
 
 // keepTicked returns proposals with only the ticked changes, and remembers the lines of the others.
-// ticks has a value for each line that proposals change.
+// ticks holds one value for each changed line.
 func (e *Editor) keepTicked(proposals []paper.Tidying, ticks []bool) (ticked []paper.Tidying) {
 	for _, t := range proposals {
 		t.After = slices.Clone(t.After)

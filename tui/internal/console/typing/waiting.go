@@ -89,7 +89,7 @@ func (l *Line) become(next Line) {
 	*l = next
 }
 
-// KeepWaitingOf gives l the waiting lines of saved, in place of its own.
+// KeepWaitingOf replaces the waiting lines of l with those of saved.
 func (l *Line) KeepWaitingOf(saved Line) { l.waiting, l.isRecalling = saved.waiting, false }
 
 func waitsReport(c Context) request.Request {

@@ -69,7 +69,7 @@ func (h Head) Superiors(organisation string) (guesses []Guess[string]) {
 	return guesses
 }
 
-// Respell gives each name in capitals the spelling that one of lines has for it, if any. It returns names.
+// Respell replaces each name in capitals with its spelling in one of lines, if there is one. It returns names.
 func Respell(names []Guess[string], lines []string) []Guess[string] {
 	for i, g := range names {
 		if capitalsOnly(g.Value) {

@@ -16,7 +16,7 @@ var namedDays = map[string]int{
 // ReplaceNamedDay returns "2027-01-05 7pm" for "tomorrow at 7pm", if now is on the day before in its own zone. It
 // returns s unchanged unless that is such a day with at most a time.
 //
-// Use it only for what is typed into a field. In a document, "today" is the day on which that was written.
+// Use it only for text that is typed into a field. In a document, "today" is the day of its writing.
 func ReplaceNamedDay(s string, now time.Time) string {
 	words := dateTimeWords(s)
 	for i := range words {

@@ -178,7 +178,7 @@ func (s statement) total(f tally.Fraction, later []statement) tally.Base {
 		return total
 	}
 
-	// "75% of those eligible" goes on to a total. "A 75% discount" and "Majority report" do not.
+	// "75% of those eligible" names a total. "A 75% discount" and "Majority report" do not.
 	isFraction := !s.isPercentage() && !share.IsHalf(f)
 	goesOn := isFraction || s.has(needWords) || totalLeadWords.has(name.Search(s.words[len(s.words)-1]))
 	isRule := s.startsRule()

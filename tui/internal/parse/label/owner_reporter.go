@@ -29,7 +29,7 @@ func (r ownerReader) mayOnlyReport(l nameList) bool {
 		return hasSeveralSentences && !l.isGiven && r.namedInLaterClause(l.rest).count > 0
 	case hasSeveralSentences:
 		return true
-	case startsWithPhrase(l.rest, "will", "shall", "sẽ", "chủ trì"): // whoever follows only helps
+	case startsWithPhrase(l.rest, "will", "shall", "sẽ", "chủ trì"): // any later person only helps
 		return false
 	}
 	return startsWithReport(withoutAside(l.rest)) || r.namedInLaterClause(l.rest).count > 0
@@ -40,7 +40,7 @@ func (l nameList) isAssigned() bool {
 	return l.isGiven || (startsWithPhrase(l.rest, "to") && !startsWithPhrase(l.rest, "to be"))
 }
 
-// startsWithReport reports whether rest, which follows a name, says what that person said or did.
+// startsWithReport reports whether rest, which follows a name, describes that person's past words or actions.
 func startsWithReport(rest string) bool {
 	verb, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
 	isPast := strings.HasSuffix(verb, "ed") && !capital.Starts(verb)

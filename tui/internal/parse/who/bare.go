@@ -26,7 +26,7 @@ func (d *Directory) HasNoRemark(line string) bool {
 			return isOffice || capital.Starts(post)
 		}
 
-		// A listed person needs no introduction, so "Ông Bo, Chủ tịch điều hành bầu cử" says what he did.
+		// A listed person needs no introduction, so "Ông Bo, Chủ tịch điều hành bầu cử" is a remark about him.
 		const longestPost = 4 // words
 		return isOffice && capital.Starts(post) && len(strings.Fields(post)) <= longestPost
 	}

@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/parse/line"
 )
 
-// countWords returns the words that may stand beside the figures of a count, in the form that [name.Search] gives.
+// countWords returns the words that may accompany the figures of a count, in the form of [name.Search].
 var countWords = sync.OnceValue(func() []string {
 	const informal = "aye nay noes thuan chong trang ko phieu nguoi vote votes to and with va"
 	return strings.Fields(strings.Join(slices.Concat(sideLabels[:]...), " ") + " " + informal)

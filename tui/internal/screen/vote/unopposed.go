@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// OfferUnopposed gives picker, which takes the nominees for t, a key that closes the nominations and asks
+// OfferUnopposed adds a key to picker, which takes the nominees for t. The key closes the nominations and asks
 // whether to declare the nominees elected. It does nothing unless that question would be the next step of t.
 // F4 does not lead there, because a doubled F4 would then declare the result.
 func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) {

@@ -11,7 +11,7 @@ import (
 type undoHistory struct {
 	undo, redo []inputState
 	lastEdit   editType
-	isRetyped  bool // the last edit completed the initial value anew
+	isRetyped  bool // the last edit finished typing the initial value again
 }
 
 // An inputState is the text of an input and the position of its cursor.

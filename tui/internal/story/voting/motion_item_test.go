@@ -73,6 +73,14 @@ func TestMotionWords_F6OffersHeadingWithoutLabel(t *testing.T) {
 	s.Assert(s.Listed()[0] == "Miễn nhiệm ông Đinh Văn Quất", "the offers are %q", s.Listed())
 }
 
+func TestMotionWords_OutliveTheirItem(t *testing.T) {
+	s := openSitting(t, newSitting(t, lang.English, "Roof\nIt is proposed that the roof be mended"))
+	s.Press("f5", "That").Find("Finish item")
+	s.Assert(s.M().RunningItem() == nil, "the item is still running")
+	s.Press("ctrl+u").Want("▸ Motion")
+	s.Press("right", "f6").WantNot("internal error")
+}
+
 func TestMotionWords_F6KeepsTypedMotion(t *testing.T) {
 	s := openSitting(t, debateSitting(t, lang.English)).Press("f5", "That a shed be built", "f6")
 	s.Want("Roll call")

@@ -195,3 +195,9 @@ func TestDecisions_MarkOutcomeOfEachVote(t *testing.T) {
 	s.WantRow("Sell the kite", "✗")
 	s.Want("4 for, 1 against", "1 for, 4 against")
 }
+
+func TestFooter_KeepsMotionWhileTyping(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	s.Resize(120, 32)
+	s.Press("The roof leaks").Want("Esc stop editing", "F5 motion")
+}

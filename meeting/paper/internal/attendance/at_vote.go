@@ -194,11 +194,11 @@ func VotesOnlyAsProxy(r *meeting.Round, member meeting.ID) bool {
 
 // RecusedMembersSentence names the members whom the figures of r exclude
 // because they declared an interest. The result starts with a space, or is
-// empty if there are none.
-func (w *Writer) RecusedMembersSentence(r *meeting.Round) string {
+// empty if there are none. called formats each listed name.
+func (w *Writer) RecusedMembersSentence(r *meeting.Round, called func(listed string) string) string {
 	var names []string
 	for _, id := range r.Interested {
-		member := w.MemberNameByID(id)
+		member := called(w.MemberNameByID(id))
 		if VotesOnlyAsProxy(r, id) {
 			member = w.Localise(lang.Text{"phiếu của riêng %s", "%s's own votes"}, member)
 		}

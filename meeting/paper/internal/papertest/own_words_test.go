@@ -56,6 +56,17 @@ func TestElection_GivesTitlesThroughout(t *testing.T) {
 	}
 }
 
+func TestMotion_GivesTitleOfMemberWithInterest(t *testing.T) {
+	h := openParish(t, meeting.Britain, "Warden").Now(meeting.InterestDeclared{Unit: "p3", Item: "elections"})
+	h.VoteByHands(19, 40, "m", "That the roof be mended", 2, 1).WantMinutes("Not counted: Cllr Cy Marsh (interest")
+
+	before := h.Entry(meeting.VoteKey("m")).GeneratedLines
+	after := h.Reword(meeting.VoteKey("m"), "Agreed.").Entry(meeting.VoteKey("m")).GeneratedLines
+	if !slices.Equal(after, before) {
+		t.Errorf("an edit changed the generated text from\n%q\nto\n%q", before, after)
+	}
+}
+
 func TestCoOption_ElectsNobody(t *testing.T) {
 	for _, l := range []meeting.Language{meeting.Britain, meeting.America} {
 		h := holdParishElection(openParish(t, l, "Co-option"), "").WantMinutes("Cy Marsh was co-opted")

@@ -28,7 +28,18 @@ func (w *Writer) attendanceAtVoteSentences(r *meeting.Round) string {
 	default:
 		text = w.electorateSentence(r) + a.DescribeProxyTurnoutAndQuorum(r) + a.MissedVoteSentences(r)
 	}
-	return text + a.RecusedMembersSentence(r)
+	return text + w.recusedMembersSentence(r)
+}
+
+// recusedMembersSentence names the members whom r excludes for an interest. English minutes give
+// their titles, as in "Not counted: Cllr Cy Marsh".
+func (w *Writer) recusedMembersSentence(r *meeting.Round) string {
+	bare := w.attendance.RecusedMembersSentence(r, func(listed string) string { return listed })
+	keepsBare := w.keepsEarlierWords(r, bare) || w.KeepsEarlierWords(bare, meeting.MotionKey(r.ID))
+	if keepsBare || !w.Settings.Persons {
+		return bare
+	}
+	return w.attendance.RecusedMembersSentence(r, func(listed string) string { return w.called(r, listed) })
 }
 
 // attendanceBeforeResult returns the attendance at the motion r, which precedes a Vietnamese result.

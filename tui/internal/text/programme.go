@@ -35,8 +35,8 @@ var (
 	GuessHint     = lang.Text{"Nhấn → để lấy “%s”.", "Press → to take “%s”."}
 	NextGuessHint = lang.Text{"Nhấn → lần nữa để đổi thành “%s”.", "Press → again for “%s” instead."}
 	CapitalsPrint = lang.Text{
-		"Tên này sẽ in chữ hoa cả trong câu văn. Muốn khác, hãy gõ lại.",
-		"These capitals will print in sentences too. To avoid that, retype the name.",
+		"“%s” sẽ in chữ hoa cả trong câu văn. Muốn khác, hãy gõ lại tên này.",
+		"“%s” will print in capitals in sentences too. To avoid that, retype the name.",
 	}
 
 	StartIsProposed = lang.Text{

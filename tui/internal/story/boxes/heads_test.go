@@ -339,11 +339,13 @@ func TestHead_GivesSchoolYearBelowTitle(t *testing.T) {
 func TestGuess_SpellsCapitalsAsItemsDoOrSaysThatTheyPrint(t *testing.T) {
 	t.Parallel()
 	const head, spelt = "KHỐI THI ĐUA TỈNH GIÓ\nCHƯƠNG TRÌNH\nHội nghị tổng kết", "Khối thi đua tỉnh Gió"
-	warning := text.CapitalsPrint[lang.Vietnamese]
+	warning := text.CapitalsPrint.In(lang.Vietnamese, "KHỐI THI ĐUA TỈNH GIÓ")
 
 	s := previewHead(t, "vi", "tong ket cum", head)
 	detailsForm(s)
+	s.WantNot("chữ hoa")
 	s.Press("right").WantWrapped(warning)
+	s.Press("enter", "enter").WantWrapped(warning) // until she saves the form
 
 	s = previewHead(t, "vi", "tong ket cum", head)
 	s.Paste("4. Báo cáo của " + spelt)

@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 )
 
 func TestMark_NamesOrOffersOwnerOfSeveralSentences(t *testing.T) {
@@ -29,6 +31,14 @@ func TestActionForm_OffersParagraphAbove(t *testing.T) {
 	s.Press("ctrl+d", "Buy stamps", "f4")
 	printed := printedPage(s)
 	s.Assert(strings.Contains(printed, "send the accounts") && strings.Contains(printed, "Buy stamps"), "%s", printed)
+}
+
+func TestActionForm_MarksNoOtherParagraph(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("Ada welcomed everybody.", "enter", "f4")
+	s.Press("The hall needs booking.", "enter", "ctrl+d", "right", "Cy Marsh").Find("undo")
+	s.Press("f4").Want(text.ParagraphLeft[lang.English])
+	s.Assert(len(s.M().Directives) == 0, "the actions are %+v", s.M().Directives)
 }
 
 func TestActionForm_OffersNoHiddenParagraph(t *testing.T) {

@@ -35,22 +35,26 @@ func motionToAmend(c *ui.Context) *meeting.Round {
 // offerAmendment lets the amendKey turn form, which is for the new motion x, into that for any
 // [motionToAmend]. The answers to wording and movers go with it.
 func offerAmendment(c *ui.Context, form *dialog.Form, x motionInput, wording motionQuestion, movers []motionQuestion) {
-	r := motionToAmend(c)
-	if r == nil {
+	if motionToAmend(c) == nil {
 		return
 	}
 
 	form.WithFooterKey(amendKey, text.AmendmentOpen.Label)
 	form.WithHandover(amendKey, func(values []string) request.Request {
-		return request.Batch{ui.SaveDraft{Key: x.draftKey}, ui.WithContext(func(c *ui.Context) request.Request {
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			r := motionToAmend(c)
+			if r == nil { // a command of the menu has ended the motion
+				return ui.OpenDialog{Dialog: form}
+			}
+
 			amendment := amendmentTo(c, r)
 			amendment.Mover, amendment.Seconder = movers[0].Text(values), movers[1].Text(values)
 			next := amendmentForm(c, r, amendment)
 			if words := wording.Text(values); words != wording.Value {
 				next.Fill(text.MotionField, words)
 			}
-			return ui.OpenDialog{Dialog: next}
-		})}
+			return request.Batch{ui.SaveDraft{Key: x.draftKey}, ui.OpenDialog{Dialog: next}}
+		})
 	})
 }
 

@@ -379,3 +379,10 @@ func TestResult_OmitsUnknownVotesNeeded(t *testing.T) {
 	s := inClub(t, moveMotion+"enter {18/20}")
 	s.WantWrapped("Carried. To pass: more than half of the votes cast. 18 in favour.")
 }
+
+func TestAmendment_OfUndoneMotionKeepsWords(t *testing.T) {
+	s := inClub(t, moveMotion+"f4 f5 {Add a gutter}")
+	s.Find("undo")
+	s.Assert(len(s.M().Rounds) == 0, "the motion has not been undone")
+	s.Press("ctrl+e").Want("▸ Motion", "Add a gutter")
+}

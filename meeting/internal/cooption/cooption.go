@@ -20,7 +20,7 @@ func Is(election string) bool {
 	return !slices.Contains([]string{"panel", "committee", "officer", "working"}, words[at+1])
 }
 
-// topics holds the words that make a co-option only the subject of an item.
+// topics holds the words that make a co-option only the subject of an item, if they end its heading.
 var topics = strings.Fields("policy procedure procedures process protocol guidance rules update report")
 
 // InHeading returns the word "Co-option", as a heading such as "Co-option of two councillors" spells it.
@@ -33,8 +33,10 @@ func InHeading(heading string) string {
 		return ""
 	}
 
-	isTopic := func(word string) bool { return slices.Contains(topics, name.Search(word)) }
-	if slices.ContainsFunc(words[at+2:], isTopic) {
+	// A longer heading, such as "Co-option of a member under the co-option policy", holds one.
+	const longestTopic = 3 // words, as in "a councillor - update"
+	rest := strings.Fields(name.Search(strings.Join(words[at+2:], " ")))
+	if n := len(rest); n > 0 && n <= longestTopic && slices.Contains(topics, rest[n-1]) {
 		return ""
 	}
 

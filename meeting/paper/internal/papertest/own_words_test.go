@@ -86,6 +86,7 @@ func TestCoOption_IsOfferedOnlyIfHeadingHoldsOne(t *testing.T) {
 	}
 
 	for heading := range strings.SplitSeq("Co-option of two councillors|CO-OPTION OF A TRUSTEE|Cooption of members|"+
+		"Co-option of a councillor (report attached)|Co-option of a member under the co-option policy|"+
 		"To consider the co-option of a councillor|Casual vacancy: co-option of a councillor", "|") {
 		if !isOffered(heading) {
 			t.Errorf("%q offers no election", heading)

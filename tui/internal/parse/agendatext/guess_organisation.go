@@ -55,9 +55,7 @@ func (h Head) Superiors(organisation string) (guesses []Guess[string]) {
 
 	issuers, _ := cutIssuers(h.passages())
 	for i, p := range slices.Backward(issuers) {
-		// "Hội đồng Trường Mây" stands for "TRƯỜNG MÂY", but "Cụm 1 Bộ Mây" is still under "BỘ MÂY".
-		own, listed := name.Search(organisation), name.Search(p.text)
-		if own == listed || (i > 0 && strings.Contains(" "+own+" ", " "+listed+" ")) {
+		if namesOrganisation(p.text, organisation, i > 0) {
 			issuers = issuers[:i]
 			break
 		}
@@ -67,6 +65,14 @@ func (h Head) Superiors(organisation string) (guesses []Guess[string]) {
 		guesses = append(guesses, p.guess(p.text, namedBody))
 	}
 	return guesses
+}
+
+// namesOrganisation reports whether issuer, a name in a letterhead, is that of organisation, which may be
+// longer. A council such as "Hội đồng Trường Mây" uses the letterhead of "TRƯỜNG MÂY", if that has a parent.
+func namesOrganisation(issuer, organisation string, hasParent bool) bool {
+	own, listed := name.Search(organisation), name.Search(issuer)
+	isItsCouncil := strings.HasPrefix(own, "hoi dong ") && strings.HasSuffix(own, " "+listed)
+	return own == listed || (hasParent && (isItsCouncil || strings.HasPrefix(own, listed+" ")))
 }
 
 // Respell replaces each name in capitals with its spelling in one of lines, if there is one. It returns names.

@@ -378,7 +378,7 @@ func TestGuess_CouncilKeepsBothNamesOfLetterhead(t *testing.T) {
 
 func TestGuess_OffersParentBodyThatNameIncludes(t *testing.T) {
 	t.Parallel()
-	for _, head := range []string{"BỘ MÂY\nCỤM THI ĐUA SỐ 1", "BỘ MÂY"} {
+	for _, head := range []string{"BỘ MÂY\nCỤM THI ĐUA SỐ 1", "BỘ MÂY", "CHÍNH PHỦ\nBỘ MÂY"} {
 		s := previewHead(t, "vi", "tong ket cum", head+"\nCHƯƠNG TRÌNH\nHội nghị tổng kết")
 		detailsForm(s)
 

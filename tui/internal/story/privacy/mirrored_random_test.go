@@ -178,17 +178,18 @@ func (w *twinSession) checkFrame() {
 	}), "the audience reads a private note")
 	typed, _ := s.App.Controls().Line()
 	isWriting := s.App.Controls().IsInEditor() || typed != ""
-	var writing string // the list of a picker may repeat it
 	if w.showsWriting && isWriting && view.Cursor != nil {
-		writing = shown[view.Cursor.Y]
+		for _, marker := range markerPattern.FindAllString(shown[view.Cursor.Y], -1) {
+			for y := len(slide); y < len(shown); y++ { // the list of a picker may repeat the line
+				shown[y] = strings.ReplaceAll(shown[y], marker, "")
+			}
+		}
 	}
 	if picture.IsText() {
 		shown, picture = shown[len(slide):], roomview.Picture{}
 	}
 	for _, marker := range markerPattern.FindAllString(strings.Join(shown, "\n")+picture.String(), -1) {
-		if !strings.Contains(writing, marker) {
-			w.seen[marker] = s.Strip()
-		}
+		w.seen[marker] = s.Strip()
 	}
 }
 

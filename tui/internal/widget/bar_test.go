@@ -20,3 +20,14 @@ func TestBar_BlocksAndPassMarkWithoutColour(t *testing.T) {
 		}
 	}
 }
+
+func TestBar_HasEqualBlocksUnlessTheyWasteASixth(t *testing.T) {
+	f := Frame{Theme: theme.New(theme.Dark, true, theme.NoColour)}
+	for width, want := range map[int]string{
+		11: "■■ ■■ ■■ ■■", 13: "■■ ■■ ■■ ■■  ", 14: "■■ ■■■ ■■■ ■■■",
+	} {
+		if got := (Bar{Votes: 4, Total: 4}).Draw(f, width); got != want {
+			t.Errorf("in %d cells, the bar is %q, want %q", width, got, want)
+		}
+	}
+}

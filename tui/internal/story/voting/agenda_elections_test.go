@@ -165,6 +165,14 @@ func TestTie_CastingFindsChairsDecision(t *testing.T) {
 	s.Want("▸ The Chair decides")
 }
 
+func TestDecisions_CrossElectionThatElectsNobody(t *testing.T) {
+	for votes, mark := range map[string]string{"{12} enter {8}": "✓", "{10} enter {10}": "✗"} {
+		s := story.OpenIn(t, lang.English, clubOfTwenty("Clerk"))
+		perform(s, "f4 {cleo} enter {dev} enter f4 f4 right f4 "+votes+" f4 enter")
+		s.Show(ui.DecisionsScreen).WantRow("Clerk", mark)
+	}
+}
+
 func TestSourceOfAward_F4TakesLikelyAnswer(t *testing.T) {
 	const winners, own = "trong số đạt Cờ thi đua của Bộ", "đề cử riêng"
 	for heading, want := range map[string]string{

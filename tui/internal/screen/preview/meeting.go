@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
@@ -157,9 +158,7 @@ func (s *sheet) tagOf(key meeting.EntryKey) string {
 }
 
 func (s *sheet) addBlock(block paper.Block, tag string) {
-	plain := func(runs []paper.Run) widget.Span {
-		return widget.Plain.Span(strings.Join(slice.Map(runs, func(r paper.Run) string { return r.Text }), ""))
-	}
+	plain := func(runs []paper.Run) widget.Span { return widget.Plain.Span(document.RunsText(runs)) }
 	switch b := block.(type) {
 	case paper.Heading:
 		s.say(widget.Strong, b.Text)

@@ -236,6 +236,8 @@ var (
 	// seatLeads may precede the seats. "Item 3", "đợt 2" and "trong số 12" give none.
 	seatLeads = strings.Split(",of,for,elect,re elect,fill,the,and,to,bau,cu,ra,sung,xet,ton,tang,nghi,nhan,"+
 		"gom,cho,lay,da,va", ",")
+	// limitWords precede the most that may win, as in "(maximum 5)" and "(không quá 03 đơn vị)".
+	limitWords = strings.Split("maximum,maximum of,max,up to,khong qua,toi da", ",")
 	// seatNouns count winners, as in "(4 seats)" and "03 đơn vị đề nghị tặng…".
 	seatNouns = strings.Split("seat,seats,place,places,post,posts,position,positions,vacancy,vacancies,unit,units,"+
 		"award,awards,member,members,people,winners,don vi,tap the,ca nhan,nguoi,dong chi,d c,dc,uy vien,thanh vien,"+
@@ -301,7 +303,9 @@ func countsSeats(words []string, at, office int) bool {
 	isBracketed := strings.HasPrefix(number, "(")
 	startsPhrase := isBracketed || strings.TrimRight(previous, ",:") != previous
 	rest, _, _ := strings.Cut(strings.Join(next, " "), ")")
-	rest = name.Search(rest)
+	rest, _, _ = strings.Cut(rest, ",")
+	rest = strings.TrimPrefix(strings.TrimPrefix(name.Search(rest), "open "), "vacant ")
+	endsLimit := strings.HasSuffix(number, ")") || slices.Contains(seatNouns, rest)
 
 	switch {
 	case len(next) > 0 && slices.Contains(measureWords, name.Search(next[0])): // "%" has no letters
@@ -309,6 +313,8 @@ func countsSeats(words []string, at, office int) bool {
 	case at == office+2 && previous == "of" && cooption.Is(words[office]): // "Co-option of two councillors"
 		return true
 	case !isBracketed && slices.Contains(seatLabels, name.Search(previous)):
+		return true
+	case at > office && endsLimit && followsLimit(words[:at]):
 		return true
 	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"
 		return false
@@ -328,6 +334,12 @@ func countsSeats(words []string, at, office int) bool {
 	}
 	return !slices.ContainsFunc(words[at+1:max(at+1, office)], endsCount) ||
 		slices.ContainsFunc(seatNouns, func(noun string) bool { return strings.HasPrefix(rest+" ", noun+" ") })
+}
+
+// followsLimit reports whether before, the words before a number, end in one of the limitWords.
+func followsLimit(before []string) bool {
+	lead := " " + name.Search(strings.Join(before, " "))
+	return slices.ContainsFunc(limitWords, func(limit string) bool { return strings.HasSuffix(lead, " "+limit) })
 }
 
 // isDrawnFromMore reports whether rest, the words after a number, make it a choice from a larger group, as

@@ -22,6 +22,11 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 		{"Chọn 04 đơn vị tặng “Cờ thi đua”, 02 đơn vị tặng “Bằng khen”", "Bằng khen", 2},
 		{"Chọn 02 trong số 04 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ.", "Cờ thi đua Chính phủ", 2},
 		{"Election of three trustees", "Purser", 0},
+		{"Election of trustees (maximum 5)", "Trustees", 5},
+		{"Election of trustees (up to 4)", "Trustees", 4},
+		{"Election of trustees (3 open seats)", "Trustees", 3},
+		{"Bình xét Giấy khen (không quá 03 đơn vị)", "Giấy khen", 3},
+		{"Bầu Ban Thanh tra nhân dân (03 thành viên, nhiệm kỳ 2 năm)", "Ban Thanh tra nhân dân", 3},
 		{"Election of 2 directors for 3 years", "Directors", 2},
 		{"To elect up to 4 new trustees", "Trustees", 4},
 		{"Election of 2 of the 5 directors", "Directors", 2},
@@ -51,6 +56,9 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Election of Treasurer (10 minutes)
 			Election of Treasurer (10 mins)
 			Election of Treasurer (5)
+			Election of Treasurer (max 10 mins)
+			Election of Treasurer (up to 3 terms)
+			Election of Treasurer (pages 3 to 4)
 			Election of Treasurer (2 candidates)
 			Election of Treasurer, 2 nominations received
 			Election of Treasurer under rule 12
@@ -76,6 +84,7 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Bầu Ban Chấp hành trong số 9 đồng chí
 			Bầu Ban Chấp hành lần thứ 3
 			Bầu Ban Chấp hành (30 phút)
+			Bầu Ban Chấp hành (không quá 02 nhiệm kỳ)
 			Bầu Ban Chấp hành Chi đoàn 10
 			Bầu Ban Chấp hành Tổ dân phố 7
 			Bầu Ban Chấp hành theo Điều 15

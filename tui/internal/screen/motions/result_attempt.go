@@ -38,7 +38,7 @@ func isAttemptAtResult(typed string) bool {
 	switch {
 	case line.IsSentence(typed), figures == 1, strings.ContainsAny(typed, "£$€"):
 		return false
-	case isRange(typed), line.HasPhrase(phrase, "not all"):
+	case isRising(typed), line.HasPhrase(phrase, "not all"), strings.Contains(phrase, "not unanimous"):
 		return false
 	case figures > 1 && len(unknown) == 1: // "3 for 1 agst", but neither "2 tents for 300" nor "2 to 3 years"
 		startsAsCount := words[0] != unknown[0] && words[0] != "to"
@@ -54,10 +54,13 @@ func isAttemptAtResult(typed string) bool {
 	}
 }
 
-// isRange reports whether typed is two rising figures, such as the hours "10 to 12".
-func isRange(typed string) bool {
-	first, second, _ := strings.Cut(typed, " to ")
-	from, fromErr := strconv.Atoi(first)
-	to, toErr := strconv.Atoi(second)
+// isRising reports whether typed is two rising figures around a word, such as "10 to 12" or "20 and 25".
+func isRising(typed string) bool {
+	words := strings.Fields(typed)
+	if len(words) != 3 || (words[1] != "to" && words[1] != "and") {
+		return false
+	}
+	from, fromErr := strconv.Atoi(words[0])
+	to, toErr := strconv.Atoi(words[2])
 	return fromErr == nil && toErr == nil && from < to
 }

@@ -14,6 +14,7 @@ func TestIsAttemptAtResult(t *testing.T) {
 		"carried over from May|agreed in principle|4-4, carried on the casting vote|Ada asked for a count|" +
 		"not enough for a vote|Pages 3 and 4|approved up to 500|lost in the post|short break|the motion was|" +
 		"discussion|applause|£250 to £300|2 tents for 300|2 to 3 years|10 to 12|not all agreed|" +
+		"not unanimous|20 and 25|" +
 		"Có 2 ý kiến không đồng ý, đề nghị xem lại giá|không có ý kiến|để lại tháng sau|chờ báo giá|Có 2 ý kiến|" +
 		"Tiết 3-4, 2 lớp học chung|đồng ý nếu còn tiền|cô Lan không đồng ý|Hội nghị thảo luận|Giải lao|" +
 		"thông qua sau khi sửa điều 3|nhất trí giao cô Hà|biểu quyết|3 phiếu trắng"

@@ -27,6 +27,9 @@ func cutUnnamedHelpers(rest string) (task string, found bool) {
 	if !isJoined || !startsWithPhrase(task, "các", "một số", "đơn vị liên quan", "đơn vị có liên quan") {
 		return "", false
 	}
+	if startsWithPhrase(rest, ",") && !strings.Contains(task, "liên quan") { // "Sở Tư pháp, các huyện" are equals
+		return "", false
+	}
 
 	hasEnded := false
 	for !startsWithTaskVerb(task) {
@@ -41,5 +44,5 @@ func cutUnnamedHelpers(rest string) (task string, found bool) {
 			return task, hasEnded && unicode.IsLower(first) && !startsWithPhrase(task, "gồm", "như", "là")
 		}
 	}
-	return task, hasEnded || !startsWithPhrase(rest, ",") // "Sở Tư pháp, các huyện" lists equal owners
+	return task, hasEnded || !startsWithPhrase(rest, ",")
 }

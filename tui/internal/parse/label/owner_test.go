@@ -84,6 +84,13 @@ func TestOwners_TakeNoPartOfNameForVerb(t *testing.T) {
 		"Giao Văn phòng tổng hợp Tỉnh ủy gửi số liệu.")
 }
 
+func TestOwners_TakeVerbOfNamesBeforeCapital(t *testing.T) {
+	wantOwners(t, ministry, "Văn phòng Bộ", "Giao Văn phòng tham mưu Bộ trưởng ký quyết định.",
+		"Giao Văn phòng tổ chức Hội nghị tổng kết trong tháng 3.", "Giao Văn phòng tổ chức Lễ ký kết giao ước.",
+		"Giao Văn phòng tổng hợp Báo cáo quý I.", "Giao Văn phòng kiểm tra, báo cáo trước ngày 15/3.")
+	wantOwners(t, ministry, "Thanh tra Bộ", "Giao Thanh tra kiểm tra Trường Mây.")
+}
+
 func TestOwners_IgnoreUnnamedHelpers(t *testing.T) {
 	wantOwners(t, ministry, "Văn phòng Bộ", "Giao Văn phòng Bộ và các đơn vị liên quan lập dự toán.",
 		"Giao Văn phòng Bộ cùng các đơn vị trong Cụm chuẩn bị.", "Văn phòng Bộ, các cơ quan có liên quan xây dựng đề án.",
@@ -97,6 +104,7 @@ func TestOwners_IgnoreUnnamedHelpers(t *testing.T) {
 	wantOwners(t, ministry, "", "Giao Văn phòng Bộ và các Vụ Pháp chế, Tổ chức lập dự toán.",
 		"Giao Văn phòng Bộ và các đơn vị liên quan và Cục Con nuôi soạn.", "Giao Văn phòng Bộ và các vụ pháp chế soạn.",
 		"Giao Văn phòng Bộ và các đơn vị: Vụ Pháp chế, Cục Con nuôi soạn.", "Giao Văn phòng Bộ và Cục Con nuôi soạn.",
+		"Giao Văn phòng Bộ, các đơn vị trong Cụm rà soát quy chế.",
 		"Giao Văn phòng Đảng ủy và các đơn vị liên quan chuẩn bị.", "Giao các đơn vị gửi báo cáo về Văn phòng Bộ.")
 	wantOwners(t, school, "", "Giao đ/c Hà và các đ/c Mận, Khế trực.")
 }

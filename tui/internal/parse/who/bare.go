@@ -3,6 +3,8 @@ package who
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"thuky/meeting/capital"
 	"thuky/meeting/roster"
@@ -22,6 +24,9 @@ func (d *Directory) HasNoRemark(line string) bool {
 	}
 	if called, post := CutPost(line); post != "" {
 		isOffice := roster.IsOffice(post) || roster.NamesParty(capital.First(post))
+		if !endsWithPost(post) {
+			return false
+		}
 		if d.Find(called).Fit < Likely {
 			return isOffice || capital.Starts(post)
 		}
@@ -34,6 +39,35 @@ func (d *Directory) HasNoRemark(line string) bool {
 	return !slices.ContainsFunc(d.Split(line), func(m Match) bool {
 		return (m.Fit == None || m.hasAside) && !isPersonName(line[m.Start:m.End])
 	})
+}
+
+// smallPostWords are the words of a post that have no capital, as in "Mayor of Slate" and "Chủ tịch xã Mây".
+var smallPostWords = strings.Fields("of the and for teacher và xã phường huyện quận tỉnh thành phố thôn ấp khu tổ " +
+	"dân nhân thường trực trường lớp khối số phòng ban chi bộ đoàn hội cơ sở quân sự phụ huynh cha mẹ học sinh")
+
+// endsWithPost reports whether post, the text after a name, is only a post. "Chủ tịch xã trao giấy khen" and
+// "Treasurer, stood down" continue with a remark. A post without capitals, such as "cán bộ xã", must be short.
+func endsWithPost(post string) bool {
+	const longestPlainPost = 4 // words
+	words := strings.Fields(post)
+	if !capital.Starts(post) {
+		return len(words) <= longestPlainPost && !strings.Contains(post, ",")
+	}
+
+	isVietnamese := utf8.RuneCountInString(post) < len(post)
+	for i, word := range words {
+		word = strings.Trim(word, ",()")
+		first, _ := utf8.DecodeRuneInString(word)
+		if !unicode.IsLower(first) || slices.Contains(smallPostWords, word) {
+			continue
+		}
+		// "Giáo viên" is one word, and "Head teacher" one office.
+		endsCompound := isVietnamese && capital.Starts(words[i-1]) && !strings.HasSuffix(words[i-1], ",")
+		if !endsCompound && (isVietnamese || !roster.IsOffice(capital.First(word))) {
+			return false
+		}
+	}
+	return true
 }
 
 // hasRemarkWord reports whether line has one of the remarkWords, or an English verb such as "welcomed".

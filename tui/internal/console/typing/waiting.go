@@ -23,8 +23,12 @@ func (l *Line) handleWaiting(c Context, f focus, msg tea.Msg, typed string) (_ r
 	key, _ := msg.(tea.KeyPressMsg)
 	name, isEnded := key.String(), f.IsAttempt && strings.TrimRight(f.RawText, " ") == l.ended
 
-	isUnchanged := isEnded && f.RawText == l.ended
+	isUnchanged, doubtsEsc := isEnded && f.RawText == l.ended, l.doubtsEsc
+	l.doubtsEsc = doubtsEsc && l.isRecalling
+
 	switch {
+	case doubtsEsc && name == "esc":
+		return waitsReport(c), true
 	case l.isRecalling && name == "enter":
 		l.waiting, l.isRecalling = l.waiting[1:], false
 		return nil, !f.IsAttempt // another box must not record the line
@@ -38,7 +42,7 @@ func (l *Line) handleWaiting(c Context, f focus, msg tea.Msg, typed string) (_ r
 	case len(l.waiting) == 0:
 		return nil, false
 	case l.isLeftBy(f, name):
-		return l.recall(f), true
+		return l.recall(f, name), true
 	}
 
 	switch reading := line.Read(f.Text, f.Focus); {
@@ -70,16 +74,16 @@ func (l *Line) isLeftBy(f focus, key string) bool {
 	return leavesField(f, key)
 }
 
-// recall returns the request that types the oldest waiting line again. If f has no box for it, it becomes a
-// refused line instead.
-func (l *Line) recall(f focus) request.Request {
+// recall returns the request that types the oldest waiting line again, in answer to the named key. If f has no
+// box for it, it becomes a refused line instead.
+func (l *Line) recall(f focus, key string) request.Request {
 	oldest := l.waiting[0]
 	if f.screen != nil && (f.screen.Waits != ForName || !f.startsField(oldest)) {
 		*l = Line{text: dialog.LineText{Before: oldest}, ended: oldest, isRefused: true, waiting: l.waiting[1:]}
 		return nil
 	}
 
-	l.become(Line{opened: l.opened, isRecalling: true})
+	l.become(Line{opened: l.opened, isRecalling: true, doubtsEsc: key == "esc"})
 	return Recall{KeysThatType(oldest + "\n")}
 }
 

@@ -82,5 +82,5 @@ func (g *Guide) ReopenTellerForm() request.Request {
 	if !g.asksForAnotherTeller() {
 		return nil
 	}
-	return g.continueAfter(nil, true)
+	return g.askForAnotherTeller(nil, false)
 }

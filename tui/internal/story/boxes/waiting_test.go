@@ -69,7 +69,8 @@ func TestWaiting_NomineesReturnBeforeNominationsClose(t *testing.T) {
 func TestWaiting_LineIsMinutedOrClearedOnlyOnRequest(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atNomineePicker(t, "club"), "Dianna Frost", "Tandy", "Cllr Reed proposed Cllr Lake", "flora")
-	s.Press("esc", "esc", "=", "enter", "ctrl+n", "f3", "ctrl+y").WantNot("waiting")
+	s.Press("esc", "esc").Want("› Dianna Frost", text.LineUnsettled[lang.English]) // a doubled Esc loses nothing
+	s.Press("esc", "=", "enter", "ctrl+n", "f3", "ctrl+y").WantNot("waiting")
 	wantNominees(s, "@Flora Wren + @Edwin Lake < Ada Reed")
 	wantTypedLines(s, "Tandy")
 }
@@ -128,6 +129,41 @@ func TestTellers_SaveKeyClosesFormFromMenu(t *testing.T) {
 	s.Find(text.Roles[meeting.HeadTeller][lang.Vietnamese])
 	typeLines(s.Press("Đinh Văn Na", "f4"), "Trần Quốc Bảo")
 	s.Assert(!strings.Contains(tellers(s), "Bảo"), "the tellers are %q", tellers(s))
+}
+
+func TestTellers_EmptyLineEndsListFromMenu(t *testing.T) {
+	t.Parallel()
+	s := newSitting(t, "school", debateItem).open()
+	s.Find(text.Roles[meeting.HeadTeller][lang.Vietnamese])
+	typeLines(s, "Đinh Văn Na", "Vũ Thị Mít", "", "Trần Quốc Bảo")
+	got := tellers(s)
+	s.Assert(strings.Contains(got, "Mít") && !strings.Contains(got, "Bảo"), "the tellers are %q", got)
+}
+
+func TestTellers_PositionOnItsOwnLineIsLastTellers(t *testing.T) {
+	t.Parallel()
+	for _, post := range []string{"Thủ quỹ", "Nhân viên y tế", "Town Clerk"} {
+		s := typeLines(atTellers(t, "school"), "Vũ Thị Mít")
+		s.Press(post).Want("Chức vụ của Vũ Thị Mít")
+		typeLines(s.Press("enter"), "Lê Văn Ổi")
+		got := strings.ReplaceAll(tellers(s), ";", ",")
+		s.Assert(strings.HasSuffix(got, "Vũ Thị Mít - "+post+", Lê Văn Ổi"), "the tellers are %q", got)
+		wantTypedLines(s)
+	}
+}
+
+func TestTellers_NameIsNoPosition(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atTellers(t, "school"), "Vũ Thị Mít")
+	for called := range strings.SplitSeq("Trần Văn Trưởng|Lê Thị Thư|Đỗ Văn Chủ|Ngô Thị Viên|Hà Văn Phó|Lý Văn Quản|"+
+		"ông Trưởng|bà Thư|cô Giáo|anh Bí|Đại tá Lê Văn Ổi|Bác sĩ Lê Thị Na|Lê Văn Ổi, Thủ quỹ|Lê Văn Ổi - Kế toán|"+
+		"Lê Văn Ổi (Giáo viên)|Cô giáo Lê Thị Na|Thầy Ổi|Đ/c Na|Nguyễn Chính Ủy|Vũ Hiệu|Tom Bell|Ann Warden|Jo Steward|"+
+		"Sam Head|Dean Quill|Bo Marshall|Lee Major|Kit Clark|Mrs Warden|Dr Head|Cllr Quill|Councillor Zoe Quill|"+
+		"Zoe Quill, Treasurer|Zoe Quill (Clerk)|Major Quill|Rev Ian Rook|Ian Rook Jr|Al Priest|Di Cook|Ed Guest", "|") {
+		if strings.Contains(s.Press("ctrl+u", called).Screen(), "Chức vụ của") {
+			t.Errorf("%q is read as a position", called)
+		}
+	}
 }
 
 func TestTellers_FullNameKeepsTypedHonorific(t *testing.T) {

@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"thuky/meeting/ballot"
 	"thuky/meeting/internal/byelection"
-	"thuky/meeting/internal/cooption"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
@@ -228,138 +226,6 @@ const (
 	// smallNumber matches a number below 100, in figures or in an English word.
 	smallNumber = `(?:\d\d?|` + numberWords + `)`
 )
-
-// The words around a number that decide whether it gives the seats, in the form of [name.Search].
-var (
-	// seatLabels name the number after them, as in "(chỉ tiêu: 02)" and "chọn 2 trong 5".
-	seatLabels = strings.Split("chon,tieu,luong,seats,places,vacancies", ",")
-	// seatLeads may precede the seats. "Item 3", "đợt 2" and "trong số 12" give none.
-	seatLeads = strings.Split(",of,for,elect,re elect,fill,the,and,to,bau,cu,ra,sung,xet,ton,tang,nghi,nhan,"+
-		"gom,cho,lay,da,va", ",")
-	// limitWords precede the most that may win, as in "(maximum 5)" and "(không quá 03 đơn vị)".
-	limitWords = strings.Split("maximum,maximum of,max,up to,khong qua,toi da", ",")
-	// seatNouns count winners, as in "(4 seats)" and "03 đơn vị đề nghị tặng…".
-	seatNouns = strings.Split("seat,seats,place,places,post,posts,position,positions,vacancy,vacancies,unit,units,"+
-		"award,awards,member,members,people,winners,don vi,tap the,ca nhan,nguoi,dong chi,d c,dc,uy vien,thanh vien,"+
-		"dai bieu,doan vien,hoi vien,giao vien,hoc sinh,suat,chi tieu", ",")
-	// measureWords make the number before them a term or a share, as in "3 years" and "two thirds".
-	measureWords = strings.Split("year,years,month,months,minute,minutes,nam,thang,phut,"+
-		"third,thirds,quarters,fourths,fifths,per,percent,", ",")
-)
-
-// ProposeSeats returns the seats that title gives for an election, or 0 if it gives none. That is
-// the first number below 100 that counts winners, in the clause that names the election. If the clause also
-// names any of others, only the words that lead up to the election count. An election that title
-// does not name has no number there.
-func ProposeSeats(title, election string, others []string) int {
-	for clause := range strings.SplitSeq(title, ";") {
-		words := strings.Fields(clause)
-		start, _ := findWords(words, election)
-		if start < 0 {
-			continue
-		}
-		from, to := 0, len(words)
-		for _, other := range others {
-			at, end := findWords(words, other)
-			if at >= 0 && end <= start {
-				from = max(from, end)
-			}
-			if at >= 0 && at != start {
-				to = start
-			}
-		}
-		for i := from; i < to; i++ {
-			if n := parseSmallNumber(words[i]); n > 0 && countsSeats(words, i, start) {
-				return n
-			}
-		}
-		return 0
-	}
-	return 0
-}
-
-// findWords returns the range of the first of words that spell phrase. start is -1 if there are none.
-func findWords(words []string, phrase string) (start, end int) {
-	wanted := name.Search(phrase)
-	for start := range words {
-		found := ""
-		for end := start; end < len(words) && strings.HasPrefix(wanted, found); end++ {
-			found = strings.TrimSpace(found + " " + name.Search(words[end]))
-			if found == wanted {
-				return start, end + 1
-			}
-		}
-	}
-	return -1, -1
-}
-
-// countsSeats reports whether the number words[at] counts the winners of the election whose name
-// starts at words[office].
-func countsSeats(words []string, at, office int) bool {
-	number, previous, next := words[at], "", words[at+1:]
-	if at > 0 {
-		previous = words[at-1]
-	}
-	isBracketed := strings.HasPrefix(number, "(")
-	startsPhrase := isBracketed || strings.TrimRight(previous, ",:") != previous
-	rest, _, _ := strings.Cut(strings.Join(next, " "), ")")
-	rest, _, _ = strings.Cut(rest, ",")
-	rest = strings.TrimPrefix(strings.TrimPrefix(name.Search(rest), "open "), "vacant ")
-	endsLimit := strings.HasSuffix(number, ")") || slices.Contains(seatNouns, rest)
-
-	switch {
-	case len(next) > 0 && slices.Contains(measureWords, name.Search(next[0])): // "%" has no letters
-		return false
-	case at == office+2 && previous == "of" && cooption.Is(words[office]): // "Co-option of two councillors"
-		return true
-	case !isBracketed && slices.Contains(seatLabels, name.Search(previous)):
-		return true
-	case at > office && endsLimit && followsLimit(words[:at]):
-		return true
-	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"
-		return false
-	case at > office && (rest == "nguoi" || rest == "dong chi"): // "Ban Chấp hành 7 người"
-		return !slices.Contains([]string{"trong", "so", "cua"}, name.Search(previous))
-	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
-		return false
-	case isDrawnFromMore(rest):
-		return true
-	case at > office: // "(12 đơn vị tham gia)" and "by the 12 members" count the voters
-		return slices.Contains(seatNouns, rest) && previous != "the"
-	}
-
-	// In "2 of the 5 directors", the first number gives the seats.
-	endsCount := func(word string) bool {
-		return parseSmallNumber(word) == 0 && !hasPhrase(word, []string{"new", "out", "of", "the", "trong", "số"})
-	}
-	return !slices.ContainsFunc(words[at+1:max(at+1, office)], endsCount) ||
-		slices.ContainsFunc(seatNouns, func(noun string) bool { return strings.HasPrefix(rest+" ", noun+" ") })
-}
-
-// followsLimit reports whether before, the words before a number, end in one of the limitWords.
-func followsLimit(before []string) bool {
-	lead := " " + name.Search(strings.Join(before, " "))
-	return slices.ContainsFunc(limitWords, func(limit string) bool { return strings.HasSuffix(lead, " "+limit) })
-}
-
-// isDrawnFromMore reports whether rest, the words after a number, make it a choice from a larger group, as
-// in "02 trong 04 đơn vị" and "02 đơn vị trong số đó". rest has the form of [name.Search].
-func isDrawnFromMore(rest string) bool {
-	noun, group, _ := strings.Cut(" "+rest, " trong ")
-	first, _, _ := strings.Cut(group, " ")
-	countsWinners := noun == "" || slices.Contains(seatNouns, noun[1:])
-	return countsWinners && (first == "so" || parseSmallNumber(first) > 0)
-}
-
-// parseSmallNumber returns the number from 1 to 99 that word spells, in figures or in English. It
-// returns 0 for any other word.
-func parseSmallNumber(word string) int {
-	word = strings.ToLower(strings.Trim(word, "(),.:"))
-	if n, err := strconv.ParseUint(word, 10, 0); err == nil && len(word) <= 2 {
-		return int(n)
-	}
-	return 1 + slices.Index(strings.Split(numberWords, "|"), word)
-}
 
 // anyMotions is the Offer of a row that takes as many motions as are moved.
 const anyMotions = "…"

@@ -1,6 +1,7 @@
 package meeting_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -47,6 +48,72 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 	}
 }
 
+func TestProposeSeats_ReadsEverydayHeadings(t *testing.T) {
+	for election, lines := range map[string]string{
+		"Trustees": `Election of Trustees (4) = 4
+			Election of Trustees - 4 required = 4
+			Election of Trustees (4 required) = 4
+			Election of Trustees (4 to be elected) = 4
+			Election of Trustees (4 positions available) = 4
+			Election of Trustees (four places to fill) = 4
+			Election of Trustees, 2 seats open = 2
+			Election of Trustees (2 seats, 3 candidates) = 2
+			Election of Trustees (there are 3 vacancies) = 3
+			Election of Trustees to fill 2 vacancies = 2
+			Election of Trustees to fill 2 vacancies on the board = 2
+			Elect 3 Trustees = 3
+			Election of 3 additional Trustees = 3
+			Election of two further Trustees = 2
+			Election of a further 2 Trustees = 2
+			Ballot for 3 Trustees = 3
+			Vote for up to 3 Trustees = 3
+			To appoint 2 Trustees = 2
+			Appointment of 2 Trustees = 2
+			Re-election of 2 Trustees = 2
+			Election of not more than 5 Trustees = 5
+			Election of a maximum of 5 Trustees = 5
+			Trustees election (3 seats) = 3`,
+		"Committee": `Election of 6 ordinary Committee members = 6`,
+		"Members":   `Election of 6 Committee Members = 6`,
+		"Directors": `Election of 3 Class II Directors = 3
+			Election of two independent Directors = 2
+			Election of Directors for two seats = 2`,
+		"Ban Chấp hành": `Bầu Ban Chấp hành (5 đ/c) = 5
+			Bầu Ban Chấp hành nhiệm kỳ 2027-2029 gồm 07 ủy viên = 7
+			Bầu Ban Chấp hành (số lượng 7) = 7
+			Bầu Ban Chấp hành (số lượng: 07 đồng chí) = 7
+			Bầu Ban Chấp hành (07) = 7
+			Bầu 07 đồng chí vào Ban Chấp hành = 7
+			Bầu Ban Chấp hành gồm 07 đồng chí nhiệm kỳ 2027-2032 = 7
+			Bầu Ban Chấp hành có 5 thành viên = 5
+			Bầu Ban Chấp hành với 5 ủy viên = 5
+			Bầu Ban Chấp hành - 5 người = 5`,
+		"Đại biểu": `Bầu Đại biểu dự đại hội cấp trên (03 chính thức, 01 dự khuyết) = 3
+			Bầu 03 Đại biểu chính thức dự đại hội cấp trên = 3`,
+		"Cờ thi đua": `Bình xét Cờ thi đua (01 cờ) = 1
+			Bình xét Cờ thi đua cho 01 đơn vị dẫn đầu = 1
+			Bình xét Cờ thi đua (01 đơn vị dẫn đầu) = 1
+			Suy tôn 01 đơn vị dẫn đầu đề nghị tặng Cờ thi đua = 1`,
+		"Bằng khen": `Bình xét Bằng khen cho 02 đơn vị xếp thứ nhì, ba = 2
+			Bình xét Bằng khen (02 tập thể xuất sắc) = 2
+			Đề nghị tặng Bằng khen cho 03 tập thể có thành tích xuất sắc = 3
+			Bình chọn 3 Bằng khen = 3
+			Lựa chọn 03 đơn vị đề nghị Bằng khen = 3
+			Bỏ phiếu 03 Bằng khen = 3
+			Bình bầu 03 Bằng khen = 3
+			Giới thiệu 03 đơn vị nhận Bằng khen = 3
+			Bình xét Bằng khen (03 Bằng khen) = 3
+			Bình xét Bằng khen (03 suất) = 3`,
+	} {
+		for line := range strings.Lines(lines) {
+			title, want, _ := strings.Cut(strings.TrimSpace(line), " = ")
+			if got := meeting.ProposeSeats(title, election, nil); strconv.Itoa(got) != want {
+				t.Errorf("%q gives %d seats, want %s", title, got, want)
+			}
+		}
+	}
+}
+
 func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 	for election, titles := range map[string]string{
 		"Treasurer": `Election of Treasurer for 3 years
@@ -56,6 +123,12 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Election of Treasurer (10 minutes)
 			Election of Treasurer (10 mins)
 			Election of Treasurer (5)
+			Election of Treasurer (12 members present)
+			Election of Treasurer (12 members eligible to vote)
+			Election of Treasurer from 3 members
+			Election of Treasurer (there are 2 candidates)
+			Minutes of 3 March: Treasurer
+			Report of 3 March and Treasurer
 			Election of Treasurer (max 10 mins)
 			Election of Treasurer (up to 3 terms)
 			Election of Treasurer (pages 3 to 4)
@@ -84,6 +157,10 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Bầu Ban Chấp hành trong số 9 đồng chí
 			Bầu Ban Chấp hành lần thứ 3
 			Bầu Ban Chấp hành (30 phút)
+			Bầu Ban Chấp hành (45 đại biểu có mặt)
+			Bầu Ban Chấp hành (45 có mặt)
+			Bầu Ban Chấp hành (45 đoàn viên tham dự)
+			Bầu Ban Chấp hành có 9 ứng cử viên
 			Bầu Ban Chấp hành (không quá 02 nhiệm kỳ)
 			Bầu Ban Chấp hành Chi đoàn 10
 			Bầu Ban Chấp hành Tổ dân phố 7
@@ -96,6 +173,7 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Bình xét Giấy khen trong số 12 đơn vị
 			Bình xét Giấy khen (12 đơn vị tham gia)
 			Bình xét Giấy khen (12 đơn vị trong Cụm)
+			Bình xét Giấy khen cho 12 đơn vị thành viên
 			Bình xét Giấy khen đợt 2 trong 3 đợt
 			Bình xét Giấy khen của Cụm 3`,
 	} {

@@ -449,6 +449,7 @@ func (s *session) takeDetour(v *vote) {
 		s.restartInCount()
 	case 1:
 		s.command(text.ItemNote.Label)
+		s.papersInARow = 0 // Ctrl+Z reaches the sentence before any earlier ballot paper
 		note := s.newMarker(written)
 		s.write("%s.", note.word)
 		if isOpen[*dialog.Form](s) { // the item approves the last minutes

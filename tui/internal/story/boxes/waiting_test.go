@@ -33,9 +33,9 @@ func atGuests(t *testing.T, list string) *story.Story {
 }
 
 // atTellers returns a story in the form for the second teller. The first is Đinh Văn Na.
-func atTellers(t *testing.T, list string) *story.Story {
+func atTellers(t *testing.T) *story.Story {
 	t.Helper()
-	s := newSitting(t, list, debateItem).open()
+	s := newSitting(t, "school", debateItem).open()
 	s.Find(text.Roles[meeting.HeadTeller][s.M().Info.Locale.Lang()])
 	return typeLines(s, "Đinh Văn Na")
 }
@@ -116,7 +116,7 @@ func TestWaiting_GuestsWithPosts(t *testing.T) {
 
 func TestTellers_FormTakesOneNameAfterAnother(t *testing.T) {
 	t.Parallel()
-	s := typeLines(atTellers(t, "school"), "bà Sương", "chị Hà", "Vũ Thị Mít, Kế toán").Press("f4", "ctrl+y", "f4")
+	s := typeLines(atTellers(t), "bà Sương", "chị Hà", "Vũ Thị Mít, Kế toán").Press("f4", "ctrl+y", "f4")
 	want := "Đinh Văn Na, bà Sương, Vũ Thị Mít - Kế toán, Phạm Thu Hà"
 	s.Assert(strings.HasPrefix(strings.ReplaceAll(tellers(s), ";", ","), want), "the tellers are %q", tellers(s))
 	s.Assert(s.App.Controls().Dialog() == nil, "F4 does not end the list")
@@ -143,7 +143,7 @@ func TestTellers_EmptyLineEndsListFromMenu(t *testing.T) {
 func TestTellers_PositionOnItsOwnLineIsLastTellers(t *testing.T) {
 	t.Parallel()
 	for _, post := range []string{"Thủ quỹ", "Nhân viên y tế", "Town Clerk"} {
-		s := typeLines(atTellers(t, "school"), "Vũ Thị Mít")
+		s := typeLines(atTellers(t), "Vũ Thị Mít")
 		s.Press(post).Want("Chức vụ của Vũ Thị Mít")
 		typeLines(s.Press("enter"), "Lê Văn Ổi")
 		got := strings.ReplaceAll(tellers(s), ";", ",")
@@ -154,7 +154,7 @@ func TestTellers_PositionOnItsOwnLineIsLastTellers(t *testing.T) {
 
 func TestTellers_NameIsNoPosition(t *testing.T) {
 	t.Parallel()
-	s := typeLines(atTellers(t, "school"), "Vũ Thị Mít")
+	s := typeLines(atTellers(t), "Vũ Thị Mít")
 	for called := range strings.SplitSeq("Trần Văn Trưởng|Lê Thị Thư|Đỗ Văn Chủ|Ngô Thị Viên|Hà Văn Phó|Lý Văn Quản|"+
 		"ông Trưởng|bà Thư|cô Giáo|anh Bí|Đại tá Lê Văn Ổi|Bác sĩ Lê Thị Na|Lê Văn Ổi, Thủ quỹ|Lê Văn Ổi - Kế toán|"+
 		"Lê Văn Ổi (Giáo viên)|Cô giáo Lê Thị Na|Thầy Ổi|Đ/c Na|Nguyễn Chính Ủy|Vũ Hiệu|Tom Bell|Ann Warden|Jo Steward|"+
@@ -168,7 +168,7 @@ func TestTellers_NameIsNoPosition(t *testing.T) {
 
 func TestTellers_FullNameKeepsTypedHonorific(t *testing.T) {
 	t.Parallel()
-	s := atTellers(t, "school").Press("ông Bảo", "right", "enter")
+	s := atTellers(t).Press("ông Bảo", "right", "enter")
 	s.Assert(strings.Contains(tellers(s), "ông Trần Quốc Bảo"), "the tellers are %q", tellers(s))
 }
 
@@ -301,7 +301,7 @@ func answerBoxes() []box {
 				{"Ông Tạ Văn Ổi, Chủ tịch xã phát biểu chào mừng", "Ổi", true},
 			},
 		},
-		{"tellers", func(t *testing.T) *story.Story { return atTellers(t, "school") }, tellers, []boxLine{
+		{"tellers", atTellers, tellers, []boxLine{
 			{"bà Sương", "Sương", false},
 			{"chị Hà", "Hà", false},
 			{"Vũ Thị Mít, Kế toán", "Mít", false},

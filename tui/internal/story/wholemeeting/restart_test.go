@@ -107,7 +107,7 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 		if p.isClosing && s.App.Controls().Dialog() == nil { // a restart does not ask this again
 			s.Program.Press("f8")
 		}
-		if b.choosesMajorityAt(p) && s.App.Controls().Dialog() == nil { // nor does it repeat a guarded question
+		if b.isAtGuardedQuestion(p) && s.App.Controls().Dialog() == nil { // nor does it repeat a guarded question
 			s.Program.Press("f4")
 		}
 		for _, next := range b.steps[p.next:end] {
@@ -121,10 +121,12 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 	})
 }
 
-// choosesMajorityAt reports whether the key before or after p answers "Which majority applies?".
-func (b baseline) choosesMajorityAt(p point) bool {
+// isAtGuardedQuestion reports whether the key before or after p answers "Which majority applies?", or
+// whether p lies between a casting vote and its declaration.
+func (b baseline) isAtGuardedQuestion(p point) bool {
 	around := b.steps[p.next-1 : min(p.next+1, len(b.steps))]
-	return slices.ContainsFunc(around, func(s step) bool { return s.text == "ctrl+t" })
+	followsCastingVote := strings.HasSuffix(around[0].where, "line +") && around[len(around)-1].text == "ctrl+y"
+	return followsCastingVote || slices.ContainsFunc(around, func(s step) bool { return s.text == "ctrl+t" })
 }
 
 // skipOfficersAgain skips any officer that the secretary had skipped before p. Until a meeting begins,

@@ -91,6 +91,12 @@ func TestOwners_TakeVerbOfNamesBeforeCapital(t *testing.T) {
 	wantOwners(t, ministry, "Thanh tra Bộ", "Giao Thanh tra kiểm tra Trường Mây.")
 }
 
+func TestOwners_CentreOrganisesButCommitteeMayBeNamedSo(t *testing.T) {
+	m := cluster("Trung tâm Y tế", "Ban Dân tộc")
+	wantOwners(t, m, "Trung tâm Y tế", "Giao Trung tâm tổ chức khám sức khỏe.")
+	wantOwners(t, m, "", "Giao Ban tổ chức chuẩn bị hội trường.", "Giao Trung tâm xử lý nước thải báo cáo.")
+}
+
 func TestOwners_IgnoreUnnamedHelpers(t *testing.T) {
 	wantOwners(t, ministry, "Văn phòng Bộ", "Giao Văn phòng Bộ và các đơn vị liên quan lập dự toán.",
 		"Giao Văn phòng Bộ cùng các đơn vị trong Cụm chuẩn bị.", "Văn phòng Bộ, các cơ quan có liên quan xây dựng đề án.",

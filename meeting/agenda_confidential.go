@@ -520,10 +520,10 @@ func (s Secrets) goesBackOnSecret(r *Round) bool {
 	if r.Reverses != nil && s.ids[r.Reverses.Of] {
 		return true
 	}
-	if r.resumes == "" {
+	resumed := s.m.Round(r.resumes)
+	if resumed == nil { // a public view lacks a confidential motion
 		return false
 	}
-	resumed := s.m.Round(r.resumes)
 	return (resumed.Reversed != "" && s.ids[resumed.ID]) || s.goesBackOnSecret(resumed)
 }
 

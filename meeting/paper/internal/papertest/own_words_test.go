@@ -162,12 +162,23 @@ func TestTellersReport_CallsNoRenamingACorrectedResult(t *testing.T) {
 
 func TestConclusions_IntroduceConcludingRemarks(t *testing.T) {
 	for heading, who := range map[string]string{
-		"Hiệu trưởng kết luận":                     "Hiệu trưởng",
-		"Kết luận của Hiệu trưởng":                 "Hiệu trưởng",
-		"Cụm trưởng phát biểu kết luận Hội nghị":   "Cụm trưởng",
-		"Ý kiến kết luận của đồng chí Giám đốc Sở": "Đồng chí Giám đốc Sở",
-		"Chủ tọa kết luận, bế mạc":                 "Chủ tọa",
-		"Kết luận":                                 "Cuộc họp",
+		"Hiệu trưởng kết luận":                        "Hiệu trưởng",
+		"Kết luận của Hiệu trưởng":                    "Hiệu trưởng",
+		"Cụm trưởng phát biểu kết luận Hội nghị":      "Cụm trưởng",
+		"Ý kiến kết luận của đồng chí Giám đốc Sở":    "Đồng chí Giám đốc Sở",
+		"Chủ tọa kết luận, bế mạc":                    "Chủ tọa",
+		"Kết luận":                                    "Cuộc họp",
+		"Hiệu trưởng phát biểu và kết luận":           "Hiệu trưởng",
+		"Bí thư chi bộ phát biểu và kết luận":         "Bí thư chi bộ",
+		"Hiệu trưởng kết luận và giao nhiệm vụ":       "Hiệu trưởng",
+		"Hiệu trưởng kết luận và chỉ đạo":             "Hiệu trưởng",
+		"Hiệu trưởng chỉ đạo và kết luận":             "Hiệu trưởng",
+		"Kết luận và chỉ đạo của Hiệu trưởng":         "Hiệu trưởng",
+		"Hiệu trưởng có ý kiến và kết luận":           "Hiệu trưởng",
+		"Hiệu trưởng kết luận và triển khai nhiệm vụ": "Hiệu trưởng",
+		"Kết luận của Hiệu trưởng và bế mạc":          "Hiệu trưởng",
+		"Bà Vũ Thị Hạnh, Hiệu trưởng, kết luận":       "Bà Vũ Thị Hạnh, Hiệu trưởng,",
+		"Bí thư Đảng ủy, Chủ tịch xã kết luận":        "Bí thư Đảng ủy, Chủ tịch xã,",
 	} {
 		h := conclude(openCluster(t, "", heading))
 		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.M)),
@@ -185,6 +196,9 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 		"Giám đốc công bố kết luận|Chủ tọa thông qua kết luận|Đ/c Hà quán triệt kết luận của Tỉnh ủy|"+
 		"Phát biểu chỉ đạo|Hiệu trưởng phát biểu|Kết quả thi đua|Kết nạp hội viên|Thảo luận|Tham luận|Bế mạc|"+
 		"Sơ kết thực hiện kết luận|Phổ biến kết luận|Rà soát các kết luận|Kết luận của đoàn kiểm tra|"+
+		"Hiệu trưởng giải đáp ý kiến và kết luận|Hiệu trưởng kết luận và giải đáp thắc mắc|Ý kiến và kết luận|"+
+		"Chủ tọa tiếp thu, giải trình, kết luận|Lãnh đạo phát biểu, Chủ tọa kết luận|Chủ tọa giải đáp - kết luận|"+
+		"Giáo viên hỏi, Hiệu trưởng kết luận|Kết luận của Hiệu trưởng và thảo luận|Chủ tọa lấy ý kiến và kết luận|"+
 		"Kết luận, bế mạc", "|") {
 		item := meeting.NewItem{ID: "rest", Name: heading, Part: meeting.PartOfNewItem(heading)}
 		if notice := dumpAll(paper.Conclusions(h.Now(meeting.ItemChanged{NewItem: item}).M)); notice != "" {

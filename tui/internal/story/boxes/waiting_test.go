@@ -140,30 +140,17 @@ func TestTellers_EmptyLineEndsListFromMenu(t *testing.T) {
 	s.Assert(strings.Contains(got, "Mít") && !strings.Contains(got, "Bảo"), "the tellers are %q", got)
 }
 
-func TestTellers_PositionOnItsOwnLineIsLastTellers(t *testing.T) {
+func TestTellers_LineChangesNoEarlierTeller(t *testing.T) {
 	t.Parallel()
-	for _, post := range []string{"Thủ quỹ", "Nhân viên y tế", "Town Clerk"} {
-		s := typeLines(atTellers(t), "Vũ Thị Mít")
-		s.Press(post).Want("Chức vụ của Vũ Thị Mít")
-		typeLines(s.Press("enter"), "Lê Văn Ổi")
-		got := strings.ReplaceAll(tellers(s), ";", ",")
-		s.Assert(strings.HasSuffix(got, "Vũ Thị Mít - "+post+", Lê Văn Ổi"), "the tellers are %q", got)
-		wantTypedLines(s)
-	}
-}
+	s := atTellers(t)
+	s.Want("sau dấu phẩy")
+	s.WantNot("Chức vụ  ")
+	typeLines(s, "Vũ Thị Mít, Tổ Toán", "Trần Quốc Bảo", "Trưởng ban", "Lê Văn Ổi")
+	s.Press("Cao Thị Na", "tab", "Bảo vệ", "enter")
 
-func TestTellers_NameIsNoPosition(t *testing.T) {
-	t.Parallel()
-	s := typeLines(atTellers(t), "Vũ Thị Mít")
-	for called := range strings.SplitSeq("Trần Văn Trưởng|Lê Thị Thư|Đỗ Văn Chủ|Ngô Thị Viên|Hà Văn Phó|Lý Văn Quản|"+
-		"ông Trưởng|bà Thư|cô Giáo|anh Bí|Đại tá Lê Văn Ổi|Bác sĩ Lê Thị Na|Lê Văn Ổi, Thủ quỹ|Lê Văn Ổi - Kế toán|"+
-		"Lê Văn Ổi (Giáo viên)|Cô giáo Lê Thị Na|Thầy Ổi|Đ/c Na|Nguyễn Chính Ủy|Vũ Hiệu|Tom Bell|Ann Warden|Jo Steward|"+
-		"Sam Head|Dean Quill|Bo Marshall|Lee Major|Kit Clark|Mrs Warden|Dr Head|Cllr Quill|Councillor Zoe Quill|"+
-		"Zoe Quill, Treasurer|Zoe Quill (Clerk)|Major Quill|Rev Ian Rook|Ian Rook Jr|Al Priest|Di Cook|Ed Guest", "|") {
-		if strings.Contains(s.Press("ctrl+u", called).Screen(), "Chức vụ của") {
-			t.Errorf("%q is read as a position", called)
-		}
-	}
+	got := strings.ReplaceAll(tellers(s), ";", ",")
+	storytest.WantText(t, got, "Vũ Thị Mít - Tổ Toán", "Trần Quốc Bảo", "Lê Văn Ổi, Cao Thị Na - Bảo vệ", "!Trưởng ban")
+	wantTypedLines(s, "Trưởng ban")
 }
 
 func TestTellers_FullNameKeepsTypedHonorific(t *testing.T) {

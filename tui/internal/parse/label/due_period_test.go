@@ -38,17 +38,15 @@ func TestDue_TakesOnlyComingPeriodInWhichToFinish(t *testing.T) {
 func TestDue_KeepsWordsOfPlainDeadline(t *testing.T) {
 	day := time.Date(2028, time.December, 14, 8, 30, 0, 0, meeting.Zone)
 	for words, want := range map[string]string{
-		"Xây dựng phần mềm chấm điểm trong quý II/2029.": "quý II/2029",
-		"Tổ chức hội nghị sơ kết trong tháng 7 năm 2029": "tháng 7 năm 2029",
-		"Rà soát hồ sơ đã nộp, báo cáo Bộ trong quý I.":  "quý I",
-		"Nộp sổ trước cuối tháng này.":                   "cuối tháng này",
-		"Nộp sổ, hạn: thứ 6 tuần sau":                    "thứ 6 tuần sau",
-		"Lena to send the accounts by next Friday":       "next Friday",
-		"Ring by the end of March, and report.":          "the end of March",
-		"Ring before the next meeting and report":        "the next meeting",
-		"Nộp sổ trước cuối tháng 8/2029.":                "cuối tháng 8/2029",
-		"Nộp sổ chậm nhất cuối quý II.":                  "cuối quý II",
-		"Ring by next Fri at noon":                       "next Fri",
+		"Mend the roof, damaged due to hail, by next Friday": "next Friday",
+		"Nộp sổ trước cuối tháng này.":                       "cuối tháng này",
+		"Nộp sổ, hạn: thứ 6 tuần sau":                        "thứ 6 tuần sau",
+		"Lena to send the accounts by next Friday":           "next Friday",
+		"Ring by the end of March, and report.":              "the end of March",
+		"Ring before the next meeting and report":            "the next meeting",
+		"Nộp sổ trước cuối tháng 8/2029.":                    "cuối tháng 8/2029",
+		"Nộp sổ chậm nhất cuối quý II.":                      "cuối quý II",
+		"Ring by next Fri at noon":                           "next Fri",
 	} {
 		if got := label.Due(meeting.Locale{}, words, day); got != want {
 			t.Errorf("%q gives %q, want %q", words, got, want)
@@ -68,7 +66,9 @@ func TestDue_KeepsWordsOfPlainDeadline(t *testing.T) {
 		"Sign before the meeting", "Reply by next post", "Go by this route", "Pay what is due", "Side by side",
 		"Widen it by 5 metres", "Sweep before the end", "Replace it by the next size", "Plan next year's fair",
 		"Raise the fee by 5 next year", "Rà soát các hợp đồng hết hạn cuối năm nay.",
-		"Báo cáo kết quả đạt được trong quý I.",
+		"Báo cáo kết quả đạt được trong quý I.", "Xây dựng kế hoạch tham quan cho học sinh trong tháng 4",
+		"Xây dựng phần mềm chấm điểm trong quý II/2029.", "Ben to chase subscriptions due next month",
+		"List the invoices due by next Friday",
 	} {
 		if got := label.Due(meeting.Locale{}, words, day); got != "" {
 			t.Errorf("%q gives %q", words, got)

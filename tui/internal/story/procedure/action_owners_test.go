@@ -53,3 +53,12 @@ func TestNextStep_ListsActionsWithoutOwner(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4").Want(text.OwnersTitle[lang.English]); s.Press("space").Skip() })
 	s.WantNot("without an owner")
 }
+
+func TestAction_FormOffersPeriodAsDeadline(t *testing.T) {
+	s := story.Open(t, storytest.AtReport()).Press("Xây dựng phần mềm trong quý II/2021", "ctrl+d", "up", "ctrl+d")
+	s.Assert(s.M().Directives[0].Due == "", "the action is due in %s", s.M().Directives[0].Due)
+
+	storytest.FocusField(s, text.DirectiveDue[lang.Vietnamese])
+	due := s.Press("right", "f4", "esc").M().Directives[0].Due
+	s.Assert(due == "quý II/2021", "the action is due in %q", due)
+}

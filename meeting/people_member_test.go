@@ -13,9 +13,9 @@ func TestRosterTaken_UpdatesOnlyListedMembers(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	before := r.snapshot()
 	r.do(RosterTaken{Units: []RosterUnit{
-		{"u2", "Thanh tra Bộ", Person{Name: "Lê D"}, "0912", ""},
-		{"u4", "Vụ Tổ chức cán bộ", Person{}, "", ""},
-		{"u9", "Báo Pháp luật", Person{}, "0913", ""},
+		{"u2", "Thanh tra Bộ", Person{Name: "Lê D"}, "0912", "", ""},
+		{"u4", "Vụ Tổ chức cán bộ", Person{}, "", "", ""},
+		{"u9", "Báo Pháp luật", Person{}, "0913", "", ""},
 	}})
 	u := r.m.Unit("u2")
 	if u.Name != "Thanh tra Bộ" || u.Representative.Name != "Lê D" || u.Phone != "0912" || u.Status != Present {
@@ -51,7 +51,7 @@ func BenchmarkRoster10000(b *testing.B) {
 	for i := range 10_000 {
 		id := ID("d" + strconv.Itoa(i))
 		roster.Units = append(roster.Units, RosterUnit{
-			id, "Đơn vị số " + strconv.Itoa(i), Person{"ông", "Nguyễn Văn A", "Giám đốc"}, "0912 345 678", "",
+			id, "Đơn vị số " + strconv.Itoa(i), Person{"ông", "Nguyễn Văn A", "Giám đốc"}, "0912 345 678", "", "",
 		})
 		scores.Scores = append(scores.Scores, Score{id, "c1", SelfScored, pointsPtr(9500)})
 	}

@@ -627,12 +627,12 @@ var randomPreparationBodies = map[string]func(d generator) Body{
 	},
 	"pledge-given/1": func(d generator) Body { return PledgeGiven{NewDirective{ID: d.r.newID(), Text: d.text()}} },
 	"roster-taken/2": func(d generator) Body {
-		return RosterTaken{Units: []RosterUnit{{d.r.newID(), d.text(), d.person(), d.text(), d.text()}}, With: true}
+		return RosterTaken{Units: []RosterUnit{{d.r.newID(), d.text(), d.person(), d.text(), d.text(), ""}}, With: true}
 	},
 	"roster-taken/1": func(d generator) Body {
 		var b RosterTaken
 		for range d.upTo(3) {
-			n := RosterUnit{d.unit(), d.text(), d.person(), d.text(), d.text()}
+			n := RosterUnit{d.unit(), d.text(), d.person(), d.text(), d.text(), ""}
 			if d.coinFlip() {
 				n.ID = d.r.newID()
 			}

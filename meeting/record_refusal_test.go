@@ -380,7 +380,7 @@ var preparationRefusals = []refusalCase{
 	{"another unit's name in a roster", "planned", importRoster(RosterUnit{ID: "u9", Name: "VĂN PHÒNG Bộ"}), ErrSameName},
 	{"another unit's name for one there is", "planned", importRoster(RosterUnit{ID: "u1", Name: "Thanh tra Bộ"}), ErrSameName},
 	{"a roster with an identity of a guest", "planned", importRoster(RosterUnit{ID: "g1", Name: "A"}), ErrTaken},
-	{"the roster there is", "planned", importRoster(RosterUnit{"u1", "Văn phòng Bộ", Person{Office: "Đại diện Văn phòng Bộ"}, "", ""}), ErrNoChange},
+	{"the roster there is", "planned", importRoster(RosterUnit{"u1", "Văn phòng Bộ", Person{Office: "Đại diện Văn phòng Bộ"}, "", "", ""}), ErrNoChange},
 	{"a new unit once it has begun", "item", importRoster(RosterUnit{ID: "u9", Name: "A"}), ErrUnitsFixed},
 	{"a deputy nobody names", "planned", func(*harness) Body {
 		return ClusterHeadsNamed{ClusterHeads{Deputies: []Person{{}}}}

@@ -377,10 +377,14 @@ var goldenRecords = map[string]func(r *harness){
 	"every-list": func(r *harness) { // an import that takes several events
 		s := defaultSetup()
 		s.Units = s.Units[:1]
-		r.do(Created{s}, RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{}, "0912 345 678", ""}}})
-		r.do(RosterTaken{Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{}, "", ""}}, With: true})
+		r.do(Created{s}, RosterTaken{Units: []RosterUnit{{ID: "u2", Name: "Vụ Tổ chức cán bộ", Phone: "0912 345 678"}}})
+		r.do(RosterTaken{Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{}, "", "", ""}}, With: true})
 		r.undo()
 		r.redo()
+	},
+	"every-bracket": func(r *harness) { // a name that the list had with a bracket
+		r.do(Created{defaultSetup()})
+		r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Lê Văn Mít", Bracket: "Hòa Tây"}}})
 	},
 	"every-entry": func(r *harness) { // registrations that are imported with a member list
 		r.do(Created{defaultSetup()}, RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}})
@@ -828,9 +832,9 @@ func recordPreparation(r *harness) {
 	s := defaultSetup()
 	s.Units = s.Units[:2]
 	r.do(Created{s}, RosterTaken{Units: []RosterUnit{
-		{"u2", "Vụ Tổ chức cán bộ", Person{"bà", "Nguyễn Thị C", "Phó Vụ trưởng"}, "0912 345 678", ""},
-		{"u3", "Vụ Hợp tác quốc tế", Person{}, "", ""},
-		{"u4", "Thanh tra Bộ", Person{Office: "Chánh Thanh tra"}, "024 1080", ""},
+		{"u2", "Vụ Tổ chức cán bộ", Person{"bà", "Nguyễn Thị C", "Phó Vụ trưởng"}, "0912 345 678", "", ""},
+		{"u3", "Vụ Hợp tác quốc tế", Person{}, "", "", ""},
+		{"u4", "Thanh tra Bộ", Person{Office: "Chánh Thanh tra"}, "024 1080", "", ""},
 	}})
 	r.do(ClusterHeadsNamed{
 		ClusterHeads{
@@ -839,7 +843,7 @@ func recordPreparation(r *harness) {
 		},
 	})
 	r.do(ItemBegun{"i1"}, RosterTaken{
-		Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{Name: "Lê D"}, "024 1081", ""}},
+		Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{Name: "Lê D"}, "024 1081", "", ""}},
 	})
 	r.do(ClusterHeadsNamed{}, ClusterHeadsNamed{ClusterHeads{Person{"ông", "Bạch Quốc An", "Vụ trưởng"}, nil}},
 		Closed{})

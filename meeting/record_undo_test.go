@@ -271,8 +271,8 @@ func TestUndo_TreatsImportAsOneAction(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	r.do(ItemNoted{"i1", "trước"})
 	before := r.snapshot()
-	list := RosterTaken{Units: []RosterUnit{{"u9", "Báo Pháp luật", Person{}, "0913", ""}}}
-	more := RosterTaken{Units: []RosterUnit{{"u8", "Tạp chí Dân chủ", Person{}, "0914", ""}}, With: true}
+	list := RosterTaken{Units: []RosterUnit{{"u9", "Báo Pháp luật", Person{}, "0913", "", ""}}}
+	more := RosterTaken{Units: []RosterUnit{{"u8", "Tạp chí Dân chủ", Person{}, "0914", "", ""}}, With: true}
 	r.do(list, more,
 		CriteriaSet{Criteria: append(sampleCriteria(), Criterion{ID: "c9", Name: "Sáng kiến"}), With: true},
 		ScoresEntered{Scores: []Score{{"u9", "c9", SelfScored, pointsPtr(1)}}, With: true})

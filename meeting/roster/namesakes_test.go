@@ -39,17 +39,42 @@ func TestNewPlan_NumbersPeopleWhoDifferInSkippedColumn(t *testing.T) {
 	}
 }
 
-func TestNewPlan_KeepsBracketThatQualifiesName(t *testing.T) {
+func TestNewPlan_KeepsBracketOnlyBesideNamesake(t *testing.T) {
 	for list, want := range map[string]string{
 		"Lê Văn Mít (Hòa Tây)":              "Lê Văn Mít (Hòa Tây)",
 		"Ada Reed (North Ward)":             "Ada Reed (North Ward)",
-		"Cy Marsh (Senior)\nDi Frost (MBE)": "Cy Marsh (Senior), Di Frost (MBE)",
+		"Cy Marsh (Senior)\nDi Frost (MBE)": "Cy Marsh, Di Frost",
 		"Cy Marsh (North Ward)":             "Cy Marsh",
 		"Ada Reed (Vice-Chair)":             "",
 		"Ada Reed (Oakley)\nLê Văn Mít":     "", // a newer list of the same people
 	} {
 		if got := newNames(planList(t, true, "Name\n"+list, 0, "Ada Reed", "Lê Văn Mít")); got != want {
 			t.Errorf("%q adds %q, want %q", list, got, want)
+		}
+	}
+}
+
+func TestNewPlan_ComparesBracketOfEarlierImport(t *testing.T) {
+	const first = "Name\nAda Reed\nBen Holt\nCy Marsh\nAnn Lee (Oakham)\nTom Ward (Unpaid)"
+	for second, want := range map[string]string{
+		"Ann Lee (Oakham)\nEd Lake":                       "Ed Lake",
+		"Ann Lee (Ryde)\nTom Ward (Ryde)\nEd Lake (Ryde)": "Ann Lee (Ryde), Tom Ward (Ryde), Ed Lake",
+		"Ada Reed\nBen Holt\nAnn Lee (Ryde)":              "Ann Lee (Ryde)",
+		"Ann Lee (Oakham)\nAnn Lee (Ryde)":                "Ann Lee (Ryde)",
+		"Ada Reed\nBen Holt\nCy Marsh\nTom Ward (Paid)":   "",
+		"Ada Reed (Paid)\nBen Holt (Paid)":                "",
+	} {
+		h := newTestMeeting(t)
+		h.m.Info.Form.Persons = true
+		plan := func(list string) roster.Plan {
+			return roster.NewPlan(h.m, mustFind(t, splitRows(list)...).SplittingRemarks(), h.newID)
+		}
+		for _, b := range plan(first).Bodies() {
+			h.mustRecord(b)
+		}
+
+		if got := newNames(plan("Name\n" + second)); got != want {
+			t.Errorf("%q adds %q, want %q", second, got, want)
 		}
 	}
 }

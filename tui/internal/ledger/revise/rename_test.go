@@ -19,7 +19,7 @@ var otherTextFields = strings.Fields(`
 	MastheadText Member Nature Note Notice Now Number Offer Office Official Origin Outcome PageFooter PageHeader Phone
 	Place Pledge Position Problems Proposal ProposalDate ProposalNumber Purpose Question Reads Reason
 	Receiver Seat Signatory Source Spoiled Submitter Sum Superior Symbol Text Time Title Topic Until Value
-	Verb Was Words Old New Own Given Total Motion MeetingNoun DecidingBody
+	Verb Was Words Old New Own Given Total Motion MeetingNoun DecidingBody Bracket
 `)
 
 // Every version of every event has a stored record, so a new field cannot avoid this test.

@@ -76,7 +76,7 @@ func TestPastedList_ProposesRolesAfterNames(t *testing.T) {
 	s.WantNoEvents(func() { pasteMembers(s, list).Want("Text after a name: “non-voting”, “Chair”") })
 	m := s.Press("x", "enter").M()
 	wantWithoutVote(s, m, 4, "Flo Fern")
-	for i, want := range []string{"Flo Fern, Clerk", "Ada Reed, Chair", "Ben Holt (Senior)", "Cy Marsh, Treasurer"} {
+	for i, want := range []string{"Flo Fern, Clerk", "Ada Reed, Chair", "Ben Holt", "Cy Marsh, Treasurer"} {
 		s.Assert(m.Units[i].Label() == want, "member %d is %q, want %q", i, m.Units[i].Label(), want)
 	}
 	s.Assert(len(m.With(meeting.Chair)) == 1, "the officers are %v", m.Officers)

@@ -110,7 +110,7 @@ var textFields = []fieldGroup{
 	{
 		"", "It only points at other text, or follows from it.",
 		`Change.Field Change.Now Change.Was ConsentPlanned.Motion Draw.Among EntryWording.Was Lot.Drawn
-		TextCorrection.Was Verdict.Problems Verdict.Title`,
+		RosterUnit.Bracket TextCorrection.Was Verdict.Problems Verdict.Title`,
 	},
 	{"", "It is a draft that no document has until it is recorded as an action.", `Ceremony.Directions`},
 }

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -101,6 +102,17 @@ func TestShare_QuestionShowsBothOutcomes(t *testing.T) {
 	s.Assert(strings.Contains(s.LineWith("As usual"), "carried"), "the usual outcome is missing")
 
 	s.Press("ctrl+u", "esc", "ctrl+z", "f4").Want("Which majority applies?")
+}
+
+func TestShare_OfAllMembersIsAlsoOfferedOfVotesCast(t *testing.T) {
+	s := underHeading(t, "Amend rule 12 (needs a two-thirds show of hands)")
+	s.UseOneScreen()
+	s.Resize(68, 18)
+	s.Press("f5", "That rule 12 be amended", "f4", "7 2", "f4").Want("Ctrl+B", "7 of 12 in favour")
+	s.WantNoEvents(func() { s.Press("enter") })
+
+	m := s.Press("ctrl+b").Declare().M()
+	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "Carried", "two-thirds of 9")
 }
 
 func TestShare_OfSampleIsAskedIfItDecides(t *testing.T) {

@@ -2,23 +2,16 @@ package meeting
 
 import "testing"
 
-func TestAsSentence_LeavesOutDashAndPresenter(t *testing.T) {
-	members := []*Unit{{NewUnit: NewUnit{Name: "Zed Quill"}}}
+func TestAsSentence_JoinsDate(t *testing.T) {
 	for subject, want := range map[string]string{
 		"Minutes - December 7":                    "the minutes of December 7",
 		"the Minutes: 7 Dec 2026":                 "the minutes of 7 Dec 2026",
 		"Special Meeting Minutes (12/7/2026)":     "the Special Meeting minutes of 12/7/2026",
-		"Minutes – December 7 – Clerk":            "the minutes of December 7",
 		"the minutes of the last meeting - 7 May": "the minutes of the last meeting (7 May)",
 		"Accounts—March 2026":                     "Accounts (March 2026)",
-		"Contracts - Nick Quill":                  "Contracts",
-		"the budget (Zed Quill)":                  "the budget",
-		"the budget (presented by Ola Vane)":      "the budget",
-		"the accounts – Hon. Treasurer":           "the accounts",
-		"Standing Orders - Cllr Vane":             "Standing Orders",
 	} {
 		n := NewItem{Name: "Approval of " + subject}
-		if got := n.asSentence(n.AsMotion(), members); got != "That "+want+" be approved" {
+		if got := n.asSentence(n.AsMotion()); got != "That "+want+" be approved" {
 			t.Errorf("%s: got %q", n.Name, got)
 		}
 	}
@@ -39,6 +32,7 @@ func TestOwnMotion_KeepsEverydaySubjects(t *testing.T) {
 		"Accounts (March) and budget", "Leave of absence - Cllr Vane", "Works - Victoria Park", "Calendar - 2027",
 		"Consent Agenda", "Site plan - 14 Kite Road", "Audit (unqualified)", "Grant - Mary Vane",
 		"Loan - John Quill", "Honorarium - Treasurer", "Job Description - Town Clerk",
+		"Road Closure - George Street", "Overtime - Di Frost", "the accounts – Hon. Treasurer",
 	} {
 		names = append(names, "Approval of "+subject)
 	}

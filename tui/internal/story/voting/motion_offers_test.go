@@ -17,11 +17,11 @@ func underHeading(t *testing.T, heading string) *story.Story {
 	return storytest.PasteAgenda(t, lang.English, "annual", "1. "+heading, "2. Kites").Begin(1).Open()
 }
 
-func TestPlannedMotion_IsSentenceWithoutPresenter(t *testing.T) {
-	s := underHeading(t, "Approval of Contracts - Nick Quill")
+func TestPlannedMotion_KeepsEndingOfHeading(t *testing.T) {
+	s := underHeading(t, "Approval of Overtime - Hana Frost")
 	perform(s, "f4 {+} enter")
 	r := s.Declare().M().Rounds[0]
-	s.Assert(r.Subject == "That Contracts be approved" && r.State == meeting.Declared, "the motion is %+v", r)
+	s.Assert(r.Subject == "That Overtime - Hana Frost be approved" && r.Carried(), "the motion is %+v", r)
 }
 
 func TestPlannedMotion_TakesMoversBeforeResult(t *testing.T) {

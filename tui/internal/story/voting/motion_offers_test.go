@@ -48,6 +48,13 @@ func TestMotionForm_OffersWordsOfAgenda(t *testing.T) {
 	s.Press("right", "f4", "f5").WantNot("→ That it be")
 }
 
+func TestMotionForm_OffersNoParagraphOfTheMinutes(t *testing.T) {
+	s := underHeading(t, "Approval of the budget")
+	s.Press("Cleo proposed that the reserves be looked at in June.", "enter", "f5", "right", " as circulated", "f4")
+	subject := s.M().Rounds[0].Subject
+	s.Assert(subject == "That the budget be approved as circulated", "the motion is %q", subject)
+}
+
 func TestMotionForm_BecomesAmendmentDuringDebate(t *testing.T) {
 	s := inClub(t, moveMotion+"f4 {Eva asks about the roof.} enter f5")
 	s.Want("amendment to the open motion")

@@ -47,7 +47,8 @@ func TestOwners_OfEverydayTasks(t *testing.T) {
 		"Đ/c Hà phối hợp đ/c Khôi lập dự toán.", "Đ/c Hà lập dự toán, báo cáo đ/c Trực.",
 		"Giao đ/c Hà lập dự toán. Hoàn thành trước 20/1.", "Giao đ/c Hà phát biểu tại lễ khai giảng.",
 		"Đ/c Hà sẽ nêu việc này với xã.", "Đ/c Hà chủ trì, đ/c Khôi phối hợp.", "Giao Hà kiểm tra sổ sách.",
-		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.")
+		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.",
+		"Đ/c Hà chuẩn bị báo cáo, đ/c Khôi phối hợp")
 	wantOwners(t, ministry, "Văn phòng Bộ",
 		"Giao Văn phòng Bộ kiểm tra sổ sách.", "Giao Văn phòng Bộ tổng hợp.", "Giao Văn phòng lập dự toán.",
 		"Giao Văn phòng tổ chức hội nghị sơ kết.", "Văn phòng Bộ tham mưu kế hoạch.", "Giao Văn phòng tổng hợp, báo cáo.",

@@ -118,6 +118,7 @@ func TestNewPost_ReplacesOnlyCollectiveElection(t *testing.T) {
 	for heading, want := range map[string]string{
 		"Election of the committee": "Bosun", "Election of officers": "Bosun",
 		"Election of trustees": "Bosun, Trustees", "Election of Treasurer and committee": "Bosun, Treasurer, Committee",
+		"Election of Committee (5 places)": "Bosun, Committee",
 	} {
 		s := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome").Open().GoTo(ui.AgendaScreen)
 		s.Paste("1. " + heading)

@@ -313,7 +313,7 @@ func answerBoxes() []box {
 func TestBoxes_EveryEndedLineIsInOnePlace(t *testing.T) {
 	t.Parallel()
 	boxes := answerBoxes()
-	for seed := range story.Repeats(6, 240) {
+	for seed := range story.Repeats(30, 240) {
 		b, random := boxes[int(seed)%len(boxes)], rand.New(rand.NewPCG(seed, 212))
 		t.Run(fmt.Sprint(b.name, seed), func(t *testing.T) {
 			lines := append(slices.Clone(b.lines), boxLine{"Quokka left early.", "Quokka", true})
@@ -335,6 +335,11 @@ func TestBoxes_EveryEndedLineIsInOnePlace(t *testing.T) {
 				for _, earlier := range lines[:i+1] {
 					b.wantInOnePlace(s, earlier, earlier == l)
 				}
+			}
+
+			waysToLeave[int(seed)%len(waysToLeave)](s)
+			for _, l := range lines {
+				b.wantInOnePlace(s, l, false)
 			}
 		})
 	}

@@ -82,6 +82,14 @@ func TestKeepWithNextFlags_ClosingAndHandwritingLines(t *testing.T) {
 	}
 }
 
+func TestKeepWithNextFlags_KeepsNoTableAcrossHeading(t *testing.T) {
+	t.Parallel()
+	body := []paper.Block{paper.Table{}, paper.Heading{Level: 1, Text: "Other business"}, paper.Text("It closed.")}
+	if got := layout.KeepWithNextFlagsForBlocks(body, true); !slices.Equal(got, []bool{false, true, true}) {
+		t.Errorf("got %v", got)
+	}
+}
+
 func TestLetterhead_PlainHasNoMasthead(t *testing.T) {
 	t.Parallel()
 	rows := layout.LetterheadRows(paper.Document{Plain: true, Letterhead: paper.Letterhead{Agency: "NHÓM MẪU"}})

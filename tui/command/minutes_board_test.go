@@ -26,7 +26,7 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	s.pressTimes(4, "space")
 	s.keys("f4", "absent", "enter")
 	s.pickFromList("f2", "telephone")
-	s.keys("enter", "right", "ctrl+s") // every member
+	s.keys("down", "enter", "right", "ctrl+s") // every member
 	s.listGroups("Guests")
 	s.nextItem("Attendance")
 	s.keys("esc")

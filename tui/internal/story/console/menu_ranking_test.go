@@ -14,7 +14,9 @@ func TestMenu_RanksWholeWordsFirst(t *testing.T) {
 		"tie":              "Settle", // not "Tiếng Việt"
 		"returned":         "Mark present",
 		"returned minutes": "Open a file",
-		"dự thay":          "Mark absent",
+		"dự thay":          "Absent or apologies",
+		"mark absent":      "Absent or apologies",
+		"ghi vắng":         "Absent or apologies",
 	} {
 		listed := s.Press("ctrl+u", typed).Listed()
 		s.Assert(strings.HasPrefix(listed[0], want), "%q lists %q", typed, listed)

@@ -29,7 +29,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 	s.WantRow("▸  4 ", "✓ có mặt")
 	s.Send(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
 	s.WantRow("▸  1 ", "✓ có mặt")
-	s.Resize(110, 24)
+	s.Resize(130, 24)
 	storytest.ClickText(s, "+ rồi Enter thêm")
 	s.WantText(text.JoinsHow)
 	s.Press("esc")

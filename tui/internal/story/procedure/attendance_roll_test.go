@@ -61,13 +61,12 @@ func wantExcuse(s *story.Story, want string) {
 }
 
 func TestApologies_TakeReasonThatIsTypedNext(t *testing.T) {
-	for reason, keys := range map[string][]string{
-		"on holiday": {"enter"}, "Đi công tác": {"enter"}, "ill": {"enter"}, "her son is unwell": {"enter", "ctrl+y"},
-	} {
+	for _, reason := range []string{"on holiday", "Đi công tác", "ill", "her son is unwell"} {
 		s := afterApologies(t)
 		s.Want(text.ExcuseTip[lang.English])
 		s.Type(reason)
-		wantExcuse(s.Press(keys...), reason)
+		wantExcuse(s.Press("enter"), "")
+		wantExcuse(s.Press("ctrl+y"), reason)
 		s.Assert(s.ItemText(0) == "", "the minutes have %q", s.ItemText(0))
 	}
 }
@@ -89,4 +88,30 @@ func TestApologies_LeaveSentencesToMinutes(t *testing.T) {
 	for _, line := range []string{"Joan Witby", "At 7pm the Chair opened the meeting", "Dự họp có 12 đồng chí"} {
 		wantExcuse(afterApologies(t).Press(line, "enter"), "")
 	}
+}
+
+func TestApologies_NextLineIsNoReasonUnasked(t *testing.T) {
+	for _, line := range []string{"On to item 2", "Dự họp 6/7"} {
+		wantExcuse(afterApologies(t).Press(line, "enter", "esc"), "")
+	}
+}
+
+func TestApologies_MistypedNameOffersMemberFirst(t *testing.T) {
+	named := func(s *meeting.Setup) { s.Units[4].Name = "Nick Vale" }
+	for typed, want := range map[string]string{"Nick Vael": "", "Nik Vale": "", "sick": "sick"} {
+		s := story.OpenIn(t, lang.English, story.WithSetup(story.Committee(3), named)).Show(ui.AttendanceScreen)
+		wantExcuse(s.Press("end", "up", "enter", "apol", "enter", typed, "enter", "ctrl+y"), want)
+	}
+}
+
+func TestRollCall_FooterNamesChoiceOfAbsence(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Committee(3)).Show(ui.AttendanceScreen).Press("end")
+	s.Resize(120, 30)
+	storytest.WantText(t, s.Footer(), "Enter absent or apologies")
+}
+
+func TestParticipation_ListOpensAtNobody(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Show(ui.AttendanceScreen).Press("end")
+	s.Choose(text.ParticipationName).Press("enter").Want(text.EveryMember[lang.English])
+	s.WantNot("by telephone")
 }

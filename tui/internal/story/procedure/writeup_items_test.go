@@ -101,7 +101,7 @@ func TestMenu_FindsMemberWithoutVote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("khong bieu quyet")
 	s.WantText(text.EveryMember)
-	s.Press("down", "enter", "tab", "right", "ctrl+s")
+	s.Press("down", "down", "enter", "tab", "right", "ctrl+s")
 	s.WantMinutes("Cùng có mặt, không biểu quyết")
 }
 

@@ -20,6 +20,19 @@ func TestPage_TypingReplacesProposedTitleAndDate(t *testing.T) {
 	}
 }
 
+func TestPage_SubjectInTitleGivesNoDate(t *testing.T) {
+	for line, isDated := range map[string]bool{
+		"V/v rút kinh nghiệm ngày 20/11":                false,
+		"Ngày 20/11/2020":                               true,
+		"Họp ngày 20/11/2020 theo hình thức trực tuyến": true,
+	} {
+		s := storytest.TypeOnEmptyPage(t, lang.Vietnamese, "BIÊN BẢN HỌP TỔ TOÁN", "Lịch giữ như cũ.")
+		m := storytest.LastMeeting(s.Press("ctrl+f", "TỔ TOÁN", "esc", "end", "enter", line, "down", "esc"))
+		s.Assert((m.Info.Start.Day() == 20) == isDated, "%q dates the meeting %v", line, m.Info.Start)
+		storytest.WantText(t, storytest.MinutesAsMarkdown(t, m), line)
+	}
+}
+
 func TestPage_PrivateNoteOnTitleLeavesIt(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "It leaks.")
 	s.Press("ctrl+home", "right", "// pelican", "enter", "esc").Show(ui.MinutesScreen)

@@ -1,0 +1,23 @@
+package typing_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story/storytest"
+)
+
+func TestAction_PrintsOwnerWhomItsSentenceOmits(t *testing.T) {
+	s := typeUnderHeading(t, "Footbridge", "Action: Hana to paint the gate.")
+	s.Press("The handrail is to be reported.", "ctrl+d", "up", "ctrl+d", "Dev Marsh", "f4", "esc")
+	const printed = "The handrail is to be reported. (Owner: Dev Marsh)"
+	storytest.WantText(t, textUnderItem(s.M(), 2), printed, "!Hana Frost")
+
+	closed := (&storytest.Sitting{T: t, M: s.M()}).Record(meeting.Closed{Draft: true})
+	signed := closed.Copy().Record(paper.Sign(closed.M)...)
+	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(signed.M)[0]), printed)
+
+	signedEarlier := closed.Record(meeting.MinutesSigned{})
+	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(signedEarlier.M)[0]), "handrail", "!(Owner")
+}

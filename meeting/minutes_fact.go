@@ -165,12 +165,17 @@ func (c factChange) apply(m *Meeting) {
 	id := c.key.factID()
 	if c.Removed {
 		if m.Fact(c.key) != (Fact{}) {
+			m.rankActions()
 			moveFact(id, &m.Decisions, &m.deleted.decisions, &m.Directives, &m.deleted.actions)
 		}
 		return
 	}
 
+	returning := findByID(m.deleted.actions, id)
 	moveFact(id, &m.deleted.decisions, &m.Decisions, &m.deleted.actions, &m.Directives)
+	if returning != nil {
+		m.restorePlaceOfLastAction()
+	}
 	if c.adds && m.findAction(id) == nil && m.Decision(id) == nil {
 		c.add(m)
 	}
@@ -200,6 +205,28 @@ func (c factChange) add(m *Meeting) {
 		return
 	}
 	m.addDecision(Decision{ID: c.key.DecisionID(), Text: c.Text, At: c.at, matter: Business})
+}
+
+// rankActions notes the order of the actions, so that one which is deleted can return to its place.
+func (m *Meeting) rankActions() {
+	last := 0
+	for _, d := range m.allActions() {
+		last = max(last, d.rank)
+	}
+	for _, d := range m.Directives {
+		if d.rank == 0 {
+			last++
+			d.rank = last
+		}
+	}
+}
+
+// restorePlaceOfLastAction moves the action that has just returned to where it was before its deletion.
+func (m *Meeting) restorePlaceOfLastAction() {
+	others, d := m.Directives[:len(m.Directives)-1], m.Directives[len(m.Directives)-1]
+	if at := slices.IndexFunc(others, func(x *Directive) bool { return x.rank == 0 || x.rank > d.rank }); at >= 0 {
+		m.Directives = slices.Insert(others, at, d)
+	}
 }
 
 // moveFact moves the action or decision with the given ID to the end of another

@@ -1,6 +1,7 @@
 package procedure_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -61,23 +62,77 @@ func TestDirections_ProposeOnlyOneNamedPresenter(t *testing.T) {
 	}
 }
 
-func TestDirections_IncludeTextTypedBeforeSpeakerIsNamed(t *testing.T) {
+// afterLateNaming returns a story in which the speaker was named after an introduction and a first direction.
+func afterLateNaming(t *testing.T) *story.Story {
+	t.Helper()
+	s := atDirections(t, "").Press("Chủ trì mời Thứ trưởng.", "enter", "Khen thưởng phải thực chất.")
+	return s.Press("f4", "khach", "enter", "Làm ngay.", "enter")
+}
+
+func TestDirections_LeaveEarlierTextAboveSpeaker(t *testing.T) {
 	t.Parallel()
-	s := atDirections(t, "").Press("Cần nhân rộng các điển hình.", "enter", "Khen thưởng phải thực chất.")
-	s.Press("f4", "khach", "enter", "Làm ngay.", "f4")
-	wantAssigners(s, "Mai Văn Khách", "Mai Văn Khách", "Mai Văn Khách")
-	wantPrinted(t, s, "Mai Văn Khách phát biểu chỉ đạo: Cần nhân rộng các điển hình. "+
-		"Khen thưởng phải thực chất. Làm ngay.")
+	for _, answer := range []string{"enter", "esc", "f4"} {
+		s := afterLateNaming(t).Press("f4", answer)
+		wantAssigners(s, "Mai Văn Khách")
+		wantPrinted(t, s, "Khen thưởng phải thực chất. Mai Văn Khách phát biểu chỉ đạo: Làm ngay.")
+	}
+}
+
+func TestDirections_AskWhereTheyBeginHoweverAddressEnds(t *testing.T) {
+	t.Parallel()
+	for name, keys := range map[string][]string{
+		"next step": {"f4"},
+		"next item": {"esc", story.Show(ui.AgendaScreen), "end", "enter"},
+		"speakers":  {"esc", story.Show(ui.SpeakersScreen), "enter"},
+	} {
+		s := afterLateNaming(t).Press(keys...)
+		s.Assert(strings.Contains(s.Screen(), "Where do the words of"), "%s asks nothing", name)
+		wantAssigners(s.Press("down", "down", "enter"), "Mai Văn Khách", "Mai Văn Khách")
+		storytest.WantText(t, storytest.PlainText(paper.Conclusions(s.M())[0]), "thực chất", "Làm ngay", "!Chủ trì mời")
+	}
+}
+
+func TestDirections_MirroredQuestionQuotesNothing(t *testing.T) {
+	t.Parallel()
+	s := afterLateNaming(t)
+	s.UseOneScreen()
+	s.Resize(68, 18)
+	storytest.WantText(t, s.Press("f4", "down").Screen(), "At paragraph 1", "!Chủ trì mời")
+}
+
+func TestDirections_MinusKeepsPraiseInMinutes(t *testing.T) {
+	t.Parallel()
+	s := atDirections(t, "").Press("f4", "khach", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
+	s.Want(text.DirectionUnmarkHint[lang.English])
+	wantAssigners(s.Sign("-"), "Mai Văn Khách")
+	wantPrinted(t, s, "phát biểu chỉ đạo: Biểu dương Cụm. Làm ngay.")
+	storytest.WantText(t, storytest.PlainText(paper.Conclusions(s.M())[0]), "Biểu dương Cụm.")
+
+	first := s.Press("ctrl+z").M().Directives[0]
+	s.Assert(first.Text == "Biểu dương Cụm.", "after the undo, the first action is %q", first.Text)
+}
+
+func TestInsertedItem_GetsTypeOfAddress(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]meeting.Part{
+		"Phát biểu chỉ đạo của Thứ trưởng": meeting.Directing, "Thông qua biên bản": meeting.Other,
+	} {
+		s := story.Open(t, storytest.AtReport())
+		s.Find("chen muc")
+		items := s.Press(heading, "f4").M().Items
+		it := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Name == heading })]
+		s.Assert(it.Part == want, "%q has the type %q", heading, it.Part)
+	}
 }
 
 func TestDirections_WrongSpeakerIsUndone(t *testing.T) {
 	t.Parallel()
-	s := atDirections(t, "").Press("Cần nhân rộng các điển hình.", "f4", "ho van tin", "enter")
+	s := atDirections(t, "").Press("f4", "ho van tin", "enter")
 	for presses := 0; len(s.M().Speeches) > 0; presses++ {
 		s.Assert(presses < 3, "undo does not remove the speaker")
 		s.Press("ctrl+z")
 	}
-	wantAssigners(s.Press("f4", "khach", "enter"), "Mai Văn Khách")
+	wantAssigners(s.Press("f4", "khach", "enter", "Cần nhân rộng các điển hình.", "f4"), "Mai Văn Khách")
 }
 
 func TestDirections_LeaveOutActionUnderAnotherItem(t *testing.T) {

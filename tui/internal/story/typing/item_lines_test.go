@@ -122,14 +122,14 @@ func TestItemLine_CountsOnceGivenListedName(t *testing.T) {
 }
 
 func TestPresentLine_AddsMemberWhoCanVote(t *testing.T) {
-	s := typeUnderHeading(t, "Kites", "Present: Alma Reed, Ivy Stone")
+	s := typeUnderHeading(t, "Attendance", "Present: Alma Reed, Ivy Stone")
 	moveWithResult(s, "To buy kites", "13 0 0")
 
 	s.Assert(addedMembers(s) == "Ivy Stone" && s.M().Rounds[0].Carried(), "thirteen votes were not accepted")
 }
 
 func TestPresentLine_EditAddsNoMemberTwice(t *testing.T) {
-	board := preparedBoard(t, "1. Welcome", "2. Kites")
+	board := preparedBoard(t, "1. Welcome", "2. Attendance")
 	for _, c := range []struct{ typed, edited, added string }{
 		{"Ivy Stone", "Ivey Stone", "Ivey Stone"},
 		{"Ivy Stone", "Mabel Stone", "Mabel Stone"},

@@ -1,0 +1,65 @@
+package typing_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/slice"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+func TestRoll_OfVoteMarksNobodyAbsentUntilAccepted(t *testing.T) {
+	s := typeUnderHeading(t, "Footbridge", "Ayes: Reed, Quill", "Noes: None", "Absent: Gus Pike")
+	s.Want(text.RollOffer[lang.English])
+	s.Assert(s.M().Present() == boardSize, "a member is absent")
+
+	m := s.Press("f2", "enter", "esc").M()
+	s.Assert(m.Present() == boardSize-1, "the accepted line marks nobody")
+	storytest.WantText(t, textUnderItem(m, 2), "Absent: Gus Pike")
+}
+
+func TestRoll_MirroredStripSaysThatAttendanceIsUnchanged(t *testing.T) {
+	s := typeUnderHeading(t, "Footbridge")
+	s.UseOneScreen()
+	s.Resize(68, 18)
+	typeLines(s, []string{"Noes: None", "Absent: Gus Pike"})
+	storytest.WantText(t, s.Strip(), "ttendance unchanged", "!Pike")
+}
+
+func TestRoll_CountsWhereItIsTheMeetings(t *testing.T) {
+	for heading, lines := range map[string][]string{
+		"Footbridge":         {"It is rotten.", "Apologies: Gus Pike"},
+		"Kites":              {"Absent: Gus Pike"},
+		"Establish a quorum": {"The roll was called.", "Absent: Gus Pike"},
+		"Members present":    {"Most came.", "Absent: Gus Pike"},
+		"Kiểm diện":          {"Tổng số: 12", "Vắng: Gus Pike"},
+	} {
+		s := typeUnderHeading(t, heading, lines...).Press("esc")
+		s.Assert(s.M().Present() == boardSize-1, "under %q, nobody is away", heading)
+	}
+}
+
+func TestRoll_OfCommitteeAddsNoMember(t *testing.T) {
+	for _, roll := range []string{
+		"Present: Cleo Vane, Ivy Stone, Jo Ash\n", "Present:\n- Cleo Vane\nIvy Stone\nJo Ash\n\n",
+	} {
+		s := typeUnderHeading(t, "Hall committee", "It met last week.")
+		s.Type(roll)
+		s.Want(text.RollOffer[lang.English])
+		s.Assert(addedMembers(s.Press("esc")) == "", "%q adds %s", roll, addedMembers(s))
+		storytest.WantText(t, textUnderItem(s.M(), 2), "Cleo Vane", "Ivy Stone", "Jo Ash")
+	}
+}
+
+func TestRoll_WholeListAddsNewMember(t *testing.T) {
+	board := preparedBoard(t, "1. Welcome", "2. Membership")
+	names := slice.Map(board.M.Units, func(u *meeting.Unit) string { return u.Name })
+
+	s := typeUnderItem(board, 2)
+	s.Type("Present:\n- Ivy Stone\n" + strings.Join(names, "\n") + "\n\n")
+	s.Press("esc")
+	s.Assert(addedMembers(s) == "Ivy Stone" && s.M().Present() == boardSize+1, "the roll adds %q", addedMembers(s))
+}

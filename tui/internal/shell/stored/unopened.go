@@ -25,7 +25,7 @@ type unopenedMeeting struct {
 // recordDrafts records the text that was being typed when the program last stopped, as opening
 // the meeting would. It waits for the disk. Text that cannot be recorded stays a draft.
 func (u *unopenedMeeting) recordDrafts() error {
-	if err := u.handle(u.editor.RecoverDrafts(u.context())); err != nil {
+	if err := u.handle(u.editor.RecoverDrafts(u.context(), nil)); err != nil {
 		return err
 	}
 	drafts := request.Batch{ui.SaveDraft{Key: ui.MinutesDraftKey}}

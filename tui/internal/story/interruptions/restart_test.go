@@ -152,6 +152,9 @@ func TestRestart_NomineeReturnsToThePicker(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := restart(nominating(t).Press(keys...))
+			if name == "behind a note" {
+				s.Press("esc") // the note is not continued
+			}
 			wantHalfTypedName(s)
 			storytest.WantText(t, string(s.Backend.Drafts[story.MeetingID+"/"+retrace.DraftKey]), "!quokka")
 		})

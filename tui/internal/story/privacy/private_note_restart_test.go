@@ -33,9 +33,9 @@ var placesForCutNote = map[string]func(*testing.T) *story.Story{
 	},
 }
 
-func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
+func TestRestart_AsksAboutPrivateNoteThatWasCutShort(t *testing.T) {
 	t.Parallel()
-	notice := text.PrivateNoteCutShort[lang.Vietnamese]
+	notice := text.PrivateNoteAsk[lang.Vietnamese]
 	for place, open := range placesForCutNote {
 		t.Run(place, func(t *testing.T) {
 			t.Parallel()
@@ -43,12 +43,15 @@ func TestRestart_ReportsPrivateNoteThatWasCutShort(t *testing.T) {
 			storytest.ForgetDialogs(s).Restart()
 			s.Want(notice, "F4")
 			s.Assert(!strings.Contains(s.Footer(), "quokka"), "the footer quotes the note")
-			kept := string(s.Backend.Drafts[story.MeetingID+"/"+ui.PrivateNotesDraftKey])
-			s.Assert(strings.Contains(kept, "quokka"), "the notes are %q", kept)
 
-			s.Press("Cửa hỏng.", "enter").Restart()
-			s.WantNot(story.Truncate(notice, 20))
-			storytest.WantText(t, storytest.RecordText(s), "Cửa hỏng.", "!quokka")
+			s.Press("wombat", "enter").Want(notice) // typed blind
+			s.Restart()
+			s.Press("esc", "Cửa hỏng.", "enter").Restart()
+			s.WantNot(notice)
+
+			kept := string(s.Backend.Drafts[story.MeetingID+"/"+ui.PrivateNotesDraftKey])
+			storytest.WantText(t, kept, "quokka", "wombat")
+			storytest.WantText(t, storytest.RecordText(s), "Cửa hỏng.", "!quokka", "!wombat")
 		})
 	}
 }
@@ -89,24 +92,23 @@ func TestRestart_SaysNothingOfPrivateNoteThatEnterEnded(t *testing.T) {
 			t.Parallel()
 			s := open(t).Press("// quokka", "enter")
 			s.Restart()
-			s.WantNot(story.Truncate(text.PrivateNoteCutShort[lang.Vietnamese], 20))
+			s.WantNot(text.PrivateNoteAsk[lang.Vietnamese])
 			s.Assert(!strings.Contains(s.Footer(), "quokka"), "the footer quotes the note")
 		})
 	}
 }
 
-func TestRestart_ReportsPrivateNoteBehindMenu(t *testing.T) {
+func TestRestart_AsksAboutPrivateNoteBehindMenu(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport()).Press("// quokka", "f2")
 	s.Restart()
-	s.WantMessage(text.PrivateNoteCutShort[lang.Vietnamese])
+	s.WantText(text.PrivateNoteAsk)
 }
 
-func TestRestart_NewPrivateNoteEndsTheNotice(t *testing.T) {
+func TestRestart_ContinuesPrivateNoteOnRequest(t *testing.T) {
 	t.Parallel()
-	for _, keys := range []string{"// more", "Cửa hỏng // more"} {
-		s := story.Open(t, storytest.AtReport()).Press("// quokka")
-		s.Restart()
-		s.Press(keys).WantNot(story.Truncate(text.PrivateNoteCutShort[lang.Vietnamese], 20))
-	}
+	s := story.Open(t, storytest.AtReport()).Press("// quokka")
+	s.Restart()
+	s.Press("f4", "wombat", "enter", "Cửa hỏng.", "enter", "esc")
+	storytest.WantText(t, storytest.RecordText(s), "Cửa hỏng.", "!quokka", "!wombat")
 }

@@ -229,7 +229,7 @@ func TestRestart_NextLineDoesNotJoinLastOne(t *testing.T) {
 func TestRestart_NextLineDoesNotJoinPrivateNote(t *testing.T) {
 	s := typeUnderHeading(t, "Kites").Press("// ask about the cheque", "ctrl+q", "enter")
 	restartInEnglish(s)
-	s.Press("There is a surplus.", "enter", "esc")
+	s.Press("esc", "There is a surplus.", "enter", "esc")
 
 	storytest.WantText(t, textUnderItem(s.M(), 2), "There is a surplus.", "!cheque")
 }

@@ -378,7 +378,8 @@ func TestPrivateNote_LeavesNoteOfSpeech(t *testing.T) {
 			leave(s.Press("Tán thành", "enter", "// ask his cousin"))
 			s.Assert(s.M().Speeches[0].Note == "Tán thành", "the note is %q", s.M().Speeches[0].Note)
 			s.Restart()
-			s.Show(ui.AgendaScreen).Press("space").WantRow("// ask his cousin", text.TagPrivate.In(lang.Vietnamese))
+			s.Press("esc").Show(ui.AgendaScreen).Press("space")
+			s.WantRow("// ask his cousin", text.TagPrivate.In(lang.Vietnamese))
 		})
 	}
 }

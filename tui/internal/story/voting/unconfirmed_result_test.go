@@ -1,6 +1,7 @@
 package voting_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -46,6 +47,9 @@ func TestUnconfirmedResult_SurvivesRestart(t *testing.T) {
 	} {
 		s := atVotes(t, h).Press(keys...)
 		s.Restart()
+		if strings.Contains(keys[len(keys)-1], "//") {
+			s.Press("esc") // the note is not continued
+		}
 		wantTyped(s.Press("enter"), want)
 		wantNoResult(s)
 	}

@@ -178,6 +178,8 @@ func TestConclusions_IntroduceConcludingRemarks(t *testing.T) {
 		"Hiệu trưởng kết luận và triển khai nhiệm vụ": "Hiệu trưởng",
 		"Kết luận của Hiệu trưởng và bế mạc":          "Hiệu trưởng",
 		"Bà Vũ Thị Hạnh, Hiệu trưởng, kết luận":       "Bà Vũ Thị Hạnh, Hiệu trưởng,",
+		"Bà Hạnh, hiệu trưởng, kết luận":              "Bà Hạnh, hiệu trưởng,",
+		"Bí thư chi bộ, Hiệu trưởng kết luận":         "Bí thư chi bộ, Hiệu trưởng,",
 		"Bí thư Đảng ủy, Chủ tịch xã kết luận":        "Bí thư Đảng ủy, Chủ tịch xã,",
 	} {
 		h := conclude(openCluster(t, "", heading))
@@ -199,6 +201,8 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 		"Hiệu trưởng giải đáp ý kiến và kết luận|Hiệu trưởng kết luận và giải đáp thắc mắc|Ý kiến và kết luận|"+
 		"Chủ tọa tiếp thu, giải trình, kết luận|Lãnh đạo phát biểu, Chủ tọa kết luận|Chủ tọa giải đáp - kết luận|"+
 		"Giáo viên hỏi, Hiệu trưởng kết luận|Kết luận của Hiệu trưởng và thảo luận|Chủ tọa lấy ý kiến và kết luận|"+
+		"Hiệu trưởng giải đáp ý kiến GV và kết luận|Hiệu trưởng trả lời Công đoàn, kết luận|"+
+		"Hiệu trưởng giải đáp / kết luận|Hiệu trưởng và Chủ tịch Công đoàn kết luận|"+
 		"Kết luận, bế mạc", "|") {
 		item := meeting.NewItem{ID: "rest", Name: heading, Part: meeting.PartOfNewItem(heading)}
 		if notice := dumpAll(paper.Conclusions(h.Now(meeting.ItemChanged{NewItem: item}).M)); notice != "" {

@@ -55,14 +55,15 @@ func TestNewPlan_KeepsBracketOnlyBesideNamesake(t *testing.T) {
 }
 
 func TestNewPlan_ComparesBracketOfEarlierImport(t *testing.T) {
-	const first = "Name\nAda Reed\nBen Holt\nCy Marsh\nAnn Lee (Oakham)\nTom Ward (Unpaid)"
+	const first = "Name\nAda Reed\nBen Holt\nCy Marsh\nAnn Lee (Oakham)\nTom Ward (Oakham)\nFlo Wren (Unpaid)"
 	for second, want := range map[string]string{
-		"Ann Lee (Oakham)\nEd Lake":                       "Ed Lake",
-		"Ann Lee (Ryde)\nTom Ward (Ryde)\nEd Lake (Ryde)": "Ann Lee (Ryde), Tom Ward (Ryde), Ed Lake",
-		"Ada Reed\nBen Holt\nAnn Lee (Ryde)":              "Ann Lee (Ryde)",
-		"Ann Lee (Oakham)\nAnn Lee (Ryde)":                "Ann Lee (Ryde)",
-		"Ada Reed\nBen Holt\nCy Marsh\nTom Ward (Paid)":   "",
-		"Ada Reed (Paid)\nBen Holt (Paid)":                "",
+		"Ann Lee (Oakham)\nEd Lake":                           "Ed Lake",
+		"Ann Lee (Ryde)\nTom Ward (Ryde)\nEd Lake (Ryde)":     "Ann Lee (Ryde), Tom Ward (Ryde), Ed Lake",
+		"Ada Reed\nBen Holt\nAnn Lee (Ryde)":                  "Ann Lee (Ryde)",
+		"Ann Lee (Oakham)\nAnn Lee (Ryde)":                    "Ann Lee (Ryde)",
+		"Ada Reed\nBen Holt\nCy Marsh\nFlo Wren (Paid)":       "",
+		"Ada Reed\nBen Holt\nAnn Lee (Paid)\nTom Ward (Paid)": "",
+		"Ada Reed (Paid)\nBen Holt (Paid)":                    "",
 	} {
 		h := newTestMeeting(t)
 		h.m.Info.Form.Persons = true

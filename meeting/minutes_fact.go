@@ -70,7 +70,8 @@ type factChange struct {
 	frame *MinutesEdited // if set, the change is that edit's headings and details instead
 	adds  bool           // the meeting had no such action or decision
 
-	revision *CarriedRevised // if set, the change is that revision instead
+	restoresPlace bool            // see MinutesEdited.RestoresPlaces
+	revision      *CarriedRevised // if set, the change is that revision instead
 }
 
 // deletedFacts holds the actions and decisions whose entries were deleted from
@@ -126,12 +127,13 @@ func (m *Meeting) changesFact(e EntryEdit) bool {
 
 // recordFactChange applies the Fact of the edit e, which belongs to the event ev,
 // and adds it to the history.
-func (m *Meeting) recordFactChange(e EntryEdit, ev Event) {
+func (m *Meeting) recordFactChange(e EntryEdit, ev Event, restoresPlace bool) {
 	if e.Fact == (Fact{}) {
 		return
 	}
 	facts := &m.history.facts
 	c := factChange{Fact: e.Fact, key: e.Key, seq: ev.Seq, at: ev.Occurred, adds: m.addsFact(e)}
+	c.restoresPlace = restoresPlace
 	if facts.typedLines == nil {
 		facts.typedLines = map[EntryKey]bool{}
 	}
@@ -173,7 +175,7 @@ func (c factChange) apply(m *Meeting) {
 
 	returning := findByID(m.deleted.actions, id)
 	moveFact(id, &m.deleted.decisions, &m.Decisions, &m.deleted.actions, &m.Directives)
-	if returning != nil {
+	if returning != nil && c.restoresPlace {
 		m.restorePlaceOfLastAction()
 	}
 	if c.adds && m.findAction(id) == nil && m.Decision(id) == nil {

@@ -386,6 +386,17 @@ var goldenRecords = map[string]func(r *harness){
 		r.do(Created{defaultSetup()})
 		r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Lê Văn Mít", Bracket: "Hòa Tây"}}})
 	},
+	"every-restored-action": func(r *harness) { // a deleted action that returns to its place
+		action := func(id ID) EntryEdit {
+			wording := EntryWording{Lines: []string{"Việc " + string(id)}, Fact: Fact{Text: "Việc"}}
+			return EntryEdit{ActionKey(id), wording}
+		}
+		order := []SectionOrder{{ItemSection("i1"), []EntryKey{ActionKey("a"), ActionKey("b")}}}
+		r.do(Created{defaultSetup()}, ItemBegun{"i1"},
+			MinutesEdited{Entries: []EntryEdit{action("a"), action("b")}, Orders: order},
+			MinutesEdited{Entries: []EntryEdit{{ActionKey("a"), EntryWording{Fact: Fact{Removed: true}}}}},
+			MinutesEdited{Entries: []EntryEdit{action("a")}, RestoresPlaces: true})
+	},
 	"every-entry": func(r *harness) { // registrations that are imported with a member list
 		r.do(Created{defaultSetup()}, RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}})
 		r.do(Registered{[]NewRegistration{{"q1", "flag", "u9", ""}}, true})

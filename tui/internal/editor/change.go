@@ -130,6 +130,10 @@ func (c MinutesChange) ToMinutesEditedEvent(
 		seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
 		edit, conflicts = paper.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
 	}
+	edit.RestoresPlaces = slices.ContainsFunc(edit.Entries, func(e meeting.EntryEdit) bool {
+		wasDeleted := m.IsTypedLine(e.Key) && m.Fact(e.Key) == meeting.Fact{}
+		return wasDeleted && e.Key.ActionID() != "" && e.Fact.Text != ""
+	})
 	edit.Entries, edit.Headings = append(edit.Entries, stationery...), c.headings
 	for _, l := range details {
 		if !slices.ContainsFunc(conflicts, func(c paper.Conflict) bool { return c.Key == l.Key }) {

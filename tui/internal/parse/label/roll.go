@@ -12,7 +12,8 @@ func IsAboutAttendance(it *meeting.Item) bool {
 	labels := slices.DeleteFunc(slices.Collect(maps.Keys(kinds)), func(label string) bool {
 		return kinds[label] != Present && kinds[label] != Away
 	})
-	hasLabel := hasAnyWord(it.Name, append(labels, "attendees", "attendance", "quorum", "kiểm diện", "sĩ số")...)
+	labels = append(labels, "attendees", "attendance", "welcome", "quorum", "kiểm diện", "sĩ số")
+	hasLabel := hasAnyWord(it.Name, labels...)
 	return hasLabel || it.Part == meeting.Opening || it.Part == meeting.RollCall
 }
 
@@ -35,12 +36,14 @@ func MayBeOtherRoll(m *meeting.Meeting, roll []string, index int, followsText bo
 		}
 	}
 
-	isPresent := func(u *meeting.Unit) bool { return u != nil && u.Status == meeting.Present }
 	if d != meeting.PresentDetail { // "Absent: Gus Pike", after the ayes and noes
-		return d == meeting.AbsentDetail && followsText && slices.ContainsFunc(named, isPresent)
+		isAtOdds := func(u *meeting.Unit) bool {
+			return u != nil && u.Status != meeting.Unmarked && u.Status != meeting.Absent
+		}
+		return d == meeting.AbsentDetail && followsText && slices.ContainsFunc(named, isAtOdds)
 	}
 
 	// A committee's roll may name outsiders, and leaves out some of those present.
-	isOmitted := func(u *meeting.Unit) bool { return isPresent(u) && !inRoll[u.ID] }
+	isOmitted := func(u *meeting.Unit) bool { return u.Status == meeting.Present && !inRoll[u.ID] }
 	return slices.Contains(named, nil) && slices.ContainsFunc(m.Units, isOmitted)
 }

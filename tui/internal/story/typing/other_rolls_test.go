@@ -21,12 +21,20 @@ func TestRoll_OfVoteMarksNobodyAbsentUntilAccepted(t *testing.T) {
 	storytest.WantText(t, textUnderItem(m, 2), "Absent: Gus Pike")
 }
 
+func TestRoll_OfVoteKeepsMemberWhoLeft(t *testing.T) {
+	board := preparedBoard(t, "1. Welcome", "2. Footbridge").Begin(1)
+	board.Record(meeting.UnitsMarked{Units: []meeting.ID{board.M.Units[6].ID}, Status: meeting.Left})
+	s := typeUnderItem(board, 2, "Resolved: that it be mended.", "Absent: Gus Pike").Press("esc")
+	s.Assert(s.M().Units[6].Status == meeting.Left, "he is %s", s.M().Units[6].Status)
+}
+
 func TestRoll_MirroredStripSaysThatAttendanceIsUnchanged(t *testing.T) {
 	s := typeUnderHeading(t, "Footbridge")
 	s.UseOneScreen()
 	s.Resize(68, 18)
 	typeLines(s, []string{"Noes: None", "Absent: Gus Pike"})
 	storytest.WantText(t, s.Strip(), "ttendance unchanged", "!Pike")
+	s.Assert(s.Press("f2", "enter", "esc").M().Present() == boardSize-1, "the line cannot be accepted")
 }
 
 func TestRoll_CountsWhereItIsTheMeetings(t *testing.T) {

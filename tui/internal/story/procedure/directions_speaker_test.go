@@ -92,6 +92,13 @@ func TestDirections_AskWhereTheyBeginHoweverAddressEnds(t *testing.T) {
 	}
 }
 
+func TestDirections_QuestionReturnsAfterKill(t *testing.T) {
+	t.Parallel()
+	s := afterLateNaming(t).Press("f4")
+	s.Restart()
+	wantAssigners(s.Press("down", "down", "enter"), "Mai Văn Khách", "Mai Văn Khách")
+}
+
 func TestDirections_MirroredQuestionQuotesNothing(t *testing.T) {
 	t.Parallel()
 	s := afterLateNaming(t)

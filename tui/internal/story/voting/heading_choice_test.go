@@ -108,10 +108,10 @@ func TestShare_OfAllMembersIsAlsoOfferedOfVotesCast(t *testing.T) {
 	s := underHeading(t, "Amend rule 12 (needs a two-thirds show of hands)")
 	s.UseOneScreen()
 	s.Resize(68, 18)
-	s.Press("f5", "That rule 12 be amended", "f4", "7 2", "f4").Want("Ctrl+B", "7 of 12 in favour")
+	s.Press("f5", "That rule 12 be amended", "f4", "7 2", "f4").Want("Ctrl+O", "7 of 12 in favour")
 	s.WantNoEvents(func() { s.Press("enter") })
 
-	m := s.Press("ctrl+b").Declare().M()
+	m := s.Press("ctrl+o").Declare().M()
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "Carried", "two-thirds of 9")
 }
 

@@ -11,6 +11,9 @@ import (
 func TestAction_PrintsOwnerWhomItsSentenceOmits(t *testing.T) {
 	s := typeUnderHeading(t, "Footbridge", "Action: Hana to paint the gate.")
 	s.Press("The handrail is to be reported.", "ctrl+d", "up", "ctrl+d", "Dev Marsh", "f4", "esc")
+	s.Press("The Hall Committee is to be asked.", "ctrl+d", "up", "ctrl+d", "Finance Committee", "f4", "f4", "esc")
+	storytest.WantText(t, textUnderItem(s.M(), 2), "(Owner: Finance Committee)")
+
 	const printed = "The handrail is to be reported. (Owner: Dev Marsh)"
 	storytest.WantText(t, textUnderItem(s.M(), 2), printed, "!Hana Frost")
 

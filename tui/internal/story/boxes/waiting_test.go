@@ -145,11 +145,11 @@ func TestTellers_LineChangesNoEarlierTeller(t *testing.T) {
 	s := atTellers(t)
 	s.Want("sau dấu phẩy")
 	s.WantNot("Chức vụ  ")
-	typeLines(s, "Vũ Thị Mít, Tổ Toán", "Trần Quốc Bảo", "Trưởng ban", "Lê Văn Ổi")
+	typeLines(s, "Vũ Thị Mít, Tổ Toán", "Hà Văn Sấu, đoàn viên", "Trần Quốc Bảo", "Trưởng ban", "Lê Văn Ổi")
 	s.Press("Cao Thị Na", "tab", "Bảo vệ", "enter")
 
 	got := strings.ReplaceAll(tellers(s), ";", ",")
-	storytest.WantText(t, got, "Vũ Thị Mít - Tổ Toán", "Trần Quốc Bảo", "Lê Văn Ổi, Cao Thị Na - Bảo vệ", "!Trưởng ban")
+	storytest.WantText(t, got, "Mít - Tổ Toán", "Sấu - đoàn viên", "Bảo", "Ổi, Cao Thị Na - Bảo vệ", "!Trưởng ban")
 	wantTypedLines(s, "Trưởng ban")
 }
 

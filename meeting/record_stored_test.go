@@ -397,6 +397,13 @@ var goldenRecords = map[string]func(r *harness){
 			MinutesEdited{Entries: []EntryEdit{{ActionKey("a"), EntryWording{Fact: Fact{Removed: true}}}}},
 			MinutesEdited{Entries: []EntryEdit{action("a")}, RestoresPlaces: true})
 	},
+	"every-counted-heads": func(r *harness) { // next year's heads, chosen by a show of hands
+		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, everyonePresent)
+		r.do(HeadsAnnounced{Heads{
+			ID: "h1", Year: 2021, Head: Person{Name: "Văn phòng Bộ"}, Agreed: true,
+			Hands: &HeadsHands{Voters: 5, For: 3, Against: 1, Abstaining: 1},
+		}})
+	},
 	"every-entry": func(r *harness) { // registrations that are imported with a member list
 		r.do(Created{defaultSetup()}, RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}})
 		r.do(Registered{[]NewRegistration{{"q1", "flag", "u9", ""}}, true})
@@ -583,7 +590,7 @@ func recordBasicEvents(r *harness) {
 			"h1", 2021,
 			Person{"ông", "Bạch Quốc An", "Vụ trưởng"},
 			[]Person{{"ông", "Phan Anh Tuấn", "Cục trưởng"}},
-			"05/QĐ", "", "Bộ trưởng", false,
+			"05/QĐ", "", "Bộ trưởng", false, nil,
 		},
 	})
 	r.do(PledgeSigned{[]ID{"u1", "u2", "u3"}, ""}, PledgeStruck{"u3", "Ghi nhầm"})

@@ -316,7 +316,7 @@ func TestMinutes_HeadsAnnouncedTwice(t *testing.T) {
 		meeting.DecisionMade{ID: "free", Text: "nghỉ sớm"}).
 		At(8, 11, meeting.DecisionStruck{Decision: "free", Reason: "ghi nhầm"}).
 		WantMinutes("## 1. Điểm danh",
-			"Hội nghị nghe công bố Quyết định số 12/QĐ ngày 01 tháng 12 năm 2024 của …… cử bà Lê B, Sở B, làm Trưởng Cụm năm 2025.",
+			"Hội nghị nghe công bố Quyết định số 12/QĐ ngày 01 tháng 12 năm 2024 cử bà Lê B, Sở B, làm Trưởng Cụm năm 2025.",
 			"# Các quyết định của Hội nghị:\n1. Nghỉ sớm. (Không còn hiệu lực. Lý do: ghi nhầm.)").
 		WantNotInMinutes("cử bà Lê A")
 }

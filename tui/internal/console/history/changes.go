@@ -51,7 +51,7 @@ func (d describer) formatTimeLimit(seconds int) string {
 // the year and the deputy heads, then the number, date and signer of the
 // document that appoints them.
 func (d describer) formatAnnouncedHeads(h meeting.Heads) string {
-	return ui.JoinParts(strconv.Itoa(h.Year), d.formatDeputies(h.Deputies),
+	return ui.JoinParts(strconv.Itoa(h.Year), d.formatDeputies(h.Deputies), text.HandsForHeads(d, h.Hands),
 		d.formatLabelled(text.LetterNumber, h.Number),
 		d.formatLabelled(text.LetterDate, text.FormatISODate(d.Locale, h.Date)),
 		d.formatLabelled(text.LetterSigner, h.Signer))

@@ -160,12 +160,13 @@ func TestSpeech_FirstLineIsBesideItsSpeaker(t *testing.T) {
 	s.Assert(strings.Contains(minutes, "Lê Mẫu phát biểu: Có hai đề nghị:\n"), "the minutes are %s", minutes)
 }
 
-func TestHeads_MissingSignerIsReported(t *testing.T) {
+func TestHeads_MissingDateIsReportedButNoSigner(t *testing.T) {
 	t.Parallel()
-	heads := meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}, Number: "5/QĐ", Date: "1/12/2020"}
+	heads := meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}, Number: "5/QĐ"}
 	s := story.Open(t, conferenceDuring(meeting.NewHeads, "Công bố", meeting.HeadsAnnounced{Heads: heads},
 		meeting.DecisionMade{ID: "d", Text: "Mua máy in."}, meeting.Closed{Draft: true}))
-	s.WantMinutes("của …… cử Lê Mẫu làm Trưởng Cụm năm 2021. Mua máy in.")
-	s.Press("f7", "thieu so, ngay", "enter").Press("Bộ trưởng", "ctrl+s")
-	s.WantMinutes("của Bộ trưởng cử")
+	s.WantMinutes("5/QĐ ngày …… cử Lê Mẫu làm Trưởng Cụm năm 2021. Mua máy in.")
+	s.Press("f7", "thieu so hoac ngay", "enter").Press("1/12/2020", "ctrl+s")
+	s.WantMinutes("năm 2020 cử Lê Mẫu")
+	s.Press("f7").WantNot("thiếu số")
 }

@@ -1,0 +1,88 @@
+package agendaedit
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/capital"
+	"thuky/meeting/slice"
+	"thuky/tui/internal/ledger/disclosure"
+)
+
+// A heading such as "Đề nghị Bộ trưởng tặng Bằng khen" says who gives an award. Those words become the
+// award's verb, and follow the heading and the award's name until the secretary changes the verb herself.
+
+// WithGrantors returns bodies, followed by the verbs that they make the awards of m gain, change or lose.
+// newItems holds any agenda items that bodies add.
+func WithGrantors(m *meeting.Meeting, bodies []meeting.Body, newItems ...meeting.NewItem) []meeting.Body {
+	if !mayChangeGrantor(m, bodies, newItems) {
+		return bodies
+	}
+	steps, err := m.NextSteps(bodies, m.Head().At, meeting.SecretarySeat)
+	if err != nil { // recording reports it
+		return bodies
+	}
+	after, err := disclosure.Preview(m, steps...)
+	if err != nil {
+		return bodies
+	}
+
+	for _, t := range after.Titles {
+		was, wanted := requestInHeading(m, m.Title(t.ID)), requestInHeading(after, t)
+		if t.VerbForAwardResult() == was && wanted != was {
+			bodies = append(slices.Clip(bodies), meeting.EventsJoined{}, meeting.VerbChosen{Title: t.ID, Verb: wanted})
+		}
+	}
+	return bodies
+}
+
+// mayChangeGrantor reports whether bodies change an award or a heading, and any heading gives an award.
+func mayChangeGrantor(m *meeting.Meeting, bodies []meeting.Body, newItems []meeting.NewItem) bool {
+	items, changes := slices.Clip(newItems), false
+	for _, b := range bodies {
+		switch b := b.(type) {
+		case meeting.ItemChanged:
+			items, changes = append(items, b.NewItem), true
+		case meeting.TitleAdded, meeting.TitleChanged, meeting.BusinessPlaced:
+			changes = true
+		}
+	}
+	if !changes {
+		return false
+	}
+
+	items = append(items, slice.Map(m.Items, func(it *meeting.Item) meeting.NewItem { return it.NewItem })...)
+	return slices.ContainsFunc(items, func(n meeting.NewItem) bool { return strings.Contains(n.Name, " tặng ") })
+}
+
+// requestInHeading returns the words such as "đề nghị Bộ trưởng tặng" in the heading above the award t, which
+// may be nil. It returns "" if there are none, if the award's name has the grantor, or for a State award.
+func requestInHeading(m *meeting.Meeting, t *meeting.Title) string {
+	if t == nil || t.Office != meeting.Award || meeting.GrantorOf(t.OnPaper(), "") != meeting.ByAddressee {
+		return ""
+	}
+	it := m.Item(m.ItemForElection(t.ID))
+	if it == nil || m.OutermostConfidentialItem(it.ID) != nil {
+		return ""
+	}
+
+	heading := strings.ReplaceAll(it.Name, "Đề nghị ", "đề nghị ")
+	for _, request := range strings.Split(heading, "đề nghị ")[1:] {
+		grantor, awards, found := strings.Cut(request, " tặng ")
+		isRequest := found && capital.Starts(grantor) && !strings.ContainsAny(grantor, ";(")
+		if isRequest && startsAward(awards, t) && !strings.Contains(t.OnPaper(), grantor) {
+			return "đề nghị " + grantor + " tặng"
+		}
+	}
+	return ""
+}
+
+// startsAward reports whether awards, the words after "tặng", have the start of the name of t before any further
+// request. The secretary may have lengthened that name.
+func startsAward(awards string, t *meeting.Title) bool {
+	words := strings.Fields(t.Name)
+	awards, _, _ = strings.Cut(awards, ";")
+	awards, _, _ = strings.Cut(awards, " tặng ")
+	return strings.Contains(awards, strings.Join(words[:min(2, len(words))], " "))
+}

@@ -152,16 +152,15 @@ func TestRunSheet_LowersUnnamedTellerWithinSentence(t *testing.T) {
 	papertest.WantInOrder(t, paper.RunSheet(h.M)[0], "dự kiến gồm", "đại diện Sở E")
 }
 
-func TestConclusions_CountAbsenteeOnlyFromReportedVotes(t *testing.T) {
-	for motion, want := range map[string]bool{"Thông qua chương trình": false, "Mua ấm": true} {
-		h := papertest.NewMeeting(t).At(8, 0,
-			meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present},
-			meeting.ItemBegun{Item: "talk"}).VoteByHands(8, 10, "m", motion, 4, 0)
-		h.At(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}).
-			VoteByHands(8, 40, "n", "Mua chén", 5, 0)
-		if text := papertest.DumpDocument(paper.Conclusions(h.M)[0]); strings.Contains(text, "không dự đủ") != want {
-			t.Errorf("Sở E missed %q:\n%s", motion, text)
-		}
+func TestConclusions_LeaveMissedVotesToTheMinutes(t *testing.T) {
+	h := papertest.NewMeeting(t).At(8, 0,
+		meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present},
+		meeting.ItemBegun{Item: "talk"}).VoteByHands(8, 10, "m", "Mua ấm", 4, 0)
+	h.At(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present})
+
+	text := papertest.DumpDocument(paper.Conclusions(h.M)[0])
+	if !strings.Contains(text, "Mua ấm") || strings.Contains(text, "không dự đủ") {
+		t.Errorf("the notice is:\n%s", text)
 	}
 }
 

@@ -61,7 +61,7 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
 		"the meeting is %+v", m.Info)
-	s.Assert(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.String() == "4/5" &&
+	s.Assert(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.Num == 80 &&
 		m.Titles[1].Office == meeting.Award,
 		"the elections are %+v", m.Titles)
 }

@@ -59,7 +59,7 @@ func TestChecklist_MarksInheritedMajorityAsDefault(t *testing.T) {
 	s := previewAgenda(t, lang.Vietnamese, "hoi dong thi dua",
 		"1. Khai mạc\n2. Bỏ phiếu đề nghị danh hiệu Chiến sĩ thi đua cơ sở")
 	s.Press("f4", "f4", "f4").Type("Trường Mây")
-	s.Press("f4").WantRow("4/5", "mẫu")
+	s.Press("f4").WantRow("80%", "mẫu")
 }
 
 func TestOfficers_BoardTitlesYieldToPlainOnes(t *testing.T) {

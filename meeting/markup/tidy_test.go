@@ -61,6 +61,7 @@ func TestTidy_EveryLineMakesNoExceptionForLists(t *testing.T) {
 	for text, want := range map[string]string{
 		"Tồn tại:⏎- phong trào chưa đều⏎- thiếu điển hình": "Tồn tại:⏎- Phong trào chưa đều.⏎- Thiếu điển hình.",
 		"- đăng ký thi đua;⏎- sơ kết sáu tháng":            "- Đăng ký thi đua;⏎- Sơ kết sáu tháng.",
+		"Về sớm⏎Ô. Khoa: đồng ý⏎B. Lan: không⏎Hết.":        "Về sớm.⏎Ô. Khoa: đồng ý.⏎B. Lan: không.⏎Hết.",
 		"kết quả⏎- Tốt⏎| số | 3 |":                         "Kết quả⏎- Tốt⏎| số | 3 |",
 	} {
 		if got := tidy(text, markup.EveryLine); got != want {

@@ -54,11 +54,12 @@ func proposeChanges(m *meeting.Meeting, sections []Section, revise func(line, ti
 	for _, speech := range m.Speeches {
 		notes[meeting.SpeechKey(speech.ID)] = speech.Note
 	}
+	tidier := tidier{scope: scope}
 	for _, s := range sections {
 		if s.ID == meeting.AnnexSection {
 			continue
 		}
-		for _, t := range s.withTidyPunctuation(scope) {
+		for _, t := range s.withTidyPunctuation(&tidier) {
 			for i, line := range t.After {
 				t.After[i] = revise(t.Before[i], line)
 				if i == 0 {
@@ -76,9 +77,9 @@ func proposeChanges(m *meeting.Meeting, sections []Section, revise func(line, ti
 // withTidyPunctuation returns a Tidying for each entry of s that has words of
 // the secretary's, even if it changes nothing. The wording of a motion keeps
 // its punctuation. An annexed report is a document of its own, and is left out.
-func (s Section) withTidyPunctuation(scope markup.TidyScope) (all []Tidying) {
+func (s Section) withTidyPunctuation(tidier *tidier) (all []Tidying) {
 	var run []Tidying // adjacent entries, across which a list can continue
-	endRun := func() { all, run = append(all, tidyEntriesAsOneText(run, scope)...), nil }
+	endRun := func() { all, run = append(all, tidier.tidyEntriesAsOneText(run)...), nil }
 	for _, e := range s.Entries {
 		switch lines := e.linesIfPartlyTypedByUser(); {
 		case len(e.Printed) == 0:
@@ -118,16 +119,30 @@ func (e *Entry) linesIfPartlyTypedByUser() []string {
 // ended.
 func (e *Entry) reportsMotion() bool { return e.round != nil && e.round.IsMotion() && !e.Locked }
 
+// A tidier tidies the texts of the minutes, in order.
+type tidier struct {
+	scope markup.TidyScope
+	// listStarts has each earlier line that began a list with "A." or "a.", and a heading that ends it.
+	// A later item may continue that list.
+	listStarts []string
+}
+
 // tidyEntriesAsOneText proposes capital letters and full stops for several
 // entries of the minutes, treating them as one continuous text. It reads each
 // entry's text from the Before field, and returns the entries with the new text
 // in the After field.
-func tidyEntriesAsOneText(entries []Tidying, scope markup.TidyScope) []Tidying {
+func (x *tidier) tidyEntriesAsOneText(entries []Tidying) []Tidying {
 	var lines []string
 	for _, t := range entries {
 		lines = append(lines, t.Before...)
 	}
-	lines = markup.TidyCapitalsAndFullStops(lines, scope)
+	lines = markup.TidyCapitalsAndFullStops(slices.Concat(x.listStarts, lines), x.scope)[len(x.listStarts):]
+	for _, line := range lines {
+		if marker, _ := markup.CutMarker(line); strings.EqualFold(string(marker), "a.") {
+			x.listStarts = append(x.listStarts, line, "# End")
+		}
+	}
+
 	for i := range entries {
 		t := &entries[i]
 		t.After, lines = slices.Clip(lines[:len(t.Before)]), lines[len(t.Before):]

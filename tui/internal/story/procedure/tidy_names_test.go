@@ -61,11 +61,13 @@ func TestAbbreviations_IncludeComradesAndProvincialInitials(t *testing.T) {
 	}
 
 	h := storytest.PasteAgendaFor(t, lang.Vietnamese, "year-end", addUnits, "1. Sân diều", "2. Bế mạc")
-	people := label.People(h.M)
+	chair := meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Đại tá Tạ Minh Khoai"}}
+	people := label.People(h.Record(meeting.OfficerAdded{Officer: chair}).M)
 	for line, want := range map[string]string{
 		"Đ/c Khoai đề nghị CA tỉnh phối hợp.": "Đồng chí Tạ Minh Khoai;Công an tỉnh;",
 		"Gửi VKSND tỉnh và đ/c Minh Khoai.":   "Viện kiểm sát nhân dân tỉnh;đồng chí Tạ Minh Khoai;",
 		"Đ/c Khoai (Thanh tra tỉnh) hỏi.":     "Đồng chí Tạ Minh Khoai;",
+		"Đ/c Bưởi (Công an tỉnh) hỏi.":        "Đồng chí Lê Văn Bưởi;",
 
 		"Đ/c Khoai (Công an tỉnh) hỏi.": "", "Đ/c Khoai (khách mời) hỏi.": "", "Đ/c Bưởi hỏi.": "",
 		"Đ/c Tạ Minh Khoai hỏi.": "", "Đ/c Lê Khoai hỏi.": "", "Ông Khoai hỏi.": "", "Báo cáo TT tỉnh ủy.": "",

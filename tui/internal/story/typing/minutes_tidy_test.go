@@ -178,3 +178,15 @@ func TestTidy_PrintedMinutesDifferOnlyInCapitalsAndFullStops(t *testing.T) {
 		s.Assert(before != after && sameWords, "the minutes\n%s\nbecame\n%s", before, after)
 	}
 }
+
+func TestTidy_LeavesHeadingsThatContinueEarlierLetters(t *testing.T) {
+	t.Parallel()
+	m := storytest.BuildMeeting(t, storytest.AtReport())
+	h := (&storytest.Sitting{T: t, M: m}).Write(1, "A. Ưu điểm").Write(1, "Làm tốt.")
+	h.Write(2, "B. Kiến nghị").Write(2, "Cấp thêm kinh phí")
+
+	proposals := paper.ProposeTidying(h.M, paper.MinutesSections(h.M))
+	if len(proposals) != 1 || proposals[0].After[0] != "Cấp thêm kinh phí." {
+		t.Errorf("the proposals are %v", proposals)
+	}
+}

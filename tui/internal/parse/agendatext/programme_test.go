@@ -35,7 +35,7 @@ func TestAgenda_ReadsDetailsAboveItems(t *testing.T) {
 	const items = "\n1. Khai mạc\n2. Báo cáo\n3. Bế mạc"
 	for text, want := range map[string]agendatext.Details{
 		"SỞ MÂY\nMây, ngày 2 tháng 1 năm 2027\nCHƯƠNG TRÌNH\nHỘI NGHỊ\nSơ kết quý I\nĐịa điểm: Phòng 2.": {
-			Title: "HỘI NGHỊ Sơ kết quý I", Place: "Phòng 2",
+			Title: "Hội nghị Sơ kết quý I", Place: "Phòng 2",
 		},
 		"Chương trình Đại hội Chi đoàn Mây\n(Ngày 05/3/2027)\n+ Chủ trì: Bà Lê Thị Na": {
 			Title: "Đại hội Chi đoàn Mây", When: "Ngày 05/3/2027", Chair: "Bà Lê Thị Na",

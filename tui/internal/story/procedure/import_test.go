@@ -339,8 +339,10 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			s.Resize(size[0], size[1])
 			s.Press("down", "enter", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
-				s.Want("+ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 8 lấy", "40 ô điểm", "0 không lấy",
-					"Lấy (Enter)")
+				s.Want("Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 8 lấy", "Lấy (Enter)")
+				if size[1] > 18 { // a lower window shows more rows instead
+					s.Want("+ Vụ "+row, "40 ô điểm", "0 không lấy")
+				}
 				s.Press("n")
 			}
 			for range 30 {

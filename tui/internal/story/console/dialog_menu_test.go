@@ -24,7 +24,8 @@ func TestFooter_ShowsOnlyTaughtKeysOfDialog(t *testing.T) {
 		}
 		s.Resize(200, 40)
 		for _, key := range controls.Keys() {
-			if !controls.IsTaught(key) {
+			nominatesAll := sc.Name == "nominations-pick" && key == "ctrl+a" // the footer teaches it there
+			if !controls.IsTaught(key) && !nominatesAll {
 				commands++
 				s.Assert(!strings.Contains(s.KeyHints(), " "+controls.KeyName(key)+" "), "%s shows %s", sc.Name, key)
 				s.Assert(dialog.Key{Name: key}.Press().String() == key, "%s: the menu cannot press %s", sc.Name, key)

@@ -1,0 +1,154 @@
+package procedure_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// clusterAt returns a conference of four departments, whose second item has the given heading and is running.
+func clusterAt(t *testing.T, heading string) *storytest.Sitting {
+	t.Helper()
+	addPeople := func(s *meeting.Setup) {
+		s.Info.Head, s.Info.Deputy = "Cụm trưởng", "Cụm phó"
+		for i, name := range []string{"Vụ Gió", "Vụ Mưa", "Cục Nắng", "Cục Sương"} {
+			s.Units = append(s.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: name})
+		}
+	}
+	agenda := []string{"1. Khai mạc", "2. " + heading, "3. Việc khác"}
+	return storytest.PasteAgendaFor(t, lang.Vietnamese, "year-end", addPeople, agenda...).Begin(1, 2)
+}
+
+// withTeller returns h with a head teller.
+func withTeller(h *storytest.Sitting) *storytest.Sitting {
+	teller := meeting.Officer{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Hồ Thị Én"}}
+	return h.Record(meeting.OfficerAdded{Officer: teller})
+}
+
+// inVietnamese restarts the program of s, as after a power cut, with Vietnamese screens.
+func inVietnamese(s *story.Story) *story.Story {
+	s.Restart(func(o *tui.Options) { o.Lang = lang.Vietnamese })
+	return s
+}
+
+// atHandsForHeads returns a story in the form for next year's heads, at the field for their result.
+func atHandsForHeads(t *testing.T) *story.Story {
+	t.Helper()
+	s := inVietnamese(clusterAt(t, "Bầu Cụm trưởng, Cụm phó năm sau").Open()).Press("f4", "Vụ Mưa", "enter", "Cục Nắng")
+	storytest.FocusField(s, "Kết quả")
+	return s
+}
+
+// wantHeads fails the test unless the minutes and the notice each name the heads once, in the given words.
+func wantHeads(s *story.Story, words string) {
+	s.T.Helper()
+	for _, d := range append(paper.Conclusions(s.M()), paper.Minutes(s.M())) {
+		printed := storytest.PlainText(d)
+		isOneDecision := strings.Count(printed, "làm Cụm trưởng") == 1 && strings.Count(printed, "vị tán thành") <= 1
+		s.Assert(isOneDecision && strings.Contains(printed, words), "want %q in\n%s", words, printed)
+	}
+}
+
+func TestHeads_NamesAndHandsAreOneDecision(t *testing.T) {
+	t.Parallel()
+	s := atHandsForHeads(t).Press("1 3", "f4")
+	s.WantWrapped("không đủ để thông qua")
+
+	s.Press("ctrl+u", "3 1", "f4").Want("3/4 đơn vị đồng ý")
+	wantHeads(s.Press("enter"), "Cục Nắng làm Cụm phó năm 2021 (03/04 đơn vị tán thành, 01 không tán thành).")
+	s.Assert(len(s.M().Rounds) == 0, "the hands are a separate vote")
+	s.Assert(s.Press("ctrl+z").M().Heads == nil, "the undo leaves the heads")
+}
+
+func TestHeads_ReopenedFormKeepsReplacesOrClearsHands(t *testing.T) {
+	t.Parallel()
+	s := atHandsForHeads(t).Press("3 1", "f4", "enter")
+	wantHeads(s.Choose(text.HeadsAnnounce).Press("Cục Sương", "f4", "enter"), "Cục Sương làm Cụm trưởng")
+	wantHeads(s, "(03/04 đơn vị")
+
+	for _, step := range [][2]string{{"4", "năm 2021 (04/04 đơn vị tán thành)."}, {"", "Cụm phó năm 2021."}} {
+		storytest.FocusField(s.Choose(text.HeadsAnnounce), "Kết quả")
+		s.Press("ctrl+u").Type(step[0])
+		wantHeads(s.Press("f4", "enter"), step[1])
+	}
+}
+
+func TestHeads_HandsSurviveKillAndAreCorrectedAfterClose(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(atHandsForHeads(t).Press("3 1")).Press("f4", "enter")
+	wantHeads(s, "(03/04 đơn vị")
+
+	s.Press("f8", "enter")
+	s.Assert(s.M().Finishing(), "the meeting is still open")
+	storytest.FocusField(s.Press("esc").Choose(text.HeadsAnnounce), "Kết quả")
+	s.Press("ctrl+u", "4", "f4")
+	for range 3 {
+		if s.M().Heads.Hands.For != 4 {
+			s.Press("enter")
+		}
+	}
+	wantHeads(s, "(04/04 đơn vị tán thành)")
+}
+
+func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(clusterAt(t, "Biểu quyết suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
+	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
+	storytest.WantText(t, s.NextStepLine(), "Biểu quyết Giấy khen")
+
+	s.Press("f4").WantNot("kiểm phiếu")
+	s.Press("f4", "3", "enter", "1", "f4", "esc", "f9")
+	storytest.WantText(t, s.Screen(), "Đang biểu quyết", "!kiểm phiếu")
+	s.Assert(s.M().Rounds[0].Method == meeting.ShowOfHands, "the vote is not by hands")
+}
+
+func TestAward_SecretVoteStillProposesBallot(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(clusterAt(t, "Biểu quyết kín suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
+	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
+	storytest.WantText(t, s.NextStepLine(), "Tổ kiểm phiếu")
+}
+
+func TestNominees_EverybodyButOneMinutesNoWithdrawal(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(clusterAt(t, "Bình xét danh hiệu Tập thể lao động tiên tiến").Open()).Press("f4")
+	s.Want("Ctrl+A đề cử tất cả")
+	s.Press("ctrl+a", "cuc").WantNoEvents(func() { s.Press("delete") }) // it fits two
+	s.Press("ctrl+u", "suong").Want("Del xóa tên")
+
+	nominees := func() int { return len(s.M().Titles[0].Nominees) }
+	s.Press("delete")
+	s.Assert(nominees() == 3, "there are %d nominees", nominees())
+	storytest.WantNotInMinutes(s, "xin rút")
+	inVietnamese(s).Press("esc", "ctrl+z")
+	s.Assert(nominees() == 4, "the undo leaves %d", nominees())
+}
+
+func TestNominees_ShortcutNominatesNoUnitAsIndividual(t *testing.T) {
+	t.Parallel()
+	for _, heading := range []string{"Bình xét 02 Chiến sĩ thi đua ngành", "Bỏ phiếu tặng Giấy khen cho 02 cá nhân"} {
+		s := clusterAt(t, heading).Open().Press("f4")
+		s.Want("Nominate: ")
+		s.WantNoEvents(func() { s.Press("ctrl+a") })
+	}
+}
+
+func TestStartForm_ChangesMajorityAndKeepsAnswers(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(withTeller(clusterAt(t, "Bình xét 01 Cờ thi đua")).Nominate(1).Open()).Press("f4")
+	storytest.Choose(s, "Hình thức", "giơ tay")
+	s.Press("ctrl+e", "f3").Want("Cần đạt")
+	s.Press("esc").Want("Hình thức")
+
+	s.Press("ctrl+e", "ctrl+u", "2/3", "f4").Want("Hình thức", "2/3")
+	r := s.Press("f4").M().Rounds[0]
+	s.Assert(r.Method == meeting.ShowOfHands && r.Rule.Threshold.Den == 3, "the vote is by %s: %+v", r.Method, r.Rule)
+	s.Assert(s.M().Titles[0].Rule.Source == "", "the rule still cites its source")
+}

@@ -120,6 +120,16 @@ func (w *witness) skipTimeQuestion() {
 	}
 }
 
+// itemClause returns the words with which the minutes name the item of an arrival or departure. They have the
+// item's name in place of its number, which may still change. A write-up has none.
+func (w *witness) itemClause() string {
+	m := w.M()
+	if m.IsEnteredAfterMeeting() {
+		return ""
+	}
+	return ", trong mục " + m.RunningItem().Name
+}
+
 // noteTime returns the words with which the minutes should say when the last
 // event happened. In a write-up, it either gives the time or returns untimed.
 func (w *witness) noteTime(untimed string) string {
@@ -199,7 +209,7 @@ func (w *witness) admitLatecomer() {
 		if m.absent != "" && w.random.IntN(2) == 0 {
 			w.selectAttendanceRow(i)
 			w.Press("space")
-			m.absent, m.came = "", w.noteTime("sau khi khai mạc")
+			m.absent, m.came = "", w.noteTime("sau khi khai mạc")+w.itemClause()
 			return
 		}
 	}
@@ -214,7 +224,7 @@ func (w *witness) recordDeparture() {
 	if m := w.members[i]; m.absent == "" && keepsQuorum {
 		w.selectAttendanceRow(i)
 		w.Press("space", "enter")
-		m.left = w.noteTime("giữa buổi")
+		m.left = w.noteTime("giữa buổi") + w.itemClause()
 	}
 }
 
@@ -399,6 +409,10 @@ func (w *witness) checkDocuments() {
 			remark = "Đến " + x.came
 		case x.left != "":
 			remark = "Ra về " + x.left
+		}
+		for _, heading := range findSubmatches(`^(\d+)\. (.+)$`, minutes) {
+			number, item, _ := strings.Cut(heading, "|")
+			remark = strings.ReplaceAll(remark, "mục "+item, "mục "+number)
 		}
 		attendance = append(attendance, x.name+"|"+want+"|"+remark)
 	}

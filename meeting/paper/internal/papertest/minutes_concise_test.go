@@ -49,7 +49,8 @@ func TestMinutes_ConciseMotionIsOneParagraph(t *testing.T) {
 func TestMinutes_ConciseMentionsAbsenceOnlyIfItCouldMatter(t *testing.T) {
 	h := conciseConference(t).At(8, 15, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left})
 	h.MoveMotion(8, 20, "clear", "Thông qua báo cáo", meeting.Motion{}).CountHands(8, 21, "clear", 4, 0, 0).
-		WantMinutes("Sở E (ra về lúc 08 giờ 15)", "(04/04 đơn vị tán thành).").WantNotInMinutes("rời phòng họp")
+		WantMinutes(
+			"Sở E (ra về lúc 08 giờ 15, trong mục 2)", "(04/04 đơn vị tán thành).").WantNotInMinutes("rời phòng họp")
 	h.MoveMotion(8, 30, "close", "Thông qua kế hoạch", meeting.Motion{}).CountHands(8, 31, "close", 2, 2, 0).
 		WantMinutes("02 không tán thành). Đã rời phòng họp: Sở E.")
 }

@@ -32,10 +32,8 @@ func TestEnglishMinutes_HeadNamesChair(t *testing.T) {
 	papertest.WantInOrder(t, paper.Minutes(clubOf(t, 60).M), "Chair: Ada Reed", "1. Attendance")
 }
 
-func TestEnglishMinutes_AttendanceItemIsNeverEmpty(t *testing.T) {
-	h := clubOf(t, 3)
-	papertest.WantInOrder(t, paper.Minutes(h.M), "1. Attendance", "3 of 3 members attended.")
-	h.Write(meeting.ItemSection("roll"), "All came.").WantNotInMinutes("attended.")
+func TestEnglishMinutes_AttendanceItemDoesNotRepeatTurnout(t *testing.T) {
+	clubOf(t, 3).WantMinutes("Present (3 of 3 members)", "1. Attendance").WantNotInMinutes("attended.")
 }
 
 func TestEnglishMinutes_AttendanceItemLeavesOutLatecomers(t *testing.T) {

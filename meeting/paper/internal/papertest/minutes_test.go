@@ -50,7 +50,7 @@ func TestMinutes_Attendance(t *testing.T) {
 	h.WantMinutes("triệu tập 05 đơn vị; có mặt 04; vắng có lý do 0; vắng không lý do 01.",
 		"1 | Sở A | Bà Lê A | Có mặt | Ra về lúc 10 giờ 00",
 		"2 | Sở B | Ông Vũ F, Phó Giám đốc | Có mặt | Dự thay bà Lê B, được ủy quyền, văn bản: Giấy ủy quyền số 12",
-		"3 | Sở C | Bà Lê C | Có mặt | Ra về lúc 09 giờ 00; trở lại lúc 09 giờ 30",
+		"3 | Sở C | Bà Lê C | Có mặt | Ra về lúc 09 giờ 00, trong mục 2; trở lại lúc 09 giờ 30, trong mục 2",
 		"4 | Sở D | Bà Lê D | Có mặt | Đến lúc 08 giờ 20",
 		"5 | Sở E |  | Vắng không lý do | ",
 		"cần 04 trên 05 đơn vị. Khi điểm danh có mặt 03 đơn vị. Từ 08 giờ 20 có mặt 04 đơn vị. Đủ điều kiện tiến hành từ 08 giờ 20, khi",

@@ -184,7 +184,7 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)
 	checkMinutes(s, `The meeting was called to order at 2:30 p.m., President presiding.
 		Present (6 of 7 members; quorum 4): President, Secretary, Director A, Director B, Director C and Director E
-		(arrived at 2:31 p.m.).
+		(arrived at 2:31 p.m. during item 3).
 		Absent: Director D.
 		… Director A moved “That the Association buy two laptops for up to $2,000.”
 		Director B moved that the motion read as below. The amendment was adopted, 3-2.

@@ -63,7 +63,7 @@ func TestHeading_GivesItsShareToElectionsBeneath(t *testing.T) {
 	for l, agenda := range agendas {
 		s := storytest.PasteAgenda(t, lang.Lang(l), lang.Text{"hoi-dong", "annual"}[l], "1. Kites").Open()
 		s.GoTo(ui.AgendaScreen).Paste(strings.Join(agenda, "\n"))
-		s.Want("· To pass:", "90/100")
+		s.Want("· To pass:", "90%")
 		s.Press("home", "f4")
 
 		m := s.M()

@@ -28,7 +28,7 @@ func (m *Meeting) TypicalElections() (names []string) {
 // ProposesAwards reports whether m has awards, or is of a type that has, and submits their winners in
 // a proposal (Tờ trình).
 func (m *Meeting) ProposesAwards() bool {
-	hasAward := slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Office == Award })
+	hasAward := slices.ContainsFunc(m.Titles, (*Title).IsAward)
 	isTypical := slices.ContainsFunc(m.initialSetup().Titles, func(n NewTitle) bool { return n.Office == Award })
 	return m.Info.conventions().writesAwardProposal && (hasAward || isTypical)
 }

@@ -397,6 +397,12 @@ var goldenRecords = map[string]func(r *harness){
 			MinutesEdited{Entries: []EntryEdit{{ActionKey("a"), EntryWording{Fact: Fact{Removed: true}}}}},
 			MinutesEdited{Entries: []EntryEdit{action("a")}, RestoresPlaces: true})
 	},
+	"every-choice": func(r *harness) { // a choice between things
+		setup := defaultSetup()
+		site := NewTitle{ID: "site", Name: "Địa điểm", Rule: setup.Titles[0].Rule, For: Options}
+		r.do(Created{setup}, TitleAdded{site})
+		r.do(Nominated{Title: site.ID, NewNominee: NewNominee{ID: "n1", Name: "Góc vườn phía bắc"}})
+	},
 	"every-counted-heads": func(r *harness) { // next year's heads, chosen by a show of hands
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, everyonePresent)
 		r.do(HeadsAnnounced{Heads{

@@ -399,7 +399,7 @@ func (m *Meeting) checkWay(r *Round, w Way) error {
 		return refuse(ErrSettled)
 	case r.Verdict.Open == 0:
 		return refuse(ErrNoSeats, t.Name)
-	case !r.Offers(w):
+	case !r.Offers(w), w == Council && t.IsChoice(): // the council decides only awards
 		return refuse(ErrWay, w)
 	case w == LeaveOpen:
 		return nil
@@ -407,7 +407,7 @@ func (m *Meeting) checkWay(r *Round, w Way) error {
 	tied := r.TiedCandidates()
 	allQualify := !slices.ContainsFunc(tied, func(c Candidate) bool { return !m.qualifiesFor(t, c) })
 	isTied := len(tied) >= r.Verdict.Open && allQualify && !m.hasNewListAfter(r)
-	refersAward := w == Council && t.Office == Award // nobody wins by it, so no pass mark applies
+	refersAward := w == Council && t.IsAward() // nobody wins by it, so no pass mark applies
 	return firstError(
 		refuseIf(!isTied, ErrNoTie),
 		refuseIf(!refersAward && !r.tieCanBeBroken(r.Verdict), ErrNoTie),

@@ -69,7 +69,7 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 		planned = plans(func(t *meeting.Title) bool { return t.Rule.Method.Secret() })
 	case NoProposed:
 		planned = plans(func(t *meeting.Title) bool {
-			return t.Office == meeting.Award && !t.GivesEveryCandidateAGrade()
+			return t.IsAward() && !t.GivesEveryCandidateAGrade()
 		})
 	case NoPledge:
 		planned = plansItem(m, meeting.Pledging)

@@ -152,7 +152,7 @@ func matchAwardNames(m *meeting.Meeting, text string) (titles []*meeting.Title) 
 		for _, t := range m.Titles {
 			for _, awardName := range []string{t.Name, t.OnPaper()} {
 				words := name.Search(awardName) + " "
-				if t.Office == meeting.Award && len(words) > n && strings.HasPrefix(rest, words) {
+				if t.IsAward() && len(words) > n && strings.HasPrefix(rest, words) {
 					longest, n = t, len(words)
 				}
 			}

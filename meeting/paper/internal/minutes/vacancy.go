@@ -35,6 +35,11 @@ func (w *writer) minutesEntriesForVacancies(item meeting.ID) (entries []Entry) {
 func (w *writer) vacancySentence(t *meeting.Title) string {
 	format := lang.Text{"%s: không có ai ứng cử.", "%s: nobody stood."}
 	switch hadNominees := len(t.Nominees) > 0; {
+	case t.IsChoice():
+		format = lang.Text{"%s: không có phương án nào được đưa ra biểu quyết.", "%s: no option was put to the vote."}
+		if w.M.LastRound(t) != nil {
+			format = lang.Text{"%s: không có phương án nào khác.", "%s: there were no other options."}
+		}
 	case t.Office == meeting.Award && hadNominees:
 		format = lang.Text{"%s: không có đề cử nào khác.", "%s: there were no other nominations."}
 	case t.Office == meeting.Award:

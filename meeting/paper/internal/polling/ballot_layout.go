@@ -21,7 +21,7 @@ type pageGrid struct {
 var wholePage = pageGrid{across: 1, down: 1}
 
 const (
-	stampWidth, instructionsWidth = 3, 8 // relative widths of the stamp and the instructions
+	stampWidth, instructionsWidth = 4, 9 // relative widths of the stamp and the instructions
 	stampLines                    = 4    // height of the space for the stamp, in lines
 )
 

@@ -1,10 +1,12 @@
 package votes
 
 import (
+	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
 )
 
 // stagesPerTable is the number of stages of a count whose columns fit across a
@@ -14,9 +16,10 @@ const stagesPerTable = 5
 // writeCountStages writes the results of a count that has several stages, as in a
 // ranked vote: tables of the votes at each stage, and then a line that explains
 // each stage. It writes nothing if there are no stages.
-func (w *Writer) writeCountStages(stages []ballot.Stage) {
+func (w *Writer) writeCountStages(r *meeting.Round, stages []ballot.Stage) {
+	names := w.Column(terms.CandidateColumn(w.M.Title(r.Title)), 9)
 	for first := 0; first < len(stages); first += stagesPerTable {
-		w.WriteBlocks(w.votesPerCountStageTable(stages[first:min(len(stages), first+stagesPerTable)], first+1))
+		w.WriteBlocks(w.votesPerCountStageTable(names, stages[first:min(len(stages), first+stagesPerTable)], first+1))
 	}
 	for i, stage := range stages {
 		w.WriteLabelled(w.Localise(ballot.StageLabel, i+1), stage.Text)
@@ -26,8 +29,10 @@ func (w *Writer) writeCountStages(stages []ballot.Stage) {
 // votesPerCountStageTable returns a table of the candidates' votes, with a column for each
 // given stage of a count, as in a ranked vote. firstStageNumber is the number of the
 // first of those stages.
-func (w *Writer) votesPerCountStageTable(stages []ballot.Stage, firstStageNumber int) document.Table {
-	t := document.Table{Columns: []document.Column{w.Column(prose.CandidateColumn, 9)}}
+func (w *Writer) votesPerCountStageTable(
+	names document.Column, stages []ballot.Stage, firstStageNumber int,
+) document.Table {
+	t := document.Table{Columns: []document.Column{names}}
 	for _, row := range stages[0].Rows {
 		t.Rows = append(t.Rows, []string{row.Name})
 	}

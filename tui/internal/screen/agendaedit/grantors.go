@@ -59,7 +59,7 @@ func mayChangeGrantor(m *meeting.Meeting, bodies []meeting.Body, newItems []meet
 // requestInHeading returns the words such as "đề nghị Bộ trưởng tặng" in the heading above the award t, which
 // may be nil. It returns "" if there are none, if the award's name has the grantor, or for a State award.
 func requestInHeading(m *meeting.Meeting, t *meeting.Title) string {
-	if t == nil || t.Office != meeting.Award || meeting.GrantorOf(t.OnPaper(), "") != meeting.ByAddressee {
+	if t == nil || !t.IsAward() || meeting.GrantorOf(t.OnPaper(), "") != meeting.ByAddressee {
 		return ""
 	}
 	it := m.Item(m.ItemForElection(t.ID))

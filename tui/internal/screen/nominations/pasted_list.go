@@ -16,9 +16,13 @@ import (
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted
 // list for t.
 func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dialog {
-	return people.NameListForm(c, c.T(text.Nominate.Label)+": "+t.Name, rows, func(lines []string) []meeting.Body {
+	form := people.NameListForm(c, c.T(text.Nominate.Label)+": "+t.Name, rows, func(lines []string) []meeting.Body {
 		return nominationsOfLines(c, t, lines)
-	}).WithWarningFunc(people.MemberListWarning(c, nominatedMemberFunc(c.Meeting)))
+	})
+	if t.IsChoice() {
+		return form
+	}
+	return form.WithWarningFunc(people.MemberListWarning(c, nominatedMemberFunc(c.Meeting)))
 }
 
 // nominationsOfLines returns the event payloads that nominate the people in the lines of a list for t.
@@ -26,9 +30,12 @@ func nominationsOfLines(c *ui.Context, t *meeting.Title, lines []string) []meeti
 	list, nominatedMember := make([]meeting.Nominee, len(lines)), nominatedMemberFunc(c.Meeting)
 	for i, line := range lines {
 		list[i].ID = c.NewID()
-		if u := nominatedMember(line); u != nil {
+		switch u := nominatedMember(line); {
+		case t.IsChoice():
+			list[i].Name = line
+		case u != nil:
 			list[i].Unit = u.ID
-		} else {
+		default:
 			list[i].Name, list[i].Position = cutPosition(line)
 		}
 	}

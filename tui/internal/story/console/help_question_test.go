@@ -14,8 +14,9 @@ func TestHelp_AnswersQuestionInFirstThreeRows(t *testing.T) {
 			"How do I connect a projector?": "projector",
 			"conflict of interest":          "interest",
 			"spoiled ballot paper":          "invalid",
+			"choose between options":        "Choose between options",
 		},
-		lang.Vietnamese: {"nhập bảng chấm điểm": "điểm"},
+		lang.Vietnamese: {"nhập bảng chấm điểm": "điểm", "chọn phương án": "Chọn phương án"},
 	} {
 		s := story.OpenIn(t, l, nil)
 		for question, word := range headings {

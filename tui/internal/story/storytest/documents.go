@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -206,4 +207,27 @@ func WantInDocument(t *testing.T, d paper.Document, texts ...string) {
 			t.Errorf("no %q in\n%s", want, got)
 		}
 	}
+}
+
+// PDFText returns the text that pdftotext reads from the PDF of d, without joiners
+// and white space, because a line may break within a word. It returns false if
+// pdftotext is not installed.
+func PDFText(t *testing.T, d paper.Document) (string, bool) {
+	t.Helper()
+	if _, err := exec.LookPath("pdftotext"); err != nil {
+		t.Log("PDF not read: pdftotext is not on the PATH (Debian: poppler-utils)")
+		return "", false
+	}
+	d.Unpaged = true // a page number could interrupt the text
+	var file bytes.Buffer
+	if err := export.PDF(&file, d); err != nil {
+		t.Fatal(err)
+	}
+	command := exec.CommandContext(t.Context(), "pdftotext", "-raw", "-", "-")
+	command.Stdin = &file
+	text, err := command.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.NewReplacer(" ", "", "\u200c", "", "\u200d", "").Replace(Normalise(string(text))), true
 }

@@ -1,11 +1,9 @@
 package typing_test
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -17,30 +15,7 @@ import (
 	"thuky/tui/internal/story/storytest"
 )
 
-// pdfText returns the text that pdftotext reads from the PDF of d, without joiners
-// and white space, because a line may break within a word. It returns false if
-// pdftotext is not installed.
-func pdfText(t *testing.T, d paper.Document) (string, bool) {
-	t.Helper()
-	if _, err := exec.LookPath("pdftotext"); err != nil {
-		t.Log("PDF not read: pdftotext is not on the PATH (Debian: poppler-utils)")
-		return "", false
-	}
-	d.Unpaged = true // a page number could interrupt the text
-	var file bytes.Buffer
-	if err := export.PDF(&file, d); err != nil {
-		t.Fatal(err)
-	}
-	command := exec.CommandContext(t.Context(), "pdftotext", "-raw", "-", "-")
-	command.Stdin = &file
-	text, err := command.Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return strings.NewReplacer(" ", "", "\u200c", "", "\u200d", "").Replace(storytest.Normalise(string(text))), true
-}
-
-// pdfSpelling returns a replacer that converts text to its form in pdfText. A
+// pdfSpelling returns a replacer that converts text to its form in storytest.PDFText. A
 // character becomes a placeholder only if the warning for d names it. A
 // non-breaking hyphen is printed as a hyphen. Joiners have no glyph.
 func pdfSpelling(d paper.Document) *strings.Replacer {
@@ -126,7 +101,7 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string, random
 			if random.Uint64N(uint64(fixture.Times(30, 5))) > 0 {
 				continue
 			}
-			if text, ok := pdfText(t, d); ok {
+			if text, ok := storytest.PDFText(t, d); ok {
 				checkPrinted(t, field+": "+d.File+".pdf", text, want, pdfSpelling(d).Replace)
 			}
 		}

@@ -198,7 +198,7 @@ func TestGuessPlan_ReadsEverydayWords(t *testing.T) {
 		"To adopt a logo|That fees rise|To note the mail": "1 motion To adopt a logo; 2 motion That fees rise",
 		"Bầu Thư ký|Văn nghệ|Công bố kết quả":             "1 balloting Thư ký; 3 result",
 		"Bầu Thư ký, công bố kết quả":                     "1 balloting Thư ký",
-		"Tiến hành bầu cử và công bố kết quả":             "",
+		"Tiến hành bầu cử và công bố kết quả":             "1 balloting Thư ký; 1 balloting Thủ quỹ",
 		"Tiến hành bầu cử, công bố kết quả":               "1 balloting Thư ký; 1 balloting Thủ quỹ",
 		"Bầu cử Ban Chấp hành, Ban Kiểm tra":              "1 balloting Ban Chấp hành?; 1 balloting Ban Kiểm tra?",
 	} {

@@ -54,12 +54,12 @@ func proposeChanges(m *meeting.Meeting, sections []Section, revise func(line, ti
 	for _, speech := range m.Speeches {
 		notes[meeting.SpeechKey(speech.ID)] = speech.Note
 	}
-	tidier := tidier{scope: scope}
+	tidy := tidier{scope: scope}
 	for _, s := range sections {
 		if s.ID == meeting.AnnexSection {
 			continue
 		}
-		for _, t := range s.withTidyPunctuation(&tidier) {
+		for _, t := range s.withTidyPunctuation(&tidy) {
 			for i, line := range t.After {
 				t.After[i] = revise(t.Before[i], line)
 				if i == 0 {

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -90,7 +91,7 @@ func (s *Session) enter(c *ui.Context, r ui.Record) request.Request {
 		return request.Error{Err: errBusy}
 	}
 	draft := s.draft.Clone()
-	past, err := draft.Enter(s.past, r.Bodies...)
+	past, err := draft.Enter(s.past, agendaedit.WithGrantors(s.past, r.Bodies)...)
 	if err != nil {
 		return s.fail(c, err)
 	}

@@ -57,7 +57,8 @@ func mayChangeGrantor(m *meeting.Meeting, bodies []meeting.Body, newItems []meet
 }
 
 // requestInHeading returns the words such as "đề nghị Bộ trưởng tặng" in the heading above the award t, which
-// may be nil. It returns "" if there are none, if the award's name has the grantor, or for a State award.
+// may be nil. It returns "" if there are none, if the award's name has a grantor, or for a State award. The heading
+// must have the award's whole name, once, after those words.
 func requestInHeading(m *meeting.Meeting, t *meeting.Title) string {
 	if t == nil || !t.IsAward() || meeting.GrantorOf(t.OnPaper(), "") != meeting.ByAddressee {
 		return ""
@@ -67,22 +68,27 @@ func requestInHeading(m *meeting.Meeting, t *meeting.Title) string {
 		return ""
 	}
 
-	heading := strings.ReplaceAll(it.Name, "Đề nghị ", "đề nghị ")
-	for _, request := range strings.Split(heading, "đề nghị ")[1:] {
-		grantor, awards, found := strings.Cut(request, " tặng ")
-		isRequest := found && capital.Starts(grantor) && !strings.ContainsAny(grantor, ";(")
-		if isRequest && startsAward(awards, t) && !strings.Contains(t.OnPaper(), grantor) {
-			return "đề nghị " + grantor + " tặng"
+	parts := strings.Split(strings.ReplaceAll(it.Name, "Đề nghị ", "đề nghị "), "đề nghị ")
+	hasOwnGrantor := strings.Contains(t.OnPaper(), " của ") || strings.Contains(t.OnPaper(), " tặng ")
+	if hasOwnGrantor || strings.Count(it.Name, t.Name) != 1 {
+		return ""
+	}
+	for _, request := range parts[1:] {
+		grantor, awards, _ := strings.Cut(request, " tặng ")
+		awards, _, _ = strings.Cut(awards, ";")
+		awards, _, _ = strings.Cut(awards, " tặng ")
+		if !isGrantor(grantor) || !strings.Contains(awards, t.Name) {
+			continue
 		}
+		if strings.Contains(awards, "danh hiệu "+t.Name) {
+			return "đề nghị " + grantor + " tặng danh hiệu"
+		}
+		return "đề nghị " + grantor + " tặng"
 	}
 	return ""
 }
 
-// startsAward reports whether awards, the words after "tặng", have the start of the name of t before any further
-// request. The secretary may have lengthened that name.
-func startsAward(awards string, t *meeting.Title) bool {
-	words := strings.Fields(t.Name)
-	awards, _, _ = strings.Cut(awards, ";")
-	awards, _, _ = strings.Cut(awards, " tặng ")
-	return strings.Contains(awards, strings.Join(words[:min(2, len(words))], " "))
+// isGrantor reports whether words, which stand between "đề nghị" and "tặng", are one name. "Cờ thi đua và" is not.
+func isGrantor(words string) bool {
+	return capital.Starts(words) && !strings.ContainsAny(words, ",;(") && !strings.HasSuffix(words, " và")
 }

@@ -97,6 +97,31 @@ func TestHeads_HandsSurviveKillAndAreCorrectedAfterClose(t *testing.T) {
 	wantHeads(s, "(04/04 đơn vị tán thành)")
 }
 
+func TestHeads_VotersComeFromAttendance(t *testing.T) {
+	t.Parallel()
+	h := clusterAt(t, "Bầu Cụm trưởng")
+	h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4)}, Status: meeting.Left})
+	heads := meeting.Heads{
+		ID: "heads", Year: 2021, Head: meeting.Person{Name: "Vụ Mưa"}, Agreed: true,
+		Hands: &meeting.HeadsHands{Voters: 4, For: 4},
+	}
+	_, err := h.M.NextSteps([]meeting.Body{meeting.HeadsAnnounced{Heads: heads}}, h.M.Head().At, meeting.SecretarySeat)
+	if err == nil {
+		t.Error("three members raised four hands")
+	}
+
+	heads.Hands.For = 3
+	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.Record(meeting.HeadsAnnounced{Heads: heads}).M)), "03/03")
+}
+
+func TestNominees_DelRemovesTypedOutsider(t *testing.T) {
+	t.Parallel()
+	s := clusterAt(t, "Bỏ phiếu đề nghị tặng Giấy khen cho 02 cá nhân").Open().Press("f4")
+	s.Press("Kim Thị Phi", "enter", "Bùi Văn Trí", "enter", "kim thi phi", "delete")
+	left := meeting.Names(s.M().Candidates(s.M().Titles[0]))
+	s.Assert(len(left) == 1 && left[0] == "Bùi Văn Trí", "the nominees are %q", left)
+}
+
 func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
 	t.Parallel()
 	s := inVietnamese(clusterAt(t, "Biểu quyết suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())

@@ -33,6 +33,32 @@ func TestAward_EveryPaperNamesItsGrantor(t *testing.T) {
 	storytest.WantText(t, storytest.TextUnder(m, paper.Minutes(m), 2), "Bộ trưởng Bộ Mây tặng Bằng khen")
 }
 
+func TestAward_TakesNoOtherAwardsGrantor(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]string{
+		"Bình xét danh hiệu Tập thể lao động tiên tiến; " +
+			"đề nghị UBND tỉnh tặng danh hiệu Tập thể lao động xuất sắc": "|đề nghị UBND tỉnh tặng danh hiệu",
+		"Bình xét Cờ thi đua của Cụm; đề nghị Bộ trưởng tặng Cờ thi đua của Bộ":       "|",
+		"Bình xét đề nghị UBND tỉnh tặng Cờ thi đua, Giấy khen của Cụm trưởng":        "đề nghị UBND tỉnh tặng|",
+		"Bình xét đề nghị Cờ thi đua và tặng Giấy khen":                               "|",
+		"Bỏ phiếu đề nghị Bộ trưởng tặng 02 Bằng khen, Giám đốc Sở tặng 03 Giấy khen": "đề nghị Bộ trưởng tặng|",
+	} {
+		verbs := slice.Map(clusterAt(t, heading).M.Titles, (*meeting.Title).VerbForAwardResult)
+		if got := strings.Join(verbs, "|"); got != want {
+			t.Errorf("%q gives the verbs %q, want %q", heading, got, want)
+		}
+	}
+}
+
+func TestProposal_NamesAddresseeOnce(t *testing.T) {
+	t.Parallel()
+	h := clusterAt(t, askingTheMinister)
+	info := h.M.Info
+	info.Addressee = "Bộ trưởng Bộ Mây"
+	m := electFirst(h.Record(meeting.InfoChanged{Info: info}))
+	storytest.WantText(t, firstText(paper.Proposal(m)), "1. Tặng Bằng khen cho 01", "!Bộ Mây tặng")
+}
+
 func TestAward_GrantorFollowsHeadingAndName(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, askingTheMinister)
@@ -140,6 +166,8 @@ func TestNominees_PastedHeadingsAreDropped(t *testing.T) {
 		"STT\tTên tập thể\n1\tVụ Gió\nSTT\tHọ và tên\n1\tKim Thị Phi":                                       2,
 		"Vụ Gió\nHọ và tên\tChức vụ\nKim Thị Phi\tKế toán":                                                  2,
 		"H Bia Niê\tGiáo viên\tTổ 1\nY Moan\tGiáo viên\tTổ chuyên môn":                                      2,
+		"1. Lê Thị An\nVỤ GIÓ\nTT\tTên tập thể\tThành tích\n1\tCục Nắng\t":                                  3,
+		"Đại diện Sở Mây\tKhách mời\nChi đoàn\tThành viên":                                                  2,
 		"Tổ chuyên môn\nVăn phòng\nĐơn vị 1":                                                                3,
 	} {
 		s := h.Open().Press("f4")
@@ -214,8 +242,10 @@ func TestResolution_PastedSubtitlePrintsOnce(t *testing.T) {
 	}, meeting.Closed{Draft: true})
 
 	for second, want := range map[string]string{
-		"Đại hội Công đoàn Trường Mây khóa II": "!" + h.M.Info.Title,
-		"Sau khi nghe báo cáo, Đại hội":        h.M.Info.Title,
+		"Đại hội Công đoàn Trường Mây khóa II":         "!" + h.M.Info.Title,
+		"Đại hội Công đoàn lần thứ hai, nhiệm kỳ mới":  "!" + h.M.Info.Title,
+		"Đại hội Công đoàn, sau khi nghe báo cáo 2026": h.M.Info.Title,
+		"Sau khi nghe báo cáo, Đại hội":                h.M.Info.Title,
 	} {
 		s := inVietnamese(h.Open())
 		s.Backend.ExtraDocuments = []string{"resolution"}

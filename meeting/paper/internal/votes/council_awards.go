@@ -45,7 +45,8 @@ func (w *Writer) isRoutineAwardVote(r *meeting.Round) bool {
 	if !isDecided || !r.Verdict.Balanced || r.Second != nil {
 		return false
 	}
-	return !w.terms.IsElection(r) && len(w.M.RoundsOn(w.M.Title(r.Title))) == 1
+	t := w.M.Title(r.Title)
+	return !w.terms.IsElection(r) && !t.IsChoice() && len(w.M.RoundsOn(t)) == 1
 }
 
 // sharesPapersAndRule reports whether one statement of the ballot papers and the rule is true of both

@@ -1,6 +1,7 @@
 package voting_test
 
 import (
+	"errors"
 	"regexp"
 	"strings"
 	"testing"
@@ -110,11 +111,11 @@ func TestChoice_ByHandsIsNeitherProposedNorRepeated(t *testing.T) {
 func TestChoice_KeepsLinesWholeAndRemarksOut(t *testing.T) {
 	t.Parallel()
 	s := atOptions(t, lang.English, "board", "Site")
-	s.Paste("Marsh Lane, by the gate\nReed bed\n")
+	s.Paste("Marsh Lane, by the gate\nReed bed\nNo\n")
 	s.Press("f4", "no more", "enter").Want(text.OptionWaits[lang.English])
 
 	names := meeting.Names(s.M().Candidates(s.M().Titles[0]))
-	s.Assert(strings.Join(names, "|") == "Marsh Lane, by the gate|Reed bed", "the options are %q", names)
+	s.Assert(strings.Join(names, "|") == "Marsh Lane, by the gate|Reed bed|No", "the options are %q", names)
 }
 
 func TestChoice_TypeFieldConvertsPlannedElection(t *testing.T) {
@@ -123,6 +124,19 @@ func TestChoice_TypeFieldConvertsPlannedElection(t *testing.T) {
 	s.Choose(text.TitleEdit)
 	storytest.Choose(s, "Type", text.Offices[text.ChoiceType][lang.English])
 	s.Assert(s.Press("f4").M().Titles[0].IsChoice(), "the vote is not a choice")
+
+	renamed := s.Choose(text.TitleEdit).Press("ctrl+a", "Mascot of the year", "f4").M().Titles[0]
+	s.Assert(renamed.IsChoice() && renamed.Name == "Mascot of the year", "the vote became %+v", renamed.NewTitle)
+}
+
+func TestChoice_IsNoSourceOfCandidates(t *testing.T) {
+	t.Parallel()
+	m := atOptions(t, lang.English, "board", "Site").M()
+	award := meeting.NewTitle{ID: "award", Name: "Cup", Rule: m.Titles[0].Rule, From: m.Titles[0].ID}
+	_, err := m.NextSteps([]meeting.Body{meeting.TitleAdded{NewTitle: award}}, m.Head().At, meeting.SecretarySeat)
+	if !errors.Is(err, meeting.ErrWrongMethod) {
+		t.Errorf("adding the award returns %v", err)
+	}
 }
 
 func TestChoice_MenuSearchForPlaceFindsDetailsFirst(t *testing.T) {

@@ -89,7 +89,7 @@ func countsSeats(words []string, at, office int) bool {
 	startsPhrase := isBracketed || strings.TrimRight(previous, ",:") != previous
 	rest, _, _ := strings.Cut(strings.Join(next, " "), ")")
 	rest, _, _ = strings.Cut(rest, ",")
-	rest = strings.TrimPrefix(strings.TrimPrefix(name.Search(rest), "open "), "vacant ")
+	rest = name.Search(rest)
 	endsLimit := strings.HasSuffix(number, ")") || slices.Contains(seatNouns, rest)
 
 	switch {
@@ -101,19 +101,14 @@ func countsSeats(words []string, at, office int) bool {
 		return true
 	case at > office && endsLimit && followsLimit(words[:at]):
 		return true
-	case isBracketed && strings.HasSuffix(number, ")"): // "Trustees (4)" and "(07)", but not "Treasurer (5)"
-		return at > office && (strings.HasPrefix(number, "(0") || strings.HasSuffix(previous, "s"))
-	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"
+	case strings.TrimRight(number, ".,:)") != number: // "2. Directors" and "Treasurer (5)"
 		return false
-	case at > office && (rest == "nguoi" || rest == "dong chi"): // "Ban Chấp hành 7 người"
-		return !slices.Contains([]string{"trong", "so", "cua"}, name.Search(previous))
 	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
 		return false
 	case isDrawnFromMore(rest):
 		return true
-	case at > office: // "(03 Bằng khen)" repeats the name, and "by the 12 members" counts the voters
-		repeatsName := strings.HasPrefix(name.Search(strings.Join(words[office:at], " "))+" ", rest+" ")
-		return repeatsName || (startsWithWinners(rest) && (previous != "the" || !strings.HasPrefix(rest, "members")))
+	case at > office:
+		return startsWithWinners(rest) && previous != "the" // "by the 12 members" counts the voters
 	}
 	return leadsToName(words[at+1:max(at+1, office)]) || startsWithSeatNoun(rest)
 }
@@ -123,7 +118,8 @@ func countsSeats(words []string, at, office int) bool {
 func leadsToName(gap []string) bool {
 	const mostAdjectives = 2
 	isLink := func(word string) bool {
-		return parseSmallNumber(word) > 0 || hasPhrase(word, []string{"new", "out", "of", "the", "trong", "số"})
+		return parseSmallNumber(word) > 0 ||
+			name.HasPhrase(name.Letters, word, "new", "out", "of", "the", "trong", "số")
 	}
 	endsPhrase := func(word string) bool {
 		return isLink(word) || name.Search(word) != strings.ToLower(word) || word == "and"

@@ -73,7 +73,7 @@ var singleOfficePrefixes = []string{
 // đoàn" and "Chủ tịch đoàn" have several holders, and "Tổ trưởng giỏi" is an award.
 func isSingleVietnameseOffice(election string) bool {
 	return hasTitlePrefix(election, singleOfficePrefixes) &&
-		!hasPhrase(election, []string{"các", "những", "phó", "chủ tịch đoàn", "giỏi", "tiêu biểu", "xuất sắc"})
+		!name.HasPhrase(name.Letters, election, "các", "những", "phó", "chủ tịch đoàn", "giỏi", "tiêu biểu", "xuất sắc")
 }
 
 // ProposedElection returns a new election or award, without an ID. It has the voting rule of the

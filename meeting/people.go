@@ -75,9 +75,7 @@ func (m *Meeting) GuestCalled(speaker string) *Guest {
 // the item mentions come first, then the others in order of precedence. It
 // returns nil if no guest is expected to speak.
 func (m *Meeting) GuestsFor(it *Item) []Guest {
-	mentions := func(text, part string) bool {
-		return part != "" && strings.Contains(" "+name.Search(text)+" ", " "+name.Search(part)+" ")
-	}
+	mentions := func(text, part string) bool { return part != "" && name.HasPhrase(name.Search, text, part) }
 	inChargeIs := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(w string) bool { return mentions(it.Who, w) })
 	}

@@ -260,7 +260,7 @@ func (i Info) TypeOfCouncil() CouncilType {
 		return i.Council
 	case !strings.HasPrefix(i.organisationTerms().Kind, "Hội đồng"):
 		return NoCouncil
-	case hasTitlePrefix(i.Cluster, []string{"hội đồng "}) && hasPhrase(i.Cluster, []string{"khen thưởng"}):
+	case hasTitlePrefix(i.Cluster, []string{"hội đồng "}) && name.HasPhrase(name.Letters, i.Cluster, "khen thưởng"):
 		return AwardsCouncil
 	}
 	return OrdinaryCouncil

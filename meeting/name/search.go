@@ -1,6 +1,7 @@
 package name
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -134,4 +135,18 @@ func RankSearched(text, query string) int {
 		}
 	}
 	return rank
+}
+
+// Letters returns the words of s in the form of [Fold], with one space between them. Digits and
+// punctuation separate words, and are left out.
+func Letters(s string) string {
+	return strings.Join(strings.FieldsFunc(Fold(s), func(r rune) bool { return !unicode.IsLetter(r) }), " ")
+}
+
+// HasPhrase reports whether s has one of phrases as whole words. It compares both in the form that key
+// returns: [Search] ignores case, punctuation and diacritics, whereas [Letters] keeps the diacritics.
+// Only an s without words has an empty phrase.
+func HasPhrase(key func(string) string, s string, phrases ...string) bool {
+	words := " " + key(s) + " "
+	return slices.ContainsFunc(phrases, func(p string) bool { return strings.Contains(words, " "+key(p)+" ") })
 }

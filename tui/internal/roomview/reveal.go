@@ -2,7 +2,6 @@ package roomview
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
@@ -55,8 +54,8 @@ func (rv Reveal) IsSpoiltBy(m *meeting.Meeting, s string) bool {
 	if len(unread) == 0 {
 		return false
 	}
-	r, words := m.Round(rv.Vote), " "+name.Search(s)+" "
-	isNamed := func(who string) bool { return strings.Contains(words, " "+name.Search(who)+" ") }
+	r := m.Round(rv.Vote)
+	isNamed := func(who string) bool { return name.HasPhrase(name.Search, s, who) }
 	named := slices.DeleteFunc(append([]string{r.Subject}, DeclaredWinners(r)...), func(who string) bool {
 		return !isNamed(who)
 	})

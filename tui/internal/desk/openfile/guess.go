@@ -67,7 +67,7 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 			}
 		case hasClockTime(line) || meeting.PartOf(rest) != meeting.Other:
 			business++
-		case isPersonName(rest):
+		case startsWithCapitalisedWords(rest):
 			names++
 		case marker != "":
 			marked++
@@ -121,8 +121,8 @@ func isItemOfBareList(lines []string, kind ui.FileKind) bool {
 	return (kind == ui.ReportFile || kind == ui.NotesFile) && !slices.ContainsFunc(lines, isSentence)
 }
 
-// isPersonName reports whether s starts with two or more words, each with a capital, before any comma.
-func isPersonName(s string) bool {
+// startsWithCapitalisedWords reports whether s starts with two or more words, each with a capital, before any comma.
+func startsWithCapitalisedWords(s string) bool {
 	s, _, _ = strings.Cut(s, ",")
 	words := strings.Fields(s)
 	return len(words) > 1 && capital.StartsEach(words)

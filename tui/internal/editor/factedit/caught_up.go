@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor/worddiff"
 )
@@ -39,7 +40,8 @@ func (r Rewording) isCaughtUpBy(present []string) bool {
 	typed, recorded := differences(was, worddiff.Tokens(r.Typed...)), differences(was, worddiff.Tokens(present...))
 	isMissing := func(hers worddiff.Piece) bool {
 		return !slices.ContainsFunc(recorded, func(p worddiff.Piece) bool {
-			return hasPhrase(p.Removed, hers.Removed) && hasPhrase(p.Added, hers.Added)
+			return name.HasPhrase(strings.TrimSpace, p.Removed, hers.Removed) &&
+				name.HasPhrase(strings.TrimSpace, p.Added, hers.Added)
 		})
 	}
 	return len(typed) > 0 && !r.restyles(present) && !slices.ContainsFunc(typed, isMissing)
@@ -57,6 +59,3 @@ func (r Rewording) restyles(present []string) bool {
 		return keepsWords && !strings.Contains(recorded, p.Added)
 	})
 }
-
-// hasPhrase reports whether s has the whole words of phrase. Only an empty s has an empty phrase.
-func hasPhrase(s, phrase string) bool { return strings.Contains(" "+s+" ", " "+phrase+" ") }

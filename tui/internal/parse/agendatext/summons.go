@@ -18,9 +18,7 @@ var signerWords = []string{"clerk", "secretary", "proper officer", "signed", "th
 
 // isSignature reports whether line signs the document, as "Ivy Stone, Clerk  5 May 2030" does.
 func isSignature(line string) bool {
-	words := " " + name.Search(line) + " "
-	hasWord := func(word string) bool { return strings.Contains(words, " "+word+" ") }
-	return slices.ContainsFunc(signerWords, hasWord) && !announcesMeeting(line)
+	return name.HasPhrase(name.Search, line, signerWords...) && !announcesMeeting(line)
 }
 
 // announcesMeeting reports whether line has a time of day, or a word for a meeting.

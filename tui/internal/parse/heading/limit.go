@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"thuky/meeting/name"
 )
@@ -38,11 +37,7 @@ func SuggestsLimit(heading string, around ...string) bool {
 func withoutHarmlessPhrases(s string) string { return harmlessPhrases.Replace(name.Fold(s)) }
 
 func hasLimitPhrase(s string) bool {
-	words := strings.FieldsFunc(withoutHarmlessPhrases(s), func(r rune) bool { return !unicode.IsLetter(r) })
-	spaced := " " + strings.Join(words, " ") + " "
-	return slices.ContainsFunc(limitPhrases, func(p string) bool {
-		return strings.Contains(spaced, " "+name.Fold(p)+" ")
-	})
+	return name.HasPhrase(name.Letters, withoutHarmlessPhrases(s), limitPhrases...)
 }
 
 // hasSmallNumber reports whether s has a number that may be a quota, as in "(chọn 2 trong 5)".

@@ -50,11 +50,11 @@ var denialPhrases = strings.Split("no apologies,apologies none,none absent,nobod
 
 // deniesAbsence reports whether line says that nobody is absent, and mentions no other absence.
 func deniesAbsence(line string) bool {
-	if hasPhrase(line, []string{"không lý do", "không có lý do", "không phép"}) { // "vắng không phép"
+	if name.HasPhrase(name.Letters, line, "không lý do", "không có lý do", "không phép") { // "vắng không phép"
 		return false
 	}
 
-	rest := spacedWords(line)
+	rest := " " + name.Letters(line) + " "
 	for _, phrase := range denialPhrases {
 		rest = strings.ReplaceAll(rest, " "+phrase+" ", " ")
 	}
@@ -114,7 +114,7 @@ func leadsToApologies(s string) bool {
 }
 
 func mentionsApologies(s string) bool {
-	return hasPhrase(phrasesOfAttendees.Replace(name.Fold(s)), apologyPhrases)
+	return name.HasPhrase(name.Letters, phrasesOfAttendees.Replace(name.Fold(s)), apologyPhrases...)
 }
 
 // typedLines returns the lines that the secretary has typed in the minutes of m.

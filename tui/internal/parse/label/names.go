@@ -80,7 +80,7 @@ func contradicts(detail meeting.Detail, s string) bool {
 	if detail == meeting.PresentDetail {
 		return saysAway(s)
 	}
-	return detail.IsAttendance() && hasPhrase(s, presentPhrases) && !saysAway(s)
+	return detail.IsAttendance() && name.HasPhrase(name.Letters, s, presentPhrases...) && !saysAway(s)
 }
 
 // sharesVerb reports whether the words after the name in second may also describe first, the
@@ -178,18 +178,6 @@ var (
 	presentPhrases = strings.Split("present,in attendance,attendees,có mặt", ",")
 )
 
-// hasPhrase reports whether s has one of phrases as whole words.
-func hasPhrase(s string, phrases []string) bool {
-	s = spacedWords(s)
-	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(s, " "+phrase+" ") })
-}
-
-// spacedWords returns the folded words of s, with one space before and after each.
-func spacedWords(s string) string {
-	words := strings.FieldsFunc(name.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) })
-	return " " + strings.Join(words, " ") + " "
-}
-
 // phrasesOfAttendees removes the phrases that have one of awayPhrases and still describe
 // someone who came: a late arrival or early departure, a retired member, or a licensing office.
 var phrasesOfAttendees = strings.NewReplacer(
@@ -198,7 +186,9 @@ var phrasesOfAttendees = strings.NewReplacer(
 )
 
 // saysAway reports whether s has one of awayPhrases, outside phrasesOfAttendees.
-func saysAway(s string) bool { return hasPhrase(phrasesOfAttendees.Replace(name.Fold(s)), awayPhrases) }
+func saysAway(s string) bool {
+	return name.HasPhrase(name.Letters, phrasesOfAttendees.Replace(name.Fold(s)), awayPhrases...)
+}
 
 // saysLate reports whether s says that someone came late, and so was not away.
 func saysLate(s string) bool {

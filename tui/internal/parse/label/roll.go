@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 )
 
 // IsAboutAttendance reports whether the item is one under which a roll is the meeting's own.
@@ -13,7 +14,7 @@ func IsAboutAttendance(it *meeting.Item) bool {
 		return kinds[label] != Present && kinds[label] != Away
 	})
 	labels = append(labels, "attendees", "attendance", "welcome", "quorum", "kiểm diện", "sĩ số")
-	hasLabel := hasAnyWord(it.Name, labels...)
+	hasLabel := name.HasPhrase(compounds, it.Name, labels...)
 	return hasLabel || it.Part == meeting.Opening || it.Part == meeting.RollCall
 }
 

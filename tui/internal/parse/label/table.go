@@ -95,7 +95,8 @@ func (t ActionTable) columnHeaded(phrases []string) int {
 	for _, phrase := range phrases {
 		for i, heading := range t.Rows[0] {
 			words := strings.FieldsFunc(name.Fold(heading), func(r rune) bool { return !unicode.IsLetter(r) })
-			fits := hasPhrase(heading, []string{phrase}) && !hasPhrase(heading, historyHeadings)
+			fits := name.HasPhrase(name.Letters, heading, phrase) &&
+				!name.HasPhrase(name.Letters, heading, historyHeadings...)
 			if fits && len(words) <= mostWords && t.isSpare(i) && !t.isSerial(i) {
 				return i
 			}
@@ -164,9 +165,11 @@ func (t ActionTable) isDone(row []string) bool {
 		}
 		cell = name.Fold(cell)
 		isTick := slices.Contains(tickCells, cell) &&
-			(hasPhrase(heading, doneCells) || (hasPhrase(heading, statusHeadings) && cell != "x"))
+			(name.HasPhrase(name.Letters, heading, doneCells...) ||
+				(name.HasPhrase(name.Letters, heading, statusHeadings...) && cell != "x"))
 		words := strings.Trim(strings.TrimPrefix(cell, "status:"), " .!✓✔✅")
-		if i != t.Task && !hasPhrase(heading, goalHeadings) && (isTick || slices.Contains(doneCells, words)) {
+		if i != t.Task && !name.HasPhrase(name.Letters, heading, goalHeadings...) && (isTick ||
+			slices.Contains(doneCells, words)) {
 			return true
 		}
 	}

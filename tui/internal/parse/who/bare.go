@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
 
@@ -37,7 +38,7 @@ func (d *Directory) HasNoRemark(line string) bool {
 	}
 
 	return !slices.ContainsFunc(d.Split(line), func(m Match) bool {
-		return (m.Fit == None || m.hasAside) && !isPersonName(line[m.Start:m.End])
+		return (m.Fit == None || m.hasAside) && !isNameWithAnyTitle(line[m.Start:m.End])
 	})
 }
 
@@ -72,8 +73,8 @@ func endsWithPost(post string) bool {
 
 // hasRemarkWord reports whether line has one of the remarkWords, or an English verb such as "welcomed".
 func hasRemarkWord(line string) bool {
-	spaced := " " + strings.NewReplacer(",", " ", ")", " ", "(", " ").Replace(line) + " "
+	unpunctuated := strings.NewReplacer(",", " ", ")", " ", "(", " ").Replace
 	isPastTense := func(w string) bool { return strings.HasSuffix(w, "ed") && !capital.Starts(w) }
-	return slices.ContainsFunc(strings.Fields(spaced), isPastTense) ||
-		slices.ContainsFunc(remarkWords, func(w string) bool { return strings.Contains(spaced, " "+w+" ") })
+	return slices.ContainsFunc(strings.Fields(unpunctuated(line)), isPastTense) ||
+		name.HasPhrase(unpunctuated, line, remarkWords...)
 }

@@ -33,7 +33,7 @@ func CutPost(text string) (called, post string) {
 	}
 
 	next, _, _ := strings.Cut(post, ",")
-	if !isPersonName(called) || !mayBePost(next) {
+	if !isNameWithAnyTitle(called) || !mayBePost(next) {
 		return text, ""
 	}
 	return called, post
@@ -44,12 +44,12 @@ func mayBePost(text string) bool {
 	if slices.Contains([]string{"", "jr", "sr", "ii", "iii", "ltd", "inc"}, name.Search(text)) {
 		return false
 	}
-	return roster.IsOffice(text) || !isPersonName(text)
+	return roster.IsOffice(text) || !isNameWithAnyTitle(text)
 }
 
-// isPersonName reports whether text is the name of a person, perhaps after a title or a rank, as in "ông Bo"
+// isNameWithAnyTitle reports whether text is the name of a person, perhaps after a title or a rank, as in "ông Bo"
 // and "Đại tá Lê Văn Ổi".
-func isPersonName(text string) bool {
+func isNameWithAnyTitle(text string) bool {
 	if honorific, rest := anyHonorific.Cut(text); honorific != "" && rest != "" {
 		if !slices.ContainsFunc(split(rest), lacksCapital) {
 			return true
@@ -67,9 +67,7 @@ func isPersonName(text string) bool {
 
 // IsPupil reports whether a post describes a pupil or a parent, who may have the name of a listed teacher.
 func IsPupil(post string) bool {
-	words := " " + name.Search(post) + " "
-	return slices.ContainsFunc([]string{"hoc sinh", "hs", "sinh vien", "phu huynh", "lop", "pupil", "student"},
-		func(s string) bool { return strings.Contains(words, " "+s+" ") })
+	return name.HasPhrase(name.Search, post, "học sinh", "hs", "sinh viên", "phụ huynh", "lớp", "pupil", "student")
 }
 
 // Person divides line into an honorific, a name and an office, as [roster.Person] does. A dash may also

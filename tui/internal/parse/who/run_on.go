@@ -28,7 +28,7 @@ func (d *Directory) CutName(text string) []Division {
 
 	divideAt := func(ends ...int) (all []Division) {
 		for _, at := range ends {
-			if called := text[:words[at-1].end]; at >= shortest && isPersonName(called) {
+			if called := text[:words[at-1].end]; at >= shortest && isNameWithAnyTitle(called) {
 				all = append(all, Division{called, text[words[at].start:]})
 			}
 		}
@@ -64,7 +64,7 @@ func mayEndName(words []word, end int) bool {
 
 // endsNameOfOrganisation reports whether next makes an organisation of the name called, as in "Elm Farm club".
 func endsNameOfOrganisation(called string, next word) bool {
-	return !isPersonName(called+capital.First(next.text)) && !roster.IsOffice(next.text)
+	return !isNameWithAnyTitle(called+capital.First(next.text)) && !roster.IsOffice(next.text)
 }
 
 // endsVietnameseName reports whether the last of the capitalised words[start:end] belongs to the name. It may

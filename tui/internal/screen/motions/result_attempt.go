@@ -23,6 +23,9 @@ var (
 	fillerWords = strings.Fields("the motion it was all not by a majority easily da so tat ca deu duoc khong ko")
 )
 
+// minLettersForTypo is the length from which a word may be misspelt. A shorter one is one letter away from many others.
+const minLettersForTypo = 6
+
 // isAttemptAtResult reports whether typed is meant as a result and says nothing else, so that another result may
 // replace it. "3 for 1 agnst" and "nhất chí" are. "Carried, Ben against" and "subject to a survey" are not.
 func isAttemptAtResult(typed string) bool {
@@ -30,7 +33,7 @@ func isAttemptAtResult(typed string) bool {
 	words := strings.Fields(name.Search(figurePattern().ReplaceAllString(typed, " ")))
 	known := slices.Concat(countWords(), fillerWords, strings.Fields(strings.Join(outcomeWords, " ")))
 	unknown := slices.DeleteFunc(slices.Clone(words), func(w string) bool {
-		isLong := len(w) > len("thong") // a short word is one letter away from many others
+		isLong := len(w) >= minLettersForTypo
 		return slices.ContainsFunc(known, func(k string) bool { return k == w || (isLong && name.Slipped(k, w)) })
 	})
 
@@ -38,7 +41,7 @@ func isAttemptAtResult(typed string) bool {
 	switch {
 	case line.IsSentence(typed), figures == 1, strings.ContainsAny(typed, "£$€"):
 		return false
-	case isRising(typed), line.HasPhrase(phrase, "not all"), strings.Contains(phrase, "not unanimous"):
+	case isRising(typed), name.HasPhrase(name.Search, phrase, "not all"), strings.Contains(phrase, "not unanimous"):
 		return false
 	case figures > 1 && len(unknown) == 1: // "3 for 1 agst", but neither "2 tents for 300" nor "2 to 3 years"
 		startsAsCount := words[0] != unknown[0] && words[0] != "to"
@@ -46,7 +49,10 @@ func isAttemptAtResult(typed string) bool {
 	case figures > 1:
 		return len(unknown) == 0
 	default:
-		isStated := func(outcome string) bool { return len(unknown) == 0 && line.HasPhrase(phrase, outcome) }
+		isStated := func(outcome string) bool {
+			return len(unknown) == 0 &&
+				name.HasPhrase(name.Search, phrase, outcome)
+		}
 		return slices.ContainsFunc(outcomeWords, func(outcome string) bool {
 			isMisspelt := outcome != "ok" && name.Slipped(outcome, phrase) && len(strings.Fields(outcome)) == len(words)
 			return isStated(outcome) || isMisspelt

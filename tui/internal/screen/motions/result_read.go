@@ -140,7 +140,7 @@ func namesOutcome(s string) bool {
 
 	return slices.ContainsFunc(phrases, func(p string) bool {
 		accentsDiffer := hasAccents(p) && hasAccents(s) && !strings.Contains(name.Fold(s), name.Fold(p)) // "đã hoàn"
-		return line.HasPhrase(s, p) && !accentsDiffer
+		return name.HasPhrase(name.Search, s, p) && !accentsDiffer
 	})
 }
 
@@ -163,16 +163,18 @@ var decidedEndings = []ending{
 func questionAboutResult(c *ui.Context, typed string, mayLackSeconder bool) dialog.Reading {
 	r := dialog.Reading{Kind: dialog.Doubtful, Question: c.T(text.WhatWasDecided), MustChoose: true}
 	r.Choices = slices.DeleteFunc(commonAnswers(c, mayLackSeconder), func(o dialog.Option) bool {
-		return !line.HasPhrase(o.Label, typed)
+		return !name.HasPhrase(name.Search, o.Label, typed)
 	})
-	mayLackSeconder = mayLackSeconder && !line.HasPhrase(c.T(text.NoSeconder), typed) // it is not listed twice
+	// it is not listed twice
+	mayLackSeconder = mayLackSeconder && !name.HasPhrase(name.Search, c.T(text.NoSeconder), typed)
 
 	for _, e := range decidedEndings {
 		r.Choices = append(r.Choices, answerInWords(c, e.shortName(), typed, e))
 	}
 	if mayLackSeconder {
 		words, at := typed, 0
-		if !line.HasPhrase(typed, "a second", "no second", "seconder", "seconded", "unseconded", "ai tán thành") {
+		if !name.HasPhrase(name.Search, typed, "a second", "no second", "seconder", "seconded", "unseconded",
+			"ai tán thành") {
 			words, at = strings.TrimRight(typed, ".")+" ("+c.InMeetingLanguage(text.NoSeconder)+")", len(r.Choices)
 		}
 		fallen := answerInWords(c, text.NoSeconder, words, ending{state: meeting.NoDecision})

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/parse/line"
+	"thuky/meeting/name"
 )
 
 // OverrulesLastMethod reports whether the heading of the item calls for a ballot, so that method, which the
@@ -17,6 +17,6 @@ func OverrulesLastMethod(m *meeting.Meeting, item meeting.ID, method meeting.Met
 
 // NamesBallot reports whether a heading says that votes are cast on ballot papers.
 func NamesBallot(heading string) bool {
-	return line.HasPhrase(heading, "bỏ phiếu", "phiếu kín", "ballot") &&
-		!line.HasPhrase(heading, "không bỏ phiếu", "giơ tay", "hands", "no ballot", "without a ballot")
+	return name.HasPhrase(name.Search, heading, "bỏ phiếu", "phiếu kín", "ballot") &&
+		!name.HasPhrase(name.Search, heading, "không bỏ phiếu", "giơ tay", "hands", "no ballot", "without a ballot")
 }

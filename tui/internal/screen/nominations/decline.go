@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/slice"
-	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -113,11 +113,12 @@ func formatOfficesHeld(c *ui.Context, t *meeting.Title, x meeting.Candidate) str
 // Those who audit the others have a head of their own.
 func mayHead(office, committee *meeting.Title) bool {
 	leads := func(t *meeting.Title) bool {
-		return line.HasPhrase(t.Name, "bí thư", "chủ tịch", "chủ nhiệm", "trưởng", "phó ban",
+		return name.HasPhrase(name.Search, t.Name, "bí thư", "chủ tịch", "chủ nhiệm", "trưởng", "phó ban",
 			"chair", "chairs", "chairman", "chairwoman", "chairperson", "president", "presidents")
 	}
 	audits := func(t *meeting.Title) bool {
-		return line.HasPhrase(t.Name, "kiểm soát", "kiểm tra", "thanh tra", "audit", "auditors", "supervisory")
+		return name.HasPhrase(name.Search, t.Name, "kiểm soát", "kiểm tra", "thanh tra", "audit", "auditors",
+			"supervisory")
 	}
 	return committee.Rule.Quota != 1 && leads(office) && !leads(committee) && audits(office) == audits(committee)
 }

@@ -9,19 +9,18 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/parse/who"
 )
 
 // This file judges the words that are left over around a listed name. They may exclude that person, as in
 // "tất cả trừ Khoát", so a reading is selected only if they are known to be harmless.
 
-// nominatingWords say no more than that somebody is put forward, or are part of a post that package roster lacks.
+// nominatingWords say no more than that somebody is put forward.
 var nominatingWords = strings.Fields("accepted accepts again agreed also and as be by chair continue election for " +
 	"forward happy has herself himself is nominate nominated nomination nominee offered propose proposed put re " +
 	"reelection self serve stand standing stands the to volunteered volunteers was will willing " +
 	"bằng bầu cho chọn cờ cử cụm dẫn danh đầu đề được giấy giới khen khối nghị nhận phong sách suy tái tặng thêm " +
-	"thiệu thưởng tôn tự ứng và vào xin xung bảo vệ")
+	"thiệu thưởng tôn tự ứng và vào xin xung")
 
 // wordsAround returns names without the listed names that it mentions, or "" if it mentions none.
 func wordsAround(names string, mentions []who.Match) (others string) {
@@ -52,7 +51,8 @@ func (r lineReader) isSentenceAround(names string, mentions []who.Match) bool {
 		return false
 	}
 	others := wordsAround(names, mentions)
-	if line.HasPhrase(others, "đề nghị", "tặng", "khen", "biểu dương", "nhất trí", "trừ", "không", "except", "not") {
+	if name.HasPhrase(name.Search, others, "đề nghị", "tặng", "khen", "biểu dương", "nhất trí", "trừ", "không",
+		"except", "not") {
 		return true
 	}
 

@@ -6,7 +6,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -169,7 +168,8 @@ func (q ChairQuestion) likelyChair(m *meeting.Meeting) string {
 	}
 
 	at := slices.IndexFunc(m.Units, func(u *meeting.Unit) bool {
-		return u.Status == meeting.Present && line.HasPhrase(u.Attendee().Office, name.Search(m.Info.Deputy))
+		return u.Status == meeting.Present &&
+			name.HasPhrase(name.Search, u.Attendee().Office, name.Search(m.Info.Deputy))
 	})
 	if at < 0 {
 		return ""

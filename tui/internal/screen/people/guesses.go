@@ -7,7 +7,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
@@ -53,11 +52,11 @@ func listedOfficers(m *meeting.Meeting, role meeting.Role) []meeting.Person {
 		p := meeting.Person{Name: u.Attendee().Name}
 		for office := range strings.SplitSeq(strings.ReplaceAll(u.Attendee().Office, "/", ","), ",") {
 			switch {
-			case !m.Info.Form.Persons, !line.HasPhrase(office, titles...), m.IsAway(p.Name):
-			case line.HasPhrase(office, "past", "former", "nguyên", "honorary president", "hon president"):
+			case !m.Info.Form.Persons, !name.HasPhrase(name.Search, office, titles...), m.IsAway(p.Name):
+			case name.HasPhrase(name.Search, office, "past", "former", "nguyên", "honorary president", "hon president"):
 			case role == meeting.Chair && namesOtherBody(m, office, qualifiers):
 				// "Chair of Finance" and "Chủ tịch danh dự" do not chair this meeting.
-			case line.HasPhrase(office, "vice", "deputy", "assistant", "phó", "membership", "social"):
+			case name.HasPhrase(name.Search, office, "vice", "deputy", "assistant", "phó", "membership", "social"):
 				deputies = append(deputies, p)
 			default:
 				holders = append(holders, p)

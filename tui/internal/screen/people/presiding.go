@@ -177,7 +177,7 @@ func electedChair(m *meeting.Meeting) *meeting.Win {
 		}
 
 		u, winner := m.Unit(wins[0].Unit), winnerName(m, &wins[0])
-		isWinner := func(who string) bool { return line.HasPhrase(who, name.Search(winner)) }
+		isWinner := func(who string) bool { return name.HasPhrase(name.Search, who, name.Search(winner)) }
 		isInChair := isWinner(signingChair(m)) && (m.Presiding() == "" || isWinner(m.Presiding()))
 		if isInChair || m.IsAway(winner) || (u != nil && u.Status == meeting.Left) {
 			return nil
@@ -206,18 +206,18 @@ func wonAt(win *meeting.Win) time.Time {
 // electsChair reports whether the winner of t may be expected to preside.
 func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
 	heading := ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
-	isLater := line.HasPhrase(t.Name+" "+heading, "chair elect", "president elect")
+	isLater := name.HasPhrase(name.Search, t.Name+" "+heading, "chair elect", "president elect")
 
 	switch {
 	case t.Office == meeting.Award, t.Rule.Quota > 1, isLater:
 		return false
-	case line.HasPhrase(t.Name, "chủ tọa", "chủ trì"):
-		return !line.HasPhrase(t.Name, "phó chủ tọa", "phó chủ trì")
+	case name.HasPhrase(name.Search, t.Name, "chủ tọa", "chủ trì"):
+		return !name.HasPhrase(name.Search, t.Name, "phó chủ tọa", "phó chủ trì")
 	case !m.Info.Form.Persons: // a cluster elects the head of the following year
 		return false
 	}
 
-	if !line.HasPhrase(t.Name, chairTitles...) {
+	if !name.HasPhrase(name.Search, t.Name, chairTitles...) {
 		return t.Office == meeting.HeadOffice // a club's "Captain"
 	}
 	return !namesOtherBody(m, t.Name)
@@ -234,7 +234,7 @@ func namesOtherBody(m *meeting.Meeting, election string, allowed ...string) bool
 	own := strings.Join([]string{general, m.Info.Cluster, m.Info.Title, m.Info.Head}, " ") + " " +
 		strings.Join(slices.Concat(chairTitles, allowed), " ")
 	return slices.ContainsFunc(strings.Fields(name.Search(election)), func(word string) bool {
-		return line.HasWord(word) && !line.HasPhrase(own, word)
+		return line.HasWord(word) && !name.HasPhrase(name.Search, own, word)
 	})
 }
 
@@ -249,5 +249,5 @@ func isForNextYear(m *meeting.Meeting, t *meeting.Title) bool {
 
 	namesYear := func(year int) bool { return strings.Contains(words, strconv.Itoa(year)) }
 	return (namesYear(year+1) && !namesYear(year)) ||
-		line.HasPhrase(words, "next year", "next years", "nam sau", "nam toi")
+		name.HasPhrase(name.Search, words, "next year", "next years", "nam sau", "nam toi")
 }

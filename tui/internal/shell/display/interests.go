@@ -1,7 +1,7 @@
 package display
 
 import (
-	"thuky/tui/internal/parse/line"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -28,7 +28,7 @@ func (s *moment) interestHint(c *ui.Context) string {
 		return ""
 	}
 
-	isForInterests := line.HasPhrase(it.Name, interestHeadings...)
+	isForInterests := name.HasPhrase(name.Search, it.Name, interestHeadings...)
 	if !isForInterests || (c.VisibleToRoom && c.Meeting.OutermostConfidentialItem(it.ID) != nil) {
 		return ""
 	}

@@ -23,6 +23,13 @@ func wantUnderItem(s *story.Story, item int) {
 	s.Assert(lastRound(s).Item == s.M().Items[item-1].ID, "the motion is not under item %d", item)
 }
 
+func TestMotionItem_TypingReplacesWordsThatF7Proposes(t *testing.T) {
+	s := openSitting(t, debateSitting(t, lang.English).Begin(3)).GoTo(ui.AgendaScreen).SelectItem(1)
+	s.Press("f5", "f7").Want("Garden")
+	r := lastRound(s.Press("That a shed be built", "f4"))
+	s.Assert(r.Subject == "That a shed be built", "the motion is %q", r.Subject)
+}
+
 func TestMotionItem_IsRunningItemUnlessSwitched(t *testing.T) {
 	s := atLateMotion(t, debateSitting(t, lang.English))
 	s.Want("Under item 3. F7 moves it to “2. Garden”.")

@@ -14,6 +14,11 @@ func (fm *Form) Fill(id text.FieldID, value string) *Form {
 	return fm
 }
 
+// Propose is like [Form.Fill], but selects the text, so that typing replaces it.
+func (fm *Form) Propose(id text.FieldID, value string) {
+	fm.Fill(id, value).selected = value != ""
+}
+
 // fieldOfLine returns the index of the field that the focused line [Reading.BelongsTo], or -1.
 func (fm *Form) fieldOfLine() int {
 	label := fm.reading().BelongsTo

@@ -27,84 +27,84 @@ const (
 // Its fields may be read freely, but only [Meeting.Apply] and [Meeting.Take]
 // may change them.
 type Meeting struct {
-	Info       Info
-	Units      []*Unit
-	Guests     []Guest   // in protocol order
-	Officers   []Officer // chairs, secretaries and tellers, ordered within each role
-	Items      []*Item   // the agenda, in order
-	Speeches   []*Speech // in queue order
-	Titles     []*Title  // elections and awards, in voting order
-	Rounds     []*Round  // votes, in the order they were opened
-	Decisions  []*Decision
-	Heads      *Heads // next year's heads; nil until announced
-	Directives []*Directive
-	Criteria   []Criterion     // the columns of the score table, in order
-	Register   []*Registration // registrations for awards, in the order entered
-	Amendments []Amendment
-	Phrases    phrase.Set     // the organisation's own wording for documents
-	HouseStyle HouseStyle     // the organisation's choices about the form of documents
-	NextDate   NextDate       // when the next meeting will be held; zero if not set
-	Adjourned  time.Time      // when the meeting was closed; zero until then
-	Signing    time.Time      // when the minutes were signed; zero until then
-	SignedCopy SignedCopyKept // the scan of the signed minutes; zero if there is none
-
-	ClusterHeads *ClusterHeads // this year's heads; nil if unknown
-	Ceremony     Ceremony      // prepared in advance, and not yet a fact
-
-	PledgeWitness string // as the secretary typed it; empty if she named nobody
-
-	ScoreHeadings ScoreHeadings // from imported tables
-
-	Interests     []*Interest    // in the order declared
-	QuorumChanges []QuorumChange // changes of the quorum rule during the meeting
-	Handovers     []Handover     // changes of chair, in order
-
-	Groups     []Group          // the groups that the attendance always lists
-	HeadCounts []TimedHeadCount // oldest first; empty if the member list says everything
-
-	Holdings    []*TimedHolding // votes by post or proxy, in the order entered
-	QuorumBasis QuorumBasis
-	Weighting   Weighting // zero if each member has one vote
-	MotionRule  *Rule     // the rule to propose for motions; nil if the meeting has none of its own
-
-	lastCard      CardNumber            // the highest number given to a voting card
-	unlistedCards map[string]CardNumber // by cardKeyForUnlistedHolder
-	holderMoves   map[string][]Move     // of proxy holders who are not on the list, by folded name
-
-	chair chairSuccession // see ChairPassed
-
-	participation map[ID]Participation // of members and guests; see Participation
-
-	Unnumbered bool // agenda items without a label have no number; see OutlineSet
-
-	hasExplicitDefaults bool // see DefaultsMarked.Explicit
-
-	hasOpenAgenda bool                    // see AgendaLeftOpen
-	printsAsTyped bool                    // see Meeting.PrintsAsTyped
-	opening       pageOpening             // zero unless hasOpenAgenda is set
-	typedCount    TypedCount              // the sum of the lines about who was present
-	chosenItem    ID                      // set only in a view from UnderItem
-	detailLines   map[EntryKey]DetailLine // the details from typed lines; never modified in place
-	unwritten     unwrittenDetails
-
-	storesMotions bool        // storedPlan lists the motions too
-	storedPlan    []Placement // see BusinessPlaced; never modified in place
-	storesPlan    bool
-	linkedRows    map[ID]Placement // see Meeting.link; never modified in place
-
-	closedSessions map[ID]ClosedSession // by confidential item; see Public
-
-	minutesStyle MinutesStyle // empty if the record names none
-	writeUp      writeUp      // zero unless the meeting is entered afterwards
-
-	deleted             deletedFacts
+	// The record itself: closing, signing, corrections and write-ups.
+	Adjourned           time.Time      // when the meeting was closed; zero until then
+	Signing             time.Time      // when the minutes were signed; zero until then
+	SignedCopy          SignedCopyKept // the scan of the signed minutes; zero if there is none
+	Amendments          []Amendment    // corrections of the signed minutes
+	history             history
+	writeUp             writeUp           // zero unless the meeting is entered afterwards
 	explanations        []ChangeExplained // see ResultChanges
 	signedWithFullNotes bool              // see MinutesSigned
 	signed              storedSigning     // see SignedText
 
-	membersByID map[ID]*Unit   // index of Units, which may have thousands of entries
-	nameCounts  map[string]int // the number of Units with each folded name
-	history     history
+	// The set-up.
+	Info                Info
+	Phrases             phrase.Set    // the organisation's own wording for documents
+	HouseStyle          HouseStyle    // the organisation's choices about the form of documents
+	ClusterHeads        *ClusterHeads // this year's heads; nil if unknown
+	hasExplicitDefaults bool          // see DefaultsMarked.Explicit
+
+	// People and their attendance.
+	Units         []*Unit
+	Guests        []Guest              // in protocol order
+	Officers      []Officer            // chairs, secretaries and tellers, ordered within each role
+	Handovers     []Handover           // changes of chair, in order
+	Groups        []Group              // the groups that the attendance always lists
+	HeadCounts    []TimedHeadCount     // oldest first; empty if the member list says everything
+	QuorumChanges []QuorumChange       // changes of the quorum rule during the meeting
+	chair         chairSuccession      // see ChairPassed
+	participation map[ID]Participation // of members and guests; see Participation
+	membersByID   map[ID]*Unit         // index of Units, which may have thousands of entries
+	nameCounts    map[string]int       // the number of Units with each folded name
+
+	// Cards: who casts which votes.
+	Holdings      []*TimedHolding // votes by post or proxy, in the order entered
+	Interests     []*Interest     // in the order declared
+	QuorumBasis   QuorumBasis
+	Weighting     Weighting             // zero if each member has one vote
+	lastCard      CardNumber            // the highest number given to a voting card
+	unlistedCards map[string]CardNumber // by cardKeyForUnlistedHolder
+	holderMoves   map[string][]Move     // of proxy holders who are not on the list, by folded name
+
+	// The agenda, and the business under its items.
+	Items          []*Item   // in order
+	Unnumbered     bool      // items without a label have no number; see OutlineSet
+	Speeches       []*Speech // in queue order
+	Decisions      []*Decision
+	Directives     []*Directive
+	Heads          *Heads      // next year's heads; nil until announced
+	Ceremony       Ceremony    // prepared in advance, and not yet a fact
+	PledgeWitness  string      // as the secretary typed it; empty if she named nobody
+	chosenItem     ID          // set only in a view from UnderItem
+	storedPlan     []Placement // see BusinessPlaced; never modified in place
+	storesPlan     bool
+	storesMotions  bool                 // storedPlan lists the motions too
+	linkedRows     map[ID]Placement     // see Meeting.link; never modified in place
+	closedSessions map[ID]ClosedSession // by confidential item; see Public
+
+	// Elections and awards, and their scores.
+	Titles        []*Title        // in voting order
+	Register      []*Registration // registrations for awards, in the order entered
+	Criteria      []Criterion     // the columns of the score table, in order
+	ScoreHeadings ScoreHeadings   // from imported tables
+
+	// Votes.
+	Rounds     []*Round // in the order they were opened
+	MotionRule *Rule    // the rule to propose for motions; nil if the meeting has none of its own
+
+	// The minutes, and the facts in the secretary's lines.
+	minutesStyle  MinutesStyle            // empty if the record names none
+	hasOpenAgenda bool                    // see AgendaLeftOpen
+	printsAsTyped bool                    // see Meeting.PrintsAsTyped
+	opening       pageOpening             // zero unless hasOpenAgenda is set
+	typedCount    TypedCount              // the sum of the lines about who was present
+	detailLines   map[EntryKey]DetailLine // the details from typed lines; never modified in place
+	unwritten     unwrittenDetails
+	deleted       deletedFacts
+
+	// The next meeting.
+	NextDate NextDate // zero if not set
 }
 
 // history holds the events from which a Meeting was built. Undo rebuilds every

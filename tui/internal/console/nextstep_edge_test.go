@@ -21,7 +21,8 @@ var secretaryNamed = meeting.OfficerAdded{
 
 func TestNextStep_HandlesEmptyAgenda(t *testing.T) {
 	s := story.Open(t, append(story.Created(5), secretaryNamed)).Press("delete", "delete", "delete", "delete", "delete")
-	s.WantNot("runtime error")
+	s.Assert(len(s.M().Items) == 0, "the agenda is not empty")
+	s.Want("Chưa có mục nào", "F4  Chọn cách xưng hô")
 }
 
 func TestNextStep_TreatsElectionAsVoteNotMotion(t *testing.T) {
@@ -43,8 +44,9 @@ func TestNextStep_DeclaresOnlyEnteredVote(t *testing.T) {
 			meeting.RoundOpened{ID: "m2", Question: "Motion two", Rule: story.HandsRule()}))
 	s.Show(ui.VoteScreen).Press("f4", "f4")
 	s.Type("5")
-	s.Press("ctrl+s", "esc", "home", "down", "down", "enter", "enter", "2 3", "f4")
-	s.WantNot("✓ Motion two")
+	m := s.Press("ctrl+s").Declare().M()
+	states := []meeting.RoundState{m.Round("m1").State, m.Round("m2").State}
+	s.Assert(states[0] == meeting.Open && states[1] == meeting.Declared, "the votes are %v", states)
 }
 
 func TestNextStep_HeldKeyTakesOneStep(t *testing.T) {
@@ -64,6 +66,7 @@ func TestNextStep_SuggestsNoMotionWithoutQuorum(t *testing.T) {
 	})
 	s.Press("f4", "f4", "esc", "f4")
 	s.WantNot("F4  Biểu quyết")
+	s.Want("Chưa đủ số đơn vị để họp")
 }
 
 func TestNextStep_SuggestsEachMotionOfItem(t *testing.T) {
@@ -96,6 +99,9 @@ func TestRightClick_DoesNotPasteUnderRoomView(t *testing.T) {
 	s.Send(tea.MouseClickMsg{X: 3, Y: 3, Button: tea.MouseRight})
 	s.Press("f9")
 	s.WantNot("DAN")
+
+	s.Press("x").Send(tea.MouseClickMsg{X: 3, Y: 3, Button: tea.MouseRight})
+	s.Want("DAN")
 }
 
 func TestMouse_QuickClicksOnTwoTargetsBothCount(t *testing.T) {

@@ -38,6 +38,7 @@ func TestNextStep_KeepsMotionAfterTypedDecision(t *testing.T) {
 func TestNextStep_ReadsNoHeadingOfPage(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Approval of Agenda")
 	s.Press("enter").WantNot("F4  Put the motion")
+	s.Want("▶ Approval of Agenda", "F4  Close the meeting")
 }
 
 func TestNextStep_OmitsMinutesThatWereExported(t *testing.T) {

@@ -65,3 +65,17 @@ var (
 	PrepareSecondScreen = lang.Text{"màn hình thứ hai", "second screen"}
 	PrepareNoProjector  = lang.Text{"không dùng", "none"}
 )
+
+// Texts about clearing a rehearsal.
+var (
+	RehearsalClears     = lang.Text{
+		"Mọi diễn biến sẽ bị xóa, chỉ giữ phần chuẩn bị.", "Everything that happened will be removed. The preparation stays.",
+	}
+	RehearsalFigures = lang.Text{
+		"Điểm danh: %d · phát biểu: %d · biểu quyết: %d · quyết định: %d",
+		"Attendance: %d · speeches: %d · votes: %d · decisions: %d",
+	}
+	RehearsalCleared = lang.Text{
+		"Đã xóa phần tập dượt. %s. Muốn lấy lại, nhấn Ctrl+Z.", "Rehearsal cleared. %s. To restore it, press Ctrl+Z.",
+	}
+)

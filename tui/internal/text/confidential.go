@@ -105,3 +105,18 @@ func ConfidentialNotCarriedOverWarning(speaker lang.Speaker, left meeting.LeftBe
 			"See the last “Confidential minutes”, and enter what is still needed under a confidential item.",
 	}, left.Actions, left.Matters)
 }
+
+// Texts about a key that would leave or publish a confidential item.
+var (
+	UndoWouldPublish = lang.Text{
+		"Hoàn tác và làm lại không công khai điều đang giữ kín. Muốn công khai: F2 › Công khai lại nội dung họp kín.",
+		"Undo and redo never publish. To publish, choose F2 › Make the confidential item public again.",
+	}
+	EmptyClosedSession = lang.Text{
+		"Nội dung họp kín này chưa ghi gì, và nội dung tiếp theo là công khai. Muốn ở lại, bạn cứ gõ tiếp.",
+		"Nothing is recorded in this confidential item, and the next item is public. To stay, carry on typing.",
+	}
+	ClosedSessionUndone = lang.Text{"Hoàn tác đã ra khỏi phần họp kín", "Undo has left the confidential item"}
+	WritingIsPublic     = lang.Text{"Chữ bạn gõ tiếp sẽ là công khai.", "Anything that you type now will be public."}
+	WriteInPublic       = lang.Text{"viết công khai", "write in public"}
+)

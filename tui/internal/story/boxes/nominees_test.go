@@ -192,6 +192,7 @@ func TestNomineePicker_NamesNobodyDuringConfidentialItem(t *testing.T) {
 	s := h.open()
 	s.UseOneScreen()
 	typeLines(s.Press("f4"), "Diana Frost standing again").WantNot("Frost", "would nominate")
+	s.Want("4 words, hidden")
 }
 
 func TestNomination_TakesSponsorsByKeysOfMotion(t *testing.T) {

@@ -54,6 +54,7 @@ func TestBook_ListsNoCorrectionFromWordsAlone(t *testing.T) {
 	c := newClub(t)
 	c.Press("ctrl+n", "enter", "Approved without any amendment.", "enter", "Boris was not there.", "esc")
 	c.Choose(text.HomeName).Press("roof").WantNot("At approval", "! Boris")
+	c.Want("To spend £48")
 }
 
 func TestNextMeeting_HasOnlyATimeThatWasGiven(t *testing.T) {

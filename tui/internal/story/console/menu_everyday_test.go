@@ -110,6 +110,7 @@ func TestMenu_AsksBeforeRunningPartialMatch(t *testing.T) {
 
 func TestMenu_FindsUndoAfterTyping(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("It rained.", "esc")
+	s.Want("It rained.")
 	s.Find("undo")
 	s.WantNot("It rained.", "Menu")
 }

@@ -48,8 +48,9 @@ func TestMotionDraft_StaysWithItsItem(t *testing.T) {
 }
 
 func TestMotionDraft_IsDiscardedWithItsForm(t *testing.T) {
-	s := crashInMotion(t).Press("f5", "esc", "esc")
-	s.Restart()
+	s := crashInMotion(t).Press("f5")
+	s.Want("ladder")
+	s.Press("esc", "esc").Restart()
 	s.Press("f5").WantNot("ladder")
 }
 

@@ -28,7 +28,8 @@ func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 func TestStartScreen_HintsOnlyWorkingKeys(t *testing.T) {
 	for _, key := range []string{"f1", "f2", "ctrl+l", "enter"} {
 		s := story.Open(t, nil)
-		s.Press(key)
+		before := s.Screen()
+		s.Assert(s.Press(key).Screen() != before, "%s changes nothing", key)
 		s.WantNot("không có tác dụng ở đây", "does nothing here")
 	}
 }

@@ -179,6 +179,7 @@ func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
 			meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản ngày 05/11/2020"}))
 	s.Press("f8", "enter", "f8")
 	s.WantNot("chưa ghi là đã")
+	s.Want("Biên bản còn thiếu")
 }
 
 // An accidental Enter ends an item and moves the cursor on. Undo must move it

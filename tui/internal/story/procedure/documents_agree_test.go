@@ -259,7 +259,9 @@ func TestInterests_FooterNamesCommandUnderTheirItem(t *testing.T) {
 func TestInterests_FooterIsSilentUnderOtherItems(t *testing.T) {
 	t.Parallel()
 	for _, heading := range []string{"Interest on the loan", "Expressions of interest", "Lợi ích của sân diều"} {
-		annualMeeting(t, lang.English, lang.Same(heading)).Open().WantNot(text.InterestPointer[lang.English])
+		s := annualMeeting(t, lang.English, lang.Same(heading)).Open()
+		s.Want("▶ 1 · " + heading)
+		s.WantNot(text.InterestPointer[lang.English])
 	}
 }
 

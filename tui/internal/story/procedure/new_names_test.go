@@ -39,6 +39,7 @@ func TestNameField_OffersNobodyFromConfidentialBusiness(t *testing.T) {
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Sue", Owner: "Zed Quillon"}},
 		meeting.ItemBegun{Item: story.ItemID(3)}))
 	s.Show(ui.NominationsScreen).Sign("+").Press("Zed").WantNot("Quillon")
+	s.Want("▸ “Zed”")
 }
 
 func TestNameField_TakesInitialsAndReplacesRefusedName(t *testing.T) {

@@ -76,7 +76,9 @@ func TestIncludedReport_ChangesAreShownAndCanBeRefused(t *testing.T) {
 
 func TestIncludedReport_TitleIsNotProjected(t *testing.T) {
 	t.Parallel()
-	chooseReport(story.OpenMirrored(t, storytest.AtReport()), "# Điều chưa công bố\nĐã xong.").WantNot("chưa công bố")
+	s := chooseReport(story.OpenMirrored(t, storytest.AtReport()), "# Điều chưa công bố\nĐã xong.")
+	s.Want("Đã chèn report.md")
+	s.WantNot("chưa công bố")
 }
 
 func TestIncludedReport_KeepsNumeralsInEnglishMinutes(t *testing.T) {

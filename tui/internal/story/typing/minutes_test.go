@@ -11,6 +11,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -68,10 +69,13 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 func TestPreview_SkipsEmptyScoreTable(t *testing.T) {
 	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).
 		Show(ui.MinutesScreen)
+	seen := ""
 	for range paper.Kinds() {
+		seen += s.Screen()
 		s.WantNot(paper.Title("scores")[lang.English])
 		s.Press("right")
 	}
+	storytest.WantText(t, seen, paper.Title("signin")[lang.English])
 }
 
 func TestWarnings_AreMergedWithinSection(t *testing.T) {

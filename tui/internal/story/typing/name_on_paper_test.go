@@ -91,5 +91,7 @@ func TestNameOnPaper_IsWrittenOnRequest(t *testing.T) {
 
 func TestNameOnPaper_RespectsTypedTones(t *testing.T) {
 	t.Parallel()
-	atPaperWithNames(t).Press("trắng", "enter").WantNot("instead of the name")
+	s := atPaperWithNames(t).Press("trắng", "enter")
+	s.Want("A key does not fit this ballot paper")
+	s.WantNot("instead of the name")
 }

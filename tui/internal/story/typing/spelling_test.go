@@ -114,6 +114,7 @@ func TestSpelling_HidesTheWordFromTheRoom(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
 	s.Press("Về ngiệp vụ", "f9", "shift+f7").WantNot("ngiệp", "nghiệp")
+	s.Press("f9").Want("ngiệp")
 }
 
 func TestSpelling_EnglishNeedsAListAndDoesNotWaitForIt(t *testing.T) {

@@ -90,6 +90,7 @@ func TestBringBack_ListsNothingConfidential(t *testing.T) {
 	s := h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true}).Open()
 	storytest.CreateNext(s, lang.English, "")
 	s.WantNot("Bring back?", storytest.SecretMarker)
+	s.Want("Copied from the last meeting")
 }
 
 func TestBringBack_WithholdsMotionThatBecomesConfidential(t *testing.T) {

@@ -214,6 +214,7 @@ func TestNomineePicker_NextNameReplacesRepeatedOne(t *testing.T) {
 func TestNomineePicker_ProposerDoesNotSwallowNextNominee(t *testing.T) {
 	s := openSitting(t, electionSitting(t, lang.English)).Press("f4", "Cleo Vane (proposed by Gus) and Ivo Lake")
 	s.WantNot("Nominated by")
+	s.Want("” + Ivo Lake")
 }
 
 func TestNomineePicker_SaysThatOutsiderResemblesMember(t *testing.T) {

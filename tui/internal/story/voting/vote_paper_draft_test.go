@@ -150,7 +150,11 @@ func TestPaperEntry_OfferedKeysWork(t *testing.T) {
 					}
 					return s
 				}
-				for _, key := range keysNamedIn(open().Screen()) {
+				offered := keysNamedIn(open().Screen())
+				if len(offered) == 0 {
+					t.Errorf("after %d keys, the screen offers none", typed)
+				}
+				for _, key := range offered {
 					open().Press(key).WantNot("! ")
 				}
 			}

@@ -68,7 +68,7 @@ var (
 
 // Texts about clearing a rehearsal.
 var (
-	RehearsalClears     = lang.Text{
+	RehearsalClears = lang.Text{
 		"Mọi diễn biến sẽ bị xóa, chỉ giữ phần chuẩn bị.", "Everything that happened will be removed. The preparation stays.",
 	}
 	RehearsalFigures = lang.Text{

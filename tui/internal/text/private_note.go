@@ -22,4 +22,3 @@ var (
 		"Chữ đang ẩn: hãy chọn lệnh bằng F2.", "Text is hidden: use F2 for commands.",
 	}
 )
-

@@ -201,3 +201,10 @@ func TestRemovalKeys_ActOnRowThatMenuSelects(t *testing.T) {
 		})
 	}
 }
+
+func TestConfirmation_FooterNamesYesKeyAfterStrayKey(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(2, 2, 2, "a-", "a-")).Show(ui.VoteScreen)
+	s.Press("enter", "1", "enter", "enter") // one ballot paper too many
+	s.Assert(strings.Contains(s.KeyHints(), "Ctrl+Y"), "the keys are %q", s.KeyHints())
+}

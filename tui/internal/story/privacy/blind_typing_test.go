@@ -75,3 +75,12 @@ func TestMotionKey_WorksOnBlankLineWhileMirrored(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f4", "f5", "Thông qua kế hoạch", "ctrl+s")
 	s.Assert(len(s.M().Rounds) == 1, "the motion went into the minutes:\n%s", s.MinutesText())
 }
+
+func TestEditor_BlindTypingAfterRestartJoinsNoSentence(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, append(storytest.ReportByHead(), storytest.ConciseStyle)).
+		Show(ui.AgendaScreen).Press("space", "Đã nghe báo cáo.", "esc")
+	s.Restart()
+	s.Show(ui.AgendaScreen).Press("space", "Kết quả:", "esc")
+	s.Assert(strings.HasSuffix(s.ItemText(1), "báo cáo.\nKết quả:"), "the report reads %q", s.ItemText(1))
+}

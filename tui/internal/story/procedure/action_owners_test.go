@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -61,4 +62,20 @@ func TestAction_FormOffersPeriodAsDeadline(t *testing.T) {
 	storytest.FocusField(s, text.DirectiveDue[lang.Vietnamese])
 	due := s.Press("right", "f4", "esc").M().Directives[0].Due
 	s.Assert(due == "quý II/2021", "the action is due in %q", due)
+}
+
+func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
+	t.Parallel()
+	const task = "Repairs: the loose handrail is to be reported to the county."
+	s := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Matters arising", "3. Footbridge").
+		Begin(1, 3).Open()
+	s.Press(task+" Action: Clerk", "enter", "esc")
+	boldLabel := fmt.Sprint(paper.Run{Text: "Action:", Bold: true})
+	storytest.WantText(t, storytest.PrintedMinutes(s), strings.TrimPrefix(task, "Repairs:"), boldLabel)
+
+	bodies, err := meeting.After(s.M(), s.Backend.NewID)
+	s.Assert(err == nil, "there is no next meeting: %v", err)
+	actions := storytest.BuildMeeting(t, bodies).Directives
+	s.Assert(len(actions) == 1, "%d actions are carried", len(actions))
+	s.Assert(strings.HasPrefix(actions[0].Text, task) && actions[0].Owner == "Kit Moss", "got %+v", actions[0])
 }

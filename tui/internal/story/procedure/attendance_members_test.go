@@ -359,3 +359,28 @@ func TestQuorum_FixedNumberAppearsOnce(t *testing.T) {
 	s.Press("tab", "rule 12", "ctrl+s").Show(ui.AttendanceScreen).WantText(text.QuorumFixed, 4)
 	s.WantNot("4 (4)")
 }
+
+func TestMemberList_PreviewsClerkWithoutVote(t *testing.T) {
+	t.Parallel()
+	for keys, voters := range map[string]int{"f4": 3, "end x f4": 4} {
+		s := storytest.OpenOfType(t, lang.English, "board",
+			"Cllr Ada Reed, Chair", "Cllr Ben Holt", "Cllr Cy Marsh", "Mrs Di Frost, Clerk")
+		s.Want("no vote")
+		m := s.Press(story.Keys(keys)...).M()
+
+		got := m.QuorumAt(s.Now(), "").Members
+		s.Assert(got == voters, "after %q, %d members count, want %d", keys, got, voters)
+	}
+}
+
+func TestApologies_InSentenceMarkNobodyAbsent(t *testing.T) {
+	t.Parallel()
+	const reported, forNextTime = "Apologies were received from Cleo Vane and Dev Marsh.", "Apologies from Eva Thorn."
+	s := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Hall Committee", "3. Date of next meeting").
+		Begin(1, 2).Open()
+	s.Paste("The committee met last week.\n" + reported + "\nIt agreed new charges.")
+	s.Press("enter", "f4", "We meet again in a month.", "enter", forNextTime, "enter", "esc")
+
+	s.WantMinutes(reported, forNextTime)
+	s.Assert(s.M().Counted(meeting.Present) == 12, "%d members are present", s.M().Counted(meeting.Present))
+}

@@ -9,6 +9,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -152,4 +153,22 @@ func TestClosing_WarnsOfPlaceholderForOrganisation(t *testing.T) {
 	bodies[0] = created
 	story.Open(t, bodies).Press("f8", "enter", "f8").WantText(text.MissingOrganisation)
 	story.Open(t, story.Begun(5, 5)).Press("f8", "enter", "f8").WantNot(text.MissingOrganisation[lang.Vietnamese])
+}
+
+func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
+	t.Parallel()
+	bodies := storytest.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")
+	s := story.OpenMirrored(t, bodies).Press("f4")
+	s.WantText(text.DueReadMinutes)
+	s.WantNoEvents(func() { s.Press("f4").WantRoomOnTop("text", "Dự thảo biên bản") })
+	s.Press("pgdown").Want("Trang 2/", "PgDn", "F4  Biểu quyết")
+
+	story.Open(t, storytest.AtItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").
+		Want("F4  Biểu quyết")
+}
+
+func TestClosingItem_GoesToAdoptionWithoutAudience(t *testing.T) {
+	t.Parallel()
+	story.Open(t, storytest.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")).Press("f4").
+		Want("F4  Biểu quyết")
 }

@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // clusterAt returns a conference of four departments, whose second item has the given heading and is running.
@@ -176,4 +177,24 @@ func TestStartForm_ChangesMajorityAndKeepsAnswers(t *testing.T) {
 	r := s.Press("f4").M().Rounds[0]
 	s.Assert(r.Method == meeting.ShowOfHands && r.Rule.Threshold.Den == 3, "the vote is by %s: %+v", r.Method, r.Rule)
 	s.Assert(s.M().Titles[0].Rule.Source == "", "the rule still cites its source")
+}
+
+func TestNextHeads_AreProposedAsAgreedIfIntroduced(t *testing.T) {
+	t.Parallel()
+	for item, isAgreed := range map[string]bool{
+		"Giới thiệu Cụm trưởng, Cụm phó":             true,
+		"Đề cử Cụm trưởng":                           true,
+		"Giới thiệu Cụm trưởng theo Quyết định số 9": false,
+		"Công bố Cụm trưởng":                         false,
+	} {
+		s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. Khai mạc", "2. "+item, "3. Bế mạc").
+			Begin(1, 2).Open()
+		s.Press("f4", "Lê Văn Ổi", "f4")
+		if _, asks := s.App.Controls().Dialog().(*dialog.Confirm); asks {
+			s.Declare()
+		}
+
+		s.WantMinutes("Lê Văn Ổi làm")
+		s.Assert(strings.Contains(s.MinutesText(), "thống nhất") == isAgreed, "%s: %s", item, s.MinutesText())
+	}
 }

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -169,4 +170,34 @@ func TestHeads_MissingDateIsReportedButNoSigner(t *testing.T) {
 	s.Press("f7", "thieu so hoac ngay", "enter").Press("1/12/2020", "ctrl+s")
 	s.WantMinutes("năm 2020 cử Lê Mẫu")
 	s.Press("f7").WantNot("thiếu số")
+}
+
+func TestConciseMinutes_UncountedMotionClaimsNoFigures(t *testing.T) {
+	t.Parallel()
+	for sign, want := range map[string]string{
+		"+": "Hội nghị thông qua: Bầu Tổ kiểm phiếu.",
+		"-": "Hội nghị không thông qua: Bầu Tổ kiểm phiếu.",
+	} {
+		s := story.Open(t, append(story.Begun(5, 5), storytest.ConciseStyle))
+		s.Press("f5", "Bầu Tổ kiểm phiếu", "ctrl+s").CountHands(sign)
+		s.WantMinutes(want)
+	}
+}
+
+func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
+	t.Parallel()
+	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}
+	bodies := append(story.Begun(5, 5), storytest.ConciseStyle,
+		meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
+	want := append([]string{"Đồng chí Đặng Văn Mẫu, Thứ trưởng (để báo cáo)"}, meeting.DefaultRecipients()...)
+	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, want) {
+		t.Errorf("the default list became %q, want %q", got, want)
+	}
+
+	own := []string{"Như thành phần dự", "Lưu: hồ sơ Cụm"}
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Receiver = own })
+	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, own) {
+		t.Errorf("the secretary's list became %q", got)
+	}
 }

@@ -2,12 +2,14 @@ package procedure_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -135,4 +137,41 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 		s.Assert(it.Who != "Chair", "%s leads %q", it.Who, it.Name)
 	}
 	s.Assert(m.Items[0].Who == "President", "%q leads the first item", m.Items[0].Who)
+}
+
+func TestStaffAssembly_ClaimsNoSignaturesOnPact(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "can-bo", "1. Khai mạc", "2. Ký kết giao ước thi đua", "3. Bế mạc")
+	if !slices.Contains(agendaedit.PossibleBusiness(h.M), meeting.Placement{Part: meeting.Pledging}) {
+		t.Error("the secretary cannot ask for the row")
+	}
+
+	s := h.Begin(1, 2).Open()
+	s.Press("Hiệu trưởng và Chủ tịch Công đoàn cùng ký.", "enter", "f4")
+	s.Assert(s.M().RunningItem().Name == "Bế mạc", "the pact has a step")
+	s.WantMinutes("Công đoàn cùng ký.")
+	storytest.WantNotInMinutes(s, "đã ký", "giao ước thi đua năm")
+}
+
+func TestStaffAssembly_HasPactRowOnlyFromOwnTemplate(t *testing.T) {
+	t.Parallel()
+	for _, isOwn := range []bool{false, true} {
+		kind, last := meeting.TemplateOf("can-bo", meeting.Templates()), 0
+		if isOwn {
+			kind.Items = slices.Clone(kind.Items)
+			kind.Items[len(kind.Items)-2].Part = meeting.Pledging
+		}
+		setup := kind.For("Trường Mây").Setup(2020, story.StartTime, func() meeting.ID {
+			last++
+			return meeting.ID(fmt.Sprint("t", last))
+		})
+
+		s := story.Open(t, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
+		s.Assert(s.M().About(meeting.Pledging) == isOwn, "own template: %t; the plan is %v", isOwn, s.M().Plan())
+
+		s.Show(ui.AgendaScreen).Paste("1. Khai mạc\n2. Ký kết giao ước\n3. Bế mạc")
+		m := s.Press("home", "f4").M()
+		s.Assert(len(m.Items) == 3, "the agenda was not accepted")
+		s.Assert(m.ItemHas(m.Items[1], meeting.Pledging) == isOwn, "own template: %t; the plan is %v", isOwn, m.Plan())
+	}
 }

@@ -93,3 +93,23 @@ func TestFirstMemberList_ComesBackAfterEsc(t *testing.T) {
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])
 	s.Assert(len(m.Units) == 2, "there are %d members", len(m.Units))
 }
+
+func TestNominees_PastedHeadingsAreDropped(t *testing.T) {
+	t.Parallel()
+	h := clusterAt(t, "Bỏ phiếu đề nghị tặng Giấy khen cho 02 tập thể, cá nhân")
+	for list, want := range map[string]int{
+		"STT\tHọ và tên\tChức vụ\tThành tích nổi bật\n1\tKim Thị Phi\tKế toán\t\n2\tBùi Văn Trí\tThủ quỹ\t": 2,
+		"DANH SÁCH ĐỀ NGHỊ\nSTT\tĐơn vị\n1\tVụ Gió\n2\tCục Nắng":                                            2,
+		"STT\tTên tập thể\n1\tVụ Gió\nSTT\tHọ và tên\n1\tKim Thị Phi":                                       2,
+		"Vụ Gió\nHọ và tên\tChức vụ\nKim Thị Phi\tKế toán":                                                  2,
+		"H Bia Niê\tGiáo viên\tTổ 1\nY Moan\tGiáo viên\tTổ chuyên môn":                                      2,
+		"1. Lê Thị An\nVỤ GIÓ\nTT\tTên tập thể\tThành tích\n1\tCục Nắng\t":                                  3,
+		"Đại diện Sở Mây\tKhách mời\nChi đoàn\tThành viên":                                                  2,
+		"Tổ chuyên môn\nVăn phòng\nĐơn vị 1":                                                                3,
+	} {
+		s := h.Open().Press("f4")
+		s.Paste(list)
+		got := len(s.Press("f4").M().Titles[0].Nominees)
+		s.Assert(got == want, "%q gives %d nominees", list, got)
+	}
+}

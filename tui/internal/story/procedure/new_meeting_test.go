@@ -276,3 +276,14 @@ func TestMeetingTypes_StartWithAFewInUsersLanguage(t *testing.T) {
 	s.Want("Tổng kết cụm, khối thi đua", "Họp giao ban tháng", "Các loại khác")
 	s.WantNot("Đại hội đồng cổ đông")
 }
+
+func TestNewMeeting_CallsHeadsAsProgrammeDoes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, nil, story.StartAtHome).Press("+", "enter")
+	s.Paste("1. Khai mạc\n2. Giới thiệu Cụm trưởng, Cụm phó\n3. Bế mạc")
+	followStepsTo(s, "Tên cụm, khối")
+	s.Press("Cụm Mây", "f4")
+
+	info := storytest.LastMeeting(s).Info
+	s.Assert(info.Head == "Cụm trưởng" && info.Deputy == "Cụm phó", "the posts are %q and %q", info.Head, info.Deputy)
+}

@@ -263,3 +263,18 @@ func TestLatecomer_MenuAsksWho(t *testing.T) {
 	s.Press("down", "enter")
 	s.Assert(s.M().Units[4].Status == meeting.Present, "the member is %+v", s.M().Units[4])
 }
+
+func TestTellers_FormReopensAfterEveryName(t *testing.T) {
+	t.Parallel()
+	for _, finish := range []string{"f4", "esc"} {
+		s := story.OpenMirrored(t, storytest.AtItemOfType(meeting.Tellers, "Bầu Tổ kiểm phiếu")).Press("f4", "f4")
+		for i, save := range [][]string{{"f4"}, {"enter", "enter"}, {"ctrl+s"}, {"f4"}} {
+			s.Press([]string{"Bùi Mẫu", "Đỗ Thử", "Ngô Giả", "Lý Ví"}[i]).Press(save...)
+			tellers := s.M().With(meeting.HeadTeller, meeting.Teller)
+			s.Assert(len(tellers) == i+1, "after %v, the tellers are %v", save, tellers)
+			s.WantStrip("Họ tên")
+		}
+		s.WantStrip("Không còn ai, làm tiếp")
+		s.WantNoEvents(func() { s.Press(finish).WantStrip("Biểu quyết") })
+	}
+}

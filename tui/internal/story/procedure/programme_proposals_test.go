@@ -1,8 +1,6 @@
 package procedure_test
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -91,112 +89,6 @@ func TestGuestForm_TakesOfficeApartFromName(t *testing.T) {
 	}
 }
 
-func TestPreview_ProposesMotionThatTitleAnnounces(t *testing.T) {
-	t.Parallel()
-	titles := []struct {
-		title   string
-		motions []string
-	}{
-		{"Thảo luận, thông qua Báo cáo", []string{"Thông qua Báo cáo"}},
-		{"Tham luận, thảo luận và thông qua Quy chế", []string{"Thông qua Quy chế"}},
-		{"Biểu quyết thông qua Kế hoạch; thông qua Dự toán", []string{"Thông qua Kế hoạch", "thông qua Dự toán"}},
-		{"Tuyên truyền thông qua mạng xã hội", nil},
-		{"Motion 2 – that fees rise", []string{"That fees rise"}},
-		{"Motion: 27/4", nil},
-		{"Motion on the roof", nil},
-	}
-	var agenda []string
-	for i, c := range titles {
-		agenda = append(agenda, fmt.Sprintf("%d. %s", i+1, c.title))
-	}
-	s := createConference(t, officialHead+strings.Join(agenda, "\n"))
-
-	m := storytest.LastMeeting(s)
-	for i, c := range titles {
-		got := m.PlannedMotions(m.Items[i])
-		s.Assert(slices.Equal(got, c.motions), "%q has the motions %q", c.title, got)
-		s.Assert(m.ChosenMotions(m.Items[i]) == nil, "the motion of %q counts as the secretary's", c.title)
-	}
-}
-
-func TestPlannedMotion_OpensWithWordsOfItsTitle(t *testing.T) {
-	t.Parallel()
-	s := planOwnAgenda(t, "annual", "1. Welcome", "2. Motion to raise the subscription to £30").Press("f4")
-	renamed := s.M().Items[1].NewItem
-	renamed.Name = "Motion to raise the subscription to £35"
-
-	m := s.M()
-	storytest.TryToRecord(m, m.EventsToChangeItem(meeting.ItemChanged{NewItem: renamed})...)
-	got := m.Proposed(m.Items[1])
-	s.Assert(got == "To raise the subscription to £35", "after renaming, the motion is %q", got)
-
-	storytest.PressNextUntil(s, "To raise")
-	s.Press("f4").WantRow("Motion  ", "To raise the subscription to £30")
-}
-
-// Older records have this event alone, and its motion was the secretary's own.
-func TestItemChanged_LeavesAnnouncedMotionOnReplay(t *testing.T) {
-	t.Parallel()
-	m := planOwnAgenda(t, "annual", "1. Welcome", "2. Motion to raise fees").Press("f4").M()
-	renamed := m.Items[1].NewItem
-	renamed.Name = "Fees"
-
-	storytest.TryToRecord(m, meeting.ItemChanged{NewItem: renamed})
-	if got := m.PlannedMotions(m.Items[1]); m.Items[1].Name != "Fees" || !slices.Equal(got, []string{"To raise fees"}) {
-		t.Errorf("%q has the motions %q", m.Items[1].Name, got)
-	}
-}
-
-func TestItemForm_RewordsAnnouncedMotion(t *testing.T) {
-	t.Parallel()
-	s := planOwnAgenda(t, "annual", "1. Motion to raise fees", "2. Roof").Press("f4")
-	s.Show(ui.AgendaScreen).Press("home", "ctrl+e", "ctrl+u").Type("Motion to cut fees")
-
-	m := s.Press("f4").M()
-	got := m.PlannedMotions(m.Items[0])
-	s.Assert(slices.Equal(got, []string{"To cut fees"}), "the motions are %q", got)
-}
-
-func TestReplaceAll_ReachesAnnouncedMotion(t *testing.T) {
-	t.Parallel()
-	b := planBoard(t, lang.English, usualPeople, "1. Welcome", "2. Motion to pay 500")
-	b.begin(0)
-	b.record(storytest.TypedText(b.item(0).ID, "It costs 500."))
-
-	b.replaceAll("500", "550")
-	got := b.M().PlannedMotions(b.item(1))
-	b.Assert(slices.Equal(got, []string{"To pay 550"}), "the motions are %q", got)
-}
-
-func TestRetypedHeading_RewordsAnnouncedMotion(t *testing.T) {
-	t.Parallel()
-	b := planBoard(t, lang.English, usualPeople, "1. Welcome", "2. Motion to pay")
-	b.begin(0)
-	b.begin(1)
-	b.findInMinutes("Motion to pay")
-	b.Press(" rent", "esc")
-
-	got := b.M().PlannedMotions(b.item(1))
-	b.Assert(slices.Equal(got, []string{"To pay rent"}), "%q has the motions %q", b.item(1).Name, got)
-}
-
-func TestPreview_MarksLetterheadAsUsed(t *testing.T) {
-	t.Parallel()
-	s := story.Open(t, nil).Press("+", "enter")
-	s.Paste(officialHead + "1. Khai mạc\n2. Bế mạc")
-
-	s.Want("Thông tin cuộc họp: SỞ MÂY")
-}
-
-func TestPreview_ProposesOneSeatForPresidingOfficer(t *testing.T) {
-	t.Parallel()
-	s := planOwnAgenda(t, "annual",
-		"1. Election of the President", "2. Election of the Chairman", "3. Election of Trustees")
-
-	s.Want("Vote: President · 1 seat", "Vote: Chairman · 1 seat")
-	s.WantRow("Vote: Trustees", text.HowManySeats[lang.English])
-}
-
 func TestClosing_NamesElectionWithoutSeats(t *testing.T) {
 	t.Parallel()
 	m := planOwnAgenda(t, "annual", "1. Election of Trustees", "2. Roof").Press("home", "f4").M()
@@ -209,23 +101,6 @@ func TestClosing_NamesElectionWithoutSeats(t *testing.T) {
 	}
 
 	story.OpenIn(t, lang.English, bodies).Choose(text.CloseMeetingName).Want("Not put to the vote: Trustees")
-}
-
-func TestPreview_LeavesRemarksInTitles(t *testing.T) {
-	t.Parallel()
-	s := planOwnAgenda(t, "board", "1. Apologies (if any)", "2. Roof (to follow)", "3. Accounts (Treasurer)")
-
-	var got []string
-	for _, it := range s.Press("ctrl+t", "f4", "f4").M().Items {
-		got = append(got, it.Name+"|"+it.Who)
-	}
-	want := []string{"Apologies (if any)|", "Roof (to follow)|", "Accounts|Treasurer"}
-	s.Assert(slices.Equal(got, want), "the items are %q", got)
-}
-
-func TestPreview_KeepsBulletOfSubItem(t *testing.T) {
-	t.Parallel()
-	planOwnAgenda(t, "board", "1. Repairs", "   - Roof", "   + Gate", "2. Close").Want("- Roof", "+ Gate")
 }
 
 func TestChecklist_GivesMajorityWithoutConfirmingIt(t *testing.T) {

@@ -188,3 +188,13 @@ func TestSpeakers_SpeechEndsWithItem(t *testing.T) {
 	s.Show(ui.AgendaScreen).Press("enter")
 	s.Assert(s.M().Speaking() != nil && s.M().RunningItem() != nil, "beginning an item ended the speech")
 }
+
+func TestSpeaker_AmbiguousSearchWaits(t *testing.T) {
+	t.Parallel()
+	s := atDirections(t, "").Press("f4", "van", "enter", "Ưu tiên việc tồn đọng.", "enter")
+	s.Want("“van”")
+	s.Assert(s.ItemText(0) == "Ưu tiên việc tồn đọng.", "the minutes have %q", s.ItemText(0))
+
+	s.Press("f4", "ctrl+u", "khach", "enter", "f4", "down", "down", "enter")
+	wantAssigners(s, "Mai Văn Khách")
+}

@@ -152,3 +152,15 @@ func TestDirections_IncludeStoredNoteOnAddress(t *testing.T) {
 	wantDirections(t, storytest.BuildMeeting(t, append(beforeAddress(), meeting.SpeechQueued{NewSpeech: speech},
 		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechNoted{Speech: "s", Note: direction, Markup: true})), direction)
 }
+
+func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
+	t.Parallel()
+	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
+		Guest: meeting.Guest{ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"}},
+	})
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Đặng Văn Mẫu" })
+	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter")
+	s.Press("end").WantStrip("Cứ gõ: mỗi đoạn là một ý kiến")
+	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "esc").WantNot("mới thi đua", "điển hình")
+	s.Assert(len(s.M().Directives) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Directives)
+}

@@ -3,7 +3,6 @@ package typing_test
 import (
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -164,59 +163,6 @@ func TestHandover_ComparesSignedEditsAndFormalCorrections(t *testing.T) {
 	c.Press("enter").Want(text.HandedOver[c.lang])
 }
 
-func TestEditedResults_IgnoreOnlyCaseAndPunctuation(t *testing.T) {
-	t.Parallel()
-	c := newEditingCase(t, vietnameseCase)
-	c.record(meeting.EditToListDecisions())
-	for _, key := range []meeting.EntryKey{"vote/m", meeting.DecisionsListingKey} {
-		e := meeting.EntryEdit{Key: key}
-		e.Was = entryOf(c.M(), key).GeneratedLines
-		for with, differs := range map[string]bool{"500, TRIỆU": false, "500 triều": true, "5,00 triệu": true} {
-			e.Lines = strings.Split(strings.Replace(strings.Join(e.Was, "\n"), "500 triệu", with, 1), "\n")
-			m := c.with(meeting.MinutesEdited{Entries: []meeting.EntryEdit{e}})
-			c.Assert((minutes.EditedResults(c.lang, m, []string{"news"}) != nil) == differs, "%s with %q", key, with)
-		}
-	}
-}
-
-func TestReplaceAll_SplitsNoNumberButCrossesBold(t *testing.T) {
-	t.Parallel()
-	c := newEditingCase(t, englishCase)
-	c.record(storytest.TypedText(story.ItemID(3), "Bids: 1,500, 500.25, 2 500 and **500** pounds."))
-	k := reviser{s: c.edit("Bids")}
-	k.replaceAll("500", "550")
-	c.Press("ctrl+f", "and 550", "tab", "or 550", "enter", "esc", "esc")
-	c.Assert(c.ItemText(2) == "Bids: 1,500, 500.25, 2 500 or **550** pounds.", "the text is %q", c.ItemText(2))
-	storytest.WantDocument(t, paper.Conclusions(c.M()), "550 pounds")
-}
-
-func TestReplaceAll_MakesNoTermOfRespeltName(t *testing.T) {
-	t.Parallel()
-	c := newEditingCase(t, vietnameseCase)
-	c.record(meeting.GuestChanged{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Hà Thị Thư"}}},
-		meeting.GuestChanged{Guest: meeting.Guest{ID: "g2", Person: meeting.Person{Name: "Tổ văn thư"}}})
-	c.edit("Zeta").Press("ctrl+f", "Thư", "tab", "Thu", "ctrl+a").Resize(100, 40)
-	c.Want("[✓] Hà Thị [Thư → Thu]", "[ ] Tổ văn [thư → Thu]", "[ ] [Thư → Thu]", "[THƯ → THU] KÝ")
-
-	c.Press("enter")
-	wantPrinted(t, c.Story, 1, "Hà Thị Thu", "THƯ KÝ")
-	c.Assert(c.M().HouseStyle.Terms == nil, "the name became a term")
-}
-
-func TestReplaceAll_ListsTermInEveryDocument(t *testing.T) {
-	t.Parallel()
-	c := newEditingCase(t, vietnameseCase)
-	c.edit("Zeta").Press("ctrl+f", "Hội nghị", "tab", "Đại hội", "ctrl+a")
-
-	seen := c.Screen()
-	for range 12 {
-		seen += c.Press("pgdown").Screen()
-	}
-	for _, want := range []string{"PgDn", "[Hội nghị → Đại hội] kết thúc", "Tin ngắn:"} {
-		c.Assert(strings.Contains(seen, want), "the preview lacks %q", want)
-	}
-}
-
 func TestTidying_CorrectsNoMotion(t *testing.T) {
 	t.Parallel()
 	const motion = "Lập tổ quỹ gồm Hà Thị Cúc và kế toán"
@@ -226,107 +172,4 @@ func TestTidying_CorrectsNoMotion(t *testing.T) {
 	c.edit("Zeta").Choose(text.TidyName).Press("enter", "ctrl+z", "ctrl+y", "esc")
 	wantPrinted(t, c.Story, 1, "gồm bà Hà Thị Cúc")
 	c.Assert(c.M().Round("n").Subject == motion, "the motion is %q", c.M().Round("n").Subject)
-}
-
-func TestReplaceAll_ReachesOrganisationAwardsSpeechesAndActions(t *testing.T) {
-	t.Parallel()
-	c := newEditingCase(t, vietnameseCase)
-	info := c.M().Info
-	info.Cluster = "Cụm thi đua Ngành"
-	c.record(c.M().ChangeInfo(info), meeting.DecisionMade{ID: "d", Text: "Lập quỹ Ngành"},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Lê Thử", Topic: "Việc Ngành"}},
-		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechEnded{Speech: "s"},
-		meeting.SpeechNoted{Speech: "s", Note: "Khen Ngành"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a", Text: "Báo Ngành", Owner: "Ban Ngành"}},
-		meeting.Closed{Draft: true})
-	before := everyDocument(t, c.M())
-
-	k := reviser{s: c.edit("Zeta")}
-	k.replaceAll("Ngành", "Ngạnh")
-	wantInNoDocument(t, c.M(), "Ngành")
-	c.Press("ctrl+z")
-	c.wantDocuments(before)
-}
-
-func TestReplaceAll_CountsGeneratedMatchesThatStay(t *testing.T) {
-	t.Parallel()
-	c := newEditingCase(t, englishCase)
-	c.WantNoEvents(func() { c.edit("Zeta").Press("ctrl+f", "were chosen", "tab", "won", "ctrl+a") })
-	c.WantMessage(text.ReplaceLeft.In(c.lang, 1))
-}
-
-func TestReplaceAll_HidesPreviewFromRoom(t *testing.T) {
-	t.Parallel()
-	for _, seed := range []uint64{englishCase, confidentialCase} {
-		c := newEditingCase(t, seed)
-		c.previewReplacement()
-		f := c.App.Controls().Frame()
-		f.HidesNotes = true
-		mirrored, _ := c.App.Controls().Dialog().View(f)
-		c.Assert(!strings.Contains(mirrored, "Zeta"), "a mirrored screen shows\n%s", mirrored)
-		c.Press("f9").WantNot("Zeta Two")
-	}
-}
-
-func TestReplaceAll_UndoesAndRedoesHeadingsAndDetails(t *testing.T) {
-	t.Parallel()
-	s := typePage(t, "Present: Ann Reed, Bo Lund", "# Reed beds", "Action: Ann Reed to cut them")
-	s.Press("esc")
-	s.Backend.Record(t, s.MeetingIDs()[0], s.Clock, carriedMotion("m", "To thank Ann Reed")...)
-	restartOnPage(s)
-	before := fmt.Sprint(everyDocument(t, storytest.LastMeeting(s)))
-
-	k := reviser{s: s}
-	k.replaceAll("Reed", "Reid")
-	wantInNoDocument(t, storytest.LastMeeting(s), "Reed")
-	s.Press("ctrl+z").Assert(fmt.Sprint(everyDocument(t, storytest.LastMeeting(s))) == before, "%s", wholePage(t, s))
-	s.Press("ctrl+y")
-	wantInNoDocument(t, storytest.LastMeeting(s), "Reed")
-
-	s.Press("ctrl+f", "cut them", "esc", " back", "esc")
-	restartOnPage(s)
-	s.WantNoEvents(func() { s.Press("ctrl+z") })
-	s.WantMessage(text.UndoTextChanged[lang.English])
-}
-
-func TestResolution_IsSecretarysOwnText(t *testing.T) {
-	t.Parallel()
-	const own = "NGHỊ QUYẾT\nĐại hội Chi bộ Mây\nĐại hội quyết nghị:\n1. Kết nạp 03 đảng viên.\n2. Giao Chi ủy làm./."
-	for _, isPasted := range seeded.Sample([]bool{true, false}) {
-		s := newEditingCase(t, vietnameseCase)
-		info := s.M().Info
-		info.Form.Called = "đại hội"
-		s.record(append(carriedMotion("n", "Thông qua Nghị quyết Đại hội"), s.M().ChangeInfo(info),
-			meeting.Closed{Draft: true})...)
-		isToSign := func() bool { return slices.Contains(paper.SetToSign.Documents(s.M()), "resolution") }
-		s.Assert(!isToSign(), "a composed resolution is to be signed")
-
-		s.Backend.Reports = map[string]string{"nq.txt": own}
-		s.Press("esc", "f7", "nghi quyet", "enter")
-		if isPasted {
-			s.Paste(own)
-		} else {
-			s.Press("nq.txt", "enter")
-		}
-		d := paper.Resolution(s.M())[0]
-		s.Assert(isToSign() && !d.Draft && len(d.Signatures) > 0 && len(d.Body) == 3, "the resolution is %+v", d)
-		storytest.WantInDocument(t, d, "NGHỊ QUYẾT", "Đại hội Chi bộ Mây", "Giao Chi ủy làm./.")
-
-		s.Resize(100, 40)
-		s.Press("esc", "f7", "nghi quyet", "enter").Want("Kết nạp 03 đảng viên", "Theo hồ sơ:")
-	}
-}
-
-func TestComposedResolution_NeverSaysThatItWasAdopted(t *testing.T) {
-	t.Parallel()
-	forEditingCases(t, 8, func(c editingCase) {
-		info := c.M().Info
-		info.Form.Called = "đại hội"
-		before := c.with(c.M().ChangeInfo(info), meeting.ItemBegun{Item: story.ItemID(5)})
-		after := before.AsOf(before.Head().Seq)
-		storytest.TryToRecord(after, carriedMotion("n", "Thông qua Nghị quyết Đại hội")...)
-
-		was, now := fmt.Sprint(paper.Resolution(before.Public())), fmt.Sprint(paper.Resolution(after.Public()))
-		c.Assert(after.Matter("n") == meeting.OwnResolution && was == now, "the vote changed\n%s\nto\n%s", was, now)
-	})
 }

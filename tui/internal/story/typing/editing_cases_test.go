@@ -17,8 +17,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/meeting/paper/document"
-	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -171,42 +169,6 @@ func TestOwnSentence_AboutPartOfMeetingReplacesNothing(t *testing.T) {
 	wantPrinted(t, s, 1, "called to order at 6:29", "adjourned at 6:32", "closed session", "public comment")
 }
 
-func TestEditedResult_IsMarkedAndShownAtExport(t *testing.T) {
-	t.Parallel()
-	s := openClosedMeeting(t, "township-board", lang.English)
-	s.Press("ctrl+f", "report” was adopted", "esc", "ctrl+w", "rejected", "down", "down", "down")
-	s.WantRow("was rejected", "!│")
-	s.Want("The record says:")
-	s.Press("ctrl+f", "To approve the claims", "esc", "ctrl+a", "ctrl+a", "ctrl+x", "esc")
-	s.Press("f7", "to sign", "enter")
-	s.WantWrapped("You wrote: The motion “To accept the clerk's report” was rejected")
-	s.WantWrapped("The record says: The motion “To accept the clerk's report” was adopted")
-	s.Want(text.EntryYouLeftOut[lang.English])
-	s.Assert(len(s.Backend.Exported) == 0, "the minutes were exported unseen")
-	s.Press("enter")
-	s.Assert(len(s.Backend.Exported) > 0 && len(s.M().Alterations()) == 2, "alterations: %v", s.M().Alterations())
-}
-
-func TestEditedElectionHeading_IsShownAtExport(t *testing.T) {
-	t.Parallel()
-	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
-	k.at("b) Bầu Phó Bí thư", "end", " lâm thời", "esc", "f7", "enter")
-	k.s.WantText(text.EditedResultsTitle)
-	k.s.Want("b) Bầu Phó Bí thư chi bộ lâm thời")
-	k.s.Assert(len(k.s.Backend.Exported) == 0, "the minutes were exported unseen")
-}
-
-func TestEditedConfidentialResult_IsShownOnlyWithConfidentialMinutes(t *testing.T) {
-	t.Parallel()
-	s := openClosedMeeting(t, "township-board", lang.English)
-	s.Press("ctrl+f", "report” was adopted", "esc", "ctrl+w", "rejected").Choose(text.ConfidentialName).Press("ctrl+s")
-	s.Press("f7", paper.Title(paper.ConfidentialKind)[lang.English], "enter")
-	s.WantWrapped("You wrote: The motion “To accept the clerk's report” was rejected")
-	s.Assert(len(s.Backend.Exported) == 0, "the minutes were exported unseen")
-	s.Press("esc", "f7", "to sign", "enter").WantNot("You wrote")
-	s.Assert(len(s.Backend.Exported) > 0, "the public minutes were not exported")
-}
-
 func TestGeneratedLine_ReturnsWithUndo(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{"x", "backspace", "delete", "ctrl+a delete", "ctrl+a ctrl+x", "enter", "ctrl+u"} {
@@ -217,36 +179,6 @@ func TestGeneratedLine_ReturnsWithUndo(t *testing.T) {
 		s.Press("ctrl+z").WantNot("!│")
 		s.Press("esc")
 		s.Assert(wholePage(t, s) == before, "%s was not undone", keys)
-	}
-}
-
-func TestReplaceAll_NeverMakesTermOfOutcome(t *testing.T) {
-	t.Parallel()
-	for _, pair := range [][2]string{
-		{"adopted", "lost"}, {"unanimously", "narrowly"}, {"motion", "no motion"}, {"Present", "Excused"},
-	} {
-		k := reviser{s: openClosedMeeting(t, "township-board", lang.English)}
-		k.replaceAll(pair[0], pair[1])
-		k.s.Assert(k.s.M().HouseStyle.Terms == nil, "%q became a term", pair[0])
-		for _, section := range paper.MinutesSections(k.s.M()) {
-			for _, e := range section.Entries {
-				k.s.Assert(!e.IsEditedResult(), "%s has %q", e.Key, e.Lines)
-			}
-		}
-	}
-}
-
-func TestTerm_CannotChangeOutcomeOfLaterVote(t *testing.T) {
-	t.Parallel()
-	m := openClosedMeeting(t, "party-congress", lang.Vietnamese).M()
-	before := everyDocument(t, m)
-	m.HouseStyle.Terms = []meeting.Term{
-		{Old: "Trúng cử", New: "Trượt"}, {Old: "trúng cử", New: "trượt"}, {Old: "nhất trí", New: "phản đối"},
-	}
-	for file, content := range everyDocument(t, m) {
-		if content != before[file] && !strings.Contains(file, "dieu-hanh") { // the chair's script reports nothing
-			t.Errorf("%s has changed:\n%s", file, content)
-		}
 	}
 }
 
@@ -286,32 +218,6 @@ func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
 	k.s.Assert(everyDocument(t, m)["bien-ban-hoi-nghi"] != "", "a term has changed the name of a file")
 	data, err := json.Marshal(export.DataOf(m))
 	k.s.Assert(err == nil && !bytes.Contains(data, []byte(`"terms"`)), "the JSON has terms (%v)", err)
-}
-
-func TestReplaceAll_IsReversedByOneUndo(t *testing.T) {
-	t.Parallel()
-	for _, pair := range seeded.Sample([][2]string{
-		{"Hội nghị", "Đại hội"}, {"Tổ trưởng", "Trưởng ban"}, {"Thử", "Thứ"}, {"Khoa", "Viện"}, {"VT", "VP"},
-	}) {
-		k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
-		before := everyDocument(t, k.s.M())
-		k.replaceAll(pair[0], pair[1])
-		k.s.Assert(!strings.Contains(wholePage(t, k.s), pair[0]), "%q is left in\n%s", pair[0], wholePage(t, k.s))
-		k.press("ctrl+z")
-		for file, content := range everyDocument(t, k.s.M()) {
-			k.s.Assert(content == before[file], "%q: %s is now\n%s", pair[0], file, content)
-		}
-	}
-}
-
-func TestRenamedWinner_ReprintsNoEditedResult(t *testing.T) {
-	t.Parallel()
-	k := reviser{s: openClosedMeeting(t, "party-congress", lang.Vietnamese)}
-	k.at("Trúng cử Chi ủy", "Kết quả: ")
-	k.replaceAll("Phí Văn Giả", "Phùng Quang Thật")
-	k.press("Ghi nhầm tên", "enter")
-	wantPrinted(t, k.s, 1, "Trúng cử Chi ủy", "lúc đầu được ghi là “Phí Văn Giả”",
-		"| :---: | --- | :---: | :---: |\n| 1 | Trần Thị Mẫu - Bí thư | 15 | 93,75% |\n| 2")
 }
 
 func TestHouseStyleForm_RemovesTerm(t *testing.T) {
@@ -384,31 +290,4 @@ func TestRenumberedHeading_IsRenamedWithoutItsNumber(t *testing.T) {
 	k.at("2. Thảo luận", "end", " chung", "esc")
 	wantPrinted(t, k.s, 1, "# 2. Thảo luận chung")
 	k.s.Assert(k.s.M().Items[2].Name == "Thảo luận chung", "the item is %q", k.s.M().Items[2].Name)
-}
-
-func TestReplaceAll_ReachesHeadsSignatureAndProgramme(t *testing.T) {
-	t.Parallel()
-	bodies := append(story.WithScores(story.Begun(5, 5)), meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Lê Thử"}}},
-		meeting.Closed{Draft: true})
-	k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
-	k.replaceAll("Trưởng Cụm", "Cụm trưởng")
-	k.replaceAll("Hội trường", "Phòng họp")
-	wantInNoDocument(t, k.s.M(), "Trưởng Cụm", "Hội trường")
-}
-
-func TestRewordedElection_KeepsOnlyItsResultShaded(t *testing.T) {
-	t.Parallel()
-	counted := story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-")
-	s := story.OpenIn(t, lang.English, story.InEnglish(t, counted))
-	s.Press("f4", "enter").Show(ui.MinutesScreen)
-	roles := func() (roles []document.Role) {
-		for _, b := range paper.Minutes(s.M()).Body {
-			roles = append(roles, document.RoleOf(b))
-		}
-		return roles
-	}
-	before := roles()
-	s.Press("ctrl+f", "following were", "esc", " duly", "esc").WantMinutes("following were duly")
-	s.Assert(slices.Contains(before, document.DecisionRole) && slices.Equal(roles(), before), "roles: %v", roles())
 }

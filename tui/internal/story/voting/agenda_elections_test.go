@@ -1,7 +1,6 @@
 package voting_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -47,97 +46,6 @@ func nominatingTreasurer(t *testing.T, nominees ...string) *story.Story {
 	return s
 }
 
-func TestNomineePicker_MinusWithdrawsSelectedNominee(t *testing.T) {
-	s := nominatingTreasurer(t, "boris", "cleo", "dev").Press("down", "down")
-	s.Want("▸ ✓ Boris Quill")
-	s.Assert(strings.Contains(s.Footer(), "withdraw"), "the footer names no key for withdrawing")
-
-	m := s.Sign("-").Press("f4").M()
-	got := meeting.Names(m.Candidates(m.Titles[0]))
-	s.Assert(slices.Equal(got, []string{"Cleo Vane", "Dev Marsh"}), "the candidates are %q", got)
-}
-
-func TestNomineePicker_MovesSelectedNominee(t *testing.T) {
-	m := nominatingTreasurer(t, "boris", "cleo", "dev").Press("down", "down", "ctrl+down", "ctrl+down").M()
-	got := meeting.Names(m.Candidates(m.Titles[0]))
-	if !slices.Equal(got, []string{"Cleo Vane", "Dev Marsh", "Boris Quill"}) {
-		t.Errorf("the candidates are %q", got)
-	}
-}
-
-func TestNomineePicker_MinusAsksWhoUnlessNomineeIsSelected(t *testing.T) {
-	for _, keys := range [][]string{nil, {"down"}} { // Alma is no nominee
-		s := nominatingTreasurer(t, "boris", "cleo").Press(keys...).Sign("-")
-		s.WantNoEvents(func() { s.Press("f4") })
-		m := s.Press("boris", "enter", "f4").M()
-		got := meeting.Names(m.Candidates(m.Titles[0]))
-		s.Assert(slices.Equal(got, []string{"Cleo Vane"}), "the candidates are %q", got)
-	}
-}
-
-func TestUnopposedPosts_TakeFourKeysEach(t *testing.T) {
-	s := storytest.PasteAgendaFor(t, lang.English, "annual", func(setup *meeting.Setup) {
-		for i, name := range []string{"Alma Reed", "Boris Quill", "Cleo Vane", "Dev Marsh", "Eva Thorn"} {
-			setup.Units = append(setup.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: name})
-		}
-	}, "1. Election of committee", "2. Kites").Begin(1).Open()
-
-	for i, post := range []string{"Treasurer", "Webmaster", "Kit Officer", "Bosun", "Archivist"} {
-		nominee := s.M().Units[i].Name
-		keys, _ := perform(s.Press(ui.ElectionKey), "{"+post+"} f4 {"+nominee+"} enter f6 enter")
-		s.Assert(keys <= 4, "%s took %d keys", post, keys)
-		wantPrinted(s, nominee+" was elected unopposed")
-		storytest.WantStep(s, lang.English, text.DueItem, "2", "Kites")
-	}
-	s.Press("f8").WantNot("Committee")
-}
-
-func TestUnopposedPost_DoubledKeyDeclaresNothing(t *testing.T) {
-	for _, keys := range []string{"enter enter", "f4 f4", "enter f4 f4", "enter f6 f6"} {
-		s := nominatingTreasurer(t).Press("boris").Press(strings.Fields(keys)...)
-		s.Assert(len(s.M().Titles[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s declares a result", keys)
-
-		s = storytest.PasteAgenda(t, lang.English, "annual", "1. Kites").Begin(1).Open()
-		s.Press(ui.ElectionKey, "Bosun", "f4", "Wren Quill", "ctrl+y").Press(strings.Fields(keys)...)
-		s.Assert(len(s.M().Titles[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s fills an added post", keys)
-	}
-	nominatingTreasurer(t, "boris").Want(text.UnopposedElect[lang.English])
-	nominatingTreasurer(t, "boris", "cleo").WantNot(text.UnopposedElect[lang.English])
-}
-
-func TestNewPost_PlusStartsNoName(t *testing.T) {
-	s := storytest.PasteAgenda(t, lang.English, "annual", "1. Kites").Begin(1).Open()
-	s.Press(ui.ElectionKey, "Bosun", "f4").Want("Nominate: Bosun")
-	s.Sign("+")
-	s.Press("Wren Quill", "enter", "ctrl+y")
-	nominees := s.M().Titles[0].Nominees
-	s.Assert(len(nominees) == 1 && nominees[0].Name == "Wren Quill", "the nominees are %+v", nominees)
-}
-
-func TestNewPost_ReplacesOnlyCollectiveElection(t *testing.T) {
-	for heading, want := range map[string]string{
-		"Election of the committee": "Bosun", "Election of officers": "Bosun",
-		"Election of trustees": "Bosun, Trustees", "Election of Treasurer and committee": "Bosun, Treasurer, Committee",
-		"Election of Committee (5 places)": "Bosun, Committee",
-	} {
-		s := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome").Open().GoTo(ui.AgendaScreen)
-		s.Paste("1. " + heading)
-		s.Press("home", "f4")
-		s = (&storytest.Sitting{T: t, M: s.M()}).Begin(1).Open()
-		before := s.M().Plan()
-
-		s.Press(ui.ElectionKey, "Bosun", "f4").Want("Nominate: Bosun")
-		if strings.HasSuffix(heading, "the committee") {
-			s.Want(text.PostsReplace.In(lang.English, "Committee"))
-		}
-		storytest.WantStep(s.Press("esc"), lang.English, text.DueNominate, "Bosun")
-		m, f := s.M(), s.App.Controls().Frame()
-		got := ui.JoinNames(m.Plan(), func(p meeting.Placement) string { return text.BusinessName(f, m, p) })
-		s.Assert(got == want, "under %q, the elections are %s", heading, got)
-		s.Assert(slices.Equal(s.Press("ctrl+z").M().Plan(), before), "undoing does not restore the plan")
-	}
-}
-
 func TestElections_FollowAgenda(t *testing.T) {
 	s := storytest.PasteAgenda(t, lang.English, "annual",
 		"1. Election of President", "2. Election of Secretary", "3. Election of Treasurer").Begin(1).Open()
@@ -147,23 +55,6 @@ func TestElections_FollowAgenda(t *testing.T) {
 	tabs := strings.Join(strings.Fields(s.GoTo(ui.NominationsScreen).Screen()), " ")
 	s.Assert(strings.Contains(tabs, "President Secretary Treasurer"), "the tabs are out of order")
 	s.Press("right").Sign("+").Want("Nominate: Secretary")
-}
-
-func TestCastingVote_ReturnsToDeclaration(t *testing.T) {
-	for _, keys := range []string{"", "esc"} { // from the question, and from the page below it
-		s := story.OpenIn(t, lang.English, clubOfTwenty())
-		perform(s, moveMotion+"enter {10 10} f4 "+keys+" +")
-		s.Want(text.DeclareQuestion[lang.English])
-		s.Press("enter", "f4")
-		s.Assert(s.M().Rounds[0].State == meeting.Open, "a doubled key declares the result")
-		wantPrinted(s.Press("ctrl+y"), "casting vote")
-	}
-}
-
-func TestTie_CastingFindsChairsDecision(t *testing.T) {
-	s := story.OpenIn(t, lang.English, clubOfTwenty("Clerk"))
-	perform(s, "f4 {cleo} enter {dev} enter f4 f4 right f4 {10} enter {10} f4 enter f4 {casting}")
-	s.Want("▸ The Chair decides")
 }
 
 func TestDecisions_CrossElectionThatElectsNobody(t *testing.T) {

@@ -8,10 +8,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
-	"thuky/tui/internal/text"
 )
 
 // withAmendmentForm returns a meeting in which the form for an amendment to moveMotion is open.
@@ -61,106 +59,6 @@ func wantInForce(s *story.Story, want ...string) {
 	s.Assert(fmt.Sprint(got) == fmt.Sprint(want), "the decisions in force are %q, want %q", got, want)
 }
 
-func TestAmendment_IsMinutedAsTyped(t *testing.T) {
-	t.Parallel()
-	for keys, resolution := range map[string]string{
-		"":                          "That a shed be built.",
-		"up enter":                  "That a shed be built.",
-		"up right { in May.} enter": "That a shed be built in May.",
-	} {
-		s := withAmendmentForm(t)
-		perform(s, "{To add a date.} enter {cleo} enter {dev} enter {12 8} f4 enter f4")
-		s.WantRow(text.FinalWords[lang.English], "That a shed be built")
-		perform(s, keys+" {15 5} f4 enter")
-		result := "RESOLVED: " + resolution + " Carried as amended, 15 for"
-		if resolution == "That a shed be built." { // the words are above
-			result = "The motion was carried as amended, 15 for"
-		}
-		wantInMinutes(s, "MOTION: That a shed be built. Proposed by Alma",
-			"AMENDMENT: To add a date. Proposed by Cleo Vane, seconded by Dev Marsh. Carried, 12 for",
-			result)
-	}
-}
-
-func TestAmendment_MayGiveOnlyNewText(t *testing.T) {
-	t.Parallel()
-	s := withAmendmentForm(t)
-	perform(s, "up right {, with a door} f5 {12 8} f4 enter")
-	wantInMinutes(s, "AMENDMENT: That the motion read “That a shed be built, with a door”. Carried")
-	perform(s, "f4 {15 5} f4 enter")
-	wantInMinutes(s, "AMENDMENT: That the motion read as below.", "RESOLVED: That a shed be built, with a door.")
-}
-
-func TestAmendment_WithoutNewTextShowsRoomNoOldWords(t *testing.T) {
-	t.Parallel()
-	s := withAmendmentForm(t)
-	perform(s, "{To add a date.} f5 {12 8} f4 enter")
-	p, _ := s.App.RoomPicture()
-	s.Assert(strings.Contains(p.String(), "Carried") && !strings.Contains(p.String(), "as it now reads"),
-		"the room view shows\n%s", p)
-}
-
-func TestFinalWords_InventNoAmendment(t *testing.T) {
-	t.Parallel()
-	s := inClub(t, moveMotion+"f4 f4 {15 5}").Answer(text.FinalWords, "That a hut be built")
-	perform(s, "f4 enter")
-	wantInMinutes(s, "MOTION: That a shed be built. Proposed by", "RESOLVED: That a hut be built. Carried, 15 for")
-	wantNotPrinted(s, "mend")
-	s.Assert(s.M().Alterations() == nil, "verify lists %+v", s.M().Alterations())
-}
-
-func TestFinalWords_RefuseResult(t *testing.T) {
-	t.Parallel()
-	s := withAmendmentForm(t)
-	perform(s, "{To add a date.} f5 + f4 f4 f4 up {carried} enter +")
-	s.WantNoEvents(func() { s.Press("enter") })
-	s.WantWrapped("not its result")
-}
-
-func TestResult_TakesWhatChairSays(t *testing.T) {
-	t.Parallel()
-	for script, want := range map[string]string{
-		"{20/20} enter enter": "Carried unanimously (20 votes).", "{20 of 20 (100%)} f4 enter": "unanimously (20",
-		"{18/20} f4 enter": "Carried, 18 for, the others not counted.", "{12/8} f4 enter": "12 for, 8 against.",
-		"{100%} f4 f4": "Quill. Carried unanimously (100%).", "{failed} f4 f4": "Quill. Lost.",
-		"{Rejected unanimously} f4 f4": "Lost unanimously.", "{not put} f4 f4": "Quill. Not put.",
-	} {
-		wantInMinutes(inClub(t, moveMotion+"enter "+script), want)
-	}
-}
-
-func TestResult_QueriesOtherTotal(t *testing.T) {
-	t.Parallel()
-	s := inClub(t, moveMotion+"enter {19/19}")
-	s.WantNoEvents(func() { s.Press("f4") })
-	s.WantWrapped("The number voting is 20, not 19.")
-}
-
-func TestResult_TakesOtherWords(t *testing.T) {
-	t.Parallel()
-	const debated, other = "f4 {Dev objects.} f4 ", "left enter "
-	for script, want := range map[string]string{
-		"enter " + other + "{not seconded} enter left left left f4 f4":   "MOTION: That a shed be built. $. Not seconded.",
-		"enter " + other + "{won applause} enter right f4 f4":            "RESOLVED: That a shed be built. $. Won applause.",
-		debated + other + "{sent to a panel} enter left left left f4 f4": "Result of the motion: sent to a panel.",
-		debated + other + "{fell on the voices} enter right right f4 f4": "Result of the motion: fell on the voices.",
-	} {
-		s := inClub(t, moveMotion+script)
-		wantInMinutes(s, strings.Replace(want, "$", "Proposed by Alma Reed, seconded by Boris Quill", 1))
-		isDecided := strings.Contains(want, "applause") || strings.Contains(want, "fell")
-		s.Assert((len(s.M().Decisions) == 1) == isDecided, "%s leaves the decisions %+v", script, s.M().Decisions)
-		s.Assert(!strings.Contains(nextAgenda(s), "shed"), "%s returns on the next agenda", script)
-	}
-}
-
-func TestResult_UnknownWordsEndNoMotion(t *testing.T) {
-	t.Parallel()
-	for _, typed := range []string{"not seconded", "postponed indefinitely", "other members disagree"} {
-		s := inClub(t, moveMotion+"f4 f4 {"+typed+"} enter")
-		s.Assert(s.M().Rounds[0].State == meeting.Open, "%q ended the motion", typed)
-	}
-}
-
 func TestMotion_PostponedIndefinitelyDoesNotReturn(t *testing.T) {
 	t.Parallel()
 	s := inClub(t, moveMotion+"f4 esc delete right right enter {indefinitely} f4 enter")
@@ -207,17 +105,6 @@ func TestClosing_NamesUnfinishedMotion(t *testing.T) {
 		wantInMinutes(s, want)
 	}
 	inClub(t, moveMotion+"f4 f8").Want("No result yet: That a shed be built")
-}
-
-func TestResult_QuotesMotionAfterAnother(t *testing.T) {
-	t.Parallel()
-	for result, want := range map[string]string{
-		"{withdrawn} f4 f4": "The motion “That a shed be built” was withdrawn.",
-		"{12 8} f4 enter":   "The motion “That a shed be built” was carried, 12 for, 8 against.",
-	} {
-		s := inClub(t, moveMotion+"f4 {Dev objects.} f5 {That Finn be heard} f5 + f4 f4 {Finn agrees.} f4 "+result)
-		wantInMinutes(s, "Finn agrees. "+want)
-	}
 }
 
 func TestTie_OffersCastingVote(t *testing.T) {
@@ -304,30 +191,6 @@ func TestRescission_IsConfidentialWithItsDebate(t *testing.T) {
 	wantInMinutes(inClub(t, carriedMotion+rescind+"f4 {15 5} f4 enter {Eva thanks all.} "+conceal), "Eva thanks all.")
 }
 
-func TestResult_ShowsOwnWordsToRoom(t *testing.T) {
-	t.Parallel()
-	s := inClub(t, moveMotion+"enter {other words} enter {Agreed subject to a survey} enter right f4 enter")
-	picture := roomview.Describe(lang.English, roomview.State{M: s.M()})
-	s.Assert(strings.Contains(fmt.Sprint(picture.Details), "subject to a survey"), "the slide is %+v", picture)
-}
-
-func TestResult_IsStatedAlikeWithProxies(t *testing.T) {
-	t.Parallel()
-	proxy := meeting.HoldingGiven{Holding: meeting.Holding{
-		ID: "h1", Principal: meeting.Party{Unit: story.MemberID(20)}, Route: meeting.ByProxy, People: 1, Votes: 1,
-		Holder: meeting.Party{Unit: story.MemberID(1)},
-	}}
-	bodies := clubOfTwenty()
-	bodies[2] = storytest.MarkPresent(19)
-	s := story.OpenIn(t, lang.English, append(bodies, proxy))
-	perform(s, moveMotion+"enter + f4 f4")
-	s.Assert(s.M().Rounds[0].Carried() && s.M().Rounds[0].Stated != nil, "the motion is %+v", s.M().Rounds[0])
-	wantInMinutes(s, "Quill. Carried.")
-	perform(s, "ctrl+o {alma} enter")
-	r := s.M().Rounds[0]
-	s.Assert(r.Method == meeting.Poll && r.Proxies == 1, "the vote is by %s, with %d proxies", r.Method, r.Proxies)
-}
-
 func TestEndings_AreMinutedInVietnamese(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
@@ -345,16 +208,6 @@ func TestEndings_AreMinutedInVietnamese(t *testing.T) {
 	}
 }
 
-func TestOtherWords_ChangedLaterAreListed(t *testing.T) {
-	t.Parallel()
-	const result = "left enter {%s} enter right enter "
-	s := inClub(t, moveMotion+"f4 f4 "+fmt.Sprintf(result, "won applause")).Declare()
-	perform(s, "ctrl+k enter "+fmt.Sprintf(result, "won cheers")+"enter")
-	wantInMinutes(s, "Won cheers.")
-	got := s.M().Alterations()
-	s.Assert(len(got) == 1 && got[0].Was == "won applause", "verify lists %+v", got)
-}
-
 func TestTypedDecision_EditedAfterCloseIsListed(t *testing.T) {
 	t.Parallel()
 	s := inClub(t, "{Decision: Buy one boat} enter f8 enter")
@@ -363,26 +216,4 @@ func TestTypedDecision_EditedAfterCloseIsListed(t *testing.T) {
 	got := s.M().Alterations()
 	s.Assert(len(got) == 1 && got[0].Was == "Buy one boat" && got[0].Now == "Buy one boat and a van",
 		"verify lists %+v", got)
-}
-
-func TestResult_GivesUpSentenceAfterAmendment(t *testing.T) {
-	t.Parallel()
-	s := withAmendmentForm(t)
-	perform(s, "{To add a date.} f5 + enter f4 enter {It was referred to a panel.} enter esc")
-	wantInMinutes(s, "It was referred to a panel.")
-	r := s.M().Rounds[0]
-	s.Assert(r.State == meeting.Open && r.Subject == r.AsMoved, "the motion is %s, and reads %q", r.State, r.Subject)
-}
-
-func TestResult_OmitsUnknownVotesNeeded(t *testing.T) {
-	t.Parallel()
-	s := inClub(t, moveMotion+"enter {18/20}")
-	s.WantWrapped("Carried. To pass: more than half of the votes cast. 18 in favour.")
-}
-
-func TestAmendment_OfUndoneMotionKeepsWords(t *testing.T) {
-	s := inClub(t, moveMotion+"f4 f5 {Add a gutter}")
-	s.Find("undo")
-	s.Assert(len(s.M().Rounds) == 0, "the motion has not been undone")
-	s.Press("ctrl+e").Want("▸ Motion", "Add a gutter")
 }

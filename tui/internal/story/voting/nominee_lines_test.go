@@ -243,3 +243,31 @@ func TestSeconder_IsPrintedAndUndoneWithNomination(t *testing.T) {
 
 	wantNominees(s.Press("ctrl+z"), "")
 }
+
+func TestNomineePicker_MinusWithdrawsSelectedNominee(t *testing.T) {
+	s := nominatingTreasurer(t, "boris", "cleo", "dev").Press("down", "down")
+	s.Want("▸ ✓ Boris Quill")
+	s.Assert(strings.Contains(s.Footer(), "withdraw"), "the footer names no key for withdrawing")
+
+	m := s.Sign("-").Press("f4").M()
+	got := meeting.Names(m.Candidates(m.Titles[0]))
+	s.Assert(slices.Equal(got, []string{"Cleo Vane", "Dev Marsh"}), "the candidates are %q", got)
+}
+
+func TestNomineePicker_MovesSelectedNominee(t *testing.T) {
+	m := nominatingTreasurer(t, "boris", "cleo", "dev").Press("down", "down", "ctrl+down", "ctrl+down").M()
+	got := meeting.Names(m.Candidates(m.Titles[0]))
+	if !slices.Equal(got, []string{"Cleo Vane", "Dev Marsh", "Boris Quill"}) {
+		t.Errorf("the candidates are %q", got)
+	}
+}
+
+func TestNomineePicker_MinusAsksWhoUnlessNomineeIsSelected(t *testing.T) {
+	for _, keys := range [][]string{nil, {"down"}} { // Alma is no nominee
+		s := nominatingTreasurer(t, "boris", "cleo").Press(keys...).Sign("-")
+		s.WantNoEvents(func() { s.Press("f4") })
+		m := s.Press("boris", "enter", "f4").M()
+		got := meeting.Names(m.Candidates(m.Titles[0]))
+		s.Assert(slices.Equal(got, []string{"Cleo Vane"}), "the candidates are %q", got)
+	}
+}

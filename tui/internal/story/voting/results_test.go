@@ -17,6 +17,7 @@ import (
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -104,5 +105,54 @@ func TestResult_IsProvisionalUntilAllPapersAreCounted(t *testing.T) {
 				t.Errorf("%q appears in\n%s", not.In(l), got)
 			}
 		}
+	}
+}
+
+func TestResult_KeepsRefusedWords(t *testing.T) {
+	for _, moved := range []string{"f5", "f4 f4"} {
+		s := inClub(t, "f5 {That the field be mown} "+moved+" {passed by acclamation} f4")
+		s.Want("What was decided?")
+		perform(s, "f6 right f4 enter")
+		s.Assert(s.M().Rounds[0].Carried(), "the motion is not carried")
+		wantPrinted(s, "Passed by acclamation")
+	}
+}
+
+func TestResult_ListsOtherResults(t *testing.T) {
+	s := inClub(t, "f5 {That the field be mown} f5 f6 esc f6")
+	s.ChooseRow("Not put")
+	perform(s, "f4 enter")
+	s.Assert(s.M().Rounds[0].State == meeting.NotPut, "the motion is %s", s.M().Rounds[0].State)
+}
+
+func TestResult_PrintsTypedPercentage(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	perform(s, "f5 {Thông qua chương trình} f5 {100%} f4 enter")
+	storytest.WantInBothMinutes(s, "nhất trí 100% thông qua chương trình")
+	storytest.WantInBothMinutes(inClub(t, "f5 {That we adjourn} f5 {100%} f4 enter"), "unanimously (100%)")
+}
+
+func TestResult_PrintsPercentageTypedAfterFraction(t *testing.T) {
+	for script, want := range map[string]string{
+		"{5/5 (100%)}":                           "(05/05 đơn vị tán thành, tỷ lệ 100%)",
+		"{4/5 = 80%}":                            "(04/05 đơn vị tán thành, tỷ lệ 80%)",
+		"{5/5}":                                  "(05/05 đơn vị tán thành)",
+		"{5/5 (100%)} f4 esc space":              "(05/05 đơn vị tán thành, tỷ lệ 100%)",
+		"{5/5 (100%)} f4 esc space ctrl+u {4 1}": "(04/05 đơn vị tán thành, 01 không tán thành)",
+	} {
+		s := story.Open(t, append(story.Begun(5, 5), storytest.ConciseStyle))
+		perform(s, "f5 {Thông qua chương trình} f5 "+script+" f4 enter")
+		wantInMinutes(s, want)
+	}
+	wantInMinutes(inClub(t, "f5 {That we adjourn} f5 {18/20 (90%)} f4 enter"), "not counted; 90% voted for it.")
+}
+
+func TestResult_LeavesOutPercentageThatDiffersFromCount(t *testing.T) {
+	for _, typed := range []string{"4/5 (100%)", "4/6 (66,7%)"} {
+		s := story.Open(t, append(story.Begun(6, 5), storytest.ConciseStyle))
+		perform(s, "f5 {Thông qua chương trình} f5 {"+typed+"}")
+		s.Want("không khớp với 4/5, nên sẽ không được in.")
+		perform(s, "f4 enter")
+		wantInMinutes(s, "(04/05 đơn vị tán thành)")
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -117,4 +118,21 @@ func TestVoteForms_TakeTelexWhenMirroredAndInWriteUp(t *testing.T) {
 		}
 		wantPrinted(s, "trên 2/3", "Mua tủ", "ông Lê Văn Na làm Trưởng Cụm")
 	}
+}
+
+func TestStartForm_CountsWrittenVotes(t *testing.T) {
+	s := story.Open(t, oneFlag(5, 4, meeting.SecretPapers)).Press("f4")
+	s.Answer(text.WrittenLabel, "1").WantText(text.IssuedHint, 5)
+	s.Answer(text.IssuedLabel, "4").WantText(text.IssuedHint, 5)
+
+	s.Press("f4").EnterPapers("1", "1", "2", "3")
+	s.Press("f4").WantWrapped(text.DeclareWritten.In(lang.Vietnamese, 5, 1, 4))
+}
+
+func TestStartForm_RepeatedBallotStartsLikeFirst(t *testing.T) {
+	s := story.Open(t, story.Tied(t))
+	perform(s, "f4 enter f4 enter enter {5} enter")
+	r := s.M().Rounds[1]
+	s.Assert(r.Again == "" && r.Issued != nil && *r.Issued == 5, "the round is %+v", r)
+	s.Assert(s.App.Controls().Dialog() == nil, "the ballot papers issued are asked again")
 }

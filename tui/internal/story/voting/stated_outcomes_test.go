@@ -2,6 +2,7 @@ package voting_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -150,4 +152,108 @@ func TestShareholderMinutes_FollowArticle150(t *testing.T) {
 	s.WantMinutes("Địa chỉ trụ sở chính: 1 Phố Trăng.", "Mã số doanh nghiệp: 0000000010.",
 		"Trên tổng số 972.500 phiếu biểu quyết của cổ đông dự họp: hợp lệ 972.500 (100%); không hợp lệ 0 (0%); "+
 			"tán thành 634.500 (65,24%)")
+}
+
+func TestResult_TakesWhatChairSays(t *testing.T) {
+	t.Parallel()
+	for script, want := range map[string]string{
+		"{20/20} enter enter": "Carried unanimously (20 votes).", "{20 of 20 (100%)} f4 enter": "unanimously (20",
+		"{18/20} f4 enter": "Carried, 18 for, the others not counted.", "{12/8} f4 enter": "12 for, 8 against.",
+		"{100%} f4 f4": "Quill. Carried unanimously (100%).", "{failed} f4 f4": "Quill. Lost.",
+		"{Rejected unanimously} f4 f4": "Lost unanimously.", "{not put} f4 f4": "Quill. Not put.",
+	} {
+		wantInMinutes(inClub(t, moveMotion+"enter "+script), want)
+	}
+}
+
+func TestResult_QueriesOtherTotal(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"enter {19/19}")
+	s.WantNoEvents(func() { s.Press("f4") })
+	s.WantWrapped("The number voting is 20, not 19.")
+}
+
+func TestResult_TakesOtherWords(t *testing.T) {
+	t.Parallel()
+	const debated, other = "f4 {Dev objects.} f4 ", "left enter "
+	for script, want := range map[string]string{
+		"enter " + other + "{not seconded} enter left left left f4 f4":   "MOTION: That a shed be built. $. Not seconded.",
+		"enter " + other + "{won applause} enter right f4 f4":            "RESOLVED: That a shed be built. $. Won applause.",
+		debated + other + "{sent to a panel} enter left left left f4 f4": "Result of the motion: sent to a panel.",
+		debated + other + "{fell on the voices} enter right right f4 f4": "Result of the motion: fell on the voices.",
+	} {
+		s := inClub(t, moveMotion+script)
+		wantInMinutes(s, strings.Replace(want, "$", "Proposed by Alma Reed, seconded by Boris Quill", 1))
+		isDecided := strings.Contains(want, "applause") || strings.Contains(want, "fell")
+		s.Assert((len(s.M().Decisions) == 1) == isDecided, "%s leaves the decisions %+v", script, s.M().Decisions)
+		s.Assert(!strings.Contains(nextAgenda(s), "shed"), "%s returns on the next agenda", script)
+	}
+}
+
+func TestResult_UnknownWordsEndNoMotion(t *testing.T) {
+	t.Parallel()
+	for _, typed := range []string{"not seconded", "postponed indefinitely", "other members disagree"} {
+		s := inClub(t, moveMotion+"f4 f4 {"+typed+"} enter")
+		s.Assert(s.M().Rounds[0].State == meeting.Open, "%q ended the motion", typed)
+	}
+}
+
+func TestResult_QuotesMotionAfterAnother(t *testing.T) {
+	t.Parallel()
+	for result, want := range map[string]string{
+		"{withdrawn} f4 f4": "The motion “That a shed be built” was withdrawn.",
+		"{12 8} f4 enter":   "The motion “That a shed be built” was carried, 12 for, 8 against.",
+	} {
+		s := inClub(t, moveMotion+"f4 {Dev objects.} f5 {That Finn be heard} f5 + f4 f4 {Finn agrees.} f4 "+result)
+		wantInMinutes(s, "Finn agrees. "+want)
+	}
+}
+
+func TestResult_ShowsOwnWordsToRoom(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"enter {other words} enter {Agreed subject to a survey} enter right f4 enter")
+	picture := roomview.Describe(lang.English, roomview.State{M: s.M()})
+	s.Assert(strings.Contains(fmt.Sprint(picture.Details), "subject to a survey"), "the slide is %+v", picture)
+}
+
+func TestResult_IsStatedAlikeWithProxies(t *testing.T) {
+	t.Parallel()
+	proxy := meeting.HoldingGiven{Holding: meeting.Holding{
+		ID: "h1", Principal: meeting.Party{Unit: story.MemberID(20)}, Route: meeting.ByProxy, People: 1, Votes: 1,
+		Holder: meeting.Party{Unit: story.MemberID(1)},
+	}}
+	bodies := clubOfTwenty()
+	bodies[2] = storytest.MarkPresent(19)
+	s := story.OpenIn(t, lang.English, append(bodies, proxy))
+	perform(s, moveMotion+"enter + f4 f4")
+	s.Assert(s.M().Rounds[0].Carried() && s.M().Rounds[0].Stated != nil, "the motion is %+v", s.M().Rounds[0])
+	wantInMinutes(s, "Quill. Carried.")
+	perform(s, "ctrl+o {alma} enter")
+	r := s.M().Rounds[0]
+	s.Assert(r.Method == meeting.Poll && r.Proxies == 1, "the vote is by %s, with %d proxies", r.Method, r.Proxies)
+}
+
+func TestOtherWords_ChangedLaterAreListed(t *testing.T) {
+	t.Parallel()
+	const result = "left enter {%s} enter right enter "
+	s := inClub(t, moveMotion+"f4 f4 "+fmt.Sprintf(result, "won applause")).Declare()
+	perform(s, "ctrl+k enter "+fmt.Sprintf(result, "won cheers")+"enter")
+	wantInMinutes(s, "Won cheers.")
+	got := s.M().Alterations()
+	s.Assert(len(got) == 1 && got[0].Was == "won applause", "verify lists %+v", got)
+}
+
+func TestResult_GivesUpSentenceAfterAmendment(t *testing.T) {
+	t.Parallel()
+	s := withAmendmentForm(t)
+	perform(s, "{To add a date.} f5 + enter f4 enter {It was referred to a panel.} enter esc")
+	wantInMinutes(s, "It was referred to a panel.")
+	r := s.M().Rounds[0]
+	s.Assert(r.State == meeting.Open && r.Subject == r.AsMoved, "the motion is %s, and reads %q", r.State, r.Subject)
+}
+
+func TestResult_OmitsUnknownVotesNeeded(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"enter {18/20}")
+	s.WantWrapped("Carried. To pass: more than half of the votes cast. 18 in favour.")
 }

@@ -158,3 +158,27 @@ func TestHands_UndoClearsResult(t *testing.T) {
 	s.WantText(text.CueHands)
 	s.WantNot(text.MotionLost[lang.Vietnamese])
 }
+
+func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("f5")
+	s.Fill("Thông qua chương trình")
+	s.Press("enter")
+	s.Fill("* 1 1")
+	got := s.M().Rounds[0].Totals.Names[0]
+	s.Assert(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
+	s.Declare()
+	s.Want("Còn lại đồng ý.")
+	s.WantMinutes("Số đồng ý là số còn lại, không đếm riêng.")
+}
+
+func TestHands_ConciseMinutesExplainFigureFoundBySubtraction(t *testing.T) {
+	for votes, want := range map[string]bool{"5": false, "*": false, "* 1": true, "* 0 1": true} {
+		bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
+		s := story.Open(t, bodies).Press("f5")
+		s.Fill("Thông qua chương trình")
+		s.CountHands(votes)
+		s.WantMinutes("tán thành")
+		got := strings.Contains(s.MinutesText(), "không đếm riêng")
+		s.Assert(got == want, "after %q, the minutes are:\n%s", votes, s.MinutesText())
+	}
+}

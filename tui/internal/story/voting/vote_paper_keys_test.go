@@ -185,3 +185,19 @@ func TestWeightedTotals_MotionNeedsVotesAgainst(t *testing.T) {
 	totals := s.M().Rounds[0].Totals
 	s.Assert(totals.Names[0] == tally.Votes{Agree: 1500, Disagree: int(totals.Votes.Valid) - 1500}, "got %+v", totals)
 }
+
+func TestRefusedMarks_AreCorrectedWithBackspace(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter")
+	s.Press("127", "enter", "backspace", "4", "enter")
+	papers := s.M().Round("r1").Papers
+	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, story.Marks("aadad")), "the papers are %v", papers)
+}
+
+func TestCount_CommaSeparatesNumbers(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(13, 13, 12)).Show(ui.VoteScreen).Press("enter", "1,2", "enter")
+	papers := s.M().Round("r1").Papers
+	want := story.Marks("aadddddddddd")
+	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, want), "the papers are %v", papers)
+}

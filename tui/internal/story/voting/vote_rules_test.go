@@ -2,17 +2,13 @@ package voting_test
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
-	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -31,78 +27,6 @@ func TestSealedCount_HiddenUntilDeclared(t *testing.T) {
 	s.Want("✓ Văn phòng Bộ", "80%")
 }
 
-func TestTie_SettledByEachMethod(t *testing.T) {
-	for way, c := range map[meeting.Way]struct {
-		choose func(s *story.Story)
-		words  string
-	}{
-		meeting.HigherScore: {
-			func(s *story.Story) { s.Press("right"); s.Fill(story.Keep, "Điểm cao hơn 2 điểm") },
-			"Điểm cao hơn 2 điểm",
-		},
-		meeting.ChairWay: {
-			func(s *story.Story) { s.Press("right"); s.Fill(story.Keep, "Chủ trì kết luận") }, "Chủ trì kết luận",
-		},
-		meeting.Lot: {func(s *story.Story) {
-			s.Press("right")
-			s.Fill(story.Keep, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
-		}, "Đại diện Thanh tra Bộ"},
-		meeting.ChairVote: {func(s *story.Story) {
-			s.Press("right")
-			s.Fill(story.Keep, "Chủ trì đồng ý cho Văn phòng Bộ")
-		}, "theo phiếu của chủ tọa"},
-		meeting.Council:   {func(s *story.Story) { s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định"},
-		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
-	} {
-		t.Run(string(way), func(t *testing.T) {
-			s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
-			s.Declare()
-			s.Press("enter")
-			s.Type(text.Ways[way][lang.Vietnamese])
-			s.Press("enter")
-			s.WantNoEvents(func() { c.choose(s) })
-			s.WantText(text.DeclareQuestion)
-			s.Press("enter")
-			got := s.M().Rounds[0].Settlement
-			s.Assert(got != nil && got.Way == way && len(s.M().Decisions) == 1, "the settlement is %+v", got)
-			s.Want("Đã xử lý")
-			s.WantMinutes(c.words)
-		})
-	}
-}
-
-// A council with no scores and no superior is not offered the higher score or a
-// referral as a way to settle a tie.
-func TestTie_OffersOnlyApplicableMethods(t *testing.T) {
-	s := story.Open(t,
-		story.WithSetup(story.AsCouncil(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
-		Show(ui.VoteScreen).Press("enter")
-	s.Declare()
-	s.Press("enter")
-	s.Want("Bốc thăm", "Để trống chỉ tiêu còn lại")
-	s.WantNot("điểm cao hơn", "Chuyển Hội đồng")
-}
-
-// The table of results must show who won the seat, without the text around it.
-func TestLot_WinnerAppearsInResultTable(t *testing.T) {
-	s := openLotForm(t)
-	s.Press("right", "right")
-	s.Fill(story.Keep, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
-	s.Press("enter")
-	s.WantRow("Vụ Tổ chức cán bộ", "✓")
-	s.WantNot("Bằng phiếu", "=")
-	for _, d := range append(paper.Counts(s.M()), paper.Minutes(s.M())) {
-		s.Assert(slices.ContainsFunc(d.Body, func(b paper.Block) bool {
-			t, ok := b.(paper.Table)
-			if !ok || len(t.Rows) != 3 {
-				return false
-			}
-			outcome := func(row int) string { return t.Rows[row][len(t.Rows[row])-1] }
-			return outcome(0) == "Không được chọn" && outcome(1) == "Được chọn, bốc thăm"
-		}), "%s does not say who won", d.Heading)
-	}
-}
-
 // openLotForm declares a tied result and opens the form that settles it by lot.
 func openLotForm(t *testing.T) *story.Story {
 	t.Helper()
@@ -110,80 +34,6 @@ func openLotForm(t *testing.T) *story.Story {
 	s.Declare()
 	s.Press("enter", "boc tham", "enter")
 	return s
-}
-
-func TestLot_NeedsWitnesses(t *testing.T) {
-	s := openLotForm(t)
-	s.Press("right")
-	s.WantNoEvents(func() { s.Fill(story.Keep, "", "Bốc thăm tại chỗ") })
-	s.WantError(meeting.ErrWitness)
-}
-
-// The form suggests no winner, because a lot cannot be known in advance. The
-// entry must be confirmed before the room sees it.
-func TestLot_HasNoDefaultWinner(t *testing.T) {
-	s := openLotForm(t)
-	s.WantRow("▸", "Chỉ tiêu 1")
-	seat := s.LineWith("Chỉ tiêu 1")
-	s.Assert(!strings.Contains(seat, "Văn phòng Bộ") && !strings.Contains(seat, "Vụ Tổ chức"), "it proposes %q", seat)
-	s.Press("enter", "Đại diện Thanh tra Bộ", "enter", "Bốc thăm tại chỗ")
-	s.WantNoEvents(func() { s.Press("ctrl+s") })
-	s.WantRow("! ", "Chỉ tiêu 1")
-	s.Press("right", "right")
-	s.WantNoEvents(func() { s.Press("ctrl+s") })
-	s.Want(": Vụ Tổ chức cán bộ (", "Lý do: Bốc thăm tại chỗ")
-	s.Press("esc", "left") // choose the other candidate; the typed text is kept
-	s.Want("Bốc thăm tại chỗ")
-	s.Press("ctrl+s", "enter")
-	got := s.M().Rounds[0].Settlement
-	s.Assert(got != nil && len(got.Names) == 1 && got.Names[0] == "Văn phòng Bộ", "the settlement is %+v", got)
-}
-
-func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5")
-	s.Fill("Thông qua chương trình")
-	s.Press("enter")
-	s.Fill("* 1 1")
-	got := s.M().Rounds[0].Totals.Names[0]
-	s.Assert(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
-	s.Declare()
-	s.Want("Còn lại đồng ý.")
-	s.WantMinutes("Số đồng ý là số còn lại, không đếm riêng.")
-}
-
-func TestHands_ConciseMinutesExplainFigureFoundBySubtraction(t *testing.T) {
-	for votes, want := range map[string]bool{"5": false, "*": false, "* 1": true, "* 0 1": true} {
-		bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
-		s := story.Open(t, bodies).Press("f5")
-		s.Fill("Thông qua chương trình")
-		s.CountHands(votes)
-		s.WantMinutes("tán thành")
-		got := strings.Contains(s.MinutesText(), "không đếm riêng")
-		s.Assert(got == want, "after %q, the minutes are:\n%s", votes, s.MinutesText())
-	}
-}
-
-func TestRollCall_MemberChangesVote(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down")
-	r := s.M().Rounds[0]
-	s.Assert(r.Method == meeting.RollCallVote && len(r.Electorate) == 4, "the round is %+v", r)
-	s.Press("enter", "enter", "enter").Sign("-").Press("up").Sign("-").Press("home").Sign("-")
-	v := s.M().Rounds[0]
-	s.Assert(len(v.Votes) == 4 && v.Votes[0].Changes == 1, "the votes are %+v", v.Votes)
-	s.Declare()
-	storytest.WantNotInMinutes(s, "Đổi ý kiến")
-}
-
-// An extra Enter after the last member must not change that member's vote from
-// against to for.
-func TestRollCall_ExtraEnterKeepsLastAnswer(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 4)).
-		Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down", "enter", "enter", "enter").Sign("-")
-	s.WantNoEvents(func() { s.Press("enter") })
-	s.WantText(text.DeclareQuestion)
-	s.Press("esc", "end").Sign("+")
-	v := s.M().Rounds[0].Votes[3]
-	s.Assert(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)
 }
 
 func TestConsensus_PassesWithoutCount(t *testing.T) {
@@ -232,15 +82,6 @@ func TestRuleProfile_AppliesEveryField(t *testing.T) {
 	s.Assert(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế",
 		"the award is %+v", title)
 	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
-}
-
-func TestRollCall_SwitchesToAlphabeticalOrder(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down")
-	s.WantRow("▸", "Văn phòng Bộ")
-	s.Press("ctrl+o")
-	s.WantRow("▸", "Cục Công nghệ thông tin")
-	s.Press("enter")
-	s.Assert(s.M().Rounds[0].Votes[0].Unit == story.MemberID(5), "the votes are %+v", s.M().Rounds[0].Votes)
 }
 
 func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
@@ -296,13 +137,4 @@ func TestMotion_SuggestedByItemName(t *testing.T) {
 		s.WantWrapped(want)
 		s.Press("esc", "esc")
 	}
-}
-
-// A misspelt witness is queried, but the tellers as a group are accepted.
-func TestLot_ChecksWitnessName(t *testing.T) {
-	s := openLotForm(t)
-	s.Press("right", "enter", "Thanh tra Bọo")
-	s.WantRefused("ctrl+s", text.ErrNoMember, "Thanh tra Bọo")
-	s.Press("ctrl+u", "Tổ kiểm phiếu", "ctrl+s")
-	s.WantText(text.DeclareQuestion)
 }

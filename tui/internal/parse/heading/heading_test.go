@@ -2,7 +2,9 @@ package heading_test
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -212,5 +214,21 @@ func TestSuggestsLimit_FindsLimitsWithoutQuota(t *testing.T) {
 	}
 	if !heading.SuggestsLimit("Bình xét Giấy khen", "Không quá 20% tổng số cá nhân") {
 		t.Error("found no limit in a line beneath the heading")
+	}
+}
+
+// BenchmarkSharesOf_RepeatedShares reads headings of two lengths. The longer should take ten times as long.
+func BenchmarkSharesOf_RepeatedShares(b *testing.B) {
+	for _, piece := range []string{"2/3 ", "of the ", "75% needed, ", "two-thirds roof "} {
+		for _, length := range []int{1900, 19000} {
+			text := strings.Repeat(piece, length/len(piece)) + "2/3"
+			b.Run(fmt.Sprint(piece, length), func(b *testing.B) {
+				for b.Loop() {
+					if len(heading.SharesOf(meeting.Britain, text, nil)) == 0 {
+						b.Fatal("no share was found")
+					}
+				}
+			})
+		}
 	}
 }

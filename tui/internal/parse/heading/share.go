@@ -32,14 +32,19 @@ type Share struct {
 // SharesOf returns every share in an agenda item. heading includes the item's name and its presenter,
 // because the presenter may really be the end of the name. lines are the lines below the heading.
 func SharesOf(l meeting.Language, heading string, lines []string) (shares []Share) {
-	clauses := clausesOf(heading)
+	clauses, lastAboutMembers := clausesOf(heading), -1
+	for i := range clauses {
+		if (statement{words: clauses[i : i+1]}).has("members membership") {
+			lastAboutMembers = i
+		}
+	}
+
 	for i, clause := range clauses {
-		later := statement{words: clauses[i+1:]}
 		for _, x := range sharesInClause(clause, true) {
 			shares = append(shares, x)
 
 			// "Two-thirds of the (paid-up) members" has its total in another clause.
-			if x.Rule.Base == "" && x.Evidence >= Required && later.has("members membership") {
+			if x.Rule.Base == "" && x.Evidence >= Required && i < lastAboutMembers {
 				x.Rule.Base, x.Evidence = tally.Members, Mentioned
 				shares = append(shares, x)
 			}
@@ -100,6 +105,10 @@ func (x Share) orClearer(other Share) Share {
 	return x
 }
 
+// reach is the most words that spell a share, and the most statements between a share and its total. It
+// keeps the time linear in the length of a heading.
+const reach = 12
+
 // sharesInClause returns the shares in one clause. If mayFollowWords is false, a share
 // is only mentioned unless its statement starts the clause.
 func sharesInClause(clause string, mayFollowWords bool) (shares []Share) {
@@ -110,7 +119,7 @@ func sharesInClause(clause string, mayFollowWords bool) (shares []Share) {
 			continue
 		}
 
-		x.Rule.Base = s.total(x.Rule.Threshold, statements[i+1:])
+		x.Rule.Base = s.total(x.Rule.Threshold, statements[i+1:min(i+1+reach, len(statements))])
 		if (s.before == "" || mayFollowWords) && isUsual(x.Rule.Threshold) {
 			x.Evidence = s.evidence()
 		}
@@ -158,11 +167,12 @@ func (s statement) endsRule() bool {
 // It returns the zero Rule if there is no share that by-laws would ask for.
 func (s statement) highestShare() (highest tally.Rule) {
 	const voters = 3000 // enough to tell "two-thirds" from "more than two-thirds"
+	namesVotes, isPercentage := s.has(voteWords), s.isPercentage()
 	for i := range s.words {
 		var r tally.Rule
-		_, err := share.Parse(strings.Join(s.words[i:], " "), &r)
-		isMajority := 2*r.Threshold.Num >= r.Threshold.Den && (isUsual(r.Threshold) || s.has(voteWords))
-		isWhole := r.Threshold.Num == r.Threshold.Den && !s.isPercentage() // "1/1" and "2 half days"
+		_, err := share.Parse(strings.Join(s.words[i:min(i+reach, len(s.words))], " "), &r)
+		isMajority := 2*r.Threshold.Num >= r.Threshold.Den && (isUsual(r.Threshold) || namesVotes)
+		isWhole := r.Threshold.Num == r.Threshold.Den && !isPercentage // "1/1" and "2 half days"
 		isPossible := err == nil && isMajority && !isWhole && r.Needed(voters) <= voters
 		if isPossible && (highest.Threshold.Num == 0 || r.Needed(voters) > highest.Needed(voters)) {
 			highest = r

@@ -84,6 +84,7 @@ type statement struct {
 // statementsIn returns the statements of one clause.
 func statementsIn(clause string) (found []statement) {
 	words := strings.Fields(clause)
+	hasDateWord, searched := false, 0 // among words[:searched]
 	for start := 0; start < len(words); start++ {
 		end := start
 		for end < len(words) && isAboutVoting(words[end]) {
@@ -94,7 +95,8 @@ func statementsIn(clause string) (found []statement) {
 		}
 
 		s := statement{words: words[start:end]}
-		s.followsDateWord = statement{words: words[:start]}.has(dateWords)
+		hasDateWord = hasDateWord || statement{words: words[searched:start]}.has(dateWords)
+		s.followsDateWord, searched = hasDateWord, start
 		if start > 0 {
 			s.before = name.Search(words[start-1])
 		}

@@ -9,9 +9,13 @@ package disk
 
 import (
 	"errors"
+	"fmt"
+	"hash/crc32"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"thuky/meeting/lazy"
@@ -29,7 +33,7 @@ const Beside = ".thuky-*.tmp"
 // from either function, path is unchanged.
 func Write(path string, fill func(*os.File) error, publish func(from, to string) error) (err error) {
 	dir := filepath.Dir(path)
-	f, err := os.CreateTemp(dir, Beside) // 0600
+	f, err := os.CreateTemp(dir, tempPrefix(path)+"*.tmp") // 0600
 	if err != nil {
 		return err
 	}
@@ -48,6 +52,11 @@ func Write(path string, fill func(*os.File) error, publish func(from, to string)
 		return err
 	}
 	return SyncFolder(dir)
+}
+
+// tempPrefix returns the start of the temporary names for path. The names still fit [Beside].
+func tempPrefix(path string) string {
+	return fmt.Sprintf(".thuky-%05d", crc32.ChecksumIEEE([]byte(filepath.Base(path)))%100000)
 }
 
 // Holding returns a function that writes the given bytes to a file, for use
@@ -95,10 +104,16 @@ var leftoverPattern = lazy.Regexp(`^\.thuky-\d+\.(tmp|new)$`)
 // RemoveLeft deletes the temporary files and folders that killed processes left
 // in dir, because they may contain a whole database. It skips those newer than
 // the given age, which may still be in use. It ignores errors.
-func RemoveLeft(dir string, age time.Duration) {
+func RemoveLeft(dir string, age time.Duration) { removeLeft(dir, "", age) }
+
+// RemoveLeftBy deletes the temporary files of any earlier [Write] to path, however recent. A Write to path
+// that is still running then fails. It ignores errors.
+func RemoveLeftBy(path string) { removeLeft(filepath.Dir(path), tempPrefix(path), math.MinInt64) }
+
+func removeLeft(dir, prefix string, age time.Duration) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
-		if !leftoverPattern().MatchString(e.Name()) {
+		if !strings.HasPrefix(e.Name(), prefix) || !leftoverPattern().MatchString(e.Name()) {
 			continue
 		}
 		if info, err := e.Info(); err == nil && time.Since(info.ModTime()) > age {

@@ -122,6 +122,8 @@ func writeFileWithExactName(
 		return "", &FileError{Step: "make folder", Path: dir, Err: err}
 	}
 	path := filepath.Join(dir, safeName)
+	disk.RemoveLeftBy(path) // the secretary may repeat a killed export at once
+
 	placed, step := "", "create"
 	err := disk.Write(path, func(temp *os.File) error {
 		step = "render"

@@ -2,6 +2,7 @@ package export_test
 
 import (
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -96,5 +97,29 @@ func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 	}
 	if err != nil || !slices.Equal(names, want) {
 		t.Errorf("%q, %v", names, err)
+	}
+}
+
+func TestWrite_RemovesTempFileOfKilledExport(t *testing.T) {
+	t.Parallel()
+	dir, left := t.TempDir(), ""
+	noteTempName := func(w io.Writer) error {
+		left = w.(*os.File).Name()
+		return nil
+	}
+	if _, err := export.Write(dir, "minutes.pdf", noteTempName); err != nil {
+		t.Fatal(err)
+	}
+	killed := left
+	if err := os.WriteFile(killed, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, name := range []string{"agenda.pdf", "minutes.pdf"} {
+		_, err := export.Write(dir, name, noteTempName)
+		_, missing := os.Stat(killed)
+		if err != nil || (missing != nil) != (name == "minutes.pdf") {
+			t.Errorf("after the export of %s: %v, %v", name, err, missing)
+		}
 	}
 }

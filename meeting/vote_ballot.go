@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"thuky/meeting/ballot"
@@ -61,10 +62,26 @@ func votingRulesFromPresets(presets []ballot.Preset) (profiles []Profile) {
 	return profiles
 }
 
+// A choiceSpeaker words the result of a choice between options, which are neither elected nor candidates.
+type choiceSpeaker struct{ lang.Speaker }
+
+var choiceWords = strings.NewReplacer("elected", "chosen", "Elected", "Chosen", "candidate", "option",
+	"a seat", "a place", "ứng viên", "phương án")
+
+func (s choiceSpeaker) T(t lang.Text, args ...any) string {
+	for i := range t {
+		t[i] = choiceWords.Replace(t[i])
+	}
+	return s.Speaker.T(t, args...)
+}
+
 // ResultTable returns the vote result v as a table for documents and screens.
 // The table includes decisions made after the result was announced, such as who
 // won a tie.
 func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
+	if r.isChoice {
+		w.Speaker = choiceSpeaker{w.Speaker}
+	}
 	if r.Rule.Weighted {
 		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 	}

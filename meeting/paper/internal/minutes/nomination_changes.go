@@ -157,6 +157,9 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 				"Hội nghị mở lại danh sách, giới thiệu thêm %s", "nominations were reopened, and %s was nominated",
 			}
 		}
+		if t.IsChoice() {
+			format = lang.Text{"thêm phương án %s", "%s was added to the options"}
+		}
 		text = w.StyleForDecisions().Localise(format, w.nomineeListLine(t, n, w.nominationClause(t, n)))
 	case meeting.NomineeRuled:
 		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]

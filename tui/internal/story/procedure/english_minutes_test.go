@@ -3,6 +3,7 @@ package procedure_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -37,10 +38,24 @@ func TestMinutes_DepartureNamesItemUnlessTextWasElsewhere(t *testing.T) {
 	t.Parallel()
 	h := boardWith(t, nil, "1. Aa", "2. Roof", "a) Slates", "3. Hedge", "4. Fees").Begin(1, 2, 3)
 	h.Write(3, "They are loose.").Record(leaves(5))
-	h.Write(5, "The fees stay.").Record(leaves(4))
+	h.Write(5, "The fees stay.").Write(3, "Some are lost.").Record(leaves(4))
 
 	printed := storytest.PlainText(paper.Minutes(h.M))
 	storytest.WantText(t, printed, "Ed Lake (left at 2.00 pm during item 2(a))", "Di Frost (left at 2.01 pm)")
+}
+
+func TestMinutes_DepartureNamesNoItemIfAnotherBeganInItsMinute(t *testing.T) {
+	t.Parallel()
+	h := boardWith(t, nil, "1. Aa", "2. Roof", "3. Fees").Begin(1)
+	minute := h.M.Head().At.Add(time.Minute).Truncate(time.Minute)
+	for i, b := range []meeting.Body{leaves(5), meeting.ItemBegun{Item: h.M.Items[1].ID}} {
+		at := minute.Add(time.Duration(i) * 20 * time.Second)
+		step, err := h.M.NextStep(b, at, at, meeting.SecretarySeat)
+		if err != nil || h.M.Take(step) != nil {
+			t.Fatalf("%s is refused: %v", b.Kind(), err)
+		}
+	}
+	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.M)), "Ed Lake (left at 2.01 pm)")
 }
 
 func TestMinutes_DepartureDoesNotNameConfidentialSubItem(t *testing.T) {
@@ -106,6 +121,7 @@ func TestMinutes_TitleKeepsItsOwnArticle(t *testing.T) {
 	t.Parallel()
 	for title, want := range map[string]string{
 		"A Meeting of Kite Council": "Minutes of a Meeting of Kite Council",
+		"A Level Results Meeting":   "Minutes of the A Level Results Meeting",
 		"A-Team Meeting":            "Minutes of the A-Team Meeting",
 	} {
 		h := boardWith(t, func(s *meeting.Setup) { s.Info.Title = title }, "1. Aa")

@@ -108,14 +108,29 @@ func TestChoice_ByHandsIsNeitherProposedNorRepeated(t *testing.T) {
 	s.Assert(next.Info.Year == 2021 && len(next.Titles) == 0, "%d has %d votes", next.Info.Year, len(next.Titles))
 }
 
+func TestChoice_RankedResultElectsNobody(t *testing.T) {
+	t.Parallel()
+	h := &storytest.Sitting{T: t, M: addOptions(atOptions(t, lang.English, "board", "Kite"), "Blue", "Red",
+		"Green").M()}
+	choice := h.Election(1).NewTitle
+	profile, _ := meeting.ProfileNamed("Instant run-off", nil)
+	h.Record(meeting.TitleChanged{NewTitle: profile.On(choice)}, meeting.NominationsClosed{Title: choice.ID})
+
+	s := h.Open().Press("f4", "f4")
+	s.Press("1 2", "enter", "1 3", "enter", "2 1", "enter", "2 3", "enter", "3 1", "enter").Declare()
+	printed := storytest.PlainText(paper.Minutes(s.M()))
+	storytest.WantText(t, printed, "Chosen at stage 2")
+	storytest.CheckNoMatch(t, aboutPeople, "the minutes", printed)
+}
+
 func TestChoice_KeepsLinesWholeAndRemarksOut(t *testing.T) {
 	t.Parallel()
 	s := atOptions(t, lang.English, "board", "Site")
-	s.Paste("Marsh Lane, by the gate\nReed bed\nNo\n")
+	s.Paste("Marsh Lane, by the gate\nReed bed\nNo\n7.30 pm\n")
 	s.Press("f4", "no more", "enter").Want(text.OptionWaits[lang.English])
 
 	names := meeting.Names(s.M().Candidates(s.M().Titles[0]))
-	s.Assert(strings.Join(names, "|") == "Marsh Lane, by the gate|Reed bed|No", "the options are %q", names)
+	s.Assert(strings.Join(names, "|") == "Marsh Lane, by the gate|Reed bed|No|7.30 pm", "the options are %q", names)
 }
 
 func TestChoice_TypeFieldConvertsPlannedElection(t *testing.T) {

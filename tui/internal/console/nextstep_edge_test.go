@@ -98,10 +98,10 @@ func TestRightClick_DoesNotPasteUnderRoomView(t *testing.T) {
 	s.Show(ui.AgendaScreen).Press("space", "f9")
 	s.Send(tea.MouseClickMsg{X: 3, Y: 3, Button: tea.MouseRight})
 	s.Press("f9")
-	s.WantNot("DAN")
+	s.WantNot("DAN", "Ctrl+V")
 
 	s.Press("x").Send(tea.MouseClickMsg{X: 3, Y: 3, Button: tea.MouseRight})
-	s.Want("DAN")
+	s.Press("enter").Want("DAN")
 }
 
 func TestMouse_QuickClicksOnTwoTargetsBothCount(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/capital"
 	"thuky/meeting/internal/byelection"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 )
 
 func (b nextMeetingBuilder) nextMembers() []NewUnit {
@@ -23,11 +24,7 @@ func (b nextMeetingBuilder) nextMembers() []NewUnit {
 }
 
 func (b nextMeetingBuilder) guestsForNextMeeting() []Guest {
-	out := make([]Guest, len(b.last.Guests))
-	for i, g := range b.last.Guests {
-		out[i] = Guest{b.newID(), g.Person}
-	}
-	return out
+	return slice.Map(b.last.Guests, func(g Guest) Guest { return Guest{b.newID(), g.Person} })
 }
 
 // nextOfficers returns the chairs and secretaries of the next meeting. The

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 )
 
 // The code below orders a drawn list: the nominees of an election or award whose candidates are the
@@ -323,11 +324,8 @@ func (r *Round) labelGradesAwaitingApproval(
 }
 
 // groupNames returns the name of each group, or nil if there are none.
-func groupNames(groups []NomineeGroup) (names []string) {
-	for _, g := range groups {
-		names = append(names, g.Name)
-	}
-	return names
+func groupNames(groups []NomineeGroup) []string {
+	return slice.Map(groups, func(g NomineeGroup) string { return g.Name })
 }
 
 // NewRegistration holds a registration to compete for an award (đăng ký thi

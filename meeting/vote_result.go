@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 )
 
@@ -68,11 +69,7 @@ func (m *Meeting) Winners(t *Title) (winners []Candidate) {
 
 // Names returns the names of candidates, in the same order.
 func Names(candidates []Candidate) []string {
-	names := make([]string, len(candidates))
-	for i, c := range candidates {
-		names[i] = c.Name
-	}
-	return names
+	return slice.Map(candidates, func(c Candidate) string { return c.Name })
 }
 
 // Vacant returns the number of seats that were not filled by the declared

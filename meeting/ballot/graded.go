@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
 )
@@ -41,11 +42,8 @@ func (t gradedPaper) gradesBestFirst() []graded.Level {
 }
 
 // gradeColumnTitles returns the names of the grades, for use as column titles.
-func (t gradedPaper) gradeColumnTitles() (titles []lang.Text) {
-	for _, name := range t.options.Levels {
-		titles = append(titles, lang.Same(name))
-	}
-	return titles
+func (t gradedPaper) gradeColumnTitles() []lang.Text {
+	return slice.Map(t.options.Levels, lang.Same)
 }
 
 // gradeKeysLegend returns a legend of the keys that enter each grade, such as

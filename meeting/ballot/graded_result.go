@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
 )
@@ -19,11 +20,7 @@ func (t gradedPaper) Levels() []string {
 }
 
 func (t gradedPaper) Grades(v tally.Verdict) []int {
-	grades := make([]int, len(v.Names))
-	for i, line := range t.gradingDetail(v).Lines {
-		grades[i] = int(line.Level)
-	}
-	return grades
+	return slice.Map(t.gradingDetail(v).Lines, func(line graded.Line) int { return int(line.Level) })
 }
 
 // gradingDetail returns the details stored in the vote result v: each

@@ -11,15 +11,13 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 )
 
 // allDocumentFileNames returns the file name of every type of document, in the
 // language l. The help lists these as the values of the --paper flag.
-func allDocumentFileNames(l lang.Lang) (names []string) {
-	for _, kind := range export.Papers() {
-		names = append(names, paper.FileName(kind)[l])
-	}
-	return names
+func allDocumentFileNames(l lang.Lang) []string {
+	return slice.Map(export.Papers(), func(kind string) string { return paper.FileName(kind)[l] })
 }
 
 // documentNameCompletions returns the shell completions for the --paper flag,

@@ -16,6 +16,7 @@ import (
 	"thuky/data/standby"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui"
 	"thuky/tui/command/extras"
 	"thuky/tui/internal/text"
@@ -150,11 +151,8 @@ func (p *program) savePreferences(l lang.Lang, t theme.Name) error {
 	return p.prefs.Save()
 }
 
-func themeNames() (names []string) {
-	for _, n := range theme.Names() {
-		names = append(names, string(n))
-	}
-	return names
+func themeNames() []string {
+	return slice.Map(theme.Names(), func(n theme.Name) string { return string(n) })
 }
 
 // savedTheme returns the theme in the preferences. If that is missing or

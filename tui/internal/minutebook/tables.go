@@ -39,7 +39,8 @@ func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) paper.Table {
 
 func (b *Book) actionTable(locale meeting.Locale) paper.Table {
 	l := locale.Lang()
-	t := newTable(l, text.BookActions, text.BookWording, text.BookOwner, text.BookDue, text.BookOrigin, text.BookState)
+	t := newTable(l, text.SidebarActions, text.BookWording, text.DirectiveOwner, text.DirectiveDue, text.BookOrigin,
+		text.BookState)
 	for _, a := range b.Actions {
 		t.Rows = append(t.Rows, []string{
 			text.PlainTextOnOneLine(a.Text), name.Normalize(a.Owner), text.FormatISODate(locale, a.Due),
@@ -50,7 +51,7 @@ func (b *Book) actionTable(locale meeting.Locale) paper.Table {
 }
 
 func (b *Book) decisionTable(l lang.Lang) paper.Table {
-	t := newTable(l, text.BookDecisions, text.BookOrigin, text.BookWording, text.BookRemark)
+	t := newTable(l, text.DecisionsName, text.BookOrigin, text.BookWording, text.BookRemark)
 	for _, p := range b.Decisions {
 		remark := ""
 		if p.Corrects != nil {

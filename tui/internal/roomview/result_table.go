@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -32,11 +33,7 @@ func NewVoteResultTable(f widget.Frame, r *meeting.Round, v tally.Verdict) VoteR
 // Names returns the candidates' names, in the order of the rows of the result
 // table.
 func (t VoteResultTable) Names() []string {
-	names := make([]string, len(t.names))
-	for i, n := range t.names {
-		names[i] = n.Name
-	}
-	return names
+	return slice.Map(t.names, func(n tally.NameResult) string { return n.Name })
 }
 
 // Row returns the row of the result table for the candidate n, who must be in

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -109,11 +110,8 @@ func (s *Story) EnabledCommands() []tui.MenuEntry {
 }
 
 // CommandNames returns the names of the given commands.
-func CommandNames(commands []tui.MenuEntry) (names []string) {
-	for _, e := range commands {
-		names = append(names, e.Name)
-	}
-	return names
+func CommandNames(commands []tui.MenuEntry) []string {
+	return slice.Map(commands, func(e tui.MenuEntry) string { return e.Name })
 }
 
 // WantForSelection checks that the first page of the menu has a command that contains part.

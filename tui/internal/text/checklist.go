@@ -18,11 +18,9 @@ var (
 // The labels of the checklist's rows.
 var (
 	PrepareWhen       = lang.Text{"Giờ và địa điểm", "Time and place"}
-	PrepareMembers    = lang.Text{"Đơn vị", "Members"}
 	PrepareChair      = lang.Text{"Chủ trì", "Chair"}
 	PrepareSecretary  = lang.Text{"Thư ký", "Secretary"}
 	PrepareTellers    = lang.Text{"Tổ kiểm phiếu", "Tellers"}
-	PrepareGuests     = lang.Text{"Khách mời", "Guests"}
 	PrepareAddress    = lang.Text{"Xưng hô", "Form of address"}
 	PrepareReport     = lang.Text{"Báo cáo", "Report"}
 	PrepareScores     = lang.Text{"Bảng điểm", "Scores"}

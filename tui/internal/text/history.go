@@ -16,7 +16,6 @@ var (
 		Synonyms: lang.Text{"lịch sử, thao tác, đã ghi", "log, audit trail, changes, events, what did I change"},
 	}
 	HistoryAll       = lang.Text{"mọi việc", "everything"}
-	HistoryCount     = lang.Text{"%d/%d", "%d of %d"}
 	HistoryUndone    = lang.Text{"đã hoàn tác", "undone"}
 	HistoryWhen      = lang.Text{"lúc %s", "on %s"}
 	HistoryAt        = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}

@@ -47,7 +47,6 @@ var (
 		"If another computer has carried on, plug the stick in here now. If not, press Ctrl+Y.",
 	}
 	StickCarryOn = lang.Text{"họp tiếp ở máy này", "carry on here"}
-	StickNotNow  = lang.Text{"để sau", "not now"}
 
 	StickNotRecorded = lang.Text{"Việc vừa nhập chưa được ghi.", "Your last entry has not been recorded."}
 	StickOverwrites  = lang.Text{

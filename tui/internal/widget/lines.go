@@ -8,6 +8,7 @@ import (
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 
+	"thuky/meeting/slice"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/theme"
 )
@@ -126,11 +127,7 @@ func appendWrapped(lines []string, s string, w int) []string {
 
 // StyleLines returns lines with style applied to each.
 func StyleLines(style theme.Style, lines []string) []string {
-	out := make([]string, len(lines))
-	for i, l := range lines {
-		out[i] = style.Render(l)
-	}
-	return out
+	return slice.Map(lines, func(l string) string { return style.Render(l) })
 }
 
 // StyleNested applies style to text that already has styled parts. The outer
@@ -185,11 +182,7 @@ func JoinHorizontal(left, right string) string {
 
 // Center indents each line so that it is centred in w cells.
 func Center(lines []string, w int) []string {
-	out := make([]string, len(lines))
-	for i, l := range lines {
-		out[i] = strings.Repeat(" ", max(0, (w-Width(l))/2)) + l
-	}
-	return out
+	return slice.Map(lines, func(l string) string { return strings.Repeat(" ", max(0, (w-Width(l))/2)) + l })
 }
 
 // Box draws the border and title of a dialog around lines. The box fills the frame.
@@ -224,9 +217,5 @@ func FirstLines(s string, w, maxLines int) []string {
 
 // Indent prefixes each line with n spaces.
 func Indent(lines []string, n int) []string {
-	out := make([]string, len(lines))
-	for i, l := range lines {
-		out[i] = strings.Repeat(" ", n) + l
-	}
-	return out
+	return slice.Map(lines, func(l string) string { return strings.Repeat(" ", n) + l })
 }

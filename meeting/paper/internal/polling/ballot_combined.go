@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/slice"
 )
 
 // GroupByBallotPaper groups the elections and awards that were last voted on
@@ -82,11 +83,8 @@ func (s ballotPaper) partsOrSelf() []ballotPaper {
 	return s.parts
 }
 
-func (s ballotPaper) electionsAndAwards() (titles []*meeting.Title) {
-	for _, part := range s.partsOrSelf() {
-		titles = append(titles, part.title)
-	}
-	return titles
+func (s ballotPaper) electionsAndAwards() []*meeting.Title {
+	return slice.Map(s.partsOrSelf(), func(part ballotPaper) *meeting.Title { return part.title })
 }
 
 // combinedInstructions explains how to mark a combined ballot paper, and which

@@ -215,7 +215,7 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 	inner := widget.Inside(f)
 	input, cursor := h.search.View(inner.WithSize(inner.W-2, 1))
 	group := f.Theme.Tab.Render(text.Capitalise(f.T(h.groups[h.group])))
-	count := f.T(text.HistoryCount, len(h.matches), len(h.rows))
+	count := f.T(text.PickCount, len(h.matches), len(h.rows))
 	lines := []string{
 		f.Theme.Key.Render("› ") + input,
 		f.Theme.Key.Render("◂ ▸ ") + group + f.Theme.Dim.Render("  "+count),

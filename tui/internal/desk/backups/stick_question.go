@@ -41,7 +41,7 @@ func (w *StickWatch) ask(c Context, status meeting.CopyStatus, refused Refusal) 
 	}
 
 	q.Confirm = dialog.NewConfirm(c.T(title), lines, c.T(yes), w.resolve(q, true)).
-		Guarded().WithNoLabel(text.StickNotNow).OnCancel(decline)
+		Guarded().WithNoLabel(text.QuestionNotNow).OnCancel(decline)
 	if status.State == meeting.CopyApart {
 		q.WithOption(dialog.Key{Name: "f6", Description: text.StickUseOurs}, w.resolve(q, false))
 	}

@@ -48,7 +48,7 @@ func DescribeProxyOrPostalVote(f widget.Frame, m *meeting.Meeting, h meeting.Hol
 	route := f.T(text.Routes[h.Route])
 	parts := []string{f.T(text.HoldingOfSeveral, int(h.People), route)}
 	if principal := m.ProxyGiverOrHolderName(h.Principal); principal != "" {
-		parts[0] = f.T(text.HoldingOfOne, principal, route)
+		parts[0] = f.T(text.About, principal, route)
 	}
 	if h.Part > 0 {
 		parts = append(parts, f.T(m.Weighting.Measure.FormatWithUnit(h.Part)))

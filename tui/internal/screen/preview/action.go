@@ -54,9 +54,9 @@ func Action(f widget.Frame, a *minutebook.Action) widget.Preview {
 	s.Note = f.Theme.Dim.Render(f.T(status))
 	s.say(widget.Strong, markup.CapitaliseFirstWord(text.PlainTextOnOneLine(a.Text)))
 	s.gap()
-	s.fact(text.BookOwner, a.Owner)
-	s.fact(text.BookWith, a.With)
-	s.fact(text.BookDue, text.FormatISODate(m.Info.Locale, a.Due))
+	s.fact(text.DirectiveOwner, a.Owner)
+	s.fact(text.ActionHelpers, a.With)
+	s.fact(text.DirectiveDue, text.FormatISODate(m.Info.Locale, a.Due))
 	s.fact(text.BookOrigin, a.Origin)
 	s.gap()
 	for _, d := range m.Directives {

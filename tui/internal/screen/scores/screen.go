@@ -169,7 +169,7 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 		return widget.Column{Header: c.T(head), Width: 8, AlignRight: true}
 	}
 	columns := []widget.Column{
-		{Header: c.T(text.ColRank), Width: 5, AlignRight: true}, {}, points(text.ColSelf), points(text.ColTotal),
+		{Header: c.T(text.RankHeader), Width: 5, AlignRight: true}, {}, points(text.ColSelf), points(text.ColTotal),
 	}
 	decimals := text.DecimalsOf(ranking)
 	for _, u := range units {

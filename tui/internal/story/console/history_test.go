@@ -16,11 +16,11 @@ func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 	s.Fill(story.Keep, "Tổ trưởng")
 	s.Press("ctrl+z", "f3")
 	n := s.Backend.EventCount()
-	s.WantText(text.HistoryCount, n, n)
+	s.WantText(text.PickCount, n, n)
 	s.Want("hoàn tác: sửa mục: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn",
 		"đề cử: Văn phòng Bộ")
 	s.Type("ghi phieu co") // filter by text, without diacritics
-	s.WantText(text.HistoryCount, 1, n)
+	s.WantText(text.PickCount, 1, n)
 	s.Press("ctrl+u", "right", "right") // filter by type: attendance
 	s.Want("Điểm danh", "điểm danh, có mặt: 5 đơn vị (Văn phòng Bộ")
 	s.WantNot("ghi phiếu")
@@ -45,7 +45,7 @@ func TestHistory_SearchesByFingerprint(t *testing.T) {
 	for _, code := range []string{events[3].Hash.Fingerprint(), events[3].Hash.String(), events[3].Hash.String()[:8]} {
 		s.Press("f3")
 		s.Type(code)
-		s.WantText(text.HistoryCount, 1, n)
+		s.WantText(text.PickCount, 1, n)
 		s.Want("bắt đầu mục: Bỏ phiếu")
 		s.Press("esc")
 	}
@@ -110,5 +110,5 @@ func TestHistory_ShowsDateAcrossDays(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Press("space", "f3")
 	s.Want("19/12  Ctrl+Z sẽ hoàn tác · điểm danh", "lúc 14:00 ngày 19/12/2020", "14:00  lập hội nghị")
 	s.Type("19/12/2020")
-	s.WantText(text.HistoryCount, 1, 2)
+	s.WantText(text.PickCount, 1, 2)
 }

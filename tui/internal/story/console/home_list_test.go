@@ -64,7 +64,7 @@ func TestList_ShowsAndOpensMeetings(t *testing.T) {
 	s.Press("enter")
 	s.Want("▶ 1 · Ổn định")
 	s.Find("danh sach hoi nghi")
-	s.WantText(text.BookActions)
+	s.WantText(text.SidebarActions)
 	s.Press("down", "down", "enter")
 	s.WantText(text.MeetingOpen.Label)
 	s.Find("danh sach hoi nghi")
@@ -121,7 +121,7 @@ func TestList_ToleratesDamagedMeeting(t *testing.T) {
 	open2019Meeting(s)
 	s.WantText(text.Failed)
 	s.Press("esc")
-	s.WantText(text.BookActions)
+	s.WantText(text.SidebarActions)
 }
 
 // open2019Meeting moves the cursor to the meeting of 2019 and opens it.

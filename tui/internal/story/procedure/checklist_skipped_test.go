@@ -39,7 +39,7 @@ func TestChecklist_AsksAgainOnlyForOfficersAndElections(t *testing.T) {
 	storytest.WantText(t, skipPreparation(s), "!"+text.DueGuests[vi],
 		text.DueChair[vi], text.DueSecretary[vi], text.DueTellers[vi], "Ghi các nội dung bầu")
 
-	storytest.OpenChecklistRow(s, text.PrepareGuests).Press("Tạ Văn Quý", "f4")
+	storytest.OpenChecklistRow(s, text.GuestsSection).Press("Tạ Văn Quý", "f4")
 	s.Assert(len(s.M().Guests) == 1, "the skipped row takes no guest")
 }
 

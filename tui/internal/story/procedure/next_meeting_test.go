@@ -124,7 +124,7 @@ func TestNextMeeting_IsAbandonedIfUserMovesOn(t *testing.T) {
 	s.WantText(text.HelpTitle)
 	s.Press("esc")
 	s.WantNot(text.NewPlace[lang.Vietnamese])
-	s.WantText(text.BookActions)
+	s.WantText(text.SidebarActions)
 }
 
 func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {

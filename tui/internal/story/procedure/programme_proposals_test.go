@@ -80,7 +80,7 @@ func TestGuestForm_TakesOfficeApartFromName(t *testing.T) {
 	for _, written := range []string{"Đ/c Mai Văn Khách - Thứ trưởng", "Thứ trưởng Mai Văn Khách"} {
 		s := createConference(t, officialHead+"TT\tNội dung\tNgười thực hiện\n1\tKhai mạc\tVụ Một\n"+
 			"2\tPhát biểu chỉ đạo\t"+written+"\n3\tBế mạc\tVụ Một")
-		storytest.OpenChecklistRow(s, text.PrepareGuests).Press("f6", "mai van", "enter", "f4")
+		storytest.OpenChecklistRow(s, text.GuestsSection).Press("f6", "mai van", "enter", "f4")
 
 		m := storytest.LastMeeting(s)
 		guest := m.Guests[0].Person

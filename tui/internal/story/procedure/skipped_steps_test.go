@@ -36,7 +36,7 @@ func TestOptionalTellers_StaySkippedForLaterBallots(t *testing.T) {
 func TestChecklist_StoresSkippedRowsUnderFrozenKeys(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Created(0))
-	storytest.OpenChecklistRow(s, text.PrepareMembers).Skip()
+	storytest.OpenChecklistRow(s, text.UnitsSection).Skip()
 	skipped := string(s.Backend.Drafts[story.MeetingID+"/"+stored.SkippedKey])
 	s.Assert(skipped == "Members", "the row is stored as %q", skipped)
 

@@ -335,7 +335,7 @@ func TestCompany_CallsNobodyComrade(t *testing.T) {
 func TestOwners_WithoutFiguresGetOneVoteEach(t *testing.T) {
 	for _, key := range []string{"chung-cu", "co-dong"} {
 		s := storytest.OpenOfType(t, lang.Vietnamese, key, rivalNames...)
-		storytest.OpenChecklistRow(s, text.PrepareMembers).Want(text.NoStakes[lang.Vietnamese])
+		storytest.OpenChecklistRow(s, text.UnitsSection).Want(text.NoStakes[lang.Vietnamese])
 		s.Press("enter")
 		m := s.M()
 		s.Assert(m.VotesOf(m.Units[0]) == 1 && !m.Titles[0].Rule.Weighted, "the weighting is %+v", m.Weighting)

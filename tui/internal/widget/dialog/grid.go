@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -81,11 +82,7 @@ func (g *Grid) StartAt(key string) *Grid {
 }
 
 func cloneCells(cells [][]string) [][]string {
-	out := make([][]string, len(cells))
-	for i, row := range cells {
-		out[i] = append([]string(nil), row...)
-	}
-	return out
+	return slice.Map(cells, func(row []string) []string { return append([]string(nil), row...) })
 }
 
 // InputToAutosave implements [Drafter]. The text is a JSON object of the

@@ -86,6 +86,9 @@ func (w *Workspace) GoTo(to ui.GoTo) {
 		w.Nominations.SelectTitle(w.Meeting(), to.Title)
 		w.Nominations.Seek(w.Meeting(), meeting.Finding{Title: to.Title, ID: to.Nominee})
 	}
+	if to.ActionsOf != "" {
+		w.Decisions.SelectFirstActionOf(w.Context(), to.ActionsOf)
+	}
 	if to.Tab > 0 {
 		ui.SelectTab(w.All[to.Screen], to.Tab-1)
 	}

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -105,6 +106,18 @@ func TestDirections_MirroredQuestionQuotesNothing(t *testing.T) {
 	s.UseOneScreen()
 	s.Resize(68, 18)
 	storytest.WantText(t, s.Press("f4", "down").Screen(), "At paragraph 1", "!Chủ trì mời")
+}
+
+func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
+	t.Parallel()
+	h := clusterAt(t, "Báo cáo").Record(
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Nộp báo cáo"}})
+	address := meeting.NewItem{ID: "address", Name: "Phát biểu chỉ đạo", Part: meeting.Directing}
+	h.Record(h.M.InsertItemAfter(h.M.RunningItem(), address)...).Record(meeting.ItemBegun{Item: address.ID})
+
+	s := h.Open().Press("f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4").Sign("-")
+	left := slice.Map(s.M().Directives, func(d *meeting.Directive) string { return d.Text })
+	s.Assert(slices.Equal(left, []string{"Nộp báo cáo", "Làm ngay."}), "the actions are %q", left)
 }
 
 func TestDirections_MinusKeepsPraiseInMinutes(t *testing.T) {

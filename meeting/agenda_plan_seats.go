@@ -79,7 +79,8 @@ func findWords(words []string, phrase string) (start, end int) {
 }
 
 // countsSeats reports whether the number words[at] counts the winners of the election whose name
-// starts at words[office].
+// starts at words[office]. A number that it passes over is not always asked for: the election may keep last
+// year's seats, or take a later number. So each case must stay, although it reads few headings.
 func countsSeats(words []string, at, office int) bool {
 	number, previous, next := words[at], "", words[at+1:]
 	if at > 0 {
@@ -89,7 +90,7 @@ func countsSeats(words []string, at, office int) bool {
 	startsPhrase := isBracketed || strings.TrimRight(previous, ",:") != previous
 	rest, _, _ := strings.Cut(strings.Join(next, " "), ")")
 	rest, _, _ = strings.Cut(rest, ",")
-	rest = name.Search(rest)
+	rest = strings.TrimPrefix(strings.TrimPrefix(name.Search(rest), "open "), "vacant ")
 	endsLimit := strings.HasSuffix(number, ")") || slices.Contains(seatNouns, rest)
 
 	switch {
@@ -101,14 +102,19 @@ func countsSeats(words []string, at, office int) bool {
 		return true
 	case at > office && endsLimit && followsLimit(words[:at]):
 		return true
-	case strings.TrimRight(number, ".,:)") != number: // "2. Directors" and "Treasurer (5)"
+	case isBracketed && strings.HasSuffix(number, ")"): // "Trustees (4)" and "(07)", but not "Treasurer (5)"
+		return at > office && (strings.HasPrefix(number, "(0") || strings.HasSuffix(previous, "s"))
+	case strings.TrimRight(number, ".,:)") != number: // "2. Directors"
 		return false
+	case at > office && (rest == "nguoi" || rest == "dong chi"): // "Ban Chấp hành 7 người"
+		return !slices.Contains([]string{"trong", "so", "cua"}, name.Search(previous))
 	case !startsPhrase && !slices.Contains(seatLeads, name.Search(previous)):
 		return false
 	case isDrawnFromMore(rest):
 		return true
-	case at > office:
-		return startsWithWinners(rest) && previous != "the" // "by the 12 members" counts the voters
+	case at > office: // "(03 Bằng khen)" repeats the name, and "by the 12 members" counts the voters
+		repeatsName := strings.HasPrefix(name.Search(strings.Join(words[office:at], " "))+" ", rest+" ")
+		return repeatsName || (startsWithWinners(rest) && (previous != "the" || !strings.HasPrefix(rest, "members")))
 	}
 	return leadsToName(words[at+1:max(at+1, office)]) || startsWithSeatNoun(rest)
 }
@@ -117,9 +123,9 @@ func countsSeats(words []string, at, office int) bool {
 // that name, as in "2 of the 5 directors" and "two further independent directors".
 func leadsToName(gap []string) bool {
 	const mostAdjectives = 2
+	linkWords := []string{"new", "out", "of", "the", "trong", "số"}
 	isLink := func(word string) bool {
-		return parseSmallNumber(word) > 0 ||
-			name.HasPhrase(name.Letters, word, "new", "out", "of", "the", "trong", "số")
+		return parseSmallNumber(word) > 0 || name.HasPhrase(name.Letters, word, linkWords...)
 	}
 	endsPhrase := func(word string) bool {
 		return isLink(word) || name.Search(word) != strings.ToLower(word) || word == "and"

@@ -25,12 +25,18 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 		{"Election of three trustees", "Purser", 0},
 		{"Election of trustees (maximum 5)", "Trustees", 5},
 		{"Election of trustees (up to 4)", "Trustees", 4},
+		{"Election of trustees (3 open seats)", "Trustees", 3},
+		{"Election of trustees (5 vacant seats, 1 place reserved for a student)", "Trustees", 5},
+		{"Election of trustees for the 5 vacancies", "Trustees", 5},
+		{"Bình xét Cờ thi đua (01 cờ) cho 03 đơn vị được đề cử", "Cờ thi đua", 1},
+		{"Bầu Tổ trưởng dân phố 02 người", "Tổ trưởng dân phố", 2},
 		{"Bình xét Giấy khen (không quá 03 đơn vị)", "Giấy khen", 3},
 		{"Bầu Ban Thanh tra nhân dân (03 thành viên, nhiệm kỳ 2 năm)", "Ban Thanh tra nhân dân", 3},
 		{"Election of 2 directors for 3 years", "Directors", 2},
 		{"To elect up to 4 new trustees", "Trustees", 4},
 		{"Election of 2 of the 5 directors", "Directors", 2},
 		{"Bầu 02 trong số 05 ủy viên", "Ủy viên", 2},
+		{"Bầu Ban Chấp hành 7 người", "Ban Chấp hành 7 người", 7},
 		{"Election of trustees for 3 years (2 vacancies)", "Trustees", 2},
 		{"Bầu Ban Chấp hành gồm 7 đồng chí", "Ban Chấp hành", 7},
 		{"Bình xét Giấy khen (03 đ/c)", "Giấy khen", 3},
@@ -48,7 +54,8 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 
 func TestProposeSeats_ReadsEverydayHeadings(t *testing.T) {
 	for election, lines := range map[string]string{
-		"Trustees": `Election of Trustees - 4 required = 4
+		"Trustees": `Election of Trustees (4) = 4
+			Election of Trustees - 4 required = 4
 			Election of Trustees (4 required) = 4
 			Election of Trustees (4 to be elected) = 4
 			Election of Trustees (4 positions available) = 4
@@ -79,6 +86,7 @@ func TestProposeSeats_ReadsEverydayHeadings(t *testing.T) {
 			Bầu Ban Chấp hành nhiệm kỳ 2027-2029 gồm 07 ủy viên = 7
 			Bầu Ban Chấp hành (số lượng 7) = 7
 			Bầu Ban Chấp hành (số lượng: 07 đồng chí) = 7
+			Bầu Ban Chấp hành (07) = 7
 			Bầu 07 đồng chí vào Ban Chấp hành = 7
 			Bầu Ban Chấp hành gồm 07 đồng chí nhiệm kỳ 2027-2032 = 7
 			Bầu Ban Chấp hành có 5 thành viên = 5
@@ -86,7 +94,8 @@ func TestProposeSeats_ReadsEverydayHeadings(t *testing.T) {
 			Bầu Ban Chấp hành - 5 người = 5`,
 		"Đại biểu": `Bầu Đại biểu dự đại hội cấp trên (03 chính thức, 01 dự khuyết) = 3
 			Bầu 03 Đại biểu chính thức dự đại hội cấp trên = 3`,
-		"Cờ thi đua": `Bình xét Cờ thi đua cho 01 đơn vị dẫn đầu = 1
+		"Cờ thi đua": `Bình xét Cờ thi đua (01 cờ) = 1
+			Bình xét Cờ thi đua cho 01 đơn vị dẫn đầu = 1
 			Bình xét Cờ thi đua (01 đơn vị dẫn đầu) = 1
 			Suy tôn 01 đơn vị dẫn đầu đề nghị tặng Cờ thi đua = 1`,
 		"Bằng khen": `Bình xét Bằng khen cho 02 đơn vị xếp thứ nhì, ba = 2
@@ -97,6 +106,7 @@ func TestProposeSeats_ReadsEverydayHeadings(t *testing.T) {
 			Bỏ phiếu 03 Bằng khen = 3
 			Bình bầu 03 Bằng khen = 3
 			Giới thiệu 03 đơn vị nhận Bằng khen = 3
+			Bình xét Bằng khen (03 Bằng khen) = 3
 			Bình xét Bằng khen (03 suất) = 3`,
 	} {
 		for line := range strings.Lines(lines) {

@@ -31,11 +31,18 @@ func wordsAround(names string, mentions []who.Match) (others string) {
 	return others
 }
 
-// onlyNominate reports whether others, the words around a listed name, are a short post or put that name forward.
-func (r lineReader) onlyNominate(others string) bool {
+// onlyNominate reports whether the words around mentions, the listed names in names, are a short post or put
+// those names forward. A member's own position counts as a post.
+func (r lineReader) onlyNominate(names string, mentions []who.Match) bool {
+	others := wordsAround(names, mentions)
 	const longestPost = 3 // words
 	words := strings.FieldsFunc(name.Fold(others), func(r rune) bool { return !unicode.IsLetter(r) })
 	known := slices.Concat(nominatingWords, strings.Fields(name.Fold(r.title.Name)))
+	for _, m := range mentions {
+		if len(m.Entries) == 1 && m.Entries[0].Member != "" {
+			known = append(known, strings.Fields(name.Fold(r.Meeting.Unit(m.Entries[0].Member).Attendee().Office))...)
+		}
+	}
 	isKnown := func(w string) bool {
 		return slices.ContainsFunc(known, func(k string) bool { return w == k || w == name.Search(k) })
 	}

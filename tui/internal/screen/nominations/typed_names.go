@@ -59,7 +59,7 @@ func (r lineReader) readNames(names string, mayDropWords bool) (n nameReadings) 
 	own := r.readNewName(names)
 	mentioned, areFirst, hasChoice := r.mentioned(names, mentions)
 	if areFirst || (isSentence && own.readings[0][0].Name == names) {
-		isAmbiguous := hasChoice || !areFirst || !r.onlyNominate(wordsAround(names, mentions))
+		isAmbiguous := hasChoice || !areFirst || !r.onlyNominate(names, mentions)
 		return nameReadings{readings: slices.Concat(mentioned, own.readings, asList), isAmbiguous: isAmbiguous}
 	}
 	own.readings = slices.Concat(own.readings, asList, mentioned)

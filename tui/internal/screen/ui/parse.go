@@ -31,8 +31,9 @@ var ColumnSeparator = lazy.Regexp(`\s*[|\t]\s*`)
 func TrimListMarker(line string) string {
 	afterFigures := strings.TrimLeft(line, "0123456789")
 	figures, rest := strings.TrimSuffix(line, afterFigures), strings.TrimLeft(afterFigures, " ")
-	if len(afterFigures) > 1 && figures != "" && unicode.IsDigit(rune(afterFigures[1])) && afterFigures[0] == '.' {
-		return line // "7.30 pm"
+	fraction, _, _ := strings.Cut(afterFigures, " ")
+	if _, err := strconv.ParseFloat(figures+fraction, 64); err == nil && figures != "" && len(fraction) > 1 {
+		return line // "7.30 pm" and "1.5 km"
 	}
 	if markup.Scan(figures+". ").Kind == markup.ListItem && strings.IndexAny(rest, ".)|/\t-") == 0 {
 		return strings.TrimSpace(rest[1:])

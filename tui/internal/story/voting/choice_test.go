@@ -126,11 +126,12 @@ func TestChoice_RankedResultElectsNobody(t *testing.T) {
 func TestChoice_KeepsLinesWholeAndRemarksOut(t *testing.T) {
 	t.Parallel()
 	s := atOptions(t, lang.English, "board", "Site")
-	s.Paste("Marsh Lane, by the gate\nReed bed\nNo\n7.30 pm\n")
+	s.Paste("Marsh Lane, by the gate\nReed bed\nNo\n7.30 pm\n1.12A1\n")
 	s.Press("f4", "no more", "enter").Want(text.OptionWaits[lang.English])
 
 	names := meeting.Names(s.M().Candidates(s.M().Titles[0]))
-	s.Assert(strings.Join(names, "|") == "Marsh Lane, by the gate|Reed bed|No|7.30 pm", "the options are %q", names)
+	s.Assert(strings.Join(names, "|") == "Marsh Lane, by the gate|Reed bed|No|7.30 pm|12A1", "the options are %q",
+		names)
 }
 
 func TestChoice_TypeFieldConvertsPlannedElection(t *testing.T) {

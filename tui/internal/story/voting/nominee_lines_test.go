@@ -271,3 +271,16 @@ func TestNomineePicker_MinusAsksWhoUnlessNomineeIsSelected(t *testing.T) {
 		s.Assert(slices.Equal(got, []string{"Cleo Vane"}), "the candidates are %q", got)
 	}
 }
+
+func TestNomineePicker_SelectsMemberWithOwnPosition(t *testing.T) {
+	addGuard := func(s *meeting.Setup) {
+		s.Units = []meeting.NewUnit{
+			{ID: story.MemberID(1), Name: "Lê Văn Tám", Representative: meeting.Person{Office: "Thủ kho phụ"}},
+			{ID: story.MemberID(2), Name: "Đỗ Thu Hà"},
+		}
+	}
+	h := storytest.PasteAgendaFor(t, lang.Vietnamese, "dai-hoi", addGuard, "1. Bầu Tổ trưởng").Begin(1)
+	s := h.Open().Press("f4", "Lê Văn Tám thủ kho phụ", "ctrl+y")
+	nominees := s.M().Titles[0].Nominees
+	s.Assert(len(nominees) == 1 && nominees[0].Unit == story.MemberID(1), "he is not nominated")
+}

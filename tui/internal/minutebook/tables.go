@@ -39,7 +39,7 @@ func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) paper.Table {
 
 func (b *Book) actionTable(locale meeting.Locale) paper.Table {
 	l := locale.Lang()
-	t := newTable(l, text.SidebarActions, text.BookWording, text.DirectiveOwner, text.DirectiveDue, text.BookOrigin,
+	t := newTable(l, text.ActionsName, text.BookWording, text.DirectiveOwner, text.DirectiveDue, text.BookOrigin,
 		text.BookState)
 	for _, a := range b.Actions {
 		t.Rows = append(t.Rows, []string{

@@ -8,7 +8,7 @@ var (
 	SidebarNoItems     = lang.Text{"Chưa có mục nào.", "No items yet."}
 	SidebarPresent     = lang.Text{"%d / %d", "%d of %d"}
 	SidebarQuorum      = lang.Text{"✓ đủ", "✓ quorum"}
-	SidebarActions     = lang.Text{"Nhiệm vụ", "Actions"}
+	ActionsName        = lang.Text{"Nhiệm vụ", "Actions"}
 	SidebarNoActions   = lang.Text{"chưa có", "none"}
 	SidebarOpenActions = lang.Text{"còn mở %d", "%d open"}
 

@@ -105,9 +105,11 @@ func (x Share) orClearer(other Share) Share {
 	return x
 }
 
-// reach is the most words that spell a share, and the most statements between a share and its total. It
-// keeps the time linear in the length of a heading.
-const reach = 12
+// These limits keep the time linear in the length of a heading.
+const (
+	maxShareWords = 12 // that spell one share
+	maxTotalGap   = 12 // statements between a share and its total
+)
 
 // sharesInClause returns the shares in one clause. If mayFollowWords is false, a share
 // is only mentioned unless its statement starts the clause.
@@ -119,7 +121,7 @@ func sharesInClause(clause string, mayFollowWords bool) (shares []Share) {
 			continue
 		}
 
-		x.Rule.Base = s.total(x.Rule.Threshold, statements[i+1:min(i+1+reach, len(statements))])
+		x.Rule.Base = s.total(x.Rule.Threshold, statements[i+1:min(i+1+maxTotalGap, len(statements))])
 		if (s.before == "" || mayFollowWords) && isUsual(x.Rule.Threshold) {
 			x.Evidence = s.evidence()
 		}
@@ -170,7 +172,7 @@ func (s statement) highestShare() (highest tally.Rule) {
 	namesVotes, isPercentage := s.has(voteWords), s.isPercentage()
 	for i := range s.words {
 		var r tally.Rule
-		_, err := share.Parse(strings.Join(s.words[i:min(i+reach, len(s.words))], " "), &r)
+		_, err := share.Parse(strings.Join(s.words[i:min(i+maxShareWords, len(s.words))], " "), &r)
 		isMajority := 2*r.Threshold.Num >= r.Threshold.Den && (isUsual(r.Threshold) || namesVotes)
 		isWhole := r.Threshold.Num == r.Threshold.Den && !isPercentage // "1/1" and "2 half days"
 		isPossible := err == nil && isMajority && !isWhole && r.Needed(voters) <= voters

@@ -168,8 +168,8 @@ func (t ActionTable) isDone(row []string) bool {
 			(name.HasPhrase(name.Letters, heading, doneCells...) ||
 				(name.HasPhrase(name.Letters, heading, statusHeadings...) && cell != "x"))
 		words := strings.Trim(strings.TrimPrefix(cell, "status:"), " .!✓✔✅")
-		if i != t.Task && !name.HasPhrase(name.Letters, heading, goalHeadings...) && (isTick ||
-			slices.Contains(doneCells, words)) {
+		isStatus := i != t.Task && !name.HasPhrase(name.Letters, heading, goalHeadings...)
+		if isStatus && (isTick || slices.Contains(doneCells, words)) {
 			return true
 		}
 	}

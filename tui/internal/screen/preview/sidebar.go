@@ -12,11 +12,11 @@ import (
 
 // SidebarTotals returns the last lines of the sidebar, which count the people and actions of m.
 func SidebarTotals(f widget.Frame, m *meeting.Meeting) []string {
-	labelWidth := max(widget.Width(f.T(text.PanePeopleUncounted)), widget.Width(f.T(text.SidebarActions))) + 2
+	labelWidth := max(widget.Width(f.T(text.PanePeopleUncounted)), widget.Width(f.T(text.ActionsName))) + 2
 	total := func(label lang.Text, value string) string {
 		return f.Theme.Dim.Render(widget.Fit(f.T(label), labelWidth)) + value
 	}
-	return []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.SidebarActions, openActions(f, m))}
+	return []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.ActionsName, openActions(f, m))}
 }
 
 // turnout returns the styled number of members who are present, with a tick if they make a quorum.

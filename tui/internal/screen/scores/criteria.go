@@ -82,7 +82,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		ui.TextFieldQuestion(nameField, func(a *answers) *string { return &a.name }),
 		ui.ChoiceQuestion(text.CriterionKind, "", criterionKinds, old.Kind, ui.LabelFunc(c, text.CriterionKinds),
 			func(a *answers, kind meeting.CriterionKind) { a.kind = kind }),
-		ui.TextQuestion(text.CriterionMax, text.FormatPoints(c.Lang, old.Max), c.T(text.CriterionMaxTip),
+		ui.TextQuestion(text.CriterionMax, text.FormatPoints(c.Lang, old.Max), c.T(text.LimitHint),
 			func(a *answers) *string { return &a.typedMax }),
 	}
 

@@ -31,7 +31,7 @@ func TestDelete_AsksAndMakesBackup(t *testing.T) {
 
 func TestDelete_EscCancels(t *testing.T) {
 	s := story.Open(t, story.ThreeYears()).Press("delete", "esc")
-	s.WantText(text.SidebarActions)
+	s.WantText(text.ActionsName)
 	s.Assert(len(s.MeetingIDs()) == 3, "the remaining meetings are %v", s.MeetingIDs())
 }
 

@@ -59,12 +59,12 @@ func TestList_ShowsAndOpensMeetings(t *testing.T) {
 	s.Backend.Record(t, "2021-b", s.Clock, story.Begun(6, 6)...)
 	s.Restart(story.StartAtHome) // Two meetings are running, so neither opens automatically.
 	s.WantRow("▸", text.States["running"][lang.Vietnamese])
-	s.WantText(text.HomeUnits, 6)
+	s.WantText(text.MemberCount, 6)
 	s.Want("hôm nay, 14:00")
 	s.Press("enter")
 	s.Want("▶ 1 · Ổn định")
 	s.Find("danh sach hoi nghi")
-	s.WantText(text.SidebarActions)
+	s.WantText(text.ActionsName)
 	s.Press("down", "down", "enter")
 	s.WantText(text.MeetingOpen.Label)
 	s.Find("danh sach hoi nghi")
@@ -121,7 +121,7 @@ func TestList_ToleratesDamagedMeeting(t *testing.T) {
 	open2019Meeting(s)
 	s.WantText(text.Failed)
 	s.Press("esc")
-	s.WantText(text.SidebarActions)
+	s.WantText(text.ActionsName)
 }
 
 // open2019Meeting moves the cursor to the meeting of 2019 and opens it.

@@ -36,7 +36,7 @@ func TestSearch_CoversAllMeetings(t *testing.T) {
 	s.Press("ctrl+u", "xqz")
 	s.Want(text.SearchNone[lang.Vietnamese], story.Truncate(text.SearchHint[lang.Vietnamese], 20))
 	s.Press("enter", "esc")
-	s.WantText(text.SidebarActions)
+	s.WantText(text.ActionsName)
 }
 
 func TestSearch_MatchesOutcome(t *testing.T) {

@@ -124,7 +124,7 @@ func TestNextMeeting_IsAbandonedIfUserMovesOn(t *testing.T) {
 	s.WantText(text.HelpTitle)
 	s.Press("esc")
 	s.WantNot(text.NewPlace[lang.Vietnamese])
-	s.WantText(text.SidebarActions)
+	s.WantText(text.ActionsName)
 }
 
 func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {

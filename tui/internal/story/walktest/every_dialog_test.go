@@ -176,6 +176,14 @@ func (to *tour) checkReach(t *testing.T) {
 	}
 }
 
+// At each field, row and cell of each dialog:
+//
+//  1. Enter does what the screen offers. It may still point at an empty or faulty field, or find nothing changed.
+//  2. Enter and the arrows change no value, and Enter passes no field.
+//  3. A line that starts with a figure stays in a field for figures.
+//  4. The dialog accepts what it proposes, and values as the documents print them.
+//  5. Text, motions and elections go under the item that the screen names.
+//  6. A draft belongs to its item, and a restart brings it back or says that it could not.
 func TestEveryDialog_DoesWhatItShows(t *testing.T) {
 	useIdleEditor(t)
 	to := &tour{t: t, isTried: map[string]bool{}, reached: map[site]bool{}}

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 )
 
@@ -182,10 +183,7 @@ func (r *Round) updateCards(m *Meeting) {
 		r.Cards, r.plainCardsOf = likely.Cards, r.Electorate
 		return
 	}
-	inRoom := make([]*Unit, len(r.Electorate))
-	for i, id := range r.Electorate {
-		inRoom[i] = m.Unit(id)
-	}
+	inRoom := slice.Map(r.Electorate, m.Unit)
 	r.Cards, r.plainCardsOf = m.buildVotingCards(inRoom, r.Holdings), nil
 	if arePlain {
 		r.plainCardsOf = r.Electorate

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting/phrase"
+	"thuky/meeting/slice"
 )
 
 // ID identifies a member, item, vote or other entity within a meeting. It never
@@ -457,9 +458,6 @@ func Continue(record []Event, bodies []Body, at time.Time, seat string) ([]Event
 	if err != nil {
 		return nil, err
 	}
-	events := make([]Event, len(steps))
-	for i, s := range steps {
-		events[i] = s.Event
-	}
+	events := slice.Map(steps, func(s Step) Event { return s.Event })
 	return events, nil
 }

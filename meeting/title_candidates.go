@@ -53,10 +53,7 @@ func (m *Meeting) fitsListsByVotes(b Body, at time.Time, err error) bool {
 	}
 
 	earlier := *m
-	earlier.Titles = make([]*Title, len(m.Titles))
-	for i, t := range m.Titles {
-		earlier.Titles[i] = t.listedByVotes()
-	}
+	earlier.Titles = slice.Map(m.Titles, func(t *Title) *Title { return t.listedByVotes() })
 	return b.check(&earlier, at) == nil
 }
 

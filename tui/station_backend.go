@@ -7,6 +7,7 @@ import (
 	"thuky/meeting/phrase"
 	"thuky/meeting/returned"
 	"thuky/meeting/roster"
+	"thuky/meeting/slice"
 )
 
 // NewStationBackend wraps a Backend for use on an assistant's device. The
@@ -33,10 +34,7 @@ func (b stationBackend) Append(id string, e meeting.Event, drafts ...string) err
 	if e.Seat != b.source {
 		return errNotAllowedAtStation
 	}
-	keys := make([]string, len(drafts))
-	for i, key := range drafts {
-		keys[i] = b.draftKey(key)
-	}
+	keys := slice.Map(drafts, b.draftKey)
 	return b.backend.Append(id, e, keys...)
 }
 

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 )
 
@@ -52,10 +53,7 @@ func (w *textWriter) writeLine(text lang.Text, args ...any) {
 // writeTable writes a table with an empty line before and after it. The columns
 // with the given indexes are left-aligned, and the others are right-aligned.
 func (w *textWriter) writeTable(headings []lang.Text, rows [][]string, leftAligned ...int) {
-	first := make([]string, len(headings))
-	for i, heading := range headings {
-		first[i] = heading[w.lang]
-	}
+	first := slice.Map(headings, func(heading lang.Text) string { return heading[w.lang] })
 	w.WriteString("\n")
 	writeAlignedRows(&w.Builder, append([][]string{first}, rows...),
 		func(column int) bool { return slices.Contains(leftAligned, column) })
@@ -91,10 +89,7 @@ func joinNames(names []string) lang.Text {
 	if len(names) == 0 {
 		return lang.Text{"không có", "none"}
 	}
-	clean := make([]string, len(names))
-	for i, n := range names {
-		clean[i] = name.Normalize(n)
-	}
+	clean := slice.Map(names, name.Normalize)
 	return lang.Same(strings.Join(clean, "; "))
 }
 

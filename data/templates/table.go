@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/phrase"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 )
 
@@ -216,10 +217,7 @@ func (t tomlTable) checkChoice(line int, key, word, allowed string) bool {
 }
 
 func joinWithCommas[T ~string](words []T) string {
-	out := make([]string, len(words))
-	for i, w := range words {
-		out[i] = string(w)
-	}
+	out := slice.Map(words, func(w T) string { return string(w) })
 	return strings.Join(out, ", ")
 }
 

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 )
 
 // This file turns lines whose columns are set with tabs or spaces into tables.
@@ -22,10 +23,7 @@ type sourceLine struct {
 
 // addLinesOrTables appends lines, with a table in place of those that are set in columns.
 func (b *builder) addLinesOrTables(lines []sourceLine) {
-	texts := make([]string, len(lines))
-	for i, line := range lines {
-		texts[i] = line.text
-	}
+	texts := slice.Map(lines, func(line sourceLine) string { return line.text })
 	for i := 0; i < len(lines); {
 		c := markup.ColumnsAt(texts[i:])
 		block := lines[i : i+max(1, c.Lines)]

@@ -46,7 +46,7 @@ type Definition struct {
 	// CountsNobody means that the type's count deals with that line itself; see
 	// [Vote.Nobody]. Otherwise [tally.Verdict.OverLast] is applied to the verdict.
 	CountsNobody bool
-	Weighs       bool // the type can count under a weighted rule
+	Weighs       bool // the type can count under a weighted rule, with a paper of n votes as n papers
 	NeedsPapers  bool // the result cannot be calculated from the tellers' totals
 	HasStages    bool // the count has [Result.Stages], and a line's votes are those of the first
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lazy"
+	"thuky/meeting/slice"
 )
 
 // Lang identifies a supported language.
@@ -116,10 +117,7 @@ func Decimal(number string) Text { return Text{number, strings.Replace(number, "
 // Join concatenates texts in each language, with sep between them.
 func Join(texts []Text, sep string) (joined Text) {
 	for l := range joined {
-		parts := make([]string, len(texts))
-		for i, t := range texts {
-			parts[i] = t[l]
-		}
+		parts := slice.Map(texts, func(t Text) string { return t[l] })
 		joined[l] = strings.Join(parts, sep)
 	}
 	return joined

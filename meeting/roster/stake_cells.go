@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/slice"
 )
 
 // This file reads the cells of a column of stakes.
@@ -207,10 +208,7 @@ func areProportional(a, b Column, sample []Line) bool {
 
 // thousandthsOfTotal returns the share that each line has of the total in a column.
 func thousandthsOfTotal(c Column, lines []Line) []int64 {
-	texts := make([]string, len(lines))
-	for i, l := range lines {
-		texts[i] = l.cell(c.At)
-	}
+	texts := slice.Map(lines, func(l Line) string { return l.cell(c.At) })
 	column := voteWeightColumn{at: c.At, measure: c.measure}
 	column.notation = detectNumberFormat(texts, c.measure, lang.English)
 	stakes, total := make([]*big.Int, len(lines)), big.NewInt(1)

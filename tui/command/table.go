@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 )
 
 // columnGap separates the columns of a table.
@@ -31,10 +32,7 @@ const (
 // printTable prints rows in aligned columns, below their headings. It wraps
 // text to fit the terminal, and omits a column whose cells are all empty.
 func (p *program) printTable(columns []column, rows [][]string) {
-	headings := make([]string, len(columns))
-	for i, c := range columns {
-		headings[i] = strings.ToUpper(p.translate(c.heading))
-	}
+	headings := slice.Map(columns, func(c column) string { return strings.ToUpper(p.translate(c.heading)) })
 	widths := columnWidths(columns, headings, rows, p.out.width)
 	for _, row := range slices.Concat([][]string{headings}, rows) {
 		for _, line := range formatTableRow(columns, widths, row) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/slice"
 )
 
 // shareConfidentiality returns records in which each copy of a meeting also hides the items
@@ -17,11 +18,7 @@ func shareConfidentiality(records []*record) []*record {
 			}
 		}
 	}
-	shared := make([]*record, len(records))
-	for i, r := range records {
-		shared[i] = r.concealing(closed[r.firstEvent])
-	}
-	return shared
+	return slice.Map(records, func(r *record) *record { return r.concealing(closed[r.firstEvent]) })
 }
 
 // concealing returns r as it would be if the given items were confidential. It does not change r.

@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 )
 
 // A Border is the frame around a pane, with its labels.
@@ -248,10 +249,7 @@ func (p Panes) drawPreview(f Frame) []string {
 	if len(rest) > height {
 		rest, border.Foot = rest[:height], "↓ PgDn"
 	}
-	lines := make([]string, len(rest))
-	for y, line := range rest {
-		lines[y] = " " + Highlight(f, line, p.Query)
-	}
+	lines := slice.Map(rest, func(line string) string { return " " + Highlight(f, line, p.Query) })
 	return border.Draw(f, lines)
 }
 

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting/slice"
 )
 
 // TruncateDistinct truncates each of a list of plain-text names to w cells so
@@ -12,10 +14,7 @@ import (
 // name. If that would make two names equal, it cuts their common prefix
 // instead.
 func TruncateDistinct(names []string, w int) []string {
-	shown := make([]string, len(names))
-	for i, n := range names {
-		shown[i] = ansi.Truncate(n, w, "…")
-	}
+	shown := slice.Map(names, func(n string) string { return ansi.Truncate(n, w, "…") })
 	// Names that still collide after one cut are cut again at a later point.
 	for range names {
 		collisions := findCollisions(names, shown)
@@ -23,10 +22,7 @@ func TruncateDistinct(names []string, w int) []string {
 			break
 		}
 		for _, indexes := range collisions {
-			group := make([]string, len(indexes))
-			for k, i := range indexes {
-				group[k] = names[i]
-			}
+			group := slice.Map(indexes, func(i int) string { return names[i] })
 			for k, s := range elideCommonPrefix(group, w) {
 				shown[indexes[k]] = s
 			}
@@ -65,11 +61,7 @@ func elideCommonPrefix(names []string, w int) []string {
 	if short := ansi.Truncate(prefix, max(w/3, w-1-suffixWidth), ""); short != prefix {
 		prefix, ellipsis = strings.TrimRight(short, " "), "…"
 	}
-	out := make([]string, len(names))
-	for i, n := range names {
-		out[i] = ansi.Truncate(prefix+ellipsis+n[from:], w, "…")
-	}
-	return out
+	return slice.Map(names, func(n string) string { return ansi.Truncate(prefix+ellipsis+n[from:], w, "…") })
 }
 
 // commonPrefixLen returns the length in bytes of the longest common prefix of

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/agendaimport"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/setup"
@@ -166,10 +167,7 @@ func (e wizardAnswers) applyPeople(c *ui.Context, s *meeting.Setup) {
 // applyAgenda replaces the agenda of s with the typed one, if that is valid and
 // not empty.
 func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
-	known := make([]*meeting.Item, len(s.Items))
-	for i, item := range s.Items {
-		known[i] = &meeting.Item{NewItem: item}
-	}
+	known := slice.Map(s.Items, func(item meeting.NewItem) *meeting.Item { return &meeting.Item{NewItem: item} })
 	items, err := agendaimport.ParseLegacyDraft(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
 	if err == nil && len(items) > 0 {
 		s.Items = items

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
+	"thuky/meeting/slice"
 )
 
 const digits = "0123456789"
@@ -49,10 +50,7 @@ func NextHeading(l lang.Lang, numbers []string) string {
 	if last := numbers[len(numbers)-1]; isReference(last) {
 		return nextReference(numbers[max(0, len(numbers)-2)], last)
 	}
-	lines := make([]string, len(numbers))
-	for i, number := range numbers {
-		lines[i] = number + " Item"
-	}
+	lines := slice.Map(numbers, func(number string) string { return number + " Item" })
 	return string(Next(l, lines))
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/capital"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 )
 
 // A term is the spelling of a word, in the forms in which it is compared.
@@ -136,10 +137,7 @@ func (all phrases) lengthAtStart(typed []word) (length int) {
 
 // keyOf returns the result of [name.Search] for the text of words.
 func keyOf(words []word) string {
-	keys := make([]string, len(words))
-	for i, w := range words {
-		keys[i] = w.key
-	}
+	keys := slice.Map(words, func(w word) string { return w.key })
 	return strings.Join(keys, " ")
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/text"
@@ -208,10 +209,7 @@ func tallest(panels []panel) (height float64) {
 
 // panel lays out the table, and spreads its rows towards the given height.
 func (t table) panel(height float64) (p panel) {
-	entries := make([]panel, len(t.rows))
-	for i, r := range t.rows {
-		entries[i] = t.entry(r)
-	}
+	entries := slice.Map(t.rows, t.entry)
 
 	columns, gap := t.split(entries), max(rowHeight, min(height/usualRows, maxRowHeight))-t.line
 	if t.fills {

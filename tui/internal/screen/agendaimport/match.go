@@ -77,10 +77,7 @@ func matchToExistingItems(edited []string, known []*meeting.Item) []*meeting.Ite
 			unmatched = slices.Delete(unmatched, at, at+1)
 		}
 	}
-	words := make([][]string, len(edited))
-	for i, itemName := range edited {
-		words[i] = strings.Fields(name.Search(itemName))
-	}
+	words := slice.Map(edited, func(itemName string) []string { return strings.Fields(name.Search(itemName)) })
 	for _, old := range unmatched {
 		oldWords := strings.Fields(name.Search(old.Name))
 		best, bestShared := -1, 0

@@ -5,6 +5,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"thuky/meeting/slice"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -17,10 +18,7 @@ func FixedGuesses(values []string) func([]string) []Offer {
 		return nil
 	}
 
-	guesses := make([]Offer, len(values))
-	for i, value := range values {
-		guesses[i] = Offer{Line: value, Value: value}
-	}
+	guesses := slice.Map(values, func(value string) Offer { return Offer{Line: value, Value: value} })
 	return func([]string) []Offer { return guesses }
 }
 

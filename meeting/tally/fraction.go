@@ -37,6 +37,12 @@ func (f Fraction) String() string {
 	return strconv.FormatInt(f.Num, 10) + "/" + strconv.FormatInt(f.Den, 10)
 }
 
+// Equal reports whether f and g are the same ratio, as 4/5 and 80/100 are. The
+// zero Fraction equals 0/1.
+func (f Fraction) Equal(g Fraction) bool {
+	return (f.Num == 0) == (g.Num == 0) && f.Num*g.Den == g.Num*f.Den
+}
+
 // MarshalText encodes f as by String. It returns an error that wraps
 // ErrFraction if ParseFraction would reject the result.
 func (f Fraction) MarshalText() ([]byte, error) {

@@ -14,6 +14,22 @@ import (
 	"thuky/meeting/tally"
 )
 
+func TestFraction_EqualComparesRatios(t *testing.T) {
+	for _, c := range []struct {
+		f, g tally.Fraction
+		want bool
+	}{
+		{tally.Fraction{4, 5}, tally.Fraction{80, 100}, true},
+		{tally.Fraction{2, 3}, tally.Fraction{66, 100}, false},
+		{tally.Fraction{}, tally.Fraction{0, 1}, true},
+		{tally.Fraction{}, tally.Fraction{1, 2}, false},
+	} {
+		if c.f.Equal(c.g) != c.want || c.g.Equal(c.f) != c.want {
+			t.Errorf("%v equals %v: want %v", c.f, c.g, c.want)
+		}
+	}
+}
+
 func TestParseFraction(t *testing.T) {
 	for _, c := range []struct {
 		in   string

@@ -57,7 +57,7 @@ func (w *Writer) sharesPapersAndRule(r, first *meeting.Round) bool {
 		return false
 	}
 
-	rule := r.Rule
+	rule := withShareWrittenAs(r, first.Rule.Threshold).Rule
 	rule.Quota, rule.Marks = first.Rule.Quota, first.Rule.Marks
 	return rule == first.Rule && w.ruleSourceClause(r) == w.ruleSourceClause(first)
 }

@@ -42,7 +42,7 @@ func (x motionInput) majorityEvents(c *ui.Context) []meeting.Body {
 		return nil
 	}
 	was, now := openMotion(c, x.round(c)).majorityChange(), x.majorityChange()
-	if was.Threshold.Num*now.Threshold.Den == now.Threshold.Num*was.Threshold.Den {
+	if was.Threshold.Equal(now.Threshold) {
 		now.Threshold = was.Threshold
 	}
 	if now == was {

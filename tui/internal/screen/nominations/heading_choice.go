@@ -39,8 +39,7 @@ func OriginOf(x Majority, r *meeting.Round) Origin {
 
 // SameMajority reports whether a and b need the same share of the same total.
 func SameMajority(a, b tally.Rule) bool {
-	isSameShare := a.Threshold.Num*b.Threshold.Den == b.Threshold.Num*a.Threshold.Den
-	return isSameShare && (a.Threshold.Num == 0 || (a.Strict == b.Strict && a.Base == b.Base))
+	return a.Threshold.Equal(b.Threshold) && (a.Threshold.Num == 0 || (a.Strict == b.Strict && a.Base == b.Base))
 }
 
 // OpenShares returns every share in the agenda that could apply to r, the likeliest first. It returns nil

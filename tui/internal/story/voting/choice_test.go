@@ -39,6 +39,7 @@ func addOptions(s *story.Story, options ...string) *story.Story {
 	for _, option := range options {
 		s.Press(option, "enter")
 		if strings.Contains(s.Footer(), "Ctrl+Y") {
+			s.WantNot("would nominate", "sẽ đề cử")
 			s.Press("ctrl+y")
 		}
 	}
@@ -75,6 +76,8 @@ func TestChoice_TieAndRunOffFromAgendaToPDF(t *testing.T) {
 		t.Run(c.meetingType, func(t *testing.T) {
 			t.Parallel()
 			s := atOptions(t, c.lang, c.meetingType, c.question)
+			s.Want(text.Capitalise(text.OptionAdd[c.lang]) + ": ")
+			s.WantNot(text.PickNone[c.lang])
 			wantSlide(t, s, c.question)
 			wantSlide(t, addOptions(s, c.options...).Press("f4"), c.list)
 

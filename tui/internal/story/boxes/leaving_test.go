@@ -14,7 +14,13 @@ import (
 var waysToLeave = []func(*story.Story){
 	func(s *story.Story) { s.Press("f6") },
 	func(s *story.Story) { s.Choose(text.ItemBegin).Press("down", "down", "enter") },
-	func(s *story.Story) { s.Find("close the meeting"); s.Press("enter") },
+	func(s *story.Story) {
+		s.Find("close the meeting")
+		s.Press("enter")
+		if len(s.M().OpenRounds()) > 0 { // the menu refuses, and still covers the box
+			s.Press("esc")
+		}
+	},
 	func(s *story.Story) { s.Press("ctrl+q", "esc") },
 	func(s *story.Story) { kill(s.Press("ctrl+q", "enter")) },
 }

@@ -264,7 +264,7 @@ func storedTexts(t *testing.T) map[string][]storedText {
 // reachesField reports whether the named place reaches field in any of its uses.
 func reachesField(t *testing.T, place, field string, uses []storedText) bool {
 	t.Helper()
-	const mostPerEvent = 3
+	const mostPerEvent = 5
 	tried := map[string]int{}
 	return slices.ContainsFunc(uses, func(x storedText) bool {
 		kind, _, _ := strings.Cut(x[len(x)-1].Kind, "/")

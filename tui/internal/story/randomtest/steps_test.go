@@ -3,6 +3,7 @@ package randomtest
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -40,6 +41,7 @@ func steps() []step {
 		{text.DueCombinedPaper, (*session).openCombinedElections},
 		{text.DueAgain, (*session).voteAgain},
 		{text.DueVote, (*session).openElection},
+		{text.DueOpenVote, (*session).openElectionByHands},
 		{text.DueIssue, (*session).issuePapers},
 		{text.DueCount, (*session).enterVotes},
 		{text.DueVotes, (*session).enterVotes},
@@ -62,7 +64,22 @@ func (s *session) takeNextStep() {
 			return
 		}
 	}
-	events := s.Backend.EventCount()
+	s.skipStep()
+}
+
+// openElectionByHands opens the named election. In Vietnamese, the step that asks for a new motion has the
+// same form, and is skipped.
+func (s *session) openElectionByHands(args []string) {
+	if strings.EqualFold(s.controls().NextStep(), s.say(text.MotionOpen.Label)) {
+		s.skipStep()
+		return
+	}
+	s.openElection(args)
+}
+
+// skipStep presses F4 and leaves whatever it opens.
+func (s *session) skipStep() {
+	label, events := s.controls().NextStep(), s.Backend.EventCount()
 	s.pressF4()
 	if s.controls().CanSkip() {
 		s.press(dialog.SkipKey)

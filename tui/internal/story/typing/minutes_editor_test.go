@@ -234,8 +234,8 @@ func TestEditor_FindsAndReplaces(t *testing.T) {
 	s.Type("Quỷ lớp, quỷ đội\nquỷ chung")
 	carryMotion(s, "Lập quỷ mới")
 	s.Press("esc").Show(ui.MinutesScreen).Press("ctrl+f", "quỷ").
-		Want("1 / 5") // the list of decisions repeats the motion
-	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
+		Want("1/5") // the list of decisions repeats the motion
+	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1/4")
 	s.Press("ctrl+u", "quỹ", "ctrl+a", "enter")
 	s.WantText(text.Replaced, 4)
 	storytest.WantEntries(s, storytest.ReportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")

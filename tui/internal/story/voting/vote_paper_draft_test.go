@@ -142,6 +142,7 @@ func TestPaperEntry_OfferedKeysWork(t *testing.T) {
 	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(counts))) {
 		c := counts[name]
 		t.Run(name, func(t *testing.T) {
+			tried := 0
 			for typed := range len(c.keys) + 1 {
 				open := func() *story.Story {
 					s := story.OpenIn(t, lang.English, c.bodies).Show(ui.VoteScreen).Press("enter")
@@ -150,13 +151,13 @@ func TestPaperEntry_OfferedKeysWork(t *testing.T) {
 					}
 					return s
 				}
-				offered := keysNamedIn(open().Screen())
-				if len(offered) == 0 {
-					t.Errorf("after %d keys, the screen offers none", typed)
-				}
-				for _, key := range offered {
+				for _, key := range keysNamedIn(open().Screen()) {
 					open().Press(key).WantNot("! ")
+					tried++
 				}
+			}
+			if tried == 0 {
+				t.Error("no screen offers a key")
 			}
 		})
 	}

@@ -89,10 +89,18 @@ func attendanceErrands() []scenario {
 	rename := showing(ui.AttendanceScreen, "right", "end", "ctrl+e", "Lê Văn Dũng", "ctrl+s")
 	atLastItem := extended(story.Begun(5, 4), meeting.ItemBegun{Item: story.ItemID(5)})
 	later := extended(storytest.AtReport(), meeting.DecisionMade{ID: "d1", Text: "Mua bàn"})
+	coOpted := extended(story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Titles = s.Titles[:1]
+		s.Titles[0].Name, s.Titles[0].Office = "Co-option", meeting.DeputyOffice
+	}), meeting.ItemBegun{Item: story.ItemID(4)},
+		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Jo Abel"}},
+		meeting.NominationsClosed{Title: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{"w"}})
 
 	return []scenario{
 		errand("checklist.representativeChecks", story.Created(5), proposing, checking(text.PrepareRepresentatives)),
 		errand("attendance.confirmLeftDialog", later, showing(ui.AttendanceScreen, "space")),
+		errand("attendance.SeatCoOpted", coOpted, pressing("f4")).inEnglish(),
 		errand("attendance.unlistQuestion", story.Committee(4), showing(ui.AttendanceScreen, "end", "delete")),
 		errand("attendance.OneVoteEachActions", story.Committee(5), giving(text.WeightingName), pressing("right", "f4"),
 			giving(text.OneVoteEachName)),

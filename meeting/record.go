@@ -59,7 +59,7 @@ type Meeting struct {
 	membersByID   map[ID]*Unit         // index of Units, which may have thousands of entries
 	nameCounts    map[string]int       // the number of Units with each folded name
 
-	// Cards: who casts which votes.
+	// Cards: proxies, postal votes and interests.
 	Holdings      []*TimedHolding // votes by post or proxy, in the order entered
 	Interests     []*Interest     // in the order declared
 	QuorumBasis   QuorumBasis

@@ -122,7 +122,7 @@ func (e *Entry) reportsMotion() bool { return e.round != nil && e.round.IsMotion
 // A tidier tidies the texts of the minutes, in order.
 type tidier struct {
 	scope markup.TidyScope
-	// listStarts has each earlier line that began a list with "A." or "a.", and a heading that ends it.
+	// listStarts holds the earlier lines that began a list with "A." or "a.", each followed by a heading.
 	// A later item may continue that list.
 	listStarts []string
 }

@@ -118,6 +118,9 @@ func (s *session) restart() {
 	s.shownResult = nil
 	s.start(s.Story)
 	s.afterInput()
+	if strings.Contains(s.Screen(), s.say(text.PrivateNoteAsk)) { // her note is complete
+		s.press("esc")
+	}
 }
 
 func (s *session) controls() tui.Controls { return s.App.Controls() }

@@ -193,7 +193,7 @@ func TestItemLines_PrintOnceAndInOrder(t *testing.T) {
 		})
 		s.Assert(slices.Equal(printed, lines), "seed %d: typed %q, printed %q", seed, lines, printed)
 		want := ""
-		if slices.Contains(lines, newcomer) {
+		if slices.Contains(lines, newcomer) && item <= 2 { // under a later item, it may be a committee's roll
 			want = "Ivy Stone"
 		}
 		s.Assert(addedMembers(s) == want, "seed %d: %q adds %q", seed, lines, addedMembers(s))

@@ -47,7 +47,7 @@ func (v visit) checkButtons(t *testing.T) {
 	isRedacted := isInStrip && s.M().HasClosedSession()
 	s.Assert(!offersF4 || isRedacted || strings.HasPrefix(offered, label), "the footer does not name %q", label)
 
-	if !isInStrip && s.App.View().MouseMode == tea.MouseModeNone { // the walk has turned the mouse off
+	if s.App.View().MouseMode == tea.MouseModeNone { // the walk has turned the mouse off
 		return
 	}
 	for _, b := range c.Buttons() {

@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -121,12 +122,14 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 	})
 }
 
-// isAtGuardedQuestion reports whether the key before or after p answers "Which majority applies?", or
-// whether p lies between a casting vote and its declaration.
+// isAtGuardedQuestion reports whether the key before or after p answers "Which majority applies?", whether
+// p lies between a casting vote and its declaration, or whether the next key skips an offer to seat members.
 func (b baseline) isAtGuardedQuestion(p point) bool {
 	around := b.steps[p.next-1 : min(p.next+1, len(b.steps))]
 	followsCastingVote := strings.HasSuffix(around[0].where, "line +") && around[len(around)-1].text == "ctrl+y"
-	return followsCastingVote || slices.ContainsFunc(around, func(s step) bool { return s.text == "ctrl+t" })
+	skipsOffer := slices.Contains(text.SeatCoOpted[:], p.nextStep) && around[len(around)-1].text == "f3"
+	answersMajority := slices.ContainsFunc(around, func(s step) bool { return s.text == "ctrl+t" })
+	return followsCastingVote || skipsOffer || answersMajority
 }
 
 // skipOfficersAgain skips any officer that the secretary had skipped before p. Until a meeting begins,

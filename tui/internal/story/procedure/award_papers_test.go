@@ -47,6 +47,22 @@ func TestProposal_NamesAddresseeOnce(t *testing.T) {
 	storytest.WantText(t, firstText(paper.Proposal(m)), "1. Tặng Bằng khen cho 01", "!Bộ Mây tặng")
 }
 
+func TestProposal_EnclosesNoReportOnChoice(t *testing.T) {
+	t.Parallel()
+	h := clusterAt(t, askingTheMinister)
+	choice := electFirst(h).Titles[0].NewTitle
+	choice.ID, choice.Name, choice.For = "badge", "Mẫu huy hiệu", meeting.Options
+	h.Record(meeting.TitleAdded{NewTitle: choice},
+		meeting.Nominated{Title: choice.ID, NewNominee: meeting.NewNominee{ID: "lotus", Name: "Hoa sen"}},
+		meeting.Nominated{Title: choice.ID, NewNominee: meeting.NewNominee{ID: "kite", Name: "Cánh diều"}},
+		meeting.NominationsClosed{Title: choice.ID}).Declare(h.Count(2, 3))
+
+	if reports := len(paper.Counts(h.M)); reports != 2 {
+		t.Fatalf("there are %d tellers' reports", reports)
+	}
+	storytest.WantText(t, firstText(paper.Proposal(h.M)), "Biên bản kiểm phiếu", "!02 Biên bản kiểm phiếu")
+}
+
 func TestAward_GrantorFollowsHeadingAndName(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, askingTheMinister)

@@ -150,7 +150,7 @@ func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 		}
 	}
 
-	reworded := rewordedLines(c, before, after)
+	reworded := append(rewordedLines(c, before, after), headsLines(c, before, after)...)
 	if changes == nil && reworded == nil {
 		return []widget.Span{widget.Good.Span(c.T(text.ReviewNoResult))}
 	}
@@ -204,6 +204,26 @@ func rewordedLines(c *ui.Context, before, after *meeting.Meeting) (lines []widge
 		}
 	}
 	return lines
+}
+
+// headsLines describes the show of hands on next year's heads, if it differs between two states of the meeting.
+func headsLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
+	describe := func(h *meeting.Heads) string {
+		if h == nil || h.Hands == nil {
+			return c.T(text.ReviewNone)
+		}
+		names := ui.JoinNames(append([]meeting.Person{h.Head}, h.Deputies...), meeting.Person.Called)
+		return ui.JoinParts(names, text.HandsForHeads(c, h.Hands))
+	}
+
+	was, now := describe(before.Heads), describe(after.Heads)
+	if was == now {
+		return nil
+	}
+	return []widget.Span{
+		widget.Strong.Span(after.Info.Head),
+		widget.Plain.Span(c.T(text.ReviewWas, was)), widget.Warning.Span(c.T(text.ReviewNow, now)),
+	}
 }
 
 // printedLines returns the lines that the minutes print for e.

@@ -74,13 +74,18 @@ func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 	heads := *c.Meeting.Ceremony.Heads
 	heads.ID = c.NewID()
 	names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
+	edit := text.HeadsChangeFirst
+	if heads.Agreed {
+		edit = text.HeadsCountFirst
+	}
+
 	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce.Label)), []dialog.Option{
 		{
 			Label: c.T(text.HeadsAsPrepared), PrivateDetail: names, Note: heads.Number,
 			Result: ui.RecordOf(meeting.HeadsAnnounced{Heads: heads}),
 		},
 		{
-			Label:  c.T(text.HeadsChangeFirst),
+			Label:  c.T(edit),
 			Result: ui.BuildDialog(func() dialog.Dialog { return nextHeadsForm(c).Required() }),
 		},
 	}, nil)

@@ -215,8 +215,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
 	if t := c.Meeting.Title(r.business.Title); t != nil {
-		rule := text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))
-		passages = append(passages, widget.NewPassage(widget.Faint.Span(rule)))
+		passages = append(passages, widget.NewPassage(widget.Faint.Span(nominations.DescribeRule(c, t))))
 	}
 	return passages
 }

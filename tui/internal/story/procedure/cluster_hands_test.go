@@ -89,13 +89,22 @@ func TestHeads_HandsSurviveKillAndAreCorrectedAfterClose(t *testing.T) {
 	s.Press("f8", "enter")
 	s.Assert(s.M().Finishing(), "the meeting is still open")
 	storytest.FocusField(s.Press("esc").Choose(text.HeadsAnnounce), "Kết quả")
-	s.Press("ctrl+u", "4", "f4")
+	s.Press("ctrl+u", "4", "f4").Want("Trước: Vụ Mưa, Cục Nắng · 3/4", "Sau: Vụ Mưa, Cục Nắng · 4/4")
 	for range 3 {
 		if s.M().Heads.Hands.For != 4 {
 			s.Press("enter")
 		}
 	}
 	wantHeads(s, "(04/04 đơn vị tán thành)")
+}
+
+func TestHeads_PreparedNamesOfferTheirHands(t *testing.T) {
+	t.Parallel()
+	heads := &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Vụ Mưa"}, Agreed: true}
+	h := clusterAt(t, "Bầu Cụm trưởng").Record(meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Heads: heads}})
+	s := inVietnamese(h.Open()).Press("f4", "so tay", "enter")
+	storytest.FocusField(s, "Kết quả")
+	wantHeads(s.Press("3 1", "f4", "enter"), "Vụ Mưa làm Cụm trưởng năm 2021 (03/04 đơn vị")
 }
 
 func TestHeads_VotersComeFromAttendance(t *testing.T) {
@@ -128,11 +137,24 @@ func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
 	s := inVietnamese(clusterAt(t, "Biểu quyết suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
 	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
 	storytest.WantText(t, s.NextStepLine(), "Biểu quyết Giấy khen")
+	storytest.WantText(t, s.Screen(), "giơ tay", "!phiếu kín")
 
 	s.Press("f4").WantNot("kiểm phiếu")
 	s.Press("f4", "3", "enter", "1", "f4", "esc", "f9")
 	storytest.WantText(t, s.Screen(), "Đang biểu quyết", "!kiểm phiếu")
 	s.Assert(s.M().Rounds[0].Method == meeting.ShowOfHands, "the vote is not by hands")
+}
+
+func TestPreparation_NamesTellersOnlyForBallot(t *testing.T) {
+	t.Parallel()
+	for verb, tellers := range map[string]string{"Biểu quyết": "!Tổ kiểm phiếu", "Bỏ phiếu": "Tổ kiểm phiếu"} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+verb+" đề nghị tặng 01 Giấy khen")
+		storytest.WantText(t, firstText(paper.RunSheet(h.M)), "Giấy khen", tellers)
+
+		s := inVietnamese(h.Open())
+		storytest.WantText(t, s.Screen(), "Giấy khen", tellers) // the agenda, with the chair's words
+		storytest.WantText(t, s.Press("shift+tab").Screen(), "Thư ký", tellers)
+	}
 }
 
 func TestAward_SecretVoteStillProposesBallot(t *testing.T) {

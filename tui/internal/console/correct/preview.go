@@ -1,6 +1,7 @@
 package correct
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -206,24 +207,25 @@ func rewordedLines(c *ui.Context, before, after *meeting.Meeting) (lines []widge
 	return lines
 }
 
-// headsLines describes the show of hands on next year's heads, if it differs between two states of the meeting.
+// headsLines describes how next year's heads differ between two states of the meeting, if either has a show of
+// hands on them.
 func headsLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
-	describe := func(h *meeting.Heads) string {
-		if h == nil || h.Hands == nil {
-			return c.T(text.ReviewNone)
-		}
-		names := ui.JoinNames(append([]meeting.Person{h.Head}, h.Deputies...), meeting.Person.Called)
-		return ui.JoinParts(names, text.HandsForHeads(c, h.Hands))
+	was, now := ui.OrZero(before.Heads), ui.OrZero(after.Heads)
+	names := func(h meeting.Heads) string {
+		all := ui.JoinNames(append([]meeting.Person{h.Head}, h.Deputies...), meeting.Person.Called)
+		return cmp.Or(all, c.T(text.ReviewNone))
 	}
 
-	was, now := describe(before.Heads), describe(after.Heads)
-	if was == now {
-		return nil
+	heading := widget.Strong.Span(ui.JoinParts(after.Info.Head, text.HandsForHeads(c, now.Hands)))
+	switch {
+	case was.Hands == nil && now.Hands == nil:
+	case names(was) != names(now):
+		old := widget.Plain.Span(c.T(text.ReviewWas, names(was)))
+		return []widget.Span{heading, old, widget.Warning.Span(c.T(text.ReviewNow, names(now)))}
+	case ui.OrZero(was.Hands) != ui.OrZero(now.Hands):
+		return []widget.Span{heading, widget.Good.Span(c.T(text.ReviewSame))}
 	}
-	return []widget.Span{
-		widget.Strong.Span(after.Info.Head),
-		widget.Plain.Span(c.T(text.ReviewWas, was)), widget.Warning.Span(c.T(text.ReviewNow, now)),
-	}
+	return nil
 }
 
 // printedLines returns the lines that the minutes print for e.

@@ -89,13 +89,27 @@ func TestHeads_HandsSurviveKillAndAreCorrectedAfterClose(t *testing.T) {
 	s.Press("f8", "enter")
 	s.Assert(s.M().Finishing(), "the meeting is still open")
 	storytest.FocusField(s.Press("esc").Choose(text.HeadsAnnounce), "Kết quả")
-	s.Press("ctrl+u", "4", "f4").Want("Trước: Vụ Mưa, Cục Nắng · 3/4", "Sau: Vụ Mưa, Cục Nắng · 4/4")
+	s.Press("ctrl+u", "4", "f4").Want("Cụm trưởng · 4/4", "Số liệu thay đổi")
 	for range 3 {
 		if s.M().Heads.Hands.For != 4 {
 			s.Press("enter")
 		}
 	}
 	wantHeads(s, "(04/04 đơn vị tán thành)")
+}
+
+func TestHeads_CorrectionPreviewsEveryChangeOfResult(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ field, typed, want string }{
+		{"Kết quả", "3 0", "Số liệu thay đổi"},
+		{"Kết quả", "", "Số liệu thay đổi"},
+		{"Cụm trưởng", "Vụ Gió", "Sau: Vụ Gió, Cục Nắng"},
+	} {
+		s := atHandsForHeads(t).Press("3 1", "f4", "enter", "f8", "enter", "esc").Choose(text.HeadsAnnounce)
+		storytest.FocusField(s, c.field)
+		s.Press("ctrl+u").Type(c.typed)
+		storytest.WantText(t, s.Press("f4").Screen(), c.want, "!Không kết quả nào")
+	}
 }
 
 func TestHeads_PreparedNamesOfferTheirHands(t *testing.T) {
@@ -149,7 +163,8 @@ func TestPreparation_NamesTellersOnlyForBallot(t *testing.T) {
 	t.Parallel()
 	for verb, tellers := range map[string]string{"Biểu quyết": "!Tổ kiểm phiếu", "Bỏ phiếu": "Tổ kiểm phiếu"} {
 		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+verb+" đề nghị tặng 01 Giấy khen")
-		storytest.WantText(t, firstText(paper.RunSheet(h.M)), "Giấy khen", tellers)
+		storytest.WantText(t, firstText(paper.RunSheet(h.M)), "Mời các đơn vị đề cử",
+			"Mời các đơn vị "+strings.ToLower(verb), tellers)
 
 		s := inVietnamese(h.Open())
 		storytest.WantText(t, s.Screen(), "Giấy khen", tellers) // the agenda, with the chair's words

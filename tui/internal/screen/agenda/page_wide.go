@@ -92,11 +92,7 @@ func describeElection(f widget.Frame, m *meeting.Meeting, t *meeting.Title) stri
 	if m.IsUnopposed(t) {
 		return ui.JoinParts(size, f.T(text.Unopposed))
 	}
-	method := t.Rule.Method
-	if m.IsHeadedAsShowOfHands(t) {
-		method = meeting.ShowOfHands
-	}
-	return ui.JoinParts(size, f.T(text.MethodName(method, t.Rule.Weighted)))
+	return ui.JoinParts(size, f.T(text.MethodName(t.Rule.Method, t.Rule.Weighted)))
 }
 
 // laterTable returns the start, title, lead and duration of each item in rows, from the given

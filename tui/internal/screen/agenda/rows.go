@@ -215,7 +215,8 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
 	if t := c.Meeting.Title(r.business.Title); t != nil {
-		passages = append(passages, widget.NewPassage(widget.Faint.Span(nominations.DescribeRule(c, t))))
+		rule := text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))
+		passages = append(passages, widget.NewPassage(widget.Faint.Span(rule)))
 	}
 	return passages
 }

@@ -43,17 +43,19 @@ func EditorOf(c *ui.Context, it *meeting.Item) RowEditor {
 			submitted, e.Rows = []meeting.Body{meeting.MotionSubmitted{Item: it.ID, Submission: *e.Submitted}}, nil
 		}
 
-		rows := withStatedMajorities(m, m.EventsToReplaceRows(e.Old, e.Rows, nil, c.NewID))
+		rows := WithStatedRules(m, m.EventsToReplaceRows(e.Old, e.Rows, nil, c.NewID))
 		return c.RecordTogether(slices.Concat(submitted, rows, planned, consentPayloads(m, e.WithParent)), nil)
 	}
 	subItems := func() []ConsentItem { return ConsentItems(m, it) }
 	return RowEditor{c.Frame, m, m.Plan(), it.NewItem, nominations.MajorityUnder(m, it.ID), apply, subItems, nil}
 }
 
-// withStatedMajorities is like [nominations.WithStatedMajorities] for the present items of m.
-func withStatedMajorities(m *meeting.Meeting, bodies []meeting.Body) []meeting.Body {
-	stated := func(item meeting.ID) nominations.Majority { return nominations.MajorityUnder(m, item) }
-	return nominations.WithStatedMajorities(m, bodies, stated)
+// WithStatedRules is like [nominations.WithStatedRules] for the present items of m.
+func WithStatedRules(m *meeting.Meeting, bodies []meeting.Body) []meeting.Body {
+	stated := func(item meeting.ID) (nominations.Majority, string) {
+		return nominations.MajorityUnder(m, item), ui.OrZero(m.Item(item)).Name
+	}
+	return nominations.WithStatedRules(m, bodies, stated)
 }
 
 // Replace returns the request that puts rows in the place of old.

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/parse/heading"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
 
@@ -104,11 +105,11 @@ func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) 
 	return "! " + l.T(text.MajorityNotAsAgenda, stated.words(l), held)
 }
 
-// WithStatedMajorities returns bodies, which put elections on the agenda of m, changed so that each has
-// the majority of its new item. An election keeps its rule if it already was under such a heading, because
-// the secretary may have changed it since.
-func WithStatedMajorities(
-	m *meeting.Meeting, bodies []meeting.Body, majorityUnder func(item meeting.ID) Majority,
+// WithStatedRules returns bodies, which put elections on the agenda of m, changed so that each has the
+// majority and the method of its new item. stated returns the majority and the heading of an item. An election
+// keeps its rule if it already was under such a heading, because the secretary may have changed it since.
+func WithStatedRules(
+	m *meeting.Meeting, bodies []meeting.Body, stated func(item meeting.ID) (Majority, string),
 ) []meeting.Body {
 	var votes []meeting.Placement
 	for _, b := range bodies {
@@ -118,40 +119,53 @@ func WithStatedMajorities(
 
 	bodies = slices.Clone(bodies)
 	for _, vote := range votes {
-		if vote.Part != meeting.Balloting || vote.Title == "" {
+		t := m.Title(vote.Title)
+		if vote.Part != meeting.Balloting || vote.Title == "" || (t != nil && m.LastRound(t) != nil) {
 			continue
 		}
 
-		x, t := majorityUnder(vote.Item).ForElection(), m.Title(vote.Title)
-		isSettled := t != nil && (m.LastRound(t) != nil || x.Rule == MajorityUnder(m, m.ItemForElection(t.ID)).Rule)
-		if x.IsStated() && !isSettled {
-			bodies = x.onElection(bodies, vote.Title, t)
+		x, now := stated(vote.Item)
+		x, was := x.ForElection(), ""
+		if t != nil {
+			item := m.ItemForElection(t.ID)
+			was = ui.OrZero(m.Item(item)).Name
+			if x.Rule == MajorityUnder(m, item).Rule {
+				x = Majority{}
+			}
 		}
+		bodies = withRuleChanged(bodies, vote.Title, t, func(n meeting.NewTitle) meeting.Rule {
+			return x.On(ruleUnderHeading(m, n, was, now))
+		})
 	}
 	return bodies
 }
 
-// onElection returns bodies with x applied to the rule of the election with the given ID. It
-// modifies the last payload that adds or changes that election. If there is no such payload, it
-// appends a change to t, the recorded election, unless t is nil or its rule would stay the same.
-func (x Majority) onElection(bodies []meeting.Body, id meeting.ID, t *meeting.Title) []meeting.Body {
+// withRuleChanged returns bodies with the rule of the election with the given ID replaced by the result of rule. It
+// modifies the last payload that adds or changes that election. If there is no such payload, it appends a change
+// to t, the recorded election, unless t is nil or its rule would stay the same.
+func withRuleChanged(
+	bodies []meeting.Body, id meeting.ID, t *meeting.Title, rule func(meeting.NewTitle) meeting.Rule,
+) []meeting.Body {
 	for i, body := range slices.Backward(bodies) {
 		if b, ok := body.(meeting.TitleAdded); ok && b.ID == id {
-			b.Rule = x.On(b.Rule)
+			b.Rule = rule(b.NewTitle)
 			bodies[i] = b
 			return bodies
 		}
 		if b, ok := body.(meeting.TitleChanged); ok && b.ID == id {
-			b.Rule = x.On(b.Rule)
+			b.Rule = rule(b.NewTitle)
 			bodies[i] = b
 			return bodies
 		}
 	}
-
-	if t == nil || x.On(t.Rule).Rule == t.Rule.Rule {
+	if t == nil {
 		return bodies
 	}
+
 	changed := meeting.TitleChanged{NewTitle: t.NewTitle}
-	changed.Rule = x.On(t.Rule)
+	changed.Rule = rule(t.NewTitle)
+	if changed.Rule.Rule == t.Rule.Rule && changed.Rule.Method == t.Rule.Method {
+		return bodies
+	}
 	return append(bodies, changed)
 }

@@ -31,10 +31,11 @@ func TestAward_VotedByHandsReachesProposal(t *testing.T) {
 		t.Fatalf("the plan is %v, want a motion and an award", h.M.Plan())
 	}
 
-	award := h.Election(1).NewTitle
-	award.Rule.Method = meeting.ShowOfHands
-	h.Record(meeting.TitleChanged{NewTitle: award}).Begin(1, 3).Nominate(1)
-	h.Record(meeting.RoundOpened{ID: "hands", Title: award.ID})
+	award := h.Election(1)
+	if award.Rule.Method != meeting.ShowOfHands {
+		t.Fatalf("the method is %s", award.Rule.Method)
+	}
+	h.Begin(1, 3).Nominate(1).Record(meeting.RoundOpened{ID: "hands", Title: award.ID})
 	storytest.CountAndDeclare(h.M, h.M.Round("hands"))
 
 	storytest.WantText(t, textOf(h.M, "proposal"), "Tập thể Lao động tiên tiến", "Lê Văn Ổi")

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -170,6 +171,33 @@ func TestPreparation_NamesTellersOnlyForBallot(t *testing.T) {
 		storytest.WantText(t, s.Screen(), "Giấy khen", tellers) // the agenda, with the chair's words
 		storytest.WantText(t, s.Press("shift+tab").Screen(), "Thư ký", tellers)
 	}
+}
+
+func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(withTeller(clusterAt(t, "Biểu quyết đề nghị tặng 01 Giấy khen")).Nominate(1).Open())
+	s.Find("sua danh hieu")
+	s.Want("giơ tay")
+	s.Answer(text.MethodLabel, "từng phiếu").Press("f4")
+	storytest.WantText(t, s.NextStepLine(), "Bỏ phiếu Giấy khen")
+
+	s.Press("f4", "esc", "f4", "f4")
+	s.Assert(s.M().Rounds[0].Method == meeting.SecretPapers, "the vote is by %s", s.M().Rounds[0].Method)
+}
+
+func TestAward_MethodFollowsCorrectedHeading(t *testing.T) {
+	t.Parallel()
+	s := clusterAt(t, "Biểu quyết đề nghị tặng 01 Giấy khen").Open().GoTo(ui.AgendaScreen).SelectItem(1)
+	wantMethod := func(want meeting.Method) {
+		t.Helper()
+		got := s.M().Titles[0].Rule.Method
+		s.Assert(got == want, "under %q, the method is %s", s.M().Items[1].Name, got)
+	}
+
+	s.Press("ctrl+e", "ctrl+a", "Bỏ phiếu đề nghị tặng 01 Giấy khen", "f4")
+	wantMethod(meeting.SecretPapers)
+	s.Press("ctrl+z")
+	wantMethod(meeting.ShowOfHands)
 }
 
 func TestAward_SecretVoteStillProposesBallot(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
 )
 
 // OverrulesLastMethod reports whether the heading of the item calls for a ballot, so that method, which the
@@ -30,36 +31,44 @@ func mentionsBallot(heading string) bool {
 	return name.HasPhrase(name.Search, heading, "phiếu", "kín", "ballot")
 }
 
-// ruleUnderHeading returns the rule of n when the heading above it changes from was to now. An award is decided by
-// hands under a heading such as "Biểu quyết…". A rule that cites a source, or needs ballot papers, stays.
-func ruleUnderHeading(m *meeting.Meeting, n meeting.NewTitle, was, now string) meeting.Rule {
-	callsForHands := func(heading string) bool {
-		return NamesHands(heading) || (name.HasPhrase(name.Search, heading, "biểu quyết") && !mentionsBallot(heading))
+// callsForHands reports whether an award under the heading is decided by hands. An office may need a ballot even
+// under "Biểu quyết…", so this does not apply to offices.
+func callsForHands(heading string) bool {
+	return NamesHands(heading) || (name.HasPhrase(name.Search, heading, "biểu quyết") && !mentionsBallot(heading))
+}
+
+// changeOfMethod returns the event payload that makes the award n follow a new heading, to hands or back. ok is
+// false if its method stays, as it does if its rule cites a source or needs ballot papers.
+//
+// Even a new award is changed by a payload of its own. Like the secretary's own choice, that lets a later award
+// that was added with the same rule propose the method too.
+func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, heading string) (_ meeting.TitleChanged, ok bool) {
+	t, hadHands := m.Title(n.ID), false
+	if t != nil {
+		hadHands = callsForHands(ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name)
 	}
 
+	isFree := n.Office == meeting.Award && n.Rule.Source == "" && (t == nil || m.LastRound(t) == nil)
 	method := n.Rule.Method
 	switch {
-	case n.Office != meeting.Award, n.Rule.Source != "", callsForHands(was) == callsForHands(now):
-	case callsForHands(now) && method.Secret():
+	case !isFree, hadHands == callsForHands(heading):
+	case !hadHands && method.Secret():
 		method = meeting.ShowOfHands
-	case callsForHands(was) && method == meeting.ShowOfHands:
+	case hadHands && method == meeting.ShowOfHands:
 		method = m.ProposedElection(n.Name, n.Rule.Quota).Rule.Method
 	}
 
-	rule := WithMethod(n.Rule, method)
-	if _, err := rule.Fault(); err != nil {
-		return n.Rule
-	}
-	return rule
+	changed := meeting.TitleChanged{NewTitle: n}
+	changed.Rule = WithMethod(n.Rule, method)
+	_, err := changed.Rule.Fault()
+	return changed, err == nil && method != n.Rule.Method
 }
 
-// MethodChanges returns the event payloads that must follow a new heading for the item, so that its awards are
+// ChangesOfMethod returns the event payloads that must follow a new heading for the item, so that its awards are
 // decided as that heading says.
-func MethodChanges(m *meeting.Meeting, it *meeting.Item, heading string) (bodies []meeting.Body) {
+func ChangesOfMethod(m *meeting.Meeting, it *meeting.Item, heading string) (bodies []meeting.Body) {
 	for _, t := range m.Titles {
-		changed := meeting.TitleChanged{NewTitle: t.NewTitle}
-		changed.Rule = ruleUnderHeading(m, t.NewTitle, it.Name, heading)
-		if changed.Rule.Method != t.Rule.Method && m.ItemForElection(t.ID) == it.ID && m.LastRound(t) == nil {
+		if changed, ok := changeOfMethod(m, t.NewTitle, heading); ok && m.ItemForElection(t.ID) == it.ID {
 			bodies = append(bodies, meeting.EventsJoined{}, changed)
 		}
 	}

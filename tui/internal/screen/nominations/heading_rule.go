@@ -119,53 +119,57 @@ func WithStatedRules(
 
 	bodies = slices.Clone(bodies)
 	for _, vote := range votes {
-		t := m.Title(vote.Title)
-		if vote.Part != meeting.Balloting || vote.Title == "" || (t != nil && m.LastRound(t) != nil) {
+		if vote.Part != meeting.Balloting || vote.Title == "" {
 			continue
 		}
 
-		x, now := stated(vote.Item)
-		x, was := x.ForElection(), ""
-		if t != nil {
-			item := m.ItemForElection(t.ID)
-			was = ui.OrZero(m.Item(item)).Name
-			if x.Rule == MajorityUnder(m, item).Rule {
-				x = Majority{}
-			}
+		x, itemName := stated(vote.Item)
+		x, t := x.ForElection(), m.Title(vote.Title)
+		isSettled := t != nil && (m.LastRound(t) != nil || x.Rule == MajorityUnder(m, m.ItemForElection(t.ID)).Rule)
+		if x.IsStated() && !isSettled {
+			bodies = x.onElection(bodies, vote.Title, t)
 		}
-		bodies = withRuleChanged(bodies, vote.Title, t, func(n meeting.NewTitle) meeting.Rule {
-			return x.On(ruleUnderHeading(m, n, was, now))
-		})
+		if changed, ok := changeOfMethod(m, electionAfter(m, bodies, vote.Title), itemName); ok {
+			bodies = append(bodies, changed)
+		}
 	}
 	return bodies
 }
 
-// withRuleChanged returns bodies with the rule of the election with the given ID replaced by the result of rule. It
-// modifies the last payload that adds or changes that election. If there is no such payload, it appends a change
-// to t, the recorded election, unless t is nil or its rule would stay the same.
-func withRuleChanged(
-	bodies []meeting.Body, id meeting.ID, t *meeting.Title, rule func(meeting.NewTitle) meeting.Rule,
-) []meeting.Body {
+// electionAfter returns the election with the given ID as bodies leave it.
+func electionAfter(m *meeting.Meeting, bodies []meeting.Body, id meeting.ID) meeting.NewTitle {
+	for _, body := range slices.Backward(bodies) {
+		if b, ok := body.(meeting.TitleAdded); ok && b.ID == id {
+			return b.NewTitle
+		}
+		if b, ok := body.(meeting.TitleChanged); ok && b.ID == id {
+			return b.NewTitle
+		}
+	}
+	return ui.OrZero(m.Title(id)).NewTitle
+}
+
+// onElection returns bodies with x applied to the rule of the election with the given ID. It
+// modifies the last payload that adds or changes that election. If there is no such payload, it
+// appends a change to t, the recorded election, unless t is nil or its rule would stay the same.
+func (x Majority) onElection(bodies []meeting.Body, id meeting.ID, t *meeting.Title) []meeting.Body {
 	for i, body := range slices.Backward(bodies) {
 		if b, ok := body.(meeting.TitleAdded); ok && b.ID == id {
-			b.Rule = rule(b.NewTitle)
+			b.Rule = x.On(b.Rule)
 			bodies[i] = b
 			return bodies
 		}
 		if b, ok := body.(meeting.TitleChanged); ok && b.ID == id {
-			b.Rule = rule(b.NewTitle)
+			b.Rule = x.On(b.Rule)
 			bodies[i] = b
 			return bodies
 		}
 	}
-	if t == nil {
-		return bodies
-	}
 
-	changed := meeting.TitleChanged{NewTitle: t.NewTitle}
-	changed.Rule = rule(t.NewTitle)
-	if changed.Rule.Rule == t.Rule.Rule && changed.Rule.Method == t.Rule.Method {
+	if t == nil || x.On(t.Rule).Rule == t.Rule.Rule {
 		return bodies
 	}
+	changed := meeting.TitleChanged{NewTitle: t.NewTitle}
+	changed.Rule = x.On(t.Rule)
 	return append(bodies, changed)
 }

@@ -185,6 +185,24 @@ func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
 	s.Assert(s.M().Rounds[0].Method == meeting.SecretPapers, "the vote is by %s", s.M().Rounds[0].Method)
 }
 
+func TestAward_HandsCarryOverButBallotDoesNot(t *testing.T) {
+	t.Parallel()
+	for _, verbs := range [][2]string{{"Biểu quyết", "Bình xét"}, {"Bình xét", "Biểu quyết"}} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+			"1. "+verbs[0]+" đề nghị tặng 01 Giấy khen", "2. "+verbs[1]+" đề nghị tặng 01 Bằng khen")
+		withTeller(h).Begin(1).Nominate(1)
+		if first := h.Election(1); first.Rule.Method.Secret() {
+			h.Declare(h.Count(1, len(h.M.Units)))
+		} else {
+			h.Record(meeting.RoundOpened{ID: "hands", Title: first.ID})
+			storytest.CountAndDeclare(h.M, h.M.Round("hands"))
+		}
+
+		s := inVietnamese(h.Begin(2).Nominate(2).Open())
+		storytest.WantText(t, s.NextStepLine(), "Biểu quyết Bằng khen")
+	}
+}
+
 func TestAward_MethodFollowsCorrectedHeading(t *testing.T) {
 	t.Parallel()
 	s := clusterAt(t, "Biểu quyết đề nghị tặng 01 Giấy khen").Open().GoTo(ui.AgendaScreen).SelectItem(1)

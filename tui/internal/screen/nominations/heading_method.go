@@ -27,6 +27,7 @@ func NamesHands(heading string) bool {
 	return name.HasPhrase(name.Search, heading, "giơ tay", "show of hands") && !mentionsBallot(heading)
 }
 
+// mentionsBallot is like [NamesBallot], but one word is enough, as in "Biểu quyết kín".
 func mentionsBallot(heading string) bool {
 	return name.HasPhrase(name.Search, heading, "phiếu", "kín", "ballot")
 }
@@ -40,8 +41,8 @@ func callsForHands(heading string) bool {
 // changeOfMethod returns the event payload that makes the award n follow a new heading, to hands or back. ok is
 // false if its method stays, as it does if its rule cites a source or needs ballot papers.
 //
-// Even a new award is changed by a payload of its own. Like the secretary's own choice, that lets a later award
-// that was added with the same rule propose the method too.
+// A new award is added with its usual method, and then changed. A method carries over only between awards that
+// were added with the same one.
 func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, heading string) (_ meeting.TitleChanged, ok bool) {
 	t, hadHands := m.Title(n.ID), false
 	if t != nil {

@@ -7,7 +7,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/capital"
 	"thuky/meeting/slice"
-	"thuky/tui/internal/ledger/disclosure"
 )
 
 // A heading such as "Đề nghị Bộ trưởng tặng Bằng khen" says who gives an award. Those words become the
@@ -19,12 +18,8 @@ func WithGrantors(m *meeting.Meeting, bodies []meeting.Body, newItems ...meeting
 	if !mayChangeGrantor(m, bodies, newItems) {
 		return bodies
 	}
-	steps, err := m.NextSteps(bodies, m.Head().At, meeting.SecretarySeat)
-	if err != nil { // recording reports it
-		return bodies
-	}
-	after, err := disclosure.Preview(m, steps...)
-	if err != nil {
+	after := stateAfter(m, bodies)
+	if after == nil {
 		return bodies
 	}
 

@@ -38,38 +38,48 @@ func callsForHands(heading string) bool {
 	return NamesHands(heading) || (name.HasPhrase(name.Search, heading, "biểu quyết") && !mentionsBallot(heading))
 }
 
-// changeOfMethod returns the event payload that makes the award n follow a new heading, to hands or back. ok is
-// false if its method stays, as it does if its rule cites a source or needs ballot papers.
+// changeOfMethod returns the event payload that makes the award n follow a new heading, from its usual method to
+// hands or back. ok is false if its method stays, as it does if its rule cites a source or needs ballot papers, or
+// if the secretary has chosen another kind of ballot.
 //
 // A new award is added with its usual method, and then changed. A method carries over only between awards that
 // were added with the same one.
 func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, heading string) (_ meeting.TitleChanged, ok bool) {
-	t, hadHands := m.Title(n.ID), false
+	t, usual := m.Title(n.ID), m.ProposedElection(n.Name, n.Rule.Quota).Rule
+	isFree, isUsual, hadHands := n.Office == meeting.Award && n.Rule.Source == "", true, false
 	if t != nil {
-		hadHands = callsForHands(ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name)
-	}
-
-	isFree := n.Office == meeting.Award && n.Rule.Source == "" && (t == nil || m.LastRound(t) == nil)
-	method := n.Rule.Method
-	switch {
-	case !isFree, hadHands == callsForHands(heading):
-	case !hadHands && method.Secret():
-		method = meeting.ShowOfHands
-	case hadHands && method == meeting.ShowOfHands:
-		method = m.ProposedElection(n.Name, n.Rule.Quota).Rule.Method
+		isFree = isFree && m.LastRound(t) == nil && m.SheetOf(t) == nil
+		isUsual = n.Rule.Method == usual.Method && n.Rule.Sealed == usual.Sealed
+		hadHands = callsForHands(headingAbove(m, t))
 	}
 
 	changed := meeting.TitleChanged{NewTitle: n}
-	changed.Rule = WithMethod(n.Rule, method)
+	switch {
+	case !isFree, hadHands == callsForHands(heading):
+	case !hadHands && isUsual && n.Rule.Method.Secret():
+		changed.Rule = WithMethod(n.Rule, meeting.ShowOfHands)
+	case hadHands && n.Rule.Method == meeting.ShowOfHands:
+		changed.Rule.Method, changed.Rule.Sealed = usual.Method, usual.Sealed
+	}
 	_, err := changed.Rule.Fault()
-	return changed, err == nil && method != n.Rule.Method
+	return changed, err == nil && changed.Rule.Method != n.Rule.Method
 }
 
-// ChangesOfMethod returns the event payloads that must follow a new heading for the item, so that its awards are
-// decided as that heading says.
-func ChangesOfMethod(m *meeting.Meeting, it *meeting.Item, heading string) (bodies []meeting.Body) {
-	for _, t := range m.Titles {
-		if changed, ok := changeOfMethod(m, t.NewTitle, heading); ok && m.ItemForElection(t.ID) == it.ID {
+// headingAbove returns the heading of the item that votes on t, or "" if t has no item.
+func headingAbove(m *meeting.Meeting, t *meeting.Title) string {
+	return ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
+}
+
+// ChangesOfMethod returns the event payloads that make each award follow its heading, once an action has turned
+// before into after. It omits an award that had no item, because that gets one as its vote opens, when the
+// secretary has already chosen the method.
+func ChangesOfMethod(before, after *meeting.Meeting) (bodies []meeting.Body) {
+	for _, t := range after.Titles {
+		old := before.Title(t.ID)
+		if old == nil || headingAbove(before, old) == "" || old.Rule.Method != t.Rule.Method || after.LastRound(t) != nil {
+			continue
+		}
+		if changed, ok := changeOfMethod(before, t.NewTitle, headingAbove(after, t)); ok {
 			bodies = append(bodies, meeting.EventsJoined{}, changed)
 		}
 	}

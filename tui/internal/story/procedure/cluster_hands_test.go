@@ -8,7 +8,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui"
-	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -145,84 +144,6 @@ func TestNominees_DelRemovesTypedOutsider(t *testing.T) {
 	s.Press("Kim Thị Phi", "enter", "Bùi Văn Trí", "enter", "kim thi phi", "delete")
 	left := meeting.Names(s.M().Candidates(s.M().Titles[0]))
 	s.Assert(len(left) == 1 && left[0] == "Bùi Văn Trí", "the nominees are %q", left)
-}
-
-func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
-	t.Parallel()
-	s := inVietnamese(clusterAt(t, "Biểu quyết suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
-	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
-	storytest.WantText(t, s.NextStepLine(), "Biểu quyết Giấy khen")
-	storytest.WantText(t, s.Screen(), "giơ tay", "!phiếu kín")
-
-	s.Press("f4").WantNot("kiểm phiếu")
-	s.Press("f4", "3", "enter", "1", "f4", "esc", "f9")
-	storytest.WantText(t, s.Screen(), "Đang biểu quyết", "!kiểm phiếu")
-	s.Assert(s.M().Rounds[0].Method == meeting.ShowOfHands, "the vote is not by hands")
-}
-
-func TestPreparation_NamesTellersOnlyForBallot(t *testing.T) {
-	t.Parallel()
-	for verb, tellers := range map[string]string{"Biểu quyết": "!Tổ kiểm phiếu", "Bỏ phiếu": "Tổ kiểm phiếu"} {
-		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+verb+" đề nghị tặng 01 Giấy khen")
-		storytest.WantText(t, firstText(paper.RunSheet(h.M)), "Mời các đơn vị đề cử",
-			"Mời các đơn vị "+strings.ToLower(verb), tellers)
-
-		s := inVietnamese(h.Open())
-		storytest.WantText(t, s.Screen(), "Giấy khen", tellers) // the agenda, with the chair's words
-		storytest.WantText(t, s.Press("shift+tab").Screen(), "Thư ký", tellers)
-	}
-}
-
-func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
-	t.Parallel()
-	s := inVietnamese(withTeller(clusterAt(t, "Biểu quyết đề nghị tặng 01 Giấy khen")).Nominate(1).Open())
-	s.Find("sua danh hieu")
-	s.Want("giơ tay")
-	s.Answer(text.MethodLabel, "từng phiếu").Press("f4")
-	storytest.WantText(t, s.NextStepLine(), "Bỏ phiếu Giấy khen")
-
-	s.Press("f4", "esc", "f4", "f4")
-	s.Assert(s.M().Rounds[0].Method == meeting.SecretPapers, "the vote is by %s", s.M().Rounds[0].Method)
-}
-
-func TestAward_HandsCarryOverButBallotDoesNot(t *testing.T) {
-	t.Parallel()
-	for _, verbs := range [][2]string{{"Biểu quyết", "Bình xét"}, {"Bình xét", "Biểu quyết"}} {
-		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
-			"1. "+verbs[0]+" đề nghị tặng 01 Giấy khen", "2. "+verbs[1]+" đề nghị tặng 01 Bằng khen")
-		withTeller(h).Begin(1).Nominate(1)
-		if first := h.Election(1); first.Rule.Method.Secret() {
-			h.Declare(h.Count(1, len(h.M.Units)))
-		} else {
-			h.Record(meeting.RoundOpened{ID: "hands", Title: first.ID})
-			storytest.CountAndDeclare(h.M, h.M.Round("hands"))
-		}
-
-		s := inVietnamese(h.Begin(2).Nominate(2).Open())
-		storytest.WantText(t, s.NextStepLine(), "Biểu quyết Bằng khen")
-	}
-}
-
-func TestAward_MethodFollowsCorrectedHeading(t *testing.T) {
-	t.Parallel()
-	s := clusterAt(t, "Biểu quyết đề nghị tặng 01 Giấy khen").Open().GoTo(ui.AgendaScreen).SelectItem(1)
-	wantMethod := func(want meeting.Method) {
-		t.Helper()
-		got := s.M().Titles[0].Rule.Method
-		s.Assert(got == want, "under %q, the method is %s", s.M().Items[1].Name, got)
-	}
-
-	s.Press("ctrl+e", "ctrl+a", "Bỏ phiếu đề nghị tặng 01 Giấy khen", "f4")
-	wantMethod(meeting.SecretPapers)
-	s.Press("ctrl+z")
-	wantMethod(meeting.ShowOfHands)
-}
-
-func TestAward_SecretVoteStillProposesBallot(t *testing.T) {
-	t.Parallel()
-	s := inVietnamese(clusterAt(t, "Biểu quyết kín suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
-	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
-	storytest.WantText(t, s.NextStepLine(), "Tổ kiểm phiếu")
 }
 
 func TestNominees_EverybodyButOneMinutesNoWithdrawal(t *testing.T) {

@@ -1,0 +1,148 @@
+package procedure_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(clusterAt(t, "Biểu quyết suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
+	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
+	storytest.WantText(t, s.NextStepLine(), "Biểu quyết Giấy khen")
+	storytest.WantText(t, s.Screen(), "giơ tay", "!phiếu kín")
+
+	s.Press("f4").WantNot("kiểm phiếu")
+	s.Press("f4", "3", "enter", "1", "f4", "esc", "f9")
+	storytest.WantText(t, s.Screen(), "Đang biểu quyết", "!kiểm phiếu")
+	s.Assert(s.M().Rounds[0].Method == meeting.ShowOfHands, "the vote is not by hands")
+}
+
+func TestPreparation_NamesTellersOnlyForBallot(t *testing.T) {
+	t.Parallel()
+	for verb, tellers := range map[string]string{"Biểu quyết": "!Tổ kiểm phiếu", "Bỏ phiếu": "Tổ kiểm phiếu"} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+verb+" đề nghị tặng 01 Giấy khen")
+		storytest.WantText(t, firstText(paper.RunSheet(h.M)), "Mời các đơn vị đề cử",
+			"Mời các đơn vị "+strings.ToLower(verb), tellers)
+
+		s := inVietnamese(h.Open())
+		storytest.WantText(t, s.Screen(), "Giấy khen", tellers) // the agenda, with the chair's words
+		storytest.WantText(t, s.Press("shift+tab").Screen(), "Thư ký", tellers)
+	}
+}
+
+// wantMethod fails the test unless the first award of s has the given method.
+func wantMethod(s *story.Story, want meeting.Method) {
+	s.T.Helper()
+	got := s.M().Titles[0].Rule.Method
+	s.Assert(got == want, "the method is %s, want %s", got, want)
+}
+
+// withMethod returns h after the secretary has changed the method of the election with the given number.
+func withMethod(h *storytest.Sitting, election int, method meeting.Method) *storytest.Sitting {
+	n := h.Election(election).NewTitle
+	n.Rule.Method = method
+	return h.Record(meeting.TitleChanged{NewTitle: n})
+}
+
+func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
+	t.Parallel()
+	for _, verb := range []string{"Biểu quyết", "Biểu quyết giơ tay"} {
+		s := inVietnamese(withTeller(clusterAt(t, verb+" đề nghị tặng 01 Giấy khen")).Nominate(1).Open())
+		wantMethod(s, meeting.ShowOfHands)
+		s.Find("sua danh hieu")
+		s.Answer(text.MethodLabel, "từng phiếu").Press("f4")
+		storytest.WantText(t, s.NextStepLine(), "Bỏ phiếu Giấy khen")
+
+		s.Press("f4", "esc", "f4", "f4")
+		s.Assert(s.M().Rounds[0].Method == meeting.SecretPapers, "the vote is by %s", s.M().Rounds[0].Method)
+	}
+}
+
+func TestAward_KeepsChosenBallotAfterAnotherIsVotedByHands(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+		"1. Biểu quyết đề nghị tặng 01 Giấy khen", "2. Biểu quyết đề nghị tặng 01 Bằng khen")
+	withTeller(withMethod(h, 2, meeting.SecretPapers)).Begin(1).Nominate(1)
+	h.Record(meeting.RoundOpened{ID: "hands", Title: h.Election(1).ID})
+	storytest.CountAndDeclare(h.M, h.M.Round("hands"))
+
+	s := inVietnamese(h.Begin(2).Nominate(2).Open())
+	storytest.WantText(t, s.NextStepLine(), "Bỏ phiếu Bằng khen")
+}
+
+func TestAward_HandsCarryOverButBallotDoesNot(t *testing.T) {
+	t.Parallel()
+	for _, verbs := range [][2]string{{"Biểu quyết", "Bình xét"}, {"Bình xét", "Biểu quyết"}} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+			"1. "+verbs[0]+" đề nghị tặng 01 Giấy khen", "2. "+verbs[1]+" đề nghị tặng 01 Bằng khen")
+		withTeller(h).Begin(1).Nominate(1)
+		if first := h.Election(1); first.Rule.Method.Secret() {
+			h.Declare(h.Count(1, len(h.M.Units)))
+		} else {
+			h.Record(meeting.RoundOpened{ID: "hands", Title: first.ID})
+			storytest.CountAndDeclare(h.M, h.M.Round("hands"))
+		}
+
+		s := inVietnamese(h.Begin(2).Nominate(2).Open())
+		storytest.WantText(t, s.NextStepLine(), "Biểu quyết Bằng khen")
+	}
+}
+
+func TestAward_MethodFollowsCorrectedHeading(t *testing.T) {
+	t.Parallel()
+	methods := map[string]meeting.Method{"Biểu quyết": meeting.ShowOfHands, "Bỏ phiếu": meeting.SecretPapers}
+	for route, correct := range headingRoutes {
+		for old, now := range map[string]string{"Biểu quyết": "Bỏ phiếu", "Bỏ phiếu": "Biểu quyết"} {
+			t.Run(route+"/"+old, func(t *testing.T) {
+				t.Parallel()
+				s := clusterAt(t, old+" đề nghị tặng 01 Giấy khen").Open()
+				correct(board{s, lang.Vietnamese}, 1, old, now)
+				wantMethod(s, methods[now])
+
+				s.Press("ctrl+z")
+				s.Assert(strings.HasPrefix(s.M().Items[1].Name, old), "the undo leaves %q", s.M().Items[1].Name)
+				wantMethod(s, methods[old])
+			})
+		}
+	}
+}
+
+func TestAward_MethodFollowsMoveToAnotherItem(t *testing.T) {
+	t.Parallel()
+	s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+		"1. Biểu quyết đề nghị tặng 01 Giấy khen", "2. Bỏ phiếu kín").Open().GoTo(ui.AgendaScreen).SelectItem(0)
+	wantMethod(s.Press("down", "ctrl+down"), meeting.SecretPapers)
+	wantMethod(s.Press("ctrl+up"), meeting.ShowOfHands)
+	wantMethod(s.Press("ctrl+z"), meeting.SecretPapers)
+}
+
+func TestAward_CorrectedHeadingKeepsChosenKindOfBallot(t *testing.T) {
+	t.Parallel()
+	s := withMethod(clusterAt(t, "Bình xét đề nghị tặng 01 Giấy khen"), 1, meeting.SecretTotals).Open()
+	board{s, lang.Vietnamese}.renameInForm(1, "Biểu quyết đề nghị tặng 01 Giấy khen")
+	s.Assert(strings.HasPrefix(s.M().Items[1].Name, "Biểu quyết"), "the heading is %q", s.M().Items[1].Name)
+	wantMethod(s, meeting.SecretTotals)
+}
+
+func TestAward_AddedDuringItemTakesItsShowOfHands(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(clusterAt(t, "Biểu quyết về các hồ sơ").Open()).Press("shift+f5", "Giấy khen")
+	s.Want("giơ tay")
+	wantMethod(s.Press("f4"), meeting.ShowOfHands)
+}
+
+func TestAward_SecretVoteStillProposesBallot(t *testing.T) {
+	t.Parallel()
+	s := inVietnamese(clusterAt(t, "Biểu quyết kín suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
+	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
+	storytest.WantText(t, s.NextStepLine(), "Tổ kiểm phiếu")
+}

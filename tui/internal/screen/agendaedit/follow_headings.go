@@ -22,7 +22,7 @@ func FollowHeadings(m *meeting.Meeting, bodies []meeting.Body) []meeting.Body {
 // mayChangeHeading reports whether b can change the heading above a vote.
 func mayChangeHeading(b meeting.Body) bool {
 	switch b.(type) {
-	case meeting.ItemChanged, meeting.ItemRemoved, meeting.BusinessPlaced:
+	case meeting.ItemChanged, meeting.ItemRemoved, meeting.BusinessPlaced, meeting.OutlineSet, meeting.ProgrammeSet:
 		return true
 	}
 	return false

@@ -52,8 +52,8 @@ func EditorOf(c *ui.Context, it *meeting.Item) RowEditor {
 
 // WithStatedRules is like [nominations.WithStatedRules] for the present items of m.
 func WithStatedRules(m *meeting.Meeting, bodies []meeting.Body) []meeting.Body {
-	stated := func(item meeting.ID) (nominations.Majority, string) {
-		return nominations.MajorityUnder(m, item), ui.OrZero(m.Item(item)).Name
+	stated := func(item meeting.ID) (nominations.Majority, bool) {
+		return nominations.MajorityUnder(m, item), nominations.HandsUnder(m, item)
 	}
 	return nominations.WithStatedRules(m, bodies, stated)
 }

@@ -32,30 +32,45 @@ func mentionsBallot(heading string) bool {
 	return name.HasPhrase(name.Search, heading, "phiếu", "kín", "ballot")
 }
 
-// callsForHands reports whether an award under the heading is decided by hands. An office may need a ballot even
-// under "Biểu quyết…", so this does not apply to offices.
-func callsForHands(heading string) bool {
-	return NamesHands(heading) || (name.HasPhrase(name.Search, heading, "biểu quyết") && !mentionsBallot(heading))
+// CallsForHands reports whether an award under the heading is decided by hands. around holds the item's other words
+// and those of the items above it, any of which may name a ballot. An office may need a ballot even under
+// "Biểu quyết…", so this does not apply to offices.
+func CallsForHands(heading string, around ...string) bool {
+	isSecret := mentionsBallot(heading) || slices.ContainsFunc(around, mentionsBallot)
+	return NamesHands(heading) || (name.HasPhrase(name.Search, heading, "biểu quyết") && !isSecret)
+}
+
+// HandsUnder is like [CallsForHands] for the item of m with the given ID. The item need not exist.
+func HandsUnder(m *meeting.Meeting, item meeting.ID) bool {
+	return CallsForHands(ui.OrZero(m.Item(item)).Name, WordsFrom(m, m.Item(item))...)
+}
+
+// WordsFrom returns the headings, presenters and lines of it, which may be nil, and of the items above it.
+func WordsFrom(m *meeting.Meeting, it *meeting.Item) (words []string) {
+	for ; it != nil; it = m.Parent(it) {
+		words = append(append(words, headingOf(it.NewItem)), it.Slot.Lines...)
+	}
+	return words
 }
 
 // changeOfMethod returns the event payload that makes the award n follow a new heading, from its usual method to
-// hands or back. ok is false if its method stays, as it does if its rule cites a source or needs ballot papers, or
-// if the secretary has chosen another kind of ballot.
+// hands or back. hands is true if that heading calls for them. ok is false if the method stays, as it does if the
+// rule cites a source or needs ballot papers, or if the secretary has chosen another kind of ballot.
 //
 // A new award is added with its usual method, and then changed. A method carries over only between awards that
 // were added with the same one.
-func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, heading string) (_ meeting.TitleChanged, ok bool) {
+func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, hands bool) (_ meeting.TitleChanged, ok bool) {
 	t, usual := m.Title(n.ID), m.ProposedElection(n.Name, n.Rule.Quota).Rule
 	isFree, isUsual, hadHands := n.Office == meeting.Award && n.Rule.Source == "", true, false
 	if t != nil {
 		isFree = isFree && m.LastRound(t) == nil && m.SheetOf(t) == nil
 		isUsual = n.Rule.Method == usual.Method && n.Rule.Sealed == usual.Sealed
-		hadHands = callsForHands(headingAbove(m, t))
+		hadHands = HandsUnder(m, m.ItemForElection(t.ID))
 	}
 
 	changed := meeting.TitleChanged{NewTitle: n}
 	switch {
-	case !isFree, hadHands == callsForHands(heading):
+	case !isFree, hadHands == hands:
 	case !hadHands && isUsual && n.Rule.Method.Secret():
 		changed.Rule = WithMethod(n.Rule, meeting.ShowOfHands)
 	case hadHands && n.Rule.Method == meeting.ShowOfHands:
@@ -65,21 +80,17 @@ func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, heading string) (_ m
 	return changed, err == nil && changed.Rule.Method != n.Rule.Method
 }
 
-// headingAbove returns the heading of the item that votes on t, or "" if t has no item.
-func headingAbove(m *meeting.Meeting, t *meeting.Title) string {
-	return ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
-}
-
 // ChangesOfMethod returns the event payloads that make each award follow its heading, once an action has turned
 // before into after. It omits an award that had no item, because that gets one as its vote opens, when the
 // secretary has already chosen the method.
 func ChangesOfMethod(before, after *meeting.Meeting) (bodies []meeting.Body) {
 	for _, t := range after.Titles {
 		old := before.Title(t.ID)
-		if old == nil || headingAbove(before, old) == "" || old.Rule.Method != t.Rule.Method || after.LastRound(t) != nil {
+		wasPlaced := old != nil && before.ItemForElection(t.ID) != ""
+		if !wasPlaced || old.Rule.Method != t.Rule.Method || after.LastRound(t) != nil {
 			continue
 		}
-		if changed, ok := changeOfMethod(before, t.NewTitle, headingAbove(after, t)); ok {
+		if changed, ok := changeOfMethod(before, t.NewTitle, HandsUnder(after, after.ItemForElection(t.ID))); ok {
 			bodies = append(bodies, meeting.EventsJoined{}, changed)
 		}
 	}

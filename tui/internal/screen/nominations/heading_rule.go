@@ -106,10 +106,11 @@ func OtherMajorityWarning(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) 
 }
 
 // WithStatedRules returns bodies, which put elections on the agenda of m, changed so that each has the
-// majority and the method of its new item. stated returns the majority and the heading of an item. An election
-// keeps its rule if it already was under such a heading, because the secretary may have changed it since.
+// majority and the method of its new item. stated returns the majority of an item, and whether it calls for
+// hands. An election keeps its rule if it already was under such a heading, because the secretary may have
+// changed it since.
 func WithStatedRules(
-	m *meeting.Meeting, bodies []meeting.Body, stated func(item meeting.ID) (Majority, string),
+	m *meeting.Meeting, bodies []meeting.Body, stated func(item meeting.ID) (Majority, bool),
 ) []meeting.Body {
 	var votes []meeting.Placement
 	for _, b := range bodies {
@@ -123,13 +124,13 @@ func WithStatedRules(
 			continue
 		}
 
-		x, itemName := stated(vote.Item)
+		x, hands := stated(vote.Item)
 		x, t := x.ForElection(), m.Title(vote.Title)
 		isSettled := t != nil && (m.LastRound(t) != nil || x.Rule == MajorityUnder(m, m.ItemForElection(t.ID)).Rule)
 		if x.IsStated() && !isSettled {
 			bodies = x.onElection(bodies, vote.Title, t)
 		}
-		if changed, ok := changeOfMethod(m, electionAfter(m, bodies, vote.Title), itemName); ok {
+		if changed, ok := changeOfMethod(m, electionAfter(m, bodies, vote.Title), hands); ok {
 			bodies = append(bodies, changed)
 		}
 	}

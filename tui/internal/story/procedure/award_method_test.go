@@ -146,3 +146,40 @@ func TestAward_SecretVoteStillProposesBallot(t *testing.T) {
 	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
 	storytest.WantText(t, s.NextStepLine(), "Tổ kiểm phiếu")
 }
+
+func TestAward_KeepsBallotThatIsNamedNearItsHeading(t *testing.T) {
+	t.Parallel()
+	const award = "Biểu quyết đề nghị tặng 01 Giấy khen"
+	for agenda, want := range map[string]meeting.Method{
+		"1. Bỏ phiếu kín bình xét thi đua|1.1. " + award: meeting.SecretPapers,
+		"1. " + award + "\n(Bỏ phiếu kín)|2. Bế mạc":     meeting.SecretPapers,
+		"1. Công tác khen thưởng|1.1. " + award:          meeting.ShowOfHands,
+		"1. Thông qua thể lệ bỏ phiếu kín|2. " + award:   meeting.ShowOfHands,
+	} {
+		m := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", strings.Split(agenda, "|")...).M
+		if got := m.Titles[len(m.Titles)-1].Rule.Method; got != want {
+			t.Errorf("%q gives the method %s, want %s", agenda, got, want)
+		}
+	}
+}
+
+func TestAward_MethodFollowsCorrectedParentHeading(t *testing.T) {
+	t.Parallel()
+	s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+		"1. Công tác khen thưởng", "1.1. Biểu quyết đề nghị tặng 01 Giấy khen").Open()
+	board{s, lang.Vietnamese}.renameInForm(0, "Bỏ phiếu kín về khen thưởng")
+	wantMethod(s, meeting.SecretPapers)
+}
+
+func TestAward_BallotCarriesOverBetweenLikeHeadings(t *testing.T) {
+	t.Parallel()
+	for verb, want := range map[string]string{"Biểu quyết": "Bỏ phiếu", "Biểu quyết giơ tay": "Biểu quyết"} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+			"1. Biểu quyết đề nghị tặng 01 Giấy khen", "2. "+verb+" đề nghị tặng 01 Bằng khen")
+		withTeller(withMethod(h, 1, meeting.SecretPapers)).Begin(1).Nominate(1)
+		h.Declare(h.Count(1, len(h.M.Units)))
+
+		s := inVietnamese(h.Begin(2).Nominate(2).Open())
+		storytest.WantText(t, s.NextStepLine(), want+" Bằng khen")
+	}
+}

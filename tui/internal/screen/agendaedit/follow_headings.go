@@ -9,10 +9,10 @@ import (
 )
 
 // FollowHeadings returns bodies, followed by the changes of method and of giver that they cause in the awards
-// of m. It adds nothing to its own result.
+// of m. Calling it again on the result adds nothing.
 func FollowHeadings(m *meeting.Meeting, bodies []meeting.Body) []meeting.Body {
 	if slices.ContainsFunc(bodies, mayChangeHeading) && m.Phase() != meeting.Ended && len(m.Titles) > 0 {
-		if after := stateAfter(m, bodies); after != nil {
+		if after, err := WithEvents(m, bodies); err == nil { // recording reports any refusal
 			bodies = slices.Concat(bodies, nominations.ChangesOfMethod(m, after))
 		}
 	}
@@ -28,16 +28,15 @@ func mayChangeHeading(b meeting.Body) bool {
 	return false
 }
 
-// stateAfter returns a copy of m with bodies applied. It returns nil if they would be refused, which recording
-// then reports.
-func stateAfter(m *meeting.Meeting, bodies []meeting.Body) *meeting.Meeting {
+// WithEvents returns a copy of m that has recorded the bodies, or the reason why it refuses them. It returns m
+// itself if there are none.
+func WithEvents(m *meeting.Meeting, bodies []meeting.Body) (*meeting.Meeting, error) {
+	if len(bodies) == 0 {
+		return m, nil
+	}
 	steps, err := m.NextSteps(bodies, m.Head().At, meeting.SecretarySeat)
 	if err != nil {
-		return nil
+		return nil, err
 	}
-	after, err := disclosure.Preview(m, steps...)
-	if err != nil {
-		return nil
-	}
-	return after
+	return disclosure.Preview(m, steps...)
 }

@@ -18,8 +18,8 @@ func WithGrantors(m *meeting.Meeting, bodies []meeting.Body, newItems ...meeting
 	if !mayChangeGrantor(m, bodies, newItems) {
 		return bodies
 	}
-	after := stateAfter(m, bodies)
-	if after == nil {
+	after, err := WithEvents(m, bodies)
+	if err != nil { // recording reports it
 		return bodies
 	}
 

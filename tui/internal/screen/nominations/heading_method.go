@@ -32,25 +32,21 @@ func mentionsBallot(heading string) bool {
 	return name.HasPhrase(name.Search, heading, "phiếu", "kín", "ballot")
 }
 
-// CallsForHands reports whether an award under the heading is decided by hands. around holds the item's other words
-// and those of the items above it, any of which may name a ballot. An office may need a ballot even under
-// "Biểu quyết…", so this does not apply to offices.
-func CallsForHands(heading string, around ...string) bool {
-	isSecret := mentionsBallot(heading) || slices.ContainsFunc(around, mentionsBallot)
+// CallsForHands reports whether an award under the heading is decided by hands. nearby holds the other text of
+// the item and of its parents, which may name a ballot. An office may need a ballot even under "Biểu quyết…", so
+// this does not apply to offices.
+func CallsForHands(heading string, nearby ...string) bool {
+	isSecret := mentionsBallot(heading) || slices.ContainsFunc(nearby, mentionsBallot)
 	return NamesHands(heading) || (name.HasPhrase(name.Search, heading, "biểu quyết") && !isSecret)
 }
 
-// HandsUnder is like [CallsForHands] for the item of m with the given ID. The item need not exist.
+// HandsUnder is like [CallsForHands] for the item of m with the given ID. It returns false if there is no such item.
 func HandsUnder(m *meeting.Meeting, item meeting.ID) bool {
-	return CallsForHands(ui.OrZero(m.Item(item)).Name, WordsFrom(m, m.Item(item))...)
-}
-
-// WordsFrom returns the headings, presenters and lines of it, which may be nil, and of the items above it.
-func WordsFrom(m *meeting.Meeting, it *meeting.Item) (words []string) {
-	for ; it != nil; it = m.Parent(it) {
-		words = append(append(words, headingOf(it.NewItem)), it.Slot.Lines...)
+	var nearby []string
+	for it := m.Item(item); it != nil; it = m.Parent(it) {
+		nearby = slices.Concat(nearby, []string{headingOf(it.NewItem)}, it.Slot.Lines)
 	}
-	return words
+	return CallsForHands(ui.OrZero(m.Item(item)).Name, nearby...)
 }
 
 // changeOfMethod returns the event payload that makes the award n follow a new heading, from its usual method to
@@ -80,9 +76,9 @@ func changeOfMethod(m *meeting.Meeting, n meeting.NewTitle, hands bool) (_ meeti
 	return changed, err == nil && changed.Rule.Method != n.Rule.Method
 }
 
-// ChangesOfMethod returns the event payloads that make each award follow its heading, once an action has turned
-// before into after. It omits an award that had no item, because that gets one as its vote opens, when the
-// secretary has already chosen the method.
+// ChangesOfMethod compares the meeting before and after an action, and returns the event payloads that make each
+// award follow its new heading. It skips an award that had no item. The program asks for that item only after the
+// form that opens the vote, and must keep the method from that form.
 func ChangesOfMethod(before, after *meeting.Meeting) (bodies []meeting.Body) {
 	for _, t := range after.Titles {
 		old := before.Title(t.ID)

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -182,4 +183,70 @@ func TestAward_BallotCarriesOverBetweenLikeHeadings(t *testing.T) {
 		s := inVietnamese(h.Begin(2).Nominate(2).Open())
 		storytest.WantText(t, s.NextStepLine(), want+" Bằng khen")
 	}
+}
+
+func TestAward_InNewSubItemKeepsBallotOfParent(t *testing.T) {
+	t.Parallel()
+	methods := map[string]meeting.Method{"Bỏ phiếu kín": meeting.SecretPapers, "Việc chung": meeting.ShowOfHands}
+	for parent, want := range methods {
+		s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+parent).Open()
+		s.GoTo(ui.AgendaScreen).SelectItem(0).Choose(text.SubItemAdd)
+		s.Press("Biểu quyết đề nghị tặng Giấy khen cho 02 cá nhân", "f4")
+		s.SelectItem(1).Press("down", "enter", "2", "f4") // the award's row asks for its limit
+		s.Assert(len(s.M().Titles) > 0, "no award: %v", s.M().Plan())
+		wantMethod(s, want)
+	}
+}
+
+func TestAward_CorrectedHeadingKeepsSealedCountAndCombinedPaper(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*meeting.NewTitle){
+		"sealed":   func(n *meeting.NewTitle) { n.Rule.Sealed = true },
+		"combined": func(n *meeting.NewTitle) { n.Shared = true },
+	} {
+		h := clusterAt(t, "Bình xét đề nghị tặng 01 Giấy khen, 01 Bằng khen")
+		for i, award := range h.M.Titles {
+			n := award.NewTitle
+			change(&n)
+			h.Record(meeting.TitleChanged{NewTitle: n}).Nominate(i + 1)
+		}
+
+		s := h.Open()
+		board{s, lang.Vietnamese}.renameInForm(1, "Biểu quyết đề nghị tặng 01 Giấy khen, 01 Bằng khen")
+		s.Assert(strings.HasPrefix(s.M().Items[1].Name, "Biểu quyết"), "%s: the heading is unchanged", name)
+		wantMethod(s, meeting.SecretPapers)
+	}
+}
+
+func TestAward_WithoutItemKeepsItsMethodWhenPlaced(t *testing.T) {
+	t.Parallel()
+	h := clusterAt(t, "Biểu quyết về các hồ sơ")
+	award := h.M.ProposedElection("Giấy khen", 1)
+	award.ID = "award"
+	vote := meeting.Placement{Part: meeting.Balloting, Title: award.ID}
+	if h.Record(meeting.TitleAdded{NewTitle: award}).M.ItemForElection(award.ID) != "" {
+		h.Record(h.M.EventToPlace(vote))
+	}
+
+	placed := h.M.EventToPlace(vote.Under(h.M.Items[1].ID))
+	h.Record(agendaedit.FollowHeadings(h.M, []meeting.Body{placed})...)
+	if got := h.M.Title(award.ID).Rule.Method; got != meeting.SecretPapers {
+		t.Errorf("under its new item, the award has the method %s", got)
+	}
+}
+
+func TestAward_FormProposesHandsOnlyForAwardUnderSuchItem(t *testing.T) {
+	t.Parallel()
+	open := func() *story.Story {
+		return inVietnamese(clusterAt(t, "Biểu quyết về các hồ sơ").Open()).Press("shift+f5")
+	}
+	wantMethod(open().Press("Cụm phó", "enter", "1", "f4"), meeting.SecretPapers)
+
+	s := open().Press("Giấy khen")
+	storytest.Choose(s, "Thuộc mục", "Việc khác")
+	wantMethod(s.Press("f4"), meeting.SecretPapers)
+
+	s = open().Press("Giấy khen")
+	storytest.Choose(s, "Hình thức", "từng phiếu")
+	wantMethod(s.Press("f4"), meeting.SecretPapers)
 }

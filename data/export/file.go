@@ -111,13 +111,7 @@ func writeFile(dir, name string, render func(io.Writer) error, rename func(from,
 	if err != nil {
 		return "", &FileError{Step: "name", Path: dir, Err: err}
 	}
-	return writeFileWithExactName(dir, safeName, render, rename)
-}
 
-// writeFileWithExactName is like writeFile, but it does not sanitise the name.
-func writeFileWithExactName(
-	dir, safeName string, render func(io.Writer) error, rename func(from, to string) error,
-) (string, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", &FileError{Step: "make folder", Path: dir, Err: err}
 	}
@@ -125,7 +119,7 @@ func writeFileWithExactName(
 	disk.RemoveLeftBy(path) // the secretary may repeat a killed export at once
 
 	placed, step := "", "create"
-	err := disk.Write(path, func(temp *os.File) error {
+	err = disk.Write(path, func(temp *os.File) error {
 		step = "render"
 		if err := render(temp); err != nil {
 			return err

@@ -44,7 +44,6 @@ func (f *exportFolder) isOtherDocument(name string) bool {
 // noteWritten records that the document called wanted is now in the file called written. It
 // removes the document's earlier copies, unless the user has edited them.
 func (f *exportFolder) noteWritten(wanted, written string) {
-	delete(f.checksums, copyOfPrefix+written)
 	for key, original := range f.checksums {
 		if name, isCopy := strings.CutPrefix(key, copyOfPrefix); isCopy && original == wanted {
 			f.removeCopy(filepath.Base(name))
@@ -54,9 +53,7 @@ func (f *exportFolder) noteWritten(wanted, written string) {
 		return
 	}
 	f.checksums[copyOfPrefix+written] = wanted
-	if f.onWarning != nil {
-		f.onWarning(heldWarning{wanted, written})
-	}
+	f.warn(heldWarning{wanted, written})
 }
 
 // removeCopy removes the named copy if it is unedited. If that fails, the next export tries again.
@@ -67,7 +64,6 @@ func (f *exportFolder) removeCopy(name string) {
 		err = disk.Remove(path)
 	}
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
-		delete(f.checksums, name)
-		delete(f.checksums, copyOfPrefix+name)
+		f.forget(name)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"thuky/data/internal/exportdir"
 )
@@ -13,11 +14,13 @@ import (
 // maxManifestSize is the size limit in bytes for a received manifest.
 const maxManifestSize = 1 << 20
 
-// addManifest adds the checksums with which the named documents were exported, so that the
+// addManifest adds the checksums and events with which the named documents were exported, so that the
 // recipient too can tell generated documents from edited ones.
 func addManifest(z *zip.Writer, documentDir string, names []string) error {
 	manifest := exportdir.ReadManifest(documentDir)
-	maps.DeleteFunc(manifest, func(name, _ string) bool { return !slices.Contains(names, name) })
+	maps.DeleteFunc(manifest, func(key, _ string) bool {
+		return !slices.Contains(names, strings.TrimPrefix(key, exportdir.EventPrefix))
+	})
 	if len(manifest) == 0 {
 		return nil
 	}
@@ -37,7 +40,8 @@ func unpackManifest(files []*zip.File, dir, documentDir string) error {
 		packed[f.Name] = f
 	}
 	manifest := readManifest(packed[dir+exportdir.ManifestName])
-	maps.DeleteFunc(manifest, func(name, _ string) bool {
+	maps.DeleteFunc(manifest, func(key, _ string) bool {
+		name := strings.TrimPrefix(key, exportdir.EventPrefix)
 		return packed[dir+name] == nil || name != filepath.Base(name) || fileExists(filepath.Join(documentDir, name))
 	})
 	if len(manifest) == 0 {

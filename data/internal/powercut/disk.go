@@ -140,7 +140,8 @@ func (d *Disk) createNode(path string, n *node) {
 	d.recordNameChange(nameChange{folder: filepath.Dir(path), added: path, target: n})
 }
 
-// applyRenameOrLink replays renameat or linkat.
+// applyRenameOrLink replays renameat or linkat. A move to another folder is atomic, as on a file
+// system with a journal, and lasts once that folder is synced.
 func (d *Disk) applyRenameOrLink(c Call) error {
 	from, err := c.pathArg(1)
 	if err != nil || !d.contains(from) {
@@ -154,8 +155,8 @@ func (d *Disk) applyRenameOrLink(c Call) error {
 	if c.Name == "renameat" {
 		change.removed = from
 	}
-	if change.target == nil || filepath.Dir(from) != change.folder {
-		return fmt.Errorf("from %q to %q: not within one folder", from, to)
+	if change.target == nil || !d.contains(to) {
+		return fmt.Errorf("from %q to %q: not within the disk", from, to)
 	}
 	d.recordNameChange(change)
 	return nil

@@ -1,0 +1,317 @@
+package export_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/data/demo"
+	"thuky/data/export"
+	"thuky/data/fixture"
+	"thuky/data/internal/exportdir"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+)
+
+const accusation = "Cy was accused of taking the float."
+
+// A complaint is a meeting whose item "complaint" has the accusation and an action, with its exports.
+type complaint struct {
+	t        *testing.T
+	m        *meeting.Meeting
+	dir      string
+	warnings []string // of the last export
+}
+
+func newComplaint(t *testing.T) *complaint {
+	t.Helper()
+	events, err := demo.Conference(lang.English).Finished()
+	fixture.Must(t, err)
+	m, err := meeting.Fold(events[:1])
+	fixture.Must(t, err)
+
+	c := &complaint{t: t, m: m, dir: t.TempDir()}
+	c.record(
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Part: meeting.Other}},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "kites", Name: "Kites", Part: meeting.Other}},
+		meeting.ItemBegun{Item: "complaint"},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "Ada", Text: "Ask about the float"}},
+		meeting.ItemBegun{Item: "kites"},
+	)
+	c.typeUnder("complaint", "t1", accusation)
+	return c
+}
+
+// record records each payload an hour after the last event.
+func (c *complaint) record(bodies ...meeting.Body) {
+	c.t.Helper()
+	for _, b := range bodies {
+		at := c.m.Head().At.Add(time.Hour)
+		e, err := c.m.Decide(b, at, at, meeting.SecretarySeat)
+		fixture.Must(c.t, err)
+		fixture.Must(c.t, c.m.Apply(e))
+	}
+}
+
+// typeUnder makes a passage with the given lines the only typed one under an item. No lines delete it.
+func (c *complaint) typeUnder(item, passage meeting.ID, lines ...string) {
+	c.t.Helper()
+	key, read := meeting.TypedTextKey(passage), paper.MinutesSections(c.m)
+	s := read[slices.IndexFunc(read, func(s paper.Section) bool { return s.ID.AgendaItemID() == item })].State()
+	s.Entries = slices.DeleteFunc(s.Entries, func(e paper.EntryState) bool { return e.Key.IsTypedText() })
+	if lines != nil {
+		s.Entries = append(s.Entries, paper.EntryState{Key: key, Lines: lines})
+	}
+	b, _ := paper.DiffMinutes(read, []paper.SectionState{s})
+	c.record(b)
+}
+
+func (c *complaint) setConfidential(item meeting.ID, confidential bool) {
+	c.t.Helper()
+	c.record(meeting.ConfidentialitySet{Item: item, Confidential: confidential})
+}
+
+func (c *complaint) export(documents, formats string) []string {
+	c.t.Helper()
+	c.warnings = nil
+	office := export.Office{OnWarning: func(err error) { c.warnings = append(c.warnings, err.Error()) }}
+	paths, _, err := office.Meeting(c.m, c.dir, strings.Fields(documents), strings.Fields(formats), nil)
+	fixture.Must(c.t, err)
+	return paths
+}
+
+// move calls MoveConfidential, and returns all that it says.
+func (c *complaint) move() string {
+	moved, warning := export.MoveConfidential(c.m, c.dir)
+	if warning != nil {
+		return warning.Error() + " " + moved[lang.English]
+	}
+	return moved[lang.English]
+}
+
+func (c *complaint) public() string  { return filepath.Join(c.dir, export.MeetingFolder(c.m)) }
+func (c *complaint) private() string { return c.public() + "-private" }
+
+// files returns the contents of the visible files in a folder, by name.
+func (c *complaint) files(folder string) map[string][]byte {
+	files := map[string][]byte{}
+	entries, _ := os.ReadDir(folder)
+	for _, e := range entries {
+		if !strings.HasPrefix(e.Name(), ".") {
+			files[e.Name()] = fixture.Read(c.t, filepath.Join(folder, e.Name()))
+		}
+	}
+	return files
+}
+
+func (c *complaint) wantFiles(folder, names string) {
+	c.t.Helper()
+	if got := slices.Sorted(maps.Keys(c.files(folder))); !slices.Equal(got, strings.Fields(names)) {
+		c.t.Errorf("%s has %q, want %q", filepath.Base(folder), got, names)
+	}
+}
+
+func (c *complaint) wantSaid(said string, parts ...string) {
+	c.t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(said, part) {
+			c.t.Errorf("%q lacks %q", said, part)
+		}
+	}
+}
+
+func TestMoveConfidential_MovesOnlyFilesWithTextAndReturnsThem(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("draft follow-ups programme signin invitation", "docx csv json")
+	before := c.files(c.public())
+
+	c.setConfidential("complaint", true)
+	c.wantSaid(c.move(), "Moved 4 exports", "-private")
+	c.wantFiles(c.private(), "action-list.csv action-list.docx minutes-draft.docx thuky-data.json")
+	after := c.files(c.public())
+	maps.Copy(after, c.files(c.private()))
+	if !maps.EqualFunc(before, after, bytes.Equal) {
+		t.Error("a file was lost or changed")
+	}
+
+	c.setConfidential("complaint", false)
+	c.wantSaid(c.move(), "Moved 4 exports back")
+	if _, err := os.Stat(c.private()); err == nil || !maps.EqualFunc(before, c.files(c.public()), bytes.Equal) {
+		t.Error("the folders are not as they were")
+	}
+}
+
+func TestMoveConfidential_LeavesCorrectedFileIfOtherItemIsHidden(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("draft", "md")
+	c.typeUnder("complaint", "t1", "Cy was thanked for counting the float.")
+	c.setConfidential("kites", true)
+	c.typeUnder("kites", "t2", "The float was discussed again.")
+
+	if said := c.move(); said != "" {
+		t.Error(said)
+	}
+}
+
+func TestMoveConfidential_FindsTextThatHasChangedSince(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*complaint){
+		"reworded": func(c *complaint) {
+			c.typeUnder("complaint", "t1", "A matter arose.")
+			c.setConfidential("complaint", true)
+		},
+		"deleted": func(c *complaint) {
+			c.typeUnder("complaint", "t1")
+			c.setConfidential("complaint", true)
+		},
+		"pasted in part": func(c *complaint) {
+			c.setConfidential("kites", true)
+			c.typeUnder("complaint", "t1", "Cy was there.")
+			c.typeUnder("kites", "t2", "In May he was accused of taking the float, and denied it.")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newComplaint(t)
+			c.export("draft", "md")
+			change(c)
+			c.move()
+			c.wantFiles(c.private(), "minutes-draft.md")
+		})
+	}
+}
+
+func TestMoveConfidential_DoesNotReturnFileWithTextDeletedInPrivate(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("draft follow-ups", "md")
+	c.setConfidential("complaint", true)
+	c.move()
+
+	c.typeUnder("complaint", "t1")
+	c.move()
+	c.setConfidential("complaint", false)
+	c.move()
+	c.wantFiles(c.public(), "action-list.md")
+}
+
+func TestMoveConfidential_ReplacesNoFileInEitherFolder(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.typeUnder("kites", "t2", "Two kites were lost.")
+	c.export("draft", "md")
+	c.setConfidential("complaint", true)
+	c.export("draft", "md")
+	newer := c.files(c.public())
+
+	c.setConfidential("complaint", false)
+	c.move()
+	c.setConfidential("kites", true)
+	c.move()
+	c.wantFiles(c.private(), "minutes-draft-2.md minutes-draft.md")
+
+	c.setConfidential("kites", false)
+	c.move()
+	if !maps.EqualFunc(newer, c.files(c.public()), bytes.Equal) {
+		t.Error("the newer draft has not returned")
+	}
+}
+
+func TestMoveConfidential_NamesOwnFilesUntilNextExport(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("draft", "md html")
+	for _, file := range []string{"minutes-draft.md", "letter.docx"} {
+		fixture.Write(t, filepath.Join(c.public(), file), []byte(accusation))
+	}
+
+	c.setConfidential("complaint", true)
+	c.wantSaid(c.move(), "Check your own files for confidential text: letter.docx, minutes-draft.md.")
+	c.export("programme", "md")
+	c.wantSaid(strings.Join(c.warnings, " "), "letter.docx, minutes-draft.md")
+	c.wantFiles(c.public(), "agenda.md letter.docx minutes-draft.md")
+
+	c.typeUnder("complaint", "t1", accusation, "He denied it.")
+	c.export("programme", "md")
+	if c.warnings != nil {
+		t.Errorf("the second export says %q", c.warnings)
+	}
+}
+
+func TestMoveConfidential_NamesFileThatCannotBeMoved(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("draft", "md")
+	fixture.Write(t, c.private(), nil) // a file has the name of the folder
+
+	c.setConfidential("complaint", true)
+	c.wantSaid(c.move(), "Still with confidential text: minutes-draft.md")
+	fixture.Must(t, os.Remove(c.private()))
+	c.export("programme", "md")
+	c.wantFiles(c.public(), "agenda.md")
+}
+
+func TestMoveConfidential_MovesFileWithSecretOfEarlierMeeting(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("programme signin", "md")
+	c.record(meeting.CarriedRevised{Withheld: []meeting.ID{c.m.Items[1].ID}})
+	c.move()
+	c.wantFiles(c.private(), "agenda.md")
+}
+
+func TestMeeting_WritesConfidentialFilesBesideFolder(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.setConfidential("complaint", true)
+	paths := c.export("confidential", "md")
+	if filepath.Dir(paths[0]) != c.private() {
+		t.Errorf("the paths are %q", paths)
+	}
+
+	c.export("minutes confidential", "md json")
+	c.wantFiles(c.public(), "minutes.md thuky-data.json")
+	c.wantFiles(c.private(), "confidential-minutes.md thuky-data-confidential.json")
+}
+
+// An earlier program wrote the confidential minutes among the others, and only checksums to the manifest.
+func TestMeeting_MovesFilesOfEarlierProgram(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	exportDated := func(documents string) {
+		for _, path := range c.export(documents, "md") {
+			fixture.Must(t, os.Chtimes(path, time.Time{}, c.m.Head().At.Add(time.Minute)))
+		}
+	}
+	exportDated("draft")
+	withText, manifest := c.files(c.public()), exportdir.ReadManifest(c.public())
+	exportedAt := c.m.Head().At.Add(time.Minute)
+	c.setConfidential("complaint", true)
+	exportDated("minutes confidential")
+
+	maps.Copy(manifest, exportdir.ReadManifest(c.public()))
+	maps.Copy(manifest, exportdir.ReadManifest(c.private()))
+	maps.DeleteFunc(manifest, func(key, _ string) bool { return strings.Contains(key, ":") })
+	raw, err := json.Marshal(manifest)
+	fixture.Must(t, err)
+	fixture.Write(t, filepath.Join(c.public(), exportdir.ManifestName), raw)
+	maps.Copy(withText, c.files(c.private()))
+	for name, content := range withText {
+		fixture.Write(t, filepath.Join(c.public(), name), content)
+		fixture.Must(t, os.Chtimes(filepath.Join(c.public(), name), time.Time{}, exportedAt))
+	}
+	fixture.Must(t, os.RemoveAll(c.private()))
+
+	c.typeUnder("kites", "t2", "Two kites were lost.")
+	c.export("programme", "md")
+	c.wantFiles(c.public(), "agenda.md minutes.md")
+	c.wantSaid(strings.Join(c.warnings, " "), "Moved 2 exports")
+}

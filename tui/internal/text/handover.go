@@ -1,0 +1,27 @@
+package text
+
+import "thuky/meeting/lang"
+
+// The question before a handover file is written.
+var (
+	RecordHas = lang.Text{
+		"Tệp không mã hóa, và có cả những gì văn bản không in:",
+		"The file is not encrypted, and has more than the documents show:",
+	}
+	RecordDeletedText  = lang.Text{"- những chữ bạn đã xóa hoặc đã thay", "- any text that you deleted or replaced"}
+	RecordConfidential = lang.Text{"- phần họp kín", "- the confidential items"}
+	RecordSecretPapers = lang.Text{
+		"- từng phiếu kín, theo thứ tự và giờ nhập", "- each secret ballot paper, in order and with its time",
+	}
+	HandOverRecord    = lang.Text{"toàn bộ hồ sơ", "whole record"}
+	HandOverDocuments = lang.Text{"chỉ văn bản", "documents only"}
+)
+
+// Replacements for the names of exported files on a screen that others can see.
+var (
+	ExportsMoved   = lang.Text{"Đã chuyển chỗ một số tệp xuất từ trước.", "Some earlier exports were moved."}
+	ExportsToCheck = lang.Text{
+		"Trước khi gửi, hãy xem các tệp đã xuất có phần họp kín không.",
+		"Check your exports for confidential text before you send them.",
+	}
+)

@@ -73,7 +73,7 @@ func (c mergingCluster) handOverAt(when string) {
 	c.exportDir = c.t.TempDir()
 	c.restartAt(when)
 	c.pickFromList("f2", "ban giao")
-	c.press("f4")
+	c.press("ctrl+y")
 	files, err := filepath.Glob(filepath.Join(c.exportDir, "*.thuky"))
 	if err != nil || len(files) != 1 {
 		c.t.Fatalf("the handover files are %q, %v\n%s", files, err, c.term.Screen())

@@ -277,8 +277,8 @@ func TestBook_OneFileHandsOverEveryMeeting(t *testing.T) {
 	c.concealStaff()
 	c.Find("hand over to")
 	c.Want("Only this meeting")
-	c.Press("down", "enter").Want("2 meetings (2 unsigned)", "confidential items of 1 meeting")
-	c.Press("enter").Want("Handover file")
+	c.Press("down", "enter").Want("2 meetings (2 unsigned)", "the confidential items")
+	c.Press("ctrl+y").Want("Handover file")
 	c.home()
 	c.Press("f7", "hand over", "enter").Want("2 meetings")
 

@@ -41,7 +41,7 @@ func TestBook_HandoverReportsDraftThatFailedToSave(t *testing.T) {
 	c.leaveDraft()
 	c.Backend.Fail(story.Failure{Err: errors.New("disk full")})
 	c.home()
-	c.Press("f7", "hand over", "enter", "enter").Want("still a draft")
+	c.Press("f7", "hand over", "enter", "ctrl+y").Want("still a draft")
 }
 
 // scheduleOn schedules the next meeting for the typed start, and returns it.

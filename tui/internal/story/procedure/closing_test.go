@@ -106,7 +106,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	s.Press("f7", "bản đã ký", "enter", "enter")
 	s.Assert(s.M().SignedCopy.File == "quét.pdf", "the signed minutes were not recorded")
 	m = s.M()
-	s.Press("f8")
+	s.Press("f8", "ctrl+y")
 	s.WantText(text.HandedOver)
 
 	successor := story.Open(t, nil)

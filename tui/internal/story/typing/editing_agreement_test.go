@@ -159,7 +159,7 @@ func TestHandover_ComparesSignedEditsAndFormalCorrections(t *testing.T) {
 	c.record(meeting.Amended{Amendment: meeting.Amendment{Text: "The sum was 650", Reason: "Typo", By: "Ida Quill"}})
 
 	c.Resize(100, 40)
-	c.Press("f8").Want("at once", "Action list, Decisions and actions", "You wrote: The sum was 650")
+	c.Press("f8", "ctrl+y").Want("at once", "Action list, Decisions and actions", "You wrote: The sum was 650")
 	c.Press("enter").Want(text.HandedOver[c.lang])
 }
 

@@ -28,6 +28,7 @@ func exportErrands(t *testing.T) []scenario {
 
 	return []scenario{
 		errand("exporter.reportResult", begun, failing(exportWarning{}), export),
+		errand("exporter.HandOver", signed(t, begun), giving(text.HandOverName)),
 		errand("exporter.reportFailure", begun, failing(story.ErrDisk), export),
 		errand("exporter.reportFailure", begun, failing(&fs.PathError{Op: "mkdir", Err: fs.ErrPermission}), export),
 		errand("exporter.compareBefore", extended(decidedElection(t), meeting.Closed{Draft: true}),

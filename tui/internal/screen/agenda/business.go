@@ -92,7 +92,8 @@ func place(p meeting.Placement, rows ...meeting.Placement) ui.WithContext {
 			bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{p}, rows, nil, c.NewID)
 			return agendaedit.OrError(c.RecordTogether(bodies, nil))
 		}
-		return ui.RecordOf(c.Meeting.EventToPlace(rows...))
+		moved := []meeting.Body{c.Meeting.EventToPlace(rows...)}
+		return ui.Record{Bodies: agendaedit.WithMethodsOfHeadings(c.Meeting, moved)}
 	}
 }
 

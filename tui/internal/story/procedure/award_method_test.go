@@ -16,7 +16,7 @@ import (
 
 func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
 	t.Parallel()
-	s := inVietnamese(clusterAt(t, "Biểu quyết suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
+	s := inVietnamese(clusterAt(t, "Biểu quyết giơ tay suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
 	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
 	storytest.WantText(t, s.NextStepLine(), "Biểu quyết Giấy khen")
 	storytest.WantText(t, s.Screen(), "giơ tay", "!phiếu kín")
@@ -25,19 +25,6 @@ func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
 	s.Press("f4", "3", "enter", "1", "f4", "esc", "f9")
 	storytest.WantText(t, s.Screen(), "Đang biểu quyết", "!kiểm phiếu")
 	s.Assert(s.M().Rounds[0].Method == meeting.ShowOfHands, "the vote is not by hands")
-}
-
-func TestPreparation_NamesTellersOnlyForBallot(t *testing.T) {
-	t.Parallel()
-	for verb, tellers := range map[string]string{"Biểu quyết": "!Tổ kiểm phiếu", "Bỏ phiếu": "Tổ kiểm phiếu"} {
-		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+verb+" đề nghị tặng 01 Giấy khen")
-		storytest.WantText(t, firstText(paper.RunSheet(h.M)), "Mời các đơn vị đề cử",
-			"Mời các đơn vị "+strings.ToLower(verb), tellers)
-
-		s := inVietnamese(h.Open())
-		storytest.WantText(t, s.Screen(), "Giấy khen", tellers) // the agenda, with the chair's words
-		storytest.WantText(t, s.Press("shift+tab").Screen(), "Thư ký", tellers)
-	}
 }
 
 // wantMethod fails the test unless the first award of s has the given method.
@@ -56,7 +43,7 @@ func withMethod(h *storytest.Sitting, election int, method meeting.Method) *stor
 
 func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
 	t.Parallel()
-	for _, verb := range []string{"Biểu quyết", "Biểu quyết giơ tay"} {
+	for _, verb := range []string{"Giơ tay biểu quyết", "Biểu quyết giơ tay"} {
 		s := inVietnamese(withTeller(clusterAt(t, verb+" đề nghị tặng 01 Giấy khen")).Nominate(1).Open())
 		wantMethod(s, meeting.ShowOfHands)
 		s.Find("sua danh hieu")
@@ -71,7 +58,7 @@ func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
 func TestAward_KeepsChosenBallotAfterAnotherIsVotedByHands(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
-		"1. Biểu quyết đề nghị tặng 01 Giấy khen", "2. Biểu quyết đề nghị tặng 01 Bằng khen")
+		"1. Biểu quyết giơ tay đề nghị tặng 01 Giấy khen", "2. Biểu quyết giơ tay đề nghị tặng 01 Bằng khen")
 	withTeller(withMethod(h, 2, meeting.SecretPapers)).Begin(1).Nominate(1)
 	h.Record(meeting.RoundOpened{ID: "hands", Title: h.Election(1).ID})
 	storytest.CountAndDeclare(h.M, h.M.Round("hands"))
@@ -82,7 +69,7 @@ func TestAward_KeepsChosenBallotAfterAnotherIsVotedByHands(t *testing.T) {
 
 func TestAward_HandsCarryOverButBallotDoesNot(t *testing.T) {
 	t.Parallel()
-	for _, verbs := range [][2]string{{"Biểu quyết", "Bình xét"}, {"Bình xét", "Biểu quyết"}} {
+	for _, verbs := range [][2]string{{"Biểu quyết giơ tay", "Bình xét"}, {"Bình xét", "Biểu quyết giơ tay"}} {
 		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
 			"1. "+verbs[0]+" đề nghị tặng 01 Giấy khen", "2. "+verbs[1]+" đề nghị tặng 01 Bằng khen")
 		withTeller(h).Begin(1).Nominate(1)
@@ -100,9 +87,9 @@ func TestAward_HandsCarryOverButBallotDoesNot(t *testing.T) {
 
 func TestAward_MethodFollowsCorrectedHeading(t *testing.T) {
 	t.Parallel()
-	methods := map[string]meeting.Method{"Biểu quyết": meeting.ShowOfHands, "Bỏ phiếu": meeting.SecretPapers}
+	methods := map[string]meeting.Method{"Biểu quyết giơ tay": meeting.ShowOfHands, "Bỏ phiếu": meeting.SecretPapers}
 	for route, correct := range headingRoutes {
-		for old, now := range map[string]string{"Biểu quyết": "Bỏ phiếu", "Bỏ phiếu": "Biểu quyết"} {
+		for old, now := range map[string]string{"Biểu quyết giơ tay": "Bỏ phiếu", "Bỏ phiếu": "Biểu quyết giơ tay"} {
 			t.Run(route+"/"+old, func(t *testing.T) {
 				t.Parallel()
 				s := clusterAt(t, old+" đề nghị tặng 01 Giấy khen").Open()
@@ -120,7 +107,8 @@ func TestAward_MethodFollowsCorrectedHeading(t *testing.T) {
 func TestAward_MethodFollowsMoveToAnotherItem(t *testing.T) {
 	t.Parallel()
 	s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
-		"1. Biểu quyết đề nghị tặng 01 Giấy khen", "2. Bỏ phiếu kín").Open().GoTo(ui.AgendaScreen).SelectItem(0)
+		"1. Biểu quyết giơ tay đề nghị tặng 01 Giấy khen", "2. Bỏ phiếu kín").Open()
+	s.GoTo(ui.AgendaScreen).SelectItem(0)
 	wantMethod(s.Press("down", "ctrl+down"), meeting.SecretPapers)
 	wantMethod(s.Press("ctrl+up"), meeting.ShowOfHands)
 	wantMethod(s.Press("ctrl+z"), meeting.SecretPapers)
@@ -129,14 +117,14 @@ func TestAward_MethodFollowsMoveToAnotherItem(t *testing.T) {
 func TestAward_CorrectedHeadingKeepsChosenKindOfBallot(t *testing.T) {
 	t.Parallel()
 	s := withMethod(clusterAt(t, "Bình xét đề nghị tặng 01 Giấy khen"), 1, meeting.SecretTotals).Open()
-	board{s, lang.Vietnamese}.renameInForm(1, "Biểu quyết đề nghị tặng 01 Giấy khen")
-	s.Assert(strings.HasPrefix(s.M().Items[1].Name, "Biểu quyết"), "the heading is %q", s.M().Items[1].Name)
+	board{s, lang.Vietnamese}.renameInForm(1, "Biểu quyết giơ tay đề nghị tặng 01 Giấy khen")
+	s.Assert(strings.HasPrefix(s.M().Items[1].Name, "Biểu quyết giơ tay"), "the heading is %q", s.M().Items[1].Name)
 	wantMethod(s, meeting.SecretTotals)
 }
 
 func TestAward_AddedDuringItemTakesItsShowOfHands(t *testing.T) {
 	t.Parallel()
-	s := inVietnamese(clusterAt(t, "Biểu quyết về các hồ sơ").Open()).Press("shift+f5", "Giấy khen")
+	s := inVietnamese(clusterAt(t, "Biểu quyết giơ tay về các hồ sơ").Open()).Press("shift+f5", "Giấy khen")
 	s.Want("giơ tay")
 	wantMethod(s.Press("f4"), meeting.ShowOfHands)
 }
@@ -146,56 +134,6 @@ func TestAward_SecretVoteStillProposesBallot(t *testing.T) {
 	s := inVietnamese(clusterAt(t, "Biểu quyết kín suy tôn 01 đơn vị đề nghị tặng Giấy khen").Open())
 	s.Press("f4", "gio", "enter", "mua", "enter", "f4")
 	storytest.WantText(t, s.NextStepLine(), "Tổ kiểm phiếu")
-}
-
-func TestAward_KeepsBallotThatIsNamedNearItsHeading(t *testing.T) {
-	t.Parallel()
-	const award = "Biểu quyết đề nghị tặng 01 Giấy khen"
-	for agenda, want := range map[string]meeting.Method{
-		"1. Bỏ phiếu kín bình xét thi đua|1.1. " + award: meeting.SecretPapers,
-		"1. " + award + "\n(Bỏ phiếu kín)|2. Bế mạc":     meeting.SecretPapers,
-		"1. Công tác khen thưởng|1.1. " + award:          meeting.ShowOfHands,
-		"1. Thông qua thể lệ bỏ phiếu kín|2. " + award:   meeting.ShowOfHands,
-	} {
-		m := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", strings.Split(agenda, "|")...).M
-		if got := m.Titles[len(m.Titles)-1].Rule.Method; got != want {
-			t.Errorf("%q gives the method %s, want %s", agenda, got, want)
-		}
-	}
-}
-
-func TestAward_MethodFollowsCorrectedParentHeading(t *testing.T) {
-	t.Parallel()
-	s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
-		"1. Công tác khen thưởng", "1.1. Biểu quyết đề nghị tặng 01 Giấy khen").Open()
-	board{s, lang.Vietnamese}.renameInForm(0, "Bỏ phiếu kín về khen thưởng")
-	wantMethod(s, meeting.SecretPapers)
-}
-
-func TestAward_BallotCarriesOverBetweenLikeHeadings(t *testing.T) {
-	t.Parallel()
-	for verb, want := range map[string]string{"Biểu quyết": "Bỏ phiếu", "Biểu quyết giơ tay": "Biểu quyết"} {
-		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
-			"1. Biểu quyết đề nghị tặng 01 Giấy khen", "2. "+verb+" đề nghị tặng 01 Bằng khen")
-		withTeller(withMethod(h, 1, meeting.SecretPapers)).Begin(1).Nominate(1)
-		h.Declare(h.Count(1, len(h.M.Units)))
-
-		s := inVietnamese(h.Begin(2).Nominate(2).Open())
-		storytest.WantText(t, s.NextStepLine(), want+" Bằng khen")
-	}
-}
-
-func TestAward_InNewSubItemKeepsBallotOfParent(t *testing.T) {
-	t.Parallel()
-	methods := map[string]meeting.Method{"Bỏ phiếu kín": meeting.SecretPapers, "Việc chung": meeting.ShowOfHands}
-	for parent, want := range methods {
-		s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+parent).Open()
-		s.GoTo(ui.AgendaScreen).SelectItem(0).Choose(text.SubItemAdd)
-		s.Press("Biểu quyết đề nghị tặng Giấy khen cho 02 cá nhân", "f4")
-		s.SelectItem(1).Press("down", "enter", "2", "f4") // the award's row asks for its limit
-		s.Assert(len(s.M().Titles) > 0, "no award: %v", s.M().Plan())
-		wantMethod(s, want)
-	}
 }
 
 func TestAward_CorrectedHeadingKeepsSealedCountAndCombinedPaper(t *testing.T) {
@@ -212,15 +150,15 @@ func TestAward_CorrectedHeadingKeepsSealedCountAndCombinedPaper(t *testing.T) {
 		}
 
 		s := h.Open()
-		board{s, lang.Vietnamese}.renameInForm(1, "Biểu quyết đề nghị tặng 01 Giấy khen, 01 Bằng khen")
-		s.Assert(strings.HasPrefix(s.M().Items[1].Name, "Biểu quyết"), "%s: the heading is unchanged", name)
+		board{s, lang.Vietnamese}.renameInForm(1, "Biểu quyết giơ tay đề nghị tặng 01 Giấy khen, 01 Bằng khen")
+		s.Assert(strings.HasPrefix(s.M().Items[1].Name, "Biểu quyết giơ tay"), "%s: the heading is unchanged", name)
 		wantMethod(s, meeting.SecretPapers)
 	}
 }
 
 func TestAward_WithoutItemKeepsItsMethodWhenPlaced(t *testing.T) {
 	t.Parallel()
-	h := clusterAt(t, "Biểu quyết về các hồ sơ")
+	h := clusterAt(t, "Biểu quyết giơ tay về các hồ sơ")
 	award := h.M.ProposedElection("Giấy khen", 1)
 	award.ID = "award"
 	vote := meeting.Placement{Part: meeting.Balloting, Title: award.ID}
@@ -229,7 +167,7 @@ func TestAward_WithoutItemKeepsItsMethodWhenPlaced(t *testing.T) {
 	}
 
 	placed := h.M.EventToPlace(vote.Under(h.M.Items[1].ID))
-	h.Record(agendaedit.FollowHeadings(h.M, []meeting.Body{placed})...)
+	h.Record(agendaedit.WithMethodsOfHeadings(h.M, []meeting.Body{placed})...)
 	if got := h.M.Title(award.ID).Rule.Method; got != meeting.SecretPapers {
 		t.Errorf("under its new item, the award has the method %s", got)
 	}
@@ -238,7 +176,7 @@ func TestAward_WithoutItemKeepsItsMethodWhenPlaced(t *testing.T) {
 func TestAward_FormProposesHandsOnlyForAwardUnderSuchItem(t *testing.T) {
 	t.Parallel()
 	open := func() *story.Story {
-		return inVietnamese(clusterAt(t, "Biểu quyết về các hồ sơ").Open()).Press("shift+f5")
+		return inVietnamese(clusterAt(t, "Biểu quyết giơ tay về các hồ sơ").Open()).Press("shift+f5")
 	}
 	wantMethod(open().Press("Cụm phó", "enter", "1", "f4"), meeting.SecretPapers)
 
@@ -249,4 +187,70 @@ func TestAward_FormProposesHandsOnlyForAwardUnderSuchItem(t *testing.T) {
 	s = open().Press("Giấy khen")
 	storytest.Choose(s, "Hình thức", "từng phiếu")
 	wantMethod(s.Press("f4"), meeting.SecretPapers)
+}
+
+func TestPreparation_NamesTellersUnlessHeadingNamesHands(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string][]string{
+		"Biểu quyết giơ tay đề nghị tặng 01 Giấy khen": {"!Tổ kiểm phiếu", "Mời các đơn vị biểu quyết", "!bỏ phiếu"},
+		"Biểu quyết đề nghị tặng 01 Giấy khen":         {"Tổ kiểm phiếu", "Mời các đơn vị bỏ phiếu"},
+	} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+heading)
+		storytest.WantText(t, firstText(paper.RunSheet(h.M)), want...)
+
+		s := inVietnamese(h.Open())
+		storytest.WantText(t, s.Screen(), "Giấy khen", want[0]) // the agenda, with the chair's words
+		storytest.WantText(t, s.Press("shift+tab").Screen(), "Thư ký", want[0])
+	}
+}
+
+func TestAward_KeepsBallotBesideVoteOnScores(t *testing.T) {
+	t.Parallel()
+	const heading = "Biểu quyết thông qua điểm thi đua và bình xét 01 Cờ thi đua của Bộ"
+	wantMethod(clusterAt(t, heading).Open(), meeting.SecretPapers)
+}
+
+func TestAward_HandsCarryOverUnlessItemOrParentNamesBallot(t *testing.T) {
+	t.Parallel()
+	const first, second = "1. Biểu quyết giơ tay đề nghị tặng 01 Giấy khen|", " đề nghị tặng 01 Bằng khen"
+	for agenda, want := range map[string]string{
+		"2. Khen thưởng|2.1. Bình xét" + second:                              "Biểu quyết",
+		"2. Thông qua thể lệ bỏ phiếu kín|3. Bình xét" + second:              "Biểu quyết",
+		"2. Bỏ phiếu kín|2.1. Biểu quyết giơ tay" + second:                   "Biểu quyết",
+		"2. Bỏ phiếu kín|2.1. Bình xét" + second:                             "Bỏ phiếu",
+		"2. Khen thưởng|3. Bình xét" + second + "\n(Bỏ phiếu kín)|4. Bế mạc": "Bỏ phiếu",
+		"2. Khen thưởng|3. Biểu quyết kín" + second:                          "Bỏ phiếu",
+	} {
+		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", strings.Split(first+agenda, "|")...)
+		withTeller(h).Begin(1).Nominate(1).Record(meeting.RoundOpened{ID: "hands", Title: h.Election(1).ID})
+		storytest.CountAndDeclare(h.M, h.M.Round("hands"))
+
+		s := inVietnamese(h.Begin(2, 3).Nominate(2).Open())
+		storytest.WantText(t, s.NextStepLine(), want+" Bằng khen")
+	}
+}
+
+func TestAward_FormThatMovesItSavesMethodShown(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
+		"1. Bình xét đề nghị tặng 01 Giấy khen", "2. Biểu quyết các nội dung", "3. Lấy ý kiến bằng giơ tay").Begin(1)
+	moveTo := func(item string) *story.Story {
+		s := inVietnamese(h.Open())
+		s.Find("sua danh hieu")
+		storytest.Choose(s, "Thuộc mục", item)
+		return s
+	}
+
+	s := moveTo("các nội dung")
+	s.WantRow("Hình thức", "phiếu")
+	wantMethod(s.Press("f4"), meeting.SecretPapers)
+
+	s = moveTo("Lấy ý kiến")
+	s.WantRow("Hình thức", "giơ tay")
+	wantMethod(s.Press("f4"), meeting.ShowOfHands)
+
+	s = moveTo("Lấy ý kiến")
+	storytest.Choose(s, "Hình thức", "từng phiếu")
+	wantMethod(s.Press("f4"), meeting.SecretPapers)
+	s.Assert(s.M().ItemForElection(h.Election(1).ID) == h.M.Items[2].ID, "the award has not moved")
 }

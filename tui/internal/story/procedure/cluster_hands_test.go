@@ -186,7 +186,7 @@ func TestStartForm_ChangesMajorityAndKeepsAnswers(t *testing.T) {
 func TestStartForm_ClosesAfterVisitToMajority(t *testing.T) {
 	t.Parallel()
 	for _, wayBack := range [][]string{{"esc"}, {"f4"}, {"ctrl+u", "2/3", "f4"}} {
-		s := clusterAt(t, "Biểu quyết đề nghị tặng 01 Giấy khen").Nominate(1).Open()
+		s := clusterAt(t, "Biểu quyết giơ tay đề nghị tặng 01 Giấy khen").Nominate(1).Open()
 		s.Press("f4", "ctrl+e").Press(wayBack...).Press("f4", "3", "enter", "1", "f4").Declare()
 		s.Assert(s.M().Rounds[0].State == meeting.Declared, "after %q, the count was not entered", wayBack)
 		s.Assert(s.App.Controls().Dialog() == nil, "after %q, a form stays open", wayBack)

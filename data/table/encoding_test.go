@@ -133,7 +133,7 @@ func TestDecodeLegacyFonts_KnownPhrases(t *testing.T) {
 // Parse is like Read but takes the content of the file. It is exported for the
 // external tests.
 func Parse(raw []byte, encoding Encoding) ([]roster.Sheet, error) {
-	sheets, err := readSheets(bytes.NewReader(raw), encoding)
+	sheets, err := readSheets(bytes.NewReader(raw), encoding, false)
 	if err != nil {
 		return nil, Unread("", err)
 	}

@@ -71,7 +71,7 @@ type Draft struct {
 
 	// LeadsAreText makes a cell the item's text if no heading calls it the lead.
 	LeadsAreText bool
-	// Locale and Now decide how the date in the heading of a day is read.
+	// Locale and Now decide how the date in the heading of a day is read. Locale also formats date cells.
 	Locale meeting.Locale
 	Now    time.Time
 
@@ -84,6 +84,7 @@ type Draft struct {
 // a private note.
 func (d *Draft) Append(text string) error {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
+	text = withLocalDates(text, d.Locale)
 	characters, filled := d.characters, len(d.rows)
 	for line := range strings.Lines(text) {
 		characters += utf8.RuneCountInString(strings.TrimSpace(line))

@@ -135,7 +135,8 @@ func TestBusinessPlaced_OutlivesStruckItem(t *testing.T) {
 }
 
 func TestEventToPlaceElection_KeepsPlaceOfOffer(t *testing.T) {
-	r := plannedHarness(t, nil, Placement{Nomination, "", "Bí thư", "i2"}, Placement{Balloting, "", "Bí thư", "i3"},
+	r := plannedHarness(t, nil, Placement{Nomination, "", "Bí thư", "i2", false},
+		Placement{Balloting, "", "Bí thư", "i3", false},
 		votedAt("a", "i3"))
 	r.do(TitleAdded{NewTitle{ID: "c", Name: "Chi ủy", Rule: newRule(SecretPapers, 1)}},
 		r.m.EventToPlaceElection("c", "i3", "Bí thư"))
@@ -214,8 +215,9 @@ func TestGuessPlan_ReadsEverydayWords(t *testing.T) {
 }
 
 func TestWaitingMotions_UsesOneRowForEachDecision(t *testing.T) {
-	r := plannedHarness(t, nil, Placement{Moving, "", "Mua loa", "i2"}, Placement{Moving, "", "Sơn cổng", "i2"},
-		Placement{Moving, "", "Sửa mái", "i2"}, Placement{Moving, "", "Sửa mái", "i3"})
+	r := plannedHarness(t, nil, Placement{Moving, "", "Mua loa", "i2", false},
+		Placement{Moving, "", "Sơn cổng", "i2", false},
+		Placement{Moving, "", "Sửa mái", "i2", false}, Placement{Moving, "", "Sửa mái", "i3", false})
 	r.do(ItemBegun{"i1"}, everyonePresent, ItemBegun{"i2"})
 	for _, step := range [][2]string{{"Sửa mái", "Mua loa"}, {"Thuê loa", "Sơn cổng"}, {"Thay cổng", ""}} {
 		r.do(ResultStated{ID: r.newID(), Question: step[0], Statement: Statement{Word: WordCarried}})
@@ -229,8 +231,8 @@ func TestWaitingMotions_UsesOneRowForEachDecision(t *testing.T) {
 }
 
 func TestAfter_CopiesRowsOfMotionsAndResults(t *testing.T) {
-	r := plannedHarness(t, nil, votedAt("a", "i2"), Placement{Moving, "", "Mua loa", "i2"},
-		Placement{Announcing, "a", "", "i3"})
+	r := plannedHarness(t, nil, votedAt("a", "i2"), Placement{Moving, "", "Mua loa", "i2", false},
+		Placement{Announcing, "a", "", "i3", false})
 	r.do(ItemBegun{"i1"})
 	bodies, err := After(r.m, r.newID)
 	if err != nil {
@@ -259,14 +261,20 @@ func init() {
 	pledge := BusinessPlaced{Rows: []Placement{{Part: Pledging, Item: "i3"}}}
 	goldenRecords["every-placement"] = func(r *harness) {
 		r.do(Created{defaultSetup()}, pledge)
-		r.do(BusinessPlaced{[]Placement{votedAt("flag", "i2"), {Balloting, "", "Thủ quỹ", "i3"}}, true, true})
+		r.do(BusinessPlaced{[]Placement{votedAt("flag", "i2"), {Balloting, "", "Thủ quỹ", "i3", false}}, true, true})
 		r.do(ItemBegun{"i1"}, ItemSetAside{"i3", ItemNotTaken, ""}, ItemBegun{"i2"})
 		r.do(ItemSetAside{"i2", ItemPostponed, "Hết giờ"}, Closed{})
+	}
+	goldenRecords["doubt-rows"] = func(r *harness) {
+		unnamed := Placement{Part: Balloting, Offer: UnnamedElection, Item: "i2"}
+		r.do(Created{defaultSetup()}, eventToSetPlan([]Placement{unnamed, doubtUnder("i3"), doubtUnder("i4")}))
 	}
 	goldenRecords["motion-rows"] = func(r *harness) {
 		r.do(Created{defaultSetup()}, eventToSetPlan(nil))
 		r.do(BusinessPlaced{Rows: []Placement{
-			{Moving, "", "Mua loa mới", "i2"}, {Moving, "", anyMotions, "i3"}, {Announcing, "flag", "", "i4"},
+			{Moving, "", "Mua loa mới", "i2", false},
+			{Moving, "", anyMotions, "i3", false},
+			{Announcing, "flag", "", "i4", false},
 		}})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return pledge },

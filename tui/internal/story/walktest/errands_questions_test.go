@@ -2,6 +2,8 @@ package walktest_test
 
 import (
 	"encoding/json"
+	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -54,6 +56,7 @@ func agendaErrands() []scenario {
 			showing(ui.MinutesScreen, "ctrl+n", "ctrl+home", "ctrl+f", "Items covered", "up", "esc"),
 			giving(text.CorrectThis), choosing(text.WrongCoveredItems)).inEnglish(),
 		errand("agendaedit.ConfirmItemRemoval", noted, agenda, pasting("1. Khai mạc", "2. Bế mạc"), pressing("f4")),
+		errand("agendaedit.SampleSeatsForm", beforeVoteOnSampleAward(), pressing("f4")),
 		errand("agendaimport.endingsList", board, agenda,
 			pasting("1. Roof (Mary Reed).", "2. Gate (John Mill)", "3. Kites (4 sets)", "4. Pond (John Marsh)"),
 			pressing("ctrl+t")).inEnglish(),
@@ -64,6 +67,29 @@ func agendaErrands() []scenario {
 			with(func(o *tui.Options) { o.RoomPage = roomPage{} }),
 		errand("projector.AskIfOff", story.Begun(5, 5), mirroring, pressing("f8", "enter"), nextDay, restarting),
 	}
+}
+
+// beforeVoteOnSampleAward returns a conference with the sample agenda, whose nominations are closed.
+func beforeVoteOnSampleAward() []meeting.Body {
+	kind, last := meeting.TemplateOf("year-end", meeting.Templates()), 0
+	setup := kind.For("Cụm Mây").Setup(2020, story.StartTime, func() meeting.ID {
+		last++
+		return meeting.ID(fmt.Sprint("t", last))
+	})
+	setup.Info.Start = story.StartTime
+	setup.Units = []meeting.NewUnit{{ID: story.MemberID(1), Name: "Vụ Gió"}, {ID: story.MemberID(2), Name: "Vụ Mưa"}}
+	setup.Officers = []meeting.Officer{
+		{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Thị Na"}},
+		{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Vũ Văn Bo"}},
+		{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Hồ Thị Én"}},
+	}
+
+	award := setup.Titles[0].ID
+	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Part == meeting.Balloting })
+	return append(meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{}),
+		storytest.MarkPresent(2), meeting.ItemBegun{Item: setup.Items[voting].ID},
+		meeting.Nominated{Title: award, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Title: award})
 }
 
 // A roomPage only pretends to serve the room view.

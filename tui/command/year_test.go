@@ -121,11 +121,12 @@ func savedFromDetails(s *story.Story) *meeting.Meeting {
 func createdByEachRoute(t *testing.T, now time.Time, programme string) map[string]*meeting.Meeting {
 	t.Helper()
 	file := programmeFile(t, programme)
+	const seats = "--seats=Cờ thi đua Ngành=1" // the last conference had more
 	return map[string]*meeting.Meeting{
 		"form":         createdByForm(t, now, programme),
 		"next meeting": savedFromDetails(nextMeetingDetails(t, now, programme)),
 		"new":          createdByCommandAt(t, now, "--agenda", file),
-		"new --after":  createdByCommandAt(t, now, "--agenda", file, "--after", story.MeetingID),
+		"new --after":  createdByCommandAt(t, now, "--agenda", file, "--after", story.MeetingID, seats),
 	}
 }
 

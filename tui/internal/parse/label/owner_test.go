@@ -47,8 +47,7 @@ func TestOwners_OfEverydayTasks(t *testing.T) {
 		"Đ/c Hà phối hợp đ/c Khôi lập dự toán.", "Đ/c Hà lập dự toán, báo cáo đ/c Trực.",
 		"Giao đ/c Hà lập dự toán. Hoàn thành trước 20/1.", "Giao đ/c Hà phát biểu tại lễ khai giảng.",
 		"Đ/c Hà sẽ nêu việc này với xã.", "Đ/c Hà chủ trì, đ/c Khôi phối hợp.", "Giao Hà kiểm tra sổ sách.",
-		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.",
-		"Đ/c Hà chuẩn bị báo cáo, đ/c Khôi phối hợp")
+		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.")
 	wantOwners(t, ministry, "Văn phòng Bộ",
 		"Giao Văn phòng Bộ kiểm tra sổ sách.", "Giao Văn phòng Bộ tổng hợp.", "Giao Văn phòng lập dự toán.",
 		"Giao Văn phòng tổ chức hội nghị sơ kết.", "Văn phòng Bộ tham mưu kế hoạch.", "Giao Văn phòng tổng hợp, báo cáo.",
@@ -77,6 +76,33 @@ func TestOwners_LeaveOutReporter(t *testing.T) {
 			t.Errorf("%q offers %q, want %q", c.words, got, c.possible)
 		}
 	}
+}
+
+func TestOwners_AreOnlyOfferedIfAnotherStartsClause(t *testing.T) {
+	for _, words := range []string{
+		"Đ/c Hà báo cáo máy in hỏng, đ/c Khôi phối hợp với nhà cung cấp sửa", "Đ/c Hà báo mái dột nên đ/c Khôi gọi thợ",
+		"Đ/c Hà báo thiếu ghế và đ/c Khôi mua thêm", "Đ/c Hà chuẩn bị báo cáo, Khôi phối hợp",
+		"Đ/c Hà báo mất điện vì vậy đ/c Khôi gọi thợ", "Đ/c Hà báo đ/c Trực, đ/c Khôi gọi thợ",
+		"Đ/c Hà báo khóa hỏng, ông Sấu thay",
+	} {
+		wantOwners(t, school, "", words)
+		if got := label.PossibleOwner(school, words); got != "Phạm Thu Hà" {
+			t.Errorf("%q offers %q", words, got)
+		}
+	}
+	wantOwners(t, kiteClub, "", "Ada Reed mentions the leak so Cy Marsh rings the plumber")
+}
+
+func TestOwners_StayIfAnotherIsOnlyObject(t *testing.T) {
+	wantOwners(t, school, "Phạm Thu Hà",
+		"Đ/c Hà gửi báo cáo cho đ/c Trực", "Đ/c Hà gửi báo cáo cho đ/c Trực, đ/c Khôi.",
+		"Đ/c Hà gửi báo cáo cho đ/c Trực và đ/c Khôi trước thứ Sáu", "Đ/c Hà gặp đ/c Khôi bàn kế hoạch",
+		"Đ/c Hà xin ý kiến đ/c Trực về kinh phí", "Đ/c Hà lập dự toán rồi đ/c Hà gửi xã",
+		"Giao đ/c Hà lập dự toán, đ/c Khôi phối hợp", "Đ/c Hà sẽ báo xã để đ/c Khôi đi họp")
+	wantOwners(t, committee(meeting.Vietnam, "Phạm Thu Hà", "Lê Văn Nam"), "Phạm Thu Hà",
+		"Đ/c Hà chuẩn bị ngày Nhà giáo Việt Nam cho trường")
+	wantOwners(t, school, "Phạm Thu Hà, Tạ Minh Khôi", "Đ/c Hà và đ/c Khôi lập dự toán")
+	wantOwners(t, kiteClub, "Ada Reed", "Ada Reed agreed to ring Cy Marsh and Ed Lake about the gate")
 }
 
 func TestOwners_TakeNoPartOfNameForVerb(t *testing.T) {

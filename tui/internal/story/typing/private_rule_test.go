@@ -79,7 +79,7 @@ func TestPrivateNote_PastedOnStartScreen(t *testing.T) {
 
 func TestPrivateNote_PastedAddressStaysText(t *testing.T) {
 	t.Parallel()
-	const pasted = "See https://example.org/a//b of 3//4."
+	const pasted = "See https://example.org/2026//plan of 3/4."
 	s := openFocus(t, "list").Press("We saw it.", "enter")
 	s.Paste(pasted)
 	s.Press("esc")

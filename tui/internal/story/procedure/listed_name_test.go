@@ -25,6 +25,9 @@ func TestListedName_KeepsSurnameThatLooksLikeHonorific(t *testing.T) {
 	for _, command := range []*text.Command{text.HeadsAnnounce, text.OfficerAdd} {
 		s := story.Open(t, surnamedOng()).Choose(command)
 		s.Press("Ông Văn Bốn", "f4")
+		if command == text.HeadsAnnounce {
+			s.Press("right", "f4") // they were announced
+		}
 		minutes := storytest.MinutesAsMarkdown(t, s.M())
 		s.Assert(s.App.Controls().Dialog() == nil, "the form is still open")
 		s.Assert(strings.Count(minutes, "Văn Bốn") == strings.Count(minutes, "Ông Văn Bốn"), "%s", minutes)

@@ -23,6 +23,9 @@ func (b *Buffer) ApplyTidying(proposals []paper.Tidying) {
 		key, offset := b.cursorRow().key, b.cursor.row-start
 		for _, t := range proposals {
 			from, to := b.rowRangeOfEntry(b.firstRowOfEntry(t.Key))
+			for to > from+1 && strings.TrimSpace(b.rows[to-1].textToSave()) == "" {
+				to-- // the proposal lacks the empty line on which the secretary will type next
+			}
 			b.makeEntryEditableAtRow(from)
 			b.rows = slices.Replace(b.rows, from, to, rowsFromLines(b.rows[from].entry, t.After)...)
 		}

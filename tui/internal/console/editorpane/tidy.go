@@ -15,7 +15,7 @@ import (
 
 // OfferToTidyPunctuation returns a request that lists the corrections of [Editor.nextTidying] for the
 // minutes, and saves those that the secretary leaves ticked. The audience does not see them.
-// Once none is left, it offers to write out abbreviated names.
+// Once none is left, it offers to write out abbreviations.
 //
 // showEditor runs just before the corrections are applied, and may be nil.
 func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEditor request.Request) request.Request {

@@ -5,6 +5,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/editor/abbreviation"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
@@ -15,6 +16,7 @@ type minutesCache struct {
 	sections         ui.Memo[[]paper.Section]
 	untidyLines      ui.Memo[int]
 	shortNames       ui.Memo[int]
+	abbreviations    *abbreviation.List // the list with which shortNames was counted
 	lackingHonorific ui.Memo[[]meeting.Person]
 }
 
@@ -34,8 +36,12 @@ func (w *Workspace) UntidyLineCount(c *ui.Context) int {
 	return w.cache.untidyLines.Of(w.Meeting(), func(*meeting.Meeting) int { return minutes.CountUntidyLines(c) })
 }
 
-// ShortNameCount is like [Workspace.UntidyLineCount] for the names that tidying would offer to write out.
+// ShortNameCount is like [Workspace.UntidyLineCount] for the abbreviations that tidying would offer to
+// write out. It also counts again if the secretary's list has changed.
 func (w *Workspace) ShortNameCount(c *ui.Context) int {
+	if w.cache.abbreviations != c.Abbreviations {
+		w.cache.shortNames, w.cache.abbreviations = ui.Memo[int]{}, c.Abbreviations
+	}
 	return w.cache.shortNames.Of(w.Meeting(), func(*meeting.Meeting) int { return editorpane.CountShortNames(c) })
 }
 

@@ -112,9 +112,12 @@ func TestTidy_WritesOutExactlyTheTickedNames(t *testing.T) {
 
 		s := openDraft(h).Story
 		before := wordsOf(s.M())
-		s.WantNoEvents(func() { tidy(s).Press("enter") })
+		s.WantNoEvents(func() { tidyAbbreviations(s) })
 
-		tidy(s).Want("Vụ PLQT → Vụ Pháp luật quốc tế", "Ý kiến của [Vụ PLQT] và của")
+		if isAsked(tidy(s), text.AbbreviationsAsk) {
+			s.Press("f4")
+		}
+		s.Want("Vụ PLQT → Vụ Pháp luật quốc tế", "Ý kiến của [Vụ PLQT] và của")
 		s.Press(keys...).Press("enter")
 		want := strings.NewReplacer(replacements...).Replace(before)
 		s.Assert(wordsOf(s.M()) == want, "seed %d: the documents are now\n%s", seed, wordsOf(s.M()))
@@ -128,7 +131,7 @@ func TestTidy_OffersNamesAfterCapitalsOnceClosed(t *testing.T) {
 	h := awardsConference(t, lang.Vietnamese).Write(1, "đ/c Mận đề nghị Sở GDĐT rà soát ngành GDĐT")
 	tidy(h.Copy().Open()).Press("enter").WantNot(text.TidyNames[lang.English])
 
-	s := tidy(openDraft(h).Story).Press("enter")
+	s := tidy(openDraft(h).Story).Press("enter", "f4") // past the form for “đ/c” and “GDĐT”
 	s.Want(text.TidyNames[lang.English])
 	s.Press("space", "enter").WantMinutes("Đ/c Mận đề nghị Sở Giáo dục và Đào tạo rà soát ngành GDĐT.")
 }

@@ -26,6 +26,8 @@ func editorErrands(t *testing.T) []scenario {
 	speaking := extended(story.SpeakersQueued(), meeting.SpeechBegun{Speech: "s1"})
 	abbreviated := extended(story.Begun(13, 13), storytest.TypedText(item, "Cần hỏi Vụ PLQT."),
 		meeting.Closed{Draft: true})
+	unexplained := extended(story.Begun(5, 5), storytest.TypedText(item, "Các đv nhất trí."),
+		meeting.Closed{Draft: true})
 	unowned := extended(committee,
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d", Text: "Joan mends the roof."}},
 		meeting.Closed{Draft: true})
@@ -69,7 +71,10 @@ func editorErrands(t *testing.T) []scenario {
 		errand("notes.AskIfCutShort", committee, pressing("// he is away"), restarting),
 		errand("editorpane.askWhereAddressBegins", storytest.AtItemOfType(meeting.Directing, "Chỉ đạo"),
 			pressing("f4", "Chủ trì mời.", "enter", "f4", "Tạ Văn Quý", "enter", "Làm ngay.", "f4")),
-		errand("editorpane.offerToWriteOutNames", abbreviated, giving(text.TidyName)),
+		errand("editorpane.listShortNames", abbreviated, giving(text.TidyName)),
+		errand("editorpane.explanationForm", unexplained, giving(text.TidyName)),
+		errand("editorpane.askAboutAbbreviations", unexplained, (*story.Story).UseOneScreen, giving(text.TidyName)),
+		errand("spellcheck.abbreviationsForm", committee, giving(text.AbbreviationsName)),
 		errand("spellcheck.CheckOnceLoaded", committee, pressing("It leaks.", "shift+f7")).with(lacksWords),
 		errand("minutes.notifyMinutesStyleChosen", extended(storytest.AtReport(), ownPhrase),
 			searchingMenu(lang.Same("bien ban gon")), pressing("right", "f4")),

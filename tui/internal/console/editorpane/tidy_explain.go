@@ -48,10 +48,10 @@ func unexplainedWords(c *ui.Context) (words []shortName) {
 func explanationForm(
 	c *ui.Context, words []shortName, next func([]abbreviation.Entry) request.Request,
 ) *dialog.Form {
+	isPrivate := !c.HidesNotes // on a mirrored screen, the secretary has agreed to show the form
 	fields := make([]dialog.Field, len(words))
 	for i, n := range words {
-		// On a mirrored screen, the secretary has agreed to show the form.
-		fields[i] = dialog.Field{Label: lang.Same(n.Short), Hint: n.excerpt(), Private: !c.HidesNotes}
+		fields[i] = dialog.Field{Label: lang.Same(n.Short), Hint: n.excerpt(), Private: isPrivate}
 	}
 
 	submit := func(values []string) (request.Request, error) {
@@ -67,10 +67,8 @@ func explanationForm(
 			answers = append(answers, e)
 		}
 
-		if answers == nil {
-			return next(nil), nil
-		}
+		// Without answers, this withdraws any that the secretary gave before she came back to the form.
 		return request.Batch{ui.SaveAbbreviations{List: c.Abbreviations.With(answers...)}, next(answers)}, nil
 	}
-	return dialog.NewForm(c.T(text.AbbreviationsAsk), fields, c.Explain, submit)
+	return dialog.NewForm(c.T(text.AbbreviationsAsk), fields, c.Explain, submit).PrivateLabels(isPrivate)
 }

@@ -11,10 +11,16 @@ import (
 // Abbreviations returns the secretary's abbreviations, for the screens' context.
 func (d *Dictionary) Abbreviations() *abbreviation.List { return d.abbreviations }
 
-// SetAbbreviations replaces the abbreviations, and returns a request that saves them for later sessions.
+// SetAbbreviations replaces the abbreviations, and returns a request that saves them for later sessions. It
+// returns nil if l has the same entries.
 func (d *Dictionary) SetAbbreviations(settings Settings, l *abbreviation.List) request.Request {
+	lines := l.String()
+	if lines == d.abbreviations.String() {
+		return nil
+	}
+
 	d.abbreviations = l
-	return request.Try(func() error { return settings.SaveSetting(abbreviation.Setting, []byte(l.String())) })
+	return request.Try(func() error { return settings.SaveSetting(abbreviation.Setting, []byte(lines)) })
 }
 
 // abbreviationsForm returns a form that edits the abbreviations as lines of text.

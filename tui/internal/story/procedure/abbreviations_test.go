@@ -158,7 +158,10 @@ func TestAbbreviations_ExplainedOnceServeNextMeeting(t *testing.T) {
 	s := story.Open(t, nil)
 	hold := func(line string) {
 		s.Restart(story.StartAtHome)
-		s.Press("ctrl+n", "BIÊN BẢN HỌP TỔ\n"+line+"\n", "f8", "enter")
+		if s.Press("ctrl+n").App.Controls().Dialog() != nil {
+			s.Press("enter") // the meeting follows the last one
+		}
+		s.Press("BIÊN BẢN HỌP TỔ\n"+line+"\n", "f8", "enter")
 		if s.App.Controls().Dialog() != nil { // it asks for the details that the page lacks
 			s.Press("esc")
 		}
@@ -179,6 +182,7 @@ func TestAbbreviations_ExplainedOnceServeNextMeeting(t *testing.T) {
 
 	const typed = "BC của TTB được HN gửi các đv. Đv nào cũng đọc BC."
 	hold(typed)
+	s.Assert(len(s.MeetingIDs()) == 2, "there is no second meeting")
 	tidy(s).Want("[ ] BC → báo cáo", "[ ] đv → đơn vị", "Ctrl+A", "F4 Giữ nguyên")
 	s.Press("ctrl+a").Want("F4 Nhận")
 	s.Press("f4")
@@ -201,6 +205,26 @@ func TestAbbreviations_F4AloneChangesNothing(t *testing.T) {
 	s.WantText(text.AbbreviationsAsk)
 	s.Press("f4").WantMinutes("Các đv gửi BC.")
 	s.Assert(s.App.Controls().Dialog() == nil && !strings.Contains(s.Footer(), "Soát"), "the step is still due")
+}
+
+func TestAbbreviations_AnswerSurvivesKillAndCanBeWithdrawn(t *testing.T) {
+	t.Parallel()
+	s := tidy(closedWith(t, "Các đv gửi BC.")).Press("đơn vị")
+	s.Restart()
+	s.Press("f4").Want("[✓] đv → đơn vị")
+	s.Press("esc", "ctrl+u", "f4")
+	s.Assert(savedAbbreviations(s) == "", "the list is %q", savedAbbreviations(s))
+
+	tidy(s).Press("đơn vị", "f4").Restart()
+	s.Press("f4").WantNot("BC → đơn vị")
+	s.Assert(savedAbbreviations(s) == "đv | đơn vị", "the list is %q", savedAbbreviations(s))
+}
+
+func TestAbbreviations_OpenFormStaysOutOfRoomView(t *testing.T) {
+	t.Parallel()
+	s := tidy(closedWith(t, "Các ZQX gửi bài."))
+	s.WantText(text.AbbreviationsAsk)
+	storytest.PressWatched(s, "f9")
 }
 
 func TestAbbreviations_MakeStepDueOnlyOnceExplained(t *testing.T) {

@@ -93,7 +93,7 @@ func TestStandby_AnotherLaptopContinuesFromStick(t *testing.T) {
 
 	_, err = second.TakeOver(files[0])
 	must(t, err)
-	if place, err := second.Setting(backup.SecondPlace); err != nil || string(place) != stick {
+	if place, err := second.Setting(backup.SecondPlace); err != nil || len(place) > 0 {
 		t.Errorf("the second laptop's backup location is %q, %v", place, err)
 	}
 	second.recordAndSync("hai")
@@ -254,8 +254,7 @@ func onlyHandoverFile(t *testing.T, stick string) string {
 	return files[0]
 }
 
-// Importing a signed meeting from someone's stick must not adopt the stick, or
-// all of the recipient's meetings would be backed up to it.
+// Someone who receives a signed meeting gives the stick back, and must not be asked for it.
 func TestTakeOver_DoesNotAdoptStickOfSignedMeeting(t *testing.T) {
 	first, second, stick := newLaptop(t), newLaptop(t), t.TempDir()
 	first.startMeeting(stick)
@@ -269,8 +268,8 @@ func TestTakeOver_DoesNotAdoptStickOfSignedMeeting(t *testing.T) {
 	must(t, err)
 	_, err = second.TakeOver(onlyHandoverFile(t, stick))
 	must(t, err)
-	if place, err := second.Setting(backup.SecondPlace); err != nil || len(place) > 0 {
-		t.Errorf("the second backup location is %q, %v", place, err)
+	if backup.HasLocation(second) || backup.HasLocation(backup.Origin(second, demo.ID)) {
+		t.Error("the second laptop goes on using the stick")
 	}
 }
 

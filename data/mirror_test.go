@@ -449,7 +449,8 @@ func BenchmarkCheck(b *testing.B) {
 	stick := b.TempDir()
 	must(b, be.ChooseSecondPlace(stick))
 	m := NewMirror(be, func() []string { return nil })
-	_, _, err = m.writeCopy(stick, demo.ID)
+	m.own.folder = stick
+	_, _, err = m.writeCopy(m.own, demo.ID)
 	must(b, err)
 	for b.Loop() {
 		m.Check(demo.ID)

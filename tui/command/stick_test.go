@@ -125,6 +125,30 @@ func TestStick_OffersToCatchUpAfterSleep(t *testing.T) {
 	})
 }
 
+// Whoever continues a meeting may not own the computer, and so is not asked to back it up.
+func TestStick_IsNotProposedForMeetingThatCameFromIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, stick := startOnStick(t, story.Begun(5, 5))
+		restart := func(l *stickLaptop) {
+			drives := func() []string { return []string{stick} }
+			opts := tui.Options{Now: l.Now, MeetingID: story.MeetingID, RemovableDrives: drives, NoAnimation: true}
+			l.ManualTimers(&opts)
+			l.Run(l.backend, opts)
+			l.FireTimers()
+		}
+
+		carryOnFrom(t, stick, func(l *stickLaptop) {
+			restart(l)
+			l.WantNot(text.DriveYes[lang.Vietnamese])
+
+			l.must(l.backend.ChooseSecondPlace(""))
+			restart(l)
+			l.WantText(text.DriveYes)
+			l.WantWrapped("mọi hội nghị trong máy, kể cả các dòng ghi riêng")
+		})
+	})
+}
+
 func TestStick_RefusesKeyPressedBeforeFirstCheck(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, stick := startCount(t)

@@ -43,12 +43,12 @@ func TestRecount_Differs(t *testing.T) {
 		t.Fatalf("a log while the pile is counted again: %q", papertest.FileNames(got))
 	}
 	h = meetingAfterRecount(t).Declare(9, 30, "r", "").
-		WantNotInMinutes("nhập sai", "Phiếu số 2").
+		WantNotInMinutes("nhập sai", "Phiếu số").
 		WantMinutes("Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố.", "1 | Sở A | 3 |")
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Counts(h.M)),
-		"Khi nhập phiếu, Tổ kiểm phiếu đã sửa 01 phiếu nhập sai: phiếu số 5 (đọc nhầm).",
+		"Khi nhập phiếu, Tổ kiểm phiếu đã sửa 01 phiếu nhập sai: phiếu số 4 (đọc nhầm).",
 		"Phiếu được kiểm lần thứ hai, độc lập với lần thứ nhất; người kiểm: bà Lê D. Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố:",
-		"- Phiếu số 2: Sở B: lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là không đồng ý (lý do: xem lại phiếu);",
+		"- Phiếu số 5: Sở B: lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là không đồng ý (lý do: xem lại phiếu);",
 		"- Phiếu số 6: chỉ có ở lần thứ hai; thống nhất là không có phiếu này (lý do: nhập thừa).", "1 | Sở A | 3 |")
 }
 
@@ -70,12 +70,11 @@ func TestLogs_Content(t *testing.T) {
 	}
 	head := h.M.Head()
 	papertest.WantInOrder(t, logs[0], "Tổ kiểm phiếu: Đại diện Sở E.", "Thể lệ:", "# Các phiếu đã nhập:",
-		"1 | Đ | Đ | K | K | ",
-		"2 | Đ | K | K | K | ", "3 | Đ | Đ | Đ | K | Không hợp lệ: đánh dấu quá số lượng", "4 | – | – | – | – | ",
-		"5 | Đ | K | K | Đ | ",
+		"1 | – | – | – | – | ", "2 | Đ | Đ | Đ | K | Không hợp lệ: đánh dấu quá số lượng", "3 | Đ | Đ | K | K | ",
+		"4 | Đ | K | K | Đ | ", "5 | Đ | K | K | K | ",
 		"# Phiếu nhập sai đã sửa:",
-		"- Phiếu số 5: Sở A: trước ghi không đồng ý, sửa thành đồng ý; Sở C: trước ghi đồng ý, sửa thành không đồng ý (lý do: đọc nhầm).",
-		"# Kiểm lần thứ hai:", "Phiếu số 2", "# Kết quả:",
+		"- Phiếu số 4: Sở A: trước ghi không đồng ý, sửa thành đồng ý; Sở C: trước ghi đồng ý, sửa thành không đồng ý (lý do: đọc nhầm).",
+		"# Kiểm lần thứ hai:", "Phiếu số 5", "# Kết quả:",
 		"thu về: 05; hợp lệ: 04 (trong đó không đánh dấu: 01); không hợp lệ: 01",
 		"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 phiếu.\n- Sở A. Đồng ý: 03; không đồng ý: 0; không đánh dấu: 01. Được 03 (60%). Đạt.",
 		"- Sở D. Đồng ý: 01", "Kết luận: Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. Có 02 đơn vị bằng phiếu",

@@ -37,6 +37,18 @@ func TestCountCorrection_TellersReportDatesResultThatItPrints(t *testing.T) {
 	}
 }
 
+func TestCountCorrection_GivesPlaceInPileOnlyInMinutesSignedWithoutText(t *testing.T) {
+	corrected := func() *papertest.Meeting {
+		h := declareTwoWinners(t).At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
+		correctFourthPaper(h, "1101")
+		return h.WantMinutes("đã được sửa").WantNotInMinutes("phiếu số")
+	}
+
+	withText, withoutText := corrected(), corrected()
+	withText.Now(paper.Sign(withText.M)...).WantNotInMinutes("phiếu số")
+	withoutText.Now(withoutText.M.Sign()).WantMinutes("đã được sửa (phiếu số 4)")
+}
+
 func TestCountCorrection_TieAfterCloseLeavesSeatUnfilled(t *testing.T) {
 	h := declareTwoWinners(t).At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
 	correctFourthPaper(h, "1000")

@@ -231,7 +231,7 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 	s.Fill("đã xem lại phiếu")
 	s.Press("ctrl+r", "enter", "enter")
 	wantInDocuments(t, paper.Counts(s.M()), "lần thứ nhất để trống, lần thứ hai Không hoàn thành")
-	wantInDocuments(t, paper.Logs(s.M()), "chữ số là mức được chọn", "[1 2 3")
+	wantInDocuments(t, paper.Logs(s.M()), "chữ số là mức được chọn", "[1 2 –] [2 2 3] [3 2 3]")
 }
 
 func useLevels(r *meeting.Rule) {

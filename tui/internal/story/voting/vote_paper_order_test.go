@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 )
 
 // published returns everything that the JSON export and the documents say about the single
@@ -87,10 +88,42 @@ func TestPublishedPapers_HideLatePaper(t *testing.T) {
 	wantSamePublished(t, stories...)
 }
 
-func TestPublishedPapers_KeepNumbersOfShuffledPile(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "da", "ad", "da", "ad", "ad")).Show(ui.VoteScreen).Press("enter")
-	s.Declare()
-	wantPapers(s, s.M().PapersToPublish(s.M().Round("r1")).Papers, "da", "ad", "da", "ad", "ad")
+// Nothing shows that the pile was shuffled, so its order may be that of the seats.
+func TestPublishedPapers_HideOrderOfPile(t *testing.T) {
+	t.Parallel()
+	var stories []*story.Story
+	for _, pile := range [][]string{{"da", "ad", "da", "ad", "ad"}, {"ad", "ad", "ad", "da", "da"}} {
+		s := story.Open(t, story.Counting(5, 5, 2, pile...)).Show(ui.VoteScreen).Press("enter").Declare()
+		wantPapers(s, s.M().Round("r1").Papers, pile...) // the screens that correct a paper use these
+		stories = append(stories, s)
+	}
+	wantSamePublished(t, stories...)
+}
+
+// countWithLateCorrection returns a story with a declared count in which the one paper that differs
+// is at the given place in the pile, and was corrected after the declaration.
+func countWithLateCorrection(t *testing.T, place int) *story.Story {
+	t.Helper()
+	pile := []string{"ad", "ad", "ad", "ad", "ad"}
+	pile[place-1] = "dd"
+	s := story.Open(t, story.Counting(5, 5, 2, pile...)).Show(ui.VoteScreen).Press("enter").Declare()
+
+	var bodies []meeting.Body
+	for _, step := range s.M().Trail() {
+		bodies = append(bodies, step.Body)
+	}
+	bodies = append(bodies, meeting.CountReopened{Round: "r1", Reason: "đọc nhầm"},
+		meeting.PaperMended{Round: "r1", Paper: place, Marks: story.Marks("da"), Reason: "đọc nhầm"})
+	return story.Open(t, bodies).Show(ui.VoteScreen).Press("enter").Declare()
+}
+
+func TestPublishedPapers_HidePlaceOfCorrectedPaper(t *testing.T) {
+	t.Parallel()
+	first, last := countWithLateCorrection(t, 1), countWithLateCorrection(t, 5)
+	wantSamePublished(t, first, last)
+
+	first.WantMinutes("đã được sửa")
+	storytest.WantNotInMinutes(first, "phiếu số")
 }
 
 func TestPublishedPapers_NumberCombinedPaperAlike(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
+	"thuky/meeting"
 )
 
 const ballotDraftKey = "paper/1"
@@ -49,6 +50,54 @@ func TestDraft_IsTakenOverFromAbsentMachine(t *testing.T) {
 		t.Errorf("the next machines found %v", left)
 	}
 	here.checkDraft(t, "3 xxx")
+}
+
+// After a power cut, the first machine to restart must not take the other's newer draft.
+func TestDraft_OwnWinsOverNewerOne(t *testing.T) {
+	t.Parallel()
+	url := etcdtest.Start(t, 1).URL()
+	names := []string{"first", "second"}
+	for _, name := range names {
+		fixture.Must(t, openMachine(t, url, name).SaveDraft(demo.ID, ballotDraftKey, []byte("of "+name)))
+	}
+
+	for _, name := range names {
+		openMachine(t, url, name).checkDraft(t, "of "+name)
+	}
+}
+
+// The last ping says nothing about a machine that has written since.
+func TestDraft_StaysWithMachineThatStartedAfterPing(t *testing.T) {
+	fixture.OutsideSample(t)
+	t.Parallel()
+	url := etcdtest.Start(t, 1).URL()
+	here, late := openMachine(t, url, "here"), openMachine(t, url, "late")
+	_, err := here.isMachineGone("late", 0)
+	fixture.Must(t, err)
+
+	fixture.Must(t, late.registerMachine())
+	fixture.Must(t, late.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x")))
+	here.checkDraft(t, "")
+
+	fixture.Must(t, late.SaveDraft(demo.ID, ballotDraftKey, []byte("1 xx")))
+	late.cancel() // it stops answering without unregistering
+	here.checkDraft(t, "1 xx")
+}
+
+// The local copy's drafts replace those on the cluster after work offline, so it needs those that were taken over.
+func TestKeeper_CopiesDraftThatItTakesOver(t *testing.T) {
+	t.Parallel()
+	cluster := etcdtest.Start(t, 1)
+	spare := openTestKeeper(t, cluster, t.TempDir())
+	fixture.Must(t, spare.Import("m", fixture.Chain(meeting.Event{}, 2, "")))
+	fixture.Must(t, openMachine(t, cluster.URL(), "dead").SaveDraft("m", "notes", []byte("ring the plumber")))
+	_, err := spare.Draft("m", "notes")
+	fixture.Must(t, err)
+
+	spare.endOnline()
+	if got, err := spare.Draft("m", "notes"); err != nil || string(got) != "ring the plumber" {
+		t.Errorf("offline, the draft is %q, %v", got, err)
+	}
 }
 
 // A sleeping machine counts as gone. When it wakes, it must not record a draft

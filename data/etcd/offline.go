@@ -64,5 +64,17 @@ func (k *Keeper) Put(id string, events []meeting.Event, replace bool) error {
 	return k.activeStore().Put(id, events, replace)
 }
 
-// Draft returns the value that SaveDraft saved, or nil if there is none.
-func (k *Keeper) Draft(id, key string) ([]byte, error) { return k.activeStore().Draft(id, key) }
+// Draft returns the value that SaveDraft saved, or nil if there is none. A draft
+// that is taken from a stopped machine also goes to the local copy. Otherwise it
+// would count as deleted after any work offline.
+func (k *Keeper) Draft(id, key string) ([]byte, error) {
+	value, err := k.activeStore().Draft(id, key)
+	if len(value) == 0 {
+		return value, err
+	}
+
+	if local, _ := k.local.Draft(id, key); local == nil {
+		_ = k.local.SaveDraft(id, key, value) // the next backup reports any problem
+	}
+	return value, err
+}

@@ -85,13 +85,15 @@ func (s *clusterStore) unregisterMachine() {
 }
 
 // isMachineGone reports whether the named machine has stopped responding. It reuses
-// the result of a recent check.
-func (s *clusterStore) isMachineGone(machine string) (bool, error) {
+// the result of a recent check, unless that is older than the revision wroteAt, at which
+// the machine is known to have written. The machine may have started or stopped since.
+func (s *clusterStore) isMachineGone(machine string, wroteAt int64) (bool, error) {
 	s.pingMu.Lock()
 	defer s.pingMu.Unlock()
-	if time.Since(s.lastPing) > requestTimeout {
+	if time.Since(s.lastPing) > requestTimeout || wroteAt > s.pingRevision {
 		present, err := s.pingMachines()
 		if err != nil {
+			s.lastPing = time.Time{}
 			return false, err
 		}
 		s.present, s.lastPing = present, time.Now()
@@ -101,11 +103,14 @@ func (s *clusterStore) isMachineGone(machine string) (bool, error) {
 
 // pingMachines asks all machines that use the cluster to respond, and returns those
 // that do so in time. It returns nil at once if no other machine is registered.
+// The caller must hold pingMu.
 func (s *clusterStore) pingMachines() (present map[string]bool, err error) {
 	machines, err := s.get(machinePrefix, clientv3.WithPrefix(), clientv3.WithKeysOnly())
 	if err != nil {
 		return nil, err
 	}
+	s.pingRevision = machines.Header.Revision
+
 	isOther := func(kv *mvccpb.KeyValue) bool { return string(kv.Key) != machinePrefix+s.machine }
 	if !slices.ContainsFunc(machines.Kvs, isOther) {
 		return nil, nil

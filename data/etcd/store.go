@@ -54,9 +54,10 @@ type clusterStore struct {
 	knownRevisions map[string]int64 // the last revision seen of each draft and setting
 	registered     bool             // this machine answers pings
 
-	pingMu   sync.Mutex
-	present  map[string]bool // the machines that answered the last ping
-	lastPing time.Time
+	pingMu       sync.Mutex
+	present      map[string]bool // the machines that answered the last ping
+	lastPing     time.Time
+	pingRevision int64 // the cluster's revision when the last ping began
 }
 
 // openCluster connects to the cluster at url, such as

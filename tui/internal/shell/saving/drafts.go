@@ -4,8 +4,6 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
-
-	"thuky/tui/internal/text"
 )
 
 // retryDelay is the pause before a failed draft is saved again. Keys wait during
@@ -54,7 +52,7 @@ func (v *Saver) AllowRetry(now time.Time) bool {
 	if v.drafts.reason == "" || v.InProgress() || now.Sub(v.drafts.at).Abs() < retryDelay {
 		return false
 	}
-	v.Status.Retract(v.t(text.SaveFailed) + ": " + v.drafts.reason) // another failure shows it again
+	v.retractAutomaticFailure()
 	clear(v.drafts.values)
 	return true
 }

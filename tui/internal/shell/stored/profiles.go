@@ -77,7 +77,7 @@ func (r *Profiles) Save(store ProfileStore, p meeting.Profile) tea.Cmd {
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			if err != nil {
 				reason := text.Explain(c.Lang, err)
-				return ui.Report{Line: reason, IsError: true, Dialog: dialog.NewMessage(c.T(text.SaveFailed), reason)}
+				return ui.Report{Line: reason, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), reason)}
 			}
 			r.own = own
 			return ui.Notify{Text: c.T(text.ProfileSaved)}

@@ -13,7 +13,9 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 func TestSave_ShowsNothingUntilOnDisk(t *testing.T) {
@@ -150,6 +152,34 @@ func TestFailedSave_KeepsMarksOfUnrecordedPaper(t *testing.T) {
 	s.Press("esc").WantText(text.PaperNext, 1)
 	marks := s.Press("enter").M().Rounds[0].Papers[0].Marks
 	s.Assert(slices.Equal(marks, story.Marks("aadd")), "the paper has %v", marks)
+}
+
+// A full disk may refuse a ballot paper, and then find room for a small draft.
+func TestFailedSave_StaysInHeaderWhileItsDialogIsOpen(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter").WithTimers()
+	s.Backend.Fail(slices.Repeat([]story.Failure{{Err: story.ErrDisk}}, 99)...)
+	s.Press("2")
+	s.WantNoEvents(func() { s.Press("enter") })
+
+	s.Backend.Fail()
+	s.Pause(5 * time.Second) // the draft is saved again
+	s.Assert(dialog.IsStop(s.App.Controls().Dialog()), "no dialog reports the failure")
+	s.WantNot(text.AllSaved[lang.Vietnamese])
+
+	s.Press("esc", "enter").WantText(text.AllSaved)
+	s.WantNot(text.SaveFailed[lang.Vietnamese])
+}
+
+func TestFailedAutosave_LeavesFooterOnceEventIsSaved(t *testing.T) {
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Begun(5, 5)...)
+	a := startWithLocalCopy(t, d, clock)
+	a.Backend.Outage = storytest.ErrUnreachable
+	a.Press("Hội nghị vỗ tay", "enter").Want(text.SaveFailed[lang.Vietnamese] + ": ")
+
+	a.Press("f4", "ctrl+y").WantText(text.AllSaved)
+	a.WantNot(text.SaveFailed[lang.Vietnamese])
+	a.WantMinutes("Hội nghị vỗ tay")
 }
 
 func TestFailedSave_DoesNotOpenNewMeeting(t *testing.T) {

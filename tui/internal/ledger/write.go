@@ -171,15 +171,10 @@ func (w *Write) rebuildAfterConflict(m *meeting.Meeting, baseSeq uint64) error {
 // event knownSeq, the last one that the user saw.
 func (w *Write) buildEvents(m *meeting.Meeting, knownSeq uint64) error {
 	r := w.request
-	if knownSeq > 0 {
-		_, thisMachine := meeting.Event{Seat: r.Device}.EnteredBy()
-		for _, s := range m.Trail()[min(knownSeq, m.Head().Seq):] {
-			overwrites := func(b meeting.Body) bool { return meeting.SetsAnew(b, s.Body) }
-			if _, machine := s.Event.EnteredBy(); machine != thisMachine && slices.ContainsFunc(r.Bodies, overwrites) {
-				return &OverwriteError{s.Event}
-			}
-		}
+	if err := CheckOverwrite(m, r.Bodies, r.Device, knownSeq); err != nil {
+		return err
 	}
+
 	steps, err := stepsForRequest(m, r)
 	if err != nil {
 		return err
@@ -190,6 +185,22 @@ func (w *Write) buildEvents(m *meeting.Meeting, knownSeq uint64) error {
 		}
 	}
 	w.Steps, w.trail = steps, m.Trail()
+	return nil
+}
+
+// CheckOverwrite returns an OverwriteError if bodies would replace a value that a machine other
+// than that of device has set after event knownSeq. It returns nil if knownSeq is 0.
+func CheckOverwrite(m *meeting.Meeting, bodies []meeting.Body, device string, knownSeq uint64) error {
+	if knownSeq == 0 {
+		return nil
+	}
+
+	_, thisMachine := meeting.Event{Seat: device}.EnteredBy()
+	for _, e := range m.EventsOverwrittenBy(bodies, knownSeq) {
+		if _, machine := e.EnteredBy(); machine != thisMachine {
+			return &OverwriteError{e}
+		}
+	}
 	return nil
 }
 

@@ -3,6 +3,8 @@ package saving
 import (
 	"slices"
 
+	"thuky/meeting"
+	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
@@ -81,6 +83,12 @@ func (v *Saver) TrackDialogs() {
 		}
 	}
 	v.knownSeq = knownSeq
+}
+
+// CheckOverwrite returns an error for [Saver.ReportRefusal] if bodies, entered at device, would replace
+// a value that another machine has set since the answered dialog opened.
+func (v *Saver) CheckOverwrite(bodies []meeting.Body, device string) error {
+	return ledger.CheckOverwrite(v.Ledger.M, bodies, device, v.knownSeq[v.Dialogs.Answered()])
 }
 
 // ForgetPeers discards what v knows about the other writers of a meeting that is no longer followed.

@@ -1,0 +1,82 @@
+package tui
+
+import (
+	"maps"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/saving"
+	"thuky/tui/internal/shell/stored"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file records the text that other machines were typing when they stopped.
+
+// recoverTypingOfPeers records the text of stopped machines, as opening the meeting would, and then
+// carries out next.
+func (a *App) recoverTypingOfPeers(next ui.AfterRecovering) tea.Cmd {
+	isOnCluster := a.opts.LocalCopy != nil && !a.saves.IsOffline() && a.peers.id != "" && a.peers.unreachable == nil
+	if !isOnCluster || !a.ledger.M.Signing.IsZero() {
+		return a.handle(ui.WithContext(next))
+	}
+	return a.trySavingMinutesThen(func() tea.Cmd { return a.takeDraftsOfPeers(next) })
+}
+
+// takeDraftsOfPeers reads the drafts of the minutes under the keys for which this machine has none. The
+// store supplies those of a stopped machine, one for each key.
+func (a *App) takeDraftsOfPeers(next ui.AfterRecovering) tea.Cmd {
+	again := request.Run(func() tea.Cmd { return a.takeDraftsOfPeers(next) })
+	switch {
+	case a.saves.InProgress():
+		return a.saves.WhenIdle(again)
+	case a.hasUnsavedMinutes(): // it has failed to save, and the editor holds only one text
+		return a.handle(ui.WithContext(next))
+	case a.ledger.Drafts[ui.MinutesDraftKey] != "": // it adds nothing to the record, but would hide another's
+		return a.saves.Start(saving.Save{Write: a.ledger.PrepareDraft(ui.MinutesDraftKey, ""), Then: again})
+	}
+
+	backend, id, top := a.backend, a.ledger.ID, a.dialogs.Top()
+	isUnreachable := a.opts.LocalCopy.IsUnreachable
+	hasOwn := func(key string) bool { return a.ledger.Drafts[key] != "" }
+	keys := slices.DeleteFunc(ui.MinutesDraftKeys(a.ledger.M), hasOwn)
+	return a.handle(request.Await(func() tea.Msg {
+		found, errs := stored.ReadDrafts(backend, id, keys, isUnreachable)
+		return request.Run(func() tea.Cmd {
+			if a.peers.id != id { // opening the meeting again records what was found
+				return nil
+			}
+
+			var then request.Request = again // a further machine may have stopped
+			if len(found) == 0 {
+				then = ui.Reply{MeetingID: id, Dialog: top, Do: next}
+			}
+			cmd := a.recordDraftsOfPeers(found, then)
+			a.showWarnings(slices.DeleteFunc(errs, isUnreachable)) // the header reports an outage
+			return cmd
+		})
+	}))
+}
+
+// recordDraftsOfPeers records the drafts that were taken from stopped machines, and then handles then.
+func (a *App) recordDraftsOfPeers(drafts map[string]string, then request.Request) tea.Cmd {
+	switch {
+	case len(drafts) == 0:
+		return a.saves.WhenIdle(then)
+	case a.hasUnsavedMinutes(): // the secretary has typed during a slow read
+		retry := func() tea.Cmd { return a.recordDraftsOfPeers(drafts, then) }
+		return a.saves.WhenIdle(request.Run(a.wrapToSaveMinutesFirst(retry)))
+	}
+
+	top := a.dialogs.Top()
+	closeNote := request.Call(func() { // recovery reopens the note on a running speech, for its typist
+		if _, isNote := a.dialogs.Top().(dialog.Drafter); isNote && a.dialogs.Top() != top {
+			a.dialogs.Close(a.dialogs.Top())
+		}
+	})
+	maps.Copy(a.ledger.Drafts, drafts)
+	a.minutes.StopEditing()
+	return a.saves.WhenIdle(a.minutes.RecoverDrafts(a.screenContext(), request.Batch{closeNote, then}))
+}

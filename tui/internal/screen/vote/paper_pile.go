@@ -105,7 +105,8 @@ func splitNumberList(typed string) []string {
 // number gives that line another mark, as in "3-". It returns an error if a paper
 // with those marks would be wholly or partly invalid.
 func parseMarksOfIdenticalPapers(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
-	p, entry := meeting.Paper{Marks: untypedMarks(c, r)}, paperKeys(c, r)
+	entry := paperKeys(c, r)
+	p := meeting.Paper{Marks: untypedMarks(entry, len(r.Candidates))}
 	marked := map[int]bool{} // a number that is typed twice does not take its mark back
 	for _, field := range splitNumberList(typed) {
 		key := strings.TrimLeft(field, "0123456789")

@@ -164,20 +164,11 @@ func (s *session) markBoxes(v *vote, _ card) []int {
 	return s.approve(v, noMark)
 }
 
-// lineNumber returns the keys for the line of a ballot paper with the given index.
-// If there are exactly ten lines, 0 is the key for the last.
-func lineNumber(marks []int, line int) string {
-	if len(marks) == 10 {
-		return strconv.Itoa((line + 1) % 10)
-	}
-	return strconv.Itoa(line + 1)
-}
-
 // typeNumbersOf types the numbers of the lines that have the given mark.
 func (s *session) typeNumbersOf(marks []int, mark int) {
 	for i, m := range marks {
 		if m == mark {
-			s.write("%s ", lineNumber(marks, i))
+			s.write("%d ", i+1)
 		}
 	}
 }
@@ -195,7 +186,7 @@ func (s *session) enterBoxes(pile []*vote, marks []int) {
 	s.typeNumbersOf(marks, inFavour)
 	for i, mark := range marks {
 		if mark == exception {
-			s.write("%s%s", lineNumber(marks, i), key)
+			s.write("%d%s", i+1, key)
 		}
 	}
 }
@@ -298,7 +289,6 @@ func (s *session) enterPaper(pile []*vote) {
 		}
 	} else {
 		s.makeSlip(v, c)
-		s.typeTenForZero(v, c, marks)
 		v.rule.paper.enter(s, pile, marks)
 		s.eraseExtraMark(v, marks)
 		s.takeDetour(v)
@@ -416,20 +406,6 @@ func (s *session) recountPaper(pile []*vote, index int) {
 	s.press("enter")
 	s.confirmIfAsked()
 	s.require(s.hasRecorded(events, meeting.PaperRecounted{}), workingKeys, "Enter does not record the ballot paper")
-}
-
-// typeTenForZero may type 10 on a ballot paper whose tenth and last line has the key
-// 0. That also marks the first line, so Enter must ask. She then clears the paper.
-func (s *session) typeTenForZero(v *vote, c card, marks []int) {
-	isByNumber := v.rule.paper.name == boxes().name || v.rule.paper.name == strikeOut().name
-	if !isByNumber || len(marks) != 10 || !s.chance(30) {
-		return
-	}
-	s.write("10 ")
-	s.press("enter")
-	s.require(isOpen[*dialog.Confirm](s), rightResults, "10 marks the first and tenth lines without a question")
-	s.press("esc", "ctrl+z")
-	s.enterCardNumber(v, c)
 }
 
 // takeDetour may leave a half-marked ballot paper of v and return to it. The paper

@@ -272,7 +272,7 @@ func TestRanked_RefusesRepeatedNumber(t *testing.T) {
 		{5, "3312", "3 1 2"},
 		{12, "1 2 1", "1 2"},
 		{12, "12 3 12", "12 3"},
-		{12, "3 34", "3 4"},
+		{12, "3 03", "3 4"},
 	} {
 		s := story.OpenIn(t, lang.English, election(t, 5, 2, strings.Fields("A B C D E F G H I J K L")[:c.names]))
 		s.IssuePapers("5")

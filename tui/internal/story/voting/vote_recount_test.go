@@ -65,7 +65,7 @@ func TestPaperEntry_SpaceKeepsMarksAfterRestart(t *testing.T) {
 	s.Assert(slices.Equal(got, story.Marks("aaad")), "the marks are %v", got)
 }
 
-// With more than ten candidates, a number may have two digits. Space ends the
+// With ten or more candidates, a number may have two digits. Space ends the
 // number, but after an arrow key it marks the selected row.
 func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 	for _, c := range []struct {
@@ -76,8 +76,8 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 		{"11", "ddddddddddadd"},
 		{"1 1 ", "adddddddddddd"},
 		{"1 3 ", "adadddddddddd"},
-		{"73", "ddadddadddddd"},
-		{"113", "ddadddddddadd"},
+		{"7 3", "ddadddadddddd"},
+		{"11,3", "ddadddddddadd"},
 		{"13 2", "dadddddddddda"},
 		{"10", "dddddddddaddd"},
 		{"05", "ddddadddddddd"},

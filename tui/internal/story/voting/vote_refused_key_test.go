@@ -55,15 +55,3 @@ func TestPaperCorrection_SpaceMarksExceptAfterNumber(t *testing.T) {
 	marks := s.M().Round("r1").Papers[0].Marks
 	s.Assert(slices.Equal(marks, story.Marks("-a-aa")), "the marks are %v", marks)
 }
-
-func TestPaperEntry_AsksAfterTenAmongTenNames(t *testing.T) {
-	s := story.Open(t, story.Counting(10, 10, 10)).Show(ui.VoteScreen).Press("enter")
-	s.WantNoEvents(func() { s.Press("10", "enter") })
-	s.Want("Gõ 10 là đánh dấu cả tên 1 và tên 10")
-	s.Press("esc", "ctrl+z", "0", "enter", "1 0", "enter", "10", "enter", "enter")
-	papers := s.M().Round("r1").Papers
-	s.Assert(len(papers) == 3, "%d ballot papers were recorded", len(papers))
-	for i, want := range []string{"ddddddddda", "adddddddda", "adddddddda"} {
-		s.Assert(slices.Equal(papers[i].Marks, story.Marks(want)), "ballot paper %d is %v", i+1, papers[i].Marks)
-	}
-}

@@ -1,9 +1,11 @@
 package vote
 
 import (
+	"errors"
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/text"
 )
 
 // mixedElection returns a vote among people and organisations, with names in both languages.
@@ -45,10 +47,23 @@ func TestCheckNoNames_LeavesOtherLines(t *testing.T) {
 		"short break", "the tellers agree", "trắng", "phiếu trắng", "ba trắng", "thay trang", "co dung", "đúng",
 		"dừng", "không hợp lệ", "Chú ý", "Bác bỏ", "Anh em nhất trí", "Bà Rịa vắng", "Ban kiểm phiếu", "đồng ý",
 		"Trang xin rút", "đ/c Hà phát biểu", "nghỉ giải lao", "hạ", "PLQT xin rút", "Carla and Owen left",
-		"Owen, please",
+		"Owen, please", "2 papers were folded together", "Late: Ivy Dunn", "Ông Lê Văn Nam, Vụ Gió", "Zoe Quill",
+		"1 Zoe Quill.", "3 Members left the room", "1. Ban kiểm phiếu báo cáo", "15:30 Break", "1 zoe quill",
 	} {
 		if checkNoNames(nil, r, typed) != nil {
 			t.Errorf("%q is taken for names", typed)
+		}
+	}
+}
+
+func TestCheckNoNames_CatchesWriteIns(t *testing.T) {
+	r := mixedElection()
+	for _, typed := range []string{
+		"1 Zoe Quill", "13 Zoe", "1,3, Zoe Quill, Ivy Dunn", "1 2- Zoe Quill", "= Zoe Quill", "1 Zoe Quill 3",
+		"2 Mr Quill", "2 ông Lê Văn Nam", "1 Vụ Khí tượng", "1 Department of Planning", "10 Minute Recess",
+	} {
+		if err := checkNoNames(nil, r, typed); !errors.Is(err, text.ErrWriteInOnPaper) {
+			t.Errorf("%q gives %v", typed, err)
 		}
 	}
 }

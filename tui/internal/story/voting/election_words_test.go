@@ -149,10 +149,6 @@ func TestRivalHands_AbstentionsChangeNoVerdict(t *testing.T) {
 	}
 }
 
-func TestRivalHands_WarnOfOpposedWinner(t *testing.T) {
-	typeLines(atHands(t, 2, 1), "0", "2 3").Press("enter").WantWrapped("A winner has no more votes for than against.")
-}
-
 func TestUnopposed_DoubledKeyForVoteElectsNobody(t *testing.T) {
 	s := typeLines(openSitting(t, electionSitting(t, lang.English)).Press("f4"), "cleo").Press("f4", "f4")
 	s.Want("F6 Hold a vote")

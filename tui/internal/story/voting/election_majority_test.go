@@ -1,0 +1,49 @@
+package voting_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/text"
+)
+
+func TestRivalHands_OpposedWinnerNeedsAnswer(t *testing.T) {
+	t.Parallel()
+	for key, winners := range map[string]int{"ctrl+t": 0, "ctrl+u": 1} {
+		for _, hands := range []string{"2 3", "3 3"} {
+			s := typeLines(atHands(t, 2, 1), hands, "1 4").Press("enter")
+			s.Want(text.WhichMajority[lang.English], "Counting the votes against", "As usual", "3 against")
+			s.WantNoEvents(func() { s.Press("enter", "f4", "ctrl+y") })
+
+			s.Press(key).Restart(func(o *tui.Options) { o.Lang = lang.English })
+			s.WantNot(text.WhichMajority[lang.English])
+			r := lastRound(s.Declare())
+			s.Assert(r.State == meeting.Declared && len(r.Verdict.Elected) == winners, "%s gives %+v", key, r.Verdict)
+			s.Assert(s.M().Title(r.Title).Rule.Threshold.Num == 0, "%s changes the rule of later rounds", key)
+		}
+	}
+}
+
+func TestRivalHands_UnopposedWinnerNeedsNoAnswer(t *testing.T) {
+	t.Parallel()
+	for _, hands := range [][]string{{"3", "1"}, {"3 2", "1 4"}} {
+		s := typeLines(atHands(t, 2, 1), hands...).Press("enter", "enter")
+		wantWinners(s, s.M().Units[0].Name)
+	}
+}
+
+func TestOpposedWinner_IsNotAskedAboutUnderSourceOrBallot(t *testing.T) {
+	t.Parallel()
+	sourced := electionSitting(t, lang.English).Copy()
+	title := sourced.M.Titles[len(sourced.M.Titles)-1].NewTitle
+	title.Rule.Source = "Rule 7"
+	sourced.Record(meeting.TitleChanged{NewTitle: title})
+	s := typeLines(atVotes(t, withOpenVote(sourced, meeting.ShowOfHands, 2, 1)), "2 3", "1 4")
+	wantWinners(s.Press("enter", "enter"), s.M().Units[0].Name)
+
+	s = atVotes(t, withOpenVote(electionSitting(t, lang.English), meeting.SecretTotals, 2, 1))
+	s.Press("5 7", "enter", "4 8", "f4").WantNot(text.WhichMajority[lang.English])
+	wantWinners(s.Declare(), s.M().Units[0].Name)
+}

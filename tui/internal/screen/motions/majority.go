@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -13,7 +15,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// This file states the majority that a motion needs, and changes it once the motion is open.
+// This file states the majority that a motion needs, and changes that of any vote once it is open.
 
 // majorityKey is the answer to the question before declaring that changes the majority.
 var majorityKey = dialog.Key{Name: "f7", Description: text.MajorityChange}
@@ -71,15 +73,47 @@ func (x motionInput) confirmationEvents(c *ui.Context) []meeting.Body {
 }
 
 // withMajorityAnswer adds the answer that changes the majority to question, which asks whether to
-// declare the open motion r. The result is then shown again.
+// declare the open vote r. The result is then shown again.
 func withMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meeting.Round) {
-	if !r.IsMotion() || r.Reopened != nil || c.IsPast || c.Station != "" {
+	if r.Reopened != nil || c.IsPast || c.Station != "" {
 		return
 	}
+	if !r.IsMotion() {
+		withElectionMajorityAnswer(c, question, r)
+		return
+	}
+
 	question.WithOption(majorityKey, ui.BuildDialog(func() dialog.Dialog {
 		x := openMotion(c, r)
 		submit := func(x motionInput) (request.Request, error) { return c.RecordTogether(x.majorityEvents(c), nil) }
 		return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.MajorityChange)), shareQuestions(c, x), x, submit).
+			AcceptUnchanged(true)
+	}))
+}
+
+// withElectionMajorityAnswer is [withMajorityAnswer] for r, a round of an election or award. The new majority
+// also holds for its later rounds. It adds no answer if no majority decides r.
+func withElectionMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meeting.Round) {
+	if r.Uncounted() || !ballot.UsesMajority(r.Rule) {
+		return
+	}
+
+	question.WithOption(majorityKey, ui.BuildDialog(func() dialog.Dialog {
+		held := c.Meeting.Title(r.Title).Rule
+		held.Threshold, held.Strict, held.Base = r.Rule.Threshold, r.Rule.Strict, r.Rule.Base
+		bases := slices.DeleteFunc(slices.Clone(tally.Bases()), r.Unknown.HasUnknownTotal)
+		share, base := nominations.MajorityQuestions(c, held, bases,
+			func(x *meeting.Rule) *tally.Rule { return &x.Rule })
+
+		submit := func(rule meeting.Rule) (request.Request, error) {
+			if nominations.SameMajority(rule.Rule, held.Rule) {
+				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
+			}
+			rule.Source = ""
+			return c.CheckedRecord(c.Meeting.ChooseMajority(r, rule.Contested()))
+		}
+		questions := []ui.Question[meeting.Rule]{share, base}
+		return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.MajorityChange)), questions, held, submit).
 			AcceptUnchanged(true)
 	}))
 }

@@ -5,7 +5,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -46,4 +50,24 @@ func TestOpposedWinner_IsNotAskedAboutUnderSourceOrBallot(t *testing.T) {
 	s = atVotes(t, withOpenVote(electionSitting(t, lang.English), meeting.SecretTotals, 2, 1))
 	s.Press("5 7", "enter", "4 8", "f4").WantNot(text.WhichMajority[lang.English])
 	wantWinners(s.Declare(), s.M().Units[0].Name)
+}
+
+func TestDeclare_ElectionMajorityCanBeChanged(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Counting(6, 4, 2, "ad", "ad", "ad", "da")).Show(ui.VoteScreen).Press("enter", "enter")
+	s.Want("Không đơn vị nào đạt", "F7")
+	s.WantNoEvents(func() { s.Press("f7", "f4") })
+
+	s.Press("f4", "f7").Answer(text.BaseLabel, text.Bases[tally.Present][lang.Vietnamese]).Press("f4")
+	s.WantText(text.DeclareQuestion)
+	wantWinners(s.Press("enter"), story.MemberNames[0])
+	s.Assert(lastRound(s).Rule.Base == tally.Present, "the base is %s", lastRound(s).Rule.Base)
+	storytest.WantText(t, storytest.RecordText(s), "majority-chosen")
+}
+
+func TestDeclare_RankedBallotHasNoMajorityToChange(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(story.WithRule(useRanks), issued(3)...)).Show(ui.VoteScreen).Press("enter")
+	typeLines(s, "1", "1", "2").Press("enter").WantText(text.DeclareQuestion)
+	s.WantNot("Đổi tỷ lệ")
 }

@@ -305,7 +305,7 @@ func TestDeclare_ConfirmationIsBelowResult(t *testing.T) {
 		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", text.DeclareQuestion[lang.Vietnamese], "[ Ctrl+Y ")
 	s.WantRow("Vụ Tổ chức cán bộ", " 2 ", "15,38%")
-	s.Want("↓ 8", "Nếu kết quả chung thay đổi sau khi công bố", "Esc Quay lại")
+	s.Want("↓ 9", "Nếu kết quả chung thay đổi sau khi công bố", "Esc Quay lại")
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})

@@ -60,6 +60,7 @@ func motionErrands() []scenario {
 		errand("motions.namedVoteForm", open(business, "Mua bàn"), giving(text.NamedVote)),
 		errand("motions.AskBeforeClosing", open(business, "Mua bàn"), pressing("f8")),
 		errand("motions.withMajorityAnswer", countedMotion(), inVote("enter", "f7")),
+		errand("motions.withElectionMajorityAnswer", countedElection(), inVote("ctrl+r", "enter", "f7")),
 		errand("motions.winnersAndResultForm", business, pressing(ui.ElectionKey, "Tổ trưởng", ui.MotionKey)),
 		errand("people.arrivalsForm", open(story.Begun(5, 4), "Mua bàn"), tooMany),
 		errand("people.headCountForm", open(counted, "That it be mended"), tooMany),

@@ -145,7 +145,8 @@ func TestTellers_LineChangesNoEarlierTeller(t *testing.T) {
 	s := atTellers(t)
 	s.Want("sau dấu phẩy")
 	s.WantNot("Chức vụ  ")
-	typeLines(s, "Vũ Thị Mít, Tổ Toán", "Hà Văn Sấu, đoàn viên", "Trần Quốc Bảo", "Trưởng ban", "Lê Văn Ổi")
+	typeLines(s, "Vũ Thị Mít, Tổ Toán", "Hà Văn Sấu, đoàn viên").Press("ctrl+y")
+	typeLines(s, "Trần Quốc Bảo", "Trưởng ban", "Lê Văn Ổi")
 	s.Press("Cao Thị Na", "tab", "Bảo vệ", "enter")
 
 	got := strings.ReplaceAll(tellers(s), ";", ",")

@@ -39,3 +39,11 @@ func TestWriteIn_IsHiddenOnMirroredScreen(t *testing.T) {
 	s.Want("Dòng đang chờ: 1")
 	s.Press("f4").WantNot("Quill")
 }
+
+func TestWriteIn_IsNotMinutedAfterDeclaration(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atPaper(t), "1 Zoe Quill", "12", "12", "12", "12", "13").Press("enter", "enter", "f4", "f4", "enter")
+	kill(s)
+	typeLines(s.Press("f4", "f4"), "The rope broke.").Want("“1 Zoe Quill”")
+	wantCount(s.Press("esc"), 5, "The rope broke.")
+}

@@ -227,7 +227,7 @@ func TestCountFiles_OnlineFormResponses(t *testing.T) {
 			if err := os.WriteFile(path, content, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			return ballots.CountFiles(path, "testdata/lists/rule.json")
+			return ballots.Layout{CountsRepeats: true}.CountFiles(path, "testdata/lists/rule.json")
 		}
 		r, err := count("")
 		countsOK := len(r.Names) == 2 && r.Names[0].Agree == 2 && r.Names[1].Disagree == 1

@@ -9,39 +9,42 @@ import (
 	"thuky/data"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/text"
 )
 
 // reportPostsAndVoters prints which offices the import in b moves, and who can vote after it. It uses
 // standard error, because scripts read the preview on standard output.
-func (p *program) reportPostsAndVoters(b data.Beginning) {
+func (p *program) reportPostsAndVoters(b data.Beginning, answers rowAnswers) {
 	posts := b.Posts
 	if b.Appointments != nil { // the preview names them
 		posts.Appointments = nil
 	}
-	for _, sentence := range append(text.DescribePosts(p.lang, b.Info(), posts), p.describeVoters(b)...) {
+	for _, sentence := range append(text.DescribePosts(p.lang, b.Info(), posts), p.describeVoters(b, answers)...) {
 		fmt.Fprintln(p.errOut, name.Normalize(sentence))
 	}
 }
 
 // describeVoters returns the sentences that count the voters after the import in b, and name any member
 // whose vote is missing or doubtful. Organisations and staff need none if they all evidently vote.
-func (p *program) describeVoters(b data.Beginning) []string {
+func (p *program) describeVoters(b data.Beginning, answers rowAnswers) []string {
 	m := b.Meeting()
-	var withoutVote []string
+	var nonVoters []string
 	for _, e := range b.Plan.Entries {
 		if e.NoVote && e.State != roster.Refused {
-			withoutVote = append(withoutVote, describeRow(e.Row))
+			nonVoters = append(nonVoters, describeRow(e.Row))
 		}
 	}
 
 	voters, members := attendance.CountVoters(m, b.Plan)
 	sentences := []string{p.translate(text.VoterCount, voters, members) + "."}
-	if withoutVote != nil {
-		sentences = append(sentences, p.translate(text.VotersWithout, strings.Join(withoutVote, "; ")))
+	if nonVoters != nil {
+		sentences = append(sentences, p.translate(text.VotersWithout, strings.Join(nonVoters, "; ")))
 	}
-	if rows := doubtfulRows(b.Plan, attendance.VotersToCheck(m, b.Plan)); rows != nil {
+	isAnswered := func(line int) bool { return answers[line] != "" }
+	unanswered := slices.DeleteFunc(attendance.VotersToCheck(m, b.Plan), isAnswered)
+	if rows := doubtfulRows(b.Plan, unanswered); rows != nil {
 		sentences = append(sentences, p.translate(text.VotersToCheck, strings.Join(rows, "; ")))
 	}
 
@@ -65,7 +68,7 @@ func doubtfulRows(plan roster.Plan, lines []int) (rows []string) {
 		}
 	}
 	for _, heading := range plan.Roster.Left {
-		if isDoubtful(heading.Line) {
+		if isDoubtful(heading.Line) && label.NonVoterMark(heading.Text) == "" { // the rows below a mark have answers
 			rows = append(rows, heading.Text+" …")
 		}
 	}

@@ -1,0 +1,63 @@
+package label
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+)
+
+// markBreaks ends each clause of a cell with a semicolon, as in "Clerk (observer)" and "II. Khách mời".
+var markBreaks = strings.NewReplacer("(", ";", ")", ";", "[", ";", "]", ";", ".", ";", " - ", ";", "–", ";", "—", ";")
+
+// NonVoterMark returns the phrase with which a cell or heading says outright that somebody is a guest or has
+// no vote, as "Đại biểu khách mời" and "Clerk (observer)" do. It returns "" if there is none. Unlike
+// [NonVoterPhrase], it ignores a phrase among other words, as in "Đón tiếp khách mời" and "Sĩ quan dự bị".
+func NonVoterMark(cell string) string {
+	for clause := range strings.SplitSeq(markBreaks.Replace(cell), ";") {
+		clause = strings.TrimRight(clause, ": ")
+		clause = clause[strings.LastIndex(clause, ":")+1:] // "Guest: Ann Lee" is about somebody else
+
+		followsDuty := false // as in "Đón tiếp đại biểu, khách mời"
+		for part := range strings.SplitSeq(postJoiners.Replace(clause), ",") {
+			if phrase := WholeNonVoterMark(part); phrase != "" && !(followsDuty && namesGuests(phrase)) {
+				return phrase
+			}
+			followsDuty = followsDuty || !roster.IsOffice(strings.TrimSpace(part))
+		}
+	}
+
+	// No job has "non-voting" in its name.
+	if phrase := NonVoterPhrase(cell); strings.Contains(phrase, "vot") || strings.Contains(phrase, "biểu quyết") {
+		return phrase
+	}
+	return ""
+}
+
+// WholeNonVoterMark is like [NonVoterMark], but s must have nothing else except words such as "member".
+func WholeNonVoterMark(s string) string {
+	const maxWords = 10
+	words := strings.Fields(name.Letters(s))
+	if len(words) > maxWords || strings.ContainsAny(s, "+0123456789") { // "2 guests" come with a member
+		return ""
+	}
+
+	for from := range words {
+		for to := len(words); to > from; to-- {
+			phrase, rest := strings.Join(words[from:to], " "), slices.Concat(words[:from], words[to:])
+			isWhole := len(rest) == 0 || areQualifiers(rest)
+			if isWhole && (slices.Contains(nonVoterPhrases, phrase) || namesGuests(phrase)) {
+				return phrase
+			}
+		}
+	}
+	return ""
+}
+
+// namesGuests reports whether phrase is a name for the group of guests, or its singular.
+func namesGuests(phrase string) bool {
+	isGuests := func(s string) bool { return meeting.Group{Name: s}.RoleOrProposal() == meeting.GuestsGroup }
+	return isGuests(phrase) || isGuests(phrase+"s")
+}

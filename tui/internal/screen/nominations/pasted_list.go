@@ -11,22 +11,28 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted
 // list for t.
 func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dialog {
-	form := people.NameListForm(c, c.T(text.Nominate.Label)+": "+t.Name, rows, func(lines []string) []meeting.Body {
-		return nominationsOfLines(c, t, lines)
+	var list reading
+	title := c.T(text.Nominate.Label) + ": " + t.Name
+	form := people.NameListForm(c, title, rows, func(lines []string) []meeting.Body {
+		list = nomineesOfLines(c, t, lines)
+		return nominationsOf(c, t, list)
 	})
 	if t.IsChoice() {
 		return form
 	}
+
+	form.ConfirmWith(func(all request.Request) request.Request { return askAboutBallotLine(c, t, list, all) })
 	return form.WithWarningFunc(people.MemberListWarning(c, nominatedMemberFunc(c.Meeting)))
 }
 
-// nominationsOfLines returns the event payloads that nominate the people in the lines of a list for t.
-func nominationsOfLines(c *ui.Context, t *meeting.Title, lines []string) []meeting.Body {
+// nomineesOfLines returns a new nominee for t for each line of a list.
+func nomineesOfLines(c *ui.Context, t *meeting.Title, lines []string) reading {
 	list, nominatedMember := make([]meeting.Nominee, len(lines)), nominatedMemberFunc(c.Meeting)
 	for i, line := range lines {
 		list[i].ID = c.NewID()
@@ -39,7 +45,7 @@ func nominationsOfLines(c *ui.Context, t *meeting.Title, lines []string) []meeti
 			list[i].Name, list[i].Position = cutPosition(line)
 		}
 	}
-	return nominationsOf(c, t, list)
+	return list
 }
 
 // nominatedMemberFunc returns a function that finds the member whom a line of a list nominates, or returns

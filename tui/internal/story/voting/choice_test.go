@@ -19,8 +19,8 @@ import (
 var aboutPeople = regexp.MustCompile(`(?i)\b(elect(ed|ions?)|seats?|nomin\w+|awards?|candidates?|congratulations)\b|` +
 	`đề cử|ứng cử|trúng cử|\d người|cá nhân|đồng chí|đề nghị|tặng|chúc mừng`)
 
-// atOptions returns a meeting of five, in the box for the options of a new choice under its second item.
-func atOptions(t *testing.T, l lang.Lang, meetingType, question string) *story.Story {
+// meetingOfFive returns a meeting in its second item, which has the given heading.
+func meetingOfFive(t *testing.T, l lang.Lang, meetingType, question string) *story.Story {
 	t.Helper()
 	addPeople := func(s *meeting.Setup) {
 		for i, name := range []string{"Ada Reed", "Ben Holt", "Cy Marsh", "Di Frost", "Ed Lake"} {
@@ -31,7 +31,13 @@ func atOptions(t *testing.T, l lang.Lang, meetingType, question string) *story.S
 	s := storytest.PasteAgendaFor(t, l, meetingType, addPeople, "1. Aa", "2. "+question, "3. Bb").Begin(1, 2).
 		Record(meeting.OfficerAdded{Officer: teller}).Open()
 	s.Restart(func(o *tui.Options) { o.Lang = l })
-	return s.Choose(text.ChoiceAdd).Press(question, "f4", "f4")
+	return s
+}
+
+// atOptions returns a meeting of five, in the box for the options of a new choice under its second item.
+func atOptions(t *testing.T, l lang.Lang, meetingType, question string) *story.Story {
+	t.Helper()
+	return meetingOfFive(t, l, meetingType, question).Choose(text.ChoiceAdd).Press(question, "f4", "f4")
 }
 
 // addOptions types each option, and confirms it if it waits.

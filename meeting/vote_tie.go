@@ -357,6 +357,9 @@ func (m *Meeting) NextChoices(t *Title) (c Choices) {
 		ways := m.WaysFor(t.Office)
 		c.Ways = filter(AllWays(), func(w Way) bool {
 			suits := slices.Contains(ways, w) || slices.Contains(last.Ties, w)
+			if w == HigherScore && t.IsChoice() { // options have no scores
+				return false
+			}
 			return suits && w != RunOff && m.checkWay(last, w) == nil
 		})
 	}

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"maps"
 	"strconv"
 	"time"
 
@@ -121,6 +122,10 @@ func DescribeVoteSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) str
 //
 // Its underlying type is func(n int) string.
 type Figures = terms.Figures
+
+// ChoiceTexts returns a new map from each text of [RuleWords] that mentions seats to its version for a choice
+// between options.
+func ChoiceTexts() map[lang.Text]lang.Text { return maps.Clone(terms.ChoiceTexts) }
 
 // RuleWords describes the rule r for a vote by method m, as one sentence
 // without a full stop.

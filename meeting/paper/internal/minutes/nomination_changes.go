@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
 )
 
 // This file reports the changes to a list of nominees that came after the minutes printed it.
@@ -105,7 +106,8 @@ func isNobody(n *meeting.Nominee) bool {
 // listClosedSentence returns the sentence that says how many of the nominees for t are on the final list.
 func (w *writer) listClosedSentence(t *meeting.Title, list []*meeting.Nominee) string {
 	eligible := slices.DeleteFunc(slices.Clone(list), func(n *meeting.Nominee) bool { return !isEligible(n) })
-	return w.Phrase("minutes.list-closed", "số", w.FormatCount(len(eligible)), "loại", w.terms.NomineeNoun(t))
+	return w.terms.PhraseForElectionOrAward(t, "minutes.list-closed",
+		"số", w.FormatCount(len(eligible)), "loại", w.terms.NomineeNoun(t))
 }
 
 func isEligible(n *meeting.Nominee) bool { return n.Standing == meeting.Eligible }
@@ -175,7 +177,7 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 		}
 		text = w.listClosedSentence(t, list)
 	case meeting.NominationsReopened:
-		text = w.Localise(lang.Text{"mở lại danh sách", "nominations were reopened"})
+		text = w.Localise(terms.ForChoice(t, lang.Text{"mở lại danh sách", "Nominations were reopened"}))
 	}
 
 	item, text := t.Course[index].Item, prose.AsSentence(prose.UpperFirst(text))

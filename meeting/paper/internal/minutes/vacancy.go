@@ -70,15 +70,19 @@ func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entr
 // why.
 func (w *writer) postponementSentences(p *meeting.Postponement) string {
 	var names []string
-	hasWinners := false
+	hasWinners, areChoices := false, true
 	for _, t := range w.M.Titles {
 		if t.Postponement != nil && t.Postponement.ID == p.ID {
 			names = append(names, t.OnPaper())
 			hasWinners = hasWinners || (w.M.IsPostponed(t) && len(w.M.Winners(t)) > 0)
+			areChoices = areChoices && t.IsChoice()
 		}
 	}
 	var s string
 	switch {
+	case areChoices:
+		s = w.Localise(lang.Text{"Việc chọn phương án (%s) được hoãn lại.", "The choice (%s) was postponed."},
+			w.JoinNames(names))
 	case hasWinners:
 		s = w.Localise(lang.Text{
 			"Việc bầu các vị trí còn lại (%s) được hoãn lại.", "The election to the remaining seats (%s) was postponed.",

@@ -47,8 +47,16 @@ func (w *Writer) RoundRuleWords(r *meeting.Round, format Figures) string {
 	if r.IsForOrAgainst() {
 		return w.T(ForOrAgainstRule)
 	}
-	return RuleWords(w, r.Method, PrintedRule(r), format)
+	return RuleWords(SpeakerAbout(w, w.M.Title(r.Title)), r.Method, PrintedRule(r), format)
 }
+
+// The texts of [RuleWords] that mention seats.
+var (
+	mostVotesForSeats = lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s seats"}
+	seatsClause       = lang.Text{
+		"; lấy không quá %s chỉ tiêu theo thứ tự %s từ cao xuống thấp", "; %s seat(s), filled in order of %s",
+	}
+)
 
 // RuleWords describes the rule r for a vote by method m, as one sentence
 // without a full stop.
@@ -61,8 +69,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 		if r.Quota == 1 {
 			return l.T(lang.Text{"nhiều đồng ý nhất", "the most votes in favour"})
 		}
-		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s seats"},
-			format(r.Quota))
+		return l.T(mostVotesForSeats, format(r.Quota))
 	}
 	s := l.T(lang.Text{"đạt %s", "%s in favour"},
 		DescribeRequiredShare(l, r.Threshold, r.Strict, MajorityBaseNoun(m, r), format))
@@ -71,9 +78,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 			format(1))
 	}
 	if r.Quota > 0 {
-		s += l.T(lang.Text{
-			"; lấy không quá %s chỉ tiêu theo thứ tự %s từ cao xuống thấp", "; %s seat(s), filled in order of %s",
-		}, format(r.Quota), NounForNumberOfVotes(m))
+		s += l.T(seatsClause, format(r.Quota), NounForNumberOfVotes(m))
 	}
 	return s
 }

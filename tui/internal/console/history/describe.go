@@ -120,7 +120,7 @@ func (d describer) summariseAction(s *meeting.Step) string {
 	details, trail := d.detailsOf(*s), d.m.Trail()
 	if details.targetSeq > 0 && details.targetSeq <= uint64(len(trail)) { // s undoes, redoes or retimes an event
 		target := trail[details.targetSeq-1]
-		details.subject = text.EventName(d, target.Body)
+		details.subject = d.eventName(target.Body)
 		if isUndoOrRedo(s.Body) {
 			details.subject = d.summarise(target)
 		} else if _, startsItem := target.Body.(meeting.ItemBegun); startsItem {
@@ -134,7 +134,7 @@ func (d describer) summariseAction(s *meeting.Step) string {
 	summary := d.formatSummary(s.Body, details)
 	for _, companion := range d.m.Together(s)[1:] { // these are undone with s
 		if !isPartOfOther(companion.Body) {
-			summary += ", " + text.EventName(d, companion.Body)
+			summary += ", " + d.eventName(companion.Body)
 		}
 	}
 	return summary
@@ -183,7 +183,7 @@ func (d describer) summarise(s meeting.Step) string { return d.formatSummary(s.B
 
 // formatSummary returns the summary of the event payload b, given its details.
 func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
-	summary := text.EventName(d, b)
+	summary := d.eventName(b)
 	if details.paperNumber > 0 {
 		summary = d.T(text.DetailPaper, summary, details.paperNumber)
 	}

@@ -141,7 +141,7 @@ func sceneName(f widget.Frame, m *meeting.Meeting, scene roomview.Scene) string 
 	case roomview.Guest:
 		subject = roomview.FindGuest(m, scene.ID).Person.Called()
 	case roomview.Candidates:
-		subject = m.Title(scene.ID).Name
+		name, subject = f.About(m.Title(scene.ID)).T(text.SceneCandidates), m.Title(scene.ID).Name
 	case roomview.Count, roomview.Result, roomview.ResultTable:
 		r := m.Round(scene.ID)
 		if scene.Kind == roomview.Count {

@@ -215,7 +215,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
 	if t := c.Meeting.Title(r.business.Title); t != nil {
-		rule := text.Capitalise(text.FormatElectionRule(c, c.Meeting, t))
+		rule := text.Capitalise(text.FormatElectionRule(c.About(t), c.Meeting, t))
 		passages = append(passages, widget.NewPassage(widget.Faint.Span(rule)))
 	}
 	return passages

@@ -20,28 +20,22 @@ func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dial
 	var list reading
 	title := c.T(text.Nominate.Label) + ": " + t.Name
 	form := people.NameListForm(c, title, rows, func(lines []string) []meeting.Body {
-		list = nomineesOfLines(c, t, lines)
+		list = nomineesOfLines(c, lines)
 		return nominationsOf(c, t, list)
 	})
-	if t.IsChoice() {
-		return form
-	}
 
 	form.ConfirmWith(func(all request.Request) request.Request { return askAboutBallotLine(c, t, list, all) })
 	return form.WithWarningFunc(people.MemberListWarning(c, nominatedMemberFunc(c.Meeting)))
 }
 
-// nomineesOfLines returns a new nominee for t for each line of a list.
-func nomineesOfLines(c *ui.Context, t *meeting.Title, lines []string) reading {
+// nomineesOfLines returns a new nominee for each line of a list.
+func nomineesOfLines(c *ui.Context, lines []string) reading {
 	list, nominatedMember := make([]meeting.Nominee, len(lines)), nominatedMemberFunc(c.Meeting)
 	for i, line := range lines {
 		list[i].ID = c.NewID()
-		switch u := nominatedMember(line); {
-		case t.IsChoice():
-			list[i].Name = line
-		case u != nil:
+		if u := nominatedMember(line); u != nil {
 			list[i].Unit = u.ID
-		default:
+		} else {
 			list[i].Name, list[i].Position = cutPosition(line)
 		}
 	}

@@ -63,9 +63,9 @@ func nominationActions(c *ui.Context, n nomination) []ui.Action {
 		withdraws := func(a ui.Action) bool { return a.Command == text.NomineeWithdraw }
 		eligibility = slices.DeleteFunc(eligibility, withdraws)
 	}
-	return slices.Concat(
+	return ui.ActionsAbout(t, slices.Concat(
 		[]ui.Action{editNominationAction(c, t, nominee), removeNominationAction(c, t, nominee)},
 		eligibility,
 		ui.RowActions((&Screen{cursor: ui.Cursor{Index: n.index}}).orderActions(c, t)),
-	)
+	))
 }

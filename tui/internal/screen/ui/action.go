@@ -69,6 +69,8 @@ type Action struct {
 	// Variants lists the options of an action that starts by offering a choice.
 	// The menu lists only the action, but a search also finds them.
 	Variants []Action
+
+	isAboutChoice bool // see ActionsAbout
 }
 
 // An Answer is the meaning of a line that the secretary has typed on a screen.
@@ -107,11 +109,16 @@ func FindCommand(actions []Action, command *text.Command) (Action, bool) {
 }
 
 // Label returns the label of the action's command, or the empty text if it has none.
-func (a Action) Label() lang.Text {
-	if a.Command == nil {
-		return lang.Text{}
+func (a Action) Label() lang.Text { return a.suited(OrZero(a.Command).Label) }
+
+// ShortLabel is like [Action.Label] for a footer that is full. It returns the empty text if there is no shorter label.
+func (a Action) ShortLabel() lang.Text { return a.suited(OrZero(a.Command).Short) }
+
+func (a Action) suited(label lang.Text) lang.Text {
+	if a.isAboutChoice {
+		return text.ForChoice(label)
 	}
-	return a.Command.Label
+	return label
 }
 
 // Press runs the action as if the user had pressed the given key, and returns

@@ -46,10 +46,13 @@ var ScreenSynonyms = [len(ScreenNames)]lang.Text{
 }
 
 // ScreenName returns the label that a screen has in m. A meeting without a planned
-// agenda has its page on the first screen.
+// agenda has its page on the first screen. The nominees of a choice are its options.
 func ScreenName(m *meeting.Meeting, screen int) lang.Text {
 	if screen == AgendaScreen && m.HasOpenAgenda() {
 		return text.PageName
+	}
+	if screen == NominationsScreen && hasOnlyChoicesAtHand(m) {
+		return text.ForChoice(text.NominationsName)
 	}
 	return ScreenNames[screen]
 }

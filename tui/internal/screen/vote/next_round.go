@@ -27,7 +27,7 @@ func chooseCandidatesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 func chooseCandidatesDialog(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.Dialog {
 	contenders := c.Meeting.Contenders(t)
 	next, _ := c.Meeting.NextRound(t) // nobody is ticked after an error
-	group := dialog.Group{Name: text.NextRoundChoose.Label, Items: meeting.Names(contenders)}
+	group := dialog.Group{Name: c.About(t).Suited(text.NextRoundChoose.Label), Items: meeting.Names(contenders)}
 	for _, x := range contenders {
 		isNext := func(y meeting.Candidate) bool { return x.ID == y.ID }
 		group.Checked = append(group.Checked, slices.ContainsFunc(next.Candidates, isNext))

@@ -25,7 +25,8 @@ func TestFooter_ShowsOnlyTaughtKeysOfDialog(t *testing.T) {
 		s.Resize(200, 40)
 		for _, key := range controls.Keys() {
 			nominatesAll := sc.Name == "nominations-pick" && key == "ctrl+a" // the footer teaches it there
-			if !controls.IsTaught(key) && !nominatesAll {
+			leadsToChoice := sc.Name == "motion-form" && key == "ctrl+t"
+			if !controls.IsTaught(key) && !nominatesAll && !leadsToChoice {
 				commands++
 				s.Assert(!strings.Contains(s.KeyHints(), " "+controls.KeyName(key)+" "), "%s shows %s", sc.Name, key)
 				s.Assert(dialog.Key{Name: key}.Press().String() == key, "%s: the menu cannot press %s", sc.Name, key)

@@ -14,6 +14,7 @@ func TestHelp_AnswersQuestionInFirstThreeRows(t *testing.T) {
 			"How do I connect a projector?": "projector",
 			"conflict of interest":          "interest",
 			"spoiled ballot paper":          "invalid",
+			"choose between":                "Choose between options",
 			"choose between options":        "Choose between options",
 		},
 		lang.Vietnamese: {"nhập bảng chấm điểm": "điểm", "chọn phương án": "Chọn phương án"},

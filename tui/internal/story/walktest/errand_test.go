@@ -113,7 +113,7 @@ func errands(t *testing.T) []scenario {
 	return slices.Concat(startScreenErrands(), fileErrands(), planningErrands(), peopleErrands(), searchErrands(),
 		consoleErrands(t), minutesErrands(t), correctionErrands(t), motionErrands(), nominationErrands(),
 		countErrands(), editorErrands(t), agendaErrands(), attendanceErrands(), paperErrands(t), exportErrands(t),
-		bookErrands(t), failureErrands(t), setupFieldErrands(t), meetingFieldErrands(), extraErrands)
+		bookErrands(t), failureErrands(t), setupFieldErrands(t), meetingFieldErrands(), choiceErrands(), extraErrands)
 }
 
 // extraErrands holds the errands of the optional features, whose files may be deleted; see package extras.

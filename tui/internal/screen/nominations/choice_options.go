@@ -1,0 +1,102 @@
+package nominations
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/slice"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file edits the options of a choice. Each line of the list is one option, as typed.
+
+// optionsField returns the field that lists options, and starts with the given ones.
+func optionsField(c *ui.Context, options []string) dialog.Field {
+	return dialog.Field{
+		Label: text.ChoiceOptions, Hint: c.T(text.ChoiceOptionsHint), Value: strings.Join(options, "\n"),
+		TextBox: dialog.TextBox{Lines: 4},
+	}
+}
+
+// eventsToAddOptions returns the event payload, if any, that adds options to the choice with the given ID.
+func eventsToAddOptions(c *ui.Context, choice meeting.ID, options []string) []meeting.Body {
+	if len(options) == 0 {
+		return nil
+	}
+	nominee := func(option string) meeting.NewNominee { return newNominee(c, "", option).NewNominee }
+	return []meeting.Body{meeting.NominatedAll{Title: choice, Nominees: slice.Map(options, nominee)}}
+}
+
+// editOptionsAction returns the action that opens the [OptionsForm] of the choice t.
+func editOptionsAction(c *ui.Context, t *meeting.Title) ui.Action {
+	var probe meeting.Body = meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
+	if t.Closed && !c.IsPast {
+		probe = Reopening(t)
+	}
+	open := func() dialog.Dialog { return OptionsForm(c, t) }
+	return ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), open).
+		AsStep(meeting.Due{Duty: meeting.Nominate, Title: t})
+}
+
+// OptionsForm returns the form that edits the options of the choice t. Once there has been a vote, it only adds
+// options. During the meeting, saving closes the list, and goes on to the vote if that is due.
+func OptionsForm(c *ui.Context, t *meeting.Title) *dialog.Form {
+	c = c.About(t)
+	m := c.Meeting
+	old, hasVoted := m.Candidates(t), m.LastRound(t) != nil
+	if hasVoted {
+		old = nil
+	}
+	field := optionsField(c, meeting.Names(old))
+	if hasVoted {
+		field.Label = text.NewOptions
+	}
+
+	submit := func(typed string) (request.Request, error) {
+		bodies := eventsToReplaceOptions(c, t, old, ui.NonBlankLines(typed))
+		if m.Phase() != meeting.Running || c.IsPast {
+			return c.RecordTogether(bodies, nil)
+		}
+
+		var then request.Request
+		if item := m.ItemForElection(t.ID); hasVoted || item == "" || item == ui.OrZero(m.CurrentItem()).ID {
+			then = ui.StartVote{Title: t.ID}
+		}
+		if t.Closed && bodies != nil {
+			bodies = slices.Insert(bodies, 0, meeting.Body(Reopening(t)))
+		}
+		if !t.Closed || bodies != nil {
+			bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
+		}
+		return c.RecordTogether(bodies, then)
+	}
+	return c.FieldForm(t.Name, field, submit).Required().AcceptUnchanged(true).WithTopic(string(t.ID))
+}
+
+// eventsToReplaceOptions returns the event payloads that give the choice t the options in lines instead of old.
+func eventsToReplaceOptions(
+	c *ui.Context, t *meeting.Title, old []meeting.Candidate, lines []string,
+) (bodies []meeting.Body) {
+	for len(old) > 0 && len(lines) > 0 && old[0].Name == lines[0] {
+		old, lines = old[1:], lines[1:]
+	}
+	for _, x := range old {
+		bodies = append(bodies, meeting.NomineeRemoved{Title: t.ID, Nominee: x.ID})
+	}
+	return append(bodies, eventsToAddOptions(c, t.ID, lines)...)
+}
+
+// optionForm returns the form that corrects the words of one option of the choice t.
+func optionForm(c *ui.Context, t *meeting.Title, option *meeting.Nominee) dialog.Dialog {
+	c = c.About(t)
+	field := dialog.Field{Label: text.OptionName, Value: c.Meeting.NomineeName(option)}
+	return c.FieldEventForm(text.Capitalise(c.T(text.NomineeEdit)), field, func(typed string) (meeting.Body, error) {
+		changed := meeting.NomineeChanged{Title: t.ID, NewNominee: option.NewNominee, Reason: option.Reason}
+		changed.Unit, changed.Name = "", typed
+		return changed, nil
+	})
+}

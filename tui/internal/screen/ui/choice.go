@@ -1,0 +1,56 @@
+package ui
+
+import (
+	"slices"
+
+	"thuky/meeting"
+)
+
+// StartVote is a request to go on to the vote on the election, award or choice with the ID Title. It opens
+// the form that starts that vote.
+type StartVote struct {
+	Title meeting.ID
+	// IsMethodChosen is true if the secretary has just saved the method. The form is then skipped,
+	// unless it has ballot papers to issue.
+	IsMethodChosen bool
+}
+
+// IsRequest implements [request.Request].
+func (StartVote) IsRequest() {}
+
+// About returns a context whose texts suit t, which may be nil; see [widget.Frame.About].
+func (c *Context) About(t *meeting.Title) *Context {
+	if t.IsChoice() == c.IsAboutChoice() {
+		return c
+	}
+	about := *c
+	about.Frame = c.Frame.About(t)
+	return &about
+}
+
+// ActionsAbout gives actions the labels that suit t, which may be nil. It returns actions.
+func ActionsAbout(t *meeting.Title, actions []Action) []Action {
+	for i := range actions {
+		actions[i].isAboutChoice = t.IsChoice()
+	}
+	return actions
+}
+
+// hasOnlyChoicesAtHand reports whether the current item of m has a choice between options, but no election or
+// award. If that item has none of the three, it considers the whole meeting.
+func hasOnlyChoicesAtHand(m *meeting.Meeting) bool {
+	if !slices.ContainsFunc(m.Titles, (*meeting.Title).IsChoice) {
+		return false
+	}
+
+	var titles []*meeting.Title
+	for _, p := range m.BusinessUnder(m.CurrentItem()) {
+		if t := m.Title(p.Title); t != nil {
+			titles = append(titles, t)
+		}
+	}
+	if titles == nil {
+		titles = m.Titles
+	}
+	return !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return !t.IsChoice() })
+}

@@ -1,0 +1,51 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
+)
+
+// Start returns the request that carries out r. If the vote cannot open, such as without a quorum, it says why.
+func Start(c *ui.Context, r ui.StartVote) request.Request {
+	t := c.Meeting.Title(r.Title)
+	if t == nil { // another machine has removed it
+		return nil
+	}
+	if err := StartAction(c, t).Err(); err != nil {
+		return request.Error{Err: err}
+	}
+	if !r.IsMethodChosen || t.Rule.Method.Secret() {
+		return openStartForm(t, StartForm(c, t))
+	}
+
+	answers := startAnswers{NewTitle: t.NewTitle, round: c.NewID()}
+	start, err := answers.start(c, askForHands(answers.round))
+	if err != nil {
+		return request.Error{Err: err}
+	}
+	return start
+}
+
+// askForHands returns the request that opens the form for the hands in the vote with the given ID. It does
+// nothing if that vote has another method.
+func askForHands(id meeting.ID) ui.WithContext {
+	return func(c *ui.Context) request.Request {
+		r := c.Meeting.Round(id)
+		if r == nil || r.Method != meeting.ShowOfHands {
+			return nil
+		}
+		return ui.OpenStepDialog{Dialog: showOfHandsForm(c, r), Step: meeting.Due{Duty: meeting.CountVotes, Round: r}}
+	}
+}
+
+// withMethodOfLastRound returns the rule of the choice t, with the method of its last round if that can be repeated.
+func withMethodOfLastRound(c *ui.Context, t *meeting.Title) meeting.Rule {
+	rule, last := t.Rule, c.Meeting.LastRound(t)
+	if last != nil && slices.Contains(possibleMethods(c, t), last.MethodForRepeatVote()) {
+		rule.Method = last.MethodForRepeatVote()
+	}
+	return rule
+}

@@ -58,8 +58,8 @@
 // The package does no I/O and reads no clock. Of this module, it may import only
 // meeting and the packages below it.
 //
-// List ballot papers only through Meeting.PapersToPublish, which hides the order of
-// entry. Format a percentage only through tally.ShareOf, which knows its threshold. A
+// List ballot papers only through Meeting.PapersToPublish, which hides the voters.
+// Format a percentage only through tally.ShareOf, which knows its threshold. A
 // sentence that mentions a time also needs a wording without one, for a write-up. One
 // writer generates concise minutes and the full record, with the same key for each fact.
 //

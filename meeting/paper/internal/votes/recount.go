@@ -20,18 +20,26 @@ func (w *Writer) writeCorrectionsAndRecount(r *meeting.Round) {
 		duringEntry.Corrected = r.CountCorrections[0].Before.Corrected
 	}
 	if len(duringEntry.Corrected) > 0 && !w.OmitsCorrections {
-		w.writeCorrectionSummary(w.M.PapersToPublish(&duringEntry).Corrected)
+		w.writeCorrectionSummary(&duringEntry)
 	}
 	if w.style() != conciseMinutes || (r.Second != nil && len(r.Differences()) > 0) {
 		w.WriteRecount(r)
 	}
 }
 
-// writeCorrectionSummary lists each corrected ballot paper once, with the
-// reasons.
-func (w *Writer) writeCorrectionSummary(corrected []meeting.Correction) {
+// writeCorrectionSummary lists each corrected ballot paper of r once, with the
+// reasons. If the papers are withheld, it writes only how many were corrected.
+func (w *Writer) writeCorrectionSummary(r *meeting.Round) {
+	published, paperNumber := w.M.PapersToPublish(r), func(c meeting.Correction) int { return c.Paper }
+	if published.Withheld {
+		w.WriteParagraph(w.Localise(lang.Text{
+			"Khi nhập phiếu, Tổ kiểm phiếu đã sửa %s phiếu nhập sai.", "The tellers corrected the entry of %s paper(s).",
+		}, w.FormatCount(len(prose.GroupBy(r.Corrected, paperNumber)))))
+		return
+	}
+
 	var papers []string
-	for _, changes := range prose.GroupBy(corrected, func(c meeting.Correction) int { return c.Paper }) {
+	for _, changes := range prose.GroupBy(published.Corrected, paperNumber) {
 		var reasons []string
 		for _, c := range changes {
 			reasons = append(reasons, prose.AsClause(c.Reason))
@@ -49,7 +57,7 @@ func (w *Writer) WriteRecount(r *meeting.Round) {
 		return
 	}
 	s := w.Phrase("votes.second", "người kiểm", prose.AsClause(r.Second.Teller))
-	unsettled := len(r.Differences())
+	published, unsettled := w.M.PapersToPublish(r), len(r.Differences())
 	switch n := len(r.Agreed) + unsettled; {
 	case !r.Second.Ended:
 		w.WriteParagraphf("%s %s", s, w.Phrase("votes.second-open"))
@@ -58,14 +66,14 @@ func (w *Writer) WriteRecount(r *meeting.Round) {
 	case unsettled > 0:
 		w.WriteParagraphf("%s %s", s,
 			w.Phrase("votes.second-left", "số", w.FormatCount(n), "số còn lại", w.FormatCount(unsettled)))
-	case w.OmitsCorrections:
+	case w.OmitsCorrections, published.Withheld:
 		w.WriteParagraphf("%s %s.", s, prose.AsClause(w.Phrase("votes.second-agreed", "số", w.FormatCount(n))))
 		return
 	default:
 		w.WriteParagraphf("%s %s", s, w.Phrase("votes.second-agreed", "số", w.FormatCount(n)))
 	}
 	var lines []string
-	for _, a := range w.M.PapersToPublish(r).Agreed {
+	for _, a := range published.Agreed {
 		agreement := w.DescribeRecountAgreement(a, w.terms.CandidateNames(r), r.Choices())
 		agreement = prose.JoinClauses(agreement, w.describeRecountDisagreement(r, a))
 		lines = append(lines, w.Localise(paperChangeFormat, a.Paper, agreement, prose.AsClause(a.Reason)))

@@ -100,50 +100,19 @@ func (s *session) checkPublicFiles() {
 	}
 }
 
-// checkOrderOfPapers checks that no record of ballot papers lists five or more
-// weighted papers in the order of their cards, which would name their voters. An
-// order by votes may coincide with that of the cards, and is not counted.
-func (s *session) checkOrderOfPapers() {
+// checkUnequalPapers checks that the JSON lists no ballot paper of a vote whose cards
+// carry unequal votes, which would name their voters.
+func (s *session) checkUnequalPapers() {
 	for _, r := range export.DataOf(s.record).Rounds {
 		v := find(s.votes, func(v *vote) bool { return v.id == r.ID })
 		if r.Count == nil || !v.rule.weighted || v.rule.method != meeting.SecretPapers {
 			continue
 		}
-		var exported []int
-		for _, p := range r.Count.Papers {
-			exported = append(exported, int(p.Votes))
+		cards := filter(v.cards, func(c card) bool { return c.votes > 0 })
+		if !slices.ContainsFunc(cards, func(c card) bool { return c.votes != cards[0].votes }) {
+			continue
 		}
-		s.checkNotInCardOrder("the JSON", v, exported)
-		for _, d := range filter(s.documents, func(d document) bool { return d.kind == "log" && mentions(d.text, v) }) {
-			var listed []int
-			for _, row := range d.tables()[0].Rows {
-				listed = append(listed, numbersIn(s.plan.lang, row[1])...)
-			}
-			s.checkNotInCardOrder(d.kind, v, listed)
-		}
-	}
-}
 
-// checkNotInCardOrder checks the votes of the ballot papers of v, in the order in
-// which the named source lists them.
-func (s *session) checkNotInCardOrder(source string, v *vote, votes []int) {
-	const run = 5
-	for i := 0; i+run <= len(votes); i++ {
-		s.expect(!isInCardOrder(v, votes[i:i+run]), keptSecrets,
-			"%s lists secret papers in the order of their cards: %v", source, votes)
+		s.expect(len(r.Count.Papers)+len(r.Count.Recount) == 0, keptSecrets, "the JSON lists unequal secret papers")
 	}
-}
-
-// isInCardOrder reports whether the votes belong to ever later cards of v, and
-// neither only rise nor only fall.
-func isInCardOrder(v *vote, votes []int) bool {
-	rest := v.cards
-	for _, n := range votes {
-		at := slices.IndexFunc(rest, func(c card) bool { return c.votes == n })
-		if at < 0 {
-			return false
-		}
-		rest = rest[at+1:]
-	}
-	return !slices.IsSorted(votes) && !slices.IsSortedFunc(votes, func(a, b int) int { return b - a })
 }

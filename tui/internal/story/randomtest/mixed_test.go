@@ -47,7 +47,7 @@ func checks() []check {
 		{afterKey: (*session).checkNotRefused, betweenMoves: (*session).tryKeys},
 		{atEnd: (*session).checkElectionsFinished},
 		{afterKey: (*session).checkRoomSecrets, atEnd: (*session).checkPublicFiles},
-		{atEnd: (*session).checkOrderOfPapers},
+		{atEnd: (*session).checkUnequalPapers},
 		{betweenMoves: (*session).checkListedLines, atEnd: (*session).checkPrintedLines},
 	}
 }

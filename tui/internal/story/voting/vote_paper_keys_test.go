@@ -46,9 +46,12 @@ func shared(change func(award int, r *meeting.Rule)) []meeting.Body {
 }
 
 // fiveHoldings returns the event that gives five members 50, 60, 50, 60 and 50 votes.
-func fiveHoldings() meeting.Body {
+func fiveHoldings() meeting.Body { return holdings(50, 60, 50, 60, 50) }
+
+// holdings returns the event that gives the first members these numbers of shares.
+func holdings(stakes ...meeting.Stake) meeting.Body {
 	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
-	for i, n := range []meeting.Stake{50, 60, 50, 60, 50} {
+	for i, n := range stakes {
 		stake := meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake}
 		shares.Stakes = append(shares.Stakes, stake)
 	}

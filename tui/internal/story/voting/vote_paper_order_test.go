@@ -10,6 +10,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -21,7 +22,7 @@ func published(s *story.Story) string {
 	s.T.Helper()
 	m := s.M()
 	count := export.DataOf(m).Rounds[0].Count
-	s.Assert(count != nil && len(count.Papers) > 0, "no ballot papers have been declared")
+	s.Assert(count != nil && count.Verdict.Returned > 0, "no ballot papers have been declared")
 	all := fmt.Sprint(count.Papers, count.Recount) + export.Text(paper.Logs(m)[0]) + export.Text(paper.Counts(m)[0])
 	return strings.ReplaceAll(strings.Join(strings.Fields(all), " "), m.Head().Hash.Fingerprint(), "")
 }
@@ -36,7 +37,19 @@ func wantSamePublished(t *testing.T, stories ...*story.Story) {
 	}
 }
 
-// Cards 1, 3 and 5 have the same votes, so nothing may show which of them differs.
+// electionWithShares is like [weightedElection], but the five cards have the given shares.
+func electionWithShares(change func(*meeting.Rule), shares ...meeting.Stake) []meeting.Body {
+	issued := meeting.PapersIssued{Round: "r1", Issued: 5}
+	for _, n := range shares {
+		issued.Votes += meeting.Votes(n)
+	}
+
+	bodies := weightedElection(change)
+	bodies[1], bodies[len(bodies)-1] = holdings(shares...), issued
+	return bodies
+}
+
+// All cards have the same votes, so the papers are listed, and nothing may show which of them differs.
 func TestPublishedPapers_HideWhichCardDiffers(t *testing.T) {
 	t.Parallel()
 	ways := map[string]func(s *story.Story, odd string){
@@ -64,12 +77,74 @@ func TestPublishedPapers_HideWhichCardDiffers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var stories []*story.Story
 			for _, odd := range []string{"1", "3", "5"} {
-				s := story.Open(t, weightedElection(useBoxes)).Show(ui.VoteScreen).Press("enter")
+				s := story.Open(t, electionWithShares(useBoxes, 50, 50, 50, 50, 50)).Show(ui.VoteScreen).Press("enter")
 				enter(s, odd)
 				s.Declare()
+				s.Assert(len(export.DataOf(s.M()).Rounds[0].Count.Papers) == 5, "equal papers are not listed")
 				stories = append(stories, s)
 			}
 			wantSamePublished(t, stories...)
+		})
+	}
+}
+
+// countUnequalPapers returns a story with a declared count in which card n has 10n votes. The given cards
+// support the second candidate, and the others the first. The first given card was misread in both counts.
+func countUnequalPapers(t *testing.T, change func(*meeting.Rule), dissenters ...int) *story.Story {
+	t.Helper()
+	bodies := electionWithShares(change, 10, 20, 30, 40, 50)
+	isCumulative := story.Open(t, bodies).M().Round("r1").Rule.Paper == tally.Cumulative
+	read := func(card, candidate int) (tally.Marks, meeting.PaperVotes) {
+		votes := meeting.PaperVotes{Card: meeting.CardNumber(card), Votes: meeting.Votes(10 * card)}
+		if !isCumulative {
+			return story.Marks([]string{"add", "dad", "dda"}[candidate]), votes
+		}
+		votes.Amounts = make([]meeting.Votes, 3)
+		votes.Amounts[candidate] = votes.Votes
+		return story.Marks("---"), votes
+	}
+
+	var second []meeting.Body
+	misread := dissenters[0]
+	for card := 1; card <= 5; card++ {
+		marks, votes := read(card, 0)
+		switch {
+		case card == misread:
+			marks, votes = read(card, 2)
+		case slices.Contains(dissenters, card):
+			marks, votes = read(card, 1)
+		}
+		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: marks, PaperVotes: votes})
+		second = append(second, meeting.PaperRecounted{Round: "r1", Marks: marks, PaperVotes: votes})
+	}
+
+	marks, votes := read(misread, 1)
+	bodies = append(bodies,
+		meeting.PaperMended{Round: "r1", Paper: misread, Marks: marks, PaperVotes: votes, Reason: "đọc nhầm"},
+		meeting.RecountBegun{Round: "r1", Teller: "Tess"})
+	bodies = append(append(bodies, second...), meeting.RecountEnded{Round: "r1"},
+		meeting.DifferenceSettled{Round: "r1", Paper: misread, Marks: marks, PaperVotes: votes, Reason: "xem lại"})
+	return story.Open(t, bodies).Show(ui.VoteScreen).Press("enter").Declare()
+}
+
+// Cards 1 and 2 together have the votes of card 3, so the totals do not show which of them dissented.
+func TestPublishedPapers_WithholdUnequalPapers(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*meeting.Rule){"boxes": useBoxes, "cumulative": useCumulative} {
+		t.Run(name, func(t *testing.T) {
+			two, one := countUnequalPapers(t, change, 1, 2), countUnequalPapers(t, change, 3)
+			wantSamePublished(t, two, one)
+
+			m := one.M()
+			fullRecord := export.Text(paper.UnabridgedMinutes(m)[0])
+			one.Assert(fullRecord == export.Text(paper.UnabridgedMinutes(two.M())[0]), "the full records differ")
+			corrected, recounted := "đã sửa 01 phiếu nhập sai.", "khác nhau ở 01 phiếu"
+			storytest.WantDocument(t, paper.Logs(m), "Không liệt kê từng phiếu", corrected, recounted)
+			storytest.WantDocument(t, paper.Counts(m), corrected, recounted)
+
+			count := export.DataOf(m).Rounds[0].Count
+			one.Assert(count.Papers != nil && count.Recount != nil, "the JSON has null in place of a list")
+			one.Assert(len(count.Papers)+len(count.Recount) == 0, "the JSON lists papers: %+v", count)
 		})
 	}
 }
@@ -127,8 +202,8 @@ func TestPublishedPapers_HidePlaceOfCorrectedPaper(t *testing.T) {
 }
 
 func TestPublishedPapers_NumberCombinedPaperAlike(t *testing.T) {
-	bodies := slices.Insert(shared(func(_ int, r *meeting.Rule) { r.Weighted = true }), 1, fiveHoldings())
-	bodies[len(bodies)-1] = meeting.PapersIssued{Round: "r1", Issued: 5, Votes: 270}
+	bodies := slices.Insert(shared(func(_ int, r *meeting.Rule) { r.Weighted = true }), 1, holdings(50, 50, 50, 50, 50))
+	bodies[len(bodies)-1] = meeting.PapersIssued{Round: "r1", Issued: 5, Votes: 250}
 	s := story.Open(t, bodies).Show(ui.VoteScreen).
 		Press("enter", "1", "enter", "23", "enter", "3", "enter", "14", "enter")
 	m := s.M()

@@ -48,10 +48,10 @@ func TestWeightedBallot_CardsPileAndCorrection(t *testing.T) {
 	s.WantMinutes("1.563 phiếu tán thành (76,02%), 309 không tán thành",
 		"phát ra 2.056; thu về 1.964; hợp lệ 1.872; không hợp lệ 92")
 	m := s.M()
-	storytest.WantInDocument(t, paper.Logs(m)[0], "| 1 | 264 | K |", "| 5 | 92 | ĐK |")
+	storytest.WantInDocument(t, paper.Logs(m)[0], "Không liệt kê từng phiếu")
 	storytest.WantInDocument(t, paper.Ballots(m)[0], "Thẻ số 19: Chủ căn hộ 19", "Số phiếu biểu quyết: 264")
-	logged := export.DataOf(m).Rounds[0].Count.Papers[0]
-	s.Assert(logged.Votes == 264, "the export has %+v", logged)
+	logged := export.DataOf(m).Rounds[0].Count.Papers
+	s.Assert(len(logged) == 0, "the export has %+v", logged)
 }
 
 func TestWeightedBallot_SecondCountPairsCards(t *testing.T) {

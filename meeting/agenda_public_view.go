@@ -200,7 +200,7 @@ func (s Secrets) isPublicEvent(step Step) bool {
 		return true
 	case SignedTextStored:
 		return !b.Confidential
-	case Revised, ChangeExplained, BusinessPlaced, ProgrammeSet: // they may concern anything
+	case Revised, ChangeExplained, BusinessPlaced, ProgrammeSet, ParagraphsAnswered: // they may concern anything
 		return false
 	}
 	for field := range idFields(step.Body) {

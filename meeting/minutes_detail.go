@@ -130,8 +130,8 @@ func (l DetailLine) changes(m *Meeting) bool {
 	return !reflect.DeepEqual(l, m.DetailLine(l.Key)) || m.HasOtherValue(l)
 }
 
-// status returns the attendance that l gives the person p.
-func (l DetailLine) status(p NamedPerson) Status {
+// Status returns the attendance that l gives the person p.
+func (l DetailLine) Status(p NamedPerson) Status {
 	if l.Key.Detail() == AbsentDetail && p.Excuse != "" {
 		return Excused
 	}
@@ -233,9 +233,9 @@ func (m *Meeting) markWrittenMember(l DetailLine, p NamedPerson, e Event) {
 	if u == nil || len(m.Rounds) > 0 || u.Joined != nil || u.Resigned != nil {
 		return
 	}
-	if !u.hasAttendance(l.status(p)) {
+	if !u.HasAttendance(l.Status(p)) {
 		u.written = cmp.Or(u.written, &writtenMark{status: u.Status, moves: u.Moves})
-		u.Status, u.Moves = l.status(p), []Move{{cmp.Or(m.Began(), e.Occurred), l.status(p)}}
+		u.Status, u.Moves = l.Status(p), []Move{{cmp.Or(m.Began(), e.Occurred), l.Status(p)}}
 	}
 	if own := m.participation[u.ID]; own.Excuse != p.Excuse && (p.Excuse != "" || u.written != nil) {
 		own.Excuse = p.Excuse
@@ -243,10 +243,13 @@ func (m *Meeting) markWrittenMember(l DetailLine, p NamedPerson, e Event) {
 	}
 }
 
-// hasAttendance reports whether u has the status s. A member who left was present.
-func (u *Unit) hasAttendance(s Status) bool {
+// HasAttendance reports whether u has the status s. A member who left was present.
+func (u *Unit) HasAttendance(s Status) bool {
 	return u.Status == s || (u.Status == Left && s == Present)
 }
+
+// IsMarkedByLine reports whether a typed line has set the attendance of u.
+func (u *Unit) IsMarkedByLine() bool { return u.written != nil }
 
 // appointWrittenOfficer appoints p to the role unless they have it, and returns their ID.
 func (m *Meeting) appointWrittenOfficer(role Role, p NamedPerson) ID {
@@ -289,7 +292,7 @@ func (m *Meeting) withdrawDetail(old DetailLine, e Event) {
 		case slices.Contains(m.unwritten.officers, p.ID) && m.detailLines[old.Key].IsEmpty():
 		case u == nil && naming.IsEmpty():
 			m.Officers = removeByID(m.Officers, p.ID)
-		case u == nil || u.Status != old.status(p): // something else has changed it since
+		case u == nil || u.Status != old.Status(p): // something else has changed it since
 		case naming.IsEmpty():
 			m.unmarkWrittenMember(u)
 		default:
@@ -318,7 +321,7 @@ func (m *Meeting) agreesWith(l DetailLine) bool {
 	differs := func(p NamedPerson) bool {
 		if l.Key.Detail().IsAttendance() {
 			u := m.Unit(p.ID)
-			return u == nil || !u.hasAttendance(l.status(p)) || u.foldedName != name.Recorded(p.Person.Name)
+			return u == nil || !u.HasAttendance(l.Status(p)) || u.foldedName != name.Recorded(p.Person.Name)
 		}
 		o := findByID(m.Officers, p.ID)
 		return o.Role != Role(l.Key.Detail()) || !name.Equal(o.Person.Name, p.Person.Name)

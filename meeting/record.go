@@ -103,6 +103,7 @@ type Meeting struct {
 	detailLines   map[EntryKey]DetailLine // the details from typed lines; never modified in place
 	unwritten     unwrittenDetails
 	deleted       deletedFacts
+	answered      []ParagraphsAnswered // see Answers
 
 	// The next meeting.
 	NextDate NextDate // zero if not set

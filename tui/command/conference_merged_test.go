@@ -13,8 +13,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/questions"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // openMerged chooses one of the files of the conference whose programme has merged cells.
@@ -65,6 +67,11 @@ func (s *secretary) goOnUntil(goal string, isThere func() bool) {
 			s.t.Fatalf("F4 never leads to %q:\n%s", goal, strings.Join(seen, "\n"))
 		}
 		s.advanceClock(2 * time.Minute)
+		_, asks := s.app.Controls().Dialog().(*dialog.Confirm)
+		if asks && questions.Open(s.savedMeeting(), questions.Closing) != nil {
+			s.press("ctrl+y") // each direction is an action
+			continue
+		}
 		s.press("f4")
 	}
 }

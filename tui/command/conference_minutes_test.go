@@ -262,7 +262,7 @@ func (s *secretary) closeClusterConference() {
 	s.pickFromList("f2", "tai lieu kem theo")
 	s.fillForm("bảng chấm điểm")
 	s.setClock(16, 45)
-	s.press("f8", "enter")
+	s.press("f8", "ctrl+n", "enter") // the congratulations are no action
 	if m := s.savedMeeting(); m.Phase() != meeting.Ended {
 		s.t.Fatalf("the meeting is %s\n%s", m.Phase(), s.term.Screen())
 	}

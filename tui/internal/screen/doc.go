@@ -7,6 +7,7 @@
 //
 //   - countview: the secretary's vote bars
 //   - ui: the context, actions, cursors and forms that every screen builds on
+//   - questions: what the secretary must answer about her typed lines
 //   - preview: meetings, decisions, actions and people, for the pane beside a list
 //   - people: name fields and member look-ups
 //   - writeup: entering a past meeting, and giving its times

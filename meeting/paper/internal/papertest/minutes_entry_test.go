@@ -185,7 +185,7 @@ func TestEntries_ShortMinutesKeepTextWhenFormChanges(t *testing.T) {
 	h := papertest.NewStaffMeeting(t).Write(meeting.ItemSection("concluding"), "**Ghi nhận** cố gắng").
 		Write(meeting.ConclusionsSection, "Sau thảo luận").
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ\nGhi nhận cố gắng\nSau thảo luận\n1. Giữ lịch")
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "Ghi nhận cố gắng\n1. Giữ lịch")
+	papertest.WantInOrder(t, paper.Conclusions(confirmRemarks(h).M)[0], "Ghi nhận cố gắng\n1. Giữ lịch")
 	h.Now(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule()}}).
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ", "Ghi nhận cố gắng", "Sau thảo luận", "# Các kết luận")
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/internal/signedtext"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 )
@@ -182,7 +183,7 @@ func TestConclusions_IntroduceConcludingRemarks(t *testing.T) {
 		"Bí thư chi bộ, Hiệu trưởng kết luận":         "Bí thư chi bộ, Hiệu trưởng,",
 		"Bí thư Đảng ủy, Chủ tịch xã kết luận":        "Bí thư Đảng ủy, Chủ tịch xã,",
 	} {
-		h := conclude(openCluster(t, "", heading))
+		h := confirmRemarks(conclude(openCluster(t, "", heading)))
 		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.M)),
 			"\n"+who+" kết luận như sau:\nCác tổ nộp hồ sơ đúng hạn.")
 	}
@@ -212,17 +213,38 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 }
 
 func TestConclusions_KeepRemarksOnceSigned(t *testing.T) {
-	h := conclude(openCluster(t, "", "Cụm trưởng kết luận"))
+	h := confirmRemarks(conclude(openCluster(t, "", "Cụm trưởng kết luận")))
 	h.Now(meeting.ItemFinished{Item: "rest"}, meeting.Closed{Draft: true})
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.Now(paper.Sign(h.M)...).M)), "nộp hồ sơ")
 }
 
-func TestConclusions_LeaveOutConfidentialRemarks(t *testing.T) {
+func TestConclusions_KeepUnaskedRemarksOfEarlierSigning(t *testing.T) {
 	h := conclude(openCluster(t, "", "Cụm trưởng kết luận"))
+	h.Now(meeting.ItemFinished{Item: "rest"}, meeting.Closed{Draft: true})
+	h.Now(h.M.SignWithText(signedtext.Encode([]signedtext.Document{{Type: "concluding-remarks"}}), nil)...)
+
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.M)), "kết luận như sau:\nCác tổ nộp hồ sơ")
+	if remarks := paper.ProposedRemarks(h.M); remarks != nil {
+		t.Errorf("the signed notice proposes %v", remarks)
+	}
+}
+
+func TestConclusions_LeaveOutConfidentialRemarks(t *testing.T) {
+	h := confirmRemarks(conclude(openCluster(t, "", "Cụm trưởng kết luận")))
 	h.Now(meeting.ConfidentialitySet{Item: "rest", Confidential: true})
 	for _, k := range paper.Kinds() {
 		if !strings.Contains(k.Name, "confidential") && strings.Contains(fmt.Sprint(k.Build(h.M)), "nộp hồ sơ") {
 			t.Errorf("%s has the confidential text", k.Name)
 		}
 	}
+}
+
+// confirmRemarks puts every proposed paragraph in the notice of conclusions.
+func confirmRemarks(h *papertest.Meeting) *papertest.Meeting {
+	h.T.Helper()
+	answer := meeting.ParagraphsAnswered{Doubt: meeting.NoticeDoubt}
+	for _, r := range paper.ProposedRemarks(h.M) {
+		answer.Yes = append(answer.Yes, meeting.ParagraphDigest(r.Section, r.Text))
+	}
+	return h.Now(answer)
 }

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/questions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -29,6 +30,9 @@ func declareResultRequest(c *ui.Context, r *meeting.Round, body meeting.RoundDec
 	result := roomview.Scene{Kind: roomview.Result, ID: r.ID}
 	declare := ui.ShowScene{Scene: result, WinnersShown: roomview.BeforeWinners, Then: record}
 	return ui.WithContext(func(c *ui.Context) request.Request {
+		if ask := questions.BeforeRecording(c, declare, nil, body); ask != nil {
+			return ask
+		}
 		if ask := c.AskReasonFirst(declare, body); ask != nil {
 			return ask
 		}

@@ -91,7 +91,7 @@ func TestDirections_ProposeOnlyGuestWhomHeadingNames(t *testing.T) {
 	t.Parallel()
 	for _, who := range []string{"Thứ trưởng Mai Văn Khách", "đ/c MAI VĂN KHÁCH, Thứ trưởng"} {
 		s := atHeading(t, "Phát biểu chỉ đạo của "+who).Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4")
-		wantAssigners(s, "Mai Văn Khách")
+		wantAssigners(s.Press("ctrl+y"), "Mai Văn Khách")
 	}
 
 	for _, who := range []string{"Lãnh đạo Bộ", "Hồ Văn Tinh", "Hồ Văn Tín", "Mai Văn Khách và Hồ Văn Tin"} {
@@ -104,7 +104,7 @@ func TestConclusion_IsMinutedAsSuchWithItsQuarter(t *testing.T) {
 	t.Parallel()
 	for speaker, want := range map[string]string{"Đỗ Thị Xuyến": "phát biểu kết luận", "khach": "phát biểu chỉ đạo"} {
 		s := atHeading(t, "Kết luận của Cụm trưởng")
-		s.Press("f4", speaker, "enter", "Soạn quy chế, hoàn thành trong quý II/2021.", "f4")
+		s.Press("f4", speaker, "enter", "Soạn quy chế, hoàn thành trong quý II/2021.", "f4", "ctrl+y")
 		wantPrinted(t, s, want+": Soạn quy chế")
 		s.Assert(s.M().Directives[0].Due == "quý II/2021", "the action is %+v", s.M().Directives[0])
 	}

@@ -59,7 +59,7 @@ func TestDirections_ProposeOnlyOneNamedPresenter(t *testing.T) {
 	}
 	for _, presenter := range []string{"Mai Văn Khách", "An Văn Hai"} {
 		s := atDirections(t, "Đ/c "+presenter).Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4")
-		wantAssigners(s, presenter)
+		wantAssigners(s.Press("ctrl+y"), presenter)
 	}
 }
 
@@ -73,7 +73,7 @@ func afterLateNaming(t *testing.T) *story.Story {
 func TestDirections_LeaveEarlierTextAboveSpeaker(t *testing.T) {
 	t.Parallel()
 	for _, answer := range []string{"enter", "esc", "f4"} {
-		s := afterLateNaming(t).Press("f4", answer)
+		s := afterLateNaming(t).Press("f4", answer, "f7", "ctrl+y")
 		wantAssigners(s, "Mai Văn Khách")
 		wantPrinted(t, s, "Khen thưởng phải thực chất. Mai Văn Khách phát biểu chỉ đạo: Làm ngay.")
 	}
@@ -88,7 +88,7 @@ func TestDirections_AskWhereTheyBeginHoweverAddressEnds(t *testing.T) {
 	} {
 		s := afterLateNaming(t).Press(keys...)
 		s.Assert(strings.Contains(s.Screen(), "Where do the words of"), "%s asks nothing", name)
-		wantAssigners(s.Press("down", "down", "enter"), "Mai Văn Khách", "Mai Văn Khách")
+		wantAssigners(s.Press("down", "down", "enter", "f7", "ctrl+y"), "Mai Văn Khách", "Mai Văn Khách")
 		storytest.WantText(t, storytest.PlainText(paper.Conclusions(s.M())[0]), "thực chất", "Làm ngay", "!Chủ trì mời")
 	}
 }
@@ -97,7 +97,7 @@ func TestDirections_QuestionReturnsAfterKill(t *testing.T) {
 	t.Parallel()
 	s := afterLateNaming(t).Press("f4")
 	s.Restart()
-	wantAssigners(s.Press("down", "down", "enter"), "Mai Văn Khách", "Mai Văn Khách")
+	wantAssigners(s.Press("down", "down", "enter", "f7", "ctrl+y"), "Mai Văn Khách", "Mai Văn Khách")
 }
 
 func TestDirections_MirroredQuestionQuotesNothing(t *testing.T) {
@@ -115,7 +115,8 @@ func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
 	address := meeting.NewItem{ID: "address", Name: "Phát biểu chỉ đạo", Part: meeting.Directing}
 	h.Record(h.M.InsertItemAfter(h.M.RunningItem(), address)...).Record(meeting.ItemBegun{Item: address.ID})
 
-	s := h.Open().Press("f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4").Sign("-")
+	s := h.Open().Press("f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
+	s.Press("ctrl+y").Sign("-")
 	left := slice.Map(s.M().Directives, func(d *meeting.Directive) string { return d.Text })
 	s.Assert(slices.Equal(left, []string{"Nộp báo cáo", "Làm ngay."}), "the actions are %q", left)
 }
@@ -123,7 +124,7 @@ func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
 func TestDirections_MinusKeepsPraiseInMinutes(t *testing.T) {
 	t.Parallel()
 	s := atDirections(t, "").Press("f4", "khach", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
-	s.Want(text.DirectionUnmarkHint[lang.English])
+	s.Press("ctrl+y").Want(text.DirectionUnmarkHint[lang.English])
 	wantAssigners(s.Sign("-"), "Mai Văn Khách")
 	wantPrinted(t, s, "phát biểu chỉ đạo: Biểu dương Cụm. Làm ngay.")
 	storytest.WantText(t, storytest.PlainText(paper.Conclusions(s.M())[0]), "Biểu dương Cụm.")
@@ -152,12 +153,12 @@ func TestDirections_WrongSpeakerIsUndone(t *testing.T) {
 		s.Assert(presses < 3, "undo does not remove the speaker")
 		s.Press("ctrl+z")
 	}
-	wantAssigners(s.Press("f4", "khach", "enter", "Cần nhân rộng các điển hình.", "f4"), "Mai Văn Khách")
+	wantAssigners(s.Press("f4", "khach", "enter", "Cần nhân rộng các điển hình.", "f4", "ctrl+y"), "Mai Văn Khách")
 }
 
 func TestDirections_LeaveOutActionUnderAnotherItem(t *testing.T) {
 	t.Parallel()
-	s := atDirections(t, "Mai Văn Khách").Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4")
+	s := atDirections(t, "Mai Văn Khách").Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4", "ctrl+y")
 	storytest.PressNextUntil(s, "Start item 2")
 	s.Press("f4").Choose(text.DirectiveAdd).Press("Đặt phòng họp.", "f4")
 	wantAssigners(s, "Mai Văn Khách", "")
@@ -165,7 +166,7 @@ func TestDirections_LeaveOutActionUnderAnotherItem(t *testing.T) {
 
 func TestDirections_KeepSpeakerIfPraiseBecomesText(t *testing.T) {
 	t.Parallel()
-	s := atDirections(t, "").Press("f4", "khach", "enter", "Biểu dương kết quả của Cụm.", "f4")
+	s := atDirections(t, "").Press("f4", "khach", "enter", "Biểu dương kết quả của Cụm.", "f4", "ctrl+y")
 	s.Choose(text.ItemNote).Press("ctrl+f", "dương kết", "esc", "ctrl+e", "ordinary text", "enter", "esc")
 	wantAssigners(s)
 	wantPrinted(t, s, "Dự và chỉ đạo: Mai Văn Khách", "phát biểu chỉ đạo", "Thứ trưởng (để báo cáo)")
@@ -179,7 +180,7 @@ func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
 	for presses := 0; presses < 3 && fromForm.App.Controls().Dialog() == nil; presses++ {
 		fromForm.Press("f4")
 	}
-	typed := atDirections(t, "Mai Văn Khách").Press("f4", "enter", direction, "f4")
+	typed := atDirections(t, "Mai Văn Khách").Press("f4", "enter", direction, "f4", "ctrl+y")
 
 	for _, s := range []*story.Story{typed, fromForm.Press("ctrl+s")} {
 		wantAssigners(s, "Mai Văn Khách")

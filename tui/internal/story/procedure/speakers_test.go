@@ -195,6 +195,6 @@ func TestSpeaker_AmbiguousSearchWaits(t *testing.T) {
 	s.Want("“van”")
 	s.Assert(s.ItemText(0) == "Ưu tiên việc tồn đọng.", "the minutes have %q", s.ItemText(0))
 
-	s.Press("f4", "ctrl+u", "khach", "enter", "f4", "down", "down", "enter")
+	s.Press("f4", "ctrl+u", "khach", "enter", "f4", "down", "down", "enter", "ctrl+y")
 	wantAssigners(s, "Mai Văn Khách")
 }

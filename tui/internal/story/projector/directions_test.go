@@ -6,12 +6,10 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
-	"thuky/tui/internal/text"
 )
 
 const (
@@ -47,7 +45,7 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	s.WaitMinutes(3)
 	m := s.Press("f4").M()
 	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])
-	s.Assert(slices.Equal(directionTexts(s), []string{praise, direction}), "recorded %q", directionTexts(s))
+	s.Assert(len(m.Directives) == 0, "%q are tracked unasked", directionTexts(s))
 
 	said := " phát biểu chỉ đạo: " + praise + " " + direction
 	storytest.WantDocument(t, []paper.Document{paper.Minutes(m)}, "Mai Văn Tý"+said)
@@ -59,13 +57,12 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	s.Press("ctrl+d").WantRoomOnTop("text", praise, direction)
 }
 
-func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
+func TestDirections_AreFollowedUpIfChosen(t *testing.T) {
 	t.Parallel()
 	const reply = "Chủ trì xin tiếp thu."
 	s := story.Open(t, beforeAddress()).Press("f4", "down", "enter")
-	s.Press("Văn phòng Bộ trồng cây.", "enter", praise, "ctrl+e")
-	s.ChooseRow(text.LineUnmark[lang.Vietnamese])
-	s.Press("f4", reply, "esc").WantMinutes(praise + " " + reply)
+	s.Press("Văn phòng Bộ trồng cây.", "enter", praise, "f4", "ctrl+e", "down", "space", "enter")
+	s.Press(reply, "esc").WantMinutes(praise + " " + reply)
 	m := s.M()
 	wantDirections(t, m, "trồng cây", praise)
 	s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.Conclusions(m)[0]), reply), "the reply is a direction")
@@ -88,7 +85,7 @@ func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
 		{"esc", story.Show(ui.DecisionsScreen), "left"},
 	} {
 		s := story.Open(t, beforeAddress()).Press("f4", "down", "enter").Press(keys...)
-		s.Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
+		s.Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4", "ctrl+y")
 		s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "%v recorded %q", keys, directionTexts(s))
 		wantDirections(t, s.M(), "Đề nghị:", "Một", "Hai")
 	}
@@ -126,6 +123,7 @@ func TestDirections_HalfTypedOneSurvivesRestart(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, beforeAddress()).Press("f4", "down", "enter", "// zqx", "enter", direction)
 	s.Restart()
+	s.Press("f4", "ctrl+y")
 	s.Assert(slices.Equal(directionTexts(s), []string{direction}), "recorded %q", directionTexts(s))
 }
 
@@ -133,12 +131,14 @@ func TestDirections_TypedOnesFollowPreparedOnes(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, beforeAddress(praise)).Press("f4", "down", "enter", "f4", "f4", direction, "f4")
 	wantDirections(t, s.M(), praise, direction)
+	wantDirections(t, s.Press("ctrl+y").M(), praise, direction)
+	s.Assert(slices.Equal(directionTexts(s), []string{praise, direction}), "recorded %q", directionTexts(s))
 }
 
 func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	t.Parallel()
 	closed := append(beforeAddress(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
-	s := story.Open(t, closed).Press("f4", "down", "enter", direction, "f4")
+	s := story.Open(t, closed).Press("f4", "down", "enter", direction, "f4", "ctrl+y")
 	m := s.M()
 	s.Assert(len(m.Directives) == 1 && paper.Directions(m) == nil, "the slide has %v", paper.Directions(m))
 	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {
@@ -160,7 +160,8 @@ func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	})
 	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Đặng Văn Mẫu" })
 	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter")
-	s.Press("end").WantStrip("Cứ gõ: mỗi đoạn là một ý kiến")
+	s.Press("end").WantStrip("Cứ gõ: mỗi ý kiến chỉ đạo một đoạn")
 	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "esc").WantNot("mới thi đua", "điển hình")
+	s.Press("f7", "ctrl+y")
 	s.Assert(len(s.M().Directives) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Directives)
 }

@@ -77,7 +77,7 @@ func moveWithResult(s *story.Story, motion, result string) {
 
 func TestItemLine_RecordsAbsenceAndStillPrints(t *testing.T) {
 	for heading, line := range map[string]string{
-		"Apologies": "Apologies: Gus Pike", "Establishment of Quorum": "Absent: Gus Pike",
+		"Apologies": "Apologies: Gus Pike", "Roll call": "Absent: Gus Pike",
 	} {
 		m := typeUnderHeading(t, heading, line).M()
 
@@ -89,7 +89,7 @@ func TestItemLine_RecordsAbsenceAndStillPrints(t *testing.T) {
 
 func TestItemLine_WarnsOnceRecordDiffers(t *testing.T) {
 	lines := []string{"Apologies: Alma Reed", "Next meeting: 3 March 2021"}
-	board := storytest.Sitting{T: t, M: typeUnderHeading(t, "Kites", lines...).M()}
+	board := storytest.Sitting{T: t, M: typeUnderHeading(t, "Apologies", lines...).M()}
 	m := board.Copy().Record(storytest.MarkPresent(1),
 		meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-04-07"}}).M
 
@@ -115,14 +115,14 @@ func TestItemLine_UnlistedNameAddsNoMember(t *testing.T) {
 }
 
 func TestItemLine_CountsOnceGivenListedName(t *testing.T) {
-	s := typeUnderHeading(t, "Kites", "Apologies: Cllr Frost")
+	s := typeUnderHeading(t, "Apologies", "Apologies: Cllr Frost")
 	typeOverLine(s, "Cllr Frost", "Apologies: Hana Frost")
 
 	s.Assert(addedMembers(s) == "" && s.M().Present() == boardSize-1, "%d are present", s.M().Present())
 }
 
 func TestPresentLine_AddsMemberWhoCanVote(t *testing.T) {
-	s := typeUnderHeading(t, "Attendance", "Present: Alma Reed, Ivy Stone")
+	s := typeUnderHeading(t, "Attendance", "Present: Alma Reed, Ivy Stone").Press("f2", "enter")
 	moveWithResult(s, "To buy kites", "13 0 0")
 
 	s.Assert(addedMembers(s) == "Ivy Stone" && s.M().Rounds[0].Carried(), "thirteen votes were not accepted")
@@ -136,8 +136,8 @@ func TestPresentLine_EditAddsNoMemberTwice(t *testing.T) {
 		{"Ivy Stone", "Ivy Stone, Mabel Stone", "Ivy Stone, Mabel Stone"},
 		{"Hana Frost", "Cllr Frost", ""},
 	} {
-		s := typeUnderItem(board, 2, "Present: "+c.typed).Press("up", "end")
-		s.Press(slices.Repeat([]string{"backspace"}, len(c.typed))...).Press(c.edited, "esc")
+		s := typeUnderItem(board, 2, "Present: "+c.typed).Press("f7", "ctrl+y", "esc", "up", "end")
+		s.Press(slices.Repeat([]string{"backspace"}, len(c.typed))...).Press(c.edited, "esc", "f7", "ctrl+y")
 
 		s.Assert(addedMembers(s) == c.added, "%+v adds %q", c, addedMembers(s))
 	}
@@ -192,17 +192,13 @@ func TestItemLines_PrintOnceAndInOrder(t *testing.T) {
 			return !slices.Contains(lines, line)
 		})
 		s.Assert(slices.Equal(printed, lines), "seed %d: typed %q, printed %q", seed, lines, printed)
-		want := ""
-		if slices.Contains(lines, newcomer) && item <= 2 { // under a later item, it may be a committee's roll
-			want = "Ivy Stone"
-		}
-		s.Assert(addedMembers(s) == want, "seed %d: %q adds %q", seed, lines, addedMembers(s))
+		s.Assert(addedMembers(s) == "", "seed %d: %q adds %q unasked", seed, lines, addedMembers(s))
 	}
 }
 
 func TestItemLines_GiveWayInMinutesSignedWithoutText(t *testing.T) {
 	lines := []string{"Apologies: Gus Pike", "Next meeting: 3 March 2021", "Next meeting: 7 April 2021"}
-	s := typeUnderHeading(t, "Kites", lines...)
+	s := typeUnderHeading(t, "Apologies", lines...)
 	closed := (&storytest.Sitting{T: t, M: s.M()}).Copy().Begin(3).Write(3, "It is in flower.")
 	closed.Record(meeting.Closed{Draft: true})
 

@@ -16,9 +16,9 @@ func TestRoll_OfVoteMarksNobodyAbsentUntilAccepted(t *testing.T) {
 	s.Want(text.RollOffer[lang.English])
 	s.Assert(s.M().Present() == boardSize, "a member is absent")
 
-	m := s.Press("f2", "enter", "esc").M()
+	m := s.Press("f2", "enter", "It passed.", "esc").M()
 	s.Assert(m.Present() == boardSize-1, "the accepted line marks nobody")
-	storytest.WantText(t, textUnderItem(m, 2), "Absent: Gus Pike")
+	storytest.WantText(t, textUnderItem(m, 2), "Absent: Gus Pike", "It passed.")
 }
 
 func TestRoll_OfVoteKeepsMemberWhoLeft(t *testing.T) {
@@ -37,15 +37,15 @@ func TestRoll_MirroredStripSaysThatAttendanceIsUnchanged(t *testing.T) {
 	s.Assert(s.Press("f2", "enter", "esc").M().Present() == boardSize-1, "the line cannot be accepted")
 }
 
-func TestRoll_CountsWhereItIsTheMeetings(t *testing.T) {
-	for heading, lines := range map[string][]string{
-		"Footbridge":         {"It is rotten.", "Apologies: Gus Pike"},
-		"Kites":              {"Absent: Gus Pike"},
-		"Establish a quorum": {"The roll was called.", "Absent: Gus Pike"},
-		"Members present":    {"Most came.", "Absent: Gus Pike"},
-		"Kiểm diện":          {"Tổng số: 12", "Vắng: Gus Pike"},
+func TestRoll_AbsenceCountsAtOnceOnlyUnderItemForAttendance(t *testing.T) {
+	for heading, counts := range map[string]bool{
+		"Apologies": true, "Roll call": true, "Footbridge": false, "Members present": false, "Kiểm diện": false,
 	} {
-		s := typeUnderHeading(t, heading, lines...).Press("esc")
+		s := typeUnderHeading(t, heading, "Most came.", "Absent: Gus Pike").Press("esc")
+		s.Assert((s.M().Present() < boardSize) == counts, "under %q, %d are present", heading, s.M().Present())
+		if !counts {
+			s.Press("f8", "ctrl+y")
+		}
 		s.Assert(s.M().Present() == boardSize-1, "under %q, nobody is away", heading)
 	}
 }
@@ -68,6 +68,6 @@ func TestRoll_WholeListAddsNewMember(t *testing.T) {
 
 	s := typeUnderItem(board, 2)
 	s.Type("Present:\n- Ivy Stone\n" + strings.Join(names, "\n") + "\n\n")
-	s.Press("esc")
+	s.Press("esc", "f8", "ctrl+y")
 	s.Assert(addedMembers(s) == "Ivy Stone" && s.M().Present() == boardSize+1, "the roll adds %q", addedMembers(s))
 }

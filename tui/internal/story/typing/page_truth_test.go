@@ -24,7 +24,7 @@ func TestPage_SubjectInTitleGivesNoDate(t *testing.T) {
 	for line, isDated := range map[string]bool{
 		"V/v rút kinh nghiệm ngày 20/11":                false,
 		"Ngày 20/11/2020":                               true,
-		"Họp ngày 20/11/2020 theo hình thức trực tuyến": true,
+		"Họp ngày 20/11/2020 theo hình thức trực tuyến": false,
 	} {
 		s := storytest.TypeOnEmptyPage(t, lang.Vietnamese, "BIÊN BẢN HỌP TỔ TOÁN", "Lịch giữ như cũ.")
 		m := storytest.LastMeeting(s.Press("ctrl+f", "TỔ TOÁN", "esc", "end", "enter", line, "down", "esc"))

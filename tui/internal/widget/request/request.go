@@ -50,7 +50,7 @@ type Call func()
 // ForwardKey is a request to handle a key again after the dialog that received
 // it has closed, because the key was meant for the screen or dialog beneath.
 type ForwardKey struct {
-	Key tea.KeyPressMsg
+	Key tea.Msg // a key press, or a paste
 
 	// FollowsIgnoredEnter is true if the dialog ignored an earlier Enter, which may
 	// have been meant for the screen too.

@@ -41,6 +41,9 @@ func editorErrands(t *testing.T) []scenario {
 	}
 	ownPhrase := meeting.PhrasesSet{Phrases: phrase.Set{"minutes.came": "Đầu giờ có {số} đơn vị."}}
 
+	directing := storytest.AtItemOfType(meeting.Directing, "Chỉ đạo")
+	address := pressing("f4", "f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
+
 	page := storytest.ClosedPage()
 	page = page[:len(page)-1]
 	closeSession := inTurn(pressing("# Pay", "enter"), searchingMenu(text.ClosedSessionName), pressing("f4"))
@@ -68,6 +71,8 @@ func editorErrands(t *testing.T) []scenario {
 		errand("editorpane.OfferToTidyPunctuation", storytest.AtReport(), pressing("đ/c Mận đề nghị rà soát"),
 			giving(text.TidyName)),
 		errand("editorpane.OfferOwners", unowned, reachOwners),
+		errand("questions.Choose", directing, address),
+		errand("questions.chooseSome", directing, address, pressing("ctrl+e")),
 		errand("notes.AskIfCutShort", committee, pressing("// he is away"), restarting),
 		errand("editorpane.askWhereAddressBegins", storytest.AtItemOfType(meeting.Directing, "Chỉ đạo"),
 			pressing("f4", "Chủ trì mời.", "enter", "f4", "Tạ Văn Quý", "enter", "Làm ngay.", "f4")),

@@ -203,7 +203,7 @@ func (s Secrets) isPublicEvent(step Step) bool {
 	case Revised, ChangeExplained, BusinessPlaced, ProgrammeSet, ParagraphsAnswered: // they may concern anything
 		return false
 	}
-	for field := range idFields(step.Body) {
+	for _, field := range idFields(step.Body) {
 		if s.ids[FieldID(step.Body, field)] {
 			return false
 		}

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"bytes"
 	"cmp"
 	"embed"
 	"fmt"
@@ -440,9 +441,10 @@ var standardRules = sync.OnceValue(func() (all [][]Profile) {
 	return all
 })
 
-// mustDecodeTOML decodes an embedded file. It panics if the file is invalid.
+// mustDecodeTOML decodes an embedded file. It panics if the file is invalid, or has a key that
+// no field takes. A field that is renamed therefore needs a tag with its key.
 func mustDecodeTOML(text []byte, into any) {
-	if err := toml.Unmarshal(text, into); err != nil {
+	if err := toml.NewDecoder(bytes.NewReader(text)).DisallowUnknownFields().Decode(into); err != nil {
 		panic(err)
 	}
 }

@@ -114,7 +114,7 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 
 	ballots := plainEntries().ballots()
 	ballots = ballots[:slices.IndexFunc(ballots, func(b meeting.Body) bool {
-		return meeting.FieldID(b, "Title") == story.GovernmentAward
+		return meeting.FieldID(b, meeting.TitleField) == story.GovernmentAward
 	})]
 	heads := meeting.Heads{ID: "heads", Year: 2021, Head: meeting.Person{Name: "Nia Next"}, Number: "77/QĐ"}
 	return [][]meeting.Body{

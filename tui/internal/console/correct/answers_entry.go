@@ -100,26 +100,27 @@ func (a *answers) addStrike(i int) {
 // addCorrection adds the answer that leads to the form that made entry i.
 func (a *answers) addCorrection(i int) {
 	body := a.draft.Entries[i].Body
-	if round := meeting.FieldID(body, "Round"); round != "" && a.Meeting.Round(round) == nil { // it is not saved yet
+	// The vote may not be saved yet.
+	if round := meeting.FieldID(body, meeting.RoundField); round != "" && a.Meeting.Round(round) == nil {
 		return
 	}
 
-	id := meeting.FieldID(body, "ID")
+	id := meeting.FieldID(body, meeting.IDField)
 	after := visit{when: func(d *revise.Draft) { d.GoAfter(i) }, screen: screenOf(body), row: id}
 	ask := func(s ui.Subject) { a.addRequest(a.T(text.CorrectThis.Label), ui.Correct{Subject: s}) }
 
 	switch revise.RouteOf(body) {
 	case revise.NoForm:
 	case revise.ShowPaper:
-		r := a.Meeting.Round(meeting.FieldID(body, "Round"))
+		r := a.Meeting.Round(meeting.FieldID(body, meeting.RoundField))
 		mended, _ := body.(meeting.PaperMended)
 		a.add(text.CorrectThis.Label, showPaper(r, cmp.Or(mended.Paper, slices.Index(paperEntries(a.draft, r), i)+1)))
 	case revise.AskAboutMeeting:
 		ask(ui.Subject{})
 	case revise.AskAboutNominee:
-		ask(ui.Subject{ID: id, Title: meeting.FieldID(body, "Title")})
+		ask(ui.Subject{ID: id, Title: meeting.FieldID(body, meeting.TitleField)})
 	case revise.AskAboutSubject:
-		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(body, "Round"), id)})
+		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(body, meeting.RoundField), id)})
 	case revise.EditRow:
 		after.opens = ui.RowForm
 		a.add(text.CorrectThis.Label, after.start)
@@ -173,7 +174,8 @@ func (a *answers) retype(i int) visit {
 		}
 	default:
 		v.stays = true
-		v.row = cmp.Or(meeting.FieldID(b, "Nominee"), meeting.FieldID(b, "Unit"), meeting.FieldID(b, "Speech"))
+		v.row = cmp.Or(meeting.FieldID(b, meeting.NomineeField), meeting.FieldID(b, meeting.UnitField),
+			meeting.FieldID(b, meeting.SpeechField))
 	}
 	return v
 }
@@ -186,7 +188,7 @@ var screensByEventGroup = []int{
 
 // screenOf returns the screen on which an event such as b is entered.
 func screenOf(b meeting.Body) ui.GoTo {
-	to := ui.GoTo{Round: meeting.FieldID(b, "Round"), Title: meeting.FieldID(b, "Title")}
+	to := ui.GoTo{Round: meeting.FieldID(b, meeting.RoundField), Title: meeting.FieldID(b, meeting.TitleField)}
 	to.Screen = screensByEventGroup[max(0, text.EventGroupIndex(b.Kind()))]
 	switch b.(type) {
 	case meeting.PledgeSigned, meeting.PledgeStruck:

@@ -46,10 +46,10 @@ func nomineeByID(m *meeting.Meeting, title, id meeting.ID) *meeting.Nominee {
 	return cmp.Or(found, &meeting.Nominee{})
 }
 
-// stringField returns the value of the named field of the event payload b, or
+// stringField returns the value of the given field of the event payload b, or
 // "" if b has no such string field.
-func stringField(b meeting.Body, field string) string {
-	if v := reflect.ValueOf(b).FieldByName(field); v.Kind() == reflect.String {
+func stringField(b meeting.Body, f meeting.Field) string {
+	if v := f.In(reflect.ValueOf(b)); v.Kind() == reflect.String {
 		return v.String()
 	}
 	return ""
@@ -58,24 +58,24 @@ func stringField(b meeting.Body, field string) string {
 // subjectFields lists the payload fields that can hold the ID of an event's
 // subject, in order of preference, each with a function that returns its name.
 var subjectFields = []struct {
-	field  string
+	field  meeting.Field
 	nameOf func(describer, meeting.ID) string
 }{
-	{"Item", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Item(id)).Name }},
-	{"Speech", func(d describer, id meeting.ID) string { return speechByID(d.m, id).Speaker }},
-	{"Round", describer.roundName},
-	{"Title", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Title(id)).Name }},
-	{"Decision", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Decision(id)).Text }},
-	{"Directive", func(d describer, id meeting.ID) string { return directiveByID(d.m, id).Text }},
-	{"Guest", func(d describer, id meeting.ID) string { return guestByID(d.m, id).Person.String() }},
-	{"Unit", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Unit(id)).Name }},
+	{meeting.ItemField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Item(id)).Name }},
+	{meeting.SpeechField, func(d describer, id meeting.ID) string { return speechByID(d.m, id).Speaker }},
+	{meeting.RoundField, describer.roundName},
+	{meeting.TitleField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Title(id)).Name }},
+	{meeting.DecisionField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Decision(id)).Text }},
+	{meeting.DirectiveField, func(d describer, id meeting.ID) string { return directiveByID(d.m, id).Text }},
+	{meeting.GuestField, func(d describer, id meeting.ID) string { return guestByID(d.m, id).Person.String() }},
+	{meeting.UnitField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Unit(id)).Name }},
 }
 
 // defaultSubject returns the subject of the event payload b, found by
 // reflection: its Name or Text field, or else the name of the thing that one of
 // [subjectFields] refers to. It returns "" if b has none of these.
 func (d describer) defaultSubject(b meeting.Body) string {
-	if created := cmp.Or(stringField(b, "Name"), stringField(b, "Text")); created != "" {
+	if created := cmp.Or(stringField(b, "name"), stringField(b, "text")); created != "" {
 		return created
 	}
 	for _, ref := range subjectFields {

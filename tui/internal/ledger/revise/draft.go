@@ -147,7 +147,7 @@ func (d *Draft) GoToEnd() {
 // GoToEndOf puts the cursor at the last moment at which the given agenda item was running.
 func (d *Draft) GoToEndOf(item meeting.ID) {
 	begun := d.Last(func(e meeting.Entry) bool {
-		return Is[meeting.ItemBegun](e) && meeting.FieldID(e.Body, "Item") == item
+		return Is[meeting.ItemBegun](e) && meeting.FieldID(e.Body, meeting.ItemField) == item
 	})
 	d.GoToEnd()
 	for i := d.end() - 1; begun >= 0 && i > begun; i-- {

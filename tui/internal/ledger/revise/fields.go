@@ -8,9 +8,15 @@ import (
 
 // This file reads and changes the fields that event payloads have in common.
 
-// visitValues calls visit with v and with each exported value within it. field is the name
-// of the innermost struct field that holds the value.
-func visitValues(v reflect.Value, field string, visit func(field string, v reflect.Value)) {
+// These fields describe a person.
+const (
+	nameField   meeting.Field = "name"
+	officeField meeting.Field = "office"
+)
+
+// visitValues calls visit with v and with each exported value within it. field is
+// the innermost struct field that holds the value.
+func visitValues(v reflect.Value, field meeting.Field, visit func(field meeting.Field, v reflect.Value)) {
 	visit(field, v)
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -24,7 +30,7 @@ func visitValues(v reflect.Value, field string, visit func(field string, v refle
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if f := v.Type().Field(i); f.IsExported() {
-				visitValues(v.Field(i), f.Name, visit)
+				visitValues(v.Field(i), meeting.FieldOf(f), visit)
 			}
 		}
 	}
@@ -36,7 +42,7 @@ func Mentions(id meeting.ID) Match {
 		if Is[meeting.Revised](e) {
 			return false
 		}
-		visitValues(reflect.ValueOf(e.Body), "", func(_ string, v reflect.Value) {
+		visitValues(reflect.ValueOf(e.Body), "", func(_ meeting.Field, v reflect.Value) {
 			found = found || (v.Type() == reflect.TypeFor[meeting.ID]() && v.String() == string(id))
 		})
 		return found
@@ -44,7 +50,7 @@ func Mentions(id meeting.ID) Match {
 }
 
 // edited returns a deep copy of b in which edit has been able to set each value.
-func edited(b meeting.Body, edit func(field string, v reflect.Value)) meeting.Body {
+func edited(b meeting.Body, edit func(field meeting.Field, v reflect.Value)) meeting.Body {
 	raw, _ := meeting.EncodeBody(b) // DecodeBody fails if this did
 	fresh, err := meeting.DecodeBody(meeting.Event{Kind: b.Kind(), Body: raw})
 	if err != nil {
@@ -58,12 +64,12 @@ func edited(b meeting.Body, edit func(field string, v reflect.Value)) meeting.Bo
 
 // withID returns b with the given value in its ID field, if it has one.
 func withID(b meeting.Body, id meeting.ID) meeting.Body {
-	if meeting.FieldID(b, "ID") == "" || id == "" {
+	if meeting.FieldID(b, meeting.IDField) == "" || id == "" {
 		return b
 	}
 	v := reflect.New(reflect.TypeOf(b)).Elem()
 	v.Set(reflect.ValueOf(b))
-	v.FieldByName("ID").SetString(string(id))
+	meeting.IDField.In(v).SetString(string(id))
 	return v.Interface().(meeting.Body)
 }
 
@@ -88,7 +94,7 @@ func (d *Draft) ReplaceID(old, replacement meeting.ID) {
 		if !Mentions(old)(e) {
 			continue
 		}
-		d.Entries[i].Body = edited(e.Body, func(_ string, v reflect.Value) {
+		d.Entries[i].Body = edited(e.Body, func(_ meeting.Field, v reflect.Value) {
 			if id, ok := reflect.TypeAssert[meeting.ID](v); ok && id == old {
 				v.SetString(string(replacement))
 			}
@@ -100,7 +106,7 @@ func (d *Draft) ReplaceID(old, replacement meeting.ID) {
 func editAll[T any](entries []meeting.Entry, match Match, edit func(*T)) {
 	for i, e := range entries {
 		if match(e) {
-			entries[i].Body = edited(e.Body, func(_ string, v reflect.Value) {
+			entries[i].Body = edited(e.Body, func(_ meeting.Field, v reflect.Value) {
 				if v.Type() == reflect.TypeFor[T]() {
 					edit(v.Addr().Interface().(*T))
 				}

@@ -107,7 +107,7 @@ func (c officeChange) isLeftIn(m *meeting.Meeting, source rowKey) bool {
 
 // correctOffice makes the change c in every entry.
 func (d *Draft) correctOffice(c officeChange) {
-	correct := func(field string, v reflect.Value) {
+	correct := func(field meeting.Field, v reflect.Value) {
 		switch x := v.Addr().Interface().(type) {
 		case *meeting.Person:
 			x.Office = c.officeOf(x.Name, x.Office)

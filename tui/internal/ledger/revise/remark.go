@@ -18,7 +18,7 @@ func (d *Draft) Remarks() (remarks []Remark) {
 		if RouteOf(e.Body) != EnterAgain || !meeting.CanBeRevised(e.Body) {
 			continue
 		}
-		visitValues(reflect.ValueOf(e.Body), "", func(field string, v reflect.Value) {
+		visitValues(reflect.ValueOf(e.Body), "", func(field meeting.Field, v reflect.Value) {
 			if isRemark(e, field, v) {
 				remarks = append(remarks, Remark{i, v.String()})
 			}
@@ -30,25 +30,25 @@ func (d *Draft) Remarks() (remarks []Remark) {
 // Reword replaces the words of r.
 func (d *Draft) Reword(r Remark, words string) {
 	e := d.Entries[r.Entry]
-	d.Entries[r.Entry].Body = edited(e.Body, func(field string, v reflect.Value) {
+	d.Entries[r.Entry].Body = edited(e.Body, func(field meeting.Field, v reflect.Value) {
 		if isRemark(e, field, v) && v.String() == r.Words {
 			v.SetString(words)
 		}
 	})
 }
 
-// isRemark reports whether v, the value of the named field in e, is a remark.
-func isRemark(e meeting.Entry, field string, v reflect.Value) bool {
+// isRemark reports whether v, the value of the given field in e, is a remark.
+func isRemark(e meeting.Entry, field meeting.Field, v reflect.Value) bool {
 	if v.Type() != reflect.TypeFor[string]() || v.Len() == 0 {
 		return false
 	}
 
 	switch field {
-	case "Reason", "Excuse", "Nature", "Witnesses":
+	case "reason", "excuse", "nature", "witnesses":
 		return true
-	case "Who": // an item's presenter has the item's form
+	case "who": // an item's presenter has the item's form
 		return Is[meeting.ChairTaken](e) || Is[meeting.ChairPassed](e) || Is[meeting.PledgeWitnessNamed](e)
-	case "Name": // the holder of a proxy need not be on any list
+	case nameField: // the holder of a proxy need not be on any list
 		return Is[meeting.HoldingGiven](e)
 	}
 	return false

@@ -12,14 +12,14 @@ import (
 	"thuky/meeting"
 )
 
-// otherTextFields are the fields of event payloads whose text is not a person's name.
+// otherTextFields are the JSON keys in event payloads whose text is not a person's name.
 var otherTextFields = strings.Fields(`
-	Addressee Agency Attached Authority Called City Cluster Code Date Decider Deputy Directions Due Excuse
-	Field File Formerly Ground Group Head HeadOffice Honorific Instructions Kind Label LegalBasis Lines
-	MastheadText Member Nature Note Notice Now Number Offer Office Official Origin Outcome PageFooter PageHeader Phone
-	Place Pledge Position Problems Proposal ProposalDate ProposalNumber Purpose Question Reads Reason
-	Receiver Seat Signatory Source Spoiled Submitter Sum Superior Symbol Text Time Title Topic Until Value
-	Verb Was Words Old New Own Given Total Motion MeetingNoun DecidingBody Bracket
+	addressee agency attached authority called city cluster code date decider deputy directions due excuse field
+	file formerly ground group head head_office honorific instructions kind label legal_basis lines masthead_text
+	member nature note notice now number offer office official origin outcome page_footer page_header phone place
+	pledge position problems proposal proposal_date proposal_number purpose question reads reason receiver seat
+	signatory source spoiled submitter sum superior symbol text time title topic until value verb was words old
+	new own given total motion meeting_noun deciding_body bracket
 `)
 
 // Every version of every event has a stored record, so a new field cannot avoid this test.
@@ -28,9 +28,12 @@ func TestRename_KnowsEveryTextField(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no stored records: %v", err)
 	}
-	known, seen := slices.Concat(nameFields, peopleFields, otherTextFields), map[reflect.Type]bool{}
-	var check func(typ reflect.Type, field string)
-	check = func(typ reflect.Type, field string) {
+	known, seen := slices.Concat(nameFields, peopleFields), map[reflect.Type]bool{}
+	for _, key := range otherTextFields {
+		known = append(known, meeting.Field(key))
+	}
+	var check func(typ reflect.Type, field meeting.Field)
+	check = func(typ reflect.Type, field meeting.Field) {
 		kind := typ.Kind()
 		switch {
 		case typ == reflect.TypeFor[string]() && !slices.Contains(known, field):
@@ -41,8 +44,8 @@ func TestRename_KnowsEveryTextField(t *testing.T) {
 		case kind == reflect.Struct && !seen[typ]:
 			seen[typ] = true
 			for f := range typ.Fields() {
-				if f.IsExported() {
-					check(f.Type, f.Name)
+				if f.IsExported() && meeting.FieldOf(f) != "-" {
+					check(f.Type, meeting.FieldOf(f))
 				}
 			}
 		}

@@ -51,7 +51,7 @@ func (d *Draft) refitToVoters(r *meeting.Round) bool {
 // It never issues fewer than came back. It reports whether it changed the draft.
 func (d *Draft) refitPapersIssued(r *meeting.Round) bool {
 	i := d.Last(func(e meeting.Entry) bool {
-		return Is[meeting.PapersIssued](e) && meeting.FieldID(e.Body, "Round") == r.ID
+		return Is[meeting.PapersIssued](e) && meeting.FieldID(e.Body, meeting.RoundField) == r.ID
 	})
 	held, isAssumed := d.m.Round(r.ID), d.m.Footing(meeting.DefaultPapersIssued, r.ID) == meeting.OnlyProposed
 	if i < 0 || held == nil || !isAssumed || held.Voters() == r.Voters() {
@@ -71,7 +71,7 @@ func (d *Draft) refitPapersIssued(r *meeting.Round) bool {
 // changed the draft.
 func (d *Draft) refitHands(r *meeting.Round) bool {
 	i := d.Last(func(e meeting.Entry) bool {
-		return Is[meeting.TotalsEntered](e) && meeting.FieldID(e.Body, "Round") == r.ID
+		return Is[meeting.TotalsEntered](e) && meeting.FieldID(e.Body, meeting.RoundField) == r.ID
 	})
 	held := d.m.Round(r.ID)
 	wasComplete := held != nil && held.Totals != nil && held.Totals.Returned == held.Voters()
@@ -129,7 +129,7 @@ func (d *Draft) refitBallot(misfit *meeting.MisfitError, b meeting.RoundOpened) 
 	}
 	entries := slices.Clone(d.Entries)
 	for i, e := range entries {
-		if meeting.FieldID(e.Body, "Round") != b.ID {
+		if meeting.FieldID(e.Body, meeting.RoundField) != b.ID {
 			continue
 		}
 		moved := withLines(e.Body, from)

@@ -174,7 +174,9 @@ func TestEnter_RenamesOnlyCopiesOfTheSamePerson(t *testing.T) {
 		t.Run(title, func(t *testing.T) {
 			r := newRecord(t, meeting.GuestAdded{Guest: guest(c.guest, "Mayor")},
 				speech("s1", "ann", "Ann Ash"), speech("s2", "", c.guest+", Mayor"), speech("s3", "", "Ann Ash"))
-			d := r.correct(func(d *revise.Draft) { d.GoToDetailsOf(meeting.FieldID(c.change, "ID")) }, c.change)
+			d := r.correct(func(d *revise.Draft) {
+				d.GoToDetailsOf(meeting.FieldID(c.change, meeting.IDField))
+			}, c.change)
 			got := r.Speeches[0].Speaker + "; " + r.Speeches[1].Speaker + "; " + r.Speeches[2].Speaker
 			warnings := d.Renames[0].Warnings(lang.English, r.Meeting)
 			if got != c.want || (warnings != nil) != c.warns {

@@ -38,25 +38,25 @@ func (d *Draft) RewordPeople(reword func(string) string) (changed bool) {
 
 // eachPersonText returns a visitor for [visitValues] that calls visit with the texts of
 // [Draft.RewordPeople]. It passes over the listed names.
-func eachPersonText(listed map[string]bool, visit func(reflect.Value)) func(string, reflect.Value) {
+func eachPersonText(listed map[string]bool, visit func(reflect.Value)) func(meeting.Field, reflect.Value) {
 	visitUnlisted := func(v reflect.Value) {
 		if !listed[v.String()] {
 			visit(v)
 		}
 	}
 
-	return func(field string, v reflect.Value) {
+	return func(field meeting.Field, v reflect.Value) {
 		switch v.Type() {
 		case reflect.TypeFor[meeting.Person]():
-			if field != "Representative" {
-				visitUnlisted(v.FieldByName("Name"))
-				visit(v.FieldByName("Office"))
+			if field != "representative" {
+				visitUnlisted(nameField.In(v))
+				visit(officeField.In(v))
 			}
 		case reflect.TypeFor[meeting.Party](), reflect.TypeFor[meeting.NewRegistration](),
 			reflect.TypeFor[meeting.ProxyHolderPresenceMarked]():
-			visitUnlisted(v.FieldByName("Name"))
+			visitUnlisted(nameField.In(v))
 		case reflect.TypeFor[string]():
-			if slices.Contains(peopleFields, field) || field == "Position" {
+			if slices.Contains(peopleFields, field) || field == "position" {
 				visitUnlisted(v)
 			}
 		}

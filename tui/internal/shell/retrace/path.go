@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // DraftKey is the key of the draft that holds the [Path] to the open dialog.
@@ -97,10 +99,24 @@ func (in Input) Messages() []tea.Msg {
 
 // Decode returns the path in a draft, or nil if the draft is empty or damaged.
 func Decode(draft string) (p *Path) {
-	if json.Unmarshal([]byte(draft), &p) != nil {
+	if json.Unmarshal([]byte(draft), &p) != nil || p == nil {
 		return nil
 	}
+
+	p.Title = withoutTypeName(p.Title)
+	for i := range p.Legs {
+		p.Legs[i].Title = withoutTypeName(p.Legs[i].Title)
+	}
 	return p
+}
+
+// withoutTypeName returns dialog.OtherTitle if a stored title is the name of a Go type, such as
+// "*importer.Preview". It returns any other title unchanged.
+func withoutTypeName(title string) string {
+	if strings.HasPrefix(title, "*") && strings.Contains(title, ".") && !strings.Contains(title, " ") {
+		return dialog.OtherTitle
+	}
+	return title
 }
 
 // add appends in to the last leg, if there is one.

@@ -43,14 +43,17 @@ type target struct {
 // targetsOf returns the votes, elections and items of m that b changes. It leaves out the item
 // that an event begins or ends, which is always the next or the running one.
 func targetsOf(m *meeting.Meeting, b meeting.Body) (targets []target) {
-	ids := []meeting.ID{meeting.FieldID(b, "Round"), meeting.FieldID(b, "Title"), meeting.FieldID(b, "Item")}
+	ids := []meeting.ID{
+		meeting.FieldID(b, meeting.RoundField), meeting.FieldID(b, meeting.TitleField),
+		meeting.FieldID(b, meeting.ItemField),
+	}
 	switch b := b.(type) {
 	case meeting.ItemBegun, meeting.ItemFinished:
 		return nil
 	case meeting.ElectionsPostponed:
 		ids = b.Titles
 	case meeting.ItemChanged, meeting.TitleChanged:
-		ids = append(ids, meeting.FieldID(b, "ID"))
+		ids = append(ids, meeting.FieldID(b, meeting.IDField))
 	}
 	for _, id := range ids {
 		switch {

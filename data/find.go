@@ -42,7 +42,7 @@ func noUniqueMatchError(query string, matches []meeting.Summary) error {
 }
 
 // Fold reads the record of the meeting id and replays it.
-func Fold(from Source, id string) (*meeting.Meeting, error) {
+func Fold(from store.Source, id string) (*meeting.Meeting, error) {
 	events, err := from.Events(id)
 	if err != nil {
 		return nil, err
@@ -55,7 +55,7 @@ func Fold(from Source, id string) (*meeting.Meeting, error) {
 }
 
 // List returns a summary of every meeting, oldest first.
-func List(from Source) ([]meeting.Summary, error) {
+func List(from store.Source) ([]meeting.Summary, error) {
 	if known, ok := from.(summariser); ok {
 		return known.Summaries()
 	}
@@ -79,7 +79,7 @@ func List(from Source) ([]meeting.Summary, error) {
 
 // An overviewer is a Source that has a summary cache, such as a database file.
 type overviewer interface {
-	Source
+	store.Source
 	Overviews() ([]store.Overview, error)
 }
 
@@ -110,7 +110,7 @@ var yearPattern = lazy.Regexp(`^(19|20|21)\d\d$`)
 // ID, a year, or otherwise an ID prefix or a word of the title. An empty query
 // matches every meeting. The error is fault.ErrNoMeeting for no match, and
 // fault.ErrSeveral for more than one.
-func Find(from Source, query string) (string, error) {
+func Find(from store.Source, query string) (string, error) {
 	ids, err := from.IDs()
 	if err != nil {
 		return "", err

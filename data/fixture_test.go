@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/data/fixture"
+	"thuky/data/store"
 )
 
 var (
@@ -20,7 +21,7 @@ var (
 )
 
 // newStore opens a new database that is closed at the end of the test.
-func newStore(t testing.TB) *Store { return openAt(t, filepath.Join(t.TempDir(), "thuky.db")) }
+func newStore(t testing.TB) *store.Store { return openAt(t, filepath.Join(t.TempDir(), "thuky.db")) }
 
 const childVariable = fixture.ChildVariable
 

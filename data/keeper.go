@@ -5,6 +5,7 @@ import (
 
 	"thuky/data/backup"
 	"thuky/data/live"
+	"thuky/data/store"
 	"thuky/meeting"
 )
 
@@ -35,9 +36,9 @@ type Keeper interface {
 	Close() error
 
 	// Source returns the database for reading.
-	Source() Source
+	Source() store.Source
 	// File returns the file on this machine: the database or its local copy.
-	File() *Store
+	File() *store.Store
 }
 
 // OpenKeeper opens a database for the user interface. The path names either a
@@ -60,7 +61,7 @@ func OpenKeeper(path string) (Keeper, error) {
 // OpenSource opens a database for reading. The path names either a file or a
 // remote database; see [Place]. If a running program has the file open,
 // OpenSource gets a snapshot from that program, as live.OpenSource does.
-func OpenSource(path string) (Source, io.Closer, error) {
+func OpenSource(path string) (store.Source, io.Closer, error) {
 	switch storage, err := placeForAddress(path); {
 	case err != nil:
 		return nil, nil, err

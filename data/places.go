@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/data/fault"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -28,7 +29,7 @@ type Place struct {
 
 // A Shelf is a database that a command has opened to read and import records.
 type Shelf interface {
-	Source
+	store.Source
 	Import(id string, events []meeting.Event) error
 	io.Closer
 }

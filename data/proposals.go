@@ -11,19 +11,20 @@ import (
 	"thuky/data/fault"
 	"thuky/data/handover"
 	"thuky/data/regular"
+	"thuky/data/store"
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
 )
 
 // Proposed returns the awards proposed by all meetings in the given year, or in
 // every year if it is 0. It verifies each meeting record first. If one is
 // invalid, it skips that meeting and passes the error to onSkip.
-func Proposed(from Source, year int, onSkip func(error)) ([]paper.Proposed, error) {
+func Proposed(from store.Source, year int, onSkip func(error)) ([]awards.Proposed, error) {
 	ids, err := meetingIDsForYear(from, year)
 	if err != nil {
 		return nil, err
 	}
-	var proposals []paper.Proposed
+	var proposals []awards.Proposed
 	for _, id := range ids {
 		events, err := from.Events(id)
 		var record archive.Verified
@@ -41,7 +42,7 @@ func Proposed(from Source, year int, onSkip func(error)) ([]paper.Proposed, erro
 
 // meetingIDsForYear returns the IDs of the meetings held in the given year. If
 // the years cannot be found without reading every record, it returns all IDs.
-func meetingIDsForYear(from Source, year int) (ids []string, err error) {
+func meetingIDsForYear(from store.Source, year int) (ids []string, err error) {
 	lister, ok := from.(summariser)
 	if !ok || year == 0 {
 		return from.IDs()
@@ -58,7 +59,7 @@ func meetingIDsForYear(from Source, year int) (ids []string, err error) {
 // ProposedIn returns the award proposals in the archives and handover files in
 // folder and its subfolders. It treats year and onSkip as [Proposed] does. Of
 // several copies of a record, it uses the longest.
-func ProposedIn(folder string, year int, onSkip func(error)) ([]paper.Proposed, error) {
+func ProposedIn(folder string, year int, onSkip func(error)) ([]awards.Proposed, error) {
 	type verifiedCopy struct {
 		archive.Archive
 		record archive.Verified
@@ -98,19 +99,19 @@ func ProposedIn(folder string, year int, onSkip func(error)) ([]paper.Proposed, 
 		return nil
 	})
 
-	var proposals []paper.Proposed
+	var proposals []awards.Proposed
 	for _, a := range records {
 		proposals = append(proposals, proposalsInYear(a.record, year)...)
 	}
-	slices.SortStableFunc(proposals, func(a, b paper.Proposed) int { return cmp.Compare(a.Meeting, b.Meeting) })
+	slices.SortStableFunc(proposals, func(a, b awards.Proposed) int { return cmp.Compare(a.Meeting, b.Meeting) })
 	return proposals, err
 }
 
 // proposalsInYear returns the award proposals of a valid record. It returns nil
 // if year is not 0 and the meeting is in another year.
-func proposalsInYear(record archive.Verified, year int) []paper.Proposed {
+func proposalsInYear(record archive.Verified, year int) []awards.Proposed {
 	if year != 0 && record.Meeting.Info.Year != year {
 		return nil
 	}
-	return paper.ProposedBy(record.ID, record.Meeting)
+	return awards.ProposedBy(record.ID, record.Meeting)
 }

@@ -8,7 +8,8 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
+	"thuky/meeting/paper/document"
 )
 
 func TestSummary_MarksRunningMeeting(t *testing.T) {
@@ -17,7 +18,7 @@ func TestSummary_MarksRunningMeeting(t *testing.T) {
 	closed := slices.IndexFunc(events, func(e meeting.Event) bool { return strings.HasPrefix(e.Kind, "adjourned/") })
 	m, err := meeting.Fold(events[:closed])
 	must(t, err)
-	table := paper.Summary(lang.English, paper.ProposedBy(demo.ID, m)).Body[0].(paper.Table)
+	table := awards.Summary(lang.English, awards.ProposedBy(demo.ID, m)).Body[0].(document.Table)
 	if row := table.Rows[0]; !slices.Contains(row, "Demo; Meeting still running") {
 		t.Errorf("the first row is %q", row)
 	}

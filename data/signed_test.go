@@ -13,6 +13,7 @@ import (
 	"thuky/data/backup"
 	"thuky/data/demo"
 	"thuky/data/fixture"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -25,7 +26,7 @@ type signingFixture struct {
 	m      *meeting.Meeting
 }
 
-func newSigningFixture(t *testing.T, store *Store) *signingFixture {
+func newSigningFixture(t *testing.T, store *store.Store) *signingFixture {
 	t.Helper()
 	events, err := demo.Finished()
 	must(t, err)

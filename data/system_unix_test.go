@@ -16,6 +16,7 @@ import (
 	"thuky/data/export"
 	"thuky/data/fault"
 	"thuky/data/fixture"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -35,7 +36,7 @@ var openingKinds = map[string]error{
 // printOpenResults opens a database for writing and then for reading, and
 // prints each result.
 func printOpenResults(args []string) error {
-	for _, open := range []func(string) (*Store, error){Open, OpenReadOnly} {
+	for _, open := range []func(string) (*store.Store, error){Open, OpenReadOnly} {
 		s, err := open(args[0])
 		result := "opened"
 		if err != nil {

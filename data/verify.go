@@ -5,6 +5,7 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/fault"
+	"thuky/data/store"
 )
 
 // VerifyIn verifies the meeting that [Find] returns for query, or every meeting
@@ -15,10 +16,10 @@ import (
 // If one of bbolt's meta pages is unreadable, the database may have lost its
 // last event. VerifyIn then reports the valid records and returns
 // fault.ErrDamaged.
-func VerifyIn(from Source, query string, report func(archive.Verified) error) error {
+func VerifyIn(from store.Source, query string, report func(archive.Verified) error) error {
 	err := verifyMatching(from, query, report)
 	foundNone := query == "" && errors.Is(err, fault.ErrNoMeeting)
-	if s, ok := from.(*Store); ok && (err == nil || foundNone) {
+	if s, ok := from.(*store.Store); ok && (err == nil || foundNone) {
 		for _, w := range s.Warnings() {
 			if errors.Is(w, fault.ErrMetaLost) {
 				return fault.Damaged(s.Path(), "%w", w)
@@ -30,7 +31,7 @@ func VerifyIn(from Source, query string, report func(archive.Verified) error) er
 
 // verifyMatching verifies the meetings that query selects, as VerifyIn does,
 // but does not check for an unreadable bbolt meta page.
-func verifyMatching(from Source, query string, report func(archive.Verified) error) error {
+func verifyMatching(from store.Source, query string, report func(archive.Verified) error) error {
 	ids, err := from.IDs()
 	if err != nil {
 		return err

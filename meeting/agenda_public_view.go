@@ -449,7 +449,7 @@ func (s Secrets) redactRewordedItemLists(v *Meeting) {
 // so when it was reworded. A consent vote may have been undone or corrected since.
 func (m *Meeting) listsAgendaItems(key EntryKey) bool {
 	isItsConsentVote := func(r *Round) bool {
-		return r.covered != nil && (key == DecisionsListingKey || slices.Contains(m.PassagesOn(r), key))
+		return r.covered != nil && (key == entrykey.DecisionsListing || slices.Contains(m.PassagesOn(r), key))
 	}
 	if key == entrykey.NotReached || slices.ContainsFunc(m.Rounds, isItsConsentVote) {
 		return true

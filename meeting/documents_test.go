@@ -5,6 +5,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
+	"thuky/meeting/paper/minutes"
 )
 
 // init lets the package's property tests build every document. It is in the
@@ -17,13 +19,13 @@ func init() {
 	}
 	meeting.DumpMinutes = func(m *meeting.Meeting) string { return fmt.Sprint(paper.Minutes(m)) }
 	meeting.DumpEntry = func(m *meeting.Meeting, key meeting.EntryKey) string {
-		if _, e := paper.FindEntry(paper.MinutesSections(m), key); e != nil {
+		if _, e := minutes.FindEntry(paper.MinutesSections(m), key); e != nil {
 			return fmt.Sprint(e.Printed)
 		}
 		return ""
 	}
 	meeting.DumpPapers = func(m *meeting.Meeting) map[string]string {
-		dumps := map[string]string{"summary": fmt.Sprint(paper.ProposedBy("id", m))}
+		dumps := map[string]string{"summary": fmt.Sprint(awards.ProposedBy("id", m))}
 		for _, k := range paper.Kinds() {
 			dumps[k.Name] = fmt.Sprint(k.Build(m))
 		}

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"thuky/meeting/entrykey"
 )
 
 // newWriteUp returns a harness whose meeting is written up a week after its day.
@@ -131,7 +133,7 @@ func init() {
 	goldenRecords["every-page-detail"] = func(r *harness) {
 		r.openPage()
 		r.do(MinutesEdited{
-			Entries:  []EntryEdit{{SignaturesKey, EntryWording{Omit: true}}},
+			Entries:  []EntryEdit{{entrykey.Signatures, EntryWording{Omit: true}}},
 			Headings: []HeadingEdit{{Item: "i1", Name: "Quỹ", Label: "24/117", Relabels: true}},
 			Details: []DetailLine{
 				{Key: PlaceDetail.Key("a"), Value: "Phòng 2"},

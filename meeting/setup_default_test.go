@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/meeting/entrykey"
 	"thuky/meeting/tally"
 )
 
@@ -110,9 +111,9 @@ func TestNextMeeting_InheritsTotalAndListOfDecisions(t *testing.T) {
 	for _, bodies := range [][]Body{next, Inheritance{Last: r.m}.AddTo([]Body{Created{setup}}, r.newID)} {
 		n := newHarness(t)
 		n.do(bodies...)
-		if !n.m.HasListedTotal() || n.m.SectionOf(DecisionsListingKey) != DecisionsSection {
+		if !n.m.HasListedTotal() || n.m.SectionOf(entrykey.DecisionsListing) != DecisionsSection {
 			t.Errorf("the next meeting has the total: %v, and the list in %q",
-				n.m.HasListedTotal(), n.m.SectionOf(DecisionsListingKey))
+				n.m.HasListedTotal(), n.m.SectionOf(entrykey.DecisionsListing))
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting/entrykey"
 	"thuky/meeting/phrase"
 )
 
@@ -70,9 +71,9 @@ func init() {
 	union := HouseStyle{MastheadText: []string{"ĐOÀN TNCS HỒ CHÍ MINH"}}
 	goldenRecords["every-masthead"] = func(r *harness) {
 		r.do(Created{defaultSetup()}, HouseStyleSet{union}, ItemBegun{"i1"}, MinutesEdited{Entries: []EntryEdit{
-			{MastheadKey, EntryWording{Omit: true}},
-			{PlaceDateKey, EntryWording{Lines: []string{"Mây Trắng, ngày 21 tháng 12 năm 2020"}}},
-			{RecipientsKey, EntryWording{Lines: []string{"Lưu: VP"}}},
+			{entrykey.Masthead, EntryWording{Omit: true}},
+			{entrykey.PlaceDate, EntryWording{Lines: []string{"Mây Trắng, ngày 21 tháng 12 năm 2020"}}},
+			{entrykey.Recipients, EntryWording{Lines: []string{"Lưu: VP"}}},
 		}}, Closed{})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return HouseStyleSet{union} })

@@ -23,6 +23,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestPDF_IsDatedByTheRecord(t *testing.T) {
@@ -73,17 +74,17 @@ func awkwardPDFDocuments(t *testing.T) []paper.Document {
 	for r := range rune(0x2800) {
 		characters = append(characters, r, ' ')
 	}
-	var everyFace []paper.Run
+	var everyFace []document.Run
 	for face := range 4 {
 		text := string(characters) + "\uf001 \ufb01 \ufeff \ufffc \ufffd"
-		everyFace = append(everyFace, paper.Run{Text: text, Bold: face&1 != 0, Italic: face&2 != 0})
+		everyFace = append(everyFace, document.Run{Text: text, Bold: face&1 != 0, Italic: face&2 != 0})
 	}
 	long, word := exporttest.LongMinutes(12), strings.Repeat("Ư", meeting.MaxText)
-	long.Heading, long.Body = word, append(long.Body, paper.Heading{Level: 1, Text: word})
+	long.Heading, long.Body = word, append(long.Body, document.Heading{Level: 1, Text: word})
 	documents := []paper.Document{
 		{},
 		long,
-		{Body: []paper.Block{paper.Paragraph{Runs: everyFace}}},
+		{Body: []document.Block{document.Paragraph{Runs: everyFace}}},
 		withPageText(exporttest.SampleMinutes()),
 		exporttest.DocumentFilledWith("☐ ☑ ☒ ₹ 😀 ທ່ານ 王 (a) <&> 100% endobj\nxref\n", 5),
 	}

@@ -20,6 +20,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // demoBallots returns the ballot papers for the demo's first award, with the
@@ -99,9 +100,9 @@ func TestBallots_FitTheirPrintedPages(t *testing.T) {
 				t.Fatal(err)
 			}
 			sheets := len(d.Body)
-			s, cut := d.Body[0].(paper.Sheet)
+			s, cut := d.Body[0].(document.Sheet)
 			if !cut {
-				s, sheets = paper.Sheet{Across: 1, Down: 1}, 1+countBlocks(d.Body, paper.Block(paper.Break{}))
+				s, sheets = document.Sheet{Across: 1, Down: 1}, 1+countBlocks(d.Body, document.Block(document.Break{}))
 			}
 			if len(book.Pages) != sheets {
 				t.Errorf("%s: %d pages for %d sheets", filepath.Base(path), len(book.Pages), sheets)
@@ -113,9 +114,9 @@ func TestBallots_FitTheirPrintedPages(t *testing.T) {
 	}
 }
 
-func countBlocks(blocks []paper.Block, wanted paper.Block) (n int) {
+func countBlocks(blocks []document.Block, wanted document.Block) (n int) {
 	for _, b := range blocks {
-		if _, table := b.(paper.Table); !table && reflect.DeepEqual(b, wanted) {
+		if _, table := b.(document.Table); !table && reflect.DeepEqual(b, wanted) {
 			n++
 		}
 	}
@@ -124,14 +125,14 @@ func countBlocks(blocks []paper.Block, wanted paper.Block) (n int) {
 
 // checkBallotGrid checks that every ballot paper on page has the same words in
 // the same positions, and that none is too close to an edge.
-func checkBallotGrid(t *testing.T, what string, page exporttest.PrintedPage, s paper.Sheet) {
+func checkBallotGrid(t *testing.T, what string, page exporttest.PrintedPage, s document.Sheet) {
 	t.Helper()
 	width, height := page.Width/float64(s.Across), page.Height/float64(s.Down)
 	ballots := map[[2]int][]exporttest.PrintedWord{}
 	for _, w := range page.Words {
 		i, j := int((w.XMin+w.XMax)/2/width), int((w.YMin+w.YMax)/2/height)
 		x, y := float64(i)*width, float64(j)*height
-		edge := layout.MMToPoints(paper.SheetEdge) - 1
+		edge := layout.MMToPoints(document.SheetEdge) - 1
 		if w.XMin < x+edge || w.XMax > x+width-edge || w.YMin < y+edge || w.YMax > y+height-edge {
 			t.Errorf("%s: %q runs over the edge of its paper", what, w.Text)
 		}
@@ -171,7 +172,7 @@ func checkBallotGrid(t *testing.T, what string, page exporttest.PrintedPage, s p
 func TestBallots_GridDependsOnCandidateCount(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int][2]int{1: {2, 2}, 8: {1, 2}} {
-		if s, ok := demoBallots(t, n, "").Body[0].(paper.Sheet); !ok || s.Across != want[0] || s.Down != want[1] {
+		if s, ok := demoBallots(t, n, "").Body[0].(document.Sheet); !ok || s.Across != want[0] || s.Down != want[1] {
 			t.Errorf("%d names: %d by %d", n, s.Across, s.Down)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 const accusation = "Cy was accused of taking the float."
@@ -65,9 +66,9 @@ func (c *complaint) typeUnder(item, passage meeting.ID, lines ...string) {
 	c.t.Helper()
 	key, read := meeting.TypedTextKey(passage), paper.MinutesSections(c.m)
 	s := read[slices.IndexFunc(read, func(s paper.Section) bool { return s.ID.AgendaItemID() == item })].State()
-	s.Entries = slices.DeleteFunc(s.Entries, func(e paper.EntryState) bool { return e.Key.IsTypedText() })
+	s.Entries = slices.DeleteFunc(s.Entries, func(e minutes.EntryState) bool { return e.Key.IsTypedText() })
 	if lines != nil {
-		s.Entries = append(s.Entries, paper.EntryState{Key: key, Lines: lines})
+		s.Entries = append(s.Entries, minutes.EntryState{Key: key, Lines: lines})
 	}
 	b, _ := paper.DiffMinutes(read, []paper.SectionState{s})
 	c.record(b)

@@ -11,6 +11,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // In testdata/pages/edited.jsonl, commit 14f32c23 reworded each passage that now has other words, and then
@@ -48,8 +49,8 @@ func wantEditsMatchRecord(t *testing.T, m *meeting.Meeting, count int) {
 	}
 
 	for _, key := range keys {
-		_, e := paper.FindEntry(sections, key)
-		if was := m.Wording(key).Was; !slices.Equal(e.GeneratedLines, was) || e.Warning != paper.NoWarning {
+		_, e := minutes.FindEntry(sections, key)
+		if was := m.Wording(key).Was; !slices.Equal(e.GeneratedLines, was) || e.Warning != minutes.NoWarning {
 			t.Errorf("%s has warning %d, and is generated as\n%q\nwant\n%q", key, e.Warning, e.GeneratedLines, was)
 		}
 	}
@@ -104,7 +105,7 @@ func TestEarlierWords_DoNotReturnAfterNewEdit(t *testing.T) {
 
 	var edit meeting.MinutesEdited
 	for _, key := range edited.EditedEntryKeys() {
-		_, e := paper.FindEntry(paper.MinutesSections(m), key)
+		_, e := minutes.FindEntry(paper.MinutesSections(m), key)
 		wording := meeting.EntryWording{Lines: []string{"Lời của thư ký."}, Was: e.GeneratedLines}
 		edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: wording})
 	}

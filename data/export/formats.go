@@ -16,6 +16,7 @@ import (
 	"thuky/data/internal/origin"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // formats lists the export formats. Each has a file extension, and a function
@@ -182,10 +183,10 @@ func XLSX(w io.Writer, d paper.Document) (err error) {
 //
 // If t is malformed, CSV returns [ErrColumns] or [ErrCells] and writes nothing.
 // Any other error comes from w.
-func CSV(w io.Writer, t paper.Table) error { return writeCSV(w, t, ',') }
+func CSV(w io.Writer, t document.Table) error { return writeCSV(w, t, ',') }
 
 // writeCSV is like CSV, but it uses the given field separator.
-func writeCSV(w io.Writer, t paper.Table, separator rune) (err error) {
+func writeCSV(w io.Writer, t document.Table, separator rune) (err error) {
 	defer prefixError("csv", &err)
 	return sheet.WriteCSV(w, t, separator)
 }

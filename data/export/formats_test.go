@@ -20,20 +20,20 @@ import (
 
 func TestDOCXAndMarkdown_RejectMalformedDocument(t *testing.T) {
 	t.Parallel()
-	two := []paper.Column{{Title: "a"}, {Title: "b"}}
+	two := []document.Column{{Title: "a"}, {Title: "b"}}
 	for _, c := range []struct {
-		block paper.Block
+		block document.Block
 		want  error
 	}{
 		{nil, export.ErrBlock},
-		{&paper.Heading{}, export.ErrBlock},
-		{paper.Table{}, export.ErrColumns},
-		{paper.Table{Columns: make([]paper.Column, 64)}, export.ErrColumns},
-		{paper.Table{Columns: two, Rows: [][]string{{"1", "2"}, {"1"}}}, export.ErrCells},
-		{paper.Table{Columns: two, Rows: [][]string{{"1", "2", "3"}}}, export.ErrCells},
+		{&document.Heading{}, export.ErrBlock},
+		{document.Table{}, export.ErrColumns},
+		{document.Table{Columns: make([]document.Column, 64)}, export.ErrColumns},
+		{document.Table{Columns: two, Rows: [][]string{{"1", "2"}, {"1"}}}, export.ErrCells},
+		{document.Table{Columns: two, Rows: [][]string{{"1", "2", "3"}}}, export.ErrCells},
 	} {
 		var b bytes.Buffer
-		d := paper.Document{Body: []paper.Block{c.block}}
+		d := paper.Document{Body: []document.Block{c.block}}
 		if err := export.DOCX(&b, d); !errors.Is(err, c.want) || b.Len() > 0 {
 			t.Errorf("DOCX of %T: %v, after %d bytes", c.block, err, b.Len())
 		}
@@ -60,8 +60,8 @@ func TestDOCXAndMarkdown_ReportWriteErrors(t *testing.T) {
 func TestTable_HeadingRowSpansColumns(t *testing.T) {
 	t.Parallel()
 	const heading = "Officers whose grade the committee decides"
-	d := paper.Document{File: "groups", Body: []paper.Block{paper.Table{
-		Columns:  []paper.Column{{Title: "No.", Width: 1}, {Title: "Name", Width: 2}, {Title: "Votes", Width: 9}},
+	d := paper.Document{File: "groups", Body: []document.Block{document.Table{
+		Columns:  []document.Column{{Title: "No.", Width: 1}, {Title: "Name", Width: 2}, {Title: "Votes", Width: 9}},
 		Rows:     [][]string{{"I", heading, ""}, {"1", "Ann", "5"}},
 		Headings: []int{0},
 	}}}
@@ -86,11 +86,12 @@ func TestTable_HeadingRowSpansColumns(t *testing.T) {
 
 func TestPartyMasthead_ReplacesTheStates(t *testing.T) {
 	d := paper.Document{
-		Party: true, Heading: "BIÊN BẢN", Subject: []string{"Họp chi bộ"}, Body: []paper.Block{paper.Text("Nội dung.")},
-		Letterhead: paper.Letterhead{Agency: "CHI BỘ 1", Number: "Số 05-BB/CB"},
-		Signatures: []paper.Signature{{Authority: "T/M CHI ỦY", Office: "BÍ THƯ", Name: "Lê A"}},
+		Party: true, Heading: "BIÊN BẢN", Subject: []string{"Họp chi bộ"},
+		Body:       []document.Block{document.Text("Nội dung.")},
+		Letterhead: document.Letterhead{Agency: "CHI BỘ 1", Number: "Số 05-BB/CB"},
+		Signatures: []document.Signature{{Authority: "T/M CHI ỦY", Office: "BÍ THƯ", Name: "Lê A"}},
 	}
-	want := "CHI BỘ 1\n*\n" + paper.PartyName + "\nSố 05-BB/CB\nBIÊN BẢN\nHọp chi bộ\n-----\nNội dung."
+	want := "CHI BỘ 1\n*\n" + document.PartyName + "\nSố 05-BB/CB\nBIÊN BẢN\nHọp chi bộ\n-----\nNội dung."
 	if got := export.Text(d); !strings.HasPrefix(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
@@ -104,8 +105,8 @@ func TestPartyMasthead_ReplacesTheStates(t *testing.T) {
 // its motion.
 func TestDataTables_KeepsIdenticalVotesSeparate(t *testing.T) {
 	t.Parallel()
-	answers := paper.Table{
-		Columns: []paper.Column{{Title: "Đơn vị"}, {Title: "Ý kiến"}}, Rows: [][]string{{"Vụ An", "Đồng ý"}},
+	answers := document.Table{
+		Columns: []document.Column{{Title: "Đơn vị"}, {Title: "Ý kiến"}}, Rows: [][]string{{"Vụ An", "Đồng ý"}},
 	}
 	d := paper.Document{File: "bien-ban"}
 	for _, motion := range []string{"Nội dung một", "Nội dung hai", "Nội dung hai"} {
@@ -140,8 +141,8 @@ func TestLinks_LeadOnlyToTheWeb(t *testing.T) {
 		"https://example.org/?a=5%,%41%4": "https://example.org/?a=5%25,%41%254",
 		"https://example.org/?a[1]#b#c":   "https://example.org/?a%5B1%5D#b%23c",
 	} {
-		d := paper.Document{Annexes: []paper.Annex{{Body: []paper.Block{
-			paper.Item{Runs: []paper.Run{{Text: "the site", Link: link}}},
+		d := paper.Document{Annexes: []document.Annex{{Body: []document.Block{
+			document.Item{Runs: []document.Run{{Text: "the site", Link: link}}},
 		}}}}
 		var markdown bytes.Buffer
 		if err := export.Markdown(&markdown, d); err != nil {
@@ -205,9 +206,9 @@ func TestSpreadsheets_TablesWithoutHeaderAndInAnnexes(t *testing.T) {
 
 func TestFormats_SetDecisionsAndActionsApart(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{File: "roles", Lang: lang.English, Body: []paper.Block{
-		paper.Paragraph{Runs: []paper.Run{{Text: "Mend it."}}, Role: document.DecisionRole, Level: 1},
-		paper.Item{Runs: []paper.Run{{Text: "Ann:", Bold: true}, {Text: " ring."}}, Role: document.ActionRole},
+	d := paper.Document{File: "roles", Lang: lang.English, Body: []document.Block{
+		document.Paragraph{Runs: []document.Run{{Text: "Mend it."}}, Role: document.DecisionRole, Level: 1},
+		document.Item{Runs: []document.Run{{Text: "Ann:", Bold: true}, {Text: " ring."}}, Role: document.ActionRole},
 	}}
 	exporttest.CheckDOCXStrictly(t, d.File, exporttest.DOCXParts(t, d))
 	files := renderAllFormats(t, d)
@@ -231,11 +232,11 @@ func TestPages_BreakNoAmount(t *testing.T) {
 	const amount = "10,001.50"
 	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
 		for n := 5; n < 15; n++ {
-			table := paper.Table{
-				Columns: slices.Repeat([]paper.Column{{Title: "Month", Width: 1}}, n+1),
+			table := document.Table{
+				Columns: slices.Repeat([]document.Column{{Title: "Month", Width: 1}}, n+1),
 				Rows:    [][]string{append([]string{"Hall hire and cleaning"}, slices.Repeat([]string{amount}, n)...)},
 			}
-			text := strings.Join(export.Pages(paper.Document{Lang: l, Body: []paper.Block{table}}), " ")
+			text := strings.Join(export.Pages(paper.Document{Lang: l, Body: []document.Block{table}}), " ")
 			if strings.Count(text, amount) != n {
 				t.Errorf("%d amounts print as %q", n, text)
 			}

@@ -12,6 +12,7 @@ import (
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -188,24 +189,24 @@ func (c *missingGlyphFinder) findInDocument(d paper.Document) {
 	}
 }
 
-func (c *missingGlyphFinder) findInBlock(body Place, b paper.Block) {
+func (c *missingGlyphFinder) findInBlock(body Place, b document.Block) {
 	switch b := b.(type) {
-	case paper.Heading:
+	case document.Heading:
 		c.findInTexts(body, b.Text)
-	case paper.Paragraph:
+	case document.Paragraph:
 		c.findInRuns(body, b.Runs)
-	case paper.Item:
+	case document.Item:
 		c.findInTexts(body, b.Marker)
 		c.findInRuns(body, b.Runs)
-	case paper.Sheet:
+	case document.Sheet:
 		for _, ballot := range layout.BallotCopies(b) {
 			for _, b := range ballot {
 				c.findInBlock(body, b)
 			}
 		}
-	case paper.Plate:
+	case document.Plate:
 		c.findInTexts(body, b.Name, b.Below)
-	case paper.Table:
+	case document.Table:
 		c.findInTexts(body, b.Caption)
 		c.findInTable(body, b)
 	}
@@ -213,7 +214,7 @@ func (c *missingGlyphFinder) findInBlock(body Place, b paper.Block) {
 
 // findInTable records the unprintable characters in the header and the rows of
 // t, which is at the given place.
-func (c *missingGlyphFinder) findInTable(place Place, t paper.Table) {
+func (c *missingGlyphFinder) findInTable(place Place, t document.Table) {
 	place.Part = PartTable
 	scanRow := func(cells []string) {
 		for i, s := range cells {
@@ -242,8 +243,8 @@ func (c *missingGlyphFinder) findInTexts(place Place, texts ...string) {
 
 // findInRuns records the unprintable characters in runs. It examines each run
 // separately, as layout does, but quotes the surrounding text from all of them.
-func (c *missingGlyphFinder) findInRuns(place Place, runs []paper.Run) {
-	texts := slice.Map(runs, func(r paper.Run) string { return typeface.CleanText(r.Text) })
+func (c *missingGlyphFinder) findInRuns(place Place, runs []document.Run) {
+	texts := slice.Map(runs, func(r document.Run) string { return typeface.CleanText(r.Text) })
 	whole, start := strings.Join(texts, ""), 0
 	for _, s := range texts {
 		c.findInSubstring(place, whole, start, start+len(s))

@@ -15,6 +15,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -129,8 +130,8 @@ func TestOfficeMeeting_WritesPDFAndWarns(t *testing.T) {
 func TestGlyphError_NamesCharactersAndDOCX(t *testing.T) {
 	t.Parallel()
 	d := exporttest.SampleMinutes()
-	d.Body = append(d.Body, paper.Text("Cụm \ue000 và \ue000"))
-	d.Body[5].(paper.Table).Rows[2][1] = "Vụ 本"
+	d.Body = append(d.Body, document.Text("Cụm \ue000 và \ue000"))
+	d.Body[5].(document.Table).Rows[2][1] = "Vụ 本"
 	warning, ok := errors.AsType[*export.GlyphError](export.CheckGlyphs(d))
 	if !ok || len(warning.Missing) != 2 {
 		t.Fatalf("CheckGlyphs = %v", warning)
@@ -183,7 +184,7 @@ func FuzzPDFFallback(f *testing.F) {
 // The font has Hebrew letters, but they would be printed from left to right.
 func TestCheckGlyphs_ReportsRightToLeftText(t *testing.T) {
 	t.Parallel()
-	err := export.CheckGlyphs(paper.Document{File: "a", Body: []paper.Block{paper.Text("Vụ שלום")}})
+	err := export.CheckGlyphs(paper.Document{File: "a", Body: []document.Block{document.Text("Vụ שלום")}})
 	var glyphs *export.GlyphError
 	if !errors.As(err, &glyphs) || len(glyphs.Missing) != 4 {
 		t.Errorf("%v", err)
@@ -195,7 +196,7 @@ func TestCheckGlyphs_ReportsRightToLeftText(t *testing.T) {
 func TestCleanText_ConvertsWordBullets(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{
-		File: "ghi-chu", Body: []paper.Block{paper.Text("\uf0b7 Hoàn thành trong quý I"), paper.Text("\uf0a7 Mở lớp")},
+		File: "ghi-chu", Body: []document.Block{document.Text("\uf0b7 Hoàn thành trong quý I"), document.Text("\uf0a7 Mở lớp")},
 	}
 	if err := export.CheckGlyphs(d); err != nil {
 		t.Error(err)
@@ -207,7 +208,7 @@ func TestCleanText_ConvertsWordBullets(t *testing.T) {
 
 func TestCheckGlyphs_CoversAnnexesAndMarkers(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{Annexes: []paper.Annex{{Title: "ב", Body: exporttest.TypedBlocks(2, "| a | ג |\nא) text")}}}
+	d := paper.Document{Annexes: []document.Annex{{Title: "ב", Body: exporttest.TypedBlocks(2, "| a | ג |\nא) text")}}}
 	glyphs, _ := errors.AsType[*export.GlyphError](export.CheckGlyphs(d))
 	got := slice.Map(glyphs.Missing, func(m export.MissingGlyph) string {
 		return export.DescribePlace(m.Place)[lang.English]

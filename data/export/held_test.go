@@ -10,6 +10,7 @@ import (
 	"thuky/data/export"
 	"thuky/data/fixture"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A heldFolder is an export folder in which a file can be held open.
@@ -22,7 +23,7 @@ type heldFolder struct {
 func (f *heldFolder) export(file, text string) {
 	f.t.Helper()
 	office := export.Office{OnWarning: func(err error) { f.warnings = append(f.warnings, err.Error()) }}
-	d := paper.Document{File: file, Body: []paper.Block{paper.Heading{Text: text}}}
+	d := paper.Document{File: file, Body: []document.Block{document.Heading{Text: text}}}
 	_, err := office.Document(d, f.dir, []string{"md"})
 	fixture.Must(f.t, err)
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // targetMeeting returns the meeting in testdata/targets with the given name. It adds the choices
@@ -85,8 +86,8 @@ func TestRewording_IsNotOutdatedByNewSentences(t *testing.T) {
 	}
 	sections := paper.MinutesSections(m)
 	for _, reworded := range edit.Entries {
-		_, e := paper.FindEntry(sections, reworded.Key)
-		if e == nil || len(e.Printed) == 0 || e.Warning != paper.NoWarning || !slices.Equal(e.Lines, reworded.Lines) {
+		_, e := minutes.FindEntry(sections, reworded.Key)
+		if e == nil || len(e.Printed) == 0 || e.Warning != minutes.NoWarning || !slices.Equal(e.Lines, reworded.Lines) {
 			t.Errorf("%s: got %+v, want her words without a warning", reworded.Key, e)
 		}
 	}

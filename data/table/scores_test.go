@@ -11,6 +11,7 @@ import (
 	data "thuky/data/table"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/roster"
 	"thuky/meeting/tally"
 )
@@ -62,7 +63,7 @@ func newScoredMeeting(t *testing.T) *meeting.Meeting {
 func TestRead_ExportedScoresRoundTrip(t *testing.T) {
 	m, dir, tables := newScoredMeeting(t), t.TempDir(), 0
 	for _, b := range paper.Scores(m)[0].Body {
-		table, ok := b.(paper.Table)
+		table, ok := b.(document.Table)
 		if !ok {
 			continue
 		}

@@ -28,10 +28,10 @@ var mayReadStrike = []string{
 // and so cannot know what a mark means.
 var handlesAnyPaper = []string{
 	"meeting/vote.go", "meeting/vote_ballot.go", "meeting/vote_recount.go",
-	"meeting/paper/internal/polling/ballot*.go", "meeting/paper/internal/polling/count*.go",
-	"meeting/paper/internal/votes/ballot_log.go", "meeting/paper/internal/votes/combined_paper.go",
-	"meeting/paper/internal/votes/recount.go", "meeting/paper/internal/votes/parts.go",
-	"meeting/paper/internal/votes/tellers_report.go", "meeting/paper/internal/votes/weighted_papers.go",
+	"meeting/paper/polling/ballot*.go", "meeting/paper/polling/count*.go",
+	"meeting/paper/votes/ballot_log.go", "meeting/paper/votes/combined_paper.go",
+	"meeting/paper/votes/recount.go", "meeting/paper/votes/parts.go",
+	"meeting/paper/votes/tellers_report.go", "meeting/paper/votes/weighted_papers.go",
 	"tui/internal/screen/countview/*", "tui/internal/roomview/*", "tui/internal/roomview/render/*",
 	"tui/internal/screen/vote/paper_*.go", "tui/internal/screen/vote/recount.go", "tui/internal/screen/vote/strip.go",
 	"tui/internal/screen/vote/teller.go", "tui/internal/screen/vote/totals.go",
@@ -116,8 +116,8 @@ func TestSeam_CheckFindsLeaks(t *testing.T) {
 		{"tui/app.go", "var r = tally.Rule{Strike: true}", 1},
 		{"meeting/vote.go", "func check() bool { return r.Strike }", 1},
 		{"meeting/vote.go", "func Kind() bool { return r.Strike }", 0},
-		{"meeting/paper/internal/polling/count_log.go", "var m = tally.Agree", 1},
-		{"meeting/paper/internal/polling/count_log.go", "var m, n = tally.None, result.Agree", 0},
+		{"meeting/paper/polling/count_log.go", "var m = tally.Agree", 1},
+		{"meeting/paper/polling/count_log.go", "var m, n = tally.None, result.Agree", 0},
 		{"meeting/vote_rollcall.go", "var m = tally.Agree", 0},
 	} {
 		if got := seamLeaks(t, c.file, "package p\n"+c.source); len(got) != c.leaks {

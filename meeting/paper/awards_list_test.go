@@ -6,8 +6,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/tally"
 )
 
@@ -82,7 +83,7 @@ func TestAwardList_SeveralAwards(t *testing.T) {
 		"3 | Sở D | Tập thể lao động xuất sắc | 4 | 80%",
 		"4 | Sở D | Giấy khen | Nhất trí | ",
 		"Tỷ lệ tính trên tổng số, theo từng danh hiệu: Cờ thi đua: 05 đơn vị thành viên; Tập thể lao động xuất sắc: 05 đơn vị có mặt.")
-	table := d.Body[1].(paper.Table)
+	table := d.Body[1].(document.Table)
 	last := table.Columns[len(table.Columns)-1].Title
 	if len(table.Rows) != 4 || last != "Tỷ lệ" { // nobody has a score
 		t.Errorf("%d rows, the last column is %q", len(table.Rows), last)

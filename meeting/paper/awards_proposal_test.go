@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/phrase"
 )
@@ -39,7 +40,7 @@ func TestAwardList_CouncilGroupsRowsButKeepsFlatData(t *testing.T) {
 	d := paper.AwardList(councilWithTwoAwards(t, "Cờ thi đua").M)[0]
 	papertest.WantInDocument(t, d, "Tóm tắt thành tích", "A. | TẬP THỂ: 01", "1 | Phòng Hợp tác", "B. | CÁ NHÂN: 01",
 		"1 | Đỗ Thị Dung")
-	if data := d.Body[1].(paper.Table).Data; len(data.Rows) != 2 || len(data.Columns) != 6 {
+	if data := d.Body[1].(document.Table).Data; len(data.Rows) != 2 || len(data.Columns) != 6 {
 		t.Errorf("spreadsheets get %+v", data)
 	}
 	// The record does not say whether this award's winner is a collective.

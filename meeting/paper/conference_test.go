@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/notices"
 	"thuky/meeting/phrase"
 )
 
@@ -42,7 +43,7 @@ func TestCue_ChairNeverInvitesChair(t *testing.T) {
 	for _, who := range []string{"Chủ trì", "Trưởng Cụm", "Lê A"} {
 		for _, part := range []meeting.Part{meeting.Report, meeting.NewHeads, meeting.Directing} {
 			m.Items[0].Who, m.Items[0].Part = who, part
-			if cue := paper.Cue(m, meeting.Due{Item: m.Items[0]}); strings.Contains(cue, "mời") {
+			if cue := notices.Cue(m, meeting.Due{Item: m.Items[0]}); strings.Contains(cue, "mời") {
 				t.Errorf("%s by %s: %s", part, who, cue)
 			}
 		}

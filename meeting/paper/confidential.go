@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper/internal/minutes"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/prose"
 )
 
 // ConfidentialKind is the name of the only type of document that has the content

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 )
 
@@ -14,7 +15,7 @@ func TestDraftMark_CanBeAssigned(t *testing.T) {
 	paper.DraftMark = lang.Text{"BẢN NHÁP", "PROOF"}
 	sheet := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.Nominated{
 		Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"},
-	}).FirstBallotDocument().Body[0].(paper.Sheet)
+	}).FirstBallotDocument().Body[0].(document.Sheet)
 	if got := papertest.PlainText(sheet.Paper[0]); got != "BẢN NHÁP" {
 		t.Errorf("the ballot paper starts with %q", got)
 	}

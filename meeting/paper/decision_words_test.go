@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/votes"
 )
 
 // meetingsInSession returns a constructor for each sort of meeting whose documents word a decision
@@ -108,7 +109,7 @@ func TestDecisionText_QualifiesMotion(t *testing.T) {
 		"x": "RESOLVED: That the lease be signed. (Agreed subject to a survey.)",
 		"z": "RESOLVED: That the shed be let. (As amended: To add “for a year”.)",
 	} {
-		if got := paper.DecisionText(h.M, h.M.Decision(id)); got != want {
+		if got := votes.DecisionText(h.M, h.M.Decision(id)); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

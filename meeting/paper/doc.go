@@ -3,7 +3,7 @@
 //
 // Each builder, such as [Minutes] or [Ballots], turns a meeting into one or more
 // [Document] values, which are independent of any file format. [Kinds] lists all
-// the builders. Functions such as [DecisionText] and [RuleWords] return single
+// the builders. Functions such as [votes.DecisionText] and [terms.RuleWords] return single
 // sentences, so that the screens can use the same wording.
 //
 // The minutes are built from entries: the secretary's own text, and passages
@@ -19,7 +19,7 @@
 //
 // Comments use these terms:
 //
-//   - A passage is the text of one [Entry].
+//   - A passage is the text of one [minutes.Entry].
 //   - An action is a task that the meeting assigned, a [meeting.Directive].
 //   - The tellers count the votes, and sign a tellers' report.
 //   - A combined ballot paper carries several votes, which are counted separately.
@@ -39,14 +39,14 @@
 // documents. The builders are in these packages, each of which imports only those
 // below it:
 //
-//   - internal/minutes: minutes, entries and their edits, conclusions, extracts
-//   - internal/notices: notice, agenda, attendance sheet, name plates
-//   - internal/awards: proposal, register, scores, pledge
-//   - internal/polling: ballot papers, tellers' reports, registration
-//   - internal/votes: the report of one vote
-//   - internal/attendance: turnout, proxies, presence at a vote
-//   - internal/terms: the names of a vote, its candidates and its rule
-//   - internal/prose: names, times, lists, letterheads, signatures
+//   - minutes: minutes, entries and their edits, conclusions, extracts
+//   - notices: notice, agenda, attendance sheet, name plates
+//   - awards: proposal, register, scores, pledge
+//   - polling: ballot papers, tellers' reports, registration
+//   - votes: the report of one vote
+//   - attendance: turnout, proxies, presence at a vote
+//   - terms: the names of a vote, its candidates and its rule
+//   - prose: names, times, lists, letterheads, signatures
 //   - document: the format-independent document
 //
 // In them, a writer builds one document. Its methods that start with "write"

@@ -14,7 +14,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 )
@@ -294,7 +294,7 @@ func TestPledge_SignsInRowsOfThreeAboveWitnessAndChair(t *testing.T) {
 		})
 		var got []int
 		d := papertest.OnlyDocument(t, paper.Pledge(h.M))
-		for _, row := range paper.SignatureRows(d.Signatures) {
+		for _, row := range prose.SignatureRows(d.Signatures) {
 			got = append(got, len(row))
 		}
 		if !slices.Equal(got, want) {

@@ -35,7 +35,7 @@ func TestMinutes_ActionOwnersKeepAsterisks(t *testing.T) {
 	}).M
 	var got string
 	for _, b := range paper.Minutes(m).Body {
-		if item, ok := b.(paper.Item); ok {
+		if item, ok := b.(document.Item); ok {
 			got += document.RunsText(item.Runs)
 		}
 	}

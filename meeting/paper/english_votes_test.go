@@ -12,7 +12,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/notices"
+	"thuky/meeting/paper/votes"
 	"thuky/meeting/phrase"
 	"thuky/meeting/tally"
 )
@@ -389,7 +392,7 @@ func TestMinutes_EnglishVotesGolden(t *testing.T) {
 		items := slices.IndexFunc(body, func(s string) bool { return strings.HasPrefix(s, "## 6") })
 		minutes.WriteString("=== " + v.name + "\n" + strings.Join(body[items+1:], "\n") + "\n")
 		for _, d := range m.Decisions {
-			minutes.WriteString("on screen: " + paper.DecisionText(m, d) + "\n")
+			minutes.WriteString("on screen: " + votes.DecisionText(m, d) + "\n")
 		}
 		for _, d := range append(paper.Counts(m), paper.Logs(m)...) {
 			body := papertest.BodyLines(d)
@@ -461,12 +464,12 @@ func TestRunSheet_CueForEveryItemType(t *testing.T) {
 		}, meeting.NewItem{ID: "voted", Name: "Approval of the scores", Part: meeting.Scores, Minutes: 5})
 	})
 	papertest.CheckGolden(t, "english/agenda-of-every-item", paper.Programme(h.M)[0])
-	cue := paper.Cue(h.M, meeting.Due{Item: h.M.Item("voted")})
+	cue := notices.Cue(h.M, meeting.Due{Item: h.M.Item("voted")})
 	papertest.CheckGoldenText(t, "english/cue-before-voting-on-scores", cue+"\n")
 	d := paper.RunSheet(h.M)[0]
 	papertest.CheckGolden(t, "english/running-order-of-every-item", d)
-	timetable, _ := d.Body[len(d.Body)-1].(paper.Table)
-	d.Body = []paper.Block{*timetable.Data}
+	timetable, _ := d.Body[len(d.Body)-1].(document.Table)
+	d.Body = []document.Block{*timetable.Data}
 	papertest.CheckGoldenText(t, "english/running-order-as-spreadsheet", papertest.DumpDocument(d))
 }
 
@@ -483,10 +486,10 @@ func TestCue_StepsWithinItems(t *testing.T) {
 		{Duty: meeting.CloseMeeting},
 		{Duty: meeting.CountVotes},
 	} {
-		cues.WriteString(string(due.Duty) + ": " + paper.Cue(h.M, due) + "\n")
+		cues.WriteString(string(due.Duty) + ": " + notices.Cue(h.M, due) + "\n")
 	}
 	opening := meeting.Item{NewItem: meeting.NewItem{Name: "Welcome", Part: meeting.Opening}}
-	cues.WriteString("opening: " + paper.Cue(h.M, meeting.Due{Item: &opening}) + "\n")
+	cues.WriteString("opening: " + notices.Cue(h.M, meeting.Due{Item: &opening}) + "\n")
 	papertest.CheckGoldenText(t, "english/cues", cues.String())
 }
 

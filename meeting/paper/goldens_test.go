@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 )
 
 var (

@@ -16,13 +16,13 @@ import (
 var layers = [][]string{
 	{"internal/papertest"},
 	{"."},
-	{"internal/minutes"},
-	{"internal/notices", "internal/awards"},
-	{"internal/polling"},
-	{"internal/votes"},
-	{"internal/attendance"},
-	{"internal/terms"},
-	{"internal/prose"},
+	{"minutes"},
+	{"notices", "awards"},
+	{"polling"},
+	{"votes"},
+	{"attendance"},
+	{"terms"},
+	{"prose"},
 	{"document"},
 }
 
@@ -70,11 +70,11 @@ func TestMayImport(t *testing.T) {
 		dir, imported string
 		want          bool
 	}{
-		{"internal/votes", "thuky/meeting/paper/internal/prose", true},
-		{"internal/votes", "thuky/meeting", true},
-		{"internal/votes", "thuky/meeting/paper/internal/notices", false},
-		{"internal/votes", "thuky/meeting/paper", false},
-		{"internal/notices", "thuky/meeting/paper/internal/awards", false},
+		{"votes", "thuky/meeting/paper/prose", true},
+		{"votes", "thuky/meeting", true},
+		{"votes", "thuky/meeting/paper/notices", false},
+		{"votes", "thuky/meeting/paper", false},
+		{"notices", "thuky/meeting/paper/awards", false},
 		{".", "thuky/meeting/paper/internal/papertest", false},
 	} {
 		if got := mayImport(c.dir, c.imported); got != c.want {

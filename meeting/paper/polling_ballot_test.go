@@ -9,20 +9,21 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/polling"
+	"thuky/meeting/paper/polling"
 	"thuky/meeting/tally"
 )
 
 // ballotTables returns the two tables of the first ballot paper in d: the
 // instructions and the candidates.
-func ballotTables(d paper.Document) (guide, names paper.Table) {
+func ballotTables(d paper.Document) (guide, names document.Table) {
 	content := d.Body
-	if s, ok := d.Body[0].(paper.Sheet); ok {
+	if s, ok := d.Body[0].(document.Sheet); ok {
 		content = s.Paper
 	}
 	for _, b := range content {
-		if t, ok := b.(paper.Table); ok {
+		if t, ok := b.(document.Table); ok {
 			guide, names = names, t
 			if guide.Columns != nil {
 				break
@@ -221,7 +222,7 @@ func TestBallots_MarkedDraftWhileNominationsOpen(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10,
 		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
 	d := h.FirstBallotDocument()
-	if s, ok := d.Body[0].(paper.Sheet); !d.Draft || !ok ||
+	if s, ok := d.Body[0].(document.Sheet); !d.Draft || !ok ||
 		papertest.PlainText(s.Paper[0]) != paper.DraftMark[lang.Vietnamese] {
 		t.Errorf("%+v", d)
 	}
@@ -263,7 +264,7 @@ func TestBallots_BlankPapersFitTwoPerPage(t *testing.T) {
 			}
 		})
 		d := h.FirstBallotDocument()
-		sheet, cut := d.Body[0].(paper.Sheet)
+		sheet, cut := d.Body[0].(document.Sheet)
 		_, names := ballotTables(d)
 		twoPerPage := cut && sheet.Across*sheet.Down >= 2
 		if !d.Blank || !twoPerPage || len(names.Rows) != min(members, 8) || names.Tall <= 1 {

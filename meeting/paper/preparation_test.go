@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 )
 
@@ -238,7 +239,7 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 }
 
 func TestScores_PrintsCurrentHeadsName(t *testing.T) {
-	head := func(h *papertest.Meeting) paper.Signature {
+	head := func(h *papertest.Meeting) document.Signature {
 		return papertest.OnlyDocument(t, paper.Scores(h.M)).Signatures[1]
 	}
 	h := papertest.NewMeeting(t)

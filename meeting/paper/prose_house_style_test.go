@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 )
 
 // conferenceOfDirectors returns a running conference whose list gives each
@@ -87,7 +87,7 @@ func TestSignatures_FollowHouseStyle(t *testing.T) {
 		style := meeting.HouseStyle{}.WithSigners("minutes", who)
 		h := conferenceOfDirectors(t).At(8, 10, meeting.HouseStyleSet{HouseStyle: style})
 		var rows []string
-		for _, row := range paper.SignatureRows(paper.Minutes(h.M).Signatures) {
+		for _, row := range prose.SignatureRows(paper.Minutes(h.M).Signatures) {
 			var names []string
 			for _, s := range row {
 				names = append(names, s.Name)

@@ -5,10 +5,12 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper/internal/minutes"
-	"thuky/meeting/paper/internal/polling"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/polling"
+	"thuky/meeting/paper/prose"
 )
 
 // A row of the table describes one type of document.
@@ -94,11 +96,11 @@ func (r row) freshDocuments(m *meeting.Meeting) []Document {
 
 // signatures returns the signature blocks that the organisation of m chose for
 // r. It returns usual if there is no such choice.
-func (r row) signatures(m *meeting.Meeting, usual []Signature) []Signature {
+func (r row) signatures(m *meeting.Meeting, usual []document.Signature) []document.Signature {
 	if r.signers == nil && r.signedAs == "" {
 		return usual
 	}
-	if cmp.Or(r.signedAs, r.name) == "minutes" && m.Wording(meeting.SignaturesKey).Omit {
+	if cmp.Or(r.signedAs, r.name) == "minutes" && m.Wording(entrykey.Signatures).Omit {
 		return nil
 	}
 	if r.signedFor != nil {
@@ -113,7 +115,7 @@ func (r row) signatures(m *meeting.Meeting, usual []Signature) []Signature {
 // few enough signatures to share a page with the end of the text.
 func signatureCaption(m *meeting.Meeting, d Document) string {
 	const rowsKeptWithText = 3
-	if len(SignatureRows(d.Signatures)) <= rowsKeptWithText {
+	if len(prose.SignatureRows(d.Signatures)) <= rowsKeptWithText {
 		return ""
 	}
 	f := prose.NewWriter(m)

@@ -18,6 +18,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 // recordsReadyToSign returns the state of each stored record in which the minutes were first ready to
@@ -107,7 +108,7 @@ func closedWithAnnex(t *testing.T) *papertest.Meeting {
 	h := papertest.NewMeeting(t).Concise().CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.DecisionMade{ID: "d1", Text: "Mua ấm"}).At(9, 0, meeting.Closed{Draft: true})
 	key := meeting.TypedTextKey("annex")
-	return h.Now(paper.AppendText(paper.MinutesSections(h.M), meeting.AnnexSection, key, "Báo giá", "Ấm nhôm."))
+	return h.Now(minutes.AppendText(paper.MinutesSections(h.M), meeting.AnnexSection, key, "Báo giá", "Ấm nhôm."))
 }
 
 func TestSignedMinutes_PrintLaterNumberAndLetterhead(t *testing.T) {
@@ -125,7 +126,7 @@ func TestSignedMinutes_PrintLaterNumberAndLetterhead(t *testing.T) {
 		t.Errorf("the letterhead is %+v, and the recipients are %q", d.Letterhead, d.Receivers)
 	}
 	for _, signed := range body {
-		if !slices.ContainsFunc(d.Body, func(b paper.Block) bool { return reflect.DeepEqual(b, signed) }) {
+		if !slices.ContainsFunc(d.Body, func(b document.Block) bool { return reflect.DeepEqual(b, signed) }) {
 			t.Errorf("the body now lacks %v", signed)
 		}
 	}
@@ -184,29 +185,31 @@ func TestMinutes_SignedWithoutReadableTextAreReprints(t *testing.T) {
 
 func TestSignedMinutes_ReadVersion1(t *testing.T) {
 	m := storedMeeting(t, "every-signed-text.jsonl")
-	table := paper.Table{
+	table := document.Table{
 		Caption: "Cups", Name: "cups", Rows: [][]string{{"Ann", "2"}}, Headings: []int{0}, NoHeader: true, Tall: 1.5,
-		Columns: []paper.Column{{Title: "Who", Width: 2, Align: paper.Center}, {Title: "Cups", Align: paper.Right}},
-		Data:    &paper.Table{Columns: []paper.Column{{Title: "Who"}}, Rows: [][]string{{"Ann"}}},
+		Columns: []document.Column{
+			{Title: "Who", Width: 2, Align: document.Center}, {Title: "Cups", Align: document.Right},
+		},
+		Data: &document.Table{Columns: []document.Column{{Title: "Who"}}, Rows: [][]string{{"Ann"}}},
 	}
 	want := paper.Document{
 		File: "minutes", Lang: lang.English, Letter: true, Landscape: true, Party: true, Plain: true,
 		PageHeader: []string{"Top"}, PageFooter: []string{"Foot"},
-		Letterhead: paper.Letterhead{Superior: "LEAGUE", Agency: "CLUB", Number: "No.\u00a05", PlaceDate: "Leeds"},
+		Letterhead: document.Letterhead{Superior: "LEAGUE", Agency: "CLUB", Number: "No.\u00a05", PlaceDate: "Leeds"},
 		Heading:    "Minutes", Name: "Name", Subject: []string{"of May"}, Notice: "Examples",
-		Body: []paper.Block{
-			paper.Heading{Level: 2, Text: "Tea"},
-			paper.Paragraph{Level: 1, Role: document.DecisionRole, Center: true, Quote: true, Runs: []paper.Run{
+		Body: []document.Block{
+			document.Heading{Level: 2, Text: "Tea"},
+			document.Paragraph{Level: 1, Role: document.DecisionRole, Center: true, Quote: true, Runs: []document.Run{
 				{Text: "Agreed: ", Bold: true}, {Text: "tea", Italic: true, Link: "https://example.org"},
 			}},
-			paper.Item{Level: 2, Marker: "a)", Role: document.ActionRole, Runs: []paper.Run{{Text: "Boil"}}},
-			paper.Break{},
+			document.Item{Level: 2, Marker: "a)", Role: document.ActionRole, Runs: []document.Run{{Text: "Boil"}}},
+			document.Break{},
 		},
 		SignatureCaption: "Signatures", Receivers: []string{"File"}, Recorded: m.Head().At,
-		Signatures: []paper.Signature{{
+		Signatures: []document.Signature{{
 			Authority: "For", Office: "Chair", Hint: "Sign", Post: "Mayor", Name: "Ann", StartsRow: true, InGrid: true,
 		}},
-		Annexes: []paper.Annex{{Title: "Annex", Body: []paper.Block{table}}},
+		Annexes: []document.Annex{{Title: "Annex", Body: []document.Block{table}}},
 	}
 	if got := paper.Minutes(m); !reflect.DeepEqual(got, want) {
 		t.Errorf("the minutes are\n%+v\nwant\n%+v", got, want)
@@ -219,7 +222,7 @@ func TestSignedMinutes_ReadVersion1(t *testing.T) {
 		t.Errorf("the text is now written as %s (%v)", again, err)
 	}
 
-	table.Merges = paper.Minutes(storedMeeting(t, "merged-cells.jsonl")).Body[0].(paper.Table).Merges
+	table.Merges = paper.Minutes(storedMeeting(t, "merged-cells.jsonl")).Body[0].(document.Table).Merges
 	if !slices.Equal(table.Merges, []markup.Merge{{Row: 1, Rows: 2, Columns: 1}}) {
 		t.Errorf("the merges are %v", table.Merges)
 	}

@@ -2,10 +2,10 @@ package paper
 
 import (
 	"thuky/meeting/lang"
-	"thuky/meeting/paper/internal/awards"
-	"thuky/meeting/paper/internal/minutes"
-	"thuky/meeting/paper/internal/notices"
-	"thuky/meeting/paper/internal/polling"
+	"thuky/meeting/paper/awards"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/notices"
+	"thuky/meeting/paper/polling"
 )
 
 // table returns a row for every type of document. Those that are signed at the
@@ -126,7 +126,7 @@ func table() []row {
 			signers: officersSign,
 			sets: []membership{
 				{set: SetToPrepare, rank: 80, when: plansScoreTable},
-				{set: SetToSign, rank: 50, when: MinutesNeedScoreTableAttached},
+				{set: SetToSign, rank: 50, when: minutes.NeedScoreTableAttached},
 			},
 		},
 		{

@@ -7,8 +7,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/meeting/paper/internal/minutes"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/prose"
 )
 
 // IsTerm reports whether replacing t.Old with t.New concerns the program's own words in some

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/seeded"
 )
 

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/phrase"
 	"thuky/meeting/seeded"
 	_ "thuky/meeting/seeded"

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"thuky/data"
 	"thuky/data/archive"
+	"thuky/data/store"
 	"thuky/meeting/lang"
 )
 
@@ -28,7 +28,7 @@ func (p *program) archiveCommand() *cobra.Command {
 		}),
 		Args: argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.withMeeting(args, func(source data.Source, id string) error {
+			return p.withMeeting(args, func(source store.Source, id string) error {
 				events, err := source.Events(id)
 				if err != nil {
 					return err

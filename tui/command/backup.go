@@ -3,7 +3,7 @@ package command
 import (
 	"github.com/spf13/cobra"
 
-	"thuky/data"
+	"thuky/data/store"
 	"thuky/meeting/lang"
 )
 
@@ -23,8 +23,8 @@ func (p *program) backupCommand() *cobra.Command {
 		Example: p.translate(lang.Text{"thuky backup sao-luu.db", "thuky backup backup.db"}),
 		Args:    argsBetween(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.withReadOnlyDatabase(func(source data.Source) error {
-				if err := data.BackupFile(source, args[0]); err != nil {
+			return p.withReadOnlyDatabase(func(source store.Source) error {
+				if err := store.BackupFile(source, args[0]); err != nil {
 					return err
 				}
 				p.out.printLine(args[0])

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"thuky/data"
+	"thuky/data/store"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
@@ -85,7 +86,7 @@ func (p *program) describeMeetingArg(c *cobra.Command, ifOmitted lang.Text) {
 // meetingCompletions returns the ID and title of each meeting, separated by a
 // tab. It ignores database errors, which completion has no place to show.
 func (p *program) meetingCompletions() (completions []string) {
-	_ = p.withReadOnlyDatabase(func(source data.Source) error {
+	_ = p.withReadOnlyDatabase(func(source store.Source) error {
 		summaries, err := data.List(source)
 		for _, s := range summaries {
 			completions = append(completions, s.ID+"\t"+name.Normalize(s.Title))

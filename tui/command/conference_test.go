@@ -12,6 +12,7 @@ import (
 	"thuky/data/docxtest"
 	"thuky/data/fixture"
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
@@ -250,7 +251,7 @@ func (s *secretary) wantElected(want ...string) {
 		s.t.Fatalf("elected %q, %s", v.Elected, v.Status)
 	}
 	if s.mirrored { // no winner is revealed yet
-		s.term.Want(text.Capitalise(text.ReadNext.In(lang.Vietnamese, 1)))
+		s.term.Want(capital.First(text.ReadNext.In(lang.Vietnamese, 1)))
 		s.term.WantNot(want...)
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/place"
+	"thuky/data/store"
 	"thuky/meeting/lang"
 	"thuky/tui"
 )
@@ -69,8 +70,8 @@ func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error))
 // withMeeting opens the database for reading and passes the callback the ID of
 // the meeting that args[0] identifies. args may be empty if there is only one
 // meeting.
-func (p *program) withMeeting(args []string, do func(source data.Source, id string) error) error {
-	return p.withReadOnlyDatabase(func(source data.Source) error {
+func (p *program) withMeeting(args []string, do func(source store.Source, id string) error) error {
+	return p.withReadOnlyDatabase(func(source store.Source) error {
 		id, err := data.Find(source, cmp.Or(append(args, "")...))
 		if err != nil {
 			return err
@@ -82,7 +83,7 @@ func (p *program) withMeeting(args []string, do func(source data.Source, id stri
 // withReadOnlyDatabase opens the database for reading, passes it to the callback and
 // closes it. If a running program has the database open, it reads through that
 // program.
-func (p *program) withReadOnlyDatabase(do func(data.Source) error) error {
+func (p *program) withReadOnlyDatabase(do func(store.Source) error) error {
 	path, err := p.databasePath()
 	if err != nil {
 		return err
@@ -91,7 +92,7 @@ func (p *program) withReadOnlyDatabase(do func(data.Source) error) error {
 	if err != nil {
 		return err
 	}
-	if store, ok := source.(*data.Store); ok { // warn if the file may have lost data
+	if store, ok := source.(*store.Store); ok { // warn if the file may have lost data
 		for _, w := range store.Warnings() {
 			fmt.Fprintln(p.errOut, p.errorMessage(w))
 		}

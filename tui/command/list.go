@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"thuky/data"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
@@ -29,7 +30,7 @@ func (p *program) listCommand() *cobra.Command {
 		Example: "thuky list\nthuky list --json",
 		Args:    argsBetween(0, 0),
 		RunE: func(*cobra.Command, []string) error {
-			return p.withReadOnlyDatabase(func(source data.Source) error {
+			return p.withReadOnlyDatabase(func(source store.Source) error {
 				list, err := data.List(source)
 				if err != nil {
 					return err

@@ -9,6 +9,7 @@ import (
 
 	"thuky/data/demo"
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -66,7 +67,7 @@ func menuPaths(t *testing.T, l lang.Lang) map[menuPlace]bool {
 		}
 	}
 	for _, name := range []lang.Text{text.RemoteName.Label, text.RemoteEnd.Label} { // an optional feature adds these
-		places[menuPlace{text.MenuProjector[l], text.Capitalise(name[l])}] = true
+		places[menuPlace{text.MenuProjector[l], capital.First(name[l])}] = true
 	}
 	return places
 }

@@ -18,6 +18,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teadriver"
@@ -187,7 +188,7 @@ func (s *minuteTaker) stateWinners(support lang.Text) {
 // start of its longest line.
 func (s *minuteTaker) goToEntry(key meeting.EntryKey) {
 	s.t.Helper()
-	_, entry := paper.FindEntry(paper.MinutesSections(s.savedMeeting()), key)
+	_, entry := minutes.FindEntry(paper.MinutesSections(s.savedMeeting()), key)
 	s.assert(entry != nil, "the minutes have no entry %s", key)
 	longest := slices.MaxFunc(markup.PlainLines(entry.GeneratedLines), func(a, b string) int { return len(a) - len(b) })
 	query := []rune(strings.TrimPrefix(longest, "- "))
@@ -233,12 +234,12 @@ func (s *minuteTaker) checkMinutes(fileName, facts string) {
 	}
 	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", fileName))
 	s.assert(err == nil && len(files) == 1, "the minutes are %q, %v", files, err)
-	m, minutes := s.savedMeeting(), string(readFile(s.t, files[0]))
-	for _, e := range paper.EntriesWithWarnings(paper.MinutesSections(m)) {
+	m, printed := s.savedMeeting(), string(readFile(s.t, files[0]))
+	for _, e := range minutes.EntriesWithWarnings(paper.MinutesSections(m)) {
 		s.t.Errorf("%s has warning %d", e.Key, e.Warning)
 	}
-	wantInOrder(s.t, withItemsAtTopLevel(minutes, m.Items[0]), facts)
-	golden.RequireEqual(s.t, minutes)
+	wantInOrder(s.t, withItemsAtTopLevel(printed, m.Items[0]), facts)
+	golden.RequireEqual(s.t, printed)
 }
 
 // withItemsAtTopLevel raises the Markdown headings of the agenda items, so that

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/text"
 )
 
@@ -161,9 +162,9 @@ func listClubElections(s *minuteTaker) {
 	s.t.Helper()
 	m := s.savedMeeting()
 	voteOn := func(post int) meeting.EntryKey { return meeting.VoteKey(m.LastRound(m.Titles[post]).ID) }
-	results, _ := paper.FindEntry(paper.MinutesSections(m), voteOn(captain))
+	results, _ := minutes.FindEntry(paper.MinutesSections(m), voteOn(captain))
 	position := func(post int) int {
-		return slices.IndexFunc(results.Entries, func(e paper.Entry) bool { return e.Key == voteOn(post) })
+		return slices.IndexFunc(results.Entries, func(e minutes.Entry) bool { return e.Key == voteOn(post) })
 	}
 	s.goToEntry(voteOn(clubSecretary))
 	s.pressTimes(position(viceCaptain)-position(clubSecretary), "ctrl+down")

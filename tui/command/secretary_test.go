@@ -15,6 +15,7 @@ import (
 	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -28,7 +29,7 @@ import (
 // clock and a simulated terminal.
 type secretary struct {
 	t           *testing.T
-	store       *data.Store
+	store       *store.Store
 	meetingID   string        // empty for the start screen
 	clock       *atomic.Int64 // Unix seconds
 	term        *teadriver.Program

@@ -14,8 +14,10 @@ import (
 
 	"thuky/data"
 	"thuky/data/export"
+	"thuky/data/store"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
+	"thuky/meeting/paper/document"
 )
 
 // summaryCommand returns the command that lists the award proposals of all
@@ -47,12 +49,12 @@ func (p *program) summaryCommand() *cobra.Command {
 				fmt.Fprintln(p.errOut, p.errorMessage(err))
 			}
 
-			var rows []paper.Proposed
+			var rows []awards.Proposed
 			var err error
 			if len(args) > 0 {
 				rows, err = data.ProposedIn(args[0], year, skip)
 			} else {
-				err = p.withReadOnlyDatabase(func(source data.Source) (err error) {
+				err = p.withReadOnlyDatabase(func(source store.Source) (err error) {
 					rows, err = data.Proposed(source, year, skip)
 					return err
 				})
@@ -84,9 +86,9 @@ func (p *program) summaryCommand() *cobra.Command {
 
 // writeSummary writes the award proposals to an XLSX or CSV file. out is the
 // file's path. If it is empty, the proposals are printed as a table or as JSON.
-func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) error {
-	d := paper.Summary(p.dataLang(), rows)
-	table := d.Body[0].(paper.Table)
+func (p *program) writeSummary(rows []awards.Proposed, out string, asJSON bool) error {
+	d := awards.Summary(p.dataLang(), rows)
+	table := d.Body[0].(document.Table)
 	switch format := strings.ToLower(filepath.Ext(out)); {
 	case asJSON && out != "":
 		return usageError(lang.Text{"--json không dùng được cùng --out.", "--json cannot be used with --out."})
@@ -130,9 +132,9 @@ func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) e
 
 // proposalsForJSON returns the proposals with real numbers of votes, such as 136.7,
 // in place of scaled ones. The result is never nil.
-func proposalsForJSON(proposals []paper.Proposed) []any {
+func proposalsForJSON(proposals []awards.Proposed) []any {
 	type withFractions struct {
-		paper.Proposed
+		awards.Proposed
 		Votes json.Number `json:"votes"`
 		Of    json.Number `json:"of"`
 	}
@@ -161,10 +163,10 @@ var proposalColumns = []column{
 // printProposalTables prints a caption and a table for each meeting, because a
 // single table of all the columns would not fit a terminal. The proposals of a
 // meeting must be adjacent.
-func (p *program) printProposalTables(proposals []paper.Proposed) {
+func (p *program) printProposalTables(proposals []awards.Proposed) {
 	for len(proposals) > 0 {
 		first := proposals[0]
-		n := slices.IndexFunc(proposals, func(r paper.Proposed) bool { return r.Meeting != first.Meeting })
+		n := slices.IndexFunc(proposals, func(r awards.Proposed) bool { return r.Meeting != first.Meeting })
 		if n < 0 {
 			n = len(proposals)
 		}
@@ -188,7 +190,7 @@ func (p *program) printProposalTables(proposals []paper.Proposed) {
 
 // printProposalCaption prints the organisation, date and fingerprint of the
 // meeting that made the proposal r.
-func (p *program) printProposalCaption(r paper.Proposed) {
+func (p *program) printProposalCaption(r awards.Proposed) {
 	facts := []string{
 		cmp.Or(p.formatDate(r.Start), strconv.Itoa(r.Year)),
 		p.translate(lang.Text{"mã hồ sơ %s", "fingerprint %s"}, r.Code),

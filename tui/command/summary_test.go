@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
 )
 
 func TestWriteSummary_PrintsDecimalVotes(t *testing.T) {
 	t.Parallel()
-	rows := []paper.Proposed{
+	rows := []awards.Proposed{
 		{Meeting: "flats", Name: "Alma", Votes: 13670, Of: 120455, Decimals: 2},
 		{Meeting: "club", Name: "Boris & Cleo", Votes: 1300, Of: 2500},
 	}

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"thuky/data"
 	"thuky/data/place"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor/spelling"
@@ -52,7 +52,7 @@ func readWordList(folders []string, l meeting.Language) (words, path string) {
 
 // newSpellingChecker returns a checker for the language l that knows the words that the
 // user has added in source. Without an English word list, it accepts every English word.
-func newSpellingChecker(source data.Source, l meeting.Language) *spelling.Checker {
+func newSpellingChecker(source store.Source, l meeting.Language) *spelling.Checker {
 	checker := new(spelling.Checker)
 	if l.Lang() == lang.Vietnamese {
 		checker.SetLanguage(spelling.Vietnamese)

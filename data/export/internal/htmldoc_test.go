@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/exporttest"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 var markupTag = regexp.MustCompile(`<[^>]*>`)
@@ -83,7 +84,7 @@ func TestHTML_IsSelfContained(t *testing.T) {
 func TestHTML_ReportsErrors(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	err := export.HTML(&b, paper.Document{Body: []paper.Block{nil}})
+	err := export.HTML(&b, paper.Document{Body: []document.Block{nil}})
 	if !errors.Is(err, export.ErrBlock) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}

@@ -17,13 +17,13 @@ import (
 )
 
 // decisionBlocks returns the blocks of text, which is markup, in the role of a decision.
-func decisionBlocks(text string) []paper.Block {
-	return slice.Map(exporttest.TypedBlocks(2, text), func(b paper.Block) paper.Block {
-		if item, isItem := b.(paper.Item); isItem {
+func decisionBlocks(text string) []document.Block {
+	return slice.Map(exporttest.TypedBlocks(2, text), func(b document.Block) document.Block {
+		if item, isItem := b.(document.Item); isItem {
 			item.Role = document.DecisionRole
 			return item
 		}
-		p, _ := b.(paper.Paragraph)
+		p, _ := b.(document.Paragraph)
 		p.Role = document.DecisionRole
 		return p
 	})

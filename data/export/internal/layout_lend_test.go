@@ -11,13 +11,14 @@ import (
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 	"thuky/meeting/slice"
 )
 
 // lastTableWidths returns the widths, in twips, of the columns of the table that ends d.
 func lastTableWidths(d paper.Document) []int {
-	table, _ := d.Body[len(d.Body)-1].(paper.Table)
+	table, _ := d.Body[len(d.Body)-1].(document.Table)
 	return layout.ColumnWidths(table.Columns, layout.MMToTwips(layout.PageOf(d).TextWidth()))
 }
 
@@ -31,12 +32,12 @@ func fittedWithoutLending(d paper.Document) paper.Document {
 
 // printedCellLines returns the number of lines in the PDF for each cell of the table that ends d.
 func printedCellLines(d paper.Document) (lines []int) {
-	table, _ := d.Body[len(d.Body)-1].(paper.Table)
+	table, _ := d.Body[len(d.Body)-1].(document.Table)
 	_, style := layout.PageOf(d).TableStyles(table)
 	fonts, size, widths := typeface.NewFontSet(), float64(style.Size), lastTableWidths(d)
 	for _, row := range table.Rows {
 		for i, text := range row {
-			words := layout.SplitWords(fonts, []paper.Run{{Text: text}}, size)
+			words := layout.SplitWords(fonts, []document.Run{{Text: text}}, size)
 			width := float64(widths[i])/layout.TwipsPerPoint - 2*layout.CellPaddingX
 			lines = append(lines, len(layout.BreakLines(words, width, 0, size)))
 		}
@@ -56,18 +57,18 @@ func randomTableDocument(r *rand.Rand) paper.Document {
 	}
 
 	var (
-		table    paper.Table
+		table    document.Table
 		maxWords []int
 	)
 	for range 2 + r.IntN(5) {
-		table.Columns = append(table.Columns, paper.Column{Title: phrase(5), Width: 3 + r.IntN(8)})
+		table.Columns = append(table.Columns, document.Column{Title: phrase(5), Width: 3 + r.IntN(8)})
 		maxWords = append(maxWords, []int{0, 1, 1, 3, 9}[r.IntN(5)])
 	}
 	for range 1 + r.IntN([]int{6, 25, 90}[r.IntN(3)]) {
 		table.Rows = append(table.Rows, slice.Map(maxWords, phrase))
 	}
 
-	text := slices.Repeat([]paper.Block{paper.Paragraph{Runs: []paper.Run{{Text: "Text."}}}}, r.IntN(35))
+	text := slices.Repeat([]document.Block{document.Paragraph{Runs: []document.Run{{Text: "Text."}}}}, r.IntN(35))
 	return paper.Document{Lang: lang.Lang(r.IntN(2)), Body: append(text, table)}
 }
 
@@ -95,9 +96,9 @@ func TestFitTablesToPage_AddsNoPageAndNoLineToACell(t *testing.T) {
 }
 
 // tableWithWrappedNames returns a table of names that wrap, short figures and an empty column.
-func tableWithWrappedNames(rows int) paper.Table {
-	return paper.Table{
-		Columns: []paper.Column{
+func tableWithWrappedNames(rows int) document.Table {
+	return document.Table{
+		Columns: []document.Column{
 			{Title: "Đơn vị", Width: 5}, {Title: "Tỷ lệ (trên 13 đơn vị có mặt)", Width: 6}, {Title: "Ký", Width: 4},
 		},
 		Rows: slices.Repeat([][]string{{"Phòng Kế hoạch và Tài chính Mẫu", "100%", ""}}, rows),
@@ -106,7 +107,7 @@ func tableWithWrappedNames(rows int) paper.Table {
 
 func TestFitTablesToPage_LendsWidthExceptFromEmptyColumn(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{Body: []paper.Block{tableWithWrappedNames(40)}}
+	d := paper.Document{Body: []document.Block{tableWithWrappedNames(40)}}
 	fitted := layout.FitTablesToPage(d)
 
 	if was, now := printedCellLines(d)[0], printedCellLines(fitted)[0]; was != 2 || now != 1 {
@@ -124,10 +125,10 @@ func TestFitTablesToPage_KeepsWidthsUnlessLendingHelps(t *testing.T) {
 	long.Rows = append(long.Rows, slices.Repeat([][]string{{"Sở A", "100%", ""}}, 200)...)
 
 	for name, d := range map[string]paper.Document{
-		"rows for handwriting":             {Body: []paper.Block{tall}},
-		"a blank form":                     {Body: []paper.Block{tableWithWrappedNames(3)}, Blank: true},
-		"a title that takes the same line": {Body: []paper.Block{tableWithWrappedNames(1)}},
-		"a title on many pages":            {Body: []paper.Block{long}},
+		"rows for handwriting":             {Body: []document.Block{tall}},
+		"a blank form":                     {Body: []document.Block{tableWithWrappedNames(3)}, Blank: true},
+		"a title that takes the same line": {Body: []document.Block{tableWithWrappedNames(1)}},
+		"a title on many pages":            {Body: []document.Block{long}},
 	} {
 		if was, now := lastTableWidths(d), lastTableWidths(layout.FitTablesToPage(d)); !slices.Equal(was, now) {
 			t.Errorf("%s: the widths change from %v to %v", name, was, now)

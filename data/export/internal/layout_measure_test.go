@@ -11,6 +11,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -50,8 +51,8 @@ func TestBreakLines_StartsNoLineWithDash(t *testing.T) {
 func TestFitTables_BreaksNoWords(t *testing.T) {
 	t.Parallel()
 	long := strings.Repeat("theo quy định ", 5)
-	table := paper.Table{
-		Columns: []paper.Column{
+	table := document.Table{
+		Columns: []document.Column{
 			{Title: "STT", Width: 7},
 			{Title: "Nội dung", Width: 42},
 			{Title: "Mức thu", Width: 26},
@@ -60,8 +61,8 @@ func TestFitTables_BreaksNoWords(t *testing.T) {
 		},
 		Rows: [][]string{{"1", long, long, "Tự nguyện", long}},
 	}
-	d := layout.FitTablesToPage(paper.Document{Body: []paper.Block{table}})
-	page, fitted := layout.PageOf(d), d.Body[0].(paper.Table)
+	d := layout.FitTablesToPage(paper.Document{Body: []document.Block{table}})
+	page, fitted := layout.PageOf(d), d.Body[0].(document.Table)
 	_, cell := page.TableStyles(fitted)
 	for i, width := range layout.ColumnWidths(fitted.Columns, layout.MMToTwips(page.TextWidth())) {
 		word := 0.0
@@ -97,7 +98,7 @@ func TestLayOutNamePlate_FitsAnyName(t *testing.T) {
 		names = 500
 	}
 	for range names {
-		b := paper.Plate{Name: randomWords(20), Below: randomWords(40)}
+		b := document.Plate{Name: randomWords(20), Below: randomWords(40)}
 		for _, s := range []layout.PaperSize{a4, letter} {
 			length, maxHeight := s.NamePlateArea()
 			texts, height := s.LayOutNamePlate(b)
@@ -107,7 +108,7 @@ func TestLayOutNamePlate_FitsAnyName(t *testing.T) {
 			}
 		}
 	}
-	texts, _ := a4.LayOutNamePlate(paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"})
+	texts, _ := a4.LayOutNamePlate(document.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"})
 	if texts[0].Size < layout.PlateOneLine {
 		t.Errorf("%+v", texts)
 	}
@@ -120,7 +121,7 @@ func TestLayOutListItem_IndentsEachLevel(t *testing.T) {
 		for _, marker := range []string{"", "+", "9.", "(viii)", "100.10.10.10."} {
 			previous := -1.0
 			for level := 1; level <= 4; level++ {
-				l := typography.LayOutListItem(paper.Item{Marker: marker, Level: level})
+				l := typography.LayOutListItem(document.Item{Marker: marker, Level: level})
 				start, hangs := l.Left+l.FirstLine, l.FirstLine < 0
 				overlaps := l.Tabbed && typeface.TimesRegular.Width(marker, 12) >= -l.FirstLine
 				if start <= previous || hangs == typography.FollowsDecree30 || overlaps {

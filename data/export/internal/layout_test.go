@@ -12,13 +12,15 @@ import (
 	"thuky/data/export/internal/sheet"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/prose"
 )
 
 func TestSignatureRows_AtMostThreePerRow(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int]string{0: "", 1: "1", 2: "2", 3: "3", 4: "2 2", 5: "3 2", 7: "3 2 2", 9: "3 3 3"} {
 		var got []string
-		for _, row := range paper.SignatureRows(make([]paper.Signature, n)) {
+		for _, row := range prose.SignatureRows(make([]document.Signature, n)) {
 			got = append(got, string(rune('0'+len(row))))
 		}
 		if strings.Join(got, " ") != want {
@@ -36,9 +38,9 @@ func TestColumnWidths_DividesProportionally(t *testing.T) {
 		{[]int{0, -5}, []int{50, 50}},
 		{[]int{1 << 62, 1 << 62}, []int{50, 50}},
 	} {
-		var columns []paper.Column
+		var columns []document.Column
 		for _, w := range c.widths {
-			columns = append(columns, paper.Column{Width: w})
+			columns = append(columns, document.Column{Width: w})
 		}
 		for i, got := range layout.ColumnWidths(columns, 100) {
 			if got != c.want[i] {
@@ -50,7 +52,7 @@ func TestColumnWidths_DividesProportionally(t *testing.T) {
 
 func TestRowPagination_SplitsTallTable(t *testing.T) {
 	t.Parallel()
-	high := paper.Table{Columns: []paper.Column{{}}, Rows: make([][]string, 4), Tall: 12}
+	high := document.Table{Columns: []document.Column{{}}, Rows: make([][]string, 4), Tall: 12}
 	for i := range high.Rows {
 		high.Rows[i] = []string{"x"}
 	}
@@ -71,10 +73,11 @@ func TestRowPagination_SplitsTallTable(t *testing.T) {
 
 func TestKeepWithNextFlags_ClosingAndHandwritingLines(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{Signatures: make([]paper.Signature, 1), Body: []paper.Block{
-		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"),
-		paper.Dash("hai"), paper.Dash("ba"), paper.Dash("bốn"),
-		paper.Text("Hết."),
+	d := paper.Document{Signatures: make([]document.Signature, 1), Body: []document.Block{
+		document.Text("Trước."), document.Text("Kết luận, theo thứ tự số phiếu."), document.Text("……"),
+		document.Dash("một"),
+		document.Dash("hai"), document.Dash("ba"), document.Dash("bốn"),
+		document.Text("Hết."),
 	}}
 	got := layout.KeepWithNextFlags(d)
 	if !slices.Equal(got, []bool{false, true, true, false, true, true, true, true}) {
@@ -84,7 +87,9 @@ func TestKeepWithNextFlags_ClosingAndHandwritingLines(t *testing.T) {
 
 func TestKeepWithNextFlags_KeepsNoTableAcrossHeading(t *testing.T) {
 	t.Parallel()
-	body := []paper.Block{paper.Table{}, paper.Heading{Level: 1, Text: "Other business"}, paper.Text("It closed.")}
+	body := []document.Block{
+		document.Table{}, document.Heading{Level: 1, Text: "Other business"}, document.Text("It closed."),
+	}
 	if got := layout.KeepWithNextFlagsForBlocks(body, true); !slices.Equal(got, []bool{false, true, true}) {
 		t.Errorf("got %v", got)
 	}
@@ -92,7 +97,7 @@ func TestKeepWithNextFlags_KeepsNoTableAcrossHeading(t *testing.T) {
 
 func TestLetterhead_PlainHasNoMasthead(t *testing.T) {
 	t.Parallel()
-	rows := layout.LetterheadRows(paper.Document{Plain: true, Letterhead: paper.Letterhead{Agency: "NHÓM MẪU"}})
+	rows := layout.LetterheadRows(paper.Document{Plain: true, Letterhead: document.Letterhead{Agency: "NHÓM MẪU"}})
 	if len(rows) != 1 || len(rows[0]) != 1 || len(rows[0][0].Lines) != 1 {
 		t.Errorf("the letterhead is %+v, want only the name", rows)
 	}
@@ -113,15 +118,15 @@ func TestText_PrintsMarkers(t *testing.T) {
 func TestCheckDocument_CoversAnnexes(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		block paper.Block
+		block document.Block
 		want  error
 	}{
 		{nil, export.ErrBlock},
-		{paper.Plate{}, export.ErrBlock},
-		{paper.Table{Columns: make([]paper.Column, 2), Rows: [][]string{{""}}}, export.ErrCells},
+		{document.Plate{}, export.ErrBlock},
+		{document.Table{Columns: make([]document.Column, 2), Rows: [][]string{{""}}}, export.ErrCells},
 	} {
 		err := layout.CheckDocument(layout.FitTablesToPage(paper.Document{
-			Annexes: []paper.Annex{{}, {Body: []paper.Block{c.block}}},
+			Annexes: []document.Annex{{}, {Body: []document.Block{c.block}}},
 		}))
 		if !errors.Is(err, c.want) || !strings.HasPrefix(err.Error(), "annex 2, block 1") {
 			t.Errorf("%T: %v", c.block, err)
@@ -136,7 +141,7 @@ func TestFitTables_SplitsOnlyThePrintedTable(t *testing.T) {
 		t.Fatal("the table was not split")
 	}
 	for _, b := range d.Body {
-		if part, _ := b.(paper.Table); part.Rows[0][0] != "Name" {
+		if part, _ := b.(document.Table); part.Rows[0][0] != "Name" {
 			t.Errorf("a part starts with %q", part.Rows[0][0])
 		}
 	}
@@ -147,8 +152,8 @@ func TestFitTables_SplitsOnlyThePrintedTable(t *testing.T) {
 
 func TestFitTables_SplitsTooManyColumnsWithWidths(t *testing.T) {
 	t.Parallel()
-	wide := paper.Table{Columns: slices.Repeat([]paper.Column{{Title: "A", Width: 1}}, 200)}
-	err := layout.CheckDocument(layout.FitTablesToPage(paper.Document{Body: []paper.Block{wide}, Landscape: true}))
+	wide := document.Table{Columns: slices.Repeat([]document.Column{{Title: "A", Width: 1}}, 200)}
+	err := layout.CheckDocument(layout.FitTablesToPage(paper.Document{Body: []document.Block{wide}, Landscape: true}))
 	if err != nil {
 		t.Error(err)
 	}
@@ -171,7 +176,7 @@ func TestFitTables_RepeatsNamesAndWholeHeading(t *testing.T) {
 		t.Fatal("the table was not split")
 	}
 	for _, b := range d.Body {
-		part, _ := b.(paper.Table)
+		part, _ := b.(document.Table)
 		if part.Rows[0][1] != "North" || !strings.HasPrefix(part.Columns[2].Title, "Awards: September") {
 			t.Errorf("a part is %+v", part)
 		}
@@ -180,9 +185,9 @@ func TestFitTables_RepeatsNamesAndWholeHeading(t *testing.T) {
 
 func TestKeepWithNextFlags_KeepsBusinessWithSignatures(t *testing.T) {
 	t.Parallel()
-	business := paper.Text(exporttest.NumberedWords("word", 40, " ") + ".")
-	next, closed := paper.Text("Next meeting: soon."), paper.Text("The meeting closed.")
-	body := []paper.Block{business, business, next, closed, paper.Text("Attached: a list.")}
+	business := document.Text(exporttest.NumberedWords("word", 40, " ") + ".")
+	next, closed := document.Text("Next meeting: soon."), document.Text("The meeting closed.")
+	body := []document.Block{business, business, next, closed, document.Text("Attached: a list.")}
 	got := layout.KeepWithNextFlagsForBlocks(body, true)
 	if !slices.Equal(got, []bool{false, true, true, true, true}) {
 		t.Errorf("got %v", got)

@@ -10,29 +10,32 @@ import (
 	"thuky/data/export"
 	"thuky/data/export/internal/exporttest"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestMarkdown_EscapesMarkup(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		block paper.Block
+		block document.Block
 		want  string
 	}{
 		{
-			paper.Text("Cụm *thi_đua* [1] <b> `a` a|b & ~ \\ #"),
+			document.Text("Cụm *thi_đua* [1] <b> `a` a|b & ~ \\ #"),
 			"Cụm \\*thi\\_đua\\* \\[1\\] \\<b\\> \\`a\\` a\\|b \\& \\~ \\\\ \\#",
 		},
-		{paper.Text("- không phải danh sách"), `\- không phải danh sách`},
-		{paper.Text("1. Mở đầu"), `1. Mở đầu`},
-		{paper.Text("2020 là năm"), "2020 là năm"},
-		{paper.Text("    thụt vào"), "thụt vào"},
-		{paper.Text("---"), `\---`},
-		{paper.Text("một\n+ hai\n\nba"), "một\\\n\\+ hai\\\n\\\nba"},
-		{paper.Dash("một\n1) hai"), "- một\\\n  1\\) hai"},
-		{paper.Heading{Level: 1, Text: "I. PHẦN\n#"}, `## I. PHẦN \#`},
-		{paper.Heading{Level: 99, Text: "sâu"}, "###### sâu"},
+		{document.Text("- không phải danh sách"), `\- không phải danh sách`},
+		{document.Text("1. Mở đầu"), `1. Mở đầu`},
+		{document.Text("2020 là năm"), "2020 là năm"},
+		{document.Text("    thụt vào"), "thụt vào"},
+		{document.Text("---"), `\---`},
+		{document.Text("một\n+ hai\n\nba"), "một\\\n\\+ hai\\\n\\\nba"},
+		{document.Dash("một\n1) hai"), "- một\\\n  1\\) hai"},
+		{document.Heading{Level: 1, Text: "I. PHẦN\n#"}, `## I. PHẦN \#`},
+		{document.Heading{Level: 99, Text: "sâu"}, "###### sâu"},
 		{
-			paper.Table{Columns: []paper.Column{{Title: "a|b", Align: paper.Right}}, Rows: [][]string{{"1\n2"}}},
+			document.Table{
+				Columns: []document.Column{{Title: "a|b", Align: document.Right}}, Rows: [][]string{{"1\n2"}},
+			},
 			"| a\\|b |\n| ---: |\n| 1<br>2 |",
 		},
 	} {
@@ -44,24 +47,24 @@ func TestMarkdown_EscapesMarkup(t *testing.T) {
 
 func TestMarkdown_DelimitsEmphasis(t *testing.T) {
 	t.Parallel()
-	bold := func(s string) paper.Run { return paper.Run{Text: s, Bold: true} }
-	italic := func(s string) paper.Run { return paper.Run{Text: s, Italic: true} }
-	text := func(s string) paper.Run { return paper.Run{Text: s} }
+	bold := func(s string) document.Run { return document.Run{Text: s, Bold: true} }
+	italic := func(s string) document.Run { return document.Run{Text: s, Italic: true} }
+	text := func(s string) document.Run { return document.Run{Text: s} }
 	for _, c := range []struct {
-		runs []paper.Run
+		runs []document.Run
 		want string
 	}{
-		{[]paper.Run{bold("Chủ trì: "), text("ông An")}, "**Chủ trì:** ông An"},
-		{[]paper.Run{bold("Chủ trì:"), text("ông An")}, "<strong>Chủ trì:</strong>ông An"},
-		{[]paper.Run{text("ông"), bold("An"), text(".")}, "ông**An**."},
-		{[]paper.Run{bold("một"), bold(" hai")}, "**một hai**"},
-		{[]paper.Run{bold("một"), italic("hai")}, "<strong>một</strong><em>hai</em>"},
-		{[]paper.Run{bold("một"), text(" "), italic("hai")}, "**một** *hai*"},
-		{[]paper.Run{{Text: "cả hai", Bold: true, Italic: true}, text("")}, "***cả hai***"},
-		{[]paper.Run{bold(" \n ")}, ""},
-		{[]paper.Run{bold("một\n\nhai")}, "**một**\\\n\\\n**hai**"},
+		{[]document.Run{bold("Chủ trì: "), text("ông An")}, "**Chủ trì:** ông An"},
+		{[]document.Run{bold("Chủ trì:"), text("ông An")}, "<strong>Chủ trì:</strong>ông An"},
+		{[]document.Run{text("ông"), bold("An"), text(".")}, "ông**An**."},
+		{[]document.Run{bold("một"), bold(" hai")}, "**một hai**"},
+		{[]document.Run{bold("một"), italic("hai")}, "<strong>một</strong><em>hai</em>"},
+		{[]document.Run{bold("một"), text(" "), italic("hai")}, "**một** *hai*"},
+		{[]document.Run{{Text: "cả hai", Bold: true, Italic: true}, text("")}, "***cả hai***"},
+		{[]document.Run{bold(" \n ")}, ""},
+		{[]document.Run{bold("một\n\nhai")}, "**một**\\\n\\\n**hai**"},
 	} {
-		got := renderMarkdown(t, paper.Paragraph{Runs: c.runs})
+		got := renderMarkdown(t, document.Paragraph{Runs: c.runs})
 		if got != c.want && strings.Trim(got, "\\\n ") != c.want {
 			t.Errorf("%+v is %q, want %q", c.runs, got, c.want)
 		}
@@ -72,14 +75,15 @@ func TestMarkdown_DelimitsEmphasis(t *testing.T) {
 // must be escaped.
 func TestMarkdown_PreservesListNumbers(t *testing.T) {
 	t.Parallel()
-	got := renderMarkdown(t, paper.Text("3. ba"), paper.Text("4. bốn"), paper.Text("4. lại bốn"), paper.Text("5. năm"),
-		paper.Dash("gạch"), paper.Text("6) sáu"))
+	got := renderMarkdown(t, document.Text("3. ba"), document.Text("4. bốn"), document.Text("4. lại bốn"),
+		document.Text("5. năm"),
+		document.Dash("gạch"), document.Text("6) sáu"))
 	if want := "3. ba\n\n4. bốn\n\n4\\. lại bốn\n\n5. năm\n\n- gạch\n\n6) sáu"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
 
-func renderMarkdown(t *testing.T, b ...paper.Block) string {
+func renderMarkdown(t *testing.T, b ...document.Block) string {
 	t.Helper()
 	var w bytes.Buffer
 	if err := export.Markdown(&w, paper.Document{Body: b}); err != nil {
@@ -90,9 +94,9 @@ func renderMarkdown(t *testing.T, b ...paper.Block) string {
 
 func TestMarkdown_SeparatesTypedBulletsFromActions(t *testing.T) {
 	t.Parallel()
-	typed := paper.Dash("A remark")
+	typed := document.Dash("A remark")
 	typed.Marker = "-"
-	got := renderMarkdown(t, paper.Dash("An action"), typed, typed)
+	got := renderMarkdown(t, document.Dash("An action"), typed, typed)
 	if want := "- An action\n\n<!-- -->\n\n- A remark\n- A remark"; got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
@@ -100,9 +104,9 @@ func TestMarkdown_SeparatesTypedBulletsFromActions(t *testing.T) {
 
 func TestMarkdown_KeepsNumbersBeforeGeneratedBullet(t *testing.T) {
 	t.Parallel()
-	first, second := paper.Dash("One"), paper.Dash("Two")
+	first, second := document.Dash("One"), document.Dash("Two")
 	first.Marker, second.Marker = "1.", "2."
-	got := renderMarkdown(t, first, second, paper.Dash("An action"))
+	got := renderMarkdown(t, first, second, document.Dash("An action"))
 	if want := "1. One\n2. Two\n\n- An action"; got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}

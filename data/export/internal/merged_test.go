@@ -16,6 +16,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // schoolList returns a table of people below a heading of two rows. Each school is merged down span rows.
@@ -96,7 +97,7 @@ func TestMergedCell_SpreadsheetCountsAmountOnce(t *testing.T) {
 // Word files that were already sent carry a hash of this encoding.
 func TestTable_EncodesNoEmptyMerges(t *testing.T) {
 	t.Parallel()
-	if got := exporttest.Must(json.Marshal(paper.Table{})); bytes.Contains(got, []byte("Merges")) {
+	if got := exporttest.Must(json.Marshal(document.Table{})); bytes.Contains(got, []byte("Merges")) {
 		t.Errorf("got %s", got)
 	}
 }
@@ -107,12 +108,12 @@ func TestMerges_AnyNumbersGiveValidFiles(t *testing.T) {
 	random, numbers := rand.New(rand.NewPCG(1, 2)), []int{0, 0, 1, 1, 1, 2, 2, 2, 3, -1, math.MaxInt}
 	pick := func() int { return numbers[random.IntN(len(numbers))] }
 	for range 10 {
-		table := exporttest.TypedBlocks(1, "|a|b|c|\n|---|\n|d|e|f|\n|g|h|i|\n|j|k|l|")[0].(paper.Table)
+		table := exporttest.TypedBlocks(1, "|a|b|c|\n|---|\n|d|e|f|\n|g|h|i|\n|j|k|l|")[0].(document.Table)
 		for range 20 {
 			m := markup.Merge{Row: pick(), Column: pick(), Rows: pick(), Columns: pick()}
 			table.Merges = append(table.Merges, m)
 		}
-		checkMergedDocument(t, paper.Document{Body: []paper.Block{table}})
+		checkMergedDocument(t, paper.Document{Body: []document.Block{table}})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // pdfOperation matches an operation that sets the font size, draws text, sets
@@ -50,7 +51,7 @@ func drawnTextsAndRules(t *testing.T, d paper.Document) (texts []drawnText, rule
 func TestPDF_FontSizesFollowDecree30(t *testing.T) {
 	t.Parallel()
 	d := exporttest.SampleProposal()
-	d.Body = append(d.Body, paper.Heading{Level: 1, Text: "I. PHẦN"}, exporttest.SampleScores().Body[0])
+	d.Body = append(d.Body, document.Heading{Level: 1, Text: "I. PHẦN"}, exporttest.SampleScores().Body[0])
 	texts, _ := drawnTextsAndRules(t, d)
 	for _, c := range []struct {
 		begins    string
@@ -90,7 +91,7 @@ func TestPDF_FontSizesFollowDecree30(t *testing.T) {
 func TestPDF_PageNumberFollowsDecree30(t *testing.T) {
 	t.Parallel()
 	texts, _ := drawnTextsAndRules(t, paper.Document{
-		Body: []paper.Block{paper.Text("Một."), paper.Break{}, paper.Text("Trang sau.")},
+		Body: []document.Block{document.Text("Một."), document.Break{}, document.Text("Trang sau.")},
 	})
 	if len(texts) != 3 || texts[2].text != "2" {
 		t.Fatalf("%+v", texts)
@@ -110,7 +111,7 @@ func TestPDF_RulesFollowDecree30(t *testing.T) {
 		}
 		p := layout.PageOf(d)
 		left, _ := p.LetterheadWidths()
-		bold := typeface.FaceFor(paper.Run{Bold: true})
+		bold := typeface.FaceFor(document.Run{Bold: true})
 		subject := 0.0
 		for _, s := range d.Subject {
 			subject = max(subject, typeface.TimesBold.NarrowestWidthForSameLineCount(s,
@@ -121,7 +122,7 @@ func TestPDF_RulesFollowDecree30(t *testing.T) {
 				exporttest.DecreeSize(layout.StyleAgency), layout.MMToPoints(left)),
 			1./3, 1./2)
 		exporttest.CheckRange(t, "rule of the motto",
-			rules[1].length/bold.Width(paper.StateMotto, exporttest.DecreeSize(layout.StyleMotto)), .99, 1.01)
+			rules[1].length/bold.Width(document.StateMotto, exporttest.DecreeSize(layout.StyleMotto)), .99, 1.01)
 		exporttest.CheckRange(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
 	}
 }

@@ -13,12 +13,13 @@ import (
 	"thuky/data/export/internal/pdf"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestPDF_DrawsFallbackGlyphs(t *testing.T) {
 	t.Parallel()
-	ink := func(run paper.Run) (dark int) {
-		d := paper.Document{Unpaged: true, Body: []paper.Block{paper.Paragraph{Runs: []paper.Run{run}}}}
+	ink := func(run document.Run) (dark int) {
+		d := paper.Document{Unpaged: true, Body: []document.Block{document.Paragraph{Runs: []document.Run{run}}}}
 		var problems bytes.Buffer
 		render := exec.Command("pdftoppm", "-gray", "-H", "200", exporttest.FallbackPDF(t, typeface.NewFontSet(), d))
 		render.Stderr = &problems
@@ -31,7 +32,7 @@ func TestPDF_DrawsFallbackGlyphs(t *testing.T) {
 		}
 		return dark
 	}
-	regular, bold := ink(paper.Run{Text: "₹"}), ink(paper.Run{Text: "₹", Bold: true})
+	regular, bold := ink(document.Run{Text: "₹"}), ink(document.Run{Text: "₹", Bold: true})
 	if regular == 0 || bold <= regular {
 		t.Errorf("ink = %d regular, %d bold; want some, and more in bold", regular, bold)
 	}

@@ -9,6 +9,7 @@ import (
 	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/pdf"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // BenchmarkPDF300PagesFitted is like BenchmarkPDF300Pages, but first fits the tables, as an export does.
@@ -17,7 +18,7 @@ func BenchmarkPDF300PagesFitted(b *testing.B) { benchmarkFittedPDF(b, exporttest
 // BenchmarkPDFTableRows fits and writes a table in which every name wraps beside unused width.
 func BenchmarkPDFTableRows(b *testing.B) {
 	for _, rows := range []int{500, 5000} {
-		table := paper.Table{Columns: []paper.Column{
+		table := document.Table{Columns: []document.Column{
 			{Title: "STT", Width: 3}, {Title: "Đơn vị", Width: 8}, {Title: "Tỷ lệ", Width: 12},
 		}}
 		for i := range rows {
@@ -26,7 +27,7 @@ func BenchmarkPDFTableRows(b *testing.B) {
 		}
 
 		b.Run(strconv.Itoa(rows), func(b *testing.B) {
-			benchmarkFittedPDF(b, paper.Document{Body: []paper.Block{table}})
+			benchmarkFittedPDF(b, paper.Document{Body: []document.Block{table}})
 		})
 	}
 }

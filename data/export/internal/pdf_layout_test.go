@@ -14,6 +14,7 @@ import (
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 )
 
@@ -74,8 +75,8 @@ func FuzzPDF(f *testing.F) {
 func TestPDF_SplitsRowTallerThanPage(t *testing.T) {
 	t.Parallel()
 	long := strings.TrimSpace(strings.Repeat("một đoạn dài trong ô ", 600))
-	d := paper.Document{Body: []paper.Block{paper.Table{
-		Columns: []paper.Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}},
+	d := paper.Document{Body: []document.Block{document.Table{
+		Columns: []document.Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}},
 		Rows:    [][]string{{"1", "2"}, {long, "ngắn"}, {"3", "4"}},
 	}}}
 	file := exporttest.UncompressedPDF(t, d)
@@ -98,11 +99,11 @@ func TestPDF_KeepsSignatureWithLastLine(t *testing.T) {
 	// However long the text is, the signatures share a page with its last line.
 	for n := 20; n < 45; n++ { // a page holds about thirty lines
 		d := exporttest.SampleProposal()
-		d.Body = append(make([]paper.Block, 0, n+1), d.Body...)
+		d.Body = append(make([]document.Block, 0, n+1), d.Body...)
 		for range n {
-			d.Body = append(d.Body, paper.Text("Một dòng."))
+			d.Body = append(d.Body, document.Text("Một dòng."))
 		}
-		d.Body = append(d.Body, paper.Text("KẾT."))
+		d.Body = append(d.Body, document.Text("KẾT."))
 		for _, text := range pdfPageTexts(t, d) {
 			if strings.Contains(text, "Bạch") != strings.Contains(text, "KẾT.") {
 				t.Fatalf("after %d lines the signature is alone on its page", n)
@@ -113,10 +114,11 @@ func TestPDF_KeepsSignatureWithLastLine(t *testing.T) {
 
 func TestPDF_PageBreaksAndCutLines(t *testing.T) {
 	t.Parallel()
-	count := func(body ...paper.Block) int {
+	count := func(body ...document.Block) int {
 		return bytes.Count(exporttest.UncompressedPDF(t, paper.Document{Body: body}), []byte("/Type /Page\n"))
 	}
-	if got := count(paper.Break{}, paper.Text("a"), paper.Break{}, paper.Break{}, paper.Text("b")); got != 2 {
+	if got := count(document.Break{}, document.Text("a"), document.Break{}, document.Break{},
+		document.Text("b")); got != 2 {
 		t.Errorf("%d pages", got)
 	}
 	if file := exporttest.UncompressedPDF(t, exporttest.SampleBallots()); !bytes.Contains(file,
@@ -129,7 +131,7 @@ func TestPDF_LetterheadColumnsDoNotTouch(t *testing.T) {
 	t.Parallel()
 	for times := 1; times < 6; times++ {
 		agency := strings.TrimSpace(strings.Repeat("BỘ NÔNG NGHIỆP VÀ PHÁT TRIỂN NÔNG THÔN ", times))
-		d := paper.Document{Letterhead: paper.Letterhead{Superior: agency, Agency: agency}}
+		d := paper.Document{Letterhead: document.Letterhead{Superior: agency, Agency: agency}}
 		var book struct {
 			Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 		}
@@ -160,10 +162,10 @@ func TestPDF_KeepsTableHeaderWithFirstRow(t *testing.T) {
 	for lines := range 40 {
 		d := paper.Document{Heading: "BẢNG ĐIỂM", Subject: []string{"Năm 2020"}}
 		for range lines {
-			d.Body = append(d.Body, paper.Text("Một dòng:"))
+			d.Body = append(d.Body, document.Text("Một dòng:"))
 		}
-		d.Body = append(d.Body, paper.Table{
-			Columns: []paper.Column{{Title: "STT", Width: 1}, {Title: "ĐƠN-VỊ", Width: 2}},
+		d.Body = append(d.Body, document.Table{
+			Columns: []document.Column{{Title: "STT", Width: 1}, {Title: "ĐƠN-VỊ", Width: 2}},
 			Rows:    [][]string{{"1", long}, {"2", long}, {"3", long}},
 		})
 		for i, page := range pdfPageTexts(t, d) {
@@ -178,9 +180,9 @@ func TestPDF_KeepsTableHeaderWithFirstRow(t *testing.T) {
 // edge.
 func TestPDF_NamePlateClearsFoldAndEdges(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{File: "bien-ten", Lang: lang.Vietnamese, Unpaged: true, Body: []paper.Block{
-		paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"},
-		paper.Plate{Name: "Vụ Các vấn đề chung về xây dựng pháp luật"},
+	d := paper.Document{File: "bien-ten", Lang: lang.Vietnamese, Unpaged: true, Body: []document.Block{
+		document.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"},
+		document.Plate{Name: "Vụ Các vấn đề chung về xây dựng pháp luật"},
 	}}
 	var book struct {
 		Pages []exporttest.PrintedPage `xml:"body>doc>page"`
@@ -193,7 +195,7 @@ func TestPDF_NamePlateClearsFoldAndEdges(t *testing.T) {
 		t.Errorf("%d pages", len(book.Pages))
 	}
 	for _, page := range book.Pages {
-		left, fold, edge := 0, page.Width/2, layout.MMToPoints(paper.SheetEdge)-1
+		left, fold, edge := 0, page.Width/2, layout.MMToPoints(document.SheetEdge)-1
 		for _, w := range page.Words {
 			nearEdge := w.XMin < edge || w.XMax > page.Width-edge || w.YMin < edge || w.YMax > page.Height-edge
 			nearFold := w.XMin < fold+edge && w.XMax > fold-edge

@@ -15,6 +15,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 	"thuky/meeting/slice"
 )
@@ -82,7 +83,7 @@ func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 			t.Errorf("%s ends in a page of only %s", d.File, pages[len(pages)-1])
 		}
 		for _, b := range d.Body {
-			h, ok := b.(paper.Heading)
+			h, ok := b.(document.Heading)
 			if !ok {
 				continue
 			}
@@ -199,7 +200,7 @@ func TestAnnexes_LeaveNoPageEmpty(t *testing.T) {
 		for rows := 28; rows < 42; rows++ {
 			body := exporttest.TypedBlocks(2, strings.Repeat("Text\n", lines)+strings.Repeat("| Row |\n", rows))
 			d := paper.Document{
-				Lang: lang.English, Body: body, Annexes: []paper.Annex{{Title: "A", Body: body}, {Title: "B"}},
+				Lang: lang.English, Body: body, Annexes: []document.Annex{{Title: "A", Body: body}, {Title: "B"}},
 			}
 			if slices.Contains(pdf.PageTexts(d), "") {
 				t.Errorf("%d lines and %d rows leave a page empty", lines, rows)

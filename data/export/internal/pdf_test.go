@@ -18,6 +18,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/fixture"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 )
 
@@ -147,13 +148,13 @@ func TestPDF_LongDocumentHasBookmarks(t *testing.T) {
 
 func TestPDF_RejectsMalformedDocument(t *testing.T) {
 	t.Parallel()
-	for want, b := range map[error]paper.Block{
+	for want, b := range map[error]document.Block{
 		export.ErrBlock:   nil,
-		export.ErrColumns: paper.Table{},
-		export.ErrCells:   paper.Table{Columns: make([]paper.Column, 2), Rows: [][]string{{""}}},
+		export.ErrColumns: document.Table{},
+		export.ErrCells:   document.Table{Columns: make([]document.Column, 2), Rows: [][]string{{""}}},
 	} {
 		var w bytes.Buffer
-		if err := export.PDF(&w, paper.Document{Body: []paper.Block{b}}); !errors.Is(err, want) || w.Len() > 0 {
+		if err := export.PDF(&w, paper.Document{Body: []document.Block{b}}); !errors.Is(err, want) || w.Len() > 0 {
 			t.Errorf("%v after %d bytes, want %v", err, w.Len(), want)
 		}
 	}

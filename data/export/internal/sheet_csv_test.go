@@ -15,6 +15,7 @@ import (
 	"thuky/data/export/internal/sheet"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // hostileCells lists values that a spreadsheet would evaluate or misinterpret.
@@ -24,8 +25,8 @@ var hostileCells = []string{
 	"a\n=1", "a,b", "\"q\"", "05", "1/2", "_x0041_",
 }
 
-func hostileTable() paper.Table {
-	t := paper.Table{Columns: []paper.Column{{Title: "=Tên"}, {Title: "Số"}}}
+func hostileTable() document.Table {
+	t := document.Table{Columns: []document.Column{{Title: "=Tên"}, {Title: "Số"}}}
 	for i, s := range hostileCells {
 		t.Rows = append(t.Rows, []string{s, strconv.Itoa(i)})
 	}
@@ -65,13 +66,13 @@ func TestDataTables_SkipsEmptyTables(t *testing.T) {
 	if got := sheet.Tables(exporttest.SampleProposal()); len(got) != 0 {
 		t.Errorf("%+v", got)
 	}
-	same := paper.Table{Caption: "A", Columns: make([]paper.Column, 1), Rows: [][]string{{"1"}}}
+	same := document.Table{Caption: "A", Columns: make([]document.Column, 1), Rows: [][]string{{"1"}}}
 	other := same
 	other.Rows = [][]string{{"2"}}
 	var names []string
-	empty := paper.Table{Columns: make([]paper.Column, 1), Rows: [][]string{{""}, {" "}}}
-	noRows := paper.Table{Columns: make([]paper.Column, 1)}
-	for _, got := range sheet.Tables(paper.Document{Body: []paper.Block{same, noRows, empty, other, same}}) {
+	empty := document.Table{Columns: make([]document.Column, 1), Rows: [][]string{{""}, {" "}}}
+	noRows := document.Table{Columns: make([]document.Column, 1)}
+	for _, got := range sheet.Tables(paper.Document{Body: []document.Block{same, noRows, empty, other, same}}) {
 		names = append(names, got.UniqueName)
 	}
 	if !slices.Equal(names, []string{"A", "A Bảng 2", "A Bảng 3"}) { // two votes can have the same answers
@@ -82,7 +83,7 @@ func TestDataTables_SkipsEmptyTables(t *testing.T) {
 func TestCSV_ReportsErrors(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	if err := export.CSV(&b, paper.Table{}); !errors.Is(err, export.ErrColumns) || b.Len() > 0 {
+	if err := export.CSV(&b, document.Table{}); !errors.Is(err, export.ErrColumns) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
 	if err := export.CSV(&exporttest.LimitedWriter{Capacity: 10_000}, ballotLogTable(10_000)); !errors.Is(err,
@@ -95,8 +96,8 @@ func TestCSV_ReportsErrors(t *testing.T) {
 }
 
 // ballotLogTable returns an eight-column log of n ballot papers.
-func ballotLogTable(n int) paper.Table {
-	t := paper.Table{Caption: "Nhật ký nhập phiếu", Columns: []paper.Column{
+func ballotLogTable(n int) document.Table {
+	t := document.Table{Caption: "Nhật ký nhập phiếu", Columns: []document.Column{
 		{Title: "Phiếu"},
 		{Title: "Giờ"},
 		{Title: "Đơn vị"},
@@ -127,9 +128,9 @@ func BenchmarkCSV100000Rows(b *testing.B) {
 }
 
 func TestDataTables_PrefersDataToPrintedTable(t *testing.T) {
-	data := paper.Table{Columns: []paper.Column{{Title: "Tên", Width: 1}}, Rows: [][]string{{"An"}}}
-	printed := paper.Table{Columns: data.Columns, Rows: [][]string{{"CÁ NHÂN: 01"}, {"An"}}, Data: &data}
-	if got := sheet.Tables(paper.Document{Body: []paper.Block{printed}}); len(got) != 1 || len(got[0].Rows) != 1 {
+	data := document.Table{Columns: []document.Column{{Title: "Tên", Width: 1}}, Rows: [][]string{{"An"}}}
+	printed := document.Table{Columns: data.Columns, Rows: [][]string{{"CÁ NHÂN: 01"}, {"An"}}, Data: &data}
+	if got := sheet.Tables(paper.Document{Body: []document.Block{printed}}); len(got) != 1 || len(got[0].Rows) != 1 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -137,7 +138,7 @@ func TestDataTables_PrefersDataToPrintedTable(t *testing.T) {
 func TestCSV_KeepsEnglishSeparators(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	err := export.CSV(&b, exporttest.EnglishScores().Body[0].(paper.Table))
+	err := export.CSV(&b, exporttest.EnglishScores().Body[0].(document.Table))
 	if err != nil || !strings.Contains(b.String(), `,"1,000",982.5,975,10,-2.5,`) {
 		t.Errorf("%v: %s", err, b.String())
 	}

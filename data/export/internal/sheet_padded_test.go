@@ -9,13 +9,14 @@ import (
 	"thuky/data/export/internal/sheet"
 	"thuky/data/fixture"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestWriteXLSX_StoresPaddedCountAsNumber(t *testing.T) {
 	t.Parallel()
-	votes := paper.Table{Columns: []paper.Column{{Title: "Số phiếu"}}, Rows: [][]string{{"09"}, {"12"}}}
+	votes := document.Table{Columns: []document.Column{{Title: "Số phiếu"}}, Rows: [][]string{{"09"}, {"12"}}}
 	var file bytes.Buffer
-	fixture.Must(t, sheet.WriteXLSX(&file, paper.Document{Body: []paper.Block{votes}}))
+	fixture.Must(t, sheet.WriteXLSX(&file, paper.Document{Body: []document.Block{votes}}))
 	book, err := excelize.OpenReader(&file)
 	fixture.Must(t, err)
 

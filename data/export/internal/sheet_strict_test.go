@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/sheet"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 )
 
@@ -96,11 +97,11 @@ func checkPrintSetup(t *testing.T, what string, f *excelize.File, worksheet stri
 func TestXLSX_WideTableIsLandscape(t *testing.T) {
 	t.Parallel()
 	for columns, want := range map[int]string{3: "portrait", 8: "landscape"} {
-		table := paper.Table{Columns: make([]paper.Column, columns), Rows: [][]string{make([]string, columns)}}
+		table := document.Table{Columns: make([]document.Column, columns), Rows: [][]string{make([]string, columns)}}
 		for i := range columns {
 			table.Columns[i].Title, table.Rows[0][i] = "Đơn vị", "Vụ Tổ chức cán bộ"
 		}
-		f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{table}})
+		f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []document.Block{table}})
 		if layout, err := f.GetPageLayout(f.GetSheetName(0)); err != nil || *layout.Orientation != want {
 			t.Errorf("%d columns: %v, %v", columns, *layout.Orientation, err)
 		}
@@ -111,8 +112,8 @@ func TestXLSX_WideTableIsLandscape(t *testing.T) {
 // title row.
 func TestXLSX_PrintTitlesEscapeApostrophe(t *testing.T) {
 	t.Parallel()
-	f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{paper.Table{
-		Caption: "L'Oréal's", Columns: []paper.Column{{Title: "a"}}, Rows: [][]string{{"x"}},
+	f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []document.Block{document.Table{
+		Caption: "L'Oréal's", Columns: []document.Column{{Title: "a"}}, Rows: [][]string{{"x"}},
 	}}})
 	checkPrintSetup(t, "apostrophe", f, f.GetSheetName(0))
 }

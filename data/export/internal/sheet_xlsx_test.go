@@ -16,6 +16,7 @@ import (
 	"thuky/data/export/internal/sheet"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestXLSX_OneWorksheetPerTable(t *testing.T) {
@@ -58,7 +59,7 @@ func TestXLSX_OneWorksheetPerTable(t *testing.T) {
 
 func TestXLSX_StoresFormulasAsText(t *testing.T) {
 	t.Parallel()
-	f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{hostileTable()}})
+	f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []document.Block{hostileTable()}})
 	worksheet := f.GetSheetName(0)
 	for i, s := range hostileCells {
 		cell, err := excelize.CoordinatesToCellName(1, i+2)
@@ -87,13 +88,13 @@ func TestXLSX_StoresFormulasAsText(t *testing.T) {
 
 func TestXLSX_WorksheetNamesAreValid(t *testing.T) {
 	t.Parallel()
-	var body []paper.Block
+	var body []document.Block
 	for i, caption := range []string{
 		"", "a/b:c*[d]?\\", strings.Repeat("Ư", 40), strings.Repeat("ư", 40), "'x'", "'", strings.Repeat("😀", 40),
 		"Bảng",
 	} {
-		body = append(body, paper.Table{
-			Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", i+1)}},
+		body = append(body, document.Table{
+			Caption: caption, Columns: make([]document.Column, 1), Rows: [][]string{{strings.Repeat("1", i+1)}},
 		})
 	}
 	if got := exporttest.OpenAsWorkbook(t, paper.Document{Body: body}).GetSheetList(); len(got) != len(body) {
@@ -104,10 +105,10 @@ func TestXLSX_WorksheetNamesAreValid(t *testing.T) {
 func TestXLSX_NamesWorksheetsAfterContent(t *testing.T) {
 	t.Parallel()
 	rows := 0
-	table := func(caption string) paper.Table {
+	table := func(caption string) document.Table {
 		rows++
-		return paper.Table{
-			Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", rows)}},
+		return document.Table{
+			Caption: caption, Columns: make([]document.Column, 1), Rows: [][]string{{strings.Repeat("1", rows)}},
 		}
 	}
 	for _, c := range []struct {
@@ -115,20 +116,22 @@ func TestXLSX_NamesWorksheetsAfterContent(t *testing.T) {
 		want []string
 	}{
 		{
-			paper.Document{Heading: "BẢNG ĐIỂM", Body: []paper.Block{paper.Heading{Text: "I. Các điểm:"}, table("")}},
+			paper.Document{
+				Heading: "BẢNG ĐIỂM", Body: []document.Block{document.Heading{Text: "I. Các điểm:"}, table("")},
+			},
 			[]string{"Bảng điểm"},
 		},
-		{paper.Document{Name: "Chương trình", Body: []paper.Block{table("Bảng 3. Nội dung")}}, []string{"Nội dung"}},
+		{paper.Document{Name: "Chương trình", Body: []document.Block{table("Bảng 3. Nội dung")}}, []string{"Nội dung"}},
 		{
-			paper.Document{Heading: "BIÊN BẢN", Body: []paper.Block{
+			paper.Document{Heading: "BIÊN BẢN", Body: []document.Block{
 				table(""), table(""),
-				paper.Heading{Text: "I. Thành phần tham dự:"},
+				document.Heading{Text: "I. Thành phần tham dự:"},
 				table(""),
-				paper.Heading{Level: 3, Text: "Bỏ phiếu kín đề nghị tặng Cờ thi đua Ngành Tư pháp"},
+				document.Heading{Level: 3, Text: "Bỏ phiếu kín đề nghị tặng Cờ thi đua Ngành Tư pháp"},
 				table(""),
-				paper.Heading{Text: "a) Ai?/Gì*"},
+				document.Heading{Text: "a) Ai?/Gì*"},
 				table(""),
-				paper.Heading{Text: strings.Repeat("Ư", 50)},
+				document.Heading{Text: strings.Repeat("Ư", 50)},
 				table(""),
 			}},
 			[]string{
@@ -165,7 +168,7 @@ func TestXLSX_ReportsErrorsAndTruncatesLongCell(t *testing.T) {
 	if err := export.XLSX(&b, exporttest.SampleProposal()); !errors.Is(err, export.ErrNoTable) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
-	err := export.XLSX(&b, paper.Document{Body: []paper.Block{paper.Table{}}})
+	err := export.XLSX(&b, paper.Document{Body: []document.Block{document.Table{}}})
 	if !errors.Is(err, export.ErrColumns) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
@@ -173,8 +176,8 @@ func TestXLSX_ReportsErrorsAndTruncatesLongCell(t *testing.T) {
 		exporttest.ErrFull) {
 		t.Errorf("%v", err)
 	}
-	long := paper.Table{Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("ư", 40_000)}}}
-	got, err := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{long}}).GetCellValue("Bảng 1", "A2")
+	long := document.Table{Columns: make([]document.Column, 1), Rows: [][]string{{strings.Repeat("ư", 40_000)}}}
+	got, err := exporttest.OpenAsWorkbook(t, paper.Document{Body: []document.Block{long}}).GetCellValue("Bảng 1", "A2")
 	if err != nil || !strings.HasSuffix(got, "ư…") {
 		t.Errorf("%v", err)
 	}
@@ -193,7 +196,7 @@ func TestXLSX_OpensInLibreOffice(t *testing.T) {
 }
 
 func BenchmarkXLSX100000Rows(b *testing.B) {
-	d := paper.Document{Body: []paper.Block{ballotLogTable(100_000)}}
+	d := paper.Document{Body: []document.Block{ballotLogTable(100_000)}}
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := export.XLSX(io.Discard, d); err != nil {
@@ -205,7 +208,7 @@ func BenchmarkXLSX100000Rows(b *testing.B) {
 // BenchmarkXLSX100000RowsPeak reports the peak heap growth during rendering,
 // excluding the Document itself.
 func BenchmarkXLSX100000RowsPeak(b *testing.B) {
-	d := paper.Document{Body: []paper.Block{ballotLogTable(100_000)}}
+	d := paper.Document{Body: []document.Block{ballotLogTable(100_000)}}
 	var rise float64
 	for b.Loop() {
 		rise = max(rise, exporttest.PeakHeapGrowthMB(func() {

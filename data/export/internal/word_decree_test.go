@@ -7,7 +7,7 @@ import (
 	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestDOCX_PageFollowsDecree30(t *testing.T) {
@@ -117,7 +117,7 @@ func TestDOCX_RulesFollowDecree30(t *testing.T) {
 		x := layout.PageOf(d)
 		left, right := x.LetterheadWidths()
 		// The nation's name must not wrap.
-		nationWidth := typeface.TimesBold.Width(paper.StateName,
+		nationWidth := typeface.TimesBold.Width(document.StateName,
 			exporttest.DecreeSize(layout.StyleNation)) + layout.WidthSlack
 		exporttest.CheckRange(t, "width of the nation's name", nationWidth, 0, layout.MMToPoints(right))
 		// The rules appear under the agency, the motto and the subject, in that
@@ -142,7 +142,7 @@ func TestDOCX_RulesFollowDecree30(t *testing.T) {
 		if len(lengths) != 3 {
 			t.Fatalf("%s has %d rules", d.File, len(lengths))
 		}
-		m := typeface.TimesBold.Width(paper.StateMotto, exporttest.DecreeSize(layout.StyleMotto))
+		m := typeface.TimesBold.Width(document.StateMotto, exporttest.DecreeSize(layout.StyleMotto))
 		exporttest.CheckRange(t, "rule of the agency", lengths[0]/agency, 1./3, 1./2)
 		exporttest.CheckRange(t, "rule of the motto", lengths[1]/m, .99, 1.01)
 		exporttest.CheckRange(t, "rule of the subject", lengths[2]/subject, 1./3, 1./2)

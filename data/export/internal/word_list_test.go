@@ -17,6 +17,7 @@ import (
 	"thuky/data/internal/docx"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // typedMarkers lists markers of every form, in an order that starts, continues,
@@ -30,9 +31,9 @@ var typedMarkers = strings.Fields(`
 func listDocument(language lang.Lang, markers []string) paper.Document {
 	d := paper.Document{File: "lists-" + language.String(), Lang: language}
 	for _, marker := range markers {
-		d.Body = append(d.Body, paper.Item{
+		d.Body = append(d.Body, document.Item{
 			Marker: strings.TrimLeft(marker, ">"), Level: strings.Count(marker, ">") + 1,
-			Runs: []paper.Run{{Text: "Text"}},
+			Runs: []document.Run{{Text: "Text"}},
 		})
 	}
 	return d
@@ -47,7 +48,7 @@ func checkMarkersRead(t rapid.TB, d paper.Document, file []byte) {
 		t.Fatalf("%d of %d blocks were read: %v", len(read.Blocks), len(d.Body), err)
 	}
 	for i, b := range d.Body {
-		it, _ := b.(paper.Item)
+		it, _ := b.(document.Item)
 		got, _ := read.Blocks[i].(docx.Paragraph)
 		want := strings.TrimSpace(layout.TypographyOf(d).LayOutListItem(it).Marker)
 		if got.Marker != want || got.Level != layout.ListItemLevel(it)-1 || got.Text() != "Text" {

@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestDOCX_PrintedSamplesMatchText(t *testing.T) {
@@ -20,11 +21,11 @@ func TestDOCX_PrintedSamplesMatchText(t *testing.T) {
 	// Cover characters that XML escapes, line breaks, and more signatures than
 	// fit in one row.
 	signs := paper.Document{
-		File: "ky-hieu", Heading: "A & B < C > \"D\"", Body: []paper.Block{paper.Text("dòng 1\ndòng 2 & 'e' %d ]]>")},
-		Signatures: make([]paper.Signature, 7), Receivers: []string{"Lưu: VT"},
+		File: "ky-hieu", Heading: "A & B < C > \"D\"", Body: []document.Block{document.Text("dòng 1\ndòng 2 & 'e' %d ]]>")},
+		Signatures: make([]document.Signature, 7), Receivers: []string{"Lưu: VT"},
 	}
 	for i := range signs.Signatures {
-		signs.Signatures[i] = paper.Signature{
+		signs.Signatures[i] = document.Signature{
 			Office: fmt.Sprintf("ỦY VIÊN %d", i+1), Name: fmt.Sprintf("Nguyễn Văn %c", 'A'+i),
 		}
 	}
@@ -80,7 +81,8 @@ func TestDOCX_PrintedPageFollowsDecree30(t *testing.T) {
 			if w.Text == "Độc" { // the motto ends seven words later
 				printedWidth := first[i+7].XMax - w.XMin
 				exporttest.CheckRange(t, "the motto's measured width against the printed one",
-					typeface.TimesBold.Width(paper.StateMotto, exporttest.DecreeSize(layout.StyleMotto))/printedWidth,
+					typeface.TimesBold.Width(document.StateMotto,
+						exporttest.DecreeSize(layout.StyleMotto))/printedWidth,
 					.99,
 					1.01)
 			}
@@ -114,24 +116,25 @@ func TestDOCX_KeepsRelatedBlocksTogether(t *testing.T) {
 func TestDOCX_SetsKeepNext(t *testing.T) {
 	t.Parallel()
 	row := func(s string) []string { return []string{s} }
-	d := paper.Document{Body: []paper.Block{
-		paper.Text("Trước."),
-		paper.Heading{Level: 2, Text: "1."},
-		paper.Text("Từ 15 giờ."),
-		paper.Heading{Level: 3, Text: "a)"},
-		paper.Text("Giữ."), paper.Text("Ý kiến:"), paper.Dash("một:"), paper.Dash("hai"), paper.Text("…………"),
-		paper.Text("…"), paper.Text("…a"),
-		paper.Heading{Level: 2, Text: "2."},
-		paper.Text("Chỉ thế."),
-		paper.Heading{Level: 2, Text: "3."},
-		paper.Text("Bảng:"),
-		paper.Table{
-			Columns: []paper.Column{{}}, Rows: [][]string{row("r1"), row("r2"), row("r3")},
+	d := paper.Document{Body: []document.Block{
+		document.Text("Trước."),
+		document.Heading{Level: 2, Text: "1."},
+		document.Text("Từ 15 giờ."),
+		document.Heading{Level: 3, Text: "a)"},
+		document.Text("Giữ."), document.Text("Ý kiến:"), document.Dash("một:"), document.Dash("hai"),
+		document.Text("…………"),
+		document.Text("…"), document.Text("…a"),
+		document.Heading{Level: 2, Text: "2."},
+		document.Text("Chỉ thế."),
+		document.Heading{Level: 2, Text: "3."},
+		document.Text("Bảng:"),
+		document.Table{
+			Columns: []document.Column{{}}, Rows: [][]string{row("r1"), row("r2"), row("r3")},
 		},
-		paper.Text("Sau:"),
-		paper.Break{},
-		paper.Table{
-			Columns: []paper.Column{{}},
+		document.Text("Sau:"),
+		document.Break{},
+		document.Table{
+			Columns: []document.Column{{}},
 			Rows:    [][]string{row("s1"), row("s2"), row("s3"), row("s4"), row("s5"), row("s6"), row("s7")},
 		},
 	}}
@@ -149,8 +152,8 @@ func TestDOCX_SetsKeepNext(t *testing.T) {
 
 func TestDOCX_PrintsAwkwardTablesInFull(t *testing.T) {
 	t.Parallel()
-	empty := paper.Document{File: "empty", Signatures: make([]paper.Signature, 1), Body: []paper.Block{
-		paper.Table{Columns: make([]paper.Column, 1), NoHeader: true},
+	empty := paper.Document{File: "empty", Signatures: make([]document.Signature, 1), Body: []document.Block{
+		document.Table{Columns: make([]document.Column, 1), NoHeader: true},
 	}}
 	for _, d := range append(exporttest.AwkwardTables(), empty) {
 		exporttest.CheckDOCXStrictly(t, d.File, exporttest.DOCXParts(t, d))

@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/word"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestDOCX_PartsAreInSchemaOrder(t *testing.T) {
@@ -129,8 +130,8 @@ func TestDOCX_BallotPapersHaveEqualSize(t *testing.T) {
 		switch cuts := r.FindAll("tcMar"); {
 		case len(cuts) > 0: // a row of ballot papers: half the page, less the margin
 			exporttest.CheckRange(t, "height of a row of papers, mm", exporttest.MillimetreAttr(t, own, "val"),
-				297./2-paper.SheetEdge-.02,
-				297./2-paper.SheetEdge+.02)
+				297./2-document.SheetEdge-.02,
+				297./2-document.SheetEdge+.02)
 			rows, ballots = rows+1, ballots+len(cuts)
 		case own.Name != "":
 			// Three lines of 13 points, plus the cell margins.
@@ -148,7 +149,7 @@ func TestDOCX_BallotPapersHaveEqualSize(t *testing.T) {
 	for _, c := range root.FindAll("tcMar") {
 		for _, side := range c.Children {
 			margin := exporttest.MillimetreAttr(t, side, "w")
-			exporttest.CheckRange(t, "margin at the cut, mm", margin, paper.SheetEdge-.02, paper.SheetEdge+.02)
+			exporttest.CheckRange(t, "margin at the cut, mm", margin, document.SheetEdge-.02, document.SheetEdge+.02)
 		}
 	}
 }

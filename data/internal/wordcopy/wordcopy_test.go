@@ -23,6 +23,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/returned"
 	"thuky/meeting/tally"
 )
@@ -42,7 +43,7 @@ func record(t *testing.T, m *meeting.Meeting, b meeting.Body) {
 func write(t *testing.T, m *meeting.Meeting, item meeting.ID, line string) {
 	t.Helper()
 	key := meeting.TypedTextKey(meeting.ID("t" + strings.Repeat("x", len(m.Trail()))))
-	record(t, m, paper.AppendText(paper.MinutesSections(m), meeting.ItemSection(item), key, line))
+	record(t, m, minutes.AppendText(paper.MinutesSections(m), meeting.ItemSection(item), key, line))
 }
 
 // newMeeting returns a meeting with one public and one confidential item.

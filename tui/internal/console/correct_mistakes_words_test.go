@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -50,7 +51,7 @@ func withOwnWords(t *testing.T, words string) *story.Story {
 	t.Helper()
 	s := closedConference(t)
 	m := s.M().AsOf(s.M().Head().Seq)
-	_, passage := paper.FindEntry(paper.MinutesSections(m), meeting.VoteKey("m1"))
+	_, passage := minutes.FindEntry(paper.MinutesSections(m), meeting.VoteKey("m1"))
 	own := meeting.EntryEdit{Key: passage.Key}
 	own.Lines, own.Was = []string{words}, passage.GeneratedLines
 	(&recorder{t, m, m.Head().At}).add(meeting.MinutesEdited{Entries: []meeting.EntryEdit{own}})

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/editor"
@@ -47,7 +48,7 @@ func TestPassages_HaveFactsOrAreListedWithout(t *testing.T) {
 }
 
 // passagesWithFacts returns the generated passages of m that the editor shows, and that have facts.
-func passagesWithFacts(m *meeting.Meeting) (passages []paper.Entry) {
+func passagesWithFacts(m *meeting.Meeting) (passages []minutes.Entry) {
 	for _, section := range editor.WithStationery(m, paper.MinutesSections(m)) {
 		for _, e := range section.Entries {
 			if e.Printed != nil && len(e.GeneratedLines) > 0 && correct.HasFacts(e.Key) {
@@ -59,7 +60,7 @@ func passagesWithFacts(m *meeting.Meeting) (passages []paper.Entry) {
 }
 
 // askAbout opens the list for the end of the first line of a passage.
-func (s closedMeeting) askAbout(e paper.Entry) closedMeeting {
+func (s closedMeeting) askAbout(e minutes.Entry) closedMeeting {
 	s.T.Helper()
 	s.find(strings.Trim(strings.ReplaceAll(e.GeneratedLines[0], "**", ""), "#- ")).Press("ctrl+e")
 	return s
@@ -69,7 +70,7 @@ func TestPassages_EveryAnswerLeadsToFormOrScreen(t *testing.T) {
 	inBothMeetings(t, func(t *testing.T, l lang.Lang) {
 		passages, tried := passagesWithFacts(openClosed(t, l).M()), map[string]bool{}
 		for _, key := range []meeting.EntryKey{"head/proxies", meeting.VacancyKey(story.GovernmentAward), "vote/m2"} {
-			if !slices.ContainsFunc(passages, func(e paper.Entry) bool { return e.Key == key }) {
+			if !slices.ContainsFunc(passages, func(e minutes.Entry) bool { return e.Key == key }) {
 				t.Errorf("the minutes lack %s", key)
 			}
 		}

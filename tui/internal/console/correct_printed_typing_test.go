@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/editor/factedit"
 	"thuky/tui/internal/story/storytest"
@@ -102,7 +103,7 @@ func TestTypingOverFigures_ResultPrintsOnceWithItsNote(t *testing.T) {
 	s.wantOnce("5 for, 1")
 	before := s.documents("minutes")
 
-	_, vote := paper.FindEntry(paper.MinutesSections(s.M()), meeting.VoteKey("m1"))
+	_, vote := minutes.FindEntry(paper.MinutesSections(s.M()), meeting.VoteKey("m1"))
 	note := vote.GeneratedLines[len(vote.GeneratedLines)-1]
 	s.find(note).Press(slices.Repeat([]string{"backspace"}, utf8.RuneCountInString(note)+1)...).Press("esc")
 	s.Assert(factedit.HasRewording(s.M()), "the note was not deleted")
@@ -110,7 +111,7 @@ func TestTypingOverFigures_ResultPrintsOnceWithItsNote(t *testing.T) {
 	full := plainText(paper.UnabridgedMinutes(s.M())[0])
 	s.Assert(strings.Count(full, reasonGiven) == 1, "the full record should have one note:\n%s", full)
 	s.Assert(s.documents("minutes") == before, "the minutes are now\n%s", s.documents("minutes"))
-	s.Assert(paper.EntriesWithWarnings(paper.MinutesSections(s.M())) == nil, "a warning stays")
+	s.Assert(minutes.EntriesWithWarnings(paper.MinutesSections(s.M())) == nil, "a warning stays")
 }
 
 func TestTypingOverFigures_HintNamesKeyThatKeepsThem(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // A MinutesChange holds the edits that were made in a Buffer since it loaded the
@@ -72,7 +73,7 @@ func (b *Buffer) EditsSinceLoad() MinutesChange {
 // entryMatchesState reports whether e, a saved passage of the minutes, already
 // has the content that want describes: the same key, lines and fact, and the
 // same choice of whether to print it.
-func entryMatchesState(want paper.EntryState, e paper.Entry) bool {
+func entryMatchesState(want minutes.EntryState, e minutes.Entry) bool {
 	sameFact := want.Fact == e.Reports || want.Fact == e.Fact
 	return sameFact && want.Key == e.Key && want.Omit == e.Omit && slices.Equal(want.Lines, e.Lines)
 }
@@ -81,11 +82,11 @@ func entryMatchesState(want paper.EntryState, e paper.Entry) bool {
 // passages. It skips any passage that is only a blank line, is private or is a
 // written heading. A passage that the program generated is listed by its key,
 // without its text. It adds any changed actions to bases.
-func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]string) (states []paper.EntryState) {
+func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]string) (states []minutes.EntryState) {
 	for startRow < endRow {
 		_, end := b.rowRangeOfEntry(startRow)
 		first := b.rows[startRow]
-		e := paper.EntryState{Key: first.key, Omit: first.omit}
+		e := minutes.EntryState{Key: first.key, Omit: first.omit}
 		if first.origin != generated {
 			e.Lines = linesToSave(b.rows[startRow:end])
 		}
@@ -120,7 +121,7 @@ func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]st
 // may have been saved.
 func (c MinutesChange) ToMinutesEditedEvent(
 	m *meeting.Meeting, idPrefix meeting.ID, earlierSaveAttempts ...meeting.MinutesEdited,
-) (_ meeting.MinutesEdited, conflicts []paper.Conflict) {
+) (_ meeting.MinutesEdited, conflicts []minutes.Conflict) {
 	stationery := c.stationeryWordings(m)
 	c = c.withUnchangedEnds()
 	c.want = slices.DeleteFunc(c.want, func(s paper.SectionState) bool { return isStationery(s.ID) })
@@ -128,7 +129,7 @@ func (c MinutesChange) ToMinutesEditedEvent(
 	edit, changed := paper.DiffMinutes(c.read, c.wantWithDetailsFrom(withPeopleOf(m, details)))
 	if changed && m.Head().Seq != c.seq {
 		seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
-		edit, conflicts = paper.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
+		edit, conflicts = minutes.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
 	}
 	edit.RestoresPlaces = slices.ContainsFunc(edit.Entries, func(e meeting.EntryEdit) bool {
 		wasDeleted := m.IsTypedLine(e.Key) && m.Fact(e.Key) == meeting.Fact{}
@@ -136,7 +137,7 @@ func (c MinutesChange) ToMinutesEditedEvent(
 	})
 	edit.Entries, edit.Headings = append(edit.Entries, stationery...), c.headings
 	for _, l := range details {
-		if !slices.ContainsFunc(conflicts, func(c paper.Conflict) bool { return c.Key == l.Key }) {
+		if !slices.ContainsFunc(conflicts, func(c minutes.Conflict) bool { return c.Key == l.Key }) {
 			edit.Details = append(edit.Details, l)
 		}
 	}
@@ -195,7 +196,7 @@ func (c MinutesChange) lastEventSeqAccountedFor(m *meeting.Meeting, unconfirmedS
 // editing conflict moves that text. A conflict arises if another device edited
 // the same passage of the minutes. The secretary's version is then saved as a
 // new passage. Call this method after saving and before [Buffer.Load].
-func (b *Buffer) MoveCursorToConflictCopy(conflicts []paper.Conflict) {
+func (b *Buffer) MoveCursorToConflictCopy(conflicts []minutes.Conflict) {
 	from, _ := b.rowRangeOfEntry(b.cursor.row)
 	for _, c := range conflicts {
 		if current := b.cursorRow(); c.Key == current.key && c.Copy != "" {
@@ -222,9 +223,9 @@ func (b *Buffer) RestoreUnsavedChange(c MinutesChange) {
 }
 
 // An entryIndex returns the loaded entries by their keys.
-type entryIndex func() map[meeting.EntryKey]*paper.Entry
+type entryIndex func() map[meeting.EntryKey]*minutes.Entry
 
 // indexEntries returns an index of sections, which is built on first use.
 func indexEntries(sections []paper.Section) entryIndex {
-	return sync.OnceValue(func() map[meeting.EntryKey]*paper.Entry { return entriesByKey(sections) })
+	return sync.OnceValue(func() map[meeting.EntryKey]*minutes.Entry { return entriesByKey(sections) })
 }

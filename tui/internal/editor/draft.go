@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // A draft is an autosaved copy of the edits to the minutes that are not yet in
@@ -35,13 +36,13 @@ type draftSection struct {
 
 // endsIn returns the entries of the saved minutes that s leaves unchanged. ok is
 // false if s does not fit them.
-func (s draftSection) endsIn(minutes []paper.Section) (_ unchangedEnds, ok bool) {
-	var saved []paper.Entry
-	if at := slices.IndexFunc(minutes, func(section paper.Section) bool { return section.ID == s.ID }); at >= 0 {
-		saved = withoutWrittenHeading(minutes[at])
+func (s draftSection) endsIn(sections []paper.Section) (_ unchangedEnds, ok bool) {
+	var saved []minutes.Entry
+	if at := slices.IndexFunc(sections, func(section paper.Section) bool { return section.ID == s.ID }); at >= 0 {
+		saved = withoutWrittenHeading(sections[at])
 	}
 	index := func(key meeting.EntryKey) int {
-		return slices.IndexFunc(saved, func(e paper.Entry) bool { return e.Key == key })
+		return slices.IndexFunc(saved, func(e minutes.Entry) bool { return e.Key == key })
 	}
 	front, back := index(s.After)+1, len(saved)
 	if s.Before != "" {
@@ -90,14 +91,14 @@ func (c MinutesChange) toAutosaveFormat() draft {
 
 // lastSavedLines returns the last saved text that the secretary wrote for the
 // passage e of the minutes. It returns nil if e is nil.
-func lastSavedLines(e *paper.Entry) []string {
+func lastSavedLines(e *minutes.Entry) []string {
 	if e == nil {
 		return nil
 	}
 	return e.Lines
 }
 
-func draftEntryWithChangedLinesOnly(e paper.EntryState, savedLines []string) draftEntry {
+func draftEntryWithChangedLinesOnly(e minutes.EntryState, savedLines []string) draftEntry {
 	shared, front, back := min(len(e.Lines), len(savedLines)), 0, 0
 	for front < shared && e.Lines[front] == savedLines[front] {
 		front++
@@ -187,7 +188,7 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 			if saved := read[e.Key]; saved != nil && slices.Equal(lines, recorded) {
 				e.Fact = cmp.Or(e.Fact, saved.Fact)
 			}
-			decoded := paper.EntryState{Key: e.Key, Lines: lines, Omit: e.Omit, Fact: e.Fact}
+			decoded := minutes.EntryState{Key: e.Key, Lines: lines, Omit: e.Omit, Fact: e.Fact}
 			state.Entries = append(state.Entries, decoded)
 		}
 		c.want = append(c.want, state)

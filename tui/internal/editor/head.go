@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/label"
 )
 
@@ -21,7 +21,7 @@ func (b *Buffer) MarkOffered(item meeting.ID) { b.offered = item }
 // first item to the head of the page. Each move can be undone. It spares the cursor's line
 // unless all is true, and reports whether any line moved. Call it before [Buffer.FinishLines].
 func (b *Buffer) RaiseHeadLines(all bool) (moved bool) {
-	if title := b.rows[b.titleRow()]; !title.isFixture() || title.read.Fixture != paper.TitleFixture {
+	if title := b.rows[b.titleRow()]; !title.isFixture() || title.read.Fixture != minutes.TitleFixture {
 		return false
 	}
 	for b.raiseNextHeadLine(all) {
@@ -122,7 +122,7 @@ func (b *Buffer) spliceRows(from, to int, rows []row) {
 // mark such as "#" or "//" starts a paragraph below it.
 func (b *Buffer) selectProposedHead(typed string) {
 	r := b.cursorRow()
-	isHead := r.isFixture() && (r.read.Fixture == paper.TitleFixture || r.read.Fixture == paper.DateFixture)
+	isHead := r.isFixture() && (r.read.Fixture == minutes.TitleFixture || r.read.Fixture == minutes.DateFixture)
 	if !isHead || !r.canReword() || r.omit || b.HasSelection() {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/numbering"
 )
@@ -27,7 +28,7 @@ func hasWrittenHeading(s paper.Section) bool {
 }
 
 // withoutWrittenHeading returns the entries of s, except for a written heading.
-func withoutWrittenHeading(s paper.Section) []paper.Entry {
+func withoutWrittenHeading(s paper.Section) []minutes.Entry {
 	if hasWrittenHeading(s) && len(s.Entries) > 0 {
 		return s.Entries[1:]
 	}

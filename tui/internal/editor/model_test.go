@@ -12,6 +12,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/widget/request"
 )
@@ -245,10 +247,10 @@ func (c *comparison) checkRecord() {
 // printedParagraphs returns the paragraphs that the minutes of m print for the typed text
 // of a section.
 func printedParagraphs(m *meeting.Meeting, id meeting.SectionID) (lines plainLines) {
-	section, _ := paper.FindEntry(paper.MinutesSections(m), meeting.HeadingKey(id))
+	section, _ := minutes.FindEntry(paper.MinutesSections(m), meeting.HeadingKey(id))
 	for _, e := range section.Entries[generatedRows:] {
 		for _, block := range e.Printed {
-			paragraph, _ := block.(paper.Paragraph)
+			paragraph, _ := block.(document.Paragraph)
 			line := ""
 			for _, run := range paragraph.Runs {
 				line += run.Text

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/notestext"
 	"thuky/tui/internal/widget"
@@ -32,8 +33,8 @@ func ReadPage(f widget.Frame, m *meeting.Meeting, lines []notestext.PageLine, ne
 	b := New(newID())
 	b.ReadLabels(true)
 	b.Load(paper.MinutesSections(m), m.Head().Seq)
-	lines = b.fillFixture(paper.TitleFixture, lines, notestext.Title)
-	lines = b.fillFixture(paper.DateFixture, lines, notestext.Date)
+	lines = b.fillFixture(minutes.TitleFixture, lines, notestext.Title)
+	lines = b.fillFixture(minutes.DateFixture, lines, notestext.Date)
 	b.GoToSection(meeting.ItemSection(m.Items[0].ID))
 	var content strings.Builder
 	for _, l := range lines {
@@ -53,7 +54,7 @@ func ReadPage(f widget.Frame, m *meeting.Meeting, lines []notestext.PageLine, ne
 // fillFixture replaces the text of a fixture with the lines that have the given role, and
 // returns the other lines. It returns all lines if the page has no such fixture.
 func (b *Buffer) fillFixture(
-	fixture paper.Fixture, lines []notestext.PageLine, role notestext.Role,
+	fixture minutes.Fixture, lines []notestext.PageLine, role notestext.Role,
 ) (others []notestext.PageLine) {
 	at := slices.IndexFunc(b.rows, func(r row) bool { return r.isFixture() && r.read.Fixture == fixture })
 	var texts []string

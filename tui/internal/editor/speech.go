@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // A speechNote is the secretary's note within the generated entry of a speech.
@@ -126,7 +126,7 @@ func (n *speechNote) withOwnMarkers(edited string, generatedLines []string) stri
 func (c MinutesChange) WithoutRewording(key meeting.EntryKey) MinutesChange {
 	c.want = slices.Clone(c.want)
 	for i, s := range c.want {
-		if at := slices.IndexFunc(s.Entries, func(e paper.EntryState) bool { return e.Key == key }); at >= 0 {
+		if at := slices.IndexFunc(s.Entries, func(e minutes.EntryState) bool { return e.Key == key }); at >= 0 {
 			c.want[i].Entries = slices.Clone(s.Entries)
 			c.want[i].Entries[at].Lines = nil
 		}

@@ -9,6 +9,8 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor/signers"
 	"thuky/tui/internal/text"
 )
@@ -52,11 +54,11 @@ func WithStationery(m *meeting.Meeting, sections []paper.Section) []paper.Sectio
 	head, foot := paper.Section{ID: letterheadSection}, paper.Section{ID: signatureSection}
 	recipients := paper.Section{ID: recipientsSection}
 	add := func(s *paper.Section, key meeting.EntryKey, lines ...string) {
-		e := paper.Entry{Printed: []paper.Block{}}
+		e := minutes.Entry{Printed: []document.Block{}}
 		e.Key, e.Lines, e.Omit = key, m.Wording(key).Lines, m.Wording(key).Omit
 		e.GeneratedLines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 		if e.Lines != nil && !slices.Equal(m.Wording(key).Was, e.GeneratedLines) {
-			e.Warning = paper.RecordChanged
+			e.Warning = minutes.RecordChanged
 		}
 		if e.Omit && len(e.GeneratedLines) == 0 {
 			e.GeneratedLines = []string{blankField}
@@ -73,16 +75,16 @@ func WithStationery(m *meeting.Meeting, sections []paper.Section) []paper.Sectio
 		return name.Normalize(typed)
 	}
 	add(&head, entrykey.Superior, asTyped(d.Letterhead.Superior, m.Info.Superior))
-	add(&head, meeting.LetterheadKey, asTyped(d.Letterhead.Agency, cmp.Or(m.Info.Agency, m.Info.Cluster)))
+	add(&head, entrykey.Letterhead, asTyped(d.Letterhead.Agency, cmp.Or(m.Info.Agency, m.Info.Cluster)))
 	add(&head, entrykey.Number, d.Letterhead.Number)
-	add(&head, meeting.MastheadKey, d.Masthead()...)
-	add(&head, meeting.PlaceDateKey, d.Letterhead.PlaceDate)
+	add(&head, entrykey.Masthead, d.Masthead()...)
+	add(&head, entrykey.PlaceDate, d.Letterhead.PlaceDate)
 	var blocks []string
 	for _, s := range d.Signatures {
 		blocks = append(blocks, signers.Line(name.Normalize(s.Authority+" "+s.Office), s.Name))
 	}
-	add(&foot, meeting.SignaturesKey, blocks...)
-	add(&recipients, meeting.RecipientsKey, d.Receivers...)
+	add(&foot, entrykey.Signatures, blocks...)
+	add(&recipients, entrykey.Recipients, d.Receivers...)
 
 	end := slices.IndexFunc(sections, func(s paper.Section) bool { return s.ID == meeting.AnnexSection })
 	if end < 0 {

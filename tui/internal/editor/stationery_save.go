@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor/signers"
 )
 
@@ -18,8 +19,8 @@ import (
 
 // A stationeryEdit is an entry of the stationery that the secretary may have changed.
 type stationeryEdit struct {
-	paper.EntryState // without blank lines
-	loaded           *paper.Entry
+	minutes.EntryState // without blank lines
+	loaded             *minutes.Entry
 }
 
 // stationeryEdits returns the entries of the stationery that c may have changed.
@@ -40,9 +41,9 @@ func (c MinutesChange) stationeryEdits() (edits []stationeryEdit) {
 
 // linesToStore returns the lines of e that are not blank, without emphasis or extra spaces. A
 // recipient loses a leading dash, because the documents add their own.
-func linesToStore(e paper.EntryState) (lines []string) {
+func linesToStore(e minutes.EntryState) (lines []string) {
 	for _, line := range e.Lines {
-		if e.Key == meeting.RecipientsKey {
+		if e.Key == entrykey.Recipients {
 			line = strings.TrimLeft(line, "- ")
 		}
 		if line := name.Normalize(withoutEmphasis(line)); line != "" {
@@ -68,10 +69,10 @@ func (e stationeryEdit) isRewording(m *meeting.Meeting) bool {
 		return false
 	case e.loaded.Lines != nil:
 		return true
-	case e.Key == meeting.PlaceDateKey:
+	case e.Key == entrykey.PlaceDate:
 		_, keepsDate := e.town(m)
 		return !keepsDate
-	case e.Key == meeting.RecipientsKey:
+	case e.Key == entrykey.Recipients:
 		listed := len(m.Info.Receiver)
 		return listed > 0 && len(paper.MinutesStationery(m).Receivers) > listed
 	}
@@ -114,15 +115,15 @@ func (c MinutesChange) StationeryPayloads(m *meeting.Meeting) (bodies []meeting.
 		case e.Key == entrykey.Number:
 			info.Number, info.Symbol = readReference(e.text(), info.Symbol)
 		case e.Omit, e.isRewording(m):
-		case e.Key == meeting.LetterheadKey:
+		case e.Key == entrykey.Letterhead:
 			info.Agency = e.text()
-		case e.Key == meeting.MastheadKey:
+		case e.Key == entrykey.Masthead:
 			style.MastheadText = e.Lines
-		case e.Key == meeting.PlaceDateKey:
+		case e.Key == entrykey.PlaceDate:
 			info.City, _ = e.town(m)
-		case e.Key == meeting.RecipientsKey:
+		case e.Key == entrykey.Recipients:
 			info.Receiver = e.Lines
-		case e.Key == meeting.SignaturesKey:
+		case e.Key == entrykey.Signatures:
 			var list []meeting.Signer
 			list, err = signers.Parse(m, strings.Join(e.Lines, "\n"))
 			if list != nil {

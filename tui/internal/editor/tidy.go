@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"thuky/meeting/name"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // ApplyTidying makes the proposed corrections to the minutes, so that a single
 // undo reverses them all. It skips any passage that has changed since its
 // correction was proposed. If it corrects a passage that the program generated,
 // the passage then counts as reworded by the secretary.
-func (b *Buffer) ApplyTidying(proposals []paper.Tidying) {
+func (b *Buffer) ApplyTidying(proposals []minutes.Tidying) {
 	proposals = slices.DeleteFunc(slices.Clone(proposals), b.isTidyingOutdated)
 	if len(proposals) == 0 {
 		return
@@ -37,7 +37,7 @@ func (b *Buffer) ApplyTidying(proposals []paper.Tidying) {
 // isTidyingOutdated reports whether a proposed cleanup of capitals and full
 // stops no longer applies, because the passage that it would change is gone or
 // now has different words.
-func (b *Buffer) isTidyingOutdated(cleanup paper.Tidying) bool {
+func (b *Buffer) isTidyingOutdated(cleanup minutes.Tidying) bool {
 	at := b.firstRowOfEntry(cleanup.Key)
 	if at < 0 {
 		return true

@@ -7,13 +7,14 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/label"
 )
 
 // unchangedEnds holds the saved entries at the start and at the end of a section
 // that no edit has touched. Leaving them out of a [MinutesChange] keeps a key
 // quick, and its draft short, however long the section is.
-type unchangedEnds struct{ front, back []paper.Entry }
+type unchangedEnds struct{ front, back []minutes.Entry }
 
 // changedRowRange returns the range of the rows of every section that may differ from the loaded
 // minutes. It compares only the rows themselves, which is far quicker than comparing entries.
@@ -53,8 +54,8 @@ func (b *Buffer) hasLoadedHeadings() bool {
 // entries as loaded. It returns the rows and the saved entries that remain without
 // the unchanged ends.
 func (b *Buffer) trimUnchangedEntries(
-	from, to int, saved []paper.Entry,
-) (start, end int, rest []paper.Entry, _ unchangedEnds) {
+	from, to int, saved []minutes.Entry,
+) (start, end int, rest []minutes.Entry, _ unchangedEnds) {
 	front, back := 0, len(saved)
 	for from < to {
 		_, next := b.rowRangeOfEntry(from)
@@ -86,7 +87,7 @@ func areNeverSaved(rows []row) bool {
 
 // areAsSaved reports whether the rows of an entry are exactly the saved entry. It
 // parses no text, so it may return false for an edit that changes nothing.
-func areAsSaved(rows []row, saved *paper.Entry) bool {
+func areAsSaved(rows []row, saved *minutes.Entry) bool {
 	e := rows[0].entry
 	switch {
 	case e.key != saved.Key, e.omit != saved.Omit, e.heads != "", e.private:

@@ -10,6 +10,8 @@ import (
 	"thuky/meeting/entrykey"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/text"
 )
 
@@ -48,7 +50,7 @@ func passagesOf(m *meeting.Meeting) (passages []Passage) {
 			passages = append(passages, Passage{Finding: f, Text: name.Normalize(f.Name)})
 		case meeting.FoundText:
 			isOmitted := m.Wording(f.Entry).Omit
-			if _, entry := paper.FindEntry(sections, f.Entry); (entry != nil || !m.IsRedacted()) && !isOmitted {
+			if _, entry := minutes.FindEntry(sections, f.Entry); (entry != nil || !m.IsRedacted()) && !isOmitted {
 				passages = append(passages, Passage{Finding: f, Text: f.Name})
 			}
 		default:
@@ -66,7 +68,7 @@ func describe(m *meeting.Meeting, f meeting.Finding) Passage {
 	case f.Kind == meeting.FoundDecision:
 		d := m.Decision(f.ID)
 		if d.Text == "" {
-			wording = strings.TrimRight(paper.DecisionText(m, d), ".")
+			wording = strings.TrimRight(votes.DecisionText(m, d), ".")
 		}
 		if it := m.Item(d.Item); it != nil {
 			context = it.Name

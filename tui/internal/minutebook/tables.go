@@ -5,9 +5,11 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/text"
 )
 
@@ -23,21 +25,21 @@ func (b *Book) Tables() paper.Document {
 	if b.Name != "" {
 		d.Subject = []string{b.Name}
 	}
-	for _, t := range []paper.Table{b.actionTable(locale), b.decisionTable(l), b.attendanceTable(l)} {
+	for _, t := range []document.Table{b.actionTable(locale), b.decisionTable(l), b.attendanceTable(l)} {
 		d.Body = append(d.Body, t)
 	}
 	return d
 }
 
-func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) paper.Table {
-	t := paper.Table{Caption: caption[l]}
+func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) document.Table {
+	t := document.Table{Caption: caption[l]}
 	for _, title := range titles {
-		t.Columns = append(t.Columns, paper.Column{Title: text.Capitalise(title[l])})
+		t.Columns = append(t.Columns, document.Column{Title: capital.First(title[l])})
 	}
 	return t
 }
 
-func (b *Book) actionTable(locale meeting.Locale) paper.Table {
+func (b *Book) actionTable(locale meeting.Locale) document.Table {
 	l := locale.Lang()
 	t := newTable(l, text.ActionsName, text.BookWording, text.DirectiveOwner, text.DirectiveDue, text.BookOrigin,
 		text.BookState)
@@ -50,7 +52,7 @@ func (b *Book) actionTable(locale meeting.Locale) paper.Table {
 	return t
 }
 
-func (b *Book) decisionTable(l lang.Lang) paper.Table {
+func (b *Book) decisionTable(l lang.Lang) document.Table {
 	t := newTable(l, text.DecisionsName, text.BookOrigin, text.BookWording, text.BookRemark)
 	for _, p := range b.Decisions {
 		remark := ""
@@ -66,7 +68,7 @@ func (b *Book) decisionTable(l lang.Lang) paper.Table {
 
 // attendanceTable counts each person's meetings by status. A spreadsheet also gets a column
 // for each meeting.
-func (b *Book) attendanceTable(l lang.Lang) paper.Table {
+func (b *Book) attendanceTable(l lang.Lang) document.Table {
 	titles, held := []lang.Text{text.BookName}, b.Held()
 	statuses := []meeting.Status{meeting.Present, meeting.Left, meeting.Excused, meeting.Absent, meeting.Unmarked}
 	for _, status := range statuses {
@@ -74,7 +76,7 @@ func (b *Book) attendanceTable(l lang.Lang) paper.Table {
 	}
 	t, full := newTable(l, text.BookAttendance, titles...), newTable(l, text.BookAttendance, titles...)
 	for _, m := range held {
-		full.Columns = append(full.Columns, paper.Column{Title: m.origin})
+		full.Columns = append(full.Columns, document.Column{Title: m.origin})
 	}
 	for _, p := range b.People {
 		counts, marks, row := map[meeting.Status]int{}, make([]string, len(held)), []string{p.Name}

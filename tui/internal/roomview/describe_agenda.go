@@ -5,7 +5,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/capital"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/text"
 )
@@ -19,7 +20,7 @@ func (n pictureBuilder) itemPicture(it *meeting.Item) Picture {
 	}
 	switch {
 	case n.M.InClosedSession():
-		p.Details = []string{text.Capitalise(n.T(text.ClosedSessionName))}
+		p.Details = []string{capital.First(n.T(text.ClosedSessionName))}
 		return p
 	case n.M.ItemHas(it, meeting.Tellers) && len(n.tellers()) > 0:
 		p = Picture{State: p.State, Heading: p.Sentence, Rows: n.tellerRows()}
@@ -58,10 +59,10 @@ func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 
 	var lines []string
 	if person.Name != "" && !mentions(it.Name, person.Name) {
-		lines = append(lines, text.Capitalise(person.Called()))
+		lines = append(lines, capital.First(person.Called()))
 	}
 	if !mentions(it.Name, person.Office) {
-		lines = append(lines, text.Capitalise(person.Office))
+		lines = append(lines, capital.First(person.Office))
 	}
 	return lines
 }
@@ -69,7 +70,7 @@ func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 // agendaPicture returns the slide with the whole agenda, which opens at the running item.
 func (n pictureBuilder) agendaPicture(state string) Picture {
 	p := Picture{
-		State: state, Overline: text.Capitalise(text.FormatLongDate(n.Lang, n.Locale, n.M.Info.Start)),
+		State: state, Overline: capital.First(text.FormatLongDate(n.Lang, n.Locale, n.M.Info.Start)),
 		Heading: n.T(text.RoomAgenda), Rows: n.agendaRows(),
 	}
 	p.FirstRow = max(0, slices.IndexFunc(p.Rows, func(r Row) bool { return r.Tone == Honour }))
@@ -84,7 +85,7 @@ func (n pictureBuilder) agendaRows() (rows []Row) {
 		running = it.ID
 	}
 
-	for _, it := range paper.NumberedAsInMinutes(n.M).Items {
+	for _, it := range minutes.Numbered(n.M).Items {
 		if it.Level <= 1 && !it.Skipped && !it.Untitled && !n.M.IsOmittedFromMinutes(it) {
 			row := Row{Mark: strings.TrimSuffix(it.ShownNumber(), "."), Name: PreventBadBreaks(itemTitle(it))}
 			if it.ID == running {

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/terms"
 	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
@@ -20,14 +20,14 @@ type VoteResultTable struct {
 	ballot.Result
 
 	names  []tally.NameResult // in the order of the rows
-	groups []paper.GroupLabel // one for each row, or nil if the names are not in groups
+	groups []terms.GroupLabel // one for each row, or nil if the names are not in groups
 }
 
 // NewVoteResultTable returns the table of counts and outcomes for each
 // candidate in v, a result of the vote r, in the language of f.
 func NewVoteResultTable(f widget.Frame, r *meeting.Round, v tally.Verdict) VoteResultTable {
 	result := r.ResultTable(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
-	return VoteResultTable{result, v.Names, paper.GroupLabels(f, r.Groups)}
+	return VoteResultTable{result, v.Names, terms.GroupLabels(f, r.Groups)}
 }
 
 // Names returns the candidates' names, in the order of the rows of the result

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 )
 
@@ -91,8 +91,8 @@ func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
 
 // sampleTable returns the outline of a table with the given number of rows, and a blank one.
 func sampleTable(rows int) []OutlineLine {
-	return outlineOf([]paper.Block{paper.Table{
-		Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}},
+	return outlineOf([]document.Block{document.Table{
+		Columns: []document.Column{{Title: "Unit"}, {Title: "Votes"}},
 		Rows:    append(slices.Repeat([][]string{{"North", "9"}}, rows), []string{"", ""}),
 	}})
 }

@@ -19,7 +19,7 @@ func TestRenderDocument_UsesDocumentLanguage(t *testing.T) {
 	d := paper.Document{
 		Draft:   true,
 		Heading: "MINUTES",
-		Letterhead: paper.Letterhead{
+		Letterhead: document.Letterhead{
 			Superior: "PARENT", Agency: "CLUB", Number: "No. 5", PlaceDate: "York, 3 March 2026",
 		},
 		Receivers: []string{"Members;", "File"},
@@ -54,12 +54,14 @@ func TestRenderDocument_UsesDocumentLanguage(t *testing.T) {
 }
 
 func TestRenderDocument_SetsBodyLikePDF(t *testing.T) {
-	d := paper.Document{Heading: "M", Body: []paper.Block{
-		paper.Heading{Level: 2, Text: "1. Roof"},
-		paper.Paragraph{Runs: []paper.Run{{Text: "The roof of the hall "}, {Text: "leaks very badly", Bold: true}}},
-		paper.Dash("Slates are missing above the door"),
-		paper.Item{Runs: []paper.Run{{Text: "Lead"}}, Marker: "a)", Level: 2},
-		paper.Paragraph{Runs: []paper.Run{{Text: "Agreed: to mend it."}}, Role: document.DecisionRole},
+	d := paper.Document{Heading: "M", Body: []document.Block{
+		document.Heading{Level: 2, Text: "1. Roof"},
+		document.Paragraph{
+			Runs: []document.Run{{Text: "The roof of the hall "}, {Text: "leaks very badly", Bold: true}},
+		},
+		document.Dash("Slates are missing above the door"),
+		document.Item{Runs: []document.Run{{Text: "Lead"}}, Marker: "a)", Level: 2},
+		document.Paragraph{Runs: []document.Run{{Text: "Agreed: to mend it."}}, Role: document.DecisionRole},
 	}}
 	frame := widget.Frame{W: 30, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 	for l, want := range map[lang.Lang]string{

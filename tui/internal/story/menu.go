@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/slice"
 	"thuky/tui"
@@ -27,7 +28,7 @@ type menuUser struct {
 func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), paste func(string), command *text.Command) {
 	t.Helper()
 	press("f2")
-	name, menu := text.Capitalise(app.Controls().Frame().T(command.Label)), app.Controls().Menu()
+	name, menu := capital.First(app.Controls().Frame().T(command.Label)), app.Controls().Menu()
 	i := slices.IndexFunc(menu, func(e tui.MenuEntry) bool { return e.Name == name })
 	if i < 0 {
 		t.Fatalf("the menu has no %q", name)
@@ -126,7 +127,7 @@ func (s *Story) WantForSelection(part string) {
 // at a row that contains row. It cancels the command.
 func (s *Story) WantMenuAsksAbout(command *text.Command, row string) {
 	s.T.Helper()
-	s.WantForSelection(text.Capitalise(s.App.Controls().Frame().T(command.Label)))
+	s.WantForSelection(capital.First(s.App.Controls().Frame().T(command.Label)))
 
 	rows := s.Choose(command).Listed()
 	at := s.App.Controls().Dialog().(*dialog.Pick).SelectedRow()

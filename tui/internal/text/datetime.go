@@ -5,7 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/prose"
 	"thuky/tui/internal/parse/dates"
 )
 
@@ -82,7 +82,7 @@ func FormatLongDate(l lang.Lang, locale meeting.Locale, t time.Time) string {
 		other := map[lang.Lang]meeting.Language{lang.Vietnamese: meeting.Vietnam, lang.English: meeting.Britain}[l]
 		locale = meeting.LocaleAt(other, t.In(locale.Zone()))
 	}
-	return paper.Day(locale, t)
+	return prose.Day(locale, t)
 }
 
 // FormatDateWithWeekday is like FormatLongDate, with the weekday first:

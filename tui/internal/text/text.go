@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 )
@@ -31,10 +30,6 @@ func FormatDecimal(l lang.Lang, v float64) string {
 	}
 	return s
 }
-
-// Capitalise is [capital.First] for the screens, which already import this package.
-// Most texts are stored as they would appear in the middle of a line.
-func Capitalise(s string) string { return capital.First(s) }
 
 // WithoutMarkup converts the formatted text of a motion, decision or action to
 // plain text. Each paragraph, list item and table row stays on its own line,

@@ -14,8 +14,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/terms"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 )
@@ -149,7 +150,7 @@ func TestTexts_FormattingBasics(t *testing.T) {
 	for in, want := range map[string]string{
 		"đơn vị": "Đơn vị", "": "", "ủy quyền": "Ủy quyền", "ABC": "ABC", "▶ x": "▶ x",
 	} {
-		if got := text.Capitalise(in); got != want {
+		if got := capital.First(in); got != want {
 			t.Errorf("Capitalise(%q) = %q", in, got)
 		}
 	}
@@ -187,7 +188,7 @@ func TestTexts_EnglishPlurals(t *testing.T) {
 func TestArithmetic_DecimalSeparator(t *testing.T) {
 	n := tally.NameResult{Name: "A", Agree: 11, Base: 12, Needed: 7, Percent: "91,67", Passes: true}
 	for l, want := range map[lang.Lang]string{lang.English: "(91.67%)", lang.Vietnamese: "(91,67%)"} {
-		got := paper.Arithmetic(l, meeting.ShowOfHands, tally.Default(tally.Present), n, strconv.Itoa)
+		got := terms.Arithmetic(l, meeting.ShowOfHands, tally.Default(tally.Present), n, strconv.Itoa)
 		if !strings.Contains(got, want) {
 			t.Error(got)
 		}
@@ -201,11 +202,11 @@ func TestFormatRule_NoLeadingZeros(t *testing.T) {
 	r.Quota = 3
 	for _, method := range meeting.Methods() {
 		got := text.FormatRule(lang.Vietnamese, meeting.Rule{Method: method, Rule: r}) +
-			paper.Arithmetic(lang.Vietnamese, method, r,
+			terms.Arithmetic(lang.Vietnamese, method, r,
 				tally.NameResult{Agree: 9, Base: 8, Needed: 5, Recused: 1, Passes: true}, strconv.Itoa)
 		r.Threshold = tally.Fraction{Den: 1}
 		got += text.FormatRuleShort(lang.Vietnamese, method, r)
-		got += paper.Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1}, strconv.Itoa)
+		got += terms.Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1}, strconv.Itoa)
 		if zero := regexp.MustCompile(`\b0[1-9]`).FindString(got); zero != "" {
 			t.Errorf("%s: %s in %q", method, zero, got)
 		}

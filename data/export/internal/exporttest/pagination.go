@@ -8,6 +8,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // ClosingCases returns documents of increasing length, so that some of them
@@ -16,7 +17,7 @@ import (
 // each file name to strings that must share a page.
 func ClosingCases() (documents []paper.Document, together map[string][]string) {
 	together = map[string][]string{}
-	signed := []paper.Signature{
+	signed := []document.Signature{
 		{Office: "THƯ KÝ", Hint: "(Ký)"}, {Office: "CHỦ TỌA", Hint: "(Ký)", Name: "Bạch Quốc An"},
 	}
 
@@ -28,14 +29,14 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 			Receivers:  []string{"Như trên", "Lưu: VT"},
 		}
 		for range n {
-			d.Body = append(d.Body, paper.Text("Một dòng."))
+			d.Body = append(d.Body, document.Text("Một dòng."))
 		}
-		d.Body = append(d.Body, paper.Text("KẾT."))
+		d.Body = append(d.Body, document.Text("KẾT."))
 		documents, together[d.File] = append(documents, d), []string{"KẾT.", "CHỦ TỌA", "Bạch", "Lưu: VT"}
 	}
 
 	for n := 1; n <= 20; n++ {
-		t := paper.Table{Columns: make([]paper.Column, 9), Tall: 2}
+		t := document.Table{Columns: make([]document.Column, 9), Tall: 2}
 		for i := range n {
 			t.Rows = append(t.Rows, append([]string{fmt.Sprintf("[%d]", i+1)}, make([]string, 8)...))
 		}
@@ -45,7 +46,7 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 			Letterhead: SampleProposal().Letterhead,
 			Heading:    "BẢNG ĐIỂM",
 			Subject:    []string{"Năm 2020"},
-			Body:       []paper.Block{t},
+			Body:       []document.Block{t},
 			Signatures: signed,
 		}
 		documents, together[d.File] = append(documents, d), []string{
@@ -53,16 +54,18 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 		}
 
 		if n > 2 && n < 10 { // an empty table for guests must not separate the signatures from the rows
-			withGuests, spare := d, paper.Table{
-				Caption: "Khách", Columns: make([]paper.Column, 2), Rows: [][]string{{"1", ""}},
+			withGuests, spare := d, document.Table{
+				Caption: "Khách", Columns: make([]document.Column, 2), Rows: [][]string{{"1", ""}},
 			}
-			withGuests.File, withGuests.Body = fmt.Sprint("diem-danh-", n), []paper.Block{t, spare}
+			withGuests.File, withGuests.Body = fmt.Sprint("diem-danh-", n), []document.Block{t, spare}
 			documents = append(documents, withGuests)
 			together[withGuests.File] = append(slices.Clone(together[d.File]), "Khách")
 		}
 		if n > 2 && n < 10 { // nor must a final sentence
 			withSentence := d
-			withSentence.File, withSentence.Body = fmt.Sprint("thong-bao-", n), []paper.Block{t, paper.Text("KẾT.")}
+			withSentence.File, withSentence.Body = fmt.Sprint("thong-bao-", n), []document.Block{
+				t, document.Text("KẾT."),
+			}
 			documents = append(documents, withSentence)
 			together[withSentence.File] = append(slices.Clone(together[d.File]), "KẾT.")
 		}
@@ -70,10 +73,11 @@ func ClosingCases() (documents []paper.Document, together map[string][]string) {
 
 	for _, parties := range []int{13, 40} {
 		d := paper.Document{
-			File: fmt.Sprint("giao-uoc-", parties), Body: []paper.Block{paper.Text("KẾT.")}, SignatureCaption: "[KÝ]",
+			File: fmt.Sprint("giao-uoc-", parties), Body: []document.Block{document.Text("KẾT.")},
+			SignatureCaption: "[KÝ]",
 		}
-		party := paper.Signature{Office: "SỞ A", Hint: "(Ký)", InGrid: true}
-		d.Signatures = append(slices.Repeat([]paper.Signature{party}, parties), signed...)
+		party := document.Signature{Office: "SỞ A", Hint: "(Ký)", InGrid: true}
+		d.Signatures = append(slices.Repeat([]document.Signature{party}, parties), signed...)
 		documents, together[d.File] = append(documents, d), []string{"KẾT.", "(Ký)"}
 	}
 	return documents, together
@@ -109,28 +113,31 @@ func PaginationCases() (d paper.Document, together [][]string) {
 			}
 			return rows
 		}
-		head := func(s string) []paper.Column { return []paper.Column{{Title: mark(s)}, {Title: "Số"}} }
+		head := func(s string) []document.Column { return []document.Column{{Title: mark(s)}, {Title: "Số"}} }
 
-		for _, blocks := range [][]paper.Block{
+		for _, blocks := range [][]document.Block{
 			{
-				paper.Heading{Level: 2, Text: mark("a")},
-				paper.Text(mark("b")),
-				paper.Heading{Level: 3, Text: mark("c")},
-				paper.Text(mark("d") + ":"), paper.Dash(mark("e")),
+				document.Heading{Level: 2, Text: mark("a")},
+				document.Text(mark("b")),
+				document.Heading{Level: 3, Text: mark("c")},
+				document.Text(mark("d") + ":"), document.Dash(mark("e")),
 			},
-			{paper.Text(mark("f") + ":"), paper.Table{Columns: head("g"), Rows: rows("h", layout.SmallTableRows)}},
 			{
-				paper.Item{Marker: "A.", Level: 1, Runs: []paper.Run{{Text: mark("m") + ".", Bold: true}}},
-				paper.Item{Marker: "1.", Level: 2, Runs: []paper.Run{{Text: mark("n")}}},
-				paper.Paragraph{Runs: []paper.Run{{Text: mark("o"), Italic: true}}},
-				paper.Text(mark("P")), paper.Text(mark("q") + "."),
+				document.Text(mark("f") + ":"),
+				document.Table{Columns: head("g"), Rows: rows("h", layout.SmallTableRows)},
 			},
-			{paper.Table{Columns: head("k"), Rows: rows("l", layout.SmallTableRows+3)}},
+			{
+				document.Item{Marker: "A.", Level: 1, Runs: []document.Run{{Text: mark("m") + ".", Bold: true}}},
+				document.Item{Marker: "1.", Level: 2, Runs: []document.Run{{Text: mark("n")}}},
+				document.Paragraph{Runs: []document.Run{{Text: mark("o"), Italic: true}}},
+				document.Text(mark("P")), document.Text(mark("q") + "."),
+			},
+			{document.Table{Columns: head("k"), Rows: rows("l", layout.SmallTableRows+3)}},
 		} {
 			for range n {
-				d.Body = append(d.Body, paper.Text("Một dòng."))
+				d.Body = append(d.Body, document.Text("Một dòng."))
 			}
-			d.Body = append(append(d.Body, blocks...), paper.Break{})
+			d.Body = append(append(d.Body, blocks...), document.Break{})
 		}
 
 		small := []string{mark("f"), mark("g")}
@@ -142,7 +149,7 @@ func PaginationCases() (d paper.Document, together [][]string) {
 			[]string{mark("l1"), mark("l2")}, []string{mark("l8"), mark("l9")})
 	}
 
-	d.Body = append(d.Body, paper.Text("Hết."))
+	d.Body = append(d.Body, document.Text("Hết."))
 	return d, together
 }
 

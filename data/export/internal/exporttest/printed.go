@@ -19,6 +19,7 @@ import (
 	"thuky/data/internal/origin"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // PrintWithLibreOffice renders documents as DOCX, converts them to PDF with
@@ -122,7 +123,7 @@ func PageBodies(t *testing.T, d paper.Document, file string) []string {
 // WithoutTableHeader removes the header of any table of d from the top of page.
 func WithoutTableHeader(page string, d paper.Document) string {
 	for _, b := range d.Body {
-		if t, ok := b.(paper.Table); ok {
+		if t, ok := b.(document.Table); ok {
 			if rest, found := strings.CutPrefix(page, WithoutSpaces(strings.Join(layout.ColumnTitles(t), ""))); found {
 				return rest
 			}

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // MemberNames lists the thirteen members of an emulation cluster in the
@@ -32,24 +33,24 @@ var VoteShares = []string{
 // SampleMinutes returns draft minutes with headings, paragraphs, lists, tables
 // and long Vietnamese names. The votes are invented.
 func SampleMinutes() paper.Document {
-	attendance := paper.Table{
+	attendance := document.Table{
 		Caption: "Bảng 1. Thành phần tham dự có quyền biểu quyết",
-		Columns: []paper.Column{
-			{Title: "STT", Width: 2, Align: paper.Center},
+		Columns: []document.Column{
+			{Title: "STT", Width: 2, Align: document.Center},
 			{Title: "Đơn vị", Width: 9},
 			{Title: "Đại diện", Width: 7},
-			{Title: "Có mặt", Width: 3, Align: paper.Center},
+			{Title: "Có mặt", Width: 3, Align: document.Center},
 		},
 	}
-	votes := paper.Table{
+	votes := document.Table{
 		Caption: "Bảng 2. Kết quả bỏ phiếu đề nghị tặng Cờ thi đua Ngành Tư pháp",
-		Columns: []paper.Column{
-			{Title: "STT", Width: 3, Align: paper.Center},
+		Columns: []document.Column{
+			{Title: "STT", Width: 3, Align: document.Center},
 			{Title: "Đơn vị", Width: 12},
-			{Title: "Đồng ý", Width: 4, Align: paper.Right},
-			{Title: "Không đồng ý", Width: 4, Align: paper.Right},
-			{Title: "Tỷ lệ", Width: 5, Align: paper.Right},
-			{Title: "Kết luận", Width: 5, Align: paper.Center},
+			{Title: "Đồng ý", Width: 4, Align: document.Right},
+			{Title: "Không đồng ý", Width: 4, Align: document.Right},
+			{Title: "Tỷ lệ", Width: 5, Align: document.Right},
+			{Title: "Kết luận", Width: 5, Align: document.Center},
 		},
 	}
 
@@ -68,7 +69,7 @@ func SampleMinutes() paper.Document {
 	return paper.Document{
 		File:  "bien-ban-hoi-nghi",
 		Draft: true,
-		Letterhead: paper.Letterhead{
+		Letterhead: document.Letterhead{
 			Superior: "KHỐI CÁC ĐƠN VỊ THUỘC BỘ TƯ PHÁP", Agency: "CỤM THI ĐUA SỐ 1", Number: "Số: ……/BB-CTĐ1",
 		},
 		Heading: "BIÊN BẢN",
@@ -77,28 +78,28 @@ func SampleMinutes() paper.Document {
 			"và ký kết giao ước thi đua năm 2021 của Cụm thi đua số 1",
 		},
 		Notice: "Số liệu trong văn bản này là số liệu minh họa",
-		Body: []paper.Block{
-			paper.Paragraph{Runs: []paper.Run{
+		Body: []document.Block{
+			document.Paragraph{Runs: []document.Run{
 				{Text: "Thời gian bắt đầu:", Bold: true}, {Text: " 14 giờ 00, ngày 18 tháng 12 năm 2020."},
 			}},
-			paper.Paragraph{Runs: []paper.Run{
+			document.Paragraph{Runs: []document.Run{
 				{Text: "Địa điểm:", Bold: true},
 				{Text: " Phòng họp tầng 5, trụ sở Bộ Tư pháp, 58-60 Trần Phú, Ba Đình, Hà Nội."},
 			}},
-			paper.Heading{Level: 1, Text: "I. THÀNH PHẦN THAM DỰ"},
-			paper.Dash("Chủ trì (chủ tọa): ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, Trưởng Cụm;"),
-			paper.Dash("Thư ký (người ghi biên bản): bà Lê Thị Hoàng Yến, chuyên viên chính " +
+			document.Heading{Level: 1, Text: "I. THÀNH PHẦN THAM DỰ"},
+			document.Dash("Chủ trì (chủ tọa): ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, Trưởng Cụm;"),
+			document.Dash("Thư ký (người ghi biên bản): bà Lê Thị Hoàng Yến, chuyên viên chính " +
 				"Cục Kế hoạch - Tài chính, là đơn vị Phó Trưởng Cụm năm 2020."),
 			attendance,
-			paper.Heading{Level: 1, Text: "II. NỘI DUNG HỘI NGHỊ"},
-			paper.Heading{Level: 2, Text: "1. Báo cáo tổng kết năm 2020 và phương hướng năm 2021"},
-			paper.Text("Thay mặt Cụm, Phó Trưởng Cụm trình bày báo cáo tổng kết. " +
+			document.Heading{Level: 1, Text: "II. NỘI DUNG HỘI NGHỊ"},
+			document.Heading{Level: 2, Text: "1. Báo cáo tổng kết năm 2020 và phương hướng năm 2021"},
+			document.Text("Thay mặt Cụm, Phó Trưởng Cụm trình bày báo cáo tổng kết. " +
 				"Các phong trào thi đua theo chuyên đề còn ít, " +
 				"chưa đều giữa các đơn vị; việc phát hiện điển hình tiên tiến để nhân rộng còn chậm. Năm 2021, Cụm đổi mới " +
 				"nội dung và hình thức tổ chức phong trào, gắn với nhiệm vụ chính trị của từng đơn vị."),
-			paper.Heading{Level: 2, Text: "2. Bỏ phiếu bình xét, suy tôn"},
-			paper.Heading{Level: 3, Text: "a) Cờ thi đua Ngành Tư pháp"},
-			paper.Paragraph{Runs: []paper.Run{
+			document.Heading{Level: 2, Text: "2. Bỏ phiếu bình xét, suy tôn"},
+			document.Heading{Level: 3, Text: "a) Cờ thi đua Ngành Tư pháp"},
+			document.Paragraph{Runs: []document.Run{
 				{Text: "Phát ra 13 phiếu, thu về 13 phiếu, hợp lệ 13 phiếu. Hội nghị thống nhất "},
 				{Text: "đề nghị tặng", Bold: true, Italic: true},
 				{Text: " các đơn vị sau ("},
@@ -106,10 +107,10 @@ func SampleMinutes() paper.Document {
 				{Text: "):"},
 			}},
 			votes,
-			paper.Text("Hội nghị kết thúc vào 16 giờ 45, ngày 18 tháng 12 năm 2020. " +
+			document.Text("Hội nghị kết thúc vào 16 giờ 45, ngày 18 tháng 12 năm 2020. " +
 				"Biên bản đã được đọc lại, toàn thể đại biểu nhất trí thông qua./."),
 		},
-		Signatures: []paper.Signature{
+		Signatures: []document.Signature{
 			{Office: "THƯ KÝ", Hint: "(Ký, ghi rõ họ tên)", Name: "Lê Thị Hoàng Yến"},
 			{Office: "CHỦ TỌA", Hint: "(Ký, ghi rõ họ tên)", Name: "Bạch Quốc An"},
 		},
@@ -122,7 +123,7 @@ func SampleMinutes() paper.Document {
 func SampleProposal() paper.Document {
 	return paper.Document{
 		File: "to-trinh",
-		Letterhead: paper.Letterhead{
+		Letterhead: document.Letterhead{
 			Superior: "BỘ TƯ PHÁP", Agency: "BAN TỔ CHỨC HỘI NGHỊ TỔNG KẾT CỤM THI ĐUA SỐ 1",
 			Number: "Số: 05/TTr-CTĐ1", PlaceDate: "Hà Nội, ngày 05 tháng 01 năm 2021",
 		},
@@ -130,11 +131,11 @@ func SampleProposal() paper.Document {
 		Subject: []string{
 			"Về việc đề nghị tặng Cờ thi đua của Chính phủ và Cờ thi đua Ngành Tư pháp cho các tập thể có thành tích xuất sắc trong phong trào thi đua năm 2020",
 		},
-		Body: []paper.Block{
-			paper.Text("Căn cứ kết quả bỏ phiếu tại Hội nghị ngày 18 tháng 12 năm 2020, " +
+		Body: []document.Block{
+			document.Text("Căn cứ kết quả bỏ phiếu tại Hội nghị ngày 18 tháng 12 năm 2020, " +
 				"Cụm thi đua số 1 đề nghị Hội đồng Thi đua - Khen thưởng xem xét, quyết định./."),
 		},
-		Signatures: []paper.Signature{
+		Signatures: []document.Signature{
 			{Office: "TM. CỤM THI ĐUA\nTRƯỞNG CỤM", Hint: "(Ký, ghi rõ họ tên)", Name: "Bạch Quốc An"},
 		},
 		Receivers: []string{"Như trên", "Vụ Thi đua - Khen thưởng", "Lưu: VT, …"},
@@ -143,11 +144,11 @@ func SampleProposal() paper.Document {
 
 // SampleScores returns a wide table on a landscape page, with three signatures.
 func SampleScores() paper.Document {
-	t := paper.Table{
-		Columns: []paper.Column{{Title: "STT", Width: 2, Align: paper.Center}, {Title: "Đơn vị", Width: 12}},
+	t := document.Table{
+		Columns: []document.Column{{Title: "STT", Width: 2, Align: document.Center}, {Title: "Đơn vị", Width: 12}},
 	}
 	for _, s := range []string{"Điểm chuẩn", "Tự chấm", "Thẩm định", "Thưởng", "Trừ", "Tổng", "Xếp hạng"} {
-		t.Columns = append(t.Columns, paper.Column{Title: s, Width: 4, Align: paper.Right})
+		t.Columns = append(t.Columns, document.Column{Title: s, Width: 4, Align: document.Right})
 	}
 	for i, u := range MemberNames {
 		t.Rows = append(t.Rows, []string{
@@ -160,11 +161,11 @@ func SampleScores() paper.Document {
 		Heading:   "BẢNG ĐIỂM",
 		Subject:   []string{"Thi đua năm 2020 của Cụm thi đua số 1"},
 		Notice:    "(Kèm theo Tờ trình số 05/TTr-CTĐ1 ngày 05 tháng 01 năm 2021)",
-		Letterhead: paper.Letterhead{
+		Letterhead: document.Letterhead{
 			Agency: "CỤM THI ĐUA SỐ 1", Number: "Số: ……/BĐ-CTĐ1", PlaceDate: "Hà Nội, ngày 05 tháng 01 năm 2021",
 		},
-		Body: []paper.Block{t},
-		Signatures: []paper.Signature{
+		Body: []document.Block{t},
+		Signatures: []document.Signature{
 			{Office: "NGƯỜI LẬP BẢNG"},
 			{Office: "TỔ TRƯỞNG TỔ KIỂM PHIẾU", Hint: "(Ký, ghi rõ họ tên)"},
 			{Office: "TRƯỞNG CỤM", Name: "Bạch Quốc An"},
@@ -175,21 +176,23 @@ func SampleScores() paper.Document {
 // SampleBallots returns two printed pages of ballot papers, with rows tall
 // enough for a mark and a stamp.
 func SampleBallots() paper.Document {
-	t := paper.Table{
+	t := document.Table{
 		Tall: 3,
-		Columns: []paper.Column{
+		Columns: []document.Column{
 			{Title: "Đơn vị", Width: 9}, {Title: "Đồng ý", Width: 3}, {Title: "Không đồng ý", Width: 3},
 		},
 	}
 	for _, u := range MemberNames[:3] {
 		t.Rows = append(t.Rows, []string{u, "", ""})
 	}
-	s := paper.Sheet{
+	s := document.Sheet{
 		Across: 2,
 		Down:   2,
-		Paper:  []paper.Block{paper.Paragraph{Runs: []paper.Run{{Text: "PHIẾU BẦU", Bold: true}}, Center: true}, t},
+		Paper: []document.Block{
+			document.Paragraph{Runs: []document.Run{{Text: "PHIẾU BẦU", Bold: true}}, Center: true}, t,
+		},
 	}
-	return paper.Document{File: "phieu-bau", Unpaged: true, Body: []paper.Block{s, s}}
+	return paper.Document{File: "phieu-bau", Unpaged: true, Body: []document.Block{s, s}}
 }
 
 // DecreeSamples returns the samples that NĐ 30/2020/NĐ-CP applies to. Ballot
@@ -234,7 +237,7 @@ func LongMinutes(times int) paper.Document {
 
 // NoteDocument returns a document whose only paragraph is s.
 func NoteDocument(s string) paper.Document {
-	return paper.Document{File: "note", Unpaged: true, Body: []paper.Block{paper.Text(s)}}
+	return paper.Document{File: "note", Unpaged: true, Body: []document.Block{document.Text(s)}}
 }
 
 // DocumentFilledWith returns a Document that has s in every text field. n
@@ -242,44 +245,44 @@ func NoteDocument(s string) paper.Document {
 func DocumentFilledWith(s string, n int) paper.Document {
 	d := paper.Document{
 		Draft: n%2 == 0, Landscape: n%3 == 0, File: s, Heading: s, Subject: []string{s, s}, Notice: s,
-		Letterhead: paper.Letterhead{Superior: s, Agency: s, Number: s, PlaceDate: s},
-		Body: []paper.Block{
-			paper.Heading{Level: n, Text: s},
-			paper.Paragraph{
-				Runs: []paper.Run{
+		Letterhead: document.Letterhead{Superior: s, Agency: s, Number: s, PlaceDate: s},
+		Body: []document.Block{
+			document.Heading{Level: n, Text: s},
+			document.Paragraph{
+				Runs: []document.Run{
 					{Text: s}, {Text: s, Bold: true}, {Text: s, Italic: true}, {Text: s, Bold: true, Italic: true},
 				},
 			},
-			paper.Dash(s), paper.Dash(s), paper.Text(s),
-			paper.Sheet{Across: 1 + n&1, Down: 1 + n>>1&1, Paper: []paper.Block{
-				paper.Text(s),
-				paper.Table{Columns: []paper.Column{{Title: s}}, Rows: [][]string{{s}}, Tall: float64(n)},
+			document.Dash(s), document.Dash(s), document.Text(s),
+			document.Sheet{Across: 1 + n&1, Down: 1 + n>>1&1, Paper: []document.Block{
+				document.Text(s),
+				document.Table{Columns: []document.Column{{Title: s}}, Rows: [][]string{{s}}, Tall: float64(n)},
 			}},
-			paper.Plate{Name: s, Below: s},
-			paper.Break{},
-			paper.Paragraph{Runs: []paper.Run{{Text: s}}, Center: true},
-			paper.Table{
+			document.Plate{Name: s, Below: s},
+			document.Break{},
+			document.Paragraph{Runs: []document.Run{{Text: s}}, Center: true},
+			document.Table{
 				Caption: s,
 				Tall:    float64(n),
-				Columns: []paper.Column{{Title: s, Width: n}, {Title: s, Width: -n, Align: paper.Align(n)}},
+				Columns: []document.Column{{Title: s, Width: n}, {Title: s, Width: -n, Align: document.Align(n)}},
 				Rows:    [][]string{{s, s}, {"", s}},
 			},
 		},
 	}
 
-	linked := []paper.Run{{Text: s, Link: s}, {Text: s, Bold: true, Link: "https://example.org/" + s}}
-	d.Annexes = []paper.Annex{{Title: s, Body: []paper.Block{
-		paper.Item{Runs: linked, Marker: s, Level: n},
-		paper.Paragraph{Runs: linked, Quote: true},
-		paper.Table{Columns: []paper.Column{{Title: "hidden"}}, Rows: [][]string{{s}}, NoHeader: true},
-		paper.Item{Marker: "1.", Level: n + 1},
+	linked := []document.Run{{Text: s, Link: s}, {Text: s, Bold: true, Link: "https://example.org/" + s}}
+	d.Annexes = []document.Annex{{Title: s, Body: []document.Block{
+		document.Item{Runs: linked, Marker: s, Level: n},
+		document.Paragraph{Runs: linked, Quote: true},
+		document.Table{Columns: []document.Column{{Title: "hidden"}}, Rows: [][]string{{s}}, NoHeader: true},
+		document.Item{Marker: "1.", Level: n + 1},
 	}}}
 
 	if n%4 == 1 {
 		d.Lang = lang.English
 	}
 	for range min(max(n, 0), 9) {
-		d.Signatures = append(d.Signatures, paper.Signature{Office: s, Hint: s, Name: s})
+		d.Signatures = append(d.Signatures, document.Signature{Office: s, Hint: s, Name: s})
 		d.Receivers = append(d.Receivers, s)
 	}
 	return d
@@ -302,11 +305,11 @@ func LongDocument() paper.Document {
 		return strings.Join(text, " ")
 	}
 	for i := range 138 {
-		d.Body = append(d.Body, paper.Heading{Level: 1, Text: fmt.Sprintf("%d. Phát biểu của đại biểu", i+1)})
+		d.Body = append(d.Body, document.Heading{Level: 1, Text: fmt.Sprintf("%d. Phát biểu của đại biểu", i+1)})
 		for range 6 {
 			d.Body = append(d.Body,
-				paper.Paragraph{Runs: []paper.Run{{Text: "Ý kiến: ", Bold: true}, {Text: prose(100)}}},
-				paper.Dash(prose(46)))
+				document.Paragraph{Runs: []document.Run{{Text: "Ý kiến: ", Bold: true}, {Text: prose(100)}}},
+				document.Dash(prose(46)))
 		}
 		d.Body = append(d.Body, table)
 	}

@@ -11,34 +11,37 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
 // TypedBlocks returns the blocks for text in the grammar of package markup. Its
 // sub-headings get the given level.
-func TypedBlocks(level int, text string) []paper.Block {
-	return slice.Map(markup.Parse(strings.Split(text, "\n")), func(b markup.Block) paper.Block {
-		runs := slice.Map(b.Spans, func(s markup.Span) paper.Run {
-			return paper.Run{Text: s.Text, Bold: s.Bold, Italic: s.Italic, Link: s.Link}
+func TypedBlocks(level int, text string) []document.Block {
+	return slice.Map(markup.Parse(strings.Split(text, "\n")), func(b markup.Block) document.Block {
+		runs := slice.Map(b.Spans, func(s markup.Span) document.Run {
+			return document.Run{Text: s.Text, Bold: s.Bold, Italic: s.Italic, Link: s.Link}
 		})
 		switch b.Kind {
 		case markup.Heading:
-			return paper.Heading{Level: level, Text: markup.Text(b.Spans)}
+			return document.Heading{Level: level, Text: markup.Text(b.Spans)}
 		case markup.ListItem:
-			return paper.Item{Runs: runs, Marker: b.Marker, Level: b.Level}
+			return document.Item{Runs: runs, Marker: b.Marker, Level: b.Level}
 		case markup.TableBlock:
 			return typedTable(b.Table)
 		}
-		return paper.Paragraph{Runs: runs, Quote: b.Kind == markup.Quotation}
+		return document.Paragraph{Runs: runs, Quote: b.Kind == markup.Quotation}
 	})
 }
 
-func typedTable(typed *markup.Table) paper.Table {
-	t := paper.Table{Columns: make([]paper.Column, len(typed.Numeric)), Rows: typed.Rows, NoHeader: typed.Header == nil}
+func typedTable(typed *markup.Table) document.Table {
+	t := document.Table{
+		Columns: make([]document.Column, len(typed.Numeric)), Rows: typed.Rows, NoHeader: typed.Header == nil,
+	}
 	t.Merges = typed.Merges
 	for i, numeric := range typed.Numeric {
 		if numeric {
-			t.Columns[i].Align = paper.Right
+			t.Columns[i].Align = document.Right
 		}
 		if !t.NoHeader {
 			t.Columns[i].Title = typed.Header[i]
@@ -52,7 +55,7 @@ func typedTable(typed *markup.Table) paper.Table {
 func FoundationMinutes() paper.Document {
 	return pdf.FitToPages(paper.Document{
 		Lang: lang.English, File: "foundation",
-		Letterhead: paper.Letterhead{Agency: "THE PAPER MOON SEED FOUNDATION"},
+		Letterhead: document.Letterhead{Agency: "THE PAPER MOON SEED FOUNDATION"},
 		Heading:    "Minutes of the Board of Directors", Subject: []string{"16 April 2031"},
 		Body: slices.Concat(TypedBlocks(1, "# Proceedings"), TypedBlocks(2, `# 1. Opening
 The meeting was due at 15:00 UTC. The Chair, Philippa Starlingale, found a quorum and opened it at 15:09.
@@ -83,9 +86,9 @@ The register of growers (https://example.org/papermoon/growers?year=2031&kind=al
 # 7. Business carried over
 # 10. Close
 The meeting was due to end at 16:00 UTC and ended at 16:21.`)),
-		Signatures: []paper.Signature{{Office: "Secretary", Name: "Ambrose Nettlefold"}},
+		Signatures: []document.Signature{{Office: "Secretary", Name: "Ambrose Nettlefold"}},
 		Receivers:  []string{"All directors"},
-		Annexes: []paper.Annex{
+		Annexes: []document.Annex{
 			{Title: "Attachment A: report of the Beans Committee", Body: TypedBlocks(2,
 				`We hold 214 kinds of bean, 19 more than a year ago. In March we agreed on our aim:
 > To keep every bean we are given alive, and to give it away again.`)},
@@ -107,7 +110,7 @@ The meeting was due to end at 16:00 UTC and ended at 16:21.`)),
 func SubjectGroupMinutes() paper.Document {
 	return pdf.FitToPages(paper.Document{
 		File: "to-chuyen-mon",
-		Letterhead: paper.Letterhead{
+		Letterhead: document.Letterhead{
 			Superior: "TRƯỜNG THCS CẦU VỒNG", Agency: "TỔ SỬ - ĐỊA",
 			Number: "Số: 05/BB-TSĐ", PlaceDate: "Bến Mây, ngày 09 tháng 01 năm 2031",
 		},
@@ -139,11 +142,11 @@ d) Kiểm kê đồ dùng dạy học trước kỳ nghỉ Tết.
 Thầy Hoa Văn Trúc (Địa lí) đề nghị:
 > Nên ra bến đò cũ để học sinh tập đo dòng chảy, rồi về lớp vẽ lại khúc sông theo số liệu đã đo.
 Cuộc họp kết thúc lúc 15 giờ 50. Thư ký đọc lại biên bản, không ai đề nghị sửa./.`)),
-		Signatures: []paper.Signature{
+		Signatures: []document.Signature{
 			{Office: "THƯ KÝ", Name: "Hoa Văn Tùng"}, {Office: "CHỦ TRÌ", Name: "Hoa Thị Mai"},
 		},
 		Receivers: []string{"Hiệu trưởng", "Lưu: tổ"},
-		Annexes: []paper.Annex{{Title: "Phụ lục: Bản đồ cần thay", Body: TypedBlocks(2, `| Bản đồ Việt Nam | 5 |
+		Annexes: []document.Annex{{Title: "Phụ lục: Bản đồ cần thay", Body: TypedBlocks(2, `| Bản đồ Việt Nam | 5 |
 | Bản đồ thế giới | 4 |`)}},
 	})
 }
@@ -182,7 +185,7 @@ func AwkwardTables() (documents []paper.Document) {
 		"tall-after":  row("a", 2) + NumberedWords("b", 1500, " "),
 	} {
 		d := TypedDocument(text)
-		d.File, d.Signatures = name, []paper.Signature{{Office: "Chair", Name: "z1x"}}
+		d.File, d.Signatures = name, []document.Signature{{Office: "Chair", Name: "z1x"}}
 		documents = append(documents, pdf.FitToPages(d))
 	}
 	return documents

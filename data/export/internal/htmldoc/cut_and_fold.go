@@ -5,11 +5,12 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // writeBallotSheet writes a page of ballot papers with dashed lines between
 // them. Each ballot paper has a class for every side that will be cut.
-func (h writer) writeBallotSheet(s paper.Sheet) {
+func (h writer) writeBallotSheet(s document.Sheet) {
 	h.writeRaw(fmt.Sprintf("<section class=\"sheet\" style=\"grid-template-columns:repeat(%d,1fr)\">\n", s.Across))
 	for n, ballot := range layout.BallotCopies(s) {
 		class, i, j := "paper", n%s.Across, n/s.Across
@@ -32,7 +33,7 @@ func (h writer) writeBallotSheet(s paper.Sheet) {
 // ballotSheetCSS returns the styles for pages of ballot papers, or "" if d has
 // none.
 func ballotSheetCSS(d paper.Document) string {
-	if !layout.HasBlock[paper.Sheet](d) {
+	if !layout.HasBlock[document.Sheet](d) {
 		return ""
 	}
 	return fmt.Sprintf(
@@ -42,11 +43,11 @@ func ballotSheetCSS(d paper.Document) string {
 .paper.right { padding-right: %[2]dmm; border-right-width: .75pt; }
 .paper.above { padding-top: %[2]dmm; }
 .paper.below { padding-bottom: %[2]dmm; border-bottom-width: .75pt; }
-`, layout.PageOf(d).Height-2*paper.SheetEdge, paper.SheetEdge)
+`, layout.PageOf(d).Height-2*document.SheetEdge, document.SheetEdge)
 }
 
 // writeNamePlate writes a page to be folded into a name plate.
-func (h writer) writeNamePlate(b paper.Plate) {
+func (h writer) writeNamePlate(b document.Plate) {
 	texts, _ := h.typography.PaperSize.LayOutNamePlate(b)
 	h.writeRaw("<section class=\"plate\">\n")
 	for range 2 {
@@ -68,7 +69,7 @@ func (h writer) writeNamePlate(b paper.Plate) {
 // namePlateCSS returns the styles for name plates, or "" if d has none. They
 // rotate the text on both sides so that its top faces the fold.
 func namePlateCSS(d paper.Document) string {
-	if !layout.HasBlock[paper.Plate](d) {
+	if !layout.HasBlock[document.Plate](d) {
 		return ""
 	}
 	return fmt.Sprintf(
@@ -78,5 +79,5 @@ func namePlateCSS(d paper.Document) string {
 .plate div + div { transform: rotate(180deg); border: 0; }
 .plate h2, .plate p { margin: 0 %[3]dpt 0 0; text-align: center; text-indent: 0; `+
 			`text-wrap: balance; line-height: 1.15; }
-`, layout.PageOf(d).Height-2*paper.SheetEdge, paper.SheetEdge, layout.PlateGap)
+`, layout.PageOf(d).Height-2*document.SheetEdge, document.SheetEdge, layout.PlateGap)
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // documentCSS returns the style sheet for d. It shows a page in the middle of
@@ -21,7 +22,7 @@ func documentCSS(d paper.Document) string {
 	if body.Indented {
 		indent = layout.FirstLineIndent
 	}
-	_, wide := p.TableStyles(paper.Table{Columns: make([]paper.Column, layout.WideTableColumns)})
+	_, wide := p.TableStyles(document.Table{Columns: make([]document.Column, layout.WideTableColumns)})
 	article := fmt.Sprintf("article { width: %gmm; padding: %gmm %gmm %gmm %gmm; }\n",
 		p.TextWidth(), p.Top, p.Right, p.Bottom, p.Left)
 	base := fmt.Sprintf(baseCSSFormat,
@@ -108,20 +109,20 @@ func printPageCSS(d paper.Document, p layout.Page) string {
 	}
 
 	boxes := func(margin layout.HeaderFooter) (css string) {
-		content := map[paper.Align]string{
-			paper.Left: cssString(margin.Organisation), paper.Center: "none", paper.Right: "none",
+		content := map[document.Align]string{
+			document.Left: cssString(margin.Organisation), document.Center: "none", document.Right: "none",
 		}
 		if margin.Draft != "" {
 			content[margin.DraftAlign] = cssString(margin.Draft) + "; font-weight: bold"
 		}
 		if margin.TotalSeparator != "" {
-			content[paper.Right] = "counter(page) " + cssString(margin.TotalSeparator) + " counter(pages)"
+			content[document.Right] = "counter(page) " + cssString(margin.TotalSeparator) + " counter(pages)"
 		} else if margin.Numbered {
-			content[paper.Center] = "counter(page)"
+			content[document.Center] = "counter(page)"
 		}
-		for at, side := range []string{paper.Left: "left", paper.Center: "center", paper.Right: "right"} {
+		for at, side := range []string{document.Left: "left", document.Center: "center", document.Right: "right"} {
 			css += fmt.Sprintf(" @%s-%s { font: %dpt %s; content: %s; }", edge, side, size, htmlFont,
-				content[paper.Align(at)])
+				content[document.Align(at)])
 		}
 		return css
 	}

@@ -6,46 +6,47 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // AllBlocks returns the paragraphs, tables and other blocks of d, including
 // those of its annexes, in reading order. An annex's title becomes a heading. A
-// page of ballot papers to cut up (paper.Sheet) becomes one ballot paper.
-func AllBlocks(d paper.Document) []paper.Block {
+// page of ballot papers to cut up (document.Sheet) becomes one ballot paper.
+func AllBlocks(d paper.Document) []document.Block {
 	blocks := withOneBallotPerSheet(d.Body)
 	for _, annex := range d.Annexes {
-		blocks = append(append(blocks, paper.Heading{Level: 1, Text: annex.Title}), annex.Body...)
+		blocks = append(append(blocks, document.Heading{Level: 1, Text: annex.Title}), annex.Body...)
 	}
 	return blocks
 }
 
 // TextRunsOf returns the pieces of formatted text (runs) in a paragraph or a list
 // item, and nil for any other block.
-func TextRunsOf(b paper.Block) []paper.Run {
+func TextRunsOf(b document.Block) []document.Run {
 	switch b := b.(type) {
-	case paper.Paragraph:
+	case document.Paragraph:
 		return b.Runs
-	case paper.Item:
+	case document.Item:
 		return b.Runs
 	}
 	return nil
 }
 
-// HeadingLevel returns the level of h, from 1 to paper.MaxHeadingLevel.
-func HeadingLevel(h paper.Heading) int { return min(max(h.Level, 1), paper.MaxHeadingLevel) }
+// HeadingLevel returns the level of h, from 1 to document.MaxHeadingLevel.
+func HeadingLevel(h document.Heading) int { return min(max(h.Level, 1), document.MaxHeadingLevel) }
 
 // UsesUncommonFormatting reports whether d has an annex, a quotation, a link, a
 // heading deeper than level 3 or a numbered item. An exported file defines the
 // styles for these only if it needs them. That way, exporting an old meeting
 // again gives the same files.
 func UsesUncommonFormatting(d paper.Document) bool {
-	isExtra := func(b paper.Block) bool {
+	isExtra := func(b document.Block) bool {
 		switch b := b.(type) {
-		case paper.Heading:
+		case document.Heading:
 			return b.Level > 3
-		case paper.Paragraph:
+		case document.Paragraph:
 			return b.Quote
-		case paper.Item:
+		case document.Item:
 			return !IsBulletItem(b)
 		}
 		return false
@@ -54,12 +55,12 @@ func UsesUncommonFormatting(d paper.Document) bool {
 }
 
 // HasHeaderOrRows reports whether t prints a header or any other row.
-func HasHeaderOrRows(t paper.Table) bool { return !t.NoHeader || len(t.Rows) > 0 }
+func HasHeaderOrRows(t document.Table) bool { return !t.NoHeader || len(t.Rows) > 0 }
 
 // PlainText returns the clean text of runs, without styles. It cleans each run
 // separately, so that invalid bytes in adjacent runs cannot combine into a
 // character.
-func PlainText(runs []paper.Run) string {
+func PlainText(runs []document.Run) string {
 	var b strings.Builder
 	for _, r := range runs {
 		b.WriteString(typeface.CleanText(r.Text))
@@ -69,7 +70,7 @@ func PlainText(runs []paper.Run) string {
 
 // EmphasisTags returns the HTML tags for the style of r. The Markdown renderer
 // uses them if asterisks would not be parsed as emphasis.
-func EmphasisTags(r paper.Run) (open, closing string) {
+func EmphasisTags(r document.Run) (open, closing string) {
 	if r.Bold {
 		open, closing = "<strong>", "</strong>"
 	}

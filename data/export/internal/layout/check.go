@@ -7,6 +7,7 @@ import (
 	"image/png"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // The errors that CheckDocument wraps. Package export describes them.
@@ -45,21 +46,21 @@ func CheckDocument(d paper.Document) error {
 
 // checkAnnexBlock is like checkBlock, but also rejects ballot papers to cut up
 // and name plates, which need other page margins.
-func checkAnnexBlock(b paper.Block) error {
+func checkAnnexBlock(b document.Block) error {
 	switch b.(type) {
-	case paper.Sheet, paper.Plate:
+	case document.Sheet, document.Plate:
 		return fmt.Errorf("%w: %T in an annex", ErrBlock, b)
 	}
 	return checkBlock(b)
 }
 
-func checkBlock(b paper.Block) error {
+func checkBlock(b document.Block) error {
 	switch b := b.(type) {
-	case paper.Heading, paper.Paragraph, paper.Item, paper.Plate, paper.Break:
+	case document.Heading, document.Paragraph, document.Item, document.Plate, document.Break:
 		return nil
-	case paper.Sheet:
+	case document.Sheet:
 		return checkSheet(b)
-	case paper.Table:
+	case document.Table:
 		return CheckTable(b)
 	default:
 		return fmt.Errorf("%w: %T", ErrBlock, b)
@@ -68,13 +69,13 @@ func checkBlock(b paper.Block) error {
 
 // checkSheet returns an error if s has an invalid grid, or if its ballot paper
 // contains a block that needs a page of its own.
-func checkSheet(s paper.Sheet) error {
-	if min(s.Across, s.Down) < 1 || max(s.Across, s.Down) > paper.MostPapers {
+func checkSheet(s document.Sheet) error {
+	if min(s.Across, s.Down) < 1 || max(s.Across, s.Down) > document.MostPapers {
 		return fmt.Errorf("%w: a sheet of %d by %d papers", ErrBlock, s.Across, s.Down)
 	}
 	for _, b := range s.Paper {
 		switch b.(type) {
-		case paper.Sheet, paper.Plate, paper.Break:
+		case document.Sheet, document.Plate, document.Break:
 			return fmt.Errorf("%w: %T on a paper of a sheet", ErrBlock, b)
 		}
 		if err := checkBlock(b); err != nil {
@@ -85,7 +86,7 @@ func checkSheet(s paper.Sheet) error {
 }
 
 // CheckTable returns [ErrColumns] or [ErrCells] if t is malformed.
-func CheckTable(t paper.Table) error {
+func CheckTable(t document.Table) error {
 	if len(t.Columns) == 0 || len(t.Columns) > maxColumns {
 		return fmt.Errorf("table %q: %w: %d", t.Caption, ErrColumns, len(t.Columns))
 	}

@@ -5,6 +5,8 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/slice"
 )
 
@@ -27,11 +29,13 @@ func RecipientsBelowSignatures(d paper.Document) bool {
 // go beside a single signature. Otherwise a lone signature shares its row with
 // an empty cell, and goes on the right in Vietnamese or on the left in English.
 // The last signature of a grid is centred.
-func ArrangeSignatureCells[P any](d paper.Document, signatureCell func(paper.Signature) P, recipients, empty P) [][]P {
+func ArrangeSignatureCells[P any](
+	d paper.Document, signatureCell func(document.Signature) P, recipients, empty P,
+) [][]P {
 	if RecipientsBesideSignature(d) {
 		return [][]P{{recipients, signatureCell(d.Signatures[0])}}
 	}
-	return slice.Map(paper.SignatureRows(d.Signatures), func(row []paper.Signature) []P {
+	return slice.Map(prose.SignatureRows(d.Signatures), func(row []document.Signature) []P {
 		cells := slice.Map(row, signatureCell)
 		switch {
 		case len(cells) > 1:
@@ -88,7 +92,7 @@ func (t *Typography) formatRecipients(recipients []string) []string {
 // SignatureLines returns the lines of a signature block: the signer's office, a
 // hint on how to sign, and last the name. The name's line is present even if it
 // is blank, because its style reserves the space for the signature.
-func (t *Typography) SignatureLines(s paper.Signature) []StyledLine {
+func (t *Typography) SignatureLines(s document.Signature) []StyledLine {
 	var lines []StyledLine
 	if s.Authority != "" {
 		lines = append(lines, StyledLine{Style: StyleOffice, Text: s.Authority})

@@ -5,23 +5,24 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // sheetBottomMargin is the bottom margin, in millimetres, of a page that is cut
 // into ballot papers. It is smaller than the margin of each ballot paper, so
 // that the width of an extra border or two does not push the last row onto the
 // next page.
-const sheetBottomMargin = paper.SheetEdge - 4
+const sheetBottomMargin = document.SheetEdge - 4
 
 // IsBallotSheetOrNamePlate reports whether the pages of d are cut into ballot papers or
 // folded into name plates. Such pages are printed almost to their edges.
 func IsBallotSheetOrNamePlate(d paper.Document) bool {
-	return HasBlock[paper.Sheet](d) || HasBlock[paper.Plate](d)
+	return HasBlock[document.Sheet](d) || HasBlock[document.Plate](d)
 }
 
 // HasBlock reports whether the body of d has a block of type B.
-func HasBlock[B paper.Block](d paper.Document) bool {
-	return slices.ContainsFunc(d.Body, func(b paper.Block) bool { _, ok := b.(B); return ok })
+func HasBlock[B document.Block](d paper.Document) bool {
+	return slices.ContainsFunc(d.Body, func(b document.Block) bool { _, ok := b.(B); return ok })
 }
 
 // ShowsDraftMark reports whether the renderer prints "DRAFT" on the pages of d.
@@ -32,10 +33,11 @@ func ShowsDraftMark(d paper.Document) bool { return d.Draft && !IsBallotSheetOrN
 // BallotLayout returns the layout for the ballot paper in the given column and
 // row of s, counted from 0. Its margins cover all of the page except that
 // ballot paper's text area.
-func (p Page) BallotLayout(s paper.Sheet, column, row int) Page {
+func (p Page) BallotLayout(s document.Sheet, column, row int) Page {
 	width, height := p.Width/float64(s.Across), p.Height/float64(s.Down)
-	p.Left, p.Top = float64(column)*width+paper.SheetEdge, float64(row)*height+paper.SheetEdge
-	p.Right, p.Bottom = p.Width-float64(column+1)*width+paper.SheetEdge, p.Height-float64(row+1)*height+paper.SheetEdge
+	p.Left, p.Top = float64(column)*width+document.SheetEdge, float64(row)*height+document.SheetEdge
+	p.Right, p.Bottom = p.Width-float64(column+1)*width+document.SheetEdge, p.Height-float64(row+1)*height+
+		document.SheetEdge
 	return p
 }
 
@@ -47,16 +49,16 @@ func CutPositions(length float64, parts int) []float64 {
 	for i := range positions {
 		positions[i] = length * float64(i) / float64(parts)
 	}
-	positions[0], positions[parts] = paper.SheetEdge, length-paper.SheetEdge
+	positions[0], positions[parts] = document.SheetEdge, length-document.SheetEdge
 	return positions
 }
 
 // withOneBallotPerSheet returns a document's body with each page of identical
-// ballot papers (a paper.Sheet) replaced by the blocks of one ballot paper.
-func withOneBallotPerSheet(body []paper.Block) []paper.Block {
-	var blocks []paper.Block
+// ballot papers (a document.Sheet) replaced by the blocks of one ballot paper.
+func withOneBallotPerSheet(body []document.Block) []document.Block {
+	var blocks []document.Block
 	for _, b := range body {
-		if s, ok := b.(paper.Sheet); ok {
+		if s, ok := b.(document.Sheet); ok {
 			blocks = append(blocks, s.Paper...)
 		} else {
 			blocks = append(blocks, b)
@@ -66,14 +68,14 @@ func withOneBallotPerSheet(body []paper.Block) []paper.Block {
 }
 
 // BallotCopies returns the blocks of each ballot paper on the printed page s.
-func BallotCopies(s paper.Sheet) [][]paper.Block {
-	return slices.Repeat([][]paper.Block{s.Paper}, s.Across*s.Down)
+func BallotCopies(s document.Sheet) [][]document.Block {
+	return slices.Repeat([][]document.Block{s.Paper}, s.Across*s.Down)
 }
 
 // A PlateText is a centred paragraph on one side of a name plate. Lengths are
 // in points.
 type PlateText struct {
-	Runs   []paper.Run
+	Runs   []document.Run
 	Size   int
 	Lines  int     // how many lines the text is expected to take
 	Width  float64 // width at which the text wraps into balanced lines
@@ -94,7 +96,7 @@ const (
 
 // LayOutNamePlate returns the paragraphs for one side of the name plate b, and
 // their total height. It uses the largest font size that fits.
-func (s PaperSize) LayOutNamePlate(b paper.Plate) (texts []PlateText, height float64) {
+func (s PaperSize) LayOutNamePlate(b document.Plate) (texts []PlateText, height float64) {
 	length, maxHeight := s.NamePlateArea()
 	size := plateLargest
 	oneLineSize := int((length - 2*columnPadding) / max(typeface.TimesBold.Width(typeface.CleanText(b.Name), 1), 1))
@@ -102,11 +104,11 @@ func (s PaperSize) LayOutNamePlate(b paper.Plate) (texts []PlateText, height flo
 		size = min(size, oneLineSize)
 	}
 	for ; ; size -= 2 {
-		name, fits := wrapNamePlateText(paper.Run{Text: b.Name, Bold: true}, size, length)
+		name, fits := wrapNamePlateText(document.Run{Text: b.Name, Bold: true}, size, length)
 		texts, height = []PlateText{name}, name.height
 		if b.Below != "" {
 			belowSize := min(plateBelowMaxSize, int(plateBelowRatio*float64(size)))
-			below, belowFits := wrapNamePlateText(paper.Run{Text: b.Below}, belowSize, length)
+			below, belowFits := wrapNamePlateText(document.Run{Text: b.Below}, belowSize, length)
 			// An equal gap on both sides keeps the text centred even if
 			// LibreOffice swaps the space before and after.
 			below.Gap = PlateGap
@@ -123,19 +125,19 @@ func (s PaperSize) LayOutNamePlate(b paper.Plate) (texts []PlateText, height flo
 // NamePlateArea returns the printable size of one side of a name plate, in
 // points: its length along the fold and its height below the fold.
 func (s PaperSize) NamePlateArea() (length, height float64) {
-	return MMToPoints(s.Height - 2*paper.SheetEdge), MMToPoints(s.Width/2 - 2*paper.SheetEdge)
+	return MMToPoints(s.Height - 2*document.SheetEdge), MMToPoints(s.Width/2 - 2*document.SheetEdge)
 }
 
 // wrapNamePlateText wraps text for a name plate at the given font size. It
 // reports whether the longest word fits in the given length, in points.
-func wrapNamePlateText(r paper.Run, size int, length float64) (t PlateText, fits bool) {
+func wrapNamePlateText(r document.Run, size int, length float64) (t PlateText, fits bool) {
 	metrics, fontSize, maxWidth := typeface.TimesRegular, float64(size), length-2*columnPadding
 	if r.Bold {
 		metrics = typeface.TimesBold
 	}
 	r.Text = typeface.CleanText(r.Text)
 	lines, widest := metrics.MeasureWrapped(r.Text, fontSize, maxWidth)
-	t = PlateText{Runs: []paper.Run{r}, Size: size, Lines: lines, Width: length}
+	t = PlateText{Runs: []document.Run{r}, Size: size, Lines: lines, Width: length}
 	t.height = float64(lines) * typeface.LineHeight * fontSize
 	if lines > 1 {
 		t.Width = metrics.NarrowestWidthForSameLineCount(r.Text, fontSize, maxWidth) + 2*columnPadding

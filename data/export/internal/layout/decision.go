@@ -3,7 +3,7 @@ package layout
 import (
 	"strings"
 
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // DecisionGap is the height, in points, of the empty line that parts the boxes of two decisions.
@@ -13,9 +13,9 @@ const DecisionGap = 1
 // GapsBetweenDecisions reports, for each block, whether it starts a decision directly below
 // another, so that a gap must part their boxes. It infers that from the text, because the stored
 // text of signed minutes does not say where a decision starts.
-func (t *Typography) GapsBetweenDecisions(blocks []paper.Block) []bool {
+func (t *Typography) GapsBetweenDecisions(blocks []document.Block) []bool {
 	gaps := make([]bool, len(blocks))
-	var opening paper.Block // the first block of the current box, or nil outside a box
+	var opening document.Block // the first block of the current box, or nil outside a box
 	for i, b := range blocks {
 		switch {
 		case t.StyleOf(b) != StyleDecision:
@@ -30,8 +30,8 @@ func (t *Typography) GapsBetweenDecisions(blocks []paper.Block) []bool {
 }
 
 // startsAnotherDecision reports whether b ends the box whose first block is opening.
-func startsAnotherDecision(b, opening paper.Block) bool {
-	p, _ := b.(paper.Paragraph)
+func startsAnotherDecision(b, opening document.Block) bool {
+	p, _ := b.(document.Paragraph)
 	firstWord, _, _ := strings.Cut(PlainText(p.Runs), " ")
 
 	switch {
@@ -44,8 +44,8 @@ func startsAnotherDecision(b, opening paper.Block) bool {
 	}
 
 	// "Carried." belongs to "MOTION: …" or "It was resolved:", but "Ann Ash was elected." is complete.
-	first, _ := opening.(paper.Paragraph)
+	first, _ := opening.(document.Paragraph)
 	return !hasBoldLabel(first) && !strings.HasSuffix(PlainText(first.Runs), ":")
 }
 
-func hasBoldLabel(p paper.Paragraph) bool { return len(p.Runs) > 0 && p.Runs[0].Bold }
+func hasBoldLabel(p document.Paragraph) bool { return len(p.Runs) > 0 && p.Runs[0].Bold }

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A Piece is a part of a word that is printed in a single font and style.
@@ -44,7 +44,7 @@ const TickBoxWidth = 0.778
 
 // SplitWords splits runs into words at breaking spaces and line breaks, and
 // measures them.
-func SplitWords(fonts *typeface.FontSet, runs []paper.Run, size float64) []Word {
+func SplitWords(fonts *typeface.FontSet, runs []document.Run, size float64) []Word {
 	spaces := 0
 	for _, r := range runs {
 		spaces += strings.Count(r.Text, " ") + strings.Count(r.Text, "\n")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // SafeLinkURL returns the URL that r links to. It percent-encodes non-ASCII
@@ -14,7 +15,7 @@ import (
 // and any that is not valid in its position, such as a stray '%'. It returns ""
 // unless the URL is a valid http or https one, so that a document cannot open
 // files or run scripts.
-func SafeLinkURL(r paper.Run) string {
+func SafeLinkURL(r document.Run) string {
 	if r.Link == "" || r.Text == "" {
 		return ""
 	}

@@ -6,7 +6,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/markup"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Measurements of a list, in points.
@@ -26,15 +26,15 @@ type ListItem struct {
 
 // ListItemLevel returns the nesting level of a list item, from 1 to
 // markup.MaxLevel.
-func ListItemLevel(it paper.Item) int { return min(max(it.Level, 1), markup.MaxLevel) }
+func ListItemLevel(it document.Item) int { return min(max(it.Level, 1), markup.MaxLevel) }
 
 // ListItemMarker returns the bullet or number of a list item, as clean text on
 // one line.
-func ListItemMarker(it paper.Item) string { return strings.TrimSpace(typeface.OneLine(it.Marker)) }
+func ListItemMarker(it document.Item) string { return strings.TrimSpace(typeface.OneLine(it.Marker)) }
 
 // IsBulletItem reports whether a list item has a bullet, as opposed to a number
 // or letter.
-func IsBulletItem(it paper.Item) bool {
+func IsBulletItem(it document.Item) bool {
 	marker := ListItemMarker(it)
 	return marker == "" || markup.Marker(marker).IsBullet()
 }
@@ -42,7 +42,7 @@ func IsBulletItem(it paper.Item) bool {
 // LayOutListItem returns the marker and indents of a list item. In English, the
 // marker hangs to the left of the text. In Vietnamese, an item is set like a
 // paragraph, so only the indent of its first line shows its level.
-func (t *Typography) LayOutListItem(it paper.Item) ListItem {
+func (t *Typography) LayOutListItem(it document.Item) ListItem {
 	marker, level := ListItemMarker(it), ListItemLevel(it)
 	indent := float64(level-1) * listStep
 	if t.FollowsDecree30 {
@@ -53,7 +53,7 @@ func (t *Typography) LayOutListItem(it paper.Item) ListItem {
 		return l
 	}
 	width := func(s string) float64 {
-		return typeface.FaceFor(paper.Run{}).Width(s, float64(t.Style(StyleItem).Size))
+		return typeface.FaceFor(document.Run{}).Width(s, float64(t.Style(StyleItem).Size))
 	}
 	if !IsBulletItem(it) {
 		const widest = 4 * listStep // a longer marker pushes its text along
@@ -73,7 +73,7 @@ func (t *Typography) LayOutListItem(it paper.Item) ListItem {
 // HasDefaultListIndents reports whether the paragraph style for list items
 // already has the indents of l.
 func (t *Typography) HasDefaultListIndents(l ListItem) bool {
-	plain := t.LayOutListItem(paper.Item{})
+	plain := t.LayOutListItem(document.Item{})
 	return l.Left == plain.Left && l.FirstLine == plain.FirstLine
 }
 
@@ -88,6 +88,6 @@ func (l ListItem) MarkerWithSpace() string {
 
 // ParagraphIndent returns the left indent, in points, that puts p below the text
 // of its list item. It is 0 for a paragraph that belongs to no item.
-func ParagraphIndent(p paper.Paragraph) float64 {
+func ParagraphIndent(p document.Paragraph) float64 {
 	return float64(min(max(p.Level, 0), markup.MaxLevel)) * listStep
 }

@@ -5,6 +5,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // This file places the organisation's own page header and footer. They go
@@ -58,7 +59,7 @@ func (p Page) WrapPageText(fonts *typeface.FontSet, text string) []Line {
 		return nil
 	}
 	size := float64(PageTextStyle.Size)
-	return BreakLines(SplitWords(fonts, []paper.Run{{Text: text}}, size), MMToPoints(p.TextWidth()), 0, size)
+	return BreakLines(SplitWords(fonts, []document.Run{{Text: text}}, size), MMToPoints(p.TextWidth()), 0, size)
 }
 
 // PageTextInset returns the distance, in points, from an edge of the page to
@@ -89,7 +90,7 @@ func (p Page) marginForPageText(d paper.Document, edge PageEdge) float64 {
 type HeaderFooter struct {
 	Organisation string // printed on the left
 	Draft        string // draft mark, so that a loose page is recognisable
-	DraftAlign   paper.Align
+	DraftAlign   document.Align
 	Numbered     bool // whether the page number is printed
 
 	// TotalSeparator goes between the page number and the page count, which are
@@ -102,14 +103,14 @@ type HeaderFooter struct {
 // page. Every English page shows the organisation, the page number and the page
 // count.
 func HeaderFooterOf(d paper.Document, first bool) HeaderFooter {
-	p, content := PageOf(d), HeaderFooter{Numbered: !d.Unpaged && !first, DraftAlign: paper.Right}
+	p, content := PageOf(d), HeaderFooter{Numbered: !d.Unpaged && !first, DraftAlign: document.Right}
 	if ShowsDraftMark(d) && !first {
 		content.Draft = p.Typography.DraftMark
 	}
 	if p.Typography.FollowsDecree30 || d.Unpaged || IsBallotSheetOrNamePlate(d) {
 		return content
 	}
-	content.Numbered, content.TotalSeparator, content.DraftAlign = true, " of ", paper.Center
+	content.Numbered, content.TotalSeparator, content.DraftAlign = true, " of ", document.Center
 	maxWidth := MMToPoints(p.TextWidth()) - 70 // leave space for the page number
 	if content.Draft != "" {
 		maxWidth = MMToPoints(p.TextWidth())/2 - 25

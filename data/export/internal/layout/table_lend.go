@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -24,7 +24,7 @@ type columnNeed struct {
 // lendUnusedWidth gives the width that no cell of a column uses to the columns of t whose cells
 // wrap. A title may then take two lines, but no cell gains one, and an empty column keeps its
 // width. It returns t unchanged unless t gets shorter.
-func (p Page) lendUnusedWidth(t paper.Table) paper.Table {
+func (p Page) lendUnusedWidth(t document.Table) document.Table {
 	var (
 		needs       []columnNeed
 		wrappedRows []int
@@ -47,7 +47,7 @@ func (p Page) lendUnusedWidth(t paper.Table) paper.Table {
 }
 
 // measureNeed returns the need of a column of t that has the given width.
-func (p Page) measureNeed(t paper.Table, column, width int) columnNeed {
+func (p Page) measureNeed(t document.Table, column, width int) columnNeed {
 	need := columnNeed{index: column, width: width, needed: width}
 	if column == 0 && len(t.Headings) > 0 { // its edge is also that of the headings, which span the rest
 		return need
@@ -74,7 +74,7 @@ func (p Page) measureNeed(t paper.Table, column, width int) columnNeed {
 }
 
 // leastTitleWidth returns the width, in points, to which the title of a column of t may shrink.
-func (p Page) leastTitleWidth(t paper.Table, column int) float64 {
+func (p Page) leastTitleWidth(t document.Table, column int) float64 {
 	_, cell := p.TableStyles(t)
 	title, size := typeface.CleanText(t.Columns[column].Title), float64(cell.Size)
 	oneLine := unwrappedWidth(typeface.TimesBold, title, size)
@@ -98,7 +98,7 @@ func columnWidthFor(line float64) int {
 
 // shareUnusedWidth returns a copy of columns with the unused width given to those that need it. The
 // column with the most wrapped cells is served first, and the lenders get back any remainder.
-func shareUnusedWidth(columns []paper.Column, needs []columnNeed, unused int) []paper.Column {
+func shareUnusedWidth(columns []document.Column, needs []columnNeed, unused int) []document.Column {
 	mostWrappedFirst := func(a, b columnNeed) int { return len(b.wrappedRows) - len(a.wrappedRows) }
 	columns, remainder := slices.Clone(columns), unused
 	for _, c := range slices.SortedStableFunc(slices.Values(needs), mostWrappedFirst) {
@@ -115,7 +115,7 @@ func shareUnusedWidth(columns []paper.Column, needs []columnNeed, unused int) []
 
 // shortensTable reports whether t would be shorter with the given columns. It measures only the
 // titles and wrappedRows, which it sorts, because no other row can change.
-func (p Page) shortensTable(columns []paper.Column, t paper.Table, wrappedRows []int) bool {
+func (p Page) shortensTable(columns []document.Column, t document.Table, wrappedRows []int) bool {
 	const (
 		rowsPerPage = 15              // a low estimate; every page repeats the titles
 		halfALine   = minFontSize / 2 // sums of equal heights may differ by rounding
@@ -124,9 +124,10 @@ func (p Page) shortensTable(columns []paper.Column, t paper.Table, wrappedRows [
 	rows := slice.Map(slices.Compact(wrappedRows), func(i int) []string { return t.Rows[i] })
 	pages := 1 + len(t.Rows)/rowsPerPage
 
-	height := func(columns []paper.Column) float64 {
-		titles := estimateTableHeight(paper.Table{Columns: columns, NoHeader: t.NoHeader}, p)
-		return float64(pages)*titles + estimateTableHeight(paper.Table{Columns: columns, Rows: rows, NoHeader: true}, p)
+	height := func(columns []document.Column) float64 {
+		titles := estimateTableHeight(document.Table{Columns: columns, NoHeader: t.NoHeader}, p)
+		return float64(pages)*titles +
+			estimateTableHeight(document.Table{Columns: columns, Rows: rows, NoHeader: true}, p)
 	}
 	return height(columns) < height(t.Columns)-halfALine
 }

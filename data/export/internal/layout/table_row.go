@@ -6,7 +6,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/markup"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A Row is a printed row of a table.
@@ -30,7 +30,7 @@ func (r Row) cellAt(column int) markup.Cell {
 }
 
 // RowsOf returns the printed rows of t, starting with its titles.
-func RowsOf(t paper.Table) []Row {
+func RowsOf(t document.Table) []Row {
 	if !HasHeaderOrRows(t) {
 		return nil
 	}
@@ -52,9 +52,9 @@ func RowsOf(t paper.Table) []Row {
 
 // CellAlign returns the alignment of the cell c of t. A cell that spans columns, such as the
 // name of a group, is not aligned with the figures of its first column.
-func CellAlign(t paper.Table, c markup.Cell) paper.Align {
+func CellAlign(t document.Table, c markup.Cell) document.Align {
 	if c.Columns > 1 {
-		return paper.Left
+		return document.Left
 	}
 	return t.Columns[c.Column].Align
 }

@@ -6,6 +6,7 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -51,26 +52,26 @@ func (t *textCollector) addLine(cells ...string) {
 	}
 }
 
-func (t *textCollector) addBlock(b paper.Block) {
+func (t *textCollector) addBlock(b document.Block) {
 	switch b := b.(type) {
-	case paper.Heading:
+	case document.Heading:
 		t.addLine(b.Text)
-	case paper.Paragraph:
+	case document.Paragraph:
 		t.addLine(PlainText(b.Runs))
-	case paper.Item:
+	case document.Item:
 		t.addLine(t.typography.LayOutListItem(b).MarkerWithSpace() + PlainText(b.Runs))
-	case paper.Sheet:
+	case document.Sheet:
 		for _, ballot := range BallotCopies(b) {
 			for _, b := range ballot {
 				t.addBlock(b)
 			}
 		}
-	case paper.Plate:
+	case document.Plate:
 		for range 2 { // both sides of the plate
 			t.addLine(b.Name)
 			t.addLine(b.Below)
 		}
-	case paper.Table:
+	case document.Table:
 		t.addLine(b.Caption)
 		if !b.NoHeader {
 			t.addLine(ColumnTitles(b)...)

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -91,7 +92,7 @@ func PlainPageOf(d paper.Document) Page {
 	typography := TypographyOf(d)
 	p := Page{typography.Margins, typography, typography.PaperSize.Width, typography.PaperSize.Height}
 	if IsBallotSheetOrNamePlate(d) {
-		p.Margins = Margins{paper.SheetEdge, paper.SheetEdge, sheetBottomMargin, paper.SheetEdge}
+		p.Margins = Margins{document.SheetEdge, document.SheetEdge, sheetBottomMargin, document.SheetEdge}
 	}
 	if d.Landscape {
 		p.Width, p.Height = p.Height, p.Width

@@ -7,7 +7,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // markdownEscape escapes the characters that Markdown treats as markup anywhere
@@ -22,7 +22,7 @@ var markdownEscape = strings.NewReplacer(
 // withHardBreaks handles those.
 func escapeMarkdown(s string) string { return markdownEscape.Replace(typeface.CleanText(s)) }
 
-func boldMarkdown(s string) string { return runsToMarkdown([]paper.Run{{Text: s, Bold: true}}) }
+func boldMarkdown(s string) string { return runsToMarkdown([]document.Run{{Text: s, Bold: true}}) }
 
 // withHardBreaks joins the lines of s with Markdown hard breaks, and adds the
 // given indent to all but the first. It trims and escapes each line so that it
@@ -53,7 +53,7 @@ func escapeLineStart(s string) string {
 // runsToMarkdown returns runs as inline Markdown. It merges adjacent runs of
 // the same style, and moves leading and trailing spaces outside the emphasis,
 // as Markdown requires.
-func runsToMarkdown(runs []paper.Run) string {
+func runsToMarkdown(runs []document.Run) string {
 	merged := mergeRuns(runs)
 	var b strings.Builder
 	for i, r := range merged {
@@ -109,8 +109,8 @@ func linkMarkdown(text, address string) string {
 
 // mergeRuns joins adjacent runs of the same style and drops empty runs. It also
 // replaces each Link with its safe form; see layout.SafeLinkURL.
-func mergeRuns(runs []paper.Run) []paper.Run {
-	var merged []paper.Run
+func mergeRuns(runs []document.Run) []document.Run {
+	var merged []document.Run
 	for _, r := range runs {
 		r.Text, r.Link = typeface.CleanText(r.Text), layout.SafeLinkURL(r)
 		if r.Text == "" {
@@ -125,12 +125,12 @@ func mergeRuns(runs []paper.Run) []paper.Run {
 	return merged
 }
 
-func hasSameStyle(a, b paper.Run) bool {
+func hasSameStyle(a, b document.Run) bool {
 	return a.Bold == b.Bold && a.Italic == b.Italic && a.Link == b.Link
 }
 
 // emphasisAsterisks returns the Markdown delimiters for the style of r.
-func emphasisAsterisks(r paper.Run) (open, closing string) {
+func emphasisAsterisks(r document.Run) (open, closing string) {
 	stars := ""
 	if r.Italic {
 		stars = "*"
@@ -146,7 +146,7 @@ func emphasisAsterisks(r paper.Run) (open, closing string) {
 // character at that boundary, and outer is the neighbour's. Asterisks fail next
 // to other asterisks, and between a letter outside and punctuation inside
 // (CommonMark 0.31, left- and right-flanking delimiter runs).
-func canUseAsterisks(neighbour paper.Run, outer, inner rune) bool {
+func canUseAsterisks(neighbour document.Run, outer, inner rune) bool {
 	if unicode.IsSpace(outer) {
 		return true
 	}

@@ -7,17 +7,17 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/lazy"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // leadingListLength returns the number of blocks in the list that starts at
 // blocks[0]. A table or quotation counts as part of the list if a nested item
 // follows it, because ending the list there would separate the nested item from
 // its parent.
-func leadingListLength(blocks []paper.Block) (n int) {
+func leadingListLength(blocks []document.Block) (n int) {
 	for i, b := range blocks {
-		_, isTable := b.(paper.Table)
-		it, isItem := b.(paper.Item)
+		_, isTable := b.(document.Table)
+		it, isItem := b.(document.Item)
 		continues := i == n || layout.ListItemLevel(it) > 1
 		switch {
 		case i > 0 && i == n && isTypedListAfterGeneratedList(blocks[0], b):
@@ -34,30 +34,30 @@ func leadingListLength(blocks []paper.Block) (n int) {
 // isTypedListAfterGeneratedList reports whether next starts a "-" list that the
 // secretary typed, after a list that thuky generated, such as the assigned
 // actions. Such lists are kept apart even if they are adjacent.
-func isTypedListAfterGeneratedList(previousListStart, next paper.Block) bool {
-	generated, inList := previousListStart.(paper.Item)
-	it, isItem := next.(paper.Item)
+func isTypedListAfterGeneratedList(previousListStart, next document.Block) bool {
+	generated, inList := previousListStart.(document.Item)
+	it, isItem := next.(document.Item)
 	isTypedBullet := isItem && it.Marker == "-" && layout.ListItemLevel(it) == 1
 	return inList && generated.Marker == "" && isTypedBullet
 }
 
-func isQuote(b paper.Block) bool {
-	p, ok := b.(paper.Paragraph)
+func isQuote(b document.Block) bool {
+	p, ok := b.(document.Paragraph)
 	return ok && p.Quote
 }
 
 // A listNode is a list item together with the sub-items, tables and quotations
 // nested under it.
 type listNode struct {
-	item   paper.Item
-	nested []paper.Block
+	item   document.Item
+	nested []document.Block
 }
 
 // groupByTopLevelItem returns a node for each outermost item of a list, with
 // the blocks that are nested below it.
-func groupByTopLevelItem(blocks []paper.Block) (nodes []listNode) {
+func groupByTopLevelItem(blocks []document.Block) (nodes []listNode) {
 	for _, b := range blocks {
-		it, isItem := b.(paper.Item)
+		it, isItem := b.(document.Item)
 		last := len(nodes) - 1
 		if last >= 0 && (!isItem || layout.ListItemLevel(it) > layout.ListItemLevel(nodes[last].item)) {
 			nodes[last].nested = append(nodes[last].nested, b)
@@ -79,7 +79,7 @@ const noListNumber = -1
 
 // markdownListNumber returns the number of it, or noListNumber if Markdown has no
 // such marker.
-func markdownListNumber(it paper.Item) int {
+func markdownListNumber(it document.Item) int {
 	marker := layout.ListItemMarker(it)
 	if !markdownNumber().MatchString(marker) {
 		return noListNumber
@@ -96,7 +96,7 @@ func markdownListNumber(it paper.Item) int {
 // previous is the list number of the preceding paragraph, or noListNumber.
 // Markdown would continue counting from it. The result is the number of the last
 // item, or noListNumber if that was written with a bullet.
-func (m writer) writeList(blocks []paper.Block, previous int) int {
+func (m writer) writeList(blocks []document.Block, previous int) int {
 	nodes := groupByTopLevelItem(blocks)
 	for i, node := range nodes {
 		number := markdownListNumber(node.item)
@@ -122,7 +122,7 @@ func (m writer) writeListNode(node listNode) {
 	case layout.IsBulletItem(node.item):
 		marker = "-"
 	default:
-		marker, runs = "-", append([]paper.Run{{Text: marker + " "}}, runs...)
+		marker, runs = "-", append([]document.Run{{Text: marker + " "}}, runs...)
 	}
 	indent := strings.Repeat(" ", len(marker)+1)
 	m.writeRaw(marker + " " + withHardBreaks(runsToMarkdown(runs), indent) + "\n")
@@ -131,7 +131,7 @@ func (m writer) writeListNode(node listNode) {
 
 // writeBlocksUnderListItem writes the blocks that are nested below a list item,
 // with the given indent before each line.
-func (m writer) writeBlocksUnderListItem(blocks []paper.Block, indent string) {
+func (m writer) writeBlocksUnderListItem(blocks []document.Block, indent string) {
 	if len(blocks) == 0 {
 		return
 	}

@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // This file makes a PDF conform to PDF/A-2u (ISO 19005-2), the format for
@@ -94,7 +95,7 @@ const fpdfUnicodeRange = "1 beginbfrange\n<0000> <FFFF> <0000>\nendbfrange"
 // Unicode. Each code is the number of its character.
 var mainFontUnicodeMap = sync.OnceValue(func() []byte {
 	const blockSize = 256
-	widths := typeface.FaceFor(paper.Run{}).Widths[:] // all faces have the same characters
+	widths := typeface.FaceFor(document.Run{}).Widths[:] // all faces have the same characters
 	var ranges []byte
 	for first := 0; first < len(widths); first += blockSize {
 		if slices.Max(widths[first:first+blockSize]) != typeface.NoGlyph {

@@ -10,7 +10,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A canvas draws on the pages of a PDF. Lengths are in points, from the top
@@ -51,19 +51,19 @@ func (s *canvas) newPage() {
 // unwrappedLine lays out text as a single line, however wide it is.
 func (s *canvas) unwrappedLine(text string, size float64, bold bool) layout.Line {
 	const unlimited = 1e6
-	return layout.BreakLines(layout.SplitWords(s.fonts, []paper.Run{{Text: text, Bold: bold}}, size), unlimited, 0,
+	return layout.BreakLines(layout.SplitWords(s.fonts, []document.Run{{Text: text, Bold: bold}}, size), unlimited, 0,
 		size)[0]
 }
 
 // drawLine draws l in a column that starts at x and is maxWidth wide, with its
 // top at y. If justified is true, the line fills the column unless it ends its
 // paragraph.
-func (s *canvas) drawLine(l layout.Line, x, y, maxWidth, size float64, align paper.Align, justified bool) {
+func (s *canvas) drawLine(l layout.Line, x, y, maxWidth, size float64, align document.Align, justified bool) {
 	baseline := y + (typeface.LineHeight-1.107)*size + typeface.Ascent*size
 	switch {
-	case align == paper.Center:
+	case align == document.Center:
 		x += (maxWidth - l.Width) / 2
-	case align == paper.Right:
+	case align == document.Right:
 		x += maxWidth - l.Width
 	case justified && !l.HardBreak && len(l.Words) > 1:
 		s.drawJustified(l, x, baseline, maxWidth, size)
@@ -201,7 +201,7 @@ func (s *canvas) drawTickBox(char string, x, baseline, size float64) {
 	if s.capturedText != nil {
 		s.drawText(x, baseline, char)
 	} else {
-		s.drawFallbackGlyph(blankTickBoxes[char], typeface.FaceFor(paper.Run{}), x, baseline, size)
+		s.drawFallbackGlyph(blankTickBoxes[char], typeface.FaceFor(document.Run{}), x, baseline, size)
 	}
 }
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/data/export/internal/layout"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // addSignaturesAndRecipients lays out the signatures and the recipients in the
@@ -46,7 +46,7 @@ type cellFunc func(left, width float64) stack
 // the row starts a page, it repeats the caption, which may be nil.
 func (p *renderer) addSignatureRow(cells []cellFunc, caption *box, keepNext bool) {
 	edges := []float64{layout.MMToPoints(p.page.Left)}
-	for _, w := range layout.ColumnWidths(make([]paper.Column, len(cells)), layout.MMToTwips(p.page.TextWidth())) {
+	for _, w := range layout.ColumnWidths(make([]document.Column, len(cells)), layout.MMToTwips(p.page.TextWidth())) {
 		edges = append(edges, edges[len(edges)-1]+float64(w)/layout.TwipsPerPoint)
 	}
 	r := tableRow{canvas: p.canvas, edges: edges, alignBottom: p.page.Typography.SignatureAlign == "bottom"}
@@ -91,7 +91,7 @@ func levelSigners(cells []stack) {
 // signatureCell returns a function that lays out a signature block in a column.
 // The block has a line to sign on if the paragraph style for the signer's name
 // has a border.
-func (p *renderer) signatureCell(s paper.Signature) cellFunc {
+func (p *renderer) signatureCell(s document.Signature) cellFunc {
 	return func(left, width float64) stack {
 		lines := p.page.Typography.SignatureLines(s)
 		name := slices.IndexFunc(lines, func(l layout.StyledLine) bool { return l.Style == layout.StyleSigner })

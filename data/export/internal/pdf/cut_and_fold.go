@@ -2,12 +2,12 @@ package pdf
 
 import (
 	"thuky/data/export/internal/layout"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // addBallotSheet lays out a page of ballot papers as rows that fill the page,
 // with one ballot paper per cell and dashed lines between them.
-func (p *renderer) addBallotSheet(s paper.Sheet) {
+func (p *renderer) addBallotSheet(s document.Sheet) {
 	fullPage, add := p.page, p.add
 	defer func() { p.page, p.add = fullPage, add }()
 	columns, rows := layout.CutPositions(fullPage.Width, s.Across), layout.CutPositions(fullPage.Height, s.Down)
@@ -18,7 +18,7 @@ func (p *renderer) addBallotSheet(s paper.Sheet) {
 			p.page = fullPage.BallotLayout(s, i, j)
 			var cell stack
 			if j > 0 {
-				cell = stack{{height: layout.MMToPoints(paper.SheetEdge)}}
+				cell = stack{{height: layout.MMToPoints(document.SheetEdge)}}
 			}
 			p.add = func(boxes ...box) { cell = append(cell, boxes...) }
 			for _, b := range s.Paper {
@@ -52,12 +52,12 @@ func (p *renderer) drawCutLines(columns []float64, above bool, top, height float
 
 // addNamePlate lays out a page to be folded into a name plate. The text on both
 // sides is rotated so that its top faces the fold.
-func (p *renderer) addNamePlate(b paper.Plate) {
+func (p *renderer) addNamePlate(b document.Plate) {
 	size := p.page.Typography.PaperSize
 	length, maxHeight := size.NamePlateArea()
 	texts, height := size.LayOutNamePlate(b)
 	fold := layout.MMToPoints(size.Width / 2)
-	top, bottom := layout.MMToPoints(paper.SheetEdge), layout.MMToPoints(size.Height-paper.SheetEdge)
+	top, bottom := layout.MMToPoints(document.SheetEdge), layout.MMToPoints(size.Height-document.SheetEdge)
 	side := func(angle, x, y float64) {
 		p.canvas.TransformBegin()
 		p.canvas.TransformRotate(angle, x, y)
@@ -73,12 +73,12 @@ func (p *renderer) addNamePlate(b paper.Plate) {
 		p.canvas.face = nil // TransformEnd has restored the previous font
 	}
 	p.add(box{pageBreak: true}, box{height: length, draw: func(float64) {
-		side(-90, fold-layout.MMToPoints(paper.SheetEdge), top)
+		side(-90, fold-layout.MMToPoints(document.SheetEdge), top)
 		p.canvas.SetLineWidth(0.5)
 		p.canvas.SetDashPattern([]float64{1, 4}, 0)
 		p.canvas.Line(fold, top, fold, bottom)
 		p.canvas.SetDashPattern([]float64{}, 0)
-		side(90, fold+layout.MMToPoints(paper.SheetEdge), bottom)
+		side(90, fold+layout.MMToPoints(document.SheetEdge), bottom)
 	}})
 }
 
@@ -87,7 +87,7 @@ func (p *renderer) addNamePlate(b paper.Plate) {
 // takes the whole length, and smaller type if necessary.
 func (p *renderer) namePlateLines(t layout.PlateText, x, length float64) []box {
 	text := paragraph{
-		runs: t.Runs, size: float64(t.Size), align: paper.Center, left: x + (length-t.Width)/2, maxWidth: t.Width,
+		runs: t.Runs, size: float64(t.Size), align: document.Center, left: x + (length-t.Width)/2, maxWidth: t.Width,
 	}
 	lines := p.lineBoxes(text)
 	for text.left, text.maxWidth = x, length; len(lines) > t.Lines && text.size > float64(t.Size)/2; text.size-- {

@@ -7,13 +7,14 @@ import (
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestPDF_NamePlateHoldsOtherScripts(t *testing.T) {
 	t.Parallel()
 	for _, person := range []string{"欧阳王小明先生女士", "Всеволод Шишкин-Щедрин Жемчужников"} {
 		p := newRenderer(paper.Document{})
-		texts, height := p.page.Typography.PaperSize.LayOutNamePlate(paper.Plate{Name: person})
+		texts, height := p.page.Typography.PaperSize.LayOutNamePlate(document.Plate{Name: person})
 		lines := p.lineBoxes(paragraph{runs: texts[0].Runs, size: float64(texts[0].Size), maxWidth: texts[0].Width})
 		if got := stack(lines).height(); got > height+tolerance {
 			t.Errorf("%s is %.0f points high, want at most %.0f", person, got, height)
@@ -24,10 +25,10 @@ func TestPDF_NamePlateHoldsOtherScripts(t *testing.T) {
 func TestPDF_HonoursRowHeight(t *testing.T) {
 	t.Parallel()
 	const vietnameseTableSize = 13
-	low := paper.Table{Columns: []paper.Column{{Title: "A"}}, Rows: [][]string{{"1"}}}
+	low := document.Table{Columns: []document.Column{{Title: "A"}}, Rows: [][]string{{"1"}}}
 	tall := low
 	tall.Tall = 4
-	height := func(table paper.Table) float64 {
+	height := func(table document.Table) float64 {
 		p := newRenderer(paper.Document{})
 		p.addTable(table, false)
 		p.flow.flush()
@@ -41,7 +42,7 @@ func TestPDF_HonoursRowHeight(t *testing.T) {
 func TestPDFFace_WidthsMatchFpdf(t *testing.T) {
 	t.Parallel()
 	p := newRenderer(paper.Document{})
-	for _, run := range []paper.Run{{}, {Bold: true}, {Italic: true}, {Bold: true, Italic: true}} {
+	for _, run := range []document.Run{{}, {Bold: true}, {Italic: true}, {Bold: true, Italic: true}} {
 		f := typeface.FaceFor(run)
 		p.canvas.setFont(f, 10)
 		for r := ' '; r < 0x2200; r++ {
@@ -49,7 +50,7 @@ func TestPDFFace_WidthsMatchFpdf(t *testing.T) {
 				t.Errorf("%q in %q is %d wide, for fpdf %d", r, f.Name, f.Widths[r],
 					p.canvas.GetStringSymbolWidth(string(r)))
 			}
-			if (f.Widths[r] == typeface.NoGlyph) != (typeface.FaceFor(paper.Run{}).Widths[r] == typeface.NoGlyph) {
+			if (f.Widths[r] == typeface.NoGlyph) != (typeface.FaceFor(document.Run{}).Widths[r] == typeface.NoGlyph) {
 				t.Errorf("%q is not in every face", r)
 			}
 		}
@@ -70,7 +71,7 @@ func TestLevelSigners_AlignsNamesBelowUnequalTitles(t *testing.T) {
 
 func TestWithSubsetNames_ReplacesOnlyFontNames(t *testing.T) {
 	t.Parallel()
-	regular, bold := typeface.FaceFor(paper.Run{}), typeface.FaceFor(paper.Run{Bold: true})
+	regular, bold := typeface.FaceFor(document.Run{}), typeface.FaceFor(document.Run{Bold: true})
 	used := map[*typeface.Face]hash.Hash64{regular: fnv.New64a(), bold: fnv.New64a()}
 	_, _ = used[bold].Write([]byte("a"))
 	for in, want := range map[string]string{

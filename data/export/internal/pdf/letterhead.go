@@ -7,7 +7,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // addDraftMark lays out the draft mark in a box that fits its text.
@@ -20,7 +20,7 @@ func (p *renderer) addDraftMark() {
 		left := layout.MMToPoints(p.page.Left)
 		p.canvas.SetLineWidth(thickness)
 		p.canvas.Rect(left, top, mark.Width+2*side, height, "D")
-		p.canvas.drawLine(mark, left+side, top+above, mark.Width, size, paper.Left, false)
+		p.canvas.drawLine(mark, left+side, top+above, mark.Width, size, document.Left, false)
 	}})
 }
 
@@ -50,7 +50,7 @@ func (p *renderer) addLetterhead() {
 func (p *renderer) addTitle() {
 	for _, l := range layout.TitleLines(p.doc) {
 		if l.Style == layout.StyleNotice {
-			p.addParagraph(p.styledParagraph(l.Style, paper.Run{Text: l.Text}).withKeepNext(true))
+			p.addParagraph(p.styledParagraph(l.Style, document.Run{Text: l.Text}).withKeepNext(true))
 		} else {
 			boxes := p.layOutColumn([]layout.StyledLine{l}, layout.MMToPoints(p.page.Left),
 				layout.MMToPoints(p.page.TextWidth()))
@@ -78,7 +78,7 @@ func (p *renderer) layOutColumn(lines []layout.StyledLine, left, maxWidth float6
 			if widest, wraps := p.page.Typography.MeasureEvenlyWrapped(l, maxWidth); l.Balanced && wraps {
 				width = min(widest+layout.WidthSlack, maxWidth)
 			}
-			paragraph := p.styledParagraph(l.Style, paper.Run{Text: l.Text}).inColumn(left+(maxWidth-width)/2, width)
+			paragraph := p.styledParagraph(l.Style, document.Run{Text: l.Text}).inColumn(left+(maxWidth-width)/2, width)
 			cell = append(cell, p.lineBoxes(paragraph)...)
 			if p.page.Typography.Style(l.Style).Underlined {
 				cell = append(cell, p.underlineBox(l, left))

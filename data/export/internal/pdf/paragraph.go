@@ -3,14 +3,14 @@ package pdf
 import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A paragraph is a paragraph before line breaking. Lengths are in points.
 type paragraph struct {
-	runs                  []paper.Run
+	runs                  []document.Run
 	size                  float64
-	align                 paper.Align
+	align                 document.Align
 	justified             bool
 	indent                float64 // first-line indent; negative for a hanging indent
 	insetLeft, insetRight float64 // indents from the edges of the column; the first line adds indent
@@ -24,7 +24,7 @@ type paragraph struct {
 
 // styledParagraph returns a paragraph of runs in the style with the given
 // identifier.
-func (p *renderer) styledParagraph(id string, runs ...paper.Run) paragraph {
+func (p *renderer) styledParagraph(id string, runs ...document.Run) paragraph {
 	s := p.page.Typography.Style(id)
 	t := paragraph{
 		size:       float64(s.Size),
@@ -48,14 +48,14 @@ func (p *renderer) styledParagraph(id string, runs ...paper.Run) paragraph {
 }
 
 // itemParagraph returns the paragraph of a list item, with its marker.
-func (p *renderer) itemParagraph(it paper.Item) paragraph {
+func (p *renderer) itemParagraph(it document.Item) paragraph {
 	l := p.page.Typography.LayOutListItem(it)
 	t := p.styledParagraph(p.page.Typography.StyleOf(it), it.Runs...)
 	t.insetLeft, t.indent = l.Left, l.FirstLine
 	if l.Tabbed {
 		t.marker = l.MarkerWithSpace()
 	} else {
-		t.runs = append([]paper.Run{{Text: l.Marker}}, t.runs...)
+		t.runs = append([]document.Run{{Text: l.Marker}}, t.runs...)
 	}
 	return t
 }
@@ -115,7 +115,7 @@ func (p *renderer) lineBoxes(t paragraph) []box {
 			}
 			if i == 0 && t.marker != "" {
 				p.canvas.drawLine(p.canvas.unwrappedLine(t.marker, t.size, false), markerLeft, top, 0, t.size,
-					paper.Left, false)
+					document.Left, false)
 			}
 			p.canvas.drawLine(l, x, top, width, t.size, t.align, t.justified)
 		}}

@@ -11,7 +11,7 @@ import (
 	"github.com/go-text/typesetting/font/opentype"
 
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Fallback glyphs are embedded as Type 3 fonts, in which each glyph is a small
@@ -39,11 +39,11 @@ type type3Fonts struct {
 // drawFallbackGlyph draws a glyph from a fallback font. It makes the glyph bold
 // or italic if the given face of the main font is.
 func (s *canvas) drawFallbackGlyph(glyph *typeface.ClusterGlyph, face *typeface.Face, x, baseline, size float64) {
-	both := face == typeface.FaceFor(paper.Run{Bold: true, Italic: true})
+	both := face == typeface.FaceFor(document.Run{Bold: true, Italic: true})
 	styled := styledGlyph{
 		ClusterGlyph: glyph,
-		bold:         both || face == typeface.FaceFor(paper.Run{Bold: true}),
-		italic:       both || face == typeface.FaceFor(paper.Run{Italic: true}),
+		bold:         both || face == typeface.FaceFor(document.Run{Bold: true}),
+		italic:       both || face == typeface.FaceFor(document.Run{Italic: true}),
 	}
 	n := s.type3.add(styled)
 	_, pageHeight := s.GetPageSize()

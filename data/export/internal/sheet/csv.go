@@ -7,7 +7,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // byteOrderMark makes Excel read a file as UTF-8.
@@ -15,7 +15,7 @@ const byteOrderMark = "\ufeff"
 
 // WriteCSV writes t to w with the given field separator. It writes nothing if
 // t is malformed.
-func WriteCSV(w io.Writer, t paper.Table, separator rune) error {
+func WriteCSV(w io.Writer, t document.Table, separator rune) error {
 	if err := layout.CheckTable(t); err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
 )
 
@@ -148,7 +149,7 @@ func (b workbook) repeatFirstRow(name string) error {
 
 // setUpColumns sets the column widths and styles, and freezes any header. It
 // must be called before writeRows.
-func (b workbook) setUpColumns(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
+func (b workbook) setUpColumns(s *excelize.StreamWriter, t document.Table, columns []columnFormat) error {
 	for i, c := range columns {
 		if err := s.SetColWidth(i+1, i+1, c.displayWidth()); err != nil {
 			return err
@@ -168,7 +169,7 @@ func (b workbook) setUpColumns(s *excelize.StreamWriter, t paper.Table, columns 
 }
 
 // writeHeader writes the column titles of t in the first row.
-func (b workbook) writeHeader(s *excelize.StreamWriter, t paper.Table) error {
+func (b workbook) writeHeader(s *excelize.StreamWriter, t document.Table) error {
 	head, err := b.headerStyle()
 	if err != nil {
 		return err
@@ -179,7 +180,7 @@ func (b workbook) writeHeader(s *excelize.StreamWriter, t paper.Table) error {
 }
 
 // writeRows writes the header of t, if it has one, and its rows.
-func (b workbook) writeRows(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
+func (b workbook) writeRows(s *excelize.StreamWriter, t document.Table, columns []columnFormat) error {
 	firstRow := 1
 	if !t.NoHeader {
 		if err := b.writeHeader(s, t); err != nil {
@@ -225,7 +226,7 @@ func truncateToCellLimit(s string) string {
 
 // columnStyle returns the style ID for the cells of a column. Text columns get
 // the Text format, so that their cells stay text when they are edited.
-func (b workbook) columnStyle(c columnFormat, align paper.Align) (int, error) {
+func (b workbook) columnStyle(c columnFormat, align document.Align) (int, error) {
 	format := "@"
 	if c.numeric {
 		format = "0"
@@ -241,7 +242,7 @@ func (b workbook) columnStyle(c columnFormat, align paper.Align) (int, error) {
 			format += "%"
 		}
 	}
-	side := map[paper.Align]string{paper.Center: "center", paper.Right: "right"}[align]
+	side := map[document.Align]string{document.Center: "center", document.Right: "right"}[align]
 	key := format + side
 	if id, ok := b.styles[key]; ok {
 		return id, nil
@@ -280,7 +281,7 @@ type columnFormat struct {
 
 // columnFormats returns the format of each column of t. A column that mixes
 // percentages with other numbers is not numeric.
-func (b workbook) columnFormats(t paper.Table) []columnFormat {
+func (b workbook) columnFormats(t document.Table) []columnFormat {
 	columns := make([]columnFormat, len(t.Columns))
 	for i, c := range t.Columns {
 		numbers, percents, allNumbers := 0, 0, true

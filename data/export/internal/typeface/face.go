@@ -10,7 +10,7 @@ import (
 	"codeberg.org/go-fonts/liberation/liberationserifitalic"
 	"codeberg.org/go-fonts/liberation/liberationserifregular"
 
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Metrics of Liberation Serif, as fractions of the font size. The line height
@@ -45,7 +45,7 @@ var faces = sync.OnceValue(func() [4]*Face {
 })
 
 // FaceFor returns the variant of the main font for the style of r.
-func FaceFor(r paper.Run) *Face {
+func FaceFor(r document.Run) *Face {
 	at := 0
 	if r.Bold {
 		at |= 1

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/meeting/name"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Placeholder is printed in a PDF for each character that no font can print.
@@ -147,7 +147,7 @@ func textForMainFont(cluster string, replace func(rune) rune) (string, bool) {
 // have the same characters, so the regular face represents them. Joiners do not
 // count, because the font draws them as visible marks.
 func InMainFont(s string) bool {
-	face := FaceFor(paper.Run{})
+	face := FaceFor(document.Run{})
 	for _, r := range s {
 		hasGlyph := face.hasGlyph(r) && !isRightToLeft(r) && !name.IsZeroWidthJoinControl(r)
 		if !hasGlyph && r != '\n' && !strings.ContainsRune(TickBoxes, r) {

@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Metrics estimates the width of text in a face of Times New Roman. It uses
@@ -28,7 +28,7 @@ var (
 // nor Vietnamese counts as a digit. A character that needs a fallback counts as
 // a placeholder, which is a little wider than a Chinese character.
 func (f Metrics) Width(s string, size float64) float64 {
-	sum, widths := 0, &FaceFor(paper.Run{Bold: f.bold}).Widths
+	sum, widths := 0, &FaceFor(document.Run{Bold: f.bold}).Widths
 	// A letter is as wide as its base letter. Of the combining marks, only the
 	// horn adds width.
 	for _, r := range norm.NFD.String(s) {
@@ -41,7 +41,7 @@ func (f Metrics) Width(s string, size float64) float64 {
 		case unicode.IsLetter(r) && InMainFont(string(r)): // such as Greek or Cyrillic
 			sum += int(widths[r])
 		case r > '\u036f' && !InMainFont(string(r)) && lookalikeRune(r) == r:
-			sum += int(FaceFor(paper.Run{Bold: f.bold}).Width(Placeholder, 1000))
+			sum += int(FaceFor(document.Run{Bold: f.bold}).Width(Placeholder, 1000))
 		case r < '\u0300' || r > '\u036f': // not a combining mark
 			sum += int(widths['0'])
 		}

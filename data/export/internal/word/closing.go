@@ -2,14 +2,14 @@ package word
 
 import (
 	"thuky/data/export/internal/layout"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // writeSignaturesAndRecipients writes the signatures and the recipients. The
 // recipients go to the left of a single signature, or below several, as in
 // minutes (NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9).
 func (x *writer) writeSignaturesAndRecipients() {
-	signatureCell := func(s paper.Signature) func() { return func() { x.writeSignature(s) } }
+	signatureCell := func(s document.Signature) func() { return func() { x.writeSignature(s) } }
 	emptyCell := func() { x.writePlainParagraph(paragraphProps{style: layout.StyleHint, keepNext: true}, "") }
 	rows := layout.ArrangeSignatureCells(x.doc, signatureCell, x.writeRecipients, emptyCell)
 	switch {
@@ -64,7 +64,7 @@ func (x *writer) writeSignatureCaption(width int) {
 // false), any recipients that go below them are added to the table. If more
 // rows follow and keepNext is true, the next row stays on the same page.
 func (x *writer) writeSignatureRow(cells []func(), moreRows, keepNext bool) {
-	columns := make([]paper.Column, len(cells))
+	columns := make([]document.Column, len(cells))
 	widths := layout.ColumnWidths(columns, layout.MMToTwips(x.page.TextWidth()))
 	x.openTable(layout.StyleFrame, widths)
 	x.openRow(wholeRow, 0)
@@ -90,7 +90,7 @@ func (x *writer) writeSignatureRow(cells []func(), moreRows, keepNext bool) {
 
 // writeSignature writes a signature block. The block stays on one page, with
 // the recipients if they follow it.
-func (x *writer) writeSignature(s paper.Signature) {
+func (x *writer) writeSignature(s document.Signature) {
 	lines := x.page.Typography.SignatureLines(s)
 	for i, l := range lines {
 		keepNext := i < len(lines)-1 || layout.RecipientsBelowSignatures(x.doc)

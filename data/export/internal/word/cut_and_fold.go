@@ -2,14 +2,14 @@ package word
 
 import (
 	"thuky/data/export/internal/layout"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // writeBallotSheet writes a page of ballot papers as a table that fills the
 // page, with one ballot paper per cell and cutting lines between them. Row
 // heights are minimums, so a ballot paper with too much text grows instead of
 // being clipped.
-func (x *writer) writeBallotSheet(s paper.Sheet) {
+func (x *writer) writeBallotSheet(s document.Sheet) {
 	fullPage := x.page
 	defer func() { x.page = fullPage }()
 	columns, rows := layout.CutPositions(fullPage.Width, s.Across), layout.CutPositions(fullPage.Height, s.Down)
@@ -50,7 +50,7 @@ func (x *writer) openBallotCell(width int, left, above, right, below bool) {
 	x.writeRaw(`</w:tcBorders><w:tcMar>`)
 	for _, s := range sides {
 		if s.cut {
-			x.writeRawf(`<w:%s w:w="%d" w:type="dxa"/>`, s.name, layout.MMToTwips(paper.SheetEdge))
+			x.writeRawf(`<w:%s w:w="%d" w:type="dxa"/>`, s.name, layout.MMToTwips(document.SheetEdge))
 		}
 	}
 	x.writeRaw(`</w:tcMar></w:tcPr>`)
@@ -58,10 +58,10 @@ func (x *writer) openBallotCell(width int, left, above, right, below bool) {
 
 // writeNamePlate writes a page to be folded into a name plate. It is a row of
 // two cells, with the text in each rotated so that its top faces the fold.
-func (x *writer) writeNamePlate(b paper.Plate) {
+func (x *writer) writeNamePlate(b document.Plate) {
 	length, height := x.page.Typography.PaperSize.NamePlateArea()
 	texts, _ := x.page.Typography.PaperSize.LayOutNamePlate(b)
-	width := int((height + layout.MMToPoints(paper.SheetEdge)) * layout.TwipsPerPoint)
+	width := int((height + layout.MMToPoints(document.SheetEdge)) * layout.TwipsPerPoint)
 	x.openTable(layout.StyleFrame, []int{width, width})
 	x.writeRawf(`<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="%d" w:hRule="exact"/></w:trPr>`+"\n",
 		int(length*layout.TwipsPerPoint))
@@ -69,7 +69,7 @@ func (x *writer) writeNamePlate(b paper.Plate) {
 		x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, width)
 		x.writeRawf(`<w:tcBorders><w:%s w:val="dotted" w:sz="4" w:space="0" w:color="808080"/></w:tcBorders>`,
 			side.fold)
-		x.writeRawf(`<w:tcMar><w:%s w:w="%d" w:type="dxa"/></w:tcMar>`, side.fold, layout.MMToTwips(paper.SheetEdge))
+		x.writeRawf(`<w:tcMar><w:%s w:w="%d" w:type="dxa"/></w:tcMar>`, side.fold, layout.MMToTwips(document.SheetEdge))
 		x.writeRawf(`<w:textDirection w:val="%s"/><w:vAlign w:val="center"/></w:tcPr>`, side.direction)
 		for _, t := range texts {
 			x.writeNamePlateText(t, length)

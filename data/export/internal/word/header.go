@@ -3,7 +3,7 @@ package word
 import (
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A headerFooterPart is the file in a DOCX archive that holds the header or the
@@ -98,12 +98,12 @@ func (x *writer) writePageNumberLine(content layout.HeaderFooter) {
 		}
 		if content.Draft != "" {
 			x.writeRaw(tabRun)
-			x.writeRun(paper.Run{Text: content.Draft, Bold: true})
+			x.writeRun(document.Run{Text: content.Draft, Bold: true})
 		}
 		return
 	}
 
-	x.writeRun(paper.Run{Text: content.Organisation})
+	x.writeRun(document.Run{Text: content.Organisation})
 	// A long name has already passed the centre tab stop.
 	nameWidth := typeface.TimesRegular.Width(content.Organisation,
 		float64(x.page.Typography.Style(layout.StyleFooter).Size))
@@ -111,9 +111,9 @@ func (x *writer) writePageNumberLine(content layout.HeaderFooter) {
 		x.writeRaw(tabRun)
 	}
 
-	x.writeRun(paper.Run{Text: content.Draft, Bold: true})
+	x.writeRun(document.Run{Text: content.Draft, Bold: true})
 	x.writeRaw(tabRun)
 	field("PAGE")
-	x.writeRun(paper.Run{Text: content.TotalSeparator})
+	x.writeRun(document.Run{Text: content.TotalSeparator})
 	field("NUMPAGES")
 }

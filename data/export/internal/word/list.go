@@ -7,7 +7,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/markup"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/roman"
 )
 
@@ -79,7 +79,7 @@ const MaxWordLists = 2000
 
 // place returns the list for the next item of the document. It returns nil if
 // the item's marker must be written as text.
-func (lists *wordLists) place(it paper.Item, indents layout.ListItem) *wordList {
+func (lists *wordLists) place(it document.Item, indents layout.ListItem) *wordList {
 	depth := layout.ListItemLevel(it) - 1
 	clear(lists.open[depth:])
 	readings := markerReadings(it, indents)
@@ -106,12 +106,12 @@ func (lists *wordLists) place(it paper.Item, indents layout.ListItem) *wordList 
 
 // writeItem writes a list item. If KeepNext is true, it stays on the same page
 // as the next block.
-func (x *writer) writeItem(it paper.Item, keepNext bool) {
+func (x *writer) writeItem(it document.Item, keepNext bool) {
 	indents := x.page.Typography.LayOutListItem(it)
 	p := paragraphProps{style: x.page.Typography.StyleOf(it), keepNext: keepNext, indents: &indents}
 	list := x.lists.place(it, indents)
 	if list == nil {
-		x.writeParagraph(p, append([]paper.Run{{Text: indents.MarkerWithSpace()}}, it.Runs...)...)
+		x.writeParagraph(p, append([]document.Run{{Text: indents.MarkerWithSpace()}}, it.Runs...)...)
 		return
 	}
 	p.list, p.depth = list.id, layout.ListItemLevel(it)-1
@@ -130,7 +130,7 @@ func (x *writer) writeNumbering() {
 		x.writeRaw(`<w:multiLevelType w:val="multilevel"/>` + "\n")
 		for depth, level := range list.levels {
 			if level == nil { // a bullet, for an item that is indented in Word
-				it := paper.Item{Level: depth + 1}
+				it := document.Item{Level: depth + 1}
 				indents := x.page.Typography.LayOutListItem(it)
 				level = &wordLevel{markerStyle: markerReadings(it, indents)[0].markerStyle, layout: indents}
 			}
@@ -181,7 +181,7 @@ func (s markerStyle) counts() bool { return strings.Contains(s.text, "%") }
 // markerReadings returns the ways in which Word can print exactly the marker of
 // a list item, the most likely first. For example, "i)" is the first Roman
 // numeral or the ninth letter. The result is nil if Word cannot hold the marker.
-func markerReadings(it paper.Item, l layout.ListItem) (readings []markerReading) {
+func markerReadings(it document.Item, l layout.ListItem) (readings []markerReading) {
 	const maxMarkerBytes = 60
 	marker := strings.TrimSpace(l.Marker)
 	if strings.Contains(marker, "%") || len(marker) > maxMarkerBytes {

@@ -7,7 +7,7 @@ import (
 
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 const wordNamespace = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"`
@@ -48,7 +48,7 @@ type paragraphProps struct {
 
 // writeParagraph writes a paragraph of runs, with its properties in schema
 // order (CT_PPr).
-func (m wordMLWriter) writeParagraph(p paragraphProps, runs ...paper.Run) {
+func (m wordMLWriter) writeParagraph(p paragraphProps, runs ...document.Run) {
 	m.writeRawf(`<w:p><w:pPr><w:pStyle w:val="%s"/>`, p.style)
 	if p.mayEndPage {
 		m.writeRaw(`<w:keepNext w:val="0"/>`)
@@ -108,11 +108,11 @@ func (m wordMLWriter) writeItemIndents(l layout.ListItem) {
 
 // writePlainParagraph writes a paragraph of unformatted text.
 func (m wordMLWriter) writePlainParagraph(p paragraphProps, s string) {
-	m.writeParagraph(p, paper.Run{Text: s})
+	m.writeParagraph(p, document.Run{Text: s})
 }
 
 // writeRun writes a run of text. Each '\n' becomes a line break.
-func (m wordMLWriter) writeRun(r paper.Run) {
+func (m wordMLWriter) writeRun(r document.Run) {
 	if r.Text == "" {
 		return
 	}

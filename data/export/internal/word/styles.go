@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"thuky/data/export/internal/layout"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // documentFonts selects the font of all text.
@@ -89,7 +89,7 @@ func (x *writer) writeStyle(s layout.Style, custom string) {
 	case s.RightIndent > 0:
 		x.writeRawf(`<w:ind w:right="%d"/>`, s.RightIndent*layout.TwipsPerPoint)
 	case s.Hanging:
-		x.writeItemIndents(x.page.Typography.LayOutListItem(paper.Item{}))
+		x.writeItemIndents(x.page.Typography.LayOutListItem(document.Item{}))
 	case s.Inset > 0:
 		x.writeRawf(`<w:ind w:left="%d" w:right="%[1]d"/>`, s.Inset*layout.TwipsPerPoint)
 	}

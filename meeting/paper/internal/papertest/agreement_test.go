@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 )
 
@@ -143,7 +144,7 @@ func TestHandouts_NameGuestAndHead(t *testing.T) {
 		"Như trên": invitation.Receivers[0],
 		"ĐẠI DIỆN CÁC ĐƠN VỊ KÝ GIAO ƯỚC": pledge.SignatureCaption,
 		"TRƯỞNG CỤM":    pledge.Signatures[len(pledge.Signatures)-1].Office,
-		"Giám đốc Sở A": paper.NamePlates(h.M)[0].Body[1].(paper.Plate).Below,
+		"Giám đốc Sở A": paper.NamePlates(h.M)[0].Body[1].(document.Plate).Below,
 	} {
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper/internal/attendance"
+	"thuky/meeting/paper/attendance"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/tally"
 )
 

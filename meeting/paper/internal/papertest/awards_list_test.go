@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper/internal/awards"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/awards"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/tally"
 )
 

@@ -10,9 +10,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
-	"thuky/meeting/paper/internal/minutes"
-	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/prose"
+	"thuky/meeting/paper/votes"
 	"thuky/meeting/seeded"
 )
 
@@ -51,9 +51,9 @@ func (h *Meeting) checkConciseMinutes() {
 
 	for _, s := range full {
 		for _, e := range s.Entries {
-			isItemHeading := e.Kind == paper.HeadingEntry && s.Item != nil
-			mustStay := isVoteOrAction[e.Key] || isItemHeading || e.Kind == paper.TextEntry
-			_, kept := paper.FindEntry(concise, e.Key)
+			isItemHeading := e.Kind == minutes.HeadingEntry && s.Item != nil
+			mustStay := isVoteOrAction[e.Key] || isItemHeading || e.Kind == minutes.TextEntry
+			_, kept := minutes.FindEntry(concise, e.Key)
 			isLost := e.Printed != nil && (kept == nil || kept.Printed == nil)
 			if mustStay && isLost {
 				h.T.Errorf("the concise minutes lack %s", e.Key)
@@ -61,10 +61,10 @@ func (h *Meeting) checkConciseMinutes() {
 		}
 	}
 
-	var generated []paper.Block
+	var generated []document.Block
 	for _, s := range concise {
 		for _, e := range s.Entries {
-			if e.Kind != paper.TextEntry && len(e.Lines) == 0 {
+			if e.Kind != minutes.TextEntry && len(e.Lines) == 0 {
 				generated = append(generated, e.Printed...)
 				if len(e.Printed) > 0 && passageOf(e.Key) == prose.Detail {
 					h.T.Errorf("the concise minutes generate %s, which is not in the closed list", e.Key)
@@ -77,7 +77,8 @@ func (h *Meeting) checkConciseMinutes() {
 	}
 
 	for _, b := range generated {
-		if t, ok := b.(paper.Table); ok && t.Tall == 0 && len(prose.WithoutEmptyColumns(t).Columns) < len(t.Columns) {
+		if t, ok := b.(document.Table); ok && t.Tall == 0 &&
+			len(prose.WithoutEmptyColumns(t).Columns) < len(t.Columns) {
 			h.T.Errorf("the concise minutes have an empty column in %v", t)
 		}
 		for _, flaw := range []string{"%!", "{", ": .", ": ;", "()", " ,", " ."} {
@@ -92,7 +93,7 @@ func (h *Meeting) checkConciseMinutes() {
 // numbers who were for it, were against it, abstained and did not vote.
 func (h *Meeting) checkMotionFigures(concise []paper.Section) {
 	for _, r := range h.M.Rounds {
-		_, e := paper.FindEntry(concise, meeting.VoteKey(cmp.Or(r.Amends, r.ID)))
+		_, e := minutes.FindEntry(concise, meeting.VoteKey(cmp.Or(r.Amends, r.ID)))
 		countsPeople := r.IsMotion() && r.State == meeting.Declared && !r.Uncounted() && !r.Rule.Weighted
 		if e == nil || !countsPeople || r.IsMotionOnCombinedPaper() {
 			continue

@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 )
 
 // FirstBallotDocument returns the ballot papers of the first secret vote.
@@ -23,8 +23,8 @@ func (h *Meeting) FirstBallotDocument() paper.Document {
 }
 
 // PlainText returns the text of the paragraph b without its formatting, or "" for another block.
-func PlainText(b paper.Block) string {
-	p, _ := b.(paper.Paragraph)
+func PlainText(b document.Block) string {
+	p, _ := b.(document.Paragraph)
 	return document.RunsText(p.Runs)
 }
 
@@ -68,20 +68,20 @@ func BodyLines(d paper.Document) []string {
 	var out []string
 	for _, b := range d.Body {
 		switch b := b.(type) {
-		case paper.Heading:
+		case document.Heading:
 			out = append(out, strings.Repeat("#", b.Level)+" "+b.Text)
-		case paper.Paragraph:
+		case document.Paragraph:
 			out = append(out, map[bool]string{true: "> "}[b.Quote]+document.RunsText(b.Runs))
-		case paper.Item:
+		case document.Item:
 			indent := strings.Repeat("  ", max(0, b.Level-1))
 			out = append(out, indent+cmp.Or(b.Marker, "-")+" "+document.RunsText(b.Runs))
-		case paper.Table:
+		case document.Table:
 			for _, row := range b.Rows {
 				out = append(out, strings.Join(row, " | "))
 			}
-		case paper.Plate:
+		case document.Plate:
 			out = append(out, b.Name+" / "+b.Below)
-		case paper.Sheet:
+		case document.Sheet:
 			out = append(out, BodyLines(paper.Document{Body: b.Paper})...)
 		}
 	}
@@ -109,32 +109,32 @@ func DumpDocument(d paper.Document) string {
 	out = append(out, h.Superior, h.Agency, h.Number, h.PlaceDate, d.Heading)
 	out = append(append(out, d.Subject...), d.Notice)
 
-	var blocks []paper.Block
+	var blocks []document.Block
 	for n, b := range d.Body {
-		if s, ok := b.(paper.Sheet); !ok {
+		if s, ok := b.(document.Sheet); !ok {
 			blocks = append(blocks, b)
 		} else if n == 0 {
 			blocks = append(append(blocks, s), s.Paper...)
 		} else {
-			blocks = append(blocks, paper.Sheet{Across: s.Across, Down: s.Down}) // omit the repeated content
+			blocks = append(blocks, document.Sheet{Across: s.Across, Down: s.Down}) // omit the repeated content
 		}
 	}
 
 	for _, b := range blocks {
 		switch b := b.(type) {
-		case paper.Table:
+		case document.Table:
 			var heads []string
 			for _, c := range b.Columns {
 				heads = append(heads, c.Title)
 			}
 			out = append(out, b.Caption, "[ "+strings.Join(heads, " | ")+" ]"+strings.Repeat("^", int(b.Tall)))
-			out = append(out, BodyLines(paper.Document{Body: []paper.Block{b}})...)
-		case paper.Sheet:
+			out = append(out, BodyLines(paper.Document{Body: []document.Block{b}})...)
+		case document.Sheet:
 			out = append(out, fmt.Sprintf("=== sheet: %d x %d ===", b.Across, b.Down))
-		case paper.Break:
+		case document.Break:
 			out = append(out, "=== new page ===")
 		default:
-			out = append(out, BodyLines(paper.Document{Body: []paper.Block{b}})...)
+			out = append(out, BodyLines(paper.Document{Body: []document.Block{b}})...)
 		}
 	}
 

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/meeting/paper/internal/minutes"
+	"thuky/meeting/paper/minutes"
 )
 
 // WithThreeActions assigns the actions v1, v2 and v3 to different members.
@@ -16,9 +16,9 @@ func (h *Meeting) WithThreeActions() *Meeting {
 }
 
 // AddRecap adds a recap of the actions at the end of a section.
-func (h *Meeting) AddRecap(section meeting.SectionID, layout paper.RecapLayout) *Meeting {
+func (h *Meeting) AddRecap(section meeting.SectionID, layout minutes.RecapLayout) *Meeting {
 	h.T.Helper()
-	return h.Now(h.editOf(section, func(entries []paper.EntryState) []paper.EntryState {
+	return h.Now(h.editOf(section, func(entries []minutes.EntryState) []minutes.EntryState {
 		return append(entries, paper.ActionRecap(h.M, layout).EntryState)
 	}))
 }
@@ -54,9 +54,9 @@ func (h *Meeting) Redo() *Meeting {
 }
 
 // Entry returns the entry with the given key, which must exist.
-func (h *Meeting) Entry(key meeting.EntryKey) paper.Entry {
+func (h *Meeting) Entry(key meeting.EntryKey) minutes.Entry {
 	h.T.Helper()
-	_, e := paper.FindEntry(paper.MinutesSections(h.M), key)
+	_, e := minutes.FindEntry(paper.MinutesSections(h.M), key)
 	if e == nil {
 		h.T.Fatalf("there is no entry %s", key)
 	}
@@ -65,7 +65,7 @@ func (h *Meeting) Entry(key meeting.EntryKey) paper.Entry {
 
 // editOf returns the payload for a change to the entries of a section.
 func (h *Meeting) editOf(id meeting.SectionID,
-	change func([]paper.EntryState) []paper.EntryState,
+	change func([]minutes.EntryState) []minutes.EntryState,
 ) meeting.MinutesEdited {
 	h.T.Helper()
 	read := paper.MinutesSections(h.M)
@@ -81,8 +81,8 @@ func (h *Meeting) editOf(id meeting.SectionID,
 // AddText returns the payload that adds a text at the end of a section.
 func (h *Meeting) AddText(section meeting.SectionID, id meeting.ID, lines ...string) meeting.MinutesEdited {
 	h.T.Helper()
-	return h.editOf(section, func(entries []paper.EntryState) []paper.EntryState {
-		return append(entries, paper.EntryState{Key: meeting.TypedTextKey(id), Lines: lines})
+	return h.editOf(section, func(entries []minutes.EntryState) []minutes.EntryState {
+		return append(entries, minutes.EntryState{Key: meeting.TypedTextKey(id), Lines: lines})
 	})
 }
 
@@ -93,11 +93,11 @@ func (h *Meeting) Write(section meeting.SectionID, lines ...string) *Meeting {
 }
 
 // Change returns the payload that gives an entry another state.
-func (h *Meeting) Change(want paper.EntryState) meeting.MinutesEdited {
+func (h *Meeting) Change(want minutes.EntryState) meeting.MinutesEdited {
 	h.T.Helper()
-	section, _ := paper.FindEntry(paper.MinutesSections(h.M), h.Entry(want.Key).Key)
-	return h.editOf(section.ID, func(entries []paper.EntryState) []paper.EntryState {
-		entries[slices.IndexFunc(entries, func(e paper.EntryState) bool { return e.Key == want.Key })] = want
+	section, _ := minutes.FindEntry(paper.MinutesSections(h.M), h.Entry(want.Key).Key)
+	return h.editOf(section.ID, func(entries []minutes.EntryState) []minutes.EntryState {
+		entries[slices.IndexFunc(entries, func(e minutes.EntryState) bool { return e.Key == want.Key })] = want
 		return entries
 	})
 }
@@ -105,14 +105,14 @@ func (h *Meeting) Change(want paper.EntryState) meeting.MinutesEdited {
 // Reword replaces the text of an entry.
 func (h *Meeting) Reword(key meeting.EntryKey, lines ...string) *Meeting {
 	h.T.Helper()
-	return h.Now(h.Change(paper.EntryState{Key: key, Lines: lines}))
+	return h.Now(h.Change(minutes.EntryState{Key: key, Lines: lines}))
 }
 
 // Omit leaves entries out of the minutes.
 func (h *Meeting) Omit(keys ...meeting.EntryKey) *Meeting {
 	h.T.Helper()
 	for _, key := range keys {
-		h.Now(h.Change(paper.EntryState{Key: key, Omit: true}))
+		h.Now(h.Change(minutes.EntryState{Key: key, Omit: true}))
 	}
 	return h
 }
@@ -122,7 +122,7 @@ func (h *Meeting) Move(key meeting.EntryKey, to meeting.SectionID) *Meeting {
 	h.T.Helper()
 	read := paper.MinutesSections(h.M)
 	state := minutes.SectionByID(read, to).State()
-	state.Entries = slices.DeleteFunc(state.Entries, func(other paper.EntryState) bool { return other.Key == key })
+	state.Entries = slices.DeleteFunc(state.Entries, func(other minutes.EntryState) bool { return other.Key == key })
 	state.Entries = append(state.Entries, h.Entry(key).EntryState)
 	b, changed := paper.DiffMinutes(read, []paper.SectionState{state})
 	if !changed {
@@ -132,7 +132,7 @@ func (h *Meeting) Move(key meeting.EntryKey, to meeting.SectionID) *Meeting {
 }
 
 // WantWarning checks the warning of an entry.
-func (h *Meeting) WantWarning(key meeting.EntryKey, want paper.Warning) *Meeting {
+func (h *Meeting) WantWarning(key meeting.EntryKey, want minutes.Warning) *Meeting {
 	h.T.Helper()
 	if got := h.Entry(key).Warning; got != want {
 		h.T.Fatalf("%s has warning %d, want %d", key, got, want)
@@ -157,7 +157,7 @@ func (h *Meeting) Vote(id meeting.ID, motion string, agree, disagree int) *Meeti
 func (h *Meeting) WantTidied(want ...string) {
 	h.T.Helper()
 	var got []string
-	for _, proposal := range paper.ProposeTidying(h.M, paper.MinutesSections(h.M)) {
+	for _, proposal := range minutes.ProposeTidying(h.M, paper.MinutesSections(h.M)) {
 		for i, line := range proposal.After {
 			if line != proposal.Before[i] {
 				got = append(got, line)

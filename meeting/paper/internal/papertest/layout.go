@@ -8,6 +8,7 @@ import (
 
 	"thuky/data/export"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 )
 
@@ -44,9 +45,9 @@ func findLayoutFlaws(d paper.Document) []string {
 	return FindPageFlaws(d, export.Pages(d))
 }
 
-func isSheetOrPlate(b paper.Block) bool {
+func isSheetOrPlate(b document.Block) bool {
 	switch b.(type) {
-	case paper.Sheet, paper.Plate:
+	case document.Sheet, document.Plate:
 		return true
 	}
 	return false
@@ -75,11 +76,11 @@ func FindPageFlaws(d paper.Document, pages []string) (found []string) {
 	return found
 }
 
-func headingOrCaption(b paper.Block) string {
+func headingOrCaption(b document.Block) string {
 	switch b := b.(type) {
-	case paper.Heading:
+	case document.Heading:
 		return b.Text
-	case paper.Table:
+	case document.Table:
 		return b.Caption
 	}
 	return ""

@@ -6,15 +6,16 @@ import (
 
 	"thuky/data/export"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 )
 
 func TestFindPageFlaws(t *testing.T) {
 	d := paper.Document{
-		Body: []paper.Block{
-			paper.Text("Opened."), paper.Heading{Level: 2, Text: "1. Fees"}, paper.Text("Raised."),
+		Body: []document.Block{
+			document.Text("Opened."), document.Heading{Level: 2, Text: "1. Fees"}, document.Text("Raised."),
 		},
-		Signatures: []paper.Signature{{Office: "Chair", Name: "Ann"}},
+		Signatures: []document.Signature{{Office: "Chair", Name: "Ann"}},
 	}
 	for pages, want := range map[string]int{
 		strings.Join(export.Pages(d), "|"):  0,

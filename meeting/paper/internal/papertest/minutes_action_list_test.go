@@ -8,13 +8,14 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/meeting/paper/internal/minutes"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
-func tablesIn(d paper.Document) (tables []paper.Table) {
+func tablesIn(d paper.Document) (tables []document.Table) {
 	for _, b := range d.Body {
-		if t, ok := b.(paper.Table); ok {
+		if t, ok := b.(document.Table); ok {
 			tables = append(tables, t)
 		}
 	}
@@ -51,10 +52,10 @@ func TestEntries_RewordedActionStaysInItsList(t *testing.T) {
 			h = papertest.NewMeeting(t).CallRoll().Now(meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
 			h.AfterEvent = nil
 		}
-		h.WithThreeActions().Reword("action/v2", c.line).WantMinutes(c.want).WantWarning("action/v2", paper.NoWarning)
+		h.WithThreeActions().Reword("action/v2", c.line).WantMinutes(c.want).WantWarning("action/v2", minutes.NoWarning)
 		for _, key := range []meeting.EntryKey{"action/v1", "action/v3"} {
 			e := h.Entry(key)
-			last, _ := e.Printed[len(e.Printed)-1].(paper.Item)
+			last, _ := e.Printed[len(e.Printed)-1].(document.Item)
 			if !slices.Equal(e.GeneratedLines, printedWithoutBold(e)) || last.Marker == "" {
 				t.Errorf("beside %q, the editor shows %+v and the export %+v", c.line, e.Generated, e.Printed)
 			}
@@ -66,9 +67,9 @@ func TestMinutes_ActionsOfOneListHaveOneForm(t *testing.T) {
 	clubAtAccounts(t).Assign("v1", "Pay the rent", "Ann").Assign("v2", "Post it", "Ben").
 		Reword("action/v2", "- Ben posts it.").Assign("v3", "Annual tests", "Cy").
 		WantMinutes("- Ann: Pay the rent.\n- Ben posts it.\n- Cy: Annual tests.").
-		WantWarning("action/v2", paper.NoWarning).
+		WantWarning("action/v2", minutes.NoWarning).
 		Now(meeting.DirectiveChanged{NewDirective: meeting.NewDirective{ID: "v2", Text: "Post it", Owner: "Di"}}).
-		WantWarning("action/v2", paper.RecordChanged)
+		WantWarning("action/v2", minutes.RecordChanged)
 }
 
 func TestActions_KeepNamesInLowerCase(t *testing.T) {
@@ -92,40 +93,40 @@ func TestMinutes_ShowActionAsDone(t *testing.T) {
 
 func TestActionRecap_FollowsRecord(t *testing.T) {
 	h := clubAtAccounts(t)
-	if e := paper.ActionRecap(h.M, paper.RecapList); e != nil {
+	if e := paper.ActionRecap(h.M, minutes.RecapList); e != nil {
 		t.Fatalf("a meeting without actions has the recap %+v", e)
 	}
-	h.Assign("v1", "Pay the rent", "Ann").AddRecap(meeting.EndSection, paper.RecapList).
-		AddRecap(meeting.ItemSection("other"), paper.RecapTable).Assign("v2", "Post it", "Ben").
+	h.Assign("v1", "Pay the rent", "Ann").AddRecap(meeting.EndSection, minutes.RecapList).
+		AddRecap(meeting.ItemSection("other"), minutes.RecapTable).Assign("v2", "Post it", "Ben").
 		Assign("v3", "Hush it up", "Cy").Omit("action/v3").Now(meeting.DirectiveDone{Directive: "v2", Done: true}).
 		WantMinutes("Any other business\nPay the rent | Ann\nPost it (done) | Ben\n", "closed at",
 			"- Ann: Pay the rent.\n- Ben: Post it (done).").WantNotInMinutes("ush it")
-	h.Omit(meeting.EntryKey(paper.RecapTable)).WantNotInMinutes("| Ann").
-		AddRecap(accountsSection, paper.RecapTable).WantMinutes("(done).\nPay the rent | Ann")
+	h.Omit(meeting.EntryKey(minutes.RecapTable)).WantNotInMinutes("| Ann").
+		AddRecap(accountsSection, minutes.RecapTable).WantMinutes("(done).\nPay the rent | Ann")
 }
 
 func TestActionRecap_LacksConfidentialActions(t *testing.T) {
 	h := clubAtAccounts(t).Assign("v1", "Pay the bribe", "Ann").Now(meeting.ItemBegun{Item: "other"}).
 		Assign("v2", "Post it", "Ben").Now(meeting.ConfidentialitySet{Item: "accounts", Confidential: true}).
-		AddRecap(meeting.EndSection, paper.RecapTable).WantMinutes("Post it | Ben").WantNotInMinutes("bribe")
+		AddRecap(meeting.EndSection, minutes.RecapTable).WantMinutes("Post it | Ben").WantNotInMinutes("bribe")
 	isSecret := func(line string) bool { return strings.Contains(line, "bribe") }
-	if lines := h.Entry(meeting.EntryKey(paper.RecapTable)).GeneratedLines; slices.ContainsFunc(lines, isSecret) {
+	if lines := h.Entry(meeting.EntryKey(minutes.RecapTable)).GeneratedLines; slices.ContainsFunc(lines, isSecret) {
 		t.Errorf("rewording starts from %q", lines)
 	}
 }
 
 func TestActionRecap_RewordingLosesActionThatBecomesConfidential(t *testing.T) {
 	clubAtAccounts(t).Assign("v1", "Pay the bribe", "Ann").Now(meeting.ItemBegun{Item: "other"}).
-		Assign("v2", "Post it", "Ben").AddRecap(meeting.EndSection, paper.RecapList).
-		Reword(meeting.EntryKey(paper.RecapList), "- Ann: the bribe", "- Ben: post").WantMinutes("Ann: the bribe").
+		Assign("v2", "Post it", "Ben").AddRecap(meeting.EndSection, minutes.RecapList).
+		Reword(meeting.EntryKey(minutes.RecapList), "- Ann: the bribe", "- Ben: post").WantMinutes("Ann: the bribe").
 		Now(meeting.ConfidentialitySet{Item: "accounts", Confidential: true}).WantNotInMinutes("bribe")
 }
 
 func TestActions_EndAlikeInEditorAndExport(t *testing.T) {
 	const list = "- Ann: Pay the rent.\n- Ben: Post it.\n- Cy: File it."
-	h := clubAtAccounts(t).WithThreeActions().AddRecap(meeting.EndSection, paper.RecapList).
+	h := clubAtAccounts(t).WithThreeActions().AddRecap(meeting.EndSection, minutes.RecapList).
 		WantMinutes(list, "closed at", list)
-	for _, key := range []meeting.EntryKey{"action/v1", "action/v2", "action/v3", meeting.EntryKey(paper.RecapList)} {
+	for _, key := range []meeting.EntryKey{"action/v1", "action/v2", "action/v3", meeting.EntryKey(minutes.RecapList)} {
 		if e := h.Entry(key); !slices.Equal(e.GeneratedLines, printedWithoutBold(e)) {
 			t.Errorf("the editor shows %q and the export %q", e.GeneratedLines, printedWithoutBold(e))
 		}
@@ -133,6 +134,6 @@ func TestActions_EndAlikeInEditorAndExport(t *testing.T) {
 }
 
 // printedWithoutBold returns the printed lines of e without the bold of their labels.
-func printedWithoutBold(e paper.Entry) []string {
+func printedWithoutBold(e minutes.Entry) []string {
 	return strings.Split(strings.ReplaceAll(strings.Join(minutes.BlocksToMarkup(e.Printed), "\n"), "**", ""), "\n")
 }

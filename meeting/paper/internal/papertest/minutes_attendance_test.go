@@ -8,8 +8,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/meeting/paper/internal/minutes"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 // closedEventfulCouncil returns a closed meeting of nine members in which the

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 var fiveOfClubPresent = meeting.UnitsMarked{Units: []meeting.ID{"k", "l", "m", "a", "b"}, Status: meeting.Present}
@@ -84,7 +85,7 @@ func TestMinutes_KeepEarlierWordsOfRewordedHead(t *testing.T) {
 			meeting.UnitsMarked{Units: []meeting.ID{"j"}, Status: meeting.Excused},
 			meeting.MinutesEdited{Entries: []meeting.EntryEdit{edit}})
 
-		_, passage := paper.FindEntry(paper.MinutesSections(h.M), key)
+		_, passage := minutes.FindEntry(paper.MinutesSections(h.M), key)
 		if generated := strings.Join(passage.GeneratedLines, " "); !strings.Contains(generated, words) {
 			t.Errorf("%s has lost %q: %s", key, words, generated)
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/tally"
 )
@@ -13,7 +14,7 @@ func TestConciseMinutes_ListDecisionsOnlyOnRequest(t *testing.T) {
 	h := conciseConference(t).VoteByHands(8, 20, "m", "Họp hằng quý", 4, 1).WantNotInMinutes("KẾT LUẬN")
 	h.ListDecisions().VoteByHands(8, 30, "n", "Mua máy in", 4, 1).
 		WantMinutes("# III. KẾT LUẬN\nHội nghị đã quyết định:\n1. Họp hằng quý.\n2. Mua máy in.")
-	h.Omit(meeting.DecisionsListingKey).WantNotInMinutes("KẾT LUẬN")
+	h.Omit(entrykey.DecisionsListing).WantNotInMinutes("KẾT LUẬN")
 }
 
 func TestConciseMinutes_NamePresenterUnlessHerTextDoes(t *testing.T) {

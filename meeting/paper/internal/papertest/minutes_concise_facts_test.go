@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 // omittedTexts lists the entered texts that concise minutes may omit, each with the
@@ -161,7 +162,7 @@ func TestMinutes_DebatedAndAmendedMotionIsQuotedOnce(t *testing.T) {
 		for _, motion := range []string{"That we buy a mower", "That we:\na) buy a mower\nb) insure it"} {
 			h := discussionIn(t, l).MoveMotion(8, 20, "main", motion, meeting.Motion{Mover: "Alma Reed"}).
 				Write(meeting.ItemSection("talk"), "Boris would rather hire.")
-			split, _ := paper.MoveMotionResultBelowDebate(h.M, "main")
+			split, _ := minutes.MoveMotionResultBelowDebate(h.M, "main")
 			h.Now(split).MoveMotion(8, 30, "change", "to borrow", meeting.Motion{Amends: "main", Reads: "Ask Cleo"}).
 				CountHands(8, 31, "change", 4, 1, 0).CountHands(8, 32, "main", 1, 4, 0).
 				WantMinutes("buy a mower", "Boris", "borrow", "Ask Cleo").WantMinutes("Alma Reed", "Boris")

@@ -8,9 +8,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/meeting/paper/internal/minutes"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/phrase"
 )
 
@@ -87,15 +88,15 @@ func TestMinutes_RewordingSurvivesChangeOfStyle(t *testing.T) {
 
 	h.Concise().WantMinutes("2. Thảo luận\nThảo luận kéo dài.", "Báo cáo được tán thành.", "Báo cáo đã được duyệt.")
 	for _, key := range keys {
-		h.WantWarning(key, paper.StyleChanged)
+		h.WantWarning(key, minutes.StyleChanged)
 	}
 	h.UseStyle(meeting.FullRecord)
-	if warned := paper.EntriesWithWarnings(paper.MinutesSections(h.M)); warned != nil {
+	if warned := minutes.EntriesWithWarnings(paper.MinutesSections(h.M)); warned != nil {
 		t.Errorf("back in the full record, there are warnings: %v", warned)
 	}
 	h.Concise()
 	for _, key := range keys {
-		h.Now(paper.KeepSecretaryWording(h.Entry(key))).WantWarning(key, paper.NoWarning)
+		h.Now(minutes.KeepSecretaryWording(h.Entry(key))).WantWarning(key, minutes.NoWarning)
 	}
 }
 
@@ -119,10 +120,10 @@ func TestUnusedPhrases_NamesOnlyThoseThatConciseMinutesOmit(t *testing.T) {
 	}}).VoteByHands(8, 20, "r1", "Thông qua báo cáo", 5, 0).
 		WantMinutes("4. Chủ tọa:", "không ý kiến: 0. Hội nghị tán thành.")
 	want := []string{"minutes.came", "votes.electorate"}
-	if got := paper.PhrasesOmittedByConciseMinutes(h.M); !slices.Equal(got, want) {
+	if got := minutes.PhrasesOmittedByConciseMinutes(h.M); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := paper.PhrasesOmittedByConciseMinutes(h.UseStyle(meeting.FullRecord).M); got != nil {
+	if got := minutes.PhrasesOmittedByConciseMinutes(h.UseStyle(meeting.FullRecord).M); got != nil {
 		t.Errorf("the full record does not use %q", got)
 	}
 }
@@ -210,7 +211,7 @@ func TestMinutes_OneLineMotionHasBoldAndItalics(t *testing.T) {
 	} {
 		h.Vote("r1", "Mua **hai** máy *mới*", h.M.Present(), 0).WantMinutes("Mua hai máy mới").WantNotInMinutes("*")
 		runs := prose.RunsOfBlock(h.Entry(meeting.VoteKey("r1")).Printed[0])
-		if !slices.Contains(runs, paper.Run{Text: "hai", Bold: true}) {
+		if !slices.Contains(runs, document.Run{Text: "hai", Bold: true}) {
 			t.Errorf("got %v", runs)
 		}
 	}
@@ -259,7 +260,7 @@ func TestMinutes_EmptyOpeningHasOnlyTheSecretarysWords(t *testing.T) {
 		At(8, 5, meeting.ItemBegun{Item: "welcome"}).
 		At(8, 10, meeting.ItemBegun{Item: "talk"}).WantNotInMinutes(stock).
 		Now(meeting.MinutesEdited{Entries: []meeting.EntryEdit{reworded}}).
-		WantMinutes(item.Name, own, "Thảo luận").WantNotInMinutes(stock).WantWarning(reworded.Key, paper.NoWarning)
+		WantMinutes(item.Name, own, "Thảo luận").WantNotInMinutes(stock).WantWarning(reworded.Key, minutes.NoWarning)
 }
 
 func TestUnusedPhrases_CountsThoseInResults(t *testing.T) {
@@ -271,7 +272,7 @@ func TestUnusedPhrases_CountsThoseInResults(t *testing.T) {
 	}
 	h.Now(meeting.NominationsClosed{Title: "flag"}).EnterBallots(9, "r", "11", "11", "11", "11", "11").
 		Declare(9, 30, "r", "").WantMinutes("Hội nghị suy tôn Cờ thi đua")
-	if got := paper.PhrasesOmittedByConciseMinutes(h.M); len(got) > 0 {
+	if got := minutes.PhrasesOmittedByConciseMinutes(h.M); len(got) > 0 {
 		t.Errorf("%q is printed, but reported as unused", got)
 	}
 }

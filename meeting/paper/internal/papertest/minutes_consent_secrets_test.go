@@ -11,8 +11,10 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 // consentAgenda has a consent item with one plain sub-item and two groups. The ID of each sub-item of
@@ -96,7 +98,7 @@ func TestConsentSentence_GivesWayIfItQuotesHiddenSubItem(t *testing.T) {
 			retypePassage(h, consentVoteKey, "", "")
 			before(h)
 
-			h.Now(hidingOf("personnel")).Now(paper.KeepSecretaryWording(h.Entry(consentVoteKey)))
+			h.Now(hidingOf("personnel")).Now(minutes.KeepSecretaryWording(h.Entry(consentVoteKey)))
 			h.WantMinutes("Items covered: Hall lease; Personnel.").WantNotInMinutes("Quillon", "Zorbel", "Hurrah")
 
 			h.Now(meeting.ConfidentialitySet{Item: "personnel"}).WantMinutes("Hurrah")
@@ -138,12 +140,12 @@ func drawConsentMeeting(t *testing.T, rt *rapid.T) (_ *papertest.Meeting, ticked
 	ticked = rapid.SliceOfNDistinct(rapid.SampledFrom(consentLeaves), 1, 4, rapid.ID).Draw(rt, "ticked")
 	h := carryConsent(t, language.Draw(rt, "language"), ticked...).ListDecisions().Now(meeting.Closed{Draft: true})
 
-	passages := append(h.M.PassagesOn(h.M.Round("all")), meeting.DecisionsListingKey, "other/not-reached")
+	passages := append(h.M.PassagesOn(h.M.Round("all")), entrykey.DecisionsListing, "other/not-reached")
 	steps := rapid.SampledFrom([]string{"reword", "personnel", "legal", "shorten", "keep", "rename"})
 	for i, step := range rapid.SliceOfN(steps, 3, 8).Draw(rt, "steps") {
 		sections := paper.MinutesSections(h.M)
 		key := rapid.SampledFrom(slices.DeleteFunc(slices.Clone(passages), func(key meeting.EntryKey) bool {
-			_, e := paper.FindEntry(sections, key)
+			_, e := minutes.FindEntry(sections, key)
 			return e == nil || e.Generated == nil
 		})).Draw(rt, "passage")
 
@@ -153,8 +155,8 @@ func drawConsentMeeting(t *testing.T, rt *rapid.T) (_ *papertest.Meeting, ticked
 		case "shorten":
 			retypePassage(h, key, " severance", "")
 		case "keep":
-			if e := h.Entry(key); e.Warning == paper.RecordChanged {
-				h.Now(paper.KeepSecretaryWording(e))
+			if e := h.Entry(key); e.Warning == minutes.RecordChanged {
+				h.Now(minutes.KeepSecretaryWording(e))
 			}
 		case "rename":
 			h.Now(renamingOf("zorbel", "Wages"+strings.Repeat(" again", i)))
@@ -190,7 +192,7 @@ func TestMinutes_CallNoCoveredItemNotReached(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		h, ticked := drawConsentMeeting(t, rt)
 		for _, m := range []*meeting.Meeting{h.M, h.M.Public()} {
-			_, e := paper.FindEntry(paper.MinutesSections(m), "other/not-reached")
+			_, e := minutes.FindEntry(paper.MinutesSections(m), "other/not-reached")
 			notReached := fmt.Sprint(e.Generated)
 
 			for _, id := range ticked {

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/tally"
 )
 
@@ -34,7 +35,7 @@ func TestCountCorrection_IsDisclosedOnceDespiteRewording(t *testing.T) {
 		}
 		added := lang.Text{"Không có ý kiến khác.", "There was no debate."}[l]
 		h.Reword(key, append(slices.Clone(h.Entry(key).GeneratedLines), added)...)
-		h.Now(paper.KeepSecretaryWording(h.Entry(key)))
+		h.Now(minutes.KeepSecretaryWording(h.Entry(key)))
 		if n := countDisclosures(h); n != 1 {
 			t.Errorf("a rewording that includes the correction: %d disclosures", n)
 		}

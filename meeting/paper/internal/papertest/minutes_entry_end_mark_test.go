@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 func TestEndMark_OnlyEndsMinutes(t *testing.T) {
@@ -15,5 +15,5 @@ func TestEndMark_OnlyEndsMinutes(t *testing.T) {
 	closed().Write(meeting.AnnexSection, "Phụ lục").WantMinutes("./.")
 	closed().Write(meeting.EndSection, "Thư ký đọc lại biên bản.").WantNotInMinutes("./.")
 	closed().Reword("end/time", "Hết./.").Write(meeting.EndSection, "Thêm").
-		WantWarning("end/time", paper.NoWarning).WantMinutes("Hết./.", "Thêm")
+		WantWarning("end/time", minutes.NoWarning).WantMinutes("Hết./.", "Thêm")
 }

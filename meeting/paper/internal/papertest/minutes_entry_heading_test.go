@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 )
 
@@ -17,7 +18,7 @@ func TestMinutes_RaiseItemsWithoutProceedingsHeading(t *testing.T) {
 		t.Helper()
 		var got []int
 		for _, b := range paper.Minutes(h.M).Body {
-			heading, _ := b.(paper.Heading)
+			heading, _ := b.(document.Heading)
 			if strings.Contains(heading.Text, "hó khăn") { // the item, then its sub-heading
 				got = append(got, heading.Level)
 			}

@@ -8,8 +8,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/prose"
+	"thuky/meeting/paper/votes"
 )
 
 var accountsSection = meeting.ItemSection("accounts")
@@ -45,18 +48,18 @@ func TestEntries_PrintTextAsTyped(t *testing.T) {
 	h := clubAtAccounts(t).Now(meeting.ItemBegun{Item: "other"})
 	h.Now(h.AddText(accountsSection, "t", "# Balances", "**Bank** at 7 p.m.. see www.example.org", "> “quoted”.",
 		"1. A", "a) B", "| Lamp | -£31.20 |"))
-	want := []paper.Block{
-		paper.Heading{Level: 3, Text: "Balances"},
-		paper.Paragraph{Runs: []paper.Run{
+	want := []document.Block{
+		document.Heading{Level: 3, Text: "Balances"},
+		document.Paragraph{Runs: []document.Run{
 			{Text: "Bank", Bold: true},
 			{Text: " at 7 p.m.. see "},
 			{Text: "www.example.org", Link: "https://www.example.org"},
 		}},
-		paper.Paragraph{Runs: []paper.Run{{Text: "“quoted”."}}, Quote: true},
-		paper.Item{Runs: []paper.Run{{Text: "A"}}, Marker: "1.", Level: 1},
-		paper.Item{Runs: []paper.Run{{Text: "B"}}, Marker: "a)", Level: 2},
-		paper.Table{
-			Columns:  []paper.Column{{Width: 7}, {Width: 9, Align: paper.Right}},
+		document.Paragraph{Runs: []document.Run{{Text: "“quoted”."}}, Quote: true},
+		document.Item{Runs: []document.Run{{Text: "A"}}, Marker: "1.", Level: 1},
+		document.Item{Runs: []document.Run{{Text: "B"}}, Marker: "a)", Level: 2},
+		document.Table{
+			Columns:  []document.Column{{Width: 7}, {Width: 9, Align: document.Right}},
 			Rows:     [][]string{{"Lamp", "-£31.20"}},
 			NoHeader: true,
 		},
@@ -71,9 +74,9 @@ func TestEntries_NotePrintsAsBeforeUntilEdited(t *testing.T) {
 	note := meeting.NoteKey("accounts")
 	h.WantMinutes("\n# 3 is *red*.\n1. read out.\n- noted.")
 	h.Reword(note, append(h.Entry(note).Lines, "and *more*")...).
-		WantMinutes("\n# 3 is *red*.\n1. read out.\n- noted.\nand more\n").WantWarning(note, paper.NoWarning)
-	h.Now(meeting.ItemNoted{Item: "accounts", Note: "From the library"}).WantWarning(note, paper.RecordChanged).
-		WantMinutes("and more").Now(paper.RestoreGeneratedWording(h.Entry(note))).
+		WantMinutes("\n# 3 is *red*.\n1. read out.\n- noted.\nand more\n").WantWarning(note, minutes.NoWarning)
+	h.Now(meeting.ItemNoted{Item: "accounts", Note: "From the library"}).WantWarning(note, minutes.RecordChanged).
+		WantMinutes("and more").Now(minutes.RestoreGeneratedWording(h.Entry(note))).
 		WantMinutes("Accounts\nFrom the library.\n")
 	h.Reword(note).WantNotInMinutes("library")
 }
@@ -115,7 +118,7 @@ func TestEntries_ActionsFormOneList(t *testing.T) {
 	if got := h.Entry("action/v2").GeneratedLines; !slices.Equal(got, []string{"- Member L: Post."}) {
 		t.Errorf("rewording starts from %q", got)
 	}
-	h.Omit("action/v1").Reword("action/v3", "- Member L files the letters").WantWarning("action/v3", paper.NoWarning).
+	h.Omit("action/v1").Reword("action/v3", "- Member L files the letters").WantWarning("action/v3", minutes.NoWarning).
 		WantMinutes(":\n- Member L: Post.\n- Member L files the letters\nThe meeting").WantNotInMinutes("Pay")
 }
 
@@ -138,7 +141,7 @@ func TestEntries_SpeechNoteWithMarkup(t *testing.T) {
 	}
 	h := clubAtAccounts(t).Now(speech("s1", "Ann", "too **dear**")...).WantMinutes("\nAnn spoke. too dear\n")
 	h.Reword("speech/s1", "Ann objected").Now(speech("s2", "Ben", "- rent\n+ hall")...).
-		WantMinutes("Ann objected\n- Ben spoke:\n  - rent\n    + hall\n").WantWarning("speech/s1", paper.NoWarning)
+		WantMinutes("Ann objected\n- Ben spoke:\n  - rent\n    + hall\n").WantWarning("speech/s1", minutes.NoWarning)
 	papertest.WantInOrder(t, paper.Reading(h.M)[0], "Ann objected\n- Ben spoke.\n")
 }
 
@@ -196,10 +199,10 @@ func TestEntries_OtherDocumentsFollowWording(t *testing.T) {
 	papertest.WantInOrder(t, paper.Reading(h.M)[0], "As circulated\nThe accounts were received.")
 	papertest.WantInOrder(t, paper.Extracts(h.M)[0], "The accounts were received.")
 	got := paper.Minutes(h.M).Annexes
-	if !reflect.DeepEqual(got, []paper.Annex{{Title: "Annex A", Body: []paper.Block{paper.Text("Balance")}}}) {
+	if !reflect.DeepEqual(got, []document.Annex{{Title: "Annex A", Body: []document.Block{document.Text("Balance")}}}) {
 		t.Errorf("the annexes are %v", got)
 	}
-	if got := paper.DecisionText(h.M, h.M.Decision("r1")); !strings.Contains(got, "acounts") {
+	if got := votes.DecisionText(h.M, h.M.Decision("r1")); !strings.Contains(got, "acounts") {
 		t.Errorf("her wording changed the fact: %s", got)
 	}
 }
@@ -207,33 +210,34 @@ func TestEntries_OtherDocumentsFollowWording(t *testing.T) {
 func TestWarnings_FiguresAndChanges(t *testing.T) {
 	const vote = "vote/spend"
 	h := clubAtAccounts(t).Vote("spend", "That £1,500 be spent", 4, 1).
-		Reword(vote, "9. Spending £1500 was agreed by 04 votes to 1 of 5, or 80%.").WantWarning(vote, paper.NoWarning).
-		Reword(vote, "Agreed by 8 votes to 1.").WantWarning(vote, paper.FiguresDiffer).WantMinutes("Agreed by 8")
-	h.Now(paper.KeepSecretaryWording(h.Entry(vote))).WantWarning(vote, paper.NoWarning).
-		Now(meeting.RoundVoided{Round: "spend", Reason: "Miscounted"}).WantWarning(vote, paper.RecordChanged).
-		Reword(vote, "Agreed.").WantWarning(vote, paper.RecordChanged).WantMinutes("\nAgreed.\n")
-	h.Now(paper.RestoreGeneratedWording(h.Entry(vote))).WantMinutes("Miscounted").Omit(vote).WantNotInMinutes("spent")
-	if got := paper.EntriesWithWarnings(paper.MinutesSections(h.M)); len(got) != 1 ||
-		got[0].Warning != paper.VoteOmitted {
+		Reword(vote, "9. Spending £1500 was agreed by 04 votes to 1 of 5, or 80%.").WantWarning(vote,
+		minutes.NoWarning).
+		Reword(vote, "Agreed by 8 votes to 1.").WantWarning(vote, minutes.FiguresDiffer).WantMinutes("Agreed by 8")
+	h.Now(minutes.KeepSecretaryWording(h.Entry(vote))).WantWarning(vote, minutes.NoWarning).
+		Now(meeting.RoundVoided{Round: "spend", Reason: "Miscounted"}).WantWarning(vote, minutes.RecordChanged).
+		Reword(vote, "Agreed.").WantWarning(vote, minutes.RecordChanged).WantMinutes("\nAgreed.\n")
+	h.Now(minutes.RestoreGeneratedWording(h.Entry(vote))).WantMinutes("Miscounted").Omit(vote).WantNotInMinutes("spent")
+	if got := minutes.EntriesWithWarnings(paper.MinutesSections(h.M)); len(got) != 1 ||
+		got[0].Warning != minutes.VoteOmitted {
 		t.Errorf("the warnings are %v", got)
 	}
-	h.Now(meeting.Closed{}).WantWarning(vote, paper.NoWarning)
+	h.Now(meeting.Closed{}).WantWarning(vote, minutes.NoWarning)
 }
 
 func TestWarnings_AcceptTwentyFourHourClock(t *testing.T) {
 	const end = "end/time"
 	clubAtAccounts(t).At(21, 12, meeting.Closed{Draft: true}).WantMinutes("9.12 pm").
-		Reword(end, "Closed at 21:12.").WantWarning(end, paper.NoWarning).
-		Reword(end, "Closed at 21.12.").WantWarning(end, paper.NoWarning).
-		Reword(end, "Closed at 20:12.").WantWarning(end, paper.FiguresDiffer)
+		Reword(end, "Closed at 21:12.").WantWarning(end, minutes.NoWarning).
+		Reword(end, "Closed at 21.12.").WantWarning(end, minutes.NoWarning).
+		Reword(end, "Closed at 20:12.").WantWarning(end, minutes.FiguresDiffer)
 }
 
 func TestWarnings_EntryIsGone(t *testing.T) {
 	const decision = "decision/d1"
 	h := clubAtAccounts(t).Now(meeting.DecisionMade{ID: "d1", Text: "Noted"}).Reword(decision, "Duly noted").
-		Undo().WantWarning(decision, paper.RecordGone).WantNotInMinutes("Duly noted", "Other business").
-		Redo().WantWarning(decision, paper.NoWarning).WantMinutes("Accounts\nDuly noted").Undo()
-	h.Now(paper.KeepSecretaryWording(h.Entry(decision))).WantWarning(decision, paper.NoWarning).
+		Undo().WantWarning(decision, minutes.RecordGone).WantNotInMinutes("Duly noted", "Other business").
+		Redo().WantWarning(decision, minutes.NoWarning).WantMinutes("Accounts\nDuly noted").Undo()
+	h.Now(minutes.KeepSecretaryWording(h.Entry(decision))).WantWarning(decision, minutes.NoWarning).
 		WantMinutes("Duly noted").
 		Reword(decision, "Duly noted again").WantMinutes("Duly noted again")
 }
@@ -242,25 +246,25 @@ func TestEdit_IsMinimal(t *testing.T) {
 	h := clubAtAccounts(t).Vote("r1", "That it be paid", 4, 1)
 	h.Now(h.AddText(accountsSection, "t", "one")).MoveMotion(20, 0, "open", "That we wait", meeting.Motion{})
 	read := paper.MinutesSections(h.M)
-	_, vote := paper.FindEntry(read, "vote/r1")
-	text := func(lines ...string) paper.EntryState { return paper.EntryState{Key: "text/t", Lines: lines} }
-	voted, open := paper.EntryState{Key: "vote/r1"}, paper.EntryState{Key: "vote/open"}
+	_, vote := minutes.FindEntry(read, "vote/r1")
+	text := func(lines ...string) minutes.EntryState { return minutes.EntryState{Key: "text/t", Lines: lines} }
+	voted, open := minutes.EntryState{Key: "vote/r1"}, minutes.EntryState{Key: "vote/open"}
 	for name, c := range map[string]struct {
-		entries        []paper.EntryState
+		entries        []minutes.EntryState
 		edits, reorder int
 	}{
-		"unchanged":       {[]paper.EntryState{voted, text("one"), open}, 0, 0},
-		"white space":     {[]paper.EntryState{voted, text("", " one ", ""), open, {Key: "text/new", Lines: []string{" "}}}, 0, 0},
-		"generated words": {[]paper.EntryState{{Key: "vote/r1", Lines: vote.GeneratedLines}, text("one"), open}, 0, 0},
-		"votes left out":  {[]paper.EntryState{text("one")}, 0, 0},
+		"unchanged":       {[]minutes.EntryState{voted, text("one"), open}, 0, 0},
+		"white space":     {[]minutes.EntryState{voted, text("", " one ", ""), open, {Key: "text/new", Lines: []string{" "}}}, 0, 0},
+		"generated words": {[]minutes.EntryState{{Key: "vote/r1", Lines: vote.GeneratedLines}, text("one"), open}, 0, 0},
+		"votes left out":  {[]minutes.EntryState{text("one")}, 0, 0},
 		"open vote reworded": {
-			[]paper.EntryState{voted, text("one"), {Key: "vote/open", Lines: []string{"x"}, Omit: true}}, 0, 0,
+			[]minutes.EntryState{voted, text("one"), {Key: "vote/open", Lines: []string{"x"}, Omit: true}}, 0, 0,
 		},
-		"typed":   {[]paper.EntryState{voted, text("one two"), open}, 1, 0},
-		"deleted": {[]paper.EntryState{voted, open}, 1, 0},
-		"emptied": {[]paper.EntryState{voted, text(""), open}, 1, 0},
-		"moved":   {[]paper.EntryState{open, voted, text("one")}, 0, 1},
-		"split":   {[]paper.EntryState{voted, text("o"), open, {Key: "text/new", Lines: []string{"ne"}}}, 2, 1},
+		"typed":   {[]minutes.EntryState{voted, text("one two"), open}, 1, 0},
+		"deleted": {[]minutes.EntryState{voted, open}, 1, 0},
+		"emptied": {[]minutes.EntryState{voted, text(""), open}, 1, 0},
+		"moved":   {[]minutes.EntryState{open, voted, text("one")}, 0, 1},
+		"split":   {[]minutes.EntryState{voted, text("o"), open, {Key: "text/new", Lines: []string{"ne"}}}, 2, 1},
 	} {
 		b, changed := paper.DiffMinutes(read, []paper.SectionState{{ID: accountsSection, Entries: c.entries}})
 		if len(b.Entries) != c.edits || len(b.Orders) != c.reorder || changed != (c.edits+c.reorder > 0) {
@@ -287,12 +291,12 @@ func TestEdit_VoteRecordedInBetween(t *testing.T) {
 
 func TestMergeEdit_LosesNothing(t *testing.T) {
 	newID := func() meeting.ID { return "copy" }
-	state := func(key meeting.EntryKey, lines ...string) paper.EntryState {
-		return paper.EntryState{Key: key, Lines: lines}
+	state := func(key meeting.EntryKey, lines ...string) minutes.EntryState {
+		return minutes.EntryState{Key: key, Lines: lines}
 	}
 	heading := meeting.HeadingKey(accountsSection)
 	for name, c := range map[string]struct {
-		theirs, mine paper.EntryState
+		theirs, mine minutes.EntryState
 		conflicts    int
 		want         string
 	}{
@@ -308,7 +312,7 @@ func TestMergeEdit_LosesNothing(t *testing.T) {
 			h.Now(h.AddText(accountsSection, "t", "one")).
 				Now(meeting.DecisionMade{ID: "d1", Text: "Noted"}, meeting.DecisionMade{ID: "d2", Text: "Later"})
 			mine, known := h.Change(c.mine), h.M.Head().Seq
-			merged, conflicts := paper.MergeEdit(h.Now(h.Change(c.theirs)).M, mine, known, newID)
+			merged, conflicts := minutes.MergeEdit(h.Now(h.Change(c.theirs)).M, mine, known, newID)
 			if len(conflicts) != c.conflicts {
 				t.Errorf("the conflicts are %v", conflicts)
 			}
@@ -325,7 +329,7 @@ func TestMergeEdit_KeepsTheirMoveAndNewText(t *testing.T) {
 	h.Now(h.AddText(accountsSection, "t", "one"))
 	mine, known := h.AddText(accountsSection, "u", "mine"), h.M.Head().Seq
 	h.Write(accountsSection, "theirs").Move("text/t", meeting.EndSection)
-	merged, _ := paper.MergeEdit(h.M, mine, known, nil)
+	merged, _ := minutes.MergeEdit(h.M, mine, known, nil)
 	h.Now(merged).WantMinutes("Accounts\ntheirs\nmine\nThe meeting closed at ……\none")
 }
 

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 func TestProposeTidying_CapitalisesNoteAndNotTopicOfSpeech(t *testing.T) {
@@ -48,7 +49,7 @@ func TestProposeCapitals_ChangesNothingElse(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().Now(meeting.ItemBegun{Item: "talk"})
 	h.Write(meeting.ItemSection("talk"), "tổ gồm Lê A", "- tồn tại:", "- thiếu máy ; thiếu kho;", "- ít người")
 	want := []string{"Tổ gồm Lê A.", "- Tồn tại:", "- Thiếu máy ; thiếu kho;", "- Ít người."}
-	got := paper.ProposeCapitals(h.M, paper.MinutesSections(h.M))
+	got := minutes.ProposeCapitals(h.M, paper.MinutesSections(h.M))
 	if len(got) != 1 || !slices.Equal(got[0].After, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

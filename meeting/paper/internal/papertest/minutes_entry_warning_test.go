@@ -6,21 +6,21 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
 func TestWarnings_AcceptDetailsOfMeeting(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Place = "Phòng họp tầng 2" }).CallRoll().
 		At(16, 0, meeting.Closed{Draft: true})
-	for line, want := range map[string]paper.Warning{
-		"Kết thúc lúc 16 giờ 00 phút, tại tầng 2.": paper.NoWarning,
-		"Họp định kỳ tháng 12 năm 2024":            paper.NoWarning,
-		"Ngày 05 tháng 12, đến 16h.":               paper.NoWarning,
-		"On 5 December 2024, until 4 p.m.":         paper.NoWarning,
-		"Kết thúc lúc 16 giờ 30.":                  paper.FiguresDiffer,
-		"Họp định kỳ tháng 11":                     paper.FiguresDiffer,
-		"Có 16 người.":                             paper.FiguresDiffer,
+	for line, want := range map[string]minutes.Warning{
+		"Kết thúc lúc 16 giờ 00 phút, tại tầng 2.": minutes.NoWarning,
+		"Họp định kỳ tháng 12 năm 2024":            minutes.NoWarning,
+		"Ngày 05 tháng 12, đến 16h.":               minutes.NoWarning,
+		"On 5 December 2024, until 4 p.m.":         minutes.NoWarning,
+		"Kết thúc lúc 16 giờ 30.":                  minutes.FiguresDiffer,
+		"Họp định kỳ tháng 11":                     minutes.FiguresDiffer,
+		"Có 16 người.":                             minutes.FiguresDiffer,
 	} {
 		if got := h.Reword("head/chairs", line).Entry("head/chairs").Warning; got != want {
 			t.Errorf("%q has warning %d, want %d", line, got, want)
@@ -38,18 +38,19 @@ func TestWarnings_IgnoreWidthOfStoredHeaderRule(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().Concise()
 	h.Now(meeting.DecisionMade{ID: "costs", Text: "Chi:\n| Khoản | Tiền |\n|---|\n| Đèn | 30 |"})
 	listed := meeting.DecisionKey("costs")
-	rewordedFrom(h, listed, narrowRule).WantWarning(listed, paper.NoWarning)
+	rewordedFrom(h, listed, narrowRule).WantWarning(listed, minutes.NoWarning)
 
 	h = papertest.NewMeeting(t).CallRoll().NominateFour().At(8, 30, meeting.ItemBegun{Item: "vote"})
 	h.EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1010").Declare(9, 30, "r", "")
 	vote := meeting.VoteKey(h.M.Rounds[0].ID)
-	rewordedFrom(h, vote, narrowRule).WantWarning(vote, paper.NoWarning).Concise().WantWarning(vote, paper.StyleChanged)
+	rewordedFrom(h, vote, narrowRule).WantWarning(vote, minutes.NoWarning).Concise().WantWarning(vote,
+		minutes.StyleChanged)
 }
 
 func TestWarnings_IgnoreAddedHonorific(t *testing.T) {
 	heads := meeting.Heads{ID: "h", Year: 2025, Head: meeting.Person{Name: "Lê A", Office: "Giám đốc Sở A"}}
 	key := meeting.DecisionKey(heads.ID)
-	for stored, want := range map[string]paper.Warning{"": paper.NoWarning, "ông": paper.RecordChanged} {
+	for stored, want := range map[string]minutes.Warning{"": minutes.NoWarning, "ông": minutes.RecordChanged} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Units[0].Representative.Office, s.Units[0].Representative.Honorific = "Giám đốc", stored
 		}).CallRoll().Now(meeting.HeadsAnnounced{Heads: heads})

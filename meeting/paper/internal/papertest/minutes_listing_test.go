@@ -8,11 +8,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
 )
 
-func insertAtEnd(h *papertest.Meeting, l paper.Listing) *papertest.Meeting {
+func insertAtEnd(h *papertest.Meeting, l minutes.Listing) *papertest.Meeting {
 	h.T.Helper()
-	return h.AddRecap(meeting.EndSection, paper.RecapLayout(l))
+	return h.AddRecap(meeting.EndSection, minutes.RecapLayout(l))
 }
 
 func electChair(h *papertest.Meeting) *papertest.Meeting {
@@ -24,7 +25,7 @@ func electChair(h *papertest.Meeting) *papertest.Meeting {
 }
 
 func TestListing_AgendaFollowsRecord(t *testing.T) {
-	h := insertAtEnd(clubAtAccounts(t), paper.AgendaListing).WantMinutes("closed at", "6. Any other business")
+	h := insertAtEnd(clubAtAccounts(t), minutes.AgendaListing).WantMinutes("closed at", "6. Any other business")
 	item := h.M.Item("other").NewItem
 	item.Name = "Late business"
 	h.Now(meeting.ItemChanged{NewItem: item}).WantMinutes("closed at", "6. Late business", "7. Next meeting")
@@ -33,13 +34,13 @@ func TestListing_AgendaFollowsRecord(t *testing.T) {
 func TestListing_AgendaLacksUntitledItem(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items = nil })
 	h.Now(meeting.AgendaLeftOpen{Item: "start"}, meeting.ItemBegun{Item: "start"})
-	if e := paper.ListingEntry(h.M, paper.AgendaListing); e != nil {
+	if e := minutes.ListingEntry(h.M, minutes.AgendaListing); e != nil {
 		t.Errorf("no item has a name, but the listing is %q", e.GeneratedLines)
 	}
 }
 
 func TestListing_PresentHasSpacesToSign(t *testing.T) {
-	h := insertAtEnd(clubAtAccounts(t), paper.PresentListing).
+	h := insertAtEnd(clubAtAccounts(t), minutes.PresentListing).
 		Now(meeting.GuestAdded{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Gil Guest"}}})
 	tables := tablesIn(paper.Minutes(h.M))
 	table := tables[len(tables)-1]
@@ -52,25 +53,25 @@ func TestListing_PresentHasSpacesToSign(t *testing.T) {
 
 func TestListing_ElectedFollowsRecord(t *testing.T) {
 	h := clubAtAccounts(t)
-	if e := paper.ListingEntry(h.M, paper.ElectedListing); e != nil {
+	if e := minutes.ListingEntry(h.M, minutes.ElectedListing); e != nil {
 		t.Fatalf("nobody was elected, but the listing is %+v", e)
 	}
-	insertAtEnd(electChair(h), paper.ElectedListing).WantMinutes("Chair | Zoe Quill").
+	insertAtEnd(electChair(h), minutes.ElectedListing).WantMinutes("Chair | Zoe Quill").
 		Undo().WantNotInMinutes("| Zoe Quill")
 }
 
 func TestListing_ElectedLacksConfidentialElection(t *testing.T) {
-	key := meeting.EntryKey(paper.ElectedListing)
+	key := meeting.EntryKey(minutes.ElectedListing)
 	closed := meeting.ConfidentialitySet{Item: "elections", Confidential: true}
-	h := insertAtEnd(electChair(clubAtAccounts(t)), paper.ElectedListing).Now(closed).WantNotInMinutes("Quill")
-	if e := paper.ListingEntry(h.M, paper.ElectedListing); e != nil {
+	h := insertAtEnd(electChair(clubAtAccounts(t)), minutes.ElectedListing).Now(closed).WantNotInMinutes("Quill")
+	if e := minutes.ListingEntry(h.M, minutes.ElectedListing); e != nil {
 		t.Errorf("rewording starts from %q", e.GeneratedLines)
 	}
 	h.Undo().Reword(key, "Zoe Quill now leads us.").WantMinutes("now leads us").Now(closed).WantNotInMinutes("Quill")
 }
 
 func TestListing_ActionTableReplacesLists(t *testing.T) {
-	h := insertAtEnd(clubAtAccounts(t).Assign("v1", "Pay the rent", "Ann"), paper.ActionsListing).
+	h := insertAtEnd(clubAtAccounts(t).Assign("v1", "Pay the rent", "Ann"), minutes.ActionsListing).
 		Assign("v2", "Post it", "Ben").WantMinutes("Pay the rent | Ann\nPost it | Ben")
 	mentions := func() int {
 		return len(slices.DeleteFunc(papertest.BodyLines(paper.Minutes(h.M)), func(line string) bool {
@@ -81,12 +82,12 @@ func TestListing_ActionTableReplacesLists(t *testing.T) {
 		t.Errorf("the minutes mention the action %d times", n)
 	}
 	h.Reword("action/v2", "Ben will see to the post.").WantMinutes("Ben will see to the post.").
-		Omit(meeting.EntryKey(paper.ActionsListing)).WantNotInMinutes("| Ann").WantMinutes("the rent")
+		Omit(meeting.EntryKey(minutes.ActionsListing)).WantNotInMinutes("| Ann").WantMinutes("the rent")
 }
 
 func TestListing_ConfidentialActionTableReplacesNothing(t *testing.T) {
 	clubAtAccounts(t).Assign("v1", "Pay the rent", "Ann").Now(meeting.ItemBegun{Item: "other"}).
-		AddRecap(meeting.ItemSection("other"), paper.RecapLayout(paper.ActionsListing)).
+		AddRecap(meeting.ItemSection("other"), minutes.RecapLayout(minutes.ActionsListing)).
 		Now(meeting.ConfidentialitySet{Item: "other", Confidential: true}).
 		WantNotInMinutes("| Ann").WantMinutes("the rent")
 }

@@ -6,8 +6,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 	"thuky/meeting/phrase"
 	"thuky/meeting/tally"
 )
@@ -23,7 +24,7 @@ func TestMinutes_BlankFormBeforeMeeting(t *testing.T) {
 	if !d.Draft || d.Heading != "BIÊN BẢN" || !hasAllBlocks {
 		t.Errorf("%+v", d)
 	}
-	if want := (paper.Letterhead{Agency: "CỤM THI ĐUA SỐ 5", Number: "Số: ……/BB-CTĐ5"}); d.Letterhead != want {
+	if want := (document.Letterhead{Agency: "CỤM THI ĐUA SỐ 5", Number: "Số: ……/BB-CTĐ5"}); d.Letterhead != want {
 		t.Errorf("%+v", d.Letterhead)
 	}
 	paper.Minutes(&meeting.Meeting{}) // must not panic

@@ -10,6 +10,8 @@ import (
 	"thuky/meeting/internal/signedtext"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
+	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/prose"
 )
 
 func dumpAll(documents []paper.Document) (text string) {
@@ -127,7 +129,7 @@ func TestPresenter_HasOnlyPostOfProgramme(t *testing.T) {
 		"Đ/c Vũ Thị Dung":                 "Vụ trưởng Sở B, Phó Trưởng Cụm",
 	} {
 		h := openCluster(t, who, "Việc khác").Now(meeting.ItemFinished{Item: "talk"})
-		got := paper.PresenterSentence(h.M, h.M.Item("talk"), "Vũ Thị Dung")
+		got := prose.PresenterSentence(h.M, h.M.Item("talk"), "Vũ Thị Dung")
 		if !strings.Contains(got, "Dung, "+want+", tr") {
 			t.Errorf("%q gives %q", who, got)
 		}
@@ -224,7 +226,7 @@ func TestConclusions_KeepUnaskedRemarksOfEarlierSigning(t *testing.T) {
 	h.Now(h.M.SignWithText(signedtext.Encode([]signedtext.Document{{Type: "concluding-remarks"}}), nil)...)
 
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.M)), "kết luận như sau:\nCác tổ nộp hồ sơ")
-	if remarks := paper.ProposedRemarks(h.M); remarks != nil {
+	if remarks := minutes.ProposedRemarks(h.M); remarks != nil {
 		t.Errorf("the signed notice proposes %v", remarks)
 	}
 }
@@ -243,7 +245,7 @@ func TestConclusions_LeaveOutConfidentialRemarks(t *testing.T) {
 func confirmRemarks(h *papertest.Meeting) *papertest.Meeting {
 	h.T.Helper()
 	answer := meeting.ParagraphsAnswered{Doubt: meeting.NoticeDoubt}
-	for _, r := range paper.ProposedRemarks(h.M) {
+	for _, r := range minutes.ProposedRemarks(h.M) {
 		answer.Yes = append(answer.Yes, meeting.ParagraphDigest(r.Section, r.Text))
 	}
 	return h.Now(answer)

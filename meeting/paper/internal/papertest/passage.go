@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/entrykey"
-	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/prose"
 )
 
 // passageTypes lists the key prefixes of the generated entries of each type.

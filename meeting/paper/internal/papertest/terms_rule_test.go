@@ -5,8 +5,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/paper/prose"
+	"thuky/meeting/paper/terms"
 	"thuky/meeting/tally"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
-	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/paper/votes"
 )
 
 func TestDifference(t *testing.T) {

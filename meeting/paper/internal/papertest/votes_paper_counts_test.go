@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/paper/prose"
+	"thuky/meeting/paper/votes"
 	"thuky/meeting/tally"
 )
 

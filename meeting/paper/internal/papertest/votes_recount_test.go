@@ -6,8 +6,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/paper/prose"
+	"thuky/meeting/paper/votes"
 	"thuky/meeting/tally"
 )
 

@@ -2,7 +2,7 @@ package checklist
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/ui"
@@ -37,7 +37,7 @@ func signsProposal(m *meeting.Meeting, head string) bool {
 	if !m.Awards() || !m.About(meeting.NewHeads) {
 		return false
 	}
-	hasSigner := paper.ProposalSignature(m).Name != "" || m.HouseStyle.Signers["proposal"] != meeting.UsualSigners
+	hasSigner := awards.ProposalSignature(m).Name != "" || m.HouseStyle.Signers["proposal"] != meeting.UsualSigners
 	return head != "" || !hasSigner
 }
 

@@ -41,16 +41,16 @@ func factsByKind() map[meeting.EntryKey][]fact {
 
 	return map[meeting.EntryKey][]fact{
 		// The letterhead and the head.
-		entrykey.Superior:     {detail(text.NewSuperior, text.SuperiorField)},
-		entrykey.Number:       {(*answers).addNumber, detail(text.NewSymbol, text.SymbolField)},
-		meeting.LetterheadKey: {detail(text.NewOrganisation, text.OrganisationField)},
-		meeting.PlaceDateKey:  {times},
-		entrykey.Title:        {(*answers).addTitle, times},
-		entrykey.Company:      {(*answers).addCompany},
-		entrykey.Held:         {times},
-		entrykey.Opening:      {times},
-		entrykey.StartTime:    {times},
-		entrykey.Place:        {detail(text.NewPlace, text.PlaceField)},
+		entrykey.Superior:   {detail(text.NewSuperior, text.SuperiorField)},
+		entrykey.Number:     {(*answers).addNumber, detail(text.NewSymbol, text.SymbolField)},
+		entrykey.Letterhead: {detail(text.NewOrganisation, text.OrganisationField)},
+		entrykey.PlaceDate:  {times},
+		entrykey.Title:      {(*answers).addTitle, times},
+		entrykey.Company:    {(*answers).addCompany},
+		entrykey.Held:       {times},
+		entrykey.Opening:    {times},
+		entrykey.StartTime:  {times},
+		entrykey.Place:      {detail(text.NewPlace, text.PlaceField)},
 
 		// People.
 		entrykey.Attendance:     members,
@@ -106,22 +106,22 @@ func factsByKind() map[meeting.EntryKey][]fact {
 		entrykey.Scores:          {(*answers).addScores},
 
 		// Decisions and actions.
-		entrykey.Decision:           {subject},
-		entrykey.ListedDecision:     {subject},
-		meeting.DecisionsListingKey: {(*answers).addVotes, entriesOf[meeting.DecisionMade]},
-		entrykey.Action:             {subject},
-		entrykey.CarriedAction:      {wholeLine(subject)},
-		entrykey.Actions:            {(*answers).addActions},
-		entrykey.ActionsListing:     {(*answers).addActions},
-		entrykey.PledgeCommitments:  {(*answers).addActions},
-		entrykey.PledgeSigners:      {(*answers).addSigners, (*answers).addPledge},
+		entrykey.Decision:          {subject},
+		entrykey.ListedDecision:    {subject},
+		entrykey.DecisionsListing:  {(*answers).addVotes, entriesOf[meeting.DecisionMade]},
+		entrykey.Action:            {subject},
+		entrykey.CarriedAction:     {wholeLine(subject)},
+		entrykey.Actions:           {(*answers).addActions},
+		entrykey.ActionsListing:    {(*answers).addActions},
+		entrykey.PledgeCommitments: {(*answers).addActions},
+		entrykey.PledgeSigners:     {(*answers).addSigners, (*answers).addPledge},
 
 		// The end.
-		entrykey.NextDate:      {wholeLine((*answers).addNextDate)},
-		entrykey.Attachments:   {ordinary(text.AttachedName, minutes.AttachmentsForm)},
-		meeting.ClosingTimeKey: {(*answers).addClosingTime, times},
-		meeting.SignaturesKey:  {(*answers).addOfficersInLine, ordinary(text.SignersName, setup.SignersForm)},
-		meeting.RecipientsKey:  {detail(text.NewReceivers, text.RecipientsField)},
+		entrykey.NextDate:    {wholeLine((*answers).addNextDate)},
+		entrykey.Attachments: {ordinary(text.AttachedName, minutes.AttachmentsForm)},
+		entrykey.ClosingTime: {(*answers).addClosingTime, times},
+		entrykey.Signatures:  {(*answers).addOfficersInLine, ordinary(text.SignersName, setup.SignersForm)},
+		entrykey.Recipients:  {detail(text.NewReceivers, text.RecipientsField)},
 	}
 }
 

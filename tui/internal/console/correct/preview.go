@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/console/cascade"
 	"thuky/tui/internal/roomview"
@@ -229,7 +230,7 @@ func headsLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 }
 
 // printedLines returns the lines that the minutes print for e.
-func printedLines(e paper.Entry) []string {
+func printedLines(e minutes.Entry) []string {
 	switch {
 	case e.Printed == nil:
 		return nil
@@ -243,8 +244,8 @@ func printedLines(e paper.Entry) []string {
 // passage. It also reports whether the facts have changed behind a passage that the secretary reworded.
 func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRewording bool) {
 	var keys []meeting.EntryKey
-	index := func(sections []paper.Section) map[meeting.EntryKey]paper.Entry {
-		entries := map[meeting.EntryKey]paper.Entry{}
+	index := func(sections []paper.Section) map[meeting.EntryKey]minutes.Entry {
+		entries := map[meeting.EntryKey]minutes.Entry{}
 		for _, s := range sections {
 			for _, e := range s.Entries {
 				keys, entries[e.Key] = append(keys, e.Key), e
@@ -252,7 +253,7 @@ func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRew
 		}
 		return entries
 	}
-	add := func(tone widget.Tone, sign string, e, other paper.Entry) {
+	add := func(tone widget.Tone, sign string, e, other minutes.Entry) {
 		for _, line := range printedLines(e) {
 			if line != "" && !slices.Contains(printedLines(other), line) {
 				lines = append(lines, tone.Span(sign+text.PlainTextOnOneLine(strings.Trim(line, `-#|\ `))))
@@ -261,7 +262,7 @@ func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRew
 	}
 	now, was := index(after), index(before)
 	for _, key := range keys {
-		if e := was[key]; e.Kind != paper.TextEntry && len(e.Lines) > 0 && e.Printed != nil {
+		if e := was[key]; e.Kind != minutes.TextEntry && len(e.Lines) > 0 && e.Printed != nil {
 			touchesRewording = touchesRewording || !slices.Equal(e.GeneratedLines, now[key].GeneratedLines)
 		}
 		add(widget.Faint, "- ", was[key], now[key])

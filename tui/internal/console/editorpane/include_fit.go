@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/capitals"
-	"thuky/tui/internal/text"
 )
 
 // This file fits a report that was written as a document of its own into an item of
@@ -159,7 +159,7 @@ func demoteHeadings(lines []string) []string {
 		}
 		marker, words := markup.CutMarker(strings.TrimSpace(b.Marker + " " + markup.Text(b.Spans)))
 		if isInCapitals(b) {
-			words = text.Capitalise(spellings.Lower(words))
+			words = capital.First(spellings.Lower(words))
 		}
 		mark := markup.HeadingMark(headingDepth(lines[b.Line]))
 		demoted[b.Line] = mark + " " + strings.TrimSpace(string(marker)+" "+words)

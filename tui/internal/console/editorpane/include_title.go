@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/letterhead"
-	"thuky/tui/internal/text"
 )
 
 // A report is a document of its own, divided into the parts that an annex keeps and omits.
@@ -107,8 +107,8 @@ func joinTitle(lines []string) string {
 		return lines[0] + " – " + strings.Join(lines[1:], " ")
 	}
 	subject := strings.Fields(strings.Join(lines[1:], " "))
-	if subject[0] == text.Capitalise(strings.ToLower(subject[0])) { // it is no abbreviation
+	if subject[0] == capital.First(strings.ToLower(subject[0])) { // it is no abbreviation
 		subject[0] = strings.ToLower(subject[0])
 	}
-	return text.Capitalise(strings.ToLower(lines[0])) + " " + strings.Join(subject, " ")
+	return capital.First(strings.ToLower(lines[0])) + " " + strings.Join(subject, " ")
 }

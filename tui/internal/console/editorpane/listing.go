@@ -2,8 +2,9 @@ package editorpane
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -12,16 +13,16 @@ import (
 
 // listingChoices holds the lists and tables that can be inserted from the record.
 var listingChoices = []struct {
-	listing        paper.Listing
+	listing        minutes.Listing
 	label, ifEmpty lang.Text
 }{
-	{paper.AgendaListing, text.ListingAgenda, text.ListingNoItems},
-	{paper.PresentListing, text.ListingPresent, text.ListingNobodyPresent},
-	{paper.ElectedListing, text.ListingElected, text.ListingNobodyElected},
-	{paper.DecisionsListing, text.ListingDecisions, text.ListingNoDecisions},
-	{paper.ActionsListing, text.ListingActions, text.ListingNoActions},
-	{paper.Listing(paper.RecapList), text.RecapAsList, text.ListingNoActions},
-	{paper.Listing(paper.RecapTable), text.RecapAsTable, text.ListingNoActions},
+	{minutes.AgendaListing, text.ListingAgenda, text.ListingNoItems},
+	{minutes.PresentListing, text.ListingPresent, text.ListingNobodyPresent},
+	{minutes.ElectedListing, text.ListingElected, text.ListingNobodyElected},
+	{minutes.DecisionsListing, text.ListingDecisions, text.ListingNoDecisions},
+	{minutes.ActionsListing, text.ListingActions, text.ListingNoActions},
+	{minutes.Listing(minutes.RecapList), text.RecapAsList, text.ListingNoActions},
+	{minutes.Listing(minutes.RecapTable), text.RecapAsTable, text.ListingNoActions},
 }
 
 // insertFromRecordAction returns the command that asks for a list or table from
@@ -34,28 +35,28 @@ func (e *Editor) insertFromRecordAction(c *ui.Context) ui.Action {
 			o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 				return e.insertListing(c, choice.listing, choice.ifEmpty)
 			})
-			if paper.ListingEntry(c.Meeting, choice.listing) == nil {
+			if minutes.ListingEntry(c.Meeting, choice.listing) == nil {
 				o.DisabledReason = c.T(choice.ifEmpty)
 			}
 			options = append(options, o)
 		}
-		return dialog.NewPick(text.Capitalise(c.T(text.ListingInsert.Label)), options, nil)
+		return dialog.NewPick(capital.First(c.T(text.ListingInsert.Label)), options, nil)
 	})
 }
 
 // insertListing inserts a listing at the cursor. If the minutes already have it,
 // it moves the cursor below the listing instead. If another computer has left
 // nothing to list, it shows ifEmpty.
-func (e *Editor) insertListing(c *ui.Context, listing paper.Listing, ifEmpty lang.Text) request.Request {
+func (e *Editor) insertListing(c *ui.Context, listing minutes.Listing, ifEmpty lang.Text) request.Request {
 	e.reloadMinutes(c)
-	entry := paper.ListingEntry(c.Meeting, listing)
+	entry := minutes.ListingEntry(c.Meeting, listing)
 	switch {
 	case entry == nil:
 		return ui.Remark(c.T(ifEmpty))
 	case e.buffer.SectionOf(entry.Key) != "":
 		e.buffer.GoBelowEntry(entry.Key)
 		return ui.Remark(c.T(text.ListingExists))
-	case listing == paper.DecisionsListing: // this list has its own section
+	case listing == minutes.DecisionsListing: // this list has its own section
 		return e.Save(c, ui.Record{
 			Bodies: []meeting.Body{meeting.EditToListDecisions()}, TypedIn: meeting.DecisionsSection,
 		})

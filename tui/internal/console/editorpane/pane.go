@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -207,7 +207,7 @@ func (e *Editor) moveCursorBelowAction(c *ui.Context, d *meeting.Directive) {
 	e.reloadMinutes(c)
 	keys := []meeting.EntryKey{meeting.ActionKey(d.ID), meeting.CarriedActionKey(d.ID), meeting.DecisionKey(d.Decision)}
 	for _, key := range keys {
-		if _, entry := paper.FindEntry(c.Entries(), key); entry != nil {
+		if _, entry := minutes.FindEntry(c.Entries(), key); entry != nil {
 			e.buffer.GoToEntry(key)
 			e.buffer.GoBelowEntry(key)
 			e.buffer.StartParagraph()

@@ -3,7 +3,7 @@ package editorpane
 import (
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
@@ -14,7 +14,7 @@ import (
 // were typed for. If there is no such entry, they go under other business.
 func (e *Editor) KeepPrivateNotes(c *ui.Context, r ui.KeepPrivateNotes) {
 	section := meeting.OtherSection
-	if s, _ := paper.FindEntry(c.Entries(), r.Below); s != nil {
+	if s, _ := minutes.FindEntry(c.Entries(), r.Below); s != nil {
 		section = s.ID
 	}
 	e.loadBufferWith(c, section)

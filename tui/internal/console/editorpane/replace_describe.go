@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -29,9 +30,9 @@ func (p *plan) describe(o offer) (lines []string) {
 
 // addedNotes returns the notes on corrected words that p adds to the minutes.
 func (p *plan) addedNotes() []string {
-	known := paper.AllWordingNotes(p.c.Meeting)
+	known := minutes.AllWordingNotes(p.c.Meeting)
 	isKnown := func(note string) bool { return note == "" || slices.Contains(known, note) }
-	return slices.DeleteFunc(paper.AllWordingNotes(p.after), isKnown)
+	return slices.DeleteFunc(minutes.AllWordingNotes(p.after), isKnown)
 }
 
 // attachNotes gives each offer of p the notes that its tick alone adds to the minutes.

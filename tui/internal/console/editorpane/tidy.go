@@ -4,9 +4,10 @@ import (
 	"reflect"
 	"slices"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
-	"thuky/tui/internal/screen/minutes"
+	"thuky/meeting/paper/minutes"
+	minutesscreen "thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -24,7 +25,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 	}
 
 	proposals, name, isLast := e.nextTidying(c)
-	changes := minutes.LinesChangedByTidying(proposals)
+	changes := minutesscreen.LinesChangedByTidying(proposals)
 	if len(changes) == 0 {
 		return e.offerToWriteOutNames(c, r, showEditor, ui.Notify{Text: c.T(text.TidyNothing)})
 	}
@@ -50,12 +51,12 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 		}
 		return request.Batch{showEditor, e.applyTidying(ticked, request.Batch{ui.Notify{Text: c.T(report)}, next})}
 	}
-	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(name))+"?", []dialog.Group{g}, submit).Private()}
+	return ui.OpenDialog{Dialog: dialog.NewChecks(capital.First(c.T(name))+"?", []dialog.Group{g}, submit).Private()}
 }
 
 // keepTicked returns proposals with only the ticked changes, and remembers the lines of the others.
 // ticks holds one value for each changed line.
-func (e *Editor) keepTicked(proposals []paper.Tidying, ticks []bool) (ticked []paper.Tidying) {
+func (e *Editor) keepTicked(proposals []minutes.Tidying, ticks []bool) (ticked []minutes.Tidying) {
 	for _, t := range proposals {
 		t.After = slices.Clone(t.After)
 		for i, before := range t.Before {
@@ -75,7 +76,7 @@ func (e *Editor) keepTicked(proposals []paper.Tidying, ticks []bool) (ticked []p
 }
 
 // applyTidying returns a request that saves proposals as one edit, and then handles the request then.
-func (e *Editor) applyTidying(proposals []paper.Tidying, then request.Request) ui.WithContext {
+func (e *Editor) applyTidying(proposals []minutes.Tidying, then request.Request) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		e.loadBuffer(c)
 		e.buffer.ApplyTidying(proposals)
@@ -86,11 +87,11 @@ func (e *Editor) applyTidying(proposals []paper.Tidying, then request.Request) u
 
 // nextTidying returns the changes to propose and their name, and reports whether they leave nothing
 // to tidy. Capitals and full stops come first and alone, so that accepting them changes nothing else.
-func (e *Editor) nextTidying(c *ui.Context) (proposals []paper.Tidying, name lang.Text, isLast bool) {
-	capitals, all := paper.ProposeCapitals(c.Meeting, c.Entries()), paper.ProposeTidying(c.Meeting, c.Entries())
-	isNew := func(l minutes.TidiedLine) bool { return !e.untickedLines[l.Before] }
+func (e *Editor) nextTidying(c *ui.Context) (proposals []minutes.Tidying, name lang.Text, isLast bool) {
+	capitals, all := minutes.ProposeCapitals(c.Meeting, c.Entries()), minutes.ProposeTidying(c.Meeting, c.Entries())
+	isNew := func(l minutesscreen.TidiedLine) bool { return !e.untickedLines[l.Before] }
 	isLast = reflect.DeepEqual(capitals, all)
-	if !isLast && !slices.ContainsFunc(minutes.LinesChangedByTidying(capitals), isNew) {
+	if !isLast && !slices.ContainsFunc(minutesscreen.LinesChangedByTidying(capitals), isNew) {
 		return all, text.TidyRestName, true
 	}
 	return capitals, text.TidyName.Label, isLast

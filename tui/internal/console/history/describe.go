@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
@@ -71,7 +72,7 @@ func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description s
 	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		if s.Event.Seq == uint64(event) {
 			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, current: m}
-			description = ui.JoinParts(text.Capitalise(d.summarise(s)),
+			description = ui.JoinParts(capital.First(d.summarise(s)),
 				f.WithRealTimes().FormatTime(listedTime(m, s.Event)))
 		}
 	})
@@ -255,13 +256,13 @@ func DescribeLatest(c *ui.Context) string {
 	_, ticks := trail[i].Body.(meeting.ActionTicked)
 	if _, revises := trail[i].Body.(meeting.CarriedRevised); revises || ticks || isMinutesEdit(trail[i].Body) {
 		// it is not part of a user action
-		return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summarise(trail[i])
+		return capital.First(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summarise(trail[i])
 	}
 	// Go back to the first event of the latest user action.
 	for i > 0 && !isUndoOrRedo(trail[i].Body) && len(c.Meeting.Together(&trail[i])) == 0 {
 		i--
 	}
-	return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summariseAction(&trail[i])
+	return capital.First(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summariseAction(&trail[i])
 }
 
 // isPartOfOther reports whether b only joins two other events or stores the text of a signing,

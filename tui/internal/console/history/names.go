@@ -8,7 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -115,7 +115,7 @@ func (d describer) ballotPaperName(id meeting.ID) string {
 // there is none.
 func (d describer) decisionText(id meeting.ID) string {
 	if x := d.m.Decision(id); x != nil {
-		return paper.DecisionText(d.m, x)
+		return votes.DecisionText(d.m, x)
 	}
 	return ""
 }

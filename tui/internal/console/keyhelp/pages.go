@@ -3,6 +3,7 @@ package keyhelp
 import (
 	"slices"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -62,7 +63,7 @@ func keyHelpLines(f widget.Frame, actions []ui.Action) (lines []string) {
 	}
 	for _, act := range actions {
 		keys := widget.Wrap(joinKeyNames(act.Keys), keyWidth)
-		name := widget.Wrap(text.Capitalise(f.T(act.Label())), f.W-keyWidth-spacing)
+		name := widget.Wrap(capital.First(f.T(act.Label())), f.W-keyWidth-spacing)
 		height := max(len(keys), len(name))
 		keys, name = append(keys, make([]string, height)...), append(name, make([]string, height)...)
 		for i := range height {

@@ -2,6 +2,7 @@ package nextstep
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -21,7 +22,7 @@ func Action(c *ui.Context, due meeting.Due) ui.Action {
 // capitalise returns t with an upper-case first letter in every language.
 func capitalise(t lang.Text) lang.Text {
 	for l := range t {
-		t[l] = text.Capitalise(t[l])
+		t[l] = capital.First(t[l])
 	}
 	return t
 }

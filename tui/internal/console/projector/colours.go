@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -44,8 +45,8 @@ func (p *Projector) chooseLook(c *ui.Context) request.Request {
 	}
 	options := []dialog.Option{option("", c.T(text.SlideThemeAuto), c.T(text.SlideThemeAutoNote))}
 	for _, n := range theme.SlideNames() {
-		options = append(options, option(n, text.Capitalise(c.T(theme.Labels[n])), ""))
+		options = append(options, option(n, capital.First(c.T(theme.Labels[n])), ""))
 	}
 	options = append(options, p.pictureOptions(c)...)
-	return openDialog(dialog.NewPick(text.Capitalise(c.T(text.SlideLookName.Label)), options, nil))
+	return openDialog(dialog.NewPick(capital.First(c.T(text.SlideLookName.Label)), options, nil))
 }

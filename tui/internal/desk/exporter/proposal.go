@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -32,7 +33,7 @@ func motionsLeftOutOfProposal(m *meeting.Meeting) (motions []leftOutMotion) {
 			continue
 		}
 		if r.Carried() && d.Struck == "" && !m.Procedural(d) && !r.ProposesAward {
-			motions = append(motions, leftOutMotion{r.ID, text.PlainTextOnOneLine(paper.DecisionText(m, d))})
+			motions = append(motions, leftOutMotion{r.ID, text.PlainTextOnOneLine(votes.DecisionText(m, d))})
 		}
 	}
 

@@ -2,7 +2,7 @@ package exporter
 
 import (
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -15,7 +15,7 @@ func (x *Exporter) resolutionOptions(c *ui.Context, formats []string) []dialog.O
 	switch {
 	case !c.Meeting.Info.Form.Congress(), c.Locale.Lang() != lang.Vietnamese:
 		return nil
-	case paper.OwnResolution(c.Meeting.Public()) != nil:
+	case minutes.OwnResolution(c.Meeting.Public()) != nil:
 	case c.CheckMinutesEditable() != nil:
 		return nil
 	default:

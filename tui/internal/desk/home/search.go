@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -66,7 +67,7 @@ func (l *List) searchActions(c *ui.Context) []ui.Action {
 	}
 	if c.VisibleToRoom {
 		closed.Do = func() request.Request {
-			title, lines := text.Capitalise(c.T(text.SearchClosed.Label)), []string{c.T(text.SearchClosedSeen)}
+			title, lines := capital.First(c.T(text.SearchClosed.Label)), []string{c.T(text.SearchClosedSeen)}
 			confirm := dialog.NewConfirm(title, lines, title, l.OnceRead(l.includeClosedItems))
 			return ui.OpenDialog{Dialog: confirm.Guarded()}
 		}

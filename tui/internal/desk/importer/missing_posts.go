@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/ui"
@@ -38,7 +39,7 @@ func (f importFile) changesToOfficers(c *ui.Context) (changes []meeting.Body, va
 // deputies who leave with a removed member. vacancies has a sentence for each of them.
 func (f importFile) changesToHeads(c *ui.Context) (changes []meeting.Body, vacancies []string) {
 	vacate := func(holder meeting.Person, post string) {
-		vacancies = append(vacancies, text.Capitalise(c.T(text.MissingOfficer, holder.Called(), post)))
+		vacancies = append(vacancies, capital.First(c.T(text.MissingOfficer, holder.Called(), post)))
 	}
 
 	var staying meeting.ClusterHeads

@@ -6,6 +6,7 @@ import (
 
 	"charm.land/lipgloss/v2"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/parse/label"
@@ -127,7 +128,7 @@ func (v *preview) askAboutGroup(f widget.Frame) request.Request {
 	if group == nil {
 		return nil
 	}
-	return ui.OpenDialog{Dialog: v.groupPicker(f, roster.Left{Text: text.Capitalise(shared)}, group)}
+	return ui.OpenDialog{Dialog: v.groupPicker(f, roster.Left{Text: capital.First(shared)}, group)}
 }
 
 // groupPicker returns the dialog that asks whether the group with the given heading has a vote.
@@ -136,7 +137,7 @@ func (v *preview) groupPicker(f widget.Frame, heading roster.Left, group []*rost
 	names := ui.JoinNames(group, func(e *roster.Entry) string { return e.Unit })
 	option := func(answer lang.Text, updated importFile) dialog.Option {
 		updated.settledVotes[heading.Line] = true
-		return dialog.Option{Label: text.Capitalise(f.T(answer)), Result: request.Batch{v.refresh(updated), askNext}}
+		return dialog.Option{Label: capital.First(f.T(answer)), Result: request.Batch{v.refresh(updated), askNext}}
 	}
 
 	options := []dialog.Option{

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -49,5 +50,5 @@ func describeElected(c *ui.Context, body meeting.Body) string {
 	if office == "" {
 		return ""
 	}
-	return text.Capitalise(office) + ": " + holder
+	return capital.First(office) + ": " + holder
 }

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor/worddiff"
 )
 
@@ -19,7 +20,7 @@ func DropCaughtUp(m *meeting.Meeting) (drop meeting.MinutesEdited) {
 
 	for _, s := range paper.MinutesSections(m) {
 		for _, e := range s.Entries {
-			if r, ok := RewordingOf(m, e.Key); ok && e.Kind != paper.TextEntry && r.isCaughtUpBy(e.GeneratedLines) {
+			if r, ok := RewordingOf(m, e.Key); ok && e.Kind != minutes.TextEntry && r.isCaughtUpBy(e.GeneratedLines) {
 				drop.Entries = append(drop.Entries, meeting.EntryEdit{Key: e.Key})
 			}
 		}

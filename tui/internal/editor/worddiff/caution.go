@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/markup"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/numbering"
@@ -32,7 +32,7 @@ func (r *Review) caution(i int, outcomes []Outcome) Caution {
 	c := r.Changes[i]
 	old := r.lines[c.old.from:c.old.to]
 	sources := append(slice.Map(old, line.shown), c.sources...)
-	isReworded := func(l line) bool { return l.entry.Kind != paper.TextEntry }
+	isReworded := func(l line) bool { return l.entry.Kind != minutes.TextEntry }
 	switch {
 	case slices.ContainsFunc(old, line.isFact), slices.ContainsFunc(sources, hasFactLabel), r.changesListOfFacts(c):
 		return Fact
@@ -88,7 +88,7 @@ func (r *Review) changesClause(c Change) bool {
 		kind := parseLine(source).Kind
 		continues := kind != markup.Paragraph || strings.HasSuffix(above.text, ":")
 		switch {
-		case !continues, kind == markup.Heading, above.entry.Kind == paper.HeadingEntry:
+		case !continues, kind == markup.Heading, above.entry.Kind == minutes.HeadingEntry:
 			return false
 		case above.entry.Reports.Text != "", label.Read(above.source).Kind.IsFact():
 			return true

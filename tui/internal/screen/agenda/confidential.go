@@ -2,7 +2,8 @@ package agenda
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/capital"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -43,7 +44,7 @@ func confidentialItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		ui.TextQuestion(text.ReportedOutcomeLabel, session.Outcome, c.T(text.ReportedOutcomeHint),
 			func(s *meeting.ClosedSession) *string { return &s.Outcome }),
 	}
-	title := text.Capitalise(c.T(text.ClosedSessionName)) + ": " + it.Name
+	title := capital.First(c.T(text.ClosedSessionName)) + ": " + it.Name
 	submit := func(s meeting.ClosedSession) (request.Request, error) {
 		return recordConfidentiality(c, it, s)
 	}
@@ -59,7 +60,7 @@ func recordConfidentiality(c *ui.Context, it *meeting.Item, session meeting.Clos
 		return nil, err
 	}
 
-	move := paper.MoveResultsIntoConfidentialItem(c.Meeting, it)
+	move := minutes.MoveResultsIntoConfidentialItem(c.Meeting, it)
 	if c.CheckFunc(move)() != nil { // nothing needs to move, or the minutes are signed
 		return record, nil
 	}

@@ -2,6 +2,7 @@ package decisions
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -57,7 +58,7 @@ func NewMotionCorrectionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return ui.OpenDialog{Dialog: correctionPreview(c, b, save)}, nil
 	}
-	title := text.Capitalise(c.T(text.MotionCorrect))
+	title := capital.First(c.T(text.MotionCorrect))
 	return ui.QuestionForm(c.Explain, title, questions, meeting.MotionCorrected{Round: r.ID}, submit)
 }
 

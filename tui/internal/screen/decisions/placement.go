@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -109,7 +110,7 @@ func recordAtEndOfMinutesSection(
 	}
 	order := meeting.SectionOrder{Section: section}
 	for _, entry := range c.Entries()[at].Entries {
-		if entry.Kind != paper.HeadingEntry {
+		if entry.Kind != minutes.HeadingEntry {
 			order.Keys = append(order.Keys, entry.Key)
 		}
 	}

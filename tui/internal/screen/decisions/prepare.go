@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -79,7 +80,7 @@ func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 		edit = text.HeadsCountFirst
 	}
 
-	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce.Label)), []dialog.Option{
+	return dialog.NewPick(capital.First(c.T(text.HeadsAnnounce.Label)), []dialog.Option{
 		{
 			Label: c.T(text.HeadsAsPrepared), PrivateDetail: names, Note: heads.Number,
 			Result: ui.RecordOf(meeting.HeadsAnnounced{Heads: heads}),

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -24,7 +24,7 @@ func (d *Screen) decisionList(c *ui.Context) ui.RowList {
 	decisions := c.Meeting.Decisions
 	return ui.RowList{
 		Question: text.AskWhichOne, Len: len(decisions), Selected: d.decisions.Index,
-		Option: func(i int) dialog.Option { return dialog.Option{Label: paper.DecisionText(c.Meeting, decisions[i])} },
+		Option: func(i int) dialog.Option { return dialog.Option{Label: votes.DecisionText(c.Meeting, decisions[i])} },
 		Actions: func(i int) []ui.Action {
 			return ui.RowActions((&Screen{decisions: ui.Cursor{Index: i}}).decisionActions(c))
 		},

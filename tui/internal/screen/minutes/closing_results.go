@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/ui"
@@ -59,7 +59,7 @@ func changesSinceDeclaration(c *ui.Context, m *meeting.Meeting) (results []Edite
 // Concise minutes omit some of these notes.
 func correctedResults(c *ui.Context, m *meeting.Meeting) (results []EditedResult) {
 	for _, change := range m.NetResultChanges() {
-		if note := paper.ResultChangeNote(m, change); note != "" && !change.KeepsResult() {
+		if note := minutes.ResultChangeNote(m, change); note != "" && !change.KeepsResult() {
 			heading := roomview.VoteHeading(c.Frame, change.Vote())
 			results = append(results, EditedResult{Section: heading, Hers: Side{Words: note}})
 		}

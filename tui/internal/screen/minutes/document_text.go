@@ -30,27 +30,27 @@ func documentTexts(d paper.Document) []string {
 }
 
 // blockTexts returns the text of each paragraph and cell of blocks.
-func blockTexts(blocks []paper.Block) (texts []string) {
+func blockTexts(blocks []document.Block) (texts []string) {
 	for _, b := range blocks {
 		switch b := b.(type) {
-		case paper.Heading:
+		case document.Heading:
 			texts = append(texts, b.Text)
-		case paper.Paragraph:
+		case document.Paragraph:
 			texts = append(texts, document.RunsText(b.Runs))
-		case paper.Item:
+		case document.Item:
 			texts = append(texts, document.RunsText(b.Runs))
-		case paper.Table:
+		case document.Table:
 			texts = append(texts, tableTexts(b)...)
-		case paper.Sheet:
+		case document.Sheet:
 			texts = append(texts, blockTexts(b.Paper)...)
-		case paper.Plate:
+		case document.Plate:
 			texts = append(texts, b.Name, b.Below)
 		}
 	}
 	return texts
 }
 
-func tableTexts(t paper.Table) []string {
+func tableTexts(t document.Table) []string {
 	texts := append(slices.Concat(t.Rows...), t.Caption)
 	if !t.NoHeader {
 		for _, column := range t.Columns {

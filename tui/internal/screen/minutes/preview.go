@@ -5,6 +5,8 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/prose"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
@@ -47,7 +49,7 @@ func RenderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 	}
 
 	add("")
-	for i, row := range paper.SignatureRows(d.Signatures) {
+	for i, row := range prose.SignatureRows(d.Signatures) {
 		if i > 0 {
 			add("")
 		}
@@ -136,7 +138,7 @@ func renderRecipients(f widget.Frame, d paper.Document) []string {
 
 // columnWidths divides the width of f among columns in proportion to their
 // relative widths, leaving space for the separators.
-func columnWidths(f widget.Frame, columns []paper.Column) []int {
+func columnWidths(f widget.Frame, columns []document.Column) []int {
 	sum := 0
 	for _, c := range columns {
 		sum += c.Width
@@ -150,7 +152,7 @@ func columnWidths(f widget.Frame, columns []paper.Column) []int {
 }
 
 // renderTable returns the lines of t, with the text of its cells wrapped.
-func renderTable(f widget.Frame, t paper.Table) []string {
+func renderTable(f widget.Frame, t document.Table) []string {
 	widths := columnWidths(f, t.Columns)
 	var out []string
 	text, head, ruleStyle := f.Theme.Text, f.Theme.Strong, f.Theme.Rule
@@ -171,9 +173,9 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 					s = wrapped[i][y]
 				}
 				switch t.Columns[i].Align {
-				case paper.Right:
+				case document.Right:
 					s = widget.FitRight(s, widths[i])
-				case paper.Center:
+				case document.Center:
 					s = widget.Fit(strings.Repeat(" ", max(0, (widths[i]-widget.Width(s))/2))+s, widths[i])
 				default:
 					s = widget.Fit(s, widths[i])
@@ -215,7 +217,7 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 }
 
 // renderSignatures returns the signature blocks side by side.
-func renderSignatures(f widget.Frame, sigs []paper.Signature) []string {
+func renderSignatures(f widget.Frame, sigs []document.Signature) []string {
 	w := f.W / len(sigs)
 	authorityLines := 0 // 1 if anyone signs on behalf of another, else 0
 	for _, s := range sigs {

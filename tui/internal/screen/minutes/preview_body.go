@@ -7,7 +7,6 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
-	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -30,7 +29,7 @@ func newTypesetter(f widget.Frame, l lang.Lang) typesetter {
 }
 
 // blocks returns the lines of all the given blocks, with the space between them.
-func (t typesetter) blocks(all []paper.Block) (lines []string) {
+func (t typesetter) blocks(all []document.Block) (lines []string) {
 	for i := range all {
 		lines = append(lines, t.spacedBlock(all, i)...)
 	}
@@ -38,40 +37,40 @@ func (t typesetter) blocks(all []paper.Block) (lines []string) {
 }
 
 // spacedBlock returns the lines of all[i] after a blank line, which it omits within a list.
-func (t typesetter) spacedBlock(all []paper.Block, i int) []string {
-	isItem := func(b paper.Block) bool { _, ok := b.(paper.Item); return ok }
+func (t typesetter) spacedBlock(all []document.Block, i int) []string {
+	isItem := func(b document.Block) bool { _, ok := b.(document.Item); return ok }
 	if i > 0 && isItem(all[i-1]) && isItem(all[i]) {
 		return t.block(all[i])
 	}
 	return append([]string{""}, t.block(all[i])...)
 }
 
-func (t typesetter) block(b paper.Block) []string {
+func (t typesetter) block(b document.Block) []string {
 	switch b := b.(type) {
-	case paper.Heading:
+	case document.Heading:
 		return t.heading(b)
-	case paper.Paragraph:
+	case document.Paragraph:
 		return t.withBar(b.Role, func(t typesetter) []string { return t.paragraph(b) })
-	case paper.Item:
+	case document.Item:
 		return t.withBar(b.Role, func(t typesetter) []string { return t.item(b) })
-	case paper.Table:
+	case document.Table:
 		return renderTable(t.Frame, b)
-	case paper.Sheet:
+	case document.Sheet:
 		return t.printedPage(b)
-	case paper.Plate:
+	case document.Plate:
 		lines := widget.StyleLines(t.Theme.Title, widget.Wrap(b.Name, t.W))
 		if b.Below != "" {
 			lines = append(lines, widget.StyleLines(t.Theme.Text, widget.Wrap(b.Below, t.W))...)
 		}
 		return widget.Center(lines, t.W)
-	case paper.Break:
+	case document.Break:
 		return []string{t.pageBreak()}
 	}
 	return nil
 }
 
 // heading returns the lines of h. The accent colour stands for the larger type of the top levels.
-func (t typesetter) heading(h paper.Heading) []string {
+func (t typesetter) heading(h document.Heading) []string {
 	style := t.Theme.Title
 	if h.Level > 2 {
 		style = t.italic.Bold(h.Level == 3)
@@ -86,7 +85,7 @@ func (t typesetter) firstLineIndent() string {
 	return ""
 }
 
-func (t typesetter) paragraph(p paper.Paragraph) []string {
+func (t typesetter) paragraph(p document.Paragraph) []string {
 	switch {
 	case p.Quote:
 		const inset = indentStep * 3 / 2
@@ -98,10 +97,10 @@ func (t typesetter) paragraph(p paper.Paragraph) []string {
 	return widget.Indent(t.wrapRuns(t.firstLineIndent(), p.Runs, t.W-indent), indent)
 }
 
-func (t typesetter) item(it paper.Item) []string {
+func (t typesetter) item(it document.Item) []string {
 	level := max(1, it.Level)
 	if t.isVietnamese {
-		runs := append([]paper.Run{{Text: cmp.Or(it.Marker, "-") + " "}}, it.Runs...)
+		runs := append([]document.Run{{Text: cmp.Or(it.Marker, "-") + " "}}, it.Runs...)
 		return t.wrapRuns(strings.Repeat(" ", level*indentStep), runs, t.W)
 	}
 	marker := it.Marker
@@ -132,7 +131,7 @@ func (t typesetter) withBar(role document.Role, set func(typesetter) []string) [
 
 // wrapRuns wraps runs to w cells after an indent of spaces, and keeps their bold and italics.
 // It returns at least one line.
-func (t typesetter) wrapRuns(indent string, runs []paper.Run, w int) []string {
+func (t typesetter) wrapRuns(indent string, runs []document.Run, w int) []string {
 	var words strings.Builder
 	var runOf []int // the index in runs of each character but the spaces, which wrapping changes
 	for i, run := range runs {
@@ -165,7 +164,7 @@ func (t typesetter) wrapRuns(indent string, runs []paper.Run, w int) []string {
 	return lines
 }
 
-func (t typesetter) runStyle(r paper.Run) theme.Style {
+func (t typesetter) runStyle(r document.Run) theme.Style {
 	if r.Italic {
 		return t.italic.Bold(r.Bold)
 	}
@@ -176,7 +175,7 @@ func (t typesetter) pageBreak() string { return t.Theme.Rule.Render(strings.Repe
 
 // printedPage returns the ballot papers of a printed page one below the other, separated by
 // cutting lines.
-func (t typesetter) printedPage(s paper.Sheet) []string {
+func (t typesetter) printedPage(s document.Sheet) []string {
 	ballot, lines := t.blocks(s.Paper), []string{t.pageBreak()}
 	for n := range s.Across * s.Down {
 		if n > 0 {

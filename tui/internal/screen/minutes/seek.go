@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 )
 
@@ -61,7 +62,7 @@ func blocksBefore(sections []paper.Section, key meeting.EntryKey) (n int, found 
 
 // bodyBlocks returns the number of blocks that the entry e adds to the body of the
 // minutes. The title is not part of the body.
-func bodyBlocks(e paper.Entry) int {
+func bodyBlocks(e minutes.Entry) int {
 	if e.InTitle {
 		return 0
 	}

@@ -4,7 +4,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/capital"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -29,7 +30,7 @@ func minutesStyleForm(c *ui.Context) dialog.Dialog {
 			c.Meeting.MinutesStyle(), ui.LabelFunc(c, text.MinutesStyles),
 			func(b *meeting.MinutesStyleSet, s meeting.MinutesStyle) { b.Style = s }),
 	}
-	return ui.EventForm(c, text.Capitalise(c.T(text.MinutesStyleName.Label)), questions, meeting.MinutesStyleSet{},
+	return ui.EventForm(c, capital.First(c.T(text.MinutesStyleName.Label)), questions, meeting.MinutesStyleSet{},
 		ui.AsPayload, ui.WithContext(notifyMinutesStyleChosen))
 }
 
@@ -43,7 +44,7 @@ func notifyMinutesStyleChosen(c *ui.Context) request.Request {
 	if n := countWarnedPassages(c); n > 0 {
 		notes = append(notes, c.T(text.MinutesStyleCheck, n))
 	}
-	if unused := paper.PhrasesOmittedByConciseMinutes(c.Meeting); len(unused) > 0 {
+	if unused := minutes.PhrasesOmittedByConciseMinutes(c.Meeting); len(unused) > 0 {
 		notes = append(notes, c.T(text.PhrasesUnused, strings.Join(unused, ", ")))
 	}
 	if notes == nil {
@@ -57,7 +58,7 @@ func notifyMinutesStyleChosen(c *ui.Context) request.Request {
 // reminder, the user can open a form and switch to detailed minutes. The result
 // is nil if all phrases are used, or the minutes are signed.
 func UnprintedCustomPhraseReminders(c *ui.Context) []Omission {
-	unused := paper.PhrasesOmittedByConciseMinutes(c.Meeting)
+	unused := minutes.PhrasesOmittedByConciseMinutes(c.Meeting)
 	if len(unused) == 0 || !c.Meeting.Signing.IsZero() {
 		return nil
 	}

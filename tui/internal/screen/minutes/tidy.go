@@ -1,7 +1,7 @@
 package minutes
 
 import (
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -22,7 +22,7 @@ type TidiedLine struct{ Before, After string }
 // LinesChangedByTidying returns each line of the minutes that the proposed
 // corrections would change, with its text before and after. The lines keep
 // their order.
-func LinesChangedByTidying(proposals []paper.Tidying) (lines []TidiedLine) {
+func LinesChangedByTidying(proposals []minutes.Tidying) (lines []TidiedLine) {
 	for _, t := range proposals {
 		for i, before := range t.Before {
 			if before != t.After[i] {
@@ -39,7 +39,7 @@ func CountUntidyLines(c *ui.Context) int {
 	if c.CheckMinutesEditable() != nil {
 		return 0
 	}
-	return len(LinesChangedByTidying(paper.ProposeTidying(c.Meeting, c.Entries())))
+	return len(LinesChangedByTidying(minutes.ProposeTidying(c.Meeting, c.Entries())))
 }
 
 // untidyTextReminderLines returns extra lines for a confirmation dialog. They

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -28,10 +29,10 @@ func EditedPassageWarnings(c *ui.Context) (warnings []Warning) {
 	}
 	for _, s := range c.Entries() {
 		section := sectionName(c, s)
-		warned := paper.EntriesWithWarnings([]paper.Section{s})
+		warned := minutes.EntriesWithWarnings([]paper.Section{s})
 		for len(warned) > 0 {
 			first, total := warned[0], len(warned)
-			warned = slices.DeleteFunc(warned, func(e paper.Entry) bool { return e.Warning == first.Warning })
+			warned = slices.DeleteFunc(warned, func(e minutes.Entry) bool { return e.Warning == first.Warning })
 			description := c.T(text.WarningSummaries[first.Warning], section)
 			if n := total - len(warned); n > 1 {
 				description = c.T(text.WarningRepeated, description, n)
@@ -48,5 +49,5 @@ func countWarnedPassages(c *ui.Context) int {
 	if len(c.Meeting.EditedEntryKeys()) == 0 { // avoid building the minutes
 		return 0
 	}
-	return len(paper.EntriesWithWarnings(c.Entries()))
+	return len(minutes.EntriesWithWarnings(c.Entries()))
 }

@@ -2,6 +2,7 @@ package motions
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -52,7 +53,7 @@ func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 		open := meeting.EventToOpenCombinedBallot(c.NewID, motions...)
 		return c.CheckedRecord(open, ui.GoTo{Screen: ui.VoteScreen, Round: open.ID})
 	}
-	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.QuestionsOpen.Label)), questions, nil, submit)
+	return ui.QuestionForm(c.Explain, capital.First(c.T(text.QuestionsOpen.Label)), questions, nil, submit)
 }
 
 // motionsFromLines returns a motion under the given rule for each line of text

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -106,7 +106,7 @@ func addPrintedOutcomes(all map[string]result, word meeting.ResultWord) {
 		for _, by := range []meeting.StatedMethod{"", meeting.ByHands, meeting.ByVote} {
 			s := meeting.Statement{Word: word, Assent: assent, By: by}
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-				all[name.Search(paper.DescribeUncountedOutcome(l, s))] = result{word: word, assent: assent, by: by}
+				all[name.Search(votes.DescribeUncountedOutcome(l, s))] = result{word: word, assent: assent, by: by}
 			}
 		}
 	}

@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -33,7 +34,7 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 				start = len(options)
 			}
 			options = append(options, dialog.Option{
-				Label:  text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, c.Meeting.Decision(r.ID))),
+				Label:  text.PlainTextOnOneLine(votes.DecisionText(c.Meeting, c.Meeting.Decision(r.ID))),
 				Result: ui.BuildDialog(func() dialog.Dialog { return reversalChoice(c, r) }),
 			})
 		}
@@ -41,7 +42,7 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 			refused := dialog.Option{Label: c.T(text.ReverseSelected), DisabledReason: c.T(text.ReverseNotThis)}
 			options = slices.Insert(options, 0, refused)
 		}
-		return dialog.NewPick(text.Capitalise(c.T(text.ReverseName.Label)), options, nil).StartAt(max(0, start))
+		return dialog.NewPick(capital.First(c.T(text.ReverseName.Label)), options, nil).StartAt(max(0, start))
 	})
 	action.SearchOnly = len(c.Meeting.ReversibleMotions()) == 0
 	return action

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -91,7 +92,7 @@ func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 	wording := wordingQuestion(c, x)
 	questions := slices.Concat([]motionQuestion{wording}, moverAndSeconderQuestions(c, x.Motion),
 		votingRuleQuestions(c, x), []motionQuestion{matterQuestion(c, wording, x)})
-	return ui.EventForm(c, text.Capitalise(c.T(text.MotionSubmit.Label))+": "+item.Name, questions, x,
+	return ui.EventForm(c, capital.First(c.T(text.MotionSubmit.Label))+": "+item.Name, questions, x,
 		func(answered motionInput) (meeting.Body, error) { return answered.submittedEvent(item), nil })
 }
 
@@ -112,14 +113,14 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 	options := []dialog.Option{
 		{Label: c.T(text.MotionsInTurn), Result: putAlone},
 		{
-			Label:  text.Capitalise(c.T(text.MotionsTogether.Label, len(combinable))),
+			Label:  capital.First(c.T(text.MotionsTogether.Label, len(combinable))),
 			Note:   c.T(text.MotionsTogetherHint),
 			Result: openMotionVote(meeting.Put(c.NewID(), combinable...)),
 		},
 	}
 	if c.Meeting.IsWeighted() {
 		options = append(options, dialog.Option{
-			Label: text.Capitalise(c.T(text.QuestionsOpen.Label)), Note: c.T(text.QuestionsNote),
+			Label: capital.First(c.T(text.QuestionsOpen.Label)), Note: c.T(text.QuestionsNote),
 			Result: ui.BuildDialog(func() dialog.Dialog { return combinedBallotPaperForm(c) }),
 		})
 	}

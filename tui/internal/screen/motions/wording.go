@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -22,7 +23,7 @@ func ownWords(c *ui.Context, item *meeting.Item) string {
 	if hasType && item.ImpliedMotion() == "" {
 		return ""
 	}
-	return text.Capitalise(item.OwnMotion())
+	return capital.First(item.OwnMotion())
 }
 
 // FormatMovers returns a line that names the mover and seconder of m, or "" if

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
@@ -45,7 +46,7 @@ func giveUpSeatAction(c *ui.Context, name *text.Command, t *meeting.Title, b mee
 		}
 		b.Round = r.ID
 		questions := []ui.Question[meeting.SeatDeclined]{winner, succession}
-		return ui.EventForm(c, text.Capitalise(title), questions, b, ui.AsPayload, show)
+		return ui.EventForm(c, capital.First(title), questions, b, ui.AsPayload, show)
 	})
 }
 

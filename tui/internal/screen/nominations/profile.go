@@ -11,6 +11,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
@@ -45,7 +46,7 @@ func excludeVotingRulesWithSameName(rules, toExclude []meeting.Profile) []meetin
 // publishedRule. After the summary, it names the regulation that the rule comes
 // from, or warns that this regulation is outdated.
 func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.Profile) string {
-	description := text.Capitalise(text.FormatRuleShort(f, publishedRule.Rule.Method, publishedRule.Rule.Rule)) + "."
+	description := capital.First(text.FormatRuleShort(f, publishedRule.Rule.Method, publishedRule.Rule.Rule)) + "."
 	source := publishedRule.Rule.Source
 	if publishedRule.Year > 0 {
 		source = f.T(text.ProfileYear, source, publishedRule.Year)
@@ -55,7 +56,7 @@ func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.Profile) 
 	}
 	source = cmp.Or(outdatedRuleWarning(f, publishedRule), source)
 	if source != "" {
-		description += " " + text.Capitalise(source) + "."
+		description += " " + capital.First(source) + "."
 	}
 	return description
 }

@@ -7,6 +7,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -51,7 +53,7 @@ func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []str
 	entries, height := section.Entries, max(0, f.H-len(heading))
 	for i := len(entries) - 1; i >= 0 && len(lines) < height; i-- {
 		s := newSheet(f, m, "")
-		section.Entries = []paper.Entry{withoutGeneratedTables(entries[i])}
+		section.Entries = []minutes.Entry{withoutGeneratedTables(entries[i])}
 		section.Entries[0].Locked = false // an open vote is shown too
 		s.addEntries(m, section, meeting.Finding{})
 		if len(lines) > 0 && len(lines)+len(s.Lines) > height {
@@ -64,9 +66,9 @@ func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []str
 
 // withoutGeneratedTables returns e without the tables that thuky wrote, such as the figures
 // of a vote. The pane is too small for them.
-func withoutGeneratedTables(e paper.Entry) paper.Entry {
-	isTable := func(b paper.Block) bool { _, ok := b.(paper.Table); return ok }
-	if e.Kind != paper.TextEntry {
+func withoutGeneratedTables(e minutes.Entry) minutes.Entry {
+	isTable := func(b document.Block) bool { _, ok := b.(document.Table); return ok }
+	if e.Kind != minutes.TextEntry {
 		e.Printed = slices.DeleteFunc(slices.Clone(e.Printed), isTable)
 	}
 	return e

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
@@ -100,7 +101,7 @@ func (s *sheet) addAttendance(m *meeting.Meeting) {
 
 // addSection adds what the minutes print in a section, below the heading of its item.
 func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
-	isPrinted := slices.ContainsFunc(section.Entries, func(e paper.Entry) bool { return e.Printed != nil })
+	isPrinted := slices.ContainsFunc(section.Entries, func(e minutes.Entry) bool { return e.Printed != nil })
 	if m.HasOpenAgenda() && !m.Adjourned.IsZero() && !isPrinted { // a heading that was not reached
 		return
 	}
@@ -121,8 +122,8 @@ func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meet
 		isFound, tag := isEntryOf(m, e.Key, found), s.tagOf(e.Key)
 		needsRemarks := e.States.More && (isFound || section.ID != meeting.HeadSection || e.States.Count.Partial)
 		listsPeople := len(e.States.People) > 0 && !needsRemarks
-		isDetail := listsPeople || (section.ID == meeting.HeadSection && e.Kind != paper.TextEntry)
-		if isDetail || e.Locked || (section.Item != nil && e.Kind == paper.HeadingEntry) {
+		isDetail := listsPeople || (section.ID == meeting.HeadSection && e.Kind != minutes.TextEntry)
+		if isDetail || e.Locked || (section.Item != nil && e.Kind == minutes.HeadingEntry) {
 			continue
 		}
 		for i, block := range e.Printed {
@@ -157,18 +158,18 @@ func (s *sheet) tagOf(key meeting.EntryKey) string {
 	return ""
 }
 
-func (s *sheet) addBlock(block paper.Block, tag string) {
-	plain := func(runs []paper.Run) widget.Span { return widget.Plain.Span(document.RunsText(runs)) }
+func (s *sheet) addBlock(block document.Block, tag string) {
+	plain := func(runs []document.Run) widget.Span { return widget.Plain.Span(document.RunsText(runs)) }
 	switch b := block.(type) {
-	case paper.Heading:
+	case document.Heading:
 		s.say(widget.Strong, b.Text)
-	case paper.Paragraph:
+	case document.Paragraph:
 		s.add(widget.Line{Text: plain(b.Runs), Tag: tag})
-	case paper.Item:
+	case document.Item:
 		marker := strings.Repeat("  ", max(0, b.Level-1)) + cmp.Or(b.Marker, "•") + " "
 		s.add(widget.Line{Label: s.Theme.Dim.Render(marker), Text: plain(b.Runs), Tag: tag})
-	case paper.Table:
-		s.say(widget.Faint, ui.JoinParts(slice.Map(b.Columns, func(c paper.Column) string { return c.Title })...))
+	case document.Table:
+		s.say(widget.Faint, ui.JoinParts(slice.Map(b.Columns, func(c document.Column) string { return c.Title })...))
 		for _, row := range b.Rows {
 			s.say(widget.Plain, strings.Join(row, " · "))
 		}

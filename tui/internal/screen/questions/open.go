@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 )
@@ -119,7 +119,7 @@ func paragraphsOfAddresses(m *meeting.Meeting) (paragraphs []Paragraph) {
 // proposedRemarks returns the paragraphs that a heading proposes for the notice of conclusions.
 func proposedRemarks(m *meeting.Meeting) (paragraphs []Paragraph) {
 	answers := m.Answers(meeting.NoticeDoubt)
-	for _, r := range paper.ProposedRemarks(m) {
+	for _, r := range minutes.ProposedRemarks(m) {
 		p := Paragraph{Section: r.Section, Text: r.Text}
 		p.IsChosen = answers[p.digest()]
 		paragraphs = append(paragraphs, p)

@@ -6,7 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -33,7 +34,7 @@ func AwardProposalFormAt(c *ui.Context, id text.FieldID) dialog.Dialog {
 	}
 	authority, signatory, signer := detail(text.AuthorityField, signed), detail(text.SignatoryField, signed),
 		detail(text.SignerField, signed)
-	showSignature(c, paper.ProposalSignature(c.Meeting), &authority.Field, &signatory.Field, &signer.Field)
+	showSignature(c, awards.ProposalSignature(c.Meeting), &authority.Field, &signatory.Field, &signer.Field)
 	for _, p := range people.KnownPersons(c) {
 		if p.Name != "" {
 			signer.Names.Known.Others = append(signer.Names.Known.Others, p.Name)
@@ -88,7 +89,7 @@ func submitterQuestions(c *ui.Context) []documentQuestion {
 
 // showSignature makes the three fields about the signer say what the signature
 // block s prints for each of them that is empty.
-func showSignature(c *ui.Context, s paper.Signature, authority, signatory, signer *dialog.Field) {
+func showSignature(c *ui.Context, s document.Signature, authority, signatory, signer *dialog.Field) {
 	show := func(f *dialog.Field, hint lang.Text, proposed string) {
 		if f.Value == "" && proposed != "" {
 			f.Hint = c.T(hint, proposed)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -256,10 +257,10 @@ func (c *Context) ChoiceAction(name *text.Command, variants ...Action) Action {
 		for _, v := range variants {
 			if v.Err() == nil {
 				run := WithContext(func(*Context) request.Request { return v.Do() })
-				options = append(options, dialog.Option{Label: text.Capitalise(c.T(v.Label())), Result: run})
+				options = append(options, dialog.Option{Label: capital.First(c.T(v.Label())), Result: run})
 			}
 		}
-		return dialog.NewPick(text.Capitalise(c.T(name.Label)), options, nil)
+		return dialog.NewPick(capital.First(c.T(name.Label)), options, nil)
 	})
 	act.Variants = variants
 	return act

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
@@ -41,5 +42,5 @@ func ConfirmColumns(c *Context, t label.ActionTable, accept func(label.ActionTab
 		return accept(t), nil
 	}
 	questions := []Question[table]{task, owner, due, firstRow}
-	return OpenDialog{Dialog: QuestionForm(c.Explain, text.Capitalise(c.T(text.MarkTable.Label)), questions, t, mark)}
+	return OpenDialog{Dialog: QuestionForm(c.Explain, capital.First(c.T(text.MarkTable.Label)), questions, t, mark)}
 }

@@ -2,7 +2,7 @@ package vote
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -18,10 +18,10 @@ func secretDepartureWarnings(c *ui.Context, r *meeting.Round) (lines []string) {
 	check := c.Meeting.CheckInstructions(r)
 	for _, d := range check.Departures {
 		lines = append(lines, c.T(text.PaperDisobeys, d.Card, c.Meeting.CardHolderName(*r.Card(d.Card)),
-			paper.DescribeVoteSplit(c, check.Weighting, d.Instructed)))
+			votes.DescribeVoteSplit(c, check.Weighting, d.Instructed)))
 	}
 	if lines == nil && check.Unmet {
-		return []string{c.T(text.PollInstructed, paper.DescribeVoteSplit(c, check.Weighting, check.Instructed))}
+		return []string{c.T(text.PollInstructed, votes.DescribeVoteSplit(c, check.Weighting, check.Instructed))}
 	}
 	return lines
 }
@@ -40,7 +40,7 @@ func pileDepartureWarnings(
 		}
 		for _, d := range c.Meeting.CheckInstructions(&trial).Departures {
 			private = append(private, c.T(text.PileDisobeys, d.Card, c.Meeting.CardHolderName(*part.Card(d.Card)),
-				text.PlainTextOnOneLine(part.Subject), paper.DescribeVoteSplit(c, part.Weighting, d.Instructed)))
+				text.PlainTextOnOneLine(part.Subject), votes.DescribeVoteSplit(c, part.Weighting, d.Instructed)))
 		}
 	}
 	if private == nil {

@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -31,7 +32,7 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Strong.Span(candidate)))
 	}
 	if r.Demand != nil {
-		hands := paper.ReplacedShowOfHandsSentence(c, *r.Demand, strconv.Itoa)
+		hands := votes.ReplacedShowOfHandsSentence(c, *r.Demand, strconv.Itoa)
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Faint.Span(hands)))
 	}
 	if r.Poll[p.candidate].Totals == nil {
@@ -47,9 +48,9 @@ func (p *votingCardCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round)
 	if side := r.Poll[p.candidate].Rest; side != tally.None {
 		known = known.WithVotesAdded(side, rest)
 	}
-	s := widget.Summary{Text: text.Capitalise(c.T(text.Methods[meeting.Poll]))}
+	s := widget.Summary{Text: capital.First(c.T(text.Methods[meeting.Poll]))}
 	if known.Sum() > 0 && !r.TakesOneAnswer() {
-		s.Text = paper.DescribeVoteSplit(c, r.Weighting, known)
+		s.Text = votes.DescribeVoteSplit(c, r.Weighting, known)
 	}
 	if waiting := r.CountCardsYetToVote(p.candidate); waiting > 0 {
 		s.Extra = c.T(text.PollRemaining, waiting, r.Weighting.FormatVotes(c.Lang, rest))
@@ -126,7 +127,7 @@ func cardVoteLabel(c *ui.Context, r *meeting.Round, candidate int, card meeting.
 	}
 
 	s, entered := r.CardVotes(candidate, card)
-	answer := widget.Plain.Span("/ " + paper.DescribeVoteSplit(c, r.Weighting, s))
+	answer := widget.Plain.Span("/ " + votes.DescribeVoteSplit(c, r.Weighting, s))
 	switch card.Votes {
 	case s.For:
 		answer = widget.Good.Span("✓ " + c.T(text.PollSides[tally.Agree]))
@@ -169,7 +170,7 @@ func (p *votingCardCursor) proxyDetailsOfSelectedCard(c *ui.Context, r *meeting.
 		principals = append(principals[:maxNames], c.T(text.OtherUnits, more))
 	}
 	if card.Instructed.Sum() > 0 {
-		instructed := c.T(text.PollInstructed, paper.DescribeVoteSplit(c, r.Weighting, card.Instructed))
+		instructed := c.T(text.PollInstructed, votes.DescribeVoteSplit(c, r.Weighting, card.Instructed))
 		passage.Lines = append(passage.Lines, widget.Plain.Span(instructed))
 	}
 	if len(principals) > 0 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -88,7 +89,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog {
 				loose := begin
 				loose.Loose = true
-				title := text.Capitalise(c.T(text.RecountBegin.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
+				title := capital.First(c.T(text.RecountBegin.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
 				return dialog.NewPick(title, []dialog.Option{
 					{
 						Label:  c.T(text.PapersLoose),

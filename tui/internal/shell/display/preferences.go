@@ -3,6 +3,7 @@ package display
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -44,7 +45,7 @@ func (p *Preferences) switchLanguage() request.Request {
 func (p *Preferences) themePicker() dialog.Dialog {
 	var options []dialog.Option
 	for _, n := range theme.Names() {
-		o := dialog.Option{Label: text.Capitalise(theme.Labels[n].In(p.Lang)), Result: request.Run(func() tea.Cmd {
+		o := dialog.Option{Label: capital.First(theme.Labels[n].In(p.Lang)), Result: request.Run(func() tea.Cmd {
 			p.terminal.SetTheme(n)
 			return p.save()
 		})}
@@ -53,7 +54,7 @@ func (p *Preferences) themePicker() dialog.Dialog {
 		}
 		options = append(options, o)
 	}
-	return dialog.NewPick(text.Capitalise(text.ThemeName.Label.In(p.Lang)), options, nil)
+	return dialog.NewPick(capital.First(text.ThemeName.Label.In(p.Lang)), options, nil)
 }
 
 // save returns a command that saves the preferences. Only one save runs at a time, so that the

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/console/menu"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/decisions"
@@ -85,7 +85,7 @@ func (w *Workspace) voteAboveCursor(c *ui.Context) *meeting.Round {
 		return nil
 	}
 	for _, section := range w.MinutesSections() {
-		at := slices.IndexFunc(section.Entries, func(e paper.Entry) bool { return e.Key == key })
+		at := slices.IndexFunc(section.Entries, func(e minutes.Entry) bool { return e.Key == key })
 		for _, e := range slices.Backward(section.Entries[:max(0, at)]) {
 			if r := selectionForPassage(c.Meeting, e.Key).Vote; r != nil {
 				return r

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/console/station"
 	"thuky/tui/internal/screen/decisions"
@@ -22,7 +23,7 @@ type Station struct {
 
 // Label returns the station's role and the assistant's name, for the footer.
 func (s *Station) Label(f widget.Frame) string {
-	return text.Capitalise(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
+	return capital.First(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
 }
 
 // IsStation reports whether this is an assistant's device.

@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -98,19 +98,19 @@ func sectionOfMotion(c *ui.Context, motion *meeting.Round) meeting.SectionID {
 	if item := c.Meeting.VotedUnder(motion); item != "" {
 		return cmp.Or(c.Meeting.SectionOf(key), meeting.ItemSection(item))
 	}
-	section, _ := paper.FindEntry(c.Entries(), key)
+	section, _ := minutes.FindEntry(c.Entries(), key)
 	return cmp.Or(ui.OrZero(section).ID, meeting.OtherSection)
 }
 
 // endOfDebate returns the last passage between motion and the next motion of the section with the given ID.
 // It returns "" if that section does not report motion.
 func endOfDebate(c *ui.Context, motion *meeting.Round, id meeting.SectionID) (end meeting.EntryKey) {
-	section, last := paper.FindEntry(c.Entries(), meeting.VoteKey(motion.ID))
+	section, last := minutes.FindEntry(c.Entries(), meeting.VoteKey(motion.ID))
 	if section == nil || section.ID != id {
 		return ""
 	}
 
-	at := slices.IndexFunc(section.Entries, func(e paper.Entry) bool { return e.Key == last.Key })
+	at := slices.IndexFunc(section.Entries, func(e minutes.Entry) bool { return e.Key == last.Key })
 	for _, e := range section.Entries[at:] {
 		reportsOtherVote := func(other *meeting.Round) bool {
 			isOwn := other == motion || other.Amends == motion.ID

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/prose"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -88,14 +88,14 @@ func TestDateParsers_ReadWhatMinutesPrint(t *testing.T) {
 		want, _ := date.Start(story.StartTime.In(locale.Zone()))
 		near, clock := want.Add(5*time.Minute), clockPattern.FindString(whole)
 		for _, parse := range []parser{dates.ParseTimeNear, dates.ParseCorrectedTime, dates.ParseDateTimeNear} {
-			for _, typed := range []string{whole, clock, clock + " on " + paper.Day(locale, want)} {
+			for _, typed := range []string{whole, clock, clock + " on " + prose.Day(locale, want)} {
 				if got, err := parse(locale, typed, near); err != nil || !got.Equal(want) {
 					t.Errorf("%q gives %v, %v", typed, got, err)
 				}
 			}
 		}
 
-		day := paper.Day(locale, want)
+		day := prose.Day(locale, want)
 		if got, err := dates.ParseDate(locale, day, near); got != date.Date {
 			t.Errorf("%q gives %q, %v", day, got, err)
 		}

@@ -18,8 +18,8 @@ import (
 // indent, the initial of its role, and its bold words in brackets.
 func describeLook(d paper.Document) (lines []string) {
 	for _, b := range d.Body {
-		p, _ := b.(paper.Paragraph)
-		item, _ := b.(paper.Item)
+		p, _ := b.(document.Paragraph)
+		item, _ := b.(document.Item)
 		line := strings.Repeat(">", p.Level) + []string{"", "D ", "A "}[document.RoleOf(b)]
 		for _, r := range slices.Concat(p.Runs, item.Runs) {
 			if r.Bold {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -116,7 +117,7 @@ func TestAgenda_OffersDraftOfEarlierVersion(t *testing.T) {
 	s.Press("enter")
 	s.WantRow("Hedges", "Clerk", "7 phút")
 	s.Press("f2", text.AgendaResume.Label[lang.Vietnamese])
-	s.WantNot(text.Capitalise(text.AgendaResume.Label[lang.Vietnamese]))
+	s.WantNot(capital.First(text.AgendaResume.Label[lang.Vietnamese]))
 }
 
 func TestIntro_IsOmittedOnClosedNominations(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui"
@@ -65,7 +66,7 @@ func TestHeader_ShowsHelpersRoleAndReturnCode(t *testing.T) {
 		s := storytest.StartStation(t, secretary.Backend, secretary.Clock, role)
 		for _, width := range []int{60, 80, 120} {
 			s.Resize(width, 24)
-			s.Want(text.Capitalise(text.DeviceRoles[role][lang.Vietnamese]) + " · Lan")
+			s.Want(capital.First(text.DeviceRoles[role][lang.Vietnamese]) + " · Lan")
 			s.WantText(text.StationReturn, "12345678")
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -147,11 +148,11 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 	s := story.Open(t, open).Press("f5")
 	s.Assert(showsText(s, text.AmendmentKey[lang.Vietnamese]), "the form has no hint about amending")
 	s.Press("esc").Show(ui.VoteScreen).Press("end")
-	s.WantForSelection(text.Capitalise(text.AmendmentOpen.Label[lang.Vietnamese]))
+	s.WantForSelection(capital.First(text.AmendmentOpen.Label[lang.Vietnamese]))
 
 	s = story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
-	s.WantForSelection(text.Capitalise(text.CorrectThis.Label[lang.Vietnamese]))
-	s.WantForSelection(text.Capitalise(text.RoundVoid.Label[lang.Vietnamese]))
+	s.WantForSelection(capital.First(text.CorrectThis.Label[lang.Vietnamese]))
+	s.WantForSelection(capital.First(text.RoundVoid.Label[lang.Vietnamese]))
 }
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
@@ -166,7 +167,7 @@ func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
 	t.Parallel()
 	for keys, command := range map[string]lang.Text{"1 down": text.SkipOrPostpone.Label, "2": text.MarkLeft.Label} {
 		s := story.Open(t, story.Begun(5, 5)).Press(story.Keys(keys)...)
-		s.WantForSelection(text.Capitalise(command[lang.Vietnamese]))
+		s.WantForSelection(capital.First(command[lang.Vietnamese]))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -44,7 +45,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 func TestMouse_SelectsPickerRowWithoutChoosing(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Show(ui.AttendanceScreen).Press("enter")
-	storytest.ClickText(s, text.Capitalise(text.Statuses[meeting.Excused][lang.Vietnamese]))
+	storytest.ClickText(s, capital.First(text.Statuses[meeting.Excused][lang.Vietnamese]))
 	s.Assert(s.M().Present() == 5, "a click has marked somebody")
 	s.Press("enter")
 	s.Assert(s.M().Present() == 4, "%d are present", s.M().Present())

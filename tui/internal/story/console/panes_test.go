@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -117,7 +118,7 @@ func TestLiveMinutes_CatchUpAfterMarks(t *testing.T) {
 
 func TestLiveMinutes_PrintAsTheMinutesDo(t *testing.T) {
 	t.Parallel()
-	printed := func(sections []paper.Section) (blocks []paper.Block) {
+	printed := func(sections []paper.Section) (blocks []document.Block) {
 		for _, section := range sections {
 			for _, e := range section.Entries {
 				if section.Item != nil {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -50,11 +51,11 @@ func TestTheme_IsChosenAndSaved(t *testing.T) {
 	var saved savedPreferences
 	s := story.Open(t, story.Created(5), saved.install)
 	s.Find("giao dien")
-	s.WantRow(text.Capitalise(theme.Labels[theme.Dark][lang.Vietnamese]), "✓")
+	s.WantRow(capital.First(theme.Labels[theme.Dark][lang.Vietnamese]), "✓")
 	s.Press("sang", "enter")
 	s.Assert(saved.last() == "vi light", "the saved preferences are %q", saved.last())
 	s.Find("theme")
-	s.WantRow(text.Capitalise(theme.Labels[theme.Light][lang.Vietnamese]), "✓")
+	s.WantRow(capital.First(theme.Labels[theme.Light][lang.Vietnamese]), "✓")
 }
 
 func TestRoomView_UsesMeetingLanguage(t *testing.T) {

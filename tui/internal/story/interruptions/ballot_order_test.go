@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -34,7 +35,7 @@ func publicMinutesWithout(t *testing.T, m *meeting.Meeting, item int) string {
 	t.Helper()
 	h := (&storytest.Sitting{T: t, M: m}).Copy()
 	it := h.M.Items[item-1]
-	if edit := paper.MoveResultsIntoConfidentialItem(h.M, it); edit.Orders != nil {
+	if edit := minutes.MoveResultsIntoConfidentialItem(h.M, it); edit.Orders != nil {
 		h.Record(edit)
 	}
 	h.Record(meeting.ConfidentialitySet{Item: it.ID, Confidential: true})

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -45,7 +46,7 @@ func TestClosedSession_RewordedSummaryKeepsNoSecret(t *testing.T) {
 	const key = "other/not-reached"
 	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
 	events := append(storytest.AfterClosedSession(), secret, meeting.Closed{Draft: true})
-	_, e := paper.FindEntry(paper.MinutesSections(meetingAfter(t, events)), key)
+	_, e := minutes.FindEntry(paper.MinutesSections(meetingAfter(t, events)), key)
 	for line, printed := range map[string]bool{"Hoãn lại: zqx": false, "Hoãn lại: thảo luận": true} {
 		m := meetingAfter(t, events, rewording(key, e.GeneratedLines, line))
 		if got := strings.Contains(fmt.Sprint(paper.Minutes(m)), line); got != printed {

@@ -15,6 +15,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -118,7 +119,7 @@ func (r *closedSessionRun) typeText() {
 	read, key := paper.MinutesSections(r.m), meeting.TypedTextKey(r.newID())
 	s := pickOne(r, read).State() // the last section holds the annexes
 	line := r.mark(markedText{item: s.ID.AgendaItemID(), entry: key})
-	s.Entries = append(s.Entries, paper.EntryState{Key: key, Lines: []string{line}})
+	s.Entries = append(s.Entries, minutes.EntryState{Key: key, Lines: []string{line}})
 	r.edit(read, s)
 }
 
@@ -153,16 +154,16 @@ func (r *closedSessionRun) moveEntry() {
 		return
 	}
 	read, key, item := paper.MinutesSections(r.m), pickOne(r, r.texts).entry, r.anyItem().ID
-	from, e := paper.FindEntry(read, key)
+	from, e := minutes.FindEntry(read, key)
 	_, id, _ := strings.Cut(string(key), "decision/")
 	if e == nil && r.m.OutermostConfidentialItem(item) != nil {
-		from, e = paper.FindEntry(read, meeting.DecisionListEntryKey(meeting.ID(id)))
+		from, e = minutes.FindEntry(read, meeting.DecisionListEntryKey(meeting.ID(id)))
 	}
-	if e == nil || e.Kind == paper.HeadingEntry || from.ID.AgendaItemID() == item {
+	if e == nil || e.Kind == minutes.HeadingEntry || from.ID.AgendaItemID() == item {
 		return
 	}
 	source := from.State()
-	source.Entries = slices.DeleteFunc(source.Entries, func(x paper.EntryState) bool { return x.Key == e.Key })
+	source.Entries = slices.DeleteFunc(source.Entries, func(x minutes.EntryState) bool { return x.Key == e.Key })
 	target := read[slices.IndexFunc(read, func(s paper.Section) bool { return s.ID.AgendaItemID() == item })].State()
 	target.Entries = append(target.Entries, e.EntryState)
 	if !r.edit(read, source, target) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -72,7 +73,7 @@ func TestCorrection_HidesVoteThatBecameConfidential(t *testing.T) {
 
 func TestCorrection_HidesEveryScreenOfClosedSession(t *testing.T) {
 	t.Parallel()
-	secrets := []string{storytest.SecretMarker, text.Capitalise(storytest.SecretMarker)}
+	secrets := []string{storytest.SecretMarker, capital.First(storytest.SecretMarker)}
 	for _, bodies := range [][]meeting.Body{
 		storytest.AfterClosedSession(), append(storytest.AfterClosedSession(), meeting.Closed{Draft: true}),
 	} {

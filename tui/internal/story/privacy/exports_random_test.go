@@ -17,6 +17,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -40,13 +41,13 @@ func (r *exportRun) removeTypedText() *markedText {
 		return nil
 	}
 	read, x := paper.MinutesSections(r.m), pickOne(r.closedSessionRun, r.texts)
-	from, e := paper.FindEntry(read, x.entry)
+	from, e := minutes.FindEntry(read, x.entry)
 	if e == nil || !x.entry.IsTypedText() || !slices.Equal(e.Lines, []string{x.marker}) {
 		return nil
 	}
 
 	s := from.State()
-	s.Entries = slices.DeleteFunc(s.Entries, func(other paper.EntryState) bool { return other.Key == x.entry })
+	s.Entries = slices.DeleteFunc(s.Entries, func(other minutes.EntryState) bool { return other.Key == x.entry })
 	if !r.edit(read, s) {
 		return nil
 	}
@@ -70,7 +71,7 @@ func (r *exportRun) cutAndPaste() {
 	read := paper.MinutesSections(r.m)
 	s := pickOne(r.closedSessionRun, read).State()
 	x.entry, x.item, x.isPromised = meeting.TypedTextKey(r.newID()), s.ID.AgendaItemID(), false
-	s.Entries = append(s.Entries, paper.EntryState{Key: x.entry, Lines: []string{x.marker}})
+	s.Entries = append(s.Entries, minutes.EntryState{Key: x.entry, Lines: []string{x.marker}})
 	r.edit(read, s)
 }
 

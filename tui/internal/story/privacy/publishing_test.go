@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
@@ -107,7 +108,7 @@ func TestPublishing_StripShowsQuestionWithoutSecret(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, storytest.AfterClosedSession())
 	storytest.PressWatched(s, "1 end up ctrl+left")
-	s.WantStrip(text.PublishAsk[lang.Vietnamese], "Ctrl+Y "+text.Capitalise(text.ConfidentialEndYes[lang.Vietnamese]))
+	s.WantStrip(text.PublishAsk[lang.Vietnamese], "Ctrl+Y "+capital.First(text.ConfidentialEndYes[lang.Vietnamese]))
 }
 
 func TestMenu_UndoAndRedoFollowCommandThatTheyQuote(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -21,7 +22,7 @@ func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2")
 		s.Type(want[lang.Vietnamese])
-		s.Want(text.Capitalise(want[lang.Vietnamese]))
+		s.Want(capital.First(want[lang.Vietnamese]))
 	}
 }
 

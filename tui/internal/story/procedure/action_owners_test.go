@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -70,7 +70,7 @@ func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
 	s := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Matters arising", "3. Footbridge").
 		Begin(1, 3).Open()
 	s.Press(task+" Action: Clerk", "enter", "esc")
-	boldLabel := fmt.Sprint(paper.Run{Text: "Action:", Bold: true})
+	boldLabel := fmt.Sprint(document.Run{Text: "Action:", Bold: true})
 	storytest.WantText(t, storytest.PrintedMinutes(s), strings.TrimPrefix(task, "Repairs:"), boldLabel)
 
 	bodies, err := meeting.After(s.M(), s.Backend.NewID)

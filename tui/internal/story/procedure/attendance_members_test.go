@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
@@ -64,7 +65,7 @@ func TestInterest_CommandFoundBySynonyms(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
 		s.Find(words)
-		s.Want(text.Capitalise(text.InterestName.Label[lang.Vietnamese]), "Dan Ellis")
+		s.Want(capital.First(text.InterestName.Label[lang.Vietnamese]), "Dan Ellis")
 		s.Press("esc")
 	}
 }

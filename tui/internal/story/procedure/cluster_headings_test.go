@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -121,7 +122,7 @@ func TestConclusion_RewordedEarlierGetsNoWarning(t *testing.T) {
 
 	for _, section := range paper.MinutesSections(m) {
 		for _, e := range section.Entries {
-			if e.Warning != paper.NoWarning {
+			if e.Warning != minutes.NoWarning {
 				t.Errorf("%s has the warning %v", e.Key, e.Warning)
 			}
 		}

@@ -10,6 +10,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -94,10 +96,10 @@ func TestTidy_KeepsIndentsOfSpeeches(t *testing.T) {
 	s := story.Open(t, slices.Concat(conferenceDuring(meeting.Discussion, "Thảo luận"),
 		speechWithNote("s1", "Ông Lê Mẫu", "Có hai đề nghị:\n- mua thêm máy in;\n- sửa lại kho."),
 		speechWithNote("s2", "Bà Vũ Thử", "nhất trí với báo cáo")))
-	bullets := func() (items []paper.Item) {
+	bullets := func() (items []document.Item) {
 		for _, b := range paper.Minutes(s.M()).Body {
-			if item, ok := b.(paper.Item); ok {
-				items = append(items, paper.Item{Marker: item.Marker, Level: item.Level})
+			if item, ok := b.(document.Item); ok {
+				items = append(items, document.Item{Marker: item.Marker, Level: item.Level})
 			}
 		}
 		return items
@@ -148,7 +150,7 @@ func TestHonorifics_ReachSpeechesThatWereTidiedEarlier(t *testing.T) {
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: meeting.Comrades}})
 	s.Restart()
-	warned := paper.EntriesWithWarnings(paper.MinutesSections(s.M()))
+	warned := minutes.EntriesWithWarnings(paper.MinutesSections(s.M()))
 	s.Assert(warned == nil, "there are warnings: %v", warned)
 	s.Press(tidy...).WantMinutes("Đồng chí Vũ Thị Thử phát biểu: Nói thêm.")
 }

@@ -10,9 +10,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/ledger/revise"
-	"thuky/tui/internal/screen/minutes"
+	minutesscreen "thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -193,11 +194,12 @@ func hasNote(d paper.Document) bool { return notePattern.MatchString(storytest.P
 func TestSignedMinutes_AreExportedAloneWithoutComparison(t *testing.T) {
 	t.Parallel()
 	h := withPaymentCarried(t, lang.English)
-	_, passage := paper.FindEntry(paper.MinutesSections(h.M), meeting.VoteKey("pay"))
+	_, passage := minutes.FindEntry(paper.MinutesSections(h.M), meeting.VoteKey("pay"))
 	own := meeting.EntryWording{Lines: []string{"The payment was refused."}, Was: passage.GeneratedLines}
 	h.Record(meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: passage.Key, EntryWording: own}}})
 	isCompared := func(documents []string, formats ...string) bool {
-		return minutes.EditedResults(lang.English, h.M, minutes.DocumentsToCompare(h.M, documents, formats)) != nil
+		return minutesscreen.EditedResults(lang.English, h.M,
+			minutesscreen.DocumentsToCompare(h.M, documents, formats)) != nil
 	}
 	alone := []string{"minutes"}
 

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -41,7 +42,7 @@ func TestChecklist_AsksForHeadWhoSignsProposal(t *testing.T) {
 	storytest.CreateMeeting(s, "Khối thi đua Mây", "Vụ Một", "Vụ Hai")
 	storytest.OpenChecklistRow(s, text.PrepareHead).Press("esc").WantText(text.PrepareNoHead)
 	s.Press("enter", "Lê Văn Na", "ctrl+s").WantRow(text.PrepareHead[lang.Vietnamese], "✓", "Lê Văn Na")
-	signer := paper.ProposalSignature(storytest.LastMeeting(s))
+	signer := awards.ProposalSignature(storytest.LastMeeting(s))
 	s.Assert(signer.Name == "Lê Văn Na", "the proposal is signed by %+v", signer)
 }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/story"
 )
 
@@ -17,5 +17,5 @@ func TestHouseStyle_ChangesThePreview(t *testing.T) {
 	want := meeting.HouseStyle{Address: meeting.Comrades, Masthead: meeting.PartyMasthead}.
 		WithSigners("minutes", meeting.AllMembersSign)
 	s.Assert(s.M().HouseStyle.Equal(want), "the house style is %+v", s.M().HouseStyle)
-	s.WantMinutes(paper.PartyName, "Bến Mây, ngày", "NGƯỜI GHI BIÊN BẢN", "VĂN PHÒNG BỘ")
+	s.WantMinutes(document.PartyName, "Bến Mây, ngày", "NGƯỜI GHI BIÊN BẢN", "VĂN PHÒNG BỘ")
 }

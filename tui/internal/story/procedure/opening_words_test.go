@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -86,7 +87,7 @@ func TestCallToOrder_PrintsOnceAfterAnyTwoEdits(t *testing.T) {
 		}}),
 		"arrange the head": func(h *storytest.Sitting) {
 			sections := paper.MinutesSections(h.M)
-			h.Record(paper.AppendText(sections, meeting.HeadSection, meeting.TypedTextKey("head"), "Online."))
+			h.Record(minutes.AppendText(sections, meeting.HeadSection, meeting.TypedTextKey("head"), "Online."))
 		},
 	}
 

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -165,7 +166,7 @@ func TestRunSheet_FollowsNoGuessedRow(t *testing.T) {
 	s.Assert(s.M().ItemHas(s.M().Items[1], meeting.Tellers), "the rows are %v", s.M().Plan())
 	for _, m := range []*meeting.Meeting{s.M(), closeAndSchedule(s)} {
 		d := paper.RunSheet(m)[0]
-		script := export.Text(d) + fmt.Sprint(d.Body[len(d.Body)-1].(paper.Table).Data)
+		script := export.Text(d) + fmt.Sprint(d.Body[len(d.Body)-1].(document.Table).Data)
 		s.Assert(strings.Contains(script, "Sau đây là phần “Bầu Tổ kiểm phiếu”."), "the script is %s", script)
 		for _, words := range []string{"giơ tay", "Đề nghị", "Mời Tổ", "lên ký"} {
 			s.Assert(!strings.Contains(script, words), "the script has %q: %s", words, script)

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -111,7 +112,7 @@ func TestTidying_LeavesAnnexedReportAlone(t *testing.T) {
 	s.Show(ui.AgendaScreen).Press("space", "đã nghe báo cáo", "enter", "ctrl+o", "report.md", "enter", "esc")
 	s.Assert(strings.Contains(s.ItemText(1), "các đơn vị đã xong"), "the report is not included")
 
-	proposals := paper.ProposeTidying(s.M(), paper.MinutesSections(s.M()))
+	proposals := minutes.ProposeTidying(s.M(), paper.MinutesSections(s.M()))
 	s.Assert(len(proposals) == 1 && proposals[0].After[0] == "Đã nghe báo cáo.", "tidying proposes %q", proposals)
 }
 

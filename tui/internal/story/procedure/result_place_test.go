@@ -10,6 +10,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -215,7 +217,7 @@ func voteAndMoveAtRandom(h *storytest.Sitting, random *rand.Rand) {
 			h.Write(item, "Abc.")
 		case 1:
 			key := meeting.VoteKey(h.M.Rounds[random.IntN(len(h.M.Rounds))].ID)
-			if section, _ := paper.FindEntry(paper.MinutesSections(h.M), key); section.ID != h.Section(item) {
+			if section, _ := minutes.FindEntry(paper.MinutesSections(h.M), key); section.ID != h.Section(item) {
 				h.Move(key, item)
 			}
 		case 2:
@@ -233,7 +235,7 @@ func headingsAbove(m *meeting.Meeting, key meeting.EntryKey) (headings []string)
 	for _, s := range paper.MinutesSections(m) {
 		for _, e := range s.Entries {
 			for _, block := range e.Printed {
-				if heading, ok := block.(paper.Heading); ok {
+				if heading, ok := block.(document.Heading); ok {
 					last = strings.ReplaceAll(heading.Text, "\u00a0", " ")
 				}
 			}

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -112,12 +113,12 @@ func TestMinutes_OmitEmptyFixedSections(t *testing.T) {
 			m := story.Open(t, append(smallMeeting(k), meeting.Closed{Draft: true})).M()
 			body := paper.Minutes(m).Body
 			for i, block := range body {
-				heading, isHeading := block.(paper.Heading)
+				heading, isHeading := block.(document.Heading)
 				isItem := func(it *meeting.Item) bool { return strings.Contains(heading.Text, it.Name) }
 				if !isHeading || slices.ContainsFunc(m.Items, isItem) {
 					continue
 				}
-				next, nextIsHeading := body[min(i+1, len(body)-1)].(paper.Heading)
+				next, nextIsHeading := body[min(i+1, len(body)-1)].(document.Heading)
 				if nextIsHeading && next.Level <= heading.Level {
 					t.Errorf("%s: nothing is under %q", k.Key, heading.Text)
 				}

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -114,7 +115,7 @@ func TestWriteUp_SaysNothingOfSeatsLeftByStatedResult(t *testing.T) {
 		if writtenUp {
 			open = openWriteUp
 		}
-		_, e := paper.FindEntry(paper.MinutesSections(open(t, bodies).M()), meeting.VoteKey("r"))
+		_, e := minutes.FindEntry(paper.MinutesSections(open(t, bodies).M()), meeting.VoteKey("r"))
 		if got := fmt.Sprint(e.Generated); strings.Contains(got, "01 chỉ tiêu") == writtenUp {
 			t.Errorf("written up: %t; the minutes say %s", writtenUp, got)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -140,7 +141,7 @@ func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	closed := append(beforeAddress(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
 	s := story.Open(t, closed).Press("f4", "down", "enter", direction, "f4", "ctrl+y")
 	m := s.M()
-	s.Assert(len(m.Directives) == 1 && paper.Directions(m) == nil, "the slide has %v", paper.Directions(m))
+	s.Assert(len(m.Directives) == 1 && minutes.Directions(m) == nil, "the slide has %v", minutes.Directions(m))
 	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {
 		s.Assert(!strings.Contains(storytest.MarkdownText(t, d), direction), "%s has the direction", d.File)
 	}

@@ -133,7 +133,7 @@ func (s *session) checkAttributions() {
 	}
 }
 
-func (s *session) checkPassage(d document, passage, abbreviated string) {
+func (s *session) checkPassage(d parsedDocument, passage, abbreviated string) {
 	for _, a := range attributions {
 		for _, groups := range a.wording.findAll(s.plan.lang, abbreviated) {
 			s.cover(a.name + " in " + s.plan.lang.String())
@@ -163,7 +163,7 @@ func (s *session) checkOrderOfActs() {
 
 // checkOrderOfTexts checks that d reports the motions in the order in which they
 // were put, and has every motion and note under its own agenda item.
-func (s *session) checkOrderOfTexts(d document) {
+func (s *session) checkOrderOfTexts(d parsedDocument) {
 	var motions []string
 	for _, v := range s.votes {
 		if word := markerPattern.FindString(v.subject); word != "" && !s.isConfidential(v) && !v.void {
@@ -194,7 +194,7 @@ var nominationWording = newWording(`^Danh sách giới thiệu để ([^:]*): (@
 
 // checkNominationLists checks that the first list of nominees for an election has
 // only those from before its first round, in the order of their nominations.
-func (s *session) checkNominationLists(d document) {
+func (s *session) checkNominationLists(d parsedDocument) {
 	listed := map[*election]bool{}
 	for passage := range strings.Lines(s.abbreviate(d.text)) {
 		for _, groups := range nominationWording.findAll(s.plan.lang, passage) {
@@ -217,7 +217,7 @@ func (s *session) checkNominationLists(d document) {
 // carried and the final winners of each election, and no others.
 func (s *session) checkConclusions() {
 	var passages []string
-	for _, d := range filter(s.documents, func(d document) bool { return d.kind == "conclusions" }) {
+	for _, d := range filter(s.documents, func(d parsedDocument) bool { return d.kind == "conclusions" }) {
 		passages = append(passages, strings.Split(d.text, "\n")...)
 	}
 	for _, v := range filter(s.votes, func(v *vote) bool { return !v.void && !s.isConfidential(v) }) {

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/text"
 )
 
@@ -342,7 +342,7 @@ func (s *session) checkPrintedFigures() {
 }
 
 // checkTable checks the figures in each row of t, by the titles of its columns.
-func (s *session) checkTable(d document, t paper.Table, among []*vote) {
+func (s *session) checkTable(d parsedDocument, t document.Table, among []*vote) {
 	for _, row := range t.Rows {
 		var claims []claim
 		for column, cell := range row {
@@ -378,7 +378,7 @@ func (s *session) columnSum(rows [][]string, column int) (total float64) {
 }
 
 // checkTotalRow checks that a last row for totals has the sums of the others.
-func (s *session) checkTotalRow(d document, t paper.Table) {
+func (s *session) checkTotalRow(d parsedDocument, t document.Table) {
 	last := len(t.Rows) - 1
 	if last < 0 || !slices.Contains(t.Rows[last], lang.Text{"Tổng cộng", "Total"}[s.plan.lang]) {
 		return
@@ -396,10 +396,10 @@ var attendingWording = newWording(`Tham dự: (#)/.*?: (#) trên`, `Attending: (
 // checkRegistrationSummary checks that the members and votes below the
 // registration list are those of whole groups of rows. A group is the rows that
 // say the same about attendance, apart from names and times.
-func (s *session) checkRegistrationSummary(d document) {
+func (s *session) checkRegistrationSummary(d parsedDocument) {
 	t, groups := d.tables()[0], map[string][2]int{}
 	title := lang.Text{"Dự họp", "Attendance"}[s.plan.lang]
-	column := slices.IndexFunc(t.Columns, func(c paper.Column) bool { return c.Title == title })
+	column := slices.IndexFunc(t.Columns, func(c document.Column) bool { return c.Title == title })
 	for i, m := range s.members {
 		key := detailPattern.ReplaceAllString(s.abbreviate(t.Rows[i][column]), "")
 		groups[key] = [2]int{groups[key][0] + 1, groups[key][1] + m.votes}

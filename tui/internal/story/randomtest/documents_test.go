@@ -7,10 +7,11 @@ import (
 
 	"thuky/data/export"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // A document is one file that the closed meeting exports.
-type document struct {
+type parsedDocument struct {
 	kind   string
 	public bool
 	text   string
@@ -21,7 +22,7 @@ type document struct {
 func (s *session) writeDocuments() {
 	for _, kind := range paper.Kinds() {
 		for _, built := range kind.Build(s.record) {
-			d := document{kind.Name, kind.Name != paper.ConfidentialKind, plainText(built), built}
+			d := parsedDocument{kind.Name, kind.Name != paper.ConfidentialKind, plainText(built), built}
 			s.documents = append(s.documents, d)
 			if *onlySeed != 0 && *meetingCount == 0 {
 				s.T.Logf("%s:\n%s", d.kind, d.text)
@@ -31,7 +32,7 @@ func (s *session) writeDocuments() {
 	var data bytes.Buffer
 	err := export.JSON(&data, s.record)
 	s.require(err == nil, rightResults, "the JSON export fails: %v", err)
-	s.documents = append(s.documents, document{kind: "JSON", public: true, text: data.String()})
+	s.documents = append(s.documents, parsedDocument{kind: "JSON", public: true, text: data.String()})
 }
 
 // plainText returns the text of d, with ordinary spaces and a final line break.
@@ -41,10 +42,10 @@ func plainText(d paper.Document) string {
 
 // isAboutOneVote reports whether d is a tellers' report or a record of ballot
 // papers.
-func (d document) isAboutOneVote() bool { return d.kind == "count" || d.kind == "log" }
+func (d parsedDocument) isAboutOneVote() bool { return d.kind == "count" || d.kind == "log" }
 
 // prose returns the lines of d that are not table rows. It returns "" for the JSON.
-func (d document) prose() string {
+func (d parsedDocument) prose() string {
 	if d.kind == "JSON" {
 		return ""
 	}
@@ -54,13 +55,13 @@ func (d document) prose() string {
 }
 
 // tables returns the tables of d and its annexes.
-func (d document) tables() (tables []paper.Table) {
+func (d parsedDocument) tables() (tables []document.Table) {
 	blocks := slices.Clone(d.Body)
 	for _, annex := range d.Annexes {
 		blocks = append(blocks, annex.Body...)
 	}
 	for _, b := range blocks {
-		if t, ok := b.(paper.Table); ok {
+		if t, ok := b.(document.Table); ok {
 			tables = append(tables, t)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -231,7 +232,7 @@ func (s *session) shiftLine(l *pageLine) {
 
 // itemWith returns the index of the item under which the record has l, or -1.
 func (s *session) itemWith(l *pageLine) int {
-	hasLine := func(e paper.Entry) bool { return slices.Contains(e.Lines, s.textOf(l)) }
+	hasLine := func(e minutes.Entry) bool { return slices.Contains(e.Lines, s.textOf(l)) }
 	for _, section := range paper.MinutesSections(s.record) {
 		if section.Item != nil && slices.ContainsFunc(section.Entries, hasLine) {
 			return slices.Index(s.record.Items, s.record.Item(section.Item.ID))

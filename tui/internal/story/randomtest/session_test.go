@@ -30,7 +30,7 @@ type session struct {
 	covered *sync.Map // the names of the table rows that any meeting has used
 
 	record    *meeting.Meeting // the saved events, replayed
-	documents []document       // written once the meeting has closed
+	documents []parsedDocument // written once the meeting has closed
 	trail     []string         // all inputs so far
 	runs      [][]input        // the inputs before each start of the program
 	reported  map[string]bool  // the formats of the violations so far

@@ -19,6 +19,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -39,8 +41,8 @@ func WantEntries(s *story.Story, section meeting.SectionID, want ...string) {
 		for _, e := range in.Entries {
 			kind, _, _ := strings.Cut(string(e.Key), "/")
 			switch {
-			case in.ID != section || e.Kind == paper.HeadingEntry || kind == "times":
-			case e.Kind == paper.TextEntry:
+			case in.ID != section || e.Kind == minutes.HeadingEntry || kind == "times":
+			case e.Kind == minutes.TextEntry:
 				got = append(got, e.Lines...)
 			default:
 				got = append(got, "["+kind+"]")
@@ -142,7 +144,7 @@ func CheckMinutesByLanguage(t *testing.T, steps func(*story.Story), want map[mee
 // item with the given number.
 func WantPrintedUnder(s *story.Story, key meeting.EntryKey, item int) {
 	s.T.Helper()
-	section, entry := paper.FindEntry(paper.MinutesSections(s.M()), key)
+	section, entry := minutes.FindEntry(paper.MinutesSections(s.M()), key)
 	s.Assert(entry != nil && entry.Printed != nil, "the minutes do not print %s", key)
 	s.Assert(section.ID.AgendaItemID() == story.ItemID(item), "%s is in the section %s", key, section.ID)
 }
@@ -163,7 +165,7 @@ func WantOnceInDocument(t *testing.T, documents []paper.Document, texts ...strin
 		t.Fatalf("got %d documents, want 1", len(documents))
 	}
 	body := documents[0].Body
-	if sheet, ok := body[0].(paper.Sheet); ok {
+	if sheet, ok := body[0].(document.Sheet); ok {
 		body = sheet.Paper
 	}
 	content := fmt.Sprint(body)

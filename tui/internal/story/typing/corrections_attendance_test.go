@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -45,7 +46,7 @@ func (r roundTrip) wantOneAttendance(apologies string) {
 	r.T.Helper()
 	printed := export.Text(paper.Minutes(r.M()))
 	r.Assert(strings.Count(printed, "Apologies") == 1 && strings.Contains(printed, apologies), "%s", printed)
-	r.Assert(paper.EntriesWithWarnings(paper.MinutesSections(r.M())) == nil, "there is a warning")
+	r.Assert(minutes.EntriesWithWarnings(paper.MinutesSections(r.M())) == nil, "there is a warning")
 }
 
 func TestDialog_AppliesAttendanceThatTheRecordFollows(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
@@ -81,7 +82,7 @@ func TestEditedResults_IgnoreOnlyCaseAndPunctuation(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, vietnameseCase)
 	c.record(meeting.EditToListDecisions())
-	for _, key := range []meeting.EntryKey{"vote/m", meeting.DecisionsListingKey} {
+	for _, key := range []meeting.EntryKey{"vote/m", entrykey.DecisionsListing} {
 		e := meeting.EntryEdit{Key: key}
 		e.Was = entryOf(c.M(), key).GeneratedLines
 		for with, differs := range map[string]bool{"500, TRIỆU": false, "500 triều": true, "5,00 triệu": true} {

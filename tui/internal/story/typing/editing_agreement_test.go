@@ -11,8 +11,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/seeded"
-	"thuky/tui/internal/screen/minutes"
+	minutesscreen "thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -28,7 +29,8 @@ func TestEditedMotion_ReachesListOfDecisionsWithoutItsNote(t *testing.T) {
 	c.retype("500", "650")
 	c.edit("corrected after the vote").Press("ctrl+a", "delete", "esc")
 	wantPrinted(t, c.Story, 0, "corrected after the vote", "500", recordNowSays[lang.English])
-	c.Assert(minutes.EditedResults(c.lang, c.M(), minutes.AllDocuments()) == nil, "the documents seem to differ")
+	c.Assert(minutesscreen.EditedResults(c.lang, c.M(), minutesscreen.AllDocuments()) == nil,
+		"the documents seem to differ")
 
 	c.record(meeting.Closed{Draft: true})
 	c.Press("esc", "f8").Want("Declared: That 500", "In the minutes: That 650")
@@ -45,7 +47,7 @@ func TestEditedMotion_KeepsOtherChangesAsRewording(t *testing.T) {
 
 	e := entryOf(c.M(), "vote/m")
 	c.Assert(strings.Contains(c.M().Round("m").Subject, "505") && e.IsEditedResult(), "the passage is %q", e.Lines)
-	c.Assert(e.Warning == paper.NoWarning, "the passage has the warning %d", e.Warning)
+	c.Assert(e.Warning == minutes.NoWarning, "the passage has the warning %d", e.Warning)
 	wantPrinted(t, c.Story, 1, "505 pounds")
 	storytest.WantDocument(t, paper.UnabridgedMinutes(c.M()), "corrected after the vote")
 	c.Press("ctrl+z")

@@ -17,6 +17,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -121,7 +122,7 @@ func TestTownshipBoard_TakesSixEditsInFewKeys(t *testing.T) {
 	wantPrinted(t, k.s, 0, "called to order at 6:29", "will be held on", "adjourned at 6:32", "To accept", "She asked")
 	wantPrinted(t, k.s, 1, "Clerk: Lena Brook.", "| Clerk<br>", "The clerk's report was accepted", "The clerk asked")
 	wantInNoDocument(t, k.s.M(), "secretary")
-	k.s.Assert(paper.EntriesWithWarnings(paper.MinutesSections(k.s.M())) == nil, "a passage seems outdated")
+	k.s.Assert(minutes.EntriesWithWarnings(paper.MinutesSections(k.s.M())) == nil, "a passage seems outdated")
 }
 
 func TestTownshipBoard_NextMeetingNeedsNoStandardEdit(t *testing.T) {
@@ -212,7 +213,7 @@ func TestPartyCongress_TakesItsEditsInEveryDocument(t *testing.T) {
 	wantPrinted(t, k.s, 1, "| THƯ KÝ | T/M ĐOÀN CHỦ TỊCH |", "\nĐoàn chủ tịch tiếp thu",
 		"b) Bầu Phó Bí thư chi bộ\n\nĐoàn chủ tịch giới thiệu đ/c Lê Văn Thử",
 		"2. Bầu Đoàn chủ tịch, Thư ký đại hội\n\nChi ủy giới thiệu")
-	for _, e := range paper.EntriesWithWarnings(paper.MinutesSections(m)) {
+	for _, e := range minutes.EntriesWithWarnings(paper.MinutesSections(m)) {
 		t.Errorf("warning %d on %+v, which is now %q", e.Warning, m.Wording(e.Key), e.GeneratedLines)
 	}
 	k.s.Assert(everyDocument(t, m)["bien-ban-hoi-nghi"] != "", "a term has changed the name of a file")

@@ -12,9 +12,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/seeded"
 	"thuky/tui"
-	"thuky/tui/internal/screen/minutes"
+	minutesscreen "thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -93,8 +94,8 @@ func (c editingCase) with(bodies ...meeting.Body) *meeting.Meeting {
 	return m
 }
 
-func entryOf(m *meeting.Meeting, key meeting.EntryKey) paper.Entry {
-	_, e := paper.FindEntry(paper.MinutesSections(m), key)
+func entryOf(m *meeting.Meeting, key meeting.EntryKey) minutes.Entry {
+	_, e := minutes.FindEntry(paper.MinutesSections(m), key)
 	return ui.OrZero(e)
 }
 
@@ -148,17 +149,18 @@ func TestEditedResults_NameEveryDocumentThatReportsTheVote(t *testing.T) {
 		}
 		if c.isConfidential && vote == "m" {
 			home = paper.ConfidentialKind
-			c.Assert(minutes.EditedResults(c.lang, edited, []string{"minutes"}) == nil, "a secret is compared")
+			c.Assert(minutesscreen.EditedResults(c.lang, edited, []string{"minutes"}) == nil, "a secret is compared")
 		}
 
-		atHome := fmt.Sprint(minutes.EditedResults(c.lang, edited, []string{home}))
+		atHome := fmt.Sprint(minutesscreen.EditedResults(c.lang, edited, []string{home}))
 		for _, k := range paper.Kinds() {
 			hasOnlyFingerprint := k.Name == "log" && vote == "m"
 			isReport := !paper.SetToPrepare.Has(k.Name) && !hasOnlyFingerprint && len(k.Build(edited)) > 0
 			hasSameBody := func(a, b paper.Document) bool { return reflect.DeepEqual(a.Body, b.Body) }
 			if isReport && !slices.EqualFunc(k.Build(m), k.Build(voided), hasSameBody) {
 				c.Assert(strings.Contains(atHome, paper.Title(k.Name)[c.lang]), "%s is not in %s", k.Name, atHome)
-				c.Assert(minutes.EditedResults(c.lang, edited, []string{k.Name}) != nil, "%s exports unseen", k.Name)
+				c.Assert(minutesscreen.EditedResults(c.lang, edited, []string{k.Name}) != nil, "%s exports unseen",
+					k.Name)
 			}
 		}
 	})
@@ -213,7 +215,8 @@ func TestEditOutsideMotion_LeavesItUnchanged(t *testing.T) {
 
 		m := c.M()
 		c.Assert(m.Round("m").Subject == roofMotion[c.lang], "the motion is %q", m.Round("m").Subject)
-		c.Assert(minutes.EditedResults(c.lang, m, minutes.AllDocuments()) != nil, "the edit is not compared")
+		c.Assert(minutesscreen.EditedResults(c.lang, m, minutesscreen.AllDocuments()) != nil,
+			"the edit is not compared")
 	})
 }
 

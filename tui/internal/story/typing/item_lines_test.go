@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -48,10 +49,10 @@ func textUnderItem(m *meeting.Meeting, item int) string {
 	return storytest.TextUnder(m, paper.Minutes(m), item)
 }
 
-func wantEntryWarnings(t *testing.T, m *meeting.Meeting, want ...paper.Warning) {
+func wantEntryWarnings(t *testing.T, m *meeting.Meeting, want ...minutes.Warning) {
 	t.Helper()
-	var got []paper.Warning
-	for _, e := range paper.EntriesWithWarnings(paper.MinutesSections(m)) {
+	var got []minutes.Warning
+	for _, e := range minutes.EntriesWithWarnings(paper.MinutesSections(m)) {
 		got = append(got, e.Warning)
 	}
 	if !slices.Equal(got, want) {
@@ -95,7 +96,7 @@ func TestItemLine_WarnsOnceRecordDiffers(t *testing.T) {
 
 	storytest.WantText(t, textUnderItem(m, 2), lines...)
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "7 April 2021")
-	wantEntryWarnings(t, m, paper.AttendanceRepeated, paper.RecordChanged)
+	wantEntryWarnings(t, m, minutes.AttendanceRepeated, minutes.RecordChanged)
 }
 
 func TestItemLine_UnlistedNameAddsNoMember(t *testing.T) {

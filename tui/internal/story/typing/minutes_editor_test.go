@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
@@ -186,7 +187,7 @@ func TestEditor_SaysWhyEntryCannotChange(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2)).Show(ui.MinutesScreen)
 	s.Press("ctrl+f", "Địa điểm", "esc", "ctrl+a", "delete", "down", "up", "right", "backspace")
 	s.WantError(text.ErrEntryOmitted)
-	_, vote := paper.FindEntry(paper.MinutesSections(s.M()), meeting.VoteKey(s.M().Rounds[0].ID))
+	_, vote := minutes.FindEntry(paper.MinutesSections(s.M()), meeting.VoteKey(s.M().Rounds[0].ID))
 	s.Press("ctrl+f", story.Truncate(vote.GeneratedLines[1], 20), "esc")
 	for _, keys := range [][]string{{"backspace"}, {"tab"}, {"ctrl+a", "delete"}, {"ctrl+a", "ctrl+x"}} {
 		s.WantNoEvents(func() { s.Press(keys...).WantError(text.ErrEntryLocked) })
@@ -201,12 +202,12 @@ func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 	s.Press("up")
 	s.Press("ctrl+a", "Thông qua với 37 phiếu").Want("Theo hồ sơ:")
 	s.Press("esc")
-	summary := text.WarningSummaries[paper.FiguresDiffer].In(lang.Vietnamese, "2. Báo cáo tổng kết")
+	summary := text.WarningSummaries[minutes.FiguresDiffer].In(lang.Vietnamese, "2. Báo cáo tổng kết")
 	s.Press("f8").Want(summary)
 	s.Press("esc", "f7", "kiem tra", "enter")
-	s.Want(story.Truncate(text.EntryWarnings[paper.FiguresDiffer][lang.Vietnamese], 30))
+	s.Want(story.Truncate(text.EntryWarnings[minutes.FiguresDiffer][lang.Vietnamese], 30))
 	chooseInEntryMenu(s, text.EntryKeepMine)
-	s.Assert(len(paper.EntriesWithWarnings(paper.MinutesSections(s.M()))) == 0, "the warning stays")
+	s.Assert(len(minutes.EntriesWithWarnings(paper.MinutesSections(s.M()))) == 0, "the warning stays")
 	s.Press("esc")
 	s.WantMinutes("Thông qua với 37 phiếu")
 	s.Assert(s.M().Rounds[0].Verdict.Names[0].Agree == 4, "the record has changed")

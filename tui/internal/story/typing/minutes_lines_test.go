@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -297,7 +298,7 @@ func TestFormFacts_AreCorrectedOnPage(t *testing.T) {
 			before := storytest.PrintedMinutes(s)
 			s.Press(c.keys...).Press("esc")
 			wantFacts(s, c.facts...)
-			warned := paper.EntriesWithWarnings(paper.MinutesSections(s.M()))
+			warned := minutes.EntriesWithWarnings(paper.MinutesSections(s.M()))
 			s.Assert(warned == nil && storytest.PrintedMinutes(s) != before,
 				"warnings %v in\n%s", warned, storytest.PrintedMinutes(s))
 			for s.Press("ctrl+z"); strings.Contains(s.NextStepLine(), text.UndoTyping.Label.In(lang.Vietnamese)); {
@@ -433,7 +434,7 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 					continue
 				}
 				facts++
-				stated := e.Kind != paper.TextEntry || strings.Contains(strings.Join(e.Lines, "\n"), e.Reports.Text)
+				stated := e.Kind != minutes.TextEntry || strings.Contains(strings.Join(e.Lines, "\n"), e.Reports.Text)
 				s.Assert(stated, "seed %d: %q states %q after %q", seed, e.Lines, e.Reports.Text, pressed)
 			}
 		}

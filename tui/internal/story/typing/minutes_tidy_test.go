@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -88,9 +89,9 @@ func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
 			s.Press("enter")
 			s.Assert(strings.Contains(s.ItemText(1), "\nTồn tại:\n- Phong"), "no lead-in in %q", s.ItemText(1))
 			entries := paper.MinutesSections(s.M())
-			left := paper.ProposeTidying(s.M(), entries)
+			left := minutes.ProposeTidying(s.M(), entries)
 			s.Assert(left == nil, "this is left to tidy: %q", left)
-			s.Assert(paper.EntriesWithWarnings(entries) == nil, "tidying caused a warning")
+			s.Assert(minutes.EntriesWithWarnings(entries) == nil, "tidying caused a warning")
 
 			s.Press("ctrl+z", "ctrl+z", "esc")
 			s.Assert(minutesWords(s) == before, "after undo:\n%s\nwant:\n%s", minutesWords(s), before)
@@ -185,7 +186,7 @@ func TestTidy_LeavesHeadingsThatContinueEarlierLetters(t *testing.T) {
 	h := (&storytest.Sitting{T: t, M: m}).Write(1, "A. Ưu điểm").Write(1, "Làm tốt.")
 	h.Write(2, "B. Kiến nghị").Write(2, "Cấp thêm kinh phí")
 
-	proposals := paper.ProposeTidying(h.M, paper.MinutesSections(h.M))
+	proposals := minutes.ProposeTidying(h.M, paper.MinutesSections(h.M))
 	if len(proposals) != 1 || proposals[0].After[0] != "Cấp thêm kinh phí." {
 		t.Errorf("the proposals are %v", proposals)
 	}

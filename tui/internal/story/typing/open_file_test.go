@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -122,7 +123,7 @@ func TestMenu_ListsOneCommandForFiles(t *testing.T) {
 	for _, bodies := range [][]meeting.Body{nil, story.Committee(5)[:1]} {
 		listed := story.CommandNames(story.OpenIn(t, lang.English, bodies).App.Controls().Menu())
 		for _, name := range []*text.Command{text.OpenFileName, text.RosterMembers, text.IncludeFile} {
-			label := text.Capitalise(name.Label[lang.English])
+			label := capital.First(name.Label[lang.English])
 			if got := slices.Contains(listed, label); got != (name == text.OpenFileName) {
 				t.Errorf("%q is listed: %v", label, got)
 			}

@@ -13,6 +13,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -85,7 +87,7 @@ func TestPage_PrintsWholeMinutesAsTyped(t *testing.T) {
 			s.Assert(slices.Equal(words(printed), words(string(content))), "printed:\n%s", printed)
 			s.Assert(m.Info.Title == c.title && startOf(s) == c.start, "%q starts at %s", m.Info.Title, startOf(s))
 			s.Assert(strings.HasPrefix(head, m.Info.Cluster+"\n"), "the organisation is %q", m.Info.Cluster)
-			s.Assert(paper.EntriesWithWarnings(paper.MinutesSections(m)) == nil, "a passage has a warning")
+			s.Assert(minutes.EntriesWithWarnings(paper.MinutesSections(m)) == nil, "a passage has a warning")
 		})
 	}
 }
@@ -255,9 +257,9 @@ func TestPage_OffersStateMastheadAtClose(t *testing.T) {
 	s.Want("18/12/2020")
 	storytest.Choose(s, "Thể thức", "Nhà nước")
 	s.Press("ctrl+s", "ctrl+n", "ctrl+home").Want("Sở Mây Trắng")
-	wantPrinted(t, s, 1, paper.StateName)
+	wantPrinted(t, s, 1, document.StateName)
 	s.Press("up", "up", "up", "up", "ctrl+a", "delete", "ctrl+end").WantNot("Sở Mây Trắng")
-	wantPrinted(t, s, 0, paper.StateName)
+	wantPrinted(t, s, 0, document.StateName)
 }
 
 func TestFixture_IsTypedOverOrDeletedInFormalMeeting(t *testing.T) {

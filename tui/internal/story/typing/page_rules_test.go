@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -85,7 +86,7 @@ func TestCut_MovesVoteWithItsText(t *testing.T) {
 		hasMoved := strings.Contains(printed, "It is green.\nThe grass is long.")
 		s.Assert(hasMoved && strings.Count(printed, "buy a mower") == 1, "%s", printed)
 		m := storytest.LastMeeting(s)
-		section, vote := paper.FindEntry(paper.MinutesSections(m), meeting.VoteKey(m.Rounds[0].ID))
+		section, vote := minutes.FindEntry(paper.MinutesSections(m), meeting.VoteKey(m.Rounds[0].ID))
 		s.Assert(section.Item.Name == "Lawn" && !vote.Omit, "the vote is under %q", section.Item.Name)
 		s.Assert(vote.IsEditedResult() == (reword != nil), "the vote has the words %q", vote.Lines)
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -57,12 +58,12 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 	t.Parallel()
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		s := story.OpenIn(t, l, nil)
-		storytest.ClickText(s, text.Capitalise(text.HomePage.Label[l]))
+		storytest.ClickText(s, capital.First(text.HomePage.Label[l]))
 		s.Assert(len(s.MeetingIDs()) == 1, "the click opened no page")
 		wantPageText(s.Press("Hello"), "Hello")
 
 		s = story.OpenIn(t, l, nil)
-		storytest.ClickText(s, text.Capitalise(text.OpenFileName.Label[l]))
+		storytest.ClickText(s, capital.First(text.OpenFileName.Label[l]))
 		s.Want(text.OpenFilePick[l])
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/story/storytest"
 )
 
@@ -38,11 +39,11 @@ func capitalisedParts(d paper.Document) string {
 	}
 	for _, block := range d.Body {
 		switch block := block.(type) {
-		case paper.Heading:
+		case document.Heading:
 			parts += fmt.Sprintln(block.Text)
-		case paper.Sheet: // ballot papers, each with a letterhead and a title
+		case document.Sheet: // ballot papers, each with a letterhead and a title
 			parts += fmt.Sprintln(block)
-		case paper.Paragraph:
+		case document.Paragraph:
 			if block.Center && strings.HasPrefix(d.File, "trich-bien-ban") {
 				parts += fmt.Sprintln(block)
 			}

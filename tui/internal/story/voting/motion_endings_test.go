@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -53,7 +54,7 @@ func wantInForce(s *story.Story, want ...string) {
 	var got []string
 	for _, d := range s.M().Decisions {
 		if d.Struck == "" {
-			got = append(got, paper.DecisionText(s.M(), d))
+			got = append(got, votes.DecisionText(s.M(), d))
 		}
 	}
 	s.Assert(fmt.Sprint(got) == fmt.Sprint(want), "the decisions in force are %q, want %q", got, want)

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -26,7 +27,8 @@ func TestDetails_OrganisationMayBeEmpty(t *testing.T) {
 	s.Fill(story.Keep, "")
 	d := paper.Minutes(s.M())
 	hasOnlyTimeAndPlace := len(d.Subject) == 2 && d.Subject[1] == "Place: Hội trường"
-	s.Assert(d.Letterhead == paper.Letterhead{} && hasOnlyTimeAndPlace, "the top is %+v, %q", d.Letterhead, d.Subject)
+	s.Assert(d.Letterhead == document.Letterhead{} && hasOnlyTimeAndPlace, "the top is %+v, %q", d.Letterhead,
+		d.Subject)
 }
 
 func TestDetails_QuorumMayBeEmpty(t *testing.T) {
@@ -50,7 +52,7 @@ func TestHouseStyle_PlainHeading(t *testing.T) {
 	storytest.Choose(s, "Thể thức", "đơn giản")
 	s.Press("ctrl+s")
 	d := paper.Minutes(s.M())
-	s.Assert(d.Plain && d.Letterhead == paper.Letterhead{} && d.Receivers == nil, "the minutes have %+v, %q",
+	s.Assert(d.Plain && d.Letterhead == document.Letterhead{} && d.Receivers == nil, "the minutes have %+v, %q",
 		d.Letterhead, d.Receivers)
 }
 

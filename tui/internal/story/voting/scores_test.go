@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -257,7 +258,7 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 		s.Declare()
 		return s.Press("enter")
 	}
-	byScore := text.Capitalise(text.Ways[meeting.HigherScore][lang.Vietnamese])
+	byScore := capital.First(text.Ways[meeting.HigherScore][lang.Vietnamese])
 	s := settle(append(story.WithScores(story.Tied(t)), better))
 	s.ChooseRow(byScore)
 	s.Want("● Vụ Tổ chức cán bộ")

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -78,7 +79,7 @@ func TestStated_MotionCarriedAsAmended(t *testing.T) {
 		s.Press("ctrl+s").Declare().WantMinutes("That we buy a kettle. Carried as amended.")
 		wantInJSON(s, `"amended":true`)
 		wantOnSlide(s, "decided", "As amended")
-		decision := paper.DecisionText(s.M(), s.M().Decisions[0])
+		decision := votes.DecisionText(s.M(), s.M().Decisions[0])
 		s.Assert(strings.HasSuffix(decision, "(As amended.)"), "the decision is %q", decision)
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -23,8 +24,8 @@ const motionWithClauses = "That the club\n" +
 func joinParagraphs(d paper.Document) string {
 	joined := "|"
 	for _, b := range d.Body {
-		p, _ := b.(paper.Paragraph)
-		if item, ok := b.(paper.Item); ok {
+		p, _ := b.(document.Paragraph)
+		if item, ok := b.(document.Item); ok {
 			p.Runs = item.Runs
 			if !markup.Marker(item.Marker).IsBullet() && item.Marker != "" {
 				joined += item.Marker + " "

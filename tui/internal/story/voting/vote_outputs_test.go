@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
 	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui"
@@ -113,7 +114,7 @@ func (o *outputTour) finish() {
 	m := o.M()
 	o.Press("f3").Resize(200, 18)
 	o.collect("history", slices.Repeat([]string{"down"}, int(m.Head().Seq))...)
-	o.outputs["summary"] = export.Text(paper.Summary(o.lang, paper.ProposedBy(story.MeetingID, m)))
+	o.outputs["summary"] = export.Text(awards.Summary(o.lang, awards.ProposedBy(story.MeetingID, m)))
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(m) {
 			o.outputs[kind.Name] += export.Text(d)

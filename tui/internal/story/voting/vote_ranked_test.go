@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/awards"
 	"thuky/meeting/tally/ranked"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -223,7 +224,7 @@ func TestRanked_ProposalSaysThatVotesAreFirstChoices(t *testing.T) {
 	s := story.Open(t, append(story.WithRule(useRanks), issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "1", "1", "2", "2", "3 1")
 	s.Declare()
-	row := paper.ProposedBy("id", s.M())[0]
+	row := awards.ProposedBy("id", s.M())[0]
 	s.Assert(strings.Contains(row.Rule, "loại dần") && strings.Contains(row.Remark, "ưu tiên 1"), "the row is %+v", row)
 }
 

@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -96,7 +98,7 @@ func TestTie_ChairWhoHasLeftDoesNotRule(t *testing.T) {
 		s.Officers[0].Person = s.Units[4].Representative
 	}))
 	perform(s.Skip(), "f4 f4 {2} enter {2} enter {0} f4 enter f4")
-	s.ChooseRow(text.Capitalise(text.Ways[meeting.ChairWay][lang.Vietnamese]))
+	s.ChooseRow(capital.First(text.Ways[meeting.ChairWay][lang.Vietnamese]))
 	s.WantText(text.ChairWho)
 	perform(s, "{Lê Thị Mẫu} enter enter")
 	s.WantText(text.SettleSeat, 1)
@@ -173,8 +175,8 @@ func TestLot_WinnerAppearsInResultTable(t *testing.T) {
 	s.WantRow("Vụ Tổ chức cán bộ", "✓")
 	s.WantNot("Bằng phiếu", "=")
 	for _, d := range append(paper.Counts(s.M()), paper.Minutes(s.M())) {
-		s.Assert(slices.ContainsFunc(d.Body, func(b paper.Block) bool {
-			t, ok := b.(paper.Table)
+		s.Assert(slices.ContainsFunc(d.Body, func(b document.Block) bool {
+			t, ok := b.(document.Table)
 			if !ok || len(t.Rows) != 3 {
 				return false
 			}

@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/text"
+	"thuky/meeting/capital"
 	"thuky/tui/internal/widget"
 )
 
@@ -46,7 +46,7 @@ func DrawButtons(f widget.Frame, buttons []Key) (rows []string) {
 // drawButton returns the button b in at most f.W cells.
 func drawButton(f widget.Frame, b Key) string {
 	key := keyLabel(b.Name)
-	label := " " + widget.Truncate(text.Capitalise(f.T(b.Description)), max(1, f.W-len(key)-len("[   ]")))
+	label := " " + widget.Truncate(capital.First(f.T(b.Description)), max(1, f.W-len(key)-len("[   ]")))
 	if b.Name == DefaultKey {
 		return f.Theme.Key.Reverse(true).Render("[ " + key + label + " ]")
 	}
@@ -58,5 +58,5 @@ func keyLabel(name string) string {
 	if letter, ok := strings.CutPrefix(name, "ctrl+"); ok {
 		return "Ctrl+" + strings.ToUpper(letter)
 	}
-	return text.Capitalise(name)
+	return capital.First(name)
 }

@@ -1,0 +1,157 @@
+package minutes
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/entrykey"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/prose"
+)
+
+// This file reports the elections that were postponed, had no candidates or were never held.
+
+// minutesEntriesForVacancies returns a passage for each election or award for which
+// nobody stood, if it is reported under the given agenda item. If item is "", it
+// returns those outside all agenda items.
+func (w *writer) minutesEntriesForVacancies(item meeting.ID) (entries []Entry) {
+	for _, t := range w.M.Titles {
+		v := w.M.Vacancy(t)
+		if v == nil {
+			continue
+		}
+		under := v.Item
+		if w.M.Item(under) == nil {
+			under = ""
+		}
+		if under == item {
+			entries = append(entries, w.newParagraphEntry(meeting.VacancyKey(t.ID), v.At, w.vacancySentence(t)))
+		}
+	}
+	return entries
+}
+
+// vacancySentence returns the sentence that says that nobody stood for t.
+func (w *writer) vacancySentence(t *meeting.Title) string {
+	format := lang.Text{"%s: không có ai ứng cử.", "%s: nobody stood."}
+	switch hadNominees := len(t.Nominees) > 0; {
+	case t.IsChoice():
+		format = lang.Text{"%s: không có phương án nào được đưa ra biểu quyết.", "%s: no option was put to the vote."}
+		if w.M.LastRound(t) != nil {
+			format = lang.Text{"%s: không có phương án nào khác.", "%s: there were no other options."}
+		}
+	case t.Office == meeting.Award && hadNominees:
+		format = lang.Text{"%s: không có đề cử nào khác.", "%s: there were no other nominations."}
+	case t.Office == meeting.Award:
+		format = lang.Text{"%s: không có đề cử nào.", "%s: there were no nominations."}
+	case w.M.LastRound(t) != nil:
+		format = lang.Text{"%s: không có ai khác ứng cử.", "%s: nobody else stood."}
+	}
+	return w.Localise(format, t.OnPaper())
+}
+
+// minutesEntriesForPostponements returns a passage of the minutes for each postponement
+// of elections that is reported under an agenda item. If item is "", it returns those
+// outside all agenda items.
+func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entry) {
+	for _, t := range w.M.Titles {
+		p := t.Postponement
+		if p == nil || w.M.PostponedUnder(p) != item {
+			continue
+		}
+		if !slices.ContainsFunc(entries, func(e Entry) bool { return e.Key == p.Key() }) {
+			entries = append(entries, w.newParagraphEntry(p.Key(), p.At, w.postponementSentences(p)))
+		}
+	}
+	return entries
+}
+
+// postponementSentences returns the sentences that say which elections p postponed, and
+// why.
+func (w *writer) postponementSentences(p *meeting.Postponement) string {
+	var names []string
+	hasWinners, areChoices := false, true
+	for _, t := range w.M.Titles {
+		if t.Postponement != nil && t.Postponement.ID == p.ID {
+			names = append(names, t.OnPaper())
+			hasWinners = hasWinners || (w.M.IsPostponed(t) && len(w.M.Winners(t)) > 0)
+			areChoices = areChoices && t.IsChoice()
+		}
+	}
+	var s string
+	switch {
+	case areChoices:
+		s = w.Localise(lang.Text{"Việc chọn phương án (%s) được hoãn lại.", "The choice (%s) was postponed."},
+			w.JoinNames(names))
+	case hasWinners:
+		s = w.Localise(lang.Text{
+			"Việc bầu các vị trí còn lại (%s) được hoãn lại.", "The election to the remaining seats (%s) was postponed.",
+		}, w.JoinNames(names))
+	case len(names) == 1:
+		s = w.Localise(lang.Text{"Cuộc bầu cử (%s) được hoãn lại.", "The election (%s) was postponed."}, names[0])
+	case len(names) == len(w.M.TitlesInUse()) && !w.M.HasClosedSession(): // the public view may lack an election
+		s = w.Localise(lang.Text{"Việc bầu cử được hoãn lại.", "The elections were postponed."})
+	default:
+		s = w.Localise(lang.Text{"Các cuộc bầu cử (%s) được hoãn lại.", "The elections (%s) were postponed."},
+			w.JoinNames(names))
+	}
+	if reason := prose.AsClause(p.Reason); reason != "" {
+		s += " " + prose.AsSentence(w.Localise(lang.Text{"Lý do: %s", "Reason: %s"}, reason))
+	}
+	return s
+}
+
+// minutesEntriesForUnfilledOffices returns the passage of the minutes that
+// lists the positions, such as treasurer, for which no election was held. The
+// list belongs under the agenda item for elections, so the result is empty for
+// any other item.
+func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
+	key, write := w.unfilledOfficesKey(item), func() { w.writeUnfilledOffices(item) }
+	return withoutEmptyEntries([]Entry{w.newMinutesEntry(key, entrySource{placement: place}, write)})
+}
+
+// unfilledOffices returns the offices on which a closed meeting never voted. It omits an office
+// for which nothing was entered, because that may only have come with the meeting type.
+func (w *writer) unfilledOffices() []*meeting.Title {
+	announced := w.M.Heads != nil // announced heads are not elected
+	if w.M.Phase() != meeting.Ended || announced {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(w.M.Titles), func(t *meeting.Title) bool {
+		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
+		return t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil
+	})
+}
+
+// unfilledOfficesKey returns the key of an item's list of unfilled offices. The first list has
+// the key that stored edits use.
+func (w *writer) unfilledOfficesKey(item meeting.ID) meeting.EntryKey {
+	const first = entrykey.Offices + "/unfilled"
+	if offices := w.unfilledOffices(); len(offices) > 0 && w.itemAboutElection(meeting.Balloting, offices[0]) != item {
+		return meeting.EntryKey(first + "/" + item)
+	}
+	return first
+}
+
+// writeUnfilledOffices lists the unfilled offices of an item. If item is empty, it lists those
+// that have none.
+func (w *writer) writeUnfilledOffices(item meeting.ID) {
+	var offices []string
+	for _, t := range w.unfilledOffices() {
+		if item != w.itemAboutElection(meeting.Balloting, t) {
+			continue
+		}
+		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}
+		switch {
+		case len(w.M.Candidates(t)) > 0:
+		case slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.TookOtherPost }):
+			format = lang.Text{"%s (người được đề cử đã nhận chức danh khác)", "%s (those nominated took other posts)"}
+		default:
+			format = lang.Text{"%s (không có ứng cử viên)", "%s (nobody stood)"}
+		}
+		offices = append(offices, w.Localise(format, prose.TrimElectionVerb(true, t.OnPaper())))
+	}
+	if len(offices) > 0 {
+		w.WriteParagraph(w.Localise(lang.Text{"Chức danh còn khuyết: %s.", "Not filled: %s."}, w.JoinNames(offices)))
+	}
+}

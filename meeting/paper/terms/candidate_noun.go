@@ -1,0 +1,83 @@
+package terms
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/prose"
+)
+
+// NomineeNoun returns the noun, such as "individuals" or "collectives", for the
+// nominees for the election or award t.
+func (w *Writer) NomineeNoun(t *meeting.Title) lang.Text {
+	candidates := make([]meeting.Candidate, len(t.Nominees))
+	for i, n := range t.Nominees {
+		candidates[i] = meeting.Candidate{Name: w.M.NomineeName(n), Unit: n.Unit}
+	}
+	return w.ChooseCandidateNoun(t, candidates...)
+}
+
+// ChooseCandidateNoun returns the noun for the given candidates in the election
+// or award t, such as "cá nhân" (individuals) or "tập thể" (organisations). It
+// returns a neutral noun if the record does not say which they are.
+func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candidate) lang.Text {
+	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
+	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
+	switch recipients := t.Recipients(); {
+	case t.IsChoice():
+		return prose.OptionsNoun
+	case w.MeetingType.IsCongress && t.Office != meeting.Award && (t.Rule.Weighted || w.IsCompany()):
+		return prose.IndividualsNoun // shareholders do not call each other comrades
+	case w.MeetingType.IsCongress && w.Settings.Persons && t.Office != meeting.Award:
+		return w.PeopleNoun(candidates)
+	case recipients == meeting.Individuals:
+		return prose.IndividualsNoun
+	case allMembers && !w.Settings.Persons:
+		return prose.MembersNoun
+	case recipients == meeting.Collectives && (noMembers || !w.Settings.Persons):
+		return prose.CollectivesNoun
+	case w.Settings.Persons && (t.Office != meeting.Award || allMembers), noMembers && !w.Settings.Persons:
+		return prose.IndividualsNoun
+	}
+	return prose.NeutralNoun
+}
+
+// PeopleNoun returns the noun for candidates who are people. They are "đồng chí" if the documents
+// address any of them so, and otherwise "người".
+func (w *Writer) PeopleNoun(candidates []meeting.Candidate) lang.Text {
+	isComrade := func(c meeting.Candidate) bool {
+		return strings.HasPrefix(w.ShortNameForSentence(c.Name), "đồng chí ")
+	}
+	if slices.ContainsFunc(candidates, isComrade) {
+		return prose.ComradesNoun
+	}
+	return prose.PeopleNoun
+}
+
+// CandidateNames returns the names of the candidates in the vote r, in ballot
+// order. For a motion, it returns a single generic label.
+func (w *Writer) CandidateNames(r *meeting.Round) []string {
+	if r.IsMotion() {
+		return []string{w.Localise(lang.Text{"Ý kiến", "The motion"})}
+	}
+	return meeting.Names(r.Candidates)
+}
+
+// CandidateNounForVote returns the noun, such as "individuals" or "members",
+// that describes the candidates in the vote r.
+func (w *Writer) CandidateNounForVote(r *meeting.Round) lang.Text {
+	if t := w.M.Title(r.Title); t != nil {
+		return w.NomineeNoun(t)
+	}
+	return prose.MembersNoun
+}
+
+// CandidateColumn returns the general title for a column of the candidates of t.
+func CandidateColumn(t *meeting.Title) lang.Text {
+	if t.IsChoice() {
+		return prose.OptionColumn
+	}
+	return prose.CandidateColumn
+}

@@ -1,0 +1,116 @@
+package terms
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/internal/cooption"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/prose"
+)
+
+// VoteName returns a phrase that names the vote r by its method, purpose and
+// round, such as "bỏ phiếu kín bầu Trưởng Cụm, lần 2" (secret ballot to elect
+// the head, round 2).
+func (w *Writer) VoteName(r *meeting.Round) string {
+	if r.IsMotion() {
+		return w.Localise(w.MethodNameOf(r)) + ": " + prose.AsClause(r.Subject)
+	}
+	method := w.MethodName(r)
+	if w.M.Footing(meeting.DefaultSecrecy, r.ID) == meeting.OnlyProposed { // nobody said that it was secret
+		method = NounForVotingMethod(r.Method)
+	}
+	s := w.Localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, method, w.VotePurpose(r))
+	if r.Number > 1 {
+		s += ", " + w.RoundLabel(r.Number)
+	}
+	return s
+}
+
+// RoundLabel returns a label such as "round 2".
+func (w *Writer) RoundLabel(round int) string {
+	return w.Localise(lang.Text{"lần %d", "round %d"}, round)
+}
+
+// OfficeOrAwardName returns the name of the office or award that r decides, as
+// it was when r opened, for use in a sentence. For a motion, it returns its text.
+func (w *Writer) OfficeOrAwardName(r *meeting.Round) string {
+	subject := r.Subject
+	if t := w.M.Title(r.Title); t != nil && t.Name == r.Subject {
+		subject = t.OnPaper()
+	}
+	return prose.TrimElectionVerb(w.IsElection(r), subject)
+}
+
+// ElectionOrAwardPurpose returns the purpose of a vote on t as a phrase, such
+// as "bầu Trưởng Cụm" (to elect the head). Unlike VotePurpose, it works before
+// any vote is held.
+func (w *Writer) ElectionOrAwardPurpose(t *meeting.Title) string {
+	if purpose := w.PurposeOfGradedOrRewordedAward(t); purpose != "" {
+		return purpose
+	}
+	isElection := t.Office != meeting.Award
+	return w.FormatVotePurpose(isElection, prose.TrimElectionVerb(isElection, t.OnPaper()))
+}
+
+// IsElection reports whether r elects someone to an office, as opposed to
+// deciding an award or a motion.
+func (w *Writer) IsElection(r *meeting.Round) bool {
+	t := w.M.Title(r.Title)
+	return t != nil && t.Office != meeting.Award
+}
+
+// VotePurpose returns a phrase for the purpose of the election or award vote
+// r. An example in Vietnamese is "bầu Trưởng Cụm năm 2021" (to elect the head
+// for 2021).
+func (w *Writer) VotePurpose(r *meeting.Round) string {
+	if purpose := w.PurposeOfGradedOrRewordedAward(w.M.Title(r.Title)); purpose != "" {
+		return purpose
+	}
+	return w.FormatVotePurpose(w.IsElection(r), w.OfficeOrAwardName(r))
+}
+
+// FormatVotePurpose returns the purpose of a vote on the named office or award.
+func (w *Writer) FormatVotePurpose(isElection bool, title string) string {
+	isCoOption := isElection && !w.IsVietnamese() && cooption.Is(title)
+	if isCoOption && !w.KeepsEarlierWords("of "+title, w.M.EditedEntryKeys()...) {
+		return title
+	}
+	if isElection {
+		return w.Phrase("votes.purpose-office", "chức vụ", title)
+	}
+	return w.Phrase("votes.purpose", "danh hiệu", w.AwardAsObject("votes.purpose", title))
+}
+
+// VotePurposePrefix returns the purpose of the vote r and a colon, such as
+// "Election of Chair: ", to start an English decision. It returns "" in
+// Vietnamese, where the decision itself states the purpose.
+func (w *Writer) VotePurposePrefix(r *meeting.Round) string {
+	if w.IsVietnamese() {
+		return ""
+	}
+	return prose.UpperFirst(w.VotePurpose(r)) + ": "
+}
+
+// PurposeOfVotes returns the purpose of a ballot paper for the given elections
+// or awards, as a phrase. If there are several, the phrase is a general one,
+// because their names are printed below it.
+func (w *Writer) PurposeOfVotes(titles []*meeting.Title) string {
+	switch {
+	case len(titles) == 1:
+		return w.ElectionOrAwardPurpose(titles[0])
+	case slices.ContainsFunc(titles, (*meeting.Title).IsChoice):
+		return w.Localise(lang.Text{"các nội dung", "several questions"})
+	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office != meeting.Award }):
+		return w.Localise(lang.Text{"thi đua, khen thưởng", "awards"})
+	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office == meeting.Award }):
+		return w.Localise(lang.Text{"bầu cử", "elections"})
+	}
+	return w.Localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
+}
+
+// MotionLabelForSecretBallot returns a label such as "motion 2" for the motion
+// r. Documents use the label to say which motion a secret ballot is about.
+func (w *Writer) MotionLabelForSecretBallot(r *meeting.Round) string {
+	return w.Localise(lang.Text{"nội dung biểu quyết số %d", "motion %d"}, r.Number)
+}

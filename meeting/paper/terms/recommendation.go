@@ -1,0 +1,63 @@
+package terms
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/prose"
+)
+
+// This file has the wording for an award whose verb the secretary chose, and for a
+// vote that grades its candidates. It takes precedence over the standard and the
+// custom phrases for awards.
+
+// PurposeOfGradedOrRewordedAward returns the purpose of the vote on the award t
+// as a phrase, if the usual wording does not fit. Otherwise it returns "".
+//
+// The usual wording does not fit a vote that grades every candidate and has no
+// winners. Nor does it fit a Vietnamese document if the secretary chose her own
+// verb for the award, such as "đề nghị công nhận" (to propose recognising).
+func (w *Writer) PurposeOfGradedOrRewordedAward(t *meeting.Title) string {
+	if t != nil && t.GivesEveryCandidateAGrade() {
+		return w.purposeOfRatingVote(t)
+	}
+	if t.IsChoice() && t.VerbForAwardResult() == "" && w.IsVietnamese() {
+		return "chọn " + prose.WithoutRepeat("chọn", prose.AsClause(t.OnPaper()))
+	}
+	if t.VerbForAwardResult() == "" || !w.IsVietnamese() {
+		return ""
+	}
+	return t.VerbForAwardResult() + " " + prose.AsClause(t.OnPaper())
+}
+
+// VietnameseAwardRecommendationPhrase returns a Vietnamese phrase for what the
+// vote r recommends, and for how many winners. An example is "đề nghị công nhận
+// … đối với 02 cá nhân" (propose recognising … for 2 individuals).
+//
+// A vote that grades its candidates gets such a phrase. So does an award in a
+// Vietnamese document, if the secretary chose a verb such as "recognise" for
+// it. For other votes the result is "", and the standard wording applies.
+func (w *Writer) VietnameseAwardRecommendationPhrase(r *meeting.Round, winners []string) string {
+	t := w.M.Title(r.Title)
+	purpose := w.PurposeOfGradedOrRewordedAward(t)
+	if purpose == "" || t.IsChoice() {
+		return purpose
+	}
+	return w.Localise(lang.Text{"%s đối với %s %s", "%s for %s %s"},
+		purpose, w.FormatCount(len(winners)), w.WinnersNoun(r, winners))
+}
+
+// purposeOfRatingVote returns a phrase for the purpose of the vote to grade the
+// candidates of t. In English, the phrase is just the name of t. In
+// Vietnamese, the secretary's chosen verb, if any, comes first, as in "đề nghị
+// xếp loại đảng viên" (to propose grades for Party members).
+func (w *Writer) purposeOfRatingVote(t *meeting.Title) string {
+	subject := prose.AsClause(t.OnPaper())
+	if !w.IsVietnamese() {
+		return subject
+	}
+	// The verb and the name may overlap, as in "đề nghị xếp loại" and "Xếp loại đảng viên".
+	verb := t.VerbForAwardResult()
+	return strings.TrimSpace(verb + " " + prose.WithoutRepeat(verb, subject))
+}

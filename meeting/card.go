@@ -164,16 +164,6 @@ func (r *Round) Card(number CardNumber) *Card {
 	return nil
 }
 
-// VotesOf returns how many votes a member owned when the list of voters for r
-// was fixed. It includes votes given to a proxy, and ignores any conflict of
-// interest.
-func (r *Round) VotesOf(member ID) Votes {
-	if r.votesByMember == nil {
-		return 1
-	}
-	return r.votesByMember[member]
-}
-
 // updateCards sets the voting cards of r from its voters and holdings. If every voter has just
 // one vote, r shares the cards of a vote with the same voters: card numbers never change, and
 // only cards with holdings are ever modified.

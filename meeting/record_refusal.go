@@ -167,10 +167,6 @@ var (
 		lang.Text{"Nhập số phiếu phát ra trước.", "Enter the number of ballot papers issued first."})
 	ErrSettled = newUserError("the open seats have been settled",
 		lang.Text{"Chỉ tiêu còn lại đã được xử lý.", "The unfilled seats are already settled."})
-	// ErrTieFirst is never returned.
-	//
-	// Deprecated: a winner can decline while a tie is unsettled.
-	ErrTieFirst   = errors.New("meeting: a tie is still to be settled")
 	ErrNobodyNext = newUserError("nobody is next in votes", lang.Text{
 		"Không có người liền kề: những người còn lại bằng phiếu nhau hoặc không đủ phiếu.",
 		"There is no runner-up: the others are tied or have too few votes.",

@@ -91,11 +91,6 @@ func (facts factHistory) simulate(done []Step, known int, check func(m *Meeting,
 	return nil
 }
 
-// Retell is the former name of Replay.
-//
-// Deprecated: use Replay.
-func (m *Meeting) Retell(visit func(before *Meeting, s Step)) { m.Replay(visit) }
-
 // Replay applies the meeting's events again from the start, and calls the given
 // function with each event and the state before it. The function must not
 // modify or retain that state, which is reused for the next event.

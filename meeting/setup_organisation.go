@@ -116,19 +116,6 @@ func (i Info) WithOpenAgendaTerms() Info {
 	return i
 }
 
-// Reword updates the standard agenda items and election names in s after a
-// change in the organisation's terms, such as the title of its head. The
-// parameter "old" holds the meeting's details before the change.
-func (s *Setup) Reword(old Info) {
-	reworded := old.agendaRewriter(s.Info)
-	for i := range s.Items {
-		s.Items[i].Name, s.Items[i].Who = reworded(s.Items[i].Name), reworded(s.Items[i].Who)
-	}
-	for i := range s.Titles {
-		s.Titles[i].Name = reworded(s.Titles[i].Name)
-	}
-}
-
 // withUpdatedDefaults returns i with the defaults updated that depend on other
 // details, such as the organisation's name. These are the titles of the head
 // and deputy, the symbol in reference numbers and the city. The parameter
@@ -284,10 +271,6 @@ type Company struct {
 func (m *Meeting) MustIdentifyCompany() bool {
 	return m.Weighting.Measure == Shares && m.Info.conventions().identifiesCompany
 }
-
-// Union reports whether the meeting is a trade union congress. Such a congress
-// has its own committees, and uses only the union's voting rules.
-func (f Form) Union() bool { return f.meetingTypeConventions().tradeUnion }
 
 // unionTerms holds pairs of a default Vietnamese term and its replacement, for
 // the committees that run a trade union congress.

@@ -109,10 +109,6 @@ const (
 // Topics returns the set-up topics in the order in which they are asked.
 func Topics() []Topic { return []Topic{AskMembers, AskPeople, AskAgenda, AskBallots, AskPapers} }
 
-// Asked reports whether the user is asked about the given topic when setting up
-// a meeting of this type.
-func (t Template) Asked(topic Topic) bool { return len(t.Asks) == 0 || slices.Contains(t.Asks, topic) }
-
 // These organisation names are used until the user enters one: defaultCluster
 // for a conference of organisations, and defaultAgency for other Vietnamese
 // meetings. English meetings use defaultOrganisation.

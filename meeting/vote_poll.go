@@ -89,17 +89,6 @@ func (c Card) FollowsInstructions(votesCast Split) bool {
 		votesCast.Against <= mayCast
 }
 
-// TotalsContradictProxyInstructions reports whether the tellers' totals for the
-// motion in the poll r contradict how absent members told their proxies to
-// vote. It also returns the sum of those instructed votes. For a vote of any
-// method, use [Meeting.CheckInstructions].
-func (r *Round) TotalsContradictProxyInstructions() (instructed Split, contradicts bool) {
-	for i := range r.Cards {
-		instructed = instructed.plusVoteCounts(r.Cards[i].Instructed)
-	}
-	return instructed, r.Poll[0].Totals != nil && r.failsInstructions(instructed)
-}
-
 // PollLine holds the votes entered so far for one motion or candidate in a
 // poll. A poll is an open vote that counts the votes on each voting card,
 // instead of one per hand.

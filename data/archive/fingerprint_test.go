@@ -70,7 +70,7 @@ func TestPrinted_MatchesDocumentWithRecord(t *testing.T) {
 	}
 	m, err := meeting.Fold(events)
 	must(t, err)
-	_, sentence, _ := strings.Cut(fmt.Sprint(paper.Logs(m)[0].Body), "Lập từ")
+	_, sentence, _ := strings.Cut(fmt.Sprint(paper.KindNamed("log").Build(m)[0].Body), "Lập từ")
 	sentence, _, _ = strings.Cut(sentence, ".")
 	printed, err := ParseFingerprint(sentence)
 	if err != nil || v.Printed(printed) != nil {

@@ -32,7 +32,9 @@ func TestMinutes_Golden(t *testing.T) {
 
 func TestTellerDocuments_Golden(t *testing.T) {
 	m := replayUntil(t, func(*meeting.Meeting) bool { return false })
-	for name, documents := range map[string][]paper.Document{"log.txt": paper.Logs(m), "count.txt": paper.Counts(m)} {
+	for name, documents := range map[string][]paper.Document{
+		"log.txt": paper.KindNamed("log").Build(m), "count.txt": paper.Counts(m),
+	} {
 		if len(documents) != 2 {
 			t.Fatalf("%s: %d documents for two ballots", name, len(documents))
 		}
@@ -50,7 +52,7 @@ func TestTellerDocuments_CoverOnlyDeclaredVotes(t *testing.T) {
 				declared++
 			}
 		}
-		logs, counts := paper.Logs(m), paper.Counts(m)
+		logs, counts := paper.KindNamed("log").Build(m), paper.Counts(m)
 		if len(logs) != declared || len(counts) != declared {
 			t.Fatalf("%d ballots declared, %d logs, %d records of counting", declared, len(logs), len(counts))
 		}

@@ -30,7 +30,7 @@ func TestPDF_IsDatedByTheRecord(t *testing.T) {
 	t.Parallel()
 	m := exporttest.FinishedMeeting()
 	at := m.Head().At
-	for _, d := range append(paper.Invitation(m), paper.Minutes(m)) {
+	for _, d := range append(paper.KindNamed("invitation").Build(m), paper.Minutes(m)) {
 		for _, want := range []string{
 			"/CreationDate (D:" + at.Format("20060102150405") + "Z)", "<xmp:CreateDate>" + at.Format(time.RFC3339),
 			"<pdfaid:part>2</pdfaid:part><pdfaid:conformance>U<", "/OutputIntents [", "/ID [<",

@@ -114,7 +114,7 @@ func TestHTML_HasPageText(t *testing.T) {
 func TestPageText_LeavesBallotPapersAndNamePlatesUnchanged(t *testing.T) {
 	t.Parallel()
 	m := exporttest.FinishedMeeting()
-	for _, d := range slices.Concat(paper.Ballots(m)[:1], paper.NamePlates(m),
+	for _, d := range slices.Concat(paper.Ballots(m)[:1], paper.KindNamed("name-plates").Build(m),
 		[]paper.Document{exporttest.NoteDocument("A")}) {
 		headed := withPageText(d)
 		sameParts := slices.EqualFunc(exporttest.DOCXParts(t, d), exporttest.DOCXParts(t, headed),

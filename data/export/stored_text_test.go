@@ -71,7 +71,7 @@ func TestSignedMinutes_ExportAsWhenSigned(t *testing.T) {
 			if got != string(fixture.Read(t, path+file)) {
 				t.Errorf("%s%s is now:\n%s", name, file, got)
 			}
-			for _, notice := range paper.Conclusions(m) {
+			for _, notice := range paper.KindNamed("conclusions").Build(m) {
 				if strings.Contains(export.Text(notice), "nộp hồ sơ") {
 					t.Errorf("the notice of %s has gained the head's conclusions", name)
 				}
@@ -88,7 +88,7 @@ func TestSignedNotice_KeepsConcludingRemarks(t *testing.T) {
 	m, _ := replayToMarkdown(t, stored.Events)
 
 	hasRemarks := func(notice paper.Document) bool { return strings.Contains(export.Text(notice), "nộp hồ sơ") }
-	if !slices.ContainsFunc(paper.Conclusions(m), hasRemarks) {
+	if !slices.ContainsFunc(paper.KindNamed("conclusions").Build(m), hasRemarks) {
 		t.Error("the notice has lost the head's conclusions")
 	}
 }

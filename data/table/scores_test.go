@@ -62,7 +62,7 @@ func newScoredMeeting(t *testing.T) *meeting.Meeting {
 // only edited scores change.
 func TestRead_ExportedScoresRoundTrip(t *testing.T) {
 	m, dir, tables := newScoredMeeting(t), t.TempDir(), 0
-	for _, b := range paper.Scores(m)[0].Body {
+	for _, b := range paper.KindNamed("scores").Build(m)[0].Body {
 		table, ok := b.(document.Table)
 		if !ok {
 			continue

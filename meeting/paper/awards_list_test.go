@@ -27,7 +27,8 @@ func TestAwardList_ShowsHowTiesWereSettled(t *testing.T) {
 		{settle(meeting.ChairWay, "n-c"), "Bằng phiếu, theo kết luận của chủ tọa"},
 	} {
 		h := papertest.MeetingWithTie(t).At(9, 40, c.body)
-		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.AwardList(h.M)), "1 | Sở A | Cờ thi đua | 5 | 100%",
+		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("list").Build(h.M)),
+			"1 | Sở A | Cờ thi đua | 5 | 100%",
 			"2 | Sở C | Cờ thi đua | 3 | 60% | "+c.note, "Tỷ lệ tính trên 05 đơn vị thành viên.")
 		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Proposal(h.M)), "1. Tặng Cờ thi đua cho 02 đơn vị:",
 			"- Sở A;", "- Sở C.",
@@ -38,10 +39,10 @@ func TestAwardList_ShowsHowTiesWereSettled(t *testing.T) {
 		"- Sở A.",
 		"Chuyển Hội đồng Thi đua - Khen thưởng xem xét 01 chỉ tiêu đề nghị tặng Cờ thi đua, giữa những đơn vị bằng phiếu: Sở B; Sở C. Lý do: theo quy chế.")
 	h = papertest.MeetingWithTie(t).EnterBallots(10, "again", "10", "10", "10", "01", "01").Declare(10, 30, "again", "")
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.AwardList(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("list").Build(h.M)),
 		"2 | Sở B | Cờ thi đua | 3 | 60% | Kết quả lần 2")
 	h.At(11, 0, meeting.RoundVoided{Round: "again", Reason: "sai"}, meeting.RoundVoided{Round: "r", Reason: "sai"})
-	if got := append(paper.AwardList(h.M), paper.Proposal(h.M)...); len(got) != 0 {
+	if got := append(paper.KindNamed("list").Build(h.M), paper.Proposal(h.M)...); len(got) != 0 {
 		t.Errorf("got documents for void rounds: %q", papertest.FileNames(got))
 	}
 }
@@ -78,7 +79,7 @@ func TestAwardList_SeveralAwards(t *testing.T) {
 	}
 	h.At(9, 30, meeting.ItemBegun{Item: "vote"}).EnterBallots(10, "r", "1100", "1100", "1100", "1100", "1100").
 		Declare(10, 30, "r", "")
-	d := papertest.OnlyDocument(t, paper.AwardList(h.M))
+	d := papertest.OnlyDocument(t, paper.KindNamed("list").Build(h.M))
 	papertest.WantInOrder(t, d, "1 | Sở A | Cờ thi đua | 5 | 100%", "2 | Sở B | Cờ thi đua | 5 | 100%",
 		"3 | Sở D | Tập thể lao động xuất sắc | 4 | 80%",
 		"4 | Sở D | Giấy khen | Nhất trí | ",

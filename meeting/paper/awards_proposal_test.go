@@ -37,14 +37,15 @@ func councilWithTwoAwards(t *testing.T, other string) *papertest.Meeting {
 }
 
 func TestAwardList_CouncilGroupsRowsButKeepsFlatData(t *testing.T) {
-	d := paper.AwardList(councilWithTwoAwards(t, "Cờ thi đua").M)[0]
+	d := paper.KindNamed("list").Build(councilWithTwoAwards(t, "Cờ thi đua").M)[0]
 	papertest.WantInDocument(t, d, "Tóm tắt thành tích", "A. | TẬP THỂ: 01", "1 | Phòng Hợp tác", "B. | CÁ NHÂN: 01",
 		"1 | Đỗ Thị Dung")
 	if data := d.Body[1].(document.Table).Data; len(data.Rows) != 2 || len(data.Columns) != 6 {
 		t.Errorf("spreadsheets get %+v", data)
 	}
 	// The record does not say whether this award's winner is a collective.
-	papertest.WantInDocument(t, paper.AwardList(councilWithTwoAwards(t, "Giấy khen").M)[0], "A. | CÁ NHÂN: 01",
+	papertest.WantInDocument(t, paper.KindNamed("list").Build(councilWithTwoAwards(t, "Giấy khen").M)[0],
+		"A. | CÁ NHÂN: 01",
 		"B. | TẬP THỂ, CÁ NHÂN: 01")
 }
 

@@ -16,9 +16,10 @@ func TestInvitation_KeepsSignersOnceTheMeetingHasBegun(t *testing.T) {
 		return meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{}.WithSigners("invitation", who)}
 	}
 	h := papertest.NewMeeting(t).Now(signedBy(meeting.SecretarySigns))
-	sent := paper.Invitation(h.M)[0].Signatures
+	sent := paper.KindNamed("invitation").Build(h.M)[0].Signatures
 	h.CallRoll().Now(signedBy(meeting.HeadSigns))
-	if got := paper.Invitation(h.M)[0].Signatures; !slices.Equal(got, sent) || got[0].Office != "THƯ KÝ" {
+	if got := paper.KindNamed("invitation").Build(h.M)[0].Signatures; !slices.Equal(got, sent) ||
+		got[0].Office != "THƯ KÝ" {
 		t.Errorf("signed by %+v, but it was sent signed by %+v", got, sent)
 	}
 }
@@ -35,7 +36,7 @@ func TestInvitation_TakesOnlyCorrectionsMadeAfterClose(t *testing.T) {
 		h.Now(h.M.ChangeInfo(info)).Now(meeting.Closed{Draft: true})
 		info.City = "Phố Mẫu"
 		h.Now(h.M.ChangeInfo(info))
-		got := fmt.Sprint(paper.Invitation(h.M))
+		got := fmt.Sprint(paper.KindNamed("invitation").Build(h.M))
 		if strings.Contains(got, info.Place) || !strings.Contains(got, info.City) {
 			t.Errorf("closed session %v: want the planned place and the corrected town in\n%s", hasClosedSession, got)
 		}

@@ -29,13 +29,13 @@ func yearEndConference(t *testing.T) *papertest.Meeting {
 }
 
 func TestRunSheet_ScriptsYearEndConference(t *testing.T) {
-	papertest.CheckGolden(t, "runsheet-year-end", paper.RunSheet(yearEndConference(t).M)[0])
+	papertest.CheckGolden(t, "runsheet-year-end", paper.KindNamed("runsheet").Build(yearEndConference(t).M)[0])
 }
 
 func TestPledge_HasOpeningClosingAndOffices(t *testing.T) {
-	papertest.CheckGolden(t, "pledge-year-end", paper.Pledge(yearEndConference(t).M)[0])
+	papertest.CheckGolden(t, "pledge-year-end", paper.KindNamed("pledge").Build(yearEndConference(t).M)[0])
 	h := papertest.NewFederation(t, func(s *meeting.Setup) { s.Info.Pledge = "We will share our reports." })
-	papertest.CheckGolden(t, "english/pledge-with-opening", paper.Pledge(h.M)[0])
+	papertest.CheckGolden(t, "english/pledge-with-opening", paper.KindNamed("pledge").Build(h.M)[0])
 }
 
 func TestCue_ChairNeverInvitesChair(t *testing.T) {
@@ -55,16 +55,16 @@ func TestConference_OwnWordingAndSignersWin(t *testing.T) {
 	h.Now(meeting.PhrasesSet{Phrases: phrase.Set{
 		"pledge.opening": "Chúng tôi hứa:", "pledge.closing": "Xin ký.", "chair.pledging": "Mời ký.",
 	}}, meeting.HouseStyleSet{HouseStyle: h.M.HouseStyle.WithSigners("pledge", meeting.SecretarySigns)})
-	papertest.WantInOrder(t, paper.Pledge(h.M)[0], "Chúng tôi hứa:", "Thi đua tốt.", "Xin ký.")
-	if s := paper.Pledge(h.M)[0].Signatures; len(s) != 6 || s[5].Office != "THƯ KÝ" {
+	papertest.WantInOrder(t, paper.KindNamed("pledge").Build(h.M)[0], "Chúng tôi hứa:", "Thi đua tốt.", "Xin ký.")
+	if s := paper.KindNamed("pledge").Build(h.M)[0].Signatures; len(s) != 6 || s[5].Office != "THƯ KÝ" {
 		t.Errorf("signed by %+v, want five members and the secretary", s)
 	}
-	papertest.WantInOrder(t, paper.RunSheet(h.M)[0], ")\nMời ký.\n## ")
+	papertest.WantInOrder(t, paper.KindNamed("runsheet").Build(h.M)[0], ")\nMời ký.\n## ")
 }
 
 func TestDelegates_ListGuestFirst(t *testing.T) {
 	h := yearEndConference(t).Concise().Now(meeting.UnitsMarked{Units: []meeting.ID{"a"}, Status: meeting.Present})
-	papertest.WantInOrder(t, paper.Delegates(h.M)[0], "Lê Văn Na | Thứ trưởng", "1 | Sở A")
+	papertest.WantInOrder(t, paper.KindNamed("delegates").Build(h.M)[0], "Lê Văn Na | Thứ trưởng", "1 | Sở A")
 }
 
 func TestMinutes_TellNominationsInOrder(t *testing.T) {
@@ -139,7 +139,7 @@ func TestDelegates_OfficeOmitsMemberNameIfItCan(t *testing.T) {
 		"Giám đốc": false, "Vụ trưởng": false, "Chánh": true, "Phó Trưởng": true, "Bí thư, Chánh": true,
 	} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Units[0].Representative.Office = rank + " Sở A" })
-		text := papertest.DumpDocument(paper.Delegates(h.Concise().CallRoll().M)[0])
+		text := papertest.DumpDocument(paper.KindNamed("delegates").Build(h.Concise().CallRoll().M)[0])
 		if !strings.Contains(text, rank) || strings.Contains(text, rank+" Sở A") != keepsName {
 			t.Error(text)
 		}
@@ -150,7 +150,7 @@ func TestRunSheet_LowersUnnamedTellerWithinSentence(t *testing.T) {
 	h := yearEndConference(t)
 	teller := meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Office: "Đại diện Sở E"}}
 	h.M.Officers = append(h.M.Officers, teller, teller) // a single teller is not put to the vote
-	papertest.WantInOrder(t, paper.RunSheet(h.M)[0], "dự kiến gồm", "đại diện Sở E")
+	papertest.WantInOrder(t, paper.KindNamed("runsheet").Build(h.M)[0], "dự kiến gồm", "đại diện Sở E")
 }
 
 func TestConclusions_LeaveMissedVotesToTheMinutes(t *testing.T) {
@@ -159,7 +159,7 @@ func TestConclusions_LeaveMissedVotesToTheMinutes(t *testing.T) {
 		meeting.ItemBegun{Item: "talk"}).VoteByHands(8, 10, "m", "Mua ấm", 4, 0)
 	h.At(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present})
 
-	text := papertest.DumpDocument(paper.Conclusions(h.M)[0])
+	text := papertest.DumpDocument(paper.KindNamed("conclusions").Build(h.M)[0])
 	if !strings.Contains(text, "Mua ấm") || strings.Contains(text, "không dự đủ") {
 		t.Errorf("the notice is:\n%s", text)
 	}
@@ -169,7 +169,7 @@ func TestConclusions_NameAssignerOnceForAdjacentActions(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"}).
 		Assign("x", "Hỏi giá", "Sở A").Assign("y", "Mua ấm", "Sở B").Assign("z", "Đun nước", "Sở C")
 	h.M.Directives[1].By, h.M.Directives[2].By = "Thứ trưởng", "Thứ trưởng"
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "Sở B | Thứ trưởng giao", "Sở C | Như trên")
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "Sở B | Thứ trưởng giao", "Sở C | Như trên")
 }
 
 func TestMinutes_CarryVietnameseMotionAsAmended(t *testing.T) {
@@ -182,7 +182,8 @@ func TestMinutes_CarryVietnameseMotionAsAmended(t *testing.T) {
 func TestRunSheet_PutsReportToVoteWithoutScores(t *testing.T) {
 	h := yearEndConference(t)
 	h.Now(h.M.EventsDroppingScoreTable(h.M.ItemAdoptingMissingScores())...)
-	papertest.WantInOrder(t, paper.RunSheet(h.M)[0], "Đề nghị Hội nghị thông qua báo cáo tổng kết năm 2024.", "giơ tay")
+	papertest.WantInOrder(t, paper.KindNamed("runsheet").Build(h.M)[0],
+		"Đề nghị Hội nghị thông qua báo cáo tổng kết năm 2024.", "giơ tay")
 }
 
 func TestMinutes_ReferOnlyRemainingCandidatesToCouncil(t *testing.T) {
@@ -211,7 +212,7 @@ func TestPledge_BreaksUnitNameOnlyBetweenWords(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Pledge, s.Units[0].Name = "Cùng thi đua.", "Vụ Tổ chức cán bộ"
 	})
-	if got := paper.Pledge(h.M)[0].Signatures[0].Office; got != "VỤ TỔ\u00a0CHỨC CÁN\u00a0BỘ" {
+	if got := paper.KindNamed("pledge").Build(h.M)[0].Signatures[0].Office; got != "VỤ TỔ\u00a0CHỨC CÁN\u00a0BỘ" {
 		t.Errorf("the unit signs as %q", got)
 	}
 }

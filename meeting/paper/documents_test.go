@@ -171,19 +171,19 @@ func meetingWithAllDetails(t *testing.T, change ...func(*meeting.Setup)) *papert
 // documents.
 var builders = map[string]func(*meeting.Meeting) []paper.Document{
 	"count":       paper.Counts,
-	"log":         paper.Logs,
+	"log":         paper.KindNamed("log").Build,
 	"ballots":     paper.Ballots,
 	"proposal":    paper.Proposal,
-	"list":        paper.AwardList,
-	"pledge":      paper.Pledge,
-	"signin":      paper.SignIn,
-	"register":    paper.Register,
-	"scores":      paper.Scores,
-	"follow-ups":  paper.FollowUps,
-	"programme":   paper.Programme,
-	"runsheet":    paper.RunSheet,
-	"tally":       paper.TallySheets,
-	"blank-count": paper.BlankCounts,
+	"list":        paper.KindNamed("list").Build,
+	"pledge":      paper.KindNamed("pledge").Build,
+	"signin":      paper.KindNamed("signin").Build,
+	"register":    paper.KindNamed("register").Build,
+	"scores":      paper.KindNamed("scores").Build,
+	"follow-ups":  paper.KindNamed("follow-ups").Build,
+	"programme":   paper.KindNamed("programme").Build,
+	"runsheet":    paper.KindNamed("runsheet").Build,
+	"tally":       paper.KindNamed("tally").Build,
+	"blank-count": paper.KindNamed("blank-count").Build,
 }
 
 func TestForms_BeforeVotingGolden(t *testing.T) {
@@ -214,11 +214,13 @@ func TestKinds_WithMissingData(t *testing.T) {
 			t.Errorf("%s before anything is known: %q", name, papertest.FileNames(got))
 		}
 	}
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Programme(h.M)), "1 | Điểm danh", "2 | Thảo luận")
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.RunSheet(h.M)), "08 giờ 00, ngày 05 tháng 12 năm 2024, ……",
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("programme").Build(h.M)), "1 | Điểm danh",
+		"2 | Thảo luận")
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("runsheet").Build(h.M)),
+		"08 giờ 00, ngày 05 tháng 12 năm 2024, ……",
 		"## 1. Điểm danh", "## 2. Thảo luận")
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
-		paper.TallySheets, paper.BlankCounts,
+		paper.KindNamed("tally").Build, paper.KindNamed("blank-count").Build,
 	} { // they have blank rows
 		papertest.WantInOrder(t, papertest.OnlyDocument(t, build(h.M)), "1 |  | ", "5 |  | ")
 	}
@@ -262,22 +264,23 @@ func TestKinds_WithSpecialCharacters(t *testing.T) {
 
 func TestProgramme_PlannedTimes(t *testing.T) {
 	h := meetingWithAllDetails(t).At(7, 1, meeting.ItemSkipped{Item: "talk", Reason: "hết giờ"})
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Programme(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("programme").Build(h.M)),
 		"08 giờ 00 - 08 giờ 10 | Điểm danh | Thư ký",
 		"08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu",
 		"08 giờ 40 | Việc khác | ", "Dự kiến kết thúc: 08 giờ 40./.")
-	text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.Programme(h.M)))
+	text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.KindNamed("programme").Build(h.M)))
 	if strings.Contains(text, "Thảo luận") {
 		t.Error(text)
 	}
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.RunSheet(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("runsheet").Build(h.M)),
 		"08 giờ 00 - 08 giờ 40 (40 phút), ngày 05 tháng 12 năm 2024, Hội trường A",
 		"## 2. Thảo luận (Các đơn vị)", "Không tiến hành. Lý do: hết giờ.", "08 giờ 10 – 3. Bỏ phiếu")
 
 	late := meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Info.Start = time.Date(2024, 12, 5, 23, 30, 0, 0, meeting.Zone)
 	})
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Programme(late.M)), "23 giờ 30 - 23 giờ 40 | Điểm danh",
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("programme").Build(late.M)),
+		"23 giờ 30 - 23 giờ 40 | Điểm danh",
 		"23 giờ 40 - 00 giờ 25, ngày 06 tháng 12 năm 2024 | Thảo luận")
 }
 
@@ -293,7 +296,7 @@ func TestPledge_SignsInRowsOfThreeAboveWitnessAndChair(t *testing.T) {
 			}
 		})
 		var got []int
-		d := papertest.OnlyDocument(t, paper.Pledge(h.M))
+		d := papertest.OnlyDocument(t, paper.KindNamed("pledge").Build(h.M))
 		for _, row := range prose.SignatureRows(d.Signatures) {
 			got = append(got, len(row))
 		}
@@ -324,7 +327,7 @@ func TestSignIn_AttendeesAndOffices(t *testing.T) {
 	h := meetingWithAllDetails(t).CallRoll().At(8, 10, meeting.SubstituteNamed{
 		Unit: "a", Person: meeting.Person{Name: "Vũ F", Office: "Phó Giám đốc"},
 	})
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.SignIn(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("signin").Build(h.M)),
 		"1 | Đỗ M | Phó Chủ tịch Ủy ban nhân dân tỉnh | ", "2 |  |  | ",
 		"1 | Sở A | Vũ F | Phó Giám đốc | ", "2 | Sở B |  |  | ")
 }

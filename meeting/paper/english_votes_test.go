@@ -394,7 +394,7 @@ func TestMinutes_EnglishVotesGolden(t *testing.T) {
 		for _, d := range m.Decisions {
 			minutes.WriteString("on screen: " + votes.DecisionText(m, d) + "\n")
 		}
-		for _, d := range append(paper.Counts(m), paper.Logs(m)...) {
+		for _, d := range append(paper.Counts(m), paper.KindNamed("log").Build(m)...) {
 			body := papertest.BodyLines(d)
 			if record := body[len(body)-1]; strings.HasPrefix(record, "Made from") {
 				if !slices.Contains(body, "# Second count") {
@@ -463,10 +463,10 @@ func TestRunSheet_CueForEveryItemType(t *testing.T) {
 			ID: "moved", Name: "Postponed motion: “That the rules be adopted”", Part: meeting.Other, Minutes: 5,
 		}, meeting.NewItem{ID: "voted", Name: "Approval of the scores", Part: meeting.Scores, Minutes: 5})
 	})
-	papertest.CheckGolden(t, "english/agenda-of-every-item", paper.Programme(h.M)[0])
+	papertest.CheckGolden(t, "english/agenda-of-every-item", paper.KindNamed("programme").Build(h.M)[0])
 	cue := notices.Cue(h.M, meeting.Due{Item: h.M.Item("voted")})
 	papertest.CheckGoldenText(t, "english/cue-before-voting-on-scores", cue+"\n")
-	d := paper.RunSheet(h.M)[0]
+	d := paper.KindNamed("runsheet").Build(h.M)[0]
 	papertest.CheckGolden(t, "english/running-order-of-every-item", d)
 	timetable, _ := d.Body[len(d.Body)-1].(document.Table)
 	d.Body = []document.Block{*timetable.Data}

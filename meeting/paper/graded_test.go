@@ -31,5 +31,6 @@ func TestConclusions_KeepGradedVotesNameAndSeparateItsGroups(t *testing.T) {
 		meeting.PapersIssued{Round: "r", Issued: 5}).
 		Now(slices.Repeat([]meeting.Body{sealed}, 5)...).Declare(9, 0, "r", "").
 		WantMinutes("Sao Khuê").WantNotInMinutes("sao Khuê")
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "Cấp ủy. ", "Sở A. Các trường hợp khác. ", "Sở B.")
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "Cấp ủy. ", "Sở A. Các trường hợp khác. ",
+		"Sở B.")
 }

@@ -52,6 +52,9 @@ func Kinds() []Kind {
 	return kinds
 }
 
+// KindNamed returns the type of document with the given [Kind.Name], which must be one of [Kinds].
+func KindNamed(name string) Kind { return rowNamed(name).kind() }
+
 // AppliesTo reports whether documents of type k are relevant to m, which means
 // that m has or plans the business that they report. Such a document may still
 // have no content.

@@ -24,7 +24,7 @@ func TestNamePlates_OnePerPerson(t *testing.T) {
 			{ID: "o3", Role: meeting.Secretary, Person: meeting.Person{Name: "Võ Bình", Office: "chuyên viên Sở A"}},
 		}
 	})
-	if got, want := papertest.BodyLines(paper.NamePlates(h.M)[0]), []string{
+	if got, want := papertest.BodyLines(paper.KindNamed("name-plates").Build(h.M)[0]), []string{
 		"Ông Lê An / Thứ trưởng Bộ Nội vụ", "Đại diện Ban Thi đua / ", "Bà Lê A / Sở A", "Sở B / ",
 		"Bà Lê C / Sở C", "Bà Lê D / Sở D", "Bà Lê E / Sở E",
 		"Võ Bình / Chuyên viên Sở A",
@@ -34,7 +34,7 @@ func TestNamePlates_OnePerPerson(t *testing.T) {
 }
 
 func TestNamePlates_ShowsPersonsOffice(t *testing.T) {
-	got := papertest.BodyLines(paper.NamePlates(papertest.NewClub(t).M)[0])
+	got := papertest.BodyLines(paper.KindNamed("name-plates").Build(papertest.NewClub(t).M)[0])
 	want := []string{"Member K / Chair", "Member L / Treasurer", "Member A / ", "Member B / "}
 	if !slices.Equal(got[:len(want)], want) {
 		t.Errorf("%q", got)

@@ -31,7 +31,8 @@ func TestHeadSignature_ChairSignsUnderOwnOffice(t *testing.T) {
 	info, chair := h.M.Info, h.M.Officers[0]
 	info.Head, chair.Person.Honorific, chair.Person.Office = "Chánh Văn phòng", "", "Chánh Văn phòng"
 	h.At(8, 40, meeting.OfficerChanged{Officer: chair})
-	if s := paper.FollowUps(h.M)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" || s.Name != "Trần Văn An" {
+	if s := paper.KindNamed("follow-ups").Build(h.M)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" ||
+		s.Name != "Trần Văn An" {
 		t.Errorf("without a defined head, the signature is %+v", s)
 	}
 	h.At(8, 40, meeting.InfoChanged{Info: info})
@@ -43,7 +44,8 @@ func TestHeadSignature_ChairSignsUnderOwnOffice(t *testing.T) {
 	h.At(8, 44, meeting.SpeechEnded{Speech: "s2"})
 	h.WantMinutes("Ông Trần Văn An, Chánh Văn phòng.", "(người ghi biên bản): Bà Hồ Thị Giang.",
 		"“Công tác lưu trữ”")
-	if s := paper.FollowUps(h.M)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" || s.Name != "Trần Văn An" {
+	if s := paper.KindNamed("follow-ups").Build(h.M)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" ||
+		s.Name != "Trần Văn An" {
 		t.Errorf("the list of tasks is signed by %+v", s)
 	}
 }
@@ -76,7 +78,7 @@ func TestMinutes_EnglishAttendanceOfPeople(t *testing.T) {
 		s.Officers[0].Person.Office, s.Officers[1].Person.Office = "Chair", "Secretary"
 	})
 	papertest.CheckGolden(t, "persons/club-minutes", paper.Minutes(club.M))
-	papertest.CheckGolden(t, "persons/club-attendance-sheet", paper.SignIn(club.M)[0])
+	papertest.CheckGolden(t, "persons/club-attendance-sheet", paper.KindNamed("signin").Build(club.M)[0])
 	papertest.CheckGolden(t, "persons/board-minutes",
 		paper.Minutes(papertest.ClosedAmericanBoard(t, func(s *meeting.Setup) {
 			s.Info.Form = meeting.Form{Persons: true, Member: "director"}

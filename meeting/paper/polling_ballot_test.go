@@ -63,7 +63,8 @@ func TestBallots_OnlyHeldRoundsAfterClosing(t *testing.T) {
 		t.Errorf("got %d documents after closing, want only the first round's", len(got))
 	}
 	h = papertest.NewMeeting(t).CallRoll().NominateFour().At(11, 0, meeting.Closed{})
-	if len(paper.Ballots(h.M))+len(paper.TallySheets(h.M))+len(paper.BlankCounts(h.M)) > 0 {
+	if len(paper.Ballots(h.M))+len(paper.KindNamed("tally").Build(h.M))+
+		len(paper.KindNamed("blank-count").Build(h.M)) > 0 {
 		t.Error("got documents for a vote that was never held")
 	}
 }
@@ -203,7 +204,7 @@ func TestBallots_OnlyForSecretVotes(t *testing.T) {
 	}).CallRoll().NominateFour().
 		At(8, 12, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "x", Name: "Lê Văn M"}})
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
-		paper.Ballots, paper.TallySheets, paper.BlankCounts,
+		paper.Ballots, paper.KindNamed("tally").Build, paper.KindNamed("blank-count").Build,
 	} {
 		if got := build(h.M); len(got) != 1 || !strings.HasSuffix(got[0].File, "bau-truong-cum-nam-2025") {
 			t.Errorf("%q", papertest.FileNames(got))
@@ -212,7 +213,8 @@ func TestBallots_OnlyForSecretVotes(t *testing.T) {
 	if guide, _ := ballotTables(h.FirstBallotDocument()); guide.Columns[1].Title != "PHIẾU BẦU TRƯỞNG CỤM NĂM 2025" {
 		t.Errorf("%q", guide.Columns[1].Title)
 	}
-	papertest.WantInOrder(t, paper.BlankCounts(h.M)[0], "Cần trên 1/2 tổng số đơn vị có mặt (……): …… phiếu.",
+	papertest.WantInOrder(t, paper.KindNamed("blank-count").Build(h.M)[0],
+		"Cần trên 1/2 tổng số đơn vị có mặt (……): …… phiếu.",
 		"Hội nghị bầu giữ nhiệm vụ Trưởng Cụm năm 2025:")
 }
 

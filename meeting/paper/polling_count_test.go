@@ -39,7 +39,7 @@ func meetingAfterRecount(t *testing.T) *papertest.Meeting {
 
 func TestRecount_Differs(t *testing.T) {
 	h := meetingDuringRecount(t).WantNotInMinutes("người kiểm")
-	if got := paper.Logs(h.M); len(got) != 0 {
+	if got := paper.KindNamed("log").Build(h.M); len(got) != 0 {
 		t.Fatalf("a log while the pile is counted again: %q", papertest.FileNames(got))
 	}
 	h = meetingAfterRecount(t).Declare(9, 30, "r", "").
@@ -64,7 +64,7 @@ func TestRecount_Matches(t *testing.T) {
 
 func TestLogs_Content(t *testing.T) {
 	h := meetingAfterRecount(t).Declare(9, 30, "r", "")
-	logs := paper.Logs(h.M)
+	logs := paper.KindNamed("log").Build(h.M)
 	if got := papertest.FileNames(logs); !slices.Equal(got, []string{"nhat-ky-nhap-phieu-co-thi-dua"}) {
 		t.Fatalf("%q", got)
 	}
@@ -91,7 +91,7 @@ func TestLogs_Content(t *testing.T) {
 func TestLogs_HaveNoTimes(t *testing.T) {
 	h := meetingAfterRecount(t).Declare(9, 30, "r", "").
 		At(9, 45, meeting.RoundVoided{Round: "r", Reason: "phiếu in sai"})
-	text := strings.Join(papertest.BodyLines(paper.Logs(h.M)[0]), "\n")
+	text := strings.Join(papertest.BodyLines(paper.KindNamed("log").Build(h.M)[0]), "\n")
 	if found := regexp.MustCompile(`\d\s*(giờ|:\d\d|h)`).FindString(text); found != "" {
 		t.Errorf("%q in\n%s", found, text)
 	}
@@ -106,7 +106,7 @@ func TestLogs_OnePerRound(t *testing.T) {
 		At(10, 40, meeting.RoundOpened{ID: "m", Question: "Cờ thi đua?", Rule: &rule},
 			meeting.PapersIssued{Round: "m", Issued: 1}).
 		At(10, 41, meeting.PaperSealed{Round: "m", Marks: papertest.MustParseMarks(t, "1")}).Declare(10, 42, "m", "")
-	logs := paper.Logs(h.M)
+	logs := paper.KindNamed("log").Build(h.M)
 	want := []string{
 		"nhat-ky-nhap-phieu-co-thi-dua", "nhat-ky-nhap-phieu-co-thi-dua-lan-2", "nhat-ky-nhap-phieu-co-thi-dua-2",
 	}

@@ -102,7 +102,7 @@ func TestRegistrationList_RowsExplainTheTotal(t *testing.T) {
 				for _, event := range c.events {
 					h.Now(event)
 				}
-				papertest.WantInOrder(t, paper.RegistrationList(h.M)[0], c.row[l],
+				papertest.WantInOrder(t, paper.KindNamed("registration").Build(h.M)[0], c.row[l],
 					lang.Text{"Số liệu tính đến", "These figures are as at"}[l],
 					" "+c.votes+lang.Text{" trên 150", " of the 150"}[l])
 			}
@@ -118,6 +118,6 @@ func TestVotingCards_CountProxiesForSeparateItemsOnce(t *testing.T) {
 		h := newShareholdersMeeting(t, l, meeting.WithPost).Now(
 			proxyToA(func(h *meeting.Holding) { h.Item = "talk" }),
 			proxyToA(func(h *meeting.Holding) { h.ID, h.Item = "q", "vote" }))
-		papertest.WantInOrder(t, paper.VotingCards(h.M)[0], want)
+		papertest.WantInOrder(t, paper.KindNamed("cards").Build(h.M)[0], want)
 	}
 }

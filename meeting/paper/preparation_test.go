@@ -38,19 +38,21 @@ func meetingWithScores(t *testing.T, more ...meeting.Criterion) *papertest.Meeti
 }
 
 func TestScores_FilledIn(t *testing.T) {
-	papertest.CheckGolden(t, "scores-filled", papertest.OnlyDocument(t, paper.Scores(meetingWithScores(t).M)))
+	papertest.CheckGolden(t, "scores-filled",
+		papertest.OnlyDocument(t, paper.KindNamed("scores").Build(meetingWithScores(t).M)))
 
 	// With one self-assessed criterion, there is no second table and no mention
 	// of checked scores.
 	h := meetingWithAllDetails(t).At(7, 1,
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}})
-	if text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.Scores(h.M))); !strings.Contains(text, "]^^") {
+	if text := papertest.DumpDocument(papertest.OnlyDocument(t,
+		paper.KindNamed("scores").Build(h.M))); !strings.Contains(text, "]^^") {
 		t.Errorf("the blank table has no space for handwriting:\n%s", text)
 	}
 	h.At(7, 2, meeting.ScoresEntered{
 		Scores: []meeting.Score{{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)}},
 	})
-	d := papertest.OnlyDocument(t, paper.Scores(h.M))
+	d := papertest.OnlyDocument(t, paper.KindNamed("scores").Build(h.M))
 	papertest.WantInOrder(t, d, "1 | Sở A |  | ", "2 | Sở B | 95,25 | 1")
 	if len(d.Body) != 1 {
 		t.Errorf("%d blocks", len(d.Body))
@@ -65,7 +67,7 @@ func TestScores_ManyCriteria(t *testing.T) {
 		})
 	}
 	h := meetingWithScores(t, more...)
-	text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.Scores(h.M)))
+	text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.KindNamed("scores").Build(h.M)))
 	if strings.Contains(text, "Tiêu chí thêm") {
 		t.Errorf("a column for a criterion by which nobody has a score:\n%s", text)
 	}
@@ -74,7 +76,7 @@ func TestScores_ManyCriteria(t *testing.T) {
 			Scores: []meeting.Score{{Unit: "a", Criterion: c.ID, Stage: meeting.SelfScored, Points: pointsPtr(1_00)}},
 		})
 	}
-	text = papertest.DumpDocument(papertest.OnlyDocument(t, paper.Scores(h.M)))
+	text = papertest.DumpDocument(papertest.OnlyDocument(t, paper.KindNamed("scores").Build(h.M)))
 	for _, want := range []string{
 		"Điểm tự chấm theo từng tiêu chí, các cột theo số thứ tự của tiêu chí: (1) Nhiệm vụ chính trị (tối đa 70); (2) ",
 		"(13) Tiêu chí thêm 8 (thưởng).",
@@ -90,7 +92,7 @@ func TestScores_ManyCriteria(t *testing.T) {
 func TestAwardList_ShowsScores(t *testing.T) {
 	h := meetingWithScores(t)
 	h.VoteAndClose("1010", "1010", "1010", "1010", "....")
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.AwardList(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("list").Build(h.M)),
 		"1 | Sở A | Cờ thi đua | 4 | 80% | 100,75",
 		"2 | Sở C | Cờ thi đua | 4 | 80% | 97,5")
 }
@@ -148,7 +150,7 @@ func meetingWithEarlierActions(t *testing.T) *papertest.Meeting {
 
 func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 	h := meetingWithEarlierActions(t).CallRoll()
-	papertest.CheckGolden(t, "follow-ups", papertest.OnlyDocument(t, paper.FollowUps(h.M)))
+	papertest.CheckGolden(t, "follow-ups", papertest.OnlyDocument(t, paper.KindNamed("follow-ups").Build(h.M)))
 	h.WantNotInMinutes("Việc thực hiện", "Tiết kiệm").At(8, 10, meeting.ItemBegun{Item: "talk"}).
 		At(8, 20, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Giữ kỷ luật"}},
 			meeting.ItemBegun{Item: "rest"}).
@@ -162,7 +164,7 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 			"Ý kiến chỉ đạo:", "- Giữ kỷ luật.",
 			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
 			"- Các đơn vị: Tiết kiệm 10% (thời hạn: ngày 05 tháng 11 năm 2025).", "Đại diện 01 trên 05")
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.FollowUps(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("follow-ups").Build(h.M)),
 		"3 | Giữ kỷ luật |  |  |  | Đang theo dõi")
 }
 
@@ -229,7 +231,7 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 		Registrations: []meeting.NewRegistration{{ID: "u1", Title: "flag", Unit: "a", Name: "Phòng Tổ chức"}},
 	})
 	h.At(7, 2, meeting.RegistrationRuled{Registration: "flag-0", Struck: true, Reason: "Chưa đủ hồ sơ"})
-	papertest.CheckGolden(t, "register", papertest.OnlyDocument(t, paper.Register(h.M)))
+	papertest.CheckGolden(t, "register", papertest.OnlyDocument(t, paper.KindNamed("register").Build(h.M)))
 	h.CallRoll().WantNotInMinutes("đăng ký; ").NominateFour().
 		At(8, 30, meeting.ItemBegun{Item: "vote"}).EnterBallots(9, "r", "1100").
 		WantMinutes("## 3. Bỏ phiếu",
@@ -240,7 +242,7 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 
 func TestScores_PrintsCurrentHeadsName(t *testing.T) {
 	head := func(h *papertest.Meeting) document.Signature {
-		return papertest.OnlyDocument(t, paper.Scores(h.M)).Signatures[1]
+		return papertest.OnlyDocument(t, paper.KindNamed("scores").Build(h.M)).Signatures[1]
 	}
 	h := papertest.NewMeeting(t)
 	if s := head(h); s.Office != "TRƯỞNG CỤM" || s.Name != "" {

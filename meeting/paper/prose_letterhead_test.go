@@ -82,8 +82,9 @@ func TestProposal_UsesLetterheadSettings(t *testing.T) {
 	if want := []string{"Như trên", "Lưu: VT."}; !slices.Equal(d.Receivers, want) {
 		t.Errorf("the recipients repeat the addressee: %q", d.Receivers)
 	}
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.AwardList(h.M)), "(Kèm theo Tờ trình số 12/TTr-CTĐ5 ")
-	for _, d := range append(paper.Proposal(h.M), paper.AwardList(h.M)...) {
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("list").Build(h.M)),
+		"(Kèm theo Tờ trình số 12/TTr-CTĐ5 ")
+	for _, d := range append(paper.Proposal(h.M), paper.KindNamed("list").Build(h.M)...) {
 		if s := d.Signatures[0]; s.Authority != "KT. TRƯỞNG CỤM" || s.Office != "PHÓ TRƯỞNG CỤM" || s.Name != "Lê B" {
 			t.Errorf("%s is signed by %+v", d.Heading, s)
 		}

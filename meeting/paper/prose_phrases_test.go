@@ -44,7 +44,7 @@ func TestNews_ReportsResolutionsInProse(t *testing.T) {
 		meeting.DecisionMade{ID: "d1", Text: "That the hall be painted"},
 		meeting.DecisionMade{ID: "d2", Text: "RESOLVED: That the roof be mended"},
 		meeting.DecisionMade{ID: "d3", Text: "RESOLVED:\n- to buy a table"})
-	papertest.WantInOrder(t, paper.News(h.M)[0],
+	papertest.WantInOrder(t, paper.KindNamed("news").Build(h.M)[0],
 		"The meeting resolved: That the fee be raised.",
 		"– That the hall be painted.", "– RESOLVED: That the roof be mended.", "– RESOLVED:\n- to buy a table")
 }

@@ -15,12 +15,6 @@ import (
 // between options.
 func ChoiceTexts() map[lang.Text]lang.Text { return maps.Clone(terms.ChoiceTexts) }
 
-// Tie reports whether the result v left seats unfilled because candidates had
-// equal votes.
-//
-// Deprecated: use [meeting.Round.HasTie], which also knows the type of ballot paper.
-func Tie(v tally.Verdict) (leftSeatsUnfilled bool) { return new(meeting.Round).HasTie(v) }
-
 // RequiredShare returns the majority of the rule r in words, such as "more than half of the
 // votes cast". m is the method of the vote.
 func RequiredShare(l lang.Speaker, m meeting.Method, r tally.Rule) string {

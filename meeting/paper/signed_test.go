@@ -77,7 +77,7 @@ func record(t *testing.T, m *meeting.Meeting, at time.Time, bodies ...meeting.Bo
 func textOfMinutes(m *meeting.Meeting) string {
 	var text strings.Builder
 	documents := slices.Concat([]paper.Document{paper.Minutes(m)}, paper.Reading(m.Public()),
-		paper.Extracts(m.Public()), paper.ConfidentialDocuments(m))
+		paper.KindNamed("extract").Build(m.Public()), paper.ConfidentialDocuments(m))
 	for _, d := range documents {
 		d.Recorded, d.Draft = time.Time{}, false
 		text.WriteString(papertest.DumpDocument(d))
@@ -118,7 +118,7 @@ func TestSignedMinutes_PrintLaterNumberAndLetterhead(t *testing.T) {
 	info.Number = "7"
 	h.Now(meeting.InfoChanged{Info: info})
 	papertest.WantInDocument(t, paper.Minutes(h.M), "Số: 07/BB-CTĐ5", "(Kèm theo Biên bản số 07/BB-CTĐ5")
-	papertest.WantInDocument(t, paper.Extracts(h.M)[0], "Mua ấm", "Trích từ Biên bản số 07/BB-CTĐ5")
+	papertest.WantInDocument(t, paper.KindNamed("extract").Build(h.M)[0], "Mua ấm", "Trích từ Biên bản số 07/BB-CTĐ5")
 
 	info.Superior, info.Receiver = "Bộ Mẫu", []string{"Lưu: VT"}
 	d := paper.Minutes(h.Now(meeting.LetterheadAmended{Letterhead: info.Letterhead, Reason: "Thiếu", By: "Lan"}).M)

@@ -48,11 +48,12 @@ func TestTable_HasDistinctRanksAndValidSigners(t *testing.T) {
 
 func TestKinds_GiveFileNameAndChosenSigners(t *testing.T) {
 	m := papertest.NewFederation(t).M
-	if d := paper.SignIn(m)[0]; d.File != "attendance-sheet" || d.Signatures[0].Office != "Secretary" {
+	if d := paper.KindNamed("signin").Build(m)[0]; d.File != "attendance-sheet" ||
+		d.Signatures[0].Office != "Secretary" {
 		t.Errorf("without a choice of signers: %+v", d)
 	}
 	m.HouseStyle = m.HouseStyle.WithSigners("signin", meeting.ChairSigns)
-	if got := paper.SignIn(m)[0].Signatures; len(got) != 1 || got[0].Office != "Chair" {
+	if got := paper.KindNamed("signin").Build(m)[0].Signatures; len(got) != 1 || got[0].Office != "Chair" {
 		t.Errorf("signed by %+v, want the chair", got)
 	}
 }

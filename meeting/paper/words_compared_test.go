@@ -58,7 +58,8 @@ func TestRunSheet_InvitesNoGuestToChairsDirections(t *testing.T) {
 			}
 			s.Guests = []meeting.Guest{{ID: "g", Person: meeting.Person{Name: "Vũ Nam"}}}
 		})
-		if text := papertest.DumpDocument(paper.RunSheet(h.M)[0]); strings.Contains(text, "Vũ Nam") != invites {
+		if text := papertest.DumpDocument(paper.KindNamed("runsheet").Build(h.M)[0]); strings.Contains(text,
+			"Vũ Nam") != invites {
 			t.Errorf("led by %q:\n%s", who, text)
 		}
 	}
@@ -71,7 +72,8 @@ func TestConclusions_NameThoseWhoAssignedWithChair(t *testing.T) {
 		}).CallRoll().At(8, 10, meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{ID: "task", By: by, Text: "Mở lớp", Owner: "Sở A"},
 		})
-		if text := papertest.DumpDocument(paper.Conclusions(h.M)[0]); strings.Contains(text, by+" giao") != named {
+		if text := papertest.DumpDocument(paper.KindNamed("conclusions").Build(h.M)[0]); strings.Contains(text,
+			by+" giao") != named {
 			t.Errorf("assigned by %q:\n%s", by, text)
 		}
 	}
@@ -82,7 +84,7 @@ func TestRunSheet_KeepsMotionOfStandardItem(t *testing.T) {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Items[3].Name, s.Items[3].Part = item, meeting.Closing
 		})
-		text := papertest.DumpDocument(paper.RunSheet(h.M)[0])
+		text := papertest.DumpDocument(paper.KindNamed("runsheet").Build(h.M)[0])
 		if strings.Contains(text, "Đề nghị Hội nghị thông qua") != moves {
 			t.Errorf("%q gives\n%s", item, text)
 		}

@@ -53,7 +53,7 @@ func fold(t *testing.T, events []meeting.Event) *meeting.Meeting {
 
 // printed returns all the text of the minutes of m.
 func printed(m *meeting.Meeting) string {
-	extract := paper.Extracts(m)[0]
+	extract := paper.KindNamed("extract").Build(m)[0]
 	all := []any{paper.Minutes(m), paper.Reading(m), paper.ConfidentialDocuments(m), extract.Heading, extract.Body[:3]}
 	for _, s := range paper.MinutesSections(m.Public()) {
 		for _, e := range s.Entries {

@@ -151,7 +151,7 @@ func wantNamesInDocuments(t *testing.T, m *meeting.Meeting, c conferenceFiles) {
 // and that the minutes have neither.
 func wantBreaksOnlyInProgramme(t *testing.T, m *meeting.Meeting) {
 	t.Helper()
-	invitation := storytest.PlainText(paper.Invitation(m)[0])
+	invitation := storytest.PlainText(paper.KindNamed("invitation").Build(m)[0])
 	storytest.EventsToTakeAgenda(m)
 	minutes := storytest.PlainText(paper.Minutes(m))
 

@@ -130,12 +130,12 @@ func TestConference_PreparesFromParagraphs(t *testing.T) {
 	if last := m.Items[len(m.Items)-1]; last.Part != meeting.Closing {
 		t.Errorf("the last item is %+v", last.NewItem)
 	}
-	for _, d := range append(paper.Programme(m), paper.RunSheet(m)...) {
+	for _, d := range append(paper.KindNamed("programme").Build(m), paper.KindNamed("runsheet").Build(m)...) {
 		if printed := export.Text(d); !strings.Contains(printed, "Phạm Thị Bốn") {
 			t.Errorf("nobody presents the report in:\n%s", printed)
 		}
 	}
-	script, planned := export.Text(paper.RunSheet(m)[0]), 0
+	script, planned := export.Text(paper.KindNamed("runsheet").Build(m)[0]), 0
 	for _, it := range m.Items {
 		for _, motion := range m.PlannedMotions(it) {
 			planned++
@@ -162,7 +162,7 @@ func TestStoredMeeting_KeepsLinesOfProgrammeInItsMinutes(t *testing.T) {
 		fixture.Must(t, err)
 		fixture.Must(t, m.Take(step))
 	}
-	minutes, programme := export.Text(paper.Minutes(m)), export.Text(paper.Programme(m)[0])
+	minutes, programme := export.Text(paper.Minutes(m)), export.Text(paper.KindNamed("programme").Build(m)[0])
 	if n := strings.Count(minutes, "Thực hiện: "); n != 7 || !strings.Contains(programme, "16 giờ 45 - 17 giờ 00") {
 		t.Errorf("the minutes have %d of her lines:\n%s\n%s", n, minutes, programme)
 	}

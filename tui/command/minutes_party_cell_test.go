@@ -47,7 +47,7 @@ func TestMinutes_PartyCell(t *testing.T) {
 	m := s.savedMeeting()
 	report := export.Text(paper.Counts(m)[0]) + "\n"
 	wantInOrder(t, report, partyCellReportFacts)
-	s.assert(len(paper.Proposal(m))+len(paper.AwardList(m)) == 0, "a grade is proposed as an award")
+	s.assert(len(paper.Proposal(m))+len(paper.KindNamed("list").Build(m)) == 0, "a grade is proposed as an award")
 	s.assert(len(m.Rounds) == 1 && len(m.Rounds[0].Papers) == 8, "the votes are %+v", m.Rounds)
 
 	editPartyCellMinutes(s)

@@ -50,7 +50,7 @@ func TestMinutes_PartyCellCongress(t *testing.T) {
 		"Đoàn Chủ tịch: Đồng chí Trúc Văn Tý", "Ban kiểm phiếu: ",
 		"Chi bộ kết nạp 02 đảng viên.", "Trúc Văn Tý trúng cử Bí thư.",
 		"thông qua Nghị quyết Đại hội (06/06 đảng viên tán thành)", "!Chủ trì", "!Chủ tọa", "!Hội nghị")
-	storytest.WantText(t, storytest.Normalise(storytest.PlainText(paper.Resolution(m)[0])),
+	storytest.WantText(t, storytest.Normalise(storytest.PlainText(paper.KindNamed("resolution").Build(m)[0])),
 		"NGHỊ QUYẾT", "Chi ủy", "Trúc Văn Dần", "!Trúc Thị Mão")
 	s.assert(m.Titles[0].Rule.Strike && m.Titles[1].Rule.Strike, "the ballot papers have boxes")
 }

@@ -82,7 +82,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	}
 	proposal := export.Text(paper.Proposal(m)[0])
 	w.Assert(strings.Contains(proposal, "1. Công nhận "), "the proposal repeats its request:\n%s", proposal)
-	list := export.Text(paper.AwardList(m)[0])
+	list := export.Text(paper.KindNamed("list").Build(m)[0])
 	w.Assert(strings.Contains(list, "Kết quả") && strings.Contains(list, "Thống nhất"), "the list is:\n%s", list)
 	w.Assert(!inventedDetails.MatchString(list), "the list has figures:\n%s", list)
 	picture, _ := w.App.RoomPicture()

@@ -390,7 +390,7 @@ func (w *witness) checkDocuments() {
 	m := w.M()
 	minutes := export.Text(paper.Minutes(m))
 	report := export.Text(paper.Counts(m)[0])
-	resolutions := export.Text(paper.Conclusions(m)[0])
+	resolutions := export.Text(paper.KindNamed("conclusions").Build(m)[0])
 	wantSame := func(what string, got, want []string) {
 		w.T.Helper()
 		if !slices.Equal(got, want) {

@@ -23,10 +23,12 @@ import (
 func TestFitToPages_ShortDocuments(t *testing.T) {
 	t.Parallel()
 	m := exporttest.FinishedMeeting()
-	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.AwardList(m), paper.SignIn(m))
+	short := slices.Concat(paper.KindNamed("invitation").Build(m), paper.KindNamed("follow-ups").Build(m),
+		paper.KindNamed("list").Build(m), paper.KindNamed("signin").Build(m))
 	for _, country := range []meeting.Language{meeting.Britain, meeting.America} {
 		english := exporttest.EnglishMeeting(country)
-		for _, d := range slices.Concat(paper.Invitation(english), paper.SignIn(english)) {
+		for _, d := range slices.Concat(paper.KindNamed("invitation").Build(english),
+			paper.KindNamed("signin").Build(english)) {
 			d.File += "-" + string(country)
 			short = append(short, d)
 		}

@@ -14,7 +14,10 @@ import (
 	"thuky/meeting/paper/votes"
 )
 
-// AwardList implements [thuky/meeting/paper.AwardList].
+// AwardList returns the list attached to the proposal (Danh sách đề nghị khen
+// thưởng): each winner's award, votes and share. As an attachment (NĐ
+// 30/2020/NĐ-CP, Phụ lục I), it has no number of its own and cites the
+// proposal's. It returns nil if nobody is proposed.
 func AwardList(m *meeting.Meeting) []document.Document {
 	titles := proposedAwards(m)
 	if len(titles) == 0 {

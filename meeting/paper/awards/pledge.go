@@ -12,7 +12,9 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Pledge implements [thuky/meeting/paper.Pledge].
+// Pledge returns the pledge for the coming year (Bản giao ước thi đua), or nil
+// if it has no text. After the text come spaces for every member to sign, then
+// the senior guest and the chair. No regulation prescribes this form.
 func Pledge(m *meeting.Meeting) []document.Document {
 	if name.Normalize(m.Info.Pledge) == "" {
 		return nil

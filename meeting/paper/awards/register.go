@@ -10,7 +10,9 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Register implements [thuky/meeting/paper.Register].
+// Register returns the list of registrations for each award, with those found
+// ineligible and why (Danh sách đăng ký thi đua). It returns nil if nobody
+// registered. No regulation prescribes this form.
 func Register(m *meeting.Meeting) []document.Document {
 	if len(m.Register) == 0 {
 		return nil

@@ -15,7 +15,11 @@ import (
 	"thuky/meeting/slice"
 )
 
-// Scores implements [thuky/meeting/paper.Scores].
+// Scores returns the score table (Bảng điểm), with a row for every member and
+// the columns that most organisations use. If there are no scores yet, it is a
+// form to fill in by hand. If there are scores for several criteria, tables by
+// criterion follow. It returns nil if the meeting has no members or does not
+// deal with scores.
 func Scores(m *meeting.Meeting) []document.Document {
 	if len(m.Units) == 0 || !m.About(meeting.Scores) {
 		return nil

@@ -13,7 +13,10 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Conclusions implements [thuky/meeting/paper.Conclusions].
+// Conclusions returns the notice of decisions and actions for those who did not
+// attend (Thông báo kết luận, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil
+// if there are none. The organisation's head or an authorised person signs it,
+// and often that is not the chair.
 func Conclusions(m *meeting.Meeting) []document.Document {
 	w := newWriterInMode(m, mode{citesList: true})
 	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {

@@ -10,7 +10,10 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Delegates implements [thuky/meeting/paper.Delegates].
+// Delegates returns the list of delegates that is attached to the minutes of a
+// congress, and to the concise minutes of a Vietnamese conference of
+// organisations. It has remarks on those who attended only part of the meeting.
+// It returns nil for other meetings, and if nobody came.
 func Delegates(m *meeting.Meeting) []document.Document {
 	if !newMinutesWriter(m, m.MinutesStyle()).suitsDelegateList() {
 		return nil

@@ -10,7 +10,10 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Extracts implements [thuky/meeting/paper.Extracts].
+// Extracts returns certified extracts of the minutes, one for each decision
+// that is in force and not procedural (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25
+// and Phụ lục I). An extract has the heading of the minutes, the decision under
+// its agenda item, and the certification below a line.
 func Extracts(m *meeting.Meeting) (extracts []document.Document) {
 	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
 		return d.Number == 0 || d.Struck != "" || m.Procedural(d)

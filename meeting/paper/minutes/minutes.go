@@ -143,7 +143,9 @@ func (w *writer) minutesEntriesAfterAgenda() []Entry {
 	return append([]Entry{nextDate, closing, attachments}, w.minutesEntriesForCorrections()...)
 }
 
-// Draft implements [thuky/meeting/paper.Draft].
+// Draft returns a copy of the minutes for review, marked as a draft and with
+// its own file name. It returns nil before the meeting begins and after the
+// minutes are signed.
 func Draft(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() || !m.Signing.IsZero() {
 		return nil

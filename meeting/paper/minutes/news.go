@@ -10,7 +10,9 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// News implements [thuky/meeting/paper.News].
+// News returns a short report of the meeting, to paste into a website or a
+// letter. It names no losing candidates. It returns nil before the meeting
+// begins.
 func News(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil

@@ -12,7 +12,10 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Resolution implements [thuky/meeting/paper.Resolution].
+// Resolution returns the resolution of a congress (Nghị quyết đại hội): its
+// [minutes.OwnResolution], or else its decisions and the people it elected. It is a
+// draft until the congress closes, and stays one if the last vote on it was
+// lost. It returns nil for other meetings, and if nothing was decided.
 func Resolution(m *meeting.Meeting) []document.Document {
 	w := newWriter(m)
 	if !w.MeetingType.IsCongress {

@@ -16,7 +16,12 @@ import (
 // in both. This file chooses the style and layout, and keeps the secretary's
 // wording when the style changes.
 
-// UnabridgedMinutes implements [thuky/meeting/paper.UnabridgedMinutes].
+// UnabridgedMinutes returns the unabridged minutes, even if the meeting
+// normally uses concise ones. It returns nil before the meeting begins.
+//
+// The document is for settling disputes, so it has every step, time, vote and
+// count. If the secretary reworded a passage, it prints the generated text
+// first and then the rewording.
 func UnabridgedMinutes(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil

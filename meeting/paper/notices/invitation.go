@@ -93,7 +93,10 @@ func copyCorrections(invited, closed, m *meeting.Meeting) {
 	}
 }
 
-// Invitation implements [thuky/meeting/paper.Invitation].
+// Invitation returns the invitation with the agenda (Giấy mời, NĐ
+// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
+// meeting. One document serves everyone who is invited.
+// It returns nil if there are no items, unless the agenda is left open.
 func Invitation(m *meeting.Meeting) []document.Document {
 	m = AsInvited(m)
 	w := newWriter(m)

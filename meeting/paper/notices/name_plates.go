@@ -10,7 +10,9 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// NamePlates implements [thuky/meeting/paper.NamePlates].
+// NamePlates returns a name plate for every guest, every member's attendee, and
+// every other officer. The second line has the person's office and the
+// member's name. It returns nil if there is nobody.
 func NamePlates(m *meeting.Meeting) []document.Document {
 	w := newWriter(m)
 	seated := map[string]bool{}

@@ -11,7 +11,11 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Programme implements [thuky/meeting/paper.Programme].
+// Programme returns the agenda for attendees (Chương trình hội nghị), with each
+// item's time, name and presenter. As a handout, it has no reference number or
+// signature. A meeting that opened without an agenda lists the headings of its
+// minutes. It returns nil if no item has a name. No regulation prescribes this
+// form.
 func Programme(m *meeting.Meeting) []document.Document {
 	if prepared := AsInvited(m); !m.HasOpenAgenda() || hasNamedItem(prepared) {
 		m = prepared

@@ -14,7 +14,9 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// RunSheet implements [thuky/meeting/paper.RunSheet].
+// RunSheet returns the chair's script (Chương trình điều hành), with a passage for each
+// agenda item and then the timetable. It returns nil if no item has a name. No
+// regulation prescribes this form.
 func RunSheet(m *meeting.Meeting) []document.Document {
 	if !hasNamedItem(m) {
 		return nil

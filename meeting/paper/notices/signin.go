@@ -10,7 +10,10 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// SignIn implements [thuky/meeting/paper.SignIn].
+// SignIn returns the attendance sheet that attendees sign (Danh sách điểm danh,
+// ký tên). It lists the members with their representatives, if known, and the
+// guests with spare rows for unexpected ones. It returns nil if there are no
+// members. No regulation prescribes this form.
 func SignIn(m *meeting.Meeting) []document.Document {
 	if len(m.Units) == 0 {
 		return nil

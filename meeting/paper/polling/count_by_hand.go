@@ -14,7 +14,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// BlankCounts implements [thuky/meeting/paper.BlankCounts].
+// BlankCounts returns tellers' reports to fill in by hand if no computer is
+// available (Biên bản kiểm phiếu), one for each secret vote. They follow the
+// layout of Counts, with blanks for the results.
 func BlankCounts(m *meeting.Meeting) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}
@@ -184,7 +186,10 @@ func (s ballotPaper) votesNeededSentence() string {
 	}
 }
 
-// TallySheets implements [thuky/meeting/paper.TallySheets].
+// TallySheets returns the sheets on which tellers count by hand if no computer
+// is available (Phiếu kiểm), one for each secret vote. Each candidate has a box
+// per ballot paper, in groups of five, for each mark. If there are no
+// candidates yet, the rows are blank. No regulation prescribes this form.
 func TallySheets(m *meeting.Meeting) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}

@@ -9,7 +9,13 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Logs implements [thuky/meeting/paper.Logs].
+// Logs returns the ballot logs (Nhật ký nhập phiếu), one for each round whose
+// ballot papers were entered one by one. A log shows every ballot paper, the
+// corrections, and the arithmetic of the result.
+//
+// It has no times, because with few voters the time of entry could identify a
+// voter. An open round has no log, which would reveal the result early and show
+// the first count to the second teller.
 func Logs(m *meeting.Meeting) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}

@@ -9,7 +9,11 @@ import (
 	"thuky/meeting/paper/document"
 )
 
-// ProxyForm implements [thuky/meeting/paper.ProxyForm].
+// ProxyForm returns a blank form on which a member appoints someone to vote for
+// them (Giấy ủy quyền). It has a line for instructions on each motion. The form
+// is offered if members have different numbers of votes, if proxies count
+// towards the quorum, or if a proxy or postal vote is already recorded.
+// Otherwise ProxyForm returns nil.
 func ProxyForm(m *meeting.Meeting) []document.Document {
 	countsProxies := m.QuorumBasis == meeting.WithProxies || m.QuorumBasis == meeting.WithPost
 	if !m.IsWeighted() && !countsProxies && len(m.Holdings) == 0 {

@@ -17,7 +17,10 @@ import (
 // votes. No regulation prescribes its layout, nor that of the proxy form and the
 // voting cards.
 
-// RegistrationList implements [thuky/meeting/paper.RegistrationList].
+// RegistrationList returns the list that members and proxy holders sign on
+// arrival (Danh sách đăng ký dự họp). It shows each member's number of votes
+// and voting card. It returns nil if there are no members, or if every member
+// has one vote.
 func RegistrationList(m *meeting.Meeting) []document.Document {
 	if !m.IsWeighted() || len(m.Units) == 0 {
 		return nil

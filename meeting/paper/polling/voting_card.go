@@ -8,7 +8,9 @@ import (
 	"thuky/meeting/paper/document"
 )
 
-// VotingCards implements [thuky/meeting/paper.VotingCards].
+// VotingCards returns the cards that members and proxy holders raise to vote.
+// Each shows the card's number and its holder's votes in large type. It returns
+// nil if the meeting gives every member one vote, or if nobody has any.
 func VotingCards(m *meeting.Meeting) []document.Document {
 	if !m.IsWeighted() {
 		return nil

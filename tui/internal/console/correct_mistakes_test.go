@@ -217,7 +217,7 @@ func wantNote(s *story.Story, want bool) {
 
 	needsReason := func(c meeting.ResultChange) bool { return c.ChangesOutcome() || m.Secrets().HasItem(c.Vote().Item) }
 	if want && !slices.ContainsFunc(m.ResultChanges(), needsReason) {
-		full := plainText(paper.UnabridgedMinutes(m)[0])
+		full := plainText(paper.KindNamed("full-record").Build(m)[0])
 		s.Assert(slipNote.MatchString(full), "the full record hides the slip")
 		want = false
 	}

@@ -108,7 +108,7 @@ func TestTypingOverFigures_ResultPrintsOnceWithItsNote(t *testing.T) {
 	s.find(note).Press(slices.Repeat([]string{"backspace"}, utf8.RuneCountInString(note)+1)...).Press("esc")
 	s.Assert(factedit.HasRewording(s.M()), "the note was not deleted")
 	s.wantOnce(reasonGiven)
-	full := plainText(paper.UnabridgedMinutes(s.M())[0])
+	full := plainText(paper.KindNamed("full-record").Build(s.M())[0])
 	s.Assert(strings.Count(full, reasonGiven) == 1, "the full record should have one note:\n%s", full)
 	s.Assert(s.documents("minutes") == before, "the minutes are now\n%s", s.documents("minutes"))
 	s.Assert(minutes.EntriesWithWarnings(paper.MinutesSections(s.M())) == nil, "a warning stays")

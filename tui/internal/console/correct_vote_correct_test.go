@@ -126,7 +126,7 @@ func TestCorrection_WithSameOutcomeNeedsNoDeclaration(t *testing.T) {
 	report := export.Text(paper.Counts(s.M())[0])
 	s.Assert(!strings.Contains(report, "Khi nhập phiếu"), "the report says it was corrected during entry:\n%s", report)
 	const want = "đã được đính chính. Số liệu trước khi sửa:"
-	storytest.WantInDocument(t, paper.UnabridgedMinutes(s.M())[0], want, "Kết quả chung không thay đổi.")
+	storytest.WantInDocument(t, paper.KindNamed("full-record").Build(s.M())[0], want, "Kết quả chung không thay đổi.")
 	storytest.WantInDocument(t, paper.Counts(s.M())[0], want)
 
 	var data bytes.Buffer
@@ -201,6 +201,6 @@ func TestCorrection_OfCombinedPaperDoesNotNameTraceablePaper(t *testing.T) {
 	lift := m.Round("r2")
 	s.Assert(len(m.ResultChanges()) == 1 && lift.Verdict.Names[0].Disagree == 20, "%+v", lift)
 	const want = "was corrected. The earlier figures were: for 80"
-	storytest.WantInDocument(t, paper.UnabridgedMinutes(m)[0], want)
+	storytest.WantInDocument(t, paper.KindNamed("full-record").Build(m)[0], want)
 	storytest.WantInDocument(t, paper.Counts(m)[0], want)
 }

@@ -215,9 +215,10 @@ var DemoDocuments = sync.OnceValue(func() []paper.Document {
 	m := FinishedMeeting()
 	documents := []paper.Document{paper.Minutes(m)}
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
-		paper.Logs, paper.Counts, paper.Ballots, paper.Proposal, paper.AwardList, paper.Pledge, paper.SignIn,
-		paper.Scores, paper.Programme,
-		paper.RunSheet, paper.TallySheets, paper.BlankCounts,
+		paper.KindNamed("log").Build, paper.Counts, paper.Ballots, paper.Proposal, paper.KindNamed("list").Build,
+		paper.KindNamed("pledge").Build, paper.KindNamed("signin").Build,
+		paper.KindNamed("scores").Build, paper.KindNamed("programme").Build,
+		paper.KindNamed("runsheet").Build, paper.KindNamed("tally").Build, paper.KindNamed("blank-count").Build,
 	} {
 		documents = append(documents, build(m)...)
 	}

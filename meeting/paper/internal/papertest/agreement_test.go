@@ -80,7 +80,9 @@ func councilWithTwoAwards(t *testing.T, winners int) *papertest.Meeting {
 // wantInEveryList fails the test unless the minutes, the notice and the full record have the texts in order.
 func wantInEveryList(h *papertest.Meeting, texts ...string) {
 	h.T.Helper()
-	for _, d := range []paper.Document{paper.Minutes(h.M), paper.Conclusions(h.M)[0], paper.UnabridgedMinutes(h.M)[0]} {
+	for _, d := range []paper.Document{
+		paper.Minutes(h.M), paper.KindNamed("conclusions").Build(h.M)[0], paper.KindNamed("full-record").Build(h.M)[0],
+	} {
 		papertest.WantInOrder(h.T, d, texts...)
 	}
 }
@@ -97,7 +99,7 @@ func TestDecisionList_HasCouncilsAwards(t *testing.T) {
 func TestDecisionList_KeepsNumbersOfMinutesSignedWithoutAwards(t *testing.T) {
 	h := councilWithTwoAwards(t, 2).Now(meeting.MinutesSigned{})
 	wantInEveryList(h, "1. Trồng cây")
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "Lao động tiên tiến", "Giấy khen")
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "Lao động tiên tiến", "Giấy khen")
 }
 
 func TestDecisionList_GivesLostAndVoidBusinessNoNumber(t *testing.T) {
@@ -106,8 +108,8 @@ func TestDecisionList_GivesLostAndVoidBusinessNoNumber(t *testing.T) {
 		Now(meeting.DecisionMade{ID: "v", Text: "Sơn cổng"}, meeting.DecisionStruck{Decision: "v", Reason: "Hết sơn"}).
 		Vote("m3", "Trồng cây", 4, 1).ListDecisions()
 	wantInEveryList(h, "1. Trồng cây")
-	papertest.WantInOrder(t, paper.UnabridgedMinutes(h.M)[0], "Chặt cây", "Sơn cổng")
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "Không thông qua nội dung “Chặt cây”")
+	papertest.WantInOrder(t, paper.KindNamed("full-record").Build(h.M)[0], "Chặt cây", "Sơn cổng")
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "Không thông qua nội dung “Chặt cây”")
 }
 
 func TestProposal_IsNotSignedUnderPartyOffice(t *testing.T) {
@@ -136,15 +138,16 @@ func TestHandouts_NameGuestAndHead(t *testing.T) {
 		s.Items[3].Part, s.Items[3].Who = meeting.Directing, "Lãnh đạo cấp trên"
 		s.Units = append(s.Units, meeting.NewUnit{ID: "f", Name: "Sở F"}, meeting.NewUnit{ID: "h", Name: "Sở H"})
 	}).CallRoll().Now(meeting.PledgeSigned{Units: []meeting.ID{"a", "b"}})
-	papertest.WantInOrder(t, paper.Programme(h.M)[0], "Lãnh đạo cấp trên")
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "02/07 đơn vị đã ký giao ước thi đua năm 2025.")
-	invitation, pledge := paper.Invitation(h.M)[0], paper.Pledge(h.M)[0]
+	papertest.WantInOrder(t, paper.KindNamed("programme").Build(h.M)[0], "Lãnh đạo cấp trên")
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0],
+		"02/07 đơn vị đã ký giao ước thi đua năm 2025.")
+	invitation, pledge := paper.KindNamed("invitation").Build(h.M)[0], paper.KindNamed("pledge").Build(h.M)[0]
 	papertest.WantInOrder(t, invitation, "Mai Văn Tý, Thứ trưởng;", "đại diện các đơn vị thành viên.")
 	for want, got := range map[string]string{
 		"Như trên": invitation.Receivers[0],
 		"ĐẠI DIỆN CÁC ĐƠN VỊ KÝ GIAO ƯỚC": pledge.SignatureCaption,
 		"TRƯỞNG CỤM":    pledge.Signatures[len(pledge.Signatures)-1].Office,
-		"Giám đốc Sở A": paper.NamePlates(h.M)[0].Body[1].(document.Plate).Below,
+		"Giám đốc Sở A": paper.KindNamed("name-plates").Build(h.M)[0].Body[1].(document.Plate).Below,
 	} {
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)

@@ -78,7 +78,8 @@ func TestActions_KeepNamesInLowerCase(t *testing.T) {
 		Assign("v1", "pay the rent", "jdoe").Assign("v2", "post it", "the clerk").Assign("v3", "kiwi to call", "").
 		Assign("v4", "move/copy the files", "").
 		WantMinutes("- jdoe: pay the rent.\n- The clerk: post it.\n- kiwi to call.\n- Move/copy the files.")
-	papertest.WantInOrder(t, paper.FollowUps(h.M)[0], "Pay the rent | jdoe", "Post it | The clerk", "| kiwi to call",
+	papertest.WantInOrder(t, paper.KindNamed("follow-ups").Build(h.M)[0], "Pay the rent | jdoe",
+		"Post it | The clerk", "| kiwi to call",
 		"| Move/copy")
 	clubAtAccounts(t).Assign("v1", "pay", "jdoe").Assign("v2", "post", "jdoe").WantMinutes("\njdoe to carry out")
 }

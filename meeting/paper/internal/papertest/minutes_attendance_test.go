@@ -109,7 +109,7 @@ func TestMinutes_ApprovalIsNotListedAsDecision(t *testing.T) {
 		h.WantMinutes(last).WantNotInMinutes("Các quyết định")
 		h.At(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).WantMinutes("Các quyết định", number+". Mua máy").
 			WantNotInMinutes("1. " + last)
-		if d := papertest.OnlyDocument(t, paper.Extracts(h.M)); d.File != "trich-bien-ban-"+number {
+		if d := papertest.OnlyDocument(t, paper.KindNamed("extract").Build(h.M)); d.File != "trich-bien-ban-"+number {
 			t.Errorf("the extract is %s", d.File)
 		}
 	}

@@ -51,7 +51,7 @@ func TestDocuments_DoNotCountClerkAsMember(t *testing.T) {
 		meeting.UnitsMarked{Units: []meeting.ID{"j"}, Status: meeting.Excused})
 
 	h.WantMinutes("5 of 11 members", "Not present, without a vote: Member J (apologies).")
-	papertest.WantInDocument(t, paper.SignIn(h.M)[0], "Members 11, and 1 without a vote;")
+	papertest.WantInDocument(t, paper.KindNamed("signin").Build(h.M)[0], "Members 11, and 1 without a vote;")
 }
 
 func TestMinutes_NameClerkWithoutVoteOnceInHead(t *testing.T) {

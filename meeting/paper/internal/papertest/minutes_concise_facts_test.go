@@ -169,7 +169,7 @@ func TestMinutes_DebatedAndAmendedMotionIsQuotedOnce(t *testing.T) {
 			if printed := papertest.DumpDocument(paper.Minutes(h.M)); strings.Count(printed, "buy a mower") != 1 {
 				t.Errorf("the motion is repeated in\n%s", printed)
 			}
-			papertest.WantInOrder(t, paper.Extracts(h.M)[0], "buy a mower", "Ask Cleo")
+			papertest.WantInOrder(t, paper.KindNamed("extract").Build(h.M)[0], "buy a mower", "Ask Cleo")
 			h.Omit(meeting.MotionKey("main")).WantMinutes("Boris", "buy a mower", "Ask Cleo")
 		}
 	}

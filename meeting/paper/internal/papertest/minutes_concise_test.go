@@ -105,7 +105,7 @@ func TestFullRecord_HasFiguresBesideRewording(t *testing.T) {
 		VoteByHands(8, 30, "r2", "Họp hằng quý", 1, 4).
 		Reword(meeting.VoteKey("r1"), "Báo cáo được tán thành.").Omit(meeting.VoteKey("r2")).
 		Write(meeting.ItemSection("talk"), "Lời của thư ký").WantNotInMinutes("Đồng ý: 04", "Họp hằng quý")
-	papertest.WantInOrder(t, paper.UnabridgedMinutes(h.M)[0], "Lúc 08 giờ 20", "Đồng ý: 04",
+	papertest.WantInOrder(t, paper.KindNamed("full-record").Build(h.M)[0], "Lúc 08 giờ 20", "Đồng ý: 04",
 		"được ghi là:\nBáo cáo được tán thành.",
 		"“Họp hằng quý”", "Lời của thư ký")
 }
@@ -219,7 +219,7 @@ func TestMinutes_OneLineMotionHasBoldAndItalics(t *testing.T) {
 
 func TestExtracts_QuoteLostMotionAsConciseMinutesHaveIt(t *testing.T) {
 	h := conciseConference(t).VoteByHands(8, 40, "r1", "Cử Sở A dự thi", 1, 4)
-	h.WantMinutes(papertest.PlainText(paper.Extracts(h.M)[0].Body[2]))
+	h.WantMinutes(papertest.PlainText(paper.KindNamed("extract").Build(h.M)[0].Body[2]))
 }
 
 func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {

@@ -27,7 +27,7 @@ func TestConclusions_StaffMeetingGolden(t *testing.T) {
 			NewDirective: meeting.NewDirective{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
 		})
 	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
-	papertest.CheckGolden(t, "persons/notice", paper.Conclusions(h.M)[0])
+	papertest.CheckGolden(t, "persons/notice", paper.KindNamed("conclusions").Build(h.M)[0])
 }
 
 func TestConclusions_ShowsNewDeadline(t *testing.T) {
@@ -37,11 +37,12 @@ func TestConclusions_ShowsNewDeadline(t *testing.T) {
 		FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "Hội nghị năm 2023"}},
 	}).
 		CallRoll()
-	if len(paper.Conclusions(h.M)) > 0 {
+	if len(paper.KindNamed("conclusions").Build(h.M)) > 0 {
 		t.Error("got a notice although the earlier action is unchanged")
 	}
 	task.Due = "2024-12-31"
-	papertest.WantInDocument(t, paper.Conclusions(h.At(8, 20, meeting.DirectiveChanged{NewDirective: task}).M)[0],
+	papertest.WantInDocument(t,
+		paper.KindNamed("conclusions").Build(h.At(8, 20, meeting.DirectiveChanged{NewDirective: task}).M)[0],
 		"Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
 }
 
@@ -55,7 +56,7 @@ func TestConclusions_NameAssistantOfEarlierAction(t *testing.T) {
 		h := papertest.NewStaffMeeting(t).Now(meeting.FollowUpsCarried{
 			FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, With: c.with, Origin: "Giao ban tháng trước"}},
 		})
-		papertest.WantInDocument(t, paper.Conclusions(h.M)[0], c.want)
+		papertest.WantInDocument(t, paper.KindNamed("conclusions").Build(h.M)[0], c.want)
 	}
 }
 
@@ -74,7 +75,8 @@ func TestConclusions_StaffMeetingSigner(t *testing.T) {
 		if chair != h.M.Officers[0] {
 			h.At(8, 40, meeting.OfficerChanged{Officer: chair})
 		}
-		if s := paper.Conclusions(h.M)[0].Signatures[0]; s.Authority+"/"+s.Office+"/"+s.Name != c.want {
+		if s := paper.KindNamed("conclusions").
+			Build(h.M)[0].Signatures[0]; s.Authority+"/"+s.Office+"/"+s.Name != c.want {
 			t.Errorf("%+v: signed by %+v", c, s)
 		}
 	}
@@ -104,7 +106,7 @@ func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 	if s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Post != "Giám đốc Sở" || s.Name != "Trần Văn An" {
 		t.Errorf("the minutes are signed by %+v", s)
 	}
-	papertest.WantInDocument(t, paper.AwardList(h.M)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | ")
+	papertest.WantInDocument(t, paper.KindNamed("list").Build(h.M)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | ")
 }
 
 func TestProposal_ShowsRegisteredOrganisation(t *testing.T) {
@@ -120,7 +122,8 @@ func TestProposal_ShowsRegisteredOrganisation(t *testing.T) {
 		EnterBallots(9, "r", "11", "11", "11", "11", "11").Declare(9, 30, "r", "")
 	// Two people are called Hồ Thị Giang, so her organisation is unknown.
 	papertest.WantInDocument(t, paper.Proposal(h.M)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.")
-	papertest.WantInDocument(t, paper.AwardList(h.M)[0], "1 | Vũ Văn Em | Sở B |", "2 | Hồ Thị Giang |  |")
+	papertest.WantInDocument(t, paper.KindNamed("list").Build(h.M)[0], "1 | Vũ Văn Em | Sở B |",
+		"2 | Hồ Thị Giang |  |")
 }
 
 func TestConclusions_ActionOwnersReceiveNoticeAndNobodySignsTwice(t *testing.T) {
@@ -129,10 +132,11 @@ func TestConclusions_ActionOwnersReceiveNoticeAndNobodySignsTwice(t *testing.T) 
 	info.Receiver = []string{"Như thành phần dự", "Lưu: VT"}
 	info.Authority, info.Signatory, info.Signer = "TL.", "Chánh Văn phòng", "Hồ Thị Giang"
 	h.At(8, 40, meeting.InfoChanged{Info: info})
-	if to := paper.Conclusions(h.M)[0].Receivers; len(to) != 3 || to[1] != "Các tập thể, cá nhân được giao nhiệm vụ" {
+	if to := paper.KindNamed("conclusions").Build(h.M)[0].Receivers; len(to) != 3 ||
+		to[1] != "Các tập thể, cá nhân được giao nhiệm vụ" {
 		t.Errorf("it goes to %q", to)
 	}
-	if s := paper.FollowUps(h.M)[0].Signatures; len(s) != 1 || s[0].Office != "CHÁNH VĂN PHÒNG" {
+	if s := paper.KindNamed("follow-ups").Build(h.M)[0].Signatures; len(s) != 1 || s[0].Office != "CHÁNH VĂN PHÒNG" {
 		t.Errorf("signed by %+v", s)
 	}
 }
@@ -160,7 +164,7 @@ func TestConclusions_NamesCommonAssignerOnce(t *testing.T) {
 			NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"},
 		}
 	}
-	got := papertest.DumpDocument(paper.Conclusions(papertest.NewMeeting(t).CallRoll().
+	got := papertest.DumpDocument(paper.KindNamed("conclusions").Build(papertest.NewMeeting(t).CallRoll().
 		At(8, 10, task("t1", "Mở lớp"), task("t2", "Xây nhà")).M)[0])
 	if !strings.Contains(got, "Nhiệm vụ do Thứ trưởng giao:") || strings.Count(got, "Thứ trưởng giao") != 1 {
 		t.Error(got)

@@ -128,7 +128,7 @@ func TestEntries_MotionOfSeveralLines(t *testing.T) {
 	const want = "RESOLVED: That the club:\n1. repairs the shed, by\n  (a) replacing the roof\n" +
 		"  (b) painting the door\n2. sells the mower\n"
 	h := clubAtAccounts(t).Vote("r1", motion, 5, 0).WantMinutes(want + "Carried unanimously")
-	papertest.WantInOrder(t, paper.Extracts(h.M)[0], want)
+	papertest.WantInOrder(t, paper.KindNamed("extract").Build(h.M)[0], want)
 	papertest.WantInOrder(t, paper.Reading(h.M)[0], want)
 }
 
@@ -188,7 +188,8 @@ func TestEntries_ShortMinutesKeepTextWhenFormChanges(t *testing.T) {
 	h := papertest.NewStaffMeeting(t).Write(meeting.ItemSection("concluding"), "**Ghi nhận** cố gắng").
 		Write(meeting.ConclusionsSection, "Sau thảo luận").
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ\nGhi nhận cố gắng\nSau thảo luận\n1. Giữ lịch")
-	papertest.WantInOrder(t, paper.Conclusions(confirmRemarks(h).M)[0], "Ghi nhận cố gắng\n1. Giữ lịch")
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(confirmRemarks(h).M)[0],
+		"Ghi nhận cố gắng\n1. Giữ lịch")
 	h.Now(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule()}}).
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ", "Ghi nhận cố gắng", "Sau thảo luận", "# Các kết luận")
 }
@@ -197,7 +198,7 @@ func TestEntries_OtherDocumentsFollowWording(t *testing.T) {
 	h := clubAtAccounts(t).Write(accountsSection, "As circulated").Vote("r1", "That the acounts be received", 4, 1).
 		Reword("vote/r1", "The accounts were received.").Write(meeting.AnnexSection, "# Annex *A*", "Balance")
 	papertest.WantInOrder(t, paper.Reading(h.M)[0], "As circulated\nThe accounts were received.")
-	papertest.WantInOrder(t, paper.Extracts(h.M)[0], "The accounts were received.")
+	papertest.WantInOrder(t, paper.KindNamed("extract").Build(h.M)[0], "The accounts were received.")
 	got := paper.Minutes(h.M).Annexes
 	if !reflect.DeepEqual(got, []document.Annex{{Title: "Annex A", Body: []document.Block{document.Text("Balance")}}}) {
 		t.Errorf("the annexes are %v", got)
@@ -336,10 +337,12 @@ func TestMergeEdit_KeepsTheirMoveAndNewText(t *testing.T) {
 func TestProgramme_ShowsOutline(t *testing.T) {
 	h := papertest.NewClub(t)
 	h.Now(h.M.IndentItem(h.M.Item("arising"))).Now(h.M.RelabelItem(h.M.Item("roll"), "0."))
-	for _, d := range slices.Concat(paper.Programme(h.M), paper.Invitation(h.M), paper.RunSheet(h.M)) {
+	for _, d := range slices.Concat(paper.KindNamed("programme").Build(h.M), paper.KindNamed("invitation").Build(h.M),
+		paper.KindNamed("runsheet").Build(h.M)) {
 		papertest.WantInOrder(t, d, "0. | ", "\n1 | ", "\n1.1 | ", "| Matters arising", "\n2 | ")
 	}
 	unnumbered := h.M.RelabelItem(h.M.Item("roll"), "")
 	unnumbered.Unnumbered = true
-	papertest.WantInOrder(t, paper.Programme(h.Now(unnumbered).M)[0], "| - Matters arising |", "| Accounts |")
+	papertest.WantInOrder(t, paper.KindNamed("programme").Build(h.Now(unnumbered).M)[0], "| - Matters arising |",
+		"| Accounts |")
 }

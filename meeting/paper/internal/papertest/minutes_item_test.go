@@ -124,7 +124,7 @@ func TestInvitation_IgnoresChangesDuringMeeting(t *testing.T) {
 			meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê A"}})
 	})
 	sent := func() []paper.Document {
-		documents := append(paper.Invitation(h.M), paper.Programme(h.M)...)
+		documents := append(paper.KindNamed("invitation").Build(h.M), paper.KindNamed("programme").Build(h.M)...)
 		for i := range documents {
 			documents[i].Recorded = time.Time{} // it is not printed
 		}
@@ -209,7 +209,7 @@ func TestConclusions_IncludesElectionUnderAnyItem(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Part = meeting.Tellers }).CallRoll().NominateFour()
 	h.At(8, 30, meeting.ItemBegun{Item: "rest"}).EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").
 		Declare(9, 30, "r", "")
-	docs := paper.Conclusions(h.M)
+	docs := paper.KindNamed("conclusions").Build(h.M)
 	if len(docs) != 1 || !strings.Contains(strings.Join(papertest.BodyLines(docs[0]), "\n"), "Sở A") {
 		t.Errorf("the resolutions are %v", docs)
 	}

@@ -62,7 +62,7 @@ func TestCountCorrection_IsDisclosedInExtractOfRewordedVote(t *testing.T) {
 		h.Vote("m", lang.Text{"Mua máy in", "That a printer be bought"}[l], 4, 1)
 		h.Reword(meeting.VoteKey("m"), lang.Text{"Hội nghị đồng ý mua máy in.", "The meeting agreed to a printer."}[l])
 		correctHands(h)
-		papertest.WantInDocument(t, paper.Extracts(h.M)[0], "misread")
+		papertest.WantInDocument(t, paper.KindNamed("extract").Build(h.M)[0], "misread")
 	})
 }
 

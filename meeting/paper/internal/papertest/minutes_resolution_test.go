@@ -16,7 +16,8 @@ func TestCongress_Golden(t *testing.T) {
 		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 	var texts []string
 	for _, d := range []paper.Document{
-		paper.Minutes(h.M), paper.Resolution(h.M)[0], paper.Delegates(h.M)[0], paper.Counts(h.M)[0],
+		paper.Minutes(h.M), paper.KindNamed("resolution").Build(h.M)[0], paper.KindNamed("delegates").Build(h.M)[0],
+		paper.Counts(h.M)[0],
 	} {
 		texts = append(texts, papertest.DumpDocument(d))
 	}
@@ -53,9 +54,11 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 			task("t3", "Hồ Văn Khôi", "Đổi mới sinh hoạt"))
 	h.WantMinutes("Chăm lo đoàn viên", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện", "Đổi mới sinh hoạt")
 	// The discussion item is still empty.
-	papertest.WantInDocument(t, paper.Resolution(h.M)[0], "Sau khi nghe “Báo cáo kiểm điểm”, Đại hội")
-	got := papertest.DumpDocument(paper.Resolution(h.At(8, 31, meeting.ItemNoted{Item: "talk", Note: "Có hai ý kiến"}).
-		M)[0])
+	papertest.WantInDocument(t, paper.KindNamed("resolution").Build(h.M)[0],
+		"Sau khi nghe “Báo cáo kiểm điểm”, Đại hội")
+	got := papertest.DumpDocument(paper.KindNamed("resolution").
+		Build(h.At(8, 31, meeting.ItemNoted{Item: "talk", Note: "Có hai ý kiến"}).
+			M)[0])
 	const want = "Sau khi nghe “Báo cáo kiểm điểm” và ý kiến thảo luận, Đại hội\nQUYẾT NGHỊ:\n1. " +
 		"Giao Ban Chấp hành thực hiện./.\nsign"
 	if !strings.Contains(got, want) {
@@ -71,7 +74,8 @@ func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
 	action := meeting.NewDirective{ID: "t1", Text: "Ban Chấp hành lập kế hoạch", Owner: "Ban Chấp hành"}
 	h.At(8, 0, meeting.ItemBegun{Item: "last"}, meeting.DirectiveGiven{NewDirective: action})
 	h.M.Directives[0].Mentions.Owner = true // as the editor records for a typed line
-	if got := papertest.DumpDocument(paper.Resolution(h.M)[0]); strings.Count(got, action.Owner) != 1 {
+	if got := papertest.DumpDocument(paper.KindNamed("resolution").Build(h.M)[0]); strings.Count(got,
+		action.Owner) != 1 {
 		t.Errorf("the resolution does not name the owner once:\n%s", got)
 	}
 }
@@ -79,7 +83,8 @@ func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
 func TestResolution_StaysDraftIfLost(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội").CountHands(9, 36, "m4", 1, 5, 0).
 		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
-	if d := paper.Resolution(h.M)[0]; !d.Draft || !strings.Contains(papertest.DumpDocument(d), "Kế toán./.") {
+	if d := paper.KindNamed("resolution").Build(h.M)[0]; !d.Draft ||
+		!strings.Contains(papertest.DumpDocument(d), "Kế toán./.") {
 		t.Errorf("want a draft with an end mark, got: %s", papertest.DumpDocument(d))
 	}
 }
@@ -91,7 +96,7 @@ func TestPledge_WitnessOnlyIfGuestAttends(t *testing.T) {
 			s.Guests = []meeting.Guest{{ID: "g1", Person: meeting.Person{Name: "Hồ Văn Khôi"}}}[:guests]
 			s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Mai Thị Lan"}
 		})
-		if d := paper.Pledge(h.M)[0]; len(d.Signatures) != want ||
+		if d := paper.KindNamed("pledge").Build(h.M)[0]; len(d.Signatures) != want ||
 			!strings.Contains(papertest.DumpDocument(d), "Mai Thị Lan") {
 			t.Errorf("with %d guests: %s", guests, papertest.DumpDocument(d))
 		}
@@ -100,7 +105,7 @@ func TestPledge_WitnessOnlyIfGuestAttends(t *testing.T) {
 
 func TestDelegates_NamesMemberOrganisations(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).CallRoll()
-	papertest.WantInDocument(t, papertest.OnlyDocument(t, paper.Delegates(h.M)), "1 | Sở A | Lê A")
+	papertest.WantInDocument(t, papertest.OnlyDocument(t, paper.KindNamed("delegates").Build(h.M)), "1 | Sở A | Lê A")
 }
 
 func TestNominatorClause_SelfNominationForElection(t *testing.T) {
@@ -111,7 +116,7 @@ func TestNominatorClause_SelfNominationForElection(t *testing.T) {
 
 func TestCongress_NoticeAndNewsOmitPanels(t *testing.T) {
 	m := papertest.NewCongress(t, "đại hội").M
-	for _, d := range slices.Concat(paper.Conclusions(m), paper.News(m)) {
+	for _, d := range slices.Concat(paper.KindNamed("conclusions").Build(m), paper.KindNamed("news").Build(m)) {
 		text := papertest.DumpDocument(d)
 		if strings.Contains(text, "Bầu Đoàn Chủ tịch") || !strings.Contains(text, "Thông qua Báo cáo") {
 			t.Error(text)
@@ -120,7 +125,8 @@ func TestCongress_NoticeAndNewsOmitPanels(t *testing.T) {
 }
 
 func TestLogs_FileNameOmitsTermOfOffice(t *testing.T) {
-	if file := paper.Logs(papertest.NewCongress(t, "đại hội").M)[0].File; file != "nhat-ky-nhap-phieu-ban-chap-hanh" {
+	if file := paper.KindNamed("log").Build(papertest.NewCongress(t, "đại hội").
+		M)[0].File; file != "nhat-ky-nhap-phieu-ban-chap-hanh" {
 		t.Error(file)
 	}
 }
@@ -129,7 +135,8 @@ func TestRunSheet_WelcomesOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[2].Part = meeting.Opening, meeting.Opening
 	})
-	if text := papertest.DumpDocument(paper.RunSheet(h.M)[0]); strings.Count(text, "Thưa các đại biểu") != 1 {
+	if text := papertest.DumpDocument(paper.KindNamed("runsheet").Build(h.M)[0]); strings.Count(text,
+		"Thưa các đại biểu") != 1 {
 		t.Error(text)
 	}
 }
@@ -140,11 +147,11 @@ func TestTallySheets_UseStrokesForManyMembers(t *testing.T) {
 			s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(fmt.Sprint("d", i)), Name: fmt.Sprint("Tổ ", i)})
 		}
 	})
-	papertest.WantInDocument(t, paper.TallySheets(h.M)[0], "thì ghi một vạch")
+	papertest.WantInDocument(t, paper.KindNamed("tally").Build(h.M)[0], "thì ghi một vạch")
 }
 
 func TestResolution_ReportsOpenSeat(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội")
 	h.M.Titles[0].Rule.Quota = 3
-	papertest.WantInDocument(t, paper.Resolution(h.M)[0], "Còn 01 ")
+	papertest.WantInDocument(t, paper.KindNamed("resolution").Build(h.M)[0], "Còn 01 ")
 }

@@ -197,7 +197,7 @@ func TestMinutes_PreservesBrandNamesAndAddresses(t *testing.T) {
 			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: "https://hue.gov.vn"}},
 			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "e-Office"}}).
 		WantMinutes(want, "- https://hue.gov.vn\n- e-Office.\n")
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Pledge(h.M)),
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("pledge").Build(h.M)),
 		strings.Split(strings.TrimSpace(want), "\n")...)
 }
 

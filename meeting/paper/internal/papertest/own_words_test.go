@@ -118,7 +118,8 @@ func TestVietnameseMotion_DoublesNoVerb(t *testing.T) {
 	h.WantMinutes("Hội nghị thống nhất kế hoạch năm tới (05/05", "Hội nghị biểu quyết đồng ý mua máy (03/05",
 		"không thông qua nội dung “Nhất trí tăng quỹ”", "Hội nghị nhất trí phê duyệt dự toán (",
 		"Hội nghị thống nhất lịch họp.", "Hội nghị thống nhất mức chi (100% tán thành).", "thông qua: Đồng phục mới")
-	papertest.WantInOrder(t, paper.Conclusions(h.M)[0], "4. Thống nhất lịch họp.", "5. Thống nhất mức chi.",
+	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "4. Thống nhất lịch họp.",
+		"5. Thống nhất mức chi.",
 		"7. Giữ lịch trực.")
 }
 
@@ -141,7 +142,7 @@ func TestItemNumbers_AgreeAfterWelcome(t *testing.T) {
 	h := openCluster(t, "", "Việc khác").Write(meeting.ItemSection("talk"), "Cụm đạt kế hoạch.")
 	for range 2 {
 		h.WantMinutes("2. Báo cáo tổng kết")
-		papertest.WantInDocument(t, paper.Programme(h.M)[0], "\n2 | ", "\n4 | ")
+		papertest.WantInDocument(t, paper.KindNamed("programme").Build(h.M)[0], "\n2 | ", "\n4 | ")
 		got := h.M.Item("talk").Heading() + "|" + h.M.Item("tea").Heading()
 		if got != "2. Báo cáo tổng kết|Đón tiếp đại biểu" {
 			t.Errorf("the headings are %q", got)
@@ -150,7 +151,7 @@ func TestItemNumbers_AgreeAfterWelcome(t *testing.T) {
 	}
 
 	h.M.Item("tea").Label = "1."
-	if programme := dumpAll(paper.Programme(h.M)); strings.Contains(programme, "1. Đón tiếp") {
+	if programme := dumpAll(paper.KindNamed("programme").Build(h.M)); strings.Contains(programme, "1. Đón tiếp") {
 		t.Errorf("the welcome keeps its typed number:\n%s", programme)
 	}
 }
@@ -186,7 +187,7 @@ func TestConclusions_IntroduceConcludingRemarks(t *testing.T) {
 		"Bí thư Đảng ủy, Chủ tịch xã kết luận":        "Bí thư Đảng ủy, Chủ tịch xã,",
 	} {
 		h := confirmRemarks(conclude(openCluster(t, "", heading)))
-		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.M)),
+		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("conclusions").Build(h.M)),
 			"\n"+who+" kết luận như sau:\nCác tổ nộp hồ sơ đúng hạn.")
 	}
 }
@@ -208,7 +209,8 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 		"Hiệu trưởng giải đáp / kết luận|Hiệu trưởng và Chủ tịch Công đoàn kết luận|"+
 		"Kết luận, bế mạc", "|") {
 		item := meeting.NewItem{ID: "rest", Name: heading, Part: meeting.PartOfNewItem(heading)}
-		if notice := dumpAll(paper.Conclusions(h.Now(meeting.ItemChanged{NewItem: item}).M)); notice != "" {
+		if notice := dumpAll(paper.KindNamed("conclusions").Build(h.Now(meeting.ItemChanged{NewItem: item}).
+			M)); notice != "" {
 			t.Errorf("%q gives the notice\n%s", heading, notice)
 		}
 	}
@@ -217,7 +219,8 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 func TestConclusions_KeepRemarksOnceSigned(t *testing.T) {
 	h := confirmRemarks(conclude(openCluster(t, "", "Cụm trưởng kết luận")))
 	h.Now(meeting.ItemFinished{Item: "rest"}, meeting.Closed{Draft: true})
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.Now(paper.Sign(h.M)...).M)), "nộp hồ sơ")
+	papertest.WantInOrder(t,
+		papertest.OnlyDocument(t, paper.KindNamed("conclusions").Build(h.Now(paper.Sign(h.M)...).M)), "nộp hồ sơ")
 }
 
 func TestConclusions_KeepUnaskedRemarksOfEarlierSigning(t *testing.T) {
@@ -225,7 +228,8 @@ func TestConclusions_KeepUnaskedRemarksOfEarlierSigning(t *testing.T) {
 	h.Now(meeting.ItemFinished{Item: "rest"}, meeting.Closed{Draft: true})
 	h.Now(h.M.SignWithText(signedtext.Encode([]signedtext.Document{{Type: "concluding-remarks"}}), nil)...)
 
-	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Conclusions(h.M)), "kết luận như sau:\nCác tổ nộp hồ sơ")
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("conclusions").Build(h.M)),
+		"kết luận như sau:\nCác tổ nộp hồ sơ")
 	if remarks := minutes.ProposedRemarks(h.M); remarks != nil {
 		t.Errorf("the signed notice proposes %v", remarks)
 	}

@@ -49,7 +49,8 @@ func TestMinutes_UseEnglishVerbOfRecommendation(t *testing.T) {
 func TestProposal_HasOnlyWhatAnotherBodyDecides(t *testing.T) {
 	for verb, want := range map[string]int{"recommends": 1, "đề nghị công nhận": 1, "chooses": 0, "xếp loại": 0} {
 		m := recommendedLifeMember(t, verb, false).M
-		if len(paper.Proposal(m)) != want || len(paper.AwardList(m)) != want || len(awards.ProposedBy("m", m)) != want {
+		if len(paper.Proposal(m)) != want || len(paper.KindNamed("list").Build(m)) != want ||
+			len(awards.ProposedBy("m", m)) != want {
 			t.Errorf("%q gives %d proposals, want %d", verb, len(paper.Proposal(m)), want)
 		}
 	}

@@ -60,8 +60,9 @@ func TestMinutes_TieBreaks(t *testing.T) {
 		h := papertest.MeetingWithTie(t).At(9, 40, c.body).
 			WantMinutes("Có 02 đơn vị bằng phiếu (cùng được 03 phiếu) cho 01 chỉ tiêu: Sở B; Sở C.",
 				"Giải quyết trường hợp bằng phiếu (lúc 09 giờ 40): "+c.want)
-		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Logs(h.M)), "Giải quyết trường hợp bằng phiếu: "+
-			c.want)
+		papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("log").Build(h.M)),
+			"Giải quyết trường hợp bằng phiếu: "+
+				c.want)
 		const overall = "ghị tặng Cờ thi đua cho 02 đơn vị: "
 		if c.sum != "" { // one decision names all the winners
 			h.WantMinutes("Kết quả chung: Hội nghị đề n"+overall+c.sum, "# Các quyết định",

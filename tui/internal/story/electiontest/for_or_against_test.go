@@ -305,7 +305,7 @@ func TestSlate_FormsAndSlidesGiveRuleBeforeVote(t *testing.T) {
 	checkForms := func() {
 		t.Helper()
 		storytest.WantDocument(t, paper.Ballots(s.M()), "Against")
-		storytest.WantText(t, storytest.PlainText(paper.BlankCounts(s.M())[0]),
+		storytest.WantText(t, storytest.PlainText(paper.KindNamed("blank-count").Build(s.M())[0]),
 			forOrAgainstRule, "Against", "!Needed", "!Share", "!%")
 	}
 	checkForms()

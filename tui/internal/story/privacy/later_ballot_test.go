@@ -168,7 +168,8 @@ func TestLaterBallot_StaysOutOfConfidentialOwnItem(t *testing.T) {
 	closeToPublic(h, 2)
 	h.Elect(1)
 	storytest.WantText(t, storytest.TextUnder(h.M, paper.Minutes(h.M), 4), "Election of Treasurer", "was elected")
-	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(h.M)[0]), "Nominations for Treasurer")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(h.M)[0]),
+		"Nominations for Treasurer")
 }
 
 func TestLaterBallot_NoteOnStruckResultIsHiddenToo(t *testing.T) {

@@ -187,7 +187,7 @@ func TestAgendaPreview_LeavesOutTimePlaceAndPeople(t *testing.T) {
 
 func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
 	s := planClubMeeting(t).Press("down", "down", "down", "ctrl+down", "+", "nominations treas", "enter")
-	_, roof, _ := strings.Cut(storytest.MarkdownText(t, paper.RunSheet(s.M())[0]), "Roof")
+	_, roof, _ := strings.Cut(storytest.MarkdownText(t, paper.KindNamed("runsheet").Build(s.M())[0]), "Roof")
 	s.Assert(strings.Contains(roof, "open for Treasurer") && !strings.Contains(roof, "for Secretary"), "%s", roof)
 	m := s.Press("home", "enter").SelectItem(2).Press("enter").M()
 	scene := roomview.AutoScene(m)

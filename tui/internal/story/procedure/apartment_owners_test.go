@@ -49,7 +49,8 @@ func TestMinutes_ReportRepresentedMembersAndEndedProxies(t *testing.T) {
 	s.WantMinutes("Lê Mẫu Bình (ủy quyền cho Lê Mẫu An)", "Vắng không lý do: Lê Mẫu Dũng, Căn 104.",
 		"Lê Mẫu Chi, Căn 103 (đến lúc ", "Lê Mẫu Chi (ủy quyền cho Lê Mẫu An; ủy quyền chấm dứt lúc ", "trong đó 02 căn hộ ủy quyền",
 		arrived, rounding)
-	storytest.WantDocument(t, paper.RegistrationList(s.M()), "trong đó 01 căn hộ ủy quyền", arrived, rounding)
+	storytest.WantDocument(t, paper.KindNamed("registration").Build(s.M()), "trong đó 01 căn hộ ủy quyền", arrived,
+		rounding)
 }
 
 func TestDoor_AddsProxyOnlyWithHolder(t *testing.T) {

@@ -278,16 +278,18 @@ func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 func TestNews_CountsMembersAtRollCall(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	s.Show(ui.AttendanceScreen).Press("delete", "ctrl+r", "ctrl+s").Sign("+").Press("Gwen Hall", "ctrl+s")
-	storytest.WantOnceInDocument(t, paper.News(s.M()), "6 of 6 members attended.")
+	storytest.WantOnceInDocument(t, paper.KindNamed("news").Build(s.M()), "6 of 6 members attended.")
 }
 
 func TestBlankCounts_ExcludeResignedAndInterestedMembers(t *testing.T) {
 	s := story.Open(t,
 		append(storytest.CouncilOfNine(), resignation(8),
 			meeting.InterestDeclared{Unit: story.MemberID(7), Item: story.ItemID(4)}))
-	storytest.WantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+	storytest.WantOnceInDocument(t, paper.KindNamed("blank-count").Build(s.M()), "triệu tập 07",
+		"tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
-	storytest.WantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+	storytest.WantOnceInDocument(t, paper.KindNamed("blank-count").Build(s.M()), "triệu tập 07",
+		"tổng số 07 đơn vị thành viên: 06 phiếu")
 }
 
 func TestCombinedPaper_ShowsVotersBetweenItems(t *testing.T) {

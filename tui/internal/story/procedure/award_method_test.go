@@ -196,7 +196,7 @@ func TestPreparation_NamesTellersUnlessHeadingNamesHands(t *testing.T) {
 		"Biểu quyết đề nghị tặng 01 Giấy khen":         {"Tổ kiểm phiếu", "Mời các đơn vị bỏ phiếu"},
 	} {
 		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+heading)
-		storytest.WantText(t, firstText(paper.RunSheet(h.M)), want...)
+		storytest.WantText(t, firstText(paper.KindNamed("runsheet").Build(h.M)), want...)
 
 		s := inVietnamese(h.Open())
 		storytest.WantText(t, s.Screen(), "Giấy khen", want[0]) // the agenda, with the chair's words

@@ -16,7 +16,7 @@ func TestAward_EveryPaperNamesItsGrantor(t *testing.T) {
 	t.Parallel()
 	m := electFirst(clusterAt(t, askingTheMinister))
 	storytest.WantText(t, firstText(paper.Proposal(m)), "1. Đề nghị Bộ trưởng Bộ Mây tặng Bằng khen đối với 01")
-	storytest.WantText(t, firstText(paper.AwardList(m)), "Bằng khen (đề nghị Bộ trưởng Bộ Mây tặng)")
+	storytest.WantText(t, firstText(paper.KindNamed("list").Build(m)), "Bằng khen (đề nghị Bộ trưởng Bộ Mây tặng)")
 	storytest.WantText(t, firstText(paper.Counts(m)), "Bộ trưởng Bộ Mây tặng Bằng khen")
 	storytest.WantText(t, storytest.TextUnder(m, paper.Minutes(m), 2), "Bộ trưởng Bộ Mây tặng Bằng khen")
 }
@@ -99,6 +99,6 @@ func TestAward_ByMotionHasItsOwnSentenceAndRow(t *testing.T) {
 		m = (&storytest.Sitting{T: t, M: m}).Record(meeting.AwardMotionMarked{Round: m.Rounds[1].ID}).M
 
 		storytest.WantText(t, firstText(paper.Proposal(m)), "thông qua nội dung sau (03/04 đơn vị", "!2. Đề nghị")
-		storytest.WantText(t, storytest.MarkdownText(t, paper.AwardList(m)[0]), row)
+		storytest.WantText(t, storytest.MarkdownText(t, paper.KindNamed("list").Build(m)[0]), row)
 	}
 }

@@ -50,7 +50,7 @@ func atHandsForHeads(t *testing.T) *story.Story {
 // wantHeads fails the test unless the minutes and the notice each name the heads once, in the given words.
 func wantHeads(s *story.Story, words string) {
 	s.T.Helper()
-	for _, d := range append(paper.Conclusions(s.M()), paper.Minutes(s.M())) {
+	for _, d := range append(paper.KindNamed("conclusions").Build(s.M()), paper.Minutes(s.M())) {
 		printed := storytest.PlainText(d)
 		isOneDecision := strings.Count(printed, "làm Cụm trưởng") == 1 && strings.Count(printed, "vị tán thành") <= 1
 		s.Assert(isOneDecision && strings.Contains(printed, words), "want %q in\n%s", words, printed)

@@ -44,7 +44,7 @@ func TestNotice_GivesEveryWinnersPost(t *testing.T) {
 	s.Paste("Kim Thị Phi\tThẩm tra viên\tVụ Mưa\nBùi Văn Trí\tChấp hành viên\tVụ Mưa")
 	h := &storytest.Sitting{T: t, M: s.Press("f4").M()}
 	withTeller(h).Record(meeting.NominationsClosed{Title: h.Election(1).ID}).Declare(h.Count(1, 3))
-	storytest.WantText(t, firstText(paper.Conclusions(h.M)), "Kim Thị Phi, Thẩm tra viên")
+	storytest.WantText(t, firstText(paper.KindNamed("conclusions").Build(h.M)), "Kim Thị Phi, Thẩm tra viên")
 }
 
 func TestMinutes_NominationsPrecedeWhatFollowedThem(t *testing.T) {
@@ -74,7 +74,7 @@ func TestMinutes_CiteListOfMembersByItsTitle(t *testing.T) {
 	}
 	m := storytest.PasteAgendaFor(t, lang.Vietnamese, "dai-hoi-chi-bo", addPeople, "1. Khai mạc").Begin(1).
 		Record(meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultAttachments}}).M
-	storytest.WantText(t, firstText(paper.Delegates(m)), "DANH SÁCH ĐẢNG VIÊN CÓ MẶT")
+	storytest.WantText(t, firstText(paper.KindNamed("delegates").Build(m)), "DANH SÁCH ĐẢNG VIÊN CÓ MẶT")
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "Danh sách đảng viên có mặt", "!Danh sách đại biểu")
 }
 
@@ -102,6 +102,6 @@ func TestResolution_PastedSubtitlePrintsOnce(t *testing.T) {
 		s.Backend.ExtraDocuments = []string{"resolution"}
 		inVietnamese(s).Press("f7", "nghi quyet", "enter")
 		s.Paste("NGHỊ QUYẾT\n" + second + "\nQUYẾT NGHỊ:\n1. Mỗi năm có hai sáng kiến.")
-		storytest.WantText(t, firstText(paper.Resolution(s.M())), second, "hai sáng kiến", want)
+		storytest.WantText(t, firstText(paper.KindNamed("resolution").Build(s.M())), second, "hai sáng kiến", want)
 	}
 }

@@ -48,7 +48,7 @@ func TestConciseMinutes_AmericanMotionHasAbstentionsAndExtract(t *testing.T) {
 		story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America }))
 	s.Press("f5", "That the minutes be published on the website once approved", "ctrl+s").CountHands("3 0 2")
 	s.WantMinutes("” was adopted, 3-0, 2 abstaining.")
-	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
+	s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "the decision has no extract")
 }
 
 func TestConciseMinutes_OnlyProposedMotionHasClerksSentence(t *testing.T) {
@@ -70,7 +70,7 @@ func TestNews_ProposedMotionIsOneSentence(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, conferenceDuring(meeting.Other, "Thông qua kế hoạch"))
 	s.Press("f4").CountHands("5 0 0")
-	news := export.Text(paper.News(s.M())[0])
+	news := export.Text(paper.KindNamed("news").Build(s.M())[0])
 	s.Assert(strings.Contains(news, "Hội nghị thông qua kế hoạch."), "the news item reads %s", news)
 }
 
@@ -120,7 +120,7 @@ func TestDirections_DoNotRepeatSpeakerAndReachNews(t *testing.T) {
 		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}}},
 	}))
 	s.WantMinutes("Thứ trưởng, phát biểu: Chúc mừng Cụm. Ý kiến chỉ đạo:")
-	news := strings.Join(strings.Fields(export.Text(paper.News(s.M())[0])), " ")
+	news := strings.Join(strings.Fields(export.Text(paper.KindNamed("news").Build(s.M())[0])), " ")
 	for _, want := range []string{"đã nghe “Báo cáo năm”", "Lê Mẫu", "02/05 đơn vị đã ký", guest, "Đổi mới thi đua"} {
 		s.Assert(strings.Contains(news, want), "the news item lacks %q: %s", want, news)
 	}

@@ -78,7 +78,8 @@ func TestCorrectedAmount_IsDisclosedEverywhereButConciseMinutes(t *testing.T) {
 	m := s.Press("ctrl+y").M()
 	s.Assert(!m.Signing.IsZero(), "the minutes are not signed")
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "650", "!corrected")
-	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(m)[0]), "The corrected part is “650”.")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(m)[0]),
+		"The corrected part is “650”.")
 	storytest.WantText(t, fmt.Sprint(m.Alterations()), "That 500 pounds be paid")
 }
 
@@ -106,7 +107,7 @@ func TestCorrectedAwardName_LeavesNoNoteToDelete(t *testing.T) {
 	s.WantNot("lúc đầu")
 	m := s.Press("f4").M()
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "trúng cử Thủ quỹ của Hội", "!lúc đầu được ghi")
-	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(m)[0]), "lúc đầu được ghi")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(m)[0]), "lúc đầu được ghi")
 }
 
 // A voteCorrection makes a random correction of one kind, and reports whether it changes the counts,
@@ -177,7 +178,7 @@ func TestCorrection_IsNotedInConciseMinutesOnlyIfResultChanges(t *testing.T) {
 				}
 
 				changesResult := correct(h, random)
-				concise, full := paper.Minutes(h.M), paper.UnabridgedMinutes(h.M)[0]
+				concise, full := paper.Minutes(h.M), paper.KindNamed("full-record").Build(h.M)[0]
 				if hasNote(concise) != changesResult || !hasNote(full) {
 					t.Fatalf("%s, seed %d: the documents are\n%s\n%s", kind, seed,
 						storytest.PlainText(concise), storytest.PlainText(full))

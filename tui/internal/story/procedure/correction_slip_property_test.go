@@ -200,7 +200,7 @@ func TestSlip_CorrectedGivesMinutesOfRightEntry(t *testing.T) {
 		if hasNote(paper.Minutes(h.M)) {
 			t.Error("signing added a note")
 		}
-		for _, d := range append(paper.UnabridgedMinutes(h.M), paper.Counts(h.M)...) {
+		for _, d := range append(paper.KindNamed("full-record").Build(h.M), paper.Counts(h.M)...) {
 			if !hasNote(d) {
 				t.Errorf("%s hides the correction", d.File)
 			}

@@ -139,7 +139,7 @@ func TestCorrectedAttendance_IsNotedOnlyIfReasonIsAdded(t *testing.T) {
 		h := withAttendanceCorrected(t, l)
 		hide := meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true}
 		for _, m := range []*meeting.Meeting{h.M, h.Copy().Record(hide).M} {
-			if hasNote(paper.Minutes(m)) || !hasNote(paper.UnabridgedMinutes(m)[0]) {
+			if hasNote(paper.Minutes(m)) || !hasNote(paper.KindNamed("full-record").Build(m)[0]) {
 				t.Errorf("only the full record should have a note:\n%s", textOf(m, "minutes", "full-record"))
 			}
 		}

@@ -244,7 +244,7 @@ func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
 	s.Press("ctrl+s")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
-	conclusions := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")
+	conclusions := strings.Join(strings.Fields(fmt.Sprint(paper.KindNamed("conclusions").Build(s.M()))), " ")
 	hasMotion := strings.Contains(conclusions, ". Mua 02 máy tính")
 	hasAward := strings.Contains(conclusions, "cho 01 đơn vị: Thanh tra Bộ")
 	s.Assert(hasMotion && hasAward, "the resolutions are %s", conclusions)

@@ -89,7 +89,8 @@ func TestDirections_AskWhereTheyBeginHoweverAddressEnds(t *testing.T) {
 		s := afterLateNaming(t).Press(keys...)
 		s.Assert(strings.Contains(s.Screen(), "Where do the words of"), "%s asks nothing", name)
 		wantAssigners(s.Press("down", "down", "enter", "f7", "ctrl+y"), "Mai Văn Khách", "Mai Văn Khách")
-		storytest.WantText(t, storytest.PlainText(paper.Conclusions(s.M())[0]), "thực chất", "Làm ngay", "!Chủ trì mời")
+		storytest.WantText(t, storytest.PlainText(paper.KindNamed("conclusions").Build(s.M())[0]), "thực chất",
+			"Làm ngay", "!Chủ trì mời")
 	}
 }
 
@@ -127,7 +128,7 @@ func TestDirections_MinusKeepsPraiseInMinutes(t *testing.T) {
 	s.Press("ctrl+y").Want(text.DirectionUnmarkHint[lang.English])
 	wantAssigners(s.Sign("-"), "Mai Văn Khách")
 	wantPrinted(t, s, "phát biểu chỉ đạo: Biểu dương Cụm. Làm ngay.")
-	storytest.WantText(t, storytest.PlainText(paper.Conclusions(s.M())[0]), "Biểu dương Cụm.")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("conclusions").Build(s.M())[0]), "Biểu dương Cụm.")
 
 	first := s.Press("ctrl+z").M().Directives[0]
 	s.Assert(first.Text == "Biểu dương Cụm.", "after the undo, the first action is %q", first.Text)
@@ -187,7 +188,7 @@ func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
 		d := s.M().Directives[0]
 		s.Assert(d.Owner == "Vụ Hai" && d.Due == "2021-03-31", "the action is %+v", d)
 		wantPrinted(t, s, direction, "!Vụ Hai: Giao")
-		storytest.WantOnceInDocument(t, paper.Conclusions(s.M()), "sửa đổi tiêu chí")
+		storytest.WantOnceInDocument(t, paper.KindNamed("conclusions").Build(s.M()), "sửa đổi tiêu chí")
 	}
 }
 
@@ -207,10 +208,10 @@ func TestOwnAgenda_GivesReplyAndClosingNoDirections(t *testing.T) {
 func TestPledge_NamesOnlyChosenWitness(t *testing.T) {
 	t.Parallel()
 	s := planWithOwnLists(t, meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), false)
-	pledge := func() string { return storytest.MarkdownText(t, paper.Pledge(s.M())[0]) }
+	pledge := func() string { return storytest.MarkdownText(t, paper.KindNamed("pledge").Build(s.M())[0]) }
 	s.Assert(!strings.Contains(pledge(), "Tin") && !strings.Contains(pledge(), "Khách"), "%s", pledge())
 
 	storytest.OpenChecklistRow(s.Show(ui.AgendaScreen), text.PreparePledge).Press("tab", "khach", "f4")
-	storytest.WantDocument(t, paper.Pledge(s.M()), "Mai Văn Khách", "Thứ trưởng")
-	storytest.WantDocument(t, paper.RunSheet(s.M()), "Mai Văn Khách, Thứ trưởng, chứng kiến")
+	storytest.WantDocument(t, paper.KindNamed("pledge").Build(s.M()), "Mai Văn Khách", "Thứ trưởng")
+	storytest.WantDocument(t, paper.KindNamed("runsheet").Build(s.M()), "Mai Văn Khách, Thứ trưởng, chứng kiến")
 }

@@ -302,7 +302,7 @@ func TestProposal_ExportNamesCarriedMotionsThatItLeavesOut(t *testing.T) {
 		s.Press("f7", "not in the proposal", "enter", "1")
 		s.Assert(slices.Contains(s.Backend.ExportArgs, "proposal"), "exported %q", s.Backend.ExportArgs)
 		storytest.WantDocument(t, paper.Proposal(s.M()), flag)
-		storytest.WantDocument(t, paper.AwardList(s.M()), flag)
+		storytest.WantDocument(t, paper.KindNamed("list").Build(s.M()), flag)
 		s.Assert(len(paper.Proposal(h.M)[0].Body) < len(paper.Proposal(s.M())[0].Body), "it was proposed unasked")
 	})
 }

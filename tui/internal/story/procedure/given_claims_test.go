@@ -87,7 +87,7 @@ func TestDocuments_MakeNoClaimOfTheirOwn(t *testing.T) {
 		}
 
 		documents := documentsOf(t, m, paper.SetToSign, paper.SetToSend)
-		for _, d := range paper.ProxyForm(m) {
+		for _, d := range paper.KindNamed("proxy").Build(m) {
 			documents[d.File] = storytest.MarkdownText(t, d)
 		}
 		for file, content := range documents {
@@ -115,7 +115,7 @@ func TestScoreSheet_HasOwnHeadingsAndNoColumnTwice(t *testing.T) {
 			s.Assert(presses < 3, "%q was not imported", columns)
 			s.Press("f4")
 		}
-		sheet := storytest.MarkdownText(t, paper.Scores(s.M())[0])
+		sheet := storytest.MarkdownText(t, paper.KindNamed("scores").Build(s.M())[0])
 		s.Assert(strings.Contains(sheet, "ơn vị | "+want+" | Xếp hạng") && !strings.Contains(sheet, "chéo"),
 			"%s", sheet)
 	}
@@ -127,7 +127,7 @@ func TestScoreSheet_KeepsImportedHeadingTrue(t *testing.T) {
 		"Tên đơn vị\tTự chấm\tCụm chấm", "Vụ Một\t95\t93", "Vụ Hai\t91\t")
 	m := s.Press("f4").M()
 	wantInSheet := func(want string) {
-		sheet := storytest.Normalise(storytest.MarkdownText(t, paper.Scores(m)[0]))
+		sheet := storytest.Normalise(storytest.MarkdownText(t, paper.KindNamed("scores").Build(m)[0]))
 		s.Assert(strings.Contains(sheet, want), "%q is not in %s", want, sheet)
 	}
 	wantInSheet("Tự chấm | Cụm chấm | Tổng điểm")
@@ -161,7 +161,7 @@ func TestRepresentative_HasJobTitleGivenElsewhere(t *testing.T) {
 	s.Assert(len(m.PeopleLackingHonorific()) == 2, "the people are %v", m.PeopleLackingHonorific())
 	s.Assert(paper.PresenterOf(m, m.Items[0]).Office == "Cụm phó", "the presenter lost the office in the agenda")
 
-	list := storytest.MarkdownText(t, paper.Delegates(m)[0])
+	list := storytest.MarkdownText(t, paper.KindNamed("delegates").Build(m)[0])
 	s.Assert(strings.Contains(list, "An Văn Một | Vụ trưởng"), "%s", list)
 	s.Assert(!strings.Contains(list, "Kèm theo"), "nobody attached the list:\n%s", list)
 }

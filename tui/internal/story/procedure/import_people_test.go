@@ -76,6 +76,6 @@ func TestPastedList_ReadsLeadersAsRepresentatives(t *testing.T) {
 	for _, heading := range []string{"Lãnh đạo dự họp", "LÃNH ĐẠO THAM DỰ", "Người được cử đi họp"} {
 		s := submitFirstList(t, lang.Vietnamese, "year-end",
 			"Đơn vị\t"+heading+"\tChức vụ", "Sở Mây\tLê Văn Mít\tGiám đốc", "Sở Gió\tVũ Thị Na\tPhó Giám đốc")
-		storytest.WantText(t, storytest.PlainText(paper.SignIn(s.M())[0]), "Vũ Thị Na")
+		storytest.WantText(t, storytest.PlainText(paper.KindNamed("signin").Build(s.M())[0]), "Vũ Thị Na")
 	}
 }

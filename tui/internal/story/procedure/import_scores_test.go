@@ -13,7 +13,7 @@ import (
 func TestScores_AreOneTableWhichProposalEncloses(t *testing.T) {
 	t.Parallel()
 	m := withScores(clusterAt(t, "Thống nhất điểm thi đua, bình xét 01 Cờ thi đua")).Press("f4").M()
-	scores := storytest.MarkdownText(t, paper.Scores(m)[0])
+	scores := storytest.MarkdownText(t, paper.KindNamed("scores").Build(m)[0])
 	storytest.WantText(t, scores, "| Vụ Gió | 68 | 24 | 4 | 0 | 96 | 1 |", "!(thưởng", "!(trừ")
 	if strings.Count(scores, "Vụ Gió") != 1 {
 		t.Errorf("a department is in several tables:\n%s", scores)

@@ -61,7 +61,7 @@ func TestNameField_PastedPositionStaysOutOfTheName(t *testing.T) {
 	m := s.M().AsOf(s.M().Head().Seq)
 	storytest.TryToRecord(m, meeting.NominationsClosed{Title: story.MinistryAward},
 		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{m.Titles[0].Nominees[0].ID}})
-	list := storytest.MarkdownText(t, paper.AwardList(m)[0])
+	list := storytest.MarkdownText(t, paper.KindNamed("list").Build(m)[0])
 	s.Assert(strings.Contains(list, "| Giáo viên"), "the list lacks the position:\n%s", list)
 }
 

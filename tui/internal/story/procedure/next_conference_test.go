@@ -27,7 +27,7 @@ func TestOfferedReview_RenumbersOnlyPlainAgenda(t *testing.T) {
 		s.Press("space", "f4", "14:00 18/12/2021", "f4")
 
 		s.Assert(len(s.MeetingIDs()) == 2, "there is no next meeting")
-		script := storytest.PlainText(paper.RunSheet(storytest.LastMeeting(s))[0])
+		script := storytest.PlainText(paper.KindNamed("runsheet").Build(storytest.LastMeeting(s))[0])
 		storytest.WantText(t, storytest.Normalise(script), want...)
 	}
 }

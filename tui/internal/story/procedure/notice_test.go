@@ -41,7 +41,7 @@ func TestStaffMeeting_LeadsToNoticeOfConclusions(t *testing.T) {
 	s.Fill("52", story.Keep, "SNV", "An Bình", "TL.", "Chánh Văn phòng", story.Keep, "Các phòng")
 	s.Assert(len(s.Backend.Exported) == 1 && slices.Equal(s.Backend.ExportArgs, []string{"conclusions", "docx", "pdf"}),
 		"written: %v", s.Backend.ExportArgs)
-	content := fmt.Sprint(paper.Conclusions(s.Backend.Exported[0]))
+	content := fmt.Sprint(paper.KindNamed("conclusions").Build(s.Backend.Exported[0]))
 	for _, want := range []string{
 		"Số: 52/TB-SNV", "An Bình, ngày 18", "giao ban (ngày 18/12/2020)", "TL. GIÁM ĐỐC CHÁNH VĂN PHÒNG   Lê Thị Bình",
 		"Các phòng]",

@@ -151,7 +151,8 @@ func TestDecidingBody_IsAskedInChairsScript(t *testing.T) {
 	t.Parallel()
 	m := storytest.OpenOfType(t, lang.Vietnamese, "dai-hoi", "Lê Văn Ổi", "Tạ Thị Mít").M()
 	storytest.TryToRecord(m, withNouns(m, "kỳ họp", "Ban Chấp hành"))
-	storytest.WantText(t, storytest.PlainText(paper.RunSheet(m)[0]), "Đề nghị Ban Chấp hành", "!Đề nghị kỳ họp")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("runsheet").Build(m)[0]), "Đề nghị Ban Chấp hành",
+		"!Đề nghị kỳ họp")
 }
 
 func TestDecidingBody_PostponesAndAssigns(t *testing.T) {
@@ -164,7 +165,7 @@ func TestDecidingBody_PostponesAndAssigns(t *testing.T) {
 	)
 
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.M)), "Ban Chấp hành hoãn")
-	storytest.WantDocument(t, paper.Resolution(h.M), "BAN CHẤP HÀNH QUYẾT NGHỊ", "Sửa bãi thả")
+	storytest.WantDocument(t, paper.KindNamed("resolution").Build(h.M), "BAN CHẤP HÀNH QUYẾT NGHỊ", "Sửa bãi thả")
 }
 
 // stepsVerdictsAndFiles describes what was due after each event of m from the given one, the
@@ -224,10 +225,10 @@ func TestByElection_SaysSoAndUnseatsNobody(t *testing.T) {
 	m := heldToEnd(h)
 
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "trúng cử bổ sung Phó Chủ tịch.")
-	for _, d := range []paper.Document{paper.Ballots(m)[0], paper.Resolution(m)[0]} {
+	for _, d := range []paper.Document{paper.Ballots(m)[0], paper.KindNamed("resolution").Build(m)[0]} {
 		storytest.WantText(t, strings.ToLower(storytest.PlainText(d)), "bổ sung")
 	}
-	storytest.WantText(t, storytest.PlainText(paper.Resolution(m)[0]), "Bầu bổ sung Phó Chủ tịch:")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("resolution").Build(m)[0]), "Bầu bổ sung Phó Chủ tịch:")
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(m) {
 			storytest.WantText(t, storytest.PlainText(d), "!làm Bổ sung", "!nhiệm vụ Bổ sung")
@@ -301,6 +302,6 @@ func TestNotice_DoesNotCallPraiseATask(t *testing.T) {
 	s.Press("f4", "Đỗ Văn Gió", "enter", "Đánh giá cao kết quả của Hội.", "enter")
 	s.Press("Đề nghị Hội mở thêm lớp.", "enter", "f4")
 
-	notice := storytest.PlainText(paper.Conclusions(s.M())[0])
+	notice := storytest.PlainText(paper.KindNamed("conclusions").Build(s.M())[0])
 	storytest.WantText(t, notice, "Ý kiến chỉ đạo của", "Đánh giá cao", "!Nhiệm vụ do")
 }

@@ -154,7 +154,8 @@ func TestClerk_IsCalledSoInEveryDocument(t *testing.T) {
 		if found := documentsWith(t, h.M, "secretary"); found != nil {
 			t.Errorf("%q call the %s a secretary", found, office)
 		}
-		if signer := paper.Invitation(h.M)[0].Signatures[0]; signer.Office != office || signer.Name != "Ben Holt" {
+		if signer := paper.KindNamed("invitation").Build(h.M)[0].Signatures[0]; signer.Office != office ||
+			signer.Name != "Ben Holt" {
 			t.Errorf("the agenda is signed by %+v", signer)
 		}
 	}

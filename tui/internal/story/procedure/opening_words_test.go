@@ -35,7 +35,7 @@ func TestWelcome_FollowsSeparateSalute(t *testing.T) {
 		{"Chào cờ", "Thảo luận"}:                           1,
 	} {
 		m := openingWith(t, "", agenda[:]...).M
-		script := storytest.PlainText(paper.RunSheet(m)[0])
+		script := storytest.PlainText(paper.KindNamed("runsheet").Build(m)[0])
 		second := strings.LastIndex(script, "2. "+agenda[1])
 		storytest.WantText(t, []string{script[:second], script[second:]}[want-1], "Hôm nay")
 	}
@@ -58,7 +58,7 @@ func TestWelcome_PrintsAtMostOnce(t *testing.T) {
 		if slices.ContainsFunc(m.Items, opens) {
 			want = 1
 		}
-		if got := strings.Count(storytest.PlainText(paper.RunSheet(m)[0]), "Hôm nay"); got != want {
+		if got := strings.Count(storytest.PlainText(paper.KindNamed("runsheet").Build(m)[0]), "Hôm nay"); got != want {
 			t.Errorf("seed %d: %q has %d welcomes, want %d", seed, agenda, got, want)
 		}
 	}

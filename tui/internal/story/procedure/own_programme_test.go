@@ -43,11 +43,11 @@ func TestOwnProgramme_FillsNewMeetingAndItsDocuments(t *testing.T) {
 	m := storytest.LastMeeting(s)
 	s.Assert(m.With(meeting.Chair)[0].Person.Name == "Lê Thị Na", "the chair is %v", m.With(meeting.Chair))
 	s.Assert(len(m.BusinessUnder(m.Items[3])) == 2, "the awards are %v", m.BusinessUnder(m.Items[3]))
-	invitation := export.Text(paper.Invitation(m)[0])
+	invitation := export.Text(paper.KindNamed("invitation").Build(m)[0])
 	for _, want := range []string{"14 giờ 00, ngày 18 tháng 12", "13 giờ 30", "14 giờ 25", "Bỏ phiếu chọn 01 đơn vị"} {
 		s.Assert(strings.Contains(invitation, want), "the invitation lacks %q: %s", want, invitation)
 	}
-	script := export.Text(paper.RunSheet(m)[0])
+	script := export.Text(paper.KindNamed("runsheet").Build(m)[0])
 	s.Assert(strings.Contains(script, "“Sơn lại cổng”. Kính mời đồng chí Tạ Văn Mít."), "the script is %s", script)
 	s.Assert(!strings.Contains(script, "giơ tay"), "the script has a vote: %s", script)
 }
@@ -100,7 +100,7 @@ func TestOwnProgramme_ScriptKeepsHonorificOfListedPresenter(t *testing.T) {
 	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "mit", Person: meeting.Person{Name: "Tạ Văn Mít"}}}
 	s := story.Open(t, append(story.Begun(5, 5)[:1], guest)).Show(ui.AgendaScreen)
 	s.Paste(ownProgramme)
-	script := export.Text(paper.RunSheet(s.Press("ctrl+s").M())[0])
+	script := export.Text(paper.KindNamed("runsheet").Build(s.Press("ctrl+s").M())[0])
 	s.Assert(strings.Contains(script, "Kính mời đồng chí Tạ Văn Mít."), "the script is %s", script)
 }
 
@@ -142,7 +142,7 @@ func closeAndSchedule(s *story.Story) *meeting.Meeting {
 func TestSampleAgenda_HasTimesOnlyOnceSheGivesDuration(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "board")
-	notice := export.Text(paper.Invitation(s.M())[0])
+	notice := export.Text(paper.KindNamed("invitation").Build(s.M())[0])
 	s.Assert(countTimes(s.M()) == 0 && !strings.Contains(notice, "Time"), "the notice is %s", notice)
 	s.Assert(countTimes(closeAndSchedule(s)) == 0, "the next meeting has times")
 	s.Press("home", "ctrl+e").Answer(text.PlannedMinutes, "7").Press("f4")
@@ -165,7 +165,7 @@ func TestRunSheet_FollowsNoGuessedRow(t *testing.T) {
 		"3. Đề cử", "4. Bình xét thi đua", "5. Ký giao ước", "6. Thông qua nghị quyết; bế mạc").Press("home", "f4")
 	s.Assert(s.M().ItemHas(s.M().Items[1], meeting.Tellers), "the rows are %v", s.M().Plan())
 	for _, m := range []*meeting.Meeting{s.M(), closeAndSchedule(s)} {
-		d := paper.RunSheet(m)[0]
+		d := paper.KindNamed("runsheet").Build(m)[0]
 		script := export.Text(d) + fmt.Sprint(d.Body[len(d.Body)-1].(document.Table).Data)
 		s.Assert(strings.Contains(script, "Sau đây là phần “Bầu Tổ kiểm phiếu”."), "the script is %s", script)
 		for _, words := range []string{"giơ tay", "Đề nghị", "Mời Tổ", "lên ký"} {

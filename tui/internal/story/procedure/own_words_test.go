@@ -23,7 +23,7 @@ func TestResultInOwnWords_WaitsForItsOutcome(t *testing.T) {
 	s.WantWrapped(text.OutcomeMissing[lang.English])
 
 	s.Press("down", "f4").Declare()
-	storytest.WantDocument(t, paper.Conclusions(s.M()), "grant to the school")
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(s.M()), "grant to the school")
 }
 
 func TestAgreedHeads_AreNotCalledAppointed(t *testing.T) {
@@ -31,7 +31,7 @@ func TestAgreedHeads_AreNotCalledAppointed(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. Khai mạc", "2. Giới thiệu Trưởng Cụm năm sau")
 	heads := meeting.Heads{ID: "heads", Year: 2021, Head: meeting.Person{Name: "Vụ Một"}, Agreed: true}
 	h.Begin(1, 2).Record(meeting.HeadsAnnounced{Heads: heads})
-	for _, d := range append(paper.Conclusions(h.M), paper.Minutes(h.M)) {
+	for _, d := range append(paper.KindNamed("conclusions").Build(h.M), paper.Minutes(h.M)) {
 		storytest.WantText(t, storytest.PlainText(d), "thống nhất Vụ Một làm", "! cử ")
 	}
 }
@@ -67,7 +67,7 @@ func wantListedPosts(t *testing.T, m *meeting.Meeting) {
 		h.Record(meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
 	}
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.M)), "Sở Mây (Cụm trưởng)", "Sở Gió (Cụm phó)")
-	storytest.WantText(t, storytest.PlainText(paper.Invitation(h.M)[0]), "!Trưởng Cụm")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("invitation").Build(h.M)[0]), "!Trưởng Cụm")
 
 	h.M.HouseStyle.Terms = []meeting.Term{{Old: "Cụm phó", New: "Phó Cụm"}}
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.M)), "Sở Gió (Phó Cụm)")
@@ -78,7 +78,9 @@ func TestNoticeOfConclusions_GivesVotesToMeetingAndRestToChair(t *testing.T) {
 	const chairConcludes = "chủ trì cuộc họp kết luận"
 	for _, key := range []string{"hop-chung", "giao-ban", "giao-ban-thang"} {
 		h := storytest.PasteAgenda(t, lang.Vietnamese, key, "1. Báo cáo công tác", "2. Việc khác").Begin(1)
-		notice := func(h *storytest.Sitting) string { return storytest.PlainText(paper.Conclusions(h.M)[0]) }
+		notice := func(h *storytest.Sitting) string {
+			return storytest.PlainText(paper.KindNamed("conclusions").Build(h.M)[0])
+		}
 		concluded := meeting.DecisionMade{ID: "own", Text: "Sơn lại cổng"}
 		storytest.WantText(t, notice(h.Copy().Record(concluded)), "Kết luận của Kim Thị Táo", chairConcludes)
 
@@ -101,7 +103,7 @@ func TestWeightedVote_NamesNoCards(t *testing.T) {
 		m := storytest.BuildMeeting(t, storytest.FiveOwners(meeting.Vietnam, tally.None))
 		opened := storytest.RoofMotion(method, true)
 		h := (&storytest.Sitting{T: t, M: m}).Record(opened)
-		storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(h.M)[0]), want, "!bằng thẻ")
+		storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(h.M)[0]), want, "!bằng thẻ")
 	}
 }
 
@@ -124,6 +126,6 @@ func TestDemandedPoll_NamesNoCards(t *testing.T) {
 		meeting.InterestDeclared{Unit: story.MemberID(3), Item: story.ItemID(2)})
 
 	s := h.Open().Show(ui.VoteScreen).Press("enter").Sign("*").Declare()
-	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(s.M())[0]),
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(s.M())[0]),
 		"yêu cầu biểu quyết theo số phiếu", "không tham gia biểu quyết theo số phiếu", "!bằng thẻ")
 }

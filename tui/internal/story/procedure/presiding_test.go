@@ -218,7 +218,7 @@ func TestPresiding_RepresentativeWhoLeavesIsReplaced(t *testing.T) {
 	storytest.WantStep(s, lang.Vietnamese, text.DueDepartedChair, "ông Lê Văn Mẫu")
 
 	s.Press("f4", "Tạ Thị Thử", "f4")
-	for _, d := range []paper.Document{paper.Minutes(s.M()), paper.Pledge(s.M())[0]} {
+	for _, d := range []paper.Document{paper.Minutes(s.M()), paper.KindNamed("pledge").Build(s.M())[0]} {
 		s.Assert(d.Signatures[len(d.Signatures)-1].Name == "Tạ Thị Thử", "%s is signed by %v", d.Heading, d.Signatures)
 	}
 }

@@ -63,7 +63,7 @@ func TestProgramme_PrintsEachDayWithItsDate(t *testing.T) {
 	s.Want("Ngày 3 · 16/01/2021")
 
 	m := storytest.LastMeeting(s.Press("f4", "Cụm Mây", "f4"))
-	script := export.Text(paper.RunSheet(m)[0])
+	script := export.Text(paper.KindNamed("runsheet").Build(m)[0])
 	const want = "14 giờ 00, ngày 14 tháng 01 năm 2021 - 11 giờ 30, ngày 16 tháng 01 năm 2021"
 	s.Assert(strings.Contains(script, want) && !strings.Contains(script, "16/01"), "the script is %s", script)
 }
@@ -147,7 +147,7 @@ func TestProgramme_DatesLaterDayWithoutClockTimes(t *testing.T) {
 
 	s.Press("f4", "Cụm Mây").Answer(lang.Same("Ngày giờ họp"), "14/01/2021 8:00")
 	m := storytest.LastMeeting(s.Press("f4"))
-	programme := export.Text(paper.Programme(m)[0])
+	programme := export.Text(paper.KindNamed("programme").Build(m)[0])
 	s.Assert(strings.HasSuffix(strings.TrimSpace(programme), "3.\tngày 16 tháng 01 năm 2021\tBế mạc"), "%s", programme)
 }
 

@@ -169,7 +169,7 @@ func TestProgramme_PrintsDateOfSecondDay(t *testing.T) {
 			s.Press("f4")
 		}
 		m := s.M()
-		printed := export.Text(paper.Programme(m)[0])
+		printed := export.Text(paper.KindNamed("programme").Build(m)[0])
 		s.Assert(strings.Contains(printed, "07 giờ 30 - 08 giờ 00, ngày 19 tháng 12"), "the programme is %s", printed)
 		s.Assert(m.FirstItemOutOfTime() == nil && m.Items[1].Minutes == 0, "the items are %+v", m.Items[1])
 		s.Assert(closeAndSchedule(s).Items[3].Slot.Day == 1, "the next meeting has one day")

@@ -80,7 +80,8 @@ func TestProgramme_OnlyTitlesReachTheMinutes(t *testing.T) {
 		}
 		selectLine(s, markers[chosen])
 		m := s.Press(strings.Fields(key)...).Press("f4").M()
-		programme, minutes := export.Text(paper.Programme(m)[0]), export.Text(paper.Minutes(withItemsBegun(t, m)))
+		programme, minutes := export.Text(paper.KindNamed("programme").Build(m)[0]),
+			export.Text(paper.Minutes(withItemsBegun(t, m)))
 		s.Assert(len(m.Items) == len(markers), "%q gives %d items", lines, len(m.Items))
 		for i, marker := range markers {
 			isMoved := key == "4" && i == chosen
@@ -162,8 +163,8 @@ func TestProgramme_TimesAreHers(t *testing.T) {
 			merged, plain = append(merged, fmt.Sprintf(row, cell)), append(plain, fmt.Sprintf(row, lead))
 		}
 		m := planOwnAgenda(t, "board", merged...).Press("f4").M()
-		printed := export.Text(paper.Programme(m)[0])
-		twin := export.Text(paper.Programme(planOwnAgenda(t, "board", plain...).Press("f4").M())[0])
+		printed := export.Text(paper.KindNamed("programme").Build(m)[0])
+		twin := export.Text(paper.KindNamed("programme").Build(planOwnAgenda(t, "board", plain...).Press("f4").M())[0])
 		if printed != twin {
 			t.Errorf("merged cells print as:\n%s\nwant:\n%s", printed, twin)
 		}

@@ -17,7 +17,7 @@ func TestDecision_WorkProgrammeIsOfSubstance(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+").
 		Press("Thông qua chương trình công tác năm 2027", "ctrl+s")
-	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
+	s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "the decision has no extract")
 }
 
 func TestDecision_ProposedProcedureIsShownStoredAndChangeable(t *testing.T) {
@@ -28,12 +28,13 @@ func TestDecision_ProposedProcedureIsShownStoredAndChangeable(t *testing.T) {
 	s.WantText(text.Matters[meeting.OwnAgenda])
 	trail := s.M().Trail()
 	stored, _ := trail[len(trail)-1].Body.(meeting.Classified)
-	s.Assert(stored.Matter == meeting.OwnAgenda && len(paper.Extracts(s.M())) == 0, "stored %+v", stored)
+	s.Assert(stored.Matter == meeting.OwnAgenda && len(paper.KindNamed("extract").Build(s.M())) == 0, "stored %+v",
+		stored)
 
 	s.Press("f2", "thủ tục hay công việc", "enter", "enter", "left", "enter")
-	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
+	s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "the decision has no extract")
 	s.Press("ctrl+e", "end", ".", "ctrl+s")
-	s.Assert(len(paper.Extracts(s.M())) == 1, "rewording discarded the choice")
+	s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "rewording discarded the choice")
 	s.Press("ctrl+z", "ctrl+z", "ctrl+z")
 	s.Assert(len(s.M().Decisions) == 0, "the decision and its category were not undone together")
 }
@@ -45,7 +46,7 @@ func TestMotion_ChosenCategoryOverridesProposal(t *testing.T) {
 	s.Press("f5", "=", "enter").Declare()
 	s.Assert(s.M().Procedural(s.M().Decisions[0]), "the motion is not procedural")
 	s.Press("f2", "thủ tục hay công việc", "enter", "right", "right", "enter")
-	s.Assert(len(paper.Extracts(s.M())) == 1, "the motion has no extract")
+	s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "the motion has no extract")
 }
 
 func TestTitle_UnknownPostIsShownAsElection(t *testing.T) {

@@ -49,7 +49,7 @@ func nextAgendaText(t *testing.T, m *meeting.Meeting) string {
 	}
 
 	next := storytest.BuildMeeting(t, copied.Bodies)
-	lines := []string{storytest.PlainText(paper.Programme(next)[0])}
+	lines := []string{storytest.PlainText(paper.KindNamed("programme").Build(next)[0])}
 	for _, it := range next.Items {
 		lines = append(lines, next.PlannedMotions(it)...)
 	}
@@ -282,7 +282,8 @@ func TestResolution_IsDraftIfLostWithMinutes(t *testing.T) {
 	stateResult(h, "Thông qua kế hoạch trồng cây", meeting.WordCarried).Begin(2)
 	for figures, isDraft := range map[string]bool{"1 11": true, "11 1": false} {
 		s := h.Open().Press("f4", figures, "f4").Declare().Press("f8", "enter")
-		s.Assert(paper.Resolution(s.M())[0].Draft == isDraft, "after %s, draft is not %t", figures, isDraft)
+		s.Assert(paper.KindNamed("resolution").Build(s.M())[0].Draft == isDraft, "after %s, draft is not %t", figures,
+			isDraft)
 	}
 }
 
@@ -298,7 +299,7 @@ func TestResolution_FollowsLongerMotionAndListsIt(t *testing.T) {
 		for figures, isDraft := range map[string]bool{"1 11": true, "11 1": false} {
 			s := h.Open()
 			moveAndCount(s, "Thông qua biên bản, nghị quyết Đại hội"+ending, figures)
-			resolution := paper.Resolution(s.Press("f8", "enter").M())[0]
+			resolution := paper.KindNamed("resolution").Build(s.Press("f8", "enter").M())[0]
 			s.Assert(resolution.Draft == isDraft, "%s: after %s, draft is not %t", ending, figures, isDraft)
 			if !isDraft {
 				storytest.WantText(t, storytest.PlainText(resolution), clause)
@@ -319,7 +320,7 @@ func TestResolution_IsDraftIfQuorumWasLostBeforeIt(t *testing.T) {
 	adopted := stateResult(h.Copy().Begin(2), "Thông qua nghị quyết", meeting.WordCarried)
 	for sitting, isDraft := range map[*storytest.Sitting]bool{h.Copy(): true, h.Copy().Begin(2): true, adopted: false} {
 		sitting.Record(allButTwo(meeting.Left), meeting.Closed{Draft: true})
-		if paper.Resolution(sitting.M)[0].Draft != isDraft {
+		if paper.KindNamed("resolution").Build(sitting.M)[0].Draft != isDraft {
 			t.Errorf("with %d votes, draft is not %t", len(sitting.M.Rounds), isDraft)
 		}
 	}
@@ -331,5 +332,5 @@ func TestConclusions_NameAwardThatEveryWinnerDeclined(t *testing.T) {
 	teller := meeting.Officer{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Hồ Thị Én"}}
 	round := h.Record(meeting.OfficerAdded{Officer: teller}).Elect(1)
 	h.Record(meeting.SeatDeclined{Round: round, Nominee: h.M.Winners(h.Election(1))[0].ID, Then: meeting.StaysOpen})
-	storytest.WantDocument(t, paper.Conclusions(h.M), "Cờ thi đua của Bộ", "không nhận")
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(h.M), "Cờ thi đua của Bộ", "không nhận")
 }

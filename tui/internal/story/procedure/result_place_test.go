@@ -48,7 +48,8 @@ func TestLaterBallot_FiveOfficesPrintUnderTheirItems(t *testing.T) {
 		winner := h.M.Units[2*n].Name + " was elected"
 		storytest.WantText(t, minutesUnder(h.M, n+2), "spoke.\nSecret ballot", "Ballot papers: 12.",
 			winner, "!Election of")
-		storytest.WantText(t, storytest.TextUnder(h.M, paper.UnabridgedMinutes(h.M)[0], 7), h.M.Units[2*n].Name)
+		storytest.WantText(t, storytest.TextUnder(h.M, paper.KindNamed("full-record").Build(h.M)[0], 7),
+			h.M.Units[2*n].Name)
 	}
 	storytest.WantText(t, minutesUnder(h.M, 7), "The ballots were held.", "!elected", "!Election of")
 }
@@ -104,7 +105,7 @@ func TestLaterBallot_FullRecordKeepsOrderOfEventsAfterTyping(t *testing.T) {
 	h.Elect(1)
 	h.Write(2, "There was applause.")
 
-	full := paper.UnabridgedMinutes(h.M)[0]
+	full := paper.KindNamed("full-record").Build(h.M)[0]
 	storytest.WantText(t, minutesUnder(h.M, 2), "Alma Reed was elected.\nThere was applause.")
 	storytest.WantText(t, storytest.TextUnder(h.M, full, 2), "Boris Quill", "There was applause.", "!issued")
 	storytest.WantText(t, storytest.TextUnder(h.M, full, 4), "issued 12")

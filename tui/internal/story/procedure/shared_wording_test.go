@@ -28,7 +28,7 @@ func TestForOrAgainstRule_PrintsAsOnScreen(t *testing.T) {
 
 		storytest.CountAndDeclare(m, m.Rounds[0])
 		m.Info.Locale.Language = l // only an English meeting opens such a vote
-		storytest.WantDocument(t, paper.UnabridgedMinutes(m), text.ForOrAgainstRule[l.Lang()])
+		storytest.WantDocument(t, paper.KindNamed("full-record").Build(m), text.ForOrAgainstRule[l.Lang()])
 	}
 }
 

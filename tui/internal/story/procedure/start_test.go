@@ -161,7 +161,8 @@ func TestStoredMeeting_RunsWithOffersAndUnusedSamples(t *testing.T) {
 func TestRunSheet_OmitsGuessedMotionOfItemWithStandardName(t *testing.T) {
 	s := planOwnAgenda(t, "year-end")
 	putsMotion := func() bool {
-		return strings.Contains(storytest.MarkdownText(t, paper.RunSheet(s.M())[0]), "Đề nghị Hội nghị thông qua")
+		return strings.Contains(storytest.MarkdownText(t, paper.KindNamed("runsheet").Build(s.M())[0]),
+			"Đề nghị Hội nghị thông qua")
 	}
 	s.Assert(putsMotion(), "the script of the sample agenda has no motion")
 	s.Paste("1. Thông qua báo cáo tổng kết và bảng điểm năm 2020\n2. Thông qua nghị quyết; bế mạc")

@@ -33,7 +33,8 @@ func proposedBoard(writtenUp bool) []meeting.Body {
 func wantInDocuments(s *story.Story, printed map[string]bool) {
 	s.T.Helper()
 	m := storytest.LastMeeting(s)
-	wantHeadingsPrinted(s, storytest.MinutesAsMarkdown(s.T.(*testing.T), m)+fmt.Sprint(paper.Conclusions(m)), printed)
+	wantHeadingsPrinted(s,
+		storytest.MinutesAsMarkdown(s.T.(*testing.T), m)+fmt.Sprint(paper.KindNamed("conclusions").Build(m)), printed)
 }
 
 func TestWriteUp_ApologiesAreNotAnAttendance(t *testing.T) {

@@ -31,7 +31,9 @@ func beforeAddress(prepared ...string) []meeting.Body {
 // directions, each once.
 func wantDirections(t *testing.T, m *meeting.Meeting, directions ...string) {
 	t.Helper()
-	for _, documents := range [][]paper.Document{paper.Conclusions(m), paper.News(m)} {
+	for _, documents := range [][]paper.Document{
+		paper.KindNamed("conclusions").Build(m), paper.KindNamed("news").Build(m),
+	} {
 		storytest.WantOnceInDocument(t, documents,
 			append(directions, "Ý kiến chỉ đạo của đồng chí "+guestOfHonour+":")...)
 	}
@@ -51,9 +53,10 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	said := " phát biểu chỉ đạo: " + praise + " " + direction
 	storytest.WantDocument(t, []paper.Document{paper.Minutes(m)}, "Mai Văn Tý"+said)
 	storytest.WantDocument(t, paper.Reading(m), "Mai Văn Tý"+said)
-	storytest.WantDocument(t, paper.UnabridgedMinutes(m), guestOfHonour+","+said)
+	storytest.WantDocument(t, paper.KindNamed("full-record").Build(m), guestOfHonour+","+said)
 	wantDirections(t, m, praise, direction)
-	storytest.WantDocument(t, paper.Conclusions(m), "Dự và chỉ đạo Hội nghị có đồng chí "+guestOfHonour+".",
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(m),
+		"Dự và chỉ đạo Hội nghị có đồng chí "+guestOfHonour+".",
 		guestOfHonour+" (để báo cáo)")
 	s.Press("ctrl+d").WantRoomOnTop("text", praise, direction)
 }
@@ -66,7 +69,8 @@ func TestDirections_AreFollowedUpIfChosen(t *testing.T) {
 	s.Press(reply, "esc").WantMinutes(praise + " " + reply)
 	m := s.M()
 	wantDirections(t, m, "trồng cây", praise)
-	s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.Conclusions(m)[0]), reply), "the reply is a direction")
+	s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.KindNamed("conclusions").Build(m)[0]), reply),
+		"the reply is a direction")
 
 	storytest.TryToRecord(m, meeting.Closed{})
 	bodies, err := meeting.After(m, s.Backend.NewID)
@@ -105,7 +109,8 @@ func TestDirections_ExcludeTextWithoutOrAfterAddress(t *testing.T) {
 		s.WantMinutes(other)
 		m := s.M()
 		s.Assert(!slices.Contains(directionTexts(s), other), "%v made an action", keys)
-		s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.News(m)[0]), other), "%v made a direction", keys)
+		s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.KindNamed("news").Build(m)[0]), other),
+			"%v made a direction", keys)
 		isIntroduced := strings.Contains(storytest.MarkdownText(t, paper.Minutes(m)), "phát biểu chỉ đạo:")
 		s.Assert(isIntroduced == slices.Contains(keys, direction), "%v: introduced is %t", keys, isIntroduced)
 	}
@@ -115,7 +120,7 @@ func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
 	t.Parallel()
 	for _, marker := range []string{"1. ", "- "} {
 		s := story.OpenMirrored(t, beforeAddress()).Press("f4", "down", "enter", marker+direction, "f4")
-		news := storytest.MarkdownText(t, paper.News(s.M())[0])
+		news := storytest.MarkdownText(t, paper.KindNamed("news").Build(s.M())[0])
 		s.Assert(strings.Contains(news, marker+direction), "%q is missing from %s", marker, news)
 	}
 }
@@ -142,7 +147,7 @@ func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	s := story.Open(t, closed).Press("f4", "down", "enter", direction, "f4", "ctrl+y")
 	m := s.M()
 	s.Assert(len(m.Directives) == 1 && minutes.Directions(m) == nil, "the slide has %v", minutes.Directions(m))
-	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {
+	for _, d := range append(paper.KindNamed("conclusions").Build(m), paper.KindNamed("news").Build(m)...) {
 		s.Assert(!strings.Contains(storytest.MarkdownText(t, d), direction), "%s has the direction", d.File)
 	}
 }

@@ -187,7 +187,7 @@ func WantDocument(t *testing.T, documents []paper.Document, texts ...string) {
 // of the given texts.
 func WantInBothMinutes(s *story.Story, texts ...string) {
 	s.T.Helper()
-	for _, document := range []paper.Document{paper.Minutes(s.M()), paper.UnabridgedMinutes(s.M())[0]} {
+	for _, document := range []paper.Document{paper.Minutes(s.M()), paper.KindNamed("full-record").Build(s.M())[0]} {
 		minutes := strings.Join(strings.Fields(export.Text(document)), " ")
 		for _, want := range texts {
 			s.Assert(strings.Contains(minutes, want), "the minutes lack %q:\n%s", want, minutes)

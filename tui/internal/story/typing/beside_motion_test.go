@@ -46,6 +46,6 @@ func TestExtendedMotion_IsOfferedAsCorrection(t *testing.T) {
 	s.Press("ctrl+f", "the chand", "esc", "ctrl+e").Want("Correct the record")
 	s.Press("Correct the record", "enter").Want("What will change")
 	s.Press("enter")
-	storytest.WantDocument(t, paper.Conclusions(s.M()), "wicks be ordered from the chandler")
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(s.M()), "wicks be ordered from the chandler")
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(s.M())), "from the chandler", "!chandler from")
 }

@@ -31,7 +31,7 @@ func TestResolution_IsSecretarysOwnText(t *testing.T) {
 		} else {
 			s.Press("nq.txt", "enter")
 		}
-		d := paper.Resolution(s.M())[0]
+		d := paper.KindNamed("resolution").Build(s.M())[0]
 		s.Assert(isToSign() && !d.Draft && len(d.Signatures) > 0 && len(d.Body) == 3, "the resolution is %+v", d)
 		storytest.WantInDocument(t, d, "NGHỊ QUYẾT", "Đại hội Chi bộ Mây", "Giao Chi ủy làm./.")
 
@@ -49,7 +49,8 @@ func TestComposedResolution_NeverSaysThatItWasAdopted(t *testing.T) {
 		after := before.AsOf(before.Head().Seq)
 		storytest.TryToRecord(after, carriedMotion("n", "Thông qua Nghị quyết Đại hội")...)
 
-		was, now := fmt.Sprint(paper.Resolution(before.Public())), fmt.Sprint(paper.Resolution(after.Public()))
+		was, now := fmt.Sprint(paper.KindNamed("resolution").Build(before.Public())),
+			fmt.Sprint(paper.KindNamed("resolution").Build(after.Public()))
 		c.Assert(after.Matter("n") == meeting.OwnResolution && was == now, "the vote changed\n%s\nto\n%s", was, now)
 	})
 }

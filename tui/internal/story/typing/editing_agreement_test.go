@@ -35,8 +35,8 @@ func TestEditedMotion_ReachesListOfDecisionsWithoutItsNote(t *testing.T) {
 	c.record(meeting.Closed{Draft: true})
 	c.Press("esc", "f8").Want("Declared: That 500", "In the minutes: That 650")
 	m := c.Press("ctrl+y").M()
-	storytest.WantDocument(t, paper.Conclusions(m), "650 pounds")
-	storytest.WantDocument(t, paper.UnabridgedMinutes(m), "corrected after the vote")
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(m), "650 pounds")
+	storytest.WantDocument(t, paper.KindNamed("full-record").Build(m), "corrected after the vote")
 }
 
 func TestEditedMotion_KeepsOtherChangesAsRewording(t *testing.T) {
@@ -49,7 +49,7 @@ func TestEditedMotion_KeepsOtherChangesAsRewording(t *testing.T) {
 	c.Assert(strings.Contains(c.M().Round("m").Subject, "505") && e.IsEditedResult(), "the passage is %q", e.Lines)
 	c.Assert(e.Warning == minutes.NoWarning, "the passage has the warning %d", e.Warning)
 	wantPrinted(t, c.Story, 1, "505 pounds")
-	storytest.WantDocument(t, paper.UnabridgedMinutes(c.M()), "corrected after the vote")
+	storytest.WantDocument(t, paper.KindNamed("full-record").Build(c.M()), "corrected after the vote")
 	c.Press("ctrl+z")
 	c.wantDocuments(before)
 }
@@ -105,7 +105,7 @@ func TestExtract_QuotesMinutesAsTheyPrint(t *testing.T) {
 	c := newEditingCase(t, englishCase)
 	c.edit("Club were").Press(" duly")
 	c.edit("Zeta").Press("ctrl+a", "ctrl+a", "delete", "esc")
-	storytest.WantOnceInDocument(t, paper.Extracts(c.M()), "were duly chosen")
+	storytest.WantOnceInDocument(t, paper.KindNamed("extract").Build(c.M()), "were duly chosen")
 }
 
 // An earlier release signed and exported these minutes. They have an edit that hides a voiding, and
@@ -114,7 +114,7 @@ func TestSignedMinutes_KeepTextOfEarlierRelease(t *testing.T) {
 	t.Parallel()
 	s := openClosedMeeting(t, "signed-with-edits", lang.English)
 	var got strings.Builder
-	for _, d := range append([]paper.Document{paper.Minutes(s.M())}, paper.Extracts(s.M())...) {
+	for _, d := range append([]paper.Document{paper.Minutes(s.M())}, paper.KindNamed("extract").Build(s.M())...) {
 		s.Assert(export.Markdown(&got, d) == nil, "%s was not written", d.File)
 	}
 

@@ -221,7 +221,7 @@ func TestReview_CorrectsRewordedMotionUntilUndone(t *testing.T) {
 	r := reviewDraft(t, c.Story, func(f wordFile) { f.replace(t, body, "500", "650") })
 
 	r.Press("+")
-	storytest.WantDocument(t, paper.Conclusions(c.M()), "650 pounds")
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(c.M()), "650 pounds")
 	r.Press("ctrl+z")
 	wantInNoDocument(t, c.M(), "650 pounds")
 }
@@ -230,7 +230,7 @@ func TestExtract_MarksDebateThatItLeavesOut(t *testing.T) {
 	t.Parallel()
 	debate := storytest.TypedText(story.ItemID(3), "Some had doubts.")
 	debate.Orders[0].Keys = []meeting.EntryKey{"motion/m", debate.Entries[0].Key, "vote/m"}
-	extract := paper.Extracts(newEditingCase(t, englishCase).with(debate))[1]
+	extract := paper.KindNamed("extract").Build(newEditingCase(t, englishCase).with(debate))[1]
 
 	got := storytest.MarkdownText(t, extract)
 	if strings.Contains(got, "doubts") || strings.Count(got, "…") != 3 {
@@ -248,7 +248,7 @@ func TestResolution_IsDraftAfterItsVoteIsVoided(t *testing.T) {
 		meeting.RoundVoided{Round: "n", Reason: "Đếm sai"})...)
 
 	closing := meeting.Closed{Draft: true}
-	c.Assert(paper.Resolution(c.with(closing))[0].Draft, "the resolution is final")
+	c.Assert(paper.KindNamed("resolution").Build(c.with(closing))[0].Draft, "the resolution is final")
 	again := c.with(append(carriedMotion("again", adoption), closing)...)
-	c.Assert(!paper.Resolution(again)[0].Draft, "the resolution is a draft after a new vote")
+	c.Assert(!paper.KindNamed("resolution").Build(again)[0].Draft, "the resolution is a draft after a new vote")
 }

@@ -32,8 +32,9 @@ func TestStoredCongress_KeepsResolutionAndPresentPassage(t *testing.T) {
 	for _, m := range []*meeting.Meeting{signed, unsigned} {
 		const present = "now/vote/3ms47cc4ov"
 		s.Assert(m.SectionOf(present) != "" && entryOf(m, present).Locked, "the present passage is lost")
-		storytest.WantDocument(t, paper.Resolution(m), "Trồng 500 cây xanh.")
-		storytest.WantInDocument(t, paper.Extracts(m)[0], "như đề án", recordNowSays[lang.Vietnamese], "khóa mới")
+		storytest.WantDocument(t, paper.KindNamed("resolution").Build(m), "Trồng 500 cây xanh.")
+		storytest.WantInDocument(t, paper.KindNamed("extract").Build(m)[0], "như đề án",
+			recordNowSays[lang.Vietnamese], "khóa mới")
 		storytest.WantInDocument(t, paper.Minutes(m), "Hồ Văn Bá", "Không có ý kiến khác.")
 	}
 }

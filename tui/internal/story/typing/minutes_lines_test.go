@@ -65,8 +65,9 @@ func publicText(s *story.Story) string {
 	next, err := meeting.After(m, s.Backend.NewID)
 	s.Assert(err == nil, "the next meeting: %v", err)
 	public := m.Public()
-	return storytest.PrintedMinutes(s) + fmt.Sprint(next, paper.FollowUps(public), paper.Conclusions(public),
-		public.Findings())
+	return storytest.PrintedMinutes(s) +
+		fmt.Sprint(next, paper.KindNamed("follow-ups").Build(public), paper.KindNamed("conclusions").Build(public),
+			public.Findings())
 }
 
 // typeLines types the lines key by key, as someone who sees that Enter continues a

@@ -85,7 +85,7 @@ func TestOwners_AttendanceIsCountedByHolding(t *testing.T) {
 	s := openOwnersMeeting(t).Press("f5", "That the hall be painted", "f5", "=", "enter").Declare()
 	const note = "Attendance is counted by holding"
 	s.WantMinutes("Alma Reed (Flat 101)", "Alma Reed (Flat 102)", note)
-	storytest.WantDocument(t, paper.Conclusions(s.M()), note)
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(s.M()), note)
 	s = storytest.OpenOfType(t, lang.English, "owners", "Alma Reed | Flat 101 | 100", "Boris Quill | Flat 201 | 120")
 	storytest.WantNotInMinutes(s, note)
 }

@@ -139,7 +139,7 @@ func TestQuorum_IsNotJudgedFromOneApology(t *testing.T) {
 func TestNextPage_TakesItemsWithTextAndHasNoTimes(t *testing.T) {
 	t.Parallel()
 	s := storytest.HoldNextPage(t)
-	agenda := fmt.Sprint(paper.Programme(storytest.LastMeeting(s)))
+	agenda := fmt.Sprint(paper.KindNamed("programme").Build(storytest.LastMeeting(s)))
 	s.Assert(strings.Count(agenda, "pm") <= 2, "the agenda has times that nobody gave: %s", agenda)
 	typeOverLine(s, "held on", "held on 3 March 2020")
 	s.Press("Agreed: to buy a board.", "enter", "f8").Want("Close the meeting?")
@@ -151,6 +151,6 @@ func TestPage_ResolutionsDoNotCountPartOfThosePresent(t *testing.T) {
 	s := takeMinutesNow(t, lang.English)
 	s.Paste("Present: Alma Reed, Boris Quill and several others\n# Fund\nAgreed: to buy a printer.\n")
 	s.Press("esc")
-	printed := fmt.Sprint(paper.Conclusions(storytest.LastMeeting(s)))
+	printed := fmt.Sprint(paper.KindNamed("conclusions").Build(storytest.LastMeeting(s)))
 	s.Assert(strings.Contains(printed, "printer") && !strings.Contains(printed, "2 members"), "%s", printed)
 }

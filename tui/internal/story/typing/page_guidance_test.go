@@ -92,7 +92,7 @@ func TestPage_NoticeKeepsTypedTerms(t *testing.T) {
 			"")
 		m := storytest.LastMeeting(s.Press("esc"))
 		var notice strings.Builder
-		if err := export.Markdown(&notice, paper.Conclusions(m)[0]); err != nil {
+		if err := export.Markdown(&notice, paper.KindNamed("conclusions").Build(m)[0]); err != nil {
 			t.Fatal(err)
 		}
 		printed := strings.ReplaceAll(notice.String(), "\u00a0", " ")

@@ -120,8 +120,10 @@ func TestFact_IncludesItsList(t *testing.T) {
 	wantNeverRecorded(s, m, "cheap")
 	next, err := meeting.After(m, s.Backend.NewID)
 	s.Assert(err == nil && strings.Contains(fmt.Sprint(next), "bucket"), "the next meeting lacks the list: %v", err)
-	s.Assert(strings.Contains(fmt.Sprint(paper.FollowUps(m)), "bucket"), "the action list lacks the list")
-	s.Assert(strings.Contains(fmt.Sprint(paper.Conclusions(m)), "mower"), "the conclusions lack the list")
+	s.Assert(strings.Contains(fmt.Sprint(paper.KindNamed("follow-ups").Build(m)), "bucket"),
+		"the action list lacks the list")
+	s.Assert(strings.Contains(fmt.Sprint(paper.KindNamed("conclusions").Build(m)), "mower"),
+		"the conclusions lack the list")
 
 	goToText(s, "dig")
 	s.Press("end", "enter", "sow", "ctrl+up")

@@ -132,7 +132,7 @@ func TestPage_StoresRetypedTitleAndDate(t *testing.T) {
 	goToText(s, "held on")
 	s.Press("end", "ctrl+w", "ctrl+w", "ctrl+w", "3rd March 2020", "ctrl+end")
 	wantPrinted(t, s, 1, "Spring Meeting", "held on Tuesday 3rd March 2020")
-	agenda := fmt.Sprint(paper.Programme(storytest.LastMeeting(s)))
+	agenda := fmt.Sprint(paper.KindNamed("programme").Build(storytest.LastMeeting(s)))
 	s.Assert(strings.Contains(agenda, "Spring Meeting") && strings.Contains(agenda, "3 March 2020"), "%s", agenda)
 
 	s.Find("meeting details")

@@ -17,7 +17,7 @@ func TestPageText_ReachesDocumentsAndNextMeeting(t *testing.T) {
 	s.Want("quá dài")
 	s.Press("ctrl+u", "Hội Trăng Rằm", "tab", "1 Phố Trăng", "enter", "Mã số 10", "ctrl+s")
 	header, footer := []string{"Hội Trăng Rằm"}, []string{"1 Phố Trăng", "Mã số 10"}
-	for _, d := range append(paper.Invitation(s.M()), paper.Minutes(s.M())) {
+	for _, d := range append(paper.KindNamed("invitation").Build(s.M()), paper.Minutes(s.M())) {
 		s.Assert(slices.Equal(d.PageHeader, header) && slices.Equal(d.PageFooter, footer),
 			"%s has the header %q and the footer %q", d.File, d.PageHeader, d.PageFooter)
 	}

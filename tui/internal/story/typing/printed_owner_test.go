@@ -19,8 +19,9 @@ func TestAction_PrintsOwnerWhomItsSentenceOmits(t *testing.T) {
 
 	closed := (&storytest.Sitting{T: t, M: s.M()}).Record(meeting.Closed{Draft: true})
 	signed := closed.Copy().Record(paper.Sign(closed.M)...)
-	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(signed.M)[0]), printed)
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(signed.M)[0]), printed)
 
 	signedEarlier := closed.Record(meeting.MinutesSigned{})
-	storytest.WantText(t, storytest.PlainText(paper.UnabridgedMinutes(signedEarlier.M)[0]), "handrail", "!(Owner")
+	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(signedEarlier.M)[0]), "handrail",
+		"!(Owner")
 }

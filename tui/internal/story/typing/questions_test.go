@@ -231,7 +231,7 @@ func TestActionQuestion_TracksOnlyChosenParagraphs(t *testing.T) {
 
 		s.Press("Chủ trì cảm ơn.", "enter", "esc")
 		s.WantMinutes("Quý phát biểu chỉ đạo: " + praise + " " + direction + " " + reminder + " Chủ trì cảm ơn.")
-		storytest.WantOnceInDocument(t, paper.Conclusions(s.M()), praise, direction, reminder)
+		storytest.WantOnceInDocument(t, paper.KindNamed("conclusions").Build(s.M()), praise, direction, reminder)
 		storytest.WantText(t, noticeText(s.M()), "!cảm ơn")
 	}
 }
@@ -294,7 +294,7 @@ func underConclusion(t *testing.T, kind, heading string, lines ...string) *story
 }
 
 func noticeText(m *meeting.Meeting) string {
-	return strings.Join(slice.Map(paper.Conclusions(m), storytest.PlainText), "")
+	return strings.Join(slice.Map(paper.KindNamed("conclusions").Build(m), storytest.PlainText), "")
 }
 
 func TestNoticeQuestion_AdmitsOnlyConfirmedParagraphs(t *testing.T) {

@@ -79,7 +79,7 @@ func TestReplaceAll_SplitsNoNumberButCrossesBold(t *testing.T) {
 	k.replaceAll("500", "550")
 	c.Press("ctrl+f", "and 550", "tab", "or 550", "enter", "esc", "esc")
 	c.Assert(c.ItemText(2) == "Bids: 1,500, 500.25, 2 500 or **550** pounds.", "the text is %q", c.ItemText(2))
-	storytest.WantDocument(t, paper.Conclusions(c.M()), "550 pounds")
+	storytest.WantDocument(t, paper.KindNamed("conclusions").Build(c.M()), "550 pounds")
 }
 
 func TestReplaceAll_MakesNoTermOfRespeltName(t *testing.T) {

@@ -17,9 +17,9 @@ import (
 func reportsOf(m *meeting.Meeting) map[string]string {
 	texts := map[string]string{}
 	for kind, documents := range map[string][]paper.Document{
-		"minutes": {paper.Minutes(m)}, "full record": paper.UnabridgedMinutes(m), "count": paper.Counts(m),
-		"conclusions": paper.Conclusions(m), "news": paper.News(m), "resolution": paper.Resolution(m),
-		"proposal": paper.Proposal(m), "list": paper.AwardList(m), "extracts": paper.Extracts(m),
+		"minutes": {paper.Minutes(m)}, "full record": paper.KindNamed("full-record").Build(m), "count": paper.Counts(m),
+		"conclusions": paper.KindNamed("conclusions").Build(m), "news": paper.KindNamed("news").Build(m), "resolution": paper.KindNamed("resolution").Build(m),
+		"proposal": paper.Proposal(m), "list": paper.KindNamed("list").Build(m), "extracts": paper.KindNamed("extract").Build(m),
 	} {
 		for _, d := range documents {
 			texts[kind] += storytest.PlainText(d)

@@ -59,7 +59,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 		"| Ứng Viên A | 800.000 |", "| Ứng Viên B | 765.000 |", "| Ứng Viên C | 925.000 | 95,12% |",
 		"| Ứng Viên D | 647.500 |", "| Ứng Viên E | 540.000 |", "| Ứng Viên F | 540.000 |", "| Ứng Viên G | 220.000 |",
 		"| Ứng Viên E | 521.500 |", "| Ứng Viên F | 421.000 |", "đã bầu 942.500, không dùng 30.000")
-	storytest.WantDocument(t, paper.Logs(m), "Không liệt kê từng phiếu", "vượt tổng số phiếu bầu")
+	storytest.WantDocument(t, paper.KindNamed("log").Build(m), "Không liệt kê từng phiếu", "vượt tổng số phiếu bầu")
 	s.WantMinutes("Ứng Viên E được 521.500 (53,62%)",
 		"Trên tổng số 972.500 phiếu biểu quyết của cổ đông dự họp: hợp lệ 892.500 (91,77%); không hợp lệ 80.000")
 	winners := strings.Join(meeting.Names(m.Winners(m.Titles[0])), "")

@@ -325,7 +325,8 @@ func TestCompany_CallsNobodyComrade(t *testing.T) {
 		post := meeting.NewTitle{ID: "post", Name: "Kiểm soát viên", Office: meeting.OtherOffice, Rule: rule}
 		storytest.TryToRecord(m, meeting.OfficerAdded{Officer: chair}, meeting.TitleAdded{NewTitle: post})
 		storytest.HoldElection(m, m.Title("post"))
-		printed := fmt.Sprint(paper.Minutes(m), paper.UnabridgedMinutes(m), paper.Counts(m), paper.Conclusions(m))
+		printed := fmt.Sprint(paper.Minutes(m), paper.KindNamed("full-record").Build(m), paper.Counts(m),
+			paper.KindNamed("conclusions").Build(m))
 		if len(m.Winners(m.Title("post"))) == 0 || strings.Contains(strings.ToLower(printed), "đồng chí") {
 			t.Errorf("nobody is elected, or somebody is a comrade:\n%s", printed)
 		}

@@ -38,7 +38,7 @@ func TestRunOff_AfterEvenSplitIsReportedAsOne(t *testing.T) {
 		m := s.Press("5", "enter", "5", "enter", "0", "enter", "f4", "enter").M()
 		storytest.TryToRecord(m, meeting.NextRoundChosen{Round: "r1", Candidates: standing},
 			meeting.RoundOpened{ID: "r2", Title: "post"})
-		if minutes := fmt.Sprint(paper.UnabridgedMinutes(m)); !strings.Contains(minutes, want) {
+		if minutes := fmt.Sprint(paper.KindNamed("full-record").Build(m)); !strings.Contains(minutes, want) {
 			t.Errorf("no %q in\n%s", want, minutes)
 		}
 	}

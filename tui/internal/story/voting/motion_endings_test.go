@@ -135,7 +135,7 @@ func TestDecision_IsReconsidered(t *testing.T) {
 		wantInMinutes(s, "Carried, 12 for, 8 against.", "later reconsidered, and no longer stands.", "Lost")
 		wantNotPrinted(s, "RESOLVED")
 		wantInForce(s, "MOTION: That a shed be built. Lost.")
-		s.Assert(len(paper.Extracts(s.M())) == 1, "the first decision still has an extract")
+		s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "the first decision still has an extract")
 		s.Assert(s.M().Alterations() == nil && s.M().ResultChanges() == nil, "%s counts as a correction", script)
 	}
 	wantInForce(inClub(t, carriedMotion+again+"{8 12} f4 ctrl+y"),
@@ -153,7 +153,8 @@ func TestRepeatedMotion_HasNoDefaultAnswerUnderSameItem(t *testing.T) {
 		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+R"), "the footer names only one answer")
 		s.Assert(len(s.M().Decisions) == 1, "after %s, Enter or F4 declared the result", result)
 		perform(s, "ctrl+r")
-		s.Assert(len(paper.Extracts(s.M())) == 1 && s.M().Rounds[0].Reversed != "", "%s leaves both in force", result)
+		s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1 && s.M().Rounds[0].Reversed != "",
+			"%s leaves both in force", result)
 	}
 	mirrored := inClub(t, carriedMotion)
 	mirrored.UseOneScreen()

@@ -198,7 +198,8 @@ func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 	ballots := paper.Ballots(s.M())[:1]
 	wantUnionDocuments(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
 	s.Assert(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
-	wantUnionDocuments(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())),
+	wantUnionDocuments(s,
+		slices.Concat(paper.KindNamed("tally").Build(s.M()), paper.KindNamed("blank-count").Build(s.M())),
 		"tên bị gạch là Không đồng ý",
 		"tên không bị gạch tính là đồng ý")
 	s.Want("gõ số các tên BỊ GẠCH", "Space gạch tên")
@@ -219,7 +220,7 @@ func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 		wantUnionDocuments(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0",
 			"gạch hết các tên: 01")
 	}
-	wantUnionDocuments(s, paper.Logs(s.M()), "K là không đồng ý (tên bị gạch)")
+	wantUnionDocuments(s, paper.KindNamed("log").Build(s.M()), "K là không đồng ý (tên bị gạch)")
 }
 
 func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {

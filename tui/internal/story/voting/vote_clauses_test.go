@@ -67,7 +67,7 @@ func TestClauses_PrintedOnSeparateLines(t *testing.T) {
 		append(append([]string{"RESOLVED: That the club"}, clauses...),
 			"Proposed by Priya Nair. Carried, 4 for, 1 against.")...)
 	first := "1. " + s.M().Items[0].Name + " – RESOLVED: That the club"
-	wantParagraphs(t, paper.Conclusions(s.M())[0], append([]string{first}, clauses...)...)
+	wantParagraphs(t, paper.KindNamed("conclusions").Build(s.M())[0], append([]string{first}, clauses...)...)
 }
 
 func TestClauses_WithoutMoverAreNotSaidToBeMoved(t *testing.T) {
@@ -150,7 +150,7 @@ func TestSubmittedMotions_EditedAndPutByNextStep(t *testing.T) {
 	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab",
 		"right", "right", "ctrl+s")
 	s.Press("ctrl+o", "typo", "enter", "backspace", "ctrl+s")
-	wantParagraphs(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.",
+	wantParagraphs(t, paper.KindNamed("invitation").Build(s.M())[0], "Motion under item 1: That nets be bought.",
 		"Proposed by Priya Nair.",
 		"Motion under item 1: That the van be sold.", "Proposed by Priya Nair, seconded by Joan Whitby.|")
 	s.Press("enter")
@@ -222,7 +222,7 @@ func TestJointVote_CarriedAsOneResolution(t *testing.T) {
 	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
 	s.CountHands("5 0")
-	wantParagraphs(t, paper.Conclusions(s.M())[0], "1. Các nội dung được thông qua:",
+	wantParagraphs(t, paper.KindNamed("conclusions").Build(s.M())[0], "1. Các nội dung được thông qua:",
 		"Thông qua báo cáo.", "Thông qua quy chế.")
 }
 
@@ -230,7 +230,8 @@ func TestJointVote_LostIsNotWordedAsAdopted(t *testing.T) {
 	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
 	s.CountHands("1 4")
-	wantParagraphs(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:",
+	wantParagraphs(t, paper.KindNamed("conclusions").Build(s.M())[0],
+		"1. Không thông qua các nội dung biểu quyết chung sau:",
 		"Thông qua báo cáo")
 }
 
@@ -241,7 +242,7 @@ func TestJointVote_OfferedAgainAfterVoiding(t *testing.T) {
 	s.Press("delete", "Miscounted", "ctrl+s", "f4", "down", "enter")
 	s.CountHands("5 0")
 	s.Assert(len(s.M().Rounds) == 2 && len(s.M().Rounds[1].Together) == 2, "the rounds are %+v", s.M().Rounds)
-	wantParagraphs(t, paper.News(s.M())[0], s.M().Items[0].Name+" – The meeting resolved:")
+	wantParagraphs(t, paper.KindNamed("news").Build(s.M())[0], s.M().Items[0].Name+" – The meeting resolved:")
 }
 
 func TestSubmittedMotions_MinutedIfNotReached(t *testing.T) {

@@ -37,8 +37,8 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 	storytest.WantOnceInDocument(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ",
 		"6 Bằng khen: Thanh tra Bộ",
 		"Mỗi nội dung được kiểm riêng")
-	storytest.WantOnceInDocument(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
-	storytest.WantOnceInDocument(t, paper.TallySheets(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
+	storytest.WantOnceInDocument(t, paper.KindNamed("blank-count").Build(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
+	storytest.WantOnceInDocument(t, paper.KindNamed("tally").Build(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
 	s.Want("Bỏ phiếu chung cho 3 nội dung")
 	s.Press("f4")
 	s.Want("9 đơn vị thành viên, 8 có mặt.")

@@ -202,7 +202,7 @@ func TestDecline_NoLongerShownAsElected(t *testing.T) {
 	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("home").Sign("-").
 		Press("right", "right", "ctrl+s")
 	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"), "✓ Ada Brook")
-	storytest.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
+	storytest.WantOnceInDocument(t, paper.KindNamed("log").Build(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")
 	s.Want(text.VotesNotHeld.In(lang.English, "Committee"))
 }
@@ -220,6 +220,6 @@ func TestNoneOfThese_NotCountedAsCandidate(t *testing.T) {
 	s.EnterPapers("3", "3", "3", "3", "1", "1")
 	s.Press("f4", "enter")
 	s.WantNot("Không đạt")
-	log := fmt.Sprint(paper.Logs(s.M())[0].Body)
+	log := fmt.Sprint(paper.KindNamed("log").Build(s.M())[0].Body)
 	s.Assert(strings.Count(log, "Không đạt") == 2, "want exactly two defeated candidates in %s", log)
 }

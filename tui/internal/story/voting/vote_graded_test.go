@@ -68,7 +68,7 @@ func TestGraded_PartyCell(t *testing.T) {
 	s.Press("enter", "enter").Want("thể lệ đề xuất")
 	wantInDocuments(t, paper.Ballots(s.M()), "PHIẾU XẾP LOẠI ĐẢNG VIÊN", "Mỗi dòng chỉ đánh dấu X vào một ô.",
 		"{Xuất sắc ", "{Không hoàn thành ")
-	wantInDocuments(t, paper.TallySheets(s.M()), "[1 An Xuất sắc □□□□□  □□□□ ] [  Tốt □")
+	wantInDocuments(t, paper.KindNamed("tally").Build(s.M()), "[1 An Xuất sắc □□□□□  □□□□ ] [  Tốt □")
 
 	s.IssuePapers("9")
 	s.Want("1 Xuất sắc · 2 Tốt · 3 Hoàn thành · 4 Không hoàn thành")
@@ -98,7 +98,8 @@ func TestGraded_PartyCell(t *testing.T) {
 	s.WantRoom("result", "An: Xuất sắc (theo quyết định) 6 · 2 · 0 · 0 · 0")
 	s.WantMinutes("Mức Hoàn thành xuất sắc nhiệm vụ: An. Mức Hoàn thành tốt nhiệm vụ: Bình; Chi; Dũng.",
 		"Hội nghị quyết định mức của An: Xuất sắc; Bình: Tốt. Lý do: An có sáng kiến.")
-	wantInDocuments(t, paper.Conclusions(s.M()), "Hội nghị quyết định mức của An: Xuất sắc; Bình: Tốt. Lý do:")
+	wantInDocuments(t, paper.KindNamed("conclusions").Build(s.M()),
+		"Hội nghị quyết định mức của An: Xuất sắc; Bình: Tốt. Lý do:")
 	wantNotInDocuments(t, s.M(), electionWords...)
 }
 
@@ -116,7 +117,7 @@ func TestGraded_MeetingChangesLevel(t *testing.T) {
 	minutes := fmt.Sprint(paper.Minutes(s.M()))
 	s.Assert(strings.Count(minutes, "Lý do: Cứu được lô hàng.") == 2, "the vote or its decision lacks the reason: %s",
 		minutes)
-	public := fmt.Sprint(paper.Reading(s.M()), paper.News(s.M()))
+	public := fmt.Sprint(paper.Reading(s.M()), paper.KindNamed("news").Build(s.M()))
 	s.Assert(!strings.Contains(public, "Cứu được"), "the reason is made public: %s", public)
 	s.Press("ctrl+z")
 	s.Assert(slices.Equal(s.M().Rounds[0].CandidateGrades(), []int{2, 3}), "the levels are %v",
@@ -232,7 +233,7 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 	s.Fill("đã xem lại phiếu")
 	s.Press("ctrl+r", "enter", "enter")
 	wantInDocuments(t, paper.Counts(s.M()), "lần thứ nhất để trống, lần thứ hai Không hoàn thành")
-	wantInDocuments(t, paper.Logs(s.M()), "chữ số là mức được chọn", "[1 2 –] [2 2 3] [3 2 3]")
+	wantInDocuments(t, paper.KindNamed("log").Build(s.M()), "chữ số là mức được chọn", "[1 2 –] [2 2 3] [3 2 3]")
 }
 
 func useLevels(r *meeting.Rule) {

@@ -150,7 +150,7 @@ func TestInstructions_AreCheckedHoweverTheVoteIsCounted(t *testing.T) {
 			wantInDialog(s, c.private)
 			s.Declare()
 			storytest.WantInBothMinutes(s, c.want)
-			for _, d := range append(paper.Counts(s.M()), paper.UnabridgedMinutes(s.M())...) {
+			for _, d := range append(paper.Counts(s.M()), paper.KindNamed("full-record").Build(s.M())...) {
 				storytest.WantInDocument(t, d, c.want)
 				tellsHow := strings.Contains(export.Text(d), "proxy instructions (")
 				s.Assert(tellsHow == (c.want != secret), "%s reads\n%s", d.Name, export.Text(d))

@@ -39,7 +39,7 @@ func TestMotionRule_ShareholdersStartWithLegalMajority(t *testing.T) {
 		Press("ctrl+k", "4000000000 3000000000", "ctrl+s", "enter", "enter")
 	storytest.WantInBothMinutes(s, "ít nhất 65% tổng số 7.000.000.000 phiếu biểu quyết thu về: 4.550.000.000 phiếu.",
 		"trên 1/2 tổng số 7.000.000.000 phiếu biểu quyết thu về: 3.500.000.001 phiếu.")
-	record := strings.Join(strings.Fields(export.Text(paper.UnabridgedMinutes(s.M())[0])), " ")
+	record := strings.Join(strings.Fields(export.Text(paper.KindNamed("full-record").Build(s.M())[0])), " ")
 	s.Assert(!strings.Contains(record, "Luật Doanh nghiệp"), "the full record is\n%s", record)
 	s.Assert(export.DataOf(s.M()).Rounds[0].Source != "", "the JSON export lacks the source")
 }
@@ -67,6 +67,6 @@ func TestPoll_InWriteUp(t *testing.T) {
 	s.Declare()
 	storytest.WantInBothMinutes(s, "được công bố là không thông qua (01 tán thành, 02 không tán thành)",
 		"tán thành 7.000.000.000 (77,78%); không tán thành 2.000.000.000 (22,22%)")
-	record := export.Text(paper.UnabridgedMinutes(s.M())[0])
+	record := export.Text(paper.KindNamed("full-record").Build(s.M())[0])
 	s.Assert(!strings.Contains(record, "00 giờ"), "the full record invents a time:\n%s", record)
 }

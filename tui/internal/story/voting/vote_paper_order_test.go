@@ -23,7 +23,8 @@ func published(s *story.Story) string {
 	m := s.M()
 	count := export.DataOf(m).Rounds[0].Count
 	s.Assert(count != nil && count.Verdict.Returned > 0, "no ballot papers have been declared")
-	all := fmt.Sprint(count.Papers, count.Recount) + export.Text(paper.Logs(m)[0]) + export.Text(paper.Counts(m)[0])
+	all := fmt.Sprint(count.Papers, count.Recount) + export.Text(paper.KindNamed("log").Build(m)[0]) +
+		export.Text(paper.Counts(m)[0])
 	return strings.ReplaceAll(strings.Join(strings.Fields(all), " "), m.Head().Hash.Fingerprint(), "")
 }
 
@@ -136,10 +137,11 @@ func TestPublishedPapers_WithholdUnequalPapers(t *testing.T) {
 			wantSamePublished(t, two, one)
 
 			m := one.M()
-			fullRecord := export.Text(paper.UnabridgedMinutes(m)[0])
-			one.Assert(fullRecord == export.Text(paper.UnabridgedMinutes(two.M())[0]), "the full records differ")
+			fullRecord := export.Text(paper.KindNamed("full-record").Build(m)[0])
+			one.Assert(fullRecord == export.Text(paper.KindNamed("full-record").Build(two.M())[0]),
+				"the full records differ")
 			corrected, recounted := "đã sửa 01 phiếu nhập sai.", "khác nhau ở 01 phiếu"
-			storytest.WantDocument(t, paper.Logs(m), "Không liệt kê từng phiếu", corrected, recounted)
+			storytest.WantDocument(t, paper.KindNamed("log").Build(m), "Không liệt kê từng phiếu", corrected, recounted)
 			storytest.WantDocument(t, paper.Counts(m), corrected, recounted)
 
 			count := export.DataOf(m).Rounds[0].Count

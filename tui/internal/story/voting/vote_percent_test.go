@@ -38,7 +38,7 @@ func TestPercentage_LostResolutionStaysBelowMajority(t *testing.T) {
 	s.Want(figures)
 	storytest.WantInBothMinutes(s, figures)
 	storytest.WantInDocument(t, paper.Counts(s.M())[0], figures)
-	storytest.WantInDocument(t, paper.Logs(s.M())[0], "7,199 (74.99%)")
+	storytest.WantInDocument(t, paper.KindNamed("log").Build(s.M())[0], "7,199 (74.99%)")
 	s.Press("f9").Want("74.99%")
 	percent := export.DataOf(s.M()).Rounds[0].Count.Verdict.Names[0].Percent
 	s.Assert(percent == "75", "the export has %q instead of its documented rounding", percent)
@@ -47,6 +47,6 @@ func TestPercentage_LostResolutionStaysBelowMajority(t *testing.T) {
 func TestPercentage_MissedQuorumStaysBelowThreshold(t *testing.T) {
 	s := story.OpenIn(t, lang.English, twoHolders(storytest.Present(1, 1)))
 	s.WantRoom("roll", "74.99%")
-	storytest.WantInDocument(t, paper.RegistrationList(s.M())[0],
+	storytest.WantInDocument(t, paper.KindNamed("registration").Build(s.M())[0],
 		"They held 7,199 of the 9,599 voting shares (74.99%).")
 }

@@ -80,7 +80,7 @@ func TestProxy_ForPartOfVotes(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)
 	storytest.WantInBothMinutes(s, "Present (3 of 5 members", "Owner 4 (Owner 1; 12 of 20 votes)")
-	storytest.WantDocument(t, paper.UnabridgedMinutes(s.M()), "**Not marked:** Owner 5.")
+	storytest.WantDocument(t, paper.KindNamed("full-record").Build(s.M()), "**Not marked:** Owner 5.")
 	s.Show(ui.AttendanceScreen).Press("ctrl+d").Want("12 of 20 votes by proxy")
 	storytest.WantInBothMinutes(openOwners(t, meeting.Vietnam, tally.Disagree), "Owner 1; 12 trong 20 phiếu)")
 }
@@ -106,6 +106,6 @@ func TestNextStep_OffersPollUnderResolutions(t *testing.T) {
 func TestSignIn_NamesColumnOfFlats(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)
-	members, _, _ := strings.Cut(export.Text(paper.SignIn(s.M())[0]), "Owner 1")
+	members, _, _ := strings.Cut(export.Text(paper.KindNamed("signin").Build(s.M())[0]), "Owner 1")
 	s.Assert(strings.Contains(members, "Office or address"), "the sheet begins %q", members)
 }

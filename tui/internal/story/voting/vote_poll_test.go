@@ -83,7 +83,8 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 	rounds := s.M().Rounds
 	s.Assert(rounds[1].Carried() && rounds[2].Carried() && rounds[2].Verdict.Names[0].Needed == 18, "%+v", rounds[2])
 	storytest.WantNotInMinutes(s, "Số phiếu tán thành được tính")
-	storytest.WantDocument(t, paper.UnabridgedMinutes(s.M()), "sau khi trừ các phiếu khác, không đếm riêng.")
+	storytest.WantDocument(t, paper.KindNamed("full-record").Build(s.M()),
+		"sau khi trừ các phiếu khác, không đếm riêng.")
 	storytest.WantInBothMinutes(s,
 		"1.028 phiếu tán thành (50%), 970 không tán thành (47,18%), 58 không có ý kiến (2,82%)",
 		"Cần trên 1/2 tổng số 1.998 phiếu tán thành và không tán thành: 1.000 phiếu.")

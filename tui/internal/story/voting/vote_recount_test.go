@@ -156,7 +156,7 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 	s.Press("ctrl+r")
 	s.WantText(text.RecountAgreed, 4)
 	s.Press("enter", "enter")
-	storytest.WantOnceInDocument(t, paper.Logs(s.M()),
+	storytest.WantOnceInDocument(t, paper.KindNamed("log").Build(s.M()),
 		"lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là đồng ý")
 
 	s = story.Open(t, story.Counting(5, 4, 4, pile...))

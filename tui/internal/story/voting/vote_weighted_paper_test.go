@@ -48,7 +48,7 @@ func TestWeightedBallot_CardsPileAndCorrection(t *testing.T) {
 	s.WantMinutes("1.563 phiếu tán thành (76,02%), 309 không tán thành",
 		"phát ra 2.056; thu về 1.964; hợp lệ 1.872; không hợp lệ 92")
 	m := s.M()
-	storytest.WantInDocument(t, paper.Logs(m)[0], "Không liệt kê từng phiếu")
+	storytest.WantInDocument(t, paper.KindNamed("log").Build(m)[0], "Không liệt kê từng phiếu")
 	storytest.WantInDocument(t, paper.Ballots(m)[0], "Thẻ số 19: Chủ căn hộ 19", "Số phiếu biểu quyết: 264")
 	logged := export.DataOf(m).Rounds[0].Count.Papers
 	s.Assert(len(logged) == 0, "the export has %+v", logged)
@@ -77,7 +77,7 @@ func TestWeightedBallot_PaperWithVotesOnly(t *testing.T) {
 	s.Want("không khớp: số phiếu biểu quyết phát ra nhiều hơn")
 	s.Press("esc", "pgup", "=", "78,4", "enter", "enter")
 	s.Declare()
-	storytest.WantInDocument(t, paper.Logs(s.M())[0], "78,4")
+	storytest.WantInDocument(t, paper.KindNamed("log").Build(s.M())[0], "78,4")
 }
 
 func TestWeightedBallot_TellersTotals(t *testing.T) {

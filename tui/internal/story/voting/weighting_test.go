@@ -33,7 +33,7 @@ func TestDoor_CountsQuorumInFlats(t *testing.T) {
 	s.Type(", Lê Giả Chi, Lê Giả Dũng")
 	s.Press("ctrl+s")
 	s.Want("thẻ số 25, 264 phiếu")
-	storytest.WantDocument(t, paper.VotingCards(s.M()), "Số 25: 264 phiếu", "Số 3: 45 phiếu")
+	storytest.WantDocument(t, paper.KindNamed("cards").Build(s.M()), "Số 25: 264 phiếu", "Số 3: 45 phiếu")
 	storytest.PickEach(s, strings.Fields("103 104 105 106 107 108 109 110 201 202 203 204 205 206 207 208 209")...)
 	storytest.PickEach(s, strings.Fields("401 402 403 404 405 406 407")...)
 	s.Want("29/60 căn hộ · Chưa đủ điều kiện")
@@ -41,7 +41,7 @@ func TestDoor_CountsQuorumInFlats(t *testing.T) {
 	s.Want("30/60 căn hộ · ✓ đủ để họp")
 	storytest.PickEach(s, "602", "603", "604", "605")
 	s.Press("esc")
-	storytest.WantDocument(t, paper.RegistrationList(s.M()),
+	storytest.WantDocument(t, paper.KindNamed("registration").Build(s.M()),
 		"| 1 | Lê Mẫu An, Căn 101 | 45,6 | 45 | Ủy quyền cho Lê Giả Giang | 25 |", "| Tổng cộng | 3.950,7 | 3.912 |",
 		"34/60 căn hộ (56,67%), trong đó 04 căn hộ ủy quyền", "dự họp: 2.056 trên 3.912 (52,56%)")
 }
@@ -136,7 +136,8 @@ func TestProxyForm_RecordsInstructions(t *testing.T) {
 		s.Assert(len(h.Instructed) == 1 && m.Item(h.Instructed[0].On).Name == "Motions" &&
 			h.Instructed[0].Mark.String() == "0", "the instructions are %+v", h.Instructed)
 	}
-	storytest.WantDocument(t, paper.ProxyForm(m), "| Business | For | Against | Withheld |", "| Motions |")
+	storytest.WantDocument(t, paper.KindNamed("proxy").Build(m), "| Business | For | Against | Withheld |",
+		"| Motions |")
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Holdings) == 0, "one undo leaves %+v", s.M().Holdings)
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 )
 
@@ -92,7 +91,7 @@ func (a mention) giver() string {
 	}
 
 	words := strings.Split(before, " ")[1:] // the first word has a capital anyway
-	if at := slices.IndexFunc(words, capital.Starts); at >= 0 {
+	if at := slices.IndexFunc(words, name.IsCapitalised); at >= 0 {
 		return strings.Join(words[at:], " ")
 	}
 	return ""

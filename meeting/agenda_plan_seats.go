@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"thuky/meeting/internal/cooption"
 	"thuky/meeting/name"
 )
 
@@ -96,7 +95,7 @@ func countsSeats(words []string, at, office int) bool {
 	switch {
 	case len(next) > 0 && slices.Contains(measureWords, name.Search(next[0])): // "%" has no letters
 		return false
-	case at == office+2 && previous == "of" && cooption.Is(words[office]): // "Co-option of two councillors"
+	case at == office+2 && previous == "of" && IsCoOption(words[office]): // "Co-option of two councillors"
 		return true
 	case !isBracketed && slices.Contains(seatLabels, name.Search(previous)):
 		return true

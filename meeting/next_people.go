@@ -6,8 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"thuky/meeting/capital"
-	"thuky/meeting/internal/byelection"
 	"thuky/meeting/name"
 	"thuky/meeting/slice"
 )
@@ -233,8 +231,8 @@ func (m *Meeting) electedOffices() []electedOffice {
 			continue
 		}
 
-		o := electedOffice{name: capital.First(strings.TrimPrefix(t.Name, "Bầu ")), holders: m.Winners(t)}
-		o.name = cmp.Or(byelection.DocumentName(o.name), o.name)
+		o := electedOffice{name: name.Capitalise(strings.TrimPrefix(t.Name, "Bầu ")), holders: m.Winners(t)}
+		o.name = cmp.Or(byElectionDocumentName(o.name), o.name)
 		if o.isVacant() {
 			o.rejected = m.candidatesForVacantSeat(t)
 		}
@@ -288,11 +286,11 @@ func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice)
 // jobTitleOfWinner returns the job title that an election to o gives. A by-election adds a deputy beside
 // any others. For any other by-election it returns "", because the name may be that of a committee.
 func (b nextMeetingBuilder) jobTitleOfWinner(o electedOffice) string {
-	post, isByElection := byelection.Cut(o.name)
+	post, isByElection := CutByElection(o.name)
 	if isByElection && !strings.HasPrefix(name.Fold(post), "phó ") {
 		return ""
 	}
-	return capital.First(post)
+	return name.Capitalise(post)
 }
 
 // officerSuccessor returns who replaces p as a chair or secretary at the next

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
 
@@ -111,7 +111,7 @@ func (t tickBoxPaper) twoBoxInstruction(p PrintedPaperWording) string {
 		format := lang.Text{
 			" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked.",
 		}
-		text += p.T(format, capital.First(p.T(lang.Text{p.Noun, "a name"})))
+		text += p.T(format, name.Capitalise(p.T(lang.Text{p.Noun, "a name"})))
 	}
 	return text
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
@@ -111,7 +111,7 @@ func (g gradedResult) resultRow(i int) Row {
 	}
 	row.Outcome, row.Tone = g.outcomeLabel(i)
 	if alert := g.options.LowestGradeConsequence(line); alert != "" {
-		row.Outcome, row.Tone = capital.First(strings.TrimPrefix(row.Outcome+"; "+alert, "; ")), Doubtful
+		row.Outcome, row.Tone = name.Capitalise(strings.TrimPrefix(row.Outcome+"; "+alert, "; ")), Doubtful
 	}
 	return row
 }

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"thuky/meeting/roman"
 )
 
 // MaxLevel is the deepest level of a list.
@@ -228,7 +226,7 @@ func (open nestedLists) firstMarkerInSameStyle(marker Marker, followingLines []s
 	return letters
 }
 
-var romanNumerals = roman.Series(30)
+var romanNumerals = RomanNumerals(30)
 
 // RomanValue returns the value of a Roman numeral in capitals, from I to XXX. It returns 0 for
 // any other text.

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -223,7 +222,7 @@ func (c Column) labelApartmentNumber(cell string) string {
 	if strings.Contains(key, "can") {
 		return "Căn " + cell
 	}
-	return capital.First(strings.Fields(key)[0]) + " " + cell
+	return name.Capitalise(strings.Fields(key)[0]) + " " + cell
 }
 
 // headingSuggestsApartments reports whether the heading of c could name a

@@ -8,7 +8,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/internal/givenname"
 	"thuky/meeting/name"
 )
 
@@ -69,7 +68,7 @@ func splitIntoWords(text string) phrase {
 
 // includes reports whether word belongs to the class.
 func (class wordClass) includes(word string) bool {
-	return wordSets()[class][strings.ToLower(word)] || (class == givenWord && givenname.IsCommon(word))
+	return wordSets()[class][strings.ToLower(word)] || (class == givenWord && isCommonGivenName(word))
 }
 
 // hasWordOfClass reports whether any word of p belongs to the class.
@@ -107,7 +106,7 @@ func (p phrase) hasCommonPersonalName() bool {
 
 // isCapitalised reports whether p has words and each has a capital, like the
 // words of a name. It also accepts particles such as "van", and scripts that
-// have no capitals. Unlike capital.StartsEach, it must pass every name in a
+// have no capitals. Unlike name.AreCapitalised, it must pass every name in a
 // list of members.
 func (p phrase) isCapitalised() bool {
 	for _, word := range p {

@@ -12,8 +12,8 @@ import (
 	"thuky/data/docxtest"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 )
@@ -251,7 +251,7 @@ func (s *secretary) wantElected(want ...string) {
 		s.t.Fatalf("elected %q, %s", v.Elected, v.Status)
 	}
 	if s.mirrored { // no winner is revealed yet
-		s.term.Want(capital.First(text.ReadNext.In(lang.Vietnamese, 1)))
+		s.term.Want(name.Capitalise(text.ReadNext.In(lang.Vietnamese, 1)))
 		s.term.WantNot(want...)
 		return
 	}

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/text"
 )
 
@@ -20,5 +20,5 @@ func TestDevices_InvitedBrowserGetsAnnouncement(t *testing.T) {
 
 	defer connectAudience(t, server.PageURL(), 1).cancel()
 	s.press("f4", "enter")
-	s.term.Want("F4  " + capital.First(text.ReadNext.With(1)[lang.Vietnamese]))
+	s.term.Want("F4  " + name.Capitalise(text.ReadNext.With(1)[lang.Vietnamese]))
 }

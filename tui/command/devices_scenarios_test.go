@@ -13,8 +13,8 @@ import (
 	"thuky/data/backup"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/text"
@@ -269,7 +269,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 	s.pickFromList("f2", "moi may khac")
 	s.term.Type("Lan")
 	s.press("enter")
-	s.term.Want(capital.First(text.GuestLetIn[lang.Vietnamese]) + " (Enter)")
+	s.term.Want(name.Capitalise(text.GuestLetIn[lang.Vietnamese]) + " (Enter)")
 	s.press("enter")
 	for server.Guests()[0].Presence != devices.Present {
 		<-changed

@@ -9,8 +9,8 @@ import (
 
 	"thuky/data/demo"
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -66,8 +66,8 @@ func menuPaths(t *testing.T, l lang.Lang) map[menuPlace]bool {
 			places[menuPlace{"", name}] = true
 		}
 	}
-	for _, name := range []lang.Text{text.RemoteName.Label, text.RemoteEnd.Label} { // an optional feature adds these
-		places[menuPlace{text.MenuProjector[l], capital.First(name[l])}] = true
+	for _, label := range []lang.Text{text.RemoteName.Label, text.RemoteEnd.Label} { // an optional feature adds these
+		places[menuPlace{text.MenuProjector[l], name.Capitalise(label[l])}] = true
 	}
 	return places
 }

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"thuky/meeting/roman"
+	"thuky/meeting/markup"
 )
 
 const (
@@ -200,7 +200,7 @@ func formatNumber(n int, format string) string {
 	case strings.HasSuffix(format, "Letter") && n <= mostLetters: // z is followed by aa and bb
 		text = strings.Repeat(string(rune('a'+(n-1)%alphabet)), (n-1)/alphabet+1)
 	case strings.HasSuffix(format, "Roman") && n <= mostRoman:
-		text = roman.Format(n)
+		text = markup.RomanNumeral(n)
 	}
 	if strings.HasPrefix(format, "upper") {
 		return strings.ToUpper(text)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -154,7 +153,7 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 func grantorInVerb(t *meeting.Title) string {
 	request, isRequest := strings.CutPrefix(t.VerbForAwardResult(), "đề nghị ")
 	grantor, _, gives := strings.Cut(request, " tặng")
-	if !isRequest || !gives || !capital.Starts(grantor) {
+	if !isRequest || !gives || !name.IsCapitalised(grantor) {
 		return ""
 	}
 	return grantor

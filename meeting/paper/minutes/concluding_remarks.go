@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/internal/signedtext"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
@@ -212,7 +211,7 @@ func isOnlyPerson(words string) bool {
 	case startsWithPerson(last): // a further office, but not "Hiệu trưởng và Chủ tịch"
 		return separator != " và " && endsInTerm(first) && isOnlyPerson(first)
 	}
-	return capital.Starts(last) && endsInTerm(first) && isOnlyPerson(first) // "Sở Văn hóa, Thể thao và Du lịch"
+	return name.IsCapitalised(last) && endsInTerm(first) && isOnlyPerson(first) // "Sở Văn hóa, Thể thao và Du lịch"
 }
 
 // startsWithPerson reports whether words start with an honorific, a role in the meeting or an office.

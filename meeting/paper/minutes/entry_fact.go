@@ -6,7 +6,6 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
@@ -75,7 +74,7 @@ func (w *writer) namesOwner(text, owner string) bool {
 		parts := strings.Fields(called)
 		has := func(i int) bool { // but not as the start of another name, such as "Hà Nội"
 			at := slices.Index(words, parts[i])
-			goesOn := at+1 < len(words) && capital.Starts(words[at+1]) && !slices.Contains(parts, words[at+1])
+			goesOn := at+1 < len(words) && name.IsCapitalised(words[at+1]) && !slices.Contains(parts, words[at+1])
 			return at >= 0 && !goesOn
 		}
 		if _, isPerson := w.M.FindParticipantByName(strings.TrimSpace(called)); isPerson && len(parts) > 0 {

@@ -5,7 +5,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/internal/byelection"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/prose"
@@ -142,7 +141,7 @@ func (s ballotPaper) winnersIntroduction() string {
 		return s.StyleForDecisions().Localise(lang.Text{"Hội nghị %s:", "%s:"}, s.terms.ElectionOrAwardPurpose(s.title))
 	case s.isElection():
 		office := prose.TrimElectionVerb(true, s.title.OnPaper())
-		if byelection.Is(office) {
+		if meeting.IsByElection(office) {
 			return s.ForDecidingBody().Localise(lang.Text{"Hội nghị bầu %s:", "elected %s:"}, prose.LowerFirst(office))
 		}
 		if s.terms.MayElectCommittee(s.title) {

@@ -8,7 +8,6 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
-	"thuky/meeting/roman"
 )
 
 // FormatWithNamesOrCount inserts the members' names into a format string, or
@@ -91,8 +90,8 @@ func (w *BlockWriter) WriteMarkedListItem(marker, s string, isLast bool) {
 var BulletPattern = lazy.Regexp(`^(?:[•·▪◦\x{f020}-\x{f0ff}]+ ?|[-–—+]+(?: |$)|o )`)
 
 // RomanNumeral formats n, which must be positive, as a Roman numeral. Unlike
-// [roman.Format], it uses no letter above X. List markers have no other letters,
+// [markup.RomanNumeral], it uses no letter above X. List markers have no other letters,
 // and a document has few groups or annexes.
 func RomanNumeral(n int) string {
-	return strings.Repeat("X", n/10) + strings.ToUpper(roman.Format(n%10))
+	return strings.Repeat("X", n/10) + strings.ToUpper(markup.RomanNumeral(n%10))
 }

@@ -6,7 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -125,7 +124,7 @@ func UpperFirst(s string) string {
 	if !lowerCaseWordPattern().MatchString(s) || ListLetterPattern().MatchString(s) {
 		return s
 	}
-	return capital.First(s)
+	return name.Capitalise(s)
 }
 
 // LowerFirst converts the first letter of s to lower case.

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/internal/cooption"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/prose"
 )
@@ -72,7 +71,7 @@ func (w *Writer) VotePurpose(r *meeting.Round) string {
 
 // FormatVotePurpose returns the purpose of a vote on the named office or award.
 func (w *Writer) FormatVotePurpose(isElection bool, title string) string {
-	isCoOption := isElection && !w.IsVietnamese() && cooption.Is(title)
+	isCoOption := isElection && !w.IsVietnamese() && meeting.IsCoOption(title)
 	if isCoOption && !w.KeepsEarlierWords("of "+title, w.M.EditedEntryKeys()...) {
 		return title
 	}

@@ -7,8 +7,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/internal/byelection"
-	"thuky/meeting/internal/cooption"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/prose"
 	"thuky/meeting/paper/terms"
@@ -175,7 +173,7 @@ func (w *Writer) winnersCountClause(r *meeting.Round, n int, noun lang.Text) str
 // wordsAsByElection reports whether the result of r, whose name is election, reads "bầu bổ sung…". An
 // organisation's own phrase takes precedence, and so do words that were signed or edited.
 func (w *Writer) wordsAsByElection(r *meeting.Round, election string) bool {
-	if !w.IsVietnamese() || !byelection.Is(election) || w.HasCustomPhrase("votes.result-office") {
+	if !w.IsVietnamese() || !meeting.IsByElection(election) || w.HasCustomPhrase("votes.result-office") {
 		return false
 	}
 	return !w.keepsEarlierWords(r, "làm "+election) && !w.keepsEarlierWords(r, "nhiệm vụ "+election)
@@ -187,7 +185,7 @@ const coOpted = "co-opted"
 // wordsAsCoOption reports whether the winners of r were co-opted, because the secretary gave the English
 // election that name.
 func (w *Writer) wordsAsCoOption(r *meeting.Round) bool {
-	isCoOption := !w.IsVietnamese() && w.terms.IsElection(r) && cooption.Is(w.terms.OfficeOrAwardName(r))
+	isCoOption := !w.IsVietnamese() && w.terms.IsElection(r) && meeting.IsCoOption(w.terms.OfficeOrAwardName(r))
 	return isCoOption && !w.keepsEarlierWords(r, " elected")
 }
 
@@ -265,7 +263,7 @@ func (w *Writer) electedLabel(r *meeting.Round) string {
 // "Bổ sung 01 Phó Chủ tịch" becomes "bổ sung Phó Chủ tịch".
 func (w *Writer) officeWon(r *meeting.Round) string {
 	office := w.terms.OfficeOrAwardName(r)
-	post, isByElection := byelection.Cut(office)
+	post, isByElection := meeting.CutByElection(office)
 	if !isByElection || w.keepsEarlierWords(r, "cử "+office) {
 		return office
 	}

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -113,11 +113,11 @@ func TestNextStep_OffersRecountOrClosingWithoutQuorum(t *testing.T) {
 	s.WantText(text.DueQuorum)
 	s.Press("f4")
 	s.Want("Chưa đủ số đơn vị để họp: cần 4; tổng số 5, có 2.", text.CountAgain[0],
-		capital.First(text.CloseMeetingName.Label[0]))
+		name.Capitalise(text.CloseMeetingName.Label[0]))
 	s.Press("enter")
 	s.WantTab("Đơn vị")
 	s.Press("f4", "down", "enter")
-	s.Want(capital.First(text.CloseMeetingName.Label[0]) + "?")
+	s.Want(name.Capitalise(text.CloseMeetingName.Label[0]) + "?")
 }
 
 func TestNextStep_ShowsElectionBeingNominated(t *testing.T) {

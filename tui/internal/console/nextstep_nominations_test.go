@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -139,13 +139,13 @@ func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {
 	threeSeats := story.WithSetup(story.Counting(5, 5, 4, "aa--", "aa--", "aa--", "aa--", "aa--"),
 		func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 3, 3 })
 	s := story.Open(t, threeSeats).UseSecondScreen()
-	s.Press("f4", "enter", "f4").Want("F4  " + capital.First(text.ReadNext.In(lang.Vietnamese, 2)))
-	s.Press("space").Want("F4  " + capital.First(text.ReadNext.In(lang.Vietnamese, 2))) // the table is shown
-	s.Press("f4").Want("F4  " + capital.First(text.ReadAll[lang.Vietnamese]))
+	s.Press("f4", "enter", "f4").Want("F4  " + name.Capitalise(text.ReadNext.In(lang.Vietnamese, 2)))
+	s.Press("space").Want("F4  " + name.Capitalise(text.ReadNext.In(lang.Vietnamese, 2))) // the table is shown
+	s.Press("f4").Want("F4  " + name.Capitalise(text.ReadAll[lang.Vietnamese]))
 	s.Press("f4")
 	storytest.WantStep(s, lang.Vietnamese, text.DueSeats, "Cờ thi đua Ngành")
-	s.Press("f4").Want(capital.First(text.RoundAgain[lang.Vietnamese]))
-	s.Want(capital.First(text.SettleUnfilled[lang.Vietnamese]) + ": ")
+	s.Press("f4").Want(name.Capitalise(text.RoundAgain[lang.Vietnamese]))
+	s.Want(name.Capitalise(text.SettleUnfilled[lang.Vietnamese]) + ": ")
 }
 
 func TestUndo_TakesBackEventRecordedWhileWinnersAreRevealed(t *testing.T) {

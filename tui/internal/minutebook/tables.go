@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
@@ -34,7 +33,7 @@ func (b *Book) Tables() paper.Document {
 func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) document.Table {
 	t := document.Table{Caption: caption[l]}
 	for _, title := range titles {
-		t.Columns = append(t.Columns, document.Column{Title: capital.First(title[l])})
+		t.Columns = append(t.Columns, document.Column{Title: name.Capitalise(title[l])})
 	}
 	return t
 }

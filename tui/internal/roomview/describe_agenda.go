@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/text"
@@ -20,7 +20,7 @@ func (n pictureBuilder) itemPicture(it *meeting.Item) Picture {
 	}
 	switch {
 	case n.M.InClosedSession():
-		p.Details = []string{capital.First(n.T(text.ClosedSessionName))}
+		p.Details = []string{name.Capitalise(n.T(text.ClosedSessionName))}
 		return p
 	case n.M.ItemHas(it, meeting.Tellers) && len(n.tellers()) > 0:
 		p = Picture{State: p.State, Heading: p.Sentence, Rows: n.tellerRows()}
@@ -59,10 +59,10 @@ func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 
 	var lines []string
 	if person.Name != "" && !mentions(it.Name, person.Name) {
-		lines = append(lines, capital.First(person.Called()))
+		lines = append(lines, name.Capitalise(person.Called()))
 	}
 	if !mentions(it.Name, person.Office) {
-		lines = append(lines, capital.First(person.Office))
+		lines = append(lines, name.Capitalise(person.Office))
 	}
 	return lines
 }
@@ -70,7 +70,7 @@ func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 // agendaPicture returns the slide with the whole agenda, which opens at the running item.
 func (n pictureBuilder) agendaPicture(state string) Picture {
 	p := Picture{
-		State: state, Overline: capital.First(text.FormatLongDate(n.Lang, n.Locale, n.M.Info.Start)),
+		State: state, Overline: name.Capitalise(text.FormatLongDate(n.Lang, n.Locale, n.M.Info.Start)),
 		Heading: n.T(text.RoomAgenda), Rows: n.agendaRows(),
 	}
 	p.FirstRow = max(0, slices.IndexFunc(p.Rows, func(r Row) bool { return r.Tone == Honour }))

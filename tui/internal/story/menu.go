@@ -7,8 +7,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui"
 	"thuky/tui/internal/text"
@@ -28,7 +28,7 @@ type menuUser struct {
 func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), paste func(string), command *text.Command) {
 	t.Helper()
 	press("f2")
-	name, menu := capital.First(app.Controls().Frame().T(command.Label)), app.Controls().Menu()
+	name, menu := name.Capitalise(app.Controls().Frame().T(command.Label)), app.Controls().Menu()
 	i := slices.IndexFunc(menu, func(e tui.MenuEntry) bool { return e.Name == name })
 	if i < 0 {
 		t.Fatalf("the menu has no %q", name)
@@ -127,7 +127,7 @@ func (s *Story) WantForSelection(part string) {
 // at a row that contains row. It cancels the command.
 func (s *Story) WantMenuAsksAbout(command *text.Command, row string) {
 	s.T.Helper()
-	s.WantForSelection(capital.First(s.App.Controls().Frame().T(command.Label)))
+	s.WantForSelection(name.Capitalise(s.App.Controls().Frame().T(command.Label)))
 
 	rows := s.Choose(command).Listed()
 	at := s.App.Controls().Dialog().(*dialog.Pick).SelectedRow()

@@ -10,7 +10,6 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
@@ -115,7 +114,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 		add(RosterRounded, rounded)
 	}
 
-	header := []string{capital.First(strings.Join(facts, " · "))}
+	header := []string{name.Capitalise(strings.Join(facts, " · "))}
 	if added := p.Added(); len(added) > 0 {
 		var names []string
 		for _, c := range added {
@@ -337,12 +336,12 @@ func RosterPreview(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	var out []RosterRow
 	for _, c := range p.LeftOut {
-		lines := fixedText(capital.First(l.T(RosterLeftOut, c.Title)), "    "+l.T(c.Why.Words()))
+		lines := fixedText(name.Capitalise(l.T(RosterLeftOut, c.Title)), "    "+l.T(c.Why.Words()))
 		out = append(out, RosterRow{Text: lines, HasProblem: true})
 	}
 	for _, title := range p.Roster.TitleLines() {
 		left := roster.Left{Line: title.Number, Why: roster.Above, Text: cmp.Or(title.Cells...)}
-		lines := fixedText(capital.First(RosterSkippedLine(l, left)))
+		lines := fixedText(name.Capitalise(RosterSkippedLine(l, left)))
 		out = append(out, RosterRow{Line: left.Line, Text: lines, Skipped: true})
 	}
 
@@ -354,7 +353,7 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	}
 
 	for _, left := range p.Roster.Left {
-		lines := []string{capital.First(RosterSkippedLine(l, left))}
+		lines := []string{name.Capitalise(RosterSkippedLine(l, left))}
 		if left.Differs != nil {
 			lines = append(lines, "    "+l.T(left.Differs.Words()))
 		}
@@ -368,7 +367,7 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	}
 	slices.SortStableFunc(out, func(a, b RosterRow) int { return a.Line - b.Line })
 
-	add := func(text string) { out = append(out, RosterRow{Text: fixedText(capital.First(text))}) }
+	add := func(text string) { out = append(out, RosterRow{Text: fixedText(name.Capitalise(text))}) }
 	if p.Moved {
 		add(l.T(RosterMoved))
 	}

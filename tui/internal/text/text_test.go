@@ -14,8 +14,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/terms"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
@@ -150,7 +150,7 @@ func TestTexts_FormattingBasics(t *testing.T) {
 	for in, want := range map[string]string{
 		"đơn vị": "Đơn vị", "": "", "ủy quyền": "Ủy quyền", "ABC": "ABC", "▶ x": "▶ x",
 	} {
-		if got := capital.First(in); got != want {
+		if got := name.Capitalise(in); got != want {
 			t.Errorf("Capitalise(%q) = %q", in, got)
 		}
 	}

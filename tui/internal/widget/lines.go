@@ -8,7 +8,7 @@ import (
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/widget/theme"
 )
@@ -191,7 +191,7 @@ func Box(f Frame, title string, lines []string) string {
 	for i := range inside {
 		inside[i] = " " + Truncate(lines[i], Inside(f).W)
 	}
-	return strings.Join(Border{Title: capital.First(title), Focused: true}.Draw(f, inside), "\n")
+	return strings.Join(Border{Title: name.Capitalise(title), Focused: true}.Draw(f, inside), "\n")
 }
 
 // Heighten adds blank lines to the bottom of the lines of a [Box], until it fills f.

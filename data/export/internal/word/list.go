@@ -8,7 +8,6 @@ import (
 	"thuky/data/export/internal/layout"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
-	"thuky/meeting/roman"
 )
 
 // Word numbers the items of a list itself, but every marker must print as it was
@@ -244,4 +243,4 @@ func labelNumbers(label string) (numbers []wordNumber) {
 }
 
 // romanNumerals has the numerals that need no letter above x.
-var romanNumerals = roman.Series(39)
+var romanNumerals = markup.RomanNumerals(39)

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/attendance"
@@ -208,7 +208,7 @@ func (a *answers) addTime(label lang.Text, i int) {
 		return
 	}
 	e := a.draft.Entries[i]
-	title := capital.First(history.NameEntry(a.Context, e.Body))
+	title := name.Capitalise(history.NameEntry(a.Context, e.Body))
 	if a.Meeting.EventsWithEditableTime() != nil {
 		a.addOrdinary(label, func() dialog.Dialog { return writeup.EventTimeForm(a.Context, e.Event, title) })
 		return

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/parse/dates"
@@ -81,7 +81,7 @@ func clockForm(c *ui.Context) dialog.Dialog {
 		ui.ParsedQuestion(text.ClockOpened, c.FormatDateTime(began), c.T(text.ClockHint), parse),
 	}
 	submit := func(by time.Duration) (request.Request, error) { return shiftClock(c, by), nil }
-	return ui.QuestionForm(c.Explain, capital.First(c.T(text.ClockWasWrong.Label)), questions, 0, submit)
+	return ui.QuestionForm(c.Explain, name.Capitalise(c.T(text.ClockWasWrong.Label)), questions, 0, submit)
 }
 
 // shiftClock returns a request that previews the moved times. If the clock may have been set

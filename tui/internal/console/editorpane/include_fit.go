@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/capitals"
@@ -159,7 +158,7 @@ func demoteHeadings(lines []string) []string {
 		}
 		marker, words := markup.CutMarker(strings.TrimSpace(b.Marker + " " + markup.Text(b.Spans)))
 		if isInCapitals(b) {
-			words = capital.First(spellings.Lower(words))
+			words = name.Capitalise(spellings.Lower(words))
 		}
 		mark := markup.HeadingMark(headingDepth(lines[b.Line]))
 		demoted[b.Line] = mark + " " + strings.TrimSpace(string(marker)+" "+words)

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
@@ -107,8 +106,8 @@ func joinTitle(lines []string) string {
 		return lines[0] + " – " + strings.Join(lines[1:], " ")
 	}
 	subject := strings.Fields(strings.Join(lines[1:], " "))
-	if subject[0] == capital.First(strings.ToLower(subject[0])) { // it is no abbreviation
+	if subject[0] == name.Capitalise(strings.ToLower(subject[0])) { // it is no abbreviation
 		subject[0] = strings.ToLower(subject[0])
 	}
-	return capital.First(strings.ToLower(lines[0])) + " " + strings.Join(subject, " ")
+	return name.Capitalise(strings.ToLower(lines[0])) + " " + strings.Join(subject, " ")
 }

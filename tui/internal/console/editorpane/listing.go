@@ -2,8 +2,8 @@ package editorpane
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -40,7 +40,7 @@ func (e *Editor) insertFromRecordAction(c *ui.Context) ui.Action {
 			}
 			options = append(options, o)
 		}
-		return dialog.NewPick(capital.First(c.T(text.ListingInsert.Label)), options, nil)
+		return dialog.NewPick(name.Capitalise(c.T(text.ListingInsert.Label)), options, nil)
 	})
 }
 

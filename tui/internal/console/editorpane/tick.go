@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -100,5 +100,5 @@ func (e *Editor) tickOptions(c *ui.Context) []dialog.Option {
 		return nil
 	}
 	tick := e.tickLineAction(c, "", d)
-	return []dialog.Option{{Label: capital.First(c.T(tick.Label())), Result: tick.Do()}}
+	return []dialog.Option{{Label: name.Capitalise(c.T(tick.Label())), Result: tick.Do()}}
 }

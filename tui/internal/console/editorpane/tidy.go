@@ -4,8 +4,8 @@ import (
 	"reflect"
 	"slices"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/minutes"
 	minutesscreen "thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
@@ -24,7 +24,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 		return request.Error{Err: err}
 	}
 
-	proposals, name, isLast := e.nextTidying(c)
+	proposals, label, isLast := e.nextTidying(c)
 	changes := minutesscreen.LinesChangedByTidying(proposals)
 	if len(changes) == 0 {
 		return e.offerToWriteOutNames(c, r, showEditor, ui.Notify{Text: c.T(text.TidyNothing)})
@@ -51,7 +51,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 		}
 		return request.Batch{showEditor, e.applyTidying(ticked, request.Batch{ui.Notify{Text: c.T(report)}, next})}
 	}
-	return ui.OpenDialog{Dialog: dialog.NewChecks(capital.First(c.T(name))+"?", []dialog.Group{g}, submit).Private()}
+	return ui.OpenDialog{Dialog: dialog.NewChecks(name.Capitalise(c.T(label))+"?", []dialog.Group{g}, submit).Private()}
 }
 
 // keepTicked returns proposals with only the ticked changes, and remembers the lines of the others.

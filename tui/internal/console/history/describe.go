@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -72,7 +72,7 @@ func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description s
 	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		if s.Event.Seq == uint64(event) {
 			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, current: m}
-			description = ui.JoinParts(capital.First(d.summarise(s)),
+			description = ui.JoinParts(name.Capitalise(d.summarise(s)),
 				f.WithRealTimes().FormatTime(listedTime(m, s.Event)))
 		}
 	})
@@ -256,13 +256,13 @@ func DescribeLatest(c *ui.Context) string {
 	_, ticks := trail[i].Body.(meeting.ActionTicked)
 	if _, revises := trail[i].Body.(meeting.CarriedRevised); revises || ticks || isMinutesEdit(trail[i].Body) {
 		// it is not part of a user action
-		return capital.First(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summarise(trail[i])
+		return name.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summarise(trail[i])
 	}
 	// Go back to the first event of the latest user action.
 	for i > 0 && !isUndoOrRedo(trail[i].Body) && len(c.Meeting.Together(&trail[i])) == 0 {
 		i--
 	}
-	return capital.First(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summariseAction(&trail[i])
+	return name.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summariseAction(&trail[i])
 }
 
 // isPartOfOther reports whether b only joins two other events or stores the text of a signing,

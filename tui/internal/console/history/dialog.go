@@ -9,7 +9,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
@@ -215,7 +214,7 @@ func (h *Dialog) open(f widget.Frame, r eventRow) request.Request {
 func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 	inner := widget.Inside(f)
 	input, cursor := h.search.View(inner.WithSize(inner.W-2, 1))
-	group := f.Theme.Tab.Render(capital.First(f.T(h.groups[h.group])))
+	group := f.Theme.Tab.Render(name.Capitalise(f.T(h.groups[h.group])))
 	count := f.T(text.PickCount, len(h.matches), len(h.rows))
 	lines := []string{
 		f.Theme.Key.Render("› ") + input,
@@ -301,7 +300,7 @@ func timeAndAuthorParts(f widget.Frame, r eventRow) []string {
 // complete hash of an event.
 func fullEventDialog(f widget.Frame, r eventRow) dialog.Dialog {
 	return dialog.NewReader(f.T(text.EventNumber, r.Event.Seq), func(f widget.Frame) []string {
-		paragraph := func(s string) []string { return widget.Wrap(capital.First(s), f.W) }
+		paragraph := func(s string) []string { return widget.Wrap(name.Capitalise(s), f.W) }
 		return slices.Concat(
 			widget.StyleLines(f.Theme.Text, paragraph(r.full)),
 			[]string{""},

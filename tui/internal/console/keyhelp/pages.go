@@ -3,8 +3,8 @@ package keyhelp
 import (
 	"slices"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -63,7 +63,7 @@ func keyHelpLines(f widget.Frame, actions []ui.Action) (lines []string) {
 	}
 	for _, act := range actions {
 		keys := widget.Wrap(joinKeyNames(act.Keys), keyWidth)
-		name := widget.Wrap(capital.First(f.T(act.Label())), f.W-keyWidth-spacing)
+		name := widget.Wrap(name.Capitalise(f.T(act.Label())), f.W-keyWidth-spacing)
 		height := max(len(keys), len(name))
 		keys, name = append(keys, make([]string, height)...), append(name, make([]string, height)...)
 		for i := range height {

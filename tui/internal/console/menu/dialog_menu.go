@@ -1,7 +1,7 @@
 package menu
 
 import (
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -21,9 +21,9 @@ func OfDialog(f widget.Frame, keys []dialog.Key, press func(dialog.Key) request.
 	for i, k := range keys {
 		rows = append(rows, i)
 		options = append(options, dialog.Option{
-			Label: capital.First(f.T(k.Description)), Translations: text.AllNames(k.Description),
+			Label: name.Capitalise(f.T(k.Description)), Translations: text.AllNames(k.Description),
 			Detail: keyhelp.ShortcutLabel(k.Name, nil), Result: press(k),
 		})
 	}
-	return dialog.NewMenu(capital.First(f.T(text.MenuName.Label)), options, rows, nil)
+	return dialog.NewMenu(name.Capitalise(f.T(text.MenuName.Label)), options, rows, nil)
 }

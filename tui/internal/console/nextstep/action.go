@@ -2,8 +2,8 @@ package nextstep
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -22,7 +22,7 @@ func Action(c *ui.Context, due meeting.Due) ui.Action {
 // capitalise returns t with an upper-case first letter in every language.
 func capitalise(t lang.Text) lang.Text {
 	for l := range t {
-		t[l] = capital.First(t[l])
+		t[l] = name.Capitalise(t[l])
 	}
 	return t
 }

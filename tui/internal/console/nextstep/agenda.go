@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
@@ -37,7 +37,7 @@ func beginItemStep(s situation) (lang.Text, handler) {
 		return label, func() request.Request { return askIfClosedSessionIsEmpty(c, item, begin) }
 	}
 	return label, func() request.Request {
-		title := capital.First(c.T(text.MeetingOpen.Label)) + "?"
+		title := name.Capitalise(c.T(text.MeetingOpen.Label)) + "?"
 		when := text.FormatLongDate(c.Lang, c.Locale, start) + ", " + c.FormatTime(start)
 		line := c.T(text.OpenEarly, strings.TrimSuffix(when, ", ")) // it may have no time
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(title, []string{line}, c.T(text.MeetingOpen.Label), begin)}

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -31,9 +31,9 @@ func passedConsentRow(c *Context) []row {
 
 	put := ui.WithContext(func(c *ui.Context) request.Request { return motions.PutPlanned(c, p) })
 	stage := func() (lang.Text, handler) {
-		label := c.T(text.DueMotion, capital.First(p.Offer))
+		label := c.T(text.DueMotion, name.Capitalise(p.Offer))
 		if m.OutermostConfidentialItem(parent.ID) != nil { // the running item may be public
-			label = capital.First(c.T(text.MotionOpen.Label))
+			label = name.Capitalise(c.T(text.MotionOpen.Label))
 		}
 		return c.Literal(text.DueResumeItem, parent.Heading(), label),
 			recordHandler(meeting.ItemBegun{Item: parent.ID}, ui.FollowAgenda{}, put)

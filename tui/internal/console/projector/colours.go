@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -45,8 +45,8 @@ func (p *Projector) chooseLook(c *ui.Context) request.Request {
 	}
 	options := []dialog.Option{option("", c.T(text.SlideThemeAuto), c.T(text.SlideThemeAutoNote))}
 	for _, n := range theme.SlideNames() {
-		options = append(options, option(n, capital.First(c.T(theme.Labels[n])), ""))
+		options = append(options, option(n, name.Capitalise(c.T(theme.Labels[n])), ""))
 	}
 	options = append(options, p.pictureOptions(c)...)
-	return openDialog(dialog.NewPick(capital.First(c.T(text.SlideLookName.Label)), options, nil))
+	return openDialog(dialog.NewPick(name.Capitalise(c.T(text.SlideLookName.Label)), options, nil))
 }

@@ -7,7 +7,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
@@ -25,11 +24,11 @@ func (p *Projector) pictureOptions(c *ui.Context) []dialog.Option {
 	remove := p.changePictures(c, func() error { return cmp.Or(opts.SaveEmblem(""), opts.SaveBackground("")) })
 	return []dialog.Option{
 		{
-			ID: text.PictureOption, Label: capital.First(c.T(text.PictureChoose)), Result: ui.OpenFile{
+			ID: text.PictureOption, Label: name.Capitalise(c.T(text.PictureChoose)), Result: ui.OpenFile{
 				As: ui.PictureFile,
 			},
 		},
-		{ID: text.NoPictureOption, Label: capital.First(c.T(text.PictureRemove)), Result: remove},
+		{ID: text.NoPictureOption, Label: name.Capitalise(c.T(text.PictureRemove)), Result: remove},
 	}
 }
 

@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -32,7 +32,7 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 			Result: ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
 		{
-			ID: text.MessageOption, Label: capital.First(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{
+			ID: text.MessageOption, Label: name.Capitalise(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{
 				Dialog: roomMessageForm(c),
 			},
 		},
@@ -41,18 +41,18 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 	for _, scene := range roomview.AvailableScenes(c.Meeting) {
 		opts = append(opts,
 			dialog.Option{
-				Label:  capital.First(sceneName(c.Frame, c.Meeting, scene)),
+				Label:  name.Capitalise(sceneName(c.Frame, c.Meeting, scene)),
 				Result: ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
 			})
 	}
 	opts = append(opts, textOptions(c)...)
-	return dialog.NewPick(capital.First(c.T(text.RoomShow.Label)), opts, nil)
+	return dialog.NewPick(name.Capitalise(c.T(text.RoomShow.Label)), opts, nil)
 }
 
 // roomMessageForm returns a form for a message to show in the room view.
 func roomMessageForm(c *ui.Context) dialog.Dialog {
 	field := dialog.Field{Label: text.RoomTextAsk, TextBox: dialog.TextBox{Lines: 4}, Hint: c.T(text.RoomTextHint)}
-	return c.FieldForm(capital.First(c.T(text.SceneMessage)), field, func(message string) (request.Request, error) {
+	return c.FieldForm(name.Capitalise(c.T(text.SceneMessage)), field, func(message string) (request.Request, error) {
 		if message == "" {
 			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 		}
@@ -83,7 +83,7 @@ func breakForm(c *ui.Context) dialog.Dialog {
 		ui.TextQuestion(text.RoomBreakText, c.InMeetingLanguage(text.RoomBreak), "",
 			func(a *answers) *string { return &a.message }),
 	}
-	title := capital.First(c.T(text.SceneBreak.Label))
+	title := name.Capitalise(c.T(text.SceneBreak.Label))
 	return ui.QuestionForm(c.Explain, title, questions, answers{}, func(a answers) (request.Request, error) {
 		return ui.SetRoomChoice{Choice: roomview.Choice{
 			Scene: roomview.Scene{Kind: roomview.Break}, Text: a.message, ChosenAfter: c.Meeting.Head().Seq,

@@ -1,7 +1,7 @@
 package spellcheck
 
 import (
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/editor/abbreviation"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -34,5 +34,5 @@ func (d *Dictionary) abbreviationsForm(c *ui.Context) dialog.Dialog {
 		list, err := abbreviation.Parse(lines)
 		return request.Batch{ui.Notify{Text: c.T(text.AbbreviationsSaved)}, ui.SaveAbbreviations{List: list}}, err
 	}
-	return c.FieldForm(capital.First(c.T(text.AbbreviationsName.Label)), field, submit).StartOnNewLine()
+	return c.FieldForm(name.Capitalise(c.T(text.AbbreviationsName.Label)), field, submit).StartOnNewLine()
 }

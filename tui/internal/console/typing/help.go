@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
@@ -59,7 +59,7 @@ func (h *StrayHelp) Handle(c Context, msg tea.Msg) request.Request {
 // continuesSentence reports whether rest belongs behind the character previous, which may be "".
 func continuesSentence(previous, rest string) bool {
 	// "Cy left." does not continue "It rained.", because no space would divide them.
-	isNewSentence := previous != " " && !strings.HasPrefix(rest, " ") && capital.Starts(rest)
+	isNewSentence := previous != " " && !strings.HasPrefix(rest, " ") && name.IsCapitalised(rest)
 	return previous != "" && !isNewSentence
 }
 

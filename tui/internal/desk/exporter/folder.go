@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -38,7 +38,7 @@ func (x *Exporter) askFolder(c *ui.Context, proposal string, retry request.Reque
 		}
 		return request.Batch{ui.Notify{Text: c.T(text.ExportFolderChosen)}, retry}, nil
 	}
-	return ui.OpenDialog{Dialog: c.FieldForm(capital.First(c.T(text.ExportFolderName.Label)), field, submit)}
+	return ui.OpenDialog{Dialog: c.FieldForm(name.Capitalise(c.T(text.ExportFolderName.Label)), field, submit)}
 }
 
 // reportFailure returns a request that shows details, whose first line is the summary of

@@ -1,7 +1,7 @@
 package home
 
 import (
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -28,7 +28,7 @@ func (l *List) openExportMenu(c *ui.Context) request.Request {
 			Label: c.T(text.BookTables, c.T(text.FormatNames[format])), Result: ui.WithContext(write),
 		})
 	}
-	handOver := dialog.Option{Label: capital.First(c.T(text.HandOverBook)), Result: l.HandOver(l.library, b)}
+	handOver := dialog.Option{Label: name.Capitalise(c.T(text.HandOverBook)), Result: l.HandOver(l.library, b)}
 	options = append(options, handOver)
 	return ui.OpenDialog{Dialog: dialog.NewPick(ui.JoinParts(c.T(text.BookExport.Label), b.Name), options, nil)}
 }

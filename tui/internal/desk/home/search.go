@@ -8,7 +8,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -67,7 +66,7 @@ func (l *List) searchActions(c *ui.Context) []ui.Action {
 	}
 	if c.VisibleToRoom {
 		closed.Do = func() request.Request {
-			title, lines := capital.First(c.T(text.SearchClosed.Label)), []string{c.T(text.SearchClosedSeen)}
+			title, lines := name.Capitalise(c.T(text.SearchClosed.Label)), []string{c.T(text.SearchClosedSeen)}
 			confirm := dialog.NewConfirm(title, lines, title, l.OnceRead(l.includeClosedItems))
 			return ui.OpenDialog{Dialog: confirm.Guarded()}
 		}

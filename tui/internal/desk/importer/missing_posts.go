@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/ui"
@@ -39,7 +38,7 @@ func (f importFile) changesToOfficers(c *ui.Context) (changes []meeting.Body, va
 // deputies who leave with a removed member. vacancies has a sentence for each of them.
 func (f importFile) changesToHeads(c *ui.Context) (changes []meeting.Body, vacancies []string) {
 	vacate := func(holder meeting.Person, post string) {
-		vacancies = append(vacancies, capital.First(c.T(text.MissingOfficer, holder.Called(), post)))
+		vacancies = append(vacancies, name.Capitalise(c.T(text.MissingOfficer, holder.Called(), post)))
 	}
 
 	var staying meeting.ClusterHeads

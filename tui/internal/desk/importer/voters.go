@@ -6,8 +6,8 @@ import (
 
 	"charm.land/lipgloss/v2"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/attendance"
@@ -128,7 +128,7 @@ func (v *preview) askAboutGroup(f widget.Frame) request.Request {
 	if group == nil {
 		return nil
 	}
-	return ui.OpenDialog{Dialog: v.groupPicker(f, roster.Left{Text: capital.First(shared)}, group)}
+	return ui.OpenDialog{Dialog: v.groupPicker(f, roster.Left{Text: name.Capitalise(shared)}, group)}
 }
 
 // groupPicker returns the dialog that asks whether the group with the given heading has a vote.
@@ -137,7 +137,7 @@ func (v *preview) groupPicker(f widget.Frame, heading roster.Left, group []*rost
 	names := ui.JoinNames(group, func(e *roster.Entry) string { return e.Unit })
 	option := func(answer lang.Text, updated importFile) dialog.Option {
 		updated.settledVotes[heading.Line] = true
-		return dialog.Option{Label: capital.First(f.T(answer)), Result: request.Batch{v.refresh(updated), askNext}}
+		return dialog.Option{Label: name.Capitalise(f.T(answer)), Result: request.Batch{v.refresh(updated), askNext}}
 	}
 
 	options := []dialog.Option{

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -50,5 +50,5 @@ func describeElected(c *ui.Context, body meeting.Body) string {
 	if office == "" {
 		return ""
 	}
-	return capital.First(office) + ": " + holder
+	return name.Capitalise(office) + ": " + holder
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
@@ -125,5 +124,5 @@ func isItemOfBareList(lines []string, kind ui.FileKind) bool {
 func startsWithCapitalisedWords(s string) bool {
 	s, _, _ = strings.Cut(s, ",")
 	words := strings.Fields(s)
-	return len(words) > 1 && capital.StartsEach(words)
+	return len(words) > 1 && name.AreCapitalised(words)
 }

@@ -6,10 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
-	"thuky/meeting/roman"
 	"thuky/tui/internal/parse/who"
 )
 
@@ -85,7 +83,7 @@ func (l *List) matches(line string) (places []Place) {
 
 			p := Place{who.Abbreviation{Start: at, End: end, InFull: e.Full}, e}
 			if e.Short != line[at:end] || l.isBeforeSentence(line[:at]) {
-				p.InFull = capital.First(e.Full)
+				p.InFull = name.Capitalise(e.Full)
 			}
 			if end == len(line) && strings.HasSuffix(line, ".") && !strings.HasSuffix(e.Full, ".") {
 				p.InFull += "." // the stop of "TP." also ends the sentence
@@ -168,7 +166,7 @@ func isInCapitals(line string) bool {
 	return words == strings.ToUpper(words)
 }
 
-var romanNumerals = roman.Series(39) // "CV" and "DC" are more often abbreviations
+var romanNumerals = markup.RomanNumerals(39) // "CV" and "DC" are more often abbreviations
 
 // looksAbbreviated reports whether word is in capitals or has no vowel, as "KV4" and "đ/c" do. A single letter,
 // a Roman numeral such as "II/2027", a figure such as "63tr" and an address do not count.

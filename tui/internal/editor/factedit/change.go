@@ -7,7 +7,6 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/ledger/revise"
 )
@@ -88,7 +87,7 @@ func (c Change) mayAddSomebody() bool {
 		return true
 	case name.MayAddSomebody(c.Was, c.Now): // "Treasurer, Ben"
 		return true
-	case capital.Starts(c.Was) != capital.Starts(c.Now): // "the Treasurer"
+	case name.IsCapitalised(c.Was) != name.IsCapitalised(c.Now): // "the Treasurer"
 		return true
 	}
 	return len(strings.Fields(c.Now)) > len(strings.Fields(c.Was))+1
@@ -98,7 +97,7 @@ func (c Change) mayAddSomebody() bool {
 // kind permission" do not.
 func (c Change) isPlace() bool {
 	was := words(c.Was)
-	if len(was) == 0 || c.Now != capital.First(c.Now) {
+	if len(was) == 0 || c.Now != name.Capitalise(c.Now) {
 		return false
 	}
 

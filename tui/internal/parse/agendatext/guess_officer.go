@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
@@ -175,7 +174,7 @@ func PersonIn(text string) meeting.Person {
 	}
 
 	isUnknown := slices.Contains([]string{"", "tba", "tbc", "tbd", "vacant", "none", "n a", "name"}, name.Search(rest))
-	isName := capital.StartsEach(strings.Fields(rest)) || roster.IsPersonName(rest)
+	isName := name.AreCapitalised(strings.Fields(rest)) || roster.IsPersonName(rest)
 	if isUnknown || !isName || roster.IsOffice(rest) || strings.ContainsAny(rest, "@0123456789") {
 		return meeting.Person{Office: rest}
 	}

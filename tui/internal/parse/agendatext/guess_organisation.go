@@ -7,7 +7,6 @@ import (
 	"time"
 	"unicode"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
@@ -378,5 +377,5 @@ func bodyNamedIn(line string) string {
 	if len(called) <= at[3]-at[2] {
 		return ""
 	}
-	return capital.First(called)
+	return name.Capitalise(called)
 }

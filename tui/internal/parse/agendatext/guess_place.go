@@ -6,7 +6,6 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/dates"
@@ -125,14 +124,14 @@ func (p passage) afterStart(locale meeting.Locale) string {
 	switch opening, _, _ := strings.Cut(searched, " "); {
 	case !isSetOff, searched == "", len(words) > longest, namesMeeting(place), isCaptioned(place), hasStart(place):
 		return ""
-	case len(words) > 1 && capital.StartsEach(words) && first != "All" && !p.isProse(): // not "All Welcome"
+	case len(words) > 1 && name.AreCapitalised(words) && first != "All" && !p.isProse(): // not "All Welcome"
 		return place
 	case !anyTimeOfDay().MatchString(start), p.isAboutOtherDay(), p.matches(otherTime), place[0] == '(':
 		return ""
 	case slices.Contains(remarkWords, opening), notPlace().MatchString(strings.TrimPrefix(searched, "the ")):
 		return ""
 	}
-	return capital.First(place)
+	return name.Capitalise(place)
 }
 
 // hasStart reports whether line has a date or a time of day.
@@ -154,7 +153,7 @@ func (p passage) introducedPlace() string {
 		}
 
 		if (isAboutMeeting || at[0] == 0) && mayFollow(word, place) {
-			return capital.First(place)
+			return name.Capitalise(place)
 		}
 	}
 	return ""
@@ -174,13 +173,13 @@ func mayFollow(preposition, place string) bool {
 	case preposition == "tai":
 		return true
 	case strings.HasPrefix(preposition, "on"), strings.HasPrefix(preposition, "via"):
-		return online().MatchString(name.Search(words[0])) || (opening.matches(online) && capital.Starts(place))
+		return online().MatchString(name.Search(words[0])) || (opening.matches(online) && name.IsCapitalised(place))
 	case streetAddress().MatchString(place):
 		return true
 	case hasStart(opening.text), opening.matches(meetingVerb) && !opening.matches(building):
 		return false
 	}
-	return opening.matches(building) || (capital.Starts(place) && !notPlace().MatchString(name.Search(place)))
+	return opening.matches(building) || (name.IsCapitalised(place) && !notPlace().MatchString(name.Search(place)))
 }
 
 // notPlace matches the words after "in" or "at" that name no place, as converted by name.Search.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
@@ -76,5 +75,5 @@ func (r *row) namesPerson() bool {
 // isFullName reports whether s has two to six words, which all start with a capital.
 func isFullName(s string) bool {
 	words := strings.Fields(s)
-	return len(words) >= 2 && len(words) <= 6 && capital.StartsEach(words)
+	return len(words) >= 2 && len(words) <= 6 && name.AreCapitalised(words)
 }

@@ -3,7 +3,6 @@ package heading
 import (
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 )
 
@@ -17,7 +16,7 @@ func MotionIn(line string) string {
 	line = strings.TrimLeft(line, "-–•* ")
 	for _, lead := range []string{"Biểu quyết", ", biểu quyết", " và biểu quyết"} {
 		if _, words, found := strings.Cut(line, lead); found {
-			return capital.First(strings.TrimPrefix(strings.TrimLeft(words, ": "), "về việc "))
+			return name.Capitalise(strings.TrimPrefix(strings.TrimLeft(words, ": "), "về việc "))
 		}
 	}
 	if strings.HasPrefix(line, "Đề nghị ") || strings.HasPrefix(line, "That ") {
@@ -26,7 +25,7 @@ func MotionIn(line string) string {
 
 	lead, words, _ := strings.Cut(line, ": ")
 	if words != "" && (statement{words: []string{lead}}).has(proposingWords) {
-		return capital.First(words)
+		return name.Capitalise(words)
 	}
 	lead, words, _ = strings.Cut(line, " that ")
 	if words != "" && (statement{words: []string{lead}}).has(proposingWords) {
@@ -36,7 +35,7 @@ func MotionIn(line string) string {
 	// "Proposal to raise fees", but not "Vote of thanks to the Chair" or "Recommendation to Council".
 	lead, words, _ = strings.Cut(line, " to ")
 	lastWord := name.Search(lead[strings.LastIndex(lead, " ")+1:])
-	if words != "" && proposingWords.has(lastWord) && !capital.Starts(words) {
+	if words != "" && proposingWords.has(lastWord) && !name.IsCapitalised(words) {
 		return "To " + words
 	}
 	return ""

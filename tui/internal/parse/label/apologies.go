@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/who"
 )
@@ -100,7 +99,7 @@ func mayBeMember(m who.Match, line string) bool {
 
 	title, _ := name.EnglishHonorifics.Cut(line[m.Start:])
 	description, hasComma := strings.CutPrefix(line[m.End:], ", ")
-	isDescribed := hasComma && !capital.Starts(description) && !startsWithPhrase(description, conjunctions...)
+	isDescribed := hasComma && !name.IsCapitalised(description) && !startsWithPhrase(description, conjunctions...)
 	return title != "" && !isDescribed
 }
 

@@ -7,7 +7,6 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
@@ -221,7 +220,7 @@ func withoutNickname(s string) string {
 	before, rest, _ := strings.Cut(s, "(")
 	_, after, _ := strings.Cut(rest, ") ")
 	_, given := anyHonorific.Cut(before)
-	if len(strings.Fields(given)) > 2 || !capital.Starts(after) || roster.IsOffice(after) {
+	if len(strings.Fields(given)) > 2 || !name.IsCapitalised(after) || roster.IsOffice(after) {
 		return s
 	}
 	return before + after
@@ -250,7 +249,7 @@ var notNames = strings.Fields("all everyone everybody none nil nobody others var
 
 // isName reports whether s is written like one person's name: a few words of letters,
 // which have capitals apart from short ones in the middle, as in "Ann de Wit". Unlike
-// [capital.StartsEach], it also refuses capitalised words that minutes use beside names.
+// [name.AreCapitalised], it also refuses capitalised words that minutes use beside names.
 func isName(s string) bool {
 	const mostCapitals, longestParticle = 5, 5
 	words, capitals := strings.Fields(s), 0

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
 
@@ -50,9 +50,9 @@ func ownerAtEnd(words string) string {
 func hasOnlyNames(s string) bool {
 	isOrdinaryWord := func(at int) bool {
 		word, _, _ := strings.Cut(s[at:], " ")
-		return word[0] != '(' && !capital.Starts(word) && !slices.Contains(conjunctions, word)
+		return word[0] != '(' && !name.IsCapitalised(word) && !slices.Contains(conjunctions, word)
 	}
-	return capital.Starts(s) && !slices.ContainsFunc(wordStarts(s), isOrdinaryWord)
+	return name.IsCapitalised(s) && !slices.ContainsFunc(wordStarts(s), isOrdinaryWord)
 }
 
 // cutLabelAfterSentence returns the type of the first label that follows a sentence of words, and the

@@ -6,7 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
@@ -24,17 +23,17 @@ func (d *Directory) HasNoRemark(line string) bool {
 		return false
 	}
 	if called, post := CutPost(line); post != "" {
-		isOffice := roster.IsOffice(post) || roster.NamesParty(capital.First(post))
+		isOffice := roster.IsOffice(post) || roster.NamesParty(name.Capitalise(post))
 		if !endsWithPost(post) {
 			return false
 		}
 		if d.Find(called).Fit < Likely {
-			return isOffice || capital.Starts(post)
+			return isOffice || name.IsCapitalised(post)
 		}
 
 		// A listed person needs no introduction, so "Ông Bo, Chủ tịch điều hành bầu cử" is a remark about him.
 		const longestPost = 4 // words
-		return isOffice && capital.Starts(post) && len(strings.Fields(post)) <= longestPost
+		return isOffice && name.IsCapitalised(post) && len(strings.Fields(post)) <= longestPost
 	}
 
 	return !slices.ContainsFunc(d.Split(line), func(m Match) bool {
@@ -51,7 +50,7 @@ var smallPostWords = strings.Fields("of the and for teacher và xã phường hu
 func endsWithPost(post string) bool {
 	const longestPlainPost = 4 // words
 	words := strings.Fields(post)
-	if !capital.Starts(post) {
+	if !name.IsCapitalised(post) {
 		return len(words) <= longestPlainPost && !strings.Contains(post, ",")
 	}
 
@@ -63,8 +62,8 @@ func endsWithPost(post string) bool {
 			continue
 		}
 		// "Giáo viên" is one word, and "Head teacher" one office.
-		endsCompound := isVietnamese && capital.Starts(words[i-1]) && !strings.HasSuffix(words[i-1], ",")
-		if !endsCompound && (isVietnamese || !roster.IsOffice(capital.First(word))) {
+		endsCompound := isVietnamese && name.IsCapitalised(words[i-1]) && !strings.HasSuffix(words[i-1], ",")
+		if !endsCompound && (isVietnamese || !roster.IsOffice(name.Capitalise(word))) {
 			return false
 		}
 	}
@@ -74,7 +73,7 @@ func endsWithPost(post string) bool {
 // hasRemarkWord reports whether line has one of the remarkWords, or an English verb such as "welcomed".
 func hasRemarkWord(line string) bool {
 	unpunctuated := strings.NewReplacer(",", " ", ")", " ", "(", " ").Replace
-	isPastTense := func(w string) bool { return strings.HasSuffix(w, "ed") && !capital.Starts(w) }
+	isPastTense := func(w string) bool { return strings.HasSuffix(w, "ed") && !name.IsCapitalised(w) }
 	return slices.ContainsFunc(strings.Fields(unpunctuated(line)), isPastTense) ||
 		name.HasPhrase(unpunctuated, line, remarkWords...)
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
 
@@ -64,7 +64,7 @@ func mayEndName(words []word, end int) bool {
 
 // endsNameOfOrganisation reports whether next makes an organisation of the name called, as in "Elm Farm club".
 func endsNameOfOrganisation(called string, next word) bool {
-	return !isNameWithAnyTitle(called+capital.First(next.text)) && !roster.IsOffice(next.text)
+	return !isNameWithAnyTitle(called+name.Capitalise(next.text)) && !roster.IsOffice(next.text)
 }
 
 // endsVietnameseName reports whether the last of the capitalised words[start:end] belongs to the name. It may

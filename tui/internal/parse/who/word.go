@@ -6,7 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/slice"
 )
@@ -89,7 +88,7 @@ func (t *term) starts(listed *term) bool {
 // with it even in a line that has no accents.
 func (t *term) hasAccents() bool { return strings.ReplaceAll(t.folded, "đ", "d") != t.key }
 
-func (t *term) hasCapital() bool { return capital.Starts(t.text) }
+func (t *term) hasCapital() bool { return name.IsCapitalised(t.text) }
 
 // isLetter reports whether t is a single letter, such as an initial.
 func (t *term) isLetter() bool {

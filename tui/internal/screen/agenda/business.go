@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/motions"
@@ -171,7 +171,7 @@ func addBusinessAction(c *ui.Context, it *meeting.Item, keys ...string) ui.Actio
 func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	m, plan := c.Meeting, c.Meeting.Plan()
 	options := []dialog.Option{{
-		Label:  capital.First(c.T(text.TitleAdd.Label)),
+		Label:  name.Capitalise(c.T(text.TitleAdd.Label)),
 		Result: nominations.AddTitle(c, it.ID),
 	}}
 	for _, p := range agendaedit.PossibleBusiness(m) {
@@ -190,10 +190,10 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}
 	if submit := motions.SubmitAction(c, it); submit.Err() == nil {
 		options = append(options, dialog.Option{
-			ID: text.LaterMotionOption, Label: capital.First(c.T(text.MotionSubmit.Label)), Result: submit.Do(),
+			ID: text.LaterMotionOption, Label: name.Capitalise(c.T(text.MotionSubmit.Label)), Result: submit.Do(),
 		})
 	}
 	addMotion := ui.WithContext(func(c *ui.Context) request.Request { return agendaedit.EditorOf(c, it).AddMotion() })
-	options = append(options, dialog.Option{Label: capital.First(c.T(text.RowMotion.Label)), Result: addMotion})
+	options = append(options, dialog.Option{Label: name.Capitalise(c.T(text.RowMotion.Label)), Result: addMotion})
 	return dialog.NewPick(c.T(text.BusinessAddAsk, it.Name), options, nil)
 }

@@ -2,7 +2,7 @@ package agenda
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -44,7 +44,7 @@ func confidentialItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		ui.TextQuestion(text.ReportedOutcomeLabel, session.Outcome, c.T(text.ReportedOutcomeHint),
 			func(s *meeting.ClosedSession) *string { return &s.Outcome }),
 	}
-	title := capital.First(c.T(text.ClosedSessionName)) + ": " + it.Name
+	title := name.Capitalise(c.T(text.ClosedSessionName)) + ": " + it.Name
 	submit := func(s meeting.ClosedSession) (request.Request, error) {
 		return recordConfidentiality(c, it, s)
 	}

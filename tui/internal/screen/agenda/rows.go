@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
@@ -216,7 +216,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
 	if t := c.Meeting.Title(r.business.Title); t != nil {
-		rule := capital.First(text.FormatElectionRule(c.About(t), c.Meeting, t))
+		rule := name.Capitalise(text.FormatElectionRule(c.About(t), c.Meeting, t))
 		passages = append(passages, widget.NewPassage(widget.Faint.Span(rule)))
 	}
 	return passages

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/slice"
 )
 
@@ -85,5 +85,5 @@ func requestInHeading(m *meeting.Meeting, t *meeting.Title) string {
 
 // isGrantor reports whether words, which stand between "đề nghị" and "tặng", are one name. "Cờ thi đua và" is not.
 func isGrantor(words string) bool {
-	return capital.Starts(words) && !strings.ContainsAny(words, ",;(") && !strings.HasSuffix(words, " và")
+	return name.IsCapitalised(words) && !strings.ContainsAny(words, ",;(") && !strings.HasSuffix(words, " và")
 }

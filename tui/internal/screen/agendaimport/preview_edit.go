@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -129,5 +129,5 @@ func (p *preview) endingsList(f widget.Frame) dialog.Dialog {
 		})
 	}
 
-	return dialog.NewChecks(capital.First(f.T(text.AgendaMoveEndings)), []dialog.Group{group}, move)
+	return dialog.NewChecks(name.Capitalise(f.T(text.AgendaMoveEndings)), []dialog.Group{group}, move)
 }

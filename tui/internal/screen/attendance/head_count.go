@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -30,7 +30,7 @@ func HeadCountForm(c *ui.Context) dialog.Dialog {
 		questions = withProxiesQuestion(c, questions)
 	}
 
-	title := capital.First(c.T(text.HeadCountName.Label))
+	title := name.Capitalise(c.T(text.HeadCountName.Label))
 	initial := headCountAnswers{proxies: countedProxies(c.Meeting)}
 	return ui.QuestionForm(c.Explain, title, questions, initial, func(a headCountAnswers) (request.Request, error) {
 		return c.RecordTogether(a.events(c), ui.WithContext(askIfProxiesCount))

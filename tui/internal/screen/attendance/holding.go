@@ -2,8 +2,8 @@ package attendance
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -39,7 +39,7 @@ func ProxiesDialog(c *ui.Context) dialog.Dialog {
 			Note: c.T(text.HoldingPickHint), Result: ui.RecordOf(meeting.HoldingWithdrawn{Holding: h.ID}),
 		})
 	}
-	return dialog.NewPick(capital.First(c.T(text.HoldingsName.Label)), options, nil)
+	return dialog.NewPick(name.Capitalise(c.T(text.HoldingsName.Label)), options, nil)
 }
 
 // DescribeProxyOrPostalVote describes a proxy or postal vote on one line: the absent

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
@@ -41,7 +41,7 @@ func StayForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		questions = append(questions, timeQuestion(text.LeftLabel, left, func(b *stay, at time.Time) { b.Left = at }))
 	}
 
-	title, initial := capital.First(c.T(text.StayEdit))+": "+u.Name, stay{Unit: u.ID, Came: came, Left: left}
+	title, initial := name.Capitalise(c.T(text.StayEdit))+": "+u.Name, stay{Unit: u.ID, Came: came, Left: left}
 	return ui.QuestionForm(c.Explain, title, questions, initial, func(b stay) (request.Request, error) {
 		record, err := c.CheckedRecord(b)
 		passesVote := hasVoteBetween(c.Meeting, came, b.Came) || hasVoteBetween(c.Meeting, left, b.Left)

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -22,7 +22,7 @@ func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
 	submit := func(w meeting.Weighting) (request.Request, error) {
 		return c.RecordTogether(weightingEvents(c, w), nil)
 	}
-	return ui.QuestionForm(c.Explain, capital.First(c.T(text.WeightingName.Label)), questions, meeting.Weighting{},
+	return ui.QuestionForm(c.Explain, name.Capitalise(c.T(text.WeightingName.Label)), questions, meeting.Weighting{},
 		submit)
 }
 
@@ -113,7 +113,7 @@ func parseStake(f widget.Frame, measure meeting.Measure, typed string) (meeting.
 // decides how many votes the member u has. u is nil for a new member. The field
 // is hidden if every member has one vote.
 func stakeField(c *ui.Context, u *meeting.Unit) dialog.Field {
-	label := capital.First(c.T(text.Measures[c.Meeting.Weighting.Measure]))
+	label := name.Capitalise(c.T(text.Measures[c.Meeting.Weighting.Measure]))
 	return dialog.Field{
 		Label: lang.Same(label), Value: formatStake(c.Frame, ui.OrZero(u).Stake), Hidden: !c.Meeting.IsWeighted(),
 	}
@@ -176,7 +176,7 @@ func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	const at = 2
 	w, plainRow := c.Meeting.Weighting, p.List.Row
 	sum, missing := c.Meeting.SumStakesOfListedMembers()
-	lines := []widget.Span{widget.Plain.Span(ui.JoinParts(capital.First(p.Summary.Extra), c.T(text.DoorKeyTip)))}
+	lines := []widget.Span{widget.Plain.Span(ui.JoinParts(name.Capitalise(p.Summary.Extra), c.T(text.DoorKeyTip)))}
 	line := text.DescribeMembersTotalHoldings(c, w, sum)
 	switch {
 	case missing > 0:

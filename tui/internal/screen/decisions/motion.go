@@ -2,8 +2,8 @@ package decisions
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -58,7 +58,7 @@ func NewMotionCorrectionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return ui.OpenDialog{Dialog: correctionPreview(c, b, save)}, nil
 	}
-	title := capital.First(c.T(text.MotionCorrect))
+	title := name.Capitalise(c.T(text.MotionCorrect))
 	return ui.QuestionForm(c.Explain, title, questions, meeting.MotionCorrected{Round: r.ID}, submit)
 }
 

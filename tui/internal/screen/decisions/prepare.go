@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -80,7 +80,7 @@ func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 		edit = text.HeadsCountFirst
 	}
 
-	return dialog.NewPick(capital.First(c.T(text.HeadsAnnounce.Label)), []dialog.Option{
+	return dialog.NewPick(name.Capitalise(c.T(text.HeadsAnnounce.Label)), []dialog.Option{
 		{
 			Label: c.T(text.HeadsAsPrepared), PrivateDetail: names, Note: heads.Number,
 			Result: ui.RecordOf(meeting.HeadsAnnounced{Heads: heads}),

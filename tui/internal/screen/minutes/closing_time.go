@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -55,7 +55,7 @@ func firstClosingQuestion(c *ui.Context, lines []string, closing ui.Record) *dia
 // newClosingDialog returns the dialog of [closingQuestion], whose button sends yes. Any notes
 // explain the choice of time. They come first, both on the console and below a slide.
 func newClosingDialog(c *ui.Context, lines []string, button lang.Text, yes ui.Record, notes ...string) *dialog.Confirm {
-	title := capital.First(c.T(text.CloseMeetingName.Label)) + "?"
+	title := name.Capitalise(c.T(text.CloseMeetingName.Label)) + "?"
 	return dialog.NewConfirm(title, slices.Concat(notes, lines), c.T(button), yes).
 		WithPublicLines(slices.Concat(notes, projectedClosingLines(c))...).LapsingOnRestart()
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -30,7 +30,7 @@ func minutesStyleForm(c *ui.Context) dialog.Dialog {
 			c.Meeting.MinutesStyle(), ui.LabelFunc(c, text.MinutesStyles),
 			func(b *meeting.MinutesStyleSet, s meeting.MinutesStyle) { b.Style = s }),
 	}
-	return ui.EventForm(c, capital.First(c.T(text.MinutesStyleName.Label)), questions, meeting.MinutesStyleSet{},
+	return ui.EventForm(c, name.Capitalise(c.T(text.MinutesStyleName.Label)), questions, meeting.MinutesStyleSet{},
 		ui.AsPayload, ui.WithContext(notifyMinutesStyleChosen))
 }
 

@@ -2,8 +2,8 @@ package motions
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -53,7 +53,7 @@ func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 		open := meeting.EventToOpenCombinedBallot(c.NewID, motions...)
 		return c.CheckedRecord(open, ui.GoTo{Screen: ui.VoteScreen, Round: open.ID})
 	}
-	return ui.QuestionForm(c.Explain, capital.First(c.T(text.QuestionsOpen.Label)), questions, nil, submit)
+	return ui.QuestionForm(c.Explain, name.Capitalise(c.T(text.QuestionsOpen.Label)), questions, nil, submit)
 }
 
 // motionsFromLines returns a motion under the given rule for each line of text

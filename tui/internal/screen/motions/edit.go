@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -45,7 +45,7 @@ func EditActions(c *ui.Context, r *meeting.Round) []ui.Action {
 func MoversForm(c *ui.Context, r *meeting.Round) *dialog.Form {
 	x := openMotion(c, r)
 	questions := append(moverAndSeconderQuestions(c, r.Motion), ui.UnderMore(qualifierQuestions(c, x))...)
-	title := capital.First(c.T(text.MoversEdit.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
+	title := name.Capitalise(c.T(text.MoversEdit.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
 	return ui.QuestionForm(c.Explain, title, questions, x, func(x motionInput) (request.Request, error) {
 		bodies := x.qualifierEvents(c)
 		if x.Mover != r.Mover || x.Seconder != r.Seconder {
@@ -92,6 +92,6 @@ func DivideActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		return openMotionVote(meeting.Put(c.NewID(), remaining...))
 	}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+d"}, label, c.CheckFunc(b), func() dialog.Dialog {
-		return ui.EventForm(c, capital.First(c.T(label.Label)), questions, b, ui.AsPayload, ui.WithContext(openNext))
+		return ui.EventForm(c, name.Capitalise(c.T(label.Label)), questions, b, ui.AsPayload, ui.WithContext(openNext))
 	})}
 }

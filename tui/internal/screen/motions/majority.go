@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/nominations"
@@ -87,7 +87,7 @@ func withMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meeting.Roun
 	question.WithOption(majorityKey, ui.BuildDialog(func() dialog.Dialog {
 		x := openMotion(c, r)
 		submit := func(x motionInput) (request.Request, error) { return c.RecordTogether(x.majorityEvents(c), nil) }
-		return ui.QuestionForm(c.Explain, capital.First(c.T(text.MajorityChange)), shareQuestions(c, x), x, submit).
+		return ui.QuestionForm(c.Explain, name.Capitalise(c.T(text.MajorityChange)), shareQuestions(c, x), x, submit).
 			AcceptUnchanged(true)
 	}))
 }
@@ -114,7 +114,7 @@ func withElectionMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meet
 			return c.CheckedRecord(c.Meeting.ChooseMajority(r, rule.Contested()))
 		}
 		questions := []ui.Question[meeting.Rule]{share, base}
-		return ui.QuestionForm(c.Explain, capital.First(c.T(text.MajorityChange)), questions, held, submit).
+		return ui.QuestionForm(c.Explain, name.Capitalise(c.T(text.MajorityChange)), questions, held, submit).
 			AcceptUnchanged(true)
 	}))
 }

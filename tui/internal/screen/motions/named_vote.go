@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
@@ -17,7 +17,7 @@ import (
 // recorded. It writes an ordinary paragraph, and changes no count.
 func namedVoteForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	field := people.PresentMemberField(c, dialog.Field{Label: text.DivideBy, Hint: c.T(text.NamedVoteHint)})
-	return c.FieldForm(capital.First(c.T(text.NamedVote.Label)), field, func(member string) (request.Request, error) {
+	return c.FieldForm(name.Capitalise(c.T(text.NamedVote.Label)), field, func(member string) (request.Request, error) {
 		if member == "" {
 			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 		}

@@ -8,7 +8,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
@@ -191,7 +190,7 @@ func questionAboutResult(c *ui.Context, typed string, mayLackSeconder bool) dial
 func answerInWords(c *ui.Context, label lang.Text, words string, e ending) dialog.Option {
 	others := map[text.FieldID]string{text.WhatHappenedField: words, text.OutcomeField: c.T(e.name())}
 	fills := dialog.Offer{Value: c.T(text.OtherWords), Others: others}
-	return dialog.Option{Label: capital.First(c.T(label)), Fills: fills}
+	return dialog.Option{Label: name.Capitalise(c.T(label)), Fills: fills}
 }
 
 // commonAnswers returns the results in other words that the secretary need not type.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -42,7 +42,7 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 			refused := dialog.Option{Label: c.T(text.ReverseSelected), DisabledReason: c.T(text.ReverseNotThis)}
 			options = slices.Insert(options, 0, refused)
 		}
-		return dialog.NewPick(capital.First(c.T(text.ReverseName.Label)), options, nil).StartAt(max(0, start))
+		return dialog.NewPick(name.Capitalise(c.T(text.ReverseName.Label)), options, nil).StartAt(max(0, start))
 	})
 	action.SearchOnly = len(c.Meeting.ReversibleMotions()) == 0
 	return action

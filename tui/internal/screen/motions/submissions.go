@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -92,7 +91,7 @@ func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 	wording := wordingQuestion(c, x)
 	questions := slices.Concat([]motionQuestion{wording}, moverAndSeconderQuestions(c, x.Motion),
 		votingRuleQuestions(c, x), []motionQuestion{matterQuestion(c, wording, x)})
-	return ui.EventForm(c, capital.First(c.T(text.MotionSubmit.Label))+": "+item.Name, questions, x,
+	return ui.EventForm(c, name.Capitalise(c.T(text.MotionSubmit.Label))+": "+item.Name, questions, x,
 		func(answered motionInput) (meeting.Body, error) { return answered.submittedEvent(item), nil })
 }
 
@@ -113,14 +112,14 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 	options := []dialog.Option{
 		{Label: c.T(text.MotionsInTurn), Result: putAlone},
 		{
-			Label:  capital.First(c.T(text.MotionsTogether.Label, len(combinable))),
+			Label:  name.Capitalise(c.T(text.MotionsTogether.Label, len(combinable))),
 			Note:   c.T(text.MotionsTogetherHint),
 			Result: openMotionVote(meeting.Put(c.NewID(), combinable...)),
 		},
 	}
 	if c.Meeting.IsWeighted() {
 		options = append(options, dialog.Option{
-			Label: capital.First(c.T(text.QuestionsOpen.Label)), Note: c.T(text.QuestionsNote),
+			Label: name.Capitalise(c.T(text.QuestionsOpen.Label)), Note: c.T(text.QuestionsNote),
 			Result: ui.BuildDialog(func() dialog.Dialog { return combinedBallotPaperForm(c) }),
 		})
 	}

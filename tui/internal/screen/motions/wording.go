@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -23,7 +23,7 @@ func ownWords(c *ui.Context, item *meeting.Item) string {
 	if hasType && item.ImpliedMotion() == "" {
 		return ""
 	}
-	return capital.First(item.OwnMotion())
+	return name.Capitalise(item.OwnMotion())
 }
 
 // FormatMovers returns a line that names the mover and seconder of m, or "" if

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -95,7 +95,7 @@ func eventsToReplaceOptions(
 func optionForm(c *ui.Context, t *meeting.Title, option *meeting.Nominee) dialog.Dialog {
 	c = c.About(t)
 	field := dialog.Field{Label: text.OptionName, Value: c.Meeting.NomineeName(option)}
-	return c.FieldEventForm(capital.First(c.T(text.NomineeEdit)), field, func(typed string) (meeting.Body, error) {
+	return c.FieldEventForm(name.Capitalise(c.T(text.NomineeEdit)), field, func(typed string) (meeting.Body, error) {
 		changed := meeting.NomineeChanged{Title: t.ID, NewNominee: option.NewNominee, Reason: option.Reason}
 		changed.Unit, changed.Name = "", typed
 		return changed, nil

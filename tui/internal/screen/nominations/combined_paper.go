@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -29,7 +29,7 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 			group.Items = append(group.Items, t.Name)
 			group.Checked = append(group.Checked, t.Shared || !anyShared)
 		}
-		return dialog.NewChecks(capital.First(c.T(text.CombinedPaperChoose.Label)), []dialog.Group{group},
+		return dialog.NewChecks(name.Capitalise(c.T(text.CombinedPaperChoose.Label)), []dialog.Group{group},
 			func(ticked []dialog.Group) request.Request { return combinedPaperRequest(c, titles, ticked[0].Checked) })
 	})}
 }
@@ -41,7 +41,7 @@ func combinedPaperRequest(c *ui.Context, titles []*meeting.Title, selected []boo
 	n := len(slices.DeleteFunc(slices.Clone(selected), func(ticked bool) bool { return !ticked }))
 	notice := ui.Notify{Text: c.T(text.CombinedPaperHeading, n) + "."}
 	if n < 2 {
-		notice.Text = capital.First(c.T(text.CombinedPaperOrOwn[false])) + "."
+		notice.Text = name.Capitalise(c.T(text.CombinedPaperOrOwn[false])) + "."
 	}
 	var bodies []meeting.Body
 	for i, t := range titles {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
@@ -24,10 +23,10 @@ func DeclineAction(c *ui.Context, t *meeting.Title, selected meeting.ID) ui.Acti
 
 // giveUpSeatAction returns the action that opens the form for b, in which a winner of t declines
 // or is found ineligible. b.Nominee is the selected winner, if any.
-func giveUpSeatAction(c *ui.Context, name *text.Command, t *meeting.Title, b meeting.SeatDeclined) ui.Action {
+func giveUpSeatAction(c *ui.Context, label *text.Command, t *meeting.Title, b meeting.SeatDeclined) ui.Action {
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
-	return ui.DialogAction(nil, name, c.CheckFunc(probe), func() dialog.Dialog {
+	return ui.DialogAction(nil, label, c.CheckFunc(probe), func() dialog.Dialog {
 		var proposed meeting.Candidate
 		for _, w := range winners {
 			if w.ID == b.Nominee || len(winners) == 1 {
@@ -46,7 +45,7 @@ func giveUpSeatAction(c *ui.Context, name *text.Command, t *meeting.Title, b mee
 		}
 		b.Round = r.ID
 		questions := []ui.Question[meeting.SeatDeclined]{winner, succession}
-		return ui.EventForm(c, capital.First(title), questions, b, ui.AsPayload, show)
+		return ui.EventForm(c, name.Capitalise(title), questions, b, ui.AsPayload, show)
 	})
 }
 

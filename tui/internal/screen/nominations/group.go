@@ -5,7 +5,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -47,7 +46,7 @@ func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee
 		}
 		return ui.BuildDialog(func() dialog.Dialog { return groupMembersDialog(c, t, group, selected) }), nil
 	}
-	title, questions := capital.First(c.T(text.NomineeGroupSet.Label)),
+	title, questions := name.Capitalise(c.T(text.NomineeGroupSet.Label)),
 		[]ui.Question[meeting.NomineeGroup]{groupName, role}
 	return ui.QuestionForm(c.Explain, title, questions, meeting.NomineeGroup{}, submit).AcceptUnchanged(true)
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"unicode"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
@@ -47,7 +46,7 @@ func (r lineReader) onlyNominate(names string, mentions []who.Match) bool {
 		return slices.ContainsFunc(known, func(k string) bool { return w == k || w == name.Search(k) })
 	}
 
-	post := capital.First(others)
+	post := name.Capitalise(others)
 	return every(words, isKnown) || (len(words) <= longestPost && (roster.IsOffice(post) || roster.NamesParty(post)))
 }
 
@@ -68,7 +67,7 @@ func (r lineReader) isSentenceAround(names string, mentions []who.Match) bool {
 		oneWord = 2 // "mầm non"
 	}
 	loose := slices.DeleteFunc(strings.Fields(before), func(w string) bool {
-		return capital.Starts(w) || slices.Contains([]string{"of", "from", "the"}, w)
+		return name.IsCapitalised(w) || slices.Contains([]string{"of", "from", "the"}, w)
 	})
-	return len(loose) > oneWord && !roster.NamesParty(capital.First(before))
+	return len(loose) > oneWord && !roster.NamesParty(name.Capitalise(before))
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -21,7 +21,7 @@ func PostponeOptions(c *ui.Context, selected *meeting.Title) []dialog.Option {
 		return nil
 	}
 	return []dialog.Option{{
-		Label: capital.First(c.T(text.ElectionPostpone)), Note: c.T(text.PrintsPostponement),
+		Label: name.Capitalise(c.T(text.ElectionPostpone)), Note: c.T(text.PrintsPostponement),
 		Result: ui.BuildDialog(func() dialog.Dialog { return postponeForm(c, pending, selected) }),
 	}}
 }
@@ -71,7 +71,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 			func(a *answers) *string { return &a.reason }),
 	}
 
-	id, title := c.NewID(), capital.First(c.T(text.ElectionPostpone))
+	id, title := c.NewID(), name.Capitalise(c.T(text.ElectionPostpone))
 	return ui.EventForm(c, title, questions, answers{}, func(a answers) (meeting.Body, error) {
 		chosen := pending
 		if a.election != nil {

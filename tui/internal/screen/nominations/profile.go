@@ -11,7 +11,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
@@ -46,7 +45,7 @@ func excludeVotingRulesWithSameName(rules, toExclude []meeting.Profile) []meetin
 // publishedRule. After the summary, it names the regulation that the rule comes
 // from, or warns that this regulation is outdated.
 func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.Profile) string {
-	description := capital.First(text.FormatRuleShort(f, publishedRule.Rule.Method, publishedRule.Rule.Rule)) + "."
+	description := name.Capitalise(text.FormatRuleShort(f, publishedRule.Rule.Method, publishedRule.Rule.Rule)) + "."
 	source := publishedRule.Rule.Source
 	if publishedRule.Year > 0 {
 		source = f.T(text.ProfileYear, source, publishedRule.Year)
@@ -56,7 +55,7 @@ func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.Profile) 
 	}
 	source = cmp.Or(outdatedRuleWarning(f, publishedRule), source)
 	if source != "" {
-		description += " " + capital.First(source) + "."
+		description += " " + name.Capitalise(source) + "."
 	}
 	return description
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
@@ -179,7 +178,7 @@ func (r lineReader) readNewName(names string) (n nameReadings) {
 	divisions := r.candidates.CutName(names)
 	for _, d := range divisions {
 		nominee := newNominee(r.Context, "", d.Name)
-		isPost := roster.NamesParty(capital.First(d.Rest)) || capital.Starts(d.Rest)
+		isPost := roster.NamesParty(name.Capitalise(d.Rest)) || name.IsCapitalised(d.Rest)
 		if isPost && (r.Locale.Lang() == lang.Vietnamese || roster.IsOffice(d.Rest)) {
 			nominee = r.outsider(d.Name + ", " + d.Rest)
 		}
@@ -273,11 +272,11 @@ func (r lineReader) mayNameAnother(names string, mentions []who.Match) bool {
 	}
 
 	for _, m := range r.candidates.Split(after)[1:] {
-		if part := after[m.Start:m.End]; capital.Starts(part) && !who.IsPost(part) {
+		if part := after[m.Start:m.End]; name.IsCapitalised(part) && !who.IsPost(part) {
 			return true
 		}
 	}
-	return last.Entries[0].IsOrganisation && capital.Starts(strings.TrimLeft(after, " -–"))
+	return last.Entries[0].IsOrganisation && name.IsCapitalised(strings.TrimLeft(after, " -–"))
 }
 
 // mayStartName reports whether the words before the mention m may be another name, or its start.
@@ -290,7 +289,8 @@ func (r lineReader) mayStartName(before string, m who.Match) bool {
 	case strings.Contains(before, "'s "), strings.Contains(before, "’s "): // "Ada's son Ben"
 		return true
 	}
-	return roster.NamesParty(capital.First(before)) || r.candidates.CutName(before) != nil // "Zoe Tansy to succeed Ben"
+	// "Zoe Tansy to succeed Ben".
+	return roster.NamesParty(name.Capitalise(before)) || r.candidates.CutName(before) != nil
 }
 
 // isList reports whether parts, which are matches in names, clearly name several nominees.

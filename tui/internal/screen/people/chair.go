@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -86,7 +85,7 @@ func chairForm(c *ui.Context, field dialog.Field, save func([]meeting.Body) (req
 		}
 		return save(a.events(c, q))
 	}
-	title := capital.First(c.T(text.ChairHand.Label))
+	title := name.Capitalise(c.T(text.ChairHand.Label))
 	return ui.QuestionForm(c.Explain, title, []ui.Question[newChair]{who, signs}, newChair{}, submit)
 }
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -47,7 +47,7 @@ func openActionLine(f widget.Frame, words string) widget.Line {
 // it was assigned.
 func Action(f widget.Frame, a *minutebook.Action) widget.Preview {
 	m := a.From.View
-	s := newSheet(f, m, capital.First(f.T(text.TagAction)))
+	s := newSheet(f, m, name.Capitalise(f.T(text.TagAction)))
 	status := text.ActionNotDone
 	if a.Done {
 		status = text.ActionDone

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/minutebook"
@@ -53,7 +52,7 @@ func (s *sheet) heading(title string) {
 // fact adds a few lines of value beside a label, unless value is empty.
 func (s *sheet) fact(label lang.Text, value string) {
 	const labelWidth, maxLines = 11, 5
-	margin := capital.First(s.T(label))
+	margin := name.Capitalise(s.T(label))
 	margin = s.Theme.Dim.Render(widget.Fit(margin, max(labelWidth, widget.Width(margin)))) + " "
 	line := widget.Line{Label: margin, Text: widget.Plain.Span(name.Normalize(value))}
 	s.Lines = append(s.Lines, line.Draw(s.Frame, maxLines)...)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/who"
@@ -208,7 +207,7 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Titles) > 1 {
 		w := c.Meeting.WholeFunnel()
 		whole := c.T(text.FunnelWhole, len(c.Meeting.Titles), c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining))
-		funnel.Lines = append(funnel.Lines, widget.Faint.Span(capital.First(whole)))
+		funnel.Lines = append(funnel.Lines, widget.Faint.Span(name.Capitalise(whole)))
 	}
 	var rows []widget.Row
 	for i, r := range entries {

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
@@ -245,22 +245,22 @@ func DialogAction(keys []string, name *text.Command, disabledReason func() error
 
 // ChoiceAction returns an action that asks which of the variants to run. It is disabled if all
 // of them are. There must be at least one.
-func (c *Context) ChoiceAction(name *text.Command, variants ...Action) Action {
+func (c *Context) ChoiceAction(label *text.Command, variants ...Action) Action {
 	disabledReason := func() error {
 		if slices.ContainsFunc(variants, func(v Action) bool { return v.Err() == nil }) {
 			return nil
 		}
 		return variants[0].Err()
 	}
-	act := DialogAction(nil, name, disabledReason, func() dialog.Dialog {
+	act := DialogAction(nil, label, disabledReason, func() dialog.Dialog {
 		var options []dialog.Option
 		for _, v := range variants {
 			if v.Err() == nil {
 				run := WithContext(func(*Context) request.Request { return v.Do() })
-				options = append(options, dialog.Option{Label: capital.First(c.T(v.Label())), Result: run})
+				options = append(options, dialog.Option{Label: name.Capitalise(c.T(v.Label())), Result: run})
 			}
 		}
-		return dialog.NewPick(capital.First(c.T(name.Label)), options, nil)
+		return dialog.NewPick(name.Capitalise(c.T(label.Label)), options, nil)
 	})
 	act.Variants = variants
 	return act

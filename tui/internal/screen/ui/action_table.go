@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -21,16 +21,16 @@ func ConfirmColumns(c *Context, t label.ActionTable, accept func(label.ActionTab
 		columns[i] = i
 	}
 	optional := append(slices.Clip(columns), label.NoColumn)
-	name := func(column int) string {
+	title := func(column int) string {
 		if column == label.NoColumn {
 			return c.T(text.TableNoColumn)
 		}
 		return strconv.Itoa(column+1) + ". " + cmp.Or(t.Rows[0][column], "…")
 	}
-	task := ChoiceQuestion(text.TableTask, c.T(text.TableHint), columns, t.Task, name,
+	task := ChoiceQuestion(text.TableTask, c.T(text.TableHint), columns, t.Task, title,
 		func(t *table, i int) { t.Task = i })
-	owner := ChoiceQuestion(text.TableOwner, "", optional, t.Owner, name, func(t *table, i int) { t.Owner = i })
-	due := ChoiceQuestion(text.TableDue, "", optional, t.Due, name, func(t *table, i int) { t.Due = i })
+	owner := ChoiceQuestion(text.TableOwner, "", optional, t.Owner, title, func(t *table, i int) { t.Owner = i })
+	due := ChoiceQuestion(text.TableDue, "", optional, t.Due, title, func(t *table, i int) { t.Due = i })
 	task.Private, owner.Private, due.Private = true, true, true
 	firstRow := ChoiceQuestion(text.TableFirstRow, "", []bool{true, false}, t.HasHeader,
 		BoolLabelFunc(c, text.TableRowIsAction, text.TableRowIsHeader),
@@ -42,5 +42,5 @@ func ConfirmColumns(c *Context, t label.ActionTable, accept func(label.ActionTab
 		return accept(t), nil
 	}
 	questions := []Question[table]{task, owner, due, firstRow}
-	return OpenDialog{Dialog: QuestionForm(c.Explain, capital.First(c.T(text.MarkTable.Label)), questions, t, mark)}
+	return OpenDialog{Dialog: QuestionForm(c.Explain, name.Capitalise(c.T(text.MarkTable.Label)), questions, t, mark)}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -42,7 +42,7 @@ func (c *Context) ChangeMatterAction(id meeting.ID) Action {
 			text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), c.Meeting.Matter(id), LabelFunc(c, text.Matters),
 			func(b *meeting.Classified, matter meeting.Matter) { b.Matter = matter },
 		).WithNotPrinted(text.ChoiceNotPrinted)}
-		return EventForm(c, capital.First(c.T(text.MatterChange.Label)), questions, probe, AsPayload)
+		return EventForm(c, name.Capitalise(c.T(text.MatterChange.Label)), questions, probe, AsPayload)
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -73,7 +72,7 @@ func FindRowAction[T any](c *Context, cu *Cursor, rows []T, label func(T) string
 func TypeToAddNameAction(c *Context, add Action, newAddPicker, newSearchOnlyPicker func() *dialog.Pick) Action {
 	return TypeToSearchAction(text.AddByName, func() *dialog.Pick {
 		if err := add.Err(); err != nil {
-			return newSearchOnlyPicker().WithNoMatchRemark(c.T(text.About, capital.First(c.T(add.Label())),
+			return newSearchOnlyPicker().WithNoMatchRemark(c.T(text.About, name.Capitalise(c.T(add.Label())),
 				c.Explain(err)))
 		}
 		return newAddPicker()

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/ui"
@@ -93,7 +93,7 @@ func voterLines(c *ui.Context, r *meeting.Round) (lines []string) {
 
 	for i, candidate := range r.Candidates {
 		for _, side := range sides {
-			label := capital.First(c.T(text.PollSides[side]))
+			label := name.Capitalise(c.T(text.PollSides[side]))
 			if !r.IsMotion() {
 				label = candidate.Name + ", " + c.T(text.PollSides[side])
 			}

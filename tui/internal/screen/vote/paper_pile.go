@@ -7,8 +7,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -49,7 +49,7 @@ func enterIdenticalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	initial := answers{marks: typedInputForApprovingEveryone(r)}
 	except := ui.TextFieldQuestion(dialog.Field{Label: text.PileExcept, Hint: c.T(text.PileExceptHint), Private: true},
 		func(a *answers) *string { return &a.except })
-	marking := ui.TextQuestion(lang.Same(capital.First(c.T(entry.Label))), initial.marks, hint,
+	marking := ui.TextQuestion(lang.Same(name.Capitalise(c.T(entry.Label))), initial.marks, hint,
 		func(a *answers) *string { return &a.marks })
 	marking.Hidden, marking.SkipInitialFocus, marking.Private = len(r.Candidates) == 1, true, true
 	submit := func(a answers) (request.Request, error) {
@@ -63,7 +63,7 @@ func enterIdenticalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return confirmIdenticalPapers(c, r, marks, pile), nil
 	}
-	title := capital.First(c.T(text.PileEnter.Label))
+	title := name.Capitalise(c.T(text.PileEnter.Label))
 	return ui.QuestionForm(c.Explain, title, []ui.Question[answers]{except, marking}, initial, submit)
 }
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/votes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
@@ -48,7 +48,7 @@ func (p *votingCardCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round)
 	if side := r.Poll[p.candidate].Rest; side != tally.None {
 		known = known.WithVotesAdded(side, rest)
 	}
-	s := widget.Summary{Text: capital.First(c.T(text.Methods[meeting.Poll]))}
+	s := widget.Summary{Text: name.Capitalise(c.T(text.Methods[meeting.Poll]))}
 	if known.Sum() > 0 && !r.TakesOneAnswer() {
 		s.Text = votes.DescribeVoteSplit(c, r.Weighting, known)
 	}

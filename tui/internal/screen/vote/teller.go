@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -89,7 +89,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog {
 				loose := begin
 				loose.Loose = true
-				title := capital.First(c.T(text.RecountBegin.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
+				title := name.Capitalise(c.T(text.RecountBegin.Label)) + ": " + text.PlainTextOnOneLine(r.Subject)
 				return dialog.NewPick(title, []dialog.Option{
 					{
 						Label:  c.T(text.PapersLoose),

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -25,7 +25,7 @@ func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dial
 			options = append(options, dialog.Option{Label: title, Detail: c.FormatTime(s.Event.Occurred), Result: form})
 		}
 	}
-	return dialog.NewPick(capital.First(c.T(text.RetimeName.Label)), options, nil).Private()
+	return dialog.NewPick(name.Capitalise(c.T(text.RetimeName.Label)), options, nil).Private()
 }
 
 // askTimeOf returns a request that asks when the event with the payload b happened. Call it before b

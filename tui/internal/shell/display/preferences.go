@@ -3,8 +3,8 @@ package display
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -45,7 +45,7 @@ func (p *Preferences) switchLanguage() request.Request {
 func (p *Preferences) themePicker() dialog.Dialog {
 	var options []dialog.Option
 	for _, n := range theme.Names() {
-		o := dialog.Option{Label: capital.First(theme.Labels[n].In(p.Lang)), Result: request.Run(func() tea.Cmd {
+		o := dialog.Option{Label: name.Capitalise(theme.Labels[n].In(p.Lang)), Result: request.Run(func() tea.Cmd {
 			p.terminal.SetTheme(n)
 			return p.save()
 		})}
@@ -54,7 +54,7 @@ func (p *Preferences) themePicker() dialog.Dialog {
 		}
 		options = append(options, o)
 	}
-	return dialog.NewPick(capital.First(text.ThemeName.Label.In(p.Lang)), options, nil)
+	return dialog.NewPick(name.Capitalise(text.ThemeName.Label.In(p.Lang)), options, nil)
 }
 
 // save returns a command that saves the preferences. Only one save runs at a time, so that the

@@ -3,7 +3,7 @@ package stored
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
@@ -44,9 +44,9 @@ func (d Handover) choose(c *ui.Context, library *minutebook.Library) request.Req
 	if m == nil || m.Book == nil || len(m.Book.Meetings) == 1 {
 		return d.Exporter.HandOver(c)
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(capital.First(c.T(text.HandOverName.Label)), []dialog.Option{
+	return ui.OpenDialog{Dialog: dialog.NewPick(name.Capitalise(c.T(text.HandOverName.Label)), []dialog.Option{
 		{Label: c.T(text.HandOverMeeting), Result: ui.WithContext(d.Exporter.HandOver)},
-		{Label: capital.First(c.T(text.HandOverBook)), Result: d.Book(library, m.Book)},
+		{Label: name.Capitalise(c.T(text.HandOverBook)), Result: d.Book(library, m.Book)},
 	}, nil)}
 }
 

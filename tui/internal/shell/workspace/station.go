@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/name"
 	"thuky/tui/internal/console/station"
 	"thuky/tui/internal/screen/decisions"
@@ -23,7 +22,7 @@ type Station struct {
 
 // Label returns the station's role and the assistant's name, for the footer.
 func (s *Station) Label(f widget.Frame) string {
-	return capital.First(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
+	return name.Capitalise(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
 }
 
 // IsStation reports whether this is an assistant's device.

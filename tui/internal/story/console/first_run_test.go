@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -117,7 +117,7 @@ func TestAgenda_OffersDraftOfEarlierVersion(t *testing.T) {
 	s.Press("enter")
 	s.WantRow("Hedges", "Clerk", "7 phút")
 	s.Press("f2", text.AgendaResume.Label[lang.Vietnamese])
-	s.WantNot(capital.First(text.AgendaResume.Label[lang.Vietnamese]))
+	s.WantNot(name.Capitalise(text.AgendaResume.Label[lang.Vietnamese]))
 }
 
 func TestIntro_IsOmittedOnClosedNominations(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -66,7 +66,7 @@ func TestHeader_ShowsHelpersRoleAndReturnCode(t *testing.T) {
 		s := storytest.StartStation(t, secretary.Backend, secretary.Clock, role)
 		for _, width := range []int{60, 80, 120} {
 			s.Resize(width, 24)
-			s.Want(capital.First(text.DeviceRoles[role][lang.Vietnamese]) + " · Lan")
+			s.Want(name.Capitalise(text.DeviceRoles[role][lang.Vietnamese]) + " · Lan")
 			s.WantText(text.StationReturn, "12345678")
 		}
 	}

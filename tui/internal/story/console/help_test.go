@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -24,14 +24,14 @@ func TestHelp_ListsAvailableKeys(t *testing.T) {
 		s.Press("right")
 		s.WantText(text.HelpHere)
 		s.WantText(text.HelpEverywhere)
-		s.WantRow(capital.First(text.ItemNote.Label[lang.Vietnamese]), "Space", "Ctrl+N")
-		s.WantNot(capital.First(text.UndoName.Label[lang.Vietnamese]), "F8") // neither can be used yet
+		s.WantRow(name.Capitalise(text.ItemNote.Label[lang.Vietnamese]), "Space", "Ctrl+N")
+		s.WantNot(name.Capitalise(text.UndoName.Label[lang.Vietnamese]), "F8") // neither can be used yet
 		s.Press("esc")
 		s.WantNot(text.HelpHere[lang.Vietnamese])
 		s.Resize(80, 24)
 	}
 	s.Show(ui.AttendanceScreen).Sign("?").Press("right")
-	s.Want(capital.First(text.MarkRest.Label[lang.Vietnamese]))
+	s.Want(name.Capitalise(text.MarkRest.Label[lang.Vietnamese]))
 	s.Resize(80, 20)
 	s.Press("left", "end")
 	s.Want("thuky.db")

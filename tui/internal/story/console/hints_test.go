@@ -10,8 +10,8 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -148,11 +148,11 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 	s := story.Open(t, open).Press("f5")
 	s.Assert(showsText(s, text.AmendmentKey[lang.Vietnamese]), "the form has no hint about amending")
 	s.Press("esc").Show(ui.VoteScreen).Press("end")
-	s.WantForSelection(capital.First(text.AmendmentOpen.Label[lang.Vietnamese]))
+	s.WantForSelection(name.Capitalise(text.AmendmentOpen.Label[lang.Vietnamese]))
 
 	s = story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
-	s.WantForSelection(capital.First(text.CorrectThis.Label[lang.Vietnamese]))
-	s.WantForSelection(capital.First(text.RoundVoid.Label[lang.Vietnamese]))
+	s.WantForSelection(name.Capitalise(text.CorrectThis.Label[lang.Vietnamese]))
+	s.WantForSelection(name.Capitalise(text.RoundVoid.Label[lang.Vietnamese]))
 }
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
@@ -167,7 +167,7 @@ func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
 	t.Parallel()
 	for keys, command := range map[string]lang.Text{"1 down": text.SkipOrPostpone.Label, "2": text.MarkLeft.Label} {
 		s := story.Open(t, story.Begun(5, 5)).Press(story.Keys(keys)...)
-		s.WantForSelection(capital.First(command[lang.Vietnamese]))
+		s.WantForSelection(name.Capitalise(command[lang.Vietnamese]))
 	}
 }
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -76,7 +76,7 @@ func checkSearchesIn(s *story.Story, l lang.Lang, searches map[lang.Text]*text.C
 	s.Press("f2")
 	for query, command := range searches {
 		s.Press("ctrl+u").Paste(query[l])
-		rows, want := s.Listed(), capital.First(s.App.Controls().Frame().T(command.Label))
+		rows, want := s.Listed(), name.Capitalise(s.App.Controls().Frame().T(command.Label))
 		rows = rows[:min(3, len(rows))]
 		isWanted := func(row string) bool {
 			undoes := command == text.UndoName && strings.HasPrefix(row, want)

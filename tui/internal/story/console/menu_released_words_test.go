@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -24,7 +24,7 @@ func wantFound(s *story.Story, typed, command string) {
 	s.Type(typed)
 	command, _, _ = strings.Cut(command, "%")
 	s.WantNot(text.PickNone[:]...)
-	s.Want(story.Truncate(capital.First(command), 24))
+	s.Want(story.Truncate(name.Capitalise(command), 24))
 }
 
 // The first handbooks told people to type these words after F2. They must keep

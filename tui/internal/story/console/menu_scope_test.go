@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -40,7 +40,7 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		s := story.Open(t, storytest.OpenNominations(2)).Show(c.screen).Press("f2")
 		s.Type(c.typed)
 		got, _, _ := strings.Cut(append(s.Listed(), "nothing")[0], ":")
-		if want := capital.First(s.App.Controls().Frame().T(c.want)); got != want {
+		if want := name.Capitalise(s.App.Controls().Frame().T(c.want)); got != want {
 			t.Errorf("%q on screen %d finds %q, want %q", c.typed, c.screen+1, got, want)
 		}
 	}
@@ -66,7 +66,7 @@ func TestMenu_ListsEachRowCommandOnceWithItsType(t *testing.T) {
 		} {
 			count := 0
 			for _, e := range s.App.Controls().Menu() {
-				if e.Name == capital.First(command[l]) {
+				if e.Name == name.Capitalise(command[l]) {
 					count++
 					s.Assert(count == 1 && e.Label != e.Name, "%q is repeated, or names no type of row", e.Label)
 				}
@@ -85,7 +85,7 @@ func TestMenu_FormerLabelAsksForRow(t *testing.T) {
 
 func TestMenu_OffersRareCommandsAsChoices(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Choose(text.DocumentSettings)
-	s.ChooseRow(capital.First(text.HouseStyleName.Label[lang.Vietnamese]))
+	s.ChooseRow(name.Capitalise(text.HouseStyleName.Label[lang.Vietnamese]))
 	s.WantText(text.PlaceDateLine)
 	rows := s.Press("esc").Choose(text.CorrectMeeting).Listed()
 	s.Assert(len(rows) == 2, "the choices in an open meeting are %q", rows)
@@ -100,7 +100,7 @@ func TestMenu_OpensDialogAtSoughtPart(t *testing.T) {
 	} {
 		s := story.OpenIn(t, lang.English, story.Created(5))
 		s.WantNoEvents(func() { s.Find(typed) })
-		s.Want("▸ " + capital.First(row[lang.English]))
+		s.Want("▸ " + name.Capitalise(row[lang.English]))
 	}
 }
 

@@ -3,8 +3,8 @@ package console_test
 import (
 	"testing"
 
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -48,7 +48,7 @@ func TestMenu_FindsWaysOfTakingPart(t *testing.T) {
 func TestMenu_FindsFileFormats(t *testing.T) {
 	for _, format := range []string{"markdown", "word", "pdf"} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2", format)
-		s.Want(capital.First(text.ExportName.Label[lang.Vietnamese]))
+		s.Want(name.Capitalise(text.ExportName.Label[lang.Vietnamese]))
 		s.Press("esc", "f7", format).WantText(text.SetSingle)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -45,7 +45,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 func TestMouse_SelectsPickerRowWithoutChoosing(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Show(ui.AttendanceScreen).Press("enter")
-	storytest.ClickText(s, capital.First(text.Statuses[meeting.Excused][lang.Vietnamese]))
+	storytest.ClickText(s, name.Capitalise(text.Statuses[meeting.Excused][lang.Vietnamese]))
 	s.Assert(s.M().Present() == 5, "a click has marked somebody")
 	s.Press("enter")
 	s.Assert(s.M().Present() == 4, "%d are present", s.M().Present())

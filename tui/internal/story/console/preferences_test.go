@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -51,11 +51,11 @@ func TestTheme_IsChosenAndSaved(t *testing.T) {
 	var saved savedPreferences
 	s := story.Open(t, story.Created(5), saved.install)
 	s.Find("giao dien")
-	s.WantRow(capital.First(theme.Labels[theme.Dark][lang.Vietnamese]), "✓")
+	s.WantRow(name.Capitalise(theme.Labels[theme.Dark][lang.Vietnamese]), "✓")
 	s.Press("sang", "enter")
 	s.Assert(saved.last() == "vi light", "the saved preferences are %q", saved.last())
 	s.Find("theme")
-	s.WantRow(capital.First(theme.Labels[theme.Light][lang.Vietnamese]), "✓")
+	s.WantRow(name.Capitalise(theme.Labels[theme.Light][lang.Vietnamese]), "✓")
 }
 
 func TestRoomView_UsesMeetingLanguage(t *testing.T) {

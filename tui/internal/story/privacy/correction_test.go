@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -73,7 +73,7 @@ func TestCorrection_HidesVoteThatBecameConfidential(t *testing.T) {
 
 func TestCorrection_HidesEveryScreenOfClosedSession(t *testing.T) {
 	t.Parallel()
-	secrets := []string{storytest.SecretMarker, capital.First(storytest.SecretMarker)}
+	secrets := []string{storytest.SecretMarker, name.Capitalise(storytest.SecretMarker)}
 	for _, bodies := range [][]meeting.Body{
 		storytest.AfterClosedSession(), append(storytest.AfterClosedSession(), meeting.Closed{Draft: true}),
 	} {

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -108,7 +108,7 @@ func TestPublishing_StripShowsQuestionWithoutSecret(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, storytest.AfterClosedSession())
 	storytest.PressWatched(s, "1 end up ctrl+left")
-	s.WantStrip(text.PublishAsk[lang.Vietnamese], "Ctrl+Y "+capital.First(text.ConfidentialEndYes[lang.Vietnamese]))
+	s.WantStrip(text.PublishAsk[lang.Vietnamese], "Ctrl+Y "+name.Capitalise(text.ConfidentialEndYes[lang.Vietnamese]))
 }
 
 func TestMenu_UndoAndRedoFollowCommandThatTheyQuote(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -22,7 +22,7 @@ func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2")
 		s.Type(want[lang.Vietnamese])
-		s.Want(capital.First(want[lang.Vietnamese]))
+		s.Want(name.Capitalise(want[lang.Vietnamese]))
 	}
 }
 

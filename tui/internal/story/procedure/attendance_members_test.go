@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
@@ -65,7 +65,7 @@ func TestInterest_CommandFoundBySynonyms(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
 		s.Find(words)
-		s.Want(capital.First(text.InterestName.Label[lang.Vietnamese]), "Dan Ellis")
+		s.Want(name.Capitalise(text.InterestName.Label[lang.Vietnamese]), "Dan Ellis")
 		s.Press("esc")
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
@@ -106,7 +106,7 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 	s.WantNot("Trần Thị Hoa")
 	s.Want("Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Find("truong, pho nam nay")
-	s.Want(capital.First(text.HeadsNow.Label[lang.Vietnamese]))
+	s.Want(name.Capitalise(text.HeadsNow.Label[lang.Vietnamese]))
 }
 
 func TestNextMeeting_NeedsClosedMeeting(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 
 	"thuky/data/export"
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
@@ -23,7 +23,7 @@ func TestAgendaPreview_LooksLikeProgramme(t *testing.T) {
 	s.WantRow("19:00–19:20", "Alma Reed")
 	s.WantNot("read as", "level 1", "Line 3", "0 left out")
 
-	s.Press("end", "f2").ChooseRow(capital.First(text.AgendaLeaveOut[lang.English]))
+	s.Press("end", "f2").ChooseRow(name.Capitalise(text.AgendaLeaveOut[lang.English]))
 	s.Want("Left out: 19:20")
 	s.Press("ctrl+z").WantNot("Left out: 19:20")
 }

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/phrase"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -22,7 +22,7 @@ func TestLetterhead_AmendedAfterSigning(t *testing.T) {
 	s.Assert(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
 	s.Press("ctrl+z")
 	s.Find("phan dau")
-	s.Want(capital.First(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
+	s.Want(name.Capitalise(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
 	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.Keep, "", "20/12/2020", "",
 		"Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -69,7 +69,7 @@ func TestAgendaSlide_NumbersItemsAsMinutesDo(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	s := story.OpenMirrored(t, bodies)
 
-	s.Choose(text.RoomShow).ChooseRow(capital.First(text.SceneProgramme[lang.Vietnamese]))
+	s.Choose(text.RoomShow).ChooseRow(name.Capitalise(text.SceneProgramme[lang.Vietnamese]))
 	s.WantRoomOnTop("agenda", "Báo cáo tổng kết", "2 Thảo luận")
 	storytest.WantText(t, storytest.PrintedMinutes(s), "2. Thảo luận")
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -85,6 +85,6 @@ func TestLargeFont_AgendaOpensAtRunningSubItem(t *testing.T) {
 	s.UseOneScreen()
 	s.Resize(68, 18)
 
-	s.Choose(text.RoomShow).ChooseRow(capital.First(text.SceneProgramme[lang.English]))
+	s.Choose(text.RoomShow).ChooseRow(name.Capitalise(text.SceneProgramme[lang.English]))
 	s.Assert(strings.Contains(s.Screen(), "20  Report"), "the agenda opens at another page")
 }

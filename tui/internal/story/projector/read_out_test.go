@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -68,7 +68,7 @@ func TestReadOut_ResumesWhereItWas(t *testing.T) {
 	s.Press("ctrl+z")
 	s.Restart()
 	s.WantRoom("winner", winner2)
-	s.Want("F4  " + capital.First(text.ReadNext.In(lang.Vietnamese, 3)))
+	s.Want("F4  " + name.Capitalise(text.ReadNext.In(lang.Vietnamese, 3)))
 	s.Show(ui.AgendaScreen).WantRoom("winner", winner2)
 	s.Press("f4").WantRoom("winner", winner3)
 	s.Press("f4").WantRoom("winners", winner1, winner2, winner3)
@@ -97,7 +97,7 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 	s.WantRoom("winner", winner2)
 	s.Press("enter", "enter").WantRoom("tie",
 		"Bằng phiếu: "+awardName, "= "+winner3+" 3", "= Thanh tra Bộ 3", "Còn 1 chỉ tiêu")
-	s.Press("enter").Want(capital.First(text.SettleTie[lang.Vietnamese]))
+	s.Press("enter").Want(name.Capitalise(text.SettleTie[lang.Vietnamese]))
 	s.Press("ket luan", "enter", "right")
 	s.Fill(story.Keep, "có sáng kiến được nhân rộng")
 	s.Press("enter").WantRoom("winner", winner3) // the winner of the tie is read out too

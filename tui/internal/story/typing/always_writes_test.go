@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -34,7 +34,7 @@ func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
 	s.Show(ui.DecisionsScreen).Want("Gõ biên bản")
 	s.Press("Bàn đã cũ", "esc")
 	s.Assert(s.ItemText(0) == "Bàn đã cũ", "the item has %q", s.ItemText(0))
-	s.Press("ctrl+f").Want(capital.First(text.FindRow.Label[lang.Vietnamese]))
+	s.Press("ctrl+f").Want(name.Capitalise(text.FindRow.Label[lang.Vietnamese]))
 }
 
 func TestCount_GoesOnAfterSentence(t *testing.T) {

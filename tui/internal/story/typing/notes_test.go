@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -101,7 +101,7 @@ func TestTyping_MistypedNameIsDiscardedByEsc(t *testing.T) {
 func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, duringSpeech()).Show(ui.SpeakersScreen).Press("Ý một.", "f5", "Mua ghế", "f5", "f4")
-	s.Press("Ý hai.", "f2").Want(capital.First(text.MenuName.Label[lang.Vietnamese]))
+	s.Press("Ý hai.", "f2").Want(name.Capitalise(text.MenuName.Label[lang.Vietnamese]))
 	m := s.M()
 	s.Assert(m.Speeches[0].Note == "Ý một.\nÝ hai.", "the note is %q", m.Speeches[0].Note)
 	s.Assert(len(m.Rounds) == 1 && m.Rounds[0].Subject == "Mua ghế", "F5 did not open the form for a motion")

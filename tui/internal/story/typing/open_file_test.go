@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -122,9 +122,9 @@ func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
 func TestMenu_ListsOneCommandForFiles(t *testing.T) {
 	for _, bodies := range [][]meeting.Body{nil, story.Committee(5)[:1]} {
 		listed := story.CommandNames(story.OpenIn(t, lang.English, bodies).App.Controls().Menu())
-		for _, name := range []*text.Command{text.OpenFileName, text.RosterMembers, text.IncludeFile} {
-			label := capital.First(name.Label[lang.English])
-			if got := slices.Contains(listed, label); got != (name == text.OpenFileName) {
+		for _, title := range []*text.Command{text.OpenFileName, text.RosterMembers, text.IncludeFile} {
+			label := name.Capitalise(title.Label[lang.English])
+			if got := slices.Contains(listed, label); got != (title == text.OpenFileName) {
 				t.Errorf("%q is listed: %v", label, got)
 			}
 		}

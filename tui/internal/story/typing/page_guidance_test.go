@@ -7,8 +7,8 @@ import (
 
 	"thuky/data/export"
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -28,7 +28,7 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 	s := scheduleNextPage(t)
 	s.Type("Agreed: to pay £120.\nAction: Joan to renew the policy by 1 February\n")
 	s.Want(text.NotOpenYet[lang.English])
-	s.WantForSelection(capital.First(text.PaneEnter.Label[lang.English]))
+	s.WantForSelection(name.Capitalise(text.PaneEnter.Label[lang.English]))
 	s.Press("f8", "enter")
 	s.WantNot(text.NotOpenYet[lang.English])
 	m := storytest.LastMeeting(s)
@@ -40,14 +40,14 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 func TestPage_TicksActionAtCursor(t *testing.T) {
 	for _, s := range []*story.Story{scheduleNextPage(t), storytest.HoldNextPage(t)} {
 		s.Press("ctrl+f", "book the hall", "esc")
-		s.WantForSelection(capital.First(text.DirectiveFinish.Label[lang.English]))
+		s.WantForSelection(name.Capitalise(text.DirectiveFinish.Label[lang.English]))
 		s.Press("ctrl+k")
 		s.Assert(storytest.LastMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
 		s.Press("ctrl+e", "not done", "enter")
 		s.Assert(!storytest.LastMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
 	}
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Action: ring the council")
-	s.WantForSelection(capital.First(text.DirectiveFinish.Label[lang.English]))
+	s.WantForSelection(name.Capitalise(text.DirectiveFinish.Label[lang.English]))
 	s.Press("ctrl+k").Want("no due date · done")
 }
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -58,12 +58,12 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 	t.Parallel()
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		s := story.OpenIn(t, l, nil)
-		storytest.ClickText(s, capital.First(text.HomePage.Label[l]))
+		storytest.ClickText(s, name.Capitalise(text.HomePage.Label[l]))
 		s.Assert(len(s.MeetingIDs()) == 1, "the click opened no page")
 		wantPageText(s.Press("Hello"), "Hello")
 
 		s = story.OpenIn(t, l, nil)
-		storytest.ClickText(s, capital.First(text.OpenFileName.Label[l]))
+		storytest.ClickText(s, name.Capitalise(text.OpenFileName.Label[l]))
 		s.Want(text.OpenFilePick[l])
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -30,7 +30,7 @@ func TestTakeMinutesNow_OpensEmptyPage(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, keys := range [][]string{{"ctrl+n"}, {"up", "enter"}} {
 			s := story.OpenIn(t, l, nil)
-			s.Want(capital.First(text.HomePage.Label[l]))
+			s.Want(name.Capitalise(text.HomePage.Label[l]))
 			s.Press(keys...)
 			s.Press("ctrl+z", "Hello", "esc")
 			m := pageMeeting(s)

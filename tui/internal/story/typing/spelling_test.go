@@ -10,8 +10,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -49,7 +49,7 @@ func TestSpelling_UnderlinesFinishedWordsAndChangesNothing(t *testing.T) {
 	wantUnderlined(s, "")
 	s.Press(" vụ cuả 5 kg.")
 	wantUnderlined(s, "ngiệp cuả")
-	s.WantForSelection(capital.First(text.SpellingName.Label[lang.Vietnamese]))
+	s.WantForSelection(name.Capitalise(text.SpellingName.Label[lang.Vietnamese]))
 	s.Press("enter", "// ghi chuj riêng", "enter")
 	wantUnderlined(s, "ngiệp cuả")
 	s.Press("esc")

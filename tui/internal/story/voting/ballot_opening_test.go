@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
@@ -157,7 +157,7 @@ func TestTie_OneAbstentionLeavesEveryTieBreak(t *testing.T) {
 	s.Declare().Press("f4")
 
 	for _, way := range []meeting.Way{meeting.Lot, meeting.ChairWay, meeting.Council} {
-		label := capital.First(text.AdaptToVotingMethod(meeting.RollCallVote, text.Ways[way]).In(lang.Vietnamese))
+		label := name.Capitalise(text.AdaptToVotingMethod(meeting.RollCallVote, text.Ways[way]).In(lang.Vietnamese))
 		s.Assert(slices.Contains(s.Listed(), label), "%q is not among %q", label, s.Listed())
 	}
 }
@@ -167,7 +167,7 @@ func TestTie_AwardBelowPassMarkIsReferredToCouncil(t *testing.T) {
 		s.Titles[0].Rule.Threshold = tally.Fraction{Num: 4, Den: 5}
 	}))
 	s.Press("f4", "f4").EnterPapers("1", "1", "2", "2", "3")
-	s.Declare().Press("f4").ChooseRow(capital.First(text.Ways[meeting.Council].In(lang.Vietnamese)))
+	s.Declare().Press("f4").ChooseRow(name.Capitalise(text.Ways[meeting.Council].In(lang.Vietnamese)))
 	s.Press("f4", "enter")
 
 	storytest.WantInBothMinutes(s, "Hội đồng Thi đua - Khen thưởng")

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -258,7 +258,7 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 		s.Declare()
 		return s.Press("enter")
 	}
-	byScore := capital.First(text.Ways[meeting.HigherScore][lang.Vietnamese])
+	byScore := name.Capitalise(text.Ways[meeting.HigherScore][lang.Vietnamese])
 	s := settle(append(story.WithScores(story.Tied(t)), better))
 	s.ChooseRow(byScore)
 	s.Want("● Vụ Tổ chức cán bộ")

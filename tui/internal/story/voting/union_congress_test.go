@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -95,7 +95,7 @@ func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 		Show(ui.VoteScreen).Press("end", "enter", "ctrl+s", "f4", "ctrl+s")
 	s.EnterPapers("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
-	s.Want(capital.First(text.Ways[meeting.LeaveOpen][0]))
+	s.Want(name.Capitalise(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")
 	s.Press("esc")
 	s.WantMinutes("trên 1/2 tổng số phiếu thu về")

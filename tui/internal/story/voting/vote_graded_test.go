@@ -8,8 +8,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
@@ -128,7 +128,7 @@ func TestGraded_MenuFindsCorrection(t *testing.T) {
 	for l, query := range map[lang.Lang]string{lang.Vietnamese: "sua phieu", lang.English: "correct ballot paper"} {
 		s := story.OpenIn(t, l, story.Counting(5, 5, 2, "a-"))
 		s.Show(ui.VoteScreen).Press("enter", "f2").Type(query)
-		s.WantRow(capital.First(text.PaperBack.Label.In(l)), "PgUp")
+		s.WantRow(name.Capitalise(text.PaperBack.Label.In(l)), "PgUp")
 	}
 }
 

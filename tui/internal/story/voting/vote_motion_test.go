@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -68,14 +68,14 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	for way := range 2 {
 		s.Press("f5", "Đổi tên Cụm", "ctrl+s")
-		s.WantForSelection(capital.First(text.MotionLeave.Label[lang.Vietnamese]))
+		s.WantForSelection(name.Capitalise(text.MotionLeave.Label[lang.Vietnamese]))
 		s.WantNoEvents(func() { s.Press("delete", "ctrl+s") })
 		s.Press("right")
 		if way == 1 {
 			s.Press("right", "tab", "Hội nghị sơ kết")
 		}
 		s.Press("ctrl+s").Declare()
-		s.Want(capital.First(text.RoundStates[s.M().Rounds[way].State][lang.Vietnamese]))
+		s.Want(name.Capitalise(text.RoundStates[s.M().Rounds[way].State][lang.Vietnamese]))
 	}
 	s.Assert(s.M().Rounds[0].State == meeting.Dropped && s.M().Rounds[1].Until == "Hội nghị sơ kết",
 		"the motions are %+v, %+v", s.M().Rounds[0], s.M().Rounds[1])

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/tui/internal/screen/ui"
@@ -98,7 +98,7 @@ func TestTie_ChairWhoHasLeftDoesNotRule(t *testing.T) {
 		s.Officers[0].Person = s.Units[4].Representative
 	}))
 	perform(s.Skip(), "f4 f4 {2} enter {2} enter {0} f4 enter f4")
-	s.ChooseRow(capital.First(text.Ways[meeting.ChairWay][lang.Vietnamese]))
+	s.ChooseRow(name.Capitalise(text.Ways[meeting.ChairWay][lang.Vietnamese]))
 	s.WantText(text.ChairWho)
 	perform(s, "{Lê Thị Mẫu} enter enter")
 	s.WantText(text.SettleSeat, 1)

@@ -13,7 +13,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/data/store"
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/story"
@@ -107,5 +107,5 @@ func connectGuest(s *story.Story, server *devices.Server) {
 	fixture.Must(s.T, err)
 	fixture.Must(s.T, session.RequestPty("xterm", 24, 80, nil))
 	fixture.Must(s.T, session.Shell())
-	s.Await("[ F4 " + capital.First(s.App.Controls().Frame().T(text.GuestLetIn)))
+	s.Await("[ F4 " + name.Capitalise(s.App.Controls().Frame().T(text.GuestLetIn)))
 }

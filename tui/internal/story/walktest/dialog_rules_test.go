@@ -9,7 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -44,7 +44,7 @@ func (v visit) checkButtons(t *testing.T) {
 		_, offered, offersF4 = strings.Cut(s.Strip(), "[ F4 ")
 	}
 	s.Assert(offersF4 == (first.Name == dialog.DefaultKey), "the footer disagrees with the buttons %v", c.Buttons())
-	label := story.Truncate(capital.First(c.Frame().T(first.Description)), 12)
+	label := story.Truncate(name.Capitalise(c.Frame().T(first.Description)), 12)
 	isRedacted := isInStrip && s.M().HasClosedSession()
 	s.Assert(!offersF4 || isRedacted || strings.HasPrefix(offered, label), "the footer does not name %q", label)
 

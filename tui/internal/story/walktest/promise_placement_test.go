@@ -9,8 +9,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
-	"thuky/meeting/capital"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -144,7 +144,7 @@ func typedAhead(keys ...string) scenario {
 }
 
 func TestEveryCommand_AsksForItemOfBusinessAfterTypingAhead(t *testing.T) {
-	names := []string{capital.First(text.MotionOpen.Label[lang.English])}
+	names := []string{name.Capitalise(text.MotionOpen.Label[lang.English])}
 	if seeded.Exhaustive() {
 		walk(t, route{scenario: typedAhead()}, func(w *walker) { names = story.CommandNames(w.EnabledCommands()) })
 	}

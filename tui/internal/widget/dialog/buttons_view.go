@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/capital"
+	"thuky/meeting/name"
 	"thuky/tui/internal/widget"
 )
 
@@ -46,7 +46,7 @@ func DrawButtons(f widget.Frame, buttons []Key) (rows []string) {
 // drawButton returns the button b in at most f.W cells.
 func drawButton(f widget.Frame, b Key) string {
 	key := keyLabel(b.Name)
-	label := " " + widget.Truncate(capital.First(f.T(b.Description)), max(1, f.W-len(key)-len("[   ]")))
+	label := " " + widget.Truncate(name.Capitalise(f.T(b.Description)), max(1, f.W-len(key)-len("[   ]")))
 	if b.Name == DefaultKey {
 		return f.Theme.Key.Reverse(true).Render("[ " + key + label + " ]")
 	}
@@ -54,9 +54,9 @@ func drawButton(f widget.Frame, b Key) string {
 }
 
 // keyLabel returns the name of a key as a button shows it.
-func keyLabel(name string) string {
-	if letter, ok := strings.CutPrefix(name, "ctrl+"); ok {
+func keyLabel(label string) string {
+	if letter, ok := strings.CutPrefix(label, "ctrl+"); ok {
 		return "Ctrl+" + strings.ToUpper(letter)
 	}
-	return capital.First(name)
+	return name.Capitalise(label)
 }

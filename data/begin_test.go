@@ -140,7 +140,7 @@ func TestBegin_CreatesFollowUpMeeting(t *testing.T) {
 	must(t, d.Record(b, now))
 	m, err := Fold(d.Source(), b.ID)
 	must(t, err)
-	if len(m.Units) != 14 || m.Info.Year != 2021 || m.Info.Superior == "" || len(m.Titles) != 2 {
+	if len(m.Units) != 14 || m.Info.Year != 2021 || m.Info.Superior == "" || len(m.Elections) != 2 {
 		t.Errorf("%+v", m.Info)
 	}
 	if _, err := d.Begin("2019", "", nil, now); !fault.Misused(err) {

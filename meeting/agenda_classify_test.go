@@ -143,7 +143,7 @@ func TestEventKind_AddedPartMakesNewVersion(t *testing.T) {
 func init() {
 	goldenRecords["every-classification"] = func(r *harness) {
 		s := defaultSetup()
-		s.Info.Council, s.Titles[0].Grantor = NoCouncil, ByPrimeMinister
+		s.Info.Council, s.Elections[0].Grantor = NoCouncil, ByPrimeMinister
 		r.do(Created{s}, ItemBegun{"i1"}, DecisionMade{"d1", "Thông qua chương trình"},
 			Classified{Of: "d1", Matter: Business, With: true},
 			MotionSubmitted{Item: "i1", Submission: Submission{
@@ -158,7 +158,7 @@ func init() {
 		if decisions := d.r.m.Decisions; len(decisions) > 0 && d.upTo(1) == 0 {
 			return Classified{Of: decisions[d.upTo(len(decisions)-1)].ID, Matter: Matters()[d.upTo(len(Matters())-1)]}
 		}
-		return Classified{Of: d.title(), Office: []Office{Award, HeadOffice, DeputyOffice}[d.upTo(2)]}
+		return Classified{Of: d.election(), Office: []Office{Award, HeadOffice, DeputyOffice}[d.upTo(2)]}
 	}
 }
 
@@ -289,7 +289,7 @@ func TestTypeOfCouncil_PrefersChoiceToName(t *testing.T) {
 func TestPrepared_FollowsLaterClassification(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Classified{Of: "flag", Office: OtherOffice})
-	if got := r.m.Prepared().Title("flag").Office; got != OtherOffice {
+	if got := r.m.Prepared().Election("flag").Office; got != OtherOffice {
 		t.Errorf("the notice would call it %q", got)
 	}
 }

@@ -420,9 +420,9 @@ func (s Secrets) collectConfidentialVotes() {
 		s.markSecretIf(d.Round, d.Round != "" && s.isPlacedInConfidentialItem(DecisionListEntryKey(d.ID)))
 	}
 	plan, hidesAll := s.m.plan(), s.impliesSecretElections()
-	for _, t := range s.m.Titles {
-		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Title == t.ID })
-		planned := slices.ContainsFunc(plan, func(b Placement) bool { return b.Title == t.ID && s.HasItem(b.Item) })
+	for _, t := range s.m.Elections {
+		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Election == t.ID })
+		planned := slices.ContainsFunc(plan, func(b Placement) bool { return b.Election == t.ID && s.HasItem(b.Item) })
 		s.markSecretIf(t.ID, !voted && (hidesAll || planned || s.mentioned[t.ID]))
 	}
 	for known := -1; known != len(s.ids); {
@@ -437,14 +437,14 @@ func (s Secrets) collectConfidentialVotes() {
 func (s Secrets) markRelatedVotesConfidential() {
 	for _, r := range s.m.Rounds {
 		s.markReversalOfSecret(r)
-		related := slices.DeleteFunc([]ID{r.ID, r.Title, r.Amends, r.Sheet}, func(id ID) bool { return id == "" })
+		related := slices.DeleteFunc([]ID{r.ID, r.Election, r.Amends, r.Sheet}, func(id ID) bool { return id == "" })
 		if slices.ContainsFunc(related, s.IsConfidential) {
 			for _, id := range related {
 				s.ids[id] = true
 			}
 		}
 	}
-	for _, t := range s.m.Titles {
+	for _, t := range s.m.Elections {
 		s.markSecretIf(t.ID, s.ids[t.From])
 	}
 }

@@ -167,16 +167,16 @@ func TestPublic_KeepsPublicPartOfElection(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()})
 	r.addItemWithSubItem()
-	title := r.m.Titles[0].ID
+	election := r.m.Elections[0].ID
 	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"sub"},
 		ConfidentialitySet{Item: "secret", Confidential: true},
-		Nominated{title, NewNominee{ID: "n1", Name: "An", By: secretMarker}},
-		Nominated{title, NewNominee{ID: "n2", Name: secretMarker}}, NomineeRemoved{title, "n2"},
-		Nominated{title, NewNominee{ID: "n3", Name: "Bình"}}, NominationsClosed{title})
-	if r.m.Public().Title(title) != nil {
+		Nominated{election, NewNominee{ID: "n1", Name: "An", By: secretMarker}},
+		Nominated{election, NewNominee{ID: "n2", Name: secretMarker}}, NomineeRemoved{election, "n2"},
+		Nominated{election, NewNominee{ID: "n3", Name: "Bình"}}, NominationsClosed{election})
+	if r.m.Public().Election(election) != nil {
 		t.Error("the nominations are public before the vote")
 	}
-	r.do(ItemBegun{"i1"}, RoundOpened{ID: "r1", Title: title})
+	r.do(ItemBegun{"i1"}, RoundOpened{ID: "r1", Election: election})
 	if r.m.Public().Round("r1") == nil {
 		t.Error("the public vote is withheld")
 	}
@@ -267,14 +267,14 @@ func TestPublic_HidesWhyConfidentialWinnerWasDropped(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	r.electNomineeForTwoOffices()
-	r.do(ItemBegun{"i3"}, r.m.EventToWithdrawOfficeHoldersFrom(r.m.Title("deputy")))
-	r.do(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}})
+	r.do(ItemBegun{"i3"}, r.m.EventToWithdrawOfficeHoldersFrom(r.m.Election("deputy")))
+	r.do(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n6"}})
 	isDropped := func(n *Nominee) bool { return n.TookOtherPost }
-	if !slices.ContainsFunc(r.m.Public().Title("deputy").Nominees, isDropped) {
+	if !slices.ContainsFunc(r.m.Public().Election("deputy").Nominees, isDropped) {
 		t.Fatal("nobody was dropped")
 	}
 	r.do(ConfidentialitySet{Item: "i2", Confidential: true})
-	if slices.ContainsFunc(r.m.Public().Title("deputy").Nominees, isDropped) {
+	if slices.ContainsFunc(r.m.Public().Election("deputy").Nominees, isDropped) {
 		t.Error("the public list says who won the confidential election")
 	}
 	DumpPapers(r.m)
@@ -296,14 +296,16 @@ func TestLeftBehind_CountsOnlyConfidentialBusiness(t *testing.T) {
 func TestPublic_AllowsPublicRulingOnPrivateNominee(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()})
-	title := r.m.Titles[0].ID
-	withdraw := NomineeRuled{Title: title, Nominee: "n1", Standing: Withdrawn}
+	election := r.m.Elections[0].ID
+	withdraw := NomineeRuled{Election: election, Nominee: "n1", Standing: Withdrawn}
 	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"i2"},
 		ConfidentialitySet{Item: "i2", Confidential: true},
-		Nominated{title, NewNominee{ID: "n1", Name: secretMarker}}, Nominated{title, NewNominee{ID: "n2", Name: "An"}},
-		ItemBegun{"i3"}, withdraw, NomineeRuled{Title: title, Nominee: "n2", Standing: Withdrawn},
-		NomineeRuled{Title: title, Nominee: "n2", Standing: Eligible},
-		NominationsClosed{title}, RoundOpened{ID: "r1", Title: title})
+		Nominated{election, NewNominee{ID: "n1", Name: secretMarker}}, Nominated{
+			election, NewNominee{ID: "n2", Name: "An"},
+		},
+		ItemBegun{"i3"}, withdraw, NomineeRuled{Election: election, Nominee: "n2", Standing: Withdrawn},
+		NomineeRuled{Election: election, Nominee: "n2", Standing: Eligible},
+		NominationsClosed{election}, RoundOpened{ID: "r1", Election: election})
 	if minutes := DumpPapers(r.m)["minutes"]; strings.Contains(minutes, secretMarker) {
 		t.Errorf("the minutes have the marker: %s", minutes)
 	}
@@ -312,17 +314,17 @@ func TestPublic_AllowsPublicRulingOnPrivateNominee(t *testing.T) {
 func TestPublic_HidesSecondingInClosedSession(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()})
-	title := r.m.Titles[0].ID
+	election := r.m.Elections[0].ID
 	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"i1"},
-		Nominated{title, NewNominee{ID: "n1", Name: "An"}}, Nominated{title, NewNominee{ID: "n2", Name: "Bình"}},
-		SecondingNoted{Title: title, Nominee: "n1", Seconded: true},
+		Nominated{election, NewNominee{ID: "n1", Name: "An"}}, Nominated{election, NewNominee{ID: "n2", Name: "Bình"}},
+		SecondingNoted{Election: election, Nominee: "n1", Seconded: true},
 		ItemBegun{"i2"}, ConfidentialitySet{Item: "i2", Confidential: true},
-		SecondingNoted{Title: title, Nominee: "n2", Seconded: true},
-		ItemBegun{"i3"}, NominationsClosed{title}, RoundOpened{ID: "r1", Title: title})
-	if public := r.m.Public().Title(title).Nominees; !public[0].Seconded || public[1].Seconded {
+		SecondingNoted{Election: election, Nominee: "n2", Seconded: true},
+		ItemBegun{"i3"}, NominationsClosed{election}, RoundOpened{ID: "r1", Election: election})
+	if public := r.m.Public().Election(election).Nominees; !public[0].Seconded || public[1].Seconded {
 		t.Errorf("the public list has %+v and %+v", public[0], public[1])
 	}
-	if !r.m.Title(title).Nominees[1].Seconded {
+	if !r.m.Election(election).Nominees[1].Seconded {
 		t.Error("the record has lost the seconding")
 	}
 }

@@ -53,7 +53,7 @@ func (m *Meeting) nextDecisionNumber() int {
 // of an earlier round, unless it was cancelled. If there is none, it is r.ID.
 func (m *Meeting) decisionIDFor(r *Round) ID {
 	for _, d := range m.Decisions {
-		if d.Whole && d.Struck == "" && !r.IsMotion() && m.Round(d.Round).Title == r.Title {
+		if d.Whole && d.Struck == "" && !r.IsMotion() && m.Round(d.Round).Election == r.Election {
 			return d.ID
 		}
 	}

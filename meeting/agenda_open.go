@@ -139,7 +139,7 @@ func (m *Meeting) StartsBusiness(b Body) bool {
 		return b.Amends == "" && !isSubmitted(b.ID) && !isSubmitted(b.Together...)
 	case ResultStated:
 		return b.Round == "" && b.Amends == "" && !isSubmitted(b.ID)
-	case TitleAdded, Nominated, NominatedAll, UnopposedDeclared, ElectionsPostponed, MembershipChanged,
+	case ElectionAdded, Nominated, NominatedAll, UnopposedDeclared, ElectionsPostponed, MembershipChanged,
 		InterestDeclared, ChairTaken, ChairPassed, SpeechBegun, DecisionMade, DirectiveGiven:
 		return true
 	}

@@ -10,19 +10,19 @@ import (
 )
 
 // plannedHarness returns a meeting with the elections "a" and "b", and the given plan. change may be nil.
-func plannedHarness(t *testing.T, change func(a, b *NewTitle), plan ...Placement) *harness {
+func plannedHarness(t *testing.T, change func(a, b *NewElection), plan ...Placement) *harness {
 	r, setup := newHarness(t), defaultSetup()
-	a := NewTitle{ID: "a", Name: "Thư ký", Office: OtherOffice, Rule: newRule(SecretPapers, 1)}
-	b := NewTitle{ID: "b", Name: "Thủ quỹ", Office: OtherOffice, Rule: newRule(SecretPapers, 1)}
+	a := NewElection{ID: "a", Name: "Thư ký", Office: OtherOffice, Rule: newRule(SecretPapers, 1)}
+	b := NewElection{ID: "b", Name: "Thủ quỹ", Office: OtherOffice, Rule: newRule(SecretPapers, 1)}
 	if change != nil {
 		change(&a, &b)
 	}
-	setup.Titles = []NewTitle{a, b}
+	setup.Elections = []NewElection{a, b}
 	r.do(Created{setup}, BusinessPlaced{Rows: plan, Replace: true})
 	return r
 }
 
-func votedAt(title, item ID) Placement { return voteOn(title).Under(item) }
+func votedAt(election, item ID) Placement { return voteOn(election).Under(item) }
 
 var everyonePresent = UnitsMarked{[]ID{"u1", "u2", "u3", "u4", "u5"}, Present}
 
@@ -30,7 +30,7 @@ var everyonePresent = UnitsMarked{[]ID{"u1", "u2", "u3", "u4", "u5"}, Present}
 func (r *harness) followElections() string {
 	var steps []string
 	for range 40 {
-		d := findFunc(r.m.Dues(), func(d Due) bool { return (d.Title != nil && !d.Another) || d.Leaves() })
+		d := findFunc(r.m.Dues(), func(d Due) bool { return (d.Election != nil && !d.Another) || d.Leaves() })
 		if it := r.m.ItemToResume(d); it != nil {
 			r.do(ItemBegun{it.ID})
 		}
@@ -38,13 +38,13 @@ func (r *harness) followElections() string {
 		case BeginItem:
 			r.do(ItemBegun{d.Item.ID})
 		case Nominate:
-			steps = append(steps, fmt.Sprint(r.m.currentItemID(), ":list-", d.Title.ID))
-			r.do(Nominated{d.Title.ID, NewNominee{ID: r.newID(), Unit: "u1"}})
+			steps = append(steps, fmt.Sprint(r.m.currentItemID(), ":list-", d.Election.ID))
+			r.do(Nominated{d.Election.ID, NewNominee{ID: r.newID(), Unit: "u1"}})
 		case CloseList:
-			r.do(NominationsClosed{d.Title.ID})
+			r.do(NominationsClosed{d.Election.ID})
 		case OpenVote, DeclareElected:
-			steps = append(steps, fmt.Sprint(r.m.currentItemID(), ":vote-", d.Title.ID))
-			r.do(ResultStated{ID: r.newID(), Title: d.Title.ID, Winners: []ID{d.Title.Nominees[0].ID}})
+			steps = append(steps, fmt.Sprint(r.m.currentItemID(), ":vote-", d.Election.ID))
+			r.do(ResultStated{ID: r.newID(), Election: d.Election.ID, Winners: []ID{d.Election.Nominees[0].ID}})
 		}
 	}
 	return strings.Join(steps, " ")
@@ -54,7 +54,7 @@ func (r *harness) followElections() string {
 func formatPlan(m *Meeting) string {
 	var rows []string
 	for _, p := range m.Plan() {
-		election := cmp.Or(m.Title(p.Title), &Title{}).Name
+		election := cmp.Or(m.Election(p.Election), &Election{}).Name
 		if p.Offer != "" {
 			election = p.Offer + "?"
 		}
@@ -74,7 +74,7 @@ func wantPlan(t *testing.T, m *Meeting, want string) {
 }
 
 func TestDues_FollowPlan(t *testing.T) {
-	share := func(a, b *NewTitle) { a.Shared, b.Shared = true, true }
+	share := func(a, b *NewElection) { a.Shared, b.Shared = true, true }
 	for want, r := range map[string]*harness{
 		"i2:list-b i2:vote-b i2:list-a i2:vote-a": plannedHarness(t, nil, votedAt("b", "i2"), votedAt("a", "i2")),
 		"i2:list-a i2:list-b i2:vote-a i2:vote-b": plannedHarness(t, share, votedAt("a", "i2"), votedAt("b", "i2")),
@@ -107,7 +107,7 @@ func TestPublic_HidesElectionOfConfidentialItem(t *testing.T) {
 	implied.do(Created{setup})
 	for _, r := range []*harness{stored, implied} {
 		r.do(ConfidentialitySet{Item: "i3", Confidential: true})
-		if r.m.Public().Title("b") != nil {
+		if r.m.Public().Election("b") != nil {
 			t.Error("the election is public before its vote")
 		}
 		r.do(ItemBegun{"i3"})
@@ -117,7 +117,7 @@ func TestPublic_HidesElectionOfConfidentialItem(t *testing.T) {
 }
 
 func TestBusinessPlaced_RefusesVoteBeforeItsSource(t *testing.T) {
-	r := plannedHarness(t, func(_, b *NewTitle) { b.From = "a" }, votedAt("a", "i3"), votedAt("b", "i3"))
+	r := plannedHarness(t, func(_, b *NewElection) { b.From = "a" }, votedAt("a", "i3"), votedAt("b", "i3"))
 	if err := r.m.Check(r.m.EventToPlace(votedAt("b", "i2")), plannedStart); !errors.Is(err, errVoteBeforeSource) {
 		t.Errorf("Check = %v", err)
 	}
@@ -138,7 +138,7 @@ func TestEventToPlaceElection_KeepsPlaceOfOffer(t *testing.T) {
 	r := plannedHarness(t, nil, Placement{Nomination, "", "Bí thư", "i2", false},
 		Placement{Balloting, "", "Bí thư", "i3", false},
 		votedAt("a", "i3"))
-	r.do(TitleAdded{NewTitle{ID: "c", Name: "Chi ủy", Rule: newRule(SecretPapers, 1)}},
+	r.do(ElectionAdded{NewElection{ID: "c", Name: "Chi ủy", Rule: newRule(SecretPapers, 1)}},
 		r.m.EventToPlaceElection("c", "i3", "Bí thư"))
 	wantPlan(t, r.m, "2 nomination Chi ủy; 3 balloting Chi ủy; 3 balloting Thư ký")
 	r.do(r.m.EventToPlace(votedAt("c", "i1")))
@@ -147,7 +147,7 @@ func TestEventToPlaceElection_KeepsPlaceOfOffer(t *testing.T) {
 
 func TestAfter_KeepsPlanAndPlacesPostponedElection(t *testing.T) {
 	r := plannedHarness(t, nil, votedAt("a", "i3"))
-	r.do(ItemBegun{"i1"}, ElectionsPostponed{ID: "p", Titles: []ID{"b"}})
+	r.do(ItemBegun{"i1"}, ElectionsPostponed{ID: "p", Elections: []ID{"b"}})
 	bodies, err := After(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
@@ -251,8 +251,8 @@ func TestEventsToSetPlan_RemovesOnlyElectionsOfStandardType(t *testing.T) {
 		r := newHarness(t)
 		r.do(NewMeetingEvents(kind.Setup(2020, plannedStart, r.newID), ConciseMinutes, kind.Defaults())...)
 		r.do(r.m.EventsToSetPlan(nil, nil, r.newID)...)
-		if len(r.m.Titles) != want || len(r.m.Unplaced()) != want {
-			t.Errorf("%d elections remain and %d lack an item, want %d", len(r.m.Titles), len(r.m.Unplaced()), want)
+		if len(r.m.Elections) != want || len(r.m.Unplaced()) != want {
+			t.Errorf("%d elections remain and %d lack an item, want %d", len(r.m.Elections), len(r.m.Unplaced()), want)
 		}
 	}
 }
@@ -286,7 +286,7 @@ func init() {
 	randomBodies["business-placed/1"] = func(d generator) Body {
 		p := Placement{Part: rowParts[d.upTo(len(rowParts)-1)], Item: d.idOrEmpty(d.item())}
 		if p.Part == Nomination || p.Part == Balloting {
-			p.Title = d.title()
+			p.Election = d.election()
 		}
 		return BusinessPlaced{Rows: []Placement{p}}
 	}

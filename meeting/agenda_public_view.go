@@ -75,16 +75,16 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v.Items = s.publicItems(m)
 	v.Speeches, v.Rounds = withoutSecrets(s, m.Speeches), withoutSecrets(s, m.Rounds)
 	v.Decisions, v.Directives = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Directives)
-	v.Titles = copyAndModifyEach(withoutSecrets(s, m.Titles), s.redactNominations)
-	v.Titles = copyAndModifyEach(v.Titles, s.redactPostponement)
-	v.Titles = copyAndModifyEach(v.Titles, s.redactVacancy)
-	v.Register = filter(m.Register, func(r *Registration) bool { return !s.ids[r.Title] })
+	v.Elections = copyAndModifyEach(withoutSecrets(s, m.Elections), s.redactNominations)
+	v.Elections = copyAndModifyEach(v.Elections, s.redactPostponement)
+	v.Elections = copyAndModifyEach(v.Elections, s.redactVacancy)
+	v.Register = filter(m.Register, func(r *Registration) bool { return !s.ids[r.Election] })
 	v.Holdings = filter(m.Holdings, func(h *TimedHolding) bool { return !s.HasItem(h.Item) && !s.ids[h.Round] })
 	if m.Heads != nil && s.ids[m.Heads.ID] {
 		v.Heads = nil
 	}
 	v.storedPlan = filter(m.storedPlan, func(b Placement) bool {
-		return !s.ids[b.Title] && (b.Offer == "" || !s.HasItem(b.Item))
+		return !s.ids[b.Election] && (b.Offer == "" || !s.HasItem(b.Item))
 	})
 	v.explanations, v.signed.Confidential = nil, nil
 	v.Ceremony = Ceremony{} // it may be meant for a confidential item
@@ -280,7 +280,7 @@ func (s Secrets) pointMovedEntriesAtPublicItems(publicView *Meeting) {
 // redactPostponement removes a confidential postponement from the election t. If the
 // secretary moved it from a confidential agenda item to a public one, it is pointed at
 // that item instead.
-func (s Secrets) redactPostponement(t *Title) {
+func (s Secrets) redactPostponement(t *Election) {
 	switch p := t.Postponement; {
 	case p == nil:
 	case s.ids[p.ID]:
@@ -298,7 +298,7 @@ func (s Secrets) redactPostponement(t *Title) {
 //
 // A nominee may have left t because they won another, confidential election.
 // They are then shown simply as having withdrawn.
-func (s Secrets) redactNominations(t *Title) {
+func (s Secrets) redactNominations(t *Election) {
 	unnamed := map[ID]bool{}
 	t.Nominees = copyAndModifyEach(t.Nominees, func(n *Nominee) {
 		n.TookOtherPost = n.TookOtherPost && !s.hasNoPublicWinElsewhere(t, n)
@@ -324,7 +324,7 @@ func (s Secrets) redactNominations(t *Title) {
 // each change by its index. The result is then a placeholder: a "nominations
 // closed" change under a confidential agenda item. The public minutes never
 // print this placeholder.
-func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominees map[ID]bool) ListChange {
+func (s Secrets) redactNomineeListChange(t *Election, c ListChange, withheldNominees map[ID]bool) ListChange {
 	var nominee ID
 	switch b := c.Body.(type) {
 	case Nominated:
@@ -337,7 +337,7 @@ func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominee
 	case WinnersDropped:
 		nominee = b.Nominees[0].Nominee
 		if n := findByID(t.Nominees, nominee); n != nil && !n.TookOtherPost && s.hasNoPublicWinElsewhere(t, n) {
-			c.Body = NomineeRuled{Title: t.ID, Nominee: nominee, Standing: Withdrawn}
+			c.Body = NomineeRuled{Election: t.ID, Nominee: nominee, Standing: Withdrawn}
 		}
 	}
 	if !s.HasItem(c.Item) && !withheldNominees[nominee] {
@@ -352,8 +352,8 @@ func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominee
 //
 // If the result is true, the public minutes must not say that n withdrew from t
 // after winning another office. Saying so would reveal a confidential result.
-func (s Secrets) hasNoPublicWinElsewhere(t *Title, n *Nominee) bool {
-	held := s.m.Holds(s.m.Title(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
+func (s Secrets) hasNoPublicWinElsewhere(t *Election, n *Nominee) bool {
+	held := s.m.Holds(s.m.Election(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
 	return len(withoutSecrets(s, held)) == 0
 }
 

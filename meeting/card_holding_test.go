@@ -82,7 +82,7 @@ func TestHolding_FollowsPrincipalAndHolder(t *testing.T) {
 func TestHolding_PrincipalGetsNoSecondBallotPaper(t *testing.T) {
 	r := newHarnessWithPresent(t, "u1", "u2", "u3")
 	r.do(QuorumBasisSet{WithProxies}, proxyFor("u5", "u1"), Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}},
-		NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4},
+		NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4},
 		UnitsMarked{[]ID{"u4", "u5"}, Present}, PaperHanded{"r1", "u4"})
 	r.wantRefusal(PaperHanded{"r1", "u5"}, ErrHasPaper)
 	wantVoters(t, r.m.Round("r1"), 4, 0, 1)
@@ -178,7 +178,7 @@ func TestHolding_PrincipalListedLaterGetsNoSecondBallotPaper(t *testing.T) {
 	byPost := votesByPost("h1", 1)
 	byPost.Principal.Name = "Sở Mới"
 	r.do(AttendanceCounted{HeadCount{Members: 7}}, byPost, Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}},
-		NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 6},
+		NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 6},
 		UnitAdded{NewUnit{ID: "u6", Name: "Sở Mới"}}, UnitsMarked{[]ID{"u6"}, Present})
 	r.wantRefusal(PaperHanded{"r1", "u6"}, ErrHasPaper)
 }

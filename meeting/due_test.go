@@ -94,12 +94,12 @@ func (d generator) eventForDue(due Due) Body {
 	case InviteSpeaker:
 		return SpeechBegun{due.Speech.ID}
 	case CloseList:
-		return NominationsClosed{due.Title.ID}
+		return NominationsClosed{due.Election.ID}
 	case OpenVote:
-		if !due.Title.Closed { // its candidates come from another vote
-			return NominationsClosed{due.Title.ID}
+		if !due.Election.Closed { // its candidates come from another vote
+			return NominationsClosed{due.Election.ID}
 		}
-		open := RoundOpened{ID: d.r.newID(), Title: due.Title.ID}
+		open := RoundOpened{ID: d.r.newID(), Election: due.Election.ID}
 		switch err := m.Check(open, d.r.now); {
 		case errors.Is(err, ErrBaseUnknown): // follow the remedy in the refusal
 			return AttendanceCounted{HeadCount{Members: 12, Present: 12}}

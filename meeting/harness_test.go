@@ -78,7 +78,7 @@ func defaultSetup() Setup {
 			ID: ID("u" + strconv.Itoa(i+1)), Name: name, Representative: Person{Office: "Đại diện " + name},
 		})
 	}
-	s.Titles = []NewTitle{
+	s.Elections = []NewElection{
 		{ID: "flag", Name: "Cờ thi đua Ngành", Rule: newRule(SecretPapers, 2)},
 		{ID: "state", Name: "Cờ thi đua Chính phủ", Rule: newRule(SecretPapers, 1), From: "flag"},
 	}
@@ -181,7 +181,7 @@ func callVoteQueries(m *Meeting) {
 			_ = r.UnansweredOn(i)
 		}
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		_, _ = m.NextRound(t)
 		_ = m.Endings(t)
 	}

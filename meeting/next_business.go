@@ -100,16 +100,16 @@ func (m *Meeting) leftMinutesUnapproved(it *Item) bool {
 // advanceDatesUnder is like advanceDates for a text of an item of the last meeting. Unfinished
 // business keeps its words, because it is still about the same month or year.
 func (b nextMeetingBuilder) advanceDatesUnder(it *Item, s string) string {
-	isHeldHere := func(t *Title) bool { return b.last.ItemForElection(t.ID) == it.ID }
+	isHeldHere := func(t *Election) bool { return b.last.ItemForElection(t.ID) == it.ID }
 	isResumed := b.review != verbatim && b.last.isUnfinishedItem(b.last.Item(it.ID))
-	if isResumed && !slices.ContainsFunc(b.last.Titles, isHeldHere) { // the name of an election advances
+	if isResumed && !slices.ContainsFunc(b.last.Elections, isHeldHere) { // the name of an election advances
 		return s
 	}
 	return b.advanceDates(s)
 }
 
 // isUnfinishedElection reports whether m postponed the election t, or its item.
-func (m *Meeting) isUnfinishedElection(t *Title) bool {
+func (m *Meeting) isUnfinishedElection(t *Election) bool {
 	return m.IsPostponed(t) || (m.LastRound(t) == nil && m.isUnfinishedItem(m.Item(m.ItemForElection(t.ID))))
 }
 
@@ -123,7 +123,7 @@ func (b nextMeetingBuilder) unfinishedIn(x inheritedBusiness) (ids []ID) {
 	for _, it := range filter(b.last.Items, b.last.isUnfinishedItem) {
 		ids = append(ids, x.itemIDs[it.ID])
 	}
-	for _, t := range filter(b.last.Titles, b.last.isUnfinishedElection) {
+	for _, t := range filter(b.last.Elections, b.last.isUnfinishedElection) {
 		ids = append(ids, x.electionIDs[t.ID], x.itemIDs[b.last.ItemForElection(t.ID)])
 	}
 	return filter(ids, func(id ID) bool { return id != "" })
@@ -153,7 +153,7 @@ func (b nextMeetingBuilder) eventsToResume(x inheritedBusiness, base *Meeting) (
 
 	var rows []Placement
 	for _, row := range b.nextPlan(x.agenda, x.itemIDs, x.electionIDs) {
-		isNewElection := row.Title != "" && inBase[row.Title] != ""
+		isNewElection := row.Election != "" && inBase[row.Election] != ""
 		own := base.Item(inBase[row.Item])
 		isLacking := own == nil || (row.MotionWords() != "" && base.PlannedMotions(own) == nil)
 		isNewMotion := row.isMotion() && slices.Contains(unfinished, row.Item) && isLacking
@@ -203,16 +203,16 @@ func (n NewItem) Resumes(carried NewItem) bool {
 func (b nextMeetingBuilder) eventsToResumeElections(x inheritedBusiness, base *Meeting, inBase map[ID]ID) []Body {
 	var bodies []Body
 	for _, n := range x.elections {
-		own := findFunc(base.Titles, func(t *Title) bool { return name.Equal(t.Name, n.Name) })
+		own := findFunc(base.Elections, func(t *Election) bool { return name.Equal(t.Name, n.Name) })
 		if own != nil {
-			changed := TitleChanged{own.NewTitle}
+			changed := ElectionChanged{own.NewElection}
 			changed.Rule = n.Rule.WithSeats(own.Rule.Quota)
 			if changed.check(base, time.Time{}) == nil {
 				bodies = append(bodies, changed)
 			}
 		} else if slices.Contains(b.unfinishedIn(x), n.ID) {
 			inBase[n.ID], n.From = n.ID, inBase[n.From]
-			bodies = append(bodies, TitleAdded{n})
+			bodies = append(bodies, ElectionAdded{n})
 		}
 	}
 	return bodies

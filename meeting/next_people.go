@@ -225,7 +225,7 @@ func (m *Meeting) electedOffices() []electedOffice {
 		return nil
 	}
 	var out []electedOffice
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		own := t.Rule.Quota == 1 || name.Equal(t.Name, m.Info.Deputy)
 		if t.Office == Award || !own {
 			continue
@@ -245,7 +245,7 @@ func (m *Meeting) electedOffices() []electedOffice {
 
 // candidatesForVacantSeat returns the names of those who stood in any round of t, if the meeting chose to
 // leave its seat vacant. It returns nil for a postponed or undecided election, which unseats nobody.
-func (m *Meeting) candidatesForVacantSeat(t *Title) (names []string) {
+func (m *Meeting) candidatesForVacantSeat(t *Election) (names []string) {
 	rounds := m.DeclaredOn(t)
 	leftSeatVacant := func(r *Round) bool { return r.Settlement != nil && r.Settlement.Way == LeaveOpen }
 	if !slices.ContainsFunc(rounds, leftSeatVacant) {
@@ -332,7 +332,7 @@ func (m *Meeting) EventsToSeatElected(held []*Meeting, id func() ID) (bodies []B
 	b, chosen := nextMeetingBuilder{last: m, newID: id}, m.lastRecorded(choosesOfficers)
 	for _, other := range held {
 		concernsVote := func(body Body) bool { return other.RoundOf(body) != nil || other.StartsBusiness(body) }
-		if len(other.Titles) > 0 && other.lastRecorded(concernsVote).After(chosen) {
+		if len(other.Elections) > 0 && other.lastRecorded(concernsVote).After(chosen) {
 			b.since = append(b.since, other.Public())
 		}
 	}

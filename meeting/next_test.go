@@ -81,8 +81,8 @@ func newMeetingWithCarryOvers(t testingT) *harness {
 	s.Info.Title = "Hội nghị tổng kết năm 2020 và ký giao ước năm 2021"
 	s.Info.Pledge, s.Info.Symbol = "Giao ước năm 2021.", "BB-CTĐ1"
 	s.Items[1].Name = "Báo cáo năm 2020, phương hướng năm 2021"
-	s.Titles[0].Name, s.Titles[0].Rule.Source = "Cờ thi đua Ngành năm 2020", "Quy chế năm 2020"
-	s.Titles[1].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Luật"}
+	s.Elections[0].Name, s.Elections[0].Rule.Source = "Cờ thi đua Ngành năm 2020", "Quy chế năm 2020"
+	s.Elections[1].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Luật"}
 	s.Officers = append(s.Officers, Officer{"o3", Secretary, Person{Name: "Thư ký A"}},
 		Officer{"o4", Chair, Person{Name: "Phan Anh Tuấn"}},
 		Officer{"o5", Chair, Person{Office: "Trưởng Cụm thi đua số 1 năm 2020"}},
@@ -155,7 +155,7 @@ func TestAfter_CarriesEverythingOver(t *testing.T) {
 	if got, want := strings.Join(items, "; "), wantItems; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	flag, state := m.Titles[0], m.Titles[1]
+	flag, state := m.Elections[0], m.Elections[1]
 	flagOK := flag.Name == "Cờ thi đua Ngành năm 2021" && flag.Rule.Source == "Quy chế năm 2020" && flag.Rule.Quota == 2
 	if !flagOK || state.From != flag.ID || state.Ceiling.Source != "Luật" {
 		t.Errorf("%+v, %+v", flag, state)
@@ -222,11 +222,11 @@ func TestAfter_MinimalMeetingAndErrors(t *testing.T) {
 
 func TestAfter_RepresentativeOfElectedMemberChairs(t *testing.T) {
 	s := defaultSetup()
-	s.Titles = []NewTitle{{ID: "head", Name: "Trưởng Cụm", Rule: newRule(Consensus, 1), Office: HeadOffice}}
+	s.Elections = []NewElection{{ID: "head", Name: "Trưởng Cụm", Rule: newRule(Consensus, 1), Office: HeadOffice}}
 	r := newHarness(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"},
 		Nominated{"head", NewNominee{ID: "n1", Unit: "u2"}})
-	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, ConsensusAsked{"r1", true})
+	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Election: "head"}, ConsensusAsked{"r1", true})
 	r.declare("r1")
 	m := setUpNextMeeting(t, r.m).m
 	chair := m.With(Chair)[0].Person
@@ -446,22 +446,23 @@ func boardAfterElections(t testingT, votes ...string) *Meeting {
 	for i, called := range []string{"President", "Secretary", "Auditors"} {
 		rule := Majorities()[0].Rule
 		rule.Method, rule.Quota, rule.Marks = SecretTotals, 1+i/2, 1+i/2
-		s.Titles = append(s.Titles, NewTitle{
+		s.Elections = append(s.Elections, NewElection{
 			ID: ID(strings.ToLower(called)), Name: called, Rule: rule, Office: s.Info.OfficeOf(called, rule.Quota),
 		})
 	}
 	r := newHarness(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{s.Items[0].ID})
 	for i, v := range votes {
-		title, round := s.Titles[i].ID, ID(fmt.Sprint("r", i))
+		election, round := s.Elections[i].ID, ID(fmt.Sprint("r", i))
 		totals := tally.Totals{Returned: 4, Valid: 4}
 		for j, n := range strings.Split(v, "-") {
 			agree := int(n[0] - '0')
-			r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprintf("n%d%d", i, j)), Unit: ID(fmt.Sprintf("u%d", 2+j))}})
+			r.do(Nominated{election, NewNominee{ID: ID(fmt.Sprintf("n%d%d", i, j)), Unit: ID(fmt.Sprintf("u%d", 2+j))}})
 			totals.Names = append(totals.Names, tally.Votes{Agree: agree, None: 4 - agree})
 		}
 		// A meeting of persons needs no tellers.
-		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, PapersIssued{Round: round, Issued: 4},
+		r.do(NominationsClosed{election}, RoundOpened{ID: round, Election: election},
+			PapersIssued{Round: round, Issued: 4},
 			TotalsEntered{round, totals})
 		r.declare(round)
 	}
@@ -499,8 +500,8 @@ func TestAfter_MonthlyMeetingElectsOnlyVacantSeats(t *testing.T) {
 	} {
 		m := boardAfterElections(t, c.votes...)
 		var left []string
-		for _, title := range m.Titles {
-			left = append(left, fmt.Sprint(title.Name, " ", title.Rule.Marks))
+		for _, election := range m.Elections {
+			left = append(left, fmt.Sprint(election.Name, " ", election.Rule.Marks))
 		}
 		if slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == Balloting || it.Part == Nomination }) {
 			left = append(left, "with elections")

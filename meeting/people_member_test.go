@@ -96,11 +96,11 @@ var admitMember = MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp
 
 func TestMembershipChanged_JoinerCountsFromFirstAnswer(t *testing.T) {
 	r := newRunningMeeting(t, func(s *Setup) {
-		s.Titles[0].Rule = Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)}
+		s.Elections[0].Rule = Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)}
 	})
 	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, Nominated{"flag", NewNominee{ID: "x2", Unit: "u2"}},
 		NominationsClosed{"flag"})
-	r.do(RoundOpened{ID: "r1", Title: "flag"})
+	r.do(RoundOpened{ID: "r1", Election: "flag"})
 	for _, u := range []ID{"u1", "u2", "u3", "u4"} {
 		r.do(AnswerGiven{Round: "r1", Unit: u, Candidate: "x1", Mark: tally.Agree})
 	}
@@ -116,7 +116,7 @@ func TestMembershipChanged_JoinerCountsFromFirstAnswer(t *testing.T) {
 
 func TestMembershipChanged_ResignedMemberIsExcluded(t *testing.T) {
 	r := newRunningMeeting(t, func(s *Setup) {
-		s.Titles[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Quy chế"}
+		s.Elections[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Quy chế"}
 	})
 	by := MotionRule()
 	r.do(admitMember, InterestDeclared{Unit: "u3", Item: "i2"})
@@ -124,7 +124,7 @@ func TestMembershipChanged_ResignedMemberIsExcluded(t *testing.T) {
 	if x := r.m.Round("r1"); len(x.Interested) > 0 || x.Members != 5 {
 		t.Errorf("of %d members %v are left out for an interest", x.Members, x.Interested)
 	}
-	if _, of, _ := r.m.AboveCeiling(r.m.Title("flag"), 0); of != 5 {
+	if _, of, _ := r.m.AboveCeiling(r.m.Election("flag"), 0); of != 5 {
 		t.Errorf("the ceiling is a share of %d", of)
 	}
 	r.wantRefusal(Nominated{"flag", NewNominee{ID: "x1", Unit: "u3"}}, ErrResigned)
@@ -133,7 +133,7 @@ func TestMembershipChanged_ResignedMemberIsExcluded(t *testing.T) {
 func TestAfter_OmitsResignedHead(t *testing.T) {
 	r := newRunningMeeting(t, func(s *Setup) {
 		s.Info.Form.Every = Weekly
-		s.Titles[1].From, s.Titles[0].Shared, s.Titles[1].Shared = "", true, true
+		s.Elections[1].From, s.Elections[0].Shared, s.Elections[1].Shared = "", true, true
 	})
 	r.do(ClusterHeadsNamed{ClusterHeads{Person{Name: "Thanh tra Bộ"}, []Person{{Name: "Văn phòng Bộ"}}}})
 	r.do(MembershipChanged{Unit: "u4", How: Resigned})
@@ -147,7 +147,7 @@ func TestAfter_OmitsResignedHead(t *testing.T) {
 	if !h.Head.IsZero() || len(h.Deputies) != 1 || next.m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
 		t.Errorf("the heads are %+v and the chairs %+v", h, next.m.With(Chair))
 	}
-	if !next.m.Titles[0].Shared || !next.m.Titles[1].Shared {
+	if !next.m.Elections[0].Shared || !next.m.Elections[1].Shared {
 		t.Error("the elections no longer share a ballot paper")
 	}
 }
@@ -193,7 +193,7 @@ func TestInterestDeclared_WithCombinedBallotPaper(t *testing.T) {
 func TestInterestDeclared_WithWrittenVote(t *testing.T) {
 	r := newRunningMeeting(t, keepSetup)
 	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, NominationsClosed{"flag"})
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5},
+	r.do(RoundOpened{ID: "r1", Election: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5},
 		UnitsMarked{[]ID{"u5"}, Present})
 	r.do(InterestDeclared{Unit: "u5", Item: "i2"})
 	if x := r.m.Round("r1"); *x.Issued != 4 || x.Voters() != 4 {

@@ -155,7 +155,7 @@ func TestParticipation_MemberWithoutVoteNeverCounts(t *testing.T) {
 	r.wantRefusal(setParticipation("u1", Participation{NoVote: true}), ErrAlreadyVoted)
 
 	r.do(Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"flag"},
-		RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 3})
+		RoundOpened{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 3})
 	r.wantRefusal(PaperHanded{"r2", "u5"}, ErrNoVote)
 	if waiting := r.m.Unserved(r.m.Round("r2")); len(waiting) > 0 {
 		t.Errorf("%s waits for a ballot paper", waiting[0].Name)

@@ -104,14 +104,14 @@ func TestMemberUnlisted_AllowedUntilFirstVote(t *testing.T) {
 	r := newHarnessAt(t, "held")
 	before := r.snapshot()
 	r.wantRefusal(MemberUnlisted{r.m.Speeches[0].Unit}, ErrStillNeeded)
-	r.wantRefusal(MemberUnlisted{r.m.Title("flag").Nominees[0].Unit}, ErrStillNeeded)
+	r.wantRefusal(MemberUnlisted{r.m.Election("flag").Nominees[0].Unit}, ErrStillNeeded)
 	r.do(MemberUnlisted{"u5"})
 	if got := r.m.Turnout().Members; got != before.Turnout().Members-1 {
 		t.Errorf("%d members remain", got)
 	}
 	r.undo()
 	wantSameState(t, r.m, before)
-	r.do(SpeechEnded{"s1"}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
+	r.do(SpeechEnded{"s1"}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"})
 	r.wantRefusal(MemberUnlisted{"u5"}, ErrUnitsFixed)
 }
 

@@ -85,7 +85,7 @@ type Meeting struct {
 	closedSessions map[ID]ClosedSession // by confidential item; see Public
 
 	// Elections and awards, and their scores.
-	Titles        []*Title        // in voting order
+	Elections     []*Election     // in voting order
 	Register      []*Registration // registrations for awards, in the order entered
 	Criteria      []Criterion     // the columns of the score table, in order
 	ScoreHeadings ScoreHeadings   // from imported tables

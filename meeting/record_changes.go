@@ -238,7 +238,7 @@ func (r *Round) takesPlaceOf(removed *Round) bool {
 	case r.ID == removed.ID:
 		return r.isSameCountAs(removed)
 	case !r.IsMotion() || !removed.IsMotion():
-		return r.Title == removed.Title && r.Number == removed.Number
+		return r.Election == removed.Election && r.Number == removed.Number
 	}
 	return r.Item == removed.Item && name.Equal(r.Subject, removed.Subject)
 }
@@ -442,7 +442,7 @@ func (s Secrets) isChangeConfidential(c ResultChange) bool {
 			return s.ids[r.ID]
 		}
 		isRetaken := func(x *Round) bool { return s.ids[x.ID] && name.Equal(x.Subject, r.Subject) }
-		isLinked := s.ids[r.Title] || s.ids[r.Amends] || slices.ContainsFunc(s.m.Rounds, isRetaken)
+		isLinked := s.ids[r.Election] || s.ids[r.Amends] || slices.ContainsFunc(s.m.Rounds, isRetaken)
 		return c.wasSecret || isLinked || s.isVoteInConfidentialItem(r, r.Item)
 	})
 }
@@ -690,7 +690,7 @@ func (m *Meeting) declarationOf(r *Round) (_ declaration, found bool) {
 // officialName returns the name that documents give to the election or award of r. It returns ""
 // for a motion.
 func (m *Meeting) officialName(r *Round) string {
-	if t := m.Title(r.Title); t != nil {
+	if t := m.Election(r.Election); t != nil {
 		return t.OnPaper()
 	}
 	return ""

@@ -15,13 +15,13 @@ func TestRoundOpenedFirst_KeepsAbsentNomineeInBase(t *testing.T) {
 		open func(Rule) Body
 		base int
 	}{
-		{func(Rule) Body { return RoundOpenedFirst{ID: "r9", Title: "team"} }, 5},
-		{func(Rule) Body { return RoundOpened{ID: "r9", Title: "team"} }, 4},
+		{func(Rule) Body { return RoundOpenedFirst{ID: "r9", Election: "team"} }, 5},
+		{func(Rule) Body { return RoundOpened{ID: "r9", Election: "team"} }, 4},
 	} {
 		r := newHarnessAt(t, "closed")
-		rule := r.m.Titles[0].Rule
+		rule := r.m.Elections[0].Rule
 		rule.Method, rule.Base, rule.Recuse, rule.Marks = RollCallVote, tally.Members, true, 0
-		r.do(TitleAdded{NewTitle{ID: "team", Name: "Tập thể", Rule: rule}},
+		r.do(ElectionAdded{NewElection{ID: "team", Name: "Tập thể", Rule: rule}},
 			Nominated{"team", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"team"})
 		r.do(c.open(rule))
 		for _, u := range []ID{"u1", "u2", "u3", "u4"} {
@@ -53,15 +53,15 @@ func (r *harness) wantRefusedOnlyIfNew(b Body, want error) {
 
 func TestApply_AcceptsStoredGradedSource(t *testing.T) {
 	r, s := newHarness(t), defaultSetup()
-	drawn := s.Titles[0]
+	drawn := s.Elections[0]
 	drawn.ID, drawn.Name, drawn.From = "next", "Giấy khen", "k"
-	s.Titles = append(s.Titles, gradingOf("k", 0), drawn)
+	s.Elections = append(s.Elections, gradingOf("k", 0), drawn)
 	r.wantRefusedOnlyIfNew(Created{s}, ErrGradedSource)
 
 	r.do(Created{defaultSetup()})
-	r.wantRefusedOnlyIfNew(TitleChanged{gradingOf("flag", 0)}, ErrGradedSource)
-	r.do(TitleAdded{gradingOf("k", 0)})
-	r.wantRefusedOnlyIfNew(TitleAdded{drawn}, ErrGradedSource)
+	r.wantRefusedOnlyIfNew(ElectionChanged{gradingOf("flag", 0)}, ErrGradedSource)
+	r.do(ElectionAdded{gradingOf("k", 0)})
+	r.wantRefusedOnlyIfNew(ElectionAdded{drawn}, ErrGradedSource)
 }
 
 func TestApply_AcceptsStoredRemovalOfConfidentialItem(t *testing.T) {

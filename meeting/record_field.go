@@ -24,7 +24,7 @@ const (
 	OfficerField   Field = "officer"
 	RoundField     Field = "round"
 	SpeechField    Field = "speech"
-	TitleField     Field = "title"
+	ElectionField  Field = "title"
 	UnitField      Field = "unit"
 )
 

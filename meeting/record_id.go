@@ -15,7 +15,7 @@ func (g Guest) id() ID         { return g.ID }
 func (o Officer) id() ID       { return o.ID }
 func (it *Item) id() ID        { return it.ID }
 func (s *Speech) id() ID       { return s.ID }
-func (t *Title) id() ID        { return t.ID }
+func (t *Election) id() ID     { return t.ID }
 func (n *Nominee) id() ID      { return n.ID }
 func (c Candidate) id() ID     { return c.ID }
 func (r *Round) id() ID        { return r.ID }
@@ -180,14 +180,14 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Officers)
 		more = more && yieldIDs(yield, m.Items)
 		more = more && yieldIDs(yield, m.Speeches)
-		more = more && yieldIDs(yield, m.Titles)
+		more = more && yieldIDs(yield, m.Elections)
 		more = more && yieldIDs(yield, m.Rounds)
 		more = more && yieldIDs(yield, m.allDecisions())
 		more = more && yieldIDs(yield, m.Directives) && yieldIDs(yield, m.deleted.actions)
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)
 		more = more && yieldIDs(yield, m.postponements())
-		for _, t := range m.Titles {
+		for _, t := range m.Elections {
 			more = more && yieldIDs(yield, t.Nominees)
 		}
 		for _, it := range m.Items {

@@ -387,7 +387,7 @@ var states = []state{
 	{"speaking", "item", func(r *harness) { r.do(SpeechBegun{"s1"}) }},
 	{"held", "speaking", func(r *harness) { r.do(SpeechPaused{"s1"}) }},
 	{"closed", "held", func(r *harness) { r.do(SpeechEnded{"s1"}, NominationsClosed{"flag"}) }},
-	{"opened", "closed", func(r *harness) { r.do(RoundOpened{ID: "r1", Title: "flag"}) }},
+	{"opened", "closed", func(r *harness) { r.do(RoundOpened{ID: "r1", Election: "flag"}) }},
 	{"issued", "opened", func(r *harness) { r.do(PapersIssued{Round: "r1", Issued: 4}) }},
 	{"entered", "issued", func(r *harness) { r.enterPapers("r1", "11.. 11.. 11.. 1..1") }},
 	{"unbalanced", "entered", func(r *harness) { r.enterPapers("r1", "1...") }},
@@ -478,19 +478,19 @@ var sampleBodies = []func(r *harness) Body{
 		return Created{s}
 	},
 	func(*harness) Body { s := defaultSetup(); s.Info.ProposalDate = "2020-12-20"; return Created{s} },
-	func(*harness) Body { s := defaultSetup(); s.Titles[0].For = Collectives; return Created{s} },
-	func(*harness) Body { s := defaultSetup(); s.Titles[0].Rule.Strike = true; return Created{s} },
+	func(*harness) Body { s := defaultSetup(); s.Elections[0].For = Collectives; return Created{s} },
+	func(*harness) Body { s := defaultSetup(); s.Elections[0].Rule.Strike = true; return Created{s} },
 	func(*harness) Body {
-		return TitleAdded{NewTitle{ID: "t9", Name: "Giấy khen", Rule: withStrike(newRule(SecretPapers, 1))}}
+		return ElectionAdded{NewElection{ID: "t9", Name: "Giấy khen", Rule: withStrike(newRule(SecretPapers, 1))}}
 	},
-	func(*harness) Body { n := defaultSetup().Titles[0]; n.Rule.Strike = true; return TitleChanged{n} },
+	func(*harness) Body { n := defaultSetup().Elections[0]; n.Rule.Strike = true; return ElectionChanged{n} },
 	func(r *harness) Body {
-		b, _ := RoundOpened{ID: "r9", Title: "flag"}.withDerivedFields(r.m).(RoundOpened)
+		b, _ := RoundOpened{ID: "r9", Election: "flag"}.withDerivedFields(r.m).(RoundOpened)
 		b.Rule = new(withStrike(newRule(SecretPapers, 1)))
 		return b
 	},
 	func(*harness) Body {
-		return TitleAdded{NewTitle{ID: "t9", Name: "Giấy khen", Rule: MotionRule(), For: Anybody}}
+		return ElectionAdded{NewElection{ID: "t9", Name: "Giấy khen", Rule: MotionRule(), For: Anybody}}
 	},
 	func(*harness) Body { return OfficerAdded{Officer{"o9", Credentials, Person{Name: "Lê Văn A"}}} },
 	func(*harness) Body { return OfficerChanged{Officer{"o1", Credentials, Person{Name: "Lê Văn A"}}} },
@@ -499,7 +499,7 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body {
 		return SeatDeclined{Round: "r1", Nominee: "n1", Then: StaysOpen, Ineligible: true}
 	},
-	func(*harness) Body { return TitleChanged{defaultSetup().Titles[0].WithRecipients()} },
+	func(*harness) Body { return ElectionChanged{defaultSetup().Elections[0].WithRecipients()} },
 	func(*harness) Body {
 		return RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(MotionRule()), Motion: Motion{About: Business}}
 	},
@@ -593,19 +593,19 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return SpeechNoted{Speech: "s1", Note: "Tán thành báo cáo"} },
 
 	func(*harness) Body {
-		return TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(ShowOfHands, 0)}}
+		return ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(ShowOfHands, 0)}}
 	},
 	func(*harness) Body {
-		return TitleChanged{NewTitle{ID: "flag", Name: "Cờ thi đua Ngành", Rule: newRule(SecretTotals, 3)}}
+		return ElectionChanged{NewElection{ID: "flag", Name: "Cờ thi đua Ngành", Rule: newRule(SecretTotals, 3)}}
 	},
-	func(*harness) Body { return TitleAdded{markedBaseElection("t9")} },
-	func(*harness) Body { return TitleChanged{markedBaseElection("flag")} },
+	func(*harness) Body { return ElectionAdded{markedBaseElection("t9")} },
+	func(*harness) Body { return ElectionChanged{markedBaseElection("flag")} },
 	func(*harness) Body {
 		s := defaultSetup()
-		s.Titles = append(s.Titles, markedBaseElection("t9"))
+		s.Elections = append(s.Elections, markedBaseElection("t9"))
 		return Created{s}
 	},
-	func(*harness) Body { return TitleRemoved{"state"} },
+	func(*harness) Body { return ElectionRemoved{"state"} },
 	func(*harness) Body { return Nominated{"flag", NewNominee{ID: "n9", Unit: "u5"}} },
 	func(*harness) Body { return NomineeRuled{"flag", "n4", Withdrawn, ""} },
 	func(*harness) Body {
@@ -616,11 +616,11 @@ var sampleBodies = []func(r *harness) Body{
 		return NomineesGrouped{"flag", NomineeGroup{Name: "Khối văn phòng"}, []ID{"n4"}}
 	},
 	func(*harness) Body { return NominationsClosed{"flag"} },
-	func(*harness) Body { return NominationsReopened{Title: "flag"} },
+	func(*harness) Body { return NominationsReopened{Election: "flag"} },
 
-	func(*harness) Body { return RoundOpened{ID: "r9", Title: "flag"} },
+	func(*harness) Body { return RoundOpened{ID: "r9", Election: "flag"} },
 	func(r *harness) Body { // includes the rule, or a dummy rule if no round can be held
-		b, _ := RoundOpened{ID: "r9", Title: "flag"}.withDerivedFields(r.m).(RoundOpened)
+		b, _ := RoundOpened{ID: "r9", Election: "flag"}.withDerivedFields(r.m).(RoundOpened)
 		b.Rule = cmp.Or(b.Rule, new(newRule(SecretPapers, 1)))
 		return b
 	},
@@ -647,11 +647,11 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(r *harness) Body {
 		r.addUnopposedElection()
-		return UnopposedDeclared{ID: "r9", Title: "head"}
+		return UnopposedDeclared{ID: "r9", Election: "head"}
 	},
 	func(r *harness) Body { // includes who was elected
 		r.addUnopposedElection()
-		b, _ := UnopposedDeclared{ID: "r9", Title: "head"}.withDerivedFields(r.m).(UnopposedDeclared)
+		b, _ := UnopposedDeclared{ID: "r9", Election: "head"}.withDerivedFields(r.m).(UnopposedDeclared)
 		b.Rule = cmp.Or(b.Rule, new(newRule(SecretPapers, 1)))
 		return b
 	},
@@ -707,8 +707,8 @@ var sampleBodies = []func(r *harness) Body{
 		return DifferenceSettled{Round: "r1", Paper: 4, Marks: parseMarks(r.t, "1..1"), Reason: "Xem lại phiếu"}
 	},
 	func(r *harness) Body { return VoteCast{"r1", "u2", parseMarks(r.t, "1")} },
-	func(*harness) Body { return RoundOpenedFirst{ID: "r9", Title: "flag"} },
-	func(*harness) Body { return RoundOpenedSecond{ID: "r9", Title: "flag"} },
+	func(*harness) Body { return RoundOpenedFirst{ID: "r9", Election: "flag"} },
+	func(*harness) Body { return RoundOpenedSecond{ID: "r9", Election: "flag"} },
 	func(r *harness) Body { // the member arrives after the papers were issued
 		if len(r.m.OpenRounds()) > 0 {
 			r.do(UnitsMarked{[]ID{"u5"}, Present})
@@ -821,7 +821,7 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(r *harness) Body {
 		r.addUnopposedElection()
-		return SecondingNoted{Title: "head", Nominee: "n9", Seconded: true}
+		return SecondingNoted{Election: "head", Nominee: "n9", Seconded: true}
 	},
 	func(r *harness) Body {
 		r.electNomineeForTwoOffices()
@@ -832,12 +832,12 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(*harness) Body { return VerbChosen{"flag", "đề nghị công nhận"} },
 	func(r *harness) Body {
-		r.tryNow(TitleAdded{officeElection("head", "Trưởng Cụm")})
-		return ElectionsPostponed{ID: "p1", Titles: []ID{"head"}}
+		r.tryNow(ElectionAdded{officeElection("head", "Trưởng Cụm")})
+		return ElectionsPostponed{ID: "p1", Elections: []ID{"head"}}
 	},
 	func(r *harness) Body {
-		r.tryNow(TitleAdded{officeElection("head", "Trưởng Cụm")})
-		r.tryNow(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}})
+		r.tryNow(ElectionAdded{officeElection("head", "Trưởng Cụm")})
+		r.tryNow(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}})
 		return PostponementRemoved{"head"}
 	},
 	func(*harness) Body { return NextDateSet{NextDate{Date: "2021-06-30"}} },
@@ -881,10 +881,10 @@ var sampleBodies = []func(r *harness) Body{
 
 // markedBaseElection returns an election that needs more than half of the
 // marked ballot papers.
-func markedBaseElection(id ID) NewTitle {
+func markedBaseElection(id ID) NewElection {
 	r := newRule(SecretPapers, 1)
 	r.Base, r.Strict = tally.Marked, true
-	return NewTitle{ID: id, Name: "Trưởng Cụm", Rule: r, Office: HeadOffice}
+	return NewElection{ID: id, Name: "Trưởng Cụm", Rule: r, Office: HeadOffice}
 }
 
 // lastSeq returns the Seq of the last of steps, or 0 if there are none.
@@ -899,7 +899,9 @@ func (r *harness) lastSeq(steps []Step) uint64 {
 // is running.
 func (r *harness) addUnopposedElection() {
 	if r.m.Phase() == Running {
-		r.do(TitleAdded{NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: newRule(SecretPapers, 1), Office: HeadOffice}})
+		r.do(ElectionAdded{
+			NewElection{ID: "head", Name: "Trưởng Cụm", Rule: newRule(SecretPapers, 1), Office: HeadOffice},
+		})
 		r.do(Nominated{"head", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"head"})
 	}
 }

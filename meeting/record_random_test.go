@@ -44,13 +44,13 @@ func (d generator) guest() ID     { return d.pickID(idsOf(d.r.m.Guests)) }
 func (d generator) officer() ID   { return d.pickID(idsOf(d.r.m.Officers)) }
 func (d generator) item() ID      { return d.pickID(idsOf(d.r.m.Items)) }
 func (d generator) speech() ID    { return d.pickID(idsOf(d.r.m.Speeches)) }
-func (d generator) title() ID     { return d.pickID(idsOf(d.r.m.Titles)) }
+func (d generator) election() ID  { return d.pickID(idsOf(d.r.m.Elections)) }
 func (d generator) round() ID     { return d.pickID(idsOf(d.r.m.Rounds)) }
 func (d generator) decision() ID  { return d.pickID(idsOf(d.r.m.Decisions)) }
 func (d generator) directive() ID { return d.pickID(idsOf(d.r.m.Directives)) }
 
-func (d generator) nominee(title ID) ID {
-	if t := d.r.m.Title(title); t != nil {
+func (d generator) nominee(election ID) ID {
+	if t := d.r.m.Election(election); t != nil {
 		return d.pickID(idsOf(t.Nominees))
 	}
 	return "nobody"
@@ -271,31 +271,35 @@ var randomBodies = map[string]func(d generator) Body{
 	"speech-noted/1":     func(d generator) Body { return SpeechNoted{Speech: d.speech(), Note: d.text()} },
 
 	"title-added/1": func(d generator) Body {
-		return TitleAdded{NewTitle{ID: d.r.newID(), Name: d.text(), Rule: d.rule(), From: d.idOrEmpty(d.title())}}
+		return ElectionAdded{
+			NewElection{ID: d.r.newID(), Name: d.text(), Rule: d.rule(), From: d.idOrEmpty(d.election())},
+		}
 	},
 	"title-changed/1": func(d generator) Body {
-		return TitleChanged{NewTitle{ID: d.title(), Name: d.text(), Rule: d.rule(), From: d.idOrEmpty(d.title())}}
+		return ElectionChanged{
+			NewElection{ID: d.election(), Name: d.text(), Rule: d.rule(), From: d.idOrEmpty(d.election())},
+		}
 	},
-	"title-added/2":   func(d generator) Body { return TitleAdded{markedBaseElection(d.r.newID())} },
-	"title-changed/2": func(d generator) Body { return TitleChanged{markedBaseElection(d.title())} },
+	"title-added/2":   func(d generator) Body { return ElectionAdded{markedBaseElection(d.r.newID())} },
+	"title-changed/2": func(d generator) Body { return ElectionChanged{markedBaseElection(d.election())} },
 	"title-added/3": func(d generator) Body {
-		return TitleAdded{NewTitle{ID: d.r.newID(), Name: d.text(), Rule: d.rule(), For: Anybody}}
+		return ElectionAdded{NewElection{ID: d.r.newID(), Name: d.text(), Rule: d.rule(), For: Anybody}}
 	},
 	"title-changed/3": func(d generator) Body {
-		return TitleChanged{
-			NewTitle{ID: d.title(), Name: d.text(), Rule: d.ruleWithNobody(), For: Anybody, Office: DeputyOffice},
+		return ElectionChanged{
+			NewElection{ID: d.election(), Name: d.text(), Rule: d.ruleWithNobody(), For: Anybody, Office: DeputyOffice},
 		}
 	},
 	"title-added/4": func(d generator) Body {
-		return TitleAdded{NewTitle{ID: d.r.newID(), Name: d.text(), Rule: withStrike(d.rule())}}
+		return ElectionAdded{NewElection{ID: d.r.newID(), Name: d.text(), Rule: withStrike(d.rule())}}
 	},
 	"title-changed/4": func(d generator) Body {
-		return TitleChanged{NewTitle{ID: d.title(), Name: d.text(), Rule: withStrike(d.rule())}}
+		return ElectionChanged{NewElection{ID: d.election(), Name: d.text(), Rule: withStrike(d.rule())}}
 	},
 	"round-opened/7": func(d generator) Body {
 		return RoundOpened{
 			ID:         d.r.newID(),
-			Title:      d.title(),
+			Election:   d.election(),
 			Rule:       new(withStrike(d.rule())),
 			Candidates: []Candidate{{ID: "n1", Name: d.text()}},
 		}
@@ -306,49 +310,51 @@ var randomBodies = map[string]func(d generator) Body{
 	"officer-changed/2": func(d generator) Body {
 		return OfficerChanged{Officer{"o1", Credentials, Person{Name: d.text()}}}
 	},
-	"title-removed/1": func(d generator) Body { return TitleRemoved{d.title()} },
+	"title-removed/1": func(d generator) Body { return ElectionRemoved{d.election()} },
 	"nominated/1": func(d generator) Body {
 		n := NewNominee{ID: d.r.newID(), Unit: d.idOrEmpty(d.unit()), By: d.text()}
 		if n.Unit == "" {
 			n.Name = d.text()
 		}
-		return Nominated{d.title(), n}
+		return Nominated{d.election(), n}
 	},
 	"nominee-ruled/1": func(d generator) Body {
-		title := d.title()
-		return NomineeRuled{title, d.nominee(title), []Standing{Eligible, Withdrawn, Ineligible}[d.upTo(2)], d.text()}
+		election := d.election()
+		return NomineeRuled{
+			election, d.nominee(election), []Standing{Eligible, Withdrawn, Ineligible}[d.upTo(2)], d.text(),
+		}
 	},
 	"elections-postponed/1": func(d generator) Body {
-		titles := []ID{d.title(), d.title()}[:1+d.upTo(1)]
-		return ElectionsPostponed{ID: d.r.newID(), Titles: titles, Item: d.idOrEmpty(d.item()), Reason: d.text()}
+		elections := []ID{d.election(), d.election()}[:1+d.upTo(1)]
+		return ElectionsPostponed{ID: d.r.newID(), Elections: elections, Item: d.idOrEmpty(d.item()), Reason: d.text()}
 	},
-	"postponement-removed/1": func(d generator) Body { return PostponementRemoved{d.title()} },
+	"postponement-removed/1": func(d generator) Body { return PostponementRemoved{d.election()} },
 	"nominee-removed/1": func(d generator) Body {
-		title := d.title()
-		return NomineeRemoved{title, d.nominee(title)}
+		election := d.election()
+		return NomineeRemoved{election, d.nominee(election)}
 	},
 	"nominees-grouped/1": func(d generator) Body {
-		title := d.title()
-		return NomineesGrouped{title, NomineeGroup{d.text(), d.upTo(1) == 0}, []ID{d.nominee(title)}}
+		election := d.election()
+		return NomineesGrouped{election, NomineeGroup{d.text(), d.upTo(1) == 0}, []ID{d.nominee(election)}}
 	},
 	"nominee-changed/1": func(d generator) Body {
-		title := d.title()
-		n := NewNominee{ID: d.nominee(title), By: d.text(), Name: d.text()}
+		election := d.election()
+		n := NewNominee{ID: d.nominee(election), By: d.text(), Name: d.text()}
 		if n.Name == "" {
 			n.Unit = d.unit()
 		}
-		return NomineeChanged{title, n, d.text()}
+		return NomineeChanged{election, n, d.text()}
 	},
 	"stay-corrected/1": func(d generator) Body {
 		came := d.r.now.Add(-d.minutes(9))
 		return StayCorrected{Unit: d.unit(), Came: came, Left: []time.Time{{}, came.Add(time.Second)}[d.upTo(1)]}
 	},
-	"nominations-closed/1":   func(d generator) Body { return NominationsClosed{d.title()} },
-	"nominations-reopened/1": func(d generator) Body { return NominationsReopened{Title: d.title()} },
+	"nominations-closed/1":   func(d generator) Body { return NominationsClosed{d.election()} },
+	"nominations-reopened/1": func(d generator) Body { return NominationsReopened{Election: d.election()} },
 
 	"round-opened/3": func(d generator) Body {
 		if d.coinFlip() {
-			return RoundOpened{ID: d.r.newID(), Title: d.title(), Written: d.upTo(1)}
+			return RoundOpened{ID: d.r.newID(), Election: d.election(), Written: d.upTo(1)}
 		}
 		motion := d.rule()
 		return RoundOpened{ID: d.r.newID(), Question: d.text(), Rule: &motion}
@@ -399,7 +405,7 @@ var randomBodies = map[string]func(d generator) Body{
 	"movers-corrected/1":   func(d generator) Body { return MoversCorrected{d.round(), d.text(), d.text()} },
 	"casting-vote-given/1": func(d generator) Body { return CastingVoteGiven{d.likelyOpenRound(), d.coinFlip()} },
 	"round-opened/5": func(d generator) Body {
-		requested := RoundOpened{ID: d.r.newID(), Title: d.title(), Written: d.upTo(1)}
+		requested := RoundOpened{ID: d.r.newID(), Election: d.election(), Written: d.upTo(1)}
 		b, _ := requested.withDerivedFields(d.r.m).(RoundOpened)
 		if b.Rule == nil || d.upTo(3) == 0 {
 			b.Rule, b.Candidates = new(d.rule()), []Candidate{
@@ -410,17 +416,17 @@ var randomBodies = map[string]func(d generator) Body{
 	},
 	"result-stated/1": generator.statedResult,
 	"seconding-noted/1": func(d generator) Body {
-		if t := d.r.m.Title(d.title()); t != nil && len(t.Nominees) > 0 {
-			return SecondingNoted{Title: t.ID, Nominee: t.Nominees[0].ID, Seconded: d.upTo(2) > 0}
+		if t := d.r.m.Election(d.election()); t != nil && len(t.Nominees) > 0 {
+			return SecondingNoted{Election: t.ID, Nominee: t.Nominees[0].ID, Seconded: d.upTo(2) > 0}
 		}
 		return SecondingNoted{Round: d.likelyOpenRound(), Seconded: true}
 	},
 	"winners-dropped/1": generator.droppedWinners,
-	"verb-chosen/1":     func(d generator) Body { return VerbChosen{d.title(), d.text()} },
+	"verb-chosen/1":     func(d generator) Body { return VerbChosen{d.election(), d.text()} },
 	"unopposed-declared/2": func(d generator) Body {
-		return UnopposedDeclared{ID: d.r.newID(), Title: d.title()}.withDerivedFields(d.r.m)
+		return UnopposedDeclared{ID: d.r.newID(), Election: d.election()}.withDerivedFields(d.r.m)
 	},
-	"unopposed-declared/1": func(d generator) Body { return UnopposedDeclared{ID: d.r.newID(), Title: d.title()} },
+	"unopposed-declared/1": func(d generator) Body { return UnopposedDeclared{ID: d.r.newID(), Election: d.election()} },
 	"papers-issued/1": func(d generator) Body {
 		return PapersIssued{Round: d.likelyOpenRound(), Issued: d.upTo(6)}
 	},
@@ -650,20 +656,20 @@ var randomPreparationBodies = map[string]func(d generator) Body{
 		var b Registered
 		for range d.upTo(3) {
 			b.Registrations = append(b.Registrations,
-				NewRegistration{d.r.newID(), d.title(), d.idOrEmpty(d.unit()), d.text()})
+				NewRegistration{d.r.newID(), d.election(), d.idOrEmpty(d.unit()), d.text()})
 		}
 		return b
 	},
 	"registered/2": func(d generator) Body {
-		return Registered{[]NewRegistration{{d.r.newID(), d.title(), d.idOrEmpty(d.unit()), d.text()}}, true}
+		return Registered{[]NewRegistration{{d.r.newID(), d.election(), d.idOrEmpty(d.unit()), d.text()}}, true}
 	},
 	"registration-ruled/1": func(d generator) Body {
 		return RegistrationRuled{d.registration(), d.coinFlip(), d.text()}
 	},
 	"registration-removed/1": func(d generator) Body { return RegistrationRemoved{d.registration()} },
 	"nominated-all/1": func(d generator) Body {
-		b := NominatedAll{Title: d.title()}
-		t := d.r.m.Title(b.Title)
+		b := NominatedAll{Election: d.election()}
+		t := d.r.m.Election(b.Election)
 		if t == nil {
 			return b
 		}
@@ -723,7 +729,7 @@ var randomCountBodies = map[string]func(d generator) Body{
 	},
 	"seat-declined/2": func(d generator) Body {
 		b := SeatDeclined{Round: d.round(), Then: Successions()[d.upTo(2)], Ineligible: true}
-		b.Nominee = d.nominee(d.title())
+		b.Nominee = d.nominee(d.election())
 		return b
 	},
 	"round-settled/1": func(d generator) Body { return d.settlement(ways[d.upTo(5)]) },
@@ -765,7 +771,7 @@ var randomCountBodies = map[string]func(d generator) Body{
 	},
 	"round-opened/1": func(d generator) Body {
 		b := randomBodies["round-opened/3"](d).(RoundOpened) //nolint:forcetypeassert // it returns no other type
-		return RoundOpenedFirst{ID: b.ID, Title: b.Title, Question: b.Question, Rule: b.Rule, Written: b.Written}
+		return RoundOpenedFirst{ID: b.ID, Election: b.Election, Question: b.Question, Rule: b.Rule, Written: b.Written}
 	},
 	"vote-cast/1": func(d generator) Body {
 		b := VoteCast{Round: d.likelyOpenRound(), Unit: d.unit()}
@@ -890,7 +896,7 @@ func (d generator) checkRoundInvariants(r *Round) {
 			d.t.Fatalf("invalid settlement %+v", s)
 		}
 	}
-	if t := d.r.m.Title(r.Title); t != nil && t.Rule.Quota > 0 && len(d.r.m.Winners(t)) > t.Rule.Quota {
+	if t := d.r.m.Election(r.Election); t != nil && t.Rule.Quota > 0 && len(d.r.m.Winners(t)) > t.Rule.Quota {
 		d.t.Fatalf("%d seats, but %v won", t.Rule.Quota, d.r.m.Winners(t))
 	}
 }

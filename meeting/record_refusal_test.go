@@ -57,12 +57,12 @@ var generalRefusals = []refusalCase{
 	}, ErrTaken},
 	{"a title drawn from a later one", "empty", func(*harness) Body {
 		s := defaultSetup()
-		s.Titles[0].From = "state"
+		s.Elections[0].From = "state"
 		return Created{s}
 	}, ErrUnknown},
 	{"a title for more than all", "empty", func(*harness) Body {
 		s := defaultSetup()
-		s.Titles[0].Rule.Strict, s.Titles[0].Rule.Threshold.Den = true, 1
+		s.Elections[0].Rule.Strict, s.Elections[0].Rule.Threshold.Den = true, 1
 		return Created{s}
 	}, tally.ErrRule},
 	{"a head of the cluster of no name", "planned", func(*harness) Body {
@@ -352,7 +352,7 @@ var preparationRefusals = []refusalCase{
 	}, ErrTaken},
 	{"to take off a title that is registered for", "planned", func(r *harness) Body {
 		r.do(Registered{Registrations: []NewRegistration{{"q9", "state", "u5", ""}}})
-		return TitleRemoved{"state"}
+		return ElectionRemoved{"state"}
 	}, ErrStillNeeded},
 	{"to strike a unit that registered", "planned", func(r *harness) Body {
 		r.do(Registered{Registrations: []NewRegistration{{"q9", "flag", "u5", "Phòng Tổ chức"}}})
@@ -395,7 +395,7 @@ var preparationRefusals = []refusalCase{
 	{"to nominate all for no title", "planned", func(*harness) Body {
 		return NominatedAll{"t9", []NewNominee{{ID: "n9", Unit: "u5"}}}
 	}, ErrUnknown},
-	{"to nominate all of none", "planned", func(*harness) Body { return NominatedAll{Title: "flag"} }, ErrEmpty},
+	{"to nominate all of none", "planned", func(*harness) Body { return NominatedAll{Election: "flag"} }, ErrEmpty},
 	{"to nominate all for a drawn title", "planned", func(*harness) Body {
 		return NominatedAll{"state", []NewNominee{{ID: "n9", Unit: "u5"}}}
 	}, ErrDrawn},
@@ -435,36 +435,36 @@ func importRoster(all ...RosterUnit) func(*harness) Body {
 // voteRefusals lists invalid payloads for nominations and votes.
 var voteRefusals = []refusalCase{
 	{"a title there is", "item", func(*harness) Body {
-		return TitleAdded{NewTitle{ID: "t9", Name: "CỜ thi đua ngành", Rule: newRule(ShowOfHands, 0)}}
+		return ElectionAdded{NewElection{ID: "t9", Name: "CỜ thi đua ngành", Rule: newRule(ShowOfHands, 0)}}
 	}, ErrSameName},
 	{"an unknown method", "item", func(*harness) Body {
-		return TitleAdded{NewTitle{ID: "t9", Name: "A", Rule: newRule("lot", 0)}}
+		return ElectionAdded{NewElection{ID: "t9", Name: "A", Rule: newRule("lot", 0)}}
 	}, ErrUnknown},
 	{"a share of papers where none are issued", "item", func(*harness) Body {
 		r := newRule(ShowOfHands, 0)
 		r.Base = tally.Issued
-		return TitleAdded{NewTitle{ID: "t9", Name: "A", Rule: r}}
+		return ElectionAdded{NewElection{ID: "t9", Name: "A", Rule: r}}
 	}, ErrWrongMethod},
 	{"to change no title", "item", func(*harness) Body {
-		return TitleChanged{NewTitle{ID: "t9", Name: "A", Rule: newRule(ShowOfHands, 0)}}
+		return ElectionChanged{NewElection{ID: "t9", Name: "A", Rule: newRule(ShowOfHands, 0)}}
 	}, ErrUnknown},
-	{"the same title", "item", func(*harness) Body { return TitleChanged{defaultSetup().Titles[0]} }, ErrNoChange},
+	{"the same title", "item", func(*harness) Body { return ElectionChanged{defaultSetup().Elections[0]} }, ErrNoChange},
 	{"a title drawn from itself", "item", func(*harness) Body {
-		n := defaultSetup().Titles[1]
+		n := defaultSetup().Elections[1]
 		n.From = n.ID
-		return TitleChanged{n}
+		return ElectionChanged{n}
 	}, ErrUnknown},
 	{"to draw where there are nominees", "item", func(r *harness) Body {
-		n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(ShowOfHands, 0)}
-		r.do(TitleAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}})
+		n := NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(ShowOfHands, 0)}
+		r.do(ElectionAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}})
 		n.From = "flag"
-		return TitleChanged{n}
+		return ElectionChanged{n}
 	}, ErrStillNeeded},
-	{"to strike no title", "item", func(*harness) Body { return TitleRemoved{"t9"} }, ErrUnknown},
-	{"to strike a title another draws from", "item", func(*harness) Body { return TitleRemoved{"flag"} }, ErrStillNeeded},
+	{"to strike no title", "item", func(*harness) Body { return ElectionRemoved{"t9"} }, ErrUnknown},
+	{"to strike a title another draws from", "item", func(*harness) Body { return ElectionRemoved{"flag"} }, ErrStillNeeded},
 	{"to strike a title voted on", "voided", func(r *harness) Body {
-		r.do(TitleRemoved{"state"})
-		return TitleRemoved{"flag"}
+		r.do(ElectionRemoved{"state"})
+		return ElectionRemoved{"flag"}
 	}, ErrListFrozen},
 
 	{"to nominate for no title", "item", func(*harness) Body {
@@ -495,16 +495,16 @@ var voteRefusals = []refusalCase{
 	}, ErrReason},
 	{"to close no list", "item", func(*harness) Body { return NominationsClosed{"t9"} }, ErrUnknown},
 	{"to close an empty list", "item", func(r *harness) Body {
-		r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(ShowOfHands, 0)}})
+		r.do(ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(ShowOfHands, 0)}})
 		return NominationsClosed{"t9"}
 	}, ErrNoCandidates},
 	{"to close before the winners are known", "entered", func(*harness) Body {
 		return NominationsClosed{"state"}
 	}, ErrSourcePending},
 	{"to close before a tie is settled", "tied", func(*harness) Body { return NominationsClosed{"state"} }, ErrSourcePending},
-	{"to reopen no list", "item", func(*harness) Body { return NominationsReopened{Title: "t9"} }, ErrUnknown},
+	{"to reopen no list", "item", func(*harness) Body { return NominationsReopened{Election: "t9"} }, ErrUnknown},
 
-	{"a round on nothing", "item", func(*harness) Body { return RoundOpened{ID: "r9", Title: "t9"} }, ErrUnknown},
+	{"a round on nothing", "item", func(*harness) Body { return RoundOpened{ID: "r9", Election: "t9"} }, ErrUnknown},
 	{"a motion without a question", "item", func(*harness) Body {
 		m := MotionRule()
 		return RoundOpened{ID: "r9", Rule: &m}
@@ -519,18 +519,18 @@ var voteRefusals = []refusalCase{
 	}, ErrRange},
 	{"a title's round with a rule of its own", "closed", func(*harness) Body {
 		m := MotionRule()
-		return RoundOpened{ID: "r9", Title: "flag", Rule: &m}
+		return RoundOpened{ID: "r9", Election: "flag", Rule: &m}
 	}, ErrBallot},
 	{"more votes in writing than absent units", "closed", func(*harness) Body {
-		return RoundOpened{ID: "r9", Title: "flag", Written: 2}
+		return RoundOpened{ID: "r9", Election: "flag", Written: 2}
 	}, ErrRange},
 	{"a round without a quorum", "closed", func(r *harness) Body {
 		r.do(UnitsMarked{[]ID{"u1"}, Left})
-		return RoundOpened{ID: "r9", Title: "flag"}
+		return RoundOpened{ID: "r9", Election: "flag"}
 	}, ErrNoQuorum},
 	{"papers without tellers", "closed", func(r *harness) Body {
 		r.do(OfficerRemoved{"o2"})
-		return RoundOpened{ID: "r9", Title: "flag"}
+		return RoundOpened{ID: "r9", Election: "flag"}
 	}, ErrNoTellers},
 	{"a secret motion without tellers", "closed", func(r *harness) Body {
 		r.do(OfficerRemoved{"o2"})
@@ -541,7 +541,7 @@ var voteRefusals = []refusalCase{
 	{"two names that cannot be told apart", "item", func(r *harness) Body {
 		r.do(Nominated{"flag", NewNominee{ID: "n9", Name: "Tổ chức"}}, NominationsClosed{"flag"},
 			UnitChanged{NewUnit{ID: "u1", Name: "tổ chức"}})
-		return RoundOpened{ID: "r9", Title: "flag"}
+		return RoundOpened{ID: "r9", Election: "flag"}
 	}, ErrSameName},
 
 	{"fewer than no papers", "opened", func(*harness) Body { return PapersIssued{Round: "r1", Issued: -1} }, ErrRange},
@@ -564,9 +564,9 @@ var voteRefusals = []refusalCase{
 		return TotalsEntered{"r1", t}
 	}, tally.ErrTotals},
 	{"totals before the papers", "voided", func(r *harness) Body {
-		n := defaultSetup().Titles[0]
+		n := defaultSetup().Elections[0]
 		n.Rule.Method = SecretTotals
-		r.do(TitleChanged{n}, RoundOpened{ID: "r2", Title: "flag"})
+		r.do(ElectionChanged{n}, RoundOpened{ID: "r2", Election: "flag"})
 		return TotalsEntered{Round: "r2"}
 	}, ErrIssuedFirst},
 	{"another verdict than the papers give", "entered", func(r *harness) Body {
@@ -581,11 +581,11 @@ var voteRefusals = []refusalCase{
 	}, ErrUnknown},
 	{"to void for no reason", "decided", func(*harness) Body { return RoundVoided{"r1", ""} }, ErrReason},
 	{"to void an earlier round", "tied", func(r *harness) Body {
-		r.do(RoundOpened{ID: "r2", Title: "flag"})
+		r.do(RoundOpened{ID: "r2", Election: "flag"})
 		return RoundVoided{"r1", "Nhầm"}
 	}, ErrStillNeeded},
 	{"to void what another title was drawn from", "decided", func(r *harness) Body {
-		r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
+		r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Election: "state"})
 		return RoundVoided{"r1", "Nhầm"}
 	}, ErrStillNeeded},
 }

@@ -32,7 +32,7 @@ func TestSameYear_MatchesYearAndOrganisation(t *testing.T) {
 // one line.
 func endingsLine(m *Meeting) string {
 	var out []string
-	for _, e := range m.Endings(m.Title("flag")) {
+	for _, e := range m.Endings(m.Election("flag")) {
 		s := fmt.Sprintf("%s %s", e.Nominee.ID, e.Outcome)
 		if e.Round != nil {
 			s += fmt.Sprintf(" %d", e.Result.Agree)
@@ -63,7 +63,7 @@ func TestEndings_InEachState(t *testing.T) {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	r = newHarnessAt(t, "tied")
-	r.do(RoundOpened{ID: "r2", Title: "flag"}) // a run-off between the tied candidates
+	r.do(RoundOpened{ID: "r2", Election: "flag"}) // a run-off between the tied candidates
 	if got, want := endingsLine(r.m), "n1 proposed 4, n2 undecided 2, n3 undecided 2, n4 not-proposed 0"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
@@ -200,7 +200,7 @@ func yearLine(y *UnitYear) string {
 		out = append(out, "registered "+string(r.ID))
 	}
 	for _, c := range y.Candidacies {
-		out = append(out, fmt.Sprintf("%s %s %d", c.Title.ID, c.Outcome, c.Result.Agree))
+		out = append(out, fmt.Sprintf("%s %s %d", c.Election.ID, c.Outcome, c.Result.Agree))
 	}
 	for _, h := range y.Headships {
 		out = append(out, fmt.Sprintf("%s %d", h.Post, h.Year))

@@ -258,7 +258,7 @@ func TestCheckReplay_AcceptedEventsAreSafe(t *testing.T) {
 // TestTake_RejectsStaleStep checks that a request is decided again on top of
 // what another machine recorded in the meantime.
 func TestTake_RejectsStaleStep(t *testing.T) {
-	r, asked := newHarnessAt(t, "closed"), RoundOpened{ID: "r1", Title: "flag"}
+	r, asked := newHarnessAt(t, "closed"), RoundOpened{ID: "r1", Election: "flag"}
 	first, err := r.m.NextStep(asked, r.now, r.now, "secretary/laptop-1")
 	if err != nil {
 		t.Fatal(err)
@@ -284,7 +284,7 @@ func TestCheckSequence_ToleratesEventsOfEarlierRules(t *testing.T) {
 	r.do(ItemNoted{"i1", "một"}, UnitsMarked{[]ID{"u1"}, Left})
 	noted := r.m.Trail()[len(r.m.Trail())-2].Event
 	r.useMachine("laptop-2")
-	opened := RoundOpened{ID: "r1", Title: "flag"}
+	opened := RoundOpened{ID: "r1", Election: "flag"}
 	if err := r.m.Check(opened, r.now); !errors.Is(err, ErrNoQuorum) {
 		t.Fatalf("Check: %v, want ErrNoQuorum", err)
 	}

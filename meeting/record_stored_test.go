@@ -86,11 +86,11 @@ var goldenRecords = map[string]func(r *harness){
 	},
 	"every-matter": func(r *harness) { // stored values that differ from what the text suggests
 		s, by := defaultSetup(), MotionRule()
-		s.Titles[0].For = Individuals
-		more := NewTitle{ID: "t3", Name: "Bằng khen", Rule: by, For: Collectives}
-		r.do(Created{s}, TitleAdded{more})
+		s.Elections[0].For = Individuals
+		more := NewElection{ID: "t3", Name: "Bằng khen", Rule: by, For: Collectives}
+		r.do(Created{s}, ElectionAdded{more})
 		more.For = Anybody
-		r.do(TitleChanged{more}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+		r.do(ElectionChanged{more}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 		r.do(RoundOpened{
 			ID: "r1", Question: "Thông qua chương trình công tác", Rule: &by, Motion: Motion{About: Business},
 		})
@@ -269,15 +269,15 @@ var goldenRecords = map[string]func(r *harness){
 	},
 	"every-rule": func(r *harness) { // a rule based on marked ballot papers
 		s := defaultSetup()
-		s.Titles = []NewTitle{markedBaseElection("head")}
+		s.Elections = []NewElection{markedBaseElection("head")}
 		r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4", "u5"}, Present}, ItemBegun{"i1"})
 		deputy := markedBaseElection("deputy")
 		deputy.Name, deputy.Office = "Phó Trưởng Cụm", DeputyOffice
-		r.do(TitleAdded{deputy})
+		r.do(ElectionAdded{deputy})
 		deputy.Rule.Quota = 2
-		r.do(TitleChanged{deputy}, Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}},
+		r.do(ElectionChanged{deputy}, Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}},
 			Nominated{"head", NewNominee{ID: "n2", Unit: "u2"}}, NominationsClosed{"head"})
-		r.do(RoundOpened{ID: "r1", Title: "head"}, PapersIssued{Round: "r1", Issued: 5})
+		r.do(RoundOpened{ID: "r1", Election: "head"}, PapersIssued{Round: "r1", Issued: 5})
 		r.enterPapers("r1", "1. 1. .1 11 ..") // two of the four marked papers are not a majority
 		r.declare("r1")
 		r.do(Closed{})
@@ -300,10 +300,10 @@ var goldenRecords = map[string]func(r *harness){
 		for i, u := range []ID{"u1", "u2", "u3"} {
 			r.do(Nominated{"flag", NewNominee{ID: ID(fmt.Sprint("n", i+1)), Unit: u}})
 		}
-		r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+		r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "11. 11. 1.1 1.1")
 		r.declare("r1")
-		r.do(DecisionMade{"d1", "Nhất trí chương trình"}, RoundOpened{ID: "r2", Title: "flag"},
+		r.do(DecisionMade{"d1", "Nhất trí chương trình"}, RoundOpened{ID: "r2", Election: "flag"},
 			PapersIssued{Round: "r2", Issued: 4})
 		r.enterPapers("r2", "1. 1. .1 .1")
 		r.declare("r2")
@@ -315,14 +315,14 @@ var goldenRecords = map[string]func(r *harness){
 		for i, u := range []ID{"u1", "u2", "u3"} {
 			r.do(Nominated{"flag", NewNominee{ID: ID(fmt.Sprint("n", i+1)), Unit: u}})
 		}
-		r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+		r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "11. 11. 1.1 1.1")
 		r.declare("r1")
 		r.wantRefusal(RoundSettled{ID: "d2", Round: "r1", Way: HeadsWay, Chosen: []ID{"n3"}, Reason: "Mới một lần"},
 			ErrOneBallot)
 		r.do(RoundSettled{ID: "d2", Round: "r1", Way: ChairVote, Chosen: []ID{"n3"}, Reason: "Chủ trì đồng ý"})
 		r.undo()
-		r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
+		r.do(RoundOpened{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 		r.enterPapers("r2", "1. 1. .1 .1")
 		r.declare("r2")
 		r.do(RoundSettled{
@@ -399,9 +399,9 @@ var goldenRecords = map[string]func(r *harness){
 	},
 	"every-choice": func(r *harness) { // a choice between things
 		setup := defaultSetup()
-		site := NewTitle{ID: "site", Name: "Địa điểm", Rule: setup.Titles[0].Rule, For: Options}
-		r.do(Created{setup}, TitleAdded{site})
-		r.do(Nominated{Title: site.ID, NewNominee: NewNominee{ID: "n1", Name: "Góc vườn phía bắc"}})
+		site := NewElection{ID: "site", Name: "Địa điểm", Rule: setup.Elections[0].Rule, For: Options}
+		r.do(Created{setup}, ElectionAdded{site})
+		r.do(Nominated{Election: site.ID, NewNominee: NewNominee{ID: "n1", Name: "Góc vườn phía bắc"}})
 	},
 	"every-counted-heads": func(r *harness) { // next year's heads, chosen by a show of hands
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, everyonePresent)
@@ -431,7 +431,7 @@ var goldenRecords = map[string]func(r *harness){
 		r.now = plannedStart
 		r.do(ItemBegun{"i1"}, Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}},
 			Nominated{"flag", NewNominee{ID: "n2", Unit: "u2"}}, NominationsClosed{"flag"})
-		r.do(RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+		r.do(RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "1. 11 .1 ..")
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B", Loose: true})
 		r.recountPapers(".. .1 11 11")
@@ -442,18 +442,18 @@ var goldenRecords = map[string]func(r *harness){
 	},
 	"every-ballot": func(r *harness) { // the events store the candidates
 		s := defaultSetup()
-		s.Titles[0].Rule.Ties = Ways()
+		s.Elections[0].Rule.Ties = Ways()
 		r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 		r.do(Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}},
 			Nominated{"flag", NewNominee{ID: "n2", Name: "Trần Thị B"}})
-		r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+		r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "1. 1. 1. 1.")
 		r.declare("r1")
-		r.do(RoundOpened{ID: "r2", Title: "flag", Reason: "Còn một chỉ tiêu"}, PapersIssued{Round: "r2", Issued: 4})
+		r.do(RoundOpened{ID: "r2", Election: "flag", Reason: "Còn một chỉ tiêu"}, PapersIssued{Round: "r2", Issued: 4})
 		r.enterPapers("r2", "1 1 1 .")
 		r.declare("r2")
 		r.addUnopposedElection()
-		r.do(UnopposedDeclared{ID: "r3", Title: "head"}, Closed{})
+		r.do(UnopposedDeclared{ID: "r3", Election: "head"}, Closed{})
 	},
 	"every-answer": func(r *harness) {
 		motion := Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)}
@@ -564,21 +564,21 @@ func recordBasicEvents(r *harness) {
 		SpeechNoted{Speech: "s1", Note: "Tán thành báo cáo."})
 
 	hand := newRule(ShowOfHands, 0)
-	r.do(TitleAdded{NewTitle{ID: "t3", Name: "Bằng khen", Rule: hand}})
+	r.do(ElectionAdded{NewElection{ID: "t3", Name: "Bằng khen", Rule: hand}})
 	hand.Source = "Quy chế của Cụm, Điều 5"
-	r.do(TitleChanged{NewTitle{ID: "t3", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: hand}},
-		TitleRemoved{"t3"})
+	r.do(ElectionChanged{NewElection{ID: "t3", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: hand}},
+		ElectionRemoved{"t3"})
 	for i, u := range []ID{"u1", "u2", "u3", "u4"} {
 		r.do(Nominated{"flag", NewNominee{ID: ID(fmt.Sprint("n", i+1)), Unit: u, By: "Thanh tra Bộ"}})
 	}
-	r.do(NominationsClosed{"flag"}, NominationsReopened{Title: "flag"},
+	r.do(NominationsClosed{"flag"}, NominationsReopened{Election: "flag"},
 		NomineeRuled{"flag", "n4", Ineligible, "Chưa đủ hồ sơ"}, NominationsClosed{"flag"})
 
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})
+	r.do(RoundOpened{ID: "r1", Election: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})
 	r.enterPapers("r1", "11. 11. 1.. ..1")
 	r.do(PaperSealed{Round: "r1", Marks: parseMarks(r.t, "111"), Spoiled: "rách"},
 		PaperMended{Round: "r1", Paper: 5, Marks: parseMarks(r.t, "*0."), Reason: "đọc nhầm"})
-	r.do(RoundVoided{"r1", "Phát nhầm phiếu"}, RoundOpened{ID: "r2", Title: "flag"},
+	r.do(RoundVoided{"r1", "Phát nhầm phiếu"}, RoundOpened{ID: "r2", Election: "flag"},
 		PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", "11. 11. 1.. ..1")
 	r.declare("r2")
@@ -652,7 +652,7 @@ func summarizeState(m *Meeting) string {
 		printf("speech %s %s: state %d, %v of %v, item %s, %q", s.ID, s.Speaker, s.State(), s.Elapsed(m.Adjourned),
 			s.Limit(), s.Item, s.Note)
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		printf("title %s %s, closed %t%s", t.ID, t.OnPaper(), t.Closed, ceilingSummary(m, t))
 		if p := t.Postponement; p != nil {
 			printf("  postponed by %s under %q: %s", p.ID, m.PostponedUnder(p), p.Reason)
@@ -884,7 +884,7 @@ func printPreparation(printf func(string, ...any), m *Meeting) {
 		printf("rank %d %s: %s, tied %t, %s by itself", r.Rank, r.Unit.ID, r.Total, r.Tied, own)
 	}
 	for _, q := range m.Register {
-		printf("registered %s for %s: %s, struck %t, %s", q.ID, q.Title, m.RegisteredName(q), q.Struck, q.Reason)
+		printf("registered %s for %s: %s, struck %t, %s", q.ID, q.Election, m.RegisteredName(q), q.Struck, q.Reason)
 	}
 	for _, d := range m.FollowUps() {
 		if d.Item == "" {
@@ -906,20 +906,20 @@ func printPreparation(printf func(string, ...any), m *Meeting) {
 // answer, seats left open, and a consensus.
 func recordCountMethods(r *harness) {
 	s := defaultSetup()
-	s.Titles[0].Rule.Sealed, s.Titles[0].Rule.Ties = true, []Way{RunOff, Lot}
-	s.Titles[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Nghị định 91/2017/NĐ-CP"}
+	s.Elections[0].Rule.Sealed, s.Elections[0].Rule.Ties = true, []Way{RunOff, Lot}
+	s.Elections[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Nghị định 91/2017/NĐ-CP"}
 	called := newRule(RollCallVote, 1)
 	called.Recuse = true
 	hand := newRule(ShowOfHands, 2)
 	hand.Recuse = true
-	s.Titles = append(s.Titles,
-		NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: called, Office: HeadOffice},
-		NewTitle{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(Consensus, 1), Office: DeputyOffice},
-		NewTitle{ID: "merit", Name: "Bằng khen", Rule: hand})
+	s.Elections = append(s.Elections,
+		NewElection{ID: "head", Name: "Trưởng Cụm", Rule: called, Office: HeadOffice},
+		NewElection{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(Consensus, 1), Office: DeputyOffice},
+		NewElection{ID: "merit", Name: "Bằng khen", Rule: hand})
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.now = plannedStart
 	r.do(ItemBegun{"i3"})
-	for _, n := range []struct{ title, id, unit ID }{
+	for _, n := range []struct{ election, id, unit ID }{
 		{"flag", "n1", "u1"},
 		{"flag", "n2", "u2"},
 		{"flag", "n3", "u3"},
@@ -929,11 +929,11 @@ func recordCountMethods(r *harness) {
 		{"merit", "n7", "u3"},
 		{"merit", "n8", "u4"},
 	} {
-		r.do(Nominated{n.title, NewNominee{ID: n.id, Unit: n.unit}})
+		r.do(Nominated{n.election, NewNominee{ID: n.id, Unit: n.unit}})
 	}
 	r.do(NominationsClosed{"flag"}, NominationsClosed{"head"}, NominationsClosed{"deputy"}, NominationsClosed{"merit"})
 
-	r.do(RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+	r.do(RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 	r.enterPapers("r1", "11. 11. 1.1 1.1")
 	r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
 	r.recountPapers("11. 1.1 1.1 1.1 1..")
@@ -948,20 +948,20 @@ func recordCountMethods(r *harness) {
 		Reason:    "Bằng phiếu sau vòng 1",
 		Witnesses: "Tổ kiểm phiếu",
 	})
-	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Election: "state"}, PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", "1. .. .. ..")
 	r.declare("r2")
 	r.do(RoundSettled{ID: "d2", Round: "r2", Way: LeaveOpen, Reason: "Không đơn vị nào đủ phiếu"})
 
-	r.do(RoundOpened{ID: "r3", Title: "head"})
+	r.do(RoundOpened{ID: "r3", Election: "head"})
 	r.do(VoteCast{"r3", "u1", parseMarks(r.t, ".1")}, VoteCast{"r3", "u2", parseMarks(r.t, "1.")},
 		VoteCast{"r3", "u3", parseMarks(r.t, "10")}, VoteCast{"r3", "u4", parseMarks(r.t, "01")})
 	r.do(VoteCast{"r3", "u4", parseMarks(r.t, "10")})
 	r.declare("r3")
-	r.do(RoundOpened{ID: "r4", Title: "deputy"}, ConsensusAsked{"r4", true})
+	r.do(RoundOpened{ID: "r4", Election: "deputy"}, ConsensusAsked{"r4", true})
 	r.declare("r4")
 
-	r.do(RoundOpened{ID: "r5", Title: "merit"})
+	r.do(RoundOpened{ID: "r5", Election: "merit"})
 	r.do(TotalsEntered{"r5", tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{
 		{Agree: 3, Recused: 1}, {Agree: 1, Disagree: 2, Recused: 1, Computed: tally.Disagree},
 	}}})
@@ -973,15 +973,15 @@ func recordCountMethods(r *harness) {
 func recordVoterChanges(r *harness) {
 	call := newRule(RollCallVote, 1)
 	s := defaultSetup()
-	s.Titles = append(s.Titles, NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: call, Office: HeadOffice})
+	s.Elections = append(s.Elections, NewElection{ID: "head", Name: "Trưởng Cụm", Rule: call, Office: HeadOffice})
 	mark := func(status Status, units ...ID) UnitsMarked { return UnitsMarked{units, status} }
 	r.do(Created{s}, mark(Present, "u1", "u2", "u3", "u4", "u5"))
 	r.now = plannedStart
 	r.do(ItemBegun{"i3"})
-	for _, n := range []struct{ title, id, unit ID }{
+	for _, n := range []struct{ election, id, unit ID }{
 		{"flag", "n1", "u1"}, {"flag", "n2", "u2"}, {"flag", "n3", "u3"}, {"head", "n4", "u1"}, {"head", "n5", "u2"},
 	} {
-		r.do(Nominated{n.title, NewNominee{ID: n.id, Unit: n.unit}})
+		r.do(Nominated{n.election, NewNominee{ID: n.id, Unit: n.unit}})
 	}
 	r.do(NominationsClosed{"flag"}, NominationsClosed{"head"})
 
@@ -989,14 +989,14 @@ func recordVoterChanges(r *harness) {
 	r.declare("r1")
 	r.do(openMotion("r2", Consensus), mark(Present, "u5"), ConsensusAsked{"r2", true}, mark(Left, "u4"))
 	r.declare("r2")
-	r.do(RoundOpened{ID: "r3", Title: "head"}, AnswerGiven{"r3", "u1", "n4", tally.Agree},
+	r.do(RoundOpened{ID: "r3", Election: "head"}, AnswerGiven{"r3", "u1", "n4", tally.Agree},
 		AnswerGiven{"r3", "u2", "n4", tally.Agree})
 	r.do(mark(Left, "u2", "u3"), mark(Present, "u4"), AnswerGiven{"r3", "u4", "n4", tally.Disagree},
 		AnswerGiven{"r3", "u5", "n4", tally.None})
 	r.do(AnswerGiven{"r3", "u1", "n5", tally.Disagree}, AnswerGiven{"r3", "u4", "n5", tally.Disagree},
 		AnswerGiven{"r3", "u5", "n5", tally.Agree})
 	r.declare("r3")
-	r.do(mark(Present, "u2"), RoundOpened{ID: "r4", Title: "flag"}, PapersIssued{Round: "r4", Issued: 4},
+	r.do(mark(Present, "u2"), RoundOpened{ID: "r4", Election: "flag"}, PapersIssued{Round: "r4", Issued: 4},
 		mark(Present, "u3"),
 		PaperHanded{"r4", "u3"}, mark(Left, "u1"))
 	r.enterPapers("r4", "11. 11. 1.1 1.1")
@@ -1041,7 +1041,7 @@ func printVoteDetails(printf func(string, ...any), r *Round) {
 	}
 }
 
-func ceilingSummary(m *Meeting, t *Title) string {
+func ceilingSummary(m *Meeting, t *Election) string {
 	winners, of, above := m.AboveCeiling(t, 0)
 	if of == 0 {
 		return ""
@@ -1054,8 +1054,8 @@ func ceilingSummary(m *Meeting, t *Title) string {
 // outcome of a motion.
 func recordMotions(r *harness) {
 	s := defaultSetup()
-	s.Titles = append(s.Titles,
-		NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: newRule(SecretPapers, 1), Office: HeadOffice})
+	s.Elections = append(s.Elections,
+		NewElection{ID: "head", Name: "Trưởng Cụm", Rule: newRule(SecretPapers, 1), Office: HeadOffice})
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.now = plannedStart
 	r.do(ItemBegun{"i3"})
@@ -1078,7 +1078,7 @@ func recordMotions(r *harness) {
 	r.do(moved("m6", "Cảm ơn Tổ kiểm phiếu", Motion{}), ConsensusAsked{"m6", true})
 	r.declare("m6")
 	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"},
-		UnopposedDeclared{ID: "r1", Title: "head"}, Closed{})
+		UnopposedDeclared{ID: "r1", Election: "head"}, Closed{})
 }
 
 // TestEventVersions_AcceptNoNewValues checks the values that each enumerated

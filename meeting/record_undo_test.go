@@ -181,7 +181,7 @@ func TestRound_TimesKeepTheirOrder(t *testing.T) {
 	if got := r.m.Round("r1"); !got.Ended.Equal(ended) || !got.Voided.Equal(voided) {
 		t.Errorf("declared at %v, voided at %v", got.Ended, got.Voided)
 	}
-	r.wantRefusalAt(RoundOpened{ID: "r2", Title: "flag"}, ended, ErrTimeOrder)
+	r.wantRefusalAt(RoundOpened{ID: "r2", Election: "flag"}, ended, ErrTimeOrder)
 }
 
 func TestDecide_RejectsFutureAndZeroTimes(t *testing.T) {
@@ -381,7 +381,7 @@ func TestTakeBack_RejectsActionWithDependants(t *testing.T) {
 		want        error
 	}{
 		{"a note, and a unit comes", "idle", ItemNoted{"i1", "một"}, UnitsMarked{[]ID{"u5"}, Present}, nil},
-		{"a unit comes, and a vote opens", "closed", UnitsMarked{[]ID{"u5"}, Present}, RoundOpened{ID: "r1", Title: "flag"}, nil},
+		{"a unit comes, and a vote opens", "closed", UnitsMarked{[]ID{"u5"}, Present}, RoundOpened{ID: "r1", Election: "flag"}, nil},
 		{"a unit comes, and leaves", "idle", UnitsMarked{[]ID{"u5"}, Present}, UnitsMarked{[]ID{"u5"}, Left}, ErrFollowed},
 		{"a unit comes, and answers a roll call", "called", UnitsMarked{[]ID{"u5"}, Present}, VoteCast{"r1", "u5", tally.Marks{tally.Agree}}, ErrFollowed},
 		{"a decision, and who carries it out", "idle", DecisionMade{"d9", "Họp hằng quý"}, TaskGiven{"v9", "d9", "Văn phòng Bộ", "", ""}, ErrFollowed},
@@ -390,7 +390,7 @@ func TestTakeBack_RejectsActionWithDependants(t *testing.T) {
 		{
 			"a name, and a ballot that bears it", "closed",
 			UnitChanged{NewUnit{ID: "u1", Name: "Báo Pháp luật"}},
-			RoundOpened{ID: "r1", Title: "flag"},
+			RoundOpened{ID: "r1", Election: "flag"},
 			ErrFollowed,
 		},
 		{"a note, written over", "idle", ItemNoted{"i1", "một"}, ItemNoted{"i1", "một, hai"}, ErrFollowed},

@@ -304,7 +304,7 @@ func (m *Meeting) agendaItemToReportElectionUnder(r *Round) *Item {
 	if r.IsMotion() || !m.IsEnteredAfterMeeting() || m.OutermostConfidentialItem(r.Item) != nil {
 		return nil
 	}
-	entered, voting := m.Item(r.Item), m.Item(m.begunItemFor(voteOn(r.Title)))
+	entered, voting := m.Item(r.Item), m.Item(m.begunItemFor(voteOn(r.Election)))
 	if entered == nil || !entered.Part.info().preliminary || voting == nil || !voting.unordered {
 		return nil
 	}

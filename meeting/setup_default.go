@@ -96,10 +96,10 @@ func (m *Meeting) initialSetup() Setup {
 }
 
 // IsSample reports whether the election or award t is still as a standard meeting type proposed it.
-func (m *Meeting) IsSample(t *Title) bool {
-	isSame := func(created NewTitle) bool { return reflect.DeepEqual(created, t.NewTitle) }
+func (m *Meeting) IsSample(t *Election) bool {
+	isSame := func(created NewElection) bool { return reflect.DeepEqual(created, t.NewElection) }
 	setup := m.initialSetup()
-	isProposed := m.Footing(DefaultElections, "") == OnlyProposed && slices.ContainsFunc(setup.Titles, isSame)
+	isProposed := m.Footing(DefaultElections, "") == OnlyProposed && slices.ContainsFunc(setup.Elections, isSame)
 	return isProposed && setup.hasStandardElections()
 }
 
@@ -109,13 +109,13 @@ func (s Setup) hasStandardElections() bool {
 	withoutYear := func(name string) string { return strings.TrimRight(name, "0123456789") }
 	return slices.ContainsFunc(standardTemplates(s.Info.Locale.Language), func(t Template) bool {
 		t.Head, t.Deputy = s.Info.Head, s.Info.Deputy
-		isSame := func(b Ballot, n NewTitle) bool {
-			standard := b.newTitle(n.ID, n.Name, t.Language)
+		isSame := func(b Ballot, n NewElection) bool {
+			standard := b.newElection(n.ID, n.Name, t.Language)
 			standard.Rule.Weighted = n.Rule.Weighted
 			return standard.equal(n) && withoutYear(t.fillPlaceholders(b.Name, s.Info.Year)) == withoutYear(n.Name)
 		}
 		byDefault := []Ballot{defaultBallot(conventionsOf(t.Language, t.Form))}
-		return slices.EqualFunc(t.Ballots, s.Titles, isSame) || slices.EqualFunc(byDefault, s.Titles, isSame)
+		return slices.EqualFunc(t.Ballots, s.Elections, isSame) || slices.EqualFunc(byDefault, s.Elections, isSame)
 	})
 }
 
@@ -265,7 +265,7 @@ func (t Template) Defaults() DefaultsMarked {
 // hasOwnElections reports whether t lists other elections than the standard type with its key.
 func (t Template) hasOwnElections() bool {
 	isSame := func(a, b Ballot) bool {
-		return a.newTitle("", a.Name, t.Language).equal(b.newTitle("", b.Name, t.Language))
+		return a.newElection("", a.Name, t.Language).equal(b.newElection("", b.Name, t.Language))
 	}
 	return len(t.Ballots) > 0 && !slices.ContainsFunc(standardTemplates(t.Language), func(standard Template) bool {
 		return standard.Key == t.Key && slices.EqualFunc(standard.Ballots, t.Ballots, isSame)
@@ -312,8 +312,8 @@ func (b nextMeetingBuilder) eventsToProposeItems(newIDByOldID map[ID]ID) (bodies
 // ProposedElectionsRemoved removes elections and awards that came with the
 // meeting type, in one step.
 type ProposedElectionsRemoved struct {
-	Titles []ID `json:"titles"`
-	With   bool `json:"with,omitempty"` // it is undone together with the previous event
+	Elections []ID `json:"titles"`
+	With      bool `json:"with,omitempty"` // it is undone together with the previous event
 }
 
 var _ = registerEvent[ProposedElectionsRemoved]()
@@ -324,17 +324,17 @@ func (ProposedElectionsRemoved) Kind() string { return "proposed-elections-remov
 func (b ProposedElectionsRemoved) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b ProposedElectionsRemoved) check(m *Meeting, at time.Time) error {
-	for _, id := range b.Titles {
-		if err := (TitleRemoved{id}).check(m, at); err != nil {
+	for _, id := range b.Elections {
+		if err := (ElectionRemoved{id}).check(m, at); err != nil {
 			return err
 		}
 	}
-	return refuseIf(len(b.Titles) == 0, ErrNoChange)
+	return refuseIf(len(b.Elections) == 0, ErrNoChange)
 }
 
 func (b ProposedElectionsRemoved) apply(m *Meeting, e Event) {
-	for _, id := range b.Titles {
-		TitleRemoved{id}.apply(m, e)
+	for _, id := range b.Elections {
+		ElectionRemoved{id}.apply(m, e)
 	}
 }
 
@@ -351,10 +351,10 @@ func (m *Meeting) UnusedElections(agenda []NewItem) (b ProposedElectionsRemoved)
 		return b
 	}
 	b.With = true
-	for _, t := range m.Titles {
-		untouched := slices.ContainsFunc(m.initialSetup().Titles, t.equal) && len(t.Nominees) == 0 && t.verb == ""
-		if untouched && (TitleRemoved{t.ID}).check(m, time.Time{}) == nil {
-			b.Titles = append(b.Titles, t.ID)
+	for _, t := range m.Elections {
+		untouched := slices.ContainsFunc(m.initialSetup().Elections, t.equal) && len(t.Nominees) == 0 && t.verb == ""
+		if untouched && (ElectionRemoved{t.ID}).check(m, time.Time{}) == nil {
+			b.Elections = append(b.Elections, t.ID)
 		}
 	}
 	return b

@@ -41,7 +41,7 @@ func init() {
 	sampleBodies = append(sampleBodies,
 		func(*harness) Body { return DefaultsMarked{Confirmed: []Default{DefaultTotal}} },
 		func(*harness) Body { return DefaultsMarked{Confirmed: []Default{DefaultQuorum}} },
-		func(*harness) Body { return ProposedElectionsRemoved{Titles: []ID{"none"}} })
+		func(*harness) Body { return ProposedElectionsRemoved{Elections: []ID{"none"}} })
 	outcomeTable = append(outcomeTable, "defaults-marked/1 +   + finishing", "defaults-marked/3 +   + finishing",
 		"proposed-elections-removed/1 Unknown")
 	randomBodies["defaults-marked/1"] = func(d generator) Body {
@@ -52,7 +52,7 @@ func init() {
 		return DefaultsMarked{Confirmed: []Default{DefaultTotal}}
 	}
 	randomBodies["proposed-elections-removed/1"] = func(d generator) Body {
-		return ProposedElectionsRemoved{Titles: []ID{d.title()}}
+		return ProposedElectionsRemoved{Elections: []ID{d.election()}}
 	}
 }
 

@@ -72,12 +72,12 @@ func TestEnglishTemplates_CreateEnglishMeetings(t *testing.T) {
 			t.Errorf("%s: %+v at %v", template.Key, r.m.Info.Locale, r.m.Info.Start)
 		}
 		elections := slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Part == Balloting })
-		if elections != (len(r.m.Titles) > 0) {
-			t.Errorf("%s has elections: %v; it elects to %d offices", template.Key, elections, len(r.m.Titles))
+		if elections != (len(r.m.Elections) > 0) {
+			t.Errorf("%s has elections: %v; it elects to %d offices", template.Key, elections, len(r.m.Elections))
 		}
-		for _, title := range r.m.Titles {
-			if title.Rule.Threshold.Num != 0 || title.Rule.Quota < 1 || title.Office == Award {
-				t.Errorf("%s does not elect those with the most votes: %+v", template.Key, title.Rule)
+		for _, election := range r.m.Elections {
+			if election.Rule.Threshold.Num != 0 || election.Rule.Quota < 1 || election.Office == Award {
+				t.Errorf("%s does not elect those with the most votes: %+v", template.Key, election.Rule)
 			}
 		}
 	}

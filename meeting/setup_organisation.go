@@ -302,9 +302,9 @@ func (m *Meeting) lacksCredentialsPanel(it *Item) bool {
 // tellerWhoIsCandidate returns a teller (a person who counts votes) who is also
 // a candidate in an election that has not begun, and that election. It applies
 // only to a congress, and returns nil, nil if there is no such teller.
-func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Title) {
+func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Election) {
 	for _, o := range m.With(HeadTeller, Teller) {
-		for _, t := range m.Titles {
+		for _, t := range m.Elections {
 			if !m.Info.conventions().tellersMayNotStand || m.LastRound(t) != nil {
 				continue
 			}

@@ -267,11 +267,11 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 		ballots = []Ballot{defaultBallot(conventions)}
 	}
 	for _, b := range ballots {
-		title := b.newTitle(id(), t.fillPlaceholders(b.Name, year), t.Language)
-		if t.Weighting.Measure != OneVoteEach && title.Rule.Method.Secret() {
-			title.Rule.Weighted = ballot.DefinitionOf(title.Rule.Rule).Weighs
+		election := b.newElection(id(), t.fillPlaceholders(b.Name, year), t.Language)
+		if t.Weighting.Measure != OneVoteEach && election.Rule.Method.Secret() {
+			election.Rule.Weighted = ballot.DefinitionOf(election.Rule.Rule).Weighs
 		}
-		s.Titles = append(s.Titles, title)
+		s.Elections = append(s.Elections, election)
 	}
 	return s
 }
@@ -304,10 +304,10 @@ func (t Template) defaultStart(day time.Time) time.Time {
 	return time.Date(day.Year(), day.Month(), day.Day(), 14, 0, 0, 0, day.Location())
 }
 
-// newTitle returns the election or award that b describes, with the given ID
+// newElection returns the election or award that b describes, with the given ID
 // and name.
-func (b Ballot) newTitle(id ID, titleName string, l Language) NewTitle {
-	t := NewTitle{ID: id, Name: titleName, Office: b.Office}
+func (b Ballot) newElection(id ID, titleName string, l Language) NewElection {
+	t := NewElection{ID: id, Name: titleName, Office: b.Office}
 	t.Rule.Quota, t.Rule.Marks = b.Places, b.Places
 	if b.Rule.Name == "" {
 		b.Rule = ElectionRule(l)

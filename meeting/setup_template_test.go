@@ -135,11 +135,11 @@ func TestProfileOn_OverridesOnlyWhatItSets(t *testing.T) {
 	fifth := Ceiling{Share: tally.Fraction{Num: 1, Den: 5}}
 	p := Profile{Name: "Cụm", Rule: newRule(SecretPapers, 2), Ceiling: fifth}
 	p.Rule.Ties, p.Rule.Marks = []Way{RunOff}, 3
-	n := p.On(NewTitle{ID: "t9", Name: "Cờ thi đua", Rule: newRule(ShowOfHands, 5)})
+	n := p.On(NewElection{ID: "t9", Name: "Cờ thi đua", Rule: newRule(ShowOfHands, 5)})
 	r := newHarnessAt(t, "item")
-	r.do(TitleAdded{n})
+	r.do(ElectionAdded{n})
 	n.Rule.Ties[0] = Lot
-	got := r.m.Title("t9")
+	got := r.m.Election("t9")
 	ruleOK := got.Rule.Method == SecretPapers && got.Rule.Quota == 2 && got.Rule.Marks == 3
 	if got.Name != "Cờ thi đua" || !ruleOK || got.Ceiling != fifth || p.Rule.Ties[0] != RunOff {
 		t.Errorf("%+v", got)
@@ -160,8 +160,8 @@ func TestTemplateSetup_CreatesValidMeeting(t *testing.T) {
 			t.Errorf("%s: %+v", k.Key, i)
 		}
 		voted := slices.ContainsFunc(s.Items, func(it NewItem) bool { return it.Part == Balloting })
-		if voted != (len(s.Titles) > 0) {
-			t.Errorf("%s has a ballot: %t; it is on %+v", k.Key, voted, s.Titles)
+		if voted != (len(s.Elections) > 0) {
+			t.Errorf("%s has a ballot: %t; it is on %+v", k.Key, voted, s.Elections)
 		}
 		for _, b := range k.Ballots {
 			if b.Rule.Name == "" {
@@ -201,10 +201,10 @@ func TestTemplateSetup_OverridesOrganisationTerms(t *testing.T) {
 	if s.Items[0].Who != "Trưởng các phòng" || s.Items[1].Who != "Đơn vị Giám đốc, Phó Trưởng Cụm" {
 		t.Errorf("%+v", s.Items)
 	}
-	title := s.Titles[0]
-	ruleOK := title.Rule.Quota == 2 && title.Rule.Marks == 2 && title.Rule.Base == tally.Members
-	if title.Name != "Phó Giám đốc" || title.Office != DeputyOffice || !ruleOK {
-		t.Errorf("%+v", title)
+	election := s.Elections[0]
+	ruleOK := election.Rule.Quota == 2 && election.Rule.Marks == 2 && election.Rule.Base == tally.Members
+	if election.Name != "Phó Giám đốc" || election.Office != DeputyOffice || !ruleOK {
+		t.Errorf("%+v", election)
 	}
 	k.Members = ""
 	if k.Setup(2026, plannedStart, sequentialIDs()).Items[0].Who != "Các trưởng phòng" {
@@ -249,7 +249,7 @@ func TestTemplates_WeightedElectionsNameTheirSource(t *testing.T) {
 		"co-dong": "Luật Doanh nghiệp 2020, Điều 148", "chung-cu": "Thông tư 05/2024/TT-BXD",
 	} {
 		setup := TemplateOf(key, Templates()).Setup(2031, plannedStart, sequentialIDs())
-		if got := setup.Titles[0].Rule.Source; got != want {
+		if got := setup.Elections[0].Rule.Source; got != want {
 			t.Errorf("%s has the source %q, want %q", key, got, want)
 		}
 	}
@@ -260,8 +260,8 @@ func TestTemplates_GradingTypesHaveGradedVote(t *testing.T) {
 		kind, r := TemplateOf(key, Templates()), newHarness(t)
 		r.do(Created{kind.Setup(2031, defaultSetup().Info.Start, r.newID)})
 		r.do(kind.InitialEvents()...)
-		if titles := r.m.Titles; len(titles) != 1 || !titles[0].GivesEveryCandidateAGrade() {
-			t.Errorf("%s has the votes %+v", key, titles)
+		if elections := r.m.Elections; len(elections) != 1 || !elections[0].GivesEveryCandidateAGrade() {
+			t.Errorf("%s has the votes %+v", key, elections)
 		}
 		if got := r.m.HouseStyle.Masthead; got != masthead {
 			t.Errorf("%s has the masthead %q, want %q", key, got, masthead)

@@ -147,12 +147,12 @@ func TestNextTitle_JanuaryAdvancesOnlyYearOfMonth(t *testing.T) {
 func TestAfter_JanuaryKeepsYearsInMonthlyAgenda(t *testing.T) {
 	const report, award = "Kết quả năm 2020 và năm học 2020-2021", "Giấy khen năm 2020"
 	r, s := newHarness(t), defaultSetup()
-	s.Info.Form.Every, s.Items[0].Name, s.Titles[0].Name = Monthly, report, award
+	s.Info.Form.Every, s.Items[0].Name, s.Elections[0].Name = Monthly, report, award
 	r.do(Created{s}, ItemBegun{"i1"})
 
 	next := setUpNextMeeting(t, r.m).m
-	if next.Info.Year != 2021 || next.Items[0].Name != report || next.Titles[0].Name != award {
-		t.Errorf("%d has %q and %q", next.Info.Year, next.Items[0].Name, next.Titles[0].Name)
+	if next.Info.Year != 2021 || next.Items[0].Name != report || next.Elections[0].Name != award {
+		t.Errorf("%d has %q and %q", next.Info.Year, next.Items[0].Name, next.Elections[0].Name)
 	}
 }
 

@@ -22,8 +22,8 @@ import (
 // sortDrawnNominees puts each drawn list that has not been voted on in the order of its source. An
 // order that the secretary gave the list itself comes first.
 func (m *Meeting) sortDrawnNominees() {
-	for _, t := range m.Titles { // a source comes before the lists that draw on it
-		if source := m.Title(t.From); source != nil && m.LastRound(t) == nil {
+	for _, t := range m.Elections { // a source comes before the lists that draw on it
+		if source := m.Election(t.From); source != nil && m.LastRound(t) == nil {
 			t.Nominees = inBallotOrder(inBallotOrder(t.Nominees, nomineeIDs(source.Nominees)), t.order)
 		}
 	}
@@ -31,15 +31,15 @@ func (m *Meeting) sortDrawnNominees() {
 
 // nomineesByVotes returns the nominees for t in the order of earlier releases. That differs from
 // t.Nominees only for a drawn list.
-func (t *Title) nomineesByVotes() []*Nominee {
+func (t *Election) nomineesByVotes() []*Nominee {
 	if t.From == "" {
 		return t.Nominees
 	}
 	return inBallotOrder(t.Nominees, t.byVotes)
 }
 
-// listedByVotes returns a copy of t whose nominees are those of [Title.nomineesByVotes].
-func (t *Title) listedByVotes() *Title {
+// listedByVotes returns a copy of t whose nominees are those of [Election.nomineesByVotes].
+func (t *Election) listedByVotes() *Election {
 	earlier := *t
 	earlier.Nominees = t.nomineesByVotes()
 	return &earlier
@@ -53,13 +53,13 @@ func (m *Meeting) fitsListsByVotes(b Body, at time.Time, err error) bool {
 	}
 
 	earlier := *m
-	earlier.Titles = slice.Map(m.Titles, func(t *Title) *Title { return t.listedByVotes() })
+	earlier.Elections = slice.Map(m.Elections, func(t *Election) *Election { return t.listedByVotes() })
 	return b.check(&earlier, at) == nil
 }
 
 // keepListAsVoted lists the nominees for t by votes if its first round, which is about to open with
 // the given candidates, has that order. The list then agrees with the ballot papers of an earlier release.
-func (m *Meeting) keepListAsVoted(t *Title, candidates []Candidate) {
+func (m *Meeting) keepListAsVoted(t *Election, candidates []Candidate) {
 	if t.From == "" || m.LastRound(t) != nil {
 		return
 	}
@@ -92,8 +92,8 @@ type WinnersDropped struct {
 
 // ListedNominee identifies a nominee on the list for one election.
 type ListedNominee struct {
-	Title   ID `json:"title"`
-	Nominee ID `json:"nominee"`
+	Election ID `json:"title"`
+	Nominee  ID `json:"nominee"`
 }
 
 var _ = registerEvent[WinnersDropped]()
@@ -104,8 +104,8 @@ func (WinnersDropped) Kind() string { return "winners-dropped/1" }
 // EventToWithdrawWinnersOf returns the event payload that withdraws the winners
 // of finishedElection as candidates from every election still to be held. The
 // payload is empty if there is nobody to withdraw.
-func (m *Meeting) EventToWithdrawWinnersOf(finishedElection *Title) WinnersDropped {
-	return m.eventToWithdrawOfficeHolders(func(_ *Title, held []*Title) bool {
+func (m *Meeting) EventToWithdrawWinnersOf(finishedElection *Election) WinnersDropped {
+	return m.eventToWithdrawOfficeHolders(func(_ *Election, held []*Election) bool {
 		return slices.Contains(held, finishedElection)
 	})
 }
@@ -113,8 +113,8 @@ func (m *Meeting) EventToWithdrawWinnersOf(finishedElection *Title) WinnersDropp
 // EventToWithdrawOfficeHoldersFrom returns an event payload that withdraws from
 // the given election every candidate who has already won another election. The
 // payload is empty if there is nobody to withdraw.
-func (m *Meeting) EventToWithdrawOfficeHoldersFrom(election *Title) WinnersDropped {
-	return m.eventToWithdrawOfficeHolders(func(t *Title, _ []*Title) bool { return t == election })
+func (m *Meeting) EventToWithdrawOfficeHoldersFrom(election *Election) WinnersDropped {
+	return m.eventToWithdrawOfficeHolders(func(t *Election, _ []*Election) bool { return t == election })
 }
 
 // eventToWithdrawOfficeHolders returns the event payload that withdraws
@@ -125,9 +125,9 @@ func (m *Meeting) EventToWithdrawOfficeHoldersFrom(election *Title) WinnersDropp
 // callback receives the election in which the candidate stands, and the
 // elections that they have won.
 func (m *Meeting) eventToWithdrawOfficeHolders(
-	shouldWithdraw func(list *Title, held []*Title) bool,
+	shouldWithdraw func(list *Election, held []*Election) bool,
 ) (b WinnersDropped) {
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		if t.Office == Award || t.GivesEveryCandidateAGrade() || m.checkNomineesNotFrozen(t) != nil {
 			continue
 		}
@@ -141,7 +141,7 @@ func (m *Meeting) eventToWithdrawOfficeHolders(
 }
 
 func (b WinnersDropped) check(m *Meeting, at time.Time) error {
-	allowed := m.eventToWithdrawOfficeHolders(func(*Title, []*Title) bool { return true }).Nominees
+	allowed := m.eventToWithdrawOfficeHolders(func(*Election, []*Election) bool { return true }).Nominees
 	for _, n := range b.Nominees {
 		if !slices.Contains(allowed, n) {
 			return refuse(ErrUnknown, n.Nominee)
@@ -152,7 +152,7 @@ func (b WinnersDropped) check(m *Meeting, at time.Time) error {
 
 func (b WinnersDropped) checkCanApplyOnLoad(m *Meeting) error {
 	for _, n := range b.Nominees {
-		if t := m.Title(n.Title); t == nil || indexByID(t.Nominees, n.Nominee) < 0 {
+		if t := m.Election(n.Election); t == nil || indexByID(t.Nominees, n.Nominee) < 0 {
 			return refuse(ErrUnknown, n.Nominee)
 		}
 	}
@@ -161,7 +161,7 @@ func (b WinnersDropped) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b WinnersDropped) apply(m *Meeting, e Event) {
 	for _, dropped := range b.Nominees {
-		t := m.Title(dropped.Title)
+		t := m.Election(dropped.Election)
 		n := findByID(t.Nominees, dropped.Nominee)
 		n.Standing, n.Reason, n.TookOtherPost = Withdrawn, "", true
 		m.logNomineeListChange(t, WinnersDropped{[]ListedNominee{dropped}}, e)
@@ -174,7 +174,7 @@ func (b WinnersDropped) apply(m *Meeting, e Event) {
 // NomineeHoldsOtherOffice reports whether the nominee n currently holds an
 // office other than t. An office does not count if its election was voided, or
 // if the nominee declined it.
-func (m *Meeting) NomineeHoldsOtherOffice(t *Title, n *Nominee) bool {
+func (m *Meeting) NomineeHoldsOtherOffice(t *Election, n *Nominee) bool {
 	return len(m.Holds(t, Candidate{n.ID, m.NomineeName(n), n.Unit})) > 0
 }
 
@@ -183,7 +183,7 @@ func (m *Meeting) NomineeHoldsOtherOffice(t *Title, n *Nominee) bool {
 // that office. It does not change an election that has had a vote. A win
 // lasts while its count is being corrected.
 func (m *Meeting) restoreDroppedNominees() {
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		for _, n := range t.Nominees {
 			if !n.TookOtherPost || m.LastRound(t) != nil || m.NomineeHoldsOtherOffice(t, n) {
 				continue
@@ -217,7 +217,7 @@ type NomineeGroup struct {
 // The list of nominees is then reordered: each group stays together, and those
 // in no group come last.
 type NomineesGrouped struct {
-	Title    ID           `json:"title"`
+	Election ID           `json:"title"`
 	Group    NomineeGroup `json:"group"`
 	Nominees []ID         `json:"nominees,omitempty"`
 }
@@ -228,7 +228,7 @@ var _ = registerEvent[NomineesGrouped]()
 func (NomineesGrouped) Kind() string { return "nominees-grouped/1" }
 
 func (b NomineesGrouped) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Titles, b.Title)
+	t, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
@@ -260,7 +260,7 @@ func (b NomineesGrouped) groupAfterEvent(n *Nominee) NomineeGroup {
 }
 
 func (b NomineesGrouped) apply(m *Meeting, _ Event) {
-	t := m.Title(b.Title)
+	t := m.Election(b.Election)
 	position := map[NomineeGroup]int{{}: len(t.Nominees)}
 	for i, n := range t.Nominees {
 		n.Group = b.groupAfterEvent(n)
@@ -277,7 +277,7 @@ func (b NomineesGrouped) apply(m *Meeting, _ Event) {
 // appears on the ballot paper for t. Only secret votes that grade their
 // candidates have headings. It returns nil for any other vote, or if no
 // candidate has a heading.
-func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
+func (t *Election) GroupsOf(candidates []Candidate) []NomineeGroup {
 	inGroup := func(n *Nominee) bool { return n.Group != NomineeGroup{} }
 	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() ||
 		!ballot.GradesEveryCandidate(t.Rule.Rule) {
@@ -329,10 +329,10 @@ func groupNames(groups []NomineeGroup) []string {
 // đua). The registrant is a member, or a named person or group. For a person or
 // group, Unit is the member organisation to which they belong, if known.
 type NewRegistration struct {
-	ID    ID     `json:"id"`
-	Title ID     `json:"title"`
-	Unit  ID     `json:"unit"`
-	Name  string `json:"name"` // empty if the member itself registered
+	ID       ID     `json:"id"`
+	Election ID     `json:"title"`
+	Unit     ID     `json:"unit"`
+	Name     string `json:"name"` // empty if the member itself registered
 }
 
 // Registration is an entry in the register for awards, with its status.
@@ -375,15 +375,15 @@ var (
 func (m *Meeting) Registration(id ID) *Registration { return findByID(m.Register, id) }
 
 // Registrations returns the registrations for one award, in the order entered.
-func (m *Meeting) Registrations(title ID) []*Registration {
-	return filter(m.Register, func(r *Registration) bool { return r.Title == title })
+func (m *Meeting) Registrations(election ID) []*Registration {
+	return filter(m.Register, func(r *Registration) bool { return r.Election == election })
 }
 
 // StruckFrom returns a member's own registration for an award if that
 // registration was disqualified, and nil otherwise.
-func (m *Meeting) StruckFrom(title, unit ID) *Registration {
+func (m *Meeting) StruckFrom(election, unit ID) *Registration {
 	return findFunc(m.Register, func(r *Registration) bool {
-		return r.Struck && r.Title == title && r.Unit == unit && r.Name == ""
+		return r.Struck && r.Election == election && r.Unit == unit && r.Name == ""
 	})
 }
 
@@ -417,11 +417,11 @@ func (b Registered) check(m *Meeting, _ time.Time) error {
 	}
 
 	type line struct {
-		title, unit ID
-		folded      string
+		election, unit ID
+		folded         string
 	}
 	keyOf := func(n NewRegistration) line {
-		return line{n.Title, n.Unit, name.Recorded(m.registrantNameWithoutMember(n))}
+		return line{n.Election, n.Unit, name.Recorded(m.registrantNameWithoutMember(n))}
 	}
 	seen, added := map[line]bool{}, []ID{}
 	for _, r := range m.Register {
@@ -429,7 +429,7 @@ func (b Registered) check(m *Meeting, _ time.Time) error {
 	}
 
 	for _, n := range b.Registrations {
-		if _, err := requireByID(m.Titles, n.Title); err != nil {
+		if _, err := requireByID(m.Elections, n.Election); err != nil {
 			return err
 		}
 		label := m.registrantNameWithoutMember(n)
@@ -498,7 +498,9 @@ type StruckFor struct {
 }
 
 // Funnel summarises the registrations for one award.
-func (m *Meeting) Funnel(title ID) Funnel { return summariseRegistrations(m.Registrations(title)) }
+func (m *Meeting) Funnel(election ID) Funnel {
+	return summariseRegistrations(m.Registrations(election))
+}
 
 // WholeFunnel summarises the registrations for all awards. Someone who
 // registered for two awards counts twice.

@@ -9,15 +9,15 @@ func init() {
 	goldenRecords["every-nominee-position"] = func(r *harness) { r.nominateTeacher(); r.do(Closed{}) }
 	sampleBodies = append(sampleBodies, func(r *harness) Body {
 		b := NomineePositionSet{Position: "Giáo viên"}
-		if t := findFunc(r.m.Titles, func(t *Title) bool { return len(t.Nominees) > 0 }); t != nil {
-			b.Title, b.Nominee = t.ID, t.Nominees[0].ID
+		if t := findFunc(r.m.Elections, func(t *Election) bool { return len(t.Nominees) > 0 }); t != nil {
+			b.Election, b.Nominee = t.ID, t.Nominees[0].ID
 		}
 		return b
 	})
 	outcomeTable = append(outcomeTable, "nominee-position-set/1 +")
 	randomBodies["nominee-position-set/1"] = func(d generator) Body {
-		b := NomineePositionSet{Title: d.title(), Position: d.text()}
-		if t := d.r.m.Title(b.Title); t != nil && len(t.Nominees) > 0 {
+		b := NomineePositionSet{Election: d.election(), Position: d.text()}
+		if t := d.r.m.Election(b.Election); t != nil && len(t.Nominees) > 0 {
 			b.Nominee = t.Nominees[0].ID
 		}
 		return b
@@ -34,7 +34,7 @@ func TestNomineePositionSet_IsUndoneWithNomination(t *testing.T) {
 	r.nominateTeacher()
 	r.wantRefusal(NomineePositionSet{"flag", "n1", "Giáo viên", false}, ErrNoChange)
 	r.undo()
-	if nominees := r.m.Title("flag").Nominees; len(nominees) > 0 {
+	if nominees := r.m.Election("flag").Nominees; len(nominees) > 0 {
 		t.Errorf("the nominees are %+v", nominees)
 	}
 }
@@ -43,15 +43,15 @@ func init() {
 	goldenRecords["every-nominee-seconder"] = func(r *harness) { r.nominateWithSeconder(); r.do(Closed{}) }
 	sampleBodies = append(sampleBodies, func(r *harness) Body {
 		b := NomineeSeconderSet{Seconder: "Tạ Thị Mít"}
-		if t := findFunc(r.m.Titles, func(t *Title) bool { return len(t.Nominees) > 0 }); t != nil {
-			b.Title, b.Nominee = t.ID, t.Nominees[0].ID
+		if t := findFunc(r.m.Elections, func(t *Election) bool { return len(t.Nominees) > 0 }); t != nil {
+			b.Election, b.Nominee = t.ID, t.Nominees[0].ID
 		}
 		return b
 	})
 	outcomeTable = append(outcomeTable, "nominee-seconder-set/1 +")
 	randomBodies["nominee-seconder-set/1"] = func(d generator) Body {
-		b := NomineeSeconderSet{Title: d.title(), Seconder: d.text()}
-		if t := d.r.m.Title(b.Title); t != nil && len(t.Nominees) > 0 {
+		b := NomineeSeconderSet{Election: d.election(), Seconder: d.text()}
+		if t := d.r.m.Election(b.Election); t != nil && len(t.Nominees) > 0 {
 			b.Nominee = t.Nominees[0].ID
 		}
 		return b
@@ -70,7 +70,7 @@ func TestNomineeSeconderSet_IsUndoneWithNomination(t *testing.T) {
 	r.wantRefusal(NomineeSeconderSet{"flag", "n1", "Tạ Thị Mít", false}, ErrNoChange)
 
 	r.undo()
-	if nominees := r.m.Title("flag").Nominees; len(nominees) > 0 {
+	if nominees := r.m.Election("flag").Nominees; len(nominees) > 0 {
 		t.Errorf("the nominees are %+v", nominees)
 	}
 }
@@ -79,12 +79,12 @@ func init() {
 	sampleBodies = append(sampleBodies, func(r *harness) Body { return reversedNominees(r.m, "flag") })
 	outcomeTable = append(outcomeTable,
 		"nominees-ordered/1 +   RoundOpen opened issued entered unbalanced recounting differing")
-	randomBodies["nominees-ordered/1"] = func(d generator) Body { return reversedNominees(d.r.m, d.title()) }
+	randomBodies["nominees-ordered/1"] = func(d generator) Body { return reversedNominees(d.r.m, d.election()) }
 }
 
 func reversedNominees(m *Meeting, election ID) NomineesOrdered {
-	b := NomineesOrdered{Title: election}
-	if t := m.Title(election); t != nil {
+	b := NomineesOrdered{Election: election}
+	if t := m.Election(election); t != nil {
 		for _, n := range slices.Backward(t.Nominees) {
 			b.Nominees = append(b.Nominees, n.ID)
 		}

@@ -10,15 +10,15 @@ import (
 func init() {
 	goldenRecords["every-postponed-tie"] = func(r *harness) {
 		r.tieForHead()
-		r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, Item: "i1", Reason: "bằng phiếu"}, Closed{})
+		r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}, Item: "i1", Reason: "bằng phiếu"}, Closed{})
 	}
 	sampleBodies = append(sampleBodies, func(r *harness) Body {
-		r.tryNow(TitleAdded{officeElection("head", "Trưởng Cụm")})
-		return ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, AfterVote: true}
+		r.tryNow(ElectionAdded{officeElection("head", "Trưởng Cụm")})
+		return ElectionsPostponed{ID: "p1", Elections: []ID{"head"}, AfterVote: true}
 	})
 	outcomeTable = append(outcomeTable, "elections-postponed/2 +   NotRunning planned   Unknown finishing")
 	randomBodies["elections-postponed/2"] = func(d generator) Body {
-		return ElectionsPostponed{ID: d.r.newID(), Titles: []ID{d.title()}, AfterVote: true}
+		return ElectionsPostponed{ID: d.r.newID(), Elections: []ID{d.election()}, AfterVote: true}
 	}
 }
 
@@ -26,39 +26,39 @@ func init() {
 func (r *harness) tieForHead() {
 	r.beginWithOffices()
 	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, Nominated{"head", NewNominee{ID: "n2", Unit: "u2"}},
-		NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, PapersIssued{Round: "r1", Issued: 4})
+		NominationsClosed{"head"}, RoundOpened{ID: "r1", Election: "head"}, PapersIssued{Round: "r1", Issued: 4})
 	r.enterPapers("r1", "10 10 01 01")
 	r.declare("r1")
 }
 
 func TestElectionsPostponed_PutsOffTieUntilItIsTakenUp(t *testing.T) {
 	for _, takeUp := range []Body{
-		RoundOpened{ID: "r2", Title: "head"}, RoundSettled{ID: "s", Round: "r1", Way: LeaveOpen, Reason: "Để trống"},
+		RoundOpened{ID: "r2", Election: "head"}, RoundSettled{ID: "s", Round: "r1", Way: LeaveOpen, Reason: "Để trống"},
 	} {
 		r := newHarness(t)
 		r.tieForHead()
-		r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}})
-		head := r.m.Title("head")
-		if !r.m.IsPostponed(head) || slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Title == head }) {
+		r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}})
+		head := r.m.Election("head")
+		if !r.m.IsPostponed(head) || slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Election == head }) {
 			t.Error("the tie is still due")
 		}
 		r.do(takeUp)
-		if r.m.IsPostponed(r.m.Title("head")) {
+		if r.m.IsPostponed(r.m.Election("head")) {
 			t.Errorf("the election is postponed after %T", takeUp)
 		}
 	}
 }
 
 // officeElection returns an election to an office with one seat.
-func officeElection(id ID, name string) NewTitle {
-	return NewTitle{ID: id, Name: name, Rule: newRule(SecretPapers, 1), Office: DeputyOffice}
+func officeElection(id ID, name string) NewElection {
+	return NewElection{ID: id, Name: name, Rule: newRule(SecretPapers, 1), Office: DeputyOffice}
 }
 
 // beginWithOffices begins a meeting that is to fill the offices "head" and "deputy",
 // although its agenda has no item for them.
 func (r *harness) beginWithOffices() {
 	s := defaultSetup()
-	s.Titles = append(s.Titles, officeElection("head", "Trưởng Cụm"), officeElection("deputy", "Thủ quỹ"))
+	s.Elections = append(s.Elections, officeElection("head", "Trưởng Cụm"), officeElection("deputy", "Thủ quỹ"))
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 }
 
@@ -66,23 +66,23 @@ func (r *harness) beginWithOffices() {
 // postpones it again after the close.
 func recordPostponements(r *harness) {
 	r.beginWithOffices()
-	r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head", "deputy"}, Item: "i1", Reason: "thiếu ứng cử viên"},
-		PostponementRemoved{"deputy"}, Closed{Draft: true}, ElectionsPostponed{ID: "p2", Titles: []ID{"deputy"}})
+	r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head", "deputy"}, Item: "i1", Reason: "thiếu ứng cử viên"},
+		PostponementRemoved{"deputy"}, Closed{Draft: true}, ElectionsPostponed{ID: "p2", Elections: []ID{"deputy"}})
 }
 
 func TestElectionsPostponed_RejectsWhatIsNotStillToBeHeld(t *testing.T) {
 	r := newHarness(t)
 	r.beginWithOffices()
 	r.wantRefusal(ElectionsPostponed{ID: "p1"}, ErrEmpty)
-	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"flag"}}, errNotPostponable) // an award
-	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"head", "head"}}, errNotPostponable)
-	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, Item: "none"}, ErrUnknown)
-	r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}})
-	r.wantRefusal(ElectionsPostponed{ID: "p2", Titles: []ID{"head"}}, errNotPostponable)
-	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"deputy"}}, ErrTaken)
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Elections: []ID{"flag"}}, errNotPostponable) // an award
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Elections: []ID{"head", "head"}}, errNotPostponable)
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}, Item: "none"}, ErrUnknown)
+	r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}})
+	r.wantRefusal(ElectionsPostponed{ID: "p2", Elections: []ID{"head"}}, errNotPostponable)
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Elections: []ID{"deputy"}}, ErrTaken)
 	r.do(Nominated{"deputy", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"deputy"},
-		RoundOpened{ID: "r1", Title: "deputy"})
-	r.wantRefusal(ElectionsPostponed{ID: "p2", Titles: []ID{"deputy"}}, errNotPostponable)
+		RoundOpened{ID: "r1", Election: "deputy"})
+	r.wantRefusal(ElectionsPostponed{ID: "p2", Elections: []ID{"deputy"}}, errNotPostponable)
 }
 
 func TestIsPostponed_LastsUntilVoteOpens(t *testing.T) {
@@ -93,7 +93,7 @@ func TestIsPostponed_LastsUntilVoteOpens(t *testing.T) {
 		}
 	}
 	for name, postpone := range map[string]Body{
-		"event":            ElectionsPostponed{ID: "p1", Titles: []ID{"head"}},
+		"event":            ElectionsPostponed{ID: "p1", Elections: []ID{"head"}},
 		"sentence":         sentence(PostponementKey("head")),
 		"sentence for all": sentence(PostponementKey("")),
 	} {
@@ -101,12 +101,12 @@ func TestIsPostponed_LastsUntilVoteOpens(t *testing.T) {
 		r.beginWithOffices()
 		r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"}, postpone, ItemBegun{"i2"},
 			ItemBegun{"i3"}, ItemBegun{"i4"})
-		isDue := slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Title != nil })
-		if isDue || !r.m.IsPostponed(r.m.Title("head")) || r.m.IsPostponed(r.m.Title("flag")) {
+		isDue := slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Election != nil })
+		if isDue || !r.m.IsPostponed(r.m.Election("head")) || r.m.IsPostponed(r.m.Election("flag")) {
 			t.Errorf("%s: the election alone is not postponed", name)
 		}
-		r.do(RoundOpened{ID: "r1", Title: "head"})
-		if r.m.IsPostponed(r.m.Title("head")) {
+		r.do(RoundOpened{ID: "r1", Election: "head"})
+		if r.m.IsPostponed(r.m.Election("head")) {
 			t.Errorf("%s: the election is postponed during its vote", name)
 		}
 	}
@@ -116,9 +116,9 @@ func TestPublic_HidesPostponementInClosedSession(t *testing.T) {
 	r := newHarness(t)
 	r.beginWithOffices()
 	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"},
-		ItemBegun{"i2"}, ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, Item: "i1", Reason: secretMarker},
-		ItemBegun{"i3"}, RoundOpened{ID: "r1", Title: "head"}, ConfidentialitySet{Item: "i2", Confidential: true})
-	if r.m.Public().Title("head").Postponement != nil || len(r.m.Public().Find(secretMarker)) > 0 {
+		ItemBegun{"i2"}, ElectionsPostponed{ID: "p1", Elections: []ID{"head"}, Item: "i1", Reason: secretMarker},
+		ItemBegun{"i3"}, RoundOpened{ID: "r1", Election: "head"}, ConfidentialitySet{Item: "i2", Confidential: true})
+	if r.m.Public().Election("head").Postponement != nil || len(r.m.Public().Find(secretMarker)) > 0 {
 		t.Error("the postponement is public")
 	}
 	if len(r.m.Find(secretMarker)) != 1 {
@@ -132,9 +132,9 @@ func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
 		Other: "[Bầu cử: Trưởng Cụm (chuyển từ lần họp trước)]", Balloting: "[Bầu]",
 	} {
 		r, s := newHarness(t), defaultSetup()
-		s.Titles = []NewTitle{officeElection("head", "Trưởng Cụm")}
+		s.Elections = []NewElection{officeElection("head", "Trưởng Cụm")}
 		s.Items[2].Name, s.Items[2].Part = "Bầu", part
-		r.do(Created{s}, ItemBegun{"i1"}, ElectionsPostponed{ID: "p1", Titles: []ID{"head"}}, Closed{})
+		r.do(Created{s}, ItemBegun{"i1"}, ElectionsPostponed{ID: "p1", Elections: []ID{"head"}}, Closed{})
 		bodies, err := After(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
@@ -142,10 +142,10 @@ func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
 		next := newHarness(t)
 		next.do(bodies...)
 		var voting []string
-		for _, it := range next.m.itemsFor(voteOn(next.m.Titles[0].ID)) {
+		for _, it := range next.m.itemsFor(voteOn(next.m.Elections[0].ID)) {
 			voting = append(voting, it.Name)
 		}
-		if fmt.Sprint(voting) != want || next.m.IsPostponed(next.m.Titles[0]) {
+		if fmt.Sprint(voting) != want || next.m.IsPostponed(next.m.Elections[0]) {
 			t.Errorf("the next meeting votes under %s, want %s", strings.Join(voting, "; "), want)
 		}
 	}
@@ -160,19 +160,19 @@ func init() {
 			AmendmentNoted{"r2", true},
 			Nominated{"deputy", NewNominee{ID: "n1", Unit: "u1"}},
 			Nominated{"deputy", NewNominee{ID: "n2", Unit: "u2"}},
-			NominationsClosed{"deputy"}, RoundOpened{ID: "r3", Title: "deputy"},
+			NominationsClosed{"deputy"}, RoundOpened{ID: "r3", Election: "deputy"},
 			ResultStated{Round: "r3", Winners: []ID{"n2"}, Statement: Statement{By: ByBallot}}, Closed{Draft: true})
 	}
 	sampleBodies = append(sampleBodies,
 		func(r *harness) Body {
-			r.tryNow(TitleAdded{officeElection("head", "Trưởng Cụm")})
+			r.tryNow(ElectionAdded{officeElection("head", "Trưởng Cụm")})
 			return VacancyNoted{"head", true}
 		},
 		func(*harness) Body { return AmendmentNoted{"r1", true} })
 	outcomeTable = append(outcomeTable, "vacancy-noted/1 +   NotRunning planned   Unknown finishing",
 		"amendment-noted/1 Unknown   + hands handed called asked   WrongMethod opened issued entered unbalanced "+
 			"recounting differing decided tied short settled voided finishing")
-	randomBodies["vacancy-noted/1"] = func(d generator) Body { return VacancyNoted{d.title(), d.upTo(3) > 0} }
+	randomBodies["vacancy-noted/1"] = func(d generator) Body { return VacancyNoted{d.election(), d.upTo(3) > 0} }
 	randomBodies["amendment-noted/1"] = func(d generator) Body {
 		return AmendmentNoted{d.likelyOpenRound(), d.upTo(3) > 0}
 	}
@@ -182,11 +182,11 @@ func TestVacancyNoted_LapsesWithNomination(t *testing.T) {
 	r := newHarness(t)
 	r.beginWithOffices()
 	r.do(VacancyNoted{"head", true})
-	if !r.m.IsPostponedOrSkipped(r.m.Title("head")) {
+	if !r.m.IsPostponedOrSkipped(r.m.Election("head")) {
 		t.Error("a vote is still due")
 	}
 	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}})
-	if head := r.m.Title("head"); r.m.Vacancy(head) != nil || r.m.IsPostponedOrSkipped(head) {
+	if head := r.m.Election("head"); r.m.Vacancy(head) != nil || r.m.IsPostponedOrSkipped(head) {
 		t.Error("the note outlives a nomination")
 	}
 	r.wantRefusal(VacancyNoted{"head", true}, errHasCandidates)
@@ -197,7 +197,7 @@ func TestVacancyNoted_InClosedSessionIsNotPublic(t *testing.T) {
 	r.beginWithOffices()
 	r.do(ConfidentialitySet{Item: "i2", Confidential: true}, ItemBegun{"i2"}, VacancyNoted{"head", true})
 	public := r.m.Public()
-	if head := public.Title("head"); head != nil && public.Vacancy(head) != nil {
+	if head := public.Election("head"); head != nil && public.Vacancy(head) != nil {
 		t.Error("the public view has the note")
 	}
 }

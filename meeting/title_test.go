@@ -14,11 +14,11 @@ import (
 // it has been voted on.
 func TestDrawnNominees_AreSourceWinners(t *testing.T) {
 	r := newHarnessAt(t, "short") // n1 is elected, one seat is open
-	names := func() []Candidate { return r.m.Candidates(r.m.Title("state")) }
+	names := func() []Candidate { return r.m.Candidates(r.m.Election("state")) }
 	if got := names(); !slices.Equal(got, []Candidate{{"n1", "Văn phòng Bộ", "u1"}}) {
 		t.Fatalf("%v", got)
 	}
-	if by := r.m.Title("state").Nominees[0].By; by != "Cờ thi đua Ngành" {
+	if by := r.m.Election("state").Nominees[0].By; by != "Cờ thi đua Ngành" {
 		t.Errorf("nominated by %q", by)
 	}
 	r.wantRefusal(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, ErrDrawn)
@@ -28,14 +28,14 @@ func TestDrawnNominees_AreSourceWinners(t *testing.T) {
 
 	// The open seat is voted on after all. Its winner becomes a candidate too,
 	// so the second award must wait and its list reopens.
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
-	r.wantRefusal(RoundOpened{ID: "r3", Title: "state"}, ErrSourcePending)
+	r.do(RoundOpened{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 4})
+	r.wantRefusal(RoundOpened{ID: "r3", Election: "state"}, ErrSourcePending)
 	r.enterPapers("r2", "1.. 1.. 1.. 1..")
 	r.declare("r2")
-	if got := names(); len(got) != 2 || r.m.Title("state").Closed {
-		t.Fatalf("%v, closed %v", got, r.m.Title("state").Closed)
+	if got := names(); len(got) != 2 || r.m.Election("state").Closed {
+		t.Fatalf("%v, closed %v", got, r.m.Election("state").Closed)
 	}
-	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r3", Title: "state"})
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r3", Election: "state"})
 	if got := r.m.Round("r3").Candidates; !slices.Equal(got, names()) {
 		t.Errorf("on the ballot: %v", got)
 	}
@@ -46,11 +46,11 @@ func TestDrawnNominees_AreSourceWinners(t *testing.T) {
 
 func TestDrawnNominees_IgnoreLaterWinnersOnceFrozen(t *testing.T) {
 	r := newHarnessAt(t, "short")
-	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{Round: "r2", Issued: 4})
-	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{Round: "r3", Issued: 4})
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Election: "state"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(RoundOpened{ID: "r3", Election: "flag"}, PapersIssued{Round: "r3", Issued: 4})
 	r.enterPapers("r3", "1.. 1.. 1.. 1..")
 	r.declare("r3")
-	if got := r.m.Title("state"); len(got.Nominees) != 1 || !got.Closed {
+	if got := r.m.Election("state"); len(got.Nominees) != 1 || !got.Closed {
 		t.Errorf("%d nominees, closed %v", len(got.Nominees), got.Closed)
 	}
 }
@@ -58,27 +58,27 @@ func TestDrawnNominees_IgnoreLaterWinnersOnceFrozen(t *testing.T) {
 func TestTitleChanged_RemovingSourceClearsList(t *testing.T) {
 	r := newHarnessAt(t, "decided")
 	r.do(NominationsClosed{"state"})
-	free := r.m.Title("state").NewTitle
+	free := r.m.Election("state").NewElection
 	free.From = ""
-	r.do(TitleChanged{free})
-	if got := r.m.Title("state"); len(got.Nominees) != 0 || got.Closed {
+	r.do(ElectionChanged{free})
+	if got := r.m.Election("state"); len(got.Nominees) != 0 || got.Closed {
 		t.Fatalf("%+v", got)
 	}
 	r.do(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"state"},
-		RoundOpened{ID: "r2", Title: "state"})
+		RoundOpened{ID: "r2", Election: "state"})
 }
 
 // TestRoundOpened_FreezesListAndRule also checks that undoing the event
 // unfreezes them.
 func TestRoundOpened_FreezesListAndRule(t *testing.T) {
 	r := newHarnessAt(t, "opened")
-	changed := r.m.Title("flag").NewTitle
+	changed := r.m.Election("flag").NewElection
 	changed.Rule.Quota = 1
-	r.wantRefusal(TitleChanged{changed}, ErrListFrozen)
-	r.wantRefusal(NominationsReopened{Title: "flag"}, ErrListFrozen)
+	r.wantRefusal(ElectionChanged{changed}, ErrListFrozen)
+	r.wantRefusal(NominationsReopened{Election: "flag"}, ErrListFrozen)
 	r.undo()
-	r.do(TitleChanged{changed}, NominationsReopened{Title: "flag"}, NominationsClosed{"flag"},
-		RoundOpened{ID: "r1", Title: "flag"})
+	r.do(ElectionChanged{changed}, NominationsReopened{Election: "flag"}, NominationsClosed{"flag"},
+		RoundOpened{ID: "r1", Election: "flag"})
 	if got := r.m.Round("r1").Rule.Quota; got != 1 {
 		t.Errorf("quota %d", got)
 	}
@@ -127,7 +127,7 @@ func TestFunnel_CountsAndGroupsReasons(t *testing.T) {
 	var b Registered
 	for i := range 72 {
 		b.Registrations = append(b.Registrations,
-			NewRegistration{ID: ID(fmt.Sprint("q", i)), Title: "flag", Name: fmt.Sprint("Tập thể ", i)})
+			NewRegistration{ID: ID(fmt.Sprint("q", i)), Election: "flag", Name: fmt.Sprint("Tập thể ", i)})
 	}
 	r.do(b)
 	for i := range 22 {
@@ -147,7 +147,7 @@ func TestFunnel_CountsAndGroupsReasons(t *testing.T) {
 	if got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	if got := len(r.m.RegisteredFor(r.m.Title("flag"))); got != 50 {
+	if got := len(r.m.RegisteredFor(r.m.Election("flag"))); got != 50 {
 		t.Errorf("%d may be nominated", got)
 	}
 	r.do(Registered{Registrations: []NewRegistration{{"w1", "state", "u1", ""}}}, RegistrationRuled{"q0", false, ""})
@@ -158,7 +158,7 @@ func TestFunnel_CountsAndGroupsReasons(t *testing.T) {
 
 func TestNominatedAll_FromScoresAndRegister(t *testing.T) {
 	r := newHarnessAt(t, "planned") // u1 to u4 are nominated
-	flag := r.m.Title("flag")
+	flag := r.m.Election("flag")
 	r.do(Registered{
 		Registrations: []NewRegistration{
 			{"q4", "flag", "u5", ""},
@@ -188,7 +188,7 @@ func TestNominatedAll_FromScoresAndRegister(t *testing.T) {
 	}
 	var all NominatedAll
 	got := ""
-	for i, q := range r.m.RegisteredFor(r.m.Title("flag")) {
+	for i, q := range r.m.RegisteredFor(r.m.Election("flag")) {
 		n := r.m.Nominate(q, ID(fmt.Sprint("m", i)))
 		got += fmt.Sprintf("%s %s|%s; ", q.ID, n.Unit, n.Name)
 		all.Nominees = append(all.Nominees, n)
@@ -198,16 +198,16 @@ func TestNominatedAll_FromScoresAndRegister(t *testing.T) {
 	if got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	all.Title = "flag"
+	all.Election = "flag"
 	r.do(all)
-	if left := r.m.RegisteredFor(r.m.Title("flag")); len(left) != 0 || len(r.m.Title("flag").Nominees) != 9 {
-		t.Errorf("%d are left of %d", len(left), len(r.m.Title("flag").Nominees))
+	if left := r.m.RegisteredFor(r.m.Election("flag")); len(left) != 0 || len(r.m.Election("flag").Nominees) != 9 {
+		t.Errorf("%d are left of %d", len(left), len(r.m.Election("flag").Nominees))
 	}
-	if top, _ := r.m.TopByScore(r.m.Title("flag"), 3); len(top) != 0 {
+	if top, _ := r.m.TopByScore(r.m.Election("flag"), 3); len(top) != 0 {
 		t.Errorf("%v", top)
 	}
 	r.undo()
-	if got := len(r.m.Title("flag").Nominees); got != 4 {
+	if got := len(r.m.Election("flag").Nominees); got != 4 {
 		t.Errorf("%d nominees after undo", got)
 	}
 }
@@ -221,7 +221,7 @@ func TestTopByScore_IncludesWholeTie(t *testing.T) {
 	}
 	r.do(b)
 	for n, want := range []int{0, 1, 4, 4, 4, 5} {
-		top, tied := r.m.TopByScore(r.m.Title("flag"), n)
+		top, tied := r.m.TopByScore(r.m.Election("flag"), n)
 		if len(top) != want || tied != (want > n) {
 			t.Errorf("top %d: %d units, tied %t", n, len(top), tied)
 		}

@@ -32,7 +32,7 @@ func beginShareholdersMeeting(r *harness) {
 	s := defaultSetup()
 	rule := Rule{Method: SecretPapers, Rule: tally.Default(tally.Present)}
 	rule.Paper, rule.Weighted, rule.Quota, rule.Threshold.Num, rule.Threshold.Den = tally.Cumulative, true, 2, 0, 1
-	s.Titles = []NewTitle{{ID: "board", Name: "Hội đồng quản trị", Rule: rule}}
+	s.Elections = []NewElection{{ID: "board", Name: "Hội đồng quản trị", Rule: rule}}
 	r.do(Created{s}, weighBy(Weighting{Measure: Shares}, "500", "300", "100", "50", "50"), ItemBegun{"i1"},
 		UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 }
@@ -69,7 +69,7 @@ func recordWeightedBallots(r *harness) {
 	for _, id := range []ID{"u1", "u2", "u3"} {
 		r.do(Nominated{"board", NewNominee{ID: "n-" + id, Unit: id}})
 	}
-	r.do(NominationsClosed{Title: "board"}, RoundOpened{ID: "r1", Title: "board"},
+	r.do(NominationsClosed{Election: "board"}, RoundOpened{ID: "r1", Election: "board"},
 		PapersIssued{Round: "r1", Issued: 4, Votes: 950})
 	none := parseMarks(r.t, "...")
 	first, second := r.card("r1", 1, 600, 400, 0), PaperVotes{Votes: 300, Amounts: []Votes{0, 0, 590}}
@@ -192,9 +192,9 @@ func TestRuleFault_RefusesWeightsThatTypeCannotCount(t *testing.T) {
 }
 
 // gradingOf returns a graded vote under the ready-made rule with the given index.
-func gradingOf(id ID, preset int) NewTitle {
+func gradingOf(id ID, preset int) NewElection {
 	return BallotTypeRulePresets(lang.Vietnamese)[slices.IndexFunc(BallotTypeRulePresets(lang.Vietnamese),
-		func(p Profile) bool { return p.Rule.Paper == "graded" })+preset].On(NewTitle{
+		func(p Profile) bool { return p.Rule.Paper == "graded" })+preset].On(NewElection{
 		ID: id, Name: "Xếp loại " + string(id),
 	})
 }
@@ -208,19 +208,19 @@ func levelMarks(digits string) (marks tally.Marks) {
 }
 
 // nominateFour closes the list of the given vote with four members on it.
-func (r *harness) nominateFour(title ID) {
+func (r *harness) nominateFour(election ID) {
 	for i := 1; i <= 4; i++ {
-		r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprint(title, i)), Unit: ID(fmt.Sprint("u", i))}})
+		r.do(Nominated{election, NewNominee{ID: ID(fmt.Sprint(election, i)), Unit: ID(fmt.Sprint("u", i))}})
 	}
-	r.do(NominationsClosed{title})
+	r.do(NominationsClosed{election})
 }
 
 // gradeWithTie declares the vote "g", in which k1 and k2 tie for the only seat at the
 // top level.
 func (r *harness) gradeWithTie() {
-	r.beginWithFourPresent().do(TitleAdded{gradingOf("k", 0)})
+	r.beginWithFourPresent().do(ElectionAdded{gradingOf("k", 0)})
 	r.nominateFour("k")
-	r.do(RoundOpened{ID: "g", Title: "k"}, PapersIssued{Round: "g", Issued: 4})
+	r.do(RoundOpened{ID: "g", Election: "k"}, PapersIssued{Round: "g", Issued: 4})
 	for _, digits := range []string{"1122", "1122", "1123", "2224"} {
 		r.do(PaperSealed{Round: "g", Marks: levelMarks(digits)})
 	}
@@ -233,10 +233,10 @@ func recordGrading(r *harness) {
 	r.do(LevelsDecided{"g", []CandidateLevel{{"k1", 1}, {"k2", 2}}, "Có sáng kiến"})
 	confidence := gradingOf("c", 1)
 	confidence.Rule.Method = SecretTotals
-	r.do(TitleAdded{confidence})
+	r.do(ElectionAdded{confidence})
 	r.nominateFour("c")
 	figures := [][]int{{4, 0, 0}, {1, 2, 0}, {0, 1, 3}, {0, 2, 2}}
-	r.do(RoundOpened{ID: "t", Title: "c"}, PapersIssued{Round: "t", Issued: 4},
+	r.do(RoundOpened{ID: "t", Election: "c"}, PapersIssued{Round: "t", Issued: 4},
 		TotalsEntered{"t", tally.Totals{Returned: 4, Valid: 4, Names: make([]tally.Votes, 4), Figures: figures}})
 	r.declare("t")
 }
@@ -257,10 +257,10 @@ func TestLevelsDecided_SettlesTieWithoutChangingVerdict(t *testing.T) {
 	want(true, 0, 1, 2, 2)
 	r.do(LevelsDecided{"g", []CandidateLevel{{"k1", 2}, {"k4", 3}}, "Chậm tiến độ"})
 	want(false, 2, 1, 2, 3)
-	if e := r.m.Endings(r.m.Title("k"))[1]; e.Outcome != Rated || e.Level != "Xuất sắc" {
+	if e := r.m.Endings(r.m.Election("k"))[1]; e.Outcome != Rated || e.Level != "Xuất sắc" {
 		t.Errorf("the nomination ended as %+v", e)
 	}
-	r.wantWinners(r.m.Title("k"))
+	r.wantWinners(r.m.Election("k"))
 	r.undo()
 	want(true, 0, 1, 2, 2)
 }
@@ -281,17 +281,17 @@ func TestGradedVote_IsNotAnElection(t *testing.T) {
 	r := newHarness(t)
 	r.gradeWithTie()
 	r.wantRefusal(RoundSettled{ID: "s", Round: "g", Way: ChairWay, Chosen: []ID{"k1"}, Reason: "Lý do"}, ErrRatesOnly)
-	r.wantRefusal(RoundOpened{ID: "again", Title: "k", Reason: "Bằng phiếu"}, ErrNoSeats)
+	r.wantRefusal(RoundOpened{ID: "again", Election: "k", Reason: "Bằng phiếu"}, ErrNoSeats)
 	byHands := gradingOf("h", 0)
 	byHands.Rule.Method = ShowOfHands
-	r.wantRefusal(TitleAdded{byHands}, ErrNeedsBallot)
+	r.wantRefusal(ElectionAdded{byHands}, ErrNeedsBallot)
 }
 
 func TestTitle_CannotDrawCandidatesFromGradedVote(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.wantRefusal(TitleChanged{gradingOf("flag", 0)}, ErrGradedSource) // "state" draws on its winners
-	r.do(TitleAdded{gradingOf("k", 0)})
-	drawn := r.m.Title("state").NewTitle
+	r.wantRefusal(ElectionChanged{gradingOf("flag", 0)}, ErrGradedSource) // "state" draws on its winners
+	r.do(ElectionAdded{gradingOf("k", 0)})
+	drawn := r.m.Election("state").NewElection
 	drawn.ID, drawn.Name, drawn.From = "next", "Bằng khen", "k"
-	r.wantRefusal(TitleAdded{drawn}, ErrGradedSource)
+	r.wantRefusal(ElectionAdded{drawn}, ErrGradedSource)
 }

@@ -24,7 +24,7 @@ import (
 // other elections. It must not have been voted on, and its candidates must not
 // be the winners of another vote. Its ballot papers must have boxes to mark,
 // and be entered one by one rather than as totals.
-func (m *Meeting) MayShare(t *Title) bool {
+func (m *Meeting) MayShare(t *Election) bool {
 	return t.Rule.Method == SecretPapers && ballot.UsesOrdinaryBallotPaper(t.Rule.Rule) &&
 		t.From == "" && m.LastRound(t) == nil
 }
@@ -32,33 +32,35 @@ func (m *Meeting) MayShare(t *Title) bool {
 // usesCombinedPaper reports whether the election t will share a ballot paper
 // with other elections. The user must have chosen that, and [Meeting.MayShare]
 // must allow it.
-func (m *Meeting) usesCombinedPaper(t *Title) bool { return t.Shared && m.MayShare(t) }
+func (m *Meeting) usesCombinedPaper(t *Election) bool { return t.Shared && m.MayShare(t) }
 
 // sharesPaperWith reports whether the election o uses a combined ballot paper under the
 // same agenda item as t.
-func (m *Meeting) sharesPaperWith(o, t *Title) bool {
+func (m *Meeting) sharesPaperWith(o, t *Election) bool {
 	return m.usesCombinedPaper(o) && slices.Equal(m.reportingItemsFor(voteOn(o.ID)), m.reportingItemsFor(voteOn(t.ID)))
 }
 
 // SheetOf returns the elections that will be on the same combined ballot paper
 // as t, including t, in order. It returns nil if t has its own paper.
-func (m *Meeting) SheetOf(t *Title) []*Title {
-	titles := filter(m.Titles, func(o *Title) bool { return m.sharesPaperWith(o, t) && len(m.Candidates(o)) > 0 })
-	if len(titles) < 2 || !slices.Contains(titles, t) {
+func (m *Meeting) SheetOf(t *Election) []*Election {
+	elections := filter(m.Elections, func(o *Election) bool {
+		return m.sharesPaperWith(o, t) && len(m.Candidates(o)) > 0
+	})
+	if len(elections) < 2 || !slices.Contains(elections, t) {
 		return nil
 	}
-	return titles
+	return elections
 }
 
 // waitsForCombinedPaper reports whether the vote on t cannot open by itself
 // yet, because it shares a ballot paper with other elections. Either it will
 // open together with an earlier election on that paper, or one of those
 // elections is still taking nominations.
-func (m *Meeting) waitsForCombinedPaper(t *Title) bool {
+func (m *Meeting) waitsForCombinedPaper(t *Election) bool {
 	if sheet := m.SheetOf(t); len(sheet) > 0 && sheet[0] != t {
 		return true
 	}
-	return m.usesCombinedPaper(t) && slices.ContainsFunc(m.Titles, func(o *Title) bool {
+	return m.usesCombinedPaper(t) && slices.ContainsFunc(m.Elections, func(o *Election) bool {
 		return m.sharesPaperWith(o, t) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
 	})
 }
@@ -91,7 +93,7 @@ func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
 		if err := part.checkElection(m, at); err != nil {
 			return err
 		}
-		if t := m.Title(part.Title); !m.MayShare(t) {
+		if t := m.Election(part.Election); !m.MayShare(t) {
 			return refuse(ErrOwnPaper, t.Name)
 		}
 	}
@@ -99,9 +101,9 @@ func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
 }
 
 func (b RoundOpened) checkCombinedPaperReplay(m *Meeting) error {
-	var rounds, titles []ID
+	var rounds, elections []ID
 	for _, part := range b.splitByVote() {
-		fits := part.Title != "" && !slices.Contains(titles, part.Title)
+		fits := part.Election != "" && !slices.Contains(elections, part.Election)
 		if b.opensCombinedMotions() {
 			fits = part.canShareBallotPaper()
 		}
@@ -113,7 +115,7 @@ func (b RoundOpened) checkCombinedPaperReplay(m *Meeting) error {
 		if err != nil {
 			return err
 		}
-		rounds, titles = append(rounds, part.ID), append(titles, part.Title)
+		rounds, elections = append(rounds, part.ID), append(elections, part.Election)
 	}
 	return m.checkNewIDs(rounds)
 }
@@ -310,7 +312,7 @@ func (r *Round) IsMotionOnCancelledPaper() bool {
 }
 
 // opensCombinedMotions reports whether b opens several motions on one ballot paper.
-func (b RoundOpened) opensCombinedMotions() bool { return b.Title == "" && len(b.With) > 0 }
+func (b RoundOpened) opensCombinedMotions() bool { return b.Election == "" && len(b.With) > 0 }
 
 // checkCombinedMotions checks the motions that the new vote b combines on one
 // ballot paper. It returns an error if any motion is invalid, or if two have
@@ -331,7 +333,7 @@ func (b RoundOpened) checkCombinedMotions(m *Meeting) error {
 // canShareBallotPaper reports whether b opens a motion that can share a ballot
 // paper.
 func (b RoundOpened) canShareBallotPaper() bool {
-	standsAlone := b.Title == "" && b.Amends == "" && len(b.Together) == 0
+	standsAlone := b.Election == "" && b.Amends == "" && len(b.Together) == 0
 	return standsAlone && b.Rule != nil && b.Rule.Method == SecretPapers
 }
 

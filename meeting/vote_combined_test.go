@@ -16,16 +16,16 @@ func openCombinedPaper(r *harness) {
 	s, rule := defaultSetup(), Rule{Method: SecretPapers, Rule: tally.Default(tally.Members)}
 	one := rule
 	one.Quota, one.Marks = 1, 1
-	s.Titles = []NewTitle{
+	s.Elections = []NewElection{
 		{ID: "t1", Name: "Cờ thi đua", Rule: one, Shared: true},
 		{ID: "t2", Name: "Bằng khen", Rule: rule, Shared: true},
 	}
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
-	for i, title := range []ID{"t1", "t1", "t2"} {
-		r.do(Nominated{title, NewNominee{ID: []ID{"x1", "x2", "x3"}[i], Unit: []ID{"u1", "u2", "u1"}[i]}})
+	for i, election := range []ID{"t1", "t1", "t2"} {
+		r.do(Nominated{election, NewNominee{ID: []ID{"x1", "x2", "x3"}[i], Unit: []ID{"u1", "u2", "u1"}[i]}})
 	}
-	r.do(NominationsClosed{Title: "t1"}, NominationsClosed{Title: "t2"})
-	r.do(RoundOpened{ID: "r1", Title: "t1", With: []RoundOpened{{ID: "r2", Title: "t2"}}},
+	r.do(NominationsClosed{Election: "t1"}, NominationsClosed{Election: "t2"})
+	r.do(RoundOpened{ID: "r1", Election: "t1", With: []RoundOpened{{ID: "r2", Election: "t2"}}},
 		PapersIssued{Round: "r1", Issued: 4})
 }
 
@@ -82,10 +82,10 @@ func TestCombinedPaper_RejectsInvalidEvents(t *testing.T) {
 	refused(PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("ada"), Spoiled: "rách", Reason: "nhầm"},
 		ErrPartDeclared)
 	r.do(RoundVoided{"r2", "sai danh sách"})
-	refused(RoundOpened{ID: "r3", Title: "t2", With: []RoundOpened{{ID: "r4", Title: "t1"}}}, ErrOwnPaper)
+	refused(RoundOpened{ID: "r3", Election: "t2", With: []RoundOpened{{ID: "r4", Election: "t1"}}}, ErrOwnPaper)
 	r.do(RoundVoided{"r1", "sai danh sách"})
-	refused(RoundOpened{ID: "r3", Title: "t2", With: []RoundOpened{{ID: "r4", Title: "t2"}}}, ErrBallot)
-	refused(RoundOpened{ID: "r3", Title: "t1", With: []RoundOpened{{ID: "r3", Title: "t2"}}}, ErrTaken)
+	refused(RoundOpened{ID: "r3", Election: "t2", With: []RoundOpened{{ID: "r4", Election: "t2"}}}, ErrBallot)
+	refused(RoundOpened{ID: "r3", Election: "t1", With: []RoundOpened{{ID: "r3", Election: "t2"}}}, ErrTaken)
 }
 
 func TestCombinedPaper_IsHandedOutAndVoidedWhole(t *testing.T) {

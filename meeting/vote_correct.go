@@ -109,14 +109,14 @@ func (m *Meeting) reliesOn(x, r *Round) bool {
 	switch {
 	case x.ID == r.Amends:
 		return x.State != Open || x.Counted() || x.Issued != nil
-	case x.Title == r.Title:
+	case x.Election == r.Election:
 		isSameSeries := !r.IsMotion() || (r.Amends != "" && x.Amends == r.Amends && x.State != Dropped)
 		return isSameSeries && x.Number > r.Number
 	case x.IsMotion() || r.IsMotion():
 		return false
 	}
-	t := m.Title(x.Title)
-	return t.From == r.Title || slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
+	t := m.Election(x.Election)
+	return t.From == r.Election || slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
 		return n.TookOtherPost && m.wasDeclaredWinner(r, n)
 	})
 }
@@ -281,7 +281,7 @@ func (m *Meeting) reapplyDeclines(r *Round) {
 	declines := r.Declined
 	r.Declined = nil
 	for _, d := range declines {
-		if indexByID(m.Winners(m.Title(r.Title)), d.By.ID) < 0 {
+		if indexByID(m.Winners(m.Election(r.Election)), d.By.ID) < 0 {
 			continue
 		}
 		if d.Then == NextInVotes {
@@ -300,7 +300,7 @@ func (m *Meeting) followNewOutcome(r *Round, e Event) {
 	if task := m.Task(r.ID); task != nil && !r.Carried() {
 		m.Directives = removeByID(m.Directives, task.ID)
 	}
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	if t == nil {
 		return
 	}
@@ -444,7 +444,7 @@ func (b SeatsChanged) check(m *Meeting, _ time.Time) error {
 	after, errAfter := changed.Count()
 	return firstError(
 		refuseIf(b.Seats == r.Rule.Quota, ErrNoChange),
-		refuseIf(m.Title(r.Title).Office == HeadOffice, ErrRange, b.Seats),
+		refuseIf(m.Election(r.Election).Office == HeadOffice, ErrRange, b.Seats),
 		refuseIf(!r.Counted(), ErrNoCount),
 		asRefusal(err),
 		refuseIf(errAfter != nil || before.Valid != after.Valid || before.Unused != after.Unused, errSeatsGiveVotes),
@@ -464,14 +464,14 @@ func (b SeatsChanged) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b SeatsChanged) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	t.Rule.Rule = t.Rule.WithQuota(t.Rule.Quota + b.Seats - r.Rule.Quota)
 	r.EarlierSeats, r.Rule.Quota = append(r.EarlierSeats, r.Rule.Quota), b.Seats
 }
 
 // Contenders returns the candidates of the election t who are eligible for a further round. It
 // returns nil unless the last round has left seats open and nominations are closed.
-func (m *Meeting) Contenders(t *Title) []Candidate {
+func (m *Meeting) Contenders(t *Election) []Candidate {
 	if !m.awaitsFurtherRound(t) {
 		return nil
 	}
@@ -479,7 +479,7 @@ func (m *Meeting) Contenders(t *Title) []Candidate {
 }
 
 // awaitsFurtherRound reports whether the last round of t has left seats open and nominations are closed.
-func (m *Meeting) awaitsFurtherRound(t *Title) bool {
+func (m *Meeting) awaitsFurtherRound(t *Election) bool {
 	r := m.LastRound(t)
 	return r != nil && t.Closed && r.leavesSeatsToFill()
 }
@@ -491,7 +491,7 @@ func (m *Meeting) checkContenders(round ID, candidates ...ID) error {
 	if err != nil {
 		return err
 	}
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	if t == nil {
 		return refuse(ErrWrongMethod)
 	}
@@ -517,21 +517,21 @@ func (b CandidateWithdrew) apply(m *Meeting, _ Event) {
 
 // FoundIneligible reports whether a candidate or a winner of t was found ineligible after a round
 // of voting.
-func (m *Meeting) FoundIneligible(t *Title, nominee ID) bool {
+func (m *Meeting) FoundIneligible(t *Election, nominee ID) bool {
 	leftList := func(w CandidateWithdrew) bool { return w.Ineligible && w.Candidate == nominee }
 	lostSeat := func(d Decline) bool { return d.Ineligible && d.By.ID == nominee }
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isFound := slices.ContainsFunc(r.Withdrawals, leftList) || slices.ContainsFunc(r.Declined, lostSeat)
-		return r.Title == t.ID && isFound
+		return r.Election == t.ID && isFound
 	})
 }
 
 // WithdrewBetweenRounds reports whether a nominee of t withdrew after a round of voting, or was
 // then found ineligible.
-func (m *Meeting) WithdrewBetweenRounds(t *Title, nominee ID) bool {
+func (m *Meeting) WithdrewBetweenRounds(t *Election, nominee ID) bool {
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isNominee := func(w CandidateWithdrew) bool { return w.Candidate == nominee }
-		return r.Title == t.ID && slices.ContainsFunc(r.Withdrawals, isNominee)
+		return r.Election == t.ID && slices.ContainsFunc(r.Withdrawals, isNominee)
 	})
 }
 
@@ -547,7 +547,7 @@ func (b NextRoundChosen) apply(m *Meeting, _ Event) { m.Round(b.Round).ChosenFor
 // candidatesAfter returns who stands in the round after last: those whom the meeting chose,
 // or else the usual candidates. It leaves out anyone who has withdrawn or no longer qualifies.
 func (m *Meeting) candidatesAfter(last *Round, usual []Candidate) []Candidate {
-	t := m.Title(last.Title)
+	t := m.Election(last.Election)
 	if last.ChosenForNext != nil {
 		usual = filter(m.remainingCandidates(t), func(c Candidate) bool {
 			return slices.Contains(last.ChosenForNext, c.ID)

@@ -151,24 +151,24 @@ func TestCountReopened_NamesTheVoteThatDependsOnIt(t *testing.T) {
 	for want, hold := range map[string]func(r *harness) ID{
 		"Phó Trưởng Cụm (round 2)": func(r *harness) ID {
 			r.holdElection(1, "", "1.. 1.. .1. .1.")
-			r.do(RoundOpened{ID: "later", Title: "office"})
+			r.do(RoundOpened{ID: "later", Election: "office"})
 			return "e1"
 		},
 		"Cờ thi đua Chính phủ": func(r *harness) ID {
 			r.do(Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"flag"},
-				RoundOpened{ID: "e1", Title: "flag"}, PapersIssued{Round: "e1", Issued: 4})
+				RoundOpened{ID: "e1", Election: "flag"}, PapersIssued{Round: "e1", Issued: 4})
 			r.enterPapers("e1", "1 1 1 1")
 			r.declare("e1")
-			r.do(NominationsClosed{"state"}, RoundOpened{ID: "later", Title: "state"})
+			r.do(NominationsClosed{"state"}, RoundOpened{ID: "later", Election: "state"})
 			return "e1"
 		},
 		"Thủ quỹ": func(r *harness) ID {
 			office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
-			r.do(TitleAdded{NewTitle{ID: "next", Name: "Thủ quỹ", Rule: office.Rule, Office: DeputyOffice}},
+			r.do(ElectionAdded{NewElection{ID: "next", Name: "Thủ quỹ", Rule: office.Rule, Office: DeputyOffice}},
 				Nominated{"next", NewNominee{ID: "n1", Unit: "u1"}},
 				Nominated{"next", NewNominee{ID: "n2", Unit: "u2"}})
 			r.do(r.m.EventToWithdrawWinnersOf(office), NominationsClosed{"next"},
-				RoundOpened{ID: "later", Title: "next"})
+				RoundOpened{ID: "later", Election: "next"})
 			return "e1"
 		},
 		"thêm later": func(r *harness) ID {
@@ -226,7 +226,7 @@ func TestCountCorrection_KeepsDecisionNumberAndDropsActionOfLostMotion(t *testin
 
 func TestCountCorrection_KeepsSettlementOnlyWhileTheTieRemains(t *testing.T) {
 	r := newHarnessAt(t, "settled")
-	flag := r.m.Title("flag")
+	flag := r.m.Election("flag")
 	r.do(reopen("r1"))
 	r.mend("r1", 1, ".1..")
 	r.declare("r1")
@@ -235,7 +235,7 @@ func TestCountCorrection_KeepsSettlementOnlyWhileTheTieRemains(t *testing.T) {
 	r.mend("r1", 4, "11..")
 	r.declare("r1")
 	r.wantWinners(flag, "n1", "n2")
-	if got := idsOf(r.m.Title("state").Nominees); r.m.Round("r1").Settlement != nil || !slices.Contains(got, "n2") {
+	if got := idsOf(r.m.Election("state").Nominees); r.m.Round("r1").Settlement != nil || !slices.Contains(got, "n2") {
 		t.Errorf("the next award has the nominees %v after %+v", got, r.m.Round("r1").Settlement)
 	}
 }
@@ -326,7 +326,7 @@ func TestCountReopened_WaitsOnlyForVotesThatRelyOnAmendment(t *testing.T) {
 		"the motion is postponed": {[]Body{MotionLeft{Round: "r1", State: PutOff}}, errLaterVoteRelies},
 		"its papers are issued":   {[]Body{PapersIssued{Round: "r1", Issued: 4}}, errLaterVoteRelies},
 		"another motion is put":   {[]Body{openMotion("r2", ShowOfHands)}, nil},
-		"an election opens":       {[]Body{RoundOpened{ID: "r2", Title: "flag"}}, nil},
+		"an election opens":       {[]Body{RoundOpened{ID: "r2", Election: "flag"}}, nil},
 	} {
 		r := newHarnessAt(t, "closed")
 		r.do(openMotion("r1", SecretPapers))
@@ -347,10 +347,10 @@ func TestCountReopened_IgnoresUnrelatedVotes(t *testing.T) {
 	r.voteByHands("r1", 3, 1)
 	r.nominateFour("flag")
 	r.dropWinnerFromNextElection(strings.Clone)
-	r.do(RoundOpened{ID: "award", Title: "flag"}, PapersIssued{Round: "award", Issued: 4})
+	r.do(RoundOpened{ID: "award", Election: "flag"}, PapersIssued{Round: "award", Issued: 4})
 	r.enterPapers("award", ".11. .11. .11. .11.") // the dropped nominee wins nothing here
 	r.declare("award")
-	r.do(RoundOpened{ID: "later", Title: "next"}, openMotion("r2", ShowOfHands))
+	r.do(RoundOpened{ID: "later", Election: "next"}, openMotion("r2", ShowOfHands))
 	for _, id := range []ID{"r1", "award"} {
 		if err := r.m.Check(reopen(id), r.now); err != nil {
 			t.Errorf("%s: %v", id, err)
@@ -396,14 +396,14 @@ func TestCountCorrection_KeepsSettlementWhenAnotherSeatChanges(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
 	rule := secretBallotRule(0, 1, false, tally.Valid)
 	rule.Quota, rule.Marks = 2, 2
-	r.do(TitleAdded{NewTitle{ID: "office", Name: "Ủy viên", Rule: rule, Office: DeputyOffice}})
+	r.do(ElectionAdded{NewElection{ID: "office", Name: "Ủy viên", Rule: rule, Office: DeputyOffice}})
 	r.nominateFour("office")
 	r.holdRound("e1", "1.1. 1..1 .... ....")
 	r.do(RoundSettled{ID: "s", Round: "e1", Way: ChairWay, Chosen: []ID{"office4"}, Reason: "Kết luận"}, reopen("e1"))
 	r.mend("e1", 1, ".11.")
 	r.mend("e1", 2, ".1.1")
 	r.declare("e1")
-	r.wantWinners(r.m.Title("office"), "office2", "office4")
+	r.wantWinners(r.m.Election("office"), "office2", "office4")
 }
 
 func TestCountCorrection_KeepsLevelDecisionOnOtherCandidates(t *testing.T) {
@@ -466,7 +466,7 @@ func TestCountCorrection_IsNotAChangeOfMindInRollCall(t *testing.T) {
 // for which they were nominated under the given name.
 func (r *harness) dropWinnerFromNextElection(typed func(winner string) string) {
 	office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
-	r.do(TitleAdded{NewTitle{ID: "next", Name: "Thủ quỹ", Rule: office.Rule, Office: DeputyOffice}},
+	r.do(ElectionAdded{NewElection{ID: "next", Name: "Thủ quỹ", Rule: office.Rule, Office: DeputyOffice}},
 		Nominated{"next", NewNominee{ID: "n1", Name: typed(r.m.Unit("u1").Name)}},
 		Nominated{"next", NewNominee{ID: "n2", Unit: "u2"}})
 	r.do(r.m.EventToWithdrawWinnersOf(office), NominationsClosed{"next"})
@@ -475,16 +475,16 @@ func (r *harness) dropWinnerFromNextElection(typed func(winner string) string) {
 func TestCountReopened_RecognisesDroppedWinnerInOtherSpelling(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
 	r.dropWinnerFromNextElection(strings.ToUpper)
-	r.do(RoundOpened{ID: "later", Title: "next"})
+	r.do(RoundOpened{ID: "later", Election: "next"})
 	r.wantRefusal(reopen("e1"), errLaterVoteRelies)
 }
 
 func TestCountReopened_KeepsWinnerDroppedWhenAnotherVoteIsVoided(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
 	r.dropWinnerFromNextElection(strings.Clone)
-	r.do(reopen("e1"), RoundOpened{ID: "later", Title: "next"}, RoundVoided{"later", "Mở nhầm"})
+	r.do(reopen("e1"), RoundOpened{ID: "later", Election: "next"}, RoundVoided{"later", "Mở nhầm"})
 	r.declare("e1")
-	if got := idsOf(r.m.Candidates(r.m.Title("next"))); !slices.Equal(got, []ID{"n2"}) {
+	if got := idsOf(r.m.Candidates(r.m.Election("next"))); !slices.Equal(got, []ID{"n2"}) {
 		t.Errorf("the candidates are %v", got)
 	}
 }
@@ -586,14 +586,14 @@ func TestCountCorrection_InvariantsUnderRandomEvents(t *testing.T) {
 func init() {
 	goldenRecords["every-vote-change"] = func(r *harness) {
 		r.beginWithFourPresent().nominateFour("flag")
-		r.do(RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+		r.do(RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "11.. 1.1. 1..1 1...")
 		r.do(SeatsChanged{"r1", 3})
 		r.declare("r1")
-		left := r.m.Contenders(r.m.Title("flag"))
+		left := r.m.Contenders(r.m.Election("flag"))
 		r.do(CandidateWithdrew{Round: "r1", Candidate: left[0].ID, Reason: "Bận việc"},
 			NextRoundChosen{"r1", []ID{left[1].ID}})
-		r.do(RoundOpened{ID: "r2", Title: "flag", Reason: "Còn chỉ tiêu"}, TotalsChosen{"r2"})
+		r.do(RoundOpened{ID: "r2", Election: "flag", Reason: "Còn chỉ tiêu"}, TotalsChosen{"r2"})
 	}
 	sampleBodies = append(sampleBodies,
 		func(*harness) Body { return TotalsChosen{"r1"} },
@@ -615,13 +615,13 @@ func init() {
 	randomBodies["totals-chosen/1"] = func(d generator) Body { return TotalsChosen{d.round()} }
 	randomBodies["seats-changed/1"] = func(d generator) Body { return SeatsChanged{d.round(), d.upTo(4)} }
 	randomBodies["candidate-withdrew/1"] = func(d generator) Body {
-		return CandidateWithdrew{Round: d.round(), Candidate: d.nominee(d.title()), Reason: d.text()}
+		return CandidateWithdrew{Round: d.round(), Candidate: d.nominee(d.election()), Reason: d.text()}
 	}
 	randomBodies["candidate-withdrew/2"] = func(d generator) Body {
-		return CandidateWithdrew{Round: d.round(), Candidate: d.nominee(d.title()), Ineligible: true}
+		return CandidateWithdrew{Round: d.round(), Candidate: d.nominee(d.election()), Ineligible: true}
 	}
 	randomBodies["next-round-chosen/1"] = func(d generator) Body {
-		return NextRoundChosen{d.round(), []ID{d.nominee(d.title())}}
+		return NextRoundChosen{d.round(), []ID{d.nominee(d.election())}}
 	}
 }
 
@@ -631,7 +631,7 @@ func TestSeatsChanged_KeepsPapersValid(t *testing.T) {
 	r.wantRefusal(SeatsChanged{"r1", 0}, ErrRange)
 	r.wantRefusal(SeatsChanged{"r1", 5}, ErrRange)
 	r.do(SeatsChanged{"r1", 1})
-	if v := r.declare("r1"); v.Valid != 4 || len(v.Elected) != 1 || r.m.Title("flag").Rule.Quota != 1 {
+	if v := r.declare("r1"); v.Valid != 4 || len(v.Elected) != 1 || r.m.Election("flag").Rule.Quota != 1 {
 		t.Errorf("the verdict is %+v", v)
 	}
 }
@@ -640,7 +640,7 @@ func TestNextRound_FollowsWithdrawalAndChoice(t *testing.T) {
 	r := newHarnessAt(t, "tied")
 	want := func(ids ...ID) {
 		t.Helper()
-		if next, err := r.m.NextRound(r.m.Title("flag")); err != nil || !slices.Equal(idsOf(next.Candidates), ids) {
+		if next, err := r.m.NextRound(r.m.Election("flag")); err != nil || !slices.Equal(idsOf(next.Candidates), ids) {
 			t.Errorf("the next round has %v, want %v: %v", next.Candidates, ids, err)
 		}
 	}
@@ -668,7 +668,7 @@ func TestSeatsChanged_RefusesToRevalueCumulativePaper(t *testing.T) {
 		r := newHarness(t)
 		beginShareholdersMeeting(r)
 		r.nominateFour("board")
-		r.do(RoundOpened{ID: "r1", Title: "board"}, PapersIssued{"r1", 4, 950})
+		r.do(RoundOpened{ID: "r1", Election: "board"}, PapersIssued{"r1", 4, 950})
 		r.do(PaperSealed{Round: "r1", Marks: make(tally.Marks, 4), PaperVotes: r.card("r1", 1, 600, 400, 0, 0)})
 		if err := r.m.Check(SeatsChanged{"r1", seats}, r.now); !errors.Is(err, errSeatsGiveVotes) {
 			t.Errorf("%s: %v", name, err)
@@ -683,7 +683,7 @@ func TestCandidateWithdrew_LeavesNewBallotForDeclinedSeat(t *testing.T) {
 	if got := idsOf(r.m.Contenders(office)); !slices.Equal(got, []ID{"k3"}) {
 		t.Errorf("the contenders are %v", got)
 	}
-	if r.m.WithdrewBetweenRounds(r.m.Title("flag"), "k2") {
+	if r.m.WithdrewBetweenRounds(r.m.Election("flag"), "k2") {
 		t.Error("the candidate withdrew from another list too")
 	}
 }

@@ -99,10 +99,10 @@ func TestRollCall_MatchesShowOfHands(t *testing.T) {
 		recuse := rapid.Bool().Draw(t, "recuse")
 		open := func(method Method) *harness {
 			r := newHarnessAt(t, "item")
-			flag := r.m.Title("flag").NewTitle
+			flag := r.m.Election("flag").NewElection
 			flag.Rule = newRule(method, 2)
 			flag.Rule.Recuse = recuse
-			r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
+			r.do(ElectionChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"})
 			return r
 		}
 		call, raise := open(RollCallVote), open(ShowOfHands)
@@ -156,10 +156,10 @@ func recordStrikingOut(r *harness) {
 	rule := withStrike(secretBallotRule(1, 3, true, tally.Returned))
 	rule.Quota, rule.Marks = 2, 2
 	s := defaultSetup()
-	s.Titles = []NewTitle{{ID: "office", Name: "Ban Chấp hành", Rule: rule, Office: DeputyOffice}}
+	s.Elections = []NewElection{{ID: "office", Name: "Ban Chấp hành", Rule: rule, Office: DeputyOffice}}
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
-	r.do(TitleAdded{NewTitle{ID: "more", Name: "Đại biểu", Rule: rule}},
-		TitleChanged{NewTitle{ID: "more", Name: "Đại biểu cấp trên", Rule: rule}})
+	r.do(ElectionAdded{NewElection{ID: "more", Name: "Đại biểu", Rule: rule}},
+		ElectionChanged{NewElection{ID: "more", Name: "Đại biểu cấp trên", Rule: rule}})
 	for i, u := range []ID{"u1", "u2", "u3"} {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
 	}
@@ -170,7 +170,7 @@ func recordStrikingOut(r *harness) {
 func TestCount_NamesStruckOut(t *testing.T) {
 	r := newHarness(t)
 	recordStrikingOut(r)
-	r.wantWinners(r.m.Title("office"), "k1")
+	r.wantWinners(r.m.Election("office"), "k1")
 	round := r.m.Round("e1")
 	reasons := round.Verdict.InvalidReasons
 	if len(reasons) != 2 || reasons[tally.ReasonOverLeft] != 1 || reasons[tally.ReasonAllStruck] != 1 {
@@ -182,27 +182,27 @@ func TestCount_NamesStruckOut(t *testing.T) {
 	if whole := round.Whole(Paper{Marks: tally.Marks{tally.None, tally.Disagree}}); whole.Marks[0] != tally.Agree {
 		t.Errorf("the name that is left has %v", whole.Marks[0])
 	}
-	more := r.m.Title("more").NewTitle
-	if r.m.MayShare(r.m.Title("more")) {
+	more := r.m.Election("more").NewElection
+	if r.m.MayShare(r.m.Election("more")) {
 		t.Error("an election by striking out may share a ballot paper that has boxes")
 	}
 	r.wantRefusal(RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(withStrike(MotionRule()))}, ErrBallot)
 	more.Rule.Nobody = NoneOfThese
-	r.wantRefusal(TitleChanged{more}, ErrNobodyStruck)
+	r.wantRefusal(ElectionChanged{more}, ErrNobodyStruck)
 	more.Rule.Method = ShowOfHands
-	r.do(TitleChanged{more})
+	r.do(ElectionChanged{more})
 }
 
 // TestUnopposedDeclared_ClearsStrike matters because no version of that event
 // can store how ballot papers are marked.
 func TestUnopposedDeclared_ClearsStrike(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.do(TitleAdded{
-		NewTitle{ID: "office", Name: "Chủ tịch", Rule: withStrike(newRule(SecretPapers, 1)), Office: HeadOffice},
+	r.do(ElectionAdded{
+		NewElection{ID: "office", Name: "Chủ tịch", Rule: withStrike(newRule(SecretPapers, 1)), Office: HeadOffice},
 	},
 		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"},
-		UnopposedDeclared{ID: "e1", Title: "office"})
-	if r.m.Round("e1").Rule.Strike || !r.m.Title("office").Rule.Strike {
+		UnopposedDeclared{ID: "e1", Election: "office"})
+	if r.m.Round("e1").Rule.Strike || !r.m.Election("office").Rule.Strike {
 		t.Errorf("the round is held by %+v", r.m.Round("e1").Rule)
 	}
 }
@@ -213,7 +213,7 @@ func TestAllowsNonVoters_OnlyForHandsOfKnownVotersOnMotion(t *testing.T) {
 		want  bool
 	}{
 		"a motion":           {Round{Method: ShowOfHands}, true},
-		"an election":        {Round{Method: ShowOfHands, Title: "flag"}, false},
+		"an election":        {Round{Method: ShowOfHands, Election: "flag"}, false},
 		"a secret vote":      {Round{Method: SecretTotals}, false},
 		"a weighted vote":    {Round{Method: ShowOfHands, Rule: tally.Rule{Weighted: true}}, false},
 		"unknown attendance": {Round{Method: ShowOfHands, Unknown: UnknownFigures{Present: true}}, false},
@@ -226,7 +226,7 @@ func TestAllowsNonVoters_OnlyForHandsOfKnownVotersOnMotion(t *testing.T) {
 
 func TestWins_MarksOnlyWinnerOfTieAsSettled(t *testing.T) {
 	m := newHarnessAt(t, "settled").m
-	if wins := m.Wins(m.Title("flag")); len(wins) != 2 || wins[0].Settled || !wins[1].Settled {
+	if wins := m.Wins(m.Election("flag")); len(wins) != 2 || wins[0].Settled || !wins[1].Settled {
 		t.Errorf("the wins are %+v", wins)
 	}
 }

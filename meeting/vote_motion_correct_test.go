@@ -184,8 +184,8 @@ func TestMotionCorrected_RefusesElectionAndAmendment(t *testing.T) {
 func TestMotionCorrected_KeepsSubjectOfLaterElection(t *testing.T) {
 	r := newHarnessAt(t, "closed")
 	r.moveMotion("r1", mistypedMotion)
-	r.do(MotionLeft{Round: "r1", State: PutOff}, RoundOpened{ID: "r2", Title: "flag"}, r.correctTypo("r1"))
-	if got := r.m.Round("r2").Subject; got != r.m.Title("flag").Name {
+	r.do(MotionLeft{Round: "r1", State: PutOff}, RoundOpened{ID: "r2", Election: "flag"}, r.correctTypo("r1"))
+	if got := r.m.Round("r2").Subject; got != r.m.Election("flag").Name {
 		t.Errorf("the subject is %q", got)
 	}
 }

@@ -42,7 +42,7 @@ func (r *Round) Winners() []string {
 }
 
 // Wins returns the seats of t that have been filled so far, round by round.
-func (m *Meeting) Wins(t *Title) (wins []Win) {
+func (m *Meeting) Wins(t *Election) (wins []Win) {
 	for _, r := range m.DeclaredOn(t) {
 		for _, d := range r.Declined {
 			wins = slices.DeleteFunc(wins, func(w Win) bool { return w.ID == d.By.ID })
@@ -60,7 +60,7 @@ func (m *Meeting) Wins(t *Title) (wins []Win) {
 
 // Winners returns the candidates elected so far in all rounds of t. Within a
 // round they are ordered from most votes to fewest.
-func (m *Meeting) Winners(t *Title) (winners []Candidate) {
+func (m *Meeting) Winners(t *Election) (winners []Candidate) {
 	for _, w := range m.Wins(t) {
 		winners = append(winners, w.Candidate)
 	}
@@ -93,7 +93,7 @@ func (r *Round) Unsettled() bool {
 
 // vacantSeats returns the number of seats in the election t that remain
 // unfilled after all its rounds and tie-breaks.
-func (m *Meeting) vacantSeats(t *Title) int { return max(0, t.Rule.Quota-len(m.Wins(t))) }
+func (m *Meeting) vacantSeats(t *Election) int { return max(0, t.Rule.Quota-len(m.Wins(t))) }
 
 // leavesSeatsToFill reports whether r is a declared round after which the meeting has yet to
 // fill a seat, or to decide that it stays open.
@@ -196,7 +196,7 @@ type ResultStated struct {
 	Amended  bool `json:"amended,omitempty"`  // see Round.Amended
 	Statement
 
-	Title      ID          `json:"title,omitempty"`
+	Election   ID          `json:"title,omitempty"`
 	Winners    []ID        `json:"winners,omitempty"`
 	Seats      int         `json:"seats,omitempty"`
 	Candidates []Candidate `json:"candidates,omitempty"`
@@ -217,7 +217,7 @@ func (b ResultStated) Kind() string {
 func (b ResultStated) VoteID() ID { return cmp.Or(b.Round, b.ID) }
 
 func (b ResultStated) withDerivedFields(m *Meeting) Body {
-	if t := m.Title(b.Title); t != nil && b.Candidates == nil {
+	if t := m.Election(b.Election); t != nil && b.Candidates == nil {
 		if next, err := m.planNextRound(t); err == nil {
 			b.Seats, b.Candidates = next.Seats, next.Candidates
 		}
@@ -233,7 +233,7 @@ func (b ResultStated) check(m *Meeting, at time.Time) error {
 	switch {
 	case b.Round != "":
 		err = b.checkCanEndWithoutCount(m, at)
-	case b.Title != "":
+	case b.Election != "":
 		err = b.checkElection(m, at)
 	default:
 		err = firstError(checkNotBlank(b.Question), b.Motion.check(m))
@@ -268,7 +268,7 @@ func (b ResultStated) checkCanEndWithoutCount(m *Meeting, at time.Time) error {
 }
 
 func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
-	t, err := requireByID(m.Titles, b.Title)
+	t, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
@@ -294,7 +294,7 @@ func (b ResultStated) checkCanApplyOnLoad(m *Meeting) error {
 	}
 
 	switch {
-	case b.Title != "":
+	case b.Election != "":
 		return firstError(refuseIf(b.Round != "", ErrBallot), b.checkWinnerStatement(b.Candidates),
 			b.toRoundOpened().checkCanApplyOnLoad(m))
 	case b.Round != "" && len(b.Winners) > 0:
@@ -332,7 +332,7 @@ func (b ResultStated) toRoundOpened() RoundOpened {
 	rule := MotionRule()
 	rule.Quota = b.Seats
 	return RoundOpened{
-		ID: b.ID, Title: b.Title, Question: b.Question, Motion: b.Motion, Rule: &rule, Candidates: b.Candidates,
+		ID: b.ID, Election: b.Election, Question: b.Question, Motion: b.Motion, Rule: &rule, Candidates: b.Candidates,
 	}
 }
 
@@ -365,7 +365,7 @@ func (r *Round) verdictWithoutVoteCounts() tally.Verdict {
 // seconded, without saying by whom. Either Round is set, or Title and Nominee.
 type SecondingNoted struct {
 	Round    ID   `json:"round,omitempty"`
-	Title    ID   `json:"title,omitempty"`
+	Election ID   `json:"title,omitempty"`
 	Nominee  ID   `json:"nominee,omitempty"`
 	Seconded bool `json:"seconded"`
 }
@@ -378,10 +378,10 @@ func (SecondingNoted) Kind() string { return "seconding-noted/1" }
 // pointerToSecondedFlag returns a pointer to the Seconded flag of the motion or
 // nominee that b names, or nil if there is no such motion or nominee.
 func (b SecondingNoted) pointerToSecondedFlag(m *Meeting) *bool {
-	if r := m.Round(b.Round); r != nil && r.IsMotion() && b.Title+b.Nominee == "" {
+	if r := m.Round(b.Round); r != nil && r.IsMotion() && b.Election+b.Nominee == "" {
 		return &r.Seconded
 	}
-	if t := m.Title(b.Title); t != nil && t.From == "" && b.Round == "" {
+	if t := m.Election(b.Election); t != nil && t.From == "" && b.Round == "" {
 		if n := findByID(t.Nominees, b.Nominee); n != nil {
 			return &n.Seconded
 		}
@@ -403,7 +403,7 @@ func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.pointerToSecondedFlag(m)
 // of the election t. It is used when the secretary enters only the winners,
 // without vote counts. It treats nominations as closed. The result has no
 // candidates if no further round can be held.
-func (m *Meeting) NextRoundCandidatesAndSeats(t *Title) Next {
+func (m *Meeting) NextRoundCandidatesAndSeats(t *Election) Next {
 	closed := *t
 	closed.Closed = true
 	next, _ := m.planNextRound(&closed) // NextRound reports the error
@@ -432,7 +432,7 @@ func (b ResultStated) checkWinnerStatement(candidates []Candidate) error {
 // checkEndsElection returns an error unless b can end the open election r by
 // naming its winners.
 func (b ResultStated) checkEndsElection(r *Round) error {
-	seats, opensRound := r.Rule.Quota, b.ID+b.Title != "" || b.Seats+len(b.Candidates) != 0
+	seats, opensRound := r.Rule.Quota, b.ID+b.Election != "" || b.Seats+len(b.Candidates) != 0
 	return firstError(
 		refuseIf(r.IsMotion() || r.Sheet != "", ErrWrongMethod),
 		refuseIf(r.RatesEveryCandidate(), ErrRatesOnly),
@@ -478,8 +478,8 @@ func (b AmendmentNoted) apply(m *Meeting, _ Event) { m.Round(b.Round).Amended = 
 // Title. The rule and candidates are derived from the meeting and stored in the
 // event.
 type UnopposedDeclared struct {
-	ID    ID `json:"id"` // the ID of the Round that records the result
-	Title ID `json:"title"`
+	ID       ID `json:"id"` // the ID of the Round that records the result
+	Election ID `json:"title"`
 
 	Rule       *Rule       `json:"rule,omitempty"`
 	Candidates []Candidate `json:"candidates,omitempty"`
@@ -496,7 +496,7 @@ func (b UnopposedDeclared) Kind() string {
 // toRoundOpened returns the event payload that opens a vote for this unopposed
 // election. The result is stored as a vote, although nobody votes.
 func (b UnopposedDeclared) toRoundOpened() RoundOpened {
-	return RoundOpened{ID: b.ID, Title: b.Title, Rule: b.Rule, Candidates: b.Candidates}
+	return RoundOpened{ID: b.ID, Election: b.Election, Rule: b.Rule, Candidates: b.Candidates}
 }
 
 func (b UnopposedDeclared) withDerivedFields(m *Meeting) Body {
@@ -511,12 +511,12 @@ func (b UnopposedDeclared) withDerivedFields(m *Meeting) Body {
 }
 
 func (b UnopposedDeclared) check(m *Meeting, at time.Time) error {
-	t, err := requireByID(m.Titles, b.Title)
+	t, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
 	next, err := m.NextRound(t)
-	given, _ := UnopposedDeclared{ID: b.ID, Title: b.Title}.withDerivedFields(m).(UnopposedDeclared)
+	given, _ := UnopposedDeclared{ID: b.ID, Election: b.Election}.withDerivedFields(m).(UnopposedDeclared)
 	if given.Rule != nil {
 		given.Rule.Base = t.baseAsHeld(*given.Rule, b.Rule)
 	}
@@ -551,7 +551,7 @@ func (b UnopposedDeclared) apply(m *Meeting, e Event) {
 }
 
 // IsUnopposed reports whether the election t was decided without a vote, or is ready to be.
-func (m *Meeting) IsUnopposed(t *Title) bool {
+func (m *Meeting) IsUnopposed(t *Election) bool {
 	if last := m.LastRound(t); last != nil && !last.Renominates() {
 		return t.Office != Award && last.State == Declared && last.Method == Consensus && last.Stated == nil
 	}

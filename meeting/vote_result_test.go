@@ -33,21 +33,21 @@ func TestRoundSettled_EachWay(t *testing.T) {
 			if got := r.m.Round("r1").Settlement; !reflect.DeepEqual(*got, want) {
 				t.Errorf("%+v, want %+v", *got, want)
 			}
-			if got := r.m.Winners(r.m.Title("flag")); !slices.Equal(got, winners) {
+			if got := r.m.Winners(r.m.Election("flag")); !slices.Equal(got, winners) {
 				t.Errorf("winners %v, want %v", got, winners)
 			}
-			if got := r.m.Candidates(r.m.Title("state")); !slices.Equal(got, winners) {
+			if got := r.m.Candidates(r.m.Election("state")); !slices.Equal(got, winners) {
 				t.Errorf("the other title draws %v", got)
 			}
 			// One decision covers all rounds and the settlement.
 			if d := r.m.Decision("r1"); !d.Whole || d.Number != 2 || d.Item != "i2" || r.m.Decision("d9") != nil {
 				t.Errorf("%+v", d)
 			}
-			r.wantRefusal(RoundOpened{ID: "r2", Title: "flag"}, ErrNoSeats)
+			r.wantRefusal(RoundOpened{ID: "r2", Election: "flag"}, ErrNoSeats)
 			r.wantRefusal(RoundSettled{ID: "d8", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrSettled)
 			r.wantRefusal(DecisionStruck{"r1", "Nhầm"}, ErrDeclaredFinal)
 			r.wantRefusal(DecisionChanged{"r1", "Khác"}, ErrDeclaredFinal)
-			r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
+			r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Election: "state"})
 			r.wantRefusal(RoundVoided{"r1", "Nhầm"}, ErrStillNeeded)
 		})
 	}
@@ -58,13 +58,13 @@ func TestRoundSettled_EachWay(t *testing.T) {
 func TestRoundSettled_UndoRestoresTie(t *testing.T) {
 	r := newHarnessAt(t, "settled")
 	r.undo()
-	winners, drawn := r.m.Winners(r.m.Title("flag")), r.m.Title("state").Nominees
+	winners, drawn := r.m.Winners(r.m.Election("flag")), r.m.Election("state").Nominees
 	if r.m.Round("r1").Settlement != nil || len(winners) != 1 || len(drawn) != 1 {
 		t.Error("the seat is still taken")
 	}
 	r.wantRefusal(Undone{r.lastSeq(r.m.history.done)}, ErrDeclaredFinal)
 	r.wantRefusal(NominationsClosed{"state"}, ErrSourcePending)
-	r.do(RoundOpened{ID: "r2", Title: "flag"})
+	r.do(RoundOpened{ID: "r2", Election: "flag"})
 	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundOpen)
 }
 
@@ -77,7 +77,7 @@ func TestRoundVoided_CancelsSettlement(t *testing.T) {
 	if d := r.m.Decision("r1"); d.Struck != "In nhầm phiếu" {
 		t.Errorf("%+v", d)
 	}
-	flag, state := r.m.Title("flag"), r.m.Title("state")
+	flag, state := r.m.Election("flag"), r.m.Election("state")
 	if len(r.m.Winners(flag)) != 0 || len(state.Nominees) != 0 || state.Closed {
 		t.Error("the winners remain after the vote was voided")
 	}
@@ -88,7 +88,7 @@ func TestRoundVoided_CancelsSettlement(t *testing.T) {
 	}
 	r.undo()
 	restored := r.m.Round("r1").Settlement != nil && r.m.Decision("r1").Struck == ""
-	if !restored || len(state.Nominees) != 0 || len(r.m.Title("state").Nominees) != 2 {
+	if !restored || len(state.Nominees) != 0 || len(r.m.Election("state").Nominees) != 2 {
 		t.Error("the voiding was not completely undone")
 	}
 	r.checkConsistent()
@@ -101,12 +101,12 @@ func TestNextRound_ChainsRounds(t *testing.T) {
 	r := newHarnessAt(t, "short") // n1 has 4, the others too few
 	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n3"}, Reason: "?", Witnesses: "?"},
 		ErrNoTie)
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(RoundOpened{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", "1.. 1.. .1. .1.")
 	r.declare("r2")
 	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundClosed)
 	for _, id := range []ID{"r3", "r4"} {
-		r.do(RoundOpened{ID: id, Title: "flag"}, PapersIssued{Round: id, Issued: 4})
+		r.do(RoundOpened{ID: id, Election: "flag"}, PapersIssued{Round: id, Issued: 4})
 		got := r.m.Round(id)
 		if len(got.Candidates) != 2 || got.Rule.Quota != 1 || got.Rule.Marks != 1 || got.Number != len(r.m.Rounds) {
 			t.Fatalf("%+v", got)
@@ -118,7 +118,7 @@ func TestNextRound_ChainsRounds(t *testing.T) {
 	r.do(RoundSettled{
 		ID: "d9", Round: "r3", Way: Lot, Chosen: []ID{"n3"}, Reason: "Hai lần bằng phiếu", Witnesses: "Hội nghị",
 	})
-	if got := r.m.Winners(r.m.Title("flag")); len(got) != 2 || got[1].ID != "n3" {
+	if got := r.m.Winners(r.m.Election("flag")); len(got) != 2 || got[1].ID != "n3" {
 		t.Errorf("winners %v", got)
 	}
 	numbers := []int{}
@@ -138,8 +138,8 @@ func TestNextRound_ChainsRounds(t *testing.T) {
 func TestRoundSettled_LeaveOpen(t *testing.T) {
 	r := newHarnessAt(t, "short")
 	r.do(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Không ai đủ phiếu"})
-	r.wantRefusal(RoundOpened{ID: "r2", Title: "flag"}, ErrNoSeats)
-	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
+	r.wantRefusal(RoundOpened{ID: "r2", Election: "flag"}, ErrNoSeats)
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Election: "state"})
 
 	r = newHarnessAt(t, "issued")
 	r.enterPapers("r1", ".... .... .... ....")
@@ -153,16 +153,16 @@ func TestRoundSettled_LeaveOpen(t *testing.T) {
 // run-off, but that seats may always be left open.
 func TestOffers_OnlyWaysInRule(t *testing.T) {
 	r := newHarnessAt(t, "item")
-	flag := r.m.Title("flag").NewTitle
+	flag := r.m.Election("flag").NewElection
 	flag.Rule.Ties = []Way{}
-	r.wantRefusal(TitleChanged{flag}, ErrNoChange) // an empty list allows every way, like nil
+	r.wantRefusal(ElectionChanged{flag}, ErrNoChange) // an empty list allows every way, like nil
 	flag.Rule.Ties = []Way{Lot, "duel"}
-	r.wantRefusal(TitleChanged{flag}, ErrUnknown)
+	r.wantRefusal(ElectionChanged{flag}, ErrUnknown)
 	flag.Rule.Ties = []Way{Lot}
-	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"},
+	r.do(ElectionChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"},
 		PapersIssued{Round: "r1", Issued: 4})
 	flag.Rule.Ties = nil
-	r.wantRefusal(TitleChanged{flag}, ErrListFrozen)
+	r.wantRefusal(ElectionChanged{flag}, ErrListFrozen)
 	r.enterPapers("r1", "11.. 11.. 1.1. 1.1.")
 	r.declare("r1")
 	for _, w := range Ways() {
@@ -170,7 +170,7 @@ func TestOffers_OnlyWaysInRule(t *testing.T) {
 			t.Errorf("%s: %t", w, got)
 		}
 	}
-	r.wantRefusal(RoundOpened{ID: "r2", Title: "flag"}, ErrWay)
+	r.wantRefusal(RoundOpened{ID: "r2", Election: "flag"}, ErrWay)
 	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}, Reason: "Kết luận"}, ErrWay)
 	r.do(RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n2"}, Reason: "Bằng phiếu", Witnesses: "Hội nghị"})
 }
@@ -179,15 +179,15 @@ func TestOffers_OnlyWaysInRule(t *testing.T) {
 // only ties.
 func TestNextRound_UnfilledSeatsNeedNoRunOffRule(t *testing.T) {
 	r := newHarnessAt(t, "item")
-	flag := r.m.Title("flag").NewTitle
+	flag := r.m.Election("flag").NewElection
 	flag.Rule.Ties = []Way{Lot}
-	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"},
+	r.do(ElectionChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"},
 		PapersIssued{Round: "r1", Issued: 4})
 	r.enterPapers("r1", "1... 1... 1... 1...")
 	if v := r.declare("r1"); v.Status != tally.Short {
 		t.Fatalf("%+v", v)
 	}
-	r.do(RoundOpened{ID: "r2", Title: "flag"})
+	r.do(RoundOpened{ID: "r2", Election: "flag"})
 }
 
 func TestWaysFor_OmitsIrrelevantWays(t *testing.T) {
@@ -228,12 +228,12 @@ func (r *harness) electNomineeForTwoOffices() {
 		return
 	}
 	r.addUnopposedElection()
-	deputy := NewTitle{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(SecretPapers, 1), Office: DeputyOffice}
-	r.do(TitleAdded{deputy})
+	deputy := NewElection{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(SecretPapers, 1), Office: DeputyOffice}
+	r.do(ElectionAdded{deputy})
 	r.do(Nominated{"deputy", NewNominee{ID: "n8", Unit: "u5"}}, Nominated{"deputy", NewNominee{ID: "n7", Unit: "u1"}},
 		Nominated{"deputy", NewNominee{ID: "n6", Unit: "u2"}}, NominationsClosed{"deputy"})
 	r.do(ResultStated{
-		ID: "r8", Title: "head", Winners: []ID{"n9"}, Statement: Statement{Word: WordAgreed, Assent: Unanimous},
+		ID: "r8", Election: "head", Winners: []ID{"n9"}, Statement: Statement{Word: WordAgreed, Assent: Unanimous},
 	})
 }
 
@@ -247,19 +247,19 @@ func recordStatedResults(r *harness) {
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())},
 		SecondingNoted{Round: "r2", Seconded: true}, ResultStated{Round: "r2", Statement: Statement{Word: WordLost}})
 	r.electNomineeForTwoOffices()
-	r.do(r.m.EventToWithdrawWinnersOf(r.m.Title("head")),
-		SecondingNoted{Title: "deputy", Nominee: "n6", Seconded: true})
-	r.do(ResultStated{ID: "r3", Title: "deputy", Winners: []ID{"n6"}}, Closed{})
+	r.do(r.m.EventToWithdrawWinnersOf(r.m.Election("head")),
+		SecondingNoted{Election: "deputy", Nominee: "n6", Seconded: true})
+	r.do(ResultStated{ID: "r3", Election: "deputy", Winners: []ID{"n6"}}, Closed{})
 }
 
 func (d generator) statedResult() Body {
 	b := ResultStated{Statement: Statement{Word: OutcomesWithoutVoteCounts()[d.upTo(6)]}}
-	switch t := d.r.m.Title(d.title()); {
+	switch t := d.r.m.Election(d.election()); {
 	case d.upTo(3) == 0:
 		b.Round = d.likelyOpenRound()
 	case t != nil && t.Closed && len(d.r.m.NextRoundCandidatesAndSeats(t).Candidates) > 0:
 		b = ResultStated{
-			ID: d.r.newID(), Title: t.ID, Winners: []ID{d.r.m.NextRoundCandidatesAndSeats(t).Candidates[0].ID},
+			ID: d.r.newID(), Election: t.ID, Winners: []ID{d.r.m.NextRoundCandidatesAndSeats(t).Candidates[0].ID},
 		}
 	default:
 		b.ID, b.Question = d.r.newID(), d.text()
@@ -268,26 +268,26 @@ func (d generator) statedResult() Body {
 }
 
 func (d generator) droppedWinners() Body {
-	return d.r.m.eventToWithdrawOfficeHolders(func(*Title, []*Title) bool { return true })
+	return d.r.m.eventToWithdrawOfficeHolders(func(*Election, []*Election) bool { return true })
 }
 
 func TestResultStated_RefusesImpossibleResults(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.electNomineeForTwoOffices()
-	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6", "n7"}}, ErrTooManyWinners)
-	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n9"}}, ErrUnknown)
-	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy"}, ErrEmpty)
+	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n6", "n7"}}, ErrTooManyWinners)
+	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n9"}}, ErrUnknown)
+	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy"}, ErrEmpty)
 	r.wantRefusal(ResultStated{ID: "r1", Question: "Mua", Statement: Statement{Word: WordLost, Assent: NobodyAgainst}},
 		ErrLostWithAssent)
 	r.wantRefusal(WinnersDropped{[]ListedNominee{{"deputy", "n7"}}}, ErrUnknown)
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())}, TotalsEntered{"r2", handTotals(4, 0)})
 	r.wantRefusal(ResultStated{Round: "r2", Statement: Statement{Word: WordLost}}, ErrVotedOn)
 
-	r.do(r.m.EventToWithdrawOfficeHoldersFrom(r.m.Title("deputy")))
-	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n8"}}, ErrUnknown)
-	r.do(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}})
-	if winners := r.m.Winners(r.m.Title("deputy")); !slices.Equal(Names(winners), []string{r.m.Unit("u2").Name}) {
+	r.do(r.m.EventToWithdrawOfficeHoldersFrom(r.m.Election("deputy")))
+	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n8"}}, ErrUnknown)
+	r.do(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n6"}})
+	if winners := r.m.Winners(r.m.Election("deputy")); !slices.Equal(Names(winners), []string{r.m.Unit("u2").Name}) {
 		t.Errorf("the winners are %v", winners)
 	}
 }
@@ -297,14 +297,14 @@ func TestRoundVoided_RestoresDroppedWinner(t *testing.T) {
 		r := newHarness(t)
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 		r.electNomineeForTwoOffices()
-		r.do(r.m.EventToWithdrawWinnersOf(r.m.Title("head")))
-		elect := ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}}
+		r.do(r.m.EventToWithdrawWinnersOf(r.m.Election("head")))
+		elect := ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n6"}}
 		if votedOn {
 			r.do(elect, RoundVoided{Round: "r8", Reason: "Nhầm"})
 		} else {
 			r.do(RoundVoided{Round: "r8", Reason: "Nhầm"}, elect)
 		}
-		if restored := indexByID(r.m.Candidates(r.m.Title("deputy")), "n8") >= 0; restored == votedOn {
+		if restored := indexByID(r.m.Candidates(r.m.Election("deputy")), "n8") >= 0; restored == votedOn {
 			t.Errorf("voted on: %t, restored: %t", votedOn, restored)
 		}
 		minutes := DumpPapers(r.m)["minutes"]
@@ -351,7 +351,7 @@ type contest struct {
 }
 
 // hold records the contest and declares its result. It needs more than the share of those present.
-func (c contest) hold(r *harness) *Title {
+func (c contest) hold(r *harness) *Election {
 	var choices []int // of each voter; -1 abstains
 	for i, n := range c.votes {
 		choices = append(choices, slices.Repeat([]int{i}, n)...)
@@ -359,10 +359,10 @@ func (c contest) hold(r *harness) *Title {
 	choices = append(choices, slices.Repeat([]int{-1}, c.blank)...)
 
 	s, everyone := defaultSetup(), UnitsMarked{Status: Present}
-	s.Units, s.Titles = nil, []NewTitle{{ID: "flag", Name: "Cờ Mẫu", Rule: newRule(c.method, 1)}}
-	s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = c.share, true
+	s.Units, s.Elections = nil, []NewElection{{ID: "flag", Name: "Cờ Mẫu", Rule: newRule(c.method, 1)}}
+	s.Elections[0].Rule.Threshold, s.Elections[0].Rule.Strict = c.share, true
 	if c.invalid {
-		s.Titles[0].Rule.Blank = tally.BlankInvalid
+		s.Elections[0].Rule.Blank = tally.BlankInvalid
 	}
 	for i := range choices {
 		s.Units = append(s.Units, NewUnit{ID: ID(fmt.Sprint("u", i)), Name: fmt.Sprint("Trường số ", i)})
@@ -372,11 +372,11 @@ func (c contest) hold(r *harness) *Title {
 	for i := range c.votes {
 		r.do(Nominated{"flag", NewNominee{ID: ID(fmt.Sprint("n", i)), Unit: s.Units[i].ID}})
 	}
-	r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
+	r.do(NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"})
 
 	c.count(r, choices)
 	r.declare("r1")
-	return r.m.Title("flag")
+	return r.m.Election("flag")
 }
 
 // count enters the choice of each voter.

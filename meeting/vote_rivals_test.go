@@ -14,11 +14,11 @@ func (r *harness) openHandsOnRivals(seats int) *harness {
 	rule := Rule{Method: ShowOfHands, Rule: tally.Default(tally.Cast)}
 	rule.Quota = seats
 	r.beginWithFourPresent()
-	r.do(TitleAdded{NewTitle{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}})
+	r.do(ElectionAdded{NewElection{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}})
 	for i, u := range []ID{"u1", "u2", "u3"} {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
 	}
-	r.do(NominationsClosed{"office"}, RoundOpened{ID: "e1", Title: "office"})
+	r.do(NominationsClosed{"office"}, RoundOpened{ID: "e1", Election: "office"})
 	return r
 }
 
@@ -47,10 +47,10 @@ func init() {
 	}
 	goldenRecords["every-rival-called"] = func(r *harness) {
 		r.openHandsOnRivals(1).undo()
-		office := r.m.Title("office").NewTitle
+		office := r.m.Election("office").NewElection
 		office.Rule.Method, office.Rule.Marks = RollCallVote, 1
-		r.do(TitleChanged{office}, NomineesOrdered{"office", []ID{"k3", "k1", "k2"}},
-			RoundOpened{ID: "e2", Title: "office"})
+		r.do(ElectionChanged{office}, NomineesOrdered{"office", []ID{"k3", "k1", "k2"}},
+			RoundOpened{ID: "e2", Election: "office"})
 
 		for i, choice := range []int{0, 0, 1, 2} {
 			marks := make(tally.Marks, 3)
@@ -92,19 +92,19 @@ func TestRivalHands_NeedNumberVotingOnlyIfItMatters(t *testing.T) {
 
 // nominateUnderValidPapers closes a list of three for a roll call. Its rule needs the given share of the
 // valid ballot papers, and makes blank ones invalid.
-func (r *harness) nominateUnderValidPapers(seats int, share tally.Fraction) NewTitle {
+func (r *harness) nominateUnderValidPapers(seats int, share tally.Fraction) NewElection {
 	r.openHandsOnRivals(seats).undo()
-	office := r.m.Title("office").NewTitle
+	office := r.m.Election("office").NewElection
 	office.Rule.Method, office.Rule.Threshold = RollCallVote, share
 	office.Rule.Base, office.Rule.Blank = tally.Valid, tally.BlankInvalid
-	r.do(TitleChanged{office})
+	r.do(ElectionChanged{office})
 	return office
 }
 
 func TestUnopposedDeclared_AcceptsBaseOfEarlierRelease(t *testing.T) {
 	r := newHarness(t)
 	r.nominateUnderValidPapers(3, tally.Fraction{Num: 1, Den: 2})
-	b := UnopposedDeclared{ID: "e2", Title: "office"}.withDerivedFields(r.m).(UnopposedDeclared)
+	b := UnopposedDeclared{ID: "e2", Election: "office"}.withDerivedFields(r.m).(UnopposedDeclared)
 	b.Rule.Base = tally.Valid
 	r.do(b)
 	if doubts := r.m.Doubts(); len(doubts) > 0 {
@@ -115,9 +115,9 @@ func TestUnopposedDeclared_AcceptsBaseOfEarlierRelease(t *testing.T) {
 func TestDeriveBallotAgain_KeepsBaseOfEarlierRelease(t *testing.T) {
 	r := newHarness(t)
 	office := r.nominateUnderValidPapers(1, tally.Fraction{Num: 1, Den: 2})
-	held := &Round{Rule: office.Rule.Rule, Candidates: r.m.Candidates(r.m.Title("office"))}
+	held := &Round{Rule: office.Rule.Rule, Candidates: r.m.Candidates(r.m.Election("office"))}
 	for _, stored := range []*Rule{nil, &office.Rule} {
-		b := r.m.deriveBallotAgain(RoundOpened{ID: "e2", Title: "office", Rule: stored}, held)
+		b := r.m.deriveBallotAgain(RoundOpened{ID: "e2", Election: "office", Rule: stored}, held)
 		if b.Rule.Base != tally.Valid || b.MostChoices != 0 {
 			t.Errorf("the base is %s, with %d choices", b.Rule.Base, b.MostChoices)
 		}
@@ -127,14 +127,14 @@ func TestDeriveBallotAgain_KeepsBaseOfEarlierRelease(t *testing.T) {
 func TestRevise_MajorityInPlaceOfMostVotesLeavesOutAbstainers(t *testing.T) {
 	r := newHarness(t)
 	office := r.nominateUnderValidPapers(1, tally.Fraction{Den: 1})
-	r.do(RoundOpened{ID: "e2", Title: "office"})
+	r.do(RoundOpened{ID: "e2", Election: "office"})
 	for i, marks := range []string{"1..", "1..", ".1.", "..."} {
 		r.do(VoteCast{"e2", ID(fmt.Sprint("u", i+1)), parseMarks(t, marks)})
 	}
 	r.declare("e2")
 
 	office.Rule.Threshold = tally.Fraction{Num: 1, Den: 2}
-	r.revise(replacing(TitleChanged{office}))
+	r.revise(replacing(ElectionChanged{office}))
 	if v := r.m.Round("e2").Verdict; len(v.Elected) != 1 || v.Names[0].Base != 3 {
 		t.Errorf("the verdict is %+v", v)
 	}

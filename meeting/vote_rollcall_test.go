@@ -12,9 +12,9 @@ import (
 func newOpenAwardVote(t testingT, rule Rule) *harness {
 	t.Helper()
 	r := newHarnessAt(t, "item")
-	r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule}})
+	r.do(ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: rule}})
 	r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}})
-	r.do(NominationsClosed{"t9"}, RoundOpened{ID: "r9", Title: "t9"})
+	r.do(NominationsClosed{"t9"}, RoundOpened{ID: "r9", Election: "t9"})
 	return r
 }
 
@@ -85,17 +85,18 @@ func TestRecusal_ReducesBase(t *testing.T) {
 func TestRecusal_OnlyInOpenVotes(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	for _, method := range []Method{SecretPapers, SecretTotals, Consensus} {
-		r.wantRefusal(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: recusalRule(method, tally.Members)}},
+		r.wantRefusal(ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: recusalRule(method, tally.Members)}},
 			tally.ErrSecretRecusal)
 	}
-	r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: recusalRule(ShowOfHands, tally.Voters)}})
+	r.do(ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: recusalRule(ShowOfHands, tally.Voters)}})
 	r.do(Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"})
-	r.wantRefusal(RoundOpened{ID: "r9", Title: "t9", Written: 1}, ErrWrongMethod)
+	r.wantRefusal(RoundOpened{ID: "r9", Election: "t9", Written: 1}, ErrWrongMethod)
 
 	free := newRule(SecretTotals, 1)
-	r.do(TitleAdded{NewTitle{ID: "t8", Name: "Cờ", Rule: free}}, Nominated{"t8", NewNominee{ID: "n8", Unit: "u1"}},
+	r.do(ElectionAdded{NewElection{ID: "t8", Name: "Cờ", Rule: free}},
+		Nominated{"t8", NewNominee{ID: "n8", Unit: "u1"}},
 		NominationsClosed{"t8"})
-	r.do(RoundOpened{ID: "r8", Title: "t8"}, PapersIssued{Round: "r8", Issued: 4})
+	r.do(RoundOpened{ID: "r8", Election: "t8"}, PapersIssued{Round: "r8", Issued: 4})
 	r.wantRefusal(TotalsEntered{
 		"r8", tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 3, Recused: 1}}},
 	},
@@ -143,24 +144,24 @@ func TestConsensus_HasNoCounts(t *testing.T) {
 	if !noneElected || !slices.Equal(v.Names, names(false)) || v.Returned != 0 || v.Issued != nil {
 		t.Errorf("%+v", v)
 	}
-	r.do(RoundOpened{ID: "r8", Title: "t9"}, ConsensusAsked{"r8", true})
+	r.do(RoundOpened{ID: "r8", Election: "t9"}, ConsensusAsked{"r8", true})
 	v = r.declare("r8")
 	allElected := v.Status == tally.Decided && v.Open == 0 && len(v.Elected) == 2
 	if !allElected || !slices.Equal(v.Names, names(true)) || v.Valid != 0 || !v.Balanced {
 		t.Errorf("%+v", v)
 	}
-	r.wantRefusal(RoundOpened{ID: "r7", Title: "t9"}, ErrNoSeats)
+	r.wantRefusal(RoundOpened{ID: "r7", Election: "t9"}, ErrNoSeats)
 	r.checkConsistent()
 }
 
 func TestConsensus_RejectsMoreCandidatesThanSeats(t *testing.T) {
 	r := newHarnessAt(t, "item")
-	r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(Consensus, 1)}})
+	r.do(ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(Consensus, 1)}})
 	r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}},
 		NominationsClosed{"t9"})
-	r.wantRefusal(RoundOpened{ID: "r9", Title: "t9"}, ErrConsensusMany)
-	r.do(NominationsReopened{Title: "t9"}, NomineeRuled{"t9", "n9", Withdrawn, ""}, NominationsClosed{"t9"},
-		RoundOpened{ID: "r9", Title: "t9"})
+	r.wantRefusal(RoundOpened{ID: "r9", Election: "t9"}, ErrConsensusMany)
+	r.do(NominationsReopened{Election: "t9"}, NomineeRuled{"t9", "n9", Withdrawn, ""}, NominationsClosed{"t9"},
+		RoundOpened{ID: "r9", Election: "t9"})
 }
 
 func TestConsensus_OnMotion(t *testing.T) {

@@ -42,7 +42,7 @@ func (MajorityChosen) Kind() string { return "majority-chosen/1" }
 // payload also has the form that it takes in r.
 func (m *Meeting) ChooseMajority(r *Round, rule Rule) MajorityChosen {
 	b := MajorityChosen{Round: r.ID, Majority: majorityOf(rule.Rule), Source: rule.Source}
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	if t == nil {
 		return b
 	}
@@ -91,7 +91,9 @@ func (b MajorityChosen) checkCanApplyOnLoad(m *Meeting) error {
 	}
 
 	if b.Election != nil {
-		err = errorOf(Rule{Method: SecretPapers, Rule: b.Election.on(m.Title(r.Title).Rule.Rule)}.unsupportedField())
+		err = errorOf(Rule{
+			Method: SecretPapers, Rule: b.Election.on(m.Election(r.Election).Rule.Rule),
+		}.unsupportedField())
 	}
 	return firstError(err, errorOf(Rule{Method: SecretPapers, Rule: b.on(r.Rule)}.unsupportedField()))
 }
@@ -99,7 +101,7 @@ func (b MajorityChosen) checkCanApplyOnLoad(m *Meeting) error {
 func (b MajorityChosen) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	b.applyTo(r)
-	if t := m.Title(r.Title); t != nil {
+	if t := m.Election(r.Election); t != nil {
 		t.Rule.Rule, t.Rule.Source = b.Election.on(t.Rule.Rule), b.Source
 	}
 }

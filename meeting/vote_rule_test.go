@@ -82,7 +82,7 @@ func TestMajorities_CountOnlyVotesFor(t *testing.T) {
 	} {
 		var by []string
 		for _, p := range Majorities() {
-			r := p.On(NewTitle{Rule: Rule{Rule: tally.Rule{Quota: 1, Marks: 1}}}).Rule
+			r := p.On(NewElection{Rule: Rule{Rule: tally.Rule{Quota: 1, Marks: 1}}}).Rule
 			count, err := tally.New("Chair", r.Rule, tally.Heads{Members: new(9), Present: new(6)},
 				[]string{"Ann", "Ben", "Cara"})
 			if err != nil {
@@ -121,12 +121,12 @@ func TestMajorities_CountOnlyVotesFor(t *testing.T) {
 func TestContested_KeepsBaseWithoutSeatLimitOrPapers(t *testing.T) {
 	own := Profile{Name: "Ours", Rule: secretBallotRule(1, 2, true, tally.Cast)}
 	for seats, want := range map[int]tally.Base{0: tally.Cast, 1: tally.Valid, 3: tally.Valid} {
-		if got := own.On(NewTitle{Rule: Rule{Rule: tally.Rule{Quota: seats}}}).Rule.Base; got != want {
+		if got := own.On(NewElection{Rule: Rule{Rule: tally.Rule{Quota: seats}}}).Rule.Base; got != want {
 			t.Errorf("%d seats: a share of %s", seats, got)
 		}
 	}
 	own.Rule.Method = ShowOfHands
-	if got := own.On(NewTitle{Rule: Rule{Rule: tally.Rule{Quota: 1}}}).Rule.Base; got != tally.Cast {
+	if got := own.On(NewElection{Rule: Rule{Rule: tally.Rule{Quota: 1}}}).Rule.Base; got != tally.Cast {
 		t.Errorf("by hands, where each name is asked about: a share of %s", got)
 	}
 }
@@ -149,31 +149,31 @@ func TestTitleAdded_RejectsInvalidRule(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	for _, c := range []struct {
 		what   string
-		change func(n *NewTitle)
+		change func(n *NewElection)
 		want   error
 	}{
-		{"hands that are sealed", func(n *NewTitle) { n.Rule.Method, n.Rule.Sealed = ShowOfHands, true }, ErrWrongMethod},
-		{"a roll call that is sealed", func(n *NewTitle) { n.Rule.Method, n.Rule.Sealed = RollCallVote, true }, ErrWrongMethod},
-		{"a roll call of papers issued", func(n *NewTitle) {
+		{"hands that are sealed", func(n *NewElection) { n.Rule.Method, n.Rule.Sealed = ShowOfHands, true }, ErrWrongMethod},
+		{"a roll call that is sealed", func(n *NewElection) { n.Rule.Method, n.Rule.Sealed = RollCallVote, true }, ErrWrongMethod},
+		{"a roll call of papers issued", func(n *NewElection) {
 			n.Rule.Method, n.Rule.Base = RollCallVote, tally.Issued
 		}, ErrWrongMethod},
-		{"an office there is not", func(n *NewTitle) { n.Office = "treasurer" }, ErrUnknown},
-		{"two heads", func(n *NewTitle) { n.Office, n.Rule.Quota = HeadOffice, 2 }, ErrRange},
-		{"any number of heads", func(n *NewTitle) { n.Office, n.Rule.Quota = HeadOffice, 0 }, ErrRange},
-		{"a ceiling of no share", func(n *NewTitle) { n.Ceiling.Source = "Nghị định" }, ErrRange},
-		{"a ceiling above all", func(n *NewTitle) { n.Ceiling.Share = tally.Fraction{Num: 6, Den: 5} }, ErrRange},
-		{"a ceiling below nothing", func(n *NewTitle) { n.Ceiling.Share = tally.Fraction{Num: -1, Den: 5} }, ErrRange},
+		{"an office there is not", func(n *NewElection) { n.Office = "treasurer" }, ErrUnknown},
+		{"two heads", func(n *NewElection) { n.Office, n.Rule.Quota = HeadOffice, 2 }, ErrRange},
+		{"any number of heads", func(n *NewElection) { n.Office, n.Rule.Quota = HeadOffice, 0 }, ErrRange},
+		{"a ceiling of no share", func(n *NewElection) { n.Ceiling.Source = "Nghị định" }, ErrRange},
+		{"a ceiling above all", func(n *NewElection) { n.Ceiling.Share = tally.Fraction{Num: 6, Den: 5} }, ErrRange},
+		{"a ceiling below nothing", func(n *NewElection) { n.Ceiling.Share = tally.Fraction{Num: -1, Den: 5} }, ErrRange},
 	} {
-		n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(SecretPapers, 1)}
+		n := NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(SecretPapers, 1)}
 		c.change(&n)
-		if err := r.m.Check(TitleAdded{n}, r.now); !errors.Is(err, c.want) {
+		if err := r.m.Check(ElectionAdded{n}, r.now); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", c.what, err, c.want)
 		}
 	}
-	n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(SecretPapers, 1)}
+	n := NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(SecretPapers, 1)}
 	n.Rule.Sealed, n.Rule.Ties = true, []Way{RunOff, LeaveOpen}
-	r.do(TitleAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"},
-		RoundOpened{ID: "r9", Title: "t9"})
+	r.do(ElectionAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"},
+		RoundOpened{ID: "r9", Election: "t9"})
 	if got := r.m.Round("r9"); !got.Sealed || got.Recuse || !slices.Equal(got.Ties, n.Rule.Ties) {
 		t.Errorf("%+v", got)
 	}
@@ -183,16 +183,16 @@ func TestTitleAdded_RejectsInvalidRule(t *testing.T) {
 // source award, and all members.
 func TestAboveCeiling_WarnsButNeverBlocks(t *testing.T) {
 	r := newHarnessAt(t, "decided") // two are elected
-	flag, state := r.m.Title("flag"), r.m.Title("state").NewTitle
+	flag, state := r.m.Election("flag"), r.m.Election("state").NewElection
 	if _, _, above := r.m.AboveCeiling(flag, 0); above {
 		t.Error("an award without a ceiling is above it")
 	}
 	state.Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Nghị định 91/2017/NĐ-CP"}
-	r.do(TitleChanged{state}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"},
+	r.do(ElectionChanged{state}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Election: "state"},
 		PapersIssued{Round: "r2", Issued: 4})
-	check := func(title ID, winners, of int, above bool) {
+	check := func(election ID, winners, of int, above bool) {
 		t.Helper()
-		if w, o, a := r.m.AboveCeiling(r.m.Title(title), 0); w != winners || o != of || a != above {
+		if w, o, a := r.m.AboveCeiling(r.m.Election(election), 0); w != winners || o != of || a != above {
 			t.Errorf("%d of %d, above %t", w, o, a)
 		}
 	}
@@ -204,9 +204,9 @@ func TestAboveCeiling_WarnsButNeverBlocks(t *testing.T) {
 
 	for den, above := range map[int64]bool{5: true, 2: false} { // two of five members win
 		r = newHarnessAt(t, "item")
-		free := r.m.Title("flag").NewTitle
+		free := r.m.Election("flag").NewElection
 		free.Ceiling = Ceiling{tally.Fraction{Num: 1, Den: den}, ""}
-		r.do(TitleChanged{free}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"},
+		r.do(ElectionChanged{free}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Election: "flag"},
 			PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "11.. 11.. 11.. 11..")
 		r.declare("r1")
@@ -221,19 +221,19 @@ func TestNextHeads(t *testing.T) {
 	if r.m.NextHeads() != nil {
 		t.Fatal("heads are known before any election or announcement")
 	}
-	r.do(TitleAdded{NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: newRule(ShowOfHands, 1), Office: HeadOffice}})
-	r.do(TitleAdded{
-		NewTitle{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(ShowOfHands, 2), Office: DeputyOffice},
+	r.do(ElectionAdded{NewElection{ID: "head", Name: "Trưởng Cụm", Rule: newRule(ShowOfHands, 1), Office: HeadOffice}})
+	r.do(ElectionAdded{
+		NewElection{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(ShowOfHands, 2), Office: DeputyOffice},
 	})
-	elect := func(title, nominee ID, people ...string) {
+	elect := func(election, nominee ID, people ...string) {
 		t.Helper()
 		totals := tally.Totals{Returned: 4, Valid: 4}
 		for i, p := range people {
-			r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprint(nominee, i)), Name: p}})
+			r.do(Nominated{election, NewNominee{ID: ID(fmt.Sprint(nominee, i)), Name: p}})
 			totals.Names = append(totals.Names, tally.Votes{Agree: 3 - i, Disagree: 1 + i})
 		}
-		round := "r-" + title
-		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, TotalsEntered{round, totals})
+		round := "r-" + election
+		r.do(NominationsClosed{election}, RoundOpened{ID: round, Election: election}, TotalsEntered{round, totals})
 		r.declare(round)
 	}
 	elect("deputy", "p", "Phan Anh Tuấn", "Lê Thị D", "Trần Văn E")
@@ -264,11 +264,13 @@ func TestNextHeads_ExcludesOtherOffices(t *testing.T) {
 	info.Head, info.Deputy, info.Locale = "President", "Vice-President", Locale{Language: Britain}
 	r.do(InfoChanged{Info: info}, ItemBegun{"i1"})
 	for i, office := range []string{"Treasurer", "Vice-President"} {
-		title, round := ID(fmt.Sprint("t", i)), ID(fmt.Sprint("x", i))
-		r.do(TitleAdded{NewTitle{ID: title, Name: office, Rule: newRule(ShowOfHands, 1), Office: DeputyOffice}})
-		r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprint("y", i)), Name: "Candidate for " + office}},
-			NominationsClosed{title})
-		r.do(RoundOpened{ID: round, Title: title}, TotalsEntered{round, handTotals(4, 0)})
+		election, round := ID(fmt.Sprint("t", i)), ID(fmt.Sprint("x", i))
+		r.do(ElectionAdded{
+			NewElection{ID: election, Name: office, Rule: newRule(ShowOfHands, 1), Office: DeputyOffice},
+		})
+		r.do(Nominated{election, NewNominee{ID: ID(fmt.Sprint("y", i)), Name: "Candidate for " + office}},
+			NominationsClosed{election})
+		r.do(RoundOpened{ID: round, Election: election}, TotalsEntered{round, handTotals(4, 0)})
 		r.declare(round)
 	}
 	if h := r.m.NextHeads(); h == nil || len(h.Deputies) != 1 || h.Deputies[0].Name != "Candidate for Vice-President" {

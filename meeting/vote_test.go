@@ -12,7 +12,7 @@ import (
 // count in another room.
 func TestRound_StaysOpenDuringOtherBusiness(t *testing.T) {
 	r := newHarnessAt(t, "closed")
-	r.do(ItemBegun{"i3"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
+	r.do(ItemBegun{"i3"}, RoundOpened{ID: "r1", Election: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 	r.do(ItemBegun{"i4"}, SpeechBegun{"s2"})
 	r.enterPapers("r1", "11.. 11..")
 	motion := MotionRule()
@@ -40,7 +40,7 @@ func TestRound_StaysOpenDuringOtherBusiness(t *testing.T) {
 // neither the base nor the voters.
 func TestPapersIssued_FixesVoters(t *testing.T) {
 	r := newHarnessAt(t, "closed")
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})
+	r.do(RoundOpened{ID: "r1", Election: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})
 	r.do(UnitsMarked{[]ID{"u5"}, Present}, UnitsMarked{[]ID{"u1", "u2"}, Left})
 	r.enterPapers("r1", "1... 1... 11.. 1... .1..")
 	got := r.m.Round("r1")
@@ -58,21 +58,21 @@ func TestPapersIssued_FixesVoters(t *testing.T) {
 // seat is filled.
 func TestNextRound_RunOffHasOnlyTiedCandidates(t *testing.T) {
 	r := newHarnessAt(t, "tied")
-	flag := r.m.Title("flag")
+	flag := r.m.Election("flag")
 	next, err := r.m.NextRound(flag)
 	want := []Candidate{{"n2", "Vụ Tổ chức cán bộ", "u2"}, {"n3", "Vụ Hợp tác quốc tế", "u3"}}
 	if err != nil || next.Seats != 1 || !next.RunOff || !slices.Equal(next.Candidates, want) {
 		t.Fatalf("%+v, %v", next, err)
 	}
 	r.wantRefusal(NominationsClosed{"state"}, ErrSourcePending)
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(RoundOpened{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	second := r.m.Round("r2")
 	if second.Number != 2 || second.Rule.Quota != 1 || second.Rule.Marks != 1 || second.Present != 4 {
 		t.Errorf("%+v", second)
 	}
 	r.enterPapers("r2", "1. 1. .1 .1")
 	r.declare("r2")
-	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{Round: "r3", Issued: 4})
+	r.do(RoundOpened{ID: "r3", Election: "flag"}, PapersIssued{Round: "r3", Issued: 4})
 	r.enterPapers("r3", ".1 .1 .1 11") // the last has more marks than there are seats
 	if why := r.m.Round("r3").Invalid(r.m.Round("r3").Papers[3]); why != tally.ReasonOverMarked {
 		t.Errorf("the fourth paper is invalid for %q", why)
@@ -81,8 +81,8 @@ func TestNextRound_RunOffHasOnlyTiedCandidates(t *testing.T) {
 	if got := r.m.Winners(flag); !slices.Equal(got, []Candidate{{"n1", "Văn phòng Bộ", "u1"}, want[1]}) {
 		t.Errorf("winners %v", got)
 	}
-	r.wantRefusal(RoundOpened{ID: "r4", Title: "flag"}, ErrNoSeats)
-	if got := len(r.m.Title("state").Nominees); got != 2 {
+	r.wantRefusal(RoundOpened{ID: "r4", Election: "flag"}, ErrNoSeats)
+	if got := len(r.m.Election("state").Nominees); got != 2 {
 		t.Errorf("%d winners are candidates of the other title", got)
 	}
 	r.checkConsistent()
@@ -90,7 +90,7 @@ func TestNextRound_RunOffHasOnlyTiedCandidates(t *testing.T) {
 
 func TestNextRound_UnfilledSeatsHaveAllUnelectedCandidates(t *testing.T) {
 	r := newHarnessAt(t, "short")
-	next, err := r.m.NextRound(r.m.Title("flag"))
+	next, err := r.m.NextRound(r.m.Election("flag"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,7 +103,7 @@ func TestNextRound_UnfilledSeatsHaveAllUnelectedCandidates(t *testing.T) {
 // list.
 func TestRoundVoided_CancelsDecision(t *testing.T) {
 	r := newHarnessAt(t, "decided")
-	if n := len(r.m.Title("state").Nominees); n != 2 {
+	if n := len(r.m.Election("state").Nominees); n != 2 {
 		t.Fatalf("%d winners", n)
 	}
 	r.do(NominationsClosed{"state"}, RoundVoided{"r1", "In nhầm phiếu"})
@@ -114,11 +114,11 @@ func TestRoundVoided_CancelsDecision(t *testing.T) {
 	if decision.Struck != "In nhầm phiếu" || decision.Number != 2 {
 		t.Errorf("%+v", decision)
 	}
-	if state := r.m.Title("state"); len(state.Nominees) != 0 || state.Closed {
+	if state := r.m.Election("state"); len(state.Nominees) != 0 || state.Closed {
 		t.Errorf("the other title still draws %v", state.Nominees)
 	}
-	r.do(NominationsReopened{Title: "flag"}, NomineeRuled{"flag", "n4", Withdrawn, ""}, NominationsClosed{"flag"})
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(NominationsReopened{Election: "flag"}, NomineeRuled{"flag", "n4", Withdrawn, ""}, NominationsClosed{"flag"})
+	r.do(RoundOpened{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	if again := r.m.Round("r2"); again.Number != 2 || len(again.Candidates) != 3 || again.Rule.Quota != 2 {
 		t.Errorf("%+v", again)
 	}
@@ -126,7 +126,7 @@ func TestRoundVoided_CancelsDecision(t *testing.T) {
 	if ended := r.m.Round("r2").Ended; ended.IsZero() || len(r.m.Decisions) != 2 {
 		t.Error("a vote that is voided while open should end without a decision")
 	}
-	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{Round: "r3", Issued: 4})
+	r.do(RoundOpened{ID: "r3", Election: "flag"}, PapersIssued{Round: "r3", Issued: 4})
 	r.enterPapers("r3", "11. 11. 11. 1.1")
 	r.declare("r3")
 	if d := r.m.Decision("r3"); d.Number != 3 {
@@ -194,11 +194,11 @@ func TestPaperMended_KeepsPreviousEntries(t *testing.T) {
 // again until the result is declared.
 func TestTotalsEntered_ForSecretVote(t *testing.T) {
 	r := newHarnessAt(t, "item")
-	r.do(TitleAdded{
-		NewTitle{ID: "t9", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: newRule(SecretTotals, 0)},
+	r.do(ElectionAdded{
+		NewElection{ID: "t9", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: newRule(SecretTotals, 0)},
 	})
 	r.do(Nominated{"t9", NewNominee{ID: "n9", Name: "Nguyễn Văn A"}}, NominationsClosed{"t9"})
-	r.do(RoundOpened{ID: "r9", Title: "t9"}, PapersIssued{Round: "r9", Issued: 4})
+	r.do(RoundOpened{ID: "r9", Election: "t9"}, PapersIssued{Round: "r9", Issued: 4})
 	round := r.m.Round("r9")
 	r.wantRefusal(RoundDeclared{Round: "r9", Calculator: tally.Version}, ErrNoCount)
 	r.wantRefusal(PaperSealed{Round: "r9", Marks: parseMarks(t, "1")}, ErrWrongMethod)
@@ -208,8 +208,8 @@ func TestTotalsEntered_ForSecretVote(t *testing.T) {
 	if v.Names[0].Agree != 3 || v.Names[0].Base != 4 || !slices.Equal(v.Elected, []string{"Nguyễn Văn A"}) {
 		t.Errorf("%+v", v)
 	}
-	got := r.m.Title("t9").OnPaper()
-	if got != "Bằng khen của Bộ trưởng" || r.m.Title("flag").OnPaper() != "Cờ thi đua Ngành" {
+	got := r.m.Election("t9").OnPaper()
+	if got != "Bằng khen của Bộ trưởng" || r.m.Election("flag").OnPaper() != "Cờ thi đua Ngành" {
 		t.Errorf("on paper %q", got)
 	}
 	if !round.Counted() {

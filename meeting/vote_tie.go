@@ -182,7 +182,7 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 		s.Names = append(s.Names, findByID(r.Candidates, id).Name)
 	}
 	r.Settlement, r.WithdrawalsBeforeSettlement = s, len(r.Withdrawals)
-	if t := m.Title(r.Title); t != nil && !r.Renominates() {
+	if t := m.Election(r.Election); t != nil && !r.Renominates() {
 		t.closeAfterLastRound()
 	}
 	if d := m.Decision(m.decisionIDFor(r)); d == nil || !d.Whole {
@@ -194,7 +194,7 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 // closeAfterLastRound closes the nominations for t, which needs no new election.
 // If they were reopened and nobody was added, it drops the reopening from the
 // list's history.
-func (t *Title) closeAfterLastRound() {
+func (t *Election) closeAfterLastRound() {
 	if n := len(t.Course) - 1; !t.Closed && n >= 0 {
 		if _, isReopening := t.Course[n].Body.(NominationsReopened); isReopening {
 			t.Course = t.Course[:n]
@@ -348,7 +348,7 @@ type Choices struct {
 
 // NextChoices returns what the meeting can do next in t. It treats nominations as closed, and
 // ignores what the meeting as a whole may lack, such as a quorum or tellers.
-func (m *Meeting) NextChoices(t *Title) (c Choices) {
+func (m *Meeting) NextChoices(t *Election) (c Choices) {
 	if next := m.NextRoundCandidatesAndSeats(t); len(next.Candidates) > 0 {
 		c.Methods = filter(Methods(), func(method Method) bool { return m.checkMethod(t, next, method) == nil })
 		c.Unopposed = t.checkUnopposed(next) == nil
@@ -368,7 +368,7 @@ func (m *Meeting) NextChoices(t *Title) (c Choices) {
 }
 
 // checkMethod returns an error unless the round next of t can be held by the given method.
-func (m *Meeting) checkMethod(t *Title, next Next, method Method) error {
+func (m *Meeting) checkMethod(t *Election, next Next, method Method) error {
 	last, isContested := m.LastRound(t), next.Seats > 0 && len(next.Candidates) > next.Seats
 	return firstError(
 		t.Rule.heldBy(method).check(),
@@ -378,7 +378,7 @@ func (m *Meeting) checkMethod(t *Title, next Next, method Method) error {
 }
 
 // checkUnopposed returns an error unless the candidates in the round next of t can be declared elected.
-func (t *Title) checkUnopposed(next Next) error {
+func (t *Election) checkUnopposed(next Next) error {
 	return firstError(
 		refuseIf(t.Office == Award || t.Rule.Nobody != "", ErrWrongMethod),
 		refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name),
@@ -388,7 +388,7 @@ func (t *Title) checkUnopposed(next Next) error {
 
 // checkWay returns an error unless the seats that r left open can be settled in the way w.
 func (m *Meeting) checkWay(r *Round, w Way) error {
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	switch {
 	case t == nil:
 		return refuse(ErrWrongMethod)
@@ -422,7 +422,7 @@ func (m *Meeting) checkWay(r *Round, w Way) error {
 // hasNewListAfter reports whether the meeting reopened nominations after r, and then added a name or
 // took one off. The candidates who tied in r are then no longer the only choice.
 func (m *Meeting) hasNewListAfter(r *Round) bool {
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	return r.reopensNominations && slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
 		hasStood := func(x *Round) bool { return indexByID(x.Candidates, n.ID) >= 0 }
 		if n.Standing == Eligible {
@@ -448,7 +448,7 @@ func (m *Meeting) bestScoresInTie(r *Round) (best []ID) {
 
 // checkCanReopen returns an error unless the nominations for t can be reopened. After a round, a seat
 // must still be free.
-func (m *Meeting) checkCanReopen(t *Title) error {
+func (m *Meeting) checkCanReopen(t *Election) error {
 	last := m.LastRound(t)
 	isBetweenRounds := last != nil && (last.Renominates() || last.hasFreeSeats())
 	return firstError(
@@ -484,7 +484,7 @@ func (r Rule) leavesOutBlanksAsInvalid() bool {
 // baseAsHeld returns the base for a round of t. derived is its rule from ruleForRound, and held is its
 // stored rule, or nil. Earlier releases counted abstentions as valid votes even if blank ballot papers
 // were invalid. Such a round keeps that base, so that its verdict does not change.
-func (t *Title) baseAsHeld(derived Rule, held *Rule) tally.Base {
+func (t *Election) baseAsHeld(derived Rule, held *Rule) tally.Base {
 	if held != nil && held.leavesOutBlanksAsInvalid() && t.Rule.Base == tally.Valid {
 		return tally.Valid
 	}
@@ -493,7 +493,7 @@ func (t *Title) baseAsHeld(derived Rule, held *Rule) tally.Base {
 
 // ruleForRound returns the election's voting rule, adjusted for a round that fills the given number
 // of seats by the given method.
-func (t *Title) ruleForRound(seats int, method Method) Rule {
+func (t *Election) ruleForRound(seats int, method Method) Rule {
 	r := t.Rule
 	r.Rule = r.WithQuota(seats)
 	r = r.heldBy(method)
@@ -558,7 +558,7 @@ func (b SeatDeclined) check(m *Meeting, at time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	return firstError(
 		m.checkRunning(at),
 		refuseIf(m.openRoundOn(t) != nil, ErrRoundOpen, t.Name),
@@ -574,7 +574,7 @@ func (b SeatDeclined) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	if t == nil {
 		return refuse(ErrWrongMethod)
 	}
@@ -587,7 +587,7 @@ func (b SeatDeclined) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b SeatDeclined) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
-	t := m.Title(r.Title)
+	t := m.Election(r.Election)
 	r.Declined = append(r.Declined,
 		Decline{
 			By: findByID(m.Winners(t), b.Nominee), Then: b.Then, Next: findByID(r.Candidates, b.Next), At: e.Occurred,
@@ -600,7 +600,7 @@ func (b SeatDeclined) apply(m *Meeting, e Event) {
 }
 
 // canRefillSeat reports whether a further round of t could fill a seat that a winner gives up.
-func (m *Meeting) canRefillSeat(t *Title) bool {
+func (m *Meeting) canRefillSeat(t *Election) bool {
 	return t.Rule.Quota > 0 && (t.From == "" || len(m.remainingCandidates(t)) > 0)
 }
 
@@ -609,7 +609,7 @@ func (m *Meeting) canRefillSeat(t *Title) bool {
 // reached the required majority. It returns the zero Candidate if there is none
 // or there is a tie; the order on the ballot paper never decides.
 func (m *Meeting) RunnerUp(r *Round) (next Candidate) {
-	t, most := m.Title(r.Title), 0
+	t, most := m.Election(r.Election), 0
 	if t == nil {
 		return next
 	}
@@ -633,7 +633,7 @@ func (r *Round) seatsForNewBallot() int {
 }
 
 // HasDeclined reports whether a nominee was elected in t and declined the seat.
-func (m *Meeting) HasDeclined(t *Title, nominee ID) bool {
+func (m *Meeting) HasDeclined(t *Election, nominee ID) bool {
 	return slices.ContainsFunc(m.DeclaredOn(t), func(r *Round) bool {
 		return slices.ContainsFunc(r.Declined, func(d Decline) bool { return d.By.ID == nominee })
 	})
@@ -641,7 +641,7 @@ func (m *Meeting) HasDeclined(t *Title, nominee ID) bool {
 
 // undecidedCandidates returns the candidates for t who have neither won a seat,
 // declined one, nor withdrawn after a round.
-func (m *Meeting) undecidedCandidates(t *Title) []Candidate {
+func (m *Meeting) undecidedCandidates(t *Election) []Candidate {
 	won := m.Winners(t)
 	return filter(m.Candidates(t), func(c Candidate) bool {
 		return indexByID(won, c.ID) < 0 && !m.HasDeclined(t, c.ID) && !m.WithdrewBetweenRounds(t, c.ID)
@@ -649,14 +649,14 @@ func (m *Meeting) undecidedCandidates(t *Title) []Candidate {
 }
 
 // remainingCandidates returns the undecided candidates who still qualify for t.
-func (m *Meeting) remainingCandidates(t *Title) []Candidate {
+func (m *Meeting) remainingCandidates(t *Election) []Candidate {
 	return filter(m.undecidedCandidates(t), func(c Candidate) bool { return m.qualifiesFor(t, c) })
 }
 
 // qualifiesFor reports whether c may stand in t. That is false only if t draws on the winners of
 // another vote, and c has ceased to be one since t was first voted on.
-func (m *Meeting) qualifiesFor(t *Title, c Candidate) bool {
-	source := m.Title(t.From)
+func (m *Meeting) qualifiesFor(t *Election, c Candidate) bool {
+	source := m.Election(t.From)
 	if source == nil {
 		return true
 	}
@@ -667,15 +667,15 @@ func (m *Meeting) qualifiesFor(t *Title, c Candidate) bool {
 
 // UnqualifiedWinners returns the winners of t who are no longer winners of the vote from which t
 // draws its candidates, because they declined it or its result was corrected.
-func (m *Meeting) UnqualifiedWinners(t *Title) []Candidate {
+func (m *Meeting) UnqualifiedWinners(t *Election) []Candidate {
 	return filter(m.Winners(t), func(c Candidate) bool { return !m.qualifiesFor(t, c) })
 }
 
 // Holds returns the other offices to which this meeting has already elected c,
 // a candidate in the election t. If the candidates for t are the winners of
 // another election, that election is omitted. It returns nil if t is an award.
-func (m *Meeting) Holds(t *Title, c Candidate) []*Title {
-	return filter(m.Titles, func(other *Title) bool {
+func (m *Meeting) Holds(t *Election, c Candidate) []*Election {
+	return filter(m.Elections, func(other *Election) bool {
 		bothOffices := t.Office != Award && other.Office != Award
 		return bothOffices && other != t && other.ID != t.From && slices.ContainsFunc(m.Winners(other), c.isSameAs)
 	})

@@ -22,11 +22,12 @@ func exclusionLot(round ID, drawn string, among ...string) LotDrawn {
 func (r *harness) enterRankedPapers() *harness {
 	rule := secretBallotRule(1, 2, true, tally.Valid)
 	rule.Quota, rule.Paper = 1, ranked.Paper
-	r.beginWithFourPresent().do(TitleAdded{NewTitle{ID: "office", Name: "Thủ quỹ", Rule: rule, Office: DeputyOffice}})
+	r.beginWithFourPresent().
+		do(ElectionAdded{NewElection{ID: "office", Name: "Thủ quỹ", Rule: rule, Office: DeputyOffice}})
 	for i, name := range []string{"A", "B", "C"} {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Name: name}})
 	}
-	r.do(NominationsClosed{"office"}, RoundOpened{ID: "e1", Title: "office"}, PapersIssued{Round: "e1", Issued: 4})
+	r.do(NominationsClosed{"office"}, RoundOpened{ID: "e1", Election: "office"}, PapersIssued{Round: "e1", Issued: 4})
 	r.enterPapers("e1", "[1].. [1].[2] [2][1]. ..[1]")
 	return r
 }
@@ -50,7 +51,7 @@ func TestLotDrawn_ComesBeforeDeclaration(t *testing.T) {
 	r.do(lot)
 	r.wantRefusal(exclusionLot("e1", "C", "B", "C"), ErrNoTie) // a lot is drawn once
 	r.declare("e1")
-	r.wantWinners(r.m.Title("office"), "k1")
+	r.wantWinners(r.m.Election("office"), "k1")
 	if round := r.m.Round("e1"); !round.ResultDependsOnLot(round.Lots[0]) {
 		t.Error("the result does not use the lot")
 	}
@@ -84,19 +85,19 @@ func init() {
 
 // voteOnHead declares a ballot of four voters on three candidates, under a rule that needs more
 // than the given share of those present.
-func (r *harness) voteOnHead(seats int, share tally.Fraction, papers string) *Title {
+func (r *harness) voteOnHead(seats int, share tally.Fraction, papers string) *Election {
 	s, election := defaultSetup(), officeElection("head", "Ban Mẫu")
 	election.Rule.Base, election.Rule.Threshold, election.Rule.Strict = tally.Present, share, true
 	election.Rule.Quota, election.Rule.Marks = seats, seats
-	s.Titles = []NewTitle{election}
+	s.Elections = []NewElection{election}
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	for _, n := range []string{"1", "2", "3"} {
 		r.do(Nominated{"head", NewNominee{ID: ID("n" + n), Unit: ID("u" + n)}})
 	}
-	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, PapersIssued{Round: "r1", Issued: 4})
+	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Election: "head"}, PapersIssued{Round: "r1", Issued: 4})
 	r.enterPapers("r1", papers)
 	r.declare("r1")
-	return r.m.Title("head")
+	return r.m.Election("head")
 }
 
 var half = tally.Fraction{Num: 1, Den: 2}
@@ -109,7 +110,7 @@ func TestNextChoices_EvenSplitCanBeSettledWithoutReason(t *testing.T) {
 		t.Fatalf("the ways are %v", ways)
 	}
 	r.do(RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}})
-	r.wantWinners(r.m.Title("head"), "n2")
+	r.wantWinners(r.m.Election("head"), "n2")
 	if v := r.m.Round("r1").Verdict; v.Status != tally.Short || len(v.Tied) > 0 {
 		t.Errorf("the stored verdict is %+v", v)
 	}
@@ -127,8 +128,8 @@ func TestNextChoices_HigherPassMarkAllowsNoTieBreak(t *testing.T) {
 func TestRoundOpened_EachRoundHasItsOwnMethod(t *testing.T) {
 	r := newHarness(t)
 	r.voteOnHead(1, half, evenSplit)
-	r.do(RoundOpened{ID: "r2", Title: "head"}.By(r.m, ShowOfHands))
-	if got := r.m.Round("r2").Method; got != ShowOfHands || r.m.Title("head").Rule.Method != SecretPapers {
+	r.do(RoundOpened{ID: "r2", Election: "head"}.By(r.m, ShowOfHands))
+	if got := r.m.Round("r2").Method; got != ShowOfHands || r.m.Election("head").Rule.Method != SecretPapers {
 		t.Errorf("the second round is by %s", got)
 	}
 }
@@ -136,54 +137,54 @@ func TestRoundOpened_EachRoundHasItsOwnMethod(t *testing.T) {
 func TestNominationsReopened_BetweenRoundsAddsCandidate(t *testing.T) {
 	r := newHarness(t)
 	r.voteOnHead(2, half, "110 110 101 101")
-	r.do(NominationsReopened{Title: "head"}, NominationsClosed{"head"})
-	if ways := r.m.NextChoices(r.m.Title("head")).Ways; !slices.Contains(ways, Lot) {
+	r.do(NominationsReopened{Election: "head"}, NominationsClosed{"head"})
+	if ways := r.m.NextChoices(r.m.Election("head")).Ways; !slices.Contains(ways, Lot) {
 		t.Errorf("with the same list, the ways are %v", ways)
 	}
-	r.do(NominationsReopened{Title: "head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
+	r.do(NominationsReopened{Election: "head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
 		NomineeRuled{"head", "n3", Ineligible, "thiếu hồ sơ"}, NominationsClosed{"head"})
 	r.wantRefusal(RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n3"}}, ErrNoTie)
-	r.do(RoundOpened{ID: "r2", Title: "head"})
+	r.do(RoundOpened{ID: "r2", Election: "head"})
 	second := r.m.Round("r2")
 	if c := second.Candidates; second.Rule.Quota != 1 || len(c) != 2 || c[0].ID != "n2" || c[1].ID != "n4" {
 		t.Errorf("%v stand for %d seats", c, second.Rule.Quota)
 	}
-	r.wantRefusal(NominationsReopened{Title: "head"}, ErrListFrozen)
+	r.wantRefusal(NominationsReopened{Election: "head"}, ErrListFrozen)
 }
 
 func TestSeatDeclined_SecondAwardFollowsFirst(t *testing.T) {
 	r := newHarness(t)
 	r.voteOnHead(2, tally.Fraction{Num: 0, Den: 1}, "110 110 110 101")
-	r.do(TitleAdded{NewTitle{ID: "second", Name: "Cờ Mẫu", Rule: newRule(SecretPapers, 1), From: "head"}},
+	r.do(ElectionAdded{NewElection{ID: "second", Name: "Cờ Mẫu", Rule: newRule(SecretPapers, 1), From: "head"}},
 		SeatDeclined{Round: "r1", Nominee: "n2", Then: NextInVotes}, NominationsClosed{"second"},
-		RoundOpened{ID: "r2", Title: "second"}, PapersIssued{Round: "r2", Issued: 4})
+		RoundOpened{ID: "r2", Election: "second"}, PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", "01 01 01 01")
 	r.declare("r2")
-	r.wantWinners(r.m.Title("second"), "n3")
+	r.wantWinners(r.m.Election("second"), "n3")
 	r.do(SeatDeclined{Round: "r1", Nominee: "n3", Then: StaysOpen})
-	if lost := r.m.UnqualifiedWinners(r.m.Title("second")); len(lost) != 1 || lost[0].ID != "n3" {
+	if lost := r.m.UnqualifiedWinners(r.m.Election("second")); len(lost) != 1 || lost[0].ID != "n3" {
 		t.Errorf("the unqualified winners are %v", lost)
 	}
 	r.do(SeatDeclined{Round: "r2", Nominee: "n3", Then: StaysOpen})
-	r.wantWinners(r.m.Title("second"))
+	r.wantWinners(r.m.Election("second"))
 }
 
 // holdElection holds and declares a most-votes election with three candidates
 // and the given ballot papers.
-func (r *harness) holdElection(seats int, line Nobody, papers string) *Title {
+func (r *harness) holdElection(seats int, line Nobody, papers string) *Election {
 	rule := secretBallotRule(0, 1, false, tally.Valid)
 	rule.Quota, rule.Marks, rule.Nobody = seats, seats, line
-	r.do(TitleAdded{NewTitle{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}})
+	r.do(ElectionAdded{NewElection{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}})
 	for i, u := range []ID{"u1", "u2", "u3"} {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
 	}
 	r.do(NominationsClosed{"office"})
 	r.holdRound("e1", papers)
-	return r.m.Title("office")
+	return r.m.Election("office")
 }
 
 func (r *harness) holdRound(id ID, papers string) {
-	r.do(RoundOpened{ID: id, Title: "office"}, PapersIssued{Round: id, Issued: 4})
+	r.do(RoundOpened{ID: id, Election: "office"}, PapersIssued{Round: id, Issued: 4})
 	r.enterPapers(id, papers)
 	r.declare(id)
 }
@@ -193,7 +194,7 @@ func (r *harness) beginWithFourPresent() *harness {
 	return r
 }
 
-func (r *harness) wantWinners(t *Title, want ...ID) {
+func (r *harness) wantWinners(t *Election, want ...ID) {
 	r.t.Helper()
 	var got []ID
 	for _, c := range r.m.Winners(t) {
@@ -248,10 +249,10 @@ func TestNobody_LeavesSeatsOpen(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
 	office := r.holdElection(2, Reopen, "1..1 1..1 11.. 1...") // 4, 1 and 0 votes, against 2 for nobody
 	r.wantWinners(office, "k1")
-	r.wantRefusal(NomineeRuled{Title: "office", Nominee: "k1", Standing: Withdrawn}, ErrListFrozen)
-	r.wantRefusal(RoundOpened{ID: "e2", Title: "office"}, ErrNominationsOpen)
-	r.do(NomineeRuled{Title: "office", Nominee: "k3", Standing: Withdrawn}, NominationsClosed{"office"})
-	r.wantRefusal(UnopposedDeclared{ID: "e2", Title: "office"}, ErrWrongMethod)
+	r.wantRefusal(NomineeRuled{Election: "office", Nominee: "k1", Standing: Withdrawn}, ErrListFrozen)
+	r.wantRefusal(RoundOpened{ID: "e2", Election: "office"}, ErrNominationsOpen)
+	r.do(NomineeRuled{Election: "office", Nominee: "k3", Standing: Withdrawn}, NominationsClosed{"office"})
+	r.wantRefusal(UnopposedDeclared{ID: "e2", Election: "office"}, ErrWrongMethod)
 	r.holdRound("e2", "1. 1. .1 .1") // a tie with nobody is not enough
 	r.wantWinners(office, "k1")
 	r.do(RoundSettled{ID: "s", Round: "e2", Way: LeaveOpen, Reason: "Không còn ai"})
@@ -260,14 +261,14 @@ func TestNobody_LeavesSeatsOpen(t *testing.T) {
 	r = newHarness(t).beginWithFourPresent()
 	r.wantWinners(r.holdElection(1, NoneOfThese, "1... ...1 ...1 ...1"))
 	r.wantRefusal(Nominated{"office", NewNominee{ID: "k4", Unit: "u4"}}, ErrListFrozen) // until they are reopened
-	r.do(NominationsReopened{Title: "office"})
+	r.do(NominationsReopened{Election: "office"})
 }
 
 func TestRoundOpened_ReplayRequiresNobodyLine(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
 	rule := r.holdElection(1, NoneOfThese, "1... ...1 ...1 ...1").Rule
 	for _, candidates := range [][]Candidate{nil, {{ID: "k1", Name: "A"}}} {
-		opened := RoundOpened{ID: "e2", Title: "office", Rule: &rule, Candidates: candidates}
+		opened := RoundOpened{ID: "e2", Election: "office", Rule: &rule, Candidates: candidates}
 		if opened.checkCanApplyOnLoad(r.m) == nil {
 			t.Errorf("the last of %v would be counted as the \"none of these\" option", candidates)
 		}
@@ -279,15 +280,17 @@ func TestNobody_IsSeparateOnCombinedPaper(t *testing.T) {
 	for _, id := range []ID{"a", "b"} {
 		rule := secretBallotRule(0, 1, false, tally.Valid)
 		rule.Quota, rule.Marks, rule.Nobody = 1, 1, Reopen
-		r.do(TitleAdded{NewTitle{ID: id, Name: "Chức " + string(id), Rule: rule, Office: DeputyOffice, Shared: true}},
+		r.do(ElectionAdded{
+			NewElection{ID: id, Name: "Chức " + string(id), Rule: rule, Office: DeputyOffice, Shared: true},
+		},
 			Nominated{id, NewNominee{ID: id + "1", Unit: "u1"}}, NominationsClosed{id})
 	}
-	r.do(RoundOpened{ID: "ra", Title: "a", With: []RoundOpened{{ID: "rb", Title: "b"}}},
+	r.do(RoundOpened{ID: "ra", Election: "a", With: []RoundOpened{{ID: "rb", Election: "b"}}},
 		PapersIssued{Round: "ra", Issued: 4})
 	r.enterPapers("ra", ".11. .11. .11. 1..1")
 	r.declare("ra")
 	r.declare("rb")
-	a, b := r.m.Title("a"), r.m.Title("b")
+	a, b := r.m.Election("a"), r.m.Election("b")
 	r.wantWinners(a)
 	r.wantWinners(b, "b1")
 	if a.Closed || !b.Closed {
@@ -298,25 +301,25 @@ func TestNobody_IsSeparateOnCombinedPaper(t *testing.T) {
 func init() {
 	goldenRecords["every-reopened-list"] = func(r *harness) {
 		r.voteOnHead(1, half, evenSplit)
-		r.do(NominationsReopened{Title: "head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
-			NominationsClosed{"head"}, RoundOpened{ID: "r2", Title: "head"}, PapersIssued{Round: "r2", Issued: 4})
+		r.do(NominationsReopened{Election: "head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
+			NominationsClosed{"head"}, RoundOpened{ID: "r2", Election: "head"}, PapersIssued{Round: "r2", Issued: 4})
 		r.enterPapers("r2", "0001 0001 0001 1000")
 		r.declare("r2")
 	}
 	goldenRecords["rejected-name"] = func(r *harness) {
 		r.rejectSoleCandidate()
-		r.do(NominationsReopened{Title: "office", DropsRejected: true},
+		r.do(NominationsReopened{Election: "office", DropsRejected: true},
 			Nominated{"office", NewNominee{ID: "k2", Unit: "u2"}}, NominationsClosed{"office"},
-			UnopposedDeclared{ID: "e2", Title: "office"})
+			UnopposedDeclared{ID: "e2", Election: "office"})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body {
-		return NominationsReopened{Title: "flag", BetweenRounds: true}
+		return NominationsReopened{Election: "flag", BetweenRounds: true}
 	})
 	outcomeTable = append(outcomeTable, "nominations-reopened/2 ListFrozen"+
 		"   NominationsOpen planned idle item undone speaking held"+
 		"   + closed voided tied short hands handed called asked")
 	randomBodies["nominations-reopened/2"] = func(d generator) Body {
-		return NominationsReopened{Title: d.title(), BetweenRounds: true}
+		return NominationsReopened{Election: d.election(), BetweenRounds: true}
 	}
 }
 
@@ -324,32 +327,32 @@ func init() {
 func TestNominationsReopened_BetweenRoundsHasOwnVersion(t *testing.T) {
 	r := newHarness(t)
 	r.voteOnHead(1, half, evenSplit)
-	if e := r.doBackdated(NominationsReopened{Title: "head"}, r.now); e.Kind != "nominations-reopened/2" {
+	if e := r.doBackdated(NominationsReopened{Election: "head"}, r.now); e.Kind != "nominations-reopened/2" {
 		t.Errorf("between rounds, the event is %s", e.Kind)
 	}
 	r.do(NominationsClosed{"head"}, RoundVoided{"r1", "Đếm sót"})
-	if e := r.doBackdated(NominationsReopened{Title: "head"}, r.now); e.Kind != "nominations-reopened/1" {
+	if e := r.doBackdated(NominationsReopened{Election: "head"}, r.now); e.Kind != "nominations-reopened/1" {
 		t.Errorf("before any round, the event is %s", e.Kind)
 	}
 }
 
 // rejectSoleCandidate votes down "k1", the only candidate for one seat, by three hands to one.
-func (r *harness) rejectSoleCandidate() *Title {
+func (r *harness) rejectSoleCandidate() *Election {
 	rule := Rule{Method: ShowOfHands, Rule: tally.Default(tally.Cast)}
 	rule.Quota = 1
 	hands := handsOfFour("e1")
 	hands.Totals.Names = []tally.Votes{{Agree: 1, Disagree: 3}}
 
 	r.beginWithFourPresent()
-	r.do(TitleAdded{NewTitle{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}},
+	r.do(ElectionAdded{NewElection{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}},
 		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"},
-		RoundOpened{ID: "e1", Title: "office"}, hands)
+		RoundOpened{ID: "e1", Election: "office"}, hands)
 	r.declare("e1")
-	return r.m.Title("office")
+	return r.m.Election("office")
 }
 
 func TestNominationsReopened_DropsRejectedName(t *testing.T) {
-	reopen, closeList := NominationsReopened{Title: "office", DropsRejected: true}, NominationsClosed{"office"}
+	reopen, closeList := NominationsReopened{Election: "office", DropsRejected: true}, NominationsClosed{"office"}
 	other := Nominated{"office", NewNominee{ID: "k2", Unit: "u2"}}
 	again := Nominated{"office", NewNominee{ID: "k3", Unit: "u1"}}
 	for name, c := range map[string]struct {
@@ -360,12 +363,12 @@ func TestNominationsReopened_DropsRejectedName(t *testing.T) {
 		"nominated again": {[]Body{reopen, other, again, closeList}, []ID{"k2", "k3"}},
 		"nobody added":    {[]Body{reopen, closeList}, []ID{"k1"}},
 		"vote cancelled":  {[]Body{reopen, other, closeList, RoundVoided{"e1", "Đếm sót"}}, []ID{"k1", "k2"}},
-		"earlier release": {[]Body{NominationsReopened{Title: "office"}, other, closeList}, []ID{"k1", "k2"}},
+		"earlier release": {[]Body{NominationsReopened{Election: "office"}, other, closeList}, []ID{"k1", "k2"}},
 	} {
 		r := newHarness(t)
 		office := r.rejectSoleCandidate()
 		r.do(c.bodies...)
-		next, err := r.m.NextRound(r.m.Title(office.ID))
+		next, err := r.m.NextRound(r.m.Election(office.ID))
 		if !slices.EqualFunc(next.Candidates, c.want, func(x Candidate, id ID) bool { return x.ID == id }) {
 			t.Errorf("%s: the candidates are %v, %v; want %v", name, next.Candidates, err, c.want)
 		}
@@ -377,15 +380,16 @@ var mostVotes = tally.Fraction{Num: 0, Den: 1}
 
 // tieForSecondAward gives all three candidates a first award, and then declares a tie between "n1"
 // and "n2" for a second award that draws on it.
-func (r *harness) tieForSecondAward() *Title {
+func (r *harness) tieForSecondAward() *Election {
 	r.voteOnHead(3, mostVotes, "111 111 111 111")
 	rule := newRule(SecretPapers, 1)
 	rule.Threshold = mostVotes
-	r.do(TitleAdded{NewTitle{ID: "second", Name: "Cờ Mẫu", Rule: rule, From: "head"}}, NominationsClosed{"second"},
-		RoundOpened{ID: "r2", Title: "second"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(ElectionAdded{NewElection{ID: "second", Name: "Cờ Mẫu", Rule: rule, From: "head"}},
+		NominationsClosed{"second"},
+		RoundOpened{ID: "r2", Election: "second"}, PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", evenSplit)
 	r.declare("r2")
-	return r.m.Title("second")
+	return r.m.Election("second")
 }
 
 // Earlier releases kept such a candidate in the second vote, so stored records have these events.
@@ -420,7 +424,7 @@ func TestUnqualifiedWinners_NamedWhileFirstAwardIsRefilled(t *testing.T) {
 	second := r.tieForSecondAward()
 	r.do(RoundSettled{ID: "s", Round: "r2", Way: ChairWay, Chosen: []ID{"n1"}},
 		SeatDeclined{Round: "r1", Nominee: "n1", Then: NewBallot}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
-		NominationsClosed{"head"}, RoundOpened{ID: "r3", Title: "head"})
+		NominationsClosed{"head"}, RoundOpened{ID: "r3", Election: "head"})
 	if lost := r.m.UnqualifiedWinners(second); len(lost) != 1 {
 		t.Errorf("the unqualified winners are %v", lost)
 	}
@@ -429,7 +433,7 @@ func TestUnqualifiedWinners_NamedWhileFirstAwardIsRefilled(t *testing.T) {
 func TestNextRound_SettledSeatStaysFilledAfterReopening(t *testing.T) {
 	r := newHarness(t)
 	head := r.voteOnHead(1, half, evenSplit)
-	r.do(NominationsReopened{Title: "head"}, RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}},
+	r.do(NominationsReopened{Election: "head"}, RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}},
 		SeatDeclined{Round: "r1", Nominee: "n2", Then: NewBallot})
 	if next, err := r.m.NextRound(head); err != nil || next.Seats != 1 {
 		t.Errorf("the next round is for %d seats, want 1; %v", next.Seats, err)
@@ -467,7 +471,7 @@ func TestAfter_PostponedTieCarriesRemainingSeats(t *testing.T) {
 	for every, want := range map[Period]int{Monthly: 1, Yearly: 2} { // a year later, every term has ended
 		r := newHarness(t)
 		r.voteOnHead(2, half, "110 110 101 101")
-		r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}}, Closed{})
+		r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}}, Closed{})
 		r.m.Info.Form.Every = every
 		elections, _, _ := nextMeetingBuilder{last: r.m, newID: r.newID}.nextElections()
 		if len(elections) != 1 || elections[0].Rule.Quota != want {

@@ -96,11 +96,11 @@ func TestUpdateVoters_MatchesAttendance(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGeneratorAt(t, []string{"item"})
-		d.r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(RollCallVote, 1)}})
+		d.r.do(ElectionAdded{NewElection{ID: "t9", Name: "Bằng khen", Rule: newRule(RollCallVote, 1)}})
 		d.r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}},
 			NominationsClosed{"t9"})
 		d.r.do(openMotion("hands", ShowOfHands), openMotion("all", Consensus), openMotion("papers", SecretPapers),
-			openMotion("totals", SecretTotals), RoundOpened{ID: "called", Title: "t9"})
+			openMotion("totals", SecretTotals), RoundOpened{ID: "called", Election: "t9"})
 		for range 50 {
 			_, _ = d.tryRandomEvent(kinds)
 			for _, r := range d.r.m.Rounds {
@@ -181,7 +181,7 @@ func TestRoundOpenedSecond_FixesVotersAtOpening(t *testing.T) {
 	if v := r.declare("r1"); v.Names[0].Base != 5 || !v.Names[0].Passes || len(r.m.Round("r1").Left) != 0 {
 		t.Errorf("%+v", v)
 	}
-	r.do(NominationsClosed{"flag"}, RoundOpenedSecond{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(NominationsClosed{"flag"}, RoundOpenedSecond{ID: "r2", Election: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	r.do(UnitsMarked{[]ID{"u5"}, Present})
 	r.wantRefusal(PaperHanded{"r2", "u5"}, ErrWrongMethod)
 	r.enterPapers("r2", "11.. 11.. 11.. 11.. 1...")
@@ -279,7 +279,7 @@ func TestPaperHanded_AddsLatecomer(t *testing.T) {
 // then attends after all.
 func TestWrittenVotes_NotCountedTwice(t *testing.T) {
 	r := newHarnessAt(t, "closed") // u5 is absent
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, UnitsMarked{[]ID{"u5"}, Present},
+	r.do(RoundOpened{ID: "r1", Election: "flag", Written: 1}, UnitsMarked{[]ID{"u5"}, Present},
 		UnitsMarked{[]ID{"u1"}, Left})
 	if round := r.m.Round("r1"); round.Voters() != 4 || round.Written != 0 {
 		t.Errorf("%d vote, %d in writing", round.Voters(), round.Written)

@@ -75,7 +75,7 @@ func (a *App) updateRoomView() {
 		work.ShowsMembers = list.ShowsMembers()
 	}
 	if a.screens.Shows(ui.NominationsScreen) && dialog.TakesName(a.dialogs.Top()) {
-		work.Nominating = ui.OrZero(a.screens.Nominations.SelectedTitle(m)).ID
+		work.Nominating = ui.OrZero(a.screens.Nominations.SelectedElection(m)).ID
 	}
 	a.showError(a.room.Follow(a.roomContext(), work))
 	// A field keeps the focus while its dialog's menu is open.

@@ -41,11 +41,11 @@ func (r Record) steps() []Step {
 			panic(err)
 		}
 		if created, ok := body.(meeting.Created); ok {
-			for _, t := range created.Titles {
+			for _, t := range created.Elections {
 				isDrawn[t.ID] = t.From != ""
 			}
 		}
-		if opened, ok := body.(meeting.RoundOpened); ok && opened.Title != "" && !isDrawn[opened.Title] {
+		if opened, ok := body.(meeting.RoundOpened); ok && opened.Election != "" && !isDrawn[opened.Election] {
 			opened.Rule, opened.Candidates = nil, nil // the meeting fills these in
 			body = opened
 		}

@@ -43,8 +43,8 @@ func TestPlanned_IsReadyToStart(t *testing.T) {
 	}
 	m := mustReplay(t, events)
 	tellers := m.With(meeting.HeadTeller, meeting.Teller)
-	if m.Phase() != meeting.Planned || len(m.Items) != 13 || len(m.Titles) != 2 || len(tellers) != 3 {
-		t.Errorf("phase %s, %d items, %d titles", m.Phase(), len(m.Items), len(m.Titles))
+	if m.Phase() != meeting.Planned || len(m.Items) != 13 || len(m.Elections) != 2 || len(tellers) != 3 {
+		t.Errorf("phase %s, %d items, %d titles", m.Phase(), len(m.Items), len(m.Elections))
 	}
 	if q := m.Quorum(); q.Members != 13 || q.Needed != 9 {
 		t.Errorf("quorum %+v", q)
@@ -52,9 +52,9 @@ func TestPlanned_IsReadyToStart(t *testing.T) {
 	if !events[0].At.Before(m.Info.Start) {
 		t.Errorf("set up at %v, after the start", events[0].At)
 	}
-	for _, title := range m.Titles {
-		if !strings.Contains(title.Rule.Source, "minh họa") {
-			t.Errorf("the rule of %s is not marked as illustrative: %q", title.Name, title.Rule.Source)
+	for _, election := range m.Elections {
+		if !strings.Contains(election.Rule.Source, "minh họa") {
+			t.Errorf("the rule of %s is not marked as illustrative: %q", election.Name, election.Rule.Source)
 		}
 	}
 	if !strings.HasPrefix(m.Info.Notice, "Số liệu minh họa") {
@@ -75,7 +75,7 @@ func TestFinished_OutcomeMatchesNewspaperReport(t *testing.T) {
 		"co-nganh":     {"Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế", "Vụ Pháp luật dân sự - kinh tế", "Vụ Thi đua - Khen thưởng"},
 		"co-chinh-phu": {"Vụ Pháp luật quốc tế", "Vụ Pháp luật dân sự - kinh tế"},
 	} {
-		r := m.LastRound(m.Title(id))
+		r := m.LastRound(m.Election(id))
 		if v := r.Verdict; !slices.Equal(v.Elected, want) || v.Status != tally.Decided || !v.Balanced {
 			t.Errorf("%s: %+v", r.Subject, v)
 		}

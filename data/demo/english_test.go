@@ -116,7 +116,7 @@ func TestEnglishConference_Outcome(t *testing.T) {
 		},
 		"co-chinh-phu": {"Department of International Law", "Department of Civil and Economic Law"},
 	} {
-		if got := m.LastRound(m.Title(id)).Verdict.Elected; !slices.Equal(got, want) {
+		if got := m.LastRound(m.Election(id)).Verdict.Elected; !slices.Equal(got, want) {
 			t.Errorf("%s: %q", id, got)
 		}
 	}
@@ -126,9 +126,9 @@ func TestEnglishConference_Outcome(t *testing.T) {
 	if !strings.HasPrefix(m.Info.Notice, "Illustrative figures") {
 		t.Errorf("notice %q", m.Info.Notice)
 	}
-	for _, title := range m.Titles {
-		if !strings.HasPrefix(title.Rule.Source, "Illustrative rule") {
-			t.Errorf("the rule of %s is not marked as illustrative: %q", title.Name, title.Rule.Source)
+	for _, election := range m.Elections {
+		if !strings.HasPrefix(election.Rule.Source, "Illustrative rule") {
+			t.Errorf("the rule of %s is not marked as illustrative: %q", election.Name, election.Rule.Source)
 		}
 	}
 }
@@ -169,7 +169,7 @@ func findNonEnglish(text string) string {
 func TestEnglishConference_MotionsStartWithThat(t *testing.T) {
 	motions := 0
 	for _, s := range english.Course() {
-		if r, ok := s.Body.(meeting.RoundOpened); ok && r.Title == "" {
+		if r, ok := s.Body.(meeting.RoundOpened); ok && r.Election == "" {
 			motions++
 			if !strings.HasPrefix(r.Question, "That ") || strings.HasSuffix(r.Question, ".") {
 				t.Errorf("%q", r.Question)

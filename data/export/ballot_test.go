@@ -46,7 +46,7 @@ func ballotsForSetup(t *testing.T, s meeting.Setup, candidates int) paper.Docume
 		if i < len(s.Units) {
 			n.Unit, n.Name = s.Units[i].ID, ""
 		}
-		bodies = append(bodies, meeting.Nominated{Title: s.Titles[0].ID, NewNominee: n})
+		bodies = append(bodies, meeting.Nominated{Election: s.Elections[0].ID, NewNominee: n})
 	}
 	at := time.Date(2020, 12, 18, 7, 0, 0, 0, time.UTC)
 	for _, b := range bodies {

@@ -220,7 +220,7 @@ func TestJSON_ReportsPostponedElection(t *testing.T) {
 	if err := json.Unmarshal(renderJSON(t, loadRecord(t, "every-postponement.jsonl")), &d); err != nil {
 		t.Fatal(err)
 	}
-	award, head := d.Titles[0].Postponement, d.Titles[2].Postponement
+	award, head := d.Elections[0].Postponement, d.Elections[2].Postponement
 	if award != nil || head == nil || *head != (export.PostponementData{Item: "i1", Reason: "thiếu ứng cử viên"}) {
 		t.Errorf("the award has the postponement %+v, and the election %+v", award, head)
 	}

@@ -138,8 +138,8 @@ func typedLinesAndWinners(m *meeting.Meeting) (texts []string) {
 			texts = append(texts, markup.PlainLines(strings.Split(m.ItemText(it), "\n"))...)
 		}
 	}
-	for _, title := range m.Titles {
-		texts = append(texts, meeting.Names(m.Winners(title))...)
+	for _, election := range m.Elections {
+		texts = append(texts, meeting.Names(m.Winners(election))...)
 	}
 	return texts
 }

@@ -129,10 +129,10 @@ func readElections(tables []tomlTable, rules []meeting.Profile, meetingType *mee
 	for _, t := range tables {
 		meetingType.Ballots = append(meetingType.Ballots, readElection(t, rules))
 	}
-	titles := meetingType.Setup(time.Now().Year(), time.Now(), func() meeting.ID { return "" }).Titles
+	elections := meetingType.Setup(time.Now().Year(), time.Now(), func() meeting.ID { return "" }).Elections
 	seenLines := map[string]int{}
 	for i, t := range tables {
-		t.requireUnique("name", titles[i].Name, seenLines)
+		t.requireUnique("name", elections[i].Name, seenLines)
 	}
 }
 

@@ -90,7 +90,7 @@ func checkCreatesMeeting(t interface{ Fatalf(string, ...any) }, k meeting.Templa
 	setup := k.Setup(9999, start, func() meeting.ID { n++; return meeting.ID("title-" + strconv.Itoa(n)) })
 	for i, p := range rules {
 		id := meeting.ID("t-" + string(rune('a'+i%26)) + strings.Repeat("x", i/26))
-		setup.Titles = append(setup.Titles, p.On(meeting.NewTitle{ID: id, Name: "By " + p.Name}))
+		setup.Elections = append(setup.Elections, p.On(meeting.NewElection{ID: id, Name: "By " + p.Name}))
 	}
 	b := meeting.Created{Setup: setup}
 	if err := (&meeting.Meeting{}).Check(b, start); err != nil {

@@ -56,26 +56,26 @@ func TestAwardList_SeveralAwards(t *testing.T) {
 		agreed := meeting.Rule{Method: meeting.Consensus, Rule: tally.Default(tally.Present)}
 		office := open
 		office.Quota = 1
-		s.Titles = append(s.Titles,
-			meeting.NewTitle{ID: "work", Name: "TTLĐXS", Official: "Tập thể lao động xuất sắc", Rule: open},
-			meeting.NewTitle{ID: "paper", Name: "Giấy khen", Rule: agreed},
-			meeting.NewTitle{ID: "head", Name: "Trưởng Cụm", Office: meeting.HeadOffice, Rule: office})
+		s.Elections = append(s.Elections,
+			meeting.NewElection{ID: "work", Name: "TTLĐXS", Official: "Tập thể lao động xuất sắc", Rule: open},
+			meeting.NewElection{ID: "paper", Name: "Giấy khen", Rule: agreed},
+			meeting.NewElection{ID: "head", Name: "Trưởng Cụm", Office: meeting.HeadOffice, Rule: office})
 	}).CallRoll().NominateFour()
 	yes := true
-	for i, title := range []meeting.ID{"work", "paper", "head"} {
-		id := "x-" + title
-		h.At(9, i, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: id, Unit: "d"}},
-			meeting.NominationsClosed{Title: title},
-			meeting.RoundOpened{ID: title + "-r", Title: title})
-		if title == "paper" {
-			h.At(9, i, meeting.ConsensusAsked{Round: title + "-r", Agreed: yes})
+	for i, election := range []meeting.ID{"work", "paper", "head"} {
+		id := "x-" + election
+		h.At(9, i, meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: id, Unit: "d"}},
+			meeting.NominationsClosed{Election: election},
+			meeting.RoundOpened{ID: election + "-r", Election: election})
+		if election == "paper" {
+			h.At(9, i, meeting.ConsensusAsked{Round: election + "-r", Agreed: yes})
 		} else {
 			h.At(9, i, meeting.TotalsEntered{
-				Round:  title + "-r",
+				Round:  election + "-r",
 				Totals: tally.Totals{Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Disagree: 1}}},
 			})
 		}
-		h.Declare(9, i, title+"-r", "")
+		h.Declare(9, i, election+"-r", "")
 	}
 	h.At(9, 30, meeting.ItemBegun{Item: "vote"}).EnterBallots(10, "r", "1100", "1100", "1100", "1100", "1100").
 		Declare(10, 30, "r", "")

@@ -21,18 +21,18 @@ func councilWithTwoAwards(t *testing.T, other string) *papertest.Meeting {
 		s.Units = papertest.ParsePersonMembers("ông Trần Văn An, Giám đốc Sở, Chủ tịch Hội đồng",
 			"bà Đỗ Thị Dung, Chánh Văn phòng")
 		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}}}
-		s.Titles[0].Name = "Chiến sĩ thi đua cơ sở"
-		s.Titles = append(s.Titles[:1], meeting.NewTitle{ID: "other", Name: other, Rule: s.Titles[0].Rule})
-		s.Titles[1].Rule.Method = meeting.Consensus
+		s.Elections[0].Name = "Chiến sĩ thi đua cơ sở"
+		s.Elections = append(s.Elections[:1], meeting.NewElection{ID: "other", Name: other, Rule: s.Elections[0].Rule})
+		s.Elections[1].Rule.Method = meeting.Consensus
 	})
 	return h.At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
-		meeting.NominationsClosed{Title: "flag"},
-		meeting.Nominated{Title: "other", NewNominee: meeting.NewNominee{ID: "o", Name: "Phòng Hợp tác"}},
-		meeting.NominationsClosed{Title: "other"}).
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.NominationsClosed{Election: "flag"},
+		meeting.Nominated{Election: "other", NewNominee: meeting.NewNominee{ID: "o", Name: "Phòng Hợp tác"}},
+		meeting.NominationsClosed{Election: "other"}).
 		EnterBallots(9, "r", "1", "1").Declare(9, 30, "r", "").
-		At(9, 40, meeting.RoundOpened{ID: "r2", Title: "other"},
+		At(9, 40, meeting.RoundOpened{ID: "r2", Election: "other"},
 			meeting.ConsensusAsked{Round: "r2", Agreed: true}).Declare(9, 45, "r2", "")
 }
 
@@ -60,7 +60,8 @@ func TestProposal_SubordinateHeadDoesNotSign(t *testing.T) {
 func conferenceProposing(t *testing.T, award string) *papertest.Meeting {
 	t.Helper()
 	return papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Titles[0].Name, s.Info.Addressee, s.Info.Pledge = award, "Hội đồng Thi đua - Khen thưởng Bộ", "Thi đua tốt."
+		s.Elections[0].Name, s.Info.Addressee, s.Info.Pledge = award, "Hội đồng Thi đua - Khen thưởng Bộ",
+			"Thi đua tốt."
 		s.Units[2].Representative.Office = "Giám đốc, Trưởng Cụm năm 2024"
 		s.Units[3].Representative.Office = "Phó Trưởng Cụm"
 	}).CallRoll().NominateFour().At(8, 20, meeting.ItemBegun{Item: "vote"}).
@@ -115,7 +116,7 @@ func TestProposal_EnglishGolden(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Title, s.Info.Cluster, s.Info.Head = "Annual conference", "North Group", "Head"
 		s.Info.Locale.Language, s.Info.Letterhead = meeting.Britain, meeting.Letterhead{Addressee: "the Awards Council"}
-		s.Titles[0].Name = "Government Emulation Flag"
+		s.Elections[0].Name = "Government Emulation Flag"
 		for i := range s.Units {
 			s.Units[i].Name = "Office " + strings.ToUpper(string(s.Units[i].ID))
 		}

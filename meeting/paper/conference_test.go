@@ -70,9 +70,9 @@ func TestDelegates_ListGuestFirst(t *testing.T) {
 func TestMinutes_TellNominationsInOrder(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).Concise().CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "talk"}).VoteByHands(8, 7, "m", "Chọn hai đơn vị", 5, 0).NominateFour().
-		At(8, 12, meeting.NominationsReopened{Title: "flag"},
-			meeting.NomineeRuled{Title: "flag", Nominee: "n-d", Standing: meeting.Withdrawn},
-			meeting.NominationsClosed{Title: "flag"})
+		At(8, 12, meeting.NominationsReopened{Election: "flag"},
+			meeting.NomineeRuled{Election: "flag", Nominee: "n-d", Standing: meeting.Withdrawn},
+			meeting.NominationsClosed{Election: "flag"})
 	h.WantMinutes("Chọn hai đơn vị", "có 04 đơn vị được giới thiệu: Sở A", "Sở D xin rút.",
 		"chốt danh sách gồm 03 đơn vị.")
 	h.Now(meeting.PhrasesSet{Phrases: phrase.Set{"minutes.nominated": "{danh hiệu}: phiếu gồm {số} {loại}:"}}).
@@ -98,8 +98,8 @@ func TestMinutes_KeepOrderOfBusinessThroughSigning(t *testing.T) {
 
 func TestMinutes_ElectionEndsWithAllElected(t *testing.T) {
 	h := papertest.MeetingWithTie(t, func(s *meeting.Setup) {
-		s.Titles[0].Name, s.Titles[0].Office = "Ban Chấp hành", meeting.OtherOffice
-	}).Concise().At(10, 0, meeting.RoundOpened{ID: "again", Title: "flag", Reason: "Bằng phiếu"},
+		s.Elections[0].Name, s.Elections[0].Office = "Ban Chấp hành", meeting.OtherOffice
+	}).Concise().At(10, 0, meeting.RoundOpened{ID: "again", Election: "flag", Reason: "Bằng phiếu"},
 		meeting.PapersIssued{Round: "again", Issued: 5})
 	for range 5 {
 		h.Now(meeting.PaperSealed{Round: "again", Marks: h.ParseMarks("10")})

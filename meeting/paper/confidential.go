@@ -54,7 +54,7 @@ func confidentialVoteDocuments(m *meeting.Meeting) (documents []Document) {
 func onlyConfidentialVotes(m *meeting.Meeting) *meeting.Meeting {
 	secrets := m.Secrets()
 	only := *m
-	only.Titles = slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
+	only.Elections = slices.DeleteFunc(slices.Clone(m.Elections), func(t *meeting.Election) bool {
 		return !secrets.IsConfidential(t.ID)
 	})
 	only.Rounds = slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {

@@ -55,27 +55,31 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 		h.At(hour, 0, meeting.ItemBegun{Item: it.ID})
 		switch it.Part {
 		case meeting.Nomination:
-			for _, title := range s.Titles {
+			for _, election := range s.Elections {
 				h.At(hour, 1,
-					meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[0]}},
-					meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[1]}},
-					meeting.NominationsClosed{Title: title.ID})
+					meeting.Nominated{
+						Election: election.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[0]},
+					},
+					meeting.Nominated{
+						Election: election.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[1]},
+					},
+					meeting.NominationsClosed{Election: election.ID})
 			}
 		case meeting.Balloting:
-			for _, title := range s.Titles {
+			for _, election := range s.Elections {
 				round := id()
 				issued := meeting.PapersIssued{Round: round, Issued: 4}
 				paper := meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}}
-				if ballot.GradesEveryCandidate(title.Rule.Rule) {
+				if ballot.GradesEveryCandidate(election.Rule.Rule) {
 					paper.Marks[0] = tally.MarkForGradeOrRank(1)
 				}
-				if title.Rule.Weighted {
+				if election.Rule.Weighted {
 					issued.Votes, paper.Votes = 4, 1
 				}
-				if title.Rule.Paper == tally.Cumulative {
+				if election.Rule.Paper == tally.Cumulative {
 					paper.Marks, paper.Amounts = make(tally.Marks, 2), []meeting.Votes{3, 2}
 				}
-				h.At(hour, 2, meeting.RoundOpened{ID: round, Title: title.ID}, issued)
+				h.At(hour, 2, meeting.RoundOpened{ID: round, Election: election.ID}, issued)
 				for range 4 {
 					h.At(hour, 3, paper)
 				}
@@ -239,9 +243,9 @@ func TestKinds_WithMissingData(t *testing.T) {
 func TestKinds_WithSpecialCharacters(t *testing.T) {
 	const odd = "Cờ 100% %s & “hoá” <b>"
 	h := meetingWithAllDetails(t, func(s *meeting.Setup) {
-		s.Titles[0].Name, s.Info.Place, s.Info.Cluster, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd, odd
+		s.Elections[0].Name, s.Info.Place, s.Info.Cluster, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd, odd
 	}).At(7, 1, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f1", Text: odd, Owner: odd, By: odd}},
-		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Title: "flag", Name: odd}}}).
+		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Election: "flag", Name: odd}}}).
 		VoteAndClose("1100", "1100", "1100", "1100", "1100")
 	for name, build := range builders {
 		docs := build(h.M)

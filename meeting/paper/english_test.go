@@ -26,7 +26,8 @@ func TestMinutes_ClubOfOneMember(t *testing.T) {
 // none, and an office whose name starts with "Election of".
 func TestMinutes_NobodyAttended(t *testing.T) {
 	h := papertest.NewClub(t, func(s *meeting.Setup) {
-		s.Units, s.Titles[1].Name, s.Titles[1].Rule.Both = s.Units[:2], "Election of the Committee", tally.BothName
+		s.Units, s.Elections[1].Name, s.Elections[1].Rule.Both = s.Units[:2], "Election of the Committee",
+			tally.BothName
 	}).
 		At(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"k", "l"}, Status: meeting.Absent}).
 		At(19, 30, meeting.ItemBegun{Item: "roll"}, meeting.ItemFinished{Item: "roll"})
@@ -91,10 +92,10 @@ func TestMinutes_EnglishReopenedNominations(t *testing.T) {
 	item := meeting.NewItem{ID: "nominations", Name: "Nominations", Part: meeting.Nomination}
 	h := papertest.NewClub(t).At(19, 30, meeting.ItemInserted{NewItem: item, Before: "elections", Planned: true},
 		meeting.ItemBegun{Item: item.ID},
-		meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
-		meeting.NominationsClosed{Title: "committee"},
-		meeting.NominationsReopened{Title: "committee"},
-		meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
-		meeting.NominationsClosed{Title: "committee"})
+		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
+		meeting.NominationsClosed{Election: "committee"},
+		meeting.NominationsReopened{Election: "committee"},
+		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
+		meeting.NominationsClosed{Election: "committee"})
 	papertest.CheckGolden(t, "english/minutes-reopened-nominations", paper.Minutes(h.At(19, 30, meeting.Closed{}).M))
 }

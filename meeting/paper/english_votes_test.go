@@ -31,7 +31,7 @@ func federationReadyToVote(t *testing.T, change ...func(*meeting.Setup)) *papert
 // B and C are tied.
 func federationWithTie(t *testing.T, change ...func(*meeting.Setup)) *papertest.Meeting {
 	t.Helper()
-	return federationReadyToVote(t, append(change, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 })...).
+	return federationReadyToVote(t, append(change, func(s *meeting.Setup) { s.Elections[0].Rule.Marks = 0 })...).
 		EnterBallots(9, "r", "1111", "1110", "1110", "1000", "1000").Declare(9, 30, "r", "")
 }
 
@@ -84,7 +84,7 @@ var voteScenarios = []struct {
 	{"A tie referred to the Council", tieSettledScenario(meeting.Council)},
 	{"A tie that leaves an award unallocated", tieSettledScenario(meeting.LeaveOpen)},
 	{"An election that leaves a seat vacant", func(t *testing.T) *papertest.Meeting {
-		return federationReadyToVote(t, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice }).
+		return federationReadyToVote(t, func(s *meeting.Setup) { s.Elections[0].Office = meeting.DeputyOffice }).
 			EnterBallots(9, "r", "1000", "1000", "1000", "1100", "1000").Declare(9, 30, "r", "").
 			At(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.LeaveOpen, Reason: "under rule 12"})
 	}},
@@ -98,7 +98,7 @@ var voteScenarios = []struct {
 			EnterBallots(10, "again", "1000", "1000", "1000", "1000", "....").Declare(10, 30, "again", "")
 	}},
 	{"More have enough votes than there are awards", func(t *testing.T) *papertest.Meeting {
-		return federationReadyToVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
+		return federationReadyToVote(t, func(s *meeting.Setup) { s.Elections[0].Rule.Marks = 0 }).
 			EnterBallots(9, "r", "1110", "1110", "1110", "1100", "1000").
 			Declare(9, 30, "r", "")
 	}},
@@ -115,7 +115,7 @@ var voteScenarios = []struct {
 			Declare(9, 30, "r", "counted twice")
 	}},
 	{"More papers returned than issued, in an earlier record", func(t *testing.T) *papertest.Meeting {
-		h := federationReadyToVote(t).At(9, 0, meeting.RoundOpenedSecond{ID: "r", Title: "flag"},
+		h := federationReadyToVote(t).At(9, 0, meeting.RoundOpenedSecond{ID: "r", Election: "flag"},
 			meeting.PapersIssued{Round: "r", Issued: 4})
 		for range 5 {
 			h.At(9, 10, meeting.PaperSealed{Round: "r", Marks: h.ParseMarks("1100")})
@@ -156,15 +156,15 @@ var voteScenarios = []struct {
 		h := papertest.FederationInSession(t, func(s *meeting.Setup) { s.Items[0].Part = meeting.Other })
 		for _, who := range []string{"Ms Ann Lee", "Mr Tim Day"} {
 			h.At(8, 10, meeting.Nominated{
-				Title:      "head",
+				Election:   "head",
 				NewNominee: meeting.NewNominee{ID: meeting.ID(strings.ToLower(who[len(who)-3:])), Name: who},
 			})
 		}
 		for i, id := range []meeting.ID{"r1", "r2"} {
 			if i == 0 {
-				h.At(8, 11, meeting.NominationsClosed{Title: "head"})
+				h.At(8, 11, meeting.NominationsClosed{Election: "head"})
 			}
-			h.At(9, i, meeting.RoundOpened{ID: id, Title: "head", Reason: []string{"", "no deputy may act"}[i]},
+			h.At(9, i, meeting.RoundOpened{ID: id, Election: "head", Reason: []string{"", "no deputy may act"}[i]},
 				meeting.PapersIssued{Round: id, Issued: 5})
 			for _, p := range []string{"10", "10", "01", "01", ".."} {
 				h.At(9, i, meeting.PaperSealed{Round: id, Marks: h.ParseMarks(p)})
@@ -175,19 +175,19 @@ var voteScenarios = []struct {
 	}},
 	{"An election by two-thirds of the votes cast", func(t *testing.T) *papertest.Meeting {
 		return federationReadyToVote(t, func(s *meeting.Setup) {
-			r := &s.Titles[0].Rule
+			r := &s.Elections[0].Rule
 			r.Base, r.Threshold, r.Strict = tally.Cast, tally.Fraction{Num: 2, Den: 3}, false
 		}).EnterBallots(9, "r", "1100", "110.", "1010", "1000", "1000").Declare(9, 30, "r", "")
 	}},
 	{"Names with a number and with a comma", func(t *testing.T) *papertest.Meeting {
 		return federationReadyToVote(t, func(s *meeting.Setup) {
 			s.Units[0].Name, s.Units[1].Name = "Branch 1", "Leeds, York and Hull"
-			s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
+			s.Elections[0].Rule.Threshold, s.Elections[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
 		}).EnterBallots(9, "r", "1100", "1100", "1010").Declare(9, 30, "r", "")
 	}},
 	{"A ballot with votes in writing", func(t *testing.T) *papertest.Meeting {
 		h := federationReadyToVote(t).At(8, 40, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).
-			At(9, 0, meeting.RoundOpened{ID: "r", Title: "flag", Written: 1},
+			At(9, 0, meeting.RoundOpened{ID: "r", Election: "flag", Written: 1},
 				meeting.PapersIssued{Round: "r", Issued: 5})
 		for range 5 {
 			h.At(9, 10, meeting.PaperSealed{Round: "r", Marks: h.ParseMarks("1100")})
@@ -196,7 +196,7 @@ var voteScenarios = []struct {
 	}},
 	{"Hands, with no member voting on itself", func(t *testing.T) *papertest.Meeting {
 		h := federationReadyToVote(t, papertest.WithMethod(meeting.ShowOfHands, true)).
-			At(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
+			At(9, 0, meeting.RoundOpened{ID: "r", Election: "flag"})
 		return h.At(9, 5,
 			papertest.TotalsEvent("r", tally.Votes{Agree: 4, Recused: 1, Computed: tally.Agree},
 				tally.Votes{Agree: 3, Disagree: 1, Recused: 1},
@@ -205,23 +205,24 @@ var voteScenarios = []struct {
 	}},
 	{"A roll call", func(t *testing.T) *papertest.Meeting {
 		h := federationReadyToVote(t, papertest.WithMethod(meeting.RollCallVote, true), func(s *meeting.Setup) {
-			s.Titles[0].Rule.Ties = meeting.Ways()
+			s.Elections[0].Rule.Ties = meeting.Ways()
 		}).
-			At(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
+			At(9, 0, meeting.RoundOpened{ID: "r", Election: "flag"})
 		return h.CastVote("r", "a", ".111").CastVote("r", "b", "1.00").CastVote("r", "b", "1.10").
 			CastVote("r", "c", "11.0").
 			Declare(9, 30, "r", "")
 	}},
 	{"A candidate unopposed, and one not agreed on", func(t *testing.T) *papertest.Meeting {
 		h := papertest.FederationInSession(t, papertest.WithMethod(meeting.Consensus, false), func(s *meeting.Setup) {
-			s.Titles[1].Rule.Method, s.Titles[1].Rule.Marks = meeting.Consensus, 0
+			s.Elections[1].Rule.Method, s.Elections[1].Rule.Marks = meeting.Consensus, 0
 		})
-		for i, title := range []meeting.ID{"flag", "head"} {
-			h.At(9, i, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n-" + title, Unit: "a"}},
-				meeting.NominationsClosed{Title: title},
-				meeting.RoundOpened{ID: "r-" + title, Title: title},
-				meeting.ConsensusAsked{Round: "r-" + title, Agreed: i == 1}).
-				Declare(9, i, "r-"+title, "")
+		for i, election := range []meeting.ID{"flag", "head"} {
+			h.At(9, i,
+				meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "n-" + election, Unit: "a"}},
+				meeting.NominationsClosed{Election: election},
+				meeting.RoundOpened{ID: "r-" + election, Election: election},
+				meeting.ConsensusAsked{Round: "r-" + election, Agreed: i == 1}).
+				Declare(9, i, "r-"+election, "")
 		}
 		return h
 	}},
@@ -339,9 +340,11 @@ var voteScenarios = []struct {
 			CountHands(9, 8, "m3", 4, 1, 0).CountHands(9, 9, "m2", 1, 4, 0)
 	}},
 	{"Fewer candidates than seats", func(t *testing.T) *papertest.Meeting {
-		return papertest.FederationInSession(t, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice }).
-			At(9, 0, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}},
-				meeting.NominationsClosed{Title: "flag"}, meeting.UnopposedDeclared{ID: "r", Title: "flag"})
+		return papertest.FederationInSession(t, func(s *meeting.Setup) {
+			s.Elections[0].Office = meeting.DeputyOffice
+		}).
+			At(9, 0, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}},
+				meeting.NominationsClosed{Election: "flag"}, meeting.UnopposedDeclared{ID: "r", Election: "flag"})
 	}},
 	{"A motion under way", func(t *testing.T) *papertest.Meeting {
 		rule := meeting.MotionRule()

@@ -15,19 +15,19 @@ import (
 
 func TestConclusions_KeepGradedVotesNameAndSeparateItsGroups(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Titles[0].Name = "Sao Khuê"
-		s.Titles[0].Rule.Rule = ballot.DefinitionNamed(graded.Paper).
+		s.Elections[0].Name = "Sao Khuê"
+		s.Elections[0].Rule.Rule = ballot.DefinitionNamed(graded.Paper).
 			ConvertRuleToThisBallotType(lang.Vietnamese, tally.Default(tally.Valid))
 	}).CallRoll()
 	for _, id := range []meeting.ID{"a", "b"} {
-		h.Now(meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-" + id, Unit: id}})
+		h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-" + id, Unit: id}})
 	}
 	second := tally.MarkForGradeOrRank(2)
 	sealed := meeting.PaperSealed{Round: "r", Marks: tally.Marks{second, second}}
 	h.Now(meeting.NomineesGrouped{
-		Title: "flag", Group: meeting.NomineeGroup{Name: "Cấp ủy"}, Nominees: []meeting.ID{"n-a"},
+		Election: "flag", Group: meeting.NomineeGroup{Name: "Cấp ủy"}, Nominees: []meeting.ID{"n-a"},
 	},
-		meeting.NominationsClosed{Title: "flag"}, meeting.RoundOpened{ID: "r", Title: "flag"},
+		meeting.NominationsClosed{Election: "flag"}, meeting.RoundOpened{ID: "r", Election: "flag"},
 		meeting.PapersIssued{Round: "r", Issued: 5}).
 		Now(slices.Repeat([]meeting.Body{sealed}, 5)...).Declare(9, 0, "r", "").
 		WantMinutes("Sao Khuê").WantNotInMinutes("sao Khuê")

@@ -25,7 +25,7 @@ const (
 	Nothing         Lack = iota // the document always exists
 	NoPile                      // no ballot papers were entered one by one
 	NoBallot                    // no secret ballot has ended
-	NoTitle                     // no election or award is decided by secret ballot
+	NoElection                  // no election or award is decided by secret ballot
 	NoProposed                  // nobody is proposed for an award
 	NoPledge                    // the pledge has no text
 	NoDirective                 // there are no actions to follow up
@@ -59,19 +59,19 @@ func KindNamed(name string) Kind { return rowNamed(name).kind() }
 // that m has or plans the business that they report. Such a document may still
 // have no content.
 func (k Kind) AppliesTo(m *meeting.Meeting) bool {
-	plans := func(match func(*meeting.Title) bool) bool {
-		return m.Phase() != meeting.Ended && slices.ContainsFunc(m.TitlesInUse(), match)
+	plans := func(match func(*meeting.Election) bool) bool {
+		return m.Phase() != meeting.Ended && slices.ContainsFunc(m.ElectionsInUse(), match)
 	}
 	planned := true
 	switch k.Lack {
 	case NoCongress:
 		planned = m.Info.Form.Congress()
 	case NoPile:
-		planned = plans(func(t *meeting.Title) bool { return t.Rule.Method == meeting.SecretPapers })
-	case NoBallot, NoTitle:
-		planned = plans(func(t *meeting.Title) bool { return t.Rule.Method.Secret() })
+		planned = plans(func(t *meeting.Election) bool { return t.Rule.Method == meeting.SecretPapers })
+	case NoBallot, NoElection:
+		planned = plans(func(t *meeting.Election) bool { return t.Rule.Method.Secret() })
 	case NoProposed:
-		planned = plans(func(t *meeting.Title) bool {
+		planned = plans(func(t *meeting.Election) bool {
 			return t.IsAward() && !t.GivesEveryCandidateAGrade()
 		})
 	case NoPledge:

@@ -95,19 +95,21 @@ func TestMinutes_CommitteeMemberIsNotNextYearsDeputy(t *testing.T) {
 		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Info.Head, s.Info.Deputy = "Chủ tịch", "Phó Chủ tịch"
 		s.Units = papertest.ParsePersonMembers("bà Lê An, Hội viên", "ông Đỗ Bình, Hội viên", "bà Hồ Chi, Hội viên")
-		s.Titles = []meeting.NewTitle{
+		s.Elections = []meeting.NewElection{
 			{ID: "head", Name: "Chủ tịch", Office: meeting.HeadOffice, Rule: agreed},
 			{ID: "committee", Name: "Ban Chấp hành", Office: meeting.DeputyOffice, Rule: agreed},
 		}
 	})
 	h.At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: "vote"})
-	for i, title := range []meeting.ID{"head", "committee"} {
-		round := "r-" + title
+	for i, election := range []meeting.ID{"head", "committee"} {
+		round := "r-" + election
 		h.At(8, 5,
-			meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n-" + title, Unit: h.M.Units[i].ID}},
-			meeting.NominationsClosed{Title: title},
-			meeting.RoundOpened{ID: round, Title: title}, meeting.ConsensusAsked{Round: round, Agreed: true}).
+			meeting.Nominated{
+				Election: election, NewNominee: meeting.NewNominee{ID: "n-" + election, Unit: h.M.Units[i].ID},
+			},
+			meeting.NominationsClosed{Election: election},
+			meeting.RoundOpened{ID: round, Election: election}, meeting.ConsensusAsked{Round: round, Agreed: true}).
 			Declare(8, 6, round, "")
 	}
 	h.WantMinutes("bầu", "Lê An", "Đỗ Bình").WantNotInMinutes("Phó Chủ tịch", "năm 2025")

@@ -105,7 +105,7 @@ func TestBallots_InstructionsFollowRule(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := papertest.NewMeeting(t, func(s *meeting.Setup) { c.change(&s.Titles[0].Rule) }).CallRoll().
+			d := papertest.NewMeeting(t, func(s *meeting.Setup) { c.change(&s.Elections[0].Rule) }).CallRoll().
 				NominateFour().
 				FirstBallotDocument()
 			papertest.WantInOrder(t, d, c.want...)
@@ -117,14 +117,14 @@ func TestBallots_InstructionsFollowRule(t *testing.T) {
 }
 
 func TestBallots_FollowCurrentRound(t *testing.T) {
-	unlimited := func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }
+	unlimited := func(s *meeting.Setup) { s.Elections[0].Rule.Marks = 0 }
 	h := papertest.NewMeeting(t, unlimited).CallRoll()
 	if d := h.FirstBallotDocument(); !d.Blank || d.File != "phieu-binh-xet-de-trong-co-thi-dua" {
 		t.Fatalf("papers without a name: %s, blank %v", d.File, d.Blank)
 	}
-	h.At(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
-		meeting.NomineeRuled{Title: "flag", Nominee: "n-e", Standing: meeting.Withdrawn},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
+	h.At(8, 10, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+		meeting.NomineeRuled{Election: "flag", Nominee: "n-e", Standing: meeting.Withdrawn},
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
 	if d := h.FirstBallotDocument(); !d.Draft || !slices.Equal(namesOnBallot(d), []string{"Sở A"}) {
 		t.Errorf("before the list is closed: draft %v, %q", d.Draft, namesOnBallot(d))
 	}
@@ -155,7 +155,7 @@ func TestBallots_FollowCurrentRound(t *testing.T) {
 
 func TestBallots_NoRunOffPapersIfRuleForbids(t *testing.T) {
 	h := papertest.MeetingReadyToVote(t, func(s *meeting.Setup) {
-		s.Titles[0].Rule.Marks, s.Titles[0].Rule.Ties = 0, []meeting.Way{meeting.Lot}
+		s.Elections[0].Rule.Marks, s.Elections[0].Rule.Ties = 0, []meeting.Way{meeting.Lot}
 	}).
 		EnterBallots(9, "r", "1111", "1110", "1110", "1000", "1000").Declare(9, 30, "r", "")
 	if got := namesOnBallot(h.FirstBallotDocument()); len(got) != 4 {
@@ -176,9 +176,9 @@ func TestBallots_CandidateNouns(t *testing.T) {
 		{"Cờ thi đua", []meeting.NewNominee{{ID: "1", Unit: "a"}, {ID: "2", Name: "Phòng Hợp tác"}}, "Tập thể", "mỗi tập thể"},
 		{"Danh hiệu Chiến sỹ thi đua cơ sở", nil, "Họ và tên", "mỗi cá nhân"},
 	} {
-		h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Titles[0].Name = c.award }).CallRoll()
+		h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Elections[0].Name = c.award }).CallRoll()
 		for _, n := range c.nominees {
-			h.At(8, 10, meeting.Nominated{Title: "flag", NewNominee: n})
+			h.At(8, 10, meeting.Nominated{Election: "flag", NewNominee: n})
 		}
 		d := h.FirstBallotDocument()
 		_, names := ballotTables(d)
@@ -190,9 +190,9 @@ func TestBallots_CandidateNouns(t *testing.T) {
 
 func TestBallots_OnlyForSecretVotes(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Titles[0].Rule.Method, s.Titles[0].Rule.Marks = meeting.ShowOfHands, 0
-		s.Titles = append(s.Titles,
-			meeting.NewTitle{
+		s.Elections[0].Rule.Method, s.Elections[0].Rule.Marks = meeting.ShowOfHands, 0
+		s.Elections = append(s.Elections,
+			meeting.NewElection{
 				ID:     "head",
 				Name:   "Bầu Trưởng Cụm năm 2025",
 				Office: meeting.HeadOffice,
@@ -202,7 +202,7 @@ func TestBallots_OnlyForSecretVotes(t *testing.T) {
 				},
 			})
 	}).CallRoll().NominateFour().
-		At(8, 12, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "x", Name: "Lê Văn M"}})
+		At(8, 12, meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "x", Name: "Lê Văn M"}})
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
 		paper.Ballots, paper.KindNamed("tally").Build, paper.KindNamed("blank-count").Build,
 	} {
@@ -222,7 +222,7 @@ func TestBallots_OnlyForSecretVotes(t *testing.T) {
 // paper has its own draft mark, so that nobody votes with it.
 func TestBallots_MarkedDraftWhileNominationsOpen(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10,
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
 	d := h.FirstBallotDocument()
 	if s, ok := d.Body[0].(document.Sheet); !d.Draft || !ok ||
 		papertest.PlainText(s.Paper[0]) != paper.DraftMark[lang.Vietnamese] {
@@ -233,7 +233,7 @@ func TestBallots_MarkedDraftWhileNominationsOpen(t *testing.T) {
 // TestBallots_BlankLinesBeforeNominations checks that ballot papers can be
 // printed before the meeting, with only the names left to fill in.
 func TestBallots_BlankLinesBeforeNominations(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 7, 7 })
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 7, 7 })
 	d := h.FirstBallotDocument()
 	if !d.Blank || d.Draft || d.Name != "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA NĂM 2024 (danh sách để trống)" {
 		t.Errorf("%q, blank %v, draft %v", d.Name, d.Blank, d.Draft)
@@ -258,7 +258,7 @@ func TestBallots_BlankPapersFitTwoPerPage(t *testing.T) {
 	for _, members := range []int{1, 6, 8, 13, 18} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Info.Cluster = "Cụm thi đua số 1, khối các đơn vị thuộc Bộ"
-			s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 1, 1
+			s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 1, 1
 			s.Units = s.Units[:1]
 			for i := 1; i < members; i++ {
 				s.Units = append(s.Units,

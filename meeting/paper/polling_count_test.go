@@ -141,7 +141,7 @@ func TestCounts_Content(t *testing.T) {
 		"# Lần 2:", "Bỏ phiếu lại cho 01 chỉ tiêu", "Kết quả chung",
 		"Việc kiểm phiếu kết thúc vào 10 giờ 30, ngày 05 tháng 12 năm 2024./.")
 	h = papertest.MeetingReadyToVote(t, papertest.WithMethod(meeting.ShowOfHands, false)).
-		At(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}).
+		At(9, 0, meeting.RoundOpened{ID: "r", Election: "flag"}).
 		At(9, 1, meeting.RoundVoided{Round: "r", Reason: "nhầm"})
 	if got := paper.Counts(h.M); len(got) != 0 {
 		t.Errorf("got %q for a show of hands, want none", papertest.FileNames(got))

@@ -182,11 +182,11 @@ func TestMinutes_EarlierActionsAndPledgeWithoutItems(t *testing.T) {
 }
 
 func TestMinutes_RegistrationTotals(t *testing.T) {
-	register := func(h *papertest.Meeting, title meeting.ID, names ...string) {
+	register := func(h *papertest.Meeting, election meeting.ID, names ...string) {
 		var b meeting.Registered
 		for i, s := range names {
 			b.Registrations = append(b.Registrations,
-				meeting.NewRegistration{ID: meeting.ID(fmt.Sprintf("%s-%d", title, i)), Title: title, Name: s})
+				meeting.NewRegistration{ID: meeting.ID(fmt.Sprintf("%s-%d", election, i)), Election: election, Name: s})
 		}
 		h.At(7, 1, b)
 	}
@@ -196,14 +196,14 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 	}
 	withItem := func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[1].Name = meeting.Nomination, "Đề cử"
-		s.Titles = append(s.Titles, s.Titles[0])
-		s.Titles[1].ID, s.Titles[1].Name, s.Titles[1].From = "state", "Cờ Chính phủ", "flag"
+		s.Elections = append(s.Elections, s.Elections[0])
+		s.Elections[1].ID, s.Elections[1].Name, s.Elections[1].From = "state", "Cờ Chính phủ", "flag"
 	}
 	h := papertest.NewMeeting(t, withItem)
 	register(h, "flag", many...)
 	h.At(7, 2, meeting.Registered{
 		Registrations: []meeting.NewRegistration{
-			{ID: "u1", Title: "state", Unit: "a"}, {ID: "u2", Title: "state", Unit: "b"},
+			{ID: "u1", Election: "state", Unit: "a"}, {ID: "u2", Election: "state", Unit: "b"},
 		},
 	})
 	for i := range 22 {
@@ -228,7 +228,7 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 	h = papertest.NewMeeting(t)
 	register(h, "flag", "Lê A", "Lê B")
 	h.At(7, 1, meeting.Registered{
-		Registrations: []meeting.NewRegistration{{ID: "u1", Title: "flag", Unit: "a", Name: "Phòng Tổ chức"}},
+		Registrations: []meeting.NewRegistration{{ID: "u1", Election: "flag", Unit: "a", Name: "Phòng Tổ chức"}},
 	})
 	h.At(7, 2, meeting.RegistrationRuled{Registration: "flag-0", Struck: true, Reason: "Chưa đủ hồ sơ"})
 	papertest.CheckGolden(t, "register", papertest.OnlyDocument(t, paper.KindNamed("register").Build(h.M)))

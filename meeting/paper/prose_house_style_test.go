@@ -45,7 +45,7 @@ func TestMinutes_KeepCouncillorsTitles(t *testing.T) {
 	rule.Method = meeting.Consensus
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Locale.Language, s.Info.Form = meeting.Britain, meeting.Form{Persons: true}
-		s.Titles, s.Officers, s.Units = nil, nil, papertest.ParsePersonMembers("Cllr Ann Lee, Chair", "Cllr Bob Ray",
+		s.Elections, s.Officers, s.Units = nil, nil, papertest.ParsePersonMembers("Cllr Ann Lee, Chair", "Cllr Bob Ray",
 			"Cllr Cy Orr")
 	}).At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
 		meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}, meeting.ItemBegun{Item: "talk"},

@@ -169,5 +169,7 @@ func hasEqualVotes(m *meeting.Meeting) bool { return !m.IsWeighted() }
 // countsByHand reports whether the tellers report the totals of some election
 // or award, instead of entering each ballot paper.
 func countsByHand(m *meeting.Meeting) bool {
-	return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool { return t.Rule.Method == meeting.SecretTotals })
+	return slices.ContainsFunc(m.Elections, func(t *meeting.Election) bool {
+		return t.Rule.Method == meeting.SecretTotals
+	})
 }

@@ -58,7 +58,7 @@ func table() []row {
 		{
 			name: "ballot", title: lang.Text{"Phiếu bầu", "Ballot papers"},
 			file:  fileNames{"phieu-binh-xet", "ballot-paper"},
-			build: buildBallots, lack: NoTitle, byHand: true,
+			build: buildBallots, lack: NoElection, byHand: true,
 			sets: []membership{{set: SetToPrepare, rank: 90}},
 		},
 		{
@@ -144,14 +144,14 @@ func table() []row {
 		{
 			name: "tally", title: lang.Text{"Phiếu kiểm", "Tally sheet"},
 			file:  fileNames{"phieu-kiem", "tally-sheet"},
-			build: polling.TallySheets, lack: NoTitle, byHand: true, neededIf: countsByHand,
+			build: polling.TallySheets, lack: NoElection, byHand: true, neededIf: countsByHand,
 			signedAs: "count",
 			sets:     []membership{{set: SetToPrepare, rank: 100}},
 		},
 		{
 			name: "blank-count", title: lang.Text{"Biên bản kiểm phiếu để trống", "Tellers' report to fill in"},
 			file:  fileNames{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"},
-			build: polling.BlankCounts, lack: NoTitle, byHand: true, neededIf: countsByHand,
+			build: polling.BlankCounts, lack: NoElection, byHand: true, neededIf: countsByHand,
 			signedAs: "count",
 			sets:     []membership{{set: SetToPrepare, rank: 110}},
 		},

@@ -22,8 +22,8 @@ func TestBallots_HeadingHasYearOnce(t *testing.T) {
 		{meeting.OtherOffice, "Thủ quỹ", "THỦ QUỸ"},
 	} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-			title := &s.Titles[0]
-			title.Name, title.Office, title.Rule.Quota, title.Rule.Marks = c.name, c.office, 1, 1
+			election := &s.Elections[0]
+			election.Name, election.Office, election.Rule.Quota, election.Rule.Marks = c.name, c.office, 1, 1
 		})
 		if got := h.FirstBallotDocument().Name; !strings.HasSuffix(got, c.want+" (danh sách để trống)") {
 			t.Errorf("%q gives %q", c.name, got)

@@ -253,16 +253,16 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 		At(8, 30, meeting.ItemBegun{Item: "vote"})
 	for hour, id := range []meeting.ID{"flag", "post", "head"} {
 		h.At(9+hour, 0,
-			meeting.Nominated{Title: id, NewNominee: meeting.NewNominee{ID: id + "1", Name: words[nomineeSlot]}},
+			meeting.Nominated{Election: id, NewNominee: meeting.NewNominee{ID: id + "1", Name: words[nomineeSlot]}},
 			meeting.Nominated{
-				Title: id, NewNominee: meeting.NewNominee{ID: id + "2", Unit: "a", By: words[nominatorSlot]},
+				Election: id, NewNominee: meeting.NewNominee{ID: id + "2", Unit: "a", By: words[nominatorSlot]},
 			},
-			meeting.NominationsClosed{Title: id}, meeting.RoundOpened{ID: id + "-r", Title: id},
+			meeting.NominationsClosed{Election: id}, meeting.RoundOpened{ID: id + "-r", Election: id},
 			meeting.PapersIssued{Round: id + "-r", Issued: 5})
 		ballot := meeting.PaperSealed{Round: id + "-r", Marks: h.ParseMarks([]string{"11", "11", "10"}[hour])}
 		h.At(9+hour, 10, slices.Repeat([]meeting.Body{ballot}, 5)...).Declare(9+hour, 20, id+"-r", "")
 	}
-	return h.At(12, 0, meeting.VacancyNoted{Title: "vacant", NobodyStood: true}, meeting.ItemBegun{Item: "rest"},
+	return h.At(12, 0, meeting.VacancyNoted{Election: "vacant", NobodyStood: true}, meeting.ItemBegun{Item: "rest"},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "g", Speaker: words[guestSlot]}},
 		meeting.SpeechBegun{Speech: "g"}).At(12, 5, meeting.SpeechEnded{Speech: "g"}, meeting.Closed{}).M
 }
@@ -291,14 +291,14 @@ func setUpInWords(s *meeting.Setup, c storedChoices, words []string) {
 	s.Items[2].Name = words[votingItemSlot]
 	s.Items[3].Name, s.Items[3].Part, s.Items[3].Who = words[directionsItemSlot], meeting.Directing, words[guestSlot]
 
-	award := &s.Titles[0]
+	award := &s.Elections[0]
 	award.Name, award.For, award.Grantor = words[awardSlot], meeting.Collectives, c.Grantor
 	oneSeat := award.Rule
 	oneSeat.Quota, oneSeat.Marks = 1, 1
-	s.Titles = append(s.Titles,
-		meeting.NewTitle{ID: "post", Name: words[officeSlot], Office: meeting.DeputyOffice, Rule: award.Rule},
-		meeting.NewTitle{ID: "head", Name: words[headOfficeSlot], Office: meeting.HeadOffice, Rule: oneSeat},
-		meeting.NewTitle{ID: "vacant", Name: words[vacantOfficeSlot], Office: meeting.OtherOffice, Rule: oneSeat})
+	s.Elections = append(s.Elections,
+		meeting.NewElection{ID: "post", Name: words[officeSlot], Office: meeting.DeputyOffice, Rule: award.Rule},
+		meeting.NewElection{ID: "head", Name: words[headOfficeSlot], Office: meeting.HeadOffice, Rule: oneSeat},
+		meeting.NewElection{ID: "vacant", Name: words[vacantOfficeSlot], Office: meeting.OtherOffice, Rule: oneSeat})
 }
 
 func TestMinutes_CallNoMotionSpecialByItsMajority(t *testing.T) {

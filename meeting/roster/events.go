@@ -95,7 +95,7 @@ func (p Plan) HasChanges() bool {
 func (p Plan) Bodies() []meeting.Body {
 	var bodies []meeting.Body
 	for _, award := range p.NewAwards {
-		bodies = append(bodies, meeting.TitleAdded{NewTitle: award})
+		bodies = append(bodies, meeting.ElectionAdded{NewElection: award})
 	}
 	return append(bodies, p.memberBodies()...)
 }

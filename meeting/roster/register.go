@@ -27,7 +27,7 @@ func (r Roster) AddingAwards() Roster {
 func missingAwards(m *meeting.Meeting, rows []Row) (names []string) {
 	const minLetters, maxLetters = 4, 200
 	seenCells, seenNames := map[string]bool{}, map[string]bool{}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		seenNames[name.Search(t.Name)] = true
 	}
 	for _, row := range rows {
@@ -65,17 +65,18 @@ func (p *Plan) planAwards(m *meeting.Meeting, newID func() string) *meeting.Meet
 		return m
 	}
 	extended := *m
-	extended.Titles = slices.Clip(m.Titles)
+	extended.Elections = slices.Clip(m.Elections)
 	for _, award := range names {
-		t := meeting.NewTitle{ID: meeting.ID(newID()), Name: award, Office: meeting.Award}
+		t := meeting.NewElection{ID: meeting.ID(newID()), Name: award, Office: meeting.Award}
 		t = m.ElectionRule().On(t).WithRecipients()
-		p.NewAwards, extended.Titles = append(p.NewAwards, t), append(extended.Titles, &meeting.Title{NewTitle: t})
+		p.NewAwards, extended.Elections = append(p.NewAwards, t), append(extended.Elections,
+			&meeting.Election{NewElection: t})
 	}
 	return &extended
 }
 
 // A registration identifies a member that is entered for an award.
-type registration struct{ title, unit meeting.ID }
+type registration struct{ election, unit meeting.ID }
 
 // memberAwardRegistrations returns the set of registrations in which a member
 // competes for an award itself. It omits registrations of a person or group
@@ -84,7 +85,7 @@ func memberAwardRegistrations(m *meeting.Meeting) map[registration]bool {
 	set := map[registration]bool{}
 	for _, r := range m.Register {
 		if r.Unit != "" && r.Name == "" {
-			set[registration{r.Title, r.Unit}] = true
+			set[registration{r.Election, r.Unit}] = true
 		}
 	}
 	return set
@@ -106,11 +107,11 @@ func (e *Entry) planRegistrations(m *meeting.Meeting, r Roster, registered map[r
 				e.Problems = append(e.Problems, r.newCellProblem(k, Line{Number: e.Line}, c.column, text))
 			}
 		}
-		titles, unknown := parseAwardCell(m, c.text)
+		elections, unknown := parseAwardCell(m, c.text)
 		for _, text := range unknown {
 			report(NoAward, text)
 		}
-		for _, t := range titles {
+		for _, t := range elections {
 			switch {
 			case t.Recipients() == ineligible:
 				report(OthersAward, t.Name)
@@ -127,7 +128,7 @@ func (e *Entry) planRegistrations(m *meeting.Meeting, r Roster, registered map[r
 // parseAwardCell returns the meeting's awards that are named in a spreadsheet
 // cell, and the parts of the cell that match no award. An award name may
 // contain a comma, so the cell is split only if it does not match as a whole.
-func parseAwardCell(m *meeting.Meeting, cell string) (titles []*meeting.Title, unknown []string) {
+func parseAwardCell(m *meeting.Meeting, cell string) (elections []*meeting.Election, unknown []string) {
 	if whole := matchAwardNames(m, cell); whole != nil {
 		return whole, nil
 	}
@@ -137,19 +138,19 @@ func parseAwardCell(m *meeting.Meeting, cell string) (titles []*meeting.Title, u
 		if found == nil && !isEmptyOrPlaceholder(part) {
 			unknown = append(unknown, part)
 		}
-		titles = append(titles, found...)
+		elections = append(elections, found...)
 	}
-	return titles, unknown
+	return elections, unknown
 }
 
 // matchAwardNames reads a text as a sequence of full award names, and returns
 // those awards. It returns nil if any word is left over, so "Gold Medal of
 // Honour" does not match the award "Gold Medal".
-func matchAwardNames(m *meeting.Meeting, text string) (titles []*meeting.Title) {
+func matchAwardNames(m *meeting.Meeting, text string) (elections []*meeting.Election) {
 	for rest := name.Search(text) + " "; strings.TrimSpace(rest) != ""; {
-		var longest *meeting.Title
+		var longest *meeting.Election
 		n := 0
-		for _, t := range m.Titles {
+		for _, t := range m.Elections {
 			for _, awardName := range []string{t.Name, t.OnPaper()} {
 				words := name.Search(awardName) + " "
 				if t.IsAward() && len(words) > n && strings.HasPrefix(rest, words) {
@@ -160,7 +161,7 @@ func matchAwardNames(m *meeting.Meeting, text string) (titles []*meeting.Title) 
 		if longest == nil {
 			return nil
 		}
-		titles, rest = append(titles, longest), strings.TrimPrefix(strings.TrimPrefix(rest[n:], "va "), "and ")
+		elections, rest = append(elections, longest), strings.TrimPrefix(strings.TrimPrefix(rest[n:], "va "), "and ")
 	}
-	return titles
+	return elections
 }

@@ -11,8 +11,8 @@ import (
 func TestNewPlan_RequiresFullAwardNames(t *testing.T) {
 	h := newTestMeeting(t)
 	for _, award := range []string{"Cờ thi đua", "Giấy khen, loại một", "Chiến sĩ thi đua cơ sở"} {
-		h.mustRecord(meeting.TitleAdded{
-			NewTitle: meeting.NewTitle{ID: meeting.ID(h.newID()), Name: award, Rule: meeting.MotionRule()},
+		h.mustRecord(meeting.ElectionAdded{
+			NewElection: meeting.NewElection{ID: meeting.ID(h.newID()), Name: award, Rule: meeting.MotionRule()},
 		})
 	}
 	for cell, want := range map[string]struct {
@@ -49,12 +49,12 @@ func TestNewPlan_OffersAndAddsMissingAwards(t *testing.T) {
 		t.Errorf("offered %q, and added %+v", offered.MissingAwards, offered.NewAwards)
 	}
 	p := roster.NewPlan(h.m, r.AddingAwards(), h.newID)
-	if len(h.m.Titles) > 0 {
+	if len(h.m.Elections) > 0 {
 		t.Fatal("planning changed the meeting")
 	}
 	h.mustRecord(p.Bodies()...)
-	if len(h.m.Titles) != 2 || len(h.m.Register) != 3 {
-		t.Errorf("%d awards, %d registrations", len(h.m.Titles), len(h.m.Register))
+	if len(h.m.Elections) != 2 || len(h.m.Register) != 3 {
+		t.Errorf("%d awards, %d registrations", len(h.m.Elections), len(h.m.Register))
 	}
 	if again := roster.NewPlan(h.m, r.AddingAwards(), h.newID); again.HasChanges() {
 		t.Errorf("a second import records %+v", again.Bodies())

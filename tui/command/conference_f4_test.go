@@ -210,7 +210,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))
 	m := h.savedMeeting()
-	nominees, action := len(m.Titles[0].Nominees), m.Directives[0]
+	nominees, action := len(m.Elections[0].Nominees), m.Directives[0]
 	if m.Phase() != meeting.Ended || m.Signed() != 12 || nominees != 6 || action.Owner != "Các đơn vị thuộc Cụm" {
 		t.Errorf("%s, %d signed, %d nominees, %+v", m.Phase(), m.Signed(), nominees, action)
 	}

@@ -79,8 +79,8 @@ func TestConference_PreparesFromOtherLayouts(t *testing.T) {
 			s.term.Want("Chuẩn bị · đã đủ")
 
 			m := s.savedMeeting()
-			if len(m.Titles) != 2 || m.Titles[0].Rule.Quota != 4 || m.Titles[1].From != m.Titles[0].ID {
-				t.Errorf("the awards are %+v", m.Titles)
+			if len(m.Elections) != 2 || m.Elections[0].Rule.Quota != 4 || m.Elections[1].From != m.Elections[0].ID {
+				t.Errorf("the awards are %+v", m.Elections)
 			}
 			if heads := m.ClusterHeads; heads == nil || heads.Head.Name != c.head || len(heads.Deputies) != 1 {
 				t.Errorf("the heads are %+v", heads)
@@ -131,7 +131,7 @@ func wantGuestToSpeak(t *testing.T, m *meeting.Meeting, guest string) {
 // report and close.
 func wantNamesInDocuments(t *testing.T, m *meeting.Meeting, c conferenceFiles) {
 	t.Helper()
-	for _, award := range m.Titles {
+	for _, award := range m.Elections {
 		if !strings.HasPrefix(award.Name, "Cờ thi đua") || strings.ContainsAny(award.Name, "“”()") {
 			t.Errorf("an award is named %q", award.Name)
 		}

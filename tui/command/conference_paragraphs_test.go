@@ -116,9 +116,9 @@ func TestConference_PreparesFromParagraphs(t *testing.T) {
 		m.With(meeting.Secretary)[0].Person.Name != "Dương Thị Ghi" {
 		t.Errorf("%d members, guests %v, officers %v", len(m.Units), m.Guests, m.Officers)
 	}
-	if len(m.Titles) != 2 || m.Titles[0].Rule.Quota != 4 || m.Titles[1].Rule.Quota != 2 ||
-		m.Titles[1].From != m.Titles[0].ID {
-		t.Errorf("the awards are %+v", m.Titles)
+	if len(m.Elections) != 2 || m.Elections[0].Rule.Quota != 4 || m.Elections[1].Rule.Quota != 2 ||
+		m.Elections[1].From != m.Elections[0].ID {
+		t.Errorf("the awards are %+v", m.Elections)
 	}
 	wantPlainTitles(t, m, 9)
 	wantStart(t, m, "2026-12-30 14:00")
@@ -167,7 +167,7 @@ func TestStoredMeeting_KeepsLinesOfProgrammeInItsMinutes(t *testing.T) {
 		t.Errorf("the minutes have %d of her lines:\n%s\n%s", n, minutes, programme)
 	}
 	hasOffer := slices.ContainsFunc(m.Plan(), meeting.Placement.OffersElection)
-	if len(m.Titles) != 1 || m.Titles[0].Rule.Quota != 1 || !hasOffer {
-		t.Errorf("the awards are %+v, and the rows %v", m.Titles, m.Plan())
+	if len(m.Elections) != 1 || m.Elections[0].Rule.Quota != 1 || !hasOffer {
+		t.Errorf("the awards are %+v, and the rows %v", m.Elections, m.Plan())
 	}
 }

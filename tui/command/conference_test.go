@@ -109,11 +109,11 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.typeText("để tập trung suy tôn các đơn vị khác")
 	s.press("enter", "space")
 	m := s.savedMeeting()
-	candidates := candidateNames(m.Candidates(m.Titles[0]))
+	candidates := candidateNames(m.Candidates(m.Elections[0]))
 	if !slices.Equal(candidates, []string{danSu, keHoach, quocTe, hopTac, khenThuong}) {
 		t.Fatalf("on the paper: %q", candidates)
 	}
-	if n := m.Titles[0].Nominees; len(n) != 6 || n[2].Standing != meeting.Withdrawn {
+	if n := m.Elections[0].Nominees; len(n) != 6 || n[2].Standing != meeting.Withdrawn {
 		t.Errorf("%d nominees, the third %s", len(n), n[2].Standing)
 	}
 
@@ -154,7 +154,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.declareResult()
 	s.wantElected(keHoach, quocTe, danSu, khenThuong)
 	m = s.savedMeeting()
-	if v := m.LastRound(m.Titles[0]).Verdict; v.Returned != 12 || v.InvalidReasons[tally.ReasonOverMarked] != 1 {
+	if v := m.LastRound(m.Elections[0]).Verdict; v.Returned != 12 || v.InvalidReasons[tally.ReasonOverMarked] != 1 {
 		t.Errorf("result for the first award: %+v", v)
 	}
 

@@ -44,7 +44,7 @@ func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 			}
 			m, err := data.Fold(s.store, demo.Conference(l).ID())
 			fixture.Must(t, err)
-			winners := meeting.Names(m.Winners(m.Titles[0]))
+			winners := meeting.Names(m.Winners(m.Elections[0]))
 			files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", tour.file+".*"))
 			if len(winners) != 4 || len(files) != 2 || filepath.Ext(files[1]) != ".pdf" {
 				t.Fatalf("the winners are %q, and the files %q:\n%s", winners, files, s.term.Screen())

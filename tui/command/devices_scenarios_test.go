@@ -65,15 +65,16 @@ func TestDevices_NewVoteDoesNotInterruptTeller(t *testing.T) {
 	s, _, teller := startCountWithTeller(t, "2")
 	teller.typeKeys("1\r")
 	teller.Want("phiếu số 2")
-	rule := s.savedMeeting().Titles[0].Rule
-	award := meeting.NewTitle{ID: "t-x", Name: "Giấy khen", Rule: rule}
-	s.appendEvents("secretary", meeting.TitleAdded{NewTitle: award})
+	rule := s.savedMeeting().Elections[0].Rule
+	award := meeting.NewElection{ID: "t-x", Name: "Giấy khen", Rule: rule}
+	s.appendEvents("secretary", meeting.ElectionAdded{NewElection: award})
 	for i, u := range s.savedMeeting().Units[:2] {
 		s.appendEvents("secretary", meeting.Nominated{
-			Title: "t-x", NewNominee: meeting.NewNominee{ID: []meeting.ID{"n-x", "n-y"}[i], Unit: u.ID},
+			Election: "t-x", NewNominee: meeting.NewNominee{ID: []meeting.ID{"n-x", "n-y"}[i], Unit: u.ID},
 		})
 	}
-	s.appendEvents("secretary", meeting.NominationsClosed{Title: "t-x"}, meeting.RoundOpened{ID: "r-x", Title: "t-x"},
+	s.appendEvents("secretary", meeting.NominationsClosed{Election: "t-x"},
+		meeting.RoundOpened{ID: "r-x", Election: "t-x"},
 		meeting.PapersIssued{Round: "r-x", Issued: 3})
 	teller.Want("phát ra: Giấy khen")
 	teller.typeKeys("2\r")

@@ -87,7 +87,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		return s
 	}
 	asElections := func(s *meeting.Setup) {
-		s.Titles[0].Office, s.Titles[1].Office, s.Titles[1].From = meeting.DeputyOffice, meeting.HeadOffice, ""
+		s.Elections[0].Office, s.Elections[1].Office, s.Elections[1].From = meeting.DeputyOffice, meeting.HeadOffice, ""
 	}
 	counted := story.WithSetup(story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"), asElections)
 	motion := meeting.RoundOpened{ID: "m", Question: "Abc", Rule: story.HandsRule()}

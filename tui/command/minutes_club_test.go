@@ -80,7 +80,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 
 	m := s.savedMeeting()
 	var winners []string
-	for _, post := range m.Titles {
+	for _, post := range m.Elections {
 		winners = append(winners, strings.Join(meeting.Names(m.Winners(post)), " and "))
 	}
 	s.assert(slices.Equal(winners, []string{
@@ -161,7 +161,7 @@ func electClubCommittee(s *minuteTaker) {
 func listClubElections(s *minuteTaker) {
 	s.t.Helper()
 	m := s.savedMeeting()
-	voteOn := func(post int) meeting.EntryKey { return meeting.VoteKey(m.LastRound(m.Titles[post]).ID) }
+	voteOn := func(post int) meeting.EntryKey { return meeting.VoteKey(m.LastRound(m.Elections[post]).ID) }
 	results, _ := minutes.FindEntry(paper.MinutesSections(m), voteOn(captain))
 	position := func(post int) int {
 		return slices.IndexFunc(results.Entries, func(e minutes.Entry) bool { return e.Key == voteOn(post) })
@@ -175,7 +175,7 @@ func listClubElections(s *minuteTaker) {
 		}
 	}
 	for post, result := range clubResults {
-		s.makeListItem(meeting.EntryKey("nominations/" + m.Titles[post].ID))
+		s.makeListItem(meeting.EntryKey("nominations/" + m.Elections[post].ID))
 		s.goToEntry(voteOn(post))
 		s.reword(result)
 	}

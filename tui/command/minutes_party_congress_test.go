@@ -52,7 +52,7 @@ func TestMinutes_PartyCellCongress(t *testing.T) {
 		"thông qua Nghị quyết Đại hội (06/06 đảng viên tán thành)", "!Chủ trì", "!Chủ tọa", "!Hội nghị")
 	storytest.WantText(t, storytest.Normalise(storytest.PlainText(paper.KindNamed("resolution").Build(m)[0])),
 		"NGHỊ QUYẾT", "Chi ủy", "Trúc Văn Dần", "!Trúc Thị Mão")
-	s.assert(m.Titles[0].Rule.Strike && m.Titles[1].Rule.Strike, "the ballot papers have boxes")
+	s.assert(m.Elections[0].Rule.Strike && m.Elections[1].Rule.Strike, "the ballot papers have boxes")
 }
 
 // preparePartyCongress creates the congress from its programme, and enters its members and its guest.

@@ -83,7 +83,7 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	m := s.savedMeeting()
 	s.assert(len(m.Speeches) == 4, "the record has %d speeches", len(m.Speeches))
 	s.assert(len(m.Rounds) == 2 && m.Rounds[1].Verdict.Names[0].Agree == 4, "the votes are %+v", m.Rounds)
-	s.assert(m.Rounds[0].Stated != nil && len(m.Winners(m.Titles[0])) == 4, "the grade is %+v", m.Rounds[0])
+	s.assert(m.Rounds[0].Stated != nil && len(m.Winners(m.Elections[0])) == 4, "the grade is %+v", m.Rounds[0])
 	s.assert(len(paper.Proposal(m))+len(paper.KindNamed("list").Build(m)) == 0,
 		"the grade is proposed to a higher body")
 	s.assert(len(m.Decisions) == 3, "the record has %d decisions, want two results and a conclusion", len(m.Decisions))

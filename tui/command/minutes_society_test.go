@@ -119,7 +119,7 @@ func electSocietyCommittee(s *minuteTaker) {
 		s.keys("esc", "right")
 	}
 	for post, winningRows := range [][]int{{1}, {0}, {1}, {0, 1, 4}} {
-		s.takeItem("Election of "+s.savedMeeting().Titles[post].Name, "## Candidates")
+		s.takeItem("Election of "+s.savedMeeting().Elections[post].Name, "## Candidates")
 		s.keys("esc", toCandidates)
 		s.pickFromList("f2", text.StateWinners.Label[s.lang])
 		row := 0

@@ -130,7 +130,7 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 	if err != nil || m.Signing.IsZero() {
 		t.Fatalf("the minutes are not signed (%v):\n%s", err, s.term.Screen())
 	}
-	winners := meeting.Names(slices.Concat(m.Winners(m.Titles[0]), m.Winners(m.Titles[1])))
+	winners := meeting.Names(slices.Concat(m.Winners(m.Elections[0]), m.Winners(m.Elections[1])))
 	if !slices.Equal(winners, []string{"Eve Elder", "Ada Acorn", "Fay Fennel", "Ben Bramble"}) {
 		t.Errorf("the winners are %q", winners)
 	}

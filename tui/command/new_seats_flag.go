@@ -115,7 +115,7 @@ func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.Placem
 	var missingFlags []string
 	rows = m.Plan()
 	for _, row := range m.Plan() {
-		t := m.Title(row.Title)
+		t := m.Election(row.Election)
 		if t == nil || row.Part != meeting.Balloting {
 			continue
 		}
@@ -132,7 +132,7 @@ func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.Placem
 			}
 		case suggested == t.Rule.Quota:
 		case file.isUnusedSample(t):
-			rows, changes = withOfferFor(rows, t), append(changes, meeting.TitleRemoved{Title: t.ID})
+			rows, changes = withOfferFor(rows, t), append(changes, meeting.ElectionRemoved{Election: t.ID})
 		default:
 			missingFlags = append(missingFlags, fmt.Sprintf("--seats %q", t.Name+"=N"))
 		}
@@ -148,17 +148,17 @@ func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.Placem
 }
 
 // isUnusedSample reports whether nothing would be lost by removing t, because it is not inherited and has no entries.
-func (file *agendaFile) isUnusedSample(t *meeting.Title) bool {
-	old := file.before.Title(t.ID)
+func (file *agendaFile) isUnusedSample(t *meeting.Election) bool {
+	old := file.before.Election(t.ID)
 	return old == nil || agendaedit.OwnElection(file.before, old.Name) == nil
 }
 
 // withOfferFor returns a copy of rows in which the nominations and the vote of t are an offer of its name.
-func withOfferFor(rows []meeting.Placement, t *meeting.Title) []meeting.Placement {
+func withOfferFor(rows []meeting.Placement, t *meeting.Election) []meeting.Placement {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
-		if row.Title == t.ID && row.Part != meeting.Announcing {
-			rows[i].Title, rows[i].Offer = "", t.Name
+		if row.Election == t.ID && row.Part != meeting.Announcing {
+			rows[i].Election, rows[i].Offer = "", t.Name
 		}
 	}
 	return rows
@@ -166,7 +166,7 @@ func withOfferFor(rows []meeting.Placement, t *meeting.Title) []meeting.Placemen
 
 // suggestedSeats returns the seats that the item of row suggests for its election, or 0 if it suggests none.
 func suggestedSeats(m *meeting.Meeting, row meeting.Placement) int {
-	t := m.Title(row.Title)
+	t := m.Election(row.Election)
 	if statedSeats(m, row) > 0 && t.Rule.Quota > 0 { // see seatChanges
 		return t.Rule.Quota
 	}

@@ -19,7 +19,7 @@ func TestNew_LeavesOnlySeatsOfSampleToBeConfirmed(t *testing.T) {
 	} {
 		agenda := programmeFile(t, "1. Khai mạc\n2. "+c.heading)
 		m := createdByCommand(t, filepath.Join(t.TempDir(), "a.db"), append(c.flags, "--agenda", agenda)...)
-		if got := m.HasSampleSeats(m.Titles[0]); got != c.want {
+		if got := m.HasSampleSeats(m.Elections[0]); got != c.want {
 			t.Errorf("under %q with %q, HasSampleSeats is %v", c.heading, c.flags, got)
 		}
 	}

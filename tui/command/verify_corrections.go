@@ -135,7 +135,7 @@ func changedSince(m *meeting.Meeting, seq uint64) []changedResult {
 		if was.State != meeting.Declared || isListed {
 			continue
 		}
-		isRenamed := !was.IsMotion() && m.Title(now.Title).OnPaper() != printed.Title(was.Title).OnPaper()
+		isRenamed := !was.IsMotion() && m.Election(now.Election).OnPaper() != printed.Election(was.Election).OnPaper()
 		if isRenamed || now.Subject != was.Subject || !slices.Equal(was.Winners(), now.Winners()) {
 			changes = append(changes, meeting.ResultChange{Before: was, After: now})
 		}
@@ -157,7 +157,7 @@ func describeChanges(changes []meeting.ResultChange, states ...*meeting.Meeting)
 		r := c.Vote()
 		hides := func(m *meeting.Meeting) bool {
 			s := m.Secrets()
-			return s.IsConfidential(r.ID) || s.IsConfidential(r.Title) || s.HasItem(r.Item)
+			return s.IsConfidential(r.ID) || s.IsConfidential(r.Election) || s.HasItem(r.Item)
 		}
 		if slices.ContainsFunc(states, hides) {
 			results = append(results, changedResult{Vote: r.ID})

@@ -118,11 +118,11 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 func TestDocuments_SecretBallotWithSignInSheet(t *testing.T) {
 	w := &witness{Story: story.Open(t, append(
 		story.WithSetup(story.Created(0), func(s *meeting.Setup) {
-			s.Titles[0].Rule = meeting.UsualRule(lang.English)
+			s.Elections[0].Rule = meeting.UsualRule(lang.English)
 		}),
 		meeting.ItemBegun{Item: story.ItemID(1)}, meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "Tổ Một"}},
-		meeting.NominationsClosed{Title: story.MinistryAward}))}
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "Tổ Một"}},
+		meeting.NominationsClosed{Election: story.MinistryAward}))}
 	w.Show(ui.VoteScreen).Press("enter", "ctrl+s", "enter")
 	w.WantNoEvents(func() { w.Press("ctrl+s") })
 	w.Fill("2")

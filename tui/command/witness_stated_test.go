@@ -74,7 +74,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w.WantText(text.ChecksTooMany, 2)
 	w.Press("space", "enter", "down", "enter").Declare()
 	m := w.M()
-	w.Assert(len(m.Winners(m.Titles[0])) == 2 && len(paper.Counts(m)) == 0, "the result is %+v", m.Rounds)
+	w.Assert(len(m.Winners(m.Elections[0])) == 2 && len(paper.Counts(m)) == 0, "the result is %+v", m.Rounds)
 	for _, d := range []paper.Document{paper.Minutes(m), paper.Proposal(m)[0], paper.Reading(m)[0]} {
 		all := export.Text(d)
 		w.Assert(strings.Contains(strings.ToLower(all), "đề nghị công nhận"), "the verb is missing from:\n%s", all)

@@ -478,8 +478,8 @@ func (w *witness) checkDocuments() {
 	var data struct {
 		Units  []struct{ Name, Status string }
 		Rounds []struct {
-			Title meeting.ID
-			Count struct {
+			Election meeting.ID
+			Count    struct {
 				Verdict struct {
 					Names []struct {
 						Name  string
@@ -499,7 +499,7 @@ func (w *witness) checkDocuments() {
 	var counted []string
 	for _, r := range data.Rounds {
 		for _, n := range r.Count.Verdict.Names {
-			if r.Title != "" {
+			if r.Election != "" {
 				counted = append(counted, fmt.Sprintf("%s|%d", n.Name, n.Agree))
 			}
 		}

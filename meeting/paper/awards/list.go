@@ -19,8 +19,8 @@ import (
 // 30/2020/NĐ-CP, Phụ lục I), it has no number of its own and cites the
 // proposal's. It returns nil if nobody is proposed.
 func AwardList(m *meeting.Meeting) []document.Document {
-	titles := proposedAwards(m)
-	if len(titles) == 0 {
+	elections := proposedAwards(m)
+	if len(elections) == 0 {
 		return nil
 	}
 	w, signer := newProposalWriter(m)
@@ -28,8 +28,8 @@ func AwardList(m *meeting.Meeting) []document.Document {
 		"số tờ trình", w.ReferenceNumber(m.Info.ProposalNumber, proposalReferenceSuffix(w.M.Info)),
 		"ngày", w.FormatISODate(m.Info.ProposalDate, w.BlankDate()),
 		"cơ quan", prose.IssuerName(w.M.Info)))
-	w.WriteBlocks(w.withAwardMotions(w.awardTable(titles)))
-	w.writePercentageDenominators(titles)
+	w.WriteBlocks(w.withAwardMotions(w.awardTable(elections)))
+	w.writePercentageDenominators(elections)
 	d := w.NewDocument(w.Phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Subject = []string{w.FormatYear(m.Info.Year)}
@@ -40,28 +40,28 @@ func AwardList(m *meeting.Meeting) []document.Document {
 
 // awardTable returns the table of everyone proposed for an award. It omits
 // empty columns, such as scores or remarks.
-func (w *Writer) awardTable(titles []*meeting.Title) document.Table {
-	noun := w.terms.NomineeNoun(titles[0])
-	if slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.terms.NomineeNoun(t) != noun }) {
+func (w *Writer) awardTable(elections []*meeting.Election) document.Table {
+	noun := w.terms.NomineeNoun(elections[0])
+	if slices.ContainsFunc(elections, func(t *meeting.Election) bool { return w.terms.NomineeNoun(t) != noun }) {
 		noun = prose.MixedNoun
 	}
 	t := w.NumberedTable(3,
 		document.Column{Title: w.NamesColumnTitle(noun), Width: 15},
 		w.Column(lang.Text{"Chức vụ, đơn vị", "Office"}, 13),
 		w.Column(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}, 15),
-		document.Column{Title: w.votesColumnTitle(titles), Width: 5, Align: document.Center},
+		document.Column{Title: w.votesColumnTitle(elections), Width: 5, Align: document.Center},
 		w.CentredColumn(prose.ShareColumn, 5),
 		document.Column{Title: w.rankedScoreHeading(), Width: 5, Align: document.Center},
 		w.Column(prose.RemarkColumn, 9),
 	)
 	var nouns []lang.Text
-	for _, title := range titles {
-		award := title.OnPaper()
-		if namesGrantor(title) {
-			award += " (" + title.VerbForAwardResult() + ")"
+	for _, election := range elections {
+		award := election.OnPaper()
+		if namesGrantor(election) {
+			award += " (" + election.VerbForAwardResult() + ")"
 		}
-		for _, x := range w.M.Wins(title) {
-			nouns = append(nouns, w.terms.ChooseCandidateNoun(title, x.Candidate))
+		for _, x := range w.M.Wins(election) {
+			nouns = append(nouns, w.terms.ChooseCandidateNoun(election, x.Candidate))
 			share := votes.KnownResult(w.M, x.Round, x.Result).ShareUnder(x.Round.Rule)
 			prose.AddNumberedRow(&t, x.Name, w.CandidateWithOffice(x.Candidate).Office, award,
 				w.formatWinnerVotes(x), share.Format(w.Lang()), w.FormatPoints(w.M.Total(x.Unit)),
@@ -130,9 +130,9 @@ func (w *Writer) groupAwardRowsByWinnerType(table document.Table, winnerTypes []
 
 // votesColumnTitle returns the title of the votes column, which depends on
 // whether the awards were decided by ballot, by hands or without figures.
-func (w *Writer) votesColumnTitle(titles []*meeting.Title) string {
+func (w *Writer) votesColumnTitle(elections []*meeting.Election) string {
 	var heads []string
-	for _, t := range titles {
+	for _, t := range elections {
 		for _, x := range w.M.Wins(t) {
 			noun := terms.NounForNumberOfVotes(x.Round.Method)
 			if x.Round.Stated != nil {
@@ -149,9 +149,9 @@ func (w *Writer) votesColumnTitle(titles []*meeting.Title) string {
 // writePercentageDenominators writes the total that the winners' percentages
 // are calculated from, such as the number of members. It writes it once if all
 // awards share a total, or else for each award.
-func (w *Writer) writePercentageDenominators(titles []*meeting.Title) {
+func (w *Writer) writePercentageDenominators(elections []*meeting.Election) {
 	var bases, perAward []string
-	for _, t := range titles {
+	for _, t := range elections {
 		awardBases := w.percentageDenominators(t)
 		if len(awardBases) > 0 {
 			bases = append(bases, awardBases...)
@@ -173,7 +173,7 @@ func (w *Writer) writePercentageDenominators(titles []*meeting.Title) {
 
 // percentageDenominators names the totals that the percentages of the winners of
 // t are calculated from. If the totals differ, each names its round.
-func (w *Writer) percentageDenominators(t *meeting.Title) []string {
+func (w *Writer) percentageDenominators(t *meeting.Election) []string {
 	var bases, withRounds []string
 	for _, x := range w.M.Wins(t) {
 		base := w.DescribePercentageDenominator(x)

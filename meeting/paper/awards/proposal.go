@@ -15,19 +15,19 @@ import (
 
 // Proposal implements [thuky/meeting/paper.Proposal].
 func Proposal(m *meeting.Meeting) []document.Document {
-	titles := proposedAwards(m)
-	if len(titles) == 0 {
+	elections := proposedAwards(m)
+	if len(elections) == 0 {
 		return nil
 	}
 	w, signer := newProposalWriter(m)
 	w.WriteCentred(w.Phrase("proposal.to",
 		"nơi nhận", cmp.Or(prose.AsClause(name.Normalize(m.Info.Addressee)), strings.Repeat(prose.BlankField, 10))))
-	w.writeAwardProposalBody(titles)
+	w.writeAwardProposalBody(elections)
 	d := w.NewDocument(w.Phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.ReferenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.M.Info))
 	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatISODate(m.Info.ProposalDate, w.BlankDate()))
-	d.Subject = []string{prose.KeepNamesTogether(m, w.proposalSubject(titles))}
+	d.Subject = []string{prose.KeepNamesTogether(m, w.proposalSubject(elections))}
 	d.Signatures = []document.Signature{signer}
 	d.Receivers = w.proposalRecipients()
 	return []document.Document{d}
@@ -71,14 +71,14 @@ func ProposalSignature(m *meeting.Meeting) document.Signature {
 
 // proposalSubject returns the subject that the user set for the proposal, or
 // else one that names the awards.
-func (w *Writer) proposalSubject(titles []*meeting.Title) string {
+func (w *Writer) proposalSubject(elections []*meeting.Election) string {
 	if custom := prose.AsClause(name.Normalize(w.M.Info.Proposal)); custom != "" {
 		return custom
 	}
-	if subject := w.awardProposalSubjectLine(titles); subject != "" {
+	if subject := w.awardProposalSubjectLine(elections); subject != "" {
 		return subject
 	}
-	awards := w.AwardAsObject("proposal.subject", w.joinAwardNames(titles))
+	awards := w.AwardAsObject("proposal.subject", w.joinAwardNames(elections))
 	return w.Phrase("proposal.subject", "danh hiệu", awards, "năm", w.M.Info.YearName(w.M.Info.Year))
 }
 
@@ -120,15 +120,15 @@ func (w *Writer) writeSeatsReferredToCouncil() {
 }
 
 // joinAwardNames joins the official names of awards for use in a sentence.
-func (w *Writer) joinAwardNames(titles []*meeting.Title) string {
-	names := slice.Map(titles, func(t *meeting.Title) string { return name.Normalize(t.OnPaper()) })
+func (w *Writer) joinAwardNames(elections []*meeting.Election) string {
+	names := slice.Map(elections, func(t *meeting.Election) string { return name.Normalize(t.OnPaper()) })
 	return prose.JoinWithAnd(w.Lang(), names)
 }
 
 // proposedAwards returns the awards that have at least one winner. It excludes
 // elections and whatever else the meeting decides itself, which need no proposal.
-func proposedAwards(m *meeting.Meeting) []*meeting.Title {
-	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
+func proposedAwards(m *meeting.Meeting) []*meeting.Election {
+	return slices.DeleteFunc(slices.Clone(m.Elections), func(t *meeting.Election) bool {
 		return !t.WinnersNeedOutsideApproval() || len(m.Winners(t)) == 0
 	})
 }
@@ -140,16 +140,16 @@ func proposedAwards(m *meeting.Meeting) []*meeting.Title {
 // It returns "" if the standard subject line will do. A special line is needed
 // only if an award grades its candidates or uses a custom verb, such as "công
 // nhận" (recognise).
-func (w *Writer) awardProposalSubjectLine(titles []*meeting.Title) string {
-	hasOwnPurpose := func(t *meeting.Title) bool {
+func (w *Writer) awardProposalSubjectLine(elections []*meeting.Election) string {
+	hasOwnPurpose := func(t *meeting.Election) bool {
 		return w.terms.PurposeOfGradedOrRewordedAward(t) != "" && !w.asksAddressee(t)
 	}
-	if !slices.ContainsFunc(titles, hasOwnPurpose) {
+	if !slices.ContainsFunc(elections, hasOwnPurpose) {
 		return ""
 	}
 	var purposes []string
-	for i, t := range titles {
-		if i > 0 && namesGrantor(t) && t.VerbForAwardResult() == titles[i-1].VerbForAwardResult() {
+	for i, t := range elections {
+		if i > 0 && namesGrantor(t) && t.VerbForAwardResult() == elections[i-1].VerbForAwardResult() {
 			purposes[len(purposes)-1] += ", " + prose.AsClause(t.OnPaper())
 			continue
 		}

@@ -17,11 +17,11 @@ import (
 // a higher authority to grant the awards in titles. It covers the legal basis,
 // the meeting, each award's winners, any choices left to a higher council, and
 // the attachments.
-func (w *Writer) writeAwardProposalBody(titles []*meeting.Title) {
+func (w *Writer) writeAwardProposalBody(elections []*meeting.Election) {
 	w.writeLegalBasis()
-	w.writeMeetingDateAndAttendance(titles)
+	w.writeMeetingDateAndAttendance(elections)
 	w.writeSentenceAskingForAwards()
-	for i, t := range titles {
+	for i, t := range elections {
 		var names []string
 		for _, c := range w.M.Winners(t) {
 			names = append(names, w.CandidateWithOffice(c).String())
@@ -80,7 +80,7 @@ func (w *Writer) writeLegalBasis() {
 
 // writeMeetingDateAndAttendance writes when the meeting was held and how many
 // members attended.
-func (w *Writer) writeMeetingDateAndAttendance(awards []*meeting.Title) {
+func (w *Writer) writeMeetingDateAndAttendance(awards []*meeting.Election) {
 	info, t := w.M.Info, w.attendance.TurnoutAtRollCall()
 	key := "proposal.held-planned"
 	if t.Present > 0 && !t.Unknown.Any() {
@@ -125,7 +125,7 @@ func (w *Writer) writeSentenceAskingForAwards() {
 // requests the award t. The line normally asks the document's recipient to
 // grant the award. For a State award, it asks them to forward the request to a
 // higher authority.
-func (w *Writer) awardRequestLine(t *meeting.Title) string {
+func (w *Writer) awardRequestLine(t *meeting.Election) string {
 	grantor, award := w.higherAwardingAuthority(t), t.OnPaper()
 	winners := meeting.Names(w.M.Winners(t))
 	count, noun := w.FormatCount(len(winners)), w.terms.WinnersNoun(w.M.LastRound(t), winners)
@@ -150,7 +150,7 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 }
 
 // grantorInVerb returns the name in a verb such as "đề nghị Bộ trưởng tặng", or "" if the verb of t has none.
-func grantorInVerb(t *meeting.Title) string {
+func grantorInVerb(t *meeting.Election) string {
 	request, isRequest := strings.CutPrefix(t.VerbForAwardResult(), "đề nghị ")
 	grantor, _, gives := strings.Cut(request, " tặng")
 	if !isRequest || !gives || !name.IsCapitalised(grantor) {
@@ -160,10 +160,10 @@ func grantorInVerb(t *meeting.Title) string {
 }
 
 // namesGrantor reports whether the verb of the award t has a name.
-func namesGrantor(t *meeting.Title) bool { return grantorInVerb(t) != "" }
+func namesGrantor(t *meeting.Election) bool { return grantorInVerb(t) != "" }
 
 // asksAddressee reports whether the verb of the award t names the recipient of the proposal.
-func (w *Writer) asksAddressee(t *meeting.Title) bool {
+func (w *Writer) asksAddressee(t *meeting.Election) bool {
 	return namesGrantor(t) && strings.HasPrefix(w.proposalAddressee(), grantorInVerb(t)) && !w.M.IsSignedWithoutText()
 }
 
@@ -172,7 +172,7 @@ func (w *Writer) asksAddressee(t *meeting.Title) bool {
 // an addressee, who forwards it to this authority. The result is "" if the
 // addressee can grant the award. Requests for the President's awards go through
 // the Prime Minister.
-func (w *Writer) higherAwardingAuthority(t *meeting.Title) string {
+func (w *Writer) higherAwardingAuthority(t *meeting.Election) string {
 	primeMinister := w.ChooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
 	switch t.GrantedBy() {
 	case meeting.ByPresident:

@@ -25,20 +25,20 @@ func Register(m *meeting.Meeting) []document.Document {
 		w.Column(lang.Text{"Kết quả xét", "Result"}, 11),
 		w.Column(lang.Text{"Lý do không đủ điều kiện", "Why not eligible"}, 13),
 	)
-	for _, title := range m.Titles {
-		for _, r := range m.Registrations(title.ID) {
+	for _, election := range m.Elections {
+		for _, r := range m.Registrations(election.ID) {
 			status, reason := w.Localise(lang.Text{"Đủ điều kiện", "Eligible"}), ""
 			if r.Struck {
 				status = w.Localise(lang.Text{"Không đủ điều kiện", "Not eligible"})
 				reason = prose.UpperFirst(prose.AsClause(name.Normalize(r.Reason)))
 			}
-			prose.AddNumberedRow(&t, m.RegisteredName(r), title.OnPaper(), status, reason)
+			prose.AddNumberedRow(&t, m.RegisteredName(r), election.OnPaper(), status, reason)
 		}
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
 
-	for _, title := range m.Titles {
-		w.WriteRegistrationTotals(title)
+	for _, election := range m.Elections {
+		w.WriteRegistrationTotals(election)
 	}
 	w.WriteOverallRegistrationTotals()
 
@@ -76,7 +76,7 @@ func (w *Writer) describeIneligibility(f meeting.Funnel) string {
 
 // WriteRegistrationTotals writes how many registered for t, how many were
 // ineligible and why, and how many remain.
-func (w *Writer) WriteRegistrationTotals(t *meeting.Title) {
+func (w *Writer) WriteRegistrationTotals(t *meeting.Election) {
 	f := w.M.Funnel(t.ID)
 	if f.Registered == 0 {
 		return
@@ -104,7 +104,7 @@ func (w *Writer) WriteRegistrationTotals(t *meeting.Title) {
 // together, if more than one has registrations.
 func (w *Writer) WriteOverallRegistrationTotals() {
 	titles := 0
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		if w.M.Funnel(t.ID).Registered > 0 {
 			titles++
 		}

@@ -44,9 +44,9 @@ func (w *writer) ownAttachmentNames() (attachments []string) {
 	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }
 	var reports []string
 	report := lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}
-	for _, titles := range polling.GroupByBallotPaper(w.M) {
-		if slices.ContainsFunc(w.M.RoundsOn(titles[0]), isEndedBallot) {
-			reports = append(reports, w.Localise(report, w.terms.PurposeOfVotes(titles)))
+	for _, elections := range polling.GroupByBallotPaper(w.M) {
+		if slices.ContainsFunc(w.M.RoundsOn(elections[0]), isEndedBallot) {
+			reports = append(reports, w.Localise(report, w.terms.PurposeOfVotes(elections)))
 		}
 	}
 	for _, r := range polling.MotionsDecidedBySecretBallot(w.M) {

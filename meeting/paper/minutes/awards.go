@@ -85,7 +85,7 @@ func (w *writer) scoresSentence(n int) string {
 
 // writeRegistrations writes how many registered for the award t. Unless the
 // minutes are concise, it also lists those found ineligible, grouped by reason.
-func (w *writer) writeRegistrations(t *meeting.Title) {
+func (w *writer) writeRegistrations(t *meeting.Election) {
 	w.awards.WriteRegistrationTotals(t)
 	if w.concise {
 		return

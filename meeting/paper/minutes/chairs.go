@@ -111,7 +111,7 @@ func (w *writer) itemNumbersDuringTurn(turns []meeting.Handover, i int) (numbers
 // list, which has no time either.
 func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Entry) {
 	var nominated []time.Time
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		if i := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
 			nominated = append(nominated, t.Course[i].At)
 		}

@@ -88,7 +88,7 @@ func (w *writer) writeListedDecision(d *meeting.Decision) {
 		return
 	}
 
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	result := prose.UpperFirst(w.votes.WinnersResultPhrase(r, meeting.Names(w.M.Winners(t))))
 	decision := number + result + " (theo bảng kết quả ở trên)."
 	w.WriteParagraph(prose.JoinSentences(decision, w.votes.QuorumRemark(w.M.Wins(t)...)))
@@ -139,7 +139,7 @@ func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 	case w.wasSignedWithoutListing(d):
 		return false
 	default:
-		return len(w.M.Winners(w.M.Title(r.Title))) > 0 || r.Settlement != nil || r.RatesEveryCandidate()
+		return len(w.M.Winners(w.M.Election(r.Election))) > 0 || r.Settlement != nil || r.RatesEveryCandidate()
 	}
 }
 

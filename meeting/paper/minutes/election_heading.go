@@ -23,7 +23,7 @@ func PassagesOfElection(m *meeting.Meeting, key meeting.EntryKey) (keys []meetin
 		return nil
 	}
 
-	rounds := m.RoundsOn(m.Title(r.Title))
+	rounds := m.RoundsOn(m.Election(r.Election))
 	for _, x := range rounds[max(0, slices.Index(rounds, r)):] {
 		keys = append(keys,
 			electionHeadingKey(x), meeting.MotionKey(x.ID), meeting.BallotKey(x.ID), meeting.VoteKey(x.ID))
@@ -78,7 +78,7 @@ func (w *writer) placeElectionHeadings(sections []Section) {
 		heading := *found
 		from.Entries = slices.DeleteFunc(from.Entries, func(e Entry) bool { return e.Key == key })
 		at := slices.IndexFunc(in.Entries, func(e Entry) bool { return e.Key == meeting.VoteKey(r.ID) })
-		nominations := string(nominationsEntryKey(w.M.Title(r.Title))) + "/"
+		nominations := string(nominationsEntryKey(w.M.Election(r.Election))) + "/"
 		for i, e := range slices.Backward(in.Entries[:at]) {
 			isOpening := e.Key == meeting.MotionKey(r.ID) || e.Key == meeting.BallotKey(r.ID)
 			isTellers := e.Key == entrykey.TellerNames && !w.M.IsSignedWithoutText()

@@ -107,7 +107,7 @@ func (w *writer) votesBehind(d *meeting.Decision) []*meeting.Round {
 
 	rounds := append(w.M.AmendmentsTo(r), r)
 	if d.Whole && !r.IsMotion() {
-		rounds = append(rounds, w.M.DeclaredOn(w.M.Title(r.Title))...)
+		rounds = append(rounds, w.M.DeclaredOn(w.M.Election(r.Election))...)
 	}
 	if shared := w.votes.AwardVotesReportedInSameTable(r); shared != nil {
 		rounds = append(rounds, shared[0])

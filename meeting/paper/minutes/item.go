@@ -205,9 +205,10 @@ func (w *writer) isUnusedProposal(s Section) bool {
 	}
 	isTaken := (len(it.Spans) > 0 && !it.Written && !w.isPassedProposal(it)) || it.Reason != ""
 	isTaken = isTaken || it.Disposal != "" || w.lostItsElections(it)
-	hasNominees := w.M.ItemHas(it, meeting.Balloting) && slices.ContainsFunc(w.M.Titles, func(t *meeting.Title) bool {
-		return len(t.Nominees) > 0 && (!w.M.StoresPlan() || w.M.ItemForElection(t.ID) == it.ID)
-	})
+	hasNominees := w.M.ItemHas(it, meeting.Balloting) &&
+		slices.ContainsFunc(w.M.Elections, func(t *meeting.Election) bool {
+			return len(t.Nominees) > 0 && (!w.M.StoresPlan() || w.M.ItemForElection(t.ID) == it.ID)
+		})
 	hasBusiness := len(it.Submissions) > 0 || hasNominees
 	return !isTaken && !hasBusiness && !s.needsHeading() && !s.hasSecretaryEdits()
 }

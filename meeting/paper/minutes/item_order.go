@@ -11,7 +11,7 @@ import (
 
 // nominationTime returns when an agenda item took up the nominations for t. It returns
 // the zero time if they belong at the start of the item.
-func (w *writer) nominationTime(t *meeting.Title, item meeting.ID) time.Time {
+func (w *writer) nominationTime(t *meeting.Election, item meeting.ID) time.Time {
 	first := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item })
 	if first < 0 {
 		return time.Time{}

@@ -151,7 +151,7 @@ func (w *writer) tableOfThoseElected(m *meeting.Meeting) document.Table {
 		w.Column(lang.Text{"Chức danh", "Office"}, 2),
 		w.Column(lang.Text{"Trúng cử", "Elected"}, 3),
 	}}
-	for _, election := range m.Titles {
+	for _, election := range m.Elections {
 		if election.Office == meeting.Award {
 			continue
 		}

@@ -44,7 +44,7 @@ func News(m *meeting.Meeting) []document.Document {
 	}
 
 	w.writeReportsInNews()
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		names := meeting.Names(m.Winners(t))
 		if len(names) > 0 {
 			winners := w.votes.WinnersSentenceInNews(m.LastRound(t), names)

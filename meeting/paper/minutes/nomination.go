@@ -20,7 +20,7 @@ import (
 // nominations. If nominations closed before that item began, it is the item
 // that was running when they closed. It returns "" if no item for nominations
 // has begun.
-func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
+func (w *writer) itemForNominations(t *meeting.Election) meeting.ID {
 	item := w.itemAboutElection(meeting.Nomination, t)
 	if item != "" && t.ClosedIn != "" && !w.M.ItemFirstStartTime(w.M.Item(item)).IsZero() {
 		return t.ClosedIn
@@ -33,7 +33,7 @@ func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 // nominations, they appear before the first round of each vote instead.
 func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry) {
 	var last time.Time
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		under := w.itemForNominations(t)
 		listedAtVote := under == "" && w.votes.FirstRound(t) != nil && !w.nomineesStandApart(t)
 		if under == "" && w.M.StoresPlan() { // until the vote opens
@@ -62,19 +62,19 @@ func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry)
 	return entries
 }
 
-func nominationsEntryKey(t *meeting.Title) meeting.EntryKey {
+func nominationsEntryKey(t *meeting.Election) meeting.EntryKey {
 	return meeting.EntryKey(entrykey.Nominations + "/" + t.ID)
 }
 
 // listChangeKey returns the key of the passage that reports t.Course[index] on its own.
-func listChangeKey(t *meeting.Title, index int) meeting.EntryKey {
+func listChangeKey(t *meeting.Election, index int) meeting.EntryKey {
 	return entryKeyWithIndex(nominationsEntryKey(t), index)
 }
 
 // nomineesStandApart reports whether the nominees for t keep a passage of their own once the vote
 // opens. They do if the secretary reworded it, or recorded anything between it and the vote. A list that
 // was complete before its item needs no place of its own, unless the result is under another item.
-func (w *writer) nomineesStandApart(t *meeting.Title) bool {
+func (w *writer) nomineesStandApart(t *meeting.Election) bool {
 	if w.isResultAwayFromNominations(t) || w.hasBusinessAfterNominations(t) {
 		return true
 	}
@@ -99,7 +99,7 @@ func (w *writer) nomineesStandApart(t *meeting.Title) bool {
 // hasBusinessAfterNominations reports whether the item of t reports a motion or tellers that were recorded
 // between its nominations and its first vote. It is false if the minutes would not list those nominations, or if
 // the secretary has placed or reworded the vote while it included them.
-func (w *writer) hasBusinessAfterNominations(t *meeting.Title) bool {
+func (w *writer) hasBusinessAfterNominations(t *meeting.Election) bool {
 	vote, item := w.votes.FirstRound(t), w.itemAboutElection(meeting.Balloting, t)
 	if vote == nil || t.From != "" || w.votes.PrintedUnder(vote) != item || !w.M.StoresPlan() {
 		return false
@@ -124,7 +124,7 @@ func (w *writer) hasBusinessAfterNominations(t *meeting.Title) bool {
 
 // isResultAwayFromNominations reports whether the nominations for t belong under its own item, while
 // its first vote is printed under another. They stay with the vote if either item is confidential.
-func (w *writer) isResultAwayFromNominations(t *meeting.Title) bool {
+func (w *writer) isResultAwayFromNominations(t *meeting.Election) bool {
 	vote := w.votes.FirstRound(t)
 	hasNominations := vote != nil && len(t.Course) > 0 && !vote.RatesEveryCandidate() // nobody stands for a grade
 	if !hasNominations || !w.M.StoresPlan() || w.M.IsSignedWithoutText() {
@@ -144,7 +144,7 @@ func (w *writer) isResultAwayFromNominations(t *meeting.Title) bool {
 // writeNominees writes the list of nominees for t, with their nominators and
 // any withdrawals or disqualifications. Changes during later items appear under
 // those items. vote is the round whose report follows at once, or nil.
-func (w *writer) writeNominees(t *meeting.Title, vote *meeting.Round) {
+func (w *writer) writeNominees(t *meeting.Election, vote *meeting.Round) {
 	subject := w.ChooseByLanguage(t.OnPaper(), prose.TrimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
 	if w.concise {
 		w.writeNomineesConcisely(t, subject, vote)
@@ -184,7 +184,7 @@ func (w *writer) writeNominees(t *meeting.Title, vote *meeting.Round) {
 
 // nominationClause returns a clause stating who nominated and seconded the nominee n, or "" if it has
 // nothing to say.
-func (w *writer) nominationClause(t *meeting.Title, n *meeting.Nominee) string {
+func (w *writer) nominationClause(t *meeting.Election, n *meeting.Nominee) string {
 	var parts []string
 	if w.printsPosition(n) {
 		parts = append(parts, n.Position)
@@ -215,7 +215,7 @@ func (w *writer) printsPosition(n *meeting.Nominee) bool {
 	return !strings.ContainsAny(n.Position, ",@0123456789") && roster.IsOffice(n.Position)
 }
 
-func (w *writer) describeNominator(t *meeting.Title, n *meeting.Nominee) string {
+func (w *writer) describeNominator(t *meeting.Election, n *meeting.Nominee) string {
 	switch nominator := prose.AsName(n.By); {
 	case nominator == "":
 		return ""
@@ -229,7 +229,7 @@ func (w *writer) describeNominator(t *meeting.Title, n *meeting.Nominee) string 
 }
 
 // nameInNominations returns [prose.Writer.NameWithTitle] for the nominations for t.
-func (w *writer) nameInNominations(t *meeting.Title, listed string) string {
+func (w *writer) nameInNominations(t *meeting.Election, listed string) string {
 	passages := []meeting.EntryKey{nominationsEntryKey(t)}
 	if r := w.votes.FirstRound(t); r != nil {
 		passages = append(passages, meeting.MotionKey(r.ID), meeting.VoteKey(r.ID))
@@ -243,8 +243,8 @@ func (w *writer) nameInNominations(t *meeting.Title, listed string) string {
 // writeCandidatesFromWinners explains that the candidates for the election or
 // award t are the winners of another vote. It lists any of those winners who
 // are not candidates.
-func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Method) {
-	source := w.M.Title(t.From)
+func (w *writer) writeCandidatesFromWinners(t *meeting.Election, method meeting.Method) {
+	source := w.M.Election(t.From)
 	if source == nil {
 		return
 	}
@@ -266,7 +266,7 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Met
 //
 // The parameter "nominator" is a finished phrase from nominationClause, or
 // empty.
-func (w *writer) nomineeListLine(t *meeting.Title, n *meeting.Nominee, nominator string) string {
+func (w *writer) nomineeListLine(t *meeting.Election, n *meeting.Nominee, nominator string) string {
 	s, status := w.nameInNominations(t, w.M.NomineeName(n)), w.nomineeStatus(n)
 	if !w.IsVietnamese() && nominator != "" && status != "" {
 		nominator, status = nominator+"; "+status, ""
@@ -329,7 +329,7 @@ func ownWordsForLeaving(reason string) string {
 // Vietnamese, each nominee who left the list gets a sentence. The other names are
 // omitted, because the figures of vote list them, unless there are no figures or
 // the nominees have proposers.
-func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *meeting.Round) {
+func (w *writer) writeNomineesConcisely(t *meeting.Election, subject string, vote *meeting.Round) {
 	changes := t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)]
 	list, closed := replayNominations(t, changes)
 	listed := map[meeting.ID]*meeting.Nominee{}
@@ -379,7 +379,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *
 
 // conciseNomineesLead returns the words that introduce the given number of nominees for t.
 // precedesVote is true if the report of a vote follows.
-func (w *writer) conciseNomineesLead(t *meeting.Title, subject string, nominees int, precedesVote bool) string {
+func (w *writer) conciseNomineesLead(t *meeting.Election, subject string, nominees int, precedesVote bool) string {
 	count, noun := w.FormatCount(nominees), w.terms.NomineeNoun(t)
 	lead := w.terms.PhraseForElectionOrAward(t, "minutes.nominated",
 		"danh hiệu", subject, "mục đích", w.terms.ElectionOrAwardPurpose(t), "số", count, "loại", noun)
@@ -409,7 +409,7 @@ func endsWithRuling(changes []meeting.ListChange) bool {
 
 // nomineeNames returns the names of nominees for t as the end of a sentence. A long list
 // goes into an annex.
-func (w *writer) nomineeNames(t *meeting.Title, subject string, names []string) string {
+func (w *writer) nomineeNames(t *meeting.Election, subject string, names []string) string {
 	if !w.ListNeedsAnnex(len(names)) {
 		return prose.AsSentence(w.JoinNames(names))
 	}
@@ -421,7 +421,7 @@ func (w *writer) nomineeNames(t *meeting.Title, subject string, names []string) 
 // election or award, unless a nominations item does. Concise minutes list them
 // only if that adds to the result.
 func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	if t == nil || w.votes.FirstRound(t) != r || (w.concise && !w.nomineesAddToResult(t, r)) {
 		return
 	}
@@ -447,7 +447,7 @@ func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
 // nomineesAddToResult reports whether the list of nominees for t has a fact that
 // the result of its first vote r lacks: a nominator, a nominee who left the list,
 // the losers of a vote without figures, or the vote whose winners are the candidates.
-func (w *writer) nomineesAddToResult(t *meeting.Title, r *meeting.Round) bool {
+func (w *writer) nomineesAddToResult(t *meeting.Election, r *meeting.Round) bool {
 	hasUnnamedLosers := r.Stated != nil && len(r.Verdict.Elected) < len(r.Candidates)
 	hasUnnamedSource := t.From != "" && !w.votes.HasChoiceClause(r)
 	return hasUnnamedLosers || hasUnnamedSource || slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool {

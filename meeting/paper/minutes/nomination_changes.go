@@ -22,7 +22,7 @@ import (
 // later agenda item. If the agenda has no item for nominations, it stops when
 // the first vote opened. Concise minutes pass over a reopening, unless the secretary's
 // text follows the list.
-func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
+func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Election) int {
 	listedIn, vote := w.M.Item(w.itemForNominations(t)), w.votes.FirstRound(t)
 	wasClosed := false // a candidate may withdraw from a closed list
 	index := -1
@@ -55,7 +55,7 @@ func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
 // in which it happened. Otherwise the list of nominees reflects it. If that
 // list is printed at the vote, a ruling on a nominee during an earlier item
 // also gets its own sentence, unless the minutes are concise.
-func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) bool {
+func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Election, index int) bool {
 	if index >= w.countChangesBeforeNomineeListIsPrinted(t) {
 		return true
 	}
@@ -69,7 +69,7 @@ func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) 
 // withdrawals, to an empty list of nominees for t. It returns the list, with
 // any later corrections to the nominees' details, and reports whether
 // nominations were then closed.
-func replayNominations(t *meeting.Title, changes []meeting.ListChange) (list []*meeting.Nominee, closed bool) {
+func replayNominations(t *meeting.Election, changes []meeting.ListChange) (list []*meeting.Nominee, closed bool) {
 	find := func(list []*meeting.Nominee, id meeting.ID) *meeting.Nominee {
 		return list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == id })]
 	}
@@ -104,7 +104,7 @@ func isNobody(n *meeting.Nominee) bool {
 }
 
 // listClosedSentence returns the sentence that says how many of the nominees for t are on the final list.
-func (w *writer) listClosedSentence(t *meeting.Title, list []*meeting.Nominee) string {
+func (w *writer) listClosedSentence(t *meeting.Election, list []*meeting.Nominee) string {
 	eligible := slices.DeleteFunc(slices.Clone(list), func(n *meeting.Nominee) bool { return !isEligible(n) })
 	return w.terms.PhraseForElectionOrAward(t, "minutes.list-closed",
 		"số", w.FormatCount(len(eligible)), "loại", w.terms.NomineeNoun(t))
@@ -117,7 +117,7 @@ func isEligible(n *meeting.Nominee) bool { return n.Standing == meeting.Eligible
 // agenda item. It skips changes that the printed list of nominees already
 // reflects.
 func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Entry) {
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		if t.From != "" || (w.concise && w.forReading) { // those have no list of nominees
 			continue
 		}
@@ -147,7 +147,7 @@ func (w *writer) reportsListChange(c meeting.ListChange) bool {
 // writeNominationChange writes a sentence about t.Course[index], which is a
 // nomination, a ruling on a nominee, or the closing or reopening of
 // nominations.
-func (w *writer) writeNominationChange(t *meeting.Title, index int) {
+func (w *writer) writeNominationChange(t *meeting.Election, index int) {
 	list, _ := replayNominations(t, t.Course[:index+1])
 	text := ""
 	switch b := t.Course[index].Body.(type) {
@@ -181,7 +181,7 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 	}
 
 	item, text := t.Course[index].Item, prose.AsSentence(prose.UpperFirst(text))
-	sharesItem := slices.ContainsFunc(w.M.Titles, func(other *meeting.Title) bool {
+	sharesItem := slices.ContainsFunc(w.M.Elections, func(other *meeting.Election) bool {
 		return other != t && slices.ContainsFunc(other.Course, func(c meeting.ListChange) bool {
 			return c.Item == item
 		})

@@ -9,7 +9,7 @@ import (
 
 // MoveNominationBelowText implements [thuky/meeting/MoveNominationBelowText].
 func MoveNominationBelowText(m *meeting.Meeting, b meeting.Nominated) (_ meeting.MinutesEdited, split bool) {
-	t := cmp.Or(m.Title(b.Title), &meeting.Title{})
+	t := cmp.Or(m.Election(b.Election), &meeting.Election{})
 	index := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
 		n, _ := c.Body.(meeting.Nominated)
 		return n.ID == b.ID
@@ -63,7 +63,7 @@ func moveToResultRow(m *meeting.Meeting, r *meeting.Round) meeting.MinutesEdited
 // partsLeftAtBallot returns the keys of the passages that need a place under item once the result of the
 // election r leaves it.
 func partsLeftAtBallot(m *meeting.Meeting, r *meeting.Round, item meeting.ID) []meeting.EntryKey {
-	t, w := m.Title(r.Title), newMinutesWriter(m, m.MinutesStyle())
+	t, w := m.Election(r.Election), newMinutesWriter(m, m.MinutesStyle())
 	hasNominations := w.itemForNominations(t) == "" && w.itemAboutElection(meeting.Balloting, t) == item
 	if hasNominations {
 		return unplaced(m, nominationsEntryKey(t), meeting.BallotKey(r.ID))

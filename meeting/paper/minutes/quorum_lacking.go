@@ -33,10 +33,10 @@ func (w *writer) isEmptyForLackOfQuorum(it *meeting.Item) bool {
 
 // needsDecision reports whether an item is for the last minutes, or still has a motion or an election to hold.
 func (w *writer) needsDecision(it *meeting.Item) bool {
-	awaitsVote := func(t *meeting.Title) bool {
+	awaitsVote := func(t *meeting.Election) bool {
 		return w.M.LastRound(t) == nil && !w.M.IsPostponed(t) && w.M.ItemForElection(t.ID) == it.ID
 	}
-	return it.Part == meeting.LastTime || w.M.Proposed(it) != "" || slices.ContainsFunc(w.M.Titles, awaitsVote)
+	return it.Part == meeting.LastTime || w.M.Proposed(it) != "" || slices.ContainsFunc(w.M.Elections, awaitsVote)
 }
 
 // mayHaveOutcome reports whether an item has a decision or text, or is confidential and may hide them.

@@ -120,7 +120,7 @@ func (w *writer) writeRecordedClauses() {
 		}
 	}
 
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		var names []string
 		for _, win := range m.Wins(t) {
 			names = append(names, w.CandidateWithOffice(win.Candidate).String())

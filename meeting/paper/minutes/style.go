@@ -132,11 +132,11 @@ func (e *Entry) wasRewordedBeforeMinutesStyleChanged() bool {
 // result must have been entered without vote counts. The agenda must also have
 // sub-items or custom labels, or be unnumbered.
 func (w *writer) usesShortMinutes() bool {
-	needsLongMinutes := func(t *meeting.Title) bool {
+	needsLongMinutes := func(t *meeting.Election) bool {
 		last := w.M.LastRound(t)
 		return last == nil || last.Stated == nil || !w.M.HasCustomAgendaNumbering()
 	}
-	if !w.Settings.Persons || !w.IsVietnamese() || slices.ContainsFunc(w.M.Titles, needsLongMinutes) {
+	if !w.Settings.Persons || !w.IsVietnamese() || slices.ContainsFunc(w.M.Elections, needsLongMinutes) {
 		return false
 	}
 	return w.MeetingType.IsStaffMeeting || len(w.M.Rounds) == 0

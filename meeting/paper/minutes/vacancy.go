@@ -15,7 +15,7 @@ import (
 // nobody stood, if it is reported under the given agenda item. If item is "", it
 // returns those outside all agenda items.
 func (w *writer) minutesEntriesForVacancies(item meeting.ID) (entries []Entry) {
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		v := w.M.Vacancy(t)
 		if v == nil {
 			continue
@@ -32,7 +32,7 @@ func (w *writer) minutesEntriesForVacancies(item meeting.ID) (entries []Entry) {
 }
 
 // vacancySentence returns the sentence that says that nobody stood for t.
-func (w *writer) vacancySentence(t *meeting.Title) string {
+func (w *writer) vacancySentence(t *meeting.Election) string {
 	format := lang.Text{"%s: không có ai ứng cử.", "%s: nobody stood."}
 	switch hadNominees := len(t.Nominees) > 0; {
 	case t.IsChoice():
@@ -54,7 +54,7 @@ func (w *writer) vacancySentence(t *meeting.Title) string {
 // of elections that is reported under an agenda item. If item is "", it returns those
 // outside all agenda items.
 func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entry) {
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		p := t.Postponement
 		if p == nil || w.M.PostponedUnder(p) != item {
 			continue
@@ -71,7 +71,7 @@ func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entr
 func (w *writer) postponementSentences(p *meeting.Postponement) string {
 	var names []string
 	hasWinners, areChoices := false, true
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		if t.Postponement != nil && t.Postponement.ID == p.ID {
 			names = append(names, t.OnPaper())
 			hasWinners = hasWinners || (w.M.IsPostponed(t) && len(w.M.Winners(t)) > 0)
@@ -89,7 +89,7 @@ func (w *writer) postponementSentences(p *meeting.Postponement) string {
 		}, w.JoinNames(names))
 	case len(names) == 1:
 		s = w.Localise(lang.Text{"Cuộc bầu cử (%s) được hoãn lại.", "The election (%s) was postponed."}, names[0])
-	case len(names) == len(w.M.TitlesInUse()) && !w.M.HasClosedSession(): // the public view may lack an election
+	case len(names) == len(w.M.ElectionsInUse()) && !w.M.HasClosedSession(): // the public view may lack an election
 		s = w.Localise(lang.Text{"Việc bầu cử được hoãn lại.", "The elections were postponed."})
 	default:
 		s = w.Localise(lang.Text{"Các cuộc bầu cử (%s) được hoãn lại.", "The elections (%s) were postponed."},
@@ -112,12 +112,12 @@ func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placeme
 
 // unfilledOffices returns the offices on which a closed meeting never voted. It omits an office
 // for which nothing was entered, because that may only have come with the meeting type.
-func (w *writer) unfilledOffices() []*meeting.Title {
+func (w *writer) unfilledOffices() []*meeting.Election {
 	announced := w.M.Heads != nil // announced heads are not elected
 	if w.M.Phase() != meeting.Ended || announced {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(w.M.Titles), func(t *meeting.Title) bool {
+	return slices.DeleteFunc(slices.Clone(w.M.Elections), func(t *meeting.Election) bool {
 		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
 		return t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil
 	})

@@ -94,7 +94,7 @@ func (w *writer) itemAbout(part meeting.Part) meeting.ID {
 }
 
 // itemAboutElection is like itemAbout for [meeting.Meeting.ItemAboutElection].
-func (w *writer) itemAboutElection(part meeting.Part, t *meeting.Title) meeting.ID {
+func (w *writer) itemAboutElection(part meeting.Part, t *meeting.Election) meeting.ID {
 	if w.itemAbout(part) == "" {
 		return ""
 	}

@@ -123,7 +123,7 @@ func (w *writer) holdsOnlyOpenVotes(it *meeting.Item) bool {
 		if p.Item != it.ID || p.Part != meeting.Balloting {
 			continue
 		}
-		if t := w.M.Title(p.Title); t == nil || w.methodOf(t).Secret() { // an offer has no method yet
+		if t := w.M.Election(p.Election); t == nil || w.methodOf(t).Secret() { // an offer has no method yet
 			return false
 		}
 		found = true
@@ -132,7 +132,7 @@ func (w *writer) holdsOnlyOpenVotes(it *meeting.Item) bool {
 }
 
 // methodOf returns the method of the latest vote on t, or else the one that is planned.
-func (w *writer) methodOf(t *meeting.Title) meeting.Method {
+func (w *writer) methodOf(t *meeting.Election) meeting.Method {
 	if last := w.M.LastRound(t); last != nil {
 		return last.Method
 	}

@@ -140,18 +140,18 @@ func (w *writer) followsReport(it *meeting.Item) bool {
 }
 
 // electionsUnder returns the elections and awards that have business of the item's type under it.
-func (w *writer) electionsUnder(it *meeting.Item) (titles []*meeting.Title) {
+func (w *writer) electionsUnder(it *meeting.Item) (elections []*meeting.Election) {
 	for _, p := range w.M.BusinessUnder(it) {
-		if p.Part == it.Part && p.Title != "" {
-			titles = append(titles, w.M.Title(p.Title))
+		if p.Part == it.Part && p.Election != "" {
+			elections = append(elections, w.M.Election(p.Election))
 		}
 	}
-	return titles
+	return elections
 }
 
 // writeCallsForNominations opens and closes each list that is not drawn from another vote.
-func (w *writer) writeCallsForNominations(titles ...*meeting.Title) {
-	for _, t := range titles {
+func (w *writer) writeCallsForNominations(elections ...*meeting.Election) {
+	for _, t := range elections {
 		if t.From != "" {
 			continue
 		}
@@ -174,9 +174,9 @@ func (w *writer) writeCallsForNominations(titles ...*meeting.Title) {
 
 // writeCallsToVote opens the vote on each election or award, and asks for any count. It
 // first calls for nominations that have no row of their own.
-func (w *writer) writeCallsToVote(titles []*meeting.Title) {
-	for _, t := range titles {
-		nominates := func(p meeting.Placement) bool { return p.Part == meeting.Nomination && p.Title == t.ID }
+func (w *writer) writeCallsToVote(elections []*meeting.Election) {
+	for _, t := range elections {
+		nominates := func(p meeting.Placement) bool { return p.Part == meeting.Nomination && p.Election == t.ID }
 		if !slices.ContainsFunc(w.M.Plan(), nominates) {
 			w.writeCallsForNominations(t)
 		}
@@ -196,7 +196,7 @@ func (w *writer) writeCallsToVote(titles []*meeting.Title) {
 }
 
 // contestName returns the name of an election or award. In Vietnamese, a verb precedes it.
-func (w *writer) contestName(t *meeting.Title) string {
+func (w *writer) contestName(t *meeting.Election) string {
 	name := prose.AsClause(t.OnPaper())
 	switch {
 	case t.IsChoice() && w.IsVietnamese():

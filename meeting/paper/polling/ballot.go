@@ -19,7 +19,7 @@ import (
 // and the forms for counting it by hand.
 type ballotPaper struct {
 	*writer     // supplies the wording; a ballot paper does not use its body
-	title       *meeting.Title
+	election    *meeting.Election
 	names       []meeting.Candidate // in ballot order; empty until someone is nominated
 	rule        tally.Rule
 	roundNumber int
@@ -37,7 +37,7 @@ type ballotPaper struct {
 // decided by secret ballot, unless it was set aside before any vote. After the
 // meeting has closed, it returns a ballot paper for each secret vote that is not void.
 func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
-	for _, t := range m.TitlesInUse() {
+	for _, t := range m.ElectionsInUse() {
 		if m.Phase() == meeting.Ended {
 			for _, r := range m.RoundsOn(t) {
 				if r.State != meeting.Void && r.Method.Secret() {
@@ -57,12 +57,12 @@ func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
 // currentBallotPaper returns the ballot paper for the election or award t, and
 // reports whether the vote is secret. The paper is for the open round of
 // voting, or else the next round, or else the last one.
-func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, secret bool) {
+func currentBallotPaper(m *meeting.Meeting, t *meeting.Election) (s ballotPaper, secret bool) {
 	last := m.LastRound(t)
 	next, err := m.NextRound(t)
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
 	s = ballotPaper{
-		writer: newWriter(m), title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule,
+		writer: newWriter(m), election: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule,
 		roundNumber: len(m.RoundsOn(t)) + 1,
 	}
 	switch {
@@ -80,8 +80,9 @@ func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, se
 
 func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
 	return ballotPaper{
-		writer: newWriter(m), title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, roundNumber: r.Number,
-		final: true, round: r, isForOrAgainst: r.IsForOrAgainst(),
+		writer: newWriter(m), election: m.Election(r.Election), names: r.Candidates, rule: r.Rule,
+		roundNumber: r.Number,
+		final:       true, round: r, isForOrAgainst: r.IsForOrAgainst(),
 	}
 }
 
@@ -112,7 +113,7 @@ func (s ballotPaper) fileName(used prose.FileNamer, prefix lang.Text) string {
 // candidateNoun returns the noun for the candidates. If there are none yet, it
 // returns the usual noun for the election or award.
 func (s ballotPaper) candidateNoun() lang.Text {
-	return s.terms.ChooseCandidateNoun(s.title, s.names...)
+	return s.terms.ChooseCandidateNoun(s.election, s.names...)
 }
 
 // namesColumnTitle returns the title of the column of candidates.
@@ -173,7 +174,7 @@ func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 		switch {
 		case s.isElection():
 			prefix[lang.Vietnamese] = "phieu-bau"
-		case s.title.IsChoice():
+		case s.election.IsChoice():
 			prefix[lang.Vietnamese] = "phieu-chon"
 		}
 		name := s.heading()
@@ -275,13 +276,13 @@ func (s ballotPaper) form() ballot.Form {
 	return slices.MaxFunc(forms, func(a, b ballot.Form) int { return len(a.Boxes) - len(b.Boxes) })
 }
 
-func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award }
+func (s ballotPaper) isElection() bool { return s.election.Office != meeting.Award }
 
 // heading returns the heading of the ballot paper, such as "PHIẾU BÌNH XÉT ĐỀ
 // NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
 func (s ballotPaper) heading() string {
 	key := "ballot.name"
-	if s.isElection() || s.title.IsChoice() {
+	if s.isElection() || s.election.IsChoice() {
 		key = "ballot.name-office"
 	}
 	purpose := s.terms.PurposeOfVotes(s.electionsAndAwards())
@@ -303,11 +304,11 @@ func (s ballotPaper) heading() string {
 // the next. It returns "" for other elections, because the record has no term for them.
 func (s ballotPaper) yearInHeading() string {
 	switch {
-	case s.title.IsChoice():
+	case s.election.IsChoice():
 		return ""
 	case !s.isElection():
 		return " năm " + s.M.Info.YearName(s.M.Info.Year)
-	case s.M.Info.Form.Persons, s.title.Office == meeting.OtherOffice:
+	case s.M.Info.Form.Persons, s.election.Office == meeting.OtherOffice:
 		return ""
 	}
 	return " năm " + s.M.Info.YearName(s.M.Info.Year+1)
@@ -330,9 +331,9 @@ func (s ballotPaper) instructions() string {
 	case ballot.GradesEveryCandidate(s.rule): // there are no seats to mention
 		return s.Phrase("ballot.guide-rating", facts...)
 	case s.hasNoCandidates():
-		return s.terms.PhraseForElectionOrAward(s.title, "ballot.guide-blank", facts...)
+		return s.terms.PhraseForElectionOrAward(s.election, "ballot.guide-blank", facts...)
 	}
-	return s.terms.PhraseForElectionOrAward(s.title, "ballot.guide", facts...)
+	return s.terms.PhraseForElectionOrAward(s.election, "ballot.guide", facts...)
 }
 
 // singularCandidateNoun returns the noun for one candidate.
@@ -349,8 +350,8 @@ func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
 	switch {
 	case s.round != nil:
 		return s.round.Groups
-	case s.title == nil:
+	case s.election == nil:
 		return nil
 	}
-	return s.title.GroupsOf(s.names)
+	return s.election.GroupsOf(s.names)
 }

@@ -14,8 +14,8 @@ import (
 
 // GroupByBallotPaper groups the elections and awards that were last voted on
 // with the same combined ballot paper. Most groups have one element.
-func GroupByBallotPaper(m *meeting.Meeting) [][]*meeting.Title {
-	return prose.GroupBy(m.Titles, func(t *meeting.Title) meeting.ID {
+func GroupByBallotPaper(m *meeting.Meeting) [][]*meeting.Election {
+	return prose.GroupBy(m.Elections, func(t *meeting.Election) meeting.ID {
 		key := t.ID
 		for _, r := range m.RoundsOn(t) {
 			key = cmp.Or(r.Sheet, key)
@@ -26,11 +26,11 @@ func GroupByBallotPaper(m *meeting.Meeting) [][]*meeting.Title {
 
 // fileNameSubject returns the words that identify the given elections or awards
 // in a document's file name.
-func (w *writer) fileNameSubject(titles []*meeting.Title) string {
-	if len(titles) == 1 {
-		return titles[0].OnPaper()
+func (w *writer) fileNameSubject(elections []*meeting.Election) string {
+	if len(elections) == 1 {
+		return elections[0].OnPaper()
 	}
-	return w.terms.PurposeOfVotes(titles)
+	return w.terms.PurposeOfVotes(elections)
 }
 
 // mergeCombinedPapers merges the ballot papers of votes that are printed
@@ -38,7 +38,7 @@ func (w *writer) fileNameSubject(titles []*meeting.Title) string {
 func mergeCombinedPapers(papers []ballotPaper) (out []ballotPaper) {
 	for _, s := range papers {
 		s = s.combinedPaper()
-		isSame := func(o ballotPaper) bool { return o.parts != nil && o.title == s.title && o.round == s.round }
+		isSame := func(o ballotPaper) bool { return o.parts != nil && o.election == s.election && o.round == s.round }
 		if s.parts == nil || !slices.ContainsFunc(out, isSame) {
 			out = append(out, s)
 		}
@@ -57,7 +57,7 @@ func (s ballotPaper) combinedPaper() ballotPaper {
 			parts = append(parts, ballotPaperForRound(s.M, r))
 		}
 	}
-	for _, t := range s.M.SheetOf(s.title) {
+	for _, t := range s.M.SheetOf(s.election) {
 		part, _ := currentBallotPaper(s.M, t)
 		parts = append(parts, part)
 	}
@@ -68,7 +68,7 @@ func (s ballotPaper) combinedPaper() ballotPaper {
 	s.parts, s.names = parts, nil
 	for i, part := range parts {
 		parts[i].isPart, parts[i].lineOffset, s.final = true, len(s.names), s.final && part.final
-		subject := prose.TrimElectionVerb(part.isElection(), part.title.OnPaper())
+		subject := prose.TrimElectionVerb(part.isElection(), part.election.OnPaper())
 		s.names = append(s.names, meeting.Lines(subject, part.names)...)
 	}
 	return s
@@ -83,8 +83,8 @@ func (s ballotPaper) partsOrSelf() []ballotPaper {
 	return s.parts
 }
 
-func (s ballotPaper) electionsAndAwards() []*meeting.Title {
-	return slice.Map(s.partsOrSelf(), func(part ballotPaper) *meeting.Title { return part.title })
+func (s ballotPaper) electionsAndAwards() []*meeting.Election {
+	return slice.Map(s.partsOrSelf(), func(part ballotPaper) *meeting.Election { return part.election })
 }
 
 // combinedInstructions explains how to mark a combined ballot paper, and which
@@ -100,7 +100,7 @@ func (s ballotPaper) combinedInstructions() string {
 	for _, part := range s.parts {
 		if part.rule.Marks > 0 {
 			limit := lang.Text{"%s: đồng ý không quá %s.", "%s: vote for no more than %s."}
-			subject := prose.TrimElectionVerb(part.isElection(), part.title.OnPaper())
+			subject := prose.TrimElectionVerb(part.isElection(), part.election.OnPaper())
 			sentences = append(sentences, s.Localise(limit, subject, s.FormatCount(part.rule.Marks)))
 		}
 	}

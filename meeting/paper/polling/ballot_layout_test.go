@@ -37,8 +37,8 @@ func TestBallotPaper_PrintedPages(t *testing.T) {
 	last, seen := 4, map[int]bool{}
 	for _, count := range []int{1, 2, 4, 8, 9, 14, 40} {
 		s := ballotPaper{writer: newWriter(meetingOfFive(t)), final: true}
-		s.title = s.M.Titles[0]
-		s.rule = s.title.Rule.Rule
+		s.election = s.M.Elections[0]
+		s.rule = s.election.Rule.Rule
 		for i := range count {
 			s.names = append(s.names, meeting.Candidate{Name: strings.Repeat("Sở ", 1+i%3), Unit: "a"})
 		}
@@ -90,8 +90,8 @@ func meetingOfFive(t *testing.T) *meeting.Meeting {
 			Title: "Hội nghị tổng kết năm 2024", Cluster: "Cụm thi đua số 5", Year: 2024, Start: start,
 			Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm", Quorum: tally.Fraction{Num: 2, Den: 3},
 		},
-		Items:  []meeting.NewItem{{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting}},
-		Titles: []meeting.NewTitle{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
+		Items:     []meeting.NewItem{{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting}},
+		Elections: []meeting.NewElection{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
 	}
 	for _, id := range []meeting.ID{"a", "b", "c", "d", "e"} {
 		setup.Units = append(setup.Units, meeting.NewUnit{ID: id, Name: "Sở " + string(id)})

@@ -20,20 +20,20 @@ func Counts(m *meeting.Meeting) []document.Document { return countsOf(m, GroupBy
 
 // CountsWithoutChoices is like [Counts], but omits the reports that only choose between options.
 func CountsWithoutChoices(m *meeting.Meeting) []document.Document {
-	onlyChooses := func(titles []*meeting.Title) bool {
-		return !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return !t.IsChoice() })
+	onlyChooses := func(elections []*meeting.Election) bool {
+		return !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return !t.IsChoice() })
 	}
 	return countsOf(m, slices.DeleteFunc(GroupByBallotPaper(m), onlyChooses))
 }
 
 // countsOf returns the tellers' reports on the motions of m and on papers, which holds the elections of
 // each ballot paper.
-func countsOf(m *meeting.Meeting, papers [][]*meeting.Title) []document.Document {
+func countsOf(m *meeting.Meeting, papers [][]*meeting.Election) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}
-	for _, titles := range papers {
+	for _, elections := range papers {
 		var rounds []*meeting.Round
-		for _, t := range titles {
+		for _, t := range elections {
 			rounds = append(rounds, m.RoundsOn(t)...)
 		}
 		ended := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.State == meeting.Open })
@@ -41,8 +41,8 @@ func countsOf(m *meeting.Meeting, papers [][]*meeting.Title) []document.Document
 			continue
 		}
 		w := newReportWriter(m)
-		d := w.buildTellersReport(titles, ended,
-			used.UniqueName(w.LocaliseFileName(tellersReportFile), w.fileNameSubject(titles)))
+		d := w.buildTellersReport(elections, ended,
+			used.UniqueName(w.LocaliseFileName(tellersReportFile), w.fileNameSubject(elections)))
 		d.Draft = len(ended) < len(rounds)
 		out = append(out, d)
 	}
@@ -75,24 +75,28 @@ func (w *writer) writeTellersReportHead(first *meeting.Round) {
 	write("minutes.tellers", w.ListPeople(w.TellerNames()))
 }
 
-func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.Round, file string) document.Document {
+func (w *writer) buildTellersReport(
+	elections []*meeting.Election, rounds []*meeting.Round, file string,
+) document.Document {
 	counted := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Stated != nil })
 	w.writeTellersReportHead(counted[0])
 
-	for _, t := range titles {
-		titleRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
-		for _, r := range titleRounds {
+	for _, t := range elections {
+		electionRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool {
+			return r.Election != t.ID
+		})
+		for _, r := range electionRounds {
 			w.votes.WriteCombinedPaperNote(r)
-			if len(titles) > 1 && r == titleRounds[0] {
+			if len(elections) > 1 && r == electionRounds[0] {
 				w.WriteHeading(1, prose.UpperFirst(w.terms.ElectionOrAwardPurpose(t)))
 			}
-			if len(titleRounds) > 1 {
+			if len(electionRounds) > 1 {
 				w.WriteHeading(1, w.Localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))
 			}
 			w.votes.WriteInTellersReport(r)
 		}
 		for _, c := range votes.ChangesToRemovedResults(w.M) {
-			if c.Vote().Title == t.ID {
+			if c.Vote().Election == t.ID {
 				w.votes.WriteResultChange(c)
 			}
 		}
@@ -100,19 +104,19 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 
 	last := counted[0]
 	for _, r := range counted {
-		if r.Title == last.Title || !w.countEndedAt(r).Before(w.countEndedAt(last)) {
+		if r.Election == last.Election || !w.countEndedAt(r).Before(w.countEndedAt(last)) {
 			last = r
 		}
 	}
 	ended := cmp.Or(w.countEndedAt(last), last.Voided)
 	end := w.FormatDateTime(ended)
 	if last.Settlement != nil { // the settlement appears above with a later time
-		end += w.terms.UseAwardTermsUnlessElection(w.M.Title(last.Title),
+		end += w.terms.UseAwardTermsUnlessElection(w.M.Election(last.Election),
 			w.Localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
 	}
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", end))
 
-	return w.newTellersDocument(file, "names.count", w.terms.PurposeOfVotes(titles))
+	return w.newTellersDocument(file, "names.count", w.terms.PurposeOfVotes(elections))
 }
 
 // countEndedAt returns when the tellers finished with r at the meeting, including any

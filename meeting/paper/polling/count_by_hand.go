@@ -70,13 +70,13 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
 	if !ballot.GradesEveryCandidate(s.rule) {
-		w.votes.WriteSeatCount(s.title, s.terms.FormatSeatCount(s.rule))
+		w.votes.WriteSeatCount(s.election, s.terms.FormatSeatCount(s.rule))
 	}
-	rule := w.terms.UseAwardTermsUnlessElection(s.title, s.ruleWords())
+	rule := w.terms.UseAwardTermsUnlessElection(s.election, s.ruleWords())
 	w.WritePhrase("votes.rule", "thể lệ", rule+"; "+terms.MarkWords(w, s.rule, w.FormatCount))
 	s.writeBlankPaperCounts(w, blank+blank+blank)
 	w.WriteParagraph(s.votesNeededSentence())
-	t := w.NumberedTable(4, w.Column(terms.CandidateColumn(s.title), 15))
+	t := w.NumberedTable(4, w.Column(terms.CandidateColumn(s.election), 15))
 	t.Tall = handwrittenFigureHeight
 	for _, title := range ballot.TypeForRule(s.rule).Result(w.terms.PlainFigures(), tally.Verdict{}).Columns {
 		t.Columns = append(t.Columns, w.CentredColumn(title, 5))
@@ -103,7 +103,7 @@ func (s ballotPaper) ruleWords() string {
 	if s.isForOrAgainst {
 		return s.Localise(terms.ForOrAgainstRule)
 	}
-	return terms.RuleWords(terms.SpeakerAbout(s, s.title), meeting.SecretPapers, s.rule, s.FormatCount)
+	return terms.RuleWords(terms.SpeakerAbout(s, s.election), meeting.SecretPapers, s.rule, s.FormatCount)
 }
 
 // hasShares reports whether the tellers calculate a pass mark and each candidate's share.
@@ -131,20 +131,21 @@ func (s ballotPaper) winnersIntroduction() string {
 	switch {
 	case ballot.GradesEveryCandidate(s.rule):
 		return ""
-	case !s.IsVietnamese() && inStages && s.title.IsChoice():
+	case !s.IsVietnamese() && inStages && s.election.IsChoice():
 		return "in the order chosen"
 	case !s.IsVietnamese() && inStages:
 		return "in order of election"
 	case !s.IsVietnamese():
 		return "in order of votes"
-	case s.title.IsChoice():
-		return s.StyleForDecisions().Localise(lang.Text{"Hội nghị %s:", "%s:"}, s.terms.ElectionOrAwardPurpose(s.title))
+	case s.election.IsChoice():
+		return s.StyleForDecisions().Localise(lang.Text{"Hội nghị %s:", "%s:"},
+			s.terms.ElectionOrAwardPurpose(s.election))
 	case s.isElection():
-		office := prose.TrimElectionVerb(true, s.title.OnPaper())
+		office := prose.TrimElectionVerb(true, s.election.OnPaper())
 		if meeting.IsByElection(office) {
 			return s.ForDecidingBody().Localise(lang.Text{"Hội nghị bầu %s:", "elected %s:"}, prose.LowerFirst(office))
 		}
-		if s.terms.MayElectCommittee(s.title) {
+		if s.terms.MayElectCommittee(s.election) {
 			return s.ForDecidingBody().Localise(lang.Text{"Hội nghị bầu %s gồm:", "elected to %s:"}, office)
 		}
 		return s.ForDecidingBody().Localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, office)
@@ -153,7 +154,7 @@ func (s ballotPaper) winnersIntroduction() string {
 	if inStages {
 		format = lang.Text{"Hội nghị %s cho %s %s, theo thứ tự được chọn:", "%s, %s %s, in order of election:"}
 	}
-	return s.StyleForDecisions().Localise(format, s.terms.ElectionOrAwardPurpose(s.title), blank,
+	return s.StyleForDecisions().Localise(format, s.terms.ElectionOrAwardPurpose(s.election), blank,
 		s.Localise(s.candidateNoun()))
 }
 

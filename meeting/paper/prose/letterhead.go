@@ -268,7 +268,7 @@ const maxUnbrokenLength = 40
 // reads badly if a line breaks within it.
 func KeepNamesTogether(m *meeting.Meeting, s string) string {
 	names := []string{"Giám đốc Sở", "Giám đốc", "Chủ tịch", "danh hiệu"}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		n := name.Normalize(TrimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
 		if utf8.RuneCountInString(n) <= maxUnbrokenLength {
 			names = append(names, n)

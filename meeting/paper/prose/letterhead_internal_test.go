@@ -8,16 +8,16 @@ import (
 )
 
 func TestKeepNamesTogether(t *testing.T) {
-	m := &meeting.Meeting{Titles: []*meeting.Title{
-		{NewTitle: meeting.NewTitle{ID: "a", Name: "Cờ thi đua"}},
-		{NewTitle: meeting.NewTitle{ID: "b", Name: "Cờ", Official: "Cờ thi đua  của Chính phủ"}},
-		{NewTitle: meeting.NewTitle{ID: "c", Name: strings.Repeat("Danh hiệu rất dài ", 4)}},
-		{NewTitle: meeting.NewTitle{ID: "d", Name: "Bầu Trưởng Cụm", Office: meeting.HeadOffice}},
+	m := &meeting.Meeting{Elections: []*meeting.Election{
+		{NewElection: meeting.NewElection{ID: "a", Name: "Cờ thi đua"}},
+		{NewElection: meeting.NewElection{ID: "b", Name: "Cờ", Official: "Cờ thi đua  của Chính phủ"}},
+		{NewElection: meeting.NewElection{ID: "c", Name: strings.Repeat("Danh hiệu rất dài ", 4)}},
+		{NewElection: meeting.NewElection{ID: "d", Name: "Bầu Trưởng Cụm", Office: meeting.HeadOffice}},
 	}}
 	for in, want := range map[string]string{
 		"Tặng Cờ thi đua của Chính phủ và Cờ thi đua": "Tặng Cờ~thi~đua~của~Chính~phủ và Cờ~thi~đua",
 		"Bầu Trưởng Cụm, lần 2":                       "Bầu Trưởng~Cụm, lần 2",
-		m.Titles[2].Name:                              m.Titles[2].Name,
+		m.Elections[2].Name:                           m.Elections[2].Name,
 	} {
 		if got := strings.ReplaceAll(KeepNamesTogether(m, in), NoBreakSpace, "~"); got != want {
 			t.Errorf("%q is %q", in, got)

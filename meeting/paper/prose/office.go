@@ -121,7 +121,7 @@ func (w *Writer) CandidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.M.Unit(c.Unit); u != nil && w.Settings.Persons {
 		return w.PersonWithoutOrganisation(u.Sent())
 	}
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		for _, n := range t.Nominees {
 			if n.ID == c.ID && n.Unit == "" && n.Position != "" {
 				return meeting.Person{Name: c.Name, Office: n.Position}

@@ -11,7 +11,7 @@ import (
 
 // NomineeNoun returns the noun, such as "individuals" or "collectives", for the
 // nominees for the election or award t.
-func (w *Writer) NomineeNoun(t *meeting.Title) lang.Text {
+func (w *Writer) NomineeNoun(t *meeting.Election) lang.Text {
 	candidates := make([]meeting.Candidate, len(t.Nominees))
 	for i, n := range t.Nominees {
 		candidates[i] = meeting.Candidate{Name: w.M.NomineeName(n), Unit: n.Unit}
@@ -22,7 +22,7 @@ func (w *Writer) NomineeNoun(t *meeting.Title) lang.Text {
 // ChooseCandidateNoun returns the noun for the given candidates in the election
 // or award t, such as "cá nhân" (individuals) or "tập thể" (organisations). It
 // returns a neutral noun if the record does not say which they are.
-func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candidate) lang.Text {
+func (w *Writer) ChooseCandidateNoun(t *meeting.Election, candidates ...meeting.Candidate) lang.Text {
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
 	switch recipients := t.Recipients(); {
@@ -68,14 +68,14 @@ func (w *Writer) CandidateNames(r *meeting.Round) []string {
 // CandidateNounForVote returns the noun, such as "individuals" or "members",
 // that describes the candidates in the vote r.
 func (w *Writer) CandidateNounForVote(r *meeting.Round) lang.Text {
-	if t := w.M.Title(r.Title); t != nil {
+	if t := w.M.Election(r.Election); t != nil {
 		return w.NomineeNoun(t)
 	}
 	return prose.MembersNoun
 }
 
 // CandidateColumn returns the general title for a column of the candidates of t.
-func CandidateColumn(t *meeting.Title) lang.Text {
+func CandidateColumn(t *meeting.Election) lang.Text {
 	if t.IsChoice() {
 		return prose.OptionColumn
 	}

@@ -17,7 +17,7 @@ var choiceTerms = strings.NewReplacer(
 )
 
 // ForChoice returns text in the terms of a choice if t is one, and otherwise unchanged. t may be nil.
-func ForChoice(t *meeting.Title, text lang.Text) lang.Text {
+func ForChoice(t *meeting.Election, text lang.Text) lang.Text {
 	if t.IsChoice() {
 		text[lang.English] = choiceTerms.Replace(text[lang.English])
 	}
@@ -70,7 +70,7 @@ func (s choiceSpeaker) T(t lang.Text, args ...any) string {
 }
 
 // SpeakerAbout returns l, adapted to t if that is a choice. t may be nil.
-func SpeakerAbout(l lang.Speaker, t *meeting.Title) lang.Speaker {
+func SpeakerAbout(l lang.Speaker, t *meeting.Election) lang.Speaker {
 	if t.IsChoice() {
 		return choiceSpeaker{l}
 	}

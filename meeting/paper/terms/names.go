@@ -35,7 +35,7 @@ func (w *Writer) RoundLabel(round int) string {
 // it was when r opened, for use in a sentence. For a motion, it returns its text.
 func (w *Writer) OfficeOrAwardName(r *meeting.Round) string {
 	subject := r.Subject
-	if t := w.M.Title(r.Title); t != nil && t.Name == r.Subject {
+	if t := w.M.Election(r.Election); t != nil && t.Name == r.Subject {
 		subject = t.OnPaper()
 	}
 	return prose.TrimElectionVerb(w.IsElection(r), subject)
@@ -44,7 +44,7 @@ func (w *Writer) OfficeOrAwardName(r *meeting.Round) string {
 // ElectionOrAwardPurpose returns the purpose of a vote on t as a phrase, such
 // as "bầu Trưởng Cụm" (to elect the head). Unlike VotePurpose, it works before
 // any vote is held.
-func (w *Writer) ElectionOrAwardPurpose(t *meeting.Title) string {
+func (w *Writer) ElectionOrAwardPurpose(t *meeting.Election) string {
 	if purpose := w.PurposeOfGradedOrRewordedAward(t); purpose != "" {
 		return purpose
 	}
@@ -55,7 +55,7 @@ func (w *Writer) ElectionOrAwardPurpose(t *meeting.Title) string {
 // IsElection reports whether r elects someone to an office, as opposed to
 // deciding an award or a motion.
 func (w *Writer) IsElection(r *meeting.Round) bool {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	return t != nil && t.Office != meeting.Award
 }
 
@@ -63,7 +63,7 @@ func (w *Writer) IsElection(r *meeting.Round) bool {
 // r. An example in Vietnamese is "bầu Trưởng Cụm năm 2021" (to elect the head
 // for 2021).
 func (w *Writer) VotePurpose(r *meeting.Round) string {
-	if purpose := w.PurposeOfGradedOrRewordedAward(w.M.Title(r.Title)); purpose != "" {
+	if purpose := w.PurposeOfGradedOrRewordedAward(w.M.Election(r.Election)); purpose != "" {
 		return purpose
 	}
 	return w.FormatVotePurpose(w.IsElection(r), w.OfficeOrAwardName(r))
@@ -94,15 +94,15 @@ func (w *Writer) VotePurposePrefix(r *meeting.Round) string {
 // PurposeOfVotes returns the purpose of a ballot paper for the given elections
 // or awards, as a phrase. If there are several, the phrase is a general one,
 // because their names are printed below it.
-func (w *Writer) PurposeOfVotes(titles []*meeting.Title) string {
+func (w *Writer) PurposeOfVotes(elections []*meeting.Election) string {
 	switch {
-	case len(titles) == 1:
-		return w.ElectionOrAwardPurpose(titles[0])
-	case slices.ContainsFunc(titles, (*meeting.Title).IsChoice):
+	case len(elections) == 1:
+		return w.ElectionOrAwardPurpose(elections[0])
+	case slices.ContainsFunc(elections, (*meeting.Election).IsChoice):
 		return w.Localise(lang.Text{"các nội dung", "several questions"})
-	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office != meeting.Award }):
+	case !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Office != meeting.Award }):
 		return w.Localise(lang.Text{"thi đua, khen thưởng", "awards"})
-	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office == meeting.Award }):
+	case !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Office == meeting.Award }):
 		return w.Localise(lang.Text{"bầu cử", "elections"})
 	}
 	return w.Localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})

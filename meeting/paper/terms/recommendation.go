@@ -18,7 +18,7 @@ import (
 // The usual wording does not fit a vote that grades every candidate and has no
 // winners. Nor does it fit a Vietnamese document if the secretary chose her own
 // verb for the award, such as "đề nghị công nhận" (to propose recognising).
-func (w *Writer) PurposeOfGradedOrRewordedAward(t *meeting.Title) string {
+func (w *Writer) PurposeOfGradedOrRewordedAward(t *meeting.Election) string {
 	if t != nil && t.GivesEveryCandidateAGrade() {
 		return w.purposeOfRatingVote(t)
 	}
@@ -39,7 +39,7 @@ func (w *Writer) PurposeOfGradedOrRewordedAward(t *meeting.Title) string {
 // Vietnamese document, if the secretary chose a verb such as "recognise" for
 // it. For other votes the result is "", and the standard wording applies.
 func (w *Writer) VietnameseAwardRecommendationPhrase(r *meeting.Round, winners []string) string {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	purpose := w.PurposeOfGradedOrRewordedAward(t)
 	if purpose == "" || t.IsChoice() {
 		return purpose
@@ -52,7 +52,7 @@ func (w *Writer) VietnameseAwardRecommendationPhrase(r *meeting.Round, winners [
 // candidates of t. In English, the phrase is just the name of t. In
 // Vietnamese, the secretary's chosen verb, if any, comes first, as in "đề nghị
 // xếp loại đảng viên" (to propose grades for Party members).
-func (w *Writer) purposeOfRatingVote(t *meeting.Title) string {
+func (w *Writer) purposeOfRatingVote(t *meeting.Election) string {
 	subject := prose.AsClause(t.OnPaper())
 	if !w.IsVietnamese() {
 		return subject

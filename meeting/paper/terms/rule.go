@@ -47,7 +47,7 @@ func (w *Writer) RoundRuleWords(r *meeting.Round, format Figures) string {
 	if r.IsForOrAgainst() {
 		return w.T(ForOrAgainstRule)
 	}
-	return RuleWords(SpeakerAbout(w, w.M.Title(r.Title)), r.Method, PrintedRule(r), format)
+	return RuleWords(SpeakerAbout(w, w.M.Election(r.Election)), r.Method, PrintedRule(r), format)
 }
 
 // The texts of [RuleWords] that mention seats.

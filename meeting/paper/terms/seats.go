@@ -19,7 +19,7 @@ var awardTerms = strings.NewReplacer(
 // so that "2 seats unfilled" becomes "2 awards unallocated". It returns text
 // unchanged for an election, and in Vietnamese. Pass only the program's own
 // text, because words that the user typed would be replaced too.
-func (w *Writer) UseAwardTermsUnlessElection(t *meeting.Title, text string) string {
+func (w *Writer) UseAwardTermsUnlessElection(t *meeting.Election, text string) string {
 	if (t != nil && t.Office != meeting.Award) || w.Lang() != lang.English {
 		return text
 	}
@@ -33,7 +33,7 @@ func (w *Writer) UseAwardTermsUnlessElection(t *meeting.Title, text string) stri
 // filled in from pairs of placeholder names and values. For an award or a choice, the
 // standard text is reworded so that it does not mention seats. Custom text is
 // kept.
-func (w *Writer) PhraseForElectionOrAward(t *meeting.Title, key string, pairs ...any) string {
+func (w *Writer) PhraseForElectionOrAward(t *meeting.Election, key string, pairs ...any) string {
 	if w.HasCustomPhrase(key) {
 		return w.Phrase(key, pairs...)
 	}
@@ -58,7 +58,7 @@ func (w *Writer) FormatSeats(r *meeting.Round, n int) string {
 	if w.IsElection(r) {
 		return w.Localise(lang.Text{"%s vị trí", "%s seat(s)"}, w.FormatCount(n))
 	}
-	if w.M.Title(r.Title).IsChoice() {
+	if w.M.Election(r.Election).IsChoice() {
 		return w.Localise(lang.Text{"%s phương án", "%s option(s)"}, w.FormatCount(n))
 	}
 	return w.Localise(lang.Text{"%s chỉ tiêu", "%s award(s)"}, w.FormatCount(n))

@@ -12,7 +12,7 @@ import (
 // MayElectCommittee reports whether, in a Vietnamese document, the name of the
 // election t may be that of a committee as well as of a post. The winners are
 // then not said to "hold" it.
-func (w *Writer) MayElectCommittee(t *meeting.Title) bool {
+func (w *Writer) MayElectCommittee(t *meeting.Election) bool {
 	if w.Settings.Persons {
 		return w.IsVietnamese() && t.Rule.Quota != 1
 	}
@@ -28,7 +28,7 @@ func (w *Writer) WinnersNoun(r *meeting.Round, winners []string) lang.Text {
 	if noun != prose.MixedNoun && noun != prose.NeutralNoun {
 		return noun
 	}
-	won := *w.M.Title(r.Title)
+	won := *w.M.Election(r.Election)
 	won.Nominees = slices.DeleteFunc(slices.Clone(won.Nominees), func(n *meeting.Nominee) bool {
 		nominee := w.M.NomineeName(n)
 		isNominee := func(s string) bool { return s == nominee || strings.HasPrefix(s, nominee+" (") }

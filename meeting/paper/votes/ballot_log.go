@@ -156,7 +156,7 @@ func (w *Writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 || r.RatesEveryCandidate() {
 		return
 	}
-	label := w.terms.UseAwardTermsUnlessElection(w.M.Title(r.Title),
+	label := w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election),
 		w.Localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
 	if r.HasTie(r.Verdict) {
 		label = w.Localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})

@@ -53,7 +53,7 @@ func (w *Writer) writeCorrections(r *meeting.Round) {
 func (w *Writer) writeSeatsLeftByCorrection(r *meeting.Round) {
 	changedAfterClose := func(c meeting.CountCorrection) bool { return c.AfterClose && c.ChangedOutcome }
 	leavesSeats := !r.IsMotion() && !r.RatesEveryCandidate() && r.Unsettled()
-	isFinal := w.M.Phase() == meeting.Ended && leavesSeats && w.M.LastRound(w.M.Title(r.Title)) == r
+	isFinal := w.M.Phase() == meeting.Ended && leavesSeats && w.M.LastRound(w.M.Election(r.Election)) == r
 	revisedAfterClose := isFinal && slices.ContainsFunc(ChangesTo(w.M, r), func(c meeting.ResultChange) bool {
 		return c.AfterClose && c.Before != nil && !c.Before.Unsettled()
 	})

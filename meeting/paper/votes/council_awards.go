@@ -45,7 +45,7 @@ func (w *Writer) isRoutineAwardVote(r *meeting.Round) bool {
 	if !isDecided || !r.Verdict.Balanced || r.Second != nil {
 		return false
 	}
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	return !w.terms.IsElection(r) && !t.IsChoice() && len(w.M.RoundsOn(t)) == 1
 }
 
@@ -93,7 +93,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 			}
 			candidate, office := w.nameAndOffice(r, n.Name)
 			hasOffices = hasOffices || office != ""
-			prose.AddNumberedRow(&t, prose.UpperFirst(candidate), office, w.M.Title(r.Title).OnPaper(),
+			prose.AddNumberedRow(&t, prose.UpperFirst(candidate), office, w.M.Election(r.Election).OnPaper(),
 				votes, n.ShareUnder(r.Rule).Format(w.Lang()), w.candidateResultLabel(r, n))
 		}
 	}

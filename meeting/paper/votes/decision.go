@@ -32,7 +32,7 @@ func (w *Writer) ListedDecisionText(d *meeting.Decision) string {
 	case r == nil:
 		lacked = w.attendance.LackedQuorumForTyped(d)
 	case d.Whole && d.Struck == "" && !r.IsMotion():
-		lacked = slices.ContainsFunc(w.M.DeclaredOn(w.M.Title(r.Title)), w.attendance.LackedQuorumFor)
+		lacked = slices.ContainsFunc(w.M.DeclaredOn(w.M.Election(r.Election)), w.attendance.LackedQuorumFor)
 	default:
 		lacked = w.attendance.LackedQuorumFor(r)
 	}
@@ -86,7 +86,7 @@ func (w *Writer) DecisionText(d *meeting.Decision) string {
 	if r.IsMotion() {
 		return w.listedMotionDecision(r)
 	}
-	switch t := m.Title(r.Title); {
+	switch t := m.Election(r.Election); {
 	case r.RatesEveryCandidate():
 		return w.describeVotePurposeAndOutcome(r)
 	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
@@ -100,7 +100,7 @@ func (w *Writer) DecisionText(d *meeting.Decision) string {
 // overallResultText summarises all rounds of voting on the election or award t.
 // It names every winner, whether of the first round, a later one or a
 // tie-break, and says how many seats remain open.
-func (w *Writer) overallResultText(t *meeting.Title) string {
+func (w *Writer) overallResultText(t *meeting.Election) string {
 	declared := w.M.DeclaredOn(t)
 	last := declared[len(declared)-1]
 	text := ""

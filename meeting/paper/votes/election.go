@@ -24,7 +24,7 @@ func (w *Writer) writeElectionHeading(r *meeting.Round) {
 	}
 	item := cmp.Or(w.M.Item(w.PrintedUnder(r)), &meeting.Item{})
 	isNamed := strings.Contains(prose.SpacedWords(item.Name), prose.SpacedWords(w.terms.OfficeOrAwardName(r)))
-	namesItself := w.IsVietnamese() && r.Stated != nil && !w.M.Title(r.Title).IsChoice()
+	namesItself := w.IsVietnamese() && r.Stated != nil && !w.M.Election(r.Election).IsChoice()
 	isAlone := len(w.electionsVotedOnUnder(item.ID)) == 1 && !item.Untitled && !w.hasOtherElection(item, r)
 	if w.sharesHeading(r) || (isAlone && (isNamed || namesItself)) {
 		return
@@ -33,32 +33,32 @@ func (w *Writer) writeElectionHeading(r *meeting.Round) {
 	if w.IsVietnamese() && !w.terms.IsElection(r) && !r.RatesEveryCandidate() && !w.HasCustomPhrase("votes.purpose") {
 		title = w.terms.OfficeOrAwardName(r)
 	}
-	w.WriteHeading(3, w.electionHeadingLetter(r.Title, item.ID)+" "+prose.UpperFirst(title))
+	w.WriteHeading(3, w.electionHeadingLetter(r.Election, item.ID)+" "+prose.UpperFirst(title))
 }
 
 // electionHeadingLetter returns the letter, such as "a)", that starts the heading of an election
 // or award under an agenda item. It returns "" if the item has only one, or does not have this
 // one. Only concise Vietnamese minutes have letters.
 func (w *Writer) electionHeadingLetter(election, item meeting.ID) string {
-	titles := w.electionsVotedOnUnder(item)
-	if at := slices.Index(titles, election); at >= 0 && w.Concise && w.IsVietnamese() {
-		return prose.VietnameseListLetter(at, len(titles))
+	elections := w.electionsVotedOnUnder(item)
+	if at := slices.Index(elections, election); at >= 0 && w.Concise && w.IsVietnamese() {
+		return prose.VietnameseListLetter(at, len(elections))
 	}
 	return ""
 }
 
 // electionsVotedOnUnder returns the elections and awards that are reported under an agenda item, in
 // order. It includes those that the secretary moved away, because the item's name may mention them.
-func (w *Writer) electionsVotedOnUnder(agendaItemID meeting.ID) (titles []meeting.ID) {
+func (w *Writer) electionsVotedOnUnder(agendaItemID meeting.ID) (elections []meeting.ID) {
 	for _, r := range w.M.Rounds {
-		if r.IsMotion() || slices.Contains(titles, r.Title) {
+		if r.IsMotion() || slices.Contains(elections, r.Election) {
 			continue
 		}
 		if w.ReportedUnder(r) == agendaItemID || w.PrintedUnder(r) == agendaItemID {
-			titles = append(titles, r.Title)
+			elections = append(elections, r.Election)
 		}
 	}
-	return titles
+	return elections
 }
 
 func (w *Writer) writeCandidates(r *meeting.Round) { w.Minutes.WriteCandidatesBeforeVote(r) }
@@ -80,7 +80,7 @@ func (w *Writer) WriteBallot(r *meeting.Round) {
 	}
 
 	isAwayFromResult := w.M.SectionOf(meeting.BallotKey(r.ID)) != w.sectionOf(r)
-	if isAwayFromResult && len(w.M.TitlesInUse()) > 1 {
+	if isAwayFromResult && len(w.M.ElectionsInUse()) > 1 {
 		w.WriteLabelled(prose.UpperFirst(w.terms.OfficeOrAwardName(r)), method)
 		return
 	}
@@ -105,7 +105,7 @@ func (w *Writer) methodSentences(r *meeting.Round) string {
 	if r.RatesEveryCandidate() {
 		seats = 0
 	}
-	switch t := w.M.Title(r.Title); {
+	switch t := w.M.Election(r.Election); {
 	case seats == 0, w.IsVietnamese(), choosesOneOption(t):
 	case t.IsChoice():
 		text += " to choose " + w.terms.FormatSeats(r, seats)
@@ -122,7 +122,7 @@ func (w *Writer) methodSentences(r *meeting.Round) string {
 }
 
 // choosesOneOption reports whether t is a choice of one option, whose report needs no number of places.
-func choosesOneOption(t *meeting.Title) bool { return t.IsChoice() && t.Rule.Quota == 1 }
+func choosesOneOption(t *meeting.Election) bool { return t.IsChoice() && t.Rule.Quota == 1 }
 
 // HasChoiceClause reports whether concise minutes say how many of the candidates in r were to be chosen.
 // That clause also says if they are the winners of another vote. Only Vietnamese has it.
@@ -139,7 +139,7 @@ func (w *Writer) vietnameseChoiceClause(r *meeting.Round) string {
 	}
 	seats, standing := r.Rule.Quota, len(r.Standing())
 	text := ", chọn " + w.FormatCount(seats) + " trong " + w.FormatCount(standing) + " " + w.candidateNoun(r)
-	source := w.M.Title(w.M.Title(r.Title).From)
+	source := w.M.Election(w.M.Election(r.Election).From)
 	if source == nil || r.Number > 1 {
 		return text
 	}
@@ -185,7 +185,7 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 // describeNomineesWhoLeft returns a sentence on those who left the list before the round r
 // because they took another post.
 func (w *Writer) describeNomineesWhoLeft(r *meeting.Round) string {
-	t, droppedAt := w.M.Title(r.Title), map[meeting.ID]time.Time{}
+	t, droppedAt := w.M.Election(r.Election), map[meeting.ID]time.Time{}
 	for _, c := range t.Course {
 		if b, ok := c.Body.(meeting.WinnersDropped); ok {
 			droppedAt[b.Nominees[0].Nominee] = c.At
@@ -216,7 +216,7 @@ func (w *Writer) describeNomineesWhoLeft(r *meeting.Round) string {
 // isFirstRoundSince reports whether r is the first round of its election or award
 // that opened at or after the given time.
 func (w *Writer) isFirstRoundSince(r *meeting.Round, at time.Time) bool {
-	rounds := w.M.RoundsOn(w.M.Title(r.Title))
+	rounds := w.M.RoundsOn(w.M.Election(r.Election))
 	first := slices.IndexFunc(rounds, func(x *meeting.Round) bool { return !x.Opened.Before(at) })
 	return first >= 0 && rounds[first] == r
 }

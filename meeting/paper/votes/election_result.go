@@ -43,7 +43,7 @@ func (w *Writer) winnersToAnnounce(r *meeting.Round) (winners []string) {
 	if r.State == meeting.Void {
 		return r.Verdict.Elected
 	}
-	rounds := w.M.DeclaredOn(w.M.Title(r.Title))
+	rounds := w.M.DeclaredOn(w.M.Election(r.Election))
 	at := slices.Index(rounds, r)
 	if at+1 < len(rounds) && w.continues(r, rounds[at+1]) {
 		return nil
@@ -78,7 +78,7 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 	switch {
 	case isMarked:
 		list = w.FormatCount(len(winners)) + " " + w.ChooseByLanguage(w.candidateNoun(r),
-			w.terms.UseAwardTermsUnlessElection(w.M.Title(r.Title), "candidates"))
+			w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election), "candidates"))
 	case prose.NamesPeople(w.terms.WinnersNoun(r, winners)):
 		list = w.ListPeople(prose.WithSharedAddress(names))
 	}
@@ -119,7 +119,7 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 // resultBelowHeading is like [Writer.WinnersResultPhrase] for the report of r. In the minutes, a heading has
 // given the question of a choice, so the result does not repeat it.
 func (w *Writer) resultBelowHeading(r *meeting.Round, winners []string) string {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	if t.IsChoice() && t.VerbForAwardResult() == "" && w.IsVietnamese() && w.Minutes != nil {
 		return "chọn phương án"
 	}
@@ -139,7 +139,7 @@ func (w *Writer) WinnersResultPhrase(r *meeting.Round, winners []string) string 
 	case !w.terms.IsElection(r):
 		text = w.Phrase("votes.result", "danh hiệu", w.AwardAsObject("votes.result", subject),
 			"số", w.FormatCount(n), "loại", noun)
-	case w.terms.MayElectCommittee(w.M.Title(r.Title)) && !w.HasCustomPhrase("votes.result-office"):
+	case w.terms.MayElectCommittee(w.M.Election(r.Election)) && !w.HasCustomPhrase("votes.result-office"):
 		text = "bầu " + subject + w.winnersCountClause(r, n, noun)
 	case w.wordsAsCoOption(r) && !w.HasCustomPhrase("votes.result-office"):
 		text = coOpted
@@ -162,7 +162,7 @@ func (w *Writer) WinnersResultPhrase(r *meeting.Round, winners []string) string 
 func (w *Writer) winnersCountClause(r *meeting.Round, n int, noun lang.Text) string {
 	count := w.FormatCount(n) + " " + w.Localise(noun)
 	switch {
-	case n < w.M.Title(r.Title).Rule.Quota: // the winners are not the whole group
+	case n < w.M.Election(r.Election).Rule.Quota: // the winners are not the whole group
 		return " được " + count
 	case n > 1:
 		return " gồm " + count
@@ -193,7 +193,7 @@ func (w *Writer) wordsAsCoOption(r *meeting.Round) bool {
 // decisions, where it stands without the report of the vote.
 func (w *Writer) listedWinnersSentence(r *meeting.Round, names []string) string {
 	called := slice.Map(names, w.NameForSentence)
-	for _, c := range w.M.Winners(w.M.Title(r.Title)) {
+	for _, c := range w.M.Winners(w.M.Election(r.Election)) {
 		at := slices.Index(called, c.Name) // a listed person has been named in full
 		if at >= 0 && w.GivesEveryPost && w.IsVietnamese() {
 			called[at] = w.CandidateWithOffice(c).String()
@@ -223,7 +223,7 @@ func (w *Writer) noWinnerSentence(r *meeting.Round) string {
 	if w.terms.IsElection(r) {
 		return w.Phrase("votes.nobody-office", "chức vụ", w.terms.OfficeOrAwardName(r))
 	}
-	return w.terms.PhraseForElectionOrAward(w.M.Title(r.Title), "votes.nobody",
+	return w.terms.PhraseForElectionOrAward(w.M.Election(r.Election), "votes.nobody",
 		"loại", w.terms.CandidateNounForVote(r), "mục đích", w.terms.VotePurpose(r))
 }
 
@@ -233,7 +233,7 @@ func (w *Writer) noWinnerSentence(r *meeting.Round) string {
 // such as " unanimously", goes before the full stop. The result is "" if the
 // document is in Vietnamese or no verb was chosen.
 func (w *Writer) recommendationSentence(r *meeting.Round, winners, manner string) string {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	if t.VerbForAwardResult() == "" || w.IsVietnamese() {
 		return ""
 	}
@@ -358,7 +358,7 @@ func (w *Writer) unfilledSeatsSentence(r *meeting.Round) string {
 	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
 		return w.tieSentence(r, v.Tied)
-	case w.M.Title(r.Title).IsChoice() && !r.HasTie(v):
+	case w.M.Election(r.Election).IsChoice() && !r.HasTie(v):
 		return w.optionsLeftSentence(r)
 	case r.Rejects(v) && ballot.DefinitionOf(r.Rule).CountsNobody:
 		return w.Localise(lang.Text{
@@ -372,13 +372,13 @@ func (w *Writer) unfilledSeatsSentence(r *meeting.Round) string {
 	case r.Uncounted() && w.M.IsEnteredAfterMeeting(): // the number of seats may only be the meeting type's default
 		return ""
 	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
-		return " " + w.terms.PhraseForElectionOrAward(w.M.Title(r.Title), "votes.seats-left", "số chỗ",
+		return " " + w.terms.PhraseForElectionOrAward(w.M.Election(r.Election), "votes.seats-left", "số chỗ",
 			w.terms.FormatSeats(r, unfilled))
 	case r.HasTie(v):
 		return w.tieSentence(r, r.TiedIn(v)) +
 			w.ChooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", w.shortfallSentence(r))
 	case v.Status == tally.Short:
-		return " " + w.terms.PhraseForElectionOrAward(w.M.Title(r.Title), "votes.seats-short",
+		return " " + w.terms.PhraseForElectionOrAward(w.M.Election(r.Election), "votes.seats-short",
 			"số chỗ", w.terms.FormatSeats(r, unfilled), "loại", w.terms.CandidateNounForVote(r))
 	}
 	return ""
@@ -387,7 +387,7 @@ func (w *Writer) unfilledSeatsSentence(r *meeting.Round) string {
 // optionsLeftSentence is like [Writer.unfilledSeatsSentence] for a choice without a tie. It returns "" if
 // only one option was to be chosen, because the result says that none was.
 func (w *Writer) optionsLeftSentence(r *meeting.Round) string {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	if choosesOneOption(t) || r.Vacant() == 0 {
 		return ""
 	}
@@ -397,7 +397,7 @@ func (w *Writer) optionsLeftSentence(r *meeting.Round) string {
 // writeOverallResult writes the winners of all rounds together, and next year's heads, if r is
 // the last round of its election or award.
 func (w *Writer) writeOverallResult(r *meeting.Round) {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	if r.State != meeting.Declared || w.M.LastRound(t) != r {
 		return
 	}
@@ -432,7 +432,7 @@ func (w *Writer) writeElectedHeads(r *meeting.Round) {
 	}
 	nameOf := func(p meeting.Person) string { return prose.UpperFirst(w.PersonForDocument(p).String()) }
 	var others []string
-	for _, t := range w.M.Titles {
+	for _, t := range w.M.Elections {
 		var elected []string
 		for _, c := range w.M.Winners(t) {
 			elected = append(elected, nameOf(meeting.Person{Name: c.Name}))
@@ -506,10 +506,10 @@ func (w *Writer) vietnameseWordsForWinning(r *meeting.Round) string {
 	if w.terms.IsElection(r) {
 		return w.Localise(w.verbForWinningInTable(r))
 	}
-	if t := w.M.Title(r.Title); t.IsChoice() {
+	if t := w.M.Election(r.Election); t.IsChoice() {
 		return "được " + cmp.Or(t.VerbForAwardResult(), "chọn")
 	}
-	return "được " + cmp.Or(w.M.Title(r.Title).VerbForAwardResult(), "đề nghị")
+	return "được " + cmp.Or(w.M.Election(r.Election).VerbForAwardResult(), "đề nghị")
 }
 
 // candidateResultLabel returns the result of the candidate n for the table. If

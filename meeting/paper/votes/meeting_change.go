@@ -28,7 +28,7 @@ func (w *Writer) writeChangesOfSeats(r *meeting.Round) {
 // nomineeNames lists the given nominees for the election of r.
 func (w *Writer) nomineeNames(r *meeting.Round, ids ...meeting.ID) string {
 	var found []string
-	for _, n := range w.M.Title(r.Title).Nominees {
+	for _, n := range w.M.Election(r.Election).Nominees {
 		if slices.Contains(ids, n.ID) {
 			found = append(found, w.M.NomineeName(n))
 		}

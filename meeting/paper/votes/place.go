@@ -35,11 +35,11 @@ func (w *Writer) followsMoves() bool {
 // sharesHeading reports whether the election r stands under the subheading of another of its rounds.
 func (w *Writer) sharesHeading(r *meeting.Round) bool {
 	if !w.followsMoves() {
-		first := w.FirstRound(w.M.Title(r.Title))
+		first := w.FirstRound(w.M.Election(r.Election))
 		return first != r && first.Item == r.Item
 	}
 	above := w.electionAbove(r)
-	return above != nil && above.Title == r.Title
+	return above != nil && above.Election == r.Election
 }
 
 // electionAbove returns the round of an election or award that last precedes r in its section of the
@@ -75,7 +75,7 @@ func (w *Writer) sectionOf(r *meeting.Round) meeting.SectionID {
 // hasOtherElection reports whether it is the own item of an election, other than that of r, which has
 // had a vote under any item. The item's name may then mention both.
 func (w *Writer) hasOtherElection(it *meeting.Item, r *meeting.Round) bool {
-	return w.followsMoves() && w.M.StoresPlan() && slices.ContainsFunc(w.M.Titles, func(t *meeting.Title) bool {
-		return t.ID != r.Title && w.FirstRound(t) != nil && w.M.ItemAboutElection(meeting.Balloting, t) == it.ID
+	return w.followsMoves() && w.M.StoresPlan() && slices.ContainsFunc(w.M.Elections, func(t *meeting.Election) bool {
+		return t.ID != r.Election && w.FirstRound(t) != nil && w.M.ItemAboutElection(meeting.Balloting, t) == it.ID
 	})
 }

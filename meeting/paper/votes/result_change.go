@@ -156,7 +156,7 @@ func (w *Writer) changeStatement(c meeting.ResultChange) string {
 
 	statement := w.Localise(format, result)
 	if c.KeepsResult() && !c.Redeclared && !w.keepsEarlierWords(r, statement) {
-		return w.Localise(terms.ForChoice(w.M.Title(r.Title), lang.Text{
+		return w.Localise(terms.ForChoice(w.M.Election(r.Election), lang.Text{
 			"Sau khi công bố, một tên trong danh sách đã được sửa", "After the vote, a candidate's name was corrected",
 		}))
 	}

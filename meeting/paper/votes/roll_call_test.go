@@ -13,7 +13,7 @@ func TestWriteRollCallTable_FirstColumnFitsItsTitle(t *testing.T) {
 		m := &meeting.Meeting{Units: []*meeting.Unit{{}, {}}}
 		m.Units[0].ID, m.Units[1].ID = "a", "b"
 		r := meeting.Round{
-			Title:      "flag",
+			Election:   "flag",
 			Method:     meeting.RollCallVote,
 			Electorate: []meeting.ID{"a", "b"},
 			Candidates: make([]meeting.Candidate, names),

@@ -13,7 +13,7 @@ import (
 )
 
 // FirstRound returns the first round of voting on t, or nil if there is none.
-func (w *Writer) FirstRound(t *meeting.Title) *meeting.Round { return cmp.Or(w.M.RoundsOn(t)...) }
+func (w *Writer) FirstRound(t *meeting.Election) *meeting.Round { return cmp.Or(w.M.RoundsOn(t)...) }
 
 // previousRounds returns two earlier rounds of the same election or award as
 // the vote r. The first is the round that r continues. The second is the last
@@ -24,7 +24,7 @@ func (w *Writer) previousRounds(r *meeting.Round) (previous, voided *meeting.Rou
 		switch {
 		case x == r:
 			return previous, voided
-		case x.Title != r.Title:
+		case x.Election != r.Election:
 		case x.State == meeting.Void && !x.Voided.After(r.Opened):
 			voided = x
 		default:
@@ -53,7 +53,7 @@ func (w *Writer) writeRepeatVoteReason(r *meeting.Round) {
 		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.joinCalled(r, meeting.Names(r.Standing()))
 		text := w.Localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
 			seats, names)
-		switch t := w.M.Title(r.Title); {
+		switch t := w.M.Election(r.Election); {
 		case previous.Renominates() && t.IsChoice():
 			text = w.Localise(lang.Text{"Các phương án lần này: ", "The options were now: "}) + prose.AsSentence(names)
 		case !previous.Renominates():

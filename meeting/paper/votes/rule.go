@@ -25,7 +25,7 @@ func (w *Writer) ruleIfItMatters(r *meeting.Round) string {
 
 	printed, printedShare := "", tally.Fraction{Den: 1}
 	for _, x := range w.M.Rounds {
-		isInDocument := w.Minutes != nil || x.Title == r.Title
+		isInDocument := w.Minutes != nil || x.Election == r.Election
 		if !IsElectionOrAwardWithTally(x) || !isInDocument {
 			continue
 		}
@@ -62,7 +62,7 @@ func (w *Writer) ruleMatters(r *meeting.Round) bool {
 		return true
 	case ballot.UsesMajority(r.Rule) && r.Rule.Threshold.Num == 0 && w.ruleSourceClause(r) == "":
 		return false // "most votes win" goes without saying
-	case w.M.HasOwnRule(w.M.Title(r.Title)):
+	case w.M.HasOwnRule(w.M.Election(r.Election)):
 		return true
 	}
 	return w.M.IsSignedWithoutText() && w.IsVietnamese() && !w.Settings.Persons // it was signed with its figure
@@ -99,7 +99,7 @@ func (w *Writer) shortRule(r *meeting.Round) string {
 	default:
 		text = w.Localise(lang.Text{"cần đạt %s", "a candidate needed %s"}, share)
 	}
-	if t := w.M.Title(r.Title); t.IsChoice() {
+	if t := w.M.Election(r.Election); t.IsChoice() {
 		text = w.terms.UseAwardTermsUnlessElection(t, text)
 	}
 	return text + w.ruleConditions(r) + w.ruleSourceClause(r)
@@ -125,7 +125,7 @@ func (w *Writer) openingAndRuleSentences(r *meeting.Round) string {
 	if w.ForReading || (r.Method == meeting.Consensus && !w.IsVietnamese()) { // its heading says so
 		return ""
 	}
-	rounds, opened, rule := w.M.RoundsOn(w.M.Title(r.Title)), "", w.RuleSentence(r)
+	rounds, opened, rule := w.M.RoundsOn(w.M.Election(r.Election)), "", w.RuleSentence(r)
 	if w.Minutes != nil || len(rounds) > 1 { // otherwise the top of the report gives the time
 		opened = w.PhraseWithTimeFilledIn("votes.opened", r.Opened)
 	}
@@ -140,7 +140,7 @@ func (w *Writer) openingAndRuleSentences(r *meeting.Round) string {
 // RuleSentence describes the whole rule of the vote r, as it was when the vote opened. It says
 // how a ballot paper is read only if papers were entered; totals apply no such rule.
 func (w *Writer) RuleSentence(r *meeting.Round) string {
-	inOwnTerms := func(s string) string { return w.terms.UseAwardTermsUnlessElection(w.M.Title(r.Title), s) }
+	inOwnTerms := func(s string) string { return w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election), s) }
 	s := w.terms.RoundRuleWords(r, w.FormatCount)
 	format := lang.Text{"%s khi số đồng ý %s", "%s with %s"}
 	if r.Method.Secret() && !w.isOnlyProposed(meeting.DefaultSecrecy, r) {

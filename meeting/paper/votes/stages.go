@@ -17,7 +17,7 @@ const stagesPerTable = 5
 // ranked vote: tables of the votes at each stage, and then a line that explains
 // each stage. It writes nothing if there are no stages.
 func (w *Writer) writeCountStages(r *meeting.Round, stages []ballot.Stage) {
-	names := w.Column(terms.CandidateColumn(w.M.Title(r.Title)), 9)
+	names := w.Column(terms.CandidateColumn(w.M.Election(r.Election)), 9)
 	for first := 0; first < len(stages); first += stagesPerTable {
 		w.WriteBlocks(w.votesPerCountStageTable(names, stages[first:min(len(stages), first+stagesPerTable)], first+1))
 	}

@@ -23,7 +23,7 @@ const maxNamedWinners = 10
 
 // marksWinners reports whether the table of r marks the winners, because there are too many to name.
 func (w *Writer) marksWinners(r *meeting.Round) bool {
-	return w.Concise && isCounted(r) && len(w.M.Winners(w.M.Title(r.Title))) > maxNamedWinners
+	return w.Concise && isCounted(r) && len(w.M.Winners(w.M.Election(r.Election))) > maxNamedWinners
 }
 
 // hasDetailedResult reports whether the result of r needs its full table even
@@ -351,7 +351,7 @@ func (w *Writer) titleOfFirstFigure(r *meeting.Round, result ballot.Result) lang
 // nameColumns returns the columns for the names of the candidates in r, and for any offices.
 func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
 	called := func(i int) string { return w.called(r, r.Verdict.Names[i].Name) }
-	names := resultColumn{w.Column(terms.CandidateColumn(w.M.Title(r.Title)), 11), called}
+	names := resultColumn{w.Column(terms.CandidateColumn(w.M.Election(r.Election)), 11), called}
 	switch noun := w.terms.CandidateNounForVote(r); {
 	case !w.Concise, w.Minutes == nil && !w.IsVietnamese():
 	case prose.NamesPeople(noun):

@@ -34,7 +34,7 @@ func (w *Writer) writeMembersAndSeats(r *meeting.Round) {
 		w.WriteLabelled(label, members)
 	}
 	if !r.RatesEveryCandidate() && (isFirst || r.Rule.Quota != previous.Rule.Quota) {
-		w.WriteSeatCount(w.M.Title(r.Title), w.terms.FormatSeatCount(r.Rule))
+		w.WriteSeatCount(w.M.Election(r.Election), w.terms.FormatSeatCount(r.Rule))
 	}
 }
 
@@ -81,7 +81,7 @@ func (w *Writer) roundWithoutBallotSentence(r *meeting.Round) string {
 // reopenedNominationsSentences says that nominations were reopened before the round r, and names the
 // candidates who stood in no earlier round. It returns "" if they were not reopened.
 func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	previous, voided := w.previousRounds(r)
 	wasEverReopened := slices.ContainsFunc(t.Course, func(c meeting.ListChange) bool {
 		_, reopened := c.Body.(meeting.NominationsReopened)
@@ -111,7 +111,7 @@ func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
 
 // WriteSeatCount writes the line of a tellers' report that gives the number of
 // seats or awards.
-func (w *Writer) WriteSeatCount(t *meeting.Title, count string) {
+func (w *Writer) WriteSeatCount(t *meeting.Election, count string) {
 	w.WriteLabelled(w.terms.PhraseForElectionOrAward(t, "count.quota"), count+".")
 }
 

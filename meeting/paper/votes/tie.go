@@ -14,7 +14,7 @@ import (
 // open seats. The result starts with a space.
 func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 	votes := resultOf(r.Verdict.Names, names[0]).Agree
-	return " " + w.terms.PhraseForElectionOrAward(w.M.Title(r.Title), "votes.tied",
+	return " " + w.terms.PhraseForElectionOrAward(w.M.Election(r.Election), "votes.tied",
 		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu",
 		terms.TiedAdjective(r.Method),
 		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes),
@@ -26,7 +26,7 @@ func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 // needed. It returns "" if one more vote would have settled the tie.
 func (w *Writer) shortfallSentence(r *meeting.Round) string {
 	n := resultOf(r.Verdict.Names, r.TiedIn(r.Verdict)[0])
-	sentence := w.terms.UseAwardTermsUnlessElection(w.M.Title(r.Title), " To win, a candidate needed ") +
+	sentence := w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election), " To win, a candidate needed ") +
 		w.terms.VoteCountFormatter(r)(n.Needed) + "."
 	wasEditedWithout := w.keepsEarlierWords(r, " tied with ") && !w.keepsEarlierWords(r, sentence)
 	if n.Needed <= n.Agree+1 || w.M.IsSignedWithoutText() || wasEditedWithout {
@@ -59,7 +59,7 @@ func (w *Writer) writeSettlement(r *meeting.Round) {
 	}
 	label := w.PhraseWithTimeFilledIn("votes.settling", s.At)
 	if !w.HasCustomPhrase("votes.settling") {
-		label = w.terms.UseAwardTermsUnlessElection(w.M.Title(r.Title), label)
+		label = w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election), label)
 	}
 	if r.HasTie(r.Verdict) {
 		label = w.PhraseWithTimeFilledIn("votes.settling-tie", s.At, "bằng phiếu", terms.TiedAdjective(r.Method))
@@ -102,7 +102,7 @@ func (w *Writer) describeSettlement(r *meeting.Round, s meeting.Settlement, resu
 		return prose.UpperFirst(sentence)
 	}
 
-	t := w.M.Title(r.Title)
+	t := w.M.Election(r.Election)
 	if t.IsChoice() && len(w.M.Winners(t)) > 0 {
 		return w.FillTemplate(w.localiseDecision(terms.NoFurtherOption), facts...)
 	}

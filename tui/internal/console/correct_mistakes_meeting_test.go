@@ -119,9 +119,9 @@ func (e entries) created() meeting.Created {
 	c := story.Conference(7)
 	c.Info.Locale = e.locale
 	c.Units[0].Name, c.Officers[0].Person.Name = e.firstMember, e.chair
-	c.Titles[0].Rule.Quota, c.Titles[0].Rule.Marks, c.Titles[0].Rule.Threshold = e.seats, e.seats, e.passMark
-	c.Units[1].Representative.Name, c.Units[2].Representative.Name, c.Titles[0].Name = namesake, e.delegate, e.award
-	c.Titles[1].Rule.Method = meeting.SecretTotals
+	c.Elections[0].Rule.Quota, c.Elections[0].Rule.Marks, c.Elections[0].Rule.Threshold = e.seats, e.seats, e.passMark
+	c.Units[1].Representative.Name, c.Units[2].Representative.Name, c.Elections[0].Name = namesake, e.delegate, e.award
+	c.Elections[1].Rule.Method = meeting.SecretTotals
 	secretary := meeting.Officer{ID: "o3", Role: meeting.Secretary, Person: meeting.Person{Name: "Thư"}}
 	c.Officers = append(c.Officers, secretary)
 	return c
@@ -178,16 +178,17 @@ func (e entries) motions() []meeting.Body {
 func (e entries) ballots() (bodies []meeting.Body) {
 	for i, member := range []int{1, 2, 3, e.lastNominee} {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i+1)), Unit: story.MemberID(member)}
-		bodies = append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee})
 	}
-	bodies = append(bodies, meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 6})
+	bodies = append(bodies, meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 6})
 	for _, marks := range e.papers {
 		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: story.Marks(marks)})
 	}
 	votes := []tally.Votes{{Agree: 4, Disagree: 2}, {Agree: e.runnerUp, Disagree: 6 - e.runnerUp}}
-	return append(bodies, meeting.RoundDeclared{Round: "r1"}, meeting.NominationsClosed{Title: story.GovernmentAward},
-		meeting.RoundOpened{ID: "r2", Title: story.GovernmentAward}, meeting.PapersIssued{Round: "r2", Issued: 6},
+	return append(bodies, meeting.RoundDeclared{Round: "r1"},
+		meeting.NominationsClosed{Election: story.GovernmentAward},
+		meeting.RoundOpened{ID: "r2", Election: story.GovernmentAward}, meeting.PapersIssued{Round: "r2", Issued: 6},
 		meeting.TotalsEntered{Round: "r2", Totals: tally.Totals{Returned: 6, Valid: 6, Names: votes}},
 		meeting.RoundDeclared{Round: "r2"})
 }

@@ -108,9 +108,9 @@ func TestMistakes_ClearedRehearsalKeepsPreparation(t *testing.T) {
 	s.Choose(text.ClearRehearsal).Press("ctrl+y")
 	m := s.M()
 	s.Assert(m.Phase() == meeting.Planned && len(m.Rounds) == 0, "it is %s, with %d votes", m.Phase(), len(m.Rounds))
-	s.Assert(len(m.Units) == 7 && len(m.Items) == 5 && len(m.Titles) == 2, "some of the preparation is gone")
+	s.Assert(len(m.Units) == 7 && len(m.Items) == 5 && len(m.Elections) == 2, "some of the preparation is gone")
 	storytest.TryToRecord(m, story.Begun(7, 7)[1:]...)
-	storytest.HoldElection(m, m.Titles[0])
+	storytest.HoldElection(m, m.Elections[0])
 	lines := strings.Join(linesOfDocuments(m), "")
 	s.Assert(strings.Count(lines, "rehearsal") == 1, "the documents are:\n%s", lines)
 	s.Assert(!strings.Contains(export.Text(paper.Minutes(m)), "rehearsal"), "the minutes mention the rehearsal")
@@ -145,7 +145,7 @@ func TestBusiness_CandidateWithdrawsAndMeetingChoosesNextRound(t *testing.T) {
 		Press("home", "enter").Choose(text.NextRoundChoose)
 	s.Press("space", "enter")
 	m := s.M()
-	next, err := m.NextRound(m.Titles[0])
+	next, err := m.NextRound(m.Elections[0])
 	s.Assert(err == nil && len(next.Candidates) == 2, "the next round is %+v: %v", next, err)
 	s.WantMinutes("Cục Công nghệ thông tin xin rút.", "lần tiếp theo gồm: Vụ Hợp tác quốc tế; Thanh tra Bộ.")
 }
@@ -172,12 +172,12 @@ func TestBusiness_MeetingChangesSeatsAfterTheCount(t *testing.T) {
 func withTypedWinner(t *testing.T) *story.Story {
 	t.Helper()
 	winner := meeting.Nominated{
-		Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Lê Văn Hùng"},
+		Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Lê Văn Hùng"},
 	}
 	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "g3", Person: meeting.Person{Name: winner.Name}}}
 	return story.OpenIn(t, lang.English, append(story.Begun(5, 5), guest, winner,
-		meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{"w"}}))
+		meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}}))
 }
 
 func TestMistakes_OtherWinnerWithSimilarNameIsAChange(t *testing.T) {

@@ -103,7 +103,7 @@ func TestPlacing_WithdrawnOrVoidCandidateGoesNoFurther(t *testing.T) {
 		r := recorder{t, m, m.Head().At}
 		r.add(meeting.RoundDeclared{Round: "r1"},
 			meeting.CandidateWithdrew{Round: "r1", Candidate: m.Round("r1").Candidates[0].ID},
-			meeting.RoundOpened{ID: "r2", Title: story.MinistryAward, Reason: "Bầu lại"})
+			meeting.RoundOpened{ID: "r2", Election: story.MinistryAward, Reason: "Bầu lại"})
 		storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "Sau lần này,")
 		isMarked := strings.Contains(plainText(paper.Minutes(m)), "Bằng phiếu, rút khỏi danh sách")
 		if style == meeting.FullRecord && !isMarked {

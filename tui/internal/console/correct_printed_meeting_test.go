@@ -76,7 +76,7 @@ func printedSetup(l lang.Lang) meeting.Created {
 		meeting.NewItem{ID: "staff", Name: "Staffing", Part: meeting.Other},
 		meeting.NewItem{ID: "pond", Name: "The pond", Part: meeting.Other},
 		meeting.NewItem{ID: "pledge", Name: "The pledge", Part: meeting.Pledging})
-	c.Titles[1].From, c.Titles[1].Name = "", "Silver Kite"
+	c.Elections[1].From, c.Elections[1].Name = "", "Silver Kite"
 	return c
 }
 
@@ -114,13 +114,13 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 
 	ballots := plainEntries().ballots()
 	ballots = ballots[:slices.IndexFunc(ballots, func(b meeting.Body) bool {
-		return meeting.FieldID(b, meeting.TitleField) == story.GovernmentAward
+		return meeting.FieldID(b, meeting.ElectionField) == story.GovernmentAward
 	})]
 	heads := meeting.Heads{ID: "heads", Year: 2021, Head: meeting.Person{Name: "Nia Next"}, Number: "77/QĐ"}
 	return [][]meeting.Body{
 		rollCall, report, motion,
 		slices.Concat([]meeting.Body{meeting.ItemBegun{Item: story.ItemID(4)}}, ballots,
-			[]meeting.Body{meeting.VacancyNoted{Title: story.GovernmentAward, NobodyStood: true}}),
+			[]meeting.Body{meeting.VacancyNoted{Election: story.GovernmentAward, NobodyStood: true}}),
 		{
 			meeting.ItemBegun{Item: "staff"},
 			meeting.ConfidentialitySet{Item: "staff", Confidential: true},

@@ -18,8 +18,8 @@ func secondWinsBothAwards(t *testing.T) *story.Story {
 	t.Helper()
 	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "aa-")).Press("f4", "enter")
 	bodies := []meeting.Body{
-		meeting.NominationsClosed{Title: story.GovernmentAward},
-		meeting.RoundOpened{ID: "r2", Title: story.GovernmentAward},
+		meeting.NominationsClosed{Election: story.GovernmentAward},
+		meeting.RoundOpened{ID: "r2", Election: story.GovernmentAward},
 		meeting.PapersIssued{Round: "r2", Issued: 5},
 	}
 	for range 5 {

@@ -13,12 +13,14 @@ import (
 func closedWithSponsors(t *testing.T) closedMeeting {
 	t.Helper()
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome", "2. Election of Treasurer").Begin(1, 2)
-	title := h.Election(1).ID
+	election := h.Election(1).ID
 	h.Record(
-		meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "a", Name: "Zoe Tansy", By: "Gus Pike"}},
-		meeting.NomineeSeconderSet{Title: title, Nominee: "a", Seconder: "Ivo Lake", With: true},
-		meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: title})
+		meeting.Nominated{
+			Election: election, NewNominee: meeting.NewNominee{ID: "a", Name: "Zoe Tansy", By: "Gus Pike"},
+		},
+		meeting.NomineeSeconderSet{Election: election, Nominee: "a", Seconder: "Ivo Lake", With: true},
+		meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: election})
 	h.Elect(1)
 	return closedMeeting{h.Record(meeting.Closed{Draft: true}).Open(), lang.English}
 }

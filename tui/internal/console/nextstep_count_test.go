@@ -15,7 +15,7 @@ import (
 // method.
 func openVoteBy(method meeting.Method) []meeting.Body {
 	bodies := story.WithRule(func(r *meeting.Rule) { r.Method, r.Quota = method, 3 })
-	return append(bodies, meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})
+	return append(bodies, meeting.RoundOpened{ID: "r1", Election: story.MinistryAward})
 }
 
 func TestNextStep_MarksMembersFromAnyAttendanceTab(t *testing.T) {

@@ -36,7 +36,7 @@ func TestNextStep_DeclaresUnopposedCandidate(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(storytest.CommitteeElection(1), meeting.ItemBegun{Item: story.ItemID(3)}))
 	s.Want("F4  Declare elected unopposed: Chair")
 	s.Press("f4", "enter")
-	s.Assert(len(s.M().Winners(s.M().Titles[0])) == 1, "nobody is elected")
+	s.Assert(len(s.M().Winners(s.M().Elections[0])) == 1, "nobody is elected")
 
 	s = story.Open(t, story.Nominated(5, 5, 1))
 	s.Want("F4  Bỏ phiếu Cờ thi đua Ngành")
@@ -128,7 +128,7 @@ func TestNextStep_ShowsElectionBeingNominated(t *testing.T) {
 	s.Press("f4")
 	s.Want("Nominate: Vice-Chair")
 	s.Press("down", "enter", "esc")
-	s.Assert(len(s.M().Titles[1].Nominees) == 1, "the nominees are %+v", s.M().Titles[1].Nominees)
+	s.Assert(len(s.M().Elections[1].Nominees) == 1, "the nominees are %+v", s.M().Elections[1].Nominees)
 }
 
 // F4, Enter and Esc are enough to hold a meeting. The first suggested member
@@ -172,8 +172,8 @@ func TestNextStep_LeadsThroughWholeMeeting(t *testing.T) {
 			t.Logf("%d keys, %d letters", s.Presses, s.Letters)
 			m := s.M()
 			s.Assert(m.Phase() == meeting.Ended, "it is %s", m.Phase())
-			for _, title := range m.Titles {
-				s.Assert(len(m.Winners(title)) > 0, "nobody is elected as %s", title.Name)
+			for _, election := range m.Elections {
+				s.Assert(len(m.Winners(election)) > 0, "nobody is elected as %s", election.Name)
 			}
 		})
 	}
@@ -185,8 +185,8 @@ func TestNextStep_RefusesEmptyNewMeetingForm(t *testing.T) {
 
 func TestNextStep_PlusAddsToListAfterPassedNominations(t *testing.T) {
 	setup := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Titles = []meeting.NewTitle{s.Titles[0], s.Titles[0]}
-		s.Titles[1].ID, s.Titles[1].Name = "t9", "Bằng khen"
+		s.Elections = []meeting.NewElection{s.Elections[0], s.Elections[0]}
+		s.Elections[1].ID, s.Elections[1].Name = "t9", "Bằng khen"
 	})
 	nominations := meeting.NewItem{ID: "i9", Name: "Đề cử", Part: meeting.Nomination}
 	s := story.Open(t,
@@ -194,5 +194,5 @@ func TestNextStep_PlusAddsToListAfterPassedNominations(t *testing.T) {
 			meeting.ItemBegun{Item: "i9"}))
 	s.Press("f4", "f4").WantText(text.DueNominate, "Bằng khen")
 	s.Sign("+").Press("thanh tra", "enter", "enter")
-	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
+	s.Assert(len(s.M().Elections[1].Nominees) == 1, "+ has added to another list")
 }

@@ -18,8 +18,8 @@ import (
 func countWithPaperMissing(t *testing.T, paperType *ballot.Definition) *story.Story {
 	t.Helper()
 	bodies := story.WithSetup(story.Counting(5, 5, 2), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		rule := &s.Titles[0].Rule
+		s.Elections = s.Elections[:1]
+		rule := &s.Elections[0].Rule
 		rule.Rule = paperType.ConvertRuleToThisBallotType(lang.Vietnamese, rule.WithQuota(1))
 	})
 	s := story.Open(t, bodies).Press("f4")

@@ -45,10 +45,10 @@ func TestNextStep_TakesNominationsUnderTheirItemInEveryMeetingType(t *testing.T)
 			t.Run(fmt.Sprint(language, "/", meetingType.Key), func(t *testing.T) {
 				s := story.OpenIn(t, lang.English, bodies)
 				item := s.M().RunningItem().ID
-				for _, election := range s.M().Titles {
+				for _, election := range s.M().Elections {
 					storytest.WantStep(s, lang.English, text.DueNominate, election.Name)
 					s.Press("f4", "down", "enter", "f4")
-					closedIn := s.M().Title(election.ID).ClosedIn
+					closedIn := s.M().Election(election.ID).ClosedIn
 					s.Assert(closedIn == item, "nominations for %s closed under %q", election.Name, closedIn)
 				}
 				s.WantNot("F4  Nominate", "F4  Open the vote")
@@ -71,7 +71,7 @@ func TestNextStep_TakesOnlyNominationsThatItemNames(t *testing.T) {
 func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 	for _, item := range []int{3, 2} {
 		bodies := story.WithSetup(storytest.CommitteeElection(0), func(s *meeting.Setup) {
-			s.Titles[0].Rule.Nobody, s.Items[1].Part, s.Items[1].Name = meeting.Reopen, meeting.Other, "Plans"
+			s.Elections[0].Rule.Nobody, s.Items[1].Part, s.Items[1].Name = meeting.Reopen, meeting.Other, "Plans"
 		})
 		s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1], meeting.ItemBegun{Item: story.ItemID(item)}))
 		s.Show(ui.NominationsScreen).Sign("+").Press("down", "enter", "down", "down", "enter", "esc", "space")
@@ -107,9 +107,9 @@ func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
 func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
 	s := story.OpenIn(t, lang.English, slices.Concat(withoutMemberList(), []meeting.Body{
 		meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Present: 9}},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x1", Name: "Amy Ash"}},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x2", Name: "Cai Cedar"}},
-		meeting.NominationsClosed{Title: story.MinistryAward},
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x1", Name: "Amy Ash"}},
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x2", Name: "Cai Cedar"}},
+		meeting.NominationsClosed{Election: story.MinistryAward},
 	}))
 	storytest.WantStep(s, lang.English, text.DueHeadCount)
 }
@@ -124,7 +124,7 @@ func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
 // A consensus cannot choose two of three names, so the start form leaves it out.
 func TestNextStep_OffersAnotherMethodIfRuleCannotDecide(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
-		s.Titles[0].Rule.Method = meeting.Consensus
+		s.Elections[0].Rule.Method = meeting.Consensus
 	}))
 	s.Press("f4", "f4")
 	s.Assert(s.M().Rounds[0].Method == meeting.SecretPapers, "the vote is %+v", s.M().Rounds[0])
@@ -137,7 +137,7 @@ func TestNextStep_OffersElectionThatAgendaLacks(t *testing.T) {
 
 func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {
 	threeSeats := story.WithSetup(story.Counting(5, 5, 4, "aa--", "aa--", "aa--", "aa--", "aa--"),
-		func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 3, 3 })
+		func(s *meeting.Setup) { s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 3, 3 })
 	s := story.Open(t, threeSeats).UseSecondScreen()
 	s.Press("f4", "enter", "f4").Want("F4  " + name.Capitalise(text.ReadNext.In(lang.Vietnamese, 2)))
 	s.Press("space").Want("F4  " + name.Capitalise(text.ReadNext.In(lang.Vietnamese, 2))) // the table is shown

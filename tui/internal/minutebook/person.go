@@ -115,7 +115,7 @@ func (r register) addMembers(m *Meeting) (added []*Person) {
 }
 
 func (r register) countProposals(m *meeting.Meeting) {
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		for _, e := range m.Endings(t) {
 			if p := r.byID[e.Nominee.Unit]; p != nil && e.Outcome == meeting.Proposed {
 				p.Proposals++

@@ -11,7 +11,7 @@ import (
 )
 
 func TestDescribeCandidacy_KeepsDecimalsOfWeightedVotes(t *testing.T) {
-	c := meeting.Candidacy{Title: &meeting.Title{}}
+	c := meeting.Candidacy{Election: &meeting.Election{}}
 	c.Nominee, c.Round = &meeting.Nominee{}, &meeting.Round{}
 	c.Round.Rule.Weighted, c.Round.Weighting.Decimals, c.Result.Agree = true, 1, 20784
 	if got := preview.DescribeCandidacy(widget.Frame{Lang: lang.English}, c); !strings.Contains(got, "2,078.4 votes") {

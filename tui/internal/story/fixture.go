@@ -89,7 +89,7 @@ func Conference(n int) meeting.Created {
 			{ID: ItemID(4), Name: "Bỏ phiếu", Part: meeting.Balloting, Who: "Tổ kiểm phiếu", Minutes: 30},
 			{ID: ItemID(5), Name: "Bế mạc", Part: meeting.Closing, Who: "Chủ trì", Minutes: 5},
 		},
-		Titles: []meeting.NewTitle{
+		Elections: []meeting.NewElection{
 			{ID: MinistryAward, Name: "Cờ thi đua Ngành", Rule: rule},
 			{ID: GovernmentAward, Name: "Cờ thi đua Chính phủ", Rule: second, From: MinistryAward},
 		},
@@ -133,17 +133,17 @@ func Nominated(n, present, nominees int) []meeting.Body {
 	for i := range nominees {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
 		out = append(out, meeting.Nominated{
-			Title: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(i + 1)},
+			Election: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(i + 1)},
 		})
 	}
-	return append(out, meeting.NominationsClosed{Title: MinistryAward})
+	return append(out, meeting.NominationsClosed{Election: MinistryAward})
 }
 
 // Counting extends [Nominated] with an open vote, "r1", in which each member
 // present was issued a ballot paper. The given papers, in the notation of
 // [Marks], have been entered.
 func Counting(n, present, nominees int, papers ...string) []meeting.Body {
-	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Title: MinistryAward},
+	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: present})
 	for _, p := range papers {
 		out = append(out, meeting.PaperSealed{Round: "r1", Marks: Marks(p)})
@@ -185,10 +185,10 @@ func WithScores(bodies []meeting.Body) []meeting.Body {
 		}},
 		scores,
 		meeting.Registered{Registrations: []meeting.NewRegistration{
-			{ID: "g-1", Title: MinistryAward, Unit: MemberID(1)},
-			{ID: "g-2", Title: MinistryAward, Unit: MemberID(2)},
-			{ID: "g-3", Title: MinistryAward, Unit: MemberID(4), Name: "Phòng Tổng hợp"},
-			{ID: "g-4", Title: GovernmentAward, Unit: MemberID(3)},
+			{ID: "g-1", Election: MinistryAward, Unit: MemberID(1)},
+			{ID: "g-2", Election: MinistryAward, Unit: MemberID(2)},
+			{ID: "g-3", Election: MinistryAward, Unit: MemberID(4), Name: "Phòng Tổng hợp"},
+			{ID: "g-4", Election: GovernmentAward, Unit: MemberID(3)},
 		}},
 		meeting.RegistrationRuled{Registration: "g-2", Struck: true, Reason: "chậm nộp báo cáo quá 30 ngày"})
 }
@@ -242,14 +242,15 @@ var parsedRosters = sync.OnceValue(func() map[string]roster.Roster {
 // and a secret ballot. Another has one candidate and a roll call, in which the
 // candidate may not vote.
 func SixMembers() []meeting.Body {
-	secret := Conference(6).Titles[0]
+	secret := Conference(6).Elections[0]
 	secret.Rule.Threshold, secret.Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
 	secret.Rule.Quota, secret.Rule.Marks = 1, 2
-	rollCall := meeting.NewTitle{ID: "t-open", Name: "Tập thể Lao động tiên tiến", Rule: secret.Rule}
+	rollCall := meeting.NewElection{ID: "t-open", Name: "Tập thể Lao động tiên tiến", Rule: secret.Rule}
 	rollCall.Rule.Method, rollCall.Rule.Recuse, rollCall.Rule.Marks = meeting.RollCallVote, true, 0
-	return append(Nominated(6, 6, 3), meeting.TitleChanged{NewTitle: secret}, meeting.TitleAdded{NewTitle: rollCall},
-		meeting.Nominated{Title: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: MemberID(1)}},
-		meeting.NominationsClosed{Title: "t-open"})
+	return append(Nominated(6, 6, 3), meeting.ElectionChanged{NewElection: secret},
+		meeting.ElectionAdded{NewElection: rollCall},
+		meeting.Nominated{Election: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: MemberID(1)}},
+		meeting.NominationsClosed{Election: "t-open"})
 }
 
 // StaffMeeting returns the events of a monthly staff meeting of four people,
@@ -332,17 +333,17 @@ func GuestQueued() []meeting.Body {
 // for the single seat of [MinistryAward]. The change function edits the voting
 // rule.
 func WithRule(change func(*meeting.Rule)) []meeting.Body {
-	title := Conference(5).Titles[0]
-	title.Rule.Quota, title.Rule.Marks = 1, 2
-	change(&title.Rule)
-	return append(Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title})
+	election := Conference(5).Elections[0]
+	election.Rule.Quota, election.Rule.Marks = 1, 2
+	change(&election.Rule)
+	return append(Nominated(5, 5, 3), meeting.ElectionChanged{NewElection: election})
 }
 
 // Tied returns the events of a ballot that is counted but not declared. The
 // first two of three candidates have four votes each, and there is one seat.
 func Tied(t testing.TB) []meeting.Body {
 	t.Helper()
-	bodies := append(WithRule(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: MinistryAward},
+	bodies := append(WithRule(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5})
 	for _, p := range []string{"aa-", "aa-", "aa-", "aa-", "--a"} {
 		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: Marks(p)})

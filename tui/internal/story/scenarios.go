@@ -129,7 +129,7 @@ func ScreenScenarios() []Scenario {
 
 	scored := WithScores(Begun(13, 12))
 	nominatedByScore := append(slices.Clip(scored), meeting.NominatedAll{
-		Title: MinistryAward,
+		Election: MinistryAward,
 		Nominees: []meeting.NewNominee{
 			{ID: "x1", Unit: MemberID(2)}, {ID: "x2", Unit: MemberID(1)}, {ID: "x3", Name: "Phòng Tổng hợp"},
 		},
@@ -286,7 +286,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 	})
 
 	sealed := append(WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
 
 	beginItem := func(part meeting.Part) []meeting.Body {
@@ -301,10 +301,10 @@ func RoomScenarios(t testing.TB) []Scenario {
 	crowded := append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(4)})
 	for i := range 30 {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: fmt.Sprint("Phòng số ", i+1)}
-		crowded = append(crowded, meeting.Nominated{Title: MinistryAward, NewNominee: nominee})
+		crowded = append(crowded, meeting.Nominated{Election: MinistryAward, NewNominee: nominee})
 	}
-	crowded = append(crowded, meeting.NominationsClosed{Title: MinistryAward},
-		meeting.RoundOpened{ID: "r1", Title: MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 12},
+	crowded = append(crowded, meeting.NominationsClosed{Election: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 12},
 		meeting.PaperSealed{Round: "r1", Marks: Marks("a" + strings.Repeat("-", 28) + "a")})
 
 	consensus := HandsRule()
@@ -324,7 +324,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"nominees-none", append(Begun(13, 12), beginItem(meeting.Nomination)...), nil},
 		{"nominees", Nominated(13, 12, 4), nil},
 		{"nominees-many", Nominated(13, 12, 13), nil},
-		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: MinistryAward}), nil},
+		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Election: MinistryAward}), nil},
 		{"counting", partlyCounted, nil},
 		{"counting-many", voting, nil},
 		{"counting-columns", crowded, nil},

@@ -15,16 +15,16 @@ func ThreeYears() []meeting.Body {
 		firstCriterionScores(97_50, 96_00, 96_00, 99_00, 91_25),
 		meeting.Registered{
 			Registrations: []meeting.NewRegistration{
-				{ID: "q1", Title: MinistryAward, Unit: MemberID(4)},
-				{ID: "q2", Title: MinistryAward, Unit: MemberID(4), Name: "Phòng Tổng hợp"},
+				{ID: "q1", Election: MinistryAward, Unit: MemberID(4)},
+				{ID: "q2", Election: MinistryAward, Unit: MemberID(4), Name: "Phòng Tổng hợp"},
 			},
 		},
 		meeting.RegistrationRuled{Registration: "q2", Struck: true, Reason: "chưa đủ hai năm"},
 		meeting.NomineeRuled{
-			Title: MinistryAward, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn",
+			Election: MinistryAward, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn",
 		},
-		meeting.NominationsClosed{Title: MinistryAward},
-		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
+		meeting.NominationsClosed{Election: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		handTotals(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
 		meeting.HeadsAnnounced{
 			Heads: meeting.Heads{
@@ -56,8 +56,8 @@ func ThreeYears() []meeting.Body {
 				ID: "s1", Unit: MemberID(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích",
 			},
 		},
-		meeting.NominationsClosed{Title: MinistryAward},
-		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
+		meeting.NominationsClosed{Election: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		handTotals(11, 2, 9, 11, 4, 5), meeting.RoundDeclared{Round: "r1"},
 	)...)
 
@@ -70,8 +70,8 @@ func conferenceInYear(year int) meeting.Created {
 	c := Conference(13)
 	c.Info.Year, c.Info.Start = year, StartTime.AddDate(year-2020, 0, 0)
 	c.Info.Title = "Hội nghị tổng kết thi đua năm " + strconv.Itoa(year)
-	for i := range c.Titles {
-		c.Titles[i].Rule.Method, c.Titles[i].Rule.Marks = meeting.ShowOfHands, 0
+	for i := range c.Elections {
+		c.Elections[i].Rule.Method, c.Elections[i].Rule.Marks = meeting.ShowOfHands, 0
 	}
 	return c
 }
@@ -87,7 +87,7 @@ func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 	for i, u := range []int{1, 2, 4, 10, 12} {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
 		bodies = append(bodies, meeting.Nominated{
-			Title: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(u)},
+			Election: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(u)},
 		})
 	}
 	bodies = append(append(bodies, business...), meeting.Closed{})

@@ -78,12 +78,12 @@ var choiceTexts = map[lang.Text]lang.Text{
 	DueList:                 {"Chốt danh sách %s: %d phương án", "Close the list for %s: %d option(s)"},
 
 	// The question and its rule.
-	TitleEdit.Label:   {"sửa nội dung chọn, thể lệ", "edit the choice and its rule"},
-	TitleRemove.Label: {"xóa nội dung chọn", "remove the choice"},
-	TitleRemoveLoss:   {"%d phương án cũng bị xóa theo.", "This also removes %d option(s)."},
-	TitleNameLabel:    ChoiceQuestion,
-	QuotaLabel:        ChoiceSeats,
-	NobodyHint:        {"Phải nhiều phiếu hơn dòng này mới được chọn.", "To win, an option needs more votes than this line."},
+	ElectionEdit.Label:   {"sửa nội dung chọn, thể lệ", "edit the choice and its rule"},
+	ElectionRemove.Label: {"xóa nội dung chọn", "remove the choice"},
+	TitleRemoveLoss:      {"%d phương án cũng bị xóa theo.", "This also removes %d option(s)."},
+	TitleNameLabel:       ChoiceQuestion,
+	QuotaLabel:           ChoiceSeats,
+	NobodyHint:           {"Phải nhiều phiếu hơn dòng này mới được chọn.", "To win, an option needs more votes than this line."},
 
 	// The vote.
 	RoundReady:           {"sẵn sàng: %d phương án, chọn %d", "ready: %d option(s), choose %d"},

@@ -55,20 +55,21 @@ func councilWithTwoAwards(t *testing.T, winners int) *papertest.Meeting {
 		s.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 		chair := meeting.Person{Name: "Lê Thị Na", Office: "Bí thư Chi bộ, Hiệu trưởng, Chủ tịch Hội đồng"}
 		s.Officers = append(s.Officers, meeting.Officer{ID: "chair", Role: meeting.Chair, Person: chair})
-		rule := s.Titles[0].Rule
+		rule := s.Elections[0].Rule
 		rule.Quota, rule.Marks = 0, 0
-		s.Titles = []meeting.NewTitle{
+		s.Elections = []meeting.NewElection{
 			{ID: "flag", Name: "Lao động tiên tiến", Rule: rule, Shared: true},
 			{ID: "merit", Name: "Giấy khen", Rule: rule, Shared: true},
 		}
 	}).Concise().CallRoll().At(8, 30, meeting.ItemBegun{Item: "vote"})
 	for i := range winners {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Name: fmt.Sprintf("Tạ Văn %c", 'A'+i)}
-		h.Now(meeting.Nominated{Title: "flag", NewNominee: nominee})
+		h.Now(meeting.Nominated{Election: "flag", NewNominee: nominee})
 	}
-	h.Now(meeting.Nominated{Title: "merit", NewNominee: meeting.NewNominee{ID: "x", Name: "Đỗ Thị Xuyến"}},
-		meeting.NominationsClosed{Title: "flag"}, meeting.NominationsClosed{Title: "merit"})
-	h.At(9, 0, meeting.RoundOpened{ID: "r", Title: "flag", With: []meeting.RoundOpened{{ID: "s", Title: "merit"}}},
+	h.Now(meeting.Nominated{Election: "merit", NewNominee: meeting.NewNominee{ID: "x", Name: "Đỗ Thị Xuyến"}},
+		meeting.NominationsClosed{Election: "flag"}, meeting.NominationsClosed{Election: "merit"})
+	h.At(9,
+		0, meeting.RoundOpened{ID: "r", Election: "flag", With: []meeting.RoundOpened{{ID: "s", Election: "merit"}}},
 		meeting.PapersIssued{Round: "r", Issued: 4})
 	for _, last := range "1110" {
 		h.Now(meeting.PaperSealed{Round: "r", Marks: h.ParseMarks(strings.Repeat("1", winners) + string(last))})
@@ -123,7 +124,7 @@ func TestProposal_IsNotSignedUnderPartyOffice(t *testing.T) {
 func TestProposal_NamesRouteAndRequestOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Addressee = "Hội đồng Thi đua - Khen thưởng Bộ (qua Vụ Mây)"
-		s.Titles[0].Name = "Cờ thi đua của Chính phủ"
+		s.Elections[0].Name = "Cờ thi đua của Chính phủ"
 	}).VoteAndClose("1100", "1100", "1100")
 	papertest.WantInOrder(t, paper.Proposal(h.M)[0], "Bộ (qua Vụ Mây)", "Bộ xem xét, trình cấp",
 		"1. Trình Thủ tướng Chính phủ tặng", "Bộ xem xét./.")
@@ -157,10 +158,10 @@ func TestHandouts_NameGuestAndHead(t *testing.T) {
 
 func TestMinutes_CallEachOfSeveralPeopleComrade(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Officers[0].Person.Name, s.Titles[0].Name = "Vũ Văn Bo, Hà Thị Cúc", "Chiến sĩ thi đua"
+		s.Officers[0].Person.Name, s.Elections[0].Name = "Vũ Văn Bo, Hà Thị Cúc", "Chiến sĩ thi đua"
 	}).Now(meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: meeting.Comrades}}).CallRoll()
-	h.Now(meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Lê A"}},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Tạ Văn Quý"}},
-		meeting.NominationsClosed{Title: "flag"}).EnterBallots(9, "r", "11", "11", "11").Declare(9, 30, "r", "")
+	h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Lê A"}},
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Tạ Văn Quý"}},
+		meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r", "11", "11", "11").Declare(9, 30, "r", "")
 	h.WantMinutes("Đồng chí Vũ Văn Bo, đồng chí Hà Thị Cúc", "đồng chí Lê A", "; đồng chí Tạ Văn Quý")
 }

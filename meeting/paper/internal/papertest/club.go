@@ -37,7 +37,7 @@ func NewClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			{ID: "other", Name: "Any other business", Part: meeting.Discussion, Who: "Chair", Minutes: 10},
 			{ID: "next", Name: "Next meeting", Part: meeting.Closing, Who: "Chair"},
 		},
-		Titles: []meeting.NewTitle{
+		Elections: []meeting.NewElection{
 			{ID: "chair", Name: "Chair", Office: meeting.HeadOffice, Rule: unopposed},
 			{
 				ID:     "committee",
@@ -121,15 +121,15 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			},
 		}).
 		At(19, 50, meeting.ItemBegun{Item: "elections"},
-			meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n-k", Unit: "k"}},
-			meeting.NominationsClosed{Title: "chair"}, meeting.RoundOpened{ID: "r1", Title: "chair"},
+			meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n-k", Unit: "k"}},
+			meeting.NominationsClosed{Election: "chair"}, meeting.RoundOpened{ID: "r1", Election: "chair"},
 			meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		Declare(19, 51, "r1", "")
 
 	for _, u := range []meeting.ID{"a", "b", "c", "d", "e", "f", "g"} {
-		h.At(19, 52, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
+		h.At(19, 52, meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
 	}
-	h.At(19, 55, meeting.NominationsClosed{Title: "committee"}, meeting.RoundOpened{ID: "r2", Title: "committee"},
+	h.At(19, 55, meeting.NominationsClosed{Election: "committee"}, meeting.RoundOpened{ID: "r2", Election: "committee"},
 		meeting.PapersIssued{Round: "r2", Issued: 10})
 	for _, p := range []string{
 		"1111100", "1111100", "1111100", "1111100", "1111010", "1110011", "1110011", "1001101", "0000010", "1111110",

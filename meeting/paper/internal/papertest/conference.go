@@ -18,7 +18,7 @@ func (h *Meeting) VoteAndClose(papers ...string) *Meeting {
 // the second seat.
 func MeetingWithTie(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	t.Helper()
-	return MeetingReadyToVote(t, append(change, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 })...).
+	return MeetingReadyToVote(t, append(change, func(s *meeting.Setup) { s.Elections[0].Rule.Marks = 0 })...).
 		EnterBallots(9, "r", "1111", "1110", "1110", "1000", "1000").Declare(9, 30, "r", "")
 }
 
@@ -32,7 +32,7 @@ func MeetingReadyToVote(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 // WithMethod returns an option that sets the first award's voting method. If
 // recuse is set, members may not vote on themselves.
 func WithMethod(method meeting.Method, recuse bool) func(*meeting.Setup) {
-	return func(s *meeting.Setup) { s.Titles[0].Rule.Method, s.Titles[0].Rule.Recuse = method, recuse }
+	return func(s *meeting.Setup) { s.Elections[0].Rule.Method, s.Elections[0].Rule.Recuse = method, recuse }
 }
 
 // CastVote records a member's answer in the round with the given ID.

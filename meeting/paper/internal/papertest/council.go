@@ -14,13 +14,13 @@ func EventfulCouncil(t *testing.T, l meeting.Language, change ...func(*meeting.S
 	t.Helper()
 	h := NewMeeting(t, append([]func(*meeting.Setup){func(s *meeting.Setup) {
 		s.Info.Locale, s.Info.Form.Persons, s.Units = meeting.LocaleAt(l, s.Info.Start), true, nil
-		s.Info.Attached, s.Titles[0].Rule.Base = "Annex A\nAnnex B", tally.Present
+		s.Info.Attached, s.Elections[0].Rule.Base = "Annex A\nAnnex B", tally.Present
 		for _, n := range []string{"Ann", "Ben", "Cara", "Dan", "Eve", "Fay", "Gil", "Hal", "Ivy"} {
 			s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(strings.ToLower(n[:1])), Name: n})
 		}
 		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Ann"}}}
 		if l != meeting.Vietnam {
-			s.Info.Title, s.Info.Cluster, s.Titles[0].Name = "Council Meeting", "Sample Council", "Cup"
+			s.Info.Title, s.Info.Cluster, s.Elections[0].Name = "Council Meeting", "Sample Council", "Cup"
 			for i, n := range []string{"Attendance", "Fees", "Awards", "Other business"} {
 				s.Items[i].Name = n
 			}

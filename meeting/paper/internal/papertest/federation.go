@@ -53,7 +53,7 @@ func NewFederation(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			{ID: "sign", Name: "Pledge for 2027", Part: meeting.Pledging, Who: "The regions", Minutes: 5},
 			{ID: "rest", Name: "Any other business", Part: meeting.Other},
 		},
-		Titles: []meeting.NewTitle{
+		Elections: []meeting.NewElection{
 			{ID: "flag", Name: "Cup", Official: "Federation Cup", Rule: rule},
 			{ID: "head", Name: "President", Office: meeting.HeadOffice, Rule: chair},
 		},
@@ -172,11 +172,11 @@ func proofreadEnglish(h *Meeting) {
 func (h *Meeting) NominateRegions() *Meeting {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.At(8, 10, meeting.Nominated{
-			Title:      "flag",
+			Election:   "flag",
 			NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u, By: []string{"", "Region E", "", ""}[i]},
 		})
 	}
-	return h.At(8, 11, meeting.NominationsClosed{Title: "flag"})
+	return h.At(8, 11, meeting.NominationsClosed{Election: "flag"})
 }
 
 // ClosedFederation returns a closed English meeting that produces every type of
@@ -184,10 +184,10 @@ func (h *Meeting) NominateRegions() *Meeting {
 func ClosedFederation(t *testing.T) *Meeting {
 	t.Helper()
 	h := NewFederation(t, func(s *meeting.Setup) {
-		national := s.Titles[0]
+		national := s.Elections[0]
 		national.ID, national.Name, national.Official, national.From = "state", "National Cup", "", "flag"
 		national.Rule.Quota, national.Rule.Marks = 1, 1
-		s.Titles = append(s.Titles, national)
+		s.Elections = append(s.Elections, national)
 	})
 
 	var scores meeting.ScoresEntered
@@ -210,12 +210,12 @@ func ClosedFederation(t *testing.T) *Meeting {
 		},
 		scores,
 		meeting.Registered{Registrations: []meeting.NewRegistration{
-			{ID: "q1", Title: "flag", Unit: "a"},
-			{ID: "q2", Title: "flag", Unit: "b"},
-			{ID: "q3", Title: "flag", Unit: "c"},
-			{ID: "q4", Title: "flag", Unit: "d"},
-			{ID: "q5", Title: "flag", Unit: "e"},
-			{ID: "q6", Title: "head", Name: "Ms Ann Lee"},
+			{ID: "q1", Election: "flag", Unit: "a"},
+			{ID: "q2", Election: "flag", Unit: "b"},
+			{ID: "q3", Election: "flag", Unit: "c"},
+			{ID: "q4", Election: "flag", Unit: "d"},
+			{ID: "q5", Election: "flag", Unit: "e"},
+			{ID: "q6", Election: "head", Name: "Ms Ann Lee"},
 		}},
 		meeting.RegistrationRuled{Registration: "q5", Struck: true, Reason: "entered late"},
 		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
@@ -255,11 +255,11 @@ func ClosedFederation(t *testing.T) *Meeting {
 		At(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present},
 			meeting.ItemBegun{Item: "marks"}).
 		At(8, 35, meeting.ItemBegun{Item: "names"},
-			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
-			meeting.NomineeRuled{Title: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).NominateRegions().
-		At(8, 40, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}},
-			meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
-			meeting.NominationsClosed{Title: "head"}, meeting.ItemBegun{Item: "vote"})
+			meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+			meeting.NomineeRuled{Election: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).NominateRegions().
+		At(8, 40, meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}},
+			meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
+			meeting.NominationsClosed{Election: "head"}, meeting.ItemBegun{Item: "vote"})
 
 	h.EnterBallots(9, "r1", "1100", "1010", "1100", "1010", "1111").
 		At(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.ParseMarks("1001"), Reason: "misread"},
@@ -271,13 +271,13 @@ func ClosedFederation(t *testing.T) *Meeting {
 	h.At(9, 26, meeting.RecountEnded{Round: "r1"}).Declare(9, 30, "r1", "")
 
 	h.At(9, 35, meeting.RoundSettled{ID: "open", Round: "r1", Way: meeting.LeaveOpen, Reason: "under rule 12"},
-		meeting.NominationsClosed{Title: "state"},
-		meeting.RoundOpened{ID: "r3", Title: "state"}, meeting.PapersIssued{Round: "r3", Issued: 5})
+		meeting.NominationsClosed{Election: "state"},
+		meeting.RoundOpened{ID: "r3", Election: "state"}, meeting.PapersIssued{Round: "r3", Issued: 5})
 	for range 5 {
 		h.At(9, 36, meeting.PaperSealed{Round: "r3", Marks: h.ParseMarks("1")})
 	}
 
-	h.Declare(9, 38, "r3", "").At(9, 40, meeting.RoundOpened{ID: "r2", Title: "head"},
+	h.Declare(9, 38, "r3", "").At(9, 40, meeting.RoundOpened{ID: "r2", Election: "head"},
 		meeting.PapersIssued{Round: "r2", Issued: 5})
 	for _, p := range []string{"10", "10", "10", "01", "01"} {
 		h.At(9, 45, meeting.PaperSealed{Round: "r2", Marks: h.ParseMarks(p)})

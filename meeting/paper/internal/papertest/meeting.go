@@ -47,7 +47,7 @@ func NewMeeting(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting},
 			{ID: "rest", Name: "Việc khác", Part: meeting.Other},
 		},
-		Titles: []meeting.NewTitle{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
+		Elections: []meeting.NewElection{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
 		Officers: []meeting.Officer{
 			{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Office: "Đại diện Sở E"}},
 		},
@@ -77,18 +77,18 @@ func (h *Meeting) CallRoll() *Meeting {
 func (h *Meeting) NominateFour() *Meeting {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.At(8, 10, meeting.Nominated{
-			Title: "flag",
+			Election: "flag",
 			NewNominee: meeting.NewNominee{
 				ID: meeting.ID("n-" + string(u)), Unit: u, By: []string{"", "Sở E", "", ""}[i],
 			},
 		})
 	}
-	return h.At(8, 11, meeting.NominationsClosed{Title: "flag"})
+	return h.At(8, 11, meeting.NominationsClosed{Election: "flag"})
 }
 
 // EnterBallots opens a round on the award and enters the given ballot papers.
 func (h *Meeting) EnterBallots(hour int, id meeting.ID, papers ...string) *Meeting {
-	h.At(hour, 0, meeting.RoundOpened{ID: id, Title: "flag"}, meeting.PapersIssued{Round: id, Issued: len(papers)})
+	h.At(hour, 0, meeting.RoundOpened{ID: id, Election: "flag"}, meeting.PapersIssued{Round: id, Issued: len(papers)})
 	for _, p := range papers {
 		h.At(hour, 10, meeting.PaperSealed{Round: id, Marks: h.ParseMarks(p)})
 	}

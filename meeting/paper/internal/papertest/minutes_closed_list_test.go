@@ -41,10 +41,10 @@ func TestConciseMinutes_CloseGapsOnlyInVietnamese(t *testing.T) {
 func TestConciseMinutes_StateRuleIfHersOrDecisive(t *testing.T) {
 	vote := func(change func(*meeting.Rule), papers ...string) *papertest.Meeting {
 		h := papertest.NewMeeting(t).Concise().CallRoll()
-		election := h.M.Title("flag").NewTitle
+		election := h.M.Election("flag").NewElection
 		election.Name = "Cờ của Cụm"
 		change(&election.Rule)
-		h.Now(meeting.TitleChanged{NewTitle: election}).At(8, 30, meeting.ItemBegun{Item: "vote"}).NominateFour()
+		h.Now(meeting.ElectionChanged{NewElection: election}).At(8, 30, meeting.ItemBegun{Item: "vote"}).NominateFour()
 		return h.EnterBallots(9, "r", papers...).Declare(9, 30, "r", "")
 	}
 	clear, asProposed := []string{"1100", "1100", "1100", "1100", "1100"}, func(*meeting.Rule) {}
@@ -112,7 +112,7 @@ func TestConciseMinutes_CloseGapsAfterRewordingInOtherStyle(t *testing.T) {
 
 func TestConciseMinutes_DoNotCloseListAfterLaterWithdrawal(t *testing.T) {
 	conciseConference(t).NominateFour().
-		Now(meeting.NomineeRuled{Title: "flag", Nominee: "n-d", Standing: meeting.Withdrawn}).
+		Now(meeting.NomineeRuled{Election: "flag", Nominee: "n-d", Standing: meeting.Withdrawn}).
 		WantMinutes("Sở D xin rút.").WantNotInMinutes("chốt danh sách")
 }
 

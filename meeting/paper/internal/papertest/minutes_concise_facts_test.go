@@ -92,8 +92,8 @@ func meetingOfMarkedTexts(t *testing.T, shape meetingShape) *papertest.Meeting {
 	text := func() string { count++; return fmt.Sprintf("%s%dx", marker, count) }
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Locale, s.Info.Form.Persons = meeting.LocaleAt(shape.language, s.Info.Start), shape.persons
-		s.Info.Title, s.Info.Place, s.Info.Attached, s.Titles[0].Name = text(), text(), text(), text()
-		s.Titles[0].Rule.Ties = []meeting.Way{meeting.Lot}
+		s.Info.Title, s.Info.Place, s.Info.Attached, s.Elections[0].Name = text(), text(), text(), text()
+		s.Elections[0].Rule.Ties = []meeting.Way{meeting.Lot}
 		s.Items[1].Name, s.Items[1].Who, s.Items[3].Part = text(), text(), meeting.Pledging
 		if shape.nominatesInOwnItem {
 			s.Items[1].Part = meeting.Nomination
@@ -130,16 +130,16 @@ func holdMarkedMotions(h *papertest.Meeting, text func() string) {
 
 // holdMarkedAward takes five nominations, of which two lapse, and settles a tie by lot.
 func holdMarkedAward(h *papertest.Meeting, text func() string) {
-	entry := meeting.NewRegistration{ID: "entry", Title: "flag", Unit: "a", Name: text()}
+	entry := meeting.NewRegistration{ID: "entry", Election: "flag", Unit: "a", Name: text()}
 	h.Now(meeting.Registered{Registrations: []meeting.NewRegistration{entry}},
 		meeting.RegistrationRuled{Registration: "entry", Struck: true, Reason: text()})
 	for _, id := range []meeting.ID{"n1", "n2", "n3", "n4", "n5"} {
-		h.Now(meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: id, Name: text(), By: text()}})
+		h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: id, Name: text(), By: text()}})
 	}
 	papers := []string{"110", "110", "101", "101", "011"}
-	h.Now(meeting.NomineeRuled{Title: "flag", Nominee: "n4", Standing: meeting.Withdrawn, Reason: text()},
-		meeting.NomineeRuled{Title: "flag", Nominee: "n5", Standing: meeting.Ineligible, Reason: text()},
-		meeting.NominationsClosed{Title: "flag"}).Now(meeting.ItemBegun{Item: "vote"}).
+	h.Now(meeting.NomineeRuled{Election: "flag", Nominee: "n4", Standing: meeting.Withdrawn, Reason: text()},
+		meeting.NomineeRuled{Election: "flag", Nominee: "n5", Standing: meeting.Ineligible, Reason: text()},
+		meeting.NominationsClosed{Election: "flag"}).Now(meeting.ItemBegun{Item: "vote"}).
 		EnterBallots(9, "r", papers...).Now(meeting.RecountBegun{Round: "r", Teller: text()})
 	for _, marks := range papers {
 		h.Now(meeting.PaperRecounted{Round: "r", Marks: h.ParseMarks(marks)})

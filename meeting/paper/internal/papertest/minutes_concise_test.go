@@ -62,12 +62,12 @@ func TestMinutes_ConcisePutsLongListsInAnnexes(t *testing.T) {
 	for i := range minutes.MaxRowsInBody + 1 {
 		n := strconv.Itoa(i + 1)
 		h.Now(meeting.Nominated{
-			Title: "flag", NewNominee: meeting.NewNominee{ID: meeting.ID("n" + n), Name: "Phòng " + n},
+			Election: "flag", NewNominee: meeting.NewNominee{ID: meeting.ID("n" + n), Name: "Phòng " + n},
 		})
 		marks += "."
 	}
 	marks = marks[1:] + "1"
-	h.Now(meeting.NominationsClosed{Title: "flag"}).EnterBallots(9, "r", marks, marks, marks, marks, marks).
+	h.Now(meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r", marks, marks, marks, marks, marks).
 		Declare(9, 20, "r", "").WantMinutes("Số phiếu: xem Phụ lục kèm theo.").WantNotInMinutes("Phòng 20")
 	annexes := paper.Minutes(h.M).Annexes
 	if len(annexes) != 1 || !strings.HasPrefix(papertest.BodyLines(paper.Document{Body: annexes[0].Body})[2],
@@ -132,7 +132,7 @@ func TestMinutes_ItemTypeKeepsHeadingAndText(t *testing.T) {
 	for _, style := range append(meeting.MinutesStyles(), "") { // an older record has no style
 		for _, part := range meeting.Parts() {
 			h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-				s.Info.Form, s.Titles = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp"}, nil
+				s.Info.Form, s.Elections = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp"}, nil
 				s.Items[1].Name, s.Items[1].Part = "Công tác chỉ đạo", part
 			})
 			if style != "" {
@@ -196,9 +196,9 @@ func TestDocuments_CountNomineesAsTheAwardsRecipients(t *testing.T) {
 		meeting.Individuals: "cá nhân", meeting.Collectives: "tập thể",
 	} {
 		for _, typed := range []string{"Hoa Sen", "Phòng Tổng hợp", "Bà Rịa"} {
-			h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Titles[0].For = recipients }).CallRoll().Now(
-				meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: typed}},
-				meeting.NominationsClosed{Title: "flag"})
+			h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Elections[0].For = recipients }).CallRoll().Now(
+				meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: typed}},
+				meeting.NominationsClosed{Election: "flag"})
 			h.EnterBallots(9, "r", "1", "1", "1", "1", "1").Declare(9, 30, "r", "").WantMinutes("01 " + want)
 			papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Proposal(h.M)), "cho 01 "+want+":")
 		}
@@ -268,9 +268,9 @@ func TestUnusedPhrases_CountsThoseInResults(t *testing.T) {
 		"votes.result": "suy tôn {danh hiệu} cho {số} {loại}",
 	}}).At(8, 30, meeting.ItemBegun{Item: "vote"})
 	for _, u := range []meeting.ID{"a", "b"} {
-		h.Now(meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
+		h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
 	}
-	h.Now(meeting.NominationsClosed{Title: "flag"}).EnterBallots(9, "r", "11", "11", "11", "11", "11").
+	h.Now(meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r", "11", "11", "11", "11", "11").
 		Declare(9, 30, "r", "").WantMinutes("Hội nghị suy tôn Cờ thi đua")
 	if got := minutes.PhrasesOmittedByConciseMinutes(h.M); len(got) > 0 {
 		t.Errorf("%q is printed, but reported as unused", got)

@@ -90,12 +90,12 @@ func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 		s.Officers = []meeting.Officer{
 			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An", Office: "Giám đốc Sở"}},
 		}
-		s.Titles[0].Name, s.Titles[0].Official = "Chiến sĩ thi đua cơ sở", "danh hiệu Chiến sĩ thi đua cơ sở"
+		s.Elections[0].Name, s.Elections[0].Official = "Chiến sĩ thi đua cơ sở", "danh hiệu Chiến sĩ thi đua cơ sở"
 	})
 	h.At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
-		meeting.NominationsClosed{Title: "flag"}).
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r", "1", "1").Declare(9, 30, "r", "").
 		WantMinutes("Hội đồng đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
 	papertest.WantInDocument(t, paper.Proposal(h.M)[0], "phiên họp xét tặng danh hiệu Chiến sĩ",
@@ -110,15 +110,15 @@ func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 }
 
 func TestProposal_ShowsRegisteredOrganisation(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Titles[0].Name = "Bằng khen" }).
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Elections[0].Name = "Bằng khen" }).
 		At(7, 10, meeting.Registered{Registrations: []meeting.NewRegistration{
-			{ID: "g1", Title: "flag", Unit: "b", Name: "Vũ Văn Em"},
-			{ID: "g2", Title: "flag", Unit: "a", Name: "Hồ Thị Giang"},
-			{ID: "g3", Title: "flag", Unit: "c", Name: "Hồ Thị Giang"},
+			{ID: "g1", Election: "flag", Unit: "b", Name: "Vũ Văn Em"},
+			{ID: "g2", Election: "flag", Unit: "a", Name: "Hồ Thị Giang"},
+			{ID: "g3", Election: "flag", Unit: "c", Name: "Hồ Thị Giang"},
 		}}).CallRoll()
-	h.At(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Vũ Văn Em"}},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}},
-		meeting.NominationsClosed{Title: "flag"}).
+	h.At(8, 10, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Vũ Văn Em"}},
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}},
+		meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r", "11", "11", "11", "11", "11").Declare(9, 30, "r", "")
 	// Two people are called Hồ Thị Giang, so her organisation is unknown.
 	papertest.WantInDocument(t, paper.Proposal(h.M)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.")

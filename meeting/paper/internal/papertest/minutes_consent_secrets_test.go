@@ -44,7 +44,7 @@ func carryConsent(t *testing.T, language meeting.Language, ticked ...meeting.ID)
 	t.Helper()
 	var outline meeting.OutlineSet
 	h := papertest.NewClub(t, func(s *meeting.Setup) {
-		s.Items, s.Titles, s.Info.Locale = nil, nil, meeting.LocaleAt(language, s.Info.Start)
+		s.Items, s.Elections, s.Info.Locale = nil, nil, meeting.LocaleAt(language, s.Info.Start)
 		for _, it := range consentAgenda {
 			s.Items = append(s.Items, meeting.NewItem{ID: it.id, Name: it.name, Part: meeting.Other})
 			outline.Items = append(outline.Items, meeting.OutlineItem{Item: it.id, Level: it.level})

@@ -190,7 +190,9 @@ func TestEntries_ShortMinutesKeepTextWhenFormChanges(t *testing.T) {
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ\nGhi nhận cố gắng\nSau thảo luận\n1. Giữ lịch")
 	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(confirmRemarks(h).M)[0],
 		"Ghi nhận cố gắng\n1. Giữ lịch")
-	h.Now(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule()}}).
+	h.Now(meeting.ElectionAdded{
+		NewElection: meeting.NewElection{ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule()},
+	}).
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ", "Ghi nhận cố gắng", "Sau thảo luận", "# Các kết luận")
 }
 

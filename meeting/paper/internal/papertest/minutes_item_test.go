@@ -42,9 +42,9 @@ func TestMinutes_KeepsEnglishActionInPlace(t *testing.T) {
 		At(19, 31, meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{ID: "d1", Text: "Book the hall", Owner: "Member A"},
 		}).
-		At(19, 32, meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n1", Unit: "b"}},
-			meeting.NominationsClosed{Title: "chair"}).
-		At(19, 33, meeting.RoundOpened{ID: "r1", Title: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).
+		At(19, 32, meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n1", Unit: "b"}},
+			meeting.NominationsClosed{Election: "chair"}).
+		At(19, 33, meeting.RoundOpened{ID: "r1", Election: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		Declare(19, 34, "r1", "").
 		At(19, 35, meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"},
@@ -54,10 +54,12 @@ func TestMinutes_KeepsEnglishActionInPlace(t *testing.T) {
 
 func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {
 	papertest.NewClub(t).At(19, 30, meeting.ItemBegun{Item: "accounts"}, meeting.ItemBegun{Item: "elections"}).
-		At(19, 35, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
-			meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
-			meeting.NomineeRuled{Title: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away"},
-			meeting.NominationsClosed{Title: "committee"}).
+		At(19, 35, meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
+			meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
+			meeting.NomineeRuled{
+				Election: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away",
+			},
+			meeting.NominationsClosed{Election: "committee"}).
 		WantNotInMinutes("Not filled").At(19, 40, meeting.Closed{}).
 		WantMinutes("\n## 4. Accounts\n## 5. Elections", "Not filled: Committee (no election was completed).").
 		WantNotInMinutes("nobody stood").
@@ -146,11 +148,11 @@ func TestMinutes_ShowsLateWithdrawalUnderItsItem(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).CallRoll()
 	h.At(8, 8, meeting.ItemBegun{Item: "talk"}).NominateFour()
 	h.At(8, 13, meeting.ItemBegun{Item: "rest"})
-	h.At(8, 14, meeting.NominationsReopened{Title: "flag"},
+	h.At(8, 14, meeting.NominationsReopened{Election: "flag"},
 		meeting.NomineeRuled{
-			Title: "flag", Nominee: "n-c", Standing: meeting.Withdrawn, Reason: "đã được tặng năm trước",
+			Election: "flag", Nominee: "n-c", Standing: meeting.Withdrawn, Reason: "đã được tặng năm trước",
 		},
-		meeting.NominationsClosed{Title: "flag"})
+		meeting.NominationsClosed{Election: "flag"})
 	h.WantMinutes("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "- Sở C;",
 		"Hội nghị chốt danh sách gồm 04 đơn vị.",
 		". Việc khác", "Cờ thi đua: Mở lại danh sách.", "Cờ thi đua: Sở C, xin rút (lý do: đã được tặng năm trước).",
@@ -159,13 +161,13 @@ func TestMinutes_ShowsLateWithdrawalUnderItsItem(t *testing.T) {
 
 func TestMinutes_KeepsReasonOfEachNomineeRuling(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).CallRoll()
-	ruled := meeting.NomineeRuled{Title: "flag", Nominee: "n-c", Standing: meeting.Ineligible, Reason: "thiếu hồ sơ"}
+	ruled := meeting.NomineeRuled{Election: "flag", Nominee: "n-c", Standing: meeting.Ineligible, Reason: "thiếu hồ sơ"}
 	h.At(8, 8, meeting.ItemBegun{Item: "talk"}).NominateFour().
-		At(8, 12, meeting.NominationsReopened{Title: "flag"}, ruled)
+		At(8, 12, meeting.NominationsReopened{Election: "flag"}, ruled)
 	ruled.Standing, ruled.Reason = meeting.Withdrawn, "nhầm"
 	h.At(8, 13, meeting.ItemBegun{Item: "rest"}, ruled)
 	h.At(8, 14, meeting.NomineeChanged{
-		Title: "flag", NewNominee: meeting.NewNominee{ID: "n-c", Unit: "c"}, Reason: "đã được tặng năm trước",
+		Election: "flag", NewNominee: meeting.NewNominee{ID: "n-c", Unit: "c"}, Reason: "đã được tặng năm trước",
 	})
 	h.WantMinutes("- Sở C;", "Cờ thi đua: Mở lại danh sách.",
 		"Cờ thi đua: Sở C, không đủ điều kiện (lý do: thiếu hồ sơ).",
@@ -177,13 +179,13 @@ func TestMinutes_KeepsReasonOfEachNomineeRuling(t *testing.T) {
 // happened.
 func TestMinutes_ListsNomineesAtVoteWithoutNominationsItem(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll()
-	ruled := meeting.NomineeRuled{Title: "flag", Nominee: "n-d", Standing: meeting.Withdrawn}
+	ruled := meeting.NomineeRuled{Election: "flag", Nominee: "n-d", Standing: meeting.Withdrawn}
 	h.At(8, 8, meeting.ItemBegun{Item: "talk"}).NominateFour().
-		At(8, 12, meeting.NominationsReopened{Title: "flag"}, ruled, meeting.NominationsClosed{Title: "flag"})
+		At(8, 12, meeting.NominationsReopened{Election: "flag"}, ruled, meeting.NominationsClosed{Election: "flag"})
 	h.At(8, 30, meeting.ItemBegun{Item: "vote"}).EnterBallots(9, "r", "100", "010").
 		At(9, 30, meeting.RoundVoided{Round: "r", Reason: "thiếu dấu"})
 	ruled.Nominee, ruled.Reason = "n-c", "nhường đơn vị khác"
-	h.At(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.NominationsReopened{Title: "flag"}, ruled)
+	h.At(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.NominationsReopened{Election: "flag"}, ruled)
 	h.WantMinutes("## 2. Thảo luận", "Cờ thi đua: Sở D, xin rút.", "## 3. ", "có 03 đơn vị được giới thiệu:", "- Sở C.",
 		"## 4. Việc khác", "Cờ thi đua: Sở C, xin rút (lý do: nhường đơn vị khác).")
 }
@@ -192,16 +194,16 @@ func TestMinutes_ListsNomineesAtVoteWithoutNominationsItem(t *testing.T) {
 // another vote's winners do not carry over when an award gets its own list.
 func TestMinutes_IndependentListDropsInheritedRulings(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		state := s.Titles[0]
+		state := s.Elections[0]
 		state.ID, state.Name, state.From = "state", "Bằng khen", "flag"
-		s.Titles = append(s.Titles, state)
+		s.Elections = append(s.Elections, state)
 	}).CallRoll().NominateFour()
 	h.EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
-	h.At(9, 40, meeting.NomineeRuled{Title: "state", Nominee: "n-a", Standing: meeting.Withdrawn})
-	independent := h.M.Title("state").NewTitle
+	h.At(9, 40, meeting.NomineeRuled{Election: "state", Nominee: "n-a", Standing: meeting.Withdrawn})
+	independent := h.M.Election("state").NewElection
 	independent.From = ""
-	h.At(9, 41, meeting.TitleChanged{NewTitle: independent},
-		meeting.Nominated{Title: "state", NewNominee: meeting.NewNominee{ID: "n-new", Unit: "e"}}).
+	h.At(9, 41, meeting.ElectionChanged{NewElection: independent},
+		meeting.Nominated{Election: "state", NewNominee: meeting.NewNominee{ID: "n-new", Unit: "e"}}).
 		WantMinutes("Bằng khen: có 01 đơn vị được giới thiệu:", "- Sở E")
 }
 
@@ -220,8 +222,8 @@ func TestConclusions_IncludesElectionUnderAnyItem(t *testing.T) {
 func TestMinutes_KeepsNomineesWhereListFirstClosed(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Part = meeting.Nomination }).CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "talk"}).NominateFour()
-	h.At(8, 14, meeting.NominationsReopened{Title: "flag"},
-		meeting.NomineeRuled{Title: "flag", Nominee: "n-c", Standing: meeting.Withdrawn})
+	h.At(8, 14, meeting.NominationsReopened{Election: "flag"},
+		meeting.NomineeRuled{Election: "flag", Nominee: "n-c", Standing: meeting.Withdrawn})
 	h.At(8, 20, meeting.ItemBegun{Item: "rest"}).
 		WantMinutes("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "Sở C, xin rút", "## 4. Việc khác").
 		WantNotInMinutes("## 4. Việc khác\nTừ 08 giờ 20.\nCờ thi đua")
@@ -229,12 +231,12 @@ func TestMinutes_KeepsNomineesWhereListFirstClosed(t *testing.T) {
 
 func TestMinutes_CandidatesFromElectionNameItsVerbOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		award := s.Titles[0]
+		award := s.Elections[0]
 		award.ID, award.Name, award.From = "state", "Bằng khen", "flag"
-		s.Titles[0].Name, s.Titles[0].Office = "Bầu Ban Chấp hành", meeting.OtherOffice
-		s.Titles = append(s.Titles, award)
+		s.Elections[0].Name, s.Elections[0].Office = "Bầu Ban Chấp hành", meeting.OtherOffice
+		s.Elections = append(s.Elections, award)
 	}).CallRoll().NominateFour()
 	h.EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
-	h.At(9, 40, meeting.NominationsClosed{Title: "state"}, meeting.RoundOpened{ID: "r2", Title: "state"}).
+	h.At(9, 40, meeting.NominationsClosed{Election: "state"}, meeting.RoundOpened{ID: "r2", Election: "state"}).
 		WantMinutes("Bằng khen", "bầu Ban Chấp hành").WantNotInMinutes("bầu Bầu")
 }

@@ -19,9 +19,9 @@ func insertAtEnd(h *papertest.Meeting, l minutes.Listing) *papertest.Meeting {
 func electChair(h *papertest.Meeting) *papertest.Meeting {
 	h.T.Helper()
 	return h.Now(meeting.ItemBegun{Item: "elections"},
-		meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n1", Name: "Zoe Quill"}},
-		meeting.NominationsClosed{Title: "chair"},
-		meeting.ResultStated{ID: "r1", Title: "chair", Winners: []meeting.ID{"n1"}})
+		meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n1", Name: "Zoe Quill"}},
+		meeting.NominationsClosed{Election: "chair"},
+		meeting.ResultStated{ID: "r1", Election: "chair", Winners: []meeting.ID{"n1"}})
 }
 
 func TestListing_AgendaFollowsRecord(t *testing.T) {

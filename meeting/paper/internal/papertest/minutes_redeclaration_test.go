@@ -15,7 +15,7 @@ import (
 // one vote behind B.
 func declareTwoWinners(t *testing.T) *papertest.Meeting {
 	t.Helper()
-	return papertest.MeetingReadyToVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
+	return papertest.MeetingReadyToVote(t, func(s *meeting.Setup) { s.Elections[0].Rule.Marks = 0 }).
 		EnterBallots(9, "r", "1110", "1110", "1110", "1100", "1000").Declare(9, 30, "r", "")
 }
 

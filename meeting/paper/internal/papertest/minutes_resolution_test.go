@@ -110,7 +110,7 @@ func TestDelegates_NamesMemberOrganisations(t *testing.T) {
 
 func TestNominatorClause_SelfNominationForElection(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội")
-	h.M.Titles[0].Nominees[0].By = "Trần Văn An"
+	h.M.Elections[0].Nominees[0].By = "Trần Văn An"
 	h.WantMinutes("Trần Văn An (tự ứng cử)")
 }
 
@@ -152,6 +152,6 @@ func TestTallySheets_UseStrokesForManyMembers(t *testing.T) {
 
 func TestResolution_ReportsOpenSeat(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội")
-	h.M.Titles[0].Rule.Quota = 3
+	h.M.Elections[0].Rule.Quota = 3
 	papertest.WantInDocument(t, paper.KindNamed("resolution").Build(h.M)[0], "Còn 01 ")
 }

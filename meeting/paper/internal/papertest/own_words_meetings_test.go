@@ -20,8 +20,8 @@ func openParish(t *testing.T, l meeting.Language, election string) *papertest.Me
 		s.Units = papertest.ParsePersonMembers("Cllr Ada Reed, Chair", "Cllr Ben Holt, Secretary", "Cllr Cy Marsh",
 			"Cllr Di Frost", "Cllr Ed Lake")
 		s.Officers = []meeting.Officer{{ID: "chairing", Role: meeting.Chair, Person: meeting.Person{Name: "Ada Reed"}}}
-		s.Titles = s.Titles[1:]
-		s.Titles[0].Name, s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = election, 1, 1
+		s.Elections = s.Elections[1:]
+		s.Elections[0].Name, s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = election, 1, 1
 	}
 	h := papertest.NewClub(t, asCouncil).Concise()
 	return h.At(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3", "p4"}, Status: meeting.Present}).
@@ -36,11 +36,11 @@ func holdParishElection(h *papertest.Meeting, reason string) *papertest.Meeting 
 	for _, n := range []meeting.NewNominee{
 		{ID: "cy", Unit: "p3", By: "Ada Reed"}, {ID: "di", Unit: "p4"}, {ID: "ed", Unit: "p5"},
 	} {
-		h.Now(meeting.Nominated{Title: title, NewNominee: n})
+		h.Now(meeting.Nominated{Election: title, NewNominee: n})
 	}
-	h.Now(meeting.NomineeSeconderSet{Title: title, Nominee: "cy", Seconder: "Ben Holt"},
-		meeting.NomineeRuled{Title: title, Nominee: "di", Standing: meeting.Withdrawn, Reason: reason},
-		meeting.NominationsClosed{Title: title}, meeting.RoundOpened{ID: "r", Title: title},
+	h.Now(meeting.NomineeSeconderSet{Election: title, Nominee: "cy", Seconder: "Ben Holt"},
+		meeting.NomineeRuled{Election: title, Nominee: "di", Standing: meeting.Withdrawn, Reason: reason},
+		meeting.NominationsClosed{Election: title}, meeting.RoundOpened{ID: "r", Election: title},
 		meeting.PapersIssued{Round: "r", Issued: 4})
 	for _, marks := range []string{"10", "01", "10", "01"} {
 		h.Now(meeting.PaperSealed{Round: "r", Marks: h.ParseMarks(marks)})

@@ -26,9 +26,9 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 			{ID: "secretary", Role: meeting.Secretary, Person: meeting.Person{Name: "Đỗ Thị Dung"}},
 			{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Vũ Văn Em"}},
 		}
-		s.Titles = s.Titles[:1]
-		s.Titles[0].Name, s.Titles[0].Official, s.Titles[0].Office = "Ban Chấp hành", "", meeting.DeputyOffice
-		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 2, 2
+		s.Elections = s.Elections[:1]
+		s.Elections[0].Name, s.Elections[0].Official, s.Elections[0].Office = "Ban Chấp hành", "", meeting.DeputyOffice
+		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 2, 2
 	})
 
 	h.At(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3", "p4", "p5"}, Status: meeting.Present}).
@@ -47,9 +47,9 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 		Unit: "p6", Name: "Hồ Thị Giang", Status: meeting.Present, How: meeting.CoOpted,
 	})
 	for _, n := range []meeting.ID{"p1", "p2", "p3"} {
-		h.At(8, 30, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n" + n, Unit: n}})
+		h.At(8, 30, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n" + n, Unit: n}})
 	}
-	h.At(8, 31, meeting.NominationsClosed{Title: "flag"}).
+	h.At(8, 31, meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r1", "110", "110", "110", "110", "101", "011").
 		Declare(9, 30, "r1", "")
 
@@ -72,7 +72,7 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 		s.Info.Head, s.Info.Deputy = "Thủ trưởng", "Phó Thủ trưởng"
 		s.Info.Place, s.Info.Symbol = "Phòng họp tầng 2", "BB-SNgV"
 		s.Info.Form = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: meeting.Monthly}
-		s.Titles = nil
+		s.Elections = nil
 		s.Units = ParsePersonMembers("ông Trần Văn An, Giám đốc", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
 			"ông Lê Văn Bình, Trưởng phòng Kế hoạch",
 			"bà Đỗ Thị Dung, Chánh Văn phòng", "ông Vũ Văn Em, Phó phòng Hợp tác", "bà Hồ Thị Giang")
@@ -159,7 +159,7 @@ func ClosedCouncil(t *testing.T) *Meeting {
 		s.Guests = []meeting.Guest{
 			{ID: "g1", Person: meeting.Person{Honorific: "ông", Name: "Hồ Văn Khôi", Office: "Phó Giám đốc Sở"}},
 		}
-		s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
+		s.Elections[0].Rule.Threshold, s.Elections[0].Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
 	})
 
 	h.At(7, 50, meeting.SubstituteNamed{
@@ -172,9 +172,9 @@ func ClosedCouncil(t *testing.T) *Meeting {
 		At(8, 0, meeting.ItemBegun{Item: "roll"}).At(8, 5, meeting.ItemBegun{Item: "vote"})
 
 	for _, n := range []meeting.NewNominee{{ID: "n1", Name: "Phòng Hợp tác"}, {ID: "n2", Unit: "p4"}} {
-		h.At(8, 6, meeting.Nominated{Title: "flag", NewNominee: n})
+		h.At(8, 6, meeting.Nominated{Election: "flag", NewNominee: n})
 	}
-	return h.At(8, 7, meeting.NominationsClosed{Title: "flag"}).EnterBallots(9, "r1", "11", "11", "10", "10").
+	return h.At(8, 7, meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r1", "11", "11", "10", "10").
 		Declare(9, 30, "r1", "").
 		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 }

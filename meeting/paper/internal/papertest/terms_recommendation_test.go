@@ -18,16 +18,17 @@ func recommendedLifeMember(t *testing.T, verb string, counted bool) *papertest.M
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Locale.Language, s.Info.Form = meeting.Britain, meeting.Form{Persons: true}
 		s.Units, s.Officers = papertest.ParsePersonMembers("Cllr Ann Lee", "Cllr Bob Ray", "Cllr Cy Orr"), nil
-		s.Titles[0].Name, s.Titles[0].Rule = "Life membership", meeting.MotionRule()
+		s.Elections[0].Name, s.Elections[0].Rule = "Life membership", meeting.MotionRule()
 	}).At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present},
-		meeting.ItemBegun{Item: "vote"}, meeting.VerbChosen{Title: "flag", Verb: verb},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
-		meeting.NominationsClosed{Title: "flag"})
+		meeting.ItemBegun{Item: "vote"}, meeting.VerbChosen{Election: "flag", Verb: verb},
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.NominationsClosed{Election: "flag"})
 	if !counted {
-		return h.At(8, 5, meeting.ResultStated{ID: "r", Title: "flag", Winners: []meeting.ID{"n"}})
+		return h.At(8, 5, meeting.ResultStated{ID: "r", Election: "flag", Winners: []meeting.ID{"n"}})
 	}
 	totals := tally.Totals{Returned: 3, Valid: 3, Names: []tally.Votes{{Agree: 2, Disagree: 1}}}
-	return h.At(8, 5, meeting.RoundOpened{ID: "r", Title: "flag"}, meeting.TotalsEntered{Round: "r", Totals: totals}).
+	return h.At(8, 5, meeting.RoundOpened{ID: "r", Election: "flag"},
+		meeting.TotalsEntered{Round: "r", Totals: totals}).
 		Declare(8, 6, "r", "")
 }
 

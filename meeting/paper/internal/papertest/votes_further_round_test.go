@@ -30,11 +30,11 @@ func TestTellersReport_ExplainsNewCandidateAndShowOfHands(t *testing.T) {
 			if isConcise {
 				h.Concise()
 			}
-			h.At(9, 40, meeting.NominationsReopened{Title: "flag"},
-				meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
-				meeting.NominationsClosed{Title: "flag"})
+			h.At(9, 40, meeting.NominationsReopened{Election: "flag"},
+				meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+				meeting.NominationsClosed{Election: "flag"})
 			lost := tally.Votes{Disagree: 5}
-			h.At(9, 45, meeting.RoundOpened{ID: "r2", Title: "flag"}.By(h.M, meeting.ShowOfHands),
+			h.At(9, 45, meeting.RoundOpened{ID: "r2", Election: "flag"}.By(h.M, meeting.ShowOfHands),
 				papertest.TotalsEvent("r2", lost, lost, lost, tally.Votes{Agree: 5})).Declare(9, 50, "r2", "")
 			report := papertest.OnlyDocument(t, paper.Counts(h.M))
 			papertest.WantInOrder(t, report, want...)
@@ -52,13 +52,13 @@ func TestMinutes_ConciseSayOnceThatCandidatesAreEarlierWinners(t *testing.T) {
 	for _, language := range meeting.Languages() {
 		for seats := 1; seats <= 2; seats++ { // there are two candidates
 			h := papertest.MeetingReadyToVote(t, inLanguage(language), func(s *meeting.Setup) {
-				second := s.Titles[0]
+				second := s.Elections[0]
 				second.ID, second.Name, second.From, second.Rule.Quota = "state", "Cờ Chính phủ", "flag", seats
-				s.Titles = append(s.Titles, second)
+				s.Elections = append(s.Elections, second)
 			}).Concise()
 			h.EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "").
-				At(9, 40, meeting.NominationsClosed{Title: "state"})
-			h.At(9, 45, meeting.RoundOpened{ID: "s", Title: "state"}.By(h.M, meeting.ShowOfHands),
+				At(9, 40, meeting.NominationsClosed{Election: "state"})
+			h.At(9, 45, meeting.RoundOpened{ID: "s", Election: "state"}.By(h.M, meeting.ShowOfHands),
 				papertest.TotalsEvent("s", tally.Votes{Agree: 5}, tally.Votes{Disagree: 5})).Declare(9, 50, "s", "")
 			minutes := papertest.DumpDocument(paper.Minutes(h.M))
 			if strings.Count(minutes, limited[language.Lang()]) != 1 {

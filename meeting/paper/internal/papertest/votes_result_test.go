@@ -12,7 +12,9 @@ import (
 )
 
 func TestMinutes_FewerCandidatesThanSeats(t *testing.T) {
-	papertest.MeetingReadyToVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 5, 0 }).
+	papertest.MeetingReadyToVote(t, func(s *meeting.Setup) {
+		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 5, 0
+	}).
 		EnterBallots(9, "r", "1111", "1111", "1111", "1111", "1111").Declare(9, 30, "r", "").
 		WantMinutes("Đề nghị tặng Cờ thi đua cho 04 đơn vị", "Còn 01 chỉ tiêu.")
 }
@@ -104,7 +106,7 @@ func TestCounts_EndTimeIgnoresLaterSettlement(t *testing.T) {
 
 func TestMinutes_RuleListsTieBreaks(t *testing.T) {
 	papertest.MeetingWithTie(t, func(s *meeting.Setup) {
-		s.Titles[0].Rule.Ties = []meeting.Way{meeting.RunOff, meeting.Lot, meeting.Council}
+		s.Elections[0].Rule.Ties = []meeting.Way{meeting.RunOff, meeting.Lot, meeting.Council}
 	}).
 		WantMinutes(
 			"Khi bằng phiếu: bỏ phiếu lại giữa những tên bằng phiếu; bốc thăm; chuyển Hội đồng Thi đua - Khen thưởng xem xét.")
@@ -134,9 +136,9 @@ func TestMinutes_SeatsLeftOpen(t *testing.T) {
 // winners exceed a recommended share. Only the screen does.
 func TestMinutes_OmitsCeilingWarning(t *testing.T) {
 	h := papertest.MeetingReadyToVote(t, func(s *meeting.Setup) {
-		s.Titles[0].Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "quy định của Bộ."}
+		s.Elections[0].Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "quy định của Bộ."}
 	}).EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
-	if _, _, above := h.M.AboveCeiling(h.M.Titles[0], 0); !above {
+	if _, _, above := h.M.AboveCeiling(h.M.Elections[0], 0); !above {
 		t.Fatal("not above the ceiling")
 	}
 	h.WantMinutes("cho 02 đơn vị").WantNotInMinutes("Lưu ý", "20%")
@@ -149,22 +151,22 @@ func TestMinutes_OmitsCeilingWarning(t *testing.T) {
 // decides which office is filled.
 func TestMinutes_ElectionOfHeads(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		head := s.Titles[0]
+		head := s.Elections[0]
 		head.Name, head.Office, head.Rule.Quota, head.Rule.Marks = "Người đứng đầu", meeting.HeadOffice, 1, 1
 		deputy := head
 		deputy.ID, deputy.Name, deputy.Office = "deputy", "Người giúp việc", meeting.DeputyOffice
-		s.Titles = []meeting.NewTitle{head, deputy}
+		s.Elections = []meeting.NewElection{head, deputy}
 	}).CallRoll().At(8, 10, meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: "ông Vũ F", By: "Sở A"}},
-		meeting.NominationsClosed{Title: "flag"},
-		meeting.Nominated{Title: "deputy", NewNominee: meeting.NewNominee{ID: "o", Name: "bà Vũ G"}},
-		meeting.NominationsClosed{Title: "deputy"})
+		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: "ông Vũ F", By: "Sở A"}},
+		meeting.NominationsClosed{Election: "flag"},
+		meeting.Nominated{Election: "deputy", NewNominee: meeting.NewNominee{ID: "o", Name: "bà Vũ G"}},
+		meeting.NominationsClosed{Election: "deputy"})
 	h.EnterBallots(9, "r", "1", "1", "1", "0", ".").Declare(9, 30, "r", "").
 		WantMinutes("### Bỏ phiếu kín bầu Người đứng đầu", "có 01 cá nhân được giới thiệu",
 			"được bầu khi số phiếu đồng ý",
 			"Hội nghị bầu 01 cá nhân giữ nhiệm vụ Người đứng đầu: ông Vũ F (03 phiếu, 60%).",
 			"1. Bầu 01 cá nhân giữ nhiệm vụ Người đứng đầu: ông Vũ F.").WantNotInMinutes("đề nghị tặng")
-	h.At(10, 0, meeting.RoundOpened{ID: "dep", Title: "deputy"}, meeting.PapersIssued{Round: "dep", Issued: 5})
+	h.At(10, 0, meeting.RoundOpened{ID: "dep", Election: "deputy"}, meeting.PapersIssued{Round: "dep", Issued: 5})
 	for range 5 {
 		h.At(10, 5, meeting.PaperSealed{Round: "dep", Marks: h.ParseMarks("0")})
 	}
@@ -174,7 +176,7 @@ func TestMinutes_ElectionOfHeads(t *testing.T) {
 			"Để trống 01 vị trí Người giúp việc. Lý do: chờ chỉ định.",
 			"2. Chưa bầu được Người giúp việc. Để trống").WantNotInMinutes("đề nghị tặng", "Trưởng Cụm năm")
 	h.At(10, 30, meeting.RoundVoided{Round: "dep", Reason: "phiếu in sai"},
-		meeting.RoundOpened{ID: "dep2", Title: "deputy"}, meeting.PapersIssued{Round: "dep2", Issued: 5})
+		meeting.RoundOpened{ID: "dep2", Election: "deputy"}, meeting.PapersIssued{Round: "dep2", Issued: 5})
 	for range 5 {
 		h.At(10, 35, meeting.PaperSealed{Round: "dep2", Marks: h.ParseMarks("1")})
 	}
@@ -184,7 +186,7 @@ func TestMinutes_ElectionOfHeads(t *testing.T) {
 
 func TestMinutes_WrittenBallots(t *testing.T) {
 	h := papertest.MeetingReadyToVote(t).At(8, 40, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left})
-	h.At(9, 0, meeting.RoundOpened{ID: "r", Title: "flag", Written: 1}, meeting.PapersIssued{Round: "r", Issued: 5})
+	h.At(9, 0, meeting.RoundOpened{ID: "r", Election: "flag", Written: 1}, meeting.PapersIssued{Round: "r", Issued: 5})
 	for range 5 {
 		h.At(9, 10, meeting.PaperSealed{Round: "r", Marks: h.ParseMarks("1100")})
 	}

@@ -13,13 +13,13 @@ import (
 func soleCandidateElection(t *testing.T, papers ...string) *papertest.Meeting {
 	t.Helper()
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Titles[0].Name, s.Titles[0].Office = "Bí thư", meeting.DeputyOffice
-		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 1, 1
+		s.Elections[0].Name, s.Elections[0].Office = "Bí thư", meeting.DeputyOffice
+		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 1, 1
 	})
-	nomination := meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "na", Name: "Lê Thị Na"}}
+	nomination := meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "na", Name: "Lê Thị Na"}}
 
 	return h.Concise().CallRoll().
-		At(8, 10, meeting.ItemBegun{Item: "vote"}, nomination, meeting.NominationsClosed{Title: "flag"}).
+		At(8, 10, meeting.ItemBegun{Item: "vote"}, nomination, meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r", papers...).Declare(9, 30, "r", "")
 }
 

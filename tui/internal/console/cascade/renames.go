@@ -74,7 +74,7 @@ func (r Renames) OtherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
 // They may be a namesake.
 func (r Renames) AffectsOtherCandidate(m *meeting.Meeting) bool {
 	hasOldName := func(n *meeting.Nominee) bool { return r.In(n.Name) != n.Name }
-	return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool {
+	return slices.ContainsFunc(m.Elections, func(t *meeting.Election) bool {
 		return slices.ContainsFunc(t.Nominees, hasOldName)
 	})
 }

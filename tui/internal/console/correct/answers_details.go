@@ -63,9 +63,11 @@ func (a *answers) addDetail(label lang.Text, fields ...text.FieldID) {
 	a.addOrdinary(label, func() dialog.Dialog { return setup.DetailsForm(a.Context, fields...) })
 }
 
-// addTitle adds the answer for the meeting's title. Its form also has any year under review, which
+// addTitleAnswer adds the answer for the meeting's title. Its form also has any year under review, which
 // follows the title.
-func (a *answers) addTitle() { a.addDetail(text.NewTitleLabel, text.HeadingField, text.YearField) }
+func (a *answers) addTitleAnswer() {
+	a.addDetail(text.NewTitleLabel, text.HeadingField, text.YearField)
+}
 
 // addYear adds the answer for the year under review, if the meeting has one.
 func (a *answers) addYear() {

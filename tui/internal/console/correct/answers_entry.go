@@ -119,7 +119,7 @@ func (a *answers) addCorrection(i int) {
 	case revise.AskAboutMeeting:
 		ask(ui.Subject{})
 	case revise.AskAboutNominee:
-		ask(ui.Subject{ID: id, Title: meeting.FieldID(body, meeting.TitleField)})
+		ask(ui.Subject{ID: id, Election: meeting.FieldID(body, meeting.ElectionField)})
 	case revise.AskAboutSubject:
 		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(body, meeting.RoundField), id)})
 	case revise.EditRow:
@@ -160,13 +160,13 @@ func (a *answers) retype(i int) visit {
 	case meeting.MotionLeft, meeting.MotionEnded:
 		v.opens = ui.OutcomeForm
 	case meeting.RoundOpened:
-		if b.Title == "" && b.With == nil {
+		if b.Election == "" && b.With == nil {
 			v.form = reenter
 		}
 	case meeting.ResultStated:
 		v.opens = ui.OutcomeForm
 		switch {
-		case b.Round == "" && b.Title == "":
+		case b.Round == "" && b.Election == "":
 			v.form = reenter
 		case b.Round != "" && b.Winners != nil:
 			v.form = func(past *ui.Context) dialog.Dialog {
@@ -189,13 +189,13 @@ var screensByEventGroup = []int{
 
 // screenOf returns the screen on which an event such as b is entered.
 func screenOf(b meeting.Body) ui.GoTo {
-	to := ui.GoTo{Round: meeting.FieldID(b, meeting.RoundField), Title: meeting.FieldID(b, meeting.TitleField)}
+	to := ui.GoTo{Round: meeting.FieldID(b, meeting.RoundField), Election: meeting.FieldID(b, meeting.ElectionField)}
 	to.Screen = screensByEventGroup[max(0, text.EventGroupIndex(b.Kind()))]
 	switch b.(type) {
 	case meeting.PledgeSigned, meeting.PledgeStruck:
 		return decisions.GoToPledge
 	case meeting.ResultStated:
-		if to.Title != "" {
+		if to.Election != "" {
 			to.Screen = ui.NominationsScreen
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // addNominees adds an answer that leads to each nominee of t.
-func (a *answers) addNominees(t *meeting.Title) {
+func (a *answers) addNominees(t *meeting.Election) {
 	for _, n := range t.Nominees {
 		a.addList(a.Meeting.NomineeName(n), func(list *answers) { list.addNominee(t, n.ID) })
 	}
@@ -22,7 +22,7 @@ func (a *answers) addNominees(t *meeting.Title) {
 
 // addOutsideNominees adds an answer that leads to each nominee who is not a member.
 func (a *answers) addOutsideNominees() {
-	for _, t := range a.Meeting.Titles {
+	for _, t := range a.Meeting.Elections {
 		for _, n := range t.Nominees {
 			if n.Unit == "" && t.From == "" {
 				a.addList(ui.JoinParts(n.Name, t.Name), func(list *answers) { list.addNominee(t, n.ID) })
@@ -32,7 +32,7 @@ func (a *answers) addOutsideNominees() {
 }
 
 // nomineeOf returns the nominee of t with the given ID, or nil.
-func nomineeOf(t *meeting.Title, id meeting.ID) *meeting.Nominee {
+func nomineeOf(t *meeting.Election, id meeting.ID) *meeting.Nominee {
 	if i := slices.IndexFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.ID == id }); i >= 0 {
 		return t.Nominees[i]
 	}
@@ -40,21 +40,21 @@ func nomineeOf(t *meeting.Title, id meeting.ID) *meeting.Nominee {
 }
 
 // addNominee adds the answers for a nominee of t. It returns their name, or "" if there is none.
-func (a *answers) addNominee(t *meeting.Title, id meeting.ID) (name string) {
+func (a *answers) addNominee(t *meeting.Election, id meeting.ID) (name string) {
 	n := nomineeOf(t, id)
 	if n == nil || !a.isInDraft(id) {
 		return ""
 	}
-	if source := a.Meeting.Title(t.From); source != nil {
+	if source := a.Meeting.Election(t.From); source != nil {
 		return a.addNominee(source, id)
 	}
 
-	at := visit{when: detailsOf(id), screen: ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, row: id}
-	with := func(as meeting.ID, form func(*ui.Context, *meeting.Title, *meeting.Nominee) dialog.Dialog) step {
+	at := visit{when: detailsOf(id), screen: ui.GoTo{Screen: ui.NominationsScreen, Election: t.ID}, row: id}
+	with := func(as meeting.ID, form func(*ui.Context, *meeting.Election, *meeting.Nominee) dialog.Dialog) step {
 		v := at
 		v.row, v.when = as, func(d *revise.Draft) { d.ReplaceID(id, as); d.GoToDetailsOf(as) }
 		v.form = func(past *ui.Context) dialog.Dialog {
-			then := past.Meeting.Title(t.ID)
+			then := past.Meeting.Election(t.ID)
 			return form(past, then, nomineeOf(then, as))
 		}
 		return v.start
@@ -73,16 +73,16 @@ func (a *answers) addNominee(t *meeting.Title, id meeting.ID) (name string) {
 	}
 	a.putNameFirst(from)
 	a.add(text.WrongNotNominated, enterAt(at.when, func(*meeting.Meeting) meeting.Body {
-		return meeting.NomineeRemoved{Title: t.ID, Nominee: id}
+		return meeting.NomineeRemoved{Election: t.ID, Nominee: id}
 	}))
 	return a.Meeting.NomineeName(n)
 }
 
 // otherNomineePicker returns a dialog that puts a member or a typed name in the place of n.
-func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) dialog.Dialog {
+func otherNomineePicker(past *ui.Context, t *meeting.Election, n *meeting.Nominee) dialog.Dialog {
 	change := func(member meeting.ID, name string) meeting.Body {
 		return meeting.NomineeChanged{
-			Title: t.ID, NewNominee: meeting.NewNominee{ID: n.ID, Unit: member, Name: name, By: n.By},
+			Election: t.ID, NewNominee: meeting.NewNominee{ID: n.ID, Unit: member, Name: name, By: n.By},
 		}
 	}
 	var options []dialog.Option
@@ -95,7 +95,7 @@ func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) 
 	typed := func(name string) request.Request {
 		bodies := []meeting.Body{change("", name)}
 		if n.Position != "" {
-			bodies = append(bodies, meeting.NomineePositionSet{Title: t.ID, Nominee: n.ID, With: true})
+			bodies = append(bodies, meeting.NomineePositionSet{Election: t.ID, Nominee: n.ID, With: true})
 		}
 		return ui.Record{Bodies: bodies}
 	}

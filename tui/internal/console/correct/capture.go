@@ -112,9 +112,9 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 		return request.Error{Err: errBusy}
 	}
 	s.index = to.Screen
-	if list, ok := screen.(*nominations.Screen); ok && to.Title != "" {
-		list.SelectTitle(s.past, to.Title)
-		list.Seek(s.past, meeting.Finding{Title: to.Title, ID: to.Nominee})
+	if list, ok := screen.(*nominations.Screen); ok && to.Election != "" {
+		list.SelectElection(s.past, to.Election)
+		list.Seek(s.past, meeting.Finding{Election: to.Election, ID: to.Nominee})
 	}
 	if to.Tab > 0 {
 		ui.SelectTab(screen, to.Tab-1)
@@ -163,7 +163,7 @@ func (v visit) start(c *ui.Context, s *Session) request.Request {
 	}
 	opened := s.goTo(c, v.screen)
 	if v.row != "" {
-		ui.Seek(s.screens[s.index], s.past, meeting.Finding{ID: v.row, Title: v.screen.Title})
+		ui.Seek(s.screens[s.index], s.past, meeting.Finding{ID: v.row, Election: v.screen.Election})
 		s.Refresh(c)
 	}
 	hasDialog := v.opens != 0 || v.form != nil || v.screen.Run != nil

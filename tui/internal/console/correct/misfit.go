@@ -33,7 +33,7 @@ func explainMisfit(c *ui.Context, misfit *meeting.MisfitError) string {
 		m = m.Public()
 	}
 	r := m.RoundOf(misfit.Body)
-	if t := m.TitleOf(misfit.Body); r == nil && t != nil {
+	if t := m.ElectionOf(misfit.Body); r == nil && t != nil {
 		r = cmp.Or(m.RoundsOn(t)...)
 	}
 	if r == nil {
@@ -68,8 +68,8 @@ func (s *Session) misfitPicker(c *ui.Context, misfit *meeting.MisfitError) dialo
 // lostQualification returns a sentence that names the winners of the vote kept from whom the
 // correction takes the award on which it draws. It returns "" if there are none, or kept is nil.
 func lostQualification(c *ui.Context, misfit *meeting.MisfitError, kept *meeting.Round) string {
-	t := c.Meeting.Title(ui.OrZero(kept).Title)
-	source := misfit.Before.Title(ui.OrZero(t).From)
+	t := c.Meeting.Election(ui.OrZero(kept).Election)
+	source := misfit.Before.Election(ui.OrZero(t).From)
 	if source == nil {
 		return ""
 	}

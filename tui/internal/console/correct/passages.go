@@ -45,7 +45,7 @@ func factsByKind() map[meeting.EntryKey][]fact {
 		entrykey.Number:     {(*answers).addNumber, detail(text.NewSymbol, text.SymbolField)},
 		entrykey.Letterhead: {detail(text.NewOrganisation, text.OrganisationField)},
 		entrykey.PlaceDate:  {times},
-		entrykey.Title:      {(*answers).addTitle, times},
+		entrykey.Title:      {(*answers).addTitleAnswer, times},
 		entrykey.Company:    {(*answers).addCompany},
 		entrykey.Held:       {times},
 		entrykey.Opening:    {times},

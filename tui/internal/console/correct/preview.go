@@ -195,8 +195,8 @@ func rewordedLines(c *ui.Context, before, after *meeting.Meeting) (lines []widge
 			}
 		}
 		add(was.Subject, now.Subject)
-		if t := after.Title(now.Title); t != nil {
-			add(before.Title(was.Title).Official, t.Official)
+		if t := after.Election(now.Election); t != nil {
+			add(before.Election(was.Election).Official, t.Official)
 		}
 		change := meeting.ResultChange{Before: was, After: now}
 		for i, old := range was.Candidates {

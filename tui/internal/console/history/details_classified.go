@@ -9,7 +9,7 @@ import (
 // classifiedDetails describes the choice of a category for a decision, a motion,
 // an election or an award.
 func (d describer) classifiedDetails(b meeting.Classified) *eventDetails {
-	t := d.m.Title(b.Of)
+	t := d.m.Election(b.Of)
 	switch {
 	case b.Matter != "" && d.m.Round(b.Of) != nil:
 		return &eventDetails{qualifier: d.T(text.Matters[b.Matter]), subject: d.roundName(b.Of)}

@@ -18,10 +18,10 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.Created:
 		return &eventDetails{subject: b.Info.Title, extra: func() string {
-			if len(b.Titles) == 0 {
+			if len(b.Elections) == 0 {
 				return d.T(text.DetailPlain, len(b.Units), len(b.Items))
 			}
-			return d.T(text.DetailSetup, len(b.Units), len(b.Items), len(b.Titles))
+			return d.T(text.DetailSetup, len(b.Units), len(b.Items), len(b.Elections))
 		}}
 	case meeting.InfoChanged:
 		return &eventDetails{extra: func() string {
@@ -68,7 +68,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 	case meeting.ProposedElectionsRemoved:
 		return &eventDetails{extra: func() string {
 			before := d.before()
-			return ui.JoinNames(b.Titles, func(id meeting.ID) string { return ui.OrZero(before.Title(id)).Name })
+			return ui.JoinNames(b.Elections, func(id meeting.ID) string { return ui.OrZero(before.Election(id)).Name })
 		}}
 	case meeting.QuorumBasisSet:
 		return &eventDetails{subject: d.T(text.QuorumBases[b.Basis])}

@@ -41,8 +41,8 @@ func directiveByID(m *meeting.Meeting, id meeting.ID) meeting.Directive {
 
 // nomineeByID returns a nominee for an election or award of m. It returns an empty
 // Nominee, never nil, if there is none.
-func nomineeByID(m *meeting.Meeting, title, id meeting.ID) *meeting.Nominee {
-	found := findOrZero(ui.OrZero(m.Title(title)).Nominees, func(n *meeting.Nominee) bool { return n.ID == id })
+func nomineeByID(m *meeting.Meeting, election, id meeting.ID) *meeting.Nominee {
+	found := findOrZero(ui.OrZero(m.Election(election)).Nominees, func(n *meeting.Nominee) bool { return n.ID == id })
 	return cmp.Or(found, &meeting.Nominee{})
 }
 
@@ -64,7 +64,7 @@ var subjectFields = []struct {
 	{meeting.ItemField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Item(id)).Name }},
 	{meeting.SpeechField, func(d describer, id meeting.ID) string { return speechByID(d.m, id).Speaker }},
 	{meeting.RoundField, describer.roundName},
-	{meeting.TitleField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Title(id)).Name }},
+	{meeting.ElectionField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Election(id)).Name }},
 	{meeting.DecisionField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Decision(id)).Text }},
 	{meeting.DirectiveField, func(d describer, id meeting.ID) string { return directiveByID(d.m, id).Text }},
 	{meeting.GuestField, func(d describer, id meeting.ID) string { return guestByID(d.m, id).Person.String() }},
@@ -123,14 +123,14 @@ func (d describer) decisionText(id meeting.ID) string {
 // openedRoundName returns the name of a newly opened vote. For a motion, that
 // is its question. For an election, it is the election's name and the round
 // number. It works whether or not d.m includes the vote yet.
-func (d describer) openedRoundName(question string, title, round meeting.ID) string {
+func (d describer) openedRoundName(question string, election, round meeting.ID) string {
 	number := 1
 	for _, r := range d.m.Rounds {
-		if r.Title == title && r.ID != round {
+		if r.Election == election && r.ID != round {
 			number++
 		}
 	}
-	return cmp.Or(question, d.withRoundNumber(ui.OrZero(d.m.Title(title)).Name, number))
+	return cmp.Or(question, d.withRoundNumber(ui.OrZero(d.m.Election(election)).Name, number))
 }
 
 // withRoundNumber appends the round number to the name of an election, unless
@@ -219,7 +219,8 @@ func (d describer) formatCandidateNames(list []meeting.Candidate) string {
 
 // listedNomineeName returns the name of a nominee, with their election in brackets.
 func (d describer) listedNomineeName(x meeting.ListedNominee) string {
-	return d.m.NomineeName(nomineeByID(d.m, x.Title, x.Nominee)) + " (" + ui.OrZero(d.m.Title(x.Title)).Name + ")"
+	return d.m.NomineeName(nomineeByID(d.m, x.Election, x.Nominee)) + " (" + ui.OrZero(d.m.Election(x.Election)).
+		Name + ")"
 }
 
 // candidateName returns the name of a candidate, given the IDs of the vote and

@@ -11,7 +11,7 @@ import (
 // candidate.
 func replaceTellerStep(s situation) (lang.Text, handler) {
 	label := text.DueTeller
-	if s.due.Title != nil {
+	if s.due.Election != nil {
 		label = text.DueStanding
 	}
 	return s.c.Literal(label, s.due.Officer.Person.Called()),

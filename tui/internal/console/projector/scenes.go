@@ -142,7 +142,7 @@ func sceneName(f widget.Frame, m *meeting.Meeting, scene roomview.Scene) string 
 	case roomview.Guest:
 		subject = roomview.FindGuest(m, scene.ID).Person.Called()
 	case roomview.Candidates:
-		name, subject = f.About(m.Title(scene.ID)).T(text.SceneCandidates), m.Title(scene.ID).Name
+		name, subject = f.About(m.Election(scene.ID)).T(text.SceneCandidates), m.Election(scene.ID).Name
 	case roomview.Count, roomview.Result, roomview.ResultTable:
 		r := m.Round(scene.ID)
 		if scene.Kind == roomview.Count {

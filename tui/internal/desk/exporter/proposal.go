@@ -54,7 +54,7 @@ func itemsForAwards(m *meeting.Meeting) (items []meeting.ID) {
 		}
 	}
 
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		if !t.WinnersNeedOutsideApproval() {
 			continue
 		}

@@ -180,11 +180,11 @@ func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
 func (e wizardAnswers) applyElections(c *ui.Context, s *meeting.Setup) {
 	rules := nominations.VotingRulesForLanguage(s.Info.Locale.Lang(), c.Profiles())
 	for i := range len(e[electionsStep]) / 3 {
-		if i == len(s.Titles) {
-			s.Titles = append(s.Titles,
-				meeting.NewTitle{ID: c.NewID(), Rule: meeting.ElectionRule(s.Info.Locale.Language).Rule})
+		if i == len(s.Elections) {
+			s.Elections = append(s.Elections,
+				meeting.NewElection{ID: c.NewID(), Rule: meeting.ElectionRule(s.Info.Locale.Language).Rule})
 		}
-		t := &s.Titles[i]
+		t := &s.Elections[i]
 		if name := e.answer(electionsStep, 3*i); name != "" {
 			t.Name = name
 		}
@@ -196,5 +196,5 @@ func (e wizardAnswers) applyElections(c *ui.Context, s *meeting.Setup) {
 			t.Rule = t.Rule.WithSeats(n)
 		}
 	}
-	s.Titles = slices.DeleteFunc(s.Titles, func(t meeting.NewTitle) bool { return t.Name == "" })
+	s.Elections = slices.DeleteFunc(s.Elections, func(t meeting.NewElection) bool { return t.Name == "" })
 }

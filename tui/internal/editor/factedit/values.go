@@ -62,7 +62,7 @@ func allValues(m *meeting.Meeting) []string {
 	for _, s := range m.Speeches {
 		values = append(append(values, s.Topic), strings.Split(s.Speaker, ", ")...)
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		values = append(values, t.OnPaper())
 	}
 	return values

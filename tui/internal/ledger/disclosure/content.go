@@ -21,7 +21,7 @@ func facts(m *meeting.Meeting) iter.Seq2[meeting.ID, string] {
 		for _, s := range m.Speeches {
 			add(s.ID, s.Speaker)
 		}
-		for _, t := range m.Titles {
+		for _, t := range m.Elections {
 			add(t.ID, t.Name)
 		}
 		for _, r := range m.Rounds {

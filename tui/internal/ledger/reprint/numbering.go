@@ -47,12 +47,12 @@ func openVotes(m *meeting.Meeting) (votes []uncountedVote) {
 		if !r.Method.Secret() || r.Counted() {
 			continue
 		}
-		v := uncountedVote{id: cmp.Or(r.Title, r.ID), subject: r.Subject, final: true, open: true}
+		v := uncountedVote{id: cmp.Or(r.Election, r.ID), subject: r.Subject, final: true, open: true}
 		sheet := m.OnSheet(r)
 		for _, above := range sheet[:slices.Index(sheet, r)] {
 			v.Offset += len(above.Candidates)
 		}
-		switch t := m.Title(r.Title); {
+		switch t := m.Election(r.Election); {
 		case t != nil:
 			v.key, v.Names = electionKey(m, t), meeting.Names(r.Candidates)
 		case r.IsMotionOnCombinedPaper():
@@ -68,7 +68,7 @@ func openVotes(m *meeting.Meeting) (votes []uncountedVote) {
 // comingElections returns the next round of each election or award that is decided
 // by secret ballot and has candidates.
 func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		lines, final := nextLines(m, t)
 		if !t.Rule.Method.Secret() || len(lines) == 0 {
 			continue
@@ -91,7 +91,7 @@ func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
 // nextLines returns the lines of the ballot paper for the next round of t, or nil
 // after its first: a further round has a ballot paper only once it has opened. final is false while
 // nominations are open.
-func nextLines(m *meeting.Meeting, t *meeting.Title) (lines []meeting.Candidate, final bool) {
+func nextLines(m *meeting.Meeting, t *meeting.Election) (lines []meeting.Candidate, final bool) {
 	if m.LastRound(t) != nil {
 		return nil, false
 	}
@@ -118,7 +118,7 @@ func comingMotions(m *meeting.Meeting) (votes []uncountedVote) {
 
 // electionKey returns the key of the open or next round of t. A round that repeats
 // a cancelled one has the same key, because it may use the same ballot papers.
-func electionKey(m *meeting.Meeting, t *meeting.Title) voteKey {
+func electionKey(m *meeting.Meeting, t *meeting.Election) voteKey {
 	return voteKey(fmt.Sprint("election/", t.ID, "/", len(m.DeclaredOn(t))))
 }
 

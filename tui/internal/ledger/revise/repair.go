@@ -113,7 +113,7 @@ func restOfVoters(r *meeting.Round, v *tally.Votes) *int {
 // refitBallot removes from the vote that b opens those who turn out not to have stood, if they
 // got no vote. It adds a forgotten nominee without any marks. It reports whether it could.
 func (d *Draft) refitBallot(misfit *meeting.MisfitError, b meeting.RoundOpened) bool {
-	t, held := misfit.Before.Title(b.Title), d.m.Round(b.ID)
+	t, held := misfit.Before.Election(b.Election), d.m.Round(b.ID)
 	if t == nil || held == nil || !hasPlainLines(held) {
 		return false
 	}

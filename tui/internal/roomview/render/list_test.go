@@ -34,7 +34,7 @@ func votingOnAward(l lang.Lang) []meeting.Body {
 		},
 		Officers: []meeting.Officer{{ID: "o1", Role: meeting.HeadTeller, Person: meeting.Person{Name: "An"}}},
 		Items:    []meeting.NewItem{{ID: "i1", Name: lang.Text{"Bỏ phiếu", "Elections"}[l], Part: meeting.Balloting}},
-		Titles: []meeting.NewTitle{
+		Elections: []meeting.NewElection{
 			{ID: "t1", Name: lang.Text{"Cờ thi đua Ngành", "Committee"}[l], Office: meeting.Award, Rule: rule},
 		},
 	}
@@ -79,7 +79,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 		}
 		m := &meeting.Meeting{}
 		record(t, m, votingOnAward(l)...)
-		award := m.Title("t1")
+		award := m.Election("t1")
 
 		count, maxWords := rapid.IntRange(2, 45).Draw(t, "candidates"), rapid.IntRange(1, 7).Draw(t, "words")
 		var names []string
@@ -87,7 +87,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 			parts := rapid.SliceOfN(words, 0, maxWords).Draw(t, "name")
 			names = append(names, strings.Join(append(parts, candidateTag(i)), " "))
 			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: names[i]}
-			record(t, m, meeting.Nominated{Title: award.ID, NewNominee: nominee})
+			record(t, m, meeting.Nominated{Election: award.ID, NewNominee: nominee})
 		}
 		check := func(choice roomview.Choice, want []string) {
 			p := roomview.Describe(l, roomview.State{M: m, Choice: choice, Theme: theme.Ceremony})
@@ -106,7 +106,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 		}
 		check(roomview.Choice{}, names)
 
-		record(t, m, meeting.NominationsClosed{Title: award.ID}, meeting.RoundOpened{ID: "r1", Title: award.ID},
+		record(t, m, meeting.NominationsClosed{Election: award.ID}, meeting.RoundOpened{ID: "r1", Election: award.ID},
 			meeting.PapersIssued{Round: "r1", Issued: 5})
 		for range 5 {
 			marks := slices.Repeat(tally.Marks{tally.None}, count)

@@ -19,7 +19,7 @@ import (
 // businessActions returns the actions that edit, move and remove the business p. They have
 // the same keys as those for an item.
 func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
-	m, t, canChange := c.Meeting, c.Meeting.Title(p.Title), checkRowChanges(c, p)
+	m, t, canChange := c.Meeting, c.Meeting.Election(p.Election), checkRowChanges(c, p)
 	actions := append(editRowActions(c, p), ui.DialogAction(nil, text.BusinessMove, canChange, func() dialog.Dialog {
 		return ItemPicker(c, p, func(it *meeting.Item) request.Request { return place(p, p.Under(it.ID)) })
 	}).OnSelection())
@@ -30,7 +30,7 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.Item != "":
 		actions = append(actions, RemoveRowAction(c, p))
 	case t != nil:
-		actions = append(actions, nominations.RemoveTitleAction(c, t, "delete").OnRow(t.Name))
+		actions = append(actions, nominations.RemoveElectionAction(c, t, "delete").OnRow(t.Name))
 	}
 	move := func(direction string, name *text.Command, by int) ui.Action {
 		rows := movedBy(m, p, by)
@@ -59,12 +59,14 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.OffersElection():
 		list := func() dialog.Dialog { return agendaedit.EditorOfOffer(c, p).ElectionsForm() }
 		return []ui.Action{
-			ui.DialogAction([]string{"enter"}, text.TitleEdit, canChange, agendaedit.CompleteOffer(c, p)),
+			ui.DialogAction([]string{"enter"}, text.ElectionEdit, canChange, agendaedit.CompleteOffer(c, p)),
 			ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canChange, list).
 				OnRowOf(text.BusinessRows, text.BusinessName(c, m, p)),
 		}
 	case p.Part == meeting.Balloting:
-		return []ui.Action{ui.DialogAction(nil, text.TitleEdit, canChange, nominations.EditTitle(c, m.Title(p.Title)))}
+		return []ui.Action{
+			ui.DialogAction(nil, text.ElectionEdit, canChange, nominations.EditElection(c, m.Election(p.Election))),
+		}
 	}
 	return []ui.Action{{Command: text.HomeOpen, Do: func() request.Request { return openBusiness(c, p) }}}
 }
@@ -73,7 +75,7 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 func openBusiness(c *ui.Context, p meeting.Placement) request.Request {
 	switch {
 	case p.Part == meeting.Nomination:
-		return ui.GoTo{Screen: ui.NominationsScreen, Title: p.Title}
+		return ui.GoTo{Screen: ui.NominationsScreen, Election: p.Election}
 	case p.Part == meeting.Scores:
 		return ui.GoTo{Screen: ui.ScoresScreen}
 	case p.Part == meeting.Tellers:
@@ -171,8 +173,8 @@ func addBusinessAction(c *ui.Context, it *meeting.Item, keys ...string) ui.Actio
 func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	m, plan := c.Meeting, c.Meeting.Plan()
 	options := []dialog.Option{{
-		Label:  name.Capitalise(c.T(text.TitleAdd.Label)),
-		Result: nominations.AddTitle(c, it.ID),
+		Label:  name.Capitalise(c.T(text.ElectionAdd.Label)),
+		Result: nominations.AddElection(c, it.ID),
 	}}
 	for _, p := range agendaedit.PossibleBusiness(m) {
 		if isHeld(m, p) || slices.Contains(plan, p.Under(it.ID)) || !slices.Contains(itemsOpenTo(m, p), it) {

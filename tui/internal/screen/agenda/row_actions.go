@@ -15,10 +15,11 @@ import (
 // removeRow returns the request that takes p off the agenda. An election that has no
 // candidates goes with the row of its vote.
 func removeRow(c *ui.Context, p meeting.Placement) request.Request {
-	m, t := c.Meeting, c.Meeting.Title(p.Title)
+	m, t := c.Meeting, c.Meeting.Election(p.Election)
 	bodies := m.EventsToReplaceRows([]meeting.Placement{p}, nil, nil, c.NewID)
 	isBare := p.Part == meeting.Balloting && t != nil && len(t.Nominees) == 0
-	if removed := (meeting.TitleRemoved{Title: p.Title}); isBare && !m.IsSample(t) && c.CheckFunc(removed)() == nil {
+	if removed := (meeting.ElectionRemoved{Election: p.Election}); isBare && !m.IsSample(t) &&
+		c.CheckFunc(removed)() == nil {
 		bodies = slices.Insert(bodies, 0, meeting.Body(removed))
 	}
 	return agendaedit.OrError(c.RecordTogether(bodies, nil))

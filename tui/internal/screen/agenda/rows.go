@@ -113,7 +113,7 @@ func (r row) isCountedInOtherRow(steps []ui.Step) bool {
 	if r.business.Part != meeting.Balloting || r.step.State != ui.StepIdle {
 		return false
 	}
-	return slices.ContainsFunc(steps, func(s ui.Step) bool { return slices.Contains(s.Elections, r.business.Title) })
+	return slices.ContainsFunc(steps, func(s ui.Step) bool { return slices.Contains(s.Elections, r.business.Election) })
 }
 
 // placeOpenVotes assigns the step of each open vote to its row in planned, so that the vote has
@@ -215,7 +215,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 	}
 
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
-	if t := c.Meeting.Title(r.business.Title); t != nil {
+	if t := c.Meeting.Election(r.business.Election); t != nil {
 		rule := name.Capitalise(text.FormatElectionRule(c.About(t), c.Meeting, t))
 		passages = append(passages, widget.NewPassage(widget.Faint.Span(rule)))
 	}
@@ -224,6 +224,6 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 
 // isHeld reports whether p nominates for or holds an election whose vote has been opened.
 func isHeld(m *meeting.Meeting, p meeting.Placement) bool {
-	t := m.Title(p.Title)
+	t := m.Election(p.Election)
 	return t != nil && m.LastRound(t) != nil && p.Part != meeting.Announcing
 }

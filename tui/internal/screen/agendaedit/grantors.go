@@ -23,10 +23,11 @@ func WithGrantors(m *meeting.Meeting, bodies []meeting.Body, newItems ...meeting
 		return bodies
 	}
 
-	for _, t := range after.Titles {
-		was, wanted := requestInHeading(m, m.Title(t.ID)), requestInHeading(after, t)
+	for _, t := range after.Elections {
+		was, wanted := requestInHeading(m, m.Election(t.ID)), requestInHeading(after, t)
 		if t.VerbForAwardResult() == was && wanted != was {
-			bodies = append(slices.Clip(bodies), meeting.EventsJoined{}, meeting.VerbChosen{Title: t.ID, Verb: wanted})
+			bodies = append(slices.Clip(bodies), meeting.EventsJoined{},
+				meeting.VerbChosen{Election: t.ID, Verb: wanted})
 		}
 	}
 	return bodies
@@ -39,7 +40,7 @@ func mayChangeGrantor(m *meeting.Meeting, bodies []meeting.Body, newItems []meet
 		switch b := b.(type) {
 		case meeting.ItemChanged:
 			items, changes = append(items, b.NewItem), true
-		case meeting.TitleAdded, meeting.TitleChanged, meeting.BusinessPlaced:
+		case meeting.ElectionAdded, meeting.ElectionChanged, meeting.BusinessPlaced:
 			changes = true
 		}
 	}
@@ -54,7 +55,7 @@ func mayChangeGrantor(m *meeting.Meeting, bodies []meeting.Body, newItems []meet
 // requestInHeading returns the words such as "đề nghị Bộ trưởng tặng" in the heading above the award t, which
 // may be nil. It returns "" if there are none, if the award's name has a grantor, or for a State award. The heading
 // must have the award's whole name, once, after those words.
-func requestInHeading(m *meeting.Meeting, t *meeting.Title) string {
+func requestInHeading(m *meeting.Meeting, t *meeting.Election) string {
 	if t == nil || !t.IsAward() || meeting.GrantorOf(t.OnPaper(), "") != meeting.ByAddressee {
 		return ""
 	}

@@ -60,9 +60,9 @@ func OwnType(p meeting.Part) meeting.Part {
 // types that m does not use, but not the scores: a meeting starts to use them by adding a row.
 func PossibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
 	for _, part := range []meeting.Part{meeting.Balloting, meeting.Nomination} {
-		for _, t := range m.Titles {
+		for _, t := range m.Elections {
 			if part == meeting.Balloting || t.From == "" {
-				all = append(all, meeting.Placement{Part: part, Title: t.ID})
+				all = append(all, meeting.Placement{Part: part, Election: t.ID})
 			}
 		}
 	}

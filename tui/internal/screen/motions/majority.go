@@ -100,7 +100,7 @@ func withElectionMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meet
 	}
 
 	question.WithOption(majorityKey, ui.BuildDialog(func() dialog.Dialog {
-		held := c.Meeting.Title(r.Title).Rule
+		held := c.Meeting.Election(r.Election).Rule
 		held.Threshold, held.Strict, held.Base = r.Rule.Threshold, r.Rule.Strict, r.Rule.Base
 		bases := slices.DeleteFunc(slices.Clone(tally.Bases()), r.Unknown.HasUnknownTotal)
 		share, base := nominations.MajorityQuestions(c, held, bases,

@@ -14,10 +14,10 @@ import (
 
 // ballotTypeQuestion returns the question about the type of ballot paper, such as
 // whether voters tick boxes or strike out names.
-func ballotTypeQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+func ballotTypeQuestion(c *ui.Context, r meeting.Rule) ElectionQuestion {
 	return ui.ChoiceQuestion(text.MarkingLabel, "", ballot.Definitions(), ballot.DefinitionOf(r.Rule),
 		func(d *ballot.Definition) string { return c.T(d.Name) },
-		func(n *meeting.NewTitle, d *ballot.Definition) {
+		func(n *meeting.NewElection, d *ballot.Definition) {
 			n.Rule.Rule = d.ConvertRuleToThisBallotType(c.Locale.Lang(), n.Rule.Rule)
 		}).WithID(text.MarkingField)
 }
@@ -33,7 +33,7 @@ func ballotTypeNamed(c *ui.Context, answer string) *ballot.Definition {
 // ballotOptionQuestions returns the form questions for the options of every
 // type of ballot paper, filled in from the voting rule r. Each is shown only
 // while its type is the answer to ballotType.
-func ballotOptionQuestions(c *ui.Context, r tally.Rule, ballotType TitleQuestion) (questions []TitleQuestion) {
+func ballotOptionQuestions(c *ui.Context, r tally.Rule, ballotType ElectionQuestion) (questions []ElectionQuestion) {
 	for _, d := range ballot.Definitions() {
 		start, first := d.ConvertRuleToThisBallotType(c.Locale.Lang(), r), len(questions)
 		for _, option := range d.Options {
@@ -42,7 +42,7 @@ func ballotOptionQuestions(c *ui.Context, r tally.Rule, ballotType TitleQuestion
 				if ballotType.Text(values) != c.T(d.Name) {
 					return false
 				}
-				n := meeting.NewTitle{Rule: meeting.Rule{Rule: start}}
+				n := meeting.NewElection{Rule: meeting.Rule{Rule: start}}
 				n, _ = parseChangedAnswers(earlier, values, n) // saving reports the error
 				return option.Applies == nil || option.Applies(n.Rule.Rule)
 			}
@@ -54,8 +54,8 @@ func ballotOptionQuestions(c *ui.Context, r tally.Rule, ballotType TitleQuestion
 
 // ballotOptionQuestion returns the form question for one option of a type of
 // ballot paper, filled in with the option's value in the rule r.
-func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) TitleQuestion {
-	set := func(n *meeting.NewTitle, answer string) error { return option.Set(&n.Rule.Rule, answer) }
+func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) ElectionQuestion {
+	set := func(n *meeting.NewElection, answer string) error { return option.Set(&n.Rule.Rule, answer) }
 	q := ui.ParsedQuestion(option.Label, option.Get(r), c.T(option.Hint), set)
 	if option.Values == nil {
 		return q
@@ -63,7 +63,7 @@ func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) Tit
 	names := slice.Map(option.Values, func(v ballot.OptionValue) string { return c.T(v.Name) })
 	current := slices.IndexFunc(option.Values, func(v ballot.OptionValue) bool { return v.Value == option.Get(r) })
 	q.Choice.Options, q.Value = names, names[max(0, current)]
-	q.Parse = func(answer string, n *meeting.NewTitle) error {
+	q.Parse = func(answer string, n *meeting.NewElection) error {
 		return set(n, option.Values[ui.ChoiceIndex(names, answer)].Value)
 	}
 	return q
@@ -85,7 +85,7 @@ func ballotOptionFields(c *ui.Context, r tally.Rule) []dialog.Field {
 
 // ballotTypeAndOptionQuestions returns the question about the type of ballot paper, followed by
 // those about its options.
-func ballotTypeAndOptionQuestions(c *ui.Context, r meeting.Rule) []TitleQuestion {
+func ballotTypeAndOptionQuestions(c *ui.Context, r meeting.Rule) []ElectionQuestion {
 	ballotType := ballotTypeQuestion(c, r)
-	return append([]TitleQuestion{ballotType}, ballotOptionQuestions(c, r.Rule, ballotType)...)
+	return append([]ElectionQuestion{ballotType}, ballotOptionQuestions(c, r.Rule, ballotType)...)
 }

@@ -29,23 +29,23 @@ func eventsToAddOptions(c *ui.Context, choice meeting.ID, options []string) []me
 		return nil
 	}
 	nominee := func(option string) meeting.NewNominee { return newNominee(c, "", option).NewNominee }
-	return []meeting.Body{meeting.NominatedAll{Title: choice, Nominees: slice.Map(options, nominee)}}
+	return []meeting.Body{meeting.NominatedAll{Election: choice, Nominees: slice.Map(options, nominee)}}
 }
 
 // editOptionsAction returns the action that opens the [OptionsForm] of the choice t.
-func editOptionsAction(c *ui.Context, t *meeting.Title) ui.Action {
-	var probe meeting.Body = meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
+func editOptionsAction(c *ui.Context, t *meeting.Election) ui.Action {
+	var probe meeting.Body = meeting.Nominated{Election: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 	if t.Closed && !c.IsPast {
 		probe = Reopening(t)
 	}
 	open := func() dialog.Dialog { return OptionsForm(c, t) }
 	return ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), open).
-		AsStep(meeting.Due{Duty: meeting.Nominate, Title: t})
+		AsStep(meeting.Due{Duty: meeting.Nominate, Election: t})
 }
 
 // OptionsForm returns the form that edits the options of the choice t. Once there has been a vote, it only adds
 // options. During the meeting, saving closes the list, and goes on to the vote if that is due.
-func OptionsForm(c *ui.Context, t *meeting.Title) *dialog.Form {
+func OptionsForm(c *ui.Context, t *meeting.Election) *dialog.Form {
 	c = c.About(t)
 	m := c.Meeting
 	old, hasVoted := m.Candidates(t), m.LastRound(t) != nil
@@ -65,13 +65,13 @@ func OptionsForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 
 		var then request.Request
 		if item := m.ItemForElection(t.ID); hasVoted || item == "" || item == ui.OrZero(m.CurrentItem()).ID {
-			then = ui.StartVote{Title: t.ID}
+			then = ui.StartVote{Election: t.ID}
 		}
 		if t.Closed && bodies != nil {
 			bodies = slices.Insert(bodies, 0, meeting.Body(Reopening(t)))
 		}
 		if !t.Closed || bodies != nil {
-			bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
+			bodies = append(bodies, meeting.NominationsClosed{Election: t.ID})
 		}
 		return c.RecordTogether(bodies, then)
 	}
@@ -80,23 +80,23 @@ func OptionsForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 
 // eventsToReplaceOptions returns the event payloads that give the choice t the options in lines instead of old.
 func eventsToReplaceOptions(
-	c *ui.Context, t *meeting.Title, old []meeting.Candidate, lines []string,
+	c *ui.Context, t *meeting.Election, old []meeting.Candidate, lines []string,
 ) (bodies []meeting.Body) {
 	for len(old) > 0 && len(lines) > 0 && old[0].Name == lines[0] {
 		old, lines = old[1:], lines[1:]
 	}
 	for _, x := range old {
-		bodies = append(bodies, meeting.NomineeRemoved{Title: t.ID, Nominee: x.ID})
+		bodies = append(bodies, meeting.NomineeRemoved{Election: t.ID, Nominee: x.ID})
 	}
 	return append(bodies, eventsToAddOptions(c, t.ID, lines)...)
 }
 
 // optionForm returns the form that corrects the words of one option of the choice t.
-func optionForm(c *ui.Context, t *meeting.Title, option *meeting.Nominee) dialog.Dialog {
+func optionForm(c *ui.Context, t *meeting.Election, option *meeting.Nominee) dialog.Dialog {
 	c = c.About(t)
 	field := dialog.Field{Label: text.OptionName, Value: c.Meeting.NomineeName(option)}
 	return c.FieldEventForm(name.Capitalise(c.T(text.NomineeEdit)), field, func(typed string) (meeting.Body, error) {
-		changed := meeting.NomineeChanged{Title: t.ID, NewNominee: option.NewNominee, Reason: option.Reason}
+		changed := meeting.NomineeChanged{Election: t.ID, NewNominee: option.NewNominee, Reason: option.Reason}
 		changed.Unit, changed.Name = "", typed
 		return changed, nil
 	})

@@ -15,40 +15,42 @@ import (
 // elections share a combined ballot paper. It returns nil if fewer than two
 // could, or the meeting has closed.
 func CombinedPaperActions(c *ui.Context) []ui.Action {
-	titles := slices.DeleteFunc(slices.Clone(c.Meeting.Titles), func(t *meeting.Title) bool {
+	elections := slices.DeleteFunc(slices.Clone(c.Meeting.Elections), func(t *meeting.Election) bool {
 		return !c.Meeting.MayShare(t)
 	})
-	if len(titles) < 2 || c.Meeting.Phase() == meeting.Ended {
+	if len(elections) < 2 || c.Meeting.Phase() == meeting.Ended {
 		return nil
 	}
 	return []ui.Action{ui.DialogAction(nil, text.CombinedPaperChoose, nil, func() dialog.Dialog {
 		// Until the user has chosen, all elections are ticked.
-		anyShared := slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Shared })
+		anyShared := slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Shared })
 		group := dialog.Group{Name: text.CombinedPaperWhich}
-		for _, t := range titles {
+		for _, t := range elections {
 			group.Items = append(group.Items, t.Name)
 			group.Checked = append(group.Checked, t.Shared || !anyShared)
 		}
 		return dialog.NewChecks(name.Capitalise(c.T(text.CombinedPaperChoose.Label)), []dialog.Group{group},
-			func(ticked []dialog.Group) request.Request { return combinedPaperRequest(c, titles, ticked[0].Checked) })
+			func(ticked []dialog.Group) request.Request {
+				return combinedPaperRequest(c, elections, ticked[0].Checked)
+			})
 	})}
 }
 
 // combinedPaperRequest returns the request that puts the selected elections on
 // a combined ballot paper and takes the others off it. If fewer than two are
 // selected, every election gets its own ballot paper.
-func combinedPaperRequest(c *ui.Context, titles []*meeting.Title, selected []bool) request.Request {
+func combinedPaperRequest(c *ui.Context, elections []*meeting.Election, selected []bool) request.Request {
 	n := len(slices.DeleteFunc(slices.Clone(selected), func(ticked bool) bool { return !ticked }))
 	notice := ui.Notify{Text: c.T(text.CombinedPaperHeading, n) + "."}
 	if n < 2 {
 		notice.Text = name.Capitalise(c.T(text.CombinedPaperOrOwn[false])) + "."
 	}
 	var bodies []meeting.Body
-	for i, t := range titles {
-		changed := t.NewTitle
+	for i, t := range elections {
+		changed := t.NewElection
 		changed.Shared = selected[i] && n > 1
 		if changed.Shared != t.Shared {
-			bodies = append(bodies, meeting.TitleChanged{NewTitle: changed})
+			bodies = append(bodies, meeting.ElectionChanged{NewElection: changed})
 		}
 	}
 	if bodies == nil {

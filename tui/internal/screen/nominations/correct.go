@@ -12,17 +12,17 @@ import (
 
 // Subject implements [ui.SubjectScreen].
 func (n *Screen) Subject(c *ui.Context) ui.Subject {
-	t := ui.OrZero(n.SelectedTitle(c.Meeting))
+	t := ui.OrZero(n.SelectedElection(c.Meeting))
 	if n.cursor.Index >= len(t.Nominees) {
-		return ui.Subject{Title: t.ID}
+		return ui.Subject{Election: t.ID}
 	}
-	return ui.Subject{Title: t.ID, ID: t.Nominees[n.cursor.Index].ID}
+	return ui.Subject{Election: t.ID, ID: t.Nominees[n.cursor.Index].ID}
 }
 
 // RuleForm returns the form for the election t, starting at its pass mark. It leaves out the
 // way of voting, because the entries of a count depend on that.
-func RuleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	questions := foldDetails(c, t.NewTitle, TitleQuestions(c, t.NewTitle))
+func RuleForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
+	questions := foldDetails(c, t.NewElection, ElectionQuestions(c, t.NewElection))
 	omitted := []text.FieldID{text.SeatsField, text.MethodField, text.MarkingField, text.SealedField}
 	for i := range questions {
 		questions[i].SkipInitialFocus = i < ui.QuestionIndex(questions, text.ThresholdField)
@@ -32,10 +32,10 @@ func RuleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	}
 	clearSourceOfChangedRule(questions)
 	return dialog.NewForm(t.Name, ui.FormFields(questions), c.Explain, func(values []string) (request.Request, error) {
-		changed, err := parseChangedAnswers(questions, values, t.NewTitle)
+		changed, err := parseChangedAnswers(questions, values, t.NewElection)
 		if err != nil {
 			return nil, err
 		}
-		return c.CheckedRecord(meeting.TitleChanged{NewTitle: changed})
+		return c.CheckedRecord(meeting.ElectionChanged{NewElection: changed})
 	})
 }

@@ -16,14 +16,14 @@ import (
 
 // DeclineAction returns the action that records that a winner of t declines, and how the seat
 // is then filled. The form starts at the selected winner, or at the only one. t must have a winner.
-func DeclineAction(c *ui.Context, t *meeting.Title, selected meeting.ID) ui.Action {
+func DeclineAction(c *ui.Context, t *meeting.Election, selected meeting.ID) ui.Action {
 	return giveUpSeatAction(c, text.AdHoc(c.Literal(text.Decline.Label, t.Name)), t,
 		meeting.SeatDeclined{Nominee: selected})
 }
 
 // giveUpSeatAction returns the action that opens the form for b, in which a winner of t declines
 // or is found ineligible. b.Nominee is the selected winner, if any.
-func giveUpSeatAction(c *ui.Context, label *text.Command, t *meeting.Title, b meeting.SeatDeclined) ui.Action {
+func giveUpSeatAction(c *ui.Context, label *text.Command, t *meeting.Election, b meeting.SeatDeclined) ui.Action {
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
 	return ui.DialogAction(nil, label, c.CheckFunc(probe), func() dialog.Dialog {
@@ -53,9 +53,11 @@ func giveUpSeatAction(c *ui.Context, label *text.Command, t *meeting.Title, b me
 // theirs draws.
 var warnOfUnqualifiedWinners = ui.WithContext(func(c *ui.Context) request.Request {
 	m := c.Meeting.Public()
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		if names := meeting.Names(m.UnqualifiedWinners(t)); len(names) > 0 {
-			return ui.Warn{Text: c.T(text.NoLongerQualifies, strings.Join(names, "; "), t.Name, m.Title(t.From).Name)}
+			return ui.Warn{
+				Text: c.T(text.NoLongerQualifies, strings.Join(names, "; "), t.Name, m.Election(t.From).Name),
+			}
 		}
 	}
 	return nil
@@ -63,7 +65,9 @@ var warnOfUnqualifiedWinners = ui.WithContext(func(c *ui.Context) request.Reques
 
 // successionQuestion returns the question about how a seat of t that is given up is filled. It offers
 // the ways with which the meeting accepts probe.
-func successionQuestion(c *ui.Context, t *meeting.Title, probe meeting.SeatDeclined) ui.Question[meeting.SeatDeclined] {
+func successionQuestion(
+	c *ui.Context, t *meeting.Election, probe meeting.SeatDeclined,
+) ui.Question[meeting.SeatDeclined] {
 	ways := slices.DeleteFunc(meeting.Successions(), func(way meeting.Succession) bool {
 		probe.Then = way
 		return c.CheckFunc(probe)() != nil
@@ -85,7 +89,7 @@ func successionQuestion(c *ui.Context, t *meeting.Title, probe meeting.SeatDecli
 
 // OfficeHolderWarning returns a warning that names the candidates who have
 // already won an election other than t. It returns "" if there are none.
-func OfficeHolderWarning(c *ui.Context, t *meeting.Title, candidates ...meeting.Candidate) string {
+func OfficeHolderWarning(c *ui.Context, t *meeting.Election, candidates ...meeting.Candidate) string {
 	var warnings []string
 	for _, x := range candidates {
 		if offices := formatOfficesHeld(c, t, x); offices != "" {
@@ -97,26 +101,26 @@ func OfficeHolderWarning(c *ui.Context, t *meeting.Title, candidates ...meeting.
 
 // formatOfficesHeld returns a phrase that names the offices other than t to which x has been elected.
 // It leaves out a committee that t heads. It returns "" if there are none or t is nil.
-func formatOfficesHeld(c *ui.Context, t *meeting.Title, x meeting.Candidate) string {
+func formatOfficesHeld(c *ui.Context, t *meeting.Election, x meeting.Candidate) string {
 	if t == nil {
 		return ""
 	}
-	held := slices.DeleteFunc(c.Meeting.Holds(t, x), func(other *meeting.Title) bool { return mayHead(t, other) })
+	held := slices.DeleteFunc(c.Meeting.Holds(t, x), func(other *meeting.Election) bool { return mayHead(t, other) })
 	if len(held) == 0 {
 		return ""
 	}
-	names := slice.Map(held, func(o *meeting.Title) string { return o.Name })
+	names := slice.Map(held, func(o *meeting.Election) string { return o.Name })
 	return c.T(text.AlreadyElected, strings.Join(names, ", "))
 }
 
 // mayHead reports whether office may be the head of committee, or a deputy, as "Bí thư" is of "Chi ủy".
 // Those who audit the others have a head of their own.
-func mayHead(office, committee *meeting.Title) bool {
-	leads := func(t *meeting.Title) bool {
+func mayHead(office, committee *meeting.Election) bool {
+	leads := func(t *meeting.Election) bool {
 		return name.HasPhrase(name.Search, t.Name, "bí thư", "chủ tịch", "chủ nhiệm", "trưởng", "phó ban",
 			"chair", "chairs", "chairman", "chairwoman", "chairperson", "president", "presidents")
 	}
-	audits := func(t *meeting.Title) bool {
+	audits := func(t *meeting.Election) bool {
 		return name.HasPhrase(name.Search, t.Name, "kiểm soát", "kiểm tra", "thanh tra", "audit", "auditors",
 			"supervisory")
 	}

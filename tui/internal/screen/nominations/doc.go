@@ -1,7 +1,7 @@
 // Package nominations implements the [Screen] for candidates, and the forms
-// that define an election or award and its voting rule ([TitleQuestions]).
+// that define an election or award and its voting rule ([ElectionQuestions]).
 //
-// In this package, a title is an election or award ([thuky/meeting.Title]). A
+// In this package, a title is an election or award ([thuky/meeting.Election]). A
 // nominee is anyone who was nominated, and a candidate is a nominee who is
 // still eligible. A profile is a ready-made or saved voting rule.
 //

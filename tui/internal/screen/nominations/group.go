@@ -16,13 +16,14 @@ import (
 // groupNomineesActions returns the menu action that puts nominees for the
 // election or award t in a named group. It returns nil unless t has nominees
 // and its vote gives each of them a grade.
-func (n *Screen) groupNomineesActions(c *ui.Context, t *meeting.Title) []ui.Action {
+func (n *Screen) groupNomineesActions(c *ui.Context, t *meeting.Election) []ui.Action {
 	if len(t.Nominees) == 0 || !ballot.GradesEveryCandidate(t.Rule.Rule) {
 		return nil
 	}
 	selected := t.Nominees[n.cursor.Index]
 	probe := meeting.NomineesGrouped{
-		Title: t.ID, Group: meeting.NomineeGroup{Name: selected.Group.Name + "?"}, Nominees: []meeting.ID{selected.ID},
+		Election: t.ID, Group: meeting.NomineeGroup{Name: selected.Group.Name + "?"},
+		Nominees: []meeting.ID{selected.ID},
 	}
 	return []ui.Action{
 		ui.DialogAction(nil, text.NomineeGroupSet, c.CheckFunc(probe), func() dialog.Dialog {
@@ -34,7 +35,7 @@ func (n *Screen) groupNomineesActions(c *ui.Context, t *meeting.Title) []ui.Acti
 // nomineeGroupForm returns a form that puts nominees for the election or award
 // t in a named group. It asks for the group's name, and then for its members.
 // It suggests the selected nominee's current group.
-func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee) dialog.Dialog {
+func nomineeGroupForm(c *ui.Context, t *meeting.Election, selected *meeting.Nominee) dialog.Dialog {
 	groupName := ui.TextQuestion(text.NomineeGroupName, selected.Group.Name, c.T(text.NomineeGroupHint),
 		func(g *meeting.NomineeGroup) *string { return &g.Name })
 	role := ui.ChoiceQuestion(text.NomineeGroupRole, "", ui.BoolChoices, selected.Group.Proposes,
@@ -55,7 +56,7 @@ func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee
 // belong to a group. The group's current members and the selected nominee start
 // ticked.
 func groupMembersDialog(
-	c *ui.Context, t *meeting.Title, group meeting.NomineeGroup, selected *meeting.Nominee,
+	c *ui.Context, t *meeting.Election, group meeting.NomineeGroup, selected *meeting.Nominee,
 ) dialog.Dialog {
 	nominees, boxes := slices.Clone(t.Nominees), dialog.Group{Name: text.NomineeGroupNames, Optional: true}
 	for _, x := range nominees {
@@ -67,7 +68,7 @@ func groupMembersDialog(
 		boxes.Checked = append(boxes.Checked, isMember || x.ID == selected.ID)
 	}
 	return dialog.NewChecks(group.Name, []dialog.Group{boxes}, func(ticked []dialog.Group) request.Request {
-		b := meeting.NomineesGrouped{Title: t.ID, Group: group}
+		b := meeting.NomineesGrouped{Election: t.ID, Group: group}
 		for i, x := range nominees {
 			if ticked[0].Checked[i] {
 				b.Nominees = append(b.Nominees, x.ID)
@@ -80,7 +81,7 @@ func groupMembersDialog(
 // addGroupColumn adds a column with each nominee's group to the table of
 // nominees for the election or award t. It modifies rows, and returns the new
 // columns. It changes nothing unless the nominees are graded and in groups.
-func addGroupColumn(t *meeting.Title, columns []widget.Column, rows []widget.Row) []widget.Column {
+func addGroupColumn(t *meeting.Election, columns []widget.Column, rows []widget.Row) []widget.Column {
 	const afterName, share = 2, 3 // the column takes a third of the table
 	inGroup := func(x *meeting.Nominee) bool { return x.Group.Name != "" }
 	if !slices.ContainsFunc(t.Nominees, inGroup) || !ballot.GradesEveryCandidate(t.Rule.Rule) {

@@ -12,7 +12,7 @@ import (
 
 // formerMajority returns the share that t has, if any heading above t ever proposed it. Otherwise it
 // returns the zero Majority.
-func formerMajority(m *meeting.Meeting, t *meeting.Title) Majority {
+func formerMajority(m *meeting.Meeting, t *meeting.Election) Majority {
 	items := itemsEverAbove(m, t)
 	for _, s := range slices.Backward(m.InForce()) {
 		for _, w := range wordingsIn(s.Body) {
@@ -29,7 +29,7 @@ func formerMajority(m *meeting.Meeting, t *meeting.Title) Majority {
 }
 
 // itemsEverAbove returns the set of the items under which t has been placed, and of their parents.
-func itemsEverAbove(m *meeting.Meeting, t *meeting.Title) map[meeting.ID]bool {
+func itemsEverAbove(m *meeting.Meeting, t *meeting.Election) map[meeting.ID]bool {
 	items := map[meeting.ID]bool{}
 	add := func(id meeting.ID) {
 		items[id] = true // even if the item has been removed
@@ -42,7 +42,7 @@ func itemsEverAbove(m *meeting.Meeting, t *meeting.Title) map[meeting.ID]bool {
 	for _, s := range m.InForce() {
 		placed, _ := s.Body.(meeting.BusinessPlaced)
 		for _, row := range placed.Rows {
-			if row.Title == t.ID && row.Part == meeting.Balloting {
+			if row.Election == t.ID && row.Part == meeting.Balloting {
 				add(row.Item)
 			}
 		}

@@ -36,7 +36,7 @@ func (r lineReader) onlyNominate(names string, mentions []who.Match) bool {
 	others := wordsAround(names, mentions)
 	const longestPost = 3 // words
 	words := strings.FieldsFunc(name.Fold(others), func(r rune) bool { return !unicode.IsLetter(r) })
-	known := slices.Concat(nominatingWords, strings.Fields(name.Fold(r.title.Name)))
+	known := slices.Concat(nominatingWords, strings.Fields(name.Fold(r.election.Name)))
 	for _, m := range mentions {
 		if len(m.Entries) == 1 && m.Entries[0].Member != "" {
 			known = append(known, strings.Fields(name.Fold(r.Meeting.Unit(m.Entries[0].Member).Attendee().Office))...)

@@ -13,7 +13,7 @@ import (
 
 // orderActions returns the actions that put the nominees for t in the order of the ballot paper. It
 // returns nil if there are fewer than two.
-func (n *Screen) orderActions(c *ui.Context, t *meeting.Title) []ui.Action {
+func (n *Screen) orderActions(c *ui.Context, t *meeting.Election) []ui.Action {
 	if len(t.Nominees) < 2 {
 		return nil
 	}
@@ -38,8 +38,8 @@ func (n *Screen) orderActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	})
 }
 
-func orderedEvent(t *meeting.Title, nominees []*meeting.Nominee) meeting.NomineesOrdered {
-	b := meeting.NomineesOrdered{Title: t.ID}
+func orderedEvent(t *meeting.Election, nominees []*meeting.Nominee) meeting.NomineesOrdered {
+	b := meeting.NomineesOrdered{Election: t.ID}
 	for _, x := range nominees {
 		b.Nominees = append(b.Nominees, x.ID)
 	}
@@ -48,7 +48,7 @@ func orderedEvent(t *meeting.Title, nominees []*meeting.Nominee) meeting.Nominee
 
 // alphabetically returns the nominees for t in alphabetical order. People go by their last word, which
 // is a Vietnamese given name or an English surname. Organisations go by their first.
-func alphabetically(m *meeting.Meeting, t *meeting.Title) []*meeting.Nominee {
+func alphabetically(m *meeting.Meeting, t *meeting.Election) []*meeting.Nominee {
 	areOrganisations := t.Recipients() == meeting.Collectives
 	if slices.ContainsFunc(t.Nominees, func(x *meeting.Nominee) bool { return x.Unit != "" }) {
 		areOrganisations = !m.Info.Form.Persons

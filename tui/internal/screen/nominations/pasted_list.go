@@ -16,7 +16,7 @@ import (
 
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted
 // list for t.
-func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dialog {
+func nomineeListForm(c *ui.Context, t *meeting.Election, rows []string) dialog.Dialog {
 	var list reading
 	title := c.T(text.Nominate.Label) + ": " + t.Name
 	form := people.NameListForm(c, title, rows, func(lines []string) []meeting.Body {

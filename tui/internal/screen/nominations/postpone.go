@@ -13,8 +13,8 @@ import (
 
 // PostponeOptions returns the option that postpones the selected election, another, or all that
 // are still to be decided. It returns nil if there are none.
-func PostponeOptions(c *ui.Context, selected *meeting.Title) []dialog.Option {
-	pending := slices.DeleteFunc(c.Meeting.TitlesInUse(), func(t *meeting.Title) bool {
+func PostponeOptions(c *ui.Context, selected *meeting.Election) []dialog.Option {
+	pending := slices.DeleteFunc(c.Meeting.ElectionsInUse(), func(t *meeting.Election) bool {
 		return checkPostponable(c, t) != nil || c.Meeting.IsPostponedOrSkipped(t)
 	})
 	if len(pending) == 0 {
@@ -27,25 +27,25 @@ func PostponeOptions(c *ui.Context, selected *meeting.Title) []dialog.Option {
 }
 
 // checkPostponable returns the reason why t cannot be postponed, or nil if it can.
-func checkPostponable(c *ui.Context, t *meeting.Title) error {
-	return c.CheckFunc(meeting.ElectionsPostponed{ID: "probe", Titles: []meeting.ID{t.ID}})()
+func checkPostponable(c *ui.Context, t *meeting.Election) error {
+	return c.CheckFunc(meeting.ElectionsPostponed{ID: "probe", Elections: []meeting.ID{t.ID}})()
 }
 
 // postponementActions returns the command that cancels the postponement of t, or nil if it has none.
-func postponementActions(c *ui.Context, t *meeting.Title) []ui.Action {
+func postponementActions(c *ui.Context, t *meeting.Election) []ui.Action {
 	if t.Postponement == nil || !c.Meeting.Signing.IsZero() {
 		return nil
 	}
 	label := c.Literal(text.ElectionResume.Label, t.Name)
-	return []ui.Action{c.RecordAction(nil, text.AdHoc(label), meeting.PostponementRemoved{Title: t.ID})}
+	return []ui.Action{c.RecordAction(nil, text.AdHoc(label), meeting.PostponementRemoved{Election: t.ID})}
 }
 
 // postponeForm returns a form that asks which of the pending elections is
 // postponed, and why. It starts at selected, which must not be nil. If that is not
 // pending, the form says why and chooses none.
-func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Title) dialog.Dialog {
+func postponeForm(c *ui.Context, pending []*meeting.Election, selected *meeting.Election) dialog.Dialog {
 	type answers struct {
-		election *meeting.Title // nil for all pending elections
+		election *meeting.Election // nil for all pending elections
 		reason   string
 	}
 
@@ -53,7 +53,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 	if len(pending) > 1 {
 		choices = append(choices, nil)
 	}
-	label := func(t *meeting.Title) string {
+	label := func(t *meeting.Election) string {
 		if t == nil {
 			return c.T(text.AllRemainingElections)
 		}
@@ -66,7 +66,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 	}
 	questions := []ui.Question[answers]{
 		ui.TargetQuestion(text.PostponedElection, hint, choices, selected, label,
-			func(a *answers, t *meeting.Title) { a.election = t }),
+			func(a *answers, t *meeting.Election) { a.election = t }),
 		ui.TextFieldQuestion(dialog.Field{Label: text.Reason, Hint: c.T(text.PostponementHint), Private: true},
 			func(a *answers) *string { return &a.reason }),
 	}
@@ -75,13 +75,13 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 	return ui.EventForm(c, title, questions, answers{}, func(a answers) (meeting.Body, error) {
 		chosen := pending
 		if a.election != nil {
-			chosen = []*meeting.Title{a.election}
+			chosen = []*meeting.Election{a.election}
 		}
 		b := meeting.ElectionsPostponed{
 			ID: id, Item: c.Meeting.SectionForPostponement(chosen[0]).AgendaItemID(), Reason: a.reason,
 		}
 		for _, t := range chosen {
-			b.Titles = append(b.Titles, t.ID)
+			b.Elections = append(b.Elections, t.ID)
 		}
 		return b, nil
 	}, reportPostponement(id))
@@ -91,13 +91,13 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Tit
 // postponement with the given ID, once it is recorded.
 func reportPostponement(id meeting.ID) ui.WithContext {
 	return func(c *ui.Context) request.Request {
-		at := slices.IndexFunc(c.Meeting.Titles, func(t *meeting.Title) bool {
+		at := slices.IndexFunc(c.Meeting.Elections, func(t *meeting.Election) bool {
 			return ui.OrZero(t.Postponement).ID == id
 		})
 		if at < 0 { // another computer has cancelled it
 			return nil
 		}
-		item := c.Meeting.Item(c.Meeting.PostponedUnder(c.Meeting.Titles[at].Postponement))
+		item := c.Meeting.Item(c.Meeting.PostponedUnder(c.Meeting.Elections[at].Postponement))
 		if item == nil {
 			return ui.Notify{Text: c.T(text.PostponementMinuted)}
 		}

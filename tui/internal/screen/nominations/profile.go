@@ -82,19 +82,19 @@ const savedRuleKey = "ctrl+r"
 
 // chooseVotingRuleAction returns the UI action that lets the user pick a built-in
 // or saved voting rule for the election or award t.
-func chooseVotingRuleAction(c *ui.Context, t *meeting.Title) ui.Action {
-	return ui.DialogAction([]string{savedRuleKey}, text.ProfilePick, canEditTitleFunc(c, t),
+func chooseVotingRuleAction(c *ui.Context, t *meeting.Election) ui.Action {
+	return ui.DialogAction([]string{savedRuleKey}, text.ProfilePick, canEditElectionFunc(c, t),
 		func() dialog.Dialog { return votingRulePresetPicker(c, t) })
 }
 
 // votingRulePresetPicker returns a dialog in which the user chooses a
 // ready-made voting rule for the election or award t. A message then lists the
 // settings that changed.
-func votingRulePresetPicker(c *ui.Context, t *meeting.Title) dialog.Dialog {
+func votingRulePresetPicker(c *ui.Context, t *meeting.Election) dialog.Dialog {
 	return savedRulePicker(c, func(p meeting.Profile) (request.Request, string) {
-		applied := p.On(t.NewTitle)
-		body := meeting.TitleChanged{NewTitle: applied}
-		changes := t.Name + "\n\n" + strings.Join(describeElectionChanges(c, t.NewTitle, applied), "\n")
+		applied := p.On(t.NewElection)
+		body := meeting.ElectionChanged{NewElection: applied}
+		changes := t.Name + "\n\n" + strings.Join(describeElectionChanges(c, t.NewElection, applied), "\n")
 		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name), changes)}
 		return ui.RecordOf(body).AndThen(report), c.RefusalText(body)
 	})
@@ -120,7 +120,7 @@ func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Reques
 // saveVotingRulePresetAction returns the action that saves the voting rule of the
 // election or award t under a name, so that other elections and meetings can
 // reuse it.
-func saveVotingRulePresetAction(c *ui.Context, t *meeting.Title) ui.Action {
+func saveVotingRulePresetAction(c *ui.Context, t *meeting.Election) ui.Action {
 	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileSave, nil, func() dialog.Dialog {
 		field := dialog.Field{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}
 		return c.FieldForm(c.T(text.ProfileSave.Label), field, func(name string) (request.Request, error) {
@@ -138,9 +138,9 @@ func saveVotingRulePresetAction(c *ui.Context, t *meeting.Title) ui.Action {
 
 // describeElectionChanges compares two versions of an election or award. It
 // returns a line for each field of the election form that changed.
-func describeElectionChanges(c *ui.Context, before, after meeting.NewTitle) []string {
+func describeElectionChanges(c *ui.Context, before, after meeting.NewElection) []string {
 	var out []string
-	fields := func(n meeting.NewTitle) []dialog.Field {
+	fields := func(n meeting.NewElection) []dialog.Field {
 		return append(ui.Fields(append(commonQuestions(c, n), countByQuestion(c, n.Rule))),
 			ballotOptionFields(c, n.Rule.Rule)...)
 	}

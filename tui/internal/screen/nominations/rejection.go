@@ -19,7 +19,7 @@ func isRejection(n meeting.Nominee) bool { return rejection.Is(n.Name) }
 
 // ballotLineRows returns a row for each line that rejects every candidate for t. A row adds that line to
 // the ballot paper, and nominates the real names in list. The result is nil if list has only real names.
-func ballotLineRows(c *ui.Context, t *meeting.Title, list reading) (rows []dialog.Option) {
+func ballotLineRows(c *ui.Context, t *meeting.Election, list reading) (rows []dialog.Option) {
 	if !slices.ContainsFunc(list, isRejection) {
 		return nil
 	}
@@ -35,7 +35,7 @@ func ballotLineRows(c *ui.Context, t *meeting.Title, list reading) (rows []dialo
 }
 
 // ballotLineRow returns the row that adds the line nobody to the ballot paper of t, and nominates list.
-func ballotLineRow(c *ui.Context, t *meeting.Title, nobody meeting.Nobody, list reading) dialog.Option {
+func ballotLineRow(c *ui.Context, t *meeting.Election, nobody meeting.Nobody, list reading) dialog.Option {
 	label := c.T(text.BallotLineAdd, nobody.Name())
 	row := dialog.Option{Label: label, Effect: label + ".", Result: resumeNominating(t.ID)}
 
@@ -45,7 +45,7 @@ func ballotLineRow(c *ui.Context, t *meeting.Title, nobody meeting.Nobody, list 
 		bodies = nominationsOf(c, t, list)
 	}
 	if t.Rule.Nobody != nobody {
-		changed := meeting.TitleChanged{NewTitle: t.NewTitle}
+		changed := meeting.ElectionChanged{NewElection: t.NewElection}
 		changed.Rule.Nobody = nobody
 		bodies = append(bodies, changed)
 	}
@@ -62,7 +62,7 @@ func ballotLineRow(c *ui.Context, t *meeting.Title, nobody meeting.Nobody, list 
 
 // askAboutBallotLine returns nominateAll, which nominates the pasted list for t. If list has words that reject every
 // candidate, it returns the question what they mean instead.
-func askAboutBallotLine(c *ui.Context, t *meeting.Title, list reading, nominateAll request.Request) request.Request {
+func askAboutBallotLine(c *ui.Context, t *meeting.Election, list reading, nominateAll request.Request) request.Request {
 	answers := ballotLineRows(c, t, list)
 	if answers == nil {
 		return nominateAll

@@ -11,22 +11,22 @@ import (
 
 // A nomination is a place in the list of an election or award.
 type nomination struct {
-	title *meeting.Title
-	index int
+	election *meeting.Election
+	index    int
 }
 
-func (n nomination) nominee() *meeting.Nominee { return n.title.Nominees[n.index] }
+func (n nomination) nominee() *meeting.Nominee { return n.election.Nominees[n.index] }
 
 // RowLists implements [ui.RowLister]. Its list has the nominees of every election, starting with
 // the selected one.
 func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
-	m, selected := c.Meeting, n.SelectedTitle(c.Meeting)
+	m, selected := c.Meeting, n.SelectedElection(c.Meeting)
 	if selected == nil {
 		return nil
 	}
 
 	var rows []nomination
-	others := slices.DeleteFunc(slices.Clone(n.titles(m)), func(t *meeting.Title) bool { return t == selected })
+	others := slices.DeleteFunc(slices.Clone(n.elections(m)), func(t *meeting.Election) bool { return t == selected })
 	for _, t := range slices.Insert(others, 0, selected) {
 		for i := range t.Nominees {
 			rows = append(rows, nomination{t, i})
@@ -37,15 +37,15 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 		Question: text.AskWho, Len: len(rows), Selected: -1,
 		Option: func(i int) dialog.Option {
 			label := m.NomineeName(rows[i].nominee())
-			if len(m.Titles) > 1 {
-				label = ui.JoinParts(label, rows[i].title.Name)
+			if len(m.Elections) > 1 {
+				label = ui.JoinParts(label, rows[i].election.Name)
 			}
 			return dialog.Option{Label: label}
 		},
 		Actions: func(i int) []ui.Action { return nominationActions(c, rows[i]) },
-		State:   func(i int) string { return string(rows[i].title.ID) + string(rows[i].nominee().Standing) },
+		State:   func(i int) string { return string(rows[i].election.ID) + string(rows[i].nominee().Standing) },
 		IsSecret: func(s meeting.Secrets, i int) bool {
-			return s.IsConfidential(rows[i].title.ID) || s.IsConfidential(rows[i].nominee().ID)
+			return s.IsConfidential(rows[i].election.ID) || s.IsConfidential(rows[i].nominee().ID)
 		},
 	}
 	if len(selected.Nominees) > 0 {
@@ -56,7 +56,7 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 
 // nominationActions returns the actions that concern only the nomination n.
 func nominationActions(c *ui.Context, n nomination) []ui.Action {
-	t, nominee := n.title, n.nominee()
+	t, nominee := n.election, n.nominee()
 	eligibility := eligibilityActions(c, t, nominee)
 	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nominee.ID }) {
 		// A winner can only decline, for which each election has a command.

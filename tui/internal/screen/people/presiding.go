@@ -108,10 +108,10 @@ func lateChair(m *meeting.Meeting) *meeting.Unit {
 		return nil
 	}
 
-	hasElectedChair := func(t *meeting.Title) bool {
+	hasElectedChair := func(t *meeting.Election) bool {
 		return len(m.Wins(t)) == 1 && electsChair(m, t) && !isForNextYear(m, t)
 	}
-	if slices.ContainsFunc(m.Titles, hasElectedChair) {
+	if slices.ContainsFunc(m.Elections, hasElectedChair) {
 		return nil
 	}
 	return u
@@ -170,7 +170,7 @@ func movedAt(u *meeting.Unit) time.Time { return u.Moves[len(u.Moves)-1].At }
 // electedChair returns the winner of the last election for the chair. It returns nil if there is
 // none, or if the winner is not in the room, or presides and signs already.
 func electedChair(m *meeting.Meeting) *meeting.Win {
-	for _, t := range slices.Backward(m.Titles) {
+	for _, t := range slices.Backward(m.Elections) {
 		wins := m.Wins(t)
 		if len(wins) != 1 || !electsChair(m, t) || isForNextYear(m, t) {
 			continue
@@ -204,7 +204,7 @@ func wonAt(win *meeting.Win) time.Time {
 }
 
 // electsChair reports whether the winner of t may be expected to preside.
-func electsChair(m *meeting.Meeting, t *meeting.Title) bool {
+func electsChair(m *meeting.Meeting, t *meeting.Election) bool {
 	heading := ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
 	isLater := name.HasPhrase(name.Search, t.Name+" "+heading, "chair elect", "president elect")
 
@@ -241,7 +241,7 @@ func namesOtherBody(m *meeting.Meeting, election string, allowed ...string) bool
 // isForNextYear reports whether the name of t or of its item refers to next year, as
 // "Chair for 2031" does in 2030. A term such as "2030-2031" has already begun, and so does not
 // count.
-func isForNextYear(m *meeting.Meeting, t *meeting.Title) bool {
+func isForNextYear(m *meeting.Meeting, t *meeting.Election) bool {
 	words, year := t.Name, m.Info.Start.In(m.Info.Locale.Zone()).Year()
 	if it := m.Item(m.ItemForElection(t.ID)); it != nil {
 		words += " " + it.Name

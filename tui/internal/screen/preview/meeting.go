@@ -139,7 +139,7 @@ func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meet
 
 // isEntryOf reports whether the entry of m with the given key reports what was found.
 func isEntryOf(m *meeting.Meeting, key meeting.EntryKey, found meeting.Finding) bool {
-	if t := m.Title(found.Title); t != nil && m.LastRound(t) != nil {
+	if t := m.Election(found.Election); t != nil && m.LastRound(t) != nil {
 		return key == meeting.VoteKey(m.LastRound(t).ID)
 	}
 	return key == found.Entry || key == meeting.SpeechKey(found.ID) || key == meeting.DecisionKey(found.ID)

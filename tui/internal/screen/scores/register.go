@@ -20,7 +20,7 @@ import (
 // award. It includes those that were struck off.
 func allRegistrations(m *meeting.Meeting) []*meeting.Registration {
 	var out []*meeting.Registration
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		out = append(out, m.Registrations(t.ID)...)
 	}
 	return out
@@ -38,12 +38,12 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	t := s.selectedAward(c, entries)
 	if t == nil {
 		add := ui.Action{
-			Keys: []string{"+"}, Command: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoTitles),
+			Keys: []string{"+"}, Command: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoElections),
 		}
 		return append([]ui.Action{add}, moves...)
 	}
 
-	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Name: "?"}}}
+	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Election: t.ID, Name: "?"}}}
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.RegisterAdd, c.CheckFunc(probe), func() dialog.Dialog {
 			return registrationForm(c, t)
@@ -59,7 +59,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 
 // registrationLabel returns the names of the entrant and the award of r.
 func registrationLabel(m *meeting.Meeting, r *meeting.Registration) string {
-	return ui.JoinParts(m.RegisteredName(r), m.Title(r.Title).Name)
+	return ui.JoinParts(m.RegisteredName(r), m.Election(r.Election).Name)
 }
 
 // registrationActions returns the actions that strike off or restore r, and remove it.
@@ -84,12 +84,12 @@ func registrationActions(c *ui.Context, r *meeting.Registration) []ui.Action {
 
 // selectedAward returns the award of the selected registration. If there are no
 // registrations, it returns the meeting's first award, or nil if there is none.
-func (s *Screen) selectedAward(c *ui.Context, entries []*meeting.Registration) *meeting.Title {
+func (s *Screen) selectedAward(c *ui.Context, entries []*meeting.Registration) *meeting.Election {
 	if len(entries) > 0 {
-		return c.Meeting.Title(entries[s.register.Index].Title)
+		return c.Meeting.Election(entries[s.register.Index].Election)
 	}
-	if len(c.Meeting.Titles) > 0 {
-		return c.Meeting.Titles[0]
+	if len(c.Meeting.Elections) > 0 {
+		return c.Meeting.Elections[0]
 	}
 	return nil
 }
@@ -102,7 +102,7 @@ func previousStrikeOffReasons(m *meeting.Meeting) []string {
 
 // registerAllMembersAction returns the action that registers every member that
 // is not yet registered for the award t.
-func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
+func registerAllMembersAction(c *ui.Context, t *meeting.Election) ui.Action {
 	registered := map[meeting.ID]bool{}
 	for _, r := range c.Meeting.Registrations(t.ID) {
 		if r.Name == "" {
@@ -118,7 +118,8 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
 	a := ui.Action{Keys: []string{"ctrl+a"}, Command: text.RegisterUnits, Do: func() request.Request {
 		var b meeting.Registered
 		for _, u := range unregistered {
-			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: t.ID, Unit: u.ID})
+			b.Registrations = append(b.Registrations,
+				meeting.NewRegistration{ID: c.NewID(), Election: t.ID, Unit: u.ID})
 		}
 		return ui.RecordOf(b)
 	}}
@@ -126,7 +127,7 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
 		a.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
 	} else {
 		a.DisabledReason = c.CheckFunc(meeting.Registered{
-			Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Unit: unregistered[0].ID}},
+			Registrations: []meeting.NewRegistration{{ID: "probe", Election: t.ID, Unit: unregistered[0].ID}},
 		})
 	}
 	return a
@@ -135,20 +136,20 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
 // registrationForm returns a form that registers people or teams of a member
 // organisation for an award. The award t is preselected. If no names are
 // entered, the form registers the member itself.
-func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
+func registrationForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
 	type answers struct {
 		award         meeting.ID
 		member, names string
 	}
 
-	awards := slices.Clone(c.Meeting.Titles) // a copy, because another machine may reorder them
+	awards := slices.Clone(c.Meeting.Elections) // a copy, because another machine may reorder them
 	namesField := dialog.Field{
 		Label: text.RegisterNames, TextBox: dialog.TextBox{Lines: 4, Tabular: true}, Private: true,
 		Hint: c.T(text.RegisterHint),
 	}
 	questions := []ui.Question[answers]{
-		ui.ChoiceQuestion(text.TitleNameLabel, "", awards, t, func(t *meeting.Title) string { return t.Name },
-			func(a *answers, t *meeting.Title) { a.award = t.ID }),
+		ui.ChoiceQuestion(text.TitleNameLabel, "", awards, t, func(t *meeting.Election) string { return t.Name },
+			func(a *answers, t *meeting.Election) { a.award = t.ID }),
 		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, Names: dialog.Names{Known: who.Members(c.Meeting)}},
 			func(a *answers) *string { return &a.member }),
 		ui.TextFieldQuestion(namesField, func(a *answers) *string { return &a.names }),
@@ -172,7 +173,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		for _, n := range names {
 			n = ui.TrimListMarker(n)
 			b.Registrations = append(b.Registrations,
-				meeting.NewRegistration{ID: c.NewID(), Title: a.award, Unit: unit, Name: n})
+				meeting.NewRegistration{ID: c.NewID(), Election: a.award, Unit: unit, Name: n})
 		}
 		return b, nil
 	})
@@ -204,9 +205,10 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 	}
 	t := s.selectedAward(c, entries)
 	funnel := widget.NewPassage(widget.Strong.Span(t.Name + ": " + formatRegisterSummary(c, c.Meeting.Funnel(t.ID))))
-	if len(c.Meeting.Titles) > 1 {
+	if len(c.Meeting.Elections) > 1 {
 		w := c.Meeting.WholeFunnel()
-		whole := c.T(text.FunnelWhole, len(c.Meeting.Titles), c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining))
+		whole := c.T(text.FunnelWhole, len(c.Meeting.Elections),
+			c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining))
 		funnel.Lines = append(funnel.Lines, widget.Faint.Span(name.Capitalise(whole)))
 	}
 	var rows []widget.Row
@@ -216,8 +218,10 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 			state = c.T(text.RegisterStruck)
 		}
 		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), c.Meeting.RegisteredName(r), c.Meeting.Title(r.Title).Name, state},
-			Dim:   r.Struck,
+			Cells: []string{
+				strconv.Itoa(i + 1), c.Meeting.RegisteredName(r), c.Meeting.Election(r.Election).Name, state,
+			},
+			Dim: r.Struck,
 		})
 	}
 	r := entries[s.register.Index]

@@ -22,7 +22,7 @@ func (s *Screen) RowLists(c *ui.Context) []ui.RowList {
 		Question: text.AskWho, Len: len(entries), Selected: s.register.Index,
 		Option:   func(i int) dialog.Option { return dialog.Option{Label: registrationLabel(m, entries[i])} },
 		Actions:  func(i int) []ui.Action { return registrationActions(c, entries[i]) },
-		State:    func(i int) string { return string(entries[i].Title) + strconv.FormatBool(entries[i].Struck) },
-		IsSecret: func(secrets meeting.Secrets, i int) bool { return secrets.IsConfidential(entries[i].Title) },
+		State:    func(i int) string { return string(entries[i].Election) + strconv.FormatBool(entries[i].Struck) },
+		IsSecret: func(secrets meeting.Secrets, i int) bool { return secrets.IsConfidential(entries[i].Election) },
 	}}
 }

@@ -182,7 +182,7 @@ func MatchesStep(x, y meeting.Due) bool {
 	}
 	// A combined ballot paper is a copy of its first vote, so compare IDs.
 	sameRound := x.Round == nil || x.Round.ID == OrZero(y.Round).ID
-	return sameRound && nilOrSame(x.Item, y.Item) && nilOrSame(x.Title, y.Title) && nilOrSame(x.Speech, y.Speech)
+	return sameRound && nilOrSame(x.Item, y.Item) && nilOrSame(x.Election, y.Election) && nilOrSame(x.Speech, y.Speech)
 }
 
 // nilOrSame reports whether x is nil or points to the same value as y.

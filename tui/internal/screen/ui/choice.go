@@ -9,7 +9,7 @@ import (
 // StartVote is a request to go on to the vote on the election, award or choice with the ID Title. It opens
 // the form that starts that vote.
 type StartVote struct {
-	Title meeting.ID
+	Election meeting.ID
 	// IsMethodChosen is true if the secretary has just saved the method. The form is then skipped,
 	// unless it has ballot papers to issue.
 	IsMethodChosen bool
@@ -19,7 +19,7 @@ type StartVote struct {
 func (StartVote) IsRequest() {}
 
 // About returns a context whose texts suit t, which may be nil; see [widget.Frame.About].
-func (c *Context) About(t *meeting.Title) *Context {
+func (c *Context) About(t *meeting.Election) *Context {
 	if t.IsChoice() == c.IsAboutChoice() {
 		return c
 	}
@@ -29,7 +29,7 @@ func (c *Context) About(t *meeting.Title) *Context {
 }
 
 // ActionsAbout gives actions the labels that suit t, which may be nil. It returns actions.
-func ActionsAbout(t *meeting.Title, actions []Action) []Action {
+func ActionsAbout(t *meeting.Election, actions []Action) []Action {
 	for i := range actions {
 		actions[i].isAboutChoice = t.IsChoice()
 	}
@@ -39,18 +39,18 @@ func ActionsAbout(t *meeting.Title, actions []Action) []Action {
 // hasOnlyChoicesAtHand reports whether the current item of m has a choice between options, but no election or
 // award. If that item has none of the three, it considers the whole meeting.
 func hasOnlyChoicesAtHand(m *meeting.Meeting) bool {
-	if !slices.ContainsFunc(m.Titles, (*meeting.Title).IsChoice) {
+	if !slices.ContainsFunc(m.Elections, (*meeting.Election).IsChoice) {
 		return false
 	}
 
-	var titles []*meeting.Title
+	var elections []*meeting.Election
 	for _, p := range m.BusinessUnder(m.CurrentItem()) {
-		if t := m.Title(p.Title); t != nil {
-			titles = append(titles, t)
+		if t := m.Election(p.Election); t != nil {
+			elections = append(elections, t)
 		}
 	}
-	if titles == nil {
-		titles = m.Titles
+	if elections == nil {
+		elections = m.Elections
 	}
-	return !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return !t.IsChoice() })
+	return !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return !t.IsChoice() })
 }

@@ -38,7 +38,7 @@ func isLastTypedUnder(m *meeting.Meeting, it *meeting.Item) bool {
 			if len(b.Entries) > 0 {
 				return slices.ContainsFunc(b.Entries, isUnder)
 			}
-		case meeting.ItemBegun, meeting.RoundOpened, meeting.ResultStated, meeting.TitleAdded:
+		case meeting.ItemBegun, meeting.RoundOpened, meeting.ResultStated, meeting.ElectionAdded:
 			return false
 		}
 	}

@@ -84,7 +84,7 @@ func UsesScreen(m *meeting.Meeting, screen int) bool {
 	case SpeakersScreen:
 		return len(m.Speeches) > 0 || planned(meeting.Discussion, meeting.Directing)
 	case NominationsScreen:
-		return len(m.Titles) > 0 || planned(meeting.Nomination, meeting.Balloting)
+		return len(m.Elections) > 0 || planned(meeting.Nomination, meeting.Balloting)
 	case ChecklistScreen:
 		return HasChecklist(m)
 	case ScoresScreen:

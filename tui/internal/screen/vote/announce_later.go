@@ -20,16 +20,16 @@ func CanAnnounceLater(m *meeting.Meeting, r *meeting.Round) bool {
 
 // plansLaterResult reports whether an item that has yet to begin has a row for the result of t.
 // A row that names no election is only a guess. It is enough to hide a count, but not to delay a result.
-func plansLaterResult(m *meeting.Meeting, t *meeting.Title) bool {
+func plansLaterResult(m *meeting.Meeting, t *meeting.Election) bool {
 	return slices.ContainsFunc(m.Plan(), func(p meeting.Placement) bool {
-		announces := p.Part == meeting.Announcing && (p.Title == t.ID || p.Title == "")
+		announces := p.Part == meeting.Announcing && (p.Election == t.ID || p.Election == "")
 		return announces && m.Item(p.Item) != nil && m.IsWaiting(m.Item(p.Item))
 	})
 }
 
 // proposesHiddenCount reports whether to hide the count of t, although the secretary usually shows
 // every ballot paper. The room would otherwise know the winners before they are announced.
-func proposesHiddenCount(c *ui.Context, t *meeting.Title) bool {
+func proposesHiddenCount(c *ui.Context, t *meeting.Election) bool {
 	return c.HasProjector && c.CountVisibility == roomview.EveryPaper && plansLaterResult(c.Meeting, t)
 }
 
@@ -73,7 +73,7 @@ func announceUnder(r *meeting.Round, it *meeting.Item) ui.WithContext {
 			if part.IsMotion() || part.State != meeting.Open {
 				continue
 			}
-			row := meeting.Placement{Part: meeting.Announcing, Title: part.Title}
+			row := meeting.Placement{Part: meeting.Announcing, Election: part.Election}
 			rows = append(rows, row.Under(it.ID))
 			for _, other := range m.Items {
 				old = append(old, row.Under(other.ID))

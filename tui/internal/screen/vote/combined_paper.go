@@ -15,11 +15,13 @@ import (
 // combinedPaperQuestion returns a question with two choices. The default puts
 // all the given elections on one combined ballot paper. The other opens a vote
 // on the election t alone.
-func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Title) ui.Question[startAnswers] {
-	names := slice.Map(titles, func(o *meeting.Title) string { return o.Name })
+func combinedPaperQuestion(
+	c *ui.Context, t *meeting.Election, elections []*meeting.Election,
+) ui.Question[startAnswers] {
+	names := slice.Map(elections, func(o *meeting.Election) string { return o.Name })
 	label := func(combined bool) string {
 		if combined {
-			return c.T(text.CombinedPaperHeading, len(titles))
+			return c.T(text.CombinedPaperHeading, len(elections))
 		}
 		return c.T(text.CombinedPaperAlone, t.Name)
 	}
@@ -31,10 +33,10 @@ func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Ti
 
 // combinedPaperOpenedEvent returns the event payload that opens a vote on each
 // of the given elections, all on one ballot paper. The first vote gets the given ID.
-func combinedPaperOpenedEvent(c *ui.Context, id meeting.ID, titles []*meeting.Title) meeting.RoundOpened {
-	body := meeting.RoundOpened{ID: id, Title: titles[0].ID}
-	for _, t := range titles[1:] {
-		body.With = append(body.With, meeting.RoundOpened{ID: c.NewID(), Title: t.ID})
+func combinedPaperOpenedEvent(c *ui.Context, id meeting.ID, elections []*meeting.Election) meeting.RoundOpened {
+	body := meeting.RoundOpened{ID: id, Election: elections[0].ID}
+	for _, t := range elections[1:] {
+		body.With = append(body.With, meeting.RoundOpened{ID: c.NewID(), Election: t.ID})
 	}
 	return body
 }

@@ -11,7 +11,7 @@ import (
 // mixedElection returns a vote among people and organisations, with names in both languages.
 func mixedElection() *meeting.Round {
 	r := &meeting.Round{}
-	r.Title = "committee"
+	r.Election = "committee"
 	for _, called := range []string{
 		"Carla Diaz", "Owen King", "Cllr Mark O'Neill", "Ann Pell-Hartley, Treasurer", "Martin (Marty) Sorel",
 		"Department of Planning", "Civil Registry", "Lê Thị Trang", "ông Đỗ Anh Dũng", "TS. Phạm Thu Hà",

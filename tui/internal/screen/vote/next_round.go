@@ -13,7 +13,7 @@ import (
 // chooseCandidatesActions returns the action that records whom the meeting chose for the round
 // after r. It returns nil unless another round can follow r.
 func chooseCandidatesActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	t := c.Meeting.Title(r.Title)
+	t := c.Meeting.Election(r.Election)
 	if t == nil || c.Meeting.LastRound(t) != r || len(c.Meeting.Contenders(t)) == 0 {
 		return nil
 	}
@@ -24,7 +24,7 @@ func chooseCandidatesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 }
 
 // chooseCandidatesDialog returns a dialog in which the secretary ticks those who stand after r.
-func chooseCandidatesDialog(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.Dialog {
+func chooseCandidatesDialog(c *ui.Context, t *meeting.Election, r *meeting.Round) dialog.Dialog {
 	contenders := c.Meeting.Contenders(t)
 	next, _ := c.Meeting.NextRound(t) // nobody is ticked after an error
 	group := dialog.Group{Name: c.About(t).Suited(text.NextRoundChoose.Label), Items: meeting.Names(contenders)}

@@ -14,14 +14,14 @@ import (
 
 // hasSampleBase reports whether t needs a simple majority of all the members only because its meeting
 // type proposed that.
-func hasSampleBase(c *ui.Context, t *meeting.Title) bool {
+func hasSampleBase(c *ui.Context, t *meeting.Election) bool {
 	isSimple := t.Rule.Threshold.Num > 0 && 2*t.Rule.Threshold.Num <= t.Rule.Threshold.Den
 	return t.Rule.Base == tally.Members && isSimple && !c.Meeting.HasOwnRule(t) && canChangeRule(c, t)
 }
 
 // baseQuestions returns the question for the total of t and of the elections like it. It returns nil if
 // nobody is absent, or an election has already been counted out of all the members.
-func baseQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
+func baseQuestions(c *ui.Context, t *meeting.Election) []startQuestion {
 	turnout := c.AtCursor().TurnoutIfVoteOpenedNow()
 	hasAbsentees := !turnout.Unknown.Any() && turnout.Present < turnout.Members
 	keptBase := func(r *meeting.Round) bool { return !r.IsMotion() && !r.Uncounted() && r.Rule.Base == tally.Members }
@@ -37,8 +37,8 @@ func baseQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
 }
 
 // withChosenBase returns t with the total that the form gives it.
-func (a startAnswers) withChosenBase(c *ui.Context, t *meeting.Title) meeting.NewTitle {
-	n := t.NewTitle
+func (a startAnswers) withChosenBase(c *ui.Context, t *meeting.Election) meeting.NewElection {
+	n := t.NewElection
 	if a.base != "" && a.base != tally.Members && hasSampleBase(c, t) {
 		n.Rule.Base, n.Rule.Source = a.base, ""
 	}

@@ -24,7 +24,7 @@ func (a startAnswers) usesCombinedPaper() bool { return a.combined && a.Rule.Met
 // start returns the request that starts the vote, or that asks for the result if no vote is held. The
 // requests in then are handled once the vote has opened.
 func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Request, error) {
-	t := c.Meeting.Title(a.ID)
+	t := c.Meeting.Election(a.ID)
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: a.round}
 	switch {
 	case t == nil: // another machine has removed it
@@ -33,7 +33,7 @@ func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Req
 		winners := nominations.RecordWinnersWithoutCountAction(c, t)
 		return winners.Do(), winners.Err()
 	case a.Rule.Method == unopposed:
-		return c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Title: t.ID}, show)
+		return c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Election: t.ID}, show)
 	}
 	changes, notice := a.ruleEvents(c, t)
 	if a.Rule.Method.Secret() {
@@ -63,28 +63,28 @@ func (a startAnswers) tellerEvents(c *ui.Context) []meeting.Body {
 	return []meeting.Body{meeting.OfficerAdded{Officer: teller}}
 }
 
-// titles returns the elections on the ballot paper of t.
-func (a startAnswers) titles(c *ui.Context, t *meeting.Title) []*meeting.Title {
+// elections returns the elections on the ballot paper of t.
+func (a startAnswers) elections(c *ui.Context, t *meeting.Election) []*meeting.Election {
 	if combined := c.Meeting.SheetOf(t); combined != nil && a.usesCombinedPaper() {
 		return combined
 	}
-	return []*meeting.Title{t}
+	return []*meeting.Election{t}
 }
 
 // ruleEvents returns the event payloads that make the ballot paper of t final. They close a list
 // that came from another vote, and store the choices in the rule, unless the method needs another
 // base than the rule's. notice reports a change by
 // [meeting.Rule.Contested], and is otherwise nil.
-func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meeting.Body, notice request.Request) {
-	for _, t := range c.Meeting.Titles {
+func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Election) (bodies []meeting.Body, notice request.Request) {
+	for _, t := range c.Meeting.Elections {
 		if n := a.withChosenBase(c, t); n.Rule.Base != t.Rule.Base {
-			bodies = append(bodies, meeting.TitleChanged{NewTitle: n})
+			bodies = append(bodies, meeting.ElectionChanged{NewElection: n})
 		}
 	}
 
-	for _, t := range a.titles(c, t) {
+	for _, t := range a.elections(c, t) {
 		if !t.Closed && t.From != "" {
-			bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
+			bodies = append(bodies, meeting.NominationsClosed{Election: t.ID})
 		}
 		changed := a.withChosenBase(c, t)
 		before := changed.Rule
@@ -101,7 +101,7 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meet
 		if reflect.DeepEqual(changed.Rule, before) || !canChangeRule(c, t) {
 			continue
 		}
-		bodies = append(bodies, meeting.TitleChanged{NewTitle: changed})
+		bodies = append(bodies, meeting.ElectionChanged{NewElection: changed})
 		if changed.Rule.Base != before.Base {
 			notice = ui.Notify{Text: c.T(text.RuleContested, t.Name)}
 		}
@@ -113,7 +113,9 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meet
 func isValid(rule meeting.Rule) bool { _, err := rule.Fault(); return err == nil }
 
 // openingEvents returns the event payloads that open the vote on t, after the given changes.
-func (a startAnswers) openingEvents(c *ui.Context, t *meeting.Title, changes []meeting.Body) ([]meeting.Body, error) {
+func (a startAnswers) openingEvents(
+	c *ui.Context, t *meeting.Election, changes []meeting.Body,
+) ([]meeting.Body, error) {
 	m := c.Meeting
 	if len(changes) > 0 {
 		var err error
@@ -121,7 +123,7 @@ func (a startAnswers) openingEvents(c *ui.Context, t *meeting.Title, changes []m
 			return nil, err
 		}
 	}
-	opened := combinedPaperOpenedEvent(c, a.round, a.titles(c, t))
+	opened := combinedPaperOpenedEvent(c, a.round, a.elections(c, t))
 	opened.Reason = a.reason
 	if len(opened.With) == 0 {
 		opened = opened.By(m, a.Rule.Method)
@@ -192,7 +194,7 @@ func (a startAnswers) papersIssued(c *ui.Context, r *meeting.Round) (b meeting.P
 // export returns the request that saves the choices, exports the ballot papers and returns to
 // form. A further round has a ballot paper only once it has opened, so it is opened first.
 func (a startAnswers) export(c *ui.Context, form dialog.Dialog) request.Request {
-	t, export := c.Meeting.Title(a.ID), ui.ExportBallotPaper{Vote: a.ID}
+	t, export := c.Meeting.Election(a.ID), ui.ExportBallotPaper{Vote: a.ID}
 	var req request.Request
 	var err error
 	switch {

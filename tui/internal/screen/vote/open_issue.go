@@ -13,7 +13,7 @@ import (
 
 // expectedBallot returns the vote on t as it would open by secret ballot, without written votes. It
 // returns nil if no such vote can open.
-func (a startAnswers) expectedBallot(c *ui.Context, t *meeting.Title) *meeting.Round {
+func (a startAnswers) expectedBallot(c *ui.Context, t *meeting.Election) *meeting.Round {
 	if !a.Rule.Method.Secret() {
 		methods := possibleMethods(c, t)
 		at := slices.IndexFunc(methods, meeting.Method.Secret)
@@ -42,7 +42,7 @@ func (a startAnswers) expectedBallot(c *ui.Context, t *meeting.Title) *meeting.R
 // issueQuestions returns the questions about the ballot papers issued for t. They propose the figures for
 // expected, which may be nil. typedWritten finds the number of written votes among the form's values.
 func issueQuestions(
-	c *ui.Context, t *meeting.Title, expected *meeting.Round, typedWritten func(values []string) string,
+	c *ui.Context, t *meeting.Election, expected *meeting.Round, typedWritten func(values []string) string,
 ) []startQuestion {
 	proposed, hint := proposedPapers(c, expected, ""), c.T(text.IssuedLater)
 	if proposed != "" {

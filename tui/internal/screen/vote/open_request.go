@@ -10,7 +10,7 @@ import (
 
 // Start returns the request that carries out r. If the vote cannot open, such as without a quorum, it says why.
 func Start(c *ui.Context, r ui.StartVote) request.Request {
-	t := c.Meeting.Title(r.Title)
+	t := c.Meeting.Election(r.Election)
 	if t == nil { // another machine has removed it
 		return nil
 	}
@@ -21,7 +21,7 @@ func Start(c *ui.Context, r ui.StartVote) request.Request {
 		return openStartForm(t, StartForm(c, t))
 	}
 
-	answers := startAnswers{NewTitle: t.NewTitle, round: c.NewID()}
+	answers := startAnswers{NewElection: t.NewElection, round: c.NewID()}
 	start, err := answers.start(c, askForHands(answers.round))
 	if err != nil {
 		return request.Error{Err: err}
@@ -42,7 +42,7 @@ func askForHands(id meeting.ID) ui.WithContext {
 }
 
 // withMethodOfLastRound returns the rule of the choice t, with the method of its last round if that can be repeated.
-func withMethodOfLastRound(c *ui.Context, t *meeting.Title) meeting.Rule {
+func withMethodOfLastRound(c *ui.Context, t *meeting.Election) meeting.Rule {
 	rule, last := t.Rule, c.Meeting.LastRound(t)
 	if last != nil && slices.Contains(possibleMethods(c, t), last.MethodForRepeatVote()) {
 		rule.Method = last.MethodForRepeatVote()

@@ -53,7 +53,7 @@ func RevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 // hasEarlierWinners reports whether a round before r has filled a seat in the same election.
 func hasEarlierWinners(m *meeting.Meeting, r *meeting.Round) bool {
 	isEarlier := func(w meeting.Win) bool { return w.Round != nil && w.Round.Number < r.Number }
-	return !r.IsMotion() && slices.ContainsFunc(m.Wins(m.Title(r.Title)), isEarlier)
+	return !r.IsMotion() && slices.ContainsFunc(m.Wins(m.Election(r.Election)), isEarlier)
 }
 
 // readOutActions returns the actions that reveal the declared result of r to

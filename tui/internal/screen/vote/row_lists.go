@@ -21,10 +21,10 @@ func (v *Screen) RowLists(c *ui.Context) []ui.RowList {
 		Actions: func(i int) []ui.Action { return rows[i].actions(c) },
 		State: func(i int) string {
 			r := ui.OrZero(rows[i].round)
-			return fmt.Sprint(rows[i].title == nil, r.State, r.Method)
+			return fmt.Sprint(rows[i].election == nil, r.State, r.Method)
 		},
 		IsSecret: func(s meeting.Secrets, i int) bool {
-			return s.IsConfidential(ui.OrZero(rows[i].round).ID) || s.IsConfidential(ui.OrZero(rows[i].title).ID)
+			return s.IsConfidential(ui.OrZero(rows[i].round).ID) || s.IsConfidential(ui.OrZero(rows[i].election).ID)
 		},
 	}
 	if v.shownRound(c) == nil {

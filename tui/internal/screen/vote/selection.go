@@ -9,7 +9,7 @@ import (
 func (v *Screen) SelectedElection(c *ui.Context) meeting.ID {
 	id := v.Selection(c)
 	if r := c.Meeting.Round(id); r != nil {
-		return r.Title
+		return r.Election
 	}
 	return id
 }
@@ -22,7 +22,7 @@ func (v *Screen) SelectElection(c *ui.Context, id meeting.ID) {
 	}
 	v.ShowRound("")
 	for i, row := range voteListRows(c) {
-		if ui.OrZero(row.title).ID == id {
+		if ui.OrZero(row.election).ID == id {
 			v.cursor.Index, v.savedListCursor.Index, v.previousID = i, i, ""
 		}
 	}

@@ -13,21 +13,21 @@ import (
 // OfferUnopposed adds a key to picker, which takes the nominees for t. The key closes the nominations and asks
 // whether to declare the nominees elected. It does nothing unless that question would be the next step of t.
 // F4 does not lead there, because a doubled F4 would then declare the result.
-func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) {
+func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Election) {
 	isContested := len(c.Meeting.Candidates(t)) > t.Rule.Quota
 	if t.Office == meeting.Award || isContested || !AsksIfUnopposed(c, t) {
 		return
 	}
 
-	closed := meeting.NominationsClosed{Title: t.ID}
+	closed := meeting.NominationsClosed{Election: t.ID}
 	after, err := c.Preview(closed)
-	declares := func(d meeting.Due) bool { return d.Duty == meeting.DeclareElected && d.Title.ID == t.ID }
+	declares := func(d meeting.Due) bool { return d.Duty == meeting.DeclareElected && d.Election.ID == t.ID }
 	if err != nil || !slices.ContainsFunc(after.Dues(), declares) {
 		return
 	}
 
 	elect := ui.RecordOf(closed).AndThen(ui.WithContext(func(c *ui.Context) request.Request {
-		if declare := UnopposedActions(c, c.Meeting.Title(t.ID)); declare != nil {
+		if declare := UnopposedActions(c, c.Meeting.Election(t.ID)); declare != nil {
 			return declare[0].Do()
 		}
 		return nil
@@ -37,6 +37,6 @@ func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Title) {
 
 // AsksIfUnopposed reports whether unopposed candidates for t are declared elected after one question. That
 // is not so in a write-up, or if the voters may reject them.
-func AsksIfUnopposed(c *ui.Context, t *meeting.Title) bool {
+func AsksIfUnopposed(c *ui.Context, t *meeting.Election) bool {
 	return !c.Meeting.IsEnteredAfterMeeting() && ProposedRule(c, t).Nobody == ""
 }

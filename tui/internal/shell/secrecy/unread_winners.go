@@ -39,7 +39,7 @@ func (g *Guard) selectsUnreadResult(c *ui.Context) bool {
 	if !g.hasUnreadWinners() || g.Screens.Dialogs.Top() != nil || g.Screens.ShownVote(c.Meeting) != nil {
 		return false
 	}
-	election := ui.OrZero(c.Meeting.Round(g.Room.Reveal(g.Screens.Meeting()).Vote)).Title
+	election := ui.OrZero(c.Meeting.Round(g.Room.Reveal(g.Screens.Meeting()).Vote)).Election
 	inView := ui.OrZero(g.Screens.VoteInView(c).Election)
 	return election != "" && (inView.ID == election || inView.From == election)
 }

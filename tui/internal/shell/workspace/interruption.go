@@ -89,5 +89,5 @@ func (w *Workspace) isInterruptionOver(hadDialog bool, nextDue func(*ui.Context)
 		return false
 	}
 	due := nextDue(w.Context()) // an election may leave a tie or a seat to settle
-	return due.Round == nil && due.Title == nil
+	return due.Round == nil && due.Election == nil
 }

@@ -86,9 +86,9 @@ func (w *Workspace) restoreCursors(saved cursors) bool {
 	w.restoreEditor(c, saved.Editing)
 	w.Refresh()
 
-	if c.Meeting.Title(saved.Election) != nil {
+	if c.Meeting.Election(saved.Election) != nil {
 		w.election = saved.Election
-		w.Nominations.SelectTitle(c.Meeting, saved.Election)
+		w.Nominations.SelectElection(c.Meeting, saved.Election)
 		w.Nominations.Refresh(c)
 	}
 	return saved.Row == nil || (w.showsList() && w.selectRow(*saved.Row))

@@ -16,16 +16,16 @@ import (
 // A VoteSelection is a vote, an election, or a vote in an election. The zero value is neither.
 type VoteSelection struct {
 	Vote     *meeting.Round
-	Election *meeting.Title
+	Election *meeting.Election
 }
 
 // selectionFor returns the vote or election to which id belongs. For an election, it includes
 // the latest vote.
 func selectionFor(m *meeting.Meeting, id meeting.ID) VoteSelection {
 	if r := m.Round(cmp.Or(ui.OrZero(m.Decision(id)).Round, id)); r != nil {
-		return VoteSelection{r, m.Title(r.Title)}
+		return VoteSelection{r, m.Election(r.Election)}
 	}
-	if t := m.Title(id); t != nil {
+	if t := m.Election(id); t != nil {
 		return VoteSelection{m.LastRound(t), t}
 	}
 	return VoteSelection{}
@@ -47,7 +47,7 @@ func (w *Workspace) VoteInView(c *ui.Context) VoteSelection {
 	if subject.Passage != "" {
 		return selectionForPassage(c.Meeting, subject.Passage)
 	}
-	return selectionFor(c.Meeting, cmp.Or(subject.Title, subject.ID))
+	return selectionFor(c.Meeting, cmp.Or(subject.Election, subject.ID))
 }
 
 // SelectedVote returns the vote on which a command acts, or nil if there is none. It is the vote
@@ -110,7 +110,7 @@ func (w *Workspace) SelectedItem(c *ui.Context) *meeting.Item {
 // SelectElectionInView makes the election in view, if there is one, the selected election of every screen.
 func (w *Workspace) SelectElectionInView(c *ui.Context) {
 	if t := w.VoteInView(c).Election; t != nil && w.Correction == nil {
-		w.Nominations.SelectTitle(c.Meeting, t.ID)
+		w.Nominations.SelectElection(c.Meeting, t.ID)
 		w.Nominations.Refresh(c)
 	}
 	w.shareElection(c)

@@ -82,9 +82,9 @@ func (w *Workspace) Enter(pane *editorpane.Editor, intros string) {
 
 // GoTo selects what to names, and shows its screen. It presses none of its keys.
 func (w *Workspace) GoTo(to ui.GoTo) {
-	if to.Title != "" {
-		w.Nominations.SelectTitle(w.Meeting(), to.Title)
-		w.Nominations.Seek(w.Meeting(), meeting.Finding{Title: to.Title, ID: to.Nominee})
+	if to.Election != "" {
+		w.Nominations.SelectElection(w.Meeting(), to.Election)
+		w.Nominations.Seek(w.Meeting(), meeting.Finding{Election: to.Election, ID: to.Nominee})
 	}
 	if to.ActionsOf != "" {
 		w.Decisions.SelectFirstActionOf(w.Context(), to.ActionsOf)
@@ -169,8 +169,8 @@ func (w *Workspace) selectElectionOfNewItem(c *ui.Context) {
 		return
 	}
 	for _, p := range m.BusinessUnder(m.RunningItem()) {
-		if t := m.Title(p.Title); t != nil && m.LastRound(t) == nil && t.From == "" {
-			w.Nominations.SelectTitle(m, t.ID)
+		if t := m.Election(p.Election); t != nil && m.LastRound(t) == nil && t.From == "" {
+			w.Nominations.SelectElection(m, t.ID)
 			w.Nominations.Refresh(c)
 			return
 		}
@@ -182,11 +182,11 @@ func (w *Workspace) selectElectionOfNewItem(c *ui.Context) {
 func (w *Workspace) shareElection(c *ui.Context) {
 	id := w.Nominations.Selection(c)
 	isUnchanged := id == w.election || w.election == ""
-	if shown := w.shownElection(c); isUnchanged && c.Meeting.Title(shown) != nil {
+	if shown := w.shownElection(c); isUnchanged && c.Meeting.Election(shown) != nil {
 		id = shown
 	}
 	if id != w.Nominations.Selection(c) {
-		w.Nominations.SelectTitle(c.Meeting, id)
+		w.Nominations.SelectElection(c.Meeting, id)
 		w.Nominations.Refresh(c)
 	}
 	if id != w.election && w.election != "" && w.ShownVote(c.Meeting) == nil {

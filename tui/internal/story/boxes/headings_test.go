@@ -63,13 +63,13 @@ func TestHeadings_NoLimitIsLost(t *testing.T) {
 	asked := 0
 	for _, row := range seeded.Sample(headingRows(t, "quota")) {
 		m := row.paste(t).M // it answers a question for the quota with 1
-		isUnderHeading := func(e *meeting.Title) bool { return m.ItemForElection(e.ID) == m.Items[0].ID }
-		at := slices.IndexFunc(m.Titles, isUnderHeading)
+		isUnderHeading := func(e *meeting.Election) bool { return m.ItemForElection(e.ID) == m.Items[0].ID }
+		at := slices.IndexFunc(m.Elections, isUnderHeading)
 		if at < 0 {
 			t.Fatalf("%s: there is no award", row.heading)
 		}
 
-		switch quota := m.Titles[at].Rule.Quota; {
+		switch quota := m.Elections[at].Rule.Quota; {
 		case quota == 0 && !slices.Contains(row.right, "no limit"):
 			t.Errorf("%s: the award has no limit", row.heading)
 		case quota > 1 && !slices.Contains(row.right, strconv.Itoa(quota)):

@@ -36,8 +36,8 @@ func atNomineePicker(t *testing.T, list string) *story.Story {
 }
 
 func nominees(m *meeting.Meeting) (all []*meeting.Nominee) {
-	for _, title := range m.Titles {
-		all = append(all, title.Nominees...)
+	for _, election := range m.Elections {
+		all = append(all, election.Nominees...)
 	}
 	return all
 }
@@ -279,9 +279,9 @@ func meetingOf(names []string) []meeting.Body {
 func TestNomineePicker_AsksAboutInitialsThatMayBeWord(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atNomineePicker(t, "club"), "GP", "AB")
-	s.Assert(len(s.M().Titles[0].Nominees) == 1, "Enter has not nominated just Gus Pike")
+	s.Assert(len(s.M().Elections[0].Nominees) == 1, "Enter has not nominated just Gus Pike")
 
-	nominees := s.Press("ctrl+y").M().Titles[0].Nominees
+	nominees := s.Press("ctrl+y").M().Elections[0].Nominees
 	s.Assert(len(nominees) == 2 && s.M().NomineeName(nominees[1]) == "Allen Birch", "the nominees are %v", nominees)
 }
 
@@ -290,7 +290,7 @@ func TestSeconder_FieldReturnsAfterRestart(t *testing.T) {
 	s := typeLines(atNomineePicker(t, "club").Press("cyril", "tab"), "diana").Press("edw")
 	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
 
-	nominees := typeLines(s, "in").M().Titles[0].Nominees
+	nominees := typeLines(s, "in").M().Elections[0].Nominees
 	s.Assert(len(nominees) == 1 && nominees[0].Seconder == "Edwin Lake", "the nominees are %+v", nominees)
 }
 

@@ -135,7 +135,7 @@ var businessWays = map[string]func(*story.Story){
 	"counted motion":     func(s *story.Story) { s.Press("f5", "Xyz", "f5", "9 3") },
 	"recorded vote":      func(s *story.Story) { typeLines(s.Press("f2"), "recorded vote").Press("Xyz") },
 	"election":           func(s *story.Story) { s.Press("shift+f5", "Xyz") },
-	"election from menu": func(s *story.Story) { s.Choose(text.TitleAdd).Press("Xyz") },
+	"election from menu": func(s *story.Story) { s.Choose(text.ElectionAdd).Press("Xyz") },
 }
 
 var namedItemPattern = regexp.MustCompile(`(?:Under item |goes under “|Item +(?:. )?)(\d)`)
@@ -146,7 +146,7 @@ func itemOfBusiness(m *meeting.Meeting) int {
 	for _, r := range m.Rounds {
 		item = r.Item
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		if t.Name == "Xyz" {
 			item = m.ItemForElection(t.ID)
 		}

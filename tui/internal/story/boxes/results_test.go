@@ -206,7 +206,7 @@ func TestNominatedBy_AsksAboutWordsThatMayBeRemark(t *testing.T) {
 		s.Press(key)
 		s.Assert((len(typedLines(s)) == 0) == isName, "after %s, the text is %q", key, typedLines(s))
 		if isName {
-			nominees := s.M().Titles[0].Nominees
+			nominees := s.M().Elections[0].Nominees
 			s.Assert(len(nominees) == 1 && nominees[0].By == typed, "the nominees are %+v", nominees)
 		}
 	}

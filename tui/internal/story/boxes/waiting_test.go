@@ -221,7 +221,7 @@ func TestElection_UnopposedNeedsEnoughSeats(t *testing.T) {
 	s := atWinners().Press("Gus Pike", "f4")
 	s.Want("Elected unopposed: Gus Pike.")
 	m := s.Press("enter").M()
-	s.Assert(m.IsUnopposed(m.Titles[len(m.Titles)-1]), "the election is not unopposed")
+	s.Assert(m.IsUnopposed(m.Elections[len(m.Elections)-1]), "the election is not unopposed")
 
 	s = atWinners()
 	s.WantNoEvents(func() { s.Press("Gus Pike", "enter", "Flora Wren", "f4", "f4") })

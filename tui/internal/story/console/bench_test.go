@@ -40,14 +40,14 @@ func largeCongress(n, events int) []meeting.Body {
 	out = append(out, meeting.ItemBegun{Item: story.ItemID(4)})
 	for i := range 13 {
 		out = append(out, meeting.Nominated{
-			Title:      story.MinistryAward,
+			Election:   story.MinistryAward,
 			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.MemberID(i + 1)},
 		})
 	}
-	out = append(out, meeting.NominationsClosed{Title: story.MinistryAward})
+	out = append(out, meeting.NominationsClosed{Election: story.MinistryAward})
 	for r := 1; ; r++ {
 		id := meeting.ID("r" + strconv.Itoa(r))
-		out = append(out, meeting.RoundOpened{ID: id, Title: story.MinistryAward},
+		out = append(out, meeting.RoundOpened{ID: id, Election: story.MinistryAward},
 			meeting.PapersIssued{Round: id, Issued: 1_000_000})
 		for i := range n - 100 {
 			if len(out) == events {
@@ -248,10 +248,10 @@ func BenchmarkBallotPaper(b *testing.B) {
 // marking them, and while counting them until the bars stop. It also presses
 // each key in a program with no terminal, whose screen shows what to wait for.
 func measureCountOutput(b *testing.B, view string, marks int) (marked, counted int) {
-	title := story.Conference(13).Titles[0]
-	title.Rule.Marks, title.Rule.Quota = 4, 4
-	bodies := append(story.Nominated(13, 13, 13), meeting.TitleChanged{NewTitle: title},
-		meeting.RoundOpened{ID: "r1", Title: title.ID}, meeting.PapersIssued{Round: "r1", Issued: 13})
+	election := story.Conference(13).Elections[0]
+	election.Rule.Marks, election.Rule.Quota = 4, 4
+	bodies := append(story.Nominated(13, 13, 13), meeting.ElectionChanged{NewElection: election},
+		meeting.RoundOpened{ID: "r1", Election: election.ID}, meeting.PapersIssued{Round: "r1", Issued: 13})
 	var frames []tea.Msg
 	s := story.Open(b, bodies)
 	s.Restart(func(o *tui.Options) {

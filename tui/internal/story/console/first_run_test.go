@@ -125,7 +125,7 @@ func TestIntro_IsOmittedOnClosedNominations(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("f1")
 	s.Want(tip)
 	s.Press("esc", "van phong", "enter", "enter", "esc", "space")
-	s.Assert(s.M().Titles[0].Closed, "the list is open")
+	s.Assert(s.M().Elections[0].Closed, "the list is open")
 	s.Press("f1")
 	s.WantNot(tip)
 }

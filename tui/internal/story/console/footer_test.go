@@ -112,7 +112,7 @@ func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 	s.Choose(text.SkipOrPostpone).Press("enter").Want("F4  Chốt danh sách", "+ rồi Enter đề cử")
 	s.WantNot("Space")
 	s.Press("space")
-	s.Assert(s.M().Titles[0].Closed, "the key that the footer omits does not work")
+	s.Assert(s.M().Elections[0].Closed, "the key that the footer omits does not work")
 }
 
 func TestFooter_LongErrorGrowsUpwards(t *testing.T) {

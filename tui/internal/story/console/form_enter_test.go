@@ -32,7 +32,7 @@ func TestMotionForm_UpAfterMajorityKeepsItsBase(t *testing.T) {
 
 // atPapersIssued returns a meeting whose form asks how many ballot papers were issued.
 func atPapersIssued(t *testing.T) *story.Story {
-	events := append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})
+	events := append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Election: story.MinistryAward})
 	return story.OpenIn(t, lang.English, story.InEnglish(t, events)).Press("f4")
 }
 

@@ -37,8 +37,9 @@ func TestForm_HidesBallotPaperFieldsForShowOfHands(t *testing.T) {
 	s.Answer(text.MethodLabel, "giơ tay").Press("tab", "tab", "tab")
 	s.WantNot(text.MarksLabel[lang.Vietnamese], text.BlankLabel[lang.Vietnamese], text.BothLabel[lang.Vietnamese])
 	s.Press("ctrl+s")
-	s.Assert(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v",
-		s.M().Titles[0].Rule)
+	s.Assert(s.M().Elections[0].Rule.Method == meeting.ShowOfHands && s.M().Elections[0].Rule.Marks == 2,
+		"the rule is %+v",
+		s.M().Elections[0].Rule)
 }
 
 func TestForm_StartsAtFirstEmptyField(t *testing.T) {
@@ -116,7 +117,7 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 			s.WantRow("Enter", want) // The match is shown before it is accepted.
 		}
 		s.Press("enter")
-		by := s.M().Title(story.MinistryAward).Nominees[0].By
+		by := s.M().Election(story.MinistryAward).Nominees[0].By
 		s.Assert(by == want, "%q was resolved to %q", typed, by)
 	}
 
@@ -124,11 +125,11 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 	s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab", "vu")
 	s.WantRefused("enter", text.ErrSeveral, "vu", 2)
 	s.Press("ctrl+y")
-	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "vu", "the text was resolved to a member")
+	s.Assert(s.M().Election(story.MinistryAward).Nominees[0].By == "vu", "the text was resolved to a member")
 
 	s = story.Open(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
 	s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab", "thanh tra", "left", "enter")
-	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "thanh tra", "the text was resolved to a member")
+	s.Assert(s.M().Election(story.MinistryAward).Nominees[0].By == "thanh tra", "the text was resolved to a member")
 	s.Press("esc").Show(ui.SpeakersScreen).Sign("+").Press("down", "tab", "up", "thanh tra")
 	s.Press("tab") // Leaving any other name field also accepts the match.
 	s.WantRow("Thanh tra Bộ", text.Speaker[lang.Vietnamese])

@@ -68,7 +68,7 @@ func TestDialog_LeavesListInViewAndTakesFocus(t *testing.T) {
 	s := story.Open(t, events[:len(events)-1]) // the list is still open
 	s.Resize(120, 30)
 	above, picker, _ := strings.Cut(s.Show(ui.NominationsScreen).Sign("+").Screen(), "╭")
-	for _, x := range s.M().Candidates(s.M().Titles[0]) {
+	for _, x := range s.M().Candidates(s.M().Elections[0]) {
 		s.Assert(strings.Contains(above, x.Name), "the dialog hides %s", x.Name)
 		s.Assert(strings.Contains(picker, "✓ "+x.Name), "%s has no tick", x.Name)
 	}
@@ -89,7 +89,7 @@ func TestSidebar_ListsRunningBusinessAndTakesKeysOnAgenda(t *testing.T) {
 	s.Resize(120, 30)
 	m := s.M()
 	s.Press("esc").Show(ui.AttendanceScreen)
-	s.Assert(strings.Contains(s.Sidebar(), "▶ Count: "+m.Titles[0].Name), "the vote is missing")
+	s.Assert(strings.Contains(s.Sidebar(), "▶ Count: "+m.Elections[0].Name), "the vote is missing")
 	s.Show(ui.AgendaScreen).Want("1/5 counted", "3 candidates, 2 seats", "Later")
 	storytest.ClickText(s, m.Items[1].Name)
 	s.WantRow("▸", m.Items[1].Name)

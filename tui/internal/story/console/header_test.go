@@ -74,7 +74,7 @@ func TestHeader_ShowsHelpersRoleAndReturnCode(t *testing.T) {
 
 func TestTabs_HiddenUnlessUsedOrOpen(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(5), func(setup *meeting.Setup) {
-		setup.Titles, setup.Items = nil, setup.Items[:2]
+		setup.Elections, setup.Items = nil, setup.Items[:2]
 	}))
 	wantTabs := func(want string) {
 		t.Helper()

@@ -52,7 +52,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	begun, createdWith := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body {
 		return story.WithSetup(story.Created(5), change)
 	}
-	noTitles := createdWith(func(s *meeting.Setup) { s.Titles = nil })
+	noElections := createdWith(func(s *meeting.Setup) { s.Elections = nil })
 	noUnits := createdWith(func(s *meeting.Setup) { s.Units = nil })
 	bare := createdWith(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
@@ -70,8 +70,8 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd.Label},
 		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.Role},
 		"speakers":              {begun, "3", text.SpeechesNone, "", "+", lang.Text{}, text.SpeechAdd.Label},
-		"titles":                {noTitles, "4", text.TitlesNone, "", "+", lang.Text{}, text.TitleAdd.Label},
-		"titles to enter for":   {noTitles, "8 left +", text.ErrNoTitles, "", "4", lang.Text{}, text.TitlesNone},
+		"titles":                {noElections, "4", text.TitlesNone, "", "+", lang.Text{}, text.ElectionAdd.Label},
+		"titles to enter for":   {noElections, "8 left +", text.ErrNoElections, "", "4", lang.Text{}, text.TitlesNone},
 		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate.Label},
 		"tellers":               {noTellers, "2 left 5 f5 X f5 right right right f4", meeting.ErrNoTellers, "esc esc", "2", lang.Text{}, text.Roles[meeting.Chair]},
 		"a motion":              {begun[:1], "2 f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.DueAll.With(5)},
@@ -122,15 +122,15 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 }
 
 func TestHints_NameGroupThatHasCommand(t *testing.T) {
-	noTitles := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Titles = nil })
+	noElections := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Elections = nil })
 	listed := story.Nominated(5, 5, 2)
 	for _, h := range []struct {
 		bodies  []meeting.Body
 		reach   string
 		command lang.Text
 	}{
-		{noTitles, "5", text.TitleAdd.Label},
-		{noTitles, "5", text.MotionOpen.Label},
+		{noElections, "5", text.ElectionAdd.Label},
+		{noElections, "5", text.MotionOpen.Label},
 		{listed[:len(listed)-1], "5 enter", text.NominationsClose.Label},
 		{listed, "4 +", text.NominationsReopen.Label},
 	} {

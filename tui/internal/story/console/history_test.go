@@ -77,7 +77,7 @@ func TestHistory_UsesOldNamesOfRemovedAndRenamedMembers(t *testing.T) {
 // hides both marks and notes while the room shares the secretary's screen.
 func TestHistory_HidesMarksAndNotes(t *testing.T) {
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s := story.Open(t, sealed).Press("f3")
 	s.Want("ghi phiếu 1")

@@ -200,9 +200,9 @@ func TestBook_ElectedSecretaryTakesNextMinutes(t *testing.T) {
 	c := newClub(t)
 	c.Press("ctrl+n", "enter", "Present: Alma Reed, Boris Quill, Cleo Marsh", "enter").Find("add an election")
 	c.Press("Secretary", "ctrl+s")
-	title := c.meeting(1).Titles[0].ID
+	election := c.meeting(1).Elections[0].ID
 	cleo := meeting.NewNominee{ID: "cleo", Unit: c.meeting(1).Units[2].ID}
-	c.change(1, meeting.Nominated{Title: title, NewNominee: cleo}, meeting.NominationsClosed{Title: title})
+	c.change(1, meeting.Nominated{Election: election, NewNominee: cleo}, meeting.NominationsClosed{Election: election})
 	c.Press("f4", "f4") // passes the approval of the last minutes
 	c.Press("f4", "enter")
 	c.change(1, meeting.Closed{Draft: true})

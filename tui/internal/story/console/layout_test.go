@@ -109,5 +109,5 @@ func TestNextStep_NeverPicksForUser(t *testing.T) {
 		s.Press("esc")
 	}
 	s.Sign("+").Press("thanh tra", "f4", "f4")
-	s.Assert(len(s.M().Titles[0].Nominees) == 1, "the member that was searched for is not nominated")
+	s.Assert(len(s.M().Elections[0].Nominees) == 1, "the member that was searched for is not nominated")
 }

@@ -20,7 +20,7 @@ func TestMenu_FindsCommandsByEverydayWords(t *testing.T) {
 		{"xóa dữ liệu thử", "reset after practice"}:    text.ClearRehearsal,
 		{"sai giờ", "wrong time"}:                      text.ClockWasWrong,
 		{"sổ biên bản", "minute book"}:                 text.HomeName,
-		{"chỉ tiêu", "seats"}:                          text.TitleEdit,
+		{"chỉ tiêu", "seats"}:                          text.ElectionEdit,
 		{"sửa biểu quyết", "correct the count"}:        text.CorrectThis,
 		{"đến muộn", "someone arrived late"}:           text.MarkPresent,
 		{"ai vắng", "take the register"}:               text.ScreenGo.With(text.AttendanceName),

@@ -33,12 +33,12 @@ func wantFound(s *story.Story, typed, command string) {
 func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 	begun := story.Begun(5, 5)
 	closed := append(story.Begun(5, 5), meeting.Closed{})
-	twoVotes := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles[1].From = "" })
+	twoVotes := story.WithSetup(begun, func(s *meeting.Setup) { s.Elections[1].From = "" })
 	counted := story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--")
 	declare := []string{story.Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"}
 	nominations := []string{story.Show(ui.NominationsScreen)}
 	readOut := append(slices.Clip(declare), "enter", "enter", "enter", "enter")
-	elected := story.WithSetup(counted, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice })
+	elected := story.WithSetup(counted, func(s *meeting.Setup) { s.Elections[0].Office = meeting.DeputyOffice })
 	for _, c := range seeded.Sample([]struct {
 		typed   lang.Text
 		command *text.Command
@@ -60,11 +60,11 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 		{lang.Text{"chuyển quyền điều hành", "hand over the chair"}, text.ChairHand, begun, nil},
 		{lang.Text{"lợi ích", "interest"}, text.InterestName, begun, nil},
 		{lang.Text{"từ chối", "declines"}, text.Decline, elected, declare},
-		{lang.Text{"không chọn ai", "none of these"}, text.TitleEdit, begun, nil},
+		{lang.Text{"không chọn ai", "none of these"}, text.ElectionEdit, begun, nil},
 		{lang.Text{"phieu chung", "one ballot paper"}, text.CombinedPaperChoose, twoVotes, nominations},
 		{lang.Text{"doc lai", "read"}, text.ReadAgain, storytest.ThreeWinners(), readOut},
-		{lang.Text{"so tong hop", "totals"}, text.TitleEdit, begun, nominations},
-		{lang.Text{"cach ghi phieu", "how voters mark"}, text.TitleEdit, begun, nominations},
+		{lang.Text{"so tong hop", "totals"}, text.ElectionEdit, begun, nominations},
+		{lang.Text{"cach ghi phieu", "how voters mark"}, text.ElectionEdit, begun, nominations},
 		{lang.Text{"giao uoc", ""}, text.PledgeWrite, begun, nil},
 		{
 			lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"},

@@ -22,7 +22,7 @@ func TestMenu_FindsSuccessorOfRemovedLabel(t *testing.T) {
 		{"ghi các nội dung bầu của mục", "list the item's elections"}:    text.BusinessAdd,
 		{"ghi sẵn nội dung biểu quyết", "add a motion for later"}:        text.BusinessAdd,
 		{"lấy chương trình từ tệp", "import an agenda from a file"}:      text.OpenFileName,
-		{"ghi nốt nội dung bầu", "complete the election"}:                text.TitleEdit,
+		{"ghi nốt nội dung bầu", "complete the election"}:                text.ElectionEdit,
 	})
 	checkSearches(t, story.Created(5), successors{
 		{

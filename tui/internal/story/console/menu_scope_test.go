@@ -24,8 +24,8 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		{ui.NominationsScreen, "rút", text.NomineeWithdraw.Label},
 		{ui.NominationsScreen, "xóa", text.RowRemove.Label},
 		{ui.NominationsScreen, "delete", text.RowRemove.Label},
-		{ui.NominationsScreen, "delete election", text.TitleRemove.Label},
-		{ui.AgendaScreen, "delete the election", text.TitleRemove.Label},
+		{ui.NominationsScreen, "delete election", text.ElectionRemove.Label},
+		{ui.AgendaScreen, "delete the election", text.ElectionRemove.Label},
 		{ui.NominationsScreen, "xóa mục", text.RowRemove.Label},
 		{ui.NominationsScreen, "xóa phiếu", text.PaperBack.Label},
 		{ui.NominationsScreen, "tắt máy chiếu", text.ProjectorChoose.Label},
@@ -122,7 +122,7 @@ func TestMenu_ListsPlainCommandFirstOnEveryScreen(t *testing.T) {
 				"votes":    {text.MotionOpen.Label, text.RoundOpen.Label},
 				"motion":   {text.MotionOpen.Label},
 				"ballot":   {text.MotionOpen.Label, text.RoundOpen.Label},
-				"election": {text.TitleAdd.Label},
+				"election": {text.ElectionAdd.Label},
 			} {
 				s.Press("ctrl+u").Paste(typed)
 				isFirst := func(name lang.Text) bool {

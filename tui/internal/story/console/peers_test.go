@@ -352,7 +352,7 @@ func TestPeers_FormRefusesRemovedElection(t *testing.T) {
 	a := storytest.StartMachines(t, story.Created(5), "a")[0]
 	a.Show(ui.ScoresScreen).Press("left").Sign("+").Press("shift+tab", "right") // the second award
 	a.Want("● Cờ thi đua Chính phủ")
-	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.TitleRemoved{Title: story.GovernmentAward})
+	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.ElectionRemoved{Election: story.GovernmentAward})
 	a.Want("Thư ký: ")
 	a.WantRefused("ctrl+s", meeting.ErrUnknown)
 }

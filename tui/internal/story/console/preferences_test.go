@@ -71,7 +71,7 @@ func TestMenu_FindsCommandsBySynonym(t *testing.T) {
 			"in":       {text.ExportName.Label},
 			"pdf":      {text.ExportName.Label},
 			"phiếu":    {text.RoundOpen.Label, text.MotionOpen.Label, text.VoteName, text.ExportName.Label},
-			"bầu cử":   {text.OfficeChange.Label, text.TitleAdd.Label, text.TitleEdit.Label, text.RoundOpen.Label, text.NominationsName},
+			"bầu cử":   {text.OfficeChange.Label, text.ElectionAdd.Label, text.ElectionEdit.Label, text.RoundOpen.Label, text.NominationsName},
 			"túc số":   {text.AttendanceName, text.MarkRest.Label, text.InfoName.Label},
 			"ngôn ngữ": {text.LanguageName.Label},
 			"theme":    {text.ThemeName.Label},
@@ -80,7 +80,7 @@ func TestMenu_FindsCommandsBySynonym(t *testing.T) {
 			"print":     {text.ExportName.Label},
 			"pdf":       {text.ExportName.Label},
 			"ballot":    {text.RoundOpen.Label, text.MotionOpen.Label, text.VoteName, text.QuestionsOpen.Label},
-			"election":  {text.TitleAdd.Label, text.TitleEdit.Label, text.RoundOpen.Label, text.NominationsName},
+			"election":  {text.ElectionAdd.Label, text.ElectionEdit.Label, text.RoundOpen.Label, text.NominationsName},
 			"quorum":    {text.AttendanceName, text.MarkRest.Label, text.InfoName.Label},
 			"language":  {text.LanguageName.Label},
 			"theme":     {text.ThemeName.Label},
@@ -145,8 +145,8 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 		m.Info.Locale)
 	s.Assert(m.Info.Start.UTC().Format("2006-01-02 15:04") == "2026-04-03 18:30", "it begins at %v", m.Info.Start)
 	s.Assert(len(m.Units) == 2 && m.Units[0].Representative.IsZero(), "the members are %+v", m.Units[0])
-	s.Assert(m.Titles[0].Office == meeting.HeadOffice && m.Titles[1].Office == meeting.DeputyOffice,
-		"the elections are %+v", m.Titles)
+	s.Assert(m.Elections[0].Office == meeting.HeadOffice && m.Elections[1].Office == meeting.DeputyOffice,
+		"the elections are %+v", m.Elections)
 	raw, err := meeting.EncodeBody(meeting.Created{Setup: meeting.Setup{Info: m.Info}})
 	s.Assert(err == nil && !vietnameseLetter.Match(raw), "%s, %v", raw, err)
 	s.Press("f7", "documents and formats")

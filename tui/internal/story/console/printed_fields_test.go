@@ -251,8 +251,8 @@ func finishMeeting(m *meeting.Meeting) *meeting.Meeting {
 			storytest.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
 		}
 	}
-	for _, title := range m.Titles {
-		storytest.HoldElection(m, title)
+	for _, election := range m.Elections {
+		storytest.HoldElection(m, election)
 	}
 	named := meeting.Person{Name: "Lê An", Office: "Vụ trưởng"}
 	heads := meeting.Heads{Year: m.Info.Year + 1, Head: named, Deputies: []meeting.Person{{Name: "Lê Bình"}}}

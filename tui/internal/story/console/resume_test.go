@@ -133,13 +133,13 @@ func TestEarlierPaper_DiscardsUnsavedMarks(t *testing.T) {
 
 func TestRestart_KeepsDraftsOfTwoVotesApart(t *testing.T) {
 	bodies := story.Counting(5, 5, 4, "aa--")
-	third := story.Conference(5).Titles[0]
+	third := story.Conference(5).Elections[0]
 	third.ID, third.Name = "t-bang-khen", "Bằng khen"
 	s := story.Open(t, append(bodies,
-		meeting.TitleAdded{NewTitle: third},
-		meeting.Nominated{Title: third.ID, NewNominee: meeting.NewNominee{ID: "y1", Unit: story.MemberID(5)}},
-		meeting.NominationsClosed{Title: third.ID},
-		meeting.RoundOpened{ID: "r2", Title: third.ID}, meeting.PapersIssued{Round: "r2", Issued: 5}))
+		meeting.ElectionAdded{NewElection: third},
+		meeting.Nominated{Election: third.ID, NewNominee: meeting.NewNominee{ID: "y1", Unit: story.MemberID(5)}},
+		meeting.NominationsClosed{Election: third.ID},
+		meeting.RoundOpened{ID: "r2", Election: third.ID}, meeting.PapersIssued{Round: "r2", Issued: 5}))
 	s.Show(ui.VoteScreen).Press("enter", "2", "esc", "end", "enter")
 	s.WantRow("Cục Công nghệ thông tin", "[ ]")
 	s.Press("1")

@@ -45,7 +45,7 @@ func TestNomineePicker_OnlyTicksWhatIsListed(t *testing.T) {
 func TestSidebar_FoldsBusiness(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
-		s.Items, s.Titles = s.Items[:1], nil
+		s.Items, s.Elections = s.Items[:1], nil
 		for i := 2; i <= 20; i++ {
 			name := fmt.Sprint("Approval of plan ", i)
 			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i), Name: name, Part: meeting.Other})
@@ -70,7 +70,7 @@ func TestSidebar_FoldsBusiness(t *testing.T) {
 func TestUnopposedElection_NamesNoBallot(t *testing.T) {
 	t.Parallel()
 	begun := meeting.ItemBegun{Item: story.ItemID(3)}
-	declared := meeting.UnopposedDeclared{ID: "r1", Title: story.MinistryAward}
+	declared := meeting.UnopposedDeclared{ID: "r1", Election: story.MinistryAward}
 	for _, test := range []struct {
 		candidates int
 		events     []meeting.Body
@@ -142,7 +142,7 @@ func TestSidebar_GivesCombinedPaperOneRow(t *testing.T) {
 func TestSidebar_KeepsRowOfLaterResult(t *testing.T) {
 	t.Parallel()
 	bodies := storytest.ThreeWinners()
-	later := meeting.Placement{Part: meeting.Announcing, Title: story.MinistryAward, Item: story.ItemID(5)}
+	later := meeting.Placement{Part: meeting.Announcing, Election: story.MinistryAward, Item: story.ItemID(5)}
 	bodies = append(bodies, storytest.BuildMeeting(t, bodies).EventToPlace(later))
 	wantSidebarRows(story.Open(t, bodies), 1, "▶ Bỏ phiếu:", "Công bố kết quả:")
 
@@ -154,7 +154,7 @@ func TestSidebar_GivesMotionOneRow(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		plan := meeting.NewItem{ID: story.ItemID(2), Name: "Approval of the plan", Part: meeting.Other}
-		s.Items, s.Titles = append(s.Items[:1], plan), nil
+		s.Items, s.Elections = append(s.Items[:1], plan), nil
 	})
 	s := story.OpenIn(t, lang.English, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
 

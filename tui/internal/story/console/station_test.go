@@ -115,6 +115,6 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 // A teller must not be told to wait for ballot papers that will not come.
 func TestStation_ExplainsCountByTotals(t *testing.T) {
 	s := story.Open(t, append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 	storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat).WantText(text.StationTotals)
 }

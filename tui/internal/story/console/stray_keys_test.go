@@ -36,7 +36,7 @@ func isPicking(s *story.Story) bool {
 func TestSearch_OpensPickerAndRecordsNothing(t *testing.T) {
 	const slip = "Xu 2 - yz + 7" // each key after the letters is a command on some list
 	full := withTwoOfEverything()
-	noTitles := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Titles = nil })
+	noElections := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Elections = nil })
 	for name, list := range map[string]struct {
 		bodies []meeting.Body
 		reach  string
@@ -49,7 +49,7 @@ func TestSearch_OpensPickerAndRecordsNothing(t *testing.T) {
 		"no speakers":        {full, "3"},
 		"open nominations":   {storytest.OpenNominations(2), "4"},
 		"closed nominations": {story.Nominated(5, 5, 2), "4 ctrl+f"},
-		"no elections":       {noTitles, "4 ctrl+f"},
+		"no elections":       {noElections, "4 ctrl+f"},
 		"votes":              {story.Nominated(5, 5, 2), "5 ctrl+f"},
 		"decisions":          {full, "6 ctrl+f"},
 		"pledge":             {full, "6 right ctrl+f"},
@@ -182,7 +182,7 @@ func TestRemovalKeys_ActOnRowThatMenuSelects(t *testing.T) {
 			return slice.Map(m.With(m.Roles()...), func(o meeting.Officer) string { return o.Person.Called() })
 		}},
 		"nominees": {storytest.OpenNominations(3), "4", "delete", func(m *meeting.Meeting) []string {
-			return slice.Map(m.Titles[0].Nominees, m.NomineeName)
+			return slice.Map(m.Elections[0].Nominees, m.NomineeName)
 		}},
 		"actions": {full, "6 left", "-", func(m *meeting.Meeting) []string {
 			return slice.Map(m.Directives, func(d *meeting.Directive) string { return d.Text })

@@ -54,19 +54,19 @@ func openElection(t *testing.T, meetingType meeting.Template, seats int, nominee
 		present.Units = append(present.Units, id)
 		stakes.Stakes = append(stakes.Stakes, meeting.MemberStake{Unit: id, Stake: meeting.WholeStake})
 	}
-	ownElections := setup.Titles
-	setup.Titles = nil
+	ownElections := setup.Elections
+	setup.Elections = nil
 	bodies := append([]meeting.Body{meeting.Created{Setup: setup}}, meetingType.InitialEvents()...)
 	if meetingType.Weighting.Measure != meeting.OneVoteEach {
 		bodies = append(bodies, stakes)
 	}
 	s := secretary{lang: meetingType.Language.Lang()}
 	s.Story = story.OpenIn(t, s.lang, append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}, present))
-	bodies = []meeting.Body{meeting.TitleAdded{NewTitle: electionOfType(s.M(), ownElections, seats)}}
+	bodies = []meeting.Body{meeting.ElectionAdded{NewElection: electionOfType(s.M(), ownElections, seats)}}
 	for i, name := range nominees {
 		nominee := meeting.NewNominee{ID: meeting.ID("n" + strconv.Itoa(i))}
 		nominee.Unit = story.MemberID(slices.Index(members[:], name) + 1)
-		bodies = append(bodies, meeting.Nominated{Title: electionID, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: electionID, NewNominee: nominee})
 	}
 	s.Backend.Record(t, story.MeetingID, s.Clock, bodies...)
 	s.restart()
@@ -75,9 +75,9 @@ func openElection(t *testing.T, meetingType meeting.Template, seats int, nominee
 
 // electionOfType returns the first of a meeting type's own elections that fills seats, or else an
 // election under the rule that m proposes.
-func electionOfType(m *meeting.Meeting, own []meeting.NewTitle, seats int) meeting.NewTitle {
-	n := meeting.NewTitle{Office: meeting.DeputyOffice, Rule: m.ElectionRule().Rule}
-	if len(own) > 0 && !(&meeting.Title{NewTitle: own[0]}).GivesEveryCandidateAGrade() {
+func electionOfType(m *meeting.Meeting, own []meeting.NewElection, seats int) meeting.NewElection {
+	n := meeting.NewElection{Office: meeting.DeputyOffice, Rule: m.ElectionRule().Rule}
+	if len(own) > 0 && !(&meeting.Election{NewElection: own[0]}).GivesEveryCandidateAGrade() {
 		n = own[0]
 	}
 	if n.Office == meeting.HeadOffice && seats > 1 {
@@ -97,9 +97,9 @@ func (s secretary) fork(t *testing.T) secretary {
 	return s
 }
 
-func (s secretary) election() (*meeting.Meeting, *meeting.Title) {
+func (s secretary) election() (*meeting.Meeting, *meeting.Election) {
 	m := s.M()
-	return m, m.Title(electionID)
+	return m, m.Election(electionID)
 }
 
 func (s secretary) lastRound() *meeting.Round {

@@ -107,9 +107,11 @@ func (c contest) open(t *testing.T) secretary {
 	}
 	absent := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(voters)}, Status: meeting.Absent}
 	bodies = append(bodies, storytest.Present(1, voters-1), absent)
-	titles := []meeting.NewTitle{{ID: electionID, Name: "Committee", Office: meeting.DeputyOffice, Rule: c.rule}}
+	elections := []meeting.NewElection{{ID: electionID, Name: "Committee", Office: meeting.DeputyOffice, Rule: c.rule}}
 
-	s := secretary{story.OpenIn(t, lang.English, storytest.WithCandidates(bodies, titles, len(c.rivals))), lang.English}
+	s := secretary{
+		story.OpenIn(t, lang.English, storytest.WithCandidates(bodies, elections, len(c.rivals))), lang.English,
+	}
 	s.Show(ui.NominationsScreen).Press("home")
 	s.press(slices.Repeat([]string{"ctrl+down"}, c.moves)...)
 	return s

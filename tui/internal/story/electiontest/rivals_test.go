@@ -228,7 +228,7 @@ func TestPoll_TakesOneAnswerAfterCumulativeVotingIsGivenUp(t *testing.T) {
 	c.rule.Rule = ballot.DefinitionNamed(tally.Cumulative).ConvertRuleToThisBallotType(lang.English, c.rule.Rule)
 	c.rule.Marks = 0
 	s := c.open(t)
-	s.Choose(text.TitleEdit).Answer(text.MarkingLabel, s.label(ordinary.Name))
+	s.Choose(text.ElectionEdit).Answer(text.MarkingLabel, s.label(ordinary.Name))
 	s.press("f4")
 
 	c.start(s, meeting.ShowOfHands)

@@ -79,7 +79,8 @@ func resultsUnderFourthItem(t *testing.T, l lang.Lang) *storytest.Sitting {
 	h := storytest.ElectionAgenda(t, l)
 	var rows []meeting.Placement
 	for _, n := range []int{2, 3} {
-		rows = append(rows, meeting.Placement{Part: meeting.Announcing, Title: h.Election(n).ID, Item: h.M.Items[3].ID})
+		rows = append(rows,
+			meeting.Placement{Part: meeting.Announcing, Election: h.Election(n).ID, Item: h.M.Items[3].ID})
 	}
 	return h.Record(h.M.EventsToReplaceRows(nil, rows, nil, nil)...).Begin(1, 3)
 }

@@ -42,8 +42,8 @@ func plannedClub() []meeting.Body {
 		}
 		s.Items[electionItem-1].Part = meeting.Balloting
 
-		s.Titles = s.Titles[:1]
-		s.Titles[0].Name, s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = "Treasurer", 1, 1
+		s.Elections = s.Elections[:1]
+		s.Elections[0].Name, s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = "Treasurer", 1, 1
 	})
 }
 
@@ -77,7 +77,7 @@ func inLanguage(l lang.Lang) func(*tui.Options) { return func(o *tui.Options) { 
 // nominate returns the event that nominates a member for Treasurer.
 func nominate(member string) meeting.Body {
 	nominee := meeting.NewNominee{ID: "n" + memberID(member), Unit: memberID(member)}
-	return meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee}
+	return meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee}
 }
 
 // rollCallMotion returns the event that opens a roll call on a motion.

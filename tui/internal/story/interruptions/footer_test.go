@@ -77,7 +77,7 @@ func TestStatus_RefusalEndsWithItemButWarningStays(t *testing.T) {
 }
 
 func TestReprintAdvice_EndsWithFirstPaper(t *testing.T) {
-	closed := meeting.NominationsClosed{Title: story.MinistryAward}
+	closed := meeting.NominationsClosed{Election: story.MinistryAward}
 	events := clubAt(electionItem, nominate("Cleo Vane"), nominate("Dev Shah"), nominate("Hugo Lund"), closed)
 	s := story.OpenMirrored(t, events, inLanguage(lang.English))
 	s.Resize(140, 30)

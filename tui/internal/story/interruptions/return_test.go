@@ -60,7 +60,7 @@ func TestMenu_OpensWithinItsOwnCommand(t *testing.T) {
 }
 
 func TestMenu_StaysOutOfGuardedQuestion(t *testing.T) {
-	s := openClub(t, electionItem).Show(ui.NominationsScreen).Choose(text.TitleRemove).Press("f2")
+	s := openClub(t, electionItem).Show(ui.NominationsScreen).Choose(text.ElectionRemove).Press("f2")
 	s.Assert(!slices.Contains(s.Listed(), "People ›"), "the main menu has opened")
 }
 

@@ -134,8 +134,8 @@ func (s *secretary) interruptNominations() {
 func (s *secretary) wantCandidates(want ...string) {
 	s.T.Helper()
 	m := s.M()
-	got := meeting.Names(m.Candidates(m.Titles[0]))
-	s.Assert(m.Titles[0].Closed && slices.Equal(got, want), "the list has %q, want the closed list %q", got, want)
+	got := meeting.Names(m.Candidates(m.Elections[0]))
+	s.Assert(m.Elections[0].Closed && slices.Equal(got, want), "the list has %q, want the closed list %q", got, want)
 }
 
 // interruptCount handles two interruptions, each with a mark on the ballot paper.

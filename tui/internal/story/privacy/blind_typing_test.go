@@ -49,7 +49,7 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 func TestNominate_NextNameNeverBecomesProposer(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
 		Press("thanh tra", "enter", "to chuc", "enter")
-	nominees := s.M().Titles[0].Nominees
+	nominees := s.M().Elections[0].Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].By == "", "there are %d nominees", len(nominees))
 }
 

@@ -212,23 +212,23 @@ func (r *closedSessionRun) putMotion() {
 // holdElection adds an election with any type of ballot paper. It may open the
 // vote, or state the result.
 func (r *closedSessionRun) holdElection() {
-	title, marker := meeting.NewTitle{ID: r.newID(), Office: meeting.DeputyOffice}, r.markFact("")
-	title.Name, title.Rule = marker, pickOne(r, meeting.BallotTypeRulePresets(lang.English)).Rule
-	title.Rule.Quota = max(1, title.Rule.Quota)
-	r.record(meeting.TitleAdded{NewTitle: title})
+	election, marker := meeting.NewElection{ID: r.newID(), Office: meeting.DeputyOffice}, r.markFact("")
+	election.Name, election.Rule = marker, pickOne(r, meeting.BallotTypeRulePresets(lang.English)).Rule
+	election.Rule.Quota = max(1, election.Rule.Quota)
+	r.record(meeting.ElectionAdded{NewElection: election})
 	var nominee meeting.ID
 	for i := range pickOne(r, []int{2, 3, 21}) { // a long list gets an annex
 		nominee = r.newID()
 		name := marker + " " + strconv.Itoa(i)
-		r.record(meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: nominee, Name: name}})
+		r.record(meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: nominee, Name: name}})
 	}
-	r.record(meeting.NominationsClosed{Title: title.ID})
+	r.record(meeting.NominationsClosed{Election: election.ID})
 	round := r.newID()
 	switch r.random.IntN(3) {
 	case 0:
-		r.record(meeting.ResultStated{ID: round, Title: title.ID, Winners: []meeting.ID{nominee}})
+		r.record(meeting.ResultStated{ID: round, Election: election.ID, Winners: []meeting.ID{nominee}})
 	case 1:
-		r.record(meeting.RoundOpened{ID: round, Title: title.ID})
+		r.record(meeting.RoundOpened{ID: round, Election: election.ID})
 		r.checkRoom()
 		r.record(meeting.RoundVoided{Round: round, Reason: marker})
 	}

@@ -42,7 +42,7 @@ func wantCorrectedPaper(s *story.Story, number int, marks string) {
 func TestCorrection_HidesSealedCount(t *testing.T) {
 	t.Parallel()
 	open := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa"),
-		func(s *meeting.Setup) { s.Titles[0].Rule.Sealed = true })
+		func(s *meeting.Setup) { s.Elections[0].Rule.Sealed = true })
 	declared := append(storytest.Declared(t, open), meeting.ItemBegun{Item: story.ItemID(5)})
 	secrets := []string{"2 3", "1 2", "› 12", "hợp lệ, đã chọn", story.MemberNames[2] + " 1"}
 

@@ -92,7 +92,7 @@ func TestLaterBallot_IsHiddenAfterUnlistedVoteRowGoes(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome", "2. Reports", "3. Other business").Begin(1, 2)
 	election := h.M.ProposedElection("Warden", 1)
 	election.ID = "warden"
-	h.Record(meeting.TitleAdded{NewTitle: election}).Nominate(1).Begin(3).Elect(1) // no event lists its row
+	h.Record(meeting.ElectionAdded{NewElection: election}).Nominate(1).Begin(3).Elect(1) // no event lists its row
 
 	h.Write(2, "Abc.").Record(h.M.EventsToSetPlan(nil, nil, nil)...)
 	closeToPublic(h, 3)
@@ -113,7 +113,7 @@ func TestLaterBallot_IsHiddenWithItsItemWhateverWasTyped(t *testing.T) {
 					}
 				}
 				typeAnywhere := func() { h.Write(1+random.IntN(4), "Abc.") }
-				row := meeting.Placement{Part: meeting.Announcing, Title: h.Election(1).ID, Item: h.M.Items[4].ID}
+				row := meeting.Placement{Part: meeting.Announcing, Election: h.Election(1).ID, Item: h.M.Items[4].ID}
 
 				round := h.Count(1, 9)
 				sometimes(typeAnywhere)
@@ -156,7 +156,7 @@ func TestConfidentialBallot_StaysHiddenWhenDeclaredAtPublicResultRow(t *testing.
 	h := laterBallot(t, lang.English)
 	closeToPublic(h, 4)
 	h.Count(1, 9)
-	row := meeting.Placement{Part: meeting.Announcing, Title: h.Election(1).ID, Item: h.M.Items[4].ID}
+	row := meeting.Placement{Part: meeting.Announcing, Election: h.Election(1).ID, Item: h.M.Items[4].ID}
 	h.Write(4, "Abc.").Record(h.M.EventToPlace(row)).Begin(5)
 
 	wantHiddenResult(t, h.Open().Press("f4").Declare().M())

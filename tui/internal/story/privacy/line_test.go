@@ -183,7 +183,7 @@ func TestLine_NeverShowsPastedPrivateNote(t *testing.T) {
 func TestLine_NeverShowsSealedMarksUnasked(t *testing.T) {
 	t.Parallel()
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 	for _, typed := range []string{"13", "139", "13w", "13we"} {
 		s := storytest.OpenShowingWriting(t, sealed).Press("f4", typed)
 		s.Assert(!strings.Contains(s.Strip(), "13") && !strings.Contains(s.Strip(), "1 3"), "%q can be read", typed)

@@ -108,7 +108,7 @@ func (l lookAlikes) lookAround() {
 
 func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 
 	forLookAlikes(t, bodies, bodies, func(l lookAlikes) {
 		l.press(story.Show(ui.VoteScreen), "enter")

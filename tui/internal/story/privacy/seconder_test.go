@@ -19,10 +19,10 @@ func TestSeconder_OfConfidentialNominationIsNowherePublic(t *testing.T) {
 	for name, votingItem := range map[string]int{"closed vote": 2, "public vote": 3} {
 		t.Run(name, func(t *testing.T) {
 			h := storytest.PasteAgenda(t, lang.English, "annual", "1. Welcome", "2. Election of Treasurer", "3. Roof")
-			title := h.Election(1).ID
+			election := h.Election(1).ID
 			h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true}).Begin(1, 2).Nominate(1)
-			nominee := h.M.Title(title).Nominees[0].ID
-			h.Record(meeting.NomineeSeconderSet{Title: title, Nominee: nominee, Seconder: "Una Zqx"})
+			nominee := h.M.Election(election).Nominees[0].ID
+			h.Record(meeting.NomineeSeconderSet{Election: election, Nominee: nominee, Seconder: "Una Zqx"})
 			wantNoMarkerOnSlides(h.Open())
 
 			if votingItem != 2 {

@@ -44,9 +44,9 @@ func TestAgenda_AsksAboutAwardThatCannotBePlanned(t *testing.T) {
 		if got := itemsInDoubt(m); !slices.Equal(got, want) {
 			t.Errorf("%q asks under the items %v, want %v", agenda, got, want)
 		}
-		for _, title := range m.Titles {
-			if meeting.ReadsAsOfficeAndAward(title.Name) {
-				t.Errorf("%q is planned unasked", title.Name)
+		for _, election := range m.Elections {
+			if meeting.ReadsAsOfficeAndAward(election.Name) {
+				t.Errorf("%q is planned unasked", election.Name)
 			}
 		}
 	}
@@ -57,7 +57,7 @@ func TestAgenda_LaterStepsOfAwardAskNothingAndKeepTheirMotions(t *testing.T) {
 	m := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
 		"1. Thảo luận, suy tôn đơn vị đề nghị tặng Cờ thi đua", "2. Tiến hành bỏ phiếu đề nghị Bộ tặng Cờ thi đua",
 		"3. Thông qua biên bản bình xét Cờ thi đua", "4. Phát biểu của đơn vị được suy tôn Cờ thi đua").M
-	if itemsInDoubt(m) != nil || len(m.Titles) != 1 || m.Proposed(m.Items[2]) == "" {
+	if itemsInDoubt(m) != nil || len(m.Elections) != 1 || m.Proposed(m.Items[2]) == "" {
 		t.Errorf("the plan is %+v", m.Plan())
 	}
 }
@@ -123,6 +123,6 @@ func TestDoubtfulVote_NeedsAnswerAndAcceptsOffice(t *testing.T) {
 
 	s.Press(office).WantWrapped("Line 2 is an office.")
 	m := s.Press("f4").M()
-	last := m.Titles[len(m.Titles)-1]
+	last := m.Elections[len(m.Elections)-1]
 	s.Assert(last.Name == office && !last.IsAward() && itemsInDoubt(m) == nil, "the plan is %+v", m.Plan())
 }

@@ -73,7 +73,7 @@ func wantVotesHeldAsPlanned(s *story.Story) {
 		s.Assert(r.State == meeting.Declared, "%s is not declared", r.Subject)
 		business := "motion"
 		if !r.IsMotion() {
-			business = m.Title(r.Title).Name
+			business = m.Election(r.Election).Name
 		}
 		got = append(got, m.Item(m.VotedUnder(r)).Name+": "+business)
 	}

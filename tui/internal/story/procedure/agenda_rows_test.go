@@ -102,7 +102,7 @@ func TestNextStep_NamesUnplacedBusinessOnce(t *testing.T) {
 
 func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
 	s := planOwnAgenda(t, "board", "1. Casual vacancy", "2. Close").Press("enter", "home", "enter")
-	s.Choose(text.TitleAdd).Press("Steward")
+	s.Choose(text.ElectionAdd).Press("Steward")
 	s.WantRow("Under item", "1. Casual vacancy")
 	s.Press("ctrl+s").Want("Nominate: Steward")
 	storytest.WantStep(s.Press("esc"), lang.English, text.DueNominate, "Steward")
@@ -130,14 +130,14 @@ func TestSelectedElection_IsSharedByScreens(t *testing.T) {
 	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc", "down")
 	s.Want("still the default")
 	for _, screen := range []string{"4", "5"} {
-		s.Choose(text.TitleRemove)
+		s.Choose(text.ElectionRemove)
 		if screen == "4" { // the checklist asks which row
 			s.Press("enter")
 		}
 		s.Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
 		s.Press("esc", screen)
 	}
-	s.Press("down").Show(ui.NominationsScreen).Choose(text.TitleRemove).
+	s.Press("down").Show(ui.NominationsScreen).Choose(text.ElectionRemove).
 		Want(text.TitleRemoveAsk.In(lang.English, "Secretary"))
 }
 
@@ -191,15 +191,15 @@ func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
 	s.Assert(strings.Contains(roof, "open for Treasurer") && !strings.Contains(roof, "for Secretary"), "%s", roof)
 	m := s.Press("home", "enter").SelectItem(2).Press("enter").M()
 	scene := roomview.AutoScene(m)
-	s.Assert(scene.Kind == roomview.Candidates && m.Title(scene.ID).Name == "Treasurer", "the room sees %v", scene)
+	s.Assert(scene.Kind == roomview.Candidates && m.Election(scene.ID).Name == "Treasurer", "the room sees %v", scene)
 }
 
 func TestWriteUp_MovesResultToItsRow(t *testing.T) {
-	vote := meeting.Placement{Part: meeting.Balloting, Title: story.MinistryAward, Item: story.ItemID(3)}
+	vote := meeting.Placement{Part: meeting.Balloting, Election: story.MinistryAward, Item: story.ItemID(3)}
 	s := openWriteUp(t, append(story.Begun(5, 5), meeting.BusinessPlaced{Rows: []meeting.Placement{vote}},
-		meeting.Nominated{Title: vote.Title, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: vote.Title},
-		meeting.ResultStated{ID: "r", Title: vote.Title, Winners: []meeting.ID{"n"}}))
+		meeting.Nominated{Election: vote.Election, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: vote.Election},
+		meeting.ResultStated{ID: "r", Election: vote.Election, Winners: []meeting.ID{"n"}}))
 	m := s.Press("f8", "enter", "enter", "enter").M()
 	s.Assert(m.VotedUnder(m.Rounds[0]) == vote.Item, "the award is under %s", m.VotedUnder(m.Rounds[0]))
 }
@@ -215,14 +215,14 @@ func TestNextStep_ReturnsToPassedRowsBeforeClosing(t *testing.T) {
 
 func TestAgenda_SelectsElectionOfStartedItem(t *testing.T) {
 	s := planClubMeeting(t).Press("enter", "down", "enter").Show(ui.NominationsScreen).Press("Cleo", "enter")
-	s.Assert(len(s.M().Titles[0].Nominees) == 1, "nobody is nominated for %s", s.M().Titles[0].Name)
+	s.Assert(len(s.M().Elections[0].Nominees) == 1, "nobody is nominated for %s", s.M().Elections[0].Name)
 }
 
 func TestAgendaRows_ElectionTakesOverOfferWithItsName(t *testing.T) {
 	s := planOwnAgenda(t, "annual", "1. Election of Chair and Treasurer", "2. To elect an auditor",
 		"3. Election of Commodore")
 	s.Press("home", "f4").Show(ui.NominationsScreen).Press("right", "ctrl+e", "ctrl+u", "Commodore", "ctrl+s")
-	s.Choose(text.TitleAdd)
+	s.Choose(text.ElectionAdd)
 	s.Press("Auditor", "ctrl+s")
 	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: Commodore")
 	s.Assert(!slices.ContainsFunc(s.M().Plan(), func(p meeting.Placement) bool { return p.Offer != "" }),

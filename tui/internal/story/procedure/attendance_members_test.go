@@ -176,7 +176,7 @@ func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 			"a single undo did not restore the members")
 		s.Press("ctrl+y").Show(ui.NominationsScreen).Sign("+").Press("dan").WantRow("Dan Ellis (North Ward)", "345 678")
 		s.Press("down", "down", "enter", "ctrl+s", "esc")
-		s.Assert(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)",
+		s.Assert(s.M().Candidates(s.M().Elections[0])[0].Name == "Dan Ellis (North Ward)",
 			"the wrong namesake was nominated")
 		minutes := s.MinutesText()
 		s.Assert(!strings.Contains(minutes, "345") && !strings.Contains(minutes, "Ward), North"),

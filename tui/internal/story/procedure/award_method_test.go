@@ -30,15 +30,15 @@ func TestAward_ByHandsSpeaksOfNoBallot(t *testing.T) {
 // wantMethod fails the test unless the first award of s has the given method.
 func wantMethod(s *story.Story, want meeting.Method) {
 	s.T.Helper()
-	got := s.M().Titles[0].Rule.Method
+	got := s.M().Elections[0].Rule.Method
 	s.Assert(got == want, "the method is %s, want %s", got, want)
 }
 
 // withMethod returns h after the secretary has changed the method of the election with the given number.
 func withMethod(h *storytest.Sitting, election int, method meeting.Method) *storytest.Sitting {
-	n := h.Election(election).NewTitle
+	n := h.Election(election).NewElection
 	n.Rule.Method = method
-	return h.Record(meeting.TitleChanged{NewTitle: n})
+	return h.Record(meeting.ElectionChanged{NewElection: n})
 }
 
 func TestAward_KeepsBallotChosenInItsForm(t *testing.T) {
@@ -60,7 +60,7 @@ func TestAward_KeepsChosenBallotAfterAnotherIsVotedByHands(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
 		"1. Biểu quyết giơ tay đề nghị tặng 01 Giấy khen", "2. Biểu quyết giơ tay đề nghị tặng 01 Bằng khen")
 	withTeller(withMethod(h, 2, meeting.SecretPapers)).Begin(1).Nominate(1)
-	h.Record(meeting.RoundOpened{ID: "hands", Title: h.Election(1).ID})
+	h.Record(meeting.RoundOpened{ID: "hands", Election: h.Election(1).ID})
 	storytest.CountAndDeclare(h.M, h.M.Round("hands"))
 
 	s := inVietnamese(h.Begin(2).Nominate(2).Open())
@@ -76,7 +76,7 @@ func TestAward_HandsCarryOverButBallotDoesNot(t *testing.T) {
 		if first := h.Election(1); first.Rule.Method.Secret() {
 			h.Declare(h.Count(1, len(h.M.Units)))
 		} else {
-			h.Record(meeting.RoundOpened{ID: "hands", Title: first.ID})
+			h.Record(meeting.RoundOpened{ID: "hands", Election: first.ID})
 			storytest.CountAndDeclare(h.M, h.M.Round("hands"))
 		}
 
@@ -138,15 +138,15 @@ func TestAward_SecretVoteStillProposesBallot(t *testing.T) {
 
 func TestAward_CorrectedHeadingKeepsSealedCountAndCombinedPaper(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(*meeting.NewTitle){
-		"sealed":   func(n *meeting.NewTitle) { n.Rule.Sealed = true },
-		"combined": func(n *meeting.NewTitle) { n.Shared = true },
+	for name, change := range map[string]func(*meeting.NewElection){
+		"sealed":   func(n *meeting.NewElection) { n.Rule.Sealed = true },
+		"combined": func(n *meeting.NewElection) { n.Shared = true },
 	} {
 		h := clusterAt(t, "Bình xét đề nghị tặng 01 Giấy khen, 01 Bằng khen")
-		for i, award := range h.M.Titles {
-			n := award.NewTitle
+		for i, award := range h.M.Elections {
+			n := award.NewElection
 			change(&n)
-			h.Record(meeting.TitleChanged{NewTitle: n}).Nominate(i + 1)
+			h.Record(meeting.ElectionChanged{NewElection: n}).Nominate(i + 1)
 		}
 
 		s := h.Open()
@@ -161,14 +161,14 @@ func TestAward_WithoutItemKeepsItsMethodWhenPlaced(t *testing.T) {
 	h := clusterAt(t, "Biểu quyết giơ tay về các hồ sơ")
 	award := h.M.ProposedElection("Giấy khen", 1)
 	award.ID = "award"
-	vote := meeting.Placement{Part: meeting.Balloting, Title: award.ID}
-	if h.Record(meeting.TitleAdded{NewTitle: award}).M.ItemForElection(award.ID) != "" {
+	vote := meeting.Placement{Part: meeting.Balloting, Election: award.ID}
+	if h.Record(meeting.ElectionAdded{NewElection: award}).M.ItemForElection(award.ID) != "" {
 		h.Record(h.M.EventToPlace(vote))
 	}
 
 	placed := h.M.EventToPlace(vote.Under(h.M.Items[1].ID))
 	h.Record(agendaedit.WithMethodsOfHeadings(h.M, []meeting.Body{placed})...)
-	if got := h.M.Title(award.ID).Rule.Method; got != meeting.SecretPapers {
+	if got := h.M.Election(award.ID).Rule.Method; got != meeting.SecretPapers {
 		t.Errorf("under its new item, the award has the method %s", got)
 	}
 }
@@ -222,7 +222,7 @@ func TestAward_HandsCarryOverUnlessItemOrParentNamesBallot(t *testing.T) {
 		"2. Khen thưởng|3. Biểu quyết kín" + second:                          "Bỏ phiếu",
 	} {
 		h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", strings.Split(first+agenda, "|")...)
-		withTeller(h).Begin(1).Nominate(1).Record(meeting.RoundOpened{ID: "hands", Title: h.Election(1).ID})
+		withTeller(h).Begin(1).Nominate(1).Record(meeting.RoundOpened{ID: "hands", Election: h.Election(1).ID})
 		storytest.CountAndDeclare(h.M, h.M.Round("hands"))
 
 		s := inVietnamese(h.Begin(2, 3).Nominate(2).Open())

@@ -31,7 +31,7 @@ func TestAward_TakesNoOtherAwardsGrantor(t *testing.T) {
 		"Bình xét đề nghị Cờ thi đua và tặng Giấy khen":                               "|",
 		"Bỏ phiếu đề nghị Bộ trưởng tặng 02 Bằng khen, Giám đốc Sở tặng 03 Giấy khen": "đề nghị Bộ trưởng tặng|",
 	} {
-		verbs := slice.Map(clusterAt(t, heading).M.Titles, (*meeting.Title).VerbForAwardResult)
+		verbs := slice.Map(clusterAt(t, heading).M.Elections, (*meeting.Election).VerbForAwardResult)
 		if got := strings.Join(verbs, "|"); got != want {
 			t.Errorf("%q gives the verbs %q, want %q", heading, got, want)
 		}
@@ -50,12 +50,12 @@ func TestProposal_NamesAddresseeOnce(t *testing.T) {
 func TestProposal_EnclosesNoReportOnChoice(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, askingTheMinister)
-	choice := electFirst(h).Titles[0].NewTitle
+	choice := electFirst(h).Elections[0].NewElection
 	choice.ID, choice.Name, choice.For = "badge", "Mẫu huy hiệu", meeting.Options
-	h.Record(meeting.TitleAdded{NewTitle: choice},
-		meeting.Nominated{Title: choice.ID, NewNominee: meeting.NewNominee{ID: "lotus", Name: "Hoa sen"}},
-		meeting.Nominated{Title: choice.ID, NewNominee: meeting.NewNominee{ID: "kite", Name: "Cánh diều"}},
-		meeting.NominationsClosed{Title: choice.ID}).Declare(h.Count(2, 3))
+	h.Record(meeting.ElectionAdded{NewElection: choice},
+		meeting.Nominated{Election: choice.ID, NewNominee: meeting.NewNominee{ID: "lotus", Name: "Hoa sen"}},
+		meeting.Nominated{Election: choice.ID, NewNominee: meeting.NewNominee{ID: "kite", Name: "Cánh diều"}},
+		meeting.NominationsClosed{Election: choice.ID}).Declare(h.Count(2, 3))
 
 	if reports := len(paper.Counts(h.M)); reports != 2 {
 		t.Fatalf("there are %d tellers' reports", reports)
@@ -66,7 +66,7 @@ func TestProposal_EnclosesNoReportOnChoice(t *testing.T) {
 func TestAward_GrantorFollowsHeadingAndName(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, askingTheMinister)
-	verb := func(s *story.Story) string { return s.M().Titles[0].VerbForAwardResult() }
+	verb := func(s *story.Story) string { return s.M().Elections[0].VerbForAwardResult() }
 
 	s := h.Open().GoTo(ui.AgendaScreen).SelectItem(1)
 	s.Press("ctrl+e", "ctrl+a", strings.Replace(askingTheMinister, "Bộ trưởng Bộ Mây", "Chủ tịch tỉnh", 1), "f4")

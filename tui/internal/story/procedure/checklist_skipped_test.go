@@ -26,10 +26,10 @@ func skipPreparation(s *story.Story) string {
 func TestChecklist_AsksAgainOnlyForOfficersAndElections(t *testing.T) {
 	t.Parallel()
 	created := story.WithSetup(plannedCluster("Bình xét", "Bầu cử", "Phát biểu chỉ đạo"), func(s *meeting.Setup) {
-		s.Titles = story.Conference(5).Titles[:1]
+		s.Elections = story.Conference(5).Elections[:1]
 	})
 	s := story.Open(t, append(created, meeting.BusinessPlaced{Rows: []meeting.Placement{
-		{Part: meeting.Balloting, Item: story.ItemID(1), Title: story.MinistryAward},
+		{Part: meeting.Balloting, Item: story.ItemID(1), Election: story.MinistryAward},
 		{Part: meeting.Balloting, Item: story.ItemID(2), Offer: meeting.UnnamedElection},
 	}}))
 	const vi = lang.Vietnamese

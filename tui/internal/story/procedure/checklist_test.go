@@ -102,6 +102,6 @@ func TestChecklist_CongressAddsElectionWithItsRule(t *testing.T) {
 	s := storytest.OpenOfType(t, lang.Vietnamese, "dai-hoi", "Lê Văn Giáp", "Đỗ Thị Ất")
 	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc", "+").WantNot("đề nghị khen thưởng")
 	s.Press("Ban Kiểm tra", "ctrl+s")
-	first, added := s.M().Titles[0], s.M().Titles[1]
+	first, added := s.M().Elections[0], s.M().Elections[1]
 	s.Assert(added.Office != meeting.Award && added.Rule.Source == first.Rule.Source, "the election is %+v", added)
 }

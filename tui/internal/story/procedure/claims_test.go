@@ -27,7 +27,7 @@ func TestAward_VotedByHandsReachesProposal(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. Khai mạc",
 		"2. Thông qua tiêu chí xét công nhận Chiến sĩ thi đua",
 		"3. Biểu quyết đề nghị công nhận Tập thể Lao động tiên tiến (01 đơn vị; giơ tay)", "4. Bế mạc")
-	if len(h.M.TitlesInUse()) != 1 || len(h.M.PlannedMotions(h.M.Items[1])) != 1 {
+	if len(h.M.ElectionsInUse()) != 1 || len(h.M.PlannedMotions(h.M.Items[1])) != 1 {
 		t.Fatalf("the plan is %v, want a motion and an award", h.M.Plan())
 	}
 
@@ -35,7 +35,7 @@ func TestAward_VotedByHandsReachesProposal(t *testing.T) {
 	if award.Rule.Method != meeting.ShowOfHands {
 		t.Fatalf("the method is %s", award.Rule.Method)
 	}
-	h.Begin(1, 3).Nominate(1).Record(meeting.RoundOpened{ID: "hands", Title: award.ID})
+	h.Begin(1, 3).Nominate(1).Record(meeting.RoundOpened{ID: "hands", Election: award.ID})
 	storytest.CountAndDeclare(h.M, h.M.Round("hands"))
 
 	storytest.WantText(t, textOf(h.M, "proposal"), "Tập thể Lao động tiên tiến", "Lê Văn Ổi")

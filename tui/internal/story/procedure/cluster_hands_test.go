@@ -142,7 +142,7 @@ func TestNominees_DelRemovesTypedOutsider(t *testing.T) {
 	t.Parallel()
 	s := clusterAt(t, "Bỏ phiếu đề nghị tặng Giấy khen cho 02 cá nhân").Open().Press("f4")
 	s.Press("Kim Thị Phi", "enter", "Bùi Văn Trí", "enter", "kim thi phi", "delete")
-	left := meeting.Names(s.M().Candidates(s.M().Titles[0]))
+	left := meeting.Names(s.M().Candidates(s.M().Elections[0]))
 	s.Assert(len(left) == 1 && left[0] == "Bùi Văn Trí", "the nominees are %q", left)
 }
 
@@ -153,7 +153,7 @@ func TestNominees_EverybodyButOneMinutesNoWithdrawal(t *testing.T) {
 	s.Press("ctrl+a", "cuc").WantNoEvents(func() { s.Press("delete") }) // it fits two
 	s.Press("ctrl+u", "suong").Want("Del xóa tên")
 
-	nominees := func() int { return len(s.M().Titles[0].Nominees) }
+	nominees := func() int { return len(s.M().Elections[0].Nominees) }
 	s.Press("delete")
 	s.Assert(nominees() == 3, "there are %d nominees", nominees())
 	storytest.WantNotInMinutes(s, "xin rút")
@@ -180,7 +180,7 @@ func TestStartForm_ChangesMajorityAndKeepsAnswers(t *testing.T) {
 	s.Press("ctrl+e", "ctrl+u", "2/3", "f4").Want("Hình thức", "2/3")
 	r := s.Press("f4").M().Rounds[0]
 	s.Assert(r.Method == meeting.ShowOfHands && r.Rule.Threshold.Den == 3, "the vote is by %s: %+v", r.Method, r.Rule)
-	s.Assert(s.M().Titles[0].Rule.Source == "", "the rule still cites its source")
+	s.Assert(s.M().Elections[0].Rule.Source == "", "the rule still cites its source")
 }
 
 func TestStartForm_ClosesAfterVisitToMajority(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 // plannedCluster returns a planned conference without awards, whose items have the given headings.
 func plannedCluster(headings ...string) []meeting.Body {
 	return story.WithSetup(meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), func(s *meeting.Setup) {
-		s.Info.Start, s.Info.Place, s.Items, s.Titles = story.StartTime, "Hội trường Gió", nil, nil
+		s.Info.Start, s.Info.Place, s.Items, s.Elections = story.StartTime, "Hội trường Gió", nil, nil
 		for i, heading := range headings {
 			s.Items = append(s.Items,
 				meeting.NewItem{ID: story.ItemID(i + 1), Name: heading, Part: meeting.PartOfNewItem(heading)})

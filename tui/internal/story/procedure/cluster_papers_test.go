@@ -43,17 +43,17 @@ func TestNotice_GivesEveryWinnersPost(t *testing.T) {
 	s := clusterAt(t, "Bỏ phiếu đề nghị tặng Giấy khen cho 01 cá nhân").Open().Press("f4")
 	s.Paste("Kim Thị Phi\tThẩm tra viên\tVụ Mưa\nBùi Văn Trí\tChấp hành viên\tVụ Mưa")
 	h := &storytest.Sitting{T: t, M: s.Press("f4").M()}
-	withTeller(h).Record(meeting.NominationsClosed{Title: h.Election(1).ID}).Declare(h.Count(1, 3))
+	withTeller(h).Record(meeting.NominationsClosed{Election: h.Election(1).ID}).Declare(h.Count(1, 3))
 	storytest.WantText(t, firstText(paper.KindNamed("conclusions").Build(h.M)), "Kim Thị Phi, Thẩm tra viên")
 }
 
 func TestMinutes_NominationsPrecedeWhatFollowedThem(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "cong-doan", "1. Khai mạc", "2. Bầu Ban Chấp hành (01 đồng chí)")
-	title := h.Begin(1, 2).Election(1).ID
+	election := h.Begin(1, 2).Election(1).ID
 	third := meeting.NewNominee{ID: "third", Unit: h.M.Units[5].ID}
-	h.Record(meeting.Nominated{Title: title, NewNominee: third},
-		meeting.NomineeRuled{Title: title, Nominee: third.ID, Standing: meeting.Withdrawn}).Nominate(1)
+	h.Record(meeting.Nominated{Election: election, NewNominee: third},
+		meeting.NomineeRuled{Election: election, Nominee: third.ID, Standing: meeting.Withdrawn}).Nominate(1)
 	h.Record(meeting.ResultStated{
 		ID: "list", Question: "Chốt danh sách", Statement: meeting.Statement{Word: meeting.WordCarried},
 	}).Elect(1)

@@ -36,7 +36,7 @@ func TestConciseMinutes_ReportWithdrawal(t *testing.T) {
 	t.Parallel()
 	nominee := meeting.NewNominee{ID: "n", Name: "Phòng Lan", By: "Phòng Sen"}
 	s := story.Open(t, conferenceDuring(meeting.Nomination, "Đề cử",
-		meeting.Nominated{Title: story.Conference(5).Titles[0].ID, NewNominee: nominee}))
+		meeting.Nominated{Election: story.Conference(5).Elections[0].ID, NewNominee: nominee}))
 	s.Show(ui.NominationsScreen).Sign("-").Press("nhường đơn vị bạn", "enter")
 	s.WantMinutes("Phòng Lan (đề cử: Phòng Sen) xin rút (lý do: nhường đơn vị bạn).")
 }

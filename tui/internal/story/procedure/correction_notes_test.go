@@ -142,13 +142,13 @@ var voteCorrections = map[string]voteCorrection{
 		return true
 	},
 	"office": func(h *storytest.Sitting, random *rand.Rand) bool {
-		election := h.Election(1).NewTitle
+		election := h.Election(1).NewElection
 		election.Name = fmt.Sprint(election.Name, " ", 2020+random.IntN(9))
 		draft := revise.New(h.M, "")
 		draft.GoToDetailsOf(election.ID)
 		past, err := draft.Past()
 		if err == nil {
-			_, err = draft.Enter(past, meeting.TitleChanged{NewTitle: election})
+			_, err = draft.Enter(past, meeting.ElectionChanged{NewElection: election})
 		}
 		if err != nil {
 			h.T.Fatal(err)

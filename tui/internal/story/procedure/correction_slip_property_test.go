@@ -80,12 +80,12 @@ func motionBy(method meeting.Method) func(*storytest.Sitting) {
 
 func electionWith(change func(*meeting.Rule)) func(*storytest.Sitting) {
 	return func(h *storytest.Sitting) {
-		election := h.Election(1).NewTitle
+		election := h.Election(1).NewElection
 		change(&election.Rule)
 		if !reflect.DeepEqual(election.Rule, h.Election(1).Rule) {
-			h.Record(meeting.TitleChanged{NewTitle: election})
+			h.Record(meeting.ElectionChanged{NewElection: election})
 		}
-		h.Nominate(1).Record(meeting.RoundOpened{ID: "v", Title: election.ID})
+		h.Nominate(1).Record(meeting.RoundOpened{ID: "v", Election: election.ID})
 	}
 }
 

@@ -27,7 +27,7 @@ func twoGuests() []meeting.Guest {
 func atDirections(t *testing.T, presenter string, more ...meeting.Body) *story.Story {
 	t.Helper()
 	created := story.WithSetup(meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), func(s *meeting.Setup) {
-		s.Guests, s.Titles = twoGuests(), nil
+		s.Guests, s.Elections = twoGuests(), nil
 		s.Units[1].Name, s.Units[1].Representative = "Vụ Hai", meeting.Person{Name: "An Văn Hai", Office: "Vụ trưởng"}
 		s.Items = []meeting.NewItem{
 			{ID: "directions", Name: "Phát biểu chỉ đạo", Part: meeting.Directing, Who: presenter},

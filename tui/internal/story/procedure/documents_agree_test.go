@@ -26,10 +26,10 @@ func awardsConference(t *testing.T, l lang.Lang) *storytest.Sitting {
 	h := storytest.PasteAgendaFor(t, l, lang.Text{"year-end", "annual"}[l], addPeople,
 		lang.Text{"1. Sân diều", "1. Kite field"}[l], lang.Text{"2. Bình xét 01 Cờ thi đua", "2. Election of Flag"}[l])
 
-	flag := h.Election(1).NewTitle
+	flag := h.Election(1).NewElection
 	if flag.Office != meeting.Award {
 		flag.Office = meeting.Award
-		h.Record(meeting.TitleChanged{NewTitle: flag})
+		h.Record(meeting.ElectionChanged{NewElection: flag})
 	}
 	teller := meeting.Officer{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Zed Other"}}
 	h.Record(meeting.OfficerAdded{Officer: teller}).Begin(1, 2).Nominate(1).Elect(1)
@@ -172,7 +172,7 @@ func TestAttendance_CountOfVotersSaysThatItIsOne(t *testing.T) {
 		s := storytest.ElectionAgenda(t, l).Begin(1).Open()
 		s.GoTo(ui.AttendanceScreen).Press("home", "down", "down", "down", "down", "ctrl+x")
 		h := (&storytest.Sitting{T: t, M: s.M()}).Copy().Begin(2).Nominate(1)
-		h.Record(meeting.RoundOpened{ID: "vote", Title: h.Election(1).ID},
+		h.Record(meeting.RoundOpened{ID: "vote", Election: h.Election(1).ID},
 			meeting.PapersIssued{Round: "vote", Issued: 11})
 		for range 11 {
 			h.Record(meeting.PaperSealed{Round: "vote", Marks: story.Marks("ad")})

@@ -18,7 +18,7 @@ func TestNomination_IsNameAndEnter(t *testing.T) {
 	s.Assert(s.App.Controls().Dialog() == list, "the nominator has a dialog of its own")
 	m := s.Press("enter", "enter").M()
 	var got []string
-	for _, n := range m.Titles[0].Nominees {
+	for _, n := range m.Elections[0].Nominees {
 		got = append(got, m.NomineeName(n), n.By)
 	}
 	s.Assert(slices.Equal(got, []string{"Vụ Tổ chức cán bộ", "", "Thanh tra Bộ", "Văn phòng Bộ"}), "got %q", got)

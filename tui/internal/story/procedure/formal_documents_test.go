@@ -24,19 +24,19 @@ func TestCurrentHeads_MayBeMemberOrganisation(t *testing.T) {
 
 func TestTitleForm_ChangedMajorityLosesItsSource(t *testing.T) {
 	t.Parallel()
-	title := story.Open(t, story.Created(5)).M().Titles[0].NewTitle
-	title.Rule.Source = "Nghị định Mẫu"
-	s := story.Open(t, append(story.Created(5), meeting.TitleChanged{NewTitle: title}))
-	s.Show(ui.NominationsScreen).Choose(text.TitleEdit).Fill(story.Keep, "4")
-	s.Assert(s.M().Titles[0].Rule.Source != "", "changing the seats removed the source")
-	s.Choose(text.TitleEdit).FirstField()
+	election := story.Open(t, story.Created(5)).M().Elections[0].NewElection
+	election.Rule.Source = "Nghị định Mẫu"
+	s := story.Open(t, append(story.Created(5), meeting.ElectionChanged{NewElection: election}))
+	s.Show(ui.NominationsScreen).Choose(text.ElectionEdit).Fill(story.Keep, "4")
+	s.Assert(s.M().Elections[0].Rule.Source != "", "changing the seats removed the source")
+	s.Choose(text.ElectionEdit).FirstField()
 	s.Press("tab", "tab", "left")
 	for tabs := 0; !strings.Contains(s.Screen(), "▸ "+text.ThresholdLabel[0]); tabs++ {
 		s.Assert(tabs < 10, "the form does not ask for the majority")
 		s.Press("tab")
 	}
 	s.Press("ctrl+u", "3/5", "ctrl+s")
-	rule := s.M().Titles[0].Rule
+	rule := s.M().Elections[0].Rule
 	s.Assert(rule.Threshold.Den == 5 && rule.Source == "", "the rule is %+v", rule)
 }
 
@@ -65,12 +65,12 @@ func TestShowOfHands_CorrectionAsksForHands(t *testing.T) {
 
 func TestRuleForm_CorrectedMajorityLosesItsSource(t *testing.T) {
 	t.Parallel()
-	title := story.Open(t, story.Created(5)).M().Titles[0].NewTitle
-	title.Rule.Source = "Nghị định Mẫu"
-	s := story.Open(t, append(story.Created(5), meeting.TitleChanged{NewTitle: title}))
+	election := story.Open(t, story.Created(5)).M().Elections[0].NewElection
+	election.Rule.Source = "Nghị định Mẫu"
+	s := story.Open(t, append(story.Created(5), meeting.ElectionChanged{NewElection: election}))
 	s.Show(ui.NominationsScreen).Find("correct this")
 	s.Press("the le", "enter", "ctrl+u", "3/5", "ctrl+s", "enter")
-	rule := s.M().Titles[0].Rule
+	rule := s.M().Elections[0].Rule
 	s.Assert(rule.Threshold.Den == 5 && rule.Source == "", "the rule is %+v", rule)
 }
 

@@ -71,8 +71,8 @@ func planWithOwnLists(t *testing.T, created []meeting.Body, isReversed bool) *st
 	}
 
 	m = s.M()
-	s.Assert(len(m.Units) == 4 && len(m.Titles) == 1, "there are %d members and %d elections",
-		len(m.Units), len(m.Titles))
+	s.Assert(len(m.Units) == 4 && len(m.Elections) == 1, "there are %d members and %d elections",
+		len(m.Units), len(m.Elections))
 	return s
 }
 
@@ -132,7 +132,7 @@ func TestReorderedLists_ChangeOnlyOrderOfLists(t *testing.T) {
 			s := planWithOwnLists(t, meetingOfType(kind, meeting.ConciseMinutes), isReversed)
 			acceptUntilClosed(s.Press("ctrl+a")) // all are present
 			m := s.M()
-			s.Assert(len(m.Officers)+len(m.Speeches)+len(m.Titles[0].Nominees) == 0, "somebody was chosen")
+			s.Assert(len(m.Officers)+len(m.Speeches)+len(m.Elections[0].Nominees) == 0, "somebody was chosen")
 			return documentsOf(t, m, paper.SetToPrepare, paper.SetToSign, paper.SetToSend)
 		}
 		wantSameDocuments(t, hold(false), hold(true), func(a, b string) bool {
@@ -154,10 +154,10 @@ func withOtherDefaults(created []meeting.Body) []meeting.Body {
 // withOtherRules returns body with another rounding, or with a rule that has no source or tie-break.
 func withOtherRules(body meeting.Body) meeting.Body {
 	switch b := body.(type) {
-	case meeting.TitleAdded:
+	case meeting.ElectionAdded:
 		b.Rule.Source, b.Rule.Ties = "", nil
 		return b
-	case meeting.TitleChanged:
+	case meeting.ElectionChanged:
 		b.Rule.Source, b.Rule.Ties = "", nil
 		return b
 	case meeting.MotionRuleSet:
@@ -214,12 +214,13 @@ func holdWithVotes(t *testing.T, m *meeting.Meeting) *meeting.Meeting {
 	storytest.TryToRecord(m, meeting.ItemBegun{Item: m.Items[0].ID}, present, meeting.OfficerAdded{Officer: teller},
 		meeting.ItemBegun{Item: m.Items[1].ID})
 
-	title := m.Titles[0].ID
+	election := m.Elections[0].ID
 	for _, u := range m.Units[:2] {
 		nominee := meeting.NewNominee{ID: "for-" + u.ID, Unit: u.ID}
-		storytest.TryToRecord(m, meeting.Nominated{Title: title, NewNominee: nominee})
+		storytest.TryToRecord(m, meeting.Nominated{Election: election, NewNominee: nominee})
 	}
-	storytest.TryToRecord(m, meeting.NominationsClosed{Title: title}, meeting.RoundOpened{ID: "seat", Title: title})
+	storytest.TryToRecord(m, meeting.NominationsClosed{Election: election},
+		meeting.RoundOpened{ID: "seat", Election: election})
 	declareDivided(t, m, "seat")
 
 	rule := m.LikelyMotionRule()

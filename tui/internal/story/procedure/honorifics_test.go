@@ -28,7 +28,7 @@ func closedWithoutHonorifics(t *testing.T) *story.Story {
 			{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Vũ Văn Kỷ"}},
 			{ID: "o4", Role: meeting.Teller, Person: meeting.Person{Name: "Ngô Thị Canh"}},
 		}
-		s.Items[2].Part, s.Items[2].Name, s.Titles = meeting.Tellers, "Bầu Tổ kiểm phiếu", nil
+		s.Items[2].Part, s.Items[2].Name, s.Elections = meeting.Tellers, "Bầu Tổ kiểm phiếu", nil
 		s.Items[3].Part = meeting.NewHeads
 	})
 	s := story.Open(t, append(bodies, storytest.ConciseStyle))

@@ -23,7 +23,7 @@ func TestImport_ProposesLetterheadAndAddsAwards(t *testing.T) {
 	s.Want("Cụm thi đua số 9")
 	s.Press("ctrl+s")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])
-	i, award := m.Info, m.Titles[len(m.Titles)-1]
+	i, award := m.Info, m.Elections[len(m.Elections)-1]
 	s.Assert(i.Cluster == "Cụm thi đua số 9" && i.Superior == "Bộ Mẫu", "the details are %+v", i)
 	s.Assert(i.Year == 2019 && i.Place == "Nhà B", "the details are %+v", i)
 	s.Assert(award.Name == "Cúp Sen" && len(m.Register) == 1, "the register is %+v", m.Register)
@@ -33,8 +33,8 @@ func TestAwardForm_ShowsSourceOfCandidates(t *testing.T) {
 	s := story.Open(t, story.Created(3))
 	s.Show(ui.NominationsScreen).Press("ctrl+o")
 	s.WantText(text.FromLabel)
-	s.Press("Cúp Sen").Answer(text.FromLabel, s.M().Titles[0].Name).Press("ctrl+s")
-	titles := s.M().Titles
-	added := titles[len(titles)-1]
-	s.Assert(added.Office == meeting.Award && added.From == titles[0].ID, "the award is %+v", added.NewTitle)
+	s.Press("Cúp Sen").Answer(text.FromLabel, s.M().Elections[0].Name).Press("ctrl+s")
+	elections := s.M().Elections
+	added := elections[len(elections)-1]
+	s.Assert(added.Office == meeting.Award && added.From == elections[0].ID, "the award is %+v", added.NewElection)
 }

@@ -128,7 +128,7 @@ func TestNewerList_RenamesHeadAndRemovesDeputy(t *testing.T) {
 }
 
 func TestNewerList_CannotRemoveRegisteredMember(t *testing.T) {
-	entered := []meeting.NewRegistration{{ID: "r", Title: story.MinistryAward, Unit: story.MemberID(2)}}
+	entered := []meeting.NewRegistration{{ID: "r", Election: story.MinistryAward, Unit: story.MemberID(2)}}
 	s := previewListFile(openWeatherCluster(t, meeting.Registered{Registrations: entered}), mergedCluster...)
 	answerAndWait(s, "remove all").Want("Vụ Gió is not in this list", "Cờ thi đua Ngành")
 }

@@ -14,7 +14,7 @@ func TestImport_Registrations(t *testing.T) {
 	headings := map[lang.Lang]string{lang.Vietnamese: "Đăng ký danh hiệu năm 2020", lang.English: "Entered for"}
 	for l, heading := range headings {
 		s := story.OpenIn(t, l, story.Created(3))
-		first, second := s.M().Titles[0], s.M().Titles[1]
+		first, second := s.M().Elections[0], s.M().Elections[1]
 		s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"STT", "Đơn vị", heading},
 			[]string{"1", s.M().Units[0].Name, first.Name + " và " + second.OnPaper()},
 			[]string{"2", "Báo Mẫu", first.Name + "; " + first.Name + " hạng nhất"},
@@ -35,7 +35,7 @@ func TestImport_Registrations(t *testing.T) {
 }
 
 func TestImport_RegistrationsFromAssignedColumn(t *testing.T) {
-	award := meeting.Templates()[0].Setup(2020, story.StartTime, func() meeting.ID { return "t" }).Titles[0].Name
+	award := meeting.Templates()[0].Setup(2020, story.StartTime, func() meeting.ID { return "t" }).Elections[0].Name
 	s := story.Open(t, nil)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))
 	s.Press("down", "enter", "enter", "enter", "right")
@@ -44,5 +44,5 @@ func TestImport_RegistrationsFromAssignedColumn(t *testing.T) {
 	s.Want("đăng ký: " + award)
 	s.Press("enter", "f4", "Cụm 2", "ctrl+s")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])
-	s.Assert(len(m.Registrations(m.Titles[0].ID)) == 1, "registered: %+v", m.Register)
+	s.Assert(len(m.Registrations(m.Elections[0].ID)) == 1, "registered: %+v", m.Register)
 }

@@ -32,7 +32,7 @@ func withNumberedNames(bodies []meeting.Body, format string) []meeting.Body {
 func TestLongNames_StayDistinctOnEveryScreen(t *testing.T) {
 	count := withLongNames(story.Counting(13, 12, 13, "aa-----------", "a-a----------"))
 	sealed := withLongNames(append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	for name, s := range map[string]*story.Story{
 		"paper":        story.Open(t, count).Show(ui.VoteScreen).Press("enter"),
 		"sealed paper": story.Open(t, sealed).Show(ui.VoteScreen).Press("enter"),

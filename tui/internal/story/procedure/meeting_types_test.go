@@ -44,7 +44,8 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 		"the members are %+v", m.Units[1])
 	s.Assert(m.Units[2].Representative.Office == "Trưởng phòng Hành chính" && m.Units[2].Phone == "024 1080",
 		"the last one is %+v", m.Units[2])
-	s.Assert(len(m.Titles) == 0 && len(m.Officers) == 2 && len(m.Items) == 6, "got %+v, %+v", m.Titles, m.Officers)
+	s.Assert(len(m.Elections) == 0 && len(m.Officers) == 2 && len(m.Items) == 6, "got %+v, %+v", m.Elections,
+		m.Officers)
 }
 
 func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
@@ -63,9 +64,9 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
 		"the meeting is %+v", m.Info)
-	s.Assert(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.Num == 80 &&
-		m.Titles[1].Office == meeting.Award,
-		"the elections are %+v", m.Titles)
+	s.Assert(len(m.Elections) == 2 && m.Elections[1].Rule.Quota == 0 && m.Elections[1].Rule.Threshold.Num == 80 &&
+		m.Elections[1].Office == meeting.Award,
+		"the elections are %+v", m.Elections)
 }
 
 // The next meeting is a week later in the same year, and carries over the open

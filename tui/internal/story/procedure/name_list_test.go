@@ -35,7 +35,7 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 			return slice.Map(m.Speeches, func(s *meeting.Speech) string { return s.Speaker })
 		}},
 		"nominee": {story.Begun(5, 5), "4 +", func(m *meeting.Meeting) []string {
-			return slice.Map(m.Titles[0].Nominees, m.NomineeName)
+			return slice.Map(m.Elections[0].Nominees, m.NomineeName)
 		}},
 	} {
 		for way, paste := range map[string]func(*story.Story){
@@ -62,7 +62,7 @@ func TestNameList_RecognisesMembersAndNamesStrangers(t *testing.T) {
 	s.Show(ui.NominationsScreen).FireTimers()
 	storytest.SendBurst(s, "Thanh tra Bộ\t0912\rVũ Hà") // its first letter opens the picker
 	s.WantText(text.NameListStrangers, "Vũ Hà")
-	nominees := s.Press("f4").M().Titles[0].Nominees
+	nominees := s.Press("f4").M().Elections[0].Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].Unit != "" && nominees[1].Name == "Vũ Hà", "got %+v", nominees)
 }
 
@@ -71,7 +71,7 @@ func TestNameList_AsksWhichNameIfOnlyOneFits(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Press("thanh tra", "tab")
 	s.Paste("- Lê Văn An\n- Văn phòng Bộ")
 	s.WantText(text.NameListChoose)
-	by := s.Press("down", "down", "enter", "f4").M().Titles[0].Nominees[0].By
+	by := s.Press("down", "down", "enter", "f4").M().Elections[0].Nominees[0].By
 	s.Assert(by == "Văn phòng Bộ", "the proposer is %q", by)
 }
 
@@ -109,7 +109,7 @@ func TestNominees_PastedHeadingsAreDropped(t *testing.T) {
 	} {
 		s := h.Open().Press("f4")
 		s.Paste(list)
-		got := len(s.Press("f4").M().Titles[0].Nominees)
+		got := len(s.Press("f4").M().Elections[0].Nominees)
 		s.Assert(got == want, "%q gives %d nominees", list, got)
 	}
 }

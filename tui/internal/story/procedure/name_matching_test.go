@@ -54,7 +54,7 @@ func TestMenu_RecordsOnlyCommandTypedByName(t *testing.T) {
 func TestNamePicker_PrefersExactMatch(t *testing.T) {
 	s := story.Open(t, meetingOfProvinces()).Show(ui.NominationsScreen).Sign("+").
 		Press("sơn la", "tab", "son la", "enter")
-	n := s.M().Title(story.MinistryAward).Nominees
+	n := s.M().Election(story.MinistryAward).Nominees
 	s.Assert(len(n) == 1 && n[0].Unit == story.MemberID(2) && n[0].By == "Sơn La", "the nominees are %+v", n)
 
 	s = story.Open(t, storytest.MeetingOfPeople("Ngô Quang Quân", "Ngô Quang Quân Anh", "Dương Thị Yến", "Lê Hà",
@@ -73,7 +73,7 @@ func TestNamePicker_PrefersExactMatch(t *testing.T) {
 func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 	s := story.Open(t, meetingOfProvinces())
 	for screen, none := range map[string]func() bool{
-		"4": func() bool { return len(s.M().Title(story.MinistryAward).Nominees) == 0 },
+		"4": func() bool { return len(s.M().Election(story.MinistryAward).Nominees) == 0 },
 		"3": func() bool { return len(s.M().Speeches) == 0 },
 	} {
 		s.Sign(screen).Sign("+").Press("thai nguyem", "enter")
@@ -87,8 +87,8 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("ctrl+s", "ctrl+s", "f4") })
 	s.Want("→ Thái Nguyên")
 	s.Press("right", "enter")
-	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "Thái Nguyên", "nominated was %+v",
-		s.M().Title(story.MinistryAward).Nominees[0])
+	s.Assert(s.M().Election(story.MinistryAward).Nominees[0].By == "Thái Nguyên", "nominated was %+v",
+		s.M().Election(story.MinistryAward).Nominees[0])
 }
 
 // F4 saves a form, but not a value that has a warning.
@@ -173,7 +173,7 @@ func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 		Show(ui.NominationsScreen).Sign("+").Press("Nguyễn Thị Hòa", "tab")
 	s.WantText(text.PickNearly, "Nguyễn Thị Hoa")
 	s.Press("ctrl+y", "enter", "nguyen thi hoa", "enter", "enter")
-	n := s.M().Title(story.MinistryAward).Nominees
+	n := s.M().Election(story.MinistryAward).Nominees
 	s.Assert(len(n) == 2 && n[0].Name == "Nguyễn Thị Hòa" && n[1].Unit == story.MemberID(1), "the nominees are %+v", n)
 }
 
@@ -224,7 +224,7 @@ func TestNameField_PreviewsAmbiguityThatEnterReports(t *testing.T) {
 		s.Press(" hop tac").Want("Enter Vụ Hợp tác quốc tế")
 		s.WantNot("tên khớp")
 		s.Press("enter", "esc")
-		by := s.M().Titles[0].Nominees[0].By
+		by := s.M().Elections[0].Nominees[0].By
 		s.Assert(by == "Vụ Hợp tác quốc tế", "the proposer is %q", by)
 
 		s.Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Nộp báo cáo", "tab", "thanh tra, quoc te").

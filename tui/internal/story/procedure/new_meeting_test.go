@@ -65,7 +65,7 @@ func TestNewMeeting_DefaultsFollowYearAndOrganisation(t *testing.T) {
 	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối",
 		"the meeting is %+v", m.Info)
-	s.Assert(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0,
+	s.Assert(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Elections) == 0,
 		"the items are %+v", m.Items)
 }
 
@@ -191,9 +191,9 @@ func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
 		hasTeller := len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller
 		s.Assert(hasTeller && len(m.Guests) == 1 && len(m.Items) == 2,
 			"got %+v", m.Officers)
-		s.Assert(len(m.Titles) == 2 && m.Titles[0].Name == "Cờ thi đua Ngành" && m.Titles[0].Rule.Quota == 2 &&
-			m.Titles[1].Name == "Bằng khen",
-			"the elections are %+v", m.Titles)
+		s.Assert(len(m.Elections) == 2 && m.Elections[0].Name == "Cờ thi đua Ngành" && m.Elections[0].Rule.Quota == 2 &&
+			m.Elections[1].Name == "Bằng khen",
+			"the elections are %+v", m.Elections)
 		s.Press("f4") // opens the members from the draft
 		s.Want("Vụ A", "Vụ B")
 		s.Press("ctrl+s")

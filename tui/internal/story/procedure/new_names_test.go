@@ -15,7 +15,7 @@ import (
 
 // nomineesOf returns the names on the first list of nominees.
 func nomineesOf(s *story.Story) string {
-	return strings.Join(meeting.Names(s.M().Candidates(s.M().Titles[0])), "; ")
+	return strings.Join(meeting.Names(s.M().Candidates(s.M().Elections[0])), "; ")
 }
 
 func TestNameField_NewNameIsTypedOnce(t *testing.T) {
@@ -59,8 +59,10 @@ func TestNameField_PastedPositionStaysOutOfTheName(t *testing.T) {
 	want := "Đỗ Thị Mẫu; Tạ Văn Thử (Kế toán); Tạ Văn Thử (Bảo vệ); Phòng Tổ chức, Vụ Mây"
 	s.Assert(nomineesOf(s) == want, "the nominees are %s", nomineesOf(s))
 	m := s.M().AsOf(s.M().Head().Seq)
-	storytest.TryToRecord(m, meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{m.Titles[0].Nominees[0].ID}})
+	storytest.TryToRecord(m, meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ResultStated{
+			ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{m.Elections[0].Nominees[0].ID},
+		})
 	list := storytest.MarkdownText(t, paper.KindNamed("list").Build(m)[0])
 	s.Assert(strings.Contains(list, "| Giáo viên"), "the list lacks the position:\n%s", list)
 }

@@ -39,7 +39,8 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	s.Assert(s.Presses+s.Letters < 30, "it took %d keys", s.Presses)
 
 	m := s.Backend.Replay(t, s.MeetingIDs()[1])
-	s.Assert(m.Info.Year == 2021 && len(m.Units) == 13 && len(m.Titles) == 2 && m.Titles[1].From == m.Titles[0].ID,
+	s.Assert(m.Info.Year == 2021 && len(m.Units) == 13 && len(m.Elections) == 2 &&
+		m.Elections[1].From == m.Elections[0].ID,
 		"the meeting is %+v", m.Info)
 	s.Assert(m.ClusterHeads != nil && m.ClusterHeads.Head.Name == "Bạch Quốc An" &&
 		m.With(meeting.Chair)[0].Person.Name == "Bạch Quốc An",

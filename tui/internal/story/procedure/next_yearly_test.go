@@ -18,7 +18,7 @@ import (
 // about that year.
 func closedOfType(kind meeting.Template) []meeting.Body {
 	created := story.WithSetup(meetingOfType(kind, meeting.ConciseMinutes), func(s *meeting.Setup) {
-		s.Info.Start, s.Titles = story.StartTime, nil
+		s.Info.Start, s.Elections = story.StartTime, nil
 		s.Items = []meeting.NewItem{{ID: "accounts", Name: "Accounts for 2020", Part: meeting.Other}}
 	})
 	return append(openingEvents(created, false), meeting.Closed{Draft: true})

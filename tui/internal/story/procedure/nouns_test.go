@@ -173,7 +173,7 @@ func TestDecidingBody_PostponesAndAssigns(t *testing.T) {
 func stepsVerdictsAndFiles(m *meeting.Meeting, from uint64) (facts []string) {
 	for seq := from; seq <= m.Head().Seq; seq++ {
 		for _, d := range m.AsOf(seq).Dues() {
-			facts = append(facts, fmt.Sprint(seq-from, d.Duty, ui.OrZero(d.Item).ID, ui.OrZero(d.Title).ID))
+			facts = append(facts, fmt.Sprint(seq-from, d.Duty, ui.OrZero(d.Item).ID, ui.OrZero(d.Election).ID))
 		}
 	}
 	for _, r := range m.Rounds {
@@ -251,7 +251,7 @@ func TestByElection_GivesWinnerNoInventedOffice(t *testing.T) {
 		}
 		m := heldToEnd(h)
 
-		winner := m.Winners(m.Titles[0])[0].Name
+		winner := m.Winners(m.Elections[0])[0].Name
 		if got := postsNextTime(t, m)[winner]; got != want {
 			t.Errorf("after %q, the winner is %q, want %q", heading, got, want)
 		}

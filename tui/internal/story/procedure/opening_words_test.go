@@ -18,7 +18,7 @@ import (
 func openingWith(t *testing.T, l meeting.Language, names ...string) *storytest.Sitting {
 	t.Helper()
 	bodies := story.WithSetup(story.Created(5), func(s *meeting.Setup) {
-		s.Info.Locale.Language, s.Items, s.Titles = l, nil, nil
+		s.Info.Locale.Language, s.Items, s.Elections = l, nil, nil
 		for i, name := range names {
 			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i + 1), Name: name, Part: meeting.PartOf(name)})
 		}

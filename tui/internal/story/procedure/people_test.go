@@ -132,7 +132,7 @@ func setupWithFivePeople(kind meeting.Template) meeting.Setup {
 
 // markBallotPaper enters a ballot paper for the election t, without confirming it.
 // The card number is needed only if votes are weighted.
-func markBallotPaper(s *story.Story, t *meeting.Title, card int) {
+func markBallotPaper(s *story.Story, t *meeting.Election, card int) {
 	if t.Rule.Weighted {
 		s.Press(fmt.Sprint(card), "enter")
 	}
@@ -195,11 +195,11 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				s.Fill("X")
 				s.Press("4 1", "ctrl+s", "enter", "enter")
 				votes := 1
-				if titles := s.M().Titles; len(titles) > 0 {
+				if elections := s.M().Elections; len(elections) > 0 {
 					votes = 2
 					s.Show(ui.NominationsScreen).Press("home").Sign("+").Press("down", "enter", "down", "down", "enter")
 					s.Press("esc", "space").Show(ui.VoteScreen).Press("esc", "home", "enter")
-					if titles[0].Rule.Weighted {
+					if elections[0].Rule.Weighted {
 						s.Press("ctrl+s", "enter")
 						storytest.CheckNoMatch(t, forbidden, "issuing", s.Screen())
 						s.Press("ctrl+s")
@@ -207,7 +207,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 						s.Press("enter", "5", "ctrl+s")
 					}
 					for card := 1; card <= 5; card++ {
-						markBallotPaper(s, titles[0], card)
+						markBallotPaper(s, elections[0], card)
 						storytest.CheckNoMatch(t, forbidden, "paper", s.Screen())
 						s.Press("enter", "f9")
 						storytest.CheckNoMatch(t, forbidden, "count", s.Screen())

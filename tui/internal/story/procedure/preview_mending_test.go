@@ -54,7 +54,7 @@ func TestAgendaPreview_ButtonSaysThatItConfirmsSeats(t *testing.T) {
 	s.Want("Confirm the seats")
 
 	m := s.Press("f4", "f4").M()
-	s.Assert(len(m.Titles) == 1 && m.Titles[0].Rule.Quota == 2, "the elections are %+v", m.Titles)
+	s.Assert(len(m.Elections) == 1 && m.Elections[0].Rule.Quota == 2, "the elections are %+v", m.Elections)
 }
 
 func TestProgramme_PrintsEachDayWithItsDate(t *testing.T) {

@@ -74,12 +74,12 @@ func TestPreview_ProposesSeatsThatCountOnlyAfterEnter(t *testing.T) {
 	s.WantRow("Committee members", "3 seats, to be confirmed")
 	s.WantRow("Vote: Treasurer", "2 seats, to be confirmed")
 	m := s.Press("enter", "4", "home", "f4").M()
-	got := ui.JoinNames(m.Titles, func(t *meeting.Title) string { return fmt.Sprint(t.Name, " ", t.Rule.Quota) })
+	got := ui.JoinNames(m.Elections, func(t *meeting.Election) string { return fmt.Sprint(t.Name, " ", t.Rule.Quota) })
 	s.Assert(got == "Committee members 3, Auditors 4", "the elections are %s", got)
 	s.Press("end", "f5") // any other change of the plan
-	s.Assert(len(s.M().Titles) == 2, "an offer became an election unasked")
+	s.Assert(len(s.M().Elections) == 2, "an offer became an election unasked")
 	s.SelectItem(1).Press("down", "enter", "enter")
-	s.Assert(len(s.M().Titles) == 3 && s.M().Titles[2].Rule.Quota == 2, "the elections are %+v", s.M().Titles)
+	s.Assert(len(s.M().Elections) == 3 && s.M().Elections[2].Rule.Quota == 2, "the elections are %+v", s.M().Elections)
 }
 
 func TestSecondAward_AsksForItsCandidates(t *testing.T) {
@@ -89,14 +89,15 @@ func TestSecondAward_AsksForItsCandidates(t *testing.T) {
 		"3. Bỏ phiếu chọn 02 trong số 03 đơn vị nêu trên đề nghị tặng Cờ thi đua Chính phủ", "4. Bế mạc",
 	}
 	m := planOwnAgenda(t, "year-end", agenda...).Press("enter", "enter", "up", "enter", "f4").M()
-	if len(m.Titles) != 2 || m.Titles[1].From != "" {
-		t.Errorf("with nominees of its own, the awards are %+v", m.Titles)
+	if len(m.Elections) != 2 || m.Elections[1].From != "" {
+		t.Errorf("with nominees of its own, the awards are %+v", m.Elections)
 	}
 	s := planOwnAgenda(t, "year-end", agenda...).Press("enter", "2", "home", "f4")
-	s.Assert(len(s.M().Titles) == 1, "the second award did not wait for its answer")
+	s.Assert(len(s.M().Elections) == 1, "the second award did not wait for its answer")
 	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc").Want("○ Election")
 	m = s.Press("enter", "f4").M()
-	s.Assert(len(m.Titles) == 2 && m.Titles[1].From == m.Titles[0].ID && m.Titles[1].Rule.Quota == 2, "%+v", m.Titles)
+	s.Assert(len(m.Elections) == 2 && m.Elections[1].From == m.Elections[0].ID && m.Elections[1].Rule.Quota == 2,
+		"%+v", m.Elections)
 }
 
 func TestPreview_MakesMotionOfResolutionLines(t *testing.T) {

@@ -54,7 +54,7 @@ func TestTitle_UnknownPostIsShownAsElection(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Chủ bút Kỷ yếu")
 	s.WantText(text.Offices[meeting.OtherOffice])
 	s.Press("ctrl+s")
-	added := s.M().Titles[len(s.M().Titles)-1]
+	added := s.M().Elections[len(s.M().Elections)-1]
 	s.Assert(added.Office == meeting.OtherOffice, "the type is %q", added.Office)
 }
 
@@ -62,11 +62,11 @@ func TestTitle_UnknownPostIsShownAsElection(t *testing.T) {
 func awardDecided(t *testing.T, award string) *story.Story {
 	t.Helper()
 	bodies := story.WithSetup(story.Nominated(5, 5, 1), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		s.Titles[0].Name, s.Titles[0].Official = award, ""
+		s.Elections = s.Elections[:1]
+		s.Elections[0].Name, s.Elections[0].Official = award, ""
 	})
-	title := story.Open(t, bodies).M().Titles[0]
-	won := meeting.ResultStated{ID: "won", Title: title.ID, Winners: []meeting.ID{title.Nominees[0].ID}}
+	election := story.Open(t, bodies).M().Elections[0]
+	won := meeting.ResultStated{ID: "won", Election: election.ID, Winners: []meeting.ID{election.Nominees[0].ID}}
 	return story.Open(t, append(bodies, won, meeting.Closed{Draft: true})).Show(ui.NominationsScreen)
 }
 
@@ -89,7 +89,7 @@ func TestProposal_AsksTheChosenGrantor(t *testing.T) {
 		s.WantText(text.Grantors[meeting.ByPresident])
 		s.Assert(asksPresident(), "%s is not passed on to the President", award)
 		s.Press("f2", "bầu cử hay khen thưởng", "enter", "tab", "left", "ctrl+s")
-		s.Assert(s.M().Titles[0].Grantor == meeting.ByPrimeMinister && !asksPresident(), "the choice was ignored")
+		s.Assert(s.M().Elections[0].Grantor == meeting.ByPrimeMinister && !asksPresident(), "the choice was ignored")
 	}
 }
 
@@ -98,7 +98,7 @@ func TestTitle_ProposedGrantorIsShownAndStored(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Thầy thuốc Ưu tú")
 	s.WantText(text.Grantors[meeting.ByPresident])
 	s.Press("ctrl+s")
-	added := s.M().Titles[len(s.M().Titles)-1]
+	added := s.M().Elections[len(s.M().Elections)-1]
 	s.Assert(added.Grantor == meeting.ByPresident, "the grantor is %q", added.Grantor)
 }
 

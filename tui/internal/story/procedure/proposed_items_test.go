@@ -16,7 +16,7 @@ import (
 // second was renamed, the third and fourth were skipped, and the last was not touched.
 func closedBoard(defaults ...meeting.Body) []meeting.Body {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
-		s.Titles, s.Info.Form.Every = nil, meeting.Monthly
+		s.Elections, s.Info.Form.Every = nil, meeting.Monthly
 		for i, name := range []string{"Welcome", "Reports", "Grants", "Premises", "Publicity"} {
 			s.Items[i].Name, s.Items[i].Part = name, meeting.Other
 		}
@@ -64,7 +64,7 @@ func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
 }
 
 func TestReviewDetails_DoesNotOpenOnQuorum(t *testing.T) {
-	planned := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) { s.Titles = nil })
+	planned := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) { s.Elections = nil })
 	s := story.OpenIn(t, lang.English, planned)
 	storytest.OpenChecklistRow(s, text.PrepareLetterhead)
 	s.Want("Quorum")

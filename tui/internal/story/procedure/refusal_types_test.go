@@ -75,9 +75,9 @@ func (c course) checkRecord(t *testing.T, m *meeting.Meeting) {
 			t.Errorf("%q was carried", r.Subject)
 		}
 	}
-	for _, title := range m.Titles {
-		if winners := m.Winners(title); len(winners) > 0 {
-			t.Errorf("%v won %q", winners, title.Name)
+	for _, election := range m.Elections {
+		if winners := m.Winners(election); len(winners) > 0 {
+			t.Errorf("%v won %q", winners, election.Name)
 		}
 	}
 	for _, u := range m.Units {
@@ -224,7 +224,7 @@ func (s *sampleMeeting) takeStep(m *meeting.Meeting) {
 	case len(m.OpenRounds()) > 0:
 		s.enter(m, s.count)
 	case nominating >= 0 && !s.lacksQuorum:
-		s.enter(m, func(m *meeting.Meeting) { nominateForEverySeat(m, dues[nominating].Title) })
+		s.enter(m, func(m *meeting.Meeting) { nominateForEverySeat(m, dues[nominating].Election) })
 	case controls.Dialog() != nil:
 		s.answer(m, controls.Dialog())
 	case s.losesVotes && controls.NextStep() == controls.Frame().T(text.DueNote):
@@ -269,12 +269,12 @@ func (s *sampleMeeting) enter(m *meeting.Meeting, record func(*meeting.Meeting))
 }
 
 // nominateForEverySeat nominates one member more than the election has seats.
-func nominateForEverySeat(m *meeting.Meeting, t *meeting.Title) {
+func nominateForEverySeat(m *meeting.Meeting, t *meeting.Election) {
 	for _, u := range m.Units[1 : t.Rule.Quota+2] {
 		nominee := meeting.NewNominee{ID: t.ID + "-" + u.ID, Unit: u.ID}
-		storytest.TryToRecord(m, meeting.Nominated{Title: t.ID, NewNominee: nominee})
+		storytest.TryToRecord(m, meeting.Nominated{Election: t.ID, NewNominee: nominee})
 	}
-	storytest.TryToRecord(m, meeting.NominationsClosed{Title: t.ID})
+	storytest.TryToRecord(m, meeting.NominationsClosed{Election: t.ID})
 }
 
 // count enters the same vote for every member in the first open vote of m, and declares the result.

@@ -84,7 +84,7 @@ func TestNominationsFirst_EachItemTakesItsOwnOffice(t *testing.T) {
 		storytest.WantText(t, minutesUnder(h.M, i+2), winner, "!elected")
 		storytest.WantText(t, minutesUnder(h.M, 8), "Election of "+offices[i], winner+" was elected")
 	}
-	if len(h.M.TitlesInUse()) != len(offices) {
+	if len(h.M.ElectionsInUse()) != len(offices) {
 		t.Errorf("the agenda has other elections: %+v", h.M.Plan())
 	}
 }
@@ -187,7 +187,7 @@ func TestResults_PrintOnceUnderTheirOfficeAfterAnyVotesAndMoves(t *testing.T) {
 			h, random := nominated.Copy(), rand.New(rand.NewPCG(seed, 155))
 			voteAndMoveAtRandom(h, random)
 			for _, r := range h.M.Rounds {
-				office, headings := h.M.Title(r.Title).Name, headingsAbove(h.M, meeting.VoteKey(r.ID))
+				office, headings := h.M.Election(r.Election).Name, headingsAbove(h.M, meeting.VoteKey(r.ID))
 				// "Phó Chủ tịch" contains another office.
 				isOther := func(heading string) bool { return strings.Contains(heading, "Phó "+office) }
 				if len(headings) != 1 || !strings.Contains(headings[0], office) || isOther(headings[0]) {

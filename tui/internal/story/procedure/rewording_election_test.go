@@ -31,16 +31,16 @@ func holdConference(t *testing.T, l lang.Lang, c conferenceCase, award, represen
 	}
 	bodies = story.WithSetup(bodies, func(s *meeting.Setup) {
 		s.Units[0].Representative = person
-		s.Titles[0].Name, s.Titles[0].Official, s.Titles[0].Office = award, "", c.office
+		s.Elections[0].Name, s.Elections[0].Official, s.Elections[0].Office = award, "", c.office
 	})
 
 	speech := meeting.NewSpeech{ID: "speech", Speaker: person.String()}
 	nominee := meeting.NewNominee{ID: "nominee", Unit: story.MemberID(1)}
 	bodies = append(bodies, meeting.SpeechAdded{NewSpeech: speech, Item: story.ItemID(1)},
 		meeting.SpeechNoted{Speech: speech.ID, Note: "Well done."},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},
-		meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{nominee.ID}})
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee},
+		meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{nominee.ID}})
 	if !c.isRunning {
 		bodies = append(bodies, meeting.Closed{Draft: true})
 	}
@@ -108,9 +108,9 @@ func TestUndo_ReversesNameWithItsReviewedCopies(t *testing.T) {
 			const wrong, right = "Lê Văn Hùng", "Lê Văn Dũng"
 			bodies := append(story.Begun(3, 3),
 				meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: wrong}}},
-				meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: wrong}},
-				meeting.NominationsClosed{Title: story.MinistryAward},
-				meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{"w"}})
+				meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: wrong}},
+				meeting.NominationsClosed{Election: story.MinistryAward},
+				meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}})
 			if ownsAction {
 				bodies = append(bodies, typedAction(story.ItemID(1), wrong))
 			}

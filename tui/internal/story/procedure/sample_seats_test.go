@@ -39,7 +39,7 @@ func TestSampleSeats_AreConfirmedOnceBeforeVote(t *testing.T) {
 		storytest.WantText(t, s.NextStepLine(), "Set the number of seats: Cờ thi đua")
 		storytest.WantText(t, inVietnamese(s.Press(keys...)).NextStepLine(), "Bỏ phiếu Cờ thi đua")
 
-		rule := s.M().Titles[0].Rule
+		rule := s.M().Elections[0].Rule
 		s.Assert(rule.Quota == want && len(s.M().Rounds) == 0, "the rule is %+v", rule)
 	}
 }

@@ -167,7 +167,7 @@ func TestSecondAGM_TakesItsElectionsFromItsAgenda(t *testing.T) {
 	k.Press("f4", "f4").Want("nothing missing")
 
 	m := k.last()
-	k.Assert(len(m.Titles) == 1 && m.Titles[0].Rule.Quota == 2, "the elections are %v", m.Titles)
+	k.Assert(len(m.Elections) == 1 && m.Elections[0].Rule.Quota == 2, "the elections are %v", m.Elections)
 	k.hold()
 	storytest.WantFinalDocuments(t, k.last(), []string{"AGM 2021", "10 December 2021", "elected"},
 		"Otto", "hut", "2020")

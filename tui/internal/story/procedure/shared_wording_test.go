@@ -19,9 +19,10 @@ func TestForOrAgainstRule_PrintsAsOnScreen(t *testing.T) {
 	for _, l := range []meeting.Language{"", meeting.Britain} {
 		m := storytest.BuildMeeting(t, story.WithSetup(story.Nominated(5, 5, 1), func(s *meeting.Setup) {
 			s.Info.Locale.Language, s.Info.Form.Persons = meeting.Britain, true
-			s.Titles[0].Rule.Threshold = tally.Fraction{Den: 1} // the most votes win
+			s.Elections[0].Rule.Threshold = tally.Fraction{Den: 1} // the most votes win
 		}))
-		storytest.TryToRecord(m, meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}.By(m, meeting.SecretPapers))
+		storytest.TryToRecord(m,
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}.By(m, meeting.SecretPapers))
 		if !m.Rounds[0].IsForOrAgainst() {
 			t.Fatal("the vote is not for or against")
 		}

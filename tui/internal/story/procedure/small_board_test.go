@@ -96,12 +96,12 @@ func TestAttendance_PointsToTotalMembership(t *testing.T) {
 func TestElection_IsRemovedWithDelete(t *testing.T) {
 	for _, screen := range []string{"4", "5"} {
 		s := openBritish(t, "agm").Sign(screen)
-		before := len(s.M().Titles)
+		before := len(s.M().Elections)
 		if screen == "5" {
 			s.WantForSelection("Remove")
 		}
 		s.Press("delete", "ctrl+y")
-		s.Assert(len(s.M().Titles) == before-1, "screen %s: %d of %d elections remain", screen, len(s.M().Titles),
+		s.Assert(len(s.M().Elections) == before-1, "screen %s: %d of %d elections remain", screen, len(s.M().Elections),
 			before)
 	}
 }

@@ -20,7 +20,7 @@ import (
 func wantElections(s *story.Story, m *meeting.Meeting, want ...string) {
 	s.T.Helper()
 	var got []string
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		got = append(got, fmt.Sprint(t.Name, " ", t.Rule.Quota))
 	}
 	s.Assert(slices.Equal(got, want), "elections = %q, want %q", got, want)
@@ -66,9 +66,9 @@ func TestOwnAgenda_ReplacesSampleElections(t *testing.T) {
 	}
 	s.Press("home", "down", "down", "down", "down", "enter", "4", "f4")
 	wantElections(s, s.M(), "Secretary 1", "Treasurer 1", "Committee 4")
-	rule, sample := s.M().Titles[2].Rule, s.M().Titles[0].Rule
+	rule, sample := s.M().Elections[2].Rule, s.M().Elections[0].Rule
 	s.Assert(rule.Threshold == sample.Threshold && rule.Marks == 4, "the rule is %+v", rule)
-	s.Assert(len(s.Press("ctrl+z", "ctrl+z").M().Titles) == 5, "undoing does not restore the sample")
+	s.Assert(len(s.Press("ctrl+z", "ctrl+z").M().Elections) == 5, "undoing does not restore the sample")
 }
 
 func TestOwnAgenda_KeepsHerElections(t *testing.T) {
@@ -109,9 +109,9 @@ func TestIsSample_KnowsElectionsOfEveryStandardType(t *testing.T) {
 					t.Fatal(err)
 				}
 				m, _ := meeting.Fold(events) // Begin has checked them
-				for _, title := range m.Titles {
-					if !m.IsSample(title) {
-						t.Errorf("%s %s for %q: %s is not a sample", l, kind.Key, organisation, title.Name)
+				for _, election := range m.Elections {
+					if !m.IsSample(election) {
+						t.Errorf("%s %s for %q: %s is not a sample", l, kind.Key, organisation, election.Name)
 					}
 				}
 			}

@@ -52,7 +52,7 @@ var textFields = []fieldGroup{
 	{
 		"search replace rename", "A name or a heading is too short to recognise in a copy. Its row is guarded by ID.",
 		`MembershipChanged.Name NewDirective.By NewDirective.Owner NewItem.Name NewNominee.Name NewSpeech.Speaker
-		NewTitle.Name NewUnit.Name Person.Name Person.Office RosterUnit.Name`,
+		NewElection.Name NewUnit.Name Person.Name Person.Office RosterUnit.Name`,
 	},
 	{"search replace", isOwnText + "Its row is guarded by ID.", `HeadingEdit.Name NewSpeech.Topic`},
 	{
@@ -71,7 +71,7 @@ var textFields = []fieldGroup{
 	{
 		"replace", isOwnText + isPublicText + isNoBusiness,
 		`DetailLine.Value HeadingEdit.Label HouseStyle.MastheadText Info.City Info.Cluster Info.Place Info.Pledge
-		Info.Title Letterhead.Agency Letterhead.Receiver Letterhead.Signatory Letterhead.Superior NewTitle.Official
+		Info.Title Letterhead.Agency Letterhead.Receiver Letterhead.Signatory Letterhead.Superior NewElection.Official
 		Signer.Name Signer.Title Info.Attached Info.Notice Info.Submitter Letterhead.Addressee Letterhead.Proposal
 		NomineePositionSet.Position`,
 	},

@@ -107,11 +107,11 @@ func holdWithoutConfirming(t *testing.T, opened []meeting.Body) *meeting.Meeting
 	storytest.TryToRecord(m, meeting.ResultStated{
 		ID: "motion", Question: "Buy a kettle", Statement: meeting.Statement{Word: meeting.WordAgreed},
 	})
-	for i, title := range m.Titles {
-		nominee := meeting.NewNominee{ID: title.ID + "-n", Unit: story.MemberID(i)}
-		storytest.TryToRecord(m, meeting.Nominated{Title: title.ID, NewNominee: nominee},
-			meeting.NominationsClosed{Title: title.ID},
-			meeting.ResultStated{ID: title.ID + "-r", Title: title.ID, Winners: []meeting.ID{nominee.ID}})
+	for i, election := range m.Elections {
+		nominee := meeting.NewNominee{ID: election.ID + "-n", Unit: story.MemberID(i)}
+		storytest.TryToRecord(m, meeting.Nominated{Election: election.ID, NewNominee: nominee},
+			meeting.NominationsClosed{Election: election.ID},
+			meeting.ResultStated{ID: election.ID + "-r", Election: election.ID, Winners: []meeting.ID{nominee.ID}})
 	}
 	storytest.TryToRecord(m, meeting.Closed{Draft: true})
 	if m.Phase() != meeting.Ended {
@@ -194,12 +194,12 @@ func TestAbsence_LacksReasonOnlyIfSecretarySaysSo(t *testing.T) {
 
 func TestTotals_MayLeaveOutPapersAndMethod(t *testing.T) {
 	bodies := openingEvents(meetingOfType(standardType(meeting.Britain, "annual"), meeting.ConciseMinutes), true)
-	chair := bodies[0].(meeting.Created).Titles[0]
+	chair := bodies[0].(meeting.Created).Elections[0]
 	chair.Rule.Method = meeting.SecretTotals
-	bodies = append(bodies, meeting.TitleChanged{NewTitle: chair},
-		meeting.Nominated{Title: chair.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
-		meeting.Nominated{Title: chair.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: chair.ID}, meeting.RoundOpened{ID: "r", Title: chair.ID})
+	bodies = append(bodies, meeting.ElectionChanged{NewElection: chair},
+		meeting.Nominated{Election: chair.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
+		meeting.Nominated{Election: chair.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: chair.ID}, meeting.RoundOpened{ID: "r", Election: chair.ID})
 	for _, c := range []struct {
 		issued   []string
 		returned string
@@ -226,14 +226,15 @@ func TestTotals_MayLeaveOutPapersAndMethod(t *testing.T) {
 func openTotals(t *testing.T, kind meeting.Template, style meeting.MinutesStyle) *story.Story {
 	t.Helper()
 	bodies := openingEvents(meetingOfType(kind, style), true)
-	title := bodies[0].(meeting.Created).Titles[0]
-	title.Rule.Method, title.Rule.Base, title.Rule.Threshold = meeting.SecretTotals, tally.Valid, tally.Fraction{Den: 1}
-	title.Rule.Quota, title.Rule.Marks, title.Rule.Strict = 1, 1, true
+	election := bodies[0].(meeting.Created).Elections[0]
+	election.Rule.Method, election.Rule.Base, election.Rule.Threshold = meeting.SecretTotals, tally.Valid,
+		tally.Fraction{Den: 1}
+	election.Rule.Quota, election.Rule.Marks, election.Rule.Strict = 1, 1, true
 	teller := meeting.Officer{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Tess"}}
-	bodies = append(bodies, meeting.TitleChanged{NewTitle: title}, meeting.OfficerAdded{Officer: teller},
-		meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
-		meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: title.ID}, meeting.RoundOpened{ID: "r", Title: title.ID})
+	bodies = append(bodies, meeting.ElectionChanged{NewElection: election}, meeting.OfficerAdded{Officer: teller},
+		meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
+		meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: election.ID}, meeting.RoundOpened{ID: "r", Election: election.ID})
 	return story.OpenIn(t, lang.English, bodies).Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s")
 }
 
@@ -304,7 +305,7 @@ func TestReplaceAgenda_ProposesElectionsOfTypeForItemThatNamesNone(t *testing.T)
 	s := story.OpenIn(t, lang.English, meetingOfType(standardType(meeting.Britain, "annual"), meeting.ConciseMinutes))
 	s.Show(ui.AgendaScreen).Paste("1. Welcome\n2. Election of officers\n3. Close")
 	m := s.Press("enter", "f4", "3", "f4").M()
-	s.Assert(len(m.Items) == 3 && len(m.Titles) == 5, "got %+v, %+v", m.Items, m.Titles)
+	s.Assert(len(m.Items) == 3 && len(m.Elections) == 5, "got %+v, %+v", m.Items, m.Elections)
 }
 
 func TestAddChair_ProposesNobodyIfListNamesNoChair(t *testing.T) {
@@ -347,10 +348,10 @@ func TestMinutes_PrintWhatWasEnteredAboutVotes(t *testing.T) {
 	})
 	t.Run("return to an earlier rule", func(t *testing.T) {
 		bodies := story.WithSetup(meetingOfType(standardType(meeting.Britain, "annual"), meeting.ConciseMinutes),
-			func(s *meeting.Setup) { s.Titles[1].Rule.Threshold.Num, s.Titles[1].Rule.Threshold.Den = 2, 3 })
+			func(s *meeting.Setup) { s.Elections[1].Rule.Threshold.Num, s.Elections[1].Rule.Threshold.Den = 2, 3 })
 		m := story.OpenIn(t, lang.English, openingEvents(bodies, false)).M()
-		for _, title := range m.Titles[:3] {
-			storytest.HoldElection(m, title)
+		for _, election := range m.Elections[:3] {
+			storytest.HoldElection(m, election)
 		}
 		want := "the candidates with the most votes were chosen"
 		if minutes := storytest.MinutesAsMarkdown(t, m); !strings.Contains(minutes, want) {

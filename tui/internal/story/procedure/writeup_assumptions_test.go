@@ -16,7 +16,7 @@ import (
 // Its agenda and quorum are only proposals.
 func proposedBoard(writtenUp bool) []meeting.Body {
 	created := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) {
-		s.Titles, s.Units, s.Items = nil, nil, s.Items[:5]
+		s.Elections, s.Units, s.Items = nil, nil, s.Items[:5]
 		for i, name := range []string{"Welcome", "Reports", "Grants", "Premises", "Publicity"} {
 			s.Items[i].Name, s.Items[i].Part = name, meeting.Other
 		}

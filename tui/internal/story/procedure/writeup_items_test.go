@@ -67,9 +67,11 @@ func TestWriteUp_ClosingAsksWhichItemsTookPlace(t *testing.T) {
 func TestWriteUp_MovesAwardFromRollCallToVoting(t *testing.T) {
 	t.Parallel()
 	s := openWriteUp(t, append(story.Begun(5, 5),
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r", Title: story.MinistryAward, Winners: []meeting.ID{"n"}}))
+		meeting.Nominated{
+			Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)},
+		},
+		meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ResultStated{ID: "r", Election: story.MinistryAward, Winners: []meeting.ID{"n"}}))
 	s.Press("f8", "enter", "enter", "enter")
 	m := s.M()
 	s.Assert(m.Phase() == meeting.Ended && len(m.Rounds) == 1, "the meeting is not closed with one result")
@@ -110,7 +112,7 @@ func TestWriteUp_SaysNothingOfSeatsLeftByStatedResult(t *testing.T) {
 	t.Parallel()
 	for _, writtenUp := range []bool{false, true} {
 		bodies := append(story.Nominated(5, 5, 1),
-			meeting.ResultStated{ID: "r", Title: story.MinistryAward, Winners: []meeting.ID{"x1"}})
+			meeting.ResultStated{ID: "r", Election: story.MinistryAward, Winners: []meeting.ID{"x1"}})
 		open := openYearsLater
 		if writtenUp {
 			open = openWriteUp

@@ -39,7 +39,7 @@ func TestBallots_AreExportedFromStartForm(t *testing.T) {
 func TestBallots_AreNotExportedForShowOfHands(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(story.Nominated(5, 5, 4), func(s *meeting.Setup) {
-		s.Titles[0].Rule.Method = meeting.ShowOfHands
+		s.Elections[0].Rule.Method = meeting.ShowOfHands
 	})
 	s := story.Open(t, bodies).Press("f4", "f7")
 	s.WantMessage(text.BallotsNeedSecret[lang.Vietnamese])
@@ -52,7 +52,7 @@ func TestBallots_ListOfWinnersIsClosedBeforePrinting(t *testing.T) {
 		Press("f4", "enter")
 	s.Press("f4", "f7")
 	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-chinh-phu")
-	s.Assert(s.Backend.Exported[0].Title(story.GovernmentAward).Closed, "the ballot paper was printed as a draft")
+	s.Assert(s.Backend.Exported[0].Election(story.GovernmentAward).Closed, "the ballot paper was printed as a draft")
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Chính phủ")
 }
 

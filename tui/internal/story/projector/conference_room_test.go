@@ -61,17 +61,17 @@ func TestItemSlide_HasTitleAndPresenterOnly(t *testing.T) {
 func TestStrip_OffersWithdrawalUntilVotingOpens(t *testing.T) {
 	t.Parallel()
 	created := storytest.AtReport()[0].(meeting.Created)
-	award, bodies := created.Titles[0].ID, storytest.AtReport()
+	award, bodies := created.Elections[0].ID, storytest.AtReport()
 	for _, id := range []meeting.ID{"x", "y", "z"} {
 		nominee := meeting.NewNominee{ID: id, Name: "Tổ " + string(id)}
-		bodies = append(bodies, meeting.Nominated{Title: award, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: award, NewNominee: nominee})
 	}
-	closed := append(slices.Clip(bodies), meeting.NominationsClosed{Title: award})
+	closed := append(slices.Clip(bodies), meeting.NominationsClosed{Election: award})
 	for _, bodies := range [][]meeting.Body{bodies, closed} {
 		s := story.OpenMirrored(t, bodies).Show(ui.NominationsScreen).Press("home")
 		s.Want("- Enter xin rút")
 		s.Sign("-").Press("enter")
-		s.Assert(len(s.M().Candidates(s.M().Title(award))) == 2, "nobody withdrew:\n%s", s.Screen())
+		s.Assert(len(s.M().Candidates(s.M().Election(award))) == 2, "nobody withdrew:\n%s", s.Screen())
 		s.Press("end", "enter").WantNot("không đủ điều kiện")
 	}
 }

@@ -12,10 +12,10 @@ import (
 
 func TestCount_VoteAgainstMovesNoNameOrBar(t *testing.T) {
 	h := storytest.ElectionAgenda(t, lang.English).Begin(1, 2)
-	title := h.Election(1).ID
-	h.Record(meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(2)}},
-		meeting.NominationsClosed{Title: title})
-	h.Record(meeting.RoundOpened{ID: "r1", Title: title}.By(h.M, meeting.SecretPapers),
+	election := h.Election(1).ID
+	h.Record(meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(2)}},
+		meeting.NominationsClosed{Election: election})
+	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.SecretPapers),
 		meeting.PapersIssued{Round: "r1", Issued: 12})
 	before := h.Record(meeting.PaperSealed{Round: "r1", Marks: story.Marks("a")}).Open().Press("f9")
 	after := h.Record(meeting.PaperSealed{Round: "r1", Marks: story.Marks("d")}).Open().Press("f9")

@@ -63,14 +63,14 @@ func TestSlide_ListsTellersAndThenRules(t *testing.T) {
 }
 
 func TestSlide_ShowsWithdrawalUntilListCloses(t *testing.T) {
-	bodies, title := story.Begun(5, 5), story.Conference(5).Titles[0].ID
+	bodies, election := story.Begun(5, 5), story.Conference(5).Elections[0].ID
 	for i, id := range []meeting.ID{"x1", "x2"} {
 		nominee := meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}
-		bodies = append(bodies, meeting.Nominated{Title: title, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: election, NewNominee: nominee})
 	}
-	bodies = append(bodies, meeting.NomineeRuled{Title: title, Nominee: "x1", Standing: meeting.Withdrawn})
+	bodies = append(bodies, meeting.NomineeRuled{Election: election, Nominee: "x1", Standing: meeting.Withdrawn})
 	story.Open(t, bodies).WantRoom("nominees", "1 "+story.MemberNames[1], "Xin rút: "+story.MemberNames[0])
-	s := story.Open(t, append(bodies, meeting.NominationsClosed{Title: title}))
+	s := story.Open(t, append(bodies, meeting.NominationsClosed{Election: election}))
 	s.WantRoom("nominees", "Danh sách đã chốt: Cờ thi đua Ngành", "1 "+story.MemberNames[1])
 	p, _ := s.App.RoomPicture()
 	s.Assert(len(p.Rows) == 1, "the closed list is\n%s", p)

@@ -55,7 +55,7 @@ func TestLargeFont_Golden(t *testing.T) {
 func TestLargeFont_StripHasWholeTitleOfForm(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
-		s.Titles[0].Name = "Cờ thi đua của Ngành Diều giấy"
+		s.Elections[0].Name = "Cờ thi đua của Ngành Diều giấy"
 	}))
 	s.Resize(68, 18)
 

@@ -64,7 +64,7 @@ func TestSlides_KeepNameOnOneLine(t *testing.T) {
 func TestSlides_FollowOrderOfCandidates(t *testing.T) {
 	t.Parallel()
 	ordered := append(storytest.OpenNominations(3),
-		meeting.NomineesOrdered{Title: story.MinistryAward, Nominees: []meeting.ID{"x3", "x1", "x2"}})
+		meeting.NomineesOrdered{Election: story.MinistryAward, Nominees: []meeting.ID{"x3", "x1", "x2"}})
 	s := story.Open(t, ordered)
 	s.WantRoom("nominees", "1 "+winner3, "2 "+winner2, "3 "+winner1)
 	s.Press("ctrl+z").WantRoom("nominees", "1 "+winner2, "2 "+winner1, "3 "+winner3)
@@ -72,8 +72,8 @@ func TestSlides_FollowOrderOfCandidates(t *testing.T) {
 	s.Show(ui.NominationsScreen).Press("end").Sign("+").Press("ctrl+up") // from within the picker
 	s.WantRoom("nominees", "1 "+winner2, "2 "+winner3, "3 "+winner1)
 
-	ordered = append(ordered, meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	ordered = append(ordered, meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 	story.Open(t, ordered).WantRoom("ballot", "1 "+winner3, "2 "+winner2, "3 "+winner1)
 
 	story.Open(t, append(ordered, meeting.PaperSealed{Round: "r1", Marks: story.Marks("a--")})).
@@ -88,7 +88,7 @@ func TestReadOut_IsSameAfterSecondBallot(t *testing.T) {
 	s.Press("f4").WantRoom("tie")
 
 	s.Backend.Record(t, story.MeetingID, s.Clock,
-		meeting.RoundOpened{ID: "r2", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r2", Issued: 5})
+		meeting.RoundOpened{ID: "r2", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r2", Issued: 5})
 	for range 5 {
 		s.Backend.Record(t, story.MeetingID, s.Clock, meeting.PaperSealed{Round: "r2", Marks: story.Marks("a-")})
 	}

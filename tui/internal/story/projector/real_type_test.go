@@ -124,10 +124,10 @@ func (m steadyTypist) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 // openCountOf13 opens a count of 13 candidates on a mirrored projector, at its first
 // ballot paper. A paper may have four marks.
 func openCountOf13(t testing.TB, papers int, options ...func(*tui.Options)) *story.Story {
-	title := story.Conference(13).Titles[0]
-	title.Rule.Marks, title.Rule.Quota = 4, 4
-	bodies := append(story.Nominated(13, 13, 13), meeting.TitleChanged{NewTitle: title},
-		meeting.RoundOpened{ID: "r1", Title: title.ID}, meeting.PapersIssued{Round: "r1", Issued: papers})
+	election := story.Conference(13).Elections[0]
+	election.Rule.Marks, election.Rule.Quota = 4, 4
+	bodies := append(story.Nominated(13, 13, 13), meeting.ElectionChanged{NewElection: election},
+		meeting.RoundOpened{ID: "r1", Election: election.ID}, meeting.PapersIssued{Round: "r1", Issued: papers})
 	return story.OpenMirrored(t, bodies, options...).Show(ui.VoteScreen).Press("end", "up", "enter")
 }
 

@@ -21,7 +21,7 @@ func withItem(bodies []meeting.Body, part meeting.Part) []meeting.Body {
 
 func nominate(member int) meeting.Body {
 	nominee := meeting.NewNominee{ID: "x" + story.MemberID(member), Unit: story.MemberID(member)}
-	return meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee}
+	return meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee}
 }
 
 func TestNominations_ShownFromStartOfItem(t *testing.T) {
@@ -75,7 +75,7 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 	} {
 		bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a--"), func(s *meeting.Setup) {
 			s.Info.Locale.Language, s.Info.Form.Persons, s.Info.Addressee = c.language, c.persons, c.addressee
-			s.Titles[0].Name, s.Titles[0].Office = c.title, c.office
+			s.Elections[0].Name, s.Elections[0].Office = c.title, c.office
 		})
 		verdict, err := storytest.BuildMeeting(t, bodies).Round("r1").Count()
 		if err != nil {

@@ -69,12 +69,12 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 
 func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 	bodies := story.WithSetup(storytest.OpenNominations(2), func(setup *meeting.Setup) {
-		setup.Titles[1].From, setup.Items[3].Part = "", meeting.Nomination
+		setup.Elections[1].From, setup.Items[3].Part = "", meeting.Nomination
 	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"
 	for _, opener := range [][]string{{"f4"}, {story.Sign("+")}, {"x"}} {
 		s := story.OpenMirrored(t, bodies).Show(ui.NominationsScreen).Press("f4", "f4")
-		s.Assert(s.M().Titles[0].Closed, "the first list is still open")
+		s.Assert(s.M().Elections[0].Closed, "the first list is still open")
 		s.WantRoomOnTop("nominees", first) // the chair may still be reading it
 		s.WantNoEvents(func() { s.Press(opener...).WantRoomOnTop("nominees", second) })
 		s.Press("esc").Show(ui.AgendaScreen).SelectItem(4).Press("enter").WantRoomOnTop("item")

@@ -63,7 +63,7 @@ func TestStrip_RehearsedCountRepeatsNothing(t *testing.T) {
 		s.Resize(size[0], size[1])
 		s.Choose(text.RehearseName).Press("f4", "f9").EnterPapers("12")
 		wantOnce(s, "REHEARSAL", "F4", "Counting")
-		s.Assert(!strings.Contains(s.Strip(), s.M().Titles[0].Name), "the strip repeats the heading")
+		s.Assert(!strings.Contains(s.Strip(), s.M().Elections[0].Name), "the strip repeats the heading")
 
 		s.EnterPapers("12", "12", "12", "12")
 		s.Press("f4")

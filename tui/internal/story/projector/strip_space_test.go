@@ -21,7 +21,9 @@ import (
 func countOfFourWinners(t *testing.T, l lang.Lang) *story.Story {
 	t.Helper()
 	counted := story.Counting(12, 12, 9, slices.Repeat([]string{"-----aaaa"}, 12)...)
-	bodies := story.WithSetup(counted, func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 4, 4 })
+	bodies := story.WithSetup(counted, func(s *meeting.Setup) {
+		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 4, 4
+	})
 	if l == lang.English {
 		bodies = story.InEnglish(t, bodies)
 	}

@@ -33,7 +33,7 @@ func TestSlide_OpenMotionReplacesResultOfAmendment(t *testing.T) {
 
 func TestSlide_TellersTotalsWaitForDeclaration(t *testing.T) {
 	bodies := story.WithSetup(story.Counting(5, 5, 3), func(s *meeting.Setup) {
-		s.Titles[0].Rule.Method = meeting.SecretTotals
+		s.Elections[0].Rule.Method = meeting.SecretTotals
 	})
 	s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "space", "enter", "enter", "enter", "4")
 	s.WantText(text.StripHidden, 1)

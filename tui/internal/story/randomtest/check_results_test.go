@@ -113,7 +113,7 @@ func (s *session) checkExportedResults() {
 		}
 	}
 	for _, e := range s.elections {
-		got := meeting.Names(s.record.Winners(s.record.Title(e.id)))
+		got := meeting.Names(s.record.Winners(s.record.Election(e.id)))
 		s.expect(haveSameNames(got, e.winners), rightResults,
 			"the winners of %s are %q, want %q", e.name, got, e.winners)
 	}

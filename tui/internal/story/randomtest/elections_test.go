@@ -50,7 +50,7 @@ func (s *session) takeNominations(args []string) {
 	if s.chance(50) {
 		s.press("f4")
 		s.expect(s.dialog() == nil, honestF4, "F4 does not end the nominations")
-		e.closed = s.record.Title(e.id).Closed
+		e.closed = s.record.Election(e.id).Closed
 	}
 	s.closeDialogs()
 	if !e.closed && s.chance(50) && s.withdrawNominee() { // the list is open too briefly for a random move

@@ -165,20 +165,20 @@ func (s *session) planMembers(setup *meeting.Setup) (stakes []meeting.MemberStak
 // planElections gives setup up to three elections with random rules. If the
 // agenda has an item for the first election, the election keeps its name.
 func (s *session) planElections(setup *meeting.Setup) {
-	first, shared := setup.Titles[0], s.chance(20)
+	first, shared := setup.Elections[0], s.chance(20)
 	s.plan.fillsOffices = first.Office != meeting.Award
 	if s.plan.fillsOffices { // a head has only one seat
 		first.Office = meeting.DeputyOffice
 	}
-	setup.Titles = nil
+	setup.Elections = nil
 	for i, name := range electionNames[s.plan.lang][:2+s.IntN(2)] {
-		title := meeting.NewTitle{ID: s.newID(), Name: name, Office: first.Office, Shared: shared && i > 0}
+		title := meeting.NewElection{ID: s.newID(), Name: name, Office: first.Office, Shared: shared && i > 0}
 		if i == 0 && s.plan.weighted {
 			title.Name = first.Name
 		}
 		e := &election{id: title.ID, name: title.Name, shared: title.Shared, rule: s.randomElectionRule(title.Shared)}
 		title.Rule = e.rule.forProgram()
-		setup.Titles, s.elections = append(setup.Titles, title), append(s.elections, e)
+		setup.Elections, s.elections = append(setup.Elections, title), append(s.elections, e)
 	}
 }
 

@@ -17,16 +17,16 @@ func CommitteeElection(candidates int) []meeting.Body {
 			{ID: story.ItemID(5), Name: "Motions", Part: meeting.Other},
 		}
 		for i, office := range []string{"Chair", "Vice-Chair"} {
-			s.Titles[i].Name, s.Titles[i].From = office, ""
-			s.Titles[i].Rule.Quota, s.Titles[i].Rule.Marks = 1, 1
+			s.Elections[i].Name, s.Elections[i].From = office, ""
+			s.Elections[i].Rule.Quota, s.Elections[i].Rule.Marks = 1, 1
 		}
-		s.Titles[0].Office, s.Titles[1].Office = meeting.HeadOffice, meeting.DeputyOffice
+		s.Elections[0].Office, s.Elections[1].Office = meeting.HeadOffice, meeting.DeputyOffice
 	})
 	for i := range candidates {
 		bodies = append(bodies, meeting.Nominated{
-			Title:      story.MinistryAward,
+			Election:   story.MinistryAward,
 			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + string(rune('1'+i))), Unit: story.MemberID(i + 1)},
 		})
 	}
-	return append(bodies, meeting.NominationsClosed{Title: story.MinistryAward})
+	return append(bodies, meeting.NominationsClosed{Election: story.MinistryAward})
 }

@@ -36,7 +36,7 @@ func MarkPresent(n int) meeting.UnitsMarked {
 // format and their number.
 func NumberedPeople(n int, nameFormat string, language meeting.Language, quorum tally.Fraction) meeting.Created {
 	created := story.Conference(0)
-	created.Titles, created.Info.Quorum = nil, quorum
+	created.Elections, created.Info.Quorum = nil, quorum
 	created.Info.Form.Persons, created.Info.Locale.Language = true, language
 	for i := 1; i <= n; i++ {
 		created.Units = append(created.Units, meeting.NewUnit{ID: story.MemberID(i), Name: fmt.Sprintf(nameFormat, i)})

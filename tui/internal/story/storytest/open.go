@@ -49,7 +49,7 @@ func LastMeeting(s *story.Story) *meeting.Meeting {
 // five members of story.Committee, and two open actions.
 func ClosedPage() []meeting.Body {
 	created := story.Committee(5)[0].(meeting.Created)
-	created.Items, created.Titles, created.Guests = nil, nil, nil
+	created.Items, created.Elections, created.Guests = nil, nil, nil
 	created.Info.Form.Every, created.Info.Pledge, created.Info.Title = meeting.Monthly, "", "Committee meeting"
 	events := meeting.NewMeetingEvents(created.Setup, meeting.ConciseMinutes, meeting.AgendaLeftOpen{Item: "start"})
 	events = append(events, meeting.ItemBegun{Item: "start"})

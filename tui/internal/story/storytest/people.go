@@ -12,7 +12,7 @@ func ChosenPeople(m *meeting.Meeting) (names []string) {
 	for _, o := range m.Officers {
 		names = append(names, o.Person.Name)
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		for _, n := range t.Nominees {
 			if t.From == "" { // otherwise another vote supplies them
 				names = append(names, m.NomineeName(n))

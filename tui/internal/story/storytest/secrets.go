@@ -45,7 +45,7 @@ func ClosedSessionEvents() []meeting.Body {
 		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechEnded{Speech: "s1"},
 		meeting.DecisionMade{ID: "d2", Text: "zqx khiển trách"},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "zqx", Text: "zqx gửi", Owner: "zqx"}},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "zqx An"}},
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "zqx An"}},
 		meeting.RoundOpened{ID: "r1", Question: "zqx hỏi", Rule: story.HandsRule()},
 		meeting.MotionLeft{Round: "r1", State: meeting.PutOff},
 	)
@@ -93,9 +93,9 @@ type WatchedSession struct {
 func NewWatchedSession(t testing.TB) *WatchedSession {
 	t.Helper()
 	window := &story.RoomRecorder{Open: true}
-	title := story.Conference(5).Titles[0]
-	title.Rule.Sealed = true
-	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
+	election := story.Conference(5).Elections[0]
+	election.Rule.Sealed = true
+	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.ElectionChanged{NewElection: election},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}}),
 		func(o *tui.Options) { o.RoomPublisher = window })
 	s.Resize(120, 40)
@@ -149,7 +149,7 @@ func IsPublic(m *meeting.Meeting, word string) bool {
 	for _, s := range m.Speeches {
 		fields = append(fields, s.Speaker, s.Topic)
 	}
-	for _, x := range m.Titles {
+	for _, x := range m.Elections {
 		fields = append(fields, x.Name)
 		for _, n := range x.Nominees {
 			fields = append(fields, m.NomineeName(n))

@@ -10,14 +10,15 @@ import (
 )
 
 // HoldElection nominates two members for title, and holds its vote.
-func HoldElection(m *meeting.Meeting, title *meeting.Title) {
+func HoldElection(m *meeting.Meeting, election *meeting.Election) {
 	for _, u := range m.Units[:2] {
 		TryToRecord(m, meeting.Nominated{
-			Title: title.ID, NewNominee: meeting.NewNominee{ID: title.ID + "-" + u.ID, Unit: u.ID},
+			Election: election.ID, NewNominee: meeting.NewNominee{ID: election.ID + "-" + u.ID, Unit: u.ID},
 		})
 	}
-	round := title.ID + "-round"
-	TryToRecord(m, meeting.NominationsClosed{Title: title.ID}, meeting.RoundOpened{ID: round, Title: title.ID})
+	round := election.ID + "-round"
+	TryToRecord(m, meeting.NominationsClosed{Election: election.ID},
+		meeting.RoundOpened{ID: round, Election: election.ID})
 	if r := m.Round(round); r != nil {
 		CountAndDeclare(m, r)
 	}
@@ -55,7 +56,7 @@ func OpenMotionBy(method meeting.Method) []meeting.Body {
 // their order is the second, the first and the third.
 func ThreeWinners() []meeting.Body {
 	return story.WithSetup(story.Counting(5, 5, 4, "aaa-", "aaa-", "aaa-", "aa--", "-a--"), func(s *meeting.Setup) {
-		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 3, 3
+		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 3, 3
 	})
 }
 
@@ -68,7 +69,7 @@ func OpenNominations(nominees int) []meeting.Body {
 
 // NomineeIDs returns the members who are nominated for the first award.
 func NomineeIDs(s *story.Story) (ids []meeting.ID) {
-	for _, n := range s.M().Titles[0].Nominees {
+	for _, n := range s.M().Elections[0].Nominees {
 		s.Assert(n.By == "", "%q was recorded as a proposer", n.By)
 		ids = append(ids, n.Unit)
 	}
@@ -78,15 +79,15 @@ func NomineeIDs(s *story.Story) (ids []meeting.ID) {
 // WithCandidates extends begun to the voting item, with titles as its
 // elections. Election i has candidateCounts[i] candidates, starting at member
 // i+1, and its nominations are closed.
-func WithCandidates(begun []meeting.Body, titles []meeting.NewTitle, candidateCounts ...int) []meeting.Body {
-	bodies := append(story.WithSetup(begun, func(s *meeting.Setup) { s.Titles = titles }),
+func WithCandidates(begun []meeting.Body, elections []meeting.NewElection, candidateCounts ...int) []meeting.Body {
+	bodies := append(story.WithSetup(begun, func(s *meeting.Setup) { s.Elections = elections }),
 		meeting.ItemBegun{Item: story.ItemID(4)})
-	for i, t := range titles {
+	for i, t := range elections {
 		for n := range candidateCounts[i] {
 			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(t.ID, "-", n)), Unit: story.MemberID(i + n + 1)}
-			bodies = append(bodies, meeting.Nominated{Title: t.ID, NewNominee: nominee})
+			bodies = append(bodies, meeting.Nominated{Election: t.ID, NewNominee: nominee})
 		}
-		bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
+		bodies = append(bodies, meeting.NominationsClosed{Election: t.ID})
 	}
 	return bodies
 }
@@ -94,14 +95,14 @@ func WithCandidates(begun []meeting.Body, titles []meeting.NewTitle, candidateCo
 // CouncilOfNine returns the events of a council with one of nine members
 // absent. Six candidates for three awards share a combined ballot paper.
 func CouncilOfNine() []meeting.Body {
-	title := func(id meeting.ID, name string, share tally.Fraction) meeting.NewTitle {
+	election := func(id meeting.ID, name string, share tally.Fraction) meeting.NewElection {
 		rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 		rule.Threshold, rule.Strict = share, false
-		return meeting.NewTitle{ID: id, Name: name, Rule: rule, Shared: true}
+		return meeting.NewElection{ID: id, Name: name, Rule: rule, Shared: true}
 	}
-	return WithCandidates(story.Begun(9, 8), []meeting.NewTitle{
-		title("a", "Cờ thi đua", tally.Fraction{Num: 4, Den: 5}),
-		title("b", "Huân chương", tally.Fraction{Num: 9, Den: 10}),
-		title("c", "Bằng khen", tally.Fraction{Num: 1, Den: 2}),
+	return WithCandidates(story.Begun(9, 8), []meeting.NewElection{
+		election("a", "Cờ thi đua", tally.Fraction{Num: 4, Den: 5}),
+		election("b", "Huân chương", tally.Fraction{Num: 9, Den: 10}),
+		election("c", "Bằng khen", tally.Fraction{Num: 1, Den: 2}),
 	}, 3, 1, 2)
 }

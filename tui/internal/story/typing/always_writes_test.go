@@ -143,7 +143,7 @@ func TestDeclareQuestion_KeepsAnswerWhileSheWrites(t *testing.T) {
 
 func TestFieldForFigures_GivesUpSentenceWhoseFirstLetterWasReplaced(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 	s.Press("f4", "D", "backspace", "Đã phát xong phiếu.", "enter", "esc")
 	s.Assert(s.ItemText(3) == "Đã phát xong phiếu.", "the item has %q", s.ItemText(3))
 }

@@ -95,7 +95,7 @@ func TestStatedWinners_NeedNoNominees(t *testing.T) {
 	winner := s.M().Units[1]
 	s.Show(ui.NominationsScreen).Sign("=").Press(winner.Name, "f4", "down", "enter").Declare()
 	m := s.M()
-	won := m.Winners(m.Titles[0])
+	won := m.Winners(m.Elections[0])
 	s.Assert(len(won) == 1 && won[0].Unit == winner.ID, "the winners are %+v", won)
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Rounds) == 0, "the result was not undone")

@@ -34,7 +34,7 @@ func TestEditor_UndoesCommandThenTypingThenEvent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := story.Open(t, story.WithSetup(untidyConference(), func(s *meeting.Setup) {
-				s.Titles = []meeting.NewTitle{
+				s.Elections = []meeting.NewElection{
 					{ID: "deputy", Name: "Cụm phó", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()},
 				}
 			}))

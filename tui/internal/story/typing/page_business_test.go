@@ -63,7 +63,7 @@ func TestPage_UndoesBusinessAtCursorInOneStep(t *testing.T) {
 func TestPage_PutsElectionUnderCursor(t *testing.T) {
 	t.Parallel()
 	s := pageWithClosedItem(t)
-	s.Find(text.TitleAdd.Label[lang.English])
+	s.Find(text.ElectionAdd.Label[lang.English])
 	s.Want("“Staff”")
 	s.Press("Warden", "ctrl+s")
 	s.Find(text.StateWinners.Label[lang.English])

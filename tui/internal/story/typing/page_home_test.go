@@ -56,7 +56,7 @@ func TestPage_ReturnsAfterDialogAndMotion(t *testing.T) {
 
 func TestPage_ReturnsAfterElection(t *testing.T) {
 	s := startRoofPage(t)
-	s.Choose(text.TitleAdd).Press("Treasurer", "ctrl+s")
+	s.Choose(text.ElectionAdd).Press("Treasurer", "ctrl+s")
 	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "enter").Want("Dev Shah was elected")
 	wantTypingUnder(s, 1, "3 cheers")
 }

@@ -79,7 +79,7 @@ func TestTakeMinutesNow_AllowsElection(t *testing.T) {
 	s.Find("add an election")
 	s.Press("Treasurer", "ctrl+s", "Dev offered.")
 	wantItems(s, "Officers: Dev offered.")
-	s.Assert(len(pageMeeting(s).Titles) == 1, "there is no election")
+	s.Assert(len(pageMeeting(s).Elections) == 1, "there is no election")
 
 	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "enter").Want("Dev Shah was elected unopposed", "Close the meeting")
 }

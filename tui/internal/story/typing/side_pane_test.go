@@ -108,7 +108,7 @@ func TestNextStep_StopsAtOpenActions(t *testing.T) {
 
 func TestNextStep_OffersNoOldActionsWithoutReviewItem(t *testing.T) {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
-		s.Items, s.Titles, s.Info.Pledge = s.Items[:1], nil, ""
+		s.Items, s.Elections, s.Info.Pledge = s.Items[:1], nil, ""
 	})
 	s := story.OpenIn(t, lang.English, append(events, storytest.CarriedActions("book the hall")))
 	s.WantNot("Review 1 open action")

@@ -201,8 +201,8 @@ func TestEnter_AfterCommandRecordsOnlyFullBallotPaper(t *testing.T) {
 	twoSeats := electionOfFive(meeting.SecretPapers, false, 2, "")
 	strikeOut := postFor("t", meeting.SecretPapers, false, 1, "")
 	strikeOut.Rule.Strike = true
-	struck := append(storytest.WithCandidates(fiveVoters(false), []meeting.NewTitle{strikeOut}, 2),
-		meeting.RoundOpened{ID: "r1", Title: "t"}, fivePapers(false))
+	struck := append(storytest.WithCandidates(fiveVoters(false), []meeting.NewElection{strikeOut}, 2),
+		meeting.RoundOpened{ID: "r1", Election: "t"}, fivePapers(false))
 
 	for _, c := range []struct {
 		events []meeting.Body

@@ -49,20 +49,22 @@ func motionOfFive(method meeting.Method, isWeighted bool, more ...meeting.Body) 
 }
 
 // postFor returns an election to the given number of seats. paper names its type of ballot paper, if any.
-func postFor(id meeting.ID, method meeting.Method, isWeighted bool, seats int, paper tally.PaperType) meeting.NewTitle {
+func postFor(
+	id meeting.ID, method meeting.Method, isWeighted bool, seats int, paper tally.PaperType,
+) meeting.NewElection {
 	rule := meeting.ElectionRule(meeting.Britain).Rule
 	rule.Method, rule.Weighted, rule.Quota, rule.Marks = method, isWeighted, seats, seats
 	if paper != "" {
 		rule.Rule = ballot.DefinitionNamed(paper).ConvertRuleToThisBallotType(lang.English, rule.Rule)
 	}
-	return meeting.NewTitle{ID: id, Name: "Warden " + string(id), Office: meeting.DeputyOffice, Rule: rule}
+	return meeting.NewElection{ID: id, Name: "Warden " + string(id), Office: meeting.DeputyOffice, Rule: rule}
 }
 
 // electionOfFive returns the events of [fiveVoters] with the open vote "r1", in which the first three stand.
 func electionOfFive(method meeting.Method, isWeighted bool, seats int, paper tally.PaperType) []meeting.Body {
 	post := postFor("t", method, isWeighted, seats, paper)
-	events := append(storytest.WithCandidates(fiveVoters(isWeighted), []meeting.NewTitle{post}, 3),
-		meeting.RoundOpened{ID: "r1", Title: "t"})
+	events := append(storytest.WithCandidates(fiveVoters(isWeighted), []meeting.NewElection{post}, 3),
+		meeting.RoundOpened{ID: "r1", Election: "t"})
 	if method.Secret() {
 		events = append(events, fivePapers(isWeighted))
 	}
@@ -80,11 +82,11 @@ func fivePapers(isWeighted bool) meeting.PapersIssued {
 
 // combinedPaper returns the events of a count of two elections that share a ballot paper.
 func combinedPaper() []meeting.Body {
-	posts := []meeting.NewTitle{
+	posts := []meeting.NewElection{
 		postFor("a", meeting.SecretPapers, false, 1, ""), postFor("b", meeting.SecretPapers, false, 1, ""),
 	}
 	posts[0].Shared, posts[1].Shared = true, true
-	opened := meeting.RoundOpened{ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}}}
+	opened := meeting.RoundOpened{ID: "r1", Election: "a", With: []meeting.RoundOpened{{ID: "r2", Election: "b"}}}
 	return append(storytest.WithCandidates(fiveVoters(false), posts, 2, 2), opened, fivePapers(false))
 }
 

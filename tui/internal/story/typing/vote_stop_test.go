@@ -217,7 +217,7 @@ func TestLine_ShiftEnterRecordsBallotPaper(t *testing.T) {
 func TestLine_NomineeMayHaveUnit(t *testing.T) {
 	t.Parallel()
 	s := openFocus(t, "nominees").Press("Đặng Minh Mẫu, Phòng Kỹ thuật", "enter")
-	nominees := s.M().Titles[0].Nominees
+	nominees := s.M().Elections[0].Nominees
 	s.Assert(len(nominees) == 1 && strings.HasPrefix(nominees[0].Name, "Đặng Minh Mẫu"), "the list is %v", nominees)
 	s.Assert(s.ItemText(3) == "", "the item has %q", s.ItemText(3))
 }
@@ -226,7 +226,7 @@ func TestPicker_CtrlASelectsText(t *testing.T) {
 	t.Parallel()
 	s := openFocus(t, "nominees").Press("Thw box", "ctrl+a", "cedar", "enter", "xx", "ctrl+a", "delete")
 	typed, _ := s.App.Controls().Line()
-	nominees := s.M().Titles[0].Nominees
+	nominees := s.M().Elections[0].Nominees
 	s.Assert(len(nominees) == 1 && nominees[0].Unit == story.MemberID(1), "the nominees are %+v", nominees)
 	s.Assert(typed == "", "the line is %q", typed)
 }

@@ -38,9 +38,9 @@ func withoutQuota(t *testing.T, l lang.Lang) *storytest.Sitting {
 
 	s := needEverybody(storytest.PasteAgenda(t, l, "annual", "1. Honours", "2. Other business")).Begin(1).Open()
 	s.Press(ui.ElectionKey).Answer(text.TitleNameLabel, "Long Service Medal").Answer(text.QuotaLabel, "")
-	s.Press("f4").Assert(len(s.M().Titles) == 0, "an election was saved without seats")
+	s.Press("f4").Assert(len(s.M().Elections) == 0, "an election was saved without seats")
 	s.Answer(text.OfficeLabel, text.Offices[meeting.Award][lang.English]).Press("f4")
-	s.Assert(len(s.M().Titles) == 1, "the award was refused")
+	s.Assert(len(s.M().Elections) == 1, "the award was refused")
 	return (&storytest.Sitting{T: t, M: s.M()}).Copy()
 }
 
@@ -48,7 +48,7 @@ func withoutQuota(t *testing.T, l lang.Lang) *storytest.Sitting {
 func openHandsWithoutQuota(t *testing.T, l lang.Lang) *story.Story {
 	t.Helper()
 	h := withoutQuota(t, l).Nominate(1)
-	h.Record(meeting.RoundOpened{ID: "r1", Title: h.Election(1).ID}.By(h.M, meeting.ShowOfHands))
+	h.Record(meeting.RoundOpened{ID: "r1", Election: h.Election(1).ID}.By(h.M, meeting.ShowOfHands))
 	return h.Open().Press("f4")
 }
 
@@ -59,7 +59,7 @@ func TestAward_NeedsNoQuota(t *testing.T) {
 		s.Press("enter").CountHands("2 10")
 
 		m := s.M()
-		s.Assert(len(m.Winners(m.Titles[0])) == 1 && !m.Round("r1").Unsettled(), "got %+v", m.Round("r1").Verdict)
+		s.Assert(len(m.Winners(m.Elections[0])) == 1 && !m.Round("r1").Unsettled(), "got %+v", m.Round("r1").Verdict)
 		for _, report := range reportsOf(m) {
 			storytest.WantText(t, strings.ToLower(report), "!chỉ tiêu", "!seat", "!unfilled", "!vacan")
 		}

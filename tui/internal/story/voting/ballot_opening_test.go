@@ -60,7 +60,7 @@ func TestStartForm_KeysOfDemoOpenCombinedPaper(t *testing.T) {
 }
 
 func TestStartForm_ShowsFurtherLineThatRuleHas(t *testing.T) {
-	bodies := story.WithSetup(clubBallot(5), func(s *meeting.Setup) { s.Titles[0].Rule.Nobody = meeting.Reopen })
+	bodies := story.WithSetup(clubBallot(5), func(s *meeting.Setup) { s.Elections[0].Rule.Nobody = meeting.Reopen })
 	story.OpenIn(t, lang.English, bodies).Press("f4").WantRow("Tab More", "Re-open nominations")
 }
 
@@ -97,10 +97,10 @@ func TestStartForm_ProposesCardsAndTheirVotes(t *testing.T) {
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Present)}.WithSeats(1)
 	rule.Weighted = true
 	bodies := append(storytest.FiveOwners(meeting.Britain, tally.Agree),
-		meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "t", Name: "Warden", Rule: rule}},
-		meeting.Nominated{Title: "t", NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(1)}},
-		meeting.Nominated{Title: "t", NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(2)}},
-		meeting.NominationsClosed{Title: "t"})
+		meeting.ElectionAdded{NewElection: meeting.NewElection{ID: "t", Name: "Warden", Rule: rule}},
+		meeting.Nominated{Election: "t", NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: "t", NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(2)}},
+		meeting.NominationsClosed{Election: "t"})
 	open := func() *story.Story {
 		return story.OpenIn(t, lang.English, bodies).Choose(text.RoundOpen.ForMethod(meeting.SecretPapers))
 	}
@@ -117,7 +117,7 @@ func TestStartForm_ProposesCardsAndTheirVotes(t *testing.T) {
 
 func TestStartForm_StripShowsPapersBeforeTheyAreAccepted(t *testing.T) {
 	bodies := story.WithSetup(story.Nominated(5, 4, 3), func(s *meeting.Setup) {
-		s.Titles[0].Name = strings.Repeat("Cờ thi đua ", 8) + "Mẫu"
+		s.Elections[0].Name = strings.Repeat("Cờ thi đua ", 8) + "Mẫu"
 	})
 	s := story.OpenMirrored(t, bodies).Press("f4")
 	s.WantStrip("phát 4 phiếu")
@@ -138,17 +138,17 @@ func TestSecondFlag_KeepsOrderOfFirst(t *testing.T) {
 	s := story.Open(t, storytest.ThreeWinners()).Declare()
 	m := s.M()
 	want := meeting.Names(m.Rounds[0].Candidates[:3])
-	s.Assert(!slices.Equal(want, meeting.Names(m.Winners(m.Titles[0]))), "the winners are in that order anyway")
+	s.Assert(!slices.Equal(want, meeting.Names(m.Winners(m.Elections[0]))), "the winners are in that order anyway")
 
 	ballots := paper.Ballots(m)
 	printed := storytest.MarkdownText(t, ballots[len(ballots)-1])
 	byPosition := func(a, b string) int { return strings.Index(printed, a) - strings.Index(printed, b) }
 	s.Assert(slices.IsSortedFunc(want, byPosition), "the ballot paper is %s", printed)
 
-	storytest.PressNextUntil(s, m.Titles[1].Name)
+	storytest.PressNextUntil(s, m.Elections[1].Name)
 	perform(s, "f4 f4 {1} enter {1} enter {1} enter {2} enter {3} enter")
 	m = s.Declare().M()
-	s.Assert(slices.Equal(meeting.Names(m.Winners(m.Titles[1])), want[:1]), "%v wins", m.Winners(m.Titles[1]))
+	s.Assert(slices.Equal(meeting.Names(m.Winners(m.Elections[1])), want[:1]), "%v wins", m.Winners(m.Elections[1]))
 }
 
 func TestTie_OneAbstentionLeavesEveryTieBreak(t *testing.T) {
@@ -164,7 +164,7 @@ func TestTie_OneAbstentionLeavesEveryTieBreak(t *testing.T) {
 
 func TestTie_AwardBelowPassMarkIsReferredToCouncil(t *testing.T) {
 	s := story.Open(t, story.WithSetup(oneFlag(5, 5, meeting.SecretPapers), func(s *meeting.Setup) {
-		s.Titles[0].Rule.Threshold = tally.Fraction{Num: 4, Den: 5}
+		s.Elections[0].Rule.Threshold = tally.Fraction{Num: 4, Den: 5}
 	}))
 	s.Press("f4", "f4").EnterPapers("1", "1", "2", "2", "3")
 	s.Declare().Press("f4").ChooseRow(name.Capitalise(text.Ways[meeting.Council].In(lang.Vietnamese)))

@@ -23,9 +23,9 @@ func twoClosedLists() []meeting.Body {
 	bodies := storytest.CommitteeElection(2)
 	for i, id := range []meeting.ID{"y1", "y2", "y3"} {
 		nominee := meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}
-		bodies = append(bodies, meeting.Nominated{Title: story.GovernmentAward, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: story.GovernmentAward, NewNominee: nominee})
 	}
-	return append(bodies, meeting.NominationsClosed{Title: story.GovernmentAward},
+	return append(bodies, meeting.NominationsClosed{Election: story.GovernmentAward},
 		meeting.ItemBegun{Item: story.ItemID(3)})
 }
 

@@ -63,7 +63,7 @@ func choosing(t *testing.T, l lang.Lang, meetingType, heading string, options ..
 func wantOptions(s *story.Story, want ...string) {
 	s.T.Helper()
 	m := s.M()
-	got := meeting.Names(m.Candidates(m.Titles[len(m.Titles)-1]))
+	got := meeting.Names(m.Candidates(m.Elections[len(m.Elections)-1]))
 	s.Assert(slices.Equal(got, want), "the options are %q", got)
 }
 
@@ -221,7 +221,7 @@ func TestChoice_AmericanRuleIsConvertedForHands(t *testing.T) {
 func TestChoice_LaterElectionKeepsItsMethod(t *testing.T) {
 	t.Parallel()
 	s := choosing(t, lang.English, "board", "Picnic", "12 June", "19 June").Press("3", "enter", "2", "f4", "ctrl+y")
-	s.Choose(text.TitleAdd).WantRow("Method", "secret ballot")
+	s.Choose(text.ElectionAdd).WantRow("Method", "secret ballot")
 	s.Press("Treasurer", "f4", "cy", "enter", "di", "enter", "f4", "f4").Want("● secret ballot", "2 candidates, 1 seat")
 }
 
@@ -244,7 +244,7 @@ func TestChoice_FormSurvivesRestart(t *testing.T) {
 			s := withOptions(open(meetingOfFive(t, lang.English, "board", "Roof")), "Lark", "Key")
 			s.Restart(func(o *tui.Options) { o.Lang = lang.English })
 			wantOptions(s.Press("stone", "f4"), "Lark", "Keystone")
-			s.Assert(s.M().Titles[0].Name == "Roofer", "the question is %q", s.M().Titles[0].Name)
+			s.Assert(s.M().Elections[0].Name == "Roofer", "the question is %q", s.M().Elections[0].Name)
 
 			s.Press("3", "enter").Restart(func(o *tui.Options) { o.Lang = lang.English })
 			s.Press("2", "f4", "ctrl+y").WantMinutes("Lark was chosen.")
@@ -348,21 +348,22 @@ func TestChoice_ByHandsIsNeitherScoredNorProposedNorRepeated(t *testing.T) {
 	s.Press("2", "enter", "2", "f4", "ctrl+y", "f4").WantNot("điểm cao hơn")
 	m := s.M()
 	s.Assert(m.About(meeting.Scores), "the meeting has no scores")
-	s.Assert(!slices.Contains(m.NextChoices(m.Titles[0]).Ways, meeting.HigherScore), "the tie offers the higher score")
+	s.Assert(!slices.Contains(m.NextChoices(m.Elections[0]).Ways, meeting.HigherScore),
+		"the tie offers the higher score")
 
 	s.Press("enter", "f4", "4", "enter", "1", "f4", "ctrl+y", "f8", "enter")
 	storytest.WantFinalDocuments(t, s.M(), []string{"Sons, Inc."}, "TỜ TRÌNH", "đề nghị", "Inc..")
 
 	storytest.CreateNext(s, lang.Vietnamese, "")
 	next := storytest.LastMeeting(s)
-	s.Assert(next.Info.Year == 2021 && len(next.Titles) == 0, "%d has %d votes", next.Info.Year, len(next.Titles))
+	s.Assert(next.Info.Year == 2021 && len(next.Elections) == 0, "%d has %d votes", next.Info.Year, len(next.Elections))
 }
 
 func TestChoice_PreparedOptionsAreEditedAsList(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.English, "board", "1. Aa", "2. Roof", "3. Bb")
 	s := withOptions(h.Open().SelectItem(1).Choose(text.ChoiceAdd).Press("enter"), "Lark", "Keystone").Press("f4")
-	s.Assert(len(s.M().Rounds) == 0 && !s.M().Titles[0].Closed, "the choice is not only prepared")
+	s.Assert(len(s.M().Rounds) == 0 && !s.M().Elections[0].Closed, "the choice is not only prepared")
 
 	s = (&storytest.Sitting{T: t, M: s.M()}).Begin(1, 2).Open()
 	pressScanning(t, s, "f4", "ctrl+a", "Lark", "enter", "Valley Roofing Co.", "f4", "f4")
@@ -412,7 +413,7 @@ func TestChoice_RankedResultElectsNobody(t *testing.T) {
 	m := choosing(t, lang.English, "board", "Ballot on the kite", "Blue", "Red", "Green").M()
 	h := &storytest.Sitting{T: t, M: m}
 	profile, _ := meeting.ProfileNamed("Instant run-off", nil)
-	h.Record(meeting.TitleChanged{NewTitle: profile.On(h.Election(1).NewTitle)})
+	h.Record(meeting.ElectionChanged{NewElection: profile.On(h.Election(1).NewElection)})
 
 	s := h.Open().Press("f4", "f4")
 	s.Press("1 2", "enter", "1 3", "enter", "2 1", "enter", "2 3", "enter", "3 1", "enter").Declare()
@@ -424,20 +425,20 @@ func TestChoice_RankedResultElectsNobody(t *testing.T) {
 func TestChoice_TypeFieldConvertsPlannedElection(t *testing.T) {
 	t.Parallel()
 	s := storytest.PasteAgenda(t, lang.English, "board", "1. Aa", "2. Election of a mascot").Begin(1, 2).Open()
-	s.Choose(text.TitleEdit)
+	s.Choose(text.ElectionEdit)
 	storytest.Choose(s, "Type", text.Offices[text.ChoiceType][lang.English])
-	s.Assert(s.Press("f4").M().Titles[0].IsChoice(), "the vote is not a choice")
+	s.Assert(s.Press("f4").M().Elections[0].IsChoice(), "the vote is not a choice")
 
-	s.Choose(text.AdHoc(text.ForChoice(text.TitleEdit.Label)))
-	renamed := s.Press("ctrl+a", "Mascot of the year", "f4").M().Titles[0]
-	s.Assert(renamed.IsChoice() && renamed.Name == "Mascot of the year", "the vote became %+v", renamed.NewTitle)
+	s.Choose(text.AdHoc(text.ForChoice(text.ElectionEdit.Label)))
+	renamed := s.Press("ctrl+a", "Mascot of the year", "f4").M().Elections[0]
+	s.Assert(renamed.IsChoice() && renamed.Name == "Mascot of the year", "the vote became %+v", renamed.NewElection)
 }
 
 func TestChoice_IsNoSourceOfCandidates(t *testing.T) {
 	t.Parallel()
 	m := choosing(t, lang.English, "board", "Site", "Orchard", "Pond").M()
-	award := meeting.NewTitle{ID: "award", Name: "Cup", Rule: m.Titles[0].Rule, From: m.Titles[0].ID}
-	_, err := m.NextSteps([]meeting.Body{meeting.TitleAdded{NewTitle: award}}, m.Head().At, meeting.SecretarySeat)
+	award := meeting.NewElection{ID: "award", Name: "Cup", Rule: m.Elections[0].Rule, From: m.Elections[0].ID}
+	_, err := m.NextSteps([]meeting.Body{meeting.ElectionAdded{NewElection: award}}, m.Head().At, meeting.SecretarySeat)
 	if !errors.Is(err, meeting.ErrWrongMethod) {
 		t.Errorf("adding the award returns %v", err)
 	}

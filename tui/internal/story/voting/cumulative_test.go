@@ -62,7 +62,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	storytest.WantDocument(t, paper.KindNamed("log").Build(m), "Không liệt kê từng phiếu", "vượt tổng số phiếu bầu")
 	s.WantMinutes("Ứng Viên E được 521.500 (53,62%)",
 		"Trên tổng số 972.500 phiếu biểu quyết của cổ đông dự họp: hợp lệ 892.500 (91,77%); không hợp lệ 80.000")
-	winners := strings.Join(meeting.Names(m.Winners(m.Titles[0])), "")
+	winners := strings.Join(meeting.Names(m.Winners(m.Elections[0])), "")
 	s.Assert(strings.ReplaceAll(winners, "Ứng Viên ", "") == "CABDE", "the winners are %s", winners)
 }
 

@@ -26,8 +26,8 @@ func clubOfTwenty(posts ...string) []meeting.Body {
 	for _, post := range posts {
 		id := meeting.ID(strings.ToLower(post))
 		rule := meeting.Rule.WithSeats(meeting.UsualRule(lang.English), 1).Contested()
-		created.Titles = append(created.Titles,
-			meeting.NewTitle{ID: id, Name: post, Office: meeting.OtherOffice, Rule: rule})
+		created.Elections = append(created.Elections,
+			meeting.NewElection{ID: id, Name: post, Office: meeting.OtherOffice, Rule: rule})
 	}
 	return []meeting.Body{
 		created,
@@ -142,7 +142,7 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 		{
 			"two-thirds", story.Begun(12, 12), story.Show(ui.NominationsScreen), "ctrl+e tab {3} tab {2/3} tab right f4",
 			func(s *story.Story) {
-				rule := s.M().Titles[0].Rule
+				rule := s.M().Elections[0].Rule
 				s.Assert(rule.Quota == 3 && rule.Base == tally.Present && rule.Needed(12) == 8, "the rule is %+v", rule)
 			},
 		},

@@ -25,7 +25,7 @@ func TestRivalHands_OpposedWinnerNeedsAnswer(t *testing.T) {
 			s.WantNot(text.WhichMajority[lang.English])
 			r := lastRound(s.Declare())
 			s.Assert(r.State == meeting.Declared && len(r.Verdict.Elected) == winners, "%s gives %+v", key, r.Verdict)
-			s.Assert(s.M().Title(r.Title).Rule.Threshold.Num == 0, "%s changes the rule of later rounds", key)
+			s.Assert(s.M().Election(r.Election).Rule.Threshold.Num == 0, "%s changes the rule of later rounds", key)
 		}
 	}
 }
@@ -41,9 +41,9 @@ func TestRivalHands_UnopposedWinnerNeedsNoAnswer(t *testing.T) {
 func TestOpposedWinner_IsNotAskedAboutUnderSourceOrBallot(t *testing.T) {
 	t.Parallel()
 	sourced := electionSitting(t, lang.English).Copy()
-	title := sourced.M.Titles[len(sourced.M.Titles)-1].NewTitle
-	title.Rule.Source = "Rule 7"
-	sourced.Record(meeting.TitleChanged{NewTitle: title})
+	election := sourced.M.Elections[len(sourced.M.Elections)-1].NewElection
+	election.Rule.Source = "Rule 7"
+	sourced.Record(meeting.ElectionChanged{NewElection: election})
 	s := typeLines(atVotes(t, withOpenVote(sourced, meeting.ShowOfHands, 2, 1)), "2 3", "1 4")
 	wantWinners(s.Press("enter", "enter"), s.M().Units[0].Name)
 

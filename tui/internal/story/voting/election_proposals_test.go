@@ -13,7 +13,7 @@ func TestElection_ProposesLastMethod(t *testing.T) {
 	t.Parallel()
 	events := story.WithSetup(withElections(), func(s *meeting.Setup) { s.Items[3].Name = "Bầu cử" }) // not a ballot
 	s := story.Open(t, events).Show(ui.NominationsScreen).Press("ctrl+o", "Auditor", "ctrl+s")
-	method := s.M().Titles[2].Rule.Method
+	method := s.M().Elections[2].Rule.Method
 	s.Assert(method == meeting.ShowOfHands, "the new election is by %s", method)
 }
 
@@ -23,9 +23,9 @@ func TestElection_ReplacesMotionOfItsItem(t *testing.T) {
 		s.Items[1].Name, s.Items[1].Part = "Appointment of a convenor", meeting.Other
 	})
 	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: "chair"},
-		meeting.ResultStated{ID: "r", Title: "chair", Winners: []meeting.ID{"n"}}))
+		meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: "chair"},
+		meeting.ResultStated{ID: "r", Election: "chair", Winners: []meeting.ID{"n"}}))
 	putsMotion := func(d meeting.Due) bool { return d.Duty == meeting.PutMotion }
 	s.Assert(!slices.ContainsFunc(s.M().Dues(), putsMotion), "a motion is still due")
 }

@@ -21,23 +21,23 @@ import (
 )
 
 // setRule sets the method and the number of seats of the election of h, and returns that election.
-func setRule(h *storytest.Sitting, method meeting.Method, seats int) meeting.NewTitle {
-	title := h.Election(1).NewTitle
-	title.Rule = nominations.WithMethod(title.Rule.WithSeats(seats), method)
-	storytest.TryToRecord(h.M, meeting.TitleChanged{NewTitle: title}) // it may have this rule already
-	return title
+func setRule(h *storytest.Sitting, method meeting.Method, seats int) meeting.NewElection {
+	election := h.Election(1).NewElection
+	election.Rule = nominations.WithMethod(election.Rule.WithSeats(seats), method)
+	storytest.TryToRecord(h.M, meeting.ElectionChanged{NewElection: election}) // it may have this rule already
+	return election
 }
 
 // withOpenVote returns a copy of h in which the first members stand in its election, and the vote is open.
 func withOpenVote(h *storytest.Sitting, method meeting.Method, candidates, seats int) *storytest.Sitting {
 	h = h.Copy()
-	title := setRule(h, method, seats)
+	election := setRule(h, method, seats)
 	for i := 1; i <= candidates; i++ {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("k", i)), Unit: story.MemberID(i)}
-		h.Record(meeting.Nominated{Title: title.ID, NewNominee: nominee})
+		h.Record(meeting.Nominated{Election: election.ID, NewNominee: nominee})
 	}
-	h.Record(meeting.NominationsClosed{Title: title.ID})
-	h.Record(meeting.RoundOpened{ID: "r1", Title: title.ID}.By(h.M, method))
+	h.Record(meeting.NominationsClosed{Election: election.ID})
+	h.Record(meeting.RoundOpened{ID: "r1", Election: election.ID}.By(h.M, method))
 	if method.Secret() {
 		h.Record(meeting.PapersIssued{Round: "r1", Issued: len(h.M.Units)})
 	}
@@ -275,7 +275,7 @@ func TestPostponedElection_UnseatsNobody(t *testing.T) {
 	s := afterLostElection(t, "Treasurer", "")
 	s.PostponeElection()
 	s.Press("f4")
-	s.Assert(s.M().IsPostponed(s.M().Title(lastRound(s).Title)), "the election is not postponed")
+	s.Assert(s.M().IsPostponed(s.M().Election(lastRound(s).Election)), "the election is not postponed")
 
 	holder := nextMeeting(s)[0].(meeting.Created).Units[0]
 	s.Assert(holder.Representative.Office == "Treasurer", "the holder is now %+v", holder)

@@ -27,10 +27,10 @@ type gathering struct {
 	more     []meeting.Body
 }
 
-func (g gathering) open(t *testing.T, titles ...meeting.NewTitle) *story.Story {
+func (g gathering) open(t *testing.T, elections ...meeting.NewElection) *story.Story {
 	t.Helper()
 	created := storytest.NumberedPeople(12, "Person %d", g.language, tally.Fraction{Num: 1, Den: 2})
-	created.Titles = titles
+	created.Elections = elections
 	for i, name := range rivalNames {
 		created.Units[i].Name = name
 	}
@@ -53,13 +53,14 @@ func (g gathering) elect(t *testing.T, method meeting.Method, base tally.Base, s
 	rule := meeting.Rule{Method: method, Rule: tally.Default(base)}.WithSeats(seats)
 	for i := range candidates {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("k", i)), Unit: story.MemberID(i + 1)}
-		g.more = append(g.more, meeting.Nominated{Title: "post", NewNominee: nominee})
+		g.more = append(g.more, meeting.Nominated{Election: "post", NewNominee: nominee})
 	}
-	g.more = append(g.more, meeting.NominationsClosed{Title: "post"}, meeting.RoundOpened{ID: "r1", Title: "post"})
+	g.more = append(g.more, meeting.NominationsClosed{Election: "post"},
+		meeting.RoundOpened{ID: "r1", Election: "post"})
 	if method.Secret() {
 		g.more = append(g.more, meeting.PapersIssued{Round: "r1", Issued: 10})
 	}
-	s := g.open(t, meeting.NewTitle{ID: "post", Name: "Treasurer", Office: meeting.OtherOffice, Rule: rule})
+	s := g.open(t, meeting.NewElection{ID: "post", Name: "Treasurer", Office: meeting.OtherOffice, Rule: rule})
 	return s.Show(ui.VoteScreen).Press("enter", "enter")
 }
 
@@ -322,12 +323,12 @@ func TestCompany_CallsNobodyComrade(t *testing.T) {
 		m := openCompany(t).M()
 		rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Present)}.WithSeats(seats)
 		chair := meeting.Officer{ID: "c", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Thị Na"}}
-		post := meeting.NewTitle{ID: "post", Name: "Kiểm soát viên", Office: meeting.OtherOffice, Rule: rule}
-		storytest.TryToRecord(m, meeting.OfficerAdded{Officer: chair}, meeting.TitleAdded{NewTitle: post})
-		storytest.HoldElection(m, m.Title("post"))
+		post := meeting.NewElection{ID: "post", Name: "Kiểm soát viên", Office: meeting.OtherOffice, Rule: rule}
+		storytest.TryToRecord(m, meeting.OfficerAdded{Officer: chair}, meeting.ElectionAdded{NewElection: post})
+		storytest.HoldElection(m, m.Election("post"))
 		printed := fmt.Sprint(paper.Minutes(m), paper.KindNamed("full-record").Build(m), paper.Counts(m),
 			paper.KindNamed("conclusions").Build(m))
-		if len(m.Winners(m.Title("post"))) == 0 || strings.Contains(strings.ToLower(printed), "đồng chí") {
+		if len(m.Winners(m.Election("post"))) == 0 || strings.Contains(strings.ToLower(printed), "đồng chí") {
 			t.Errorf("nobody is elected, or somebody is a comrade:\n%s", printed)
 		}
 	}
@@ -339,9 +340,9 @@ func TestOwners_WithoutFiguresGetOneVoteEach(t *testing.T) {
 		storytest.OpenChecklistRow(s, text.UnitsSection).Want(text.NoStakes[lang.Vietnamese])
 		s.Press("enter")
 		m := s.M()
-		s.Assert(m.VotesOf(m.Units[0]) == 1 && !m.Titles[0].Rule.Weighted, "the weighting is %+v", m.Weighting)
+		s.Assert(m.VotesOf(m.Units[0]) == 1 && !m.Elections[0].Rule.Weighted, "the weighting is %+v", m.Weighting)
 		s.Press("ctrl+z")
-		s.Assert(s.M().IsWeighted() && s.M().Titles[0].Rule.Weighted, "one undo does not restore the weighting")
+		s.Assert(s.M().IsWeighted() && s.M().Elections[0].Rule.Weighted, "one undo does not restore the weighting")
 	}
 }
 

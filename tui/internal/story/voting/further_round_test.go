@@ -18,12 +18,12 @@ func TestRivalHands_MajorityOfMarkedPapersLeavesOutAbstainers(t *testing.T) {
 	g := gathering{language: meeting.America}
 	for i := range rivalNames {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("k", i)), Unit: story.MemberID(i + 1)}
-		g.more = append(g.more, meeting.Nominated{Title: "post", NewNominee: nominee})
+		g.more = append(g.more, meeting.Nominated{Election: "post", NewNominee: nominee})
 	}
-	g.more = append(g.more, meeting.NominationsClosed{Title: "post"})
-	s := g.open(t, meeting.NewTitle{ID: "post", Name: "Trustee", Office: meeting.OtherOffice, Rule: rule})
+	g.more = append(g.more, meeting.NominationsClosed{Election: "post"})
+	s := g.open(t, meeting.NewElection{ID: "post", Name: "Trustee", Office: meeting.OtherOffice, Rule: rule})
 	s.Backend.Record(t, story.MeetingID, s.Clock,
-		meeting.RoundOpened{ID: "r1", Title: "post"}.By(s.M(), meeting.ShowOfHands))
+		meeting.RoundOpened{ID: "r1", Election: "post"}.By(s.M(), meeting.ShowOfHands))
 	s.Restart()
 	s.Press("5", "enter", "enter").Press("5", "enter", "5", "enter", "3", "f4").Press("7", "enter")
 	wantElected(s, "Cy Marsh", "Di Frost")
@@ -37,7 +37,7 @@ func TestRunOff_AfterEvenSplitIsReportedAsOne(t *testing.T) {
 		s := gathering{language: meeting.Britain}.elect(t, meeting.ShowOfHands, tally.Cast, 1, 3)
 		m := s.Press("5", "enter", "5", "enter", "0", "enter", "f4", "enter").M()
 		storytest.TryToRecord(m, meeting.NextRoundChosen{Round: "r1", Candidates: standing},
-			meeting.RoundOpened{ID: "r2", Title: "post"})
+			meeting.RoundOpened{ID: "r2", Election: "post"})
 		if minutes := fmt.Sprint(paper.KindNamed("full-record").Build(m)); !strings.Contains(minutes, want) {
 			t.Errorf("no %q in\n%s", want, minutes)
 		}

@@ -62,8 +62,8 @@ func TestBackspace_TakesBackLastMarkOnEveryPaper(t *testing.T) {
 	t.Parallel()
 	cumulative := func(r *meeting.Rule) { r.Paper, r.Marks, r.Quota = tally.Cumulative, 0, 2 }
 	counting := func(change func(*meeting.Rule)) []meeting.Body {
-		bodies := story.WithSetup(story.WithRule(change), func(s *meeting.Setup) { s.Titles[1].From = "" })
-		return append(bodies, meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
+		bodies := story.WithSetup(story.WithRule(change), func(s *meeting.Setup) { s.Elections[1].From = "" })
+		return append(bodies, meeting.RoundOpened{ID: "r1", Election: story.MinistryAward},
 			meeting.PapersIssued{Round: "r1", Issued: 5})
 	}
 	for name, c := range map[string]struct {
@@ -113,7 +113,7 @@ func TestNomineePicker_FindsLastTwoWordsByInitials(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Press("qt", "enter")
 	m := s.M()
-	nominees := m.Titles[0].Nominees
+	nominees := m.Elections[0].Nominees
 	s.Assert(len(nominees) == 1 && m.NomineeName(nominees[0]) == "Vụ Hợp tác quốc tế", "the nominees are %v", nominees)
 }
 
@@ -128,7 +128,7 @@ func TestNomineePicker_HintedKeysApplyToItsElection(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Sign("=")
 	s.WantText(text.StatedWinners)
-	s.WantRow("╭─", s.M().Titles[0].Name)
+	s.WantRow("╭─", s.M().Elections[0].Name)
 	m := s.Press("esc").Sign("+").Sign("-").M()
-	s.Assert(m.Vacancy(m.Titles[0]) != nil, "- does not record that nobody stood")
+	s.Assert(m.Vacancy(m.Elections[0]) != nil, "- does not record that nobody stood")
 }

@@ -51,10 +51,10 @@ func (v voteUnderShare) count(t *testing.T, share string, inFavour int) *story.S
 
 // countOnlyCandidate is like [voteUnderShare.count] for the first election of h.
 func countOnlyCandidate(h *storytest.Sitting, inFavour int) *story.Story {
-	election := h.M.Titles[0].ID
-	h.Record(meeting.Nominated{Title: election, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: election})
-	h.Record(meeting.RoundOpened{ID: "r1", Title: election}.By(h.M, meeting.ShowOfHands))
+	election := h.M.Elections[0].ID
+	h.Record(meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: election})
+	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.ShowOfHands))
 	votes := []tally.Votes{{Agree: inFavour, Disagree: 12 - inFavour}}
 	h.Record(meeting.TotalsEntered{Round: "r1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: votes}})
 	return h.Open().GoTo(ui.VoteScreen).Press("f4")
@@ -125,7 +125,7 @@ func TestShare_OfSampleIsAskedIfItDecides(t *testing.T) {
 	}
 	countOnlyCandidate(council.Copy(), 10).Want("Declare the result?")
 
-	sourced := meeting.TitleChanged{NewTitle: council.M.Titles[0].NewTitle}
+	sourced := meeting.ElectionChanged{NewElection: council.M.Elections[0].NewElection}
 	sourced.Rule.Source = "Quy chế số 9"
 	countOnlyCandidate(council.Record(sourced), 8).Want("Declare the result?")
 }
@@ -144,9 +144,10 @@ func TestShare_IsNotAskedIfSecretaryGaveTheRule(t *testing.T) {
 }
 
 func TestShare_IsNotAskedIfSecretaryGaveRuleOfElection(t *testing.T) {
-	usual := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer", "2. Kites").M.Titles[0].Rule
+	usual := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer", "2. Kites").
+		M.Elections[0].Rule
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer (two-thirds majority)", "2. Kites")
-	changed := meeting.TitleChanged{NewTitle: h.M.Titles[0].NewTitle}
+	changed := meeting.ElectionChanged{NewElection: h.M.Elections[0].NewElection}
 	changed.Rule = usual
 
 	s := countSevenToFive(h.Record(changed), false).Open().GoTo(ui.VoteScreen).Press("f4", "enter")
@@ -177,13 +178,15 @@ func countSealedBallot(t *testing.T, isSealed bool) *storytest.Sitting {
 
 // countSevenToFive counts a secret ballot between two candidates for the first election of h.
 func countSevenToFive(h *storytest.Sitting, isSealed bool) *storytest.Sitting {
-	election := h.Begin(1).M.Titles[0].ID
+	election := h.Begin(1).M.Elections[0].ID
 	for i, id := range []meeting.ID{"n1", "n2"} {
 		nominee := meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}
-		h.Record(meeting.Nominated{Title: election, NewNominee: nominee})
+		h.Record(meeting.Nominated{Election: election, NewNominee: nominee})
 	}
 
-	opened := meeting.RoundOpened{ID: "r1", Title: election}.By(h.Record(meeting.NominationsClosed{Title: election}).M,
+	opened := meeting.RoundOpened{
+		ID: "r1", Election: election,
+	}.By(h.Record(meeting.NominationsClosed{Election: election}).M,
 		meeting.SecretPapers)
 	opened.Rule.Sealed = isSealed
 	h.Record(opened, meeting.PapersIssued{Round: "r1", Issued: 12})
@@ -211,8 +214,8 @@ func TestShare_QuestionRevealsNoHiddenResult(t *testing.T) {
 
 func TestShare_ChoiceHoldsForLaterRounds(t *testing.T) {
 	m := countSealedBallot(t, false).Open().GoTo(ui.VoteScreen).Press("f4", "ctrl+u", "enter").M()
-	if rule := m.Titles[0].Rule; len(m.Winners(m.Titles[0])) != 1 || rule.Threshold.Num == 2 {
-		t.Errorf("the election has the rule %+v, and the winners %v", rule, m.Winners(m.Titles[0]))
+	if rule := m.Elections[0].Rule; len(m.Winners(m.Elections[0])) != 1 || rule.Threshold.Num == 2 {
+		t.Errorf("the election has the rule %+v, and the winners %v", rule, m.Winners(m.Elections[0]))
 	}
 }
 
@@ -238,6 +241,6 @@ func TestShare_IsAskedAfterHeadingIsReworded(t *testing.T) {
 
 		s.Press("f4").Want("Which majority applies?", want)
 		m := s.Press("ctrl+u", "enter").M()
-		s.Assert(len(m.Winners(m.Titles[0])) == 1, "the usual majority elected nobody")
+		s.Assert(len(m.Winners(m.Elections[0])) == 1, "the usual majority elected nobody")
 	}
 }

@@ -67,10 +67,11 @@ func TestHeading_GivesItsShareToElectionsBeneath(t *testing.T) {
 		s.Press("home", "f4")
 
 		m := s.M()
-		s.Assert(len(m.Titles) > 0, "there is no election")
-		for _, title := range m.Titles {
-			hasShare := title.Rule.Threshold == tally.Fraction{Num: 90, Den: 100}
-			s.Assert(hasShare == (m.ItemForElection(title.ID) == m.Items[0].ID), "%s has %+v", title.Name, title.Rule)
+		s.Assert(len(m.Elections) > 0, "there is no election")
+		for _, election := range m.Elections {
+			hasShare := election.Rule.Threshold == tally.Fraction{Num: 90, Den: 100}
+			s.Assert(hasShare == (m.ItemForElection(election.ID) == m.Items[0].ID), "%s has %+v", election.Name,
+				election.Rule)
 		}
 	}
 }

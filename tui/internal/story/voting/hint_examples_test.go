@@ -42,10 +42,10 @@ func votesField(bodies ...meeting.Body) func(*testing.T, lang.Lang) *story.Story
 // first candidates, and moves to the last.
 func electionField(method meeting.Method, earlier ...string) func(*testing.T, lang.Lang) *story.Story {
 	bodies := story.WithSetup(story.Nominated(13, 13, len(earlier)+1), func(s *meeting.Setup) {
-		s.Titles[0].Rule = meeting.MotionRule()
-		s.Titles[0].Rule.Method, s.Titles[0].Rule.Quota = method, 1
+		s.Elections[0].Rule = meeting.MotionRule()
+		s.Elections[0].Rule.Method, s.Elections[0].Rule.Quota = method, 1
 	})
-	bodies = append(bodies, meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})
+	bodies = append(bodies, meeting.RoundOpened{ID: "r1", Election: story.MinistryAward})
 	if method.Secret() {
 		bodies = append(bodies, meeting.PapersIssued{Round: "r1", Issued: 13})
 	}
@@ -128,7 +128,7 @@ func hintedFields() []hintedField {
 			lang.Same("9 3 1|9 3|* 2"),
 		},
 		{"to pass", majority, shares},
-		{"to win", commandField(text.TitleAdd, text.ThresholdLabel, "Cup"), shares},
+		{"to win", commandField(text.ElectionAdd, text.ThresholdLabel, "Cup"), shares},
 		{"quorum", commandField(text.InfoName, text.NewQuorum), lang.Text{"1/5, ít nhất 10|> 1/2|5", "1/5, at least 10|> 1/2|5"}},
 		{"start", commandField(text.InfoName, text.NewStart), lang.Text{"14:00 ngày 18/12/2020", "18 Dec 2020, 14:00"}},
 		{"next date", commandField(text.NextDateName, text.NextDateLabel), lang.Text{"17/12/2021", "17 Dec 2021"}},

@@ -123,7 +123,7 @@ func TestStartForm_TakesTotalOnceForAllElections(t *testing.T) {
 	}})
 	s := h.Begin(1).Nominate(1).Open().Press("f4")
 	m := s.Answer(text.BaseLabel, "present").Press("f4").M()
-	for _, rule := range []tally.Rule{m.Rounds[0].Rule, m.Titles[1].Rule.Rule, m.LikelyMotionRule().Rule} {
+	for _, rule := range []tally.Rule{m.Rounds[0].Rule, m.Elections[1].Rule.Rule, m.LikelyMotionRule().Rule} {
 		s.Assert(rule.Base == tally.Present, "the rule is %+v", rule)
 	}
 }

@@ -219,7 +219,7 @@ func TestAmendment_CorrectedResultFollowsOwnWords(t *testing.T) {
 func TestRollCall_ResumesAtSameCandidateAfterRestart(t *testing.T) {
 	t.Parallel()
 	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward})
 	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "right", "enter")
 	s.Restart()
 	r := s.Press("enter").M().Round("r1")

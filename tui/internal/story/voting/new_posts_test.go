@@ -33,11 +33,11 @@ func TestUnopposedPosts_TakeFourKeysEach(t *testing.T) {
 func TestUnopposedPost_DoubledKeyDeclaresNothing(t *testing.T) {
 	for _, keys := range []string{"enter enter", "f4 f4", "enter f4 f4", "enter f6 f6"} {
 		s := nominatingTreasurer(t).Press("boris").Press(strings.Fields(keys)...)
-		s.Assert(len(s.M().Titles[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s declares a result", keys)
+		s.Assert(len(s.M().Elections[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s declares a result", keys)
 
 		s = storytest.PasteAgenda(t, lang.English, "annual", "1. Kites").Begin(1).Open()
 		s.Press(ui.ElectionKey, "Bosun", "f4", "Wren Quill", "ctrl+y").Press(strings.Fields(keys)...)
-		s.Assert(len(s.M().Titles[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s fills an added post", keys)
+		s.Assert(len(s.M().Elections[0].Nominees) == 1 && len(s.M().Rounds) == 0, "%s fills an added post", keys)
 	}
 	nominatingTreasurer(t, "boris").Want(text.UnopposedElect[lang.English])
 	nominatingTreasurer(t, "boris", "cleo").WantNot(text.UnopposedElect[lang.English])
@@ -48,7 +48,7 @@ func TestNewPost_PlusStartsNoName(t *testing.T) {
 	s.Press(ui.ElectionKey, "Bosun", "f4").Want("Nominate: Bosun")
 	s.Sign("+")
 	s.Press("Wren Quill", "enter", "ctrl+y")
-	nominees := s.M().Titles[0].Nominees
+	nominees := s.M().Elections[0].Nominees
 	s.Assert(len(nominees) == 1 && nominees[0].Name == "Wren Quill", "the nominees are %+v", nominees)
 }
 

@@ -21,7 +21,7 @@ func atNominees(t *testing.T) *story.Story {
 func wantBallot(s *story.Story, line meeting.Nobody, names ...string) {
 	s.T.Helper()
 	m := s.M()
-	got, gotLine := meeting.Names(m.Candidates(m.Titles[0])), m.Titles[0].Rule.Nobody
+	got, gotLine := meeting.Names(m.Candidates(m.Elections[0])), m.Elections[0].Rule.Nobody
 	s.Assert(gotLine == line && slices.Equal(got, names), "the ballot has %q and the line %q", got, gotLine)
 }
 

@@ -51,8 +51,8 @@ func nomineeLines(t *testing.T, l lang.Lang, keep func(nomineeLine) bool) (lines
 
 // nominees returns the nominees of every election.
 func nominees(m *meeting.Meeting) (all []*meeting.Nominee) {
-	for _, title := range m.Titles {
-		all = append(all, title.Nominees...)
+	for _, election := range m.Elections {
+		all = append(all, election.Nominees...)
 	}
 	return all
 }
@@ -180,7 +180,7 @@ func TestNomineePicker_OtherKeysWriteWaitingLine(t *testing.T) {
 		wantNominees(s, "@Cleo Vane")
 
 		s.Press("f4")
-		s.Assert(s.M().Title(h.Election(1).ID).Closed, "after %s, F4 does not close the nominations", key)
+		s.Assert(s.M().Election(h.Election(1).ID).Closed, "after %s, F4 does not close the nominations", key)
 	}
 }
 
@@ -250,13 +250,13 @@ func TestNomineePicker_MinusWithdrawsSelectedNominee(t *testing.T) {
 	s.Assert(strings.Contains(s.Footer(), "withdraw"), "the footer names no key for withdrawing")
 
 	m := s.Sign("-").Press("f4").M()
-	got := meeting.Names(m.Candidates(m.Titles[0]))
+	got := meeting.Names(m.Candidates(m.Elections[0]))
 	s.Assert(slices.Equal(got, []string{"Cleo Vane", "Dev Marsh"}), "the candidates are %q", got)
 }
 
 func TestNomineePicker_MovesSelectedNominee(t *testing.T) {
 	m := nominatingTreasurer(t, "boris", "cleo", "dev").Press("down", "down", "ctrl+down", "ctrl+down").M()
-	got := meeting.Names(m.Candidates(m.Titles[0]))
+	got := meeting.Names(m.Candidates(m.Elections[0]))
 	if !slices.Equal(got, []string{"Cleo Vane", "Dev Marsh", "Boris Quill"}) {
 		t.Errorf("the candidates are %q", got)
 	}
@@ -267,7 +267,7 @@ func TestNomineePicker_MinusAsksWhoUnlessNomineeIsSelected(t *testing.T) {
 		s := nominatingTreasurer(t, "boris", "cleo").Press(keys...).Sign("-")
 		s.WantNoEvents(func() { s.Press("f4") })
 		m := s.Press("boris", "enter", "f4").M()
-		got := meeting.Names(m.Candidates(m.Titles[0]))
+		got := meeting.Names(m.Candidates(m.Elections[0]))
 		s.Assert(slices.Equal(got, []string{"Cleo Vane"}), "the candidates are %q", got)
 	}
 }
@@ -281,6 +281,6 @@ func TestNomineePicker_SelectsMemberWithOwnPosition(t *testing.T) {
 	}
 	h := storytest.PasteAgendaFor(t, lang.Vietnamese, "dai-hoi", addGuard, "1. Bầu Tổ trưởng").Begin(1)
 	s := h.Open().Press("f4", "Lê Văn Tám thủ kho phụ", "ctrl+y")
-	nominees := s.M().Titles[0].Nominees
+	nominees := s.M().Elections[0].Nominees
 	s.Assert(len(nominees) == 1 && nominees[0].Unit == story.MemberID(1), "he is not nominated")
 }

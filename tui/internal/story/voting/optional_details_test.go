@@ -117,9 +117,9 @@ func TestTitleForm_AsksElectionOrAward(t *testing.T) {
 	s := story.Open(t, ofPersons()).Show(ui.NominationsScreen).Press("ctrl+o", "Kế toán")
 	storytest.Choose(s, "Loại", "chức danh khác")
 	s.Press("ctrl+s", "ctrl+o", "Phó ban", "ctrl+s", "ctrl+o", "Giấy khen", "ctrl+s")
-	titles := s.M().Titles
+	elections := s.M().Elections
 	for i, want := range []meeting.Office{meeting.DeputyOffice, meeting.DeputyOffice, meeting.Award} {
-		got := titles[len(titles)-3+i]
+		got := elections[len(elections)-3+i]
 		s.Assert(got.Office == want, "%s has the type %q, want %q", got.Name, got.Office, want)
 	}
 }

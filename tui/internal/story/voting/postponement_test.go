@@ -20,7 +20,7 @@ func withElections() []meeting.Body {
 	return story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		rule := meeting.MotionRule()
 		rule.Quota = 1
-		s.Titles = []meeting.NewTitle{
+		s.Elections = []meeting.NewElection{
 			{ID: "chair", Name: "Convenor", Office: meeting.DeputyOffice, Rule: rule},
 			{ID: "treasurer", Name: "Treasurer", Office: meeting.DeputyOffice, Rule: rule},
 		}
@@ -61,7 +61,7 @@ func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
 		s.PostponeElection()
 		s.Press("ctrl+s").WantText(text.PostponementRecorded, s.M().Items[2].Heading())
 		s.Press("1", "esc")
-		under := s.M().PostponedUnder(s.M().Titles[0].Postponement)
+		under := s.M().PostponedUnder(s.M().Elections[0].Postponement)
 		s.Assert(under == story.ItemID(3), "the postponement is reported under %q", under)
 		s.Assert(s.ItemText(2) == "", "after %v, her text has followed the postponement", keys)
 		s.Assert(s.ItemText(3) == want, "after %v, the running item reads %q", keys, s.ItemText(3))
@@ -80,7 +80,7 @@ func TestElection_UndoCancelsPostponement(t *testing.T) {
 
 func TestElection_PostponementIsCancelledByCommand(t *testing.T) {
 	t.Parallel()
-	both := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair", "treasurer"}, Item: story.ItemID(4)}
+	both := meeting.ElectionsPostponed{ID: "p1", Elections: []meeting.ID{"chair", "treasurer"}, Item: story.ItemID(4)}
 	s := story.Open(t, append(withElections(), both)).Show(ui.NominationsScreen)
 	s.Find("thoi hoan")
 	s.WantMinutes("The election (Treasurer) was postponed.")
@@ -90,7 +90,7 @@ func TestElection_PostponementIsCancelledByCommand(t *testing.T) {
 
 func TestElection_StaysPostponedIfItsSentenceIsReworded(t *testing.T) {
 	t.Parallel()
-	postponed := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair"}, Item: story.ItemID(4)}
+	postponed := meeting.ElectionsPostponed{ID: "p1", Elections: []meeting.ID{"chair"}, Item: story.ItemID(4)}
 	reworded := meeting.MinutesEdited{Entries: []meeting.EntryEdit{
 		{Key: "postponed/p1", EntryWording: meeting.EntryWording{Lines: []string{"Left until May."}}},
 	}}
@@ -116,10 +116,10 @@ func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
 
 func TestElection_SomePostponedTogetherAreNamed(t *testing.T) {
 	t.Parallel()
-	third := meeting.NewTitle{ID: "clerk", Name: "Clerk", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()}
-	two := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair", "treasurer"}}
+	third := meeting.NewElection{ID: "clerk", Name: "Clerk", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()}
+	two := meeting.ElectionsPostponed{ID: "p1", Elections: []meeting.ID{"chair", "treasurer"}}
 	for _, style := range meeting.MinutesStyles() {
-		s := story.Open(t, append(withElections(), meeting.TitleAdded{NewTitle: third}, two))
+		s := story.Open(t, append(withElections(), meeting.ElectionAdded{NewElection: third}, two))
 		if s.M().MinutesStyle() != style {
 			s.Backend.Record(t, story.MeetingID, s.Clock, meeting.MinutesStyleSet{Style: style})
 			s.Restart()
@@ -148,7 +148,7 @@ func TestNominations_SayThatElectionIsPostponed(t *testing.T) {
 	storytest.Choose(s, text.PostponedElection[lang.English], "all that")
 	s.Press("ctrl+s")
 	s.Show(ui.NominationsScreen)
-	for range s.M().Titles {
+	for range s.M().Elections {
 		s.Want("election postponed")
 		s.WantNot("nominations open")
 		s.Press("right")
@@ -181,13 +181,13 @@ func TestAttendance_ReasonForAbsence(t *testing.T) {
 
 func TestElection_PostponedBesideConfidentialElectionAreNamed(t *testing.T) {
 	t.Parallel()
-	third := meeting.NewTitle{ID: "clerk", Name: "Clerk", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()}
-	s := story.Open(t, append(withElections(), meeting.TitleAdded{NewTitle: third},
-		meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair", "treasurer"}},
+	third := meeting.NewElection{ID: "clerk", Name: "Clerk", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()}
+	s := story.Open(t, append(withElections(), meeting.ElectionAdded{NewElection: third},
+		meeting.ElectionsPostponed{ID: "p1", Elections: []meeting.ID{"chair", "treasurer"}},
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
-		meeting.Nominated{Title: "clerk", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}}))
+		meeting.Nominated{Election: "clerk", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}}))
 	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "down", "enter").Declare()
-	s.Assert(len(s.M().Public().Titles) == 2, "the election of the clerk is public")
+	s.Assert(len(s.M().Public().Elections) == 2, "the election of the clerk is public")
 	s.WantMinutes("The elections (Convenor and Treasurer) were postponed.")
 }

@@ -17,10 +17,12 @@ func reopenAfterRejection(t *testing.T, l lang.Lang) *story.Story {
 	t.Helper()
 	h := storytest.PasteAgenda(t, l, lang.Text{"hop-chung", "annual"}[l],
 		lang.Text{"1. Bầu Thủ quỹ", "1. Election of Treasurer"}[l]).Begin(1)
-	title := h.Election(1).ID
-	h.Record(meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "first", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: title})
-	h.Record(meeting.RoundOpened{ID: "r1", Title: title}.By(h.M, meeting.ShowOfHands), meeting.TotalsEntered{
+	election := h.Election(1).ID
+	h.Record(meeting.Nominated{
+		Election: election, NewNominee: meeting.NewNominee{ID: "first", Unit: story.MemberID(1)},
+	},
+		meeting.NominationsClosed{Election: election})
+	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.ShowOfHands), meeting.TotalsEntered{
 		Round: "r1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 3, Disagree: 9}}},
 	})
 	h.Declare("r1")
@@ -34,7 +36,7 @@ func reopenAfterRejection(t *testing.T, l lang.Lang) *story.Story {
 func wantNextCandidates(s *story.Story, members ...int) {
 	s.T.Helper()
 	m := s.Press("f4").M()
-	next, err := m.NextRound(m.Titles[0])
+	next, err := m.NextRound(m.Elections[0])
 	isMember := func(c meeting.Candidate, member int) bool { return c.Unit == story.MemberID(member) }
 	s.Assert(slices.EqualFunc(next.Candidates, members, isMember), "the candidates are %v, %v", next.Candidates, err)
 }
@@ -46,11 +48,11 @@ func TestReopening_RejectedNameIsNoRival(t *testing.T) {
 		wantNextCandidates(s, 2)
 
 		h := (&storytest.Sitting{T: t, M: s.M()}).Copy()
-		h.Record(meeting.RoundOpened{ID: "r2", Title: h.Election(1).ID}.By(h.M, meeting.ShowOfHands))
+		h.Record(meeting.RoundOpened{ID: "r2", Election: h.Election(1).ID}.By(h.M, meeting.ShowOfHands))
 		s = h.Open().Press("f4")
 		s.CountHands("5 7")
 		m := s.M()
-		s.Assert(m.Round("r2").State == meeting.Declared && m.Winners(m.Titles[0]) == nil, "five hands beat seven")
+		s.Assert(m.Round("r2").State == meeting.Declared && m.Winners(m.Elections[0]) == nil, "five hands beat seven")
 	}
 }
 
@@ -66,5 +68,5 @@ func TestReopening_RejectedNameIsNotElectedUnopposed(t *testing.T) {
 	s := reopenAfterRejection(t, lang.English)
 	storytest.PickEach(s, "Alma Reed")
 	wantNextCandidates(s, 1)
-	s.Assert(!s.M().IsUnopposed(s.M().Titles[0]), "a rejected name needs no vote")
+	s.Assert(!s.M().IsUnopposed(s.M().Elections[0]), "a rejected name needs no vote")
 }

@@ -36,10 +36,10 @@ func (s *session) record(bodies ...meeting.Body) (reported []string) {
 	return reported
 }
 
-// newTitle returns an election by secret ballot for one seat.
-func newTitle(id meeting.ID, shared bool) meeting.NewTitle {
-	rule := story.Conference(5).Titles[1].Rule
-	return meeting.NewTitle{ID: id, Name: string(id), Office: meeting.DeputyOffice, Rule: rule, Shared: shared}
+// newElection returns an election by secret ballot for one seat.
+func newElection(id meeting.ID, shared bool) meeting.NewElection {
+	rule := story.Conference(5).Elections[1].Rule
+	return meeting.NewElection{ID: id, Name: string(id), Office: meeting.DeputyOffice, Rule: rule, Shared: shared}
 }
 
 // withClosedLists returns a session in which three members stand in each of the
@@ -48,14 +48,14 @@ func withClosedLists(t *testing.T, shared bool) *session {
 	t.Helper()
 	s := &session{t: t, m: &meeting.Meeting{}, watch: reprint.Restore("")}
 	bodies := story.WithSetup(story.Begun(5, 5), func(setup *meeting.Setup) {
-		setup.Titles = []meeting.NewTitle{newTitle("a", shared), newTitle("b", shared)}
+		setup.Elections = []meeting.NewElection{newElection("a", shared), newElection("b", shared)}
 	})
-	for _, title := range []meeting.ID{"a", "b"} {
+	for _, election := range []meeting.ID{"a", "b"} {
 		for i := 1; i <= 3; i++ {
-			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(title, i)), Unit: story.MemberID(i)}
-			bodies = append(bodies, meeting.Nominated{Title: title, NewNominee: nominee})
+			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(election, i)), Unit: story.MemberID(i)}
+			bodies = append(bodies, meeting.Nominated{Election: election, NewNominee: nominee})
 		}
-		bodies = append(bodies, meeting.NominationsClosed{Title: title})
+		bodies = append(bodies, meeting.NominationsClosed{Election: election})
 	}
 	if reported := s.record(bodies...); reported != nil {
 		t.Fatalf("taking nominations reported %v", reported)
@@ -65,15 +65,15 @@ func withClosedLists(t *testing.T, shared bool) *session {
 
 // whileReopened returns the events that make a change to the reopened list "a".
 func whileReopened(change meeting.Body) []meeting.Body {
-	return []meeting.Body{meeting.NominationsReopened{Title: "a"}, change, meeting.NominationsClosed{Title: "a"}}
+	return []meeting.Body{meeting.NominationsReopened{Election: "a"}, change, meeting.NominationsClosed{Election: "a"}}
 }
 
 func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
-	withNobody, renamed := newTitle("a", false), story.Conference(5).Units[0]
+	withNobody, renamed := newElection("a", false), story.Conference(5).Units[0]
 	withNobody.Rule.Nobody, renamed.Name = meeting.Reopen, "Another name"
-	withdraw := meeting.NomineeRuled{Title: "a", Nominee: "a1", Standing: meeting.Withdrawn}
-	remove := meeting.NomineeRemoved{Title: "a", Nominee: "a2"}
-	late := meeting.Nominated{Title: "a", NewNominee: meeting.NewNominee{ID: "a4", Name: "Late"}}
+	withdraw := meeting.NomineeRuled{Election: "a", Nominee: "a1", Standing: meeting.Withdrawn}
+	remove := meeting.NomineeRemoved{Election: "a", Nominee: "a2"}
+	late := meeting.Nominated{Election: "a", NewNominee: meeting.NewNominee{ID: "a4", Name: "Late"}}
 	for name, c := range map[string]struct {
 		shared bool
 		events []meeting.Body
@@ -83,29 +83,32 @@ func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
 		"removal":         {events: whileReopened(remove), want: []string{"a"}},
 		"late nomination": {events: whileReopened(late), want: []string{"a"}},
 		"renamed member":  {events: []meeting.Body{meeting.UnitChanged{NewUnit: renamed}}, want: []string{"a", "b"}},
-		"none of these":   {events: []meeting.Body{meeting.TitleChanged{NewTitle: withNobody}}, want: []string{"a"}},
+		"none of these":   {events: []meeting.Body{meeting.ElectionChanged{NewElection: withNobody}}, want: []string{"a"}},
 		"grouping": {want: []string{"a"}, events: []meeting.Body{
-			meeting.NomineesGrouped{Title: "a", Group: meeting.NomineeGroup{Name: "G"}, Nominees: []meeting.ID{"a3"}},
+			meeting.NomineesGrouped{
+				Election: "a", Group: meeting.NomineeGroup{Name: "G"}, Nominees: []meeting.ID{"a3"},
+			},
 		}},
 		"dropped winner": {want: []string{"b"}, events: []meeting.Body{
-			meeting.ResultStated{ID: "r1", Title: "a", Winners: []meeting.ID{"a1"}},
-			meeting.WinnersDropped{Nominees: []meeting.ListedNominee{{Title: "b", Nominee: "b1"}}},
+			meeting.ResultStated{ID: "r1", Election: "a", Winners: []meeting.ID{"a1"}},
+			meeting.WinnersDropped{Nominees: []meeting.ListedNominee{{Election: "b", Nominee: "b1"}}},
 		}},
 		"papers combined": {want: []string{"b"}, events: []meeting.Body{
-			meeting.TitleChanged{NewTitle: newTitle("a", true)}, meeting.TitleChanged{NewTitle: newTitle("b", true)},
+			meeting.ElectionChanged{NewElection: newElection("a", true)},
+			meeting.ElectionChanged{NewElection: newElection("b", true)},
 		}},
 		"list above changed": {shared: true, events: whileReopened(withdraw), want: []string{"a", "b"}},
 		"opened alone": {
-			shared: true, events: []meeting.Body{meeting.RoundOpened{ID: "r1", Title: "b"}}, want: []string{"b"},
+			shared: true, events: []meeting.Body{meeting.RoundOpened{ID: "r1", Election: "b"}}, want: []string{"b"},
 		},
 		"opened together": {shared: true, events: []meeting.Body{
-			meeting.RoundOpened{ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}}},
+			meeting.RoundOpened{ID: "r1", Election: "a", With: []meeting.RoundOpened{{ID: "r2", Election: "b"}}},
 		}},
 		"opened and cancelled": {events: []meeting.Body{
-			meeting.RoundOpened{ID: "r1", Title: "a"}, meeting.RoundVoided{Round: "r1", Reason: "too early"},
+			meeting.RoundOpened{ID: "r1", Election: "a"}, meeting.RoundVoided{Round: "r1", Reason: "too early"},
 		}},
 		"proposer corrected": {events: whileReopened(meeting.NomineeChanged{
-			Title: "a", NewNominee: meeting.NewNominee{ID: "a1", Unit: story.MemberID(1), By: "Somebody"},
+			Election: "a", NewNominee: meeting.NewNominee{ID: "a1", Unit: story.MemberID(1), By: "Somebody"},
 		})},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -128,7 +131,9 @@ func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
 // The command line may have printed the changed paper, so undoing the change matters too.
 func TestWatch_ReportsChangeBack(t *testing.T) {
 	s := withClosedLists(t, false)
-	s.record(meeting.NomineesGrouped{Title: "a", Group: meeting.NomineeGroup{Name: "G"}, Nominees: []meeting.ID{"a3"}})
+	s.record(meeting.NomineesGrouped{
+		Election: "a", Group: meeting.NomineeGroup{Name: "G"}, Nominees: []meeting.ID{"a3"},
+	})
 	if got := s.record(meeting.Undone{Seq: s.m.Head().Seq}); len(got) != 1 || s.watch.HasOutdatedPapers() {
 		t.Errorf("reported %v", got)
 	}
@@ -162,9 +167,9 @@ func TestRestore_IgnoresUnreadableDraft(t *testing.T) {
 
 func TestWatch_NumbersLinesAsBallotPaperDoes(t *testing.T) {
 	s := withClosedLists(t, true)
-	withNobody := newTitle("a", true)
+	withNobody := newElection("a", true)
 	withNobody.Rule.Nobody = meeting.NoneOfThese
-	s.record(meeting.TitleChanged{NewTitle: withNobody})
+	s.record(meeting.ElectionChanged{NewElection: withNobody})
 	s.watch.MarkPrinted(s.m)
 	var printed map[string]struct {
 		Offset int

@@ -58,8 +58,8 @@ func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 			papers = append(papers, string(p))
 		}
 		bodies := story.WithSetup(story.Counting(13, 13, 6, papers...), func(s *meeting.Setup) {
-			s.Titles[0].Rule.Base = tally.Valid
-			s.Titles[0].Rule.Threshold = tally.Fraction{Num: 1, Den: 4}
+			s.Elections[0].Rule.Base = tally.Valid
+			s.Elections[0].Rule.Threshold = tally.Fraction{Num: 1, Den: 4}
 		})
 		s := story.Open(t, bodies)
 		v, err := s.M().Round("r1").Count()
@@ -81,7 +81,7 @@ func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
 	bodies := story.InEnglish(t, story.Counting(5, 5, 3, "aa-", "a-a", "a-a", "a--", "--a"))
 	setup := bodies[0].(meeting.Created)
-	setup.Titles[0].Rule.Threshold, setup.Titles[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
+	setup.Elections[0].Rule.Threshold, setup.Elections[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
 	s := story.Open(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
 	s.WantRoom("counting", "5 of 5 ballot papers counted")
 	s.Show(ui.VoteScreen).Press("enter")

@@ -41,12 +41,12 @@ func withRowsInEveryList() []meeting.Body {
 		scores.Scores = append(scores.Scores,
 			meeting.Score{Unit: member, Criterion: rowID("c", 0), Stage: meeting.CrossChecked, Points: &points})
 		register.Registrations = append(register.Registrations, meeting.NewRegistration{
-			ID: rowID("r", i), Title: story.GovernmentAward, Unit: member, Name: "Entry" + word,
+			ID: rowID("r", i), Election: story.GovernmentAward, Unit: member, Name: "Entry" + word,
 		})
 		nominee := meeting.NewNominee{ID: rowID("n", i), Name: "Name" + word}
 		bodies = append(bodies,
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: rowID("s", i), Speaker: "Speaker" + word}},
-			meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},
+			meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee},
 			meeting.DecisionMade{ID: rowID("d", i), Text: "Decision" + word},
 			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: rowID("k", i), Text: "Action" + word}},
 			meeting.ResultStated{
@@ -145,11 +145,11 @@ func TestRowKeys_OpenFormsAtThatRow(t *testing.T) {
 
 func TestRowKeys_OpenFormsAtThatRowOfPrepareScreen(t *testing.T) {
 	planned := story.WithSetup(withRowsInEveryList()[:1], func(s *meeting.Setup) {
-		award := s.Titles[0]
-		s.Titles = nil
+		award := s.Elections[0]
+		s.Elections = nil
 		for i, word := range rowWords {
 			award.ID, award.Name = rowID("t", i), "Award"+word
-			s.Titles = append(s.Titles, award)
+			s.Elections = append(s.Elections, award)
 		}
 	})
 	if checkRowKeys(t, planned, ui.ChecklistScreen) == 0 {
@@ -161,10 +161,10 @@ func TestRowKeys_OpenFormsAtThatRowOfCount(t *testing.T) {
 	for _, method := range []meeting.Method{
 		meeting.SecretPapers, meeting.SecretTotals, meeting.ShowOfHands, meeting.RollCallVote,
 	} {
-		award := story.Conference(3).Titles[0]
+		award := story.Conference(3).Elections[0]
 		award.Rule.Method, award.Rule.Marks = method, 0
-		bodies := append(withRowsInEveryList(), meeting.TitleChanged{NewTitle: award},
-			meeting.NominationsClosed{Title: award.ID}, meeting.RoundOpened{ID: "r1", Title: award.ID})
+		bodies := append(withRowsInEveryList(), meeting.ElectionChanged{NewElection: award},
+			meeting.NominationsClosed{Election: award.ID}, meeting.RoundOpened{ID: "r1", Election: award.ID})
 		if method.Secret() {
 			bodies = append(bodies, meeting.PapersIssued{Round: "r1", Issued: 3})
 		}

@@ -170,7 +170,7 @@ func TestNominations_TopScorersIncludeTies(t *testing.T) {
 	s := story.Open(t, append(story.WithScores(story.Begun(5, 5)), meeting.RegistrationRuled{Registration: "g-2"})).
 		Show(ui.NominationsScreen).Press("ctrl+n")
 	s.Fill("2")
-	nominees := s.M().Title(story.MinistryAward).Nominees
+	nominees := s.M().Election(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 3, "the nominees are %+v", nominees)
 	for i, nominee := range nominees {
 		s.Assert(nominee.Unit == story.MemberID(i+1), "the nominees are %+v", nominees)
@@ -180,7 +180,7 @@ func TestNominations_TopScorersIncludeTies(t *testing.T) {
 	s.WantRow("Văn phòng Bộ", "97", "1")
 	s.WantMinutes("Văn phòng Bộ (đề cử: chủ trì căn cứ kết quả chấm điểm)")
 	s.Show(ui.NominationsScreen).Press("ctrl+z")
-	s.Assert(len(s.M().Title(story.MinistryAward).Nominees) == 0, "a single undo left some nominees")
+	s.Assert(len(s.M().Election(story.MinistryAward).Nominees) == 0, "a single undo left some nominees")
 	s.Sign("+")
 	s.WantText(text.ScoreRank, "97,00", 1)
 }
@@ -190,7 +190,7 @@ func TestNominations_TopScorersIncludeTies(t *testing.T) {
 func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.NominationsScreen).Press("ctrl+n")
 	s.Fill("2")
-	nominees := s.M().Title(story.MinistryAward).Nominees
+	nominees := s.M().Election(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].Unit == story.MemberID(1) && nominees[1].Unit == story.MemberID(3),
 		"the nominees are %+v", nominees)
 	s.Sign("+").Press("to chuc can bo")
@@ -203,7 +203,7 @@ func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 
 func TestNominations_FromRegister(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.NominationsScreen).Press("ctrl+d")
-	nominees := s.M().Title(story.MinistryAward).Nominees
+	nominees := s.M().Election(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].Unit == story.MemberID(1), "the nominees are %+v", nominees)
 	s.Assert(nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ", "the nominees are %+v", nominees)
 	s.WantRefused("ctrl+d", text.ErrAllOn)

@@ -16,7 +16,7 @@ import (
 // chairCounted returns a story that shows the declared result of the given ballot papers for chair.
 func chairCounted(t *testing.T, papers ...string) *story.Story {
 	bodies := append(storytest.CommitteeElection(2), meeting.ItemBegun{Item: story.ItemID(3)},
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{
 			Round:  "r1",
 			Issued: len(papers),
 		})
@@ -31,7 +31,7 @@ func TestPostpone_TakesTiedElectionInView(t *testing.T) {
 	s.PostponeElection()
 	s.Press("Tied vote", "enter")
 	m := s.M()
-	s.Assert(m.IsPostponed(m.Titles[0]) && !m.IsPostponed(m.Titles[1]), "the wrong election is postponed")
+	s.Assert(m.IsPostponed(m.Elections[0]) && !m.IsPostponed(m.Elections[1]), "the wrong election is postponed")
 	s.Assert(!strings.HasSuffix(s.App.Controls().NextStep(), " Chair"), "F4 still offers the tie")
 	minutes := storytest.MinutesAsMarkdown(t, m)
 	s.Assert(strings.Contains(minutes, "The election (Chair) was postponed. Reason: Tied vote."), "%s", minutes)
@@ -50,7 +50,7 @@ func TestPostpone_TakesElectionOfSelectedItem(t *testing.T) {
 	s.PostponeElection()
 	s.Press("No time", "enter")
 	m := s.M()
-	s.Assert(!m.IsPostponed(m.Titles[0]) && m.IsPostponed(m.Titles[1]), "the wrong election is postponed")
+	s.Assert(!m.IsPostponed(m.Elections[0]) && m.IsPostponed(m.Elections[1]), "the wrong election is postponed")
 }
 
 func TestReconsider_ChoosesNoNeighbourOfUndecidedMotion(t *testing.T) {

@@ -94,7 +94,7 @@ func TestNomineePicker_SeparatesPosition(t *testing.T) {
 		s.Type(typed)
 		s.Press("enter")
 
-		nominees := s.M().Titles[0].Nominees
+		nominees := s.M().Elections[0].Nominees
 		s.Assert(len(nominees) == 1 && nominees[0].Name == want, "%s is not the nominee", want)
 		s.Assert(strings.Contains(storytest.RecordText(s), "Kế toán"), "the position is lost")
 	}
@@ -105,9 +105,9 @@ func TestNomineePicker_SeparatesSeveralPositions(t *testing.T) {
 		s := story.Open(t, story.AsCouncil(t, story.Begun(5, 5))).Show(ui.NominationsScreen).Sign("+")
 		s.Type("Tạ Văn Quýt, " + position)
 		s.Press("ctrl+y")
-		s.Assert(len(s.M().Titles[0].Nominees) == 1, "%s: nobody is nominated", position)
+		s.Assert(len(s.M().Elections[0].Nominees) == 1, "%s: nobody is nominated", position)
 
-		n := s.M().Titles[0].Nominees[0]
+		n := s.M().Elections[0].Nominees[0]
 		s.Assert(n.Name == "Tạ Văn Quýt" && n.Position == position, "%q has the position %q", n.Name, n.Position)
 	}
 }
@@ -120,7 +120,7 @@ func TestNomineePicker_GivesEachNamesakeItsPosition(t *testing.T) {
 	}
 
 	m := s.M()
-	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Titles[0]))))
+	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Elections[0]))))
 	want := []string{"Vũ Thị Mơ (Kế toán)", "Vũ Thị Mơ (Thủ quỹ)", "Vũ Thị Mơ (Văn thư)"}
 	s.Assert(slices.Equal(got, want), "the nominees are %q", got)
 }
@@ -133,7 +133,7 @@ func TestNomineePicker_KeepsSecondNameAndRefusesRepeatedPerson(t *testing.T) {
 	}
 
 	m := s.M()
-	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Titles[0]))))
+	got := slices.Sorted(slices.Values(meeting.Names(m.Candidates(m.Elections[0]))))
 	s.Assert(slices.Equal(got, []string{"Tạ Văn Quýt", "Đinh Văn Na, Hà Khế"}), "the nominees are %q", got)
 }
 
@@ -170,8 +170,8 @@ func TestGraded_WarnsOfLowestGradeFromVotesForHigherOnes(t *testing.T) {
 func TestAward_SlideBeforeVoteGivesRuleThatWillDecide(t *testing.T) {
 	for nominees, want := range map[int]string{1: "more votes for than against", 2: "the most votes"} {
 		bodies := story.WithSetup(storytest.CommitteeElection(nominees), func(s *meeting.Setup) {
-			s.Titles[0].Office, s.Titles[0].Rule.Source = meeting.Award, ""
-			s.Titles[0].Rule.Threshold = tally.Fraction{Den: 1}
+			s.Elections[0].Office, s.Elections[0].Rule.Source = meeting.Award, ""
+			s.Elections[0].Rule.Threshold = tally.Fraction{Den: 1}
 		})
 		slide, _ := story.OpenIn(t, lang.English, bodies).App.RoomPicture()
 		storytest.WantText(t, slide.String(), want)

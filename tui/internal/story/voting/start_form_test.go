@@ -27,8 +27,8 @@ func TestStartForm_IsOneUndo(t *testing.T) {
 	perform(s, "left enter {5} enter")
 	s.Assert(*s.M().Rounds[0].Issued == 5, "the ballot papers were not issued")
 	m := s.Press("esc", "ctrl+z").M()
-	isRestored := len(m.Rounds) == 0 && m.Titles[0].Rule.Method == meeting.SecretPapers && m.Titles[0].Closed
-	s.Assert(isRestored, "one undo left %+v", m.Titles[0])
+	isRestored := len(m.Rounds) == 0 && m.Elections[0].Rule.Method == meeting.SecretPapers && m.Elections[0].Closed
+	s.Assert(isRestored, "one undo left %+v", m.Elections[0])
 }
 
 func TestStartForm_SavesChoicesForExportAndReturns(t *testing.T) {
@@ -57,7 +57,7 @@ func TestMirroredQuestion_NamesInvalidPapersAndTieUnlessHidden(t *testing.T) {
 	for _, sealed := range []bool{false, true} {
 		counted := story.Counting(7, 7, 3, "aa-", "a-a", "-aa", "aa-", "a-a", "-aa", "aaa")
 		s := story.OpenMirrored(t, story.WithSetup(counted,
-			func(s *meeting.Setup) { s.Titles[0].Rule.Sealed = sealed }))
+			func(s *meeting.Setup) { s.Elections[0].Rule.Sealed = sealed }))
 		s.Press("f4").WantText(text.DeclareQuestion)
 		for _, fact := range []string{"Phiếu không hợp lệ: 1 trên 7", "bằng phiếu"} {
 			s.Assert(strings.Contains(s.Screen(), fact) != sealed, "sealed is %v, with %q", sealed, fact)
@@ -76,7 +76,7 @@ func TestElectionForm_ReadsMajority(t *testing.T) {
 			continue
 		}
 		s.WantWrapped(fmt.Sprintf("%d trong số 12", needed))
-		got := s.Press("f4").M().Titles[0].Rule.Needed(12)
+		got := s.Press("f4").M().Elections[0].Rule.Needed(12)
 		s.Assert(got == needed, "%q needs %d votes, want %d", typed, got, needed)
 	}
 }
@@ -96,7 +96,7 @@ func TestVoteForms_TakeTelexWhenMirroredAndInWriteUp(t *testing.T) {
 		"mirrored": story.OpenMirrored(t, story.Nominated(6, 6, 3)),
 		"write-up": story.Open(t, storytest.AsWriteUp(story.Nominated(6, 6, 3))),
 	} {
-		s.Show(ui.NominationsScreen).Choose(text.TitleEdit)
+		s.Show(ui.NominationsScreen).Choose(text.ElectionEdit)
 		perform(s, "tab tab {tre} backspace {ên 2/3} f4")
 		s.Choose(text.RoundOpen)
 		if name == "mirrored" {

@@ -96,19 +96,19 @@ func TestMotion_CountedAsAmended(t *testing.T) {
 // candidates for one seat.
 func rankedElection() []meeting.Body {
 	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
+		s.Elections = s.Elections[:1]
 		for _, p := range meeting.BallotTypeRulePresets(lang.English) {
 			if p.Rule.Paper == "ranked" {
-				s.Titles[0] = p.On(s.Titles[0])
+				s.Elections[0] = p.On(s.Elections[0])
 			}
 		}
-		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Nobody = 1, meeting.Reopen
+		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Nobody = 1, meeting.Reopen
 	})
 	for _, name := range []string{"Ash", "Birch", "Cedar"} {
 		nominee := meeting.NewNominee{ID: meeting.ID(strings.ToLower(name)), Name: name}
-		bodies = append(bodies, meeting.Nominated{Title: "chair", NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: "chair", NewNominee: nominee})
 	}
-	return append(bodies, meeting.NominationsClosed{Title: "chair"})
+	return append(bodies, meeting.NominationsClosed{Election: "chair"})
 }
 
 func TestStated_RankedElectionHasOnlyWinners(t *testing.T) {
@@ -122,7 +122,7 @@ func TestStated_RankedElectionHasOnlyWinners(t *testing.T) {
 
 func TestStated_EndsOpenRankedBallot(t *testing.T) {
 	t.Parallel()
-	opened := append(rankedElection(), meeting.RoundOpened{ID: "r1", Title: "chair"},
+	opened := append(rankedElection(), meeting.RoundOpened{ID: "r1", Election: "chair"},
 		meeting.PapersIssued{Round: "r1", Issued: 5})
 	s := story.Open(t, opened).Show(ui.VoteScreen).Press("enter")
 	s.Find(text.StateWinners.Label[lang.Vietnamese])

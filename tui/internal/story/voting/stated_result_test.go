@@ -60,7 +60,8 @@ func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 func TestStated_TitleFormChangesOnlyVerb(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+e", "shift+tab", "xếp loại", "ctrl+s")
-	s.Assert(s.M().Titles[0].VerbForAwardResult() == "xếp loại", "the verb is %q", s.M().Titles[0].VerbForAwardResult())
+	s.Assert(s.M().Elections[0].VerbForAwardResult() == "xếp loại", "the verb is %q",
+		s.M().Elections[0].VerbForAwardResult())
 }
 
 func TestStated_NextStepOfWriteUpAsksHowItemWasDecided(t *testing.T) {

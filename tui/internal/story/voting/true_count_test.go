@@ -15,8 +15,8 @@ import (
 // oneFlag returns a meeting in which three members stand for one award.
 func oneFlag(members, present int, method meeting.Method) []meeting.Body {
 	return story.WithSetup(story.Nominated(members, present, 3), func(s *meeting.Setup) {
-		s.Titles[0].Rule = s.Titles[0].Rule.WithSeats(1)
-		s.Titles[0].Rule.Method = method
+		s.Elections[0].Rule = s.Elections[0].Rule.WithSeats(1)
+		s.Elections[0].Rule.Method = method
 	})
 }
 
@@ -67,7 +67,7 @@ func TestAmericanMotion_ContinuesSentenceAfterTo(t *testing.T) {
 // congressOfFive returns a Vietnamese meeting without tellers, in which three people stand for two seats.
 func congressOfFive() []meeting.Body {
 	people := storytest.MeetingOfPeople("An Thị Xuyến, Chánh Thanh tra", "Vũ Văn Bo", "Hà Thị Cúc")
-	return storytest.WithCandidates(withConciseMinutes(people), story.Conference(5).Titles[:1], 3)
+	return storytest.WithCandidates(withConciseMinutes(people), story.Conference(5).Elections[:1], 3)
 }
 
 func TestVietnameseBallot_AsksForTellersAndPrintsOffices(t *testing.T) {
@@ -84,11 +84,11 @@ func TestVietnameseBallot_AsksForTellersAndPrintsOffices(t *testing.T) {
 func TestCouncil_TableOfAwardsGivesOfficeOfNominee(t *testing.T) {
 	bodies := story.WithSetup(withConciseMinutes(storytest.CouncilOfNine()), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Cluster = true, "Hội đồng Thi đua - Khen thưởng Trường Mây"
-		s.Titles[1].Rule, s.Titles[2].Rule = s.Titles[0].Rule, s.Titles[0].Rule
+		s.Elections[1].Rule, s.Elections[2].Rule = s.Elections[0].Rule, s.Elections[0].Rule
 	})
 	s := story.Open(t, slices.Insert(bodies, len(bodies)-1, []meeting.Body{
-		meeting.Nominated{Title: "c", NewNominee: meeting.NewNominee{ID: "guest", Name: "Lê Thị Mẫu"}},
-		meeting.NomineePositionSet{Title: "c", Nominee: "guest", Position: "Giáo viên"},
+		meeting.Nominated{Election: "c", NewNominee: meeting.NewNominee{ID: "guest", Name: "Lê Thị Mẫu"}},
+		meeting.NomineePositionSet{Election: "c", Nominee: "guest", Position: "Giáo viên"},
 	}...))
 
 	perform(s, "f4 left {8} f4 {8} enter {8} enter {8} f4 enter f4 {8} f4 enter f4 {8} enter {8} enter {8} f4 enter")

@@ -133,10 +133,10 @@ func TestRuleList_CouncilGetsOnlyCouncilRules(t *testing.T) {
 func TestNextStep_KeepsElectionNameUnchanged(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		bodies := unionCongress(11)
-		first := bodies[0].(meeting.Created).Titles[0].ID
+		first := bodies[0].(meeting.Created).Elections[0].ID
 		s := story.OpenIn(t, l, append(bodies,
-			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
-			meeting.NominationsClosed{Title: first}))
+			meeting.Nominated{Election: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+			meeting.NominationsClosed{Election: first}))
 		s.Want(text.DueNominate.In(l, "Đại biểu dự"))
 	})
 }
@@ -144,10 +144,10 @@ func TestNextStep_KeepsElectionNameUnchanged(t *testing.T) {
 func TestNextStep_ReplacesTellerWhoIsCandidate(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		bodies := unionCongress(12)
-		first := bodies[0].(meeting.Created).Titles[0].ID
+		first := bodies[0].(meeting.Created).Elections[0].ID
 		s := story.OpenIn(t, l,
 			append(bodies,
-				meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(6)}}))
+				meeting.Nominated{Election: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(6)}}))
 		s.Want(text.DueStanding.In(l, "Tạ Thị Gấm"))
 		s.Press("f4", "Lê Văn An", "ctrl+s")
 		s.WantNot(text.DueStanding.In(l, ""))
@@ -157,11 +157,11 @@ func TestNextStep_ReplacesTellerWhoIsCandidate(t *testing.T) {
 func TestVoteList_ShowsUnlimitedSeats(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		bodies := unionCongress(13)
-		title := &bodies[0].(meeting.Created).Titles[0]
-		title.Rule.Quota, title.Rule.Marks = 0, 0
+		election := &bodies[0].(meeting.Created).Elections[0]
+		election.Rule.Quota, election.Rule.Marks = 0, 0
 		s := story.OpenIn(t, l, append(bodies,
-			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
-			meeting.NominationsClosed{Title: title.ID}))
+			meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+			meeting.NominationsClosed{Election: election.ID}))
 		s.Show(ui.VoteScreen).Want(text.RoundReadyAll.In(l, 1))
 	})
 }
@@ -171,11 +171,11 @@ func TestVoteList_ShowsUnlimitedSeats(t *testing.T) {
 func openUnionElection(t *testing.T) *story.Story {
 	t.Helper()
 	bodies := unionCongress(13)
-	title := &bodies[0].(meeting.Created).Titles[0]
-	title.Rule.Quota, title.Rule.Marks = 2, 2
+	election := &bodies[0].(meeting.Created).Elections[0]
+	election.Rule.Quota, election.Rule.Marks = 2, 2
 	for i := 1; i <= 3; i++ {
 		bodies = append(bodies, meeting.Nominated{
-			Title:      title.ID,
+			Election:   election.ID,
 			NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.MemberID(i)},
 		})
 	}
@@ -190,7 +190,7 @@ func wantUnionDocuments(s *story.Story, documents []paper.Document, texts ...str
 		s.Assert(strings.Contains(content, want), "%q is not in %s", want, content)
 	}
 	mentionsBoxes := strings.Contains(strings.ToLower(content), "đánh dấu")
-	s.Assert(!mentionsBoxes || !s.M().Titles[0].Rule.Strike, "marking boxes is mentioned in %s", content)
+	s.Assert(!mentionsBoxes || !s.M().Elections[0].Rule.Strike, "marking boxes is mentioned in %s", content)
 }
 
 func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {

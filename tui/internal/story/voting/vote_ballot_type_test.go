@@ -16,7 +16,7 @@ import (
 // issued returns the events that open the vote and issue n ballot papers.
 func issued(n int) []meeting.Body {
 	return []meeting.Body{
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: n},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: n},
 	}
 }
 

@@ -63,7 +63,7 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 	s.Press("f9")
 	declareOpenVotes(s)
 	m := s.M()
-	won := fmt.Sprint(len(m.Winners(m.Titles[0])), len(m.Winners(m.Titles[1])), len(m.Winners(m.Titles[2])))
+	won := fmt.Sprint(len(m.Winners(m.Elections[0])), len(m.Winners(m.Elections[1])), len(m.Winners(m.Elections[2])))
 	s.Assert(won == "2 0 1", "the awards have %s winners", won)
 	once := []string{
 		"chung trên một phiếu cho 03 nội dung: Cờ thi đua; Huân chương; Bằng khen.",
@@ -75,15 +75,16 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 }
 
 func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
-	office := func(id meeting.ID, name string, seats int) meeting.NewTitle {
-		n := meeting.NewTitle{
+	office := func(id meeting.ID, name string, seats int) meeting.NewElection {
+		n := meeting.NewElection{
 			ID: id, Name: name, Office: meeting.DeputyOffice, Rule: meeting.ElectionRule(meeting.Britain).Rule,
 		}
 		n.Rule.Quota, n.Rule.Marks = seats, seats
 		return n
 	}
 	s := story.OpenIn(t, lang.English, storytest.WithCandidates(story.Committee(5),
-		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
+		[]meeting.NewElection{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2,
+		2, 3))
 	s.Want("Open the vote on Chair")
 	s.Show(ui.NominationsScreen)
 	s.Find("one ballot paper")
@@ -104,13 +105,13 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 		"One ballot paper was used for 3 votes, each counted separately: Chair; Treasurer; Committee.",
 		"Papers issued 5, returned 5.", "Papers for this vote: valid 3, spoilt 2", "Ruth Pemberton (3 votes, 100%) was elected")
 	s.GoTo(ui.VoteScreen).Press("esc", "home", "down", "down", "enter", "ctrl+s")
-	again := s.M().LastRound(m.Titles[1])
+	again := s.M().LastRound(m.Elections[1])
 	s.Assert(again.Number == 2 && again.Sheet == "" && len(again.Candidates) == 2, "%+v", again)
 }
 
 func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
 	opened := meeting.RoundOpened{
-		ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}, {ID: "r3", Title: "c"}},
+		ID: "r1", Election: "a", With: []meeting.RoundOpened{{ID: "r2", Election: "b"}, {ID: "r3", Election: "c"}},
 	}
 	asDevice := func(role string) func(*tui.Options) {
 		return func(o *tui.Options) { o.Station = &tui.Station{Role: role, Name: "Lan"} }

@@ -15,14 +15,16 @@ import (
 func TestCorrection_TieAfterCloseSaysWhatToDo(t *testing.T) {
 	t.Parallel()
 	nominee := func(id meeting.ID, member int) meeting.Body {
-		return meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: id, Unit: story.MemberID(member)}}
+		return meeting.Nominated{
+			Election: "chair", NewNominee: meeting.NewNominee{ID: id, Unit: story.MemberID(member)},
+		}
 	}
 	hands := func(first, second int) meeting.Body {
 		votes := []tally.Votes{{Agree: first, Disagree: 5 - first}, {Agree: second, Disagree: 5 - second}}
 		return meeting.TotalsEntered{Round: "r1", Totals: tally.Totals{Returned: 5, Valid: 5, Names: votes}}
 	}
 	s := story.OpenIn(t, lang.English, append(withElections(), nominee("n1", 1), nominee("n2", 2),
-		meeting.NominationsClosed{Title: "chair"}, meeting.RoundOpened{ID: "r1", Title: "chair"}, hands(3, 1)))
+		meeting.NominationsClosed{Election: "chair"}, meeting.RoundOpened{ID: "r1", Election: "chair"}, hands(3, 1)))
 	s.Press("f4", "enter")
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.Closed{Draft: true}, meeting.CountReopened{Round: "r1", Reason: "misread"}, hands(2, 2))

@@ -23,7 +23,7 @@ import (
 // none.
 func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, candidateCounts ...int) *story.Story {
 	bodies := story.WithSetup(story.Begun(6, 6), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Titles = true, nil
+		s.Info.Form.Persons, s.Elections = true, nil
 		offices := []string{"Ban Chấp hành", "Thủ quỹ"}
 		if l == lang.English {
 			s.Info.Locale, offices = meeting.Locale{Language: meeting.Britain}, []string{"Committee", "Treasurer"}
@@ -34,7 +34,7 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 		for i := range candidateCounts {
 			rule := meeting.Majorities()[0].Rule
 			rule.Quota, rule.Marks, rule.Nobody = seats, seats, nobody
-			s.Titles = append(s.Titles, meeting.NewTitle{
+			s.Elections = append(s.Elections, meeting.NewElection{
 				ID: meeting.ID(fmt.Sprint("t", i)), Name: offices[i], Rule: rule, Office: meeting.DeputyOffice,
 			})
 		}
@@ -44,11 +44,12 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 		office := meeting.ID(fmt.Sprint("t", i))
 		for u := 1; u <= n; u++ {
 			bodies = append(bodies, meeting.Nominated{
-				Title: office, NewNominee: meeting.NewNominee{ID: office + story.MemberID(u), Unit: story.MemberID(u)},
+				Election:   office,
+				NewNominee: meeting.NewNominee{ID: office + story.MemberID(u), Unit: story.MemberID(u)},
 			})
 		}
 		if n > 0 {
-			bodies = append(bodies, meeting.NominationsClosed{Title: office})
+			bodies = append(bodies, meeting.NominationsClosed{Election: office})
 		}
 	}
 	return story.OpenIn(t, l, bodies)
@@ -116,7 +117,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		countNextBallot(s, "2", "2", "2", "2", "1", "1")
 		s.Press("f4", "enter")
 		m := s.M()
-		won := strings.Join(meeting.Names(m.Winners(m.Titles[0])), ", ")
+		won := strings.Join(meeting.Names(m.Winners(m.Elections[0])), ", ")
 		s.Assert(won == "Ben Cole, Cora Dunn, Eve Ford", "the winners are %s", won)
 		wantMinutesIn(s, l,
 			lang.Text{
@@ -143,7 +144,7 @@ func TestReopenNominations_WinsNoSeat(t *testing.T) {
 		s.Press("ctrl+s")
 		countNextBallot(s, "3", "3", "3", "1", "1", "2")
 		s.Press("f4", "enter")
-		s.Assert(len(s.M().Winners(s.M().Titles[0])) == 0, "somebody is elected")
+		s.Assert(len(s.M().Winners(s.M().Elections[0])) == 0, "somebody is elected")
 		s.Assert(strings.Contains(roomViewText(s, l), text.RoomReopened[l]),
 			"the room view shows %s", roomViewText(s, l))
 		s.Press([]string{"f4", "enter"}[l]) // either key leads to the nominations
@@ -168,8 +169,8 @@ func TestNoneOfThese_CanDefeatOnlyCandidate(t *testing.T) {
 		s := openElection(t, l, meeting.NoneOfThese, 1, 1)
 		countNextBallot(s, "2", "2", "2", "2", "1", "1")
 		s.Press("f4", "enter")
-		s.Assert(s.M().Titles[0].Closed && len(s.M().Winners(s.M().Titles[0])) == 0,
-			"the election is %+v", s.M().Titles[0])
+		s.Assert(s.M().Elections[0].Closed && len(s.M().Winners(s.M().Elections[0])) == 0,
+			"the election is %+v", s.M().Elections[0])
 		wantMinutesIn(s, l,
 			lang.Text{"nhiều phiếu hơn dòng “Không chọn ai”.", "had more votes than “None of these”."}[l])
 	})
@@ -181,7 +182,7 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 		s.Show(ui.VoteScreen).Press("home", "enter", "ctrl+s", "f4", "ctrl+s")
 		s.EnterPapers("1", "1", "1", "1", "2", "2")
 		s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("right").Sign("+").Press("Ada")
-		warning := text.AlreadyElected.In(l, s.M().Titles[0].Name)
+		warning := text.AlreadyElected.In(l, s.M().Elections[0].Name)
 		s.Want(warning)
 		s.Press("tab")
 		s.Want("Ada Brook " + warning)
@@ -192,7 +193,7 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 		s.WantNoEvents(func() { s.Press("f4") })
 		s.Want("Ada Brook " + warning)
 		s.Press("enter")
-		s.Assert(len(s.M().Winners(s.M().Titles[1])) == 1, "the warning prevented the election")
+		s.Assert(len(s.M().Winners(s.M().Elections[1])) == 1, "the warning prevented the election")
 	})
 }
 

@@ -66,7 +66,7 @@ func TestDeclare_EveryMethodAsksOnceWithEitherKey(t *testing.T) {
 func hasDeclared(s *story.Story) bool { return len(s.M().OpenRounds()) < len(s.M().Rounds) }
 
 func TestDeclare_SealedCountBeforeAudienceNeedsCtrlY(t *testing.T) {
-	sealed := story.WithSetup(storytest.ThreeWinners(), func(s *meeting.Setup) { s.Titles[0].Rule.Sealed = true })
+	sealed := story.WithSetup(storytest.ThreeWinners(), func(s *meeting.Setup) { s.Elections[0].Rule.Sealed = true })
 
 	s := story.OpenMirrored(t, sealed)
 	s.WantNoEvents(func() { s.Press("f4", "f4", "enter") })

@@ -16,7 +16,7 @@ func TestFooter_OffersBackspaceOnlyAfterChoice(t *testing.T) {
 	t.Parallel()
 	rule := func(r *meeting.Rule) { r.Base, r.Paper, r.Marks = tally.Valid, ranked.Paper, 0 }
 	s := story.Open(t, append(story.WithRule(rule),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Assert(!offersKey(s.Press("f4"), "backspace"), "Backspace is offered on an unmarked paper")
 	s.Assert(offersKey(s.Press("2", "down"), "backspace"), "Backspace is not offered after a choice")
 }

@@ -23,14 +23,14 @@ import (
 // names, which still has the rule of an award.
 func toRate(members int, title string, names ...string) []meeting.Body {
 	bodies := story.WithSetup(story.Begun(members, members), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		s.Titles[0].Name = title
+		s.Elections = s.Elections[:1]
+		s.Elections[0].Name = title
 	})
 	for _, name := range names {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("name", len(bodies))), Name: name}
-		bodies = append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee})
 	}
-	return append(bodies, meeting.NominationsClosed{Title: story.MinistryAward},
+	return append(bodies, meeting.NominationsClosed{Election: story.MinistryAward},
 		meeting.ItemBegun{Item: story.ItemID(4)})
 }
 
@@ -155,7 +155,7 @@ func TestGraded_Confidence(t *testing.T) {
 
 func TestGraded_ScoresFromTotalsInEnglish(t *testing.T) {
 	bodies := story.WithSetup(toRate(5, "Venue scores", "Barn", "Mill"), func(s *meeting.Setup) {
-		s.Info.Locale.Language, s.Titles[0].Rule.Method = meeting.Britain, meeting.SecretTotals
+		s.Info.Locale.Language, s.Elections[0].Rule.Method = meeting.Britain, meeting.SecretTotals
 	})
 	s := story.OpenIn(t, lang.English, bodies)
 	choosePreset(s, "scores")
@@ -198,7 +198,7 @@ func TestGraded_EditsRule(t *testing.T) {
 	s.Press("tab", "A", "tab", "tab", "2", "ctrl+s")
 	s.Want("Hãy ghi từ 2 đến 9 mức")
 	s.Press("up", "up", "ctrl+u", "A, B, C", "tab", "tab", "tab", "1", "tab", ">=50%: nhắc nhở", "ctrl+s")
-	rule := s.M().Titles[0].Rule
+	rule := s.M().Elections[0].Rule
 	const want = `{"levels":["A","B","C"],"alerts":[{"text":"nhắc nhở","threshold":"50/100","strict":false}]}`
 	s.Assert(rule.Options == want && rule.Quota == 2 && rule.Marks == 1, "the rule is %+v", rule)
 	s.Want("mức A không quá 2 tên")
@@ -241,7 +241,7 @@ func useLevels(r *meeting.Rule) {
 }
 
 func TestGraded_MirroredMode(t *testing.T) {
-	bodies := story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Titles[1].From = "" })
+	bodies := story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Elections[1].From = "" })
 	s := story.OpenMirrored(t, append(bodies, issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	s.WantStrip("Các mức", "gõ một chữ số cho mỗi tên")
 	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3/3 tên có mức")
@@ -261,12 +261,12 @@ func TestGraded_PrintsPercentagesBesideJobTitles(t *testing.T) {
 				Name: s.Units[0].Name, Office: "Kế toán",
 			}
 			options := graded.Options{Levels: strings.Split(levels, "; "), Decide: graded.None}
-			s.Titles[0].Rule.Rule, _ = options.ApplyToRule(tally.Default(tally.Returned))
-			s.Titles[1].From = ""
+			s.Elections[0].Rule.Rule, _ = options.ApplyToRule(tally.Default(tally.Returned))
+			s.Elections[1].From = ""
 		})
 		nominee := meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}
-		s := story.Open(t, append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},
-			meeting.NominationsClosed{Title: story.MinistryAward}, meeting.ItemBegun{Item: story.ItemID(4)}))
+		s := story.Open(t, append(bodies, meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee},
+			meeting.NominationsClosed{Election: story.MinistryAward}, meeting.ItemBegun{Item: story.ItemID(4)}))
 		s.IssuePapers("3")
 		typePapers(s, "1 2 2")
 		s.Declare()
@@ -303,14 +303,14 @@ func TestGraded_KeepsWinnerOfOfficeOnItsList(t *testing.T) {
 	rated := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 	rated.Paper, rated.Both = graded.Paper, tally.BothName
 	rated.Options = tally.MustEncodeObject(graded.Options{Levels: []string{"Gold", "Silver"}})
-	s := story.Open(t, storytest.WithCandidates(story.Begun(5, 5), []meeting.NewTitle{
+	s := story.Open(t, storytest.WithCandidates(story.Begun(5, 5), []meeting.NewElection{
 		{ID: "rated", Name: "Rating", Office: meeting.DeputyOffice, Rule: rated},
 		{ID: "chair", Name: "Convenor", Office: meeting.DeputyOffice, Rule: rule},
 	}, 3, 1))
 	s.Show(ui.NominationsScreen).Press("right").Sign("=").Press("enter", "down", "enter").Declare()
-	s.Assert(len(s.M().Winners(s.M().Title("chair"))) == 1, "nobody was elected")
+	s.Assert(len(s.M().Winners(s.M().Election("chair"))) == 1, "nobody was elected")
 	s.Show(ui.NominationsScreen).Press("left")
 	s.Assert(!slices.Contains(s.App.Controls().Keys(), "ctrl+d"), "Ctrl+D offers to drop the winner")
 	s.Press("ctrl+d")
-	s.Assert(len(s.M().Candidates(s.M().Title("rated"))) == 3, "the winner is no longer rated")
+	s.Assert(len(s.M().Candidates(s.M().Election("rated"))) == 3, "the winner is no longer rated")
 }

@@ -83,7 +83,7 @@ func TestHands_UncountedAreNotAbstentions(t *testing.T) {
 func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method, r.Base, r.Marks = meeting.ShowOfHands, tally.Cast, 0 }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill("4", "2 1", "0 5")
 	s.Press("esc", "ctrl+r")

@@ -32,7 +32,9 @@ func TestLatePaper_IsNotOfferedAfterRunningTotals(t *testing.T) {
 
 func TestLatePaper_IsOfferedIfRoomLearnsNothing(t *testing.T) {
 	t.Parallel()
-	sealed := story.WithSetup(story.Counting(5, 4, 3, "aad"), func(s *meeting.Setup) { s.Titles[0].Rule.Sealed = true })
+	sealed := story.WithSetup(story.Counting(5, 4, 3, "aad"), func(s *meeting.Setup) {
+		s.Elections[0].Rule.Sealed = true
+	})
 	for name, s := range map[string]*story.Story{
 		"before the first paper": story.Open(t, story.Counting(5, 4, 3)).UseSecondScreen(),
 		"sealed":                 story.Open(t, sealed).UseSecondScreen(),

@@ -112,9 +112,10 @@ func TestHands_VisibleMajorityWithoutCount(t *testing.T) {
 // members in the room.
 func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 	bodies := story.Nominated(13, 9, 2)
-	title := story.Conference(13).Titles[0]
-	title.Rule.Threshold, title.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
-	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title})).Show(ui.VoteScreen).Press("enter")
+	election := story.Conference(13).Elections[0]
+	election.Rule.Threshold, election.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
+	s := story.Open(t, append(bodies, meeting.ElectionChanged{NewElection: election})).Show(ui.VoteScreen).
+		Press("enter")
 	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
 	for range 12 {
 		s.EnterPapers("1")
@@ -208,7 +209,7 @@ func TestMotion_WarnsOfMisspeltOrAbsentMover(t *testing.T) {
 	s.Want("→ Priya Nair")
 	s.Press("ctrl+u", "Whitby Harbour Board")
 	s.Press("enter")
-	by := s.M().Titles[0].Nominees[0].By
+	by := s.M().Elections[0].Nominees[0].By
 	s.Assert(by == "Whitby Harbour Board", "nominated by %q", by)
 }
 
@@ -305,7 +306,7 @@ func TestAward_RecipientTypeSurvivesRenaming(t *testing.T) {
 	s.Press("shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab")
 	s.WantRow(text.RecipientsLabel[0], "cá nhân")
 	s.Press("ctrl+s", "ctrl+e", "Giải thưởng của Cụm", "ctrl+s")
-	award := s.M().Titles[len(s.M().Titles)-1]
+	award := s.M().Elections[len(s.M().Elections)-1]
 	s.Assert(award.Name == "Giải thưởng của Cụm" && award.For == meeting.Individuals,
-		"the award is %+v", award.NewTitle)
+		"the award is %+v", award.NewElection)
 }

@@ -34,7 +34,7 @@ type outputTour struct {
 func newOutputTour(t *testing.T, l lang.Lang) *outputTour {
 	t.Helper()
 	begun := story.WithSetup(story.Begun(6, 4), func(s *meeting.Setup) {
-		s.Titles, s.Info.Form.Persons, s.Info.Quorum = nil, true, tally.Fraction{Num: 1, Den: 2}
+		s.Elections, s.Info.Form.Persons, s.Info.Quorum = nil, true, tally.Fraction{Num: 1, Den: 2}
 		if l == lang.English {
 			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
 		}
@@ -94,15 +94,15 @@ func (o *outputTour) declare(round meeting.ID) {
 // and its candidates have that ID followed by 1, 2 and 3.
 func (o *outputTour) openElection(id meeting.ID, office meeting.Office, rule meeting.Rule) {
 	o.T.Helper()
-	title := "t-" + id
-	o.record(meeting.TitleAdded{NewTitle: meeting.NewTitle{
-		ID: title, Name: "Prize " + string(id), Office: office, Rule: rule,
+	election := "t-" + id
+	o.record(meeting.ElectionAdded{NewElection: meeting.NewElection{
+		ID: election, Name: "Prize " + string(id), Office: office, Rule: rule,
 	}})
 	for i := 1; i <= 3; i++ {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(id, i)), Unit: story.MemberID(i)}
-		o.record(meeting.Nominated{Title: title, NewNominee: nominee})
+		o.record(meeting.Nominated{Election: election, NewNominee: nominee})
 	}
-	o.record(meeting.NominationsClosed{Title: title}, meeting.RoundOpened{ID: id, Title: title})
+	o.record(meeting.NominationsClosed{Election: election}, meeting.RoundOpened{ID: id, Election: election})
 }
 
 // finish closes the meeting, and collects its history and all its documents.
@@ -207,7 +207,7 @@ func (o *outputTour) holdWeightedVotes() {
 	o.openElection("tie", meeting.Award, rule(meeting.SecretPapers, 1))
 	enter("tie", "a--", "-a-", "-a-", "aa-")
 	o.declare("tie")
-	o.record(meeting.RoundOpened{ID: "run-off", Title: "t-tie", Reason: "a tie"})
+	o.record(meeting.RoundOpened{ID: "run-off", Election: "t-tie", Reason: "a tie"})
 	enter("run-off", "a-", "-a", "-a", "aa")
 	o.declare("run-off")
 	o.record(meeting.RoundSettled{

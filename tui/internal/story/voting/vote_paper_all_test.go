@@ -63,7 +63,7 @@ func (p paperOfThree) count(t *testing.T, isWeighted bool) []meeting.Body {
 	if isWeighted {
 		bodies = weightedElection(p.change)
 	}
-	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Titles[1].From = "" })
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Elections[1].From = "" })
 	if p.l == lang.English {
 		bodies = story.InEnglish(t, bodies)
 	}

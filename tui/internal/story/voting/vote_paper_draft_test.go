@@ -29,7 +29,7 @@ type typedCount struct {
 // combined papers.
 func countsOfEveryType() map[string]typedCount {
 	withRule := func(change func(*meeting.Rule)) []meeting.Body {
-		bodies := story.WithSetup(story.WithRule(change), func(s *meeting.Setup) { s.Titles[1].From = "" })
+		bodies := story.WithSetup(story.WithRule(change), func(s *meeting.Setup) { s.Elections[1].From = "" })
 		return append(bodies, issued(5)...)
 	}
 	strike := func(r *meeting.Rule) { r.Strike = true }

@@ -27,21 +27,22 @@ func wantPapers(s *story.Story, papers []meeting.Paper, marks ...string) {
 // candidates each share a ballot paper. The rules are changed by the given function.
 func shared(change func(award int, r *meeting.Rule)) []meeting.Body {
 	bodies := append(story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Titles = nil
+		s.Elections = nil
 		for i, name := range []string{"a", "b"} {
 			rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 			change(i, &rule)
-			s.Titles = append(s.Titles, meeting.NewTitle{ID: meeting.ID(name), Name: name, Rule: rule, Shared: true})
+			s.Elections = append(s.Elections,
+				meeting.NewElection{ID: meeting.ID(name), Name: name, Rule: rule, Shared: true})
 		}
 	}), meeting.ItemBegun{Item: story.ItemID(4)})
-	for _, title := range []meeting.ID{"a", "b"} {
+	for _, election := range []meeting.ID{"a", "b"} {
 		for n := 1; n <= 2; n++ {
-			nominee := meeting.NewNominee{ID: title + story.MemberID(n), Unit: story.MemberID(n)}
-			bodies = append(bodies, meeting.Nominated{Title: title, NewNominee: nominee})
+			nominee := meeting.NewNominee{ID: election + story.MemberID(n), Unit: story.MemberID(n)}
+			bodies = append(bodies, meeting.Nominated{Election: election, NewNominee: nominee})
 		}
-		bodies = append(bodies, meeting.NominationsClosed{Title: title})
+		bodies = append(bodies, meeting.NominationsClosed{Election: election})
 	}
-	opened := meeting.RoundOpened{ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}}}
+	opened := meeting.RoundOpened{ID: "r1", Election: "a", With: []meeting.RoundOpened{{ID: "r2", Election: "b"}}}
 	return append(bodies, opened, meeting.PapersIssued{Round: "r1", Issued: 5})
 }
 
@@ -63,7 +64,7 @@ func holdings(stakes ...meeting.Stake) meeting.Body {
 func weightedElection(change func(*meeting.Rule)) []meeting.Body {
 	bodies := story.WithRule(func(r *meeting.Rule) { r.Weighted = true; change(r) })
 	return append(slices.Insert(bodies, 1, fiveHoldings()),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5, Votes: 270})
 }
 

@@ -113,14 +113,14 @@ func randomGradedPaper(random *rand.Rand, r *meeting.Round) (p typedPaper) {
 func atLongPaper(t *testing.T, paperType *ballot.Definition, names int, l lang.Lang) *story.Story {
 	t.Helper()
 	bodies := story.WithSetup(story.Begun(12, 12), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		s.Titles[0].Rule.Rule = paperType.ConvertRuleToThisBallotType(l, s.Titles[0].Rule.WithQuota(1))
+		s.Elections = s.Elections[:1]
+		s.Elections[0].Rule.Rule = paperType.ConvertRuleToThisBallotType(l, s.Elections[0].Rule.WithQuota(1))
 	})
 	for i := range names {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: fmt.Sprint("Kite ", i+1)}
-		bodies = append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee})
 	}
-	bodies = append(bodies, meeting.NominationsClosed{Title: story.MinistryAward},
+	bodies = append(bodies, meeting.NominationsClosed{Election: story.MinistryAward},
 		meeting.ItemBegun{Item: story.ItemID(4)})
 	bodies = append(bodies, issued(12)...)
 	if l == lang.English {

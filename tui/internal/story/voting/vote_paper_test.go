@@ -21,12 +21,12 @@ func TestPaperEntry_UndoClearsMarksFirst(t *testing.T) {
 func TestAward_MarksFollowSeatsUntilSetExplicitly(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o")
 	s.Fill("Bằng khen", "3")
-	s.Assert(s.M().Titles[2].Rule.Marks == 3, "the rule is %+v", s.M().Titles[2].Rule)
+	s.Assert(s.M().Elections[2].Rule.Marks == 3, "the rule is %+v", s.M().Elections[2].Rule)
 	s.Press("ctrl+e")
 	s.Answer(text.MarksLabel, "2").Press("ctrl+s")
 	s.Press("ctrl+e")
 	s.Fill(story.Keep, "4")
-	s.Assert(s.M().Titles[2].Rule.Marks == 2, "the rule is %+v", s.M().Titles[2].Rule)
+	s.Assert(s.M().Elections[2].Rule.Marks == 2, "the rule is %+v", s.M().Elections[2].Rule)
 }
 
 func TestDeclare_RefusedWithHalfMarkedPaperWhileBrowsing(t *testing.T) {

@@ -189,12 +189,12 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 	rule := meeting.MotionRule()
 	rule.Quota, rule.Weighted = 1, true
 	bodies := append(storytest.MeetingOfFlatOwners(meeting.Unrounded),
-		meeting.TitleAdded{
-			NewTitle: meeting.NewTitle{ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule},
+		meeting.ElectionAdded{
+			NewElection: meeting.NewElection{ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule},
 		},
-		meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(3)}},
-		meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n2", Unit: story.MemberID(4)}},
-		meeting.NominationsClosed{Title: "head"}, meeting.RoundOpened{ID: "r1", Title: "head"})
+		meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(3)}},
+		meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n2", Unit: story.MemberID(4)}},
+		meeting.NominationsClosed{Election: "head"}, meeting.RoundOpened{ID: "r1", Election: "head"})
 	s := story.Open(t, bodies)
 	s.Show(ui.VoteScreen).Press("enter", "19").Sign("-").Sign("*")
 	s.Press("enter", "19", "enter", "ctrl+a", "enter")

@@ -30,7 +30,7 @@ var exampleNames = []string{"Ann", "Ben", "Cara", "Dan", "Eve"}
 // stand for a committee. The rule asks for a ranked ballot unless change replaces it.
 func election(t *testing.T, voters, seats int, names []string, change ...func(*meeting.Rule)) []meeting.Body {
 	t.Helper()
-	title := story.Conference(5).Titles[0]
+	title := story.Conference(5).Elections[0]
 	title.Name, title.Office, title.Rule.Source = "Committee", meeting.DeputyOffice, ""
 	title.Rule.Rule = ballot.DefinitionNamed(ranked.Paper).
 		ConvertRuleToThisBallotType(lang.Vietnamese, title.Rule.WithQuota(seats))
@@ -38,7 +38,7 @@ func election(t *testing.T, voters, seats int, names []string, change ...func(*m
 		f(&title.Rule)
 	}
 	created, present := story.Conference(5), meeting.UnitsMarked{Status: meeting.Present}
-	created.Titles, created.Units = []meeting.NewTitle{title}, nil
+	created.Elections, created.Units = []meeting.NewElection{title}, nil
 	for i := 1; i <= voters; i++ {
 		created.Units = append(created.Units, meeting.NewUnit{ID: story.MemberID(i), Name: fmt.Sprint("Branch ", i)})
 		present.Units = append(present.Units, story.MemberID(i))
@@ -46,9 +46,9 @@ func election(t *testing.T, voters, seats int, names []string, change ...func(*m
 	bodies := []meeting.Body{created, meeting.ItemBegun{Item: story.ItemID(4)}, present}
 	for i, name := range names {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: name}
-		bodies = append(bodies, meeting.Nominated{Title: title.ID, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: title.ID, NewNominee: nominee})
 	}
-	return story.InEnglish(t, append(bodies, meeting.NominationsClosed{Title: title.ID}))
+	return story.InEnglish(t, append(bodies, meeting.NominationsClosed{Election: title.ID}))
 }
 
 // typeRankings types each ballot paper and presses Enter.
@@ -168,7 +168,7 @@ func TestRanked_ReopensNominations(t *testing.T) {
 	typeRankings(s, "1", "1", "1", "3", "3", "3", "3")
 	s.Declare()
 	s.Want("1 ELECTED", "✓ Ann", "1 seat unfilled")
-	s.Assert(!s.M().Titles[0].Closed, "nominations are still closed")
+	s.Assert(!s.M().Elections[0].Closed, "nominations are still closed")
 	wantInDocuments(t, paper.Counts(s.M()), "“Re-open nominations” won a seat, which stays vacant.")
 }
 
@@ -216,7 +216,7 @@ func TestRanked_ReadyMadeRules(t *testing.T) {
 		s := story.OpenIn(t, lang.English, election(t, 5, 3, exampleNames, func(r *meeting.Rule) { r.Paper = "" }))
 		choosePreset(s, c.name)
 		s.Want("ranked ballot, counted by " + c.method)
-		s.Assert(s.M().Titles[0].Rule.Quota == c.seats, "the rule is %+v", s.M().Titles[0].Rule)
+		s.Assert(s.M().Elections[0].Rule.Quota == c.seats, "the rule is %+v", s.M().Elections[0].Rule)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 func TestPaperEntry_RefusesLineWithStrayKey(t *testing.T) {
-	graded := append(story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Titles[1].From = "" }),
+	graded := append(story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Elections[1].From = "" }),
 		issued(5)...)
 	for name, c := range map[string]struct {
 		bodies []meeting.Body

@@ -22,7 +22,7 @@ func TestVoteList_SelectsVoteJustLeft(t *testing.T) {
 func TestRollCall_GoesCandidateByCandidate(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method, r.Marks = meeting.RollCallVote, 0 }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 	s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter", "enter", "enter", "enter")
 	s.WantText(text.RollProgress, 5, 5)
 	s.Press("right") // nobody has voted on the second candidate yet
@@ -54,7 +54,7 @@ func TestFurtherRound_PrintsHerReason(t *testing.T) {
 func TestTotals_NeedCountedReasonsForInvalidPapers(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill("5", "2", "rách; gạch xóa", "0", "3", "0", "0")
 	s.WantError(text.ErrReasons, "rách")
@@ -67,7 +67,7 @@ func TestTotals_NeedCountedReasonsForInvalidPapers(t *testing.T) {
 func TestTotals_TypingStartsAtFirstCandidate(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Show(ui.VoteScreen).Press("enter", "3 2", "tab", "2 3", "tab", "0 5", "ctrl+s")
 	got := s.M().Rounds[0].Totals
 	s.Assert(got != nil && got.Returned == 5 && got.Names[0].Agree == 3 && got.Names[2].Disagree == 5,
@@ -75,11 +75,11 @@ func TestTotals_TypingStartsAtFirstCandidate(t *testing.T) {
 }
 
 func TestCeiling_WarnsBeforeDeclaration(t *testing.T) {
-	title := story.Conference(5).Titles[0]
-	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "hướng dẫn"}
+	election := story.Conference(5).Elections[0]
+	election.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "hướng dẫn"}
 	s := story.Open(t,
-		append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5},
+		append(story.Nominated(5, 5, 3), meeting.ElectionChanged{NewElection: election},
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5},
 			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")},
 			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")},
 			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}))
@@ -103,7 +103,7 @@ func TestVoid_SealedVoteRevealsNoTotals(t *testing.T) {
 }
 
 func TestVoid_BeforePapersIssuedShowsReason(t *testing.T) {
-	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})).
+	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Election: story.MinistryAward})).
 		Show(ui.VoteScreen).Press("enter").Choose(text.VoteStop)
 	s.Fill("Nhầm danh sách")
 	s.WantText(text.VoidBecause, "Nhầm danh sách")

@@ -51,7 +51,7 @@ func TestConsensus_PassesWithoutCount(t *testing.T) {
 func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
 		Press("ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
-	rule := s.M().Titles[0].Rule
+	rule := s.M().Elections[0].Rule
 	s.Assert(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2,
 		"the rule is %+v", rule)
 	s.Want("Đã lấy thể lệ Kiểm sát", "Cần đạt: quá nửa → 4/5", "Căn cứ: – → ")
@@ -69,7 +69,7 @@ func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 // applied, and the changes are listed.
 func TestRuleProfile_AppliesEveryField(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	rule := s.M().Titles[0].Rule
+	rule := s.M().Elections[0].Rule
 	rule.Quota, rule.Marks = 3, 4
 	profiles, err := json.Marshal([]meeting.Profile{
 		{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}},
@@ -78,17 +78,17 @@ func TestRuleProfile_AppliesEveryField(t *testing.T) {
 	s.Backend.Settings["profiles"] = profiles
 	s.Restart()
 	s.Show(ui.NominationsScreen).Press("ctrl+r", "cum 1", "enter")
-	title := s.M().Titles[0]
-	s.Assert(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế",
-		"the award is %+v", title)
+	election := s.M().Elections[0]
+	s.Assert(election.Rule.Quota == 3 && election.Rule.Marks == 4 && election.Ceiling.Source == "Quy chế",
+		"the award is %+v", election)
 	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
 }
 
 func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
 	bodies := story.WithRule(func(*meeting.Rule) {})
-	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
-	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 10}, Source: "quy định thử"}
-	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
+	election := bodies[len(bodies)-1].(meeting.ElectionChanged).NewElection
+	election.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 10}, Source: "quy định thử"}
+	s := story.Open(t, append(bodies, meeting.ElectionChanged{NewElection: election}))
 	s.IssuePapers("5")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
@@ -99,9 +99,9 @@ func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
 
 func TestElection_WinnerBecomesNextYearsHead(t *testing.T) {
 	bodies := story.WithRule(func(*meeting.Rule) {})
-	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
-	title.Name, title.Office = "Trưởng Cụm năm 2021", meeting.HeadOffice
-	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
+	election := bodies[len(bodies)-1].(meeting.ElectionChanged).NewElection
+	election.Name, election.Office = "Trưởng Cụm năm 2021", meeting.HeadOffice
+	s := story.Open(t, append(bodies, meeting.ElectionChanged{NewElection: election}))
 	s.IssuePapers("5")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()

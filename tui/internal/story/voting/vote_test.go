@@ -92,9 +92,9 @@ func TestHands_MotionWithCustomMajority(t *testing.T) {
 
 func TestTotals_EnteredForAward(t *testing.T) {
 	bodies := story.Nominated(5, 5, 3)
-	award := story.Conference(5).Titles[0]
+	award := story.Conference(5).Elections[0]
 	award.Rule.Method = meeting.SecretTotals
-	bodies = append(bodies, meeting.TitleChanged{NewTitle: award})
+	bodies = append(bodies, meeting.ElectionChanged{NewElection: award})
 	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.Answer(text.IssuedLabel, "").Press("ctrl+s")
 	s.WantText(text.DueIssue, "")
@@ -307,7 +307,7 @@ func TestDeclare_ConfirmationIsBelowResult(t *testing.T) {
 	s.WantRow("Vụ Tổ chức cán bộ", " 2 ", "15,38%")
 	s.Want("↓ 9", "Nếu kết quả chung thay đổi sau khi công bố", "Esc Quay lại")
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s = story.Open(t, sealed).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
 	s.Want(text.DeclareQuestion[lang.Vietnamese])

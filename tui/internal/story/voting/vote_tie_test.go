@@ -46,7 +46,7 @@ func TestLot_LeavesOutTiedCandidateWhoWithdrew(t *testing.T) {
 	s.Press("f4", "boc tham", "enter").WantText(text.SettleWitness)
 	s.Press("right").Fill(story.Keep, "Đại diện Thanh tra Bộ")
 	s.Press("enter")
-	winners := s.M().Winners(s.M().Title(story.MinistryAward))
+	winners := s.M().Winners(s.M().Election(story.MinistryAward))
 	s.Assert(len(winners) == 1 && winners[0] == candidates[1], "the winners are %+v", winners)
 }
 
@@ -109,7 +109,7 @@ func TestTie_BelowPassMarkNeedsEvenSplit(t *testing.T) {
 		s := story.Open(t, oneFlag(10, 10, meeting.ShowOfHands))
 		perform(s, "f4 f4 "+hands+" enter "+hands+" enter {0} f4 enter")
 		m := s.M()
-		ways := m.NextChoices(m.Titles[0]).Ways
+		ways := m.NextChoices(m.Elections[0]).Ways
 		s.Assert(len(ways) > 0 && slices.Contains(ways, meeting.Lot) == isEven, "%s each allows %v", hands, ways)
 	}
 }

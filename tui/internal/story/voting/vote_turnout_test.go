@@ -174,7 +174,7 @@ func TestConfirmation_IgnoresEnterAfterStrayKey(t *testing.T) {
 func TestRollCall_KeepsCandidateWhenAttendanceChanges(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 	s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter", "enter", "enter").Sign("-").Press("enter").Sign("-")
 	s.WantText(text.RollProgress, 1, 5)
 	toggleAttendance(s, 5)
@@ -212,7 +212,7 @@ func TestRollCall_NextCandidateStartsAtFirstMember(t *testing.T) {
 	for _, key := range []string{"right", "enter"} {
 		s := story.Open(t,
 			append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-				meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+				meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 		s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter", "enter", "enter").Sign("-")
 		s.WantText(text.RollProgress, 5, 5)
 		s.WantNoEvents(func() { s.Press(key) })
@@ -231,7 +231,7 @@ func TestRollCall_NextCandidateStartsAtFirstMember(t *testing.T) {
 func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
 	symbols := map[tally.Mark]string{tally.Agree: "+", tally.Disagree: "-", tally.None: "0"}
 	wantAnswers := func(want string) {
 		t.Helper()

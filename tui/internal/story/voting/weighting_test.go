@@ -111,7 +111,7 @@ func TestImport_CreatesMeetingWithStakes(t *testing.T) {
 	storytest.PickEach(s, "co-dong.xlsx")
 	s.Want("Danh sách có 1.000 cổ phần.")
 	s.Press("enter")
-	rule := s.Backend.Replay(t, s.MeetingIDs()[0]).Titles[0].Rule
+	rule := s.Backend.Replay(t, s.MeetingIDs()[0]).Elections[0].Rule
 	s.Assert(rule.Weighted && rule.Paper == tally.Cumulative && rule.Quota == 5, "the board's rule is %+v", rule)
 	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("f4")
 	storytest.PickEach(s, "an phat")

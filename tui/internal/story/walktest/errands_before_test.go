@@ -89,7 +89,7 @@ func fileErrands() []scenario {
 // planningErrands returns the errands that prepare the members and the agenda.
 func planningErrands() []scenario {
 	noMembers := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) { s.Units = nil })
-	noAwards := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Titles = nil })
+	noAwards := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Elections = nil })
 	board := standardMeeting("board", 0)
 	aWeekLater := func(s *story.Story) { s.Advance(7 * 24 * time.Hour) }
 	agenda := showing(ui.AgendaScreen)

@@ -11,8 +11,8 @@ import (
 // choiceErrands returns the errands for a choice between options, and for a nominee who may be a ballot's own line.
 func choiceErrands() []scenario {
 	listed := story.WithSetup(storytest.OpenNominations(2), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		s.Titles[0].For = meeting.Options
+		s.Elections = s.Elections[:1]
+		s.Elections[0].For = meeting.Options
 	})
 	return []scenario{
 		errand("nominations.ChoiceForm", atItem(meeting.Other), giving(text.ChoiceAdd)),

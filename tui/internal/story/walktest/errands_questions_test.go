@@ -84,12 +84,12 @@ func beforeVoteOnSampleAward() []meeting.Body {
 		{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Hồ Thị Én"}},
 	}
 
-	award := setup.Titles[0].ID
+	award := setup.Elections[0].ID
 	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Part == meeting.Balloting })
 	return append(meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{}),
 		storytest.MarkPresent(2), meeting.ItemBegun{Item: setup.Items[voting].ID},
-		meeting.Nominated{Title: award, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
-		meeting.NominationsClosed{Title: award})
+		meeting.Nominated{Election: award, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Election: award})
 }
 
 // A roomPage only pretends to serve the room view.
@@ -109,19 +109,21 @@ func attendanceErrands() []scenario {
 	}
 	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "g3", Person: meeting.Person{Name: "Lê Văn Hùng"}}}
 	guestElected := extended(story.Begun(5, 5), guest,
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: guest.Person.Name}},
-		meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{"w"}})
+		meeting.Nominated{
+			Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: guest.Person.Name},
+		},
+		meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}})
 	rename := showing(ui.AttendanceScreen, "right", "end", "ctrl+e", "Lê Văn Dũng", "ctrl+s")
 	atLastItem := extended(story.Begun(5, 4), meeting.ItemBegun{Item: story.ItemID(5)})
 	later := extended(storytest.AtReport(), meeting.DecisionMade{ID: "d1", Text: "Mua bàn"})
 	coOpted := extended(story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		s.Titles[0].Name, s.Titles[0].Office = "Co-option", meeting.DeputyOffice
+		s.Elections = s.Elections[:1]
+		s.Elections[0].Name, s.Elections[0].Office = "Co-option", meeting.DeputyOffice
 	}), meeting.ItemBegun{Item: story.ItemID(4)},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Jo Abel"}},
-		meeting.NominationsClosed{Title: story.MinistryAward},
-		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{"w"}})
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Jo Abel"}},
+		meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}})
 
 	return []scenario{
 		errand("checklist.representativeChecks", story.Created(5), proposing, checking(text.PrepareRepresentatives)),
@@ -142,16 +144,16 @@ func attendanceErrands() []scenario {
 
 // paperErrands returns the errands to the questions and lists of a count.
 func paperErrands(t *testing.T) []scenario {
-	opened := meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}
+	opened := meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}
 	issued := meeting.PapersIssued{Round: "r1", Issued: 5}
 	election := func(change func(*meeting.Rule), more ...meeting.Body) []meeting.Body {
 		return extended(extended(story.WithRule(change), opened), more...)
 	}
 	sealed := func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }
 	gradeTotals := extended(story.WithSetup(story.Nominated(5, 5, 2), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		useGrades(&s.Titles[0].Rule)
-		s.Titles[0].Rule.Method = meeting.SecretTotals
+		s.Elections = s.Elections[:1]
+		useGrades(&s.Elections[0].Rule)
+		s.Elections[0].Rule.Method = meeting.SecretTotals
 	}), opened, issued)
 	rivals := story.Nominated(5, 5, 3)
 	rivals = append(rivals, opened.By(storytest.BuildMeeting(t, rivals), meeting.RollCallVote))
@@ -161,8 +163,8 @@ func paperErrands(t *testing.T) []scenario {
 	}
 	paper := meeting.PaperSealed{Round: "r1", Marks: story.Marks("a--")}
 	grading := story.WithSetup(storytest.OpenNominations(2), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		useGrades(&s.Titles[0].Rule)
+		s.Elections = s.Elections[:1]
+		useGrades(&s.Elections[0].Rule)
 	})
 	cards := storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.SecretPapers, true))
 	issueCards := inVote("enter", "f4")
@@ -201,13 +203,13 @@ func paperErrands(t *testing.T) []scenario {
 // countedUnderTwoThirds returns a ballot of seven votes to five, under a heading that asks for two thirds.
 func countedUnderTwoThirds(t *testing.T) []meeting.Body {
 	h := storytest.PasteAgenda(t, lang.English, "annual", "1. Election of Treasurer (two-thirds majority)", "2. Kites")
-	election := h.Begin(1).M.Titles[0].ID
+	election := h.Begin(1).M.Elections[0].ID
 	for i, id := range []meeting.ID{"x1", "x2"} {
 		nominee := meeting.NewNominee{ID: id, Unit: story.MemberID(i + 1)}
-		h.Record(meeting.Nominated{Title: election, NewNominee: nominee})
+		h.Record(meeting.Nominated{Election: election, NewNominee: nominee})
 	}
-	h.Record(meeting.NominationsClosed{Title: election})
-	h.Record(meeting.RoundOpened{ID: "r1", Title: election}.By(h.M, meeting.SecretPapers),
+	h.Record(meeting.NominationsClosed{Election: election})
+	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.SecretPapers),
 		meeting.PapersIssued{Round: "r1", Issued: 12})
 	for i := range 12 {
 		h.Record(meeting.PaperSealed{Round: "r1", Marks: story.Marks(map[bool]string{true: "a-", false: "-a"}[i < 7])})

@@ -78,8 +78,8 @@ func nominating(keys ...string) action {
 func nominationErrands() []scenario {
 	open := storytest.OpenNominations(2)
 	grading := story.WithSetup(storytest.OpenNominations(2), func(s *meeting.Setup) {
-		s.Titles = s.Titles[:1]
-		useGrades(&s.Titles[0].Rule)
+		s.Elections = s.Elections[:1]
+		useGrades(&s.Elections[0].Rule)
 	})
 
 	return []scenario{
@@ -99,11 +99,11 @@ func useGrades(r *meeting.Rule) {
 
 // countErrands returns the errands that count and declare an election.
 func countErrands() []scenario {
-	opened := meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}
+	opened := meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}
 	issued := func(change func(*meeting.Rule)) []meeting.Body {
 		events := story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
-			s.Titles = s.Titles[:1]
-			change(&s.Titles[0].Rule)
+			s.Elections = s.Elections[:1]
+			change(&s.Elections[0].Rule)
 		})
 		return extended(events, opened, meeting.PapersIssued{Round: "r1", Issued: 5})
 	}

@@ -44,23 +44,23 @@ type target struct {
 // that an event begins or ends, which is always the next or the running one.
 func targetsOf(m *meeting.Meeting, b meeting.Body) (targets []target) {
 	ids := []meeting.ID{
-		meeting.FieldID(b, meeting.RoundField), meeting.FieldID(b, meeting.TitleField),
+		meeting.FieldID(b, meeting.RoundField), meeting.FieldID(b, meeting.ElectionField),
 		meeting.FieldID(b, meeting.ItemField),
 	}
 	switch b := b.(type) {
 	case meeting.ItemBegun, meeting.ItemFinished:
 		return nil
 	case meeting.ElectionsPostponed:
-		ids = b.Titles
-	case meeting.ItemChanged, meeting.TitleChanged:
+		ids = b.Elections
+	case meeting.ItemChanged, meeting.ElectionChanged:
 		ids = append(ids, meeting.FieldID(b, meeting.IDField))
 	}
 	for _, id := range ids {
 		switch {
 		case m.Round(id) != nil:
 			targets = append(targets, target{id, m.Round(id).Subject})
-		case m.Title(id) != nil:
-			targets = append(targets, target{id, m.Title(id).Name})
+		case m.Election(id) != nil:
+			targets = append(targets, target{id, m.Election(id).Name})
 		case m.Item(id) != nil:
 			targets = append(targets, target{id, m.Item(id).Name})
 		}
@@ -71,7 +71,7 @@ func targetsOf(m *meeting.Meeting, b meeting.Body) (targets []target) {
 // isNeighbourOf reports whether something of the same type as t is selected, and t is not.
 func (t target) isNeighbourOf(m *meeting.Meeting, selected []meeting.ID) bool {
 	isSameType := func(id meeting.ID) bool {
-		return (m.Round(id) != nil) == (m.Round(t.id) != nil) && (m.Title(id) != nil) == (m.Title(t.id) != nil)
+		return (m.Round(id) != nil) == (m.Round(t.id) != nil) && (m.Election(id) != nil) == (m.Election(t.id) != nil)
 	}
 	return slices.ContainsFunc(selected, isSameType) && !slices.Contains(selected, t.id)
 }

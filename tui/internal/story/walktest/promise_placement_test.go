@@ -86,7 +86,7 @@ func business(m *meeting.Meeting) map[string]meeting.ID {
 			items["the motion "+string(r.ID)] = r.Item
 		}
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.Elections {
 		items["the election "+string(t.ID)] = m.ItemForElection(t.ID)
 	}
 	for _, d := range m.Decisions {

@@ -54,7 +54,7 @@ func fullConference() []meeting.Body {
 		meeting.GuestAdded{Guest: guest},
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "Gửi báo cáo"}},
-		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x1", Name: "Phòng Mây"}},
+		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x1", Name: "Phòng Mây"}},
 		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{"Gửi hồ sơ"}}},
 	)
 }
@@ -80,7 +80,7 @@ func startScreenScenarios() []scenario {
 func voteScenarios(t *testing.T) []scenario {
 	election := func(method meeting.Method, seats int) []meeting.Body {
 		return append(story.WithRule(func(r *meeting.Rule) { r.Method, r.Quota, r.Marks = method, seats, seats }),
-			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})
+			meeting.RoundOpened{ID: "r1", Election: story.MinistryAward})
 	}
 	owners := func(method meeting.Method) []meeting.Body {
 		return append(storytest.FiveOwners(meeting.Britain, tally.Agree), storytest.RoofMotion(method, true))

@@ -31,7 +31,7 @@ func hiddenAndRestored() (states [3]*meeting.Meeting, err error) {
 	for _, b := range []meeting.Body{
 		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Part: meeting.Other}},
 		meeting.ItemBegun{Item: "complaint"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "Ada", Text: "Find the float"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "Ada", Text: "Find the float"}},
 		meeting.ConfidentialitySet{Item: "complaint", Confidential: true},
 		meeting.ConfidentialitySet{Item: "complaint"},
 	} {

@@ -24,20 +24,20 @@ func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
 	}
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, FollowUpsCarried{[]CarriedFollowUp{
-		{NewDirective{ID: "f1", Text: "Một"}, "Hội nghị năm 2019", true, false, "", Mentions{}},
-		{NewDirective{ID: "f2", Text: "Hai"}, "Hội nghị năm 2019", false, true, "", Mentions{}},
-		{NewDirective{ID: "f3", Text: "Ba"}, "Hội nghị năm 2018", false, false, "", Mentions{}},
+		{NewAction{ID: "f1", Text: "Một"}, "Hội nghị năm 2019", true, false, "", Mentions{}},
+		{NewAction{ID: "f2", Text: "Hai"}, "Hội nghị năm 2019", false, true, "", Mentions{}},
+		{NewAction{ID: "f3", Text: "Ba"}, "Hội nghị năm 2018", false, false, "", Mentions{}},
 	}})
-	r.do(PledgeGiven{NewDirective{ID: "f4", Text: "Bốn"}}, DirectiveDone{"f2", true})
+	r.do(PledgeGiven{NewAction{ID: "f4", Text: "Bốn"}}, ActionDone{"f2", true})
 	if got, want := list(r), "f3, f4, f1 done, f2 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	r.do(ItemBegun{"i1"}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Năm"}}, DirectiveDone{"f1", false},
-		DirectiveDone{"f4", true})
+	r.do(ItemBegun{"i1"}, ActionGiven{NewAction: NewAction{ID: "v1", Text: "Năm"}}, ActionDone{"f1", false},
+		ActionDone{"f4", true})
 	if got, want := list(r), "f1, f3, v1 own, f2 done, f4 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	for _, d := range r.m.Directives {
+	for _, d := range r.m.Actions {
 		if (d.Item == "i1") != d.Own() {
 			t.Errorf("%s was given at %q", d.ID, d.Item)
 		}
@@ -47,9 +47,9 @@ func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
 func init() {
 	mentions := mentionsCarried{Owner: []ID{"typed"}, Due: []ID{"typed"}}
 	goldenRecords["every-next-page"] = func(r *harness) {
-		action := NewDirective{ID: "typed", Text: "Lan đặt phòng trước 15/1", Owner: "Lan", Due: "2021-01-15"}
+		action := NewAction{ID: "typed", Text: "Lan đặt phòng trước 15/1", Owner: "Lan", Due: "2021-01-15"}
 		r.do(Created{defaultSetup()}, AgendaLeftOpen{}, DefaultsMarked{Proposed: []Default{DefaultAgenda}})
-		r.do(FollowUpsCarried{[]CarriedFollowUp{{NewDirective: action, Origin: "Cuộc họp trước"}}}, mentions)
+		r.do(FollowUpsCarried{[]CarriedFollowUp{{NewAction: action, Origin: "Cuộc họp trước"}}}, mentions)
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return mentionsCarried{Owner: []ID{"f1"}} })
 	outcomeTable = append(outcomeTable, "mentions-carried/1 +")
@@ -85,7 +85,7 @@ func TestTaskGiven_ReplacesActionOfVoidVote(t *testing.T) {
 	r := voidAssignedResolution(t)
 	r.do(outcomeOf("r2", "Mua máy", WordCarried), TaskGiven{ID: "t2", Decision: "r2", Owner: "Văn phòng"})
 	if r.m.findAction("t1") != nil || r.m.Task("r2").ID != "t2" {
-		t.Errorf("the actions are %+v", r.m.Directives)
+		t.Errorf("the actions are %+v", r.m.Actions)
 	}
 }
 
@@ -93,6 +93,6 @@ func TestPublic_HidesActionAssignedInClosedSession(t *testing.T) {
 	r := voidAssignedResolution(t)
 	r.do(outcomeOf("r2", "Mua máy", WordCarried), ConfidentialitySet{Item: "i2", Confidential: true})
 	if public := r.m.Public(); public.Decision("r2") == nil || public.Task("r2") != nil || r.m.Task("r2") == nil {
-		t.Errorf("the public actions are %+v", public.Directives)
+		t.Errorf("the public actions are %+v", public.Actions)
 	}
 }

@@ -612,6 +612,6 @@ func redactReversals(v *Meeting) {
 	}
 	for _, r := range changedInPrivate {
 		r.Reversed, v.Decisions = "", removeByID(v.Decisions, r.ID)
-		v.Directives = filter(v.Directives, func(d *Directive) bool { return d.Decision != r.ID })
+		v.Actions = filter(v.Actions, func(d *Action) bool { return d.Decision != r.ID })
 	}
 }

@@ -284,8 +284,8 @@ func TestPublic_HidesWhyConfidentialWinnerWasDropped(t *testing.T) {
 func TestLeftBehind_CountsOnlyConfidentialBusiness(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present},
-		DirectiveGiven{NewDirective: NewDirective{ID: "a1", Text: "Public"}}, ItemBegun{"i2"},
-		DirectiveGiven{NewDirective: NewDirective{ID: "a2", Text: secretMarker}},
+		ActionGiven{NewAction: NewAction{ID: "a1", Text: "Public"}}, ItemBegun{"i2"},
+		ActionGiven{NewAction: NewAction{ID: "a2", Text: secretMarker}},
 		openMotion("r1", ShowOfHands), MotionLeft{Round: "r1", State: PutOff},
 		ConfidentialitySet{Item: "i2", Confidential: true})
 	if got := r.m.ConfidentialBusinessNotCarriedOver(); got != (LeftBehind{Actions: 1, Matters: 1}) {

@@ -21,7 +21,7 @@ type Decision struct {
 
 	matter Matter // as chosen in Classified; see Meeting.Matter
 
-	cancelledAction *Directive // the action that was removed when the decision was cancelled; may be nil
+	cancelledAction *Action // the action that was removed when the decision was cancelled; may be nil
 }
 
 // Decision returns the decision with the given ID, or nil if there is none.

@@ -30,14 +30,14 @@ func TestHeadsAnnounced_ReplacesEarlierAnnouncement(t *testing.T) {
 	}
 }
 
-func TestDirectiveChanged_UpdatesAction(t *testing.T) {
+func TestActionChanged_UpdatesAction(t *testing.T) {
 	r := newHarnessAt(t, "item")
-	d := NewDirective{ID: "v2", By: "Thứ trưởng", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"}
-	r.do(DirectiveGiven{NewDirective: d})
+	d := NewAction{ID: "v2", By: "Thứ trưởng", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"}
+	r.do(ActionGiven{NewAction: d})
 	d.Due = "2021-06-30"
-	r.do(DirectiveChanged{d, "Thanh tra Bộ"}, DirectiveDone{"v2", true})
+	r.do(ActionChanged{d, "Thanh tra Bộ"}, ActionDone{"v2", true})
 	got := *r.m.findAction("v2")
-	if got.NewDirective != d || got.With != "Thanh tra Bộ" || !got.Done || got.Item != "i2" {
+	if got.NewAction != d || got.With != "Thanh tra Bộ" || !got.Done || got.Item != "i2" {
 		t.Errorf("%+v", got)
 	}
 }

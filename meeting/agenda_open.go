@@ -140,7 +140,7 @@ func (m *Meeting) StartsBusiness(b Body) bool {
 	case ResultStated:
 		return b.Round == "" && b.Amends == "" && !isSubmitted(b.ID)
 	case ElectionAdded, Nominated, NominatedAll, UnopposedDeclared, ElectionsPostponed, MembershipChanged,
-		InterestDeclared, ChairTaken, ChairPassed, SpeechBegun, DecisionMade, DirectiveGiven:
+		InterestDeclared, ChairTaken, ChairPassed, SpeechBegun, DecisionMade, ActionGiven:
 		return true
 	}
 	return false

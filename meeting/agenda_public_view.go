@@ -62,7 +62,7 @@ func (m *Meeting) WasDiscussedInPrivate(item ID) bool {
 func (m *Meeting) hasAnythingRecorded(it *Item) bool {
 	return m.hasBusinessUnder(it.ID) ||
 		slices.ContainsFunc(m.Decisions, func(d *Decision) bool { return d.Item == it.ID }) ||
-		slices.ContainsFunc(m.Directives, func(d *Directive) bool { return d.Item == it.ID })
+		slices.ContainsFunc(m.Actions, func(d *Action) bool { return d.Item == it.ID })
 }
 
 // withheldText replaces a confidential text that cannot be left empty.
@@ -74,7 +74,7 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v := *m
 	v.Items = s.publicItems(m)
 	v.Speeches, v.Rounds = withoutSecrets(s, m.Speeches), withoutSecrets(s, m.Rounds)
-	v.Decisions, v.Directives = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Directives)
+	v.Decisions, v.Actions = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Actions)
 	v.Elections = copyAndModifyEach(withoutSecrets(s, m.Elections), s.redactNominations)
 	v.Elections = copyAndModifyEach(v.Elections, s.redactPostponement)
 	v.Elections = copyAndModifyEach(v.Elections, s.redactVacancy)
@@ -262,7 +262,7 @@ func (s Secrets) pointMovedEntriesAtPublicItems(publicView *Meeting) {
 		}
 	}
 	publicView.Speeches = copyAndModifyEach(publicView.Speeches, func(x *Speech) { reassign(&x.Item, SpeechKey(x.ID)) })
-	publicView.Directives = copyAndModifyEach(publicView.Directives, func(x *Directive) {
+	publicView.Actions = copyAndModifyEach(publicView.Actions, func(x *Action) {
 		reassign(&x.Item, ActionKey(x.ID))
 	})
 	publicView.Rounds = copyAndModifyEach(publicView.Rounds, func(x *Round) {
@@ -398,7 +398,7 @@ func (s Secrets) IsCorrectionConfidential(a Amendment) bool {
 	if s.m == nil || a.After {
 		return false
 	}
-	for step, item := range s.m.currentItems(s.m.Actions()) {
+	for step, item := range s.m.currentItems(s.m.TimedSteps()) {
 		if b, ok := step.Body.(Amended); ok && b.Text == a.Text && step.Event.Occurred.Equal(a.At) {
 			return s.HasItem(item)
 		}

@@ -17,7 +17,7 @@ import (
 type Fact struct {
 	Text     string   `json:"text,omitempty"`  // the words, without a label such as "Action:"
 	Owner    string   `json:"owner,omitempty"` // empty for a decision
-	Due      string   `json:"due,omitempty"`   // as in NewDirective; empty for a decision
+	Due      string   `json:"due,omitempty"`   // as in NewAction; empty for a decision
 	Mentions Mentions `json:"mentions,omitzero"`
 	Removed  bool     `json:"removed,omitempty"` // the entry was deleted; the other fields are empty
 }
@@ -79,11 +79,11 @@ type factChange struct {
 // details.
 type deletedFacts struct {
 	decisions []*Decision
-	actions   []*Directive
+	actions   []*Action
 }
 
 // allActions returns the meeting's actions, followed by any that are deleted.
-func (m *Meeting) allActions() []*Directive { return slices.Concat(m.Directives, m.deleted.actions) }
+func (m *Meeting) allActions() []*Action { return slices.Concat(m.Actions, m.deleted.actions) }
 
 // addsFact reports whether e is the line of a new action or decision.
 func (m *Meeting) addsFact(e EntryEdit) bool {
@@ -168,13 +168,13 @@ func (c factChange) apply(m *Meeting) {
 	if c.Removed {
 		if m.Fact(c.key) != (Fact{}) {
 			m.rankActions()
-			moveFact(id, &m.Decisions, &m.deleted.decisions, &m.Directives, &m.deleted.actions)
+			moveFact(id, &m.Decisions, &m.deleted.decisions, &m.Actions, &m.deleted.actions)
 		}
 		return
 	}
 
 	returning := findByID(m.deleted.actions, id)
-	moveFact(id, &m.deleted.decisions, &m.Decisions, &m.deleted.actions, &m.Directives)
+	moveFact(id, &m.deleted.decisions, &m.Decisions, &m.deleted.actions, &m.Actions)
 	if returning != nil && c.restoresPlace {
 		m.restorePlaceOfLastAction()
 	}
@@ -203,7 +203,7 @@ func (c factChange) apply(m *Meeting) {
 // one of substance, whatever its words.
 func (c factChange) add(m *Meeting) {
 	if id := c.key.ActionID(); id != "" {
-		m.Directives = append(m.Directives, &Directive{NewDirective: NewDirective{ID: id, Text: c.Text}, At: c.at})
+		m.Actions = append(m.Actions, &Action{NewAction: NewAction{ID: id, Text: c.Text}, At: c.at})
 		return
 	}
 	m.addDecision(Decision{ID: c.key.DecisionID(), Text: c.Text, At: c.at, matter: Business})
@@ -215,7 +215,7 @@ func (m *Meeting) rankActions() {
 	for _, d := range m.allActions() {
 		last = max(last, d.rank)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if d.rank == 0 {
 			last++
 			d.rank = last
@@ -225,19 +225,19 @@ func (m *Meeting) rankActions() {
 
 // restorePlaceOfLastAction moves the action that has just returned to where it was before its deletion.
 func (m *Meeting) restorePlaceOfLastAction() {
-	others, d := m.Directives[:len(m.Directives)-1], m.Directives[len(m.Directives)-1]
-	if at := slices.IndexFunc(others, func(x *Directive) bool { return x.rank == 0 || x.rank > d.rank }); at >= 0 {
-		m.Directives = slices.Insert(others, at, d)
+	others, d := m.Actions[:len(m.Actions)-1], m.Actions[len(m.Actions)-1]
+	if at := slices.IndexFunc(others, func(x *Action) bool { return x.rank == 0 || x.rank > d.rank }); at >= 0 {
+		m.Actions = slices.Insert(others, at, d)
 	}
 }
 
 // moveFact moves the action or decision with the given ID to the end of another
 // list. The action that carries out a decision moves with it.
-func moveFact(id ID, fromDecisions, toDecisions *[]*Decision, fromActions, toActions *[]*Directive) {
+func moveFact(id ID, fromDecisions, toDecisions *[]*Decision, fromActions, toActions *[]*Action) {
 	if d := findByID(*fromDecisions, id); d != nil {
 		*fromDecisions, *toDecisions = removeByID(*fromDecisions, id), append(*toDecisions, d)
 	}
-	if d := findFunc(*fromActions, func(d *Directive) bool { return d.ID == id || d.Decision == id }); d != nil {
+	if d := findFunc(*fromActions, func(d *Action) bool { return d.ID == id || d.Decision == id }); d != nil {
 		*fromActions, *toActions = removeByID(*fromActions, d.ID), append(*toActions, d)
 	}
 }

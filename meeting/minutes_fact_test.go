@@ -15,7 +15,7 @@ func init() {
 		plumber.Mentions = Mentions{Owner: true, Due: true}
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, DecisionMade{ID: "d1", Text: "Mua máy"})
 		r.do(typeLine(DecisionKey("d2"), Fact{Text: "Thay vòi nước"}), typeLine(ActionKey("v1"), plumber),
-			DirectiveDone{"v1", true})
+			ActionDone{"v1", true})
 		r.do(changeFact(DecisionKey("d1"), Fact{Text: "Mua hai máy"}), changeFact(DecisionKey("d2"), removed))
 		r.undo()
 		r.do(Closed{})
@@ -30,7 +30,7 @@ func init() {
 	randomBodies["follow-ups-carried/3"] = func(d generator) Body { return carryMentioning(d.r.newID(), d.text()) }
 	randomBodies["minutes-edited/2"] = func(d generator) Body {
 		keys := []EntryKey{
-			ActionKey(d.directive()), DecisionKey(d.decision()), ActionKey(d.r.newID()), DecisionKey(d.r.newID()),
+			ActionKey(d.action()), DecisionKey(d.decision()), ActionKey(d.r.newID()), DecisionKey(d.r.newID()),
 		}
 		key, fact := keys[d.upTo(len(keys)-1)], Fact{Text: cmp.Or(d.text(), " ")}
 		return []Body{typeLine(key, fact), changeFact(key, fact), changeFact(key, removed)}[d.upTo(2)]
@@ -40,8 +40,8 @@ func init() {
 var removed = Fact{Removed: true}
 
 func carryMentioning(id ID, text string) Body {
-	action := NewDirective{ID: id, Text: text, Owner: "Hà"}
-	return FollowUpsCarried{[]CarriedFollowUp{{NewDirective: action, Origin: "2019", Mentions: Mentions{Owner: true}}}}
+	action := NewAction{ID: id, Text: text, Owner: "Hà"}
+	return FollowUpsCarried{[]CarriedFollowUp{{NewAction: action, Origin: "2019", Mentions: Mentions{Owner: true}}}}
 }
 
 // typeLine returns the edit that puts the line of a fact under the second item.
@@ -59,7 +59,7 @@ func changeFact(key EntryKey, f Fact) MinutesEdited {
 
 func TestFact_OutlastsUndoAndRedo(t *testing.T) {
 	r, key := newHarnessAt(t, "item"), ActionKey("v9")
-	r.do(typeLine(key, Fact{Text: "Gọi thợ"}), DirectiveDone{"v9", true})
+	r.do(typeLine(key, Fact{Text: "Gọi thợ"}), ActionDone{"v9", true})
 	r.undo()
 	r.do(changeFact(key, removed))
 	r.redo()
@@ -161,7 +161,7 @@ func TestWording_BoxFollowsTickAndItsUndo(t *testing.T) {
 		r, key := newHarnessAt(t, "item"), ActionKey("v9")
 		edit := typeLine(key, Fact{Text: text})
 		edit.Entries[0].Lines = []string{"- [ ] Gọi thợ"}
-		r.do(edit, DirectiveDone{"v9", true})
+		r.do(edit, ActionDone{"v9", true})
 		if got := r.m.Wording(key).Lines[0]; got != ticked {
 			t.Errorf("the line of %q is %q, want %q", text, got, ticked)
 		}

@@ -81,7 +81,7 @@ func TestAfter_KeepsWaitingMotionSpecial(t *testing.T) {
 func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
-		DirectiveGiven{NewDirective{ID: "v1", Text: "Lập dự toán", Owner: "An"}, "Bình"}, Closed{})
+		ActionGiven{NewAction{ID: "v1", Text: "Lập dự toán", Owner: "An"}, "Bình"}, Closed{})
 	for range 2 { // it stays open for two more meetings
 		bodies, err := After(r.m, r.newID)
 		if err != nil {

@@ -395,7 +395,7 @@ func (b CarriedRevised) apply(m *Meeting, e Event) {
 
 // revise makes the changes of b to the actions and the agenda of m.
 func (b CarriedRevised) revise(m *Meeting) {
-	m.Directives = slices.DeleteFunc(m.Directives, func(d *Directive) bool {
+	m.Actions = slices.DeleteFunc(m.Actions, func(d *Action) bool {
 		return d.Origin != "" && (slices.Contains(b.Removed, d.ID) || slices.Contains(b.Withheld, d.ID))
 	})
 	for _, f := range b.Changed {
@@ -405,7 +405,7 @@ func (b CarriedRevised) revise(m *Meeting) {
 	}
 	for _, f := range b.Added {
 		if m.findAction(f.ID) == nil {
-			m.Directives = append(m.Directives, f.action())
+			m.Actions = append(m.Actions, f.action())
 		}
 	}
 	for _, it := range m.Items {
@@ -452,7 +452,7 @@ var _ = registerEvent[ActionTicked]()
 func (ActionTicked) Kind() string { return "action-ticked/1" }
 
 func (b ActionTicked) check(m *Meeting, _ time.Time) error {
-	return firstError(refuseIf(m.Head().Seq == 0, ErrNotCreated), errorOf(requireByID(m.Directives, b.Action)))
+	return firstError(refuseIf(m.Head().Seq == 0, ErrNotCreated), errorOf(requireByID(m.Actions, b.Action)))
 }
 
 // checkCanApplyOnLoad accepts any tick, because a correction may have struck its action.
@@ -476,12 +476,12 @@ func (m *Meeting) BeforeTicks() *Meeting {
 }
 
 // isDoneByNow reports whether the action d is done, taking any [ActionTicked] into account.
-func (m *Meeting) isDoneByNow(d *Directive) bool {
+func (m *Meeting) isDoneByNow(d *Action) bool {
 	for _, s := range slices.Backward(m.history.trail) {
 		if tick, ok := s.Body.(ActionTicked); ok && tick.Action == d.ID {
 			return tick.Done
 		}
-		if s.Body == (DirectiveDone{d.ID, d.Done}) {
+		if s.Body == (ActionDone{d.ID, d.Done}) {
 			break
 		}
 	}

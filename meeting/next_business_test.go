@@ -17,13 +17,13 @@ func init() {
 	outcomeTable = append(outcomeTable, "carried-revised/1 +   + finishing")
 	randomBodies["carried-revised/1"] = func(d generator) Body {
 		carried := carryMentioning(d.r.newID(), d.text()).(FollowUpsCarried)
-		return CarriedRevised{Added: carried.FollowUps, Withheld: []ID{d.directive()}}
+		return CarriedRevised{Added: carried.FollowUps, Withheld: []ID{d.action()}}
 	}
 }
 
 func TestCarriedRevised_OutlastsUndo(t *testing.T) {
 	r := newHarnessAt(t, "planned")
-	r.do(carryMentioning("f9", "Hà mua loa"), ItemBegun{"i1"}, DirectiveStruck{"f9"})
+	r.do(carryMentioning("f9", "Hà mua loa"), ItemBegun{"i1"}, ActionStruck{"f9"})
 	r.do(CarriedRevised{Withheld: []ID{"f9"}})
 	r.undo()
 	if r.m.findAction("f9") != nil || r.m.Prepared().findAction("f9") != nil {
@@ -47,7 +47,7 @@ func init() {
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return ActionTicked{"v1", true} })
 	outcomeTable = append(outcomeTable, "action-ticked/1 +   Unknown planned   + finishing adjourned")
-	randomBodies["action-ticked/1"] = func(d generator) Body { return ActionTicked{d.directive(), d.coinFlip()} }
+	randomBodies["action-ticked/1"] = func(d generator) Body { return ActionTicked{d.action(), d.coinFlip()} }
 }
 
 func TestAfter_CarriesTick(t *testing.T) {

@@ -278,7 +278,7 @@ func holdBoard(t *testing.T, m *meeting.Meeting, day dayFacts) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	recordIn(t, m, declared, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "task", Text: "Buy string"}},
+	recordIn(t, m, declared, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "task", Text: "Buy string"}},
 		meeting.ItemSetAside{Item: "roof", Disposal: meeting.ItemPostponed})
 
 	on(withMotionItem, meeting.ItemBegun{Item: "mow"})

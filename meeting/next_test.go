@@ -96,20 +96,20 @@ func newMeetingWithCarryOvers(t testingT) *harness {
 	r.do(Registered{Registrations: []NewRegistration{{"q1", "flag", "u1", ""}}},
 		ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Bạch Quốc An"}}})
 	r.do(FollowUpsCarried{[]CarriedFollowUp{
-		{NewDirective{ID: "f1", Text: "Cũ, còn"}, "Hội nghị năm 2019", false, true, "", Mentions{}},
-		{NewDirective{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false, "", Mentions{}},
+		{NewAction{ID: "f1", Text: "Cũ, còn"}, "Hội nghị năm 2019", false, true, "", Mentions{}},
+		{NewAction{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false, "", Mentions{}},
 	}})
 	r.do(ItemBegun{"i1"}, ItemNoted{"i1", "Ghi"},
 		ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, "i3", false})
 	r.do(ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Part: Discussion, Minutes: 5}}, ItemSkipped{"i4", ""})
-	r.do(DirectiveGiven{
-		NewDirective: NewDirective{
+	r.do(ActionGiven{
+		NewAction: NewAction{
 			ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31",
 		},
 	},
-		DirectiveDone{"v1", true})
-	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Mới, còn"}},
-		PledgeGiven{NewDirective{ID: "v3", Text: "Giao ước"}})
+		ActionDone{"v1", true})
+	r.do(ActionGiven{NewAction: NewAction{ID: "v2", Text: "Mới, còn"}},
+		PledgeGiven{NewAction{ID: "v3", Text: "Giao ước"}})
 	r.do(HeadsAnnounced{
 		Heads{
 			ID:       "h1",
@@ -203,7 +203,7 @@ func TestAfter_MinimalMeetingAndErrors(t *testing.T) {
 	if len(m.Items) != 4 || m.ClusterHeads != nil || m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
 		t.Errorf("%+v", m)
 	}
-	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm"}})
+	r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm"}})
 	m = setUpNextMeeting(t, r.m).m
 	it := m.Items[4]
 	if it.Part != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
@@ -293,7 +293,7 @@ func TestAfter_AddsEnglishTextToEnglishMeeting(t *testing.T) {
 	}
 	r := newHarness(t)
 	r.do(Created{s}, ItemBegun{s.Items[0].ID},
-		DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Thank the hosts"}})
+		ActionGiven{NewAction: NewAction{ID: "v1", Text: "Thank the hosts"}})
 	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2027, Head: Person{Name: "Tim Day"}}})
 	m := setUpNextMeeting(t, r.m).m
 	if m.Info.Locale != s.Info.Locale || m.FollowUps()[0].Origin != "Annual General Meeting 2026" {
@@ -354,8 +354,8 @@ func TestAfter_CarriesOnlyOpenActionsOfFrequentMeeting(t *testing.T) {
 	}
 	r := newHarness(t)
 	r.do(Created{s}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Nguyễn Văn An"}}}, ItemBegun{s.Items[0].ID})
-	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm xong ngay"}}, DirectiveDone{"v1", true},
-		DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Làm tiếp"}})
+	r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm xong ngay"}}, ActionDone{"v1", true},
+		ActionGiven{NewAction: NewAction{ID: "v2", Text: "Làm tiếp"}})
 	second := setUpNextMeeting(t, r.m)
 	m := second.m
 	all, origin := m.FollowUps(), "Họp giao ban ngày "+plannedStart.In(Zone).Format("02/01/2006")
@@ -366,7 +366,7 @@ func TestAfter_CarriesOnlyOpenActionsOfFrequentMeeting(t *testing.T) {
 	if it.Part != FollowUp || m.ClusterHeads == nil || m.With(Chair)[0].Person != head {
 		t.Errorf("%+v, %+v, %+v", it, m.ClusterHeads, m.With(Chair))
 	}
-	second.do(ItemBegun{m.Items[0].ID}, DirectiveDone{m.FollowUps()[0].ID, true})
+	second.do(ItemBegun{m.Items[0].ID}, ActionDone{m.FollowUps()[0].ID, true})
 	if third := setUpNextMeeting(t, m).m; len(third.FollowUps()) != 0 || third.Info.Form != k.Form {
 		t.Errorf("%+v", third.FollowUps())
 	}
@@ -525,7 +525,7 @@ func TestAfter_PositionOfActionsItem(t *testing.T) {
 		rule := MotionRule()
 		r := newHarness(t)
 		r.do(Created{s}, UnitsMarked{[]ID{"u1"}, Present}, ItemBegun{s.Items[0].ID},
-			DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm tiếp"}})
+			ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm tiếp"}})
 		r.do(RoundOpened{ID: "m1", Question: "Đổi tên", Rule: &rule}, MotionLeft{"m1", PutOff, ""})
 		var parts []string
 		for _, it := range setUpNextMeeting(t, r.m).m.Items[:5] {

@@ -73,7 +73,7 @@ type Meeting struct {
 	Unnumbered     bool      // items without a label have no number; see OutlineSet
 	Speeches       []*Speech // in queue order
 	Decisions      []*Decision
-	Directives     []*Directive
+	Actions        []*Action
 	Heads          *Heads      // next year's heads; nil until announced
 	Ceremony       Ceremony    // prepared in advance, and not yet a fact
 	PledgeWitness  string      // as the secretary typed it; empty if she named nobody

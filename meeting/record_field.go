@@ -12,20 +12,20 @@ type Field string
 
 // These fields hold an [ID], by which a payload refers to something.
 const (
-	IDField        Field = "id" // the thing that the event creates or replaces
-	AmendsField    Field = "amends"
-	DecisionField  Field = "decision"
-	DirectiveField Field = "directive"
-	GuestField     Field = "guest"
-	HoldingField   Field = "holding"
-	ItemField      Field = "item"
-	NomineeField   Field = "nominee"
-	OfField        Field = "of"
-	OfficerField   Field = "officer"
-	RoundField     Field = "round"
-	SpeechField    Field = "speech"
-	ElectionField  Field = "title"
-	UnitField      Field = "unit"
+	IDField       Field = "id" // the thing that the event creates or replaces
+	AmendsField   Field = "amends"
+	DecisionField Field = "decision"
+	ActionField   Field = "directive"
+	GuestField    Field = "guest"
+	HoldingField  Field = "holding"
+	ItemField     Field = "item"
+	NomineeField  Field = "nominee"
+	OfField       Field = "of"
+	OfficerField  Field = "officer"
+	RoundField    Field = "round"
+	SpeechField   Field = "speech"
+	ElectionField Field = "title"
+	UnitField     Field = "unit"
 )
 
 // FieldOf returns the Field that identifies f, or "" if f has no JSON key of its own.

@@ -20,7 +20,7 @@ func (n *Nominee) id() ID      { return n.ID }
 func (c Candidate) id() ID     { return c.ID }
 func (r *Round) id() ID        { return r.ID }
 func (d *Decision) id() ID     { return d.ID }
-func (d *Directive) id() ID    { return d.ID }
+func (d *Action) id() ID       { return d.ID }
 func (c Criterion) id() ID     { return c.ID }
 func (r *Registration) id() ID { return r.ID }
 func (s *Submission) id() ID   { return s.ID }
@@ -183,7 +183,7 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Elections)
 		more = more && yieldIDs(yield, m.Rounds)
 		more = more && yieldIDs(yield, m.allDecisions())
-		more = more && yieldIDs(yield, m.Directives) && yieldIDs(yield, m.deleted.actions)
+		more = more && yieldIDs(yield, m.Actions) && yieldIDs(yield, m.deleted.actions)
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)
 		more = more && yieldIDs(yield, m.postponements())

@@ -313,7 +313,7 @@ func checkOutcome(t *testing.T, r *harness, b Body, want string) {
 	sameFooting := r.m.Footing(DefaultQuorum, "") == before.Footing(DefaultQuorum, "") &&
 		r.m.Footing(DefaultAbstentions, "") == before.Footing(DefaultAbstentions, "") &&
 		r.m.Footing(DefaultTotal, "") == before.Footing(DefaultTotal, "")
-	sameTicks := countFunc(r.m.Directives, r.m.isDoneByNow) == countFunc(before.Directives, before.isDoneByNow)
+	sameTicks := countFunc(r.m.Actions, r.m.isDoneByNow) == countFunc(before.Actions, before.isDoneByNow)
 	if sameEdits && sameFooting && sameTicks && reflect.DeepEqual(withoutHistory(r.m), withoutHistory(before)) {
 		t.Errorf("%s changes nothing", b.Kind())
 	}
@@ -371,7 +371,7 @@ var states = []state{
 		})
 		r.do(FollowUpsCarried{
 			[]CarriedFollowUp{
-				{NewDirective{ID: "f1", Text: "Kiện toàn Hội đồng"}, "Hội nghị năm 2019", false, false, "", Mentions{}},
+				{NewAction{ID: "f1", Text: "Kiện toàn Hội đồng"}, "Hội nghị năm 2019", false, false, "", Mentions{}},
 			},
 		})
 		r.do(ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Trần Thị B"}}})
@@ -380,7 +380,7 @@ var states = []state{
 		r.now = plannedStart
 		r.do(ItemBegun{"i1"}, ItemFinished{"i1"})
 		r.do(DecisionMade{"d1", "Thông qua chương trình"}, PledgeSigned{[]ID{"u1"}, ""})
-		r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Đổi mới nội dung thi đua", Due: "2021-03-31"}})
+		r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Đổi mới nội dung thi đua", Due: "2021-03-31"}})
 	}},
 	{"item", "idle", func(r *harness) { r.do(ItemBegun{"i2"}) }},
 	{"undone", "item", func(r *harness) { r.do(ItemNoted{"i2", "Báo cáo dài"}); r.undo() }},
@@ -743,19 +743,19 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return PledgeStruck{"u1", "Ghi nhầm"} },
 	func(*harness) Body { return TaskGiven{"v8", "d1", "Văn phòng Bộ", "Thanh tra Bộ", "2021-03-31"} },
 	func(*harness) Body {
-		return DirectiveGiven{NewDirective: NewDirective{ID: "v9", Text: "Khen thưởng thực chất"}}
+		return ActionGiven{NewAction: NewAction{ID: "v9", Text: "Khen thưởng thực chất"}}
 	},
 	func(*harness) Body {
-		return DirectiveChanged{NewDirective: NewDirective{ID: "v1", Text: "Đổi mới hình thức thi đua"}}
+		return ActionChanged{NewAction: NewAction{ID: "v1", Text: "Đổi mới hình thức thi đua"}}
 	},
 	func(*harness) Body {
-		return DirectiveGiven{NewDirective{ID: "v9", Text: "Khen thưởng thực chất"}, "Thanh tra Bộ"}
+		return ActionGiven{NewAction{ID: "v9", Text: "Khen thưởng thực chất"}, "Thanh tra Bộ"}
 	},
 	func(*harness) Body {
-		return DirectiveChanged{NewDirective{ID: "v1", Text: "Đổi mới hình thức thi đua"}, "Thanh tra Bộ"}
+		return ActionChanged{NewAction{ID: "v1", Text: "Đổi mới hình thức thi đua"}, "Thanh tra Bộ"}
 	},
-	func(*harness) Body { return DirectiveDone{"v1", true} },
-	func(*harness) Body { return DirectiveStruck{"v1"} },
+	func(*harness) Body { return ActionDone{"v1", true} },
+	func(*harness) Body { return ActionStruck{"v1"} },
 
 	func(*harness) Body {
 		return CriteriaSet{Criteria: append(sampleCriteria(), Criterion{ID: "c9", Name: "Sáng kiến"})}
@@ -766,16 +766,16 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body {
 		return FollowUpsCarried{
 			[]CarriedFollowUp{
-				{NewDirective{ID: "f9", Text: "Nhân điển hình"}, "Hội nghị năm 2019", true, true, "", Mentions{}},
+				{NewAction{ID: "f9", Text: "Nhân điển hình"}, "Hội nghị năm 2019", true, true, "", Mentions{}},
 			},
 		}
 	},
 	func(*harness) Body {
-		action := NewDirective{ID: "f9", Text: "Nhân điển hình"}
-		return FollowUpsCarried{[]CarriedFollowUp{{NewDirective: action, Origin: "Hội nghị năm 2019", With: "Sở B"}}}
+		action := NewAction{ID: "f9", Text: "Nhân điển hình"}
+		return FollowUpsCarried{[]CarriedFollowUp{{NewAction: action, Origin: "Hội nghị năm 2019", With: "Sở B"}}}
 	},
 	func(*harness) Body {
-		return PledgeGiven{NewDirective{ID: "f9", Text: "Xây 02 nhà tình nghĩa", Due: "2021-11-30"}}
+		return PledgeGiven{NewAction{ID: "f9", Text: "Xây 02 nhà tình nghĩa", Due: "2021-11-30"}}
 	},
 	func(*harness) Body {
 		return RosterTaken{

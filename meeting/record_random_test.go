@@ -39,15 +39,15 @@ func (d generator) text() string {
 
 func (d generator) coinFlip() bool { return rapid.Bool().Draw(d.t, "yes") }
 
-func (d generator) unit() ID      { return d.pickID(idsOf(d.r.m.Units)) }
-func (d generator) guest() ID     { return d.pickID(idsOf(d.r.m.Guests)) }
-func (d generator) officer() ID   { return d.pickID(idsOf(d.r.m.Officers)) }
-func (d generator) item() ID      { return d.pickID(idsOf(d.r.m.Items)) }
-func (d generator) speech() ID    { return d.pickID(idsOf(d.r.m.Speeches)) }
-func (d generator) election() ID  { return d.pickID(idsOf(d.r.m.Elections)) }
-func (d generator) round() ID     { return d.pickID(idsOf(d.r.m.Rounds)) }
-func (d generator) decision() ID  { return d.pickID(idsOf(d.r.m.Decisions)) }
-func (d generator) directive() ID { return d.pickID(idsOf(d.r.m.Directives)) }
+func (d generator) unit() ID     { return d.pickID(idsOf(d.r.m.Units)) }
+func (d generator) guest() ID    { return d.pickID(idsOf(d.r.m.Guests)) }
+func (d generator) officer() ID  { return d.pickID(idsOf(d.r.m.Officers)) }
+func (d generator) item() ID     { return d.pickID(idsOf(d.r.m.Items)) }
+func (d generator) speech() ID   { return d.pickID(idsOf(d.r.m.Speeches)) }
+func (d generator) election() ID { return d.pickID(idsOf(d.r.m.Elections)) }
+func (d generator) round() ID    { return d.pickID(idsOf(d.r.m.Rounds)) }
+func (d generator) decision() ID { return d.pickID(idsOf(d.r.m.Decisions)) }
+func (d generator) action() ID   { return d.pickID(idsOf(d.r.m.Actions)) }
 
 func (d generator) nominee(election ID) ID {
 	if t := d.r.m.Election(election); t != nil {
@@ -165,7 +165,7 @@ func (d generator) outline() Body {
 // usually places it.
 func (d generator) minutesEdit() Body {
 	keys := []EntryKey{
-		TypedTextKey("t1"), TypedTextKey("t2"), NoteKey(d.item()), VoteKey(d.round()), ActionKey(d.directive()),
+		TypedTextKey("t1"), TypedTextKey("t2"), NoteKey(d.item()), VoteKey(d.round()), ActionKey(d.action()),
 		HeadingKey(ItemSection(d.item())), HeadingKey(HeadSection), "head/attendance", "other/not-reached",
 	}
 	sections := []SectionID{ItemSection(d.item()), HeadSection, ConclusionsSection, AnnexSection, "nowhere"}
@@ -477,19 +477,19 @@ var randomBodies = map[string]func(d generator) Body{
 	"pledge-struck/1": func(d generator) Body { return PledgeStruck{d.unit(), d.text()} },
 	"task-given/1":    func(d generator) Body { return TaskGiven{d.r.newID(), d.decision(), d.text(), d.text(), ""} },
 	"directive-given/1": func(d generator) Body {
-		return DirectiveGiven{NewDirective: NewDirective{ID: d.r.newID(), Text: d.text()}}
+		return ActionGiven{NewAction: NewAction{ID: d.r.newID(), Text: d.text()}}
 	},
 	"directive-changed/1": func(d generator) Body {
-		return DirectiveChanged{NewDirective: NewDirective{ID: d.directive(), Text: d.text()}}
+		return ActionChanged{NewAction: NewAction{ID: d.action(), Text: d.text()}}
 	},
 	"directive-given/2": func(d generator) Body {
-		return DirectiveGiven{NewDirective{ID: d.r.newID(), Text: d.text()}, d.text()}
+		return ActionGiven{NewAction{ID: d.r.newID(), Text: d.text()}, d.text()}
 	},
 	"directive-changed/2": func(d generator) Body {
-		return DirectiveChanged{NewDirective{ID: d.directive(), Text: d.text()}, d.text()}
+		return ActionChanged{NewAction{ID: d.action(), Text: d.text()}, d.text()}
 	},
-	"directive-struck/1": func(d generator) Body { return DirectiveStruck{d.directive()} },
-	"directive-done/1":   func(d generator) Body { return DirectiveDone{d.directive(), d.coinFlip()} },
+	"directive-struck/1": func(d generator) Body { return ActionStruck{d.action()} },
+	"directive-done/1":   func(d generator) Body { return ActionDone{d.action(), d.coinFlip()} },
 
 	"adjourned/1":        func(generator) Body { return Closed{} },
 	"adjourned/2":        func(generator) Body { return Closed{Draft: true} },
@@ -622,16 +622,16 @@ var randomPreparationBodies = map[string]func(d generator) Body{
 		for range d.upTo(3) {
 			b.FollowUps = append(b.FollowUps,
 				CarriedFollowUp{
-					NewDirective{ID: d.r.newID(), Text: d.text()}, d.text(), d.coinFlip(), d.coinFlip(), "", Mentions{},
+					NewAction{ID: d.r.newID(), Text: d.text()}, d.text(), d.coinFlip(), d.coinFlip(), "", Mentions{},
 				})
 		}
 		return b
 	},
 	"follow-ups-carried/2": func(d generator) Body {
-		action := NewDirective{ID: d.r.newID(), Text: d.text()}
-		return FollowUpsCarried{[]CarriedFollowUp{{NewDirective: action, Origin: d.text(), With: d.text()}}}
+		action := NewAction{ID: d.r.newID(), Text: d.text()}
+		return FollowUpsCarried{[]CarriedFollowUp{{NewAction: action, Origin: d.text(), With: d.text()}}}
 	},
-	"pledge-given/1": func(d generator) Body { return PledgeGiven{NewDirective{ID: d.r.newID(), Text: d.text()}} },
+	"pledge-given/1": func(d generator) Body { return PledgeGiven{NewAction{ID: d.r.newID(), Text: d.text()}} },
 	"roster-taken/2": func(d generator) Body {
 		return RosterTaken{Units: []RosterUnit{{d.r.newID(), d.text(), d.person(), d.text(), d.text(), ""}}, With: true}
 	},

@@ -218,14 +218,14 @@ var generalRefusals = []refusalCase{
 	{"to strike an unknown unit's signature", "item", func(*harness) Body { return PledgeStruck{"u9", ""} }, ErrUnknown},
 	{"to strike what is not signed", "item", func(*harness) Body { return PledgeStruck{"u2", ""} }, ErrNoChange},
 	{"a directive without words", "item", func(*harness) Body {
-		return DirectiveGiven{NewDirective: NewDirective{ID: "v9"}}
+		return ActionGiven{NewAction: NewAction{ID: "v9"}}
 	}, ErrEmpty},
 	{"the same directive", "item", func(r *harness) Body {
-		return DirectiveChanged{NewDirective: r.m.findAction("v1").NewDirective}
+		return ActionChanged{NewAction: r.m.findAction("v1").NewAction}
 	}, ErrNoChange},
-	{"to strike no directive", "item", func(*harness) Body { return DirectiveStruck{"v9"} }, ErrUnknown},
-	{"to do no directive", "item", func(*harness) Body { return DirectiveDone{"v9", true} }, ErrUnknown},
-	{"to leave a directive as it is", "item", func(*harness) Body { return DirectiveDone{"v1", false} }, ErrNoChange},
+	{"to strike no directive", "item", func(*harness) Body { return ActionStruck{"v9"} }, ErrUnknown},
+	{"to do no directive", "item", func(*harness) Body { return ActionDone{"v9", true} }, ErrUnknown},
+	{"to leave a directive as it is", "item", func(*harness) Body { return ActionDone{"v1", false} }, ErrNoChange},
 	{"a decision without words", "item", func(*harness) Body { return DecisionMade{"d9", ""} }, ErrEmpty},
 	{"to word a result", "decided", func(*harness) Body { return DecisionChanged{"r1", "Khác"} }, ErrDeclaredFinal},
 	{"to word a struck decision", "item", func(r *harness) Body {
@@ -360,16 +360,16 @@ var preparationRefusals = []refusalCase{
 	}, ErrStillNeeded},
 
 	{"no follow-up", "planned", func(*harness) Body { return FollowUpsCarried{} }, ErrEmpty},
-	{"a follow-up without words", "planned", carryOver(CarriedFollowUp{NewDirective{ID: "f9"}, "Hội nghị", false, false, "", Mentions{}}), ErrEmpty},
-	{"a follow-up from nowhere", "planned", carryOver(CarriedFollowUp{NewDirective{ID: "f9", Text: "A"}, "", false, false, "", Mentions{}}), ErrEmpty},
-	{"a follow-up with an identity in use", "planned", carryOver(CarriedFollowUp{NewDirective{ID: "f1", Text: "A"}, "Hội nghị", false, false, "", Mentions{}}), ErrTaken},
+	{"a follow-up without words", "planned", carryOver(CarriedFollowUp{NewAction{ID: "f9"}, "Hội nghị", false, false, "", Mentions{}}), ErrEmpty},
+	{"a follow-up from nowhere", "planned", carryOver(CarriedFollowUp{NewAction{ID: "f9", Text: "A"}, "", false, false, "", Mentions{}}), ErrEmpty},
+	{"a follow-up with an identity in use", "planned", carryOver(CarriedFollowUp{NewAction{ID: "f1", Text: "A"}, "Hội nghị", false, false, "", Mentions{}}), ErrTaken},
 	{"a commitment without words", "planned", func(*harness) Body {
-		return PledgeGiven{NewDirective{ID: "f9"}}
+		return PledgeGiven{NewAction{ID: "f9"}}
 	}, ErrEmpty},
 	{"a commitment with an identity in use", "planned", func(*harness) Body {
-		return PledgeGiven{NewDirective{ID: "u1", Text: "A"}}
+		return PledgeGiven{NewAction{ID: "u1", Text: "A"}}
 	}, ErrTaken},
-	{"to leave a follow-up open", "planned", func(*harness) Body { return DirectiveDone{"f1", false} }, ErrNoChange},
+	{"to leave a follow-up open", "planned", func(*harness) Body { return ActionDone{"f1", false} }, ErrNoChange},
 
 	{"a roster of nobody", "planned", func(*harness) Body { return RosterTaken{} }, ErrEmpty},
 	{"a unit of no name in a roster", "planned", importRoster(RosterUnit{ID: "u9"}), ErrEmpty},

@@ -167,9 +167,9 @@ func (m *Meeting) Prepared() *Meeting {
 // undo stack. The caller must not modify the slice.
 func (m *Meeting) InForce() []Step { return m.history.done }
 
-// Actions returns a copy of the events that have not been undone, oldest first,
+// TimedSteps returns a copy of the events that have not been undone, oldest first,
 // with any corrected times applied.
-func (m *Meeting) Actions() []Step {
+func (m *Meeting) TimedSteps() []Step {
 	acts := slices.Clone(m.history.done)
 	t := collectCorrectedTimes(acts)
 	for i := range acts {

@@ -89,12 +89,12 @@ func newSearchableMeeting(t testingT) *Meeting {
 				Deputies: []Person{{Name: "Lê Thị D"}},
 			},
 		},
-		DirectiveGiven{
-			NewDirective: NewDirective{
+		ActionGiven{
+			NewAction: NewAction{
 				ID: "v9", By: "Lãnh đạo Bộ", Text: "Đổi mới hình thức", Owner: "Thanh tra Bộ chủ trì",
 			},
 		},
-		DirectiveDone{"v9", true},
+		ActionDone{"v9", true},
 		RegistrationRuled{"q3", true, "Chưa đủ năm"},
 		SpeechQueued{NewSpeech{ID: "s9", Speaker: "Đại diện Thanh tra Bộ", Topic: "Khen thưởng đột xuất"}},
 	)
@@ -205,7 +205,7 @@ func yearLine(y *UnitYear) string {
 	for _, h := range y.Headships {
 		out = append(out, fmt.Sprintf("%s %d", h.Post, h.Year))
 	}
-	for _, d := range y.Directives {
+	for _, d := range y.Actions {
 		out = append(out, string(d.ID))
 	}
 	if y.Unit.Signed {

@@ -355,22 +355,22 @@ var goldenRecords = map[string]func(r *harness){
 			DecisionMade{"d1", "Mua hai máy tính"})
 		r.do(TaskGiven{"v1", "d1", "Văn phòng Bộ", "", ""},
 			TaskGiven{"v1", "d1", "Văn phòng Bộ", "Thanh tra Bộ", "2021-03-31"})
-		r.do(DecisionChanged{"d1", "Mua ba máy tính"}, DirectiveDone{"v1", true})
+		r.do(DecisionChanged{"d1", "Mua ba máy tính"}, ActionDone{"v1", true})
 		r.do(RoundOpened{ID: "r1", Question: "Họp hằng quý", Rule: &motion}, TotalsEntered{"r1", handTotals(4, 0)})
 		r.declare("r1")
 		r.do(TaskGiven{"v2", "r1", "Thanh tra Bộ", "", ""}, DecisionMade{"d2", "Ghi nhầm"},
 			TaskGiven{"v3", "d2", "Thanh tra Bộ", "", ""}, DecisionStruck{"d2", "Nhầm"}, Closed{})
 	},
 	"every-carried-help": func(r *harness) {
-		d := NewDirective{"f1", "Thứ trưởng", "Đổi mới nội dung", "Văn phòng Bộ", ""}
+		d := NewAction{"f1", "Thứ trưởng", "Đổi mới nội dung", "Văn phòng Bộ", ""}
 		r.do(Created{defaultSetup()},
-			FollowUpsCarried{[]CarriedFollowUp{{NewDirective: d, Origin: "Hội nghị năm 2019", With: "Thanh tra Bộ"}}})
+			FollowUpsCarried{[]CarriedFollowUp{{NewAction: d, Origin: "Hội nghị năm 2019", With: "Thanh tra Bộ"}}})
 	},
 	"every-help": func(r *harness) {
-		d := NewDirective{"v1", "Thứ trưởng", "Đổi mới nội dung", "Văn phòng Bộ", ""}
-		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, DirectiveGiven{d, "Thanh tra Bộ"},
-			DirectiveChanged{d, "Các đơn vị"},
-			DirectiveChanged{NewDirective: d})
+		d := NewAction{"v1", "Thứ trưởng", "Đổi mới nội dung", "Văn phòng Bộ", ""}
+		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, ActionGiven{d, "Thanh tra Bộ"},
+			ActionChanged{d, "Các đơn vị"},
+			ActionChanged{NewAction: d})
 		r.undo()
 		r.do(Closed{})
 	},
@@ -600,12 +600,12 @@ func recordBasicEvents(r *harness) {
 		},
 	})
 	r.do(PledgeSigned{[]ID{"u1", "u2", "u3"}, ""}, PledgeStruck{"u3", "Ghi nhầm"})
-	r.do(DirectiveGiven{NewDirective: NewDirective{"v1", "Thứ trưởng", "Đổi mới nội dung", "Các đơn vị", ""}})
-	r.do(DirectiveChanged{
-		NewDirective: NewDirective{"v1", "Thứ trưởng", "Đổi mới nội dung, hình thức", "Các đơn vị", "2021-03-31"},
+	r.do(ActionGiven{NewAction: NewAction{"v1", "Thứ trưởng", "Đổi mới nội dung", "Các đơn vị", ""}})
+	r.do(ActionChanged{
+		NewAction: NewAction{"v1", "Thứ trưởng", "Đổi mới nội dung, hình thức", "Các đơn vị", "2021-03-31"},
 	},
-		DirectiveDone{"v1", true})
-	r.do(DirectiveGiven{NewDirective: NewDirective{"v2", "Thứ trưởng", "Ghi nhầm", "", ""}}, DirectiveStruck{"v2"})
+		ActionDone{"v1", true})
+	r.do(ActionGiven{NewAction: NewAction{"v2", "Thứ trưởng", "Ghi nhầm", "", ""}}, ActionStruck{"v2"})
 	r.do(UnitsMarked{[]ID{"u4"}, Left})
 	r.undo()
 	r.redo()
@@ -691,7 +691,7 @@ func summarizeState(m *Meeting) string {
 	if h := m.NextHeads(); h != nil {
 		printf("heads of %d: %s, %v; %s %s", h.Year, h.Head, h.Deputies, h.Number, h.Signer)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		printf("directive %s by %s: %s, %s, due %s, done %t", d.ID, d.By, d.Text, d.Owner, d.Due, d.Done)
 		if d.Decision != "" {
 			printf("it carries out %s, with %s", d.Decision, d.With)
@@ -830,25 +830,25 @@ func recordFollowUps(r *harness) {
 	s.Items[1].Part = FollowUp
 	r.do(Created{s}, FollowUpsCarried{[]CarriedFollowUp{
 		{
-			NewDirective{"f1", "Thứ trưởng", "Đổi mới nội dung", "Các đơn vị", "2020-03-31"},
+			NewAction{"f1", "Thứ trưởng", "Đổi mới nội dung", "Các đơn vị", "2020-03-31"},
 			"Hội nghị năm 2019",
 			false, false, "",
 			Mentions{},
 		},
 		{
-			NewDirective{"f2", "", "Xây 02 nhà tình nghĩa", "Văn phòng Bộ", "Quý II năm 2020"},
+			NewAction{"f2", "", "Xây 02 nhà tình nghĩa", "Văn phòng Bộ", "Quý II năm 2020"},
 			"Hội nghị năm 2019",
 			true, true, "",
 			Mentions{},
 		},
-		{NewDirective{"f3", "", "Ghi nhầm", "", ""}, "Hội nghị năm 2018", false, false, "", Mentions{}},
+		{NewAction{"f3", "", "Ghi nhầm", "", ""}, "Hội nghị năm 2018", false, false, "", Mentions{}},
 	}})
-	r.do(DirectiveDone{"f1", true}, DirectiveStruck{"f3"},
-		PledgeGiven{NewDirective{"f4", "", "Hoàn thành 100% nhiệm vụ", "Các đơn vị", "2021-12-31"}})
+	r.do(ActionDone{"f1", true}, ActionStruck{"f3"},
+		PledgeGiven{NewAction{"f4", "", "Hoàn thành 100% nhiệm vụ", "Các đơn vị", "2021-12-31"}})
 	r.do(ItemBegun{"i2"},
-		DirectiveGiven{NewDirective: NewDirective{"f5", "Thứ trưởng", "Khen thưởng thực chất", "", ""}},
-		PledgeGiven{NewDirective{"f6", "", "Tiết kiệm", "", ""}})
-	r.do(DirectiveChanged{NewDirective: NewDirective{"f6", "", "Tiết kiệm 10%", "Văn phòng Bộ", ""}}, Closed{})
+		ActionGiven{NewAction: NewAction{"f5", "Thứ trưởng", "Khen thưởng thực chất", "", ""}},
+		PledgeGiven{NewAction{"f6", "", "Tiết kiệm", "", ""}})
+	r.do(ActionChanged{NewAction: NewAction{"f6", "", "Tiết kiệm 10%", "Văn phòng Bộ", ""}}, Closed{})
 }
 
 // recordPreparation imports a member list and names the organisation's heads.

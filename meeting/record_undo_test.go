@@ -48,7 +48,7 @@ func TestUndo_AppliesOnlyToLastAction(t *testing.T) {
 	if got := r.m.Item("i1").Note + r.m.Item("i2").Note; got != "mộtkhác" {
 		t.Errorf("notes %q", got)
 	}
-	acts, trail := len(r.m.Actions()), len(r.m.Trail())
+	acts, trail := len(r.m.TimedSteps()), len(r.m.Trail())
 	if trail != acts+4 { // two undos, one redo, and the note that stays undone
 		t.Errorf("%d actions in force, %d events in the trail", acts, trail)
 	}
@@ -90,7 +90,7 @@ func TestRetimed_CorrectsTime(t *testing.T) {
 	began(13, 55)
 	r.redo()
 	began(14, 2)
-	if got := r.m.Actions()[len(r.m.Actions())-3].Event.Occurred; !got.Equal(clock(14, 2)) {
+	if got := r.m.TimedSteps()[len(r.m.TimedSteps())-3].Event.Occurred; !got.Equal(clock(14, 2)) {
 		t.Errorf("the list of actions says %v", got)
 	}
 	if got := r.m.Trail()[begun-1].Event.Occurred; !got.Equal(clock(14, 0)) {

@@ -298,7 +298,7 @@ func (m *Meeting) reapplyDeclines(r *Round) {
 // outcome of r, which a correction has changed.
 func (m *Meeting) followNewOutcome(r *Round, e Event) {
 	if task := m.Task(r.ID); task != nil && !r.Carried() {
-		m.Directives = removeByID(m.Directives, task.ID)
+		m.Actions = removeByID(m.Actions, task.ID)
 	}
 	t := m.Election(r.Election)
 	if t == nil {

@@ -101,7 +101,7 @@ func TestMotionCorrected_LeavesNoCopyOfTheTypo(t *testing.T) {
 			r := newHarnessForMotions(t)
 			move(r)
 			state := func() string {
-				raw, err := json.Marshal([]any{r.m.Items, r.m.Rounds, r.m.Decisions, r.m.Directives})
+				raw, err := json.Marshal([]any{r.m.Items, r.m.Rounds, r.m.Decisions, r.m.Actions})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -199,7 +199,7 @@ func TestReversalMoved_KeepsActionIfCarriedAgain(t *testing.T) {
 			[]Body{carried, outcomeOf("r3", "Bãi bỏ", WordCarried), ReversalMoved{"r3", "r2", Rescinded}}, "",
 		},
 		"removed": {
-			[]Body{carried, DirectiveStruck{"t1"}, motionOn("r3", "Bãi bỏ"), ReversalMoved{"r3", "r2", Rescinded}}, "",
+			[]Body{carried, ActionStruck{"t1"}, motionOn("r3", "Bãi bỏ"), ReversalMoved{"r3", "r2", Rescinded}}, "",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -242,10 +242,10 @@ func TestReversalMoved_GivesActionOnlyToSameWords(t *testing.T) {
 func TestTaskGiven_ReplacesInheritedAction(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	r.do(outcomeOf("r1", "Mua máy", WordCarried), TaskGiven{ID: "t1", Decision: "r1", Owner: "Văn phòng"},
-		DirectiveDone{"t1", true}, outcomeOf("r2", "Mua máy", WordCarried), ReversalMoved{"r2", "r1", Reconsidered},
-		TaskGiven{ID: "t2", Decision: "r2", Owner: "Văn phòng"}, DirectiveDone{"t2", true})
+		ActionDone{"t1", true}, outcomeOf("r2", "Mua máy", WordCarried), ReversalMoved{"r2", "r1", Reconsidered},
+		TaskGiven{ID: "t2", Decision: "r2", Owner: "Văn phòng"}, ActionDone{"t2", true})
 	if r.m.findAction("t1") != nil || r.m.Task("r2").ID != "t2" {
-		t.Errorf("the actions are %+v", r.m.Directives)
+		t.Errorf("the actions are %+v", r.m.Actions)
 	}
 	r.wantRefusal(TaskGiven{ID: "t3", Decision: "r2", Owner: "Kế toán"}, ErrTaken)
 	r.checkConsistent()

@@ -91,8 +91,8 @@ func TestFinished_OutcomeMatchesNewspaperReport(t *testing.T) {
 	if m.Present() != 12 || m.Counted(meeting.Excused) != 1 || m.Signed() != 12 {
 		t.Errorf("%d present, %d excused, %d signed", m.Present(), m.Counted(meeting.Excused), m.Signed())
 	}
-	if len(m.Directives) != 5 || len(m.Decisions) != 7 {
-		t.Errorf("%d actions, %d decisions", len(m.Directives), len(m.Decisions))
+	if len(m.Actions) != 5 || len(m.Decisions) != 7 {
+		t.Errorf("%d actions, %d decisions", len(m.Actions), len(m.Decisions))
 	}
 	for _, it := range m.Items {
 		if it.State() != meeting.ItemDone {

@@ -133,8 +133,8 @@ func payloadToMoveNote(fromItem, toItem meeting.ID) meeting.MinutesEdited {
 
 // assignActionEvent returns the event payload that assigns a piece of work,
 // described by text, to owner. The due date has the form YYYY-MM-DD.
-func assignActionEvent(text, owner, due string) meeting.DirectiveGiven {
-	return meeting.DirectiveGiven{
-		NewDirective: meeting.NewDirective{ID: "report-action", Text: text, Owner: owner, Due: due},
+func assignActionEvent(text, owner, due string) meeting.ActionGiven {
+	return meeting.ActionGiven{
+		NewAction: meeting.NewAction{ID: "report-action", Text: text, Owner: owner, Due: due},
 	}
 }

@@ -43,7 +43,7 @@ func newComplaint(t *testing.T) *complaint {
 		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Part: meeting.Other}},
 		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "kites", Name: "Kites", Part: meeting.Other}},
 		meeting.ItemBegun{Item: "complaint"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "Ada", Text: "Ask about the float"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "Ada", Text: "Ask about the float"}},
 		meeting.ItemBegun{Item: "kites"},
 	)
 	c.typeUnder("complaint", "t1", accusation)

@@ -168,7 +168,7 @@ func TestConclusions_LeaveMissedVotesToTheMinutes(t *testing.T) {
 func TestConclusions_NameAssignerOnceForAdjacentActions(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"}).
 		Assign("x", "Hỏi giá", "Sở A").Assign("y", "Mua ấm", "Sở B").Assign("z", "Đun nước", "Sở C")
-	h.M.Directives[1].By, h.M.Directives[2].By = "Thứ trưởng", "Thứ trưởng"
+	h.M.Actions[1].By, h.M.Actions[2].By = "Thứ trưởng", "Thứ trưởng"
 	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "Sở B | Thứ trưởng giao", "Sở C | Như trên")
 }
 

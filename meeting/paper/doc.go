@@ -20,7 +20,7 @@
 // Comments use these terms:
 //
 //   - A passage is the text of one [minutes.Entry].
-//   - An action is a task that the meeting assigned, a [meeting.Directive].
+//   - An action is a task that the meeting assigned, a [meeting.Action].
 //   - The tellers count the votes, and sign a tellers' report.
 //   - A combined ballot paper carries several votes, which are counted separately.
 //   - A vote is weighted if members have different numbers of votes. Each voter

@@ -38,7 +38,7 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 	}
 	h.At(6, 0, meeting.Created{Setup: s}, meeting.FollowUpsCarried{
 		FollowUps: []meeting.CarriedFollowUp{
-			{NewDirective: meeting.NewDirective{ID: id(), Text: "Abc"}, Origin: "Xyz"},
+			{NewAction: meeting.NewAction{ID: id(), Text: "Abc"}, Origin: "Xyz"},
 		},
 	}).
 		At(7, 0, meeting.UnitsMarked{Units: members[:4], Status: meeting.Present},
@@ -95,7 +95,7 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 				At(hour, 9, meeting.SpeechEnded{Speech: speech}).VoteByHands(hour, 10, id(), "Abc", 3, 1).
 				At(hour, 11, meeting.DecisionMade{ID: decision, Text: "Abc"},
 					meeting.TaskGiven{ID: id(), Decision: decision, Owner: "Cara"},
-					meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id(), Text: "Abc", Owner: "Dan"}}).
+					meeting.ActionGiven{NewAction: meeting.NewAction{ID: id(), Text: "Abc", Owner: "Dan"}}).
 				MoveMotion(hour, 12, motion, "Abc", meeting.Motion{Mover: "Ben"}).
 				MoveMotion(hour, 13, amendment, "Xyz", meeting.Motion{Amends: motion, Reads: "Abc xyz"}).
 				CountHands(hour, 14, amendment, 3, 1, 0).
@@ -244,7 +244,7 @@ func TestKinds_WithSpecialCharacters(t *testing.T) {
 	const odd = "Cờ 100% %s & “hoá” <b>"
 	h := meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Elections[0].Name, s.Info.Place, s.Info.Cluster, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd, odd
-	}).At(7, 1, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f1", Text: odd, Owner: odd, By: odd}},
+	}).At(7, 1, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f1", Text: odd, Owner: odd, By: odd}},
 		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Election: "flag", Name: odd}}}).
 		VoteAndClose("1100", "1100", "1100", "1100", "1100")
 	for name, build := range builders {

@@ -28,7 +28,7 @@ const (
 	NoElection                  // no election or award is decided by secret ballot
 	NoProposed                  // nobody is proposed for an award
 	NoPledge                    // the pledge has no text
-	NoDirective                 // there are no actions to follow up
+	NoAction                    // there are no actions to follow up
 	NoUnits                     // there are no members
 	NoRegister                  // nobody has registered for an award
 	NoItems                     // there is no agenda
@@ -76,7 +76,7 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 		})
 	case NoPledge:
 		planned = plansItem(m, meeting.Pledging)
-	case NoDirective:
+	case NoAction:
 		planned = m.Phase() != meeting.Ended && plansItem(m, meeting.Directing)
 	case NoScores:
 		planned = plansItem(m, meeting.Scores)

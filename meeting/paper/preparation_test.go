@@ -127,32 +127,32 @@ func TestMinutes_RanksScoresUnderTheirItem(t *testing.T) {
 // earlier meetings.
 func meetingWithEarlierActions(t *testing.T) *papertest.Meeting {
 	t.Helper()
-	give := func(id, by, text, owner, due string) meeting.NewDirective {
-		return meeting.NewDirective{ID: meeting.ID(id), By: by, Text: text, Owner: owner, Due: due}
+	give := func(id, by, text, owner, due string) meeting.NewAction {
+		return meeting.NewAction{ID: meeting.ID(id), By: by, Text: text, Owner: owner, Due: due}
 	}
 	return meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[1].Name, s.Items[3].Part = meeting.FollowUp, "Việc năm trước", meeting.Pledging
 	}).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
-			NewDirective: give("f1", "đồng chí Đỗ M", "đổi mới nội dung.", "các đơn vị", "2024-03-31"),
-			Origin:       "Hội nghị tổng kết năm 2023",
+			NewAction: give("f1", "đồng chí Đỗ M", "đổi mới nội dung.", "các đơn vị", "2024-03-31"),
+			Origin:    "Hội nghị tổng kết năm 2023",
 		},
 		{
-			NewDirective: give("f2", "", "Xây 02 nhà tình nghĩa", "Sở A", "Quý II năm 2024"),
-			Origin:       "Hội nghị tổng kết năm 2023",
-			Done:         true,
-			Pledge:       true,
+			NewAction: give("f2", "", "Xây 02 nhà tình nghĩa", "Sở A", "Quý II năm 2024"),
+			Origin:    "Hội nghị tổng kết năm 2023",
+			Done:      true,
+			Pledge:    true,
 		},
-		{NewDirective: give("f3", "Trưởng Cụm", "Mở lớp", "", ""), Origin: "Hội nghị tổng kết năm 2022"},
-	}}, meeting.DirectiveDone{Directive: "f1", Done: true},
-		meeting.PledgeGiven{NewDirective: give("f4", "", "Tiết kiệm 10%", "các đơn vị", "2025-11-05")})
+		{NewAction: give("f3", "Trưởng Cụm", "Mở lớp", "", ""), Origin: "Hội nghị tổng kết năm 2022"},
+	}}, meeting.ActionDone{Action: "f1", Done: true},
+		meeting.PledgeGiven{NewAction: give("f4", "", "Tiết kiệm 10%", "các đơn vị", "2025-11-05")})
 }
 
 func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 	h := meetingWithEarlierActions(t).CallRoll()
 	papertest.CheckGolden(t, "follow-ups", papertest.OnlyDocument(t, paper.KindNamed("follow-ups").Build(h.M)))
 	h.WantNotInMinutes("Việc thực hiện", "Tiết kiệm").At(8, 10, meeting.ItemBegun{Item: "talk"}).
-		At(8, 20, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Giữ kỷ luật"}},
+		At(8, 20, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Giữ kỷ luật"}},
 			meeting.ItemBegun{Item: "rest"}).
 		At(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{}).
 		WantMinutes("## 2. Việc năm trước",
@@ -173,8 +173,8 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 // commitments.
 func TestMinutes_EarlierActionsAndPledgeWithoutItems(t *testing.T) {
 	papertest.NewMeeting(t).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-		{NewDirective: meeting.NewDirective{ID: "f1", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
-	}}, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f2", Text: "Xây nhà"}}).CallRoll().
+		{NewAction: meeting.NewAction{ID: "f1", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
+	}}, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f2", Text: "Xây nhà"}}).CallRoll().
 		WantNotInMinutes("Mở lớp", "Xây nhà").
 		At(8, 10, meeting.PledgeSigned{Units: []meeting.ID{"a"}}).
 		WantMinutes("Nội dung khác", "Nội dung giao ước thi đua năm 2025:", "- Xây nhà.", "Đại diện 01 trên 05").

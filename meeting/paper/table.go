@@ -87,7 +87,7 @@ func table() []row {
 		{
 			name: "follow-ups", title: lang.Text{"Danh mục theo dõi", "Action list"},
 			file:  fileNames{"theo-doi-y-kien-chi-dao", "action-list"},
-			build: minutes.FollowUps, lack: NoDirective,
+			build: minutes.FollowUps, lack: NoAction,
 			reports: hasAction,
 			signers: officersSign,
 			sets:    []membership{{set: SetToSend, rank: 50}},

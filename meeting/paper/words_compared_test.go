@@ -69,8 +69,8 @@ func TestConclusions_NameThoseWhoAssignedWithChair(t *testing.T) {
 	for by, named := range map[string]bool{"Lê Hà": false, "Lê Hà và Vũ Nam": true} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Hà"}}}
-		}).CallRoll().At(8, 10, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "task", By: by, Text: "Mở lớp", Owner: "Sở A"},
+		}).CallRoll().At(8, 10, meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "task", By: by, Text: "Mở lớp", Owner: "Sở A"},
 		})
 		if text := papertest.DumpDocument(paper.KindNamed("conclusions").Build(h.M)[0]); strings.Contains(text,
 			by+" giao") != named {

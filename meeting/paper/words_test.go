@@ -221,7 +221,7 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 			"proposal.grounds": "{số biên bản} " + words[groundsSlot] + ":", "signatures.chair": "Người điều hành",
 		}},
 		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-			{NewDirective: meeting.NewDirective{ID: "old", Text: "Mua máy"}, Origin: words[originSlot]},
+			{NewAction: meeting.NewAction{ID: "old", Text: "Mua máy"}, Origin: words[originSlot]},
 		}}).CallRoll().
 		At(8, 6, meeting.SubstituteNamed{
 			Unit: "c", Person: meeting.Person{Name: "Lan"}, Authority: words[authorisationSlot],
@@ -244,8 +244,8 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 		}).
 		At(8, 26, meeting.DecisionMade{ID: "x", Text: words[decisionSlot]},
 			meeting.Classified{Of: "x", Matter: meeting.Business, With: true}).
-		At(8, 27, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		At(8, 27, meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID: "v", Text: words[taskSlot], Owner: words[ownerSlot], Due: words[deadlineSlot],
 			},
 			With: words[helperSlot],

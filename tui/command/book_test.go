@@ -58,11 +58,11 @@ func (w *chainWriter) hold() {
 		w.record(at, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
 	}
 	for _, d := range w.m.Carried()[:len(w.m.Carried())/2] {
-		w.record(at, meeting.DirectiveDone{Directive: d.ID, Done: true})
+		w.record(at, meeting.ActionDone{Action: d.ID, Done: true})
 	}
 	for _, u := range w.m.Units[:5] {
-		action := meeting.NewDirective{ID: w.NewID(), Text: "Mend trailer " + string(w.NewID()), Owner: u.Name}
-		w.record(at, meeting.DirectiveGiven{NewDirective: action}, meeting.DecisionMade{ID: w.NewID(), Text: "To row"})
+		action := meeting.NewAction{ID: w.NewID(), Text: "Mend trailer " + string(w.NewID()), Owner: u.Name}
+		w.record(at, meeting.ActionGiven{NewAction: action}, meeting.DecisionMade{ID: w.NewID(), Text: "To row"})
 	}
 	order := meeting.SectionOrder{Section: meeting.ItemSection(item)}
 	for range 25 {
@@ -93,7 +93,7 @@ func TestExport_WithholdsActionThatBecameConfidential(t *testing.T) {
 	path, out := filepath.Join(t.TempDir(), "club.db"), t.TempDir()
 	w := newChainWriter(t, path)
 	w.hold()
-	secret := w.m.Directives[4].Text
+	secret := w.m.Actions[4].Text
 	w.saveAndSchedule("first", meeting.ConfidentialitySet{Item: "boats", Confidential: true})
 	w.hold()
 	w.saveAndSchedule("second")

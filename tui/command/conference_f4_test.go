@@ -185,8 +185,8 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	}
 	h.setClock(16, 24)
 	h.pressF4(2)
-	h.press("down", "enter")           // the Deputy Minister speaks
-	h.run("ctrl+d", text.DirectiveAdd) // an action with an owner and a date
+	h.press("down", "enter")        // the Deputy Minister speaks
+	h.run("ctrl+d", text.ActionAdd) // an action with an owner and a date
 	h.typeText("Phát hiện và nhân rộng các điển hình tiên tiến")
 	h.press("tab")
 	h.fillForm("Các đơn vị thuộc Cụm", "", "31/3/2021")
@@ -210,7 +210,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))
 	m := h.savedMeeting()
-	nominees, action := len(m.Elections[0].Nominees), m.Directives[0]
+	nominees, action := len(m.Elections[0].Nominees), m.Actions[0]
 	if m.Phase() != meeting.Ended || m.Signed() != 12 || nominees != 6 || action.Owner != "Các đơn vị thuộc Cụm" {
 		t.Errorf("%s, %d signed, %d nominees, %+v", m.Phase(), m.Signed(), nominees, action)
 	}

@@ -38,7 +38,7 @@ func TestConference_FollowsMergerAfterHandover(t *testing.T) {
 
 	m := c.savedMeeting()
 	renamed := m.UnitYear("Cục Chuyển đổi số")
-	if len(m.Units) != 12 || m.Units[10] != renamed.Unit || len(renamed.Directives) != 1 {
+	if len(m.Units) != 12 || m.Units[10] != renamed.Unit || len(renamed.Actions) != 1 {
 		t.Errorf("there are %d members, and the renamed one has %+v", len(m.Units), renamed)
 	}
 }

@@ -70,7 +70,7 @@ func TestSecondConference_IsPreparedInThirtyFiveKeysAndSignedUnedited(t *testing
 	s.prepareFromParagraphs()
 	head := s.savedMeeting().Units[1].Sent()
 	s.holdPreparedConference(meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2027, Head: head}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "task", Text: "Gửi hồ sơ"}})
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "task", Text: "Gửi hồ sơ"}})
 
 	s.advanceClock(30 * 24 * time.Hour) // F4 no longer opens the unsigned minutes
 	s.meetingID, s.effort.keys = "", 0

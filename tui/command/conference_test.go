@@ -192,7 +192,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.beginItem("Phát biểu chỉ đạo")
 	s.press(toDecisions, "right", plus)
 	s.fillForm("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
-	action := s.savedMeeting().Directives[0] // By is empty because nobody had the floor
+	action := s.savedMeeting().Actions[0] // By is empty because nobody had the floor
 	if action.Owner != "Các đơn vị thuộc Cụm" || action.Due != "2021-03-31" || action.By != "" {
 		t.Errorf("action: %+v", action)
 	}

@@ -219,7 +219,7 @@ func (y clusterYear) directAndSign(task, period string) {
 	y.goOnUntilStripHas("Xác nhận biên bản đã ký?")
 	y.press("ctrl+y")
 
-	if !slices.ContainsFunc(y.savedMeeting().Directives, func(d *meeting.Directive) bool { return d.Due == period }) {
+	if !slices.ContainsFunc(y.savedMeeting().Actions, func(d *meeting.Action) bool { return d.Due == period }) {
 		y.t.Errorf("no action is due in %s", period)
 	}
 }

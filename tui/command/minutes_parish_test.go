@@ -64,7 +64,7 @@ func TestMinutes_ParishCouncil(t *testing.T) {
 		"2. The fingerpost at Five Ways points to the wrong village.")
 	s.takeItem("Points from", "- A resident asked for a bench halfway up Wheezing Hill.")
 	s.keys("f8", "enter", "enter") // nor when it closed
-	s.goToEntry(meeting.ActionKey(s.savedMeeting().Directives[0].ID))
+	s.goToEntry(meeting.ActionKey(s.savedMeeting().Actions[0].ID))
 	s.reword("- **Action:** the Clerk will write to the landowner again.")
 	s.checkMinutes("minutes.md", parishFacts)
 
@@ -74,8 +74,8 @@ func TestMinutes_ParishCouncil(t *testing.T) {
 	s.assert(!regexp.MustCompile(`(?i)nem\. con|unanim|nobody against`).MatchString(minutes),
 		"the minutes have support that nobody stated:\n%s", minutes)
 	s.assert(m.Head().At.Day() == 21, "the last event was entered at %v", m.Head().At)
-	s.assert(len(m.Decisions) == 9 && len(m.Directives) == 2,
-		"the record has %d decisions and %d actions", len(m.Decisions), len(m.Directives))
+	s.assert(len(m.Decisions) == 9 && len(m.Actions) == 2,
+		"the record has %d decisions and %d actions", len(m.Decisions), len(m.Actions))
 }
 
 // prepareParishCouncil creates the meeting, with its councillors, agenda and

@@ -69,7 +69,7 @@ func describePage(m *meeting.Meeting) string {
 	for _, d := range m.Decisions {
 		fmt.Fprintf(&b, "decision %d, item %s: %s\n", m.PrintedNumber(d), m.Item(d.Item).Number, d.Text)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		fmt.Fprintf(&b, "action, item %s: %s | %s | %s\n", m.Item(d.Item).Number, d.Text, d.Owner, d.Due)
 	}
 	fmt.Fprintf(&b, "next %s %s, %d votes", m.NextDate.Date, m.NextDate.Time, len(m.Rounds))

@@ -37,7 +37,7 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
 
 	d := w.NewDocument(w.Phrase("names.follow-ups"))
-	hasPledge := slices.ContainsFunc(actions, func(d *meeting.Directive) bool { return d.Pledge })
+	hasPledge := slices.ContainsFunc(actions, func(d *meeting.Action) bool { return d.Pledge })
 	if !hasPledge && !w.HasCustomPhrase("names.follow-ups") {
 		d.Heading = strings.TrimSuffix(d.Heading, ", GIAO ƯỚC")
 	}
@@ -52,13 +52,13 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 }
 
 // actionTextForTable returns the text of the action d for a table cell.
-func (w *writer) actionTextForTable(d *meeting.Directive) string {
+func (w *writer) actionTextForTable(d *meeting.Action) string {
 	return w.UpperFirstUnlessName(prose.AsClause(prose.WithoutMarkup(name.NormalizeText(d.Text))), d.Owner, d.With)
 }
 
 // actionOwnerAndAssistant names who is responsible for the action d, and who
 // assists, for a table cell.
-func (w *writer) actionOwnerAndAssistant(d *meeting.Directive) string {
+func (w *writer) actionOwnerAndAssistant(d *meeting.Action) string {
 	who, with := prose.AsName(name.Normalize(d.Owner)), prose.AsName(name.Normalize(d.With))
 	if with != "" {
 		who = strings.Trim(w.Localise(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, who, with), "; ,")
@@ -68,7 +68,7 @@ func (w *writer) actionOwnerAndAssistant(d *meeting.Directive) string {
 
 // describeWhoAssignedAction names who assigned the action d and, if it is from an earlier
 // meeting, that meeting.
-func (w *writer) describeWhoAssignedAction(d *meeting.Directive) string {
+func (w *writer) describeWhoAssignedAction(d *meeting.Action) string {
 	var parts []string
 	if by := prose.AsName(name.Normalize(w.M.AssignerOf(d))); by != "" {
 		parts = append(parts, by)
@@ -97,7 +97,7 @@ func (w *writer) formatDeadline(due string) string {
 
 // actionStatus returns the state of d. An action may be finished although nobody
 // has ticked it.
-func actionStatus(d *meeting.Directive) lang.Text {
+func actionStatus(d *meeting.Action) lang.Text {
 	if d.Done {
 		return lang.Text{"đã thực hiện", "done"}
 	}
@@ -113,7 +113,7 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	if w.itemAbout(meeting.Pledging) != item || noPledgeYet {
 		return
 	}
-	lines := w.actionSentences(slices.DeleteFunc(slices.Clone(w.M.Directives), func(d *meeting.Directive) bool {
+	lines := w.actionSentences(slices.DeleteFunc(slices.Clone(w.M.Actions), func(d *meeting.Action) bool {
 		return !d.Pledge || d.Origin != ""
 	}))
 	if len(lines) > 0 {
@@ -125,8 +125,8 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 // writeActions writes the actions that were assigned at this meeting. Consecutive actions from the
 // same person form one list.
 func (w *writer) writeActions() {
-	var group []*meeting.Directive
-	for _, d := range w.M.Directives {
+	var group []*meeting.Action
+	for _, d := range w.M.Actions {
 		if !d.Own() {
 			continue
 		}
@@ -143,8 +143,8 @@ func (w *writer) writeActions() {
 // (assigned task) d. Adjacent actions
 // form one list, so setPrintedTextOfActions replaces the entry's blocks once
 // the order is known.
-func (w *writer) minutesEntryForAction(d *meeting.Directive) Entry {
+func (w *writer) minutesEntryForAction(d *meeting.Action) Entry {
 	return w.newMinutesEntry(meeting.ActionKey(d.ID), entrySource{at: d.At, action: d}, func() {
-		w.writeActionGroup([]*meeting.Directive{d})
+		w.writeActionGroup([]*meeting.Action{d})
 	})
 }

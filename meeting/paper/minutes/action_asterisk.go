@@ -15,8 +15,8 @@ const asteriskStandIn = "\uFDD0"
 // It stops any asterisk in the task's owner, helpers or deadline from being
 // read as bold or italics. Those fields are plain text, but they are printed in
 // one sentence with the description, which is markup.
-func (w *writer) writeActionKeepingAsterisksInNames(d *meeting.Directive, write func(*meeting.Directive)) {
-	protected := *w.DirectiveWithHonorifics(d)
+func (w *writer) writeActionKeepingAsterisksInNames(d *meeting.Action, write func(*meeting.Action)) {
+	protected := *w.ActionWithHonorifics(d)
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
 		*field = hideAsterisksFromMarkup(*field)
 	}

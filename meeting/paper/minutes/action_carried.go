@@ -23,11 +23,11 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 	add := func(key meeting.EntryKey, write func()) {
 		entries = append(entries, w.newMinutesEntry(key, entrySource{}, write))
 	}
-	origin, begun := func(d *meeting.Directive) string { return d.Origin }, w.itemAbout(meeting.FollowUp)
+	origin, begun := func(d *meeting.Action) string { return d.Origin }, w.itemAbout(meeting.FollowUp)
 	groups := prose.GroupBy(w.M.Carried(), origin)
 
 	if item == "" && begun == "" && w.unbegunItemListingActions() == "" {
-		done := slices.DeleteFunc(w.M.Carried(), func(d *meeting.Directive) bool { return !d.Done })
+		done := slices.DeleteFunc(w.M.Carried(), func(d *meeting.Action) bool { return !d.Done })
 		add(entrykey.Actions+"/earlier-done", func() { w.writeFinishedActions(prose.GroupBy(done, origin)) })
 		return withoutEmptyEntries(entries)
 	}
@@ -55,8 +55,8 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 // before it has begun, or "". Once a meeting with an agenda has closed, the list stays
 // only if the secretary wrote among it.
 func (w *writer) unbegunItemListingActions() meeting.ID {
-	isPlaced := func(d *meeting.Directive) bool { return w.M.SectionOf(meeting.CarriedActionKey(d.ID)) != "" }
-	isListed := w.M.HasOpenAgenda() || w.M.Phase() != meeting.Ended || slices.ContainsFunc(w.M.Directives, isPlaced)
+	isPlaced := func(d *meeting.Action) bool { return w.M.SectionOf(meeting.CarriedActionKey(d.ID)) != "" }
+	isListed := w.M.HasOpenAgenda() || w.M.Phase() != meeting.Ended || slices.ContainsFunc(w.M.Actions, isPlaced)
 	at := slices.IndexFunc(w.M.Items, func(it *meeting.Item) bool { return it.Part == meeting.FollowUp && !it.Skipped })
 	if !isListed || at < 0 {
 		return ""
@@ -67,14 +67,14 @@ func (w *writer) unbegunItemListingActions() meeting.ID {
 // takesCommentsOnActions reports whether each earlier action is a passage of its own,
 // below which the secretary can write. The list stays whole in a yearly meeting, in an
 // annex, and if she has already edited or placed it as a whole.
-func (w *writer) takesCommentsOnActions(groups [][]*meeting.Directive) bool {
+func (w *writer) takesCommentsOnActions(groups [][]*meeting.Action) bool {
 	isEdited := w.M.SectionOf(earlierActionsKey) != "" || !w.M.Wording(earlierActionsKey).Equal(meeting.EntryWording{})
-	isLong := slices.ContainsFunc(groups, func(g []*meeting.Directive) bool { return w.ListNeedsAnnex(len(g)) })
+	isLong := slices.ContainsFunc(groups, func(g []*meeting.Action) bool { return w.ListNeedsAnnex(len(g)) })
 	return w.M.Info.Form.Every != meeting.Yearly && !isEdited && !isLong
 }
 
 // writeEarlierActions writes each group of actions as a list, or refers to an annex.
-func (w *writer) writeEarlierActions(groups [][]*meeting.Directive) {
+func (w *writer) writeEarlierActions(groups [][]*meeting.Action) {
 	for i, group := range groups {
 		w.writeEarlierActionsIntro(group)
 		title := w.Localise(lang.Text{"việc đã giao tại %s", "actions from %s"}, originOf(group))
@@ -84,7 +84,7 @@ func (w *writer) writeEarlierActions(groups [][]*meeting.Directive) {
 
 // writeFinishedActions writes each group of actions as a list. It counts none, because the
 // meeting may have others that nobody reviewed.
-func (w *writer) writeFinishedActions(groups [][]*meeting.Directive) {
+func (w *writer) writeFinishedActions(groups [][]*meeting.Action) {
 	for _, group := range groups {
 		w.WriteParagraph(w.Localise(earlierActionsCaption, w.originInSentence(group)))
 		w.WriteListWithoutCapitals(w.earlierActionLines(group))
@@ -95,8 +95,8 @@ var earlierActionsCaption = lang.Text{"Nhiệm vụ đã giao tại %s:", "Actio
 
 // writeEarlierActionsIntro introduces one meeting's actions. An action without a tick may be finished
 // too, so they are counted only if all are ticked.
-func (w *writer) writeEarlierActionsIntro(group []*meeting.Directive) {
-	if slices.ContainsFunc(group, func(d *meeting.Directive) bool { return !d.Done }) {
+func (w *writer) writeEarlierActionsIntro(group []*meeting.Action) {
+	if slices.ContainsFunc(group, func(d *meeting.Action) bool { return !d.Done }) {
 		w.WriteParagraph(w.Localise(earlierActionsCaption, w.originInSentence(group)))
 		return
 	}
@@ -106,12 +106,12 @@ func (w *writer) writeEarlierActionsIntro(group []*meeting.Directive) {
 }
 
 // originInSentence returns the [originOf] a group of actions, as a sentence names it.
-func (w *writer) originInSentence(group []*meeting.Directive) string {
+func (w *writer) originInSentence(group []*meeting.Action) string {
 	return w.ChooseByLanguage(w.MeetingName(originOf(group)), prose.WithDefiniteArticle(originOf(group)))
 }
 
 // earlierActionLines returns one line for each action.
-func (w *writer) earlierActionLines(group []*meeting.Directive) []string {
+func (w *writer) earlierActionLines(group []*meeting.Action) []string {
 	lines := w.actionSentences(group)
 	for i := range lines {
 		lines[i] = name.Normalize(lines[i])
@@ -120,6 +120,6 @@ func (w *writer) earlierActionLines(group []*meeting.Directive) []string {
 }
 
 // originOf returns the name of the meeting from which a group of actions comes.
-func originOf(group []*meeting.Directive) string {
+func originOf(group []*meeting.Action) string {
 	return prose.AsClause(name.Normalize(group[0].Origin))
 }

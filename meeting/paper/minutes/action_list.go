@@ -15,7 +15,7 @@ import (
 // An actionList is a list of actions (assigned tasks), with the choices of
 // wording that all of its items share.
 type actionList struct {
-	actions     []*meeting.Directive
+	actions     []*meeting.Action
 	asTyped     bool   // the items get no capitals or punctuation
 	oneOwner    bool   // the owner and deadline are the same, and are stated once after the list
 	fullStops   bool   // every item ends with a full stop, and none with a semicolon
@@ -26,12 +26,12 @@ type actionList struct {
 // newActionList returns the given actions (assigned tasks) as a list for the
 // minutes. It also decides how to word the list. For example, if all the tasks
 // have the same owner and deadline, these are stated only once.
-func (w *writer) newActionList(actions []*meeting.Directive) actionList {
+func (w *writer) newActionList(actions []*meeting.Action) actionList {
 	actions = withoutMentionedDetails(actions)
-	needsSentence := func(d *meeting.Directive) bool {
+	needsSentence := func(d *meeting.Action) bool {
 		return d.Owner != "" || d.With != "" || d.Due != "" || prose.IsMultiline(d.Text)
 	}
-	differs := func(d *meeting.Directive) bool {
+	differs := func(d *meeting.Action) bool {
 		return d.Owner != actions[0].Owner || d.With != actions[0].With || d.Due != actions[0].Due
 	}
 	return actionList{
@@ -42,7 +42,7 @@ func (w *writer) newActionList(actions []*meeting.Directive) actionList {
 }
 
 // writeActionGroup writes the actions that one person assigned.
-func (w *writer) writeActionGroup(group []*meeting.Directive) {
+func (w *writer) writeActionGroup(group []*meeting.Action) {
 	list := w.newActionList(group)
 	for i := range group {
 		w.writeActionWithIntroIfFirst(list, i)
@@ -78,7 +78,7 @@ func (w *writer) writeAssigner(phrase func(key string, pairs ...any) string, typ
 // only once, after the last task.
 func (w *writer) writeActionListItem(list actionList, i int) {
 	d, isLast, marker := list.actions[i], i == len(list.actions)-1, w.actionMarker(list, i)
-	w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
+	w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Action) {
 		if list.asTyped {
 			w.WriteBlocks(document.Item{
 				Runs: []document.Run{{Text: w.NormaliseProse(w.withDoneRemark(d.Text, d))}}, Marker: marker,
@@ -144,7 +144,7 @@ func (w *writer) setPrintedTextOfActions(entries []Entry) {
 // previous is the speech directly above the list, or nil. Concise Vietnamese
 // minutes do not name its speaker again.
 func (w *writer) setPrintedTextOfActionList(entries []*Entry, previous *meeting.Speech) {
-	actions := slice.Map(entries, func(e *Entry) *meeting.Directive { return e.action })
+	actions := slice.Map(entries, func(e *Entry) *meeting.Action { return e.action })
 	printed := w.newActionList(actions)
 	printed.fullStops = true // as in the editor, where each action is a sentence
 	if previous != nil && len(actions) > 0 && w.concise && w.IsVietnamese() {

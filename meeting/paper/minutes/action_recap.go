@@ -26,14 +26,14 @@ const (
 
 // actionsToList returns the actions that the meeting m assigned, apart from those
 // that are left out of the minutes.
-func (w *writer) actionsToList(m *meeting.Meeting) []*meeting.Directive {
-	return slices.DeleteFunc(slices.Clone(m.Directives), func(d *meeting.Directive) bool {
+func (w *writer) actionsToList(m *meeting.Meeting) []*meeting.Action {
+	return slices.DeleteFunc(slices.Clone(m.Actions), func(d *meeting.Action) bool {
 		return d.Origin != "" || d.Pledge || w.M.Wording(w.keyOfEntryReportingAction(d)).Omit
 	})
 }
 
 // writeActionRecapList writes the actions as a list of whole sentences.
-func (w *writer) writeActionRecapList(actions []*meeting.Directive) {
+func (w *writer) writeActionRecapList(actions []*meeting.Action) {
 	list := w.newActionList(actions)
 	list.oneOwner, list.fullStops = false, true
 	for i := range actions {
@@ -44,7 +44,7 @@ func (w *writer) writeActionRecapList(actions []*meeting.Directive) {
 // keyOfEntryReportingAction returns the key of the passage in the minutes where the
 // task d is assigned. If the task comes from a decision, this is the passage
 // about the decision. Otherwise it is the task's own passage.
-func (w *writer) keyOfEntryReportingAction(d *meeting.Directive) meeting.EntryKey {
+func (w *writer) keyOfEntryReportingAction(d *meeting.Action) meeting.EntryKey {
 	switch decision := w.M.Decision(d.Decision); {
 	case decision == nil:
 		return meeting.ActionKey(d.ID)
@@ -58,7 +58,7 @@ func (w *writer) keyOfEntryReportingAction(d *meeting.Directive) meeting.EntryKe
 
 // tableOfActions returns a table of actions with their owners and deadlines. If
 // withAssigner is true, it also says who assigned each action.
-func (w *writer) tableOfActions(actions []*meeting.Directive, withAssigner bool) document.Table {
+func (w *writer) tableOfActions(actions []*meeting.Action, withAssigner bool) document.Table {
 	t := document.Table{Columns: []document.Column{
 		w.Column(lang.Text{"Công việc", "Action"}, 20),
 		w.Column(lang.Text{"Người thực hiện", "Who"}, 10),
@@ -72,7 +72,7 @@ func (w *writer) tableOfActions(actions []*meeting.Directive, withAssigner bool)
 		}
 		t.Rows = append(t.Rows, []string{
 			w.withDoneRemark(w.actionTextForTable(d), d),
-			w.actionOwnerAndAssistant(w.DirectiveWithHonorifics(d)), w.formatDeadline(d.Due), assigner,
+			w.actionOwnerAndAssistant(w.ActionWithHonorifics(d)), w.formatDeadline(d.Due), assigner,
 		})
 	}
 	return t
@@ -120,13 +120,13 @@ func (w *writer) printAsTableOfActions(rows []*Entry) {
 	if len(rows) < 2 || !slices.ContainsFunc(rows, hasDetailsApart) {
 		return
 	}
-	var actions []*meeting.Directive
+	var actions []*meeting.Action
 	for _, e := range rows {
-		at := slices.IndexFunc(w.M.Directives, func(d *meeting.Directive) bool { return d.ID == e.Key.ActionID() })
+		at := slices.IndexFunc(w.M.Actions, func(d *meeting.Action) bool { return d.ID == e.Key.ActionID() })
 		if at < 0 {
 			return
 		}
-		actions = append(actions, w.M.Directives[at])
+		actions = append(actions, w.M.Actions[at])
 	}
 	table := w.tableOfActions(actions, false)
 	for i, e := range rows {

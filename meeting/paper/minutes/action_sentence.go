@@ -16,7 +16,7 @@ import (
 //
 // The sentence has no final full stop. If the text of d has several lines,
 // those after the first follow unchanged.
-func (w *writer) actionSentence(d *meeting.Directive, status string) string {
+func (w *writer) actionSentence(d *meeting.Action, status string) string {
 	text := name.NormalizeText(d.Text)
 	first, _, _ := strings.Cut(text, "\n")
 	task := prose.AsClause(first)
@@ -28,7 +28,7 @@ func (w *writer) actionSentence(d *meeting.Directive, status string) string {
 
 // actionSentences returns a capitalised sentence for each action (assigned
 // task). An action from an earlier meeting says so if it is done.
-func (w *writer) actionSentences(actions []*meeting.Directive) []string {
+func (w *writer) actionSentences(actions []*meeting.Action) []string {
 	sentences := make([]string, len(actions))
 	for i, d := range withoutMentionedDetails(actions) {
 		d.Text = prose.WithoutMarkup(d.Text)
@@ -36,14 +36,14 @@ func (w *writer) actionSentences(actions []*meeting.Directive) []string {
 		if d.Origin != "" {
 			status = w.doneRemark(d)
 		}
-		sentences[i] = w.UpperFirstUnlessName(w.actionSentence(w.DirectiveWithHonorifics(d), status), d.Owner, d.With)
+		sentences[i] = w.UpperFirstUnlessName(w.actionSentence(w.ActionWithHonorifics(d), status), d.Owner, d.With)
 	}
 	return sentences
 }
 
 // doneRemark returns "done" in the meeting's language, or "" if the action d is
 // still open.
-func (w *writer) doneRemark(d *meeting.Directive) string {
+func (w *writer) doneRemark(d *meeting.Action) string {
 	if !d.Done {
 		return ""
 	}
@@ -52,7 +52,7 @@ func (w *writer) doneRemark(d *meeting.Directive) string {
 
 // withDoneRemark adds "(done)" to the first line of text, which describes the
 // action d. It returns text unchanged if d is still open.
-func (w *writer) withDoneRemark(text string, d *meeting.Directive) string {
+func (w *writer) withDoneRemark(text string, d *meeting.Action) string {
 	if !d.Done {
 		return text
 	}
@@ -63,7 +63,7 @@ func (w *writer) withDoneRemark(text string, d *meeting.Directive) string {
 // actionDetails returns the helpers and deadline of the action d, and the given
 // status, in brackets after a space: " (with Ben; due: 3 April 2026)". It
 // returns "" if there are none.
-func (w *writer) actionDetails(d *meeting.Directive, status string) string {
+func (w *writer) actionDetails(d *meeting.Action, status string) string {
 	with, due := prose.AsName(name.Normalize(d.With)), w.FormatISODate(d.Due, prose.AsClause(name.Normalize(d.Due)))
 	if with != "" {
 		with = w.Localise(lang.Text{"phối hợp: %s", "with %s"}, with)
@@ -82,8 +82,8 @@ func (w *writer) actionDetails(d *meeting.Directive, status string) string {
 // taskPhrase is the wording for the task, here "these actions". If status is
 // not empty, it follows the deadline. The result is "" if d names no person and
 // no deadline.
-func (w *writer) ownerAndDeadlineSentence(d *meeting.Directive, taskPhrase lang.Text, status string) string {
-	d = w.DirectiveWithHonorifics(d)
+func (w *writer) ownerAndDeadlineSentence(d *meeting.Action, taskPhrase lang.Text, status string) string {
+	d = w.ActionWithHonorifics(d)
 	switch owner := prose.AsName(name.Normalize(d.Owner)); {
 	case owner != "":
 		format := lang.Text{"Giao thực hiện %[2]s: %[1]s%[3]s.", "%[1]s to carry out %[2]s%[3]s."}

@@ -261,12 +261,12 @@ func (w *writer) gaveDirections(g meeting.Guest) bool {
 		p, ok := w.M.FindParticipantByName(typed)
 		return ok && p.Person == g.Person
 	}
-	assigned := func(d *meeting.Directive) bool { return d.Own() && isGuest(d.By) }
+	assigned := func(d *meeting.Action) bool { return d.Own() && isGuest(d.By) }
 	spoke := func(s *meeting.Speech) bool {
 		isAddress := w.IsForGuestsDirections(w.M.Item(s.Item)) || w.M.GivesDirections(s)
 		return isAddress && s.WasMade() && isGuest(s.Speaker)
 	}
-	return slices.ContainsFunc(w.M.Directives, assigned) || slices.ContainsFunc(w.M.Speeches, spoke)
+	return slices.ContainsFunc(w.M.Actions, assigned) || slices.ContainsFunc(w.M.Speeches, spoke)
 }
 
 // commonAttendanceChannel returns how people attended the meeting, such as by

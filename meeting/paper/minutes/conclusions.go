@@ -308,7 +308,7 @@ func (w *writer) writeConclusions(conclusions []conclusion, labels map[meeting.I
 }
 
 // actionsFromConclusions returns the actions that carry out the numbered conclusions.
-func (w *writer) actionsFromConclusions(numbered []conclusion) (actions []meeting.Directive) {
+func (w *writer) actionsFromConclusions(numbered []conclusion) (actions []meeting.Action) {
 	for _, c := range numbered {
 		if t := w.M.Task(c.ID); t != nil {
 			actions = append(actions, *t)
@@ -320,8 +320,8 @@ func (w *writer) actionsFromConclusions(numbered []conclusion) (actions []meetin
 
 // writeInstructions writes each instruction from the chair that has no owner or deadline as a further
 // conclusion, with the numbers after last. It returns the actions that remain to be listed.
-func (w *writer) writeInstructions(last int) (actions []meeting.Directive) {
-	for _, d := range w.M.Directives {
+func (w *writer) writeInstructions(last int) (actions []meeting.Action) {
+	for _, d := range w.M.Actions {
 		switch {
 		case !d.Own(), w.isGivenInFullByDirections(d):
 		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
@@ -367,7 +367,7 @@ func (w *writer) numberConclusions(decisions []*meeting.Decision) (numbered, unn
 }
 
 // writeAssignments writes the table of actions under its heading.
-func (w *writer) writeAssignments(actions []meeting.Directive) {
+func (w *writer) writeAssignments(actions []meeting.Action) {
 	heading := "Nhiệm vụ cụ thể:"
 	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row
 		heading = "Nhiệm vụ do " + prose.LowerHonorific(assigner) + ":"
@@ -405,8 +405,8 @@ func (w *writer) holdsChairsRemarks(it *meeting.Item) bool {
 // all actions. It returns "" if there are fewer than two actions, if their
 // remarks differ, or if the table of actions also has rows from earlier
 // meetings.
-func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
-	differs := func(t meeting.Directive) bool { return t.By != actions[0].By }
+func (w *writer) commonAssignerRemark(actions []meeting.Action) string {
+	differs := func(t meeting.Action) bool { return t.By != actions[0].By }
 	if len(actions) < 2 || len(w.M.Carried()) > 0 || slices.ContainsFunc(actions, differs) {
 		return ""
 	}
@@ -416,7 +416,7 @@ func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
 // assignmentsTable returns a table of actions with their owners and deadlines.
 // After those, it lists the open actions of earlier meetings: all of them at a
 // staff meeting, and otherwise those with a new deadline.
-func (w *writer) assignmentsTable(actions []meeting.Directive) document.Table {
+func (w *writer) assignmentsTable(actions []meeting.Action) document.Table {
 	t := w.NumberedTable(4,
 		document.Column{Title: "Nội dung", Width: 18},
 		document.Column{Title: "Chủ trì", Width: 10},
@@ -425,7 +425,7 @@ func (w *writer) assignmentsTable(actions []meeting.Directive) document.Table {
 		document.Column{Title: "Ghi chú", Width: 9},
 	)
 
-	addRow := func(d meeting.Directive, remark string) {
+	addRow := func(d meeting.Action, remark string) {
 		prose.AddNumberedRow(&t, w.actionTextForTable(&d), w.namesInNotice(d.Owner), w.namesInNotice(d.With),
 			w.formatDeadline(d.Due), remark)
 	}
@@ -466,7 +466,7 @@ func withDittoRemarks(t document.Table) document.Table {
 
 // assignerRemark returns the Vietnamese remark "assigned by …" for d. It
 // returns "" if the chair or nobody assigned it.
-func (w *writer) assignerRemark(d meeting.Directive) string {
+func (w *writer) assignerRemark(d meeting.Action) string {
 	by := w.namesInNotice(d.By)
 	isAssigner := func(o meeting.Officer) bool {
 		named := o.Person.Name != "" && name.Equal(by, w.namesInNotice(o.Person.Name))

@@ -110,7 +110,7 @@ func (w *writer) cutDirections(entries []Entry) (_ address, rest []Entry) {
 	case e.action == nil:
 		return address{w.speakerOfTypedEntry(e.Key), e.Printed}, entries[1:]
 	}
-	var actions []*meeting.Directive
+	var actions []*meeting.Action
 	for _, e := range entries {
 		if e.action == nil || e.action.By != entries[0].action.By {
 			break
@@ -128,7 +128,7 @@ func (w *writer) cutDirections(entries []Entry) (_ address, rest []Entry) {
 
 // speakerOfTypedEntry returns who gave the direction in the typed entry with the given key.
 func (w *writer) speakerOfTypedEntry(key meeting.EntryKey) string {
-	for _, d := range w.M.Directives {
+	for _, d := range w.M.Actions {
 		if d.ID == key.ActionID() {
 			return w.M.AssignerOf(d)
 		}
@@ -137,7 +137,7 @@ func (w *writer) speakerOfTypedEntry(key meeting.EntryKey) string {
 }
 
 // isGivenInFullByDirections reports whether writeDirections prints all that is known of the action d.
-func (w *writer) isGivenInFullByDirections(d *meeting.Directive) bool {
+func (w *writer) isGivenInFullByDirections(d *meeting.Action) bool {
 	key, item := meeting.ActionKey(d.ID), d.Item
 	if movedTo := w.M.SectionOf(key); movedTo != "" {
 		item = movedTo.AgendaItemID()

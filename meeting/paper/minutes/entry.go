@@ -128,12 +128,12 @@ type Entry struct {
 // generated, and the entry's position in the minutes.
 type entrySource struct {
 	placement placement
-	at        time.Time          // when it happened; sorts the entries of an agenda item
-	round     *meeting.Round     // the vote that the entry reports, if any
-	repeats   bool               // another entry reports that vote too
-	action    *meeting.Directive // the action that the entry reports, if any
-	speech    *meeting.Speech    // the speech that the entry reports, if any
-	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
+	at        time.Time        // when it happened; sorts the entries of an agenda item
+	round     *meeting.Round   // the vote that the entry reports, if any
+	repeats   bool             // another entry reports that vote too
+	action    *meeting.Action  // the action that the entry reports, if any
+	speech    *meeting.Speech  // the speech that the entry reports, if any
+	annexOf   meeting.EntryKey // for a generated annex, the entry that refers to it
 }
 
 // A placement says where to insert a newly generated passage in a section of

@@ -87,7 +87,7 @@ func (w *writer) namesOwner(text, owner string) bool {
 
 // withoutMentionedDetails returns a copy of actions without the owners and due
 // dates that their own texts give.
-func withoutMentionedDetails(actions []*meeting.Directive) []*meeting.Directive {
+func withoutMentionedDetails(actions []*meeting.Action) []*meeting.Action {
 	actions = slices.Clone(actions)
 	for i, d := range actions {
 		actions[i] = new(*d)

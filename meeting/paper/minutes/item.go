@@ -293,7 +293,7 @@ func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {
 		if w.listsDecisionsAtEnd() && len(w.M.Decisions) > 0 {
 			return true
 		}
-		return slices.ContainsFunc(w.M.Directives, func(d *meeting.Directive) bool { return d.Own() })
+		return slices.ContainsFunc(w.M.Actions, func(d *meeting.Action) bool { return d.Own() })
 	case meeting.Pledging:
 		return w.M.Signed() > 0
 	case meeting.NewHeads:

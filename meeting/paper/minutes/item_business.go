@@ -151,7 +151,7 @@ func (w *writer) minutesEntryForVote(r *meeting.Round, place placement) Entry {
 // minutesEntriesForActions returns a passage of the minutes for each task
 // assigned under an agenda item.
 func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
-	for _, d := range w.M.Directives {
+	for _, d := range w.M.Actions {
 		if d.Own() && d.Item == item && !w.isTypedLine(meeting.ActionKey(d.ID)) {
 			entries = append(entries, w.minutesEntryForAction(d))
 		}

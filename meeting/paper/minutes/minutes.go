@@ -117,7 +117,7 @@ func (w *writer) decisionsSection() Section {
 	if w.hasDecisionList() {
 		entries = append(entries, w.minutesEntriesForDecisionList()...)
 	}
-	for _, d := range w.M.Directives {
+	for _, d := range w.M.Actions {
 		if gathered && d.Own() {
 			entries = append(entries, w.minutesEntryForAction(d))
 		}

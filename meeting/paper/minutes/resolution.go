@@ -136,11 +136,11 @@ func (w *writer) writeRecordedClauses() {
 		}
 	}
 
-	actions := slices.DeleteFunc(slices.Clone(m.Directives), func(d *meeting.Directive) bool {
+	actions := slices.DeleteFunc(slices.Clone(m.Actions), func(d *meeting.Action) bool {
 		return !w.isAssignedByCongress(d)
 	})
 	for _, d := range withoutMentionedDetails(actions) {
-		w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
+		w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Action) {
 			text := w.actionSentence(d, "")
 			if prose.IsMultiline(text) {
 				text = prose.ReplacePastedBullets(text)
@@ -200,7 +200,7 @@ func (w *writer) congressLetterheadName() string {
 // isAssignedByCongress reports whether the congress itself assigned the action
 // d. It is false for an action from a senior guest, who speaks under a separate
 // agenda item.
-func (w *writer) isAssignedByCongress(d *meeting.Directive) bool {
+func (w *writer) isAssignedByCongress(d *meeting.Action) bool {
 	it := w.M.Item(d.Item)
 	fromSuperior := it != nil && it.Part == meeting.Directing
 	if !w.MeetingType.IsCongress || !d.Own() || fromSuperior {

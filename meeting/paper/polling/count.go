@@ -139,7 +139,7 @@ func (w *writer) countEndedAt(r *meeting.Round) time.Time {
 // unless another agenda item began between that entry and the declaration of the result.
 func countedBeforeAnnouncement(m *meeting.Meeting, r *meeting.Round) (at time.Time, ok bool) {
 	hasMovedOn := false
-	for _, s := range m.Actions() {
+	for _, s := range m.TimedSteps() {
 		switch b := s.Body.(type) {
 		case meeting.ItemBegun:
 			hasMovedOn = true

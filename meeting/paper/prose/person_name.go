@@ -181,11 +181,11 @@ func (s Formatter) AppointeeClause(p meeting.Person, post string) string {
 	return s.Localise(lang.Text{"%s làm %s", "%s as %s"}, person, post)
 }
 
-// DirectiveWithHonorifics returns a copy of the assigned task d with
+// ActionWithHonorifics returns a copy of the assigned task d with
 // honorifics before the names of its owner and helper, for use inside a
 // sentence. For example, "Lan" becomes "bà Lan" (Ms Lan). Only people listed for
 // the meeting get an honorific. In English it returns d unchanged.
-func (w *Writer) DirectiveWithHonorifics(d *meeting.Directive) *meeting.Directive {
+func (w *Writer) ActionWithHonorifics(d *meeting.Action) *meeting.Action {
 	if !w.IsVietnamese() {
 		return d
 	}

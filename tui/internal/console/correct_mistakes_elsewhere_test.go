@@ -44,7 +44,7 @@ func TestMistakes_PageKeepsItsTextAndTheBookFollows(t *testing.T) {
 	s.Press("ctrl+f", "Agreed", "esc").Choose(text.CorrectThis)
 	s.Press("enter", "-", "f4", "enter", "Misheard", "enter")
 	m := storytest.LastMeeting(s)
-	s.Assert(!m.Rounds[0].Carried() && len(m.Directives) == 1 && len(m.Units) == 3, "the vote is %+v", m.Rounds[0])
+	s.Assert(!m.Rounds[0].Carried() && len(m.Actions) == 1 && len(m.Units) == 3, "the vote is %+v", m.Rounds[0])
 	s.Resize(160, 45)
 	s.Choose(text.HomeName).Want("It leaks.", "ring the builder", "Misheard")
 }

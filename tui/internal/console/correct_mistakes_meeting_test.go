@@ -195,10 +195,10 @@ func (e entries) ballots() (bodies []meeting.Body) {
 
 func (e entries) closing() []meeting.Body {
 	heads := meeting.Heads{ID: "heads", Year: 2021, Head: meeting.Person{Name: e.nextHead}}
-	action := meeting.NewDirective{ID: "d1", Text: "Send the report", Owner: e.firstMember, By: e.chair}
-	bodies := []meeting.Body{meeting.HeadsAnnounced{Heads: heads}, meeting.DirectiveGiven{NewDirective: action}}
-	action = meeting.NewDirective{ID: "d2", Text: "Book the hall", Owner: namesake, By: e.chair}
-	bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
+	action := meeting.NewAction{ID: "d1", Text: "Send the report", Owner: e.firstMember, By: e.chair}
+	bodies := []meeting.Body{meeting.HeadsAnnounced{Heads: heads}, meeting.ActionGiven{NewAction: action}}
+	action = meeting.NewAction{ID: "d2", Text: "Book the hall", Owner: namesake, By: e.chair}
+	bodies = append(bodies, meeting.ActionGiven{NewAction: action})
 	if e.closed {
 		bodies = append(bodies, meeting.Closed{Draft: true})
 	}

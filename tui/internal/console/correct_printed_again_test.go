@@ -18,7 +18,7 @@ func TestEditedFact_IsCorrectedFromItsPresentValue(t *testing.T) {
 	for _, edit := range []meeting.Body{
 		meeting.SpeechChanged{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Ivy Guest", Topic: "the Edited ditch"}},
 		meeting.DecisionChanged{Decision: "dec", Text: "Paint the Edited gate"},
-		meeting.DirectiveChanged{NewDirective: meeting.NewDirective{ID: "d1", Text: "Book the Edited choir"}},
+		meeting.ActionChanged{NewAction: meeting.NewAction{ID: "d1", Text: "Book the Edited choir"}},
 		meeting.GuestChanged{Guest: guest},
 		meeting.HeadsAnnounced{Heads: heads},
 	} {

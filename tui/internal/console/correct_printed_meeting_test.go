@@ -108,7 +108,7 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 		},
 		meeting.RoundDeclared{Round: "m1"},
 		meeting.DecisionMade{ID: "dec", Text: "Paint the fence"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Book the band", Owner: member(6)}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Book the band", Owner: member(6)}},
 		meeting.ChairTaken{Who: "Olga Relief"},
 	}
 

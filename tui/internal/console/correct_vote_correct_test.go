@@ -147,7 +147,7 @@ func TestCorrection_AfterTheCloseComesBeforeSigning(t *testing.T) {
 		meeting.TaskGiven{ID: "task", Decision: "r1", Owner: "Owner 2"}, meeting.Closed{Draft: true}))
 	s.Show(ui.VoteScreen).Press("ctrl+k", "enter", "1 3", "ctrl+s").Want("No longer fits")
 	s.Press("strike", "enter", "enter", "misread", "enter")
-	s.Assert(len(s.M().Directives) == 0, "a lost motion has an action")
+	s.Assert(len(s.M().Actions) == 0, "a lost motion has an action")
 	storytest.WantInBothMinutes(s, "After the meeting closed, the result on")
 }
 

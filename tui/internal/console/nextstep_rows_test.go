@@ -181,7 +181,7 @@ func TestRows_PreparedDirectionsNeedTheirSpeaker(t *testing.T) {
 	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"),
 		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{"Trồng thêm cây."}}})
 	s := story.Open(t, bodies).Press("f4", "f4", "f4", "f4", "f4")
-	s.Assert(len(s.M().Directives) == 0, "F4 has recorded %v", s.M().Directives)
+	s.Assert(len(s.M().Actions) == 0, "F4 has recorded %v", s.M().Actions)
 }
 
 func TestRows_F4AfterSentenceChoosesNobody(t *testing.T) {

@@ -340,7 +340,7 @@ func TestApplyEdits_ReadsLinesAsIfTyped(t *testing.T) {
 	s.ApplyEdits([]worddiff.Edit{{Place: place, Old: "It leaks.", New: lines, Inserts: true, ReadsLabels: true}})
 	summary := func() string {
 		s.save()
-		return fmt.Sprintf("%d items, %d actions, next %s", len(s.m.Items), len(s.m.Directives), s.m.NextDate.Date)
+		return fmt.Sprintf("%d items, %d actions, next %s", len(s.m.Items), len(s.m.Actions), s.m.NextDate.Date)
 	}
 	if got := summary(); got != "4 items, 1 actions, next 2031-04-05" || s.EncodePrivateNotes() != "" {
 		t.Errorf("got %s, and the notes %s", got, s.EncodePrivateNotes())

@@ -307,8 +307,8 @@ func TestAnnexedReport_MarkingTwiceCopiesOnce(t *testing.T) {
 			s.markAtCursor(label.Action)
 			s.ScrollToCursor(s.f)
 			s.wantAnnexed(t, report...)
-			if len(s.m.Directives) != want {
-				t.Errorf("marking %q made %d actions: %q", words, len(s.m.Directives), s.ownWords())
+			if len(s.m.Actions) != want {
+				t.Errorf("marking %q made %d actions: %q", words, len(s.m.Actions), s.ownWords())
 			}
 		}
 	}

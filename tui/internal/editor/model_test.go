@@ -226,7 +226,7 @@ func (c *comparison) checkRecord() {
 			want = append(want, strings.TrimSpace(words))
 		}
 	}
-	for _, d := range c.m.Directives {
+	for _, d := range c.m.Actions {
 		got = append(got, d.Text)
 	}
 	slices.Sort(got)

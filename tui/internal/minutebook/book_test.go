@@ -136,12 +136,12 @@ func (c *club) remove(id string) {
 	c.ids = slices.DeleteFunc(c.ids, func(other string) bool { return other == id })
 }
 
-func assign(id meeting.ID, wording string) meeting.DirectiveGiven {
-	return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, Text: wording, Owner: "Ben Otter"}}
+func assign(id meeting.ID, wording string) meeting.ActionGiven {
+	return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, Text: wording, Owner: "Ben Otter"}}
 }
 
-func reword(id meeting.ID, wording string) meeting.DirectiveChanged {
-	return meeting.DirectiveChanged(assign(id, wording))
+func reword(id meeting.ID, wording string) meeting.ActionChanged {
+	return meeting.ActionChanged(assign(id, wording))
 }
 
 func conceal(item meeting.ID) meeting.Body {
@@ -288,7 +288,7 @@ func TestRevision_KeepsOwnEditOfOneField(t *testing.T) {
 	c.do("b", postponed)
 	c.do("a", reword("pay", "Pay the cleaner"))
 	c.check(c.clerk.Follow(c.get("b")))
-	if d := c.get("b").Record.Directives[0]; d.Text != "Pay the cleaner" || d.Due != postponed.Due {
+	if d := c.get("b").Record.Actions[0]; d.Text != "Pay the cleaner" || d.Due != postponed.Due {
 		t.Errorf("the action is %+v", d)
 	}
 }
@@ -299,8 +299,8 @@ func TestRevision_RestoresActionThatIsPublicAgain(t *testing.T) {
 	c.check(c.clerk.Follow(c.get("b")))
 	c.do("a", meeting.ConfidentialitySet{Item: "roof"})
 	c.check(c.clerk.Follow(c.get("b")))
-	if m := c.get("b"); len(m.Record.Directives) != 1 || m.IsBehind() {
-		t.Errorf("the actions are %v", m.Record.Directives)
+	if m := c.get("b"); len(m.Record.Actions) != 1 || m.IsBehind() {
+		t.Errorf("the actions are %v", m.Record.Actions)
 	}
 }
 
@@ -405,12 +405,12 @@ func TestTick_LeavesSignedDocumentsAndSurvivesHandover(t *testing.T) {
 
 func TestTick_InPlannedMeetingHoldsInEarlierOne(t *testing.T) {
 	c := twoMeetings(t)
-	c.do("b", meeting.DirectiveDone{Directive: "pay", Done: true})
+	c.do("b", meeting.ActionDone{Action: "pay", Done: true})
 	estate := c.get("a").EstateFor("Committee", firstStart.AddDate(0, 0, 2))
 	bodies, err := estate.Next(estate.Actions, time.UTC, c.newID)
 	c.check(err)
 	c.do("extra", bodies...)
-	if actions := c.get("extra").View.Directives; len(actions) != 1 || !actions[0].Done {
+	if actions := c.get("extra").View.Actions; len(actions) != 1 || !actions[0].Done {
 		t.Errorf("the extra meeting has %+v", actions)
 	}
 }

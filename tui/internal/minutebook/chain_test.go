@@ -50,7 +50,7 @@ func (c *chain) assign(id string) {
 	a := &modelAction{id: c.newID(), meeting: id, text: "Job " + string(c.newID())}
 	c.do(id, assign(a.id, a.text))
 	m := c.get(id).Record
-	a.item, a.isSecret = m.Directives[len(m.Directives)-1].Item, m.Secrets().IsConfidential(a.id)
+	a.item, a.isSecret = m.Actions[len(m.Actions)-1].Item, m.Secrets().IsConfidential(a.id)
 	c.actions = append(c.actions, a)
 }
 
@@ -88,7 +88,7 @@ func (c *chain) step() {
 		c.assign(a.meeting)
 	case n == 8:
 		a.isDeleted = true
-		c.do(a.meeting, meeting.DirectiveStruck{Directive: a.id})
+		c.do(a.meeting, meeting.ActionStruck{Action: a.id})
 	case n == 9 && a.item != "":
 		c.conceal(a)
 	case n == 10 && c.last().State == meeting.Planned:
@@ -108,8 +108,8 @@ func (c *chain) compare() {
 		if !a.isDeleted && !a.isSecret {
 			want[a.text] = a.isDone
 		}
-		isCopy := func(d *meeting.Directive) bool { return d.Text == a.text || d.ID == a.id }
-		shows := func(m *Meeting) bool { return slices.ContainsFunc(m.View.Directives, isCopy) }
+		isCopy := func(d *meeting.Action) bool { return d.Text == a.text || d.ID == a.id }
+		shows := func(m *Meeting) bool { return slices.ContainsFunc(m.View.Actions, isCopy) }
 		if a.isSecret && slices.ContainsFunc(b.Meetings, shows) {
 			c.Fatalf("a meeting shows the confidential %+v", a)
 		}
@@ -121,7 +121,7 @@ func (c *chain) compare() {
 		c.Fatalf("the book has %v, want %v", got, want)
 	}
 	clear(got)
-	for _, d := range c.last().View.Directives {
+	for _, d := range c.last().View.Actions {
 		got[d.Text] = d.Done
 	}
 	isDone := func(_ string, done bool) bool { return done }

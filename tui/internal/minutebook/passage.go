@@ -45,7 +45,7 @@ func passagesOf(m *meeting.Meeting) (passages []Passage) {
 	}
 	for _, f := range m.Findings() {
 		switch f.Kind {
-		case meeting.FoundUnit, meeting.FoundDirective: // the book has each once
+		case meeting.FoundUnit, meeting.FoundAction: // the book has each once
 		case meeting.FoundItem:
 			passages = append(passages, Passage{Finding: f, Text: name.Normalize(f.Name)})
 		case meeting.FoundText:

@@ -84,7 +84,7 @@ func newRecord(id string, m *meeting.Meeting) *record {
 type actionCopy struct {
 	past       []meeting.CarriedFollowUp // every wording, oldest first; never empty
 	latest     meeting.CarriedFollowUp   // the last wording in force
-	now        *meeting.Directive        // nil if the record no longer has the action
+	now        *meeting.Action           // nil if the record no longer has the action
 	edited     fieldSet                  // the fields that the secretary changed in this meeting
 	ticked     time.Time                 // when the secretary last marked it as done or open; zero if she has not
 	tickedOff  bool                      // that mark was "done"
@@ -111,7 +111,7 @@ func (r *record) readActions() {
 		reader.readEdit(s)
 	}
 
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if by := m.AssignerOf(d); by != d.By {
 			d = new(*d)
 			d.By = by
@@ -157,7 +157,7 @@ func (r actionReader) markRemovedSecrets(secrets meeting.Secrets) {
 		return
 	}
 	r.Record.Replay(func(before *meeting.Meeting, _ meeting.Step) {
-		for _, d := range before.Directives {
+		for _, d := range before.Actions {
 			if c := r.byID[d.ID]; c != nil && c.now == nil {
 				c.isSecret = c.isSecret || secrets.HasItem(d.Item) || secrets.IsConfidential(d.Decision)
 			}
@@ -186,20 +186,20 @@ func (r actionReader) add(f meeting.CarriedFollowUp) *actionCopy {
 // addTask notes every wording that the action which carries out a decision may have had.
 func (r actionReader) addTask(task meeting.TaskGiven) {
 	for _, wording := range r.decisions[task.Decision] {
-		action := meeting.NewDirective{ID: task.ID, Text: wording, Owner: task.Owner, Due: task.Due}
-		r.add(meeting.CarriedFollowUp{NewDirective: action, With: task.With})
+		action := meeting.NewAction{ID: task.ID, Text: wording, Owner: task.Owner, Due: task.Due}
+		r.add(meeting.CarriedFollowUp{NewAction: action, With: task.With})
 	}
 }
 
 // readWordings notes the wordings in an event, even if it was undone later.
 func (r actionReader) readWordings(body meeting.Body) {
 	switch b := body.(type) {
-	case meeting.DirectiveGiven:
-		r.add(meeting.CarriedFollowUp{NewDirective: b.NewDirective, With: b.With})
-	case meeting.DirectiveChanged:
-		r.add(meeting.CarriedFollowUp{NewDirective: b.NewDirective, With: b.With})
+	case meeting.ActionGiven:
+		r.add(meeting.CarriedFollowUp{NewAction: b.NewAction, With: b.With})
+	case meeting.ActionChanged:
+		r.add(meeting.CarriedFollowUp{NewAction: b.NewAction, With: b.With})
 	case meeting.PledgeGiven:
-		r.add(meeting.CarriedFollowUp{NewDirective: b.NewDirective, Pledge: true})
+		r.add(meeting.CarriedFollowUp{NewAction: b.NewAction, Pledge: true})
 	case meeting.TaskGiven:
 		r.addTask(b)
 	case meeting.DecisionMade:
@@ -237,8 +237,8 @@ func (r actionReader) readFact(key meeting.EntryKey, f meeting.Fact) {
 	switch {
 	case f.Text == "":
 	case key.ActionID() != "":
-		action := meeting.NewDirective{ID: key.ActionID(), Text: f.Text, Owner: f.Owner, Due: f.Due}
-		r.add(meeting.CarriedFollowUp{NewDirective: action})
+		action := meeting.NewAction{ID: key.ActionID(), Text: f.Text, Owner: f.Owner, Due: f.Due}
+		r.add(meeting.CarriedFollowUp{NewAction: action})
 	default:
 		r.decisions[key.DecisionID()] = append(r.decisions[key.DecisionID()], f.Text)
 	}
@@ -259,13 +259,13 @@ func (r actionReader) readRevision(b meeting.CarriedRevised) {
 // readEdit notes what an event from stepsInEffect did to the actions.
 func (r actionReader) readEdit(s meeting.Step) {
 	switch b := s.Body.(type) {
-	case meeting.DirectiveChanged:
+	case meeting.ActionChanged:
 		c := r.byID[b.ID]
 		changed := c.latest
-		changed.NewDirective, changed.With = b.NewDirective, b.With
+		changed.NewAction, changed.With = b.NewAction, b.With
 		c.edit(changed)
-	case meeting.DirectiveDone:
-		if c := r.byID[b.Directive]; c != nil {
+	case meeting.ActionDone:
+		if c := r.byID[b.Action]; c != nil {
 			c.ticked, c.tickedOff = s.Event.At, b.Done
 		}
 	case meeting.ActionTicked:
@@ -274,8 +274,8 @@ func (r actionReader) readEdit(s meeting.Step) {
 		}
 	case meeting.CarriedRevised:
 		r.readRevision(b)
-	case meeting.DirectiveStruck:
-		if c := r.byID[b.Directive]; c != nil {
+	case meeting.ActionStruck:
+		if c := r.byID[b.Action]; c != nil {
 			c.isStruck = true
 		}
 	}
@@ -298,9 +298,9 @@ func fieldsOf(f *meeting.CarriedFollowUp) [len(fieldSet{})]*string {
 	return [...]*string{&f.Text, &f.Owner, &f.Due, &f.By, &f.With}
 }
 
-func asCarried(d *meeting.Directive) meeting.CarriedFollowUp {
+func asCarried(d *meeting.Action) meeting.CarriedFollowUp {
 	return meeting.CarriedFollowUp{
-		NewDirective: d.NewDirective, Origin: d.Origin, Done: d.Done, Pledge: d.Pledge,
+		NewAction: d.NewAction, Origin: d.Origin, Done: d.Done, Pledge: d.Pledge,
 		With: d.With, Mentions: d.Mentions,
 	}
 }

@@ -40,7 +40,7 @@ func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) document.Tabl
 
 func (b *Book) actionTable(locale meeting.Locale) document.Table {
 	l := locale.Lang()
-	t := newTable(l, text.ActionsName, text.BookWording, text.DirectiveOwner, text.DirectiveDue, text.BookOrigin,
+	t := newTable(l, text.ActionsName, text.BookWording, text.ActionOwner, text.ActionDue, text.BookOrigin,
 		text.BookState)
 	for _, a := range b.Actions {
 		t.Rows = append(t.Rows, []string{

@@ -22,7 +22,7 @@ func TestFixRequest_LeadsToMissingContent(t *testing.T) {
 		if got := minutes.RequestToAddMissingContent(planned, k.Lack) != nil; got != want {
 			t.Errorf("%s before closing: has a fix = %v, want %v", k.Name, got, want)
 		}
-		want = k.Lack == paper.NoPledge || k.Lack == paper.NoDirective
+		want = k.Lack == paper.NoPledge || k.Lack == paper.NoAction
 		if got := minutes.RequestToAddMissingContent(closed, k.Lack) != nil; got != want {
 			t.Errorf("%s after closing: has a fix = %v, want %v", k.Name, got, want)
 		}

@@ -13,7 +13,7 @@ func newGuard(t *testing.T, station *workspace.Station) *secrecy.Guard {
 	t.Helper()
 	d := openDesk(newMeeting(t, meeting.ItemBegun{Item: "staff"},
 		meeting.ConfidentialitySet{Item: "staff", Confidential: true},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: secret}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: secret}},
 		meeting.ItemBegun{Item: "roof"}), station)
 	return &secrecy.Guard{Screens: d.Workspace, Room: d.Room, Line: noLine}
 }
@@ -31,7 +31,7 @@ func TestQuotesSecret_FindsShortenedQuotation(t *testing.T) {
 
 func TestVisibleMeeting_IsPublicOnAssistantsDevice(t *testing.T) {
 	for station, want := range map[*workspace.Station]int{nil: 1, {Role: meeting.NotesSeat}: 0} {
-		if got := newGuard(t, station).Screens.VisibleMeeting().Directives; len(got) != want {
+		if got := newGuard(t, station).Screens.VisibleMeeting().Actions; len(got) != want {
 			t.Errorf("the station %v sees %v", station, got)
 		}
 	}

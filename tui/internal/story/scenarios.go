@@ -117,8 +117,8 @@ func ScreenScenarios() []Scenario {
 			},
 		},
 		meeting.PledgeSigned{Units: []meeting.ID{MemberID(1), MemberID(2)}},
-		meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID:    "k1",
 				By:    "Lãnh đạo Bộ Tư pháp",
 				Text:  "Nâng cao nhận thức về công tác thi đua, khen thưởng.",
@@ -293,10 +293,10 @@ func RoomScenarios(t testing.TB) []Scenario {
 		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
 		return []meeting.Body{meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}}
 	}
-	action := meeting.NewDirective{
+	action := meeting.NewAction{
 		ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31",
 	}
-	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: action, Origin: "2019"}}}
+	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewAction: action, Origin: "2019"}}}
 
 	crowded := append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(4)})
 	for i := range 30 {

@@ -34,8 +34,8 @@ func ThreeYears() []meeting.Body {
 			},
 		},
 		meeting.PledgeSigned{Units: []meeting.ID{MemberID(4), MemberID(10)}},
-		meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID:    "k1",
 				By:    "Lãnh đạo Bộ",
 				Text:  "Rà soát quy chế chấm điểm.",
@@ -43,7 +43,7 @@ func ThreeYears() []meeting.Body {
 				Due:   "2020-03-31",
 			},
 		},
-		meeting.DirectiveDone{Directive: "k1", Done: true},
+		meeting.ActionDone{Action: "k1", Done: true},
 	)
 
 	out = append(out, closedMeeting(2020, 11,

@@ -115,8 +115,8 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			meeting.Motion{Mover: "Member A", Seconder: "Member B"}).
 		CountHands(19, 45, "m1", 9, 0, 1).
 		VoteByHands(19, 48, "m2", "That the annual fee be raised to £30", 4, 6).
-		At(19, 49, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		At(19, 49, meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID: "d1", Text: "send the accounts to the bank", Owner: "Treasurer", Due: "2026-04-03",
 			},
 		}).
@@ -194,8 +194,8 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 		}).CountHands(18, 15, "m2", 3, 2, 0).
 		At(18, 20, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}).
 		CountHands(18, 30, "m1", 5, 1, 0).
-		At(18, 31, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		At(18, 31, meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03",
 			},
 		}).

@@ -45,7 +45,7 @@ func (h *Meeting) checkConciseMinutes() {
 		shared := writer.AwardVotesReportedInSameTable(r)
 		isVoteOrAction[meeting.VoteKey(r.ID)] = len(shared) == 0 || shared[0] == r
 	}
-	for _, d := range h.M.Directives {
+	for _, d := range h.M.Actions {
 		isVoteOrAction[meeting.ActionKey(d.ID)] = true
 	}
 

@@ -99,7 +99,7 @@ var britishWordPattern = regexp.MustCompile(`(?i)favour|organis|authoris|spoilt`
 // its documents.
 func (h *Meeting) ReplayAsAmerican() {
 	replayed := &meeting.Meeting{}
-	for _, s := range h.M.Actions() {
+	for _, s := range h.M.TimedSteps() {
 		if created, ok := s.Body.(meeting.Created); ok {
 			created.Info.Locale = meeting.LocaleAt(meeting.America, h.Day)
 			s.Body = created
@@ -220,19 +220,19 @@ func ClosedFederation(t *testing.T) *Meeting {
 		meeting.RegistrationRuled{Registration: "q5", Struck: true, Reason: "entered late"},
 		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 			{
-				NewDirective: meeting.NewDirective{
+				NewAction: meeting.NewAction{
 					ID: "f1", By: "the President", Text: "open a library", Owner: "Region A", Due: "2026-03-31",
 				},
 				Origin: "the Annual Conference 2025",
 			},
 			{
-				NewDirective: meeting.NewDirective{ID: "f2", Text: "Print a yearbook", Owner: "Region B"},
-				Origin:       "the Annual Conference 2025",
-				Done:         true,
+				NewAction: meeting.NewAction{ID: "f2", Text: "Print a yearbook", Owner: "Region B"},
+				Origin:    "the Annual Conference 2025",
+				Done:      true,
 			},
 		}},
 		meeting.PledgeGiven{
-			NewDirective: meeting.NewDirective{
+			NewAction: meeting.NewAction{
 				ID: "p1", Text: "Meet every quarter", Owner: "all regions", Due: "2027-05-05",
 			},
 		})
@@ -285,8 +285,8 @@ func ClosedFederation(t *testing.T) *Meeting {
 
 	return h.Declare(9, 50, "r2", "").
 		At(10, 0, meeting.ItemBegun{Item: "sign"}, meeting.PledgeSigned{Units: []meeting.ID{"a", "b", "c"}}).
-		At(10, 10, meeting.ItemBegun{Item: "rest"}, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		At(10, 10, meeting.ItemBegun{Item: "rest"}, meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID:    "a1",
 				By:    "Ms Jo Hill",
 				Text:  "send the yearbook to City Hall",

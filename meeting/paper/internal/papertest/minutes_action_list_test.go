@@ -68,7 +68,7 @@ func TestMinutes_ActionsOfOneListHaveOneForm(t *testing.T) {
 		Reword("action/v2", "- Ben posts it.").Assign("v3", "Annual tests", "Cy").
 		WantMinutes("- Ann: Pay the rent.\n- Ben posts it.\n- Cy: Annual tests.").
 		WantWarning("action/v2", minutes.NoWarning).
-		Now(meeting.DirectiveChanged{NewDirective: meeting.NewDirective{ID: "v2", Text: "Post it", Owner: "Di"}}).
+		Now(meeting.ActionChanged{NewAction: meeting.NewAction{ID: "v2", Text: "Post it", Owner: "Di"}}).
 		WantWarning("action/v2", minutes.RecordChanged)
 }
 
@@ -85,7 +85,7 @@ func TestActions_KeepNamesInLowerCase(t *testing.T) {
 }
 
 func TestMinutes_ShowActionAsDone(t *testing.T) {
-	done := func(id meeting.ID) meeting.Body { return meeting.DirectiveDone{Directive: id, Done: true} }
+	done := func(id meeting.ID) meeting.Body { return meeting.ActionDone{Action: id, Done: true} }
 	clubAtAccounts(t).Assign("v1", "Pay the rent.", "Ann").Assign("v2", "File:\n- letters", "Ben").
 		Now(done("v1"), done("v2")).WantMinutes("- Ann: Pay the rent (done).\n- Ben: File (done):\n  - letters").
 		Now(meeting.DecisionMade{ID: "d1", Text: "Sell"}, meeting.TaskGiven{ID: "v3", Decision: "d1", Owner: "Cy"}).
@@ -99,7 +99,7 @@ func TestActionRecap_FollowsRecord(t *testing.T) {
 	}
 	h.Assign("v1", "Pay the rent", "Ann").AddRecap(meeting.EndSection, minutes.RecapList).
 		AddRecap(meeting.ItemSection("other"), minutes.RecapTable).Assign("v2", "Post it", "Ben").
-		Assign("v3", "Hush it up", "Cy").Omit("action/v3").Now(meeting.DirectiveDone{Directive: "v2", Done: true}).
+		Assign("v3", "Hush it up", "Cy").Omit("action/v3").Now(meeting.ActionDone{Action: "v2", Done: true}).
 		WantMinutes("Any other business\nPay the rent | Ann\nPost it (done) | Ben\n", "closed at",
 			"- Ann: Pay the rent.\n- Ben: Post it (done).").WantNotInMinutes("ush it")
 	h.Omit(meeting.EntryKey(minutes.RecapTable)).WantNotInMinutes("| Ann").

@@ -41,7 +41,7 @@ func TestMinutes_ConcisePrintEveryEnteredText(t *testing.T) {
 		} {
 			m := meetingOfMarkedTexts(t, shape).M
 			printed := papertest.DumpDocument(paper.Minutes(m))
-			for _, step := range m.Actions() {
+			for _, step := range m.TimedSteps() {
 				visitTexts(reflect.ValueOf(step.Body), "", func(field, text string) {
 					if !strings.HasPrefix(text, marker) || strings.Contains(printed, text[1:]) {
 						return
@@ -106,8 +106,8 @@ func meetingOfMarkedTexts(t *testing.T, shape meetingShape) *papertest.Meeting {
 	).Now(meeting.SpeechEnded{Speech: "s"}, meeting.DecisionMade{ID: "kept", Text: text()},
 		meeting.TaskGiven{ID: "task", Decision: "kept", Owner: text()},
 		meeting.DecisionMade{ID: "struck", Text: "Abc"}, meeting.DecisionStruck{Decision: "struck", Reason: text()},
-		meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "action", Text: text(), By: text(), Owner: text()},
+		meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "action", Text: text(), By: text(), Owner: text()},
 		})
 	holdMarkedMotions(h, text)
 	holdMarkedAward(h, text)

@@ -156,7 +156,7 @@ func TestMinutes_ItemTypeMovesNoActionOrTypedDecision(t *testing.T) {
 				h.Now(meeting.MinutesStyleSet{Style: style, Initial: true})
 			}
 			h.CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
-				meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "task", Text: "Lập dự toán"}},
+				meeting.ActionGiven{NewAction: meeting.NewAction{ID: "task", Text: "Lập dự toán"}},
 				meeting.DecisionMade{ID: "tellers", Text: "Bầu Tổ kiểm phiếu gồm 03 người"},
 				meeting.DecisionMade{ID: "minutes", Text: "Thông qua biên bản Hội nghị"}).
 				At(8, 20, meeting.ItemBegun{Item: "rest"})
@@ -178,8 +178,8 @@ func TestMinutes_ConcisePrintsDecisionBetweenItemsOnce(t *testing.T) {
 func TestMinutes_ActionsWithoutOwnerHaveNoLabelForOne(t *testing.T) {
 	h := clubAtAccounts(t)
 	for _, id := range []meeting.ID{"hall", "roof"} {
-		h.Now(meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: id, Text: "Paint the " + string(id), Due: "2026-04-03"},
+		h.Now(meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: id, Text: "Paint the " + string(id), Due: "2026-04-03"},
 		})
 	}
 	h.WantMinutes("- Paint the hall (due: 3 April 2026).\n- Paint the roof (due: 3 April 2026).").
@@ -226,7 +226,7 @@ func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {
 	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
 	person := meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý", Office: "Thứ trưởng"}
 	direct := func(id meeting.ID, text string) meeting.Body {
-		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: guest, Text: text}}
+		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: guest, Text: text}}
 	}
 	speech := meeting.NewSpeech{ID: "s", Speaker: guest, Topic: "Phát biểu chỉ đạo"}
 	conciseConference(t).Now(meeting.GuestAdded{Guest: meeting.Guest{ID: "leader", Person: person}}).
@@ -242,10 +242,10 @@ func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {
 func TestMinutes_OmitSpeechWithoutWordsIfDirectionsNameSpeaker(t *testing.T) {
 	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
 	speech := meeting.NewSpeech{ID: "s", Speaker: guest}
-	direction := meeting.NewDirective{ID: "d1", By: guest, Text: "Nhân rộng điển hình."}
+	direction := meeting.NewAction{ID: "d1", By: guest, Text: "Nhân rộng điển hình."}
 	conciseConference(t).
 		At(8, 11, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s"}).
-		At(8, 15, meeting.DirectiveGiven{NewDirective: direction}, meeting.SpeechEnded{Speech: "s"}).
+		At(8, 15, meeting.ActionGiven{NewAction: direction}, meeting.SpeechEnded{Speech: "s"}).
 		WantMinutes("Mai Văn Tý", direction.Text).
 		WantNotInMinutes("Thứ trưởng, phát biểu.")
 }

@@ -11,11 +11,11 @@ import (
 
 func TestConclusions_StaffMeetingGolden(t *testing.T) {
 	h := papertest.NewStaffMeeting(t)
-	info, old := h.M.Info, h.M.Directives[0].NewDirective
+	info, old := h.M.Info, h.M.Actions[0].NewAction
 	info.Title, info.City, info.Authority, info.Signatory = "Họp giao ban", "An Bình", "TL.", "Chánh Văn phòng Sở"
 	info.Conclusions.Number = "7"
 	old.Due = "2024-12-27"
-	h.At(8, 32, meeting.InfoChanged{Info: info}, meeting.DirectiveChanged{NewDirective: old},
+	h.At(8, 32, meeting.InfoChanged{Info: info}, meeting.ActionChanged{NewAction: old},
 		meeting.ItemNoted{Item: "concluding", Note: "Ghi nhận cố gắng của các phòng"},
 		meeting.TaskGiven{
 			ID:       "t1",
@@ -23,8 +23,8 @@ func TestConclusions_StaffMeetingGolden(t *testing.T) {
 			Owner:    "chị Dung",
 			With:     "Lê Văn Bình, Trưởng phòng Kế hoạch, Sở Văn hóa, Thể thao",
 		},
-		meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
+		meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
 		})
 	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
 	papertest.CheckGolden(t, "persons/notice", paper.KindNamed("conclusions").Build(h.M)[0])
@@ -32,9 +32,9 @@ func TestConclusions_StaffMeetingGolden(t *testing.T) {
 
 func TestConclusions_ShowsNewDeadline(t *testing.T) {
 	h := papertest.NewMeeting(t, func(*meeting.Setup) {})
-	task := meeting.NewDirective{ID: "old", Text: "Nộp báo cáo", Owner: "Sở A", Due: "2024-12-01"}
+	task := meeting.NewAction{ID: "old", Text: "Nộp báo cáo", Owner: "Sở A", Due: "2024-12-01"}
 	h.At(7, 0, meeting.FollowUpsCarried{
-		FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "Hội nghị năm 2023"}},
+		FollowUps: []meeting.CarriedFollowUp{{NewAction: task, Origin: "Hội nghị năm 2023"}},
 	}).
 		CallRoll()
 	if len(paper.KindNamed("conclusions").Build(h.M)) > 0 {
@@ -42,7 +42,7 @@ func TestConclusions_ShowsNewDeadline(t *testing.T) {
 	}
 	task.Due = "2024-12-31"
 	papertest.WantInDocument(t,
-		paper.KindNamed("conclusions").Build(h.At(8, 20, meeting.DirectiveChanged{NewDirective: task}).M)[0],
+		paper.KindNamed("conclusions").Build(h.At(8, 20, meeting.ActionChanged{NewAction: task}).M)[0],
 		"Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
 }
 
@@ -52,9 +52,9 @@ func TestConclusions_NameAssistantOfEarlierAction(t *testing.T) {
 		// Version 1 of the event has both in Owner, which is printed as it is.
 		{"Sở A; phối hợp: Sở B", "", "Nộp báo cáo | Sở A; phối hợp: Sở B | "},
 	} {
-		task := meeting.NewDirective{ID: "late", Text: "Nộp báo cáo", Owner: c.owner}
+		task := meeting.NewAction{ID: "late", Text: "Nộp báo cáo", Owner: c.owner}
 		h := papertest.NewStaffMeeting(t).Now(meeting.FollowUpsCarried{
-			FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, With: c.with, Origin: "Giao ban tháng trước"}},
+			FollowUps: []meeting.CarriedFollowUp{{NewAction: task, With: c.with, Origin: "Giao ban tháng trước"}},
 		})
 		papertest.WantInDocument(t, paper.KindNamed("conclusions").Build(h.M)[0], c.want)
 	}
@@ -160,8 +160,8 @@ func TestReading_OmitsEmptyHeadings(t *testing.T) {
 
 func TestConclusions_NamesCommonAssignerOnce(t *testing.T) {
 	task := func(id meeting.ID, text string) meeting.Body {
-		return meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"},
+		return meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"},
 		}
 	}
 	got := papertest.DumpDocument(paper.KindNamed("conclusions").Build(papertest.NewMeeting(t).CallRoll().

@@ -39,15 +39,15 @@ func TestMinutes_KeepsEnglishActionInPlace(t *testing.T) {
 	h := papertest.NewClub(t).At(19, 25,
 		meeting.UnitsMarked{Units: []meeting.ID{"k", "l", "a", "b", "m"}, Status: meeting.Present}).
 		At(19, 30, meeting.ItemBegun{Item: "other"}).
-		At(19, 31, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "d1", Text: "Book the hall", Owner: "Member A"},
+		At(19, 31, meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "d1", Text: "Book the hall", Owner: "Member A"},
 		}).
 		At(19, 32, meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n1", Unit: "b"}},
 			meeting.NominationsClosed{Election: "chair"}).
 		At(19, 33, meeting.RoundOpened{ID: "r1", Election: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		Declare(19, 34, "r1", "").
-		At(19, 35, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"},
+		At(19, 35, meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"},
 		})
 	h.WantMinutes("Any other business", "Member A: Book the hall", "### Election of Chair", "Tell the bank")
 }

@@ -37,7 +37,7 @@ func TestCongress_HasPresidium(t *testing.T) {
 
 func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 	task := func(id meeting.ID, by, text string) meeting.Body {
-		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: by, Text: text}}
+		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: by, Text: text}}
 	}
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Form.Called = "đại hội"
@@ -71,9 +71,9 @@ func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
 		s.Info.Form.Called = "đại hội"
 		s.Items = []meeting.NewItem{{ID: "last", Name: "Nghị quyết", Part: meeting.Other}}
 	})
-	action := meeting.NewDirective{ID: "t1", Text: "Ban Chấp hành lập kế hoạch", Owner: "Ban Chấp hành"}
-	h.At(8, 0, meeting.ItemBegun{Item: "last"}, meeting.DirectiveGiven{NewDirective: action})
-	h.M.Directives[0].Mentions.Owner = true // as the editor records for a typed line
+	action := meeting.NewAction{ID: "t1", Text: "Ban Chấp hành lập kế hoạch", Owner: "Ban Chấp hành"}
+	h.At(8, 0, meeting.ItemBegun{Item: "last"}, meeting.ActionGiven{NewAction: action})
+	h.M.Actions[0].Mentions.Owner = true // as the editor records for a typed line
 	if got := papertest.DumpDocument(paper.KindNamed("resolution").Build(h.M)[0]); strings.Count(got,
 		action.Owner) != 1 {
 		t.Errorf("the resolution does not name the owner once:\n%s", got)

@@ -156,7 +156,7 @@ func TestMinutes_BusinessDoneWithoutItsItem(t *testing.T) {
 	papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Items = append(s.Items, meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Part: meeting.Directing},
 			meeting.NewItem{ID: "heads", Name: "Công bố Trưởng Cụm", Part: meeting.NewHeads})
-	}).CallRoll().At(8, 10, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k", Text: "Giữ kỷ luật"}}).
+	}).CallRoll().At(8, 10, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k", Text: "Giữ kỷ luật"}}).
 		At(9, 0, meeting.Closed{}).
 		WantMinutes("Giữ kỷ luật", "chưa tiến hành: Thảo luận; Bỏ phiếu; Việc khác; Công bố Trưởng Cụm.")
 }
@@ -173,8 +173,8 @@ func TestMinutes_ListPastedFromWord(t *testing.T) {
 	papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.ItemNoted{Item: "talk", Note: list + "\n."},
 		meeting.DecisionMade{ID: "free", Text: list},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: list, Owner: "Vụ An"}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "a) gửi báo cáo,"}}).
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v", Text: list, Owner: "Vụ An"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "w", Text: "a) gửi báo cáo,"}}).
 		WantMinutes(want, asTyped, "- Vụ An: Các ý kiến:\n  • Thống nhất với báo cáo\n    1. Giao",
 			"- a) gửi báo cáo.",
 			"1. "+strings.Replace(asTyped, "1. Giao", "1.1. Giao", 1)).WantNotInMinutes("\n.", "\uf0a7")
@@ -194,8 +194,8 @@ func TestMinutes_PreservesBrandNamesAndAddresses(t *testing.T) {
 		"Xem hue.gov.vn\n"
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Pledge = typed }).CallRoll().
 		At(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: typed},
-			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: "https://hue.gov.vn"}},
-			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "e-Office"}}).
+			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v", Text: "https://hue.gov.vn"}},
+			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "w", Text: "e-Office"}}).
 		WantMinutes(want, "- https://hue.gov.vn\n- e-Office.\n")
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("pledge").Build(h.M)),
 		strings.Split(strings.TrimSpace(want), "\n")...)
@@ -254,9 +254,9 @@ func TestMinutes_NominationsBeforeTheirItem(t *testing.T) {
 }
 
 func TestMinutes_Actions(t *testing.T) {
-	give := func(id meeting.ID, by, text, owner, due string) meeting.DirectiveGiven {
-		return meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: id, By: by, Text: text, Owner: owner, Due: due},
+	give := func(id meeting.ID, by, text, owner, due string) meeting.ActionGiven {
+		return meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: id, By: by, Text: text, Owner: owner, Due: due},
 		}
 	}
 	papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "rest"},
@@ -274,11 +274,11 @@ func TestMinutes_Actions(t *testing.T) {
 // among this meeting's own actions.
 func TestMinutes_OmitsEarlierActionsAndCommitments(t *testing.T) {
 	papertest.NewMeeting(t).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-		{NewDirective: meeting.NewDirective{ID: "f1", By: "Trưởng Cụm", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
-	}}, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f2", Text: "Xây nhà"}}).
+		{NewAction: meeting.NewAction{ID: "f1", By: "Trưởng Cụm", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
+	}}, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f2", Text: "Xây nhà"}}).
 		CallRoll().At(8, 10, meeting.DecisionMade{ID: "d1", Text: "Nghỉ sớm"}).
 		WantNotInMinutes("Ý kiến chỉ đạo", "Mở lớp", "Xây nhà", "Nội dung khác").
-		At(8, 11, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: "Giữ kỷ luật"}}).
+		At(8, 11, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v", Text: "Giữ kỷ luật"}}).
 		WantMinutes("Ý kiến chỉ đạo:", "- Giữ kỷ luật.").WantNotInMinutes("Mở lớp", "Xây nhà")
 }
 
@@ -416,8 +416,8 @@ func TestMinutes_MovesEarlyBusinessToItsItem(t *testing.T) {
 			meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Part: meeting.Directing},
 			meeting.NewItem{ID: "more", Name: "Chỉ đạo thêm", Part: meeting.Directing})
 	}
-	give := func(id meeting.ID, text string) meeting.DirectiveGiven {
-		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text}}
+	give := func(id meeting.ID, text string) meeting.ActionGiven {
+		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: "Thứ trưởng", Text: text}}
 	}
 	h := papertest.NewMeeting(t, agenda).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê B"}}},

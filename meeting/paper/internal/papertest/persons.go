@@ -93,8 +93,8 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 	})
 
 	return h.At(7, 30, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{
-		NewDirective: meeting.NewDirective{ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng"},
-		Origin:       "Họp giao ban tháng 11",
+		NewAction: meeting.NewAction{ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng"},
+		Origin:    "Họp giao ban tháng 11",
 	}}}).
 		At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p6"}, Status: meeting.Present},
 			meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
@@ -113,8 +113,8 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 		At(8, 15, meeting.SpeechEnded{Speech: "s1"}).
 		At(8, 30, meeting.ItemBegun{Item: "concluding"},
 			meeting.DecisionMade{ID: "d1", Text: "Giữ lịch họp giao ban vào thứ Hai đầu tháng"}).
-		At(8, 31, meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{
+		At(8, 31, meeting.ActionGiven{
+			NewAction: meeting.NewAction{
 				ID: "v1", Text: "trình kế hoạch tuyển dụng", Owner: "Phòng Tổ chức", Due: "2024-12-20",
 			},
 		})

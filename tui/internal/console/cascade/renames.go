@@ -27,14 +27,14 @@ func (r Renames) In(list string) string {
 }
 
 // reaching returns the corrections that apply to the action d, which may come from an earlier meeting.
-func (r Renames) reaching(d *meeting.Directive) Renames {
+func (r Renames) reaching(d *meeting.Action) Renames {
 	return slices.DeleteFunc(slices.Clone(r), func(x revise.Rename) bool { return x.IsRetyped && d.Origin != "" })
 }
 
 // OwnerEdit returns the edit that corrects the owners of the actions that are typed lines.
 // Unlike the event of a form, it remembers whether each line names its owner.
 func (r Renames) OwnerEdit(m *meeting.Meeting) (edit meeting.MinutesEdited) {
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		key := meeting.ActionKey(d.ID)
 		if w := m.Wording(key); r.In(w.Fact.Owner) != w.Fact.Owner {
 			w.Fact.Owner = r.In(w.Fact.Owner)
@@ -47,7 +47,7 @@ func (r Renames) OwnerEdit(m *meeting.Meeting) (edit meeting.MinutesEdited) {
 // OtherPayloads returns the event payloads that correct the other names in actions. Those
 // that were typed or carried over have no entry that a correction could replace.
 func (r Renames) OtherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		r := r.reaching(d)
 		addIf := func(body meeting.Body, names ...string) {
 			if slices.ContainsFunc(names, func(s string) bool { return r.In(s) != s }) {
@@ -55,16 +55,16 @@ func (r Renames) OtherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
 			}
 		}
 
-		n, with := d.NewDirective, r.In(d.With)
+		n, with := d.NewAction, r.In(d.With)
 		n.Owner, n.By = r.In(d.Owner), r.In(d.By)
 		switch {
 		case d.Decision != "":
 			task := meeting.TaskGiven{ID: d.ID, Decision: d.Decision, Owner: n.Owner, With: with, Due: d.Due}
 			addIf(task, d.Owner, d.With)
 		case m.Wording(meeting.ActionKey(d.ID)).Fact.Text != "":
-			addIf(meeting.DirectiveChanged{NewDirective: n, With: with}, d.With, d.By)
+			addIf(meeting.ActionChanged{NewAction: n, With: with}, d.With, d.By)
 		default:
-			addIf(meeting.DirectiveChanged{NewDirective: n, With: with}, d.Owner, d.With, d.By)
+			addIf(meeting.ActionChanged{NewAction: n, With: with}, d.Owner, d.With, d.By)
 		}
 	}
 	return bodies

@@ -48,7 +48,7 @@ type paneRow struct {
 	list   paneList
 	id     meeting.ID
 	item   *meeting.Item
-	action *meeting.Directive
+	action *meeting.Action
 	member *meeting.Unit
 }
 
@@ -72,7 +72,7 @@ func paneRows(m *meeting.Meeting) (rows []paneRow) {
 	for _, it := range m.Items {
 		rows = append(rows, paneRow{list: agendaList, id: it.ID, item: it})
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		rows = append(rows, paneRow{list: actionList, id: d.ID, action: d})
 	}
 	for _, u := range m.Units {
@@ -203,7 +203,7 @@ func (s *Screen) jumpTo(c *ui.Context, r paneRow) {
 
 // moveCursorBelowAction puts the cursor on a new line below the passage that prints
 // the action d. If there is none yet, it uses the item that will review d.
-func (e *Editor) moveCursorBelowAction(c *ui.Context, d *meeting.Directive) {
+func (e *Editor) moveCursorBelowAction(c *ui.Context, d *meeting.Action) {
 	e.reloadMinutes(c)
 	keys := []meeting.EntryKey{meeting.ActionKey(d.ID), meeting.CarriedActionKey(d.ID), meeting.DecisionKey(d.Decision)}
 	for _, key := range keys {

@@ -93,7 +93,7 @@ func itemOfFinding(m *meeting.Meeting, f meeting.Finding) meeting.ID {
 	if d := m.Decision(f.ID); d != nil {
 		return d.Item
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if d.ID == f.ID {
 			return cmp.Or(d.Item, ui.OrZero(m.Decision(d.Decision)).Item)
 		}

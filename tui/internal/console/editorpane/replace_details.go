@@ -74,9 +74,9 @@ func businessOf(m *meeting.Meeting) (details []detail) {
 			details = append(details, detailIn(b, &b.Text))
 		}
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if isFromForm(meeting.ActionKey(d.ID)) {
-			b := &meeting.DirectiveChanged{NewDirective: d.NewDirective, With: d.With}
+			b := &meeting.ActionChanged{NewAction: d.NewAction, With: d.With}
 			details = append(details, detailIn(b, &b.Text, &b.Owner, &b.With, &b.By))
 		}
 	}

@@ -15,13 +15,13 @@ import (
 
 // recordedActionAtCursor returns the action, of this meeting or an earlier one, whose
 // passage has the cursor. It returns nil if there is none.
-func (e *Editor) recordedActionAtCursor(m *meeting.Meeting) *meeting.Directive {
+func (e *Editor) recordedActionAtCursor(m *meeting.Meeting) *meeting.Action {
 	key := e.buffer.MinutesEntryAtCursor().Key
 	id := key.ActionID()
 	if carried, found := strings.CutPrefix(string(key), string(meeting.CarriedActionKey(""))); found {
 		id = meeting.ID(carried)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if d.ID == id {
 			return d
 		}
@@ -30,17 +30,17 @@ func (e *Editor) recordedActionAtCursor(m *meeting.Meeting) *meeting.Directive {
 }
 
 // tickAction returns the command that marks the action d as done, or as open again.
-func tickAction(c *ui.Context, key string, d *meeting.Directive) ui.Action {
-	name := text.DirectiveFinish
+func tickAction(c *ui.Context, key string, d *meeting.Action) ui.Action {
+	name := text.ActionFinish
 	if d.Done {
-		name = text.DirectiveReopen
+		name = text.ActionReopen
 	}
-	return c.RecordAction([]string{key}, name, meeting.DirectiveDone{Directive: d.ID, Done: !d.Done})
+	return c.RecordAction([]string{key}, name, meeting.ActionDone{Action: d.ID, Done: !d.Done})
 }
 
 // tickLineAction is like tickAction for d, the action at the cursor. If its line has a box
 // that shows its status, the command changes the box, and saving changes the status.
-func (e *Editor) tickLineAction(c *ui.Context, key string, d *meeting.Directive) ui.Action {
+func (e *Editor) tickLineAction(c *ui.Context, key string, d *meeting.Action) ui.Action {
 	act := tickAction(c, key, d)
 	if box := e.buffer.BoxAtCursor(); box != label.NoBox && (box == label.TickedBox) == d.Done {
 		act.Do = func() request.Request { return e.editAndSave(e.buffer.ToggleBox, nil) }
@@ -88,7 +88,7 @@ func (e *Editor) tickAtCursorAction(c *ui.Context) (_ ui.Action, ok bool) {
 	}
 	// The key saves a new line first, and then finds the recorded action.
 	kind, _ := e.buffer.FactAtCursor(c.Meeting)
-	unsaved := ui.Action{Keys: []string{key}, Command: text.DirectiveFinish, Do: asActionFunc(func() {})}
+	unsaved := ui.Action{Keys: []string{key}, Command: text.ActionFinish, Do: asActionFunc(func() {})}
 	return unsaved, kind == label.Action
 }
 

@@ -10,11 +10,11 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// formatDirective formats who assigned the action x, who is responsible for it
+// formatAction formats who assigned the action x, who is responsible for it
 // and when it is due.
-func (d describer) formatDirective(x meeting.NewDirective) string {
-	return ui.JoinParts(d.formatLabelled(text.DirectiveBy, x.By), d.formatLabelled(text.DirectiveOwner, x.Owner),
-		d.formatLabelled(text.DirectiveDue, text.FormatISODate(d.Locale, x.Due)))
+func (d describer) formatAction(x meeting.NewAction) string {
+	return ui.JoinParts(d.formatLabelled(text.ActionBy, x.By), d.formatLabelled(text.ActionOwner, x.Owner),
+		d.formatLabelled(text.ActionDue, text.FormatISODate(d.Locale, x.Due)))
 }
 
 // formatNote returns a note on one line, or says that it was cleared if it is

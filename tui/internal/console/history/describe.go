@@ -208,7 +208,7 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 // like the secretary's notes.
 func quotesAction(b meeting.Body) bool {
 	switch b.(type) {
-	case meeting.DirectiveGiven, meeting.DirectiveChanged, meeting.DirectiveDone, meeting.DirectiveStruck,
+	case meeting.ActionGiven, meeting.ActionChanged, meeting.ActionDone, meeting.ActionStruck,
 		meeting.PledgeGiven, meeting.FollowUpsCarried, meeting.ActionTicked, meeting.CarriedRevised:
 		return true
 	}

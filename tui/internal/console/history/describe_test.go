@@ -116,7 +116,7 @@ func TestDescribeLatest_HidesRewordedActionFromRoom(t *testing.T) {
 	for _, b := range []meeting.Body{
 		meeting.Created{Setup: setup},
 		meeting.ItemBegun{Item: "i1"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "zqx"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "zqx"}},
 		meeting.MinutesEdited{Entries: []meeting.EntryEdit{reworded}},
 	} {
 		step, err := m.NextStep(b, at, at, meeting.SecretarySeat)

@@ -40,32 +40,32 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 	case meeting.PledgeWitnessNamed:
 		return &eventDetails{subject: b.Who}
 	case meeting.PledgeGiven:
-		return &eventDetails{subject: b.Text, extra: func() string { return d.formatDirective(b.NewDirective) }}
-	case meeting.DirectiveGiven:
+		return &eventDetails{subject: b.Text, extra: func() string { return d.formatAction(b.NewAction) }}
+	case meeting.ActionGiven:
 		return &eventDetails{
 			subject: b.Text,
 			extra: func() string {
-				return ui.JoinParts(d.formatDirective(b.NewDirective), d.formatLabelled(text.ActionHelpers, b.With))
+				return ui.JoinParts(d.formatAction(b.NewAction), d.formatLabelled(text.ActionHelpers, b.With))
 			},
 		}
-	case meeting.DirectiveChanged:
+	case meeting.ActionChanged:
 		return &eventDetails{subject: b.Text, extra: func() string {
-			old := directiveByID(d.before(), b.ID)
-			return ui.JoinParts(d.formatFieldChange(text.DirectiveText, old.Text, b.Text),
-				d.formatFieldChange(text.DirectiveBy, old.By, b.By),
-				d.formatFieldChange(text.DirectiveOwner, old.Owner, b.Owner),
+			old := actionByID(d.before(), b.ID)
+			return ui.JoinParts(d.formatFieldChange(text.ActionText, old.Text, b.Text),
+				d.formatFieldChange(text.ActionBy, old.By, b.By),
+				d.formatFieldChange(text.ActionOwner, old.Owner, b.Owner),
 				d.formatFieldChange(text.ActionHelpers, old.With, b.With),
-				d.formatFieldChange(text.DirectiveDue, text.FormatISODate(d.Locale, old.Due),
+				d.formatFieldChange(text.ActionDue, text.FormatISODate(d.Locale, old.Due),
 					text.FormatISODate(d.Locale, b.Due)))
 		}}
 	case meeting.TaskGiven:
 		return &eventDetails{subject: d.decisionText(b.Decision), extra: func() string {
-			return ui.JoinParts(d.formatLabelled(text.DirectiveOwner, b.Owner),
+			return ui.JoinParts(d.formatLabelled(text.ActionOwner, b.Owner),
 				d.formatLabelled(text.ActionHelpers, b.With),
-				d.formatLabelled(text.DirectiveDue, text.FormatISODate(d.Locale, b.Due)))
+				d.formatLabelled(text.ActionDue, text.FormatISODate(d.Locale, b.Due)))
 		}}
-	case meeting.DirectiveDone:
-		return d.tickDetails(b.Directive, b.Done)
+	case meeting.ActionDone:
+		return d.tickDetails(b.Action, b.Done)
 	case meeting.ActionTicked:
 		return d.tickDetails(b.Action, b.Done)
 	case meeting.CarriedRevised:
@@ -83,7 +83,7 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 
 // formatCeremony lists the heads and the directions that are prepared in c.
 func (d describer) formatCeremony(c meeting.Ceremony) string {
-	directions := d.formatLabelled(text.DirectivesSection, strings.Join(c.Directions, "; "))
+	directions := d.formatLabelled(text.ActionsSection, strings.Join(c.Directions, "; "))
 	if c.Heads == nil {
 		return directions
 	}
@@ -96,5 +96,5 @@ func (d describer) tickDetails(action meeting.ID, done bool) *eventDetails {
 	if done {
 		label = text.ActionDone
 	}
-	return &eventDetails{qualifier: d.T(label), subject: directiveByID(d.m, action).Text}
+	return &eventDetails{qualifier: d.T(label), subject: actionByID(d.m, action).Text}
 }

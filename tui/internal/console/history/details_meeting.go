@@ -52,7 +52,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 		return &eventDetails{targetSeq: b.Seq}
 	case meeting.Retimed:
 		return &eventDetails{targetSeq: b.Seq, extra: func() string {
-			it := findOrZero(d.before().Actions(), func(s meeting.Step) bool { return s.Event.Seq == b.Seq })
+			it := findOrZero(d.before().TimedSteps(), func(s meeting.Step) bool { return s.Event.Seq == b.Seq })
 			return d.formatOldAndNew(d.FormatTime(it.Event.Occurred), d.FormatTime(b.Occurred))
 		}}
 	case meeting.EventTimeEntered:

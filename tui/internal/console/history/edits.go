@@ -110,7 +110,7 @@ func (d describer) describeLocationInMinutes(key meeting.EntryKey, editedSection
 		if d.inStrip { // see quotesAction
 			return ""
 		}
-		return text.PlainTextOnOneLine(directiveByID(d.m, id).Text)
+		return text.PlainTextOnOneLine(actionByID(d.m, id).Text)
 	}
 	ordered := findOrZero(editedSections, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
 	return cmp.Or(

@@ -35,8 +35,8 @@ func speechByID(m *meeting.Meeting, id meeting.ID) meeting.Speech {
 	return ui.OrZero(findOrZero(m.Speeches, func(s *meeting.Speech) bool { return s.ID == id }))
 }
 
-func directiveByID(m *meeting.Meeting, id meeting.ID) meeting.Directive {
-	return ui.OrZero(findOrZero(m.Directives, func(d *meeting.Directive) bool { return d.ID == id }))
+func actionByID(m *meeting.Meeting, id meeting.ID) meeting.Action {
+	return ui.OrZero(findOrZero(m.Actions, func(d *meeting.Action) bool { return d.ID == id }))
 }
 
 // nomineeByID returns a nominee for an election or award of m. It returns an empty
@@ -66,7 +66,7 @@ var subjectFields = []struct {
 	{meeting.RoundField, describer.roundName},
 	{meeting.ElectionField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Election(id)).Name }},
 	{meeting.DecisionField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Decision(id)).Text }},
-	{meeting.DirectiveField, func(d describer, id meeting.ID) string { return directiveByID(d.m, id).Text }},
+	{meeting.ActionField, func(d describer, id meeting.ID) string { return actionByID(d.m, id).Text }},
 	{meeting.GuestField, func(d describer, id meeting.ID) string { return guestByID(d.m, id).Person.String() }},
 	{meeting.UnitField, func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Unit(id)).Name }},
 }

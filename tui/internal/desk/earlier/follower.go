@@ -90,7 +90,7 @@ func countSecrets(m *meeting.Meeting) (n int) {
 			n++
 		}
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if secrets.IsConfidential(d.ID) {
 			n++
 		}

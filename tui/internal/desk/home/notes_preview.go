@@ -136,7 +136,7 @@ func (p *notesPreview) summary(f widget.Frame) sheetview.Summary {
 	titled := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return it.Untitled })
 	return sheetview.Summary{
 		Counts: f.T(text.NotesCounts,
-			len(titled), len(m.Units), len(m.Decisions), len(m.Directives), len(p.page.Private)),
+			len(titled), len(m.Units), len(m.Decisions), len(m.Actions), len(p.page.Private)),
 		Warning: warning, Err: p.err, Hints: text.NotesRoleHints,
 	}
 }
@@ -182,7 +182,7 @@ func mayHideNames(stated meeting.DetailLine, line string) bool {
 // key, or "" if there are none.
 func recordedAs(f widget.Frame, m *meeting.Meeting, key meeting.EntryKey) string {
 	date := func(day string) string { return text.FormatISODate(m.Info.Locale, day) }
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if meeting.ActionKey(d.ID) == key {
 			return ui.JoinParts(cmp.Or(d.Owner, f.T(text.LineNoOwner)), date(d.Due))
 		}

@@ -69,7 +69,7 @@ func (r row) found() meeting.Finding {
 	case r.passage != nil:
 		return r.passage.Finding
 	case r.action != nil:
-		return meeting.Finding{Kind: meeting.FoundDirective, ID: r.action.ID}
+		return meeting.Finding{Kind: meeting.FoundAction, ID: r.action.ID}
 	case r.person != nil:
 		return meeting.Finding{Kind: meeting.FoundUnit, ID: r.person.Latest().ID}
 	}

@@ -65,14 +65,14 @@ func TestResolve_RenumbersListInAnyOrder(t *testing.T) {
 func TestResolve_ShowsRenumberedItems(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, "1. Locks\n2. Action: Mend taps.\n3. Doors")
-	actions := len(x.m.Directives)
+	actions := len(x.m.Actions)
 	r := worddiff.Compare(x.m, withItemBelow(x.send(), "Locks", "2.", "Bolts"))
 	if got := x.resolve(r)[0].Result; !slices.Equal(got, []string{"2. Bolts", "3. Action: Mend taps.", "4. Doors"}) {
 		t.Errorf("the result is %q", got)
 	}
 	x.accept(r, 0)
-	if len(x.m.Directives) != actions || x.m.Directives[actions-1].Text != "Mend taps." {
-		t.Errorf("the last action is %+v", x.m.Directives[len(x.m.Directives)-1])
+	if len(x.m.Actions) != actions || x.m.Actions[actions-1].Text != "Mend taps." {
+		t.Errorf("the last action is %+v", x.m.Actions[len(x.m.Actions)-1])
 	}
 }
 

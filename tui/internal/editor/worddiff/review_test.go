@@ -200,10 +200,10 @@ func TestResolve_OneChange(t *testing.T) {
 func TestApplyEdits_CorrectsTheActionItself(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, brushes+"\n"+parking)
-	earlier := len(x.m.Directives) - 1
+	earlier := len(x.m.Actions) - 1
 	x.acceptAll(worddiff.Compare(x.m, changed(t, x.send(), "brushes", "~>rollers", "Action: Sell ladders.")))
 	var got []string
-	for _, d := range x.m.Directives[earlier:] {
+	for _, d := range x.m.Actions[earlier:] {
 		got = append(got, d.Text)
 	}
 	if !slices.Equal(got, []string{"Buy rollers.", "Sell ladders."}) {
@@ -229,8 +229,8 @@ func TestCompare_ActionFromForm(t *testing.T) {
 	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
 		x := newMinutes(t, l, parking)
 		const words = "the gutters"
-		action := meeting.NewDirective{ID: "gutters", Text: "Clear " + words + " soon", Owner: "Ann", Due: "2030-01-02"}
-		x.record(meeting.DirectiveGiven{NewDirective: action})
+		action := meeting.NewAction{ID: "gutters", Text: "Clear " + words + " soon", Owner: "Ann", Due: "2030-01-02"}
+		x.record(meeting.ActionGiven{NewAction: action})
 		sent := x.send()
 		x.wantStates(worddiff.Compare(x.m, changed(t, sent, words, "~+Zzz")), "change generated")
 

@@ -30,7 +30,7 @@ func facts(m *meeting.Meeting) iter.Seq2[meeting.ID, string] {
 		for _, d := range m.Decisions {
 			add(d.ID, d.Text)
 		}
-		for _, d := range m.Directives {
+		for _, d := range m.Actions {
 			add(d.ID, d.Text)
 		}
 	}
@@ -78,7 +78,7 @@ func proseLines(m *meeting.Meeting, skip func(meeting.EntryKey) bool) (lines []s
 	for _, d := range m.Decisions {
 		add(d.Text)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		add(d.Text)
 	}
 	return lines

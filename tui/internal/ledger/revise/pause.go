@@ -46,7 +46,7 @@ func opensOrDecidesVote(b meeting.Body) bool {
 
 // stepsAndEditsByTime returns the entries in force and the edits of the minutes, the earliest first.
 func (d *Draft) stepsAndEditsByTime() []meeting.Step {
-	steps := d.m.Actions()
+	steps := d.m.TimedSteps()
 	for _, s := range d.m.Trail() {
 		if _, isText := s.Body.(meeting.MinutesEdited); isText {
 			steps = append(steps, s)

@@ -34,11 +34,11 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 			earlier, last = earlier[:n-1], earlier[n-1]
 		}
 		open := ui.WithContext(func(c *ui.Context) request.Request {
-			return ui.OpenDialog{Dialog: directiveForm(c, last, Place{})}
+			return ui.OpenDialog{Dialog: actionForm(c, last, Place{})}
 		})
 		return ui.Record{Bodies: directionPayloads(c, earlier), Then: open}
 	}
-	form := c.FieldForm(c.T(text.DirectivesSection), field, save)
+	form := c.FieldForm(c.T(text.ActionsSection), field, save)
 	if hasAudience(c) {
 		form.WithSaveKey(dialog.Key{Name: showKey, Description: text.DirectionsRecordAndShow}, thenShowDirections)
 	}
@@ -118,11 +118,11 @@ func directionPayloads(c *ui.Context, lines []string) []meeting.Body {
 	used.Directions = nil
 	bodies := []meeting.Body{used}
 
-	by := lastDirectiveSpeaker(c.Meeting, c.Meeting.RunningItem())
+	by := lastActionSpeaker(c.Meeting, c.Meeting.RunningItem())
 	var details meeting.MinutesEdited // it also notes that the secretary's words give them, so that they print once
 	for _, line := range lines {
-		n := meeting.NewDirective{ID: c.NewID(), By: by, Text: line}
-		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: n})
+		n := meeting.NewAction{ID: c.NewID(), By: by, Text: line}
+		bodies = append(bodies, meeting.ActionGiven{NewAction: n})
 		if read := editor.ReviseAction(c.Meeting, meeting.Fact{Text: line}, ""); read.Owner+read.Due != "" {
 			edit := meeting.EntryEdit{Key: meeting.ActionKey(n.ID), EntryWording: meeting.EntryWording{Fact: read}}
 			details.Entries = append(details.Entries, edit)

@@ -123,8 +123,8 @@ func recordAtEndOfMinutesSection(
 func (d *Screen) ItemOfSelection(c *ui.Context) meeting.ID {
 	m, id := c.Meeting, d.Selection(c)
 	key, recordedUnder := meeting.DecisionKey(id), ui.OrZero(m.Decision(id)).Item
-	if id != "" && d.tabs.Index == directivesTab {
-		key, recordedUnder = meeting.ActionKey(id), m.Directives[d.directives.Index].Item
+	if id != "" && d.tabs.Index == actionsTab {
+		key, recordedUnder = meeting.ActionKey(id), m.Actions[d.actionCursor.Index].Item
 	}
 	if section := m.SectionOf(key); section != "" {
 		return section.AgendaItemID()

@@ -13,7 +13,7 @@ import (
 
 // RowLists implements [ui.RowLister].
 func (d *Screen) RowLists(c *ui.Context) []ui.RowList {
-	lists := []ui.RowList{d.decisionList(c), d.directiveList(c)}
+	lists := []ui.RowList{d.decisionList(c), d.actionList(c)}
 	if c.Meeting.About(meeting.Pledging) {
 		lists = append(lists, d.pledgeList(c))
 	}
@@ -33,19 +33,19 @@ func (d *Screen) decisionList(c *ui.Context) ui.RowList {
 	}
 }
 
-func (d *Screen) directiveList(c *ui.Context) ui.RowList {
-	directives := c.Meeting.Directives
+func (d *Screen) actionList(c *ui.Context) ui.RowList {
+	actions := c.Meeting.Actions
 	return ui.RowList{
-		Question: text.AskWhichOne, Len: len(directives), Selected: d.directives.Index,
+		Question: text.AskWhichOne, Len: len(actions), Selected: d.actionCursor.Index,
 		Option: func(i int) dialog.Option {
-			d := directives[i]
+			d := actions[i]
 			return dialog.Option{Label: d.Text, Keywords: d.Owner, PrivateDetail: d.Owner}
 		},
 		Actions: func(i int) []ui.Action {
-			return ui.RowActions((&Screen{directives: ui.Cursor{Index: i}}).directiveActions(c))
+			return ui.RowActions((&Screen{actionCursor: ui.Cursor{Index: i}}).actionCommands(c))
 		},
-		State:    func(i int) string { return fmt.Sprint(directives[i].Done, directives[i].Origin == "") },
-		IsSecret: func(s meeting.Secrets, i int) bool { return s.IsConfidential(directives[i].ID) },
+		State:    func(i int) string { return fmt.Sprint(actions[i].Done, actions[i].Origin == "") },
+		IsSecret: func(s meeting.Secrets, i int) bool { return s.IsConfidential(actions[i].ID) },
 	}
 }
 

@@ -18,7 +18,7 @@ func factCountLine(c *ui.Context) string {
 			decisions++
 		}
 	}
-	for _, d := range c.Meeting.Directives {
+	for _, d := range c.Meeting.Actions {
 		if d.Origin == "" && !d.Pledge {
 			actions++
 		}

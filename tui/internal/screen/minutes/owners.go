@@ -7,9 +7,9 @@ import (
 
 // ActionsWithoutOwner returns the open actions that have a passage in the minutes but no owner, in the
 // order of the minutes. It returns nil once the minutes are signed.
-func ActionsWithoutOwner(c *ui.Context) (actions []*meeting.Directive) {
-	byKey := map[meeting.EntryKey]*meeting.Directive{}
-	for _, d := range c.Meeting.Directives {
+func ActionsWithoutOwner(c *ui.Context) (actions []*meeting.Action) {
+	byKey := map[meeting.EntryKey]*meeting.Action{}
+	for _, d := range c.Meeting.Actions {
 		if d.Own() && d.Owner == "" && !d.Done {
 			byKey[meeting.ActionKey(d.ID)] = d
 		}

@@ -55,12 +55,12 @@ func Action(f widget.Frame, a *minutebook.Action) widget.Preview {
 	s.Note = f.Theme.Dim.Render(f.T(status))
 	s.say(widget.Strong, markup.CapitaliseFirstWord(text.PlainTextOnOneLine(a.Text)))
 	s.gap()
-	s.fact(text.DirectiveOwner, a.Owner)
+	s.fact(text.ActionOwner, a.Owner)
 	s.fact(text.ActionHelpers, a.With)
-	s.fact(text.DirectiveDue, text.FormatISODate(m.Info.Locale, a.Due))
+	s.fact(text.ActionDue, text.FormatISODate(m.Info.Locale, a.Due))
 	s.fact(text.BookOrigin, a.Origin)
 	s.gap()
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if d.ID == a.ID {
 			s.Lines = append(s.Lines, Item(f, m, d.Item).Lines...)
 		}

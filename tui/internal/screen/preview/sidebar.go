@@ -38,12 +38,12 @@ func turnout(f widget.Frame, m *meeting.Meeting) string {
 // openActions returns the styled number of the actions of m that are not done.
 func openActions(f widget.Frame, m *meeting.Meeting) string {
 	open := 0
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		if !d.Done {
 			open++
 		}
 	}
-	if len(m.Directives) == 0 {
+	if len(m.Actions) == 0 {
 		return f.Theme.Text.Render(f.T(text.SidebarNoActions))
 	}
 	return f.Theme.Text.Render(f.T(text.SidebarOpenActions, open))

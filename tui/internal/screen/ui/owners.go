@@ -14,7 +14,7 @@ func DescribeOwners(c *Context, owners string) string {
 	if owners == "" {
 		return c.T(text.LineNoOwner)
 	}
-	return c.T(text.DirectiveOwner) + ": " + owners
+	return c.T(text.ActionOwner) + ": " + owners
 }
 
 // DescribeOwnersInPublic is like [DescribeOwners], but has an ellipsis for anybody who is not a member.

@@ -21,7 +21,7 @@ var findingScreens = map[meeting.FindingKind]int{
 	meeting.FoundRegistration: ScoresScreen,
 	meeting.FoundDecision:     DecisionsScreen,
 	meeting.FoundHead:         DecisionsScreen,
-	meeting.FoundDirective:    DecisionsScreen,
+	meeting.FoundAction:       DecisionsScreen,
 }
 
 // Seeker is implemented by screens that can show a search result.

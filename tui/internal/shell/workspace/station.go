@@ -53,7 +53,7 @@ func (w *Workspace) restrictToStation() {
 	}
 	if w.Station.Role == meeting.NotesSeat {
 		restrict(ui.SpeakersScreen, w.All[ui.SpeakersScreen], "ctrl+n")
-		restrict(ui.DecisionsScreen, decisions.DirectivesScreen{Screen: w.Decisions}, "+", "enter")
+		restrict(ui.DecisionsScreen, decisions.ActionsScreen{Screen: w.Decisions}, "+", "enter")
 	} else {
 		count := &vote.TellerScreen{
 			Screen: w.Vote, SecondCount: w.Station.Role == meeting.TellerSeat, Teller: w.Station.Name,

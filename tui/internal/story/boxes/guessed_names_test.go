@@ -49,7 +49,7 @@ func TestGuesses_AssignNoFalseOwner(t *testing.T) {
 	t.Parallel()
 	runGuesses(t, "owners.tsv", func(t *testing.T, row guessRow) (string, bool) {
 		s := typeLines(newSitting(t, row["list"]+".csv", debateItem).open(), row["typed"]).Press("esc")
-		actions := s.M().Directives
+		actions := s.M().Actions
 		s.Assert(len(actions) == 1, "the line made %d actions", len(actions))
 		return cmp.Or(actions[0].Owner, "nothing"), actions[0].Owner == ""
 	})

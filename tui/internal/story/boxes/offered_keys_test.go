@@ -101,7 +101,7 @@ func TestAction_MirroredConfirmationNamesNobodyDuringConfidentialItem(t *testing
 	s.UseOneScreen()
 
 	typeLines(s.Press("f4"), "Action: Diana to pay the bill.").WantNot("Frost", "Owner")
-	s.Assert(len(s.M().Directives) == 1, "the action was not recorded")
+	s.Assert(len(s.M().Actions) == 1, "the action was not recorded")
 }
 
 func TestAction_MirroredEditorNamesOnlyMembers(t *testing.T) {
@@ -123,7 +123,7 @@ func TestAction_MirroredEditorNamesNobodyDuringConfidentialItem(t *testing.T) {
 	s.UseOneScreen()
 
 	typeLines(s, "Action: Diana to pay the bill.").WantNot("Frost", "Owner")
-	s.Assert(len(s.Press("esc").M().Directives) == 1, "the action was not recorded")
+	s.Assert(len(s.Press("esc").M().Actions) == 1, "the action was not recorded")
 }
 
 // wantNoOfferOfEnter fails if the screen names Enter or highlights a button, or if Enter or F4 records anything.

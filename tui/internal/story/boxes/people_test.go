@@ -52,9 +52,9 @@ var nameBoxes = []nameBox{
 	},
 	{
 		name: "owner", table: "owners.txt", key: "f4",
-		open: func(s *story.Story) { s.Choose(text.DirectiveAdd).Press("Xyz").Answer(text.DirectiveOwner, "") },
+		open: func(s *story.Story) { s.Choose(text.ActionAdd).Press("Xyz").Answer(text.ActionOwner, "") },
 		stored: func(m *meeting.Meeting) string {
-			return ui.JoinNames(m.Directives, func(d *meeting.Directive) string { return d.Owner })
+			return ui.JoinNames(m.Actions, func(d *meeting.Action) string { return d.Owner })
 		},
 	},
 }
@@ -108,10 +108,10 @@ func (box nameBox) check(t *testing.T, list, typed, meant string, isMiss bool) {
 }
 
 func TestNameField_KeepsWordsIfLikelyNameIsNotTaken(t *testing.T) {
-	s := newSitting(t, "school", debateItem).open().Choose(text.DirectiveAdd).Press("Mua phấn")
-	s.Answer(text.DirectiveOwner, "chị Hà").Press("f4").Want("Có phải Phạm Thu Hà?")
+	s := newSitting(t, "school", debateItem).open().Choose(text.ActionAdd).Press("Mua phấn")
+	s.Answer(text.ActionOwner, "chị Hà").Press("f4").Want("Có phải Phạm Thu Hà?")
 
-	actions := s.Press("f4").M().Directives
+	actions := s.Press("f4").M().Actions
 	s.Assert(len(actions) == 1 && actions[0].Owner == "chị Hà", "a second F4 did not keep the words")
 }
 

@@ -68,11 +68,11 @@ func TestDueDate_ReadsWhatMinutesPrint(t *testing.T) {
 	t.Parallel()
 	inEveryEdition(t, []string{"2021-02-03", "2021-09-30"}, func(t *testing.T, e edition, want string) {
 		h := e.sitting(t)
-		h.Record(meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "action", Text: "Xyz", Due: want}})
+		h.Record(meeting.ActionGiven{NewAction: meeting.NewAction{ID: "action", Text: "Xyz", Due: want}})
 		typed := h.printed(duePattern)
 
-		s := e.sitting(t).open().Choose(text.DirectiveAdd).Press("Xyz").Answer(text.DirectiveDue, typed).Press("f4")
-		s.Assert(s.M().Directives[0].Due == want, "%q gives %q", typed, s.M().Directives[0].Due)
+		s := e.sitting(t).open().Choose(text.ActionAdd).Press("Xyz").Answer(text.ActionDue, typed).Press("f4")
+		s.Assert(s.M().Actions[0].Due == want, "%q gives %q", typed, s.M().Actions[0].Due)
 	})
 }
 

@@ -181,7 +181,7 @@ func TestRoomView_ShowsOpenActionsUnderReviewItem(t *testing.T) {
 	s := story.OpenMirrored(t, append(events, storytest.CarriedActions("book the hall")))
 
 	s.Press("f4").WantRoomOnTop("tasks", "1 book the hall Priya Nair")
-	s.Assert(s.Press("space").M().Directives[0].Done, "the action is still open")
+	s.Assert(s.Press("space").M().Actions[0].Done, "the action is still open")
 	s.WantRoomOnTop("tasks")
 
 	choice, _ := s.Press("f4", "f4").App.Controls().RoomState()

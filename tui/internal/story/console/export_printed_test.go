@@ -56,8 +56,8 @@ func TestDocuments_HaveNoRawMarkupAndAPlaceToSign(t *testing.T) {
 		s.Paste(strings.ReplaceAll(typed, "%", words))
 		id := s.Press("esc").Backend.Order[0]
 		s.Backend.Record(t, id, s.Clock,
-			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a", Text: words, Owner: "Alma"}},
-			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{
+			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: words, Owner: "Alma"}},
+			meeting.ActionGiven{NewAction: meeting.NewAction{
 				ID: "b", Text: words + ":\n- *one*",
 				By: "Boris",
 			}},

@@ -80,7 +80,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
 		"open seats":            {story.Tied(t), "5 enter ctrl+r enter enter f8", text.MissingTie, "esc", "5 enter", lang.Text{}, text.SettleSeat},
 		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
-		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
+		"actions":               {begun, "6 left", text.ActionsNone, "", "+", lang.Text{}, text.ActionOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
 		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.SkipOrPostpone.Label, text.AskWhichItem},
 		"a missing detail":      {begun, "", nil, "", "f7", lang.Text{}, text.MissingSecretary},

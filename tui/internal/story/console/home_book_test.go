@@ -60,7 +60,7 @@ func (c club) concealStaff() {
 
 func (c club) wantCarried(index int, words ...string) {
 	c.T.Helper()
-	has := func(d *meeting.Directive, word string) bool { return strings.Contains(d.Text, word) }
+	has := func(d *meeting.Action, word string) bool { return strings.Contains(d.Text, word) }
 	carried := c.meeting(index).Carried()
 	c.Assert(slices.EqualFunc(carried, words, has), "the meeting carries %d actions, want %q", len(carried), words)
 }
@@ -111,14 +111,14 @@ func TestBook_NextMeetingFollowsCorrections(t *testing.T) {
 func TestBook_ResumedMeetingFollows(t *testing.T) {
 	c := newClub(t)
 	c.Press("ctrl+n", "enter")
-	c.change(0, meeting.DirectiveStruck{Directive: c.meeting(0).Directives[0].ID})
+	c.change(0, meeting.ActionStruck{Action: c.meeting(0).Actions[0].ID})
 	c.wantCarried(1, "builder", "caretaker")
 }
 
 func TestBook_ResumedMeetingWithholdsBeforeFirstFrame(t *testing.T) {
 	c := newClub(t)
 	c.Press("ctrl+n", "enter")
-	conceal := meeting.ConfidentialitySet{Item: c.meeting(0).Directives[2].Item, Confidential: true}
+	conceal := meeting.ConfidentialitySet{Item: c.meeting(0).Actions[2].Item, Confidential: true}
 	c.Backend.Record(t, c.MeetingIDs()[0], c.Clock, conceal)
 	app, err := tui.New(c.Backend, tui.Options{Now: c.Now, Lang: lang.English})
 	c.Assert(err == nil, "the program did not start: %v", err)
@@ -264,7 +264,7 @@ func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
 	c.Press("+", "board", "enter", "f4", "Chess Club", "ctrl+s")
 	safety := meeting.NewItem{ID: "safety", Name: "Safety", Part: meeting.Other}
 	c.change(0, meeting.ItemInserted{NewItem: safety, Planned: true}, meeting.ItemBegun{Item: "safety"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Order clocks"}}, meeting.Closed{})
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k1", Text: "Order clocks"}}, meeting.Closed{})
 	c.Wait(3600)
 	c.Press("+", "board", "enter", "f4", "ctrl+s").Want("Safety")
 	c.Press("f4")

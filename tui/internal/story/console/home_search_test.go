@@ -53,7 +53,7 @@ func TestSearch_OpensMeetingAtResult(t *testing.T) {
 	s.WantRow("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "quy che cham diem", "enter")
-	s.WantTab(text.DirectivesSection[lang.Vietnamese])
+	s.WantTab(text.ActionsSection[lang.Vietnamese])
 	s.WantRow("▸ ", "Rà soát quy chế chấm điểm")
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "phong tong hop", "enter")

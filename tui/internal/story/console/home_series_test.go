@@ -33,7 +33,7 @@ func TestBook_HasTypingThatWasStillADraft(t *testing.T) {
 	c.scheduleNext()
 	c.Assert(len(c.meeting(1).Carried()) == 4, "the next meeting lacks the action")
 	c.Press("leaks", "enter", "ctrl+n").Want("ask about the grant")
-	c.Assert(len(c.meeting(0).Directives) == 4, "the action is not recorded exactly once")
+	c.Assert(len(c.meeting(0).Actions) == 4, "the action is not recorded exactly once")
 }
 
 func TestBook_HandoverReportsDraftThatFailedToSave(t *testing.T) {

@@ -37,7 +37,7 @@ func TestMenu_FindsCommandsByEverydayWords(t *testing.T) {
 		{"chiếu lên tivi", "show on the big screen"}:   text.RoomCover,
 		{"lấy ý kiến giơ tay", "raise hands"}:          text.MotionOpen,
 		{"mời phát biểu", "who is speaking next"}:      text.SpeechAdd,
-		{"phân công nhiệm vụ", "give someone a task"}:  text.DirectiveAdd,
+		{"phân công nhiệm vụ", "give someone a task"}:  text.ActionAdd,
 		{"giữ bí mật", "keep this secret"}:             text.ConfidentialName,
 		{"them khach moi", "add a visitor"}:            text.GuestAdd,
 		{"ban kiểm phiếu", "vote counters"}:            text.OfficerName.With(text.Roles[meeting.Teller]),

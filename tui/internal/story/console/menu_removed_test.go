@@ -41,7 +41,7 @@ func TestMenu_FindsSuccessorOfRemovedLabel(t *testing.T) {
 		{"xóa tên ghi nhầm", "remove a name listed by mistake"}:   text.RowRemove,
 		{"làm bước này", "do this step"}:                          text.HomeOpen,
 		{"bỏ qua", "skip"}:                                        text.SkipOrPostpone,
-		{"giao việc ở mục này", "add an action here"}:             text.DirectiveAdd,
+		{"giao việc ở mục này", "add an action here"}:             text.ActionAdd,
 		{"sửa người làm, thời hạn", "change owner or due date"}:   text.ActionAssign,
 		{"bỏ quyết định", "strike out decision"}:                  text.RowRemove,
 	})

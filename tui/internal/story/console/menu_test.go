@@ -141,8 +141,8 @@ func TestHelp_StartsWithTaughtKeysAndThoseOfCount(t *testing.T) {
 
 func TestMenu_AsksInsteadOfActingOnHiddenRow(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Action: Ann to paint", "Action: Bob to sweep", "")
-	s.Choose(text.DirectiveFinish).Want("Which one?")
+	s.Choose(text.ActionFinish).Want("Which one?")
 	s.Press("sweep", "enter")
-	actions := storytest.LastMeeting(s).Directives
+	actions := storytest.LastMeeting(s).Actions
 	s.Assert(!actions[0].Done && actions[1].Done, "the wrong action is done")
 }

@@ -35,9 +35,9 @@ func TestScreens_AreFramedAtEverySize(t *testing.T) {
 // openEmphasised opens a wide window on a meeting whose texts have bold words.
 func openEmphasised(t *testing.T) *story.Story {
 	t.Helper()
-	action := meeting.NewDirective{ID: "a1", Text: "Book the **hall**.", Owner: story.MemberNames[0]}
+	action := meeting.NewAction{ID: "a1", Text: "Book the **hall**.", Owner: story.MemberNames[0]}
 	s := story.Open(t, append(story.Begun(5, 4),
-		meeting.DirectiveGiven{NewDirective: action},
+		meeting.ActionGiven{NewAction: action},
 		meeting.DecisionMade{ID: "d1", Text: "Mend the **roof**."}))
 	s.Show(ui.AgendaScreen).Press("ctrl+n", "It **leaks** badly.", "esc").Resize(140, 40)
 	return s

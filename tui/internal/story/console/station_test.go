@@ -56,7 +56,7 @@ func TestStation_ShowsNoSecrets(t *testing.T) {
 func notesContainSecret(m *meeting.Meeting) bool {
 	return slices.ContainsFunc(m.Speeches,
 		func(s *meeting.Speech) bool { return strings.Contains(s.Note, storytest.Secret) }) ||
-		slices.ContainsFunc(m.Directives, func(d *meeting.Directive) bool {
+		slices.ContainsFunc(m.Actions, func(d *meeting.Action) bool {
 			return strings.Contains(d.Text+d.Owner+d.Due+d.By+d.With+d.Origin, storytest.Secret)
 		})
 }

@@ -22,8 +22,8 @@ func withTwoOfEverything() []meeting.Body {
 	withPledge := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
 	return append(story.WithScores(withPledge),
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}, meeting.DecisionMade{ID: "d2", Text: "Sửa mái"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "Gửi thư"}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a2", Text: "Lập quỹ"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Gửi thư"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a2", Text: "Lập quỹ"}},
 	)
 }
 
@@ -185,7 +185,7 @@ func TestRemovalKeys_ActOnRowThatMenuSelects(t *testing.T) {
 			return slice.Map(m.Elections[0].Nominees, m.NomineeName)
 		}},
 		"actions": {full, "6 left", "-", func(m *meeting.Meeting) []string {
-			return slice.Map(m.Directives, func(d *meeting.Directive) string { return d.Text })
+			return slice.Map(m.Actions, func(d *meeting.Action) string { return d.Text })
 		}},
 		"criteria": {story.WithScores(story.Begun(5, 5))[:4], "8 right", "-", func(m *meeting.Meeting) []string {
 			return slice.Map(m.Criteria, func(c meeting.Criterion) string { return c.Name })

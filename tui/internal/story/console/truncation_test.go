@@ -68,7 +68,7 @@ func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(story.Begun(5, 5),
 		meeting.DecisionMade{ID: "d1", Text: "Mend the roof."},
 		meeting.DecisionMade{ID: "d2", Text: "Paint " + strings.Repeat("the hall and ", 150) + "the gate."},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "Book the hall."}}))
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Book the hall."}}))
 	wantOnce := func(words string) {
 		t.Helper()
 		for _, size := range [][2]int{{160, 45}, {80, 24}} {
@@ -118,8 +118,8 @@ func openActions(t *testing.T, owner string, texts ...string) *story.Story {
 	t.Helper()
 	bodies := story.Begun(5, 5)
 	for i, words := range texts {
-		action := meeting.NewDirective{ID: meeting.ID("a" + strconv.Itoa(i)), Text: words, Owner: owner}
-		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
+		action := meeting.NewAction{ID: meeting.ID("a" + strconv.Itoa(i)), Text: words, Owner: owner}
+		bodies = append(bodies, meeting.ActionGiven{NewAction: action})
 	}
 	return story.OpenIn(t, lang.English, bodies).Show(ui.DecisionsScreen).Press("left")
 }

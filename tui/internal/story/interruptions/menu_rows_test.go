@@ -66,8 +66,8 @@ func withRowsInEveryList(t *testing.T, secret string) []meeting.Body {
 	return append(events,
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s2", Speaker: "Bà Mây"}},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s3", Speaker: "Ông Gió"}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a2", Text: "Sơn bàn"}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a3", Text: "Sơn ghế"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a2", Text: "Sơn bàn"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a3", Text: "Sơn ghế"}},
 	)
 }
 

@@ -108,6 +108,6 @@ func TestOrder_InterruptedListKeepsItsLabel(t *testing.T) {
 	s.Press("Resolved:", "enter", "1. To buy a")
 	interestOfFarid.record(s).Press(" bench.", "enter", "To sell the van.", "enter", "esc")
 
-	actions, decisions := len(s.M().Directives), len(s.M().Decisions)
+	actions, decisions := len(s.M().Actions), len(s.M().Decisions)
 	s.Assert(actions == 2 && decisions == 2, "there are %d actions and %d decisions", actions, decisions)
 }

@@ -92,7 +92,7 @@ func TestRestart_NextWordsCompleteAnAction(t *testing.T) {
 	s := openClub(t, fieldItem).Press("Action: Cle")
 	restart(s).Press("o Vane to mow by 3 March", "enter", "esc")
 
-	actions := s.M().Directives
+	actions := s.M().Actions
 	s.Assert(len(actions) == 1, "there are %d actions", len(actions))
 	storytest.WantText(t, s.Show(ui.DecisionsScreen).Press("right").Screen(), "Cleo Vane", "3 Mar")
 }

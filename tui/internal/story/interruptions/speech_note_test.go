@@ -41,7 +41,7 @@ func TestMenu_ReturnsToCursorInSpeechNote(t *testing.T) {
 func TestMenu_MovesActionOutOfSpeechNoteOnce(t *testing.T) {
 	s := notingSpeech(t).Press("It is wet.", "enter", "Action: Ben Holt to drain it", "f2", "esc", "It is cold.", "esc")
 	wantNote(s, 0, "It is wet.\nIt is cold.")
-	s.Assert(len(s.M().Directives) == 1, "there are %d actions", len(s.M().Directives))
+	s.Assert(len(s.M().Actions) == 1, "there are %d actions", len(s.M().Actions))
 }
 
 func TestMenu_ClosesNoteWhenSpeechEnds(t *testing.T) {

@@ -274,7 +274,7 @@ func (r *closedSessionRun) actions() []func() {
 		func() {
 			id := r.newID()
 			s := r.markFact(meeting.ActionKey(id))
-			r.record(meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: s, Text: s, Owner: s}})
+			r.record(meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: s, Text: s, Owner: s}})
 		},
 		func() {
 			id, item := r.newID(), r.anyItem().ID

@@ -30,18 +30,18 @@ func restartAfter(s *story.Story, events ...meeting.Body) *story.Story {
 func TestActionDraft_OfClosedSessionStaysOutOfPublicMinutes(t *testing.T) {
 	events := append(story.Committee(5), itemBegun(2), storytest.SecondItemHidden)
 	s := story.OpenMirrored(t, events, func(o *tui.Options) { o.Lang = lang.English })
-	s.Choose(text.DirectiveAdd).Type("zqx dismiss the boatman")
+	s.Choose(text.ActionAdd).Type("zqx dismiss the boatman")
 	s.Find("start item 3")
 	s.Assert(!s.Press("ctrl+y").M().InClosedSession(), "the closed session goes on")
 
-	s.Choose(text.DirectiveAdd).Press("Rex to buy paint", "f4")
+	s.Choose(text.ActionAdd).Press("Rex to buy paint", "f4")
 	storytest.WantText(t, storytest.MinutesAsMarkdown(t, s.M()), "Rex to buy paint", "!zqx")
 }
 
 func TestDraft_ReturnsOnlyToItsItem(t *testing.T) {
 	for name, open := range map[string]func(*story.Story) *story.Story{
 		"motion":         func(s *story.Story) *story.Story { return s.Choose(text.MotionOpen) },
-		"action":         func(s *story.Story) *story.Story { return s.Choose(text.DirectiveAdd) },
+		"action":         func(s *story.Story) *story.Story { return s.Choose(text.ActionAdd) },
 		"action in text": func(s *story.Story) *story.Story { return s.Press("Noted.", "enter", "ctrl+d") },
 		"directions":     func(s *story.Story) *story.Story { return s.Choose(text.DirectionsPrepare) },
 	} {
@@ -76,7 +76,7 @@ func TestDraft_UnderItemOpensAsStored(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(withDirections(), itemBegun(2)))
 	storytest.LoadDrafts(s, "drafts-under-an-item.json")
 
-	restartAfter(s).Choose(text.DirectiveAdd).Want("zqx dismiss the boatman")
+	restartAfter(s).Choose(text.ActionAdd).Want("zqx dismiss the boatman")
 	restartAfter(s).Choose(text.DirectionsPrepare).Want("zqx change the locks")
 }
 

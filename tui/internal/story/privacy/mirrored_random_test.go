@@ -52,7 +52,7 @@ var (
 	// catch a missing Field.Private even if the form refuses a marker.
 	privateLabels = []lang.Text{
 		text.Note, text.Reason, text.ChairReason, text.QuorumWhy, text.AmendText, text.Phone, text.InterestNature,
-		text.NewUnits, text.RegisterNames, text.DirectiveText,
+		text.NewUnits, text.RegisterNames, text.ActionText,
 	}
 )
 

@@ -15,7 +15,7 @@ func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 	for _, want := range []lang.Text{
 		text.GuestAdd.Label, text.OfficerName.Label.With(text.Roles[meeting.Chair]), text.PledgeSign.Label,
 		text.PledgeRest.Label,
-		text.DirectiveAdd.Label, text.DecisionAdd.Label, text.HeadsAnnounce.Label,
+		text.ActionAdd.Label, text.DecisionAdd.Label, text.HeadsAnnounce.Label,
 		text.RowEdit.Label, text.SpeechAdd.Label, text.ElectionAdd.Label, text.NominationsClose.Label,
 		text.SkipOrPostpone.Label, text.MotionOpen.Label,
 		text.AmendName.Label,

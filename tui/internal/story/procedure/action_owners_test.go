@@ -28,7 +28,7 @@ func stepTo(s *story.Story, label string) *story.Story {
 
 // ownersOf returns the owner of each action of m.
 func ownersOf(m *meeting.Meeting) (owners string) {
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		owners += "[" + d.Owner + "]"
 	}
 	return owners
@@ -38,8 +38,8 @@ func TestNextStep_ListsActionsWithoutOwner(t *testing.T) {
 	t.Parallel()
 	h := awardsConference(t, lang.Vietnamese)
 	for i, words := range []string{"Đề nghị Cục Thủy lợi xây dựng đề án.", "Hoan nghênh các đơn vị.", "Mua máy in."} {
-		action := meeting.NewDirective{ID: meeting.ID(fmt.Sprint("d", i)), Text: words}
-		h.Record(meeting.DirectiveGiven{NewDirective: action})
+		action := meeting.NewAction{ID: meeting.ID(fmt.Sprint("d", i)), Text: words}
+		h.Record(meeting.ActionGiven{NewAction: action})
 	}
 	s := stepTo(openDraft(h).Story, "3 actions without an owner")
 	s.Press("f4").Want("[ ] Đề nghị Cục Thủy lợi", "Owner: Cục Thủy lợi", "·  Mua máy in", "press -")
@@ -57,10 +57,10 @@ func TestNextStep_ListsActionsWithoutOwner(t *testing.T) {
 
 func TestAction_FormOffersPeriodAsDeadline(t *testing.T) {
 	s := story.Open(t, storytest.AtReport()).Press("Xây dựng phần mềm trong quý II/2021", "ctrl+d", "up", "ctrl+d")
-	s.Assert(s.M().Directives[0].Due == "", "the action is due in %s", s.M().Directives[0].Due)
+	s.Assert(s.M().Actions[0].Due == "", "the action is due in %s", s.M().Actions[0].Due)
 
-	storytest.FocusField(s, text.DirectiveDue[lang.Vietnamese])
-	due := s.Press("right", "f4", "esc").M().Directives[0].Due
+	storytest.FocusField(s, text.ActionDue[lang.Vietnamese])
+	due := s.Press("right", "f4", "esc").M().Actions[0].Due
 	s.Assert(due == "quý II/2021", "the action is due in %q", due)
 }
 
@@ -75,7 +75,7 @@ func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
 
 	bodies, err := meeting.After(s.M(), s.Backend.NewID)
 	s.Assert(err == nil, "there is no next meeting: %v", err)
-	actions := storytest.BuildMeeting(t, bodies).Directives
+	actions := storytest.BuildMeeting(t, bodies).Actions
 	s.Assert(len(actions) == 1, "%d actions are carried", len(actions))
 	s.Assert(strings.HasPrefix(actions[0].Text, task) && actions[0].Owner == "Kit Moss", "got %+v", actions[0])
 }

@@ -61,7 +61,7 @@ func TestListedDecision_WithOwnerAtEndIsRecorded(t *testing.T) {
 		s := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Fees").Begin(1, 2).Open()
 		s.Press("Agreed:", "enter", marker+"To raise the fee. Action: Clerk", "enter", "To paint it.", "enter", "esc")
 		m := s.M()
-		s.Assert(len(m.Decisions) == 2 && len(m.Directives) == actions, "%q gives %d decisions and %d actions",
-			marker, len(m.Decisions), len(m.Directives))
+		s.Assert(len(m.Decisions) == 2 && len(m.Actions) == actions, "%q gives %d decisions and %d actions",
+			marker, len(m.Decisions), len(m.Actions))
 	}
 }

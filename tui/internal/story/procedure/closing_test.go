@@ -101,7 +101,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	s.Press("ctrl+y", "f6")
 	s.Fill("Tên đúng là Vụ Tổ chức.", "ghi nhầm", "Chủ tọa")
 	m := s.M()
-	s.Assert(len(m.Amendments) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" && len(m.Directives) == 1,
+	s.Assert(len(m.Amendments) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" && len(m.Actions) == 1,
 		"the meeting is %+v", m.Info)
 	s.Press("f7", "bản đã ký", "enter", "enter")
 	s.Assert(s.M().SignedCopy.File == "quét.pdf", "the signed minutes were not recorded")

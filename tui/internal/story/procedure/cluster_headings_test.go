@@ -107,7 +107,7 @@ func TestConclusion_IsMinutedAsSuchWithItsQuarter(t *testing.T) {
 		s := atHeading(t, "Kết luận của Cụm trưởng")
 		s.Press("f4", speaker, "enter", "Soạn quy chế, hoàn thành trong quý II/2021.", "f4", "ctrl+y")
 		wantPrinted(t, s, want+": Soạn quy chế")
-		s.Assert(s.M().Directives[0].Due == "quý II/2021", "the action is %+v", s.M().Directives[0])
+		s.Assert(s.M().Actions[0].Due == "quý II/2021", "the action is %+v", s.M().Actions[0])
 	}
 }
 

@@ -115,7 +115,7 @@ func TestDirections_DoNotRepeatSpeakerAndReachNews(t *testing.T) {
 	bodies := story.WithSetup(conferenceDuring(meeting.Report, "Báo cáo năm", meeting.ItemBegun{Item: story.ItemID(3)}),
 		func(s *meeting.Setup) { s.Items[2].Part = meeting.Directing })
 	s := story.Open(t, slices.Concat(bodies, speechWithNote("s", guest, "Chúc mừng Cụm."), []meeting.Body{
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d", By: guest, Text: "Đổi mới thi đua."}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", By: guest, Text: "Đổi mới thi đua."}},
 		meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}},
 		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}}},
 	}))
@@ -191,7 +191,7 @@ func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
 	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}
 	bodies := append(story.Begun(5, 5), storytest.ConciseStyle,
 		meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
 	want := append([]string{"Đồng chí Đặng Văn Mẫu, Thứ trưởng (để báo cáo)"}, meeting.DefaultRecipients()...)
 	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, want) {
 		t.Errorf("the default list became %q, want %q", got, want)

@@ -87,9 +87,9 @@ func TestDecisions_AssignedAsAction(t *testing.T) {
 	s.Press("enter")
 	s.Fill("Cục Kế hoạch – Tài chính")
 	s.Assert(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính",
-		"the owner did not change: %+v", s.M().Directives[0])
+		"the owner did not change: %+v", s.M().Actions[0])
 	s.Press("ctrl+z", "ctrl+z")
-	s.Assert(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the action is %+v", s.M().Actions[0])
 }
 
 func TestActions_AddEditAndComplete(t *testing.T) {
@@ -97,17 +97,17 @@ func TestActions_AddEditAndComplete(t *testing.T) {
 	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
 	s.WantError(dates.ErrNoDay, "30/2/2021")
 	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
-	d := s.M().Directives[0]
+	d := s.M().Actions[0]
 	s.Assert(d.Due == "2021-03-31" && d.By == "", "the action is %+v", d)
 	s.WantRow("Nâng cao nhận thức", "31/03/2021")
 	s.Press("enter")
 	s.Fill(story.Keep, "Văn phòng Bộ")
 	s.WantRow("Nâng cao nhận thức", "Văn phòng Bộ")
 	s.Press("space")
-	s.Assert(s.M().Directives[0].Done, "the action is not done")
+	s.Assert(s.M().Actions[0].Done, "the action is not done")
 	s.WantRow("Nâng cao nhận thức", "✓")
 	s.Press("space")
-	s.Assert(!s.M().Directives[0].Done, "the action was not reopened")
+	s.Assert(!s.M().Actions[0].Done, "the action was not reopened")
 	s.WantMinutes("Văn phòng Bộ: Nâng cao nhận thức về công tác thi đua (thời hạn: ngày 31 tháng 3 năm 2021)")
 }
 
@@ -127,11 +127,11 @@ func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)
 	s := story.Open(t, bodies).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Nộp báo cáo đúng hạn", "ctrl+s")
-	s.Assert(s.M().Directives[0].By == "", "the action is from %q", s.M().Directives[0].By)
+	s.Assert(s.M().Actions[0].By == "", "the action is from %q", s.M().Actions[0].By)
 
 	bodies = append(append(bodies, meeting.ItemBegun{Item: story.ItemID(5)}), speech("s2", "đồng chí Phan Chí Hiếu")...)
 	s = story.Open(t, bodies).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Nộp báo cáo đúng hạn", "ctrl+s")
-	s.Assert(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "the action is from %q", s.M().Directives[0].By)
+	s.Assert(s.M().Actions[0].By == "đồng chí Phan Chí Hiếu", "the action is from %q", s.M().Actions[0].By)
 }
 
 func TestDecisions_RefusedBeforeMeeting(t *testing.T) {
@@ -169,7 +169,7 @@ func TestActions_DueDateShownInFull(t *testing.T) {
 	s.Press("ctrl+u", "15/12/2020")
 	s.Want("Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)")
 	s.Press("ctrl+s")
-	s.Assert(s.M().Directives[0].Due == "2020-12-15", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Actions[0].Due == "2020-12-15", "the action is %+v", s.M().Actions[0])
 }
 
 func TestActions_FormShowsDecisionText(t *testing.T) {
@@ -186,15 +186,15 @@ func TestActions_FormShowsDecisionText(t *testing.T) {
 func TestActions_NameHelpers(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Tổng kết chuyên đề", "Văn phòng Bộ", "Thanh tra Bộ", "31/3/21")
-	d := s.M().Directives[0]
+	d := s.M().Actions[0]
 	s.Assert(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "the action is %+v", d)
 	s.WantMinutes("Thanh tra Bộ")
 	s.Show(ui.DecisionsScreen).Press("enter")
 	s.WantRow(text.ActionHelpers[0], "Thanh tra Bộ")
 	s.Fill(story.Keep, story.Keep, "")
-	s.Assert(s.M().Directives[0].With == "", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Actions[0].With == "", "the action is %+v", s.M().Actions[0])
 	s.Press("ctrl+z")
-	s.Assert(s.M().Directives[0].With == "Thanh tra Bộ", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Actions[0].With == "Thanh tra Bộ", "the action is %+v", s.M().Actions[0])
 }
 
 // A carried-over action names the meeting it came from, and whether it was part
@@ -202,13 +202,13 @@ func TestActions_NameHelpers(t *testing.T) {
 func TestActions_CarriedOverShowOrigin(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
-			NewDirective: meeting.NewDirective{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"},
-			Origin:       "Hội nghị năm 2019",
+			NewAction: meeting.NewAction{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"},
+			Origin:    "Hội nghị năm 2019",
 		},
 		{
-			NewDirective: meeting.NewDirective{ID: "v2", Text: "Mỗi đơn vị một mô hình"},
-			Origin:       "Hội nghị năm 2019",
-			Pledge:       true,
+			NewAction: meeting.NewAction{ID: "v2", Text: "Mỗi đơn vị một mô hình"},
+			Origin:    "Hội nghị năm 2019",
+			Pledge:    true,
 		},
 	}}))
 	s.Show(ui.DecisionsScreen).Press("right", "right")
@@ -222,14 +222,14 @@ func TestActions_CarriedOverShowOrigin(t *testing.T) {
 func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Show(ui.DecisionsScreen).Press("left", "+")
 	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.Keep, "Hội nghị năm 2019")
-	d := s.M().Directives[0]
+	d := s.M().Actions[0]
 	s.Assert(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the action is %+v", d)
 
 	s = story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Mỗi đơn vị một mô hình", story.Keep, story.Keep, story.Keep)
-	s.Assert(s.M().Directives[0].Own(), "the action does not belong to this meeting")
+	s.Assert(s.M().Actions[0].Own(), "the action does not belong to this meeting")
 	s.Sign("+").Press("Nộp báo cáo đúng hạn", "tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
-	s.Assert(s.M().Directives[1].Pledge, "the action is not a pledge commitment: %+v", s.M().Directives[1])
+	s.Assert(s.M().Actions[1].Pledge, "the action is not a pledge commitment: %+v", s.M().Actions[1])
 	s.Sign("+").Press("Kiện toàn Hội đồng", "tab", "tab", "tab", "tab", "tab", "left")
 	s.WantRefused("ctrl+s", meeting.ErrEmpty)
 }

@@ -40,8 +40,8 @@ func atDirections(t *testing.T, presenter string, more ...meeting.Body) *story.S
 func wantAssigners(s *story.Story, want ...string) {
 	s.T.Helper()
 	m := s.M()
-	s.Assert(len(m.Directives) == len(want), "there are %d actions", len(m.Directives))
-	for i, d := range m.Directives {
+	s.Assert(len(m.Actions) == len(want), "there are %d actions", len(m.Actions))
+	for i, d := range m.Actions {
 		by, _, _ := strings.Cut(m.AssignerOf(d), ",")
 		s.Assert(by == want[i], "%q is assigned by %q", d.Text, by)
 	}
@@ -112,13 +112,13 @@ func TestDirections_MirroredQuestionQuotesNothing(t *testing.T) {
 func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, "Báo cáo").Record(
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Nộp báo cáo"}})
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Nộp báo cáo"}})
 	address := meeting.NewItem{ID: "address", Name: "Phát biểu chỉ đạo", Part: meeting.Directing}
 	h.Record(h.M.InsertItemAfter(h.M.RunningItem(), address)...).Record(meeting.ItemBegun{Item: address.ID})
 
 	s := h.Open().Press("f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
 	s.Press("ctrl+y").Sign("-")
-	left := slice.Map(s.M().Directives, func(d *meeting.Directive) string { return d.Text })
+	left := slice.Map(s.M().Actions, func(d *meeting.Action) string { return d.Text })
 	s.Assert(slices.Equal(left, []string{"Nộp báo cáo", "Làm ngay."}), "the actions are %q", left)
 }
 
@@ -130,7 +130,7 @@ func TestDirections_MinusKeepsPraiseInMinutes(t *testing.T) {
 	wantPrinted(t, s, "phát biểu chỉ đạo: Biểu dương Cụm. Làm ngay.")
 	storytest.WantText(t, storytest.PlainText(paper.KindNamed("conclusions").Build(s.M())[0]), "Biểu dương Cụm.")
 
-	first := s.Press("ctrl+z").M().Directives[0]
+	first := s.Press("ctrl+z").M().Actions[0]
 	s.Assert(first.Text == "Biểu dương Cụm.", "after the undo, the first action is %q", first.Text)
 }
 
@@ -161,7 +161,7 @@ func TestDirections_LeaveOutActionUnderAnotherItem(t *testing.T) {
 	t.Parallel()
 	s := atDirections(t, "Mai Văn Khách").Press("f4", "enter", "Cần nhân rộng các điển hình.", "f4", "ctrl+y")
 	storytest.PressNextUntil(s, "Start item 2")
-	s.Press("f4").Choose(text.DirectiveAdd).Press("Đặt phòng họp.", "f4")
+	s.Press("f4").Choose(text.ActionAdd).Press("Đặt phòng họp.", "f4")
 	wantAssigners(s, "Mai Văn Khách", "")
 }
 
@@ -185,7 +185,7 @@ func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
 
 	for _, s := range []*story.Story{typed, fromForm.Press("ctrl+s")} {
 		wantAssigners(s, "Mai Văn Khách")
-		d := s.M().Directives[0]
+		d := s.M().Actions[0]
 		s.Assert(d.Owner == "Vụ Hai" && d.Due == "2021-03-31", "the action is %+v", d)
 		wantPrinted(t, s, direction, "!Vụ Hai: Giao")
 		storytest.WantOnceInDocument(t, paper.KindNamed("conclusions").Build(s.M()), "sửa đổi tiêu chí")

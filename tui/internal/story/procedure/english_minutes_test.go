@@ -107,7 +107,7 @@ func TestAction_OwnerFieldOffersMemberOfSurname(t *testing.T) {
 	s := boardWith(t, nil, "1. Aa", "2. Garden").Begin(1, 2).Open()
 	s.Press("Marsh will order the posts", "enter", "ctrl+d", "right").Want("→ Cy Marsh")
 	s.Press("right", "f4")
-	s.Assert(s.M().Directives[0].Owner == "Cy Marsh", "the owner is %q", s.M().Directives[0].Owner)
+	s.Assert(s.M().Actions[0].Owner == "Cy Marsh", "the owner is %q", s.M().Actions[0].Owner)
 }
 
 func TestAgenda_UnnumberedLastItemTakesStyleOfOthers(t *testing.T) {

@@ -58,11 +58,11 @@ func TestNewerList_RenamesAndRemovesMissingMembers(t *testing.T) {
 	s.Want("Removed 1, renamed 1.")
 
 	year := s.M().UnitYear("Vụ Thời tiết")
-	s.Assert(year.Unit.Formerly == "Vụ Gió" && len(year.Directives) == 1, "the renamed member has %+v", year)
+	s.Assert(year.Unit.Formerly == "Vụ Gió" && len(year.Actions) == 1, "the renamed member has %+v", year)
 	s.Assert(len(s.M().With(meeting.Chair)) == 1, "the chair, who has no name, left with a member")
 
 	wantVoters(s.Press("ctrl+z"), "Vụ Gió", "Vụ Mưa", "Cục Nắng", "Cục Sương")
-	s.Assert(s.M().Directives[0].Owner == "Vụ Gió", "after undo, the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Actions[0].Owner == "Vụ Gió", "after undo, the action is %+v", s.M().Actions[0])
 }
 
 // A new name reaches its copies, but a new representative is another person.

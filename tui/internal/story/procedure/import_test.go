@@ -77,8 +77,8 @@ func TestImport_UsesCurrentMeetingState(t *testing.T) {
 // whichever write fails. A retry creates exactly one meeting.
 func TestNewMeeting_IsAtomic(t *testing.T) {
 	closedMeeting := append(story.Begun(3, 3),
-		meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
+		meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
 		},
 		meeting.Closed{})
 	for _, tc := range []struct {
@@ -102,7 +102,7 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 		{"from last year", closedMeeting, func(s *story.Story) {
 			s.Press("f4", "f4", "f4", "17/12/2021")
 			s.WantText(text.NewPlace)
-		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
+		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Actions) == 1 }},
 	} {
 		for _, f := range []story.Failure{
 			{Err: story.ErrDisk},
@@ -407,8 +407,8 @@ func TestImport_EnglishPlurals(t *testing.T) {
 
 	s = story.Open(t,
 		append(story.Begun(1, 1),
-			meeting.DirectiveGiven{
-				NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"},
+			meeting.ActionGiven{
+				NewAction: meeting.NewAction{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"},
 			},
 			meeting.Closed{}),
 		english, story.StartAtHome)

@@ -40,14 +40,14 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 			s.Press("Order paint", "shift+tab", "right", "ctrl+s")
 
 			m := s.M()
-			s.Assert(len(m.Speeches) == 2 && len(m.Decisions) == 2 && len(m.Directives) == 1, "something is missing")
+			s.Assert(len(m.Speeches) == 2 && len(m.Decisions) == 2 && len(m.Actions) == 1, "something is missing")
 			storytest.WantPrintedUnder(s, meeting.SpeechKey(m.Speeches[0].ID), 2)
 			storytest.WantPrintedUnder(s, meeting.SpeechKey(m.Speeches[1].ID), 1)
 			storytest.WantPrintedUnder(s, meeting.DecisionKey(m.Decisions[0].ID), 2)
 			storytest.WantPrintedUnder(s, meeting.DecisionKey(m.Decisions[1].ID), 3)
-			storytest.WantPrintedUnder(s, meeting.ActionKey(m.Directives[0].ID), 1)
+			storytest.WantPrintedUnder(s, meeting.ActionKey(m.Actions[0].ID), 1)
 			s.Press("ctrl+z")
-			s.Assert(len(s.M().Directives) == 0, "one undo did not remove the action")
+			s.Assert(len(s.M().Actions) == 0, "one undo did not remove the action")
 		})
 	}
 }

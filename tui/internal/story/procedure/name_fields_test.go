@@ -64,7 +64,7 @@ func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 		s.GoTo(ui.DecisionsScreen).Sign("+").Press("Write to the council.", "tab")
 		s.Press(owner...)
 		s.Press("f4")
-		return s.M().Directives[len(s.M().Directives)-1].Owner
+		return s.M().Actions[len(s.M().Actions)-1].Owner
 	}
 	s.Show(ui.DecisionsScreen).Press("left")
 	for _, c := range []struct {
@@ -86,7 +86,7 @@ func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
 	s.Want("“Nroa” is not in the list", "→ Joan Whitby, Nora Quinn")
 	s.Press("right", "f4")
-	last := s.M().Directives[len(s.M().Directives)-1]
+	last := s.M().Actions[len(s.M().Actions)-1]
 	s.Assert(last.Owner == "Joan Whitby, Nora Quinn", "it is given to %q", last.Owner)
 }
 

@@ -79,7 +79,7 @@ func TestNameList_KeepsSeveralOwnersApart(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Gửi báo cáo", "tab")
 	s.Paste("Thanh tra Bộ\nVăn phòng Bộ")
-	owner := s.Press("f4").M().Directives[0].Owner
+	owner := s.Press("f4").M().Actions[0].Owner
 	s.Assert(owner == "Thanh tra Bộ, Văn phòng Bộ", "the owner is %q", owner)
 }
 

@@ -141,14 +141,14 @@ func TestActionOwner_ExpandsToFullNames(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4", "f4") })
 	s.WantError(text.ErrSeveral, "Hà", 2)
 	s.Press("ctrl+u", "yến và thu hà", "f4")
-	task := s.M().Directives[0]
+	task := s.M().Actions[0]
 	s.Assert(task.Owner == "Phạm Khánh, Đỗ Hoàng Long" && task.With == "Vũ Yến và Trần Thu Hà", "the action is %+v",
 		task)
 
 	s = story.Open(t, meetingOfProvinces()) // a name may have a comma itself
 	s.Show(ui.DecisionsScreen).Sign("+").
 		Press("Nộp báo cáo.", "ctrl+s", "enter", "y te, Sở Văn hóa, Thể thao và Du lịch, thái nguyên", "f4")
-	owner := s.M().Directives[0].Owner
+	owner := s.M().Actions[0].Owner
 	s.Assert(owner == "Sở Y tế, Sở Văn hóa, Thể thao và Du lịch, Thái Nguyên", "the action is for %q", owner)
 }
 

@@ -36,7 +36,7 @@ func TestNameField_OffersNobodyFromConfidentialBusiness(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(story.Committee(5), meeting.ItemBegun{Item: story.ItemID(2)},
 		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Sue", Owner: "Zed Quillon"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Sue", Owner: "Zed Quillon"}},
 		meeting.ItemBegun{Item: story.ItemID(3)}))
 	s.Show(ui.NominationsScreen).Sign("+").Press("Zed").WantNot("Quillon")
 	s.Want("▸ “Zed”")

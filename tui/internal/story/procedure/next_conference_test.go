@@ -13,7 +13,7 @@ import (
 
 func TestOfferedReview_RenumbersOnlyPlainAgenda(t *testing.T) {
 	t.Parallel()
-	task := meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a", Text: "Sửa thang điểm", Owner: "Vụ Gió"}}
+	task := meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: "Sửa thang điểm", Owner: "Vụ Gió"}}
 	for agenda, want := range map[string][]string{
 		"1. Khai mạc\n2. Thảo luận\n2.1. Thang điểm\n2.2. Quy chế\n3. Bế mạc": {
 			"2. Kiểm điểm", "3.2. Quy chế", "4. Bế mạc",

@@ -26,8 +26,8 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 				Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
 			},
 		},
-		meeting.DirectiveGiven{
-			NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
+		meeting.ActionGiven{
+			NewAction: meeting.NewAction{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
 		},
 		meeting.Closed{})
 	s := story.Open(t, events, story.StartAtHome).Press("f4")
@@ -45,8 +45,8 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	s.Assert(m.ClusterHeads != nil && m.ClusterHeads.Head.Name == "Bạch Quốc An" &&
 		m.With(meeting.Chair)[0].Person.Name == "Bạch Quốc An",
 		"the heads are %+v", m.ClusterHeads)
-	s.Assert(len(m.Directives) == 1 && m.Directives[0].Origin != "" && m.Items[1].Part == meeting.FollowUp,
-		"the follow-ups are %+v", m.Directives)
+	s.Assert(len(m.Actions) == 1 && m.Actions[0].Origin != "" && m.Items[1].Part == meeting.FollowUp,
+		"the follow-ups are %+v", m.Actions)
 	s.Show(ui.DecisionsScreen).Press("left")
 	s.Want("Kiện toàn Hội đồng")
 	s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter", "enter") // no projector

@@ -62,7 +62,7 @@ func crowdedMeeting(language meeting.Language, persons bool) []meeting.Body {
 		meeting.ResultStated{
 			ID: "m1", Question: "Buy desks", Motion: motion, Statement: meeting.Statement{Word: meeting.WordAgreed},
 		},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Order them", Owner: "Ana Repton"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Order them", Owner: "Ana Repton"}},
 		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2021, Head: person("Nextley", "Nextoffice")}},
 		meeting.PledgeWitnessNamed{Who: "Ana Witnesse"},
 		meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2), story.MemberID(3)}},
@@ -148,7 +148,7 @@ func TestClerk_IsCalledSoInEveryDocument(t *testing.T) {
 		s := storytest.OpenOfType(t, lang.English, "board", "Cllr Ada Reed, Chairman", "Cllr Cy Marsh",
 			"Ben Holt, "+office).Press("f4")
 		h := (&storytest.Sitting{T: t, M: s.M()}).Copy().Record(board.Defaults()).Begin(1).Record(
-			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a", Text: "Get quotes", Owner: "Cy Marsh"}},
+			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: "Get quotes", Owner: "Cy Marsh"}},
 			meeting.Closed{Draft: true})
 
 		if found := documentsWith(t, h.M, "secretary"); found != nil {

@@ -68,8 +68,8 @@ func afterFirstBoard(t *testing.T) kiteClub {
 	k := newKiteClub(t, "board", "Flyers' meeting",
 		"1. Welcome\n2. Field report for December | Ben Holt\n3. To approve the purchase of a mower\n4. Roof", "f4")
 	k.record(meeting.ItemSetAside{Item: k.last().Items[3].ID, Disposal: meeting.ItemPostponed})
-	k.hold(meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "string", Text: "Buy string"}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "gate", Text: "Oil the gate"}})
+	k.hold(meeting.ActionGiven{NewAction: meeting.NewAction{ID: "string", Text: "Buy string"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "gate", Text: "Oil the gate"}})
 	return k
 }
 
@@ -87,7 +87,7 @@ func TestSecondBoard_IsPreparedInTwelveKeysAndSignedUnedited(t *testing.T) {
 	k.Assert(k.Presses <= 12, "the preparation took %d command keys", k.Presses)
 	k.wantItems("Welcome", "Roof", "Summer fair", "That the fees be raised")
 
-	k.hold(meeting.DirectiveDone{Directive: k.last().Carried()[0].ID, Done: true})
+	k.hold(meeting.ActionDone{Action: k.last().Carried()[0].ID, Done: true})
 	minutes := export.Text(paper.Minutes(k.last()))
 	k.Assert(strings.Contains(minutes, "Buy string (done)") && !strings.Contains(minutes, "Oil"), "%s", minutes)
 	storytest.WantFinalDocuments(t, k.last(), []string{"3 of 3 members", "fees be raised"}, "Otto", "mower")

@@ -35,7 +35,7 @@ func TestSpeechNote_ActionLineBecomesAction(t *testing.T) {
 		s.Press("f4")
 		s.Restart()
 		m := s.M()
-		s.Assert(len(m.Directives) == 1, "the actions are %v", m.Directives)
+		s.Assert(len(m.Actions) == 1, "the actions are %v", m.Actions)
 		s.Assert(m.Speeches[0].Note == note && m.Speaking() == nil, "the speech is %+v", m.Speeches[0])
 		draft := s.Backend.Drafts[story.MeetingID+"/"+ui.NoteDraftKey("s1")]
 		s.Assert(len(draft) == 0, "the draft is %q", draft)
@@ -48,7 +48,7 @@ func TestSpeechNote_RecoveryNoticeEndsWithNextStep(t *testing.T) {
 	s.FireTimers()
 	s.Restart()
 	s.Want("được khôi phục")
-	s.Assert(len(s.M().Directives) == 1, "the actions are %v", s.M().Directives)
+	s.Assert(len(s.M().Actions) == 1, "the actions are %v", s.M().Actions)
 	s.Press("f4", "down").WantNot("được khôi phục")
 }
 

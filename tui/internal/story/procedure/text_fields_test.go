@@ -40,7 +40,7 @@ const (
 var textFields = []fieldGroup{
 	{
 		"search replace disclosure", isOwnText,
-		`DecisionChanged.Text DecisionMade.Text EntryWording.Lines Fact.Text ItemNoted.Note NewDirective.Text
+		`DecisionChanged.Text DecisionMade.Text EntryWording.Lines Fact.Text ItemNoted.Note NewAction.Text
 		Placement.Offer ResultStated.Question Slot.Lines SpeechNoted.Note Submission.Question TextCorrection.Now`,
 	},
 	{
@@ -51,13 +51,13 @@ var textFields = []fieldGroup{
 	{"disclosure", isOwnText + isCorrectable + isNoBusiness, `MotionEnded.Words Statement.Words`},
 	{
 		"search replace rename", "A name or a heading is too short to recognise in a copy. Its row is guarded by ID.",
-		`MembershipChanged.Name NewDirective.By NewDirective.Owner NewItem.Name NewNominee.Name NewSpeech.Speaker
+		`MembershipChanged.Name NewAction.By NewAction.Owner NewItem.Name NewNominee.Name NewSpeech.Speaker
 		NewElection.Name NewUnit.Name Person.Name Person.Office RosterUnit.Name`,
 	},
 	{"search replace", isOwnText + "Its row is guarded by ID.", `HeadingEdit.Name NewSpeech.Topic`},
 	{
 		"replace rename", isPublicName,
-		`ChairPassed.Who ChairTaken.Who DirectiveChanged.With DirectiveGiven.With Heads.Signer Letterhead.Signer
+		`ChairPassed.Who ChairTaken.Who ActionChanged.With ActionGiven.With Heads.Signer Letterhead.Signer
 		LotDrawn.By LotDrawn.Witnesses Motion.Mover Motion.Seconder MotionDivided.By MoversCorrected.Mover
 		MoversCorrected.Seconder NewItem.Who NewRegistration.Name Party.Name PledgeSigned.By PledgeWitnessNamed.Who
 		PollDemanded.By ProxyHolderPresenceMarked.Name RecountBegun.Teller RoundSettled.Witnesses TaskGiven.With`,
@@ -104,7 +104,7 @@ var textFields = []fieldGroup{
 	},
 	{
 		"", "It is a date, a number or a code, and not words.",
-		`EventTimeEntered.Time Fact.Due MembershipChanged.Phone MotionLeft.Until NewDirective.Due RosterUnit.Phone
+		`EventTimeEntered.Time Fact.Due MembershipChanged.Phone MotionLeft.Until NewAction.Due RosterUnit.Phone
 		ParagraphsAnswered.No ParagraphsAnswered.Yes
 		SignedCopyKept.File SignedCopyKept.Sum SplicedEvent.Kind SplicedEvent.Seat TaskGiven.Due`,
 	},

@@ -142,7 +142,7 @@ func TestTidy_WritesOutNamesInSpeechesAndActions(t *testing.T) {
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Bà Mai"}},
 		meeting.SpeechBegun{Speech: "s"},
 		meeting.SpeechNoted{Speech: "s", Note: "Cần hỏi Vụ PLQT.", Markup: true}, meeting.SpeechEnded{Speech: "s"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d", Text: "Gửi số liệu cho Vụ PLQT."}})
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", Text: "Gửi số liệu cho Vụ PLQT."}})
 	s := tidy(openDraft(h).Story).Press("space", "enter")
 	storytest.WantText(t, textOf(s.M(), "minutes", "follow-ups", "conclusions"),
 		"Cần hỏi Vụ Pháp luật quốc tế.", "cho Vụ Pháp luật quốc tế", "!PLQT")

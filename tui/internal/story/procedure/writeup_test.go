@@ -157,7 +157,7 @@ func TestWriteUp_CountsDueDateFromMeeting(t *testing.T) {
 	s := openYearsLater(t, slices.Insert(story.Begun(5, 5), 1, meeting.Body(start)))
 	s.Show(ui.AgendaScreen).Press("space", "ctrl+d")
 	s.Fill("Gửi báo cáo", "Thanh tra Bộ", story.Keep, "15/1")
-	actions := s.M().Directives
+	actions := s.M().Actions
 	s.Assert(len(actions) == 1 && actions[0].Due == "2021-01-15", "the actions are %+v", actions)
 }
 

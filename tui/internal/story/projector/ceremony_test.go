@@ -80,7 +80,7 @@ func withCeremony(bodies []meeting.Body) []meeting.Body {
 }
 
 func directionTexts(s *story.Story) (texts []string) {
-	for _, d := range s.M().Directives {
+	for _, d := range s.M().Actions {
 		texts = append(texts, d.Text)
 	}
 	return texts
@@ -95,7 +95,7 @@ func TestCeremony_IsPreparedOnChecklist(t *testing.T) {
 	s.Press("down", "enter", "Đổi mới thi đua", "enter", "Nhân rộng điển hình", "f4")
 	prepared := s.M().Ceremony
 	s.Assert(prepared.Heads.Head.Name == "Bạch Quốc An" && len(prepared.Directions) == 2, "prepared: %+v", prepared)
-	s.Assert(s.M().Heads == nil && len(s.M().Directives) == 0, "preparing recorded a fact")
+	s.Assert(s.M().Heads == nil && len(s.M().Actions) == 0, "preparing recorded a fact")
 }
 
 func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
@@ -130,7 +130,7 @@ func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4").Want("Ctrl+R để đọc lại") })
 	s.Press("ctrl+r", "f4")
 	s.Assert(isPrinted("mới thi đua") && isPrinted("rộng điển hình"), "the minutes lack a direction")
-	s.Assert(len(s.M().Directives) == 2 && s.M().Directives[1].By != "", "the actions are %q", directionTexts(s))
+	s.Assert(len(s.M().Actions) == 2 && s.M().Actions[1].By != "", "the actions are %q", directionTexts(s))
 	s.WantNot("đã chuẩn bị")
 }
 
@@ -176,7 +176,7 @@ func TestDirections_TabGivesLastLineAnOwner(t *testing.T) {
 	s := story.Open(t, atDirections("Một")).Press("f4", "down", "enter", "f4")
 	s.Press("Hai", "tab", "Thanh tra Bộ", "f4")
 	s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "recorded %q", directionTexts(s))
-	s.Assert(s.M().Directives[1].Owner == "Thanh tra Bộ", "the owner is %q", s.M().Directives[1].Owner)
+	s.Assert(s.M().Actions[1].Owner == "Thanh tra Bộ", "the owner is %q", s.M().Actions[1].Owner)
 }
 
 func TestSetToPrepare_LeavesOutDeclinedScores(t *testing.T) {

@@ -47,8 +47,8 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	s.Press("down", "enter", praise, "enter", direction)
 	s.WaitMinutes(3)
 	m := s.Press("f4").M()
-	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])
-	s.Assert(len(m.Directives) == 0, "%q are tracked unasked", directionTexts(s))
+	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteAction, "the next step is %v", m.Dues()[0])
+	s.Assert(len(m.Actions) == 0, "%q are tracked unasked", directionTexts(s))
 
 	said := " phát biểu chỉ đạo: " + praise + " " + direction
 	storytest.WantDocument(t, []paper.Document{paper.Minutes(m)}, "Mai Văn Tý"+said)
@@ -146,7 +146,7 @@ func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	closed := append(beforeAddress(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
 	s := story.Open(t, closed).Press("f4", "down", "enter", direction, "f4", "ctrl+y")
 	m := s.M()
-	s.Assert(len(m.Directives) == 1 && minutes.Directions(m) == nil, "the slide has %v", minutes.Directions(m))
+	s.Assert(len(m.Actions) == 1 && minutes.Directions(m) == nil, "the slide has %v", minutes.Directions(m))
 	for _, d := range append(paper.KindNamed("conclusions").Build(m), paper.KindNamed("news").Build(m)...) {
 		s.Assert(!strings.Contains(storytest.MarkdownText(t, d), direction), "%s has the direction", d.File)
 	}
@@ -169,5 +169,5 @@ func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	s.Press("end").WantStrip("Cứ gõ: mỗi ý kiến chỉ đạo một đoạn")
 	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "esc").WantNot("mới thi đua", "điển hình")
 	s.Press("f7", "ctrl+y")
-	s.Assert(len(s.M().Directives) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Directives)
+	s.Assert(len(s.M().Actions) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Actions)
 }

@@ -71,7 +71,7 @@ func (s *session) checkListedLines() {
 		decisions += d.Text + "\n"
 		s.checkItemOfFact(d.Text, d.Item)
 	}
-	for _, d := range s.record.Directives {
+	for _, d := range s.record.Actions {
 		actions += d.Text + "\n"
 		s.checkItemOfFact(d.Text, d.Item)
 	}
@@ -121,7 +121,7 @@ func (s *session) checkPrintedLines() {
 	for _, d := range data.Decisions {
 		decisions += d.Text + "\n"
 	}
-	for _, d := range data.Directives {
+	for _, d := range data.Actions {
 		actions += d.Text + "\n"
 	}
 	s.checkLinesIn("decisions in the JSON", decisions, isPublicFact(label.Decision))

@@ -51,8 +51,8 @@ func AtItemOfType(part meeting.Part, name string) []meeting.Body {
 // CarriedActions returns the event that carries over an action for each text.
 func CarriedActions(texts ...string) (b meeting.FollowUpsCarried) {
 	for i, words := range texts {
-		action := meeting.NewDirective{ID: meeting.ID(fmt.Sprint("a", i)), Text: words, Owner: "Priya Nair"}
-		b.FollowUps = append(b.FollowUps, meeting.CarriedFollowUp{NewDirective: action, Origin: "the May meeting"})
+		action := meeting.NewAction{ID: meeting.ID(fmt.Sprint("a", i)), Text: words, Owner: "Priya Nair"}
+		b.FollowUps = append(b.FollowUps, meeting.CarriedFollowUp{NewAction: action, Origin: "the May meeting"})
 	}
 	return b
 }

@@ -44,7 +44,7 @@ func ClosedSessionEvents() []meeting.Body {
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "zqx Lan", Topic: "zqx ý"}},
 		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechEnded{Speech: "s1"},
 		meeting.DecisionMade{ID: "d2", Text: "zqx khiển trách"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "zqx", Text: "zqx gửi", Owner: "zqx"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "zqx", Text: "zqx gửi", Owner: "zqx"}},
 		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "zqx An"}},
 		meeting.RoundOpened{ID: "r1", Question: "zqx hỏi", Rule: story.HandsRule()},
 		meeting.MotionLeft{Round: "r1", State: meeting.PutOff},

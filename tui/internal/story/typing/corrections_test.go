@@ -164,14 +164,14 @@ func TestDialog_AcceptsRejectsAndUndoes(t *testing.T) {
 	r.Want("4 of 6 left", "This changes digits.")
 	r.Press("+", "+")
 	r.wantText(kitchen, "£450", "Action: Ring the engineer.")
-	r.Assert(r.M().Directives[0].Text == "Ring the engineer.", "the action is %+v", r.M().Directives[0])
+	r.Assert(r.M().Actions[0].Text == "Ring the engineer.", "the action is %+v", r.M().Actions[0])
 	r.WantNoEvents(func() { r.Press("+") })
 	r.Want("Which insurer?", "cannot be applied")
 
 	r.Press("ctrl+z", "ctrl+z", "ctrl+z", "ctrl+z")
 	r.Want("6 of 6 left")
 	r.wantText(roof, "£420", "the plumber")
-	r.Assert(r.M().Directives[0].Text == "Ring the plumber.", "the action is %+v", r.M().Directives[0])
+	r.Assert(r.M().Actions[0].Text == "Ring the plumber.", "the action is %+v", r.M().Actions[0])
 	r.WantNoEvents(func() { r.Press("ctrl+z") })
 }
 

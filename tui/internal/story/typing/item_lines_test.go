@@ -220,7 +220,7 @@ func TestRestart_NextLineDoesNotJoinLastOne(t *testing.T) {
 	s.Press("Action: Gus to ring the bank", "enter", "esc")
 
 	storytest.WantText(t, textUnderItem(s.M(), 2), "The roof leaks.\n", "ring the bank")
-	s.Assert(len(s.M().Directives) == 1, "there are %d actions", len(s.M().Directives))
+	s.Assert(len(s.M().Actions) == 1, "there are %d actions", len(s.M().Actions))
 }
 
 func TestRestart_NextLineDoesNotJoinPrivateNote(t *testing.T) {

@@ -31,7 +31,7 @@ func TestEditor_InsertsRecapOfActions(t *testing.T) {
 	storytest.WantEntries(s, storytest.ReportItem, "[action]", "Phân công:")
 	s.Press("ctrl+y", "Hết.", "esc")
 	storytest.WantEntries(s, storytest.ReportItem, "[action]", "Phân công:", "[actions]", "Hết.")
-	s.Assert(len(s.M().Directives) == 1, "the recap recorded an action")
+	s.Assert(len(s.M().Actions) == 1, "the recap recorded an action")
 }
 
 func TestEditor_InsertsAgendaAndThosePresent(t *testing.T) {
@@ -71,5 +71,5 @@ func TestEditor_LeavesNoGapBetweenActions(t *testing.T) {
 	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "ctrl+d", "Gửi báo cáo", "ctrl+s", "ctrl+d", "Lập dự toán", "ctrl+s", "up", "up")
 	s.Press("ctrl+a", "delete", "esc")
-	s.Assert(len(s.M().Directives) == 1 && s.M().Directives[0].Text == "Lập dự toán", "another action was deleted")
+	s.Assert(len(s.M().Actions) == 1 && s.M().Actions[0].Text == "Lập dự toán", "another action was deleted")
 }

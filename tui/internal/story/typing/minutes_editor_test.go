@@ -57,7 +57,7 @@ func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
 	s.Type("Giữa")
 	s.Press("enter", "ctrl+d", "Gửi báo cáo lên Bộ", "ctrl+s")
 	s.Type("Sau")
-	s.Find(text.DirectiveAdd.Label[lang.Vietnamese])
+	s.Find(text.ActionAdd.Label[lang.Vietnamese])
 	s.Press("esc", " cùng", "esc")
 	storytest.WantEntries(s, storytest.ReportItem, "Trước", "[vote]", "Giữa", "[action]", "Sau cùng")
 }
@@ -493,7 +493,7 @@ func TestEditor_EnterLeavesTextOfAction(t *testing.T) {
 		"A\nB\nC":   {"A", "ctrl+j", "B", "enter", "C", "tab"},
 	} {
 		s := story.Open(t, storytest.AtReport()).Press("space", "ctrl+d").Press(keys...).Press("Thanh tra Bộ", "ctrl+s")
-		got := s.M().Directives[0]
+		got := s.M().Actions[0]
 		s.Assert(got.Text == want && got.Owner == "Thanh tra Bộ", "the action is %+v", got)
 	}
 }

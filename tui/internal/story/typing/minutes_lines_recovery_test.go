@@ -37,7 +37,7 @@ func TestDraft_LeavesOutUnchangedLines(t *testing.T) {
 	s.Assert(len(draft) > 0 && len(draft) < 400, "the draft is %s", draft)
 	s.Restart()
 	m := s.M()
-	s.Assert(len(m.Directives) == 40 && m.Decisions[0].Text == tapFact+"0", "the facts are %v", m.Findings())
+	s.Assert(len(m.Actions) == 40 && m.Decisions[0].Text == tapFact+"0", "the facts are %v", m.Findings())
 }
 
 func TestRedo_RepeatsTypingBeforeEventUndoneEarlier(t *testing.T) {

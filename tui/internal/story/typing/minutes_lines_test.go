@@ -39,7 +39,7 @@ func wantFacts(s *story.Story, want ...string) {
 	for _, d := range m.Decisions {
 		got = append(got, d.Text)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		got = append(got, d.Text+"|"+d.Owner+"|"+d.Due)
 	}
 	s.Assert(slices.Equal(got, want), "the facts are\n%q, want\n%q", got, want)
@@ -208,14 +208,14 @@ func TestLabelledLine_EditedMovedAndDeleted(t *testing.T) {
 func TestLabelledLine_KeepsDoneMarkWhenCutAndPasted(t *testing.T) {
 	t.Parallel()
 	s := openPage(t).Press(plumberLine, "enter", "Later.", "esc")
-	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.DirectiveDone{Directive: s.M().Directives[0].ID, Done: true})
+	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ActionDone{Action: s.M().Actions[0].ID, Done: true})
 	s.Restart()
 	s.Press("space", "up", "home", "shift+end", "ctrl+x", "down", "end", "enter", "f1", "esc")
 	wantFacts(s)
 	s.Paste(plumberLine)
 	s.Press("esc")
 	storytest.WantEntries(s, storytest.ReportItem, "Later.", plumberLine)
-	s.Assert(s.M().Directives[0].Done, "the action is no longer done")
+	s.Assert(s.M().Actions[0].Done, "the action is no longer done")
 }
 
 func TestLabelledLine_SurvivesCrash(t *testing.T) {
@@ -267,7 +267,7 @@ func TestLabelledLine_StaysConfidential(t *testing.T) {
 func TestFormFacts_AreCorrectedOnPage(t *testing.T) {
 	t.Parallel()
 	rent := meeting.DecisionMade{ID: "d1", Text: "That the rent be 30 pounds"}
-	tap := meeting.NewDirective{ID: "v1", Text: "fix the tap", Owner: "Joan Whitby", Due: "2021-02-01"}
+	tap := meeting.NewAction{ID: "v1", Text: "fix the tap", Owner: "Joan Whitby", Due: "2021-02-01"}
 	const rentFact, tapAction = "That the rent be 30 pounds", "fix the tap|Joan Whitby|2021-02-01"
 	for name, c := range map[string]struct{ keys, facts []string }{
 		"replace": {
@@ -295,7 +295,7 @@ func TestFormFacts_AreCorrectedOnPage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := openPage(t, rent, meeting.DirectiveGiven{NewDirective: tap})
+			s := openPage(t, rent, meeting.ActionGiven{NewAction: tap})
 			before := storytest.PrintedMinutes(s)
 			s.Press(c.keys...).Press("esc")
 			wantFacts(s, c.facts...)
@@ -419,7 +419,7 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 		"ctrl+z", "ctrl+y", "ctrl+k", "// n", "left", "ctrl+x", "shift+left", "ctrl+n", ". Agreed: w",
 		"Agreed: to:|enter|- p|enter|q", "Agreed: to:|enter|- p|enter|q",
 	}
-	form := meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Fix it", Owner: "Joan Whitby"}}
+	form := meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Fix it", Owner: "Joan Whitby"}}
 	for seed := range story.Repeats(40, 400) {
 		s, r := openPage(t, meeting.DecisionMade{ID: "d1", Text: "That it be"}, form), rand.New(rand.NewPCG(seed, 1))
 		var pressed []string
@@ -439,7 +439,7 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 				s.Assert(stated, "seed %d: %q states %q after %q", seed, e.Lines, e.Reports.Text, pressed)
 			}
 		}
-		s.Assert(facts == len(m.Directives)+len(m.Decisions), "seed %d: %d lines after %q", seed, facts, pressed)
+		s.Assert(facts == len(m.Actions)+len(m.Decisions), "seed %d: %d lines after %q", seed, facts, pressed)
 		s.Assert(len(m.Doubts()) == 0, "seed %d: doubts %v", seed, m.Doubts())
 		refused := s.Backend.Drafts[story.MeetingID+"/minutes/refused"]
 		s.Assert(refused == nil, "seed %d: refused after %q", seed, pressed)

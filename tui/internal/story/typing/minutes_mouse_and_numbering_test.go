@@ -63,7 +63,7 @@ func TestMouse_ClickOutsideTextFinishesLine(t *testing.T) {
 	s := storytest.OpenEditorIn(t, lang.English)
 	s.Type("Action: mend the roof")
 	storytest.ClickText(s, "People")
-	s.Assert(len(s.M().Directives) == 1, "there are %d actions", len(s.M().Directives))
+	s.Assert(len(s.M().Actions) == 1, "there are %d actions", len(s.M().Actions))
 }
 
 func TestEditor_AddsNoNumberOrWrongLetter(t *testing.T) {

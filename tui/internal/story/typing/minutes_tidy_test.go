@@ -18,7 +18,7 @@ import (
 // and two directions lack capitals or full stops. Its report is running.
 func untidyConference() []meeting.Body {
 	direction := func(id meeting.ID, words string) meeting.Body {
-		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: "Lãnh đạo Bộ", Text: words}}
+		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: "Lãnh đạo Bộ", Text: words}}
 	}
 	return append(storytest.AtReport(), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
 		meeting.ItemBegun{Item: story.ItemID(3)},
@@ -168,8 +168,8 @@ func TestTidy_PrintedMinutesDifferOnlyInCapitalsAndFullStops(t *testing.T) {
 	for _, style := range [][]meeting.Body{nil, {storytest.ConciseStyle}} {
 		bodies := append(storytest.AtReport(), style...)
 		for id, words := range []string{"mua máy in;", "sửa kho ; thay khóa;", "Gửi báo cáo"} {
-			action := meeting.NewDirective{ID: meeting.ID(fmt.Sprint("d", id)), Text: words}
-			bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
+			action := meeting.NewAction{ID: meeting.ID(fmt.Sprint("d", id)), Text: words}
+			bodies = append(bodies, meeting.ActionGiven{NewAction: action})
 		}
 		s := story.Open(t, bodies)
 		typeUntidyReport(s)

@@ -32,7 +32,7 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 	s.Press("f8", "enter")
 	s.WantNot(text.NotOpenYet[lang.English])
 	m := storytest.LastMeeting(s)
-	own := len(m.Directives) - len(m.Carried())
+	own := len(m.Actions) - len(m.Carried())
 	s.Assert(m.Phase() == meeting.Running, "the meeting is %v", m.Phase())
 	s.Assert(len(m.Decisions) == 1 && own == 1, "%d decisions and %d actions", len(m.Decisions), own)
 }
@@ -40,14 +40,14 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 func TestPage_TicksActionAtCursor(t *testing.T) {
 	for _, s := range []*story.Story{scheduleNextPage(t), storytest.HoldNextPage(t)} {
 		s.Press("ctrl+f", "book the hall", "esc")
-		s.WantForSelection(name.Capitalise(text.DirectiveFinish.Label[lang.English]))
+		s.WantForSelection(name.Capitalise(text.ActionFinish.Label[lang.English]))
 		s.Press("ctrl+k")
-		s.Assert(storytest.LastMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
+		s.Assert(storytest.LastMeeting(s).Actions[0].Done, "Ctrl+K did not tick the action")
 		s.Press("ctrl+e", "not done", "enter")
-		s.Assert(!storytest.LastMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
+		s.Assert(!storytest.LastMeeting(s).Actions[0].Done, "Ctrl+E did not reopen the action")
 	}
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Action: ring the council")
-	s.WantForSelection(name.Capitalise(text.DirectiveFinish.Label[lang.English]))
+	s.WantForSelection(name.Capitalise(text.ActionFinish.Label[lang.English]))
 	s.Press("ctrl+k").Want("no due date · done")
 }
 

@@ -171,7 +171,7 @@ func TestPage_SurvivesPowerCutBeforeSave(t *testing.T) {
 	s.Press(" again")
 	wantItems(s, "Water: ", "Rents: rise again")
 	m := pageMeeting(s)
-	s.Assert(len(m.Directives) == 1 && m.Directives[0].Owner == "Ann Reed", "the actions are %+v", m.Directives)
+	s.Assert(len(m.Actions) == 1 && m.Actions[0].Owner == "Ann Reed", "the actions are %+v", m.Actions)
 }
 
 // TestPage_RandomEditsAgreeWithRecord checks that what the page shows is what a
@@ -244,6 +244,6 @@ func TestPage_ReadsLabelOfLineCutOffByCrash(t *testing.T) {
 	s := typePage(t, "Present: Ann Reed", "# Water", "Action: Ann to ring")
 	restartOnPage(s)
 	m := savedPage(s)
-	s.Assert(len(m.Directives) == 1 && m.Directives[0].Owner == "Ann Reed", "the actions are %+v", m.Directives)
+	s.Assert(len(m.Actions) == 1 && m.Actions[0].Owner == "Ann Reed", "the actions are %+v", m.Actions)
 	s.Assert(strings.Count(printedPage(s), "Ann to ring") == 1, "%s", printedPage(s))
 }

@@ -66,7 +66,7 @@ func TestPane_TakesClicks(t *testing.T) {
 	s.Resize(140, 40)
 	s.Press("f2", "esc")
 	storytest.ClickText(s, "[ ]")
-	s.Assert(storytest.LastMeeting(s).Directives[0].Done, "the action is not ticked")
+	s.Assert(storytest.LastMeeting(s).Actions[0].Done, "the action is not ticked")
 	wantTypingUnder(s, 1, "Still here")
 
 	s = openPane(t, 160, 45)

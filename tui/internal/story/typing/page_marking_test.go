@@ -29,7 +29,7 @@ func wantPageFacts(s *story.Story, want ...string) {
 	for _, d := range m.Decisions {
 		got = append(got, d.Text)
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		action := d.Text + "|" + d.Owner + "|" + strings.TrimPrefix(strings.TrimLeft(d.Due, "0123456789"), "-")
 		if d.Done {
 			action += "|done"

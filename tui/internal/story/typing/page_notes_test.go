@@ -52,7 +52,7 @@ func TestNotes_WithoutHeadingsOrPublicText(t *testing.T) {
 	s.Want("Items: 0", "Actions: 1")
 	s.Assert(strings.Count(s.Press("down").Screen(), "Ann Reed") == 4, "the owner is not shown in the row and below")
 	m := pageMeeting(s.Press("enter"))
-	s.Assert(len(m.Directives) == 1 && m.Units[0].Status == meeting.Present, "the facts are missing")
+	s.Assert(len(m.Actions) == 1 && m.Units[0].Status == meeting.Present, "the facts are missing")
 
 	s = pasteNotes(t, "// above\nbelow").Press("3/11/2020", "enter", "enter")
 	_, rest, _ := strings.Cut(s.Screen(), "// above")
@@ -86,13 +86,13 @@ func TestNotes_OneKeyChangesRole(t *testing.T) {
 	s.Want("Items: 1 · People: 1 · Decisions: 1 · Actions: 1 · Private notes: 1")
 	m := pageMeeting(s.Press("enter"))
 	s.WantNot("Page 1")
-	s.Assert(m.Directives[0].Owner == "Ann Reed", "the action is %v", m.Directives[0])
+	s.Assert(m.Actions[0].Owner == "Ann Reed", "the action is %v", m.Actions[0])
 	s.Assert(len(m.Decisions) == 1 && strings.Contains(m.Decisions[0].Text, "nails"), "decided %v", m.Decisions[0])
 }
 
 func TestNotes_TickedActionIsDone(t *testing.T) {
 	s := pasteNotes(t, "Present: Ann Reed\nActions:\n- [x] Pay the rent\n- [ ] Ann to sweep")
-	actions := pageMeeting(s.Press("3/11/2020", "enter", "enter")).Directives
+	actions := pageMeeting(s.Press("3/11/2020", "enter", "enter")).Actions
 	s.Assert(actions[0].Done && !actions[1].Done && actions[1].Owner == "Ann Reed", "the actions are %v", actions)
 }
 

@@ -24,7 +24,7 @@ func TestActionForm_OffersParagraphAbove(t *testing.T) {
 	s.Press("Cleo to send the accounts by 31 Jan", "enter", "ctrl+d").Want("→ Cleo to send")
 	s.Press("right", "f4")
 	wantOwners(s, "Cleo Marsh")
-	s.Assert(strings.HasSuffix(savedPage(s).Directives[0].Due, "01-31"), "the due date is lost")
+	s.Assert(strings.HasSuffix(savedPage(s).Actions[0].Due, "01-31"), "the due date is lost")
 	s.Assert(strings.Count(printedPage(s), "send the accounts") == 1, "%s", printedPage(s))
 
 	wantOwners(s.Press("ctrl+z"))
@@ -38,7 +38,7 @@ func TestActionForm_MarksNoOtherParagraph(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("Ada welcomed everybody.", "enter", "f4")
 	s.Press("The hall needs booking.", "enter", "ctrl+d", "right", "Cy Marsh").Find("undo")
 	s.Press("f4").Want(text.ParagraphLeft[lang.English])
-	s.Assert(len(s.M().Directives) == 0, "the actions are %+v", s.M().Directives)
+	s.Assert(len(s.M().Actions) == 0, "the actions are %+v", s.M().Actions)
 }
 
 func TestActionForm_OffersNoHiddenParagraph(t *testing.T) {
@@ -48,7 +48,7 @@ func TestActionForm_OffersNoHiddenParagraph(t *testing.T) {
 		story.Open(t, append(storytest.AtReport(), storytest.SecondItemHidden)),
 	} {
 		s.Press("Gửi báo cáo về Cụm", "enter", "ctrl+d").WantNot("→ Gửi")
-		s.Assert(len(s.Press("right", "f4").M().Directives) == 0, "the paragraph was offered")
+		s.Assert(len(s.Press("right", "f4").M().Actions) == 0, "the paragraph was offered")
 	}
 }
 

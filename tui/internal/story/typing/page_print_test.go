@@ -109,11 +109,11 @@ func TestPage_KeepsGivenTimesWhenRedatedAfterClosing(t *testing.T) {
 	storytest.FocusField(s, "Date and time")
 	s.Press("3 March", "ctrl+s")
 	wantPrinted(t, s, 1, "Tuesday 3 March 2020", "closed at 11.15 am")
-	s.Assert(storytest.LastMeeting(s).Directives[0].Due == "2020-03-09", "the due date was not read again")
+	s.Assert(storytest.LastMeeting(s).Actions[0].Due == "2020-03-09", "the due date was not read again")
 	s.Press("ctrl+z")
 	wantPrinted(t, s, 1, "Friday 18 December 2020", "closed at 11.15 am")
 	m := storytest.LastMeeting(s)
-	s.Assert(m.Directives[0].Due == "2020-12-21" && !m.IsEnteredAfterMeeting(), "one undo reversed only a part")
+	s.Assert(m.Actions[0].Due == "2020-12-21" && !m.IsEnteredAfterMeeting(), "one undo reversed only a part")
 }
 
 func TestPage_ChangesLanguageUntilSigning(t *testing.T) {

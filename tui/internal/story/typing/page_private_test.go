@@ -57,7 +57,7 @@ func TestPrivateNote_IsPublishedByCommand(t *testing.T) {
 	s := pastePage(t, "# Roof", "// Action: Dev to ring").Press("up", "delete")
 	s.Want("stays private")
 	m := savedPage(s.Press("ctrl+e", "print this", "enter"))
-	s.Assert(len(m.Directives) == 1 && m.Directives[0].Text == "Dev to ring", "the actions are %v", m.Directives)
+	s.Assert(len(m.Actions) == 1 && m.Actions[0].Text == "Dev to ring", "the actions are %v", m.Actions)
 }
 
 func TestPrivateNote_SwallowsNoText(t *testing.T) {

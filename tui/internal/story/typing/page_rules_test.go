@@ -21,7 +21,7 @@ import (
 func wantOwners(s *story.Story, owners ...string) {
 	s.T.Helper()
 	var got []string
-	for _, d := range savedPage(s).Directives {
+	for _, d := range savedPage(s).Actions {
 		got = append(got, d.Owner)
 	}
 	s.Assert(strings.Join(got, "|") == strings.Join(owners, "|"), "the owners are %q, want %q", got, owners)
@@ -67,7 +67,7 @@ func TestAction_KeepsTickWhenJoinedAndSplit(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := pastePage(t, "# Money", "All is well.", "Action: Boris to pay.").Press("up", "ctrl+k").Press(keys...)
-			actions := savedPage(s).Directives
+			actions := savedPage(s).Actions
 			s.Assert(len(actions) == 1 && actions[0].Done, "the actions are %+v", actions)
 		})
 	}
@@ -118,7 +118,7 @@ func TestAction_OwnerFollowsWordsInForm(t *testing.T) {
 	s := pastePage(t, "Action: Boris to call the bank by 6 April.")
 	s.Press("esc").Show(ui.DecisionsScreen).Press("right", "enter", "ctrl+u", "Dev to call by 9 April.", "ctrl+s")
 	wantOwners(s, "Dev Stone")
-	s.Assert(strings.HasSuffix(savedPage(s).Directives[0].Due, "04-09"), "the due date is the old one")
+	s.Assert(strings.HasSuffix(savedPage(s).Actions[0].Due, "04-09"), "the due date is the old one")
 }
 
 func TestCorrectedName_ReachesActions(t *testing.T) {
@@ -169,6 +169,6 @@ func TestCorrectedName_IsNotDoubledInCarriedAction(t *testing.T) {
 	s.Press("f4", "enter", "Club", "enter")
 	storytest.CreateNext(s, lang.English, "")
 	s.Press("esc").Show(ui.AttendanceScreen).Press("ctrl+e", "ctrl+u", "Peter Wright", "ctrl+s")
-	d := storytest.LastMeeting(s).Directives[0]
+	d := storytest.LastMeeting(s).Actions[0]
 	s.Assert(d.Owner == "Peter Wright" && d.Mentions.Owner, "the action is %+v", d)
 }

@@ -99,6 +99,6 @@ func TestPage_OtherSurnameLeavesOwnerAndSaysSo(t *testing.T) {
 		"")
 	s.Press("ctrl+f", "Dev Stone", "esc", "end", "ctrl+w", "Moor", "ctrl+end").Want("“Dev Stone” stays in: actions.")
 	s.Press("esc")
-	owner := storytest.LastMeeting(s).Directives[0].Owner
+	owner := storytest.LastMeeting(s).Actions[0].Owner
 	s.Assert(owner == "Dev Stone", "the owner is %q", owner)
 }

@@ -58,7 +58,7 @@ func TestLabelledText_IsPointedOut(t *testing.T) {
 	s.Press("f8").Want("Only text: 1 line with a label")
 	s.Press("esc", "ctrl+f", "to ring", "esc", "ctrl+k")
 	m := s.M()
-	s.Assert(len(m.Directives) == 1 && len(m.Decisions) == 0, "%d actions", len(m.Directives))
+	s.Assert(len(m.Actions) == 1 && len(m.Decisions) == 0, "%d actions", len(m.Actions))
 	s.WantNot(text.ResolutionMade[lang.English])
 	s.Press("f8").WantNot("Only text")
 }

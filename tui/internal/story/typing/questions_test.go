@@ -207,7 +207,7 @@ func duringAddress(t *testing.T) *story.Story {
 
 func wantActions(s *story.Story, want ...string) {
 	s.T.Helper()
-	got := slice.Map(s.M().Directives, func(d *meeting.Directive) string { return d.Text })
+	got := slice.Map(s.M().Actions, func(d *meeting.Action) string { return d.Text })
 	s.Assert(slices.Equal(got, want), "the actions are %q, want %q", got, want)
 }
 
@@ -374,7 +374,7 @@ func TestPracticeQuestion_RemovesOnlyChosenLinesTypedSinceOpening(t *testing.T) 
 		storytest.WantText(t, typed, append(left, "was booked", "rent is low", "It is practice")...)
 
 		m = s.Press("ctrl+z").M()
-		isRestored := m.Phase() == meeting.Running && len(m.Decisions) == 2 && len(m.Directives) == 1
+		isRestored := m.Phase() == meeting.Running && len(m.Decisions) == 2 && len(m.Actions) == 1
 		s.Assert(isRestored, "after %s, one undo does not restore everything", keys)
 	}
 }

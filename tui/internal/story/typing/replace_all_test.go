@@ -118,7 +118,7 @@ func TestReplaceAll_ReachesOrganisationAwardsSpeechesAndActions(t *testing.T) {
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Lê Thử", Topic: "Việc Ngành"}},
 		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechEnded{Speech: "s"},
 		meeting.SpeechNoted{Speech: "s", Note: "Khen Ngành"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a", Text: "Báo Ngành", Owner: "Ban Ngành"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: "Báo Ngành", Owner: "Ban Ngành"}},
 		meeting.Closed{Draft: true})
 	before := everyDocument(t, c.M())
 

@@ -77,7 +77,7 @@ func TestDecisions_TakePastedListsAndTables(t *testing.T) {
 	s.Want("▌ + one")
 	m := s.M()
 	s.Assert(m.Decisions[0].Text == want, "the decision is %q", m.Decisions[0].Text)
-	s.Assert(m.Directives[0].Text == want, "the action is %q", m.Directives[0].Text)
+	s.Assert(m.Actions[0].Text == want, "the action is %q", m.Actions[0].Text)
 }
 
 func TestMotion_SubmittedWithSeveralLines(t *testing.T) {

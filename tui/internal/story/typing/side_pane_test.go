@@ -35,7 +35,7 @@ func TestPane_TicksAndJumpsAtAnyWidth(t *testing.T) {
 		s := openPane(t, size[0], size[1])
 		s.Press("ctrl+r", "tab", "down", "space")
 		s.Want("▸ [✓] Priya Nair: renew", "Actions · 1 open")
-		s.Assert(!s.M().Directives[0].Done && s.M().Directives[1].Done, "the wrong action is done")
+		s.Assert(!s.M().Actions[0].Done && s.M().Actions[1].Done, "the wrong action is done")
 		s.Press("ctrl+z")
 		s.Want("Actions · 2 open")
 
@@ -102,7 +102,7 @@ func TestNextStep_StopsAtOpenActions(t *testing.T) {
 		s.Press("f4")
 		s.Assert(!strings.Contains(s.NextStepLine(), "Review 1"), "F4 still offers %s", s.NextStepLine())
 		s.Press("space")
-		s.Assert(s.M().Directives[0].Done, "after %v, the action is still open", keys)
+		s.Assert(s.M().Actions[0].Done, "after %v, the action is still open", keys)
 	}
 }
 

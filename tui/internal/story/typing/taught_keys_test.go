@@ -35,7 +35,7 @@ func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	s.Choose(text.CloseMeetingName).Press("enter")
 	s.Press("f7", "enter", "esc")
 	wantExportedMinutes(s, "Gus", "book the hall")
-	s.Assert(len(s.MeetingIDs()) == 2 && storytest.LastMeeting(s).Directives[0].Done, "the action is not done")
+	s.Assert(len(s.MeetingIDs()) == 2 && storytest.LastMeeting(s).Actions[0].Done, "the action is not done")
 }
 
 // wantExportedMinutes checks that the latest meeting has closed, and that its minutes were

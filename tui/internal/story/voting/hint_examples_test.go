@@ -99,7 +99,7 @@ func deadlineInApril(t *testing.T, l lang.Lang) *story.Story {
 	s.Advance(s.M().Info.Start.Sub(s.Now()))
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: story.ItemID(1)})
 	s.Restart(func(o *tui.Options) { o.Lang = l })
-	return s.Choose(text.DirectiveAdd).Press("Report").Answer(text.DirectiveDue, "")
+	return s.Choose(text.ActionAdd).Press("Report").Answer(text.ActionDue, "")
 }
 
 func hintedFields() []hintedField {
@@ -181,7 +181,7 @@ func TestDeadline_NeedsYearIfItHasJustPassed(t *testing.T) {
 	s := deadlineInApril(t, lang.English).Press("by 31/3", "f4")
 	s.Want("Type the year too")
 
-	actions := s.Press("end", "/2022", "f4").M().Directives
+	actions := s.Press("end", "/2022", "f4").M().Actions
 	s.Assert(len(actions) == 1 && actions[0].Due == "2022-03-31", "the deadline is not stored as a date")
 }
 

@@ -58,8 +58,8 @@ func TestOwner_KeepsTypedWordsUnlessSuggestionIsTaken(t *testing.T) {
 		{[]string{"All"}, "All"},
 		{[]string{"Bor"}, "Boris Quill"},
 	}) {
-		s := openSitting(t, h).Choose(text.DirectiveAdd).Press("Report potholes")
-		actions := s.Answer(text.DirectiveOwner, "").Press(c.keys...).Press("f4").M().Directives
+		s := openSitting(t, h).Choose(text.ActionAdd).Press("Report potholes")
+		actions := s.Answer(text.ActionOwner, "").Press(c.keys...).Press("f4").M().Actions
 		s.Assert(len(actions) == 1 && actions[0].Owner == c.want, "after %q, the owner is not %s", c.keys, c.want)
 	}
 }

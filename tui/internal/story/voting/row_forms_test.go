@@ -48,7 +48,7 @@ func withRowsInEveryList() []meeting.Body {
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: rowID("s", i), Speaker: "Speaker" + word}},
 			meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee},
 			meeting.DecisionMade{ID: rowID("d", i), Text: "Decision" + word},
-			meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: rowID("k", i), Text: "Action" + word}},
+			meeting.ActionGiven{NewAction: meeting.NewAction{ID: rowID("k", i), Text: "Action" + word}},
 			meeting.ResultStated{
 				ID: rowID("m", i), Question: "Motion" + word, Statement: meeting.Statement{Word: meeting.WordLost},
 			})

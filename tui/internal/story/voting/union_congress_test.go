@@ -73,7 +73,7 @@ func TestUnion_LaterActionNotAttributedToEarlierSpeaker(t *testing.T) {
 		meeting.SpeechEnded{Speech: "s1"}, meeting.ItemBegun{Item: bodies[0].(meeting.Created).Items[13].ID}))
 	s.Find("giao việc")
 	s.Press("Gửi hồ sơ bầu cử", "ctrl+s")
-	actions := s.M().Directives
+	actions := s.M().Actions
 	s.Assert(len(actions) == 1 && actions[0].By == "", "the actions are %+v", actions)
 }
 

@@ -45,7 +45,7 @@ func setupFieldErrands(t *testing.T) []scenario {
 	offersNotice := func(s *story.Story) { s.Backend.ExtraDocuments = []string{"conclusions"} }
 
 	heldWithAction := extended(standardMeeting("board", 2),
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "Mend the roof"}}, meeting.Closed{})
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Mend the roof"}}, meeting.Closed{})
 	atHome := func(s *story.Story) { s.Restart(story.StartAtHome, func(o *tui.Options) { o.Lang = lang.English }) }
 	retitle := inTurn(atHome, pressing("+", "board", "enter", "f4"),
 		func(s *story.Story) { storytest.FocusField(s, "Title") }, pressing("Boat committee", "tab"))

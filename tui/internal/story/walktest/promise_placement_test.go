@@ -62,8 +62,8 @@ func checkRemark(s *story.Story) {
 	case names(text.TypingSpeech):
 		s.Assert(strings.Contains(m.Speaking().Note, remark), "the speech's note lacks the remark")
 	case names(text.TypingDirections):
-		hasRemark := func(d *meeting.Directive) bool { return strings.Contains(d.Text, remark) }
-		s.Assert(slices.ContainsFunc(m.Directives, hasRemark), "no action has the remark")
+		hasRemark := func(d *meeting.Action) bool { return strings.Contains(d.Text, remark) }
+		s.Assert(slices.ContainsFunc(m.Actions, hasRemark), "no action has the remark")
 	case len(under) == 1 && text.ItemNumber(m, under[0]) != "":
 		number := text.ItemNumber(m, under[0])
 		s.Assert(names(text.TypingItem, number), "the screen does not name item %s", number)
@@ -92,7 +92,7 @@ func business(m *meeting.Meeting) map[string]meeting.ID {
 	for _, d := range m.Decisions {
 		items["the decision "+string(d.ID)] = d.Item
 	}
-	for _, d := range m.Directives {
+	for _, d := range m.Actions {
 		items["the action "+string(d.ID)] = d.Item
 	}
 	for _, it := range m.Items {

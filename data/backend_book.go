@@ -61,7 +61,7 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 // bookPath returns an unused path for the book of the organisation in info. An earlier
 // file is never replaced, because it may have a meeting that was deleted since.
 func (be Backend) bookPath(info meeting.Info) string {
-	title := lang.Text{"sổ biên bản ", "minute book "}.In(info.Locale.Lang()) + info.Cluster
+	title := lang.Text{"sổ biên bản ", "minute book "}.In(info.Locale.Lang()) + info.Organisation
 	stem := filepath.Join(be.ExportFolder(), export.Slug(title))
 	path := stem + handover.Extension
 	for n := 2; ; n++ {

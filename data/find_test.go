@@ -19,13 +19,13 @@ func TestFind_MatchesYearNotTitle(t *testing.T) {
 		start := time.Date(year, 12, 18, 7, 0, 0, 0, time.UTC)
 		events, err := meeting.Begin([]meeting.Body{meeting.Created{Setup: meeting.Setup{
 			Info: meeting.Info{
-				Title:   title,
-				Cluster: "Cụm 1",
-				Year:    year,
-				Start:   start,
-				Quorum:  tally.Fraction{Num: 2, Den: 3},
-				Head:    "Trưởng Cụm",
-				Deputy:  "Phó Trưởng Cụm",
+				Title:        title,
+				Organisation: "Cụm 1",
+				Year:         year,
+				Start:        start,
+				Quorum:       tally.Fraction{Num: 2, Den: 3},
+				Head:         "Trưởng Cụm",
+				Deputy:       "Phó Trưởng Cụm",
 			},
 			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Part: meeting.RollCall, Minutes: 10}},
 		}}}, start, meeting.SecretarySeat)

@@ -53,7 +53,7 @@ func newLender(t *testing.T) *laptop {
 	m, err := meeting.Fold(planned[:1])
 	must(t, err)
 	created, _ := m.Trail()[0].Body.(meeting.Created)
-	created.Info.Cluster = "Chess Club"
+	created.Info.Organisation = "Chess Club"
 	bodies := []meeting.Body{created, meeting.ItemBegun{Item: m.Items[0].ID}}
 	events, err := meeting.Continue(nil, bodies, m.Info.Start, meeting.SecretarySeat)
 	must(t, err)

@@ -49,14 +49,14 @@ func defaultSetup() Setup {
 	quorum := tally.Fraction{Num: 2, Den: 3}
 	s := Setup{
 		Info: Info{
-			Title:      "Hội nghị tổng kết",
-			Cluster:    "Cụm thi đua số 1",
-			Year:       2020,
-			Start:      plannedStart,
-			Letterhead: Letterhead{Receiver: []string{"- Như trên;", "- Lưu: VT."}},
-			Quorum:     quorum,
-			Head:       "Trưởng Cụm",
-			Deputy:     "Phó Trưởng Cụm",
+			Title:        "Hội nghị tổng kết",
+			Organisation: "Cụm thi đua số 1",
+			Year:         2020,
+			Start:        plannedStart,
+			Letterhead:   Letterhead{Receiver: []string{"- Như trên;", "- Lưu: VT."}},
+			Quorum:       quorum,
+			Head:         "Trưởng Cụm",
+			Deputy:       "Phó Trưởng Cụm",
 		},
 		Guests: []Guest{
 			{"g1", Person{Office: "Lãnh đạo Bộ"}}, {"g2", Person{Office: "Đại diện Vụ Thi đua - Khen thưởng"}},

@@ -448,7 +448,7 @@ func (i *Info) textOf(d Detail) *string {
 	case TitleDetail:
 		return &i.Title
 	case OrganisationDetail:
-		return &i.Cluster
+		return &i.Organisation
 	}
 	return &i.Place
 }

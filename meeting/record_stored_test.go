@@ -334,7 +334,7 @@ var goldenRecords = map[string]func(r *harness){
 		s := defaultSetup()
 		s.Items[1].Who = "Trưởng Cụm"
 		r.do(Created{s})
-		s.Info.Cluster = "Khối thi đua số 2"
+		s.Info.Organisation = "Khối thi đua số 2"
 		r.do(r.m.ChangeInfo(s.Info))
 	},
 	"every-form": func(r *harness) {

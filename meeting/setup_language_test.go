@@ -235,7 +235,7 @@ func TestChangeInfo_UpdatesAgendaTerms(t *testing.T) {
 	own.Who = "Trưởng Cụm thi đua số 5"
 	r.do(ItemChanged{own})
 	i := r.m.Info
-	i.Cluster = "Khối thi đua số 2"
+	i.Organisation = "Khối thi đua số 2"
 	r.do(r.m.ChangeInfo(i))
 	updated := r.m.Info.Head == "Trưởng Khối" && r.m.Info.Symbol == "BB-KTĐ"
 	if agendaTerms(r.m) != khoiTerms || !updated || r.m.Items[3].Who != own.Who {
@@ -259,7 +259,7 @@ func TestChangeInfo_UpdatesAgendaTerms(t *testing.T) {
 // meeting gets the right ones.
 func TestAfter_ReplacesLegacyClusterTerms(t *testing.T) {
 	s := yearEndSetup()
-	s.Info.Cluster = "Khối thi đua số 2"
+	s.Info.Organisation = "Khối thi đua số 2"
 	r := newHarness(t)
 	r.do(Created{s})
 	if agendaTerms(r.m) != cumTerms || r.m.Info.Head != "Trưởng Cụm" {

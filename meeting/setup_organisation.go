@@ -77,7 +77,7 @@ func (w Words) withHeadAndDeputyTerms(head, deputy string) Words {
 // leaders, members and documents. Terms set for this meeting override the
 // defaults for the type of organisation.
 func (i Info) organisationTerms() Words {
-	w := WordsOf(i.Cluster, i.Locale.Lang()).withHeadAndDeputyTerms(i.Head, i.Deputy)
+	w := WordsOf(i.Organisation, i.Locale.Lang()).withHeadAndDeputyTerms(i.Head, i.Deputy)
 	w.Members = cmp.Or(i.Form.membersLabel(i.Locale.Lang()), w.Members)
 	return w
 }
@@ -122,7 +122,7 @@ func (i Info) WithOpenAgendaTerms() Info {
 // "previous" holds the details before the change. A field is updated only if it
 // still has its old default.
 func (i Info) withUpdatedDefaults(previous Info) Info {
-	before, after := WordsOf(previous.Cluster, previous.Locale.Lang()), WordsOf(i.Cluster, i.Locale.Lang())
+	before, after := WordsOf(previous.Organisation, previous.Locale.Lang()), WordsOf(i.Organisation, i.Locale.Lang())
 	for _, field := range []struct {
 		value                  *string
 		oldDefault, newDefault string
@@ -143,10 +143,10 @@ func (i Info) withUpdatedDefaults(previous Info) Info {
 // the head, corrected for the type of organisation. Early versions of the
 // program gave every meeting the terms for a cluster of organisations (Cụm).
 func (i Info) withTermsForOrganisationType() Info {
-	if WordsOf(i.Cluster, i.Locale.Lang()).Kind == "" {
+	if WordsOf(i.Organisation, i.Locale.Lang()).Kind == "" {
 		return i
 	}
-	return i.withUpdatedDefaults(Info{Cluster: organisationWords[0].Kind})
+	return i.withUpdatedDefaults(Info{Organisation: organisationWords[0].Kind})
 }
 
 // standardAgendaTexts lists the texts in standard agendas that contain an
@@ -210,7 +210,7 @@ func (i Info) Town() string {
 	if !townPattern().MatchString(venue) || buildingPattern().MatchString(venue) {
 		venue = ""
 	}
-	return cmp.Or(PlaceIn(i.Place), venue, PlaceIn(i.Cluster), PlaceIn(i.Superior))
+	return cmp.Or(PlaceIn(i.Place), venue, PlaceIn(i.Organisation), PlaceIn(i.Superior))
 }
 
 // The last part of a venue is taken as a town, such as "Sơn La", if it matches
@@ -247,7 +247,8 @@ func (i Info) TypeOfCouncil() CouncilType {
 		return i.Council
 	case !strings.HasPrefix(i.organisationTerms().Kind, "Hội đồng"):
 		return NoCouncil
-	case hasTitlePrefix(i.Cluster, []string{"hội đồng "}) && name.HasPhrase(name.Letters, i.Cluster, "khen thưởng"):
+	case hasTitlePrefix(i.Organisation, []string{"hội đồng "}) &&
+		name.HasPhrase(name.Letters, i.Organisation, "khen thưởng"):
 		return AwardsCouncil
 	}
 	return OrdinaryCouncil

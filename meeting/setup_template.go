@@ -121,15 +121,15 @@ const (
 // LacksOrganisation reports whether the organisation's name is still the
 // placeholder "Cơ quan" or "Organisation".
 func (i Info) LacksOrganisation() bool {
-	return i.Cluster == defaultAgency || i.Cluster == defaultOrganisation
+	return i.Organisation == defaultAgency || i.Organisation == defaultOrganisation
 }
 
-// Organisation returns the organisation's name, or "" if it is a placeholder.
-func (i Info) Organisation() string {
+// KnownOrganisation returns the organisation's name, or "" if it is a placeholder.
+func (i Info) KnownOrganisation() string {
 	if i.LacksOrganisation() {
 		return ""
 	}
-	return i.Cluster
+	return i.Organisation
 }
 
 // WithOrganisation returns a copy of i with the given name of the organisation.
@@ -137,12 +137,12 @@ func (i Info) Organisation() string {
 func (i Info) WithOrganisation(organisation string) Info {
 	switch {
 	case organisation != "":
-		i.Cluster = organisation
+		i.Organisation = organisation
 	case i.LacksOrganisation():
 	case i.Locale.Lang() == lang.Vietnamese:
-		i.Cluster = defaultAgency
+		i.Organisation = defaultAgency
 	default:
-		i.Cluster = defaultOrganisation
+		i.Organisation = defaultOrganisation
 	}
 	return i
 }
@@ -250,15 +250,15 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 	conventions := conventionsOf(t.Language, t.Form)
 	s := Setup{
 		Info: Info{
-			Title:      t.TitleIn(year),
-			Cluster:    t.organisationName(),
-			Year:       year,
-			Start:      start.UTC(),
-			Quorum:     cmp.Or(t.Quorum, conventions.defaultQuorum),
-			Head:       words.Head,
-			Deputy:     words.Deputy,
-			Letterhead: Letterhead{Symbol: words.Symbol},
-			Form:       t.Form,
+			Title:        t.TitleIn(year),
+			Organisation: t.organisationName(),
+			Year:         year,
+			Start:        start.UTC(),
+			Quorum:       cmp.Or(t.Quorum, conventions.defaultQuorum),
+			Head:         words.Head,
+			Deputy:       words.Deputy,
+			Letterhead:   Letterhead{Symbol: words.Symbol},
+			Form:         t.Form,
 		},
 		Items: t.Agenda("item", year),
 	}

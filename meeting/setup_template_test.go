@@ -168,7 +168,7 @@ func TestTemplateSetup_CreatesValidMeeting(t *testing.T) {
 				t.Errorf("%s: nothing says how %s is voted on", k.Key, b.Name)
 			}
 		}
-		for _, text := range append([]string{s.Info.Title, s.Info.Head, s.Info.Cluster}, itemTexts(s.Items)...) {
+		for _, text := range append([]string{s.Info.Title, s.Info.Head, s.Info.Organisation}, itemTexts(s.Items)...) {
 			searched := name.Search(text) + " "
 			if k.Form.Persons && (strings.Contains(searched, "cum ") || strings.Contains(searched, "don vi")) {
 				t.Errorf("%s: %s", k.Key, text)
@@ -195,7 +195,7 @@ func TestTemplateSetup_OverridesOrganisationTerms(t *testing.T) {
 	s := k.Setup(2026, plannedStart, sequentialIDs())
 	i := s.Info
 	termsOK := i.Head == "Giám đốc" && i.Deputy == "Phó Trưởng Cụm" && i.Symbol == "BB-GB"
-	if i.Cluster != "Cụm 2" || !termsOK || i.Quorum.Den != 4 || i.Form != k.Form {
+	if i.Organisation != "Cụm 2" || !termsOK || i.Quorum.Den != 4 || i.Form != k.Form {
 		t.Errorf("%+v", i)
 	}
 	if s.Items[0].Who != "Trưởng các phòng" || s.Items[1].Who != "Đơn vị Giám đốc, Phó Trưởng Cụm" {

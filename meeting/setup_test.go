@@ -55,7 +55,7 @@ func TestTown_PrefersVenue(t *testing.T) {
 		"Phòng họp 2": "Hòa Bình",
 		"":            "Hòa Bình",
 	} {
-		if got := (Info{Place: venue, Cluster: "Cụm thi đua tỉnh Hòa Bình"}).Town(); got != want {
+		if got := (Info{Place: venue, Organisation: "Cụm thi đua tỉnh Hòa Bình"}).Town(); got != want {
 			t.Errorf("a meeting at %q is in %q, not %q", venue, got, want)
 		}
 	}

@@ -29,7 +29,7 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 	onCall(t, func(r correct.Begin) {
 		info := a.ledger.M.Info
 		r.Session.HasLaterMeeting = slices.ContainsFunc(a.home.Meetings, func(s meeting.Summary) bool {
-			return s.ID != a.ledger.ID && s.Cluster == info.Cluster && s.Start.After(info.Start)
+			return s.ID != a.ledger.ID && s.Organisation == info.Organisation && s.Start.After(info.Start)
 		})
 		a.screens.Correction = r.Session
 		a.dialogs.Clear()

@@ -47,7 +47,7 @@ func TestKeyLayout_Version1IsReadable(t *testing.T) {
 	if _, err := archive.Verify(demo.ID, events); err != nil || len(events) != 96 {
 		t.Errorf("%d events, %v", len(events), err)
 	}
-	if all, err := x.Summaries(); err != nil || len(all) != 1 || all[0].Units != 13 || all[0].Cluster == "" {
+	if all, err := x.Summaries(); err != nil || len(all) != 1 || all[0].Units != 13 || all[0].Organisation == "" {
 		t.Errorf("the list has %+v, %v", all, err)
 	}
 	x.checkDraft(t, "7 x··")

@@ -55,14 +55,14 @@ type cacheEntry struct {
 // fullSummary is meeting.Summary without the tags that hide fields from JSON.
 // The conversions stop compiling if the two types diverge.
 type fullSummary struct {
-	ID, Title     string
-	Year          int
-	State         meeting.Phase
-	Units, Events int
-	Cluster, City string
-	Start         time.Time
-	Locale        meeting.Locale
-	Form          meeting.Form
+	ID, Title          string
+	Year               int
+	State              meeting.Phase
+	Units, Events      int
+	Organisation, City string
+	Start              time.Time
+	Locale             meeting.Locale
+	Form               meeting.Form
 }
 
 // buildID returns a string that differs between builds of the program.

@@ -23,13 +23,13 @@ func newScoredMeeting(t *testing.T) *meeting.Meeting {
 	bodies := []meeting.Body{
 		meeting.Created{Setup: meeting.Setup{
 			Info: meeting.Info{
-				Title:   "Hội nghị tổng kết",
-				Cluster: "Cụm thi đua số 1",
-				Year:    2020,
-				Start:   time.Date(2020, 12, 18, 7, 0, 0, 0, time.UTC),
-				Quorum:  tally.Fraction{Num: 2, Den: 3},
-				Head:    "Trưởng Cụm",
-				Deputy:  "Phó Trưởng Cụm",
+				Title:        "Hội nghị tổng kết",
+				Organisation: "Cụm thi đua số 1",
+				Year:         2020,
+				Start:        time.Date(2020, 12, 18, 7, 0, 0, 0, time.UTC),
+				Quorum:       tally.Fraction{Num: 2, Den: 3},
+				Head:         "Trưởng Cụm",
+				Deputy:       "Phó Trưởng Cụm",
 			},
 			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Part: meeting.RollCall, Minutes: 10}},
 		}},

@@ -16,7 +16,7 @@ import (
 func councilWithTwoAwards(t *testing.T, other string) *papertest.Meeting {
 	t.Helper()
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Cluster, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
+		s.Info.Organisation, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
 		s.Info.Form, s.Info.Symbol = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}, "BB-HĐTĐKT"
 		s.Units = papertest.ParsePersonMembers("ông Trần Văn An, Giám đốc Sở, Chủ tịch Hội đồng",
 			"bà Đỗ Thị Dung, Chánh Văn phòng")
@@ -114,7 +114,7 @@ func TestProposal_KeepsOwnIntroduction(t *testing.T) {
 
 func TestProposal_EnglishGolden(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Title, s.Info.Cluster, s.Info.Head = "Annual conference", "North Group", "Head"
+		s.Info.Title, s.Info.Organisation, s.Info.Head = "Annual conference", "North Group", "Head"
 		s.Info.Locale.Language, s.Info.Letterhead = meeting.Britain, meeting.Letterhead{Addressee: "the Awards Council"}
 		s.Elections[0].Name = "Government Emulation Flag"
 		for i := range s.Units {

@@ -243,7 +243,8 @@ func TestKinds_WithMissingData(t *testing.T) {
 func TestKinds_WithSpecialCharacters(t *testing.T) {
 	const odd = "Cờ 100% %s & “hoá” <b>"
 	h := meetingWithAllDetails(t, func(s *meeting.Setup) {
-		s.Elections[0].Name, s.Info.Place, s.Info.Cluster, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd, odd
+		s.Elections[0].Name, s.Info.Place, s.Info.Organisation, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd,
+			odd
 	}).At(7, 1, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f1", Text: odd, Owner: odd, By: odd}},
 		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Election: "flag", Name: odd}}}).
 		VoteAndClose("1100", "1100", "1100", "1100", "1100")

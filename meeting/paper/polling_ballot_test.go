@@ -257,7 +257,7 @@ func TestBallots_BlankLinesBeforeNominations(t *testing.T) {
 func TestBallots_BlankPapersFitTwoPerPage(t *testing.T) {
 	for _, members := range []int{1, 6, 8, 13, 18} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-			s.Info.Cluster = "Cụm thi đua số 1, khối các đơn vị thuộc Bộ"
+			s.Info.Organisation = "Cụm thi đua số 1, khối các đơn vị thuộc Bộ"
 			s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 1, 1
 			s.Units = s.Units[:1]
 			for i := 1; i < members; i++ {

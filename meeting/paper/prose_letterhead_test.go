@@ -141,7 +141,7 @@ func TestDocuments_OmitPlaceholderForOrganisation(t *testing.T) {
 		"Cơ quan": meeting.Vietnam, "Organisation": meeting.Britain,
 	} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-			s.Info.Cluster, s.Info.Locale.Language = placeholder, language
+			s.Info.Organisation, s.Info.Locale.Language = placeholder, language
 		}).CallRoll().NominateFour()
 		h.EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
 		for _, k := range paper.Kinds() {

@@ -139,7 +139,7 @@ func TestSignedMinutes_ListChangeOfIssuingOrganisation(t *testing.T) {
 	letterhead := h.M.Info.Letterhead
 	letterhead.Agency = "Ban Mẫu"
 	d := paper.Minutes(h.Now(meeting.LetterheadAmended{Letterhead: letterhead, Reason: "Nhầm", By: "Lan"}).M)
-	papertest.WantInDocument(t, d, "cơ quan ban hành “"+h.M.Info.Cluster+"” sửa thành “Ban Mẫu”", "Lan")
+	papertest.WantInDocument(t, d, "cơ quan ban hành “"+h.M.Info.Organisation+"” sửa thành “Ban Mẫu”", "Lan")
 }
 
 func TestSignedMinutes_ListLaterCorrections(t *testing.T) {

@@ -272,7 +272,7 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 func setUpInWords(s *meeting.Setup, c storedChoices, words []string) {
 	info := &s.Info
 	info.Locale, info.Form, info.Council = meeting.LocaleAt(c.Language, info.Start), c.Form, c.Council
-	info.Title, info.Place, info.Cluster = words[titleSlot], words[placeSlot], words[organisationSlot]
+	info.Title, info.Place, info.Organisation = words[titleSlot], words[placeSlot], words[organisationSlot]
 	info.Addressee, info.Submitter, info.Attached = words[addresseeSlot], words[submitterSlot], words[attachmentSlot]
 	info.Authority, info.Signatory, info.Signer = meeting.NoneChosen, words[signatorySlot], words[signerSlot]
 

@@ -47,7 +47,7 @@ func (s *secretary) acceptDetails(place string) {
 	if !strings.Contains(place, superior) { // nothing in the programme spells it
 		superior = "BỘ TƯ PHÁP"
 	}
-	got := []string{i.Cluster, i.Superior, i.City, i.Place}
+	got := []string{i.Organisation, i.Superior, i.City, i.Place}
 	if want := []string{"Cụm thi đua số 1", superior, "Hà Nội", place}; !slices.Equal(got, want) {
 		s.t.Errorf("the details are %q, want %q", got, want)
 	}

@@ -58,7 +58,7 @@ func meetingWithSecret(t *testing.T, title, person string) *meeting.Meeting {
 	m := &meeting.Meeting{}
 	record(t, m, meeting.Created{Setup: meeting.Setup{
 		Info: meeting.Info{
-			Title: title, Cluster: "Hall Trust", Year: 2026, Locale: meeting.Locale{Language: meeting.Britain},
+			Title: title, Organisation: "Hall Trust", Year: 2026, Locale: meeting.Locale{Language: meeting.Britain},
 			Quorum: tally.Fraction{Num: 1, Den: 2}, Head: "Chair", Deputy: "Vice-chair", Start: start,
 		},
 		Items: []meeting.NewItem{

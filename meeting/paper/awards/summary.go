@@ -113,7 +113,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			out = append(out, Proposed{
 				Meeting:  id,
 				Year:     m.Info.Year,
-				Body:     name.Normalize(m.Info.Organisation()),
+				Body:     name.Normalize(m.Info.KnownOrganisation()),
 				Award:    name.Normalize(t.OnPaper()),
 				Name:     x.Name,
 				Rank:     rank,

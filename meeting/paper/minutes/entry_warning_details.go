@@ -31,7 +31,7 @@ func meetingDetailsPattern(m *meeting.Meeting) *regexp.Regexp {
 			phrases = append(phrases, timeOfDayRegexps(moment.Time.In(zone))...)
 		}
 	}
-	for _, detail := range []string{info.Title, info.Cluster, info.Place, info.Agency, info.Superior} {
+	for _, detail := range []string{info.Title, info.Organisation, info.Place, info.Agency, info.Superior} {
 		phrases = append(phrases, patternsForWordsWithDigits(detail)...)
 	}
 	// Every part is either fixed or quoted, so the pattern is valid.

@@ -88,7 +88,7 @@ func (w *writer) cueForItem(it *meeting.Item, asks string) string {
 	}
 	text := w.Phrase("chair."+string(part),
 		"nội dung", prose.AsClause(name.Normalize(it.Name)), "người", presenter, "có mặt", present, "tổng số", total,
-		"cụm", w.M.Info.Cluster, "danh sách", prose.TextOrBlankField(w.JoinNames(tellers)))
+		"cụm", w.M.Info.Organisation, "danh sách", prose.TextOrBlankField(w.JoinNames(tellers)))
 	if part == meeting.Closing {
 		return strings.TrimSpace(motion + " " + text)
 	}

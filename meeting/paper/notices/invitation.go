@@ -79,7 +79,7 @@ func copyCorrections(invited, closed, m *meeting.Meeting) {
 			*field = now
 		}
 	}
-	correct(&invited.Info.Cluster, closed.Info.Cluster, m.Info.Cluster)
+	correct(&invited.Info.Organisation, closed.Info.Organisation, m.Info.Organisation)
 	correct(&invited.Info.Title, closed.Info.Title, m.Info.Title)
 	correct(&invited.Info.Place, closed.Info.Place, m.Info.Place)
 	correct(&invited.Info.City, closed.Info.City, m.Info.City)

@@ -87,7 +87,7 @@ func meetingOfFive(t *testing.T) *meeting.Meeting {
 	start := time.Date(2024, 12, 5, 8, 0, 0, 0, meeting.Zone)
 	setup := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Hội nghị tổng kết năm 2024", Cluster: "Cụm thi đua số 5", Year: 2024, Start: start,
+			Title: "Hội nghị tổng kết năm 2024", Organisation: "Cụm thi đua số 5", Year: 2024, Start: start,
 			Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm", Quorum: tally.Fraction{Num: 2, Den: 3},
 		},
 		Items:     []meeting.NewItem{{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting}},

@@ -48,7 +48,7 @@ func (w *writer) writeVotingCard(c meeting.Card) {
 			strings.Join(principals, "; "))
 	}
 
-	below := []string{holder, w.M.Info.Cluster, w.Date(w.M.Info.Start)}
+	below := []string{holder, w.M.Info.Organisation, w.Date(w.M.Info.Start)}
 	if w.M.Info.LacksOrganisation() {
 		below = []string{holder, w.Date(w.M.Info.Start)}
 	}

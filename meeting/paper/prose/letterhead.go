@@ -140,7 +140,7 @@ func OrganisationName(info meeting.Info) string {
 	if info.LacksOrganisation() {
 		return BlankField
 	}
-	return name.Normalize(info.Cluster)
+	return name.Normalize(info.Organisation)
 }
 
 // ShortOrganisationName returns the name of the organisation that meets, for use
@@ -190,7 +190,7 @@ func (w *Writer) SubjectLines() []string {
 // TitleNamesOrganisation reports whether the meeting's title includes the name of
 // the organisation that meets.
 func (w *Writer) TitleNamesOrganisation() bool {
-	return strings.Contains(name.Fold(w.M.Info.Title), name.Fold(w.M.Info.Cluster))
+	return strings.Contains(name.Fold(w.M.Info.Title), name.Fold(w.M.Info.Organisation))
 }
 
 // BriefSubjectLines is like SubjectLines, but omits the organisation if the
@@ -198,7 +198,7 @@ func (w *Writer) TitleNamesOrganisation() bool {
 // page.
 func (w *Writer) BriefSubjectLines() []string {
 	lines := w.SubjectLines()
-	if name.Equal(IssuerName(w.M.Info), w.M.Info.Cluster) {
+	if name.Equal(IssuerName(w.M.Info), w.M.Info.Organisation) {
 		return lines[:1]
 	}
 	return lines
@@ -215,9 +215,9 @@ func (w *Writer) SubjectLinesForYear(year int) []string {
 // letterhead has it. Every document omits a placeholder name.
 func (w *Writer) subjectWithOrganisation(subject string) []string {
 	lines := []string{name.Normalize(subject)}
-	needsName := w.followsOfficialForm() || !name.Equal(IssuerName(w.M.Info), w.M.Info.Cluster)
+	needsName := w.followsOfficialForm() || !name.Equal(IssuerName(w.M.Info), w.M.Info.Organisation)
 	if needsName && !w.M.Info.LacksOrganisation() {
-		lines = append(lines, name.Normalize(w.M.Info.Cluster))
+		lines = append(lines, name.Normalize(w.M.Info.Organisation))
 	}
 	return lines
 }

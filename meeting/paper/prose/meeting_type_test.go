@@ -14,15 +14,15 @@ func TestMeetingTypeOf(t *testing.T) {
 		info meeting.Info
 		want MeetingType
 	}{
-		"conference":               {meeting.Info{Cluster: "Cụm thi đua số 5"}, MeetingType{}},
-		"council of organisations": {meeting.Info{Cluster: "Hội đồng Khoa học"}, MeetingType{}},
-		"council":                  {meeting.Info{Cluster: "Hội đồng Khoa học", Form: people}, MeetingType{IsCouncil: true}},
+		"conference":               {meeting.Info{Organisation: "Cụm thi đua số 5"}, MeetingType{}},
+		"council of organisations": {meeting.Info{Organisation: "Hội đồng Khoa học"}, MeetingType{}},
+		"council":                  {meeting.Info{Organisation: "Hội đồng Khoa học", Form: people}, MeetingType{IsCouncil: true}},
 		"awards council": {
-			meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: people},
+			meeting.Info{Organisation: "Hội đồng Thi đua - Khen thưởng", Form: people},
 			MeetingType{IsCouncil: true, IsAwardsCouncil: true},
 		},
 		"staff meeting of a council": {
-			meeting.Info{Cluster: "Hội đồng Khoa học", Form: staff},
+			meeting.Info{Organisation: "Hội đồng Khoa học", Form: staff},
 			MeetingType{IsCouncil: true, IsStaffMeeting: true},
 		},
 		"congress":         {meeting.Info{Form: congress}, MeetingType{IsCongress: true}},

@@ -137,7 +137,7 @@ func TestNextStep_LeadsThroughWholeMeeting(t *testing.T) {
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID("t" + strconv.Itoa(n)) }
 	club := meeting.EnglishTemplates()[0].Setup(2020, story.StartTime, id)
-	club.Info.Title, club.Info.Cluster = "Annual General Meeting", "Riverside Chess Club"
+	club.Info.Title, club.Info.Organisation = "Annual General Meeting", "Riverside Chess Club"
 	club.Info.Place = "Village Hall"
 	for _, name := range []string{"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby"} {
 		club.Units = append(club.Units, meeting.NewUnit{ID: id(), Name: name})

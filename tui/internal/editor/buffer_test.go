@@ -45,7 +45,7 @@ func newSession(t testing.TB) *session {
 	s := &session{Buffer: New("b"), t: t, m: &meeting.Meeting{}, f: testFrame(40, 12)}
 	setup := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Họp tổ", Cluster: "Tổ Mây", Year: 2031, Start: testTime, Head: "Tổ trưởng", Deputy: "Tổ phó",
+			Title: "Họp tổ", Organisation: "Tổ Mây", Year: 2031, Start: testTime, Head: "Tổ trưởng", Deputy: "Tổ phó",
 		},
 		Units: []meeting.NewUnit{{ID: "u1", Name: "Nhóm Gió"}},
 	}

@@ -75,7 +75,7 @@ func WithStationery(m *meeting.Meeting, sections []paper.Section) []paper.Sectio
 		return name.Normalize(typed)
 	}
 	add(&head, entrykey.Superior, asTyped(d.Letterhead.Superior, m.Info.Superior))
-	add(&head, entrykey.Letterhead, asTyped(d.Letterhead.Agency, cmp.Or(m.Info.Agency, m.Info.Cluster)))
+	add(&head, entrykey.Letterhead, asTyped(d.Letterhead.Agency, cmp.Or(m.Info.Agency, m.Info.Organisation)))
 	add(&head, entrykey.Number, d.Letterhead.Number)
 	add(&head, entrykey.Masthead, d.Masthead()...)
 	add(&head, entrykey.PlaceDate, d.Letterhead.PlaceDate)

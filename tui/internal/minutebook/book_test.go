@@ -108,7 +108,7 @@ func (c *club) do(id string, bodies ...meeting.Body) {
 func (c *club) found(id, organisation string, members ...string) {
 	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Monthly}}
 	s := template.Setup(2025, firstStart, c.newID)
-	s.Info.Cluster, s.Info.Title, s.Info.Start = organisation, "Committee", firstStart
+	s.Info.Organisation, s.Info.Title, s.Info.Start = organisation, "Committee", firstStart
 	s.Items = []meeting.NewItem{
 		{ID: "last", Name: "Minutes", Part: meeting.LastTime},
 		{ID: "roof", Name: "Roof", Part: meeting.Other},
@@ -257,7 +257,7 @@ func TestRevision_WithholdsFromRenamedOrganisation(t *testing.T) {
 	c := twoMeetings(t)
 	c.schedule("old", "a", false)
 	info := c.get("old").Record.Info
-	info.Cluster, info.Start = "Boat Club", firstStart.AddDate(-1, 0, 0)
+	info.Organisation, info.Start = "Boat Club", firstStart.AddDate(-1, 0, 0)
 	c.do("old", meeting.InfoChanged{Info: info})
 	c.do("a", reword("pay", "Pay him"), conceal("roof"))
 	wantUnprinted(t, c.get("old").View)

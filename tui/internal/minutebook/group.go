@@ -33,7 +33,7 @@ func group(records []*record) *Library {
 
 	kin, names := relate(meetings), map[*Meeting]string{}
 	for _, m := range meetings {
-		names[kin.root(m)] = cmp.Or(name.Normalize(m.Record.Info.Organisation()), names[kin.root(m)])
+		names[kin.root(m)] = cmp.Or(name.Normalize(m.Record.Info.KnownOrganisation()), names[kin.root(m)])
 	}
 
 	books := map[string]*Book{}

@@ -45,11 +45,11 @@ type member struct {
 // outlineRecord returns the record of a meeting whose events have not been read.
 func outlineRecord(s meeting.Summary) *record {
 	info := meeting.Info{
-		Title: s.Title, Cluster: s.Cluster, Year: s.Year, Start: s.Start, Locale: s.Locale, Form: s.Form,
+		Title: s.Title, Organisation: s.Organisation, Year: s.Year, Start: s.Start, Locale: s.Locale, Form: s.Form,
 	}
 	return &record{
 		Summary: s, Record: &meeting.Meeting{Info: info},
-		organisation: organisationKey(info.Organisation()), day: dayOf(s.Start.In(s.Locale.Zone())),
+		organisation: organisationKey(info.KnownOrganisation()), day: dayOf(s.Start.In(s.Locale.Zone())),
 	}
 }
 

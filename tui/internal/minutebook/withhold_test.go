@@ -12,7 +12,7 @@ import (
 func (c *club) holdWithAgenda(items []meeting.NewItem, plan ...meeting.Body) {
 	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Monthly}}
 	s := template.Setup(2025, firstStart, c.newID)
-	s.Info.Cluster, s.Info.Title, s.Info.Start, s.Items = "Rowing Club", "Committee", firstStart, items
+	s.Info.Organisation, s.Info.Title, s.Info.Start, s.Items = "Rowing Club", "Committee", firstStart, items
 	s.Units = []meeting.NewUnit{{ID: "ada", Name: "Ada Finch"}}
 	c.do("a", append([]meeting.Body{meeting.Created{Setup: s}}, plan...)...)
 

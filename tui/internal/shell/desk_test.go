@@ -27,7 +27,7 @@ func newMeeting(tb testing.TB, more ...meeting.Body) *meeting.Meeting {
 	tb.Helper()
 	setup := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Meeting", Cluster: "Kite Club", Head: "Chair", Deputy: "Vice-Chair", Year: 2026, Start: eventTime,
+			Title: "Meeting", Organisation: "Kite Club", Head: "Chair", Deputy: "Vice-Chair", Year: 2026, Start: eventTime,
 			Quorum: tally.Fraction{Num: 1, Den: 2},
 		},
 		Units: []meeting.NewUnit{{ID: "ann", Name: "Ann Ash"}, {ID: "bob", Name: "Bob Birch"}},

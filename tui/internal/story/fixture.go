@@ -57,12 +57,12 @@ func Conference(n int) meeting.Created {
 
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title:   "Hội nghị tổng kết thi đua năm 2020",
-			Cluster: "Cụm thi đua số 1",
-			Year:    2020,
-			Start:   StartTime,
-			Place:   "Hội trường",
-			City:    "Hà Nội",
+			Title:        "Hội nghị tổng kết thi đua năm 2020",
+			Organisation: "Cụm thi đua số 1",
+			Year:         2020,
+			Start:        StartTime,
+			Place:        "Hội trường",
+			City:         "Hà Nội",
 			Letterhead: meeting.Letterhead{
 				Superior: "BỘ TƯ PHÁP",
 				Agency:   "CỤM THI ĐUA SỐ 1",

@@ -159,7 +159,7 @@ func RosterLetterheadLine(l lang.Speaker, h roster.Letterhead, info meeting.Info
 	var taken []string
 	for _, pair := range [][2]string{
 		{h.Superior, info.Superior},
-		{h.Organisation, info.Cluster},
+		{h.Organisation, info.Organisation},
 		{h.Place, info.Place},
 		{h.City, info.City},
 		{strconv.Itoa(h.Year), strconv.Itoa(info.Year)},

@@ -24,7 +24,7 @@ func NewClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Annual General Meeting", Cluster: "Riverside Chess Club", Year: 2026, Place: "the Village Hall",
+			Title: "Annual General Meeting", Organisation: "Riverside Chess Club", Year: 2026, Place: "the Village Hall",
 			Start: h.Day.Add(19*time.Hour + 30*time.Minute), Quorum: tally.Fraction{Num: 1, Den: 3},
 			Head: "Chair", Deputy: "Committee", Locale: meeting.LocaleAt(meeting.Britain, h.Day),
 		},
@@ -153,15 +153,15 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title:   "Regular Meeting of the Board of Directors",
-			Cluster: "Lakeside Association",
-			Year:    2026,
-			Place:   "the office",
-			Start:   day.Add(18 * time.Hour),
-			Quorum:  tally.Fraction{Num: 1, Den: 2},
-			Head:    "President",
-			Deputy:  "Vice President",
-			Locale:  meeting.LocaleAt(meeting.America, day),
+			Title:        "Regular Meeting of the Board of Directors",
+			Organisation: "Lakeside Association",
+			Year:         2026,
+			Place:        "the office",
+			Start:        day.Add(18 * time.Hour),
+			Quorum:       tally.Fraction{Num: 1, Den: 2},
+			Head:         "President",
+			Deputy:       "Vice President",
+			Locale:       meeting.LocaleAt(meeting.America, day),
 		},
 		Items: []meeting.NewItem{
 			{ID: "last", Name: "Minutes", Part: meeting.Opening},

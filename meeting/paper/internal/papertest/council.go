@@ -20,7 +20,7 @@ func EventfulCouncil(t *testing.T, l meeting.Language, change ...func(*meeting.S
 		}
 		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Ann"}}}
 		if l != meeting.Vietnam {
-			s.Info.Title, s.Info.Cluster, s.Elections[0].Name = "Council Meeting", "Sample Council", "Cup"
+			s.Info.Title, s.Info.Organisation, s.Elections[0].Name = "Council Meeting", "Sample Council", "Cup"
 			for i, n := range []string{"Attendance", "Fees", "Awards", "Other business"} {
 				s.Items[i].Name = n
 			}

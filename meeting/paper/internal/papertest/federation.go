@@ -31,17 +31,17 @@ func NewFederation(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title:   "Annual Conference 2026",
-			Cluster: "Federation of Regional Societies",
-			Year:    2026,
-			Place:   "City Hall",
-			City:    "Leeds",
-			Start:   h.Day.Add(8 * time.Hour),
-			Head:    "President",
-			Deputy:  "Vice-President",
-			Quorum:  tally.Fraction{Num: 2, Den: 3},
-			Locale:  meeting.LocaleAt(meeting.Britain, h.Day),
-			Pledge:  "The regions pledge:\n1. To meet every quarter.\n- To publish their accounts",
+			Title:        "Annual Conference 2026",
+			Organisation: "Federation of Regional Societies",
+			Year:         2026,
+			Place:        "City Hall",
+			City:         "Leeds",
+			Start:        h.Day.Add(8 * time.Hour),
+			Head:         "President",
+			Deputy:       "Vice-President",
+			Quorum:       tally.Fraction{Num: 2, Den: 3},
+			Locale:       meeting.LocaleAt(meeting.Britain, h.Day),
+			Pledge:       "The regions pledge:\n1. To meet every quarter.\n- To publish their accounts",
 		},
 		Items: []meeting.NewItem{
 			{ID: "roll", Name: "Attendance", Part: meeting.RollCall, Who: "Secretary", Minutes: 10},

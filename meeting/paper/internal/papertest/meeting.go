@@ -32,14 +32,14 @@ func NewMeeting(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title:      "Hội nghị tổng kết năm 2024",
-			Cluster:    "Cụm thi đua số 5",
-			Year:       2024,
-			Start:      Time(8, 0),
-			Head:       "Trưởng Cụm",
-			Deputy:     "Phó Trưởng Cụm",
-			Quorum:     tally.Fraction{Num: 2, Den: 3},
-			Letterhead: meeting.Letterhead{Symbol: "BB-CTĐ5"},
+			Title:        "Hội nghị tổng kết năm 2024",
+			Organisation: "Cụm thi đua số 5",
+			Year:         2024,
+			Start:        Time(8, 0),
+			Head:         "Trưởng Cụm",
+			Deputy:       "Phó Trưởng Cụm",
+			Quorum:       tally.Fraction{Num: 2, Den: 3},
+			Letterhead:   meeting.Letterhead{Symbol: "BB-CTĐ5"},
 		},
 		Items: []meeting.NewItem{
 			{ID: "roll", Name: "Điểm danh", Part: meeting.RollCall},

@@ -15,7 +15,7 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 	t.Helper()
 	h := NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Title = "Đại hội Công đoàn Công ty Mẫu lần thứ V, nhiệm kỳ 2024 - 2029"
-		s.Info.Cluster, s.Info.Symbol = "Công đoàn Công ty Mẫu", "BB-ĐH"
+		s.Info.Organisation, s.Info.Symbol = "Công đoàn Công ty Mẫu", "BB-ĐH"
 		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: meetingNoun}, nil
 		s.Units = ParsePersonMembers("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán",
 			"ông Lê Văn Bình, Thợ in",
@@ -68,7 +68,7 @@ func ClosedStaffMeeting(t *testing.T) *Meeting {
 func NewStaffMeeting(t *testing.T) *Meeting {
 	t.Helper()
 	h := NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Title, s.Info.Cluster = "Họp giao ban tháng 12", "Sở Ngoại vụ"
+		s.Info.Title, s.Info.Organisation = "Họp giao ban tháng 12", "Sở Ngoại vụ"
 		s.Info.Head, s.Info.Deputy = "Thủ trưởng", "Phó Thủ trưởng"
 		s.Info.Place, s.Info.Symbol = "Phòng họp tầng 2", "BB-SNgV"
 		s.Info.Form = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: meeting.Monthly}
@@ -142,7 +142,7 @@ func ClosedCouncil(t *testing.T) *Meeting {
 	t.Helper()
 	h := NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Title = "Phiên họp xét khen thưởng năm 2024"
-		s.Info.Cluster = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ"
+		s.Info.Organisation = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ"
 		s.Info.Head, s.Info.Deputy = "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng"
 		s.Info.Symbol, s.Info.Form = "BB-HĐTĐKT", meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 		s.Units = ParsePersonMembers("ông Trần Văn An, Chủ tịch Hội đồng", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",

@@ -67,7 +67,7 @@ func letterheadRow(c *ui.Context) row {
 	m := c.Meeting
 	r := row{
 		kind: nextstep.LetterheadRow, label: text.PrepareLetterhead,
-		status: done, value: cmp.Or(m.Info.Symbol, m.Info.Organisation()),
+		status: done, value: cmp.Or(m.Info.Symbol, m.Info.KnownOrganisation()),
 	}
 	r.open = form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) })
 

@@ -23,7 +23,7 @@ func detailsOf(m *meeting.Meeting) []detail {
 	i.Receiver = slices.Clone(i.Receiver)
 	info := detail{
 		fields: []*string{
-			&i.Cluster, &i.Title, &i.Place, &i.City, &i.Superior, &i.Agency, &i.Signatory, &i.Pledge,
+			&i.Organisation, &i.Title, &i.Place, &i.City, &i.Superior, &i.Agency, &i.Signatory, &i.Pledge,
 			&i.Addressee, &i.Proposal, &i.Submitter, &i.Attached, &i.Notice,
 		},
 		payload: func() meeting.Body { return m.ChangeInfo(i) },

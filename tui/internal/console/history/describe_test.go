@@ -106,7 +106,9 @@ func TestDescribeLatest_HidesRewordedActionFromRoom(t *testing.T) {
 	t.Parallel()
 	m, at := &meeting.Meeting{}, time.Date(2031, time.March, 4, 19, 0, 0, 0, meeting.Zone)
 	setup := meeting.Setup{
-		Info:  meeting.Info{Title: "Họp tổ", Cluster: "Tổ Mây", Year: 2031, Start: at, Head: "Trưởng", Deputy: "Phó"},
+		Info: meeting.Info{
+			Title: "Họp tổ", Organisation: "Tổ Mây", Year: 2031, Start: at, Head: "Trưởng", Deputy: "Phó",
+		},
 		Units: []meeting.NewUnit{{ID: "u1", Name: "Nhóm Gió"}},
 		Items: []meeting.NewItem{{ID: "i1", Name: "Đèn", Part: meeting.Other}},
 	}

@@ -30,7 +30,7 @@ func people(m *meeting.Meeting) (all []meeting.Person) {
 
 // simpleValues returns the stored values of m that each hold one fact, such as a name or the place.
 func simpleValues(m *meeting.Meeting) []string {
-	values := append(revise.NamesOf(m).All(), m.Info.Place, m.Info.Title, m.Info.Cluster)
+	values := append(revise.NamesOf(m).All(), m.Info.Place, m.Info.Title, m.Info.Organisation)
 	for _, p := range people(m) {
 		values = append(values, p.Office)
 	}

@@ -22,7 +22,7 @@ type record struct {
 func newRecord(t *testing.T, bodies ...meeting.Body) record {
 	t.Helper()
 	info := meeting.Info{
-		Title: "Board", Cluster: "Club", Year: 2020, Start: start, Quorum: tally.Fraction{Num: 1, Den: 2},
+		Title: "Board", Organisation: "Club", Year: 2020, Start: start, Quorum: tally.Fraction{Num: 1, Den: 2},
 		Head: "Chair", Deputy: "Vice-Chair",
 	}
 	info.Form.Persons = true

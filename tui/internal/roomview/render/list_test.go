@@ -27,9 +27,9 @@ func votingOnAward(l lang.Lang) []meeting.Body {
 	rule.Quota, rule.Marks, rule.Threshold = 2, 2, tally.Fraction{Den: 1}
 	setup := meeting.Setup{
 		Info: meeting.Info{
-			Title:   lang.Text{"Hội nghị tổng kết thi đua năm 2020", "Annual Conference 2020"}[l],
-			Cluster: lang.Text{"Cụm thi đua số 1", "Riverside Federation"}[l],
-			Head:    "President", Deputy: "Vice-President",
+			Title:        lang.Text{"Hội nghị tổng kết thi đua năm 2020", "Annual Conference 2020"}[l],
+			Organisation: lang.Text{"Cụm thi đua số 1", "Riverside Federation"}[l],
+			Head:         "President", Deputy: "Vice-President",
 			Year: 2020, Start: startTime, Quorum: tally.Fraction{Num: 2, Den: 3},
 		},
 		Officers: []meeting.Officer{{ID: "o1", Role: meeting.HeadTeller, Person: meeting.Person{Name: "An"}}},

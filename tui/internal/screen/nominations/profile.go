@@ -122,7 +122,7 @@ func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Reques
 // reuse it.
 func saveVotingRulePresetAction(c *ui.Context, t *meeting.Election) ui.Action {
 	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileSave, nil, func() dialog.Dialog {
-		field := dialog.Field{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}
+		field := dialog.Field{Label: text.ProfileName, Value: c.Meeting.Info.Organisation}
 		return c.FieldForm(c.T(text.ProfileSave.Label), field, func(name string) (request.Request, error) {
 			if name == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}

@@ -231,7 +231,7 @@ var chairTitles = []string{"chair", "chairman", "chairwoman", "chairperson", "pr
 func namesOtherBody(m *meeting.Meeting, election string, allowed ...string) bool {
 	const general = "of the a new for year term board council town association club society meeting " +
 		"trustees governors directors parish honorary hon hội đồng quản trị hđqt năm nhiệm kỳ mới"
-	own := strings.Join([]string{general, m.Info.Cluster, m.Info.Title, m.Info.Head}, " ") + " " +
+	own := strings.Join([]string{general, m.Info.Organisation, m.Info.Title, m.Info.Head}, " ") + " " +
 		strings.Join(slices.Concat(chairTitles, allowed), " ")
 	return slices.ContainsFunc(strings.Fields(name.Search(election)), func(word string) bool {
 		return line.HasWord(word) && !name.HasPhrase(name.Search, own, word)

@@ -28,7 +28,7 @@ func Meeting(f widget.Frame, m *meeting.Meeting, found meeting.Finding, warnings
 	if m.Head().Seq == 0 { // only its summary has been read
 		return s.Preview
 	}
-	s.say(widget.Faint, ui.JoinParts(info.Organisation(), s.T(text.MemberCount, m.Members())))
+	s.say(widget.Faint, ui.JoinParts(info.KnownOrganisation(), s.T(text.MemberCount, m.Members())))
 	for _, warning := range warnings {
 		s.say(widget.Warning, warning)
 	}

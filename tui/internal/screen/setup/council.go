@@ -20,7 +20,7 @@ func councilAction(c *ui.Context) ui.Action {
 		questions := []ui.Question[meeting.Info]{ui.ChoiceQuestion(
 			text.CouncilLabel, "", councils, c.Meeting.Info.TypeOfCouncil(), ui.LabelFunc(c, text.Councils),
 			func(i *meeting.Info, chosen meeting.CouncilType) { i.Council = chosen })}
-		return infoForm(c, c.Meeting.Info.Cluster, questions)
+		return infoForm(c, c.Meeting.Info.Organisation, questions)
 	})
 }
 

@@ -179,7 +179,7 @@ func TestHead_GivesEveryDetailWithoutTyping(t *testing.T) {
 
 	info := storytest.LastMeeting(s).Info
 	got := []string{
-		info.Organisation(), text.FormatDateTime(info.Locale, info.Start), info.Place,
+		info.KnownOrganisation(), text.FormatDateTime(info.Locale, info.Start), info.Place,
 		officerNames(s, meeting.Chair), officerNames(s, meeting.Secretary),
 	}
 	want := []string{"Marsh End Allotment Society", "3 Jan 2027, 15:00", "The Scout Hut", "Ada Reed", "Ben Holt"}
@@ -212,7 +212,7 @@ func TestChecklist_WaitsForOrganisation(t *testing.T) {
 	s.Find("checklist")
 	s.WantRow(label, "○", text.MissingOrganisation[lang.English])
 	storytest.OpenChecklistRow(s, text.PrepareWhen).Press("right", "f4").WantRow(label, "✓")
-	s.Assert(storytest.LastMeeting(s).Info.Cluster == "Kite Club", "the organisation was not taken")
+	s.Assert(storytest.LastMeeting(s).Info.Organisation == "Kite Club", "the organisation was not taken")
 }
 
 func TestGuess_RightStepsThroughGuessesOnly(t *testing.T) {
@@ -252,7 +252,7 @@ func TestGuess_CompletesNameOfCouncil(t *testing.T) {
 	storytest.FocusField(s, text.NewOrganisation[lang.Vietnamese])
 	s.Assert(focusedText(s) == council, "the organisation is %q", focusedText(s))
 	info := storytest.LastMeeting(s.Press("right", "f4")).Info
-	isRight := info.Cluster == council+" Trường Mầm non Mây Trắng" && info.TypeOfCouncil() == meeting.AwardsCouncil
+	isRight := info.Organisation == council+" Trường Mầm non Mây Trắng" && info.TypeOfCouncil() == meeting.AwardsCouncil
 	s.Assert(isRight, "the details are %+v", info)
 }
 
@@ -362,7 +362,7 @@ func TestGuess_OffersParentBodyAboveOrganisation(t *testing.T) {
 	storytest.FocusField(s.Press("right"), text.NewSuperior[lang.Vietnamese])
 	s.Assert(focusedText(s) == "", "the parent body is filled with %q", focusedText(s))
 	info := storytest.LastMeeting(s.Press("right", "f4")).Info
-	s.Assert(info.Cluster == "Cụm thi đua số 1" && info.Superior == "BỘ MÂY", "the details are %+v", info)
+	s.Assert(info.Organisation == "Cụm thi đua số 1" && info.Superior == "BỘ MÂY", "the details are %+v", info)
 }
 
 func TestGuess_CouncilKeepsBothNamesOfLetterhead(t *testing.T) {
@@ -372,7 +372,7 @@ func TestGuess_CouncilKeepsBothNamesOfLetterhead(t *testing.T) {
 
 	storytest.FocusField(s.Press("right"), text.NewSuperior[lang.Vietnamese])
 	info := storytest.LastMeeting(s.Press("right", "f4")).Info
-	s.Assert(strings.HasSuffix(info.Cluster, "Khen thưởng TRƯỜNG MẦM NON MÂY") && info.Superior == "UBND XÃ GIÓ",
+	s.Assert(strings.HasSuffix(info.Organisation, "Khen thưởng TRƯỜNG MẦM NON MÂY") && info.Superior == "UBND XÃ GIÓ",
 		"the details are %+v", info)
 }
 

@@ -110,7 +110,7 @@ func TestMouse_HoldsSmallestMeeting(t *testing.T) {
 	click("F4  Export", "[ F4")
 
 	m := storytest.LastMeeting(s)
-	s.Assert(m.Info.Cluster == "Kite Club" && m.Info.Place == "Old Barn", "the details are %+v", m.Info)
+	s.Assert(m.Info.Organisation == "Kite Club" && m.Info.Place == "Old Barn", "the details are %+v", m.Info)
 	s.Assert(m.Phase() == meeting.Ended && m.Rounds[0].Carried(), "the meeting is unfinished")
 	s.Assert(len(s.Backend.Exported) == 1, "the minutes were not exported")
 }

@@ -178,7 +178,7 @@ func TestBook_NotesInherit(t *testing.T) {
 	c := newClub(t)
 	c.Send(tea.PasteMsg{Content: "Present: Alma Reed\n# Hedge\nIt was cut."})
 	c.Press("18/12/2020", "ctrl+s", "enter")
-	c.Assert(len(c.meeting(1).Units) == 3 && c.meeting(1).Info.Cluster == "Garden Club", "nothing was inherited")
+	c.Assert(len(c.meeting(1).Units) == 3 && c.meeting(1).Info.Organisation == "Garden Club", "nothing was inherited")
 	c.wantCarried(1, "400", "builder", "caretaker")
 }
 

@@ -76,7 +76,7 @@ func TestList_ShowsAndOpensMeetings(t *testing.T) {
 func TestList_ShowsOrganisationOfSelectedMeeting(t *testing.T) {
 	meetingOf := func(organisation string) []meeting.Body {
 		created := story.Conference(5)
-		created.Info.Cluster, created.Units = organisation, nil
+		created.Info.Organisation, created.Units = organisation, nil
 		return []meeting.Body{created}
 	}
 	s := story.Open(t, meetingOf("Chi bộ 1"), story.StartAtHome)

@@ -128,7 +128,7 @@ func TestInput_RepairsLookAlikeLettersOnlyInVietnamese(t *testing.T) {
 func TestNewMeeting_KeepsEnglishSpelling(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil)
 	s.CreateMeeting("Annual meeting", "Friends of Þingvellir, Suðurland")
-	organisation := s.Backend.Replay(t, s.MeetingIDs()[0]).Info.Cluster
+	organisation := s.Backend.Replay(t, s.MeetingIDs()[0]).Info.Organisation
 	s.Assert(organisation == "Friends of Þingvellir, Suðurland", "the organisation is %q", organisation)
 }
 

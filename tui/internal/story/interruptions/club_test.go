@@ -29,7 +29,7 @@ const (
 func plannedClub() []meeting.Body {
 	return story.WithSetup(story.Created(len(clubMembers)), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
-		s.Info.Title, s.Info.Cluster, s.Info.Pledge, s.Guests = "Spring meeting", "Kite Club", "", nil
+		s.Info.Title, s.Info.Organisation, s.Info.Pledge, s.Guests = "Spring meeting", "Kite Club", "", nil
 		s.Info.Quorum.Num, s.Info.Quorum.Den = 1, 3
 		for i, name := range clubMembers {
 			s.Units[i].Name, s.Units[i].Representative = name, meeting.Person{}

@@ -149,7 +149,7 @@ func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 func TestClosing_WarnsOfPlaceholderForOrganisation(t *testing.T) {
 	bodies := story.Begun(5, 5)
 	created := bodies[0].(meeting.Created)
-	created.Info.Cluster = "Cơ quan"
+	created.Info.Organisation = "Cơ quan"
 	bodies[0] = created
 	story.Open(t, bodies).Press("f8", "enter", "f8").WantText(text.MissingOrganisation)
 	story.Open(t, story.Begun(5, 5)).Press("f8", "enter", "f8").WantNot(text.MissingOrganisation[lang.Vietnamese])

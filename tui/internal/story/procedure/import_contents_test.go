@@ -24,7 +24,7 @@ func TestImport_ProposesLetterheadAndAddsAwards(t *testing.T) {
 	s.Press("ctrl+s")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])
 	i, award := m.Info, m.Elections[len(m.Elections)-1]
-	s.Assert(i.Cluster == "Cụm thi đua số 9" && i.Superior == "Bộ Mẫu", "the details are %+v", i)
+	s.Assert(i.Organisation == "Cụm thi đua số 9" && i.Superior == "Bộ Mẫu", "the details are %+v", i)
 	s.Assert(i.Year == 2019 && i.Place == "Nhà B", "the details are %+v", i)
 	s.Assert(award.Name == "Cúp Sen" && len(m.Register) == 1, "the register is %+v", m.Register)
 }

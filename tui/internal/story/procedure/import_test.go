@@ -91,7 +91,7 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 		{
 			"by its name", nil, func(s *story.Story) { s.Press("enter", "enter", "f4", "Cụm 2") }, "ctrl+s",
 			func(m *meeting.Meeting) bool {
-				return m.Info.Cluster == "Cụm 2"
+				return m.Info.Organisation == "Cụm 2"
 			},
 		},
 		{"from a list", nil, func(s *story.Story) {

@@ -37,7 +37,8 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.Assert(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&
 		m.Info.Year == 2020,
 		"the meeting is %+v", m.Info)
-	s.Assert(m.Info.Cluster == "Sở Nội vụ" && m.Info.Start.Equal(story.StartTime.Truncate(5*60e9)), "it begins at %v",
+	s.Assert(m.Info.Organisation == "Sở Nội vụ" && m.Info.Start.Equal(story.StartTime.Truncate(5*60e9)),
+		"it begins at %v",
 		m.Info.Start)
 	second := meeting.Person{Honorific: "bà", Office: "Trưởng phòng Tổ chức"}
 	s.Assert(len(m.Units) == 3 && m.Units[1].Name == "Lê Thị Bình" && m.Units[1].Representative == second,

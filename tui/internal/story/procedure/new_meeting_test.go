@@ -22,7 +22,7 @@ func TestNewMeeting_BeginsAfterSevenKeys(t *testing.T) {
 	s.WantRow("Chủ trì", "○", "chưa ghi")
 	s.Press("end", "enter", "enter") // no projector
 	s.Assert(storytest.LastMeeting(s).Phase() == meeting.Running && storytest.LastMeeting(s).
-		Info.Cluster == "Cụm thi đua số 2",
+		Info.Organisation == "Cụm thi đua số 2",
 		"got %+v",
 		storytest.LastMeeting(s).Info)
 	s.Assert(s.Presses == 8, "it took %d keys", s.Presses)
@@ -177,7 +177,7 @@ func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
 		s.Want("Cụm 2", "2027", "Bộ Tư pháp")
 		s.Press("f4")
 		m := storytest.LastMeeting(s)
-		s.Assert(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
+		s.Assert(m.Info.Year == 2027 && m.Info.Organisation == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
 			m.Info.Superior == "Bộ Tư pháp",
 			"got %+v", m.Info)
 		s.Assert(len(s.Backend.Settings[newmeeting.LegacyDraftKey]) == 0, "the draft was not deleted")

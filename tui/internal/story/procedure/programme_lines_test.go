@@ -43,7 +43,7 @@ func TestNewMeeting_TakesDetailsAndPeopleFromHerLines(t *testing.T) {
 		s.Press("f6", "april", "enter")
 	}
 	info := storytest.LastMeeting(s.Press("f4")).Info
-	got := []string{info.Organisation(), text.FormatDateTime(info.Locale, info.Start), info.Place}
+	got := []string{info.KnownOrganisation(), text.FormatDateTime(info.Locale, info.Start), info.Place}
 	s.Assert(slices.Equal(got, []string{"Kite Club", "6 Apr 2021, 19:00", "The Elm Hall"}), "the details are %q", got)
 
 	s.Restart(func(o *tui.Options) { o.Lang, o.MeetingID = lang.English, s.MeetingIDs()[0] })

@@ -31,7 +31,7 @@ func createConference(t *testing.T, programme string, keys ...string) *story.Sto
 
 func headOf(i meeting.Info) string {
 	start := i.Start.In(i.Locale.Zone()).Format("15:04 2/1")
-	return strings.Join([]string{i.Cluster, i.Superior, i.City, start, i.Place}, " | ")
+	return strings.Join([]string{i.Organisation, i.Superior, i.City, start, i.Place}, " | ")
 }
 
 func TestNewMeeting_ProposesLetterheadAndPlaceAfterDate(t *testing.T) {
@@ -46,7 +46,7 @@ func TestPastedProgramme_ReplacesPlaceButFillsOnlyEmptyLetterhead(t *testing.T) 
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Created(5), func(setup *meeting.Setup) {
 		i := &setup.Info
-		i.Cluster, i.Superior, i.City, i.Place = "Cụm Gió", "", "Vinh", "Hội trường Cũ"
+		i.Organisation, i.Superior, i.City, i.Place = "Cụm Gió", "", "Vinh", "Hội trường Cũ"
 	})).Show(ui.AgendaScreen)
 	s.Paste(officialHead + "1. Khai mạc\n2. Bế mạc")
 	s.Press("f4").WantText(text.ProgrammeDetails)

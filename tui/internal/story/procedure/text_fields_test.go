@@ -70,7 +70,7 @@ var textFields = []fieldGroup{
 	{"search", isPublicText + "It is no name, and has a form of its own.", `Person.Honorific`},
 	{
 		"replace", isOwnText + isPublicText + isNoBusiness,
-		`DetailLine.Value HeadingEdit.Label HouseStyle.MastheadText Info.City Info.Cluster Info.Place Info.Pledge
+		`DetailLine.Value HeadingEdit.Label HouseStyle.MastheadText Info.City Info.Organisation Info.Place Info.Pledge
 		Info.Title Letterhead.Agency Letterhead.Receiver Letterhead.Signatory Letterhead.Superior NewElection.Official
 		Signer.Name Signer.Title Info.Attached Info.Notice Info.Submitter Letterhead.Addressee Letterhead.Proposal
 		NomineePositionSet.Position`,

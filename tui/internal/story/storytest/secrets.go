@@ -171,6 +171,6 @@ func IsPublic(m *meeting.Meeting, word string) bool {
 		}
 	}
 
-	fields = append(fields, m.Info.Title, m.Info.Cluster, m.Info.Place)
+	fields = append(fields, m.Info.Title, m.Info.Organisation, m.Info.Place)
 	return strings.Contains(strings.ToLower(strings.Join(fields, "\n")), word)
 }

@@ -83,7 +83,7 @@ func TestDetailsForm_FoldsRareFieldsUnderMore(t *testing.T) {
 	s.WantNot("Quorum")
 	s.Press("Spring meeting", "enter", "Elm Club", "enter", "enter", "The barn", "enter")
 	info := storytest.LastMeeting(s).Info
-	s.Assert(info.Title == "Spring meeting" && info.Organisation() == "Elm Club" && info.Place == "The barn",
+	s.Assert(info.Title == "Spring meeting" && info.KnownOrganisation() == "Elm Club" && info.Place == "The barn",
 		"the details are %+v", info)
 	s.Choose(text.InfoName).Press("down", "down", "down", "down").Want("Quorum")
 	s.WantNot("↓ More")

@@ -75,7 +75,8 @@ func TestNotes_PastedIntoFileListGiveTitleAndDate(t *testing.T) {
 	s.Press("esc", "4/11/2020", "enter").Want("To keep yours")
 	s.Press("down", "down", "4").Want("Wednesday, 4 November 2020")
 	info := pageMeeting(s.Press("enter")).Info
-	s.Assert(info.Title == "AGM" && info.Cluster == "Chess Club", "the meeting is %q of %q", info.Title, info.Cluster)
+	s.Assert(info.Title == "AGM" && info.Organisation == "Chess Club", "the meeting is %q of %q", info.Title,
+		info.Organisation)
 }
 
 func TestNotes_OneKeyChangesRole(t *testing.T) {

@@ -86,7 +86,7 @@ func TestPage_PrintsWholeMinutesAsTyped(t *testing.T) {
 			m, printed := storytest.LastMeeting(s), wholePage(t, s)
 			s.Assert(slices.Equal(words(printed), words(string(content))), "printed:\n%s", printed)
 			s.Assert(m.Info.Title == c.title && startOf(s) == c.start, "%q starts at %s", m.Info.Title, startOf(s))
-			s.Assert(strings.HasPrefix(head, m.Info.Cluster+"\n"), "the organisation is %q", m.Info.Cluster)
+			s.Assert(strings.HasPrefix(head, m.Info.Organisation+"\n"), "the organisation is %q", m.Info.Organisation)
 			s.Assert(minutes.EntriesWithWarnings(paper.MinutesSections(m)) == nil, "a passage has a warning")
 		})
 	}
@@ -151,7 +151,7 @@ func TestPage_ReadsOrganisationAboveTitle(t *testing.T) {
 	pasted.Press("ctrl+home", "shift+down", "shift+end").Paste("CHESS CLUB\n" + held + "\n\n# Clocks\n")
 	for _, s := range []*story.Story{byLine, pasted} {
 		info := savedPage(s).Info
-		s.Assert(info.Title == "AGM" && info.Cluster == "CHESS CLUB", "%q of %q", info.Title, info.Cluster)
+		s.Assert(info.Title == "AGM" && info.Organisation == "CHESS CLUB", "%q of %q", info.Title, info.Organisation)
 		wantPrinted(t, s, 1, "CHESS CLUB", "2020", held, "### Clocks")
 	}
 }
@@ -182,7 +182,8 @@ func TestPage_TakesTitleFromFirstLines(t *testing.T) {
 	pasted.Paste(page)
 	for _, s := range []*story.Story{typed, pasted} {
 		info := savedPage(s).Info
-		s.Assert(info.Title == "Spring Meeting" && info.Cluster == "Chess Club", "%q of %q", info.Title, info.Cluster)
+		s.Assert(info.Title == "Spring Meeting" && info.Organisation == "Chess Club", "%q of %q", info.Title,
+			info.Organisation)
 		wantPrinted(t, s, 1, "Minutes of", "Chess Club", "2020", "### Clocks")
 	}
 	s := takeMinutesNow(t, lang.Vietnamese).Press("BIÊN BẢN HỌP TỔ CỜ", "enter")

@@ -45,7 +45,7 @@ func TestTakeMinutesNow_OpensEmptyPage(t *testing.T) {
 func TestTakeMinutesNow_AsksForOrganisationAtClose(t *testing.T) {
 	s := takeMinutesNow(t, lang.English).Press("Rents stay.", "f4", "enter", "Allotment Society", "enter")
 	m := pageMeeting(s)
-	s.Assert(m.Finishing() && m.Info.Organisation() == "Allotment Society", "the details are %+v", m.Info)
+	s.Assert(m.Finishing() && m.Info.KnownOrganisation() == "Allotment Society", "the details are %+v", m.Info)
 }
 
 func TestTakeMinutesNow_ResumesOnPage(t *testing.T) {

@@ -113,7 +113,7 @@ func TestReplaceAll_ReachesOrganisationAwardsSpeechesAndActions(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, vietnameseCase)
 	info := c.M().Info
-	info.Cluster = "Cụm thi đua Ngành"
+	info.Organisation = "Cụm thi đua Ngành"
 	c.record(c.M().ChangeInfo(info), meeting.DecisionMade{ID: "d", Text: "Lập quỹ Ngành"},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Lê Thử", Topic: "Việc Ngành"}},
 		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechEnded{Speech: "s"},

@@ -123,7 +123,7 @@ func firstCopy(page string) string {
 
 // namesIn returns, in lower case, the names of the organisation, the members and the votes of m.
 func namesIn(m *meeting.Meeting) []string {
-	names := []string{m.Info.Cluster}
+	names := []string{m.Info.Organisation}
 	for _, u := range m.Units {
 		names = append(names, u.Name)
 	}

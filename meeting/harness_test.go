@@ -203,7 +203,7 @@ func (r *harness) undo() {
 	if err != nil {
 		r.t.Fatalf("undo: %v", err)
 	}
-	b, err := r.m.TakeBack(last)
+	b, err := r.m.EventToUndo(last)
 	if err != nil {
 		r.t.Fatalf("undo: %v", err)
 	}
@@ -221,7 +221,7 @@ func (r *harness) undoAt(machine string) {
 	if err != nil {
 		r.t.Fatalf("undo at %s: %v", machine, err)
 	}
-	b, err := r.m.TakeBack(last)
+	b, err := r.m.EventToUndo(last)
 	if err != nil {
 		r.t.Fatalf("undo at %s: %v", machine, err)
 	}

@@ -149,9 +149,9 @@ func recordMeeting(t *testing.T, bodies ...meeting.Body) *meeting.Meeting {
 func recordIn(t *testing.T, m *meeting.Meeting, bodies ...meeting.Body) {
 	t.Helper()
 	for _, body := range bodies {
-		step, err := m.NextStep(body, boardStart, boardStart, meeting.SecretarySeat)
+		step, err := m.Validate(body, boardStart, boardStart, meeting.SecretarySeat)
 		if err == nil {
-			err = m.Take(step)
+			err = m.ApplyValidated(step)
 		}
 		if err != nil {
 			t.Fatalf("%s: %v", body.Kind(), err)

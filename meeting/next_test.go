@@ -574,12 +574,12 @@ func beginWithStandInChair(t testingT, m *Meeting) *Meeting {
 	bodies := []Body{
 		ItemBegun{m.Items[0].ID}, OfficerChanged{Officer{m.With(Chair)[0].ID, Chair, Person{Name: "Cara"}}},
 	}
-	steps, err := m.NextSteps(bodies, m.Head().At, SecretarySeat)
+	steps, err := m.ValidateAll(bodies, m.Head().At, SecretarySeat)
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
 	for _, s := range steps {
-		if err := m.Take(s); err != nil {
+		if err := m.ApplyValidated(s); err != nil {
 			t.Fatalf("%v", err)
 		}
 	}

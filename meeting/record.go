@@ -25,7 +25,7 @@ const (
 )
 
 // Meeting is the state that results from applying a meeting's events in order.
-// Its fields may be read freely, but only [Meeting.Apply] and [Meeting.Take]
+// Its fields may be read freely, but only [Meeting.Apply] and [Meeting.ApplyValidated]
 // may change them.
 type Meeting struct {
 	// The record itself: closing, signing, corrections and write-ups.
@@ -317,15 +317,15 @@ func (m *Meeting) Doubts() []Doubt {
 // if the event exceeds MaxEventSize or the device's name is not a single word,
 // and ErrBody for text that is not UTF-8.
 func (m *Meeting) Decide(b Body, now, occurred time.Time, seat string) (Event, error) {
-	s, err := m.NextStep(b, now, occurred, seat)
+	s, err := m.Validate(b, now, occurred, seat)
 	return s.Event, err
 }
 
-// NextStep validates a payload and returns the event that would record it, as
+// Validate validates a payload and returns the event that would record it, as
 // [Meeting.Decide] does. The result also holds the payload as it will be
 // decoded when the event is read back. After saving the event, pass the result
-// to [Meeting.Take] to apply it without validating it again.
-func (m *Meeting) NextStep(b Body, now, occurred time.Time, seat string) (Step, error) {
+// to [Meeting.ApplyValidated] to apply it without validating it again.
+func (m *Meeting) Validate(b Body, now, occurred time.Time, seat string) (Step, error) {
 	if last := m.history.last.At; now.Before(last) {
 		if occurred.Equal(now) {
 			occurred = latestTime(now, m.EarliestNextTime())
@@ -350,14 +350,14 @@ func (m *Meeting) NextStep(b Body, now, occurred time.Time, seat string) (Step, 
 	return m.decodeStep(e, m.Check)
 }
 
-// NextSteps validates several event payloads in order, each against the state
+// ValidateAll validates several event payloads in order, each against the state
 // that the earlier ones produce. It returns the events that would record them,
 // and does not change m.
-func (m *Meeting) NextSteps(bodies []Body, at time.Time, seat string) ([]Step, error) {
+func (m *Meeting) ValidateAll(bodies []Body, at time.Time, seat string) ([]Step, error) {
 	scratch := m.AsOf(m.history.last.Seq)
 	steps := make([]Step, 0, len(bodies))
 	for _, b := range bodies {
-		s, err := scratch.NextStep(b, at, at, seat)
+		s, err := scratch.Validate(b, at, at, seat)
 		if err != nil {
 			return nil, err
 		}
@@ -367,9 +367,9 @@ func (m *Meeting) NextSteps(bodies []Body, at time.Time, seat string) ([]Step, e
 	return steps, nil
 }
 
-// Take applies an event that NextStep or NextSteps has already validated. It
+// ApplyValidated applies an event that NextStep or ValidateAll has already validated. It
 // returns ErrChain if another event has been applied in the meantime.
-func (m *Meeting) Take(s Step) error {
+func (m *Meeting) ApplyValidated(s Step) error {
 	if e := s.Event; e.Prev != m.history.last.Hash || e.Seq != m.history.last.Seq+1 {
 		return fmt.Errorf("%w: event %d stands after event %d", ErrChain, e.Seq, m.history.last.Seq)
 	}
@@ -455,7 +455,7 @@ func Continue(record []Event, bodies []Body, at time.Time, seat string) ([]Event
 	if err != nil {
 		return nil, err
 	}
-	steps, err := m.NextSteps(bodies, at, seat)
+	steps, err := m.ValidateAll(bodies, at, seat)
 	if err != nil {
 		return nil, err
 	}

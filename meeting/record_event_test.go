@@ -319,7 +319,8 @@ func TestTake_RejectsStepThatDoesNotFollowHead(t *testing.T) {
 		"out of sequence":     {Seq: head.Seq + 1, Hash: head.Hash},
 		"another predecessor": {Seq: head.Seq},
 	} {
-		if err := r.cloneMeeting().Take(Step{r.forge(note, r.now).Seal(prev), note}); !errors.Is(err, ErrChain) {
+		if err := r.cloneMeeting().ApplyValidated(Step{r.forge(note, r.now).Seal(prev), note}); !errors.Is(err,
+			ErrChain) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -259,13 +259,13 @@ func TestCheckReplay_AcceptedEventsAreSafe(t *testing.T) {
 // what another machine recorded in the meantime.
 func TestTake_RejectsStaleStep(t *testing.T) {
 	r, asked := newHarnessAt(t, "closed"), RoundOpened{ID: "r1", Election: "flag"}
-	first, err := r.m.NextStep(asked, r.now, r.now, "secretary/laptop-1")
+	first, err := r.m.Validate(asked, r.now, r.now, "secretary/laptop-1")
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.useMachine("laptop-2")
 	r.do(UnitChanged{NewUnit{ID: "u1", Name: "Báo Pháp luật"}})
-	if err := r.m.Take(first); !errors.Is(err, ErrChain) {
+	if err := r.m.ApplyValidated(first); !errors.Is(err, ErrChain) {
 		t.Fatalf("Take of the stale step: %v, want ErrChain", err)
 	}
 	r.useMachine("laptop-1")

@@ -340,7 +340,7 @@ func TestTakeBack_UndoesOwnActionOnEachMachine(t *testing.T) {
 			if !last.Event.enteredOnMachine(here) {
 				t.Fatalf("%s would undo event %d, which came from %s", here, last.Event.Seq, last.Event.Seat)
 			}
-			b, err := d.r.m.TakeBack(last)
+			b, err := d.r.m.EventToUndo(last)
 			if err != nil {
 				if last.Event.Seq == d.r.m.Head().Seq {
 					t.Fatalf("%s is the last event, but cannot be undone: %v", last.Event.Kind, err)
@@ -416,10 +416,10 @@ func TestTakeBack_RejectsActionWithDependants(t *testing.T) {
 			r.do(c.there)
 			last, err := r.m.LastActionAt("laptop-1")
 			if err == nil {
-				_, err = r.m.TakeBack(last)
+				_, err = r.m.EventToUndo(last)
 			}
 			if !errors.Is(err, c.want) {
-				t.Fatalf("TakeBack: %v, want %v", err, c.want)
+				t.Fatalf("EventToUndo: %v, want %v", err, c.want)
 			}
 			if c.want != nil {
 				return
@@ -441,7 +441,7 @@ func TestUndoneAlone_StopsAtDeclaredResult(t *testing.T) {
 	r.declare("r1")
 	r.do(ItemNoted{"i2", "hai"})
 	last, _ := r.m.LastActionAt("laptop-1")
-	if _, err := r.m.TakeBack(last); !errors.Is(err, ErrDeclaredFinal) {
+	if _, err := r.m.EventToUndo(last); !errors.Is(err, ErrDeclaredFinal) {
 		t.Errorf("the note before it: %v", err)
 	}
 	r.wantRefusal(UndoneAlone{noted}, ErrDeclaredFinal)

@@ -110,7 +110,7 @@ func applyEvents(m *meeting.Meeting, events []meeting.Event) error {
 func replayFirstEvents(m *meeting.Meeting, events uint64) *meeting.Meeting {
 	earlier := &meeting.Meeting{}
 	for _, step := range m.Trail()[:events] {
-		_ = earlier.Take(step) // these steps were valid before
+		_ = earlier.ApplyValidated(step) // these steps were valid before
 	}
 	return earlier
 }

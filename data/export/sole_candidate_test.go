@@ -55,7 +55,7 @@ func respellNominee(t *testing.T, m *meeting.Meeting, name string) {
 
 	revised, err := m.Revise(revision)
 	fixture.Must(t, err)
-	step, err := m.NextStep(revised, m.Head().At, m.Head().At, meeting.SecretarySeat)
+	step, err := m.Validate(revised, m.Head().At, m.Head().At, meeting.SecretarySeat)
 	fixture.Must(t, err)
-	fixture.Must(t, m.Take(step))
+	fixture.Must(t, m.ApplyValidated(step))
 }

@@ -37,9 +37,9 @@ func targetMeeting(t *testing.T, name string) *meeting.Meeting {
 		quorum.Part = meeting.RollCall
 		choices = append(choices, meeting.ItemChanged{NewItem: quorum})
 	}
-	steps, err := m.NextSteps(choices, m.Head().At, "secretary")
+	steps, err := m.ValidateAll(choices, m.Head().At, "secretary")
 	for i := 0; i < len(steps) && err == nil; i++ {
-		err = m.Take(steps[i])
+		err = m.ApplyValidated(steps[i])
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -80,8 +80,8 @@ func TestRewording_IsNotOutdatedByNewSentences(t *testing.T) {
 		wording := meeting.EntryWording{Lines: []string{"Lời của thư ký."}, Was: []string{"Câu cũ."}}
 		edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: wording})
 	}
-	steps, err := m.NextSteps([]meeting.Body{edit}, m.Head().At, "secretary")
-	if err != nil || m.Take(steps[0]) != nil {
+	steps, err := m.ValidateAll([]meeting.Body{edit}, m.Head().At, "secretary")
+	if err != nil || m.ApplyValidated(steps[0]) != nil {
 		t.Fatal(err)
 	}
 	sections := paper.MinutesSections(m)

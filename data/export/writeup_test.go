@@ -37,8 +37,8 @@ type writeUp struct {
 // try records b if the meeting allows it.
 func (w *writeUp) try(b meeting.Body) bool {
 	w.now = w.now.Add(time.Duration(w.random.IntN(7200)) * time.Second)
-	s, err := w.m.NextStep(b, w.now, w.now, meeting.SecretarySeat)
-	if err != nil || w.m.Take(s) != nil {
+	s, err := w.m.Validate(b, w.now, w.now, meeting.SecretarySeat)
+	if err != nil || w.m.ApplyValidated(s) != nil {
 		return false
 	}
 	w.events = append(w.events, s.Event)

@@ -44,9 +44,9 @@ func newChainWriter(tb testing.TB, path string) *chainWriter {
 
 func (w *chainWriter) record(at time.Time, bodies ...meeting.Body) {
 	for _, body := range bodies {
-		step, err := w.m.NextStep(body, at, at, meeting.SecretarySeat)
+		step, err := w.m.Validate(body, at, at, meeting.SecretarySeat)
 		fixture.Must(w, err)
-		fixture.Must(w, w.m.Take(step))
+		fixture.Must(w, w.m.ApplyValidated(step))
 	}
 }
 

@@ -158,9 +158,9 @@ func TestStoredMeeting_KeepsLinesOfProgrammeInItsMinutes(t *testing.T) {
 	m, err := meeting.Fold(stored.Events)
 	fixture.Must(t, err)
 	for _, it := range m.Items {
-		step, err := m.NextStep(meeting.ItemBegun{Item: it.ID}, m.Head().At, m.Head().At, meeting.SecretarySeat)
+		step, err := m.Validate(meeting.ItemBegun{Item: it.ID}, m.Head().At, m.Head().At, meeting.SecretarySeat)
 		fixture.Must(t, err)
-		fixture.Must(t, m.Take(step))
+		fixture.Must(t, m.ApplyValidated(step))
 	}
 	minutes, programme := export.Text(paper.Minutes(m)), export.Text(paper.KindNamed("programme").Build(m)[0])
 	if n := strings.Count(minutes, "Thực hiện: "); n != 7 || !strings.Contains(programme, "16 giờ 45 - 17 giờ 00") {

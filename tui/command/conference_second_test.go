@@ -27,9 +27,9 @@ func (s *secretary) holdPreparedConference(more ...meeting.Body) {
 
 	saved := s.savedMeeting()
 	for _, held := range m.Trail()[len(saved.Trail()):] {
-		step, err := saved.NextStep(held.Body, s.now(), s.now(), meeting.SecretarySeat)
+		step, err := saved.Validate(held.Body, s.now(), s.now(), meeting.SecretarySeat)
 		fixture.Must(s.t, err)
-		fixture.Must(s.t, saved.Take(step))
+		fixture.Must(s.t, saved.ApplyValidated(step))
 		fixture.Must(s.t, s.store.Append(s.meetingID, step.Event))
 	}
 }

@@ -49,9 +49,9 @@ func meetingOfMotions(tb testing.TB, members, corrections int) []meeting.Event {
 	record := func(b meeting.Body, err error) {
 		tb.Helper()
 		fixture.Must(tb, err)
-		step, err := m.NextStep(b, m.Head().At, m.Head().At, meeting.SecretarySeat)
+		step, err := m.Validate(b, m.Head().At, m.Head().At, meeting.SecretarySeat)
 		fixture.Must(tb, err)
-		fixture.Must(tb, m.Take(step))
+		fixture.Must(tb, m.ApplyValidated(step))
 	}
 	for _, b := range append(business, meeting.Closed{Draft: true}) {
 		if declared, ok := b.(meeting.RoundDeclared); ok {

@@ -35,9 +35,9 @@ var start = time.Date(2026, 3, 4, 19, 0, 0, 0, time.UTC)
 func record(t *testing.T, m *meeting.Meeting, b meeting.Body) {
 	t.Helper()
 	now := start.Add(time.Duration(len(m.Trail())) * time.Minute)
-	step, err := m.NextStep(b, now, now, meeting.SecretarySeat)
+	step, err := m.Validate(b, now, now, meeting.SecretarySeat)
 	fixture.Must(t, err)
-	fixture.Must(t, m.Take(step))
+	fixture.Must(t, m.ApplyValidated(step))
 }
 
 func write(t *testing.T, m *meeting.Meeting, item meeting.ID, line string) {

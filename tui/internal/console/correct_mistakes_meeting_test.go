@@ -84,8 +84,8 @@ func (r *recorder) add(bodies ...meeting.Body) {
 			b, _ = r.m.Declare(r.m.Round(declared.Round), "") // NextStep refuses it after an error
 		}
 		r.at = r.at.Add(time.Second)
-		step, err := r.m.NextStep(b, r.at, r.at, meeting.SecretarySeat)
-		if err != nil || r.m.Take(step) != nil {
+		step, err := r.m.Validate(b, r.at, r.at, meeting.SecretarySeat)
+		if err != nil || r.m.ApplyValidated(step) != nil {
 			r.tb.Fatalf("%s: %v", b.Kind(), err)
 		}
 	}

@@ -64,9 +64,9 @@ func newSession(t testing.TB) *session {
 func (s *session) record(bodies ...meeting.Body) {
 	s.t.Helper()
 	for _, b := range bodies {
-		step, err := s.m.NextStep(b, testTime, testTime, meeting.SecretarySeat)
+		step, err := s.m.Validate(b, testTime, testTime, meeting.SecretarySeat)
 		if err == nil {
-			err = s.m.Take(step)
+			err = s.m.ApplyValidated(step)
 		}
 		if err != nil {
 			s.t.Fatalf("%T: %v", b, err)

@@ -127,7 +127,7 @@ func (l *Ledger) Apply(w *Write, o Outcome) error {
 		if s.Event.Seq <= l.M.Head().Seq { // already in the reloaded meeting
 			continue
 		}
-		if err := l.M.Take(s); err != nil {
+		if err := l.M.ApplyValidated(s); err != nil {
 			return err
 		}
 	}

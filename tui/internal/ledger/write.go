@@ -227,9 +227,9 @@ func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
 
 func stepsForRequest(m *meeting.Meeting, r Request) ([]meeting.Step, error) {
 	if len(r.Bodies) > 1 {
-		return m.NextSteps(r.Bodies, r.At, r.Device)
+		return m.ValidateAll(r.Bodies, r.At, r.Device)
 	}
-	step, err := m.NextStep(r.Bodies[0], r.At, r.At, r.Device)
+	step, err := m.Validate(r.Bodies[0], r.At, r.At, r.Device)
 	return []meeting.Step{step}, err
 }
 

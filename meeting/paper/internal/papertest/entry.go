@@ -39,7 +39,7 @@ func (h *Meeting) Undo() *Meeting {
 	if err != nil {
 		h.T.Fatal(err)
 	}
-	undo, _ := h.M.TakeBack(last) // the last action has nothing that depends on it
+	undo, _ := h.M.EventToUndo(last) // the last action has nothing that depends on it
 	return h.Now(undo)
 }
 

@@ -80,7 +80,7 @@ func (e *Editor) askToPublish(c *ui.Context, d disclosure.Disclosure, edit func(
 // returns the open meeting if change is empty or would be refused.
 func (e *Editor) previewChange(c *ui.Context, change editor.MinutesChange) *meeting.Meeting {
 	edit, _ := change.ToMinutesEditedEvent(c.Meeting, "preview", e.attempts...)
-	step, err := c.Meeting.NextStep(edit, c.Now, c.Now, meeting.SecretarySeat)
+	step, err := c.Meeting.Validate(edit, c.Now, c.Now, meeting.SecretarySeat)
 	if err != nil {
 		return c.Meeting
 	}

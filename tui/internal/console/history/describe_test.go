@@ -121,9 +121,9 @@ func TestDescribeLatest_HidesRewordedActionFromRoom(t *testing.T) {
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "zqx"}},
 		meeting.MinutesEdited{Entries: []meeting.EntryEdit{reworded}},
 	} {
-		step, err := m.NextStep(b, at, at, meeting.SecretarySeat)
+		step, err := m.Validate(b, at, at, meeting.SecretarySeat)
 		if err == nil {
-			err = m.Take(step)
+			err = m.ApplyValidated(step)
 		}
 		if err != nil {
 			t.Fatalf("%T: %v", b, err)

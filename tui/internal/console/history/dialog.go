@@ -60,7 +60,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 
 	nextToUndo := map[uint64]bool{} // one user action may consist of several events
 	if last, err := c.Meeting.LastActionAt(c.Machine); err == nil {
-		if _, err := c.Meeting.TakeBack(last); err == nil {
+		if _, err := c.Meeting.EventToUndo(last); err == nil {
 			for _, s := range c.Meeting.Together(last) {
 				nextToUndo[s.Event.Seq] = true
 			}

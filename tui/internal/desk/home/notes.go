@@ -182,9 +182,9 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 
 // apply validates an event payload and applies it to m, without saving it.
 func apply(m *meeting.Meeting, body meeting.Body, now time.Time) error {
-	step, err := m.NextStep(body, now, now, meeting.SecretarySeat)
+	step, err := m.Validate(body, now, now, meeting.SecretarySeat)
 	if err != nil {
 		return err
 	}
-	return m.Take(step)
+	return m.ApplyValidated(step)
 }

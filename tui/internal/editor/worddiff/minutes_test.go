@@ -54,9 +54,9 @@ func newMinutes(tb testing.TB, l lang.Lang, typed string) *minutes {
 func (x *minutes) record(b meeting.Body) {
 	x.Helper()
 	now := x.m.Head().At.Add(time.Second)
-	step, err := x.m.NextStep(b, now, now, meeting.SecretarySeat)
+	step, err := x.m.Validate(b, now, now, meeting.SecretarySeat)
 	fixture.Must(x, err)
-	fixture.Must(x, x.m.Take(step))
+	fixture.Must(x, x.m.ApplyValidated(step))
 }
 
 // edit opens the minutes in the editor, calls change and records the result.

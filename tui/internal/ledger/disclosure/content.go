@@ -129,7 +129,7 @@ func erasedSecrets(m *meeting.Meeting) map[string]bool {
 				erased[line] = true
 			}
 		}
-		_ = earlier.Take(s) // the events of a record follow each other
+		_ = earlier.ApplyValidated(s) // the events of a record follow each other
 	}
 	return erased
 }

@@ -42,7 +42,7 @@ func IsPossible(m *meeting.Meeting) bool {
 func Preview(m *meeting.Meeting, steps ...meeting.Step) (*meeting.Meeting, error) {
 	preview := m.AsOf(m.Head().Seq)
 	for _, s := range steps {
-		if err := preview.Take(s); err != nil {
+		if err := preview.ApplyValidated(s); err != nil {
 			return nil, err
 		}
 	}

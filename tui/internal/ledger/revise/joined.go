@@ -27,7 +27,7 @@ func (d *Draft) Payloads(b meeting.Revised, following ...meeting.Body) []meeting
 // Undo returns the event payloads that undo step, the last action of m, with any correction and edit
 // that [meeting.EventsJoined] joins to it. Save them in one write.
 func Undo(m *meeting.Meeting, step *meeting.Step) ([]meeting.Body, error) {
-	undo, err := m.TakeBack(step)
+	undo, err := m.EventToUndo(step)
 	if err != nil {
 		return nil, err
 	}

@@ -50,9 +50,9 @@ func (r record) add(bodies ...meeting.Body) {
 	r.t.Helper()
 	for _, b := range bodies {
 		at := start.Add(time.Duration(r.Head().Seq) * time.Second)
-		step, err := r.NextStep(b, at, at, meeting.SecretarySeat)
+		step, err := r.Validate(b, at, at, meeting.SecretarySeat)
 		r.must(err)
-		r.must(r.Take(step))
+		r.must(r.ApplyValidated(step))
 	}
 }
 

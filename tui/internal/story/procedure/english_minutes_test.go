@@ -50,8 +50,8 @@ func TestMinutes_DepartureNamesNoItemIfAnotherBeganInItsMinute(t *testing.T) {
 	minute := h.M.Head().At.Add(time.Minute).Truncate(time.Minute)
 	for i, b := range []meeting.Body{leaves(5), meeting.ItemBegun{Item: h.M.Items[1].ID}} {
 		at := minute.Add(time.Duration(i) * 20 * time.Second)
-		step, err := h.M.NextStep(b, at, at, meeting.SecretarySeat)
-		if err != nil || h.M.Take(step) != nil {
+		step, err := h.M.Validate(b, at, at, meeting.SecretarySeat)
+		if err != nil || h.M.ApplyValidated(step) != nil {
 			t.Fatalf("%s is refused: %v", b.Kind(), err)
 		}
 	}

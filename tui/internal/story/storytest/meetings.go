@@ -13,8 +13,8 @@ import (
 // event of m.
 func TryToRecord(m *meeting.Meeting, bodies ...meeting.Body) {
 	for _, b := range bodies {
-		if step, err := m.NextStep(b, m.Head().At, m.Head().At, meeting.SecretarySeat); err == nil {
-			_ = m.Take(step) // nothing has been applied since NextStep
+		if step, err := m.Validate(b, m.Head().At, m.Head().At, meeting.SecretarySeat); err == nil {
+			_ = m.ApplyValidated(step) // nothing has been applied since NextStep
 		}
 	}
 }

@@ -27,7 +27,7 @@ func TestFind_MatchesYearNotTitle(t *testing.T) {
 				Head:         "Trưởng Cụm",
 				Deputy:       "Phó Trưởng Cụm",
 			},
-			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Part: meeting.RollCall, Minutes: 10}},
+			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Type: meeting.RollCall, Minutes: 10}},
 		}}}, start, meeting.SecretarySeat)
 		must(t, err)
 		appendAll(t, s, id, events)

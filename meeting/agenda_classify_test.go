@@ -16,12 +16,12 @@ import (
 func TestPartOf_RecognisesItemNames(t *testing.T) {
 	for _, k := range slices.Concat(Templates(), EnglishTemplates(), TemplatesOf(America, nil)) {
 		for _, it := range k.Agenda("item", 2026) {
-			if got := PartOf(it.Name); got != it.Part && it.Part != Other {
-				t.Errorf("%s: %s is %s, not %s", k.Key, it.Name, got, it.Part)
+			if got := ItemTypeOf(it.Name); got != it.Type && it.Type != Other {
+				t.Errorf("%s: %s is %s, not %s", k.Key, it.Name, got, it.Type)
 			}
 		}
 	}
-	for name, want := range map[string]Part{
+	for name, want := range map[string]ItemType{
 		"II. NỘI DUNG CUỘC HỌP":  Other,
 		"Selection of a builder": Other,
 		"THẢO LUẬN":              Discussion,
@@ -57,14 +57,14 @@ func TestPartOf_RecognisesItemNames(t *testing.T) {
 		"Disclosures":                                 Other,
 		"Correspondence":                              Other,
 	} {
-		if got := PartOf(name); got != want {
+		if got := ItemTypeOf(name); got != want {
 			t.Errorf("%s is %s, not %s", name, got, want)
 		}
 	}
 }
 
 func TestProcedure_ClassifiesDecisionText(t *testing.T) {
-	for text, want := range map[string]Part{
+	for text, want := range map[string]ItemType{
 		"Thông qua biên bản Hội nghị":                           Closing,
 		"Nhất trí thông qua dự thảo biên bản.":                  Closing,
 		"Thông qua biên bản cuộc họp trước":                     LastTime,
@@ -93,17 +93,17 @@ func TestProcedure_ClassifiesDecisionText(t *testing.T) {
 // TestPartTable_IsComplete reports anything that a new Part still lacks. A test
 // in data/templates checks that the template files mention it.
 func TestPartTable_IsComplete(t *testing.T) {
-	ranks := map[int]Part{}
+	ranks := map[int]ItemType{}
 	page, _ := os.ReadFile("../tui/docs/reference/json-export.md")
 	_, listed, _ := strings.Cut(string(page), "| `part` |")
 	listed, _, _ = strings.Cut(listed, "\n")
-	for _, word := range stringConstantsByType(t, "agenda*.go")["meeting.Part"] {
-		p := Part(word)
-		if (Placement{Part: p}).IsBoundToItem() { // a type of row, which no item can have
+	for _, word := range stringConstantsByType(t, "agenda*.go")["meeting.ItemType"] {
+		p := ItemType(word)
+		if (Placement{Type: p}).IsBoundToItem() { // a type of row, which no item can have
 			continue
 		}
 		if p.Name()[lang.Vietnamese] == "" || p.Name()[lang.English] == "" || !ID(p).valid() {
-			t.Errorf("%s needs a row in partTable with a name in each language, and must be a valid ID", p)
+			t.Errorf("%s needs a row in itemTypeTable with a name in each language, and must be a valid ID", p)
 		}
 		if phrase.Text("chair."+word) == (lang.Text{}) {
 			t.Errorf("%s needs the phrase chair.%s in phrase/cues.go", p, p)
@@ -123,18 +123,18 @@ func TestPartTable_IsComplete(t *testing.T) {
 // TestEventKind_AddedPartMakesNewVersion checks that a program which lacks
 // the part reports the event as coming from a newer version.
 func TestEventKind_AddedPartMakesNewVersion(t *testing.T) {
-	known := partTable
-	defer func() { partTable = known }()
-	partTable = append(slices.Clip(known), partInfo{part: "tea", addedLater: true},
-		partInfo{part: "song", addedLater: true})
+	known := itemTypeTable
+	defer func() { itemTypeTable = known }()
+	itemTypeTable = append(slices.Clip(known), itemTypeInfo{itemType: "tea", addedLater: true},
+		itemTypeInfo{itemType: "song", addedLater: true})
 	r, s := newHarness(t), defaultSetup()
-	s.Items = append(s.Items, NewItem{ID: "a", Name: "A", Part: "tea"}, NewItem{ID: "b", Name: "B", Part: "song"})
+	s.Items = append(s.Items, NewItem{ID: "a", Name: "A", Type: "tea"}, NewItem{ID: "b", Name: "B", Type: "song"})
 	r.do(Created{s})
 	r.checkConsistent()
 	if kind := r.events[0].Kind; kind != "created/1/song/tea" || ListedKind(kind) != "created/1" {
 		t.Errorf("%s, listed as %s", kind, ListedKind(kind))
 	}
-	partTable = known
+	itemTypeTable = known
 	if _, err := Fold(r.events); !errors.Is(err, ErrUnknownKind) {
 		t.Error(err)
 	}
@@ -194,7 +194,7 @@ func TestMatterOf_ProposesProcedureOnlyOnStrongEvidence(t *testing.T) {
 }
 
 func TestPartOf_ProposesOrdinaryItemOnWeakEvidence(t *testing.T) {
-	for itemName, want := range map[string]Part{
+	for itemName, want := range map[string]ItemType{
 		"Minutes of the Finance Committee":                 Other,
 		"Approval of the minutes of the Finance Committee": Other,
 		"Pledge of Allegiance":                             Other,
@@ -204,7 +204,7 @@ func TestPartOf_ProposesOrdinaryItemOnWeakEvidence(t *testing.T) {
 		"Minutes of the last meeting":                      LastTime,
 		"Pledge for 2027":                                  Pledging,
 	} {
-		if got := PartOf(itemName); got != want {
+		if got := ItemTypeOf(itemName); got != want {
 			t.Errorf("%s is %s, want %s", itemName, got, want)
 		}
 	}

@@ -153,8 +153,8 @@ func TestPublic_MarkerReachesNoPublicOutput(t *testing.T) {
 
 // addItemWithSubItem ends the agenda with the item "secret" and its sub-item "sub".
 func (r *harness) addItemWithSubItem() {
-	r.do(ItemInserted{NewItem: NewItem{ID: "secret", Name: "Staff", Part: Other}},
-		ItemInserted{NewItem: NewItem{ID: "sub", Name: secretMarker, Who: secretMarker, Part: Other}})
+	r.do(ItemInserted{NewItem: NewItem{ID: "secret", Name: "Staff", Type: Other}},
+		ItemInserted{NewItem: NewItem{ID: "sub", Name: secretMarker, Who: secretMarker, Type: Other}})
 	var outline OutlineSet
 	for _, it := range r.m.Items {
 		outline.Items = append(outline.Items, OutlineItem{it.ID, it.Level, it.Label})
@@ -246,7 +246,7 @@ func TestPublic_SplitsEveryScenario(t *testing.T) {
 
 func TestUndone_RefusesToPublishTypedText(t *testing.T) {
 	key, mark := TypedTextKey("t1"), ConfidentialitySet{Item: "secret", Confidential: true}
-	insert := ItemInserted{NewItem: NewItem{ID: "new", Name: "Case", Part: Other}, Before: "sub"}
+	insert := ItemInserted{NewItem: NewItem{ID: "new", Name: "Case", Type: Other}, Before: "sub"}
 	for item, last := range map[ID][]Body{"new": {mark, insert}, "secret": {mark}} {
 		r := newHarness(t)
 		r.do(Created{defaultSetup()})

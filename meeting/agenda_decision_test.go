@@ -88,7 +88,7 @@ func TestCeremonyPrepared_ReachesNoDocument(t *testing.T) {
 }
 
 func plannedMotion(words string) Placement {
-	return Placement{Part: Moving, Offer: words, Item: "consent"}
+	return Placement{Type: Moving, Offer: words, Item: "consent"}
 }
 
 // planConsent makes the items "a" and "b" ticked sub-items of "consent", whose consent motion is the
@@ -96,9 +96,9 @@ func plannedMotion(words string) Placement {
 func (r *harness) planConsent() {
 	setup := defaultSetup()
 	setup.Items = []NewItem{
-		{ID: "consent", Name: "Việc chung", Part: Other},
-		{ID: "a", Name: "Thuê hội trường", Part: Other},
-		{ID: "b", Name: "Cắt cỏ", Part: Other},
+		{ID: "consent", Name: "Việc chung", Type: Other},
+		{ID: "a", Name: "Thuê hội trường", Type: Other},
+		{ID: "b", Name: "Cắt cỏ", Type: Other},
 	}
 	r.do(Created{setup}, OutlineSet{Items: []OutlineItem{{"consent", 1, ""}, {"a", 2, ""}, {"b", 2, ""}}})
 	r.do(BusinessPlaced{Rows: []Placement{plannedMotion("Mở cửa sổ"), plannedMotion("Duyệt cả")}},

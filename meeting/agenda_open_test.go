@@ -8,8 +8,8 @@ import (
 func init() {
 	goldenRecords["every-open-agenda"] = func(r *harness) {
 		r.openEmpty()
-		r.do(ItemChanged{NewItem{ID: "i1", Name: "Quỹ của tổ", Part: Other}})
-		r.do(ItemInserted{NewItem: NewItem{ID: "i2", Name: "Điểm danh", Part: Other}, Before: "i1"})
+		r.do(ItemChanged{NewItem{ID: "i1", Name: "Quỹ của tổ", Type: Other}})
+		r.do(ItemInserted{NewItem: NewItem{ID: "i2", Name: "Điểm danh", Type: Other}, Before: "i1"})
 		r.do(EventToMarkEnteredAfterMeeting(r.m.Info), Closed{Draft: true})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return AgendaLeftOpen{Item: "open"} })
@@ -50,10 +50,10 @@ func (r *harness) wantHeadings(want ...string) {
 func TestAgendaLeftOpen_NumbersItemsAsTheyStand(t *testing.T) {
 	r := newHarness(t).openEmpty()
 	r.wantRefusal(Undone{r.m.Head().Seq}, ErrNothingToUndo)
-	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "B", Part: Other}})
+	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "B", Type: Other}})
 	r.wantHeadings("Nội dung họp", "1. B")
-	r.do(ItemChanged{NewItem{ID: "i1", Name: "A", Part: Other}}, ItemBegun{"b"})
-	r.do(ItemInserted{NewItem: NewItem{ID: "c", Name: "C", Part: Other}, Before: "b"}, ItemMoved{"b", "i1"})
+	r.do(ItemChanged{NewItem{ID: "i1", Name: "A", Type: Other}}, ItemBegun{"b"})
+	r.do(ItemInserted{NewItem: NewItem{ID: "c", Name: "C", Type: Other}, Before: "b"}, ItemMoved{"b", "i1"})
 	r.wantHeadings("1. B", "2. A", "3. C")
 	if it := r.m.Item("c"); it.Inserted || !r.m.ItemFirstStartTime(r.m.Item("b")).IsZero() {
 		t.Errorf("an item counts as added, or as taken in another order: %+v", it)
@@ -62,12 +62,12 @@ func TestAgendaLeftOpen_NumbersItemsAsTheyStand(t *testing.T) {
 
 func TestAfter_OffersHeadingsOfOpenAgenda(t *testing.T) {
 	r := newHarness(t).openEmpty()
-	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "Quỹ", Part: Other}}, ItemBegun{"b"}, Closed{Draft: true})
+	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "Quỹ", Type: Other}}, ItemBegun{"b"}, Closed{Draft: true})
 	bodies, err := After(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if items := bodies[0].(Created).Items; len(items) != 2 || items[0].Part != LastTime || items[1].Name != "Quỹ" {
+	if items := bodies[0].(Created).Items; len(items) != 2 || items[0].Type != LastTime || items[1].Name != "Quỹ" {
 		t.Errorf("the next agenda is %+v", items)
 	}
 }

@@ -172,9 +172,9 @@ func (m *Meeting) IsOnlyHeadingForSubItems(it *Item) bool {
 	if len(below) == 0 || len(it.Submissions) > 0 || m.storedMotions(it) != nil {
 		return false
 	}
-	return !slices.ContainsFunc(m.ItemParts(it), func(part Part) bool {
-		delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == part })
-		return (m.storesPlan && part.IsBusiness()) || (part.info().hasSteps && !delegated)
+	return !slices.ContainsFunc(m.TypesOfItem(it), func(itemType ItemType) bool {
+		delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Type == itemType })
+		return (m.storesPlan && itemType.IsBusiness()) || (itemType.info().hasSteps && !delegated)
 	})
 }
 

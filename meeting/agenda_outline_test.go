@@ -16,7 +16,7 @@ func newOutlineHarness(t *testing.T, agenda string) *harness {
 	lines := ParseAgenda(strings.Split(agenda, "|"))
 	var items []NewItem
 	for _, line := range lines {
-		items = append(items, NewItem{ID: ID(strings.ToLower(line.Name)), Name: line.Name, Part: PartOf(line.Name)})
+		items = append(items, NewItem{ID: ID(strings.ToLower(line.Name)), Name: line.Name, Type: ItemTypeOf(line.Name)})
 	}
 	r.do(r.m.AgendaReplacementPayloads(items, lines)...)
 	return r
@@ -108,7 +108,7 @@ func TestOutline_ChangesBeforeMeeting(t *testing.T) {
 	r.do(r.m.EventToMoveItemUp(item("b")))
 	r.wantOutline("1. B|>1.1 C|>1.2 D|2. A|3. E")
 	r.do(r.m.EventToMoveItemDown(item("c")))
-	r.do(r.m.InsertItemAfter(item("c"), NewItem{ID: "f", Name: "F", Part: Other})...)
+	r.do(r.m.InsertItemAfter(item("c"), NewItem{ID: "f", Name: "F", Type: Other})...)
 	r.wantOutline("1. B|>1.1 D|>1.2 C|>1.3 F|2. A|3. E")
 	r.do(r.m.IndentItem(item("c")))
 	r.do(r.m.RelabelItem(item("b"), " IV. "))
@@ -121,7 +121,7 @@ func TestOutline_ChangesBeforeMeeting(t *testing.T) {
 	r.wantRefusal(ItemMoved{"b", "c"}, ErrNoChange)
 	r.wantRefusal(r.m.RelabelItem(item("a"), strings.Repeat("x", MaxLabel+1)), ErrItemLabel)
 	stale := r.m.OutdentItem(item("f"))
-	r.do(ItemInserted{NewItem: NewItem{ID: "g", Name: "G", Part: Other}, Before: "d"})
+	r.do(ItemInserted{NewItem: NewItem{ID: "g", Name: "G", Type: Other}, Before: "d"})
 	r.wantRefusal(stale, ErrAgendaChanged)
 	r.do(ItemRemoved{"b"})
 	r.wantOutline("1. G|2. D|>2.1 C|3. F|4. A|5. E")
@@ -136,7 +136,7 @@ func TestOutline_KeepsNumbersDuringMeeting(t *testing.T) {
 	r.do(ItemBegun{"a"}, r.m.EventToMoveItemDown(r.m.Item("b")))
 	for _, add := range [][2]ID{{"c", "f"}, {"d", "g"}, {"a", "h"}} {
 		r.do(r.m.InsertItemAfter(r.m.Item(add[0]),
-			NewItem{ID: add[1], Name: strings.ToUpper(string(add[1])), Part: Other})...)
+			NewItem{ID: add[1], Name: strings.ToUpper(string(add[1])), Type: Other})...)
 	}
 	r.wantOutline("1. A|1a. H|3. E|2. B|>2.1 C|>2.1a F|>2.2 D|>2.3 G")
 	if got := r.m.Item("e").Number; got != "5" {
@@ -182,7 +182,7 @@ func TestAfter_CarriesOutline(t *testing.T) {
 	}
 	next := newHarness(t)
 	next.do(bodies...)
-	added := findFunc(next.m.Items, func(it *Item) bool { return it.Part == FollowUp }).Name
+	added := findFunc(next.m.Items, func(it *Item) bool { return it.Type == FollowUp }).Name
 	next.wantOutline("0. Opening|>a) A|>b) B|1. Reports|>1.1 C|>>1.1.1 D|2. " + added)
 }
 

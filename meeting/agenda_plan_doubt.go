@@ -52,7 +52,7 @@ func (g *planGuess) noteMention(it *Item, election string) {
 func (g *planGuess) plannedMentions(own mention) (mentions []mention) {
 	for _, b := range g.plan {
 		wasRead := slices.ContainsFunc(g.mentions, func(x mention) bool { return x.item == b.Item })
-		if b.Part != Balloting || wasRead {
+		if b.Type != Balloting || wasRead {
 			continue
 		}
 

@@ -58,10 +58,10 @@ func formatPlan(m *Meeting) string {
 		if p.Offer != "" {
 			election = p.Offer + "?"
 		}
-		if p.Part == Moving {
+		if p.Type == Moving {
 			election = p.Offer
 		}
-		rows = append(rows, strings.TrimSpace(fmt.Sprint(indexByID(m.Items, p.Item)+1, " ", p.Part, " ", election)))
+		rows = append(rows, strings.TrimSpace(fmt.Sprint(indexByID(m.Items, p.Item)+1, " ", p.Type, " ", election)))
 	}
 	return strings.Join(rows, "; ")
 }
@@ -102,8 +102,8 @@ func TestPublic_HidesElectionOfConfidentialItem(t *testing.T) {
 	stored := plannedHarness(t, nil, votedAt("a", "i2"), votedAt("b", "i3"))
 	implied, setup := newHarness(t), stored.m.initialSetup()
 	setup.Items = slices.Clone(setup.Items)
-	setup.Items[1] = NewItem{ID: "i2", Name: "Bầu Thư ký", Part: Balloting}
-	setup.Items[2] = NewItem{ID: "i3", Name: "Bầu Thủ quỹ", Part: Balloting}
+	setup.Items[1] = NewItem{ID: "i2", Name: "Bầu Thư ký", Type: Balloting}
+	setup.Items[2] = NewItem{ID: "i3", Name: "Bầu Thủ quỹ", Type: Balloting}
 	implied.do(Created{setup})
 	for _, r := range []*harness{stored, implied} {
 		r.do(ConfidentialitySet{Item: "i3", Confidential: true})
@@ -111,7 +111,7 @@ func TestPublic_HidesElectionOfConfidentialItem(t *testing.T) {
 			t.Error("the election is public before its vote")
 		}
 		r.do(ItemBegun{"i3"})
-		r.do(r.m.EventToPlace(Placement{Part: Balloting, Offer: "Bí thư", Item: "i3"}, votedAt("a", "i2")))
+		r.do(r.m.EventToPlace(Placement{Type: Balloting, Offer: "Bí thư", Item: "i3"}, votedAt("a", "i2")))
 		wantPlan(t, r.m.Public(), "2 balloting Thư ký")
 	}
 }
@@ -125,7 +125,7 @@ func TestBusinessPlaced_RefusesVoteBeforeItsSource(t *testing.T) {
 
 func TestBusinessPlaced_OutlivesStruckItem(t *testing.T) {
 	r := plannedHarness(t, nil)
-	r.do(ItemBegun{"i1"}, ItemInserted{NewItem: NewItem{ID: "new", Name: "Bầu cử", Part: Other}, Before: "i4"})
+	r.do(ItemBegun{"i1"}, ItemInserted{NewItem: NewItem{ID: "new", Name: "Bầu cử", Type: Other}, Before: "i4"})
 	inserted := r.m.Head().Seq
 	r.do(r.m.EventToPlace(votedAt("a", "new")))
 	r.do(Revised{Head: r.m.Head().Seq, Splices: []Splice{{Seq: inserted, Remove: true}}})
@@ -206,7 +206,7 @@ func TestGuessPlan_ReadsEverydayWords(t *testing.T) {
 		r, lines := plannedHarness(t, nil), ParseAgenda(strings.Split(agenda, "|"))
 		var items []NewItem
 		for _, line := range lines {
-			items = append(items, NewItem{ID: r.newID(), Name: line.Name, Part: PartOf(line.Name)})
+			items = append(items, NewItem{ID: r.newID(), Name: line.Name, Type: ItemTypeOf(line.Name)})
 		}
 		guess := BusinessPlaced{Rows: r.m.GuessPlan(items, lines), Replace: true, With: true}
 		r.do(append(r.m.AgendaReplacementPayloads(items, lines), guess)...)
@@ -258,7 +258,7 @@ func TestEventsToSetPlan_RemovesOnlyElectionsOfStandardType(t *testing.T) {
 }
 
 func init() {
-	pledge := BusinessPlaced{Rows: []Placement{{Part: Pledging, Item: "i3"}}}
+	pledge := BusinessPlaced{Rows: []Placement{{Type: Pledging, Item: "i3"}}}
 	goldenRecords["every-placement"] = func(r *harness) {
 		r.do(Created{defaultSetup()}, pledge)
 		r.do(BusinessPlaced{[]Placement{votedAt("flag", "i2"), {Balloting, "", "Thủ quỹ", "i3", false}}, true, true})
@@ -266,7 +266,7 @@ func init() {
 		r.do(ItemSetAside{"i2", ItemPostponed, "Hết giờ"}, Closed{})
 	}
 	goldenRecords["doubt-rows"] = func(r *harness) {
-		unnamed := Placement{Part: Balloting, Offer: UnnamedElection, Item: "i2"}
+		unnamed := Placement{Type: Balloting, Offer: UnnamedElection, Item: "i2"}
 		r.do(Created{defaultSetup()}, eventToSetPlan([]Placement{unnamed, doubtUnder("i3"), doubtUnder("i4")}))
 	}
 	goldenRecords["motion-rows"] = func(r *harness) {
@@ -284,8 +284,8 @@ func init() {
 		return ItemSetAside{d.item(), []Disposal{ItemNotTaken, ItemPostponed}[d.upTo(1)], d.text()}
 	}
 	randomBodies["business-placed/1"] = func(d generator) Body {
-		p := Placement{Part: rowParts[d.upTo(len(rowParts)-1)], Item: d.idOrEmpty(d.item())}
-		if p.Part == Nomination || p.Part == Balloting {
+		p := Placement{Type: rowItemTypes[d.upTo(len(rowItemTypes)-1)], Item: d.idOrEmpty(d.item())}
+		if p.Type == Nomination || p.Type == Balloting {
 			p.Election = d.election()
 		}
 		return BusinessPlaced{Rows: []Placement{p}}

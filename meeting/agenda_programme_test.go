@@ -44,7 +44,7 @@ func newHarnessWithProgramme(t *testing.T, rows ...string) *harness {
 	setup, slots := defaultSetup(), ProgrammeSet{}
 	setup.Info.Start, setup.Items = ClockTime("14:00").On(setup.Info), nil
 	for _, row := range rows {
-		n, slot := NewItem{Part: Other}, Slot{ProgrammeOnly: strings.HasPrefix(row, "(")}
+		n, slot := NewItem{Type: Other}, Slot{ProgrammeOnly: strings.HasPrefix(row, "(")}
 		if _, err := fmt.Sscan(row, &n.Name, &slot.At, &n.Minutes); err != nil {
 			t.Fatal(err)
 		}

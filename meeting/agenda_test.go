@@ -30,9 +30,9 @@ func TestDelay_IsMeasuredAgainstPlan(t *testing.T) {
 	end(clock(13, 55), clock(14, 50), 15*time.Minute)
 	r.doAt(13, 56, ItemSkipped{"i4", "Đã phát tài liệu"})
 	end(clock(13, 56), clock(14, 45), 10*time.Minute)
-	r.doAt(13, 57, ItemInserted{NewItem{ID: "i5", Name: "Giải lao", Part: Other, Minutes: 15}, "i3", false})
+	r.doAt(13, 57, ItemInserted{NewItem{ID: "i5", Name: "Giải lao", Type: Other, Minutes: 15}, "i3", false})
 	end(clock(13, 57), clock(15, 0), 25*time.Minute) // an inserted item is not in the plan, so it adds to the delay
-	r.doAt(13, 58, ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Part: Discussion, Minutes: 50}})
+	r.doAt(13, 58, ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Type: Discussion, Minutes: 50}})
 	end(clock(13, 58), clock(15, 20), 45*time.Minute) // extending an item also adds to the delay
 	r.doAt(14, 0, ItemFinished{"i2"})                 // ten minutes early
 	end(clock(14, 0), clock(15, 5), 30*time.Minute)
@@ -43,8 +43,8 @@ func TestDelay_IsMeasuredAgainstPlan(t *testing.T) {
 
 func TestPlannedEnd_FollowsChangesBeforeMeeting(t *testing.T) {
 	r := newHarnessAt(t, "planned")
-	r.do(ItemInserted{NewItem{ID: "i5", Name: "Văn nghệ", Part: Other, Minutes: 15}, "i1", true})
-	r.do(ItemChanged{NewItem{ID: "i1", Name: "Điểm danh", Part: RollCall, Minutes: 20}})
+	r.do(ItemInserted{NewItem{ID: "i5", Name: "Văn nghệ", Type: Other, Minutes: 15}, "i1", true})
+	r.do(ItemChanged{NewItem{ID: "i1", Name: "Điểm danh", Type: RollCall, Minutes: 20}})
 	if got := r.m.PlannedEnd(); !got.Equal(clock(15, 0)) || r.m.Delay(plannedStart) != 0 {
 		t.Errorf("planned until %v, delay %v", got, r.m.Delay(plannedStart))
 	}
@@ -108,7 +108,7 @@ func TestNumberItems_KeepsNumbersDuringMeeting(t *testing.T) {
 		return strings.Join(all, ", ")
 	}
 	more := func(id, before ID) ItemInserted {
-		return ItemInserted{NewItem: NewItem{ID: id, Name: "Việc đột xuất " + string(id), Part: Other}, Before: before}
+		return ItemInserted{NewItem: NewItem{ID: id, Name: "Việc đột xuất " + string(id), Type: Other}, Before: before}
 	}
 	r.do(Created{defaultSetup()}, ItemMoved{Item: "i3", Before: "i1"}, ItemMoved{Item: "i3"})
 	r.now = plannedStart

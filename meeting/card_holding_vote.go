@@ -364,7 +364,7 @@ func (m *Meeting) BusinessOpenToProxyInstructions() (subjects []InstructionSubje
 		for _, s := range m.Waiting(it) {
 			subjects = append(subjects, InstructionSubject{s.ID, s.Question})
 		}
-		takesMotions := slices.Contains([]Part{Other, Report, Discussion, LastTime}, it.Part)
+		takesMotions := slices.Contains([]ItemType{Other, Report, Discussion, LastTime}, it.Type)
 		if len(it.Submissions) == 0 && takesMotions {
 			subjects = append(subjects, InstructionSubject{it.ID, it.Name})
 		}

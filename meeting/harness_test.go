@@ -65,10 +65,10 @@ func defaultSetup() Setup {
 			{"o1", Chair, Person{Name: "Bạch Quốc An"}}, {"o2", HeadTeller, Person{Office: "Đại diện Thanh tra Bộ"}},
 		},
 		Items: []NewItem{
-			{ID: "i1", Name: "Điểm danh", Part: RollCall, Minutes: 10},
-			{ID: "i2", Name: "Báo cáo", Part: Report, Minutes: 20},
-			{ID: "i3", Name: "Thảo luận", Part: Discussion, Minutes: 30},
-			{ID: "i4", Name: "Bế mạc", Part: Closing, Minutes: 5},
+			{ID: "i1", Name: "Điểm danh", Type: RollCall, Minutes: 10},
+			{ID: "i2", Name: "Báo cáo", Type: Report, Minutes: 20},
+			{ID: "i3", Name: "Thảo luận", Type: Discussion, Minutes: 30},
+			{ID: "i4", Name: "Bế mạc", Type: Closing, Minutes: 5},
 		},
 	}
 	for i, name := range []string{

@@ -184,7 +184,7 @@ func TestDues_SeeTypedText(t *testing.T) {
 	asksForNote := func() bool {
 		return slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Duty == NoteItem })
 	}
-	r.do(ItemChanged{NewItem{ID: "i2", Name: "Biên bản lần trước", Part: LastTime}}, ItemBegun{"i2"})
+	r.do(ItemChanged{NewItem{ID: "i2", Name: "Biên bản lần trước", Type: LastTime}}, ItemBegun{"i2"})
 	before := asksForNote()
 	r.do(writeText("t1", ItemSection("i2"), "Đã thông qua"))
 	if !before || asksForNote() {
@@ -195,7 +195,7 @@ func TestDues_SeeTypedText(t *testing.T) {
 func TestFind_FindsTextNotesAndItems(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	r.do(ItemNoted{"i1", "The boiler was inspected"}, SpeechNoted{Speech: "s1", Note: "Asked about the mower"},
-		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Sale of the pavilion", Part: Other}},
+		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Sale of the pavilion", Type: Other}},
 		writeText("t1", ItemSection("i2"), "First line", "- A **new** roof", "| Lamp | 31 |"),
 		writeText("t2", ItemSection("i2"), "A deleted hedge"), reword("text/t2", EntryWording{}),
 		reword(DecisionKey("d1"), EntryWording{Lines: []string{"Agreed without demur"}}))
@@ -220,7 +220,7 @@ func TestFind_FindsTextNotesAndItems(t *testing.T) {
 
 func TestDeferred_OmitsItemThatIsWrittenUp(t *testing.T) {
 	r := newHarnessAt(t, "finishing")
-	r.do(ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Part: Other}})
+	r.do(ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Type: Other}})
 	before := len(r.m.DeferredAgendaItems())
 	r.do(writeText("t1", ItemSection("i9"), "Đã bàn"))
 	if after := len(r.m.DeferredAgendaItems()); before != 1 || after != 0 {
@@ -366,7 +366,7 @@ func recordMinutesStyles(r *harness) {
 	r.do(ItemBegun{"i1"}, MinutesStyleSet{Style: FullRecord})
 	r.undo()
 	retyped := r.m.Item("i2").NewItem
-	retyped.Part = Other
+	retyped.Type = Other
 	r.do(Closed{Draft: true}, MinutesStyleSet{Style: FullRecord}, ItemChanged{retyped}, MinutesSigned{})
 }
 

@@ -34,7 +34,7 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
-		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Part: Other}})
+		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Type: Other}})
 	r.do(ItemNoted{"i9", "Có báo giá"}, Closed{})
 	for _, take := range []bool{false, true} {
 		bodies, err := After(r.m, r.newID)
@@ -99,13 +99,13 @@ func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
 func TestAfter_TakesFinalNamesAndDropsQuotedMotion(t *testing.T) {
 	r, s := newHarness(t), defaultSetup()
 	s.Items = []NewItem{
-		{ID: "i1", Name: "Secretary's report", Part: Other},
-		{ID: "i2", Name: "Motion: that the rent be raised", Part: Other},
-		{ID: "i3", Name: "Roof", Part: Other},
+		{ID: "i1", Name: "Secretary's report", Type: Other},
+		{ID: "i2", Name: "Motion: that the rent be raised", Type: Other},
+		{ID: "i3", Name: "Roof", Type: Other},
 	}
 	r.do(Created{s}, ItemBegun{"i1"}, HouseStyleSet{HouseStyle{Terms: []Term{{"Secretary", "Clerk"}}}})
-	r.do(ItemChanged{NewItem{ID: "i1", Name: "Clerk's report", Part: Other}})
-	r.do(ItemChanged{NewItem{ID: "i3", Name: "Roof: the leak in May", Part: Other}}, Closed{})
+	r.do(ItemChanged{NewItem{ID: "i1", Name: "Clerk's report", Type: Other}})
+	r.do(ItemChanged{NewItem{ID: "i3", Name: "Roof: the leak in May", Type: Other}}, Closed{})
 	bodies, err := After(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)

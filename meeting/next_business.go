@@ -13,7 +13,7 @@ import (
 // isUnfinishedItem reports whether m postponed an item, or never decided its motions or its consent
 // motion. The item may be nil.
 func (m *Meeting) isUnfinishedItem(it *Item) bool {
-	if it == nil || it.Part == LastTime {
+	if it == nil || it.Type == LastTime {
 		return false
 	}
 
@@ -79,7 +79,7 @@ func (m *Meeting) lackedQuorumFor(it *Item) bool {
 // leftMinutesUnapproved reports whether it is an item for earlier minutes, which m voted down,
 // postponed, or had no quorum to approve.
 func (m *Meeting) leftMinutesUnapproved(it *Item) bool {
-	if it.Part != LastTime || m.wasApproved(it) {
+	if it.Type != LastTime || m.wasApproved(it) {
 		return false
 	}
 
@@ -130,7 +130,7 @@ func (b nextMeetingBuilder) unfinishedIn(x inheritedBusiness) (ids []ID) {
 }
 
 // IsPreliminary reports whether an item of the type p precedes the business of a meeting.
-func (p Part) IsPreliminary() bool { return p.info().preliminary }
+func (p ItemType) IsPreliminary() bool { return p.info().preliminary }
 
 // eventsToResume returns the event payloads that add the unfinished part of x to the meeting base,
 // which has its own agenda. An item or election of base stands for the one with the same name.
@@ -222,7 +222,7 @@ func (b nextMeetingBuilder) eventsToResumeElections(x inheritedBusiness, base *M
 // under an item without a declared vote. Only the secretary knows whether her text settled it.
 func (b nextMeetingBuilder) undecidedMotions() (items []NewItem) {
 	for _, words := range append(b.last.motionsNeverPut(), b.last.motionsCutShort()...) {
-		n := NewItem{Name: b.format(postponedItemName, words), Part: Other}
+		n := NewItem{Name: b.format(postponedItemName, words), Type: Other}
 		if !slices.ContainsFunc(items, n.Resumes) {
 			items = append(items, n)
 		}
@@ -235,7 +235,7 @@ func (b nextMeetingBuilder) undecidedMotions() (items []NewItem) {
 func (m *Meeting) motionsNeverPut() (motions []string) {
 	for _, it := range m.Items {
 		isSettled := m.hasDeclaredVoteUnder(it.ID) || m.wasApproved(it)
-		if isSettled || it.Part == LastTime || m.OutermostConfidentialItem(it.ID) != nil {
+		if isSettled || it.Type == LastTime || m.OutermostConfidentialItem(it.ID) != nil {
 			continue
 		}
 
@@ -289,13 +289,13 @@ func (m *Meeting) HasMotion(n NewItem) bool {
 func (m *Meeting) EventsToResumeMotion(n NewItem, id ID) []Body {
 	n.ID = id
 	return AsOneAction(ItemInserted{NewItem: n, Before: m.firstItemOfBusiness(), Planned: true},
-		m.EventToPlace(Placement{Part: Moving, Offer: n.Motion(), Item: id}))
+		m.EventToPlace(Placement{Type: Moving, Offer: n.Motion(), Item: id}))
 }
 
 // firstItemOfBusiness returns the first main item after the opening and the preliminaries, or "".
 func (m *Meeting) firstItemOfBusiness() ID {
 	opening := cmp.Or(m.NextItem(), &Item{})
-	isBusiness := func(it *Item) bool { return it.Level == 1 && !it.Part.IsPreliminary() && !it.Slot.ProgrammeOnly }
+	isBusiness := func(it *Item) bool { return it.Level == 1 && !it.Type.IsPreliminary() && !it.Slot.ProgrammeOnly }
 	return cmp.Or(findFunc(m.Items[indexByID(m.Items, opening.ID)+1:], isBusiness), &Item{}).ID
 }
 
@@ -355,7 +355,7 @@ func (b CarriedRevised) withDerivedFields(m *Meeting) Body {
 	}
 	b.Review = &ItemInserted{NewItem: m.Info.itemToReviewActions(reviewID), Planned: true}
 	isBusiness := func(it *Item) bool {
-		return it.Level == 1 && len(it.Spans) == 0 && !it.Untitled && !it.Part.info().preliminary
+		return it.Level == 1 && len(it.Spans) == 0 && !it.Untitled && !it.Type.info().preliminary
 	}
 	if first := findFunc(m.Items, isBusiness); first != nil {
 		b.Review.Before = first.ID

@@ -228,7 +228,7 @@ func heldBoard(t *testing.T, day dayFacts) *meeting.Meeting {
 	t.Helper()
 	item := func(id meeting.ID, name string) meeting.NewItem {
 		who := strings.Join(onlyWith(day, withPresenter, "Ed Lake"), "")
-		return meeting.NewItem{ID: id, Name: name, Part: meeting.Other, Who: who}
+		return meeting.NewItem{ID: id, Name: name, Type: meeting.Other, Who: who}
 	}
 	m := recordMeeting(t, kiteClubMeeting("board", func(s *meeting.Setup) {
 		fillBoardDetails(&s.Info, day)
@@ -243,8 +243,8 @@ func heldBoard(t *testing.T, day dayFacts) *meeting.Meeting {
 	lines := slices.Concat([]string{"Bring boots."}, onlyWith(day, withPresenter, "Led by Otto Vale"),
 		onlyWith(day, withMotionRow, "That the gate be sold."))
 	rows := append(onlyWith(day, withMotionRow,
-		meeting.Placement{Part: meeting.Moving, Offer: "That the gate be sold", Item: "field"}),
-		meeting.Placement{Part: meeting.Moving, Offer: "That the roof be mended", Item: "roof"})
+		meeting.Placement{Type: meeting.Moving, Offer: "That the gate be sold", Item: "field"}),
+		meeting.Placement{Type: meeting.Moving, Offer: "That the roof be mended", Item: "roof"})
 	staff := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{Group: "Staff", NoVote: true}}
 	recordIn(t, m,
 		meeting.AgendaPlanned{Items: append(agenda, onlyWith(day, withMotionItem, item("mow", "That we mow"))...)},
@@ -301,7 +301,7 @@ func nextByEveryRoute(t *testing.T, last *meeting.Meeting) map[string]*meeting.M
 	t.Helper()
 	own := func(members []meeting.NewUnit) meeting.CopyOptions {
 		return meeting.CopyOptions{InSeries: true, Own: kiteClubMeeting("board", func(s *meeting.Setup) {
-			s.Units, s.Items = members, []meeting.NewItem{{ID: "own", Name: "Staff", Part: meeting.Other}}
+			s.Units, s.Items = members, []meeting.NewItem{{ID: "own", Name: "Staff", Type: meeting.Other}}
 		})}
 	}
 	return map[string]*meeting.Meeting{
@@ -434,9 +434,9 @@ func TestCopy_KeepsTheWordsOfPostponedBusiness(t *testing.T) {
 	for _, title := range []string{"Expenses of 2026", "Staff"} { // the own agenda has only the second
 		last := recordMeeting(t, kiteClubMeeting("board", func(s *meeting.Setup) { s.Units = boardMembers() })...)
 		agenda := []meeting.NewItem{
-			{ID: "field", Name: "Field", Part: meeting.Other}, {ID: "pay", Name: title, Part: meeting.Other},
+			{ID: "field", Name: "Field", Type: meeting.Other}, {ID: "pay", Name: title, Type: meeting.Other},
 		}
-		row := meeting.Placement{Part: meeting.Moving, Offer: motion, Item: "pay"}
+		row := meeting.Placement{Type: meeting.Moving, Offer: motion, Item: "pay"}
 		recordIn(t, last, meeting.AgendaPlanned{Items: agenda},
 			meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "pay", Slot: meeting.Slot{Lines: []string{motion}}}}},
 			meeting.BusinessPlaced{Rows: []meeting.Placement{row}, Replace: true}, meeting.ItemBegun{Item: "field"},

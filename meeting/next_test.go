@@ -100,8 +100,8 @@ func newMeetingWithCarryOvers(t testingT) *harness {
 		{NewAction{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false, "", Mentions{}},
 	}})
 	r.do(ItemBegun{"i1"}, ItemNoted{"i1", "Ghi"},
-		ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, "i3", false})
-	r.do(ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Part: Discussion, Minutes: 5}}, ItemSkipped{"i4", ""})
+		ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Type: Other, Minutes: 15}, "i3", false})
+	r.do(ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Type: Discussion, Minutes: 5}}, ItemSkipped{"i4", ""})
 	r.do(ActionGiven{
 		NewAction: NewAction{
 			ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31",
@@ -147,7 +147,7 @@ func TestAfter_CarriesEverythingOver(t *testing.T) {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	for _, it := range m.Items {
-		items = append(items, fmt.Sprintf("%s (%s, %d)", it.Name, it.Part, it.Minutes))
+		items = append(items, fmt.Sprintf("%s (%s, %d)", it.Name, it.Type, it.Minutes))
 	}
 	const wantItems = "Điểm danh (roll-call, 10); Báo cáo năm 2021, phương hướng năm 2022 (report, 20); " +
 		"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước (follow-ups, 10); " +
@@ -186,7 +186,7 @@ func TestAfter_CarriesEverythingOver(t *testing.T) {
 func TestAfter_MinimalMeetingAndErrors(t *testing.T) {
 	r := newHarness(t)
 	s := defaultSetup()
-	s.Items = append(s.Items, NewItem{ID: "i9", Name: "Việc năm trước", Part: FollowUp})
+	s.Items = append(s.Items, NewItem{ID: "i9", Name: "Việc năm trước", Type: FollowUp})
 	r.do(Created{s})
 	if _, err := After(r.m, sequentialIDs()); !errors.Is(err, ErrNotHeld) {
 		t.Errorf("before it was held: %v", err)
@@ -206,7 +206,7 @@ func TestAfter_MinimalMeetingAndErrors(t *testing.T) {
 	r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm"}})
 	m = setUpNextMeeting(t, r.m).m
 	it := m.Items[4]
-	if it.Part != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
+	if it.Type != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
 		t.Errorf("%+v, %+v", it, m.FollowUps()[0])
 	}
 	s.Info.Year = 9999
@@ -275,7 +275,7 @@ func TestAfter_WorksForAnyMeeting(t *testing.T) {
 				open--
 			}
 		}
-		hasReviewItem := slices.ContainsFunc(next.Items, func(it *Item) bool { return it.Part == FollowUp })
+		hasReviewItem := slices.ContainsFunc(next.Items, func(it *Item) bool { return it.Type == FollowUp })
 		if open != 0 || hasReviewItem != (len(next.FollowUps()) > 0) {
 			t.Fatalf("%d follow-ups are lost; %s", open, dumpJSON(next))
 		}
@@ -286,7 +286,7 @@ func TestAfter_AddsEnglishTextToEnglishMeeting(t *testing.T) {
 	s := EnglishTemplates()[0].Setup(2026, plannedStart, sequentialIDs())
 	s.Info.Title, s.Info.Deputy = "Annual General Meeting", "Vice-President"
 	s.Info.Head = "President"
-	s.Items = slices.DeleteFunc(s.Items, func(n NewItem) bool { return n.Part == FollowUp })
+	s.Items = slices.DeleteFunc(s.Items, func(n NewItem) bool { return n.Type == FollowUp })
 	s.Officers = []Officer{
 		{"o1", Chair, Person{Name: "Ann Lee", Office: "President"}},
 		{"o2", Chair, Person{Name: "Bob Ray", Office: "Vice President"}},
@@ -299,7 +299,7 @@ func TestAfter_AddsEnglishTextToEnglishMeeting(t *testing.T) {
 	if m.Info.Locale != s.Info.Locale || m.FollowUps()[0].Origin != "Annual General Meeting 2026" {
 		t.Errorf("%+v from %q", m.Info.Locale, m.FollowUps()[0].Origin)
 	}
-	at := slices.IndexFunc(m.Items, func(it *Item) bool { return it.Part == FollowUp })
+	at := slices.IndexFunc(m.Items, func(it *Item) bool { return it.Type == FollowUp })
 	if at < 0 || m.Items[at].Name != "Actions from the previous meeting" || m.Items[at].Who != "Secretary" {
 		t.Errorf("the item for reviewing actions is missing or wrong (index %d)", at)
 	}
@@ -363,7 +363,7 @@ func TestAfter_CarriesOnlyOpenActionsOfFrequentMeeting(t *testing.T) {
 		t.Errorf("%+v", all)
 	}
 	it, head := m.Items[1], Person{Name: "Nguyễn Văn An", Office: "Giám đốc"}
-	if it.Part != FollowUp || m.ClusterHeads == nil || m.With(Chair)[0].Person != head {
+	if it.Type != FollowUp || m.ClusterHeads == nil || m.With(Chair)[0].Person != head {
 		t.Errorf("%+v, %+v, %+v", it, m.ClusterHeads, m.With(Chair))
 	}
 	second.do(ItemBegun{m.Items[0].ID}, ActionDone{m.FollowUps()[0].ID, true})
@@ -441,8 +441,8 @@ func boardAfterElections(t testingT, votes ...string) *Meeting {
 		{"o1", Chair, Person{Name: "Ann", Office: "President"}},
 		{"o2", Secretary, Person{Name: "Dan", Office: "Secretary"}},
 	}
-	s.Items = append(s.Items, NewItem{ID: "i8", Name: "Nominations", Part: Nomination},
-		NewItem{ID: "i9", Name: "Elections", Part: Balloting})
+	s.Items = append(s.Items, NewItem{ID: "i8", Name: "Nominations", Type: Nomination},
+		NewItem{ID: "i9", Name: "Elections", Type: Balloting})
 	for i, called := range []string{"President", "Secretary", "Auditors"} {
 		rule := Majorities()[0].Rule
 		rule.Method, rule.Quota, rule.Marks = SecretTotals, 1+i/2, 1+i/2
@@ -503,7 +503,7 @@ func TestAfter_MonthlyMeetingElectsOnlyVacantSeats(t *testing.T) {
 		for _, election := range m.Elections {
 			left = append(left, fmt.Sprint(election.Name, " ", election.Rule.Marks))
 		}
-		if slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == Balloting || it.Part == Nomination }) {
+		if slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Type == Balloting || it.Type == Nomination }) {
 			left = append(left, "with elections")
 		}
 		if got := strings.Join(left, ", "); got != c.left {
@@ -529,7 +529,7 @@ func TestAfter_PositionOfActionsItem(t *testing.T) {
 		r.do(RoundOpened{ID: "m1", Question: "Đổi tên", Rule: &rule}, MotionLeft{"m1", PutOff, ""})
 		var parts []string
 		for _, it := range setUpNextMeeting(t, r.m).m.Items[:5] {
-			parts = append(parts, string(it.Part))
+			parts = append(parts, string(it.Type))
 		}
 		if got := strings.Join(parts, " "); got != want {
 			t.Errorf("%s: %s, want %s", key, got, want)

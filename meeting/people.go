@@ -91,7 +91,7 @@ func (m *Meeting) GuestsFor(it *Item) []Guest {
 			others = append(others, g)
 		}
 	}
-	directs := it.Part == Directing && !inChargeIs("chủ trì", "chair", m.Info.Head)
+	directs := it.Type == Directing && !inChargeIs("chủ trì", "chair", m.Info.Head)
 	if len(named) == 0 && !directs && !inChargeIs("cấp trên", "khách mời", "guest") {
 		return nil
 	}

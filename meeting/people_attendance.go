@@ -81,7 +81,7 @@ func (m *Meeting) RollCalled() time.Time {
 	}
 	for _, it := range m.Items {
 		neverReached := len(it.Spans) == 0 && !m.Adjourned.IsZero()
-		if it.Part != RollCall || it.Skipped || neverReached {
+		if it.Type != RollCall || it.Skipped || neverReached {
 			continue
 		}
 		if len(it.Spans) == 0 {

@@ -94,9 +94,9 @@ func TestLate_NotDuringRollCall(t *testing.T) {
 	r.undo()
 	r.doAt(13, 43, UnitsMarked{[]ID{"u2"}, Present}, ItemBegun{"i2"}, UnitsMarked{[]ID{"u1"}, Present})
 	late(true)
-	r.do(ItemChanged{NewItem{ID: "i1", Name: "Ổn định", Part: Other, Minutes: 5}}) // an agenda without a roll call
+	r.do(ItemChanged{NewItem{ID: "i1", Name: "Ổn định", Type: Other, Minutes: 5}}) // an agenda without a roll call
 	late(true)
-	r.do(ItemChanged{NewItem{ID: "i3", Name: "Điểm danh", Part: RollCall}}) // the roll call is still to come
+	r.do(ItemChanged{NewItem{ID: "i3", Name: "Điểm danh", Type: RollCall}}) // the roll call is still to come
 	late(false)
 }
 
@@ -249,7 +249,7 @@ func newRandomAttendance(t *rapid.T) *randomAttendance {
 	a := &randomAttendance{generator: generator{t, newHarness(t)}}
 	setup := defaultSetup()
 	setup.Info.Quorum = tally.Fraction{Num: 1, Den: 3}
-	setup.Items[0].Part = Other // so that the head of the minutes reports the quorum
+	setup.Items[0].Type = Other // so that the head of the minutes reports the quorum
 	a.r.do(Created{setup})
 	if a.upTo(2) == 2 {
 		b := VotesWeighted{Weighting: Weighting{Measure: Shares, QuorumInVotes: a.coinFlip()}}

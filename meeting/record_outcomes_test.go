@@ -520,7 +520,7 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(*harness) Body {
 		return InfoChanged{
-			Info: defaultSetup().Info, Items: []NewItem{{ID: "i3", Name: "Tham luận", Part: Discussion, Minutes: 45}},
+			Info: defaultSetup().Info, Items: []NewItem{{ID: "i3", Name: "Tham luận", Type: Discussion, Minutes: 45}},
 		}
 	},
 	func(*harness) Body {
@@ -569,16 +569,16 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body {
 		return AgendaPlanned{
 			[]NewItem{
-				{ID: "i9", Name: "Tham luận", Part: Discussion, Minutes: 45},
-				{ID: "i1", Name: "Điểm danh", Part: RollCall},
+				{ID: "i9", Name: "Tham luận", Type: Discussion, Minutes: 45},
+				{ID: "i1", Name: "Điểm danh", Type: RollCall},
 			},
 		}
 	},
 	func(*harness) Body {
-		return ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, "i4", false}
+		return ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Type: Other, Minutes: 15}, "i4", false}
 	},
 	func(*harness) Body {
-		return ItemChanged{NewItem{ID: "i3", Name: "Tham luận", Part: Discussion, Minutes: 45}}
+		return ItemChanged{NewItem{ID: "i3", Name: "Tham luận", Type: Discussion, Minutes: 45}}
 	},
 	func(*harness) Body { return MinutesStyleSet{Style: ConciseMinutes} },
 	func(*harness) Body { return ItemNoted{"i1", "Đủ điều kiện tiến hành"} },

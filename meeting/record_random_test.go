@@ -191,7 +191,7 @@ var randomBodies = map[string]func(d generator) Body{
 		return InfoChanged{Info: i}
 	},
 	"info-changed/3": func(d generator) Body {
-		return InfoChanged{Info: defaultSetup().Info, Items: []NewItem{{ID: d.item(), Name: d.text(), Part: Other}}}
+		return InfoChanged{Info: defaultSetup().Info, Items: []NewItem{{ID: d.item(), Name: d.text(), Type: Other}}}
 	},
 	"info-changed/5": func(d generator) Body {
 		i := defaultSetup().Info
@@ -233,21 +233,21 @@ var randomBodies = map[string]func(d generator) Body{
 	"agenda-planned/1": func(d generator) Body {
 		return AgendaPlanned{
 			[]NewItem{
-				{ID: d.item(), Name: d.text(), Part: Other},
-				{ID: d.r.newID(), Name: d.text(), Part: Balloting, Minutes: d.upTo(9)},
+				{ID: d.item(), Name: d.text(), Type: Other},
+				{ID: d.r.newID(), Name: d.text(), Type: Balloting, Minutes: d.upTo(9)},
 			},
 		}
 	},
 	"item-moved/1": func(d generator) Body { return ItemMoved{d.item(), d.idOrEmpty(d.item())} },
 	"item-inserted/1": func(d generator) Body {
 		return ItemInserted{
-			NewItem{ID: d.r.newID(), Name: d.text(), Part: Other, Minutes: d.upTo(9)},
+			NewItem{ID: d.r.newID(), Name: d.text(), Type: Other, Minutes: d.upTo(9)},
 			d.idOrEmpty(d.item()),
 			d.coinFlip(),
 		}
 	},
 	"item-changed/1": func(d generator) Body {
-		return ItemChanged{NewItem{ID: d.item(), Name: d.text(), Part: Other, Minutes: d.upTo(9)}}
+		return ItemChanged{NewItem{ID: d.item(), Name: d.text(), Type: Other, Minutes: d.upTo(9)}}
 	},
 	"item-noted/1": func(d generator) Body { return ItemNoted{d.item(), d.text()} },
 

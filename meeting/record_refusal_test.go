@@ -165,19 +165,19 @@ var generalRefusals = []refusalCase{
 		return AgendaPlanned{append(defaultSetup().Items, defaultSetup().Items[0])}
 	}, ErrTaken},
 	{"a unit as an item", "planned", func(*harness) Body {
-		return AgendaPlanned{[]NewItem{{ID: "u1", Name: "Nghỉ", Part: Other}}}
+		return AgendaPlanned{[]NewItem{{ID: "u1", Name: "Nghỉ", Type: Other}}}
 	}, ErrTaken},
 	{"an item before nothing", "item", func(*harness) Body { return ItemMoved{"i4", "i9"} }, ErrUnknown},
 	{"nothing before an item", "item", func(*harness) Body { return ItemMoved{"", "i1"} }, ErrUnknown},
 	{"an item to where it is", "item", func(*harness) Body { return ItemMoved{"i3", "i4"} }, ErrNoChange},
 	{"an item of 25 hours", "item", func(*harness) Body {
-		return ItemInserted{NewItem{ID: "i9", Name: "Nghỉ", Part: Other, Minutes: 1500}, "", false}
+		return ItemInserted{NewItem{ID: "i9", Name: "Nghỉ", Type: Other, Minutes: 1500}, "", false}
 	}, ErrRange},
 	{"an item of no part", "item", func(*harness) Body {
 		return ItemInserted{NewItem: NewItem{ID: "i9", Name: "Nghỉ"}}
 	}, ErrUnknown},
 	{"an item into the plan of a running meeting", "item", func(*harness) Body {
-		return ItemInserted{NewItem{ID: "i9", Name: "Nghỉ", Part: Other}, "", true}
+		return ItemInserted{NewItem{ID: "i9", Name: "Nghỉ", Type: Other}, "", true}
 	}, ErrPlanFixed},
 	{"to change an item nobody knows", "item", func(*harness) Body { return ItemChanged{NewItem{ID: "i9"}} }, ErrUnknown},
 	{"the same item", "item", func(*harness) Body { return ItemChanged{defaultSetup().Items[0]} }, ErrNoChange},

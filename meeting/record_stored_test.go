@@ -81,7 +81,7 @@ var goldenRecords = map[string]func(r *harness){
 	"every-plan": func(r *harness) {
 		items := defaultSetup().Items
 		r.do(Created{defaultSetup()}, ItemNoted{"i2", "Có in sẵn"},
-			AgendaPlanned{[]NewItem{{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, items[1], items[0]}},
+			AgendaPlanned{[]NewItem{{ID: "i9", Name: "Giải lao", Type: Other, Minutes: 15}, items[1], items[0]}},
 			ItemBegun{"i9"}, Closed{})
 	},
 	"every-matter": func(r *harness) { // stored values that differ from what the text suggests
@@ -546,9 +546,9 @@ func recordBasicEvents(r *harness) {
 	})
 	r.do(OfficerChanged{Officer{"o3", Teller, Person{Office: "Đại diện Thanh tra Bộ"}}}, OfficerMoved{"o3", "o2"})
 
-	r.do(ItemInserted{NewItem{ID: "i5", Name: "Văn nghệ", Part: Other, Minutes: 5}, "i1", true}, ItemMoved{"i5", "i2"},
+	r.do(ItemInserted{NewItem{ID: "i5", Name: "Văn nghệ", Type: Other, Minutes: 5}, "i1", true}, ItemMoved{"i5", "i2"},
 		ItemSkipped{"i5", "Hết giờ"})
-	r.do(ItemChanged{NewItem{ID: "i2", Name: "Báo cáo tổng kết", Part: Report, Who: "Trưởng Cụm", Minutes: 25}})
+	r.do(ItemChanged{NewItem{ID: "i2", Name: "Báo cáo tổng kết", Type: Report, Who: "Trưởng Cụm", Minutes: 25}})
 	r.doAt(13, 40, ItemBegun{"i1"})
 	r.do(Retimed{r.m.Head().Seq, clock(13, 35)}, ItemFinished{"i1"}, ItemBegun{"i3"},
 		ItemNoted{"i3", "Có 2 ý kiến:\n- một;\n- hai."})
@@ -645,7 +645,7 @@ func summarizeState(m *Meeting) string {
 		printf("%s %s %s", o.Role, o.ID, o.Person)
 	}
 	for _, it := range m.Items {
-		printf("item %s %s (%s, %s): state %d, %v, inserted %t, %s, %q", it.ID, it.Name, it.Part, it.Who, it.State(),
+		printf("item %s %s (%s, %s): state %d, %v, inserted %t, %s, %q", it.ID, it.Name, it.Type, it.Who, it.State(),
 			it.Elapsed(m.Adjourned), it.Inserted, it.Reason, it.Note)
 	}
 	for _, s := range m.Speeches {
@@ -762,7 +762,7 @@ func recordEdits(r *harness) {
 	r.redo()
 	r.do(Closed{Draft: true}, SpeechAdded{NewSpeech{ID: "s1", Speaker: "Trần Thị B"}, "i2"},
 		SpeechNoted{"s1", "- Tán thành", true}, DecisionMade{"d2", "Họp hằng quý"},
-		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Part: Other}})
+		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Type: Other}})
 	r.do(MinutesEdited{Orders: []SectionOrder{{ItemSection("i9"), []EntryKey{DecisionKey("d2"), TypedTextKey("t2")}}}},
 		MinutesSigned{})
 }
@@ -778,7 +778,7 @@ func recordOutline(r *harness) {
 	r.do(r.m.IndentItem(r.m.Item("i3")))
 	r.do(r.m.RelabelItem(r.m.Item("i1"), "0."))
 	r.do(ItemBegun{"i1"}, ItemBegun{"i3"})
-	r.do(r.m.InsertItemAfter(r.m.Item("i3"), NewItem{ID: "i9", Name: "Tham luận", Part: Discussion})...)
+	r.do(r.m.InsertItemAfter(r.m.Item("i3"), NewItem{ID: "i9", Name: "Tham luận", Type: Discussion})...)
 	r.undo()
 	r.redo()
 	r.do(r.m.EventToMoveItemDown(r.m.Item("i2")), Closed{})
@@ -827,7 +827,7 @@ func recordRegistrations(r *harness) {
 // recordFollowUps reviews actions from earlier meetings and assigns new ones.
 func recordFollowUps(r *harness) {
 	s := defaultSetup()
-	s.Items[1].Part = FollowUp
+	s.Items[1].Type = FollowUp
 	r.do(Created{s}, FollowUpsCarried{[]CarriedFollowUp{
 		{
 			NewAction{"f1", "Thứ trưởng", "Đổi mới nội dung", "Các đơn vị", "2020-03-31"},

@@ -305,7 +305,7 @@ func (m *Meeting) agendaItemToReportElectionUnder(r *Round) *Item {
 		return nil
 	}
 	entered, voting := m.Item(r.Item), m.Item(m.begunItemFor(voteOn(r.Election)))
-	if entered == nil || !entered.Part.info().preliminary || voting == nil || !voting.unordered {
+	if entered == nil || !entered.Type.info().preliminary || voting == nil || !voting.unordered {
 		return nil
 	}
 	return voting

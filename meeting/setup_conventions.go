@@ -30,7 +30,7 @@ type conventions struct {
 	callsToOrder        bool // the minutes report the call to order under the opening item
 	expectsGuests       bool // the set-up asks for guests and officers
 	listsSpeakers       bool // a discussion is minuted speaker by speaker
-	expectsAllParts     bool // every type of business, such as scores, is relevant even without an item
+	expectsAllItemTypes bool // every type of business, such as scores, is relevant even without an item
 	expectsPledge       bool // the members normally sign a pledge
 	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
 	breaksLackNumbers   bool // a welcome or a break passes its number on to the next item
@@ -105,7 +105,7 @@ func conventionsOf(language Language, form Form) conventions {
 		callsToOrder:        language == America,
 		expectsGuests:       !persons, // meetings of persons rarely have any
 		listsSpeakers:       vietnamese,
-		expectsAllParts:     !persons,
+		expectsAllItemTypes: !persons,
 		expectsPledge:       vietnamese && !persons,
 		reportBeforeActions: defaultTerms && form.Every == Yearly,
 		breaksLackNumbers:   vietnamese,

@@ -345,7 +345,7 @@ func (b ProposedElectionsRemoved) apply(m *Meeting, e Event) {
 // Deprecated: [Meeting.EventsToSetPlan] removes those that a new agenda does not need.
 func (m *Meeting) UnusedElections(agenda []NewItem) (b ProposedElectionsRemoved) {
 	holdsElections := slices.ContainsFunc(agenda, func(it NewItem) bool {
-		return it.Part == Balloting || it.Part == Nomination
+		return it.Type == Balloting || it.Type == Nomination
 	})
 	if holdsElections || m.Footing(DefaultElections, "") != OnlyProposed {
 		return b

@@ -71,7 +71,7 @@ func TestEnglishTemplates_CreateEnglishMeetings(t *testing.T) {
 		if r.m.Info.Locale.Lang() != lang.English || r.m.Info.Start.In(r.m.Info.Locale.Zone()).Hour() != 14 {
 			t.Errorf("%s: %+v at %v", template.Key, r.m.Info.Locale, r.m.Info.Start)
 		}
-		elections := slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Part == Balloting })
+		elections := slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Type == Balloting })
 		if elections != (len(r.m.Elections) > 0) {
 			t.Errorf("%s has elections: %v; it elects to %d offices", template.Key, elections, len(r.m.Elections))
 		}

@@ -263,7 +263,7 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 		Items: t.Agenda("item", year),
 	}
 	t.localise(&s.Info, start)
-	if len(ballots) == 0 && slices.ContainsFunc(t.Items, func(it NewItem) bool { return it.Part == Balloting }) {
+	if len(ballots) == 0 && slices.ContainsFunc(t.Items, func(it NewItem) bool { return it.Type == Balloting }) {
 		ballots = []Ballot{defaultBallot(conventions)}
 	}
 	for _, b := range ballots {

@@ -31,7 +31,7 @@ func TestTemplates_AreValid(t *testing.T) {
 			}
 		}
 		last := s.Items[len(s.Items)-1]
-		if s.Items[0].Part != RollCall || last.Part != Closing || last.ID == s.Items[0].ID {
+		if s.Items[0].Type != RollCall || last.Type != Closing || last.ID == s.Items[0].ID {
 			t.Errorf("%s: %+v", k.Key, s.Items)
 		}
 		for _, text := range append([]string{k.Title}, itemTexts(k.Items)...) {
@@ -93,12 +93,12 @@ func itemTexts(items []NewItem) (all []string) {
 func TestTemplate_FillsInYears(t *testing.T) {
 	k := Template{
 		Title: "{năm} - {nam sau} ({ NĂM })",
-		Items: []NewItem{{Name: "A {năm}", Who: "B {năm sau}", Part: Other, Minutes: 3}},
+		Items: []NewItem{{Name: "A {năm}", Who: "B {năm sau}", Type: Other, Minutes: 3}},
 	}
 	if got := k.TitleIn(2025); got != "2025 - 2026 (2025)" {
 		t.Error(got)
 	}
-	want := NewItem{ID: "i-01", Name: "A 2025", Who: "B 2026", Part: Other, Minutes: 3}
+	want := NewItem{ID: "i-01", Name: "A 2025", Who: "B 2026", Type: Other, Minutes: 3}
 	if got := k.Agenda("i", 2025); len(got) != 1 || got[0] != want || k.Items[0].ID != "" {
 		t.Errorf("%+v", got)
 	}
@@ -159,7 +159,7 @@ func TestTemplateSetup_CreatesValidMeeting(t *testing.T) {
 		if i := s.Info; i.Form != k.Form || i.Head == "" || i.Deputy == "" || i.Quorum.Den == 0 {
 			t.Errorf("%s: %+v", k.Key, i)
 		}
-		voted := slices.ContainsFunc(s.Items, func(it NewItem) bool { return it.Part == Balloting })
+		voted := slices.ContainsFunc(s.Items, func(it NewItem) bool { return it.Type == Balloting })
 		if voted != (len(s.Elections) > 0) {
 			t.Errorf("%s has a ballot: %t; it is on %+v", k.Key, voted, s.Elections)
 		}
@@ -181,8 +181,8 @@ func TestTemplateSetup_OverridesOrganisationTerms(t *testing.T) {
 	k := Template{
 		Title: "Giao ban",
 		Items: []NewItem{
-			{Name: "Báo cáo", Part: Report, Who: "{thành viên}"},
-			{Name: "Kết luận", Part: Directing, Who: "{đơn vị trưởng}, {phó}"},
+			{Name: "Báo cáo", Type: Report, Who: "{thành viên}"},
+			{Name: "Kết luận", Type: Directing, Who: "{đơn vị trưởng}, {phó}"},
 		},
 		Body:    "Cụm 2",
 		Head:    "Giám đốc",

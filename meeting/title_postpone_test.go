@@ -128,12 +128,12 @@ func TestPublic_HidesPostponementInClosedSession(t *testing.T) {
 }
 
 func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
-	for part, want := range map[Part]string{
+	for itemType, want := range map[ItemType]string{
 		Other: "[Bầu cử: Trưởng Cụm (chuyển từ lần họp trước)]", Balloting: "[Bầu]",
 	} {
 		r, s := newHarness(t), defaultSetup()
 		s.Elections = []NewElection{officeElection("head", "Trưởng Cụm")}
-		s.Items[2].Name, s.Items[2].Part = "Bầu", part
+		s.Items[2].Name, s.Items[2].Type = "Bầu", itemType
 		r.do(Created{s}, ItemBegun{"i1"}, ElectionsPostponed{ID: "p1", Elections: []ID{"head"}}, Closed{})
 		bodies, err := After(r.m, r.newID)
 		if err != nil {

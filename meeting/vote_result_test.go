@@ -193,7 +193,7 @@ func TestNextRound_UnfilledSeatsNeedNoRunOffRule(t *testing.T) {
 func TestWaysFor_OmitsIrrelevantWays(t *testing.T) {
 	conference := &Meeting{Info: defaultSetup().Info}
 	club := &Meeting{Info: EnglishTemplates()[0].Setup(2026, plannedStart, sequentialIDs()).Info}
-	branch := &Meeting{Info: club.Info, Items: []*Item{{NewItem: NewItem{Part: Scores}}}}
+	branch := &Meeting{Info: club.Info, Items: []*Item{{NewItem: NewItem{Type: Scores}}}}
 	branch.Info.Superior = "The Association"
 	congress := func(called string) *Meeting {
 		m := &Meeting{Info: conference.Info}

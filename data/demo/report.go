@@ -46,8 +46,8 @@ func sampleReportForClubMeeting(meetingStart time.Time) report {
 	return report{
 		item: item,
 		subItems: []meeting.NewItem{
-			{ID: year, Name: "Review of the year", Part: meeting.Report, Who: "Chair", Minutes: 10},
-			{ID: accounts, Name: "Accounts", Part: meeting.Report, Who: "Treasurer", Minutes: 10},
+			{ID: year, Name: "Review of the year", Type: meeting.Report, Who: "Chair", Minutes: 10},
+			{ID: accounts, Name: "Accounts", Type: meeting.Report, Who: "Treasurer", Minutes: 10},
 		},
 		steps: []Step{
 			{meetingStart.Add(6 * time.Minute), meeting.ItemBegun{Item: year}},
@@ -79,14 +79,14 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 			{
 				ID:      results,
 				Name:    say("Kết quả năm 2020", "Results of 2020"),
-				Part:    meeting.Report,
+				Type:    meeting.Report,
 				Who:     head,
 				Minutes: 10,
 			},
 			{
 				ID:      plans,
 				Name:    say("Phương hướng năm 2021", "Plans for 2021"),
-				Part:    meeting.Report,
+				Type:    meeting.Report,
 				Who:     head,
 				Minutes: 10,
 			},

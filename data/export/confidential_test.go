@@ -40,8 +40,8 @@ func newComplaint(t *testing.T) *complaint {
 
 	c := &complaint{t: t, m: m, dir: t.TempDir()}
 	c.record(
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Part: meeting.Other}},
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "kites", Name: "Kites", Part: meeting.Other}},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Type: meeting.Other}},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "kites", Name: "Kites", Type: meeting.Other}},
 		meeting.ItemBegun{Item: "complaint"},
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "Ada", Text: "Ask about the float"}},
 		meeting.ItemBegun{Item: "kites"},

@@ -173,7 +173,7 @@ func TestDataOf_KeepsFactsApartFromWording(t *testing.T) {
 	setup := meeting.Setup{
 		Info: meeting.EnglishTemplates()[1].Setup(2026, at, func() meeting.ID { return "x" }).Info,
 		Items: []meeting.NewItem{
-			{ID: "i1", Name: "Reports", Part: meeting.Report}, {ID: "i2", Name: "Treasurer", Part: meeting.Report},
+			{ID: "i1", Name: "Reports", Type: meeting.Report}, {ID: "i2", Name: "Treasurer", Type: meeting.Report},
 		},
 	}
 	events, err := meeting.Begin([]meeting.Body{

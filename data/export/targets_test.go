@@ -34,7 +34,7 @@ func targetMeeting(t *testing.T, name string) *meeting.Meeting {
 		})
 	case "agm":
 		quorum := m.Items[0].NewItem
-		quorum.Part = meeting.RollCall
+		quorum.Type = meeting.RollCall
 		choices = append(choices, meeting.ItemChanged{NewItem: quorum})
 	}
 	steps, err := m.ValidateAll(choices, m.Head().At, "secretary")

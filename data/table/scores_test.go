@@ -31,7 +31,7 @@ func newScoredMeeting(t *testing.T) *meeting.Meeting {
 				Head:         "Trưởng Cụm",
 				Deputy:       "Phó Trưởng Cụm",
 			},
-			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Part: meeting.RollCall, Minutes: 10}},
+			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Type: meeting.RollCall, Minutes: 10}},
 		}},
 		meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "a", Name: "Văn phòng Bộ"}},
 		meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "b", Name: "Thanh tra Bộ"}},

@@ -226,6 +226,6 @@ func readAgendaItem(t tomlTable) meeting.NewItem {
 		Who:     t.readTextWithPlaceholders("who", meeting.Placeholders()),
 		Minutes: t.readInt("minutes", 0, meeting.MaxMinutes),
 	}
-	readChoice(t, "part", meeting.Parts(), &it.Part)
+	readChoice(t, "part", meeting.ItemTypes(), &it.Type)
 	return it
 }

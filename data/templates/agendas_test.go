@@ -48,7 +48,7 @@ name = 'Báo cáo'`,
 			t.Errorf("%s: %d items, want 1", name, len(items))
 			continue
 		}
-		if it := items[0]; it.ID != "i-01" || it.Name != "Báo cáo" || it.Part != "report" || it.Minutes != 0 {
+		if it := items[0]; it.ID != "i-01" || it.Name != "Báo cáo" || it.Type != "report" || it.Minutes != 0 {
 			t.Errorf("%s: %+v", name, items)
 		}
 	}

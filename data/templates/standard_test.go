@@ -28,7 +28,7 @@ func TestFiles_MatchDefaults(t *testing.T) {
 		}
 		checkCreatesMeeting(t, kinds[l][0], rules[l]...)
 		for _, words := range []string{
-			strings.Join(agendaKeys, ", "), joinWithCommas(meeting.Parts()), joinWithCommas(meeting.Topics()),
+			strings.Join(agendaKeys, ", "), joinWithCommas(meeting.ItemTypes()), joinWithCommas(meeting.Topics()),
 		} {
 			checkWordsExplained(t, files[0], words)
 		}

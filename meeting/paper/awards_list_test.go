@@ -51,7 +51,7 @@ func TestAwardList_ShowsHowTiesWereSettled(t *testing.T) {
 // consent has no figures, and that each award has its own base.
 func TestAwardList_SeveralAwards(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items = append(s.Items, meeting.NewItem{ID: "scores", Name: "Bảng điểm", Part: meeting.Scores})
+		s.Items = append(s.Items, meeting.NewItem{ID: "scores", Name: "Bảng điểm", Type: meeting.Scores})
 		open := meeting.Rule{Method: meeting.ShowOfHands, Rule: tally.Default(tally.Present)}
 		agreed := meeting.Rule{Method: meeting.Consensus, Rule: tally.Default(tally.Present)}
 		office := open

@@ -41,10 +41,10 @@ func TestPledge_HasOpeningClosingAndOffices(t *testing.T) {
 func TestCue_ChairNeverInvitesChair(t *testing.T) {
 	m := yearEndConference(t).M
 	for _, who := range []string{"Chủ trì", "Trưởng Cụm", "Lê A"} {
-		for _, part := range []meeting.Part{meeting.Report, meeting.NewHeads, meeting.Directing} {
-			m.Items[0].Who, m.Items[0].Part = who, part
+		for _, itemType := range []meeting.ItemType{meeting.Report, meeting.NewHeads, meeting.Directing} {
+			m.Items[0].Who, m.Items[0].Type = who, itemType
 			if cue := notices.Cue(m, meeting.Due{Item: m.Items[0]}); strings.Contains(cue, "mời") {
-				t.Errorf("%s by %s: %s", part, who, cue)
+				t.Errorf("%s by %s: %s", itemType, who, cue)
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func TestDelegates_ListGuestFirst(t *testing.T) {
 }
 
 func TestMinutes_TellNominationsInOrder(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).Concise().CallRoll()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Type = meeting.Nomination }).Concise().CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "talk"}).VoteByHands(8, 7, "m", "Chọn hai đơn vị", 5, 0).NominateFour().
 		At(8, 12, meeting.NominationsReopened{Election: "flag"},
 			meeting.NomineeRuled{Election: "flag", Nominee: "n-d", Standing: meeting.Withdrawn},

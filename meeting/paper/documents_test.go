@@ -53,7 +53,7 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 	for i, it := range s.Items {
 		hour := 8 + i
 		h.At(hour, 0, meeting.ItemBegun{Item: it.ID})
-		switch it.Part {
+		switch it.Type {
 		case meeting.Nomination:
 			for _, election := range s.Elections {
 				h.At(hour, 1,

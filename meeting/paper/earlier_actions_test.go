@@ -17,7 +17,7 @@ func minutesOfReview(t *testing.T, isTicked bool, settings ...meeting.Body) pape
 	t.Helper()
 	start := time.Date(2026, time.May, 5, 14, 0, 0, 0, time.UTC)
 	setup := meeting.TemplateOf("board", meeting.EnglishTemplates()).For("Kite Club").Setup(2026, start, nil)
-	setup.Items = []meeting.NewItem{{ID: "review", Name: "Matters arising", Part: meeting.FollowUp}}
+	setup.Items = []meeting.NewItem{{ID: "review", Name: "Matters arising", Type: meeting.FollowUp}}
 	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{NewAction: meeting.NewAction{ID: "string", Text: "Buy string"}, Origin: "April meeting", Done: isTicked},
 	}}

@@ -89,7 +89,7 @@ func TestMinutes_ActionFollowsCarriedMotion(t *testing.T) {
 }
 
 func TestMinutes_EnglishReopenedNominations(t *testing.T) {
-	item := meeting.NewItem{ID: "nominations", Name: "Nominations", Part: meeting.Nomination}
+	item := meeting.NewItem{ID: "nominations", Name: "Nominations", Type: meeting.Nomination}
 	h := papertest.NewClub(t).At(19, 30, meeting.ItemInserted{NewItem: item, Before: "elections", Planned: true},
 		meeting.ItemBegun{Item: item.ID},
 		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},

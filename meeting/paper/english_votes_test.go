@@ -153,7 +153,7 @@ var voteScenarios = []struct {
 		func(t *testing.T) *papertest.Meeting { return federationReadyToVote(t).EnterBallots(9, "r", "1100") },
 	},
 	{"An election in which nobody has enough votes", func(t *testing.T) *papertest.Meeting {
-		h := papertest.FederationInSession(t, func(s *meeting.Setup) { s.Items[0].Part = meeting.Other })
+		h := papertest.FederationInSession(t, func(s *meeting.Setup) { s.Items[0].Type = meeting.Other })
 		for _, who := range []string{"Ms Ann Lee", "Mr Tim Day"} {
 			h.At(8, 10, meeting.Nominated{
 				Election:   "head",
@@ -457,14 +457,15 @@ func TestMinutes_WithoutQuorum(t *testing.T) {
 func TestRunSheet_CueForEveryItemType(t *testing.T) {
 	h := papertest.NewFederation(t, func(s *meeting.Setup) {
 		s.Items = nil
-		for _, part := range meeting.Parts() {
+		for _, itemType := range meeting.ItemTypes() {
 			s.Items = append(s.Items, meeting.NewItem{
-				ID: meeting.ID(part), Name: "Item on " + string(part), Part: part, Who: "Ms Ann Smith", Minutes: 5,
+				ID: meeting.ID(itemType), Name: "Item on " + string(itemType), Type: itemType, Who: "Ms Ann Smith",
+				Minutes: 5,
 			})
 		}
 		s.Items = append(s.Items, meeting.NewItem{
-			ID: "moved", Name: "Postponed motion: “That the rules be adopted”", Part: meeting.Other, Minutes: 5,
-		}, meeting.NewItem{ID: "voted", Name: "Approval of the scores", Part: meeting.Scores, Minutes: 5})
+			ID: "moved", Name: "Postponed motion: “That the rules be adopted”", Type: meeting.Other, Minutes: 5,
+		}, meeting.NewItem{ID: "voted", Name: "Approval of the scores", Type: meeting.Scores, Minutes: 5})
 	})
 	papertest.CheckGolden(t, "english/agenda-of-every-item", paper.KindNamed("programme").Build(h.M)[0])
 	cue := notices.Cue(h.M, meeting.Due{Item: h.M.Item("voted")})
@@ -491,7 +492,7 @@ func TestCue_StepsWithinItems(t *testing.T) {
 	} {
 		cues.WriteString(string(due.Duty) + ": " + notices.Cue(h.M, due) + "\n")
 	}
-	opening := meeting.Item{NewItem: meeting.NewItem{Name: "Welcome", Part: meeting.Opening}}
+	opening := meeting.Item{NewItem: meeting.NewItem{Name: "Welcome", Type: meeting.Opening}}
 	cues.WriteString("opening: " + notices.Cue(h.M, meeting.Due{Item: &opening}) + "\n")
 	papertest.CheckGoldenText(t, "english/cues", cues.String())
 }

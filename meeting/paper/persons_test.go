@@ -161,7 +161,7 @@ func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
 	h.At(8, 32, meeting.ItemNoted{Item: "concluding", Note: "Giám đốc ghi nhận cố gắng của các phòng"})
 	h.At(8, 40,
 		meeting.ItemInserted{
-			NewItem: meeting.NewItem{ID: "closing", Name: "Thông qua kết luận, kết thúc", Part: meeting.Closing},
+			NewItem: meeting.NewItem{ID: "closing", Name: "Thông qua kết luận, kết thúc", Type: meeting.Closing},
 		},
 		meeting.ItemBegun{Item: "closing"})
 	h.At(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},

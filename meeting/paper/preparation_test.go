@@ -104,7 +104,7 @@ func TestMinutes_RanksScoresUnderTheirItem(t *testing.T) {
 		{Unit: "c", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)},
 	}}
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items[1].Part, s.Items[1].Name = meeting.Scores, "Thông qua bảng điểm"
+		s.Items[1].Type, s.Items[1].Name = meeting.Scores, "Thông qua bảng điểm"
 	}).
 		At(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}}, points).CallRoll().
 		WantNotInMinutes("chấm điểm")
@@ -131,7 +131,7 @@ func meetingWithEarlierActions(t *testing.T) *papertest.Meeting {
 		return meeting.NewAction{ID: meeting.ID(id), By: by, Text: text, Owner: owner, Due: due}
 	}
 	return meetingWithAllDetails(t, func(s *meeting.Setup) {
-		s.Items[1].Part, s.Items[1].Name, s.Items[3].Part = meeting.FollowUp, "Việc năm trước", meeting.Pledging
+		s.Items[1].Type, s.Items[1].Name, s.Items[3].Type = meeting.FollowUp, "Việc năm trước", meeting.Pledging
 	}).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
 			NewAction: give("f1", "đồng chí Đỗ M", "đổi mới nội dung.", "các đơn vị", "2024-03-31"),
@@ -195,7 +195,7 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 		many[i] = fmt.Sprint("Tập thể ", i)
 	}
 	withItem := func(s *meeting.Setup) {
-		s.Items[1].Part, s.Items[1].Name = meeting.Nomination, "Đề cử"
+		s.Items[1].Type, s.Items[1].Name = meeting.Nomination, "Đề cử"
 		s.Elections = append(s.Elections, s.Elections[0])
 		s.Elections[1].ID, s.Elections[1].Name, s.Elections[1].From = "state", "Cờ Chính phủ", "flag"
 	}

@@ -67,6 +67,6 @@ func plansScoreTable(m *meeting.Meeting) bool {
 }
 
 // plansItem reports whether the agenda has an item of the given type that is not skipped.
-func plansItem(m *meeting.Meeting, part meeting.Part) bool {
-	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return m.ItemHas(it, part) && !it.Skipped })
+func plansItem(m *meeting.Meeting, itemType meeting.ItemType) bool {
+	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return m.ItemHas(it, itemType) && !it.Skipped })
 }

@@ -36,8 +36,8 @@ func TestSetToPrepare_HasPledgeAndNothingThatIsSkipped(t *testing.T) {
 	info.Pledge = "Các đơn vị thi đua hoàn thành nhiệm vụ."
 	h.Now(meeting.InfoChanged{Info: info})
 	for _, it := range []meeting.NewItem{
-		{ID: "talk", Name: "Chấm điểm", Part: meeting.Scores},
-		{ID: "rest", Name: "Ký giao ước", Part: meeting.Pledging},
+		{ID: "talk", Name: "Chấm điểm", Type: meeting.Scores},
+		{ID: "rest", Name: "Ký giao ước", Type: meeting.Pledging},
 	} {
 		h.Now(meeting.ItemChanged{NewItem: it})
 	}

@@ -113,8 +113,8 @@ func TestPhrases_AllUsedWithEveryPlaceholder(t *testing.T) {
 			}
 			keys := []string{stringLiteral(call.Args[0])}
 			if sum, ok := call.Args[0].(*ast.BinaryExpr); ok { // a prefix plus an item type
-				for _, part := range meeting.Parts() {
-					keys = append(keys, stringLiteral(sum.X)+string(part))
+				for _, itemType := range meeting.ItemTypes() {
+					keys = append(keys, stringLiteral(sum.X)+string(itemType))
 				}
 			}
 			given, pairs := map[string]bool{}, call.Args[1:]

@@ -43,7 +43,7 @@ func TestProposal_OmitsOnlyAddresseeFromRecipients(t *testing.T) {
 
 func TestMinutes_NameTellerWhoseNameIsPartOfAnotherWord(t *testing.T) {
 	papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items[1].Part = meeting.Tellers
+		s.Items[1].Type = meeting.Tellers
 		s.Officers = []meeting.Officer{{ID: "t", Role: meeting.Teller, Person: meeting.Person{Name: "Oanh"}}}
 	}).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"}).
 		Write(meeting.ItemSection("talk"), "Phòng Kinh doanh chuẩn bị hòm phiếu.").WantMinutes("Oanh")
@@ -52,7 +52,7 @@ func TestMinutes_NameTellerWhoseNameIsPartOfAnotherWord(t *testing.T) {
 func TestRunSheet_InvitesNoGuestToChairsDirections(t *testing.T) {
 	for who, invites := range map[string]bool{"Vũ Nam": true, "Lãnh đạo Bộ": false, "Giám đốc": false, "Lê Hà": false} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-			s.Items[3].Part, s.Items[3].Who = meeting.Directing, who
+			s.Items[3].Type, s.Items[3].Who = meeting.Directing, who
 			s.Officers = []meeting.Officer{
 				{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Hà", Office: "Giám đốc"}},
 			}
@@ -82,7 +82,7 @@ func TestConclusions_NameThoseWhoAssignedWithChair(t *testing.T) {
 func TestRunSheet_KeepsMotionOfStandardItem(t *testing.T) {
 	for item, moves := range map[string]bool{"Thông qua biên bản; bế mạc": true, "Thông qua quy chế; bế mạc": false} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-			s.Items[3].Name, s.Items[3].Part = item, meeting.Closing
+			s.Items[3].Name, s.Items[3].Type = item, meeting.Closing
 		})
 		text := papertest.DumpDocument(paper.KindNamed("runsheet").Build(h.M)[0])
 		if strings.Contains(text, "Đề nghị Hội nghị thông qua") != moves {

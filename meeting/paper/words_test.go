@@ -287,9 +287,9 @@ func setUpInWords(s *meeting.Setup, c storedChoices, words []string) {
 		{ID: "guest", Person: meeting.Person{Name: words[guestSlot], Office: words[guestsPositionSlot]}},
 	}
 
-	s.Items[1].Name, s.Items[1].Part, s.Items[1].Who = words[itemSlot], meeting.Report, words[presenterSlot]
+	s.Items[1].Name, s.Items[1].Type, s.Items[1].Who = words[itemSlot], meeting.Report, words[presenterSlot]
 	s.Items[2].Name = words[votingItemSlot]
-	s.Items[3].Name, s.Items[3].Part, s.Items[3].Who = words[directionsItemSlot], meeting.Directing, words[guestSlot]
+	s.Items[3].Name, s.Items[3].Type, s.Items[3].Who = words[directionsItemSlot], meeting.Directing, words[guestSlot]
 
 	award := &s.Elections[0]
 	award.Name, award.For, award.Grantor = words[awardSlot], meeting.Collectives, c.Grantor

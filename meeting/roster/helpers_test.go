@@ -34,7 +34,7 @@ func newTestMeeting(t tb, units ...string) *testMeeting {
 			Title: "Hội nghị tổng kết", Organisation: "Cụm thi đua số 1", Year: 2020, Start: h.now,
 			Quorum: tally.Fraction{Num: 2, Den: 3}, Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm",
 		},
-		Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Part: meeting.RollCall, Minutes: 10}},
+		Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Type: meeting.RollCall, Minutes: 10}},
 	}})
 	for _, u := range units {
 		h.mustRecord(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.newID()), Name: u}})

@@ -116,13 +116,13 @@ func wantGuestToSpeak(t *testing.T, m *meeting.Meeting, guest string) {
 		t.Errorf("the guest's office is %q", office)
 	}
 
-	var items []meeting.Part
+	var items []meeting.ItemType
 	for _, it := range m.Items {
 		if paper.PresenterOf(m, it).Name == guest {
-			items = append(items, it.Part)
+			items = append(items, it.Type)
 		}
 	}
-	if !slices.Equal(items, []meeting.Part{meeting.Directing}) {
+	if !slices.Equal(items, []meeting.ItemType{meeting.Directing}) {
 		t.Errorf("the guest presents items of the types %q", items)
 	}
 }

@@ -127,7 +127,7 @@ func TestConference_PreparesFromParagraphs(t *testing.T) {
 			t.Errorf("%q has the text %q and the lines %q", it.Name, m.ItemText(it), it.Slot.Lines)
 		}
 	}
-	if last := m.Items[len(m.Items)-1]; last.Part != meeting.Closing {
+	if last := m.Items[len(m.Items)-1]; last.Type != meeting.Closing {
 		t.Errorf("the last item is %+v", last.NewItem)
 	}
 	for _, d := range append(paper.KindNamed("programme").Build(m), paper.KindNamed("runsheet").Build(m)...) {

@@ -145,7 +145,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 		t.Fatalf("before:\n%s\n\nafter:\n%s", before, after)
 	}
 	m = s.savedMeeting()
-	if r := m.OpenRounds()[0]; m.RunningItem().Part != meeting.Directing || len(r.Papers) != 5 || *r.Issued != 12 {
+	if r := m.OpenRounds()[0]; m.RunningItem().Type != meeting.Directing || len(r.Papers) != 5 || *r.Issued != 12 {
 		t.Fatalf("item %s, %d papers of %d", m.RunningItem().Name, len(r.Papers), *r.Issued)
 	}
 

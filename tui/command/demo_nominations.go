@@ -42,7 +42,7 @@ func tellersAppointment(m *meeting.Meeting, steps []meeting.Step) (item meeting.
 	inItem := false
 	for _, step := range steps {
 		if begun, ok := step.Body.(meeting.ItemBegun); ok {
-			inItem = m.Item(begun.Item).Part == meeting.Tellers
+			inItem = m.Item(begun.Item).Type == meeting.Tellers
 			if inItem {
 				item = begun.Item
 			}

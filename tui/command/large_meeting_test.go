@@ -35,12 +35,12 @@ func showOfHands(round meeting.ID, members, inFavour int) meeting.TotalsEntered 
 func meetingOfMotions(tb testing.TB, members, corrections int) []meeting.Event {
 	tb.Helper()
 	created := storytest.NumberedPeople(members, "Member %d", meeting.Britain, tally.Fraction{Num: 1, Den: 2})
-	created.Items = []meeting.NewItem{{ID: "i0", Name: "Attendance", Part: meeting.RollCall, Minutes: 10}}
+	created.Items = []meeting.NewItem{{ID: "i0", Name: "Attendance", Type: meeting.RollCall, Minutes: 10}}
 	business := []meeting.Body{meeting.BusinessPlaced{}, meeting.ItemBegun{Item: "i0"}, storytest.MarkPresent(members)}
 	for i := 1; i <= members/5; i++ {
 		item, vote := story.ItemID(i), meeting.ID("m"+strconv.Itoa(i))
 		created.Items = append(created.Items,
-			meeting.NewItem{ID: item, Name: "Topic " + madeUpWord(i), Part: meeting.Other, Minutes: 10})
+			meeting.NewItem{ID: item, Name: "Topic " + madeUpWord(i), Type: meeting.Other, Minutes: 10})
 		business = append(business, meeting.ItemBegun{Item: item},
 			meeting.RoundOpened{ID: vote, Question: "That " + madeUpWord(i) + " be done", Rule: story.HandsRule()},
 			showOfHands(vote, members, 30), meeting.RoundDeclared{Round: vote})

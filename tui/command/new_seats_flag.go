@@ -47,7 +47,7 @@ func (s seatsByName) has(election string) bool {
 func parseSeatsFlags(m *meeting.Meeting, values []string) (seatsByName, error) {
 	var elections []string
 	for _, row := range m.Plan() {
-		if row.Part == meeting.Balloting && row.Offer != meeting.UnnamedElection {
+		if row.Type == meeting.Balloting && row.Offer != meeting.UnnamedElection {
 			elections = append(elections, agendaedit.ElectionName(m, row))
 		}
 	}
@@ -116,7 +116,7 @@ func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.Placem
 	rows = m.Plan()
 	for _, row := range m.Plan() {
 		t := m.Election(row.Election)
-		if t == nil || row.Part != meeting.Balloting {
+		if t == nil || row.Type != meeting.Balloting {
 			continue
 		}
 
@@ -157,7 +157,7 @@ func (file *agendaFile) isUnusedSample(t *meeting.Election) bool {
 func withOfferFor(rows []meeting.Placement, t *meeting.Election) []meeting.Placement {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
-		if row.Election == t.ID && row.Part != meeting.Announcing {
+		if row.Election == t.ID && row.Type != meeting.Announcing {
 			rows[i].Election, rows[i].Offer = "", t.Name
 		}
 	}
@@ -173,7 +173,7 @@ func suggestedSeats(m *meeting.Meeting, row meeting.Placement) int {
 
 	titles := agendaedit.TitlesOf(m, m.Item(row.Item))
 	others := slices.DeleteFunc(m.Plan(), func(p meeting.Placement) bool { return p == row })
-	offer := meeting.Placement{Part: meeting.Balloting, Offer: nameAsIn(titles, t.Name), Item: row.Item}
+	offer := meeting.Placement{Type: meeting.Balloting, Offer: nameAsIn(titles, t.Name), Item: row.Item}
 	seats, _ := agendaedit.ProposeSeats(m, others, offer, titles)
 
 	// In "Bình xét Cờ thi đua (13 đơn vị)", the number may be that of the voters.

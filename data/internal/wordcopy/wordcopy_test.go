@@ -62,8 +62,8 @@ func meetingWithSecret(t *testing.T, title, person string) *meeting.Meeting {
 			Quorum: tally.Fraction{Num: 1, Den: 2}, Head: "Chair", Deputy: "Vice-chair", Start: start,
 		},
 		Items: []meeting.NewItem{
-			{ID: "i1", Name: "Building", Part: meeting.Discussion},
-			{ID: "i2", Name: "Staff", Part: meeting.Discussion, Who: person},
+			{ID: "i1", Name: "Building", Type: meeting.Discussion},
+			{ID: "i2", Name: "Staff", Type: meeting.Discussion, Who: person},
 		},
 	}})
 	record(t, m, meeting.ConfidentialitySet{Item: "i2", Confidential: true})

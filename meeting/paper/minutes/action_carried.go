@@ -31,7 +31,7 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 		add(entrykey.Actions+"/earlier-done", func() { w.writeFinishedActions(prose.GroupBy(done, origin)) })
 		return withoutEmptyEntries(entries)
 	}
-	if it := w.M.Item(item); it == nil || it.Part != meeting.FollowUp {
+	if it := w.M.Item(item); it == nil || it.Type != meeting.FollowUp {
 		return nil
 	}
 
@@ -57,7 +57,7 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 func (w *writer) unbegunItemListingActions() meeting.ID {
 	isPlaced := func(d *meeting.Action) bool { return w.M.SectionOf(meeting.CarriedActionKey(d.ID)) != "" }
 	isListed := w.M.HasOpenAgenda() || w.M.Phase() != meeting.Ended || slices.ContainsFunc(w.M.Actions, isPlaced)
-	at := slices.IndexFunc(w.M.Items, func(it *meeting.Item) bool { return it.Part == meeting.FollowUp && !it.Skipped })
+	at := slices.IndexFunc(w.M.Items, func(it *meeting.Item) bool { return it.Type == meeting.FollowUp && !it.Skipped })
 	if !isListed || at < 0 {
 		return ""
 	}

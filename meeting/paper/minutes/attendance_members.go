@@ -306,7 +306,7 @@ func (w *writer) hasRoomForAttendees() bool {
 // the minutes would print nothing. English minutes do not repeat the turnout that their head states.
 func (w *writer) addAttendanceIfEmpty(s *Section) {
 	it := s.Item
-	isTaken := it.Part == meeting.RollCall && it.State() == meeting.ItemDone && !w.omitsConfidentialItem(it)
+	isTaken := it.Type == meeting.RollCall && it.State() == meeting.ItemDone && !w.omitsConfidentialItem(it)
 	if !isTaken || w.M.PrintsAsTyped() || w.isPassedProposal(it) {
 		return
 	}

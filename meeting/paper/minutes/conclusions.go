@@ -190,9 +190,10 @@ func (w *writer) placeClause() string {
 
 // heldItemsOfType returns the agenda items of the given type that were held and
 // are not left out of the minutes.
-func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
+func (w *writer) heldItemsOfType(itemType meeting.ItemType) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.M.Items), func(it *meeting.Item) bool {
-		return !w.M.ItemHas(it, part) || w.M.EarliestStartOfItemOrSubItems(it).IsZero() || w.M.IsOmittedFromMinutes(it)
+		return !w.M.ItemHas(it, itemType) || w.M.EarliestStartOfItemOrSubItems(it).IsZero() ||
+			w.M.IsOmittedFromMinutes(it)
 	})
 }
 
@@ -398,7 +399,7 @@ func (w *writer) holdsChairsRemarks(it *meeting.Item) bool {
 		return false
 	}
 	isByChair := name.Equal(w.concluderOf(it), w.appendWhoConcluded(""))
-	return it.Part == meeting.Directing || isByChair || w.holdsChairsRemarks(w.M.Parent(it))
+	return it.Type == meeting.Directing || isByChair || w.holdsChairsRemarks(w.M.Parent(it))
 }
 
 // commonAssignerRemark returns the remark "assigned by …" if it is the same for

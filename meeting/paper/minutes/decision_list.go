@@ -120,8 +120,8 @@ func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
 // minutes of this meeting or the previous one. Such a decision appears under
 // its agenda item, but not in the list of decisions.
 func (w *writer) onlyApprovesMinutes(d *meeting.Decision) bool {
-	part := w.M.Procedure(d)
-	return (part == meeting.Closing || part == meeting.LastTime) && d.Struck == "" && w.M.Task(d.ID) == nil
+	itemType := w.M.Procedure(d)
+	return (itemType == meeting.Closing || itemType == meeting.LastTime) && d.Struck == "" && w.M.Task(d.ID) == nil
 }
 
 // isMajorDecision reports whether the decision d is important enough to be listed

@@ -249,7 +249,7 @@ func raiseItemHeadingsWithoutParent(sections []Section) {
 func endsWithConcludingRemarks(sections []Section) bool {
 	for _, s := range slices.Backward(sections) {
 		if len(PrintedBlocks(s)) > 0 {
-			return s.Item != nil && s.Item.Part == meeting.Directing && len(s.Item.Spans) > 0
+			return s.Item != nil && s.Item.Type == meeting.Directing && len(s.Item.Spans) > 0
 		}
 	}
 	return false

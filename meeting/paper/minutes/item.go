@@ -151,7 +151,7 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 		unused := w.isUnusedProposal(s)
 		w.hideItemEntries(s, printed)
 		neverBegun := w.M.IsWaiting(it) && w.M.EarliestStartOfItemOrSubItems(it).IsZero()
-		if !printed && !unused && neverBegun && !w.wasDoneUnderAnotherItem(w.M.ItemParts(it)[0]) {
+		if !printed && !unused && neverBegun && !w.wasDoneUnderAnotherItem(w.M.TypesOfItem(it)[0]) {
 			notReached = append(notReached, it.Name)
 		}
 	}
@@ -287,8 +287,8 @@ func agendaNumber(it *meeting.Item) int {
 // wasDoneUnderAnotherItem reports whether business of the given type was
 // recorded, although the agenda item for it never began. Listing that item as
 // not reached would contradict the minutes.
-func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {
-	switch part {
+func (w *writer) wasDoneUnderAnotherItem(itemType meeting.ItemType) bool {
+	switch itemType {
 	case meeting.Directing:
 		if w.listsDecisionsAtEnd() && len(w.M.Decisions) > 0 {
 			return true
@@ -299,7 +299,7 @@ func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {
 	case meeting.NewHeads:
 		return w.M.Heads != nil
 	}
-	return slices.ContainsFunc(w.M.Decisions, func(d *meeting.Decision) bool { return w.M.Procedure(d) == part })
+	return slices.ContainsFunc(w.M.Decisions, func(d *meeting.Decision) bool { return w.M.Procedure(d) == itemType })
 }
 
 // itemTimesSentence returns the Vietnamese sentence that says when the item ran

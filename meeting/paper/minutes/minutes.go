@@ -60,7 +60,7 @@ func (w *writer) generateSections() []Section {
 	}
 
 	closing := len(items)
-	for w.listsDecisionsAtEnd() && closing > 0 && items[closing-1].Item.Part == meeting.Closing {
+	for w.listsDecisionsAtEnd() && closing > 0 && items[closing-1].Item.Type == meeting.Closing {
 		closing--
 	}
 	title := w.Localise(lang.Text{"Kết luận, giao nhiệm vụ:", "Conclusions"})
@@ -316,7 +316,7 @@ func (w *writer) hasCallToOrder() bool {
 // takesCallToOrder reports whether the American call to order belongs under first, the meeting's first
 // item. It stays in the head if that item does not print, or if the secretary has arranged the head.
 func (w *writer) takesCallToOrder(first *meeting.Item) bool {
-	if !w.American() || w.M.PrintsAsTyped() || first.Part != meeting.Opening {
+	if !w.American() || w.M.PrintsAsTyped() || first.Type != meeting.Opening {
 		return false
 	}
 

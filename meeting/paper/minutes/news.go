@@ -76,7 +76,7 @@ func (w *writer) writeAttendanceInNews() {
 func (w *writer) writeReportsInNews() {
 	var reports []string
 	for _, it := range w.heldItemsOfType(meeting.Report) {
-		isPart := w.M.Parent(it) != nil && w.M.Parent(it).Part == meeting.Report
+		isPart := w.M.Parent(it) != nil && w.M.Parent(it).Type == meeting.Report
 		if _, confidential := w.M.ClosedSession(it.ID); !confidential && !w.isPassedProposal(it) && !isPart {
 			reports = append(reports, "“"+prose.AsClause(it.Name)+"”")
 		}

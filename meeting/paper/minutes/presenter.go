@@ -14,7 +14,7 @@ import (
 // opening. There is none unless the agenda names one person, and the secretary's text does not.
 func (w *writer) minutesEntriesForPresenter(it *meeting.Item) []Entry {
 	key, who := meeting.EntryKey(entrykey.Presenter+"/"+it.ID), w.PresenterOf(it)
-	isPresented := it.Part == meeting.Report || (it.Part == meeting.Opening && w.IsVietnamese())
+	isPresented := it.Type == meeting.Report || (it.Type == meeting.Opening && w.IsVietnamese())
 	isReported := len(it.Spans) > 0 && !w.omitsConfidentialItem(it)
 	if !w.concise || !isPresented || !isReported || who.Name == "" {
 		return nil

@@ -36,7 +36,7 @@ func (w *writer) needsDecision(it *meeting.Item) bool {
 	awaitsVote := func(t *meeting.Election) bool {
 		return w.M.LastRound(t) == nil && !w.M.IsPostponed(t) && w.M.ItemForElection(t.ID) == it.ID
 	}
-	return it.Part == meeting.LastTime || w.M.Proposed(it) != "" || slices.ContainsFunc(w.M.Elections, awaitsVote)
+	return it.Type == meeting.LastTime || w.M.Proposed(it) != "" || slices.ContainsFunc(w.M.Elections, awaitsVote)
 }
 
 // mayHaveOutcome reports whether an item has a decision or text, or is confidential and may hide them.

@@ -202,7 +202,7 @@ func (w *writer) congressLetterheadName() string {
 // agenda item.
 func (w *writer) isAssignedByCongress(d *meeting.Action) bool {
 	it := w.M.Item(d.Item)
-	fromSuperior := it != nil && it.Part == meeting.Directing
+	fromSuperior := it != nil && it.Type == meeting.Directing
 	if !w.MeetingType.IsCongress || !d.Own() || fromSuperior {
 		return false
 	}

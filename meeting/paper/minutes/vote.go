@@ -59,7 +59,7 @@ func (w *writer) isPrintedBeforeFirstAgendaItem(r *meeting.Round) bool {
 	if !w.concise || !w.IsVietnamese() || it == nil || !adoptsAgenda {
 		return false
 	}
-	opensWithBusiness := (it.Part == meeting.Report || it.Part == meeting.Discussion) &&
+	opensWithBusiness := (it.Type == meeting.Report || it.Type == meeting.Discussion) &&
 		w.M.EarliestStartOfItemOrSubItems(it).Equal(w.M.Began())
 	return opensWithBusiness && r == w.M.Rounds[0]
 }
@@ -69,7 +69,7 @@ func (w *writer) isPrintedBeforeFirstAgendaItem(r *meeting.Round) bool {
 // minutes themselves and has no agenda item of its own.
 func (w *writer) isPrintedAtEndOfMinutes(r *meeting.Round) bool {
 	it := w.M.Item(w.M.VotedUnder(r))
-	hasOwnItem := it != nil && it.Part == meeting.Closing
+	hasOwnItem := it != nil && it.Type == meeting.Closing
 	approvesMinutes := w.M.Matter(r.ID) == meeting.OwnMinutes && r.Amends == ""
 	return w.concise && w.IsVietnamese() && approvesMinutes && !hasOwnItem
 }

@@ -18,14 +18,14 @@ type writer struct {
 	votes      *votes.Writer
 	awards     *awards.Writer
 
-	annexes         []Entry                     // the annexes that the generated entries so far refer to
-	decisionNumbers map[meeting.ID]int          // cache for decisionNumberInMinutes
-	itemsByType     map[meeting.Part]meeting.ID // cache for itemAbout
-	sharedChannel   meeting.Channel             // the way in which everyone attended, if it is the same
-	numberedView    *meeting.Meeting            // cache for numbered
-	headingsApart   map[meeting.ID]bool         // the votes whose subheadings have passages of their own so far
-	nonVoters       meeting.Turnout             // the members without a vote, if M leaves them out
-	omitsOwners     bool                        // typed actions print without owners, which the notice lists apart
+	annexes         []Entry                         // the annexes that the generated entries so far refer to
+	decisionNumbers map[meeting.ID]int              // cache for decisionNumberInMinutes
+	itemsByType     map[meeting.ItemType]meeting.ID // cache for itemAbout
+	sharedChannel   meeting.Channel                 // the way in which everyone attended, if it is the same
+	numberedView    *meeting.Meeting                // cache for numbered
+	headingsApart   map[meeting.ID]bool             // the votes whose subheadings have passages of their own so far
+	nonVoters       meeting.Turnout                 // the members without a vote, if M leaves them out
+	omitsOwners     bool                            // typed actions print without owners, which the notice lists apart
 }
 
 // A mode says which form of the minutes a writer produces.
@@ -69,7 +69,7 @@ func newWriterInMode(m *meeting.Meeting, mode mode) *writer {
 // writeTo directs w, and the writers that it uses, to the document of p.
 func (w *writer) writeTo(p *prose.Writer) {
 	w.Writer, w.terms, w.attendance, w.awards = p, terms.NewWriter(p), attendance.NewWriter(p), awards.NewWriter(p)
-	w.itemsByType, w.headingsApart = map[meeting.Part]meeting.ID{}, map[meeting.ID]bool{}
+	w.itemsByType, w.headingsApart = map[meeting.ItemType]meeting.ID{}, map[meeting.ID]bool{}
 	w.votes = votes.NewWriter(p, votes.Options{
 		Concise: w.concise, ForReading: w.forReading, OmitsCorrections: w.isMinutes, IsNews: w.isNews, Minutes: w,
 		GivesEveryPost: w.citesList && !w.isMinutes && !w.M.IsSignedWithoutText(),
@@ -86,17 +86,17 @@ func (w *writer) fork(m *meeting.Meeting) *writer {
 }
 
 // itemAbout returns the cached result of [meeting.Meeting.ItemAbout], which every item asks for.
-func (w *writer) itemAbout(part meeting.Part) meeting.ID {
-	if _, known := w.itemsByType[part]; !known {
-		w.itemsByType[part] = w.M.ItemAbout(part)
+func (w *writer) itemAbout(itemType meeting.ItemType) meeting.ID {
+	if _, known := w.itemsByType[itemType]; !known {
+		w.itemsByType[itemType] = w.M.ItemAbout(itemType)
 	}
-	return w.itemsByType[part]
+	return w.itemsByType[itemType]
 }
 
 // itemAboutElection is like itemAbout for [meeting.Meeting.ItemAboutElection].
-func (w *writer) itemAboutElection(part meeting.Part, t *meeting.Election) meeting.ID {
-	if w.itemAbout(part) == "" {
+func (w *writer) itemAboutElection(itemType meeting.ItemType, t *meeting.Election) meeting.ID {
+	if w.itemAbout(itemType) == "" {
 		return ""
 	}
-	return w.M.ItemAboutElection(part, t)
+	return w.M.ItemAboutElection(itemType, t)
 }

@@ -42,11 +42,11 @@ func (w *writer) byType(it *meeting.Item) (items []*meeting.Item) {
 	if w.M.Item(it.ID) == nil { // it only stands for its type
 		return []*meeting.Item{it}
 	}
-	for _, part := range w.M.ItemParts(it) {
+	for _, itemType := range w.M.TypesOfItem(it) {
 		typed := it
-		if part != it.Part {
+		if itemType != it.Type {
 			typed = new(*it)
-			typed.Part = part
+			typed.Type = itemType
 		}
 		items = append(items, typed)
 	}
@@ -57,12 +57,12 @@ func (w *writer) byType(it *meeting.Item) (items []*meeting.Item) {
 // item. They are the standard phrase for that type of item, with the meeting's
 // details filled in. If asks is not empty, the chair puts it as a motion.
 func (w *writer) cueForItem(it *meeting.Item, asks string) string {
-	part := w.cuePart(it)
-	if part == meeting.Scores && asks == "" && !w.HasCustomPhrase("chair.scores") { // that phrase calls a vote
-		part = meeting.Other
+	itemType := w.cueItemType(it)
+	if itemType == meeting.Scores && asks == "" && !w.HasCustomPhrase("chair.scores") { // that phrase calls a vote
+		itemType = meeting.Other
 	}
-	if part == meeting.Balloting && w.holdsOnlyOpenVotes(it) && !w.HasCustomPhrase("chair.balloting") {
-		part = meeting.Other // that phrase calls on the tellers
+	if itemType == meeting.Balloting && w.holdsOnlyOpenVotes(it) && !w.HasCustomPhrase("chair.balloting") {
+		itemType = meeting.Other // that phrase calls on the tellers
 	}
 	motion := ""
 	if asks != "" {
@@ -74,53 +74,53 @@ func (w *writer) cueForItem(it *meeting.Item, asks string) string {
 		present, total = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
 	}
 	var tellers []string
-	if part == meeting.Tellers || w.HasCustomPhrase("chair."+string(part)) { // naming them searches all members
+	if itemType == meeting.Tellers || w.HasCustomPhrase("chair."+string(itemType)) { // naming them searches all members
 		tellers = w.TellerNames()
 	}
 
-	if motion != "" && (it.Part == meeting.Opening || it.Part == meeting.Other) {
+	if motion != "" && (it.Type == meeting.Opening || it.Type == meeting.Other) {
 		return motion
 	}
 
 	presenter := prose.TextOrBlankField(w.LeadOf(it))
-	if part == meeting.Directing {
+	if itemType == meeting.Directing {
 		presenter = w.directingSpeaker(it)
 	}
-	text := w.Phrase("chair."+string(part),
+	text := w.Phrase("chair."+string(itemType),
 		"nội dung", prose.AsClause(name.Normalize(it.Name)), "người", presenter, "có mặt", present, "tổng số", total,
 		"cụm", w.M.Info.Organisation, "danh sách", prose.TextOrBlankField(w.JoinNames(tellers)))
-	if part == meeting.Closing {
+	if itemType == meeting.Closing {
 		return strings.TrimSpace(motion + " " + text)
 	}
 	return text
 }
 
-// cuePart returns the type of agenda item whose words introduce it. That is
+// cueItemType returns the type of agenda item whose words introduce it. That is
 // [meeting.Other] if the words for its own type do not fit.
-func (w *writer) cuePart(it *meeting.Item) meeting.Part {
+func (w *writer) cueItemType(it *meeting.Item) meeting.ItemType {
 	fits := true
-	switch it.Part {
+	switch it.Type {
 	case meeting.Opening: // the attendees are welcomed only once
 		at := slices.Index(w.M.Items, it)
 		fits = at < 0 || at == w.indexOfWelcome()
 	case meeting.Tellers: // its words call for a vote, which a single teller needs only if one is planned
 		fits = len(w.M.With(meeting.HeadTeller, meeting.Teller)) != 1 || w.M.Proposed(it) != ""
 	case meeting.Report, meeting.NewHeads: // the chair never invites the chair
-		fits = !w.IsPresentedByChair(it) || w.HasCustomPhrase("chair."+string(it.Part))
+		fits = !w.IsPresentedByChair(it) || w.HasCustomPhrase("chair."+string(it.Type))
 	case meeting.Directing:
 		fits = len(w.GuestsOfChair()) > 0 && w.IsForGuestsDirections(it)
 	}
 	if !fits {
 		return meeting.Other
 	}
-	return cmp.Or(it.Part, meeting.Other)
+	return cmp.Or(it.Type, meeting.Other)
 }
 
 // holdsOnlyOpenVotes reports whether the item has elections or awards, and none of them has a secret ballot.
 func (w *writer) holdsOnlyOpenVotes(it *meeting.Item) bool {
 	found := false
 	for _, p := range w.M.Plan() {
-		if p.Item != it.ID || p.Part != meeting.Balloting {
+		if p.Item != it.ID || p.Type != meeting.Balloting {
 			continue
 		}
 		if t := w.M.Election(p.Election); t == nil || w.methodOf(t).Secret() { // an offer has no method yet
@@ -143,7 +143,7 @@ func (w *writer) methodOf(t *meeting.Election) meeting.Method {
 // if there is none. That is the first opening item, unless it is the salute and another follows it.
 func (w *writer) indexOfWelcome() int {
 	items := w.M.Items
-	opens := func(it *meeting.Item) bool { return it.Part == meeting.Opening && !it.Skipped }
+	opens := func(it *meeting.Item) bool { return it.Type == meeting.Opening && !it.Skipped }
 	at := slices.IndexFunc(items, opens)
 	if at >= 0 && at+1 < len(items) && opens(items[at+1]) && isOnlySalute(items[at].Name) {
 		return at + 1
@@ -161,7 +161,7 @@ func isOnlySalute(item string) bool {
 
 	words := strings.Fields(before + after)
 	for i := range words {
-		if meeting.PartOf(strings.Join(words[i:], " ")) == meeting.Opening {
+		if meeting.ItemTypeOf(strings.Join(words[i:], " ")) == meeting.Opening {
 			return false
 		}
 	}

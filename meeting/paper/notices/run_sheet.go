@@ -130,7 +130,7 @@ func isStandard(m *meeting.Meeting, it *meeting.Item, types []meeting.Template) 
 // withStepsApart returns it with a semicolon in place of the comma that may separate the two steps
 // of a closing item.
 func withStepsApart(it *meeting.Item) *meeting.Item {
-	if it.Part == meeting.Closing {
+	if it.Type == meeting.Closing {
 		it = new(*it)
 		it.Name = strings.Replace(it.Name, ",", ";", 1)
 	}

@@ -26,50 +26,50 @@ func (w *writer) writeLine(words lang.Text, facts ...any) {
 // writePassage writes the chair's words for an agenda item. If motion is not empty, the
 // chair puts it to the vote. An organisation's own cue replaces the whole passage.
 func (w *writer) writePassage(it *meeting.Item, motion string) {
-	switch part := w.cuePart(it); {
-	case w.HasCustomPhrase("chair." + string(part)):
+	switch itemType := w.cueItemType(it); {
+	case w.HasCustomPhrase("chair." + string(itemType)):
 		w.WriteParagraph(w.cueForItem(it, motion))
-	case part == meeting.Closing:
+	case itemType == meeting.Closing:
 		w.writeClosing(it, motion)
-	case part == meeting.Tellers:
+	case itemType == meeting.Tellers:
 		w.writeLine(lang.Text{"Tổ kiểm phiếu dự kiến gồm %s.", "The proposed tellers are %s."},
 			w.joinPeople(w.TellerNames()))
 		w.writeLine(callForHands)
 		w.writeLine(lang.Text{"Mời Tổ kiểm phiếu phổ biến thể lệ.", "The tellers will explain the rules."})
-	case motion == "", it.Part == meeting.Tellers, it.Part == meeting.Balloting:
-		w.writeIntroduction(it, part)
-	case part == meeting.Other, part == meeting.Scores: // the motion says it all
+	case motion == "", it.Type == meeting.Tellers, it.Type == meeting.Balloting:
+		w.writeIntroduction(it, itemType)
+	case itemType == meeting.Other, itemType == meeting.Scores: // the motion says it all
 		w.writeMotion(it, motion)
 	default:
-		w.writeIntroduction(it, part)
+		w.writeIntroduction(it, itemType)
 		w.writeMotion(it, motion)
 	}
 }
 
 // writeIntroduction writes the words for an agenda item whose cue is that of part.
-func (w *writer) writeIntroduction(it *meeting.Item, part meeting.Part) {
+func (w *writer) writeIntroduction(it *meeting.Item, itemType meeting.ItemType) {
 	switch {
-	case part == meeting.RollCall:
+	case itemType == meeting.RollCall:
 		w.writeLine(lang.Text{
 			"Kính mời các đại biểu ổn định chỗ ngồi. Đề nghị Thư ký điểm danh.", "Please take your seats. The Secretary will take attendance.",
 		})
-	case part == meeting.Opening:
+	case itemType == meeting.Opening:
 		w.writeWelcome()
-	case it.Part == meeting.Report:
+	case it.Type == meeting.Report:
 		w.writeReportIntroduction(it)
-	case part == meeting.Discussion && w.followsReport(it):
+	case itemType == meeting.Discussion && w.followsReport(it):
 		w.writeLine(lang.Text{"Mời các đơn vị thảo luận, góp ý cho báo cáo.", "The report is open for discussion."})
-	case part == meeting.Nomination && w.electionsUnder(it) != nil:
+	case itemType == meeting.Nomination && w.electionsUnder(it) != nil:
 		w.writeCallsForNominations(w.electionsUnder(it)...)
-	case part == meeting.Balloting && w.electionsUnder(it) != nil:
+	case itemType == meeting.Balloting && w.electionsUnder(it) != nil:
 		w.writeCallsToVote(w.electionsUnder(it))
-	case it.Part == meeting.NewHeads && part == meeting.Other: // prepared names are never printed
+	case it.Type == meeting.NewHeads && itemType == meeting.Other: // prepared names are never printed
 		w.writeLine(lang.Text{
 			"Tôi xin công bố %s, %s năm %s: %s Xin chúc mừng!", "The %s and %s for %s are: %s Congratulations!",
 		}, w.HeadTitle(), w.DeputyTitle(), w.M.Info.YearName(w.M.Info.Year+1), prose.BlankField)
-	case part == meeting.Pledging:
+	case itemType == meeting.Pledging:
 		w.writeCallToSign()
-	case part == meeting.Directing:
+	case itemType == meeting.Directing:
 		w.WriteParagraph(w.cueForItem(it, ""))
 		w.WriteItalic(w.Localise(lang.Text{"(Sau phát biểu.)", "(After the address.)"}))
 		w.writeLine(lang.Text{"Thay mặt %s, xin trân trọng cảm ơn.", "On behalf of %s, thank you."}, w.organisation())
@@ -108,7 +108,7 @@ func (w *writer) writeWelcome() {
 // writeMotion puts a motion that the meeting type provides. Before the agenda is
 // adopted, the chair and secretary are introduced.
 func (w *writer) writeMotion(it *meeting.Item, motion string) {
-	adoptsAgenda := it.Part == meeting.Opening && name.Equal(motion, "thông qua chương trình")
+	adoptsAgenda := it.Type == meeting.Opening && name.Equal(motion, "thông qua chương trình")
 	if adoptsAgenda {
 		w.writeLine(lang.Text{"Chủ trì Hội nghị là %s; thư ký là %s.", "The Chair is %s, and the Secretary is %s."},
 			w.joinPeople(w.OfficerNames(meeting.Chair)), w.joinPeople(w.OfficerNames(meeting.Secretary)))
@@ -136,13 +136,13 @@ func (w *writer) writeReportIntroduction(it *meeting.Item) {
 // followsReport reports whether the agenda item before it is a report.
 func (w *writer) followsReport(it *meeting.Item) bool {
 	at := slices.Index(w.M.Items, it)
-	return at > 0 && w.M.Items[at-1].Part == meeting.Report
+	return at > 0 && w.M.Items[at-1].Type == meeting.Report
 }
 
 // electionsUnder returns the elections and awards that have business of the item's type under it.
 func (w *writer) electionsUnder(it *meeting.Item) (elections []*meeting.Election) {
 	for _, p := range w.M.BusinessUnder(it) {
-		if p.Part == it.Part && p.Election != "" {
+		if p.Type == it.Type && p.Election != "" {
 			elections = append(elections, w.M.Election(p.Election))
 		}
 	}
@@ -176,7 +176,7 @@ func (w *writer) writeCallsForNominations(elections ...*meeting.Election) {
 // first calls for nominations that have no row of their own.
 func (w *writer) writeCallsToVote(elections []*meeting.Election) {
 	for _, t := range elections {
-		nominates := func(p meeting.Placement) bool { return p.Part == meeting.Nomination && p.Election == t.ID }
+		nominates := func(p meeting.Placement) bool { return p.Type == meeting.Nomination && p.Election == t.ID }
 		if !slices.ContainsFunc(w.M.Plan(), nominates) {
 			w.writeCallsForNominations(t)
 		}

@@ -18,14 +18,14 @@ func (w *writer) writePassages(it *meeting.Item, types []meeting.Template) {
 		return // nobody is in the chair yet
 	}
 	typed, motion := w.byChosenType(it, types), standardMotion(w.M, it, types)
-	isCeremony := slices.Contains([]meeting.Part{meeting.RollCall, meeting.Opening}, w.cuePart(typed[0]))
-	hasOwnWords := w.HasCustomPhrase("chair." + string(w.cuePart(typed[0])))
+	isCeremony := slices.Contains([]meeting.ItemType{meeting.RollCall, meeting.Opening}, w.cueItemType(typed[0]))
+	hasOwnWords := w.HasCustomPhrase("chair." + string(w.cueItemType(typed[0])))
 	isAnnounced := isHers(w.M, it) && !isCeremony && !hasOwnWords && it.Motion() == ""
 	if isAnnounced {
 		w.writeAnnouncement(it, slices.ContainsFunc(typed, w.addsToAnnouncement))
 	}
 	planned := slices.DeleteFunc(w.M.PlannedMotions(it), func(words string) bool { return words == motion })
-	if typed[0].Part == meeting.Closing { // nothing follows the close
+	if typed[0].Type == meeting.Closing { // nothing follows the close
 		w.writeMotions(it, planned)
 		planned = nil
 	}
@@ -51,14 +51,14 @@ func (w *writer) byChosenType(it *meeting.Item, types []meeting.Template) []*mee
 		return typed
 	}
 	plain := *it
-	plain.Part = meeting.Other
+	plain.Type = meeting.Other
 	return []*meeting.Item{&plain}
 }
 
 // isOnlyGuessed reports whether the secretary has entered nothing for the business that is the Part of
 // it. Naming the tellers plans no vote on them, so that row never counts. She can add a motion.
 func (w *writer) isOnlyGuessed(it *meeting.Item) bool {
-	switch it.Part {
+	switch it.Type {
 	case meeting.Nomination, meeting.Balloting:
 		return w.electionsUnder(it) == nil
 	case meeting.Pledging:
@@ -68,7 +68,7 @@ func (w *writer) isOnlyGuessed(it *meeting.Item) bool {
 	case meeting.Scores:
 		return len(w.M.Criteria) == 0
 	}
-	return it.Part == meeting.Tellers
+	return it.Type == meeting.Tellers
 }
 
 // writeMotions puts the motions that the secretary chose. It only names one that was proposed from the item's name.
@@ -87,8 +87,8 @@ func isPartOfMeeting(it *meeting.Item) bool { return !it.Slot.ProgrammeOnly }
 // addsToAnnouncement reports whether the standard words for an item's type say more than its name
 // and presenter.
 func (w *writer) addsToAnnouncement(it *meeting.Item) bool {
-	saysOnlyName := []meeting.Part{meeting.Other, meeting.Report, meeting.Scores, meeting.NewHeads}
-	return !slices.Contains(saysOnlyName, w.cuePart(it))
+	saysOnlyName := []meeting.ItemType{meeting.Other, meeting.Report, meeting.Scores, meeting.NewHeads}
+	return !slices.Contains(saysOnlyName, w.cueItemType(it))
 }
 
 // writeAnnouncement names an agenda item, and invites its presenter unless the item's standard words

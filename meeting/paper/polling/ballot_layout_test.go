@@ -90,7 +90,7 @@ func meetingOfFive(t *testing.T) *meeting.Meeting {
 			Title: "Hội nghị tổng kết năm 2024", Organisation: "Cụm thi đua số 5", Year: 2024, Start: start,
 			Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm", Quorum: tally.Fraction{Num: 2, Den: 3},
 		},
-		Items:     []meeting.NewItem{{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting}},
+		Items:     []meeting.NewItem{{ID: "vote", Name: "Bỏ phiếu", Type: meeting.Balloting}},
 		Elections: []meeting.NewElection{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
 	}
 	for _, id := range []meeting.ID{"a", "b", "c", "d", "e"} {

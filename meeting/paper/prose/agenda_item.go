@@ -50,7 +50,7 @@ func IsLedByChair(it *meeting.Item) bool {
 // IsForGuestsDirections reports whether it, which may be nil, is an agenda item
 // for directions that neither the chair nor the organisation's head gives.
 func (w *Writer) IsForGuestsDirections(it *meeting.Item) bool {
-	if it == nil || it.Part != meeting.Directing || IsLedByChair(it) || name.Equal(it.Who, w.M.Info.Head) {
+	if it == nil || it.Type != meeting.Directing || IsLedByChair(it) || name.Equal(it.Who, w.M.Info.Head) {
 		return false
 	}
 	return !w.NamesChair(it.Who)

@@ -19,7 +19,7 @@ func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) s
 	} else if p, known := m.FindParticipantByName(who); known {
 		who = w.WithLeadershipPost(m.PersonAsNamedInDocuments(p)).String()
 	}
-	if it.Part == meeting.Opening { // its name says what the speaker does
+	if it.Type == meeting.Opening { // its name says what the speaker does
 		return markup.Escape(UpperFirst(WithCommaAfterOffice(who)) + " " + LowerFirst(AsClause(it.Name)) + ".")
 	}
 	subject, found := strings.CutPrefix(LowerFirst(AsClause(it.Name)), meeting.PresentsVerb+" ")

@@ -73,9 +73,9 @@ func printedSetup(l lang.Lang) meeting.Created {
 	}
 	c.Items[1].Who = chair.String()
 	c.Items = slices.Insert(c.Items, 4,
-		meeting.NewItem{ID: "staff", Name: "Staffing", Part: meeting.Other},
-		meeting.NewItem{ID: "pond", Name: "The pond", Part: meeting.Other},
-		meeting.NewItem{ID: "pledge", Name: "The pledge", Part: meeting.Pledging})
+		meeting.NewItem{ID: "staff", Name: "Staffing", Type: meeting.Other},
+		meeting.NewItem{ID: "pond", Name: "The pond", Type: meeting.Other},
+		meeting.NewItem{ID: "pledge", Name: "The pledge", Type: meeting.Pledging})
 	c.Elections[1].From, c.Elections[1].Name = "", "Silver Kite"
 	return c
 }

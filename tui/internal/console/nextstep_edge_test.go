@@ -118,7 +118,7 @@ func TestMouse_QuickClicksOnTwoTargetsBothCount(t *testing.T) {
 
 func TestNextStep_ReplacesAbsentTeller(t *testing.T) {
 	c := story.Conference(5)
-	c.Items[1].Part, c.Items[1].Name = meeting.Tellers, "Bầu Tổ kiểm phiếu"
+	c.Items[1].Type, c.Items[1].Name = meeting.Tellers, "Bầu Tổ kiểm phiếu"
 	bodies := []meeting.Body{
 		c,
 		meeting.OfficerAdded{

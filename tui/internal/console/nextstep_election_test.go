@@ -88,7 +88,7 @@ func TestNextStep_SuggestsNoVoteIfChairConcludes(t *testing.T) {
 func TestNextStep_VotesOnOneTellerAsOnSeveral(t *testing.T) {
 	for _, tellers := range []int{1, 2} {
 		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-			s.Items[2].Name, s.Items[2].Part = "Bầu Tổ kiểm phiếu", meeting.Tellers
+			s.Items[2].Name, s.Items[2].Type = "Bầu Tổ kiểm phiếu", meeting.Tellers
 			s.Officers = nil
 		})
 		for i := range tellers {
@@ -188,7 +188,7 @@ func TestNextStep_PlusAddsToListAfterPassedNominations(t *testing.T) {
 		s.Elections = []meeting.NewElection{s.Elections[0], s.Elections[0]}
 		s.Elections[1].ID, s.Elections[1].Name = "t9", "Bằng khen"
 	})
-	nominations := meeting.NewItem{ID: "i9", Name: "Đề cử", Part: meeting.Nomination}
+	nominations := meeting.NewItem{ID: "i9", Name: "Đề cử", Type: meeting.Nomination}
 	s := story.Open(t,
 		append(setup, meeting.ItemInserted{NewItem: nominations, Before: story.ItemID(2)},
 			meeting.ItemBegun{Item: "i9"}))

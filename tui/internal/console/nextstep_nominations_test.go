@@ -22,7 +22,7 @@ func atNominations(meetingType meeting.Template) []meeting.Body {
 		n++
 		return meeting.ID(fmt.Sprint("t", n))
 	})
-	at := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Part == meeting.Nomination })
+	at := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Type == meeting.Nomination })
 	if at < 0 {
 		return nil
 	}
@@ -58,7 +58,7 @@ func TestNextStep_TakesNominationsUnderTheirItemInEveryMeetingType(t *testing.T)
 }
 
 func TestNextStep_TakesOnlyNominationsThatItemNames(t *testing.T) {
-	item := meeting.NewItem{ID: "i9", Name: "Nominations for Vice-Chair", Part: meeting.Nomination}
+	item := meeting.NewItem{ID: "i9", Name: "Nominations for Vice-Chair", Type: meeting.Nomination}
 	bodies := storytest.CommitteeElection(0)
 	s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1],
 		meeting.ItemInserted{NewItem: item, Before: story.ItemID(3)}, meeting.ItemBegun{Item: item.ID}))
@@ -71,7 +71,7 @@ func TestNextStep_TakesOnlyNominationsThatItemNames(t *testing.T) {
 func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 	for _, item := range []int{3, 2} {
 		bodies := story.WithSetup(storytest.CommitteeElection(0), func(s *meeting.Setup) {
-			s.Elections[0].Rule.Nobody, s.Items[1].Part, s.Items[1].Name = meeting.Reopen, meeting.Other, "Plans"
+			s.Elections[0].Rule.Nobody, s.Items[1].Type, s.Items[1].Name = meeting.Reopen, meeting.Other, "Plans"
 		})
 		s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1], meeting.ItemBegun{Item: story.ItemID(item)}))
 		s.Show(ui.NominationsScreen).Sign("+").Press("down", "enter", "down", "down", "enter", "esc", "space")

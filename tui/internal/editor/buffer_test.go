@@ -51,7 +51,7 @@ func newSession(t testing.TB) *session {
 	}
 	setup.Info.Quorum.Num, setup.Info.Quorum.Den = 1, 2
 	for _, id := range []meeting.ID{"one", "two", "three"} {
-		setup.Items = append(setup.Items, meeting.NewItem{ID: id, Name: "Mục " + string(id), Part: meeting.Other})
+		setup.Items = append(setup.Items, meeting.NewItem{ID: id, Name: "Mục " + string(id), Type: meeting.Other})
 	}
 	s.record(meeting.Created{Setup: setup}, meeting.ItemBegun{Item: "one"},
 		meeting.UnitsMarked{Units: []meeting.ID{"u1"}, Status: meeting.Present},

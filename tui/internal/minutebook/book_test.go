@@ -110,9 +110,9 @@ func (c *club) found(id, organisation string, members ...string) {
 	s := template.Setup(2025, firstStart, c.newID)
 	s.Info.Organisation, s.Info.Title, s.Info.Start = organisation, "Committee", firstStart
 	s.Items = []meeting.NewItem{
-		{ID: "last", Name: "Minutes", Part: meeting.LastTime},
-		{ID: "roof", Name: "Roof", Part: meeting.Other},
-		{ID: "staff", Name: "Staff", Part: meeting.Other},
+		{ID: "last", Name: "Minutes", Type: meeting.LastTime},
+		{ID: "roof", Name: "Roof", Type: meeting.Other},
+		{ID: "staff", Name: "Staff", Type: meeting.Other},
 	}
 	for _, member := range members {
 		s.Units = append(s.Units, meeting.NewUnit{ID: c.newID(), Name: member})

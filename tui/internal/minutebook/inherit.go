@@ -42,7 +42,7 @@ func (b *Book) LastOfEachSeries() (last []*Meeting) {
 // LastOfType returns the last meeting of the latest series that was started from the meeting type
 // with the given settings and sample agenda. It returns nil if there is none.
 func (b *Book) LastOfType(form meeting.Form, sample []meeting.NewItem) *Meeting {
-	isSame := func(x, y meeting.NewItem) bool { return x.ID == y.ID && x.Part == y.Part && x.Minutes == y.Minutes }
+	isSame := func(x, y meeting.NewItem) bool { return x.ID == y.ID && x.Type == y.Type && x.Minutes == y.Minutes }
 	for _, m := range slices.Backward(b.Held()) {
 		created, _ := m.Record.Trail()[0].Body.(meeting.Created) // it is always the first event
 		if created.Info.Form.Every == form.Every && len(sample) > 0 && slices.EqualFunc(created.Items, sample, isSame) {

@@ -158,7 +158,7 @@ func (m *Meeting) passOnCorrectionAtApproval(passages []Passage) {
 // approvalItem returns the item of m that approves the last minutes, or "".
 func approvalItem(m *meeting.Meeting) meeting.ID {
 	for _, it := range m.Items {
-		if it.Part == meeting.LastTime || (it.Written && meeting.PartOf(it.Name) == meeting.LastTime) {
+		if it.Type == meeting.LastTime || (it.Written && meeting.ItemTypeOf(it.Name) == meeting.LastTime) {
 			return it.ID
 		}
 	}

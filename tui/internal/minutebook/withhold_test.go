@@ -30,7 +30,7 @@ func setLines(item meeting.ID, lines ...string) meeting.Body {
 func TestRevision_RemovesConfidentialAgendaLines(t *testing.T) {
 	for _, x := range []struct {
 		heading, line string
-		part          meeting.Part
+		itemType      meeting.ItemType
 	}{
 		{"Staff", "The caretaker was rude.", meeting.Other},
 		{"Staff", "The caretaker was rude in January.", meeting.Other},
@@ -44,7 +44,7 @@ func TestRevision_RemovesConfidentialAgendaLines(t *testing.T) {
 		t.Run(x.heading+"/"+x.line, func(t *testing.T) {
 			c, public := newClub(t), []string{"The tenders will be opened.", "See paper 7."}
 			c.holdWithAgenda([]meeting.NewItem{
-				{ID: "staff", Name: x.heading, Part: x.part}, {ID: "roof", Name: "Case 2", Part: meeting.Other},
+				{ID: "staff", Name: x.heading, Type: x.itemType}, {ID: "roof", Name: "Case 2", Type: meeting.Other},
 			}, setLines("staff", x.line), setLines("roof", public...))
 			c.schedule("b", "a", true)
 			copied := c.get("b").View.Items[0]
@@ -70,8 +70,8 @@ func TestRevision_RemovesConfidentialAgendaLines(t *testing.T) {
 func withSubItem(t *testing.T) *club {
 	c := newClub(t)
 	c.holdWithAgenda([]meeting.NewItem{
-		{ID: "staff", Name: "Staff", Part: meeting.Other},
-		{ID: "pay", Name: "The caretaker in January", Part: meeting.Other},
+		{ID: "staff", Name: "Staff", Type: meeting.Other},
+		{ID: "pay", Name: "The caretaker in January", Type: meeting.Other},
 	}, meeting.OutlineSet{Items: []meeting.OutlineItem{{Item: "staff", Level: 1}, {Item: "pay", Level: 2}}})
 	return c
 }

@@ -18,7 +18,7 @@ func (n pictureBuilder) rollCallPicture() Picture {
 		return n.headCountPicture(q)
 	}
 	it, expected := n.M.RunningItem(), len(n.M.ExpectedMembers())
-	isTimeToCall := it == nil || it.Part == meeting.RollCall || n.M.RollCalled().IsZero() || n.Choice.Implied
+	isTimeToCall := it == nil || it.Type == meeting.RollCall || n.M.RollCalled().IsZero() || n.Choice.Implied
 	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.RoomHere, q.Present, q.Members)}}
 	switch {
 	case n.Form.Concludes():

@@ -32,7 +32,7 @@ func newMeeting(tb testing.TB, more ...meeting.Body) *meeting.Meeting {
 		},
 		Units: []meeting.NewUnit{{ID: "ann", Name: "Ann Ash"}, {ID: "bob", Name: "Bob Birch"}},
 		Items: []meeting.NewItem{
-			{ID: "roof", Name: "The roof", Part: meeting.Other}, {ID: "staff", Name: "The staff", Part: meeting.Other},
+			{ID: "roof", Name: "The roof", Type: meeting.Other}, {ID: "staff", Name: "The staff", Type: meeting.Other},
 		},
 	}
 	bodies := append([]meeting.Body{meeting.Created{Setup: setup}}, more...)

@@ -83,11 +83,11 @@ func Conference(n int) meeting.Created {
 			{ID: "o2", Role: meeting.HeadTeller, Person: office("Đại diện Thanh tra Bộ")},
 		},
 		Items: []meeting.NewItem{
-			{ID: ItemID(1), Name: "Ổn định tổ chức, điểm danh", Part: meeting.RollCall, Who: "Thư ký", Minutes: 10},
-			{ID: ItemID(2), Name: "Báo cáo tổng kết", Part: meeting.Report, Who: "Trưởng Cụm", Minutes: 20},
-			{ID: ItemID(3), Name: "Thảo luận", Part: meeting.Discussion, Who: "Các đơn vị", Minutes: 30},
-			{ID: ItemID(4), Name: "Bỏ phiếu", Part: meeting.Balloting, Who: "Tổ kiểm phiếu", Minutes: 30},
-			{ID: ItemID(5), Name: "Bế mạc", Part: meeting.Closing, Who: "Chủ trì", Minutes: 5},
+			{ID: ItemID(1), Name: "Ổn định tổ chức, điểm danh", Type: meeting.RollCall, Who: "Thư ký", Minutes: 10},
+			{ID: ItemID(2), Name: "Báo cáo tổng kết", Type: meeting.Report, Who: "Trưởng Cụm", Minutes: 20},
+			{ID: ItemID(3), Name: "Thảo luận", Type: meeting.Discussion, Who: "Các đơn vị", Minutes: 30},
+			{ID: ItemID(4), Name: "Bỏ phiếu", Type: meeting.Balloting, Who: "Tổ kiểm phiếu", Minutes: 30},
+			{ID: ItemID(5), Name: "Bế mạc", Type: meeting.Closing, Who: "Chủ trì", Minutes: 5},
 		},
 		Elections: []meeting.NewElection{
 			{ID: MinistryAward, Name: "Cờ thi đua Ngành", Rule: rule},
@@ -360,7 +360,7 @@ func Introducing() []meeting.Body {
 			Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp",
 		}
 	})
-	opening := meeting.NewItem{ID: "i9", Name: "Tuyên bố lý do, giới thiệu đại biểu", Part: meeting.Opening, Minutes: 5}
+	opening := meeting.NewItem{ID: "i9", Name: "Tuyên bố lý do, giới thiệu đại biểu", Type: meeting.Opening, Minutes: 5}
 	return append(begun, meeting.ItemInserted{NewItem: opening}, meeting.ItemBegun{Item: opening.ID})
 }
 

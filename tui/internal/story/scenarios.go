@@ -289,8 +289,8 @@ func RoomScenarios(t testing.TB) []Scenario {
 		meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
 
-	beginItem := func(part meeting.Part) []meeting.Body {
-		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
+	beginItem := func(itemType meeting.ItemType) []meeting.Body {
+		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Type: itemType, Minutes: 10}
 		return []meeting.Body{meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}}
 	}
 	action := meeting.NewAction{

@@ -136,7 +136,7 @@ func TestHandouts_NameGuestAndHead(t *testing.T) {
 		s.Guests = []meeting.Guest{{ID: "g", Person: meeting.Person{Name: "Mai Văn Tý", Office: "Thứ trưởng"}}}
 		s.Officers[0] = meeting.Officer{ID: "o", Role: meeting.Chair, Person: meeting.Person{Name: "Lê A"}}
 		s.Units[0].Representative.Office = "Giám đốc, Trưởng Cụm"
-		s.Items[3].Part, s.Items[3].Who = meeting.Directing, "Lãnh đạo cấp trên"
+		s.Items[3].Type, s.Items[3].Who = meeting.Directing, "Lãnh đạo cấp trên"
 		s.Units = append(s.Units, meeting.NewUnit{ID: "f", Name: "Sở F"}, meeting.NewUnit{ID: "h", Name: "Sở H"})
 	}).CallRoll().Now(meeting.PledgeSigned{Units: []meeting.ID{"a", "b"}})
 	papertest.WantInOrder(t, paper.KindNamed("programme").Build(h.M)[0], "Lãnh đạo cấp trên")

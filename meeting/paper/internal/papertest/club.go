@@ -29,13 +29,13 @@ func NewClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			Head: "Chair", Deputy: "Committee", Locale: meeting.LocaleAt(meeting.Britain, h.Day),
 		},
 		Items: []meeting.NewItem{
-			{ID: "roll", Name: "Attendance and apologies", Part: meeting.RollCall, Who: "Secretary", Minutes: 5},
-			{ID: "last", Name: "Minutes of the previous meeting", Part: meeting.Opening, Who: "Chair", Minutes: 5},
-			{ID: "arising", Name: "Matters arising", Part: meeting.FollowUp, Who: "Secretary", Minutes: 5},
-			{ID: "accounts", Name: "Accounts", Part: meeting.Report, Who: "Treasurer", Minutes: 10},
-			{ID: "elections", Name: "Elections", Part: meeting.Balloting, Who: "Tellers", Minutes: 20},
-			{ID: "other", Name: "Any other business", Part: meeting.Discussion, Who: "Chair", Minutes: 10},
-			{ID: "next", Name: "Next meeting", Part: meeting.Closing, Who: "Chair"},
+			{ID: "roll", Name: "Attendance and apologies", Type: meeting.RollCall, Who: "Secretary", Minutes: 5},
+			{ID: "last", Name: "Minutes of the previous meeting", Type: meeting.Opening, Who: "Chair", Minutes: 5},
+			{ID: "arising", Name: "Matters arising", Type: meeting.FollowUp, Who: "Secretary", Minutes: 5},
+			{ID: "accounts", Name: "Accounts", Type: meeting.Report, Who: "Treasurer", Minutes: 10},
+			{ID: "elections", Name: "Elections", Type: meeting.Balloting, Who: "Tellers", Minutes: 20},
+			{ID: "other", Name: "Any other business", Type: meeting.Discussion, Who: "Chair", Minutes: 10},
+			{ID: "next", Name: "Next meeting", Type: meeting.Closing, Who: "Chair"},
 		},
 		Elections: []meeting.NewElection{
 			{ID: "chair", Name: "Chair", Office: meeting.HeadOffice, Rule: unopposed},
@@ -164,8 +164,8 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 			Locale:       meeting.LocaleAt(meeting.America, day),
 		},
 		Items: []meeting.NewItem{
-			{ID: "last", Name: "Minutes", Part: meeting.Opening},
-			{ID: "new", Name: "New business", Part: meeting.Discussion},
+			{ID: "last", Name: "Minutes", Type: meeting.Opening},
+			{ID: "new", Name: "New business", Type: meeting.Discussion},
 		},
 		Officers: []meeting.Officer{
 			{ID: "chairing", Role: meeting.Chair, Person: meeting.Person{Name: "Director P", Office: "President"}},

@@ -42,10 +42,10 @@ func NewMeeting(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 			Letterhead:   meeting.Letterhead{Symbol: "BB-CTĐ5"},
 		},
 		Items: []meeting.NewItem{
-			{ID: "roll", Name: "Điểm danh", Part: meeting.RollCall},
-			{ID: "talk", Name: "Thảo luận", Part: meeting.Discussion},
-			{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting},
-			{ID: "rest", Name: "Việc khác", Part: meeting.Other},
+			{ID: "roll", Name: "Điểm danh", Type: meeting.RollCall},
+			{ID: "talk", Name: "Thảo luận", Type: meeting.Discussion},
+			{ID: "vote", Name: "Bỏ phiếu", Type: meeting.Balloting},
+			{ID: "rest", Name: "Việc khác", Type: meeting.Other},
 		},
 		Elections: []meeting.NewElection{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
 		Officers: []meeting.Officer{

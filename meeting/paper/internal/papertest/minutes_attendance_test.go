@@ -121,7 +121,7 @@ func TestMinutes_ApprovalIsNotListedAsDecision(t *testing.T) {
 
 func TestMinutes_EnglishNamesTellersOnce(t *testing.T) {
 	h := papertest.NewClub(t, func(s *meeting.Setup) {
-		s.Items = append(s.Items, meeting.NewItem{ID: "tellers", Name: "Scrutineers", Part: meeting.Tellers})
+		s.Items = append(s.Items, meeting.NewItem{ID: "tellers", Name: "Scrutineers", Type: meeting.Tellers})
 	}).At(19, 30, meeting.ItemBegun{Item: "tellers"})
 	got := papertest.DumpDocument(paper.Minutes(h.M))
 	if strings.Count(got, "Member L and Member M") != 1 || !strings.Contains(got, "Scrutineers\nTellers: ") {

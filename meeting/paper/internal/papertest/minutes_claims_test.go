@@ -146,7 +146,7 @@ func TestMinutes_PresenterKeepsOfficeFromAgenda(t *testing.T) {
 		"":                 "An Văn Ba, Vụ trưởng Vụ Ba",
 	} {
 		presenter := "Đồng chí An Văn Ba" + typed
-		report := meeting.NewItem{ID: "own", Name: "Báo cáo quỹ", Part: meeting.Report, Who: presenter}
+		report := meeting.NewItem{ID: "own", Name: "Báo cáo quỹ", Type: meeting.Report, Who: presenter}
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Units[2].Name, s.Units[2].Representative = "Vụ Ba", meeting.Person{Name: "An Văn Ba", Office: "Vụ trưởng"}
 			s.Items = append(s.Items, report)

@@ -20,7 +20,7 @@ func TestConciseMinutes_ListDecisionsOnlyOnRequest(t *testing.T) {
 func TestConciseMinutes_NamePresenterUnlessHerTextDoes(t *testing.T) {
 	report := func(who string) *papertest.Meeting {
 		return papertest.NewMeeting(t, func(s *meeting.Setup) {
-			s.Items[1].Part, s.Items[1].Who = meeting.Report, who
+			s.Items[1].Type, s.Items[1].Who = meeting.Report, who
 		}).Concise().CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	}
 	report("Ông Tạ Mẫu, Chánh Văn phòng").WantMinutes("Người trình bày: Ông Tạ Mẫu, Chánh Văn phòng.").

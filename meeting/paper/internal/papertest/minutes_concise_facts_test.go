@@ -94,9 +94,9 @@ func meetingOfMarkedTexts(t *testing.T, shape meetingShape) *papertest.Meeting {
 		s.Info.Locale, s.Info.Form.Persons = meeting.LocaleAt(shape.language, s.Info.Start), shape.persons
 		s.Info.Title, s.Info.Place, s.Info.Attached, s.Elections[0].Name = text(), text(), text(), text()
 		s.Elections[0].Rule.Ties = []meeting.Way{meeting.Lot}
-		s.Items[1].Name, s.Items[1].Who, s.Items[3].Part = text(), text(), meeting.Pledging
+		s.Items[1].Name, s.Items[1].Who, s.Items[3].Type = text(), text(), meeting.Pledging
 		if shape.nominatesInOwnItem {
-			s.Items[1].Part = meeting.Nomination
+			s.Items[1].Type = meeting.Nomination
 		}
 	}).Concise().CallRoll().Now(meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: text()},
 		meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: text(), Office: text()}}},

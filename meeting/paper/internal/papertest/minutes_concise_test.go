@@ -130,10 +130,10 @@ func TestUnusedPhrases_NamesOnlyThoseThatConciseMinutesOmit(t *testing.T) {
 
 func TestMinutes_ItemTypeKeepsHeadingAndText(t *testing.T) {
 	for _, style := range append(meeting.MinutesStyles(), "") { // an older record has no style
-		for _, part := range meeting.Parts() {
+		for _, itemType := range meeting.ItemTypes() {
 			h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 				s.Info.Form, s.Elections = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp"}, nil
-				s.Items[1].Name, s.Items[1].Part = "Công tác chỉ đạo", part
+				s.Items[1].Name, s.Items[1].Type = "Công tác chỉ đạo", itemType
 			})
 			if style != "" {
 				h.Now(meeting.MinutesStyleSet{Style: style, Initial: true})
@@ -150,8 +150,8 @@ func TestMinutes_ItemTypeKeepsHeadingAndText(t *testing.T) {
 
 func TestMinutes_ItemTypeMovesNoActionOrTypedDecision(t *testing.T) {
 	for _, style := range append(meeting.MinutesStyles(), "") { // an older record has no style
-		for _, part := range meeting.Parts() {
-			h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Part = part })
+		for _, itemType := range meeting.ItemTypes() {
+			h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Type = itemType })
 			if style != "" {
 				h.Now(meeting.MinutesStyleSet{Style: style, Initial: true})
 			}
@@ -252,7 +252,7 @@ func TestMinutes_OmitSpeechWithoutWordsIfDirectionsNameSpeaker(t *testing.T) {
 
 func TestMinutes_EmptyOpeningHasOnlyTheSecretarysWords(t *testing.T) {
 	const stock, own = "Hội nghị nghe tuyên bố lý do và giới thiệu đại biểu.", "Văn phòng giới thiệu đại biểu."
-	item := meeting.NewItem{ID: "welcome", Name: "Tuyên bố lý do, giới thiệu đại biểu", Part: meeting.Opening}
+	item := meeting.NewItem{ID: "welcome", Name: "Tuyên bố lý do, giới thiệu đại biểu", Type: meeting.Opening}
 	reworded := meeting.EntryEdit{
 		Key: "opening/welcome", EntryWording: meeting.EntryWording{Lines: []string{own}, Was: []string{stock}},
 	}

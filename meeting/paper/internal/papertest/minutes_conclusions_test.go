@@ -144,9 +144,9 @@ func TestConclusions_ActionOwnersReceiveNoticeAndNobodySignsTwice(t *testing.T) 
 func TestReading_OmitsEmptyHeadings(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Items = []meeting.NewItem{
-			{ID: "ia", Name: "Khai mạc", Part: meeting.Opening},
-			{ID: "ib", Name: "Thảo luận", Part: meeting.Discussion},
-			{ID: "ic", Name: "Việc khác", Part: meeting.Other},
+			{ID: "ia", Name: "Khai mạc", Type: meeting.Opening},
+			{ID: "ib", Name: "Thảo luận", Type: meeting.Discussion},
+			{ID: "ic", Name: "Việc khác", Type: meeting.Other},
 		}
 	})
 	h.At(8, 0, meeting.ItemBegun{Item: "ia"}).

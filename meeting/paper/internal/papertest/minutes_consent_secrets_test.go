@@ -46,7 +46,7 @@ func carryConsent(t *testing.T, language meeting.Language, ticked ...meeting.ID)
 	h := papertest.NewClub(t, func(s *meeting.Setup) {
 		s.Items, s.Elections, s.Info.Locale = nil, nil, meeting.LocaleAt(language, s.Info.Start)
 		for _, it := range consentAgenda {
-			s.Items = append(s.Items, meeting.NewItem{ID: it.id, Name: it.name, Part: meeting.Other})
+			s.Items = append(s.Items, meeting.NewItem{ID: it.id, Name: it.name, Type: meeting.Other})
 			outline.Items = append(outline.Items, meeting.OutlineItem{Item: it.id, Level: it.level})
 		}
 	})
@@ -55,7 +55,7 @@ func carryConsent(t *testing.T, language meeting.Language, ticked ...meeting.ID)
 	for _, id := range ticked {
 		ticks.Items = append(ticks.Items, meeting.ItemSlot{Item: id, Slot: meeting.Slot{WithParent: true}})
 	}
-	row := meeting.Placement{Part: meeting.Moving, Offer: "To approve the consent agenda", Item: "consent"}
+	row := meeting.Placement{Type: meeting.Moving, Offer: "To approve the consent agenda", Item: "consent"}
 	h.Now(outline, meeting.BusinessPlaced{Rows: []meeting.Placement{row}}, ticks).Concise()
 
 	return h.At(19, 30, fiveOfClubPresent, meeting.ItemBegun{Item: "consent"}, meeting.ResultStated{
@@ -69,7 +69,7 @@ func hidingOf(item meeting.ID) meeting.ConfidentialitySet {
 }
 
 func renamingOf(item meeting.ID, name string) meeting.ItemChanged {
-	return meeting.ItemChanged{NewItem: meeting.NewItem{ID: item, Name: name, Part: meeting.Other}}
+	return meeting.ItemChanged{NewItem: meeting.NewItem{ID: item, Name: name, Type: meeting.Other}}
 }
 
 // retypePassage replaces old by now in the present text of a passage, and adds a word at its end.

@@ -69,12 +69,12 @@ func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {
 func TestMinutes_MovesProceduralVotesToTheirItems(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Items = []meeting.NewItem{
-			{ID: "roll", Name: "Điểm danh", Part: meeting.RollCall},
-			{ID: "last", Name: "Biên bản lần trước", Part: meeting.LastTime},
-			{ID: "talk", Name: "Thảo luận", Part: meeting.Discussion},
-			{ID: "count", Name: "Bầu Tổ kiểm phiếu", Part: meeting.Tellers},
-			{ID: "orders", Name: "Phát biểu chỉ đạo", Part: meeting.Directing},
-			{ID: "end", Name: "Bế mạc", Part: meeting.Closing},
+			{ID: "roll", Name: "Điểm danh", Type: meeting.RollCall},
+			{ID: "last", Name: "Biên bản lần trước", Type: meeting.LastTime},
+			{ID: "talk", Name: "Thảo luận", Type: meeting.Discussion},
+			{ID: "count", Name: "Bầu Tổ kiểm phiếu", Type: meeting.Tellers},
+			{ID: "orders", Name: "Phát biểu chỉ đạo", Type: meeting.Directing},
+			{ID: "end", Name: "Bế mạc", Type: meeting.Closing},
 		}
 	}).CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "Thư ký đọc biên bản"}).
@@ -96,8 +96,8 @@ func TestMinutes_MovesProceduralVotesToTheirItems(t *testing.T) {
 // previous meeting's minutes.
 func TestMinutes_ApprovedWithoutTheirItem(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items[1] = meeting.NewItem{ID: "last", Name: "Biên bản lần trước", Part: meeting.LastTime}
-		s.Items[2] = meeting.NewItem{ID: "end", Name: "Thông qua biên bản, bế mạc", Part: meeting.Closing}
+		s.Items[1] = meeting.NewItem{ID: "last", Name: "Biên bản lần trước", Type: meeting.LastTime}
+		s.Items[2] = meeting.NewItem{ID: "end", Name: "Thông qua biên bản, bế mạc", Type: meeting.Closing}
 	}).CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "Thư ký đọc biên bản"}).
 		At(8, 10, meeting.ItemBegun{Item: "rest"}).VoteByHands(8, 11, "m1", "Thông qua biên bản Hội nghị", 5, 0).
@@ -107,7 +107,7 @@ func TestMinutes_ApprovedWithoutTheirItem(t *testing.T) {
 
 func TestMinutes_NamesTellersOnceUnderTheirItem(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items[3] = meeting.NewItem{ID: "rest", Name: "Cử người kiểm phiếu", Part: meeting.Tellers}
+		s.Items[3] = meeting.NewItem{ID: "rest", Name: "Cử người kiểm phiếu", Type: meeting.Tellers}
 	}).CallRoll()
 	h.At(8, 20, meeting.ItemBegun{Item: "rest"}).WantMinutes("Cử người kiểm phiếu", "Tổ kiểm phiếu: Đại diện Sở E.")
 	h.At(8, 21, meeting.ItemNoted{Item: "rest", Note: "Hội nghị cử đại diện Sở E kiểm phiếu"})
@@ -137,7 +137,7 @@ func TestInvitation_IgnoresChangesDuringMeeting(t *testing.T) {
 	moved := h.M.Info
 	moved.Place = "Phòng họp 2"
 	h.At(8, 6, meeting.ItemMoved{Item: "vote", Before: "talk"},
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "more", Name: "Việc đột xuất", Part: meeting.Other}},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "more", Name: "Việc đột xuất", Type: meeting.Other}},
 		h.M.ChangeInfo(moved), meeting.OfficerRemoved{Officer: "chair"})
 	if after := sent(); !reflect.DeepEqual(before, after) {
 		t.Errorf("%v was sent, and is now %v", before, after)
@@ -145,7 +145,7 @@ func TestInvitation_IgnoresChangesDuringMeeting(t *testing.T) {
 }
 
 func TestMinutes_ShowsLateWithdrawalUnderItsItem(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).CallRoll()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Type = meeting.Nomination }).CallRoll()
 	h.At(8, 8, meeting.ItemBegun{Item: "talk"}).NominateFour()
 	h.At(8, 13, meeting.ItemBegun{Item: "rest"})
 	h.At(8, 14, meeting.NominationsReopened{Election: "flag"},
@@ -160,7 +160,7 @@ func TestMinutes_ShowsLateWithdrawalUnderItsItem(t *testing.T) {
 }
 
 func TestMinutes_KeepsReasonOfEachNomineeRuling(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).CallRoll()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[1].Type = meeting.Nomination }).CallRoll()
 	ruled := meeting.NomineeRuled{Election: "flag", Nominee: "n-c", Standing: meeting.Ineligible, Reason: "thiếu hồ sơ"}
 	h.At(8, 8, meeting.ItemBegun{Item: "talk"}).NominateFour().
 		At(8, 12, meeting.NominationsReopened{Election: "flag"}, ruled)
@@ -208,7 +208,7 @@ func TestMinutes_IndependentListDropsInheritedRulings(t *testing.T) {
 }
 
 func TestConclusions_IncludesElectionUnderAnyItem(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Part = meeting.Tellers }).CallRoll().NominateFour()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Type = meeting.Tellers }).CallRoll().NominateFour()
 	h.At(8, 30, meeting.ItemBegun{Item: "rest"}).EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").
 		Declare(9, 30, "r", "")
 	docs := paper.KindNamed("conclusions").Build(h.M)
@@ -220,7 +220,7 @@ func TestConclusions_IncludesElectionUnderAnyItem(t *testing.T) {
 // TestMinutes_KeepsNomineesWhereListFirstClosed covers a list that closed
 // before the nominations item began, and then reopened.
 func TestMinutes_KeepsNomineesWhereListFirstClosed(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Part = meeting.Nomination }).CallRoll()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items[3].Type = meeting.Nomination }).CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "talk"}).NominateFour()
 	h.At(8, 14, meeting.NominationsReopened{Election: "flag"},
 		meeting.NomineeRuled{Election: "flag", Nominee: "n-c", Standing: meeting.Withdrawn})

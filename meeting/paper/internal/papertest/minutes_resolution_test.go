@@ -42,10 +42,10 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Form.Called = "đại hội"
 		s.Items = []meeting.NewItem{
-			{ID: "report", Name: "Báo cáo kiểm điểm", Part: meeting.Report},
-			{ID: "talk", Name: "Thảo luận", Part: meeting.Discussion},
-			{ID: "above", Name: "Cấp trên phát biểu", Part: meeting.Directing},
-			{ID: "last", Name: "Nghị quyết", Part: meeting.Other},
+			{ID: "report", Name: "Báo cáo kiểm điểm", Type: meeting.Report},
+			{ID: "talk", Name: "Thảo luận", Type: meeting.Discussion},
+			{ID: "above", Name: "Cấp trên phát biểu", Type: meeting.Directing},
+			{ID: "last", Name: "Nghị quyết", Type: meeting.Other},
 		}
 	})
 	h.At(8, 0, meeting.ItemBegun{Item: "report"}).At(8, 10, meeting.ItemBegun{Item: "talk"}).
@@ -69,7 +69,7 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Form.Called = "đại hội"
-		s.Items = []meeting.NewItem{{ID: "last", Name: "Nghị quyết", Part: meeting.Other}}
+		s.Items = []meeting.NewItem{{ID: "last", Name: "Nghị quyết", Type: meeting.Other}}
 	})
 	action := meeting.NewAction{ID: "t1", Text: "Ban Chấp hành lập kế hoạch", Owner: "Ban Chấp hành"}
 	h.At(8, 0, meeting.ItemBegun{Item: "last"}, meeting.ActionGiven{NewAction: action})
@@ -133,7 +133,7 @@ func TestLogs_FileNameOmitsTermOfOffice(t *testing.T) {
 
 func TestRunSheet_WelcomesOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items[1].Part, s.Items[2].Part = meeting.Opening, meeting.Opening
+		s.Items[1].Type, s.Items[2].Type = meeting.Opening, meeting.Opening
 	})
 	if text := papertest.DumpDocument(paper.KindNamed("runsheet").Build(h.M)[0]); strings.Count(text,
 		"Thưa các đại biểu") != 1 {

@@ -121,7 +121,7 @@ func TestMinutes_ItemsInOrderTaken(t *testing.T) {
 			meeting.ItemNoted{Item: "talk", Note: "hai việc:\n- việc thứ nhất;\n• việc thứ hai"}).
 		At(8, 40, meeting.ItemBegun{Item: "vote"}).
 		At(8, 50, meeting.ItemFinished{Item: "vote"}, meeting.ItemInserted{
-			NewItem: meeting.NewItem{ID: "tea", Name: "Giải lao", Part: meeting.Other}, Before: "rest",
+			NewItem: meeting.NewItem{ID: "tea", Name: "Giải lao", Type: meeting.Other}, Before: "rest",
 		}).
 		At(8, 51, meeting.ItemSkipped{Item: "tea", Reason: "hết giờ."}).
 		At(8, 52, meeting.DecisionMade{ID: "d1", Text: "giao Sở A tổng hợp"}).
@@ -154,8 +154,8 @@ func TestMinutes_NotesDeferredItemOnce(t *testing.T) {
 // is not listed as not reached if its business was recorded anyway.
 func TestMinutes_BusinessDoneWithoutItsItem(t *testing.T) {
 	papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items = append(s.Items, meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Part: meeting.Directing},
-			meeting.NewItem{ID: "heads", Name: "Công bố Trưởng Cụm", Part: meeting.NewHeads})
+		s.Items = append(s.Items, meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Type: meeting.Directing},
+			meeting.NewItem{ID: "heads", Name: "Công bố Trưởng Cụm", Type: meeting.NewHeads})
 	}).CallRoll().At(8, 10, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k", Text: "Giữ kỷ luật"}}).
 		At(9, 0, meeting.Closed{}).
 		WantMinutes("Giữ kỷ luật", "chưa tiến hành: Thảo luận; Bỏ phiếu; Việc khác; Công bố Trưởng Cụm.")
@@ -240,7 +240,7 @@ func TestMinutes_Speeches(t *testing.T) {
 // before the nominations item appear where they happened.
 func TestMinutes_NominationsBeforeTheirItem(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items = append(s.Items, meeting.NewItem{ID: "names", Name: "Đề cử", Part: meeting.Nomination})
+		s.Items = append(s.Items, meeting.NewItem{ID: "names", Name: "Đề cử", Type: meeting.Nomination})
 	}).CallRoll().At(8, 6, meeting.ItemBegun{Item: "talk"}).NominateFour().
 		EnterBallots(9, "r", "1111", "1110", "1100", "1100", "1000").
 		WantMinutes("## 2. Thảo luận", "có 04 đơn vị được giới thiệu", "chốt danh sách gồm 04 đơn vị", "bỏ phiếu").
@@ -375,7 +375,7 @@ func TestMinutes_EmptyItemKeepsPlaceAndNumber(t *testing.T) {
 
 func TestMinutes_KeepsReportWithoutNote(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Items[1].Name, s.Items[1].Part = "Báo cáo tổng kết", meeting.Report
+		s.Items[1].Name, s.Items[1].Type = "Báo cáo tổng kết", meeting.Report
 	})
 	h.CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "rest"}).
 		WantMinutes("\n## 2. Báo cáo tổng kết\n## 4. Việc khác")
@@ -412,9 +412,9 @@ func TestMinutes_UsesCustomPhrases(t *testing.T) {
 // where it was typed.
 func TestMinutes_MovesEarlyBusinessToItsItem(t *testing.T) {
 	agenda := func(s *meeting.Setup) {
-		s.Items = append(s.Items, meeting.NewItem{ID: "heads", Name: "Công bố Quyết định", Part: meeting.NewHeads},
-			meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Part: meeting.Directing},
-			meeting.NewItem{ID: "more", Name: "Chỉ đạo thêm", Part: meeting.Directing})
+		s.Items = append(s.Items, meeting.NewItem{ID: "heads", Name: "Công bố Quyết định", Type: meeting.NewHeads},
+			meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Type: meeting.Directing},
+			meeting.NewItem{ID: "more", Name: "Chỉ đạo thêm", Type: meeting.Directing})
 	}
 	give := func(id meeting.ID, text string) meeting.ActionGiven {
 		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: "Thứ trưởng", Text: text}}

@@ -65,9 +65,9 @@ func openCluster(t *testing.T, presenter, lastItem string) *papertest.Meeting {
 	deputy := meeting.Person{Honorific: "bà", Name: "Vũ Thị Dung", Office: "Vụ trưởng"}
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Units[1].Representative = deputy
-		s.Items[1] = meeting.NewItem{ID: "talk", Name: "Báo cáo tổng kết", Part: meeting.Report, Who: presenter}
-		s.Items[3].Name, s.Items[3].Part = lastItem, meeting.PartOfNewItem(lastItem)
-		s.Items = append([]meeting.NewItem{{ID: "tea", Name: "Đón tiếp đại biểu", Part: meeting.Other}}, s.Items...)
+		s.Items[1] = meeting.NewItem{ID: "talk", Name: "Báo cáo tổng kết", Type: meeting.Report, Who: presenter}
+		s.Items[3].Name, s.Items[3].Type = lastItem, meeting.TypeOfNewItem(lastItem)
+		s.Items = append([]meeting.NewItem{{ID: "tea", Name: "Đón tiếp đại biểu", Type: meeting.Other}}, s.Items...)
 	})
 	welcome := meeting.ItemSlot{Item: "tea", Slot: meeting.Slot{ProgrammeOnly: true}}
 	return h.Concise().Now(meeting.ProgrammeSet{Items: []meeting.ItemSlot{welcome}},

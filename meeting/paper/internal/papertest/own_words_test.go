@@ -82,7 +82,7 @@ func TestCoOption_ElectsNobody(t *testing.T) {
 func TestCoOption_IsOfferedOnlyIfHeadingHoldsOne(t *testing.T) {
 	m := openParish(t, meeting.Britain, "Warden").M
 	isOffered := func(heading string) bool {
-		rows := m.GuessBusiness(meeting.NewItem{ID: "new", Name: heading, Part: meeting.Other})
+		rows := m.GuessBusiness(meeting.NewItem{ID: "new", Name: heading, Type: meeting.Other})
 		return slices.ContainsFunc(rows, func(p meeting.Placement) bool {
 			return p.OffersElection() && strings.Contains(strings.ToLower(p.Offer), "option")
 		})
@@ -208,7 +208,7 @@ func TestConclusions_LeaveOutOtherItems(t *testing.T) {
 		"Hiệu trưởng giải đáp ý kiến GV và kết luận|Hiệu trưởng trả lời Công đoàn, kết luận|"+
 		"Hiệu trưởng giải đáp / kết luận|Hiệu trưởng và Chủ tịch Công đoàn kết luận|"+
 		"Kết luận, bế mạc", "|") {
-		item := meeting.NewItem{ID: "rest", Name: heading, Part: meeting.PartOfNewItem(heading)}
+		item := meeting.NewItem{ID: "rest", Name: heading, Type: meeting.TypeOfNewItem(heading)}
 		if notice := dumpAll(paper.KindNamed("conclusions").Build(h.Now(meeting.ItemChanged{NewItem: item}).
 			M)); notice != "" {
 			t.Errorf("%q gives the notice\n%s", heading, notice)

@@ -85,10 +85,10 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 			{ID: "secretary", Role: meeting.Secretary, Person: meeting.Person{Honorific: "bà", Name: "Hồ Thị Giang"}},
 		}
 		s.Items = []meeting.NewItem{
-			{ID: "roll", Name: "Điểm danh", Part: meeting.RollCall, Who: "Thư ký"},
-			{ID: "before", Name: "Kiểm điểm nhiệm vụ đã giao", Part: meeting.FollowUp, Who: "Thư ký"},
-			{ID: "reports", Name: "Báo cáo công việc, khó khăn, đề xuất", Part: meeting.Report, Who: "Các thành viên"},
-			{ID: "concluding", Name: "Kết luận, giao nhiệm vụ", Part: meeting.Directing, Who: "Chủ trì"},
+			{ID: "roll", Name: "Điểm danh", Type: meeting.RollCall, Who: "Thư ký"},
+			{ID: "before", Name: "Kiểm điểm nhiệm vụ đã giao", Type: meeting.FollowUp, Who: "Thư ký"},
+			{ID: "reports", Name: "Báo cáo công việc, khó khăn, đề xuất", Type: meeting.Report, Who: "Các thành viên"},
+			{ID: "concluding", Name: "Kết luận, giao nhiệm vụ", Type: meeting.Directing, Who: "Chủ trì"},
 		}
 	})
 

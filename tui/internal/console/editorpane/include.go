@@ -78,7 +78,7 @@ func (e *Editor) reportItemPicker(c *ui.Context, file includedFile, selected mee
 	start := slices.Index(m.Items, m.Item(selected))
 	if start < 0 {
 		start = slices.IndexFunc(m.Items, func(it *meeting.Item) bool {
-			return it.Part == meeting.Report && !m.HasTypedText(it)
+			return it.Type == meeting.Report && !m.HasTypedText(it)
 		})
 	}
 	return dialog.NewPick(c.T(text.IncludeWhichItem, file.fileName), options, nil).StartAt(max(0, start))

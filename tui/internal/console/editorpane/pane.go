@@ -214,7 +214,7 @@ func (e *Editor) moveCursorBelowAction(c *ui.Context, d *meeting.Action) {
 			return
 		}
 	}
-	reviews := func(it *meeting.Item) bool { return it.Part == meeting.FollowUp }
+	reviews := func(it *meeting.Item) bool { return it.Type == meeting.FollowUp }
 	if at := slices.IndexFunc(c.Meeting.Items, reviews); at >= 0 && d.Origin != "" {
 		e.buffer.GoToSection(meeting.ItemSection(c.Meeting.Items[at].ID))
 	}

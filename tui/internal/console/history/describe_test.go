@@ -110,7 +110,7 @@ func TestDescribeLatest_HidesRewordedActionFromRoom(t *testing.T) {
 			Title: "Họp tổ", Organisation: "Tổ Mây", Year: 2031, Start: at, Head: "Trưởng", Deputy: "Phó",
 		},
 		Units: []meeting.NewUnit{{ID: "u1", Name: "Nhóm Gió"}},
-		Items: []meeting.NewItem{{ID: "i1", Name: "Đèn", Part: meeting.Other}},
+		Items: []meeting.NewItem{{ID: "i1", Name: "Đèn", Type: meeting.Other}},
 	}
 	setup.Info.Quorum.Num, setup.Info.Quorum.Den = 1, 2
 	reworded := meeting.EntryEdit{Key: meeting.ActionKey("a1")}

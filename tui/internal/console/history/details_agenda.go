@@ -66,7 +66,7 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 			return ui.JoinParts(d.formatFieldChange(text.ItemNameLabel, it.Name, b.Name),
 				d.formatFieldChange(text.Who, it.Who, b.Who),
 				d.formatFieldChange(text.PlannedMinutes, strconv.Itoa(it.Minutes), strconv.Itoa(b.Minutes)),
-				d.formatFieldChange(text.ItemPart, d.T(it.Part.Name()), d.T(b.Part.Name())))
+				d.formatFieldChange(text.ItemPart, d.T(it.Type.Name()), d.T(b.Type.Name())))
 		}}
 	}
 	return nil
@@ -111,7 +111,7 @@ func (d describer) changedRows(b meeting.BusinessPlaced) (rows []meeting.Placeme
 }
 
 // isEmptyMotionList reports whether p only says that a plan has no motions.
-func isEmptyMotionList(p meeting.Placement) bool { return p == meeting.Placement{Part: meeting.Moving} }
+func isEmptyMotionList(p meeting.Placement) bool { return p == meeting.Placement{Type: meeting.Moving} }
 
 // speechEventDetails returns the description that the history shows for an
 // event about a speech. It returns nil for other events.

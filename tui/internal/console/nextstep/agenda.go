@@ -56,7 +56,7 @@ var (
 // screenForItem returns the request that puts the cursor in the minutes of an item that has
 // begun. Only an item that starts with the roll call shows the members instead.
 func screenForItem(m *meeting.Meeting, it *meeting.Item) request.Request {
-	if m.ItemParts(it)[0] == meeting.RollCall {
+	if m.TypesOfItem(it)[0] == meeting.RollCall {
 		show := showMembers
 		show.UnlessEditing = true
 		return show

@@ -26,7 +26,7 @@ func (p *Projector) Colours(c Context) theme.Name {
 	}
 	forLegibility := c.Theme == theme.Light || c.Theme == theme.Contrast
 	isCeremonial := c.Meeting.Info.Locale.Lang() == lang.Vietnamese ||
-		slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return it.Part == meeting.Pledging })
+		slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return it.Type == meeting.Pledging })
 	if isCeremonial && !forLegibility {
 		return theme.Ceremony
 	}

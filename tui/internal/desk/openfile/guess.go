@@ -64,7 +64,7 @@ func guessKind(lines []string, list roster.Roster) ui.FileKind {
 			if count >= shortestSentence {
 				sentences += 1 + strings.Count(rest, ". ")
 			}
-		case hasClockTime(line) || meeting.PartOf(rest) != meeting.Other:
+		case hasClockTime(line) || meeting.ItemTypeOf(rest) != meeting.Other:
 			business++
 		case startsWithCapitalisedWords(rest):
 			names++

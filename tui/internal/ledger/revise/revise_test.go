@@ -28,7 +28,7 @@ func newRecord(t *testing.T, bodies ...meeting.Body) record {
 	info.Form.Persons = true
 	r := record{&meeting.Meeting{}, t}
 	r.add(meeting.Created{Setup: meeting.Setup{
-		Info: info, Items: []meeting.NewItem{{ID: "i1", Name: "Business", Part: meeting.Discussion, Minutes: 5}},
+		Info: info, Items: []meeting.NewItem{{ID: "i1", Name: "Business", Type: meeting.Discussion, Minutes: 5}},
 		Units: []meeting.NewUnit{
 			{ID: "ann", Name: "Ann Ash"}, {ID: "bob", Name: "Bob Birch"}, {ID: "cy", Name: "Cy Cedar"},
 		},

@@ -54,7 +54,7 @@ func (d *Draft) endOfHead(first int) int {
 		switch {
 		case r.isLabelled() && r.previous == nil && caption == "":
 			return first + i
-		case r.isTakenAsItem() && caption == "" && meeting.PartOf(r.title) != meeting.Other:
+		case r.isTakenAsItem() && caption == "" && meeting.ItemTypeOf(r.title) != meeting.Other:
 			return first
 		}
 	}

@@ -69,7 +69,8 @@ func (r *row) namesPerson() bool {
 	if r.hasStartOrDuration() || itemWord().MatchString(name.Search(r.label.text)) {
 		return false
 	}
-	return meeting.PartOf(r.title) == meeting.Other && slices.ContainsFunc(nameBreak().Split(r.title, -1), isFullName)
+	return meeting.ItemTypeOf(r.title) == meeting.Other &&
+		slices.ContainsFunc(nameBreak().Split(r.title, -1), isFullName)
 }
 
 // isFullName reports whether s has two to six words, which all start with a capital.

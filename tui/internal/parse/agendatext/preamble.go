@@ -80,7 +80,7 @@ func countDetails(section []*row, holdsAllBusiness bool) int {
 		return len(section)
 	}
 	first := 1 + slices.IndexFunc(section[1:], func(r *row) bool {
-		return r.isTakenAsItem() && meeting.PartOf(r.title) != meeting.Other
+		return r.isTakenAsItem() && meeting.ItemTypeOf(r.title) != meeting.Other
 	})
 	if first == 0 || !section[first].isLabelled() {
 		return 1

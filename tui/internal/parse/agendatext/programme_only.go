@@ -18,7 +18,7 @@ func (r *row) isProgrammeOnly() bool {
 	if r.programmeOnly != nil {
 		return *r.programmeOnly
 	}
-	return interval().MatchString(name.Search(r.title)) && meeting.PartOf(r.title) == meeting.Other
+	return interval().MatchString(name.Search(r.title)) && meeting.ItemTypeOf(r.title) == meeting.Other
 }
 
 // SetProgrammeOnly sets whether the items among the lines from first to last are in the programme only.

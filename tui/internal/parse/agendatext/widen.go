@@ -116,11 +116,11 @@ func (r *row) opens() bool {
 func (r *row) closes() bool { return r.isTitleOf(meeting.Closing) || name.Search(r.title) == "adjourn" }
 
 // isUsualItem reports whether r has the words of a known type of item, such as "Report".
-func (r *row) isUsualItem() bool { return meeting.PartOf(r.title) != meeting.Other }
+func (r *row) isUsualItem() bool { return meeting.ItemTypeOf(r.title) != meeting.Other }
 
 // isTitleOf reports whether r is a short title for one of the given types of item.
-func (r *row) isTitleOf(parts ...meeting.Part) bool {
-	return r.isShortTitle() && slices.Contains(parts, meeting.PartOf(r.title))
+func (r *row) isTitleOf(types ...meeting.ItemType) bool {
+	return r.isShortTitle() && slices.Contains(types, meeting.ItemTypeOf(r.title))
 }
 
 // isShortTitle reports whether r is a title of a few words that starts with a capital.

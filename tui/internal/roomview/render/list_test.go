@@ -33,7 +33,7 @@ func votingOnAward(l lang.Lang) []meeting.Body {
 			Year: 2020, Start: startTime, Quorum: tally.Fraction{Num: 2, Den: 3},
 		},
 		Officers: []meeting.Officer{{ID: "o1", Role: meeting.HeadTeller, Person: meeting.Person{Name: "An"}}},
-		Items:    []meeting.NewItem{{ID: "i1", Name: lang.Text{"Bỏ phiếu", "Elections"}[l], Part: meeting.Balloting}},
+		Items:    []meeting.NewItem{{ID: "i1", Name: lang.Text{"Bỏ phiếu", "Elections"}[l], Type: meeting.Balloting}},
 		Elections: []meeting.NewElection{
 			{ID: "t1", Name: lang.Text{"Cờ thi đua Ngành", "Committee"}[l], Office: meeting.Award, Rule: rule},
 		},

@@ -50,9 +50,9 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	m, canChange := c.Meeting, checkRowChanges(c, p)
 	switch {
-	case p.Item == "", p.Part == meeting.Announcing:
+	case p.Item == "", p.Type == meeting.Announcing:
 		return nil
-	case p.Part == meeting.Moving:
+	case p.Type == meeting.Moving:
 		form := func() dialog.Dialog { return agendaedit.EditorOf(c, m.Item(p.Item)).MotionForm(c, p) }
 		edit := ui.DialogAction(nil, text.RowEdit, canChange, form)
 		return []ui.Action{edit.OnRowOf(text.BusinessRows, text.BusinessName(c, m, p))}
@@ -63,7 +63,7 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 			ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canChange, list).
 				OnRowOf(text.BusinessRows, text.BusinessName(c, m, p)),
 		}
-	case p.Part == meeting.Balloting:
+	case p.Type == meeting.Balloting:
 		return []ui.Action{
 			ui.DialogAction(nil, text.ElectionEdit, canChange, nominations.EditElection(c, m.Election(p.Election))),
 		}
@@ -74,13 +74,13 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 // openBusiness returns the request that shows the form or list in which p is entered.
 func openBusiness(c *ui.Context, p meeting.Placement) request.Request {
 	switch {
-	case p.Part == meeting.Nomination:
+	case p.Type == meeting.Nomination:
 		return ui.GoTo{Screen: ui.NominationsScreen, Election: p.Election}
-	case p.Part == meeting.Scores:
+	case p.Type == meeting.Scores:
 		return ui.GoTo{Screen: ui.ScoresScreen}
-	case p.Part == meeting.Tellers:
+	case p.Type == meeting.Tellers:
 		return ui.GoTo{Screen: ui.AttendanceScreen, Tab: 3}
-	case p.Part == meeting.Pledging:
+	case p.Type == meeting.Pledging:
 		return ui.OpenDialog{Dialog: setup.PledgeForm(c)}
 	case decisions.AwaitsHeads(c.Meeting):
 		return ui.OpenDialog{Dialog: decisions.PrepareHeadsForm(c)}
@@ -105,7 +105,7 @@ func place(p meeting.Placement, rows ...meeting.Placement) ui.WithContext {
 // p cannot go further.
 func movedBy(m *meeting.Meeting, p meeting.Placement, by int) []meeting.Placement {
 	peersUnder := func(it *meeting.Item) []meeting.Placement {
-		return slices.DeleteFunc(m.BusinessUnder(it), func(x meeting.Placement) bool { return x.Part != p.Part })
+		return slices.DeleteFunc(m.BusinessUnder(it), func(x meeting.Placement) bool { return x.Type != p.Type })
 	}
 	peers := peersUnder(m.Item(p.Item))
 	if at := slices.Index(peers, p); at >= 0 && at+by >= 0 && at+by < len(peers) {
@@ -129,7 +129,7 @@ func movedBy(m *meeting.Meeting, p meeting.Placement, by int) []meeting.Placemen
 // itemsOpenTo returns the items that can take p, which are the first ones of the agenda.
 // Nominations cannot follow their vote.
 func itemsOpenTo(m *meeting.Meeting, p meeting.Placement) []*meeting.Item {
-	if p.Part != meeting.Nomination {
+	if p.Type != meeting.Nomination {
 		return m.Items
 	}
 	return m.Items[:1+slices.Index(m.Items, m.Item(nominations.VoteOf(m, p).Item))]
@@ -188,7 +188,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		options = append(options, option)
 	}
 	for _, p := range agendaedit.TypeRowsToAdd(m, it.NewItem, m.BusinessUnder(it)) {
-		options = append(options, dialog.Option{Label: text.BusinessLabel(c, m, p), Result: retype(it, p.Part)})
+		options = append(options, dialog.Option{Label: text.BusinessLabel(c, m, p), Result: retype(it, p.Type)})
 	}
 	if submit := motions.SubmitAction(c, it); submit.Err() == nil {
 		options = append(options, dialog.Option{

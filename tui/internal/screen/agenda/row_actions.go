@@ -17,7 +17,7 @@ import (
 func removeRow(c *ui.Context, p meeting.Placement) request.Request {
 	m, t := c.Meeting, c.Meeting.Election(p.Election)
 	bodies := m.EventsToReplaceRows([]meeting.Placement{p}, nil, nil, c.NewID)
-	isBare := p.Part == meeting.Balloting && t != nil && len(t.Nominees) == 0
+	isBare := p.Type == meeting.Balloting && t != nil && len(t.Nominees) == 0
 	if removed := (meeting.ElectionRemoved{Election: p.Election}); isBare && !m.IsSample(t) &&
 		c.CheckFunc(removed)() == nil {
 		bodies = slices.Insert(bodies, 0, meeting.Body(removed))

@@ -62,7 +62,7 @@ func (a *Screen) businessList(c *ui.Context) ui.RowList {
 			return option
 		},
 		Actions: func(i int) []ui.Action { return ui.RowActions(rowActions(c, rows[i])) },
-		State:   func(i int) string { return string(rows[i].business.Part) },
+		State:   func(i int) string { return string(rows[i].business.Type) },
 		IsSecret: func(s meeting.Secrets, i int) bool {
 			return s.HasItem(rows[i].business.Item) || s.IsConfidential(rows[i].business.Election)
 		},

@@ -27,7 +27,7 @@ type row struct {
 	step       ui.Step             // zero unless the row is one of the running item's
 }
 
-func (r row) isBusiness() bool { return r.business.Part != "" }
+func (r row) isBusiness() bool { return r.business.Type != "" }
 
 // isOtherStep reports whether r is a step of the running item that the agenda does not plan.
 func (r row) isOtherStep() bool { return !r.isBusiness() && r.step.State != ui.StepIdle }
@@ -63,10 +63,10 @@ func rowsOf(m *meeting.Meeting) (rows []row) {
 	for _, it := range m.Items {
 		rows = append(rows, row{item: it})
 		if agendaedit.HasTypeRow(m, it) {
-			add(it, meeting.Placement{Part: it.Part, Item: it.ID}, nil)
+			add(it, meeting.Placement{Type: it.Type, Item: it.ID}, nil)
 		}
 		for _, s := range it.Submissions {
-			add(it, meeting.Placement{Part: meeting.Moving, Offer: s.Question, Item: it.ID}, s)
+			add(it, meeting.Placement{Type: meeting.Moving, Offer: s.Question, Item: it.ID}, s)
 		}
 		for ; len(plan) > 0 && plan[0].Item == it.ID; plan = plan[1:] {
 			add(it, plan[0], nil)
@@ -110,7 +110,7 @@ func withSteps(rows []row, item meeting.ID, steps []ui.Step) []row {
 
 // isCountedInOtherRow reports whether r plans a vote whose combined ballot paper has a row among steps.
 func (r row) isCountedInOtherRow(steps []ui.Step) bool {
-	if r.business.Part != meeting.Balloting || r.step.State != ui.StepIdle {
+	if r.business.Type != meeting.Balloting || r.step.State != ui.StepIdle {
 		return false
 	}
 	return slices.ContainsFunc(steps, func(s ui.Step) bool { return slices.Contains(s.Elections, r.business.Election) })
@@ -180,7 +180,7 @@ func (r row) line(c *ui.Context) string {
 	if r.item != nil && (r.item.State() == meeting.ItemRunning || r.business.OffersElection()) {
 		line = ui.JoinParts(line, progress.Words)
 	}
-	if r.business.Part == meeting.Moving && r.item.State() == meeting.ItemPending {
+	if r.business.Type == meeting.Moving && r.item.State() == meeting.ItemPending {
 		stated := nominations.MajorityUnder(c.Meeting, r.item.ID)
 		line = ui.JoinParts(line, motions.PlannedMajority(c.Frame, c.Meeting, stated, r.submission))
 	}
@@ -201,14 +201,14 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 	case r.item == nil:
 		hint = text.UnplacedHint
 	case agendaedit.IsTypeRow(r.business):
-		hint = text.TypeRowHints[r.business.Part]
+		hint = text.TypeRowHints[r.business.Type]
 	case r.business.OffersElection():
 		hint = text.OfferHint
-	case r.business.Part == meeting.Moving:
+	case r.business.Type == meeting.Moving:
 		hint = text.MotionRowHint
-	case r.business.Part == meeting.Announcing:
+	case r.business.Type == meeting.Announcing:
 		hint = text.ResultRowHint
-	case r.business.Part == meeting.Scores:
+	case r.business.Type == meeting.Scores:
 		hint = text.ScoresRowHint
 	case isHeld(c.Meeting, r.business):
 		hint = text.VoteStaysUnderItem
@@ -225,5 +225,5 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 // isHeld reports whether p nominates for or holds an election whose vote has been opened.
 func isHeld(m *meeting.Meeting, p meeting.Placement) bool {
 	t := m.Election(p.Election)
-	return t != nil && m.LastRound(t) != nil && p.Part != meeting.Announcing
+	return t != nil && m.LastRound(t) != nil && p.Type != meeting.Announcing
 }

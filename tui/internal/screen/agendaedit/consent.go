@@ -27,7 +27,7 @@ func ConsentItems(m *meeting.Meeting, parent *meeting.Item) (items []ConsentItem
 	for _, it := range m.ConsentCandidates(parent) {
 		items = append(items, ConsentItem{
 			ID: it.ID, heading: it.Heading(), Motions: m.BusinessUnder(it), implied: it.ImpliedMotion(),
-			isWithParent: m.SharesParentsVote(it), isLastMinutes: it.Part == meeting.LastTime,
+			isWithParent: m.SharesParentsVote(it), isLastMinutes: it.Type == meeting.LastTime,
 		})
 	}
 	return items
@@ -64,7 +64,7 @@ func (e RowEditor) tick(subItems []ConsentItem, isTicked []bool) RowEdit {
 		if isTicked[i] {
 			edit.Old = append(edit.Old, c.Motions...)
 		} else if c.implied != "" {
-			edit.Rows = append(edit.Rows, meeting.Placement{Part: meeting.Moving, Offer: c.implied, Item: c.ID})
+			edit.Rows = append(edit.Rows, meeting.Placement{Type: meeting.Moving, Offer: c.implied, Item: c.ID})
 		}
 	}
 

@@ -14,42 +14,42 @@ import (
 // [meeting.Placement] with that type as its Part, but no plan stores it.
 
 // typesWithStep lists the types of item that can have a type row.
-var typesWithStep = []meeting.Part{meeting.LastTime, meeting.Directing}
+var typesWithStep = []meeting.ItemType{meeting.LastTime, meeting.Directing}
 
 // IsTypeRow reports whether p is a type row.
-func IsTypeRow(p meeting.Placement) bool { return slices.Contains(typesWithStep, p.Part) }
+func IsTypeRow(p meeting.Placement) bool { return slices.Contains(typesWithStep, p.Type) }
 
 // HasStepForType reports whether the item n of m has a step for its type. business holds its other rows.
 func HasStepForType(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placement) bool {
-	if n.Part == meeting.LastTime {
-		return !slices.ContainsFunc(business, func(p meeting.Placement) bool { return p.Part == meeting.Moving })
+	if n.Type == meeting.LastTime {
+		return !slices.ContainsFunc(business, func(p meeting.Placement) bool { return p.Type == meeting.Moving })
 	}
 	begun := &meeting.Item{NewItem: n, Spans: []meeting.Span{{}}}
-	return n.Part == meeting.Directing && (m.TakesDirections(begun) || len(m.GuestsFor(begun)) > 0)
+	return n.Type == meeting.Directing && (m.TakesDirections(begun) || len(m.GuestsFor(begun)) > 0)
 }
 
 // HasTypeRow reports whether the agenda screen has a row for the type of the item. Once the item
 // has begun, its steps take the place of that row.
 func HasTypeRow(m *meeting.Meeting, it *meeting.Item) bool {
 	isAhead := it.State() == meeting.ItemPending && m.Phase() != meeting.Ended && !m.HasOpenAgenda()
-	hasOwnStep := slices.Contains(typesWithStep, it.Part) && len(it.Submissions) == 0 && !m.SharesParentsVote(it)
+	hasOwnStep := slices.Contains(typesWithStep, it.Type) && len(it.Submissions) == 0 && !m.SharesParentsVote(it)
 	return isAhead && hasOwnStep && HasStepForType(m, it.NewItem, m.BusinessUnder(it))
 }
 
 // TypeRowsToAdd returns the type rows that the item n of m would have with another type.
 func TypeRowsToAdd(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placement) (rows []meeting.Placement) {
-	for _, part := range typesWithStep {
+	for _, itemType := range typesWithStep {
 		retyped := n
-		retyped.Part = part
-		if part != n.Part && HasStepForType(m, retyped, business) {
-			rows = append(rows, meeting.Placement{Part: part, Item: n.ID})
+		retyped.Type = itemType
+		if itemType != n.Type && HasStepForType(m, retyped, business) {
+			rows = append(rows, meeting.Placement{Type: itemType, Item: n.ID})
 		}
 	}
 	return rows
 }
 
 // OwnType returns the type to show for an item. The rows under the item show its business.
-func OwnType(p meeting.Part) meeting.Part {
+func OwnType(p meeting.ItemType) meeting.ItemType {
 	if p.IsBusiness() {
 		return meeting.Other
 	}
@@ -59,17 +59,17 @@ func OwnType(p meeting.Part) meeting.Part {
 // PossibleBusiness returns all the business that m could have, without items. It omits rare
 // types that m does not use, but not the scores: a meeting starts to use them by adding a row.
 func PossibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
-	for _, part := range []meeting.Part{meeting.Balloting, meeting.Nomination} {
+	for _, itemType := range []meeting.ItemType{meeting.Balloting, meeting.Nomination} {
 		for _, t := range m.Elections {
-			if part == meeting.Balloting || t.From == "" {
-				all = append(all, meeting.Placement{Part: part, Election: t.ID})
+			if itemType == meeting.Balloting || t.From == "" {
+				all = append(all, meeting.Placement{Type: itemType, Election: t.ID})
 			}
 		}
 	}
-	all = append(all, meeting.Placement{Part: meeting.Tellers}, meeting.Placement{Part: meeting.Scores})
-	for _, part := range []meeting.Part{meeting.NewHeads, meeting.Pledging} {
-		if m.About(part) || (part == meeting.Pledging && slices.ContainsFunc(m.Items, namesPledge)) {
-			all = append(all, meeting.Placement{Part: part})
+	all = append(all, meeting.Placement{Type: meeting.Tellers}, meeting.Placement{Type: meeting.Scores})
+	for _, itemType := range []meeting.ItemType{meeting.NewHeads, meeting.Pledging} {
+		if m.About(itemType) || (itemType == meeting.Pledging && slices.ContainsFunc(m.Items, namesPledge)) {
+			all = append(all, meeting.Placement{Type: itemType})
 		}
 	}
 	return all
@@ -77,7 +77,7 @@ func PossibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
 
 // namesPledge reports whether the item is about a pledge. In a meeting of persons it gets no row
 // unasked, but the secretary may add one if every member signs.
-func namesPledge(it *meeting.Item) bool { return meeting.PartOf(it.Name) == meeting.Pledging }
+func namesPledge(it *meeting.Item) bool { return meeting.ItemTypeOf(it.Name) == meeting.Pledging }
 
 // UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
 func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {

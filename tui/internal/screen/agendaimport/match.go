@@ -22,7 +22,7 @@ func assignItemIDsAndTypes(
 	for i, old := range matches {
 		outline[i] = withOldLabel(outline[i], old)
 		items[i].Name = outline[i].Name
-		items[i].ID, items[i].Part = itemIDAndType(items[i].Name, old, newID)
+		items[i].ID, items[i].Type = itemIDAndType(items[i].Name, old, newID)
 	}
 }
 
@@ -56,14 +56,14 @@ func hasLostLevel(line meeting.AgendaLine, old *meeting.Item, oldAgenda []*meeti
 // agenda item named itemName. old is the item before it was edited, or nil for
 // a new item. An existing item keeps its ID, and any type that the user chose
 // by hand. Otherwise, the type is guessed from itemName.
-func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
+func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.ItemType) {
 	switch {
 	case old == nil:
-		return newID(), meeting.PartOfNewItem(itemName)
-	case old.Part == meeting.PartOfNewItem(old.Name): // the type was guessed from the name, so guess again
-		return old.ID, meeting.PartOfNewItem(itemName)
+		return newID(), meeting.TypeOfNewItem(itemName)
+	case old.Type == meeting.TypeOfNewItem(old.Name): // the type was guessed from the name, so guess again
+		return old.ID, meeting.TypeOfNewItem(itemName)
 	}
-	return old.ID, old.Part
+	return old.ID, old.Type
 }
 
 // matchToExistingItems returns, for each name in an edited agenda, the existing

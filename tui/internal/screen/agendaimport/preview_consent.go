@@ -45,4 +45,4 @@ func (a Import) isWithParent(it agendatext.Item, old meeting.Slot) bool {
 	return old.WithParent
 }
 
-func isOtherThanMotion(b meeting.Placement) bool { return b.Part != meeting.Moving }
+func isOtherThanMotion(b meeting.Placement) bool { return b.Type != meeting.Moving }

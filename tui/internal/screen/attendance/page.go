@@ -150,7 +150,7 @@ func attendeeLabel(c *ui.Context, u *meeting.Unit) string {
 // quorumScript returns the words with which the chair announces the quorum. The
 // passage is empty outside the roll call and if there is no quorum to announce.
 func quorumScript(c *ui.Context) widget.Passage {
-	if it := c.Meeting.RunningItem(); it == nil || it.Part != meeting.RollCall {
+	if it := c.Meeting.RunningItem(); it == nil || it.Type != meeting.RollCall {
 		return widget.Passage{}
 	}
 	q := c.Meeting.Quorum()

@@ -20,8 +20,8 @@ func AwaitsHeads(m *meeting.Meeting) bool {
 }
 
 // awaitsItem reports whether an agenda item of the given type is still to come.
-func awaitsItem(m *meeting.Meeting, part meeting.Part) bool {
-	isComing := func(it *meeting.Item) bool { return m.ItemHas(it, part) && m.IsWaiting(it) }
+func awaitsItem(m *meeting.Meeting, itemType meeting.ItemType) bool {
+	isComing := func(it *meeting.Item) bool { return m.ItemHas(it, itemType) && m.IsWaiting(it) }
 	return m.Phase() != meeting.Ended && slices.ContainsFunc(m.Items, isComing)
 }
 

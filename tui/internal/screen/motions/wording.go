@@ -19,7 +19,7 @@ func ownWords(c *ui.Context, item *meeting.Item) string {
 		return ""
 	}
 
-	hasType := item.Part != "" && item.Part != meeting.Other
+	hasType := item.Type != "" && item.Type != meeting.Other
 	if hasType && item.ImpliedMotion() == "" {
 		return ""
 	}

@@ -42,7 +42,7 @@ func itemsEverAbove(m *meeting.Meeting, t *meeting.Election) map[meeting.ID]bool
 	for _, s := range m.InForce() {
 		placed, _ := s.Body.(meeting.BusinessPlaced)
 		for _, row := range placed.Rows {
-			if row.Election == t.ID && row.Part == meeting.Balloting {
+			if row.Election == t.ID && row.Type == meeting.Balloting {
 				add(row.Item)
 			}
 		}

@@ -75,9 +75,9 @@ var ScreenIntros = [...]lang.Text{
 // given number, either in its record or on its agenda. Every meeting uses the
 // screens for votes and decisions, because a motion can come at any time.
 func UsesScreen(m *meeting.Meeting, screen int) bool {
-	planned := func(parts ...meeting.Part) bool {
+	planned := func(types ...meeting.ItemType) bool {
 		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool {
-			return slices.ContainsFunc(parts, func(part meeting.Part) bool { return m.ItemHas(it, part) })
+			return slices.ContainsFunc(types, func(itemType meeting.ItemType) bool { return m.ItemHas(it, itemType) })
 		})
 	}
 	switch screen {

@@ -176,7 +176,7 @@ func TestAttendance_IsOfferedAgainAfterUndoneSkip(t *testing.T) {
 func TestRoomView_ShowsOpenActionsUnderReviewItem(t *testing.T) {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		s.Items, s.Elections, s.Info.Pledge = s.Items[:1], nil, ""
-		s.Items[0].Part = meeting.FollowUp
+		s.Items[0].Type = meeting.FollowUp
 	})
 	s := story.OpenMirrored(t, append(events, storytest.CarriedActions("book the hall")))
 

@@ -56,7 +56,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	noUnits := createdWith(func(s *meeting.Setup) { s.Units = nil })
 	bare := createdWith(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
-	pledging := story.WithSetup(begun, func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
+	pledging := story.WithSetup(begun, func(s *meeting.Setup) { s.Items[1].Type = meeting.Pledging })
 	listed := story.Nominated(5, 5, 2)
 	again := append(story.Tied(t), meeting.RecountBegun{Round: "r1", Teller: "Lan"})
 	for _, paper := range []string{"aa-", "aa-", "aa-", "a--", "--a"} {

@@ -262,7 +262,7 @@ func TestBook_WheelAndPageKeysScrollPreview(t *testing.T) {
 func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
 	c := club{story.OpenIn(t, lang.English, nil)}
 	c.Press("+", "board", "enter", "f4", "Chess Club", "ctrl+s")
-	safety := meeting.NewItem{ID: "safety", Name: "Safety", Part: meeting.Other}
+	safety := meeting.NewItem{ID: "safety", Name: "Safety", Type: meeting.Other}
 	c.change(0, meeting.ItemInserted{NewItem: safety, Planned: true}, meeting.ItemBegun{Item: "safety"},
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k1", Text: "Order clocks"}}, meeting.Closed{})
 	c.Wait(3600)

@@ -66,7 +66,7 @@ func TestMinutesScreen_LeavesFingerprintToHistory(t *testing.T) {
 }
 
 func TestStartScreen_ListsWhatIsMissingAsThings(t *testing.T) {
-	offer := meeting.Placement{Item: story.ItemID(1), Part: meeting.Balloting, Offer: "Bosun"}
+	offer := meeting.Placement{Item: story.ItemID(1), Type: meeting.Balloting, Offer: "Bosun"}
 	planned := append(story.Created(5), meeting.BusinessPlaced{Replace: true, Rows: []meeting.Placement{offer}})
 	s := story.OpenIn(t, lang.English, planned, story.StartAtHome)
 	s.Resize(240, 30)

@@ -35,7 +35,7 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 func atApproval(t *testing.T) *story.Story {
 	t.Helper()
 	return storytest.InCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
-		ID: story.ItemID(1), Name: "Minutes of the last meeting", Part: meeting.LastTime,
+		ID: story.ItemID(1), Name: "Minutes of the last meeting", Type: meeting.LastTime,
 	}})
 }
 

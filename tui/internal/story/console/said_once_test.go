@@ -48,7 +48,7 @@ func TestSidebar_FoldsBusiness(t *testing.T) {
 		s.Items, s.Elections = s.Items[:1], nil
 		for i := 2; i <= 20; i++ {
 			name := fmt.Sprint("Approval of plan ", i)
-			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i), Name: name, Part: meeting.Other})
+			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i), Name: name, Type: meeting.Other})
 		}
 	})
 	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}, meeting.ItemBegun{Item: story.ItemID(3)})
@@ -90,7 +90,7 @@ func TestMotionKey_ProposesTitleThatIsAMotion(t *testing.T) {
 	var item meeting.ID
 	present := meeting.UnitsMarked{Status: meeting.Present}
 	planned := story.WithSetup(story.StaffMeeting(t), func(s *meeting.Setup) { // this type plans no motions
-		s.Items[0].Name, s.Items[0].Part, item = heading, meeting.Report, s.Items[0].ID
+		s.Items[0].Name, s.Items[0].Type, item = heading, meeting.Report, s.Items[0].ID
 		for _, u := range s.Units {
 			present.Units = append(present.Units, u.ID)
 		}
@@ -142,7 +142,7 @@ func TestSidebar_GivesCombinedPaperOneRow(t *testing.T) {
 func TestSidebar_KeepsRowOfLaterResult(t *testing.T) {
 	t.Parallel()
 	bodies := storytest.ThreeWinners()
-	later := meeting.Placement{Part: meeting.Announcing, Election: story.MinistryAward, Item: story.ItemID(5)}
+	later := meeting.Placement{Type: meeting.Announcing, Election: story.MinistryAward, Item: story.ItemID(5)}
 	bodies = append(bodies, storytest.BuildMeeting(t, bodies).EventToPlace(later))
 	wantSidebarRows(story.Open(t, bodies), 1, "▶ Bỏ phiếu:", "Công bố kết quả:")
 
@@ -153,7 +153,7 @@ func TestSidebar_KeepsRowOfLaterResult(t *testing.T) {
 func TestSidebar_GivesMotionOneRow(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
-		plan := meeting.NewItem{ID: story.ItemID(2), Name: "Approval of the plan", Part: meeting.Other}
+		plan := meeting.NewItem{ID: story.ItemID(2), Name: "Approval of the plan", Type: meeting.Other}
 		s.Items, s.Elections = append(s.Items[:1], plan), nil
 	})
 	s := story.OpenIn(t, lang.English, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))

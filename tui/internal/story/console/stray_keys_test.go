@@ -19,7 +19,7 @@ import (
 // withTwoOfEverything returns a meeting with at least two rows in each list of
 // decisions, actions, criteria and entries.
 func withTwoOfEverything() []meeting.Body {
-	withPledge := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
+	withPledge := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Type = meeting.Pledging })
 	return append(story.WithScores(withPledge),
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}, meeting.DecisionMade{ID: "d2", Text: "Sửa mái"},
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Gửi thư"}},

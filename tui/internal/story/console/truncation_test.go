@@ -90,7 +90,7 @@ func TestAgenda_LeadGivesWayToTitles(t *testing.T) {
 	const title = "Report of the working group on the village hall"
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(5), func(setup *meeting.Setup) {
 		for _, id := range strings.Fields("a b c d e f") {
-			item := meeting.NewItem{ID: meeting.ID(id), Name: title, Part: meeting.Report, Who: "Deputy Treasurer"}
+			item := meeting.NewItem{ID: meeting.ID(id), Name: title, Type: meeting.Report, Who: "Deputy Treasurer"}
 			setup.Items = append(setup.Items, item)
 		}
 	}))

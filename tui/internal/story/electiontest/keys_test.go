@@ -41,7 +41,7 @@ func openElection(t *testing.T, meetingType meeting.Template, seats int, nominee
 		ids++
 		return meeting.ID("title" + strconv.Itoa(ids))
 	})
-	setup.Items = []meeting.NewItem{{ID: story.ItemID(1), Name: "Election", Part: meeting.Balloting}}
+	setup.Items = []meeting.NewItem{{ID: story.ItemID(1), Name: "Election", Type: meeting.Balloting}}
 	setup.Officers = []meeting.Officer{
 		{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Ivy Ash"}},
 		{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Jo Juniper"}},

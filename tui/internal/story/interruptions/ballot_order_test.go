@@ -80,7 +80,7 @@ func resultsUnderFourthItem(t *testing.T, l lang.Lang) *storytest.Sitting {
 	var rows []meeting.Placement
 	for _, n := range []int{2, 3} {
 		rows = append(rows,
-			meeting.Placement{Part: meeting.Announcing, Election: h.Election(n).ID, Item: h.M.Items[3].ID})
+			meeting.Placement{Type: meeting.Announcing, Election: h.Election(n).ID, Item: h.M.Items[3].ID})
 	}
 	return h.Record(h.M.EventsToReplaceRows(nil, rows, nil, nil)...).Begin(1, 3)
 }

@@ -38,9 +38,9 @@ func plannedClub() []meeting.Body {
 
 		s.Items = nil
 		for i, name := range []string{"Welcome", "Field", "Newsletter", "Insurance", "Treasurer", "Plans"} {
-			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i + 1), Name: name, Part: meeting.Other})
+			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i + 1), Name: name, Type: meeting.Other})
 		}
-		s.Items[electionItem-1].Part = meeting.Balloting
+		s.Items[electionItem-1].Type = meeting.Balloting
 
 		s.Elections = s.Elections[:1]
 		s.Elections[0].Name, s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = "Treasurer", 1, 1

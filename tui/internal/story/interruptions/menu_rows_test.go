@@ -107,7 +107,7 @@ func TestMenu_AsksForVoteAndPledge(t *testing.T) {
 	s.Assert(s.M().Round("r2").Mover != "" && s.M().Round("r1").Mover == "", "the wrong motion has a mover")
 
 	pledging := story.WithSetup(clubAt(fieldItem), func(s *meeting.Setup) {
-		s.Info.Pledge, s.Items[fieldItem-1].Part = "We will fly.", meeting.Pledging
+		s.Info.Pledge, s.Items[fieldItem-1].Type = "We will fly.", meeting.Pledging
 	})
 	s = story.OpenIn(t, lang.English, pledging).Choose(text.PledgeSign).Press("cleo", "enter")
 	s.Assert(s.M().Unit(memberID("Cleo Vane")).Signed, "the member has not signed")

@@ -44,7 +44,7 @@ func wantNoMarkerInJSON(t *testing.T, m *meeting.Meeting) {
 
 func TestClosedSession_RewordedSummaryKeepsNoSecret(t *testing.T) {
 	const key = "other/not-reached"
-	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
+	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Type: meeting.Other}, Before: "sub"}
 	events := append(storytest.AfterClosedSession(), secret, meeting.Closed{Draft: true})
 	_, e := minutes.FindEntry(paper.MinutesSections(meetingAfter(t, events)), key)
 	for line, printed := range map[string]bool{"Hoãn lại: zqx": false, "Hoãn lại: thảo luận": true} {

@@ -185,7 +185,7 @@ func (r *closedSessionRun) addSubItem() {
 	if parent.Level == meeting.MaxItemLevel {
 		return
 	}
-	inserted := r.m.InsertItemAfter(parent, meeting.NewItem{ID: id, Name: name, Part: meeting.Other})[0]
+	inserted := r.m.InsertItemAfter(parent, meeting.NewItem{ID: id, Name: name, Type: meeting.Other})[0]
 	outline := r.m.CurrentOutlinePayload()
 	at := slices.Index(r.m.Items, parent) + len(r.m.ItemWithSubItems(parent))
 	outline.Items = slices.Insert(outline.Items, at, meeting.OutlineItem{Item: id, Level: parent.Level + 1})
@@ -355,7 +355,7 @@ func TestClosedSession_RandomActionsPublishNothing(t *testing.T) {
 			r := &closedSessionRun{t: t, random: rand.New(rand.NewPCG(seed, 7)), m: &meeting.Meeting{}}
 			setup := story.WithSetup(pickOne(r, [][]meeting.Body{story.Begun(5, 5), story.Committee(5)}),
 				func(s *meeting.Setup) {
-					s.Items = append(s.Items, meeting.NewItem{ID: "last", Name: "Minutes", Part: meeting.LastTime})
+					s.Items = append(s.Items, meeting.NewItem{ID: "last", Name: "Minutes", Type: meeting.LastTime})
 				})
 			r.record(setup[0], setup[2]) // the meeting and its attendance, but no item begins
 			if seed%3 == 2 && !r.record(meeting.EventToMarkEnteredAfterMeeting(r.m.Info)) {

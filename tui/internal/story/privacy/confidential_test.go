@@ -191,8 +191,8 @@ func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
 }
 
 func TestClosedSession_CarriedOverOmitsSubItems(t *testing.T) {
-	public := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "p", Name: "Parking", Part: meeting.Other}}
-	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
+	public := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "p", Name: "Parking", Type: meeting.Other}}
+	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Type: meeting.Other}, Before: "sub"}
 	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(), public, secret, meeting.Closed{}))
 	s.Assert(len(s.M().DeferredAgendaItems()) == 2, "%d items are deferred", len(s.M().DeferredAgendaItems()))
 	s.Find("next meeting")
@@ -207,7 +207,7 @@ func TestClosedSession_AsksBeforePastedAgendaPublishesSubItem(t *testing.T) {
 	agendas := map[string]bool{"1. Staff\n2. zqx\n3. Close": true, "1. Staff\n1.1 zqx\n2. Close": false}
 	for agenda, asks := range agendas {
 		items := []meeting.NewItem{
-			{ID: "a", Name: "Staff", Part: meeting.Other}, {ID: "b", Name: "zqx", Part: meeting.Other},
+			{ID: "a", Name: "Staff", Type: meeting.Other}, {ID: "b", Name: "zqx", Type: meeting.Other},
 		}
 		s := story.OpenIn(t, lang.English, append(story.Created(5), meeting.AgendaPlanned{Items: items},
 			meeting.OutlineSet{Items: []meeting.OutlineItem{{Item: "a", Level: 1}, {Item: "b", Level: 2}}},

@@ -16,7 +16,7 @@ func itemBegun(n int) meeting.Body { return meeting.ItemBegun{Item: story.ItemID
 
 // withDirections returns a committee whose fourth item is for a leader's directions.
 func withDirections() []meeting.Body {
-	return story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[3].Part = meeting.Directing })
+	return story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[3].Type = meeting.Directing })
 }
 
 // restartAfter records the events as another device would, and restarts the program without its dialog.
@@ -81,7 +81,7 @@ func TestDraft_UnderItemOpensAsStored(t *testing.T) {
 }
 
 func TestDirectionsDraft_FromBeforeMeetingReturnsDuringIt(t *testing.T) {
-	planned := story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) { s.Items[3].Part = meeting.Directing })
+	planned := story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) { s.Items[3].Type = meeting.Directing })
 	s := story.OpenIn(t, lang.English, planned)
 	s.Choose(text.DirectionsPrepare).Type("zqx")
 

@@ -18,8 +18,8 @@ func preparedAgenda(t *testing.T) *story.Story {
 	motion := meeting.Submission{ID: "m1", Question: "That the fee be raised", Rule: meeting.MotionRule()}
 	return story.OpenIn(t, lang.English, append(story.Committee(5)[:1],
 		meeting.AgendaPlanned{Items: []meeting.NewItem{
-			{ID: "a", Name: "Profit | loss", Part: meeting.Report, Minutes: 5},
-			{ID: "b", Name: "General business", Part: meeting.Discussion, Minutes: 10},
+			{ID: "a", Name: "Profit | loss", Type: meeting.Report, Minutes: 5},
+			{ID: "b", Name: "General business", Type: meeting.Discussion, Minutes: 10},
 		}},
 		meeting.ItemNoted{Item: "b", Note: "Prepared note"},
 		meeting.MotionSubmitted{Item: "b", Submission: motion}))

@@ -56,10 +56,10 @@ func wantVotesHeldAsPlanned(s *story.Story) {
 	s.T.Helper()
 	var want, got []string
 	for _, p := range s.M().Plan() {
-		if p.Part == meeting.Moving {
+		if p.Type == meeting.Moving {
 			want = append(want, s.M().Item(p.Item).Name+": motion")
 		}
-		if p.Part == meeting.Balloting {
+		if p.Type == meeting.Balloting {
 			election := text.BusinessName(s.App.Controls().Frame(), s.M(), p)
 			if p.Offer == meeting.UnnamedElection {
 				election = s.M().TypicalElections()[0]

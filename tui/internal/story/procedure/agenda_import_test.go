@@ -17,7 +17,7 @@ const agendaFile = "# Agenda\n# Approval of minutes (5 min)\n# Rents\nThey rose 
 func wantImportedAgenda(s *story.Story, m *meeting.Meeting) {
 	s.T.Helper()
 	s.Assert(len(m.Items) == 3, "there are %d items", len(m.Items))
-	s.Assert(m.Items[0].Part == meeting.LastTime && m.Items[0].Minutes == 5, "the first is %+v", m.Items[0])
+	s.Assert(m.Items[0].Type == meeting.LastTime && m.Items[0].Minutes == 5, "the first is %+v", m.Items[0])
 	s.Assert(slices.Equal(m.Items[1].Slot.Lines, []string{"They rose in May."}), "the second is %+v", m.Items[1])
 }
 

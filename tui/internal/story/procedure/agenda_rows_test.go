@@ -195,7 +195,7 @@ func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
 }
 
 func TestWriteUp_MovesResultToItsRow(t *testing.T) {
-	vote := meeting.Placement{Part: meeting.Balloting, Election: story.MinistryAward, Item: story.ItemID(3)}
+	vote := meeting.Placement{Type: meeting.Balloting, Election: story.MinistryAward, Item: story.ItemID(3)}
 	s := openWriteUp(t, append(story.Begun(5, 5), meeting.BusinessPlaced{Rows: []meeting.Placement{vote}},
 		meeting.Nominated{Election: vote.Election, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
 		meeting.NominationsClosed{Election: vote.Election},

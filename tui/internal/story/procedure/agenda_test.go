@@ -142,7 +142,7 @@ func TestAgenda_SkipSelectsNextItem(t *testing.T) {
 // approval of the previous meeting's minutes.
 func atPreviousMinutes() []meeting.Body {
 	last := story.Conference(5).Items[1]
-	last.Name, last.Part = "Thông qua biên bản ngày 05/11/2020", meeting.LastTime
+	last.Name, last.Type = "Thông qua biên bản ngày 05/11/2020", meeting.LastTime
 	return append(story.Begun(5, 5), meeting.ItemChanged{NewItem: last}, meeting.ItemBegun{Item: last.ID})
 }
 

@@ -17,7 +17,7 @@ import (
 func countHeads(t *testing.T, count string) *story.Story {
 	t.Helper()
 	created := storytest.NumberedPeople(0, "", meeting.Britain, tally.Fraction{Num: 1, Den: 2})
-	created.Items[1].Part = meeting.LastTime // approving the minutes needs a quorum
+	created.Items[1].Type = meeting.LastTime // approving the minutes needs a quorum
 	s := story.OpenIn(t, lang.English, []meeting.Body{created, meeting.ItemBegun{Item: created.Items[0].ID}})
 	s.Choose(text.HeadCountName).Want("By proxy")
 	s.Type(count)

@@ -29,8 +29,8 @@ func TestChecklist_AsksAgainOnlyForOfficersAndElections(t *testing.T) {
 		s.Elections = story.Conference(5).Elections[:1]
 	})
 	s := story.Open(t, append(created, meeting.BusinessPlaced{Rows: []meeting.Placement{
-		{Part: meeting.Balloting, Item: story.ItemID(1), Election: story.MinistryAward},
-		{Part: meeting.Balloting, Item: story.ItemID(2), Offer: meeting.UnnamedElection},
+		{Type: meeting.Balloting, Item: story.ItemID(1), Election: story.MinistryAward},
+		{Type: meeting.Balloting, Item: story.ItemID(2), Offer: meeting.UnnamedElection},
 	}}))
 	const vi = lang.Vietnamese
 	storytest.WantText(t, skipPreparation(s), text.DueGuests[vi])

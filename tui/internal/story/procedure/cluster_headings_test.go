@@ -20,7 +20,7 @@ func plannedCluster(headings ...string) []meeting.Body {
 		s.Info.Start, s.Info.Place, s.Items, s.Elections = story.StartTime, "Hội trường Gió", nil, nil
 		for i, heading := range headings {
 			s.Items = append(s.Items,
-				meeting.NewItem{ID: story.ItemID(i + 1), Name: heading, Part: meeting.PartOfNewItem(heading)})
+				meeting.NewItem{ID: story.ItemID(i + 1), Name: heading, Type: meeting.TypeOfNewItem(heading)})
 		}
 	})
 }
@@ -35,7 +35,7 @@ func atHeading(t *testing.T, heading string) *story.Story {
 func TestPledge_IsSignedUnlessHeadingOnlyReviewsIt(t *testing.T) {
 	t.Parallel()
 	m := storytest.BuildMeeting(t, plannedCluster("Khai mạc"))
-	for want, headings := range map[meeting.Part][]string{
+	for want, headings := range map[meeting.ItemType][]string{
 		meeting.Pledging: {
 			"Giao ước thi đua năm tới", "Phát động và giao ước thi đua", "Ký kết nội dung giao ước thi đua",
 			"Ký kết thực hiện giao ước thi đua", "Thông qua nội dung giao ước thi đua và ký kết",
@@ -51,9 +51,9 @@ func TestPledge_IsSignedUnlessHeadingOnlyReviewsIt(t *testing.T) {
 		meeting.Other:  {"Kết quả giao ước thi đua"},
 	} {
 		for _, heading := range headings {
-			rows := m.GuessBusiness(meeting.NewItem{ID: "new", Name: heading, Part: meeting.Other})
-			signs := slices.ContainsFunc(rows, func(p meeting.Placement) bool { return p.Part == meeting.Pledging })
-			if got := meeting.PartOfNewItem(heading); got != want || signs != (want == meeting.Pledging) {
+			rows := m.GuessBusiness(meeting.NewItem{ID: "new", Name: heading, Type: meeting.Other})
+			signs := slices.ContainsFunc(rows, func(p meeting.Placement) bool { return p.Type == meeting.Pledging })
+			if got := meeting.TypeOfNewItem(heading); got != want || signs != (want == meeting.Pledging) {
 				t.Errorf("%q has the type %q and the rows %v, want %q", heading, got, rows, want)
 			}
 		}
@@ -77,7 +77,7 @@ func TestAwards_AreNamedWithoutRecipients(t *testing.T) {
 		{"Công bố quyết định công nhận Lao động tiên tiến", ""},
 	} {
 		var offers []string
-		for _, p := range m.GuessBusiness(meeting.NewItem{ID: "new", Name: c[0], Part: meeting.Other}) {
+		for _, p := range m.GuessBusiness(meeting.NewItem{ID: "new", Name: c[0], Type: meeting.Other}) {
 			if p.OffersElection() {
 				offers = append(offers, p.Offer)
 			}

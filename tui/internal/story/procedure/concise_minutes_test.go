@@ -25,9 +25,9 @@ func withConciseMinutes(bodies []meeting.Body, more ...meeting.Body) []meeting.B
 
 // conferenceDuring returns a conference of five with concise minutes, in which an item of
 // the given type and name is running.
-func conferenceDuring(part meeting.Part, name string, more ...meeting.Body) []meeting.Body {
+func conferenceDuring(itemType meeting.ItemType, name string, more ...meeting.Body) []meeting.Body {
 	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Items[1].Part, s.Items[1].Name = part, name
+		s.Items[1].Type, s.Items[1].Name = itemType, name
 	})
 	return append(withConciseMinutes(bodies, meeting.ItemBegun{Item: story.ItemID(2)}), more...)
 }
@@ -113,7 +113,7 @@ func TestDirections_DoNotRepeatSpeakerAndReachNews(t *testing.T) {
 	t.Parallel()
 	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
 	bodies := story.WithSetup(conferenceDuring(meeting.Report, "Báo cáo năm", meeting.ItemBegun{Item: story.ItemID(3)}),
-		func(s *meeting.Setup) { s.Items[2].Part = meeting.Directing })
+		func(s *meeting.Setup) { s.Items[2].Type = meeting.Directing })
 	s := story.Open(t, slices.Concat(bodies, speechWithNote("s", guest, "Chúc mừng Cụm."), []meeting.Body{
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", By: guest, Text: "Đổi mới thi đua."}},
 		meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}},

@@ -122,7 +122,7 @@ func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 		}
 	}
 	directing := story.Conference(5).Items[4]
-	directing.Part = meeting.Directing
+	directing.Type = meeting.Directing
 	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing},
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)

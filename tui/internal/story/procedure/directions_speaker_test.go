@@ -30,8 +30,8 @@ func atDirections(t *testing.T, presenter string, more ...meeting.Body) *story.S
 		s.Guests, s.Elections = twoGuests(), nil
 		s.Units[1].Name, s.Units[1].Representative = "Vụ Hai", meeting.Person{Name: "An Văn Hai", Office: "Vụ trưởng"}
 		s.Items = []meeting.NewItem{
-			{ID: "directions", Name: "Phát biểu chỉ đạo", Part: meeting.Directing, Who: presenter},
-			{ID: "other", Name: "Việc khác", Part: meeting.Other},
+			{ID: "directions", Name: "Phát biểu chỉ đạo", Type: meeting.Directing, Who: presenter},
+			{ID: "other", Name: "Việc khác", Type: meeting.Other},
 		}
 	})
 	return story.OpenIn(t, lang.English, append(openingEvents(created, false), more...))
@@ -113,7 +113,7 @@ func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, "Báo cáo").Record(
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Nộp báo cáo"}})
-	address := meeting.NewItem{ID: "address", Name: "Phát biểu chỉ đạo", Part: meeting.Directing}
+	address := meeting.NewItem{ID: "address", Name: "Phát biểu chỉ đạo", Type: meeting.Directing}
 	h.Record(h.M.InsertItemAfter(h.M.RunningItem(), address)...).Record(meeting.ItemBegun{Item: address.ID})
 
 	s := h.Open().Press("f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
@@ -136,14 +136,14 @@ func TestDirections_MinusKeepsPraiseInMinutes(t *testing.T) {
 
 func TestInsertedItem_GetsTypeOfAddress(t *testing.T) {
 	t.Parallel()
-	for heading, want := range map[string]meeting.Part{
+	for heading, want := range map[string]meeting.ItemType{
 		"Phát biểu chỉ đạo của Thứ trưởng": meeting.Directing, "Thông qua biên bản": meeting.Other,
 	} {
 		s := story.Open(t, storytest.AtReport())
 		s.Find("chen muc")
 		items := s.Press(heading, "f4").M().Items
 		it := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Name == heading })]
-		s.Assert(it.Part == want, "%q has the type %q", heading, it.Part)
+		s.Assert(it.Type == want, "%q has the type %q", heading, it.Type)
 	}
 }
 
@@ -196,11 +196,11 @@ func TestOwnAgenda_GivesReplyAndClosingNoDirections(t *testing.T) {
 	t.Parallel()
 	s := planOwnAgenda(t, "year-end", "1. Phát biểu chỉ đạo việc trực tiếp thực hiện", "2. Tiếp thu ý kiến chỉ đạo",
 		"3. Tiếp thu ý kiến chỉ đạo, bế mạc").Press("f4")
-	for i, want := range []meeting.Part{meeting.Directing, meeting.Other, meeting.Closing} {
+	for i, want := range []meeting.ItemType{meeting.Directing, meeting.Other, meeting.Closing} {
 		it := s.M().Items[i]
-		s.Assert(it.Part == want, "%q has the type %q", it.Name, it.Part)
+		s.Assert(it.Type == want, "%q has the type %q", it.Name, it.Type)
 
-		added := s.M().GuessBusiness(meeting.NewItem{ID: "new", Name: it.Name, Part: meeting.Other})
+		added := s.M().GuessBusiness(meeting.NewItem{ID: "new", Name: it.Name, Type: meeting.Other})
 		s.Assert(want == meeting.Directing || len(added) == 0, "added on its own, %q gets %v", it.Name, added)
 	}
 }

@@ -18,7 +18,7 @@ func heldBoard(t *testing.T, present int, prepare func(*meeting.Setup)) string {
 	t.Helper()
 	bodies := story.WithSetup(story.Committee(present), func(s *meeting.Setup) {
 		s.Info.Quorum, s.Officers = tally.Fraction{Num: 1, Den: 2}, nil
-		s.Items[0].Name, s.Items[0].Part = "Apologies", meeting.RollCall
+		s.Items[0].Name, s.Items[0].Type = "Apologies", meeting.RollCall
 		prepare(s)
 	})
 	m := storytest.BuildMeeting(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))

@@ -28,8 +28,8 @@ func closedWithoutHonorifics(t *testing.T) *story.Story {
 			{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Vũ Văn Kỷ"}},
 			{ID: "o4", Role: meeting.Teller, Person: meeting.Person{Name: "Ngô Thị Canh"}},
 		}
-		s.Items[2].Part, s.Items[2].Name, s.Elections = meeting.Tellers, "Bầu Tổ kiểm phiếu", nil
-		s.Items[3].Part = meeting.NewHeads
+		s.Items[2].Type, s.Items[2].Name, s.Elections = meeting.Tellers, "Bầu Tổ kiểm phiếu", nil
+		s.Items[3].Type = meeting.NewHeads
 	})
 	s := story.Open(t, append(bodies, storytest.ConciseStyle))
 	s.Press("space", "Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày báo cáo.", "esc", "f4", "f4")

@@ -100,7 +100,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	s.Assert(m.Info.Year == 2020 && m.Info.Start.Equal(setup.Info.Start.AddDate(0, 0, 7)) &&
 		m.Info.Form == setup.Info.Form,
 		"the meeting is %+v", m.Info)
-	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Part == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
+	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Type == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
 		m.FollowUps())
 	s.Find("danh sach cuoc hop")
 	storytest.KeepAgenda(s.Press("f2", "ke tiep", "enter"), "").Press("ctrl+s") // create the same meeting again
@@ -144,7 +144,7 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 func TestStaffAssembly_ClaimsNoSignaturesOnPact(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "can-bo", "1. Khai mạc", "2. Ký kết giao ước thi đua", "3. Bế mạc")
-	if !slices.Contains(agendaedit.PossibleBusiness(h.M), meeting.Placement{Part: meeting.Pledging}) {
+	if !slices.Contains(agendaedit.PossibleBusiness(h.M), meeting.Placement{Type: meeting.Pledging}) {
 		t.Error("the secretary cannot ask for the row")
 	}
 
@@ -161,7 +161,7 @@ func TestStaffAssembly_HasPactRowOnlyFromOwnTemplate(t *testing.T) {
 		kind, last := meeting.TemplateOf("can-bo", meeting.Templates()), 0
 		if isOwn {
 			kind.Items = slices.Clone(kind.Items)
-			kind.Items[len(kind.Items)-2].Part = meeting.Pledging
+			kind.Items[len(kind.Items)-2].Type = meeting.Pledging
 		}
 		setup := kind.For("Trường Mây").Setup(2020, story.StartTime, func() meeting.ID {
 			last++

@@ -99,9 +99,9 @@ func TestPastedAgenda_ReadsBarsAndUndoesAsOneStep(t *testing.T) {
 	s.Press("ctrl+s")
 	items := storytest.LastMeeting(s).Items
 	end := items[len(items)-1]
-	s.Assert(len(items) == 2 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
+	s.Assert(len(items) == 2 && end.Name == "Bế mạc" && end.Type == meeting.Closing && end.Who == "Chủ trì",
 		"the last item is %+v", end)
-	s.Assert(items[0].ID == original[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
+	s.Assert(items[0].ID == original[0].ID && items[0].Type == meeting.RollCall, "the first item is %+v", items[0])
 	s.Press("ctrl+z")
 	s.Assert(storytest.LastMeeting(s).Items[12].Name == original[12].Name,
 		"the last item is %+v", storytest.LastMeeting(s).Items[12])

@@ -45,7 +45,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	s.Assert(m.ClusterHeads != nil && m.ClusterHeads.Head.Name == "Bạch Quốc An" &&
 		m.With(meeting.Chair)[0].Person.Name == "Bạch Quốc An",
 		"the heads are %+v", m.ClusterHeads)
-	s.Assert(len(m.Actions) == 1 && m.Actions[0].Origin != "" && m.Items[1].Part == meeting.FollowUp,
+	s.Assert(len(m.Actions) == 1 && m.Actions[0].Origin != "" && m.Items[1].Type == meeting.FollowUp,
 		"the follow-ups are %+v", m.Actions)
 	s.Show(ui.DecisionsScreen).Press("left")
 	s.Want("Kiện toàn Hội đồng")
@@ -231,7 +231,7 @@ func TestNextMeeting_CityFollowsVenue(t *testing.T) {
 
 func TestNextMeeting_CarriesDeferredItems(t *testing.T) {
 	insert := func(id meeting.ID, name string) meeting.Body {
-		return meeting.ItemInserted{NewItem: meeting.NewItem{ID: id, Name: name, Part: meeting.Other, Minutes: 10}}
+		return meeting.ItemInserted{NewItem: meeting.NewItem{ID: id, Name: name, Type: meeting.Other, Minutes: 10}}
 	}
 	motion := meeting.Submission{ID: "m1", Question: "That the pavilion be sold", Rule: meeting.MotionRule()}
 	s := storytest.InCommittee(t, insert("a", "Pavilion"), insert("b", "Parking"), insert("c", "Raffle"),

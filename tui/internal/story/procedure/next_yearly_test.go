@@ -19,7 +19,7 @@ import (
 func closedOfType(kind meeting.Template) []meeting.Body {
 	created := story.WithSetup(meetingOfType(kind, meeting.ConciseMinutes), func(s *meeting.Setup) {
 		s.Info.Start, s.Elections = story.StartTime, nil
-		s.Items = []meeting.NewItem{{ID: "accounts", Name: "Accounts for 2020", Part: meeting.Other}}
+		s.Items = []meeting.NewItem{{ID: "accounts", Name: "Accounts for 2020", Type: meeting.Other}}
 	})
 	return append(openingEvents(created, false), meeting.Closed{Draft: true})
 }

@@ -20,7 +20,8 @@ func openingWith(t *testing.T, l meeting.Language, names ...string) *storytest.S
 	bodies := story.WithSetup(story.Created(5), func(s *meeting.Setup) {
 		s.Info.Locale.Language, s.Items, s.Elections = l, nil, nil
 		for i, name := range names {
-			s.Items = append(s.Items, meeting.NewItem{ID: story.ItemID(i + 1), Name: name, Part: meeting.PartOf(name)})
+			s.Items = append(s.Items,
+				meeting.NewItem{ID: story.ItemID(i + 1), Name: name, Type: meeting.ItemTypeOf(name)})
 		}
 	})
 	return &storytest.Sitting{T: t, M: storytest.BuildMeeting(t, append(bodies, storytest.MarkPresent(5)))}
@@ -54,7 +55,7 @@ func TestWelcome_PrintsAtMostOnce(t *testing.T) {
 		storytest.TryToRecord(m, meeting.ItemSkipped{Item: story.ItemID(random.IntN(5))})
 
 		want := 0
-		opens := func(it *meeting.Item) bool { return it.Part == meeting.Opening && !it.Skipped }
+		opens := func(it *meeting.Item) bool { return it.Type == meeting.Opening && !it.Skipped }
 		if slices.ContainsFunc(m.Items, opens) {
 			want = 1
 		}

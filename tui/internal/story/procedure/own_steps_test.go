@@ -61,7 +61,7 @@ func TestNextStep_GuestsAndOldActionsChangeOnlyTheirOwnItems(t *testing.T) {
 			added := stepsByItem(h.Record(guestNamed(guest[l]), storytest.CarriedActions("book the hall")))
 
 			for i, it := range h.M.Items {
-				if it.Part != meeting.Directing && it.Part != meeting.FollowUp && plain[i] != added[i] {
+				if it.Type != meeting.Directing && it.Type != meeting.FollowUp && plain[i] != added[i] {
 					t.Errorf("%s, %q: F4 offers %q instead of %q", kind.Key, it.Name, added[i], plain[i])
 				}
 			}

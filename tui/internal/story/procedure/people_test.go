@@ -101,7 +101,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 
 	s.Sign("+") // an item for scoring adds that screen
 	s.Press("Chấm điểm thi đua", "tab", "tab", "tab")
-	for range meeting.Parts() {
+	for range meeting.ItemTypes() {
 		s.Press("right")
 		part := strings.Replace(s.LineWith("▸"), "Phát biểu chỉ đạo", "", 1) // any meeting may have a leader's speech
 		storytest.CheckNoMatch(t, conference, "the parts of an agenda", part)

@@ -145,14 +145,14 @@ func TestTypeRow_IsRemovedByDelAndAddedByF6(t *testing.T) {
 		if !inPreview {
 			s.Press("f4")
 		}
-		row := text.BusinessLabel(lang.English, s.M(), meeting.Placement{Part: meeting.Directing})
+		row := text.BusinessLabel(lang.English, s.M(), meeting.Placement{Type: meeting.Directing})
 		s.Want("· " + row)
 		s.Press("home", "down", "down", "delete", "end", "f6").ChooseRow(row)
 		if inPreview {
 			s.Press("f4")
 		}
 		items := s.M().Items
-		s.Assert(items[1].Part == meeting.Other && items[2].Part == meeting.Directing, "%+v, %+v", items[1], items[2])
+		s.Assert(items[1].Type == meeting.Other && items[2].Type == meeting.Directing, "%+v, %+v", items[1], items[2])
 	}
 }
 

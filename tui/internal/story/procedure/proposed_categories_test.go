@@ -109,7 +109,7 @@ func TestAgenda_PasteShowsProposedTypes(t *testing.T) {
 	s.Press("end").Want("Loại mục: Báo cáo")
 	s.Press("enter")
 	for _, it := range s.M().Items[:2] {
-		s.Assert(it.Part == meeting.Other, "%s is %s", it.Name, it.Part)
+		s.Assert(it.Type == meeting.Other, "%s is %s", it.Name, it.Type)
 	}
 }
 

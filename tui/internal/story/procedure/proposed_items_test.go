@@ -18,11 +18,11 @@ func closedBoard(defaults ...meeting.Body) []meeting.Body {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		s.Elections, s.Info.Form.Every = nil, meeting.Monthly
 		for i, name := range []string{"Welcome", "Reports", "Grants", "Premises", "Publicity"} {
-			s.Items[i].Name, s.Items[i].Part = name, meeting.Other
+			s.Items[i].Name, s.Items[i].Type = name, meeting.Other
 		}
 	})
 	return append(slices.Insert(events, 1, defaults...),
-		meeting.ItemChanged{NewItem: meeting.NewItem{ID: story.ItemID(2), Name: "Accounts", Part: meeting.Other}},
+		meeting.ItemChanged{NewItem: meeting.NewItem{ID: story.ItemID(2), Name: "Accounts", Type: meeting.Other}},
 		meeting.ItemSkipped{Item: story.ItemID(3)}, meeting.ItemSkipped{Item: story.ItemID(4), Reason: "no survey yet"},
 		meeting.Closed{Draft: true})
 }

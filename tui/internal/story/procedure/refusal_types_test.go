@@ -90,7 +90,7 @@ func (c course) checkRecord(t *testing.T, m *meeting.Meeting) {
 // checkNextAgenda checks that the business of m returns only if it is undecided.
 func (c course) checkNextAgenda(t *testing.T, m *meeting.Meeting) {
 	agenda := nextAgendaText(t, m)
-	hasMinutes := slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Part == meeting.LastTime })
+	hasMinutes := slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Type == meeting.LastTime })
 	for words, want := range map[string]bool{
 		kiteMotion[m.Info.Locale.Lang()]: !c.losesVotes,
 		"(carried over)":                 hasMinutes && !c.closesHalfway,
@@ -124,7 +124,7 @@ func (c course) checkDocuments(t *testing.T, m *meeting.Meeting) {
 	}
 	storytest.WantText(t, printed["news"], lang.Text{"chưa đủ điều kiện tiến hành", "There was no quorum."}[l])
 	for i, it := range m.Items {
-		if it.Part == meeting.LastTime || it.Part == meeting.Balloting || m.Proposed(it) != "" {
+		if it.Type == meeting.LastTime || it.Type == meeting.Balloting || m.Proposed(it) != "" {
 			under := storytest.TextUnder(m, paper.Minutes(m), i+1)
 			storytest.WantText(t, under, lang.Text{"Chưa biểu quyết", notDecided}[l])
 		}
@@ -163,7 +163,7 @@ func prepareSample(t *testing.T, kind meeting.Template, c course) []meeting.Body
 	}[l], ",")
 	setup := kind.For(lang.Text{"Hội Diều", "Kite Club"}[l]).Setup(2020, story.StartTime, numberedIDs("t"))
 	setup.Info.Start, setup.Info.Place = story.StartTime, "A1"
-	if slices.ContainsFunc(setup.Items, func(it meeting.NewItem) bool { return it.Part == meeting.Pledging }) {
+	if slices.ContainsFunc(setup.Items, func(it meeting.NewItem) bool { return it.Type == meeting.Pledging }) {
 		setup.Info.Pledge = "Giữ gìn cây xanh."
 	}
 

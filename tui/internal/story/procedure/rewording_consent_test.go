@@ -150,7 +150,7 @@ func TestNextStep_HidesWordsOfPassedConfidentialConsentMotion(t *testing.T) {
 	t.Parallel()
 	b := planConsentBoard(t, lang.English)
 	old := b.M().ConsentMotion(b.item(1))
-	secret := meeting.Placement{Part: meeting.Moving, Offer: "That Zed Quorn be paid", Item: old.Item}
+	secret := meeting.Placement{Type: meeting.Moving, Offer: "That Zed Quorn be paid", Item: old.Item}
 	b.record(b.M().EventsToReplaceRows([]meeting.Placement{old}, []meeting.Placement{secret}, nil, b.Backend.NewID)...)
 	b.makeConfidential(1)
 	b.begin(1)

@@ -253,7 +253,7 @@ func TestRewording_ChangesNoProgress(t *testing.T) {
 				wantSameText(t, progressOf(b.M()), before)
 			}
 			for _, p := range b.M().Plan() {
-				now := []meeting.Placement{{Part: p.Part, Offer: "Truly " + p.Offer, Item: p.Item}}
+				now := []meeting.Placement{{Type: p.Type, Offer: "Truly " + p.Offer, Item: p.Item}}
 				if b.M().RowOf(p) != (meeting.MotionRow{}) {
 					b.record(b.M().EventsToReplaceRows([]meeting.Placement{p}, now, nil, b.Backend.NewID)...)
 					wantSameText(t, progressOf(b.M()), before)

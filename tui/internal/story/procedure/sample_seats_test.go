@@ -27,7 +27,7 @@ func beforeVoteOnSampleFlag(t *testing.T) *storytest.Sitting {
 
 	events := meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{})
 	h := &storytest.Sitting{T: t, M: story.Open(t, append(events, storytest.MarkPresent(2))).M()}
-	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Part == meeting.Balloting })
+	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Type == meeting.Balloting })
 	return withTeller(h.Copy()).Begin(voting + 1).Nominate(1)
 }
 

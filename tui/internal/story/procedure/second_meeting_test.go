@@ -143,7 +143,7 @@ func TestSecondBoard_ReviewsActionsOnlyOnRequest(t *testing.T) {
 	k.Press("space", "f4", "15 Jan 2021", "f4")
 
 	k.wantItems("Welcome", "Actions from the previous meeting", "Roof", "Fair")
-	k.Assert(k.last().Items[1].Part == meeting.FollowUp, "the item is %+v", k.last().Items[1])
+	k.Assert(k.last().Items[1].Type == meeting.FollowUp, "the item is %+v", k.last().Items[1])
 }
 
 func TestPrepare_TicksAndRemovesLastTimesGuest(t *testing.T) {
@@ -249,7 +249,7 @@ func TestSecondBoard_KeepsThePauseBetweenItsDays(t *testing.T) {
 func TestSecondBoard_KeepsACarriedItemConfidentialUnderItsOwnName(t *testing.T) {
 	for _, keys := range [][]string{{"f4"}, {"+", "board", "enter"}} {
 		k := newKiteClub(t, "board", "Flyers' meeting", secondBoardAgenda, "f4")
-		k.hold(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "staff", Name: "Staff", Part: meeting.Other}},
+		k.hold(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "staff", Name: "Staff", Type: meeting.Other}},
 			meeting.ConfidentialitySet{Item: "staff", Confidential: true})
 		k.Press(keys...).Paste("Date: 15 January 2021, 7 pm\n1. Welcome\n2. Staff\n3. Fair")
 		k.Press("f4", "f4")

@@ -157,7 +157,7 @@ func isGuardedFromDisclosure(_ *testing.T, m *meeting.Meeting) bool {
 	for _, it := range m.Items {
 		storytest.TryToRecord(m, meeting.ConfidentialitySet{Item: it.ID, Confidential: true})
 	}
-	public := meeting.NewItem{ID: "open", Name: "Open", Part: meeting.Other}
+	public := meeting.NewItem{ID: "open", Name: "Open", Type: meeting.Other}
 	storytest.TryToRecord(m, meeting.ItemInserted{NewItem: public})
 
 	after := m.AsOf(m.Head().Seq)

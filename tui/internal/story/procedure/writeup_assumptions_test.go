@@ -18,7 +18,7 @@ func proposedBoard(writtenUp bool) []meeting.Body {
 	created := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) {
 		s.Elections, s.Units, s.Items = nil, nil, s.Items[:5]
 		for i, name := range []string{"Welcome", "Reports", "Grants", "Premises", "Publicity"} {
-			s.Items[i].Name, s.Items[i].Part = name, meeting.Other
+			s.Items[i].Name, s.Items[i].Type = name, meeting.Other
 		}
 	})
 	bodies := append(created, meeting.Templates()[0].Defaults())

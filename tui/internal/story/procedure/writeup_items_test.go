@@ -75,7 +75,7 @@ func TestWriteUp_MovesAwardFromRollCallToVoting(t *testing.T) {
 	s.Press("f8", "enter", "enter", "enter")
 	m := s.M()
 	s.Assert(m.Phase() == meeting.Ended && len(m.Rounds) == 1, "the meeting is not closed with one result")
-	s.Assert(m.Item(m.VotedUnder(m.Rounds[0])).Part == meeting.Balloting, "the award is not under the voting")
+	s.Assert(m.Item(m.VotedUnder(m.Rounds[0])).Type == meeting.Balloting, "the award is not under the voting")
 }
 
 func TestWriteUp_PassesElectionWithoutReminder(t *testing.T) {

@@ -72,9 +72,9 @@ func TestMenu_FindsPrintingOfBallotsFirst(t *testing.T) {
 // withCeremony gives a conference items for the heads and for a guest's directions.
 func withCeremony(bodies []meeting.Body) []meeting.Body {
 	return story.WithSetup(bodies, func(s *meeting.Setup) {
-		s.Items[1] = meeting.NewItem{ID: story.ItemID(2), Name: "Công bố Trưởng Cụm", Part: meeting.NewHeads}
+		s.Items[1] = meeting.NewItem{ID: story.ItemID(2), Name: "Công bố Trưởng Cụm", Type: meeting.NewHeads}
 		s.Items[2] = meeting.NewItem{
-			ID: story.ItemID(3), Name: "Phát biểu chỉ đạo", Part: meeting.Directing, Who: "Lãnh đạo cấp trên",
+			ID: story.ItemID(3), Name: "Phát biểu chỉ đạo", Type: meeting.Directing, Who: "Lãnh đạo cấp trên",
 		}
 	})
 }

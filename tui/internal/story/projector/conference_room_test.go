@@ -16,9 +16,9 @@ import (
 func ownConference() []meeting.Body {
 	created := storytest.AtReport()[0].(meeting.Created)
 	created.Items = []meeting.NewItem{
-		{ID: "a", Name: "Phát biểu khai mạc", Part: meeting.Opening},
-		{ID: "b", Name: "Việc cái cổng:", Part: meeting.Other, Who: "Đ/c Lê Thị Na, Trưởng phòng Mây"},
-		{ID: "c", Name: "Bế mạc", Part: meeting.Closing},
+		{ID: "a", Name: "Phát biểu khai mạc", Type: meeting.Opening},
+		{ID: "b", Name: "Việc cái cổng:", Type: meeting.Other, Who: "Đ/c Lê Thị Na, Trưởng phòng Mây"},
+		{ID: "c", Name: "Bế mạc", Type: meeting.Closing},
 	}
 	return []meeting.Body{created}
 }

@@ -17,8 +17,8 @@ import (
 )
 
 // during returns bodies followed by the start of a new agenda item.
-func during(bodies []meeting.Body, part meeting.Part, name string) []meeting.Body {
-	it := meeting.NewItem{ID: "i9", Name: name, Part: part}
+func during(bodies []meeting.Body, itemType meeting.ItemType, name string) []meeting.Body {
+	it := meeting.NewItem{ID: "i9", Name: name, Type: itemType}
 	return append(bodies, meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID})
 }
 

@@ -22,7 +22,7 @@ func addressSlides(t *testing.T) (slides []roomview.Picture) {
 	guest := meeting.Person{Honorific: "đồng chí", Name: longName, Office: "Thứ trưởng"}
 	item := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		it := &s.Items[2]
-		it.Name, it.Who, it.Part = "Phát biểu của "+guest.String()+" Bộ Mây", guest.String(), meeting.Directing
+		it.Name, it.Who, it.Type = "Phát biểu của "+guest.String()+" Bộ Mây", guest.String(), meeting.Directing
 	})
 	item = append(item, meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
 		meeting.ItemBegun{Item: story.ItemID(3)})

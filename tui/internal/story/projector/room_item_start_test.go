@@ -14,8 +14,8 @@ import (
 )
 
 // withItem returns bodies followed by the start of a new item of the given part.
-func withItem(bodies []meeting.Body, part meeting.Part) []meeting.Body {
-	it := meeting.NewItem{ID: "i9", Name: "Mục mới", Part: part}
+func withItem(bodies []meeting.Body, itemType meeting.ItemType) []meeting.Body {
+	it := meeting.NewItem{ID: "i9", Name: "Mục mới", Type: itemType}
 	return append(slices.Clip(bodies), meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID})
 }
 

@@ -49,7 +49,7 @@ func TestRollCall_ReportsNoQuorumOnlyAfterCalling(t *testing.T) {
 	}
 	story.Open(t, append(story.Begun(5, 2), away)).WantRoom("roll", "Có mặt 2/5", "Cần thêm 2 đơn vị để họp")
 
-	vote := meeting.NewItem{ID: "i9", Name: "Biểu quyết quy chế", Part: meeting.Other}
+	vote := meeting.NewItem{ID: "i9", Name: "Biểu quyết quy chế", Type: meeting.Other}
 	s = story.Open(t, append(story.Begun(5, 2), meeting.ItemInserted{NewItem: vote}, meeting.ItemBegun{Item: vote.ID}))
 	s.Press("f4", "enter").WantRoom("roll", "Cần thêm 2 đơn vị để họp")
 }
@@ -65,15 +65,15 @@ func TestSpeaker_GuestIntroducedAtTheirItem(t *testing.T) {
 		begun := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Guests = guests })
 		return story.Open(t, append(begun, meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}))
 	}
-	s := at(meeting.NewItem{Name: "Phát biểu chỉ đạo", Who: "Lãnh đạo Bộ", Part: meeting.Directing})
+	s := at(meeting.NewItem{Name: "Phát biểu chỉ đạo", Who: "Lãnh đạo Bộ", Type: meeting.Directing})
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("item")
 	s.Press("down", "enter").WantRoom("guest", "Phát biểu chỉ đạo", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng")
 	s.Press("Trồng cây.", "enter").WantRoom("guest", "Trần Văn Mẫu") // the guest stays on screen
 
-	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Directing}).
+	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Type: meeting.Directing}).
 		Press("f4", "le thi", "enter").WantRoom("guest", "Lê Thị Thử")
-	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
+	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Type: meeting.Directing}).WantNot("Trần Văn Mẫu")
 }
 
 func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {

@@ -69,7 +69,7 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 
 func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 	bodies := story.WithSetup(storytest.OpenNominations(2), func(setup *meeting.Setup) {
-		setup.Elections[1].From, setup.Items[3].Part = "", meeting.Nomination
+		setup.Elections[1].From, setup.Items[3].Type = "", meeting.Nomination
 	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"
 	for _, opener := range [][]string{{"f4"}, {story.Sign("+")}, {"x"}} {

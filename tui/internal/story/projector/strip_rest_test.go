@@ -41,8 +41,8 @@ func TestRestingStrip_OffersUndoForAMoment(t *testing.T) {
 func TestRestingStrip_ShowsThatEachHiddenLineIsKept(t *testing.T) {
 	t.Parallel()
 	kept := text.StripKept[lang.Vietnamese]
-	for _, part := range []meeting.Part{meeting.Report, meeting.Directing} {
-		s := openInLargeFont(t, during(story.Begun(5, 5), part, "Phát biểu"))
+	for _, itemType := range []meeting.ItemType{meeting.Report, meeting.Directing} {
+		s := openInLargeFont(t, during(story.Begun(5, 5), itemType, "Phát biểu"))
 		s.Show(ui.AgendaScreen)
 		body := s.App.Controls().Slide()[:12]
 

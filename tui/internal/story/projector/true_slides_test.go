@@ -108,11 +108,12 @@ func TestStrip_ShowsHeadsThatAreTypedInTheMeeting(t *testing.T) {
 }
 
 func TestSlide_OfNewHeadsNamesNoPresenter(t *testing.T) {
-	for part, want := range map[meeting.Part]bool{meeting.NewHeads: false, meeting.Report: true} {
+	for itemType, want := range map[meeting.ItemType]bool{meeting.NewHeads: false, meeting.Report: true} {
 		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-			s.Items[1].Part, s.Items[1].Who = part, "Ông Lê Văn Mẫu"
+			s.Items[1].Type, s.Items[1].Who = itemType, "Ông Lê Văn Mẫu"
 		})
 		s, picture := story.OpenWithRoom(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
-		s.Assert(strings.Contains(picture().String(), "Lê Văn Mẫu") == want, "the slide of %s is %q", part, picture())
+		s.Assert(strings.Contains(picture().String(), "Lê Văn Mẫu") == want, "the slide of %s is %q", itemType,
+			picture())
 	}
 }

@@ -233,7 +233,7 @@ func (s *session) randomMotionRule() rule {
 // planMotions returns the events that submit motions in advance, for the item
 // that has the reports.
 func (s *session) planMotions() (bodies []meeting.Body) {
-	item := slices.IndexFunc(s.plan.items, func(it meeting.NewItem) bool { return it.Part == meeting.Report })
+	item := slices.IndexFunc(s.plan.items, func(it meeting.NewItem) bool { return it.Type == meeting.Report })
 	for range s.IntN(3) {
 		v := &vote{subject: s.newMotionText(item), rule: s.randomMotionRule(), item: item}
 		v.rule.weighted = s.plan.weighted

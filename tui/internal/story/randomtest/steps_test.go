@@ -126,7 +126,7 @@ func (s *session) beginItem(args []string) {
 	s.require(s.item+1 < len(s.plan.items) && args[1] == s.plan.items[s.item+1].Name, honestF4,
 		"F4 offers the item %q out of turn", args[1])
 	s.expect(len(s.piles) == 0, honestF4, "F4 leaves an open vote")
-	if s.item >= 0 && s.plan.items[s.item].Part == meeting.Nomination {
+	if s.item >= 0 && s.plan.items[s.item].Type == meeting.Nomination {
 		for _, e := range s.elections {
 			s.expect(e.invited, honestF4, "F4 leaves the item for nominations without asking for any for %s", e.name)
 		}

@@ -10,11 +10,11 @@ import (
 func CommitteeElection(candidates int) []meeting.Body {
 	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		s.Items = []meeting.NewItem{
-			{ID: story.ItemID(1), Name: "Attendance and apologies", Part: meeting.RollCall},
-			{ID: story.ItemID(2), Name: "Appointment of tellers", Part: meeting.Tellers},
-			{ID: story.ItemID(3), Name: "Election of Chair", Part: meeting.Balloting},
-			{ID: story.ItemID(4), Name: "Election of Vice-Chair", Part: meeting.Balloting},
-			{ID: story.ItemID(5), Name: "Motions", Part: meeting.Other},
+			{ID: story.ItemID(1), Name: "Attendance and apologies", Type: meeting.RollCall},
+			{ID: story.ItemID(2), Name: "Appointment of tellers", Type: meeting.Tellers},
+			{ID: story.ItemID(3), Name: "Election of Chair", Type: meeting.Balloting},
+			{ID: story.ItemID(4), Name: "Election of Vice-Chair", Type: meeting.Balloting},
+			{ID: story.ItemID(5), Name: "Motions", Type: meeting.Other},
 		}
 		for i, office := range []string{"Chair", "Vice-Chair"} {
 			s.Elections[i].Name, s.Elections[i].From = office, ""

@@ -42,9 +42,9 @@ var ConciseStyle = meeting.MinutesStyleSet{Style: meeting.ConciseMinutes}
 
 // AtItemOfType returns a conference whose next agenda item has the given type and
 // name, and which has no officers.
-func AtItemOfType(part meeting.Part, name string) []meeting.Body {
+func AtItemOfType(itemType meeting.ItemType, name string) []meeting.Body {
 	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Items[1].Part, s.Items[1].Name, s.Officers = part, name, nil
+		s.Items[1].Type, s.Items[1].Name, s.Officers = itemType, name, nil
 	})
 }
 

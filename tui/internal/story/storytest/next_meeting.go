@@ -64,7 +64,7 @@ func EventsToTakeAgenda(m *meeting.Meeting) (bodies []meeting.Body) {
 			CountAndDeclare(m, m.Round(it.ID+"-vote"))
 		}
 		for _, row := range m.BusinessUnder(it) {
-			if t := m.Election(row.Election); t != nil && row.Part == meeting.Balloting {
+			if t := m.Election(row.Election); t != nil && row.Type == meeting.Balloting {
 				HoldElection(m, t)
 			}
 		}

@@ -54,7 +54,7 @@ func ClosedPage() []meeting.Body {
 	events := meeting.NewMeetingEvents(created.Setup, meeting.ConciseMinutes, meeting.AgendaLeftOpen{Item: "start"})
 	events = append(events, meeting.ItemBegun{Item: "start"})
 	for i, heading := range []string{"Water", "Rents", "Spring tidy"} {
-		item := meeting.NewItem{ID: story.ItemID(i), Name: heading, Part: meeting.Other}
+		item := meeting.NewItem{ID: story.ItemID(i), Name: heading, Type: meeting.Other}
 		events = append(events, meeting.ItemInserted{NewItem: item})
 	}
 	return append(events, CarriedActions("book the hall", "renew the insurance"), meeting.Closed{Draft: true})

@@ -16,7 +16,7 @@ const Roof = "That the roof be replaced"
 // with the given instruction.
 func FiveOwners(language meeting.Language, instruction tally.Mark) []meeting.Body {
 	created := NumberedPeople(5, "Owner %d", language, tally.Fraction{Num: 1, Den: 5})
-	created.Items[1].Name, created.Items[1].Part = "Resolutions", meeting.Other
+	created.Items[1].Name, created.Items[1].Type = "Resolutions", meeting.Other
 	weights := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Percentage}}
 	for i, u := range created.Units {
 		created.Units[i].Representative = meeting.Person{Name: u.Name, Office: "Flat " + strconv.Itoa(i+1)}

@@ -34,7 +34,7 @@ func ClosedSessionEvents() []meeting.Body {
 	outline.Items[4].Level = 2
 	return append(story.Begun(5, 5),
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "sub", Name: "zqx mục", Part: meeting.Other}, Before: "i5"},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "sub", Name: "zqx mục", Type: meeting.Other}, Before: "i5"},
 		outline, meeting.ItemBegun{Item: item},
 		meeting.MinutesEdited{
 			Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: []string{"zqx ghi"}}}},

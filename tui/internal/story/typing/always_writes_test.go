@@ -17,13 +17,13 @@ import (
 
 func TestNextStep_StartsEveryItemInItsMinutes(t *testing.T) {
 	t.Parallel()
-	for _, part := range []meeting.Part{
+	for _, itemType := range []meeting.ItemType{
 		meeting.Discussion, meeting.Nomination, meeting.Balloting, meeting.NewHeads, meeting.Pledging, meeting.Report,
 	} {
-		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Part = part })
+		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Type = itemType })
 		s := story.Open(t, append(bodies, storytest.TypedText(story.ItemID(2), "Phần chuẩn bị")))
 		s.Press("f4", "2 bên đã ký.", "esc")
-		s.Assert(s.ItemText(1) == "Phần chuẩn bị\n2 bên đã ký.", "an item of type %s has %q", part, s.ItemText(1))
+		s.Assert(s.ItemText(1) == "Phần chuẩn bị\n2 bên đã ký.", "an item of type %s has %q", itemType, s.ItemText(1))
 	}
 }
 
@@ -101,7 +101,7 @@ func TestStrip_HidesSentenceInBoxWhileSheCorrectsIt(t *testing.T) {
 func TestNextStep_KeepsPledgeTextAfterSheHasWritten(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Pledge, s.Items[1].Part = "", meeting.Pledging
+		s.Info.Pledge, s.Items[1].Type = "", meeting.Pledging
 	})).Press("f4")
 	offersText := func() bool {
 		return strings.EqualFold(s.App.Controls().NextStep(), text.DuePledgeText[lang.Vietnamese])
@@ -174,7 +174,7 @@ func TestNextStep_KeepsMotionAfterSheHasWritten(t *testing.T) {
 		"Bầu Đoàn Chủ tịch, cử Thư ký hội nghị", "Thông qua chương trình", "Thông qua quy chế chi tiêu",
 	} {
 		s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-			s.Items[1].Name, s.Items[1].Part = name, meeting.Other
+			s.Items[1].Name, s.Items[1].Type = name, meeting.Other
 		})).Press("f4", "Hội nghị nhất trí 100%.", "enter", "f4")
 		s.WantRow("Nội dung", name)
 		s.Skip().Press("esc").Want("– Biểu quyết: " + story.Truncate(name, 12))
@@ -185,7 +185,7 @@ func TestNextStep_KeepsMotionAfterSheHasWritten(t *testing.T) {
 func TestMotionForm_OffersProcedureThatF4HasPassed(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Items[1].Name, s.Items[1].Part = "Thông qua chương trình", meeting.Other
+		s.Items[1].Name, s.Items[1].Type = "Thông qua chương trình", meeting.Other
 	})).Press("f4", "Chủ tọa đọc dự thảo.", "f5", "f4")
 	rounds := s.M().Rounds
 	s.Assert(len(rounds) == 1 && rounds[0].Subject == "Thông qua chương trình", "F5 proposed nothing")

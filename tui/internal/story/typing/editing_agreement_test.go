@@ -140,7 +140,7 @@ func TestSelectAll_TakesParagraphOrTableBeforeEntry(t *testing.T) {
 func TestExport_ReportsEditThatQuotesSecret(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, englishCase)
-	sub := meeting.NewItem{ID: "sub", Name: "Caretaker", Part: meeting.Other}
+	sub := meeting.NewItem{ID: "sub", Name: "Caretaker", Type: meeting.Other}
 	c.record(meeting.ItemInserted{NewItem: sub, Before: story.ItemID(4)})
 	outline := c.M().CurrentOutlinePayload()
 	outline.Items[3].Level = 2

@@ -242,7 +242,7 @@ func TestMemberForm_SendsNewNameToCorrectionAfterClose(t *testing.T) {
 func TestNomination_StaysBelowTextThatPrecedesIt(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(storytest.CommitteeElection(1), func(s *meeting.Setup) {
-		s.Items[2].Part = meeting.Nomination
+		s.Items[2].Type = meeting.Nomination
 	})
 	isNomination := func(b meeting.Body) bool { _, ok := b.(meeting.Nominated); return ok }
 	bodies = append(bodies[:slices.IndexFunc(bodies, isNomination)], meeting.ItemBegun{Item: story.ItemID(3)})

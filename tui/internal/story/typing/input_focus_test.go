@@ -32,7 +32,7 @@ func TestNextStep_EnglishDiscussionTakesText(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f4", "f4")
 	discussion := s.M().RunningItem()
-	s.Assert(discussion.Part == meeting.Discussion, "the discussion has not begun")
+	s.Assert(discussion.Type == meeting.Discussion, "the discussion has not begun")
 	s.Press("The roof leaks.", "esc")
 	s.Assert(s.M().ItemText(discussion) == "The roof leaks.", "the text is %q", s.M().ItemText(discussion))
 }
@@ -118,7 +118,7 @@ func TestAgenda_PreviewShowsResolutions(t *testing.T) {
 
 func TestChairScript_HandsOverOnlyToNamedLead(t *testing.T) {
 	t.Parallel()
-	report := meeting.NewItem{ID: "report", Name: "Finance", Part: meeting.Report}
+	report := meeting.NewItem{ID: "report", Name: "Finance", Type: meeting.Report}
 	s := story.OpenIn(t, lang.English, append(story.Committee(5),
 		meeting.ItemInserted{NewItem: report}, meeting.ItemBegun{Item: report.ID}))
 	s.WantRow("▌", "Finance")

@@ -56,7 +56,7 @@ func TestApprovalForm_ReadsLabels(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[1].Part = meeting.LastTime })
+			bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[1].Type = meeting.LastTime })
 			s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
 			leave(s.Press("space", "ctrl+e", "ctrl+u", "Approved.", "enter", note, "enter", plumberLine))
 			storytest.WantEntries(s, storytest.ReportItem, "Approved.", plumberLine)

@@ -152,7 +152,7 @@ func TestLabelledLine_ReachesNextMeetingOnce(t *testing.T) {
 	s := openPage(t).Press(plumberLine, "ctrl+d", "esc", "esc")
 	bodies, err := meeting.After(s.M(), s.Backend.NewID)
 	s.Assert(err == nil, "the next meeting: %v", err)
-	item := meeting.NewItem{ID: "arising", Name: "Matters arising", Part: meeting.FollowUp}
+	item := meeting.NewItem{ID: "arising", Name: "Matters arising", Type: meeting.FollowUp}
 	bodies = append(bodies, meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID})
 	story.Open(t, bodies).WantMinutes("Priya to book the plumber by 15 January.")
 }

@@ -51,7 +51,7 @@ func TestItemType_IsShownAndChangesUntilSigning(t *testing.T) {
 	s.Show(ui.AgendaScreen).Press("home", "down")
 	s.Want("Loại mục: " + meeting.Report.Name()[lang.Vietnamese])
 	s.Press("ctrl+e", "shift+tab", "shift+tab", "right", "ctrl+s")
-	changed := s.M().Item(story.ItemID(2)).Part
+	changed := s.M().Item(story.ItemID(2)).Type
 	s.Assert(changed != meeting.Report, "the type is unchanged")
 	s.Want("Loại mục: " + strings.Fields(changed.Name()[lang.Vietnamese])[0])
 }

@@ -66,7 +66,7 @@ func TestElection_NextStepPassesItemsOfPostponedElection(t *testing.T) {
 	t.Parallel()
 	s := openOwnersMeeting(t)
 	m := s.M()
-	nominations := slices.IndexFunc(m.Items, func(it *meeting.Item) bool { return it.Part == meeting.Nomination })
+	nominations := slices.IndexFunc(m.Items, func(it *meeting.Item) bool { return it.Type == meeting.Nomination })
 	for _, it := range m.Items[1:nominations] {
 		s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: it.ID}, meeting.ItemFinished{Item: it.ID})
 	}

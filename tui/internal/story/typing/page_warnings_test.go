@@ -36,7 +36,7 @@ func TestHeader_UndoKeepsDetailsFromForms(t *testing.T) {
 	chair := meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Olive Marsh"}}
 	next := meeting.NextDate{Date: "2021-02-09"}
 	bodies := committeeInSession(meeting.OfficerAdded{Officer: chair}, meeting.NextDateSet{NextDate: next})
-	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Part = meeting.Other }) // not a report
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Type = meeting.Other }) // not a report
 	s := story.OpenIn(t, lang.English, bodies)
 	chairs := len(s.M().With(meeting.Chair))
 	s.Press("space", "Next meeting: 3 March 2021", "enter")

@@ -90,9 +90,9 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 			s.Assert(slices.Equal(got, want), "the winners are %v, want %v", got, want)
 		}
 	}
-	lastMinutes := story.WithSetup(clubOfTwenty(), func(s *meeting.Setup) { s.Items[3].Part = meeting.LastTime })
+	lastMinutes := story.WithSetup(clubOfTwenty(), func(s *meeting.Setup) { s.Items[3].Type = meeting.LastTime })
 	nominating := story.WithSetup(append(story.Begun(12, 12), meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.ItemBegun{Item: story.ItemID(3)}), func(s *meeting.Setup) { s.Items[2].Part = meeting.Nomination })
+		meeting.ItemBegun{Item: story.ItemID(3)}), func(s *meeting.Setup) { s.Items[2].Type = meeting.Nomination })
 	const nominateTwo, withReopen = "f4 {alma} enter {boris} enter f4 ", "f4 {12} enter {7} enter {1} f4 enter "
 	tasks := []struct {
 		name           string

@@ -20,7 +20,7 @@ func TestElection_ProposesLastMethod(t *testing.T) {
 func TestElection_ReplacesMotionOfItsItem(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) {
-		s.Items[1].Name, s.Items[1].Part = "Appointment of a convenor", meeting.Other
+		s.Items[1].Name, s.Items[1].Type = "Appointment of a convenor", meeting.Other
 	})
 	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)},
 		meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},

@@ -17,7 +17,7 @@ import (
 func beforeScores(t *testing.T) []meeting.Body {
 	t.Helper()
 	items := storytest.CreateMeeting(story.Open(t, nil), "Cụm thi đua số 2").Items
-	adoption := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Scores })].NewItem
+	adoption := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Type == meeting.Scores })].NewItem
 	return append(story.WithSetup(storytest.AtReport(), func(s *meeting.Setup) {
 		s.Items[2] = adoption
 		s.Officers = append(slices.Clone(s.Officers),

@@ -109,7 +109,7 @@ func TestResult_KeepsSpecialMajorityOfOutcome(t *testing.T) {
 
 func TestLastMinutes_AreApprovedOnce(t *testing.T) {
 	bodies := story.WithSetup(clubOfTwenty(), func(s *meeting.Setup) {
-		s.Items[3].Part, s.Items[3].Name = meeting.LastTime, "Approval of minutes"
+		s.Items[3].Type, s.Items[3].Name = meeting.LastTime, "Approval of minutes"
 	})
 	for _, script := range []string{"f4 + f4", "f5 f5 + f4"} {
 		s := story.OpenIn(t, lang.English, bodies)

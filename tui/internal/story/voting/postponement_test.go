@@ -53,7 +53,7 @@ func TestElection_PostponedWithReason(t *testing.T) {
 func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) {
-		s.Items[2].Part, s.Items[3].Part = meeting.Balloting, s.Items[1].Part
+		s.Items[2].Type, s.Items[3].Type = meeting.Balloting, s.Items[1].Type
 	})
 	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.ItemBegun{Item: story.ItemID(4)})
 	for keys, want := range map[string]string{"5 enter": "", "1 enter space": "1"} {
@@ -159,7 +159,7 @@ func TestClosing_OmitsElectionsOfSkippedItem(t *testing.T) {
 	t.Parallel()
 	bodies := withElections()
 	for _, it := range bodies[0].(meeting.Created).Items {
-		if it.Part == meeting.Balloting {
+		if it.Type == meeting.Balloting {
 			bodies = append(bodies, meeting.ItemSkipped{Item: it.ID, Reason: "low turnout"})
 		}
 	}

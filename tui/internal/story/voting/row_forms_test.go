@@ -22,7 +22,7 @@ var rowWords = []string{"Alfa", "Bravo", "Delta"}
 // ranking is not in the order of the members.
 func withRowsInEveryList() []meeting.Body {
 	bodies := story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
-		s.Guests, s.Officers, s.Items[4].Part = nil, nil, meeting.Pledging
+		s.Guests, s.Officers, s.Items[4].Type = nil, nil, meeting.Pledging
 		for i, word := range rowWords {
 			s.Units[i].Name, s.Units[i].Representative, s.Items[i].Name = "Unit"+word, meeting.Person{}, "Item"+word
 			s.Guests = append(s.Guests, meeting.Guest{ID: rowID("g", i), Person: meeting.Person{Name: "Guest" + word}})

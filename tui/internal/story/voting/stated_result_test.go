@@ -67,7 +67,7 @@ func TestStated_TitleFormChangesOnlyVerb(t *testing.T) {
 func TestStated_NextStepOfWriteUpAsksHowItemWasDecided(t *testing.T) {
 	t.Parallel()
 	const name = "Thông qua quy chế"
-	item := meeting.NewItem{ID: "rules", Name: name, Part: meeting.PartOf(name)}
+	item := meeting.NewItem{ID: "rules", Name: name, Type: meeting.ItemTypeOf(name)}
 	s := story.Open(t, append(storytest.AsWriteUp(story.Begun(5, 5)),
 		meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID}))
 	s.Press("f4")

@@ -53,8 +53,8 @@ func peopleErrands() []scenario {
 }
 
 // atItem returns a conference whose running item is of the given type.
-func atItem(part meeting.Part) []meeting.Body {
-	events := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Part = part })
+func atItem(itemType meeting.ItemType) []meeting.Body {
+	events := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Type = itemType })
 	return extended(events, meeting.ItemBegun{Item: story.ItemID(2)})
 }
 
@@ -88,7 +88,7 @@ func consoleErrands(t *testing.T) []scenario {
 	written := extended(story.Begun(5, 5), storytest.TypedText(story.ItemID(1), report))
 	unplaced := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Place = "" })
 	unscored := story.WithSetup(story.Created(5), func(s *meeting.Setup) {
-		s.Items[1].Name, s.Items[1].Part = "Thông qua bảng điểm", meeting.Scores
+		s.Items[1].Name, s.Items[1].Type = "Thông qua bảng điểm", meeting.Scores
 	})
 	staff := story.StaffMeeting(t)
 	staff = extended(staff, meeting.ItemBegun{Item: storytest.BuildMeeting(t, staff).Items[0].ID},

@@ -38,7 +38,7 @@ func agendaErrands() []scenario {
 	calendar := pasting("I. Consent calendar", "1. Approval of invoices", "2. Approval of claims", "II. Roof")
 	noted := extended(story.Created(5), storytest.TypedText(story.ItemID(2), report))
 	approval := extended(story.Committee(5), meeting.ItemChanged{
-		NewItem: meeting.NewItem{ID: story.ItemID(1), Name: "Minutes of the last meeting", Part: meeting.LastTime},
+		NewItem: meeting.NewItem{ID: story.ItemID(1), Name: "Minutes of the last meeting", Type: meeting.LastTime},
 	})
 	nextWeek := story.WithSetup(story.Created(5), func(s *meeting.Setup) {
 		s.Info.Start = s.Info.Start.AddDate(0, 0, 7)
@@ -85,7 +85,7 @@ func beforeVoteOnSampleAward() []meeting.Body {
 	}
 
 	award := setup.Elections[0].ID
-	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Part == meeting.Balloting })
+	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Type == meeting.Balloting })
 	return append(meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{}),
 		storytest.MarkPresent(2), meeting.ItemBegun{Item: setup.Items[voting].ID},
 		meeting.Nominated{Election: award, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},

@@ -46,8 +46,8 @@ func inEnglish(name string, events []meeting.Body, keys ...string) scenario {
 func fullConference() []meeting.Body {
 	events := story.WithSetup(story.WithScores(story.SpeakersQueued()), func(s *meeting.Setup) {
 		s.Items = append(s.Items,
-			meeting.NewItem{ID: "directions", Name: "Phát biểu chỉ đạo", Part: meeting.Directing},
-			meeting.NewItem{ID: "heads", Name: "Cụm trưởng năm sau", Part: meeting.NewHeads})
+			meeting.NewItem{ID: "directions", Name: "Phát biểu chỉ đạo", Type: meeting.Directing},
+			meeting.NewItem{ID: "heads", Name: "Cụm trưởng năm sau", Type: meeting.NewHeads})
 	})
 	guest := meeting.Guest{ID: "guest", Person: meeting.Person{Name: "Lê Thị Mây"}}
 	return append(events,

@@ -43,7 +43,7 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 		}
 	}
 
-	rules, err := be.Setting(meeting.ProfilesKey)
+	rules, err := be.Setting(meeting.NamedRulesKey)
 	if err != nil {
 		return "", err
 	}

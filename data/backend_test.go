@@ -76,9 +76,9 @@ func TestHandOver_RoundTrip(t *testing.T) {
 	from := Backend{Keeper: backup.NewKeeper(sender), Out: t.TempDir()}
 	kept, err := from.KeepSigned(m, scan)
 	must(t, err)
-	rules := func(profiles []meeting.Profile) []byte { raw, err := json.Marshal(profiles); must(t, err); return raw }
-	must(t, sender.SaveSetting(meeting.ProfilesKey, rules(meeting.Profiles()[:2])))
-	must(t, recipient.SaveSetting(meeting.ProfilesKey, rules(meeting.Profiles()[1:2])))
+	rules := func(rules []meeting.NamedRule) []byte { raw, err := json.Marshal(rules); must(t, err); return raw }
+	must(t, sender.SaveSetting(meeting.NamedRulesKey, rules(meeting.StandardNamedRules()[:2])))
+	must(t, recipient.SaveSetting(meeting.NamedRulesKey, rules(meeting.StandardNamedRules()[1:2])))
 	file, err := from.HandOver("demo-2020", func(int, int) {})
 	must(t, err)
 
@@ -93,7 +93,7 @@ func TestHandOver_RoundTrip(t *testing.T) {
 	if got := string(readFile(t, filepath.Join(folder, kept.File))); got != "đã ký" || len(kept.Sum) != 64 {
 		t.Errorf("%+v is %q", kept, got)
 	}
-	merged, err := recipient.Setting(meeting.ProfilesKey)
+	merged, err := recipient.Setting(meeting.NamedRulesKey)
 	if err != nil || strings.Count(strings.ToLower(string(merged)), `"name":`) != 2 {
 		t.Errorf("the saved rules are %s, %v", merged, err)
 	}

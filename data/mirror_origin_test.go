@@ -46,7 +46,7 @@ func newLender(t *testing.T) *laptop {
 	t.Helper()
 	l := newLaptop(t)
 	l.writePhrases("chess")
-	must(t, l.SaveSetting(meeting.ProfilesKey, []byte(`[{"name":"chess"}]`)))
+	must(t, l.SaveSetting(meeting.NamedRulesKey, []byte(`[{"name":"chess"}]`)))
 
 	planned, err := demo.Planned()
 	must(t, err)

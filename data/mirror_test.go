@@ -274,7 +274,7 @@ type pausingKeeper struct {
 }
 
 func (k pausingKeeper) Setting(key string) ([]byte, error) {
-	if key == meeting.ProfilesKey {
+	if key == meeting.NamedRulesKey {
 		k.pause()
 	}
 	return k.Keeper.Setting(key)

@@ -52,11 +52,11 @@ func TestFieldID_FindsStoredKeys(t *testing.T) {
 	}
 }
 
-func TestProfile_ReadsAndWritesStoredForm(t *testing.T) {
+func TestNamedRule_ReadsAndWritesStoredForm(t *testing.T) {
 	const stored = `{"Name":"Kite Club","Year":2024,"Rule":{"method":"hands","base":"present","threshold":"1/2",` +
 		`"strict":true,"quota":0,"marks":0,"blank":"valid","both":"paper","sealed":false,"recuse":false,"ties":null,` +
 		`"source":""},"Ceiling":{"share":"1/5","source":"Rule 4"},"Outdated":"replaced"}`
-	var p Profile
+	var p NamedRule
 	if err := json.Unmarshal([]byte(stored), &p); err != nil {
 		t.Fatal(err)
 	}

@@ -323,8 +323,8 @@ func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Election) {
 
 // ElectionRule returns the default voting rule for a new election or award in
 // this meeting.
-func (m *Meeting) ElectionRule() Profile {
-	if own, ok := ProfileNamed(unionRuleName, nil); ok && m.Info.conventions().tradeUnion {
+func (m *Meeting) ElectionRule() NamedRule {
+	if own, ok := FindRule(unionRuleName, nil); ok && m.Info.conventions().tradeUnion {
 		return own
 	}
 	return ElectionRule(m.Info.Locale.Language)

@@ -58,7 +58,7 @@ type Template struct {
 
 	Weighting   Weighting   `toml:"-"` // zero if each member has one vote
 	QuorumBasis QuorumBasis `toml:"quorum-basis"`
-	Motions     Profile     `toml:"-"` // the rule to propose for motions; the default is used if it has no name
+	Motions     NamedRule   `toml:"-"` // the rule to propose for motions; the default is used if it has no name
 	Masthead    Masthead    // the heading of its Vietnamese documents
 }
 
@@ -85,11 +85,11 @@ func (t Template) InitialEvents() (bodies []Body) {
 
 // Ballot describes an election or award in a [Template].
 type Ballot struct {
-	Name   string  // may have placeholders
-	Places int     // the number of seats; 0 means as many as pass
-	Office Office  // the office to fill; empty for an award
-	Rule   Profile // the voting rule; the default is used if it has no name
-	Shared bool    // shares a combined ballot paper with others marked Shared
+	Name   string    // may have placeholders
+	Places int       // the number of seats; 0 means as many as pass
+	Office Office    // the office to fill; empty for an award
+	Rule   NamedRule // the voting rule; the default is used if it has no name
+	Shared bool      // shares a combined ballot paper with others marked Shared
 }
 
 // Topic is a group of questions that the user answers to set up a new meeting,
@@ -401,12 +401,12 @@ func parseStandardTemplates(l Language) []Template {
 		kind.Form, kind.Form.AbsentUnnamed = k.Form, k.AbsentUnnamed
 		kind.Weighting = Weighting{Measure: k.Votes, Rounding: k.Rounding, QuorumInVotes: k.QuorumInVotes}
 		if k.Motions != "" {
-			kind.Motions, _ = ProfileNamed(k.Motions, nil)
+			kind.Motions, _ = FindRule(k.Motions, nil)
 		}
 		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
 		kind.Form.Over = quorum.Over || (k.Quorum == "" && conventionsOf(l, kind.Form).quorumExceedsShare)
 		for _, b := range k.Ballots {
-			b.Ballot.Rule, _ = ProfileNamed(b.Rule, nil)
+			b.Ballot.Rule, _ = FindRule(b.Rule, nil)
 			kind.Ballots = append(kind.Ballots, b.Ballot)
 		}
 		kinds[i] = kind
@@ -415,22 +415,22 @@ func parseStandardTemplates(l Language) []Template {
 }
 
 // standardRules returns the standard voting rules, indexed by language. They
-// leave the number of seats to each election; see Profile.On.
-var standardRules = sync.OnceValue(func() (all [][]Profile) {
+// leave the number of seats to each election; see NamedRule.On.
+var standardRules = sync.OnceValue(func() (all [][]NamedRule) {
 	for l := range lang.Codes() {
 		var file struct {
 			Rule []struct {
-				Profile
+				NamedRule
 				Rule
 			}
 		}
 		mustDecodeTOML(StandardRules(lang.Lang(l)), &file)
-		rules := make([]Profile, len(file.Rule))
+		rules := make([]NamedRule, len(file.Rule))
 		for i, r := range file.Rule {
-			r.Profile.Rule = r.Rule
+			r.NamedRule.Rule = r.Rule
 			// These are the defaults in a rules file.
-			r.Profile.Rule.Blank, r.Profile.Rule.Both = tally.BlankValid, tally.BothPaper
-			rules[i] = r.Profile
+			r.NamedRule.Rule.Blank, r.NamedRule.Rule.Both = tally.BlankValid, tally.BothPaper
+			rules[i] = r.NamedRule
 		}
 		all = append(all, rules)
 	}
@@ -465,12 +465,12 @@ func LanguageIn(l lang.Lang, now time.Time) Language {
 }
 
 // ElectionRule returns the default voting rule for an election in language l.
-func ElectionRule(l Language) Profile {
+func ElectionRule(l Language) NamedRule {
 	switch c := conventionsOf(l, Form{}); {
 	case !c.namedMajorities:
-		return Profile{Rule: majorityOfMembersRule()}
+		return NamedRule{Rule: majorityOfMembersRule()}
 	case c.winnerNeedsHalf:
-		p, _ := ProfileNamed("Majority of the papers", nil)
+		p, _ := FindRule("Majority of the papers", nil)
 		return p
 	}
 	return Majorities()[0]

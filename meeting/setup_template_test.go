@@ -129,11 +129,11 @@ func TestRuleFault_NamesInvalidField(t *testing.T) {
 	}
 }
 
-// TestProfileOn_OverridesOnlyWhatItSets covers the number of seats, the limit
+// TestNamedRuleOn_OverridesOnlyWhatItSets covers the number of seats, the limit
 // on marks and the ceiling.
-func TestProfileOn_OverridesOnlyWhatItSets(t *testing.T) {
+func TestNamedRuleOn_OverridesOnlyWhatItSets(t *testing.T) {
 	fifth := Ceiling{Share: tally.Fraction{Num: 1, Den: 5}}
-	p := Profile{Name: "Cụm", Rule: newRule(SecretPapers, 2), Ceiling: fifth}
+	p := NamedRule{Name: "Cụm", Rule: newRule(SecretPapers, 2), Ceiling: fifth}
 	p.Rule.Ties, p.Rule.Marks = []Way{RunOff}, 3
 	n := p.On(NewElection{ID: "t9", Name: "Cờ thi đua", Rule: newRule(ShowOfHands, 5)})
 	r := newHarnessAt(t, "item")
@@ -144,7 +144,7 @@ func TestProfileOn_OverridesOnlyWhatItSets(t *testing.T) {
 	if got.Name != "Cờ thi đua" || !ruleOK || got.Ceiling != fifth || p.Rule.Ties[0] != RunOff {
 		t.Errorf("%+v", got)
 	}
-	p = Profiles()[0]
+	p = StandardNamedRules()[0]
 	if n := p.On(n); n.Rule.Quota != 2 || n.Rule.Marks != 3 || n.Ceiling != fifth || n.Rule.Source != p.Rule.Source {
 		t.Errorf("%+v", n)
 	}

@@ -194,7 +194,7 @@ func TestRuleFault_RefusesWeightsThatTypeCannotCount(t *testing.T) {
 // gradingOf returns a graded vote under the ready-made rule with the given index.
 func gradingOf(id ID, preset int) NewElection {
 	return BallotTypeRulePresets(lang.Vietnamese)[slices.IndexFunc(BallotTypeRulePresets(lang.Vietnamese),
-		func(p Profile) bool { return p.Rule.Paper == "graded" })+preset].On(NewElection{
+		func(p NamedRule) bool { return p.Rule.Paper == "graded" })+preset].On(NewElection{
 		ID: id, Name: "Xếp loại " + string(id),
 	})
 }

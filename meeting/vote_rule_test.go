@@ -10,8 +10,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestProfiles_MatchTheirSources also checks that each is a valid rule.
-func TestProfiles_MatchTheirSources(t *testing.T) {
+// TestNamedRules_MatchTheirSources also checks that each is a valid rule.
+func TestNamedRules_MatchTheirSources(t *testing.T) {
 	want := map[string]string{ // base, threshold and year, as in the regulations
 		"Kiểm sát": "members ≥ 4/5, 2019",
 		"Tòa án":   "members ≥ 2/3, 2016",
@@ -33,7 +33,7 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		"Hội đồng Thi đua - Khen thưởng, cờ và cấp cơ sở":       "members ≥ 4/5, 2023",
 		"Hội đồng Thi đua - Khen thưởng, cấp tỉnh và toàn quốc": "members ≥ 9/10, 2023",
 	}
-	for _, p := range slices.DeleteFunc(Profiles(), Profile.isForMotions) {
+	for _, p := range slices.DeleteFunc(StandardNamedRules(), NamedRule.isForMotions) {
 		sign := map[bool]string{true: ">", false: "≥"}[p.Rule.Strict]
 		got := fmt.Sprintf("%s %s %d/%d, %d", p.Rule.Base, sign, p.Rule.Threshold.Num, p.Rule.Threshold.Den, p.Year)
 		if got != want[p.Name] {
@@ -55,8 +55,8 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 	if len(want) > 0 {
 		t.Errorf("there is no profile of %v", want)
 	}
-	Profiles()[0].Rule.Quota = 9
-	if Profiles()[0].Rule.Quota != 0 {
+	StandardNamedRules()[0].Rule.Quota = 9
+	if StandardNamedRules()[0].Rule.Quota != 0 {
 		t.Error("modifying a returned profile changed the standard one")
 	}
 }
@@ -119,7 +119,7 @@ func TestMajorities_CountOnlyVotesFor(t *testing.T) {
 // TestContested_KeepsBaseWithoutSeatLimitOrPapers checks the cases in which
 // voters vote for or against each candidate separately.
 func TestContested_KeepsBaseWithoutSeatLimitOrPapers(t *testing.T) {
-	own := Profile{Name: "Ours", Rule: secretBallotRule(1, 2, true, tally.Cast)}
+	own := NamedRule{Name: "Ours", Rule: secretBallotRule(1, 2, true, tally.Cast)}
 	for seats, want := range map[int]tally.Base{0: tally.Cast, 1: tally.Valid, 3: tally.Valid} {
 		if got := own.On(NewElection{Rule: Rule{Rule: tally.Rule{Quota: seats}}}).Rule.Base; got != want {
 			t.Errorf("%d seats: a share of %s", seats, got)
@@ -131,13 +131,13 @@ func TestContested_KeepsBaseWithoutSeatLimitOrPapers(t *testing.T) {
 	}
 }
 
-func TestProfiles_VotesNeeded(t *testing.T) {
+func TestNamedRules_VotesNeeded(t *testing.T) {
 	for base, want := range map[int][5]int{
 		5: {3, 4, 4, 4, 5}, 6: {4, 4, 5, 5, 6}, 8: {5, 6, 6, 7, 8}, 10: {6, 7, 7, 8, 9}, 13: {7, 9, 10, 11, 12},
 	} {
-		p := Profiles()
+		p := StandardNamedRules()
 		flag, court, school, prosecutors, council := p[3], p[1], p[2], p[0], p[5]
-		for i, p := range []Profile{flag, court, school, prosecutors, council} {
+		for i, p := range []NamedRule{flag, court, school, prosecutors, council} {
 			if got := p.Rule.Needed(base); got != want[i] {
 				t.Errorf("%s, base %d: %d needed, want %d", p.Name, base, got, want[i])
 			}

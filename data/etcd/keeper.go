@@ -270,7 +270,7 @@ func (k *Keeper) Delete(id string) (backup string, err error) {
 
 // sharedSettings are the settings that all machines share through the cluster.
 // All others belong to one machine.
-var sharedSettings = []string{meeting.ProfilesKey, roster.SettingKey}
+var sharedSettings = []string{meeting.NamedRulesKey, roster.SettingKey}
 
 // Setting returns the value of a setting, or nil if it is not set. Saved voting
 // rules and column headings come from the cluster, and all others from the

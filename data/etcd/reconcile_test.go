@@ -207,9 +207,9 @@ func TestKeeper_UploadsOfflineEvents(t *testing.T) {
 	fixture.Must(t, d.Put("m", events[:4], true))
 	_, err := d.Events("m")
 	fixture.Must(t, err)
-	fixture.Must(t, d.SaveSetting(meeting.ProfilesKey, []byte("rules")))
+	fixture.Must(t, d.SaveSetting(meeting.NamedRulesKey, []byte("rules")))
 	d.endOnline()
-	if got, err := d.Setting(meeting.ProfilesKey); err != nil || string(got) != "rules" {
+	if got, err := d.Setting(meeting.NamedRulesKey); err != nil || string(got) != "rules" {
 		t.Errorf("the shared rules in the copy are %q, %v", got, err)
 	}
 	fixture.Must(t, d.Append("m", events[4]))

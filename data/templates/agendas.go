@@ -30,7 +30,7 @@ func Agendas(path string, src io.Reader) ([]meeting.Template, error) {
 
 // parseAgendas parses a file of meeting types, whose votes may refer to the
 // given rules as well as the standard ones. See Agendas.
-func parseAgendas(path string, src io.Reader, rules []meeting.Profile) ([]meeting.Template, error) {
+func parseAgendas(path string, src io.Reader, rules []meeting.NamedRule) ([]meeting.Template, error) {
 	convert := func(t tomlTable) meeting.Template { return readMeetingType(t, rules) }
 	return parseTableArray(path, src, "meeting", "key", convert)
 }
@@ -43,7 +43,7 @@ var agendaKeys = []string{
 	"asks", "absent-unnamed", "items", "ballots",
 }
 
-func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
+func readMeetingType(t tomlTable, rules []meeting.NamedRule) meeting.Template {
 	t.rejectUnknownKeys(agendaKeys...)
 	t.requireKeys("key", "name", "title", "items")
 
@@ -125,7 +125,7 @@ func repairVietnamese(values map[string]any) {
 // readElections reads the elections and awards from the given TOML tables, and
 // adds them to meetingType. Their names must be unique after their placeholders
 // are filled in.
-func readElections(tables []tomlTable, rules []meeting.Profile, meetingType *meeting.Template) {
+func readElections(tables []tomlTable, rules []meeting.NamedRule, meetingType *meeting.Template) {
 	for _, t := range tables {
 		meetingType.Ballots = append(meetingType.Ballots, readElection(t, rules))
 	}
@@ -165,7 +165,7 @@ func readWeighting(t tomlTable) (w meeting.Weighting) {
 	return w
 }
 
-func readElection(t tomlTable, rules []meeting.Profile) meeting.Ballot {
+func readElection(t tomlTable, rules []meeting.NamedRule) meeting.Ballot {
 	t.rejectUnknownKeys("name", "places", "office", "rule", "shared")
 	t.requireKeys("name")
 	b := meeting.Ballot{Name: t.readTextWithPlaceholders("name", meeting.Placeholders()), Places: 1}
@@ -187,12 +187,12 @@ func readElection(t tomlTable, rules []meeting.Profile) meeting.Ballot {
 
 // readNamedRule returns the voting rule that a key names, from the given rules or the
 // standard ones. It returns the zero Profile if the key is missing or the rule unknown.
-func readNamedRule(t tomlTable, key string, rules []meeting.Profile) meeting.Profile {
+func readNamedRule(t tomlTable, key string, rules []meeting.NamedRule) meeting.NamedRule {
 	ruleName := t.readText(key)
 	if ruleName == "" {
-		return meeting.Profile{}
+		return meeting.NamedRule{}
 	}
-	rule, known := meeting.ProfileNamed(ruleName, rules)
+	rule, known := meeting.FindRule(ruleName, rules)
 	if !known {
 		t.reportKeyError(key, ErrChoice, lang.Text{
 			"ghi thể lệ “%s” không có trong %s. Hãy sửa lại tên thể lệ",
@@ -204,7 +204,7 @@ func readNamedRule(t tomlTable, key string, rules []meeting.Profile) meeting.Pro
 
 // readMotionRule returns the rule that a meeting type names for its motions, or the
 // zero Profile if it names none.
-func readMotionRule(t tomlTable, rules []meeting.Profile) meeting.Profile {
+func readMotionRule(t tomlTable, rules []meeting.NamedRule) meeting.NamedRule {
 	rule := readNamedRule(t, "motions", rules)
 	if rule.Name != "" && rule.AsShowOfHandsRule().ValidateAsMotionRule() != nil {
 		t.reportKeyError("motions", ErrChoice, lang.Text{

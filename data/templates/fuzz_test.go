@@ -84,7 +84,7 @@ func checkInputError(t *testing.T, src []byte, err error) {
 
 // checkCreatesMeeting checks that a meeting can be created from k, with one
 // election for each of rules.
-func checkCreatesMeeting(t interface{ Fatalf(string, ...any) }, k meeting.Template, rules ...meeting.Profile) {
+func checkCreatesMeeting(t interface{ Fatalf(string, ...any) }, k meeting.Template, rules ...meeting.NamedRule) {
 	start := time.Date(2026, 12, 18, 7, 0, 0, 0, time.UTC)
 	n := 0
 	setup := k.Setup(9999, start, func() meeting.ID { n++; return meeting.ID("title-" + strconv.Itoa(n)) })

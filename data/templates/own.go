@@ -27,10 +27,10 @@ func OwnAgendas(folder string) ([]meeting.Template, error) {
 // OwnRules returns the voting rules in the [RulesFile] in folder, or the
 // standard rules if there is no such file. If the file is invalid, it returns
 // the standard rules and an error.
-func OwnRules(folder string) ([]meeting.Profile, error) {
+func OwnRules(folder string) ([]meeting.NamedRule, error) {
 	rules, err := readOptionalFile(filepath.Join(folder, RulesFile), Rules)
 	if rules == nil {
-		rules = meeting.Profiles()
+		rules = meeting.StandardNamedRules()
 	}
 	return rules, err
 }

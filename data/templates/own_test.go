@@ -25,7 +25,7 @@ func TestOwnAgendasAndRules_ReadFolderOrFallBack(t *testing.T) {
 		t.Helper()
 		kinds, err := OwnAgendas(folder)
 		rules, err2 := OwnRules(folder)
-		if kinds != nil || !reflect.DeepEqual(rules, meeting.Profiles()) {
+		if kinds != nil || !reflect.DeepEqual(rules, meeting.StandardNamedRules()) {
 			t.Errorf("%+v, %+v", kinds, rules)
 		}
 		for i, err := range []error{err, err2} {

@@ -33,11 +33,11 @@ var ruleKeys = []string{
 // threshold and strict must be given together.
 //
 // An error in the content wraps [ErrInput], and gives path and the line number.
-func Rules(path string, src io.Reader) ([]meeting.Profile, error) {
+func Rules(path string, src io.Reader) ([]meeting.NamedRule, error) {
 	return parseTableArray(path, src, "rule", "name", readRule)
 }
 
-func readRule(t tomlTable) meeting.Profile {
+func readRule(t tomlTable) meeting.NamedRule {
 	t.rejectUnknownKeys(ruleKeys...)
 	t.requireKeys("name", "method", "base")
 	if t.hasKey("threshold") != t.hasKey("strict") {
@@ -49,7 +49,7 @@ func readRule(t tomlTable) meeting.Profile {
 		})
 	}
 
-	p := meeting.Profile{
+	p := meeting.NamedRule{
 		Name: t.readText("name"), Rule: meeting.Rule{Rule: tally.Default(""), Source: t.readText("source")},
 	}
 	if t.hasKey("year") {

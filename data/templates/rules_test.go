@@ -36,7 +36,7 @@ ceiling-source = "Nghị định"
 
 func TestRules_ReadsCompleteRule(t *testing.T) {
 	rules, err := Rules("", strings.NewReader(completeRule))
-	want := meeting.Profile{Name: "Cờ thi đua", Year: 2024, Rule: meeting.Rule{
+	want := meeting.NamedRule{Name: "Cờ thi đua", Year: 2024, Rule: meeting.Rule{
 		Method: meeting.SecretPapers,
 		Rule: tally.Rule{
 			Base:      tally.Valid,
@@ -59,7 +59,7 @@ func TestRules_AppliesDefaults(t *testing.T) {
 	rules, err := Rules("", strings.NewReader("[[rule]]\nname = 'A'\nmethod = 'hands'\nbase = 'present'\nquota = 3\n"))
 	want := meeting.Rule{Method: meeting.ShowOfHands, Rule: tally.Default(tally.Present)}
 	want.Quota, want.Marks = 3, 3
-	if err != nil || !reflect.DeepEqual(rules[0], meeting.Profile{Name: "A", Rule: want}) {
+	if err != nil || !reflect.DeepEqual(rules[0], meeting.NamedRule{Name: "A", Rule: want}) {
 		t.Fatalf("%+v, %v", rules, err)
 	}
 	text := string(Files(lang.Vietnamese, time.Time{})[1].Content)
@@ -141,7 +141,7 @@ func TestRules_NobodyOption(t *testing.T) {
 }
 
 func TestRules_ReadsTypeOfBallotPaper(t *testing.T) {
-	read := func(method, options string) ([]meeting.Profile, error) {
+	read := func(method, options string) ([]meeting.NamedRule, error) {
 		return Rules("", strings.NewReader("[[rule]]\nname = 'A'\nbase = 'valid'\nquota = 2\npaper = 'graded'\n"+
 			"method = '"+method+"'\noptions = "+options))
 	}

@@ -17,7 +17,7 @@ import (
 // every key and value.
 func TestFiles_MatchDefaults(t *testing.T) {
 	kinds := [...][]meeting.Template{lang.Vietnamese: meeting.Templates(), lang.English: meeting.EnglishTemplates()}
-	rules := [...][]meeting.Profile{lang.Vietnamese: meeting.Profiles(), lang.English: meeting.Majorities()}
+	rules := [...][]meeting.NamedRule{lang.Vietnamese: meeting.StandardNamedRules(), lang.English: meeting.Majorities()}
 	for l := range kinds {
 		files := Files(lang.Lang(l), time.Time{})
 		if got, err := Agendas("", bytes.NewReader(files[0].Content)); err != nil || !reflect.DeepEqual(got, kinds[l]) {

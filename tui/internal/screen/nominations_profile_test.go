@@ -12,9 +12,9 @@ import (
 
 // An English meeting is offered the usual majorities but no built-in Vietnamese
 // profile. The user's own profile replaces a majority of the same name.
-func TestProfilesForLanguage_EnglishGetsMajorities(t *testing.T) {
-	ours := meeting.Profile{Name: "absolute majority", Rule: meeting.Rule{Rule: tally.Default(tally.Members)}}
-	all := append([]meeting.Profile{ours}, meeting.Profiles()...)
+func TestNamedRulesForLanguage_EnglishGetsMajorities(t *testing.T) {
+	ours := meeting.NamedRule{Name: "absolute majority", Rule: meeting.Rule{Rule: tally.Default(tally.Members)}}
+	all := append([]meeting.NamedRule{ours}, meeting.StandardNamedRules()...)
 	rules := nominations.VotingRulesForLanguage(lang.English, all)
 	n := len(meeting.Majorities())
 	want := n + len(meeting.BallotTypeRulePresets(lang.English))
@@ -23,7 +23,7 @@ func TestProfilesForLanguage_EnglishGetsMajorities(t *testing.T) {
 	}
 	rules = nominations.VotingRulesForLanguage(lang.Vietnamese, all)
 	all = append(all, meeting.BallotTypeRulePresets(lang.Vietnamese)...)
-	if !slices.EqualFunc(rules, all, func(a, b meeting.Profile) bool { return a.Name == b.Name }) {
+	if !slices.EqualFunc(rules, all, func(a, b meeting.NamedRule) bool { return a.Name == b.Name }) {
 		t.Errorf("Vietnamese profiles = %+v, want them unchanged", rules)
 	}
 }

@@ -25,7 +25,7 @@ func (s *Session) capture(req request.Request) request.Request {
 	case nil, ui.Notify, ui.Warn, ui.ClearNotification, ui.CloseDialog, ui.Correct, request.Error,
 		request.Call, request.Copy, request.ForwardKey, dialog.PasteRejected:
 		return req
-	case ui.SetRoomChoice, ui.SetCountVisibility, ui.FollowAgenda, ui.FollowNominations, ui.ReloadProfiles:
+	case ui.SetRoomChoice, ui.SetCountVisibility, ui.FollowAgenda, ui.FollowNominations, ui.ReloadNamedRules:
 		return request.Batch{}
 	case ui.ShowScene:
 		return s.capture(request.Batch{r.Then})

@@ -44,7 +44,7 @@ func (l *List) TakeOver(path string) tea.Cmd {
 			l.UpdateMeeting(id, m)
 			if c.MeetingID != "" { // The user has opened another meeting in the meantime.
 				return request.Batch{
-					ui.ReloadProfiles{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
+					ui.ReloadNamedRules{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
 				}
 			}
 
@@ -53,7 +53,7 @@ func (l *List) TakeOver(path string) tea.Cmd {
 				closePrevious = ui.CloseDialog{Dialog: l.takeOverPrompt}
 			}
 			l.takeOverPrompt = l.afterHandoverDialog(c, id, m, err)
-			return request.Batch{ui.ReloadProfiles{}, closePrevious, ui.OpenDialog{Dialog: l.takeOverPrompt}}
+			return request.Batch{ui.ReloadNamedRules{}, closePrevious, ui.OpenDialog{Dialog: l.takeOverPrompt}}
 		})
 	}
 }
@@ -74,7 +74,7 @@ func (l *List) reportImportedBook(c *ui.Context, imported []meeting.ImportedCopy
 		message += "\n" + text.ExplainAll(c, err)
 	}
 	report := ui.Report{Line: title, IsError: err != nil, Dialog: dialog.NewMessage(title, message)}
-	return request.Batch{ui.ReloadProfiles{}, request.Await(l.readThen(report))}
+	return request.Batch{ui.ReloadNamedRules{}, request.Await(l.readThen(report))}
 }
 
 // afterHandoverDialog returns the dialog that offers the next step after m has

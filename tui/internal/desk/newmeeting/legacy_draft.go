@@ -178,7 +178,7 @@ func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
 // answers: its name, seats and voting rule. Elections without a name are
 // dropped.
 func (e wizardAnswers) applyElections(c *ui.Context, s *meeting.Setup) {
-	rules := nominations.VotingRulesForLanguage(s.Info.Locale.Lang(), c.Profiles())
+	rules := nominations.VotingRulesForLanguage(s.Info.Locale.Lang(), c.NamedRules())
 	for i := range len(e[electionsStep]) / 3 {
 		if i == len(s.Elections) {
 			s.Elections = append(s.Elections,
@@ -189,7 +189,7 @@ func (e wizardAnswers) applyElections(c *ui.Context, s *meeting.Setup) {
 			t.Name = name
 		}
 		ruleName := e.answer(electionsStep, 3*i+2)
-		if at := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Name == ruleName }); at >= 0 {
+		if at := slices.IndexFunc(rules, func(p meeting.NamedRule) bool { return p.Name == ruleName }); at >= 0 {
 			*t = rules[at].On(*t)
 		}
 		if n, err := strconv.Atoi(e.answer(electionsStep, 3*i+1)); err == nil {

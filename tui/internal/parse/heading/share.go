@@ -85,7 +85,7 @@ func withSpecialResolution(l meeting.Language, text string, shares []Share, e Ev
 		return shares
 	}
 
-	special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
+	special, _ := meeting.FindRule(meeting.SpecialResolution, nil) // it is built in
 	return append(shares, Share{Rule: special.Rule.Rule, Evidence: e, IsSpecial: true})
 }
 

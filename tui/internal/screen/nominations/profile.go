@@ -25,30 +25,30 @@ import (
 // An English meeting gets common rules, such as a simple majority, instead of
 // the built-in Vietnamese ones. A saved rule replaces a common rule with the
 // same name.
-func VotingRulesForLanguage(l lang.Lang, profiles []meeting.Profile) []meeting.Profile {
+func VotingRulesForLanguage(l lang.Lang, rules []meeting.NamedRule) []meeting.NamedRule {
 	if l != lang.Vietnamese {
-		own := excludeVotingRulesWithSameName(profiles, meeting.Profiles())
-		profiles = append(excludeVotingRulesWithSameName(meeting.Majorities(), own), own...)
+		own := excludeVotingRulesWithSameName(rules, meeting.StandardNamedRules())
+		rules = append(excludeVotingRulesWithSameName(meeting.Majorities(), own), own...)
 	}
-	return slices.Concat(profiles, excludeVotingRulesWithSameName(meeting.BallotTypeRulePresets(l), profiles))
+	return slices.Concat(rules, excludeVotingRulesWithSameName(meeting.BallotTypeRulePresets(l), rules))
 }
 
 // excludeVotingRulesWithSameName returns a copy of rules without the voting
 // rules whose names appear in toExclude.
-func excludeVotingRulesWithSameName(rules, toExclude []meeting.Profile) []meeting.Profile {
-	return slices.DeleteFunc(slices.Clone(rules), func(p meeting.Profile) bool {
-		return slices.ContainsFunc(toExclude, func(o meeting.Profile) bool { return name.Equal(o.Name, p.Name) })
+func excludeVotingRulesWithSameName(rules, toExclude []meeting.NamedRule) []meeting.NamedRule {
+	return slices.DeleteFunc(slices.Clone(rules), func(p meeting.NamedRule) bool {
+		return slices.ContainsFunc(toExclude, func(o meeting.NamedRule) bool { return name.Equal(o.Name, p.Name) })
 	})
 }
 
 // describeVotingRuleAndSource returns a summary of the ready-made voting rule
 // publishedRule. After the summary, it names the regulation that the rule comes
 // from, or warns that this regulation is outdated.
-func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.Profile) string {
+func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.NamedRule) string {
 	description := name.Capitalise(text.FormatRuleShort(f, publishedRule.Rule.Method, publishedRule.Rule.Rule)) + "."
 	source := publishedRule.Rule.Source
 	if publishedRule.Year > 0 {
-		source = f.T(text.ProfileYear, source, publishedRule.Year)
+		source = f.T(text.NamedRuleYear, source, publishedRule.Year)
 	}
 	if source == "" && ballot.IsUnofficialPreset(publishedRule.Rule.Rule) {
 		source = f.T(text.RuleIsProposal)
@@ -65,7 +65,7 @@ func describeVotingRuleAndSource(f widget.Frame, publishedRule meeting.Profile) 
 // votes than the other candidates, because the rule's name already says so. For
 // a built-in rule with no official source, it returns "suggested" instead of a
 // share.
-func formatVoteShareNeededToWin(f widget.Frame, votingRule meeting.Profile) string {
+func formatVoteShareNeededToWin(f widget.Frame, votingRule meeting.NamedRule) string {
 	switch {
 	case votingRule.Rule.Source == "" && ballot.IsUnofficialPreset(votingRule.Rule.Rule):
 		return f.T(text.RuleProposal)
@@ -83,7 +83,7 @@ const savedRuleKey = "ctrl+r"
 // chooseVotingRuleAction returns the UI action that lets the user pick a built-in
 // or saved voting rule for the election or award t.
 func chooseVotingRuleAction(c *ui.Context, t *meeting.Election) ui.Action {
-	return ui.DialogAction([]string{savedRuleKey}, text.ProfilePick, canEditElectionFunc(c, t),
+	return ui.DialogAction([]string{savedRuleKey}, text.NamedRulePick, canEditElectionFunc(c, t),
 		func() dialog.Dialog { return votingRulePresetPicker(c, t) })
 }
 
@@ -91,20 +91,20 @@ func chooseVotingRuleAction(c *ui.Context, t *meeting.Election) ui.Action {
 // ready-made voting rule for the election or award t. A message then lists the
 // settings that changed.
 func votingRulePresetPicker(c *ui.Context, t *meeting.Election) dialog.Dialog {
-	return savedRulePicker(c, func(p meeting.Profile) (request.Request, string) {
+	return savedRulePicker(c, func(p meeting.NamedRule) (request.Request, string) {
 		applied := p.On(t.NewElection)
 		body := meeting.ElectionChanged{NewElection: applied}
 		changes := t.Name + "\n\n" + strings.Join(describeElectionChanges(c, t.NewElection, applied), "\n")
-		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name), changes)}
+		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.NamedRuleApplied, p.Name), changes)}
 		return ui.RecordOf(body).AndThen(report), c.RefusalText(body)
 	})
 }
 
 // savedRulePicker returns a dialog that lists the built-in and saved voting rules. The function
 // choose returns the result of choosing a rule, and any reason why it cannot be chosen.
-func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Request, string)) dialog.Dialog {
+func savedRulePicker(c *ui.Context, choose func(meeting.NamedRule) (request.Request, string)) dialog.Dialog {
 	var opts []dialog.Option
-	for _, p := range c.Meeting.Offered(c.Profiles()) {
+	for _, p := range c.Meeting.Offered(c.NamedRules()) {
 		result, refusal := choose(p)
 		opts = append(opts, dialog.Option{
 			Label:          p.Name,
@@ -114,16 +114,16 @@ func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Reques
 			Result:         result,
 		})
 	}
-	return dialog.NewPick(c.T(text.ProfilePick.Label), opts, nil)
+	return dialog.NewPick(c.T(text.NamedRulePick.Label), opts, nil)
 }
 
 // saveVotingRulePresetAction returns the action that saves the voting rule of the
 // election or award t under a name, so that other elections and meetings can
 // reuse it.
 func saveVotingRulePresetAction(c *ui.Context, t *meeting.Election) ui.Action {
-	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileSave, nil, func() dialog.Dialog {
-		field := dialog.Field{Label: text.ProfileName, Value: c.Meeting.Info.Organisation}
-		return c.FieldForm(c.T(text.ProfileSave.Label), field, func(name string) (request.Request, error) {
+	return ui.DialogAction([]string{"ctrl+k"}, text.NamedRuleSave, nil, func() dialog.Dialog {
+		field := dialog.Field{Label: text.NamedRuleName, Value: c.Meeting.Info.Organisation}
+		return c.FieldForm(c.T(text.NamedRuleSave.Label), field, func(name string) (request.Request, error) {
 			if name == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
@@ -131,7 +131,7 @@ func saveVotingRulePresetAction(c *ui.Context, t *meeting.Election) ui.Action {
 			if ballot.DefinitionOf(rule.Rule).ShowsQuestionInRuleForm(ballot.AskSeats) {
 				rule.Quota, rule.Marks = 0, 0 // these differ from one election to the next
 			}
-			return ui.SaveProfile{Profile: meeting.Profile{Name: name, Rule: rule, Ceiling: t.Ceiling}}, nil
+			return ui.SaveNamedRule{NamedRule: meeting.NamedRule{Name: name, Rule: rule, Ceiling: t.Ceiling}}, nil
 		})
 	})
 }
@@ -153,7 +153,7 @@ func describeElectionChanges(c *ui.Context, before, after meeting.NewElection) [
 // outdatedRuleWarning returns a warning that the regulation behind
 // publishedRule may no longer apply. The warning gives the regulation's year or
 // source. It is "" if the regulation is not known to be outdated.
-func outdatedRuleWarning(f widget.Frame, publishedRule meeting.Profile) string {
+func outdatedRuleWarning(f widget.Frame, publishedRule meeting.NamedRule) string {
 	if publishedRule.Outdated == "" {
 		return ""
 	}

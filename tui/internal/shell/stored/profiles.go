@@ -16,38 +16,38 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// ProfileStore keeps the voting rules.
-type ProfileStore interface {
+// NamedRuleStore keeps the voting rules.
+type NamedRuleStore interface {
 	ui.SettingStore
 	// Rules returns the rules of the user's file, or else the standard rules.
-	Rules() ([]meeting.Profile, error)
+	Rules() ([]meeting.NamedRule, error)
 }
 
-// Profiles holds the voting rules that the user can choose from.
-type Profiles struct {
-	own     []meeting.Profile // saved by the user from earlier meetings
-	presets []meeting.Profile // from the rules file, or else the standard rules
+// NamedRules holds the voting rules that the user can choose from.
+type NamedRules struct {
+	own     []meeting.NamedRule // saved by the user from earlier meetings
+	presets []meeting.NamedRule // from the rules file, or else the standard rules
 }
 
 // Load reads the profiles from store.
-func (r *Profiles) Load(store ProfileStore) error {
+func (r *NamedRules) Load(store NamedRuleStore) error {
 	var rulesErr error
 	r.presets, rulesErr = store.Rules()
-	raw, err := store.Setting(meeting.ProfilesKey)
+	raw, err := store.Setting(meeting.NamedRulesKey)
 	if err = errors.Join(rulesErr, err); err != nil || len(raw) == 0 {
 		return err
 	}
 	if err := json.Unmarshal(raw, &r.own); err != nil {
-		return fmt.Errorf("%w: %w", text.ErrProfiles, err)
+		return fmt.Errorf("%w: %w", text.ErrNamedRules, err)
 	}
 	return nil
 }
 
 // Reload returns a command that reads the profiles again, for
 // example after an import. If that fails, they stay unchanged.
-func (r *Profiles) Reload(store ProfileStore) tea.Cmd {
+func (r *NamedRules) Reload(store NamedRuleStore) tea.Cmd {
 	return func() tea.Msg {
-		var loaded Profiles
+		var loaded NamedRules
 		if loaded.Load(store) != nil {
 			return nil
 		}
@@ -56,21 +56,21 @@ func (r *Profiles) Reload(store ProfileStore) tea.Cmd {
 }
 
 // All returns every profile, starting with the user's own.
-func (r *Profiles) All() []meeting.Profile { return slices.Concat(r.own, r.presets) }
+func (r *NamedRules) All() []meeting.NamedRule { return slices.Concat(r.own, r.presets) }
 
 // Save returns a command that saves p, replacing any profile of the same
 // name.
-func (r *Profiles) Save(store ProfileStore, p meeting.Profile) tea.Cmd {
+func (r *NamedRules) Save(store NamedRuleStore, p meeting.NamedRule) tea.Cmd {
 	own := slices.Clone(r.own)
 	return func() tea.Msg {
-		err := ui.UpdateSetting(store, meeting.ProfilesKey, func(stored []byte) ([]byte, error) {
+		err := ui.UpdateSetting(store, meeting.NamedRulesKey, func(stored []byte) ([]byte, error) {
 			if len(stored) > 0 {
 				own = nil
 				if err := json.Unmarshal(stored, &own); err != nil {
-					return nil, fmt.Errorf("%w: %w", text.ErrProfiles, err)
+					return nil, fmt.Errorf("%w: %w", text.ErrNamedRules, err)
 				}
 			}
-			sameName := func(old meeting.Profile) bool { return name.Equal(old.Name, p.Name) }
+			sameName := func(old meeting.NamedRule) bool { return name.Equal(old.Name, p.Name) }
 			own = append(slices.DeleteFunc(own, sameName), p)
 			return json.Marshal(own)
 		})
@@ -80,7 +80,7 @@ func (r *Profiles) Save(store ProfileStore, p meeting.Profile) tea.Cmd {
 				return ui.Report{Line: reason, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), reason)}
 			}
 			r.own = own
-			return ui.Notify{Text: c.T(text.ProfileSaved)}
+			return ui.Notify{Text: c.T(text.NamedRuleSaved)}
 		})
 	}
 }

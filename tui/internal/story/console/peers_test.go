@@ -399,9 +399,9 @@ func TestPeers_MergeSharedSettings(t *testing.T) {
 		m.Press("right", "0", "enter")
 	}
 	saved := machines[0].Backend.Settings
-	var rules []meeting.Profile
-	if err := json.Unmarshal(saved[meeting.ProfilesKey], &rules); err != nil || len(rules) != 2 {
-		t.Errorf("the rules are %s", saved[meeting.ProfilesKey])
+	var rules []meeting.NamedRule
+	if err := json.Unmarshal(saved[meeting.NamedRulesKey], &rules); err != nil || len(rules) != 2 {
+		t.Errorf("the rules are %s", saved[meeting.NamedRulesKey])
 	}
 	if headings := roster.ParseNamed(saved[roster.SettingKey]); len(headings) != 2 {
 		t.Errorf("the headings are %v", headings)

@@ -46,7 +46,7 @@ func countedVotes() []countedVote {
 		})
 	}
 	poll := func(h *storytest.Sitting) { motionBy(hands)(h); h.Record(meeting.PollDemanded{Round: "v"}) }
-	confidence, _ := meeting.ProfileNamed("Confidence in three levels", nil)
+	confidence, _ := meeting.FindRule("Confidence in three levels", nil)
 
 	return []countedVote{
 		{"motion/hands", motionBy(hands), totalsFor(1)},

@@ -412,8 +412,8 @@ func TestChoice_RankedResultElectsNobody(t *testing.T) {
 	t.Parallel()
 	m := choosing(t, lang.English, "board", "Ballot on the kite", "Blue", "Red", "Green").M()
 	h := &storytest.Sitting{T: t, M: m}
-	profile, _ := meeting.ProfileNamed("Instant run-off", nil)
-	h.Record(meeting.ElectionChanged{NewElection: profile.On(h.Election(1).NewElection)})
+	rule, _ := meeting.FindRule("Instant run-off", nil)
+	h.Record(meeting.ElectionChanged{NewElection: rule.On(h.Election(1).NewElection)})
 
 	s := h.Open().Press("f4", "f4")
 	s.Press("1 2", "enter", "1 3", "enter", "2 1", "enter", "2 3", "enter", "3 1", "enter").Declare()

@@ -107,7 +107,7 @@ func TestRuleList_OmitsSupersededRules(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+r")
 	s.Want("Kiểm sát")
 	s.WantNot("Hội đồng Thi đua", "Đại hội công đoàn")
-	_, found := meeting.ProfileNamed("Tòa án", nil)
+	_, found := meeting.FindRule("Tòa án", nil)
 	s.Assert(found, "a file that names the superseded rule can no longer be read")
 }
 
@@ -116,7 +116,7 @@ func TestRuleList_CouncilGetsOnlyCouncilRules(t *testing.T) {
 		return k.Key == "hoi-dong"
 	})]
 	var offered []string
-	for _, p := range (&meeting.Meeting{Info: meeting.Info{Form: council.Form}}).Offered(meeting.Profiles()) {
+	for _, p := range (&meeting.Meeting{Info: meeting.Info{Form: council.Form}}).Offered(meeting.StandardNamedRules()) {
 		offered = append(offered, p.Name)
 	}
 	for _, b := range council.Ballots {

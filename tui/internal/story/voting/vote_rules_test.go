@@ -48,7 +48,7 @@ func TestConsensus_PassesWithoutCount(t *testing.T) {
 	s.WantMinutes("nhất trí")
 }
 
-func TestRuleProfile_AppliedAndSaved(t *testing.T) {
+func TestRuleNamedRule_AppliedAndSaved(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
 		Press("ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
 	rule := s.M().Elections[0].Rule
@@ -59,7 +59,7 @@ func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 	s.Want("01/2019/TT-VKSTC")
 	s.Press("ctrl+k")
 	s.Fill("Thể lệ Cụm 1")
-	s.WantText(text.ProfileSaved)
+	s.WantText(text.NamedRuleSaved)
 	s.Restart()
 	s.Show(ui.NominationsScreen).Press("right", "ctrl+r")
 	s.Want("Thể lệ Cụm 1")
@@ -67,15 +67,15 @@ func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 
 // A user's own profile also has seats, marks and a ceiling. All of them are
 // applied, and the changes are listed.
-func TestRuleProfile_AppliesEveryField(t *testing.T) {
+func TestRuleNamedRule_AppliesEveryField(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	rule := s.M().Elections[0].Rule
 	rule.Quota, rule.Marks = 3, 4
-	profiles, err := json.Marshal([]meeting.Profile{
+	rules, err := json.Marshal([]meeting.NamedRule{
 		{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}},
 	})
 	s.Assert(err == nil, "%v", err)
-	s.Backend.Settings["profiles"] = profiles
+	s.Backend.Settings["profiles"] = rules
 	s.Restart()
 	s.Show(ui.NominationsScreen).Press("ctrl+r", "cum 1", "enter")
 	election := s.M().Elections[0]

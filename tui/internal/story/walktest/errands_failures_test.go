@@ -59,7 +59,7 @@ func failureErrands(t *testing.T) []scenario {
 			pressing("space", report, "ctrl+s")),
 		errand("saving.ReportFailure", begun, failing(fails), pressing("f4")),
 		errand("saving.StopInput", story.Created(5), stalling),
-		errand("stored.Save", begun, failingSettings, showing(ui.NominationsScreen), giving(text.ProfileSave),
+		errand("stored.Save", begun, failingSettings, showing(ui.NominationsScreen), giving(text.NamedRuleSave),
 			pressing("f4")),
 		errand("setup.PhrasesAction", begun, func(s *story.Story) { s.Backend.PhrasesErr = story.ErrDisk },
 			giving(text.PhrasesName)),

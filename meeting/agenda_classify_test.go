@@ -99,7 +99,7 @@ func TestPartTable_IsComplete(t *testing.T) {
 	listed, _, _ = strings.Cut(listed, "\n")
 	for _, word := range stringConstantsByType(t, "agenda*.go")["meeting.ItemType"] {
 		p := ItemType(word)
-		if (Placement{Type: p}).IsBoundToItem() { // a type of row, which no item can have
+		if (PlanRow{Type: p}).IsBoundToItem() { // a type of row, which no item can have
 			continue
 		}
 		if p.Name()[lang.Vietnamese] == "" || p.Name()[lang.English] == "" || !ID(p).valid() {

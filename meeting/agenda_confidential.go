@@ -422,7 +422,7 @@ func (s Secrets) collectConfidentialVotes() {
 	plan, hidesAll := s.m.plan(), s.impliesSecretElections()
 	for _, t := range s.m.Elections {
 		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Election == t.ID })
-		planned := slices.ContainsFunc(plan, func(b Placement) bool { return b.Election == t.ID && s.HasItem(b.Item) })
+		planned := slices.ContainsFunc(plan, func(b PlanRow) bool { return b.Election == t.ID && s.HasItem(b.Item) })
 		s.markSecretIf(t.ID, !voted && (hidesAll || planned || s.mentioned[t.ID]))
 	}
 	for known := -1; known != len(s.ids); {

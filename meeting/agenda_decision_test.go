@@ -87,8 +87,8 @@ func TestCeremonyPrepared_ReachesNoDocument(t *testing.T) {
 	}
 }
 
-func plannedMotion(words string) Placement {
-	return Placement{Type: Moving, Offer: words, Item: "consent"}
+func plannedMotion(words string) PlanRow {
+	return PlanRow{Type: Moving, Offer: words, Item: "consent"}
 }
 
 // planConsent makes the items "a" and "b" ticked sub-items of "consent", whose consent motion is the
@@ -101,7 +101,7 @@ func (r *harness) planConsent() {
 		{ID: "b", Name: "Cắt cỏ", Type: Other},
 	}
 	r.do(Created{setup}, OutlineSet{Items: []OutlineItem{{"consent", 1, ""}, {"a", 2, ""}, {"b", 2, ""}}})
-	r.do(BusinessPlaced{Rows: []Placement{plannedMotion("Mở cửa sổ"), plannedMotion("Duyệt cả")}},
+	r.do(BusinessPlaced{Rows: []PlanRow{plannedMotion("Mở cửa sổ"), plannedMotion("Duyệt cả")}},
 		ConsentPlanned{"consent", "Duyệt cả"},
 		ProgrammeSet{Items: []ItemSlot{{"a", Slot{WithParent: true}}, {"b", Slot{WithParent: true}}}})
 	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"consent"})
@@ -132,8 +132,8 @@ func TestConsentPlanned_NamesOneOfSeveralMotions(t *testing.T) {
 	r := newHarness(t)
 	r.planConsent()
 	r.wantRefusal(ConsentPlanned{"consent", ""}, ErrEmpty)
-	r.do(r.m.EventsToReplaceRows([]Placement{plannedMotion("Duyệt cả")},
-		[]Placement{plannedMotion("Duyệt hết")}, nil, r.newID)...)
+	r.do(r.m.EventsToReplaceRows([]PlanRow{plannedMotion("Duyệt cả")},
+		[]PlanRow{plannedMotion("Duyệt hết")}, nil, r.newID)...)
 
 	r.do(statedOnRow("m1", 0, "Duyệt hết"))
 	if !r.m.IsWaiting(r.m.Item("a")) {

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// This file finds the awards in an agenda that cannot be planned without asking; see [Placement.IsDoubt].
+// This file finds the awards in an agenda that cannot be planned without asking; see [PlanRow.IsDoubt].
 
 // ReadsAsOfficeAndAward reports whether the name of a vote starts like an office, but also gives an
 // award. "Chủ tịch UBND tỉnh tặng Bằng khen" is an award, and "Chủ tịch Hội đồng xét tặng danh hiệu" an office.

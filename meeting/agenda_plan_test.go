@@ -10,7 +10,7 @@ import (
 )
 
 // plannedHarness returns a meeting with the elections "a" and "b", and the given plan. change may be nil.
-func plannedHarness(t *testing.T, change func(a, b *NewElection), plan ...Placement) *harness {
+func plannedHarness(t *testing.T, change func(a, b *NewElection), plan ...PlanRow) *harness {
 	r, setup := newHarness(t), defaultSetup()
 	a := NewElection{ID: "a", Name: "Thư ký", Office: OtherOffice, Rule: newRule(SecretPapers, 1)}
 	b := NewElection{ID: "b", Name: "Thủ quỹ", Office: OtherOffice, Rule: newRule(SecretPapers, 1)}
@@ -22,7 +22,7 @@ func plannedHarness(t *testing.T, change func(a, b *NewElection), plan ...Placem
 	return r
 }
 
-func votedAt(election, item ID) Placement { return voteOn(election).Under(item) }
+func votedAt(election, item ID) PlanRow { return voteOn(election).Under(item) }
 
 var everyonePresent = UnitsMarked{[]ID{"u1", "u2", "u3", "u4", "u5"}, Present}
 
@@ -111,7 +111,7 @@ func TestPublic_HidesElectionOfConfidentialItem(t *testing.T) {
 			t.Error("the election is public before its vote")
 		}
 		r.do(ItemBegun{"i3"})
-		r.do(r.m.EventToPlace(Placement{Type: Balloting, Offer: "Bí thư", Item: "i3"}, votedAt("a", "i2")))
+		r.do(r.m.EventToPlace(PlanRow{Type: Balloting, Offer: "Bí thư", Item: "i3"}, votedAt("a", "i2")))
 		wantPlan(t, r.m.Public(), "2 balloting Thư ký")
 	}
 }
@@ -135,8 +135,8 @@ func TestBusinessPlaced_OutlivesStruckItem(t *testing.T) {
 }
 
 func TestEventToPlaceElection_KeepsPlaceOfOffer(t *testing.T) {
-	r := plannedHarness(t, nil, Placement{Nomination, "", "Bí thư", "i2", false},
-		Placement{Balloting, "", "Bí thư", "i3", false},
+	r := plannedHarness(t, nil, PlanRow{Nomination, "", "Bí thư", "i2", false},
+		PlanRow{Balloting, "", "Bí thư", "i3", false},
 		votedAt("a", "i3"))
 	r.do(ElectionAdded{NewElection{ID: "c", Name: "Chi ủy", Rule: newRule(SecretPapers, 1)}},
 		r.m.EventToPlaceElection("c", "i3", "Bí thư"))
@@ -215,9 +215,9 @@ func TestGuessPlan_ReadsEverydayWords(t *testing.T) {
 }
 
 func TestWaitingMotions_UsesOneRowForEachDecision(t *testing.T) {
-	r := plannedHarness(t, nil, Placement{Moving, "", "Mua loa", "i2", false},
-		Placement{Moving, "", "Sơn cổng", "i2", false},
-		Placement{Moving, "", "Sửa mái", "i2", false}, Placement{Moving, "", "Sửa mái", "i3", false})
+	r := plannedHarness(t, nil, PlanRow{Moving, "", "Mua loa", "i2", false},
+		PlanRow{Moving, "", "Sơn cổng", "i2", false},
+		PlanRow{Moving, "", "Sửa mái", "i2", false}, PlanRow{Moving, "", "Sửa mái", "i3", false})
 	r.do(ItemBegun{"i1"}, everyonePresent, ItemBegun{"i2"})
 	for _, step := range [][2]string{{"Sửa mái", "Mua loa"}, {"Thuê loa", "Sơn cổng"}, {"Thay cổng", ""}} {
 		r.do(ResultStated{ID: r.newID(), Question: step[0], Statement: Statement{Word: WordCarried}})
@@ -231,8 +231,8 @@ func TestWaitingMotions_UsesOneRowForEachDecision(t *testing.T) {
 }
 
 func TestAfter_CopiesRowsOfMotionsAndResults(t *testing.T) {
-	r := plannedHarness(t, nil, votedAt("a", "i2"), Placement{Moving, "", "Mua loa", "i2", false},
-		Placement{Announcing, "a", "", "i3", false})
+	r := plannedHarness(t, nil, votedAt("a", "i2"), PlanRow{Moving, "", "Mua loa", "i2", false},
+		PlanRow{Announcing, "a", "", "i3", false})
 	r.do(ItemBegun{"i1"})
 	bodies, err := After(r.m, r.newID)
 	if err != nil {
@@ -258,20 +258,20 @@ func TestEventsToSetPlan_RemovesOnlyElectionsOfStandardType(t *testing.T) {
 }
 
 func init() {
-	pledge := BusinessPlaced{Rows: []Placement{{Type: Pledging, Item: "i3"}}}
+	pledge := BusinessPlaced{Rows: []PlanRow{{Type: Pledging, Item: "i3"}}}
 	goldenRecords["every-placement"] = func(r *harness) {
 		r.do(Created{defaultSetup()}, pledge)
-		r.do(BusinessPlaced{[]Placement{votedAt("flag", "i2"), {Balloting, "", "Thủ quỹ", "i3", false}}, true, true})
+		r.do(BusinessPlaced{[]PlanRow{votedAt("flag", "i2"), {Balloting, "", "Thủ quỹ", "i3", false}}, true, true})
 		r.do(ItemBegun{"i1"}, ItemSetAside{"i3", ItemNotTaken, ""}, ItemBegun{"i2"})
 		r.do(ItemSetAside{"i2", ItemPostponed, "Hết giờ"}, Closed{})
 	}
 	goldenRecords["doubt-rows"] = func(r *harness) {
-		unnamed := Placement{Type: Balloting, Offer: UnnamedElection, Item: "i2"}
-		r.do(Created{defaultSetup()}, eventToSetPlan([]Placement{unnamed, doubtUnder("i3"), doubtUnder("i4")}))
+		unnamed := PlanRow{Type: Balloting, Offer: UnnamedElection, Item: "i2"}
+		r.do(Created{defaultSetup()}, eventToSetPlan([]PlanRow{unnamed, doubtUnder("i3"), doubtUnder("i4")}))
 	}
 	goldenRecords["motion-rows"] = func(r *harness) {
 		r.do(Created{defaultSetup()}, eventToSetPlan(nil))
-		r.do(BusinessPlaced{Rows: []Placement{
+		r.do(BusinessPlaced{Rows: []PlanRow{
 			{Moving, "", "Mua loa mới", "i2", false},
 			{Moving, "", anyMotions, "i3", false},
 			{Announcing, "flag", "", "i4", false},
@@ -284,10 +284,10 @@ func init() {
 		return ItemSetAside{d.item(), []Disposal{ItemNotTaken, ItemPostponed}[d.upTo(1)], d.text()}
 	}
 	randomBodies["business-placed/1"] = func(d generator) Body {
-		p := Placement{Type: rowItemTypes[d.upTo(len(rowItemTypes)-1)], Item: d.idOrEmpty(d.item())}
+		p := PlanRow{Type: rowItemTypes[d.upTo(len(rowItemTypes)-1)], Item: d.idOrEmpty(d.item())}
 		if p.Type == Nomination || p.Type == Balloting {
 			p.Election = d.election()
 		}
-		return BusinessPlaced{Rows: []Placement{p}}
+		return BusinessPlaced{Rows: []PlanRow{p}}
 	}
 }

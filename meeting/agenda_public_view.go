@@ -83,7 +83,7 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	if m.Heads != nil && s.ids[m.Heads.ID] {
 		v.Heads = nil
 	}
-	v.storedPlan = filter(m.storedPlan, func(b Placement) bool {
+	v.storedPlan = filter(m.storedPlan, func(b PlanRow) bool {
 		return !s.ids[b.Election] && (b.Offer == "" || !s.HasItem(b.Item))
 	})
 	v.explanations, v.signed.Confidential = nil, nil

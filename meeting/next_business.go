@@ -151,7 +151,7 @@ func (b nextMeetingBuilder) eventsToResume(x inheritedBusiness, base *Meeting) (
 	}
 	bodies = append(bodies, b.eventsToResumeElections(x, base, inBase)...)
 
-	var rows []Placement
+	var rows []PlanRow
 	for _, row := range b.nextPlan(x.agenda, x.itemIDs, x.electionIDs) {
 		isNewElection := row.Election != "" && inBase[row.Election] != ""
 		own := base.Item(inBase[row.Item])
@@ -289,7 +289,7 @@ func (m *Meeting) HasMotion(n NewItem) bool {
 func (m *Meeting) EventsToResumeMotion(n NewItem, id ID) []Body {
 	n.ID = id
 	return AsOneAction(ItemInserted{NewItem: n, Before: m.firstItemOfBusiness(), Planned: true},
-		m.EventToPlace(Placement{Type: Moving, Offer: n.Motion(), Item: id}))
+		m.EventToPlace(PlanRow{Type: Moving, Offer: n.Motion(), Item: id}))
 }
 
 // firstItemOfBusiness returns the first main item after the opening and the preliminaries, or "".
@@ -411,7 +411,7 @@ func (b CarriedRevised) revise(m *Meeting) {
 	for _, it := range m.Items {
 		b.withholdFrom(it)
 	}
-	stays := func(p Placement) bool { return !p.isMotion() || !slices.Contains(b.Withheld, p.Item) }
+	stays := func(p PlanRow) bool { return !p.isMotion() || !slices.Contains(b.Withheld, p.Item) }
 	m.setPlan(filter(m.storedPlan, stays))
 
 	if b.Review != nil && m.Item(b.Review.ID) == nil {

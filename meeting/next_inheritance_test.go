@@ -243,8 +243,8 @@ func heldBoard(t *testing.T, day dayFacts) *meeting.Meeting {
 	lines := slices.Concat([]string{"Bring boots."}, onlyWith(day, withPresenter, "Led by Otto Vale"),
 		onlyWith(day, withMotionRow, "That the gate be sold."))
 	rows := append(onlyWith(day, withMotionRow,
-		meeting.Placement{Type: meeting.Moving, Offer: "That the gate be sold", Item: "field"}),
-		meeting.Placement{Type: meeting.Moving, Offer: "That the roof be mended", Item: "roof"})
+		meeting.PlanRow{Type: meeting.Moving, Offer: "That the gate be sold", Item: "field"}),
+		meeting.PlanRow{Type: meeting.Moving, Offer: "That the roof be mended", Item: "roof"})
 	staff := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{Group: "Staff", NoVote: true}}
 	recordIn(t, m,
 		meeting.AgendaPlanned{Items: append(agenda, onlyWith(day, withMotionItem, item("mow", "That we mow"))...)},
@@ -436,10 +436,10 @@ func TestCopy_KeepsTheWordsOfPostponedBusiness(t *testing.T) {
 		agenda := []meeting.NewItem{
 			{ID: "field", Name: "Field", Type: meeting.Other}, {ID: "pay", Name: title, Type: meeting.Other},
 		}
-		row := meeting.Placement{Type: meeting.Moving, Offer: motion, Item: "pay"}
+		row := meeting.PlanRow{Type: meeting.Moving, Offer: motion, Item: "pay"}
 		recordIn(t, last, meeting.AgendaPlanned{Items: agenda},
 			meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "pay", Slot: meeting.Slot{Lines: []string{motion}}}}},
-			meeting.BusinessPlaced{Rows: []meeting.Placement{row}, Replace: true}, meeting.ItemBegun{Item: "field"},
+			meeting.BusinessPlaced{Rows: []meeting.PlanRow{row}, Replace: true}, meeting.ItemBegun{Item: "field"},
 			meeting.ItemSetAside{Item: "pay", Disposal: meeting.ItemPostponed}, meeting.Closed{})
 
 		for route, m := range nextByEveryRoute(t, last) {

@@ -74,14 +74,14 @@ type Meeting struct {
 	Speeches       []*Speech // in queue order
 	Decisions      []*Decision
 	Actions        []*Action
-	Heads          *Heads      // next year's heads; nil until announced
-	Ceremony       Ceremony    // prepared in advance, and not yet a fact
-	PledgeWitness  string      // as the secretary typed it; empty if she named nobody
-	chosenItem     ID          // set only in a view from UnderItem
-	storedPlan     []Placement // see BusinessPlaced; never modified in place
+	Heads          *Heads    // next year's heads; nil until announced
+	Ceremony       Ceremony  // prepared in advance, and not yet a fact
+	PledgeWitness  string    // as the secretary typed it; empty if she named nobody
+	chosenItem     ID        // set only in a view from UnderItem
+	storedPlan     []PlanRow // see BusinessPlaced; never modified in place
 	storesPlan     bool
 	storesMotions  bool                 // storedPlan lists the motions too
-	linkedRows     map[ID]Placement     // see Meeting.link; never modified in place
+	linkedRows     map[ID]PlanRow       // see Meeting.link; never modified in place
 	closedSessions map[ID]ClosedSession // by confidential item; see Public
 
 	// Elections and awards, and their scores.

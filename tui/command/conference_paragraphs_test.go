@@ -166,7 +166,7 @@ func TestStoredMeeting_KeepsLinesOfProgrammeInItsMinutes(t *testing.T) {
 	if n := strings.Count(minutes, "Thực hiện: "); n != 7 || !strings.Contains(programme, "16 giờ 45 - 17 giờ 00") {
 		t.Errorf("the minutes have %d of her lines:\n%s\n%s", n, minutes, programme)
 	}
-	hasOffer := slices.ContainsFunc(m.Plan(), meeting.Placement.OffersElection)
+	hasOffer := slices.ContainsFunc(m.Plan(), meeting.PlanRow.OffersElection)
 	if len(m.Elections) != 1 || m.Elections[0].Rule.Quota != 1 || !hasOffer {
 		t.Errorf("the awards are %+v, and the rows %v", m.Elections, m.Plan())
 	}

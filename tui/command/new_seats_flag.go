@@ -97,7 +97,7 @@ func (file *agendaFile) settleSeats(b *data.Beginning, values []string) error {
 	}
 	b.Bodies = append(b.Bodies, changes...)
 
-	isAnswered := func(row meeting.Placement) bool { return row.OffersElection() && file.seats.has(row.Offer) }
+	isAnswered := func(row meeting.PlanRow) bool { return row.OffersElection() && file.seats.has(row.Offer) }
 	if slices.Equal(rows, m.Plan()) && !slices.ContainsFunc(rows, isAnswered) {
 		return nil
 	}
@@ -111,7 +111,7 @@ func (file *agendaFile) settleSeats(b *data.Beginning, values []string) error {
 
 // planWithSeats returns the plan of m, with an offer in place of each sample that must wait for its seats.
 // The event payloads in changes remove those samples, and set or mark the seats of the other elections.
-func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.Placement, changes []meeting.Body, _ error) {
+func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.PlanRow, changes []meeting.Body, _ error) {
 	var missingFlags []string
 	rows = m.Plan()
 	for _, row := range m.Plan() {
@@ -154,7 +154,7 @@ func (file *agendaFile) isUnusedSample(t *meeting.Election) bool {
 }
 
 // withOfferFor returns a copy of rows in which the nominations and the vote of t are an offer of its name.
-func withOfferFor(rows []meeting.Placement, t *meeting.Election) []meeting.Placement {
+func withOfferFor(rows []meeting.PlanRow, t *meeting.Election) []meeting.PlanRow {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
 		if row.Election == t.ID && row.Type != meeting.Announcing {
@@ -165,15 +165,15 @@ func withOfferFor(rows []meeting.Placement, t *meeting.Election) []meeting.Place
 }
 
 // suggestedSeats returns the seats that the item of row suggests for its election, or 0 if it suggests none.
-func suggestedSeats(m *meeting.Meeting, row meeting.Placement) int {
+func suggestedSeats(m *meeting.Meeting, row meeting.PlanRow) int {
 	t := m.Election(row.Election)
 	if statedSeats(m, row) > 0 && t.Rule.Quota > 0 { // see seatChanges
 		return t.Rule.Quota
 	}
 
 	titles := agendaedit.TitlesOf(m, m.Item(row.Item))
-	others := slices.DeleteFunc(m.Plan(), func(p meeting.Placement) bool { return p == row })
-	offer := meeting.Placement{Type: meeting.Balloting, Offer: nameAsIn(titles, t.Name), Item: row.Item}
+	others := slices.DeleteFunc(m.Plan(), func(p meeting.PlanRow) bool { return p == row })
+	offer := meeting.PlanRow{Type: meeting.Balloting, Offer: nameAsIn(titles, t.Name), Item: row.Item}
 	seats, _ := agendaedit.ProposeSeats(m, others, offer, titles)
 
 	// In "Bình xét Cờ thi đua (13 đơn vị)", the number may be that of the voters.

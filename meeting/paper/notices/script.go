@@ -176,7 +176,7 @@ func (w *writer) writeCallsForNominations(elections ...*meeting.Election) {
 // first calls for nominations that have no row of their own.
 func (w *writer) writeCallsToVote(elections []*meeting.Election) {
 	for _, t := range elections {
-		nominates := func(p meeting.Placement) bool { return p.Type == meeting.Nomination && p.Election == t.ID }
+		nominates := func(p meeting.PlanRow) bool { return p.Type == meeting.Nomination && p.Election == t.ID }
 		if !slices.ContainsFunc(w.M.Plan(), nominates) {
 			w.writeCallsForNominations(t)
 		}

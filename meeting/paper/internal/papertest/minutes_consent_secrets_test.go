@@ -55,8 +55,8 @@ func carryConsent(t *testing.T, language meeting.Language, ticked ...meeting.ID)
 	for _, id := range ticked {
 		ticks.Items = append(ticks.Items, meeting.ItemSlot{Item: id, Slot: meeting.Slot{WithParent: true}})
 	}
-	row := meeting.Placement{Type: meeting.Moving, Offer: "To approve the consent agenda", Item: "consent"}
-	h.Now(outline, meeting.BusinessPlaced{Rows: []meeting.Placement{row}}, ticks).Concise()
+	row := meeting.PlanRow{Type: meeting.Moving, Offer: "To approve the consent agenda", Item: "consent"}
+	h.Now(outline, meeting.BusinessPlaced{Rows: []meeting.PlanRow{row}}, ticks).Concise()
 
 	return h.At(19, 30, fiveOfClubPresent, meeting.ItemBegun{Item: "consent"}, meeting.ResultStated{
 		ID: "all", Question: row.Offer, Motion: meeting.Motion{Row: h.M.RowOf(row)},

@@ -83,7 +83,7 @@ func TestCoOption_IsOfferedOnlyIfHeadingHoldsOne(t *testing.T) {
 	m := openParish(t, meeting.Britain, "Warden").M
 	isOffered := func(heading string) bool {
 		rows := m.GuessBusiness(meeting.NewItem{ID: "new", Name: heading, Type: meeting.Other})
-		return slices.ContainsFunc(rows, func(p meeting.Placement) bool {
+		return slices.ContainsFunc(rows, func(p meeting.PlanRow) bool {
 			return p.OffersElection() && strings.Contains(strings.ToLower(p.Offer), "option")
 		})
 	}

@@ -49,7 +49,7 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 			return ui.JoinParts(d.T(text.Disposals[b.Disposal]), d.formatNote(b.Reason))
 		}}
 	case meeting.BusinessPlaced:
-		return new(d.placementDetails(b))
+		return new(d.planRowDetails(b))
 	case meeting.ItemMoved:
 		return &eventDetails{
 			subject: ui.OrZero(d.m.Item(b.Item)).Name,
@@ -72,10 +72,10 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 	return nil
 }
 
-// placementDetails describes the business that b places, and gives the item of each.
-func (d describer) placementDetails(b meeting.BusinessPlaced) eventDetails {
-	label := func(p meeting.Placement) string { return text.BusinessLabel(d, d.m, p) }
-	itemOf := func(p meeting.Placement) string {
+// planRowDetails describes the business that b places, and gives the item of each.
+func (d describer) planRowDetails(b meeting.BusinessPlaced) eventDetails {
+	label := func(p meeting.PlanRow) string { return text.BusinessLabel(d, d.m, p) }
+	itemOf := func(p meeting.PlanRow) string {
 		return cmp.Or(ui.OrZero(d.m.Item(p.Item)).Name, d.T(text.NotOnAgenda))
 	}
 	rows := d.changedRows(b)
@@ -89,7 +89,7 @@ func (d describer) placementDetails(b meeting.BusinessPlaced) eventDetails {
 
 // changedRows returns the rows of b. If b edits a plan by listing all of it, they are only the
 // new rows, or else those that it drops, without their items.
-func (d describer) changedRows(b meeting.BusinessPlaced) (rows []meeting.Placement) {
+func (d describer) changedRows(b meeting.BusinessPlaced) (rows []meeting.PlanRow) {
 	if !b.Replace || b.With {
 		return slices.DeleteFunc(slices.Clone(b.Rows), isEmptyMotionList)
 	}
@@ -111,7 +111,7 @@ func (d describer) changedRows(b meeting.BusinessPlaced) (rows []meeting.Placeme
 }
 
 // isEmptyMotionList reports whether p only says that a plan has no motions.
-func isEmptyMotionList(p meeting.Placement) bool { return p == meeting.Placement{Type: meeting.Moving} }
+func isEmptyMotionList(p meeting.PlanRow) bool { return p == meeting.PlanRow{Type: meeting.Moving} }
 
 // speechEventDetails returns the description that the history shows for an
 // event about a speech. It returns nil for other events.

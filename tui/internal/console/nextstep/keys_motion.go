@@ -9,12 +9,12 @@ import (
 // motionKeys gives each planned motion a key that survives its rewording, so that a motion which was
 // passed stays passed. The zero value is ready to use.
 type motionKeys struct {
-	business map[meeting.ID][]meeting.Placement // the rows that each item had when it was last seen
-	keys     map[meeting.Placement]rowKey       // those of reworded motions
+	business map[meeting.ID][]meeting.PlanRow // the rows that each item had when it was last seen
+	keys     map[meeting.PlanRow]rowKey       // those of reworded motions
 }
 
 // of returns the key of the row for the planned motion p.
-func (k *motionKeys) of(p meeting.Placement) rowKey {
+func (k *motionKeys) of(p meeting.PlanRow) rowKey {
 	if key, isReworded := k.keys[p]; isReworded {
 		return key
 	}
@@ -22,12 +22,12 @@ func (k *motionKeys) of(p meeting.Placement) rowKey {
 }
 
 // follow notes rows as the business of one item. A new row that has replaced another takes over its key.
-func (k *motionKeys) follow(rows []meeting.Placement) {
+func (k *motionKeys) follow(rows []meeting.PlanRow) {
 	if len(rows) == 0 {
 		return
 	}
 	if k.business == nil {
-		k.business, k.keys = map[meeting.ID][]meeting.Placement{}, map[meeting.Placement]rowKey{}
+		k.business, k.keys = map[meeting.ID][]meeting.PlanRow{}, map[meeting.PlanRow]rowKey{}
 	}
 
 	before := k.business[rows[0].Item]

@@ -18,7 +18,7 @@ import (
 
 // businessActions returns the actions that edit, move and remove the business p. They have
 // the same keys as those for an item.
-func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
+func businessActions(c *ui.Context, p meeting.PlanRow) []ui.Action {
 	m, t, canChange := c.Meeting, c.Meeting.Election(p.Election), checkRowChanges(c, p)
 	actions := append(editRowActions(c, p), ui.DialogAction(nil, text.BusinessMove, canChange, func() dialog.Dialog {
 		return ItemPicker(c, p, func(it *meeting.Item) request.Request { return place(p, p.Under(it.ID)) })
@@ -47,7 +47,7 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 }
 
 // editRowActions returns the actions that edit the business p, or nil if it only needs an item.
-func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
+func editRowActions(c *ui.Context, p meeting.PlanRow) []ui.Action {
 	m, canChange := c.Meeting, checkRowChanges(c, p)
 	switch {
 	case p.Item == "", p.Type == meeting.Announcing:
@@ -72,7 +72,7 @@ func editRowActions(c *ui.Context, p meeting.Placement) []ui.Action {
 }
 
 // openBusiness returns the request that shows the form or list in which p is entered.
-func openBusiness(c *ui.Context, p meeting.Placement) request.Request {
+func openBusiness(c *ui.Context, p meeting.PlanRow) request.Request {
 	switch {
 	case p.Type == meeting.Nomination:
 		return ui.GoTo{Screen: ui.NominationsScreen, Election: p.Election}
@@ -89,10 +89,10 @@ func openBusiness(c *ui.Context, p meeting.Placement) request.Request {
 }
 
 // place returns a request that records rows, one of which is p under its new item.
-func place(p meeting.Placement, rows ...meeting.Placement) ui.WithContext {
+func place(p meeting.PlanRow, rows ...meeting.PlanRow) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		if p.IsBoundToItem() {
-			bodies := c.Meeting.EventsToReplaceRows([]meeting.Placement{p}, rows, nil, c.NewID)
+			bodies := c.Meeting.EventsToReplaceRows([]meeting.PlanRow{p}, rows, nil, c.NewID)
 			return agendaedit.OrError(c.RecordTogether(bodies, nil))
 		}
 		moved := []meeting.Body{c.Meeting.EventToPlace(rows...)}
@@ -103,9 +103,9 @@ func place(p meeting.Placement, rows ...meeting.Placement) ui.WithContext {
 // movedBy returns the rows to record if p moves up (by is -1) or down (1). It changes places
 // with business of its own type, or else goes to the neighbouring item. The result is nil if
 // p cannot go further.
-func movedBy(m *meeting.Meeting, p meeting.Placement, by int) []meeting.Placement {
-	peersUnder := func(it *meeting.Item) []meeting.Placement {
-		return slices.DeleteFunc(m.BusinessUnder(it), func(x meeting.Placement) bool { return x.Type != p.Type })
+func movedBy(m *meeting.Meeting, p meeting.PlanRow, by int) []meeting.PlanRow {
+	peersUnder := func(it *meeting.Item) []meeting.PlanRow {
+		return slices.DeleteFunc(m.BusinessUnder(it), func(x meeting.PlanRow) bool { return x.Type != p.Type })
 	}
 	peers := peersUnder(m.Item(p.Item))
 	if at := slices.Index(peers, p); at >= 0 && at+by >= 0 && at+by < len(peers) {
@@ -121,14 +121,14 @@ func movedBy(m *meeting.Meeting, p meeting.Placement, by int) []meeting.Placemen
 	}
 	moved := p.Under(m.Items[at+by].ID)
 	if by < 0 {
-		return []meeting.Placement{moved}
+		return []meeting.PlanRow{moved}
 	}
 	return slices.Insert(peersUnder(m.Items[at+by]), 0, moved)
 }
 
 // itemsOpenTo returns the items that can take p, which are the first ones of the agenda.
 // Nominations cannot follow their vote.
-func itemsOpenTo(m *meeting.Meeting, p meeting.Placement) []*meeting.Item {
+func itemsOpenTo(m *meeting.Meeting, p meeting.PlanRow) []*meeting.Item {
 	if p.Type != meeting.Nomination {
 		return m.Items
 	}
@@ -136,7 +136,7 @@ func itemsOpenTo(m *meeting.Meeting, p meeting.Placement) []*meeting.Item {
 }
 
 // ItemPicker returns a dialog that asks for the agenda item of p, and passes it to choose.
-func ItemPicker(c *ui.Context, p meeting.Placement, choose func(*meeting.Item) request.Request) dialog.Dialog {
+func ItemPicker(c *ui.Context, p meeting.PlanRow, choose func(*meeting.Item) request.Request) dialog.Dialog {
 	m, start := c.Meeting, 0
 	var options []dialog.Option
 	for i, it := range itemsOpenTo(m, p) {
@@ -154,7 +154,7 @@ func ItemPicker(c *ui.Context, p meeting.Placement, choose func(*meeting.Item) r
 
 // refusalToPlace returns the reason why p cannot move to the item it, or "" if it can. For example, an
 // award cannot follow one that depends on its result.
-func refusalToPlace(c *ui.Context, p meeting.Placement, it *meeting.Item) string {
+func refusalToPlace(c *ui.Context, p meeting.PlanRow, it *meeting.Item) string {
 	if p.IsBoundToItem() {
 		return ""
 	}
@@ -182,7 +182,7 @@ func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		}
 		option := dialog.Option{Label: text.BusinessLabel(c, m, p), Result: place(p, p.Under(it.ID))}
 		option.DisabledReason = refusalToPlace(c, p, it)
-		if at := slices.IndexFunc(plan, func(x meeting.Placement) bool { return x.Under("") == p }); at >= 0 {
+		if at := slices.IndexFunc(plan, func(x meeting.PlanRow) bool { return x.Under("") == p }); at >= 0 {
 			option.Detail = c.T(text.BusinessMovedFrom, m.ItemNumberOrQuotedName(m.Item(plan[at].Item)))
 		}
 		options = append(options, option)

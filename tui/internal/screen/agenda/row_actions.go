@@ -14,9 +14,9 @@ import (
 
 // removeRow returns the request that takes p off the agenda. An election that has no
 // candidates goes with the row of its vote.
-func removeRow(c *ui.Context, p meeting.Placement) request.Request {
+func removeRow(c *ui.Context, p meeting.PlanRow) request.Request {
 	m, t := c.Meeting, c.Meeting.Election(p.Election)
-	bodies := m.EventsToReplaceRows([]meeting.Placement{p}, nil, nil, c.NewID)
+	bodies := m.EventsToReplaceRows([]meeting.PlanRow{p}, nil, nil, c.NewID)
 	isBare := p.Type == meeting.Balloting && t != nil && len(t.Nominees) == 0
 	if removed := (meeting.ElectionRemoved{Election: p.Election}); isBare && !m.IsSample(t) &&
 		c.CheckFunc(removed)() == nil {
@@ -26,7 +26,7 @@ func removeRow(c *ui.Context, p meeting.Placement) request.Request {
 }
 
 // RemoveRowAction returns the action of Del for the row p; see [removeRow].
-func RemoveRowAction(c *ui.Context, p meeting.Placement) ui.Action {
+func RemoveRowAction(c *ui.Context, p meeting.PlanRow) ui.Action {
 	return ui.Action{
 		Keys: []string{"delete"}, Command: text.RowRemove, RecordsAtOnce: true, DisabledReason: checkRowChanges(c, p),
 		Do: func() request.Request { return removeRow(c, p) },
@@ -34,7 +34,7 @@ func RemoveRowAction(c *ui.Context, p meeting.Placement) ui.Action {
 }
 
 // checkRowChanges returns a check of whether the row p can still be changed.
-func checkRowChanges(c *ui.Context, p meeting.Placement) func() error {
+func checkRowChanges(c *ui.Context, p meeting.PlanRow) func() error {
 	if isHeld(c.Meeting, p) {
 		return ui.FixedReason(lang.Errorf(nil, text.VoteStaysUnderItem))
 	}

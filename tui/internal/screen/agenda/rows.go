@@ -21,7 +21,7 @@ import (
 // item. The zero value is the heading of the business that is not on the agenda.
 type row struct {
 	item       *meeting.Item // nil below that heading
-	business   meeting.Placement
+	business   meeting.PlanRow
 	submission *meeting.Submission // the motion that business stands for, if the secretary submitted it
 	copies     int                 // the number of earlier rows that differ only in their item
 	step       ui.Step             // zero unless the row is one of the running item's
@@ -55,18 +55,18 @@ func (r row) id() meeting.ID {
 // rowsOf returns each item of m with its business, and then any business that has no item.
 // It returns nil if there are no items.
 func rowsOf(m *meeting.Meeting) (rows []row) {
-	plan, copies := m.Plan(), map[meeting.Placement]int{}
-	add := func(it *meeting.Item, p meeting.Placement, s *meeting.Submission) {
+	plan, copies := m.Plan(), map[meeting.PlanRow]int{}
+	add := func(it *meeting.Item, p meeting.PlanRow, s *meeting.Submission) {
 		rows = append(rows, row{item: it, business: p, submission: s, copies: copies[p.Under("")]})
 		copies[p.Under("")]++
 	}
 	for _, it := range m.Items {
 		rows = append(rows, row{item: it})
 		if agendaedit.HasTypeRow(m, it) {
-			add(it, meeting.Placement{Type: it.Type, Item: it.ID}, nil)
+			add(it, meeting.PlanRow{Type: it.Type, Item: it.ID}, nil)
 		}
 		for _, s := range it.Submissions {
-			add(it, meeting.Placement{Type: meeting.Moving, Offer: s.Question, Item: it.ID}, s)
+			add(it, meeting.PlanRow{Type: meeting.Moving, Offer: s.Question, Item: it.ID}, s)
 		}
 		for ; len(plan) > 0 && plan[0].Item == it.ID; plan = plan[1:] {
 			add(it, plan[0], nil)
@@ -127,7 +127,7 @@ func placeOpenVotes(planned []row, steps []ui.Step) (others []ui.Step) {
 		}
 
 		if s.IsOpenVote { // the vote is unplanned, or its row is taken
-			s.Business = meeting.Placement{}
+			s.Business = meeting.PlanRow{}
 		}
 		others = append(others, s)
 	}
@@ -160,7 +160,7 @@ func (r row) name(c *ui.Context) string {
 
 // BusinessLine returns the label of p after a mark, which is "?" for an offer and "!" for
 // business that has no item.
-func BusinessLine(s lang.Speaker, m *meeting.Meeting, p meeting.Placement) string {
+func BusinessLine(s lang.Speaker, m *meeting.Meeting, p meeting.PlanRow) string {
 	mark := "· "
 	switch {
 	case p.OffersElection():
@@ -223,7 +223,7 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 }
 
 // isHeld reports whether p nominates for or holds an election whose vote has been opened.
-func isHeld(m *meeting.Meeting, p meeting.Placement) bool {
+func isHeld(m *meeting.Meeting, p meeting.PlanRow) bool {
 	t := m.Election(p.Election)
 	return t != nil && m.LastRound(t) != nil && p.Type != meeting.Announcing
 }

@@ -18,7 +18,7 @@ func (ShowUnplaced) IsRequest() {}
 // HoldingItemPicker returns a dialog that asks under which item to hold the election t now.
 // It begins that item if necessary, and then handles next, which may be nil.
 func HoldingItemPicker(c *ui.Context, t *meeting.Election, next request.Request) dialog.Dialog {
-	vote := meeting.Placement{Type: meeting.Balloting, Election: t.ID}
+	vote := meeting.PlanRow{Type: meeting.Balloting, Election: t.ID}
 	return ItemPicker(c, vote, func(it *meeting.Item) request.Request {
 		placed := c.Meeting.EventToPlace(vote.Under(it.ID))
 		if it == c.Meeting.RunningItem() {
@@ -36,7 +36,7 @@ func AskForItemFirst(c *ui.Context, record request.Request, bodies ...meeting.Bo
 	for _, b := range bodies {
 		switch b.(type) {
 		case meeting.RoundOpened, meeting.UnopposedDeclared, meeting.ResultStated:
-			vote := meeting.Placement{Type: meeting.Balloting, Election: ui.OrZero(m.ElectionOf(b)).ID}
+			vote := meeting.PlanRow{Type: meeting.Balloting, Election: ui.OrZero(m.ElectionOf(b)).ID}
 			if m.StoresPlan() && m.Phase() == meeting.Running && slices.Contains(m.Unplaced(), vote) {
 				return ui.OpenDialog{Dialog: HoldingItemPicker(c, m.ElectionOf(b), record)}
 			}

@@ -16,7 +16,7 @@ import (
 type ConsentItem struct {
 	ID            meeting.ID
 	heading       string
-	Motions       []meeting.Placement
+	Motions       []meeting.PlanRow
 	implied       string // the motion that it gets if it is unticked, if any
 	isWithParent  bool
 	isLastMinutes bool // it is an approval even without a motion
@@ -64,7 +64,7 @@ func (e RowEditor) tick(subItems []ConsentItem, isTicked []bool) RowEdit {
 		if isTicked[i] {
 			edit.Old = append(edit.Old, c.Motions...)
 		} else if c.implied != "" {
-			edit.Rows = append(edit.Rows, meeting.Placement{Type: meeting.Moving, Offer: c.implied, Item: c.ID})
+			edit.Rows = append(edit.Rows, meeting.PlanRow{Type: meeting.Moving, Offer: c.implied, Item: c.ID})
 		}
 	}
 
@@ -78,8 +78,8 @@ func (e RowEditor) tick(subItems []ConsentItem, isTicked []bool) RowEdit {
 }
 
 // ConsentAfter returns the consent motion of an item after e, given the one before. Either may be zero.
-func (e RowEdit) ConsentAfter(before meeting.Placement) meeting.Placement {
-	isReworded := len(e.Rows) == 1 && slices.Equal(e.Old, []meeting.Placement{before})
+func (e RowEdit) ConsentAfter(before meeting.PlanRow) meeting.PlanRow {
+	isReworded := len(e.Rows) == 1 && slices.Equal(e.Old, []meeting.PlanRow{before})
 	if isReworded && before.Item == e.Rows[0].Item {
 		return e.Rows[0]
 	}

@@ -2,7 +2,7 @@
 // preview of an imported agenda.
 //
 // A row is a piece of business under an item, such as a motion or an election; see
-// [thuky/meeting.Placement]. A [RowEditor] builds the forms that change the rows of one
+// [thuky/meeting.PlanRow]. A [RowEditor] builds the forms that change the rows of one
 // item. Each form yields a [RowEdit], which the screen records at once, and the preview
 // keeps until it is accepted.
 //

@@ -11,18 +11,18 @@ import (
 )
 
 // A type row shows the step that F4 takes because of an item's type. It is written as a
-// [meeting.Placement] with that type as its Part, but no plan stores it.
+// [meeting.PlanRow] with that type as its Part, but no plan stores it.
 
 // typesWithStep lists the types of item that can have a type row.
 var typesWithStep = []meeting.ItemType{meeting.LastTime, meeting.Directing}
 
 // IsTypeRow reports whether p is a type row.
-func IsTypeRow(p meeting.Placement) bool { return slices.Contains(typesWithStep, p.Type) }
+func IsTypeRow(p meeting.PlanRow) bool { return slices.Contains(typesWithStep, p.Type) }
 
 // HasStepForType reports whether the item n of m has a step for its type. business holds its other rows.
-func HasStepForType(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placement) bool {
+func HasStepForType(m *meeting.Meeting, n meeting.NewItem, business []meeting.PlanRow) bool {
 	if n.Type == meeting.LastTime {
-		return !slices.ContainsFunc(business, func(p meeting.Placement) bool { return p.Type == meeting.Moving })
+		return !slices.ContainsFunc(business, func(p meeting.PlanRow) bool { return p.Type == meeting.Moving })
 	}
 	begun := &meeting.Item{NewItem: n, Spans: []meeting.Span{{}}}
 	return n.Type == meeting.Directing && (m.TakesDirections(begun) || len(m.GuestsFor(begun)) > 0)
@@ -37,12 +37,12 @@ func HasTypeRow(m *meeting.Meeting, it *meeting.Item) bool {
 }
 
 // TypeRowsToAdd returns the type rows that the item n of m would have with another type.
-func TypeRowsToAdd(m *meeting.Meeting, n meeting.NewItem, business []meeting.Placement) (rows []meeting.Placement) {
+func TypeRowsToAdd(m *meeting.Meeting, n meeting.NewItem, business []meeting.PlanRow) (rows []meeting.PlanRow) {
 	for _, itemType := range typesWithStep {
 		retyped := n
 		retyped.Type = itemType
 		if itemType != n.Type && HasStepForType(m, retyped, business) {
-			rows = append(rows, meeting.Placement{Type: itemType, Item: n.ID})
+			rows = append(rows, meeting.PlanRow{Type: itemType, Item: n.ID})
 		}
 	}
 	return rows
@@ -58,18 +58,18 @@ func OwnType(p meeting.ItemType) meeting.ItemType {
 
 // PossibleBusiness returns all the business that m could have, without items. It omits rare
 // types that m does not use, but not the scores: a meeting starts to use them by adding a row.
-func PossibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
+func PossibleBusiness(m *meeting.Meeting) (all []meeting.PlanRow) {
 	for _, itemType := range []meeting.ItemType{meeting.Balloting, meeting.Nomination} {
 		for _, t := range m.Elections {
 			if itemType == meeting.Balloting || t.From == "" {
-				all = append(all, meeting.Placement{Type: itemType, Election: t.ID})
+				all = append(all, meeting.PlanRow{Type: itemType, Election: t.ID})
 			}
 		}
 	}
-	all = append(all, meeting.Placement{Type: meeting.Tellers}, meeting.Placement{Type: meeting.Scores})
+	all = append(all, meeting.PlanRow{Type: meeting.Tellers}, meeting.PlanRow{Type: meeting.Scores})
 	for _, itemType := range []meeting.ItemType{meeting.NewHeads, meeting.Pledging} {
 		if m.About(itemType) || (itemType == meeting.Pledging && slices.ContainsFunc(m.Items, namesPledge)) {
-			all = append(all, meeting.Placement{Type: itemType})
+			all = append(all, meeting.PlanRow{Type: itemType})
 		}
 	}
 	return all
@@ -81,6 +81,6 @@ func namesPledge(it *meeting.Item) bool { return meeting.ItemTypeOf(it.Name) == 
 
 // UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
 func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {
-	nameOf := func(p meeting.Placement) string { return text.BusinessName(s, m, p) }
+	nameOf := func(p meeting.PlanRow) string { return text.BusinessName(s, m, p) }
 	return strings.Join(slice.Map(m.Unplaced(), nameOf), ", ")
 }

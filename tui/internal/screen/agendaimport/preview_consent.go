@@ -26,7 +26,7 @@ func (p *preview) consentCandidates(parent int) (items []agendaedit.ConsentItem)
 func (p *preview) dropSharedTypeRows() {
 	for i, it := range p.agenda.Items {
 		if p.after != nil && p.after.SharesParentsVote(p.after.Items[i]) {
-			isItsTypeRow := func(b meeting.Placement) bool {
+			isItsTypeRow := func(b meeting.PlanRow) bool {
 				return agendaedit.IsTypeRow(b) && b.Item == lineID(it.Line)
 			}
 			p.plan.rows = slices.DeleteFunc(p.plan.rows, isItsTypeRow)
@@ -45,4 +45,4 @@ func (a Import) isWithParent(it agendatext.Item, old meeting.Slot) bool {
 	return old.WithParent
 }
 
-func isOtherThanMotion(b meeting.Placement) bool { return b.Type != meeting.Moving }
+func isOtherThanMotion(b meeting.PlanRow) bool { return b.Type != meeting.Moving }

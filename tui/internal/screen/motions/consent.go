@@ -49,7 +49,7 @@ func tickQuestions(c *ui.Context, x motionInput) (questions []motionQuestion) {
 
 // isBareHeading reports whether p is a consent motion, or that of a sub-item which was pulled out
 // of one, and has only the words of a heading such as "Consent agenda".
-func isBareHeading(m *meeting.Meeting, p meeting.Placement) bool {
+func isBareHeading(m *meeting.Meeting, p meeting.PlanRow) bool {
 	it := m.Item(p.Item)
 	return p.Offer == it.Name && it.ImpliedMotion() == "" && (it.Slot.WithParent || m.ConsentMotion(it) == p)
 }

@@ -10,8 +10,8 @@ import (
 
 // A Step is a row of the running item, as the next-step key sees it.
 type Step struct {
-	ID       string            // stays the same while the row lasts
-	Business meeting.Placement // zero unless the agenda lists the row
+	ID       string          // stays the same while the row lasts
+	Business meeting.PlanRow // zero unless the agenda lists the row
 	State    StepState
 	IsNext   bool // the next-step key performs this row
 	// IsOpenVote is true if the step continues an open vote. The next-step key takes such

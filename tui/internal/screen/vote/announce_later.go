@@ -21,7 +21,7 @@ func CanAnnounceLater(m *meeting.Meeting, r *meeting.Round) bool {
 // plansLaterResult reports whether an item that has yet to begin has a row for the result of t.
 // A row that names no election is only a guess. It is enough to hide a count, but not to delay a result.
 func plansLaterResult(m *meeting.Meeting, t *meeting.Election) bool {
-	return slices.ContainsFunc(m.Plan(), func(p meeting.Placement) bool {
+	return slices.ContainsFunc(m.Plan(), func(p meeting.PlanRow) bool {
 		announces := p.Type == meeting.Announcing && (p.Election == t.ID || p.Election == "")
 		return announces && m.Item(p.Item) != nil && m.IsWaiting(m.Item(p.Item))
 	})
@@ -52,7 +52,7 @@ func AnnounceLater(c *ui.Context, r *meeting.Round) ui.BuildDialog {
 			if !m.IsWaiting(it) {
 				continue
 			}
-			announces := func(p meeting.Placement) bool { return p.Type == meeting.Announcing && p.Item == it.ID }
+			announces := func(p meeting.PlanRow) bool { return p.Type == meeting.Announcing && p.Item == it.ID }
 			if start < 0 && slices.ContainsFunc(plan, announces) {
 				start = len(options)
 			}
@@ -68,12 +68,12 @@ func AnnounceLater(c *ui.Context, r *meeting.Round) ui.BuildDialog {
 func announceUnder(r *meeting.Round, it *meeting.Item) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		m := c.Meeting
-		old, rows := []meeting.Placement{{Type: meeting.Announcing, Item: it.ID}}, []meeting.Placement(nil)
+		old, rows := []meeting.PlanRow{{Type: meeting.Announcing, Item: it.ID}}, []meeting.PlanRow(nil)
 		for _, part := range m.Pile(r).Parts() {
 			if part.IsMotion() || part.State != meeting.Open {
 				continue
 			}
-			row := meeting.Placement{Type: meeting.Announcing, Election: part.Election}
+			row := meeting.PlanRow{Type: meeting.Announcing, Election: part.Election}
 			rows = append(rows, row.Under(it.ID))
 			for _, other := range m.Items {
 				old = append(old, row.Under(other.ID))

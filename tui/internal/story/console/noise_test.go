@@ -66,8 +66,8 @@ func TestMinutesScreen_LeavesFingerprintToHistory(t *testing.T) {
 }
 
 func TestStartScreen_ListsWhatIsMissingAsThings(t *testing.T) {
-	offer := meeting.Placement{Item: story.ItemID(1), Type: meeting.Balloting, Offer: "Bosun"}
-	planned := append(story.Created(5), meeting.BusinessPlaced{Replace: true, Rows: []meeting.Placement{offer}})
+	offer := meeting.PlanRow{Item: story.ItemID(1), Type: meeting.Balloting, Offer: "Bosun"}
+	planned := append(story.Created(5), meeting.BusinessPlaced{Replace: true, Rows: []meeting.PlanRow{offer}})
 	s := story.OpenIn(t, lang.English, planned, story.StartAtHome)
 	s.Resize(240, 30)
 	s.Want("Not yet entered: ", "seats for Bosun", "an agenda item")

@@ -142,7 +142,7 @@ func TestSidebar_GivesCombinedPaperOneRow(t *testing.T) {
 func TestSidebar_KeepsRowOfLaterResult(t *testing.T) {
 	t.Parallel()
 	bodies := storytest.ThreeWinners()
-	later := meeting.Placement{Type: meeting.Announcing, Election: story.MinistryAward, Item: story.ItemID(5)}
+	later := meeting.PlanRow{Type: meeting.Announcing, Election: story.MinistryAward, Item: story.ItemID(5)}
 	bodies = append(bodies, storytest.BuildMeeting(t, bodies).EventToPlace(later))
 	wantSidebarRows(story.Open(t, bodies), 1, "▶ Bỏ phiếu:", "Công bố kết quả:")
 

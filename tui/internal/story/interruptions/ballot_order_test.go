@@ -77,10 +77,10 @@ func TestBallot_HasNoPassageIfUndisturbed(t *testing.T) {
 func resultsUnderFourthItem(t *testing.T, l lang.Lang) *storytest.Sitting {
 	t.Helper()
 	h := storytest.ElectionAgenda(t, l)
-	var rows []meeting.Placement
+	var rows []meeting.PlanRow
 	for _, n := range []int{2, 3} {
 		rows = append(rows,
-			meeting.Placement{Type: meeting.Announcing, Election: h.Election(n).ID, Item: h.M.Items[3].ID})
+			meeting.PlanRow{Type: meeting.Announcing, Election: h.Election(n).ID, Item: h.M.Items[3].ID})
 	}
 	return h.Record(h.M.EventsToReplaceRows(nil, rows, nil, nil)...).Begin(1, 3)
 }

@@ -113,7 +113,7 @@ func TestLaterBallot_IsHiddenWithItsItemWhateverWasTyped(t *testing.T) {
 					}
 				}
 				typeAnywhere := func() { h.Write(1+random.IntN(4), "Abc.") }
-				row := meeting.Placement{Type: meeting.Announcing, Election: h.Election(1).ID, Item: h.M.Items[4].ID}
+				row := meeting.PlanRow{Type: meeting.Announcing, Election: h.Election(1).ID, Item: h.M.Items[4].ID}
 
 				round := h.Count(1, 9)
 				sometimes(typeAnywhere)
@@ -156,7 +156,7 @@ func TestConfidentialBallot_StaysHiddenWhenDeclaredAtPublicResultRow(t *testing.
 	h := laterBallot(t, lang.English)
 	closeToPublic(h, 4)
 	h.Count(1, 9)
-	row := meeting.Placement{Type: meeting.Announcing, Election: h.Election(1).ID, Item: h.M.Items[4].ID}
+	row := meeting.PlanRow{Type: meeting.Announcing, Election: h.Election(1).ID, Item: h.M.Items[4].ID}
 	h.Write(4, "Abc.").Record(h.M.EventToPlace(row)).Begin(5)
 
 	wantHiddenResult(t, h.Open().Press("f4").Declare().M())

@@ -66,7 +66,7 @@ func TestStartForm_ProposesHiddenCountForLaterResult(t *testing.T) {
 	for _, isLater := range []bool{true, false} {
 		bodies := story.Nominated(5, 5, 3)
 		if isLater {
-			row := meeting.Placement{Type: meeting.Announcing, Item: story.ItemID(5)}
+			row := meeting.PlanRow{Type: meeting.Announcing, Item: story.ItemID(5)}
 			bodies = append(bodies, storytest.BuildMeeting(t, bodies).EventToPlace(row))
 		}
 		s := story.OpenMirrored(t, bodies).Press("f4", "enter", "5", "f4", "12", "enter")

@@ -195,8 +195,8 @@ func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
 }
 
 func TestWriteUp_MovesResultToItsRow(t *testing.T) {
-	vote := meeting.Placement{Type: meeting.Balloting, Election: story.MinistryAward, Item: story.ItemID(3)}
-	s := openWriteUp(t, append(story.Begun(5, 5), meeting.BusinessPlaced{Rows: []meeting.Placement{vote}},
+	vote := meeting.PlanRow{Type: meeting.Balloting, Election: story.MinistryAward, Item: story.ItemID(3)}
+	s := openWriteUp(t, append(story.Begun(5, 5), meeting.BusinessPlaced{Rows: []meeting.PlanRow{vote}},
 		meeting.Nominated{Election: vote.Election, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
 		meeting.NominationsClosed{Election: vote.Election},
 		meeting.ResultStated{ID: "r", Election: vote.Election, Winners: []meeting.ID{"n"}}))
@@ -225,7 +225,7 @@ func TestAgendaRows_ElectionTakesOverOfferWithItsName(t *testing.T) {
 	s.Choose(text.ElectionAdd)
 	s.Press("Auditor", "ctrl+s")
 	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: Commodore")
-	s.Assert(!slices.ContainsFunc(s.M().Plan(), func(p meeting.Placement) bool { return p.Offer != "" }),
+	s.Assert(!slices.ContainsFunc(s.M().Plan(), func(p meeting.PlanRow) bool { return p.Offer != "" }),
 		"an offer remains in %v", s.M().Plan())
 }
 

@@ -161,7 +161,7 @@ func TestAward_WithoutItemKeepsItsMethodWhenPlaced(t *testing.T) {
 	h := clusterAt(t, "Biểu quyết giơ tay về các hồ sơ")
 	award := h.M.ProposedElection("Giấy khen", 1)
 	award.ID = "award"
-	vote := meeting.Placement{Type: meeting.Balloting, Election: award.ID}
+	vote := meeting.PlanRow{Type: meeting.Balloting, Election: award.ID}
 	if h.Record(meeting.ElectionAdded{NewElection: award}).M.ItemForElection(award.ID) != "" {
 		h.Record(h.M.EventToPlace(vote))
 	}

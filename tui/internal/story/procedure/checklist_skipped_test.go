@@ -28,7 +28,7 @@ func TestChecklist_AsksAgainOnlyForOfficersAndElections(t *testing.T) {
 	created := story.WithSetup(plannedCluster("Bình xét", "Bầu cử", "Phát biểu chỉ đạo"), func(s *meeting.Setup) {
 		s.Elections = story.Conference(5).Elections[:1]
 	})
-	s := story.Open(t, append(created, meeting.BusinessPlaced{Rows: []meeting.Placement{
+	s := story.Open(t, append(created, meeting.BusinessPlaced{Rows: []meeting.PlanRow{
 		{Type: meeting.Balloting, Item: story.ItemID(1), Election: story.MinistryAward},
 		{Type: meeting.Balloting, Item: story.ItemID(2), Offer: meeting.UnnamedElection},
 	}}))

@@ -52,7 +52,7 @@ func TestPledge_IsSignedUnlessHeadingOnlyReviewsIt(t *testing.T) {
 	} {
 		for _, heading := range headings {
 			rows := m.GuessBusiness(meeting.NewItem{ID: "new", Name: heading, Type: meeting.Other})
-			signs := slices.ContainsFunc(rows, func(p meeting.Placement) bool { return p.Type == meeting.Pledging })
+			signs := slices.ContainsFunc(rows, func(p meeting.PlanRow) bool { return p.Type == meeting.Pledging })
 			if got := meeting.TypeOfNewItem(heading); got != want || signs != (want == meeting.Pledging) {
 				t.Errorf("%q has the type %q and the rows %v, want %q", heading, got, rows, want)
 			}

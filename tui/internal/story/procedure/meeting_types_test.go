@@ -144,7 +144,7 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 func TestStaffAssembly_ClaimsNoSignaturesOnPact(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "can-bo", "1. Khai mạc", "2. Ký kết giao ước thi đua", "3. Bế mạc")
-	if !slices.Contains(agendaedit.PossibleBusiness(h.M), meeting.Placement{Type: meeting.Pledging}) {
+	if !slices.Contains(agendaedit.PossibleBusiness(h.M), meeting.PlanRow{Type: meeting.Pledging}) {
 		t.Error("the secretary cannot ask for the row")
 	}
 

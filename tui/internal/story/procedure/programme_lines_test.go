@@ -145,7 +145,7 @@ func TestTypeRow_IsRemovedByDelAndAddedByF6(t *testing.T) {
 		if !inPreview {
 			s.Press("f4")
 		}
-		row := text.BusinessLabel(lang.English, s.M(), meeting.Placement{Type: meeting.Directing})
+		row := text.BusinessLabel(lang.English, s.M(), meeting.PlanRow{Type: meeting.Directing})
 		s.Want("· " + row)
 		s.Press("home", "down", "down", "delete", "end", "f6").ChooseRow(row)
 		if inPreview {

@@ -142,7 +142,7 @@ func TestNextAgenda_HasExactlyTheUndecidedMotions(t *testing.T) {
 	submitted := meeting.Submission{ID: "kite", Question: motions[1], Rule: planned.M.LikelyMotionRule()}
 	planned.Record(meeting.MotionSubmitted{Item: planned.M.Items[2].ID, Submission: submitted})
 	planned.Record(planned.M.EventToPlace(
-		meeting.Placement{Type: meeting.Moving, Offer: motions[3], Item: planned.M.Items[4].ID}))
+		meeting.PlanRow{Type: meeting.Moving, Offer: motions[3], Item: planned.M.Items[4].ID}))
 
 	fates := rapid.SampledFrom([]string{"carried", "lost", "typed", "begun", "not reached"})
 	rapid.Check(t, func(r *rapid.T) {

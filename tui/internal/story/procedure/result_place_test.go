@@ -135,7 +135,7 @@ func TestResultRow_HasResultWhileNominationsStay(t *testing.T) {
 func TestResultRow_KeepsBallotThatIsHeldUnderIt(t *testing.T) {
 	t.Parallel()
 	h := storytest.ElectionAgenda(t, lang.English).Begin(1, 2).Nominate(1)
-	h.Record(h.M.EventToPlace(meeting.Placement{Type: meeting.Announcing, Item: h.M.Items[3].ID})).Begin(3, 4).Elect(1)
+	h.Record(h.M.EventToPlace(meeting.PlanRow{Type: meeting.Announcing, Item: h.M.Items[3].ID})).Begin(3, 4).Elect(1)
 
 	storytest.WantText(t, minutesUnder(h.M, 4), "Election of Treasurer", "Alma Reed was elected")
 	storytest.WantText(t, minutesUnder(h.M, 2), "Boris Quill", "!elected")

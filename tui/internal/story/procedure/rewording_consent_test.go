@@ -150,8 +150,8 @@ func TestNextStep_HidesWordsOfPassedConfidentialConsentMotion(t *testing.T) {
 	t.Parallel()
 	b := planConsentBoard(t, lang.English)
 	old := b.M().ConsentMotion(b.item(1))
-	secret := meeting.Placement{Type: meeting.Moving, Offer: "That Zed Quorn be paid", Item: old.Item}
-	b.record(b.M().EventsToReplaceRows([]meeting.Placement{old}, []meeting.Placement{secret}, nil, b.Backend.NewID)...)
+	secret := meeting.PlanRow{Type: meeting.Moving, Offer: "That Zed Quorn be paid", Item: old.Item}
+	b.record(b.M().EventsToReplaceRows([]meeting.PlanRow{old}, []meeting.PlanRow{secret}, nil, b.Backend.NewID)...)
 	b.makeConfidential(1)
 	b.begin(1)
 	b.begin(0)

@@ -223,7 +223,7 @@ func (b board) actAtRandom(random *rand.Rand, n int) {
 func progressOf(m *meeting.Meeting) (lines string) {
 	for _, it := range m.Items {
 		_, isConfidential := m.ClosedSession(it.ID)
-		waiting := slice.Map(m.WaitingMotions(it), func(p meeting.Placement) string { return fmt.Sprint(m.RowOf(p)) })
+		waiting := slice.Map(m.WaitingMotions(it), func(p meeting.PlanRow) string { return fmt.Sprint(m.RowOf(p)) })
 		lines += fmt.Sprintln(it.State(), m.IsWaiting(it), m.WasTakenWithParent(it), m.SharesParentsVote(it),
 			m.RowOf(m.ConsentMotion(it)), waiting, isConfidential)
 	}
@@ -253,9 +253,9 @@ func TestRewording_ChangesNoProgress(t *testing.T) {
 				wantSameText(t, progressOf(b.M()), before)
 			}
 			for _, p := range b.M().Plan() {
-				now := []meeting.Placement{{Type: p.Type, Offer: "Truly " + p.Offer, Item: p.Item}}
+				now := []meeting.PlanRow{{Type: p.Type, Offer: "Truly " + p.Offer, Item: p.Item}}
 				if b.M().RowOf(p) != (meeting.MotionRow{}) {
-					b.record(b.M().EventsToReplaceRows([]meeting.Placement{p}, now, nil, b.Backend.NewID)...)
+					b.record(b.M().EventsToReplaceRows([]meeting.PlanRow{p}, now, nil, b.Backend.NewID)...)
 					wantSameText(t, progressOf(b.M()), before)
 				}
 			}

@@ -12,8 +12,8 @@ func TestRoom_SeesPlannedMotionWhileHandsAreCounted(t *testing.T) {
 	t.Parallel()
 	const motion = "Thông qua kế hoạch trồng cây"
 	bodies := append(storytest.AtItemOfType(meeting.Other, "Việc vườn"), meeting.ItemBegun{Item: story.ItemID(2)})
-	row := meeting.Placement{Type: meeting.Moving, Offer: motion, Item: story.ItemID(2)}
-	s := story.OpenMirrored(t, append(bodies, meeting.BusinessPlaced{Rows: []meeting.Placement{row}}))
+	row := meeting.PlanRow{Type: meeting.Moving, Offer: motion, Item: story.ItemID(2)}
+	s := story.OpenMirrored(t, append(bodies, meeting.BusinessPlaced{Rows: []meeting.PlanRow{row}}))
 	s.WantNoEvents(func() { s.Press("f4", "4 1").WantRoomOnTop("motion", motion) })
 	s.Press("ctrl+u", "esc").WantRoomOnTop("item", "Việc vườn")
 }

@@ -42,7 +42,7 @@ func TestScoresSlide_AppearsOnlyUnderItemAboutScores(t *testing.T) {
 		h.Record(meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Tổng điểm"}}},
 			meeting.ScoresEntered{Scores: []meeting.Score{score}})
 		if it := h.M.Items[item-1]; !h.M.ItemHas(it, meeting.Scores) {
-			h.Record(h.M.EventToPlace(meeting.Placement{Type: meeting.Scores, Item: it.ID}))
+			h.Record(h.M.EventToPlace(meeting.PlanRow{Type: meeting.Scores, Item: it.ID}))
 		}
 		h.Begin(item).Open().WantRoom(want)
 	}

@@ -70,7 +70,7 @@ func TestNewPost_ReplacesOnlyCollectiveElection(t *testing.T) {
 		}
 		storytest.WantStep(s.Press("esc"), lang.English, text.DueNominate, "Bosun")
 		m, f := s.M(), s.App.Controls().Frame()
-		got := ui.JoinNames(m.Plan(), func(p meeting.Placement) string { return text.BusinessName(f, m, p) })
+		got := ui.JoinNames(m.Plan(), func(p meeting.PlanRow) string { return text.BusinessName(f, m, p) })
 		s.Assert(got == want, "under %q, the elections are %s", heading, got)
 		s.Assert(slices.Equal(s.Press("ctrl+z").M().Plan(), before), "undoing does not restore the plan")
 	}

@@ -276,7 +276,7 @@ func TestClassified_HoldsUntilSigning(t *testing.T) {
 }
 
 func TestTypeOfCouncil_PrefersChoiceToName(t *testing.T) {
-	info := Info{Organisation: "Hội đồng Thi đua - Khen thưởng", Form: Form{Persons: true}}
+	info := Info{Organisation: "Hội đồng Thi đua - Khen thưởng", Settings: Settings{Persons: true}}
 	if got := info.TypeOfCouncil(); got != AwardsCouncil {
 		t.Errorf("the proposal is %s", got)
 	}

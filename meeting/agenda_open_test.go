@@ -30,7 +30,7 @@ func init() {
 // Its untitled item is i1.
 func (r *harness) openEmpty() *harness {
 	info := defaultSetup().Info
-	info.Form.Persons, r.now = true, plannedStart
+	info.Settings.Persons, r.now = true, plannedStart
 	r.do(NewMeetingEvents(Setup{Info: info}, ConciseMinutes, AgendaLeftOpen{Item: "i1"})...)
 	r.do(ItemBegun{"i1"})
 	return r

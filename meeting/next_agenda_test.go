@@ -12,7 +12,7 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := defaultSetup()
-	s.Info.Form.Every = Monthly
+	s.Info.Settings.Every = Monthly
 	s.Info.Start, s.Info.Locale = StartIn(time.Date(2020, 10, 13, 19, 30, 0, 0, time.UTC), Britain, london)
 	r := newHarness(t)
 	r.do(Created{s}, ItemBegun{"i1"}, Closed{})

@@ -77,13 +77,13 @@ func (b nextMeetingBuilder) startTime() time.Time {
 	if agreed, ok := b.last.NextDate.Start(last); ok && (agreed.After(last) || agreed.After(b.last.HeldStart())) {
 		return agreed
 	}
-	return i.Form.Every.After(last)
+	return i.Settings.Every.After(last)
 }
 
 // lastYear returns the year to which the texts of the last meeting refer. Its title decides, so that
 // a wrong stored year is not passed on.
 func (b nextMeetingBuilder) lastYear() int {
-	if b.last.Info.Form.Every == Yearly {
+	if b.last.Info.Settings.Every == Yearly {
 		return b.last.Info.withYearOfTitle().Year
 	}
 	return b.last.Info.startOfMeetingDay().Year()
@@ -94,7 +94,7 @@ func (b nextMeetingBuilder) lastYear() int {
 // months resumes its predecessor, and keeps the year.
 func (b nextMeetingBuilder) nextYear() int {
 	switch {
-	case b.last.Info.Form.Every != Yearly:
+	case b.last.Info.Settings.Every != Yearly:
 		return b.startTime().Year()
 	case !b.start.IsZero() && b.start.Before(b.last.HeldStart().AddDate(0, 2, 0)):
 		return cmp.Or(b.year, b.lastYear())
@@ -107,7 +107,7 @@ func (b nextMeetingBuilder) nextYear() int {
 func (b nextMeetingBuilder) followsWithinMonths() bool {
 	const halfYear = 6 // months
 	i := b.last.Info
-	return i.Form.Every != Yearly && b.startTime().Before(i.startOfMeetingDay().AddDate(0, halfYear, 0))
+	return i.Settings.Every != Yearly && b.startTime().Before(i.startOfMeetingDay().AddDate(0, halfYear, 0))
 }
 
 // HeldStart returns Info.Start, moved to the day on which the meeting opened if that was another.

@@ -333,7 +333,7 @@ func TestAfter_SchedulesByPeriod(t *testing.T) {
 		{Yearly, "2028-02-29", "2029-02-27", "Họp giao ban năm 2029"},
 	} {
 		s := defaultSetup()
-		s.Info.Start, s.Info.Year, s.Info.Form = at(c.day).UTC(), at(c.day).Year(), Form{Every: c.every}
+		s.Info.Start, s.Info.Year, s.Info.Settings = at(c.day).UTC(), at(c.day).Year(), Settings{Every: c.every}
 		s.Info.Title = fmt.Sprintf("Họp giao ban năm %d", s.Info.Year)
 		r := newHarness(t)
 		r.do(Created{s}, ItemBegun{"i1"})
@@ -367,7 +367,7 @@ func TestAfter_CarriesOnlyOpenActionsOfFrequentMeeting(t *testing.T) {
 		t.Errorf("%+v, %+v, %+v", it, m.ClusterHeads, m.With(Chair))
 	}
 	second.do(ItemBegun{m.Items[0].ID}, ActionDone{m.FollowUps()[0].ID, true})
-	if third := setUpNextMeeting(t, m).m; len(third.FollowUps()) != 0 || third.Info.Form != k.Form {
+	if third := setUpNextMeeting(t, m).m; len(third.FollowUps()) != 0 || third.Info.Settings != k.Settings {
 		t.Errorf("%+v", third.FollowUps())
 	}
 }

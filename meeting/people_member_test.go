@@ -68,14 +68,14 @@ func BenchmarkRoster10000(b *testing.B) {
 // interest, and changes the quorum's minimum number.
 func recordMembershipChanges(r *harness) {
 	s, by := defaultSetup(), MotionRule()
-	s.Info.Form.Least = 2
+	s.Info.Settings.Least = 2
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	r.do(MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Phone: "0912345678", Status: Present})
 	r.do(RoundOpened{ID: "r1", Question: "Gia hạn hợp đồng", Rule: &by},
 		InterestDeclared{"u2", "i2", true, "Là một bên của hợp đồng", false})
 	r.do(TotalsEntered{"r1", handTotals(3, 1)})
 	r.declare("r1")
-	s.Info.Form.Least = 4
+	s.Info.Settings.Least = 4
 	r.do(MembershipChanged{Unit: "u3", How: Resigned, Reason: "Sáp nhập"},
 		InfoChanged{Info: s.Info, Reason: "Theo Điều 5 Quy chế"}, Closed{})
 }
@@ -132,7 +132,7 @@ func TestMembershipChanged_ResignedMemberIsExcluded(t *testing.T) {
 
 func TestAfter_OmitsResignedHead(t *testing.T) {
 	r := newRunningMeeting(t, func(s *Setup) {
-		s.Info.Form.Every = Weekly
+		s.Info.Settings.Every = Weekly
 		s.Elections[1].From, s.Elections[0].Shared, s.Elections[1].Shared = "", true, true
 	})
 	r.do(ClusterHeadsNamed{ClusterHeads{Person{Name: "Thanh tra Bộ"}, []Person{{Name: "Văn phòng Bộ"}}}})

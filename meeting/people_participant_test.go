@@ -105,7 +105,7 @@ func TestPeopleLackingHonorific_FollowsLanguageTypeAndHouseStyle(t *testing.T) {
 			Guests:     []Guest{{Person: test.guest}},
 			HouseStyle: HouseStyle{Address: test.address},
 		}
-		m.Info.Locale.Language, m.Info.Form.Persons = test.language, test.persons
+		m.Info.Locale.Language, m.Info.Settings.Persons = test.language, test.persons
 		if got := m.PeopleLackingHonorific(); !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %v, want %v", name, got, test.want)
 		}

@@ -22,7 +22,7 @@ type QuorumRule struct {
 }
 
 // QuorumRule returns the organisation's quorum rule.
-func (i Info) QuorumRule() QuorumRule { return QuorumRule{i.Quorum, i.Form.Over, i.Form.Least} }
+func (i Info) QuorumRule() QuorumRule { return QuorumRule{i.Quorum, i.Settings.Over, i.Settings.Least} }
 
 // IsNone reports whether r asks for nobody, so that the organisation has no
 // quorum rule.
@@ -50,7 +50,7 @@ func (r QuorumRule) Of(members, present int) Quorum {
 // Words formats the rule in a form that ParseQuorum accepts. The text is empty if
 // there is no rule.
 func (r QuorumRule) Words() lang.Text {
-	share := Info{Quorum: r.Share, Form: Form{Over: r.Over}}.QuorumShare()
+	share := Info{Quorum: r.Share, Settings: Settings{Over: r.Over}}.QuorumShare()
 	switch {
 	case r.IsNone():
 		return lang.Text{}

@@ -474,7 +474,7 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { s := defaultSetup(); s.Info.Locale = Locale{Language: Britain}; return Created{s} },
 	func(*harness) Body {
 		s := defaultSetup()
-		s.Info.Form = Form{Persons: true, Every: Monthly}
+		s.Info.Settings = Settings{Persons: true, Every: Monthly}
 		return Created{s}
 	},
 	func(*harness) Body { s := defaultSetup(); s.Info.ProposalDate = "2020-12-20"; return Created{s} },
@@ -525,7 +525,7 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(*harness) Body {
 		i := defaultSetup().Info
-		i.Form = Form{Member: "ủy viên", Called: "phiên họp"}
+		i.Settings = Settings{Member: "ủy viên", Called: "phiên họp"}
 		return InfoChanged{Info: i}
 	},
 	func(*harness) Body {
@@ -724,7 +724,7 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(*harness) Body {
 		i := defaultSetup().Info
-		i.Form.Least = 3
+		i.Settings.Least = 3
 		return InfoChanged{Info: i, Reason: "Điều 5"}
 	},
 	func(*harness) Body { return AnswerGiven{"r1", "u2", "r1", tally.Agree} },

@@ -201,7 +201,7 @@ var randomBodies = map[string]func(d generator) Body{
 	},
 	"info-changed/4": func(d generator) Body {
 		i := defaultSetup().Info
-		i.Form = Form{
+		i.Settings = Settings{
 			Persons: d.upTo(1) == 1, Member: d.text(), Called: d.text(), Every: Periods()[d.upTo(len(Periods())-1)],
 		}
 		return InfoChanged{Info: i}
@@ -442,7 +442,7 @@ var randomBodies = map[string]func(d generator) Body{
 	},
 	"info-changed/6": func(d generator) Body {
 		i := d.r.m.Info
-		i.Form.Least = 1 + d.upTo(3)
+		i.Settings.Least = 1 + d.upTo(3)
 		return InfoChanged{Info: i, Reason: d.text()}
 	},
 	"paper-handed/1": func(d generator) Body { return PaperHanded{d.likelyOpenRound(), d.unit()} },

@@ -339,9 +339,9 @@ var goldenRecords = map[string]func(r *harness){
 	},
 	"every-form": func(r *harness) {
 		s := defaultSetup()
-		s.Info.Form = Form{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: Monthly}
+		s.Info.Settings = Settings{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: Monthly}
 		r.do(Created{s})
-		s.Info.Form = Form{Member: "ủy viên", Called: "phiên họp"}
+		s.Info.Settings = Settings{Member: "ủy viên", Called: "phiên họp"}
 		r.do(InfoChanged{Info: s.Info}, ItemBegun{"i1"}, Closed{})
 	},
 	"every-agenda": func(r *harness) {

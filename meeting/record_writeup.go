@@ -364,7 +364,7 @@ func (m *Meeting) giveOpeningTime(clock string) {
 func (m *Meeting) giveDay(date string) {
 	start, _ := NextDate{Date: date}.Start(m.Info.Start.In(m.Info.Locale.Zone())) // the line has been checked
 	m.Info.Start, m.opening.isDated = start.UTC(), true
-	if m.Info.Form.Every != Yearly {
+	if m.Info.Settings.Every != Yearly {
 		m.Info.Year = start.Year()
 	}
 }

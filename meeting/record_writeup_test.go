@@ -148,7 +148,7 @@ func init() {
 // openPage is like openEmpty for a page that prints as typed.
 func (r *harness) openPage() *harness {
 	info := defaultSetup().Info
-	info.Form.Persons, r.now = true, plannedStart
+	info.Settings.Persons, r.now = true, plannedStart
 	r.do(NewMeetingEvents(Setup{Info: info}, ConciseMinutes, AgendaLeftOpen{Item: "i1", AsTyped: true})...)
 	r.do(ItemBegun{"i1"})
 	return r

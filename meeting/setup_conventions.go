@@ -67,7 +67,7 @@ type conventions struct {
 	winnerNeedsHalf    bool // with namedMajorities, having the most votes is not enough
 }
 
-// These values of Form.Called, the word by which a meeting refers to itself,
+// These values of Settings.Called, the word by which a meeting refers to itself,
 // identify a meeting type. Apart from Info.Council, a meeting record stores no
 // other indication of its type.
 const (
@@ -79,12 +79,12 @@ const (
 // conventionsOf returns the points of procedure that follow from a meeting's
 // language and settings. No other function decides procedure from the language
 // or the settings.
-func conventionsOf(language Language, form Form) conventions {
+func conventionsOf(language Language, settings Settings) conventions {
 	vietnamese := language.Lang() == lang.Vietnamese
-	persons := form.Persons
-	defaultTerms := !persons && form.Member == "" && form.Called == ""
-	tradeUnion := form.Called == unionCongressName
-	congress := form.Called == congressName || tradeUnion
+	persons := settings.Persons
+	defaultTerms := !persons && settings.Member == "" && settings.Called == ""
+	tradeUnion := settings.Called == unionCongressName
+	congress := settings.Called == congressName || tradeUnion
 	// The rules of a club or board leave no election to its officers.
 	club := persons && !vietnamese
 
@@ -95,10 +95,10 @@ func conventionsOf(language Language, form Form) conventions {
 	return conventions{
 		membersArePersons: persons,
 		defaultTerms:      defaultTerms,
-		staffMeeting:      persons && form.Called == staffMeetingName,
+		staffMeeting:      persons && settings.Called == staffMeetingName,
 		congress:          congress,
 		tradeUnion:        tradeUnion,
-		partyCongress:     congress && form.Member == "đảng viên",
+		partyCongress:     congress && settings.Member == "đảng viên",
 		mayBeCouncil:      vietnamese && persons,
 		identifiesCompany: vietnamese,
 
@@ -107,7 +107,7 @@ func conventionsOf(language Language, form Form) conventions {
 		listsSpeakers:       vietnamese,
 		expectsAllItemTypes: !persons,
 		expectsPledge:       vietnamese && !persons,
-		reportBeforeActions: defaultTerms && form.Every == Yearly,
+		reportBeforeActions: defaultTerms && settings.Every == Yearly,
 		breaksLackNumbers:   vietnamese,
 
 		usesHonorifics:         vietnamese,
@@ -143,22 +143,22 @@ func conventionsOf(language Language, form Form) conventions {
 
 // conventions returns the points of procedure that follow from the meeting's
 // language and settings.
-func (i Info) conventions() conventions { return conventionsOf(i.Locale.Language, i.Form) }
+func (i Info) conventions() conventions { return conventionsOf(i.Locale.Language, i.Settings) }
 
 // meetingTypeConventions returns the points of procedure for a meeting with the
 // settings f, assuming that it is held in Vietnamese. Read only those fields of
 // the result that describe the type of meeting, because they do not depend on
 // the language.
-func (f Form) meetingTypeConventions() conventions { return conventionsOf(Vietnam, f) }
+func (f Settings) meetingTypeConventions() conventions { return conventionsOf(Vietnam, f) }
 
 // languageConventions returns the points of procedure for a meeting in the
 // language l with default settings. It is for callers that know neither the
 // meeting's country nor its settings.
 func languageConventions(l lang.Lang) conventions {
 	if l == lang.Vietnamese {
-		return conventionsOf(Vietnam, Form{})
+		return conventionsOf(Vietnam, Settings{})
 	}
-	return conventionsOf(Britain, Form{})
+	return conventionsOf(Britain, Settings{})
 }
 
 // unionRuleName is the name of the standard rule for trade union elections.

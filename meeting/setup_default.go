@@ -114,7 +114,7 @@ func (s Setup) hasStandardElections() bool {
 			standard.Rule.Weighted = n.Rule.Weighted
 			return standard.equal(n) && withoutYear(t.fillPlaceholders(b.Name, s.Info.Year)) == withoutYear(n.Name)
 		}
-		byDefault := []Ballot{defaultBallot(conventionsOf(t.Language, t.Form))}
+		byDefault := []Ballot{defaultBallot(conventionsOf(t.Language, t.Settings))}
 		return slices.EqualFunc(t.Ballots, s.Elections, isSame) || slices.EqualFunc(byDefault, s.Elections, isSame)
 	})
 }
@@ -246,7 +246,7 @@ func (t Template) Defaults() DefaultsMarked {
 	b := DefaultsMarked{Explicit: true, Proposed: []Default{
 		DefaultMembership, DefaultAttachments, DefaultElections, DefaultUnexcused, DefaultAgenda,
 	}}
-	rule := func(t Template) QuorumRule { return Info{Quorum: t.Quorum, Form: t.Form}.QuorumRule() }
+	rule := func(t Template) QuorumRule { return Info{Quorum: t.Quorum, Settings: t.Settings}.QuorumRule() }
 	isStandard := slices.ContainsFunc(standardTemplates(t.Language), func(standard Template) bool {
 		return standard.Key == t.Key && rule(standard) == rule(t)
 	})

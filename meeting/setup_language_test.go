@@ -107,18 +107,18 @@ func TestLocaleOn_FollowsSummerTime(t *testing.T) {
 
 // TestSay_UsesMeetingTerms also checks that user input is left unchanged.
 func TestSay_UsesMeetingTerms(t *testing.T) {
-	staff := Form{Persons: true, Called: "cuộc họp"}
-	council := Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
-	board := Form{Persons: true, Member: "director", Called: "session"}
+	staff := Settings{Persons: true, Called: "cuộc họp"}
+	council := Settings{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+	board := Settings{Persons: true, Member: "director", Called: "session"}
 	unit, named := lang.Text{"đơn vị", "member(s)"}, "Sở Ngoại vụ, đơn vị chủ trì Hội nghị"
 	for _, c := range []struct {
-		form Form
-		l    lang.Lang
-		text lang.Text
-		args []any
-		want string
+		settings Settings
+		l        lang.Lang
+		text     lang.Text
+		args     []any
+		want     string
 	}{
-		{Form{}, lang.Vietnamese, lang.Text{"Các đơn vị"}, nil, "Các đơn vị"},
+		{Settings{}, lang.Vietnamese, lang.Text{"Các đơn vị"}, nil, "Các đơn vị"},
 		{staff, lang.Vietnamese, lang.Text{"Các đơn vị"}, nil, "Các thành viên"},
 		{staff, lang.Vietnamese, lang.Text{"ĐẠI DIỆN CÁC ĐƠN VỊ KÝ GIAO ƯỚC"}, nil, "CÁC THÀNH VIÊN KÝ GIAO ƯỚC"},
 		{staff, lang.Vietnamese, lang.Text{"Hội nghị nhất trí."}, nil, "Cuộc họp nhất trí."},
@@ -143,7 +143,7 @@ func TestSay_UsesMeetingTerms(t *testing.T) {
 			"từ 2/3 tổng số ủy viên trở lên",
 		},
 		{
-			Form{Member: "chi hội"},
+			Settings{Member: "chi hội"},
 			lang.Vietnamese,
 			lang.Text{"{số} đơn vị: {đơn vị}, Hội nghị"},
 			nil,
@@ -152,7 +152,7 @@ func TestSay_UsesMeetingTerms(t *testing.T) {
 		{board, lang.English, lang.Text{"", "The meeting of %d %s"}, []any{1, unit}, "The session of 1 director"},
 		{board, lang.English, lang.Text{"", "Members: {members}"}, nil, "Directors: {members}"},
 	} {
-		if got := c.form.Say(c.l, c.text, c.args...); got != c.want {
+		if got := c.settings.Substitute(c.l, c.text, c.args...); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}
@@ -172,7 +172,7 @@ func TestAttendee_IsMemberIfMembersArePersons(t *testing.T) {
 	if got := r.m.Unit("u2").Attendee().String(); got != "Đại diện Lê Văn Bình" {
 		t.Errorf("a unit sends %q", got)
 	}
-	s.Info.Form.Persons = true
+	s.Info.Settings.Persons = true
 	r.do(InfoChanged{Info: s.Info}, UnitAdded{NewUnit{ID: "u3", Name: "Đỗ An"}})
 	for id, want := range map[ID]string{"u1": "bà Nguyễn Thị Hạnh, Trưởng phòng", "u2": "Lê Văn Bình", "u3": "Đỗ An"} {
 		if got := r.m.Unit(id).Attendee().String(); got != want {
@@ -283,9 +283,9 @@ func TestAfter_ReplacesLegacyClusterTerms(t *testing.T) {
 func init() {
 	goldenRecords["every-noun"] = func(r *harness) {
 		s := defaultSetup()
-		s.Info.Form = Form{Member: "thành viên", MeetingNoun: "kỳ họp"}
+		s.Info.Settings = Settings{Member: "thành viên", MeetingNoun: "kỳ họp"}
 		changed := s.Info
-		changed.Form.DecidingBody = "Ban Chấp hành"
+		changed.Settings.DecidingBody = "Ban Chấp hành"
 		r.do(Created{s}, InfoChanged{Info: changed})
 	}
 }
@@ -294,20 +294,21 @@ func TestSay_UsesMeetingNounOnlyInVietnamese(t *testing.T) {
 	const want = "Kỳ họp nghỉ. Kỳ họp tiếp tục, rồi bế mạc kỳ họp."
 	message := lang.Text{"Hội nghị nghỉ. Hội nghị tiếp tục, rồi bế mạc Hội nghị.", "The meeting closed."}
 	for _, called := range []string{"", congressName, unionCongressName} {
-		f := Form{Persons: true, Called: called, MeetingNoun: "kỳ họp"}
-		if got := f.Say(lang.Vietnamese, message); got != want {
+		f := Settings{Persons: true, Called: called, MeetingNoun: "kỳ họp"}
+		if got := f.Substitute(lang.Vietnamese, message); got != want {
 			t.Errorf("with %q, got %q, want %q", called, got, want)
 		}
 	}
 
-	if got := (Form{Persons: true, MeetingNoun: "kỳ họp"}).Say(lang.English, message); got != message[lang.English] {
+	if got := (Settings{Persons: true, MeetingNoun: "kỳ họp"}).Substitute(lang.English,
+		message); got != message[lang.English] {
 		t.Errorf("the English is %q", got)
 	}
 }
 
 func TestForm_RefusesTemplateSymbolsInNouns(t *testing.T) {
 	for _, noun := range []string{"100%", "{số}", "a|b", "[kỳ]", "kỳ\nhọp"} {
-		for _, f := range []Form{{MeetingNoun: noun}, {DecidingBody: noun}} {
+		for _, f := range []Settings{{MeetingNoun: noun}, {DecidingBody: noun}} {
 			if err := f.check(); !errors.Is(err, errNoun) {
 				t.Errorf("%+v gives %v", f, err)
 			}

@@ -78,7 +78,7 @@ func (w Words) withHeadAndDeputyTerms(head, deputy string) Words {
 // defaults for the type of organisation.
 func (i Info) organisationTerms() Words {
 	w := WordsOf(i.Organisation, i.Locale.Lang()).withHeadAndDeputyTerms(i.Head, i.Deputy)
-	w.Members = cmp.Or(i.Form.membersLabel(i.Locale.Lang()), w.Members)
+	w.Members = cmp.Or(i.Settings.membersLabel(i.Locale.Lang()), w.Members)
 	return w
 }
 
@@ -109,9 +109,9 @@ func (i Info) WithOpenAgendaTerms() Info {
 	if i.Title == "" || slices.Contains(title[:], i.Title) {
 		i.Title = title[l]
 	}
-	i.Form.Member, i.Form.Called = "", ""
+	i.Settings.Member, i.Settings.Called = "", ""
 	if l == lang.Vietnamese {
-		i.Form.Member, i.Form.Called = "thành viên", staffMeetingName
+		i.Settings.Member, i.Settings.Called = "thành viên", staffMeetingName
 	}
 	return i
 }
@@ -223,7 +223,7 @@ var (
 )
 
 // CouncilType records whether the group that meets is a council (Hội đồng), whose
-// documents have their own form. The rest of a meeting's type is in its [Form].
+// documents have their own form. The rest of a meeting's type is in its [Settings].
 type CouncilType string
 
 // The types of council.
@@ -257,7 +257,8 @@ func (i Info) TypeOfCouncil() CouncilType {
 // features returns the features that an event needs to store i.
 func (i Info) features() []feature {
 	return slices.Concat(classifiedFeature.asSliceIf(i.Council != ""), designatedFeature.asSliceIf(i.Submitter != ""),
-		schoolFeature.asSliceIf(i.SchoolYear), nounsFeature.asSliceIf(i.Form.MeetingNoun+i.Form.DecidingBody != ""))
+		schoolFeature.asSliceIf(i.SchoolYear),
+		nounsFeature.asSliceIf(i.Settings.MeetingNoun+i.Settings.DecidingBody != ""))
 }
 
 // Company holds the details that identify a company in the minutes of its

@@ -46,15 +46,15 @@ type Template struct {
 
 	Language Language // defaults to Vietnamese
 
-	Body    string         // the organisation that meets; empty if not known yet
-	Head    string         // overrides Words.Head, which is otherwise derived from Body
-	Deputy  string         // overrides Words.Deputy
-	Members string         // overrides Words.Members
-	Symbol  string         // overrides Words.Symbol
-	Form    Form           // the meeting settings
-	Quorum  tally.Fraction // defaults to two thirds in Vietnamese, and half in English
-	Ballots []Ballot       // if empty and the agenda has a Balloting item, a default is used
-	Asks    []Topic        // the set-up topics to ask about; empty means all
+	Body     string         // the organisation that meets; empty if not known yet
+	Head     string         // overrides Words.Head, which is otherwise derived from Body
+	Deputy   string         // overrides Words.Deputy
+	Members  string         // overrides Words.Members
+	Symbol   string         // overrides Words.Symbol
+	Settings Settings       // the meeting settings
+	Quorum   tally.Fraction // defaults to two thirds in Vietnamese, and half in English
+	Ballots  []Ballot       // if empty and the agenda has a Balloting item, a default is used
+	Asks     []Topic        // the set-up topics to ask about; empty means all
 
 	Weighting   Weighting   `toml:"-"` // zero if each member has one vote
 	QuorumBasis QuorumBasis `toml:"quorum-basis"`
@@ -161,7 +161,7 @@ func (t Template) organisationName() string {
 		return t.Body
 	case t.Language.Lang() != lang.Vietnamese:
 		return defaultOrganisation
-	case !t.Form.meetingTypeConventions().defaultTerms:
+	case !t.Settings.meetingTypeConventions().defaultTerms:
 		return defaultAgency
 	}
 	return defaultCluster
@@ -172,7 +172,7 @@ func (t Template) organisationName() string {
 // defaults for the type of organisation.
 func (t Template) organisationTerms() Words {
 	own := WordsOf(t.organisationName(), t.Language.Lang()).withHeadAndDeputyTerms(t.Head, t.Deputy)
-	own.Members = cmp.Or(t.Members, t.Form.membersLabel(t.Language.Lang()), own.Members)
+	own.Members = cmp.Or(t.Members, t.Settings.membersLabel(t.Language.Lang()), own.Members)
 	own.Symbol = cmp.Or(t.Symbol, own.Symbol)
 	return own
 }
@@ -247,7 +247,7 @@ func (t Template) fillPlaceholders(text string, year int) string {
 // officers, and name the organisation unless it used [Template.For].
 func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 	start, words, ballots := t.defaultStart(day), t.organisationTerms(), t.Ballots
-	conventions := conventionsOf(t.Language, t.Form)
+	conventions := conventionsOf(t.Language, t.Settings)
 	s := Setup{
 		Info: Info{
 			Title:        t.TitleIn(year),
@@ -258,7 +258,7 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 			Head:         words.Head,
 			Deputy:       words.Deputy,
 			Letterhead:   Letterhead{Symbol: words.Symbol},
-			Form:         t.Form,
+			Settings:     t.Settings,
 		},
 		Items: t.Agenda("item", year),
 	}
@@ -379,7 +379,7 @@ func parseStandardTemplates(l Language) []Template {
 	var file struct {
 		Meeting []struct {
 			Template
-			Form
+			Settings
 			Quorum        string
 			Motions       string
 			Votes         Measure
@@ -398,13 +398,13 @@ func parseStandardTemplates(l Language) []Template {
 	for i, k := range file.Meeting {
 		kind := k.Template
 		quorum, _ := ParseQuorum(k.Quorum) // zero if the file gives no quorum
-		kind.Form, kind.Form.AbsentUnnamed = k.Form, k.AbsentUnnamed
+		kind.Settings, kind.Settings.AbsentUnnamed = k.Settings, k.AbsentUnnamed
 		kind.Weighting = Weighting{Measure: k.Votes, Rounding: k.Rounding, QuorumInVotes: k.QuorumInVotes}
 		if k.Motions != "" {
 			kind.Motions, _ = FindRule(k.Motions, nil)
 		}
-		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
-		kind.Form.Over = quorum.Over || (k.Quorum == "" && conventionsOf(l, kind.Form).quorumExceedsShare)
+		kind.Quorum, kind.Settings.Least = quorum.Share, quorum.Least
+		kind.Settings.Over = quorum.Over || (k.Quorum == "" && conventionsOf(l, kind.Settings).quorumExceedsShare)
 		for _, b := range k.Ballots {
 			b.Ballot.Rule, _ = FindRule(b.Rule, nil)
 			kind.Ballots = append(kind.Ballots, b.Ballot)
@@ -466,7 +466,7 @@ func LanguageIn(l lang.Lang, now time.Time) Language {
 
 // ElectionRule returns the default voting rule for an election in language l.
 func ElectionRule(l Language) NamedRule {
-	switch c := conventionsOf(l, Form{}); {
+	switch c := conventionsOf(l, Settings{}); {
 	case !c.namedMajorities:
 		return NamedRule{Rule: majorityOfMembersRule()}
 	case c.winnerNeedsHalf:

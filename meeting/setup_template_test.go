@@ -156,7 +156,7 @@ func TestTemplateSetup_CreatesValidMeeting(t *testing.T) {
 	for _, k := range append(Templates(), EnglishTemplates()...) {
 		r, s := newHarness(t), k.Setup(2026, plannedStart, sequentialIDs())
 		r.do(Created{s})
-		if i := s.Info; i.Form != k.Form || i.Head == "" || i.Deputy == "" || i.Quorum.Den == 0 {
+		if i := s.Info; i.Settings != k.Settings || i.Head == "" || i.Deputy == "" || i.Quorum.Den == 0 {
 			t.Errorf("%s: %+v", k.Key, i)
 		}
 		voted := slices.ContainsFunc(s.Items, func(it NewItem) bool { return it.Type == Balloting })
@@ -170,7 +170,7 @@ func TestTemplateSetup_CreatesValidMeeting(t *testing.T) {
 		}
 		for _, text := range append([]string{s.Info.Title, s.Info.Head, s.Info.Organisation}, itemTexts(s.Items)...) {
 			searched := name.Search(text) + " "
-			if k.Form.Persons && (strings.Contains(searched, "cum ") || strings.Contains(searched, "don vi")) {
+			if k.Settings.Persons && (strings.Contains(searched, "cum ") || strings.Contains(searched, "don vi")) {
 				t.Errorf("%s: %s", k.Key, text)
 			}
 		}
@@ -184,18 +184,18 @@ func TestTemplateSetup_OverridesOrganisationTerms(t *testing.T) {
 			{Name: "Báo cáo", Type: Report, Who: "{thành viên}"},
 			{Name: "Kết luận", Type: Directing, Who: "{đơn vị trưởng}, {phó}"},
 		},
-		Body:    "Cụm 2",
-		Head:    "Giám đốc",
-		Members: "Trưởng các phòng",
-		Symbol:  "BB-GB",
-		Form:    Form{Persons: true, Member: "trưởng phòng", Every: Weekly},
-		Quorum:  tally.Fraction{Num: 1, Den: 4},
-		Ballots: []Ballot{{Name: "Phó {trưởng}", Places: 2, Office: DeputyOffice}},
+		Body:     "Cụm 2",
+		Head:     "Giám đốc",
+		Members:  "Trưởng các phòng",
+		Symbol:   "BB-GB",
+		Settings: Settings{Persons: true, Member: "trưởng phòng", Every: Weekly},
+		Quorum:   tally.Fraction{Num: 1, Den: 4},
+		Ballots:  []Ballot{{Name: "Phó {trưởng}", Places: 2, Office: DeputyOffice}},
 	}
 	s := k.Setup(2026, plannedStart, sequentialIDs())
 	i := s.Info
 	termsOK := i.Head == "Giám đốc" && i.Deputy == "Phó Trưởng Cụm" && i.Symbol == "BB-GB"
-	if i.Organisation != "Cụm 2" || !termsOK || i.Quorum.Den != 4 || i.Form != k.Form {
+	if i.Organisation != "Cụm 2" || !termsOK || i.Quorum.Den != 4 || i.Settings != k.Settings {
 		t.Errorf("%+v", i)
 	}
 	if s.Items[0].Who != "Trưởng các phòng" || s.Items[1].Who != "Đơn vị Giám đốc, Phó Trưởng Cụm" {

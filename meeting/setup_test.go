@@ -136,7 +136,7 @@ func TestNextTitle_JanuaryAdvancesOnlyYearOfMonth(t *testing.T) {
 		"Kết quả tháng 9 năm 2020":           "Kết quả tháng 9 năm 2020",
 		"December 2020, and the 2021 budget": "January 2021, and the 2021 budget",
 	} {
-		last := heldWithDetails(t, func(i *Info) { i.Title, i.Form.Every = title, Monthly })
+		last := heldWithDetails(t, func(i *Info) { i.Title, i.Settings.Every = title, Monthly })
 		january := time.Date(2021, 1, 14, 14, 0, 0, 0, Zone)
 		if got := (Inheritance{Last: last, Start: january}).NextTitle(); got != want {
 			t.Errorf("%q gives %q, want %q", title, got, want)
@@ -147,7 +147,7 @@ func TestNextTitle_JanuaryAdvancesOnlyYearOfMonth(t *testing.T) {
 func TestAfter_JanuaryKeepsYearsInMonthlyAgenda(t *testing.T) {
 	const report, award = "Kết quả năm 2020 và năm học 2020-2021", "Giấy khen năm 2020"
 	r, s := newHarness(t), defaultSetup()
-	s.Info.Form.Every, s.Items[0].Name, s.Elections[0].Name = Monthly, report, award
+	s.Info.Settings.Every, s.Items[0].Name, s.Elections[0].Name = Monthly, report, award
 	r.do(Created{s}, ItemBegun{"i1"})
 
 	next := setUpNextMeeting(t, r.m).m

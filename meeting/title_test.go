@@ -251,7 +251,9 @@ func TestAwardDecider_PrefersChoiceToProposal(t *testing.T) {
 
 func TestAwardSubmitter_PrefersChoiceToProposal(t *testing.T) {
 	for stored, want := range map[string]string{"": "Sở Y", NoneChosen: "", "Bộ X": "Bộ X"} {
-		info := Info{Organisation: "Hội đồng Thi đua - Khen thưởng Sở Y", Form: Form{Persons: true}, Submitter: stored}
+		info := Info{
+			Organisation: "Hội đồng Thi đua - Khen thưởng Sở Y", Settings: Settings{Persons: true}, Submitter: stored,
+		}
 		if got := info.AwardSubmitter(); got != want {
 			t.Errorf("with %q stored, the submitter is %q, want %q", stored, got, want)
 		}

@@ -320,7 +320,7 @@ func TestQuorumOfVotesCast_CountsWeightedVotes(t *testing.T) {
 func newHarnessNeedingThreeVoters(t *testing.T) *harness {
 	t.Helper()
 	r, s := newHarness(t), defaultSetup()
-	s.Info.Form.Least = 3
+	s.Info.Settings.Least = 3
 	r.do(Created{s}, weighBy(Weighting{Measure: Shares, QuorumInVotes: true}, "100", "60", "25", "10", "5"),
 		ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, QuorumBasisSet{VotesCast})
 	return r

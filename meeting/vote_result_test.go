@@ -197,7 +197,7 @@ func TestWaysFor_OmitsIrrelevantWays(t *testing.T) {
 	branch.Info.Superior = "The Association"
 	congress := func(called string) *Meeting {
 		m := &Meeting{Info: conference.Info}
-		m.Info.Superior, m.Info.Form.Called = "Hội Mẫu", called
+		m.Info.Superior, m.Info.Settings.Called = "Hội Mẫu", called
 		return m
 	}
 	for _, c := range []struct {

@@ -472,7 +472,7 @@ func TestAfter_PostponedTieCarriesRemainingSeats(t *testing.T) {
 		r := newHarness(t)
 		r.voteOnHead(2, half, "110 110 101 101")
 		r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}}, Closed{})
-		r.m.Info.Form.Every = every
+		r.m.Info.Settings.Every = every
 		elections, _, _ := nextMeetingBuilder{last: r.m, newID: r.newID}.nextElections()
 		if len(elections) != 1 || elections[0].Rule.Quota != want {
 			t.Errorf("every %q: the next elections are %+v, want %d seats", every, elections, want)

@@ -29,22 +29,22 @@ type recordHead struct {
 // includes the fields that meeting.Summary omits from JSON.
 type storedSummary struct {
 	meeting.Summary
-	Organisation string         `json:"cluster"`
-	City         string         `json:"city"`
-	Start        time.Time      `json:"start"`
-	Locale       meeting.Locale `json:"locale"`
-	Form         meeting.Form   `json:"form"`
+	Organisation string           `json:"cluster"`
+	City         string           `json:"city"`
+	Start        time.Time        `json:"start"`
+	Locale       meeting.Locale   `json:"locale"`
+	Settings     meeting.Settings `json:"form"`
 }
 
 func newStoredSummary(id string, m *meeting.Meeting) *storedSummary {
 	s := meeting.Summarize(id, m)
-	return &storedSummary{s, s.Organisation, s.City, s.Start, s.Locale, s.Form}
+	return &storedSummary{s, s.Organisation, s.City, s.Start, s.Locale, s.Settings}
 }
 
 func (s *storedSummary) toSummary() meeting.Summary {
 	summary := s.Summary
 	summary.Organisation, summary.City, summary.Start = s.Organisation, s.City, s.Start
-	summary.Locale, summary.Form = s.Locale, s.Form
+	summary.Locale, summary.Settings = s.Locale, s.Settings
 	return summary
 }
 

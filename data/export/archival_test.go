@@ -101,7 +101,7 @@ func awkwardPDFDocuments(t *testing.T) []paper.Document {
 func exportEveryKind(t *testing.T, office export.Office) (paths []string) {
 	t.Helper()
 	congress := exporttest.FinishedMeeting()
-	congress.Info.Form = meeting.Form{Called: "đại hội"}
+	congress.Info.Settings = meeting.Settings{Called: "đại hội"}
 	meetings, stored := []*meeting.Meeting{exporttest.FinishedMeeting(), congress}, storedMeetings(t)
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
 		meetings = append(meetings, stored[name])

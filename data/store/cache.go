@@ -62,7 +62,7 @@ type fullSummary struct {
 	Organisation, City string
 	Start              time.Time
 	Locale             meeting.Locale
-	Form               meeting.Form
+	Settings           meeting.Settings
 }
 
 // buildID returns a string that differs between builds of the program.

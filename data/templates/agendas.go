@@ -70,14 +70,14 @@ func readMeetingType(t tomlTable, rules []meeting.NamedRule) meeting.Template {
 	meetingType.Members = t.readText("members")
 	meetingType.Symbol = t.readText("symbol")
 	readChoice(t, "masthead", []meeting.Masthead{meeting.PartyMasthead}, &meetingType.Masthead)
-	meetingType.Form = readMeetingSettings(t)
+	meetingType.Settings = readMeetingSettings(t)
 
 	if n, ok := t.values["quorum"].(int64); ok {
 		t.values["quorum"] = strconv.FormatInt(n, 10)
 	}
 	if t.hasKey("quorum") {
 		rule, ok := meeting.ParseQuorum(t.readText("quorum"))
-		meetingType.Quorum, meetingType.Form.Over, meetingType.Form.Least = rule.Share, rule.Over, rule.Least
+		meetingType.Quorum, meetingType.Settings.Over, meetingType.Settings.Least = rule.Share, rule.Over, rule.Least
 		if !ok {
 			t.reportKeyError("quorum", ErrForm, lang.Text{
 				`phải là phân số, số người hoặc cả hai, như "2/3", "5" hay "1/5, ít nhất 10"`,
@@ -85,7 +85,7 @@ func readMeetingType(t tomlTable, rules []meeting.NamedRule) meeting.Template {
 			})
 		}
 	}
-	if meetingType.Form.Over && meetingType.Quorum.Num == meetingType.Quorum.Den {
+	if meetingType.Settings.Over && meetingType.Quorum.Num == meetingType.Quorum.Den {
 		t.reportKeyError("quorum", ErrRange, lang.Text{
 			"không thể lớn hơn tổng số thành viên. Hãy bỏ dấu >", "cannot be more than all members. Remove the >",
 		})
@@ -140,8 +140,8 @@ func readElections(tables []tomlTable, rules []meeting.NamedRule, meetingType *m
 // period.
 const yearlyKeyword meeting.Period = "year"
 
-func readMeetingSettings(t tomlTable) meeting.Form {
-	f := meeting.Form{Member: t.readText("member"), Called: t.readText("called")}
+func readMeetingSettings(t tomlTable) meeting.Settings {
+	f := meeting.Settings{Member: t.readText("member"), Called: t.readText("called")}
 	t.readBool("persons", &f.Persons)
 	t.readBool("absent-unnamed", &f.AbsentUnnamed)
 	readChoice(t, "every", append([]meeting.Period{yearlyKeyword}, meeting.Periods()[1:]...), &f.Every)

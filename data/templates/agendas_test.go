@@ -178,7 +178,7 @@ func TestAgendas_AbsentUnnamed(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%q: %v", line, err)
 		}
-		if got := types[0].Setup(2026, time.Time{}, nil).Info.Form.AbsentUnnamed; got != want {
+		if got := types[0].Setup(2026, time.Time{}, nil).Info.Settings.AbsentUnnamed; got != want {
 			t.Errorf("%q gives %t", line, got)
 		}
 	}

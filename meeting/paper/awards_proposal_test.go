@@ -17,7 +17,8 @@ func councilWithTwoAwards(t *testing.T, other string) *papertest.Meeting {
 	t.Helper()
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Organisation, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
-		s.Info.Form, s.Info.Symbol = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}, "BB-HĐTĐKT"
+		s.Info.Settings, s.Info.Symbol = meeting.Settings{Persons: true, Member: "ủy viên", Called: "phiên họp"},
+			"BB-HĐTĐKT"
 		s.Units = papertest.ParsePersonMembers("ông Trần Văn An, Giám đốc Sở, Chủ tịch Hội đồng",
 			"bà Đỗ Thị Dung, Chánh Văn phòng")
 		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}}}

@@ -123,7 +123,7 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 		if words == nil {
 			words = conferenceTermPattern
 		}
-		if !k.Form.Persons { // a conference of organisations
+		if !k.Settings.Persons { // a conference of organisations
 			words = regexp.MustCompile(`(?i)thành viên có mặt trên|cuộc họp|phiên họp|đại hội`)
 		}
 		if k.Key == "general" { // its members may be people or organisations

@@ -65,7 +65,7 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 	planned := true
 	switch k.Lack {
 	case NoCongress:
-		planned = m.Info.Form.Congress()
+		planned = m.Info.Settings.Congress()
 	case NoPile:
 		planned = plans(func(t *meeting.Election) bool { return t.Rule.Method == meeting.SecretPapers })
 	case NoBallot, NoElection:

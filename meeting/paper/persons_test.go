@@ -74,14 +74,14 @@ func dumpAllDocuments(m *meeting.Meeting) string {
 func TestMinutes_EnglishAttendanceOfPeople(t *testing.T) {
 	t.Parallel()
 	club := papertest.ClosedClub(t, func(s *meeting.Setup) {
-		s.Info.Form.Persons = true
+		s.Info.Settings.Persons = true
 		s.Officers[0].Person.Office, s.Officers[1].Person.Office = "Chair", "Secretary"
 	})
 	papertest.CheckGolden(t, "persons/club-minutes", paper.Minutes(club.M))
 	papertest.CheckGolden(t, "persons/club-attendance-sheet", paper.KindNamed("signin").Build(club.M)[0])
 	papertest.CheckGolden(t, "persons/board-minutes",
 		paper.Minutes(papertest.ClosedAmericanBoard(t, func(s *meeting.Setup) {
-			s.Info.Form = meeting.Form{Persons: true, Member: "director"}
+			s.Info.Settings = meeting.Settings{Persons: true, Member: "director"}
 			for i, office := range []string{"President", "Secretary"} {
 				s.Units[i].Representative.Office, s.Officers[i].Person.Office = office, office
 			}
@@ -92,7 +92,7 @@ func TestMinutes_CommitteeMemberIsNotNextYearsDeputy(t *testing.T) {
 	agreed := meeting.Rule{Method: meeting.Consensus, Rule: tally.Default(tally.Present)}
 	agreed.Quota = 1
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
+		s.Info.Settings = meeting.Settings{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Info.Head, s.Info.Deputy = "Chủ tịch", "Phó Chủ tịch"
 		s.Units = papertest.ParsePersonMembers("bà Lê An, Hội viên", "ông Đỗ Bình, Hội viên", "bà Hồ Chi, Hội viên")
 		s.Elections = []meeting.NewElection{

@@ -44,7 +44,7 @@ func TestMinutes_KeepCouncillorsTitles(t *testing.T) {
 	rule := meeting.MotionRule()
 	rule.Method = meeting.Consensus
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Locale.Language, s.Info.Form = meeting.Britain, meeting.Form{Persons: true}
+		s.Info.Locale.Language, s.Info.Settings = meeting.Britain, meeting.Settings{Persons: true}
 		s.Elections, s.Officers, s.Units = nil, nil, papertest.ParsePersonMembers("Cllr Ann Lee, Chair", "Cllr Bob Ray",
 			"Cllr Cy Orr")
 	}).At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
@@ -120,7 +120,7 @@ func TestSignerChoices_ApplyToEveryKindThatOffersThem(t *testing.T) {
 
 func TestSignatures_PartyChairIsNamedAfterTheMeeting(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Form = meeting.Form{Persons: true, Called: "cuộc họp"}
+		s.Info.Settings = meeting.Settings{Persons: true, Called: "cuộc họp"}
 	})
 	h.Now(meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Masthead: meeting.PartyMasthead}})
 	papertest.WantInDocument(t, paper.Minutes(h.M), "sign: NGƯỜI GHI BIÊN BẢN", "sign: CHỦ TRÌ CUỘC HỌP")

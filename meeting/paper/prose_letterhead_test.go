@@ -161,7 +161,7 @@ func TestDocuments_OmitPlaceholderForOrganisation(t *testing.T) {
 
 func TestHeadSignature_GivesPositionWithoutUnit(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Form, s.Info.Head = meeting.Form{Persons: true}, meeting.WordsOf("", lang.Vietnamese).Head
+		s.Info.Settings, s.Info.Head = meeting.Settings{Persons: true}, meeting.WordsOf("", lang.Vietnamese).Head
 		chair := meeting.Person{Name: "Lê An", Office: "Bí thư, Phòng Hành chính"}
 		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: chair}}
 	})

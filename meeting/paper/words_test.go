@@ -94,7 +94,7 @@ const (
 // storedChoices holds the choices of a meeting that decide how it is worded.
 type storedChoices struct {
 	Language meeting.Language
-	Form     meeting.Form
+	Settings meeting.Settings
 	Style    meeting.MinutesStyle
 	Word     meeting.ResultWord
 	Council  meeting.CouncilType
@@ -109,7 +109,7 @@ func TestDocuments_OtherWordsChangeOnlyThoseWords(t *testing.T) {
 		choices := storedChoices{
 			Language: rapid.SampledFrom([]meeting.Language{meeting.Vietnam, meeting.Britain, meeting.America}).
 				Draw(r, "language"),
-			Form: rapid.SampledFrom([]meeting.Form{
+			Settings: rapid.SampledFrom([]meeting.Settings{
 				{}, {Persons: true}, {Persons: true, Called: "đại hội"}, {Persons: true, Called: "cuộc họp"},
 			}).Draw(r, "form"),
 			Council: rapid.SampledFrom([]meeting.CouncilType{meeting.NoCouncil, meeting.AwardsCouncil}).
@@ -135,7 +135,7 @@ func TestDocuments_EveryWordInEverySlot(t *testing.T) {
 	t.Parallel()
 	for _, c := range []storedChoices{
 		{Language: meeting.Vietnam, Style: meeting.ConciseMinutes},
-		{Language: meeting.Britain, Style: meeting.FullRecord, Form: meeting.Form{Persons: true}},
+		{Language: meeting.Britain, Style: meeting.FullRecord, Settings: meeting.Settings{Persons: true}},
 	} {
 		c.Word, c.Grantor, c.Group = meeting.WordAgreed, meeting.ByPrimeMinister, meeting.OwnGroup
 		for i := range suggestiveWords {
@@ -271,7 +271,7 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 // every choice that would otherwise be proposed from them.
 func setUpInWords(s *meeting.Setup, c storedChoices, words []string) {
 	info := &s.Info
-	info.Locale, info.Form, info.Council = meeting.LocaleAt(c.Language, info.Start), c.Form, c.Council
+	info.Locale, info.Settings, info.Council = meeting.LocaleAt(c.Language, info.Start), c.Settings, c.Council
 	info.Title, info.Place, info.Organisation = words[titleSlot], words[placeSlot], words[organisationSlot]
 	info.Addressee, info.Submitter, info.Attached = words[addresseeSlot], words[submitterSlot], words[attachmentSlot]
 	info.Authority, info.Signatory, info.Signer = meeting.NoneChosen, words[signatorySlot], words[signerSlot]

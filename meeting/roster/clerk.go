@@ -26,7 +26,7 @@ var (
 // Only a list whose remarks are read has a preview, in which the user sees the proposal.
 func (r Roster) proposesClerk(m *meeting.Meeting) bool {
 	isBritish := m.Info.Locale.Language == meeting.Britain
-	return r.hints.splitsRemarks && isBritish && m.Info.Form.Persons && !m.IsWeighted()
+	return r.hints.splitsRemarks && isBritish && m.Info.Settings.Persons && !m.IsWeighted()
 }
 
 // councilClerkLines returns the lines of r that seem to list the clerk whom a council employs.

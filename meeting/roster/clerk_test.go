@@ -11,7 +11,7 @@ import (
 // whether the clerk has a vote, and the names of the proposed secretaries.
 func importClerk(t *testing.T, language meeting.Language, r roster.Roster) (votes bool, secretary string) {
 	h := newTestMeeting(t)
-	h.m.Info.Form.Persons, h.m.Info.Locale = true, meeting.LocaleAt(language, h.now)
+	h.m.Info.Settings.Persons, h.m.Info.Locale = true, meeting.LocaleAt(language, h.now)
 
 	plan := roster.NewPlan(h.m, r, h.newID)
 	for _, b := range plan.Appointments(h.m, func() meeting.ID { return meeting.ID(h.newID()) }) {

@@ -22,7 +22,7 @@ func describeList(t *testing.T, list string, people bool) string {
 	if err != nil {
 		return err.Error()
 	}
-	setup := r.Fit(meeting.Setup{Info: meeting.Info{Form: meeting.Form{Persons: people}}})
+	setup := r.Fit(meeting.Setup{Info: meeting.Info{Settings: meeting.Settings{Persons: people}}})
 	p := roster.NewPlan(&meeting.Meeting{Info: setup.Info}, r, func() string { return "x" })
 	var parts []string
 	for _, e := range p.Entries {
@@ -253,7 +253,7 @@ func FuzzFind(f *testing.F) {
 		newID := func() string { ids++; return "x" + strconv.Itoa(ids) }
 		now := time.Date(2026, 12, 18, 7, 0, 0, 0, time.UTC)
 		setup := meeting.Templates()[0].Setup(2026, now, func() meeting.ID { return meeting.ID(newID()) })
-		setup.Info.Form.Persons = people
+		setup.Info.Settings.Persons = people
 		h := &testMeeting{t: t, m: &meeting.Meeting{}, now: now}
 		h.mustRecord(meeting.Created{Setup: setup})
 		h.mustRecord(roster.NewPlan(h.m, r, newID).Bodies()...)

@@ -23,7 +23,7 @@ func describeShares(t *testing.T, s roster.Sheet) string {
 		t.Fatal(err)
 	}
 	m := &meeting.Meeting{Weighting: meeting.Weighting{Measure: meeting.Shares}}
-	m.Info.Form.Persons = true
+	m.Info.Settings.Persons = true
 	p := roster.NewPlan(m, r, func() string { return "x" })
 	var parts []string
 	for _, e := range p.Entries {

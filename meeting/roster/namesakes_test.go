@@ -66,7 +66,7 @@ func TestNewPlan_ComparesBracketOfEarlierImport(t *testing.T) {
 		"Ada Reed (Paid)\nBen Holt (Paid)":                    "",
 	} {
 		h := newTestMeeting(t)
-		h.m.Info.Form.Persons = true
+		h.m.Info.Settings.Persons = true
 		plan := func(list string) roster.Plan {
 			return roster.NewPlan(h.m, mustFind(t, splitRows(list)...).SplittingRemarks(), h.newID)
 		}

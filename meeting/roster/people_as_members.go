@@ -83,7 +83,7 @@ func (r Roster) Sends() bool {
 // list has a column of representatives, the members must be organisations, so
 // Fit clears Form.Persons.
 func (r Roster) Fit(s meeting.Setup) meeting.Setup {
-	s.Info.Form.Persons = s.Info.Form.Persons && !r.Sends()
+	s.Info.Settings.Persons = s.Info.Settings.Persons && !r.Sends()
 	return s
 }
 

@@ -17,12 +17,12 @@ func TestNewPlan_PeopleAsMembers(t *testing.T) {
 		}
 		return []Sheet{s}
 	}
-	ofPersons := meeting.Setup{Info: meeting.Info{Form: meeting.Form{Persons: true}}}
+	ofPersons := meeting.Setup{Info: meeting.Info{Settings: meeting.Settings{Persons: true}}}
 	clubs, err := Find(sheet(
 		[]string{"Member", "Representative", "Office"},
 		[]string{"Northern Branch", "Mr Ben Jones", "Secretary"},
 	), "")
-	if err != nil || clubs.Fit(ofPersons).Info.Form.Persons {
+	if err != nil || clubs.Fit(ofPersons).Info.Settings.Persons {
 		t.Errorf("members with representatives are treated as people: %v", err)
 	}
 	whole, err := Find(sheet([]string{"Name", "Office"}, []string{"O'Brien, Seán", "Chair"}), "")
@@ -84,7 +84,7 @@ func TestNewPlan_PeopleFromFormsAndClubLists(t *testing.T) {
 			t.Errorf("%s: %v", list, err)
 			continue
 		}
-		m := &meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true}}}
+		m := &meeting.Meeting{Info: meeting.Info{Settings: meeting.Settings{Persons: true}}}
 		p := NewPlan(m, r, func() string { return "x" })
 		e := p.Entries[0]
 		got := strings.Join([]string{e.Unit, e.Representative.Honorific, e.Representative.Office, e.Phone}, " | ")

@@ -12,7 +12,7 @@ import (
 // It reads the remarks, after the given number of toggles on the first row.
 func planList(t *testing.T, persons bool, list string, toggles int, members ...string) roster.Plan {
 	h := newTestMeeting(t, members...)
-	h.m.Info.Form.Persons = persons
+	h.m.Info.Settings.Persons = persons
 	r := mustFind(t, splitRows(list)...).SplittingRemarks()
 	for range toggles {
 		r = r.TogglingWholeName(2)

@@ -12,7 +12,7 @@ import (
 // planPeople returns the plan for list in a meeting of people, which has imported the earlier lists.
 func planPeople(t *testing.T, list string, earlier ...string) (*testMeeting, roster.Plan) {
 	h := newTestMeeting(t)
-	h.m.Info.Form.Persons = true
+	h.m.Info.Settings.Persons = true
 	plan := func(list string) roster.Plan {
 		return roster.NewPlan(h.m, mustFind(t, splitRows(list)...).SplittingRemarks(), h.newID)
 	}

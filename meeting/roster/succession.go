@@ -23,7 +23,7 @@ type succession struct {
 // successions returns the offices that p moves among the people of m, before the meeting opens. The old
 // holder must be in the list or be named in staying, because a partial list may add a joint secretary.
 func (p Plan) successions(m *meeting.Meeting, staying []string) (found []succession) {
-	if !m.Info.Form.Persons || m.Phase() != meeting.Planned || len(m.Units) == 0 {
+	if !m.Info.Settings.Persons || m.Phase() != meeting.Planned || len(m.Units) == 0 {
 		return nil
 	}
 

@@ -32,7 +32,9 @@ func newChainWriter(tb testing.TB, path string) *chainWriter {
 	keeper, err := data.OpenKeeper(path)
 	fixture.Must(tb, err)
 	w := &chainWriter{tb, data.Backend{Keeper: keeper, Out: tb.TempDir()}, &meeting.Meeting{}}
-	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Weekly}}
+	template := meeting.Template{
+		Language: meeting.Britain, Settings: meeting.Settings{Persons: true, Every: meeting.Weekly},
+	}
 	s := template.For("Rowing Club").Setup(2015, time.Date(2015, 1, 5, 19, 0, 0, 0, time.UTC), w.NewID)
 	s.Info.Title, s.Items = "Committee", []meeting.NewItem{{ID: "boats", Name: "Boats", Type: meeting.Other}}
 	for _, given := range strings.Fields("Ada Ben Dan Eve Fay Gus Hal Ivy") {

@@ -48,7 +48,7 @@ func withoutUnconfirmedNotice(m *meeting.Meeting, kinds, formats []string) ([]st
 
 	if len(kinds) == 0 {
 		for _, k := range paper.Kinds() {
-			if !k.Asked && k.AppliesTo(m) && (k.Lack != paper.NoCongress || m.Info.Form.Congress()) {
+			if !k.Asked && k.AppliesTo(m) && (k.Lack != paper.NoCongress || m.Info.Settings.Congress()) {
 				kinds = append(kinds, k.Name)
 			}
 		}

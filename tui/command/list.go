@@ -91,7 +91,7 @@ var rowStates = map[meeting.Phase]lang.Text{
 func (p *program) printMeetingRows(list []meeting.Summary) {
 	for _, s := range list {
 		// The frame applies the meeting's own term for its members.
-		frame := widget.Frame{Lang: p.dataLang(), Locale: s.Locale, Form: s.Form}
+		frame := widget.Frame{Lang: p.dataLang(), Locale: s.Locale, Settings: s.Settings}
 		state, members := frame.T(rowStates[s.State]), frame.T(lang.Text{"%d đơn vị", "%d member(s)"}, s.Units)
 		fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, members, name.Normalize(s.Title))
 	}

@@ -146,7 +146,7 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 		{meeting.Teller, "Bà", "Minh Thị Tối", ""},
 	} {
 		s.keys(plus, "shift+tab", "shift+tab")
-		label := s.savedMeeting().Info.Form.Say(s.lang, text.Roles[o.role])
+		label := s.savedMeeting().Info.Settings.Substitute(s.lang, text.Roles[o.role])
 		for i := 0; !strings.Contains(s.term.Screen(), "● "+label+"  "); i++ {
 			s.assert(i < len(text.Roles), "%q is not offered", label)
 			s.keys("right")

@@ -33,7 +33,7 @@ func TestSampleLists_NeedNoAnswer(t *testing.T) {
 		imported++
 		for _, arePeople := range []bool{false, true} {
 			m := &meeting.Meeting{}
-			m.Info.Form.Persons = arePeople
+			m.Info.Settings.Persons = arePeople
 			plan := roster.NewPlan(m, r.SplittingRemarks(), func() string { return "new" })
 			asked := slices.Sorted(maps.Keys(attendance.LikelyNonVoters(m, plan)))
 			for _, row := range plan.Repeats(m, false) {

@@ -49,7 +49,7 @@ func (p *program) describeVoters(b data.Beginning, answers rowAnswers) []string 
 	}
 
 	isEvident := len(sentences) == 1 && voters == members
-	if isEvident && (!m.Info.Form.Persons || m.Info.Form.Concludes()) {
+	if isEvident && (!m.Info.Settings.Persons || m.Info.Settings.Concludes()) {
 		return nil
 	}
 	return sentences

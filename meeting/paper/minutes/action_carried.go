@@ -70,7 +70,7 @@ func (w *writer) unbegunItemListingActions() meeting.ID {
 func (w *writer) takesCommentsOnActions(groups [][]*meeting.Action) bool {
 	isEdited := w.M.SectionOf(earlierActionsKey) != "" || !w.M.Wording(earlierActionsKey).Equal(meeting.EntryWording{})
 	isLong := slices.ContainsFunc(groups, func(g []*meeting.Action) bool { return w.ListNeedsAnnex(len(g)) })
-	return w.M.Info.Form.Every != meeting.Yearly && !isEdited && !isLong
+	return w.M.Info.Settings.Every != meeting.Yearly && !isEdited && !isLong
 }
 
 // writeEarlierActions writes each group of actions as a list, or refers to an annex.

@@ -61,7 +61,7 @@ func wasSignedWithGaps(m *meeting.Meeting) bool {
 			starts = append(starts, it.Spans[0].From)
 		}
 	}
-	return m.IsSignedWithoutText() && (!m.Info.Form.Persons || !slices.IsSortedFunc(starts, time.Time.Compare))
+	return m.IsSignedWithoutText() && (!m.Info.Settings.Persons || !slices.IsSortedFunc(starts, time.Time.Compare))
 }
 
 // itemNumber returns the words by which a sentence of the minutes refers to an item.

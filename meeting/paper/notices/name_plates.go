@@ -40,7 +40,7 @@ func NamePlates(m *meeting.Meeting) []document.Document {
 	}
 	for _, u := range m.Units {
 		member := u.Name
-		if m.Info.Form.Persons || name.Equal(member, u.Attendee().Name) { // show the person's office instead
+		if m.Info.Settings.Persons || name.Equal(member, u.Attendee().Name) { // show the person's office instead
 			member = ""
 		}
 		addPlate(w.PersonWithoutOrganisation(u.Attendee()), member)

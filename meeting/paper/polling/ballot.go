@@ -308,7 +308,7 @@ func (s ballotPaper) yearInHeading() string {
 		return ""
 	case !s.isElection():
 		return " năm " + s.M.Info.YearName(s.M.Info.Year)
-	case s.M.Info.Form.Persons, s.election.Office == meeting.OtherOffice:
+	case s.M.Info.Settings.Persons, s.election.Office == meeting.OtherOffice:
 		return ""
 	}
 	return " năm " + s.M.Info.YearName(s.M.Info.Year+1)

@@ -15,7 +15,7 @@ import (
 // own terms, and with the dates, times and numbers of its country.
 type Formatter struct {
 	meeting.Locale
-	Settings    meeting.Form
+	Settings    meeting.Settings
 	MeetingType MeetingType
 	isPlain     bool             // Vietnamese documents have no masthead
 	IsParty     bool             // documents have the Party's masthead
@@ -33,7 +33,7 @@ type Formatter struct {
 // NewFormatter returns the Formatter for the documents of m.
 func NewFormatter(m *meeting.Meeting) Formatter {
 	s := Formatter{
-		Locale: m.Info.Locale, Settings: m.Info.Form, MeetingType: meetingTypeOf(m.Info), times: m,
+		Locale: m.Info.Locale, Settings: m.Info.Settings, MeetingType: meetingTypeOf(m.Info), times: m,
 		head: m.Info.Head, deputy: m.Info.Deputy, soleOfficers: soleOfficersOf(m),
 	}
 	if m.IsSignedWithoutText() {
@@ -58,9 +58,9 @@ func (s Formatter) Localise(t lang.Text, args ...any) string {
 	}
 	hasTerms := s.terms.anywhere != nil || s.terms.asSigned != nil
 	if !hasTerms && s.clerk == "" && s.soleOfficers == (soleOfficers{}) {
-		return s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t), args...)
+		return s.Settings.Substitute(s.Lang(), s.withLocalBallotTerms(t), args...)
 	}
-	t[s.Lang()] = s.applyTerms(s.soleOfficers.rename(s.Settings.Say(s.Lang(), s.withLocalBallotTerms(t))))
+	t[s.Lang()] = s.applyTerms(s.soleOfficers.rename(s.Settings.Substitute(s.Lang(), s.withLocalBallotTerms(t))))
 	t[s.Lang()] = s.withClerk(t[s.Lang()])
 	return s.terms.plurals.apply(t.In(s.Lang(), s.wordArguments(args)...))
 }

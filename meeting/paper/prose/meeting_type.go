@@ -20,8 +20,8 @@ type MeetingType struct {
 func meetingTypeOf(info meeting.Info) MeetingType {
 	council := info.TypeOfCouncil()
 	return MeetingType{
-		IsStaffMeeting:  info.Form.Concludes(),
-		IsCongress:      info.Form.Congress() && info.Locale.Lang() == lang.Vietnamese,
+		IsStaffMeeting:  info.Settings.Concludes(),
+		IsCongress:      info.Settings.Congress() && info.Locale.Lang() == lang.Vietnamese,
 		IsCouncil:       council != meeting.NoCouncil,
 		IsAwardsCouncil: council == meeting.AwardsCouncil,
 	}

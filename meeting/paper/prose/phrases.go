@@ -47,7 +47,7 @@ func (w *Writer) PhraseWithoutTerms(key string) string {
 // PhraseForAnyType is like Phrase, but keeps the standard words that the meeting's type would replace.
 func (w *Writer) PhraseForAnyType(key string, pairs ...any) string {
 	plain := *w
-	plain.Settings = meeting.Form{}
+	plain.Settings = meeting.Settings{}
 	return plain.Phrase(key, pairs...)
 }
 

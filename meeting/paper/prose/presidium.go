@@ -11,7 +11,7 @@ import (
 type soleOfficers struct{ chair, secretary bool }
 
 func soleOfficersOf(m *meeting.Meeting) soleOfficers {
-	if !m.Info.Form.Congress() {
+	if !m.Info.Settings.Congress() {
 		return soleOfficers{}
 	}
 

@@ -50,7 +50,7 @@ func inBothMeetings(t *testing.T, test func(*testing.T, lang.Lang)) {
 
 func printedSetup(l lang.Lang) meeting.Created {
 	c := story.Conference(7)
-	c.Info.Place, c.Info.Form.Every = "Red Barn", meeting.Yearly
+	c.Info.Place, c.Info.Settings.Every = "Red Barn", meeting.Yearly
 	for i := range c.Units {
 		c.Units[i].Representative = meeting.Person{Name: attendees[i][l], Office: "Chuyên viên"}
 	}
@@ -58,7 +58,7 @@ func printedSetup(l lang.Lang) meeting.Created {
 	chair := meeting.Person{Name: attendees[0][l], Office: "Vụ trưởng Vụ Mây"}
 
 	if l == lang.English {
-		c.Info.Locale, c.Info.Form.Persons, c.Info.Title = englishInVietnam, true, "Annual meeting"
+		c.Info.Locale, c.Info.Settings.Persons, c.Info.Title = englishInVietnam, true, "Annual meeting"
 		for i := range c.Units {
 			c.Units[i].Name, c.Units[i].Representative = attendees[i][l], meeting.Person{}
 		}

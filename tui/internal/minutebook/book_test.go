@@ -106,7 +106,9 @@ func (c *club) do(id string, bodies ...meeting.Body) {
 
 // found creates a meeting that inherits nothing, and begins its item "roof".
 func (c *club) found(id, organisation string, members ...string) {
-	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Monthly}}
+	template := meeting.Template{
+		Language: meeting.Britain, Settings: meeting.Settings{Persons: true, Every: meeting.Monthly},
+	}
 	s := template.Setup(2025, firstStart, c.newID)
 	s.Info.Organisation, s.Info.Title, s.Info.Start = organisation, "Committee", firstStart
 	s.Items = []meeting.NewItem{

@@ -41,11 +41,12 @@ func (b *Book) LastOfEachSeries() (last []*Meeting) {
 
 // LastOfType returns the last meeting of the latest series that was started from the meeting type
 // with the given settings and sample agenda. It returns nil if there is none.
-func (b *Book) LastOfType(form meeting.Form, sample []meeting.NewItem) *Meeting {
+func (b *Book) LastOfType(settings meeting.Settings, sample []meeting.NewItem) *Meeting {
 	isSame := func(x, y meeting.NewItem) bool { return x.ID == y.ID && x.Type == y.Type && x.Minutes == y.Minutes }
 	for _, m := range slices.Backward(b.Held()) {
 		created, _ := m.Record.Trail()[0].Body.(meeting.Created) // it is always the first event
-		if created.Info.Form.Every == form.Every && len(sample) > 0 && slices.EqualFunc(created.Items, sample, isSame) {
+		if created.Info.Settings.Every == settings.Every && len(sample) > 0 &&
+			slices.EqualFunc(created.Items, sample, isSame) {
 			return b.EstateFor(m.Title, time.Time{}).From
 		}
 	}
@@ -93,7 +94,7 @@ func (m *Meeting) EstateFor(title string, start time.Time) *Estate {
 	}
 	for _, a := range b.Actions {
 		// Finished work is reported once. A yearly meeting reports all that the last one assigned.
-		isOfLastYear := m.Form.Every == meeting.Yearly && a.From == m && a.Origin == m.origin
+		isOfLastYear := m.Settings.Every == meeting.Yearly && a.From == m && a.Origin == m.origin
 		wasOpen := a.copies[m] != nil && a.copies[m].now != nil && !a.copies[m].now.Done
 		isReported := e.InSeries && (isOfLastYear || wasOpen)
 		isRelated := b.Name != "" || a.copies[m] != nil

@@ -78,7 +78,7 @@ func (b *Book) tracePeople() {
 	}
 	for _, p := range b.People {
 		about := strings.Join(p.keys, " ")
-		if latest := p.Latest(); latest.In.Form.Persons {
+		if latest := p.Latest(); latest.In.Settings.Persons {
 			about += " " + latest.Representative.Office
 		}
 		p.Name, p.searchKey = name.Normalize(p.Latest().Name), name.Search(about)

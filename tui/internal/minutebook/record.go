@@ -45,7 +45,8 @@ type member struct {
 // outlineRecord returns the record of a meeting whose events have not been read.
 func outlineRecord(s meeting.Summary) *record {
 	info := meeting.Info{
-		Title: s.Title, Organisation: s.Organisation, Year: s.Year, Start: s.Start, Locale: s.Locale, Form: s.Form,
+		Title: s.Title, Organisation: s.Organisation, Year: s.Year, Start: s.Start, Locale: s.Locale,
+		Settings: s.Settings,
 	}
 	return &record{
 		Summary: s, Record: &meeting.Meeting{Info: info},

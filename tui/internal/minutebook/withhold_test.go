@@ -10,7 +10,9 @@ import (
 
 // holdWithAgenda holds the meeting "a" with the given items. plan is recorded before it opens.
 func (c *club) holdWithAgenda(items []meeting.NewItem, plan ...meeting.Body) {
-	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Monthly}}
+	template := meeting.Template{
+		Language: meeting.Britain, Settings: meeting.Settings{Persons: true, Every: meeting.Monthly},
+	}
 	s := template.Setup(2025, firstStart, c.newID)
 	s.Info.Organisation, s.Info.Title, s.Info.Start, s.Items = "Rowing Club", "Committee", firstStart, items
 	s.Units = []meeting.NewUnit{{ID: "ada", Name: "Ada Finch"}}

@@ -21,7 +21,7 @@ func (n pictureBuilder) rollCallPicture() Picture {
 	isTimeToCall := it == nil || it.Type == meeting.RollCall || n.M.RollCalled().IsZero() || n.Choice.Implied
 	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.RoomHere, q.Present, q.Members)}}
 	switch {
-	case n.Form.Concludes():
+	case n.Settings.Concludes():
 	case q.Met:
 		p.Tone, p.Details = Good, []string{n.T(text.RoomQuorum)}
 	case expected == 0 || !isTimeToCall:
@@ -78,7 +78,7 @@ func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 		p.Names, p.Details = []string{share.Format(n.Speaks())}, append(p.Names, p.Details...)
 		met = text.RoomEnoughVotes
 	}
-	if q.Met && !n.Form.Concludes() {
+	if q.Met && !n.Settings.Concludes() {
 		p.Tone, p.Details = Good, append(p.Details, n.T(met))
 	}
 	return p

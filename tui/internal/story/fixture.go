@@ -367,7 +367,7 @@ func Introducing() []meeting.Body {
 // Committee is like [Begun], but for a British committee of five people.
 func Committee(present int) []meeting.Body {
 	return WithSetup(Begun(5, present), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
+		s.Info.Settings.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
 		for i, name := range []string{
 			"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby",
 		} {

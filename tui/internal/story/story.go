@@ -241,7 +241,7 @@ func (s *Story) WantError(err error, details ...any) {
 		err = &meeting.Refusal{Why: err, Details: details}
 	}
 	f := s.App.Controls().Frame()
-	f.Lang, f.Form = lang.Vietnamese, meeting.Form{}
+	f.Lang, f.Settings = lang.Vietnamese, meeting.Settings{}
 	s.Want(Truncate(text.Explain(f, err), 24))
 }
 

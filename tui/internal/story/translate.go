@@ -38,7 +38,7 @@ func AsCouncil(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	)
 	out := ReplaceText(tb, bodies, replacer)
 	created := out[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
-	created.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+	created.Info.Settings = meeting.Settings{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 	out[0] = created
 	return out
 }

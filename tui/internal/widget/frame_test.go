@@ -13,11 +13,12 @@ import (
 // language the frame uses the program's default terms.
 func TestFrame_UsesMeetingTerms(t *testing.T) {
 	council := &meeting.Meeting{
-		Info: meeting.Info{Form: meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}},
+		Info: meeting.Info{Settings: meeting.Settings{Persons: true, Member: "ủy viên", Called: "phiên họp"}},
 	}
 	board := &meeting.Meeting{
 		Info: meeting.Info{
-			Locale: meeting.Locale{Language: meeting.Britain}, Form: meeting.Form{Persons: true, Member: "director"},
+			Locale:   meeting.Locale{Language: meeting.Britain},
+			Settings: meeting.Settings{Persons: true, Member: "director"},
 		},
 	}
 	for _, c := range []struct {

@@ -52,7 +52,7 @@ func TestReading_KeepsWinnersAndOwnWording(t *testing.T) {
 func councilWithTwoAwards(t *testing.T, winners int) *papertest.Meeting {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Organisation, s.Info.Head = "Hội đồng Thi đua - Khen thưởng", "Chủ tịch Hội đồng"
-		s.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+		s.Info.Settings = meeting.Settings{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 		chair := meeting.Person{Name: "Lê Thị Na", Office: "Bí thư Chi bộ, Hiệu trưởng, Chủ tịch Hội đồng"}
 		s.Officers = append(s.Officers, meeting.Officer{ID: "chair", Role: meeting.Chair, Person: chair})
 		rule := s.Elections[0].Rule

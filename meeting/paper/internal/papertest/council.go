@@ -13,7 +13,7 @@ import (
 func EventfulCouncil(t *testing.T, l meeting.Language, change ...func(*meeting.Setup)) *Meeting {
 	t.Helper()
 	h := NewMeeting(t, append([]func(*meeting.Setup){func(s *meeting.Setup) {
-		s.Info.Locale, s.Info.Form.Persons, s.Units = meeting.LocaleAt(l, s.Info.Start), true, nil
+		s.Info.Locale, s.Info.Settings.Persons, s.Units = meeting.LocaleAt(l, s.Info.Start), true, nil
 		s.Info.Attached, s.Elections[0].Rule.Base = "Annex A\nAnnex B", tally.Present
 		for _, n := range []string{"Ann", "Ben", "Cara", "Dan", "Eve", "Fay", "Gil", "Hal", "Ivy"} {
 			s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(strings.ToLower(n[:1])), Name: n})

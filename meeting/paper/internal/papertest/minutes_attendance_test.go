@@ -33,7 +33,7 @@ func TestMinutes_RecordsFactsForDisputes(t *testing.T) {
 }
 
 func TestMinutes_HidesAbsenteesOnRequest(t *testing.T) {
-	unnamed := func(s *meeting.Setup) { s.Info.Form.AbsentUnnamed = true }
+	unnamed := func(s *meeting.Setup) { s.Info.Settings.AbsentUnnamed = true }
 	closedEventfulCouncil(t, meeting.Britain, unnamed).WantMinutes("Apologies: 1 member.").WantNotInMinutes("Hal")
 	closedEventfulCouncil(t, meeting.Vietnam, unnamed).WantMinutes("Vắng có lý do: 01 thành viên.").
 		WantNotInMinutes("Hal")
@@ -47,7 +47,7 @@ func TestMinutes_LongAttendanceIsRunningText(t *testing.T) {
 		for _, persons := range []bool{false, true} {
 			var ids []meeting.ID
 			h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-				s.Info.Locale, s.Info.Form.Persons, s.Units = meeting.LocaleAt(l, s.Info.Start), persons, nil
+				s.Info.Locale, s.Info.Settings.Persons, s.Units = meeting.LocaleAt(l, s.Info.Start), persons, nil
 				for i := range 40 {
 					ids = append(ids, meeting.ID(fmt.Sprint("u", i)))
 					s.Units = append(s.Units, meeting.NewUnit{ID: ids[i], Name: fmt.Sprint("Sample name ", i)})
@@ -138,7 +138,7 @@ func TestReading_NamesOwnerOfMotionAction(t *testing.T) {
 
 func TestMinutes_RefersToListForManyDelegates(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
+		s.Info.Settings = meeting.Settings{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Units = nil
 		for n := range minutes.MaxListedAttendees + 1 {
 			s.Units = append(s.Units,

@@ -57,7 +57,7 @@ func TestDocuments_DoNotCountClerkAsMember(t *testing.T) {
 func TestMinutes_NameClerkWithoutVoteOnceInHead(t *testing.T) {
 	noVote := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{NoVote: true}}
 	h := papertest.NewClub(t, func(s *meeting.Setup) {
-		s.Info.Form.Persons = true
+		s.Info.Settings.Persons = true
 		clerk := meeting.Person{Name: "Di", Office: "Clerk"}
 		s.Units = append(s.Units, meeting.NewUnit{ID: "di", Name: "Di", Representative: clerk})
 		s.Officers = []meeting.Officer{{ID: "o", Role: meeting.Secretary, Person: clerk}}

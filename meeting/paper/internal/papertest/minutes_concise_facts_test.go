@@ -91,7 +91,7 @@ func meetingOfMarkedTexts(t *testing.T, shape meetingShape) *papertest.Meeting {
 	count := 0
 	text := func() string { count++; return fmt.Sprintf("%s%dx", marker, count) }
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Locale, s.Info.Form.Persons = meeting.LocaleAt(shape.language, s.Info.Start), shape.persons
+		s.Info.Locale, s.Info.Settings.Persons = meeting.LocaleAt(shape.language, s.Info.Start), shape.persons
 		s.Info.Title, s.Info.Place, s.Info.Attached, s.Elections[0].Name = text(), text(), text(), text()
 		s.Elections[0].Rule.Ties = []meeting.Way{meeting.Lot}
 		s.Items[1].Name, s.Items[1].Who, s.Items[3].Type = text(), text(), meeting.Pledging

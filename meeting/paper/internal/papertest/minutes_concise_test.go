@@ -132,7 +132,9 @@ func TestMinutes_ItemTypeKeepsHeadingAndText(t *testing.T) {
 	for _, style := range append(meeting.MinutesStyles(), "") { // an older record has no style
 		for _, itemType := range meeting.ItemTypes() {
 			h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-				s.Info.Form, s.Elections = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp"}, nil
+				s.Info.Settings, s.Elections = meeting.Settings{
+					Persons: true, Member: "thành viên", Called: "cuộc họp",
+				}, nil
 				s.Items[1].Name, s.Items[1].Type = "Công tác chỉ đạo", itemType
 			})
 			if style != "" {
@@ -187,7 +189,8 @@ func TestMinutes_ActionsWithoutOwnerHaveNoLabelForOne(t *testing.T) {
 }
 
 func TestMinutes_PersonIsNeverCountedAsCollective(t *testing.T) {
-	persons := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Form.Persons = true }).CallRoll().NominateFour()
+	persons := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Settings.Persons = true }).CallRoll().
+		NominateFour()
 	persons.WantMinutes("04 cá nhân").WantNotInMinutes("tập thể")
 }
 

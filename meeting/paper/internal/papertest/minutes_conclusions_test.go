@@ -85,7 +85,7 @@ func TestConclusions_StaffMeetingSigner(t *testing.T) {
 func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Organisation, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
-		s.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+		s.Info.Settings = meeting.Settings{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 		s.Units = papertest.ParsePersonMembers("ông Trần Văn An, Giám đốc Sở", "bà Đỗ Thị Dung, Chánh Văn phòng")
 		s.Officers = []meeting.Officer{
 			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An", Office: "Giám đốc Sở"}},

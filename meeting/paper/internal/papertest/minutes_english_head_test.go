@@ -16,7 +16,7 @@ func clubOf(t *testing.T, members int) *papertest.Meeting {
 	present := meeting.UnitsMarked{Status: meeting.Present}
 	return papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Locale, s.Info.Quorum = meeting.LocaleAt(meeting.Britain, s.Info.Start), tally.Fraction{Den: 1}
-		s.Info.Form.Persons, s.Units, s.Items[0].Name = true, nil, "Attendance"
+		s.Info.Settings.Persons, s.Units, s.Items[0].Name = true, nil, "Attendance"
 		for i := range members {
 			u := meeting.NewUnit{ID: meeting.ID(fmt.Sprint("u", i)), Name: fmt.Sprint("Kite ", i+1)}
 			s.Units, present.Units = append(s.Units, u), append(present.Units, u.ID)
@@ -39,7 +39,7 @@ func TestEnglishMinutes_AttendanceItemDoesNotRepeatTurnout(t *testing.T) {
 func TestEnglishMinutes_AttendanceItemLeavesOutLatecomers(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Locale, s.Info.Quorum = meeting.LocaleAt(meeting.Britain, s.Info.Start), tally.Fraction{Den: 1}
-		s.Info.Form.Persons = true
+		s.Info.Settings.Persons = true
 	})
 	h.Concise().At(8, 0, meeting.ItemBegun{Item: "roll"},
 		meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present}).

@@ -40,7 +40,7 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: by, Text: text}}
 	}
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Form.Called = "đại hội"
+		s.Info.Settings.Called = "đại hội"
 		s.Items = []meeting.NewItem{
 			{ID: "report", Name: "Báo cáo kiểm điểm", Type: meeting.Report},
 			{ID: "talk", Name: "Thảo luận", Type: meeting.Discussion},
@@ -68,7 +68,7 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 
 func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Form.Called = "đại hội"
+		s.Info.Settings.Called = "đại hội"
 		s.Items = []meeting.NewItem{{ID: "last", Name: "Nghị quyết", Type: meeting.Other}}
 	})
 	action := meeting.NewAction{ID: "t1", Text: "Ban Chấp hành lập kế hoạch", Owner: "Ban Chấp hành"}
@@ -104,7 +104,7 @@ func TestPledge_WitnessOnlyIfGuestAttends(t *testing.T) {
 }
 
 func TestDelegates_NamesMemberOrganisations(t *testing.T) {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).CallRoll()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Settings.Called = "đại hội" }).CallRoll()
 	papertest.WantInDocument(t, papertest.OnlyDocument(t, paper.KindNamed("delegates").Build(h.M)), "1 | Sở A | Lê A")
 }
 

@@ -16,7 +16,7 @@ import (
 func openParish(t *testing.T, l meeting.Language, election string) *papertest.Meeting {
 	t.Helper()
 	asCouncil := func(s *meeting.Setup) {
-		s.Info.Locale.Language, s.Info.Form = l, meeting.Form{Persons: true}
+		s.Info.Locale.Language, s.Info.Settings = l, meeting.Settings{Persons: true}
 		s.Units = papertest.ParsePersonMembers("Cllr Ada Reed, Chair", "Cllr Ben Holt, Secretary", "Cllr Cy Marsh",
 			"Cllr Di Frost", "Cllr Ed Lake")
 		s.Officers = []meeting.Officer{{ID: "chairing", Role: meeting.Chair, Person: meeting.Person{Name: "Ada Reed"}}}

@@ -16,7 +16,7 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 	h := NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Title = "Đại hội Công đoàn Công ty Mẫu lần thứ V, nhiệm kỳ 2024 - 2029"
 		s.Info.Organisation, s.Info.Symbol = "Công đoàn Công ty Mẫu", "BB-ĐH"
-		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: meetingNoun}, nil
+		s.Info.Settings, s.Guests = meeting.Settings{Persons: true, Member: "đại biểu", Called: meetingNoun}, nil
 		s.Units = ParsePersonMembers("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán",
 			"ông Lê Văn Bình, Thợ in",
 			"bà Đỗ Thị Dung", "ông Vũ Văn Em")
@@ -71,7 +71,9 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 		s.Info.Title, s.Info.Organisation = "Họp giao ban tháng 12", "Sở Ngoại vụ"
 		s.Info.Head, s.Info.Deputy = "Thủ trưởng", "Phó Thủ trưởng"
 		s.Info.Place, s.Info.Symbol = "Phòng họp tầng 2", "BB-SNgV"
-		s.Info.Form = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: meeting.Monthly}
+		s.Info.Settings = meeting.Settings{
+			Persons: true, Member: "thành viên", Called: "cuộc họp", Every: meeting.Monthly,
+		}
 		s.Elections = nil
 		s.Units = ParsePersonMembers("ông Trần Văn An, Giám đốc", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
 			"ông Lê Văn Bình, Trưởng phòng Kế hoạch",
@@ -144,7 +146,9 @@ func ClosedCouncil(t *testing.T) *Meeting {
 		s.Info.Title = "Phiên họp xét khen thưởng năm 2024"
 		s.Info.Organisation = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ"
 		s.Info.Head, s.Info.Deputy = "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng"
-		s.Info.Symbol, s.Info.Form = "BB-HĐTĐKT", meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+		s.Info.Symbol, s.Info.Settings = "BB-HĐTĐKT", meeting.Settings{
+			Persons: true, Member: "ủy viên", Called: "phiên họp",
+		}
 		s.Units = ParsePersonMembers("ông Trần Văn An, Chủ tịch Hội đồng", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
 			"ông Lê Văn Bình, Chủ tịch Công đoàn", "bà Đỗ Thị Dung, Chánh Văn phòng",
 			"ông Vũ Văn Em, Phó phòng Hợp tác")

@@ -16,7 +16,7 @@ import (
 func recommendedLifeMember(t *testing.T, verb string, counted bool) *papertest.Meeting {
 	t.Helper()
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Locale.Language, s.Info.Form = meeting.Britain, meeting.Form{Persons: true}
+		s.Info.Locale.Language, s.Info.Settings = meeting.Britain, meeting.Settings{Persons: true}
 		s.Units, s.Officers = papertest.ParsePersonMembers("Cllr Ann Lee", "Cllr Bob Ray", "Cllr Cy Orr"), nil
 		s.Elections[0].Name, s.Elections[0].Rule = "Life membership", meeting.MotionRule()
 	}).At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present},

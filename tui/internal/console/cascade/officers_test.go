@@ -12,7 +12,7 @@ import (
 // are separated by "|". Any further ones are other members.
 func renamesMember(l meeting.Language, names string) bool {
 	var m meeting.Meeting
-	m.Info.Form.Persons, m.Info.Locale.Language = true, l
+	m.Info.Settings.Persons, m.Info.Locale.Language = true, l
 	all := strings.Split(names, "|")
 	for _, listed := range append(all[2:], all[0]) {
 		u := new(meeting.Unit)

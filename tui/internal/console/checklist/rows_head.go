@@ -15,7 +15,7 @@ import (
 func headRows(c *ui.Context) []row {
 	m := c.Meeting
 	canName := m.ClusterHeads != nil || m.About(meeting.NewHeads)
-	if m.Info.Form.Persons || !canName {
+	if m.Info.Settings.Persons || !canName {
 		return nil
 	}
 	head, wasVacated := ui.OrZero(m.ClusterHeads).Head.Called(), wasHeadRemoved(m)

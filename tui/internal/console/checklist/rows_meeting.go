@@ -49,7 +49,7 @@ func timeAndPlaceRow(c *ui.Context) row {
 // quorumRows returns the row for the quorum. A staff meeting has none.
 func quorumRows(c *ui.Context) []row {
 	m := c.Meeting
-	if m.Info.Form.Concludes() {
+	if m.Info.Settings.Concludes() {
 		return nil
 	}
 

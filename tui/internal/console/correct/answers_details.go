@@ -71,14 +71,14 @@ func (a *answers) addTitleAnswer() {
 
 // addYear adds the answer for the year under review, if the meeting has one.
 func (a *answers) addYear() {
-	if a.Meeting.Info.Form.Every == meeting.Yearly {
+	if a.Meeting.Info.Settings.Every == meeting.Yearly {
 		a.addDetail(text.NewYear, text.YearField)
 	}
 }
 
 // addQuorum adds the answer for the quorum that applied from the opening, if the meeting has one.
 func (a *answers) addQuorum() {
-	if !a.Meeting.Info.Form.Concludes() {
+	if !a.Meeting.Info.Settings.Concludes() {
 		form := func(past *ui.Context) dialog.Dialog { return setup.DetailsForm(past, text.QuorumField) }
 		add := func() { a.add(text.NewQuorum, visit{when: beforeOpening, form: form}.start) }
 		a.holding(add, quorumPattern().FindString(a.cursor.line))

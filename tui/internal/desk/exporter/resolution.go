@@ -13,7 +13,7 @@ import (
 func (x *Exporter) resolutionOptions(c *ui.Context, formats []string) []dialog.Option {
 	row := x.documentOption(c, "resolution", formats)
 	switch {
-	case !c.Meeting.Info.Form.Congress(), c.Locale.Lang() != lang.Vietnamese:
+	case !c.Meeting.Info.Settings.Congress(), c.Locale.Lang() != lang.Vietnamese:
 		return nil
 	case minutes.OwnResolution(c.Meeting.Public()) != nil:
 	case c.CheckMinutesEditable() != nil:

@@ -35,7 +35,7 @@ func (l *List) newPainter(f widget.Frame, now time.Time) painter {
 		first, last := b.Meetings[0], b.Meetings[len(b.Meetings)-1]
 		p.withYears = p.withYears || !preview.IsNear(first.Start, now) || !preview.IsNear(last.Start, now)
 	}
-	if len(l.books) == 1 && f.Form.Persons && f.W >= narrow {
+	if len(l.books) == 1 && f.Settings.Persons && f.W >= narrow {
 		held := l.books[0].Held()
 		p.recent = held[max(0, len(held)-max(4, f.W/12)):]
 	}

@@ -40,7 +40,7 @@ func (v *preview) findElectorate() electorate {
 	}
 
 	e.voters, e.members = attendance.CountVoters(v.target, v.plan)
-	e.hasColumn = v.target.Info.Form.Persons || len(doubts) > 0 || e.voters < e.members
+	e.hasColumn = v.target.Info.Settings.Persons || len(doubts) > 0 || e.voters < e.members
 	return e
 }
 

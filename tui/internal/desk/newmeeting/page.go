@@ -26,7 +26,7 @@ func WrittenUpPage(c *ui.Context, language meeting.Language, day time.Time) ui.C
 func page(c *ui.Context, language meeting.Language, start time.Time, isWriteUp bool) ui.CreateMeeting {
 	template := meeting.Template{
 		Language: language, Quorum: tally.Fraction{Den: 1},
-		Form: meeting.Form{Persons: true, Every: meeting.Monthly},
+		Settings: meeting.Settings{Persons: true, Every: meeting.Monthly},
 	}
 	s, item := template.Setup(start.Year(), start, c.NewID), c.NewID()
 	s.Info.Start, s.Info.Locale = meeting.StartIn(start, language, start.Location())

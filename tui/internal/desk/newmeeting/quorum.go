@@ -13,10 +13,10 @@ import (
 // meeting continues, or else that of i. A staff meeting reports no quorum, and hides it.
 func (p Plan) quorumQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[meeting.Info] {
 	q := setup.QuorumQuestion(f, i, meeting.Weighting{})
-	q.Hidden, q.SkipInitialFocus = i.Form.Concludes(), true
+	q.Hidden, q.SkipInitialFocus = i.Settings.Concludes(), true
 	q.DeriveValue = func(values []string) string {
 		e := p.estateFor(details, values)
-		if e == nil || !e.InSeries || e.Last.HasOpenAgenda() || e.From.Form.Every != i.Form.Every {
+		if e == nil || !e.InSeries || e.Last.HasOpenAgenda() || e.From.Settings.Every != i.Settings.Every {
 			return q.Value
 		}
 		return e.Last.Info.QuorumRule().Words()[f.Lang]
@@ -30,7 +30,7 @@ func confirmQuorum(c *ui.Context, bodies []meeting.Body, rule meeting.QuorumRule
 	for i, body := range bodies {
 		switch b := body.(type) {
 		case meeting.Created:
-			b.Info.Quorum, b.Info.Form.Over, b.Info.Form.Least = rule.Share, rule.Over, rule.Least
+			b.Info.Quorum, b.Info.Settings.Over, b.Info.Settings.Least = rule.Share, rule.Over, rule.Least
 			bodies[i] = b
 		case meeting.DefaultsMarked:
 			if at := slices.Index(b.Proposed, meeting.DefaultQuorum); at >= 0 {

@@ -16,7 +16,7 @@ import (
 // also mean another committee. The question is hidden if the title already names a series.
 func (p Plan) seriesQuestion(f widget.Frame, i meeting.Info, details detailQuestions) ui.Question[planAnswers] {
 	q := ui.TextQuestion(text.Follows, "", "", func(a *planAnswers) *string { return &a.follows })
-	q.SkipInitialFocus, q.TextBox.Examples = true, p.seriesTitles(i.Form)
+	q.SkipInitialFocus, q.TextBox.Examples = true, p.seriesTitles(i.Settings)
 	details.series = q
 
 	sample := p.Setup(p.Organisation, i.Year).Items
@@ -25,7 +25,7 @@ func (p Plan) seriesQuestion(f widget.Frame, i meeting.Info, details detailQuest
 		if e == nil || e.InSeries {
 			return ""
 		}
-		if last := e.From.Book.LastOfType(i.Form, sample); last != nil {
+		if last := e.From.Book.LastOfType(i.Settings, sample); last != nil {
 			return last.Title
 		}
 		return ""
@@ -41,14 +41,14 @@ func (p Plan) seriesQuestion(f widget.Frame, i meeting.Info, details detailQuest
 }
 
 // seriesTitles returns the titles of the proposed organisation's series that meet as often as form says.
-func (p Plan) seriesTitles(form meeting.Form) (titles []string) {
+func (p Plan) seriesTitles(settings meeting.Settings) (titles []string) {
 	e := p.Estate(p.Organisation, "", time.Time{})
 	if e == nil {
 		return nil
 	}
 
 	for _, m := range e.From.Book.LastOfEachSeries() {
-		if m.Form.Every == form.Every {
+		if m.Settings.Every == settings.Every {
 			titles = append(titles, m.Title)
 		}
 	}

@@ -25,7 +25,7 @@ func newRecord(t *testing.T, bodies ...meeting.Body) record {
 		Title: "Board", Organisation: "Club", Year: 2020, Start: start, Quorum: tally.Fraction{Num: 1, Den: 2},
 		Head: "Chair", Deputy: "Vice-Chair",
 	}
-	info.Form.Persons = true
+	info.Settings.Persons = true
 	r := record{&meeting.Meeting{}, t}
 	r.add(meeting.Created{Setup: meeting.Setup{
 		Info: info, Items: []meeting.NewItem{{ID: "i1", Name: "Business", Type: meeting.Discussion, Minutes: 5}},

@@ -93,7 +93,7 @@ func TestReadAll_LabelCoversList(t *testing.T) {
 // committee returns a meeting in the language, whose members have the names.
 func committee(language meeting.Language, names ...string) *meeting.Meeting {
 	m := &meeting.Meeting{}
-	m.Info.Locale, m.Info.Form.Persons = meeting.LocaleAt(language, meetingDay), true
+	m.Info.Locale, m.Info.Settings.Persons = meeting.LocaleAt(language, meetingDay), true
 	for _, name := range names {
 		m.Units = append(m.Units, &meeting.Unit{NewUnit: meeting.NewUnit{Name: name}})
 	}

@@ -18,7 +18,7 @@ func canAdd(m *meeting.Meeting, detail meeting.Detail, p meeting.Person, earlier
 	switch {
 	case !detail.IsAttendance():
 		return true
-	case !m.Info.Form.Persons: // the members are organisations
+	case !m.Info.Settings.Persons: // the members are organisations
 		return false
 	case !HasPreparedList(m):
 		return true

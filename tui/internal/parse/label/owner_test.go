@@ -18,7 +18,7 @@ var (
 // cluster returns a Vietnamese meeting whose members are the named organisations.
 func cluster(names ...string) *meeting.Meeting {
 	m := committee(meeting.Vietnam, names...)
-	m.Info.Form.Persons = false
+	m.Info.Settings.Persons = false
 	return m
 }
 

@@ -47,7 +47,7 @@ func partiesOf(m *meeting.Meeting) parties {
 	}
 
 	for _, u := range m.Units {
-		p := party{person: u.Sent(), member: u.ID, isOrganisation: !m.Info.Form.Persons}
+		p := party{person: u.Sent(), member: u.ID, isOrganisation: !m.Info.Settings.Persons}
 		if p.isOrganisation {
 			p.person = meeting.Person{Name: u.Name}
 		}

@@ -123,8 +123,8 @@ func headCountAction(c *ui.Context, keys ...string) ui.Action {
 // attendance cannot be changed.
 func enterTotalMembersHint(c *ui.Context) widget.Passage {
 	m := c.Meeting
-	mayBePartial := c.Form.Persons && len(m.HeadCounts) == 0 && m.Came()+m.Counted(meeting.Excused) == len(m.Units)
-	if !mayBePartial || c.Form.Concludes() || headCountAction(c).Err() != nil {
+	mayBePartial := c.Settings.Persons && len(m.HeadCounts) == 0 && m.Came()+m.Counted(meeting.Excused) == len(m.Units)
+	if !mayBePartial || c.Settings.Concludes() || headCountAction(c).Err() != nil {
 		return widget.Passage{}
 	}
 	return widget.NewPassage(widget.Faint.Span(c.T(text.TotalMembersTip)))
@@ -171,7 +171,7 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 // "No quorum". It is empty for a staff meeting, and until attendance is taken.
 func quorumStatusLabel(c *ui.Context, q meeting.Quorum) widget.Span {
 	switch {
-	case c.Form.Concludes():
+	case c.Settings.Concludes():
 		return widget.Span{}
 	case q.Undecided && q.Basis == meeting.VotesCast:
 		return widget.Faint.Span(c.T(text.QuorumByVotes))

@@ -45,7 +45,7 @@ func MarkedNonVoters(m *meeting.Meeting, plan roster.Plan) map[int]string {
 // other words. That is enough for a question, but not for refusing a list.
 func LikelyNonVoters(m *meeting.Meeting, plan roster.Plan) map[int]string {
 	phrases := MarkedNonVoters(m, plan)
-	if m.IsWeighted() || !m.Info.Form.Persons {
+	if m.IsWeighted() || !m.Info.Settings.Persons {
 		return phrases
 	}
 

@@ -79,7 +79,7 @@ func quorumSummary(c *ui.Context) widget.Summary {
 		return headCountSummary(c, q)
 	}
 	summary := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
-	if c.Form.Concludes() { // a staff meeting has no quorum
+	if c.Settings.Concludes() { // a staff meeting has no quorum
 		return summary
 	}
 	summary.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Total: q.Members, Good: q.Met}
@@ -141,7 +141,7 @@ func attendeeLabel(c *ui.Context, u *meeting.Unit) string {
 	switch {
 	case !u.Substitute.IsZero():
 		return c.T(text.ByAuthority) + " " + u.Attendee().String()
-	case c.Form.Persons:
+	case c.Settings.Persons:
 		return ""
 	}
 	return u.Attendee().String()
@@ -154,7 +154,7 @@ func quorumScript(c *ui.Context) widget.Passage {
 		return widget.Passage{}
 	}
 	q := c.Meeting.Quorum()
-	if !q.Met || !q.IsSimpleCountOfMembers() || c.Form.Concludes() {
+	if !q.Met || !q.IsSimpleCountOfMembers() || c.Settings.Concludes() {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))

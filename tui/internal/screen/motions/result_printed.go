@@ -38,8 +38,8 @@ func parseOutcomeSentence(c *ui.Context, words string) (r result, ok bool) {
 
 // withoutSubject returns words, a result of [name.Search], without a leading "the motion was" or "hội nghị".
 func withoutSubject(c *ui.Context, words string) string {
-	gathering := c.Form.Say(lang.Vietnamese, lang.Text{"Hội nghị", "The meeting"})
-	for _, subject := range []string{englishSubject, gathering, c.Form.DecidingBody} {
+	gathering := c.Settings.Substitute(lang.Vietnamese, lang.Text{"Hội nghị", "The meeting"})
+	for _, subject := range []string{englishSubject, gathering, c.Settings.DecidingBody} {
 		if rest, found := strings.CutPrefix(words, name.Search(subject)+" "); found {
 			return rest
 		}

@@ -51,7 +51,7 @@ func orderedEvent(t *meeting.Election, nominees []*meeting.Nominee) meeting.Nomi
 func alphabetically(m *meeting.Meeting, t *meeting.Election) []*meeting.Nominee {
 	areOrganisations := t.Recipients() == meeting.Collectives
 	if slices.ContainsFunc(t.Nominees, func(x *meeting.Nominee) bool { return x.Unit != "" }) {
-		areOrganisations = !m.Info.Form.Persons
+		areOrganisations = !m.Info.Settings.Persons
 	}
 	compare := name.Compare
 	if areOrganisations {

@@ -49,7 +49,7 @@ func nominatedMemberFunc(m *meeting.Meeting) func(line string) *meeting.Unit {
 	return func(line string) *meeting.Unit {
 		u := memberOf(line)
 		called, position := cutPosition(line)
-		isAttendee := u != nil && !m.Info.Form.Persons && name.Equal(u.Attendee().Name, who.Person(m, called).Name)
+		isAttendee := u != nil && !m.Info.Settings.Persons && name.Equal(u.Attendee().Name, who.Person(m, called).Name)
 		if isAttendee && position != "" {
 			return nil
 		}

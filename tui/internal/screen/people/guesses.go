@@ -52,7 +52,7 @@ func listedOfficers(m *meeting.Meeting, role meeting.Role) []meeting.Person {
 		p := meeting.Person{Name: u.Attendee().Name}
 		for office := range strings.SplitSeq(strings.ReplaceAll(u.Attendee().Office, "/", ","), ",") {
 			switch {
-			case !m.Info.Form.Persons, !name.HasPhrase(name.Search, office, titles...), m.IsAway(p.Name):
+			case !m.Info.Settings.Persons, !name.HasPhrase(name.Search, office, titles...), m.IsAway(p.Name):
 			case name.HasPhrase(name.Search, office, "past", "former", "nguyên", "honorary president", "hon president"):
 			case role == meeting.Chair && namesOtherBody(m, office, qualifiers):
 				// "Chair of Finance" and "Chủ tịch danh dự" do not chair this meeting.

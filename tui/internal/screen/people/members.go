@@ -25,7 +25,7 @@ func ImportAction(c *ui.Context) ui.Action {
 // person whose name ends in a qualifier, such as "(North Ward)". Use it as a
 // [dialog.Option.PrivateDetail].
 func NamesakeDetail(c *ui.Context, u *meeting.Unit) string {
-	if !c.Form.Persons || u.Name == name.Bare(u.Name) {
+	if !c.Settings.Persons || u.Name == name.Bare(u.Name) {
 		return ""
 	}
 	return PhoneLabel(c, u)

@@ -213,7 +213,7 @@ func electsChair(m *meeting.Meeting, t *meeting.Election) bool {
 		return false
 	case name.HasPhrase(name.Search, t.Name, "chủ tọa", "chủ trì"):
 		return !name.HasPhrase(name.Search, t.Name, "phó chủ tọa", "phó chủ trì")
-	case !m.Info.Form.Persons: // a cluster elects the head of the following year
+	case !m.Info.Settings.Persons: // a cluster elects the head of the following year
 		return false
 	}
 

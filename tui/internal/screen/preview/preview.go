@@ -84,7 +84,7 @@ func When(f widget.Frame, m *minutebook.Meeting, withYear bool) string {
 
 // formatWhen is like When for the meeting of f, given its year and its start.
 func formatWhen(f widget.Frame, year int, start time.Time, withYear bool) string {
-	if f.Form.Every == meeting.Yearly && !f.Form.Persons {
+	if f.Settings.Every == meeting.Yearly && !f.Settings.Persons {
 		return strconv.Itoa(year)
 	}
 	return ShortDate(f, start.In(f.Locale.Zone()), withYear)

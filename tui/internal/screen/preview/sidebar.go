@@ -29,7 +29,7 @@ func turnout(f widget.Frame, m *meeting.Meeting) string {
 		return f.Theme.Text.Render(f.T(text.TagPresent, t.Present))
 	}
 	count := f.Theme.Text.Render(f.T(text.SidebarPresent, t.Present, t.Members))
-	if !f.Form.Concludes() && !m.HasOpenAgenda() && m.Quorum().Met {
+	if !f.Settings.Concludes() && !m.HasOpenAgenda() && m.Quorum().Met {
 		count += "  " + f.Theme.Good.Render(f.T(text.SidebarQuorum))
 	}
 	return count

@@ -18,25 +18,25 @@ import (
 // The answer may be a share "of the votes" only if w counts the quorum in votes.
 func QuorumQuestion(f widget.Frame, i meeting.Info, w meeting.Weighting) ui.Question[meeting.Info] {
 	set := func(i *meeting.Info, typed string) error {
-		r, ok := parseQuorum(i.Form, w, typed)
+		r, ok := parseQuorum(i.Settings, w, typed)
 		if !ok {
 			return &meeting.Refusal{Why: text.ErrQuorum, Details: []any{typed}}
 		}
-		i.Quorum, i.Form.Over, i.Form.Least = r.Share, r.Over, r.Least
+		i.Quorum, i.Settings.Over, i.Settings.Least = r.Share, r.Over, r.Least
 		return nil
 	}
 
 	q := ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint), set).
 		WithID(text.QuorumField)
 	q.Read = q.Read.WithMeaning(func(typed string) string {
-		return strings.TrimSpace(describeQuorumShare(f, i.Form, w, typed) + " " + q.Hint)
+		return strings.TrimSpace(describeQuorumShare(f, i.Settings, w, typed) + " " + q.Hint)
 	})
 	return q
 }
 
 // parseQuorum is like [meeting.ParseQuorum], but also reads a rule as the minutes of a meeting with the given
 // settings print it. Empty input means that there is no quorum rule.
-func parseQuorum(form meeting.Form, w meeting.Weighting, s string) (meeting.QuorumRule, bool) {
+func parseQuorum(settings meeting.Settings, w meeting.Weighting, s string) (meeting.QuorumRule, bool) {
 	if s == "" || slices.Contains([]string{"none", "khong quy dinh"}, name.Search(s)) {
 		return meeting.QuorumRule{Share: tally.Fraction{Den: 1}}, true
 	}
@@ -50,7 +50,7 @@ func parseQuorum(form meeting.Form, w meeting.Weighting, s string) (meeting.Quor
 	}
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, members := range []lang.Text{{"đơn vị thành viên", "members"}, {"đơn vị", "member"}} {
-			s = strings.ReplaceAll(s, " "+name.Fold(form.Say(l, members))+" ", " ")
+			s = strings.ReplaceAll(s, " "+name.Fold(settings.Substitute(l, members))+" ", " ")
 		}
 	}
 	return meeting.ParseQuorum(leadingZeroPattern().ReplaceAllString(printedQuorumWords.Replace(s), " $1"))
@@ -65,8 +65,8 @@ var (
 
 // describeQuorumShare returns a sentence on whether the share in the typed quorum
 // rule must be reached or exceeded. It returns "" if the rule has no share.
-func describeQuorumShare(f widget.Frame, form meeting.Form, w meeting.Weighting, typed string) string {
-	switch r, ok := parseQuorum(form, w, typed); {
+func describeQuorumShare(f widget.Frame, settings meeting.Settings, w meeting.Weighting, typed string) string {
+	switch r, ok := parseQuorum(settings, w, typed); {
 	case !ok || r.Share.Num == 0:
 		return ""
 	case r.Over:

@@ -25,7 +25,7 @@ func baseQuestions(c *ui.Context, t *meeting.Election) []startQuestion {
 	turnout := c.AtCursor().TurnoutIfVoteOpenedNow()
 	hasAbsentees := !turnout.Unknown.Any() && turnout.Present < turnout.Members
 	keptBase := func(r *meeting.Round) bool { return !r.IsMotion() && !r.Uncounted() && r.Rule.Base == tally.Members }
-	if !c.Form.Persons || !hasAbsentees || !hasSampleBase(c, t) || slices.ContainsFunc(c.Meeting.Rounds, keptBase) {
+	if !c.Settings.Persons || !hasAbsentees || !hasSampleBase(c, t) || slices.ContainsFunc(c.Meeting.Rounds, keptBase) {
 		return nil
 	}
 

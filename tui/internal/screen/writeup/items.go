@@ -67,5 +67,5 @@ func AskWhichItemsTookPlace(
 // as numbers.
 func NeedsTotalMembersReminder(m *meeting.Meeting, present int) bool {
 	everyonePresent := present > 0 && present == len(m.Units)
-	return m.IsEnteredAfterMeeting() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && everyonePresent
+	return m.IsEnteredAfterMeeting() && m.Info.Settings.Persons && len(m.HeadCounts) == 0 && everyonePresent
 }

@@ -18,7 +18,7 @@ import (
 func (s *moment) meetingWarnings(c *ui.Context) string {
 	var warnings []string
 	counted := c.Meeting.Phase() == meeting.Running && attendance.IsTaken(c.Meeting) && !c.Meeting.RollCalled().IsZero()
-	if counted && !c.Form.Concludes() && !s.Screens.Shows(ui.AttendanceScreen) {
+	if counted && !c.Settings.Concludes() && !s.Screens.Shows(ui.AttendanceScreen) {
 		switch q := c.Meeting.Quorum(); {
 		case q.IsKnownNotMet() && q.IsSimpleCountOfMembers():
 			warnings = append(warnings, s.T(text.StatusQuorum, q.Present, q.Members))

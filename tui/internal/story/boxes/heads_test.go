@@ -401,7 +401,7 @@ func TestGuess_OffersListedOfficerFirst(t *testing.T) {
 		{text.PrepareSecretary, []string{"Ủy viên", "Thư ký Hội đồng"}},
 	} {
 		s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(len(c.offices)), func(s *meeting.Setup) {
-			s.Officers, s.Info.Form.Persons = nil, true
+			s.Officers, s.Info.Settings.Persons = nil, true
 			for i, office := range c.offices {
 				s.Units[i].Name = "Ada " + []string{"Reed", "Holt", "Marsh", "Frost"}[i]
 				s.Units[i].Representative = meeting.Person{Office: office}

@@ -269,7 +269,7 @@ func manyNames(n int) (names []string) {
 // meetingOf returns a running meeting of people with the given names.
 func meetingOf(names []string) []meeting.Body {
 	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Officers, s.Units = true, nil, nil
+		s.Info.Settings.Persons, s.Officers, s.Units = true, nil, nil
 		for i, called := range names {
 			s.Units = append(s.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: called})
 		}

@@ -67,7 +67,7 @@ func TestQuorum_ReadsWhatMinutesPrint(t *testing.T) {
 	inEveryEdition(t, rules, func(t *testing.T, e edition, want meeting.QuorumRule) {
 		h := e.sitting(t)
 		info := h.M.Info
-		info.Quorum, info.Form.Over, info.Form.Least = want.Share, want.Over, want.Least
+		info.Quorum, info.Settings.Over, info.Settings.Least = want.Share, want.Over, want.Least
 		h.Record(meeting.InfoChanged{Info: info, Reason: "Xyz"})
 		typed := h.printed(quorumPattern)
 

@@ -90,7 +90,7 @@ func newSitting(t *testing.T, listName string, heading lang.Text) sitting {
 func (l memberList) addTo(setup *meeting.Setup) {
 	for i, row := range l.members {
 		u := meeting.NewUnit{ID: story.MemberID(i + 1), Name: row[0]}
-		if setup.Info.Form.Persons {
+		if setup.Info.Settings.Persons {
 			u.Representative.Office = row[1]
 		} else {
 			u.Representative.Name = row[1]
@@ -100,7 +100,7 @@ func (l memberList) addTo(setup *meeting.Setup) {
 
 	for i, role := range []meeting.Role{meeting.Chair, meeting.Secretary} {
 		person := meeting.Person{Name: []string{"Lê Văn Ổi", "Tạ Thị Mít"}[i]}
-		if setup.Info.Form.Persons {
+		if setup.Info.Settings.Persons {
 			person.Name = l.members[i][0]
 		}
 		setup.Officers = append(setup.Officers, meeting.Officer{ID: meeting.ID(role), Role: role, Person: person})

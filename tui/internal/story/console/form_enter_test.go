@@ -18,7 +18,7 @@ func TestNewMeeting_EnterAtPlaceLeadsToQuorum(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("Elm Hall", "enter").Want("▸ Quorum") })
 
 	info := storytest.LastMeeting(s.Press("4", "enter")).Info
-	s.Assert(info.Place == "Elm Hall" && info.Form.Least == 4, "the details are %+v", info)
+	s.Assert(info.Place == "Elm Hall" && info.Settings.Least == 4, "the details are %+v", info)
 }
 
 func TestMotionForm_UpAfterMajorityKeepsItsBase(t *testing.T) {

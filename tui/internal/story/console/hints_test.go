@@ -172,7 +172,7 @@ func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
 }
 
 func TestHints_KeepNameOfMeetingGroup(t *testing.T) {
-	hint := meeting.Form{Called: "conference"}.Say(lang.English, text.WriteUpTimeTip)
+	hint := meeting.Settings{Called: "conference"}.Substitute(lang.English, text.WriteUpTimeTip)
 	if !strings.Contains(hint, "F2 › "+text.MenuMeeting[lang.English]) {
 		t.Errorf("the hint is %q", hint)
 	}

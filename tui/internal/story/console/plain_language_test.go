@@ -61,6 +61,6 @@ func TestMeetingTypes_FindPlainMeetingOfPeople(t *testing.T) {
 	for _, query := range []string{"họp lớp", "hop phu huynh", "họp nhóm"} {
 		s := story.Open(t, nil).Press("enter", query, "enter", "f4", "Lớp 10A", "f4")
 		info := storytest.LastMeeting(s).Info
-		s.Assert(info.Form.Persons && info.Title == "Cuộc họp", "%q gives %+v", query, info)
+		s.Assert(info.Settings.Persons && info.Title == "Cuộc họp", "%q gives %+v", query, info)
 	}
 }

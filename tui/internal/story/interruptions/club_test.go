@@ -28,7 +28,7 @@ const (
 // plannedClub returns a club meeting that has not opened.
 func plannedClub() []meeting.Body {
 	return story.WithSetup(story.Created(len(clubMembers)), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
+		s.Info.Settings.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
 		s.Info.Title, s.Info.Organisation, s.Info.Pledge, s.Guests = "Spring meeting", "Kite Club", "", nil
 		s.Info.Quorum.Num, s.Info.Quorum.Den = 1, 3
 		for i, name := range clubMembers {

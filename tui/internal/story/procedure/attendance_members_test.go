@@ -105,7 +105,7 @@ func TestInterest_WithdrawsBallotPaper(t *testing.T) {
 }
 
 func TestInterest_CanLoseQuorumForItem(t *testing.T) {
-	s := story.Open(t, story.WithSetup(story.Committee(4), func(s *meeting.Setup) { s.Info.Form.Least = 3 }))
+	s := story.Open(t, story.WithSetup(story.Committee(4), func(s *meeting.Setup) { s.Info.Settings.Least = 3 }))
 	declareInterest(s, "ruth", "tab", "right") // for the next item
 	declareInterest(s, "priya", "tab", "right")
 	s.Assert(s.M().Quorum().Met, "the quorum is lost before that item")
@@ -194,7 +194,7 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 		// The same people again, in a different order.
 		"Name | Ward | Telephone\nBo Ray | East | 0987654321\nBo Ray | East | 0912345678\nAnn Lee | South | 0911111111",
 	} {
-		s.Find(s.M().Info.Form.Say(lang.Vietnamese, text.MembersList.Label))
+		s.Find(s.M().Info.Settings.Substitute(lang.Vietnamese, text.MembersList.Label))
 		s.Paste(list)
 		s.Press("ctrl+s")
 		if len(s.M().Units) == 5 { // a ward is no usual position, so newcomers are previewed

@@ -18,7 +18,7 @@ import (
 func awardsConference(t *testing.T, l lang.Lang) *storytest.Sitting {
 	t.Helper()
 	addPeople := func(s *meeting.Setup) {
-		s.Info.Form.Persons = false
+		s.Info.Settings.Persons = false
 		for i, name := range strings.Split(departments[l], ",") {
 			s.Units = append(s.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: name})
 		}

@@ -55,11 +55,11 @@ func planWithOwnLists(t *testing.T, created []meeting.Body, isReversed bool) *st
 	s.Press("f4")
 
 	heading := "Họ tên\tChức vụ"
-	if !m.Info.Form.Persons {
+	if !m.Info.Settings.Persons {
 		heading = "Đơn vị\tNgười đại diện\tChức vụ"
 	}
 	for i, row := range members {
-		if !m.Info.Form.Persons {
+		if !m.Info.Settings.Persons {
 			members[i] = "Sở " + strings.Fields(row)[0] + "\t" + row
 		} else if m.IsWeighted() {
 			heading, members[i] = "Họ tên\tChức vụ\tSố phiếu biểu quyết", row+"\t25"
@@ -144,7 +144,7 @@ func TestReorderedLists_ChangeOnlyOrderOfLists(t *testing.T) {
 // withOtherDefaults returns created with another quorum and sample agenda.
 func withOtherDefaults(created []meeting.Body) []meeting.Body {
 	return story.WithSetup(created, func(s *meeting.Setup) {
-		s.Info.Quorum, s.Info.Form.Over, s.Info.Form.Least = tally.Fraction{Den: 1}, false, 0
+		s.Info.Quorum, s.Info.Settings.Over, s.Info.Settings.Least = tally.Fraction{Den: 1}, false, 0
 		for i := range s.Items {
 			s.Items[i].Who, s.Items[i].Minutes = "Hồ Văn Tin", 7
 		}

@@ -22,7 +22,7 @@ func submitFirstList(t *testing.T, l lang.Lang, key string, lines ...string) *st
 	})
 
 	s := story.OpenIn(t, l, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
-	s.Show(ui.AttendanceScreen).Find(s.M().Info.Form.Say(l, text.MembersList.Label))
+	s.Show(ui.AttendanceScreen).Find(s.M().Info.Settings.Substitute(l, text.MembersList.Label))
 	s.Paste(strings.Join(lines, "\n"))
 	return s.Press("f4")
 }
@@ -30,11 +30,11 @@ func submitFirstList(t *testing.T, l lang.Lang, key string, lines ...string) *st
 func TestFirstList_ProposesPeopleIfRareNamesHavePosts(t *testing.T) {
 	s := submitFirstList(t, lang.Vietnamese, "general", "Hà Thị Sen, Chủ tịch", "Mạc Văn Trúc, Thư ký", "Âu Thị Cúc")
 	m := s.Press("f4").M()
-	s.Assert(m.Info.Form.Persons && m.Units[1].Name == "Mạc Văn Trúc", "the second member is %q", m.Units[1].Name)
+	s.Assert(m.Info.Settings.Persons && m.Units[1].Name == "Mạc Văn Trúc", "the second member is %q", m.Units[1].Name)
 
 	s = submitFirstList(t, lang.Vietnamese, "general", "Mây Hồng, Chủ tịch", "Tân Mây, Chủ tịch")
 	m = s.M()
-	s.Assert(!m.Info.Form.Persons && len(m.Units) == 2, "%d organisations are saved at once, want 2", len(m.Units))
+	s.Assert(!m.Info.Settings.Persons && len(m.Units) == 2, "%d organisations are saved at once, want 2", len(m.Units))
 }
 
 func TestListPreview_TakesVotesOfSelectedRows(t *testing.T) {
@@ -102,7 +102,8 @@ func TestListPreview_SwitchesBetweenPeopleAndOrganisations(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("p").WantText(text.RosterOfUnits) })
 
 	m := s.Press("p", "f4").M()
-	s.Assert(m.Info.Form.Persons && m.Units[0].Name == "Lê Thị Na", "%+v, %+v", m.Info.Form, m.Units[0])
+	s.Assert(m.Info.Settings.Persons && m.Units[0].Name == "Lê Thị Na", "%+v, %+v", m.Info.Settings, m.Units[0])
 	m = s.Press("ctrl+z").M()
-	s.Assert(!m.Info.Form.Persons && len(m.Units) == 0, "undo leaves %+v and %d members", m.Info.Form, len(m.Units))
+	s.Assert(!m.Info.Settings.Persons && len(m.Units) == 0, "undo leaves %+v and %d members", m.Info.Settings,
+		len(m.Units))
 }

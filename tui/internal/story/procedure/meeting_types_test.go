@@ -34,7 +34,7 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.Assert(s.Presses <= 15, "it took %d keys", s.Presses)
 
 	m := storytest.LastMeeting(s)
-	s.Assert(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&
+	s.Assert(m.Phase() == meeting.Running && m.Info.Settings.Persons && m.Info.Settings.Every == meeting.Weekly &&
 		m.Info.Year == 2020,
 		"the meeting is %+v", m.Info)
 	s.Assert(m.Info.Organisation == "Sở Nội vụ" && m.Info.Start.Equal(story.StartTime.Truncate(5*60e9)),
@@ -63,7 +63,7 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 	s.Want("Cờ thi đua", "Chiến sĩ thi đua cơ sở")
 	s.WantNot("đơn vị", "Cụm")
 	m := storytest.LastMeeting(s)
-	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
+	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Settings.Member == "ủy viên",
 		"the meeting is %+v", m.Info)
 	s.Assert(len(m.Elections) == 2 && m.Elections[1].Rule.Quota == 0 && m.Elections[1].Rule.Threshold.Num == 80 &&
 		m.Elections[1].Office == meeting.Award,
@@ -98,7 +98,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	t.Logf("next week's staff meeting is ready after %d keys", s.Presses)
 	m := s.Backend.Replay(t, s.MeetingIDs()[1])
 	s.Assert(m.Info.Year == 2020 && m.Info.Start.Equal(setup.Info.Start.AddDate(0, 0, 7)) &&
-		m.Info.Form == setup.Info.Form,
+		m.Info.Settings == setup.Info.Settings,
 		"the meeting is %+v", m.Info)
 	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Type == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
 		m.FollowUps())
@@ -118,7 +118,7 @@ func TestImportRoster_AsksMeetingTypeForPeople(t *testing.T) {
 	ids, err := s.Backend.IDs()
 	s.Assert(err == nil && len(ids) == 1, "got %v, %v", ids, err)
 	m := s.Backend.Replay(t, ids[0])
-	s.Assert(m.Info.Form.Persons && m.Info.Form.Every != meeting.Yearly && len(m.Units) == 2, "got %+v", m.Info)
+	s.Assert(m.Info.Settings.Persons && m.Info.Settings.Every != meeting.Yearly && len(m.Units) == 2, "got %+v", m.Info)
 }
 
 // The chosen variety of English decides the conventions, whatever the time
@@ -134,7 +134,7 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 	}
 	s.Press("President", "ctrl+s")
 	m := storytest.LastMeeting(s)
-	s.Assert(m.Info.Head == "President" && m.Info.Form.Over, "got %+v", m.Info)
+	s.Assert(m.Info.Head == "President" && m.Info.Settings.Over, "got %+v", m.Info)
 	for _, it := range m.Items {
 		s.Assert(it.Who != "Chair", "%s leads %q", it.Who, it.Name)
 	}

@@ -49,7 +49,7 @@ func TestStartScreen_OffersUnsignedConferenceForTwoWeeks(t *testing.T) {
 	conference := closedOfType(meeting.Templates()[0])
 	signed := append(closedOfType(meeting.Templates()[0]), paper.Sign(storytest.BuildMeeting(t, conference))...)
 	monthly := story.WithSetup(closedOfType(meeting.Templates()[0]), func(s *meeting.Setup) {
-		s.Info.Form.Every = meeting.Monthly
+		s.Info.Settings.Every = meeting.Monthly
 	})
 
 	for name, c := range map[string]struct {

@@ -20,7 +20,7 @@ import (
 
 func withNouns(m *meeting.Meeting, noun, body string) meeting.InfoChanged {
 	info := m.Info
-	info.Form.MeetingNoun, info.Form.DecidingBody = noun, body
+	info.Settings.MeetingNoun, info.Settings.DecidingBody = noun, body
 	return m.ChangeInfo(info)
 }
 
@@ -64,8 +64,8 @@ func TestNouns_AreTypedInFormForNewMeeting(t *testing.T) {
 		s.Press("Hội Diều Mây").Answer(lang.Same("Văn bản gọi tắt là"), c.typed).Press("tab").Type(c.body)
 		s.Press("f4")
 
-		form := storytest.LastMeeting(s).Info.Form
-		s.Assert(form.MeetingNoun == c.stored && form.DecidingBody == c.body, "%+v gives %+v", c, form)
+		settings := storytest.LastMeeting(s).Info.Settings
+		s.Assert(settings.MeetingNoun == c.stored && settings.DecidingBody == c.body, "%+v gives %+v", c, settings)
 		kind := s.Backend.Records[s.MeetingIDs()[0]][0].Kind
 		s.Assert(strings.Contains(kind, "/nouns") == (c.stored != ""), "%+v is stored as %s", c, kind)
 	}
@@ -96,7 +96,7 @@ func TestNouns_AreNotGuessedFromTitle(t *testing.T) {
 	s := formForNewMeeting(t, lang.Vietnamese, "chi bo")
 	s.Fill("Chi bộ Mây", "Đại hội Chi bộ Mây lần thứ V")
 	info := storytest.LastMeeting(s).Info
-	s.Assert(strings.HasPrefix(info.Title, "Đại hội") && info.Form.MeetingNoun == "", "the details are %+v", info)
+	s.Assert(strings.HasPrefix(info.Title, "Đại hội") && info.Settings.MeetingNoun == "", "the details are %+v", info)
 }
 
 func TestNouns_CanBeGivenAfterClosingAndPassToNextMeeting(t *testing.T) {
@@ -109,9 +109,9 @@ func TestNouns_CanBeGivenAfterClosingAndPassToNextMeeting(t *testing.T) {
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(s.M())), "Ban Chấp hành nhất trí", "Cuộc họp kết thúc")
 
 	storytest.CreateNext(s, lang.English, "")
-	form := storytest.LastMeeting(s).Info.Form
+	settings := storytest.LastMeeting(s).Info.Settings
 	s.Assert(len(s.MeetingIDs()) == 2, "there is no next meeting")
-	s.Assert(form.MeetingNoun == "cuộc họp" && form.DecidingBody == "Ban Chấp hành", "it has %+v", form)
+	s.Assert(settings.MeetingNoun == "cuộc họp" && settings.DecidingBody == "Ban Chấp hành", "it has %+v", settings)
 }
 
 func TestNouns_PassOnlyWithinSeries(t *testing.T) {
@@ -124,9 +124,10 @@ func TestNouns_PassOnlyWithinSeries(t *testing.T) {
 		s.Restart(story.StartAtHome)
 		s.Press("+", search, "enter", "f4").Fill("Hội Diều")
 
-		form := storytest.LastMeeting(s).Info.Form
+		settings := storytest.LastMeeting(s).Info.Settings
 		s.Assert(len(s.MeetingIDs()) == 2, "%q creates no meeting", search)
-		s.Assert(form.DecidingBody == want && (form.MeetingNoun == "") == (want == ""), "%q gives %+v", search, form)
+		s.Assert(settings.DecidingBody == want && (settings.MeetingNoun == "") == (want == ""), "%q gives %+v",
+			search, settings)
 	}
 }
 

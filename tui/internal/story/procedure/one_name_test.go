@@ -37,7 +37,7 @@ func crowdedMeeting(language meeting.Language, persons bool) []meeting.Body {
 		return meeting.Person{Name: "Ana " + surname, Office: office}
 	}
 	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Locale, s.Info.Form.Persons = meeting.LocaleAt(language, story.StartTime.In(meeting.Zone)), persons
+		s.Info.Locale, s.Info.Settings.Persons = meeting.LocaleAt(language, story.StartTime.In(meeting.Zone)), persons
 		for i, p := range []meeting.Person{person("Repton", "Repoffice"), person("Quietly", "")} {
 			s.Units[i].Representative = p
 			if persons {

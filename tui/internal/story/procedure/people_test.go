@@ -153,7 +153,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 		lang.Vietnamese: meeting.Templates(), lang.English: meeting.EnglishTemplates(),
 	}
 	for l, kinds := range templates {
-		kinds = slices.DeleteFunc(kinds, func(kind meeting.Template) bool { return !kind.Form.Persons })
+		kinds = slices.DeleteFunc(kinds, func(kind meeting.Template) bool { return !kind.Settings.Persons })
 		for _, kind := range seeded.Sample(kinds) {
 			t.Run(kind.Key, func(t *testing.T) {
 				t.Parallel()
@@ -162,7 +162,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				case l == lang.English:
 					forbidden = regexp.MustCompile(`(?i)\bunits?\b|cluster|represent|emulation|award|\bleads\b|` +
 						`ceiling|pledge|proposal\b|scores?\b`)
-				case kind.Form.Called != "":
+				case kind.Settings.Called != "":
 					forbidden = storytest.ConferencePattern
 				}
 				created := meeting.Created{Setup: setupWithFivePeople(kind)}

@@ -116,7 +116,7 @@ func TestAgenda_PasteShowsProposedTypes(t *testing.T) {
 func TestCouncil_ProposalCanBeChangedAfterTheClose(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Organisation, s.Info.Form.Persons = "Hội đồng hương Nghệ An", true
+		s.Info.Organisation, s.Info.Settings.Persons = "Hội đồng hương Nghệ An", true
 	}), meeting.Closed{Draft: true}))
 	s.Press("f2", "loại tổ chức", "enter")
 	s.WantText(text.Councils[meeting.OrdinaryCouncil])

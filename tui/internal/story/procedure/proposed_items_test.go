@@ -16,7 +16,7 @@ import (
 // second was renamed, the third and fourth were skipped, and the last was not touched.
 func closedBoard(defaults ...meeting.Body) []meeting.Body {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
-		s.Elections, s.Info.Form.Every = nil, meeting.Monthly
+		s.Elections, s.Info.Settings.Every = nil, meeting.Monthly
 		for i, name := range []string{"Welcome", "Reports", "Grants", "Premises", "Publicity"} {
 			s.Items[i].Name, s.Items[i].Type = name, meeting.Other
 		}

@@ -118,7 +118,7 @@ func (c course) checkDocuments(t *testing.T, m *meeting.Meeting) {
 		t.Errorf("nothing was adopted or awarded, but there is this:\n%s", claims)
 	}
 
-	statesQuorum := l == lang.English || m.Info.Form.Every == meeting.Yearly // unlike a staff meeting
+	statesQuorum := l == lang.English || m.Info.Settings.Every == meeting.Yearly // unlike a staff meeting
 	if !c.lacksQuorum || !statesQuorum {
 		return
 	}

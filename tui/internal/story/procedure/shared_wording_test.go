@@ -18,7 +18,7 @@ func TestForOrAgainstRule_PrintsAsOnScreen(t *testing.T) {
 	t.Parallel()
 	for _, l := range []meeting.Language{"", meeting.Britain} {
 		m := storytest.BuildMeeting(t, story.WithSetup(story.Nominated(5, 5, 1), func(s *meeting.Setup) {
-			s.Info.Locale.Language, s.Info.Form.Persons = meeting.Britain, true
+			s.Info.Locale.Language, s.Info.Settings.Persons = meeting.Britain, true
 			s.Elections[0].Rule.Threshold = tally.Fraction{Den: 1} // the most votes win
 		}))
 		storytest.TryToRecord(m,

@@ -50,7 +50,7 @@ func TestAbbreviations_LeaveEverydayLinesAlone(t *testing.T) {
 func TestAbbreviations_IncludeComradesAndProvincialInitials(t *testing.T) {
 	t.Parallel()
 	addUnits := func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Units = false, []meeting.NewUnit{
+		s.Info.Settings.Persons, s.Units = false, []meeting.NewUnit{
 			{ID: story.MemberID(1), Name: "Công an tỉnh", Representative: meeting.Person{Name: "Lê Văn Bưởi"}},
 			{ID: story.MemberID(2), Name: "Thanh tra tỉnh", Representative: meeting.Person{Name: "Tạ Minh Khoai"}},
 			{

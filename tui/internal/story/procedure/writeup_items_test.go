@@ -88,7 +88,9 @@ func TestWriteUp_PassesElectionWithoutReminder(t *testing.T) {
 
 func TestWriteUp_AsksAboutMembersWhoAreNotListed(t *testing.T) {
 	t.Parallel()
-	s := openWriteUp(t, story.WithSetup(story.Begun(5, 0)[:2], func(s *meeting.Setup) { s.Info.Form.Persons = true }))
+	s := openWriteUp(t, story.WithSetup(story.Begun(5, 0)[:2], func(s *meeting.Setup) {
+		s.Info.Settings.Persons = true
+	}))
 	s.Show(ui.AttendanceScreen).Press("ctrl+a")
 	s.WantText(text.WriteUpMembersTip)
 	s.Press("f8", "enter")

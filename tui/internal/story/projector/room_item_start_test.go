@@ -74,7 +74,7 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 		{meeting.Britain, true, "", meeting.Award, "Silver Cup", "Silver Cup"},
 	} {
 		bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a--"), func(s *meeting.Setup) {
-			s.Info.Locale.Language, s.Info.Form.Persons, s.Info.Addressee = c.language, c.persons, c.addressee
+			s.Info.Locale.Language, s.Info.Settings.Persons, s.Info.Addressee = c.language, c.persons, c.addressee
 			s.Elections[0].Name, s.Elections[0].Office = c.title, c.office
 		})
 		verdict, err := storytest.BuildMeeting(t, bodies).Round("r1").Count()

@@ -50,11 +50,11 @@ func TestSlide_WinnerOfHiddenCountHasVotes(t *testing.T) {
 }
 
 func TestSlide_WelcomeSuitsMeetingType(t *testing.T) {
-	for form, want := range map[meeting.Form][]string{
+	for settings, want := range map[meeting.Settings][]string{
 		{}: {"Nhiệt liệt chào mừng", "về dự Hội nghị"},
 		{Every: meeting.Monthly, Called: "phiên họp"}: {"Trân trọng chào mừng", "về dự phiên họp"},
 	} {
-		s := story.Open(t, story.WithSetup(story.Introducing(), func(s *meeting.Setup) { s.Info.Form = form }))
+		s := story.Open(t, story.WithSetup(story.Introducing(), func(s *meeting.Setup) { s.Info.Settings = settings }))
 		s.Find(text.RoomShow.Label[lang.Vietnamese])
 		s.Press("dai bieu", "enter").WantRoom("guest", want...)
 	}

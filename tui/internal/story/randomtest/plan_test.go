@@ -115,7 +115,7 @@ func (s *session) prepare() []meeting.Body {
 
 	setup := template.For("Riverside").Setup(2020, story.StartTime, s.newID)
 	setup.Info.Start, setup.Info.Place = story.StartTime, "Riverside Hall"
-	setup.Info.Quorum, setup.Info.Form.Least, setup.Info.Form.Over = tally.Fraction{Num: 1, Den: 2}, 0, false
+	setup.Info.Quorum, setup.Info.Settings.Least, setup.Info.Settings.Over = tally.Fraction{Num: 1, Den: 2}, 0, false
 	for i, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller, meeting.Teller} {
 		person := meeting.Person{Name: officerNames[s.plan.lang][i]}
 		setup.Officers = append(setup.Officers, meeting.Officer{ID: s.newID(), Role: role, Person: person})
@@ -143,7 +143,7 @@ func (s *session) newID() meeting.ID {
 // stakes. Large stakes bring percentages very close to a threshold.
 func (s *session) planMembers(setup *meeting.Setup) (stakes []meeting.MemberStake) {
 	names := personNames[s.plan.lang]
-	if !setup.Info.Form.Persons {
+	if !setup.Info.Settings.Persons {
 		names = organisationNames
 	}
 	scale := oneOf(s.dice, 10, 1013)

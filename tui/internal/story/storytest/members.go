@@ -15,7 +15,7 @@ import (
 // title may follow a name after a comma.
 func MeetingOfPeople(names ...string) []meeting.Body {
 	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Officers = true, nil
+		s.Info.Settings.Persons, s.Officers = true, nil
 		for i, fullName := range names {
 			who, office, _ := strings.Cut(fullName, ", ")
 			s.Units[i].Name, s.Units[i].Representative = who, meeting.Person{Office: office}
@@ -37,7 +37,7 @@ func MarkPresent(n int) meeting.UnitsMarked {
 func NumberedPeople(n int, nameFormat string, language meeting.Language, quorum tally.Fraction) meeting.Created {
 	created := story.Conference(0)
 	created.Elections, created.Info.Quorum = nil, quorum
-	created.Info.Form.Persons, created.Info.Locale.Language = true, language
+	created.Info.Settings.Persons, created.Info.Locale.Language = true, language
 	for i := 1; i <= n; i++ {
 		created.Units = append(created.Units, meeting.NewUnit{ID: story.MemberID(i), Name: fmt.Sprintf(nameFormat, i)})
 	}

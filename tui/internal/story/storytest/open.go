@@ -50,7 +50,7 @@ func LastMeeting(s *story.Story) *meeting.Meeting {
 func ClosedPage() []meeting.Body {
 	created := story.Committee(5)[0].(meeting.Created)
 	created.Items, created.Elections, created.Guests = nil, nil, nil
-	created.Info.Form.Every, created.Info.Pledge, created.Info.Title = meeting.Monthly, "", "Committee meeting"
+	created.Info.Settings.Every, created.Info.Pledge, created.Info.Title = meeting.Monthly, "", "Committee meeting"
 	events := meeting.NewMeetingEvents(created.Setup, meeting.ConciseMinutes, meeting.AgendaLeftOpen{Item: "start"})
 	events = append(events, meeting.ItemBegun{Item: "start"})
 	for i, heading := range []string{"Water", "Rents", "Spring tidy"} {
@@ -123,8 +123,9 @@ func PlannedCommittee(t *testing.T, agenda string) *story.Story {
 func OpenBoardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	t.Helper()
 	bodies := story.WithSetup(story.Begun(6, 6), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2}, meeting.LocaleAt(l,
-			story.StartTime.In(meeting.Zone))
+		s.Info.Settings.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2},
+			meeting.LocaleAt(l,
+				story.StartTime.In(meeting.Zone))
 		for i, name := range []string{"Ann Abbot", "Ben Brook", "Cara Cole", "Dan Ellis", "Eve Ford", "Fay Grant"} {
 			s.Units[i].Name, s.Units[i].Representative = name, meeting.Person{}
 		}
@@ -147,10 +148,11 @@ func OpenOfType(t *testing.T, l lang.Lang, key string, members ...string) *story
 	})
 	s := story.OpenIn(t, l, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
 	s.Show(ui.AttendanceScreen)
-	s.Find(s.M().Info.Form.Say(l, text.MembersList.Label))
+	s.Find(s.M().Info.Settings.Substitute(l, text.MembersList.Label))
 	s.Paste(strings.Join(members, "\n"))
 	s.Press("ctrl+s")
-	if m := s.M(); len(m.Units) == 0 && !m.Info.Form.Persons && strings.Contains(s.Screen(), text.RosterOfPeople[l]) {
+	if m := s.M(); len(m.Units) == 0 && !m.Info.Settings.Persons &&
+		strings.Contains(s.Screen(), text.RosterOfPeople[l]) {
 		s.Press("p", "f4") // the members remain organisations, as the type has them
 	}
 	return s

@@ -18,7 +18,7 @@ func TestResolution_IsSecretarysOwnText(t *testing.T) {
 	for _, isPasted := range seeded.Sample([]bool{true, false}) {
 		s := newEditingCase(t, vietnameseCase)
 		info := s.M().Info
-		info.Form.Called = "đại hội"
+		info.Settings.Called = "đại hội"
 		s.record(append(carriedMotion("n", "Thông qua Nghị quyết Đại hội"), s.M().ChangeInfo(info),
 			meeting.Closed{Draft: true})...)
 		isToSign := func() bool { return slices.Contains(paper.SetToSign.Documents(s.M()), "resolution") }
@@ -44,7 +44,7 @@ func TestComposedResolution_NeverSaysThatItWasAdopted(t *testing.T) {
 	t.Parallel()
 	forEditingCases(t, 8, func(c editingCase) {
 		info := c.M().Info
-		info.Form.Called = "đại hội"
+		info.Settings.Called = "đại hội"
 		before := c.with(c.M().ChangeInfo(info), meeting.ItemBegun{Item: story.ItemID(5)})
 		after := before.AsOf(before.Head().Seq)
 		storytest.TryToRecord(after, carriedMotion("n", "Thông qua Nghị quyết Đại hội")...)

@@ -242,7 +242,7 @@ func TestResolution_IsDraftAfterItsVoteIsVoided(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, vietnameseCase)
 	info := c.M().Info
-	info.Form.Called = "đại hội"
+	info.Settings.Called = "đại hội"
 	const adoption = "Thông qua Nghị quyết Đại hội"
 	c.record(append(carriedMotion("n", adoption), c.M().ChangeInfo(info),
 		meeting.RoundVoided{Round: "n", Reason: "Đếm sai"})...)

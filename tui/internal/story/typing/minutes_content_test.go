@@ -33,8 +33,8 @@ func TestMinutes_AbsentUnnamedSettingCanBeUndone(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	s.Find("neu ten nguoi vang")
 	s.Press("right", "ctrl+s")
-	s.Assert(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"),
+	s.Assert(s.M().Info.Settings.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"),
 		"recorded as %s", s.M().Head().Kind)
 	s.Press("ctrl+z", "enter")
-	s.Assert(!s.M().Info.Form.AbsentUnnamed, "the setting was not undone")
+	s.Assert(!s.M().Info.Settings.AbsentUnnamed, "the setting was not undone")
 }

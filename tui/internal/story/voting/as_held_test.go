@@ -95,7 +95,7 @@ var noQuorumRemark = lang.Text{
 // needEverybody makes all twelve members of h its quorum.
 func needEverybody(h *storytest.Sitting) *storytest.Sitting {
 	info := h.M.Info
-	info.Form.Least = len(h.M.Units)
+	info.Settings.Least = len(h.M.Units)
 	return h.Record(h.M.ChangeInfo(info))
 }
 

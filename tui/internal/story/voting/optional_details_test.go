@@ -15,7 +15,7 @@ import (
 
 // ofPersons returns a Vietnamese meeting of five individuals, who are all present.
 func ofPersons() []meeting.Body {
-	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Form.Persons = true })
+	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Settings.Persons = true })
 }
 
 func TestDetails_OrganisationMayBeEmpty(t *testing.T) {
@@ -69,7 +69,7 @@ func TestWriteUp_StatesNoTotalThatNobodyGave(t *testing.T) {
 
 func TestMotion_WithoutAttendanceSaysWhatToDo(t *testing.T) {
 	t.Parallel()
-	bodies := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Units, s.Info.Form.Persons = nil, true })
+	bodies := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Units, s.Info.Settings.Persons = nil, true })
 	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}))
 	s.WantRefused("f5", meeting.ErrNoAttendance)
 	s.Press("esc").WantMinutes("Có mặt: ……")

@@ -38,7 +38,7 @@ func TestAwardProposalForm_ShowsAndStoresProposedDecider(t *testing.T) {
 func TestAwardProposalForm_DeclinesNoSubmitterThatWasNotProposed(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Organisation, s.Info.Agency, s.Info.Form.Persons = "Hội đồng Thi đua - Khen thưởng", "", true
+		s.Info.Organisation, s.Info.Agency, s.Info.Settings.Persons = "Hội đồng Thi đua - Khen thưởng", "", true
 	}))
 	s.Find(text.ProposalDetailsName.Label[0])
 	s.Want(text.Submitter[0])
@@ -48,7 +48,7 @@ func TestAwardProposalForm_DeclinesNoSubmitterThatWasNotProposed(t *testing.T) {
 func TestAwardProposalForm_ShowsProposedSubmitterAndSigner(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-		s.Info.Organisation, s.Info.Agency, s.Info.Form.Persons = "Hội đồng Thi đua - Khen thưởng Sở Y", "", true
+		s.Info.Organisation, s.Info.Agency, s.Info.Settings.Persons = "Hội đồng Thi đua - Khen thưởng Sở Y", "", true
 	}))
 	s.Find(text.ProposalDetailsName.Label[0])
 	s.WantRow(text.Submitter[0], "Sở Y")

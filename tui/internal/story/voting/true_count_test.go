@@ -83,7 +83,7 @@ func TestVietnameseBallot_AsksForTellersAndPrintsOffices(t *testing.T) {
 
 func TestCouncil_TableOfAwardsGivesOfficeOfNominee(t *testing.T) {
 	bodies := story.WithSetup(withConciseMinutes(storytest.CouncilOfNine()), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Info.Organisation = true, "Hội đồng Thi đua - Khen thưởng Trường Mây"
+		s.Info.Settings.Persons, s.Info.Organisation = true, "Hội đồng Thi đua - Khen thưởng Trường Mây"
 		s.Elections[1].Rule, s.Elections[2].Rule = s.Elections[0].Rule, s.Elections[0].Rule
 	})
 	s := story.Open(t, slices.Insert(bodies, len(bodies)-1, []meeting.Body{

@@ -116,7 +116,8 @@ func TestRuleList_CouncilGetsOnlyCouncilRules(t *testing.T) {
 		return k.Key == "hoi-dong"
 	})]
 	var offered []string
-	for _, p := range (&meeting.Meeting{Info: meeting.Info{Form: council.Form}}).Offered(meeting.StandardNamedRules()) {
+	for _, p := range (&meeting.Meeting{Info: meeting.Info{Settings: council.Settings}}).Offered(
+		meeting.StandardNamedRules()) {
 		offered = append(offered, p.Name)
 	}
 	for _, b := range council.Ballots {

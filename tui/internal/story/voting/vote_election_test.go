@@ -23,7 +23,7 @@ import (
 // none.
 func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, candidateCounts ...int) *story.Story {
 	bodies := story.WithSetup(story.Begun(6, 6), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Elections = true, nil
+		s.Info.Settings.Persons, s.Elections = true, nil
 		offices := []string{"Ban Chấp hành", "Thủ quỹ"}
 		if l == lang.English {
 			s.Info.Locale, offices = meeting.Locale{Language: meeting.Britain}, []string{"Committee", "Treasurer"}

@@ -257,7 +257,7 @@ func TestGraded_PrintsPercentagesBesideJobTitles(t *testing.T) {
 		"A; B; C; D": "A 1 (33,33%); B 2 (66,67%); C 0; D 0.", // below the table, which would be too wide
 	} {
 		bodies := story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
-			s.Info.Form.Persons, s.Units[0].Representative = true, meeting.Person{
+			s.Info.Settings.Persons, s.Units[0].Representative = true, meeting.Person{
 				Name: s.Units[0].Name, Office: "Kế toán",
 			}
 			options := graded.Options{Levels: strings.Split(levels, "; "), Decide: graded.None}

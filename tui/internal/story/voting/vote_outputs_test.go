@@ -34,7 +34,7 @@ type outputTour struct {
 func newOutputTour(t *testing.T, l lang.Lang) *outputTour {
 	t.Helper()
 	begun := story.WithSetup(story.Begun(6, 4), func(s *meeting.Setup) {
-		s.Elections, s.Info.Form.Persons, s.Info.Quorum = nil, true, tally.Fraction{Num: 1, Den: 2}
+		s.Elections, s.Info.Settings.Persons, s.Info.Quorum = nil, true, tally.Fraction{Num: 1, Den: 2}
 		if l == lang.English {
 			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
 		}

@@ -136,7 +136,7 @@ func namesIn(m *meeting.Meeting) []string {
 // typedTexts returns, in lower case and longest first, the texts in the record of m that contain words.
 // It leaves out the meeting type's own nouns, which the program's sentences use.
 func typedTexts(m *meeting.Meeting, words string) (texts []string) {
-	nouns := []string{m.Info.Form.Called, m.Info.Form.Member, m.Info.Head}
+	nouns := []string{m.Info.Settings.Called, m.Info.Settings.Member, m.Info.Head}
 	isNoun := slices.ContainsFunc(nouns, func(noun string) bool { return strings.EqualFold(noun, words) })
 
 	for _, u := range m.Units { // a member's office may be one of those nouns

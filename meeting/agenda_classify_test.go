@@ -272,7 +272,7 @@ func TestClassified_HoldsUntilSigning(t *testing.T) {
 	r.wantRefusal(Classified{Of: "flag", Matter: Business}, ErrWrongMethod)
 	r.wantRefusal(Classified{Of: "nothing", Matter: Business}, ErrUnknown)
 	r.do(MinutesSigned{})
-	r.wantRefusal(Classified{Of: "d1", Matter: Business}, ErrAdjourned)
+	r.wantRefusal(Classified{Of: "d1", Matter: Business}, ErrMeetingClosed)
 }
 
 func TestTypeOfCouncil_PrefersChoiceToName(t *testing.T) {

@@ -492,7 +492,7 @@ type TypedCount struct {
 
 // addUpTypedCounts updates the count of a page from its lines. The close fixes that count.
 func (m *Meeting) addUpTypedCounts() {
-	if !m.printsAsTyped || !m.Adjourned.IsZero() {
+	if !m.printsAsTyped || !m.ClosedAt.IsZero() {
 		return
 	}
 	var sum TypedCount

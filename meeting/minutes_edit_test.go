@@ -94,7 +94,7 @@ func TestMinutesEdited_PreventsRedoOfSigning(t *testing.T) {
 	r := newHarnessAt(t, "finishing")
 	r.do(MinutesSigned{})
 	signed := r.m.Head().Seq
-	r.wantRefusal(writeText("t1", EndSection, "một"), ErrAdjourned)
+	r.wantRefusal(writeText("t1", EndSection, "một"), ErrMeetingClosed)
 	r.undo()
 	r.do(writeText("t1", EndSection, "một"))
 	r.wantRefusal(Redone{signed}, ErrNothingToRedo)
@@ -336,7 +336,7 @@ func TestDetailLine_ListsMembersFromStartUntilSigning(t *testing.T) {
 	r.do(namesEdit(ExcusedDetail))
 	r.wantAttendance(map[string]Status{"An": Present, "Chi": Present})
 	r.do(MinutesSigned{})
-	r.wantRefusal(namesEdit(PresentDetail, "An"), ErrAdjourned)
+	r.wantRefusal(namesEdit(PresentDetail, "An"), ErrMeetingClosed)
 }
 
 func TestDetailLine_ChangesNoAttendanceOnceVoteOpens(t *testing.T) {

@@ -32,7 +32,7 @@ func TestCarriedRevised_OutlastsUndo(t *testing.T) {
 }
 
 func TestCarriedRevised_OnlyWithholdsAfterClosing(t *testing.T) {
-	newHarnessAt(t, "finishing").wantRefusal(CarriedRevised{Removed: []ID{"f9"}}, ErrAdjourned)
+	newHarnessAt(t, "finishing").wantRefusal(CarriedRevised{Removed: []ID{"f9"}}, ErrMeetingClosed)
 }
 
 func init() {

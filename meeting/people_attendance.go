@@ -80,7 +80,7 @@ func (m *Meeting) RollCalled() time.Time {
 		}
 	}
 	for _, it := range m.Items {
-		neverReached := len(it.Spans) == 0 && !m.Adjourned.IsZero()
+		neverReached := len(it.Spans) == 0 && !m.ClosedAt.IsZero()
 		if it.Type != RollCall || it.Skipped || neverReached {
 			continue
 		}

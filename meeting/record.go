@@ -29,7 +29,7 @@ const (
 // may change them.
 type Meeting struct {
 	// The record itself: closing, signing, corrections and write-ups.
-	Adjourned           time.Time      // when the meeting was closed; zero until then
+	ClosedAt            time.Time      // when the meeting was closed; zero until then
 	Signing             time.Time      // when the minutes were signed; zero until then
 	SignedCopy          SignedCopyKept // the scan of the signed minutes; zero if there is none
 	Amendments          []Amendment    // corrections of the signed minutes
@@ -253,8 +253,8 @@ func (m *Meeting) checkOriginalRules(b Body, at time.Time) error {
 		if m.history.last.Seq == 0 {
 			return refuse(ErrNotCreated)
 		}
-		if !m.Adjourned.IsZero() && !m.allowedAfterClosing(b) {
-			return refuse(ErrAdjourned)
+		if !m.ClosedAt.IsZero() && !m.allowedAfterClosing(b) {
+			return refuse(ErrMeetingClosed)
 		}
 		if err := m.checkNoCorrectionPending(b); err != nil {
 			return err
@@ -386,7 +386,7 @@ func (e Event) checkTimes() error {
 // Phase returns the stage that the meeting has reached.
 func (m *Meeting) Phase() Phase {
 	switch {
-	case !m.Adjourned.IsZero():
+	case !m.ClosedAt.IsZero():
 		return Ended
 	case slices.ContainsFunc(m.Items, func(it *Item) bool { return len(it.Spans) > 0 && !it.Spans[0].From.IsZero() }):
 		return Running

@@ -194,7 +194,7 @@ var outcomeTable = []string{
 
 // sentinels maps the error names in outcomeTable to the errors.
 var sentinels = map[string]error{
-	"Adjourned":         ErrAdjourned,
+	"Adjourned":         ErrMeetingClosed,
 	"Created":           ErrCreated,
 	"DeclaredFinal":     ErrDeclaredFinal,
 	"Differ":            ErrDiffer,
@@ -218,7 +218,7 @@ var sentinels = map[string]error{
 	"PlanFixed":         ErrPlanFixed,
 	"NothingToRedo":     ErrNothingToRedo,
 	"NothingToUndo":     ErrNothingToUndo,
-	"NotAdjourned":      ErrNotAdjourned,
+	"NotAdjourned":      ErrMeetingNotClosed,
 	"NotRunning":        ErrNotRunning,
 	"NotSpeaking":       ErrNotSpeaking,
 	"Range":             ErrRange,

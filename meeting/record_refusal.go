@@ -23,7 +23,7 @@ var (
 		"Hội nghị ấy chưa họp. Hãy chọn một hội nghị đã họp.",
 		"That meeting has not been held yet. Choose one that has.",
 	})
-	ErrNotAdjourned = newUserError("not adjourned; until then this is changed without an amendment", lang.Text{
+	ErrMeetingNotClosed = newUserError("not adjourned; until then this is changed without an amendment", lang.Text{
 		"Hội nghị chưa bế mạc: sửa trực tiếp, chưa cần đính chính.",
 		"The meeting is not closed yet, so you can edit this directly.",
 	})
@@ -288,7 +288,7 @@ var (
 	// Errors that the user resolves by pressing a particular key. They have no
 	// message here, because only the screen knows the key.
 	ErrNotRunning        = errors.New("meeting: not begun")
-	ErrAdjourned         = errors.New("meeting: adjourned; only amendments are possible")
+	ErrMeetingClosed     = errors.New("meeting: adjourned; only amendments are possible")
 	ErrDeclaredFinal     = errors.New("meeting: a declared result is corrected or voided, not undone")
 	ErrPlanFixed         = errors.New("meeting: the plan is fixed once the meeting has begun")
 	ErrNominationsClosed = errors.New("meeting: nominations are closed")

@@ -666,7 +666,7 @@ var countRefusals = []refusalCase{
 	{"hands without figures", "hands", lastOf(TotalsEntered{Round: "r1"}), tally.ErrTotals},
 	{"non-voters in a secret vote", "closed", lastOf(openMotion("r1", SecretTotals), PapersIssued{"r1", 4, 0},
 		TotalsEntered{"r1", tally.Totals{Names: []tally.Votes{{NotVoting: 4}}}}), ErrWrongMethod},
-	{"heads first announced after the close", "finishing", lastOf(HeadsAnnounced{}), ErrAdjourned},
+	{"heads first announced after the close", "finishing", lastOf(HeadsAnnounced{}), ErrMeetingClosed},
 	{"to void a divided motion", "closed", func(r *harness) Body {
 		r.moveMotion("r1", "Thống nhất: a) Mua máy; b) Lập quỹ")
 		r.do(MotionDivided{Round: "r1"})

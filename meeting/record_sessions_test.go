@@ -129,7 +129,7 @@ func TestUndo_RestoresPreviousState(t *testing.T) {
 			after := d.r.snapshot()
 			last, err := d.r.m.LastAction()
 			if err != nil {
-				if _, ok := b.(RoundDeclared); !ok && d.r.m.Adjourned.IsZero() {
+				if _, ok := b.(RoundDeclared); !ok && d.r.m.ClosedAt.IsZero() {
 					t.Fatalf("%s cannot be undone: %v", b.Kind(), err)
 				}
 				continue
@@ -162,7 +162,7 @@ func TestUndo_AllThenRedoAll(t *testing.T) {
 				passed = append(passed, d.r.snapshot())
 			}
 		}
-		if !d.r.m.Adjourned.IsZero() {
+		if !d.r.m.ClosedAt.IsZero() {
 			d.t.Skip("a closed meeting has nothing to undo")
 		}
 		for i := len(passed) - 2; i >= 0; i-- {

@@ -135,7 +135,7 @@ var goldenRecords = map[string]func(r *harness){
 		r.wantRefusal(GroupsSet{Late: true}, ErrRange)
 		r.do(Closed{Draft: true}, GroupsSet{[]Group{{Name: "Vắng"}}, true},
 			GroupsSet{[]Group{{Name: "Có mặt", Words: "cả lớp 6A"}, {Name: "Vắng"}}, true}, MinutesSigned{})
-		r.wantRefusal(GroupsSet{Late: true}, ErrAdjourned)
+		r.wantRefusal(GroupsSet{Late: true}, ErrMeetingClosed)
 	},
 	"every-holding": func(r *harness) {
 		r.do(Created{defaultSetup()}, QuorumBasisSet{WithPost}, proxyFor("u3", "u1"), ItemBegun{"i1"},
@@ -633,7 +633,7 @@ func summarizeState(m *Meeting) string {
 			" Terms:[]", "")
 		printf("house style %s", unset.Replace(fmt.Sprintf("%+v", m.HouseStyle)))
 	}
-	printf("%v to %v, planned to %v", m.Began().UTC(), m.Adjourned.UTC(), m.PlannedEnd().UTC())
+	printf("%v to %v, planned to %v", m.Began().UTC(), m.ClosedAt.UTC(), m.PlannedEnd().UTC())
 	for _, u := range m.Units {
 		printf("unit %s %s: %s, %s (%s), moves %d, signed %t %s", u.ID, u.Name, u.Status, u.Attendee(), u.Authority,
 			len(u.Moves), u.Signed, u.SignedBy)
@@ -646,10 +646,10 @@ func summarizeState(m *Meeting) string {
 	}
 	for _, it := range m.Items {
 		printf("item %s %s (%s, %s): state %d, %v, inserted %t, %s, %q", it.ID, it.Name, it.Type, it.Who, it.State(),
-			it.Elapsed(m.Adjourned), it.Inserted, it.Reason, it.Note)
+			it.Elapsed(m.ClosedAt), it.Inserted, it.Reason, it.Note)
 	}
 	for _, s := range m.Speeches {
-		printf("speech %s %s: state %d, %v of %v, item %s, %q", s.ID, s.Speaker, s.State(), s.Elapsed(m.Adjourned),
+		printf("speech %s %s: state %d, %v of %v, item %s, %q", s.ID, s.Speaker, s.State(), s.Elapsed(m.ClosedAt),
 			s.Limit(), s.Item, s.Note)
 	}
 	for _, t := range m.Elections {

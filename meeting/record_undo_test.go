@@ -207,13 +207,13 @@ func TestClosed_AllowsOnlyCorrections(t *testing.T) {
 	r := newHarnessAt(t, "decided")
 	a := Amendment{Text: "Đính chính số phiếu phát ra", Reason: "Ghi nhầm", By: "Thư ký"}
 	r.do(Amended{a}, Closed{})
-	ended := r.m.Adjourned
-	r.wantRefusal(Undone{r.m.Head().Seq}, ErrAdjourned)
-	r.wantRefusal(Retimed{r.m.Head().Seq, ended.Add(-time.Minute)}, ErrAdjourned)
-	r.wantRefusal(ItemNoted{"i1", "muộn"}, ErrAdjourned)
+	ended := r.m.ClosedAt
+	r.wantRefusal(Undone{r.m.Head().Seq}, ErrMeetingClosed)
+	r.wantRefusal(Retimed{r.m.Head().Seq, ended.Add(-time.Minute)}, ErrMeetingClosed)
+	r.wantRefusal(ItemNoted{"i1", "muộn"}, ErrMeetingClosed)
 	r.wantRefusalAt(Amended{a}, ended.Add(-time.Minute), ErrTimeOrder)
 	r.do(Amended{a})
-	r.wantRefusal(Undone{r.m.Head().Seq}, ErrAdjourned)
+	r.wantRefusal(Undone{r.m.Head().Seq}, ErrMeetingClosed)
 	if got := r.m.Amendments; len(got) != 2 || got[0].After || !got[1].After || got[1].At.Before(ended) {
 		t.Errorf("%+v", got)
 	}
@@ -404,8 +404,8 @@ func TestTakeBack_RejectsActionWithDependants(t *testing.T) {
 		{"a paper, and a motion is put", "issued", PaperSealed{Round: "r1", Marks: parseMarks(t, "11..")}, RoundOpened{ID: "r2", Question: "Thông qua báo cáo", Rule: &motion}, nil},
 		{"a paper, and the pile is counted again", "entered", PaperSealed{Round: "r1", Marks: parseMarks(t, "11..")}, RecountBegun{Round: "r1", Teller: "Trần Thị B"}, ErrFollowed},
 		{"a note after a declared result", "decided", ItemNoted{"i1", "một"}, ItemNoted{"i2", "hai"}, nil},
-		{"a note, and the end", "decided", ItemNoted{"i1", "một"}, Closed{Draft: true}, ErrAdjourned},
-		{"a note, and the minutes are signed", "finishing", ItemNoted{"i1", "một"}, MinutesSigned{}, ErrAdjourned},
+		{"a note, and the end", "decided", ItemNoted{"i1", "một"}, Closed{Draft: true}, ErrMeetingClosed},
+		{"a note, and the minutes are signed", "finishing", ItemNoted{"i1", "một"}, MinutesSigned{}, ErrMeetingClosed},
 	} {
 		t.Run(c.what, func(t *testing.T) {
 			r := newHarnessAt(t, c.stage)

@@ -52,7 +52,7 @@ func TestWhen_KnowsOnlyGivenTimes(t *testing.T) {
 	r.do(MinutesSigned{})
 	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Began()), clock(19, 30), true)
 	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Item("i2").Spans[0].From), clock(0, 0), false)
-	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Adjourned), clock(24, 15), true)
+	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.ClosedAt), clock(24, 15), true)
 	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Signing), clock(24, 0), false)
 	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Info.Start), clock(0, 0), false)
 	wantMoment(t, r.m.DayAndTimeToDisplay(r.now), clock(0, 0), false)
@@ -71,7 +71,7 @@ func TestWhen_FollowsCorrectedDate(t *testing.T) {
 	info.Start = info.Start.AddDate(0, -1, 0)
 	r.do(InfoChanged{Info: info}, Closed{})
 	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Began()), clock(19, 30).AddDate(0, -1, 0), true)
-	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.Adjourned), clock(0, 0).AddDate(0, -1, 0), false)
+	wantMoment(t, r.m.DayAndTimeToDisplay(r.m.ClosedAt), clock(0, 0).AddDate(0, -1, 0), false)
 }
 
 func TestWrittenUp_PutsEarlierEventsFirst(t *testing.T) {
@@ -165,12 +165,12 @@ func TestInfoChanged_RedatesStoredPageUntilSigning(t *testing.T) {
 	opened := plannedStart.Add(-time.Hour)
 	r.do(Retimed{r.m.Head().Seq, opened}, Closed{Draft: true})
 	r.do(r.startMovedBy(-48 * time.Hour))
-	began, closed := r.m.DayAndTimeToDisplay(r.m.Began()), r.m.DayAndTimeToDisplay(r.m.Adjourned)
+	began, closed := r.m.DayAndTimeToDisplay(r.m.Began()), r.m.DayAndTimeToDisplay(r.m.ClosedAt)
 	if !began.Time.Equal(opened.Add(-48*time.Hour)) || closed.TimeKnown || closed.Time.Day() != began.Time.Day() {
 		t.Errorf("the meeting ran from %v to %v", began, closed)
 	}
 	r.do(MinutesSigned{})
-	r.wantRefusal(r.startMovedBy(-24*time.Hour), ErrAdjourned)
+	r.wantRefusal(r.startMovedBy(-24*time.Hour), ErrMeetingClosed)
 }
 
 func TestPage_NeedsCountOnlyForRuleWithTotal(t *testing.T) {

@@ -22,7 +22,7 @@ func TestHouseStyleSet_CannotChangeSignedMinutes(t *testing.T) {
 		{Address: Comrades, Masthead: PartyMasthead},
 		style.WithSigners("minutes", ChairSigns),
 	} {
-		r.wantRefusal(HouseStyleSet{changed}, ErrAdjourned)
+		r.wantRefusal(HouseStyleSet{changed}, ErrMeetingClosed)
 	}
 	style.LegalBasis = []string{"Quy chế của Cụm"}
 	r.do(HouseStyleSet{style.WithSigners("proposal", ChairSigns)})
@@ -86,7 +86,7 @@ func init() {
 func TestHouseStyleSet_KeepsMastheadOfSignedMinutes(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Closed{Draft: true}, MinutesSigned{})
-	r.wantRefusal(HouseStyleSet{HouseStyle{MastheadText: []string{"ĐOÀN"}}}, ErrAdjourned)
+	r.wantRefusal(HouseStyleSet{HouseStyle{MastheadText: []string{"ĐOÀN"}}}, ErrMeetingClosed)
 }
 
 func TestHouseStyleSet_TakesOnlyWordsAsTermsUntilSigning(t *testing.T) {
@@ -98,7 +98,7 @@ func TestHouseStyleSet_TakesOnlyWordsAsTermsUntilSigning(t *testing.T) {
 	}
 	style := HouseStyle{Terms: []Term{{"Hội nghị", "Đại hội"}}}
 	r.do(ItemBegun{"i1"}, Closed{Draft: true}, HouseStyleSet{style}, MinutesSigned{})
-	r.wantRefusal(HouseStyleSet{}, ErrAdjourned)
+	r.wantRefusal(HouseStyleSet{}, ErrMeetingClosed)
 }
 
 func TestHouseStyleSet_LimitsPageHeaderAndFooter(t *testing.T) {
@@ -111,8 +111,8 @@ func TestHouseStyleSet_LimitsPageHeaderAndFooter(t *testing.T) {
 	}
 	style := HouseStyle{PageHeader: []string{longest}, PageFooter: slices.Repeat([]string{"a"}, maxPageTextLines)}
 	r.do(HouseStyleSet{style}, ItemBegun{"i1"}, Closed{Draft: true}, MinutesSigned{})
-	r.wantRefusal(HouseStyleSet{HouseStyle{PageHeader: style.PageHeader}}, ErrAdjourned)
-	r.wantRefusal(HouseStyleSet{HouseStyle{PageFooter: style.PageFooter}}, ErrAdjourned)
+	r.wantRefusal(HouseStyleSet{HouseStyle{PageHeader: style.PageHeader}}, ErrMeetingClosed)
+	r.wantRefusal(HouseStyleSet{HouseStyle{PageFooter: style.PageFooter}}, ErrMeetingClosed)
 }
 
 func init() {

@@ -122,9 +122,9 @@ func TestCountReopened_AllowedUntilSigning(t *testing.T) {
 	if c := r.m.Round("r1").CountCorrections[0]; !c.AfterClose || c.ChangedOutcome {
 		t.Errorf("%+v", c)
 	}
-	r.wantRefusal(PaperMended{Round: "r1", Paper: 4, Marks: parseMarks(t, "1..1"), Reason: "Nhầm"}, ErrAdjourned)
+	r.wantRefusal(PaperMended{Round: "r1", Paper: 4, Marks: parseMarks(t, "1..1"), Reason: "Nhầm"}, ErrMeetingClosed)
 	r.do(MinutesSigned{})
-	r.wantRefusal(reopen("r1"), ErrAdjourned)
+	r.wantRefusal(reopen("r1"), ErrMeetingClosed)
 }
 
 func TestCountReopened_AllowsNothingElseOnTheVote(t *testing.T) {

@@ -169,7 +169,7 @@ func TestMotionCorrected_Refusals(t *testing.T) {
 	r.wantRefusal(change("Họp hằng năm", intendedMotion), ErrUnknown)
 	r.wantRefusal(change(mistypedMotion, "Lập quỹ"), ErrSameName)
 	r.do(Closed{Draft: true}, change(mistypedMotion, intendedMotion), MinutesSigned{})
-	r.wantRefusal(change(intendedMotion, mistypedMotion), ErrAdjourned)
+	r.wantRefusal(change(intendedMotion, mistypedMotion), ErrMeetingClosed)
 }
 
 func TestMotionCorrected_RefusesElectionAndAmendment(t *testing.T) {

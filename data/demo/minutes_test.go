@@ -80,7 +80,7 @@ func TestMinutes_ValidAtEveryStep(t *testing.T) {
 		if strings.Contains(text, "được tặng") || strings.Contains(text, "%!") {
 			t.Fatalf("step %d: %s", steps, text)
 		}
-		if drafted := strings.Contains(text, "DỰ THẢO"); drafted != m.Adjourned.IsZero() {
+		if drafted := strings.Contains(text, "DỰ THẢO"); drafted != m.ClosedAt.IsZero() {
 			t.Fatalf("step %d: headed as a draft: %v", steps, drafted)
 		}
 		open := len(m.OpenRounds()) > 0

@@ -45,7 +45,7 @@ func TestFinishedDemo_HasTheScoresThatItAttaches(t *testing.T) {
 func TestFinishedDemo_IsSignedWithPresentWords(t *testing.T) {
 	for _, r := range []Record{Club, ID, Record(Conference(lang.English).ID())} {
 		m := foldWithSampleContent(t, r, r.Finished)
-		if _, isStored := m.SignedText(); !isStored || !m.Signing.Equal(m.Adjourned) {
+		if _, isStored := m.SignedText(); !isStored || !m.Signing.Equal(m.ClosedAt) {
 			t.Errorf("%s: signed at %v, with stored text: %t", r, m.Signing, isStored)
 		}
 		if minutes := fmt.Sprint(paper.Minutes(m).Body); strings.Contains(minutes, "(chủ tọa)") {

@@ -106,7 +106,7 @@ func TestNewPlan_RespectsMeetingPhase(t *testing.T) {
 	rows[1][1] = "Trần C"
 	p = h.planImport(rows...)
 	got := stateSymbols(p)
-	if got != "xx" || p.Entries[0].Problems[0].Kind != roster.Adjourned || len(p.Bodies()) != 0 {
+	if got != "xx" || p.Entries[0].Problems[0].Kind != roster.MeetingClosed || len(p.Bodies()) != 0 {
 		t.Errorf("%s %+v", got, p.Bodies())
 	}
 	rows[1][1] = "Trần B"

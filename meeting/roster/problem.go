@@ -28,7 +28,7 @@ const (
 	Formula       Kind = "formula"        // the cell contains a formula as text, as in a CSV file
 	Unreadable    Kind = "unreadable"     // the text has U+FFFD in place of a lost character
 	UnitsFixed    Kind = "units-fixed"    // the meeting has begun and accepts no new members
-	Adjourned     Kind = "adjourned"      // the meeting is closed and accepts no changes
+	MeetingClosed Kind = "adjourned"      // the meeting is closed and accepts no changes
 	OnlySum       Kind = "only-sum"       // the row has the total Text but no scores
 	OtherSum      Kind = "other-sum"      // the row has the total Text but its scores add up to Other
 	OtherTotal    Kind = "other-total"    // a total row has Text but the rows above add up to Other
@@ -166,7 +166,7 @@ var problemTexts = map[Kind]lang.Text{
 		"hội nghị đã khai mạc, không thêm đơn vị được nữa: hãy sửa tên cho khớp với đơn vị đã có",
 		"members cannot be added after the meeting has opened: use the name of an existing member",
 	},
-	Adjourned: {
+	MeetingClosed: {
 		"hội nghị đã bế mạc, không sửa danh sách được nữa: hãy ghi thành bổ sung, hoặc chọn hội nghị khác",
 		"the list cannot change after the meeting has closed: record a correction or choose another meeting",
 	},

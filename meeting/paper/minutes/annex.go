@@ -92,7 +92,7 @@ func (w *writer) attachedToLine(documentName string, head document.Letterhead) s
 	if head.Number != "" {
 		parts = append(parts, "số", w.ReferenceNumber(w.M.Info.Number, w.M.Info.Symbol))
 	}
-	parts = append(parts, w.FormatDay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M))))
+	parts = append(parts, w.FormatDay(cmp.Or(w.M.ClosedAt, prose.StartTime(w.M))))
 	if !w.M.Info.LacksOrganisation() {
 		parts = append(parts, "của", w.ShortOrganisationName())
 	}

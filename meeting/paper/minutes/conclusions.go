@@ -87,7 +87,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 			subject = "Kết luận của " + chairNames + " tại " + meetingName
 		}
 		subject += " (ngày " + w.Date(day) + ")" // distinguish it from last week's meeting
-		signed = w.FormatDay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M)))
+		signed = w.FormatDay(cmp.Or(w.M.ClosedAt, prose.StartTime(w.M)))
 	}
 
 	closing := w.ShortOrganisationName() + " thông báo để biết, thực hiện./."

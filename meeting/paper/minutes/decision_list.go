@@ -200,7 +200,7 @@ func (w *writer) isPrintedOnlyAsTyped(d *meeting.Decision) bool {
 // first of those items, and the result is false.
 func (w *writer) isPrintedOnlyInConclusions(d *meeting.Decision) bool {
 	isListed := w.concise && w.listsOnlyMajorDecisions() && w.hasDecisionList() && w.isMajorDecision(d)
-	duringMeeting := d.At.After(w.M.Began()) && (w.M.Adjourned.IsZero() || !d.At.After(w.M.Adjourned))
+	duringMeeting := d.At.After(w.M.Began()) && (w.M.ClosedAt.IsZero() || !d.At.After(w.M.ClosedAt))
 	covers := func(s meeting.Span) bool { return !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) }
 	duringItem := slices.ContainsFunc(w.M.Items, func(it *meeting.Item) bool {
 		return slices.ContainsFunc(it.Spans, covers)

@@ -25,7 +25,7 @@ func (w *writer) isLeftToSecretary(key meeting.EntryKey) bool {
 	case entrykey.NextDate:
 		return w.hasLineForNextDate() || w.givesWay(key, meeting.NextMeetingDetail)
 	case entrykey.ClosingTime:
-		hasNoTime := w.printsAsTyped() && !w.IsTimeOfDayKnown(w.M.Adjourned) && !w.isTypedOver(key)
+		hasNoTime := w.printsAsTyped() && !w.IsTimeOfDayKnown(w.M.ClosedAt) && !w.isTypedOver(key)
 		return hasNoTime || w.givesWay(key, meeting.ClosedDetail)
 	case entrykey.Place:
 		return w.M.HasOpenAgenda() && (w.M.Info.Place == "" || w.isStatedOutside(key, meeting.PlaceDetail))

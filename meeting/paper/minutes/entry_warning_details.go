@@ -26,7 +26,7 @@ func meetingDetailsPattern(m *meeting.Meeting) *regexp.Regexp {
 	}
 	info, zone := m.Info, m.Info.Locale.Zone()
 	phrases := dateRegexps(info.Start.In(zone))
-	for _, t := range []time.Time{m.Began(), m.Adjourned} {
+	for _, t := range []time.Time{m.Began(), m.ClosedAt} {
 		if moment := m.DayAndTimeToDisplay(t); !t.IsZero() && moment.TimeKnown {
 			phrases = append(phrases, timeOfDayRegexps(moment.Time.In(zone))...)
 		}

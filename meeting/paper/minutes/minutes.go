@@ -247,13 +247,13 @@ func (w *writer) writeClosingTime() {
 		return
 	}
 	ended := w.ChooseByLanguage(w.BlankDateTime(), w.BlankTime())
-	if t := w.M.Adjourned; !t.IsZero() {
+	if t := w.M.ClosedAt; !t.IsZero() {
 		ended = w.ChooseByLanguage(w.FormatDateTime(t), w.FormatTime(t))
 		if w.concise && w.IsVietnamese() && w.IsTimeOfDayKnown(t) && w.FormatTime(t) == w.FormatClock(t) {
 			ended = w.FormatClock(t) + " cùng ngày"
 		}
 	}
-	w.WriteParagraph(w.PhraseOrVariantWithoutTime("minutes.ended", w.M.Adjourned, "thời gian", ended))
+	w.WriteParagraph(w.PhraseOrVariantWithoutTime("minutes.ended", w.M.ClosedAt, "thời gian", ended))
 }
 
 // newPartOfMinutes returns a document with the given title, and otherwise the heading of the minutes.

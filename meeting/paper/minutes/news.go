@@ -67,7 +67,7 @@ func (w *writer) writeAttendanceInNews() {
 		w.writeAttendanceCount()
 	}
 	if lackedQuorum {
-		w.WriteParagraph(w.quorumSentences(w.attendance.QuorumAt(w.M.Adjourned, "")))
+		w.WriteParagraph(w.quorumSentences(w.attendance.QuorumAt(w.M.ClosedAt, "")))
 	}
 }
 

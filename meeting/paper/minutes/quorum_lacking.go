@@ -10,13 +10,13 @@ import (
 // lackedQuorumSince reports whether too few were counted both at the given time and at the close.
 func (w *writer) lackedQuorumSince(at time.Time) bool {
 	wasLacking := func(at time.Time) bool { return w.attendance.QuorumAt(at, "").WasFoundLacking() }
-	return w.M.Phase() == meeting.Ended && !w.MeetingType.IsStaffMeeting && wasLacking(at) && wasLacking(w.M.Adjourned)
+	return w.M.Phase() == meeting.Ended && !w.MeetingType.IsStaffMeeting && wasLacking(at) && wasLacking(w.M.ClosedAt)
 }
 
 // lackedQuorumSinceItem is like lackedQuorumSince for the end of an item, or for the close if it never began.
 func (w *writer) lackedQuorumSinceItem(it *meeting.Item) bool {
 	if len(it.Spans) == 0 {
-		return w.lackedQuorumSince(w.M.Adjourned)
+		return w.lackedQuorumSince(w.M.ClosedAt)
 	}
 	return w.lackedQuorumSince(it.Spans[len(it.Spans)-1].To)
 }

@@ -45,7 +45,7 @@ func (w *writer) writeAttendanceTotals(q meeting.Quorum) {
 	text := w.FormatTextWithTimeIfKnown(prose.TimedText{
 		Timed:   lang.Text{"Số liệu tính đến %s. ", "These figures are as at %s. "},
 		Untimed: lang.Text{"Số liệu tính đến cuối buổi họp. ", "These figures are as at the end of the meeting. "},
-	}, cmp.Or(w.M.Adjourned, w.M.Head().At))
+	}, cmp.Or(w.M.ClosedAt, w.M.Head().At))
 	if q.Group != "" {
 		text += w.Localise(lang.Text{"Chỉ tính nhóm “%s”. ", "They count only the group “%s”. "}, q.Group)
 	}

@@ -68,7 +68,7 @@ func (w *Writer) MinutesPlaceDateLine() string {
 	if !w.IsParty && !w.M.HouseStyle.DatedMinutes {
 		return ""
 	}
-	return w.PlaceDateLine(w.FormatDay(cmp.Or(w.M.Adjourned, StartTime(w.M))))
+	return w.PlaceDateLine(w.FormatDay(cmp.Or(w.M.ClosedAt, StartTime(w.M))))
 }
 
 // noNumber is typed in place of the number of a document that has none.

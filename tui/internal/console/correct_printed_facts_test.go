@@ -229,7 +229,7 @@ func TestMisfit_NamesItsVote(t *testing.T) {
 func TestForgottenAward_NeedsNoReopening(t *testing.T) {
 	t.Parallel()
 	s := openClosed(t, lang.English)
-	closed := s.M().Adjourned
+	closed := s.M().ClosedAt
 	s.find("Paint the fence").Press("ctrl+e", "forgot", "enter").Find("add an election")
 	s.Press("Best Kite", "enter", "1", "f4", "f4", "Flo Wren", "enter")
 	for range 8 {
@@ -244,13 +244,13 @@ func TestForgottenAward_NeedsNoReopening(t *testing.T) {
 	s.save()
 
 	s.wantOnce("was added to the record")
-	s.Assert(s.M().Adjourned.Equal(closed), "the closing moved")
+	s.Assert(s.M().ClosedAt.Equal(closed), "the closing moved")
 }
 
 func TestReopening_CanKeepFirstClosingTime(t *testing.T) {
 	t.Parallel()
 	s := openClosed(t, lang.English)
-	first := s.M().Adjourned.Truncate(time.Minute)
+	first := s.M().ClosedAt.Truncate(time.Minute)
 	s.Choose(text.ReopenMeeting)
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.DecisionMade{ID: "late", Text: "Thank the cook"})
 	s.Restart(withEnglishScreens)
@@ -258,6 +258,6 @@ func TestReopening_CanKeepFirstClosingTime(t *testing.T) {
 	s.Press("f8").Want("It first closed at 14:30")
 	s.Press("ctrl+e")
 	s.save()
-	s.Assert(s.M().Adjourned.Truncate(time.Minute).Equal(first), "the meeting closed at %v", s.M().Adjourned)
+	s.Assert(s.M().ClosedAt.Truncate(time.Minute).Equal(first), "the meeting closed at %v", s.M().ClosedAt)
 	s.wantOnce("Thank the cook")
 }

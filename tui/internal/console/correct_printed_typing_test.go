@@ -89,9 +89,9 @@ func TestTypingOverTime_UndoNamesCorrection(t *testing.T) {
 	s := openClosed(t, lang.English)
 	s.typeOver("closed at 2.", "30", "45").Press("ctrl+e", "enter")
 	s.save()
-	s.Assert(s.M().Adjourned.Minute() == 45, "the meeting closed at %v", s.M().Adjourned)
+	s.Assert(s.M().ClosedAt.Minute() == 45, "the meeting closed at %v", s.M().ClosedAt)
 	s.Press("ctrl+z").Want("correction of earlier entries")
-	s.Assert(s.M().Adjourned.Minute() == 30, "the undo left %v", s.M().Adjourned)
+	s.Assert(s.M().ClosedAt.Minute() == 30, "the undo left %v", s.M().ClosedAt)
 }
 
 func TestTypingOverFigures_ResultPrintsOnceWithItsNote(t *testing.T) {

@@ -164,7 +164,7 @@ func AudiencePresent(m *meeting.Meeting, now time.Time) bool {
 		until := m.Info.Start.Sub(now)
 		return until <= arriveBefore && until > -24*time.Hour
 	case meeting.Ended:
-		return now.Sub(m.Adjourned) <= leaveAfter
+		return now.Sub(m.ClosedAt) <= leaveAfter
 	}
 	return true
 }

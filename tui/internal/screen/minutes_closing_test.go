@@ -16,7 +16,7 @@ func TestFixRequest_LeadsToMissingContent(t *testing.T) {
 	planned := &ui.Context{
 		Meeting: &meeting.Meeting{Items: []*meeting.Item{{NewItem: meeting.NewItem{Type: meeting.Scores}}}},
 	}
-	closed := &ui.Context{Meeting: &meeting.Meeting{Adjourned: time.Unix(2, 0)}}
+	closed := &ui.Context{Meeting: &meeting.Meeting{ClosedAt: time.Unix(2, 0)}}
 	for _, k := range paper.Kinds() {
 		want := k.Lack != paper.Nothing
 		if got := minutes.RequestToAddMissingContent(planned, k.Lack) != nil; got != want {

@@ -55,7 +55,7 @@ func (d *console) Actions(c *ui.Context) []ui.Action {
 		dismiss.DisabledReason = ui.FixedReason(text.ErrNobodyIn)
 	}
 	if c.Meeting.Phase() == meeting.Ended {
-		manage.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrAdjourned})
+		manage.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrMeetingClosed})
 	}
 	return []ui.Action{manage, dismiss}
 }
@@ -79,7 +79,7 @@ func (d *console) WaitingGuest(c *ui.Context) (name string, confirm dialog.Dialo
 func (d *console) Follow(c *ui.Context) request.Request {
 	ended := c.Meeting.Phase() == meeting.Ended
 	if d.hosting.restored {
-		if ended && c.Now.Sub(c.Meeting.Adjourned) >= tui.NoteGracePeriod {
+		if ended && c.Now.Sub(c.Meeting.ClosedAt) >= tui.NoteGracePeriod {
 			return ui.WithContext(d.dismissAll)
 		}
 		return d.reportPiles(c)

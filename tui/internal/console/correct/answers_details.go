@@ -40,7 +40,7 @@ func (a *answers) addDateAndTimes() {
 
 func (a *answers) addClosingTime() {
 	closing := func() { a.addTime(text.WrongClosing, a.draft.First(revise.Is[meeting.Closed])) }
-	a.holding(closing, slice.Map(timeLayouts, a.Meeting.Adjourned.In(a.Locale.Zone()).Format)...)
+	a.holding(closing, slice.Map(timeLayouts, a.Meeting.ClosedAt.In(a.Locale.Zone()).Format)...)
 }
 
 // addDetailsWithDate adds the answer for the given details of the meeting, or for all of them, at a

@@ -32,7 +32,7 @@ func disabledReason(c *ui.Context, refused bool, err error) func() error {
 func reopenAction(c *ui.Context) ui.Action {
 	return ui.Action{
 		Command: text.ReopenMeeting, DisabledReason: disabledReason(c, c.Meeting.Phase() != meeting.Ended,
-			meeting.ErrNotAdjourned),
+			meeting.ErrMeetingNotClosed),
 		Do: func() request.Request {
 			d := c.NewCorrection()
 			d.Reopen()

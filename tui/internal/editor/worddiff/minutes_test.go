@@ -38,7 +38,7 @@ func newMinutes(tb testing.TB, l lang.Lang, typed string) *minutes {
 	x := &minutes{TB: tb, m: &meeting.Meeting{}}
 	for _, e := range events {
 		fixture.Must(tb, x.m.Apply(e))
-		if !x.m.Adjourned.IsZero() {
+		if !x.m.ClosedAt.IsZero() {
 			x.m = x.m.AsOf(e.Seq - 1)
 			break
 		}

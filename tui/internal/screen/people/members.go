@@ -15,7 +15,7 @@ import (
 func ImportAction(c *ui.Context) ui.Action {
 	a := ui.FileShortcut(ui.MembersFile, text.RosterMembers, "ctrl+o")
 	if c.Meeting.Phase() == meeting.Ended {
-		a.DisabledReason = ui.FixedReason(meeting.ErrAdjourned)
+		a.DisabledReason = ui.FixedReason(meeting.ErrMeetingClosed)
 	}
 	return a
 }

@@ -102,7 +102,7 @@ func (s *sheet) addAttendance(m *meeting.Meeting) {
 // addSection adds what the minutes print in a section, below the heading of its item.
 func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
 	isPrinted := slices.ContainsFunc(section.Entries, func(e minutes.Entry) bool { return e.Printed != nil })
-	if m.HasOpenAgenda() && !m.Adjourned.IsZero() && !isPrinted { // a heading that was not reached
+	if m.HasOpenAgenda() && !m.ClosedAt.IsZero() && !isPrinted { // a heading that was not reached
 		return
 	}
 	s.gap()

@@ -56,7 +56,7 @@ func EventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 			return text.FormatDateTime(c.Locale, at)
 		}),
 	}
-	if c.Meeting.PrintsAsTyped() && e.Occurred.Equal(c.Meeting.Adjourned) {
+	if c.Meeting.PrintsAsTyped() && e.Occurred.Equal(c.Meeting.ClosedAt) {
 		field.Hint, field.NotPrinted = c.T(text.PageClosingHint), lang.Text{}
 	}
 

@@ -50,7 +50,7 @@ func (s *moment) heading(c *ui.Context) (heading, state string) {
 		return s.Theme.Title.Render("▶ " + ui.JoinParts(text.ItemNumber(c.Meeting, it), it.Name)), state
 	}
 	if c.Meeting.Phase() == meeting.Ended {
-		state = "  " + s.Theme.Text.Render(c.TimedText(text.StatusEnded, text.StatusEndedUntimed, c.Meeting.Adjourned))
+		state = "  " + s.Theme.Text.Render(c.TimedText(text.StatusEnded, text.StatusEndedUntimed, c.Meeting.ClosedAt))
 	}
 	if c.Meeting.Finishing() {
 		state += s.Theme.Dim.Render(" · " + s.T(text.StatusUnsigned))

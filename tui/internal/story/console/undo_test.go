@@ -75,7 +75,7 @@ func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {
 	s.WantNoEvents(func() {
 		s.Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).Press("space")
 		s.Show(ui.DecisionsScreen).Sign("+").Press("f5")
-		s.WantError(meeting.ErrAdjourned)
+		s.WantError(meeting.ErrMeetingClosed)
 	})
 	s.Press("esc", "f6")
 	s.Fill("Số đơn vị có mặt là 04.", "", "Chủ trì")

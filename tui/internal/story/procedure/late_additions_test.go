@@ -55,5 +55,5 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 func TestForgottenSpeech_RefusedAfterSigning(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{})).
 		Show(ui.SpeakersScreen)
-	s.WantRefused("ctrl+o", meeting.ErrAdjourned)
+	s.WantRefused("ctrl+o", meeting.ErrMeetingClosed)
 }

@@ -25,7 +25,7 @@ func leftOpen(t *testing.T, more ...meeting.Body) (*story.Story, time.Time) {
 
 func wantClosedAt(s *story.Story, want time.Time) {
 	s.T.Helper()
-	got := s.M().Adjourned
+	got := s.M().ClosedAt
 	s.Assert(got.Sub(want).Abs() < time.Second, "the meeting closed at %v, want %v", got, want)
 	s.Assert(s.App.Controls().Dialog() == nil, "a dialog is open")
 }

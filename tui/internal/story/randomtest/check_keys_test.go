@@ -33,7 +33,7 @@ func refusals() []refusal {
 	return []refusal{
 		{meeting.ErrNoQuorum, func(s *session, _ []string) bool { return s.spareAttendance() < 0 }},
 		{meeting.ErrNotRunning, func(s *session, _ []string) bool { return s.item < 0 }},
-		{meeting.ErrAdjourned, func(s *session, _ []string) bool { return s.closed }},
+		{meeting.ErrMeetingClosed, func(s *session, _ []string) bool { return s.closed }},
 		{meeting.ErrSpeaking, func(s *session, args []string) bool { return strings.HasSuffix(args[0], s.speaker) }},
 		{meeting.ErrUnitAway, func(s *session, args []string) bool {
 			return slices.ContainsFunc(s.members, func(m *member) bool {

@@ -152,7 +152,7 @@ func TestOwnSentence_ReplacesGeneratedOne(t *testing.T) {
 		s.Press("ctrl+f", "said the pledge.", "esc", "enter", c.hers, "enter").WantRow(c.hers[:25], c.tag)
 		s.WantNot("Not counted")
 		wantPrinted(t, s, 0, c.generated)
-		s.Assert(s.M().NextDate == before.NextDate && s.M().Adjourned.Equal(before.Adjourned), "the record changed")
+		s.Assert(s.M().NextDate == before.NextDate && s.M().ClosedAt.Equal(before.ClosedAt), "the record changed")
 		s.Press("up", "ctrl+e", text.LineUnmark[lang.English], "enter")
 		wantPrinted(t, s, 1, c.generated, c.hers)
 		s.Press("ctrl+z", "esc")

@@ -77,7 +77,7 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 
 	s.Press("esc", "esc", "f8", "ctrl+y").Show(ui.DecisionsScreen)
 	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
-	s.WantRefused("ctrl+e", meeting.ErrAdjourned)
+	s.WantRefused("ctrl+e", meeting.ErrMeetingClosed)
 	events, _ := s.Backend.Events(story.MeetingID)
 	verified, err := archive.Verify(story.MeetingID, events)
 	s.Assert(err == nil && len(verified.Doubts) == 0, "the record does not verify: %v %v", err, verified.Doubts)

@@ -34,8 +34,10 @@ func appendTo(t *testing.T, be Backend, id string, body meeting.Body) {
 	must(t, be.Append(id, more[0]))
 }
 
-func amendment(words string) meeting.Body {
-	return meeting.Amended{Amendment: meeting.Amendment{Text: words, Reason: "a slip", By: "the chair"}}
+func formalCorrection(words string) meeting.Body {
+	return meeting.FormallyCorrected{
+		FormalCorrection: meeting.FormalCorrection{Text: words, Reason: "a slip", By: "the chair"},
+	}
 }
 
 func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
@@ -48,9 +50,9 @@ func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
 	}
 	for _, id := range ids[1:] {
 		must(t, to.Import(id, events))
-		appendTo(t, to, id, amendment("here"))
+		appendTo(t, to, id, formalCorrection("here"))
 	}
-	appendTo(t, from, "apart", amendment("there"))
+	appendTo(t, from, "apart", formalCorrection("there"))
 	m, err := meeting.Fold(events)
 	must(t, err)
 	scan := filepath.Join(t.TempDir(), "scan.pdf")

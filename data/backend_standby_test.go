@@ -175,8 +175,8 @@ func BenchmarkAppendWithStandby(b *testing.B) {
 			for i := 0; b.Loop(); i++ {
 				b.StopTimer()
 				time.Sleep(20 * time.Millisecond) // fifty keys a second
-				now, more := time.Now(), meeting.Amended{
-					Amendment: meeting.Amendment{Text: strconv.Itoa(i), Reason: "b", By: "c"},
+				now, more := time.Now(), meeting.FormallyCorrected{
+					FormalCorrection: meeting.FormalCorrection{Text: strconv.Itoa(i), Reason: "b", By: "c"},
 				}
 				e, err := m.Decide(more, now, now, meeting.SecretarySeat)
 				must(b, err)

@@ -101,7 +101,9 @@ func TestHandOver_RoundTrip(t *testing.T) {
 		t.Error(err)
 	}
 	more, err := meeting.Continue(events,
-		[]meeting.Body{meeting.Amended{Amendment: meeting.Amendment{Text: "a", Reason: "b", By: "c"}}}, time.Now(),
+		[]meeting.Body{
+			meeting.FormallyCorrected{FormalCorrection: meeting.FormalCorrection{Text: "a", Reason: "b", By: "c"}},
+		}, time.Now(),
 		"secretary")
 	must(t, err)
 	must(t, recipient.Append("demo-2020", more[0]))

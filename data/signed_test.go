@@ -119,7 +119,9 @@ func TestReprint_HasUsualNameInFolderWithoutSignedFiles(t *testing.T) {
 	f := newSigningFixture(t, newStore(t))
 	f.record(meeting.MinutesSigned{})
 	first := f.exportMinutes("md")
-	f.record(meeting.Amended{Amendment: meeting.Amendment{Text: "Sửa tên", Reason: "Gõ nhầm", By: "Thư ký"}})
+	f.record(meeting.FormallyCorrected{
+		FormalCorrection: meeting.FormalCorrection{Text: "Sửa tên", Reason: "Gõ nhầm", By: "Thư ký"},
+	})
 	second := f.exportMinutes("md")
 	if !slices.Equal(first, second) || filepath.Base(first[0]) != "bien-ban-hoi-nghi.md" {
 		t.Errorf("the exports wrote %q and %q", first, second)

@@ -394,12 +394,12 @@ func (s Secrets) redactClosedSessionReasons(publicView *Meeting) {
 
 // IsCorrectionConfidential reports whether a, a formal correction to the
 // meeting record, was made in closed session.
-func (s Secrets) IsCorrectionConfidential(a Amendment) bool {
+func (s Secrets) IsCorrectionConfidential(a FormalCorrection) bool {
 	if s.m == nil || a.After {
 		return false
 	}
 	for step, item := range s.m.currentItems(s.m.TimedSteps()) {
-		if b, ok := step.Body.(Amended); ok && b.Text == a.Text && step.Event.Occurred.Equal(a.At) {
+		if b, ok := step.Body.(FormallyCorrected); ok && b.Text == a.Text && step.Event.Occurred.Equal(a.At) {
 			return s.HasItem(item)
 		}
 	}
@@ -409,10 +409,12 @@ func (s Secrets) IsCorrectionConfidential(a Amendment) bool {
 // redactCorrections removes from publicView the words of the formal corrections
 // that were made in closed session.
 func (s Secrets) redactCorrections(publicView *Meeting) {
-	publicView.Amendments = slices.Clone(publicView.Amendments)
-	for i, a := range publicView.Amendments {
+	publicView.FormalCorrections = slices.Clone(publicView.FormalCorrections)
+	for i, a := range publicView.FormalCorrections {
 		if s.IsCorrectionConfidential(a) {
-			publicView.Amendments[i] = Amendment{Text: withheldText, Reason: withheldText, By: withheldText, At: a.At}
+			publicView.FormalCorrections[i] = FormalCorrection{
+				Text: withheldText, Reason: withheldText, By: withheldText, At: a.At,
+			}
 			delete(publicView.history.edits.wordings, EntryKey(entrykey.Correction+"/"+strconv.Itoa(i)))
 		}
 	}

@@ -29,10 +29,10 @@ const (
 // may change them.
 type Meeting struct {
 	// The record itself: closing, signing, corrections and write-ups.
-	ClosedAt            time.Time      // when the meeting was closed; zero until then
-	Signing             time.Time      // when the minutes were signed; zero until then
-	SignedCopy          SignedCopyKept // the scan of the signed minutes; zero if there is none
-	Amendments          []Amendment    // corrections of the signed minutes
+	ClosedAt            time.Time          // when the meeting was closed; zero until then
+	Signing             time.Time          // when the minutes were signed; zero until then
+	SignedCopy          SignedCopyKept     // the scan of the signed minutes; zero if there is none
+	FormalCorrections   []FormalCorrection // corrections of the signed minutes
 	history             history
 	writeUp             writeUp           // zero unless the meeting is entered afterwards
 	explanations        []ChangeExplained // see ResultChanges

@@ -658,7 +658,7 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return PapersIssued{Round: "r1", Issued: 3} },
 	func(r *harness) Body { return PaperSealed{Round: "r1", Marks: parseMarks(r.t, "1...")} },
 	func(r *harness) Body {
-		return PaperMended{Round: "r1", Paper: 1, Marks: parseMarks(r.t, "..1."), Reason: "đọc nhầm"}
+		return PaperCorrected{Round: "r1", Paper: 1, Marks: parseMarks(r.t, "..1."), Reason: "đọc nhầm"}
 	},
 	func(*harness) Body { return TotalsEntered{"r1", handTotals(4, 0)} },
 	func(*harness) Body { return TotalsEntered{"r1", inFavourTotals(3, 4)} },
@@ -849,16 +849,16 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return MinutesSigned{} },
 	func(*harness) Body { return SignedCopyKept{"ban-ky.pdf", strings.Repeat("0f", 32)} },
 	func(*harness) Body {
-		return Amended{Amendment{Text: "Đính chính tên đơn vị", Reason: "Ghi nhầm", By: "Thư ký"}}
+		return FormallyCorrected{FormalCorrection{Text: "Đính chính tên đơn vị", Reason: "Ghi nhầm", By: "Thư ký"}}
 	},
 	func(*harness) Body {
-		return LetterheadAmended{Letterhead{Symbol: "BB-CTĐ1", Number: "05"}, "Văn thư cấp số", "Thư ký"}
+		return LetterheadCorrected{Letterhead{Symbol: "BB-CTĐ1", Number: "05"}, "Văn thư cấp số", "Thư ký"}
 	},
 	func(*harness) Body {
-		return LetterheadAmended{Letterhead{ProposalDate: "2020-12-21"}, "ký muộn", "Thư ký"}
+		return LetterheadCorrected{Letterhead{ProposalDate: "2020-12-21"}, "ký muộn", "Thư ký"}
 	},
 	func(*harness) Body {
-		return PhrasesAmended{phrase.Set{"votes.passed": "Hội nghị tán thành."}, "Theo mẫu của cơ quan", "Thư ký"}
+		return PhrasesCorrected{phrase.Set{"votes.passed": "Hội nghị tán thành."}, "Theo mẫu của cơ quan", "Thư ký"}
 	},
 	func(r *harness) Body { return Undone{r.lastSeq(r.m.history.done)} },
 	func(r *harness) Body { // a later note has been added

@@ -452,7 +452,7 @@ var randomBodies = map[string]func(d generator) Body{
 	},
 	"paper-mended/1": func(d generator) Body {
 		r := d.likelyOpenRound()
-		return PaperMended{Round: r, Paper: d.upTo(5), Marks: d.marks(r), Spoiled: d.text(), Reason: d.text()}
+		return PaperCorrected{Round: r, Paper: d.upTo(5), Marks: d.marks(r), Spoiled: d.text(), Reason: d.text()}
 	},
 	"totals-entered/1": func(d generator) Body { r := d.likelyOpenRound(); return TotalsEntered{r, d.totals(r)} },
 	"totals-entered/2": func(d generator) Body {
@@ -496,16 +496,16 @@ var randomBodies = map[string]func(d generator) Body{
 	"signed-copy-kept/1": func(d generator) Body { return SignedCopyKept{d.text(), strings.Repeat("0f", 32)} },
 	"minutes-signed/1":   func(generator) Body { return MinutesSigned{} },
 	"amended/1": func(d generator) Body {
-		return Amended{Amendment{Text: d.text(), Reason: d.text(), By: d.text()}}
+		return FormallyCorrected{FormalCorrection{Text: d.text(), Reason: d.text(), By: d.text()}}
 	},
 	"letterhead-amended/1": func(d generator) Body {
-		return LetterheadAmended{Letterhead{Addressee: d.text()}, d.text(), d.text()}
+		return LetterheadCorrected{Letterhead{Addressee: d.text()}, d.text(), d.text()}
 	},
 	"letterhead-amended/2": func(d generator) Body {
-		return LetterheadAmended{Letterhead{Addressee: d.text(), ProposalDate: "2020-12-21"}, d.text(), d.text()}
+		return LetterheadCorrected{Letterhead{Addressee: d.text(), ProposalDate: "2020-12-21"}, d.text(), d.text()}
 	},
 	"phrases-amended/1": func(d generator) Body {
-		return PhrasesAmended{phrase.Set{"votes.passed": d.text() + "."}, d.text(), d.text()}
+		return PhrasesCorrected{phrase.Set{"votes.passed": d.text() + "."}, d.text(), d.text()}
 	},
 	"undone/1": func(d generator) Body { return Undone{d.r.lastSeq(d.r.m.history.done)} },
 	"undone/2": func(d generator) Body {

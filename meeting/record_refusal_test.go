@@ -244,10 +244,10 @@ var generalRefusals = []refusalCase{
 		return HeadsAnnounced{Heads{ID: "h9", Year: 21, Head: Person{Name: "A"}}}
 	}, ErrRange},
 	{"to amend without a reason", "adjourned", func(*harness) Body {
-		return Amended{Amendment{Text: "A", By: "B"}}
+		return FormallyCorrected{FormalCorrection{Text: "A", By: "B"}}
 	}, ErrReason},
 	{"to amend by nobody", "adjourned", func(*harness) Body {
-		return Amended{Amendment{Text: "A", Reason: "B"}}
+		return FormallyCorrected{FormalCorrection{Text: "A", Reason: "B"}}
 	}, ErrEmpty},
 }
 
@@ -550,13 +550,13 @@ var voteRefusals = []refusalCase{
 		return PaperSealed{Round: "r1", Marks: parseMarks(r.t, "1..")}
 	}, ErrRange},
 	{"paper 0", "entered", func(r *harness) Body {
-		return PaperMended{Round: "r1", Marks: parseMarks(r.t, "1...")}
+		return PaperCorrected{Round: "r1", Marks: parseMarks(r.t, "1...")}
 	}, ErrRange},
 	{"paper 5 of 4", "entered", func(r *harness) Body {
-		return PaperMended{Round: "r1", Paper: 5, Marks: parseMarks(r.t, "1...")}
+		return PaperCorrected{Round: "r1", Paper: 5, Marks: parseMarks(r.t, "1...")}
 	}, ErrRange},
 	{"the same marks", "entered", func(r *harness) Body {
-		return PaperMended{Round: "r1", Paper: 1, Marks: parseMarks(r.t, "11..")}
+		return PaperCorrected{Round: "r1", Paper: 1, Marks: parseMarks(r.t, "11..")}
 	}, ErrNoChange},
 	{"hands that do not add up", "hands", func(*harness) Body {
 		t := handTotals(3, 1)
@@ -661,7 +661,7 @@ var countRefusals = []refusalCase{
 	{"votes on unweighted papers", "issued", lastOf(PapersIssued{"r1", 4, 950}), ErrWrongMethod},
 	{
 		"to mend a declared paper for no reason", "decided",
-		lastOf(reopen("r1"), PaperMended{Round: "r1", Paper: 1, Marks: make(tally.Marks, 4)}), ErrReason,
+		lastOf(reopen("r1"), PaperCorrected{Round: "r1", Paper: 1, Marks: make(tally.Marks, 4)}), ErrReason,
 	},
 	{"hands without figures", "hands", lastOf(TotalsEntered{Round: "r1"}), tally.ErrTotals},
 	{"non-voters in a secret vote", "closed", lastOf(openMotion("r1", SecretTotals), PapersIssued{"r1", 4, 0},
@@ -733,8 +733,8 @@ func TestApply_RejectsDamagedCount(t *testing.T) {
 		return RoundDeclared{Round: "r1", Calculator: tally.Version, Verdict: v}
 	}
 	for name, b := range map[string]Body{
-		"paper 0 corrected":          PaperMended{Round: "r1", Marks: marks},
-		"paper 5 of 4 corrected":     PaperMended{Round: "r1", Paper: 5, Marks: marks},
+		"paper 0 corrected":          PaperCorrected{Round: "r1", Marks: marks},
+		"paper 5 of 4 corrected":     PaperCorrected{Round: "r1", Paper: 5, Marks: marks},
 		"paper 0 settled":            DifferenceSettled{Round: "r1", Marks: marks},
 		"paper 6 of 4 settled":       DifferenceSettled{Round: "r1", Paper: 6, Marks: marks},
 		"negative open seats":        declared(-1),

@@ -65,8 +65,8 @@ var goldenRecords = map[string]func(r *harness){
 		r.do(Created{s}, ItemBegun{"i1"}, Closed{})
 		l := s.Info.Letterhead
 		l.Number, l.Authority, l.Signatory, l.Signer, l.Receiver = "05", "", "", "", []string{"Các đơn vị", "Lưu: VT"}
-		r.do(LetterheadAmended{l, "Văn thư cấp số", "Thư ký"})
-		r.do(PhrasesAmended{
+		r.do(LetterheadCorrected{l, "Văn thư cấp số", "Thư ký"})
+		r.do(PhrasesCorrected{
 			phrase.Set{"votes.passed": "Hội nghị tán thành."}, "Theo mẫu của cơ quan", "Chánh Văn phòng",
 		})
 	},
@@ -233,7 +233,7 @@ var goldenRecords = map[string]func(r *harness){
 		r.do(InfoChanged{Info: s.Info}, ItemBegun{"i1"}, Closed{})
 		l := s.Info.Letterhead
 		l.ProposalDate = "2020-12-22"
-		r.do(LetterheadAmended{l, "ký muộn", "Thư ký"})
+		r.do(LetterheadCorrected{l, "ký muộn", "Thư ký"})
 	},
 	"every-notice": func(r *harness) { // the date and number of the notice of conclusions
 		s := defaultSetup()
@@ -577,7 +577,7 @@ func recordBasicEvents(r *harness) {
 	r.do(RoundOpened{ID: "r1", Election: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})
 	r.enterPapers("r1", "11. 11. 1.. ..1")
 	r.do(PaperSealed{Round: "r1", Marks: parseMarks(r.t, "111"), Spoiled: "rách"},
-		PaperMended{Round: "r1", Paper: 5, Marks: parseMarks(r.t, "*0."), Reason: "đọc nhầm"})
+		PaperCorrected{Round: "r1", Paper: 5, Marks: parseMarks(r.t, "*0."), Reason: "đọc nhầm"})
 	r.do(RoundVoided{"r1", "Phát nhầm phiếu"}, RoundOpened{ID: "r2", Election: "flag"},
 		PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", "11. 11. 1.. ..1")
@@ -609,7 +609,7 @@ func recordBasicEvents(r *harness) {
 	r.do(UnitsMarked{[]ID{"u4"}, Left})
 	r.undo()
 	r.redo()
-	r.do(Closed{}, Amended{Amendment{Text: "Số phiếu phát ra là 4", Reason: "Ghi nhầm", By: "Thư ký"}})
+	r.do(Closed{}, FormallyCorrected{FormalCorrection{Text: "Số phiếu phát ra là 4", Reason: "Ghi nhầm", By: "Thư ký"}})
 }
 
 // summarizeState describes the state of m as text that does not depend on its
@@ -671,7 +671,7 @@ func summarizeState(m *Meeting) string {
 			r.Written, len(r.Papers), r.Verdict.Elected, r.Verdict.Status)
 		for _, p := range r.Papers {
 			marks, _ := p.Marks.MarshalText()
-			printf("  paper %d %s %s, mended %d times, invalid: %s", p.Number, marks, p.Spoiled, len(p.Mends),
+			printf("  paper %d %s %s, mended %d times, invalid: %s", p.Number, marks, p.Spoiled, len(p.Corrections),
 				r.Invalid(p))
 		}
 		for _, n := range r.Verdict.Names {
@@ -705,7 +705,7 @@ func summarizeState(m *Meeting) string {
 	for _, key := range slices.Sorted(maps.Keys(m.Phrases)) {
 		printf("phrase %s: %s", key, m.Phrases[key])
 	}
-	for _, a := range m.Amendments {
+	for _, a := range m.FormalCorrections {
 		printf("amendment by %s: %s (%s), after the end %t", a.By, a.Text, a.Reason, a.After)
 		for _, c := range a.Of {
 			printf("  %s: %q is %q", c.Field, c.Was, c.Now)

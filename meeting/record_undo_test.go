@@ -205,16 +205,16 @@ func TestDecide_ToleratesClockSetBack(t *testing.T) {
 
 func TestClosed_AllowsOnlyCorrections(t *testing.T) {
 	r := newHarnessAt(t, "decided")
-	a := Amendment{Text: "Đính chính số phiếu phát ra", Reason: "Ghi nhầm", By: "Thư ký"}
-	r.do(Amended{a}, Closed{})
+	a := FormalCorrection{Text: "Đính chính số phiếu phát ra", Reason: "Ghi nhầm", By: "Thư ký"}
+	r.do(FormallyCorrected{a}, Closed{})
 	ended := r.m.ClosedAt
 	r.wantRefusal(Undone{r.m.Head().Seq}, ErrMeetingClosed)
 	r.wantRefusal(Retimed{r.m.Head().Seq, ended.Add(-time.Minute)}, ErrMeetingClosed)
 	r.wantRefusal(ItemNoted{"i1", "muộn"}, ErrMeetingClosed)
-	r.wantRefusalAt(Amended{a}, ended.Add(-time.Minute), ErrTimeOrder)
-	r.do(Amended{a})
+	r.wantRefusalAt(FormallyCorrected{a}, ended.Add(-time.Minute), ErrTimeOrder)
+	r.do(FormallyCorrected{a})
 	r.wantRefusal(Undone{r.m.Head().Seq}, ErrMeetingClosed)
-	if got := r.m.Amendments; len(got) != 2 || got[0].After || !got[1].After || got[1].At.Before(ended) {
+	if got := r.m.FormalCorrections; len(got) != 2 || got[0].After || !got[1].After || got[1].At.Before(ended) {
 		t.Errorf("%+v", got)
 	}
 	if r.m.Phase() != Ended || r.m.RunningItem() != nil || !r.m.ExpectedEnd(r.now).Equal(ended) {

@@ -61,7 +61,7 @@ func (m *Meeting) dayHeld() time.Time {
 // A meeting may be typed in after it took place, and then corrected after its
 // close. Such a correction gets the time at which it was typed, unless the
 // secretary gave another time.
-func (m *Meeting) TimeOfCorrection(correction Amendment) Moment {
+func (m *Meeting) TimeOfCorrection(correction FormalCorrection) Moment {
 	moment := m.DayAndTimeToDisplay(correction.At)
 	if moment.TimeKnown || correction.entered.IsZero() {
 		return moment

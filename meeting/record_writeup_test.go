@@ -115,13 +115,13 @@ func TestWrittenUp_Refusals(t *testing.T) {
 func TestWhenCorrected_DatesOnlyLaterCorrections(t *testing.T) {
 	t.Parallel()
 	r := newWriteUp(t)
-	correction := Amended{Amendment{Text: "Sửa tên", Reason: "Ghi nhầm tên", By: "An"}}
+	correction := FormallyCorrected{FormalCorrection{Text: "Sửa tên", Reason: "Ghi nhầm tên", By: "An"}}
 	r.do(ItemBegun{"i1"}, correction, Closed{Draft: true}, correction)
 	r.giveTime(0, "21:00")
 	r.do(MinutesSigned{}, correction)
-	wantMoment(t, r.m.TimeOfCorrection(r.m.Amendments[0]), clock(0, 0), false)
-	wantMoment(t, r.m.TimeOfCorrection(r.m.Amendments[1]), clock(21, 0), true)
-	wantMoment(t, r.m.TimeOfCorrection(r.m.Amendments[2]), r.m.Head().At, true)
+	wantMoment(t, r.m.TimeOfCorrection(r.m.FormalCorrections[0]), clock(0, 0), false)
+	wantMoment(t, r.m.TimeOfCorrection(r.m.FormalCorrections[1]), clock(21, 0), true)
+	wantMoment(t, r.m.TimeOfCorrection(r.m.FormalCorrections[2]), r.m.Head().At, true)
 	day := r.m.Head().At.In(r.m.Info.Locale.Zone()).Format("ngày 02 tháng 01 năm 2006 (sau khi")
 	if minutes := DumpPapers(r.m)["minutes"]; !strings.Contains(strings.ReplaceAll(minutes, "\u00a0", " "), day) {
 		t.Errorf("the minutes lack %q: %s", day, minutes)

@@ -60,7 +60,7 @@ func recordWeightedBallots(r *harness) {
 	r.do(openTwoQuestions(), PapersIssued{Round: "q1", Issued: 4, Votes: 950})
 	r.do(PaperSealed{Round: "q1", Marks: parseMarks(r.t, "0*"), PaperVotes: r.card("q1", 2)})
 	r.do(PaperSealed{Round: "q1", Marks: parseMarks(r.t, "11"), Pile: []PaperVotes{r.card("q1", 1), r.card("q1", 3)}})
-	r.do(PaperMended{
+	r.do(PaperCorrected{
 		Round: "q1", Paper: 3, Marks: parseMarks(r.t, "11"), PaperVotes: r.card("q1", 4), Reason: "nhầm thẻ",
 	})
 	r.declare("q1")
@@ -224,7 +224,7 @@ func (r *harness) gradeWithTie() {
 	for _, digits := range []string{"1122", "1122", "1123", "2224"} {
 		r.do(PaperSealed{Round: "g", Marks: levelMarks(digits)})
 	}
-	r.do(PaperMended{Round: "g", Paper: 3, Marks: levelMarks("1122"), Reason: "đọc nhầm"})
+	r.do(PaperCorrected{Round: "g", Paper: 3, Marks: levelMarks("1122"), Reason: "đọc nhầm"})
 	r.declare("g")
 }
 

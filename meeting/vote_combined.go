@@ -266,7 +266,7 @@ func (m *Meeting) requireEditableBallotCount(id ID) (*Round, error) {
 // changesPaper reports whether a correction to a ballot paper changes it for
 // one of the votes that share the paper. It takes that vote and its corrected
 // marks.
-func (b PaperMended) changesPaper(part *Round, marks tally.Marks) bool {
+func (b PaperCorrected) changesPaper(part *Round, marks tally.Marks) bool {
 	p := part.Papers[b.Paper-1]
 	return p.Spoiled != b.Spoiled || !slices.Equal(p.Marks, marks) || !p.Equal(b.PaperVotes)
 }

@@ -47,7 +47,7 @@ func countCombinedPaper(r *harness) {
 func recordCombinedPaper(r *harness) {
 	countCombinedPaper(r)
 	r.declare("r1")
-	r.do(PaperMended{Round: "r2", Paper: 3, Marks: marksFromLetters("a-a"), Reason: "đọc nhầm"})
+	r.do(PaperCorrected{Round: "r2", Paper: 3, Marks: marksFromLetters("a-a"), Reason: "đọc nhầm"})
 	r.declare("r2")
 }
 
@@ -73,13 +73,13 @@ func TestCombinedPaper_RejectsInvalidEvents(t *testing.T) {
 		}
 	}
 	refused(PaperSealed{Round: "r1", Marks: marksFromLetters("ad")}, ErrRange)
-	refused(PaperMended{Round: "r1", Paper: 1, Marks: marksFromLetters("a"), Reason: "nhầm"}, ErrRange)
+	refused(PaperCorrected{Round: "r1", Paper: 1, Marks: marksFromLetters("a"), Reason: "nhầm"}, ErrRange)
 	refused(RecountBegun{Round: "r2", Teller: "An"}, ErrSheetOnce)
 	r.declare("r1")
 	refused(PaperSealed{Round: "r2", Marks: marksFromLetters("ada")}, ErrPartDeclared)
 	refused(PapersIssued{Round: "r2", Issued: 5}, ErrPartDeclared)
-	refused(PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("dda"), Reason: "nhầm"}, ErrPartDeclared)
-	refused(PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("ada"), Spoiled: "rách", Reason: "nhầm"},
+	refused(PaperCorrected{Round: "r2", Paper: 1, Marks: marksFromLetters("dda"), Reason: "nhầm"}, ErrPartDeclared)
+	refused(PaperCorrected{Round: "r2", Paper: 1, Marks: marksFromLetters("ada"), Spoiled: "rách", Reason: "nhầm"},
 		ErrPartDeclared)
 	r.do(RoundVoided{"r2", "sai danh sách"})
 	refused(RoundOpened{ID: "r3", Election: "t2", With: []RoundOpened{{ID: "r4", Election: "t1"}}}, ErrOwnPaper)

@@ -12,7 +12,7 @@ import (
 
 // CountReopened reopens the count of a declared vote, so that a wrong entry can
 // be corrected. Nobody votes again: the voters stay as they were. The entries are
-// corrected with the usual events, such as [PaperMended], and a further
+// corrected with the usual events, such as [PaperCorrected], and a further
 // [RoundDeclared] stores the corrected verdict.
 //
 // It is allowed until the minutes are signed, unless a later vote depends on the
@@ -70,7 +70,7 @@ func (b CountReopened) apply(m *Meeting, _ Event) {
 	r.State, r.Ended, r.Verdict, r.Reason = Open, time.Time{}, tally.Verdict{}, ""
 	r.Settlement, r.Declined, r.LevelDecisions = nil, nil, nil
 	if motion := m.Round(r.Amends); motion != nil {
-		m.applyAmendments(motion)
+		m.applyFormalCorrections(motion)
 	}
 }
 
@@ -137,7 +137,7 @@ func (m *Meeting) wasDeclaredWinner(r *Round, n *Nominee) bool {
 // count is corrected and completed.
 func correctsCount(b Body) bool {
 	switch b.(type) {
-	case CountReopened, PapersIssued, PaperSealed, PaperMended, TotalsEntered, VoteCast, AnswerGiven, ConsensusAsked,
+	case CountReopened, PapersIssued, PaperSealed, PaperCorrected, TotalsEntered, VoteCast, AnswerGiven, ConsensusAsked,
 		CardVoted, RemainingVotesAssigned, PollTotalled, ConflictedVotesCounted, CastingVoteGiven, LotDrawn,
 		CastingVoteAllowed, MajorityChosen, RoundDeclared:
 		return true

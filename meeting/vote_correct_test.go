@@ -16,7 +16,7 @@ func reopen(round ID) CountReopened { return CountReopened{round, "Gõ nhầm"} 
 
 func (r *harness) mend(round ID, paper int, marks string) {
 	r.t.Helper()
-	r.do(PaperMended{Round: round, Paper: paper, Marks: parseMarks(r.t, marks), Reason: "Gõ nhầm"})
+	r.do(PaperCorrected{Round: round, Paper: paper, Marks: parseMarks(r.t, marks), Reason: "Gõ nhầm"})
 }
 
 // recordCorrectedCounts corrects the figures of an election during the meeting,
@@ -52,7 +52,7 @@ func TestCountReopened_CorrectsEveryMethodWithTheSameVoters(t *testing.T) {
 	}{
 		"papers": {
 			[]Body{openMotion("r1", SecretPapers), issue, paper(yes), paper(yes), paper(yes), paper(no)},
-			PaperMended{Round: "r1", Paper: 2, Marks: no, Reason: "Gõ nhầm"},
+			PaperCorrected{Round: "r1", Paper: 2, Marks: no, Reason: "Gõ nhầm"},
 		},
 		"totals": {
 			[]Body{openMotion("r1", SecretTotals), issue, TotalsEntered{"r1", handTotals(3, 1)}},
@@ -122,7 +122,7 @@ func TestCountReopened_AllowedUntilSigning(t *testing.T) {
 	if c := r.m.Round("r1").CountCorrections[0]; !c.AfterClose || c.ChangedOutcome {
 		t.Errorf("%+v", c)
 	}
-	r.wantRefusal(PaperMended{Round: "r1", Paper: 4, Marks: parseMarks(t, "1..1"), Reason: "Nhầm"}, ErrMeetingClosed)
+	r.wantRefusal(PaperCorrected{Round: "r1", Paper: 4, Marks: parseMarks(t, "1..1"), Reason: "Nhầm"}, ErrMeetingClosed)
 	r.do(MinutesSigned{})
 	r.wantRefusal(reopen("r1"), ErrMeetingClosed)
 }
@@ -412,7 +412,7 @@ func TestCountCorrection_KeepsLevelDecisionOnOtherCandidates(t *testing.T) {
 	r.do(LevelsDecided{"g", []CandidateLevel{{"k1", 1}, {"k2", 2}}, "Có sáng kiến"},
 		LevelsDecided{"g", []CandidateLevel{{"k3", 4}}, "Bị kỷ luật"}, reopen("g"))
 	for paper := 1; paper <= 3; paper++ {
-		r.do(PaperMended{Round: "g", Paper: paper, Marks: levelMarks("1123"), Reason: "Gõ nhầm"})
+		r.do(PaperCorrected{Round: "g", Paper: paper, Marks: levelMarks("1123"), Reason: "Gõ nhầm"})
 	}
 	r.declare("g")
 	if got := r.m.Round("g").CandidateGrades(); !slices.Equal(got, []int{2, 2, 4, 3}) {
@@ -428,7 +428,7 @@ func TestCountCorrection_DropsLevelDecisionOnRegradedCandidate(t *testing.T) {
 	r.gradeWithTie()
 	r.do(LevelsDecided{"g", []CandidateLevel{{"k3", 4}}, "Bị kỷ luật"}, reopen("g"))
 	for paper := 1; paper <= 3; paper++ {
-		r.do(PaperMended{Round: "g", Paper: paper, Marks: levelMarks("1132"), Reason: "Gõ nhầm"})
+		r.do(PaperCorrected{Round: "g", Paper: paper, Marks: levelMarks("1132"), Reason: "Gõ nhầm"})
 	}
 	r.declare("g")
 	if got := r.m.Round("g").CandidateGrades(); got[2] != 3 {
@@ -518,7 +518,7 @@ func TestCountCorrection_ChangesOnlyReopenedPartsOfCombinedPaper(t *testing.T) {
 	countCombinedPaper(r)
 	r.declare("r1")
 	r.declare("r2")
-	both := PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("dad"), Reason: "Gõ nhầm"}
+	both := PaperCorrected{Round: "r2", Paper: 1, Marks: marksFromLetters("dad"), Reason: "Gõ nhầm"}
 	r.do(reopen("r2"))
 	r.wantRefusal(both, ErrPartDeclared)
 	r.do(reopen("r1"), both)

@@ -67,9 +67,11 @@ func TestCount_UnaffectedByUndoAndCorrections(t *testing.T) {
 				r.redo()
 			case 2: // entered wrongly, then corrected
 				r.do(PaperSealed{Round: "r1", Marks: wrong[i].Marks, Spoiled: wrong[i].Spoiled})
-				mended := PaperMended{Round: "r1", Paper: i + 1, Marks: p.Marks, Spoiled: p.Spoiled, Reason: "đọc nhầm"}
-				if r.m.Check(mended, r.now) == nil {
-					r.do(mended)
+				corrected := PaperCorrected{
+					Round: "r1", Paper: i + 1, Marks: p.Marks, Spoiled: p.Spoiled, Reason: "đọc nhầm",
+				}
+				if r.m.Check(corrected, r.now) == nil {
+					r.do(corrected)
 				}
 			default:
 				r.do(right)

@@ -372,7 +372,7 @@ func (b PollDemanded) apply(m *Meeting, _ Event) {
 	r.setVotersFromAttendance(m)
 	m.Decisions = removeByID(m.Decisions, r.ID)
 	if motion := m.Round(r.Amends); motion != nil {
-		m.applyAmendments(motion)
+		m.applyFormalCorrections(motion)
 	}
 	m.applyReversal(r)
 }

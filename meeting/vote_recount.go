@@ -89,14 +89,14 @@ func (b PaperSealed) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.Pa
 func (b PaperRecounted) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
 
 // Reading returns the content of the ballot paper that b corrects.
-func (b PaperMended) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
+func (b PaperCorrected) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
 
 // Reading returns the content of the ballot paper that b settles.
 func (b DifferenceSettled) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
 
-// correct replaces the content of p, and adds the old content to p.Mends.
+// correct replaces the content of p, and adds the old content to p.Corrections.
 func (p *Paper) correct(to Reading, reason string) {
-	p.Mends = append(p.Mends, Mend{p.Marks, p.Spoiled, reason, p.PaperVotes})
+	p.Corrections = append(p.Corrections, PaperCorrection{p.Marks, p.Spoiled, reason, p.PaperVotes})
 	p.Marks, p.Spoiled, p.PaperVotes = to.Marks, to.Spoiled, to.PaperVotes
 }
 

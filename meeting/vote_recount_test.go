@@ -23,7 +23,7 @@ func TestRecount_FreezesFirstCount(t *testing.T) {
 		t.Error("differences are shown before the second count has ended")
 	}
 	r.wantRefusal(verdict, ErrRecount)
-	r.wantRefusal(PaperMended{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "đọc nhầm"}, ErrRecount)
+	r.wantRefusal(PaperCorrected{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "đọc nhầm"}, ErrRecount)
 	r.wantRefusal(PaperSealed{Round: "r1", Marks: parseMarks(t, "1...")}, ErrRecount)
 	r.recountPapers("1..1")
 	r.do(RecountEnded{"r1"})
@@ -31,7 +31,7 @@ func TestRecount_FreezesFirstCount(t *testing.T) {
 	if round.Recounting() || len(round.Differences()) != 0 {
 		t.Errorf("%+v", round.Differences())
 	}
-	r.wantRefusal(PaperMended{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "đọc nhầm"}, ErrRecount)
+	r.wantRefusal(PaperCorrected{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "đọc nhầm"}, ErrRecount)
 	r.wantRefusal(RecountBegun{Round: "r1", Teller: "Lê Văn C"}, ErrRecount)
 	r.declare("r1")
 	if len(r.m.Round("r1").Second.Papers) != 4 {
@@ -61,8 +61,8 @@ func TestDifferenceSettled_KeepsPreviousEntries(t *testing.T) {
 		DifferenceSettled{Round: "r1", Paper: 4, Marks: parseMarks(t, "...1"), Reason: "xem phiếu"}, // neither
 	)
 	round := r.m.Round("r1")
-	mend := func(text, spoiled string) []Mend {
-		return []Mend{{Marks: parseMarks(t, text), Spoiled: spoiled, Reason: "xem phiếu"}}
+	mend := func(text, spoiled string) []PaperCorrection {
+		return []PaperCorrection{{Marks: parseMarks(t, text), Spoiled: spoiled, Reason: "xem phiếu"}}
 	}
 	for _, c := range []struct {
 		got, want []Paper
@@ -71,16 +71,16 @@ func TestDifferenceSettled_KeepsPreviousEntries(t *testing.T) {
 			round.Papers[1:],
 			[]Paper{
 				{Number: 2, Marks: parseMarks(t, "11..")},
-				{Number: 3, Marks: parseMarks(t, "1..."), Mends: mend("11..", "")},
-				{Number: 4, Marks: parseMarks(t, "...1"), Mends: mend("1..1", "")},
+				{Number: 3, Marks: parseMarks(t, "1..."), Corrections: mend("11..", "")},
+				{Number: 4, Marks: parseMarks(t, "...1"), Corrections: mend("1..1", "")},
 			},
 		},
 		{
 			round.Second.Papers[1:],
 			[]Paper{
-				{Number: 2, Marks: parseMarks(t, "11.."), Mends: mend("1.1.", "")},
+				{Number: 2, Marks: parseMarks(t, "11.."), Corrections: mend("1.1.", "")},
 				{Number: 3, Marks: parseMarks(t, "1...")},
-				{Number: 4, Marks: parseMarks(t, "...1"), Mends: mend("1..1", "rách")},
+				{Number: 4, Marks: parseMarks(t, "...1"), Corrections: mend("1..1", "rách")},
 			},
 		},
 	} {

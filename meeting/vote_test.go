@@ -177,10 +177,10 @@ func TestRoundDeclared_UnbalancedCountNeedsReason(t *testing.T) {
 
 func TestPaperMended_KeepsPreviousEntries(t *testing.T) {
 	r := newHarnessAt(t, "entered")
-	r.do(PaperMended{Round: "r1", Paper: 2, Marks: parseMarks(t, "...."), Spoiled: "rách", Reason: "phiếu rách"},
-		PaperMended{Round: "r1", Paper: 2, Marks: parseMarks(t, "1..."), Reason: "đọc lại"})
+	r.do(PaperCorrected{Round: "r1", Paper: 2, Marks: parseMarks(t, "...."), Spoiled: "rách", Reason: "phiếu rách"},
+		PaperCorrected{Round: "r1", Paper: 2, Marks: parseMarks(t, "1..."), Reason: "đọc lại"})
 	p := r.m.Round("r1").Papers[1]
-	want := Paper{Number: 2, Marks: parseMarks(t, "1..."), Mends: []Mend{
+	want := Paper{Number: 2, Marks: parseMarks(t, "1..."), Corrections: []PaperCorrection{
 		{Marks: parseMarks(t, "11.."), Reason: "phiếu rách"},
 		{Marks: parseMarks(t, "...."), Spoiled: "rách", Reason: "đọc lại"},
 	}}

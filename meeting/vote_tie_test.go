@@ -61,7 +61,7 @@ func TestLotDrawn_ComesBeforeDeclaration(t *testing.T) {
 func TestLotDrawn_IsIgnoredAfterCorrectionRemovesTie(t *testing.T) {
 	r := newHarness(t).enterRankedPapers()
 	r.do(exclusionLot("e1", "B", "B", "C"))
-	r.do(PaperMended{Round: "e1", Paper: 4, Marks: parseMarks(t, "[1].."), Reason: "đọc nhầm"})
+	r.do(PaperCorrected{Round: "e1", Paper: 4, Marks: parseMarks(t, "[1].."), Reason: "đọc nhầm"})
 	r.declare("e1")
 	if round := r.m.Round("e1"); round.ResultDependsOnLot(round.Lots[0]) {
 		t.Error("the result uses a lot for a tie that no longer exists")
@@ -463,7 +463,7 @@ func TestCountReopened_DropsTieBreakIfTieIsGone(t *testing.T) {
 func (r *harness) moveLastVoteToThirdCandidate() {
 	marks := tally.Marks{tally.None, tally.None, tally.Agree}
 	r.do(CountReopened{Round: "r1", Reason: "Nhập nhầm"},
-		PaperMended{Round: "r1", Paper: 4, Marks: marks, Reason: "Nhập nhầm"})
+		PaperCorrected{Round: "r1", Paper: 4, Marks: marks, Reason: "Nhập nhầm"})
 	r.declare("r1")
 }
 

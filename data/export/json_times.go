@@ -30,9 +30,9 @@ func clearUnrecordedTimes(d Data, m *meeting.Meeting) Data {
 		}
 		return time.Time{}
 	})
-	for i, a := range m.Amendments {
+	for i, a := range m.FormalCorrections {
 		if made := m.TimeOfCorrection(a); made.TimeKnown {
-			d.Amendments[i].At = made.Time.UTC()
+			d.FormalCorrections[i].At = made.Time.UTC()
 		}
 	}
 	if m.IsEnteredAfterMeeting() {

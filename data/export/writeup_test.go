@@ -78,7 +78,7 @@ func (w *writeUp) enter(t *testing.T, original *meeting.Meeting, language meetin
 			s.Body = b
 		case meeting.EventTimeEntered, meeting.EnteredAfterMeeting, meeting.NextDateSet: // their times are typed
 			continue
-		case meeting.Amended, meeting.LetterheadAmended, meeting.PhrasesAmended:
+		case meeting.FormallyCorrected, meeting.LetterheadCorrected, meeting.PhrasesCorrected:
 			if w.m.Phase() == meeting.Ended { // it is dated when it is entered
 				continue
 			}

@@ -17,7 +17,7 @@ import (
 func meetingDuringRecount(t *testing.T) *papertest.Meeting {
 	t.Helper()
 	h := papertest.MeetingReadyToVote(t).EnterBallots(9, "r", "1100", "1100", "1110", "....", "0011").
-		At(9, 20, meeting.PaperMended{
+		At(9, 20, meeting.PaperCorrected{
 			Round: "r", Paper: 5, Marks: papertest.MustParseMarks(t, "1001"), Reason: "đọc nhầm",
 		},
 			meeting.RecountBegun{Round: "r", Teller: "bà Lê D"})

@@ -105,8 +105,8 @@ func TestMinutes_LetterheadCorrectedAfterClosing(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(9, 0, meeting.Closed{})
 	l := h.M.Info.Letterhead
 	l.Number, l.Symbol, l.Receiver = "7", "BB-CTĐ05", []string{"Các đơn vị;", "Lưu: VT."}
-	h.At(10, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"})
-	h.At(10, 5, meeting.PhrasesAmended{
+	h.At(10, 0, meeting.LetterheadCorrected{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"})
+	h.At(10, 5, meeting.PhrasesCorrected{
 		Phrases: map[string]string{"minutes.place": "Nơi họp"}, Reason: "theo mẫu", By: "Chánh Văn phòng",
 	}).
 		WantMinutes("Nơi họp: ",
@@ -118,7 +118,7 @@ func TestMinutes_LetterheadCorrectedAfterClosing(t *testing.T) {
 		t.Errorf("%+v, %q", d.Letterhead, d.Receivers)
 	}
 	l.Symbol = ""
-	h.At(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "ghi nhầm", By: "Thư ký"}).
+	h.At(11, 0, meeting.LetterheadCorrected{Letterhead: l, Reason: "ghi nhầm", By: "Thư ký"}).
 		WantMinutes("đính chính: ký hiệu biên bản bỏ “BB-CTĐ05”.")
 }
 
@@ -126,13 +126,13 @@ func TestMinutes_FillingEmptyLetterheadFieldIsNoCorrection(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(9, 0, meeting.Closed{})
 	l := h.M.Info.Letterhead
 	l.Number = "7"
-	h.At(10, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"}).
+	h.At(10, 0, meeting.LetterheadCorrected{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"}).
 		WantNotInMinutes("Đính chính")
 	if d := paper.Minutes(h.M); !strings.HasPrefix(d.Letterhead.Number, "Số: 07/") {
 		t.Errorf("%+v", d.Letterhead)
 	}
 	l.Number = "8"
-	h.At(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "cấp lại", By: "Thư ký"}).
+	h.At(11, 0, meeting.LetterheadCorrected{Letterhead: l, Reason: "cấp lại", By: "Thư ký"}).
 		WantMinutes("đính chính: số biên bản “07” sửa thành “08”")
 }
 

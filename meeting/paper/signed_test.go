@@ -121,7 +121,7 @@ func TestSignedMinutes_PrintLaterNumberAndLetterhead(t *testing.T) {
 	papertest.WantInDocument(t, paper.KindNamed("extract").Build(h.M)[0], "Mua ấm", "Trích từ Biên bản số 07/BB-CTĐ5")
 
 	info.Superior, info.Receiver = "Bộ Mẫu", []string{"Lưu: VT"}
-	d := paper.Minutes(h.Now(meeting.LetterheadAmended{Letterhead: info.Letterhead, Reason: "Thiếu", By: "Lan"}).M)
+	d := paper.Minutes(h.Now(meeting.LetterheadCorrected{Letterhead: info.Letterhead, Reason: "Thiếu", By: "Lan"}).M)
 	if d.Letterhead.Superior != "BỘ MẪU" || !slices.Contains(d.Receivers, "Lưu: VT") {
 		t.Errorf("the letterhead is %+v, and the recipients are %q", d.Letterhead, d.Receivers)
 	}
@@ -138,13 +138,15 @@ func TestSignedMinutes_ListChangeOfIssuingOrganisation(t *testing.T) {
 	h.Now(paper.Sign(h.M)...)
 	letterhead := h.M.Info.Letterhead
 	letterhead.Agency = "Ban Mẫu"
-	d := paper.Minutes(h.Now(meeting.LetterheadAmended{Letterhead: letterhead, Reason: "Nhầm", By: "Lan"}).M)
+	d := paper.Minutes(h.Now(meeting.LetterheadCorrected{Letterhead: letterhead, Reason: "Nhầm", By: "Lan"}).M)
 	papertest.WantInDocument(t, d, "cơ quan ban hành “"+h.M.Info.Organisation+"” sửa thành “Ban Mẫu”", "Lan")
 }
 
 func TestSignedMinutes_ListLaterCorrections(t *testing.T) {
 	correct := func(text string) meeting.Body {
-		return meeting.Amended{Amendment: meeting.Amendment{Text: text, Reason: "Slip", By: "Ann"}}
+		return meeting.FormallyCorrected{
+			FormalCorrection: meeting.FormalCorrection{Text: text, Reason: "Slip", By: "Ann"},
+		}
 	}
 	for _, earlier := range [][]meeting.Body{nil, {correct("First")}} {
 		for _, closed := range []func() *papertest.Meeting{
@@ -168,7 +170,7 @@ func TestSignedMinutes_ListLaterCorrections(t *testing.T) {
 
 func TestSignedMinutes_TakeFormalCorrectionOfPhrases(t *testing.T) {
 	h := closedWithAnnex(t)
-	h.Now(paper.Sign(h.M)...).Now(meeting.PhrasesAmended{
+	h.Now(paper.Sign(h.M)...).Now(meeting.PhrasesCorrected{
 		Phrases: map[string]string{"minutes.ended": "Tan họp {thời gian}."}, Reason: "Theo mẫu", By: "Lan",
 	}).WantMinutes("Mua ấm", "Theo mẫu", "Tan họp")
 }

@@ -77,7 +77,7 @@ func TestSignedMinutes_PrintTheSameAfterSentencesChange(t *testing.T) {
 	if after := printed(fold(t, signed)); after != before {
 		t.Errorf("the signed minutes were\n%s\nand are now\n%s", before, after)
 	}
-	corrected := continued(t, signed, meeting.PhrasesAmended{
+	corrected := continued(t, signed, meeting.PhrasesCorrected{
 		Phrases: phrase.Set{"signatures.chair": "CHỦ TỊCH"}, Reason: "Theo mẫu", By: "Lan",
 	})
 	if body := paper.Minutes(fold(t, corrected)).Body; strings.Count(fmt.Sprint(body), "ZZZ") > 2 {

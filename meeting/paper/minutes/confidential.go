@@ -34,7 +34,7 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 		w.writeNameList(w.MinuteTakerLabel(), secretaries)
 	}
 	w.WriteBlocks(PrintedBlocks(sections[:last]...)...)
-	for _, a := range w.M.Amendments {
+	for _, a := range w.M.FormalCorrections {
 		if secrets.IsCorrectionConfidential(a) {
 			w.writeCorrection(a)
 		}

@@ -15,7 +15,7 @@ import (
 // (đính chính). A correction is listed at the end, and leaves the earlier text
 // unchanged.
 func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
-	for i, a := range w.M.Amendments {
+	for i, a := range w.M.FormalCorrections {
 		key := entryKeyWithIndex(entrykey.Correction, i)
 		if !w.M.Signing.IsZero() && a.At.After(w.M.Signing) {
 			key += "/signed" // a new key, so that wording for an undone correction cannot hide this one
@@ -39,7 +39,7 @@ func isCorrection(c meeting.Change) bool {
 	return c.Was != "" || !slices.Contains(givenLater, c.Field)
 }
 
-func (w *writer) writeCorrection(a meeting.Amendment) {
+func (w *writer) writeCorrection(a meeting.FormalCorrection) {
 	made, when, phrase := w.M.TimeOfCorrection(a), w.BlankDateTime(), w.PhraseForUnknownTime
 	if made.TimeKnown {
 		when, phrase = w.WithTimesAlwaysPrinted().FormatDateTime(made.Time), w.Phrase
@@ -48,14 +48,14 @@ func (w *writer) writeCorrection(a meeting.Amendment) {
 		when += w.Localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
 	}
 	w.WriteParagraph(phrase("minutes.amended",
-		"giờ", when, "người", prose.AsName(a.By), "nội dung", prose.AsClause(AmendmentText(w.M, a)),
+		"giờ", when, "người", prose.AsName(a.By), "nội dung", prose.AsClause(FormalCorrectionText(w.M, a)),
 		"lý do", prose.ReasonClause(a.Reason)))
 }
 
-// AmendmentText describes a formal correction to the minutes. It lists the
+// FormalCorrectionText describes a formal correction to the minutes. It lists the
 // letterhead fields and phrases that the correction changed. If there are none,
 // it returns the correction's own text.
-func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
+func FormalCorrectionText(m *meeting.Meeting, a meeting.FormalCorrection) string {
 	w := newWriter(m)
 	var parts []string
 	phrases := 0

@@ -30,14 +30,14 @@ func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
 		w.WriteAndFormatEmphasis(r.AsMoved, func() { w.votes.WriteOpening(r) })
 	})}
 	for _, amendment := range w.M.AmendmentsTo(r) {
-		entries = append(entries, w.minutesEntriesForAmendment(amendment, r.Opened)...)
+		entries = append(entries, w.minutesEntriesForFormalCorrection(amendment, r.Opened)...)
 	}
 	return entries
 }
 
-// minutesEntriesForAmendment returns the passages that have been split off for the amendment r:
+// minutesEntriesForFormalCorrection returns the passages that have been split off for the amendment r:
 // none, one for all of it, or one each for its text and its result.
-func (w *writer) minutesEntriesForAmendment(r *meeting.Round, at time.Time) []Entry {
+func (w *writer) minutesEntriesForFormalCorrection(r *meeting.Round, at time.Time) []Entry {
 	report := func(key meeting.EntryKey) Entry {
 		return w.newMinutesEntry(key, entrySource{at: at, round: r}, func() { w.votes.WriteVote(r) })
 	}

@@ -17,7 +17,7 @@ import (
 func CorrectionsAfter(m *meeting.Meeting, n int) (entries []Entry, followers []meeting.EntryKey) {
 	m = m.Public()
 	before := *m
-	before.Amendments = m.Amendments[:n]
+	before.FormalCorrections = m.FormalCorrections[:n]
 	earlier := newMinutesWriter(&before, m.MinutesStyle()).buildSections()
 	for _, s := range newMinutesWriter(m, m.MinutesStyle()).buildSections() {
 		for _, e := range s.Entries {

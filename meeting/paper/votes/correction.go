@@ -116,7 +116,7 @@ func (w *Writer) withTypedWords(format lang.Text, words string) lang.Text {
 // corrected or added between two states of a vote.
 func correctedPaperNumbers(before, after *meeting.Round) (numbers []string) {
 	for i, p := range after.Papers {
-		if i >= len(before.Papers) || len(p.Mends) > len(before.Papers[i].Mends) {
+		if i >= len(before.Papers) || len(p.Corrections) > len(before.Papers[i].Corrections) {
 			numbers = append(numbers, strconv.Itoa(p.Number))
 		}
 	}

@@ -151,7 +151,7 @@ func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {
 func TestUndo_TakesBackEventRecordedWhileWinnersAreRevealed(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "aa--", "aa--", "aa--", "aa--"))
 	s.Press("f4", "enter", "enter", "f6", "Sai giờ khai mạc", "tab", "Ghi nhầm", "tab", "Chủ trì", "f4")
-	s.Assert(len(s.M().Amendments) == 1, "the correction was not recorded")
+	s.Assert(len(s.M().FormalCorrections) == 1, "the correction was not recorded")
 	s.Press("ctrl+z")
-	s.Assert(len(s.M().Amendments) == 0, "Ctrl+Z hid a winner instead of undoing the correction")
+	s.Assert(len(s.M().FormalCorrections) == 0, "Ctrl+Z hid a winner instead of undoing the correction")
 }

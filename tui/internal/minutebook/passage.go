@@ -128,7 +128,7 @@ func (m *Meeting) setView(shown scope) []Passage {
 
 // collectCorrections notes the formal corrections of m.
 func (m *Meeting) collectCorrections() {
-	for i, a := range m.View.Amendments {
+	for i, a := range m.View.FormalCorrections {
 		if a.Text != "" {
 			key := meeting.EntryKey(entrykey.Correction + "/" + strconv.Itoa(i))
 			m.Corrections = append(m.Corrections, &Passage{

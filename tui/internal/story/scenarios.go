@@ -89,7 +89,7 @@ func ScreenScenarios() []Scenario {
 	voting := Counting(13, 12, 13, "aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------",
 		"-------------")
 	corrected := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
-		meeting.PaperMended{Round: "r1", Paper: 5, Marks: Marks("d--"), Reason: "đọc nhầm"})
+		meeting.PaperCorrected{Round: "r1", Paper: 5, Marks: Marks("d--"), Reason: "đọc nhầm"})
 	tied := Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")
 
 	hands := append(Begun(13, 12),

@@ -262,8 +262,8 @@ func ClosedFederation(t *testing.T) *Meeting {
 			meeting.NominationsClosed{Election: "head"}, meeting.ItemBegun{Item: "vote"})
 
 	h.EnterBallots(9, "r1", "1100", "1010", "1100", "1010", "1111").
-		At(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.ParseMarks("1001"), Reason: "misread"},
-			meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.ParseMarks("1010"), Reason: "it was right"},
+		At(9, 20, meeting.PaperCorrected{Round: "r1", Paper: 2, Marks: h.ParseMarks("1001"), Reason: "misread"},
+			meeting.PaperCorrected{Round: "r1", Paper: 2, Marks: h.ParseMarks("1010"), Reason: "it was right"},
 			meeting.RecountBegun{Round: "r1", Teller: "Mr Sam Fox"})
 	for _, p := range []string{"1100", "1010", "1100", "1010", "1111"} {
 		h.At(9, 25, meeting.PaperRecounted{Round: "r1", Marks: h.ParseMarks(p)})
@@ -295,8 +295,8 @@ func ClosedFederation(t *testing.T) *Meeting {
 			},
 		}).
 		At(10, 30, meeting.Closed{}).
-		At(11, 0, meeting.Amended{
-			Amendment: meeting.Amendment{
+		At(11, 0, meeting.FormallyCorrected{
+			FormalCorrection: meeting.FormalCorrection{
 				Text: "Region E was there from the start", Reason: "the list was read wrongly", By: "the Secretary",
 			},
 		})

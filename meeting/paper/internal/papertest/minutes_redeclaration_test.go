@@ -24,7 +24,7 @@ func declareTwoWinners(t *testing.T) *papertest.Meeting {
 func correctFourthPaper(h *papertest.Meeting, marks string) {
 	h.T.Helper()
 	h.At(9, 45, meeting.CountReopened{Round: "r", Reason: "misread"},
-		meeting.PaperMended{Round: "r", Paper: 4, Marks: h.ParseMarks(marks), Reason: "misread"})
+		meeting.PaperCorrected{Round: "r", Paper: 4, Marks: h.ParseMarks(marks), Reason: "misread"})
 	h.Declare(9, 50, "r", "")
 }
 

@@ -291,8 +291,10 @@ func TestMinutes_PledgeSigners(t *testing.T) {
 }
 
 func TestMinutes_Corrections(t *testing.T) {
-	amend := func(text string) meeting.Amended {
-		return meeting.Amended{Amendment: meeting.Amendment{Text: text, Reason: "ghi nhầm.", By: "Thư ký"}}
+	amend := func(text string) meeting.FormallyCorrected {
+		return meeting.FormallyCorrected{
+			FormalCorrection: meeting.FormalCorrection{Text: text, Reason: "ghi nhầm.", By: "Thư ký"},
+		}
 	}
 	papertest.NewMeeting(t).CallRoll().At(8, 10, amend("sửa tên")).At(9, 0, meeting.Closed{}).
 		At(10, 0, amend("sửa số")).

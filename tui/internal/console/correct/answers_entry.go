@@ -114,8 +114,9 @@ func (a *answers) addCorrection(i int) {
 	case revise.NoForm:
 	case revise.ShowPaper:
 		r := a.Meeting.Round(meeting.FieldID(body, meeting.RoundField))
-		mended, _ := body.(meeting.PaperMended)
-		a.add(text.CorrectThis.Label, showPaper(r, cmp.Or(mended.Paper, slices.Index(paperEntries(a.draft, r), i)+1)))
+		corrected, _ := body.(meeting.PaperCorrected)
+		a.add(text.CorrectThis.Label,
+			showPaper(r, cmp.Or(corrected.Paper, slices.Index(paperEntries(a.draft, r), i)+1)))
 	case revise.AskAboutMeeting:
 		ask(ui.Subject{})
 	case revise.AskAboutNominee:

@@ -93,7 +93,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 			subject: d.T(text.DetailPhrases, len(b.Phrases)),
 			extra:   func() string { return d.formatPhraseChanges(b) },
 		}
-	case meeting.Amended:
+	case meeting.FormallyCorrected:
 		return &eventDetails{
 			subject: d.formatNote(b.Text),
 			extra: func() string {
@@ -101,7 +101,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 					d.formatLabelled(text.AmendBy, b.By))
 			},
 		}
-	case meeting.LetterheadAmended:
+	case meeting.LetterheadCorrected:
 		return &eventDetails{subject: d.formatNote(b.Reason), extra: func() string {
 			amended := d.before().Info
 			amended.Letterhead = b.Letterhead
@@ -110,7 +110,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 				ui.Fields(setup.LetterheadQuestions(d.Frame, amended)))
 			return ui.JoinParts(changes, d.formatLabelled(text.AmendBy, b.By))
 		}}
-	case meeting.PhrasesAmended:
+	case meeting.PhrasesCorrected:
 		return &eventDetails{
 			subject: d.formatNote(b.Reason),
 			extra: func() string {

@@ -65,7 +65,7 @@ func (d describer) describeSplices(b meeting.Revised) (phrases []string) {
 func (d describer) nameEntry(b meeting.Body) string {
 	details := eventDetails{subject: d.defaultSubject(b)}
 	switch b := b.(type) {
-	case meeting.PaperMended:
+	case meeting.PaperCorrected:
 		details.paperNumber = b.Paper
 	case meeting.UnitsMarked:
 		details.qualifier = d.T(text.Statuses[b.Status])

@@ -160,7 +160,7 @@ func withLines(b meeting.Body, from []int) meeting.Body {
 	case meeting.PaperSealed:
 		entry.Marks, kept = rearranged(entry.Marks, from, tally.None, isVote)
 		b = entry
-	case meeting.PaperMended:
+	case meeting.PaperCorrected:
 		entry.Marks, kept = rearranged(entry.Marks, from, tally.None, isVote)
 		b = entry
 	case meeting.TotalsEntered:

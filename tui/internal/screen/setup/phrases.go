@@ -57,12 +57,12 @@ func importPhrases(c *ui.Context, own phrase.Set) request.Request {
 		return ui.RecordOf(meeting.PhrasesSet{Phrases: own}).
 			AndThen(ui.Notify{Text: c.T(text.PhrasesImported, len(own))})
 	}
-	if err := c.Meeting.Check(meeting.PhrasesAmended{Phrases: own, Reason: "?", By: "?"}, c.Now); err != nil {
+	if err := c.Meeting.Check(meeting.PhrasesCorrected{Phrases: own, Reason: "?", By: "?"}, c.Now); err != nil {
 		return request.Error{Err: err}
 	}
-	questions, check := amendmentQuestions()
-	return ui.OpenDialog{Dialog: ui.EventForm(c, c.T(text.PhrasesAmend), questions, meeting.Amendment{},
-		func(a meeting.Amendment) (meeting.Body, error) {
-			return meeting.PhrasesAmended{Phrases: own, Reason: a.Reason, By: a.By}, check(a)
+	questions, check := formalCorrectionQuestions()
+	return ui.OpenDialog{Dialog: ui.EventForm(c, c.T(text.PhrasesAmend), questions, meeting.FormalCorrection{},
+		func(a meeting.FormalCorrection) (meeting.Body, error) {
+			return meeting.PhrasesCorrected{Phrases: own, Reason: a.Reason, By: a.By}, check(a)
 		})}
 }

@@ -182,7 +182,7 @@ func lastPaperEventBy(c *ui.Context, r *meeting.Round, author string) string {
 	round := c.Meeting.Round(r.ID)
 	for _, s := range slices.Backward(c.Meeting.InForce()) {
 		_, machine := s.Event.EnteredBy()
-		_, isCorrection := s.Body.(meeting.PaperMended)
+		_, isCorrection := s.Body.(meeting.PaperCorrected)
 		byAuthor := s.Event.Seat == author || "/"+machine == author
 		if !isCorrection && byAuthor && RoundOfPaperEvent(c, s.Body) == round {
 			return strconv.FormatUint(s.Event.Seq, 10)

@@ -41,7 +41,7 @@ func RoundOfPaperEvent(c *ui.Context, b meeting.Body) *meeting.Round {
 	switch b := b.(type) {
 	case meeting.PaperSealed:
 		round = b.Round
-	case meeting.PaperMended:
+	case meeting.PaperCorrected:
 		round = b.Round
 	case meeting.PaperRecounted:
 		round = b.Round

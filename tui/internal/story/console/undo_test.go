@@ -81,7 +81,8 @@ func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {
 	s.Fill("Số đơn vị có mặt là 04.", "", "Chủ trì")
 	s.WantError(meeting.ErrReason) // the reason field now has the focus
 	s.Fill("đếm nhầm")
-	s.Assert(len(s.M().Amendments) == 1 && s.M().Amendments[0].After, "the amendments are %+v", s.M().Amendments)
+	s.Assert(len(s.M().FormalCorrections) == 1 && s.M().FormalCorrections[0].After, "the amendments are %+v", s.M().
+		FormalCorrections)
 	s.WantMinutes("Số đơn vị có mặt là 04.", "đếm nhầm")
 }
 

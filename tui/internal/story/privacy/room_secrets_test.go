@@ -100,11 +100,13 @@ func TestCorrection_TextIsShownOnlyToSecretary(t *testing.T) {
 	letterhead.Symbol = "BB-X"
 	s := story.Open(t,
 		append(story.Begun(13, 12), meeting.Closed{},
-			meeting.LetterheadAmended{Letterhead: letterhead, Reason: "văn thư nhầm", By: "Thư ký"}))
+			meeting.LetterheadCorrected{Letterhead: letterhead, Reason: "văn thư nhầm", By: "Thư ký"}))
 	s.WantNot("văn thư nhầm")
 	s = story.Open(t,
-		append(story.Begun(13, 12), meeting.Amended{
-			Amendment: meeting.Amendment{Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký"},
+		append(story.Begun(13, 12), meeting.FormallyCorrected{
+			FormalCorrection: meeting.FormalCorrection{
+				Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký",
+			},
 		}))
 	s.Want("Ctrl+Z hoàn tác đính chính")
 	s.WantNot("Ghi nhầm")

@@ -160,7 +160,7 @@ func TestPreviousMinutes_Corrected(t *testing.T) {
 	s := story.Open(t, atPreviousMinutes()).Press("f6")
 	s.WantNoEvents(func() { s.Press("ctrl+s") }) // no correction has been typed yet
 	s.Press("có mặt 12 đơn vị, không phải 13.", "ctrl+s")
-	s.Assert(len(s.M().Amendments) == 0, "today's minutes were corrected")
+	s.Assert(len(s.M().FormalCorrections) == 0, "today's minutes were corrected")
 	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua, sau khi sửa: có mặt 12 đơn vị, không phải 13.")
 }
 

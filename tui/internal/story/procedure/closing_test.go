@@ -48,8 +48,8 @@ func TestClosing_DetailsCanBeAddedUntilSigned(t *testing.T) {
 	s.Press("f8")
 	s.WantNot(text.MissingHeading[lang.Vietnamese])
 	s.Press("ctrl+y")
-	s.Assert(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0,
-		"want signed minutes with no corrections, got %+v", s.M().Amendments)
+	s.Assert(!s.M().Signing.IsZero() && len(s.M().FormalCorrections) == 0,
+		"want signed minutes with no corrections, got %+v", s.M().FormalCorrections)
 	s.WantNoEvents(func() { s.Show(ui.AgendaScreen).Press("space") })
 	s.WantError(text.ErrMinutesSigned)
 	s.Press("esc", "ctrl+z") // undo the signing
@@ -101,7 +101,8 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	s.Press("ctrl+y", "f6")
 	s.Fill("Tên đúng là Vụ Tổ chức.", "ghi nhầm", "Chủ tọa")
 	m := s.M()
-	s.Assert(len(m.Amendments) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" && len(m.Actions) == 1,
+	s.Assert(len(m.FormalCorrections) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" &&
+		len(m.Actions) == 1,
 		"the meeting is %+v", m.Info)
 	s.Press("f7", "bản đã ký", "enter", "enter")
 	s.Assert(s.M().SignedCopy.File == "quét.pdf", "the signed minutes were not recorded")

@@ -213,7 +213,7 @@ func TestSignedMinutes_AreExportedAloneWithoutComparison(t *testing.T) {
 	s.Assert(isCompared([]string{"minutes", "extract"}, "pdf"), "an extract is not compared")
 	s.Assert(isCompared(alone, "json") && isCompared(nil, "pdf"), "the data or the usual set is not compared")
 
-	correction := meeting.Amendment{Text: "The sum was 650.", Reason: "Misheard", By: "Kit Moss"}
-	h.Record(meeting.Amended{Amendment: correction})
+	correction := meeting.FormalCorrection{Text: "The sum was 650.", Reason: "Misheard", By: "Kit Moss"}
+	h.Record(meeting.FormallyCorrected{FormalCorrection: correction})
 	s.Assert(isCompared(alone, "pdf"), "corrected minutes are not compared")
 }

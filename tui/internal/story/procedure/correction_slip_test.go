@@ -273,7 +273,7 @@ func TestSignedMinutes_CtrlEOpensFormalCorrection(t *testing.T) {
 	t.Parallel()
 	b := openDraft(withPaymentCarried(t, lang.English))
 	b.Press("f8", "ctrl+y", "ctrl+e", "The loft was cold.", "tab", "Omitted", "tab", "Kit Moss", "f4")
-	b.Assert(len(b.M().Amendments) == 1, "no correction was recorded")
+	b.Assert(len(b.M().FormalCorrections) == 1, "no correction was recorded")
 }
 
 func TestChairsScript_AsksNoGuestToVote(t *testing.T) {

@@ -19,7 +19,7 @@ func TestLetterhead_AmendedAfterSigning(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f8", "enter", "f8", "ctrl+y")
 	s.Find("phan dau")
 	s.Fill(story.Keep, story.Keep, "4") // filling in a blank number is not a correction
-	s.Assert(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
+	s.Assert(s.M().Info.Number == "4" && len(s.M().FormalCorrections) == 0, "%+v", s.M().FormalCorrections)
 	s.Press("ctrl+z")
 	s.Find("phan dau")
 	s.Want(name.Capitalise(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
@@ -28,7 +28,7 @@ func TestLetterhead_AmendedAfterSigning(t *testing.T) {
 		"Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")
 	s.WantError(meeting.ErrReason) // the reason field now has the focus
 	s.Fill("văn thư cấp số")
-	s.Assert(s.M().Info.Number == "5" && len(s.M().Amendments) == 1, "%+v", s.M().Info.Letterhead)
+	s.Assert(s.M().Info.Number == "5" && len(s.M().FormalCorrections) == 1, "%+v", s.M().Info.Letterhead)
 	s.WantMinutes("05/BB-CTĐ1") // the blank number is filled in
 	s.Find("phan dau")
 	s.Fill(story.Keep, story.Keep, "6", story.Keep, story.Keep, story.Keep, story.Keep, story.Keep,
@@ -37,7 +37,8 @@ func TestLetterhead_AmendedAfterSigning(t *testing.T) {
 	s.Backend.CustomPhrases = phrase.Set{"minutes.place": "Nơi họp"}
 	s.Find("cau chu")
 	s.Fill("theo mẫu của cơ quan", "Chánh Văn phòng")
-	s.Assert(len(s.M().Amendments) == 3 && s.M().Phrases["minutes.place"] == "Nơi họp", "%+v", s.M().Amendments)
+	s.Assert(len(s.M().FormalCorrections) == 3 && s.M().Phrases["minutes.place"] == "Nơi họp", "%+v", s.M().
+		FormalCorrections)
 	s.WantMinutes("Nơi họp: ")
 	s.WantNoEvents(func() {
 		s.Find("cau chu")

@@ -92,15 +92,15 @@ var textFields = []fieldGroup{
 		`CandidateWithdrew.Reason ChangeExplained.Reason CountReopened.Reason DecisionStruck.Reason
 		DifferenceSettled.Reason DifferenceSettled.Spoiled Draw.Purpose Holding.Instructions InfoChanged.Reason
 		InterestDeclared.Nature ItemSetAside.Reason ItemSkipped.Reason LevelsDecided.Reason MembershipChanged.Reason
-		NomineeChanged.Reason NomineeRuled.Reason PaperMended.Reason PaperMended.Spoiled
+		NomineeChanged.Reason NomineeRuled.Reason PaperCorrected.Reason PaperCorrected.Spoiled
 		PaperRecounted.Spoiled PaperSealed.Spoiled PledgeStruck.Reason RegistrationRuled.Reason Revised.Reason
 		RoundDeclared.Reason RoundOpened.Reason RoundOpenedSecond.Reason RoundSettled.Reason RoundVoided.Reason
 		SubstituteNamed.Authority`,
 	},
 	{
 		"", "It belongs to signed minutes or to an earlier meeting, which no edit of this one may change.",
-		`Amendment.By Amendment.Reason Amendment.Text CarriedFollowUp.Origin CarriedFollowUp.With LetterheadAmended.By
-		LetterheadAmended.Reason PhrasesAmended.By PhrasesAmended.Phrases PhrasesAmended.Reason SignedTextStored.Text`,
+		`Amendment.By Amendment.Reason Amendment.Text CarriedFollowUp.Origin CarriedFollowUp.With LetterheadCorrected.By
+		LetterheadCorrected.Reason PhrasesCorrected.By PhrasesCorrected.Phrases PhrasesCorrected.Reason SignedTextStored.Text`,
 	},
 	{
 		"", "It is a date, a number or a code, and not words.",

@@ -158,7 +158,9 @@ func TestHandover_ComparesSignedEditsAndFormalCorrections(t *testing.T) {
 	c.edit("Zeta").Press(" at once", "esc")
 	c.record(meeting.Closed{Draft: true})
 	c.record(paper.Sign(c.M())...)
-	c.record(meeting.Amended{Amendment: meeting.Amendment{Text: "The sum was 650", Reason: "Typo", By: "Ida Quill"}})
+	c.record(meeting.FormallyCorrected{
+		FormalCorrection: meeting.FormalCorrection{Text: "The sum was 650", Reason: "Typo", By: "Ida Quill"},
+	})
 
 	c.Resize(100, 40)
 	c.Press("f8", "ctrl+y").Want("at once", "Action list, Decisions and actions", "You wrote: The sum was 650")

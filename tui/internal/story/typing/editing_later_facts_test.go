@@ -67,7 +67,7 @@ func recount(t *testing.T, m *meeting.Meeting) {
 	t.Helper()
 	marks := story.Marks("a-a" + strings.Repeat("-", annexedNominees-3))
 	mustRecord(t, m, meeting.CountReopened{Round: "r1", Reason: "Misread"},
-		meeting.PaperMended{Round: "r1", Paper: 1, Marks: marks, Reason: "Misread"})
+		meeting.PaperCorrected{Round: "r1", Paper: 1, Marks: marks, Reason: "Misread"})
 	storytest.CountAndDeclare(m, m.Round("r1"))
 }
 
@@ -153,7 +153,7 @@ func correctionOfFirstPaper(c editingCase, m *meeting.Meeting) meeting.Revised {
 	past, err := draft.Past()
 	c.Assert(err == nil, "%v", err)
 
-	_, err = draft.Enter(past, meeting.PaperMended{Round: "r1", Paper: 1, Marks: story.Marks("a-a")})
+	_, err = draft.Enter(past, meeting.PaperCorrected{Round: "r1", Paper: 1, Marks: story.Marks("a-a")})
 	c.Assert(err == nil, "%v", err)
 	b, err := draft.Build()
 	c.Assert(err == nil, "%v", err)

@@ -243,7 +243,7 @@ func TestMotion_MoverCorrectedAfterResult(t *testing.T) {
 	s.WantRow(text.MovedBy[0], "Peter Ashdown")
 	s.Fill("Helen")
 	s.WantMinutes("RESOLVED: That the rent be raised. Proposed by Helen Carter, seconded by Priya Nair.")
-	s.Assert(len(s.M().Amendments) == 0, "the change was recorded as a correction")
+	s.Assert(len(s.M().FormalCorrections) == 0, "the change was recorded as a correction")
 	s.Press("ctrl+z")
 	s.WantMinutes("Proposed by Peter Ashdown")
 	s.Show(ui.VoteScreen).Press("esc", "ctrl+e") // this also works from the list of votes

@@ -121,7 +121,7 @@ func countUnequalPapers(t *testing.T, change func(*meeting.Rule), dissenters ...
 
 	marks, votes := read(misread, 1)
 	bodies = append(bodies,
-		meeting.PaperMended{Round: "r1", Paper: misread, Marks: marks, PaperVotes: votes, Reason: "đọc nhầm"},
+		meeting.PaperCorrected{Round: "r1", Paper: misread, Marks: marks, PaperVotes: votes, Reason: "đọc nhầm"},
 		meeting.RecountBegun{Round: "r1", Teller: "Tess"})
 	bodies = append(append(bodies, second...), meeting.RecountEnded{Round: "r1"},
 		meeting.DifferenceSettled{Round: "r1", Paper: misread, Marks: marks, PaperVotes: votes, Reason: "xem lại"})
@@ -190,7 +190,7 @@ func countWithLateCorrection(t *testing.T, place int) *story.Story {
 		bodies = append(bodies, step.Body)
 	}
 	bodies = append(bodies, meeting.CountReopened{Round: "r1", Reason: "đọc nhầm"},
-		meeting.PaperMended{Round: "r1", Paper: place, Marks: story.Marks("da"), Reason: "đọc nhầm"})
+		meeting.PaperCorrected{Round: "r1", Paper: place, Marks: story.Marks("da"), Reason: "đọc nhầm"})
 	return story.Open(t, bodies).Show(ui.VoteScreen).Press("enter").Declare()
 }
 

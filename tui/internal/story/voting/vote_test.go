@@ -171,7 +171,7 @@ func TestPaperCorrection_NeedsNoReason(t *testing.T) {
 	s.WantRow("Vụ Hợp tác quốc tế", "[ ]", "2") // the tally counts only saved marks
 	s.Press("enter")
 	p := s.M().Rounds[0].Papers[1]
-	s.Assert(slices.Equal(p.Marks, story.Marks("aa--")) && len(p.Mends) == 0, "the paper is %+v", p)
+	s.Assert(slices.Equal(p.Marks, story.Marks("aa--")) && len(p.Corrections) == 0, "the paper is %+v", p)
 	s.WantRow("Vụ Hợp tác quốc tế", "1")
 	s.WantText(text.PaperNext, 4) // back at the next new paper
 	s.WantRefused("pgdown", text.ErrNoPaper)

@@ -38,7 +38,7 @@
 //   - The status line shows a short message between the screen and the footer.
 //   - The next step is the action that App suggests and F4 performs.
 //   - A draft is input or screen state that is saved outside the meeting record.
-//   - A [Station] is an assistant's device, which has only some of the screens.
+//   - A [Device] is an assistant's device, which has only some of the screens.
 //   - [Peers] are other machines that write to the same meeting record.
 //
 // The package may import meeting and tui/internal, but not data or tui/command.

@@ -170,7 +170,7 @@ func (a *App) discardPathOnLeaving() tea.Cmd {
 // that screen is free, it reports any that the last run left.
 func (a *App) followUnfinished() tea.Cmd {
 	switch {
-	case a.opts.Station != nil: // an assistant has no start screen
+	case a.opts.Device != nil: // an assistant has no start screen
 		return nil
 	case a.screens.IsOpen():
 		a.unfinished.Follow(&dialog.Stack{})

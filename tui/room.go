@@ -44,7 +44,7 @@ func (a *App) roomContext() projector.Context {
 // isRoomInput reports whether the key or paste msg goes to the projector.
 func (a *App) isRoomInput(msg tea.Msg) bool {
 	key, _ := msg.(tea.KeyPressMsg)
-	return a.screens.IsOpen() && a.opts.Station == nil && a.room.TakesKey(key.String())
+	return a.screens.IsOpen() && a.opts.Device == nil && a.room.TakesKey(key.String())
 }
 
 // saveSetting returns a command that saves a setting and reports any error.

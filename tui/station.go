@@ -15,10 +15,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// A Station is a device on which an assistant helps the secretary, for example
+// A Device is a device on which an assistant helps the secretary, for example
 // by counting votes. An App that runs for a station shows only the screens for
 // the assistant's role.
-type Station struct {
+type Device struct {
 	Role          string // limits what may be entered; see meeting.MayEnter
 	Name          string // the assistant's name
 	ReconnectCode string // lets the device rejoin after a lost connection
@@ -31,7 +31,7 @@ type Station struct {
 // Machine returns the station's name in the meeting record, which is the
 // assistant's name reduced to ASCII. If that loses information, a hash is
 // appended to keep similar names distinct.
-func (s Station) Machine() string {
+func (s Device) Machine() string {
 	isSeparator := func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') }
 	words := strings.FieldsFunc(name.Search(s.Name), isSeparator)
 	plain, full := strings.Join(words, "-"), name.Fold(s.Name)
@@ -47,16 +47,16 @@ func (s Station) Machine() string {
 
 // eventSource returns the label "role/machine" that marks the events entered on
 // this device. It is stored in [meeting.Event.Seat].
-func (s Station) eventSource() string { return s.Role + "/" + s.Machine() }
+func (s Device) eventSource() string { return s.Role + "/" + s.Machine() }
 
-// stationActions returns the actions that work on every screen of a station.
-func (a *App) stationActions(c *ui.Context) []ui.Action {
+// deviceActions returns the actions that work on every screen of a station.
+func (a *App) deviceActions(c *ui.Context) []ui.Action {
 	onVoteScreen := a.screens.Shows(ui.VoteScreen)
 	out := []ui.Action{
 		a.helpAction(), a.undo.Action(c, a.screens.Vote, onVoteScreen),
 		history.RedoAction(c, a.screens.Vote, onVoteScreen),
 	}
-	if screens := a.screens.StationScreens(); len(screens) > 1 {
+	if screens := a.screens.DeviceScreens(); len(screens) > 1 {
 		out = append(out, appAction(text.ScreenOn, a.screens.Stepper(1), "tab"),
 			appAction(text.ScreenBack, a.screens.Stepper(-1), "shift+tab"))
 		for _, index := range screens {
@@ -67,6 +67,6 @@ func (a *App) stationActions(c *ui.Context) []ui.Action {
 	return append(out,
 		a.preferences.LanguageAction(), a.preferences.ThemeAction(),
 		// Ctrl+C does not quit here, because people press it to copy the code.
-		appAction(text.StationLeave, func() tea.Cmd { return tea.Quit }, "ctrl+q"),
+		appAction(text.DeviceLeave, func() tea.Cmd { return tea.Quit }, "ctrl+q"),
 	)
 }

@@ -55,14 +55,14 @@ type desk struct {
 
 // openDesk returns a desk that has entered m on an English terminal of 80 by 24 cells.
 // station is nil for the secretary.
-func openDesk(m *meeting.Meeting, station *workspace.Station) *desk {
+func openDesk(m *meeting.Meeting, device *workspace.Device) *desk {
 	d := &desk{Workspace: &workspace.Workspace{}, Terminal: terminal.New("dark")}
 	d.Terminal.W, d.Terminal.H = 80, 24
 	open := func() *meeting.Meeting { return m }
 	d.Host = workspace.Host{
 		Meeting: open, Context: d.context, Room: &projector.Projector{},
 		Frame:   func() widget.Frame { return d.Terminal.NewFrame(lang.English).ForMeeting(m) },
-		Dialogs: &dialog.Stack{}, Status: &frame.Status{}, Station: station,
+		Dialogs: &dialog.Stack{}, Status: &frame.Status{}, Device: device,
 	}
 	d.Enter(editorpane.New(nil, nil), "")
 	d.Refresh()

@@ -9,12 +9,12 @@ import (
 )
 
 // newGuard returns a guard for a meeting that has left the confidential item "staff", in which something was decided.
-func newGuard(t *testing.T, station *workspace.Station) *secrecy.Guard {
+func newGuard(t *testing.T, device *workspace.Device) *secrecy.Guard {
 	t.Helper()
 	d := openDesk(newMeeting(t, meeting.ItemBegun{Item: "staff"},
 		meeting.ConfidentialitySet{Item: "staff", Confidential: true},
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: secret}},
-		meeting.ItemBegun{Item: "roof"}), station)
+		meeting.ItemBegun{Item: "roof"}), device)
 	return &secrecy.Guard{Screens: d.Workspace, Room: d.Room, Line: noLine}
 }
 
@@ -30,9 +30,9 @@ func TestQuotesSecret_FindsShortenedQuotation(t *testing.T) {
 }
 
 func TestVisibleMeeting_IsPublicOnAssistantsDevice(t *testing.T) {
-	for station, want := range map[*workspace.Station]int{nil: 1, {Role: meeting.NotesSeat}: 0} {
-		if got := newGuard(t, station).Screens.VisibleMeeting().Actions; len(got) != want {
-			t.Errorf("the station %v sees %v", station, got)
+	for device, want := range map[*workspace.Device]int{nil: 1, {Role: meeting.NotesSeat}: 0} {
+		if got := newGuard(t, device).Screens.VisibleMeeting().Actions; len(got) != want {
+			t.Errorf("the station %v sees %v", device, got)
 		}
 	}
 }

@@ -35,12 +35,12 @@ func TestRestore_ShowsOnlyScreenThatDeviceHas(t *testing.T) {
 	m := newMeeting(t, meeting.ItemBegun{Item: "roof"})
 	saved := openDesk(m, nil)
 	saved.Switch(ui.DecisionsScreen, "")
-	stations := map[int]*workspace.Station{ui.DecisionsScreen: nil, ui.VoteScreen: {Role: meeting.TellerSeat}}
-	for want, station := range stations {
-		d := openDesk(m, station)
+	devices := map[int]*workspace.Device{ui.DecisionsScreen: nil, ui.VoteScreen: {Role: meeting.TellerSeat}}
+	for want, device := range devices {
+		d := openDesk(m, device)
 		d.Restore(saved.Position(), saved.EncodeIntros(false))
 		if !d.Shows(want) {
-			t.Errorf("the station %v shows screen %d, want %d", station, d.Index, want)
+			t.Errorf("the station %v shows screen %d, want %d", device, d.Index, want)
 		}
 	}
 }

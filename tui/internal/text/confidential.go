@@ -84,7 +84,7 @@ var (
 		"This screen shows winners whom you have not revealed, and the room can see it.\n\n" +
 			"To return to the room view, press F9. To show the screen anyway, press Ctrl+R.",
 	}
-	ConfidentialStation = lang.Text{
+	ConfidentialDevice = lang.Text{
 		"Đang họp kín. Máy này dùng lại được khi nội dung công khai tiếp theo bắt đầu.",
 		"This item is confidential. You can continue when the next public item begins.",
 	}

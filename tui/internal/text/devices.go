@@ -19,44 +19,44 @@ var (
 
 // Texts on the screen of a helper's device.
 var (
-	StationReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "if disconnected, reconnect with code %s"}
-	StationLeave  = &Command{Label: lang.Text{"ngắt kết nối", "disconnect"}}
-	StationEnding = lang.Text{
+	DeviceReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "if disconnected, reconnect with code %s"}
+	DeviceLeave  = &Command{Label: lang.Text{"ngắt kết nối", "disconnect"}}
+	DeviceEnding = lang.Text{
 		"Hội nghị đã bế mạc. Hãy ghi nốt, vì máy này sẽ ngắt kết nối lúc %s.",
 		"The meeting has closed. Finish your notes: this device disconnects at %s.",
 	}
-	StationNoCount = lang.Text{
+	DeviceNoCount = lang.Text{
 		"Lúc này không có phiếu để kiểm. Khi thư ký ghi số phiếu phát ra, phiếu hiện ở đây.",
 		"Nothing to count yet. Counting starts once the secretary records how many ballot papers were issued.",
 	}
-	StationNoFirst = lang.Text{
+	DeviceNoFirst = lang.Text{
 		"Chưa có phiếu để kiểm: chờ kiểm xong lần một.",
 		"Nothing to count yet. Wait for the first count to finish.",
 	}
-	StationTotals = lang.Text{
+	DeviceTotals = lang.Text{
 		"Phiếu kiểm bằng tay: giao số tổng hợp cho thư ký.",
 		"This vote is counted by hand. Give the totals to the secretary.",
 	}
-	StationBoth = lang.Text{
+	DeviceBoth = lang.Text{
 		"Đã kiểm xong hai lần: chờ thư ký công bố.",
 		"Both counts are complete. Wait for the secretary to declare the result.",
 	}
-	StationAgain = lang.Text{
+	DeviceAgain = lang.Text{
 		"Đã kiểm lại đủ %d phiếu. Nhấn Enter để gửi thư ký.", "Recounted %d ballot paper(s). Press Enter to submit.",
 	}
-	StationBegin = lang.Text{
+	DeviceBegin = lang.Text{
 		"%d phiếu đã kiểm xong lần một. Nhận tập phiếu rồi bấm Enter để kiểm lần hai.",
 		"The first count has %d ballot paper(s). Collect them, then press Enter to recount.",
 	}
-	StationFirst = lang.Text{
+	DeviceFirst = lang.Text{
 		"Đang kiểm lần một: %d/%d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.",
 		"First count in progress: %d of %d ballot paper(s). If any are missing, ask the secretary to start the second count.",
 	}
-	StationNext = &Command{Label: lang.Text{"kiểm tiếp: %s", "count next: %s"}}
-	StationAll  = lang.Text{
+	DeviceNext = &Command{Label: lang.Text{"kiểm tiếp: %s", "count next: %s"}}
+	DeviceAll  = lang.Text{
 		"Đã nhập đủ %d phiếu. Hãy chờ thư ký.", "Entered %d ballot paper(s). Wait for the secretary.",
 	}
-	StationSecond = lang.Text{
+	DeviceSecond = lang.Text{
 		"Người thứ hai đang kiểm lại tập phiếu này.", "The second teller is recounting these ballot papers.",
 	}
 )

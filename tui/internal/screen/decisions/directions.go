@@ -15,7 +15,7 @@ import (
 
 // awaitsDirections reports whether whatever the secretary types now becomes a direction.
 func awaitsDirections(c *ui.Context) bool {
-	return c.Station == "" && !c.IsPast && c.Meeting.AwaitsDirections(c.Meeting.RunningItem())
+	return c.Device == "" && !c.IsPast && c.Meeting.AwaitsDirections(c.Meeting.RunningItem())
 }
 
 // PreparedDirectionsForm returns a form that records each prepared direction as an action. The
@@ -53,7 +53,7 @@ const showKey = "ctrl+d"
 var showDirections = ui.ShowText{Scene: roomview.Scene{Kind: roomview.Directions}}
 
 // hasAudience reports whether anyone sees the room view that this device controls.
-func hasAudience(c *ui.Context) bool { return (c.HasProjector || c.VisibleToRoom) && c.Station == "" }
+func hasAudience(c *ui.Context) bool { return (c.HasProjector || c.VisibleToRoom) && c.Device == "" }
 
 // thenShowDirections extends the result of [PreparedDirectionsForm] to show the directions
 // once they are recorded.

@@ -54,7 +54,7 @@ func (f decisionForm) questions(words string) []ui.Question[decisionAnswers] {
 	},
 		func(a *decisionAnswers) *string { return &a.wording })
 	matter := ui.MatterQuestion(f.c, wording, f.oldMatter, func(a *decisionAnswers, m meeting.Matter) { a.matter = m })
-	if f.c.Station != "" {
+	if f.c.Device != "" {
 		matter.ShowIf = func([]string) bool { return false }
 	}
 	return []ui.Question[decisionAnswers]{wording, matter}
@@ -65,7 +65,7 @@ func (f decisionForm) questions(words string) []ui.Question[decisionAnswers] {
 func (f decisionForm) mustStoreMatter(words string) bool {
 	shown := f.oldMatter != meeting.Business || meeting.MatterOf(words) != meeting.Business
 	unclassified := meeting.Meeting{Decisions: []*meeting.Decision{{ID: f.id, Text: words}}}
-	return f.c.Station == "" && (shown || unclassified.Matter(f.id) != meeting.Business)
+	return f.c.Device == "" && (shown || unclassified.Matter(f.id) != meeting.Business)
 }
 
 // withMatter extends req, which records the decision's text, so that it also

@@ -32,7 +32,7 @@ func newDecisionOrActionForm[T any](
 	questions := ui.NestQuestions(passageQuestions, func(a *answers) *T { return &a.passage })
 
 	mayBeSecret := mayBelongToClosedSession(c)
-	asksForItem := mayBeSecret || (c.Meeting.Finishing() && c.Station == "")
+	asksForItem := mayBeSecret || (c.Meeting.Finishing() && c.Device == "")
 	if asksForItem {
 		wording := &questions[0]
 		wording.Private = wording.Private || mayBeSecret
@@ -60,7 +60,7 @@ func newDecisionOrActionForm[T any](
 // mayBelongToClosedSession reports whether the secretary, outside a closed session, may be adding a
 // passage to an earlier one.
 func mayBelongToClosedSession(c *ui.Context) bool {
-	return c.Station == "" && !c.Meeting.InClosedSession() && c.HasHeldClosedSession()
+	return c.Device == "" && !c.Meeting.InClosedSession() && c.HasHeldClosedSession()
 }
 
 // actionDraftKey returns the key of the draft for a new action in the section, which may be empty. It

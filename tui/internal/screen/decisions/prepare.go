@@ -43,7 +43,7 @@ func prepareHeadsActions(c *ui.Context) []ui.Action {
 // prepareDirectionsActions returns the action that prepares a leader's directions,
 // or nil if no item is to give any.
 func prepareDirectionsActions(c *ui.Context) []ui.Action {
-	if !awaitsItem(c.Meeting, meeting.Directing) || c.Station != "" {
+	if !awaitsItem(c.Meeting, meeting.Directing) || c.Device != "" {
 		return nil
 	}
 	form := func() dialog.Dialog { return PrepareDirectionsForm(c) }
@@ -113,7 +113,7 @@ func preparedHeadsPassages(c *ui.Context) []widget.Passage {
 // if there are none. An assistant's device does not list them.
 func preparedDirectionsPassages(c *ui.Context) []widget.Passage {
 	lines := c.Meeting.Ceremony.Directions
-	if len(lines) == 0 || c.Station != "" {
+	if len(lines) == 0 || c.Device != "" {
 		return nil
 	}
 	return preparedPassages(c, c.T(text.DirectionsPrepared, len(lines)), lines)

@@ -28,7 +28,7 @@ func EditActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		another.Keys = nil
 		actions = append(actions, another)
 	}
-	if !c.IsPast && c.Station == "" && !r.IsSetAside() {
+	if !c.IsPast && c.Device == "" && !r.IsSetAside() {
 		form := func() dialog.Dialog { return namedVoteForm(c, r) }
 		actions = append(actions, ui.DialogAction(nil, text.NamedVote, c.CheckMinutesEditable, form))
 	}

@@ -76,7 +76,7 @@ func (x motionInput) confirmationEvents(c *ui.Context) []meeting.Body {
 // withMajorityAnswer adds the answer that changes the majority to question, which asks whether to
 // declare the open vote r. The result is then shown again.
 func withMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meeting.Round) {
-	if r.Reopened != nil || c.IsPast || c.Station != "" {
+	if r.Reopened != nil || c.IsPast || c.Device != "" {
 		return
 	}
 	if !r.IsMotion() {

@@ -24,7 +24,7 @@ func Before(doubts Doubts, then request.Request) ui.WithContext {
 // openAtConsole is like [Open], but returns nil during a correction and on an assistant's device. Neither can
 // close, export or sign.
 func openAtConsole(c *ui.Context, doubts Doubts) []Question {
-	if c.Meeting == nil || c.Station != "" || c.IsPast {
+	if c.Meeting == nil || c.Device != "" || c.IsPast {
 		return nil
 	}
 	return Open(c.Meeting, doubts)

@@ -53,7 +53,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 func noteOf(c *ui.Context, sp *meeting.Speech) editor.Note {
 	id, original := sp.ID, sp.Note
 	submit := func(typed string, then request.Request) (request.Request, error) {
-		if _, private := editor.CutPrivateLines(typed, sp.Note); private != nil && (c.Station != "" || c.IsPast) {
+		if _, private := editor.CutPrivateLines(typed, sp.Note); private != nil && (c.Device != "" || c.IsPast) {
 			return nil, dialog.ErrNoPrivateNotes
 		}
 
@@ -91,7 +91,7 @@ func noteOf(c *ui.Context, sp *meeting.Speech) editor.Note {
 // has passed to someone else, whose words would go to the wrong speaker. It returns nil on an
 // assistant's device, in a correction, and for directions, which move to the minutes when they are saved.
 func reopenNoteFunc(c *ui.Context, sp *meeting.Speech) func(*editor.NoteDialog) request.Request {
-	if c.Station != "" || c.IsPast || isTypedInMinutes(c, sp) {
+	if c.Device != "" || c.IsPast || isTypedInMinutes(c, sp) {
 		return nil
 	}
 
@@ -126,7 +126,7 @@ func typeToNoteAction(c *ui.Context, sp *meeting.Speech) ui.Action {
 // endIfDue returns the request that ends the speech sp, or nil unless that is the
 // secretary's next step.
 func endIfDue(c *ui.Context, sp *meeting.Speech) request.Request {
-	if due := c.Meeting.Dues()[0]; c.Station != "" || due.Duty != meeting.EndSpeech || due.Speech.ID != sp.ID {
+	if due := c.Meeting.Dues()[0]; c.Device != "" || due.Duty != meeting.EndSpeech || due.Speech.ID != sp.ID {
 		return nil
 	}
 	return ui.RecordOf(meeting.SpeechEnded{Speech: sp.ID})
@@ -149,7 +149,7 @@ func MoveLabelledLines(
 // item. It cannot if that would publish a speech that was moved to a confidential item.
 func canAppendToItem(c *ui.Context, sp *meeting.Speech) bool {
 	m := c.Meeting
-	if c.Station != "" || c.IsPast || m.Item(sp.Item) == nil {
+	if c.Device != "" || c.IsPast || m.Item(sp.Item) == nil {
 		return false
 	}
 	isPublic := slices.ContainsFunc(m.Public().Speeches, func(x *meeting.Speech) bool { return x.ID == sp.ID })
@@ -181,7 +181,7 @@ func setPrivateLinesAside(
 	c *ui.Context, sp *meeting.Speech, typed string, then request.Request,
 ) (note string, _ request.Request) {
 	note, private := editor.CutPrivateLines(typed, sp.Note)
-	if private == nil || c.Station != "" {
+	if private == nil || c.Device != "" {
 		return typed, then
 	}
 	keep := ui.KeepPrivateNotes{Below: meeting.SpeechKey(sp.ID), Lines: private}

@@ -35,7 +35,7 @@ func proposesHiddenCount(c *ui.Context, t *meeting.Election) bool {
 
 // offeringLater returns the question whether to declare r, with the answer that leaves it for later.
 func offeringLater(c *ui.Context, r *meeting.Round, question *dialog.Confirm) *dialog.Confirm {
-	if !CanAnnounceLater(c.Meeting, r) || c.IsPast || c.Station != "" {
+	if !CanAnnounceLater(c.Meeting, r) || c.IsPast || c.Device != "" {
 		return question
 	}
 	return question.WithOption(dialog.Key{Name: "f6", Description: text.AnnounceLater}, AnnounceLater(c, r))

@@ -162,7 +162,7 @@ func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
 // The ballot paper's own number is unsuitable, because it changes when other
 // tellers enter ballot papers.
 func draftStamp(c *ui.Context, r *meeting.Round) string {
-	author := cmp.Or(c.Station, "/"+c.Machine)
+	author := cmp.Or(c.Device, "/"+c.Machine)
 	return author + "@" + lastPaperEventBy(c, r, author)
 }
 

@@ -73,7 +73,7 @@ func mayLabelsDescribeMarks(c *ui.Context, r *meeting.Round) bool {
 // the marks from the audience. It returns false on a teller's device, which
 // always shows the marks.
 func areMarksUnseen(c *ui.Context, r *meeting.Round) bool {
-	return c.Station == "" && (r.Sealed || (hidesMarksFromAudience(r) && c.VisibleToRoom))
+	return c.Device == "" && (r.Sealed || (hidesMarksFromAudience(r) && c.VisibleToRoom))
 }
 
 // isInvalidUnseen reports whether the ballot paper p is wholly or partly

@@ -147,7 +147,7 @@ func confirmIdenticalPapers(
 	}
 	if r.Recounting() {
 		record.Bodies[0] = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}
-		record.Station = meeting.TellerSeat
+		record.Device = meeting.TellerSeat
 	}
 	return ui.BuildDialog(func() dialog.Dialog {
 		validity := paperValidityLine(c, r, meeting.Paper{Marks: marks})

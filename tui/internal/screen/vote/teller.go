@@ -115,7 +115,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 	if next := s.findOtherCount(c.Meeting, s.hasPapersToEnter); done && next != nil {
 		goToNext := ui.Action{
 			Keys:    []string{"enter"},
-			Command: text.AdHoc(c.Literal(text.StationNext.Label, next.Subject)),
+			Command: text.AdHoc(c.Literal(text.DeviceNext.Label, next.Subject)),
 			Do:      func() request.Request { v.roundID = next.ID; return nil },
 		}
 		actions = append([]ui.Action{goToNext}, actions...)
@@ -129,15 +129,15 @@ func (s *TellerScreen) idleMessage(m *meeting.Meeting) lang.Text {
 	for _, r := range m.Piles() {
 		switch {
 		case r.Method == meeting.SecretTotals:
-			return text.StationTotals
+			return text.DeviceTotals
 		case r.Second != nil && r.Second.Ended:
-			return text.StationBoth
+			return text.DeviceBoth
 		}
 	}
 	if s.SecondCount {
-		return text.StationNoFirst
+		return text.DeviceNoFirst
 	}
-	return text.StationNoCount
+	return text.DeviceNoCount
 }
 
 // Page returns the current ballot paper, or a message about what the teller is
@@ -154,11 +154,11 @@ func (s *TellerScreen) Page(c *ui.Context) widget.Page {
 	case s.SecondCount && r.Sheet != "":
 		message = lang.Same(c.Explain(meeting.ErrSheetOnce))
 	case s.SecondCount && len(r.Papers) >= *r.Issued:
-		message = text.StationBegin.With(len(r.Papers))
+		message = text.DeviceBegin.With(len(r.Papers))
 	case s.SecondCount:
-		message = text.StationFirst.With(len(r.Papers), *r.Issued)
+		message = text.DeviceFirst.With(len(r.Papers), *r.Issued)
 	default:
-		message = text.StationSecond
+		message = text.DeviceSecond
 	}
 	var p widget.Page
 	if r != nil {

@@ -11,7 +11,7 @@ import (
 // remoteTellerName returns the name of the teller who is entering the ballot
 // papers of r on another device, or "" if they are entered on this one.
 func remoteTellerName(c *ui.Context, r *meeting.Round) string {
-	enteredHere := c.Station != "" || cmp.Or(r.Sheet, r.ID) == c.LocalRound
+	enteredHere := c.Device != "" || cmp.Or(r.Sheet, r.ID) == c.LocalRound
 	switch {
 	case enteredHere || !isCountingPapers(r):
 		return ""

@@ -66,8 +66,8 @@ func (s *moment) audienceLabel() (label string, least int) {
 	choice := s.Room.Choice()
 	chosen := choice.ForceSlide || (choice.Scene.Kind != "" && !choice.Implied)
 	switch {
-	case s.Screens.IsStation():
-		label = s.T(text.StationReturn, s.Screens.Station.ReconnectCode)
+	case s.Screens.IsDevice():
+		label = s.T(text.DeviceReturn, s.Screens.Device.ReconnectCode)
 		return s.Theme.Text.Render(label), widget.Width(label)
 	case s.Room.IsDeclined(s.Screens.Meeting()) && !choice.ForceSlide:
 		return "", 0

@@ -38,7 +38,7 @@ func (d *Display) OpenHelp(h HelpFacts) {
 	local, name := s.Screens.Current().Actions(c), s.T(ui.ScreenName(s.Screens.Meeting(), s.Screens.Index))
 	shortcuts := keys.ShortcutsPage(local, h.Actions)
 	switch {
-	case s.Screens.IsStation(): // an assistant has no menu
+	case s.Screens.IsDevice(): // an assistant has no menu
 		d.OpenHelpPages(h, name, shortcuts.Build)
 	case s.Screens.VoteCapturesDigits(c):
 		count := slices.DeleteFunc(slices.Clone(local), func(act ui.Action) bool { return keys.OfferedKey(act) == "" })
@@ -88,7 +88,7 @@ func (s *moment) storageHelpLines(f widget.Frame, h HelpFacts) []string {
 // nextStepHelp returns the first lines of the help: the next step, the chair's
 // script for that step, and the current screen's introduction.
 func (s *moment) nextStepHelp(f widget.Frame, h HelpFacts) (lines []string) {
-	if !s.Screens.IsOpen() || s.Screens.IsStation() {
+	if !s.Screens.IsOpen() || s.Screens.IsDevice() {
 		return nil
 	}
 

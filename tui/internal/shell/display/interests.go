@@ -19,7 +19,7 @@ var interestHeadings = []string{
 // interestHint returns the footer's pointer to the command that records an interest, because a typed
 // sentence keeps nobody from voting. It returns "" unless the running item is for declaring interests.
 func (s *moment) interestHint(c *ui.Context) string {
-	if !s.Screens.IsOpen() || s.Screens.IsStation() || s.Screens.Correction != nil || s.Dialogs.Top() != nil {
+	if !s.Screens.IsOpen() || s.Screens.IsDevice() || s.Screens.Correction != nil || s.Dialogs.Top() != nil {
 		return ""
 	}
 

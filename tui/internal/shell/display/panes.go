@@ -25,7 +25,7 @@ func (d *Display) grid(f widget.Frame, footer int) widget.Grid {
 // has read them yet, so only the secretary may see them. A main pane that has the minutes
 // itself takes both places.
 func (d *Display) showsLiveMinutes() bool {
-	isPrivate := !d.Screens.IsVisibleToRoom() && !d.Screens.IsStation()
+	isPrivate := !d.Screens.IsVisibleToRoom() && !d.Screens.IsDevice()
 	return isPrivate && !d.Screens.ShowsEditor() && !d.Screens.Shows(ui.MinutesScreen)
 }
 

@@ -63,7 +63,7 @@ func headBeforePapers(m *meeting.Meeting) (head meeting.Hash) {
 func (s *moment) sidebar(c *ui.Context) widget.Sidebar {
 	cache := &s.lastSidebar
 	head := headBeforePapers(s.Screens.Meeting())
-	inputs := paneInputs{head: head, theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom || s.Screens.IsStation()}
+	inputs := paneInputs{head: head, theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom || s.Screens.IsDevice()}
 	if cache.inputs != inputs || !slices.EqualFunc(cache.steps, c.Steps(), ui.Step.LooksLike) {
 		m, steps := c.Meeting, c.Steps()
 		if inputs.isPublic {
@@ -82,7 +82,7 @@ func (s *moment) sidebar(c *ui.Context) widget.Sidebar {
 // is no second screen, or no space.
 func (s *moment) drawSmallSlide(c *ui.Context, width int) []string {
 	const minWindowHeight = 27
-	hasSecondScreen := c.HasProjector && !s.Room.IsMirrored() && !s.Screens.IsStation()
+	hasSecondScreen := c.HasProjector && !s.Room.IsMirrored() && !s.Screens.IsDevice()
 	if !hasSecondScreen || s.H < minWindowHeight {
 		return nil
 	}

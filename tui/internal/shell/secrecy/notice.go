@@ -23,8 +23,8 @@ func (g *Guard) PrivacyNotice() (notice lang.Text, shown bool) {
 		return text.WinnersCurtain, true
 	case !g.hasConfidentialItem() || g.Screens.IsConsoleCovered():
 		return notice, false
-	case g.Screens.IsStation():
-		return text.ConfidentialStation, g.Screens.Meeting().InClosedSession()
+	case g.Screens.IsDevice():
+		return text.ConfidentialDevice, g.Screens.Meeting().InClosedSession()
 	}
 	hasSecrets := g.Screens.Meeting().InClosedSession() || len(g.current().openings) > 0
 	return text.ConfidentialCurtain, hasSecrets && g.Room.HidesSecrets()
@@ -38,7 +38,7 @@ func (g *Guard) IsNoticeInput(msg tea.Msg) bool {
 		return false
 	}
 	key, _ := msg.(tea.KeyPressMsg)
-	if g.Screens.IsStation() {
+	if g.Screens.IsDevice() {
 		return key.String() != "ctrl+q"
 	}
 	return key.Code != tea.KeyEscape || g.Room.HiddenPreview(g.Screens.Dialogs.All()) == nil
@@ -50,7 +50,7 @@ func (g *Guard) IsNoticeInput(msg tea.Msg) bool {
 // already open.
 func (g *Guard) BlankConfidentialLines(lines []string) []string {
 	for i, line := range lines {
-		if g.Screens.IsStation() && g.quotesConfidentialText(line) {
+		if g.Screens.IsDevice() && g.quotesConfidentialText(line) {
 			lines[i] = ""
 		}
 	}

@@ -15,7 +15,7 @@ func (w *Workspace) IsVisibleToRoom() bool { return w.Room.IsMirrored() || w.IsC
 // VisibleMeeting returns the open meeting as this device may show
 // it. On an assistant's device, the confidential parts are removed.
 func (w *Workspace) VisibleMeeting() *meeting.Meeting {
-	if w.IsStation() && w.IsOpen() && w.Meeting().HasClosedSession() {
+	if w.IsDevice() && w.IsOpen() && w.Meeting().HasClosedSession() {
 		return w.PublicMeeting()
 	}
 	return w.Meeting()

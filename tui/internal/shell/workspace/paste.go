@@ -20,7 +20,7 @@ import (
 // meeting that has not begun, it offers to replace the agenda with the text.
 // On the Scores screen, it offers to read the text as scores. Elsewhere it reports that nothing was pasted.
 func (w *Workspace) Paste(paste tea.PasteMsg) request.Request {
-	if w.Shows(ui.ScoresScreen) && !w.IsStation() {
+	if w.Shows(ui.ScoresScreen) && !w.IsDevice() {
 		return scores.Paste(w.Context(), paste)
 	}
 	if !w.IsPlanningAgenda() {

@@ -13,24 +13,24 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A Station describes an assistant's device.
-type Station struct {
+// A Device describes an assistant's device.
+type Device struct {
 	Role          string // see meeting.MayEnter
 	Name          string // the assistant's name
 	ReconnectCode string
 }
 
 // Label returns the station's role and the assistant's name, for the footer.
-func (s *Station) Label(f widget.Frame) string {
+func (s *Device) Label(f widget.Frame) string {
 	return name.Capitalise(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
 }
 
-// IsStation reports whether this is an assistant's device.
-func (w *Workspace) IsStation() bool { return w.Station != nil }
+// IsDevice reports whether this is an assistant's device.
+func (w *Workspace) IsDevice() bool { return w.Device != nil }
 
-// StationScreens returns the indexes of the screens for the station's role.
-func (w *Workspace) StationScreens() []int {
-	if w.Station.Role == meeting.NotesSeat {
+// DeviceScreens returns the indexes of the screens for the station's role.
+func (w *Workspace) DeviceScreens() []int {
+	if w.Device.Role == meeting.NotesSeat {
 		return []int{ui.SpeakersScreen, ui.DecisionsScreen}
 	}
 	return []int{ui.VoteScreen}
@@ -39,26 +39,26 @@ func (w *Workspace) StationScreens() []int {
 // hasScreen reports whether the screen at index can be opened. Only a station
 // is limited to some of the screens.
 func (w *Workspace) hasScreen(index int) bool {
-	return !w.IsStation() || slices.Contains(w.StationScreens(), index)
+	return !w.IsDevice() || slices.Contains(w.DeviceScreens(), index)
 }
 
-// restrictToStation replaces a station's screens with versions that allow only
+// restrictToDevice replaces a station's screens with versions that allow only
 // the work of its role. It does nothing for the secretary.
-func (w *Workspace) restrictToStation() {
-	if !w.IsStation() {
+func (w *Workspace) restrictToDevice() {
+	if !w.IsDevice() {
 		return
 	}
 	restrict := func(index int, screen ui.Screen, keys ...string) {
 		w.All[index] = station.Screen{Screen: screen, AllowedKeys: keys}
 	}
-	if w.Station.Role == meeting.NotesSeat {
+	if w.Device.Role == meeting.NotesSeat {
 		restrict(ui.SpeakersScreen, w.All[ui.SpeakersScreen], "ctrl+n")
 		restrict(ui.DecisionsScreen, decisions.ActionsScreen{Screen: w.Decisions}, "+", "enter")
 	} else {
 		count := &vote.TellerScreen{
-			Screen: w.Vote, SecondCount: w.Station.Role == meeting.TellerSeat, Teller: w.Station.Name,
+			Screen: w.Vote, SecondCount: w.Device.Role == meeting.TellerSeat, Teller: w.Device.Name,
 		}
 		restrict(ui.VoteScreen, count)
 	}
-	w.Index = w.StationScreens()[0]
+	w.Index = w.DeviceScreens()[0]
 }

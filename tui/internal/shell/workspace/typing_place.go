@@ -140,7 +140,7 @@ func (w *Workspace) SpeechForTyping(c *ui.Context) *meeting.Speech {
 	if speech == nil || !isConfidentialPlace(c.Meeting, w.PlaceForTyping(c)) {
 		return speech
 	}
-	if w.IsStation() || c.Meeting.Secrets().IsConfidential(speech.ID) {
+	if w.IsDevice() || c.Meeting.Secrets().IsConfidential(speech.ID) {
 		return speech
 	}
 	return nil
@@ -225,7 +225,7 @@ func (w *Workspace) CheckTypingHasPlace(c *ui.Context) error {
 // CheckMinutesWritable returns the reason why this device cannot write in the
 // minutes, or nil if it can.
 func (w *Workspace) CheckMinutesWritable(c *ui.Context) error {
-	if w.IsStation() {
+	if w.IsDevice() {
 		return meeting.ErrSeat
 	}
 	return c.CheckMinutesEditable()

@@ -40,7 +40,7 @@ type Host struct {
 	Room    *projector.Projector
 	Dialogs *dialog.Stack
 	Status  *frame.Status
-	Station *Station // nil for the secretary
+	Device  *Device // nil for the secretary
 }
 
 // A Workspace holds the screens of the open meeting, and which of them is shown. Call
@@ -75,7 +75,7 @@ type Workspace struct {
 // result of [Workspace.EncodeIntros] when that meeting was last open.
 func (w *Workspace) Enter(pane *editorpane.Editor, intros string) {
 	w.reset(pane)
-	w.restrictToStation()
+	w.restrictToDevice()
 	w.intros = strings.Fields(intros)
 	w.selectCurrent(w.Meeting())
 }
@@ -299,7 +299,7 @@ func (w *Workspace) Neighbour(by int) int {
 // ShowsTab reports whether the screen at index has a tab. A screen that the
 // meeting does not use has one only while it is open.
 func (w *Workspace) ShowsTab(index int) bool {
-	used := w.IsStation() || w.used.Of(w.Meeting(), usedScreens)[index]
+	used := w.IsDevice() || w.used.Of(w.Meeting(), usedScreens)[index]
 	return index == w.Index || (used && w.hasScreen(index))
 }
 

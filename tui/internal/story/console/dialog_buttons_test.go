@@ -190,7 +190,7 @@ func TestRoomView_ShowsOpenActionsUnderReviewItem(t *testing.T) {
 
 func TestButtons_WorkOnTellersDevice(t *testing.T) {
 	desk := story.Open(t, story.Counting(5, 5, 3))
-	s := storytest.StartStation(t, desk.Backend, desk.Clock, meeting.CountSeat)
+	s := storytest.StartDevice(t, desk.Backend, desk.Clock, meeting.CountSeat)
 	s.WantNoEvents(func() { s.Press("ctrl+x", "rách", "f3").Want("[ F4 Chọn ]  [ Esc Quay lại ]") })
 	s.Assert(len(s.Press("f4").M().Rounds[0].Papers) == 1, "F4 has not recorded the ballot paper")
 }

@@ -63,11 +63,11 @@ func TestHeader_LosesNoWarning(t *testing.T) {
 func TestHeader_ShowsHelpersRoleAndReturnCode(t *testing.T) {
 	secretary := story.Open(t, story.Counting(5, 5, 3))
 	for _, role := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {
-		s := storytest.StartStation(t, secretary.Backend, secretary.Clock, role)
+		s := storytest.StartDevice(t, secretary.Backend, secretary.Clock, role)
 		for _, width := range []int{60, 80, 120} {
 			s.Resize(width, 24)
 			s.Want(name.Capitalise(text.DeviceRoles[role][lang.Vietnamese]) + " · Lan")
-			s.WantText(text.StationReturn, "12345678")
+			s.WantText(text.DeviceReturn, "12345678")
 		}
 	}
 }

@@ -157,8 +157,8 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 	all := story.Open(t, story.Tied(t))
-	s := storytest.StartStation(t, all.Backend, all.Clock, meeting.TellerSeat)
-	s.WantText(text.StationBegin, 5)
+	s := storytest.StartDevice(t, all.Backend, all.Clock, meeting.TellerSeat)
+	s.WantText(text.DeviceBegin, 5)
 	s.Press("enter", "enter")
 	s.WantText(text.RecountPaper, 1, "Lan")
 }

@@ -59,7 +59,7 @@ func TestLiveMinutes_AreForSecretaryOnly(t *testing.T) {
 func TestLiveMinutes_AreHiddenOnOtherDevices(t *testing.T) {
 	t.Parallel()
 	s := openEmphasised(t).Show(ui.AttendanceScreen)
-	device := storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat)
+	device := storytest.StartDevice(t, s.Backend, s.Clock, meeting.CountSeat)
 	for _, width := range []int{80, 120, 170} {
 		s.Resize(width, 40)
 		s.Want("leaks badly")

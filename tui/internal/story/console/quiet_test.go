@@ -111,7 +111,7 @@ func TestSidebar_ShowsAssistantNoConfidentialMotion(t *testing.T) {
 		}
 		s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(3)})) // other items' business is folded
 
-		views := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
+		views := storytest.DeviceViews(t, s.Backend, s.Clock, meeting.TellerSeat)
 		s.Assert(strings.Contains(views, "Zqx") != isConfidential, "the teller sees\n%s", views)
 	}
 }

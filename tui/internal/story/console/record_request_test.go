@@ -53,13 +53,13 @@ func TestRecord_AsksForTimeOfOpeningInWriteUp(t *testing.T) {
 	})
 }
 
-func TestRecord_KeepsStation(t *testing.T) {
+func TestRecord_KeepsDevice(t *testing.T) {
 	for _, papers := range []int{1, 2} {
 		s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-"))
 		vote := s.M().Rounds[0].ID
 		s.Send(ui.RecordOf(meeting.RecountBegun{Round: vote, Teller: "Ann Ash"}))
 
-		r := ui.Record{Station: meeting.TellerSeat}
+		r := ui.Record{Device: meeting.TellerSeat}
 		for range papers {
 			r.Bodies = append(r.Bodies, meeting.PaperRecounted{Round: vote, Marks: story.Marks("a-")})
 		}

@@ -21,7 +21,7 @@ import (
 // After random keys from the secretary, no station shows private text or the
 // totals of a sealed vote. The note-taker may see notes on speeches and
 // actions.
-func TestStation_ShowsNoSecrets(t *testing.T) {
+func TestDevice_ShowsNoSecrets(t *testing.T) {
 	t.Parallel()
 	keys := story.Keys("1 2 3 4 5 6 7 enter enter enter space + - up down left right tab esc esc " +
 		"ctrl+s ctrl+n ctrl+e ctrl+o ctrl+r ctrl+k ctrl+z f2 f4 f5")
@@ -39,7 +39,7 @@ func TestStation_ShowsNoSecrets(t *testing.T) {
 		}
 		m := g.Backend.Replay(t, story.MeetingID)
 		for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {
-			frame := storytest.StationViews(t, g.Backend, g.Clock, seat)
+			frame := storytest.DeviceViews(t, g.Backend, g.Clock, seat)
 			allowed := storytest.IsPublic(m, storytest.Secret) || (seat == meeting.NotesSeat && notesContainSecret(m))
 			if strings.Contains(strings.ToLower(frame), storytest.Secret) && !allowed {
 				rt.Fatalf("%s sees what was typed\n%s", seat, frame)
@@ -62,19 +62,19 @@ func notesContainSecret(m *meeting.Meeting) bool {
 }
 
 // The two counts must be independent.
-func TestStation_HidesFirstCountFromSecondTeller(t *testing.T) {
+func TestDevice_HidesFirstCountFromSecondTeller(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a--"))
 	const bars = "█"
-	if first := storytest.StationViews(t, s.Backend, s.Clock, meeting.CountSeat); !strings.Contains(first, bars) {
+	if first := storytest.DeviceViews(t, s.Backend, s.Clock, meeting.CountSeat); !strings.Contains(first, bars) {
 		t.Errorf("the first teller sees no count\n%s", first)
 	}
-	again := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
+	again := storytest.DeviceViews(t, s.Backend, s.Clock, meeting.TellerSeat)
 	if strings.Contains(again, bars) || !strings.Contains(again, "2/5") {
 		t.Errorf("the second teller sees\n%s", again)
 	}
 }
 
-func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
+func TestDevice_ChangesOnlyItsOwnData(t *testing.T) {
 	t.Parallel()
 	keys := append(slices.Sorted(maps.Keys(teadriver.NamedKeys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e",
 		"ctrl+k", "ctrl+l", "ctrl+n", "ctrl+o", "ctrl+p", "ctrl+r", "ctrl+s", "ctrl+t", "ctrl+w", "ctrl+x", "ctrl+y",
@@ -87,7 +87,7 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 			meeting.SpeechBegun{Speech: "s1"})...)
 		before, saved := len(d.Records[story.MeetingID]), maps.Clone(d.Drafts)
 		seat := rapid.SampledFrom([]string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat}).Draw(rt, "seat")
-		s := storytest.StartStation(t, d, now, seat)
+		s := storytest.StartDevice(t, d, now, seat)
 		for _, key := range rapid.SliceOfN(rapid.SampledFrom(keys), 20, 60).Draw(rt, "keys") {
 			s.Program.Press(key)
 		}
@@ -113,8 +113,8 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 }
 
 // A teller must not be told to wait for ballot papers that will not come.
-func TestStation_ExplainsCountByTotals(t *testing.T) {
+func TestDevice_ExplainsCountByTotals(t *testing.T) {
 	s := story.Open(t, append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward}))
-	storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat).WantText(text.StationTotals)
+	storytest.StartDevice(t, s.Backend, s.Clock, meeting.CountSeat).WantText(text.DeviceTotals)
 }

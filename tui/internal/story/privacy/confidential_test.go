@@ -87,12 +87,12 @@ func TestClosedSession_DevicesNeverShowMarker(t *testing.T) {
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 	for _, role := range []string{meeting.NotesSeat, meeting.CountSeat, meeting.TellerSeat} {
 		s := story.Open(t, during)
-		device := storytest.StartStation(t, s.Backend, s.Clock, role)
+		device := storytest.StartDevice(t, s.Backend, s.Clock, role)
 		device.Want("Đang họp kín")
 		device.WantNoEvents(func() { storytest.PressWatched(device, "tab + x ctrl+s") })
 
 		s = story.Open(t, storytest.AfterClosedSession())
-		s.Assert(!storytest.HasMarker(storytest.StationViews(t, s.Backend, s.Clock, role)), "the %s sees the marker",
+		s.Assert(!storytest.HasMarker(storytest.DeviceViews(t, s.Backend, s.Clock, role)), "the %s sees the marker",
 			role)
 	}
 }

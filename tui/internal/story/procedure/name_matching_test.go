@@ -179,36 +179,36 @@ func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 
 // This holds for names in any script. A station that an earlier version
 // admitted keeps its stored name.
-func TestStation_UndoesOnlyOwnEvents(t *testing.T) {
+func TestDevice_UndoesOnlyOwnEvents(t *testing.T) {
 	for _, two := range [][2]string{{"Nguyễn Thị Hoa", "Nguyễn Thị Hòa"}, {"Анна", "Мария"}, {"Lan", "Lân"}} {
 		d, now := story.NewBackend(), &story.Clock{}
 		d.Record(t, story.MeetingID, now, story.Counting(5, 5, 3)...)
-		at := func(seat tui.Station, keys ...string) int {
+		at := func(seat tui.Device, keys ...string) int {
 			t.Helper()
 			seat.Role, seat.ReconnectCode = meeting.CountSeat, "12345678"
 			s := &story.Story{T: t, Backend: d, Clock: now}
-			s.Run(tui.NewStationBackend(d, seat),
-				tui.Options{MeetingID: story.MeetingID, Station: &seat, Now: now.Now, Theme: "dark"})
+			s.Run(tui.NewDeviceBackend(d, seat),
+				tui.Options{MeetingID: story.MeetingID, Device: &seat, Now: now.Now, Theme: "dark"})
 			s.Press(keys...)
 			return len(s.M().Rounds[0].Papers)
 		}
-		if n := at(tui.Station{Name: two[0]}, "1", "enter"); n != 1 {
+		if n := at(tui.Device{Name: two[0]}, "1", "enter"); n != 1 {
 			t.Fatalf("%s has entered %d papers", two[0], n)
 		}
-		if n := at(tui.Station{Name: two[1]}, "ctrl+z"); n != 1 {
+		if n := at(tui.Device{Name: two[1]}, "ctrl+z"); n != 1 {
 			t.Errorf("%s undid the paper of %s", two[1], two[0])
 		}
-		if n := at(tui.Station{Name: two[0]}, "ctrl+z"); n != 0 {
+		if n := at(tui.Device{Name: two[0]}, "ctrl+z"); n != 0 {
 			t.Errorf("%s cannot undo their own paper", two[0])
 		}
 	}
 	stored := []string{"nguyen-thi-hoa", "guest", "lan"}
 	for i, fullName := range []string{"Nguyễn Thị Hoa", "Анна", "Lân"} {
-		if got := (tui.Station{Name: fullName, LegacyName: true}).Machine(); got != stored[i] {
+		if got := (tui.Device{Name: fullName, LegacyName: true}).Machine(); got != stored[i] {
 			t.Errorf("%s, who is %s in the record, is now %s", fullName, stored[i], got)
 		}
 	}
-	if slices.Contains(stored[:2], tui.Station{Name: "Анна"}.Machine()) {
+	if slices.Contains(stored[:2], tui.Device{Name: "Анна"}.Machine()) {
 		t.Error("Анна has no distinct machine name")
 	}
 }

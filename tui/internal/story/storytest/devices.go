@@ -20,22 +20,22 @@ var (
 // WithDrive is an option that simulates one removable drive.
 func WithDrive(o *tui.Options) { o.RemovableDrives = func() []string { return []string{`E:\thuky`} } }
 
-// StartStation starts the program at a station with the given role.
-func StartStation(t testing.TB, d *story.Backend, now *story.Clock, role string) *story.Story {
+// StartDevice starts the program at a station with the given role.
+func StartDevice(t testing.TB, d *story.Backend, now *story.Clock, role string) *story.Story {
 	t.Helper()
-	station := tui.Station{Role: role, Name: "Lan", ReconnectCode: "12345678"}
+	device := tui.Device{Role: role, Name: "Lan", ReconnectCode: "12345678"}
 	s := &story.Story{T: t, Backend: d, Clock: now}
-	s.Run(tui.NewStationBackend(d, station),
-		tui.Options{MeetingID: story.MeetingID, Station: &station, Now: now.Now, Theme: "dark"})
+	s.Run(tui.NewDeviceBackend(d, device),
+		tui.Options{MeetingID: story.MeetingID, Device: &device, Now: now.Now, Theme: "dark"})
 	s.Resize(120, 40)
 	return s
 }
 
-// StationViews returns the text of every screen that a new station with the
+// DeviceViews returns the text of every screen that a new station with the
 // given role can reach.
-func StationViews(t testing.TB, d *story.Backend, now *story.Clock, role string) string {
+func DeviceViews(t testing.TB, d *story.Backend, now *story.Clock, role string) string {
 	t.Helper()
-	s := StartStation(t, d, now, role)
+	s := StartDevice(t, d, now, role)
 	frame := s.View().Content
 	for _, key := range []string{"tab", "f1", "right"} { // its other screen, and the help
 		s.Press(key)

@@ -123,7 +123,7 @@ func TestStop_EndsIfCommandLeadsElsewhere(t *testing.T) {
 func TestStop_NeverAppearsOnTellersDevice(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Counting(5, 5, 3))
-	teller := storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat)
+	teller := storytest.StartDevice(t, s.Backend, s.Clock, meeting.CountSeat)
 	teller.Press("enter", "w", "backspace", "ctrl+x")
 	teller.Assert(teller.App.Controls().Dialog() != nil && !isStopped(teller), "Ctrl+X did not act at once")
 }

@@ -32,11 +32,11 @@ func wantInDocuments(t *testing.T, documents []paper.Document, texts ...string) 
 	}
 }
 
-// openStation starts a device with the given role on the meeting of s.
-func openStation(s *story.Story, role string) *story.Story {
-	station := tui.Station{Role: role, Name: "Lan", ReconnectCode: "12345678"}
+// openDevice starts a device with the given role on the meeting of s.
+func openDevice(s *story.Story, role string) *story.Story {
+	station := tui.Device{Role: role, Name: "Lan", ReconnectCode: "12345678"}
 	device := &story.Story{T: s.T, Backend: s.Backend, Clock: s.Clock}
-	device.Run(tui.NewStationBackend(s.Backend, station),
-		tui.Options{MeetingID: story.MeetingID, Station: &station, Now: s.Now, Theme: "dark"})
+	device.Run(tui.NewDeviceBackend(s.Backend, station),
+		tui.Options{MeetingID: story.MeetingID, Device: &station, Now: s.Now, Theme: "dark"})
 	return device
 }

@@ -114,7 +114,7 @@ func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
 		ID: "r1", Election: "a", With: []meeting.RoundOpened{{ID: "r2", Election: "b"}, {ID: "r3", Election: "c"}},
 	}
 	asDevice := func(role string) func(*tui.Options) {
-		return func(o *tui.Options) { o.Station = &tui.Station{Role: role, Name: "Lan"} }
+		return func(o *tui.Options) { o.Device = &tui.Device{Role: role, Name: "Lan"} }
 	}
 	s := story.Open(t, append(storytest.CouncilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
 		asDevice(meeting.CountSeat))

@@ -223,7 +223,7 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 	typePapers(s, "23 23 3.")
 	s.Press("pgup", "2", "enter")
 	s.WantRoom("counting", "1 An 0 · 3 · 0 · 0 · 0")
-	teller := openStation(s, meeting.TellerSeat)
+	teller := openDevice(s, meeting.TellerSeat)
 	teller.Press("enter", "down", "enter") // the papers are numbered
 	typePapers(teller, "23 23 24")
 	teller.Press("enter")

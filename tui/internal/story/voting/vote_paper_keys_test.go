@@ -130,7 +130,7 @@ func TestTwoBoxPaper_MovingStoredMarkLeavesOthersBlank(t *testing.T) {
 func TestTwoBoxPaper_OnDeviceAndStrip(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(13, 13, 13)).Show(ui.VoteScreen).Press("enter", "1 12 3.")
 	s.WantStrip("› 1 12 · – 2 4 5", "✓")
-	teller := openStation(s, meeting.CountSeat)
+	teller := openDevice(s, meeting.CountSeat)
 	teller.Press("2 3.", "enter")
 	wantPapers(s, s.M().Round("r1").Papers, "da-dddddddddd")
 }

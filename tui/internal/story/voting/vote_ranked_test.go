@@ -300,7 +300,7 @@ func TestRanked_CorrectionAndSecondCount(t *testing.T) {
 	s := story.Open(t, append(story.WithRule(useRanks), issued(3)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "1 2", "1 3", "2 1")
 	s.Press("pgup", "backspace", "3", "enter")
-	teller := openStation(s, meeting.TellerSeat)
+	teller := openDevice(s, meeting.TellerSeat)
 	teller.Press("enter", "down", "enter") // the papers are numbered
 	typeRankings(teller, "1 2", "1 3", "2 3 1")
 	teller.Press("enter")

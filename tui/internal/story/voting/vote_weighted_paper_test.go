@@ -145,7 +145,7 @@ func TestWeightedBallot_OnTellersDevice(t *testing.T) {
 	t.Parallel()
 	issued := meeting.PapersIssued{Round: "r1", Issued: 28, Votes: 2056}
 	s := story.Open(t, append(flatsBallot(meeting.SecretPapers, meeting.RoundDown), issued))
-	teller := openStation(s, meeting.CountSeat)
+	teller := openDevice(s, meeting.CountSeat)
 	teller.Press("19", "enter", "-", "enter", "ctrl+a", "enter", "enter")
 	v, err := s.M().Rounds[0].Count()
 	s.Assert(err == nil && v.Returned == 28 && v.Names[0].Agree == 1792 && v.Balanced, "the count is %+v, %v", v, err)

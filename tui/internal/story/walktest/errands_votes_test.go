@@ -119,7 +119,7 @@ func countErrands() []scenario {
 	issueCards := inVote("enter", "f4")
 	recounted := inVote("ctrl+k", "Tess", "f4", "3\n1 2\n1 2\n1 2\n1 3\n", "enter", "enter")
 	atTellersDevice := func(s *story.Story) {
-		*s = *storytest.StartStation(s.T, s.Backend, s.Clock, meeting.TellerSeat)
+		*s = *storytest.StartDevice(s.T, s.Backend, s.Clock, meeting.TellerSeat)
 	}
 
 	return []scenario{

@@ -45,7 +45,7 @@ func (l *laptop) startMeeting(stick string) {
 		meeting.SecretarySeat)
 	must(l.t, err)
 	must(l.t, l.Import(demo.ID, append(events, begun...)))
-	must(l.t, l.SaveSetting(backup.SecondPlace, []byte(stick)))
+	must(l.t, l.SaveSetting(backup.SecondLocation, []byte(stick)))
 	must(l.t, l.Backup(backup.Placing))
 }
 
@@ -93,7 +93,7 @@ func TestStandby_AnotherLaptopContinuesFromStick(t *testing.T) {
 
 	_, err = second.TakeOver(files[0])
 	must(t, err)
-	if place, err := second.Setting(backup.SecondPlace); err != nil || len(place) > 0 {
+	if place, err := second.Setting(backup.SecondLocation); err != nil || len(place) > 0 {
 		t.Errorf("the second laptop's backup location is %q, %v", place, err)
 	}
 	second.recordAndSync("hai")
@@ -113,7 +113,7 @@ func TestStandby_AnotherLaptopContinuesFromStick(t *testing.T) {
 		t.Errorf("the first has %d events, %v", len(got), err)
 	}
 
-	must(t, first.SaveSetting(backup.SecondPlace, nil)) // the records now diverge
+	must(t, first.SaveSetting(backup.SecondLocation, nil)) // the records now diverge
 	first.recordAndSync("ba")
 	second.recordAndSync("bốn")
 	second.recordAndSync("năm")
@@ -125,7 +125,7 @@ func TestStandby_AnotherLaptopContinuesFromStick(t *testing.T) {
 	if got, err := first.Events(other); err != nil || other == demo.ID || !fixture.Same(got, second.events) {
 		t.Errorf("the other record is %q with %d events, %v", other, len(got), err)
 	}
-	must(t, first.SaveSetting(backup.SecondPlace, []byte(stick)))
+	must(t, first.SaveSetting(backup.SecondLocation, []byte(stick)))
 	first.recordAndSync("sáu")
 	second.checkFileIsCurrent(files[0])
 	files, err = filepath.Glob(filepath.Join(stick, "*-2.thuky"))
@@ -160,7 +160,7 @@ func BenchmarkAppendWithStandby(b *testing.B) {
 			must(b, err)
 			must(b, be.Import(demo.ID, events))
 			if beside {
-				must(b, be.SaveSetting(backup.SecondPlace, []byte(b.TempDir())))
+				must(b, be.SaveSetting(backup.SecondLocation, []byte(b.TempDir())))
 				must(b, be.Backup(backup.Placing))
 			}
 			var busy time.Duration
@@ -283,7 +283,7 @@ func TestStandby_CopiesBackupOfOverwrittenFile(t *testing.T) {
 		l, stick := newLaptop(t), t.TempDir()
 		l.startMeeting(stick)
 		if !plugged {
-			must(t, l.SaveSetting(backup.SecondPlace, nil))
+			must(t, l.SaveSetting(backup.SecondLocation, nil))
 		}
 		l.recordAndSync("một")
 		other, err := os.ReadFile(newStore(t).Path())

@@ -81,7 +81,7 @@ func TestFind_AcceptsFullIDOfUnreadableRecord(t *testing.T) {
 	if id != "unreadable" || err != nil {
 		t.Errorf("%q, %v", id, err)
 	}
-	if _, err := Find(s, "un"); !fault.DoesNotHold(err) || fault.Misused(err) {
+	if _, err := Find(s, "un"); !fault.IsInvalidRecord(err) || fault.Misused(err) {
 		t.Errorf("%v", err)
 	}
 }

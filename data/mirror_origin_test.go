@@ -72,12 +72,12 @@ func TestOrigin_GetsOnlyItsMeeting(t *testing.T) {
 			before, file := namesIn(t, borrowed, "*"), onlyHandoverFile(t, borrowed)
 
 			if choosesAt == "before" {
-				must(t, lender.ChooseSecondPlace(own))
+				must(t, lender.ChooseSecondLocation(own))
 			}
 			_, err := lender.TakeOver(file)
 			must(t, err)
 			if choosesAt == "after" {
-				must(t, lender.ChooseSecondPlace(own))
+				must(t, lender.ChooseSecondLocation(own))
 			}
 			lender.catchUp = lender.Standby() // restart
 			must(t, lender.Backup("closing"))
@@ -116,7 +116,7 @@ func TestOrigin_IsMissedOnlyIfItsMeetingChanges(t *testing.T) {
 	lender := continueOnAnotherLaptop(t, l.stick)
 	l.unplug()
 	must(t, os.MkdirAll(l.stick, 0o700))
-	must(t, newLaptop(t).ChooseSecondPlace(l.stick))
+	must(t, newLaptop(t).ChooseSecondLocation(l.stick))
 
 	lender.catchUp = lender.Standby()
 	_, err := lender.catchUp()
@@ -129,7 +129,7 @@ func TestOrigin_IsMissedOnlyIfItsMeetingChanges(t *testing.T) {
 		t.Errorf("the other stick has %v", files)
 	}
 
-	must(t, lender.ChooseSecondPlace(""))
+	must(t, lender.ChooseSecondLocation(""))
 	_, err = lender.catchUp()
 	must(t, err)
 }

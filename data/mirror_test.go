@@ -88,7 +88,7 @@ func (l *mirroredLaptop) wantEvents(id string, want []meeting.Event) {
 
 func (l *mirroredLaptop) wantSecondLocation(want string) {
 	l.t.Helper()
-	if got, err := l.Setting(backup.SecondPlace); err != nil || string(got) != want {
+	if got, err := l.Setting(backup.SecondLocation); err != nil || string(got) != want {
 		l.t.Fatalf("the second backup location is %q, want %q (error %v)", got, want, err)
 	}
 }
@@ -400,7 +400,7 @@ func TestSync_UsesLegacyStickAtItsPath(t *testing.T) {
 	l.checkFileIsCurrent(onlyHandoverFile(t, stick))
 }
 
-func TestChooseSecondPlace_KeepsWorkingLocationIfTestFails(t *testing.T) {
+func TestChooseSecondLocation_KeepsWorkingLocationIfTestFails(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newMirroredLaptop(t)
 		for path, want := range map[string]error{
@@ -409,7 +409,7 @@ func TestChooseSecondPlace_KeepsWorkingLocationIfTestFails(t *testing.T) {
 			`""`:                         fault.ErrNoFolder,
 			filepath.Dir(l.Path()):       fault.ErrFirstPlace,
 		} {
-			checkError(t, l.ChooseSecondPlace(path), want)
+			checkError(t, l.ChooseSecondLocation(path), want)
 			l.wantSecondLocation(l.stick)
 		}
 		l.recordAndSync("after")
@@ -417,7 +417,7 @@ func TestChooseSecondPlace_KeepsWorkingLocationIfTestFails(t *testing.T) {
 	})
 }
 
-func TestChooseSecondPlace_AcceptsQuotesAndTilde(t *testing.T) {
+func TestChooseSecondLocation_AcceptsQuotesAndTilde(t *testing.T) {
 	home := fixture.UseHome(t)
 	folder := filepath.Join(home, "my stick")
 	must(t, os.Mkdir(folder, 0o700))
@@ -427,7 +427,7 @@ func TestChooseSecondPlace_AcceptsQuotesAndTilde(t *testing.T) {
 			`"` + folder + `"`: folder, "'" + folder + "' ": folder,
 			"~/my stick": folder, `"` + filepath.Join("~", "my stick") + `"`: folder, "~": home,
 		} {
-			must(t, l.ChooseSecondPlace(typed))
+			must(t, l.ChooseSecondLocation(typed))
 			l.wantSecondLocation(want)
 			l.recordAndSync("chosen")
 			l.checkFileIsCurrent(onlyHandoverFile(t, want))
@@ -435,7 +435,7 @@ func TestChooseSecondPlace_AcceptsQuotesAndTilde(t *testing.T) {
 				t.Errorf("%s has no backup", want)
 			}
 		}
-		must(t, l.ChooseSecondPlace(" "))
+		must(t, l.ChooseSecondLocation(" "))
 		l.wantSecondLocation("")
 	})
 }
@@ -447,7 +447,7 @@ func BenchmarkCheck(b *testing.B) {
 	must(b, err)
 	must(b, be.Import(demo.ID, events))
 	stick := b.TempDir()
-	must(b, be.ChooseSecondPlace(stick))
+	must(b, be.ChooseSecondLocation(stick))
 	m := NewMirror(be, func() []string { return nil })
 	m.own.folder = stick
 	_, _, err = m.writeCopy(m.own, demo.ID)

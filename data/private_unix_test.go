@@ -42,7 +42,7 @@ func TestPermissions_EveryFileIsPrivate(t *testing.T) {
 	defer func() { must(t, srv.Close()) }()
 	must(t, s.Import(demo.ID, events))
 	must(t, os.MkdirAll(filepath.Join(home, "stick", "thuky"), 0o700))
-	must(t, s.SaveSetting(backup.SecondPlace, []byte(filepath.Join(home, "stick", "thuky"))))
+	must(t, s.SaveSetting(backup.SecondLocation, []byte(filepath.Join(home, "stick", "thuky"))))
 	be := Backend{Keeper: backup.NewKeeper(s), Out: filepath.Join(home, "Documents")}
 	must(t, be.Backup(backup.Placing))
 	m, err := Fold(s, demo.ID)

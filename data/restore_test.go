@@ -24,7 +24,7 @@ func TestRestore_CreatesNothingForInvalidArchive(t *testing.T) {
 	path, db := filepath.Join(dir, "m.jsonl"), filepath.Join(dir, "thuky.db")
 	must(t, archive.WriteFile(path, "m", makeChain(meeting.Event{}, 3, "")))
 	_, err := Restore(db, path)
-	if !fault.DoesNotHold(err) || !fault.Misused(err) {
+	if !fault.IsInvalidRecord(err) || !fault.Misused(err) {
 		t.Errorf("no meeting: %v", err)
 	}
 	_, err = Restore(db, filepath.Join(dir, "missing.jsonl"))

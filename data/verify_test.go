@@ -82,7 +82,7 @@ func TestVerifyIn_FailsWithLostMetaPage(t *testing.T) {
 		must(t, err)
 		valid := 0
 		err = VerifyIn(r, "", func(archive.Verified) error { valid++; return nil })
-		if !fault.DoesNotHold(err) || !errors.Is(err, fault.ErrMetaLost) || valid != 1 {
+		if !fault.IsInvalidRecord(err) || !errors.Is(err, fault.ErrMetaLost) || valid != 1 {
 			t.Errorf("meta page %d: %d valid records, %v", head, valid, err)
 		}
 		must(t, r.Close())

@@ -246,7 +246,7 @@ func TestAfter_CopiesRowsOfMotionsAndResults(t *testing.T) {
 func TestEventsToSetPlan_RemovesOnlyElectionsOfStandardType(t *testing.T) {
 	standard := TemplateOf("annual", TemplatesOf(Britain, nil))
 	own := standard
-	own.Ballots = []Ballot{{Name: "Bosun", Places: 2, Office: DeputyOffice}}
+	own.Ballots = []Ballot{{Name: "Bosun", Seats: 2, Office: DeputyOffice}}
 	for want, kind := range []Template{standard, own} {
 		r := newHarness(t)
 		r.do(NewMeetingEvents(kind.Setup(2020, plannedStart, r.newID), ConciseMinutes, kind.Defaults())...)

@@ -90,7 +90,7 @@ func newMeetingWithCarryOvers(t testingT) *harness {
 	r := newHarness(t)
 	r.do(Created{s}, CriteriaSet{Criteria: sampleCriteria()},
 		ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, pointsPtr(1)}}})
-	r.do(RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", "", ""}}},
+	r.do(RosterImported{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", "", ""}}},
 		SubstituteNamed{"u2", Person{Name: "Hồ E"}, ""})
 	r.do(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị năm 2020 tán thành."}})
 	r.do(Registered{Registrations: []NewRegistration{{"q1", "flag", "u1", ""}}},

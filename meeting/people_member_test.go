@@ -12,7 +12,7 @@ import (
 func TestRosterTaken_UpdatesOnlyListedMembers(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	before := r.snapshot()
-	r.do(RosterTaken{Units: []RosterUnit{
+	r.do(RosterImported{Units: []RosterUnit{
 		{"u2", "Thanh tra Bộ", Person{Name: "Lê D"}, "0912", "", ""},
 		{"u4", "Vụ Tổ chức cán bộ", Person{}, "", "", ""},
 		{"u9", "Báo Pháp luật", Person{}, "0913", "", ""},
@@ -46,7 +46,7 @@ func TestUnitAdded_KeepsLookalikeNamesDistinct(t *testing.T) {
 
 // BenchmarkRoster10000 imports 10,000 members and a score for each.
 func BenchmarkRoster10000(b *testing.B) {
-	var roster RosterTaken
+	var roster RosterImported
 	var scores ScoresEntered
 	for i := range 10_000 {
 		id := ID("d" + strconv.Itoa(i))

@@ -258,7 +258,7 @@ func TestHeadCount_NamingMemberKeepsVoters(t *testing.T) {
 
 func TestHeadCount_NamingLatecomerKeepsMembership(t *testing.T) {
 	for _, name := range []Body{
-		UnitAdded{NewUnit{ID: "u6", Name: "An"}}, RosterTaken{Units: []RosterUnit{{ID: "u6", Name: "An"}}},
+		UnitAdded{NewUnit{ID: "u6", Name: "An"}}, RosterImported{Units: []RosterUnit{{ID: "u6", Name: "An"}}},
 	} {
 		r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4", "u5")
 		r.do(AttendanceCounted{HeadCount{Members: 7}}, openMotion("r1", SecretPapers),

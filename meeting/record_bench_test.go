@@ -192,7 +192,7 @@ func TestAfter_SplitsMembersWhoExceedOneEvent(t *testing.T) {
 		list = append(list, member)
 	}
 	for part := range slices.Chunk(list, perEvent) {
-		r.do(RosterTaken{Units: part})
+		r.do(RosterImported{Units: part})
 	}
 	r.do(ItemBegun{"i1"})
 

@@ -778,7 +778,7 @@ var sampleBodies = []func(r *harness) Body{
 		return PledgeGiven{NewAction{ID: "f9", Text: "Xây 02 nhà tình nghĩa", Due: "2021-11-30"}}
 	},
 	func(*harness) Body {
-		return RosterTaken{
+		return RosterImported{
 			Units: []RosterUnit{
 				{ID: "u1", Name: "Văn phòng Bộ Tư pháp", Phone: "024 6273 9311"},
 				{ID: "u9", Name: "Báo Pháp luật Việt Nam"},
@@ -786,7 +786,7 @@ var sampleBodies = []func(r *harness) Body{
 		}
 	},
 	func(*harness) Body {
-		return RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}, With: true}
+		return RosterImported{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}, With: true}
 	},
 	func(*harness) Body {
 		return ClusterHeadsNamed{ClusterHeads{Person{Name: "Bạch Quốc An"}, []Person{{Name: "Phan Anh Tuấn"}}}}

@@ -25,7 +25,7 @@ func (m *Meeting) valuesOverwrittenBy(bodies []Body) (values []overwrittenValue)
 		switch b := b.(type) {
 		case UnitChanged:
 			addMember(b.ID)
-		case RosterTaken:
+		case RosterImported:
 			for _, u := range b.Units {
 				addMember(u.ID)
 			}

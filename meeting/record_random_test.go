@@ -633,10 +633,12 @@ var randomPreparationBodies = map[string]func(d generator) Body{
 	},
 	"pledge-given/1": func(d generator) Body { return PledgeGiven{NewAction{ID: d.r.newID(), Text: d.text()}} },
 	"roster-taken/2": func(d generator) Body {
-		return RosterTaken{Units: []RosterUnit{{d.r.newID(), d.text(), d.person(), d.text(), d.text(), ""}}, With: true}
+		return RosterImported{
+			Units: []RosterUnit{{d.r.newID(), d.text(), d.person(), d.text(), d.text(), ""}}, With: true,
+		}
 	},
 	"roster-taken/1": func(d generator) Body {
-		var b RosterTaken
+		var b RosterImported
 		for range d.upTo(3) {
 			n := RosterUnit{d.unit(), d.text(), d.person(), d.text(), d.text(), ""}
 			if d.coinFlip() {

@@ -371,7 +371,7 @@ var preparationRefusals = []refusalCase{
 	}, ErrTaken},
 	{"to leave a follow-up open", "planned", func(*harness) Body { return ActionDone{"f1", false} }, ErrNoChange},
 
-	{"a roster of nobody", "planned", func(*harness) Body { return RosterTaken{} }, ErrEmpty},
+	{"a roster of nobody", "planned", func(*harness) Body { return RosterImported{} }, ErrEmpty},
 	{"a unit of no name in a roster", "planned", importRoster(RosterUnit{ID: "u9"}), ErrEmpty},
 	{"a unit twice in a roster", "planned", importRoster(RosterUnit{ID: "u1", Name: "A"},
 		RosterUnit{ID: "u1", Name: "B"}), ErrTaken},
@@ -429,7 +429,7 @@ func carryOver(all ...CarriedFollowUp) func(*harness) Body {
 }
 
 func importRoster(all ...RosterUnit) func(*harness) Body {
-	return func(*harness) Body { return RosterTaken{Units: all} }
+	return func(*harness) Body { return RosterImported{Units: all} }
 }
 
 // voteRefusals lists invalid payloads for nominations and votes.

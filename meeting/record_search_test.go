@@ -247,7 +247,7 @@ func TestUnitNames_FollowsRenames(t *testing.T) {
 	}
 	old := year()
 	renamed := year(UnitChanged{NewUnit{ID: "u5", Name: "Cục Chuyển đổi số"}})
-	listed := year(UnitRemoved{"u5"}, RosterTaken{
+	listed := year(UnitRemoved{"u5"}, RosterImported{
 		Units: []RosterUnit{{ID: "u9", Name: "Trung tâm Dữ liệu", Phone: "024 1080", Formerly: "CỤC CHUYỂN ĐỔI SỐ"}},
 	})
 	all := []*Meeting{old, renamed, listed}

@@ -377,14 +377,15 @@ var goldenRecords = map[string]func(r *harness){
 	"every-list": func(r *harness) { // an import that takes several events
 		s := defaultSetup()
 		s.Units = s.Units[:1]
-		r.do(Created{s}, RosterTaken{Units: []RosterUnit{{ID: "u2", Name: "Vụ Tổ chức cán bộ", Phone: "0912 345 678"}}})
-		r.do(RosterTaken{Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{}, "", "", ""}}, With: true})
+		r.do(Created{s},
+			RosterImported{Units: []RosterUnit{{ID: "u2", Name: "Vụ Tổ chức cán bộ", Phone: "0912 345 678"}}})
+		r.do(RosterImported{Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{}, "", "", ""}}, With: true})
 		r.undo()
 		r.redo()
 	},
 	"every-bracket": func(r *harness) { // a name that the list had with a bracket
 		r.do(Created{defaultSetup()})
-		r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Lê Văn Mít", Bracket: "Hòa Tây"}}})
+		r.do(RosterImported{Units: []RosterUnit{{ID: "u9", Name: "Lê Văn Mít", Bracket: "Hòa Tây"}}})
 	},
 	"every-restored-action": func(r *harness) { // a deleted action that returns to its place
 		action := func(id ID) EntryEdit {
@@ -411,7 +412,7 @@ var goldenRecords = map[string]func(r *harness){
 		}})
 	},
 	"every-entry": func(r *harness) { // registrations that are imported with a member list
-		r.do(Created{defaultSetup()}, RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}})
+		r.do(Created{defaultSetup()}, RosterImported{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}})
 		r.do(Registered{[]NewRegistration{{"q1", "flag", "u9", ""}}, true})
 		r.undo()
 		r.redo()
@@ -855,7 +856,7 @@ func recordFollowUps(r *harness) {
 func recordPreparation(r *harness) {
 	s := defaultSetup()
 	s.Units = s.Units[:2]
-	r.do(Created{s}, RosterTaken{Units: []RosterUnit{
+	r.do(Created{s}, RosterImported{Units: []RosterUnit{
 		{"u2", "Vụ Tổ chức cán bộ", Person{"bà", "Nguyễn Thị C", "Phó Vụ trưởng"}, "0912 345 678", "", ""},
 		{"u3", "Vụ Hợp tác quốc tế", Person{}, "", "", ""},
 		{"u4", "Thanh tra Bộ", Person{Office: "Chánh Thanh tra"}, "024 1080", "", ""},
@@ -866,7 +867,7 @@ func recordPreparation(r *harness) {
 			[]Person{{"ông", "Phan Anh Tuấn", "Cục trưởng"}, {Office: "Chánh Thanh tra"}},
 		},
 	})
-	r.do(ItemBegun{"i1"}, RosterTaken{
+	r.do(ItemBegun{"i1"}, RosterImported{
 		Units: []RosterUnit{{"u3", "Vụ Hợp tác quốc tế", Person{Name: "Lê D"}, "024 1081", "", ""}},
 	})
 	r.do(ClusterHeadsNamed{}, ClusterHeadsNamed{ClusterHeads{Person{"ông", "Bạch Quốc An", "Vụ trưởng"}, nil}},

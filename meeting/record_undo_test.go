@@ -271,8 +271,8 @@ func TestUndo_TreatsImportAsOneAction(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	r.do(ItemNoted{"i1", "trước"})
 	before := r.snapshot()
-	list := RosterTaken{Units: []RosterUnit{{"u9", "Báo Pháp luật", Person{}, "0913", "", ""}}}
-	more := RosterTaken{Units: []RosterUnit{{"u8", "Tạp chí Dân chủ", Person{}, "0914", "", ""}}, With: true}
+	list := RosterImported{Units: []RosterUnit{{"u9", "Báo Pháp luật", Person{}, "0913", "", ""}}}
+	more := RosterImported{Units: []RosterUnit{{"u8", "Tạp chí Dân chủ", Person{}, "0914", "", ""}}, With: true}
 	r.do(list, more,
 		CriteriaSet{Criteria: append(sampleCriteria(), Criterion{ID: "c9", Name: "Sáng kiến"}), With: true},
 		ScoresEntered{Scores: []Score{{"u9", "c9", SelfScored, pointsPtr(1)}}, With: true})
@@ -491,8 +491,8 @@ func TestUndoneAlone_TreatsImportAsOneAction(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	before := r.snapshot()
 	r.useMachine("laptop-1")
-	r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}},
-		RosterTaken{Units: []RosterUnit{{ID: "u8", Name: "Tạp chí Dân chủ"}}, With: true})
+	r.do(RosterImported{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}},
+		RosterImported{Units: []RosterUnit{{ID: "u8", Name: "Tạp chí Dân chủ"}}, With: true})
 	list := r.m.Head().Seq - 1
 	r.useMachine("laptop-2")
 	r.do(ItemNoted{"i1", "một"})
@@ -570,7 +570,7 @@ func TestUndo_JoinsNothingToCorrection(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	r.revise(striking[SpeechQueued])
 	corrected := r.cloneMeeting()
-	r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Phòng Mây"}}, With: true})
+	r.do(RosterImported{Units: []RosterUnit{{ID: "u9", Name: "Phòng Mây"}}, With: true})
 	r.undo()
 	wantSameState(t, r.m, corrected)
 }

@@ -22,7 +22,7 @@ func init() {
 
 func TestNamedRuleOn_CumulativeRuleHasNoLimitOnNames(t *testing.T) {
 	cumulative, _ := FindRule("Bầu dồn phiếu", nil)
-	board := Ballot{Places: 5, Rule: cumulative}.newElection("board", "Hội đồng quản trị", Vietnam)
+	board := Ballot{Seats: 5, Rule: cumulative}.newElection("board", "Hội đồng quản trị", Vietnam)
 	if r := board.Rule; r.Paper != tally.Cumulative || r.Quota != 5 || r.Marks != 0 {
 		t.Errorf("the rule is %+v", r)
 	}

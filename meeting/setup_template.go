@@ -86,7 +86,7 @@ func (t Template) InitialEvents() (bodies []Body) {
 // Ballot describes an election or award in a [Template].
 type Ballot struct {
 	Name   string    // may have placeholders
-	Places int       // the number of seats; 0 means as many as pass
+	Seats  int       `toml:"places"` // the number of seats; 0 means as many as pass
 	Office Office    // the office to fill; empty for an award
 	Rule   NamedRule // the voting rule; the default is used if it has no name
 	Shared bool      // shares a combined ballot paper with others marked Shared
@@ -290,9 +290,9 @@ func (t Template) localise(info *Info, start time.Time) {
 // agenda has an item for voting but names no award or election.
 func defaultBallot(c conventions) Ballot {
 	if c.awardByDefault {
-		return Ballot{Name: "Cờ thi đua", Places: 1}
+		return Ballot{Name: "Cờ thi đua", Seats: 1}
 	}
-	return Ballot{Name: "{head}", Places: 1, Office: HeadOffice}
+	return Ballot{Name: "{head}", Seats: 1, Office: HeadOffice}
 }
 
 // defaultStart returns 14:00 on the given day, in the same time zone. Meetings
@@ -308,7 +308,7 @@ func (t Template) defaultStart(day time.Time) time.Time {
 // and name.
 func (b Ballot) newElection(id ID, titleName string, l Language) NewElection {
 	t := NewElection{ID: id, Name: titleName, Office: b.Office}
-	t.Rule.Quota, t.Rule.Marks = b.Places, b.Places
+	t.Rule.Quota, t.Rule.Marks = b.Seats, b.Seats
 	if b.Rule.Name == "" {
 		b.Rule = ElectionRule(l)
 	}

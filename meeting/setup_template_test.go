@@ -190,7 +190,7 @@ func TestTemplateSetup_OverridesOrganisationTerms(t *testing.T) {
 		Symbol:   "BB-GB",
 		Settings: Settings{Persons: true, Member: "trưởng phòng", Every: Weekly},
 		Quorum:   tally.Fraction{Num: 1, Den: 4},
-		Ballots:  []Ballot{{Name: "Phó {trưởng}", Places: 2, Office: DeputyOffice}},
+		Ballots:  []Ballot{{Name: "Phó {trưởng}", Seats: 2, Office: DeputyOffice}},
 	}
 	s := k.Setup(2026, plannedStart, sequentialIDs())
 	i := s.Info

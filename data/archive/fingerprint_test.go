@@ -83,7 +83,7 @@ func TestPrinted_MatchesDocumentWithRecord(t *testing.T) {
 		{uint64(len(events)), events[0].Hash.Fingerprint()}: "not " + events[0].Hash.Fingerprint(),
 	} {
 		err := v.Printed(printed)
-		if !fault.DoesNotHold(err) || !strings.Contains(err.Error(), want) {
+		if !fault.IsInvalidRecord(err) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: %v", printed, err)
 		}
 	}

@@ -37,7 +37,7 @@ func writeSalvage(t *testing.T, lost ...uint64) (path string, events []meeting.E
 func TestSalvage_ReportsMissingEvents(t *testing.T) {
 	path, events := writeSalvage(t, 5, 9, 10, 11)
 	_, err := VerifyFile(path)
-	if !Partial(err) || fault.DoesNotHold(err) || fault.Misused(err) {
+	if !Partial(err) || fault.IsInvalidRecord(err) || fault.Misused(err) {
 		t.Fatalf("%v", err)
 	}
 	messages, _ := lang.Sentence(err)
@@ -58,7 +58,7 @@ func TestSalvage_ReportsMissingEvents(t *testing.T) {
 	// A line removed later is detected, as in any archive.
 	lines := strings.SplitAfter(string(readFile(t, path)), "\n")
 	writeFile(t, path, []byte(strings.Join(slices.Delete(lines, 20, 21), "")))
-	if _, err := VerifyFile(path); !fault.DoesNotHold(err) {
+	if _, err := VerifyFile(path); !fault.IsInvalidRecord(err) {
 		t.Errorf("a line is gone: %v", err)
 	}
 	phrase := (&Gaps{Missing: []Span{{3, 3}}}).Words()[lang.English]
@@ -78,12 +78,12 @@ func TestPrinted_IsUndecidedInGap(t *testing.T) {
 	for _, seq := range []uint64{5, 9, 10, 11, 97, 1000} {
 		err := v.Printed(Fingerprint{seq, events[0].Hash.Fingerprint()})
 		wantPrefix := path + " is an incomplete recovered record of meeting m. It has 92 intact events"
-		if !Partial(err) || fault.DoesNotHold(err) || !strings.HasPrefix(err.Error(), wantPrefix) {
+		if !Partial(err) || fault.IsInvalidRecord(err) || !strings.HasPrefix(err.Error(), wantPrefix) {
 			t.Errorf("%d: %v", seq, err)
 		}
 	}
 	must(t, v.Printed(Fingerprint{12, events[11].Hash.Fingerprint()}))
-	if err := v.Printed(Fingerprint{12, events[10].Hash.Fingerprint()}); !fault.DoesNotHold(err) || Partial(err) {
+	if err := v.Printed(Fingerprint{12, events[10].Hash.Fingerprint()}); !fault.IsInvalidRecord(err) || Partial(err) {
 		t.Errorf("another code: %v", err)
 	}
 }

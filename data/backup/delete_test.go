@@ -118,7 +118,7 @@ func TestDelete_HandlesFailedSave(t *testing.T) {
 func TestDelete_IgnoresMissingSecondLocation(t *testing.T) {
 	t.Parallel()
 	d, _, other := newKeeperWithTwoMeetings(t, nil)
-	must(t, d.SaveSetting(SecondPlace, []byte(filepath.Join(t.TempDir(), "stick", "thuky"))))
+	must(t, d.SaveSetting(SecondLocation, []byte(filepath.Join(t.TempDir(), "stick", "thuky"))))
 	backup, err := d.Delete("old")
 	if backup == "" || err != nil {
 		t.Errorf("%q, %v", backup, err)
@@ -130,7 +130,7 @@ func TestDelete_IgnoresMissingSecondLocation(t *testing.T) {
 
 	d, _, _ = newKeeperWithTwoMeetings(t, nil)
 	stick := t.TempDir()
-	must(t, d.SaveSetting(SecondPlace, []byte(stick)))
+	must(t, d.SaveSetting(SecondLocation, []byte(stick)))
 	must(t, d.Backup(Placing))
 	_, err = d.Delete("old")
 	must(t, errors.Join(err, d.Aside()))

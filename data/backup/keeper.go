@@ -135,9 +135,9 @@ func (k *Keeper) copyToSecondLocation(made *localBackup) (err error) {
 
 // saveLocationID reads the random ID that identifies folder as the second
 // backup location, and saves it in the database. The location can then be
-// recognised at another path. The SecondPlace setting must already name folder.
+// recognised at another path. The SecondLocation setting must already name folder.
 func (k *Keeper) saveLocationID(folder string) error {
-	setting, err := k.Setting(SecondPlace) // may be a relative path
+	setting, err := k.Setting(SecondLocation) // may be a relative path
 	if err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func (k *Keeper) secondBackupDir() (string, error) {
 	if k.Overwritten() {
 		return readLocationNote(k.Path()).folder, nil
 	}
-	folder, err := k.Setting(SecondPlace)
+	folder, err := k.Setting(SecondLocation)
 	if err != nil {
 		return "", err
 	}
@@ -209,7 +209,7 @@ func (k *Keeper) SaveDraft(id, key string, value []byte) error {
 func (k *Keeper) SaveSetting(key string, value []byte) error {
 	err := k.Save(func() error { return k.Store.SaveSetting(key, value) })
 	// Remove the note now, since the file may be overwritten before the next backup.
-	if err == nil && key == SecondPlace && len(value) == 0 {
+	if err == nil && key == SecondLocation && len(value) == 0 {
 		err = removeLocationNote(k.Path())
 	}
 	return err

@@ -23,7 +23,7 @@ func Origin(db Database, id string) Database { return origin{db, id} }
 
 // HasLocation reports whether db has a second backup location.
 func HasLocation(db Database) bool {
-	folder, _ := db.Setting(SecondPlace) // an unreadable setting counts as unset
+	folder, _ := db.Setting(SecondLocation) // an unreadable setting counts as unset
 	return len(folder) > 0
 }
 
@@ -36,19 +36,19 @@ func SetOrigin(db Database, id, folder string) error {
 		db = Origin(db, id)
 	}
 
-	previous, _ := db.Setting(SecondPlace) // an unreadable setting is replaced
+	previous, _ := db.Setting(SecondLocation) // an unreadable setting is replaced
 	return replaceLocation(db, string(previous), folder, marker)
 }
 
 // ShareOrigin gives the meeting copyID the origin of the meeting id, if that has one.
 func ShareOrigin(db Database, id, copyID string) error {
 	from, to := Origin(db, id), Origin(db, copyID)
-	folder, err := from.Setting(SecondPlace)
+	folder, err := from.Setting(SecondLocation)
 	if len(folder) == 0 {
 		return err
 	}
 
-	previous, _ := to.Setting(SecondPlace) // an unreadable setting is replaced
+	previous, _ := to.Setting(SecondLocation) // an unreadable setting is replaced
 	return replaceLocation(to, string(previous), string(folder), readLocation(from).ID)
 }
 
@@ -57,10 +57,10 @@ func TurnOff(db Database) error {
 	ids, _ := db.File().IDs() // saving reports an unreadable database
 	for _, id := range ids {
 		if o := Origin(db, id); HasLocation(o) {
-			if err := o.SaveSetting(SecondPlace, nil); err != nil {
+			if err := o.SaveSetting(SecondLocation, nil); err != nil {
 				return err
 			}
 		}
 	}
-	return db.SaveSetting(SecondPlace, nil)
+	return db.SaveSetting(SecondLocation, nil)
 }

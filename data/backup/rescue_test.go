@@ -35,7 +35,7 @@ func mustRescue(t *testing.T, path string) *RescueError {
 		err = Rescue(err)
 	}
 	r, ok := errors.AsType[*RescueError](err)
-	if !ok || !errors.Is(err, fault.ErrDamaged) || !fault.DoesNotHold(err) || fault.Misused(err) {
+	if !ok || !errors.Is(err, fault.ErrDamaged) || !fault.IsInvalidRecord(err) || fault.Misused(err) {
 		t.Fatalf("%v", err)
 	}
 	for _, message := range r.Sentence() {

@@ -18,10 +18,10 @@ import (
 	"thuky/data/store"
 )
 
-// SecondPlace is the key of the setting that holds the path of the second
+// SecondLocation is the key of the setting that holds the path of the second
 // backup location. That folder, often on a USB stick, gets a copy of every
 // automatic backup.
-const SecondPlace = "backup-folder"
+const SecondLocation = "backup-folder"
 
 // Placing is the value of [Keeper.Backup]'s reason argument for the first
 // backup to a newly chosen second backup location.

@@ -26,7 +26,7 @@ func newKeeperWithSecondLocation(t *testing.T) (d *Keeper, folder string) {
 	must(t, d.Append("m", makeChain(meeting.Event{}, 1, "")[0]))
 	folder = filepath.Join(t.TempDir(), "usb")
 	must(t, os.Mkdir(folder, 0o700))
-	must(t, d.SaveSetting(SecondPlace, []byte(folder)))
+	must(t, d.SaveSetting(SecondLocation, []byte(folder)))
 	must(t, d.Backup(Placing))
 	return d, folder
 }
@@ -97,7 +97,7 @@ func TestSecondLocation_IsRecognisedByMarkerOrBackups(t *testing.T) {
 	d = NewKeeper(newStore(t))
 	folder = filepath.Join(t.TempDir(), "usb")
 	must(t, os.Mkdir(folder, 0o700))
-	must(t, d.SaveSetting(SecondPlace, []byte(folder)))
+	must(t, d.SaveSetting(SecondLocation, []byte(folder)))
 	must(t, d.Backup(Placing))
 	if len(mustListBackups(t, secondSeries(d.Store, folder))) != 0 {
 		t.Error("an empty database was backed up")
@@ -119,7 +119,7 @@ func TestSecondLocation_RejectsDatabaseFolder(t *testing.T) {
 	for _, folder := range []string{
 		filepath.Dir(d.Path()), Folder(d.Path()), filepath.Join(Folder(d.Path()), ".", "..", "backups"),
 	} {
-		must(t, d.SaveSetting(SecondPlace, []byte(folder)))
+		must(t, d.SaveSetting(SecondLocation, []byte(folder)))
 		checkError(t, d.Backup(Placing), fault.ErrFirstPlace)
 		if _, err := os.Lstat(filepath.Join(folder, markerFile)); !errors.Is(err, fs.ErrNotExist) {
 			t.Errorf("%s was marked: %v", folder, err)
@@ -133,7 +133,7 @@ func TestSecondLocation_IsNeverCreated(t *testing.T) {
 	t.Parallel()
 	d := NewKeeper(newStore(t))
 	folder := filepath.Join(t.TempDir(), "usb")
-	must(t, d.SaveSetting(SecondPlace, []byte(folder)))
+	must(t, d.SaveSetting(SecondLocation, []byte(folder)))
 	checkError(t, d.Backup(Placing), fault.ErrNoFolder)
 	must(t, d.Append("m", makeChain(meeting.Event{}, 1, "")[0]))
 	checkError(t, d.Backup(Placing), fault.ErrNoFolder)
@@ -172,10 +172,10 @@ func TestSecondLocation_StopsWithoutMarker(t *testing.T) {
 func TestSecondLocation_IsForgottenWhenTurnedOff(t *testing.T) {
 	t.Parallel()
 	for name, off := range map[string]func(*Keeper) error{
-		"with nil":            func(d *Keeper) error { return d.SaveSetting(SecondPlace, nil) },
-		"with an empty value": func(d *Keeper) error { return d.SaveSetting(SecondPlace, []byte{}) },
+		"with nil":            func(d *Keeper) error { return d.SaveSetting(SecondLocation, nil) },
+		"with an empty value": func(d *Keeper) error { return d.SaveSetting(SecondLocation, []byte{}) },
 		"by an older version": func(d *Keeper) error {
-			return errors.Join(d.Store.SaveSetting(SecondPlace, nil), backUpToBoth(d, "opening"))
+			return errors.Join(d.Store.SaveSetting(SecondLocation, nil), backUpToBoth(d, "opening"))
 		},
 	} {
 		d, folder := newKeeperWithSecondLocation(t)
@@ -207,7 +207,7 @@ func TestSecondLocation_IsSharedByTwoComputers(t *testing.T) {
 	for i := range both {
 		d := NewKeeper(newStore(t))
 		appendAll(t, d.Store, "m", makeChain(meeting.Event{}, 3, strconv.Itoa(i)))
-		must(t, d.SaveSetting(SecondPlace, []byte(folder)))
+		must(t, d.SaveSetting(SecondLocation, []byte(folder)))
 		must(t, d.Backup(Placing))
 		both[i] = d
 	}

@@ -49,7 +49,7 @@ func (c *cumulativeCounter) add(p tally.Paper, cells []string) error {
 
 func (c *cumulativeCounter) result() (Result, error) {
 	v := withOnlyCandidatesElected(c.count.Verdict(), c.seats)
-	return Result{Verdict: v, Places: c.seats, report: cumulativeReport{v, c.seats}}, nil
+	return Result{Verdict: v, Seats: c.seats, report: cumulativeReport{v, c.seats}}, nil
 }
 
 // cumulativeReport presents the result of cumulative voting as text or JSON.

@@ -118,5 +118,5 @@ func formatGradeKeysAndNames(o graded.Options) string {
 func (c *gradedCounter) result() (Result, error) {
 	verdict := c.count.Verdict()
 	detail, err := graded.DecodeCandidateGrades(verdict)
-	return Result{Verdict: verdict, Places: c.seats, report: gradedReport{verdict, detail, c.options}}, err
+	return Result{Verdict: verdict, Seats: c.seats, report: gradedReport{verdict, detail, c.options}}, err
 }

@@ -51,7 +51,7 @@ func startOrdinaryCount(v vote, h header) (counter, error) {
 }
 
 func (c *forAgainstCounter) result() (Result, error) {
-	return Result{Verdict: withOnlyCandidatesElected(c.count.Verdict(), c.seats), Places: c.seats}, nil
+	return Result{Verdict: withOnlyCandidatesElected(c.count.Verdict(), c.seats), Seats: c.seats}, nil
 }
 
 // parseMark returns the vote for or against that cell represents. It reports

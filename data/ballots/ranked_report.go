@@ -30,7 +30,7 @@ func (r rankedReport) countUsingDrawnLots() (_ Result, err error) {
 		err = checkWinners(r.verdict)
 	}
 	r.stages, _ = ranked.ResultOf(r.verdict)
-	return Result{Verdict: r.verdict, Places: r.rule.Quota, report: r}, err
+	return Result{Verdict: r.verdict, Seats: r.rule.Quota, report: r}, err
 }
 
 func (r rankedReport) toJSONValue() any {

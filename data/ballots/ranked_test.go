@@ -120,7 +120,7 @@ func BenchmarkCountRanked(b *testing.B) {
 				readFileWithEncodingCSV(b, c.path, c.comma)
 				read := time.Now()
 				r, err := ballots.CountFiles(c.path, rulePath)
-				if err != nil || r.Valid != benchPapers || len(r.Elected) != r.Places {
+				if err != nil || r.Valid != benchPapers || len(r.Elected) != r.Seats {
 					b.Fatal(r.Valid, r.Status, err)
 				}
 				baseline, counted = baseline+read.Sub(start), counted+time.Since(read)

@@ -4,7 +4,7 @@
 // An [Error] combines a sentinel such as [ErrDamaged] with the path, meeting
 // and cause. [Opening], [Reading], [Saving] and [Writing] convert errors from
 // the operating system and bbolt. A [VerifyError] identifies the first invalid
-// event of a record. [Misused] and [DoesNotHold] classify errors. To add a
+// event of a record. [Misused] and [IsInvalidRecord] classify errors. To add a
 // sentinel, declare it with its message in kinds.go.
 //
 // Every package under data may import this one. It therefore imports only the

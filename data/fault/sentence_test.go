@@ -132,7 +132,7 @@ func TestVerifyError_NamesEventAndCause(t *testing.T) {
 		if message := e.Sentence()[lang.English]; !strings.HasPrefix(message, want) {
 			t.Errorf("%v: %q", cause, message)
 		}
-		if !Misused(e) || !DoesNotHold(e) || Misused(&VerifyError{ID: "m", Seq: 7, Err: cause}) {
+		if !Misused(e) || !IsInvalidRecord(e) || Misused(&VerifyError{ID: "m", Seq: 7, Err: cause}) {
 			t.Errorf("%v: want an invalid record, which is misuse in an archive but not in a database", cause)
 		}
 	}

@@ -49,10 +49,10 @@ func (e *VerifyError) Sentence() lang.Text {
 	}.With(record, at, reason, advice)
 }
 
-// DoesNotHold reports whether err means that a meeting record is invalid: it is
+// IsInvalidRecord reports whether err means that a meeting record is invalid: it is
 // damaged, it has an impossible event, or it is not the record that a document
 // was printed from.
-func DoesNotHold(err error) bool {
+func IsInvalidRecord(err error) bool {
 	if errors.As(err, new(*VerifyError)) || errors.Is(err, ErrOtherRecord) {
 		return true
 	}

@@ -168,13 +168,13 @@ func readWeighting(t tomlTable) (w meeting.Weighting) {
 func readElection(t tomlTable, rules []meeting.NamedRule) meeting.Ballot {
 	t.rejectUnknownKeys("name", "places", "office", "rule", "shared")
 	t.requireKeys("name")
-	b := meeting.Ballot{Name: t.readTextWithPlaceholders("name", meeting.Placeholders()), Places: 1}
+	b := meeting.Ballot{Name: t.readTextWithPlaceholders("name", meeting.Placeholders()), Seats: 1}
 	if t.hasKey("places") {
-		b.Places = t.readInt("places", 0, maxSeats)
+		b.Seats = t.readInt("places", 0, maxSeats)
 	}
 	readChoice(t, "office", offices, &b.Office)
 	t.readBool("shared", &b.Shared)
-	if b.Office == meeting.HeadOffice && b.Places != 1 {
+	if b.Office == meeting.HeadOffice && b.Seats != 1 {
 		t.reportKeyError("places", ErrRange,
 			lang.Text{
 				"phải là 1, vì chỉ có một người đứng đầu",

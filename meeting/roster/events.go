@@ -121,7 +121,7 @@ func (p Plan) memberBodies() []meeting.Body {
 	}
 	var bodies []meeting.Body
 	for _, part := range splitByJSONSize(units) {
-		bodies = append(bodies, meeting.RosterTaken{Units: part, With: len(bodies) > 0})
+		bodies = append(bodies, meeting.RosterImported{Units: part, With: len(bodies) > 0})
 	}
 	for _, part := range splitByJSONSize(p.changedVotingWeights()) {
 		bodies = append(bodies, meeting.VotesWeighted{Weighting: p.Weighting, Stakes: part, With: len(bodies) > 0})

@@ -105,7 +105,7 @@ func randomMeeting(t *rapid.T) *testMeeting {
 					ID: meeting.ID(h.newID()), Name: "Đơn vị " + h.newID(), Representative: person,
 				},
 			},
-			meeting.RosterTaken{
+			meeting.RosterImported{
 				Units: []meeting.RosterUnit{{ID: unit, Name: "Văn phòng Bộ", Representative: person, Phone: "0900"}},
 			},
 			meeting.CriteriaSet{Criteria: append(h.m.Criteria[:len(h.m.Criteria):len(h.m.Criteria)], meeting.Criterion{

@@ -99,7 +99,7 @@ func TestFind_SkipsDotsAndFootnotes(t *testing.T) {
 
 func TestNewPlan_BadPhoneSkipsOnlyCell(t *testing.T) {
 	h := newTestMeeting(t, "Vụ B")
-	h.mustRecord(meeting.RosterTaken{
+	h.mustRecord(meeting.RosterImported{
 		Units: []meeting.RosterUnit{{ID: h.memberNamed("Vụ B").ID, Name: "Vụ B", Phone: "0912"}},
 	})
 	const list = "Đơn vị;Họ tên;Điện thoại\nVụ A;Ông A;hỏi văn thư\nVụ B;;=A1+1\nVụ C;Ông C;0912345678"
@@ -125,7 +125,7 @@ func TestNewPlan_MatchesFormerName(t *testing.T) {
 	renamed := func() *testMeeting {
 		h := newTestMeeting(t, "Văn phòng Bộ", "Vụ A", "Vụ B")
 		for unit, former := range map[string]string{"Văn phòng Bộ": "Văn phòng", "Vụ A": "Vụ X", "Vụ B": "Vụ X"} {
-			h.mustRecord(meeting.RosterTaken{
+			h.mustRecord(meeting.RosterImported{
 				Units: []meeting.RosterUnit{{ID: h.memberNamed(unit).ID, Name: unit, Formerly: former}},
 			})
 		}

@@ -61,7 +61,7 @@ func (p Plan) handOver(m *meeting.Meeting, successions []succession, newID func(
 		member := p.memberAfterImport(s.from)
 		if name.Equal(member.Representative.Office, s.from.Representative.Office) {
 			member.Representative.Office = ""
-			changes = append(changes, meeting.RosterTaken{Units: []meeting.RosterUnit{member}})
+			changes = append(changes, meeting.RosterImported{Units: []meeting.RosterUnit{member}})
 		}
 
 		role, _ := roleOfOffice(s.to.Office, m.Info.Head)

@@ -60,7 +60,7 @@ func largeMeeting(tb testing.TB, n int) []meeting.Event {
 			ID: meeting.ID("member-" + number), Name: "Member " + number, Phone: "020 7946 0018",
 		})
 	}
-	bodies := []meeting.Body{meeting.RosterTaken{Units: members}, meeting.ItemBegun{Item: "roll-call"}}
+	bodies := []meeting.Body{meeting.RosterImported{Units: members}, meeting.ItemBegun{Item: "roll-call"}}
 	for _, member := range members {
 		bodies = append(bodies, meeting.UnitsMarked{Units: []meeting.ID{member.ID}, Status: meeting.Present})
 	}

@@ -71,7 +71,7 @@ func (l *stickLaptop) wantPapers(id string, want int) {
 func startOnStick(t *testing.T, bodies []meeting.Body) (l *stickLaptop, stick string) {
 	l, stick = newStickLaptop(t), t.TempDir()
 	l.must(l.backend.Import(story.MeetingID, story.Open(t, bodies).Backend.Records[story.MeetingID]))
-	l.must(l.backend.ChooseSecondPlace(stick))
+	l.must(l.backend.ChooseSecondLocation(stick))
 	l.sync()
 	l.startUI()
 	l.FireTimers()
@@ -141,7 +141,7 @@ func TestStick_IsNotProposedForMeetingThatCameFromIt(t *testing.T) {
 			restart(l)
 			l.WantNot(text.DriveYes[lang.Vietnamese])
 
-			l.must(l.backend.ChooseSecondPlace(""))
+			l.must(l.backend.ChooseSecondLocation(""))
 			restart(l)
 			l.WantText(text.DriveYes)
 			l.WantWrapped("mọi hội nghị trong máy, kể cả các dòng ghi riêng")

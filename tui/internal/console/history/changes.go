@@ -86,7 +86,7 @@ func (d describer) formatAttendanceChanges(b meeting.UnitsMarked) string {
 
 // formatRosterChanges lists the members that the import b added, and its
 // corrections to existing members.
-func (d describer) formatRosterChanges(b meeting.RosterTaken) string {
+func (d describer) formatRosterChanges(b meeting.RosterImported) string {
 	var added, corrected []string
 	for _, n := range b.Units {
 		u := d.before().Unit(n.ID)

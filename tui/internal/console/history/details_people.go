@@ -28,7 +28,7 @@ func (d describer) peopleEventDetails(s meeting.Step) *eventDetails {
 				d.formatFieldChange(text.ColAttendee, u.Representative.String(), b.Representative.String()),
 				d.formatFieldChange(text.Formerly, u.Formerly, b.Formerly))
 		}}
-	case meeting.RosterTaken:
+	case meeting.RosterImported:
 		names := formatNameList(d, text.DetailMembers, b.Units, func(u meeting.RosterUnit) string { return u.Name })
 		return &eventDetails{subject: names, extra: func() string { return d.formatRosterChanges(b) }}
 	case meeting.UnitsMarked:

@@ -20,7 +20,7 @@ type Store interface {
 	Setting(key string) ([]byte, error)
 	SaveSetting(key string, value []byte) error
 	Backup(reason string) error
-	ChooseSecondPlace(path string) error
+	ChooseSecondLocation(path string) error
 }
 
 // Context is a screen's context, with the state that decides whether to interrupt the user.

@@ -14,7 +14,7 @@ import (
 func withImportedMembers(n int) []meeting.Body {
 	c := story.Conference(5)
 	c.Units = nil
-	var list meeting.RosterTaken
+	var list meeting.RosterImported
 	var points meeting.ScoresEntered
 	for i := range n {
 		p := meeting.Points(9000 + i%1000)

@@ -24,7 +24,7 @@ func (c *countFixture) attachStick() {
 	c.stick = c.t.TempDir()
 	store, err := data.Open(c.db)
 	must(c.t, err)
-	must(c.t, store.SaveSetting(backup.SecondPlace, []byte(c.stick)))
+	must(c.t, store.SaveSetting(backup.SecondLocation, []byte(c.stick)))
 	must(c.t, backup.Keep(store).Backup(backup.Placing))
 	must(c.t, store.Close())
 }

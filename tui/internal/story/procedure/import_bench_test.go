@@ -35,7 +35,7 @@ func openClubOf(b *testing.B, rows [][]string) *story.Story {
 		members = append(members, meeting.RosterUnit{ID: story.MemberID(i), Name: row[0], Representative: position})
 	}
 	for part := range slices.Chunk(members, 5_000) { // an event has a limited size
-		bodies = append(bodies, meeting.RosterTaken{Units: part})
+		bodies = append(bodies, meeting.RosterImported{Units: part})
 	}
 	return story.OpenIn(b, lang.English, bodies).Show(ui.AttendanceScreen)
 }

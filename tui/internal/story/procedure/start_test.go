@@ -82,7 +82,7 @@ func TestOwnAgenda_KeepsHerElections(t *testing.T) {
 func TestOwnAgenda_KeepsElectionsOfOwnTypeInOlderRecord(t *testing.T) {
 	standard := meeting.TemplateOf("annual", meeting.TemplatesOf(meeting.Britain, nil))
 	own := standard
-	own.Ballots = []meeting.Ballot{{Name: "Commodore", Places: 1, Office: meeting.HeadOffice}}
+	own.Ballots = []meeting.Ballot{{Name: "Commodore", Seats: 1, Office: meeting.HeadOffice}}
 	setup := own.Setup(2020, story.StartTime, func() meeting.ID { return "commodore" })
 	olderMarks := standard.Defaults()
 	s := story.OpenIn(t, lang.English, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, olderMarks)).

@@ -90,9 +90,9 @@ func TestProcedure_ClassifiesDecisionText(t *testing.T) {
 	}
 }
 
-// TestPartTable_IsComplete reports anything that a new Part still lacks. A test
+// TestItemTypeTable_IsComplete reports anything that a new ItemType still lacks. A test
 // in data/templates checks that the template files mention it.
-func TestPartTable_IsComplete(t *testing.T) {
+func TestItemTypeTable_IsComplete(t *testing.T) {
 	ranks := map[int]ItemType{}
 	page, _ := os.ReadFile("../tui/docs/reference/json-export.md")
 	_, listed, _ := strings.Cut(string(page), "| `part` |")

@@ -333,11 +333,11 @@ type Instruction struct {
 	Mark tally.Mark `json:"mark"` // tally.None withholds the votes
 }
 
-// InstructionToProxyOn returns how the absent member told their proxy to vote on a
+// instructionToProxyOn returns how the absent member told their proxy to vote on a
 // motion or agenda item. It tries the given IDs in order and returns the first
 // instruction found. It reports false if there is none, so that the proxy may
 // choose.
-func (h Holding) InstructionToProxyOn(motionOrItemIDs ...ID) (mark tally.Mark, ok bool) {
+func (h Holding) instructionToProxyOn(motionOrItemIDs ...ID) (mark tally.Mark, ok bool) {
 	for _, id := range motionOrItemIDs {
 		if i := slices.IndexFunc(h.Instructed, func(in Instruction) bool { return in.On == id }); i >= 0 {
 			return h.Instructed[i].Mark, true
@@ -413,7 +413,7 @@ func instructionsOf(holdings []Holding, jointMotions []*Submission, subjects []I
 // of the agenda item.
 func (h Holding) proxyInstructionsForVote(jointMotions []*Submission, fallbackSubjectIDs []ID) (marks []tally.Mark) {
 	add := func(keys ...ID) {
-		if mark, ok := h.InstructionToProxyOn(keys...); ok && !slices.Contains(marks, mark) {
+		if mark, ok := h.instructionToProxyOn(keys...); ok && !slices.Contains(marks, mark) {
 			marks = append(marks, mark)
 		}
 	}

@@ -19,7 +19,7 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 
 	// A machine in another zone cannot know that the clocks change.
 	for local, want := range map[*time.Location]string{london: "19:30", Zone: "18:30"} {
-		bodies, err := AfterIn(r.m, local, r.newID)
+		bodies, err := afterIn(r.m, local, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -60,8 +60,9 @@ var eventClasses = map[class]string{
 // fieldClasses lists the fields of Info and HouseStyle. The names in Addressee, Receiver and
 // SignerLists are of one day.
 var fieldClasses = map[class]string{
-	standing: `Cluster City Superior Agency Symbol Receiver Addressee Proposal Authority Signatory Quorum Head Deputy
-		Locale Form Council Submitter Address Masthead DatedMinutes MastheadText Signers SignerLists LegalBasis
+	standing: `Organisation City Superior Agency Symbol Receiver Addressee Proposal Authority Signatory
+		Quorum Head Deputy
+		Locale Settings Council Submitter Address Masthead DatedMinutes MastheadText Signers SignerLists LegalBasis
 		Decider Company PageHeader PageFooter Terms`,
 	likely:   `Title Year SchoolYear Place Start Pledge`,
 	ofOneDay: `Number ProposalNumber ProposalDate Signer Notice Attached Conclusions`,

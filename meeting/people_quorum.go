@@ -50,7 +50,7 @@ func (r QuorumRule) Of(members, present int) Quorum {
 // Words formats the rule in a form that ParseQuorum accepts. The text is empty if
 // there is no rule.
 func (r QuorumRule) Words() lang.Text {
-	share := Info{Quorum: r.Share, Settings: Settings{Over: r.Over}}.QuorumShare()
+	share := Info{Quorum: r.Share, Settings: Settings{Over: r.Over}}.quorumShare()
 	switch {
 	case r.IsNone():
 		return lang.Text{}

@@ -17,13 +17,13 @@ var (
 	wordingFiles        = []string{"setup_language.go", "setup_organisation.go"}
 	wordingDeclarations = []string{
 		// These write text in the meeting's language.
-		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
+		"CopyError.Error", "Settings.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
 		"Template.organisationTerms", "Template.fillPlaceholders", "Template.organisationName",
 		"Info.WithOrganisation", "Meeting.renameItem", "Meeting.NameAsOrigin", "Info.itemToReviewActions",
 		"Meeting.spokenQualifications", "Meeting.CoveredItemsClause", "Locale.moveDate", "Info.YearName",
 		// These select the standard files of a language.
-		"EnglishTemplates", "LanguageIn", "Majorities", "Profiles", "StandardAgendas", "Templates", "TemplatesOf",
-		"Meeting.LikelyMotionRule",
+		"EnglishTemplates", "LanguageIn", "Majorities", "StandardAgendas", "Templates", "TemplatesOf",
+		"Meeting.LikelyMotionRule", "StandardNamedRules",
 		// These set the locale, time zone and letterhead of a new meeting.
 		"Template.defaultStart", "Template.localise", "Info.WithStart",
 	}
@@ -56,12 +56,12 @@ func TestForbiddenLanguageUses(t *testing.T) {
 		{"due.go", `func f() bool { return l == America }`, true},
 		{"due.go", `func f() bool { return m.Info.Locale.Language == "vi" }`, true},
 		{"due.go", `func f() bool { return m.Info.Settings.Persons }`, true},
-		{"due.go", `func f() bool { return m.Info.Settings.Union() }`, true},
+		{"due.go", `func f() bool { return m.Info.Settings.Congress() }`, true},
 		{"due.go", `func f() bool { return strings.Contains(form.Called, "x") }`, true},
 		{"due.go", `var rule = func() bool { return m.Info.Locale.American() }`, true},
 		{"due.go", `func f() bool { return m.Info.conventions().ballotIfUnopposed }`, false},
 		{"due.go", `func f() bool { return person.Called() == "x" }`, false},
-		{"due.go", `func f(l lang.Lang) Profile { return ElectionRule(t.Language) }`, false},
+		{"due.go", `func f(l lang.Lang) NamedRule { return ElectionRule(t.Language) }`, false},
 		{"setup_language.go", `func f() bool { return l == lang.English && f.Called != "" }`, false},
 		{"setup_language.go", `func f() bool { return f.Called == congressName }`, true},
 		{"setup_language.go", `func f() { switch f.Called { case "x": } }`, true},
@@ -120,7 +120,7 @@ func readsLanguage(expr ast.Expr, parent ast.Node) bool {
 	case *ast.SelectorExpr:
 		call, ok := parent.(*ast.CallExpr)
 		if ok && call.Fun == expr {
-			return slices.Contains([]string{"American", "Concludes", "Congress", "Union"}, expr.Sel.Name) ||
+			return slices.Contains([]string{"American", "Concludes", "Congress"}, expr.Sel.Name) ||
 				(expr.Sel.Name == "Lang" && types.ExprString(expr) != "lang.Lang")
 		}
 		if expr.Sel.Name == "Language" {

@@ -61,8 +61,8 @@ func WordsOf(body string, l lang.Lang) Words {
 // fillPlaceholders returns an agenda text with its [Placeholders] replaced by
 // the terms in w and by the year.
 func (w Words) fillPlaceholders(l lang.Lang, text string, year int) string {
-	return phrase.Fill(l, text, ThisYear, year, NextYear, year+1, TheHead, w.Head, TheDeputy, w.Deputy, TheHost, w.Host,
-		TheMembers, w.Members)
+	return phrase.Fill(l, text, thisYear, year, NextYear, year+1, theHead, w.Head, theDeputy, w.Deputy, theHost, w.Host,
+		theMembers, w.Members)
 }
 
 // withHeadAndDeputyTerms returns w with the given terms for the organisation's
@@ -182,11 +182,11 @@ var placePattern = lazy.Regexp(`(?:^|[^\pL])((?i:hợp tác )?)` +
 	`((?i:tỉnh(?: ủy)?|thành ủy|thành phố|tp\.?|thị xã|thị trấn|quận|huyện|phường|xã|đặc khu))` +
 	`\s+(\d+|\p{Lu}\p{Ll}+(?:\s+\p{Lu}\p{Ll}+)*)`)
 
-// PlaceIn finds a place in an organisation's name, to print beside the date on
+// placeIn finds a place in an organisation's name, to print beside the date on
 // documents (địa danh). For example, "Sở Nội vụ tỉnh Hòa Bình" gives "Hòa
 // Bình". A place named by a number or after a person keeps its prefix, as in
-// "Thành phố Hồ Chí Minh". PlaceIn returns "" if it finds no place.
-func PlaceIn(body string) string {
+// "Thành phố Hồ Chí Minh". placeIn returns "" if it finds no place.
+func placeIn(body string) string {
 	for _, found := range placePattern().FindAllStringSubmatch(name.Normalize(body), -1) {
 		cooperative, kind, called := found[1], found[2], found[3]
 		switch {
@@ -210,7 +210,7 @@ func (i Info) Town() string {
 	if !townPattern().MatchString(venue) || buildingPattern().MatchString(venue) {
 		venue = ""
 	}
-	return cmp.Or(PlaceIn(i.Place), venue, PlaceIn(i.Organisation), PlaceIn(i.Superior))
+	return cmp.Or(placeIn(i.Place), venue, placeIn(i.Organisation), placeIn(i.Superior))
 }
 
 // The last part of a venue is taken as a town, such as "Sơn La", if it matches

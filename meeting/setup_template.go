@@ -20,18 +20,18 @@ import (
 // diacritics, and by their English names: {year}, {next year}, {head},
 // {deputy}, {host} and {membership}.
 const (
-	ThisYear   = "năm"           // the year under review
+	thisYear   = "năm"           // the year under review
 	NextYear   = "năm sau"       // the year after that
-	TheHead    = "trưởng"        // Words.Head
-	TheDeputy  = "phó"           // Words.Deputy
-	TheHost    = "đơn vị trưởng" // Words.Host
-	TheMembers = "thành viên"    // Words.Members
+	theHead    = "trưởng"        // Words.Head
+	theDeputy  = "phó"           // Words.Deputy
+	theHost    = "đơn vị trưởng" // Words.Host
+	theMembers = "thành viên"    // Words.Members
 )
 
 // Placeholders returns the placeholders that the texts of a Template may
 // contain.
 func Placeholders() []string {
-	return []string{ThisYear, NextYear, TheHead, TheDeputy, TheHost, TheMembers}
+	return []string{thisYear, NextYear, theHead, theDeputy, theHost, theMembers}
 }
 
 // Template is a meeting type, such as a board meeting or an AGM. It supplies
@@ -280,7 +280,7 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 // documents: the letterhead in Vietnamese, and the locale otherwise.
 func (t Template) localise(info *Info, start time.Time) {
 	if t.Language.Lang() == lang.Vietnamese {
-		info.City, info.Receiver = PlaceIn(t.organisationName()), DefaultRecipients()
+		info.City, info.Receiver = placeIn(t.organisationName()), DefaultRecipients()
 	} else {
 		info.Locale = LocaleAt(t.Language, start)
 	}

@@ -220,8 +220,8 @@ func TestQuorum_MoreThanHalf(t *testing.T) {
 	}
 	r := newHarness(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2"}, Present})
-	if q := r.m.Quorum(); q.Needed != 3 || q.Met || s.Info.QuorumShare() != "> 1/2" {
-		t.Errorf("%+v, %s", q, s.Info.QuorumShare())
+	if q := r.m.Quorum(); q.Needed != 3 || q.Met || s.Info.quorumShare() != "> 1/2" {
+		t.Errorf("%+v, %s", q, s.Info.quorumShare())
 	}
 }
 
@@ -237,7 +237,7 @@ func TestTemplatesOf_AmericanAndBritishDefaults(t *testing.T) {
 				continue
 			}
 			s := k.Setup(2026, plannedStart, sequentialIDs())
-			if got := s.Items[0].Name + ", " + s.Info.QuorumShare(); got != want {
+			if got := s.Items[0].Name + ", " + s.Info.quorumShare(); got != want {
 				t.Errorf("%s: %s, want %s", k.Name, got, want)
 			}
 		}

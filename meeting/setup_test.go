@@ -39,7 +39,7 @@ func TestPlaceIn(t *testing.T) {
 		"Khối thi đua các tỉnh miền núi":                     "",
 		"Riverside Chess Club":                               "",
 	} {
-		if got := PlaceIn(body); got != want {
+		if got := placeIn(body); got != want {
 			t.Errorf("%s is in %q", body, got)
 		}
 	}

@@ -304,10 +304,10 @@ func (m *Meeting) MotionsAwaitingVote() (motions []*Submission) {
 // represent the paper as a whole.
 func (r *Round) IsMotionOnCombinedPaper() bool { return r.IsMotion() && r.Sheet != "" }
 
-// IsMotionOnCancelledPaper reports whether r is a motion whose ballot paper,
+// isMotionOnCancelledPaper reports whether r is a motion whose ballot paper,
 // shared with other votes, was cancelled before r had a result. Such a motion
 // waits for a vote again if it was submitted in advance.
-func (r *Round) IsMotionOnCancelledPaper() bool {
+func (r *Round) isMotionOnCancelledPaper() bool {
 	return r.IsMotionOnCombinedPaper() && r.State == Void && len(r.Verdict.Names) == 0
 }
 
@@ -402,7 +402,7 @@ func (m *Meeting) Waiting(it *Item) []*Submission {
 func (m *Meeting) wasPutSinceItemBegan(it *Item, words string) bool {
 	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isLater := r.Item == it.ID || r.Opened.After(it.Spans[0].From)
-		return r.IsMotion() && isLater && !r.IsMotionOnCancelledPaper() && name.Equal(r.AsMoved, words)
+		return r.IsMotion() && isLater && !r.isMotionOnCancelledPaper() && name.Equal(r.AsMoved, words)
 	})
 }
 

@@ -214,7 +214,7 @@ func TestWaysFor_OmitsIrrelevantWays(t *testing.T) {
 		{congress(unionCongressName), Award, []Way{Council, HeadsWay, ChairVote}},
 		{branch, DeputyOffice, []Way{HeadsWay}},
 	} {
-		want := slices.DeleteFunc(AllWays(), func(w Way) bool { return slices.Contains(c.not, w) })
+		want := slices.DeleteFunc(allWays(), func(w Way) bool { return slices.Contains(c.not, w) })
 		if got := c.m.WaysFor(c.elects); !slices.Equal(got, want) {
 			t.Errorf("%s, %q: %v, want %v", c.m.Info.Title, c.elects, got, want)
 		}

@@ -39,9 +39,9 @@ var ways = []Way{RunOff, HigherScore, Lot, ChairWay, Council, LeaveOpen}
 // rule may list.
 func Ways() []Way { return slices.Clone(ways) }
 
-// AllWays returns every method of settling a tie or an unfilled seat, including
+// allWays returns every method of settling a tie or an unfilled seat, including
 // those that a voting rule cannot list.
-func AllWays() []Way { return append(Ways(), HeadsWay, ChairVote) }
+func allWays() []Way { return append(Ways(), HeadsWay, ChairVote) }
 
 // WaysFor returns the methods of settling a tie that make sense in this meeting
 // for the given type of office. For example, it omits HigherScore if the
@@ -58,7 +58,7 @@ func (m *Meeting) WaysFor(elects Office) []Way {
 		HeadsWay:    !c.headsMaySettleTies || elects == HeadOffice,
 		ChairVote:   !c.chairVoteSettlesTies,
 	}
-	return slices.DeleteFunc(AllWays(), func(w Way) bool { return irrelevant[w] })
+	return slices.DeleteFunc(allWays(), func(w Way) bool { return irrelevant[w] })
 }
 
 // Settlement records how the meeting dealt with the seats that a round of
@@ -172,7 +172,7 @@ func (b RoundSettled) checkCanApplyOnLoad(m *Meeting) error {
 		}
 	}
 	// Every way is valid except RunOff, which is a separate round.
-	return firstError(m.checkNewID(b.ID), checkOneOf(b.Way, AllWays()[1:]...))
+	return firstError(m.checkNewID(b.ID), checkOneOf(b.Way, allWays()[1:]...))
 }
 
 func (b RoundSettled) apply(m *Meeting, e Event) {
@@ -355,7 +355,7 @@ func (m *Meeting) NextChoices(t *Election) (c Choices) {
 	}
 	if last := m.LastRound(t); last != nil {
 		ways := m.WaysFor(t.Office)
-		c.Ways = filter(AllWays(), func(w Way) bool {
+		c.Ways = filter(allWays(), func(w Way) bool {
 			suits := slices.Contains(ways, w) || slices.Contains(last.Ties, w)
 			if w == HigherScore && t.IsChoice() { // options have no scores
 				return false

@@ -28,7 +28,7 @@ type Devices interface {
 	// waiting.
 	WaitingGuest(*ui.Context) (who string, ask dialog.Dialog)
 	// Helpers returns the names of the assistants who are now entering data,
-	// keyed by station.
+	// keyed by device.
 	Helpers() map[string]string
 	// HasViewers reports whether an invited browser is showing the slides.
 	HasViewers() bool

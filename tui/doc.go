@@ -9,7 +9,7 @@
 //  1. input.go queues it in an input.Keyboard, while an earlier change is being saved.
 //  2. A notes.Watcher takes it if it starts a private note, and a typing.Line if it is a character.
 //  3. Otherwise the top dialog gets it, or the screen that the workspace.Workspace shows. actions.go
-//     and station.go bind the keys that work on every screen.
+//     and device.go bind the keys that work on every screen.
 //  4. The action returns a request, which handle.go carries out.
 //  5. If that records an event, save.go has it validated, and a saving.Saver writes it in the
 //     background. Nothing appears as recorded before it is on disk.
@@ -23,7 +23,7 @@
 // not use, when the cursor leaves an entry, and every minute. These events stay outside
 // the meeting's undo stack, because the editor undoes typing itself.
 //
-// A Station runs the same App over SSH, with a backend that can reach nothing else.
+// A Device runs the same App over SSH, with a backend that can reach nothing else.
 // meeting.MayEnter decides which events it may record.
 //
 // The package uses these terms:

@@ -30,7 +30,7 @@ import (
 // has a few thousand events. Twenty votes of 5,000 delegates, entered one
 // ballot paper at a time, make 100,000 events and about 50 MB.
 const (
-	MaxEvents = 250_000
+	maxEvents = 250_000
 	MaxSize   = 128 << 20 // bytes
 )
 
@@ -95,7 +95,7 @@ func (a Archive) Write(w io.Writer) error {
 			return fault.Broken("", a.ID, last.Seq+1, err)
 		}
 		size += len(line) + 1
-		if size > MaxSize || i >= MaxEvents {
+		if size > MaxSize || i >= maxEvents {
 			return &fault.Error{Kind: fault.ErrTooLarge, Meeting: a.ID, Cause: fmt.Errorf("from event %d on", e.Seq)}
 		}
 		last = e
@@ -202,12 +202,12 @@ func Read(r io.Reader) (Archive, error) {
 		case err != nil:
 			return Archive{},
 				&fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Seq: last.Seq + 1, Line: in.lineNumber, Cause: err}
-		case len(a.Events) == MaxEvents:
+		case len(a.Events) == maxEvents:
 			return Archive{}, &fault.Error{
 				Kind:    fault.ErrTooLarge,
 				Meeting: a.ID,
 				Line:    in.lineNumber,
-				Cause:   fmt.Errorf("more than %d events", MaxEvents),
+				Cause:   fmt.Errorf("more than %d events", maxEvents),
 			}
 		}
 		a.Events, last = append(a.Events, e), e

@@ -19,10 +19,10 @@ func (c Conference) Setup() meeting.Setup {
 	return Record(c.ID()).steps()[0].Body.(meeting.Created).Setup
 }
 
-// Course returns everything that happens in the demo conference after its
+// course returns everything that happens in the demo conference after its
 // creation, as event payloads with their times, in order. They can be recorded
 // in a meeting created from [Conference.Setup].
-func (c Conference) Course() []Step { return Record(c.ID()).steps()[1:] }
+func (c Conference) course() []Step { return Record(c.ID()).steps()[1:] }
 
 // steps returns the payload and time of each event of the demo r, starting with
 // its creation. It omits the fields that the meeting fills in itself. An award
@@ -59,5 +59,5 @@ func (r Record) steps() []Step {
 func Setup() meeting.Setup { return Conference(lang.Vietnamese).Setup() }
 
 // Course returns the event payloads of the Vietnamese demo conference after its
-// creation. See [Conference.Course].
-func Course() []Step { return Conference(lang.Vietnamese).Course() }
+// creation. See [Conference.course].
+func Course() []Step { return Conference(lang.Vietnamese).course() }

@@ -168,7 +168,7 @@ func findNonEnglish(text string) string {
 
 func TestEnglishConference_MotionsStartWithThat(t *testing.T) {
 	motions := 0
-	for _, s := range english.Course() {
+	for _, s := range english.course() {
 		if r, ok := s.Body.(meeting.RoundOpened); ok && r.Election == "" {
 			motions++
 			if !strings.HasPrefix(r.Question, "That ") || strings.HasSuffix(r.Question, ".") {

@@ -92,7 +92,7 @@ func (e *FileError) InTheWay() bool {
 }
 
 // Write creates a file in dir, fills it by calling the given function, and
-// returns its path. It first sanitises the name with [FileName]. It creates dir
+// returns its path. It first sanitises the name with [fileName]. It creates dir
 // with mode 0700 if necessary, and the file with mode 0600.
 //
 // Write fills a temporary file, syncs it and renames it. A failure therefore
@@ -107,7 +107,7 @@ func Write(dir, name string, render func(io.Writer) error) (path string, err err
 // writeFile is like Write, but it uses the given function to move the finished
 // file into place.
 func writeFile(dir, name string, render func(io.Writer) error, rename func(from, to string) error) (string, error) {
-	safeName, err := FileName(name)
+	safeName, err := fileName(name)
 	if err != nil {
 		return "", &FileError{Step: "name", Path: dir, Err: err}
 	}

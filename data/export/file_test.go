@@ -173,12 +173,12 @@ func TestFileName_Sanitises(t *testing.T) {
 		strings.Repeat("ư", 200):           strings.Repeat("ư", 50),
 		strings.Repeat("a", 200) + ".docx": strings.Repeat("a", 95) + ".docx",
 	} {
-		if got, err := FileName(name); got != want || err != nil {
+		if got, err := fileName(name); got != want || err != nil {
 			t.Errorf("FileName(%q) = %q, %v, want %q", name, got, err, want)
 		}
 	}
 	for _, name := range []string{"", ".", "..", " . ", "\x00", "\u200b"} {
-		if got, err := FileName(name); !errors.Is(err, ErrName) {
+		if got, err := fileName(name); !errors.Is(err, ErrName) {
 			t.Errorf("FileName(%q) = %q, %v", name, got, err)
 		}
 	}
@@ -210,7 +210,7 @@ func FuzzFileName(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		name, err := FileName(s)
+		name, err := fileName(s)
 		if err != nil {
 			return
 		}
@@ -218,7 +218,7 @@ func FuzzFileName(f *testing.F) {
 		if name == "" || !staysInFolder || len(name) > maxNameBytes+1 {
 			t.Errorf("FileName(%q) = %q", s, name)
 		}
-		if again, err := FileName(name); again != name || err != nil {
+		if again, err := fileName(name); again != name || err != nil {
 			t.Errorf("FileName(%q) = %q, %v", name, again, err)
 		}
 		if slug := Slug(s); len(slug) > 62 || strings.Trim(slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" {

@@ -20,14 +20,14 @@ import (
 // but the length of the whole path is limited too.
 const maxNameBytes = 100
 
-// FileName converts s to a file name that is valid on every system and cannot
+// fileName converts s to a file name that is valid on every system and cannot
 // escape its folder.
 //
 // It replaces path separators and characters that Windows forbids with '-',
 // drops control characters, trims dots and spaces, and normalises to NFC. It
 // shortens the name to 100 bytes, keeping the extension, and prefixes a Windows
 // device name with '_'. It returns [ErrName] if nothing is left.
-func FileName(s string) (string, error) {
+func fileName(s string) (string, error) {
 	// Normalise last, because removing a character can bring a letter and its
 	// combining mark together.
 	clean := norm.NFC.String(strings.Map(func(r rune) rune {

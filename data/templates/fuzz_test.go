@@ -14,8 +14,8 @@ import (
 
 // Any input is either rejected with a proper error, or produces valid phrases.
 func FuzzPhrases(f *testing.F) {
-	f.Add(StandardPhrases(lang.Vietnamese))
-	f.Add(StandardPhrases(lang.English))
+	f.Add(standardPhrases(lang.Vietnamese))
+	f.Add(standardPhrases(lang.English))
 	f.Add([]byte("[votes]\npassed = \"{\"\n[votes.x]\na=1"))
 	f.Add([]byte("votes.passed = 'x'\n\xff"))
 	f.Fuzz(func(t *testing.T, src []byte) {

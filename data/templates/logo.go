@@ -26,9 +26,9 @@ import (
 // The limits of a logo or background. The pixel count bounds the memory for decoding.
 // The side bounds the memory for scaling, which grows with the number of rows.
 const (
-	MaxLogoBytes  = 32 << 20
-	MaxLogoPixels = 25_000_000
-	MaxLogoSide   = 16_000 // pixels
+	maxLogoBytes  = 32 << 20
+	maxLogoPixels = 25_000_000
+	maxLogoSide   = 16_000 // pixels
 )
 
 // pictureFormats lists the formats that are read. Other packages register more.
@@ -58,7 +58,7 @@ func (u pictureUse) bytesError() error {
 	return lang.Errorf(ErrRange, lang.Text{
 		"tệp lớn hơn %d MiB nên %s. Hãy dùng một bản nhỏ hơn của ảnh.",
 		"the file is larger than %d MiB, so %s. Use a smaller copy of the picture.",
-	}, MaxLogoBytes>>20, u.loss)
+	}, maxLogoBytes>>20, u.loss)
 }
 
 func (u pictureUse) formatError() error {
@@ -75,7 +75,7 @@ func (u pictureUse) sizeError(size image.Config) error {
 			"nên %s. Hãy dùng một bản nhỏ hơn của ảnh.",
 		"the picture is %d × %d pixels and the limit is %d on each side and %d million in all, " +
 			"so %s. Use a smaller copy of the picture.",
-	}, size.Width, size.Height, MaxLogoSide, MaxLogoPixels/1_000_000, u.loss)
+	}, size.Width, size.Height, maxLogoSide, maxLogoPixels/1_000_000, u.loss)
 }
 
 // OwnLogo returns the organisation's logo (logo.png, logo.jpg or the like in
@@ -83,7 +83,7 @@ func (u pictureUse) sizeError(size image.Config) error {
 // if there is no such file.
 //
 // A file that is not a valid picture is refused with [ErrInput]. So is one that
-// exceeds [MaxLogoBytes], [MaxLogoPixels] or [MaxLogoSide], before any pixel is
+// exceeds [maxLogoBytes], [maxLogoPixels] or [maxLogoSide], before any pixel is
 // decoded; that error also wraps [ErrRange].
 func OwnLogo(folder string) ([]byte, error) {
 	logo, err := printedLogo.load(folder)
@@ -173,7 +173,7 @@ func (u pictureUse) read(f *os.File) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if info.Size() > MaxLogoBytes {
+	if info.Size() > maxLogoBytes {
 		return nil, inputError(f.Name(), 0, u.bytesError())
 	}
 	file := make([]byte, info.Size())
@@ -189,7 +189,7 @@ func (u pictureUse) decode(file []byte) (image.Image, error) {
 	if err != nil || !supported || size.Width < 1 || size.Height < 1 {
 		return nil, u.formatError()
 	}
-	if max(size.Width, size.Height) > MaxLogoSide || size.Width*size.Height > MaxLogoPixels {
+	if max(size.Width, size.Height) > maxLogoSide || size.Width*size.Height > maxLogoPixels {
 		return nil, u.sizeError(size)
 	}
 	picture, _, err := image.Decode(bytes.NewReader(file))

@@ -82,7 +82,7 @@ func wantLogoRefused(t *testing.T, folder string, words ...string) {
 
 // The files have no pixels, so only their headers can cause these refusals.
 func TestOwnLogo_RefusesLargePictureFromHeader(t *testing.T) {
-	for _, size := range []image.Point{{1, 25_000_000}, {25_000_000, 1}, {1, MaxLogoSide + 1}, {5001, 5000}} {
+	for _, size := range []image.Point{{1, 25_000_000}, {25_000_000, 1}, {1, maxLogoSide + 1}, {5001, 5000}} {
 		want := fmt.Sprintf("%d × %d", size.X, size.Y)
 		wantLogoRefused(t, logoFolder(t, pngHeader(size.X, size.Y, 0)), want, "16000", "25")
 		if max(size.X, size.Y) < 1<<16 {
@@ -93,7 +93,7 @@ func TestOwnLogo_RefusesLargePictureFromHeader(t *testing.T) {
 
 func TestOwnLogo_RefusesLargeFile(t *testing.T) {
 	folder := logoFolder(t, pngHeader(1, 1, 0))
-	if err := os.Truncate(filepath.Join(folder, "logo.png"), MaxLogoBytes+1); err != nil {
+	if err := os.Truncate(filepath.Join(folder, "logo.png"), maxLogoBytes+1); err != nil {
 		t.Fatal(err)
 	}
 	wantLogoRefused(t, folder, "32 MiB")
@@ -103,15 +103,15 @@ func TestOwnLogo_RefusesLargeFile(t *testing.T) {
 // The encodings are those for which the decoders need the most memory.
 func TestOwnLogo_LargestPicturesFitInMemory(t *testing.T) {
 	fixture.OutsideSample(t)
-	sizes := []image.Point{{1, MaxLogoSide}, {MaxLogoSide, 1}}
+	sizes := []image.Point{{1, maxLogoSide}, {maxLogoSide, 1}}
 	if *fixture.Long {
-		short := MaxLogoPixels / MaxLogoSide
-		sizes = append(sizes, image.Pt(5000, 5000), image.Pt(short, MaxLogoSide), image.Pt(MaxLogoSide, short))
+		short := maxLogoPixels / maxLogoSide
+		sizes = append(sizes, image.Pt(5000, 5000), image.Pt(short, maxLogoSide), image.Pt(maxLogoSide, short))
 	}
 	for _, size := range sizes {
 		for format, file := range map[string][]byte{"PNG": interlacedPNG(t, size), "JPEG": progressiveJPEG(size)} {
 			folder := logoFolder(t, file)
-			if err := os.Truncate(filepath.Join(folder, "logo.png"), MaxLogoBytes); err != nil {
+			if err := os.Truncate(filepath.Join(folder, "logo.png"), maxLogoBytes); err != nil {
 				t.Fatal(err)
 			}
 			var before, after runtime.MemStats

@@ -54,7 +54,7 @@ func TestOwnSlidePictures_KeepsTransparentLogoBesideBadBackground(t *testing.T) 
 	for _, c := range []struct {
 		width, cut int
 		want       error
-	}{{9, 0, nil}, {9, 20, ErrInput}, {MaxLogoSide + 1, 0, ErrRange}} {
+	}{{9, 0, nil}, {9, 20, ErrInput}, {maxLogoSide + 1, 0, ErrRange}} {
 		write("background.png", c.width, c.cut)
 		logo, background, err := OwnSlidePictures(folder)
 		if _, _, _, alpha := logo.At(0, 0).RGBA(); alpha != 0 {

@@ -83,7 +83,7 @@ func OwnPhrases(folder string, l lang.Lang) (own phrase.Set, path string, made b
 	f, path, err := openWithTxtFallback(filepath.Join(folder, PhrasesFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		err = disk.Write(path, disk.Holding(StandardPhrases(l)), disk.Link)
+		err = disk.Write(path, disk.Holding(standardPhrases(l)), disk.Link)
 		return nil, path, err == nil, fault.Writing(path, err)
 	case err == nil:
 		own, err = Phrases(path, f)

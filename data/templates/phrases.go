@@ -50,9 +50,9 @@ func Phrases(path string, src io.Reader) (phrase.Set, error) {
 	return set.Own(), nil
 }
 
-// StandardPhrases returns a phrases file with the standard texts in language l,
+// standardPhrases returns a phrases file with the standard texts in language l,
 // for the user to edit.
-func StandardPhrases(l lang.Lang) []byte {
+func standardPhrases(l lang.Lang) []byte {
 	var b bytes.Buffer
 	table := ""
 	for _, p := range phrase.Standard() {

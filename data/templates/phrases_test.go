@@ -14,7 +14,7 @@ import (
 // the optional placeholders.
 func TestStandardPhrases_MatchDefaults(t *testing.T) {
 	for l := range lang.Codes() {
-		file := StandardPhrases(lang.Lang(l))
+		file := standardPhrases(lang.Lang(l))
 		set, err := Phrases("", bytes.NewReader(file))
 		if err != nil || len(set) > 0 {
 			t.Errorf("%v, %v", set, err)
@@ -25,7 +25,7 @@ func TestStandardPhrases_MatchDefaults(t *testing.T) {
 			}
 		}
 	}
-	if !strings.Contains(string(StandardPhrases(lang.English)), "# Optional: {body}\nguide = ") {
+	if !strings.Contains(string(standardPhrases(lang.English)), "# Optional: {body}\nguide = ") {
 		t.Error("the English file does not list the optional placeholders")
 	}
 }

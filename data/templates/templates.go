@@ -40,7 +40,7 @@ func Files(l lang.Lang, now time.Time) []File {
 	return []File{
 		{AgendaFile, withHeaderComments(AgendaFile, l, meeting.StandardAgendas(meeting.LanguageIn(l, now)))},
 		{RulesFile, withHeaderComments(RulesFile, l, meeting.StandardRules(l))},
-		{PhrasesFile, StandardPhrases(l)},
+		{PhrasesFile, standardPhrases(l)},
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 // The error messages in package fault state these numbers.
 const (
 	MaxDocumentSize = 64 << 20 // bytes of a .docx file, which may have many pictures
-	MaxTextSize     = 4 << 20  // bytes of a .md or .txt file
+	maxTextSize     = 4 << 20  // bytes of a .md or .txt file
 	MaxWords        = 50_000
 	MaxCharacters   = 500_000
 )

@@ -25,7 +25,7 @@ func ConvertNotes(pasted string) (Text, error) {
 		pasted = strings.ReplaceAll(pasted, "\r\r", "\r") // tmux's form of "\r\n"
 	}
 	pasted = lineBreaks.Replace(pasted)
-	if len(pasted) > MaxTextSize || !looksLikeMarkdown(pasted) {
+	if len(pasted) > maxTextSize || !looksLikeMarkdown(pasted) {
 		return plainNotes(pasted), nil
 	}
 	text, err := convertNotes([]byte(pasted), ".md")

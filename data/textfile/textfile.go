@@ -97,7 +97,7 @@ func decode(raw []byte, extension string) (_ *docx.Document, text string, err er
 		return nil, "", err
 	}
 	isDocument := bytes.HasPrefix(raw, []byte("PK\x03\x04")) || extension == ".docx"
-	if len(raw) > MaxDocumentSize || (!isDocument && len(raw) > MaxTextSize) {
+	if len(raw) > MaxDocumentSize || (!isDocument && len(raw) > maxTextSize) {
 		return nil, "", fault.ErrReportLarge
 	}
 	if isDocument {

@@ -171,8 +171,8 @@ func (t tickBoxPaper) Legend(l lang.Lang) lang.Text {
 	}
 }
 
-// AgainstLabel labels the key that marks a vote against.
-var AgainstLabel = lang.Text{"không đồng ý", "against"}
+// againstLabel labels the key that marks a vote against.
+var againstLabel = lang.Text{"không đồng ý", "against"}
 
 var againstShort = lang.Text{"không", "against"}
 
@@ -187,8 +187,8 @@ func (tickBoxPaper) KeysForTypingPaper() Entry {
 	return Entry{
 		Keys: []Key{
 			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleForOrSuggestMarks},
-			{Keys: []string{"-"}, Name: AgainstLabel, Short: againstShort, Edit: ToggleMarkHandler(tally.Disagree)},
-			{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: ToggleMarkHandler(tally.BothBoxes), Rare: true},
+			{Keys: []string{"-"}, Name: againstLabel, Short: againstShort, Edit: toggleMarkHandler(tally.Disagree)},
+			{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: toggleMarkHandler(tally.BothBoxes), Rare: true},
 		},
 		ByNumber: toggleForOrSuggestMarks,
 		// Voters often tick "against" for everyone whom they did not choose.
@@ -226,7 +226,7 @@ func toggleForOrSuggestMarks(marks tally.Marks, candidateIndex int) []Alternativ
 	if known {
 		return nil
 	}
-	return []Alternative{{tally.Disagree, AgainstLabel}, {tally.None, lang.Text{"không đánh dấu", "no mark"}}}
+	return []Alternative{{tally.Disagree, againstLabel}, {tally.None, lang.Text{"không đánh dấu", "no mark"}}}
 }
 
 // commonMarkOfRejectedCandidates returns the mark that a voter gave to all the
@@ -296,7 +296,7 @@ func (tickBoxPaper) ParserForTypedTotals() TotalsEntry {
 		Blank:    true,
 		Parse:    func(typed string, valid int) (tally.Votes, error) { return ParseVotes(typed, valid, 0) },
 		Format:   FormatVotes,
-		Describe: DescribeVotes,
+		Describe: describeVotes,
 	}
 }
 

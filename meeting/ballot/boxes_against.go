@@ -34,7 +34,7 @@ func KeysForElectionPaper(l lang.Lang, rules ...tally.Rule) Entry {
 			Edit: clearAgainst, Rare: true,
 		},
 		{
-			Keys: []string{"-"}, Name: AgainstLabel, Short: againstShort, Edit: HandlerThatSetsMark(tally.Disagree),
+			Keys: []string{"-"}, Name: againstLabel, Short: againstShort, Edit: HandlerThatSetsMark(tally.Disagree),
 			Rare: true,
 		},
 		{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: toggleBothAndAgainst, Rare: true},

@@ -51,7 +51,7 @@ type Definition struct {
 	HasStages    bool // the count has [Result.Stages], and a line's votes are those of the first
 
 	// Matches reports whether the rule r asks for this type. Set changes r so that
-	// the result of Matches equals its argument "on". [Register] provides both
+	// the result of Matches equals its argument "on". [register] provides both
 	// functions for a type with a Paper.
 	Matches func(r tally.Rule) bool
 	Set     func(r *tally.Rule, on bool)
@@ -119,9 +119,9 @@ func (d *Definition) ShowsQuestionInRuleForm(q Question) bool { return !slices.C
 // applies if no other does.
 var definitions = []*Definition{&boxesDefinition}
 
-// Register adds a type of ballot paper and returns its definition. Call it only
+// register adds a type of ballot paper and returns its definition. Call it only
 // while a package is being initialised.
-func Register(d Definition) *Definition {
+func register(d Definition) *Definition {
 	if d.Paper != "" {
 		d.Matches = func(r tally.Rule) bool { return r.Paper == d.Paper }
 		d.Set = func(r *tally.Rule, on bool) {
@@ -154,14 +154,14 @@ func DefinitionNamed(paper tally.PaperType) *Definition {
 // Definitions returns every type of ballot paper, the plain one first.
 func Definitions() []*Definition { return slices.Clone(definitions) }
 
-// OrdinaryPaperDefinition returns the definition of the ordinary ballot paper,
+// ordinaryPaperDefinition returns the definition of the ordinary ballot paper,
 // which has a "for" box and an "against" box on each line. A vote on a motion
 // must use this type. So must a paper that combines several votes.
-func OrdinaryPaperDefinition() *Definition { return definitions[0] }
+func ordinaryPaperDefinition() *Definition { return definitions[0] }
 
 // UsesOrdinaryBallotPaper reports whether the voting rule r uses the ordinary
 // ballot paper, with boxes for and against.
-func UsesOrdinaryBallotPaper(r tally.Rule) bool { return DefinitionOf(r) == OrdinaryPaperDefinition() }
+func UsesOrdinaryBallotPaper(r tally.Rule) bool { return DefinitionOf(r) == ordinaryPaperDefinition() }
 
 // DefinitionOf returns the definition of the type of ballot paper that the
 // voting rule r uses.
@@ -171,7 +171,7 @@ func DefinitionOf(r tally.Rule) *Definition {
 			return d
 		}
 	}
-	return OrdinaryPaperDefinition()
+	return ordinaryPaperDefinition()
 }
 
 // TypeForRule returns the [Type] that prints, reads and counts ballot papers

@@ -111,9 +111,9 @@ type Alternative struct {
 	Name lang.Text
 }
 
-// ToggleMarkHandler returns a key handler that gives the selected line of a ballot
+// toggleMarkHandler returns a key handler that gives the selected line of a ballot
 // paper the mark m. If the line has that mark already, the handler clears it.
-func ToggleMarkHandler(m tally.Mark) Edit {
+func toggleMarkHandler(m tally.Mark) Edit {
 	return func(marks tally.Marks, line int) []Alternative {
 		if marks[line] == m {
 			marks[line] = tally.None

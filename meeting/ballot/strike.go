@@ -13,7 +13,7 @@ import (
 // that is not crossed out counts as a vote in favour.
 type strikeOutPaper struct{ forAgainst }
 
-var _ = Register(Definition{
+var _ = register(Definition{
 	Name:   lang.Text{"gạch tên người không chọn", "strike out names"},
 	Note:   lang.Text{"phiếu gạch tên", "names are struck out"},
 	Omits:  []Question{AskBlank, AskBoth},
@@ -96,8 +96,8 @@ func (strikeOutPaper) Legend(lang.Lang) lang.Text {
 func (strikeOutPaper) KeysForTypingPaper() Entry {
 	label := lang.Text{"gạch tên", "strike out"}
 	return Entry{
-		Keys:     []Key{{Keys: []string{"space", "-"}, Name: label, Edit: ToggleMarkHandler(tally.Disagree)}},
-		ByNumber: ToggleMarkHandler(tally.Disagree), // tellers read out the names that were struck out
+		Keys:     []Key{{Keys: []string{"space", "-"}, Name: label, Edit: toggleMarkHandler(tally.Disagree)}},
+		ByNumber: toggleMarkHandler(tally.Disagree), // tellers read out the names that were struck out
 		Rest:     tally.Agree,
 		RestName: lang.Text{"không gạch tên nào nữa", "keep all other names"},
 		Label:    label,
@@ -159,7 +159,7 @@ func (strikeOutPaper) ParserForTypedTotals() TotalsEntry {
 		},
 		Parse:    parseVotesWithoutAbstentions,
 		Format:   FormatVotes,
-		Describe: DescribeVotes,
+		Describe: describeVotes,
 	}
 }
 

@@ -174,8 +174,8 @@ func FormatVotes(v tally.Votes) string {
 	return strings.Join(numbers, " ")
 }
 
-// DescribeVotes returns the votes for and against and the abstentions in words.
-func DescribeVotes(l lang.Speaker, v tally.Votes) string {
+// describeVotes returns the votes for and against and the abstentions in words.
+func describeVotes(l lang.Speaker, v tally.Votes) string {
 	return l.T(lang.Text{"%d đồng ý, %d không đồng ý, %d không ý kiến", "%d in favour, %d against, %d abstained"},
 		v.Agree, v.Disagree, v.None)
 }

@@ -43,10 +43,10 @@ func (e *Error) Error() string {
 // Unwrap returns e.Kind.
 func (e *Error) Unwrap() error { return e.Kind }
 
-// Check validates an organisation's own wording for the standard sentence with
+// check validates an organisation's own wording for the standard sentence with
 // the given key. The text may use only that sentence's placeholders, and must
 // use all the required ones. Any error is an *Error.
-func Check(key, text string) error {
+func check(key, text string) error {
 	p, known := phrasesByKey()[key]
 	if !known {
 		return &Error{Kind: ErrUnknown, Key: key, Has: suggestKeys(key)}
@@ -117,7 +117,7 @@ func suggestKeys(key string) []string {
 // first error.
 func (s Set) Check() error {
 	for _, key := range slices.Sorted(maps.Keys(s)) {
-		if err := Check(key, s[key]); err != nil {
+		if err := check(key, s[key]); err != nil {
 			return err
 		}
 	}

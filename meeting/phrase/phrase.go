@@ -6,7 +6,7 @@
 //
 // A [Phrase] is a template in each language, found by its key. An organisation
 // can reword phrases with a [Set], which the meeting stores in its record, so
-// that its documents read the same on every computer. [Check] validates a
+// that its documents read the same on every computer. [check] validates a
 // custom text, and [Fill] fills in a template.
 //
 // The package knows nothing about meetings or documents: callers pass in the

@@ -31,7 +31,7 @@ func TestStandard_ValidAndFillable(t *testing.T) {
 			pairs = append(pairs, n, "«"+n+"»")
 		}
 		for l, text := range p.Text {
-			if err := Check(p.Key, text); err != nil {
+			if err := check(p.Key, text); err != nil {
 				t.Error(err)
 			}
 			got := Set(nil).Say(lang.Lang(l), p.Key, pairs...)
@@ -62,7 +62,7 @@ func TestCheck_RejectsInvalidTexts(t *testing.T) {
 		{"minutes.ended", strings.Repeat("a", 2001) + "{thời gian}", ErrTooLong, "2.000"},
 		{"proposal.asks", "Kính trình {cấp trên} quyết định./.", nil, ""},
 	} {
-		err := Check(c.key, c.text)
+		err := check(c.key, c.text)
 		if !errors.Is(err, c.want) {
 			t.Errorf("%s = %q: %v", c.key, c.text, err)
 		}
@@ -119,7 +119,7 @@ func TestCheck_AcceptedTextShowsEveryFact(t *testing.T) {
 		p := rapid.SampledFrom(Standard()).Draw(t, "phrase")
 		pieces := rapid.SampledFrom([]string{"{", "}", "x", " ", "{số}", "{giờ}", "{time}", p.Text[0], p.Text[1]})
 		text := strings.Join(rapid.SliceOfN(pieces, 1, 6).Draw(t, "pieces"), "")
-		if Check(p.Key, text) != nil {
+		if check(p.Key, text) != nil {
 			return
 		}
 		var pairs []any

@@ -81,13 +81,13 @@ func (c Column) hasScoreHeading() bool { return c.Criterion != "" }
 // isCriterionScore reports whether the column holds the scores for one named
 // criterion, as opposed to a total, a bonus or a penalty.
 func (c Column) isCriterionScore() bool {
-	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion != TotalCriterion
+	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion != totalCriterion
 }
 
 // isOverallScore reports whether the column holds an overall score, as opposed
 // to a bonus, a penalty or the score for one criterion.
 func (c Column) isOverallScore() bool {
-	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion == TotalCriterion
+	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion == totalCriterion
 }
 
 func (c Column) isBonusOrPenalty() bool { return c.Field == Score && c.Kind != meeting.Basic }
@@ -142,7 +142,7 @@ func isCountedTwice(columns []Column, i int) bool {
 	case c.isCriterionScore():
 		return slices.ContainsFunc(columns, isSubcriterion)
 	}
-	return c.Field == Sum && c.Criterion != TotalCriterion
+	return c.Field == Sum && c.Criterion != totalCriterion
 }
 
 // isSupersededBy reports whether the score column c, whose heading has a year,

@@ -41,16 +41,16 @@ func (w *Writer) postponedItemSentence(reason string) string {
 // field for the person responsible, as a result of [name.Search].
 var chairNames = []string{"chair", "the chair", "chu tri", "chu toa"}
 
-// IsLedByChair reports whether the agenda item names the chair, or nobody, as the
+// isLedByChair reports whether the agenda item names the chair, or nobody, as the
 // person responsible.
-func IsLedByChair(it *meeting.Item) bool {
+func isLedByChair(it *meeting.Item) bool {
 	return it.Who == "" || slices.Contains(chairNames, name.Search(it.Who))
 }
 
 // IsForGuestsDirections reports whether it, which may be nil, is an agenda item
 // for directions that neither the chair nor the organisation's head gives.
 func (w *Writer) IsForGuestsDirections(it *meeting.Item) bool {
-	if it == nil || it.Type != meeting.Directing || IsLedByChair(it) || name.Equal(it.Who, w.M.Info.Head) {
+	if it == nil || it.Type != meeting.Directing || isLedByChair(it) || name.Equal(it.Who, w.M.Info.Head) {
 		return false
 	}
 	return !w.NamesChair(it.Who)
@@ -71,7 +71,7 @@ func (w *Writer) IsPresentedByChair(it *meeting.Item) bool {
 		return w.headName() == "" || len(w.M.With(meeting.Chair)) == 0 || w.NamesChair(w.headName())
 	}
 	presenter, _ := w.M.ExpectedPresenter(it)
-	return IsLedByChair(it) || w.NamesChair(it.Who) || w.NamesChair(presenter.Name)
+	return isLedByChair(it) || w.NamesChair(it.Who) || w.NamesChair(presenter.Name)
 }
 
 // GuestsOfChair returns the guests who attend, other than any who takes the chair.

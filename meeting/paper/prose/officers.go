@@ -39,7 +39,7 @@ func (w *Writer) OfficerNames(role meeting.Role) []string {
 			p.Office = strings.Join(slices.DeleteFunc(strings.Split(p.Office, ", "), isLabel), ", ")
 		}
 		if role == meeting.Chair {
-			p = w.WithLeadershipPost(p)
+			p = w.withLeadershipPost(p)
 		}
 		if omitHonorifics { // either all officers have an honorific or none does
 			p.Honorific = ""

@@ -29,7 +29,7 @@ var partyPhrases = phrase.Set{
 // from pairs of names and values. The organisation's custom wording takes
 // precedence over the standard text.
 func (w *Writer) Phrase(key string, pairs ...any) string {
-	template := w.styleOfPhrase(key).applyTerms(w.CustomTemplate(key))
+	template := w.styleOfPhrase(key).applyTerms(w.customTemplate(key))
 	if template == "" {
 		template = w.StandardTemplate(key)
 	}
@@ -51,10 +51,10 @@ func (w *Writer) PhraseForAnyType(key string, pairs ...any) string {
 	return plain.Phrase(key, pairs...)
 }
 
-// CustomTemplate returns the organisation's custom text for the phrase with the
+// customTemplate returns the organisation's custom text for the phrase with the
 // given key, or "" if it has none. It also records that the document uses that
 // text.
-func (w *Writer) CustomTemplate(key string) string {
+func (w *Writer) customTemplate(key string) string {
 	template := w.M.Phrases[key]
 	if template != "" && w.UsedPhrases != nil {
 		w.UsedPhrases[key] = true

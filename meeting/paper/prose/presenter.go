@@ -17,7 +17,7 @@ func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) s
 	if p, known := m.ExpectedPresenter(it); known && name.Equal(p.Name, who) {
 		who = w.withOfficeFromAgenda(p, it).String()
 	} else if p, known := m.FindParticipantByName(who); known {
-		who = w.WithLeadershipPost(m.PersonAsNamedInDocuments(p)).String()
+		who = w.withLeadershipPost(m.PersonAsNamedInDocuments(p)).String()
 	}
 	if it.Type == meeting.Opening { // its name says what the speaker does
 		return markup.Escape(UpperFirst(WithCommaAfterOffice(who)) + " " + LowerFirst(AsClause(it.Name)) + ".")
@@ -29,12 +29,12 @@ func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) s
 	return markup.Escape(UpperFirst(WithCommaAfterOffice(who)) + " " + meeting.PresentsVerb + " " + subject + ".")
 }
 
-// WithLeadershipPost returns p with their leadership post appended to
+// withLeadershipPost returns p with their leadership post appended to
 // their job title (p.Office). A leadership post is that of head or deputy head
 // of the organisation in the meeting's year. It returns p unchanged if p has no
 // such post, if the job title already mentions the post, or if the document is
 // not in Vietnamese.
-func (w *Writer) WithLeadershipPost(p meeting.Person) meeting.Person {
+func (w *Writer) withLeadershipPost(p meeting.Person) meeting.Person {
 	for _, h := range w.M.Headships() {
 		holdsPost := h.Year == w.M.Info.Year && p.Name != "" && name.Equal(h.Person.Name, p.Name)
 		if holdsPost && w.IsVietnamese() && !w.mentionsPost(p.Office, h.Post) {
@@ -88,7 +88,7 @@ func (w *Writer) withOfficeFromAgenda(listed meeting.Person, it *meeting.Item) m
 	case name.Equal(it.Who, w.head), name.Equal(it.Who, w.deputy): // "Trưởng cụm"
 		p.Office = AsName(it.Who)
 	default:
-		p = w.WithLeadershipPost(p)
+		p = w.withLeadershipPost(p)
 	}
 	return p
 }
@@ -102,7 +102,7 @@ func (w *Writer) earlierPresenter(listed meeting.Person, office string) meeting.
 	if office != "" && !keepsListedOffice {
 		p.Office = office
 	}
-	return w.WithLeadershipPost(p)
+	return w.withLeadershipPost(p)
 }
 
 // severalPeoplePattern matches the start of a second presenter, as in "Mr Ash and Dr Roy". Its honorifics

@@ -11,9 +11,9 @@ import (
 	"thuky/meeting/paper/document"
 )
 
-// OfficerSignature returns the signature block for an officer of the meeting.
+// officerSignature returns the signature block for an officer of the meeting.
 // officeKey identifies the phrase that heads the block.
-func (w *Writer) OfficerSignature(officeKey string, o meeting.Officer) document.Signature {
+func (w *Writer) officerSignature(officeKey string, o meeting.Officer) document.Signature {
 	return w.NewSignature(w.Phrase(officeKey), o.Person.Name)
 }
 
@@ -55,14 +55,14 @@ func (w *Writer) ChairSignatures() (signatures []document.Signature) {
 	case len(chairs) == 0:
 		chairs = make([]meeting.Officer, 1)
 	case len(chairs) > 2:
-		return []document.Signature{w.OfficerSignature("signatures.chairs", chairs[0])}
+		return []document.Signature{w.officerSignature("signatures.chairs", chairs[0])}
 	case len(chairs) == 1 && w.isCouncilHead(chairs[0].Person) && !w.HasCustomPhrase("signatures.chair"):
 		return []document.Signature{w.withProposedPost(w.NewSignature(w.HeadTitle(), chairs[0].Person.Name))}
 	}
 
 	needPosts := len(chairs) == 2 && !w.M.IsSignedWithoutText() // both sign under the same heading
 	for _, chair := range chairs {
-		s := w.OfficerSignature("signatures.chair", chair)
+		s := w.officerSignature("signatures.chair", chair)
 		if needPosts && s.Hint == "" {
 			s = WithOffices(s, w.signingPosition(chair.Person))
 		}
@@ -154,13 +154,13 @@ func parseSigningAuthority(info meeting.Info) (above, prefix, usualOffice string
 func (w *Writer) TellersSignatures() []document.Signature {
 	var out []document.Signature
 	for _, o := range w.M.OfficersAttending(meeting.HeadTeller) {
-		out = append(out, w.OfficerSignature("signatures.head-teller", o))
+		out = append(out, w.officerSignature("signatures.head-teller", o))
 	}
 	for _, o := range w.M.OfficersAttending(meeting.Teller) {
-		out = append(out, w.OfficerSignature("signatures.teller", o))
+		out = append(out, w.officerSignature("signatures.teller", o))
 	}
 	if len(out) == 0 {
-		out = []document.Signature{w.OfficerSignature("signatures.tellers", meeting.Officer{})}
+		out = []document.Signature{w.officerSignature("signatures.tellers", meeting.Officer{})}
 	}
 	return out
 }

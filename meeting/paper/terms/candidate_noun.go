@@ -60,7 +60,7 @@ func (w *Writer) PeopleNoun(candidates []meeting.Candidate) lang.Text {
 // order. For a motion, it returns a single generic label.
 func (w *Writer) CandidateNames(r *meeting.Round) []string {
 	if r.IsMotion() {
-		return []string{w.Localise(lang.Text{"Ý kiến", "The motion"})}
+		return []string{w.localise(lang.Text{"Ý kiến", "The motion"})}
 	}
 	return meeting.Names(r.Candidates)
 }

@@ -58,17 +58,17 @@ func (w *Writer) MoverSentence(r *meeting.Round) string {
 	case w.IsClauseOfDividedMotion(r):
 		return ""
 	case r.Seconded && mover == "" && seconder == "":
-		return w.Localise(lang.Text{"Nội dung này có người đề xuất và người tán thành.", "Proposed and seconded."})
+		return w.localise(lang.Text{"Nội dung này có người đề xuất và người tán thành.", "Proposed and seconded."})
 	case r.Seconded && seconder == "":
-		return w.Localise(lang.Text{"Người đề xuất: %s; có người tán thành.", "Proposed by %s and seconded."}, mover)
+		return w.localise(lang.Text{"Người đề xuất: %s; có người tán thành.", "Proposed by %s and seconded."}, mover)
 	case mover == "" && seconder == "":
 		return ""
 	case seconder == "":
-		return w.Localise(lang.Text{"Người đề xuất: %s.", "Proposed by %s."}, last)
+		return w.localise(lang.Text{"Người đề xuất: %s.", "Proposed by %s."}, last)
 	case mover == "":
-		return w.Localise(lang.Text{"Người tán thành: %s.", "Seconded by %s."}, last)
+		return w.localise(lang.Text{"Người tán thành: %s.", "Seconded by %s."}, last)
 	}
-	return w.Localise(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed by %s, seconded by %s."},
+	return w.localise(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed by %s, seconded by %s."},
 		mover, last)
 }
 

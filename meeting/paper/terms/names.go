@@ -13,13 +13,13 @@ import (
 // the head, round 2).
 func (w *Writer) VoteName(r *meeting.Round) string {
 	if r.IsMotion() {
-		return w.Localise(w.MethodNameOf(r)) + ": " + prose.AsClause(r.Subject)
+		return w.localise(w.MethodNameOf(r)) + ": " + prose.AsClause(r.Subject)
 	}
 	method := w.MethodName(r)
 	if w.M.Footing(meeting.DefaultSecrecy, r.ID) == meeting.OnlyProposed { // nobody said that it was secret
 		method = NounForVotingMethod(r.Method)
 	}
-	s := w.Localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, method, w.VotePurpose(r))
+	s := w.localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, method, w.VotePurpose(r))
 	if r.Number > 1 {
 		s += ", " + w.RoundLabel(r.Number)
 	}
@@ -28,7 +28,7 @@ func (w *Writer) VoteName(r *meeting.Round) string {
 
 // RoundLabel returns a label such as "round 2".
 func (w *Writer) RoundLabel(round int) string {
-	return w.Localise(lang.Text{"lần %d", "round %d"}, round)
+	return w.localise(lang.Text{"lần %d", "round %d"}, round)
 }
 
 // OfficeOrAwardName returns the name of the office or award that r decides, as
@@ -49,7 +49,7 @@ func (w *Writer) ElectionOrAwardPurpose(t *meeting.Election) string {
 		return purpose
 	}
 	isElection := t.Office != meeting.Award
-	return w.FormatVotePurpose(isElection, prose.TrimElectionVerb(isElection, t.OnPaper()))
+	return w.formatVotePurpose(isElection, prose.TrimElectionVerb(isElection, t.OnPaper()))
 }
 
 // IsElection reports whether r elects someone to an office, as opposed to
@@ -66,11 +66,11 @@ func (w *Writer) VotePurpose(r *meeting.Round) string {
 	if purpose := w.PurposeOfGradedOrRewordedAward(w.M.Election(r.Election)); purpose != "" {
 		return purpose
 	}
-	return w.FormatVotePurpose(w.IsElection(r), w.OfficeOrAwardName(r))
+	return w.formatVotePurpose(w.IsElection(r), w.OfficeOrAwardName(r))
 }
 
-// FormatVotePurpose returns the purpose of a vote on the named office or award.
-func (w *Writer) FormatVotePurpose(isElection bool, title string) string {
+// formatVotePurpose returns the purpose of a vote on the named office or award.
+func (w *Writer) formatVotePurpose(isElection bool, title string) string {
 	isCoOption := isElection && !w.IsVietnamese() && meeting.IsCoOption(title)
 	if isCoOption && !w.KeepsEarlierWords("of "+title, w.M.EditedEntryKeys()...) {
 		return title
@@ -99,17 +99,17 @@ func (w *Writer) PurposeOfVotes(elections []*meeting.Election) string {
 	case len(elections) == 1:
 		return w.ElectionOrAwardPurpose(elections[0])
 	case slices.ContainsFunc(elections, (*meeting.Election).IsChoice):
-		return w.Localise(lang.Text{"các nội dung", "several questions"})
+		return w.localise(lang.Text{"các nội dung", "several questions"})
 	case !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Office != meeting.Award }):
-		return w.Localise(lang.Text{"thi đua, khen thưởng", "awards"})
+		return w.localise(lang.Text{"thi đua, khen thưởng", "awards"})
 	case !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Office == meeting.Award }):
-		return w.Localise(lang.Text{"bầu cử", "elections"})
+		return w.localise(lang.Text{"bầu cử", "elections"})
 	}
-	return w.Localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
+	return w.localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
 }
 
 // MotionLabelForSecretBallot returns a label such as "motion 2" for the motion
 // r. Documents use the label to say which motion a secret ballot is about.
 func (w *Writer) MotionLabelForSecretBallot(r *meeting.Round) string {
-	return w.Localise(lang.Text{"nội dung biểu quyết số %d", "motion %d"}, r.Number)
+	return w.localise(lang.Text{"nội dung biểu quyết số %d", "motion %d"}, r.Number)
 }

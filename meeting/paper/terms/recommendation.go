@@ -44,7 +44,7 @@ func (w *Writer) VietnameseAwardRecommendationPhrase(r *meeting.Round, winners [
 	if purpose == "" || t.IsChoice() {
 		return purpose
 	}
-	return w.Localise(lang.Text{"%s đối với %s %s", "%s for %s %s"},
+	return w.localise(lang.Text{"%s đối với %s %s", "%s for %s %s"},
 		purpose, w.FormatCount(len(winners)), w.WinnersNoun(r, winners))
 }
 

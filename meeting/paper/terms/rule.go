@@ -233,9 +233,9 @@ func MajorityBaseNoun(m meeting.Method, r tally.Rule) lang.Text {
 func (w *Writer) DescribeTieBreak(way meeting.Way, m meeting.Method) string {
 	if way == meeting.RunOff {
 		format := lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}
-		return w.Localise(format, NounForVotingMethod(m), TiedAdjective(m))
+		return w.localise(format, NounForVotingMethod(m), TiedAdjective(m))
 	}
-	return w.Localise(cmp.Or(tieBreakRules[way], lang.Text{"để trống", "the seat stays vacant"}))
+	return w.localise(cmp.Or(tieBreakRules[way], lang.Text{"để trống", "the seat stays vacant"}))
 }
 
 var tieBreakRules = map[meeting.Way]lang.Text{

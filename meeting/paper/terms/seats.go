@@ -49,19 +49,19 @@ func (w *Writer) FormatSeatCount(r tally.Rule) string {
 	if r.Quota > 0 {
 		return w.FormatCount(r.Quota)
 	}
-	return w.Localise(lang.Text{"không hạn chế", "no limit"})
+	return w.localise(lang.Text{"không hạn chế", "no limit"})
 }
 
 // FormatSeats returns a phrase such as "3 seats" for the number n. It says "3
 // awards" unless the vote r is an election.
 func (w *Writer) FormatSeats(r *meeting.Round, n int) string {
 	if w.IsElection(r) {
-		return w.Localise(lang.Text{"%s vị trí", "%s seat(s)"}, w.FormatCount(n))
+		return w.localise(lang.Text{"%s vị trí", "%s seat(s)"}, w.FormatCount(n))
 	}
 	if w.M.Election(r.Election).IsChoice() {
-		return w.Localise(lang.Text{"%s phương án", "%s option(s)"}, w.FormatCount(n))
+		return w.localise(lang.Text{"%s phương án", "%s option(s)"}, w.FormatCount(n))
 	}
-	return w.Localise(lang.Text{"%s chỉ tiêu", "%s award(s)"}, w.FormatCount(n))
+	return w.localise(lang.Text{"%s chỉ tiêu", "%s award(s)"}, w.FormatCount(n))
 }
 
 // TieBreakLabels names each way in which a tied candidate can win a seat.

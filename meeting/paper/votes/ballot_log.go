@@ -18,7 +18,7 @@ import (
 func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 	published := w.M.PapersToPublish(r)
 	if published.Withheld {
-		w.WriteParagraph(w.Localise(lang.Text{
+		w.WriteParagraph(w.localise(lang.Text{
 			"Không liệt kê từng phiếu, vì các phiếu có số phiếu biểu quyết khác nhau nên có thể làm lộ người bỏ phiếu.",
 			"The papers are not listed, because they carry unequal votes, which could identify a voter.",
 		}))
@@ -29,7 +29,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		"Ký hiệu: %s. Phiếu được xếp và đánh số theo nội dung, để thứ tự nhập không làm lộ người bỏ phiếu.",
 		"%s. Papers are sorted and numbered by their content, so that the order of entry identifies no voter.",
 	}
-	w.WriteItalic(w.Localise(legend, r.BallotType().Legend(w.Lang())))
+	w.WriteItalic(w.localise(legend, r.BallotType().Legend(w.Lang())))
 
 	s := prose.MarkGrid{Content: prose.SignsGrid, Names: w.terms.CandidateNames(r)}
 	s.LeadColumns = []document.Column{w.CentredColumn(lang.Text{"Phiếu số", "Paper"}, 3)}
@@ -38,7 +38,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 	}
 	if r.Rule.Weighted {
 		votes := document.Column{
-			Title: w.Localise(lang.Text{"Phiếu biểu quyết", "Votes"}), Width: 6, Align: document.Right,
+			Title: w.localise(lang.Text{"Phiếu biểu quyết", "Votes"}), Width: 6, Align: document.Right,
 		}
 		s.LeadColumns = append(s.LeadColumns, votes)
 	}
@@ -49,7 +49,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 			row.Lead = append(row.Lead, r.FormatVotes(w.Lang(), int(p.Votes)))
 		}
 		if reason := prose.AsClause(w.describeInvalidReason(r.Invalid(p))); reason != "" {
-			row.Note = w.Localise(lang.Text{"Không hợp lệ: %s", "Invalid: %s"}, reason)
+			row.Note = w.localise(lang.Text{"Không hợp lệ: %s", "Invalid: %s"}, reason)
 		}
 		s.Rows = append(s.Rows, row)
 	}
@@ -69,7 +69,7 @@ func (w *Writer) WritePaperCorrections(r *meeting.Round) {
 	for _, c := range published.Corrected {
 		change := w.DescribePaperCorrection(c, w.terms.CandidateNames(r), r.Choices())
 		change = prose.JoinClauses(change, w.describeBallotVotesCorrection(r, c.Before.PaperVotes, c.After.PaperVotes))
-		lines = append(lines, w.Localise(paperChangeFormat, c.Paper, change, prose.AsClause(c.Reason)))
+		lines = append(lines, w.localise(paperChangeFormat, c.Paper, change, prose.AsClause(c.Reason)))
 	}
 	w.WriteList(lines)
 }
@@ -95,9 +95,9 @@ func (w *Writer) WriteBallotLogResult(r *meeting.Round) {
 	case r.State == meeting.Void:
 		w.WriteParagraph(w.SentenceWithReason(w.cancellationClause(r), r.VoidReason))
 	case r.IsMotion():
-		w.WriteLabelled(w.Localise(logResultLabel), w.outcomeUnlessVoid(r))
+		w.WriteLabelled(w.localise(logResultLabel), w.outcomeUnlessVoid(r))
 	default:
-		w.WriteLabelled(w.Localise(logResultLabel), w.candidateVoteOutcomeText(r))
+		w.WriteLabelled(w.localise(logResultLabel), w.candidateVoteOutcomeText(r))
 	}
 	w.writeUnfilledSeatsOutcome(r)
 	w.WriteParagraph(w.declinedSeatsText(r))
@@ -119,7 +119,7 @@ func (w *Writer) writeArithmeticPerCandidate(r *meeting.Round) {
 			explanation = terms.Arithmetic(w, r.Method, terms.PrintedRule(r), n, w.terms.VoteCountFormatter(r))
 		}
 		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
-			explanation = w.Localise(lang.Text{"Được %s.", "Received %s."}, w.terms.VoteCountFormatter(r)(n.Agree))
+			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.terms.VoteCountFormatter(r)(n.Agree))
 		}
 		needsAgainst := n.Disagree > 0 && r.IsForOrAgainst() // no pass mark explains the outcome
 		if len(result.Columns) <= 2 && !needsAgainst {
@@ -127,7 +127,7 @@ func (w *Writer) writeArithmeticPerCandidate(r *meeting.Round) {
 			continue
 		}
 		figures := w.listFigures(result.Columns, result.Rows[i].Figures)
-		w.WriteBlocks(document.Dash(w.Localise(lang.Text{"%s. %s. %s", "%s: %s. %s"}, names[i], figures, explanation)))
+		w.WriteBlocks(document.Dash(w.localise(lang.Text{"%s. %s. %s", "%s: %s. %s"}, names[i], figures, explanation)))
 	}
 }
 
@@ -140,8 +140,8 @@ func (w *Writer) listFigures(titles []lang.Text, figures []string) string {
 	var parts []string
 	for i, title := range titles {
 		if figures[i] != notCounted {
-			label := prose.LowerFirst(w.Localise(title))
-			parts = append(parts, w.Localise(lang.Text{"%s: %s", "%s %s"}, label, figures[i]))
+			label := prose.LowerFirst(w.localise(title))
+			parts = append(parts, w.localise(lang.Text{"%s: %s", "%s %s"}, label, figures[i]))
 		}
 	}
 	if w.IsVietnamese() {
@@ -157,9 +157,9 @@ func (w *Writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 		return
 	}
 	label := w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election),
-		w.Localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
+		w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
 	if r.HasTie(r.Verdict) {
-		label = w.Localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
+		label = w.localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}
 	if r.Settlement != nil {
 		w.WriteLabelled(label, w.DescribeDecisionOnUnfilledSeats(r, *r.Settlement))
@@ -169,7 +169,7 @@ func (w *Writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 		if previous, _ := w.previousRounds(x); previous == r && x.State != meeting.Void {
 			format := lang.Text{"%s tiếp, %s.", "a further %s, %s."}
 			w.WriteLabelled(label,
-				prose.UpperFirst(w.Localise(format, terms.NounForVotingMethod(x.Method), w.terms.RoundLabel(x.Number))))
+				prose.UpperFirst(w.localise(format, terms.NounForVotingMethod(x.Method), w.terms.RoundLabel(x.Number))))
 		}
 	}
 }
@@ -181,7 +181,7 @@ func (w *Writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 func (w *Writer) ballotLogCells(r *meeting.Round, p meeting.Paper) []string {
 	choices, cells := r.Choices(), make([]string, len(p.Marks))
 	for i, mark := range p.Marks {
-		cells[i] = w.Localise(ballot.FindChoice(choices, mark).Abbreviation)
+		cells[i] = w.localise(ballot.FindChoice(choices, mark).Abbreviation)
 	}
 	for i, amount := range p.Amounts {
 		if amount > 0 {

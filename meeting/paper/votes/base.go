@@ -12,9 +12,9 @@ import (
 func (w *Writer) votesOutOfBase(r *meeting.Round, n tally.NameResult, noun lang.Text) string {
 	format := w.terms.VoteCountFormatter(r)
 	if !baseDiffersFromPapers(r, n) {
-		return w.Localise(lang.Same("%s/%s %s"), format(n.Agree), format(n.Base), noun)
+		return w.localise(lang.Same("%s/%s %s"), format(n.Agree), format(n.Base), noun)
 	}
-	return w.Localise(lang.Text{"%s %s trên tổng số %s %s", "%s %s out of %s %s"},
+	return w.localise(lang.Text{"%s %s trên tổng số %s %s", "%s %s out of %s %s"},
 		format(n.Agree), noun, format(n.Base), terms.BaseNoun(r))
 }
 

@@ -37,7 +37,7 @@ func (w *Writer) writeCombinedBallotMotionOutcome(r *meeting.Round) {
 // number. Otherwise the result is "", because the table of votes is enough.
 func (w *Writer) explainMotionResultOnCombinedPaper(r *meeting.Round) string {
 	if isDecidedByCastingVote(r) {
-		return w.Localise(castingVoteDecided)
+		return w.localise(castingVoteDecided)
 	}
 	needed, first := w.terms.NeededSentence(r, r.Verdict.Names[0]), DecidedMotionsOnSamePaper(w.M, r)[0]
 	if needed != w.terms.NeededSentence(first, first.Verdict.Names[0]) {
@@ -71,7 +71,7 @@ func (w *Writer) writeCombinedBallotResultsTable(r *meeting.Round) {
 		{"Không tán thành", "Against"},
 		{"Không ý kiến", "Abstained"},
 	} {
-		t.Columns = append(t.Columns, document.Column{Title: w.Localise(title), Width: 12, Align: document.Right})
+		t.Columns = append(t.Columns, document.Column{Title: w.localise(title), Width: 12, Align: document.Right})
 	}
 	t.Columns = append(t.Columns, w.CentredColumn(prose.ResultColumn, 13))
 	for _, question := range questions {
@@ -99,8 +99,8 @@ func (w *Writer) motionTableRows(r *meeting.Round) [][]string {
 	if len(r.Interested) > 0 { // their ballot papers were not among those counted
 		invalid += int(theirs.Invalid)
 	}
-	with := w.Localise(lang.Text{"%s (nếu tính mọi phiếu)", "%s (if all votes counted)"}, subject)
-	without := w.Localise(lang.Text{
+	with := w.localise(lang.Text{"%s (nếu tính mọi phiếu)", "%s (if all votes counted)"}, subject)
+	without := w.localise(lang.Text{
 		"%s (trừ %s phiếu có lợi ích liên quan)", "%s (without %s vote(s) of those with an interest)",
 	}, subject, w.terms.VoteCountFormatter(r)(int(theirs.Held)))
 	return [][]string{
@@ -114,9 +114,9 @@ func (w *Writer) motionTableRows(r *meeting.Round) [][]string {
 // counts: valid, invalid, for, against and abstaining. n supplies every count
 // except invalid.
 func (w *Writer) motionTableRow(r *meeting.Round, label string, n tally.NameResult, invalid int) []string {
-	result := prose.UpperFirst(w.Localise(outcomeWord(n.Passes)))
+	result := prose.UpperFirst(w.localise(outcomeWord(n.Passes)))
 	if r.State == meeting.Void {
-		result = w.Localise(lang.Text{"Đã hủy kết quả", "Void"})
+		result = w.localise(lang.Text{"Đã hủy kết quả", "Void"})
 	}
 	if n.Percent != "" {
 		result += " (" + n.ShareUnder(r.Rule).Format(w.Lang()) + ")"

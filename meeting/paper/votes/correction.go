@@ -58,7 +58,7 @@ func (w *Writer) writeSeatsLeftByCorrection(r *meeting.Round) {
 		return c.AfterClose && c.Before != nil && !c.Before.Unsettled()
 	})
 	if revisedAfterClose || (leavesSeats && slices.ContainsFunc(r.CountCorrections, changedAfterClose)) {
-		w.WriteParagraph(w.Localise(lang.Text{
+		w.WriteParagraph(w.localise(lang.Text{
 			"Do Hội nghị đã kết thúc, %s còn để trống, chưa được giải quyết.",
 			"As the meeting had closed, this left %s unfilled.",
 		}, w.terms.FormatSeats(r, r.Vacant())))
@@ -95,10 +95,10 @@ func (w *Writer) correctionSentence(r *meeting.Round, c meeting.CountCorrection,
 	if c.AfterClose {
 		format = lang.Text{"Sau khi Hội nghị kết thúc, %s đã được sửa", "After the meeting closed, %s was corrected"}
 	}
-	statement := w.Localise(format, count)
+	statement := w.localise(format, count)
 	// Only minutes that are signed already give a place in the pile, which could identify the voter.
 	if papers := correctedPaperNumbers(c.Before, after); papers != nil && w.M.WasSignedWithPileNumbers(r) {
-		statement += w.Localise(lang.Text{" (phiếu số %s)", " (ballot paper %s)"}, strings.Join(papers, ", "))
+		statement += w.localise(lang.Text{" (phiếu số %s)", " (ballot paper %s)"}, strings.Join(papers, ", "))
 	}
 	return w.SentenceWithReason(statement, c.Reason)
 }
@@ -109,7 +109,7 @@ func (w *Writer) withTypedWords(format lang.Text, words string) lang.Text {
 	if w.M.IsSignedWithoutText() { // as it was signed
 		return format.With(words)
 	}
-	return lang.Same(w.Localise(format, words))
+	return lang.Same(w.localise(format, words))
 }
 
 // correctedPaperNumbers returns the numbers of the ballot papers that were
@@ -151,7 +151,7 @@ func (w *Writer) replacedFiguresSentence(c meeting.ResultChange) string {
 
 		figures := prose.LowerFirst(w.listFigures(prose.FilterByMask(was.Columns, printed), earlier))
 		if len(earlier) == 1 && w.Concise {
-			figures = w.Localise(lang.Same("%s %s"), earlier[0], terms.NounAfterVoteCount(before.Method))
+			figures = w.localise(lang.Same("%s %s"), earlier[0], terms.NounAfterVoteCount(before.Method))
 		}
 		if !before.IsMotion() {
 			figures = before.Candidates[i].Name + " (" + figures + ")"
@@ -162,7 +162,7 @@ func (w *Writer) replacedFiguresSentence(c meeting.ResultChange) string {
 	if lines == nil {
 		return ""
 	}
-	return w.Localise(lang.Text{"Số liệu trước khi sửa: %s.", "The earlier figures were: %s."},
+	return w.localise(lang.Text{"Số liệu trước khi sửa: %s.", "The earlier figures were: %s."},
 		prose.JoinSemicolons(lines))
 }
 
@@ -195,17 +195,17 @@ func (w *Writer) plainFigures(r *meeting.Round) ballot.Result {
 // changed the outcome. If it did, they include the earlier declaration.
 func (w *Writer) correctedOutcomeSentences(c meeting.CountCorrection) string {
 	if !c.ChangedOutcome {
-		return w.Localise(lang.Text{"Kết quả không thay đổi.", "The outcome did not change."})
+		return w.localise(lang.Text{"Kết quả không thay đổi.", "The outcome did not change."})
 	}
-	sentences := w.Localise(lang.Text{"Kết quả đã được công bố lại.", "The result was declared again."})
+	sentences := w.localise(lang.Text{"Kết quả đã được công bố lại.", "The result was declared again."})
 	if earlier := w.describeReplacedOutcome(c.Before); earlier != "" {
-		sentences = w.Localise(lang.Text{
+		sentences = w.localise(lang.Text{
 			"Kết quả công bố trước đó (%s) được thay bằng kết quả công bố lại.",
 			"The outcome declared earlier (%s) was replaced by a new declaration.",
 		}, earlier)
 	}
 	if c.Lapsed {
-		sentences += " " + w.Localise(lang.Text{
+		sentences += " " + w.localise(lang.Text{
 			"Những việc đã quyết định theo kết quả cũ mà không phù hợp với kết quả mới thì không còn hiệu lực.",
 			"Any decision on that outcome that did not fit the new result lapsed.",
 		})
@@ -219,7 +219,7 @@ func (w *Writer) describeReplacedOutcome(r *meeting.Round) string {
 	var parts []string
 	switch {
 	case r.IsMotion():
-		return w.Localise(outcomeWord(r.Carried()))
+		return w.localise(outcomeWord(r.Carried()))
 	case r.RatesEveryCandidate():
 		for i, grade := range r.GradeNameOfEachCandidate() {
 			if grade != "" {
@@ -227,13 +227,13 @@ func (w *Writer) describeReplacedOutcome(r *meeting.Round) string {
 			}
 		}
 	case len(r.Verdict.Elected) > 0:
-		parts = append(parts, w.Localise(w.verbForWinningVote(r))+": "+w.JoinNames(r.Verdict.Elected))
+		parts = append(parts, w.localise(w.verbForWinningVote(r))+": "+w.JoinNames(r.Verdict.Elected))
 	}
 	if tied := r.TiedIn(r.Verdict); len(tied) > 0 {
-		parts = append(parts, w.Localise(lang.Text{"bằng phiếu: %s", "tied: %s"}, w.JoinNames(tied)))
+		parts = append(parts, w.localise(lang.Text{"bằng phiếu: %s", "tied: %s"}, w.JoinNames(tied)))
 	}
 	if parts == nil && !r.RatesEveryCandidate() {
-		return w.Localise(lang.Text{"không ai đạt", "nobody had enough votes"})
+		return w.localise(lang.Text{"không ai đạt", "nobody had enough votes"})
 	}
 	return prose.JoinSemicolons(parts)
 }

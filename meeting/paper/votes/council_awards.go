@@ -132,7 +132,7 @@ func (w *Writer) formatBase(r *meeting.Round, n tally.NameResult) string {
 	if !baseDiffersFromPapers(r, n) {
 		return w.FormatCount(n.Base)
 	}
-	return w.Localise(lang.Same("%s %s"), w.FormatCount(n.Base), terms.BaseNoun(r))
+	return w.localise(lang.Same("%s %s"), w.FormatCount(n.Base), terms.BaseNoun(r))
 }
 
 // sharedBase returns the result of formatBase if it is the same for all candidates in the

@@ -52,7 +52,7 @@ func (w *Writer) quorumRemark(lacked bool) string {
 	if !lacked || w.MeetingType.IsStaffMeeting || w.M.IsSignedWithoutText() {
 		return ""
 	}
-	return w.Localise(lang.Text{
+	return w.localise(lang.Text{
 		"(Khi quyết định, không đủ điều kiện tiến hành.)", "(There was no quorum for this decision.)",
 	})
 }
@@ -139,15 +139,15 @@ func (w *Writer) handsInBrackets(h *meeting.HeadsHands) string {
 		return ""
 	}
 
-	text := w.Localise(lang.Text{"%s tán thành", "%s for"}, w.FormatCount(h.For))
+	text := w.localise(lang.Text{"%s tán thành", "%s for"}, w.FormatCount(h.For))
 	if h.Voters > 0 && w.IsVietnamese() {
-		text = w.Localise(lang.Same("%s/%s đơn vị tán thành"), w.FormatCount(h.For), w.FormatCount(h.Voters))
+		text = w.localise(lang.Same("%s/%s đơn vị tán thành"), w.FormatCount(h.For), w.FormatCount(h.Voters))
 	}
 	if h.Against > 0 {
-		text += w.Localise(lang.Text{", %s không tán thành", ", %s against"}, w.FormatCount(h.Against))
+		text += w.localise(lang.Text{", %s không tán thành", ", %s against"}, w.FormatCount(h.Against))
 	}
 	if h.Abstaining > 0 {
-		text += w.Localise(lang.Text{", %s không có ý kiến", ", %s abstaining"}, w.FormatCount(h.Abstaining))
+		text += w.localise(lang.Text{", %s không có ý kiến", ", %s abstaining"}, w.FormatCount(h.Abstaining))
 	}
 	return " (" + text + ")"
 }
@@ -160,7 +160,7 @@ func (w *Writer) handsInBrackets(h *meeting.HeadsHands) string {
 func (w *Writer) appointmentText(d *meeting.Decision) string {
 	h := w.M.Heads
 	if h == nil || h.ID != d.ID { // d is superseded; the meeting keeps only the last announcement
-		return w.Localise(lang.Text{
+		return w.localise(lang.Text{
 			"Hội nghị nghe công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced.",
 		}, w.HeadTitle(), w.DeputyTitle())
 	}
@@ -181,7 +181,7 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 	}
 	if w.IsVietnamese() && prose.AsClause(h.Number+date+h.Signer) == "" {
 		format := lang.Text{"Hội nghị nghe công bố việc cử %s năm %s.", "The appointment of %s for %s was announced."}
-		return w.Localise(format, prose.JoinSemicolons(heads), w.M.Info.YearName(h.Year))
+		return w.localise(format, prose.JoinSemicolons(heads), w.M.Info.YearName(h.Year))
 	}
 
 	text := w.Phrase("minutes.heads",

@@ -101,7 +101,7 @@ func (w *Writer) methodSentences(r *meeting.Round) string {
 	if !IsElectionOrAwardWithTally(r) {
 		return w.furtherRoundReasonSentence(r)
 	}
-	text, seats := w.Localise(w.methodName(r)), r.Rule.Quota
+	text, seats := w.localise(w.methodName(r)), r.Rule.Quota
 	if r.RatesEveryCandidate() {
 		seats = 0
 	}
@@ -155,7 +155,7 @@ func (w *Writer) candidateNoun(r *meeting.Round) string {
 	noun := w.terms.CandidateNounForVote(r)
 	isPost := w.terms.IsElection(r) || r.RatesEveryCandidate()
 	if !w.IsVietnamese() || noun != prose.IndividualsNoun || !isPost {
-		return w.Localise(noun)
+		return w.localise(noun)
 	}
 	return w.terms.PeopleNoun(r.Candidates)[lang.Vietnamese]
 }
@@ -166,7 +166,7 @@ func (w *Writer) consensusQuestionSentence(r *meeting.Round) string {
 	if r.Method != meeting.Consensus || (HasPassed(r) && (w.Concise || !w.IsVietnamese())) {
 		return ""
 	}
-	return w.Localise(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.M, r),
+	return w.localise(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.M, r),
 		w.consensusOutcomeSentence(r))
 }
 

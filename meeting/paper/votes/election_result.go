@@ -160,7 +160,7 @@ func (w *Writer) WinnersResultPhrase(r *meeting.Round, winners []string) string 
 // winnersCountClause returns the Vietnamese words for the n winners of r, such as " gồm 03 người". It
 // returns "" for the winner of a single seat.
 func (w *Writer) winnersCountClause(r *meeting.Round, n int, noun lang.Text) string {
-	count := w.FormatCount(n) + " " + w.Localise(noun)
+	count := w.FormatCount(n) + " " + w.localise(noun)
 	switch {
 	case n < w.M.Election(r.Election).Rule.Quota: // the winners are not the whole group
 		return " được " + count
@@ -301,7 +301,7 @@ func (w *Writer) writeDeclaredResult(r *meeting.Round) {
 	if ballot.UsesMajority(r.Rule) && len(r.Verdict.Elected) > 0 {
 		text = w.declaredWinnersSentence(r) + w.unfilledSeatsSentence(r)
 	}
-	label := w.Localise(DeclaredResultLabel.Untimed)
+	label := w.localise(DeclaredResultLabel.Untimed)
 	if at, declared := w.declarationTime(r); declared {
 		label = w.FormatTextWithTimeIfKnown(DeclaredResultLabel, at)
 	}
@@ -334,10 +334,10 @@ var DeclaredResultLabel = prose.TimedText{
 // winnersWithVotes returns the name of each winner of r, with the votes in
 // brackets.
 func (w *Writer) winnersWithVotes(r *meeting.Round) (winners []string) {
-	results, noun := KnownResults(w.M, r), terms.NounAfterVoteCount(r.Method)
+	results, noun := knownResults(w.M, r), terms.NounAfterVoteCount(r.Method)
 	for _, elected := range r.Verdict.Elected {
 		n := resultOf(results, elected)
-		votes := w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(n.Agree), noun)
+		votes := w.localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(n.Agree), noun)
 		// The rules of these meetings seldom take a share of those present, so show the total.
 		if n.Percent != "" && (w.MeetingType.IsCouncil || w.MeetingType.IsCongress) {
 			votes = w.votesOutOfBase(r, n, noun)
@@ -361,11 +361,11 @@ func (w *Writer) unfilledSeatsSentence(r *meeting.Round) string {
 	case w.M.Election(r.Election).IsChoice() && !r.HasTie(v):
 		return w.optionsLeftSentence(r)
 	case r.Rejects(v) && ballot.DefinitionOf(r.Rule).CountsNobody:
-		return w.Localise(lang.Text{
+		return w.localise(lang.Text{
 			" Còn %s chưa có người, vì dòng “%s” thắng.", " This left %s unfilled, as “%s” won.",
 		}, w.terms.FormatSeats(r, unfilled), r.Nobody.Name())
 	case r.Rejects(v):
-		return w.Localise(lang.Text{
+		return w.localise(lang.Text{
 			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.",
 			" This left %s unfilled, as no remaining candidate had more votes than “%s”.",
 		}, w.terms.FormatSeats(r, unfilled), r.Nobody.Name())
@@ -454,7 +454,7 @@ func (w *Writer) writeElectedHeads(r *meeting.Round) {
 func (w *Writer) candidateVoteOutcomeText(r *meeting.Round) string {
 	if r.RatesEveryCandidate() {
 		onlyFigures := lang.Text{"Số phiếu như trong bảng kết quả.", "The votes are as in the table."}
-		return cmp.Or(w.explanation(r, true), w.Localise(onlyFigures)) + w.DescribeGradeDecisions(r)
+		return cmp.Or(w.explanation(r, true), w.localise(onlyFigures)) + w.DescribeGradeDecisions(r)
 	}
 	winners := prose.UpperFirst(w.noWinnerSentence(r))
 	if len(r.Verdict.Elected) > 0 {
@@ -504,7 +504,7 @@ func (w *Writer) verbForWinningInTable(r *meeting.Round) lang.Text {
 // proposed, because another organisation grants it.
 func (w *Writer) vietnameseWordsForWinning(r *meeting.Round) string {
 	if w.terms.IsElection(r) {
-		return w.Localise(w.verbForWinningInTable(r))
+		return w.localise(w.verbForWinningInTable(r))
 	}
 	if t := w.M.Election(r.Election); t.IsChoice() {
 		return "được " + cmp.Or(t.VerbForAwardResult(), "chọn")
@@ -528,19 +528,19 @@ func (w *Writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 	case isCongress && (placing == meeting.TooFewVotes || placing == meeting.NoSeatLeft):
 		return "Không trúng cử"
 	case placing == meeting.TooFewVotes:
-		return w.Localise(lang.Text{"Không đạt", "Too few votes"})
+		return w.localise(lang.Text{"Không đạt", "Too few votes"})
 	case placing == meeting.WonVote:
-		return w.Localise(lang.Text{"Đạt", prose.UpperFirst(w.verbForWinningVote(r)[lang.English])})
+		return w.localise(lang.Text{"Đạt", prose.UpperFirst(w.verbForWinningVote(r)[lang.English])})
 	case placing == meeting.NoSeatLeft:
-		return w.Localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
+		return w.localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
 	case placing == meeting.LeftTie:
-		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method))) +
-			w.Localise(lang.Text{", rút khỏi danh sách", ", then left the list"})
+		return prose.UpperFirst(w.localise(terms.TiedAdjective(r.Method))) +
+			w.localise(lang.Text{", rút khỏi danh sách", ", then left the list"})
 	case placing == meeting.StillTied:
-		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method)))
+		return prose.UpperFirst(w.localise(terms.TiedAdjective(r.Method)))
 	case placing == meeting.WonTie:
-		return prose.UpperFirst(w.Localise(lang.Same("%s, %s"), w.verbForWinningInTable(r),
+		return prose.UpperFirst(w.localise(lang.Same("%s, %s"), w.verbForWinningInTable(r),
 			terms.TieBreakLabels[r.Settlement.Way]))
 	}
-	return w.Localise(lang.Text{"Không %s", "Not %s"}, w.verbForWinningInTable(r))
+	return w.localise(lang.Text{"Không %s", "Not %s"}, w.verbForWinningInTable(r))
 }

@@ -80,7 +80,7 @@ func (w *Writer) electorateSentence(r *meeting.Round) string {
 // electoratePhrase returns the phrase for the attendance at the vote r, with the given total of members.
 func (w *Writer) electoratePhrase(r *meeting.Round, members string) string {
 	present := w.FormatCount(r.Present)
-	method, submitted := w.Localise(terms.NounForVotingMethod(r.Method)), lang.Text{"ý kiến", "votes"}
+	method, submitted := w.localise(terms.NounForVotingMethod(r.Method)), lang.Text{"ý kiến", "votes"}
 	if r.Written == 0 || r.Proxies > 0 { // see DescribeProxyTurnoutAndQuorum
 		return w.Phrase("votes.electorate", "thành viên", members, "cách biểu quyết", method, "có mặt", present)
 	}
@@ -88,20 +88,20 @@ func (w *Writer) electoratePhrase(r *meeting.Round, members string) string {
 		submitted = lang.Text{"phiếu", "papers"}
 	}
 	return w.Phrase("votes.electorate-written", "thành viên", members, "cách biểu quyết", method, "có mặt", present,
-		"hình thức", w.Localise(submitted), "số gửi", w.FormatCount(r.Written), "tham gia", w.FormatCount(r.Voters()))
+		"hình thức", w.localise(submitted), "số gửi", w.FormatCount(r.Written), "tham gia", w.FormatCount(r.Voters()))
 }
 
 // describeAttendanceAffectingVote returns notes on a missing quorum, votes in writing, and
 // absences that could have changed the result of the vote r.
 func (w *Writer) describeAttendanceAffectingVote(r *meeting.Round) (text string) {
 	if !w.MeetingType.IsStaffMeeting && w.attendance.LackedQuorumAt(r) {
-		text = w.Localise(lang.Text{
+		text = w.localise(lang.Text{
 			"Khi biểu quyết có mặt %s/%s đơn vị, chưa đủ điều kiện tiến hành.",
 			"There was no quorum: %s of %s member(s) attended the vote.",
 		}, w.FormatCount(r.Present), w.FormatCount(r.Members))
 	}
 	if r.Written > 0 {
-		text += w.Localise(lang.Text{
+		text += w.localise(lang.Text{
 			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
 		}, w.FormatCount(r.Written))
 	}

@@ -50,7 +50,7 @@ func (w *Writer) countedGradesSentence(r *meeting.Round) string {
 	for i, counted := range asCounted.GradeNameOfEachCandidate() {
 		if counted != final[i] {
 			replaced = append(replaced,
-				r.Candidates[i].Name+": "+cmp.Or(counted, w.Localise(lang.Text{"chưa có mức", "no level"})))
+				r.Candidates[i].Name+": "+cmp.Or(counted, w.localise(lang.Text{"chưa có mức", "no level"})))
 		}
 	}
 	if replaced == nil {

@@ -38,8 +38,8 @@ func KnownResult(m *meeting.Meeting, r *meeting.Round, n tally.NameResult) tally
 	return n
 }
 
-// KnownResults returns the [KnownResult] of each candidate in r, in ballot order.
-func KnownResults(m *meeting.Meeting, r *meeting.Round) []tally.NameResult {
+// knownResults returns the [KnownResult] of each candidate in r, in ballot order.
+func knownResults(m *meeting.Meeting, r *meeting.Round) []tally.NameResult {
 	return slice.Map(r.Verdict.Names, func(n tally.NameResult) tally.NameResult { return KnownResult(m, r, n) })
 }
 
@@ -79,7 +79,7 @@ func (w *Writer) knownResultTable(r *meeting.Round) ballot.Result {
 		return result
 	}
 	columns := 1 // the votes in favour, which those against follow
-	if slices.ContainsFunc(KnownResults(w.M, r), func(n tally.NameResult) bool { return n.Disagree > 0 }) {
+	if slices.ContainsFunc(knownResults(w.M, r), func(n tally.NameResult) bool { return n.Disagree > 0 }) {
 		columns++
 	}
 	result.Columns = result.Columns[:columns]

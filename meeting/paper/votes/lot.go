@@ -28,7 +28,7 @@ var (
 // tie while the vote r was counted.
 func (w *Writer) writeDrawingsOfLots(r *meeting.Round) {
 	for _, lot := range r.Lots {
-		among, outcome := lang.Text{"giữa", "among"}, w.Localise(unusedLotSentence)
+		among, outcome := lang.Text{"giữa", "among"}, w.localise(unusedLotSentence)
 		if len(lot.Among) == 2 {
 			among[lang.English] = "between"
 		}
@@ -37,6 +37,6 @@ func (w *Writer) writeDrawingsOfLots(r *meeting.Round) {
 		}
 		witnesses := strings.TrimSuffix(lot.Witnesses, ".")
 		w.WriteLabelled(w.FormatTextWithTimeIfKnown(lotLabel, lot.At),
-			w.Localise(lotSentences, lot.By, among, w.JoinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
+			w.localise(lotSentences, lot.By, among, w.JoinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
 	}
 }

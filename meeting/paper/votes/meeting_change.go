@@ -59,7 +59,7 @@ func (w *Writer) writeWithdrawals(r *meeting.Round, withdrawals []meeting.Candid
 				"Sau lần này, %s được xác định là không đủ điều kiện", "After this round, %s was found to be ineligible",
 			}
 		}
-		w.WriteParagraph(w.withPersonalReason(w.Localise(format, w.nomineeNames(r, x.Candidate)), x.Reason))
+		w.WriteParagraph(w.withPersonalReason(w.localise(format, w.nomineeNames(r, x.Candidate)), x.Reason))
 	}
 }
 

@@ -152,7 +152,7 @@ func (w *Writer) motionLine(r *meeting.Round, text string, resultFollows bool) s
 			"Hội nghị xem xét tiếp nội dung đã hoãn.", "The postponed motion was taken up.",
 		})
 	}
-	return w.Localise(lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}, prose.AsClause(text))
+	return w.localise(lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}, prose.AsClause(text))
 }
 
 // resumesPostponedMotion reports whether r is a postponed motion that is taken
@@ -194,7 +194,7 @@ func (w *Writer) timeOfVoteSentence(r *meeting.Round) string {
 	if !w.IsVietnamese() || !hasRule(r) || !isApart {
 		return ""
 	}
-	held, at := w.Localise(w.terms.MethodNameOf(r))+" về "+w.nounFor(r)+".", w.putToVoteAt(r)
+	held, at := w.localise(w.terms.MethodNameOf(r))+" về "+w.nounFor(r)+".", w.putToVoteAt(r)
 	if !w.IsTimeOfDayKnown(at) {
 		return w.withMeetingAsSubject(held)
 	}
@@ -283,9 +283,9 @@ func (w *Writer) amendmentWords(r *meeting.Round) string {
 	case !w.givesOnlyNewText(r):
 		return r.Subject
 	case r.Carried() && isResolution(motion) && motion.Subject == r.Reads:
-		return w.Localise(lang.Text{"sửa như dưới đây", "that the motion read as below"})
+		return w.localise(lang.Text{"sửa như dưới đây", "that the motion read as below"})
 	}
-	return w.Localise(lang.Text{"sửa thành “%s”", "that the motion read “%s”"}, prose.AsClause(name.Normalize(r.Reads)))
+	return w.localise(lang.Text{"sửa thành “%s”", "that the motion read “%s”"}, prose.AsClause(name.Normalize(r.Reads)))
 }
 
 // givesOnlyNewText reports whether the secretary gave the amendment r no words of its own. The

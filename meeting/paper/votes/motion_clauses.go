@@ -34,11 +34,11 @@ func (w *Writer) writeTextOfMotion(r *meeting.Round) {
 	}
 	switch {
 	case w.Minutes == nil:
-		w.WriteMarkup(w.Localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), prose.ReplacePastedBullets(r.Subject))
+		w.WriteMarkup(w.localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), prose.ReplacePastedBullets(r.Subject))
 	case len(text.Parts) == 0, ref >= named:
 	case r.Division.Out != "": // the remaining motions appear with their own vote
 	case ref == withFinalWords && (w.IsVietnamese() || w.writesMotionsAsFullSentences()):
-		w.writeClauses(w.Localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"}), text)
+		w.writeClauses(w.localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"}), text)
 	default:
 		w.writeClauses(w.clausesIntroduction(r, isResolution(r) && !hasOwnLabel(r)), text)
 	}
@@ -59,10 +59,10 @@ func (w *Writer) moverClause(r *meeting.Round) string {
 	var clauses []string
 	mover, seconder := w.terms.Movers(r)
 	if mover != "" {
-		clauses = append(clauses, w.Localise(moved, mover))
+		clauses = append(clauses, w.localise(moved, mover))
 	}
 	if seconder != "" {
-		clauses = append(clauses, w.Localise(seconded, seconder))
+		clauses = append(clauses, w.localise(seconded, seconder))
 	}
 	return strings.Join(clauses, w.ChooseByLanguage("; ", ", "))
 }
@@ -93,11 +93,11 @@ func (w *Writer) clausesIntroduction(r *meeting.Round, resolved bool) string {
 	case w.writesMotionsAsFullSentences():
 		return "The following motion was considered:"
 	case together:
-		return w.Localise(lang.Text{
+		return w.localise(lang.Text{
 			"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", word + ", in one vote:",
 		})
 	}
-	return w.Localise(lang.Text{"Nội dung đưa ra Hội nghị:", word + ":"})
+	return w.localise(lang.Text{"Nội dung đưa ra Hội nghị:", word + ":"})
 }
 
 // writeClauses writes a motion that has several clauses. The first
@@ -123,10 +123,10 @@ func (w *Writer) dividedMotionSentence(r *meeting.Round) string {
 		if w.writesMotionsAsFullSentences() {
 			format[lang.English] = "“%s” was removed from the consent agenda"
 		}
-		text = w.Localise(format, prose.AsClause(r.Together[at].Question))
+		text = w.localise(format, prose.AsClause(r.Together[at].Question))
 	}
 	if by := prose.AsName(r.Division.By); by != "" {
-		text += w.Localise(lang.Text{" theo đề nghị của %s", " at the request of %s"}, by)
+		text += w.localise(lang.Text{" theo đề nghị của %s", " at the request of %s"}, by)
 	}
 	return text + "."
 }

@@ -53,14 +53,14 @@ func (w *Writer) vietnameseSupport(r *meeting.Round) string {
 	}
 	text := w.FormatCount(n.Agree)
 	if !r.Unknown.Present {
-		text += "/" + w.FormatCount(r.Voters()) + " " + w.Localise(voters)
+		text += "/" + w.FormatCount(r.Voters()) + " " + w.localise(voters)
 	}
 	text += " tán thành" + w.announcedShareClause(r)
 	if n.Disagree > 0 {
 		text += ", " + w.FormatCount(n.Disagree) + " không tán thành"
 	}
 	if n.None > 0 {
-		text += ", " + w.FormatCount(n.None) + " " + prose.LowerFirst(w.Localise(sideLabel(r, tally.None)))
+		text += ", " + w.FormatCount(n.None) + " " + prose.LowerFirst(w.localise(sideLabel(r, tally.None)))
 	}
 	return text + w.nonVotersClause(r, n, ", ")
 }
@@ -72,7 +72,7 @@ func (w *Writer) announcedShareClause(r *meeting.Round) string {
 	if share == "" {
 		return ""
 	}
-	return w.Localise(lang.Text{", tỷ lệ %s", "; %s voted for it"}, share.Format(w.Lang()))
+	return w.localise(lang.Text{", tỷ lệ %s", "; %s voted for it"}, share.Format(w.Lang()))
 }
 
 // englishSupport returns the words that follow the outcome of the counted motion r, such as
@@ -95,7 +95,7 @@ func (w *Writer) englishSupport(r *meeting.Round, amended string, inSentence boo
 		amended += w.ForResults().WithTerms(" on the Chair's casting vote")
 	case r.Unknown.Present, n.NotVoting > 0, r.AbstentionsUnstated: // others may have abstained
 	case isUnopposed && n.None+n.Recused == 0 && (n.Computed == tally.None || w.Concise):
-		return w.Localise(lang.Same(" unanimously%s (%d vote(s))"), amended, n.Agree)
+		return w.localise(lang.Same(" unanimously%s (%d vote(s))"), amended, n.Agree)
 	case isUnopposed && r.Rule.Base == tally.Cast && !inSentence: // abstentions are not votes cast
 		return fmt.Sprintf(" nem. con.%s (%d for, %d abstaining)", amended, n.Agree, n.None)
 	}
@@ -138,7 +138,7 @@ func (w *Writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	if r.Method.Secret() { // a blank does not show that the voter meant to abstain
 		neither = prose.NoMarkColumn
 	}
-	return "không đồng ý: " + w.FormatCount(n.Disagree) + "; " + prose.LowerFirst(w.Localise(neither)) + ": " +
+	return "không đồng ý: " + w.FormatCount(n.Disagree) + "; " + prose.LowerFirst(w.localise(neither)) + ": " +
 		w.FormatCount(n.None) + w.nonVotersClause(r, n, "; ")
 }
 
@@ -152,7 +152,7 @@ func (w *Writer) nonVotersClause(r *meeting.Round, n tally.NameResult, separator
 	if r.Voters() > r.Present {
 		format = lang.Text{"%s không biểu quyết", "%s not voting"}
 	}
-	return separator + w.Localise(format, w.FormatCount(n.NotVoting))
+	return separator + w.localise(format, w.FormatCount(n.NotVoting))
 }
 
 // isDecidedByCastingVote reports whether the votes on the motion r were equal,
@@ -196,7 +196,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	case isDecidedByCastingVote(r) && w.IsVietnamese():
 		side := map[bool]tally.Mark{true: tally.Agree, false: tally.Disagree}[*r.Cast]
 		return text + w.ForResults().WithTerms("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: ") +
-			prose.LowerFirst(w.Localise(answerLabels[side])) + "."
+			prose.LowerFirst(w.localise(answerLabels[side])) + "."
 	case isDecidedByCastingVote(r):
 		return text
 	case w.IsVietnamese() && !w.Concise && n.Needed > 0:
@@ -210,7 +210,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 
 	text += w.terms.NeededSentence(r, n)
 	if n.Percent != "" && needsSpecialMajority(r) {
-		text += w.Localise(lang.Text{" Đạt %s.", " Reached: %s."}, n.ShareUnder(r.Rule).Format(w.Lang()))
+		text += w.localise(lang.Text{" Đạt %s.", " Reached: %s."}, n.ShareUnder(r.Rule).Format(w.Lang()))
 	}
 	return text
 }
@@ -227,7 +227,7 @@ func (w *Writer) specialMajoritySentence(r *meeting.Round) string {
 	if !needsSpecialMajority(r) {
 		return ""
 	}
-	return w.Localise(lang.Text{"Cần đạt %s.", "Needed: %s."}, w.terms.RequiredShare(r, w.FormatCount))
+	return w.localise(lang.Text{"Cần đạt %s.", "Needed: %s."}, w.terms.RequiredShare(r, w.FormatCount))
 }
 
 // papersBeforeResult returns the numbers of ballot papers in the motion r, unless they must
@@ -239,7 +239,7 @@ func (w *Writer) papersBeforeResult(r *meeting.Round) string {
 	case w.IsVietnamese(): // another sentence names the method
 		return w.paperAndVoteCountSentences(r)
 	}
-	return prose.UpperFirst(w.Localise(w.methodName(r))) + ". " + w.paperAndVoteCountSentences(r)
+	return prose.UpperFirst(w.localise(w.methodName(r))) + ". " + w.paperAndVoteCountSentences(r)
 }
 
 // papersAndMoversAfterResult returns what could not precede a result that has the words of r.

@@ -96,7 +96,7 @@ func (w *Writer) spelledOutResult(r *meeting.Round) string {
 	switch {
 	case r.Method == meeting.Consensus:
 	case r.Consensus != nil:
-		figures = w.Localise(lang.Same("Chủ tọa kết luận, không đếm số."))
+		figures = w.localise(lang.Same("Chủ tọa kết luận, không đếm số."))
 	case r.Rule.Weighted:
 		figures = "Kết quả: " + formatWeightedVoteCounts(w, r, n) + "."
 	default:
@@ -155,7 +155,7 @@ func (w *Writer) vietnameseVerb(r *meeting.Round) string {
 	case r.Method == meeting.Consensus, r.Method == meeting.ShowOfHands && hadEveryVote(r):
 		manner = "nhất trí "
 	case r.Method != meeting.ShowOfHands:
-		manner = w.Localise(w.methodName(r)) + " "
+		manner = w.localise(w.methodName(r)) + " "
 	}
 	return manner + outcomeWord(HasPassed(r))[lang.Vietnamese]
 }
@@ -232,7 +232,7 @@ func (w *Writer) asAmendedClause(r *meeting.Round) string {
 	if !r.Amended && !slices.ContainsFunc(w.M.AmendmentsTo(r), (*meeting.Round).Carried) {
 		return ""
 	}
-	return w.Localise(lang.Text{" sau khi sửa đổi", " as amended"})
+	return w.localise(lang.Text{" sau khi sửa đổi", " as amended"})
 }
 
 // amendedNote says that r was amended in unrecorded words, if its result has no room for that.
@@ -241,7 +241,7 @@ func (w *Writer) amendedNote(r *meeting.Round) string {
 	if !r.Amended || (hasResult(r) && r.OwnWords() == "" && !isPhrase) {
 		return ""
 	}
-	return w.Localise(lang.Text{"Nội dung này đã có sửa đổi.", "The motion had been amended."})
+	return w.localise(lang.Text{"Nội dung này đã có sửa đổi.", "The motion had been amended."})
 }
 
 // outcomeUnlessVoid returns the sentence that says whether the motion r was
@@ -344,7 +344,7 @@ func (w *Writer) labelledMotion(r *meeting.Round, amended string) string {
 // article about the meeting, the label is "The meeting resolved:".
 func (w *Writer) carriedMotionLine(motion string) string {
 	if w.IsNews {
-		return strings.TrimSpace(w.Localise(lang.Same("The meeting resolved: %s"), motion))
+		return strings.TrimSpace(w.localise(lang.Same("The meeting resolved: %s"), motion))
 	}
 	return strings.TrimSpace(resolvedLabel + ": " + motion)
 }
@@ -402,7 +402,7 @@ func (w *Writer) reversalSentence(r *meeting.Round) string {
 	if r.Reversed == "" {
 		return ""
 	}
-	return w.Localise(lang.Text{
+	return w.localise(lang.Text{
 		"Quyết định này sau đó được %s và không còn hiệu lực.", "This decision was later %s, and no longer stands.",
 	}, r.Reversed.Name())
 }
@@ -418,7 +418,7 @@ func (w *Writer) closedReversalSentence(r *meeting.Round) string {
 	if !secrets.IsConfidential(r.ID) || secrets.IsConfidential(earlier.ID) || !hasEffect || earlier.Reversed == "" {
 		return ""
 	}
-	return w.Localise(lang.Text{
+	return w.localise(lang.Text{
 		"Quyết định công khai về %s được %s và không còn hiệu lực.",
 		"The public decision on %s was %s, and no longer stands.",
 	}, w.quotedMotion(earlier), r.Reverses.How.Name())
@@ -444,14 +444,14 @@ func (w *Writer) listedMotionDecision(r *meeting.Round) string {
 	return w.withQualifications(r, text)
 }
 
-// withQualifications returns the decision of r, followed by its [Writer.QualifyingRemark].
+// withQualifications returns the decision of r, followed by its [Writer.qualifyingRemark].
 func (w *Writer) withQualifications(r *meeting.Round, decision string) string {
-	return withRemark(decision, w.QualifyingRemark(r))
+	return withRemark(decision, w.qualifyingRemark(r))
 }
 
-// QualifyingRemark returns, in brackets, whatever the meeting decided on the motion r that its text
+// qualifyingRemark returns, in brackets, whatever the meeting decided on the motion r that its text
 // does not say. It returns "" if there is nothing.
-func (w *Writer) QualifyingRemark(r *meeting.Round) string {
+func (w *Writer) qualifyingRemark(r *meeting.Round) string {
 	lines := w.M.Qualifications(r)
 	if r.Amended && !w.M.AwaitsFinalWords(r) {
 		lines = slices.Insert(lines, 0, w.ChooseByLanguage("có sửa đổi", "as amended"))

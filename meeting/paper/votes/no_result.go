@@ -15,7 +15,7 @@ func (w *Writer) noResultSentence(r *meeting.Round) string {
 	case hasResult(r):
 		return ""
 	case r.IsInDebate():
-		return w.Localise(lang.Text{"Nội dung này chưa có kết quả.", "Not yet decided."})
+		return w.localise(lang.Text{"Nội dung này chưa có kết quả.", "Not yet decided."})
 	case r.State == meeting.Open && r.Method.Secret():
 		return w.Phrase("votes.counting")
 	case r.State == meeting.Open:
@@ -42,7 +42,7 @@ func (w *Writer) handsCountedBeforeCancellationSentence(r *meeting.Round) string
 // voidedVoteSentence returns a sentence stating when and why r was cancelled, before
 // or after its result was declared.
 func (w *Writer) voidedVoteSentence(r *meeting.Round) string {
-	when := w.Localise(lang.Text{" (lúc %s)", " at %s"}, w.FormatTime(r.Voided))
+	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.FormatTime(r.Voided))
 	if w.Concise || !w.IsTimeOfDayKnown(r.Voided) {
 		when = ""
 	}
@@ -53,8 +53,8 @@ func (w *Writer) voidedVoteSentence(r *meeting.Round) string {
 // its result was declared void.
 func (w *Writer) cancellationClause(r *meeting.Round) string {
 	if len(r.Verdict.Names) == 0 {
-		return w.Localise(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"},
+		return w.localise(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"},
 			terms.NounForVotingMethod(r.Method))
 	}
-	return w.Localise(lang.Text{"Kết quả lần này bị hủy", "This result was declared void"})
+	return w.localise(lang.Text{"Kết quả lần này bị hủy", "This result was declared void"})
 }

@@ -18,7 +18,7 @@ import (
 // several votes, it adds the numbers of votes. It returns "" if r had no ballot papers.
 func (w *Writer) paperAndVoteCountSentences(r *meeting.Round) string {
 	if r.Stated != nil && r.Issued != nil && !w.isOnlyProposed(meeting.DefaultPapersIssued, r) {
-		return w.Localise(lang.Text{"Số phiếu phát ra: %s.", "Ballot papers issued: %s."}, w.FormatCount(*r.Issued))
+		return w.localise(lang.Text{"Số phiếu phát ra: %s.", "Ballot papers issued: %s."}, w.FormatCount(*r.Issued))
 	}
 	if !r.Method.Secret() {
 		return ""
@@ -42,7 +42,7 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 		return w.enteredPaperCountSentences(r, invalid)
 	}
 	if w.hasDescribedCombinedPaper(r) {
-		return w.Localise(PartPaperCountsFormat, valid, invalid)
+		return w.localise(PartPaperCountsFormat, valid, invalid)
 	}
 
 	if w.isOnlyProposed(meeting.DefaultPapersIssued, r) {
@@ -53,7 +53,7 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 			"thu về", w.FormatCount(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
 	}
 	if *v.Issued == v.Valid && v.Invalid == 0 && w.shortensValidPapers() {
-		return w.Localise(lang.Text{"Số phiếu: %s.", "Ballot papers: %s."}, valid)
+		return w.localise(lang.Text{"Số phiếu: %s.", "Ballot papers: %s."}, valid)
 	}
 
 	text := w.Phrase("votes.papers",
@@ -66,7 +66,7 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 		format := lang.Text{
 			"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s.",
 		}
-		text += " " + w.Localise(format, w.JoinNames(left))
+		text += " " + w.localise(format, w.JoinNames(left))
 	}
 	return text
 }
@@ -76,13 +76,13 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 // describes the invalid papers.
 func (w *Writer) enteredPaperCountSentences(r *meeting.Round, invalid string) (text string) {
 	if r.Issued != nil && !w.isOnlyProposed(meeting.DefaultPapersIssued, r) {
-		text = w.Localise(lang.Text{"Số phiếu phát ra: %s.", "Papers issued: %s."}, w.FormatCount(*r.Issued))
+		text = w.localise(lang.Text{"Số phiếu phát ra: %s.", "Papers issued: %s."}, w.FormatCount(*r.Issued))
 	}
 	if blank := r.Verdict.Blank; blank > 0 {
-		text += w.Localise(lang.Text{" Số phiếu không đánh dấu: %s.", " Blank papers: %s."}, w.FormatCount(blank))
+		text += w.localise(lang.Text{" Số phiếu không đánh dấu: %s.", " Blank papers: %s."}, w.FormatCount(blank))
 	}
 	if r.Verdict.Invalid > 0 {
-		text += w.Localise(lang.Text{" Số phiếu không hợp lệ: %s.", " Invalid papers: %s."}, invalid)
+		text += w.localise(lang.Text{" Số phiếu không hợp lệ: %s.", " Invalid papers: %s."}, invalid)
 	}
 	return strings.TrimSpace(text)
 }
@@ -119,7 +119,7 @@ func (w *Writer) writeVoteCountDiscrepancies(r *meeting.Round) {
 // typed is returned unchanged.
 func (w *Writer) describeInvalidReason(reason string) string {
 	if description, known := ballot.LookUpInvalidPaperReason(reason); known {
-		return w.Localise(description.Full)
+		return w.localise(description.Full)
 	}
 	return reason
 }
@@ -154,7 +154,7 @@ var discrepancyNouns = map[string]lang.Text{
 // counted instead of papers returned. An unknown code is returned unchanged.
 func (w *Writer) DescribeVoteCountDiscrepancy(problem string, isOpenVote bool) string {
 	if words, inVotes := ballot.DescribeVoteImbalance(problem); inVotes {
-		return w.Localise(words)
+		return w.localise(words)
 	}
 	more, than, _ := strings.Cut(problem, ">")
 	a, b := discrepancyNouns[more], discrepancyNouns[than]
@@ -165,11 +165,11 @@ func (w *Writer) DescribeVoteCountDiscrepancy(problem string, isOpenVote bool) s
 		}
 	}
 	if a != (lang.Text{}) && b != (lang.Text{}) {
-		return w.Localise(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)
+		return w.localise(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)
 	}
 	if serial, ok := strings.CutPrefix(problem, "paper "); ok {
 		if serial, ok = strings.CutSuffix(serial, " twice"); ok {
-			return w.Localise(lang.Text{"phiếu số %s được nhập hai lần", "paper %s entered twice"}, serial)
+			return w.localise(lang.Text{"phiếu số %s được nhập hai lần", "paper %s entered twice"}, serial)
 		}
 	}
 	return problem

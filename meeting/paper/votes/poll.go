@@ -22,9 +22,9 @@ func (w *Writer) describeDemandForPoll(r *meeting.Round) string {
 	}
 
 	poll := w.terms.PollName()
-	demand := w.Localise(lang.Text{"Có yêu cầu %s.", "A %s was demanded."}, poll)
+	demand := w.localise(lang.Text{"Có yêu cầu %s.", "A %s was demanded."}, poll)
 	if by := w.ShortNameForSentence(prose.AsName(r.Demand.By)); by != "" {
-		demand = w.Localise(lang.Text{"%s yêu cầu %s.", "%s demanded a %s."}, prose.UpperFirst(by), poll)
+		demand = w.localise(lang.Text{"%s yêu cầu %s.", "%s demanded a %s."}, prose.UpperFirst(by), poll)
 	}
 	return strings.TrimSpace(ReplacedShowOfHandsSentence(w, *r.Demand, w.FormatCount) + " " + demand)
 }
@@ -104,7 +104,7 @@ func (w *Writer) writePollVotesByName(r *meeting.Round) {
 		}
 		for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
 			if voters := w.namesAndVotesForPollChoice(r, i, side); len(voters) > 0 {
-				sentences = append(sentences, w.Localise(answerLabels[side])+": "+prose.JoinSemicolons(voters)+".")
+				sentences = append(sentences, w.localise(answerLabels[side])+": "+prose.JoinSemicolons(voters)+".")
 			}
 		}
 		w.WriteParagraph(strings.Join(sentences, " "))
@@ -121,11 +121,11 @@ func (w *Writer) writeVotersOfEachRival(r *meeting.Round) {
 
 	var abstainers []string
 	for i, candidate := range r.Candidates {
-		label := w.Localise(lang.Text{"Chọn %s", "For %s"}, candidate.Name)
+		label := w.localise(lang.Text{"Chọn %s", "For %s"}, candidate.Name)
 		write(label, w.namesAndVotesForPollChoice(r, i, tally.Agree))
 		abstainers = append(abstainers, w.namesAndVotesForPollChoice(r, i, tally.None)...)
 	}
-	write(w.Localise(answerLabels[tally.None]), abstainers)
+	write(w.localise(answerLabels[tally.None]), abstainers)
 }
 
 // namesAndVotesForPollChoice lists the voters who chose side (for, against or
@@ -139,7 +139,7 @@ func (w *Writer) namesAndVotesForPollChoice(r *meeting.Round, candidate int, sid
 		}
 		holder := w.M.CardHolderName(card)
 		if holder == "" {
-			holder = w.Localise(lang.Text{"thẻ số %d", "card %d"}, card.Number)
+			holder = w.localise(lang.Text{"thẻ số %d", "card %d"}, card.Number)
 		}
 		voters = append(voters, holder+" ("+r.Weighting.FormatVotes(w.Speaks(), s.ForAgainstOrAbstainCount(side))+")")
 	}

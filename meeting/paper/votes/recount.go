@@ -32,7 +32,7 @@ func (w *Writer) writeCorrectionsAndRecount(r *meeting.Round) {
 func (w *Writer) writeCorrectionSummary(r *meeting.Round) {
 	published, paperNumber := w.M.PapersToPublish(r), func(c meeting.Correction) int { return c.Paper }
 	if published.Withheld {
-		w.WriteParagraph(w.Localise(lang.Text{
+		w.WriteParagraph(w.localise(lang.Text{
 			"Khi nhập phiếu, Tổ kiểm phiếu đã sửa %s phiếu nhập sai.", "The tellers corrected the entry of %s paper(s).",
 		}, w.FormatCount(len(prose.GroupBy(r.Corrected, paperNumber)))))
 		return
@@ -45,7 +45,7 @@ func (w *Writer) writeCorrectionSummary(r *meeting.Round) {
 			reasons = append(reasons, prose.AsClause(c.Reason))
 		}
 		format := lang.Text{"phiếu số %d (%s)", "paper %d (%s)"}
-		papers = append(papers, w.Localise(format, changes[0].Paper, strings.Join(reasons, ", ")))
+		papers = append(papers, w.localise(format, changes[0].Paper, strings.Join(reasons, ", ")))
 	}
 	w.WritePhrase("votes.mended", "số", w.FormatCount(len(papers)), "phiếu", prose.JoinSemicolons(papers))
 }
@@ -76,7 +76,7 @@ func (w *Writer) WriteRecount(r *meeting.Round) {
 	for _, a := range published.Agreed {
 		agreement := w.DescribeRecountAgreement(a, w.terms.CandidateNames(r), r.Choices())
 		agreement = prose.JoinClauses(agreement, w.describeRecountDisagreement(r, a))
-		lines = append(lines, w.Localise(paperChangeFormat, a.Paper, agreement, prose.AsClause(a.Reason)))
+		lines = append(lines, w.localise(paperChangeFormat, a.Paper, agreement, prose.AsClause(a.Reason)))
 	}
 	w.WriteList(lines)
 }
@@ -92,16 +92,16 @@ func (w *Writer) DescribeRecountAgreement(
 ) string {
 	switch {
 	case a.First == nil || a.Second == nil:
-		only := w.Localise(lang.Text{"chỉ có ở lần thứ nhất", "only in the first count"})
+		only := w.localise(lang.Text{"chỉ có ở lần thứ nhất", "only in the first count"})
 		if a.First == nil {
-			only = w.Localise(lang.Text{"chỉ có ở lần thứ hai", "only in the second count"})
+			only = w.localise(lang.Text{"chỉ có ở lần thứ hai", "only in the second count"})
 		}
 		if a.Final == nil {
-			return w.Localise(lang.Text{
+			return w.localise(lang.Text{
 				"%s; thống nhất là không có phiếu này", "%s; agreed that there is no such paper",
 			}, only)
 		}
-		return w.Localise(lang.Text{"%s; thống nhất là có phiếu này, %s", "%s; agreed that there is such a paper, %s"},
+		return w.localise(lang.Text{"%s; thống nhất là có phiếu này, %s", "%s; agreed that there is such a paper, %s"},
 			only, w.describePaperMarks(*a.Final, names, choices))
 	case a.Final == nil: // impossible: both counts have this ballot paper
 		return ""
@@ -116,7 +116,7 @@ func (w *Writer) DescribeRecountAgreement(
 				"%s: first count “%s”, second count “%s”, agreed “%s”",
 			}
 			parts = append(parts,
-				w.Localise(format, n, markName(choices, x), markName(choices, y), markName(choices, z)))
+				w.localise(format, n, markName(choices, x), markName(choices, y), markName(choices, z)))
 		}
 	}
 
@@ -126,7 +126,7 @@ func (w *Writer) DescribeRecountAgreement(
 			"%s at the first count, %s at the second, finally %s",
 		}
 		parts = append(parts,
-			w.Localise(format, w.describePaperRejection(x), w.describePaperRejection(y), w.describePaperRejection(z)))
+			w.localise(format, w.describePaperRejection(x), w.describePaperRejection(y), w.describePaperRejection(z)))
 	}
 	return prose.JoinSemicolons(parts)
 }
@@ -141,9 +141,9 @@ func markName(choices []ballot.Choice, m tally.Mark) lang.Text {
 func (w *Writer) describePaperRejection(reason string) string {
 	reason = prose.AsClause(reason)
 	if reason != "" {
-		return w.Localise(lang.Text{"không hợp lệ (%s)", "rejected (%s)"}, reason)
+		return w.localise(lang.Text{"không hợp lệ (%s)", "rejected (%s)"}, reason)
 	}
-	return w.Localise(lang.Text{"không loại", "accepted"})
+	return w.localise(lang.Text{"không loại", "accepted"})
 }
 
 // describePaperMarks lists the candidates on one ballot paper, grouped by how
@@ -158,7 +158,7 @@ func (w *Writer) describePaperMarks(a meeting.Reading, names []string, choices [
 			}
 		}
 		if len(marked) > 0 {
-			parts = append(parts, w.Localise(choice.Name)+": "+strings.Join(marked, ", "))
+			parts = append(parts, w.localise(choice.Name)+": "+strings.Join(marked, ", "))
 		}
 	}
 	if a.Spoiled != "" {
@@ -176,12 +176,12 @@ func (w *Writer) DescribePaperCorrection(
 	for i, n := range names {
 		if x, y := c.Before.Marks[i], c.After.Marks[i]; x != y {
 			format := lang.Text{"%s: trước ghi %s, sửa thành %s", "%s: from “%s” to “%s”"}
-			parts = append(parts, w.Localise(format, n, markName(choices, x), markName(choices, y)))
+			parts = append(parts, w.localise(format, n, markName(choices, x), markName(choices, y)))
 		}
 	}
 	if x, y := c.Before.Spoiled, c.After.Spoiled; x != y {
 		format := lang.Text{"trước ghi %s, sửa thành %s", "from %s to %s"}
-		parts = append(parts, w.Localise(format, w.describePaperRejection(x), w.describePaperRejection(y)))
+		parts = append(parts, w.localise(format, w.describePaperRejection(x), w.describePaperRejection(y)))
 	}
 	return prose.JoinSemicolons(parts)
 }

@@ -39,7 +39,7 @@ func (w *Writer) writeResultChanges(r *meeting.Round) {
 	w.writeRewordings(r)
 	isKept := func(id meeting.ID) bool { return id == r.ID || id == r.Sheet }
 	if slices.ContainsFunc(w.M.VotesKeptAsHeld(), isKept) {
-		w.WriteParagraph(w.Localise(lang.Text{
+		w.WriteParagraph(w.localise(lang.Text{
 			"Lần biểu quyết này được ghi đúng như đã diễn ra, theo những dữ kiện mà sau đó đã được đính chính.",
 			"This vote is recorded as it was held. It relied on earlier entries that have since been corrected.",
 		}))
@@ -78,7 +78,7 @@ func (w *Writer) writeRewordings(r *meeting.Round) {
 				"Tên “%s” đã được sửa sau khi công bố kết quả.", "The name “%s” was corrected after the vote.",
 			}.With(c.Now)
 		}
-		sentences = append(sentences, w.Localise(note))
+		sentences = append(sentences, w.localise(note))
 		if r.IsMotion() && c.Was != "" {
 			sentences = append(sentences, w.changedWordsSentence(c))
 		}
@@ -100,9 +100,9 @@ func (w *Writer) changedWordsSentence(c meeting.Rewording) string {
 		was, now = was[:len(was)-1], now[:len(now)-1]
 	}
 	if len(now) == 0 {
-		return w.Localise(lang.Text{"Một phần câu chữ đã được bỏ.", "Part of it was removed."})
+		return w.localise(lang.Text{"Một phần câu chữ đã được bỏ.", "Part of it was removed."})
 	}
-	return w.Localise(lang.Text{"Phần đã sửa là “%s”.", "The corrected part is “%s”."}, strings.Join(now, " "))
+	return w.localise(lang.Text{"Phần đã sửa là “%s”.", "The corrected part is “%s”."}, strings.Join(now, " "))
 }
 
 // WriteResultChange writes a paragraph that says how and why a declared result changed, and
@@ -123,9 +123,9 @@ func (w *Writer) WriteResultChange(c meeting.ResultChange) {
 // changeStatement returns the start of the note on c, without a full stop.
 func (w *Writer) changeStatement(c meeting.ResultChange) string {
 	r := c.Vote()
-	result := w.Localise(lang.Text{"kết quả về %s", "the result for %s"}, r.Subject)
+	result := w.localise(lang.Text{"kết quả về %s", "the result for %s"}, r.Subject)
 	if r.IsMotion() {
-		result = w.Localise(lang.Text{"kết quả biểu quyết “%s”", "the result on “%s”"}, prose.AsClause(r.Subject))
+		result = w.localise(lang.Text{"kết quả biểu quyết “%s”", "the result on “%s”"}, prose.AsClause(r.Subject))
 	} else if r.Number > 1 {
 		result += " (" + w.terms.RoundLabel(r.Number) + ")"
 	}
@@ -154,9 +154,9 @@ func (w *Writer) changeStatement(c meeting.ResultChange) string {
 		}
 	}
 
-	statement := w.Localise(format, result)
+	statement := w.localise(format, result)
 	if c.KeepsResult() && !c.Redeclared && !w.keepsEarlierWords(r, statement) {
-		return w.Localise(terms.ForChoice(w.M.Election(r.Election), lang.Text{
+		return w.localise(terms.ForChoice(w.M.Election(r.Election), lang.Text{
 			"Sau khi công bố, một tên trong danh sách đã được sửa", "After the vote, a candidate's name was corrected",
 		}))
 	}
@@ -182,7 +182,7 @@ func (w *Writer) replacedRuleSentence(c meeting.ResultChange) string {
 	if parts == nil {
 		return ""
 	}
-	return w.Localise(lang.Text{"Thể lệ trước khi sửa: %s.", "The earlier rule was: %s."}, strings.Join(parts, "; "))
+	return w.localise(lang.Text{"Thể lệ trước khi sửa: %s.", "The earlier rule was: %s."}, strings.Join(parts, "; "))
 }
 
 // replacedPapersSentence returns a sentence with those numbers of ballot papers that c changed.
@@ -195,7 +195,7 @@ func (w *Writer) replacedPapersSentence(c meeting.ResultChange) string {
 	var parts []string
 	add := func(label lang.Text, before, after int) {
 		if before != after {
-			parts = append(parts, w.Localise(label, w.FormatCount(before)))
+			parts = append(parts, w.localise(label, w.FormatCount(before)))
 		}
 	}
 	if was.Issued != nil && now.Issued != nil && !w.isOnlyProposed(meeting.DefaultPapersIssued, c.After) {
@@ -207,7 +207,7 @@ func (w *Writer) replacedPapersSentence(c meeting.ResultChange) string {
 	if parts == nil {
 		return ""
 	}
-	return w.Localise(lang.Text{"Số phiếu trước khi sửa: %s.", "The earlier numbers of ballot papers were: %s."},
+	return w.localise(lang.Text{"Số phiếu trước khi sửa: %s.", "The earlier numbers of ballot papers were: %s."},
 		strings.Join(parts, ", "))
 }
 
@@ -222,7 +222,7 @@ func (w *Writer) replacedBaseSentence(c meeting.ResultChange) string {
 	if !countsVoters || !haveSameThreshold(r.Verdict.Names) || was == c.After.Verdict.Names[0].Base {
 		return ""
 	}
-	return w.Localise(
+	return w.localise(
 		lang.Text{"Trước khi sửa, tỷ lệ được tính trên %s %s.", "The majority had been calculated on %s %s."},
 		w.terms.VoteCountFormatter(r)(was), terms.BaseNoun(r))
 }
@@ -234,7 +234,7 @@ func (w *Writer) replacedOutcomeSentence(c meeting.ResultChange) string {
 		return ""
 	}
 	if !c.ChangesOutcome() {
-		return w.Localise(lang.Text{"Kết quả chung không thay đổi.", "The outcome did not change."})
+		return w.localise(lang.Text{"Kết quả chung không thay đổi.", "The outcome did not change."})
 	}
 	settled := *c.Before
 	settled.Verdict.Elected = c.Before.Winners()
@@ -243,12 +243,12 @@ func (w *Writer) replacedOutcomeSentence(c meeting.ResultChange) string {
 	}
 	outcome := w.describeReplacedOutcome(&settled)
 	if c.Before.State == meeting.Void {
-		outcome = w.Localise(lang.Text{"đã hủy", "void"})
+		outcome = w.localise(lang.Text{"đã hủy", "void"})
 	}
 	if outcome == "" {
 		return ""
 	}
-	return w.Localise(lang.Text{
+	return w.localise(lang.Text{
 		"Kết quả công bố trước đó (%s) không còn giá trị.", "The outcome declared earlier (%s) no longer applies.",
 	}, outcome)
 }

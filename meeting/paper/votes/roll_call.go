@@ -53,14 +53,14 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 	if r.IsMotion() { // a motion has no heading, so name it here
 		motion = prose.UpperFirst(prose.AsClause(r.Subject))
 		w.WriteParagraph(
-			w.Localise(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
+			w.localise(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
 				motion))
 	} else {
-		w.WriteParagraph(w.Localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
+		w.WriteParagraph(w.localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
 	}
 
 	if r.TakesOneAnswer() {
-		names = []string{w.Localise(lang.Text{"Chọn", "Voted for"})}
+		names = []string{w.localise(lang.Text{"Chọn", "Voted for"})}
 	}
 	if len(names) > prose.MaxNamedColumns {
 		labels = rollCallSigns
@@ -68,7 +68,7 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 		if r.SilenceAbstains {
 			silence = lang.Text{"không trả lời, tính là không ý kiến", "no answer, counted as abstaining"}
 		}
-		w.WriteItalic(w.Localise(lang.Text{
+		w.WriteItalic(w.localise(lang.Text{
 			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là %s; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
 			"F: for; A: against; –: abstained; 0: %s; X: absent when called, not counted; " +
 				"R: no vote on own candidacy.",
@@ -97,11 +97,11 @@ func (w *Writer) answerCells(r *meeting.Round, member meeting.ID, labels rollCal
 	switch {
 	case !r.TakesOneAnswer():
 	case v == nil:
-		return []string{w.Localise(labels.noAnswer)}
+		return []string{w.localise(labels.noAnswer)}
 	case slices.Contains(v.Marks, tally.Agree):
 		return []string{r.Candidates[slices.Index(v.Marks, tally.Agree)].Name}
 	default:
-		return []string{w.Localise(labels.answers[tally.None])}
+		return []string{w.localise(labels.answers[tally.None])}
 	}
 
 	for i, c := range r.Candidates {
@@ -114,7 +114,7 @@ func (w *Writer) answerCells(r *meeting.Round, member meeting.ID, labels rollCal
 		case r.Answered(member, i):
 			label = labels.answers[v.Marks[i]]
 		}
-		cells = append(cells, w.Localise(label))
+		cells = append(cells, w.localise(label))
 	}
 	return cells
 }
@@ -132,9 +132,9 @@ func (w *Writer) rollCallRemark(r *meeting.Round, member meeting.ID) string {
 	}
 	switch {
 	case missed:
-		return w.Localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
+		return w.localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
 	case silent && r.SilenceAbstains:
-		return w.Localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
+		return w.localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
 	}
 	return ""
 }
@@ -144,9 +144,9 @@ func (w *Writer) writeRollCallInAnnex(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
-	title := w.Localise(lang.Text{"ý kiến của từng đơn vị, %s", "answers, %s"}, w.terms.VoteName(r))
+	title := w.localise(lang.Text{"ý kiến của từng đơn vị, %s", "answers, %s"}, w.terms.VoteName(r))
 	reference := w.Minutes.AddAnnex(meeting.VoteKey(r.ID), "answers", title, func() { w.writeRollCallTable(r) })
-	w.WriteParagraph(w.Localise(lang.Text{"Ý kiến của từng đơn vị: %s.", "For each member's answer, %s."}, reference))
+	w.WriteParagraph(w.localise(lang.Text{"Ý kiến của từng đơn vị: %s.", "For each member's answer, %s."}, reference))
 }
 
 // writeAnswersByName lists the members by their answer, if the motion r was decided by roll call.
@@ -175,7 +175,7 @@ func (w *Writer) writeAnswersByName(r *meeting.Round) {
 		sideLabel(r, tally.Agree), sideLabel(r, tally.Disagree), sideLabel(r, tally.None), noAnswer,
 	} {
 		if names := namesByAnswer[answer]; len(names) > 0 {
-			text += " " + w.Localise(answer) + ": " + join(names) + "."
+			text += " " + w.localise(answer) + ": " + join(names) + "."
 		}
 	}
 	w.WriteParagraph(text)

@@ -51,14 +51,14 @@ func (w *Writer) writeRepeatVoteReason(r *meeting.Round) {
 			key = "votes.again-short"
 		}
 		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.joinCalled(r, meeting.Names(r.Standing()))
-		text := w.Localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
+		text := w.localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
 			seats, names)
 		switch t := w.M.Election(r.Election); {
 		case previous.Renominates() && t.IsChoice():
-			text = w.Localise(lang.Text{"Các phương án lần này: ", "The options were now: "}) + prose.AsSentence(names)
+			text = w.localise(lang.Text{"Các phương án lần này: ", "The options were now: "}) + prose.AsSentence(names)
 		case !previous.Renominates():
 			text = w.terms.PhraseForElectionOrAward(t, key,
-				"cách biểu quyết", prose.UpperFirst(w.Localise(terms.NounForVotingMethod(r.Method))),
+				"cách biểu quyết", prose.UpperFirst(w.localise(terms.NounForVotingMethod(r.Method))),
 				"số chỗ", seats, "số", w.FormatCount(len(r.Standing())), "loại", w.terms.CandidateNounForVote(r),
 				"bằng phiếu", terms.TiedAdjective(previous.Method), "lần", strconv.Itoa(previous.Number), "tên", names)
 		}

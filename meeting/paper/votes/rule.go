@@ -85,19 +85,19 @@ func decidedSomething(r *meeting.Round) bool {
 
 // shortRule describes what a candidate needs to win the vote r, without a final full stop.
 func (w *Writer) shortRule(r *meeting.Round) string {
-	results := KnownResults(w.M, r)
+	results := knownResults(w.M, r)
 	share := w.terms.RequiredShare(r, w.FormatCount)
 	var text string
 	switch {
 	case !ballot.UsesMajority(r.Rule):
 		text = terms.RuleWords(w, r.Method, r.Rule, w.FormatCount)
 	case r.Rule.Threshold.Num == 0:
-		text = w.Localise(lang.Text{"lấy từ cao xuống thấp", "the candidates with the most votes were chosen"})
+		text = w.localise(lang.Text{"lấy từ cao xuống thấp", "the candidates with the most votes were chosen"})
 	case haveSameThreshold(results) && results[0].Needed > 0:
-		text = w.Localise(lang.Text{"cần ít nhất %s %s (%s)", "a candidate needed %s %s (%s)"},
+		text = w.localise(lang.Text{"cần ít nhất %s %s (%s)", "a candidate needed %s %s (%s)"},
 			w.terms.VoteCountFormatter(r)(results[0].Needed), terms.NounAfterVoteCount(r.Method), share)
 	default:
-		text = w.Localise(lang.Text{"cần đạt %s", "a candidate needed %s"}, share)
+		text = w.localise(lang.Text{"cần đạt %s", "a candidate needed %s"}, share)
 	}
 	if t := w.M.Election(r.Election); t.IsChoice() {
 		text = w.terms.UseAwardTermsUnlessElection(t, text)
@@ -108,11 +108,11 @@ func (w *Writer) shortRule(r *meeting.Round) string {
 // ruleConditions returns a clause for each further condition of the vote r, after a semicolon.
 func (w *Writer) ruleConditions(r *meeting.Round) (text string) {
 	if r.Nobody != "" && !ballot.DefinitionOf(r.Rule).CountsNobody {
-		text += w.Localise(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"},
+		text += w.localise(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"},
 			r.Nobody.Name())
 	}
 	if r.Recuse {
-		text += w.Localise(lang.Text{
+		text += w.localise(lang.Text{
 			"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on their own candidacy",
 		})
 	}
@@ -152,7 +152,7 @@ func (w *Writer) RuleSentence(r *meeting.Round) string {
 			"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count",
 		})
 	case ballot.UsesMajority(r.Rule):
-		s = w.Localise(format, w.verbForWinningVote(r), inOwnTerms(s))
+		s = w.localise(format, w.verbForWinningVote(r), inOwnTerms(s))
 	}
 	if r.Method == meeting.SecretPapers {
 		s += "; " + terms.MarkWords(w, r.Rule, w.FormatCount)
@@ -163,7 +163,7 @@ func (w *Writer) RuleSentence(r *meeting.Round) string {
 		for _, way := range r.Ties {
 			ways = append(ways, inOwnTerms(w.terms.DescribeTieBreak(way, r.Method)))
 		}
-		s += w.Localise(lang.Text{". Khi %s: %s", ". If %s: %s"}, terms.TiedAdjective(r.Method),
+		s += w.localise(lang.Text{". Khi %s: %s", ". If %s: %s"}, terms.TiedAdjective(r.Method),
 			prose.JoinSemicolons(ways))
 	}
 	return w.Phrase("votes.rule", "thể lệ", s+w.ruleSourceClause(r))
@@ -177,7 +177,7 @@ func (w *Writer) ruleSourceClause(r *meeting.Round) string {
 	if r.IsMotion() || prose.AsClause(source) == "" || meeting.Outlived(source, r.Opened.In(w.Zone())) {
 		return ""
 	}
-	return w.Localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, prose.AsClause(source))
+	return w.localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, prose.AsClause(source))
 }
 
 // writeVotesNeeded writes how many votes a candidate needs in r, and which
@@ -194,7 +194,7 @@ func (w *Writer) writeVotesNeeded(r *meeting.Round) {
 
 	var others, recused []tally.NameResult
 	var recusedNames []string
-	for _, n := range KnownResults(w.M, r) {
+	for _, n := range knownResults(w.M, r) {
 		if n.Recused > 0 {
 			recused, recusedNames = append(recused, n), append(recusedNames, n.Name)
 		} else {
@@ -211,12 +211,12 @@ func (w *Writer) writeVotesNeeded(r *meeting.Round) {
 		format := lang.Text{
 			"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s.",
 		}
-		w.WriteParagraph(w.Localise(format, w.JoinNames(recusedNames)))
+		w.WriteParagraph(w.localise(format, w.JoinNames(recusedNames)))
 	case len(others) == 0:
 		w.WriteParagraph(w.terms.NeededSentence(r, recused[0]))
 	default:
 		w.WriteParagraph(
-			w.Localise(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.JoinNames(recusedNames),
+			w.localise(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.JoinNames(recusedNames),
 				terms.VotesNeededClause(w, r.Method, terms.PrintedRule(r), recused[0], w.terms.VoteCountFormatter(r))))
 	}
 }

@@ -22,7 +22,7 @@ func (w *Writer) writeCountStages(r *meeting.Round, stages []ballot.Stage) {
 		w.WriteBlocks(w.votesPerCountStageTable(names, stages[first:min(len(stages), first+stagesPerTable)], first+1))
 	}
 	for i, stage := range stages {
-		w.WriteLabelled(w.Localise(ballot.StageLabel, i+1), stage.Text)
+		w.WriteLabelled(w.localise(ballot.StageLabel, i+1), stage.Text)
 	}
 }
 
@@ -37,7 +37,7 @@ func (w *Writer) votesPerCountStageTable(
 		t.Rows = append(t.Rows, []string{row.Name})
 	}
 	for i, stage := range stages {
-		title := w.Localise(lang.Same("%s: %s"), w.Localise(ballot.StageLabel, firstStageNumber+i), stage.Title)
+		title := w.localise(lang.Same("%s: %s"), w.localise(ballot.StageLabel, firstStageNumber+i), stage.Title)
 		t.Columns = append(t.Columns, document.Column{Title: title, Width: 5, Align: document.Center})
 		for j, row := range stage.Rows {
 			t.Rows[j] = append(t.Rows[j], formatVotesAtCountStage(row))

@@ -77,7 +77,7 @@ func (w *Writer) abstentionsSentence(r *meeting.Round) string {
 	if r.Totals == nil || r.Totals.Abstained == 0 {
 		return ""
 	}
-	return w.Localise(lang.Text{"Không có ý kiến: %s.", "Abstentions: %s."}, w.FormatCount(r.Totals.Abstained))
+	return w.localise(lang.Text{"Không có ý kiến: %s.", "Abstentions: %s."}, w.FormatCount(r.Totals.Abstained))
 }
 
 // ambiguousNamePattern matches a name that cannot be followed directly by a
@@ -87,7 +87,7 @@ var ambiguousNamePattern = lazy.Regexp(`,|\d$`)
 // resultsByDescendingVotes returns the results of r by descending votes. Equal results stay
 // in ballot order.
 func (w *Writer) resultsByDescendingVotes(r *meeting.Round) []tally.NameResult {
-	results := KnownResults(w.M, r)
+	results := knownResults(w.M, r)
 	slices.SortStableFunc(results, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
 	return results
 }
@@ -98,7 +98,7 @@ func (w *Writer) printsMark(r *meeting.Round, mark tally.Mark) bool {
 	hasTwoBoxes := !slices.Contains(ballot.DefinitionOf(r.Rule).Omits, ballot.AskBoth)
 	inReport := w.Minutes == nil && r.Method.Secret() && hasTwoBoxes
 	isOnEachName := !r.HasRivals() || (!r.Method.Secret() && r.MostChoices == 0)
-	return slices.ContainsFunc(KnownResults(w.M, r), func(n tally.NameResult) bool {
+	return slices.ContainsFunc(knownResults(w.M, r), func(n tally.NameResult) bool {
 		if mark == tally.None {
 			return n.None > 0 && (r.Method == meeting.ShowOfHands || (inReport && len(r.Papers) > 0))
 		}
@@ -137,9 +137,9 @@ func (w *Writer) writeVotesInTable(r *meeting.Round) {
 	case w.hasOnlyOneFigure(r):
 		w.WriteParagraph(w.soleCandidateSentence(r))
 	case w.Minutes != nil && w.Minutes.ListNeedsAnnex(len(r.Verdict.Names)):
-		title := w.Localise(lang.Text{"kết quả %s", "%s"}, w.terms.VoteName(r))
+		title := w.localise(lang.Text{"kết quả %s", "%s"}, w.terms.VoteName(r))
 		reference := w.Minutes.AddAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeResultTable(r) })
-		w.WriteParagraph(w.Localise(lang.Text{"Số phiếu: %s.", "For the votes on each name, %s."}, reference))
+		w.WriteParagraph(w.localise(lang.Text{"Số phiếu: %s.", "For the votes on each name, %s."}, reference))
 	default:
 		w.writeResultTable(r)
 	}
@@ -176,7 +176,7 @@ func (w *Writer) joinCalled(r *meeting.Round, names []string) string {
 // ballot r but the votes of its sole candidate. A table that was edited or signed stays.
 func (w *Writer) hasOnlyOneFigure(r *meeting.Round) bool {
 	const firstRow = "| 1 |"
-	results := KnownResults(w.M, r)
+	results := knownResults(w.M, r)
 	switch {
 	case w.style() != conciseMinutes, !w.IsVietnamese(), len(results) != 1, !r.Method.Secret():
 		return false
@@ -195,7 +195,7 @@ func (w *Writer) hasOnlyOneFigure(r *meeting.Round) bool {
 // soleCandidateSentence returns the facts of a table with one row as a Vietnamese sentence, such as
 // "Bà Lê Thị Na, Kế toán, được 09 phiếu (90% trên 10 đại biểu)."
 func (w *Writer) soleCandidateSentence(r *meeting.Round) string {
-	n, formatCount := KnownResults(w.M, r)[0], w.terms.VoteCountFormatter(r)
+	n, formatCount := knownResults(w.M, r)[0], w.terms.VoteCountFormatter(r)
 	candidate := prose.UpperFirst(w.ShortNameForSentence(n.Name))
 	if offices := w.officesInTable(r); offices != nil && !strings.Contains(candidate, offices[0]) {
 		candidate += ", " + offices[0]
@@ -204,7 +204,7 @@ func (w *Writer) soleCandidateSentence(r *meeting.Round) string {
 		candidate = prose.WithCommaAfterOffice(candidate)
 	}
 
-	return w.Localise(lang.Same("%s được %s phiếu (%s trên %s %s)."),
+	return w.localise(lang.Same("%s được %s phiếu (%s trên %s %s)."),
 		candidate, formatCount(n.Agree), n.ShareUnder(r.Rule).Format(w.Lang()), formatCount(n.Base), shortBaseNoun(r))
 }
 
@@ -281,7 +281,7 @@ func (w *Writer) writeNotesBelowTable(r *meeting.Round, result ballot.Result) {
 		isCalculated := func(n tally.NameResult) bool { return n.Computed == side }
 		isPrinted := column < len(result.Columns) && !result.Detailed && w.printsColumn(r, result, column)
 		isKept := side == tally.Agree && w.keepsRemainderOfAll(r)
-		if isPrinted && (isKept || slices.ContainsFunc(KnownResults(w.M, r), isCalculated)) {
+		if isPrinted && (isKept || slices.ContainsFunc(knownResults(w.M, r), isCalculated)) {
 			w.WriteParagraph("(*) " + ballot.CalculatedVotesSentence(w, side))
 		}
 	}
@@ -342,7 +342,7 @@ func (w *Writer) titleOfFirstFigure(r *meeting.Round, result ballot.Result) lang
 
 	votes := lang.Text{prose.UpperFirst(terms.NounForNumberOfVotes(r.Method)[lang.Vietnamese]), "Votes"}
 	hasVotesAgainst := len(result.Columns) > 1 && w.printsColumn(r, result, 1)
-	if w.IsVietnamese() && hasVotesAgainst && !w.keepsEarlierWords(r, "| "+w.Localise(votes)+" |") {
+	if w.IsVietnamese() && hasVotesAgainst && !w.keepsEarlierWords(r, "| "+w.localise(votes)+" |") {
 		return result.Columns[0]
 	}
 	return votes
@@ -355,7 +355,7 @@ func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
 	switch noun := w.terms.CandidateNounForVote(r); {
 	case !w.Concise, w.Minutes == nil && !w.IsVietnamese():
 	case prose.NamesPeople(noun):
-		names.Title = w.Localise(prose.NameColumn)
+		names.Title = w.localise(prose.NameColumn)
 	default:
 		names.Title = w.NamesColumnTitle(noun)
 	}
@@ -379,7 +379,7 @@ func (w *Writer) officesInTable(r *meeting.Round) []string {
 
 // majorityColumns returns the columns that relate the votes in r to the majority needed.
 func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
-	results := KnownResults(w.M, r)
+	results := knownResults(w.M, r)
 	add := func(title lang.Text, figure func(tally.NameResult) int) {
 		if !slices.ContainsFunc(results, func(n tally.NameResult) bool { return figure(n) > 0 }) {
 			return
@@ -407,7 +407,7 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 			add(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed })
 		}
 	case w.Concise:
-		share, width = lang.Same(w.Localise(lang.Text{"Tỷ lệ (trên %s %s)", "Share (of %s %s)"},
+		share, width = lang.Same(w.localise(lang.Text{"Tỷ lệ (trên %s %s)", "Share (of %s %s)"},
 			w.terms.VoteCountFormatter(r)(results[0].Base), shortBaseNoun(r))), 7
 	}
 
@@ -421,7 +421,7 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 // outcomeColumn returns the column with each candidate's outcome in r, or nil if there is none.
 // A concise table leaves a plain result to the sentence that follows.
 func (w *Writer) outcomeColumn(r *meeting.Round, result ballot.Result) []resultColumn {
-	title, results := prose.ResultColumn, KnownResults(w.M, r)
+	title, results := prose.ResultColumn, knownResults(w.M, r)
 	if w.Concise && r.GradeNames() != nil {
 		title = lang.Text{"Xếp loại", "Grade"}
 	}

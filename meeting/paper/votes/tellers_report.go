@@ -70,11 +70,11 @@ func (w *Writer) writeBallotOrder(r *meeting.Round) {
 func (w *Writer) roundWithoutBallotSentence(r *meeting.Round) string {
 	switch {
 	case !hasRule(r):
-		return w.Localise(lang.Text{"Lần này không kiểm phiếu.", "No votes were counted."})
+		return w.localise(lang.Text{"Lần này không kiểm phiếu.", "No votes were counted."})
 	case r.Method.Secret():
 		return ""
 	}
-	return w.Localise(lang.Text{"Lần này %s, không bỏ phiếu.", "This round was by %s, without ballot papers."},
+	return w.localise(lang.Text{"Lần này %s, không bỏ phiếu.", "This round was by %s, without ballot papers."},
 		w.terms.MethodName(r))
 }
 

@@ -17,7 +17,7 @@ func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 	return " " + w.terms.PhraseForElectionOrAward(w.M.Election(r.Election), "votes.tied",
 		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu",
 		terms.TiedAdjective(r.Method),
-		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes),
+		"số phiếu", w.localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes),
 			terms.NounAfterVoteCount(r.Method)),
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.joinCalled(r, names))
 }
@@ -90,7 +90,7 @@ func (w *Writer) describeSettlement(r *meeting.Round, s meeting.Settlement, resu
 	}
 	facts := []any{
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "mục đích", purpose, "kết quả", result,
-		"loại", w.terms.CandidateNounForVote(r), "bằng phiếu", w.Localise(terms.TiedAdjective(r.Method)),
+		"loại", w.terms.CandidateNounForVote(r), "bằng phiếu", w.localise(terms.TiedAdjective(r.Method)),
 		"tên", w.joinCalled(r, names), "trưởng", w.HeadTitle(), "phó", w.DeputyTitle(),
 		"người chứng kiến", prose.AsName(s.Witnesses), "lý do", prose.ReasonClause(s.Reason),
 	}

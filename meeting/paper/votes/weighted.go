@@ -105,7 +105,7 @@ func (w *Writer) explainWeightedResult(r *meeting.Round) string {
 	needed := ""
 	switch n := r.Verdict.Names[0]; {
 	case isDecidedByCastingVote(r):
-		needed = w.Localise(castingVoteDecided)
+		needed = w.localise(castingVoteDecided)
 	case n.Agree < n.Base || !w.Concise:
 		needed = w.terms.NeededSentence(r, n)
 	}
@@ -125,5 +125,5 @@ func (w *Writer) votingRuleCitationSentence(r *meeting.Round) string {
 	if source == "" || w.Concise {
 		return ""
 	}
-	return w.Localise(lang.Text{"Căn cứ: %s.", "Source: %s."}, source)
+	return w.localise(lang.Text{"Căn cứ: %s.", "Source: %s."}, source)
 }

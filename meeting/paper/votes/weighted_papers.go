@@ -31,11 +31,11 @@ func (w *Writer) describeWeightedVoteTotals(r *meeting.Round) string {
 	switch {
 	case v == nil || v.Issued == nil:
 	case w.hasDescribedCombinedPaper(r):
-		text = " " + w.Localise(lang.Text{
+		text = " " + w.localise(lang.Text{
 			"Số phiếu biểu quyết tương ứng: hợp lệ %s; không hợp lệ %s.", "Votes on them: valid %s, invalid %s.",
 		}, format(v.Valid), format(v.Invalid))
 	default:
-		text = " " + w.Localise(VotesOnPapersFormat,
+		text = " " + w.localise(VotesOnPapersFormat,
 			format(*v.Issued), format(v.Returned), format(v.Valid), format(v.Invalid))
 	}
 	return text + w.cumulativeVoteTotalsSentence(r)
@@ -54,7 +54,7 @@ func (w *Writer) cumulativeVoteTotalsSentence(r *meeting.Round) string {
 	for _, n := range r.Verdict.Names {
 		given += n.Agree
 	}
-	return " " + w.Localise(lang.Text{
+	return " " + w.localise(lang.Text{
 		"Bầu dồn phiếu cho %s vị trí: các phiếu hợp lệ có %s phiếu bầu, đã bầu %s, không dùng %s.",
 		"Voting was cumulative for %s seat(s): the valid papers could give %s vote(s), gave %s and left %s unused.",
 	}, w.FormatCount(r.Rule.Quota), format(given+unused), format(given), format(unused))
@@ -72,10 +72,10 @@ func (w *Writer) describePapersIssuedAndReturned(r *meeting.Round) string {
 	issued, returned := w.FormatCount(*v.Issued), w.FormatCount(v.Returned)
 	if v.Votes != nil && v.Votes.Issued != nil {
 		withVotes, format := lang.Text{"%s (%s phiếu biểu quyết)", "%s (%s vote(s))"}, w.terms.VoteCountFormatter(r)
-		issued = w.Localise(withVotes, issued, format(int(*v.Votes.Issued)))
-		returned = w.Localise(withVotes, returned, format(int(v.Votes.Returned)))
+		issued = w.localise(withVotes, issued, format(int(*v.Votes.Issued)))
+		returned = w.localise(withVotes, returned, format(int(v.Votes.Returned)))
 	}
-	return w.Localise(CombinedPaperCountsFormat, issued, returned)
+	return w.localise(CombinedPaperCountsFormat, issued, returned)
 }
 
 // describeVotesOnBallotPaper lists how many votes one ballot paper of r is
@@ -85,7 +85,7 @@ func (w *Writer) describeVotesOnBallotPaper(r *meeting.Round, v meeting.PaperVot
 	var parts []string
 	if v.Votes > 0 {
 		format := lang.Text{"%s phiếu biểu quyết", "%s vote(s)"}
-		parts = append(parts, w.Localise(format, r.FormatVotes(w.Lang(), int(v.Votes))))
+		parts = append(parts, w.localise(format, r.FormatVotes(w.Lang(), int(v.Votes))))
 	}
 	for i, amount := range v.Amounts {
 		if amount > 0 {
@@ -105,9 +105,9 @@ func (w *Writer) describeBallotVotesCorrection(r *meeting.Round, from, to meetin
 	}
 	before, after := w.describeVotesOnBallotPaper(r, from), w.describeVotesOnBallotPaper(r, to)
 	if before == after {
-		return w.Localise(lang.Text{"sửa số thẻ", "the card number was corrected"})
+		return w.localise(lang.Text{"sửa số thẻ", "the card number was corrected"})
 	}
-	return w.Localise(lang.Text{"trước ghi “%s”, sửa thành “%s”", "from “%s” to “%s”"}, before, after)
+	return w.localise(lang.Text{"trước ghi “%s”, sửa thành “%s”", "from “%s” to “%s”"}, before, after)
 }
 
 // describeRecountDisagreement describes a ballot paper that was read
@@ -119,7 +119,7 @@ func (w *Writer) describeRecountDisagreement(r *meeting.Round, a meeting.Agreeme
 	if !inAllThree || a.First.Equal(a.Second.PaperVotes) {
 		return ""
 	}
-	return w.Localise(lang.Text{
+	return w.localise(lang.Text{
 		"lần thứ nhất “%s”, lần thứ hai “%s”, thống nhất là “%s”", "first count “%s”, second count “%s”, agreed “%s”",
 	}, w.describeVotesOnBallotPaper(r, a.First.PaperVotes), w.describeVotesOnBallotPaper(r, a.Second.PaperVotes),
 		w.describeVotesOnBallotPaper(r, a.Final.PaperVotes))

@@ -67,13 +67,13 @@ func (w *Writer) ContinueFrom(earlier *Writer) {
 	w.describedSheets = slices.Clip(earlier.describedSheets)
 }
 
-// Localise is like [prose.Formatter.Localise], but no term can change an outcome.
-func (w *Writer) Localise(t lang.Text, args ...any) string {
+// localise is like [prose.Formatter.Localise], but no term can change an outcome.
+func (w *Writer) localise(t lang.Text, args ...any) string {
 	return w.ForResults().Localise(t, args...)
 }
 
-// T implements [lang.Speaker] by calling [Writer.Localise].
-func (w *Writer) T(t lang.Text, args ...any) string { return w.Localise(t, args...) }
+// T implements [lang.Speaker] by calling [Writer.localise].
+func (w *Writer) T(t lang.Text, args ...any) string { return w.localise(t, args...) }
 
 // localiseDecision is like Localise for a sentence in which the meeting decides something. It names the
 // deciding body instead, if the secretary gave one.

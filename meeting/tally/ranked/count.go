@@ -233,13 +233,13 @@ func (r Result) reachedQuota(candidateIndex int) bool {
 // preferences, their percentage, the votes needed and whether they won.
 // nameResult.Base must already be the number of valid votes.
 func (r Result) fillCandidateResult(nameResult *tally.NameResult, candidateIndex int) {
-	nameResult.Agree = int(r.Stages[0].Votes[candidateIndex].IntegerPart())
+	nameResult.Agree = int(r.Stages[0].Votes[candidateIndex].integerPart())
 	nameResult.Passes = r.StageAtWhichElected(nameResult.Name) >= 0
 	nameResult.None = nameResult.Base - nameResult.Agree
 	percent, _ := tally.Percent(nameResult.Agree, nameResult.Base)
 	nameResult.Percent = tally.Share(percent)
 	if r.System == ScottishSTV {
-		nameResult.Needed = int(r.Quota.IntegerPart())
+		nameResult.Needed = int(r.Quota.integerPart())
 	}
 }
 

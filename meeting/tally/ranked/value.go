@@ -18,13 +18,13 @@ const One Value = 100_000
 // decimals is the number of zeros in One.
 const decimals = 5
 
-// IntegerPart returns v without its fraction of a vote.
-func (v Value) IntegerPart() int64 { return int64(v / One) }
+// integerPart returns v without its fraction of a vote.
+func (v Value) integerPart() int64 { return int64(v / One) }
 
 // String returns v with a decimal point and without trailing zeros, such as "12"
 // or "7.69228".
 func (v Value) String() string {
-	whole := strconv.FormatInt(v.IntegerPart(), 10)
+	whole := strconv.FormatInt(v.integerPart(), 10)
 	if v%One == 0 {
 		return whole
 	}

@@ -5,7 +5,7 @@
 // list, which a test enforces:
 //
 //   - history: event descriptions, undo and redo
-//   - station: restrictions for helpers on other devices
+//   - device: restrictions for helpers on other devices
 //   - nextstep: the F4 key
 //   - cascade: carrying a correction to the copies of its fact
 //   - correct: correcting earlier entries

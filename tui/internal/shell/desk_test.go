@@ -54,7 +54,7 @@ type desk struct {
 }
 
 // openDesk returns a desk that has entered m on an English terminal of 80 by 24 cells.
-// station is nil for the secretary.
+// device is nil for the secretary.
 func openDesk(m *meeting.Meeting, device *workspace.Device) *desk {
 	d := &desk{Workspace: &workspace.Workspace{}, Terminal: terminal.New("dark")}
 	d.Terminal.W, d.Terminal.H = 80, 24

@@ -143,7 +143,7 @@ func compactTypography(t Typography) Typography {
 // used to fit a document on one page.
 func compactStyle(s Style) Style {
 	switch s.ID {
-	case StyleTableText, StyleWideTableText, StyleWideTableHead:
+	case StyleTableText, StyleWideTableText, styleWideTableHead:
 		s.Size = max(s.Size-2, minFontSize)
 	case "Heading1", "Heading2", "Heading3":
 		if s.Before > ParagraphGap {

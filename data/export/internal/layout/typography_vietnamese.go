@@ -166,7 +166,7 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 		{ID: StyleTableText, Name: "Nội dung bảng", Size: sizeTable},
 		{ID: StyleTableHead, Name: "Đầu bảng", Base: StyleTableText, Bold: true, Align: "center", KeepNext: true},
 		{ID: StyleWideTableText, Name: "Nội dung bảng rộng", Base: StyleTableText, Size: sizeWideTable},
-		{ID: StyleWideTableHead, Name: "Đầu bảng rộng", Base: StyleTableHead, Size: sizeWideTable},
+		{ID: styleWideTableHead, Name: "Đầu bảng rộng", Base: StyleTableHead, Size: sizeWideTable},
 		{ID: StyleAfterTable, Name: "Sau bảng", Size: 2, LineHeight: ParagraphGap},
 		{ID: StyleEnd, Name: "Hết văn bản", Size: 2, LineHeight: 1},
 		{ID: StyleCentred, Name: "Đoạn căn giữa", Next: StyleBody, Align: "center", After: ParagraphGap},

@@ -208,7 +208,7 @@ func TestMinutes_CallNoCoveredItemNotReached(t *testing.T) {
 // methodsBeyondPublicView lists the methods that are documented to give a public view's events, a state
 // that is replayed from them, or the lines that were removed from the view.
 var methodsBeyondPublicView = []string{
-	"Trail", "InForce", "Actions", "WordingHistory", "NewRevision", "WithoutLast", "ConfidentialTexts",
+	"Trail", "InForce", "TimedSteps", "WordingHistory", "NewRevision", "WithoutLast", "ConfidentialTexts",
 }
 
 func TestPublic_NoMethodReturnsNameOfHiddenSubItem(t *testing.T) {

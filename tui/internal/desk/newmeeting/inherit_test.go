@@ -12,7 +12,7 @@ import (
 // A new field of meeting.Info must be copied by withEnteredDetails, or be listed here.
 var inheritedDetails = []string{
 	"Agency", "Symbol", "Receiver", "Number", "ProposalNumber", "ProposalDate", "Addressee", "Proposal", "Authority",
-	"Signatory", "Signer", "Quorum", "Head", "Deputy", "Pledge", "Notice", "Form", "Submitter", "Attached",
+	"Signatory", "Signer", "Quorum", "Head", "Deputy", "Pledge", "Notice", "Settings", "Submitter", "Attached",
 	"Conclusions",
 }
 

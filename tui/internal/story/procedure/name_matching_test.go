@@ -177,7 +177,7 @@ func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 	s.Assert(len(n) == 2 && n[0].Name == "Nguyễn Thị Hòa" && n[1].Unit == story.MemberID(1), "the nominees are %+v", n)
 }
 
-// This holds for names in any script. A station that an earlier version
+// This holds for names in any script. A device that an earlier version
 // admitted keeps its stored name.
 func TestDevice_UndoesOnlyOwnEvents(t *testing.T) {
 	for _, two := range [][2]string{{"Nguyễn Thị Hoa", "Nguyễn Thị Hòa"}, {"Анна", "Мария"}, {"Lan", "Lân"}} {

@@ -41,7 +41,7 @@ var textFields = []fieldGroup{
 	{
 		"search replace disclosure", isOwnText,
 		`DecisionChanged.Text DecisionMade.Text EntryWording.Lines Fact.Text ItemNoted.Note NewAction.Text
-		Placement.Offer ResultStated.Question Slot.Lines SpeechNoted.Note Submission.Question TextCorrection.Now`,
+		PlanRow.Offer ResultStated.Question Slot.Lines SpeechNoted.Note Submission.Question TextCorrection.Now`,
 	},
 	{
 		"replace disclosure", isOwnText + "A vote is found as a decision, once it is declared.",
@@ -78,7 +78,7 @@ var textFields = []fieldGroup{
 	{
 		"", "It is a setting or a detail of the whole meeting, with a form of its own. " + isPublicText + isNoBusiness,
 		`Ceiling.Source ClosedSession.Ground ClosedSession.Outcome Company.Code Company.HeadOffice Criterion.Name
-		Dated.Date Dated.Number Form.Called Form.DecidingBody Form.MeetingNoun Form.Member
+		Dated.Date Dated.Number Settings.Called Settings.DecidingBody Settings.MeetingNoun Settings.Member
 		Group.Name Group.Words HeadCount.Group Heads.Date Heads.Number
 		HouseStyle.Decider HouseStyle.LegalBasis HouseStyle.PageFooter HouseStyle.PageHeader Info.Deputy
 		Info.Head Letterhead.Authority Letterhead.Number
@@ -99,8 +99,10 @@ var textFields = []fieldGroup{
 	},
 	{
 		"", "It belongs to signed minutes or to an earlier meeting, which no edit of this one may change.",
-		`Amendment.By Amendment.Reason Amendment.Text CarriedFollowUp.Origin CarriedFollowUp.With LetterheadCorrected.By
-		LetterheadCorrected.Reason PhrasesCorrected.By PhrasesCorrected.Phrases PhrasesCorrected.Reason SignedTextStored.Text`,
+		`FormalCorrection.By FormalCorrection.Reason FormalCorrection.Text
+		CarriedFollowUp.Origin CarriedFollowUp.With LetterheadCorrected.By
+		LetterheadCorrected.Reason PhrasesCorrected.By PhrasesCorrected.Phrases PhrasesCorrected.Reason
+		SignedTextStored.Text`,
 	},
 	{
 		"", "It is a date, a number or a code, and not words.",

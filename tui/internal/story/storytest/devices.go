@@ -20,7 +20,7 @@ var (
 // WithDrive is an option that simulates one removable drive.
 func WithDrive(o *tui.Options) { o.RemovableDrives = func() []string { return []string{`E:\thuky`} } }
 
-// StartDevice starts the program at a station with the given role.
+// StartDevice starts the program at a device with the given role.
 func StartDevice(t testing.TB, d *story.Backend, now *story.Clock, role string) *story.Story {
 	t.Helper()
 	device := tui.Device{Role: role, Name: "Lan", ReconnectCode: "12345678"}
@@ -31,7 +31,7 @@ func StartDevice(t testing.TB, d *story.Backend, now *story.Clock, role string) 
 	return s
 }
 
-// DeviceViews returns the text of every screen that a new station with the
+// DeviceViews returns the text of every screen that a new device with the
 // given role can reach.
 func DeviceViews(t testing.TB, d *story.Backend, now *story.Clock, role string) string {
 	t.Helper()

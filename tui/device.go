@@ -16,19 +16,19 @@ import (
 )
 
 // A Device is a device on which an assistant helps the secretary, for example
-// by counting votes. An App that runs for a station shows only the screens for
+// by counting votes. An App that runs for a device shows only the screens for
 // the assistant's role.
 type Device struct {
 	Role          string // limits what may be entered; see meeting.MayEnter
 	Name          string // the assistant's name
 	ReconnectCode string // lets the device rejoin after a lost connection
-	// LegacyName marks a station that an earlier version admitted. That version
+	// LegacyName marks a device that an earlier version admitted. That version
 	// identified assistants by their ASCII letters alone, so the record does
 	// too.
 	LegacyName bool
 }
 
-// Machine returns the station's name in the meeting record, which is the
+// Machine returns the device's name in the meeting record, which is the
 // assistant's name reduced to ASCII. If that loses information, a hash is
 // appended to keep similar names distinct.
 func (s Device) Machine() string {
@@ -49,7 +49,7 @@ func (s Device) Machine() string {
 // this device. It is stored in [meeting.Event.Seat].
 func (s Device) eventSource() string { return s.Role + "/" + s.Machine() }
 
-// deviceActions returns the actions that work on every screen of a station.
+// deviceActions returns the actions that work on every screen of a device.
 func (a *App) deviceActions(c *ui.Context) []ui.Action {
 	onVoteScreen := a.screens.Shows(ui.VoteScreen)
 	out := []ui.Action{

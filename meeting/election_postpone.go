@@ -133,11 +133,11 @@ func (m *Meeting) postponements() (list []*Postponement) {
 	return list
 }
 
-// PostponementKey returns the key of the sentence with which older records postpone
+// postponementKey returns the key of the sentence with which older records postpone
 // an election. The election stays postponed until that sentence is deleted or a vote
 // on the election is opened. If election is "", the key is for a sentence that
 // postpones every election not yet voted on. New records use [ElectionsPostponed].
-func PostponementKey(election ID) EntryKey {
+func postponementKey(election ID) EntryKey {
 	return TypedTextKey("postponed-" + cmp.Or(election, "all"))
 }
 
@@ -153,10 +153,10 @@ func (m *Meeting) IsPostponed(t *Election) bool {
 }
 
 // isPostponedBySentence reports whether the minutes have a sentence that postpones t.
-// See [PostponementKey].
+// See [postponementKey].
 func (m *Meeting) isPostponedBySentence(t *Election) bool {
-	_, postponed := m.Text(PostponementKey(t.ID))
-	_, allPostponed := m.Text(PostponementKey(""))
+	_, postponed := m.Text(postponementKey(t.ID))
+	_, allPostponed := m.Text(postponementKey(""))
 	return postponed || (allPostponed && t.Office != Award)
 }
 

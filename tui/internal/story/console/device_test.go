@@ -18,7 +18,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// After random keys from the secretary, no station shows private text or the
+// After random keys from the secretary, no device shows private text or the
 // totals of a sealed vote. The note-taker may see notes on speeches and
 // actions.
 func TestDevice_ShowsNoSecrets(t *testing.T) {

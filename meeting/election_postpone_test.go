@@ -94,8 +94,8 @@ func TestIsPostponed_LastsUntilVoteOpens(t *testing.T) {
 	}
 	for name, postpone := range map[string]Body{
 		"event":            ElectionsPostponed{ID: "p1", Elections: []ID{"head"}},
-		"sentence":         sentence(PostponementKey("head")),
-		"sentence for all": sentence(PostponementKey("")),
+		"sentence":         sentence(postponementKey("head")),
+		"sentence for all": sentence(postponementKey("")),
 	} {
 		r := newHarness(t)
 		r.beginWithOffices()

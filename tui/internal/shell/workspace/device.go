@@ -5,7 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/console/station"
+	"thuky/tui/internal/console/device"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
@@ -20,7 +20,7 @@ type Device struct {
 	ReconnectCode string
 }
 
-// Label returns the station's role and the assistant's name, for the footer.
+// Label returns the device's role and the assistant's name, for the footer.
 func (s *Device) Label(f widget.Frame) string {
 	return name.Capitalise(f.T(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
 }
@@ -28,7 +28,7 @@ func (s *Device) Label(f widget.Frame) string {
 // IsDevice reports whether this is an assistant's device.
 func (w *Workspace) IsDevice() bool { return w.Device != nil }
 
-// DeviceScreens returns the indexes of the screens for the station's role.
+// DeviceScreens returns the indexes of the screens for the device's role.
 func (w *Workspace) DeviceScreens() []int {
 	if w.Device.Role == meeting.NotesSeat {
 		return []int{ui.SpeakersScreen, ui.DecisionsScreen}
@@ -36,20 +36,20 @@ func (w *Workspace) DeviceScreens() []int {
 	return []int{ui.VoteScreen}
 }
 
-// hasScreen reports whether the screen at index can be opened. Only a station
+// hasScreen reports whether the screen at index can be opened. Only a device
 // is limited to some of the screens.
 func (w *Workspace) hasScreen(index int) bool {
 	return !w.IsDevice() || slices.Contains(w.DeviceScreens(), index)
 }
 
-// restrictToDevice replaces a station's screens with versions that allow only
+// restrictToDevice replaces a device's screens with versions that allow only
 // the work of its role. It does nothing for the secretary.
 func (w *Workspace) restrictToDevice() {
 	if !w.IsDevice() {
 		return
 	}
 	restrict := func(index int, screen ui.Screen, keys ...string) {
-		w.All[index] = station.Screen{Screen: screen, AllowedKeys: keys}
+		w.All[index] = device.Screen{Screen: screen, AllowedKeys: keys}
 	}
 	if w.Device.Role == meeting.NotesSeat {
 		restrict(ui.SpeakersScreen, w.All[ui.SpeakersScreen], "ctrl+n")

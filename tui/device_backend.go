@@ -17,14 +17,14 @@ func NewDeviceBackend(backend Backend, device Device) Backend {
 	return deviceBackend{backend: backend, source: device.eventSource()}
 }
 
-// errNotAllowedAtDevice is the error for operations that a station may not
+// errNotAllowedAtDevice is the error for operations that a device may not
 // perform.
 var errNotAllowedAtDevice error = &meeting.Refusal{Why: meeting.ErrSeat}
 
-// deviceBackend restricts a Backend to the work of one station.
+// deviceBackend restricts a Backend to the work of one device.
 type deviceBackend struct {
 	backend Backend
-	source  string // the station's meeting.Event.Seat
+	source  string // the device's meeting.Event.Seat
 }
 
 func (b deviceBackend) Events(id string) ([]meeting.Event, error) { return b.backend.Events(id) }
@@ -38,7 +38,7 @@ func (b deviceBackend) Append(id string, e meeting.Event, drafts ...string) erro
 	return b.backend.Append(id, e, keys...)
 }
 
-// draftKey prefixes key, to keep the station's drafts apart from the
+// draftKey prefixes key, to keep the device's drafts apart from the
 // secretary's.
 func (b deviceBackend) draftKey(key string) string { return "seat/" + b.source + "/" + key }
 

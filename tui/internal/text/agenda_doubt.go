@@ -6,7 +6,7 @@ import "thuky/meeting/lang"
 var (
 	DoubtfulVoteHint = lang.Text{
 		"Mỗi chức vụ hoặc danh hiệu một dòng. Cấp tặng ghi sau: Cờ thi đua của Chính phủ.",
-		"Put each office or award on its own line, with its giver last: Cờ thi đua của Chính phủ.",
+		"Put each office or award on its own line, with its giver last: Flag of the Government.",
 	}
 	DoubtfulVoteUnanswered = lang.Text{
 		"Hãy gõ tên nội dung còn thiếu. Nếu không có, hãy bỏ dòng có dấu ? trong chương trình.",

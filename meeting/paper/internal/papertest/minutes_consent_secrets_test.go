@@ -209,6 +209,7 @@ func TestMinutes_CallNoCoveredItemNotReached(t *testing.T) {
 // that is replayed from them, or the lines that were removed from the view.
 var methodsBeyondPublicView = []string{
 	"Trail", "InForce", "TimedSteps", "WordingHistory", "NewRevision", "WithoutLast", "ConfidentialTexts",
+	"ConfidentialParts",
 }
 
 func TestPublic_NoMethodReturnsNameOfHiddenSubItem(t *testing.T) {

@@ -1118,7 +1118,7 @@ func TestEventVersions_AcceptNoNewValues(t *testing.T) {
 }
 
 // eventKindOf returns the event type of a field path: "units-marked/1" for
-// "units-marked/1 Status".
+// "units-marked/1 status".
 func eventKindOf(field string) string { return strings.Fields(field)[0] }
 
 // acceptedEnumValues returns the values that each enumerated field accepts,
@@ -1174,14 +1174,14 @@ func acceptedEnumValues(t *testing.T) map[string]string {
 }
 
 // walkEnumFields calls visit with the path and value of each field in v that
-// has a named string type other than ID. In a slice it visits only the first
-// element.
+// has a named string type other than ID. The path consists of JSON keys. In a
+// slice it visits only the first element.
 func walkEnumFields(v reflect.Value, path string, visit func(field string, word reflect.Value)) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if f := v.Type().Field(i); f.IsExported() {
-				walkEnumFields(v.Field(i), path+" "+f.Name, visit)
+				walkEnumFields(v.Field(i), strings.TrimSpace(path+" "+string(FieldOf(f))), visit)
 			}
 		}
 	case reflect.Pointer:

@@ -253,7 +253,7 @@ func (m *Meeting) secretsIncluding(ids map[ID]bool) Secrets {
 		ownEntry := d.Round == "" && s.isEntryInConfidentialItem(DecisionKey(d.ID), d.Item, m.DecidedUnder(d))
 		s.markSecretIf(d.ID, ownEntry || s.ids[d.Round] || s.isPlacedInConfidentialItem(DecisionListEntryKey(d.ID)))
 	}
-	for _, p := range m.postponements() {
+	for _, p := range m.Postponements() {
 		s.markSecretIf(p.ID, s.isEntryInConfidentialItem(p.Key(), m.PostponedUnder(p)))
 	}
 	for _, d := range m.allActions() {

@@ -30,19 +30,19 @@ var everyonePresent = UnitsMarked{[]ID{"u1", "u2", "u3", "u4", "u5"}, Present}
 func (r *harness) followElections() string {
 	var steps []string
 	for range 40 {
-		d := findFunc(r.m.Dues(), func(d Due) bool { return (d.Election != nil && !d.Another) || d.Leaves() })
-		if it := r.m.ItemToResume(d); it != nil {
+		d := findFunc(DueSteps(r.m), func(d DueStep) bool { return (d.Election != nil && !d.Another) || d.Leaves })
+		if it := d.Resumes; it != nil {
 			r.do(ItemBegun{it.ID})
 		}
 		switch d.Duty {
-		case BeginItem:
+		case "item":
 			r.do(ItemBegun{d.Item.ID})
-		case Nominate:
+		case "nominee":
 			steps = append(steps, fmt.Sprint(r.m.currentItemID(), ":list-", d.Election.ID))
 			r.do(Nominated{d.Election.ID, NewNominee{ID: r.newID(), Unit: "u1"}})
-		case CloseList:
+		case "list":
 			r.do(NominationsClosed{d.Election.ID})
-		case OpenVote, DeclareElected:
+		case "vote", "unopposed":
 			steps = append(steps, fmt.Sprint(r.m.currentItemID(), ":vote-", d.Election.ID))
 			r.do(ResultStated{ID: r.newID(), Election: d.Election.ID, Winners: []ID{d.Election.Nominees[0].ID}})
 		}

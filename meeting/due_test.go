@@ -20,7 +20,7 @@ func TestDues_LeadToClose(t *testing.T) {
 			_, _ = d.tryRandomEvent(kinds)
 		}
 		const enough = 500 // far more steps than such a small meeting needs
-		passed := map[Duty]bool{}
+		passed := map[string]bool{}
 		for range enough {
 			if d.r.m.Phase() == Ended {
 				return
@@ -32,8 +32,8 @@ func TestDues_LeadToClose(t *testing.T) {
 				passed[due.Duty] = true
 				continue
 			}
-			if due.Duty == DeclareResult && hasTooFewVotes(d.r.m, due.Round) {
-				passed[OpenVote] = true // the same voters would give the same count
+			if due.Duty == "result" && hasTooFewVotes(d.r.m, due.Round) {
+				passed["vote"] = true // the same voters would give the same count
 			}
 			e, err := d.r.m.Decide(b, d.r.now, d.r.now, d.r.seat)
 			if err == nil {
@@ -55,8 +55,8 @@ func hasTooFewVotes(m *Meeting, r *Round) bool {
 
 // nextDue returns the first suggested step whose duty was not skipped, or else
 // the last one.
-func nextDue(m *Meeting, passed map[Duty]bool) Due {
-	all := m.Dues()
+func nextDue(m *Meeting, passed map[string]bool) DueStep {
+	all := DueSteps(m)
 	for _, due := range all {
 		if !passed[due.Duty] {
 			return due
@@ -67,35 +67,35 @@ func nextDue(m *Meeting, passed map[Duty]bool) Due {
 
 // eventForDue returns an event that carries out the suggested step, or nil if
 // the test should skip it.
-func (d generator) eventForDue(due Due) Body {
+func (d generator) eventForDue(due DueStep) Body {
 	m, ann := d.r.m, Person{Name: "Ann"}
 	switch due.Duty {
-	case NamePlace:
+	case "place":
 		info := m.Info
 		info.Place = "Hội trường"
 		return InfoChanged{Info: info}
-	case NameChair:
+	case "chair":
 		return OfficerAdded{Officer{ID: d.r.newID(), Role: Chair, Person: ann}}
-	case NameSecretary:
+	case "secretary":
 		return OfficerAdded{Officer{ID: d.r.newID(), Role: Secretary, Person: ann}}
-	case NameTellers:
+	case "tellers":
 		if due.Another {
 			return nil
 		}
 		return OfficerAdded{Officer{ID: d.r.newID(), Role: HeadTeller, Person: ann}}
-	case BeginItem:
+	case "item":
 		return ItemBegun{due.Item.ID}
-	case MarkAttendance:
+	case "attendance":
 		return UnitsMarked{idsOf(m.ExpectedMembers()), Present}
-	case CountHeads:
+	case "head-count":
 		return AttendanceCounted{HeadCount{Present: 8}}
-	case EndSpeech:
+	case "speech-end":
 		return SpeechEnded{due.Speech.ID}
-	case InviteSpeaker:
+	case "speech":
 		return SpeechBegun{due.Speech.ID}
-	case CloseList:
+	case "list":
 		return NominationsClosed{due.Election.ID}
-	case OpenVote:
+	case "vote":
 		if !due.Election.Closed { // its candidates come from another vote
 			return NominationsClosed{due.Election.ID}
 		}
@@ -109,17 +109,17 @@ func (d generator) eventForDue(due Due) Body {
 			return nil
 		}
 		return open
-	case IssuePapers:
+	case "papers-out":
 		return PapersIssued{Round: due.Round.ID, Issued: due.Round.Voters()}
-	case CountVotes:
+	case "count":
 		return d.countingEvent(due.Round)
-	case DeclareResult:
+	case "result":
 		b, err := m.Declare(due.Round, "as the chair decides")
 		if err != nil || m.Check(b, d.r.now) != nil { // the count cannot be declared
 			return RoundVoided{Round: due.Round.ID, Reason: "as the chair decides"}
 		}
 		return b
-	case CompareCounts:
+	case "compare":
 		x := due.Round.Differences()[0]
 		if x.First == nil || x.Second == nil { // one count has extra papers at the end
 			return DifferenceSettled{
@@ -130,9 +130,9 @@ func (d generator) eventForDue(due Due) Body {
 			}
 		}
 		return DifferenceSettled{Round: due.Round.ID, Paper: x.Number, Marks: x.First.Marks, Reason: "looked at again"}
-	case MarkAbsent:
+	case "absent":
 		return UnitsMarked{idsOf(m.UnaccountedMembers()), Absent}
-	case CloseMeeting:
+	case "close":
 		return Closed{Draft: true}
 	}
 	return nil
@@ -197,19 +197,19 @@ func TestProposed_DerivesMotionFromItemName(t *testing.T) {
 
 func TestDues_DoNotAskToMarkRepresentedMembers(t *testing.T) {
 	r := newHarnessWithPresent(t, "u1", "u2", "u3")
-	isDue := func(duty Duty) bool {
-		return slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Duty == duty })
+	isDue := func(duty string) bool {
+		return slices.ContainsFunc(DueSteps(r.m), func(d DueStep) bool { return d.Duty == duty })
 	}
 	r.do(proxyFor("u4", "u1"), proxyFor("u5", "u2"))
-	if isDue(MarkAttendance) {
+	if isDue("attendance") {
 		t.Error("the roll call is due although every member is present or represented")
 	}
 	r.do(ItemBegun{"i2"}, ItemBegun{"i3"}, ItemBegun{"i4"})
-	if isDue(MarkAbsent) {
+	if isDue("absent") {
 		t.Error("represented members are to be marked absent")
 	}
 	r.do(UnitsMarked{[]ID{"u2"}, Left})
-	if rest := idsOf(r.m.UnaccountedMembers()); !isDue(MarkAbsent) || !slices.Equal(rest, []ID{"u5"}) {
+	if rest := idsOf(r.m.UnaccountedMembers()); !isDue("absent") || !slices.Equal(rest, []ID{"u5"}) {
 		t.Errorf("%v are unaccounted for; want the member whose proxy never counted", rest)
 	}
 }

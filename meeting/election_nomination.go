@@ -315,13 +315,13 @@ func (b NominationsClosed) check(m *Meeting, at time.Time) error {
 		m.checkRunning(at),
 		refuseIf(t.Closed, ErrNominationsClosed, t.Name),
 		m.checkQualifyingVoteDecided(t),
-		refuseIf(!m.hasListToClose(t), ErrNoCandidates, t.Name),
+		refuseIf(!m.HasListToClose(t), ErrNoCandidates, t.Name),
 	)
 }
 
-// hasListToClose reports whether t has a candidate once its nominations close. If nobody was added
+// HasListToClose reports whether t has a candidate once its nominations close. If nobody was added
 // after a reopening, the list is again as it was for the last round.
-func (m *Meeting) hasListToClose(t *Election) bool {
+func (m *Meeting) HasListToClose(t *Election) bool {
 	last := m.LastRound(t)
 	return len(m.remainingCandidates(t)) > 0 || (last != nil && last.dropsRejected && !m.hasNewListAfter(last))
 }
@@ -740,4 +740,13 @@ func (t *Election) sortLikeNominees(candidates []Candidate) {
 	slices.SortStableFunc(candidates, func(a, b Candidate) int {
 		return indexByID(t.Nominees, a.ID) - indexByID(t.Nominees, b.ID)
 	})
+}
+
+// outcomeIf returns the first outcome if the condition is true, and the second
+// otherwise.
+func outcomeIf(cond bool, yes, no Outcome) Outcome {
+	if cond {
+		return yes
+	}
+	return no
 }

@@ -123,8 +123,8 @@ func (b PostponementRemoved) check(m *Meeting, _ time.Time) error {
 
 func (b PostponementRemoved) apply(m *Meeting, _ Event) { m.Election(b.Election).Postponement = nil }
 
-// postponements returns the postponements of m, each once.
-func (m *Meeting) postponements() (list []*Postponement) {
+// Postponements returns the postponements of m, each once.
+func (m *Meeting) Postponements() (list []*Postponement) {
 	for _, t := range m.Elections {
 		if t.Postponement != nil && indexByID(list, t.Postponement.ID) < 0 {
 			list = append(list, t.Postponement)

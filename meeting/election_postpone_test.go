@@ -39,7 +39,9 @@ func TestElectionsPostponed_PutsOffTieUntilItIsTakenUp(t *testing.T) {
 		r.tieForHead()
 		r.do(ElectionsPostponed{ID: "p1", Elections: []ID{"head"}})
 		head := r.m.Election("head")
-		if !r.m.IsPostponed(head) || slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Election == head }) {
+		if !r.m.IsPostponed(head) || slices.ContainsFunc(DueSteps(r.m), func(d DueStep) bool {
+			return d.Election == head
+		}) {
 			t.Error("the tie is still due")
 		}
 		r.do(takeUp)
@@ -101,7 +103,7 @@ func TestIsPostponed_LastsUntilVoteOpens(t *testing.T) {
 		r.beginWithOffices()
 		r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"}, postpone, ItemBegun{"i2"},
 			ItemBegun{"i3"}, ItemBegun{"i4"})
-		isDue := slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Election != nil })
+		isDue := slices.ContainsFunc(DueSteps(r.m), func(d DueStep) bool { return d.Election != nil })
 		if isDue || !r.m.IsPostponed(r.m.Election("head")) || r.m.IsPostponed(r.m.Election("flag")) {
 			t.Errorf("%s: the election alone is not postponed", name)
 		}
@@ -118,10 +120,10 @@ func TestPublic_HidesPostponementInClosedSession(t *testing.T) {
 	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"},
 		ItemBegun{"i2"}, ElectionsPostponed{ID: "p1", Elections: []ID{"head"}, Item: "i1", Reason: secretMarker},
 		ItemBegun{"i3"}, RoundOpened{ID: "r1", Election: "head"}, ConfidentialitySet{Item: "i2", Confidential: true})
-	if r.m.Public().Election("head").Postponement != nil || len(r.m.Public().Find(secretMarker)) > 0 {
+	if r.m.Public().Election("head").Postponement != nil || len(Find(r.m.Public(), secretMarker)) > 0 {
 		t.Error("the postponement is public")
 	}
-	if len(r.m.Find(secretMarker)) != 1 {
+	if len(Find(r.m, secretMarker)) != 1 {
 		t.Error("the secretary cannot find the reason")
 	}
 	// PAPERS

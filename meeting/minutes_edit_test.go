@@ -182,7 +182,7 @@ func TestSetsAnew_MatchesEditsOfOneEntry(t *testing.T) {
 func TestDues_SeeTypedText(t *testing.T) {
 	r := newHarnessAt(t, "idle")
 	asksForNote := func() bool {
-		return slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Duty == NoteItem })
+		return slices.ContainsFunc(DueSteps(r.m), func(d DueStep) bool { return d.Duty == "note" })
 	}
 	r.do(ItemChanged{NewItem{ID: "i2", Name: "Biên bản lần trước", Type: LastTime}}, ItemBegun{"i2"})
 	before := asksForNote()
@@ -209,8 +209,8 @@ func TestFind_FindsTextNotesAndItems(t *testing.T) {
 		"hedge":    "",
 	} {
 		var got []string
-		for _, f := range r.m.Find(query) {
-			got = append(got, string(f.Kind), string(f.ID), f.Name)
+		for _, f := range Find(r.m, query) {
+			got = append(got, f.Kind, string(f.ID), f.Name)
 		}
 		if strings.Join(got, " ") != want {
 			t.Errorf("%s finds %q, want %q", query, got, want)
@@ -518,7 +518,7 @@ func TestFind_MatchesRowByItsMergedCell(t *testing.T) {
 	r.do(writeMergedRows(), DecisionMade{"d1", mergedRows})
 
 	var got []string
-	for _, f := range r.m.Find("flag south") {
+	for _, f := range Find(r.m, "flag south") {
 		got = append(got, f.Name)
 	}
 	slices.Sort(got)

@@ -92,7 +92,7 @@ func (m *Meeting) leftMinutesUnapproved(it *Item) bool {
 	}
 
 	// Typed text may be the approval, and the minutes say nothing of a quorum that is only proposed.
-	mayBeApproved := m.hasDecisionOrText(it) && m.Footing(DefaultQuorum, "") == OnlyProposed
+	mayBeApproved := m.HasDecisionOrText(it) && m.Footing(DefaultQuorum, "") == OnlyProposed
 	mayBeApproved = mayBeApproved || m.hasTypedDecisionWithQuorum(it)
 	return it.Disposal == ItemPostponed || (!it.Skipped && !mayBeApproved && m.lackedQuorumFor(it))
 }
@@ -349,7 +349,7 @@ func (b CarriedRevised) Preview(m *Meeting) *Meeting {
 
 func (b CarriedRevised) withDerivedFields(m *Meeting) Body {
 	const reviewID = "earlier-actions"
-	needsReview := len(b.Added) > 0 && b.Review == nil && !m.hasItemOfType(FollowUp)
+	needsReview := len(b.Added) > 0 && b.Review == nil && !m.HasItemOfType(FollowUp)
 	if !needsReview || !m.hasOpenAgenda || m.checkNewID(reviewID) != nil {
 		return b
 	}

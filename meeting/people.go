@@ -446,20 +446,11 @@ func (u *Unit) isMarkedAway() bool { return u.Status == Excused || u.Status == A
 
 // OfficersAttending is like [Meeting.With], but omits the officers for whom [Meeting.IsAway] is true.
 func (m *Meeting) OfficersAttending(roles ...Role) []Officer {
-	return slices.DeleteFunc(m.With(roles...), func(o Officer) bool { return m.IsAway(o.Person.nameOrOffice()) })
+	return slices.DeleteFunc(m.With(roles...), m.IsOfficerAway)
 }
 
-// absentOfficerDues returns the steps that name somebody in place of a chair or a secretary
-// who is away.
-func (m *Meeting) absentOfficerDues() (dues dueList) {
-	if m.Phase() != Running && !m.Finishing() {
-		return nil
-	}
-	for _, o := range m.With(Chair, Secretary) {
-		dues.addIf(m.IsAway(o.Person.nameOrOffice()), Due{Duty: ReplaceOfficer, Officer: &o})
-	}
-	return dues
-}
+// IsOfficerAway is [Meeting.IsAway] for an officer, who may be known only by their office.
+func (m *Meeting) IsOfficerAway(o Officer) bool { return m.IsAway(o.Person.nameOrOffice()) }
 
 // MemberUnlisted removes a member who was listed by mistake, during the meeting. It is allowed
 // until the first vote opens, unless the member is an officer or has taken part in the business.

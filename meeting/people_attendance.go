@@ -590,9 +590,9 @@ func (m *Meeting) MemberListMayOmitAbsentees() bool {
 	return m.IsEnteredAfterMeeting() && onlyAttendeesAndApologies && m.HeadCount().Members == 0 && !m.listsMembership()
 }
 
-// needsHeadCount reports whether a running meeting has neither a member list
+// NeedsHeadCount reports whether a running meeting has neither a member list
 // nor a count or description of those present. One without an agenda needs none.
-func (m *Meeting) needsHeadCount() bool {
+func (m *Meeting) NeedsHeadCount() bool {
 	h := m.HeadCount()
 	hasNone := len(m.Units) == 0 && !h.ReplacesRollCall() && !m.HasFreeTextAttendance()
 	return m.Phase() == Running && hasNone && !m.hasOpenAgenda

@@ -186,7 +186,7 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Actions) && yieldIDs(yield, m.deleted.actions)
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)
-		more = more && yieldIDs(yield, m.postponements())
+		more = more && yieldIDs(yield, m.Postponements())
 		for _, t := range m.Elections {
 			more = more && yieldIDs(yield, t.Nominees)
 		}

@@ -286,14 +286,14 @@ var unionTerms = []string{
 // for a trade union congress, if the running item elects them, or if someone already has it.
 func (m *Meeting) Roles() []Role {
 	hasPanel := m.Info.conventions().electsCredentialsPanel || len(m.With(Credentials)) > 0 ||
-		m.lacksCredentialsPanel(m.RunningItem())
+		m.LacksCredentialsPanel(m.RunningItem())
 	return filter(roles, func(r Role) bool { return r != Credentials || hasPanel })
 }
 
-// lacksCredentialsPanel reports whether the next motion of the item elects the committee
+// LacksCredentialsPanel reports whether the next motion of the item elects the committee
 // that checks the delegates' credentials, and nobody has been named for it yet.
 // The item may be nil.
-func (m *Meeting) lacksCredentialsPanel(it *Item) bool {
+func (m *Meeting) LacksCredentialsPanel(it *Item) bool {
 	if it == nil || len(m.With(Credentials)) > 0 {
 		return false
 	}
@@ -301,10 +301,10 @@ func (m *Meeting) lacksCredentialsPanel(it *Item) bool {
 	return strings.HasPrefix(motion, "bau ") && strings.Contains(motion, " ban tham tra")
 }
 
-// tellerWhoIsCandidate returns a teller (a person who counts votes) who is also
+// TellerWhoIsCandidate returns a teller (a person who counts votes) who is also
 // a candidate in an election that has not begun, and that election. It applies
 // only to a congress, and returns nil, nil if there is no such teller.
-func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Election) {
+func (m *Meeting) TellerWhoIsCandidate() (*Officer, *Election) {
 	for _, o := range m.With(HeadTeller, Teller) {
 		for _, t := range m.Elections {
 			if !m.Info.conventions().tellersMayNotStand || m.LastRound(t) != nil {

@@ -29,15 +29,15 @@ func (m *Meeting) MayShare(t *Election) bool {
 		t.From == "" && m.LastRound(t) == nil
 }
 
-// usesCombinedPaper reports whether the election t will share a ballot paper
+// UsesCombinedPaper reports whether the election t will share a ballot paper
 // with other elections. The user must have chosen that, and [Meeting.MayShare]
 // must allow it.
-func (m *Meeting) usesCombinedPaper(t *Election) bool { return t.Shared && m.MayShare(t) }
+func (m *Meeting) UsesCombinedPaper(t *Election) bool { return t.Shared && m.MayShare(t) }
 
 // sharesPaperWith reports whether the election o uses a combined ballot paper under the
 // same agenda item as t.
 func (m *Meeting) sharesPaperWith(o, t *Election) bool {
-	return m.usesCombinedPaper(o) && slices.Equal(m.reportingItemsFor(voteOn(o.ID)), m.reportingItemsFor(voteOn(t.ID)))
+	return m.UsesCombinedPaper(o) && slices.Equal(m.reportingItemsFor(voteOn(o.ID)), m.reportingItemsFor(voteOn(t.ID)))
 }
 
 // SheetOf returns the elections that will be on the same combined ballot paper
@@ -60,7 +60,7 @@ func (m *Meeting) waitsForCombinedPaper(t *Election) bool {
 	if sheet := m.SheetOf(t); len(sheet) > 0 && sheet[0] != t {
 		return true
 	}
-	return m.usesCombinedPaper(t) && slices.ContainsFunc(m.Elections, func(o *Election) bool {
+	return m.UsesCombinedPaper(t) && slices.ContainsFunc(m.Elections, func(o *Election) bool {
 		return m.sharesPaperWith(o, t) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
 	})
 }

@@ -146,8 +146,8 @@ func putThreeMotionsTogether(t *testing.T) (*harness, []*Submission) {
 func (r *harness) wantMotionsDue(want ...string) {
 	r.t.Helper()
 	var got []string
-	for _, due := range r.m.Dues() {
-		if due.Duty == PutMotion && due.Round != nil {
+	for _, due := range DueSteps(r.m) {
+		if due.Duty == "motion" && due.Round != nil {
 			got = append(got, due.Round.Subject)
 		} else if due.Motion != nil {
 			got = append(got, due.Motion.Question)

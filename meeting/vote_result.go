@@ -555,7 +555,7 @@ func (m *Meeting) IsUnopposed(t *Election) bool {
 	if last := m.LastRound(t); last != nil && !last.Renominates() {
 		return t.Office != Award && last.State == Declared && last.Method == Consensus && last.Stated == nil
 	}
-	return t.Closed && m.SheetOf(t) == nil && m.canDeclareUnopposed(t)
+	return t.Closed && m.SheetOf(t) == nil && m.CanDeclareUnopposed(t)
 }
 
 // A Placing says how one round of an election or award ended for a candidate.

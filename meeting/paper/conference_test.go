@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/notices"
@@ -43,7 +44,7 @@ func TestCue_ChairNeverInvitesChair(t *testing.T) {
 	for _, who := range []string{"Chủ trì", "Trưởng Cụm", "Lê A"} {
 		for _, itemType := range []meeting.ItemType{meeting.Report, meeting.NewHeads, meeting.Directing} {
 			m.Items[0].Who, m.Items[0].Type = who, itemType
-			if cue := notices.Cue(m, meeting.Due{Item: m.Items[0]}); strings.Contains(cue, "mời") {
+			if cue := notices.Cue(m, due.Step{Item: m.Items[0]}); strings.Contains(cue, "mời") {
 				t.Errorf("%s by %s: %s", itemType, who, cue)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
@@ -468,7 +469,7 @@ func TestRunSheet_CueForEveryItemType(t *testing.T) {
 		}, meeting.NewItem{ID: "voted", Name: "Approval of the scores", Type: meeting.Scores, Minutes: 5})
 	})
 	papertest.CheckGolden(t, "english/agenda-of-every-item", paper.KindNamed("programme").Build(h.M)[0])
-	cue := notices.Cue(h.M, meeting.Due{Item: h.M.Item("voted")})
+	cue := notices.Cue(h.M, due.Step{Item: h.M.Item("voted")})
 	papertest.CheckGoldenText(t, "english/cue-before-voting-on-scores", cue+"\n")
 	d := paper.KindNamed("runsheet").Build(h.M)[0]
 	papertest.CheckGolden(t, "english/running-order-of-every-item", d)
@@ -484,16 +485,16 @@ func TestCue_StepsWithinItems(t *testing.T) {
 	}
 	h.VoteByHands(9, 1, "m", "That the accounts be approved", 3, 1)
 	var cues strings.Builder
-	for _, due := range []meeting.Due{
-		{Duty: meeting.InviteSpeaker, Speech: h.M.Speeches[0]},
-		{Duty: meeting.DeclareResult, Round: h.M.Rounds[0]},
-		{Duty: meeting.CloseMeeting},
-		{Duty: meeting.CountVotes},
+	for _, step := range []due.Step{
+		{Duty: due.InviteSpeaker, Speech: h.M.Speeches[0]},
+		{Duty: due.DeclareResult, Round: h.M.Rounds[0]},
+		{Duty: due.CloseMeeting},
+		{Duty: due.CountVotes},
 	} {
-		cues.WriteString(string(due.Duty) + ": " + notices.Cue(h.M, due) + "\n")
+		cues.WriteString(string(step.Duty) + ": " + notices.Cue(h.M, step) + "\n")
 	}
 	opening := meeting.Item{NewItem: meeting.NewItem{Name: "Welcome", Type: meeting.Opening}}
-	cues.WriteString("opening: " + notices.Cue(h.M, meeting.Due{Item: &opening}) + "\n")
+	cues.WriteString("opening: " + notices.Cue(h.M, due.Step{Item: &opening}) + "\n")
 	papertest.CheckGoldenText(t, "english/cues", cues.String())
 }
 

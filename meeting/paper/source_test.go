@@ -143,13 +143,13 @@ func TestPhrases_AllUsedWithEveryPlaceholder(t *testing.T) {
 }
 
 // parseSourceFiles parses the files that word documents: those of this package,
-// of its internal packages and of the types of ballot paper.
+// of the builders and of the types of ballot paper.
 func parseSourceFiles(t *testing.T) (files []*ast.File) {
 	t.Helper()
 	own, _ := filepath.Glob("*.go") // the patterns are valid
-	internal, _ := filepath.Glob("internal/*/*.go")
+	builders, _ := filepath.Glob("*/*.go")
 	ballotTypes, _ := filepath.Glob("../ballot/*.go")
-	for _, path := range slices.Concat(own, internal, ballotTypes) {
+	for _, path := range slices.Concat(own, builders, ballotTypes) {
 		if strings.HasSuffix(path, "_test.go") || strings.Contains(path, "papertest") {
 			continue
 		}

@@ -7,19 +7,20 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/prose"
 )
 
 // Cue implements [thuky/meeting/Cue].
-func Cue(m *meeting.Meeting, next meeting.Due) string {
+func Cue(m *meeting.Meeting, next due.Step) string {
 	w := newWriter(m)
 	switch {
-	case m.IsEnteredAfterMeeting(), next.Duty == meeting.InviteSpeaker && w.NamesChair(next.Speech.Speaker):
+	case m.IsEnteredAfterMeeting(), next.Duty == due.InviteSpeaker && w.NamesChair(next.Speech.Speaker):
 		return ""
 	case next.Item != nil:
 		return w.cueForItem(w.byType(next.Item)[0], m.Proposed(next.Item))
-	case next.Duty == meeting.InviteSpeaker:
+	case next.Duty == due.InviteSpeaker:
 		nextSpeaker := ""
 		for _, s := range m.Speeches {
 			if s != next.Speech && s.State() == meeting.SpeechQueuedUp && !w.NamesChair(s.Speaker) {
@@ -28,9 +29,9 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 			}
 		}
 		return w.Phrase("chair.speaker", "người", name.Normalize(next.Speech.Speaker), "tên", nextSpeaker)
-	case next.Duty == meeting.DeclareResult:
+	case next.Duty == due.DeclareResult:
 		return w.Phrase("chair.result", "nội dung", name.Normalize(next.Round.Subject))
-	case next.Duty == meeting.CloseMeeting:
+	case next.Duty == due.CloseMeeting:
 		return w.Phrase("chair.closing")
 	}
 	return ""

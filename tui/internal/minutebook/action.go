@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/search"
 	"thuky/tui/internal/text"
 )
 
@@ -85,9 +86,9 @@ func (t *actionTracer) adoptPlannedTicks(meetings []*Meeting) {
 // Outcome returns [meeting.Done] or [meeting.ToDo].
 func (a *Action) Outcome() meeting.Outcome {
 	if a.Done {
-		return meeting.Done
+		return search.Done
 	}
-	return meeting.ToDo
+	return search.ToDo
 }
 
 // Rank returns how well the action matches a query; see [name.RankSearched].

@@ -12,13 +12,14 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
 	"thuky/meeting/paper/votes"
+	"thuky/meeting/search"
 	"thuky/tui/internal/text"
 )
 
 // A Passage is a part of a meeting that a search can find, such as a decision or a line
 // of the minutes.
 type Passage struct {
-	meeting.Finding
+	search.Finding
 	Text string   // on one line, without markup
 	In   *Meeting // the meeting that has it
 	// Corrects is the meeting whose minutes the passage corrects, or nil.
@@ -43,12 +44,12 @@ func passagesOf(m *meeting.Meeting) (passages []Passage) {
 	if m.IsRedacted() {
 		sections = paper.MinutesSections(m)
 	}
-	for _, f := range m.Findings() {
+	for _, f := range search.Findings(m) {
 		switch f.Kind {
-		case meeting.FoundUnit, meeting.FoundAction: // the book has each once
-		case meeting.FoundItem:
+		case search.FoundUnit, search.FoundAction: // the book has each once
+		case search.FoundItem:
 			passages = append(passages, Passage{Finding: f, Text: name.Normalize(f.Name)})
-		case meeting.FoundText:
+		case search.FoundText:
 			isOmitted := m.Wording(f.Entry).Omit
 			if _, entry := minutes.FindEntry(sections, f.Entry); (entry != nil || !m.IsRedacted()) && !isOmitted {
 				passages = append(passages, Passage{Finding: f, Text: f.Name})
@@ -62,10 +63,10 @@ func passagesOf(m *meeting.Meeting) (passages []Passage) {
 
 // describe returns the passage for a finding that has an outcome. A decision is worded as
 // in the documents, and is also found by the heading above it.
-func describe(m *meeting.Meeting, f meeting.Finding) Passage {
+func describe(m *meeting.Meeting, f search.Finding) Passage {
 	wording, context := strings.TrimRight(f.Name, "."), f.About
 	switch {
-	case f.Kind == meeting.FoundDecision:
+	case f.Kind == search.FoundDecision:
 		d := m.Decision(f.ID)
 		if d.Text == "" {
 			wording = strings.TrimRight(votes.DecisionText(m, d), ".")
@@ -96,7 +97,7 @@ func (b *Book) indexMeetings(shown scope) {
 		for i := range passages {
 			p := &passages[i]
 			p.In = m
-			if p.Kind == meeting.FoundDecision && !m.superseded && m.View.Decision(p.ID).Number > 0 {
+			if p.Kind == search.FoundDecision && !m.superseded && m.View.Decision(p.ID).Number > 0 {
 				decisions[m] = append(decisions[m], p)
 			} else {
 				m.Passages = append(m.Passages, p)
@@ -132,7 +133,7 @@ func (m *Meeting) collectCorrections() {
 		if a.Text != "" {
 			key := meeting.EntryKey(entrykey.Correction + "/" + strconv.Itoa(i))
 			m.Corrections = append(m.Corrections, &Passage{
-				Finding: meeting.Finding{Kind: meeting.FoundText, Name: a.Text, Entry: key},
+				Finding: search.Finding{Kind: search.FoundText, Name: a.Text, Entry: key},
 				Text:    name.Normalize(a.Text), In: m, Corrects: m, searchKey: name.Search(a.Text),
 			})
 		}
@@ -148,7 +149,7 @@ func (m *Meeting) passOnCorrectionAtApproval(passages []Passage) {
 	}
 	opening, isListed := strings.TrimSpace(text.MinutesCorrected(m.Locale, approval.Name)), false
 	for _, p := range passages {
-		if p.Kind == meeting.FoundText && p.ID == approval.ID && (isListed || strings.HasPrefix(p.Text, opening)) {
+		if p.Kind == search.FoundText && p.ID == approval.ID && (isListed || strings.HasPrefix(p.Text, opening)) {
 			isListed, p.Corrects = isListed || p.Text == opening, m.previous
 			m.previous.Corrections = append(m.previous.Corrections, new(p))
 		}

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/search"
 	"thuky/tui/internal/text"
 )
 
@@ -57,7 +58,7 @@ func (b *Book) decisionTable(l lang.Lang) document.Table {
 		remark := ""
 		if p.Corrects != nil {
 			remark = text.BookCorrects.In(l, p.Corrects.origin)
-		} else if p.Outcome == meeting.StruckOut {
+		} else if p.Outcome == search.StruckOut {
 			remark = text.Outcomes[p.Outcome][l]
 		}
 		t.Rows = append(t.Rows, []string{p.In.origin, p.Text, remark})

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/workspace"
 )
@@ -25,7 +26,7 @@ func TestStartEditingMinutes_ReturnsToScreenWithoutEditor(t *testing.T) {
 func TestPlaceForTyping_IsNeverPublicDuringConfidentialItem(t *testing.T) {
 	d := openDesk(newMeeting(t, meeting.ItemBegun{Item: "staff"},
 		meeting.ConfidentialitySet{Item: "staff", Confidential: true}), nil)
-	d.Agenda.Seek(d.Meeting(), meeting.Finding{ID: "roof"})
+	d.Agenda.Seek(d.Meeting(), search.Finding{ID: "roof"})
 	if got := d.PlaceForTyping(d.Context()).Section; got != meeting.ItemSection("staff") {
 		t.Errorf("text goes to %q", got)
 	}

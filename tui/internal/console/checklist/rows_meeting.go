@@ -5,6 +5,7 @@ import (
 	"reflect"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/setup"
@@ -98,7 +99,7 @@ func projectorRows(c *ui.Context) []row {
 
 // openingRows returns the row that opens the meeting, unless there is no item to begin.
 func openingRows(c *ui.Context) []row {
-	first := meeting.Due{Duty: meeting.BeginItem, Item: c.Meeting.NextItem()}
+	first := due.Step{Duty: due.BeginItem, Item: c.Meeting.NextItem()}
 	if first.Item == nil {
 		return nil
 	}

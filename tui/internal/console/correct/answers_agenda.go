@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/search"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/roomview"
@@ -90,7 +91,7 @@ func (a *answers) addRow(id meeting.ID) {
 func rowForm(c *ui.Context, id meeting.ID) (_ ui.Action, ok bool) {
 	for _, screen := range []ui.Screen{&speakers.Screen{}, &decisions.Screen{}, &attendance.Screen{}} {
 		screen.Refresh(c)
-		ui.Seek(screen, c.Meeting, meeting.Finding{ID: id})
+		ui.Seek(screen, c.Meeting, search.Finding{ID: id})
 		if ui.SubjectOf(c, screen).ID == id {
 			act, found := ui.FindForm(screen.Actions(c), ui.RowForm)
 			return act, found && act.Err() == nil

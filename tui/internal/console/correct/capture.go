@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/search"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/nominations"
@@ -114,7 +115,7 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	s.index = to.Screen
 	if list, ok := screen.(*nominations.Screen); ok && to.Election != "" {
 		list.SelectElection(s.past, to.Election)
-		list.Seek(s.past, meeting.Finding{Election: to.Election, ID: to.Nominee})
+		list.Seek(s.past, search.Finding{Election: to.Election, ID: to.Nominee})
 	}
 	if to.Tab > 0 {
 		ui.SelectTab(screen, to.Tab-1)
@@ -163,7 +164,7 @@ func (v visit) start(c *ui.Context, s *Session) request.Request {
 	}
 	opened := s.goTo(c, v.screen)
 	if v.row != "" {
-		ui.Seek(s.screens[s.index], s.past, meeting.Finding{ID: v.row, Election: v.screen.Election})
+		ui.Seek(s.screens[s.index], s.past, search.Finding{ID: v.row, Election: v.screen.Election})
 		s.Refresh(c)
 	}
 	hasDialog := v.opens != 0 || v.form != nil || v.screen.Run != nil

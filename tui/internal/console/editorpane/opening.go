@@ -2,6 +2,7 @@ package editorpane
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -20,6 +21,6 @@ func awaitsOpening(m *meeting.Meeting) bool {
 // openMeetingAction returns the command that opens the meeting, whatever preparation
 // F4 still suggests. The meeting must await its opening.
 func (s *Screen) openMeetingAction(c *ui.Context) ui.Action {
-	open := nextstep.Action(c, meeting.Due{Duty: meeting.BeginItem, Item: c.Meeting.NextItem()})
+	open := nextstep.Action(c, due.Step{Duty: due.BeginItem, Item: c.Meeting.NextItem()})
 	return ui.Action{Keys: []string{"f8"}, Command: text.MeetingOpen, Do: open.Do, RecordsAtOnce: true}
 }

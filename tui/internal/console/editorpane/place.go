@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 )
 
@@ -79,7 +80,7 @@ func (e *Editor) followCursor() {
 }
 
 // GoToFinding makes the item of the search result f the current one, if it has an item.
-func (e *Editor) GoToFinding(c *ui.Context, f meeting.Finding) {
+func (e *Editor) GoToFinding(c *ui.Context, f search.Finding) {
 	item := itemOfFinding(c.Meeting, f)
 	if e.editing {
 		e.StartEditing(c, ui.EditMinutes{Section: meeting.ItemSection(item), Entry: f.Entry})
@@ -89,7 +90,7 @@ func (e *Editor) GoToFinding(c *ui.Context, f meeting.Finding) {
 }
 
 // itemOfFinding returns the item under which m has the search result f, or "" if there is none.
-func itemOfFinding(m *meeting.Meeting, f meeting.Finding) meeting.ID {
+func itemOfFinding(m *meeting.Meeting, f search.Finding) meeting.ID {
 	if d := m.Decision(f.ID); d != nil {
 		return d.Item
 	}
@@ -111,7 +112,7 @@ func itemOfFinding(m *meeting.Meeting, f meeting.Finding) meeting.ID {
 func (s *Screen) followPlace(c *ui.Context) {
 	e, m := s.editor, c.Meeting
 	if s.followed != e.place && m.Item(e.place.item) != nil { // a new heading has no item until it is saved
-		ui.Seek(s.browse, m, meeting.Finding{Kind: meeting.FoundItem, ID: e.place.item})
+		ui.Seek(s.browse, m, search.Finding{Kind: search.FoundItem, ID: e.place.item})
 		s.followed = e.place
 	}
 	s.browse.Refresh(c)

@@ -2,6 +2,7 @@ package nextstep
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
@@ -14,9 +15,9 @@ import (
 var Keys = dialog.DefaultKeys
 
 // Action returns the action that performs due, a step that opens or prepares the meeting.
-func Action(c *ui.Context, due meeting.Due) ui.Action {
-	label, do := stepForDue[due.Duty](situation{c: c, due: due})
-	return ui.Action{Keys: Keys, Command: text.AdHoc(label), Step: due, Do: do}
+func Action(c *ui.Context, step due.Step) ui.Action {
+	label, do := stepForDue[step.Duty](situation{c: c, due: step})
+	return ui.Action{Keys: Keys, Command: text.AdHoc(label), Step: step, Do: do}
 }
 
 // capitalise returns t with an upper-case first letter in every language.

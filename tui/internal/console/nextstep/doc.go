@@ -2,7 +2,7 @@
 //
 // [Guide.Steps] returns the rows of the running item, each with the label of its next stage. The sidebar
 // draws that list, and F4 performs its first unfinished row, or else starts the next item. The stages come
-// from [meeting.Meeting.Dues]. Neither typed text nor the current screen changes them.
+// from [meeting.Meeting.Steps]. Neither typed text nor the current screen changes them.
 //
 // The secretary can pass a row. The [Guide] remembers that, but the meeting record does not.
 //

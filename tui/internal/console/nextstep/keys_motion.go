@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 )
 
 // motionKeys gives each planned motion a key that survives its rewording, so that a motion which was
@@ -18,7 +19,7 @@ func (k *motionKeys) of(p meeting.PlanRow) rowKey {
 	if key, isReworded := k.keys[p]; isReworded {
 		return key
 	}
-	return keyFor(meeting.PutMotion, p.Item, p.Offer)
+	return keyFor(due.PutMotion, p.Item, p.Offer)
 }
 
 // follow notes rows as the business of one item. A new row that has replaced another takes over its key.

@@ -2,6 +2,7 @@ package nextstep
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
@@ -17,7 +18,7 @@ import (
 // A situation is everything from which a step is built.
 type situation struct {
 	c               *ui.Context
-	due             meeting.Due
+	due             due.Step
 	screen          int // the number of the current screen
 	voting          *vote.Screen
 	hasShownMembers bool // F4 has already led to the list of members
@@ -29,41 +30,41 @@ type step func(situation) (lang.Text, handler)
 
 // stepForDue holds the step for every duty, except those that only the checklist covers, and those
 // whose rows have their own.
-var stepForDue = map[meeting.Duty]step{
-	meeting.NamePlace:      formStep(text.DuePlace, setup.PlaceForm),
-	meeting.NameChair:      appointStep(text.DueChair, meeting.Chair),
-	meeting.NameSecretary:  appointStep(text.DueSecretary, meeting.Secretary),
-	meeting.NameTellers:    appointStep(text.DueTellers, meeting.HeadTeller),
-	meeting.ReplaceTeller:  replaceTellerStep,
-	meeting.ReplaceOfficer: replaceOfficerStep,
-	meeting.WritePledge:    formStep(text.DuePledgeText, setup.PledgeForm),
-	meeting.PlanItem:       requestStep(text.DuePlan, ui.GoTo{Screen: ui.AgendaScreen, Run: text.ItemInsert}),
-	meeting.BeginItem:      beginItemStep,
-	meeting.MarkAttendance: whoIsHereStep,
-	meeting.CountHeads:     formStep(text.DueHeadCount, attendance.HeadCountForm),
-	meeting.MeetQuorum:     noQuorumStep,
-	meeting.PutMotion:      putMotionStep,
-	meeting.EndSpeech:      endSpeechStep,
-	meeting.AddElection:    addElectionStep,
-	meeting.PlaceElection:  placeElectionStep,
-	meeting.Nominate:       nominateStep,
-	meeting.CloseList:      closeNominationsStep,
-	meeting.OpenVote:       decideElectionStep,
-	meeting.DeclareElected: declareUnopposedStep,
-	meeting.IssuePapers:    countingStep,
-	meeting.CountVotes:     countingStep,
-	meeting.CompareCounts:  countingStep,
-	meeting.DeclareResult:  countingStep,
-	meeting.SettleSeats:    settleSeatsStep,
-	meeting.NameHeads:      formStep(text.DueHeads, decisions.AnnounceHeadsDialog),
-	meeting.SignPledge:     signPledgeStep,
-	meeting.MarkAbsent:     markAbsentStep,
-	meeting.CloseMeeting:   closingStep(text.DueClose),
-	meeting.NameAddressee:  formStep(text.DueAddressee, setup.AwardProposalForm),
-	meeting.PrintNotice:    formStep(text.DueNotice, setup.NoticeForm),
-	meeting.PrintMinutes:   requestStep(text.DueMinutes, ui.ExportDocuments{}),
-	meeting.SignMinutes:    closingStep(text.DueSign),
-	meeting.HandOver:       requestStep(text.DueBook, LeaveMeeting{}), // few meetings change hands
+var stepForDue = map[due.Duty]step{
+	due.NamePlace:      formStep(text.DuePlace, setup.PlaceForm),
+	due.NameChair:      appointStep(text.DueChair, meeting.Chair),
+	due.NameSecretary:  appointStep(text.DueSecretary, meeting.Secretary),
+	due.NameTellers:    appointStep(text.DueTellers, meeting.HeadTeller),
+	due.ReplaceTeller:  replaceTellerStep,
+	due.ReplaceOfficer: replaceOfficerStep,
+	due.WritePledge:    formStep(text.DuePledgeText, setup.PledgeForm),
+	due.PlanItem:       requestStep(text.DuePlan, ui.GoTo{Screen: ui.AgendaScreen, Run: text.ItemInsert}),
+	due.BeginItem:      beginItemStep,
+	due.MarkAttendance: whoIsHereStep,
+	due.CountHeads:     formStep(text.DueHeadCount, attendance.HeadCountForm),
+	due.MeetQuorum:     noQuorumStep,
+	due.PutMotion:      putMotionStep,
+	due.EndSpeech:      endSpeechStep,
+	due.AddElection:    addElectionStep,
+	due.PlaceElection:  placeElectionStep,
+	due.Nominate:       nominateStep,
+	due.CloseList:      closeNominationsStep,
+	due.OpenVote:       decideElectionStep,
+	due.DeclareElected: declareUnopposedStep,
+	due.IssuePapers:    countingStep,
+	due.CountVotes:     countingStep,
+	due.CompareCounts:  countingStep,
+	due.DeclareResult:  countingStep,
+	due.SettleSeats:    settleSeatsStep,
+	due.NameHeads:      formStep(text.DueHeads, decisions.AnnounceHeadsDialog),
+	due.SignPledge:     signPledgeStep,
+	due.MarkAbsent:     markAbsentStep,
+	due.CloseMeeting:   closingStep(text.DueClose),
+	due.NameAddressee:  formStep(text.DueAddressee, setup.AwardProposalForm),
+	due.PrintNotice:    formStep(text.DueNotice, setup.NoticeForm),
+	due.PrintMinutes:   requestStep(text.DueMinutes, ui.ExportDocuments{}),
+	due.SignMinutes:    closingStep(text.DueSign),
+	due.HandOver:       requestStep(text.DueBook, LeaveMeeting{}), // few meetings change hands
 }
 
 // requestStep returns a step that always makes the request r.

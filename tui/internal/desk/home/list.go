@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/search"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -44,7 +45,7 @@ type (
 		OnPage bool            // put the cursor in the minutes
 		Then   request.Request // handled once the meeting is open; may be nil
 		Round  meeting.ID
-		Found  meeting.Finding
+		Found  search.Finding
 	}
 	// OpenDemo switches to the demo meetings.
 	OpenDemo struct{}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/search"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
@@ -60,20 +60,20 @@ type row struct {
 // A rowKey identifies a row from one reading of the library to the next.
 type rowKey struct {
 	meeting string
-	found   meeting.Finding
+	found   search.Finding
 }
 
 // found returns what to show of the row's meeting when it opens.
-func (r row) found() meeting.Finding {
+func (r row) found() search.Finding {
 	switch {
 	case r.passage != nil:
 		return r.passage.Finding
 	case r.action != nil:
-		return meeting.Finding{Kind: meeting.FoundAction, ID: r.action.ID}
+		return search.Finding{Kind: search.FoundAction, ID: r.action.ID}
 	case r.person != nil:
-		return meeting.Finding{Kind: meeting.FoundUnit, ID: r.person.Latest().ID}
+		return search.Finding{Kind: search.FoundUnit, ID: r.person.Latest().ID}
 	}
-	return meeting.Finding{}
+	return search.Finding{}
 }
 
 func (r row) key() rowKey { return rowKey{r.meeting.ID, r.found()} }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/agendaedit"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -36,7 +37,7 @@ func (a *Screen) itemMenuActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	start := beginOrFinishAction(c, it)
 	begin := start.Do
 	start.Do = func() request.Request {
-		a.Seek(c.Meeting, meeting.Finding{ID: it.ID})
+		a.Seek(c.Meeting, search.Finding{ID: it.ID})
 		return begin()
 	}
 

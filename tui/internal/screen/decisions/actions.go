@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/name"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
@@ -41,7 +42,7 @@ func (d *Screen) actionCommands(c *ui.Context) []ui.Action {
 	}
 	add := ui.DialogAction([]string{"+"}, text.ActionAdd, canAdd, func() dialog.Dialog {
 		return AddActionForm(c)
-	}).AsStep(meeting.Due{Duty: meeting.NoteAction})
+	}).AsStep(due.Step{Duty: due.NoteAction})
 	if len(c.Meeting.Actions) == 0 {
 		return append([]ui.Action{add}, moves...)
 	}

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 )
 
@@ -33,8 +34,8 @@ var _ ui.Seeker = (*Screen)(nil)
 // Seek implements [ui.Seeker]. It scrolls to the text that f found, and marks it.
 // It selects the confidential minutes if the public minutes lack that text. For an
 // item, it only forgets the scroll position, which would otherwise decide where typing goes.
-func (s *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
-	if f.Kind == meeting.FoundItem {
+func (s *Screen) Seek(m *meeting.Meeting, f search.Finding) {
+	if f.Kind == search.FoundItem {
 		*s = Screen{}
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/name"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
@@ -40,7 +41,7 @@ func editOptionsAction(c *ui.Context, t *meeting.Election) ui.Action {
 	}
 	open := func() dialog.Dialog { return OptionsForm(c, t) }
 	return ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), open).
-		AsStep(meeting.Due{Duty: meeting.Nominate, Election: t})
+		AsStep(due.Step{Duty: due.Nominate, Election: t})
 }
 
 // OptionsForm returns the form that edits the options of the choice t. Once there has been a vote, it only adds

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/minutes"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -55,7 +56,7 @@ func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []str
 		s := newSheet(f, m, "")
 		section.Entries = []minutes.Entry{withoutGeneratedTables(entries[i])}
 		section.Entries[0].Locked = false // an open vote is shown too
-		s.addEntries(m, section, meeting.Finding{})
+		s.addEntries(m, section, search.Finding{})
 		if len(lines) > 0 && len(lines)+len(s.Lines) > height {
 			break // the last words of an earlier entry would make no sense
 		}

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/minutes"
+	"thuky/meeting/search"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
@@ -22,7 +23,7 @@ import (
 
 // Meeting returns the preview of m: its details, any warnings, and its minutes. It focuses
 // on the passage that was found, which may be zero.
-func Meeting(f widget.Frame, m *meeting.Meeting, found meeting.Finding, warnings ...string) widget.Preview {
+func Meeting(f widget.Frame, m *meeting.Meeting, found search.Finding, warnings ...string) widget.Preview {
 	s, info := newSheet(f, m, m.Info.Title), m.Info
 	s.say(widget.Faint, ui.JoinParts(text.FormatDateWithWeekday(f.Lang, info.Locale, m.HeldStart()), info.Place))
 	if m.Head().Seq == 0 { // only its summary has been read
@@ -47,7 +48,7 @@ func Item(f widget.Frame, m *meeting.Meeting, item meeting.ID) widget.Preview {
 	s := newSheet(f, m, ui.OrZero(m.Item(item)).Name)
 	for _, section := range paper.MinutesSections(m) {
 		if section.ID == meeting.ItemSection(item) {
-			s.addSection(m, section, meeting.Finding{})
+			s.addSection(m, section, search.Finding{})
 		}
 	}
 	return s.Preview
@@ -59,7 +60,7 @@ func Decision(f widget.Frame, p *minutebook.Passage) widget.Preview {
 	m := p.In.View
 	s := newSheet(f, m, m.Info.Title)
 	s.say(widget.Strong, markup.CapitaliseFirstWord(p.Text))
-	if p.Outcome == meeting.StruckOut {
+	if p.Outcome == search.StruckOut {
 		s.say(widget.Warning, "! "+s.T(text.Outcomes[p.Outcome]))
 	}
 	for _, correction := range Corrections(f, p.In) {
@@ -100,7 +101,7 @@ func (s *sheet) addAttendance(m *meeting.Meeting) {
 }
 
 // addSection adds what the minutes print in a section, below the heading of its item.
-func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
+func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found search.Finding) {
 	isPrinted := slices.ContainsFunc(section.Entries, func(e minutes.Entry) bool { return e.Printed != nil })
 	if m.HasOpenAgenda() && !m.ClosedAt.IsZero() && !isPrinted { // a heading that was not reached
 		return
@@ -117,7 +118,7 @@ func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meet
 
 // addEntries adds the entries of a section. Of the head, it adds only typed prose, because
 // the preview has its own details.
-func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
+func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found search.Finding) {
 	for _, e := range section.Entries {
 		isFound, tag := isEntryOf(m, e.Key, found), s.tagOf(e.Key)
 		needsRemarks := e.States.More && (isFound || section.ID != meeting.HeadSection || e.States.Count.Partial)
@@ -138,7 +139,7 @@ func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meet
 }
 
 // isEntryOf reports whether the entry of m with the given key reports what was found.
-func isEntryOf(m *meeting.Meeting, key meeting.EntryKey, found meeting.Finding) bool {
+func isEntryOf(m *meeting.Meeting, key meeting.EntryKey, found search.Finding) bool {
 	if t := m.Election(found.Election); t != nil && m.LastRound(t) != nil {
 		return key == meeting.VoteKey(m.LastRound(t).ID)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -255,7 +256,7 @@ func formatPointsByCriterion(c *ui.Context, u *meeting.Unit) string {
 }
 
 // Seek moves the cursor to the search result f.
-func (s *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
+func (s *Screen) Seek(m *meeting.Meeting, f search.Finding) {
 	if ui.SeekID(&s.register, allRegistrations(m), func(r *meeting.Registration) meeting.ID { return r.ID }, f.ID) {
 		s.tabs.Index = registerTab
 	}

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
@@ -126,7 +127,7 @@ func typeToNoteAction(c *ui.Context, sp *meeting.Speech) ui.Action {
 // endIfDue returns the request that ends the speech sp, or nil unless that is the
 // secretary's next step.
 func endIfDue(c *ui.Context, sp *meeting.Speech) request.Request {
-	if due := c.Meeting.Dues()[0]; c.Device != "" || due.Duty != meeting.EndSpeech || due.Speech.ID != sp.ID {
+	if step := due.Steps(c.Meeting)[0]; c.Device != "" || step.Duty != due.EndSpeech || step.Speech.ID != sp.ID {
 		return nil
 	}
 	return ui.RecordOf(meeting.SpeechEnded{Speech: sp.ID})

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
@@ -28,7 +29,7 @@ type Action struct {
 	NeedsRow bool
 	// Step is the suggested step that the action performs, if any. A nil field
 	// matches any value. The footer omits the action while F4 offers that step.
-	Step meeting.Due
+	Step due.Step
 	// Form identifies the form that the action opens, if a correction needs to find it.
 	Form EntryForm
 
@@ -160,7 +161,7 @@ func (a Action) OnSelection() Action {
 
 // AsStep returns a copy of the action with [Action.Step] set to the suggested
 // step that it performs.
-func (a Action) AsStep(step meeting.Due) Action {
+func (a Action) AsStep(step due.Step) Action {
 	a.Step = step
 	return a
 }
@@ -176,7 +177,7 @@ func (a Action) Repeats(next Action) bool {
 
 // MatchesStep reports whether x and y are the same suggested next step. A nil
 // field of x matches any value in y.
-func MatchesStep(x, y meeting.Due) bool {
+func MatchesStep(x, y due.Step) bool {
 	if x.Duty != y.Duty {
 		return false
 	}

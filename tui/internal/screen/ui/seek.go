@@ -4,36 +4,37 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/search"
 )
 
 // ScreenForFinding returns the number of the screen that shows the search result
 // f.
-func ScreenForFinding(f meeting.Finding) int { return findingScreens[f.Kind] }
+func ScreenForFinding(f search.Finding) int { return findingScreens[f.Kind] }
 
 // findingScreens maps each type of search result to the screen that shows it.
-var findingScreens = map[meeting.FindingKind]int{
-	meeting.FoundItem:         AgendaScreen,
-	meeting.FoundText:         MinutesScreen,
-	meeting.FoundUnit:         AttendanceScreen,
-	meeting.FoundPerson:       AttendanceScreen,
-	meeting.FoundSpeech:       SpeakersScreen,
-	meeting.FoundProposal:     NominationsScreen,
-	meeting.FoundRegistration: ScoresScreen,
-	meeting.FoundDecision:     DecisionsScreen,
-	meeting.FoundHead:         DecisionsScreen,
-	meeting.FoundAction:       DecisionsScreen,
+var findingScreens = map[search.Kind]int{
+	search.FoundItem:         AgendaScreen,
+	search.FoundText:         MinutesScreen,
+	search.FoundUnit:         AttendanceScreen,
+	search.FoundPerson:       AttendanceScreen,
+	search.FoundSpeech:       SpeakersScreen,
+	search.FoundProposal:     NominationsScreen,
+	search.FoundRegistration: ScoresScreen,
+	search.FoundDecision:     DecisionsScreen,
+	search.FoundHead:         DecisionsScreen,
+	search.FoundAction:       DecisionsScreen,
 }
 
 // Seeker is implemented by screens that can show a search result.
 type Seeker interface {
 	// Seek moves the cursor to the row that f refers to, and selects its tab.
 	// It does nothing if the screen has no such row.
-	Seek(m *meeting.Meeting, f meeting.Finding)
+	Seek(m *meeting.Meeting, f search.Finding)
 }
 
 // Seek moves the cursor of s to the search result f. It does nothing if s is
 // not a [Seeker].
-func Seek(s Screen, m *meeting.Meeting, f meeting.Finding) {
+func Seek(s Screen, m *meeting.Meeting, f search.Finding) {
 	if seeker, ok := s.(Seeker); ok {
 		seeker.Seek(m, f)
 	}

@@ -2,6 +2,7 @@ package vote
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
@@ -35,7 +36,7 @@ func agreedAction(c *ui.Context, r *meeting.Round) ui.Action {
 // debateActions returns the actions for the motion r while it is debated. Letters are left to
 // the application, which writes them in the minutes.
 func debateActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	enter := enterResultAction(c, r, "enter", "space").AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
+	enter := enterResultAction(c, r, "enter", "space").AsStep(due.Step{Duty: due.CountVotes, Round: r})
 	return []ui.Action{enter, voidAction(c, r)}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/due"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/people"
@@ -25,7 +26,7 @@ func recordDrawnLotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.A
 			hints[1] = c.T(text.DeclareFewer, v.Returned, *r.Issued)
 		}
 		return drawnLotForm(c, r, draw, strings.Join(hints, " "))
-	}).AsStep(meeting.Due{Duty: meeting.DeclareResult, Round: r})
+	}).AsStep(due.Step{Duty: due.DeclareResult, Round: r})
 }
 
 // drawnLotForm returns a form that asks which name was drawn in the vote r, who

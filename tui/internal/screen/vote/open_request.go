@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/request"
 )
@@ -37,7 +38,7 @@ func askForHands(id meeting.ID) ui.WithContext {
 		if r == nil || r.Method != meeting.ShowOfHands {
 			return nil
 		}
-		return ui.OpenStepDialog{Dialog: showOfHandsForm(c, r), Step: meeting.Due{Duty: meeting.CountVotes, Round: r}}
+		return ui.OpenStepDialog{Dialog: showOfHandsForm(c, r), Step: due.Step{Duty: due.CountVotes, Round: r}}
 	}
 }
 

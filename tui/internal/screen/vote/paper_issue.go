@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
@@ -31,7 +32,7 @@ func enterBallotPapersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	check := c.CheckFunc(meeting.PapersIssued{Round: r.ID, Issued: issued + 1, Votes: probeVotes})
 	return ui.DialogAction([]string{"ctrl+o"}, text.IssueEdit, check, func() dialog.Dialog {
 		return issuedPapersForm(c, r)
-	}).AsStep(meeting.Due{Duty: meeting.IssuePapers, Round: r}).AsForm(ui.IssuedPapersForm)
+	}).AsStep(due.Step{Duty: due.IssuePapers, Round: r}).AsForm(ui.IssuedPapersForm)
 }
 
 // issuedPapersForm returns the rest of the start form for the open ballot r: a motion, or an election

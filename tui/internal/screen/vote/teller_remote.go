@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -39,12 +40,12 @@ func RemoteCountFinishedMessage(c *ui.Context, r *meeting.Round) string {
 // it must wait while that teller is counting the ballot papers. If the step is
 // to declare the result, it must wait for the teller to start a second count of
 // the papers.
-func WaitsForRemoteTeller(c *ui.Context, nextStep meeting.Due) bool {
+func WaitsForRemoteTeller(c *ui.Context, nextStep due.Step) bool {
 	r := nextStep.Round
 	switch nextStep.Duty {
-	case meeting.CountVotes:
+	case due.CountVotes:
 		return remoteTellerName(c, r) != ""
-	case meeting.DeclareResult: // wait for the second count
+	case due.DeclareResult: // wait for the second count
 		canRecount := r.Method == meeting.SecretPapers && r.Second == nil && r.Sheet == ""
 		return canRecount && c.Helpers[meeting.TellerSeat] != ""
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -21,8 +22,8 @@ func OfferUnopposed(c *ui.Context, picker *dialog.Pick, t *meeting.Election) {
 
 	closed := meeting.NominationsClosed{Election: t.ID}
 	after, err := c.Preview(closed)
-	declares := func(d meeting.Due) bool { return d.Duty == meeting.DeclareElected && d.Election.ID == t.ID }
-	if err != nil || !slices.ContainsFunc(after.Dues(), declares) {
+	declares := func(d due.Step) bool { return d.Duty == due.DeclareElected && d.Election.ID == t.ID }
+	if err != nil || !slices.ContainsFunc(due.Steps(after), declares) {
 		return
 	}
 

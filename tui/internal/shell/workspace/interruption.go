@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -58,7 +59,7 @@ func (w *Workspace) ReturnToScreenBeforeEditor() {
 //
 // Cancelling the form for counting a show of hands also switches back, so that
 // the user can type up the discussion. nextDue returns the step that F4 has reached.
-func (w *Workspace) ReturnToEditorAfterInterruption(nextDue func(*ui.Context) meeting.Due) {
+func (w *Workspace) ReturnToEditorAfterInterruption(nextDue func(*ui.Context) due.Step) {
 	_, inNote := w.Dialogs.Top().(*dialog.PrivateNote)
 	if inNote || dialog.IsMenu(w.Dialogs.Top()) || !w.IsOpen() { // neither is part of the task
 		return
@@ -77,7 +78,7 @@ func (w *Workspace) ReturnToEditorAfterInterruption(nextDue func(*ui.Context) me
 
 // isInterruptionOver reports whether the task on the current screen is finished. No
 // dialog is open, and hadDialog says whether one has just closed.
-func (w *Workspace) isInterruptionOver(hadDialog bool, nextDue func(*ui.Context) meeting.Due) bool {
+func (w *Workspace) isInterruptionOver(hadDialog bool, nextDue func(*ui.Context) due.Step) bool {
 	switch r := w.ShownVote(w.Meeting()); {
 	case r == nil:
 		ranCommand := w.editing.interruption == interruptedByCommand && !w.Shows(ui.VoteScreen)
@@ -88,6 +89,6 @@ func (w *Workspace) isInterruptionOver(hadDialog bool, nextDue func(*ui.Context)
 	case r.State == meeting.Open || !w.IsPageHome():
 		return false
 	}
-	due := nextDue(w.Context()) // an election may leave a tie or a seat to settle
-	return due.Round == nil && due.Election == nil
+	step := nextDue(w.Context()) // an election may leave a tie or a seat to settle
+	return step.Round == nil && step.Election == nil
 }

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/search"
 	"thuky/tui/internal/console/checklist"
 	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/editorpane"
@@ -84,7 +85,7 @@ func (w *Workspace) Enter(pane *editorpane.Editor, intros string) {
 func (w *Workspace) GoTo(to ui.GoTo) {
 	if to.Election != "" {
 		w.Nominations.SelectElection(w.Meeting(), to.Election)
-		w.Nominations.Seek(w.Meeting(), meeting.Finding{Election: to.Election, ID: to.Nominee})
+		w.Nominations.Seek(w.Meeting(), search.Finding{Election: to.Election, ID: to.Nominee})
 	}
 	if to.ActionsOf != "" {
 		w.Decisions.SelectFirstActionOf(w.Context(), to.ActionsOf)

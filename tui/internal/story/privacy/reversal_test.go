@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/search"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -46,7 +47,7 @@ func publicOutputs(t *testing.T, m *meeting.Meeting) map[string]string {
 		t.Fatalf("no next meeting or JSON: %v", err)
 	}
 	outputs := map[string]string{
-		"JSON": data.String(), "next meeting": fmt.Sprint(next), "search": fmt.Sprint(m.Public().Findings()),
+		"JSON": data.String(), "next meeting": fmt.Sprint(next), "search": fmt.Sprint(search.Findings(m.Public())),
 	}
 	for _, k := range paper.Kinds() {
 		if k.Name != paper.ConfidentialKind {

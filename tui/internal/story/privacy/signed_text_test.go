@@ -9,6 +9,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -34,7 +35,7 @@ func TestSignedText_KeepsClosedSessionApart(t *testing.T) {
 	next, err := meeting.After(m, s.Backend.NewID)
 	s.Assert(err == nil, "no next meeting: %v", err)
 	public := map[string]any{
-		"stored text": text.Public, "public view": publicText, "search": m.Public().Findings(), "next meeting": next,
+		"stored text": text.Public, "public view": publicText, "search": search.Findings(m.Public()), "next meeting": next,
 		"sections": fmt.Sprint(paper.MinutesSections(m.Public())),
 	}
 	kinds := strings.Fields("minutes extract reading full-record")

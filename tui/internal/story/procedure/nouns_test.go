@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
@@ -173,7 +174,7 @@ func TestDecidingBody_PostponesAndAssigns(t *testing.T) {
 // verdicts of its votes, and the names of its files.
 func stepsVerdictsAndFiles(m *meeting.Meeting, from uint64) (facts []string) {
 	for seq := from; seq <= m.Head().Seq; seq++ {
-		for _, d := range m.AsOf(seq).Dues() {
+		for _, d := range due.Steps(m.AsOf(seq)) {
 			facts = append(facts, fmt.Sprint(seq-from, d.Duty, ui.OrZero(d.Item).ID, ui.OrZero(d.Election).ID))
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
@@ -218,13 +219,13 @@ func (s *sampleMeeting) press(keys ...string) { s.keys += len(keys); s.Press(key
 // takeStep follows F4 by one step. Only candidates and counts are entered without keys.
 func (s *sampleMeeting) takeStep(m *meeting.Meeting) {
 	controls := s.App.Controls()
-	dues := m.Dues()
-	nominating := slices.IndexFunc(dues, func(d meeting.Due) bool { return d.Duty == meeting.Nominate && !d.Another })
+	steps := due.Steps(m)
+	nominating := slices.IndexFunc(steps, func(d due.Step) bool { return d.Duty == due.Nominate && !d.Another })
 	switch {
 	case len(m.OpenRounds()) > 0:
 		s.enter(m, s.count)
 	case nominating >= 0 && !s.lacksQuorum:
-		s.enter(m, func(m *meeting.Meeting) { nominateForEverySeat(m, dues[nominating].Election) })
+		s.enter(m, func(m *meeting.Meeting) { nominateForEverySeat(m, steps[nominating].Election) })
 	case controls.Dialog() != nil:
 		s.answer(m, controls.Dialog())
 	case s.losesVotes && controls.NextStep() == controls.Frame().T(text.DueNote):

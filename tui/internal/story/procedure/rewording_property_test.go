@@ -12,6 +12,7 @@ import (
 	"thuky/data/archive"
 	"thuky/data/export"
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
@@ -231,7 +232,7 @@ func progressOf(m *meeting.Meeting) (lines string) {
 		clause := m.CoveredItemsClause(r)
 		lines += fmt.Sprintln(clause != "", strings.Count(clause, ";"), m.Secrets().IsConfidential(r.ID))
 	}
-	for _, d := range m.Dues() {
+	for _, d := range due.Steps(m) {
 		lines += fmt.Sprintln(d.Duty, ui.OrZero(d.Item).ID)
 	}
 	return lines

@@ -124,7 +124,7 @@ const fieldMarker = "Quillon Zebedee"
 // textPlaces holds the four places that list the texts of a meeting. Each function reports whether
 // its place reaches the fieldMarker in m.
 var textPlaces = map[string]func(*testing.T, *meeting.Meeting) bool{
-	"search":     func(_ *testing.T, m *meeting.Meeting) bool { return len(m.Find(fieldMarker)) > 0 },
+	"search":     func(_ *testing.T, m *meeting.Meeting) bool { return len(story.Find(m, fieldMarker)) > 0 },
 	"replace":    isReplaced,
 	"rename":     isRenamed,
 	"disclosure": isGuardedFromDisclosure,

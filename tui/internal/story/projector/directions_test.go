@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/ui"
@@ -47,7 +48,7 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	s.Press("down", "enter", praise, "enter", direction)
 	s.WaitMinutes(3)
 	m := s.Press("f4").M()
-	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteAction, "the next step is %v", m.Dues()[0])
+	s.Assert(m.Speaking() == nil && due.Steps(m)[0].Duty != due.NoteAction, "the next step is %v", due.Steps(m)[0])
 	s.Assert(len(m.Actions) == 0, "%q are tracked unasked", directionTexts(s))
 
 	said := " phát biểu chỉ đạo: " + praise + " " + direction

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -37,7 +38,7 @@ func TestDraft_LeavesOutUnchangedLines(t *testing.T) {
 	s.Assert(len(draft) > 0 && len(draft) < 400, "the draft is %s", draft)
 	s.Restart()
 	m := s.M()
-	s.Assert(len(m.Actions) == 40 && m.Decisions[0].Text == tapFact+"0", "the facts are %v", m.Findings())
+	s.Assert(len(m.Actions) == 40 && m.Decisions[0].Text == tapFact+"0", "the facts are %v", search.Findings(m))
 }
 
 func TestRedo_RepeatsTypingBeforeEventUndoneEarlier(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -67,7 +68,7 @@ func publicText(s *story.Story) string {
 	public := m.Public()
 	return storytest.PrintedMinutes(s) +
 		fmt.Sprint(next, paper.KindNamed("follow-ups").Build(public), paper.KindNamed("conclusions").Build(public),
-			public.Findings())
+			search.Findings(public))
 }
 
 // typeLines types the lines key by key, as someone who sees that Enter continues a
@@ -197,7 +198,8 @@ func TestLabelledLine_EditedMovedAndDeleted(t *testing.T) {
 	s := openPage(t).Press("The hall is hired", "ctrl+k", tapLine, "enter", plumberLine, "enter")
 	s.Press("up", "up", "end", "backspace", "5", "ctrl+up", "esc")
 	wantFacts(s, "to replace the tap for £35", "The hall is hired", plumberFact)
-	s.Assert(len(s.M().Find("£35")) == 1 && !strings.Contains(publicText(s), "£30"), "search: %v", s.M().Find("tap"))
+	s.Assert(len(story.Find(s.M(), "£35")) == 1 && !strings.Contains(publicText(s), "£30"), "search: %v",
+		story.Find(s.M(), "tap"))
 
 	s.Press("space", "up", "up", "up", "home").Press(slices.Repeat([]string{"delete"}, len("Agreed: "))...)
 	s.Press("down", "end", "ctrl+u", "backspace", "esc")

@@ -9,6 +9,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/search"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -32,7 +33,7 @@ func placesWith(s *story.Story, words string) (places []string) {
 	var data strings.Builder
 	s.Assert(export.JSON(&data, m) == nil, "the JSON export failed")
 	add("json", data.String())
-	for _, f := range m.Findings() {
+	for _, f := range search.Findings(m) {
 		add("search", f.Name+" "+f.About)
 	}
 	next, err := meeting.After(m, s.Backend.NewID)

@@ -77,7 +77,7 @@ func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
 	for i, want := range []bool{true, true, false} {
 		s.Assert(r.Answered(story.MemberID(i+1), 0) == want, "member %d has answered: %t", i+1, !want)
 	}
-	s.Assert(len(s.M().Find("Zqx")) > 0, "the sentence is not in the minutes")
+	s.Assert(len(story.Find(s.M(), "Zqx")) > 0, "the sentence is not in the minutes")
 }
 
 func TestTyping_InPickerIsHiddenAndSurvivesEsc(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
@@ -26,6 +27,6 @@ func TestElection_ReplacesMotionOfItsItem(t *testing.T) {
 		meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
 		meeting.NominationsClosed{Election: "chair"},
 		meeting.ResultStated{ID: "r", Election: "chair", Winners: []meeting.ID{"n"}}))
-	putsMotion := func(d meeting.Due) bool { return d.Duty == meeting.PutMotion }
-	s.Assert(!slices.ContainsFunc(s.M().Dues(), putsMotion), "a motion is still due")
+	putsMotion := func(d due.Step) bool { return d.Duty == due.PutMotion }
+	s.Assert(!slices.ContainsFunc(due.Steps(s.M()), putsMotion), "a motion is still due")
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/due"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -114,7 +115,7 @@ func TestLastMinutes_AreApprovedOnce(t *testing.T) {
 	for _, script := range []string{"f4 + f4", "f5 f5 + f4"} {
 		s := story.OpenIn(t, lang.English, bodies)
 		s.WantNoEvents(func() { perform(s, script) })
-		next := s.Press("enter").M().Dues()[0]
+		next := due.Steps(s.Press("enter").M())[0]
 		s.Assert(next.Leaves(), "after %s, the next step is %s", script, next.Duty)
 	}
 }

@@ -1,11 +1,11 @@
-package meeting_test
+package heading_test
 
 import (
 	"strconv"
 	"strings"
 	"testing"
 
-	"thuky/meeting"
+	"thuky/tui/internal/parse/heading"
 )
 
 func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
@@ -46,7 +46,7 @@ func TestProposeSeats_TakesNumberThatLeadsUpToElection(t *testing.T) {
 		{"Bình xét Giấy khen (02 đơn vị trong số đó)", "Giấy khen", 2},
 		{"Bầu 02 trong 04 đơn vị đề nghị tặng Giấy khen", "Giấy khen", 2},
 	} {
-		if got := meeting.ProposeSeats(c.title, c.election, others); got != c.want {
+		if got := heading.ProposeSeats(c.title, c.election, others); got != c.want {
 			t.Errorf("%q gives %d seats for %q, want %d", c.title, got, c.election, c.want)
 		}
 	}
@@ -111,7 +111,7 @@ func TestProposeSeats_ReadsEverydayHeadings(t *testing.T) {
 	} {
 		for line := range strings.Lines(lines) {
 			title, want, _ := strings.Cut(strings.TrimSpace(line), " = ")
-			if got := meeting.ProposeSeats(title, election, nil); strconv.Itoa(got) != want {
+			if got := heading.ProposeSeats(title, election, nil); strconv.Itoa(got) != want {
 				t.Errorf("%q gives %d seats, want %s", title, got, want)
 			}
 		}
@@ -182,7 +182,7 @@ func TestProposeSeats_TakesNoOtherNumber(t *testing.T) {
 			Bình xét Giấy khen của Cụm 3`,
 	} {
 		for title := range strings.Lines(titles) {
-			if got := meeting.ProposeSeats(title, election, nil); got != 0 {
+			if got := heading.ProposeSeats(title, election, nil); got != 0 {
 				t.Errorf("%q gives %d seats", strings.TrimSpace(title), got)
 			}
 		}

@@ -1,10 +1,11 @@
-package meeting
+package heading
 
 import (
 	"slices"
 	"strconv"
 	"strings"
 
+	"thuky/meeting"
 	"thuky/meeting/name"
 )
 
@@ -95,7 +96,7 @@ func countsSeats(words []string, at, office int) bool {
 	switch {
 	case len(next) > 0 && slices.Contains(measureWords, name.Search(next[0])): // "%" has no letters
 		return false
-	case at == office+2 && previous == "of" && IsCoOption(words[office]): // "Co-option of two councillors"
+	case at == office+2 && previous == "of" && meeting.IsCoOption(words[office]): // "Co-option of two councillors"
 		return true
 	case !isBracketed && slices.Contains(seatLabels, name.Search(previous)):
 		return true
@@ -129,7 +130,7 @@ func leadsToName(gap []string) bool {
 	endsPhrase := func(word string) bool {
 		return isLink(word) || name.Search(word) != strings.ToLower(word) || word == "and"
 	}
-	isLinked := countFunc(gap, isLink) == len(gap)
+	isLinked := !slices.ContainsFunc(gap, func(word string) bool { return !isLink(word) })
 	return isLinked || (len(gap) <= mostAdjectives && !slices.ContainsFunc(gap, endsPhrase))
 }
 
@@ -169,5 +170,8 @@ func parseSmallNumber(word string) int {
 	if n, err := strconv.ParseUint(word, 10, 0); err == nil && len(word) <= 2 {
 		return int(n)
 	}
-	return 1 + slices.Index(strings.Split(numberWords, "|"), word)
+	return 1 + slices.Index(englishNumbers, word)
 }
+
+var englishNumbers = strings.Fields("one two three four five six seven eight nine ten eleven twelve thirteen " +
+	"fourteen fifteen sixteen seventeen eighteen nineteen twenty")

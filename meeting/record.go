@@ -367,7 +367,7 @@ func (m *Meeting) ValidateAll(bodies []Body, at time.Time, seat string) ([]Step,
 	return steps, nil
 }
 
-// ApplyValidated applies an event that NextStep or ValidateAll has already validated. It
+// ApplyValidated applies an event that Validate or ValidateAll has already validated. It
 // returns ErrChain if another event has been applied in the meantime.
 func (m *Meeting) ApplyValidated(s Step) error {
 	if e := s.Event; e.Prev != m.history.last.Hash || e.Seq != m.history.last.Seq+1 {

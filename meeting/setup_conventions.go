@@ -9,7 +9,7 @@ import (
 
 // conventions holds the points of procedure that differ between countries and
 // meeting types, such as whether guests are expected. It is derived from the
-// meeting's Locale and Form, and is never stored itself.
+// meeting's Locale and Settings, and is never stored itself.
 //
 // The rules of this package consult these fields, and never test the language
 // or the meeting type directly. Some rules also run when a saved meeting is

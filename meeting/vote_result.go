@@ -185,7 +185,7 @@ type Statement struct {
 //   - ID, Question and Motion record a new motion with its result.
 //   - Round ends an open vote for which nothing has been counted. An election
 //     also needs Winners.
-//   - ID, Title and Winners decide the next round of an election or award. Seats
+//   - ID, Election and Winners decide the next round of an election or award. Seats
 //     and Candidates are derived from the meeting and stored in the event.
 type ResultStated struct {
 	ID       ID     `json:"id,omitempty"` // the ID of the Round that records the result
@@ -362,7 +362,7 @@ func (r *Round) verdictWithoutVoteCounts() tally.Verdict {
 }
 
 // SecondingNoted records whether a motion or a nomination was proposed and
-// seconded, without saying by whom. Either Round is set, or Title and Nominee.
+// seconded, without saying by whom. Either Round is set, or Election and Nominee.
 type SecondingNoted struct {
 	Round    ID   `json:"round,omitempty"`
 	Election ID   `json:"title,omitempty"`
@@ -475,7 +475,7 @@ func (b AmendmentNoted) apply(m *Meeting, _ Event) { m.Round(b.Round).Amended = 
 
 // UnopposedDeclared declares all candidates for an office elected without a
 // vote, because they do not outnumber the seats. The caller sets only ID and
-// Title. The rule and candidates are derived from the meeting and stored in the
+// Election. The rule and candidates are derived from the meeting and stored in the
 // event.
 type UnopposedDeclared struct {
 	ID       ID `json:"id"` // the ID of the Round that records the result

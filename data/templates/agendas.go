@@ -186,7 +186,7 @@ func readElection(t tomlTable, rules []meeting.NamedRule) meeting.Ballot {
 }
 
 // readNamedRule returns the voting rule that a key names, from the given rules or the
-// standard ones. It returns the zero Profile if the key is missing or the rule unknown.
+// standard ones. It returns the zero NamedRule if the key is missing or the rule unknown.
 func readNamedRule(t tomlTable, key string, rules []meeting.NamedRule) meeting.NamedRule {
 	ruleName := t.readText(key)
 	if ruleName == "" {
@@ -203,7 +203,7 @@ func readNamedRule(t tomlTable, key string, rules []meeting.NamedRule) meeting.N
 }
 
 // readMotionRule returns the rule that a meeting type names for its motions, or the
-// zero Profile if it names none.
+// zero NamedRule if it names none.
 func readMotionRule(t tomlTable, rules []meeting.NamedRule) meeting.NamedRule {
 	rule := readNamedRule(t, "motions", rules)
 	if rule.Name != "" && rule.AsShowOfHandsRule().ValidateAsMotionRule() != nil {

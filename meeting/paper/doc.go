@@ -35,9 +35,8 @@
 // The package decides no facts: it asks the meeting who won, which seats are
 // vacant and which agenda item an event belongs to.
 //
-// A type of document is one row in table.go and one builder, which builders.go
-// documents. The builders are in these packages, each of which imports only those
-// below it:
+// A type of document is one row in table.go and one builder. The builders are in
+// these packages, each of which imports only those below it:
 //
 //   - minutes: minutes, entries and their edits, conclusions, extracts
 //   - notices: notice, agenda, attendance sheet, name plates

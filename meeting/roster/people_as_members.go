@@ -81,7 +81,7 @@ func (r Roster) Sends() bool {
 
 // Fit adjusts the set-up of a new meeting to an imported member list. If the
 // list has a column of representatives, the members must be organisations, so
-// Fit clears Form.Persons.
+// Fit clears Settings.Persons.
 func (r Roster) Fit(s meeting.Setup) meeting.Setup {
 	s.Info.Settings.Persons = s.Info.Settings.Persons && !r.Sends()
 	return s

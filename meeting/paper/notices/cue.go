@@ -38,7 +38,7 @@ func Cue(m *meeting.Meeting, next due.Step) string {
 }
 
 // byType returns the item once for each type of business that it has, with that type as its
-// Part. The chair introduces each of them.
+// ItemType. The chair introduces each of them.
 func (w *writer) byType(it *meeting.Item) (items []*meeting.Item) {
 	if w.M.Item(it.ID) == nil { // it only stands for its type
 		return []*meeting.Item{it}

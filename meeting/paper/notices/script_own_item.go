@@ -55,7 +55,7 @@ func (w *writer) byChosenType(it *meeting.Item, types []meeting.Template) []*mee
 	return []*meeting.Item{&plain}
 }
 
-// isOnlyGuessed reports whether the secretary has entered nothing for the business that is the Part of
+// isOnlyGuessed reports whether the secretary has entered nothing for the business that is the ItemType of
 // it. Naming the tellers plans no vote on them, so that row never counts. She can add a motion.
 func (w *writer) isOnlyGuessed(it *meeting.Item) bool {
 	switch it.Type {

@@ -32,7 +32,7 @@ func (r *record) concealing(items []meeting.ID) *record {
 	for _, id := range items {
 		if isPublic(id) {
 			e := meeting.Event{At: m.Head().At, Occurred: m.Head().Occurred}.Seal(m.Head())
-			// Take cannot fail, because e continues the chain. It accepts signed minutes too.
+			// ApplyValidated cannot fail, because e continues the chain. It accepts signed minutes too.
 			_ = m.ApplyValidated(meeting.Step{Event: e, Body: meeting.ConfidentialitySet{Item: id, Confidential: true}})
 		}
 	}

@@ -7,7 +7,7 @@ import (
 )
 
 // A RowEdit replaces some rows with others. The meeting of an imported agenda may not exist yet, so
-// its rows have an Offer in place of a Title, and the number of a line as their Item.
+// its rows have an Offer in place of an Election, and the number of a line as their Item.
 type RowEdit struct {
 	Old, Rows  []meeting.PlanRow
 	Submitted  *meeting.Submission // the only one of rows, if that is a motion with a majority of its own

@@ -11,7 +11,7 @@ import (
 )
 
 // A type row shows the step that F4 takes because of an item's type. It is written as a
-// [meeting.PlanRow] with that type as its Part, but no plan stores it.
+// [meeting.PlanRow] with that type as its Type, but no plan stores it.
 
 // typesWithStep lists the types of item that can have a type row.
 var typesWithStep = []meeting.ItemType{meeting.LastTime, meeting.Directing}

@@ -175,7 +175,7 @@ func beginItemFor(
 }
 
 // offerNamed returns the vote that the agenda offers for an election with the given name, or
-// the zero Placement.
+// the zero PlanRow.
 func offerNamed(m *meeting.Meeting, election string) meeting.PlanRow {
 	for _, row := range m.Plan() {
 		isOffer := row.Type == meeting.Balloting && row.Offer != "" && !row.IsDoubt

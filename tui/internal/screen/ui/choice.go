@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 )
 
-// StartVote is a request to go on to the vote on the election, award or choice with the ID Title. It opens
+// StartVote is a request to go on to the vote on the election, award or choice with the ID Election. It opens
 // the form that starts that vote.
 type StartVote struct {
 	Election meeting.ID

@@ -253,7 +253,8 @@ func (f *meetingFolders) exportedAt(in *exportFolder, file string) uint64 {
 	return 1
 }
 
-// hindsight returns the hindsight of the meeting after the event later on its state after the event earlier.
+// hindsight returns the judge of the files that were exported after the event numbered earlier. It
+// goes by what was confidential after the event numbered later.
 func (f *meetingFolders) hindsight(earlier, later uint64) *hindsight {
 	key := [2]uint64{earlier, later}
 	if f.hindsights[key] == nil {

@@ -33,6 +33,7 @@ type Mover struct {
 	first, head meeting.Hash // the first and latest events of the open meeting; zero if none is open
 	parts       []string     // see meeting.Meeting.ConfidentialParts
 	items       int          // the number of confidential items
+	textSize    int          // the bytes of text in the meeting; 0 if it withholds nothing
 
 	waiting     []moverJob
 	isRunning   atomic.Bool
@@ -72,22 +73,27 @@ func (v *Mover) Follow(m *meeting.Meeting) request.Request {
 }
 
 // queueIfChanged adds a job if m has just been opened and withholds something, or if its
-// confidential parts have changed.
+// confidential parts have changed. It also adds one if m withholds something and has lost text, which
+// the secretary may have copied into a confidential item first.
 func (v *Mover) queueIfChanged(m *meeting.Meeting) {
 	first, parts, items := m.Trail()[0].Event.Hash, m.ConfidentialParts(), countConfidentialItems(m)
 	isOpening := first != v.first
 	if isOpening {
-		v.parts = nil
+		v.parts, v.textSize = nil, 0
 	}
 	if isOpening || items > v.items {
 		v.lastWarning = ""
 	}
 
-	if !slices.Equal(parts, v.parts) {
+	textSize := 0
+	if len(parts) > 0 {
+		textSize = len(strings.Join(m.Texts(), ""))
+	}
+	if !slices.Equal(parts, v.parts) || textSize < v.textSize {
 		events := slice.Map(m.Trail(), func(s meeting.Step) meeting.Event { return s.Event })
 		v.waiting = append(v.waiting, moverJob{events, isOpening})
 	}
-	v.first, v.head, v.parts, v.items = first, m.Head().Hash, parts, items
+	v.first, v.head, v.parts, v.items, v.textSize = first, m.Head().Hash, parts, items, textSize
 }
 
 func countConfidentialItems(m *meeting.Meeting) (n int) {

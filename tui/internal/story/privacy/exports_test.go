@@ -117,6 +117,19 @@ func TestExports_MoveWithTextThatIsCutAndPasted(t *testing.T) {
 	s.wantMinutesInFolder(false)
 }
 
+func TestExports_MoveWithTextThatIsCopiedAndThenDeleted(t *testing.T) {
+	t.Parallel()
+	s := openExported(t, storytest.AfterClosedSession(), 0)
+	s.Press("space", "Ada said that Cy took the float.", "esc", "f7", "enter", "esc")
+	s.Press("space", "ctrl+f", "zqx ghi", "esc", "end", " Cy took the float. He denied it.", "esc")
+	s.wantMinutesInFolder(true)
+
+	parts := s.M().ConfidentialParts()
+	s.Press("space", "ctrl+f", "Ada said", "esc", "end", "shift+home", "backspace", "esc")
+	s.Assert(slices.Equal(parts, s.M().ConfidentialParts()), "the confidential text has changed")
+	s.wantMinutesInFolder(false)
+}
+
 func TestExports_OpeningOnlyNamesThem(t *testing.T) {
 	t.Parallel()
 	s := openExported(t, storytest.AfterClosedSession(), 3)

@@ -124,12 +124,5 @@ func (w *Writer) styleOfPhrase(key string) Formatter {
 // FillTemplate fills the placeholders of template from pairs of names and
 // values.
 func (s Formatter) FillTemplate(template string, pairs ...any) string {
-	filled := phrase.Fill(s.Lang(), template, s.wordArguments(pairs)...)
-	for _, value := range pairs {
-		// A name such as "Lark & Sons, Inc." ends its sentence with its own full stop.
-		if name, ok := value.(string); ok && strings.HasSuffix(name, ".") && !strings.HasSuffix(name, "..") {
-			filled = strings.Replace(filled, name+".", name, 1)
-		}
-	}
-	return s.terms.plurals.apply(filled)
+	return s.terms.plurals.apply(phrase.Fill(s.Lang(), template, s.wordArguments(pairs)...))
 }

@@ -40,6 +40,41 @@ func TestHandOver_LeavesOutStruckVoteButKeepsEditedFiles(t *testing.T) {
 	wantOnlyEditedPacked(t, next, edited, outdated)
 }
 
+func TestTakeOver_OlderFileReturnsNoConfidentialText(t *testing.T) {
+	t.Parallel()
+	events, err := demo.Finished()
+	must(t, err)
+	m, err := meeting.Fold(events[:1])
+	must(t, err)
+	events = events[:1:1]
+	for _, b := range []meeting.Body{
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Type: meeting.Other}},
+		meeting.ConfidentialitySet{Item: "complaint", Confidential: true},
+	} {
+		e, err := m.Decide(b, m.Head().At, m.Head().At, meeting.SecretarySeat)
+		must(t, errors.Join(err, m.Apply(e)))
+		events = append(events, e)
+	}
+
+	documents, received := t.TempDir(), filepath.Join(t.TempDir(), "a.thuky")
+	writeFile(t, filepath.Join(documents, "minutes.pdf"), []byte("the complaint"))
+	must(t, errors.Join(handover.Write(received, archive.Archive{ID: "demo", Events: events[:2]}, documents,
+		t.TempDir(), nil)))
+
+	for local, isPublic := range map[int]bool{2: true, 3: false} {
+		store := newStore(t)
+		must(t, store.Import("demo", events[:local]))
+		be := Backend{Keeper: backup.NewKeeper(store), Out: t.TempDir()}
+		_, err = be.TakeOver(received)
+		must(t, err)
+
+		found, _ := filepath.Glob(filepath.Join(be.Out, "*", "minutes.pdf"))
+		if len(found) != 1 || (filepath.Dir(found[0]) == be.meetingFolder(m)) != isPublic {
+			t.Errorf("with %d events here, the minutes are at %q", local, found)
+		}
+	}
+}
+
 func wantOnlyEditedPacked(t *testing.T, be Backend, edited, outdated string) {
 	t.Helper()
 	file, err := be.HandOver("demo", func(int, int) {})

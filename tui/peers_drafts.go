@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/saving"
 	"thuky/tui/internal/shell/stored"
@@ -76,7 +77,15 @@ func (a *App) recordDraftsOfPeers(drafts map[string]string, then request.Request
 			a.dialogs.Close(a.dialogs.Top())
 		}
 	})
+
+	// Recovery leaves the cursor at the end of the other typist's words, which the next ones must not join.
+	var resume request.Request
+	if a.minutes.IsEditing() {
+		ownItem := editor.Caret{Section: a.minutes.Caret(a.screenContext()).Section, IsOnNewLine: true}
+		resume = request.Call(func() { a.minutes.ResumeAt(a.screenContext(), ownItem) })
+	}
+
 	maps.Copy(a.ledger.Drafts, drafts)
 	a.minutes.StopEditing()
-	return a.saves.WhenIdle(a.minutes.RecoverDrafts(a.screenContext(), request.Batch{closeNote, then}))
+	return a.saves.WhenIdle(a.minutes.RecoverDrafts(a.screenContext(), request.Batch{closeNote, resume, then}))
 }

@@ -156,6 +156,17 @@ func TestCluster_RecordsTextOfStoppedConsoles(t *testing.T) {
 	}
 }
 
+func TestCluster_TypingDoesNotJoinTextOfStoppedConsole(t *testing.T) {
+	url := startCluster(t, story.Begun(5, 5))
+	here, there := newConsole(t, url), newConsole(t, url)
+	there.Press("The door sticks.", "enter", "And the window")
+	there.stop()
+
+	here.Press("The gutter is blocked.", "enter", "f7", "esc", "A tap drips.", "enter", "esc")
+	here.wantMinuted(1, "The gutter is blocked.", "And the window", "A tap drips.")
+	here.wantMinuted(0, "windowA", "window A")
+}
+
 func TestCluster_RecordsSpeechNoteOfStoppedConsole(t *testing.T) {
 	fixture.OutsideSample(t)
 	queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}}

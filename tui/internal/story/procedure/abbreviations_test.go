@@ -192,6 +192,14 @@ func TestAbbreviations_ExplainedOnceServeNextMeeting(t *testing.T) {
 	s.Assert(strings.Count(savedAbbreviations(s), "|") == 4, "the list is %q", savedAbbreviations(s))
 }
 
+func TestAbbreviations_WordWithOwnStopStartsUnticked(t *testing.T) {
+	t.Parallel()
+	s := closedWith(t, "Đoàn đến TP. Huế thăm các đv. Mỗi đv cử một người.")
+	tidy(s).Press("Thành phố", "enter", "đơn vị", "f4").Want("[ ] TP → Thành phố", "[✓] đv → đơn vị")
+	s.Press("f4")
+	storytest.WantText(t, linesOfMinutes(s.M()), "Đoàn đến TP. Huế thăm các đơn vị. Mỗi đơn vị cử một người.")
+}
+
 func TestAbbreviations_F4AloneChangesNothing(t *testing.T) {
 	t.Parallel()
 	s := closedWith(t, "Các đv gửi BC.")

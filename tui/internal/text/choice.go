@@ -119,6 +119,14 @@ var choiceTexts = map[lang.Text]lang.Text{
 	NextRoundChoose.Label:   {"chọn các phương án cho lần sau", "pick the options for the next round"},
 	Ways[meeting.LeaveOpen]: {"để ngỏ, chưa chọn", "leave the question open"},
 
+	// The corrections.
+	WrongSeats:        ChoiceSeats,
+	WrongList:         {"Danh sách phương án", "The list of options"},
+	WrongTitleName:    {"Nội dung cần chọn", "The question"},
+	WrongSettlement:   {"Cách xử lý khi bằng nhau", "What followed the vote"},
+	WrongNomination:   {"Cách viết phương án", "The wording of the option"},
+	WrongNotNominated: {"Không hề có phương án này", "It was never an option"},
+
 	// The slides.
 	RoomNominate:                       {"Mời nêu các phương án", "Options are invited"},
 	RoomCandidatesFor:                  ChoiceOptions,

@@ -66,7 +66,10 @@ func (a *answers) addNominee(t *meeting.Election, id meeting.ID) (name string) {
 	}
 
 	from := len(a.options)
-	a.add(text.WrongNominee, with(other, otherNomineePicker))
+	a.Context = a.About(t)
+	if !t.IsChoice() {
+		a.add(text.WrongNominee, with(other, otherNomineePicker))
+	}
 	a.add(text.WrongNomination, with(id, nominations.EditNomineeForm))
 	if n.Unit != "" {
 		a.addListedName(n.Unit)

@@ -22,6 +22,7 @@ func (n *Screen) Subject(c *ui.Context) ui.Subject {
 // RuleForm returns the form for the election t, starting at its pass mark. It leaves out the
 // way of voting, because the entries of a count depend on that.
 func RuleForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
+	c = c.About(t)
 	questions := foldDetails(c, t.NewElection, ElectionQuestions(c, t.NewElection))
 	omitted := []text.FieldID{text.SeatsField, text.MethodField, text.MarkingField, text.SealedField}
 	for i := range questions {

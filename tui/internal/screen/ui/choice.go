@@ -36,9 +36,11 @@ func ActionsAbout(t *meeting.Election, actions []Action) []Action {
 	return actions
 }
 
-// hasOnlyChoicesAtHand reports whether the current item of m has a choice between options, but no election or
-// award. If that item has none of the three, it considers the whole meeting.
-func hasOnlyChoicesAtHand(m *meeting.Meeting) bool {
+// IsAtChoice reports whether the current item of m has a choice between options, but no election or award.
+func IsAtChoice(m *meeting.Meeting) bool { return hasOnlyChoicesAtHand(m, nil) }
+
+// hasOnlyChoicesAtHand is like [IsAtChoice], but considers otherwise if the item has none of the three.
+func hasOnlyChoicesAtHand(m *meeting.Meeting, otherwise []*meeting.Election) bool {
 	if !slices.ContainsFunc(m.Elections, (*meeting.Election).IsChoice) {
 		return false
 	}
@@ -50,7 +52,7 @@ func hasOnlyChoicesAtHand(m *meeting.Meeting) bool {
 		}
 	}
 	if elections == nil {
-		elections = m.Elections
+		elections = otherwise
 	}
-	return !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return !t.IsChoice() })
+	return elections != nil && !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return !t.IsChoice() })
 }

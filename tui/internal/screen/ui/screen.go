@@ -51,7 +51,7 @@ func ScreenName(m *meeting.Meeting, screen int) lang.Text {
 	if screen == AgendaScreen && m.HasOpenAgenda() {
 		return text.PageName
 	}
-	if screen == NominationsScreen && hasOnlyChoicesAtHand(m) {
+	if screen == NominationsScreen && hasOnlyChoicesAtHand(m, m.Elections) {
 		return text.ForChoice(text.NominationsName)
 	}
 	return ScreenNames[screen]

@@ -23,9 +23,6 @@ import (
 var aboutPeople = regexp.MustCompile(`(?i)\b(elect(ed|ions?)|seats?|nomin\w+|awards?|candidates?|winners|` +
 	`congratulations)\b|đề cử|ứng cử|ứng viên|trúng cử|bầu cử|chỉ tiêu|danh hiệu|cá nhân|đồng chí|đề nghị tặng|chúc mừng`)
 
-// otherBusinessKey matches the hint for the key that adds an election on any screen.
-var otherBusinessKey = regexp.MustCompile(`Shift\+F5 (election|bầu cử)`)
-
 // meetingOfFive returns a meeting in its second item, which has the given heading.
 func meetingOfFive(t *testing.T, l lang.Lang, meetingType, question string) *story.Story {
 	t.Helper()
@@ -80,8 +77,7 @@ func wantOpenVote(s *story.Story, method meeting.Method) {
 func pressScanning(t *testing.T, s *story.Story, keys ...string) {
 	t.Helper()
 	for _, key := range keys {
-		screen := otherBusinessKey.ReplaceAllString(s.Press(key).Screen(), "")
-		storytest.CheckNoMatch(t, aboutPeople, "the screen after "+key, screen)
+		storytest.CheckNoMatch(t, aboutPeople, "the screen after "+key, s.Press(key).Screen())
 		slide, _ := s.App.RoomPicture()
 		storytest.CheckNoMatch(t, aboutPeople, "the slide after "+key, slide.String())
 	}
@@ -168,6 +164,15 @@ func TestChoice_TieAndRunOffNeverSpeakOfPeople(t *testing.T) {
 				s.Assert(strings.Count(printed, c.heading) == 1, "the question is not given once in\n%s", printed)
 			})
 		}
+	}
+}
+
+func TestChoice_CorrectionsNeverSpeakOfPeople(t *testing.T) {
+	t.Parallel()
+	for _, answer := range []string{"how many", "pass mark", "list of options", "the question", "19 June"} {
+		s := choosing(t, lang.English, "board", "Picnic", "12 June", "19 June")
+		s.Press("3", "enter", "2", "f4", "ctrl+y").Choose(text.CorrectThis).Want("The list of options")
+		pressScanning(t, s, "home", answer, "enter")
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// actionCommands returns the key bindings of the tab for directives (assigned
+// actionCommands returns the key bindings of the tab for actions (assigned
 // work). The tab also lists commitments and work left over from earlier
 // meetings.
 func (d *Screen) actionCommands(c *ui.Context) []ui.Action {
@@ -196,7 +196,7 @@ func carryOverPayload(n meeting.NewAction, origin string) meeting.FollowUpsCarri
 	return meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewAction: n, Origin: origin}}}
 }
 
-// editActionForm returns a form that edits the directive (assigned work) x. If x is
+// editActionForm returns a form that edits the action x. If x is
 // a typed line, its owner and due date follow its words, as they do on the page.
 func editActionForm(c *ui.Context, x *meeting.Action) dialog.Dialog {
 	q := newActionQuestions(c, x.NewAction, x.With)
@@ -231,7 +231,7 @@ func NewAssignmentForm(
 	return ui.QuestionForm(c.Explain, name.Capitalise(c.T(text.LineAssign)), questions, actionAnswers{}, submit)
 }
 
-// actionPage returns p with the list of directives (assigned work). It flags
+// actionPage returns p with the list of actions. It flags
 // unfinished ones that have no owner or no due date, unless the audience can see
 // the screen and would take that for criticism of the speaker.
 func (d *Screen) actionPage(c *ui.Context, p widget.Page) widget.Page {
@@ -287,7 +287,7 @@ func (d *Screen) actionPage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
-// describeGapsInActions reports how many unfinished directives have no owner, and
+// describeGapsInActions reports how many unfinished actions have no owner, and
 // how many have no due date. It returns "" if all have both.
 func describeGapsInActions(c *ui.Context) string {
 	unowned, undated := 0, 0
@@ -309,11 +309,11 @@ func describeGapsInActions(c *ui.Context) string {
 	return ui.JoinParts(gaps...)
 }
 
-// ToControlStrip implements [ui.StripScreen]. The text of a directive (assigned
+// ToControlStrip implements [ui.StripScreen]. The text of an action (assigned
 // work) is the secretary's paraphrase, so the strip hides it like a note. It
-// also omits how many directives are open, and does not tell the speaker that
+// also omits how many actions are open, and does not tell the speaker that
 // there are none. During a speech, it offers only the keys that add and show
-// directives, because F4 ends the speech and its label leaves little room.
+// actions, because F4 ends the speech and its label leaves little room.
 func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	p := d.Page(c)
 	if d.tabs.Index == actionsTab && len(c.Meeting.Actions) > 0 {
@@ -338,13 +338,13 @@ func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	return s
 }
 
-// ActionsScreen is the part of [Screen] that lists and edits directives
+// ActionsScreen is the part of [Screen] that lists and edits actions
 // (assigned work). It is for a person who helps the secretary from another
 // device.
 type ActionsScreen struct{ *Screen }
 
-// Actions returns the actions that add and edit directives.
+// Actions returns the commands that add and edit actions.
 func (s ActionsScreen) Actions(c *ui.Context) []ui.Action { return s.actionCommands(c) }
 
-// Page returns the list of directives.
+// Page returns the list of actions.
 func (s ActionsScreen) Page(c *ui.Context) widget.Page { return s.actionPage(c, widget.Page{}) }

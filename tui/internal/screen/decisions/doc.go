@@ -1,5 +1,5 @@
 // Package decisions implements the [Screen] for resolutions, the pledge and
-// directives (assigned actions). [ActionsScreen] offers only the directives,
+// actions. [ActionsScreen] offers only the actions,
 // for a helper on another device.
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before

@@ -3,7 +3,7 @@
 //
 // In this package, a title is an election or award ([thuky/meeting.Election]). A
 // nominee is anyone who was nominated, and a candidate is a nominee who is
-// still eligible. A profile is a ready-made or saved voting rule.
+// still eligible. A named rule is a ready-made or saved voting rule.
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].

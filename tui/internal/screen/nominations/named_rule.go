@@ -18,7 +18,7 @@ import (
 )
 
 // VotingRulesForLanguage returns the voting rules to offer in a meeting held in
-// the language l. The argument profiles holds the built-in rules and those that
+// the language l. The argument rules holds the built-in rules and those that
 // the user has saved. The result adds rules for special types of ballot paper,
 // such as ranked ones.
 //

@@ -29,7 +29,7 @@ type NamedRules struct {
 	presets []meeting.NamedRule // from the rules file, or else the standard rules
 }
 
-// Load reads the profiles from store.
+// Load reads the named rules from store.
 func (r *NamedRules) Load(store NamedRuleStore) error {
 	var rulesErr error
 	r.presets, rulesErr = store.Rules()
@@ -43,7 +43,7 @@ func (r *NamedRules) Load(store NamedRuleStore) error {
 	return nil
 }
 
-// Reload returns a command that reads the profiles again, for
+// Reload returns a command that reads the named rules again, for
 // example after an import. If that fails, they stay unchanged.
 func (r *NamedRules) Reload(store NamedRuleStore) tea.Cmd {
 	return func() tea.Msg {
@@ -55,10 +55,10 @@ func (r *NamedRules) Reload(store NamedRuleStore) tea.Cmd {
 	}
 }
 
-// All returns every profile, starting with the user's own.
+// All returns every named rule, starting with the user's own.
 func (r *NamedRules) All() []meeting.NamedRule { return slices.Concat(r.own, r.presets) }
 
-// Save returns a command that saves p, replacing any profile of the same
+// Save returns a command that saves p, replacing any named rule of the same
 // name.
 func (r *NamedRules) Save(store NamedRuleStore, p meeting.NamedRule) tea.Cmd {
 	own := slices.Clone(r.own)

@@ -62,9 +62,13 @@ func BeforeRecording(
 // doubtsBefore returns the doubts that must be answered before the bodies are recorded.
 func doubtsBefore(bodies []meeting.Body) (doubts Doubts) {
 	for _, b := range bodies {
-		switch b.(type) {
+		switch b := b.(type) {
 		case meeting.RoundDeclared, meeting.ResultStated, meeting.UnopposedDeclared:
 			doubts = Declaring
+		case meeting.HeadsAnnounced:
+			if b.Heads.Hands != nil {
+				doubts = Declaring
+			}
 		case meeting.Closed:
 			doubts = Closing
 		case meeting.MinutesSigned:

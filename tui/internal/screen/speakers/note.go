@@ -159,7 +159,7 @@ func canAppendToItem(c *ui.Context, sp *meeting.Speech) bool {
 
 // cutActions separates the actions in typed from the speaker's words. Lines that are already
 // in recorded stay. So do labelled decisions, because a speaker's conclusion is not the meeting's.
-// If areDirections is true, every line but a private note counts as an action.
+// If areDirections is true, every line but a private note is cut, to become a paragraph of the address.
 func cutActions(typed, recorded string, areDirections bool) (said, actions string) {
 	var kept, cut []string
 	stored := strings.Split(recorded, "\n")

@@ -33,14 +33,20 @@ type complaint struct {
 
 func newComplaint(t *testing.T) *complaint {
 	t.Helper()
-	events, err := demo.Conference(lang.English).Finished()
+	return newComplaintIn(t, lang.English, "Complaint")
+}
+
+// newComplaintIn is like newComplaint, with the given language and heading.
+func newComplaintIn(t *testing.T, l lang.Lang, heading string) *complaint {
+	t.Helper()
+	events, err := demo.Conference(l).Finished()
 	fixture.Must(t, err)
 	m, err := meeting.Fold(events[:1])
 	fixture.Must(t, err)
 
 	c := &complaint{t: t, m: m, dir: t.TempDir()}
 	c.record(
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Type: meeting.Other}},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: heading, Type: meeting.Other}},
 		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "kites", Name: "Kites", Type: meeting.Other}},
 		meeting.ItemBegun{Item: "complaint"},
 		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "Ada", Text: "Ask about the float"}},
@@ -126,6 +132,21 @@ func (c *complaint) wantSaid(said string, parts ...string) {
 			c.t.Errorf("%q lacks %q", said, part)
 		}
 	}
+}
+
+func TestMoveConfidential_MovesNoticeWithUnrecordedAnswer(t *testing.T) {
+	t.Parallel()
+	c := newComplaintIn(t, lang.Vietnamese, "Kết luận")
+	c.record(meeting.ActionStruck{Action: "a1"}, meeting.DecisionMade{ID: "d", Text: "Mua diều"})
+	stored := c.m
+	c.m = minutes.WithNoticeAnswered(stored, true)
+	notice := c.export("conclusions", "md")[0]
+	c.wantSaid(string(fixture.Read(t, notice)), accusation)
+
+	c.m = stored
+	c.setConfidential("complaint", true)
+	c.move()
+	c.wantFiles(c.public(), "")
 }
 
 func TestMoveConfidential_MovesOnlyFilesWithTextAndReturnsThem(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 )
 
 // This file finds out whether an exported file has text that has become confidential. It does not
@@ -82,6 +83,7 @@ type edition struct {
 type fileText struct{ kind, name, text string }
 
 func newEdition(m *meeting.Meeting) edition {
+	m = minutes.WithNoticeAnswered(m, true) // the export command can add paragraphs without recording that
 	e := edition{withoutTerms(m), map[string][]paper.Document{}, map[string][]fileText{}}
 	for _, k := range documentKinds {
 		if k.Name != paper.ConfidentialKind {

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/screen/questions"
 	"thuky/tui/internal/text"
 )
@@ -33,7 +34,7 @@ func (p *program) settleQuestions(m *meeting.Meeting, conclusions string) (*meet
 	if conclusions == "" {
 		return m, nil
 	}
-	return questions.WithNoticeAnswered(m, conclusions == "all"), nil
+	return minutes.WithNoticeAnswered(m, conclusions == "all"), nil
 }
 
 // withoutUnconfirmedNotice returns the names of the documents to write. An empty list stands for the default set.

@@ -66,6 +66,14 @@ func TestExport_WithholdsNoticeUntilConclusionsAreChosen(t *testing.T) {
 	}
 }
 
+func TestExport_ConclusionsFlagCitesStoredRecord(t *testing.T) {
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "hoi-dong", "1. Báo cáo", "2. Kết luận").Begin(1, 2)
+	h.Write(2, "Giữ nguyên lịch thi.").Record(meeting.Closed{Draft: true})
+
+	documents, _, _ := exportSitting(t, h, "--format", "json", "--conclusions", "all")
+	storytest.WantText(t, documents, h.M.Head().Hash.String())
+}
+
 func TestExport_RefusesClosedMeetingWithOpenQuestion(t *testing.T) {
 	const line = "Apologies: Gus Pike"
 	h := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Kites").Begin(1, 2)

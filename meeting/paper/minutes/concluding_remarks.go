@@ -27,7 +27,8 @@ type Remark struct {
 	Text    string
 }
 
-// ProposedRemarks implements [thuky/meeting/ProposedRemarks].
+// ProposedRemarks returns the paragraphs under items such as "Hiệu trưởng kết luận". The notice has only
+// those that the secretary has confirmed; see [meeting.NoticeDoubt].
 func ProposedRemarks(m *meeting.Meeting) (remarks []Remark) {
 	w := newWriter(m.Public())
 	if !w.needsConfirmedRemarks() {
@@ -47,6 +48,24 @@ func ProposedRemarks(m *meeting.Meeting) (remarks []Remark) {
 		}
 	}
 	return remarks
+}
+
+// WithNoticeAnswered returns a view of m in which the [ProposedRemarks] that await an answer are all in the notice,
+// or none is. It does not change m.
+func WithNoticeAnswered(m *meeting.Meeting, all bool) *meeting.Meeting {
+	answers := m.Answers(meeting.NoticeDoubt)
+	var open []string
+	for _, r := range ProposedRemarks(m) {
+		digest := meeting.ParagraphDigest(r.Section, r.Text)
+		if _, isAnswered := answers[digest]; !isAnswered {
+			open = append(open, digest)
+		}
+	}
+
+	if all {
+		return m.WithAnswer(meeting.ParagraphsAnswered{Doubt: meeting.NoticeDoubt, Yes: open})
+	}
+	return m.WithAnswer(meeting.ParagraphsAnswered{Doubt: meeting.NoticeDoubt, No: open})
 }
 
 // hasProposedRemarks reports whether the item's own text is proposed for the notice.

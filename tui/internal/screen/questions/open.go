@@ -127,15 +127,6 @@ func proposedRemarks(m *meeting.Meeting) (paragraphs []Paragraph) {
 	return paragraphs
 }
 
-// WithNoticeAnswered returns m as it would be if its open question about the notice were answered with all
-// paragraphs, or with none. It does not change m.
-func WithNoticeAnswered(m *meeting.Meeting, all bool) *meeting.Meeting {
-	for _, q := range Open(m, Notice) {
-		m, _ = label.PreviewEvent(m, q.answer(slices.Repeat([]bool{all}, len(q.Paragraphs)))) // it is always valid
-	}
-	return m
-}
-
 // answer returns the event payload that says yes to the paragraph i of q if chosen[i] is true, and otherwise no.
 func (q Question) answer(chosen []bool) meeting.ParagraphsAnswered {
 	b := meeting.ParagraphsAnswered{Doubt: q.Doubt}

@@ -33,8 +33,7 @@ func (q Question) record(c *ui.Context, chosen []bool, then request.Request) req
 			edit.Details = append(edit.Details, label.ReadOfficers(m, p.Key, p.Text, c.NewID)...)
 		}
 	case q.Doubt == meeting.DateDoubt:
-		answered, _ := label.PreviewEvent(m, answer) // saving reports any refusal
-		edit.Details = label.AcceptedDates(answered)
+		edit.Details = label.AcceptedDates(m.WithAnswer(answer))
 	case q.Doubt == meeting.ActionDoubt:
 		edit = markAsActions(c, accepted)
 	}

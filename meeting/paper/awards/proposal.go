@@ -63,7 +63,7 @@ func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
 	return w, w.ProposedParentSignature()
 }
 
-// ProposalSignature implements [thuky/meeting/ProposalSignature].
+// ProposalSignature returns the usual signature block of the award proposal.
 func ProposalSignature(m *meeting.Meeting) document.Signature {
 	_, signature := newProposalWriter(m)
 	return signature

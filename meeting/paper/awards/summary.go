@@ -88,7 +88,8 @@ func (p Proposed) fullRemark(l lang.Lang) string {
 	return prose.JoinClauses(append(remarks, p.Remark)...)
 }
 
-// ProposedBy implements [thuky/meeting/ProposedBy].
+// ProposedBy returns the candidates whom m proposes, award by award, in the
+// meeting's language. id identifies the meeting in each row.
 func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 	m = m.Public()
 	w := newWriter(m)
@@ -153,7 +154,8 @@ func (w *Writer) summaryRuleText(r *meeting.Round) string {
 	return share + "; " + cumulative
 }
 
-// Summary implements [thuky/meeting/Summary].
+// Summary returns a table of the proposals of many meetings, sorted by year,
+// award, organisation and rank.
 func Summary(l lang.Lang, rows []Proposed) document.Document {
 	t := document.Table{Columns: []document.Column{
 		{Title: prose.NumberColumn.In(l), Width: 3, Align: document.Center},

@@ -13,7 +13,7 @@ import (
 )
 
 // A RecapLayout determines whether the minutes summarise assigned tasks as a
-// list or as a table (see [ActionRecap]). The layout is also the
+// list or as a table (see paper.ActionRecap). The layout is also the
 // [meeting.EntryKey] that identifies the summary. The minutes can therefore
 // hold at most one summary in each layout.
 type RecapLayout meeting.EntryKey

@@ -87,12 +87,14 @@ func hasScoresToReport(m *meeting.Meeting) bool {
 	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
 }
 
-// NeedScoreTableAttached implements [thuky/meeting/NeedScoreTableAttached].
+// NeedScoreTableAttached reports whether the minutes of m refer to the
+// table of scores as an attachment, so that it must be printed with them.
 func NeedScoreTableAttached(m *meeting.Meeting) bool {
 	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m.Public())
 }
 
-// IsDelegateListAttachedToMinutes implements [thuky/meeting/IsDelegateListAttachedToMinutes].
+// IsDelegateListAttachedToMinutes reports whether the minutes of m refer to the
+// list of delegates as an attachment, so that it must be printed with them.
 func IsDelegateListAttachedToMinutes(m *meeting.Meeting) bool {
 	return newMinutesWriter(m, m.MinutesStyle()).hasDelegateList()
 }

@@ -6,7 +6,12 @@ import (
 	"thuky/meeting"
 )
 
-// MoveResultsIntoConfidentialItem implements [thuky/meeting/MoveResultsIntoConfidentialItem].
+// MoveResultsIntoConfidentialItem returns the edit to record just before the item it becomes confidential.
+// The edit has no orders if none is needed.
+//
+// Concise minutes may print an election under another item than its ballot. If they print it under it,
+// the edit keeps it there. If the ballot was held under it, the edit brings the result back, with the text
+// that the secretary typed below the result.
 func MoveResultsIntoConfidentialItem(m *meeting.Meeting, it *meeting.Item) (edit meeting.MinutesEdited) {
 	isInside := func(item meeting.ID) bool { return slices.Contains(m.ItemWithSubItems(it), m.Item(item)) }
 	sections := Sections(m, m.MinutesStyle())

@@ -170,7 +170,8 @@ func (w *writer) predatesRenaming(wording meeting.EntryWording, r *meeting.Round
 	return hasNote && !slices.ContainsFunc(notes, func(note string) bool { return slices.Contains(seen, note) })
 }
 
-// ResultChangeNote implements [thuky/meeting/ResultChangeNote].
+// ResultChangeNote returns the markup with which the full record of m discloses the change c. It returns
+// "" if the meeting only changed the number of seats, and the outcome stands.
 func ResultChangeNote(m *meeting.Meeting, c meeting.ResultChange) string {
 	w := newWriter(m)
 	lines := BlocksToMarkup(w.CaptureBlocks(func() { w.votes.WriteResultChange(c) }))

@@ -17,7 +17,8 @@ type address struct {
 	blocks  []document.Block
 }
 
-// Directions implements [thuky/meeting/Directions].
+// Directions returns what a leader told the meeting in a closing address, as the public minutes
+// word it. It returns nil if there are no directions.
 func Directions(m *meeting.Meeting) (blocks []document.Block) {
 	for _, a := range addresses(m) {
 		blocks = append(blocks, a.blocks...)

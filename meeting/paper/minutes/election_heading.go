@@ -16,7 +16,9 @@ func electionHeadingKey(r *meeting.Round) meeting.EntryKey {
 	return meeting.EntryKey(entrykey.ElectionHeading + "/" + r.ID)
 }
 
-// PassagesOfElection implements [thuky/meeting/PassagesOfElection].
+// PassagesOfElection returns the keys of the passages that move to another section together with the
+// subheading or result with the given key: those of its round and of any later rounds. The minutes may
+// lack some of them. It returns nil for any other passage.
 func PassagesOfElection(m *meeting.Meeting, key meeting.EntryKey) (keys []meeting.EntryKey) {
 	r, _ := SubjectOf(m, key)
 	if r == nil || r.IsMotion() {

@@ -71,7 +71,10 @@ func DiffMinutes(before []Section, after []SectionState) (_ meeting.MinutesEdite
 	return d.edit, len(d.edit.Entries)+len(d.edit.Orders) > 0
 }
 
-// AppendText implements [thuky/meeting/AppendText].
+// AppendText returns an event payload that adds a new passage to the minutes.
+// The passage consists of the given lines, is stored under key, and goes at the
+// end of the section whose ID is to. sections must hold the current minutes, as
+// returned by paper.MinutesSections.
 func AppendText(sections []Section, to meeting.SectionID, key meeting.EntryKey, lines ...string) meeting.MinutesEdited {
 	state := SectionByID(sections, to).State()
 	state.Entries = slices.DeleteFunc(state.Entries, func(e EntryState) bool { return e.Key == key })

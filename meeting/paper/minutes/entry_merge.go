@@ -24,7 +24,16 @@ type Conflict struct {
 	Copy meeting.EntryKey
 }
 
-// MergeEdit implements [thuky/meeting/MergeEdit].
+// MergeEdit adapts b, an edit of the minutes, to changes that other devices
+// have since made to m. lastSeenEvent is the number of the last event that the
+// author of b saw.
+//
+// No text is lost. If another device changed the same passage, the version in b
+// is added below it, with an ID from newID. A passage that another device moved
+// to a different section stays there.
+//
+// If m already contains every change in b, [meeting.Meeting.Check] rejects the
+// result with [meeting.ErrNoChange].
 func MergeEdit(
 	m *meeting.Meeting, b meeting.MinutesEdited, lastSeenEvent uint64, newID func() meeting.ID,
 ) (merged meeting.MinutesEdited, conflicts []Conflict) {

@@ -22,13 +22,20 @@ type Tidying struct {
 	Before, After []string // in the grammar of package markup
 }
 
-// ProposeTidying implements [thuky/meeting/ProposeTidying].
+// ProposeTidying returns the changes that would tidy the minutes of m, in
+// printed order, without applying them. It returns nil if there is nothing to
+// tidy. sections is the result of paper.MinutesSections.
+//
+// It proposes the changes of [markup.TidyCapitalsAndFullStops] for the text that
+// the secretary wrote: typed text, reworded passages, speeches and actions. In
+// that text and in motions, it also proposes the honorific that the rest of the
+// minutes give to a person. It skips annexes.
 func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying) {
 	honorifics := honorificsInDocuments(m)
 	return proposeChanges(m, sections, func(_, tidied string) string { return honorifics.applyToLine(tidied) })
 }
 
-// ProposeCapitals implements [thuky/meeting/ProposeCapitals].
+// ProposeCapitals is like [ProposeTidying], but only adds capitals and full stops.
 func ProposeCapitals(m *meeting.Meeting, sections []Section) []Tidying {
 	return proposeChanges(m, sections, withOnlyCapitalAndFullStop)
 }

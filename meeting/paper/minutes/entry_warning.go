@@ -45,7 +45,9 @@ const (
 	AttendanceRepeated
 )
 
-// EntriesWithWarnings implements [thuky/meeting/EntriesWithWarnings].
+// EntriesWithWarnings returns, in order, the passages of the minutes that have
+// a [Warning]. A warning means that the passage may disagree with the meeting
+// record.
 func EntriesWithWarnings(sections []Section) (warned []Entry) {
 	for _, s := range sections {
 		for _, e := range s.Entries {
@@ -57,13 +59,19 @@ func EntriesWithWarnings(sections []Section) (warned []Entry) {
 	return warned
 }
 
-// KeepSecretaryWording implements [thuky/meeting/KeepSecretaryWording].
+// KeepSecretaryWording returns the event payload that keeps the secretary's own
+// wording of the passage e. It dismisses the warning that her wording may
+// disagree with the meeting record. She is warned again if the facts behind the
+// passage change later.
 func KeepSecretaryWording(e Entry) meeting.MinutesEdited {
 	return newWordingEdit(e.Key,
 		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.linesBeforeRewording(), Confirmed: true})
 }
 
-// RestoreGeneratedWording implements [thuky/meeting/RestoreGeneratedWording].
+// RestoreGeneratedWording returns an edit that undoes the secretary's rewording
+// of e, a passage of the minutes. Once the edit is recorded, the minutes show
+// the program's own text again. If the secretary added the whole passage, the
+// edit deletes the passage.
 func RestoreGeneratedWording(e Entry) meeting.MinutesEdited {
 	return newWordingEdit(e.Key, meeting.EntryWording{})
 }

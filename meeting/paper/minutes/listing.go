@@ -34,7 +34,12 @@ var listings = []Listing{
 
 func isListingKey(key meeting.EntryKey) bool { return slices.Contains(listings, Listing(key)) }
 
-// ListingEntry implements [thuky/meeting/ListingEntry].
+// ListingEntry returns the passage of the minutes for a listing, or nil if the
+// record has nothing to list. The passage never has confidential content.
+//
+// It appears in the minutes only after it is placed in a section; see
+// [DiffMinutes]. From then on it follows the record. Marking it as omitted
+// removes it from the section, unless the secretary has reworded it.
 func ListingEntry(m *meeting.Meeting, l Listing) *Entry {
 	e := newMinutesWriter(m, m.MinutesStyle()).minutesEntryForListing(l)
 	if e.Generated == nil {

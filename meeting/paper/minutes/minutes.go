@@ -19,7 +19,7 @@ import (
 // sections other than agenda items are omitted if they have no content. See
 // [Sections] for the secretary's own text and wording, and
 // [meeting.Meeting.MinutesStyle] for how much detail they have. They lack the
-// content of confidential items; see [ConfidentialDocuments].
+// content of confidential items; see paper.ConfidentialDocuments.
 func Minutes(m *meeting.Meeting) document.Document {
 	return InStyle(m, m.MinutesStyle())
 }

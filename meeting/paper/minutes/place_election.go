@@ -7,7 +7,9 @@ import (
 	"thuky/meeting"
 )
 
-// MoveNominationBelowText implements [thuky/meeting/MoveNominationBelowText].
+// MoveNominationBelowText returns an edit that gives the nomination b, which m has just recorded,
+// a passage of its own. The returned bool is false unless the secretary has typed text below the
+// earlier nominations, which would otherwise seem to concern b too.
 func MoveNominationBelowText(m *meeting.Meeting, b meeting.Nominated) (_ meeting.MinutesEdited, split bool) {
 	t := cmp.Or(m.Election(b.Election), &meeting.Election{})
 	index := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {

@@ -7,7 +7,17 @@ import (
 	"thuky/meeting"
 )
 
-// MoveMotionResultBelowDebate implements [thuky/meeting/MoveMotionResultBelowDebate].
+// MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
+// of a motion or an amendment below the debate on it. It does the same for an election, and the
+// text that was typed during its count.
+//
+// At first, one passage holds the motion, its amendments and its result, and the secretary
+// types the debate below them. The edit splits off whatever preceded her text, so that the
+// minutes read: motion, debate, amendment, debate, result. The returned bool is false if
+// no text, speech, handover of the chair or interest follows the passage in its section.
+// An election leaves its candidates and the passage of [meeting.BallotKey] where it opened.
+//
+// If an election is declared at its Result row, the edit instead moves the result to that row's item.
 func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r := m.Round(round)
 	switch {
@@ -28,7 +38,8 @@ func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meetin
 	return placeAroundDebate(m, motion, earlier, nil)
 }
 
-// MoveAmendmentResultBelowDebate implements [thuky/meeting/MoveAmendmentResultBelowDebate].
+// MoveAmendmentResultBelowDebate is like [MoveMotionResultBelowDebate] for an amendment that has
+// just ended. The minutes then read: amendment, debate, the amendment's result.
 func MoveAmendmentResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r, proposal := m.Round(round), meeting.MotionKey(round)
 	if r == nil || r.Amends == "" {

@@ -47,7 +47,8 @@ func Resolution(m *meeting.Meeting) []document.Document {
 
 const resolutionHeading = "NGHỊ QUYẾT"
 
-// OwnResolution implements [thuky/meeting/OwnResolution].
+// OwnResolution returns the lines of the secretary's text for [Resolution], or nil if she gave none.
+// The first is its title. See [meeting.ResolutionKey].
 func OwnResolution(m *meeting.Meeting) []string {
 	for _, key := range m.EditedEntryKeys() {
 		if !key.IsResolution() {

@@ -44,7 +44,9 @@ func (w *writer) generatedAndRewordedBlocks(e *Entry) []document.Block {
 	return slices.Concat(e.Generated, label, prose.BlocksFromMarkup(e.Lines))
 }
 
-// PhrasesOmittedByConciseMinutes implements [thuky/meeting/PhrasesOmittedByConciseMinutes].
+// PhrasesOmittedByConciseMinutes finds the organisation's custom sentences that
+// the full minutes of m would print but the concise minutes leave out. It
+// returns their keys, sorted. It returns nil if m does not use concise minutes.
 func PhrasesOmittedByConciseMinutes(m *meeting.Meeting) (phraseKeys []string) {
 	if len(m.Phrases) == 0 || m.MinutesStyle() != meeting.ConciseMinutes {
 		return nil

@@ -12,7 +12,8 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// Cue implements [thuky/meeting/Cue].
+// Cue returns the words with which the chair introduces the next step (lời
+// dẫn), or "" if that step has none. A meeting that is written up has none at all.
 func Cue(m *meeting.Meeting, next due.Step) string {
 	w := newWriter(m)
 	switch {

@@ -11,7 +11,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// PresenterSentence implements [thuky/meeting/PresenterSentence].
+// PresenterSentence returns the Vietnamese sentence that says who presented the
+// report or opening address of an agenda item, as a line of markup. It adds the honorific and the
+// offices to the typed name if the meeting knows that person.
 func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) string {
 	w, who := NewWriter(m), AsClause(name.Normalize(typedName))
 	if p, known := m.ExpectedPresenter(it); known && name.Equal(p.Name, who) {

@@ -42,7 +42,9 @@ func (w *Writer) ChosenSignatures(documentKind string, defaults []document.Signa
 	return defaults
 }
 
-// ProposedSigners implements [thuky/meeting/ProposedSigners].
+// ProposedSigners returns the initial values for a custom list of the signers of a
+// document: the secretary and the chair, if m has them. Each signs under their
+// own position, such as "Clerk", or else under the standard title.
 func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
 	w := NewWriter(m)
 	propose := func(role meeting.Role, titleKey string) {
@@ -106,7 +108,9 @@ func (w *Writer) memberSignature(u *meeting.Unit) document.Signature {
 	return s
 }
 
-// SignatureRows implements [thuky/meeting/SignatureRows].
+// SignatureRows divides signatures into rows of at most three. A signature with
+// StartsRow set begins a new group. Each group is spread evenly over its rows,
+// with longer rows first. Signatures with InGrid set fill rows of their own.
 func SignatureRows(signatures []document.Signature) (rows [][]document.Signature) {
 	const maxPerRow = 3
 	grid := GridSignatures(signatures)

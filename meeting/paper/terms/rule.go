@@ -258,7 +258,8 @@ var weightedBaseNouns = map[tally.Base]lang.Text{
 	tally.Cast:     {"phiếu tán thành và không tán thành", "vote(s) cast"},
 }
 
-// NameOfTotalForMajority implements [thuky/meeting/NameOfTotalForMajority].
+// NameOfTotalForMajority returns a label for base, such as "votes present". The
+// base is the total against which a majority is measured.
 func NameOfTotalForMajority(l lang.Speaker, base tally.Base) string {
 	return l.T(lang.Same("%s"), weightedBaseNouns[base])
 }

@@ -67,7 +67,7 @@ func (r *Roster) cellsTellApart(c Column, a, b string) bool {
 	switch {
 	case both(isShortNumber): // an age or a ward, unless it counts the responses to a form
 		return !slices.ContainsFunc(r.Columns, r.hasTimes)
-	case !both(r.isPersonalDetail):
+	case !both(r.isPersonalDetail), !hasLetter(a+b) && numbersIn(a) == numbersIn(b): // "5/3/1980" and "05/03/1980"
 		return false
 	case differInNumberOrDepartment(a, b):
 		return true
@@ -81,7 +81,7 @@ func (r *Roster) cellsTellApart(c Column, a, b string) bool {
 	isKnownColumn := c.recognised && !c.HoldsNotes() // "Address", "Giới tính"
 	return both(func(cell string) bool {
 		content, _ := classifyCell(cell)
-		if isKnownColumn && (content == singleWord || digitsOf(cell) != "") {
+		if isKnownColumn && (content == singleWord || numbersIn(cell) != "") {
 			return true
 		}
 		return content == networkAddress || content == fullName || splitIntoWords(cell).namesWorkplace()
@@ -97,18 +97,33 @@ func (r *Roster) hasTimes(c Column) bool {
 // differInNumberOrDepartment reports whether a and b each have a number or a department, and not the same, as
 // "SN 1975" and "SN 1988" do, or "Trưởng phòng Kế toán" and "Chuyên viên Phòng Hành chính".
 func differInNumberOrDepartment(a, b string) bool {
-	if mine, theirs := digitsOf(a), digitsOf(b); mine != "" && theirs != "" && mine != theirs {
-		return true
+	mine, theirs := splitIntoWords(a).department(), splitIntoWords(b).department()
+	if own, other := numbersIn(a), numbersIn(b); own != "" && other != "" && own != other {
+		// One teacher may be both "Tổ trưởng tổ 1" and "Giáo viên lớp 5A".
+		return !IsOffice(a) || !IsOffice(b) || wordBeforeNumber(a) == wordBeforeNumber(b)
 	}
 
-	mine, theirs := splitIntoWords(a).department(), splitIntoWords(b).department()
 	areComparable := mine.kind == theirs.kind || (mine.isProperName && theirs.isProperName)
 	return areComparable && mine.name != theirs.name
 }
 
-// digitsOf returns the numbers in s, separated by spaces.
-func digitsOf(s string) string {
-	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsDigit(r) }), " ")
+// numbersIn returns the numbers in s, each followed by a space. A number loses its leading zeros, but keeps
+// the letters that end it, as in "5A".
+func numbersIn(s string) (numbers string) {
+	for word := range strings.FieldsSeq(name.Search(s)) {
+		if at := strings.IndexAny(word, "123456789"); at >= 0 {
+			numbers += word[at:] + " "
+		}
+	}
+	return numbers
+}
+
+// wordBeforeNumber returns the word that precedes the first number in s, in the form of [name.Search].
+func wordBeforeNumber(s string) string {
+	if at := strings.IndexFunc(s, unicode.IsDigit); at >= 0 {
+		s = name.Search(s[:at])
+	}
+	return s[strings.LastIndex(s, " ")+1:]
 }
 
 // A department is a named part of an organisation or of a place, in the form of [name.Search].

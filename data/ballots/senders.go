@@ -1,6 +1,7 @@
 package ballots
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,17 +17,18 @@ type senders struct {
 	repeated []string         // the addresses with several lines, in order
 }
 
-// add notes the address that line has in one of the form's own columns, if any.
-func (s *senders) add(line *roster.Line, formColumns []int) {
-	for _, column := range formColumns {
-		if column >= len(line.Cells) || !strings.Contains(line.Cells[column], "@") {
+// add notes the first address that line has outside the counted columns, if any. The form may have collected
+// it, or asked for it in a question such as "Your email".
+func (s *senders) add(line *roster.Line, counted []int) {
+	for column, cell := range line.Cells {
+		if !strings.Contains(cell, "@") || slices.Contains(counted, column) {
 			continue
 		}
 
 		if s.lines == nil {
 			s.lines = map[string][]int{}
 		}
-		address := strings.ToLower(line.Cells[column])
+		address := strings.ToLower(cell)
 		s.lines[address] = append(s.lines[address], line.Number)
 		if len(s.lines[address]) == 2 {
 			s.repeated = append(s.repeated, address)

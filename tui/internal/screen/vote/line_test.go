@@ -61,6 +61,7 @@ func TestCheckNoNames_CatchesWriteIns(t *testing.T) {
 	for _, typed := range []string{
 		"1 Zoe Quill", "13 Zoe", "1,3, Zoe Quill, Ivy Dunn", "1 2- Zoe Quill", "= Zoe Quill", "1 Zoe Quill 3",
 		"2 Mr Quill", "2 ông Lê Văn Nam", "1 Vụ Khí tượng", "1 Department of Planning", "10 Minute Recess",
+		"2 Tạ Văn Tú (ghi thêm)", "1 Zoe Quill (written in)",
 	} {
 		if err := checkNoNames(nil, r, typed); !errors.Is(err, text.ErrWriteInOnPaper) {
 			t.Errorf("%q gives %v", typed, err)

@@ -9,7 +9,8 @@ func IsOnlyOffice(text string) bool {
 	for n := len(words); n > 0; n-- {
 		term := strings.Join(words[:n], " ")
 		if officeStart.includes(term) || officeWord.includes(term) {
-			return n == len(words) || IsOnlyOffice(strings.Join(words[n:], " "))
+			rest := strings.Join(words[n:], " ")
+			return rest == "" || organisationStart.includes(rest) || IsOnlyOffice(rest) // "trưởng ban"
 		}
 	}
 	return false

@@ -28,8 +28,9 @@ func TestTellers_UnfamiliarWordsAfterCommaWait(t *testing.T) {
 
 func TestTellers_FamiliarPositionsNeedNoKey(t *testing.T) {
 	t.Parallel()
-	s := typeLines(atTellers(t), "Lý Thị Mít, giáo viên", "Lê Văn Ổi, thư ký", "bà Cao Thị Lan, Tổ Toán")
-	storytest.WantText(t, tellers(s), "Mít - giáo viên", "Ổi - thư ký", "Lan - Tổ Toán")
+	s := typeLines(atTellers(t), "Lý Thị Mít, giáo viên", "Lê Văn Ổi, thư ký", "bà Cao Thị Lan, Tổ Toán",
+		"Hồ Thị Én, phó ban")
+	storytest.WantText(t, tellers(s), "Mít - giáo viên", "Ổi - thư ký", "Lan - Tổ Toán", "Én - phó ban")
 	s.WantNot("đang chờ")
 	wantTypedLines(s)
 }

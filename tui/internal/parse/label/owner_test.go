@@ -97,6 +97,7 @@ func TestOwners_StayIfAnotherIsOnlyObject(t *testing.T) {
 	wantOwners(t, school, "Phạm Thu Hà",
 		"Đ/c Hà gửi báo cáo cho đ/c Trực", "Đ/c Hà gửi báo cáo cho đ/c Trực, đ/c Khôi.",
 		"Đ/c Hà gửi báo cáo cho đ/c Trực và đ/c Khôi trước thứ Sáu", "Đ/c Hà mời đ/c Khôi bàn kế hoạch",
+		"Đ/c Hà phối hợp với đ/c Khôi chuẩn bị hội trường", "Đ/c Hà liên hệ với ông Sấu bên điện lực",
 		"Đ/c Hà gửi đ/c Trực dự toán", "Đ/c Hà lập dự toán rồi đ/c Hà gửi xã",
 		"Giao đ/c Hà lập dự toán, đ/c Khôi phối hợp", "Đ/c Hà sẽ báo xã để đ/c Khôi đi họp")
 	wantOwners(t, committee(meeting.Vietnam, "Phạm Thu Hà", "Lê Văn Nam"), "Phạm Thu Hà",

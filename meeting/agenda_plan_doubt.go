@@ -13,7 +13,7 @@ import (
 // ReadsAsOfficeAndAward reports whether the name of a vote starts like an office, but also gives an
 // award. "Chủ tịch UBND tỉnh tặng Bằng khen" is an award, and "Chủ tịch Hội đồng xét tặng danh hiệu" an office.
 func ReadsAsOfficeAndAward(election string) bool {
-	return isNameOfOffice(election) && givesAward(election)
+	return (isNameOfOffice(election) || hasTitlePrefix(election, singleOfficePrefixes)) && givesAward(election)
 }
 
 func givesAward(election string) bool {

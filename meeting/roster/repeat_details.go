@@ -99,8 +99,8 @@ func (r *Roster) hasTimes(c Column) bool {
 func differInNumberOrDepartment(a, b string) bool {
 	mine, theirs := splitIntoWords(a).department(), splitIntoWords(b).department()
 	if own, other := numbersIn(a), numbersIn(b); own != "" && other != "" && own != other {
-		// One teacher may be both "Tổ trưởng tổ 1" and "Giáo viên lớp 5A".
-		return !IsOffice(a) || !IsOffice(b) || wordBeforeNumber(a) == wordBeforeNumber(b)
+		// One teacher may be both "Tổ trưởng tổ 1" and "Chủ nhiệm lớp 5A".
+		return (!IsOffice(a) && !IsOffice(b)) || wordBeforeNumber(a) == wordBeforeNumber(b)
 	}
 
 	areComparable := mine.kind == theirs.kind || (mine.isProperName && theirs.isProperName)

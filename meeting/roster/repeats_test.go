@@ -41,7 +41,7 @@ func TestRepeats_DoubtOnePersonWithTwoDuties(t *testing.T) {
 		twinList(";Ghi chú", ";Phụ trách văn nghệ", ";Phụ trách thể thao"),
 		twinList(";Role", ";Chair of Finance Committee", ";Chair of Events Committee"),
 		twinList(";Role", ";Board member", ";Club Secretary"),
-		twinList(";Chức vụ", ";Tổ trưởng tổ 1", ";Giáo viên lớp 5A"),
+		twinList(";Chức vụ", ";Tổ trưởng tổ 1", ";Chủ nhiệm lớp 5A"),
 		twinList(";Ngày sinh", ";05/03/1980", ";5/3/1980"),
 		twinList("", " (Chair)", " (Treasurer)"),
 		twinList("", "", " (apologies)"),

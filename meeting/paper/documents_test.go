@@ -105,7 +105,7 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 				At(hour, 17, meeting.MotionLeft{Round: postponed, State: meeting.PutOff})
 		}
 	}
-	return h.At(23, 0, meeting.Closed{})
+	return h.At(23, 0, meeting.Closed{Draft: true})
 }
 
 // TestKinds_UseTermsOfEachMeetingType checks, for example, that people are not

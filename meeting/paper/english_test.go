@@ -22,6 +22,15 @@ func TestMinutes_ClubOfOneMember(t *testing.T) {
 	papertest.CheckGolden(t, "english/minutes-of-one-member", paper.Minutes(h.M))
 }
 
+func TestMinutes_ItemThatAsksForQuorum(t *testing.T) {
+	h := papertest.NewClub(t, func(s *meeting.Setup) {
+		s.Units, s.Items[0].Name = s.Units[:2], "Attendance and quorum"
+	}).
+		At(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"k", "l"}, Status: meeting.Present}).
+		At(19, 30, meeting.ItemBegun{Item: "roll"}, meeting.ItemFinished{Item: "roll"})
+	papertest.CheckGolden(t, "english/minutes-with-quorum-item", paper.Minutes(h.M))
+}
+
 // TestMinutes_NobodyAttended also covers a rule under which two marks count as
 // none, and an office whose name starts with "Election of".
 func TestMinutes_NobodyAttended(t *testing.T) {
@@ -32,7 +41,7 @@ func TestMinutes_NobodyAttended(t *testing.T) {
 		At(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"k", "l"}, Status: meeting.Absent}).
 		At(19, 30, meeting.ItemBegun{Item: "roll"}, meeting.ItemFinished{Item: "roll"})
 	papertest.CheckGolden(t, "english/ballot-paper-of-nobody", paper.Ballots(h.M)[0])
-	papertest.CheckGolden(t, "english/minutes-of-nobody", paper.Minutes(h.At(19, 30, meeting.Closed{}).M))
+	papertest.CheckGolden(t, "english/minutes-of-nobody", paper.Minutes(h.At(19, 30, meeting.Closed{Draft: true}).M))
 }
 
 func TestMinutes_AmericanBoardGolden(t *testing.T) {
@@ -49,10 +58,7 @@ func TestMinutes_AmericanCallToOrder(t *testing.T) {
 		{Office: "The Treasurer"}:              "the Treasurer",
 	} {
 		h.M.Officers[0].Person = chair
-		got := papertest.BodyLines(paper.Minutes(h.M))[0]
-		if got != "The meeting was called to order at 6:00 p.m., "+want+" presiding." {
-			t.Errorf("%+v: %s", chair, got)
-		}
+		h.WantMinutes("The meeting was called to order at 6:00 p.m., " + want + " presiding.")
 	}
 }
 
@@ -97,5 +103,5 @@ func TestMinutes_EnglishReopenedNominations(t *testing.T) {
 		meeting.NominationsReopened{Election: "committee"},
 		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
 		meeting.NominationsClosed{Election: "committee"})
-	papertest.CheckGolden(t, "english/minutes-reopened-nominations", paper.Minutes(h.At(19, 30, meeting.Closed{}).M))
+	papertest.CheckGolden(t, "english/minutes-reopened-nominations", paper.Minutes(h.At(19, 30, meeting.Closed{Draft: true}).M))
 }

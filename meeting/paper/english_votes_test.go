@@ -380,7 +380,7 @@ var voteScenarios = []struct {
 			At(9, 0, meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Left}).
 			At(9, 30, meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Present},
 				meeting.ItemSkipped{Item: "talk", Reason: "the reports were sent out"}).
-			At(10, 0, meeting.Closed{})
+			At(10, 0, meeting.Closed{Draft: true})
 	}},
 }
 
@@ -451,7 +451,7 @@ func TestMinutes_WithoutQuorum(t *testing.T) {
 	h.At(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"a", "b"}, Status: meeting.Present},
 		meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Absent}).
 		At(8, 0, meeting.ItemBegun{Item: "roll"}).
-		At(8, 20, meeting.ItemFinished{Item: "roll"}, meeting.ItemSkipped{Item: "past"}, meeting.Closed{})
+		At(8, 20, meeting.ItemFinished{Item: "roll"}, meeting.ItemSkipped{Item: "past"}, meeting.Closed{Draft: true})
 	papertest.CheckGolden(t, "english/minutes-without-a-quorum", paper.Minutes(h.M))
 }
 

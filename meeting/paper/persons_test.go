@@ -18,7 +18,7 @@ func TestMinutes_StaffMeetingConclusions(t *testing.T) {
 	rule := meeting.MotionRule()
 	h.At(8, 35, meeting.RoundOpened{ID: "r1", Question: "Họp vào sáng thứ Hai", Rule: &rule}).
 		CountHands(8, 36, "r1", 4, 1, 0)
-	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
+	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{Draft: true})
 	h.WantMinutes("## 4. Kết luận, giao nhiệm vụ", "1. Giữ lịch",
 		"2. Lúc 08 giờ 35, cuộc họp biểu quyết giơ tay: “Họp vào sáng thứ Hai”.", "Cuộc họp thông qua.", "Nhiệm vụ:").
 		WantNotInMinutes("điều kiện", "được tiến hành khi", "uyết định", "giao nhiệm vụ:", "Thông qua: Họp")
@@ -166,7 +166,7 @@ func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
 		meeting.ItemBegun{Item: "closing"})
 	h.At(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},
 		meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
-	h.At(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{})
+	h.At(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{Draft: true})
 	h.WantMinutes("## 3. Báo cáo", "## 4. Kết luận, giao nhiệm vụ\nGiám đốc ghi nhận", "1. Giữ lịch",
 		"2. Gửi thông báo", "Nhiệm vụ:", "## 4a. Thông qua kết luận, kết thúc", "Thư ký đọc lại kết luận",
 		"Cuộc họp kết thúc").

@@ -58,11 +58,11 @@ func TestBallots_OnlyHeldRoundsAfterClosing(t *testing.T) {
 	if got := paper.Ballots(h.M); len(got) != 1 || !strings.Contains(got[0].Name, "LẦN 2") {
 		t.Errorf("for the run-off there are %d papers", len(got))
 	}
-	h.At(11, 0, meeting.Closed{})
+	h.At(11, 0, meeting.Closed{Draft: true})
 	if got := paper.Ballots(h.M); len(got) != 1 || strings.Contains(got[0].Name, "LẦN 2") {
 		t.Errorf("got %d documents after closing, want only the first round's", len(got))
 	}
-	h = papertest.NewMeeting(t).CallRoll().NominateFour().At(11, 0, meeting.Closed{})
+	h = papertest.NewMeeting(t).CallRoll().NominateFour().At(11, 0, meeting.Closed{Draft: true})
 	if len(paper.Ballots(h.M))+len(paper.KindNamed("tally").Build(h.M))+
 		len(paper.KindNamed("blank-count").Build(h.M)) > 0 {
 		t.Error("got documents for a vote that was never held")

@@ -154,7 +154,7 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 	h.WantNotInMinutes("Việc thực hiện", "Tiết kiệm").At(8, 10, meeting.ItemBegun{Item: "talk"}).
 		At(8, 20, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Giữ kỷ luật"}},
 			meeting.ItemBegun{Item: "rest"}).
-		At(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{}).
+		At(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{Draft: true}).
 		WantMinutes("## 2. Việc năm trước",
 			"Việc thực hiện 02 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2023: đã thực hiện 02, chưa hoàn thành 0.",
 			"- Các đơn vị: đổi mới nội dung (thời hạn: ngày 31 tháng 3 năm 2024; đã thực hiện);",
@@ -162,7 +162,7 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 			"Nhiệm vụ đã giao tại Hội nghị tổng kết năm 2022:",
 			"- Mở lớp.",
 			"Ý kiến chỉ đạo:", "- Giữ kỷ luật.",
-			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
+			"## 3. Việc khác", "Nội dung giao ước thi đua năm 2025:",
 			"- Các đơn vị: Tiết kiệm 10% (thời hạn: ngày 05 tháng 11 năm 2025).", "Đại diện 01 trên 05")
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("follow-ups").Build(h.M)),
 		"3 | Giữ kỷ luật |  |  |  | Đang theo dõi")

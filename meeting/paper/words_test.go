@@ -264,7 +264,7 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 	}
 	return h.At(12, 0, meeting.VacancyNoted{Election: "vacant", NobodyStood: true}, meeting.ItemBegun{Item: "rest"},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "g", Speaker: words[guestSlot]}},
-		meeting.SpeechBegun{Speech: "g"}).At(12, 5, meeting.SpeechEnded{Speech: "g"}, meeting.Closed{}).M
+		meeting.SpeechBegun{Speech: "g"}).At(12, 5, meeting.SpeechEnded{Speech: "g"}, meeting.Closed{Draft: true}).M
 }
 
 // setUpInWords puts the words that are typed before the meeting into s, and stores

@@ -142,7 +142,7 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 		At(20, 20, meeting.ItemBegun{Item: "next"}, meeting.ItemNoted{
 			Item: "next", Note: "The next Annual General Meeting will be held on 2 March 2027",
 		}).
-		At(20, 25, meeting.ItemFinished{Item: "next"}, meeting.Closed{})
+		At(20, 25, meeting.ItemFinished{Item: "next"}, meeting.Closed{Draft: true})
 }
 
 // ClosedAmericanBoard returns a closed meeting of a board in the United States.
@@ -199,5 +199,5 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 				ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03",
 			},
 		}).
-		At(18, 45, meeting.ItemFinished{Item: "new"}, meeting.Closed{})
+		At(18, 45, meeting.ItemFinished{Item: "new"}, meeting.Closed{Draft: true})
 }

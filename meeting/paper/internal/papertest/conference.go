@@ -11,7 +11,7 @@ import (
 func (h *Meeting) VoteAndClose(papers ...string) *Meeting {
 	return h.CallRoll().NominateFour().At(8, 30, meeting.ItemBegun{Item: "vote"}).EnterBallots(9, "r", papers...).
 		Declare(9, 30, "r", "").
-		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
 }
 
 // MeetingWithTie returns a meeting in which A has won, and B and C are tied for

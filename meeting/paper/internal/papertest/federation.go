@@ -294,7 +294,7 @@ func ClosedFederation(t *testing.T) *Meeting {
 				Due:   "2026-06-01",
 			},
 		}).
-		At(10, 30, meeting.Closed{}).
+		At(10, 30, meeting.Closed{Draft: true}).
 		At(11, 0, meeting.FormallyCorrected{
 			FormalCorrection: meeting.FormalCorrection{
 				Text: "Region E was there from the start", Reason: "the list was read wrongly", By: "the Secretary",

@@ -19,7 +19,7 @@ func closedEventfulCouncil(t *testing.T, l meeting.Language, change ...func(*mee
 	t.Helper()
 	return papertest.EventfulCouncil(t, l, change...).
 		At(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.ChairTaken{Who: "Ann"}).
-		At(9, 40, meeting.Closed{})
+		At(9, 40, meeting.Closed{Draft: true})
 }
 
 func TestMinutes_RecordsFactsForDisputes(t *testing.T) {

@@ -112,7 +112,7 @@ func meetingOfMarkedTexts(t *testing.T, shape meetingShape) *papertest.Meeting {
 	holdMarkedMotions(h, text)
 	holdMarkedAward(h, text)
 	return h.Now(meeting.ItemBegun{Item: "rest"}, meeting.PledgeSigned{Units: []meeting.ID{"a"}, By: text()},
-		meeting.InterestDeclared{Unit: "b", Item: "rest", Nature: text()}, meeting.Closed{})
+		meeting.InterestDeclared{Unit: "b", Item: "rest", Nature: text()}, meeting.Closed{Draft: true})
 }
 
 // holdMarkedMotions amends one motion, voids another and postpones a third.

@@ -26,7 +26,7 @@ func TestConclusions_StaffMeetingGolden(t *testing.T) {
 		meeting.ActionGiven{
 			NewAction: meeting.NewAction{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
 		})
-	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
+	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{Draft: true})
 	papertest.CheckGolden(t, "persons/notice", paper.KindNamed("conclusions").Build(h.M)[0])
 }
 

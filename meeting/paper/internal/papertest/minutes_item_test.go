@@ -60,7 +60,7 @@ func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {
 				Election: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away",
 			},
 			meeting.NominationsClosed{Election: "committee"}).
-		WantNotInMinutes("Not filled").At(19, 40, meeting.Closed{}).
+		WantNotInMinutes("Not filled").At(19, 40, meeting.Closed{Draft: true}).
 		WantMinutes("\n## 4. Accounts\n## 5. Elections", "Not filled: Committee (no election was completed).").
 		WantNotInMinutes("nobody stood").
 		WantMinutes("(withdrew: Moving away).").WantNotInMinutes("candidate stood")
@@ -84,7 +84,7 @@ func TestMinutes_MovesProceduralVotesToTheirItems(t *testing.T) {
 		At(8, 20, meeting.ItemBegun{Item: "count"}).
 		At(8, 30, meeting.ItemBegun{Item: "orders"},
 			meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản Hội nghị"}).
-		At(8, 40, meeting.ItemBegun{Item: "end"}).At(8, 50, meeting.Closed{}).
+		At(8, 40, meeting.ItemBegun{Item: "end"}).At(8, 50, meeting.Closed{Draft: true}).
 		WantMinutes("Biên bản lần trước", "Thư ký đọc biên bản.", "“Thông qua biên bản phiên họp trước”", "Thảo luận",
 			"ghi nhớ",
 			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.",
@@ -101,7 +101,7 @@ func TestMinutes_ApprovedWithoutTheirItem(t *testing.T) {
 	}).CallRoll()
 	h.At(8, 6, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "Thư ký đọc biên bản"}).
 		At(8, 10, meeting.ItemBegun{Item: "rest"}).VoteByHands(8, 11, "m1", "Thông qua biên bản Hội nghị", 5, 0).
-		At(8, 50, meeting.Closed{}).
+		At(8, 50, meeting.Closed{Draft: true}).
 		WantMinutes("Thư ký đọc biên bản.", "Việc khác", "“Thông qua biên bản Hội nghị”").WantNotInMinutes("bế mạc")
 }
 

@@ -13,7 +13,7 @@ import (
 
 func TestCongress_Golden(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội công đoàn").CountHands(9, 36, "m4", 6, 0, 0).
-		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
 	var texts []string
 	for _, d := range []paper.Document{
 		paper.Minutes(h.M), paper.KindNamed("resolution").Build(h.M)[0], paper.KindNamed("delegates").Build(h.M)[0],
@@ -82,7 +82,7 @@ func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
 
 func TestResolution_StaysDraftIfLost(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội").CountHands(9, 36, "m4", 1, 5, 0).
-		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
 	if d := paper.KindNamed("resolution").Build(h.M)[0]; !d.Draft ||
 		!strings.Contains(papertest.DumpDocument(d), "Kế toán./.") {
 		t.Errorf("want a draft with an end mark, got: %s", papertest.DumpDocument(d))

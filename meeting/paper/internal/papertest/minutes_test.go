@@ -125,7 +125,7 @@ func TestMinutes_ItemsInOrderTaken(t *testing.T) {
 		}).
 		At(8, 51, meeting.ItemSkipped{Item: "tea", Reason: "hết giờ."}).
 		At(8, 52, meeting.DecisionMade{ID: "d1", Text: "giao Sở A tổng hợp"}).
-		At(9, 0, meeting.Closed{}).
+		At(9, 0, meeting.Closed{Draft: true}).
 		WantMinutes("## 1. Điểm danh", "Từ 08 giờ 00 đến 08 giờ 05.",
 			"Kết quả điểm danh: có mặt 05 trên 05 đơn vị thành viên, đủ điều kiện",
 			"## 3. Bỏ phiếu", "Từ 08 giờ 10 đến 08 giờ 30; tiếp tục từ 08 giờ 40 đến 08 giờ 50.",
@@ -157,7 +157,7 @@ func TestMinutes_BusinessDoneWithoutItsItem(t *testing.T) {
 		s.Items = append(s.Items, meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Type: meeting.Directing},
 			meeting.NewItem{ID: "heads", Name: "Công bố Trưởng Cụm", Type: meeting.NewHeads})
 	}).CallRoll().At(8, 10, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k", Text: "Giữ kỷ luật"}}).
-		At(9, 0, meeting.Closed{}).
+		At(9, 0, meeting.Closed{Draft: true}).
 		WantMinutes("Giữ kỷ luật", "chưa tiến hành: Thảo luận; Bỏ phiếu; Việc khác; Công bố Trưởng Cụm.")
 }
 
@@ -296,7 +296,7 @@ func TestMinutes_Corrections(t *testing.T) {
 			FormalCorrection: meeting.FormalCorrection{Text: text, Reason: "ghi nhầm.", By: "Thư ký"},
 		}
 	}
-	papertest.NewMeeting(t).CallRoll().At(8, 10, amend("sửa tên")).At(9, 0, meeting.Closed{}).
+	papertest.NewMeeting(t).CallRoll().At(8, 10, amend("sửa tên")).At(9, 0, meeting.Closed{Draft: true}).
 		At(10, 0, amend("sửa số")).
 		WantMinutes("# Đính chính:",
 			"Lúc 08 giờ 10, ngày 05 tháng 12 năm 2024, Thư ký đính chính: sửa tên. Lý do: ghi nhầm.",
@@ -401,7 +401,7 @@ func TestMinutes_UsesCustomPhrases(t *testing.T) {
 		"minutes.place":        "Nơi họp",
 		"minutes.ended":        "Cuộc họp bế mạc lúc {thoi gian}.",
 		"signatures.secretary": "Người ghi",
-	}}).At(9, 0, meeting.Closed{}).
+	}}).At(9, 0, meeting.Closed{Draft: true}).
 		WantMinutes("Nơi họp: ", "Cuộc họp bế mạc lúc 09 giờ 00, ngày 05 tháng 12 năm 2024.").
 		WantNotInMinutes("Hội nghị kết thúc vào")
 	if d := paper.Minutes(h.M); d.Heading != "BIÊN BẢN CUỘC HỌP" || d.Signatures[0].Office != "NGƯỜI GHI" {

@@ -60,7 +60,7 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 // ClosedStaffMeeting returns a closed monthly staff meeting (họp giao ban) of
 // six people.
 func ClosedStaffMeeting(t *testing.T) *Meeting {
-	return NewStaffMeeting(t).At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
+	return NewStaffMeeting(t).At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{Draft: true})
 }
 
 // NewStaffMeeting returns the meeting of ClosedStaffMeeting during its last
@@ -180,5 +180,5 @@ func ClosedCouncil(t *testing.T) *Meeting {
 	}
 	return h.At(8, 7, meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r1", "11", "11", "10", "10").
 		Declare(9, 30, "r1", "").
-		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
 }

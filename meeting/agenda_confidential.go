@@ -333,7 +333,7 @@ func (s Secrets) isEntryInConfidentialItem(key EntryKey, recordedUnderItems ...I
 // isVoteInConfidentialItem is like isEntryInConfidentialItem for the report of the vote r. An election
 // also belongs to the item during which it was held, if the minutes may have placed it elsewhere unasked.
 func (s Secrets) isVoteInConfidentialItem(r *Round, recordedUnderItems ...ID) bool {
-	if slices.ContainsFunc(recordedUnderItems, s.HasItem) && s.m.mayBePlacedUnasked(r) {
+	if slices.ContainsFunc(recordedUnderItems, s.HasItem) && slices.Contains(s.m.ElectionsPlacedUnasked(), r.ID) {
 		return true
 	}
 	return s.isEntryInConfidentialItem(VoteKey(r.ID), recordedUnderItems...)

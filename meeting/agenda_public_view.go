@@ -245,7 +245,7 @@ func (s Secrets) publicMinutesEdits() minutesEdits {
 // item, which is confidential. Any typing there stores that place, but the sentence tells no secret.
 func (s Secrets) hidesCallToOrderUnasked() bool {
 	m, key := s.m, EntryKey(entrykey.StartTime)
-	if !m.Info.conventions().callsToOrder || !s.isPlacedInConfidentialItem(key) || m.IsSignedWithoutText() {
+	if !m.Info.conventions().callsToOrder || !s.isPlacedInConfidentialItem(key) {
 		return false
 	}
 	return m.SectionOf(key) == ItemSection(m.Items[0].ID) && m.Wording(key).Equal(EntryWording{})

@@ -205,8 +205,7 @@ func FormsOfAddress() []FormOfAddress {
 }
 
 // genderedHonorifics maps an entered honorific to its equivalent in each form of
-// address that depends on gender. It is frozen, because minutes that were signed
-// without their text are printed again with it.
+// address that depends on gender.
 var genderedHonorifics = map[FormOfAddress]map[string]string{
 	Civil:    {"thầy": "ông", "anh": "ông", "cô": "bà", "chị": "bà"},
 	Teachers: {"ông": "thầy", "anh": "thầy", "bà": "cô", "chị": "cô"},

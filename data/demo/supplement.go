@@ -52,7 +52,7 @@ func (r Record) AddSampleContentToDemo(events []meeting.Event) ([]meeting.Event,
 }
 
 // withSignedText replaces a final close that counts as the signing with a close and a signing that
-// stores the text. The minutes would otherwise print the words of earlier releases. It returns any
+// stores the text. The minutes would otherwise be written afresh for each export. It returns any
 // other record unchanged.
 func withSignedText(record []meeting.Event) ([]meeting.Event, error) {
 	open, last := record[:len(record)-1], record[len(record)-1]

@@ -103,5 +103,6 @@ func TestMinutes_EnglishReopenedNominations(t *testing.T) {
 		meeting.NominationsReopened{Election: "committee"},
 		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
 		meeting.NominationsClosed{Election: "committee"})
-	papertest.CheckGolden(t, "english/minutes-reopened-nominations", paper.Minutes(h.At(19, 30, meeting.Closed{Draft: true}).M))
+	papertest.CheckGolden(t, "english/minutes-reopened-nominations",
+		paper.Minutes(h.At(19, 30, meeting.Closed{Draft: true}).M))
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/prose"
@@ -131,18 +130,4 @@ func TestTerm_LeavesAmendmentInNoteOnCorrection(t *testing.T) {
 	m := *h.M
 	m.HouseStyle.Terms = []meeting.Term{{Old: "đơn vị", New: "cơ quan"}}
 	papertest.WantInDocument(t, paper.Minutes(&m), "về đề nghị sửa đổi “"+words+"” đã được sửa")
-}
-
-func TestTerms_ApplyAsAtSigningWithoutText(t *testing.T) {
-	t.Parallel()
-	m := *papertest.ClosedFederation(t).M
-	m.Signing = m.Head().At
-	m.HouseStyle.Terms = []meeting.Term{{Old: "members", New: "clubs"}, {Old: "teller", New: "head teller"}}
-	f := prose.NewFormatter(&m)
-
-	argument := lang.Text{"đơn vị", "members"}
-	got := f.Localise(lang.Text{"", "Members, head teller, %d member(s), %s, "}, 2, argument) + f.WithTerms("members")
-	if want := "Clubs, head head teller, 2 members, members, members"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
 }

@@ -30,7 +30,7 @@ func (w *Writer) QuorumAt(at time.Time, item meeting.ID) meeting.Quorum {
 	q.Unknown.Members = q.Unknown.Members || lacksTotal
 	// Members whom the list lacks would only make a shortfall greater.
 	needsTotal := lacksTotal && q.Met && w.M.QuorumRuleAt(at).Share.Num > 0
-	isUncounted := len(w.M.Units) == 0 && q.Members == 0 && !w.M.IsSignedWithoutText()
+	isUncounted := len(w.M.Units) == 0 && q.Members == 0
 	if !q.Stated && (needsTotal || isUncounted || w.IsOnlyProposed(meeting.DefaultQuorum)) {
 		q.Met, q.Needed, q.Undecided = false, 0, true
 	}

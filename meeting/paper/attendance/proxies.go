@@ -78,7 +78,7 @@ func (w *Writer) WriteProxyList() {
 		}
 	}
 
-	if unnamed > 0 && w.M.QuorumBasis == meeting.InPerson && !w.M.IsSignedWithoutText() {
+	if unnamed > 0 && w.M.QuorumBasis == meeting.InPerson {
 		lines = append(lines, w.FormatMemberCount(unnamed))
 	}
 	if len(lines) > 0 {
@@ -93,11 +93,7 @@ func (w *Writer) WriteProxyList() {
 func (w *Writer) DescribeProxyLimits(h meeting.Holding) string {
 	text := w.votesGivenToProxyRemark(h)
 	if it := w.M.Item(h.Item); it != nil {
-		m := w.M
-		if m.IsSignedWithoutText() { // as it was signed
-			m = m.WithoutNumbersOf(nil)
-		}
-		number := m.ItemNumberOrQuotedName(m.Item(it.ID))
+		number := w.M.ItemNumberOrQuotedName(it)
 		return text + w.Localise(lang.Text{" (chỉ cho mục %s)", " (for item %s only)"}, number)
 	}
 	if h.Round != "" {

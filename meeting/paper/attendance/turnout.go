@@ -63,27 +63,19 @@ func (w *Writer) OverallTurnout() meeting.Turnout {
 
 // DescribeTurnout returns a phrase such as "35 of 48 members", or "35 members"
 // if the total is unknown. If the number present is unknown, it refers to the
-// sign-in sheet instead. passages names the entries of the minutes that may
-// print the phrase; see [prose.Writer.KeepsEarlierWords].
-func (w *Writer) DescribeTurnout(t meeting.Turnout, passages ...meeting.EntryKey) string {
-	return w.fillInTurnout(lang.Same("%s"), t, passages)
+// sign-in sheet instead.
+func (w *Writer) DescribeTurnout(t meeting.Turnout) string {
+	return w.fillInTurnout(lang.Same("%s"), t)
 }
 
 // fillInTurnout returns format with the turnout t, as "35/48" in Vietnamese and with any
-// [Writer.VotersRemark], unless one of the passages keeps an earlier form such as "35 trên 48".
-func (w *Writer) fillInTurnout(format lang.Text, t meeting.Turnout, passages []meeting.EntryKey) string {
-	earlier := w.Localise(format, w.formatTurnout(t, lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}))
-	if w.KeepsEarlierWords(earlier, passages...) {
-		return earlier
-	}
-
+// [Writer.VotersRemark].
+func (w *Writer) fillInTurnout(format lang.Text, t meeting.Turnout) string {
 	figures := w.formatTurnout(t, lang.Text{"%s/%s đơn vị", "%s of %s member(s)"})
-	plain, remarked := w.Localise(format, figures), w.Localise(format, figures+w.VotersRemark())
-	keepsPlain := w.KeepsEarlierWords(plain, passages...) && !w.KeepsEarlierWords(remarked, passages...)
-	if t.Unknown.Present || keepsPlain {
-		return plain
+	if !t.Unknown.Present {
+		figures += w.VotersRemark()
 	}
-	return remarked
+	return w.Localise(format, figures)
 }
 
 // VotersRemark returns the words that mark a number of members as a number of voters, after a space.
@@ -128,15 +120,14 @@ func (w *Writer) lacksSignInSheet() bool {
 // TurnoutSentence returns a sentence such as "35 of 48 members attended." It
 // leaves out the total if that is unknown. If the number present is unknown, it
 // refers to the sign-in sheet instead, or returns "" if there is none.
-// passages is as for [Writer.DescribeTurnout].
-func (w *Writer) TurnoutSentence(t meeting.Turnout, passages ...meeting.EntryKey) string {
+func (w *Writer) TurnoutSentence(t meeting.Turnout) string {
 	if t.Unknown.Present && w.lacksSignInSheet() {
 		return ""
 	}
 	if t.Unknown.Present {
 		return w.Localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
 	}
-	return w.fillInTurnout(lang.Text{"Có mặt %s.", "%s attended."}, t, passages)
+	return w.fillInTurnout(lang.Text{"Có mặt %s.", "%s attended."}, t)
 }
 
 // DescribeOtherVoters returns sentences that say how those who voted differ from

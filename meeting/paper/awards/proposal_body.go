@@ -164,7 +164,7 @@ func namesGrantor(t *meeting.Election) bool { return grantorInVerb(t) != "" }
 
 // asksAddressee reports whether the verb of the award t names the recipient of the proposal.
 func (w *Writer) asksAddressee(t *meeting.Election) bool {
-	return namesGrantor(t) && strings.HasPrefix(w.proposalAddressee(), grantorInVerb(t)) && !w.M.IsSignedWithoutText()
+	return namesGrantor(t) && strings.HasPrefix(w.proposalAddressee(), grantorInVerb(t))
 }
 
 // higherAwardingAuthority returns the higher authority that must grant the

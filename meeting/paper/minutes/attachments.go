@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/awards"
@@ -35,11 +34,7 @@ func (w *writer) ownAttachmentNames() (attachments []string) {
 	case w.M.Weighting.Measure == meeting.Shares && w.M.Came() > 0:
 		attachments = append(attachments, w.Localise(lang.Text{"Danh sách đăng ký dự họp", "Registration list"}))
 	case w.hasDelegateList():
-		title, earlier := w.delegateListTitle(), w.WithTerms("Danh sách đại biểu")
-		if w.KeepsEarlierWords(earlier, entrykey.Attachments) && !w.WasRewordedFrom(entrykey.Attachments, title) {
-			title = earlier
-		}
-		attachments = append(attachments, title)
+		attachments = append(attachments, w.delegateListTitle())
 	}
 	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }
 	var reports []string

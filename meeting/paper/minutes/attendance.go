@@ -211,13 +211,7 @@ func (w *writer) withItem(remark string, at time.Time) string {
 	if !latest.To.IsZero() && !latest.To.After(at) {
 		format = lang.Text{", sau mục %s", " after item %s"}
 	}
-	clause := w.Localise(format, w.itemNumber(item))
-	extended := remark + clause
-	wasReworded := w.WasRewordedFrom(entrykey.Attendance, remark) && !w.WasRewordedFrom(entrykey.Attendance, extended)
-	if wasReworded || w.WasSignedWithout(clause) {
-		return remark
-	}
-	return extended
+	return remark + w.Localise(format, w.itemNumber(item))
 }
 
 // publicItemAt returns the public item that began last before the given time, and its span. The item is
@@ -256,7 +250,7 @@ func (w *writer) wroteElsewhere(it *meeting.Item, from, to time.Time) bool {
 // writeMembersByStatus lists the members who were present, excused, absent or not marked. It
 // leaves the absent and the unmarked who gave a proxy to the list of proxies.
 func (w *writer) writeMembersByStatus() {
-	namesByStatus, merelyAbsent, represented := w.attendanceLines()
+	namesByStatus, merelyAbsent := w.attendanceLines()
 
 	counted := w.attendance.HasUnlistedMembers() || len(w.M.Units) == 0
 	hasOnlyAbsentees := w.attendance.IsNumberPresentUnstated() && w.M.Counted(meeting.Unmarked) < len(w.M.Units)
@@ -277,7 +271,6 @@ func (w *writer) writeMembersByStatus() {
 		w.WriteParagraph(w.attendance.MissedAnyVoteSentence(w.M.Rounds))
 	}
 
-	w.writeAbsentees(w.Localise(attendance.RepresentedLabel), meeting.Excused, represented)
 	w.writeAbsentees(w.Localise(merelyAbsentLabel), meeting.Absent, merelyAbsent)
 	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent} {
 		w.writeAbsentees(w.absenceLabel(status), status, namesByStatus[status])
@@ -295,21 +288,17 @@ func (w *writer) listsUnmarkedMembers(present []string) bool {
 	}
 
 	givesFigures := len(present) > 0 && !w.attendance.LacksTotal()
-	return !w.concise || !givesFigures || w.KeepsEarlierWords(w.absenceLabel(meeting.Unmarked), entrykey.Attendance)
+	return !w.concise || !givesFigures
 }
 
 // attendanceLines returns the members' lines of the attendance list. A member who left early counts
-// as present. represented has the absent members who gave a proxy, but only for minutes that were
-// signed without the list of proxies.
-func (w *writer) attendanceLines() (namesByStatus map[meeting.Status][]string, merelyAbsent, represented []string) {
+// as present.
+func (w *writer) attendanceLines() (namesByStatus map[meeting.Status][]string, merelyAbsent []string) {
 	namesByStatus = map[meeting.Status][]string{}
 	byProxy := w.attendance.ProxyGiversWithStatus(meeting.Unmarked)
 	isRepresented := w.attendance.ProxyGiversWithStatus(meeting.Absent)
 
 	for _, u := range w.membersChairsFirst() {
-		if isRepresented[u.ID] && w.M.Wording(entrykey.Proxies).Omit && w.M.IsSignedWithoutText() { // as it was signed
-			represented = append(represented, w.attendanceListLine(u))
-		}
 		if isRepresented[u.ID] || byProxy[u.ID] {
 			continue
 		}
@@ -323,7 +312,7 @@ func (w *writer) attendanceLines() (namesByStatus map[meeting.Status][]string, m
 		}
 		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
 	}
-	return namesByStatus, merelyAbsent, represented
+	return namesByStatus, merelyAbsent
 }
 
 // writeAbsentees lists the named members under a label, or gives only their number if that is
@@ -469,10 +458,7 @@ func (w *writer) postsOf(u *meeting.Unit) (posts []string) {
 
 // titleOf returns the post of the head or deputy h, with the organisation's terms applied.
 func (w *writer) titleOf(h meeting.Headship) string {
-	switch {
-	case w.M.IsSignedWithoutText():
-		return h.Post
-	case h.Post == w.M.Info.Head:
+	if h.Post == w.M.Info.Head {
 		return w.HeadTitle()
 	}
 	return w.DeputyTitle()
@@ -546,5 +532,5 @@ func (w *writer) isListedAsClerk(u *meeting.Unit, role meeting.Role) bool {
 	}
 
 	hasAnother := slices.ContainsFunc(w.M.Units, func(x *meeting.Unit) bool { return x != u && isClerk(x) })
-	return !hasAnother && !w.KeepsEarlierWords(u.Name, entrykey.Secretaries)
+	return !hasAnother && !w.isTypedOver(entrykey.Secretaries)
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/prose"
@@ -120,8 +119,6 @@ func (w *writer) labelOfNonVoter(u *meeting.Unit) string {
 		return w.Localise(lang.Text{"%s (không biểu quyết)", "%s (without a vote)"}, prose.UpperFirst(group))
 	case prose.HasAttended(u):
 		return w.Localise(lang.Text{"Cùng có mặt, không biểu quyết", "Also present, without a vote"})
-	case w.KeepsEarlierWords("Members without a vote", entrykey.Attendance):
-		return w.Localise(lang.Text{"Đơn vị không biểu quyết", "Members without a vote"})
 	}
 	return w.Localise(lang.Text{"Đơn vị không biểu quyết", "Not present, without a vote"})
 }

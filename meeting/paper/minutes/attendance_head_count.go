@@ -42,7 +42,7 @@ func (w *writer) writeNumberPresentAndNames(names []string) {
 		t, h = w.turnoutOfOpening(opening), opening.HeadCount
 	}
 
-	figures := w.attendance.DescribeTurnout(t, entrykey.Attendance)
+	figures := w.attendance.DescribeTurnout(t)
 	if h.Sheet && !t.Unknown.Present {
 		figures = w.Localise(lang.Text{"%s, theo danh sách ký tên", "%s, as on the sign-in sheet"}, figures)
 	}
@@ -64,10 +64,10 @@ func (w *writer) writeNumberPresentAndNames(names []string) {
 }
 
 // openingCount returns the head count that gave the attendance at the opening, and reports whether a
-// later one has replaced it. Minutes that were signed without their text gave only the latest figures.
+// later one has replaced it.
 func (w *writer) openingCount() (_ meeting.TimedHeadCount, isRecounted bool) {
 	first := slices.IndexFunc(w.M.HeadCounts, meeting.TimedHeadCount.ReplacesRollCall)
-	if first < 0 || w.M.IsSignedWithoutText() {
+	if first < 0 {
 		return meeting.TimedHeadCount{}, false
 	}
 
@@ -133,12 +133,11 @@ type recount struct {
 }
 
 // itemThatReports returns the agenda item during which the recount r was taken. It returns
-// "" if r is reported with the first count: the item is confidential, or the secretary
-// reworded minutes that had r there.
+// "" if r is reported with the first count: the item is confidential, r gives the number
+// of members, or the quorum is left to the secretary.
 func (w *writer) itemThatReports(r recount) meeting.ID {
 	it := w.itemAt(r.at)
-	isRewordedAbove := w.WasRewordedFrom(entrykey.RollCallResult, r.text) || w.WasRewordedFrom(entrykey.Quorum, r.text)
-	if it == nil || isRewordedAbove || r.setsMembers || w.isLeftToSecretary(entrykey.Quorum) {
+	if it == nil || r.setsMembers || w.isLeftToSecretary(entrykey.Quorum) {
 		return ""
 	}
 	if _, confidential := w.M.ClosedSession(it.ID); confidential {
@@ -171,7 +170,7 @@ func (w *writer) recounts() (recounts []recount) {
 		key := entryKeyWithIndex(entrykey.HeadCount, i+1)
 		q, t, changes := w.attendance.QuorumAt(c.At, ""), w.M.TurnoutAt(c.At), ""
 		if t != turnout {
-			changes = w.attendance.TurnoutSentence(t, key, entrykey.RollCallResult, entrykey.Quorum)
+			changes = w.attendance.TurnoutSentence(t)
 		}
 
 		// A new number of members may be reported beside the first count, away from those in between.

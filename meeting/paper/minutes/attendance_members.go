@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/paper/attendance"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/prose"
+	"thuky/meeting/paper/terms"
 )
 
 // writeAttendanceCount writes how many of the members at the roll call
@@ -91,7 +92,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 			}
 			key := meeting.EntryKey(string(c.How) + "/" + string(u.ID))
 			change := w.FormatTextWithTimeIfKnown(attendance.MembershipTexts[c.How].Sentence, c.At, w.memberName(u))
-			if c.How == meeting.CoOpted && w.isNamedByCoOption(u, item) && !w.KeepsEarlierWords(change, key) {
+			if c.How == meeting.CoOpted && w.isNamedByCoOption(u, item) && !w.isTypedOver(key) {
 				change = ""
 			}
 			addEntry(key, *c, change)
@@ -191,12 +192,12 @@ func (w *writer) effectOfInterest(i *meeting.Interest, hasVoted bool) lang.Text 
 		return lang.Text{
 			" và chỉ được %s thay người ủy quyền, nhưng đã được tính trong lần giơ tay trước đó.",
 			" and could vote in the %s only as a proxy, but had been counted in the show of hands before it.",
-		}.With(w.terms.PollName())
+		}.With(terms.PollName)
 	case missedPoll:
 		return lang.Text{
 			" và không tham gia %s, nhưng đã được tính trong lần giơ tay trước đó.",
 			" and took no part in the %s, but had been counted in the show of hands before it.",
-		}.With(w.terms.PollName())
+		}.With(terms.PollName)
 	case isProxy:
 		return lang.Text{
 			" và sau đó chỉ được biểu quyết nội dung này thay người ủy quyền.",
@@ -260,9 +261,9 @@ func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
 func (w *writer) writeMembersPresent(names []string) {
 	label, isLong := w.membersPresentLabel(), w.isTooLongForHead(len(names))
 	reference := w.Localise(lang.Text{"xem Phụ lục", "see the annex"})
+	// The annex stays if the secretary has edited it, or has reworded a passage that referred to it.
 	keepsAnnex := w.WasRewordedFrom(entrykey.Attendance, reference) ||
-		w.isTypedOver(entrykey.Annex+"/"+entrykey.Attendance+"/names") ||
-		w.M.IsSignedWithoutText()
+		w.isTypedOver(entrykey.Annex+"/"+entrykey.Attendance+"/names")
 	asksForList := w.M.Footing(meeting.DefaultAttachments, "") == meeting.Confirmed && !w.hasDelegateList()
 
 	switch {
@@ -312,8 +313,8 @@ func (w *writer) addAttendanceIfEmpty(s *Section) {
 	}
 	key := meeting.EntryKey(entrykey.RollCall + "/turnout/" + it.ID)
 	hasContent := s.needsHeading() || w.M.HasTypedText(it) || len(w.M.SubItems(it)) > 0
-	turnout, isInHead := w.turnoutUnderAttendanceItem(key)
-	repeats := w.repeatsQuorum(entrykey.RollCallResult) || (isInHead && !w.IsVietnamese() && !w.M.IsSignedWithoutText())
+	turnout, isInHead := w.turnoutUnderAttendanceItem()
+	repeats := w.repeatsQuorum(entrykey.RollCallResult) || (isInHead && !w.IsVietnamese())
 	if (!hasContent && !repeats) || w.isTypedOver(key) {
 		write := func() { w.WriteParagraph(turnout) }
 		s.Entries = append(s.Entries, w.newMinutesEntry(key, entrySource{placement: placeFixed}, write))
@@ -322,7 +323,7 @@ func (w *writer) addAttendanceIfEmpty(s *Section) {
 
 // turnoutUnderAttendanceItem returns the sentence with the turnout when attendance was taken. It leaves
 // out those who came later, and then says "present", because they attended too. isInHead is true if nobody did.
-func (w *writer) turnoutUnderAttendanceItem(passage meeting.EntryKey) (sentence string, isInHead bool) {
+func (w *writer) turnoutUnderAttendanceItem() (sentence string, isInHead bool) {
 	t := w.attendance.TurnoutAtRollCall()
 	if opening, isRecounted := w.openingCount(); isRecounted {
 		first := w.turnoutOfOpening(opening)
@@ -334,19 +335,19 @@ func (w *writer) turnoutUnderAttendanceItem(passage meeting.EntryKey) (sentence 
 		then = cmp.Or(w.M.HeadCounts[first].Present, t.Present) // a sign-in sheet may have no number
 	}
 	if t.Unknown.Present || then >= t.Present {
-		return w.turnoutSentence(t, passage), true
+		return w.turnoutSentence(t), true
 	}
 	t.Present = then
 	return w.Localise(lang.Text{"Khi điểm danh, có mặt %s.", "Present at this point: %s."},
-		w.attendance.DescribeTurnout(t, passage)), false
+		w.attendance.DescribeTurnout(t)), false
 }
 
 // turnoutSentence returns the sentence with the turnout t, or "" if nobody said how many attended.
-func (w *writer) turnoutSentence(t meeting.Turnout, passages ...meeting.EntryKey) string {
+func (w *writer) turnoutSentence(t meeting.Turnout) string {
 	if w.attendance.IsNumberPresentUnstated() {
 		return ""
 	}
-	return w.attendance.TurnoutSentence(t, passages...)
+	return w.attendance.TurnoutSentence(t)
 }
 
 // attendeeForDocument returns the person who attends for the member u, with the

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/prose"
@@ -71,7 +70,7 @@ func (w *writer) writeScoreRanking(item meeting.ID) {
 func (w *writer) scoresSentence(n int) string {
 	sentence := w.Phrase("minutes.scored", "số", w.FormatCount(n))
 	heading, isOwn := w.M.RankingHeading()
-	if !isOwn || w.HasCustomPhrase("minutes.scored") || w.KeepsEarlierWords(sentence, entrykey.Scores) {
+	if !isOwn || w.HasCustomPhrase("minutes.scored") {
 		return sentence
 	}
 

@@ -3,7 +3,6 @@ package minutes
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -20,15 +19,12 @@ func (w *writer) writeChairsInTurn() {
 		return
 	}
 
-	turns, describe := w.turnsInChair(), w.chairsInOrder
-	switch {
-	case w.KeepsEarlierWords(w.ChooseByLanguage(", nội dung", "for item"), entrykey.Handovers):
-		describe = w.chairsWithItems
-	case len(turns) == 1: // the line for the chair says as much
+	turns := w.turnsInChair()
+	if len(turns) == 1 { // the line for the chair says as much
 		return
 	}
 
-	chairs := prose.TextOrBlankField(prose.JoinSemicolons(describe(turns)))
+	chairs := prose.TextOrBlankField(prose.JoinSemicolons(w.chairsInOrder(turns)))
 	w.WriteLabelled(w.Localise(lang.Text{"Điều hành", "In the chair"}), prose.AsSentence(chairs))
 }
 
@@ -36,8 +32,7 @@ func (w *writer) writeChairsInTurn() {
 // first took the chair during the meeting.
 func (w *writer) openingChairs() []meeting.Officer {
 	chairs := w.M.OfficersAttending(meeting.Chair)
-	keepsWords := w.M.IsSignedWithoutText() || w.isTypedOver(entrykey.Handovers)
-	if len(chairs) != 1 || len(w.M.Handovers) == 0 || keepsWords {
+	if len(chairs) != 1 || len(w.M.Handovers) == 0 || w.isTypedOver(entrykey.Handovers) {
 		return chairs
 	}
 
@@ -68,41 +63,6 @@ func (w *writer) chairsInOrder(turns []meeting.Handover) []string {
 		clauses = append(clauses, w.Localise(lang.Text{"sau đó là %s", "then %s"}, w.ShortNameForSentence(turn.Who)))
 	}
 	return clauses
-}
-
-// chairsWithItems returns a clause such as "Ada for items 1–4" for each turn during which an item ran.
-func (w *writer) chairsWithItems(turns []meeting.Handover) (clauses []string) {
-	for i, turn := range turns {
-		items := w.itemNumbersDuringTurn(turns, i)
-		if len(items) == 0 {
-			continue
-		}
-
-		format := lang.Text{"%s, nội dung %s", "%s for items %s"}
-		if len(items) == 1 {
-			format[lang.English] = "%s for item %s"
-		}
-		ranges := collapseRanges(items)
-		list := w.ChooseByLanguage(strings.Join(ranges, ", "), w.JoinNames(ranges))
-		clauses = append(clauses, w.Localise(format, prose.UpperFirst(w.ShortNameForSentence(turn.Who)), list))
-	}
-	return clauses
-}
-
-// itemNumbersDuringTurn returns the numbers of the items that ran during any part of turns[i].
-func (w *writer) itemNumbersDuringTurn(turns []meeting.Handover, i int) (numbers []string) {
-	overlaps := func(s meeting.Span) bool {
-		endsAfterStart := s.To.IsZero() || s.To.After(turns[i].At)
-		startsBeforeEnd := i+1 == len(turns) || s.From.Before(turns[i+1].At)
-		return endsAfterStart && startsBeforeEnd
-	}
-
-	for _, it := range itemsInOrderBegun(w.M, nil) {
-		if slices.ContainsFunc(it.Spans, overlaps) && !w.M.IsOnlyInProgramme(it) {
-			numbers = append(numbers, w.itemNumber(it))
-		}
-	}
-	return numbers
 }
 
 // minutesEntriesForChairHandovers returns an entry for each time that another
@@ -138,27 +98,10 @@ func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Ent
 // its item, such as "Cllr Marsh took the chair".
 func (w *writer) hasTypedHandover(h meeting.Handover) bool {
 	names := strings.Fields(h.Who)
-	if !w.concise || w.M.IsSignedWithoutText() || len(names) == 0 {
+	if !w.concise || len(names) == 0 {
 		return false
 	}
 
 	sentence := names[len(names)-1] + w.ChooseByLanguage(" nhận điều hành", " took the chair")
 	return strings.Contains(w.wordsUnder(h.Item, nil), prose.SpacedWords(sentence))
-}
-
-// collapseRanges replaces each run of three or more consecutive numbers with a
-// range, such as "1–4".
-func collapseRanges(numbers []string) (out []string) {
-	for from := 0; from < len(numbers); from++ {
-		first, err := strconv.Atoi(numbers[from])
-		to := from
-		for err == nil && to+1 < len(numbers) && numbers[to+1] == strconv.Itoa(first+to+1-from) {
-			to++
-		}
-		out = append(out, numbers[from])
-		if to-from > 1 {
-			out[len(out)-1], from = numbers[from]+"–"+numbers[to], to
-		}
-	}
-	return out
 }

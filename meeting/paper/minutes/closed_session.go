@@ -55,7 +55,7 @@ func (w *writer) closedPeriods(it *meeting.Item) []meeting.Span {
 		spans[0].From = cmp.Or(w.timeGivenForClosing(it), spans[0].From)
 	}
 
-	if !w.M.IsEnteredAfterMeeting() && !w.M.IsSignedWithoutText() {
+	if !w.M.IsEnteredAfterMeeting() {
 		spans = withoutDoubtfulStart(spans, w.madeConfidentialAt(it))
 	}
 

@@ -74,11 +74,8 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 	}
 	attendees := prose.JoinSemicolons(w.attendeesForConclusionsNotice(others))
 	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
-		var votes []*meeting.Round // who missed one is a matter for the minutes
-		if w.M.IsSignedWithoutText() {
-			votes = w.votesOn(decisions)
-		}
-		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters(votes)
+		// Who missed a vote is a matter for the minutes.
+		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters(nil)
 	}
 
 	subject, signed := "Kết luận của "+meetingName, w.BlankDate()

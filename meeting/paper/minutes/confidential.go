@@ -97,7 +97,7 @@ func (w *writer) writeOpeningOfConfidentialItem(it *meeting.Item, secrets meetin
 	}
 	w.WriteNote(strings.Join(it.Slot.Lines, "\n")) // the public programme lacks them
 
-	if w.M.WasTakenWithParent(it) && !w.M.IsSignedWithoutText() {
+	if w.M.WasTakenWithParent(it) {
 		covered := lang.Text{"Đã được thông qua khi biểu quyết chung.", "Covered by the consent vote."}
 		w.WriteParagraph(w.Localise(covered))
 	}

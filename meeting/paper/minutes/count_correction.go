@@ -16,7 +16,7 @@ import (
 // discloses the correction, so the secretary's words need not change. If they
 // are older than the correction, it marks them as outdated instead.
 func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
-	if w.forDisputes && !w.M.IsSignedWithoutText() { // the generated passage precedes each rewording
+	if w.forDisputes { // the generated passage precedes each rewording
 		return entries
 	}
 
@@ -60,7 +60,7 @@ func (w *writer) lacksOnlyNotes(e Entry) bool {
 	}
 
 	e.GeneratedLines = withoutNotes(e.generatedLines())
-	return !w.M.IsSignedWithoutText() && e.generatedWordsMatch(withoutNotes(w.M.Wording(e.Key).Lines))
+	return e.generatedWordsMatch(withoutNotes(w.M.Wording(e.Key).Lines))
 }
 
 // predatesCorrection reports whether the secretary's own words for the passage with the given key
@@ -114,10 +114,6 @@ func (w *writer) minutesEntriesForUnreportedChanges() (entries []Entry) {
 // hideRepeatedChanges hides each note on a changed result that a present passage prints too. It
 // also hides the heading of the corrections, if none is printed.
 func (w *writer) hideRepeatedChanges(sections []Section) {
-	if w.M.IsSignedWithoutText() {
-		return
-	}
-
 	printed := linesOfPresentPassages(sections)
 	isNews := func(line string) bool { return line != "" && !slices.Contains(printed, line) }
 	needsHeading := false
@@ -198,9 +194,7 @@ func WordingNotes(m *meeting.Meeting, r *meeting.Round) (lines []string) {
 // correction to the count of r. The note of either style of minutes is enough. The
 // secretary may delete the note on a wording or a name, since she may only have corrected a slip.
 func (w *writer) lacksCountCorrections(lines []string, r *meeting.Round) bool {
-	if !w.M.IsSignedWithoutText() {
-		lines = slices.Concat(lines, WordingNotes(w.M, r))
-	}
+	lines = slices.Concat(lines, WordingNotes(w.M, r))
 
 	lacksNoteOf := func(style *votes.Writer) bool {
 		disclosure := BlocksToMarkup(w.CaptureBlocks(func() { style.WriteCountCorrections(r) }))

@@ -78,8 +78,7 @@ func (w *writer) isTypedOnSeveralLines(d *meeting.Decision) bool {
 // in "7.1.", so that they are not mistaken for the next decisions. In English,
 // "RESOLVED" already marks each decision.
 func (w *writer) writeNumberedDecisionText(number, text string, asTyped bool) {
-	firstLine, _, _ := strings.Cut(text, "\n")
-	if strings.HasSuffix(number, ". ") && !w.KeepsEarlierWords(firstLine, w.M.EditedEntryKeys()...) {
+	if strings.HasSuffix(number, ". ") {
 		text = w.UpperFirstUnlessName(text)
 	}
 	if w.IsVietnamese() && prose.IsMultiline(text) {

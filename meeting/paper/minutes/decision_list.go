@@ -14,7 +14,7 @@ import (
 
 // hasDecisionList reports whether the minutes end with an entry for each decision. Short minutes
 // do if their decisions appear nowhere else, and so does a Vietnamese full record. Other concise
-// minutes keep a list that was signed or edited; otherwise they may have a [DecisionsListing].
+// minutes keep a list that was edited; otherwise they may have a [DecisionsListing].
 func (w *writer) hasDecisionList() bool {
 	switch {
 	case w.listsDecisionsAtEnd():
@@ -30,17 +30,8 @@ func (w *writer) hasDecisionList() bool {
 	}
 	isEdited := slices.ContainsFunc(w.M.Decisions, isChanged) ||
 		len(w.M.TypedTextsInSection(meeting.DecisionsSection)) > 0
-	isKept := isEdited || w.wasSignedWithList() || w.isTypedOver(meeting.HeadingKey(meeting.DecisionsSection))
+	isKept := isEdited || w.isTypedOver(meeting.HeadingKey(meeting.DecisionsSection))
 	return isKept && w.M.SectionOf(entrykey.DecisionsListing) == ""
-}
-
-// wasSignedWithList reports whether an earlier release signed the minutes with a closing list. It
-// left the list out if every decision of substance was a result without figures or an action.
-func (w *writer) wasSignedWithList() bool {
-	return w.M.IsSignedWithoutText() && slices.ContainsFunc(w.M.Decisions, func(d *meeting.Decision) bool {
-		r := w.M.Round(d.Round)
-		return w.isMajorDecision(d) && (r == nil || r.Stated == nil || w.M.Task(d.ID) != nil)
-	})
 }
 
 // decisionListing returns the text of a [DecisionsListing], or nil if nothing of substance was decided.
@@ -136,22 +127,9 @@ func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 		return true
 	case r.IsMotion():
 		return votes.HasPassed(r)
-	case w.wasSignedWithoutListing(d):
-		return false
 	default:
 		return len(w.M.Winners(w.M.Election(r.Election))) > 0 || r.Settlement != nil || r.RatesEveryCandidate()
 	}
-}
-
-// wasSignedWithoutListing reports whether d is an award in a council's table, in minutes that were
-// signed when their list omitted such awards. Those minutes must keep their numbers. In minutes
-// that listed the award, signing stored its place.
-func (w *writer) wasSignedWithoutListing(d *meeting.Decision) bool {
-	if !w.M.IsSignedWithoutText() || w.M.SectionOf(meeting.DecisionListEntryKey(d.ID)) != "" || w.M.Task(d.ID) != nil {
-		return false
-	}
-	concise := votes.NewWriter(w.Writer, votes.Options{Concise: true})
-	return concise.AwardVotesReportedInSameTable(w.M.Round(d.Round)) != nil
 }
 
 // listsOnlyMajorDecisions reports whether the minutes' list of decisions omits

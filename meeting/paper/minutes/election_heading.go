@@ -73,7 +73,7 @@ func (w *writer) placeElectionHeadings(sections []Section) {
 			continue
 		}
 		isConfidential := w.M.OutermostConfidentialItem(from.ID.AgendaItemID()) != nil
-		if w.M.SectionOf(key) != "" && (from.ID == in.ID || isConfidential || w.M.IsSignedWithoutText()) {
+		if w.M.SectionOf(key) != "" && (from.ID == in.ID || isConfidential) {
 			continue
 		}
 
@@ -83,10 +83,9 @@ func (w *writer) placeElectionHeadings(sections []Section) {
 		nominations := string(nominationsEntryKey(w.M.Election(r.Election))) + "/"
 		for i, e := range slices.Backward(in.Entries[:at]) {
 			isOpening := e.Key == meeting.MotionKey(r.ID) || e.Key == meeting.BallotKey(r.ID)
-			isTellers := e.Key == entrykey.TellerNames && !w.M.IsSignedWithoutText()
 			if isOpening || strings.HasPrefix(string(e.Key)+"/", nominations) {
 				at = i
-			} else if e.Kind != TextEntry && e.Generated != nil && !isTellers {
+			} else if e.Kind != TextEntry && e.Generated != nil && e.Key != entrykey.TellerNames {
 				break
 			}
 		}

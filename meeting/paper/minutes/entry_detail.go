@@ -60,9 +60,6 @@ func (w *writer) knowsNothingAbout(d meeting.Detail) bool {
 
 // hasLineForNextDate reports whether a typed line gives the recorded date of the next meeting.
 func (w *writer) hasLineForNextDate() bool {
-	if w.M.IsSignedWithoutText() { // as it was signed
-		return w.M.IsStatedByLines(meeting.NextDateDetail)
-	}
 	return w.M.NextDate.Date != "" && slices.ContainsFunc(w.M.EditedEntryKeys(), func(key meeting.EntryKey) bool {
 		_, exists := w.M.Text(key)
 		return exists && w.M.DetailLine(key).Next == w.M.NextDate
@@ -91,10 +88,9 @@ func (w *writer) withDetail(e Entry) Entry {
 }
 
 // canGiveWay reports whether generated text can replace the typed line with the given key. A line
-// under an item of a prepared agenda always prints, except in minutes that an earlier release signed.
+// under an item of a prepared agenda always prints.
 func (w *writer) canGiveWay(key meeting.EntryKey) bool {
-	isUnderPreparedItem := !w.M.HasOpenAgenda() && w.M.SectionOf(key).AgendaItemID() != ""
-	return !isUnderPreparedItem || w.M.IsSignedWithoutText()
+	return w.M.HasOpenAgenda() || w.M.SectionOf(key).AgendaItemID() == ""
 }
 
 // hasAttendanceOf reports whether l gives only names, and the record agrees about which of them came.

@@ -58,7 +58,7 @@ func (w *writer) printOwnersOfTypedActions(entries []Entry) {
 		}
 
 		label := w.Localise(lang.Text{" (Thực hiện: ", " (Owner: "})
-		if !w.namesOwner(strings.Join(e.Lines, " "), e.Fact.Owner) && !w.WasSignedWithout(label) {
+		if !w.namesOwner(strings.Join(e.Lines, " "), e.Fact.Owner) {
 			prose.ReplaceRuns(e.Printed[:1], func(runs []document.Run) []document.Run {
 				return append(slices.Clip(runs), document.Run{Text: label + prose.AsName(e.Fact.Owner) + ")"})
 			})

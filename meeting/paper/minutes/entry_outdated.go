@@ -25,7 +25,7 @@ type factReader func(m *meeting.Meeting) string
 // markOutdatedEdits marks each generated entry or annex whose text and facts have both changed since
 // the secretary reworded or deleted it. It replays the meeting only if there may be one.
 func (w *writer) markOutdatedEdits(sections []Section) {
-	if w.forDisputes || w.isEarlier || w.M.IsSignedWithoutText() {
+	if w.forDisputes || w.isEarlier {
 		return
 	}
 

@@ -201,7 +201,8 @@ func withoutSeparatorsOrLeadingZeros(figure string) string {
 // ignoredPhrases, which may be nil.
 func (e *Entry) hasNumberNotInRecord(ignoredPhrases *regexp.Regexp) bool {
 	known := map[string]bool{}
-	record := strings.Join(slices.Concat(e.GeneratedLines, voteCountsAsText(e.round)), " ")
+	earlier := slices.Concat(e.otherWordings...)
+	record := strings.Join(slices.Concat(e.GeneratedLines, earlier, voteCountsAsText(e.round)), " ")
 	for _, figure := range figurePattern().FindAllString(record, -1) {
 		known[withoutSeparatorsOrLeadingZeros(figure)] = true
 		for part := range strings.FieldsFuncSeq(figure, func(r rune) bool { return r == '.' || r == ',' }) {

@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"slices"
-	"time"
 
 	"thuky/meeting"
 )
@@ -31,7 +30,9 @@ func (w *writer) itemsWithoutNumbers() (omitted []meeting.ID) {
 	m, mayHaveGap := w.M.Public(), w.M.IsEnteredAfterMeeting()
 	for _, it := range m.Items {
 		heading := meeting.HeadingKey(meeting.ItemSection(it.ID))
-		isUnnumbered := it.Slot.ProgrammeOnly && it.ShownNumber() == "" && !w.KeepsEarlierWords(". "+it.Name, heading)
+		// A heading that the secretary reworded with its number keeps that number.
+		wasNumbered := w.WasRewordedFrom(heading, ". "+it.Name)
+		isUnnumbered := it.Slot.ProgrammeOnly && it.ShownNumber() == "" && !wasNumbered
 		if isUnnumbered || w.M.IsOnlyInProgramme(it) {
 			omitted = append(omitted, it.ID)
 		}
@@ -39,7 +40,7 @@ func (w *writer) itemsWithoutNumbers() (omitted []meeting.ID) {
 	}
 	isRetyped := func(it *meeting.Item) bool { return w.isTypedOver(meeting.HeadingKey(meeting.ItemSection(it.ID))) }
 	isPlain := !m.HasCustomAgendaNumbering() && !m.PrintsAsTyped() && !slices.ContainsFunc(m.Items, isRetyped)
-	if !mayHaveGap || !isPlain || m.Phase() != meeting.Ended || wasSignedWithGaps(m) {
+	if !mayHaveGap || !isPlain || m.Phase() != meeting.Ended {
 		return omitted
 	}
 	trial := newWriterInMode(m, modeFor(m.MinutesStyle()))
@@ -50,18 +51,6 @@ func (w *writer) itemsWithoutNumbers() (omitted []meeting.ID) {
 		}
 	}
 	return omitted
-}
-
-// wasSignedWithGaps reports whether an earlier release signed the minutes of m with the agenda's
-// numbers. It closed the gaps only in a meeting of persons that kept to the order of its agenda.
-func wasSignedWithGaps(m *meeting.Meeting) bool {
-	var starts []time.Time
-	for _, it := range m.Items {
-		if len(it.Spans) > 0 {
-			starts = append(starts, it.Spans[0].From)
-		}
-	}
-	return m.IsSignedWithoutText() && (!m.Info.Settings.Persons || !slices.IsSortedFunc(starts, time.Time.Compare))
 }
 
 // itemNumber returns the words by which a sentence of the minutes refers to an item.

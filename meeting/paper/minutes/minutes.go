@@ -322,7 +322,7 @@ func (w *writer) takesCallToOrder(first *meeting.Item) bool {
 
 	_, isConfidential := w.M.ClosedSession(first.ID)
 	isPrinted := len(first.Spans) > 0 && !isConfidential && !w.M.IsOmittedFromMinutes(first)
-	isInHead := w.M.SectionOf(entrykey.StartTime) == meeting.HeadSection || w.M.IsSignedWithoutText()
+	isInHead := w.M.SectionOf(entrykey.StartTime) == meeting.HeadSection
 	return isPrinted && !isInHead
 }
 
@@ -385,9 +385,5 @@ func joinLines(s string) string {
 // placeSentence returns the place of the meeting as a Vietnamese sentence.
 func (w *writer) placeSentence() string {
 	place := prose.TextOrBlankField(w.M.Info.Place)
-	first, _, _ := strings.Cut(place, " ")
-	if strings.Contains(first, "/") && w.M.IsSignedWithoutText() { // "đ/c" was signed without a capital
-		return prose.AsSentence(place)
-	}
 	return prose.AsSentence(markup.CapitaliseFirstWord(place))
 }

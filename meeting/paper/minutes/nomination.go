@@ -106,8 +106,7 @@ func (w *writer) hasBusinessAfterNominations(t *meeting.Election) bool {
 	}
 	from, isListed := w.nominationTime(t, item), !w.concise || w.nomineesAddToResult(t, vote)
 	lacksPlace := w.M.SectionOf(meeting.VoteKey(vote.ID)) != "" && w.M.SectionOf(nominationsEntryKey(t)) == ""
-	lead := prose.AsClause(w.conciseNomineesLead(t, t.OnPaper(), len(t.Nominees), true))
-	if from.IsZero() || !isListed || lacksPlace || w.KeepsEarlierWords(lead, meeting.VoteKey(vote.ID)) {
+	if from.IsZero() || !isListed || lacksPlace {
 		return false
 	}
 
@@ -127,7 +126,7 @@ func (w *writer) hasBusinessAfterNominations(t *meeting.Election) bool {
 func (w *writer) isResultAwayFromNominations(t *meeting.Election) bool {
 	vote := w.votes.FirstRound(t)
 	hasNominations := vote != nil && len(t.Course) > 0 && !vote.RatesEveryCandidate() // nobody stands for a grade
-	if !hasNominations || !w.M.StoresPlan() || w.M.IsSignedWithoutText() {
+	if !hasNominations || !w.M.StoresPlan() {
 		return false
 	}
 
@@ -195,7 +194,7 @@ func (w *writer) nominationClause(t *meeting.Election, n *meeting.Nominee) strin
 
 	switch {
 	case n.Seconder != "":
-		seconder := w.nameInNominations(t, prose.AsName(n.Seconder))
+		seconder := w.NameWithTitle(prose.AsName(n.Seconder))
 		parts = append(parts, w.Localise(lang.Text{"tán thành: %s", "seconded by %s"}, seconder))
 	case !n.Seconded:
 	case prose.AsName(n.By) == "":
@@ -209,7 +208,7 @@ func (w *writer) nominationClause(t *meeting.Election, n *meeting.Nominee) strin
 // printsPosition reports whether English minutes give the position of the nominee n. A pasted list may
 // have put contact details there, so it must be an office.
 func (w *writer) printsPosition(n *meeting.Nominee) bool {
-	if w.IsVietnamese() || w.M.IsSignedWithoutText() || name.Tells(n.Name, n.Position) {
+	if w.IsVietnamese() || name.Tells(n.Name, n.Position) {
 		return false
 	}
 	return !strings.ContainsAny(n.Position, ",@0123456789") && roster.IsOffice(n.Position)
@@ -224,20 +223,8 @@ func (w *writer) describeNominator(t *meeting.Election, n *meeting.Nominee) stri
 	case name.Equal(nominator, w.M.NomineeName(n)):
 		return w.Localise(lang.Text{"tự đăng ký", "self-nominated"})
 	default:
-		return w.Localise(lang.Text{"đề cử: %s", "nominated by %s"}, w.nameInNominations(t, nominator))
+		return w.Localise(lang.Text{"đề cử: %s", "nominated by %s"}, w.NameWithTitle(nominator))
 	}
-}
-
-// nameInNominations returns [prose.Writer.NameWithTitle] for the nominations for t.
-func (w *writer) nameInNominations(t *meeting.Election, listed string) string {
-	passages := []meeting.EntryKey{nominationsEntryKey(t)}
-	if r := w.votes.FirstRound(t); r != nil {
-		passages = append(passages, meeting.MotionKey(r.ID), meeting.VoteKey(r.ID))
-	}
-	for i := range t.Course {
-		passages = append(passages, listChangeKey(t, i))
-	}
-	return w.NameWithTitle(listed, passages...)
 }
 
 // writeCandidatesFromWinners explains that the candidates for the election or
@@ -267,7 +254,7 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Election, method meeting.
 // The parameter "nominator" is a finished phrase from nominationClause, or
 // empty.
 func (w *writer) nomineeListLine(t *meeting.Election, n *meeting.Nominee, nominator string) string {
-	s, status := w.nameInNominations(t, w.M.NomineeName(n)), w.nomineeStatus(n)
+	s, status := w.NameWithTitle(w.M.NomineeName(n)), w.nomineeStatus(n)
 	if !w.IsVietnamese() && nominator != "" && status != "" {
 		nominator, status = nominator+"; "+status, ""
 	}
@@ -302,7 +289,7 @@ func (w *writer) nomineeStatus(n *meeting.Nominee) string {
 		return w.Localise(status)
 	}
 	text, own := w.Localise(lang.Text{"%s (lý do: %s)", "%s: %s"}, status, reason), ownWordsForLeaving(reason)
-	if own == "" || n.Standing != meeting.Withdrawn || w.KeepsEarlierWords(text, w.M.EditedEntryKeys()...) {
+	if own == "" || n.Standing != meeting.Withdrawn {
 		return text
 	}
 	return own

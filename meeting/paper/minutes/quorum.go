@@ -92,7 +92,7 @@ func (w *writer) writeRollCallResult(item meeting.ID) {
 // repeatsQuorum reports whether "A quorum was present", as the passage with the given key, would add nothing
 // to the figures in the head of English minutes.
 func (w *writer) repeatsQuorum(key meeting.EntryKey) bool {
-	if w.IsVietnamese() || w.showsAttendanceAsTotals() || w.KeepsEarlierWords("quorum was present", key) {
+	if w.IsVietnamese() || w.showsAttendanceAsTotals() || w.isTypedOver(key) {
 		return false
 	}
 
@@ -132,8 +132,7 @@ func (w *writer) quorumInAttendance() int {
 // space. It returns "" unless the secretary entered or confirmed the rule, and the minutes give
 // its figure nowhere else. Concise Vietnamese minutes need it only if there was no quorum.
 func (w *writer) quorumRuleSentence() string {
-	wasNobodyCounted := len(w.M.Units) == 0 && len(w.M.HeadCounts) == 0
-	if wasNobodyCounted && !w.M.IsSignedWithoutText() {
+	if len(w.M.Units) == 0 && len(w.M.HeadCounts) == 0 { // nobody was counted
 		return ""
 	}
 

@@ -25,7 +25,7 @@ func (w *writer) lackedQuorumSinceItem(it *meeting.Item) bool {
 // quorum, a vote or any text. Its heading alone would suggest that it was agreed.
 func (w *writer) isEmptyForLackOfQuorum(it *meeting.Item) bool {
 	wasHeld := len(it.Spans) > 0 && !it.Skipped && !it.Written
-	if !wasHeld || w.M.IsSignedWithoutText() || !w.needsDecision(it) {
+	if !wasHeld || !w.needsDecision(it) {
 		return false
 	}
 	return !slices.ContainsFunc(w.M.ItemWithSubItems(it), w.mayHaveOutcome) && w.lackedQuorumSinceItem(it)

@@ -105,8 +105,7 @@ func (w *writer) onlyAdoptsResolution(d *meeting.Decision) bool {
 		words = r.Subject
 	}
 	_, adopted, _ := strings.Cut(name.Search(words), "bien ban ")
-	hasFurtherWords := strings.Contains(adopted, "dai hoi ")
-	return !hasFurtherWords || w.M.IsSignedWithoutText()
+	return !strings.Contains(adopted, "dai hoi ")
 }
 
 // writeRecordedClauses writes the decisions, elections and actions of a congress as numbered clauses.

@@ -144,7 +144,7 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 // its item's heading: a chair concludes, and a guest directs.
 func (w *writer) purposeOfAddress(s *meeting.Speech) string {
 	concludes := strings.HasPrefix(name.Search(w.M.Item(s.Item).Name), "ket luan") && w.M.GuestCalled(s.Speaker) == nil
-	if concludes && !w.KeepsEarlierWords("phát biểu chỉ đạo", meeting.SpeechKey(s.ID)) {
+	if concludes {
 		return " kết luận"
 	}
 	return " chỉ đạo"

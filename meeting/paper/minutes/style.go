@@ -169,13 +169,3 @@ var concisePhrases = map[lang.Lang]phrase.Set{
 		"minutes.scored": "The table of scores is attached.",
 	},
 }
-
-// shorterPhrases returns the concisePhrases that apply to the meeting.
-func (w *writer) shorterPhrases() phrase.Set {
-	phrases := maps.Clone(concisePhrases[w.Lang()])
-	neverHasBothWords := w.IsParty || w.MeetingType.IsCouncil
-	if !neverHasBothWords && w.KeepsBothWordsForChair(entrykey.Chairs) {
-		delete(phrases, "minutes.chairs")
-	}
-	return phrases
-}

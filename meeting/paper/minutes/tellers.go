@@ -62,7 +62,7 @@ func (w *writer) wordsUnder(item meeting.ID, entries []Entry) string {
 // of at the top.
 func (w *writer) putsTellersUnderAgendaItem() bool {
 	hasPlace := w.itemAbout(meeting.Tellers) != "" || w.firstBallot() != nil
-	staysInHead := !w.IsVietnamese() && (w.M.IsSignedWithoutText() || w.isEdited(entrykey.Tellers))
+	staysInHead := !w.IsVietnamese() && w.isEdited(entrykey.Tellers)
 	return w.concise && hasPlace && !staysInHead
 }
 
@@ -72,13 +72,13 @@ func (w *writer) isEdited(key meeting.EntryKey) bool {
 }
 
 // firstBallot returns the first secret ballot that is reported under its item, or nil if there is none.
-// Earlier releases also put the tellers under a show of hands, where signed or edited minutes keep them.
+// If the secretary has edited the tellers' names, a show of hands also counts, so that her words keep their place.
 func (w *writer) firstBallot() *meeting.Round {
 	isSecret := func(r *meeting.Round) bool { return r.Method.Secret() && !w.isPrintedOutsideItsItem(r) }
 	isCounted := func(r *meeting.Round) bool { return votes.IsElectionOrAwardWithTally(r) || isSecret(r) }
 
 	at := slices.IndexFunc(w.M.Rounds, func(r *meeting.Round) bool { return isSecret(r) && r.State != meeting.Void })
-	if w.M.IsSignedWithoutText() || (at < 0 && w.isEdited(entrykey.TellerNames)) {
+	if at < 0 && w.isEdited(entrykey.TellerNames) {
 		at = slices.IndexFunc(w.M.Rounds, isCounted)
 	}
 	if at < 0 {

@@ -61,7 +61,7 @@ func newWriterInMode(m *meeting.Meeting, mode mode) *writer {
 		w.OmitsClockTimes = w.printsAsTyped()
 	}
 	if w.concise {
-		w.OwnPhrases = w.shorterPhrases()
+		w.OwnPhrases = concisePhrases[w.Lang()]
 	}
 	return w
 }
@@ -72,7 +72,7 @@ func (w *writer) writeTo(p *prose.Writer) {
 	w.itemsByType, w.headingsApart = map[meeting.ItemType]meeting.ID{}, map[meeting.ID]bool{}
 	w.votes = votes.NewWriter(p, votes.Options{
 		Concise: w.concise, ForReading: w.forReading, OmitsCorrections: w.isMinutes, IsNews: w.isNews, Minutes: w,
-		GivesEveryPost: w.citesList && !w.isMinutes && !w.M.IsSignedWithoutText(),
+		GivesEveryPost: w.citesList && !w.isMinutes,
 	})
 }
 

@@ -108,9 +108,7 @@ func Invitation(m *meeting.Meeting) []document.Document {
 	if w.IsVietnamese() {
 		w.writeInvitees()
 		w.WriteParagraphf("Tới dự %s.", w.MeetingName(m.Info.Title))
-		if !w.KeepsBothWordsForChair() {
-			w.OwnPhrases = phrase.Set{"minutes.chairs": prose.ShortChairLabel}
-		}
+		w.OwnPhrases = phrase.Set{"minutes.chairs": prose.ShortChairLabel}
 		if !w.MeetingType.IsCongress { // a congress has yet to elect its chairs
 			w.WriteField("minutes.chairs",
 				prose.AsSentence(prose.TextOrBlankField(w.JoinNames(w.OfficerNames(meeting.Chair)))))

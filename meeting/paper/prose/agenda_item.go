@@ -31,7 +31,7 @@ func (w *Writer) postponedItemSentence(reason string) string {
 	first, rest, hasRest := strings.Cut(reason, " ")
 	first = strings.ToLower(first)
 	continuesSentence := hasRest && (first == "to" || first == "until") // as in "until May"
-	if continuesSentence && !w.IsVietnamese() && !w.M.IsSignedWithoutText() {
+	if continuesSentence && !w.IsVietnamese() {
 		return "The item was postponed " + first + " " + rest + "."
 	}
 	return w.Localise(lang.Text{"Nội dung này được hoãn lại. Lý do: %s.", "The item was postponed: %s."}, reason)

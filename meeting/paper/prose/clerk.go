@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/entrykey"
 	"thuky/meeting/name"
 )
 
@@ -17,7 +16,7 @@ const secretaryTitle = "Secretary"
 // own words. It returns "" unless a clerk takes the minutes of a meeting in English.
 func (w *Writer) clerkTitle() string {
 	at := slices.IndexFunc(w.M.Officers, func(o meeting.Officer) bool { return o.Role == meeting.Secretary })
-	if at < 0 || w.IsVietnamese() || w.KeepsEarlierWords(secretaryTitle, entrykey.Secretaries, entrykey.Signatures) {
+	if at < 0 || w.IsVietnamese() {
 		return ""
 	}
 
@@ -39,8 +38,7 @@ func (w *Writer) clerkTitle() string {
 // If another member holds that office, it returns otherwise instead.
 func (w *Writer) secretaryLabel(key, otherwise string) string {
 	label, takers := w.Phrase(key), w.M.With(meeting.Secretary)
-	isChosen := w.HasCustomPhrase(key) || w.typedSecretaryLabel() == secretaryTitle ||
-		w.KeepsEarlierWords(secretaryTitle, entrykey.Secretaries, entrykey.Signatures)
+	isChosen := w.HasCustomPhrase(key) || w.typedSecretaryLabel() == secretaryTitle
 	if label != secretaryTitle || len(takers) == 0 || isChosen {
 		return label
 	}

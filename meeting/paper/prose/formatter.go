@@ -36,11 +36,7 @@ func NewFormatter(m *meeting.Meeting) Formatter {
 		Locale: m.Info.Locale, Settings: m.Info.Settings, MeetingType: meetingTypeOf(m.Info), times: m,
 		head: m.Info.Head, deputy: m.Info.Deputy, soleOfficers: soleOfficersOf(m),
 	}
-	if m.IsSignedWithoutText() {
-		s.terms.asSigned = m.HouseStyle.Terms
-	} else {
-		s.terms = s.prepareTerms(m.HouseStyle.Terms)
-	}
+	s.terms = s.prepareTerms(m.HouseStyle.Terms)
 	s.IsParty = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
 	s.isPlain = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PlainMasthead
 	isScheduled := m.Phase() == meeting.Planned && len(m.Items) > 0 && !m.Items[0].Untitled
@@ -56,11 +52,10 @@ func (s Formatter) Localise(t lang.Text, args ...any) string {
 			args[i] = s.withLocalBallotTerms(text)
 		}
 	}
-	hasTerms := s.terms.anywhere != nil || s.terms.asSigned != nil
-	if !hasTerms && s.clerk == "" && s.soleOfficers == (soleOfficers{}) {
+	if s.terms.anywhere == nil && s.clerk == "" && s.soleOfficers == (soleOfficers{}) {
 		return s.Settings.Substitute(s.Lang(), s.withLocalBallotTerms(t), args...)
 	}
-	t[s.Lang()] = s.applyTerms(s.soleOfficers.rename(s.Settings.Substitute(s.Lang(), s.withLocalBallotTerms(t))))
+	t[s.Lang()] = s.WithTerms(s.soleOfficers.rename(s.Settings.Substitute(s.Lang(), s.withLocalBallotTerms(t))))
 	t[s.Lang()] = s.withClerk(t[s.Lang()])
 	return s.terms.plurals.apply(t.In(s.Lang(), s.wordArguments(args)...))
 }

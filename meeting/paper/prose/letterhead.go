@@ -315,7 +315,7 @@ func (w *Writer) letterheadIssuer(organisation string) string {
 
 	fits := func(s string) bool { return utf8.RuneCountInString(s) <= letterheadWidth }
 	needsTwoLines := !fits(whole) && fits(first) && fits(second)
-	if !needsTwoLines || strings.Trim(number, "0123456789") != "" || w.KeepsEarlierWords(usual) {
+	if !needsTwoLines || strings.Trim(number, "0123456789") != "" {
 		return usual
 	}
 	return strings.ReplaceAll(first, " ", NoBreakSpace) + " " + strings.ReplaceAll(second, " ", NoBreakSpace)

@@ -65,7 +65,7 @@ func (w *Writer) TitleWithArticle(title string) string {
 	first, rest, _ := strings.Cut(title, " ")
 	article, usual := strings.ToLower(first), WithDefiniteArticle(title)
 	hasArticle := (article == "a" || article == "an") && strings.Contains(strings.ToLower(title), " meeting of ")
-	if !hasArticle || w.KeepsEarlierWords(usual, meeting.HeadingKey(meeting.HeadSection)) {
+	if !hasArticle {
 		return usual
 	}
 	return article + " " + rest

@@ -92,23 +92,12 @@ func (w *Writer) ShortNameForSentence(typed string) string {
 }
 
 // NameWithTitle returns a listed name as English minutes give it in a motion, such as "Cllr Ada Reed".
-// It returns the name unchanged in Vietnamese, or if one of the passages keeps it without its title; see
-// [Writer.KeepsEarlierWords].
-func (w *Writer) NameWithTitle(listed string, passages ...meeting.EntryKey) string {
-	if w.IsVietnamese() || w.M.IsSignedWithoutText() {
+// It returns the name unchanged in Vietnamese.
+func (w *Writer) NameWithTitle(listed string) string {
+	if w.IsVietnamese() {
 		return listed
 	}
-
-	titled := w.ShortNameForSentence(listed)
-	for _, key := range passages {
-		for _, line := range w.M.Wording(key).Was {
-			// The result is in bold, and its winners may share a title, as in "Cllrs Ada Reed and Cy Marsh".
-			if !strings.HasPrefix(line, "**") && strings.Contains(strings.ReplaceAll(line, titled, ""), listed) {
-				return listed
-			}
-		}
-	}
-	return titled
+	return w.ShortNameForSentence(listed)
 }
 
 // joinPeople joins names with semicolons. The honorific "Đồng chí" (comrade)
@@ -124,8 +113,7 @@ func joinPeople(names []string) string {
 	return JoinSemicolons(names)
 }
 
-// pluralTitles holds the titles that a list of people can share. It is frozen, because
-// minutes that were signed without their text are printed again with it.
+// pluralTitles holds the titles that a list of people can share.
 var pluralTitles = map[string]string{
 	comrade: "các " + comrade, "đ/c": "các đ/c", "ông": "các ông", "bà": "các bà",
 	"councillor": "Councillors", "cllr": "Cllrs",

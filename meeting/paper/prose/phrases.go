@@ -29,7 +29,7 @@ var partyPhrases = phrase.Set{
 // from pairs of names and values. The organisation's custom wording takes
 // precedence over the standard text.
 func (w *Writer) Phrase(key string, pairs ...any) string {
-	template := w.styleOfPhrase(key).applyTerms(w.customTemplate(key))
+	template := w.styleOfPhrase(key).WithTerms(w.customTemplate(key))
 	if template == "" {
 		template = w.StandardTemplate(key)
 	}
@@ -92,12 +92,6 @@ const leadLabel = "chủ trì"
 
 // ShortChairLabel replaces the official form's label for the chair, which offers a choice of two words.
 const ShortChairLabel = "Chủ trì"
-
-// KeepsBothWordsForChair reports whether the chair's label stays "Chủ trì (chủ tọa)" instead of
-// becoming [ShortChairLabel]. passages is as for [Writer.KeepsEarlierWords].
-func (w *Writer) KeepsBothWordsForChair(passages ...meeting.EntryKey) bool {
-	return w.KeepsEarlierWords(w.Localise(phrase.Text("minutes.chairs")), passages...)
-}
 
 // chairLineHas reports whether a page names its chair in a line that has the given
 // word, so that the chair can sign under the same word.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/entrykey"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
@@ -53,7 +52,7 @@ func (w *Writer) mentionsPost(office, post string) bool {
 	has := func(words string) bool { return strings.Contains(name.Fold(office), name.Fold(words)) }
 	words := strings.Fields(post)
 	hasShortForm := len(words) > 1 && has(words[len(words)-1]+" "+words[0])
-	return has(post) || (hasShortForm && !w.KeepsEarlierWords(office+", "+post, w.M.EditedEntryKeys()...))
+	return has(post) || hasShortForm
 }
 
 // PresenterOf returns the one person whom the agenda names for an item, or the zero Person. An
@@ -68,10 +67,6 @@ func (w *Writer) PresenterOf(it *meeting.Item) meeting.Person {
 	switch {
 	case severalPeoplePattern().MatchString(it.Who), namesAnother, isKnown && w.M.IsAway(p.Name):
 	case isKnown && strings.Contains(it.Who, p.Name):
-		earlier := w.earlierPresenter(p, office)
-		if w.KeepsEarlierWords(earlier.Office+".", meeting.EntryKey(entrykey.Presenter+"/"+it.ID)) {
-			return earlier
-		}
 		return w.withOfficeFromAgenda(p, it)
 	case honorific != "" && !isKnown && !slices.ContainsFunc(strings.Fields(fullName), isLowerCase):
 		typed := strings.TrimSpace(strings.TrimSuffix(it.Who, rest))
@@ -95,18 +90,5 @@ func (w *Writer) withOfficeFromAgenda(listed meeting.Person, it *meeting.Item) m
 	return p
 }
 
-// earlierPresenter returns the listed person as earlier releases called a presenter; see
-// [Writer.KeepsEarlierWords]. office is the one that follows a comma in the agenda.
-func (w *Writer) earlierPresenter(listed meeting.Person, office string) meeting.Person {
-	p := w.PersonForDocument(listed)
-	completes := strings.HasPrefix(name.Fold(p.Office), name.Fold(office))
-	keepsListedOffice := listed.Office != "" && (completes || w.M.IsSignedWithoutText())
-	if office != "" && !keepsListedOffice {
-		p.Office = office
-	}
-	return w.withLeadershipPost(p)
-}
-
-// severalPeoplePattern matches the start of a second presenter, as in "Mr Ash and Dr Roy". Its honorifics
-// are frozen, because minutes that were signed without their text are printed again with them.
+// severalPeoplePattern matches the start of a second presenter, as in "Mr Ash and Dr Roy".
 var severalPeoplePattern = lazy.Regexp(`[;&]|(?:,| and| và) (?i:đ/c|đồng chí|ông|bà|mr|ms|mrs|dr) `)

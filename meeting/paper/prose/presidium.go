@@ -16,7 +16,7 @@ func soleOfficersOf(m *meeting.Meeting) soleOfficers {
 	}
 
 	// The documents of the Party's congresses are signed for the presidium, however small.
-	isParty := m.HouseStyle.Masthead == meeting.PartyMasthead && !m.IsSignedWithoutText()
+	isParty := m.HouseStyle.Masthead == meeting.PartyMasthead
 	return soleOfficers{
 		chair: len(m.With(meeting.Chair)) <= 1 && !isParty, secretary: len(m.With(meeting.Secretary)) <= 1,
 	}

@@ -60,7 +60,7 @@ func (w *Writer) ChairSignatures() (signatures []document.Signature) {
 		return []document.Signature{w.withProposedPost(w.NewSignature(w.HeadTitle(), chairs[0].Person.Name))}
 	}
 
-	needPosts := len(chairs) == 2 && !w.M.IsSignedWithoutText() // both sign under the same heading
+	needPosts := len(chairs) == 2 // both sign under the same heading
 	for _, chair := range chairs {
 		s := w.officerSignature("signatures.chair", chair)
 		if needPosts && s.Hint == "" {

@@ -52,7 +52,7 @@ func (w *Writer) proposeSigner() (info meeting.Info, ok bool) {
 	}
 
 	if w.M.Info.Signatory == "" && name.Equal(office, w.M.Info.Head) {
-		info.Signatory = w.applyTerms(info.Signatory)
+		info.Signatory = w.WithTerms(info.Signatory)
 	}
 	return info, true
 }

@@ -23,7 +23,7 @@ func (s Formatter) NamesParty(words string) bool {
 	isTerm := func(t meeting.Term) bool { return isSame(t.New) }
 	f := s.Settings
 	own := []string{f.Called, f.MeetingNoun, f.DecidingBody, f.Member, s.head, s.deputy}
-	if f.Member != "" && s.terms.asSigned == nil {
+	if f.Member != "" {
 		own = append(own, f.Member+"s")
 	}
 	return slices.ContainsFunc(own, isSame) || slices.ContainsFunc(partyNouns, isSame) ||
@@ -31,10 +31,10 @@ func (s Formatter) NamesParty(words string) bool {
 }
 
 // HeadTitle returns the title of the organisation's head, with its terms applied.
-func (s Formatter) HeadTitle() string { return s.applyTerms(s.head) }
+func (s Formatter) HeadTitle() string { return s.WithTerms(s.head) }
 
 // DeputyTitle returns the title of the head's deputy, with the organisation's terms applied.
-func (s Formatter) DeputyTitle() string { return s.applyTerms(s.deputy) }
+func (s Formatter) DeputyTitle() string { return s.WithTerms(s.deputy) }
 
 // ForResults returns the Formatter for the report of a vote. It applies only the terms for which
 // NamesParty is true.
@@ -44,23 +44,8 @@ func (s Formatter) ForResults() Formatter {
 }
 
 // WithTerms returns template, which has only the program's own words, with the
-// organisation's terms applied. It applies none if the minutes were signed without stored
-// text, because terms did not reach such a template then.
+// organisation's terms applied.
 func (s Formatter) WithTerms(template string) string {
-	if s.terms.asSigned != nil {
-		return template
-	}
-	return s.applyTerms(template)
-}
-
-// applyTerms is like WithTerms for the templates that terms have always reached.
-func (s Formatter) applyTerms(template string) string {
-	for _, t := range s.terms.asSigned {
-		if !s.isInResult || s.NamesParty(t.Old) {
-			template = termReplacer{t}.apply(template)
-		}
-	}
-
 	if s.isInResult {
 		return s.terms.inResults.apply(template)
 	}
@@ -91,10 +76,6 @@ type ownTerms struct {
 	parties             []meeting.Term // the terms for which NamesParty is true
 	anywhere, inResults termReplacer
 	plurals             termReplacer // see formsAfterNumbers
-
-	// asSigned replaces the other fields if the minutes were signed without stored text.
-	// These terms apply one after another, as they did at the signing.
-	asSigned []meeting.Term
 }
 
 // prepareTerms returns the terms of a house style, ready for use.

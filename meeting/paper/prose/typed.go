@@ -213,22 +213,6 @@ func (w *Writer) WasRewordedFrom(key meeting.EntryKey, text string) bool {
 	return len(was) > 0 && strings.Contains(name.Normalize(strings.Join(was, " ")), name.Normalize(text))
 }
 
-// WasSignedWithout reports whether the minutes are signed, and lack words, which must need no escaping in JSON.
-// Documents that are written afresh, such as the full record, then do not gain those words.
-func (w *Writer) WasSignedWithout(words string) bool {
-	text, _ := w.M.SignedText()
-	stored := strings.Join(slices.Concat(text.Public, text.Confidential), "")
-	return !w.M.Signing.IsZero() && !strings.Contains(stored, words)
-}
-
-// KeepsEarlierWords reports whether to write words, which earlier releases wrote, instead of those
-// that replaced them. That applies if the minutes were signed without stored text, or if the secretary
-// reworded one of the given passages while it had them. New words would count among her changes.
-func (w *Writer) KeepsEarlierWords(words string, passages ...meeting.EntryKey) bool {
-	hadWords := func(key meeting.EntryKey) bool { return w.WasRewordedFrom(key, words) }
-	return w.M.IsSignedWithoutText() || slices.ContainsFunc(passages, hadWords)
-}
-
 // EditBlocks calls edit for each of the blocks that has the type T, in place. It returns blocks.
 func EditBlocks[T document.Block](blocks []document.Block, edit func(*T)) []document.Block {
 	for i, b := range blocks {

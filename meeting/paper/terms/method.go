@@ -23,8 +23,6 @@ func (w *Writer) MethodName(r *meeting.Round) lang.Text {
 		return NounForVotingMethod(m)
 	case m.Secret():
 		return lang.Text{"bỏ phiếu kín", "secret ballot"}
-	case m == meeting.Poll && w.M.IsSignedWithoutText(): // as it was signed
-		return w.PollName()
 	case m == meeting.RollCallVote, m == meeting.Poll && r.ByName:
 		return lang.Text{"biểu quyết gọi tên", "roll call"}
 	case m == meeting.Poll:
@@ -35,13 +33,8 @@ func (w *Writer) MethodName(r *meeting.Round) lang.Text {
 	return lang.Text{"biểu quyết giơ tay", "show of hands"}
 }
 
-// PollName returns the name of a poll in a sentence that contrasts it with a show of hands.
-func (w *Writer) PollName() lang.Text {
-	if w.M.IsSignedWithoutText() { // as it was signed
-		return lang.Text{"biểu quyết bằng thẻ", "poll"}
-	}
-	return lang.Text{"biểu quyết theo số phiếu", "poll"}
-}
+// PollName is the name of a poll in a sentence that contrasts it with a show of hands.
+var PollName = lang.Text{"biểu quyết theo số phiếu", "poll"}
 
 // NounForVotingMethod returns the general word for a vote by method m, such as "ballot"
 // or "vote".

@@ -40,9 +40,9 @@ func (w *Writer) Movers(r *meeting.Round) (mover, seconder string) {
 }
 
 // moverName returns the typed name of a mover or seconder for a sentence. It drops a final full stop, unless the
-// person is listed with one, as "Gus Pike Jr." is. Minutes that were signed without their text lack that one too.
+// person is listed with one, as "Gus Pike Jr." is.
 func (w *Writer) moverName(typed string) string {
-	if _, isListed := w.M.FindParticipantByName(typed); !isListed || w.M.IsSignedWithoutText() {
+	if _, isListed := w.M.FindParticipantByName(typed); !isListed {
 		typed = prose.AsName(typed)
 	}
 	return w.ShortNameForSentence(typed)

@@ -71,8 +71,7 @@ func (w *Writer) VotePurpose(r *meeting.Round) string {
 
 // formatVotePurpose returns the purpose of a vote on the named office or award.
 func (w *Writer) formatVotePurpose(isElection bool, title string) string {
-	isCoOption := isElection && !w.IsVietnamese() && meeting.IsCoOption(title)
-	if isCoOption && !w.KeepsEarlierWords("of "+title, w.M.EditedEntryKeys()...) {
+	if isElection && !w.IsVietnamese() && meeting.IsCoOption(title) {
 		return title
 	}
 	if isElection {

@@ -2,7 +2,6 @@ package votes
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -95,32 +94,13 @@ func (w *Writer) correctionSentence(r *meeting.Round, c meeting.CountCorrection,
 	if c.AfterClose {
 		format = lang.Text{"Sau khi Hội nghị kết thúc, %s đã được sửa", "After the meeting closed, %s was corrected"}
 	}
-	statement := w.localise(format, count)
-	// Only minutes that are signed already give a place in the pile, which could identify the voter.
-	if papers := correctedPaperNumbers(c.Before, after); papers != nil && w.M.WasSignedWithPileNumbers(r) {
-		statement += w.localise(lang.Text{" (phiếu số %s)", " (ballot paper %s)"}, strings.Join(papers, ", "))
-	}
-	return w.SentenceWithReason(statement, c.Reason)
+	return w.SentenceWithReason(w.localise(format, count), c.Reason)
 }
 
 // withTypedWords returns format with the secretary's words, as an argument for another template.
 // No term changes her words there, because the text is the same in every language.
 func (w *Writer) withTypedWords(format lang.Text, words string) lang.Text {
-	if w.M.IsSignedWithoutText() { // as it was signed
-		return format.With(words)
-	}
 	return lang.Same(w.localise(format, words))
-}
-
-// correctedPaperNumbers returns the numbers of the ballot papers that were
-// corrected or added between two states of a vote.
-func correctedPaperNumbers(before, after *meeting.Round) (numbers []string) {
-	for i, p := range after.Papers {
-		if i >= len(before.Papers) || len(p.Corrections) > len(before.Papers[i].Corrections) {
-			numbers = append(numbers, strconv.Itoa(p.Number))
-		}
-	}
-	return numbers
 }
 
 // replacedFiguresSentence returns a sentence with the earlier figures that c changed

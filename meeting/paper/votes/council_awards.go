@@ -118,7 +118,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 
 // nameAndOffice returns the cells for the name and the office of a candidate in r. The office may be empty.
 func (w *Writer) nameAndOffice(r *meeting.Round, candidate string) (string, string) {
-	for i, office := range w.officesInTable(r) {
+	for i, office := range terms.CandidateJobTitles(w.Writer, r.Candidates) {
 		if office != "" && r.Candidates[i].Name == candidate {
 			return w.ShortNameForSentence(candidate), office
 		}

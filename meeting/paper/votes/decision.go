@@ -49,7 +49,7 @@ func (w *Writer) QuorumRemark(wins ...meeting.Win) string {
 // quorumRemark returns the remark on a decision that lacked a quorum, or else "". A staff meeting
 // reports no quorum.
 func (w *Writer) quorumRemark(lacked bool) string {
-	if !lacked || w.MeetingType.IsStaffMeeting || w.M.IsSignedWithoutText() {
+	if !lacked || w.MeetingType.IsStaffMeeting {
 		return ""
 	}
 	return w.localise(lang.Text{
@@ -110,7 +110,7 @@ func (w *Writer) overallResultText(t *meeting.Election) string {
 	for _, r := range declared {
 		text = prose.JoinSentences(text, w.declinedSeatsText(r))
 	}
-	if text != "" && len(w.M.Winners(t)) == 0 && w.IsVietnamese() && !w.M.IsSignedWithoutText() {
+	if text != "" && len(w.M.Winners(t)) == 0 && w.IsVietnamese() {
 		text = "Về việc " + w.terms.VotePurpose(last) + ": " + text // only a winners' sentence names it
 	}
 	text = cmp.Or(text, prose.UpperFirst(w.noWinnerSentence(last)))
@@ -173,9 +173,6 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 
 	if h.Agreed {
 		agreed := lang.Text{"Hội nghị thống nhất %s năm %s%s.", "The meeting agreed on %s for %s%s."}
-		if w.M.IsSignedWithoutText() { // as it was signed
-			agreed[lang.Vietnamese] = "Hội nghị thống nhất cử %s năm %s%s."
-		}
 		return w.StyleForDecisions().Localise(agreed, prose.JoinSemicolons(heads), w.M.Info.YearName(h.Year),
 			w.handsInBrackets(h.Hands))
 	}
@@ -187,9 +184,7 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 	text := w.Phrase("minutes.heads",
 		"số", prose.TextOrBlankField(h.Number), "ngày", prose.TextOrBlankField(date), "cơ quan", prose.TextOrBlankField(h.Signer),
 		"danh sách", prose.JoinSemicolons(heads), "năm", w.M.Info.YearName(h.Year))
-	if blank := " của " + prose.BlankField; !w.KeepsEarlierWords(blank, meeting.DecisionKey(d.ID)) {
-		text = strings.Replace(text, blank, "", 1)
-	}
+	text = strings.Replace(text, " của "+prose.BlankField, "", 1)
 	if w.IsVietnamese() {
 		return text
 	}

@@ -60,7 +60,7 @@ func successionSentence(l lang.Speaker, d meeting.Decline) string {
 func (w *Writer) declinedSeatsText(r *meeting.Round) string {
 	titled := meeting.Round{Rule: r.Rule}
 	for _, d := range r.Declined {
-		d.By.Name, d.Next.Name = w.called(r, d.By.Name), w.called(r, d.Next.Name)
+		d.By.Name, d.Next.Name = w.called(d.By.Name), w.called(d.Next.Name)
 		titled.Declined = append(titled.Declined, d)
 	}
 	return strings.Join(Declines(w, &titled), " ")

@@ -99,7 +99,7 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 	case len(winners) > len(r.Verdict.Elected) && w.HasCustomPhrase("votes.total"):
 		return w.Phrase("votes.total", "kết quả", result, "tên", list)
 	case w.IsVietnamese() && w.terms.IsElection(r) && !isOwn:
-		if len(winners) == 1 && !w.keepsEarlierWords(r, w.electedLabel(r)) {
+		if len(winners) == 1 {
 			winner := prose.UpperFirst(prose.WithCommaAfterOffice(list))
 			return winner + " trúng cử " + w.officeWon(r) + "."
 		}
@@ -143,7 +143,7 @@ func (w *Writer) WinnersResultPhrase(r *meeting.Round, winners []string) string 
 		text = "bầu " + subject + w.winnersCountClause(r, n, noun)
 	case w.wordsAsCoOption(r) && !w.HasCustomPhrase("votes.result-office"):
 		text = coOpted
-	case w.wordsAsByElection(r, subject):
+	case w.wordsAsByElection(subject):
 		text = "bầu " + prose.LowerFirst(subject) + w.winnersCountClause(r, n, noun)
 	default:
 		text = w.Phrase("votes.result-office", "số", w.FormatCount(n), "loại", noun, "chức vụ", subject)
@@ -170,13 +170,10 @@ func (w *Writer) winnersCountClause(r *meeting.Round, n int, noun lang.Text) str
 	return ""
 }
 
-// wordsAsByElection reports whether the result of r, whose name is election, reads "bầu bổ sung…". An
-// organisation's own phrase takes precedence, and so do words that were signed or edited.
-func (w *Writer) wordsAsByElection(r *meeting.Round, election string) bool {
-	if !w.IsVietnamese() || !meeting.IsByElection(election) || w.HasCustomPhrase("votes.result-office") {
-		return false
-	}
-	return !w.keepsEarlierWords(r, "làm "+election) && !w.keepsEarlierWords(r, "nhiệm vụ "+election)
+// wordsAsByElection reports whether the result of the named election reads "bầu bổ sung…". An
+// organisation's own phrase takes precedence.
+func (w *Writer) wordsAsByElection(election string) bool {
+	return w.IsVietnamese() && meeting.IsByElection(election) && !w.HasCustomPhrase("votes.result-office")
 }
 
 // coOpted replaces "elected" in the result of a co-option.
@@ -185,8 +182,7 @@ const coOpted = "co-opted"
 // wordsAsCoOption reports whether the winners of r were co-opted, because the secretary gave the English
 // election that name.
 func (w *Writer) wordsAsCoOption(r *meeting.Round) bool {
-	isCoOption := !w.IsVietnamese() && w.terms.IsElection(r) && meeting.IsCoOption(w.terms.OfficeOrAwardName(r))
-	return isCoOption && !w.keepsEarlierWords(r, " elected")
+	return !w.IsVietnamese() && w.terms.IsElection(r) && meeting.IsCoOption(w.terms.OfficeOrAwardName(r))
 }
 
 // listedWinnersSentence returns the sentence that names the winners of the vote r in a list of
@@ -264,7 +260,7 @@ func (w *Writer) electedLabel(r *meeting.Round) string {
 func (w *Writer) officeWon(r *meeting.Round) string {
 	office := w.terms.OfficeOrAwardName(r)
 	post, isByElection := meeting.CutByElection(office)
-	if !isByElection || w.keepsEarlierWords(r, "cử "+office) {
+	if !isByElection {
 		return office
 	}
 	return strings.TrimSpace("bổ sung " + post)
@@ -345,7 +341,7 @@ func (w *Writer) winnersWithVotes(r *meeting.Round) (winners []string) {
 		if n.Percent != "" {
 			votes += ", " + n.ShareUnder(r.Rule).Format(w.Lang())
 		}
-		winners = append(winners, w.called(r, n.Name)+" ("+votes+")")
+		winners = append(winners, w.called(n.Name)+" ("+votes+")")
 	}
 	return winners
 }
@@ -406,7 +402,7 @@ func (w *Writer) writeOverallResult(r *meeting.Round) {
 		alreadyNamed = s.Names
 	}
 	if len(winners) > len(alreadyNamed) || (len(winners) > 1 && len(r.Declined) > 0) {
-		list := w.joinCalled(r, winners)
+		list := w.joinCalled(winners)
 		w.WriteParagraph(cmp.Or(w.recommendationSentence(r, list, ""),
 			w.Phrase("votes.total", "kết quả", w.WinnersResultPhrase(r, winners), "tên", list)))
 	}
@@ -493,7 +489,7 @@ func (w *Writer) verbForWinningVote(r *meeting.Round) lang.Text {
 // "trúng cử" there, like the sentence below the table.
 func (w *Writer) verbForWinningInTable(r *meeting.Round) lang.Text {
 	verb := w.verbForWinningVote(r)
-	if w.terms.IsElection(r) && !w.keepsEarlierWords(r, "| Được bầu") && !w.keepsEarlierWords(r, "| Không được bầu") {
+	if w.terms.IsElection(r) {
 		verb[lang.Vietnamese] = "trúng cử"
 	}
 	return verb

@@ -34,12 +34,10 @@ func (w *Writer) attendanceAtVoteSentences(r *meeting.Round) string {
 // recusedMembersSentence names the members whom r excludes for an interest. English minutes give
 // their titles, as in "Not counted: Cllr Cy Marsh".
 func (w *Writer) recusedMembersSentence(r *meeting.Round) string {
-	bare := w.attendance.RecusedMembersSentence(r, func(listed string) string { return listed })
-	keepsBare := w.keepsEarlierWords(r, bare) || w.KeepsEarlierWords(bare, meeting.MotionKey(r.ID))
-	if keepsBare || !w.Settings.Persons {
-		return bare
+	if w.Settings.Persons {
+		return w.attendance.RecusedMembersSentence(r, w.called)
 	}
-	return w.attendance.RecusedMembersSentence(r, func(listed string) string { return w.called(r, listed) })
+	return w.attendance.RecusedMembersSentence(r, func(listed string) string { return listed })
 }
 
 // attendanceBeforeResult returns the attendance at the motion r, which precedes a Vietnamese result.
@@ -68,13 +66,11 @@ func (w *Writer) attendanceAfterResult(r *meeting.Round) string {
 // electorateSentence returns the phrase that counts the members at the vote r. If some members have
 // no vote, it says that it counts the others.
 func (w *Writer) electorateSentence(r *meeting.Round) string {
-	members, remark := w.FormatCount(attendance.TotalMembers(r)), w.attendance.VotersRemark()
-	plain := w.electoratePhrase(r, members)
-	isCustom := w.HasCustomPhrase("votes.electorate", "votes.electorate-written")
-	if remark == "" || isCustom || w.KeepsEarlierWords(plain, meeting.VoteKey(r.ID)) {
-		return plain
+	members := w.FormatCount(attendance.TotalMembers(r))
+	if !w.HasCustomPhrase("votes.electorate", "votes.electorate-written") {
+		members += w.attendance.VotersRemark()
 	}
-	return w.electoratePhrase(r, members+remark)
+	return w.electoratePhrase(r, members)
 }
 
 // electoratePhrase returns the phrase for the attendance at the vote r, with the given total of members.

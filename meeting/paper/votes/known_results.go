@@ -51,14 +51,6 @@ func resultOf(results []tally.NameResult, name string) tally.NameResult {
 	return tally.NameResult{}
 }
 
-// keepsRemainderOfAll reports whether every hand went up for a line of r, and its report must still
-// call them a remainder, because it was signed or edited with those words.
-func (w *Writer) keepsRemainderOfAll(r *meeting.Round) bool {
-	isOfAll := func(n tally.NameResult) bool { return r.AsCounted(n).Computed != n.Computed }
-	return slices.ContainsFunc(r.Verdict.Names, isOfAll) &&
-		w.keepsEarlierWords(r, ballot.CalculatedVotesSentence(w, tally.Agree))
-}
-
 // knownResultTable returns the result table of r, without the columns that depend on
 // an assumed number of ballot papers.
 func (w *Writer) knownResultTable(r *meeting.Round) ballot.Result {
@@ -67,14 +59,6 @@ func (w *Writer) knownResultTable(r *meeting.Round) ballot.Result {
 		wording.Number, wording.Noun = w.FormatCount, w.candidateNoun(r)
 	}
 	result := r.ResultTable(wording, r.Verdict)
-	if w.keepsRemainderOfAll(r) {
-		for i, n := range r.Verdict.Names {
-			if n.Computed != r.AsCounted(n).Computed {
-				result.Rows[i].Figures[0] += " (*)"
-			}
-		}
-	}
-
 	if !lacksPapersReturned(w.M, r) {
 		return result
 	}

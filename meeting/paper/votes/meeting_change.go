@@ -33,7 +33,7 @@ func (w *Writer) nomineeNames(r *meeting.Round, ids ...meeting.ID) string {
 			found = append(found, w.M.NomineeName(n))
 		}
 	}
-	return w.joinCalled(r, found)
+	return w.joinCalled(found)
 }
 
 // splitWithdrawals returns the withdrawals after the round r that preceded its settlement, and the others.

@@ -215,7 +215,7 @@ func (w *Writer) americanMotionOpening(r *meeting.Round) string {
 		return "The question was put on " + quoted
 	case w.hasNoMovers(r):
 		return "The motion “" + prose.UpperFirst(prose.AsClause(name.Normalize(r.AsMoved))) + "” was considered."
-	case proposal != "" && !w.KeepsEarlierWords(quoted, w.M.EditedEntryKeys()...): // nobody spoke those words
+	case proposal != "": // nobody spoke those words
 		return w.americanMoverSentence(r, prose.LowerFirst(w.motionAsSentence(proposal)))
 	case strings.HasPrefix(strings.ToLower(r.AsMoved), "to "): // it continues the sentence
 		return w.americanMoverSentence(r, prose.LowerFirst(w.motionAsSentence(r.AsMoved)))
@@ -254,25 +254,20 @@ func (w *Writer) amendmentAsMoved(r *meeting.Round) string {
 		return "AMENDMENT: " + w.motionAsSentence(words) + " " + w.terms.MoverSentence(r)
 	case w.terms.MoverSentence(r) == "":
 		return "An amendment was considered: " + prose.AsSentence(words)
-	case w.followsMoved(r, words):
+	case followsMoved(words):
 		return w.americanMoverSentence(r, prose.AsSentence(words))
 	default:
 		return w.americanMoverSentence(r, "to amend as follows: “"+w.motionAsSentence(words)+"”")
 	}
 }
 
-// followsMoved reports whether words, the text of the amendment r, can directly follow "moved", as
+// followsMoved reports whether words, the text of an amendment, can directly follow "moved", as
 // "to add a ladder" and "that the fee be $5" can. "add a ladder" and "to $5" cannot.
-func (w *Writer) followsMoved(r *meeting.Round, words string) bool {
+func followsMoved(words string) bool {
 	rest, hasTo := strings.CutPrefix(words, "to ")
 	verb, _, _ := strings.Cut(rest, " ")
 	isInfinitive := hasTo && verb != prose.UpperFirst(verb) && !slices.Contains([]string{"the", "a", "an"}, verb)
-	if isInfinitive || strings.HasPrefix(words, "that ") {
-		return true
-	}
-
-	earlier := w.americanMoverSentence(r, prose.AsSentence(words))
-	return words == prose.LowerFirst(words) && w.KeepsEarlierWords(earlier, w.M.EditedEntryKeys()...)
+	return isInfinitive || strings.HasPrefix(words, "that ")
 }
 
 // amendmentWords returns the amendment r as the secretary typed it. If she gave only the motion's

@@ -79,10 +79,6 @@ func (w *Writer) announcedShareClause(r *meeting.Round) string {
 // ", 9 for, 2 against". amended is placed among them. inSentence is true if the outcome has a subject.
 func (w *Writer) englishSupport(r *meeting.Round, amended string, inSentence bool) string {
 	n := r.AsCounted(r.Verdict.Names[0])
-	if w.keepsRemainderOfAll(r) {
-		n.Computed = tally.Agree
-	}
-
 	isUnopposed := n.Passes && n.Disagree+n.Uncounted == 0
 	switch {
 	case r.Rule.Weighted && r.ByName:
@@ -179,9 +175,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	}
 
 	n, text := r.Verdict.Names[0], ""
-	if !w.keepsRemainderOfAll(r) {
-		n.Computed = r.AsCounted(n).Computed
-	}
+	n.Computed = r.AsCounted(n).Computed
 
 	// Concise minutes omit a figure of zero against, and so its note too.
 	if !w.Concise || n.Disagree > 0 || n.Computed == tally.Agree {

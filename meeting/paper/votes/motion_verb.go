@@ -27,12 +27,7 @@ func ownVerb(r *meeting.Round) string {
 
 // hasOwnVerb reports whether the result of the motion r must avoid doubling its [ownVerb].
 func (w *Writer) hasOwnVerb(r *meeting.Round) bool {
-	verb := ownVerb(r)
-	if verb == "" || !w.IsVietnamese() {
-		return false
-	}
-	earlier := ": " + motionClause(r)[:len(verb)]
-	return !w.KeepsEarlierWords(earlier, meeting.VoteKey(r.ID), meeting.DecisionListEntryKey(r.ID))
+	return w.IsVietnamese() && ownVerb(r) != ""
 }
 
 // ownVerbGivesResult reports whether the [ownVerb] of r says how r ended. It does not if r was lost,

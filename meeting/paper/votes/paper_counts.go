@@ -178,6 +178,5 @@ func (w *Writer) DescribeVoteCountDiscrepancy(problem string, isOpenVote bool) s
 // shortensValidPapers reports whether the document gives only the number of ballot papers, if all
 // that were issued are valid. Concise English minutes do, unless the organisation has its own sentence.
 func (w *Writer) shortensValidPapers() bool {
-	hasUsualWords := !w.HasCustomPhrase("votes.papers") && !w.M.IsSignedWithoutText()
-	return w.style() == conciseMinutes && !w.IsVietnamese() && hasUsualWords
+	return w.style() == conciseMinutes && !w.IsVietnamese() && !w.HasCustomPhrase("votes.papers")
 }

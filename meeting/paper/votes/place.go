@@ -27,9 +27,9 @@ func (w *Writer) PrintedUnder(r *meeting.Round) meeting.ID {
 }
 
 // followsMoves reports whether the subheadings of elections suit the places to which the secretary
-// has moved them. Minutes that were signed without stored text keep the subheadings that they had.
+// has moved them.
 func (w *Writer) followsMoves() bool {
-	return w.style() == conciseMinutes && !w.M.IsSignedWithoutText()
+	return w.style() == conciseMinutes
 }
 
 // sharesHeading reports whether the election r stands under the subheading of another of its rounds.

@@ -21,7 +21,7 @@ func (w *Writer) describeDemandForPoll(r *meeting.Round) string {
 		return ""
 	}
 
-	poll := w.terms.PollName()
+	poll := terms.PollName
 	demand := w.localise(lang.Text{"Có yêu cầu %s.", "A %s was demanded."}, poll)
 	if by := w.ShortNameForSentence(prose.AsName(r.Demand.By)); by != "" {
 		demand = w.localise(lang.Text{"%s yêu cầu %s.", "%s demanded a %s."}, prose.UpperFirst(by), poll)

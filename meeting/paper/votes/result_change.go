@@ -61,7 +61,7 @@ func (w *Writer) writeRewordings(r *meeting.Round) {
 		switch {
 		case !c.IsName && !w.notesEveryCorrection():
 			continue
-		case c.IsName && name.IsCompletion(c.Was, c.Now) && w.Concise && !w.M.IsSignedWithoutText():
+		case c.IsName && name.IsCompletion(c.Was, c.Now) && w.Concise:
 			continue
 		case r.Amends != "":
 			note = lang.Text{
@@ -154,13 +154,12 @@ func (w *Writer) changeStatement(c meeting.ResultChange) string {
 		}
 	}
 
-	statement := w.localise(format, result)
-	if c.KeepsResult() && !c.Redeclared && !w.keepsEarlierWords(r, statement) {
+	if c.KeepsResult() && !c.Redeclared {
 		return w.localise(terms.ForChoice(w.M.Election(r.Election), lang.Text{
 			"Sau khi công bố, một tên trong danh sách đã được sửa", "After the vote, a candidate's name was corrected",
 		}))
 	}
-	return statement
+	return w.localise(format, result)
 }
 
 // replacedRuleSentence returns a sentence with the earlier rule, or "" unless c changed it.

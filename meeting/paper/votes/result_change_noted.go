@@ -36,9 +36,9 @@ func (w *Writer) mustDisclose(c meeting.ResultChange) bool {
 }
 
 // notesEveryCorrection reports whether the document also notes a correction that changes no
-// outcome or winner. Concise minutes do not, unless an earlier release signed them with those notes.
+// outcome or winner. Concise minutes do not.
 func (w *Writer) notesEveryCorrection() bool {
-	return w.style() != conciseMinutes || w.M.IsSignedWithoutText()
+	return w.style() != conciseMinutes
 }
 
 // hasUnaskedReason reports whether the secretary added a reason to a correction that was saved without one.

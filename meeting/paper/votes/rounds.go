@@ -50,7 +50,7 @@ func (w *Writer) writeRepeatVoteReason(r *meeting.Round) {
 		if slices.ContainsFunc(r.Standing(), func(c meeting.Candidate) bool { return !slices.Contains(tied, c.Name) }) {
 			key = "votes.again-short"
 		}
-		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.joinCalled(r, meeting.Names(r.Standing()))
+		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.joinCalled(meeting.Names(r.Standing()))
 		text := w.localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
 			seats, names)
 		switch t := w.M.Election(r.Election); {

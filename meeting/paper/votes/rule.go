@@ -62,10 +62,8 @@ func (w *Writer) ruleMatters(r *meeting.Round) bool {
 		return true
 	case ballot.UsesMajority(r.Rule) && r.Rule.Threshold.Num == 0 && w.ruleSourceClause(r) == "":
 		return false // "most votes win" goes without saying
-	case w.M.HasOwnRule(w.M.Election(r.Election)):
-		return true
 	}
-	return w.M.IsSignedWithoutText() && w.IsVietnamese() && !w.Settings.Persons // it was signed with its figure
+	return w.M.HasOwnRule(w.M.Election(r.Election))
 }
 
 // RuleKey returns the key of a passage with the rule of r. Only the secretary's edits in older

@@ -7,12 +7,12 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/entrykey"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/prose"
 	"thuky/meeting/paper/terms"
+	"thuky/meeting/slice"
 	"thuky/meeting/tally"
 )
 
@@ -56,7 +56,7 @@ func (w *Writer) votesInSentence(r *meeting.Round) string {
 	}
 	var lines []string
 	for _, n := range w.resultsByDescendingVotes(r) {
-		line := w.called(r, n.Name) + afterName + r.FormatVotes(w.Lang(), n.Agree)
+		line := w.called(n.Name) + afterName + r.FormatVotes(w.Lang(), n.Agree)
 		switch {
 		case !showsAgainst:
 		case n.Uncounted > 0:
@@ -102,7 +102,7 @@ func (w *Writer) printsMark(r *meeting.Round, mark tally.Mark) bool {
 		if mark == tally.None {
 			return n.None > 0 && (r.Method == meeting.ShowOfHands || (inReport && len(r.Papers) > 0))
 		}
-		wonAgainstMajority := n.Elected && n.Disagree >= n.Agree && isOnEachName && !w.M.IsSignedWithoutText()
+		wonAgainstMajority := n.Elected && n.Disagree >= n.Agree && isOnEachName
 		isWanted := r.Method == meeting.ShowOfHands || inReport || wonAgainstMajority
 		wasCounted := n.Computed != tally.Disagree && isWanted
 		return n.Disagree > 0 && (wasCounted || (r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0))
@@ -145,37 +145,22 @@ func (w *Writer) writeVotesInTable(r *meeting.Round) {
 	}
 }
 
-// keepsEarlierWords reports whether the report of r, with any annex for its table, keeps the given
-// words; see [prose.Writer.KeepsEarlierWords]. An edit of the minutes affects no other document.
-func (w *Writer) keepsEarlierWords(r *meeting.Round, words string) bool {
-	if w.Minutes == nil {
-		return w.KeepsEarlierWords(words)
-	}
-	key := meeting.VoteKey(r.ID)
-	return w.KeepsEarlierWords(words, key, entrykey.Annex+"/"+key+"/result")
-}
-
-// called returns a name in the report of r. The minutes give it with any title.
-func (w *Writer) called(r *meeting.Round, listed string) string {
+// called returns a name in the report of a vote. The minutes give it with any title.
+func (w *Writer) called(listed string) string {
 	if w.Minutes == nil {
 		return listed
 	}
-	return w.NameWithTitle(listed, meeting.VoteKey(r.ID))
+	return w.NameWithTitle(listed)
 }
 
 // joinCalled joins the result of [Writer.called] for each of names.
-func (w *Writer) joinCalled(r *meeting.Round, names []string) string {
-	called := make([]string, len(names))
-	for i, listed := range names {
-		called[i] = w.called(r, listed)
-	}
-	return w.JoinNames(called)
+func (w *Writer) joinCalled(names []string) string {
+	return w.JoinNames(slice.Map(names, w.called))
 }
 
 // hasOnlyOneFigure reports whether concise Vietnamese minutes have nothing to tabulate for the
-// ballot r but the votes of its sole candidate. A table that was edited or signed stays.
+// ballot r but the votes of its sole candidate.
 func (w *Writer) hasOnlyOneFigure(r *meeting.Round) bool {
-	const firstRow = "| 1 |"
 	results := knownResults(w.M, r)
 	switch {
 	case w.style() != conciseMinutes, !w.IsVietnamese(), len(results) != 1, !r.Method.Secret():
@@ -189,7 +174,7 @@ func (w *Writer) hasOnlyOneFigure(r *meeting.Round) bool {
 	case w.ForReading && !results[0].Elected: // nobody reads a loser's votes aloud
 		return false
 	}
-	return !w.keepsEarlierWords(r, firstRow)
+	return true
 }
 
 // soleCandidateSentence returns the facts of a table with one row as a Vietnamese sentence, such as
@@ -197,10 +182,11 @@ func (w *Writer) hasOnlyOneFigure(r *meeting.Round) bool {
 func (w *Writer) soleCandidateSentence(r *meeting.Round) string {
 	n, formatCount := knownResults(w.M, r)[0], w.terms.VoteCountFormatter(r)
 	candidate := prose.UpperFirst(w.ShortNameForSentence(n.Name))
-	if offices := w.officesInTable(r); offices != nil && !strings.Contains(candidate, offices[0]) {
+	offices := terms.CandidateJobTitles(w.Writer, r.Candidates)
+	if offices != nil && !strings.Contains(candidate, offices[0]) {
 		candidate += ", " + offices[0]
 	}
-	if w.terms.IsElection(r) || w.officesInTable(r) != nil { // a comma in a unit's name starts no office
+	if w.terms.IsElection(r) || offices != nil { // a comma in a unit's name starts no office
 		candidate = prose.WithCommaAfterOffice(candidate)
 	}
 
@@ -280,8 +266,7 @@ func (w *Writer) writeNotesBelowTable(r *meeting.Round, result ballot.Result) {
 	for column, side := range []tally.Mark{tally.Agree, tally.Disagree} {
 		isCalculated := func(n tally.NameResult) bool { return n.Computed == side }
 		isPrinted := column < len(result.Columns) && !result.Detailed && w.printsColumn(r, result, column)
-		isKept := side == tally.Agree && w.keepsRemainderOfAll(r)
-		if isPrinted && (isKept || slices.ContainsFunc(knownResults(w.M, r), isCalculated)) {
+		if isPrinted && slices.ContainsFunc(knownResults(w.M, r), isCalculated) {
 			w.WriteParagraph("(*) " + ballot.CalculatedVotesSentence(w, side))
 		}
 	}
@@ -292,7 +277,7 @@ func (w *Writer) writeNotesBelowTable(r *meeting.Round, result ballot.Result) {
 func (w *Writer) sharesFit(r *meeting.Round, result ballot.Result) bool {
 	const maxColumns = 5 // of job titles and figures
 	columns := len(result.Columns)
-	if w.officesInTable(r) != nil {
+	if terms.CandidateJobTitles(w.Writer, r.Candidates) != nil {
 		columns++
 	}
 	return columns <= maxColumns
@@ -342,7 +327,7 @@ func (w *Writer) titleOfFirstFigure(r *meeting.Round, result ballot.Result) lang
 
 	votes := lang.Text{prose.UpperFirst(terms.NounForNumberOfVotes(r.Method)[lang.Vietnamese]), "Votes"}
 	hasVotesAgainst := len(result.Columns) > 1 && w.printsColumn(r, result, 1)
-	if w.IsVietnamese() && hasVotesAgainst && !w.keepsEarlierWords(r, "| "+w.localise(votes)+" |") {
+	if w.IsVietnamese() && hasVotesAgainst {
 		return result.Columns[0]
 	}
 	return votes
@@ -350,7 +335,7 @@ func (w *Writer) titleOfFirstFigure(r *meeting.Round, result ballot.Result) lang
 
 // nameColumns returns the columns for the names of the candidates in r, and for any offices.
 func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
-	called := func(i int) string { return w.called(r, r.Verdict.Names[i].Name) }
+	called := func(i int) string { return w.called(r.Verdict.Names[i].Name) }
 	names := resultColumn{w.Column(terms.CandidateColumn(w.M.Election(r.Election)), 11), called}
 	switch noun := w.terms.CandidateNounForVote(r); {
 	case !w.Concise, w.Minutes == nil && !w.IsVietnamese():
@@ -360,21 +345,13 @@ func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
 		names.Title = w.NamesColumnTitle(noun)
 	}
 
-	posts := w.officesInTable(r)
+	posts := terms.CandidateJobTitles(w.Writer, r.Candidates)
 	if posts == nil {
 		return []resultColumn{names}
 	}
 	names.Width = 7
 	offices := document.Column{Title: w.OfficeColumnTitle(), Width: 6}
 	return []resultColumn{names, {offices, func(i int) string { return posts[i] }}}
-}
-
-// officesInTable returns the offices of the candidates in r, or nil if its table has no column for them.
-func (w *Writer) officesInTable(r *meeting.Round) []string {
-	if w.M.IsSignedWithoutText() && (w.Concise || !r.RatesEveryCandidate()) { // as it was signed
-		return nil
-	}
-	return terms.CandidateJobTitles(w.Writer, r.Candidates)
 }
 
 // majorityColumns returns the columns that relate the votes in r to the majority needed.

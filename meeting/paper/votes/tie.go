@@ -1,8 +1,6 @@
 package votes
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
@@ -19,20 +17,18 @@ func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 		terms.TiedAdjective(r.Method),
 		"số phiếu", w.localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes),
 			terms.NounAfterVoteCount(r.Method)),
-		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.joinCalled(r, names))
+		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.joinCalled(names))
 }
 
 // shortfallSentence returns the English sentence, after a space, that gives the votes which the tied candidates of r
 // needed. It returns "" if one more vote would have settled the tie.
 func (w *Writer) shortfallSentence(r *meeting.Round) string {
 	n := resultOf(r.Verdict.Names, r.TiedIn(r.Verdict)[0])
-	sentence := w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election), " To win, a candidate needed ") +
-		w.terms.VoteCountFormatter(r)(n.Needed) + "."
-	wasEditedWithout := w.keepsEarlierWords(r, " tied with ") && !w.keepsEarlierWords(r, sentence)
-	if n.Needed <= n.Agree+1 || w.M.IsSignedWithoutText() || wasEditedWithout {
+	if n.Needed <= n.Agree+1 {
 		return ""
 	}
-	return sentence
+	return w.terms.UseAwardTermsUnlessElection(w.M.Election(r.Election), " To win, a candidate needed ") +
+		w.terms.VoteCountFormatter(r)(n.Needed) + "."
 }
 
 // writeTie writes who tied in r, and how that was settled unless another round followed.
@@ -91,15 +87,11 @@ func (w *Writer) describeSettlement(r *meeting.Round, s meeting.Settlement, resu
 	facts := []any{
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "mục đích", purpose, "kết quả", result,
 		"loại", w.terms.CandidateNounForVote(r), "bằng phiếu", w.localise(terms.TiedAdjective(r.Method)),
-		"tên", w.joinCalled(r, names), "trưởng", w.HeadTitle(), "phó", w.DeputyTitle(),
+		"tên", w.joinCalled(names), "trưởng", w.HeadTitle(), "phó", w.DeputyTitle(),
 		"người chứng kiến", prose.AsName(s.Witnesses), "lý do", prose.ReasonClause(s.Reason),
 	}
 	if key, ok := settlementPhrases[s.Way]; ok {
-		sentence := w.Phrase(key, facts...)
-		if s.Way == meeting.ChairWay && !w.HasCustomPhrase(key) && w.keepsEarlierWords(r, "by decision of") {
-			sentence = strings.Replace(sentence, "on the casting vote of", "by decision of", 1)
-		}
-		return prose.UpperFirst(sentence)
+		return prose.UpperFirst(w.Phrase(key, facts...))
 	}
 
 	t := w.M.Election(r.Election)

@@ -97,12 +97,6 @@ func TestDecisionList_HasCouncilsAwards(t *testing.T) {
 	wantInEveryList(h, want...)
 }
 
-func TestDecisionList_KeepsNumbersOfMinutesSignedWithoutAwards(t *testing.T) {
-	h := councilWithTwoAwards(t, 2).Now(meeting.MinutesSigned{})
-	wantInEveryList(h, "1. Trồng cây")
-	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(h.M)[0], "Lao động tiên tiến", "Giấy khen")
-}
-
 func TestDecisionList_GivesLostAndVoidBusinessNoNumber(t *testing.T) {
 	h := papertest.MeetingReadyToVote(t).Concise().Vote("m1", "Thông qua chương trình", 5, 0).
 		Vote("m2", "Chặt cây", 1, 4).

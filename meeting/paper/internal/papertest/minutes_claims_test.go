@@ -8,7 +8,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
-	"thuky/meeting/paper/minutes"
 )
 
 var fiveOfClubPresent = meeting.UnitsMarked{Units: []meeting.ID{"k", "l", "m", "a", "b"}, Status: meeting.Present}
@@ -71,25 +70,6 @@ func TestMinutes_NameChairsInTurnDespiteClosedItem(t *testing.T) {
 	partlyMarkedClub(t).Now(hidingOf("accounts"), meeting.ChairTaken{Who: "Member A"}).
 		Now(meeting.ItemBegun{Item: "other"}).
 		WantMinutes("In the chair: Member K; then Member A.").WantNotInMinutes("for item", "took the chair")
-}
-
-func TestMinutes_KeepEarlierWordsOfRewordedHead(t *testing.T) {
-	clerk := meeting.PersonParticipation{ID: "j", Participation: meeting.Participation{NoVote: true}}
-	for words, key := range map[string]meeting.EntryKey{
-		"for item": "head/handovers", "Not marked": "head/attendance", "Members without a vote": "head/attendance",
-	} {
-		edit := meeting.EntryEdit{Key: key}
-		edit.Was, edit.Lines = []string{words}, []string{"Her own words."}
-		h := partlyMarkedClub(t).Now(meeting.ChairTaken{Who: "Member A"},
-			meeting.ParticipationSet{People: []meeting.PersonParticipation{clerk}},
-			meeting.UnitsMarked{Units: []meeting.ID{"j"}, Status: meeting.Excused},
-			meeting.MinutesEdited{Entries: []meeting.EntryEdit{edit}})
-
-		_, passage := minutes.FindEntry(paper.MinutesSections(h.M), key)
-		if generated := strings.Join(passage.GeneratedLines, " "); !strings.Contains(generated, words) {
-			t.Errorf("%s has lost %q: %s", key, words, generated)
-		}
-	}
 }
 
 func TestMinutes_GiveStartOfClosedSessionOnlyIfKnown(t *testing.T) {
@@ -157,21 +137,12 @@ func TestMinutes_PresenterKeepsOfficeFromAgenda(t *testing.T) {
 }
 
 func TestMinutes_KeepTheirSentencesOnceSigned(t *testing.T) {
-	closed := func() *papertest.Meeting {
-		return partlyMarkedClub(t).At(19, 40, hidingOf("accounts"), postponementOfOtherBusiness("until May")).
-			At(19, 50, meeting.ItemBegun{Item: "next"}, meeting.ChairTaken{Who: "Member A"}).
-			At(19, 55, meeting.Closed{Draft: true})
-	}
+	h := partlyMarkedClub(t).At(19, 40, hidingOf("accounts"), postponementOfOtherBusiness("until May")).
+		At(19, 50, meeting.ItemBegun{Item: "next"}, meeting.ChairTaken{Who: "Member A"}).
+		At(19, 55, meeting.Closed{Draft: true})
 
-	h := closed()
 	draft := fmt.Sprint(papertest.BodyLines(paper.Minutes(h.M)))
 	if signed := fmt.Sprint(papertest.BodyLines(paper.Minutes(h.Now(paper.Sign(h.M)...).M))); signed != draft {
 		t.Errorf("signing changes\n%s\nto\n%s", draft, signed)
-	}
-
-	withoutText := closed()
-	withoutText.Now(withoutText.M.Sign())
-	for _, old := range []string{"Not marked", "Member K for item", "session from 7.30", "postponed: until May"} {
-		withoutText.WantMinutes(old)
 	}
 }

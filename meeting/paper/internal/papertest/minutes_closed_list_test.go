@@ -97,14 +97,6 @@ func TestConciseMinutes_KeepColonInAmendedMotion(t *testing.T) {
 		Now(meeting.AmendmentNoted{Round: "m", Amended: true}).WantMinutes("giờ vào lớp 7:30 sau khi sửa đổi")
 }
 
-func TestMinutesSignedEarlier_KeepListOnlyIfTheyHadOne(t *testing.T) {
-	signed := []meeting.Body{meeting.Closed{Draft: true}, meeting.MinutesSigned{}}
-	conciseConference(t).VoteByHands(8, 20, "m", "Mua máy in", 4, 1).Now(signed...).WantMinutes("1. Mua máy in.")
-	carried := meeting.Statement{Word: meeting.WordCarried}
-	conciseConference(t).Now(meeting.ResultStated{ID: "m", Question: "Mua máy in", Statement: carried}).
-		Now(signed...).WantNotInMinutes("KẾT LUẬN")
-}
-
 func TestConciseMinutes_CloseGapsAfterRewordingInOtherStyle(t *testing.T) {
 	papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "vote"}).Reword("head/place", "Tại nhà.").
 		Concise().At(9, 0, meeting.Closed{Draft: true}).WantMinutes("Tại nhà.", "## 2. Bỏ phiếu")

@@ -37,7 +37,7 @@ func TestCountCorrection_TellersReportDatesResultThatItPrints(t *testing.T) {
 	}
 }
 
-func TestCountCorrection_GivesPlaceInPileOnlyInMinutesSignedWithoutText(t *testing.T) {
+func TestCountCorrection_GivesNoPlaceInPile(t *testing.T) {
 	corrected := func() *papertest.Meeting {
 		h := declareTwoWinners(t).At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{Draft: true})
 		correctFourthPaper(h, "1101")
@@ -46,7 +46,7 @@ func TestCountCorrection_GivesPlaceInPileOnlyInMinutesSignedWithoutText(t *testi
 
 	withText, withoutText := corrected(), corrected()
 	withText.Now(paper.Sign(withText.M)...).WantNotInMinutes("phiếu số")
-	withoutText.Now(withoutText.M.Sign()).WantMinutes("đã được sửa (phiếu số 4)")
+	withoutText.Now(withoutText.M.Sign()).WantMinutes("đã được sửa").WantNotInMinutes("phiếu số")
 }
 
 func TestCountCorrection_TieAfterCloseLeavesSeatUnfilled(t *testing.T) {

@@ -93,14 +93,6 @@ func TestNoQuorum_IsNotBlamedForItemWithOutcome(t *testing.T) {
 	}
 }
 
-// Such minutes are written afresh for each export.
-func TestNoQuorum_LeavesMinutesThatWereSignedWithoutText(t *testing.T) {
-	h := storytest.PasteAgenda(t, lang.English, "trustees", "1. Welcome", "2. To approve the budget")
-	h.Record(confirmQuorum, allButTwo(meeting.Absent)).Begin(1, 2).Record(meeting.Closed{Draft: true})
-	storytest.WantText(t, storytest.MinutesAsMarkdown(t, h.M), notDecided)
-	storytest.WantText(t, storytest.MinutesAsMarkdown(t, h.Record(h.M.Sign()).M), "!"+notDecided)
-}
-
 func TestNoQuorum_LatecomersLetMinutesBeApproved(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.English, "trustees", "1. Minutes of 3 March 2020 (carried over)", "2. Roof")
 	s := h.Record(allButTwo(meeting.Absent)).Begin(1).Record(allButTwo(meeting.Present)).Open()

@@ -197,15 +197,11 @@ func TestItemLines_PrintOnceAndInOrder(t *testing.T) {
 	}
 }
 
-func TestItemLines_GiveWayInMinutesSignedWithoutText(t *testing.T) {
+func TestItemLines_StayInSignedMinutes(t *testing.T) {
 	lines := []string{"Apologies: Gus Pike", "Next meeting: 3 March 2021", "Next meeting: 7 April 2021"}
 	s := typeUnderHeading(t, "Apologies", lines...)
 	closed := (&storytest.Sitting{T: t, M: s.M()}).Copy().Begin(3).Write(3, "It is in flower.")
 	closed.Record(meeting.Closed{Draft: true})
-
-	old := closed.Copy().Record(meeting.MinutesSigned{}).M
-	storytest.WantText(t, textUnderItem(old, 2), "!Gus Pike", "!March", "!April")
-	storytest.WantText(t, textUnderItem(old, 3), "7 April 2021")
 
 	storytest.WantText(t, textUnderItem(closed.Record(paper.Sign(closed.M)...).M, 2), lines...)
 }

@@ -20,8 +20,4 @@ func TestAction_PrintsOwnerWhomItsSentenceOmits(t *testing.T) {
 	closed := (&storytest.Sitting{T: t, M: s.M()}).Record(meeting.Closed{Draft: true})
 	signed := closed.Copy().Record(paper.Sign(closed.M)...)
 	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(signed.M)[0]), printed)
-
-	signedEarlier := closed.Record(meeting.MinutesSigned{})
-	storytest.WantText(t, storytest.PlainText(paper.KindNamed("full-record").Build(signedEarlier.M)[0]), "handrail",
-		"!(Owner")
 }

@@ -5,7 +5,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -35,8 +34,5 @@ func TestMover_KeepsOnlyListedFullStop(t *testing.T) {
 		s := h.Record(agreed("a", "Gus Pike Jr.", "Cy Marsh"), agreed("b", "Zoe Quill.", "Gus Pike Jr.")).Open()
 		s.WantMinutes(want...)
 		storytest.WantNotInMinutes(s, "Jr..", "Jr,")
-
-		signedWithoutText := h.Record(meeting.Closed{Draft: true}, meeting.MinutesSigned{}).M
-		storytest.WantInDocument(t, paper.Minutes(signedWithoutText), "Gus Pike Jr, seconded by")
 	}
 }

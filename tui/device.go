@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"strconv"
@@ -22,10 +21,6 @@ type Device struct {
 	Role          string // limits what may be entered; see meeting.MayEnter
 	Name          string // the assistant's name
 	ReconnectCode string // lets the device rejoin after a lost connection
-	// LegacyName marks a device that an earlier version admitted. That version
-	// identified assistants by their ASCII letters alone, so the record does
-	// too.
-	LegacyName bool
 }
 
 // Machine returns the device's name in the meeting record, which is the
@@ -35,10 +30,7 @@ func (s Device) Machine() string {
 	isSeparator := func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') }
 	words := strings.FieldsFunc(name.Search(s.Name), isSeparator)
 	plain, full := strings.Join(words, "-"), name.Fold(s.Name)
-	switch {
-	case s.LegacyName:
-		return cmp.Or(plain, "guest")
-	case plain == strings.ReplaceAll(full, " ", "-"):
+	if plain == strings.ReplaceAll(full, " ", "-") {
 		return plain
 	}
 	sum := sha256.Sum256([]byte(full))

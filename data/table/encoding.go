@@ -54,36 +54,39 @@ const utf8BOM = "\xef\xbb\xbf"
 // detected encoding. TCVN3 and VNI are decoded as Windows-1252, to be converted
 // later by decodeLegacyFont.
 //
-// A byte-order mark overrides the encoding that the caller chose. Text with
-// many zero bytes is UTF-16, in the byte order that makes most of them high
-// bytes, because most characters in a table are below U+0100. Valid UTF-8 is
+// A byte-order mark overrides the encoding that the caller chose. Valid UTF-8 is
 // taken to be UTF-8, because single-byte text is practically never valid UTF-8
 // by chance. Anything else is passed to detectSingleByteEncoding.
 func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, detected Encoding, err error) {
 	head, _ := file.Peek(sampleSize) // any error recurs when the file is read
-	decoder, bomSize := transform.Transformer(fastUTF8Validator{encoding.UTF8Validator}), 0
-	switch zeros := countZeroBytes(head); {
+	unmarked := encoding.Nop         // the encoding that applies if there is no byte-order mark
+	switch {
 	case bytes.HasPrefix(head, []byte(utf8BOM)):
-		detected, bomSize = UTF8, len(utf8BOM)
+		detected = UTF8
 	case bytes.HasPrefix(head, []byte("\xff\xfe")), bytes.HasPrefix(head, []byte("\xfe\xff")):
-		detected, bomSize = UTF16, 2
-		decoder = newUTF16Decoder(head[0] == 0xfe)
-	case zeros == [2]int{} && chosen == UTF16: // UTF-16 has a zero byte in every line break
-		return nil, "", ErrNotUTF16
-	case 20*(zeros[0]+zeros[1]) > len(head): // a few zeros may just pad fixed-width text
-		detected, decoder = UTF16, newUTF16Decoder(zeros[0] > zeros[1])
+		detected = UTF16
+	case chosen == UTF16:
+		zero := bytes.IndexByte(head, 0) // the high byte of an ASCII character, such as a line break
+		if zero < 0 {
+			return nil, "", ErrNotUTF16
+		}
+		detected, unmarked = UTF16, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
+		if zero%2 == 0 {
+			unmarked = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
+		}
 	case chosen == UTF8, chosen != Windows1258 && isUTF8(head):
 		detected = UTF8
 	default:
 		if detected, err = detectSingleByteEncoding(string(head), chosen); err != nil {
 			return nil, "", err
 		}
-		decoder = charmap.Windows1252.NewDecoder()
+		unmarked = charmap.Windows1252
 		if detected == Windows1258 {
-			decoder = charmap.Windows1258.NewDecoder()
+			unmarked = charmap.Windows1258
 		}
 	}
 
+	decoder := transform.Chain(unicode.BOMOverride(unmarked.NewDecoder()), encoding.UTF8Validator)
 	if bytes.IndexByte(head, '\r') >= 0 && bytes.IndexByte(head, '\n') < 0 { // classic Mac OS line endings
 		decoder = transform.Chain(decoder, runes.Map(func(r rune) rune {
 			if r == '\r' {
@@ -93,21 +96,7 @@ func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, det
 		}))
 	}
 
-	_, err = file.Discard(bomSize)
-	return transform.NewReader(file, decoder), detected, err
-}
-
-// fastUTF8Validator wraps encoding.UTF8Validator, which works byte by byte, and
-// checks complete lines with the faster utf8.Valid.
-type fastUTF8Validator struct{ transform.Transformer }
-
-func (v fastUTF8Validator) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
-	whole := 0
-	if lines := src[:1+bytes.LastIndexByte(src[:min(len(dst), len(src))], '\n')]; utf8.Valid(lines) {
-		whole = copy(dst, lines)
-	}
-	written, read, err = v.Transformer.Transform(dst[whole:], src[whole:], atEOF)
-	return whole + written, whole + read, err
+	return transform.NewReader(file, decoder), detected, nil
 }
 
 // isUTF8 reports whether a sample from the start of a file is valid UTF-8. If
@@ -120,23 +109,6 @@ func isUTF8(head []byte) bool {
 		head = head[:len(head)-1]
 	}
 	return utf8.Valid(head)
-}
-
-// countZeroBytes returns the numbers of zero bytes at even and at odd offsets.
-func countZeroBytes(head []byte) (n [2]int) {
-	for i, b := range head {
-		if b == 0 {
-			n[i%2]++
-		}
-	}
-	return n
-}
-
-func newUTF16Decoder(bigEndian bool) transform.Transformer {
-	if bigEndian {
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
-	}
-	return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
 }
 
 // isBinaryControl reports whether r is a control character that does not occur

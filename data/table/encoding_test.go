@@ -39,8 +39,8 @@ func encodeText(text string, enc Encoding) ([]byte, bool) {
 	switch enc {
 	case UTF8:
 		return []byte(text), true
-	case UTF16: // no byte-order mark; detection relies on the line break
-		for _, u := range utf16.Encode([]rune(text + "\n")) {
+	case UTF16:
+		for _, u := range utf16.Encode([]rune("\ufeff" + text)) {
 			out = binary.LittleEndian.AppendUint16(out, u)
 		}
 		return out, true
@@ -192,6 +192,23 @@ func TestParse_NeverMisdetectsEncoding(t *testing.T) {
 // tb is the part of testing.TB that *rapid.T also implements.
 type tb interface {
 	Fatalf(format string, args ...any)
+}
+
+func TestParse_UTF16WithoutMarkMustBeChosen(t *testing.T) {
+	const want = "Đơn vị"
+	for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
+		var raw []byte
+		for _, u := range utf16.Encode([]rune(want + "\n")) {
+			raw = order.AppendUint16(raw, u)
+		}
+
+		if got, _, err := parseFirstLine(raw, UTF16); got != want || err != nil {
+			t.Errorf("%v, chosen: got %q, %v", order, got, err)
+		}
+		if got, _, err := parseFirstLine(raw, Auto); err == nil {
+			t.Errorf("%v, not chosen: got %q", order, got)
+		}
+	}
 }
 
 func TestParse_NonVietnameseBytes(t *testing.T) {

@@ -39,9 +39,6 @@ type Guest struct {
 	Device   string // the SSH user name and address of the guest's device
 	Presence Presence
 	Code     string // lets a device connect once
-	// LegacyDeviceName is true if an earlier version of the program invited the
-	// guest. The record then names the device by that version's rule.
-	LegacyDeviceName bool
 
 	codeExpiry     time.Time     // zero if Code is valid as long as the server runs
 	disconnectedAt time.Time     // when the connection was last lost
@@ -97,7 +94,6 @@ type savedGuest struct {
 	Name         string `json:"Name"`
 	Code         string `json:"Code"`
 	AdmittedHost string `json:"Known"`
-	Exact        bool   `json:"Exact"` // absent from older data; see Guest.LegacyDeviceName
 }
 
 // EncodeGuests returns the guests in the form that [Server.Open] accepts, so
@@ -107,12 +103,12 @@ func (s *Server) EncodeGuests() string {
 	defer s.mu.Unlock()
 	var saved []savedGuest
 	for _, g := range s.guests {
-		saved = append(saved, savedGuest{g.Role, g.Name, s.hashCode(g.Code), g.admittedHost, !g.LegacyDeviceName})
+		saved = append(saved, savedGuest{g.Role, g.Name, s.hashCode(g.Code), g.admittedHost})
 	}
 	if saved == nil {
 		return ""
 	}
-	raw, _ := json.Marshal(saved) // Strings and booleans always encode.
+	raw, _ := json.Marshal(saved) // Strings always encode.
 	return string(raw)
 }
 
@@ -124,7 +120,7 @@ func decodeGuests(raw string) (guests []*Guest) {
 	}
 	for _, k := range saved[:min(len(saved), maxGuests)] {
 		g := &Guest{
-			Role: k.Role, Name: k.Name, Code: k.Code, Presence: Away, LegacyDeviceName: !k.Exact,
+			Role: k.Role, Name: k.Name, Code: k.Code, Presence: Away,
 			admittedHost: k.AdmittedHost, disconnectedAt: time.Now(),
 		}
 		if k.AdmittedHost == "" {

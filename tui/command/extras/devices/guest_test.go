@@ -21,24 +21,6 @@ func TestInvite_DistinguishesNamesByDiacritics(t *testing.T) {
 	}
 }
 
-// A guest saved by an earlier version keeps the legacy device name through
-// repeated saves. A new guest does not get one.
-func TestEncodeGuests_KeepsLegacyDeviceName(t *testing.T) {
-	h := newTestServer(t)
-	kept := `[{"Seat":"count","Name":"Nguyễn Thị Hoa","Code":"12345678","Known":"127.0.0.1"}]`
-	for range 2 {
-		if err := h.Open(h.DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", kept); err != nil {
-			t.Fatal(err)
-		}
-		h.mustInvite("Nguyễn Thị Hoa")
-		h.mustInvite("Nguyễn Thị Hòa")
-		if all := h.Guests(); len(all) != 2 || !all[0].LegacyDeviceName || all[1].LegacyDeviceName {
-			t.Fatalf("the guests are %+v", all)
-		}
-		kept = h.EncodeGuests()
-	}
-}
-
 // A saved hash works neither as a code nor on another computer. A plain code
 // saved by an earlier version still works.
 func TestEncodeGuests_StoresNoUsableCode(t *testing.T) {

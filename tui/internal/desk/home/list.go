@@ -27,8 +27,6 @@ type Records interface {
 	Delete(id string) (backup string, err error)
 	Path() string
 	Agendas() ([]meeting.Template, error)
-	Setting(key string) ([]byte, error)
-	SaveSetting(key string, value []byte) error
 	TakeOver(path string) (id string, err error)
 	TakeOverBook(path string) ([]meeting.ImportedCopy, error)
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)

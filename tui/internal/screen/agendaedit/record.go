@@ -27,9 +27,6 @@ func RequestToSaveEventsIfValid(
 	if _, err := c.CheckedRecord(payloads[0]); err != nil {
 		return nil, err
 	}
-	if len(payloads) == 1 {
-		return ui.Record{Bodies: []meeting.Body{payloads[0]}, DraftKey: draftKey, Then: next}, nil
-	}
 	return ui.Record{Bodies: payloads, DraftKey: draftKey, Then: next}, nil
 }
 

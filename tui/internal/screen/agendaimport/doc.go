@@ -7,7 +7,6 @@
 //   - preview*.go: the dialog
 //   - import*.go, match.go: the events, and the existing items that they keep
 //   - inherited.go: an agenda for the next meeting of a series
-//   - legacy_draft.go: the agenda in a draft that an earlier release saved
 //
 // It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].

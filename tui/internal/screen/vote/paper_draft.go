@@ -73,11 +73,10 @@ func loadDraft(c *ui.Context, r *meeting.Round) paperDraft {
 	if r.Recounting() {
 		d.paper.Number = len(r.Second.Papers) + 1
 	}
-	var words [4]string // a draft from an older version has fewer
+	var words [4]string
 	copy(words[:], strings.SplitN(c.Draft(currentDraftKey(r)), " ", len(words)))
-	// Ignore the draft of a ballot paper that has been recorded. Older versions
-	// stamped a draft with the number of its ballot paper.
-	if !isDraftStampCurrent(c, r, words[0]) && words[0] != strconv.Itoa(d.paper.Number) {
+	// Ignore the draft of a ballot paper that has been recorded.
+	if !isDraftStampCurrent(c, r, words[0]) {
 		return d
 	}
 	var marks tally.Marks
@@ -143,9 +142,6 @@ func (v *Screen) saveDraft(c *ui.Context, r *meeting.Round, p meeting.Paper, amo
 func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
 	d := loadDraft(c, r)
 	line, lines := max(0, d.progress.Line), len(d.paper.Marks)
-	if line == 0 && paperKeys(c, r).InOrder { // an older version did not save the line
-		line = lineAfterLastMark(d.paper)
-	}
 	v.entry.Index, v.entry.pastLastLine = min(line, lines-1), line >= lines
 	v.entry.afterNumber = !isUnmarked(d.paper) && paperKeys(c, r).ByNumber != nil && !d.progress.SpaceMarks
 	v.entry.keptBlank, v.entry.isResumed = d.progress.KeptBlank, !isUnmarked(d.paper)

@@ -22,6 +22,10 @@ import (
 // UnfinishedKey is the key of the setting that holds those answers.
 const UnfinishedKey = "unfinished"
 
+// wizardKey is the key of the setting in which earlier versions saved the answers to their
+// new-meeting wizard.
+const wizardKey = "new-meeting"
+
 // Settings stores the values that belong to no meeting. It is a subset of tui.Backend.
 type Settings interface {
 	Setting(key string) ([]byte, error)
@@ -50,6 +54,8 @@ type Unfinished struct {
 
 	saved    []answer // as they were last sent to the settings
 	isSaving bool
+
+	hasWizardAnswer bool // a save moves it from wizardKey to UnfinishedKey
 }
 
 // LoadUnfinished returns an Unfinished with the answers that the last run left in settings.
@@ -66,7 +72,25 @@ func LoadUnfinished(settings Settings) *Unfinished {
 			u.lost = append(u.lost, answer{Typed: a.Typed})
 		}
 	}
+
+	if typed := typedInWizard(settings); typed != "" {
+		u.lost, u.hasWizardAnswer = append(u.lost, answer{Typed: typed}), true
+	}
 	return u
+}
+
+// typedInWizard returns the fields that are saved under wizardKey, one below the other.
+func typedInWizard(settings Settings) string {
+	var wizard struct {
+		Steps [][]string `json:"typed"`
+	}
+	stored, _ := settings.Setting(wizardKey)
+	if json.Unmarshal(stored, &wizard) != nil { // it is missing or damaged
+		return ""
+	}
+
+	fields := slices.DeleteFunc(slices.Concat(wizard.Steps...), func(field string) bool { return field == "" })
+	return strings.Join(fields, "\n")
 }
 
 // TakeAgenda returns the agenda of a new meeting that an earlier run left, and forgets it. It returns "" if
@@ -162,7 +186,10 @@ func (u *Unfinished) Save() tea.Cmd {
 	}
 	u.saved, u.isSaving = all, true
 	return func() tea.Msg {
-		_ = u.settings.SaveSetting(UnfinishedKey, value) // if the disk fails, saving the dialog reports that
+		// If the disk fails, saving the dialog reports that.
+		if err := u.settings.SaveSetting(UnfinishedKey, value); err == nil && u.hasWizardAnswer {
+			_ = u.settings.SaveSetting(wizardKey, nil)
+		}
 		return request.Call(func() { u.isSaving = false })
 	}
 }

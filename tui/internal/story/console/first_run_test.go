@@ -113,11 +113,10 @@ func TestAgenda_OffersDraftOfEarlierVersion(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Assert(s.Backend.SaveDraft(story.MeetingID, ui.AgendaDraftKey, []byte("7 | Hedges | Clerk")) == nil, "no draft")
 	s.Restart()
-	s.Find(text.AgendaResume.Label[lang.Vietnamese])
-	s.Press("enter")
+	storytest.OpenChecklistRow(s, text.AgendaName).Press("enter")
 	s.WantRow("Hedges", "Clerk", "7 phút")
-	s.Press("f2", text.AgendaResume.Label[lang.Vietnamese])
-	s.WantNot(name.Capitalise(text.AgendaResume.Label[lang.Vietnamese]))
+	left, err := s.Backend.Draft(story.MeetingID, ui.AgendaDraftKey)
+	s.Assert(err == nil && len(left) == 0, "the draft is still there: %q, %v", left, err)
 }
 
 func TestIntro_IsOmittedOnClosedNominations(t *testing.T) {

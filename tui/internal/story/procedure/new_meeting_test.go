@@ -9,7 +9,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -160,45 +159,21 @@ func TestNewMeeting_OpensBelowStartupWarnings(t *testing.T) {
 	s.Want("Họp giao ban")
 }
 
-func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
-	whole := `{"at":4,"lang":"vi","typed":[["tong-ket",null,"2027",null],` +
-		`["Hội nghị Cụm 2","Cụm 2","Bộ Tư pháp","08:30 2027-12-20","Hội trường A",null],["Vụ A\nVụ B"],` +
-		`["ông Nguyễn Văn An, Vụ trưởng",null,"Lê Thị Bình\nTrần Cường","Lãnh đạo Bộ"],` +
-		`["10 | Điểm danh | Thư ký\n5 | Giải lao"],["Cờ thi đua Ngành","2",null,"Bằng khen",null,null],` +
-		`["Ban tổ chức",null,null,null,null,null,null,null,null]]}`
-	older := `{"at":1,"typed":[["mid-year","2027"],[null,"Cụm 2",null,null,null],null,null,null,null,` +
-		`["Bộ Tư pháp","Ban tổ chức",null,null,null,null,null,null,null,null]]}`
-	for _, saved := range []string{whole, older} {
-		s := story.Open(t, nil)
-		s.Assert(s.Backend.SaveSetting(newmeeting.LegacyDraftKey, []byte(saved)) == nil, "cannot save the draft")
-		s.Press("enter")
-		s.WantRow("▸", text.HomeGoOn[lang.Vietnamese])
-		s.Press("enter")
-		s.Want("Cụm 2", "2027", "Bộ Tư pháp")
-		s.Press("f4")
-		m := storytest.LastMeeting(s)
-		s.Assert(m.Info.Year == 2027 && m.Info.Organisation == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
-			m.Info.Superior == "Bộ Tư pháp",
-			"got %+v", m.Info)
-		s.Assert(len(s.Backend.Settings[newmeeting.LegacyDraftKey]) == 0, "the draft was not deleted")
-		if saved == older {
-			s.Assert(m.Info.Title == meeting.Templates()[1].TitleIn(2027), "got %+v", m.Info)
-			continue
-		}
-		start := time.Date(2027, 12, 20, 8, 30, 0, 0, meeting.Zone)
-		s.Assert(m.Info.Title == "Hội nghị Cụm 2" && m.Info.Place == "Hội trường A" && m.Info.Start.Equal(start),
-			"got %+v", m.Info)
-		hasTeller := len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller
-		s.Assert(hasTeller && len(m.Guests) == 1 && len(m.Items) == 2,
-			"got %+v", m.Officers)
-		s.Assert(len(m.Elections) == 2 && m.Elections[0].Name == "Cờ thi đua Ngành" && m.Elections[0].Rule.Quota == 2 &&
-			m.Elections[1].Name == "Bằng khen",
-			"the elections are %+v", m.Elections)
-		s.Press("f4") // opens the members from the draft
-		s.Want("Vụ A", "Vụ B")
-		s.Press("ctrl+s")
-		s.Assert(len(storytest.LastMeeting(s).Units) == 2, "the members are %+v", storytest.LastMeeting(s).Units)
+func TestNewMeeting_QuotesAnswersOfEarlierWizard(t *testing.T) {
+	const key = "new-meeting"
+	saved := `{"at":4,"lang":"vi","typed":[["tong-ket",null,"2027",null],["Hội nghị Cụm 2",null],["Vụ A\nVụ B"],` +
+		`null,["10 | Điểm danh | Thư ký"],null,["Ban tổ chức",null]]}`
+	s := story.Open(t, nil)
+	s.Assert(s.Backend.SaveSetting(key, []byte(saved)) == nil, "cannot save the answers")
+	for range 2 { // they stay until the message is closed
+		s.Restart()
+		s.Want("Hội nghị Cụm 2", "Vụ A", "Vụ B", "10 | Điểm danh | Thư ký", "Ban tổ chức")
+		s.Assert(len(s.Backend.Settings[key]) == 0, "the answers are saved twice")
 	}
+
+	s.Press("enter")
+	s.Restart()
+	s.WantNot("Hội nghị Cụm 2")
 }
 
 func TestNewMeeting_TypeOptionAppliesOnce(t *testing.T) {
